@@ -79,3 +79,11 @@ func (m *ruleManager) renew(ctx context.Context, r *ticketing.Rule, b rules.Rule
 	}
 	return err
 }
+
+// presetLimits lets a built-in rule begin to judge with the limits that it comes with, unless somebody has set others.
+func presetLimits(set *ticketing.RuleSet, c *ticketing.SetRule) {
+	judges := func(r ticketing.Rule) bool { return r.Name == c.Name && !r.Active.IsZero() }
+	if c.Limits == (ticketing.RuleLimits{}) && !slices.ContainsFunc(set.Rules, judges) {
+		c.Limits = rules.LimitsOf(c.Active)
+	}
+}

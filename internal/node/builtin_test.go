@@ -65,6 +65,14 @@ func TestBuiltinRulesAreRenewed(t *testing.T) {
 	if r := register(spam); r.Active != ticketing.DigestOf(spam.Module) || !bytes.Equal(r.Config, own) || r.OnFailure != ticketing.FailAllow || len(r.Scope) != 1 {
 		t.Errorf("its configuration was their own: %+v", r)
 	}
+	toxicity := rule("toxicity")
+	if toxicity.Limits.Fuel == 0 || toxicity.Limits != rules.LimitsOf(toxicity.Active) {
+		t.Errorf("it begins without the limits that it comes with: %+v", toxicity)
+	}
+	set(ticketing.SetRule{Name: "toxicity", Active: toxicity.Active, Config: toxicity.Config})
+	if r := rule("toxicity"); r.Limits.Fuel != 0 {
+		t.Errorf("its operator had asked for the usual limits: %+v", r)
+	}
 	set(ticketing.SetRule{Name: "blocklist"})
 	if r := register(next(t, "blocklist", 1)); !r.Active.IsZero() {
 		t.Errorf("it was retired: %+v", r)

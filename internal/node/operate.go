@@ -69,6 +69,7 @@ func (m *ruleManager) trySet(ctx context.Context, c ticketing.SetRule) (next tic
 	if err != nil {
 		return set, false, err
 	}
+	presetLimits(&set, &c)
 	next, err = m.policy.Change(set, &c, m.now(), func(name string, d ticketing.Digest) (ticketing.PluginVersion, bool) {
 		i := slices.IndexFunc(versions, func(v ticketing.PluginVersion) bool { return v.Name == name && v.Digest == d })
 		if i < 0 {

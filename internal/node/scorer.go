@@ -39,5 +39,6 @@ func (n *Node) scoring() (ticketing.Rule, error) {
 func shipped(name string) ticketing.Rule {
 	all := rules.Builtin()
 	b := all[slices.IndexFunc(all, func(b rules.Rule) bool { return b.Name == name })]
-	return ticketing.Rule{Name: name, Active: ticketing.DigestOf(b.Module), Trusted: true, Config: b.Config}
+	return ticketing.Rule{Name: name, Active: ticketing.DigestOf(b.Module), Trusted: true, Config: b.Config,
+		Limits: b.Limits}
 }

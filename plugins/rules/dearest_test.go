@@ -5,33 +5,37 @@
 package rules_test
 
 import (
+	"cmp"
 	"math/rand/v2"
 	"strings"
 	"testing"
 
 	"ticketing"
 	"ticketing/plugins/memstate"
+	"ticketing/plugins/rules"
 )
 
-// budget is what the dearest text may take of a built-in rule's fuel: a tenth of the usual limit.
-const budget = 1_000_000
+// usualFuel is what a rule has for an item unless it comes with more.
+const usualFuel = 10_000_000
 
 // bricks are what dear texts are likely to be made of.
 var bricks = strings.Split("a|b|A|0|1|+|.|,|:|/|//|@|-| |  |\n|(|é|語|😀|ﷺ|com|co|.co|.com/|www.|http://|a.co "+
-	"|a@b.cd |0 |00 |0171 2345678 |channel |my |'|_", "|")
+	"|a@b.cd |0 |00 |0171 2345678 |channel |my |'|_|ａ|＠|１|．|б|𝐚", "|")
 
-// bounded are the built-in rules that any text leaves a nine tenths of their fuel.
-var bounded = []string{"blocklist", "links", "repeat", "spam", "velocity"}
+// dearOnce are pieces that were the dearest for a while: a search begins with the dearest of them.
+var dearOnce = []string{"é.co,😀ﷺ語😀 😀", "＄ａ１！", "＠ба.a．"}
 
 // FuzzDearestText looks for the text of the longest length that takes most of a rule's fuel, beginning anew with each
-// seed: it repeats a few bricks, and keeps each change that makes them dearer.
+// seed: it repeats a few bricks, and keeps each change that makes them dearer. None may take more than a tenth, nor
+// come near the usual limit, which holds where an operator has taken the rule's own away.
 func FuzzDearestText(f *testing.F) {
 	for seed := range uint64(2) {
 		f.Add(seed)
 	}
 	f.Fuzz(func(t *testing.T, seed uint64) {
 		r := rand.New(rand.NewPCG(seed, 0))
-		for _, name := range bounded {
+		for _, rule := range rules.Builtin() {
+			name, budget := rule.Name, min(cmp.Or(rule.Limits.Fuel, usualFuel)/10, usualFuel*8/10)
 			s := search{judge: open(t, name, ""), r: r}
 			if text, fuel := s.run(200); fuel > budget {
 				t.Errorf("%s takes %d units for %q, repeated", name, fuel, text)
@@ -50,11 +54,11 @@ type search struct {
 
 // run returns the dearest piece of text that it finds in so many tries.
 func (s *search) run(tries int) (dearest string, most uint64) {
-	best := strings.SplitAfter("é.co,😀ﷺ語😀 😀", "") // which was the dearest for a while
+	var best []string
 	for n := range tries {
-		next := best
-		if n > 0 {
-			next = s.change(best)
+		next := s.change(best)
+		if n < len(dearOnce) {
+			next = strings.Split(dearOnce[n], "")
 		}
 		if fuel := s.cost(strings.Join(next, "")); fuel >= most {
 			best, most = next, fuel
@@ -94,4 +98,17 @@ func (s *search) cost(piece string) uint64 {
 func repeated(piece string, chars int) string {
 	all := []rune(strings.Repeat(piece, chars/len([]rune(piece))+1))
 	return string(all[:chars])
+}
+
+// BenchmarkDearestText says how much of their 20 ms such texts take of the rule that reads most.
+func BenchmarkDearestText(b *testing.B) {
+	j := open(b, "toxicity", "")
+	for _, piece := range dearOnce {
+		item := newItem(repeated(piece, ticketing.MaxBody))
+		b.Run(piece, func(b *testing.B) {
+			for b.Loop() {
+				b.ReportMetric(float64(j.Judge(item, nil).Outcomes[0].Fuel), "fuel")
+			}
+		})
+	}
 }

@@ -14,9 +14,10 @@ import (
 type Rule struct {
 	Name   string
 	Module []byte
-	Config []byte             // JSON, the default
-	Active bool               // whether it judges in a new cluster; the others are registered, for operators to activate
-	Former []ticketing.Digest // of configurations that earlier programs came with
+	Config []byte               // JSON, the default
+	Active bool                 // whether it judges in a new cluster; the others are registered, for operators to activate
+	Former []ticketing.Digest   // of configurations that earlier programs came with
+	Limits ticketing.RuleLimits // that it begins with, as if an operator had set them; zero: the usual ones
 }
 
 // CameWith reports whether a configuration is one that an earlier program came with: nobody has chosen it.
@@ -29,23 +30,31 @@ var files embed.FS
 
 // Builtin returns the built-in rules in the order in which they are asked. Nobody may change their bytes.
 func Builtin() []Rule {
+	toxicity := builtin("toxicity", true)
+	toxicity.Limits.Fuel = 80_000_000 // it weighs every letter; ten times what the dearest text may take
 	return []Rule{
 		builtin("blocklist", true, "9f422e8b5df4150331d8d7660cff2e859b23ec96aa31f566121619df6c774c28"),
 		builtin("spam", true, "21a19d9394b435f6fa55213ac923beb2357345ea5aa533d33e9516ab57115711"),
-		builtin("toxicity", true),
+		toxicity,
 		builtin("links", false), builtin("repeat", false), builtin("velocity", false),
 	}
 }
 
 // ConfigOf returns the configuration that the built-in rule with a module's digest comes with, nil
 // if there is no such rule.
-func ConfigOf(module ticketing.Digest) []byte {
+func ConfigOf(module ticketing.Digest) []byte { return find(module).Config }
+
+// LimitsOf returns the limits that a rule begins with whose first version is a module; zero unless that is built in.
+func LimitsOf(module ticketing.Digest) ticketing.RuleLimits { return find(module).Limits }
+
+// find returns the built-in rule with a module, the zero rule if there is none.
+func find(module ticketing.Digest) Rule {
 	for _, b := range Builtin() {
 		if ticketing.DigestOf(b.Module) == module {
-			return b.Config
+			return b
 		}
 	}
-	return nil
+	return Rule{}
 }
 
 // builtin returns a rule. former are the digests of the configurations that it has come with before.

@@ -69,14 +69,9 @@ func TestToxicityReadsToTheEnd(t *testing.T) {
 	}
 }
 
-// TestToxicityDearestText looks for the text that takes most of the rule's fuel, which is 10 million units.
-func TestToxicityDearestText(t *testing.T) {
-	s := search{judge: open(t, "toxicity", ""), r: rand.New(rand.NewPCG(1, 0))}
-	text, fuel := s.run(400)
-	if t.Logf("%d units for %q", fuel, text); fuel > 8_000_000 {
-		t.Errorf("%q, repeated, takes %d units", text, fuel)
-	}
-	if o := s.judge.Judge(newItem(repeated("The weather was fine. ", 200)), nil).Outcomes[0]; o.Fuel > 500_000 {
+func TestToxicityOfAShortTextIsCheap(t *testing.T) {
+	item := newItem(repeated("The weather was fine. ", 200))
+	if o := open(t, "toxicity", "").Judge(item, nil).Outcomes[0]; o.Fuel > 50_000 {
 		t.Errorf("200 characters take %d units", o.Fuel)
 	}
 }

@@ -36,9 +36,11 @@ static uint16_t word_begins[LETTERS]; /* by the word's number, among the charact
 
 /* add_rows adds three rows, whose numbers are behind the first, to what a word says to each filter. */
 static inline v128_t add_rows(v128_t said, v128_t rows) {
-	said = wasm_i8x16_add_sat(said, wasm_v128_load(learnt.rows[wasm_i32x4_extract_lane(rows, 1)]));
-	said = wasm_i8x16_add_sat(said, wasm_v128_load(learnt.rows[wasm_i32x4_extract_lane(rows, 2)]));
-	return wasm_i8x16_add_sat(said, wasm_v128_load(learnt.rows[wasm_i32x4_extract_lane(rows, 3)]));
+	_Static_assert(sizeof *learnt.rows == 1 << 4, "bytes of a row");
+	v128_t at = wasm_i32x4_add(wasm_i32x4_shl(rows, 4), wasm_i32x4_splat((int32_t)(uintptr_t)learnt.rows));
+	said = wasm_i8x16_add_sat(said, wasm_v128_load((const void *)(uintptr_t)wasm_i32x4_extract_lane(at, 1)));
+	said = wasm_i8x16_add_sat(said, wasm_v128_load((const void *)(uintptr_t)wasm_i32x4_extract_lane(at, 2)));
+	return wasm_i8x16_add_sat(said, wasm_v128_load((const void *)(uintptr_t)wasm_i32x4_extract_lane(at, 3)));
 }
 
 /* answer_word lets the filters answer to a word, and returns its hash. */
@@ -47,7 +49,7 @@ static inline uint32_t answer_word(word *w, uint32_t before, v128_t answer[ANSWE
 	v128_t said = wasm_i8x16_const_splat(0), share = wasm_i16x8_splat(share_of[3 * w->n + 3]);
 	w->c[w->n] = MARK;
 	add_letter(&r, w->c[0]);
-	for (uint32_t i = 1; i <= w->n; i++) said = add_rows(said, rows_of_runs(add_letter(&r, w->c[i])));
+	for (const uint32_t *c = w->c; *c != MARK;) said = add_rows(said, rows_of_runs(add_letter(&r, *++c)));
 	said = add_rows(said, rows_of_word(before, r.all));
 	answer[0] = wasm_i16x8_mul(wasm_i16x8_extend_low_i8x16(said), share);
 	answer[1] = wasm_i16x8_mul(wasm_i16x8_extend_high_i8x16(said), share);

@@ -11,15 +11,6 @@ enum { WORD = 24 };           /* letters of a word; a longer one is several */
 
 /* ---- letters ---- */
 
-/* next_char reads a character of more than one byte. The text is well-formed. */
-static inline uint32_t next_char(const uint8_t **at) {
-	const uint8_t *p = *at;
-	uint32_t two = (uint32_t)(p[0] & 0x1f) << 6 | (p[1] & 0x3f), three = two << 6 | (p[2] & 0x3f);
-	uint32_t size = p[0] < 0xe0 ? 2 : p[0] < 0xf0 ? 3 : 4;
-	*at += size;
-	return size == 2 ? two : size == 3 ? three & 0xffff : (three << 6 | (p[3] & 0x3f)) & 0x1fffff;
-}
-
 /* What the letters from U+00C0 to U+017F are without their marks; a space for what is none. */
 static const char latin[] =
 	"aaaaaaaceeeeiiiidnooooo ouuuuypsaaaaaaaceeeeiiiidnooooo ouuuuypy"
@@ -62,11 +53,39 @@ enum { LETTER = 1 << 24 };
 
 static inline uint32_t marked(uint32_t c) { return c - 'a' < 26 || c - 0xaa < 0x1f56 || c >= 0x2190 ? c | LETTER : c; }
 
-/* The characters below NEAR are looked up: list_characters fills the list, before anything is read. */
-static uint32_t listed[NEAR];
+/* Characters are looked up, on pages of those that differ in their last byte only. A page has the bits that reading
+ * changes. Nearly all characters are letters as they stand, and share the first page. */
+enum { PAGE = 64, PAGES = 48 };
+static uint32_t changes[PAGES][PAGE];
+static uint8_t page_of[0x110000 / PAGE];
 
+/* Where the others are: from, and up to. */
+static const uint32_t changed[][2] = {
+	{0, 0x480}, {0x2000, 0x21c0}, {0x2480, 0x2500}, {0xfe00, 0xff80}, {0x1d400, 0x1d6c0}, {0x1f100, 0x1f1c0},
+};
+
+/* list_characters fills the pages, before anything is read. */
 static void list_characters(void) {
-	for (uint32_t c = 0; c < NEAR; c++) listed[c] = marked(near_letter(c));
+	uint8_t page = 0;
+	for (uint32_t c = 0; c < PAGE; c++) changes[0][c] = LETTER;
+	for (uint32_t i = 0; i < sizeof changed / sizeof *changed; i++) {
+		for (uint32_t c = changed[i][0]; c < changed[i][1]; c++) {
+			if (c % PAGE == 0) page_of[c / PAGE] = ++page;
+			changes[page][c % PAGE] = c ^ marked(c < NEAR ? near_letter(c) : far_letter(c));
+		}
+	}
+}
+
+/* next_char reads a character as a reader sees it. The text is well-formed. */
+static inline uint32_t next_char(const uint8_t **at) {
+	const uint8_t *p = *at;
+	uint32_t page = *p;
+	if (page >= 0xf0) page = (page << 12 ^ (uint32_t)p[1] << 6 ^ p[2]) ^ (0xf0 << 12 ^ 0x80 << 6 ^ 0x80), p += 3;
+	else if (page >= 0xe0) page = (page << 6 ^ p[1]) ^ (0xe0 << 6 ^ 0x80), p += 2;
+	else if (page >= 0x80) page ^= 0xc0, p++;
+	else page /= PAGE;
+	*at = p + 1;
+	return (page * PAGE | *p % PAGE) ^ changes[page_of[page]][*p % PAGE];
 }
 
 /* read_plain reads characters of ASCII, sixteen at a time while no others are among them, and returns how many. */
@@ -93,16 +112,16 @@ static uint32_t read_plain(const uint8_t *at, uint32_t size, uint32_t *out) {
 static uint32_t read_text(const uint8_t *at, uint32_t size, uint32_t *out, uint32_t room) {
 	const uint8_t *end = at + size;
 	uint32_t n = 0;
-	while (at < end && n + 32 <= room) {
+	while (at < end && n < room) {
 		uint32_t plain = read_plain(at, (uint32_t)(end - at) < room - n ? (uint32_t)(end - at) : room - n, out + n);
 		n += plain;
 		at += plain;
-		for (const uint8_t *stop = end - at < 32 ? end : at + 32; at < stop;) {
-			uint32_t c = *at < 0x80 ? *at++ : next_char(&at);
-			c = c < NEAR ? listed[c] : marked(far_letter(c));
-			out[n] = c;
-			n += c != 0;
+		uint32_t *to = out + n, bytes = plain ? 32 : 128; /* where others are, more will follow */
+		if (bytes > room - n) bytes = room - n;
+		for (const uint8_t *stop = (uint32_t)(end - at) < bytes ? end : at + bytes; at < stop;) {
+			if ((*to = next_char(&at))) to++;
 		}
+		n = (uint32_t)(to - out);
 	}
 	return n;
 }
@@ -129,42 +148,41 @@ static const uint8_t stands_for[128] = {
 	['+'] = 't', ['8'] = 'b', ['*'] = '*', ['#'] = '*', ['%'] = '*', ['^'] = '*', ['~'] = '*',
 };
 
-/* hidden_letter returns the letter that the digit or sign at a place within a word stands for, 0 if it is just that. */
-static inline uint32_t hidden_letter(const letters *l, uint32_t at) {
-	uint32_t c = l->c[at], next = l->c[at + 1], is = c < 128 ? stands_for[c] : 0;
-	return is && (next & LETTER || (c != '!' && next < 128 && stands_for[next])) ? is | LETTER : 0;
+static inline int is_letter(uint32_t c) { return c >= LETTER; }
+
+/* hidden_letter returns the letter that a digit or sign within a word stands for, 0 if it is just that. */
+static inline uint32_t hidden_letter(const uint32_t *c) {
+	if (*c >= 128 || !stands_for[*c]) return 0;
+	return is_letter(c[1]) || (*c != '!' && c[1] < 128 && stands_for[c[1]]) ? stands_for[*c] | LETTER : 0;
 }
 
-/* begins tells where a word begins: with a letter, or a sign that stands for one, as in @ss. */
-static inline int begins(const letters *l, uint32_t at) {
-	uint32_t c = l->c[at];
-	return c & LETTER || ((c == '@' || c == '$') && l->c[at + 1] & LETTER);
+/* next_word returns where a word begins, or the end: with a letter, or a sign that stands for one, as in @ss. */
+static inline const uint32_t *next_word(const uint32_t *from, const uint32_t *end) {
+	const uint32_t *c = from;
+	for (; !is_letter(*c); c++) if (c == end) return c;
+	return c > from && (c[-1] == '@' || c[-1] == '$') ? c - 1 : c;
 }
 
-/* alone tells a letter without others behind it. */
-static inline int alone(const letters *l, uint32_t at) { return at < l->n && l->c[at] & LETTER && !(l->c[at + 1] & LETTER); }
-
-/* read_word reads the next word from a place on, and returns the place behind it. At the end the word is empty. Letters that stand alone
- * are one word, as in "i d i o t". A stretched letter counts once, or twice if words have it double. */
-static uint32_t read_word(const letters *l, uint32_t at, word *w) {
-	uint32_t n = 0, last = 0, same = 0;
-	while (at < l->n && !begins(l, at)) at++;
-	w->begin = at;
-	for (; at < l->n && n < WORD; at++) {
-		uint32_t c = l->c[at];
-		if (!(c & LETTER)) {
+/* read_word reads the next word from a place on, and returns the place behind it. At the end the word is empty. Letters
+ * that stand alone are one word, as in "i d i o t". A stretched letter counts once, or twice if words have it double. */
+__attribute__((always_inline)) static inline uint32_t read_word(const letters *l, uint32_t from, word *w) {
+	const uint32_t *end = l->c + l->n, *at = next_word(l->c + from, end);
+	uint32_t *to = w->c, *full = w->c + WORD, last = 0, again = 0;
+	w->begin = (uint32_t)(at - l->c);
+	for (; to < full; at++) {
+		uint32_t c = *at;
+		if (!is_letter(c)) {
+			if (c <= ' ') break;
 			if (c == '\'') continue; /* don't is dont */
-			if (!(c = hidden_letter(l, at))) break;
+			if (!(c = hidden_letter(at))) break;
 		}
-		same = c == last ? same + 1 : 1;
-		last = c;
-		w->c[n] = c;
-		n += same <= 2;
-		n -= same == 3 ? once(c) : 0;
+		if (c != last) *to++ = last = c, again = 0;
+		else if (++again == 1) *to++ = c;
+		else if (again == 2) to -= once(c);
 	}
-	if (n == 1) for (; n < WORD && alone(l, at + 1); at += 2) w->c[n++] = l->c[at + 1];
-	w->n = n;
-	return w->end = at;
+	if (to == w->c + 1) for (; to < full && at < end && is_letter(at[1]) && !is_letter(at[2]); at += 2) *to++ = at[1];
+	w->n = (uint32_t)(to - w->c);
+	return w->end = (uint32_t)(at - l->c);
 }
 
 #endif
