@@ -56,3 +56,15 @@ func TestReservedNames(t *testing.T) {
 	olga := s.signedIn("mia", ticketing.RoleModerator)
 	olga.do("PATCH", "/api/users/me", `{"name":"Moderator Mia"}`).want(200)
 }
+
+// A name is the staff's from when one of them has it, and no longer than that.
+func TestNamesOfNewStaff(t *testing.T) {
+	s := newSite(t)
+	ann := s.signedIn("ann", 0)
+	ann.do("PATCH", "/api/users/me", `{"name":"Anna"}`).want(200)
+	mia := s.signedIn("mia", ticketing.RoleModerator)
+	ann.do("PATCH", "/api/users/me", `{"name":"Mia"}`).want(400)
+	mia.do("PATCH", "/api/users/me", `{"name":"Maria"}`).want(200)
+	ann.do("PATCH", "/api/users/me", `{"name":"Maria"}`).want(400)
+	ann.do("PATCH", "/api/users/me", `{"name":"Mia"}`).want(200)
+}

@@ -32,6 +32,7 @@ type directory struct {
 	mu      sync.RWMutex
 	number  map[ticketing.ID]int // of a card; nil: nobody has searched yet
 	cards   []card
+	staff   []int  // numbers of the cards of moderators and operators, in order: every new name is compared with theirs
 	missed  []card // written while the stored ones are read
 	reads   bool
 }
@@ -49,12 +50,18 @@ func (d *directory) put(u *ticketing.User) {
 
 // file is held: mu.
 func (d *directory) file(c card) {
-	if i, ok := d.number[c.at.id]; ok {
-		d.cards[i] = c
-		return
+	i, known := d.number[c.at.id]
+	if !known {
+		i, d.cards = len(d.cards), append(d.cards, card{})
+		d.number[c.at.id] = i
 	}
-	d.number[c.at.id] = len(d.cards)
-	d.cards = append(d.cards, c)
+	d.cards[i] = c
+	switch at, was := slices.BinarySearch(d.staff, i); {
+	case c.roles.Moderates() && !was:
+		d.staff = slices.Insert(d.staff, at, i)
+	case !c.roles.Moderates() && was:
+		d.staff = slices.Delete(d.staff, at, at+1)
+	}
 }
 
 // open reads the stored accounts, if nobody has. Changes do not wait for it.
@@ -106,10 +113,19 @@ func (d *directory) find(f *ticketing.PeopleFilter, before *place, most int) []p
 	d.mu.RLock()
 	defer d.mu.RUnlock()
 	l := newest{most: most}
-	for i := len(d.cards) - 1; i >= 0; i-- { // most of the newest are at the end
-		if c := &d.cards[i]; (before == nil || before.newer(c.at)) && l.takes(c.at) && isWanted(f, c) {
+	look := func(c *card) {
+		if (before == nil || before.newer(c.at)) && l.takes(c.at) && isWanted(f, c) {
 			l.add(c.at)
 		}
+	}
+	if f.Role != 0 && f.Role&^(ticketing.RoleModerator|ticketing.RoleOperator) == 0 {
+		for _, i := range slices.Backward(d.staff) {
+			look(&d.cards[i])
+		}
+		return l.places
+	}
+	for i := len(d.cards) - 1; i >= 0; i-- { // most of the newest are at the end
+		look(&d.cards[i])
 	}
 	return l.places
 }

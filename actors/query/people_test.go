@@ -54,3 +54,18 @@ func TestPeople(t *testing.T) {
 		}
 	}
 }
+
+func TestStaffFollowsRoles(t *testing.T) {
+	p := openEmpty(t)
+	u := ticketing.User{ID: ticketing.NewID(1, began, 1), CreatedAt: began, Name: "Ann"}
+	push(t, p, Source{"users", 0}, &ticketing.UserSignedUp{User: u})
+	const user, moderator = ticketing.RoleUser, ticketing.RoleUser | ticketing.RoleModerator
+	for i, roles := range []ticketing.Roles{user, moderator, moderator, user, moderator} {
+		u.Roles = roles
+		push(t, p, Source{"users", 0}, &ticketing.UserChanged{User: u})
+		found, err := p.People(t.Context(), ticketing.PeopleFilter{Role: ticketing.RoleModerator}, ticketing.Page{})
+		if err != nil || (len(found.People) == 1) != roles.Moderates() {
+			t.Errorf("after change %d: %+v, %v", i, found.People, err)
+		}
+	}
+}

@@ -15,7 +15,6 @@ type Handlers struct {
 	Outbox     *Outbox
 	refresh    *refreshKey
 	warnNoMail sync.Once
-	staff      staffNames
 }
 
 // New returns the handlers. They send mail from Start on.

@@ -1,13 +1,10 @@
 package account
 
 import (
-	"cmp"
 	"context"
 	"log/slog"
 	"slices"
 	"strings"
-	"sync"
-	"time"
 	"unicode"
 
 	"github.com/mtibben/confusables"
@@ -77,40 +74,24 @@ func siteWords(hosts []string) (words []string) {
 	return words
 }
 
-// staffNames remembers what moderators and operators are called, for a minute.
-type staffNames struct {
-	mu    sync.Mutex
-	until time.Time
-	names map[string]ticketing.ID
-}
-
-// staffCalled finds the moderator or operator with a name that looks like this one.
-func (g *Handlers) staffCalled(ctx context.Context, name string) (ticketing.ID, error) {
-	s := &g.staff
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	if now := g.Now(); now.After(s.until) || s.until.Sub(now) > time.Minute {
-		names := map[string]ticketing.ID{}
-		p := ticketing.Page{Limit: ticketing.MaxLimit}
-		for {
-			found, err := g.Services.Query.People(ctx,
-				ticketing.PeopleFilter{Role: ticketing.RoleModerator | ticketing.RoleOperator}, p)
-			if err != nil {
-				return ticketing.ID{}, ticketing.Wrap("gateway.staffCalled", err)
-			}
-			for _, u := range found.People {
-				for _, look := range looks(u.Name) {
-					names[look] = u.ID
-				}
-			}
-			if p.After = found.Next; p.After == "" {
-				break
+// isStaffs reports whether a name looks like that of a moderator or an operator other than a user.
+func (g *Handlers) isStaffs(ctx context.Context, name string, user ticketing.ID) (bool, error) {
+	staff := ticketing.PeopleFilter{Role: ticketing.RoleModerator | ticketing.RoleOperator}
+	var names []string
+	for p := (ticketing.Page{Limit: ticketing.MaxLimit}); ; {
+		found, err := g.Services.Query.People(ctx, staff, p)
+		if err != nil {
+			return false, ticketing.Wrap("gateway.isStaffs", err)
+		}
+		for _, u := range found.People {
+			if u.ID != user {
+				names = append(names, u.Name)
 			}
 		}
-		s.names, s.until = names, now.Add(time.Minute)
+		if p.After = found.Next; p.After == "" {
+			return isOne(name, names), nil
+		}
 	}
-	n := looks(name)
-	return cmp.Or(s.names[n[0]], s.names[n[1]]), nil
 }
 
 var errReserved = ticketing.CodeReserved.Field("name",
@@ -125,8 +106,8 @@ func (g *Handlers) checkName(ctx context.Context, user ticketing.ID, roles ticke
 	if g.reserved(name) {
 		return errReserved
 	}
-	other, err := g.staffCalled(ctx, name)
-	if err == nil && !other.IsZero() && other != user {
+	taken, err := g.isStaffs(ctx, name, user)
+	if taken {
 		return errReserved
 	}
 	return err
