@@ -10,6 +10,11 @@
 // merged by [ticketing.Content].Moved, tickets by their Moved: later knowledge wins, so loading what is already known,
 // or events that are already part of what was loaded, change nothing. Deleted items stay as tombstones without texts.
 //
+// # Formats
+//
+// A DB of another format is built anew. Meanwhile the old one follows the events and answers ([OpenOlder], [Relay]), so
+// the values of items only ever get more fields.
+//
 // # Keys
 //
 // The first byte is the kind. Numbers are big endian; a place is time(8) id(16), the time in ms since 1970 with its

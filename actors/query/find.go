@@ -37,6 +37,9 @@ func (p *Projection) find(ctx context.Context, v ticketing.Viewer, f ticketing.S
 	pg ticketing.Page) (ticketing.SearchPage, error) {
 	page := ticketing.SearchPage{Hits: []ticketing.SearchHit{}}
 	h, err := p.hunt(v, f)
+	if err == nil && p.wholeWords {
+		err = h.askWholeWords()
+	}
 	if err != nil {
 		return page, err
 	}

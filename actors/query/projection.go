@@ -51,6 +51,8 @@ var ErrNewer = errors.New("query: the projection was written by a newer version"
 type Projection struct {
 	db     *pebble.DB
 	limits limits
+	// wholeWords: some segments are of wholeWordsFormat.
+	wholeWords bool
 
 	write sync.Mutex // one change at a time; held before mu
 	// Only changes use these. held: write

@@ -110,6 +110,7 @@ type Node struct {
 	rules       *ruleManager
 	users       users.Client
 	query       *query.Projection
+	lists       lists // what answers: query, or an older copy while that is built
 	gateway     *gateway.Gateway
 	certificate certificate.Source // nil with Dev
 	keys        *keys
@@ -411,7 +412,7 @@ func (n *Node) soleVoter(p *ticketing.Placement) bool {
 func (n *Node) Services() gateway.Services {
 	return gateway.Services{
 		Users: n.users, Posts: posts.NewClient(n.sys), Comments: comments.NewClient(n.sys), Moderation: n.rules.moderation,
-		Tickets: tickets.NewClient(n.sys), Plugins: n.rules, Query: n.query,
+		Tickets: tickets.NewClient(n.sys), Plugins: n.rules, Query: n.lists,
 		Mail: n.mail, Setup: n.setup, Cluster: n, Backups: n.backups, Backtests: n.backtests, Scorer: n.scorer,
 		Suggestions: n.control, Spaces: n.control, Programs: n.programs, Apps: n.control,
 		Site: n.site, Webhooks: hooks.NewClient(n.sys),

@@ -1,6 +1,9 @@
 package node
 
 import (
+	"cmp"
+	"errors"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -11,22 +14,31 @@ import (
 // the program from before may come back, and finds its copy as it left it.
 func queryFolder() string { return queryName + "-" + strconv.Itoa(query.Format) }
 
+// otherQueries lists the folders of other programs' copies, the newest format first.
+func (n *Node) otherQueries() ([]string, error) {
+	names, err := n.store.FS().List(n.cfg.Data)
+	names = slices.DeleteFunc(names, func(name string) bool {
+		return name != queryName && !strings.HasPrefix(name, queryName+"-") || name == queryFolder()
+	})
+	slices.SortFunc(names, func(a, b string) int { return cmp.Or(len(b)-len(a), strings.Compare(b, a)) })
+	return names, err
+}
+
 // forgetQueries deletes the copies of programs that cannot come back any more.
-func (n *Node) forgetQueries() error {
+func (n *Node) forgetQueries() {
 	if n.Format() < n.formats().Newest {
-		return nil
+		return
 	}
+	if err := n.deleteOtherQueries(); err != nil {
+		n.log.Warn("an old copy of query cannot be deleted", "err", err)
+	}
+}
+
+func (n *Node) deleteOtherQueries() error {
 	fs := n.store.FS()
-	names, err := fs.List(n.cfg.Data)
-	if err != nil {
-		return err
-	}
+	names, err := n.otherQueries()
 	for _, name := range names {
-		if name == queryName || strings.HasPrefix(name, queryName+"-") && name != queryFolder() {
-			if err := fs.RemoveAll(fs.PathJoin(n.cfg.Data, name)); err != nil {
-				return err
-			}
-		}
+		err = errors.Join(err, fs.RemoveAll(fs.PathJoin(n.cfg.Data, name)))
 	}
-	return nil
+	return err
 }

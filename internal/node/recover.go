@@ -322,6 +322,9 @@ func (r *recoveryRun) apply(ctx context.Context, s *recoveredShard, id string) e
 
 // forgetLost empties query if it shows what the shards have lost. It begins again from their state in any case, but that only adds.
 func (r *recoveryRun) forgetLost(renewal *shard.Renewal) error {
+	if err := r.n.deleteOtherQueries(); err != nil { // they may show it, too
+		return err
+	}
 	db := r.n.store.State(queryFolder())
 	p, err := query.Open(db)
 	if err != nil {

@@ -126,7 +126,7 @@ func (n *Node) caughtUp(ctx context.Context) error {
 				return nil
 			}
 			if err == nil {
-				err = n.query.WaitFor(ctx, s, query.Cursor(b.Head))
+				err = n.lists.WaitFor(ctx, s, query.Cursor(b.Head))
 			}
 			if err != nil {
 				return fmt.Errorf("query has not caught up with %s: %w", system.Name(s.Service, s.Shard), err)

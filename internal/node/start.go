@@ -8,7 +8,6 @@ import (
 
 	"ticketing"
 	"ticketing/actors/control"
-	"ticketing/actors/query"
 	"ticketing/actors/users"
 	"ticketing/gateway"
 )
@@ -144,10 +143,7 @@ func (n *Node) startServices(ctx, running context.Context) error {
 	if err := <-copied; err != nil {
 		return err
 	}
-	if err := n.forgetQueries(); err != nil {
-		n.log.Warn("an old copy of query cannot be deleted", "err", err)
-	}
-	if n.query, err = query.Open(n.store.State(queryFolder())); err != nil {
+	if err := n.openQuery(running); err != nil {
 		return err
 	}
 	if n.peers != nil {

@@ -48,19 +48,25 @@ func TestReleasedData(t *testing.T) {
 // logs, which forget; it is beside its items.
 var unlisted = map[string]string{"468e38d-alone": "/api/decisions?limit=100"}
 
-func stays(t *testing.T, file, but string) {
-	dir := t.TempDir()
+// unpack returns a directory that a released program left, and what that answered.
+func unpack(t *testing.T, file string) (dir string, r released.Record) {
+	t.Helper()
+	dir = t.TempDir()
 	if err := released.Unpack(file, dir); err != nil {
 		t.Fatal(err)
 	}
 	text, err := os.ReadFile(filepath.Join(dir, released.RecordFile))
-	var r released.Record
 	if err == nil {
 		err = json.Unmarshal(text, &r)
 	}
 	if err != nil {
 		t.Fatal(err)
 	}
+	return dir, r
+}
+
+func stays(t *testing.T, file, but string) {
+	dir, r := unpack(t, file)
 	r.Answers = slices.DeleteFunc(r.Answers, func(a released.Answer) bool { return a.Path == but })
 	base := open(t, dir, r.At)
 	operator := signedIn(t, base, &r)

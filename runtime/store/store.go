@@ -39,6 +39,7 @@ type Node struct {
 	fs      *countingFS
 	lock    io.Closer
 	log     *pebble.DB
+	cache   *pebble.Cache // of all databases, which hold it
 	states  map[string]*state
 	closed  atomic.Bool // Close was called
 	closing atomic.Bool // the databases are being closed: what fails in the background from now on is of no interest
@@ -108,11 +109,12 @@ func (n *Node) open() (err error) {
 	memtables := 2 * int64(n.opts.MemTable) * int64(1+len(n.opts.Services))
 	cache := pebble.NewCache(n.opts.Cache + memtables)
 	defer cache.Unref() // every database holds it
+	n.cache = cache
 	if n.log, err = n.openDB(logName, cache); err != nil {
 		return err
 	}
 	for _, name := range n.opts.Services {
-		if name == logName || name == spoolName {
+		if name == logName || name == spoolName || name == scratchName {
 			return fmt.Errorf("a service cannot be called %q", name)
 		}
 		db, err := n.openDB(name, cache)
@@ -120,6 +122,9 @@ func (n *Node) open() (err error) {
 			return err
 		}
 		n.states[name] = &state{db, flusher{flush: db.Flush}}
+	}
+	if err := n.removeScratch(); err != nil {
+		return err
 	}
 	n.room.watch(n.tellRoom)
 	return makeDir(n.fs, n.Spool())

@@ -1,0 +1,67 @@
+package query
+
+import (
+	"errors"
+	"testing"
+	"time"
+
+	"github.com/cockroachdb/pebble/v2"
+	"github.com/cockroachdb/pebble/v2/vfs"
+
+	"ticketing"
+)
+
+// ofWholeWords opens a DB of that format with a post and a comment, which a segment has under these words.
+func ofWholeWords(t *testing.T, c ticketing.Comment, terms ...string) *Projection {
+	t.Helper()
+	db := openDB(t, vfs.NewMem())
+	p := openOn(t, db)
+	push(t, p, fromPosts, &ticketing.PostCreated{Post: thePost("title", content(1, 1, ticketing.Approved, 1))})
+	push(t, p, fromComments, &ticketing.CommentCreated{Comment: c})
+	at, index, b := placeOf(c.CreatedAt, c.ID), newMemIndex(), db.NewBatch()
+	index.docs = []document{{at: at, post: postID, rev: 1}}
+	for _, term := range terms {
+		index.words[term] = &posting{docs: []uint32{0}}
+	}
+	_, err := index.write(b, 0)
+	for _, kind := range []byte{kindAnswered, kindActive, kindLog} {
+		err = errors.Join(err, b.DeleteRange([]byte{kind}, []byte{kind + 1}, nil))
+	}
+	err = errors.Join(err, p.Close(), b.Set(idKey(kindCounts, postID), at.append([]byte{1}), nil),
+		b.Set(metaKey("format"), []byte{wholeWordsFormat}, nil), b.Commit(pebble.NoSync))
+	if err != nil {
+		t.Fatal(err)
+	}
+	if p, err = OpenOlder(db); err != nil {
+		t.Fatal(err)
+	}
+	return p
+}
+
+// TestIndexOfWholeWords: an old index finds what it found, until that is taken down, and says what it cannot find.
+func TestIndexOfWholeWords(t *testing.T) {
+	c := theComment("Größere Cities", "", content(1, 1, ticketing.Approved, 1))
+	c.CreatedAt = began.Add(time.Second)
+	p := ofWholeWords(t, c, "größere", "cities")
+	shows := func(hits int, active time.Time) {
+		t.Helper()
+		for _, text := range []string{"Größere", "cities größere", "cit"} {
+			if page, err := p.Search(t.Context(), text, ticketing.Page{}); err != nil || len(page.Hits) != hits {
+				t.Errorf("%s: %d hits and not %d, %v", text, len(page.Hits), hits, err)
+			}
+		}
+		page, err := p.Feed(t.Context(), ticketing.Viewer{}, ticketing.Page{Active: true})
+		if err != nil || len(page.Posts) != 1 || !page.Posts[0].ActiveAt.Equal(active) {
+			t.Errorf("by activity: %+v, %v", page, err)
+		}
+	}
+	shows(1, c.CreatedAt)
+	push(t, p, fromComments, judged(1, 2, ticketing.Rejected))
+	shows(0, began)
+	for _, f := range []ticketing.SearchFilter{{Text: "cities", Status: ticketing.Held}, {Author: bob.ID}} {
+		_, err := p.Find(t.Context(), ticketing.Viewer{Moderates: true}, f, ticketing.Page{})
+		if ticketing.KindOf(err) != ticketing.Unavailable {
+			t.Errorf("%+v: %v", f, err)
+		}
+	}
+}

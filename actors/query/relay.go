@@ -1,0 +1,168 @@
+package query
+
+import (
+	"context"
+	"sync"
+	"time"
+
+	"ticketing"
+)
+
+var _ ticketing.QueryService = (*Relay)(nil)
+
+// A Relay answers from one projection, and after [Relay.HandOver] from another.
+type Relay struct {
+	mu sync.RWMutex // held by whoever reads p's DB
+	p  *Projection
+}
+
+// NewRelay begins with a projection.
+func NewRelay(p *Projection) *Relay { return &Relay{p: p} }
+
+// HandOver lets next answer, and closes the projection that did: nobody reads its DB any more. Waits go on with next;
+// watches end, and their clients come back. No events may be applied to the old one meanwhile.
+func (r *Relay) HandOver(next *Projection) error {
+	r.mu.Lock()
+	old := r.p
+	next.version.Add(old.FeedVersion() + 1) // no version comes twice
+	r.p = next
+	r.mu.Unlock()
+	return old.Close()
+}
+
+func (r *Relay) current() *Projection {
+	defer r.mu.RUnlock()
+	return r.hold()
+}
+
+// hold returns the projection that answers, with mu held for reading.
+func (r *Relay) hold() *Projection {
+	r.mu.RLock()
+	return r.p
+}
+
+// wait waits with the projection that answers, and with the next one if it is handed over meanwhile.
+func (r *Relay) wait(with func(*Projection) error) error {
+	for {
+		p := r.current()
+		if err := with(p); err == nil || p == r.current() {
+			return err
+		}
+	}
+}
+
+// WaitFor is [Projection.WaitFor].
+func (r *Relay) WaitFor(ctx context.Context, s Source, at Cursor) error {
+	return r.wait(func(p *Projection) error { return p.WaitFor(ctx, s, at) })
+}
+
+// Feed implements ticketing.QueryService.
+func (r *Relay) Feed(ctx context.Context, v ticketing.Viewer, p ticketing.Page) (ticketing.FeedPage, error) {
+	defer r.mu.RUnlock()
+	return r.hold().Feed(ctx, v, p)
+}
+
+// FeedVersion implements ticketing.QueryService.
+func (r *Relay) FeedVersion() uint64 {
+	defer r.mu.RUnlock()
+	return r.hold().FeedVersion()
+}
+
+// Thread implements ticketing.QueryService.
+func (r *Relay) Thread(ctx context.Context, v ticketing.Viewer, post ticketing.ID,
+	p ticketing.Page) (ticketing.ThreadPage, error) {
+	defer r.mu.RUnlock()
+	return r.hold().Thread(ctx, v, post, p)
+}
+
+// Search implements ticketing.QueryService.
+func (r *Relay) Search(ctx context.Context, text string, p ticketing.Page) (ticketing.SearchPage, error) {
+	defer r.mu.RUnlock()
+	return r.hold().Search(ctx, text, p)
+}
+
+// Find implements ticketing.QueryService.
+func (r *Relay) Find(ctx context.Context, v ticketing.Viewer, f ticketing.SearchFilter,
+	p ticketing.Page) (ticketing.SearchPage, error) {
+	defer r.mu.RUnlock()
+	return r.hold().Find(ctx, v, f, p)
+}
+
+// Tickets implements ticketing.QueryService.
+func (r *Relay) Tickets(ctx context.Context, f ticketing.TicketFilter, p ticketing.Page) (ticketing.TicketPage, error) {
+	defer r.mu.RUnlock()
+	return r.hold().Tickets(ctx, f, p)
+}
+
+// User implements ticketing.QueryService.
+func (r *Relay) User(ctx context.Context, id ticketing.ID) (ticketing.User, error) {
+	defer r.mu.RUnlock()
+	return r.hold().User(ctx, id)
+}
+
+// People implements ticketing.QueryService.
+func (r *Relay) People(ctx context.Context, f ticketing.PeopleFilter, p ticketing.Page) (ticketing.PeoplePage, error) {
+	defer r.mu.RUnlock()
+	return r.hold().People(ctx, f, p)
+}
+
+// Totals implements ticketing.QueryService.
+func (r *Relay) Totals(ctx context.Context) (ticketing.Totals, error) {
+	defer r.mu.RUnlock()
+	return r.hold().Totals(ctx)
+}
+
+// Statistics implements ticketing.QueryService.
+func (r *Relay) Statistics(ctx context.Context, since time.Time) (ticketing.Statistics, error) {
+	defer r.mu.RUnlock()
+	return r.hold().Statistics(ctx, since)
+}
+
+// Wait implements ticketing.QueryService.
+func (r *Relay) Wait(ctx context.Context, at ticketing.Position) error {
+	return r.wait(func(p *Projection) error { return p.Wait(ctx, at) })
+}
+
+// WaitShown implements ticketing.QueryService.
+func (r *Relay) WaitShown(ctx context.Context, at string) error {
+	return r.wait(func(p *Projection) error { return p.WaitShown(ctx, at) })
+}
+
+// OwnPosts implements ticketing.QueryService.
+func (r *Relay) OwnPosts(ctx context.Context, author ticketing.ID, only ticketing.Status,
+	p ticketing.Page) (ticketing.FeedPage, error) {
+	defer r.mu.RUnlock()
+	return r.hold().OwnPosts(ctx, author, only, p)
+}
+
+// OwnComments implements ticketing.QueryService.
+func (r *Relay) OwnComments(ctx context.Context, author ticketing.ID, only ticketing.Status,
+	p ticketing.Page) (ticketing.CommentPage, error) {
+	defer r.mu.RUnlock()
+	return r.hold().OwnComments(ctx, author, only, p)
+}
+
+// Notices implements ticketing.QueryService.
+func (r *Relay) Notices(ctx context.Context, user ticketing.ID, since time.Time,
+	p ticketing.Page) (ticketing.NoticePage, error) {
+	defer r.mu.RUnlock()
+	return r.hold().Notices(ctx, user, since, p)
+}
+
+// Unread implements ticketing.QueryService.
+func (r *Relay) Unread(ctx context.Context, user ticketing.ID, since time.Time) (int, error) {
+	defer r.mu.RUnlock()
+	return r.hold().Unread(ctx, user, since)
+}
+
+// AuthorItems implements ticketing.QueryService.
+func (r *Relay) AuthorItems(ctx context.Context, author ticketing.ID) (ticketing.AuthorItems, error) {
+	defer r.mu.RUnlock()
+	return r.hold().AuthorItems(ctx, author)
+}
+
+// Watch implements ticketing.QueryService.
+func (r *Relay) Watch(in ticketing.Interest, after string) (ticketing.Watch, error) {
+	defer r.mu.RUnlock()
+	return r.hold().Watch(in, after)
+}

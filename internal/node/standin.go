@@ -1,0 +1,119 @@
+package node
+
+import (
+	"context"
+	"errors"
+	"slices"
+	"sync"
+	"time"
+
+	"ticketing"
+	"ticketing/actors/query"
+	"ticketing/runtime/shard"
+	"ticketing/runtime/store"
+)
+
+// lists is what feeds, threads and searches are read from.
+type lists interface {
+	ticketing.QueryService
+	WaitFor(context.Context, query.Source, query.Cursor) error
+}
+
+// A standIn is the copy of query that an older program has left. It answers while this program builds its own.
+type standIn struct {
+	projection
+	scratch *store.Scratch
+	giveUp  context.CancelFunc
+}
+
+// Load implements shard.Projection. A copy whose events are gone would have to be built anew itself.
+func (s *standIn) Load(string, int, []ticketing.Event) error {
+	s.giveUp()
+	return context.Canceled
+}
+
+// Loaded implements shard.Projection.
+func (s *standIn) Loaded(producer string, index int, _ shard.Cursor) error {
+	return s.Load(producer, index, nil)
+}
+
+// openQuery opens the node's copy of query, and a stand-in if that is not complete and there is one.
+func (n *Node) openQuery(running context.Context) (err error) {
+	if n.query, err = query.Open(n.store.State(queryFolder())); err != nil {
+		return err
+	}
+	n.lists = n.query
+	old, err := n.openStandIn()
+	if err != nil {
+		n.log.Warn("the old copy of query cannot answer while the new one is built", "error", err)
+	}
+	if old == nil {
+		n.forgetQueries()
+		return nil
+	}
+	relay := query.NewRelay(old.Projection)
+	n.lists = relay
+	n.log.Info("query is built anew; the old copy answers meanwhile")
+	n.running.Go(func() {
+		began := time.Now()
+		built := n.standIn(running, old)
+		if err := errors.Join(relay.HandOver(n.query), old.scratch.Close()); err != nil {
+			n.log.Warn("an old copy of query cannot be deleted", "err", err)
+		}
+		if built && n.store.FlushState(queryFolder()) == nil { // else the next start needs the old one again
+			n.log.Info("the new copy of query answers", "took", time.Since(began))
+			n.forgetQueries()
+		}
+	})
+	return nil
+}
+
+// openStandIn returns nil if none is needed, or there is none.
+func (n *Node) openStandIn() (*standIn, error) {
+	others, err := n.otherQueries()
+	if err != nil || len(others) == 0 || n.complete(n.query) {
+		return nil, err
+	}
+	scratch, err := n.store.Scratch(others[0])
+	if err != nil {
+		return nil, err
+	}
+	p, err := query.OpenOlder(scratch.DB)
+	if err != nil {
+		return nil, errors.Join(err, scratch.Close())
+	}
+	return &standIn{projection: projection{Projection: p}, scratch: scratch}, nil
+}
+
+// complete reports whether a projection has begun with all that it follows.
+func (n *Node) complete(p *query.Projection) bool {
+	return !slices.ContainsFunc(n.sources(), func(s query.Source) bool {
+		_, begun := p.Cursor(s)
+		return !begun
+	})
+}
+
+// standIn keeps the old copy up to date until the new one shows all that it shows, and reports whether it came to that.
+func (n *Node) standIn(running context.Context, old *standIn) (built bool) {
+	following, stop := context.WithCancel(running)
+	old.giveUp = stop
+	var followers sync.WaitGroup
+	for _, s := range n.sources() {
+		followers.Go(func() { shard.Follow(following, old, queryName, feeds{n}, s.Service, s.Shard, n.log) })
+	}
+	// The second time for what was written during the first: the old copy stands still only for a moment.
+	built = n.drawsLevel(following, old) && n.drawsLevel(following, old)
+	stop()
+	followers.Wait()
+	return built && n.drawsLevel(running, old)
+}
+
+// drawsLevel waits until the new copy has been where the old one is, and reports whether that was before ctx ended.
+func (n *Node) drawsLevel(ctx context.Context, old *standIn) bool {
+	for _, s := range n.sources() {
+		if at, _ := old.Projection.Cursor(s); n.query.WaitFor(ctx, s, at) != nil {
+			return false
+		}
+	}
+	return true
+}
