@@ -101,6 +101,7 @@ var foreign = map[string][]string{
 	"github.com/mtibben/confusables":        {"internal/words", "gateway/account"},
 	"github.com/hashicorp/raft":             {"runtime/replica"},
 	"github.com/valyala/fasthttp":           {"gateway", "internal/bench"},
+	"github.com/mholt/acmez":                {"gateway/certificate"},
 	"github.com/golang-jwt/jwt":             {"gateway"},
 	"github.com/wneessen/go-mail":           {"internal/mail"},
 	"github.com/emersion/go-smtp":           {"internal/mail"},
