@@ -163,7 +163,7 @@ func (a *app) runServer(ctx context.Context, cfg config.Config) error {
 			fmt.Fprintf(a.err, "there is no operator yet; make one at %s\n", link)
 		}
 	}()
-	go n.Warm(ctx)
+	go n.Renew(ctx)
 	defer onHangup(n.Reload)()
 	select {
 	case <-ctx.Done():

@@ -3,14 +3,17 @@ package certificate
 import (
 	"context"
 	"crypto/tls"
+	"crypto/x509"
 	"errors"
+	"fmt"
 	"log/slog"
 	"net/http"
+	"slices"
 	"sync"
 	"time"
 
-	"golang.org/x/crypto/acme"
-	"golang.org/x/crypto/acme/autocert"
+	"github.com/mholt/acmez/v3"
+	"golang.org/x/net/idna"
 )
 
 // Order says what to ask a certificate authority for.
@@ -29,52 +32,55 @@ type Account struct {
 	Key []byte // for HMAC
 }
 
-func (a Account) binding() *acme.ExternalAccountBinding {
-	if a.ID == "" {
-		return nil
-	}
-	return &acme.ExternalAccountBinding{KID: a.ID, Key: a.Key}
-}
-
 // Authority gets its certificates by ACME and renews them: by the challenge tls-alpn-01 on the listener itself, or by http-01 where
 // [Authority.Challenges] is served on port 80.
 type Authority struct {
-	hosts   []string
-	manager *autocert.Manager
-	orders  *orders
-	log     *slog.Logger
-	served  sync.Map // *x509.Certificate by host
+	hosts  []string
+	leases map[subject]*lease
+	issuer *issuer
+	log    *slog.Logger
+	now    func() time.Time
 }
 
 var _ Source = (*Authority)(nil)
 
-// ACME prepares to get certificates. Nothing is asked for before a handshake, or [Authority.Warm], needs it.
+// ACME reads the certificates that there are. Nothing is asked for before a handshake, or [Authority.Warm], needs it.
 func ACME(o Order, log *slog.Logger) (*Authority, error) {
-	a := &Authority{log: log}
-	for _, h := range o.Hosts {
-		a.hosts = append(a.hosts, normal(h))
-	}
-	if len(a.hosts) == 0 {
+	if len(o.Hosts) == 0 {
 		return nil, errors.New("certificate: no host to ask for")
 	}
-	if o.HTTP == nil {
-		o.HTTP = &http.Client{Timeout: 30 * time.Second}
+	a := &Authority{leases: map[subject]*lease{}, issuer: newIssuer(o), log: log, now: time.Now}
+	for _, name := range o.Hosts {
+		host, err := idna.Lookup.ToASCII(normal(name))
+		if err != nil {
+			return nil, fmt.Errorf("certificate: %q is no host name: %w", name, err)
+		}
+		a.hosts = append(a.hosts, host)
+		for _, s := range []subject{{host: host}, {host: host, rsa: true}} {
+			a.leases[s] = &lease{subject: s}
+			a.leases[s].current.Store(a.issuer.stored(s))
+		}
 	}
-	a.orders = &orders{Cache: autocert.DirCache(o.Dir), hosts: a.hosts, now: time.Now, made: map[string]order{}}
-	a.manager = &autocert.Manager{Prompt: autocert.AcceptTOS, Cache: a.orders,
-		HostPolicy: autocert.HostWhitelist(a.hosts...),
-		Email:      o.Email, ExternalAccountBinding: o.Account.binding(),
-		Client: &acme.Client{DirectoryURL: o.Directory, HTTPClient: o.HTTP, UserAgent: "ticketing"}}
 	return a, nil
 }
 
-// Get implements [Source].
+// Get implements [Source]. A handshake waits for an order only if there is no certificate that is good.
 func (a *Authority) Get(h *tls.ClientHelloInfo) (*tls.Certificate, error) {
-	c, err := a.manager.GetCertificate(h)
-	if err == nil {
-		a.remember(h.ServerName, h.SupportedProtos, c.Leaf)
+	host := normal(h.ServerName)
+	if slices.Equal(h.SupportedProtos, []string{acmez.ACMETLS1Protocol}) {
+		return a.issuer.challenges.certificate(host)
 	}
-	return c, err
+	l := a.leases[subject{host, onlyRSA(h)}]
+	if l == nil {
+		return nil, fmt.Errorf("certificate: %q is not among acme.hosts", host)
+	}
+	if c := l.current.Load(); c == nil || a.now().After(c.Leaf.NotAfter) {
+		a.tend(context.Background(), l) // for all who come, whether this one stays or not
+	}
+	if c := l.current.Load(); c != nil { // of one that has expired, browsers say so
+		return c, nil
+	}
+	return nil, fmt.Errorf("certificate: there is none for %s yet", host)
 }
 
 // Names implements [Source].
@@ -83,35 +89,48 @@ func (a *Authority) Names() []string { return a.hosts }
 // Trusted implements [Source].
 func (a *Authority) Trusted() bool { return true }
 
-// Reload implements [Source]: what the authority has refused is asked for again. Renewal needs no hint.
+// Serving implements [Source].
+func (a *Authority) Serving() (all []*x509.Certificate) {
+	for _, host := range a.hosts {
+		if c := a.leases[subject{host: host}].current.Load(); c != nil {
+			all = append(all, c.Leaf)
+		}
+	}
+	return all
+}
+
+// Reload implements [Source]: the authority is asked again without a pause, for what it has refused and for its advice.
 func (a *Authority) Reload() error {
-	a.orders.again()
+	for _, l := range a.leases {
+		l.hurry.Store(true)
+	}
 	return nil
 }
 
-// Challenges answers the authority's requests for http-01 and passes all others on. From the first call on, http-01 is tried when
-// tls-alpn-01 fails.
+// Challenges answers the authority's requests for http-01 and passes all others on. From the first call on, orders may
+// use either challenge, and try the other one if it fails.
 func (a *Authority) Challenges(others http.Handler) http.Handler {
-	return a.manager.HTTPHandler(others)
+	return a.issuer.challenges.handler(others)
 }
 
-// Warm gets the certificates that are not there yet, so that no visitor waits for them. It returns when all are there or failed, or ctx
-// ends; failures are logged, and tried again by the next handshake.
+// Warm gets the certificates that are missing or due, so that no visitor waits for them; failures are logged.
 func (a *Authority) Warm(ctx context.Context) {
 	var all sync.WaitGroup
-	for _, h := range a.hosts {
-		all.Go(func() {
-			hello := &tls.ClientHelloInfo{ServerName: h, CipherSuites: []uint16{tls.TLS_AES_128_GCM_SHA256, tls.TLS_ECDHE_ECDSA_WITH_AES_128_GCM_SHA256},
-				SignatureSchemes: []tls.SignatureScheme{tls.ECDSAWithP256AndSHA256}, SupportedCurves: []tls.CurveID{tls.CurveP256}}
-			if _, err := a.Get(hello); err != nil {
-				a.log.Error("no certificate yet", "host", h, "error", err)
-			}
-		})
+	for _, l := range a.leases {
+		if !l.rsa || l.current.Load() != nil {
+			all.Go(func() { a.tend(ctx, l) })
+		}
 	}
-	done := make(chan struct{})
-	go func() { all.Wait(); close(done) }()
-	select {
-	case <-done:
-	case <-ctx.Done():
+	all.Wait()
+}
+
+// Renew calls [Authority.Warm] now and every few seconds, until ctx ends.
+func (a *Authority) Renew(ctx context.Context) {
+	for tick := time.Tick(10 * time.Second); ctx.Err() == nil; {
+		a.Warm(ctx)
+		select {
+		case <-tick:
+		case <-ctx.Done():
+		}
 	}
 }

@@ -11,7 +11,7 @@ import (
 	"slices"
 	"strings"
 
-	"golang.org/x/crypto/acme"
+	"github.com/mholt/acmez/v3"
 )
 
 // A Source is where handshakes find their certificate. Its methods are called from many goroutines.
@@ -22,7 +22,7 @@ type Source interface {
 	Names() []string
 	// Trusted says that browsers can be told to insist on HTTPS: a certificate that nobody but us signed would lock them out.
 	Trusted() bool
-	// Serving returns the certificates in use, as far as somebody has asked for them.
+	// Serving returns the certificates in use.
 	Serving() []*x509.Certificate
 	// Reload looks for a new certificate now. After an error the old one stays.
 	Reload() error
@@ -31,7 +31,8 @@ type Source interface {
 // Config returns the settings of a listener: HTTP/1.1 only, and TLS 1.2 or what is asked for. Go chooses the cipher suites, all of them
 // with forward secrecy.
 func Config(s Source, version uint16) *tls.Config {
-	return &tls.Config{MinVersion: max(version, tls.VersionTLS12), NextProtos: []string{"http/1.1", acme.ALPNProto}, GetCertificate: s.Get}
+	return &tls.Config{MinVersion: max(version, tls.VersionTLS12), NextProtos: []string{"http/1.1", acmez.ACMETLS1Protocol},
+		GetCertificate: s.Get}
 }
 
 // Fingerprint is the SHA-256 of a certificate, as browsers show it.

@@ -126,10 +126,10 @@ func (n *Node) ownNames() []string {
 	return names
 }
 
-// Warm gets what the listener needs from elsewhere, once it is served: certificates by ACME. It returns when done, or when ctx ends.
-func (n *Node) Warm(ctx context.Context) {
+// Renew gets certificates by ACME and renews them, until ctx ends. The listeners must be served.
+func (n *Node) Renew(ctx context.Context) {
 	if a, ok := n.certificate.(*certificate.Authority); ok {
-		a.Warm(ctx)
+		a.Renew(ctx)
 	}
 }
 

@@ -1,0 +1,139 @@
+package certificate
+
+import (
+	"cmp"
+	"context"
+	"crypto"
+	"crypto/tls"
+	"crypto/x509"
+	"encoding/base64"
+	"encoding/pem"
+	"errors"
+	"fmt"
+	"net/http"
+	"sync"
+	"time"
+
+	"github.com/mholt/acmez/v3"
+	"github.com/mholt/acmez/v3/acme"
+	"golang.org/x/crypto/acme/autocert"
+)
+
+// accountFile holds the key of the account.
+const accountFile = "acme_account+key"
+
+// An issuer speaks to the authority, and stores what it gets as autocert does: a key, and its certificates behind it.
+type issuer struct {
+	client     *acme.Client
+	files      autocert.DirCache
+	email      string
+	known      Account
+	challenges challenges
+
+	mu sync.Mutex // one order at a time
+}
+
+func newIssuer(o Order) *issuer {
+	return &issuer{files: autocert.DirCache(o.Dir), email: o.Email, known: o.Account, client: &acme.Client{
+		Directory:  cmp.Or(o.Directory, autocert.DefaultACMEDirectory),
+		HTTPClient: cmp.Or(o.HTTP, &http.Client{Timeout: 30 * time.Second}),
+		UserAgent:  "ticketing",
+	}}
+}
+
+// order gets a certificate for a new key; replaces may be nil.
+func (i *issuer) order(ctx context.Context, s subject, replaces *x509.Certificate) (*tls.Certificate, error) {
+	i.mu.Lock()
+	defer i.mu.Unlock()
+	account, err := i.account(ctx)
+	if err != nil {
+		return nil, fmt.Errorf("the account: %w", err)
+	}
+	key, err := s.newKey()
+	if err != nil {
+		return nil, err
+	}
+	request, err := acmez.NewCSR(key, []string{s.host})
+	if err != nil {
+		return nil, err
+	}
+	client := acmez.Client{Client: i.client, ChallengeSolvers: i.challenges.solvers()}
+	chains, err := client.ObtainCertificate(ctx, acmez.OrderParameters{Account: account, Replaces: replaces,
+		Identifiers: []acme.Identifier{{Type: "dns", Value: s.host}}, CSR: acmez.StaticCSR(request)})
+	if err != nil || len(chains) == 0 {
+		return nil, cmp.Or(err, errors.New("the order ends without a certificate"))
+	}
+	text, err := asPEM(&tls.Certificate{PrivateKey: key})
+	if err != nil {
+		return nil, err
+	}
+	return s.read(append(text, chains[0].ChainPEM...))
+}
+
+// account finds the account of the stored key, or makes it.
+func (i *issuer) account(ctx context.Context) (a acme.Account, err error) {
+	if a.PrivateKey, err = i.accountKey(ctx); err != nil {
+		return a, err
+	}
+	if found, err := i.client.GetAccount(ctx, a); err == nil { // some authorities take a binding only once
+		return found, nil
+	}
+	a.TermsOfServiceAgreed = true
+	if i.email != "" {
+		a.Contact = []string{"mailto:" + i.email}
+	}
+	if i.known.ID != "" {
+		binding := acme.EAB{KeyID: i.known.ID, MACKey: base64.RawURLEncoding.EncodeToString(i.known.Key)}
+		if err := a.SetExternalAccountBinding(ctx, i.client, binding); err != nil {
+			return a, err
+		}
+	}
+	return i.client.NewAccount(ctx, a)
+}
+
+func (i *issuer) accountKey(ctx context.Context) (crypto.Signer, error) {
+	text, err := i.files.Get(ctx, accountFile)
+	if errors.Is(err, autocert.ErrCacheMiss) {
+		key, err := subject{}.newKey()
+		if err != nil {
+			return nil, err
+		}
+		return key, i.store(ctx, accountFile, &tls.Certificate{PrivateKey: key})
+	}
+	if err != nil {
+		return nil, err
+	}
+	if block, _ := pem.Decode(text); block != nil {
+		key, _ := x509.ParsePKCS8PrivateKey(block.Bytes)
+		if signer, ok := key.(crypto.Signer); ok {
+			return signer, nil
+		}
+		return x509.ParseECPrivateKey(block.Bytes)
+	}
+	return nil, fmt.Errorf("%s in %s holds no key; delete it to get a new account", accountFile, i.files)
+}
+
+// stored returns nil if there is no certificate that can be read: then one is ordered.
+func (i *issuer) stored(s subject) *tls.Certificate {
+	text, _ := i.files.Get(context.Background(), s.file())
+	c, _ := s.read(text)
+	return c
+}
+
+func (i *issuer) store(ctx context.Context, file string, c *tls.Certificate) error {
+	text, err := asPEM(c)
+	if err != nil {
+		return err
+	}
+	return i.files.Put(ctx, file, text)
+}
+
+// asPEM writes a key, and its certificates if it has any.
+func asPEM(c *tls.Certificate) ([]byte, error) {
+	key, err := x509.MarshalPKCS8PrivateKey(c.PrivateKey)
+	text := pem.EncodeToMemory(&pem.Block{Type: "PRIVATE KEY", Bytes: key})
+	for _, der := range c.Certificate {
+		text = append(text, pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: der})...)
+	}
+	return text, err
+}
