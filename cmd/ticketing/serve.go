@@ -133,7 +133,9 @@ func (a *app) runServer(ctx context.Context, cfg config.Config) error {
 		}
 		defer plain.Close()
 	}
-	n, err := node.Open(ctx, cfg, a.nodeOptions(cfg))
+	opts := a.nodeOptions(cfg)
+	opts.Listener = ln
+	n, err := node.Open(ctx, cfg, opts)
 	if err != nil {
 		if ctx.Err() != nil {
 			return errors.New("stopped while starting")

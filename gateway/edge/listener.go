@@ -30,9 +30,12 @@ func (l *listener) Accept() (net.Conn, error) {
 				l.refuse(nc)
 				continue
 			}
+			if within(nc) != nil { // from a porch
+				return nc, nil
+			}
 			c := &conn{Conn: nc}
 			if l.tls != nil {
-				return &secureConn{tls.Server(c, l.tls), c}, nil
+				return &secureConn{Conn: tls.Server(c, l.tls), plain: c}, nil
 			}
 			return c, nil
 		}
@@ -57,13 +60,43 @@ func (l *listener) refuse(nc net.Conn) {
 // conn is a connection that knows whether it ever carried a request.
 type conn struct {
 	net.Conn
-	used atomic.Bool
+	used  atomic.Bool
+	again rewound
 }
+
+// Read implements net.Conn.
+func (c *conn) Read(b []byte) (int, error) { return c.again.read(c.Conn, b) }
 
 // secureConn is a conn under TLS. The handshake waits for the worker: Accept must not be held up by silent clients.
 type secureConn struct {
 	*tls.Conn
 	plain *conn
+	again rewound
+}
+
+// Read implements net.Conn.
+func (c *secureConn) Read(b []byte) (int, error) { return c.again.read(c.Conn, b) }
+
+// rewound is what was read from a connection, and is read once more.
+type rewound []byte
+
+func (r *rewound) read(rest net.Conn, b []byte) (int, error) {
+	if len(*r) == 0 {
+		return rest.Read(b)
+	}
+	n := copy(b, *r)
+	*r = (*r)[n:]
+	return n, nil
+}
+
+// unread gives a connection of the listener back what was read from it.
+func unread(nc net.Conn, seen []byte) {
+	switch nc := nc.(type) {
+	case *conn:
+		nc.again = seen
+	case *secureConn:
+		nc.again = seen
+	}
 }
 
 // connSet holds the connections that never carried a request: fasthttp's shutdown would wait five seconds for them.

@@ -49,6 +49,7 @@ func (g *Edge) newServer() *fasthttp.Server {
 // Handle is the outermost layer of every request that could be read.
 func (g *Edge) Handle(ctx *fasthttp.RequestCtx) {
 	g.prepare(ctx)
+	defer unchunk(ctx) // last, when the header is complete
 	defer func() {
 		if r := recover(); r != nil {
 			g.Log.Error("panic in a handler", "request", RequestID(ctx), "panic", fmt.Sprint(r), "stack", string(debug.Stack()))
@@ -97,18 +98,23 @@ func (g *Edge) refusal() []byte {
 
 // prepare sets what every reply carries: the request's id and the headers that protect a browser.
 func (g *Edge) prepare(ctx *fasthttp.RequestCtx) {
+	stamp(ctx, g.Now)
+	if g.hsts != nil {
+		ctx.Response.Header.SetCanonical(hdrHSTS, g.hsts)
+	}
+}
+
+// stamp sets those of them that need no settings.
+func stamp(ctx *fasthttp.RequestCtx, now func() time.Time) {
 	h := &ctx.Response.Header
 	if id := ctx.Request.Header.PeekBytes(hdrRequestID); validRequestID(id) {
 		h.SetCanonical(hdrRequestID, id)
 	} else {
 		var buf [ticketing.IDLen]byte
-		h.SetCanonical(hdrRequestID, ticketing.NewID(0, g.Now(), Entropy()).Append(buf[:0]))
+		h.SetCanonical(hdrRequestID, ticketing.NewID(0, now(), Entropy()).Append(buf[:0]))
 	}
 	for i := range protection {
 		h.SetCanonical(protection[i].Name, protection[i].value)
-	}
-	if g.hsts != nil {
-		h.SetCanonical(hdrHSTS, g.hsts)
 	}
 }
 

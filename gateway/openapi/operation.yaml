@@ -108,6 +108,7 @@ paths:
         no while it is drained or shuts down, though it still answers, and while its disk does not (`diskHangs`). While `catchingUp` is true, feeds, threads and search lack something that
         other nodes show. `leaderless` are the shards that nobody leads as far as this node
         knows. They alone do not make it say no: no other node could do more about them, and reading goes on, see **Stale reads**.
+        A node that is still `starting` says nothing but that.
       security: []
       responses:
         '200':

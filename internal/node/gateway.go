@@ -14,6 +14,7 @@ import (
 
 	"ticketing/gateway"
 	"ticketing/gateway/certificate"
+	"ticketing/gateway/edge"
 )
 
 // gatewayConfig is the part of the config that the gateway needs.
@@ -50,6 +51,21 @@ func (n *Node) gatewayConfig() (gateway.Config, error) {
 		return c, fmt.Errorf("hosts: the certificate %s names no single host; say which ones are answered", n.cfg.TLSCert)
 	}
 	return c, nil
+}
+
+// startPatience is how long a request waits for a node that starts. Most starts take less, and then nobody sees an error.
+const startPatience = 10 * time.Second
+
+// openPorch answers on the node's listener until the gateway does.
+func (n *Node) openPorch() {
+	if n.opts.Listener == nil {
+		return
+	}
+	var secure *tls.Config
+	if !n.cfg.Dev {
+		secure = n.TLS()
+	}
+	n.porch = edge.NewPorch(n.opts.Listener, secure, startPatience)
 }
 
 // TLS is for listeners with the certificate for browsers; there is none with --dev.

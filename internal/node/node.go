@@ -29,6 +29,7 @@ import (
 	"ticketing/config"
 	"ticketing/gateway"
 	"ticketing/gateway/certificate"
+	"ticketing/gateway/edge"
 	"ticketing/internal/trace"
 	"ticketing/internal/webhook"
 	"ticketing/plugins/compile"
@@ -58,6 +59,8 @@ type Options struct {
 	// Compile is the command that compiles a module in a process of its own, see package compile; without it, or on another
 	// file system than the operating system's, modules are compiled in this process.
 	Compile []string
+	// Listener is what Serve will be called with. If it is given, health checks are answered while the node starts.
+	Listener net.Listener
 
 	compiler *compile.Compiler    // of tests, whose nodes share one
 	limits   ticketing.RuleLimits // of tests: what rules get for which nobody sets any; default: the host's
@@ -112,6 +115,7 @@ type Node struct {
 	query       *query.Projection
 	lists       lists // what answers: query, or an older copy while that is built
 	gateway     *gateway.Gateway
+	porch       *edge.Porch        // nil without Options.Listener
 	certificate certificate.Source // nil with Dev
 	keys        *keys
 	programs    *programs
@@ -171,6 +175,10 @@ func Open(ctx context.Context, cfg config.Config, opts Options) (n *Node, err er
 	if err := n.sweepCopies(); err != nil { // now, because what follows may wait for a majority
 		return n, err
 	}
+	if err := n.openCertificate(); err != nil {
+		return n, err
+	}
+	n.openPorch()
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
 	soon := ctx
@@ -190,9 +198,6 @@ func Open(ctx context.Context, cfg config.Config, opts Options) (n *Node, err er
 	}
 	n.revoked = newRevocations(n.cfg.Shards)
 	if err := n.openTrace(soon); err != nil {
-		return n, err
-	}
-	if err := n.openCertificate(); err != nil {
 		return n, err
 	}
 	n.running.Go(func() { n.watchCertificates(n.life) })
@@ -281,7 +286,12 @@ func (n *Node) storeOptions(cfg config.Config) store.Options {
 }
 
 // Serve answers HTTP on the listener until Close.
-func (n *Node) Serve(ln net.Listener) error { return n.gateway.Serve(ln) }
+func (n *Node) Serve(ln net.Listener) error {
+	if ln == n.opts.Listener {
+		ln = n.porch
+	}
+	return n.gateway.Serve(ln)
+}
 
 // Close stops the node, in the reverse order of Open: requests in flight end first, then other nodes take over what this one leads, and what
 // is applied is flushed last. It may be called more than once.

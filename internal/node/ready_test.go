@@ -5,6 +5,8 @@ import (
 	"context"
 	"errors"
 	"log/slog"
+	"net"
+	"net/http"
 	"testing"
 	"time"
 
@@ -67,11 +69,18 @@ func (p rebuildLog) Write(line []byte) (int, error) {
 }
 
 // TestRebuildAlone: a node without others waits for query until it is stopped, and says how far it is.
+// Meanwhile it is alive, and not ready.
 func TestRebuildAlone(t *testing.T) {
 	fs, said := vfs.NewMem(), make(rebuildLog)
 	spoil(t, openShards(t, fs, 1))
 	opts := quietOptions(t, fs)
 	opts.Log, opts.patience = slog.New(slog.NewTextHandler(said, nil)), time.Millisecond
+	ln, err := net.Listen("tcp", "127.0.0.1:0")
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer ln.Close()
+	opts.Listener = ln
 	ctx, stop := context.WithCancel(t.Context())
 	ended := make(chan error, 1)
 	go func() {
@@ -83,6 +92,12 @@ func TestRebuildAlone(t *testing.T) {
 		case <-said:
 		case err := <-ended:
 			t.Fatalf("it has given up: %v", err)
+		}
+	}
+	for path, want := range map[string]int{"/healthz": http.StatusOK, "/readyz": http.StatusServiceUnavailable} {
+		reply, err := (&http.Client{Timeout: time.Minute}).Get("http://" + ln.Addr().String() + path)
+		if err != nil || reply.Body.Close() != nil || reply.StatusCode != want {
+			t.Errorf("%s: %+v, %v", path, reply, err)
 		}
 	}
 	stop()
