@@ -45,11 +45,14 @@ func (s *System) route(ctx context.Context, service string, slot ticketing.Slot,
 	}
 	defer sh.waiting.Add(-1)
 	q := question{code: code, cmd: cmd, patience: firstAttempt}
-	deadline := time.NewTimer(remaining(ctx))
-	defer deadline.Stop()
+	if _, ok := ctx.Deadline(); !ok {
+		var cancel context.CancelFunc
+		ctx, cancel = context.WithTimeout(ctx, askTimeout)
+		defer cancel()
+	}
 	var news <-chan struct{} // of a leader, from the second attempt on
 	for backoff := firstBackoff; ; backoff = min(2*backoff, lastBackoff) {
-		reply, answered := s.attempt(ctx, sh, &q, deadline.C)
+		reply, answered := s.attempt(ctx, sh, &q)
 		if !answered {
 			return shard.Reply{}, shard.ErrUnknown
 		}
@@ -57,7 +60,7 @@ func (s *System) route(ctx context.Context, service string, slot ticketing.Slot,
 			return reply, reply.Err
 		}
 		q.tries++
-		if !pause(ctx, backoff/2+rand.N(backoff), news, deadline.C) {
+		if !pause(ctx, backoff/2+rand.N(backoff), news) {
 			return shard.Reply{}, shard.ErrUnknown
 		}
 		news = sh.leaderNews()
@@ -66,7 +69,7 @@ func (s *System) route(ctx context.Context, service string, slot ticketing.Slot,
 
 // pause waits before another attempt, and reports whether there is time for one. News of a leader cut it short, to a
 // quarter and not to nothing: nodes that take each other for the leader would be asked without end.
-func pause(ctx context.Context, d time.Duration, news <-chan struct{}, deadline <-chan time.Time) bool {
+func pause(ctx context.Context, d time.Duration, news <-chan struct{}) bool {
 	for _, part := range [...]struct {
 		d   time.Duration
 		cut <-chan struct{}
@@ -75,8 +78,6 @@ func pause(ctx context.Context, d time.Duration, news <-chan struct{}, deadline 
 		select {
 		case <-t.C:
 		case <-part.cut:
-		case <-deadline:
-			return false
 		case <-ctx.Done():
 			return false
 		}
@@ -105,8 +106,7 @@ func (q *question) avoids(node string) bool {
 func (q *question) noAnswer(node string) { q.silent, q.since = node, time.Now() }
 
 // attempt asks once, whoever is most likely to lead. answered is false when the caller's time is over.
-func (s *System) attempt(ctx context.Context, sh *Shard, q *question, deadline <-chan time.Time) (reply shard.Reply,
-	answered bool) {
+func (s *System) attempt(ctx context.Context, sh *Shard, q *question) (reply shard.Reply, answered bool) {
 	l, node := sh.local.Load(), s.target(sh, q)
 	if l == nil && node == "" {
 		return shard.Reply{Retry: true, Err: shard.ErrUnknown}, true
@@ -118,12 +118,11 @@ func (s *System) attempt(ctx context.Context, sh *Shard, q *question, deadline <
 		case reply = <-r.Reply:
 			sh.heard(s.name(), reply)
 			return reply, true
-		case <-deadline:
 		case <-ctx.Done():
 		}
 		return reply, false
 	}
-	return s.attemptAt(ctx, sh, node, q, deadline)
+	return s.attemptAt(ctx, sh, node, q)
 }
 
 // target chooses whom to ask: empty stands for this node's replica.
@@ -168,8 +167,7 @@ func (sh *Shard) heard(from string, reply shard.Reply) {
 
 // attemptAt asks another node. A node that does not answer for a while may have stopped: the outcome is unknown,
 // and somebody else is asked.
-func (s *System) attemptAt(ctx context.Context, sh *Shard, node string, q *question,
-	deadline <-chan time.Time) (reply shard.Reply, answered bool) {
+func (s *System) attemptAt(ctx context.Context, sh *Shard, node string, q *question) (reply shard.Reply, answered bool) {
 	if q.encoded == nil {
 		q.encoded = wire.Marshal(q.cmd)
 	}
@@ -196,8 +194,6 @@ func (s *System) attemptAt(ctx context.Context, sh *Shard, node string, q *quest
 				return shard.Reply{Retry: true, Err: shard.ErrUnknown}, true
 			}
 			look.Reset(lookEvery)
-		case <-deadline:
-			return reply, false
 		case <-ctx.Done():
 			return reply, false
 		}

@@ -1,6 +1,7 @@
 package system
 
 import (
+	"context"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -13,7 +14,7 @@ func TestNewsOfALeader(t *testing.T) {
 		waited := func(node string) time.Duration {
 			news, began := sh.leaderNews(), time.Now()
 			sh.SetLeader(node)
-			if !pause(t.Context(), time.Hour, news, nil) {
+			if !pause(t.Context(), time.Hour, news) {
 				t.Error("there is no time for another attempt")
 			}
 			return time.Since(began)
@@ -26,8 +27,9 @@ func TestNewsOfALeader(t *testing.T) {
 				t.Errorf("leader %q: waited %v, want %v", tc.node, got, tc.want)
 			}
 		}
-		deadline := time.NewTimer(time.Minute)
-		if pause(t.Context(), time.Hour, nil, deadline.C) {
+		soon, cancel := context.WithTimeout(t.Context(), time.Minute)
+		defer cancel()
+		if pause(soon, time.Hour, nil) {
 			t.Error("the caller's time is over, and it goes on")
 		}
 	})

@@ -33,6 +33,7 @@ import (
 // System is the actor system of a node.
 type System struct {
 	actors *actor.ActorSystem
+	run    dispatcher
 	log    *slog.Logger
 	tracer Tracer                              // nil: nobody watches
 	shards atomic.Pointer[map[string][]*Shard] // by service; replaced whole by Define
@@ -73,6 +74,7 @@ func New(log *slog.Logger) *System {
 		}
 	})
 	s.answers.ctx, s.answers.cancel = context.WithCancel(context.Background())
+	s.run = dispatcher{make(chan func()), s.answers.ctx.Done()}
 	return s
 }
 
@@ -89,7 +91,7 @@ func (s *System) Spawn(name string, r Receiver) (Ref, error) {
 
 // spawn starts an actor that may hear from other nodes.
 func (s *System) spawn(name string, receive func(actor.Context)) (Ref, error) {
-	pid, err := s.actors.Root.SpawnNamed(actor.PropsFromFunc(receive), name)
+	pid, err := s.actors.Root.SpawnNamed(actor.PropsFromFunc(receive, actor.WithDispatcher(s.run)), name)
 	if err != nil {
 		return Ref{}, fmt.Errorf("system: %s: %w", name, err)
 	}
