@@ -95,7 +95,7 @@ type Actor struct {
 	pending  []*Request
 	leading  bool
 	inflight bool
-	lastSize int // of the entry before, as a hint
+	room     room
 	batches  uint64
 	recent   recent
 	expired  []byte          // the dedupe key with which the next batch goes on to forget; nil: there is nothing left

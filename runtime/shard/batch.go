@@ -15,9 +15,9 @@ const headerRoom = 1 + 4*binary.MaxVarintLen64
 
 // A batch is what becomes one entry: the joined writes of the commands that succeeded.
 type batch struct {
+	*room    // until the batch is settled
 	base     Meta
-	now      int64 // ms, the entry's time
-	body     []byte
+	now      int64             // ms, the entry's time
 	overlay  map[string][]byte // kind + key → newest value, nil: deleted
 	recent   *recent           // what is known of committed values
 	freeze   Freeze            // with what the batch changes of it
@@ -25,7 +25,6 @@ type batch struct {
 	answers  []answer
 	began    time.Time
 	proposed time.Time // only kept if somebody wants to know
-	scratch  []byte
 	serial   uint64
 	format   int // of the cluster; 0: the first
 	forgot   bool
@@ -37,12 +36,11 @@ type answer struct {
 	reply Reply
 }
 
-func newBatch(base Meta, recent *recent, now time.Time, sizeHint int) *batch {
+func newBatch(base Meta, recent *recent, now time.Time, room *room) *batch {
 	recent.at(base.Base)
-	b := &batch{base: base, recent: recent, freeze: base.Freeze, now: max(now.UnixMilli(), base.Time), began: now,
-		overlay: recent.spare()}
-	b.body = make([]byte, headerRoom, headerRoom+sizeHint)
-	return b
+	room.vacate()
+	return &batch{room: room, base: base, recent: recent, freeze: base.Freeze, now: max(now.UnixMilli(), base.Time),
+		began: now, overlay: recent.spare()}
 }
 
 // head is the sequence number of the batch's last event so far.
@@ -103,11 +101,12 @@ func (b *batch) join(tx *Tx) {
 	for _, w := range tx.own {
 		b.set(w)
 	}
+	var key [8]byte
 	for _, d := range tx.events {
 		typ, subject, author, rev := d.Header()
 		seq := b.head() + 1
 		b.scratch = wire.AppendEvent(b.scratch[:0], tx.at.UnixMilli(), d)
-		b.body = wire.AppendSet(b.body, byte(store.KindEvent), binary.BigEndian.AppendUint64(nil, seq), b.scratch)
+		b.body = wire.AppendSet(b.body, byte(store.KindEvent), binary.BigEndian.AppendUint64(key[:0], seq), b.scratch)
 		b.events = append(b.events, ticketing.Event{Seq: seq, Type: typ, At: tx.at, Subject: subject, Author: author,
 			Rev: rev, Data: d})
 	}
@@ -120,7 +119,7 @@ func (b *batch) entry() []byte {
 		Events: uint64(len(b.events)), Format: b.format})
 	start := headerRoom - len(head)
 	copy(b.body[start:], head)
-	return b.body[start:]
+	return bytes.Clone(b.body[start:])
 }
 
 func (b *batch) answer(r *Request, reply Reply) { b.answers = append(b.answers, answer{r, reply}) }

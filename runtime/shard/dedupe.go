@@ -35,11 +35,15 @@ func expiryKey(minute uint32, id []byte) []byte {
 
 // remembered looks a command up. A command of the same id with another body, or a generated id that is older than what
 // is remembered, is an error.
-func (a *Actor) remembered(tx *Tx, h *Handler, m *ticketing.Meta) (reply any, found bool, err error) {
+func (a *Actor) remembered(tx *Tx, h *Handler, m *ticketing.Meta, cmd any) (reply any, found bool, err error) {
 	if !m.ID.Derived() && m.ID.Time().UnixMilli() < tx.batch.now-ticketing.GeneratedTTL.Milliseconds() {
 		return nil, false,
 			ticketing.CodeOutcomeUnknown.Errorf("Whether this took effect is unknown: by the servers' clocks it was sent " +
 				"long ago. Look before you send it again.")
+	}
+	if h.evident(m, cmd) {
+		reply, found = h.made(&tx.View, cmd)
+		return reply, found, nil
 	}
 	found = tx.read(store.KindDedupe, dedupeKey(m.ID), func(v []byte) {
 		if body := binary.BigEndian.Uint64(v); body != m.Body {
@@ -49,6 +53,15 @@ func (a *Actor) remembered(tx *Tx, h *Handler, m *ticketing.Meta) (reply any, fo
 		reply, err = h.decodeReply(v[8:])
 	})
 	return reply, found, err
+}
+
+// evidentFormat is the cluster format from which on every member's program lets an item answer for its creation.
+// Only writing goes by it: whoever leads next may not have heard of it yet.
+const evidentFormat = 5
+
+// evident reports whether the state shows that a command was executed, so that it needs no record.
+func (h *Handler) evident(m *ticketing.Meta, cmd any) bool {
+	return h.unique != nil && !m.ID.Derived() && h.unique(cmd)
 }
 
 // remember adds the reply under the command's id to the command's own writes.

@@ -15,6 +15,7 @@ type delivery struct {
 	upto   Cursor
 	events []ticketing.Event
 	park   uint64 // the event to park if it fails once more; 0: none
+	lazy   bool   // the cursor may stay if nothing comes of the events
 }
 
 // delivered answers a delivery: where the cursor stands, and the event that failed, if one did.
@@ -22,6 +23,7 @@ type delivered struct {
 	cursor Cursor
 	failed uint64
 	frozen bool // nothing was delivered, because nothing may be for a while
+	passed bool // nothing came of the events, and the cursor has stayed
 	err    error
 }
 
@@ -75,6 +77,9 @@ func (a *Actor) deliver(b *batch, r *Request, d *delivery) (more bool) {
 			break
 		}
 	}
+	if d.lazy && reach == d.upto && b.empty() { // no entry for a cursor alone
+		reach, out.passed = d.from, true
+	}
 	if reach != d.from {
 		b.set(write{store.KindCursor, cursorKey(d.sub.Producer, d.shard), reach.append(nil)})
 	}
@@ -90,7 +95,7 @@ func (a *Actor) deliver(b *batch, r *Request, d *delivery) (more bool) {
 // event evaluates one event in a buffer of its own.
 func (a *Actor) event(b *batch, sub *Subscription, ev *ticketing.Event) error {
 	tx := a.begin(b)
-	tx.at = ev.At
+	tx.at, tx.inOrder = ev.At, true
 	_, err := a.guarded(tx, func() (any, error) {
 		return nil, sub.take(tx, ev)
 	})

@@ -34,7 +34,7 @@
 //	state   slot(2) table(1) rest       → CBOR; whole items begin with their ID after the table
 //	event   seq(8)                      → see package wire
 //	cursor  producer '/' shard(2)       → epoch(8) seq(8)
-//	dedupe  0 minute(4) command id(16)  → reply, for ids that we generated
+//	dedupe  0 minute(4) command id(16)  → reply, for ids that we generated; but see [Creation]
 //	        1 command id(16)            → reply, for derived ids
 //	        2 minute(4) command id(16)  → nothing; when the derived id is forgotten
 //	dead    producer '/' shard(2) seq(8)→ the event and why it was parked

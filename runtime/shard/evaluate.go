@@ -32,7 +32,7 @@ func (a *Actor) evaluate() {
 		return
 	}
 	now := a.cfg.Now()
-	b := newBatch(a.cfg.Machine.Meta(), &a.recent, now, min(max(a.lastSize+a.lastSize/4, 1<<10), maxBatch+maxBatch/4))
+	b := newBatch(a.cfg.Machine.Meta(), &a.recent, now, &a.room)
 	a.batches++
 	b.serial = a.batches
 	if a.cfg.Format != nil {
@@ -65,7 +65,6 @@ func (a *Actor) evaluate() {
 		return
 	}
 	a.forget(b)
-	a.lastSize = b.size()
 	entry := b.entry()
 	if a.cfg.Committed != nil {
 		b.proposed = a.cfg.Now()
@@ -120,7 +119,7 @@ func (a *Actor) command(b *batch, h *Handler, r *Request) (any, error) {
 	tx.at = m.At
 	return a.guarded(tx, func() (any, error) {
 		if dedupe && (r.Again || !m.Fresh) {
-			if reply, found, err := a.remembered(tx, h, m); found || err != nil {
+			if reply, found, err := a.remembered(tx, h, m, r.Cmd); found || err != nil {
 				return reply, err
 			}
 		}
@@ -132,15 +131,23 @@ func (a *Actor) command(b *batch, h *Handler, r *Request) (any, error) {
 			return nil, err
 		}
 		if len(tx.own) > 0 || len(tx.events) > 0 {
-			remember(tx, m, reply)
+			if tx.Format() < evidentFormat || !h.evident(m, r.Cmd) {
+				remember(tx, m, reply)
+			}
 			b.join(tx)
 		}
 		return reply, nil
 	})
 }
 
+// begin returns an empty Tx, which takes the place of the one before.
 func (a *Actor) begin(b *batch) *Tx {
-	return &Tx{View: View{shard: a.shard, db: a.log.DB(), batch: b, fatal: a.fatal}, at: time.UnixMilli(b.now).UTC()}
+	tx := &b.tx
+	clear(tx.own)
+	clear(tx.events)
+	*tx = Tx{View: View{shard: a.shard, db: a.log.DB(), batch: b, own: tx.own[:0], fatal: a.fatal, key: tx.key},
+		at: time.UnixMilli(b.now).UTC(), events: tx.events[:0]}
+	return tx
 }
 
 // guarded runs a service's code. A panic is our bug: it fails the command, is logged, and the shard goes on.

@@ -163,6 +163,7 @@ type world struct {
 	log    lines
 	silent atomic.Bool  // no log can be read
 	now    atomic.Int64 // ms
+	format atomic.Int64 // of the cluster
 	cancel context.CancelFunc
 	done   sync.WaitGroup
 }
@@ -221,8 +222,8 @@ func (w *world) spawn(ctx context.Context, id store.ShardID, spec func() Spec, f
 		l = wrap(name, r)
 	}
 	a := NewActor(Config{Shard: id, Shards: 1, Log: l, Machine: m, Spec: spec, Source: w, Consumers: w.consumers(name),
-		Retention: time.Hour,
-		MaxQueue:  64, Now: func() time.Time { return time.UnixMilli(w.now.Load()) }, Fatal: fatal, Logger: log})
+		Retention: time.Hour, Format: func() int { return int(w.format.Load()) },
+		MaxQueue: 64, Now: func() time.Time { return time.UnixMilli(w.now.Load()) }, Fatal: fatal, Logger: log})
 	box := &mailbox{wake: make(chan struct{}, 1)}
 	w.actors[name], w.boxes[name], w.logs[name] = a, box, l
 	w.done.Go(func() { box.run(ctx, a) })

@@ -21,6 +21,10 @@ const (
 	stuckAfter  = time.Minute      // of failures the log tells; a shard that changes its leader takes seconds
 )
 
+// lazyTime is how long after a cursor has moved it stays before events that nothing comes of, such as decisions that no
+// webhook wants. Whoever leads next meets those again, which is the same as if they came late.
+const lazyTime = 250 * time.Millisecond
+
 // A Source finds event logs, of any service and shard, on this node or another.
 type Source interface {
 	// Poll is [Feed.Poll] on a replica of the producer's shard. Errors other than ErrTrimmed and ErrAhead pass.
@@ -61,6 +65,7 @@ type puller struct {
 	durable  Cursor // committed
 	seen     Cursor // looked at
 	flushed  time.Time
+	passed   bool // between durable and seen are events that were delivered, without effect
 	acked    time.Time
 	failed   uint64
 	failures int
@@ -75,7 +80,11 @@ func (p *puller) run(ctx context.Context) {
 			p.acked = now
 			p.a.cfg.Source.Acked(p.sub.Producer, p.shard, p.consumer, p.durable.Seq)
 		}
-		evs, upto, err := p.a.cfg.Source.Poll(ctx, p.sub.Producer, p.shard, p.consumer, p.seen, p.durable.Seq, pollWait)
+		wait := pollWait
+		if p.passed {
+			wait = lazyTime
+		}
+		evs, upto, err := p.a.cfg.Source.Poll(ctx, p.sub.Producer, p.shard, p.consumer, p.seen, p.durable.Seq, wait)
 		switch {
 		case errors.Is(err, ErrTrimmed), errors.Is(err, ErrAhead):
 			// A registered consumer can never be trimmed past; somebody has tampered, or restored only a part.
@@ -83,7 +92,7 @@ func (p *puller) run(ctx context.Context) {
 			pause(ctx, brokenDelay)
 		case err != nil:
 			pause(ctx, retryDelay)
-		case len(evs) > 0 || p.idle(upto):
+		case len(evs) > 0 || p.passed || p.idle(upto):
 			err = p.deliver(ctx, evs, upto)
 		default:
 			p.seen = upto
@@ -125,6 +134,7 @@ func (p *puller) idle(upto Cursor) bool {
 // is known to be committed.
 func (p *puller) deliver(ctx context.Context, evs []ticketing.Event, upto Cursor) error {
 	d := &delivery{sub: p.sub, shard: p.shard, from: p.durable, upto: upto, events: evs}
+	d.lazy = len(evs) > 0 && p.a.cfg.Now().Sub(p.flushed).Abs() < lazyTime
 	if p.failures >= parkAfter {
 		d.park = p.failed
 	}
@@ -141,6 +151,10 @@ func (p *puller) deliver(ctx context.Context, evs []ticketing.Event, upto Cursor
 		pause(ctx, retryDelay)
 		v := View{shard: p.a.shard, db: p.a.log.DB(), fatal: p.a.fatal}
 		out.cursor = v.cursor(p.sub.Producer, p.shard)
+	}
+	if p.passed = out.passed; p.passed {
+		p.seen = upto
+		return nil
 	}
 	p.durable, p.seen, p.flushed = out.cursor, out.cursor, p.a.cfg.Now()
 	if out.frozen {

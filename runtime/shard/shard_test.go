@@ -574,7 +574,7 @@ func TestReadBeforeAnotherLeader(t *testing.T) {
 	w := start(t, vfs.NewMem(), func(_ string, l replica.Log) replica.Log { log.Log = l; return log }, notes)
 	read := &getNote{ticketing.ID{0, 0, 1}}
 	commit := func() {
-		b := newBatch(w.actors["notes"].cfg.Machine.Meta(), &recent{}, time.UnixMilli(w.now.Load()), 0)
+		b := newBatch(w.actors["notes"].cfg.Machine.Meta(), &recent{}, time.UnixMilli(w.now.Load()), &room{})
 		b.set(write{store.KindState, KeyOf('n', read.ID), wire.Marshal(7)})
 		if _, _, err := log.Propose(b.entry()); err != nil {
 			t.Error(err)

@@ -33,6 +33,8 @@ type Handler struct {
 	newCommand  func() any
 	decodeReply func([]byte) (any, error)
 	write       bool
+	unique      func(c any) bool // of a Creation
+	made        func(v *View, c any) (any, bool)
 }
 
 // commander is a command: it embeds Meta.
@@ -50,6 +52,16 @@ func Command[C, R any, P commander[C]](code uint16, fn func(tx *Tx, c P) (R, err
 		newCommand:  func() any { return P(new(C)) },
 		decodeReply: decodeAs[R],
 	}
+}
+
+// Creation is [Command] for one that makes an item. Where unique says that no other command has this item's id, the
+// reply is not remembered under a generated command id: made finds it, for ticketing.GeneratedTTL at least.
+func Creation[C, R any, P commander[C]](code uint16, fn func(tx *Tx, c P) (R, error), unique func(c P) bool,
+	made func(v *View, c P) (R, bool)) Handler {
+	h := Command(code, fn)
+	h.unique = func(c any) bool { return unique(c.(P)) }
+	h.made = func(v *View, c any) (any, bool) { return made(v, c.(P)) }
+	return h
 }
 
 // Query makes a handler that only reads.

@@ -90,11 +90,13 @@ type errDecode struct{ err error }
 
 // Get decodes the value of a key into v, a pointer, and reports whether there is one.
 func (v *View) Get(k Key, value any) bool {
-	return v.read(store.KindState, k, func(b []byte) {
-		if err := wire.Unmarshal(b, value); err != nil {
-			panic(errDecode{fmt.Errorf("key %x: %w", []byte(k), err)})
-		}
-	})
+	return v.read(store.KindState, k, func(b []byte) { decode(k, b, value) })
+}
+
+func decode(key, b []byte, value any) {
+	if err := wire.Unmarshal(b, value); err != nil {
+		panic(errDecode{fmt.Errorf("key %x: %w", key, err)})
+	}
 }
 
 // Has reports whether a key has a value.
@@ -153,11 +155,7 @@ func (v *View) Scan(prefix Key, fn func(k Key, decode func(value any)) bool) {
 // ScanFrom is Scan, beginning with the first key that is not before from.
 func (v *View) ScanFrom(prefix, from Key, fn func(k Key, decode func(value any)) bool) {
 	v.scanFrom(store.KindState, prefix, from, func(k, val []byte) bool {
-		return fn(Key(k), func(value any) {
-			if err := wire.Unmarshal(val, value); err != nil {
-				panic(errDecode{fmt.Errorf("key %x: %w", k, err)})
-			}
-		})
+		return fn(Key(k), func(value any) { decode(k, val, value) })
 	})
 }
 
@@ -257,15 +255,20 @@ func prefixEnd(p []byte) []byte {
 // A Tx is a command's view and buffer. What it wrote commits with the batch if the command succeeds, or not at all.
 type Tx struct {
 	View
-	at     time.Time
-	events []ticketing.EventData
+	at      time.Time
+	events  []ticketing.EventData
+	inOrder bool
 }
+
+// InOrder reports whether an event is evaluated at its place in its log, so that neither it nor a later one of that log
+// has had effects here. A dead letter is not.
+func (tx *Tx) InOrder() bool { return tx.inOrder }
 
 // At is the time of the command or event that is being evaluated, to the millisecond. Services know no other time.
 func (tx *Tx) At() time.Time { return tx.at }
 
 // Put sets a value.
-func (tx *Tx) Put(k Key, value any) { tx.set(store.KindState, k, wire.Marshal(value)) }
+func (tx *Tx) Put(k Key, value any) { tx.set(store.KindState, k, tx.batch.encode(value)) }
 
 // Delete removes a value.
 func (tx *Tx) Delete(k Key) { tx.set(store.KindState, k, nil) }
