@@ -5,7 +5,10 @@ import (
 	"ticketing/runtime/shard"
 )
 
-type service struct{}
+type service struct {
+	posts    shard.Decoded[ticketing.PostRef]
+	comments shard.Decoded[ticketing.Comment] // from their creation to their decision
+}
 
 type byID struct {
 	ID ticketing.ID `cbor:"1,keyasint"`
@@ -18,7 +21,7 @@ func (s *service) create(tx *shard.Tx, c *ticketing.CreateComment) (ticketing.Cr
 		return ticketing.Created{}, ticketing.Wrap(op, err)
 	}
 	var post ticketing.PostRef
-	known := tx.Get(postKey(c.Post), &post)
+	known := s.posts.Get(tx, postKey(c.Post), &post)
 	if c.Known != nil && c.Known.ID == c.Post && (!known || c.Known.Moved > post.Moved) {
 		post, known = *c.Known, true
 		tx.Put(postKey(c.Post), post)
@@ -64,7 +67,7 @@ func (s *service) create(tx *shard.Tx, c *ticketing.CreateComment) (ticketing.Cr
 		made.By = s.By
 	}
 	made.Comment = n
-	tx.Put(key(n.ID), &n)
+	s.comments.Put(tx, key(n.ID), &made.Comment)
 	tx.Emit(&made)
 	return ticketing.Created{ID: n.ID, CreatedAt: at, Status: n.Status}, nil
 }
@@ -191,7 +194,7 @@ func (s *service) comment(v *shard.View, q *byID) (ticketing.Comment, error) {
 func (s *service) decided(tx *shard.Tx, _ *ticketing.Event, e *ticketing.Moderated) error {
 	d := &e.Decision
 	var c ticketing.Comment
-	if !tx.Get(key(d.Subject), &c) {
+	if !s.comments.Get(tx, key(d.Subject), &c) {
 		return nil
 	}
 	if c.TakesBack(d) {

@@ -24,7 +24,7 @@ func New() shard.Spec {
 	return shard.Spec{
 		Service: Name,
 		Handlers: []shard.Handler{
-			shard.Command(opCreate, s.create),
+			shard.Creation(opCreate, s.create, unique, created),
 			shard.Command(opEdit, s.edit),
 			shard.Command(opDelete, s.delete),
 			shard.Query(opComment, s.comment),

@@ -51,6 +51,9 @@ func (s *service) postEdited(tx *shard.Tx, _ *ticketing.Event, e *ticketing.Post
 func (s *service) commentCreated(tx *shard.Tx, _ *ticketing.Event, e *ticketing.CommentCreated) error {
 	item := commentItem(&e.Comment, e.Comment.CreatedAt)
 	if e.By.IsZero() {
+		if tx.InOrder() && item.ID.Time().Equal(tx.At()) { // its id is as new as the event: no import has brought it before
+			return s.judgeNew(tx, item, nil)
+		}
 		return s.judge(tx, item, nil)
 	}
 	bring(tx, item, &e.Comment.Content, e.By)
@@ -82,11 +85,16 @@ func (s *service) commentDeleted(tx *shard.Tx, _ *ticketing.Event, e *ticketing.
 // judged is not judged again. What a moderator wrote in the author's place, by an amendment, does not count
 // for or against the author.
 func (s *service) judge(tx *shard.Tx, item *ticketing.Item, by *ticketing.Amendment) error {
-	s.stats.turn(&tx.View) // before anything is written, by which it looks
-	key := decisionKey(item.Author.ID, item.ID, item.Rev, 0)
-	if tx.Has(key) {
+	if tx.Has(decisionKey(item.Author.ID, item.ID, item.Rev, 0)) {
 		return nil
 	}
+	return s.judgeNew(tx, item, by)
+}
+
+// judgeNew is judge for a revision that the rules have not decided about.
+func (s *service) judgeNew(tx *shard.Tx, item *ticketing.Item, by *ticketing.Amendment) error {
+	s.stats.turn(&tx.View) // before anything is written, by which it looks
+	key := decisionKey(item.Author.ID, item.ID, item.Rev, 0)
 	judge, generation, err := s.current(&tx.View)
 	if err != nil {
 		return ticketing.Wrap("moderation.judge", err)

@@ -214,7 +214,7 @@ func (c *change) putTicket(in *ticketing.Ticket) error {
 	if s == nil {
 		s = &ticketState{}
 		var have ticketing.Ticket
-		ok, err := c.p.read(idKey(kindTicket, in.ID), &have)
+		ok, err := c.p.readToWrite(in.ID, &have)
 		if err != nil {
 			return err
 		}

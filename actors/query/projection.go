@@ -60,6 +60,7 @@ type Projection struct {
 	change  *change                    // reused
 	logged  uint64                     // number of the next key of kindLog
 	noticed *cache[int]                // notices written to users since they were last trimmed
+	tickets map[ticketing.Slot][]byte  // no ticket of a slot has a key behind this
 	cut     chan struct{}              // closed when no segment is being written
 
 	// Only whoever cuts a segment uses these: a goroutine until cut is closed, then the next change.
@@ -110,6 +111,7 @@ func Open(db *pebble.DB, options ...Option) (*Projection, error) {
 		recent: newCache[*ticketing.Comment](recentBytes), posts: newCache[*ticketing.Post](postBytes),
 		counts: newCache[counts](countsKept), names: newCache[string](namesKept), noticed: newCache[int](noticedKept),
 		done: make(chan struct{}), cut: make(chan struct{}), feeds: map[Source]*feed{}, index: newMemIndex(),
+		tickets: map[ticketing.Slot][]byte{},
 	}
 	for _, o := range options {
 		o(&p.limits)

@@ -1,7 +1,9 @@
 package query
 
 import (
+	"bytes"
 	"context"
+	"encoding/binary"
 	"fmt"
 	"slices"
 
@@ -101,6 +103,31 @@ func (n *totals) ticket(t *ticketing.Ticket, by uint64) {
 	if escalated(t) {
 		n.escalated += by
 	}
+}
+
+// readToWrite reads a ticket that is about to be written. The ids of a slot grow with time, so a new one is mostly
+// behind all others, and costs no read. held: write
+func (p *Projection) readToWrite(id ticketing.ID, t *ticketing.Ticket) (ok bool, err error) {
+	key := idKey(kindTicket, id)
+	last, known := p.tickets[id.Slot()]
+	if !known {
+		it, err := p.db.NewIter(nil)
+		if err != nil {
+			return false, err
+		}
+		if it.SeekLT(binary.BigEndian.AppendUint16([]byte{kindTicket}, uint16(id.Slot())+1)) {
+			last = bytes.Clone(it.Key())
+		}
+		if err := it.Close(); err != nil {
+			return false, err
+		}
+		p.tickets[id.Slot()] = last
+	}
+	if bytes.Compare(key, last) > 0 {
+		p.tickets[id.Slot()] = key
+		return false, nil
+	}
+	return p.read(key, t)
 }
 
 func (c *change) writeTickets(b *pebble.Batch) error {
