@@ -26,7 +26,7 @@
 # same files do, one service on each, with the machines' names in --advertise and --join.
 x-ticketing: &ticketing
   image: ticketing
-  build: .
+  pull_policy: never
   user: "${UID:?export UID and GID first}:${GID:?export UID and GID first}"
   read_only: true
   cap_drop: [ALL]
@@ -47,6 +47,7 @@ x-node: &node
 services:
   n1:
     <<: *node
+    build: .    # for all of them
     hostname: n1
     ports: ["127.0.0.1:8441:8441"]
     volumes:
@@ -80,7 +81,7 @@ services:
     profiles: [metrics]
     user: "${UID}:${GID}"
     ports: ["127.0.0.1:9090:9090"]
-    tmpfs: [/prometheus]    # where it keeps its data
+    tmpfs: ["/prometheus:uid=${UID},gid=${GID}"]    # where it keeps its data
     volumes:
       - ./examples/prometheus/prometheus.yml:/etc/prometheus/prometheus.yml:ro
       - ./examples/prometheus/alerts.yaml:/etc/prometheus/alerts.yaml:ro
