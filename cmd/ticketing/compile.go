@@ -2,7 +2,9 @@ package main
 
 import (
 	"os"
+	"runtime/debug"
 
+	"github.com/KimMachineGun/automemlimit/memlimit"
 	"github.com/spf13/cobra"
 
 	"ticketing/config"
@@ -17,6 +19,9 @@ func (a *app) compile() *cobra.Command {
 	c.RunE = func(_ *cobra.Command, args []string) error {
 		// If memory runs out, this process goes and not the server. Where it cannot be said, nothing is lost.
 		_ = os.WriteFile("/proc/self/oom_score_adj", []byte("800"), 0)
+		if limit, err := memlimit.FromCgroup(); err == nil { // it shares that with the server, and collects only at its limit
+			debug.SetMemoryLimit(min(int64(limit/4), debug.SetMemoryLimit(-1)))
+		}
 		if code := compile.Child(args, a.in, a.out, a.err); code != 0 {
 			os.Exit(code) // it says more than that there was an error
 		}

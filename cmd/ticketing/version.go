@@ -2,6 +2,9 @@ package main
 
 import (
 	"fmt"
+	"hash/crc32"
+	"io"
+	"os"
 	"runtime"
 	"runtime/debug"
 
@@ -18,14 +21,35 @@ type build struct {
 	Platform string `json:"platform"`
 }
 
+// unstamped is the version of a program that was built without version control.
+const unstamped = "(devel)"
+
+// buildMark tells such programs apart, for whoever follows an upgrade. The linker puts an id of the build into the first
+// 32 KiB of the file.
+func buildMark() string {
+	f, err := os.Open("/proc/self/exe") // this one, also when the next is installed already
+	if err != nil {
+		return ""
+	}
+	defer f.Close()
+	sum := crc32.NewIEEE()
+	if _, err := io.CopyN(sum, f, 32<<10); err != nil {
+		return ""
+	}
+	return fmt.Sprintf("-%08x", sum.Sum32())
+}
+
 func readBuild() build {
-	b := build{Version: "(devel)", Go: runtime.Version(), Platform: runtime.GOOS + "/" + runtime.GOARCH}
+	b := build{Version: unstamped, Go: runtime.Version(), Platform: runtime.GOOS + "/" + runtime.GOARCH}
 	info, ok := debug.ReadBuildInfo()
 	if !ok {
 		return b
 	}
 	if info.Main.Version != "" {
 		b.Version = info.Main.Version
+	}
+	if b.Version == unstamped {
+		b.Version += buildMark()
 	}
 	tags := ""
 	for _, s := range info.Settings {
