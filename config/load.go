@@ -96,16 +96,29 @@ func read(path string, environ []string, flags *pflag.FlagSet) (c Config, k *koa
 // checkKeys names every key of a file that is not one, and what it may have been meant to be.
 func checkKeys(keys []string, known map[string]bool) error {
 	var errs []error
-	names := slices.Collect(maps.Keys(known))
+	names := slices.Sorted(maps.Keys(known))
 	for _, key := range keys {
 		if known[key] {
 			continue
 		}
-		if near := nearest.Name(key, names); near != "" {
+		if below := settingsBelow(key, names); below != "" {
+			errs = append(errs, fmt.Errorf("%s needs settings below it, indented: %s", key, below))
+		} else if near := nearest.Name(key, names); near != "" {
 			errs = append(errs, fmt.Errorf("there is no setting %s; did you mean %s?", key, near))
 		} else {
 			errs = append(errs, fmt.Errorf("there is no setting %s", key))
 		}
 	}
 	return errors.Join(errs...)
+}
+
+// settingsBelow lists the settings of a section; "" if it is none.
+func settingsBelow(section string, names []string) string {
+	var below []string
+	for _, name := range names {
+		if rest, ok := strings.CutPrefix(name, section+"."); ok {
+			below = append(below, rest)
+		}
+	}
+	return strings.Join(below, ", ")
 }

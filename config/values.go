@@ -1,8 +1,10 @@
 package config
 
 import (
+	"bytes"
 	"errors"
 	"fmt"
+	"io"
 	"math"
 	"reflect"
 	"regexp"
@@ -29,16 +31,38 @@ func (w written) Read() (map[string]any, error) {
 	if err != nil {
 		return nil, err
 	}
-	var root yaml.Node
-	if err := yaml.Unmarshal(text, &root); err != nil || root.Kind == 0 { // nothing but comments
-		return nil, err
+	var root, more yaml.Node
+	documents := yaml.NewDecoder(bytes.NewReader(text))
+	if err := documents.Decode(&root); errors.Is(err, io.EOF) { // nothing but comments
+		return nil, nil
+	} else if err != nil {
+		return nil, withUnseen(err, text)
+	}
+	if documents.Decode(&more) == nil && len(more.Content[0].Content) > 0 {
+		return nil, fmt.Errorf("line %d: a second document begins, whose settings would not count: take --- away", more.Line)
 	}
 	asTyped(&root)
 	var all map[string]any
 	if err := root.Decode(&all); err != nil {
-		return nil, err
+		return nil, withUnseen(err, text)
 	}
 	return all, nil
+}
+
+// unseen is what looks like a space where YAML needs one.
+var unseen = regexp.MustCompile(`(?m)^ *(\t|([\w.]+:|-)?\x{a0})`)
+
+// withUnseen adds to an error of YAML the likely cause that no editor shows.
+func withUnseen(err error, text []byte) error {
+	at := unseen.FindIndex(text)
+	if at == nil {
+		return err
+	}
+	what, size := "a no-break space", len("\u00a0")
+	if text[at[1]-1] == '\t' {
+		what, size = "a tab", 1
+	}
+	return fmt.Errorf("%s: %s stands where spaces belong (%w)", textfile.Place(text, at[1]-size), what, err)
 }
 
 // asTyped makes texts of all plain values below a node.
@@ -126,10 +150,9 @@ func split(text string) []string {
 // faultsOf says of each setting that cannot be read why.
 func faultsOf(err error) error {
 	var one *mapstructure.DecodeError
-	switch all, several := err.(interface{ Unwrap() []error }); {
-	case err == nil:
-		return nil
-	case several:
+	var all interface{ Unwrap() []error }
+	switch {
+	case errors.As(err, &all):
 		var errs []error
 		for _, e := range all.Unwrap() {
 			errs = append(errs, faultsOf(e))

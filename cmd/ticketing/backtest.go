@@ -87,6 +87,7 @@ func (a *app) pluginBacktest() *cobra.Command {
 	c.Flags().StringVar(&f.labels.columns.Key, "key", "",
 		"column of the labels that holds the keys under which the items were imported")
 	c.Flags().StringVar(&f.labels.columns.Label, "label", "", "column of the labels that holds the label")
+	meaningFlags(c, &f.labels.columns.Meaning)
 	c.Flags().StringVar(&f.html, "html", "", "write the report as a page into this file, too")
 	c.Flags().BoolVar(&f.detach, "detach", false, "do not wait for its end")
 	return c

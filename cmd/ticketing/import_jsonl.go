@@ -7,6 +7,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"regexp"
 	"time"
 
 	"ticketing/client"
@@ -49,11 +50,16 @@ func jsonLines(r io.Reader, to exports.Target) error {
 	}
 }
 
+// tableHeader is a line of names with separators between them.
+var tableHeader = regexp.MustCompile(`^[\pL\d_" .-]*([,;\t][\pL\d_" .-]*)+$`)
+
 // otherKind tells by its first line that a file has no JSON lines.
 func otherKind(first []byte) error {
 	switch {
 	case first[0] == '<':
 		return errors.New("this is an XML file: there are import disqus and import wordpress")
+	case tableHeader.Match(first):
+		return errors.New("this is a CSV file: there is import csv")
 	case string(first) == "{" || first[0] == '[':
 		return errors.New("this is JSON over several lines, or a list: write one object a line, as jq -c does")
 	}

@@ -5,8 +5,11 @@ import (
 	"fmt"
 	"io"
 
+	"github.com/spf13/cobra"
+
 	"ticketing/client"
 	"ticketing/internal/labels"
+	"ticketing/internal/textfile"
 )
 
 // labelFlags say where the labels of a backtest are.
@@ -19,7 +22,7 @@ type labelFlags struct {
 func (f *labelFlags) read(a *app) ([]client.Label, error) {
 	if len(f.files) == 0 {
 		if f.columns != (labels.Columns{}) {
-			return nil, errors.New("--id, --key and --label name columns of --labels")
+			return nil, errors.New("--id, --key, --label, --bad and --threshold are about --labels")
 		}
 		return nil, nil
 	}
@@ -33,7 +36,7 @@ func (f *labelFlags) read(a *app) ([]client.Label, error) {
 			err = fmt.Errorf("%w: name one with --id, --key or --label", err)
 		}
 		if err != nil {
-			return nil, err
+			return nil, withMeaning(err)
 		}
 	}
 	if len(set.Labels) == 0 {
@@ -44,4 +47,25 @@ func (f *labelFlags) read(a *app) ([]client.Label, error) {
 		all[i] = client.Label{ID: l.ID, Key: l.Key, Label: l.Word()}
 	}
 	return all, nil
+}
+
+// meaningFlags let people say which labels are bad.
+func meaningFlags(c *cobra.Command, m *labels.Meaning) {
+	c.Flags().StringVar(&m.Bad, "bad", "", "the labels that should be stopped, such as toxic,insult; all others are good")
+	c.Flags().Func("threshold", "labels are numbers from 0 to 1, and bad from this `number` on", func(text string) error {
+		var ok bool
+		if m.Threshold, ok = textfile.Share(text); !ok || m.Threshold == 0 {
+			return errors.New("it is a number above 0 and up to 1")
+		}
+		return nil
+	})
+	c.MarkFlagsMutuallyExclusive("bad", "threshold")
+}
+
+// withMeaning names these flags in an error that they help with.
+func withMeaning(err error) error {
+	if errors.Is(err, labels.ErrLabel) {
+		return fmt.Errorf("%w: say what is bad with --bad or --threshold", err)
+	}
+	return err
 }

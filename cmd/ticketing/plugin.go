@@ -298,15 +298,7 @@ func excerpt(config json.RawMessage) string {
 
 // readConfig reads a file, or takes an object as it is.
 func readConfig(path string) (json.RawMessage, error) {
-	if !strings.HasPrefix(path, "{") {
-		return textfile.Object(path)
-	}
-	b := []byte(path)
-	var object map[string]json.RawMessage
-	if err := json.Unmarshal(b, &object); err != nil {
-		return nil, fmt.Errorf("%s: not a JSON object: %w", path, err)
-	}
-	return b, nil
+	return textfile.Given(path)
 }
 
 // findVersion returns the digest of a version that is named by "v2", by its digest, or by a beginning of

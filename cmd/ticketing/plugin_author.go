@@ -96,8 +96,9 @@ func (a *app) pluginTest() *cobra.Command {
 	f.StringArrayVar(&data.Files, "data", nil, "CSV file with labelled texts; may be given again")
 	f.StringVar(&data.Text, "text", "CONTENT", "column of the text; HTML entities in it are resolved")
 	f.StringVar(&data.Label, "label", "CLASS", "column of the label: 1, true, yes or spam should be stopped")
+	meaningFlags(c, &data.Meaning)
 	f.StringVar(&data.Author, "author", "", "column of the author; default: every row has another one")
-	f.StringVar(&data.Config, "config", "", "JSON file with the config to try; default: config.json beside the rule")
+	f.StringVar(&data.Config, "config", "", "config to try, JSON or its file; default: config.json beside the rule")
 	f.StringVar(&mistakes, "mistakes", "",
 		"CSV file to write, with --data: every text that was missed or wrongly stopped, with score and labels")
 	c.RunE = func(c *cobra.Command, args []string) error {
@@ -120,7 +121,7 @@ func (a *app) pluginTest() *cobra.Command {
 		}
 		r, err := authoring.Test(c.Context(), dirOf(args), labelled)
 		if err != nil {
-			return a.toolError(err)
+			return a.toolError(withMeaning(err))
 		}
 		if mistakes != "" {
 			if err := writeMistakes(mistakes, r.Data.Mistakes); err != nil {
@@ -154,8 +155,12 @@ func (a *app) printTest(r *authoring.Report, verbose bool) error {
 		return err
 	}
 	d := r.Data
-	fmt.Fprintf(a.out, "\n%d texts, %d of them to be stopped; %d caught, %d missed, %d wrongly stopped, %d passed\n\n",
+	fmt.Fprintf(a.out, "\n%d texts, %d of them to be stopped; %d caught, %d missed, %d wrongly stopped, %d passed\n",
 		d.Rows, d.Bad, d.Caught, d.Missed, d.Wrong, d.Passed)
+	if d.LeftOut > 0 {
+		fmt.Fprintf(a.out, "rows without a text or a label are left out: %d\n", d.LeftOut)
+	}
+	fmt.Fprintln(a.out)
 	for _, m := range []struct {
 		name  string
 		value float64

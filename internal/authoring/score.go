@@ -15,7 +15,6 @@ import (
 	"time"
 
 	"ticketing"
-	"ticketing/internal/labels"
 	"ticketing/internal/textfile"
 	"ticketing/plugins/memstate"
 )
@@ -23,14 +22,15 @@ import (
 // Score compares a rule with labels. Stopped means held or rejected.
 type Score struct {
 	Rows      int     `json:"rows"`
-	Bad       int     `json:"labelled"`  // rows whose label says that they should be stopped
-	Caught    int     `json:"caught"`    // of those
-	Missed    int     `json:"missed"`    // of those
-	Wrong     int     `json:"wrong"`     // rows that are fine, and were stopped
-	Passed    int     `json:"passed"`    // rows that are fine, and were not
-	Failed    int     `json:"failed"`    // of all: the rule failed; counted as stopped
-	Precision float64 `json:"precision"` // of what was stopped, how much should be; 0 if nothing was
-	Recall    float64 `json:"recall"`    // of what should be stopped, how much was; 0 if there is nothing
+	LeftOut   int     `json:"leftOut,omitzero"` // further rows, without a text or a label
+	Bad       int     `json:"labelled"`         // rows whose label says that they should be stopped
+	Caught    int     `json:"caught"`           // of those
+	Missed    int     `json:"missed"`           // of those
+	Wrong     int     `json:"wrong"`            // rows that are fine, and were stopped
+	Passed    int     `json:"passed"`           // rows that are fine, and were not
+	Failed    int     `json:"failed"`           // of all: the rule failed; counted as stopped
+	Precision float64 `json:"precision"`        // of what was stopped, how much should be; 0 if nothing was
+	Recall    float64 `json:"recall"`           // of what should be stopped, how much was; 0 if there is nothing
 	F1        float64 `json:"f1"`
 
 	Fuel    uint64        `json:"fuel"`        // per row, on average
@@ -88,7 +88,7 @@ func (b *bench) score(ctx context.Context, dir string, data *Data) (*Score, erro
 	if err != nil {
 		return nil, err
 	}
-	rows, err := data.read()
+	rows, leftOut, err := data.read()
 	if err != nil {
 		return nil, err
 	}
@@ -97,7 +97,7 @@ func (b *bench) score(ctx context.Context, dir string, data *Data) (*Score, erro
 		return nil, err
 	}
 	defer j.Close()
-	s, states := &Score{Rows: len(rows)}, map[string]*memstate.State{}
+	s, states := &Score{Rows: len(rows), LeftOut: leftOut}, map[string]*memstate.State{}
 	var fuel uint64
 	var took time.Duration
 	for i, r := range rows {
@@ -186,27 +186,27 @@ func (s *Score) complete(fuel uint64, took time.Duration) {
 	}
 }
 
-// read reads the rows of all files.
-func (d *Data) read() ([]row, error) {
-	var rows []row
+// read reads the rows of all files, and counts those that lack a text or a label.
+func (d *Data) read() (rows []row, leftOut int, err error) {
 	for _, path := range d.Files {
 		f, err := os.Open(path)
 		if err != nil {
-			return nil, err
+			return nil, 0, err
 		}
 		more, err := d.readFile(f, len(rows))
 		if err = errors.Join(err, f.Close()); err != nil {
-			return nil, fmt.Errorf("%s: %w", path, err)
+			return nil, 0, fmt.Errorf("%s: %w", path, err)
 		}
 		rows = append(rows, more...)
 	}
-	if len(rows) == 0 {
-		return nil, errors.New("the data has no rows")
+	all := len(rows)
+	if rows = slices.DeleteFunc(rows, func(r row) bool { return r == row{} }); len(rows) == 0 {
+		return nil, 0, errors.New("the data has no rows with a text and a label")
 	}
-	return rows, nil
+	return rows, all - len(rows), nil
 }
 
-// readFile reads one file, whose rows are numbered from first.
+// readFile reads one file, whose rows are numbered from first. Those without a text or a label are zero.
 func (d *Data) readFile(from io.Reader, first int) ([]row, error) {
 	t, err := textfile.NewTable(from)
 	if err != nil {
@@ -244,14 +244,15 @@ func (d *Data) readFile(from io.Reader, first int) ([]row, error) {
 		if err != nil {
 			return nil, err
 		}
-		if textfile.Nothing(t.Value(label)) || strings.TrimSpace(t.Value(text)) == "" { // nobody has said what it is
+		if textfile.Nothing(t.Value(label)) || strings.TrimSpace(t.Value(text)) == "" {
+			rows = append(rows, row{})
 			continue
 		}
 		one := row{text: html.UnescapeString(t.Value(text)), author: fmt.Sprint("row ", first+len(rows))}
 		if author >= 0 {
 			one.author = t.Value(author)
 		}
-		if one.bad, err = labels.Truth(t.Value(label)); err != nil {
+		if one.bad, err = d.IsBad(t.Value(label)); err != nil {
 			return nil, fmt.Errorf("line %d: %w", t.Line(), err)
 		}
 		rows = append(rows, one)

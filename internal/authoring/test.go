@@ -9,6 +9,7 @@ import (
 	"path/filepath"
 
 	"ticketing"
+	"ticketing/internal/labels"
 	"ticketing/internal/ruleconfig"
 	"ticketing/internal/textfile"
 	"ticketing/plugins/abi"
@@ -30,8 +31,10 @@ type Data struct {
 	Text   string               // column of the text
 	Label  string               // column of the label: 1, true, yes or spam is what should be stopped
 	Author string               // column of the author; "": every row has an author of its own
-	Config string               // JSON file; "": config.json beside the rule if it is there
+	Config string               // JSON, or its file; "": config.json beside the rule if it is there
 	Seen   func(done, rows int) // progress; nil: nobody asks
+
+	labels.Meaning
 }
 
 // Test runs the golden tests of a rule, which is a module or the directory of one, and tries it on data if there is
@@ -94,7 +97,7 @@ func (d *Data) config(dir string) ([]byte, error) {
 			return []byte("{}"), nil
 		}
 	}
-	config, err := textfile.Object(path)
+	config, err := textfile.Given(path)
 	if err != nil {
 		return nil, err
 	}

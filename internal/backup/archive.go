@@ -182,11 +182,25 @@ func openFiles(path string) (files, error) {
 	if err != nil {
 		return nil, err
 	}
+	if plainTar(f) {
+		return &tarFiles{src: f, t: tar.NewReader(f), close: f.Close}, nil
+	}
 	z, err := zstd.NewReader(f, zstd.WithDecoderConcurrency(1), zstd.WithDecoderMaxMemory(256<<20))
 	if err != nil {
 		return nil, errors.Join(err, f.Close())
 	}
 	return &tarFiles{src: z, t: tar.NewReader(z), close: func() error { z.Close(); return f.Close() }}, nil
+}
+
+// plainTar reports whether a file begins with the header of a tar.
+func plainTar(f io.ReaderAt) bool {
+	_, err := tar.NewReader(io.NewSectionReader(f, 0, 4<<10)).Next()
+	return err == nil
+}
+
+// litter reports whether a file is one that Finder or Explorer leave in folders.
+func litter(name string) bool {
+	return name == ".DS_Store" || name == "Thumbs.db" || name == "desktop.ini" || strings.HasPrefix(name, "._")
 }
 
 // tarFiles reads a tar.
@@ -250,7 +264,7 @@ func openDir(dir string) (*dirFiles, error) {
 		}
 		name = filepath.ToSlash(name)
 		switch {
-		case e.IsDir() && (name == "." || name == shardsDir):
+		case e.IsDir() && (name == "." || name == shardsDir), !e.IsDir() && litter(e.Name()):
 			return nil
 		case !known(name) || !e.Type().IsRegular():
 			return fmt.Errorf("%s holds %s, which is no part of a backup", dir, name)

@@ -257,3 +257,18 @@ func TestCreate(t *testing.T) {
 		t.Error("a file was overwritten")
 	}
 }
+
+// A backup stays one when somebody has looked at its folder, or has taken the compression off.
+func TestHandledByPeople(t *testing.T) {
+	sent, dir, plain := tarOf(t, nil), filepath.Join(t.TempDir(), "b"), filepath.Join(t.TempDir(), "b.tar")
+	receive(t, sent, nil, dir)
+	for _, name := range []string{".DS_Store", "Thumbs.db", "desktop.ini", "shards/._posts"} {
+		put(t, filepath.Join(dir, name), []byte("of a file manager"))
+	}
+	put(t, plain, sent)
+	for _, path := range []string{dir, plain} {
+		if err := verify(t, path); err != nil {
+			t.Error(err)
+		}
+	}
+}

@@ -112,20 +112,14 @@ func (x *table) comment() (row api.Row, err error) {
 	return row, nil
 }
 
-// What spreadsheets and data frames make of ids: 12.0, and 1.23E+15, which has lost digits.
-var (
-	pointed  = regexp.MustCompile(`^(\d+)\.0+$`)
-	exponent = regexp.MustCompile(`(?i)^\d(\.\d+)?e\+?\d+$`)
-)
+// exponent is what spreadsheets make of long ids: 1.23E+15, which has lost digits.
+var exponent = regexp.MustCompile(`(?i)^\d(\.\d+)?e\+?\d+$`)
 
 // name reads the id of a comment, "" if there is none.
 func name(id string) (string, error) {
-	id = strings.TrimSpace(id)
-	switch m := pointed.FindStringSubmatch(id); {
+	switch id = textfile.Key(id); {
 	case textfile.Nothing(id):
 		return "", nil
-	case m != nil:
-		return m[1], nil
 	case exponent.MatchString(id):
 		return "", fmt.Errorf("the id %q has lost digits in a spreadsheet: save its column as text", id)
 	}

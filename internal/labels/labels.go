@@ -31,6 +31,7 @@ type Label struct {
 type Columns struct {
 	ID, Key string // at most one of them
 	Label   string
+	Meaning // of what is in the column Label
 }
 
 // Usual names of columns, in lower case, the likeliest first.
@@ -101,17 +102,18 @@ func (s *Set) read(file string, from io.Reader, named Columns) (line int, err er
 		case textfile.Nothing(t.Value(label)):
 			continue
 		}
-		if err := s.add(items, t.Value(items.at), t.Value(label), row{file: file, line: t.Line()}); err != nil {
+		bad, err := named.IsBad(t.Value(label))
+		if err == nil {
+			err = s.add(items, t.Value(items.at), row{file, t.Line(), bad})
+		}
+		if err != nil {
 			return t.Line(), err
 		}
 	}
 }
 
 // add takes the label of a row in.
-func (s *Set) add(items column, value, label string, at row) (err error) {
-	if at.bad, err = Truth(label); err != nil {
-		return err
-	}
+func (s *Set) add(items column, value string, at row) error {
 	l, err := items.item(value)
 	if err != nil {
 		return err
@@ -153,7 +155,7 @@ type column struct {
 
 // item makes of a value what names an item.
 func (c column) item(value string) (l Label, err error) {
-	switch value = strings.TrimSpace(value); {
+	switch value = textfile.Key(value); {
 	case value == "":
 		return l, errors.New("the row names no item")
 	case !c.keys:
@@ -191,15 +193,4 @@ func (n Columns) in(head *textfile.Header) (items column, label int, err error) 
 	items.youtube = items.at == head.Column(youtubeColumn)
 	items.keys = n.Key != "" || items.youtube || items.at == head.Column(keyColumns...)
 	return items, label, nil
-}
-
-// Truth reads a label: whether it says that an item is bad. No label says that it is not.
-func Truth(label string) (bad bool, err error) {
-	switch strings.ToLower(strings.TrimSpace(label)) {
-	case "1", "1.0", "true", "yes", "spam", "bad":
-		return true, nil
-	case "0", "0.0", "false", "no", "ham", "good", "":
-		return false, nil
-	}
-	return false, fmt.Errorf("the label %.40q is neither 1, true, yes, spam nor 0, false, no, ham", label)
 }

@@ -10,6 +10,7 @@ import (
 	"io/fs"
 	"os"
 	"reflect"
+	"strings"
 	"unicode/utf8"
 )
 
@@ -50,6 +51,17 @@ func Object(path string) ([]byte, error) {
 		return nil, fmt.Errorf("%s: %w", path, err)
 	}
 	return b, nil
+}
+
+// Given reads the argument of a command that is a JSON object, or names a file with one.
+func Given(arg string) ([]byte, error) {
+	if !strings.HasPrefix(arg, "{") {
+		return Object(arg)
+	}
+	if err := JSON([]byte(arg), new(map[string]json.RawMessage)); err != nil {
+		return nil, fmt.Errorf("%s: not a JSON object: %w", arg, err)
+	}
+	return []byte(arg), nil
 }
 
 // JSON reads a text as one value, as package json does. An error says in which line and column the text is wrong.

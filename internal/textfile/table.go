@@ -195,12 +195,6 @@ func values(row []string) (n int) {
 	return n
 }
 
-// nothing is what data frames, spreadsheets and databases write where there is no value.
-var nothing = regexp.MustCompile(`(?i)^(nan|null|none|n/a|#n/a|-)?$`)
-
-// Nothing reports whether a value stands for none.
-func Nothing(value string) bool { return nothing.MatchString(strings.TrimSpace(value)) }
-
 // Line is where the row begins, from 1.
 func (t *Table) Line() int { return t.line }
 

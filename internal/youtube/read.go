@@ -1,6 +1,7 @@
 package youtube
 
 import (
+	"cmp"
 	"encoding/csv"
 	"errors"
 	"fmt"
@@ -57,6 +58,30 @@ func newHeader(record string) (h header, err error) {
 	return h, nil
 }
 
+// aboveHeader is how many rows of titles and remarks may stand above the header.
+const aboveHeader = 10
+
+// findHeader reads up to the header. If there is none, the error is about the first row.
+func findHeader(s *splitter) (h header, first error) {
+	for passed := 0; passed <= aboveHeader; {
+		record, _, err := s.next()
+		if errors.Is(err, io.EOF) {
+			break
+		}
+		if err != nil {
+			return h, err
+		}
+		if strings.TrimSpace(record) == "" {
+			continue
+		}
+		if h, err = newHeader(record); err == nil {
+			return h, nil
+		}
+		first, passed = cmp.Or(first, err), passed+1
+	}
+	return h, cmp.Or(first, errors.New("the file is empty"))
+}
+
 // Read returns the rows of a file and the faults of those that are left out, both in the order of the file. The error
 // is for the file as a whole: it cannot be read, or has another header.
 func Read(r io.Reader) (rows []Row, faults []Fault, err error) {
@@ -65,17 +90,7 @@ func Read(r io.Reader) (rows []Row, faults []Fault, err error) {
 		return nil, nil, err
 	}
 	s := newSplitter(text)
-	head, _, err := s.next()
-	for err == nil && strings.TrimSpace(head) == "" {
-		head, _, err = s.next()
-	}
-	if errors.Is(err, io.EOF) {
-		return nil, nil, errors.New("the file is empty")
-	}
-	if err != nil {
-		return nil, nil, err
-	}
-	h, err := newHeader(head)
+	h, err := findHeader(s)
 	if err != nil {
 		return nil, nil, err
 	}
@@ -127,11 +142,12 @@ func (h *header) parse(record string) (Row, error) {
 	for i, at := range h.at {
 		f[i] = all[at]
 	}
-	row := Row{ID: strings.TrimSpace(f[0]), Author: f[1], Name: Name(f[1]), Text: Text(f[3]), Spam: f[4] == "1"}
+	class, ok := textfile.Share(f[4])
+	row := Row{ID: strings.TrimSpace(f[0]), Author: f[1], Name: Name(f[1]), Text: Text(f[3]), Spam: class == 1}
 	if row.ID == "" || len(row.ID) > 150 {
 		return Row{}, errors.New("COMMENT_ID has not 1 to 150 bytes")
 	}
-	if f[4] != "0" && f[4] != "1" {
+	if !ok || class != 0 && class != 1 {
 		return Row{}, fmt.Errorf("CLASS is %q, not 0 or 1", f[4])
 	}
 	if row.At, err = textfile.Time(f[2]); err != nil || !row.At.IsZero() {

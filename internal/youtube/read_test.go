@@ -151,6 +151,7 @@ func TestDates(t *testing.T) {
 func TestForms(t *testing.T) {
 	for _, in := range []string{
 		head + "a,Ann,2014-07-22T15:27:50,\"x; y\",1\n",
+		"sep=,\nA report,,,,\n" + head + "a,Ann, 2014-07-22T15:27:50,\"x; y\", 1.0\n",
 		"\ufeffComment_ID;Author;Date;Content;Class\r\na;Ann;2014-07-22 15:27:50;\"x; y\";1\r\n;;;;\r\n",
 		"\"CLASS\"\t\"CONTENT\"\t\"DATE\"\t\"AUTHOR\"\t\"COMMENT_ID\"\tvideo\n1\tx; y\t2014-07-22T15:27:50\tAnn\ta\tPsy\n",
 	} {
