@@ -3,6 +3,7 @@ package query
 import (
 	"context"
 	"fmt"
+	"log/slog"
 	"math/rand/v2"
 	"os"
 	"runtime"
@@ -17,6 +18,7 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs"
 
 	"ticketing"
+	"ticketing/runtime/store"
 )
 
 const benchPosts = 2000
@@ -173,14 +175,20 @@ func follow(b *testing.B, p *Projection, in ticketing.Interest) {
 	b.Cleanup(func() { <-done; w.Close() })
 }
 
-// full makes a projection with many approved comments; QUERY_COMMENTS says how many (100,000 if unset).
+// full makes a projection with many approved comments, in a database with a server's settings; QUERY_COMMENTS says
+// how many (100,000 if unset).
 func full(b *testing.B) (*Projection, *traffic) {
 	n := 100_000
 	if s := os.Getenv("QUERY_COMMENTS"); s != "" {
 		n, _ = strconv.Atoi(s)
 	}
 	f := newTraffic()
-	p, err := Open(benchDB(b, vfs.NewMem(), "query"))
+	s, err := store.Open(store.Options{Dir: b.TempDir(), Services: []string{"query"}, Logger: slog.New(slog.DiscardHandler)})
+	if err != nil {
+		b.Fatal(err)
+	}
+	b.Cleanup(func() { s.Close() })
+	p, err := Open(s.State("query"))
 	if err != nil {
 		b.Fatal(err)
 	}
@@ -199,8 +207,11 @@ func full(b *testing.B) (*Projection, *traffic) {
 	if err := p.Close(); err != nil { // waits for the last segment
 		b.Fatal(err)
 	}
-	b.Cleanup(func() { p.db.Close() })
-	return p, f
+	for tick := time.Tick(time.Second); ; { // the compactions that filling has caused are not the readers' cost
+		if <-tick; p.db.Metrics().Compact.NumInProgress == 0 {
+			return p, f
+		}
+	}
 }
 
 func BenchmarkRead(b *testing.B) {
@@ -229,6 +240,11 @@ func BenchmarkRead(b *testing.B) {
 		{"search two", func() error { _, err := p.Search(ctx, "wo1 wo2s", ticketing.Page{}); return err }},
 		{"search rare", func() error { _, err := p.Search(ctx, "wo9xy", ticketing.Page{}); return err }},
 		{"search rare two", func() error { _, err := p.Search(ctx, "wo9xy wo8zz", ticketing.Page{}); return err }},
+		{"search others each time", func() error {
+			_, err := p.Search(ctx, strings.Join(strings.Fields(f.text())[:2], " "), ticketing.Page{})
+			return err
+		}},
+		{"search phrase", func() error { _, err := p.Search(ctx, `"wo1 wo2"`, ticketing.Page{}); return err }},
 		{"search absent", func() error { _, err := p.Search(ctx, "nothing", ticketing.Page{}); return err }},
 	} {
 		b.Run(bc.name, func(b *testing.B) {
