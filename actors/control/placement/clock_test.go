@@ -115,7 +115,8 @@ func TestOneNodeIsOneFault(t *testing.T) {
 	for node, r := range c.reports {
 		heard[node] = Heard{r, time.UnixMilli(0), true}
 	}
-	want := "The node n3 has been silent since 1970-01-01T00:00:00Z. Shards that lack its vote: 3."
+	want := "The node n3 has been silent since 1970-01-01T00:00:00Z. Shards that lack its vote: 3. " +
+		"Start it, or if it is lost: cluster remove --dead."
 	if got := Status(c.m, heard, time.Hour).Faults; len(got) != 1 || got[0] != want {
 		t.Errorf("%q", got)
 	}

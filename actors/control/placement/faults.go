@@ -107,7 +107,8 @@ func nodeFault(n *ticketing.NodeStatus, missed int) string {
 		return fmt.Sprintf("The node %s has been silent since %s. Before that its disk did not answer (%s).%s", n.Node,
 			n.SeenAt.UTC().Format(time.RFC3339), n.DiskError, without)
 	case !n.Alive:
-		return fmt.Sprintf("The node %s has been silent since %s.%s", n.Node, n.SeenAt.UTC().Format(time.RFC3339), without)
+		return fmt.Sprintf("The node %s has been silent since %s.%s Start it, or if it is lost: cluster remove --dead.",
+			n.Node, n.SeenAt.UTC().Format(time.RFC3339), without)
 	case n.DiskError != "":
 		return fmt.Sprintf("The disk of the node %s hangs (%s): others lead until it answers. If it goes on, the node ends.",
 			n.Node, n.DiskError)

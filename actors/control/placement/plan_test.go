@@ -353,7 +353,8 @@ func TestStatus(t *testing.T) {
 	st := Status(c.m, heard, time.Hour)
 	want := []string{
 		"The node n2 could not prepare the rule set: broken",
-		"The node n3 has been silent since 2023-11-14T22:13:20Z. Shards that lack its vote: 1.",
+		"The node n3 has been silent since 2023-11-14T22:13:20Z. Shards that lack its vote: 1. " +
+			"Start it, or if it is lost: cluster remove --dead.",
 		"posts/0 has 2 running voters, and is to have 3.",
 		"posts/1 has no leader: it takes no writes.",
 	}
