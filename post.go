@@ -351,15 +351,20 @@ func (c *Content) Keep(s *Standing) {
 // about it here, and text or standing differ. s is nil for what the rules judge.
 func (c *Content) Corrects(id ID, sameText bool, s *Standing) bool {
 	ours := id.Timeless() && !c.Deleted && c.Roles == 0 && c.Amendment == nil && c.ReviewedAt.IsZero()
-	return ours && s != nil && (s.Deleted || !sameText || s.Status != c.Status)
+	return ours && (!sameText || s != nil && (s.Deleted || s.Status != c.Status))
 }
 
-// Correct begins the revision that an import brings. Readers do not hear that it was edited.
-func (c *Content) Correct(s *Standing) {
-	edited := c.EditedAt
-	c.Edit(edited)
+// Correct begins the revision that an import brings, and returns who answers for it. Readers do not hear that it was
+// edited. Without a standing nobody answers: it is an edit at the item's own time, which the rules judge.
+func (c *Content) Correct(s *Standing) (by ID) {
+	c.Edit(c.EditedAt)
 	c.ShownRev, c.ShownTold, c.ShownAmended = 0, time.Time{}, false
+	if s == nil {
+		c.EditedAt = c.CreatedAt
+		return ID{}
+	}
 	c.Keep(s)
+	return s.By
 }
 
 // Removal is the word of a moderator that somebody else's item is to disappear.

@@ -77,12 +77,12 @@ func again(tx *shard.Tx, m *ticketing.Comment, c *ticketing.CreateComment) ticke
 	changed := tx.Format() >= ticketing.StandingFormat && m.Corrects(m.ID, m.Text == c.Text, c.Standing)
 	if changed {
 		m.Text, m.ShownText = c.Text, ""
-		m.Correct(c.Standing)
+		by := m.Correct(c.Standing)
 		tx.Put(key(m.ID), m)
 		if m.Deleted {
 			tx.Emit(&ticketing.CommentDeleted{Comment: *m})
 		} else {
-			tx.Emit(&ticketing.CommentEdited{Comment: *m, By: c.Standing.By})
+			tx.Emit(&ticketing.CommentEdited{Comment: *m, By: by})
 		}
 	}
 	return ticketing.Created{ID: m.ID, CreatedAt: m.CreatedAt, Status: m.Status, Existed: true, Changed: changed}

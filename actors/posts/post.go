@@ -54,9 +54,9 @@ func again(tx *shard.Tx, p *ticketing.Post, c *ticketing.CreatePost) ticketing.C
 		p.Corrects(p.ID, p.Title == c.Title && p.Body == c.Body, c.Standing)
 	if changed {
 		p.Title, p.Body, p.ShownTitle, p.ShownBody = c.Title, c.Body, "", ""
-		p.Correct(c.Standing)
+		by := p.Correct(c.Standing)
 		tx.Put(key(p.ID), p)
-		tx.Emit(&ticketing.PostEdited{Post: *p, By: c.Standing.By})
+		tx.Emit(&ticketing.PostEdited{Post: *p, By: by})
 	}
 	return ticketing.Created{ID: p.ID, CreatedAt: p.CreatedAt, Status: p.Status, Existed: true, Changed: changed}
 }

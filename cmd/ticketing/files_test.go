@@ -5,6 +5,9 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+	"time"
+
+	"ticketing/client"
 )
 
 // Labels may be scores or names, and rows without one are counted.
@@ -35,6 +38,28 @@ func TestTableIsNoJSONLines(t *testing.T) {
 	for first, table := range map[string]bool{"id,text": true, `"id";"text"`: true, `{"a":1,"b":2}`: false, "// a, b": false} {
 		if err := otherKind([]byte(first)); (err != nil) != table {
 			t.Errorf("%s: %v", first, err)
+		}
+	}
+}
+
+// A text that the rules have judged is corrected by a later file, too, and judged anew.
+func TestImportOfCorrectedTexts(t *testing.T) {
+	l := server(t)
+	const rows = `{"type":"post","key":"p","title":"Peas","body":"They WORD."}
+{"type":"comment","key":"c","post":"p","text":"Mine WORD as well."}`
+	for i, word := range []string{"grow", "climb", "climb"} {
+		s := decode[importSummary](t, succeed(t, strings.ReplaceAll(rows, "WORD", word), "import", "jsonl", "-", "--json"))
+		if s.Posts.Changed != i%2 || s.Comments.Changed != i%2 {
+			t.Fatalf("file %d: %+v", i, s)
+		}
+		for end, tick := time.Now().Add(2*time.Minute), time.Tick(10*time.Millisecond); ; <-tick {
+			found, err := l.api.Search(t.Context(), word, client.Page{})
+			if err != nil || time.Now().After(end) {
+				t.Fatalf("%s: %+v, %v", word, found, err)
+			}
+			if len(found.Items) == 2 {
+				break
+			}
 		}
 	}
 }
