@@ -33,7 +33,7 @@ var arrows = map[string][]string{
 	"gateway/certificate": {"internal/pemfile"},
 	"gateway/edge":        {"", "api", "internal/locale"},
 	"gateway/analyze":     {"", "api", "gateway/edge"},
-	"gateway/spaces":      {"", "api", "gateway/edge", "gateway/web"},
+	"gateway/spaces":      {"", "api", "gateway/edge", "gateway/web", "gateway/account", "internal/locale"},
 	"gateway/translation": {""},
 	"gateway/web": {"", "gateway/edge", "gateway/openapi", "gateway/translation", "internal/lists", "internal/words",
 		"internal/markdown"},
