@@ -79,7 +79,7 @@ type Principal struct {
 	ID    ID     `cbor:"1,keyasint"`
 	Name  string `cbor:"2,keyasint,omitempty"`
 	Roles Roles  `cbor:"3,keyasint,omitempty"`
-	Space string `cbor:"4,keyasint,omitempty"` // the one that a program's key is for; empty: all
+	Space string `cbor:"4,keyasint,omitempty"` // the one in which Roles count; empty: all
 }
 
 // Position is how far one shard's event log had got when a command was committed: whoever has applied the log up to it

@@ -39,11 +39,13 @@ type PostRef struct {
 	Status  Status `cbor:"5,keyasint"`
 	Shown   bool   `cbor:"6,keyasint,omitempty"`
 	Deleted bool   `cbor:"7,keyasint,omitempty"`
+	Space   string `cbor:"8,keyasint,omitempty"`
 }
 
 // Ref returns what comments needs to know of the post.
 func (p Post) Ref() PostRef {
-	return PostRef{ID: p.ID, Author: p.Author.ID, Rev: p.Rev, Moved: p.Moved, Status: p.Status, Shown: p.ShownRev != 0, Deleted: p.Deleted}
+	return PostRef{ID: p.ID, Author: p.Author.ID, Rev: p.Rev, Moved: p.Moved, Status: p.Status, Shown: p.ShownRev != 0,
+		Deleted: p.Deleted, Space: p.Space}
 }
 
 // Open reports whether the post takes comments: it is not deleted, and not rejected (an approved revision may be shown

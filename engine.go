@@ -147,6 +147,12 @@ type RuleState interface {
 	Rewind(mark int)
 }
 
+// A RuleScope is a [RuleState] for an item that not all rules of a set are asked about.
+type RuleScope interface {
+	RuleState
+	Asks(rule string) bool
+}
+
 // ModuleSource finds the bytes of a module; NotFound if there is none.
 type ModuleSource interface {
 	Module(ctx context.Context, d Digest) ([]byte, error)

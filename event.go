@@ -181,6 +181,8 @@ type (
 		Kind    ItemKind `cbor:"1,keyasint"`
 		Subject ID       `cbor:"2,keyasint"`
 		Author  ID       `cbor:"3,keyasint"`
+		// Rev is the one revision of a text of another system whose time of retention is over.
+		Rev uint32 `cbor:"4,keyasint,omitempty"`
 	}
 	// TicketOpened says that a case waits for a human.
 	TicketOpened struct {

@@ -31,6 +31,10 @@ type Hint struct {
 	Post   ID          // of a comment
 	Status Status      // of HintItem
 	State  TicketState // of HintTicket
+	// Space is that of what has changed. Beyond the first space a watch does not know who may hear of it: whoever passes
+	// hints on leaves out those of spaces that are closed to the watcher, and those with Staff unless they moderate there.
+	Space string
+	Staff bool
 }
 
 // MaxResume bounds [Changes].At, in bytes.

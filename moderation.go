@@ -99,6 +99,7 @@ type Item struct {
 	At        time.Time `cbor:"11,keyasint"` // the revision's own time: rules know no other
 	Locale    string    `cbor:"12,keyasint,omitempty"`
 	Roles     Roles     `cbor:"13,keyasint,omitempty"` // of whoever wrote the revision, at that time
+	Space     string    `cbor:"14,keyasint,omitempty"` // says which rules judge it, and with which memory
 }
 
 // FullScore is the highest score of an outcome and of a label.
@@ -138,6 +139,12 @@ type RuleOutcome struct {
 // FailedQuarantined is the failure of a rule of which no version may judge: it was not asked.
 const FailedQuarantined = "quarantined"
 
+// Failures of a rule of a space that was not asked.
+const (
+	FailedShare   = "the space has used up its share of fuel"
+	FailedLoading = "it cannot be loaded"
+)
+
 // Catches reports whether the rule keeps the item from being published at once.
 func (o *RuleOutcome) Catches() bool { return !o.Abstain && o.Action >= ActionHold }
 
@@ -175,6 +182,7 @@ type Decision struct {
 	Told time.Time `cbor:"14,keyasint,omitzero" json:"-"`
 	// Editor is the moderator who wrote the revision, if that was not the author.
 	Editor *Author `cbor:"15,keyasint,omitempty" json:"editor,omitzero"`
+	Space  string  `cbor:"16,keyasint,omitempty" json:"space,omitempty"` // of the item
 	// What Author and By are called, in answers of the API. Nothing stores it.
 	AuthorName string `cbor:"-" json:"authorName,omitempty"`
 	ByName     string `cbor:"-" json:"byName,omitempty"`
@@ -196,6 +204,7 @@ type DecisionFilter struct {
 	Status Status
 	Rule   string    // that held or rejected the item
 	Before time.Time // of the first page; others begin where the one before ends
+	Space  string
 }
 
 // DecisionPage is a page of decisions. Next is empty on the last page.
@@ -213,6 +222,8 @@ type ModerationService interface {
 	DecisionLog(ctx context.Context, f DecisionFilter, p Page) (DecisionPage, error)
 	// Record returns what is known of an author, with the last decision about each of the author's subjects (100 at most).
 	Record(ctx context.Context, author ID, subjects []ID) (AuthorRecord, error)
+	// RecordIn is Record with the counts of another space than the first.
+	RecordIn(ctx context.Context, space string, author ID, subjects []ID) (AuthorRecord, error)
 	// Replay recomputes an automatic decision from its evidence. One that is not there is NotFound; one whose evidence
 	// is gone, as it goes with its item, comes back with a note that says so.
 	Replay(ctx context.Context, id ID) (Replay, error)
@@ -220,8 +231,9 @@ type ModerationService interface {
 	Seen(ctx context.Context, id ID) (Item, error)
 	// Stats sums what the versions of a rule have answered, over all shards.
 	Stats(ctx context.Context, rule string) ([]VersionStats, error)
-	// Judge asks the rules about a text of another system, and returns their decision.
-	Judge(ctx context.Context, c JudgeText) (Decision, error)
+	// Judge asks the rules about texts of another system, those of one author in order, and returns a decision for each.
+	// Of its outcomes it has those with something to say. After an error some texts may have been judged.
+	Judge(ctx context.Context, m Meta, texts []JudgeText) ([]Decision, error)
 	// Kept returns the text of another system that a decision is about; NotFound if it is about none.
 	Kept(ctx context.Context, decision ID) (KeptText, error)
 }

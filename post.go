@@ -85,6 +85,8 @@ type Content struct {
 	PublishedAt time.Time `cbor:"18,keyasint,omitzero"`
 	// Format is how all texts of the item are to be read; an edit keeps it.
 	Format TextFormat `cbor:"19,keyasint,omitempty"`
+	// Space is the slug of the one that the item stands in, for good. A comment's is its post's.
+	Space string `cbor:"20,keyasint,omitempty"`
 }
 
 // Publish shows Rev to everybody, by a decision that ReviewedAt knows of already.
@@ -271,6 +273,7 @@ type CreatePost struct {
 	// Standing is what an imported post keeps; nil: it is judged here.
 	Standing *Standing  `cbor:"10,keyasint,omitempty"`
 	Format   TextFormat `cbor:"11,keyasint,omitempty"`
+	Space    string     `cbor:"12,keyasint,omitempty"` // that it is open to the author is the caller's to check
 }
 
 // Check reports what is wrong with the post's texts, as Invalid. An imported one may have a title alone.

@@ -27,10 +27,11 @@ type Page struct {
 	After string
 
 	// What follows chooses among the posts of the feed and the comments of a thread.
-	Newest bool // comments, newest first; the feed is always
-	Active bool // posts, by their latest activity; else by when they were written. Not with Author or IDs
-	Author ID   // only what they wrote; zero: everybody
-	IDs    []ID // only these, in this order, as far as the viewer may see them: they are one page, whatever Limit says
+	Newest bool   // comments, newest first; the feed is always
+	Space  string // whose feed it is
+	Active bool   // posts, by their latest activity; else by when they were written. Not with Author or IDs
+	Author ID     // only what they wrote; zero: everybody
+	IDs    []ID   // only these, in this order, as far as the viewer may see them: they are one page, whatever Limit says
 }
 
 // FeedPost is a post with what query knows about it.
@@ -70,6 +71,17 @@ type SearchHit struct {
 	Comment *Comment
 }
 
+// Space returns the slug of the item's space.
+func (h SearchHit) Space() string {
+	switch {
+	case h.Post != nil:
+		return h.Post.Space
+	case h.Comment != nil:
+		return h.Comment.Space
+	}
+	return FirstSpace
+}
+
 // SearchPage is a page of hits, newest first.
 type SearchPage struct {
 	Hits []SearchHit
@@ -88,6 +100,7 @@ type SearchFilter struct {
 	Status Status
 	Since  time.Time // written then or later,
 	Until  time.Time // and before this
+	Space  string    // the one that is searched
 }
 
 // TicketFilter selects tickets. Zero fields select all.
@@ -103,6 +116,9 @@ type TicketFilter struct {
 	Oldest    bool // oldest first; else newest first
 	// From is where the list begins, the ticket at that place included; zero: at its end.
 	From TicketPlace
+	// Spaces are those whose tickets are listed; nil: all. The tickets that Own finds among their own are listed beside them.
+	Spaces []string
+	Own    ID
 }
 
 // TicketPlace is where a ticket stands in every list, whether it is in it or not.
@@ -151,6 +167,14 @@ type QueryService interface {
 	Totals(ctx context.Context) (Totals, error)
 	// Statistics returns what happened since the day of a time.
 	Statistics(ctx context.Context, since time.Time) (Statistics, error)
+	// TotalsIn, StatisticsIn and AuthorItemsIn are about some spaces, or one, where their namesakes are about the whole
+	// server. To the last two an empty slug means the whole server, too.
+	TotalsIn(ctx context.Context, spaces ...string) (Totals, error)
+	StatisticsIn(ctx context.Context, space string, since time.Time) (Statistics, error)
+	AuthorItemsIn(ctx context.Context, space string, author ID) (AuthorItems, error)
+	// SpaceOf returns the slug of a post's space; known is false if query has not heard of the post yet. Who may read what
+	// is in a space is for the callers of all methods to check.
+	SpaceOf(post ID) (space string, known bool, err error)
 	// Wait returns when this node has applied the position, or Unavailable when ctx ends before.
 	Wait(ctx context.Context, p Position) error
 	// WaitShown returns when this node shows all that a [Watch] on any node had told at a [Changes].At, or Unavailable

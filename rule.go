@@ -23,6 +23,17 @@ func (p FailurePolicy) String() string {
 	return ""
 }
 
+// Action is what stands in the place of a failed rule's own.
+func (p FailurePolicy) Action() Action {
+	switch p {
+	case FailAllow:
+		return ActionNone
+	case FailReject:
+		return ActionReject
+	}
+	return ActionHold
+}
+
 // MarshalText returns the policy's name.
 func (p FailurePolicy) MarshalText() ([]byte, error) { return []byte(p.String()), nil }
 

@@ -2,28 +2,69 @@ package ticketing
 
 import (
 	"context"
+	"slices"
 	"strings"
 	"time"
-	"unicode/utf8"
 )
 
-// Bounds of spaces and of what is judged in them.
+// FirstSpace is the slug of the space that every server begins with. It has no record: its members are all accounts,
+// and its moderators and operators are the server's, whose roles count in every other space, too.
+const FirstSpace = ""
+
+// Bounds of spaces.
 const (
-	MaxSpaces     = 1_000
-	MaxSpaceName  = 100   // characters
-	MaxOutsideKey = 200   // bytes of an id that another system gives
-	MaxOutsideURL = 2_000 // bytes of a link
+	MaxSpaces        = 1_000
+	MaxSpaceName     = 100 // characters
+	MaxSpaceRules    = 10  // their configs have MaxRuleConfig bytes together
+	MaxSpaceKeys     = 20
+	MaxRetentionDays = 3_650
 
-	OutsideExcerpt = 2_000 // bytes of a text that go with its ticket; all of it is with its decision
+	UsualSpaceFuel = 100_000_000 // units a second
+	MaxSpaceFuel   = 10_000_000_000
 )
 
-// A Space is a site, a game or a community whose texts live elsewhere and are moderated here.
+// A Space is a site, a game, a community or a course, with members, moderators and rules of its own. Its texts are
+// discussions here, or live elsewhere and are only judged here.
 type Space struct {
 	ID        ID        `cbor:"1,keyasint" json:"id"`
-	Slug      string    `cbor:"2,keyasint" json:"slug"` // lower case letters, digits and hyphens
+	Slug      string    `cbor:"2,keyasint" json:"slug"` // lower case letters, digits and hyphens; it never changes
 	Name      string    `cbor:"3,keyasint" json:"name"`
 	CreatedAt time.Time `cbor:"4,keyasint" json:"createdAt"`
 	CreatedBy ID        `cbor:"5,keyasint" json:"createdBy,omitzero"`
+	Link      string    `cbor:"6,keyasint,omitempty" json:"link,omitempty"` // to the site or the game
+	// Public lets everybody read its discussions, and every account write. Otherwise it is there for its members alone.
+	Public bool `cbor:"7,keyasint,omitempty" json:"public"`
+	// RetentionDays is for how long the texts of another system are kept; 0: for good.
+	RetentionDays int `cbor:"8,keyasint,omitempty" json:"retentionDays,omitzero"`
+	// TextsPerMinute is how many new texts each node takes for it; 0: any number.
+	TextsPerMinute int `cbor:"9,keyasint,omitempty" json:"textsPerMinute,omitzero"`
+	// FuelPerSecond is what its own rules may use together; 0: UsualSpaceFuel.
+	FuelPerSecond int64 `cbor:"10,keyasint,omitempty" json:"fuelPerSecond,omitzero"`
+	// Without names the rules of the server that do not judge its texts.
+	Without []string `cbor:"11,keyasint,omitempty" json:"without,omitempty"`
+	// Changed is when it or its rules last changed, on a scale that all spaces share and that only rises.
+	Changed uint64 `cbor:"12,keyasint,omitempty" json:"-"`
+}
+
+// Validate reports every fault of what people say about a space.
+func (s *Space) Validate() error {
+	var f Fields
+	if n := len(s.Slug); n == 0 || n > 63 || strings.Trim(s.Slug, "abcdefghijklmnopqrstuvwxyz0123456789-") != "" ||
+		s.Slug[0] == '-' || s.Slug[n-1] == '-' {
+		f.Add("slug", "A slug has up to 63 lower case letters, digits and hyphens, such as my-game.")
+	}
+	checkText(&f, "name", s.Name, MaxSpaceName, false)
+	checkLink(&f, s.Link)
+	if s.RetentionDays < 0 || s.RetentionDays > MaxRetentionDays {
+		f.Add("retentionDays", "Keep texts for 1 to %d days, or give 0 to keep them for good.", MaxRetentionDays)
+	}
+	if s.TextsPerMinute < 0 {
+		f.Add("textsPerMinute", "Give a number of texts, or 0 for no limit.")
+	}
+	if s.FuelPerSecond < 0 || s.FuelPerSecond > MaxSpaceFuel {
+		f.Add("fuelPerSecond", "Give up to %d units of fuel, or 0 for the usual share.", int64(MaxSpaceFuel))
+	}
+	return f.Err()
 }
 
 // CreateSpace makes a space. A slug that is taken is Conflict.
@@ -33,126 +74,83 @@ type CreateSpace struct {
 	Space Space     `cbor:"3,keyasint"`
 }
 
-// Validate reports every fault of the slug and the name.
-func (s *Space) Validate() error {
-	var f Fields
-	if n := len(s.Slug); n == 0 || n > 63 || strings.Trim(s.Slug, "abcdefghijklmnopqrstuvwxyz0123456789-") != "" ||
-		s.Slug[0] == '-' || s.Slug[n-1] == '-' {
-		f.Add("slug", "A slug has up to 63 lower case letters, digits and hyphens, such as my-game.")
+// SpaceChange has new values for the fields of a [Space]. What is nil stays.
+type SpaceChange struct {
+	Name          *string `cbor:"1,keyasint" json:"name,omitzero"`
+	Link          *string `cbor:"2,keyasint" json:"link,omitzero"`
+	Public        *bool   `cbor:"3,keyasint" json:"public,omitzero"`
+	RetentionDays *int    `cbor:"4,keyasint" json:"retentionDays,omitzero"`
+	// What follows is for the server's operators.
+	TextsPerMinute *int      `cbor:"5,keyasint" json:"textsPerMinute,omitzero"`
+	FuelPerSecond  *int64    `cbor:"6,keyasint" json:"fuelPerSecond,omitzero"`
+	Without        *[]string `cbor:"7,keyasint" json:"without,omitzero"`
+}
+
+// ChangeSpace changes a space, on the word of one of its operators.
+type ChangeSpace struct {
+	Meta `cbor:"1,keyasint"`
+	By   Principal   `cbor:"2,keyasint"`
+	Slug string      `cbor:"3,keyasint"`
+	To   SpaceChange `cbor:"4,keyasint"`
+}
+
+// Apply returns what the space becomes, or why it may not: Forbidden or Invalid.
+func (c *ChangeSpace) Apply(s Space) (Space, error) {
+	to := &c.To
+	switch {
+	case !c.By.Operates(s.Slug):
+		return s, Errorf(Forbidden, "Only an operator of the space may change it.")
+	case (to.TextsPerMinute != nil || to.FuelPerSecond != nil || to.Without != nil) && !c.By.Operates(FirstSpace):
+		return s, Errorf(Forbidden, "Only an operator of the server may change limits, or switch the server's rules off.")
 	}
-	checkText(&f, "name", s.Name, MaxSpaceName, false)
-	return f.Err()
+	replace(&s.Name, to.Name)
+	replace(&s.Link, to.Link)
+	replace(&s.Public, to.Public)
+	replace(&s.RetentionDays, to.RetentionDays)
+	replace(&s.TextsPerMinute, to.TextsPerMinute)
+	replace(&s.FuelPerSecond, to.FuelPerSecond)
+	replace(&s.Without, to.Without)
+	s.Without = slices.Compact(slices.Sorted(slices.Values(s.Without)))
+	return s, s.Validate()
 }
 
-// An OutsideText is a text that lives in another system, as people here see it.
-type OutsideText struct {
-	Space  string `cbor:"1,keyasint"`           // its slug
-	Key    string `cbor:"2,keyasint"`           // the id that the text has there
-	Title  string `cbor:"3,keyasint,omitempty"` // of most there is none
-	Text   string `cbor:"4,keyasint"`
-	Link   string `cbor:"5,keyasint,omitempty"`
-	Writer string `cbor:"6,keyasint"`           // the id that its author has there
-	Name   string `cbor:"7,keyasint,omitempty"` // and what they are called
-}
-
-// JudgeText asks what the rules say about an outside text. If it is kept, it has a decision that can be looked up, and
-// when a person has to decide, a ticket; the same revision again has the same decision. Otherwise only the author's
-// counts stay.
-type JudgeText struct {
-	Meta   `cbor:"1,keyasint"`
-	Text   OutsideText `cbor:"2,keyasint"`
-	Rev    uint32      `cbor:"3,keyasint"`          // from 1
-	Since  time.Time   `cbor:"4,keyasint,omitzero"` // when the author's account there was made; zero: it is no new one
-	Locale string      `cbor:"5,keyasint,omitempty"`
-	Keep   bool        `cbor:"6,keyasint,omitempty"`
-}
-
-// KeptText is a text of another system with what counts about it now.
-type KeptText struct {
-	Text     OutsideText `cbor:"1,keyasint"`
-	Decision Decision    `cbor:"2,keyasint"`
-}
-
-// known is how old an account is taken for if nobody says.
-const known = 365 * 24 * time.Hour
-
-// Author is under which id the text's author is known here: the same for all their texts in the space.
-func (t *OutsideText) Author() Author {
-	h := Hash64([]byte("author"), []byte(t.Space), []byte(t.Writer))
-	return Author{ID: NewID(Slot(h%Slots), time.Time{}, h), Name: t.Name}
-}
-
-// Item is the text as rules see it: like a post if it has a title, else like a comment.
-func (c *JudgeText) Item() *Item {
-	t, by := &c.Text, c.Text.Author()
-	age := known
-	if !c.Since.IsZero() {
-		age = max(c.At.Sub(c.Since), 0)
-	}
-	it := &Item{Kind: KindComment, Rev: c.Rev, Title: t.Title, Text: t.Text, Author: by, AuthorAge: age.Milliseconds(),
-		At: c.At, Locale: c.Locale, ID: NewID(by.ID.Slot(), time.Time{}, Hash64([]byte(t.Space), []byte(t.Key)))}
-	if t.Title != "" {
-		it.Kind = KindPost
-	}
-	return it
-}
-
-// Validate reports every fault of the text, by the names of the API.
-func (t *OutsideText) Validate() error {
-	var f Fields
-	checkKey(&f, "id", t.Key)
-	checkKey(&f, "author.id", t.Writer)
-	checkText(&f, "text", t.Text, MaxBody, true)
-	if t.Title != "" {
-		checkText(&f, "title", t.Title, MaxTitle, false)
-	}
-	if t.Name != "" {
-		checkText(&f, "author.name", t.Name, MaxSpaceName, false)
-	}
-	web := strings.HasPrefix(t.Link, "https://") || strings.HasPrefix(t.Link, "http://")
-	if t.Link != "" && (len(t.Link) > MaxOutsideURL || !web) {
-		f.Add("link", "A link begins with https:// or http:// and has at most %d bytes.", MaxOutsideURL)
-	}
-	return f.Err()
-}
-
-func checkKey(f *Fields, field, key string) {
-	control := func(r rune) bool { return r < ' ' }
-	if n := len(key); n == 0 || n > MaxOutsideKey || !utf8.ValidString(key) || strings.ContainsFunc(key, control) {
-		f.Add(field, "Give the id that it has on your side, of 1 to %d bytes.", MaxOutsideKey)
+func replace[T any](field, by *T) {
+	if by != nil {
+		*field = *by
 	}
 }
 
-// Comment shows the text as a comment without a thread. What a ticket decided about it is the ticket's to say.
-func (t *OutsideText) Comment(about *Ticket) Comment {
-	by := t.Author()
-	if by.Name == "" {
-		by.Name = t.Writer
-	}
-	text := t.Text
-	if t.Title != "" {
-		text = t.Title + "\n\n" + text
-	}
-	c := Comment{ID: about.Subject, Author: by, Text: text}
-	c.Rev, c.CreatedAt, c.Status = about.Rev, about.CreatedAt, Held
-	if about.Kind == TicketAppeal {
-		c.Status = Rejected
-	}
-	switch about.Outcome {
-	case OutcomeApprove:
-		c.Status, c.ShownRev = Approved, about.Rev
-	case OutcomeReject:
-		c.Status, c.Reason = Rejected, about.Note
-	}
-	return c
+// SpaceRules is a space with its own rules, as moderation needs it.
+type SpaceRules struct {
+	Space Space  `cbor:"1,keyasint"`
+	Rules []Rule `cbor:"2,keyasint,omitempty"`
 }
 
-// SpaceService knows the spaces of a cluster.
+// SpaceRuleName is what decisions, statistics and logs call a rule of a space, such as my-game/blocklist.
+func SpaceRuleName(space, rule string) string {
+	if space == FirstSpace {
+		return rule
+	}
+	return space + "/" + rule
+}
+
+// SpaceService knows the spaces of a cluster. A change is known at once on the node that took it, and on every node
+// within five seconds. A space that there is not is NotFound.
 type SpaceService interface {
-	// CreateSpace is for operators.
+	// CreateSpace is for the server's operators.
 	CreateSpace(ctx context.Context, c CreateSpace) (Space, error)
-	// Space returns one as this node knows it, which may be moments behind; NotFound if it does not.
+	ChangeSpace(ctx context.Context, c ChangeSpace) (Space, error)
+	// Space returns one. It is asked with every request in a space, and looks no further than here unless it must.
 	Space(ctx context.Context, slug string) (Space, error)
 	// Spaces lists all, by slug.
 	Spaces(ctx context.Context) ([]Space, error)
+	// Any reports whether this node knows of a space beside the first. It only looks.
+	Any() bool
+	SetMembership(ctx context.Context, c SetMembership) (Membership, error)
+	// Members lists those of a space by their ids, from behind one on.
+	Members(ctx context.Context, slug string, after ID, limit int) ([]Membership, error)
+	// RolesOf returns somebody's roles by the slugs of the spaces that they are a member of, as quickly as Space.
+	RolesOf(ctx context.Context, user ID) (map[string]Roles, error)
+	// Rules returns the server's plugins with the rule set, the statistics and the logs of one space.
+	Rules(slug string) PluginService
 }

@@ -122,6 +122,7 @@ type Ticket struct {
 	Rule         string    `cbor:"25,keyasint,omitempty"` // of a rule ticket
 	// Outside is the text of another system that the ticket is about.
 	Outside *OutsideText `cbor:"26,keyasint,omitempty"`
+	Space   string       `cbor:"27,keyasint,omitempty"` // whose moderators it is for
 }
 
 // Place returns where the ticket stands in lists.
@@ -144,9 +145,9 @@ func (t Ticket) Undoable(by Principal, at time.Time) bool {
 // held item. A rule's ticket is for operators alone.
 func (t Ticket) VisibleTo(p Principal) bool {
 	if t.Kind == TicketRule {
-		return p.Roles.Has(RoleOperator)
+		return p.Operates(FirstSpace)
 	}
-	if p.Roles.Moderates() || t.Opener == p.ID || t.Kind == TicketHeld && t.Author == p.ID {
+	if p.Moderates(t.Space) || t.Opener == p.ID || t.Kind == TicketHeld && t.Author == p.ID {
 		return true
 	}
 	for _, r := range t.Reporters {
@@ -187,6 +188,7 @@ type OpenTicket struct {
 	Post    ID         `cbor:"11,keyasint,omitzero"` // of a comment
 	// Outside is the item, if it is another system's: its author has no account here.
 	Outside *OutsideText `cbor:"12,keyasint,omitempty"`
+	Space   string       `cbor:"13,keyasint,omitempty"` // of the item, or whose moderators are asked
 }
 
 // DecideTicket closes a ticket. Approve and reject also decide about the item's revision; answer only closes.

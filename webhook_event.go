@@ -43,6 +43,7 @@ type WebhookEvent struct {
 	Spooled  time.Time `cbor:"19,keyasint,omitzero"`  // when it was put behind the others; it never goes back
 	// Outside says what another system calls the item and its author. Its texts are empty.
 	Outside *OutsideText `cbor:"20,keyasint,omitempty"`
+	Space   string       `cbor:"21,keyasint,omitempty"` // of the item
 }
 
 // Scored is a label with how sure a rule was of it, 0 to [FullScore].
@@ -83,7 +84,8 @@ type Disputed struct {
 	Author  ID         `cbor:"6,keyasint"`
 	Post    ID         `cbor:"7,keyasint,omitzero"`
 	// Text is the item, if it is another system's.
-	Text *OutsideText `cbor:"8,keyasint,omitempty"`
+	Text  *OutsideText `cbor:"8,keyasint,omitempty"`
+	Space string       `cbor:"9,keyasint,omitempty"`
 }
 
 func (e Disputed) Header() (EventType, ID, ID, uint32) { return EvDisputed, e.Subject, e.Author, e.Rev }

@@ -10,6 +10,7 @@ import (
 type Post struct {
 	Meta
 	ID     ticketing.ID     `json:"id"`
+	Space  string           `json:"space,omitempty"` // its slug; empty: the first
 	Author ticketing.Author `json:"author"`
 	Title  string           `json:"title"`
 	Body   string           `json:"body"`
@@ -32,6 +33,7 @@ type Post struct {
 type Comment struct {
 	Meta
 	ID        ticketing.ID         `json:"id"`
+	Space     string               `json:"space,omitempty"` // its post's
 	PostID    ticketing.ID         `json:"postId"`
 	ParentID  ticketing.ID         `json:"parentId,omitzero"`
 	Author    ticketing.Author     `json:"author"`

@@ -8,20 +8,45 @@ import (
 
 // NewSpace asks for a space.
 type NewSpace struct {
-	Slug string `json:"slug"`
-	Name string `json:"name"`
+	Slug   string `json:"slug"`
+	Name   string `json:"name"`
+	Link   string `json:"link,omitempty"`
+	Public bool   `json:"public,omitzero"`
+}
+
+// Space is one with the caller's role in it. Its limits and rules are told to its moderators and operators.
+type Space struct {
+	ticketing.Space
+	Role string `json:"role,omitempty"` // member, moderator or operator; empty: they are no member
+}
+
+// NewSpaceMember lets an account into a space, by its id or its address, or gives it another role there.
+type NewSpaceMember struct {
+	ID    ticketing.ID `json:"id,omitzero"`
+	Email string       `json:"email,omitempty"`
+	Role  string       `json:"role,omitempty"` // empty: member
+}
+
+// SpaceMember is an account in a space.
+type SpaceMember struct {
+	ID    ticketing.ID `json:"id"`
+	Name  string       `json:"name"`
+	Role  string       `json:"role"`
+	Since time.Time    `json:"since"`
 }
 
 // Judged is a text of another system that somebody wants judged.
 type Judged struct {
-	ID       string `json:"id"`                // that it has there
-	Revision uint32 `json:"revision,omitzero"` // of the text; left out: the first
-	Title    string `json:"title,omitempty"`
-	Text     string `json:"text"`
-	Language string `json:"language,omitempty"` // a BCP 47 tag
-	Author   Writer `json:"author"`
-	Link     string `json:"link,omitempty"` // to where it stands
-	Keep     bool   `json:"keep,omitzero"`  // the decision stays, and people see what is held
+	ID       string             `json:"id"`                // that it has there
+	Revision uint32             `json:"revision,omitzero"` // of the text; left out: the first
+	Kind     ticketing.ItemKind `json:"kind,omitzero"`     // post or comment; left out: a post if it has a title
+	Parent   Answered           `json:"parent,omitzero"`
+	Title    string             `json:"title,omitempty"`
+	Text     string             `json:"text"`
+	Language string             `json:"language,omitempty"` // a BCP 47 tag
+	Author   Writer             `json:"author"`
+	Link     string             `json:"link,omitempty"` // to where it stands
+	Keep     bool               `json:"keep,omitzero"`  // the decision stays, and people see what is held
 	// TimeoutMs and OnTimeout are how long the caller waits, and what the action is then.
 	TimeoutMs int    `json:"timeoutMs,omitzero"`
 	OnTimeout string `json:"onTimeout,omitempty"`
@@ -32,16 +57,24 @@ type Writer struct {
 	ID        string    `json:"id"`
 	Name      string    `json:"name,omitempty"`
 	CreatedAt time.Time `json:"createdAt,omitzero"` // of the account
+	Roles     []string  `json:"roles,omitempty"`    // rules know moderator and operator
+}
+
+// Answered is what such a text answers.
+type Answered struct {
+	ID   string `json:"id"`
+	Text string `json:"text,omitempty"` // for moderators; it is not judged
 }
 
 // Outside is such a text as tickets have it.
 type Outside struct {
-	Space  string `json:"space"`
-	ID     string `json:"id"`
-	Title  string `json:"title,omitempty"`
-	Text   string `json:"text"` // its beginning, if it is long
-	Link   string `json:"link,omitempty"`
-	Author Writer `json:"author"`
+	Space  string   `json:"space"`
+	ID     string   `json:"id"`
+	Title  string   `json:"title,omitempty"`
+	Text   string   `json:"text"` // its beginning, if it is long; empty when its time of retention is over
+	Parent Answered `json:"parent,omitzero"`
+	Link   string   `json:"link,omitempty"`
+	Author Writer   `json:"author"`
 }
 
 // Verdict is what the rules say about it.
@@ -49,7 +82,8 @@ type Verdict struct {
 	ID       string         `json:"id,omitempty"` // of the text, in answers to many
 	Action   string         `json:"action"`       // allow, flag, hold or reject
 	Labels   []VerdictLabel `json:"labels"`
-	Hits     []string       `json:"hits,omitempty"` // words of the text that rules look for
+	Hits     []string       `json:"hits,omitempty"`   // words of the text that rules look for
+	Places   []Place        `json:"places,omitempty"` // where they stand
 	Reason   string         `json:"reason,omitempty"`
 	Decision ticketing.ID   `json:"decision,omitzero"`
 	Appeal   string         `json:"appeal,omitempty"`  // a page for the author, if the text is kept and rejected
@@ -60,4 +94,11 @@ type Verdict struct {
 type VerdictLabel struct {
 	Name  string  `json:"name"`
 	Score float64 `json:"score"`
+}
+
+// Place is a part of a title or a text, in Unicode code points from 0, up to but without End.
+type Place struct {
+	Field string `json:"field"` // title or text
+	Start int    `json:"start"`
+	End   int    `json:"end"`
 }

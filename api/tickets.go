@@ -10,6 +10,7 @@ import (
 type Ticket struct {
 	Meta
 	ID          ticketing.ID          `json:"id"`
+	Space       string                `json:"space,omitempty"` // whose moderators it is for; empty: the first
 	Kind        ticketing.TicketKind  `json:"kind"`
 	State       ticketing.TicketState `json:"state"`
 	SubjectKind string                `json:"subjectKind,omitempty"`

@@ -103,7 +103,7 @@ func NewCloudEvent(e *ticketing.WebhookEvent, site string, cluster []byte) Cloud
 			d.Appeal = site + ticketing.AppealPath(cluster, e.Decision)
 		}
 	case e.Kind != 0:
-		d.Item = &EventItem{e.Subject.String(), "", e.Kind, e.Rev, e.Post, e.Author.String()}
+		d.Item = &EventItem{e.Subject.String(), e.Space, e.Kind, e.Rev, e.Post, e.Author.String()}
 		out.Subject, d.Link = e.Subject.String(), site+ticketing.ItemPath(e.Kind, e.Subject, e.Post)
 	case e.Rule != "":
 		d.Rule = &EventRule{e.Rule, e.Version, e.State}

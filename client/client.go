@@ -13,6 +13,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"maps"
 	"net/http"
 	"net/url"
 	"strconv"
@@ -41,6 +42,9 @@ type Options struct {
 	Renewed func(Tokens)
 	// Format is that of the posts and comments that the client writes; plain text if nothing else is said.
 	Format ticketing.TextFormat
+	// Space is the slug of the one that the client is in: whose feed, search, queue, statistics, rules, keys and webhooks
+	// it reads and adds to. Empty: the key's, or the first.
+	Space string
 }
 
 // Client is a signed-in or anonymous user of one server. It is safe for use by several goroutines.
@@ -50,6 +54,7 @@ type Client struct {
 	stream  *http.Client // without a timeout for the whole reply
 	renewed func(Tokens)
 	format  ticketing.TextFormat
+	space   string
 
 	renewing sync.Mutex // one renewal at a time: a refresh token works once
 	mu       sync.Mutex
@@ -75,7 +80,7 @@ func New(base string, o Options) (*Client, error) {
 	// A redirect is never part of the API; following one could carry the token elsewhere.
 	stay := func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse }
 	return &Client{
-		base: u.Scheme + "://" + u.Host, renewed: o.Renewed, format: o.Format,
+		base: u.Scheme + "://" + u.Host, renewed: o.Renewed, format: o.Format, space: o.Space,
 		tokens: Tokens{Access: o.Token, Refresh: o.Refresh},
 		http:   &http.Client{Timeout: callTimeout, CheckRedirect: stay, Transport: transport},
 		stream: &http.Client{CheckRedirect: stay, Transport: transport},
@@ -153,6 +158,11 @@ func pause(ctx context.Context, d time.Duration) error {
 // prepare builds the request of one attempt.
 func (c *Client) prepare(ctx context.Context, r request, token string) (*http.Request, error) {
 	target := c.base + r.path
+	if c.space != "" {
+		query := url.Values{"space": {c.space}}
+		maps.Copy(query, r.query)
+		r.query = query
+	}
 	if len(r.query) > 0 {
 		target += "?" + r.query.Encode()
 	}

@@ -13,21 +13,67 @@ import (
 type (
 	JudgedText = api.Judged
 	Writer     = api.Writer
+	Answered   = api.Answered
 	Verdict    = api.Verdict
 )
 
-// CreateSpace makes a space for the texts of another system. It is for operators.
-func (c *Client) CreateSpace(ctx context.Context, slug, name string) (ticketing.Space, error) {
-	var s ticketing.Space
+// Spaces and their members.
+type (
+	Space          = api.Space
+	SpaceMember    = api.SpaceMember
+	NewSpaceMember = api.NewSpaceMember
+)
+
+func spacePath(slug string) string { return "/api/spaces/" + url.PathEscape(slug) }
+
+// CreateSpace makes a space, which is private to its members. It is for the server's operators.
+func (c *Client) CreateSpace(ctx context.Context, slug, name string) (Space, error) {
+	var s Space
 	r := request{method: http.MethodPost, path: "/api/spaces", keyed: true}
 	_, err := c.send(ctx, r, api.NewSpace{Slug: slug, Name: name}, &s)
 	return s, err
 }
 
-// Spaces lists all spaces.
-func (c *Client) Spaces(ctx context.Context) ([]ticketing.Space, error) {
+// Space returns one.
+func (c *Client) Space(ctx context.Context, slug string) (s Space, err error) {
+	_, err = c.get(ctx, spacePath(slug), nil, &s)
+	return s, err
+}
+
+// ChangeSpace changes what is named of a space. It is for its operators.
+func (c *Client) ChangeSpace(ctx context.Context, slug string, to ticketing.SpaceChange) (s Space, err error) {
+	_, err = c.send(ctx, request{method: http.MethodPatch, path: spacePath(slug), keyed: true}, to, &s)
+	return s, err
+}
+
+// SpaceMembers lists who is in a space, for its moderators and operators.
+func (c *Client) SpaceMembers(ctx context.Context, slug string, p Page) (List[SpaceMember], error) {
+	return list[SpaceMember](ctx, c, spacePath(slug)+"/members", nil, p)
+}
+
+// SetSpaceMember lets an account into a space, or gives it another role there.
+func (c *Client) SetSpaceMember(ctx context.Context, slug string, who NewSpaceMember) (m SpaceMember, err error) {
+	_, err = c.send(ctx, request{method: http.MethodPost, path: spacePath(slug) + "/members", keyed: true}, who, &m)
+	return m, err
+}
+
+// RemoveSpaceMember takes somebody out of a space. What they wrote stays.
+func (c *Client) RemoveSpaceMember(ctx context.Context, slug string, user ticketing.ID) error {
+	r := request{method: http.MethodDelete, path: spacePath(slug) + "/members/" + user.String(), keyed: true}
+	_, err := c.call(ctx, r, nil)
+	return err
+}
+
+// LeaveSpace takes the caller out of a space.
+func (c *Client) LeaveSpace(ctx context.Context, slug string) error {
+	_, err := c.call(ctx, request{method: http.MethodPost, path: spacePath(slug) + "/leave", keyed: true}, nil)
+	return err
+}
+
+// Spaces lists those that are there for the caller.
+func (c *Client) Spaces(ctx context.Context) ([]Space, error) {
 	var out struct {
-		Items []ticketing.Space `json:"items"`
+		Items []Space `json:"items"`
 	}
 	_, err := c.call(ctx, request{method: http.MethodGet, path: "/api/spaces"}, &out)
 	return out.Items, err
@@ -36,7 +82,7 @@ func (c *Client) Spaces(ctx context.Context) ([]ticketing.Space, error) {
 // Judge has a text judged by the rules. One that is kept may be sent again: it is judged once.
 func (c *Client) Judge(ctx context.Context, space string, t JudgedText) (Verdict, error) {
 	var v Verdict
-	r := request{method: http.MethodPost, path: "/api/spaces/" + url.PathEscape(space) + "/judge", keyed: true}
+	r := request{method: http.MethodPost, path: spacePath(space) + "/judge", keyed: true}
 	_, err := c.send(ctx, r, t, &v)
 	return v, err
 }
@@ -46,7 +92,7 @@ func (c *Client) JudgeMany(ctx context.Context, space string, texts []JudgedText
 	var out struct {
 		Items []Verdict `json:"items"`
 	}
-	r := request{method: http.MethodPost, path: "/api/spaces/" + url.PathEscape(space) + "/judge/batch"}
+	r := request{method: http.MethodPost, path: spacePath(space) + "/judge/batch"}
 	_, err := c.send(ctx, r, map[string]any{"items": texts}, &out)
 	return out.Items, err
 }

@@ -28,18 +28,22 @@ const (
 	colAccess
 	colPassword // "password": a browser's session must have given it lately
 	colLimits   // what its requests count as
+	colWhere    // the space in which the caller's roles count for it, beside those on the server
 	colScope    // what a program's key must be good for; "closed": none will do
 	columns
 )
 
 var (
 	accessNames = [...]string{edge.Open: "open", edge.Anyone: "anyone", edge.User: "user", edge.Moderator: "moderator", edge.Operator: "operator"}
-	classNames  = [...]string{edge.Reads: "reads", edge.Writes: "writes", edge.Auth: "auth", edge.SignUps: "sign-ups", edge.Resets: "resets", edge.Uploads: "uploads", edge.Unlimited: "unlimited"}
+	whereNames  = [...]string{edge.OnServer: "server", edge.InPath: "path", edge.InQuery: "query", edge.OfPost: "post",
+		edge.OfTicket: "ticket", edge.OfKey: "key", edge.OfWebhook: "webhook", edge.Anywhere: "any"}
+	classNames = [...]string{edge.Reads: "reads", edge.Writes: "writes", edge.Auth: "auth", edge.SignUps: "sign-ups", edge.Resets: "resets", edge.Uploads: "uploads", edge.Unlimited: "unlimited"}
 )
 
 // accessRow is a route as accessFile has it.
 func accessRow(r *edge.Route) string {
-	row := [columns]string{"api", r.Method, r.Pattern, accessNames[r.Access], "-", classNames[r.Class], "closed"}
+	row := [columns]string{"api", r.Method, r.Pattern, accessNames[r.Access], "-", classNames[r.Class],
+		whereNames[r.Where], "closed"}
 	if r.Page {
 		row[colKind] = "page"
 	}
@@ -57,7 +61,8 @@ func accessRow(r *edge.Route) string {
 			row[colLimits] = classNames[edge.Writes]
 		}
 	}
-	return fmt.Sprintf("%-4s  %-6s  %-44s  %-9s  %-8s  %-9s  %s", row[0], row[1], row[2], row[3], row[4], row[5], row[6])
+	return fmt.Sprintf("%-4s  %-6s  %-44s  %-9s  %-8s  %-9s  %-7s  %s",
+		row[0], row[1], row[2], row[3], row[4], row[5], row[6], row[7])
 }
 
 // Who may see what is in one file, which a change of a route must change, too.
@@ -100,6 +105,7 @@ func TestAccessIsKept(t *testing.T) {
 	s := newSite(t)
 	login := form{browser: s.browser()}
 	login.token = login.browser.token("/login")
+	s.m.spaces.all = []ticketing.Space{{Slug: "open", Name: "Open", Public: true}}
 	people := 0
 	somebody := func(r ticketing.Roles) *client { // new each time: some routes end the session, or the account
 		people++
@@ -187,6 +193,7 @@ func (c *client) tries(login form, method, pattern string) string {
 	} else if !strings.HasPrefix(pattern, "/api/") {
 		body, kind = "", "application/x-www-form-urlencoded"
 	}
+	pattern = strings.ReplaceAll(pattern, "{space}", "open")
 	req := c.request(method, variables.ReplaceAllString(pattern, ticketing.NewID(1, c.clock.now(), 1).String()), body, "Content-Type", kind)
 	if slices.ContainsFunc(c.g.pageRoutes(0), func(r edge.Route) bool { return r.Pre && r.Pattern == pattern }) {
 		req.Header.Add("Cookie", "pre="+login.browser.cookies["pre"])

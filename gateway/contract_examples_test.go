@@ -109,8 +109,9 @@ func (w *world) as(op *openapi.Operation) *client {
 		w.mod.do("POST", w.real.Replace("/api/tickets/"+exampleTicket+"/decide"), `{"outcome":"reject"}`).want(200)
 	case "addNote":
 		return w.mod
-	case "judgeText", "judgeTexts":
-		w.op.do("POST", "/api/spaces", `{"slug":"my-game","name":"My game"}`).want(201)
+	case "judgeText", "judgeTexts", "getSpace", "changeSpace", "listSpaceMembers", "setSpaceMember", "removeSpaceMember",
+		"leaveSpace":
+		w.op.do("POST", "/api/spaces", `{"slug":"my-game","name":"My game","public":true}`).want(201)
 	case "redeliver":
 		w.m.seedLetters(w.clock.now())
 	case "endApp":

@@ -48,7 +48,9 @@ var describedTypes = map[string]any{
 	"Site": api.Site{}, "Announcement": api.Announcement{}, "Statistics": api.Statistics{}, "Period": api.Period{},
 	"ModeratorFigures": api.Moderator{}, "Waiting": ticketing.Waiting{},
 
-	"Space": ticketing.Space{}, "NewSpace": api.NewSpace{}, "JudgedText": api.Judged{}, "Writer": api.Writer{},
+	"SpaceChange": ticketing.SpaceChange{}, "SpaceMember": api.SpaceMember{}, "NewSpaceMember": api.NewSpaceMember{},
+	"AnsweredText": api.Answered{}, "HitPlace": api.Place{},
+	"Space": api.Space{}, "NewSpace": api.NewSpace{}, "JudgedText": api.Judged{}, "Writer": api.Writer{},
 	"Verdict": api.Verdict{}, "OutsideText": api.Outside{}, "VerdictLabel": api.VerdictLabel{},
 	"Key": api.Key{}, "NewKey": api.NewKey{}, "App": api.App{}, "NewApp": api.NewApp{},
 	"Webhook": api.Webhook{}, "NewWebhook": api.NewWebhook{}, "WebhookReplay": api.WebhookReplay{},

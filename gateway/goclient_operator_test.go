@@ -268,6 +268,18 @@ func (w *world) useSpaces(p *goProgram) {
 	p.t.Helper()
 	s, err := p.CreateSpace(p.ctx, "chat", "Our chat")
 	p.ok(err)
+	_, err = p.ChangeSpace(p.ctx, s.Slug, ticketing.SpaceChange{Public: new(true)})
+	p.ok(err)
+	s, err = p.Space(p.ctx, s.Slug)
+	p.ok(err)
+	_, err = p.SetSpaceMember(p.ctx, s.Slug, goclient.NewSpaceMember{ID: w.author.user, Role: "moderator"})
+	p.ok(err)
+	members, err := p.SpaceMembers(p.ctx, s.Slug, goclient.Page{})
+	if p.ok(err); !s.Public || len(members.Items) != 1 || members.Items[0].Role != "moderator" {
+		p.t.Errorf("%+v with %+v", s, members)
+	}
+	p.ok(p.RemoveSpaceMember(p.ctx, s.Slug, w.author.user))
+	p.ok(p.LeaveSpace(p.ctx, s.Slug))
 	all, err := p.Spaces(p.ctx)
 	p.ok(err)
 	text := goclient.JudgedText{ID: "1", Text: "Hello!", Author: goclient.Writer{ID: "kim"}, Keep: true}

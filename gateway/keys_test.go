@@ -120,7 +120,8 @@ func TestKeyOfSpace(t *testing.T) {
 	program := &client{site: s, bearer: made.str("key")}
 	const text = `{"id":"1","text":"Hello!","author":{"id":"kim"}}`
 	program.do("POST", "/api/spaces/chat/judge", text).want(200)
-	for _, other := range [][3]string{{"POST", "/api/spaces/game/judge", text}, {"GET", "/api/feed", ""}} {
+	for _, other := range [][3]string{{"POST", "/api/spaces/game/judge", text}, {"GET", "/api/feed?space=game", ""},
+		{"GET", "/api/feed?space=-", ""}} {
 		if code := program.do(other[0], other[1], other[2]).refusal(403); code != ticketing.CodeOtherSpace {
 			t.Errorf("%s: %s", other[1], code)
 		}

@@ -2,15 +2,91 @@ package gateway
 
 import (
 	"context"
+	"slices"
 	"sync"
+	"time"
 
 	"ticketing"
 )
 
 // memorySpaces are spaces in memory.
 type memorySpaces struct {
-	mu  sync.Mutex
-	all []ticketing.Space
+	mu      sync.Mutex
+	all     []ticketing.Space
+	members map[string][]ticketing.Membership
+	rules   ticketing.PluginService
+}
+
+func (m *memorySpaces) Any() bool {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	return len(m.all) > 0
+}
+
+func (m *memorySpaces) Rules(string) ticketing.PluginService { return m.rules }
+
+func (m *memorySpaces) ChangeSpace(_ context.Context, c ticketing.ChangeSpace) (ticketing.Space, error) {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	i := slices.IndexFunc(m.all, func(s ticketing.Space) bool { return s.Slug == c.Slug })
+	s, err := c.Apply(m.all[i])
+	if err == nil {
+		m.all[i] = s
+	}
+	return s, err
+}
+
+func (m *memorySpaces) SetMembership(_ context.Context, c ticketing.SetMembership) (ticketing.Membership, error) {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	if m.members == nil {
+		m.members = map[string][]ticketing.Membership{}
+	}
+	one := ticketing.Membership{User: c.User, Roles: c.Roles, Since: c.At}
+	all := slices.DeleteFunc(m.members[c.Space], func(other ticketing.Membership) bool { return other.User == c.User })
+	if m.members[c.Space] = all; c.Roles != 0 {
+		m.members[c.Space] = append(all, one)
+	}
+	return one, nil
+}
+
+func (m *memorySpaces) Members(_ context.Context, slug string, _ ticketing.ID, _ int) ([]ticketing.Membership, error) {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	return slices.Clone(m.members[slug]), nil
+}
+
+func (m *memorySpaces) RolesOf(_ context.Context, user ticketing.ID) (map[string]ticketing.Roles, error) {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	roles := map[string]ticketing.Roles{}
+	for slug, all := range m.members {
+		if i := slices.IndexFunc(all, func(one ticketing.Membership) bool { return one.User == user }); i >= 0 {
+			roles[slug] = all[i].Roles
+		}
+	}
+	return roles, nil
+}
+
+// Discussions in memory are all in the first space. Package spaces tries the others, on a real server.
+
+func (m *memory) SpaceOf(ticketing.ID) (string, bool, error) { return ticketing.FirstSpace, true, nil }
+
+func (m *memory) TotalsIn(ctx context.Context, _ ...string) (ticketing.Totals, error) {
+	return m.Totals(ctx)
+}
+
+func (m *memory) StatisticsIn(ctx context.Context, _ string, since time.Time) (ticketing.Statistics, error) {
+	return m.Statistics(ctx, since)
+}
+
+func (m *memory) AuthorItemsIn(ctx context.Context, _ string, author ticketing.ID) (ticketing.AuthorItems, error) {
+	return m.AuthorItems(ctx, author)
+}
+
+func (m *memory) RecordIn(ctx context.Context, _ string, author ticketing.ID,
+	subjects []ticketing.ID) (ticketing.AuthorRecord, error) {
+	return m.Record(ctx, author, subjects)
 }
 
 func (m *memorySpaces) CreateSpace(_ context.Context, c ticketing.CreateSpace) (ticketing.Space, error) {
@@ -48,13 +124,21 @@ func (m *memorySpaces) Space(_ context.Context, slug string) (ticketing.Space, e
 }
 
 // Judge holds every text with an exclamation mark, and rejects "No.".
-func (m *memory) Judge(ctx context.Context, c ticketing.JudgeText) (ticketing.Decision, error) {
+func (m *memory) Judge(ctx context.Context, meta ticketing.Meta,
+	texts []ticketing.JudgeText) (all []ticketing.Decision, err error) {
 	if err := ctx.Err(); err != nil {
-		return ticketing.Decision{}, &ticketing.Error{Kind: ticketing.Unavailable, Err: err}
+		return nil, &ticketing.Error{Kind: ticketing.Unavailable, Err: err}
 	}
-	item := c.Item()
-	d := ticketing.Decision{Kind: ticketing.KindText, Subject: item.ID, Rev: c.Rev, Author: item.Author.ID, At: c.At,
-		Status: ticketing.Approved, ID: ticketing.NewID(item.Author.ID.Slot(), c.At, 1)}
+	for _, c := range texts {
+		all = append(all, m.judgeText(c, meta.At))
+	}
+	return all, nil
+}
+
+func (m *memory) judgeText(c ticketing.JudgeText, at time.Time) ticketing.Decision {
+	item := c.Item(at)
+	d := ticketing.Decision{Kind: ticketing.KindText, Subject: item.ID, Rev: c.Rev, Author: item.Author.ID, At: at,
+		Status: ticketing.Approved, ID: ticketing.NewID(item.Author.ID.Slot(), at, 1)}
 	if c.Text.Text[len(c.Text.Text)-1] == '!' {
 		d.Status, d.Reason = ticketing.Held, "It is loud."
 		d.Rules = []ticketing.RuleOutcome{{Rule: "loud", Action: ticketing.ActionHold, Labels: []string{"loud", "short"},
@@ -66,7 +150,7 @@ func (m *memory) Judge(ctx context.Context, c ticketing.JudgeText) (ticketing.De
 		defer m.mu.Unlock()
 		m.kept = map[ticketing.ID]ticketing.KeptText{d.ID: {Text: c.Text, Decision: d}}
 	}
-	return d, nil
+	return d
 }
 
 // Kept knows the texts that Judge has rejected.

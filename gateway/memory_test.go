@@ -83,6 +83,7 @@ func newMemory() *memory {
 		timelines: map[ticketing.ID][]ticketing.TicketEntry{}, read: map[ticketing.ID]time.Time{}, wake: make(chan struct{}),
 	}
 	m.backtests.m, m.webhooks.m, m.programs.m, m.programs.now = m, m, m, time.Now
+	m.spaces.rules = m
 	return m
 }
 

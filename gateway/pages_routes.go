@@ -128,12 +128,25 @@ func (g *Gateway) pageRoutes(moduleSize int) []edge.Route {
 		{Method: "POST", Pattern: "/programs/keys/{id}/end", Access: edge.Operator, Proven: true, Limit: edge.TextLimit,
 			Handler: g.programs.EndKeyForm},
 
-		{Method: "POST", Pattern: "/programs/spaces", Access: edge.Operator, Limit: edge.TextLimit,
-			Handler: g.programs.SpaceForm},
 		{Method: "POST", Pattern: "/programs/apps", Access: edge.Operator, Proven: true, Limit: edge.TextLimit,
 			Handler: g.programs.AppForm},
 		{Method: "POST", Pattern: "/programs/apps/{id}/end", Access: edge.Operator, Proven: true, Limit: edge.TextLimit,
 			Handler: g.programs.EndAppForm},
+
+		{Method: "GET", Pattern: "/spaces", Access: edge.Anyone, Handler: g.spaces.ListPage},
+		{Method: "POST", Pattern: "/spaces", Access: edge.Operator, Limit: edge.TextLimit, Handler: g.spaces.CreateForm},
+		{Method: "GET", Pattern: "/spaces/{space}", Access: edge.Anyone, Handler: g.content.FeedPage},
+		{Method: "POST", Pattern: "/spaces/{space}/leave", Access: edge.User, Limit: edge.TextLimit,
+			Handler: g.spaces.LeaveForm},
+		{Method: "GET", Pattern: "/spaces/{space}/members", Access: edge.Moderator, Handler: g.spaces.MembersPage},
+		{Method: "POST", Pattern: "/spaces/{space}/members", Access: edge.Operator, Proven: true, Limit: edge.TextLimit,
+			Handler: g.spaces.MemberForm},
+		{Method: "GET", Pattern: "/spaces/{space}/settings", Access: edge.Operator, Handler: g.spaces.SettingsPage},
+		{Method: "POST", Pattern: "/spaces/{space}/settings", Access: edge.Operator, Proven: true, Limit: edge.TextLimit,
+			Handler: g.spaces.SettingsForm},
+		{Method: "GET", Pattern: "/spaces/{space}/rules", Access: edge.Operator, Handler: g.rules.SpacePage},
+		{Method: "POST", Pattern: "/spaces/{space}/rules", Access: edge.Operator, Proven: true, Limit: edge.RuleLimit,
+			Handler: g.rules.SpaceForm, Timeout: edge.ImportExpiry},
 
 		{Method: "GET", Pattern: "/site", Access: edge.Operator, Handler: g.site.SettingsPage},
 		{Method: "POST", Pattern: "/site", Access: edge.Operator, Limit: edge.RuleLimit, Handler: g.site.SettingsForm},
@@ -168,5 +181,5 @@ func (g *Gateway) pageRoutes(moduleSize int) []edge.Route {
 	for i := range all {
 		all[i].Page = true
 	}
-	return all
+	return placed(all)
 }

@@ -12,7 +12,7 @@ import (
 // routes is everything that there is to ask for, where a module may have so many bytes. GET stands for HEAD, too.
 func (g *Gateway) routes(moduleSize int) []edge.Route {
 	twins := time.Date(2026, time.December, 22, 0, 0, 0, 0, time.UTC) // when one of two routes to the same became deprecated
-	return scoped([]edge.Route{
+	return placed(scoped([]edge.Route{
 		{Method: "POST", Pattern: "/api/users/signup", Access: edge.Open, Bare: true, Class: edge.SignUps, Limit: edge.TextLimit, Handler: g.account.SignUp},
 		{Method: "POST", Pattern: "/api/users/signin", Access: edge.Open, Class: edge.Auth, Limit: edge.TextLimit, Handler: g.account.SignIn},
 		{Method: "POST", Pattern: "/api/users/signout", Access: edge.Anyone, Certain: true, Limit: edge.TextLimit, Handler: g.account.SignOut},
@@ -129,23 +129,23 @@ func (g *Gateway) routes(moduleSize int) []edge.Route {
 		{Method: "GET", Pattern: "/api/backtests/{id}", Access: edge.Operator, Handler: g.rules.GetBacktest},
 		{Method: "DELETE", Pattern: "/api/backtests/{id}", Access: edge.Operator, Limit: edge.TextLimit, Handler: g.rules.CancelBacktest},
 		{Method: "GET", Pattern: "/api/backtests/{id}/events", Access: edge.Operator, Handler: g.rules.BacktestEvents},
-		{Method: "POST", Pattern: "/api/webhooks", Access: edge.Operator, Shared: true, Proven: true,
+		{Method: "POST", Pattern: "/api/webhooks", Access: edge.Operator, Proven: true,
 			Limit: edge.TextLimit, Handler: g.hooks.Create},
-		{Method: "GET", Pattern: "/api/webhooks", Access: edge.Operator, Shared: true, Handler: g.hooks.List},
-		{Method: "GET", Pattern: "/api/webhooks/{id}", Access: edge.Operator, Shared: true, Handler: g.hooks.Get},
-		{Method: "PATCH", Pattern: "/api/webhooks/{id}", Access: edge.Operator, Shared: true, Proven: true,
+		{Method: "GET", Pattern: "/api/webhooks", Access: edge.Operator, Handler: g.hooks.List},
+		{Method: "GET", Pattern: "/api/webhooks/{id}", Access: edge.Operator, Handler: g.hooks.Get},
+		{Method: "PATCH", Pattern: "/api/webhooks/{id}", Access: edge.Operator, Proven: true,
 			Limit: edge.TextLimit, Handler: g.hooks.Change},
-		{Method: "DELETE", Pattern: "/api/webhooks/{id}", Access: edge.Operator, Shared: true, Proven: true,
+		{Method: "DELETE", Pattern: "/api/webhooks/{id}", Access: edge.Operator, Proven: true,
 			Limit: edge.TextLimit, Handler: g.hooks.Delete},
-		{Method: "POST", Pattern: "/api/webhooks/{id}/secret", Access: edge.Operator, Shared: true, Proven: true,
+		{Method: "POST", Pattern: "/api/webhooks/{id}/secret", Access: edge.Operator, Proven: true,
 			Limit: edge.TextLimit, Handler: g.hooks.Rotate},
-		{Method: "POST", Pattern: "/api/webhooks/{id}/test", Access: edge.Operator, Shared: true,
+		{Method: "POST", Pattern: "/api/webhooks/{id}/test", Access: edge.Operator,
 			Limit: edge.TextLimit, Handler: g.hooks.Test},
-		{Method: "POST", Pattern: "/api/webhooks/{id}/replay", Access: edge.Operator, Shared: true,
+		{Method: "POST", Pattern: "/api/webhooks/{id}/replay", Access: edge.Operator,
 			Limit: edge.TextLimit, Handler: g.hooks.Replay},
-		{Method: "GET", Pattern: "/api/webhooks/{id}/events", Access: edge.Operator, Shared: true,
+		{Method: "GET", Pattern: "/api/webhooks/{id}/events", Access: edge.Operator,
 			Handler: g.hooks.Events},
-		{Method: "GET", Pattern: "/api/webhooks/{id}/stream", Access: edge.Operator, Shared: true,
+		{Method: "GET", Pattern: "/api/webhooks/{id}/stream", Access: edge.Operator,
 			Handler: g.hooks.Stream},
 
 		{Method: "GET", Pattern: "/api/suggestions", Access: edge.Operator, Handler: g.analyze.ListSuggestions},
@@ -165,8 +165,18 @@ func (g *Gateway) routes(moduleSize int) []edge.Route {
 		{Method: "GET", Pattern: "/api/backup", Access: edge.Operator, Proven: true, Handler: g.cluster.Backup, Timeout: cluster.BackupBegins},
 		{Method: "POST", Pattern: "/api/import", Access: edge.Operator, Limit: edge.ImportLimit, Class: edge.Unlimited, Handler: g.content.ImportRows, Timeout: edge.ImportExpiry},
 
-		{Method: "GET", Pattern: "/api/spaces", Access: edge.Moderator, Handler: g.spaces.List},
+		{Method: "GET", Pattern: "/api/spaces", Access: edge.Anyone, Handler: g.spaces.List},
 		{Method: "POST", Pattern: "/api/spaces", Access: edge.Operator, Limit: edge.TextLimit, Handler: g.spaces.Create},
+		{Method: "GET", Pattern: "/api/spaces/{space}", Access: edge.Anyone, Handler: g.spaces.Get},
+		{Method: "PATCH", Pattern: "/api/spaces/{space}", Access: edge.Operator, Proven: true, Limit: edge.TextLimit,
+			Handler: g.spaces.Change},
+		{Method: "GET", Pattern: "/api/spaces/{space}/members", Access: edge.Moderator, Handler: g.spaces.ListMembers},
+		{Method: "POST", Pattern: "/api/spaces/{space}/members", Access: edge.Operator, Proven: true,
+			Limit: edge.TextLimit, Handler: g.spaces.SetMember},
+		{Method: "DELETE", Pattern: "/api/spaces/{space}/members/{id}", Access: edge.Operator, Proven: true,
+			Limit: edge.TextLimit, Handler: g.spaces.RemoveMember},
+		{Method: "POST", Pattern: "/api/spaces/{space}/leave", Access: edge.User, Limit: edge.TextLimit,
+			Handler: g.spaces.Leave},
 		{Method: "POST", Pattern: "/api/spaces/{space}/judge", Access: edge.Moderator, Limit: edge.TextLimit,
 			Class: edge.Unlimited, Handler: g.spaces.Judge},
 		{Method: "POST", Pattern: "/api/spaces/{space}/judge/batch", Access: edge.Moderator, Limit: edge.ImportLimit,
@@ -183,7 +193,7 @@ func (g *Gateway) routes(moduleSize int) []edge.Route {
 		{Method: "GET", Pattern: "/docs/{subject}", Access: edge.Anyone, Handler: g.web.DocsSubject, Page: true},
 
 		{Method: "GET", Pattern: "/assets/{file}", Access: edge.Open, Handler: g.web.Asset, Page: true},
-	})
+	}))
 }
 
 // scopes say which scope of a program's key opens a route. What is not here needs a person: who somebody is, who may do
@@ -192,7 +202,7 @@ var scopes = map[ticketing.Scopes][]string{
 	ticketing.ScopeRead: {
 		"GET /api/users/me", "GET /api/users/names", "GET /api/users/me/posts", "GET /api/users/me/comments",
 		"GET /api/users/me/notices", "GET /api/posts", "GET /api/posts/{post}", "GET /api/posts/{post}/comments",
-		"GET /api/posts/{post}/comments/{comment}", "GET /api/feed", "GET /api/feed/{post}", "GET /api/search",
+		"GET /api/posts/{post}/comments/{comment}", "GET /api/feed", "GET /api/feed/{post}", "GET /api/search", "GET /api/spaces/{space}",
 	},
 	ticketing.ScopeWrite: {
 		"POST /api/posts", "PATCH /api/posts/{post}", "DELETE /api/posts/{post}", "POST /api/posts/{post}/comments",
@@ -206,6 +216,7 @@ var scopes = map[ticketing.Scopes][]string{
 		"POST /api/tickets/{id}/decide",
 		"POST /api/tickets/{id}/undo", "POST /api/tickets/{id}/claim", "POST /api/tickets/{id}/release",
 		"POST /api/tickets/{id}/notes", "POST /api/tickets/{id}/escalate", "GET /api/decisions",
+		"GET /api/spaces/{space}/members",
 	},
 	ticketing.ScopeRules: {
 		"GET /api/plugins", "GET /api/plugins/usage", "GET /api/plugins/{name}/versions", "GET /api/plugins/{name}/history",

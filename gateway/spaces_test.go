@@ -59,12 +59,12 @@ func TestJudgeOutsideTexts(t *testing.T) {
 func TestSpacesInTheBrowser(t *testing.T) {
 	s := newSite(t)
 	op := s.signedIn("op", ticketing.RoleOperator)
-	bad := op.fill("/programs", "/programs/spaces", "slug", "My Game", "spaceName", "My game").want(400)
+	bad := op.fill("/spaces", "/spaces", "slug", "My Game", "name", "My game").want(400)
 	if !strings.Contains(string(bad.Body), "hyphens") {
 		t.Errorf("a bad short name: %s", bad.Body)
 	}
-	op.fill("/programs", "/programs/spaces", "slug", "my-game", "spaceName", "").want(400)
-	op.fill("/programs", "/programs/spaces", "slug", "my-game", "spaceName", "My game").want(303)
+	op.fill("/spaces", "/spaces", "slug", "my-game", "name", "").want(400)
+	op.fill("/spaces", "/spaces", "slug", "my-game", "name", "My game").want(303)
 	a := op.fill("/programs", "/programs/keys", "name", "Chat", "scope", "judge", "space", "my-game").want(200)
 	_, key, _ := strings.Cut(string(a.Body), `id="f-secret" readonly value="`)
 	key, _, _ = strings.Cut(key, `"`)

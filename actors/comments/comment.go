@@ -57,7 +57,7 @@ func (s *service) create(tx *shard.Tx, c *ticketing.CreateComment) (ticketing.Cr
 	}
 	n := ticketing.Comment{ID: c.ID, Post: c.Post, Parent: c.Parent, Author: c.Author, Text: c.Text, Answers: answers,
 		Content: ticketing.Content{Rev: 1, Status: ticketing.Pending, CreatedAt: at, Moved: 1, Locale: c.Locale,
-			Roles: c.Roles, Format: c.Format}}
+			Roles: c.Roles, Format: c.Format, Space: post.Space}}
 	made := ticketing.CommentCreated{}
 	if s := c.Standing; s != nil {
 		if err := ticketing.NeedsFormat(tx.Format(), ticketing.StandingFormat); err != nil {
@@ -100,7 +100,7 @@ func load(tx *shard.Tx, id ticketing.ID, by ticketing.Principal, ifMatch uint64)
 	if !tx.Get(key(id), &c) || c.Deleted {
 		return c, ticketing.Errorf(ticketing.NotFound, "There is no such comment.")
 	}
-	if mine := c.Author.ID == by.ID; !mine && !by.Roles.Moderates() {
+	if mine := c.Author.ID == by.ID; !mine && !by.Moderates(c.Space) {
 		if !c.Visible() {
 			return c, ticketing.Errorf(ticketing.NotFound, "There is no such comment.")
 		}

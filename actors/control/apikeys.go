@@ -2,6 +2,7 @@ package control
 
 import (
 	"context"
+	"slices"
 	"time"
 
 	"ticketing"
@@ -52,8 +53,16 @@ func (s *service) createKey(tx *shard.Tx, c *ticketing.CreateKey) (ticketing.API
 	if k.Over(tx.At()) {
 		return k, ticketing.InvalidField("expiresAt", "A key must end in the future, or never.")
 	}
-	if have, _ := s.apiKeys(&tx.View, nil); len(have) >= ticketing.MaxKeys {
+	if !c.By.Operates(k.Space) {
+		return k, ticketing.Errorf(ticketing.Forbidden, "Only an operator may let programs in.")
+	}
+	have, _ := s.apiKeys(&tx.View, nil)
+	if len(have) >= ticketing.MaxKeys {
 		return k, ticketing.Errorf(ticketing.Conflict, "There are %d keys. End some first.", ticketing.MaxKeys)
+	}
+	have = slices.DeleteFunc(have, func(other ticketing.APIKey) bool { return other.Space != k.Space })
+	if k.Space != "" && len(have) >= ticketing.MaxSpaceKeys {
+		return k, ticketing.Errorf(ticketing.Conflict, "There are %d keys. End some first.", ticketing.MaxSpaceKeys)
 	}
 	k.CreatedAt, k.CreatedBy = tx.At(), c.By.ID
 	tx.Put(apiKeyKey(k.ID), &k)
@@ -80,7 +89,7 @@ func (s *service) rotateKey(tx *shard.Tx, c *ticketing.RotateKey) (k ticketing.A
 		return k, ticketing.InvalidField("overlapSeconds", "The key before can stay good for %d seconds at most.",
 			ticketing.MaxOverlap/time.Second)
 	}
-	if !tx.Get(apiKeyKey(c.ID), &k) {
+	if !tx.Get(apiKeyKey(c.ID), &k) || !c.By.Operates(k.Space) {
 		return k, errNoKey
 	}
 	k.Former, k.FormerEnd = k.Hash, tx.At().Add(c.Overlap)
@@ -93,7 +102,7 @@ func (s *service) endKey(tx *shard.Tx, c *ticketing.EndKey) (struct{}, error) {
 	if err := letsIn(tx, c.By); err != nil {
 		return struct{}{}, err
 	}
-	if !tx.Has(apiKeyKey(c.ID)) {
+	if k := new(ticketing.APIKey); !tx.Get(apiKeyKey(c.ID), k) || !c.By.Operates(k.Space) {
 		return struct{}{}, errNoKey
 	}
 	tx.Delete(apiKeyKey(c.ID))

@@ -72,12 +72,14 @@ func sweepLists(tx *shard.Tx) {
 	if len(old) == 0 {
 		return
 	}
-	tx.Scan(at(tablePast), func(_ shard.Key, decode func(any)) bool {
-		var set ticketing.RuleSet
-		decode(&set)
-		old = slices.DeleteFunc(old, func(l list) bool { return names(&set, l.digest) })
-		return len(old) > 0
-	})
+	for _, table := range [...]byte{tablePast, tableSpaceRules} {
+		tx.Scan(at(table), func(_ shard.Key, decode func(any)) bool {
+			var set ticketing.RuleSet
+			decode(&set)
+			old = slices.DeleteFunc(old, func(l list) bool { return names(&set, l.digest) })
+			return len(old) > 0
+		})
+	}
 	for _, l := range old {
 		tx.Delete(listKey(l.digest))
 		for n := range parts(l.Size) {

@@ -36,7 +36,7 @@ func find(set *ticketing.RuleSet, name string) *ticketing.Rule {
 // setRule makes the next generation. What is wrong with the change itself comes before the set that it was prepared
 // upon: of two operators who change one rule at once, the second learns that the first has.
 func (s *service) setRule(tx *shard.Tx, c *ticketing.SetRule) (ticketing.RuleSet, error) {
-	if !c.By.Roles.Has(ticketing.RoleOperator) {
+	if !c.By.Operates(ticketing.FirstSpace) {
 		return ticketing.RuleSet{}, ticketing.Errorf(ticketing.Forbidden, "Only an operator may change the rules.")
 	}
 	if err := Needs(tx.Format(), c); err != nil {

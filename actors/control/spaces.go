@@ -1,11 +1,8 @@
 package control
 
 import (
-	"context"
-
 	"ticketing"
 	"ticketing/runtime/shard"
-	"ticketing/runtime/system"
 )
 
 // Codes of the operations of spaces, on the wire: never reuse one.
@@ -13,19 +10,76 @@ const (
 	opCreateSpace = iota + 120
 	opSpaces
 	opSpace
+	opChangeSpace
+	opSpaceMarks
+	opSetMembership
+	opMembers
+	opRolesOf
 )
 
-const tableSpace = 'P' // slug → Space
+// Codes of the operations of their rules.
+const (
+	opSetSpaceRule = iota + 140
+	opSpaceRules
+	opSpacesSince
+)
+
+// Tables of spaces.
+const (
+	tableSpace      = 'P' // slug → Space
+	tableSpaceMarks = 'V' // → spaceMarks
+	tableSpaceRules = 'R' // slug → RuleSet
+	tableMembership = 'M' // slug, 0, user id → Membership
+	tableRolesOf    = 'U' // user id → Roles by slug
+)
 
 func (s *service) spaceHandlers() []shard.Handler {
-	return []shard.Handler{shard.Command(opCreateSpace, s.createSpace), shard.Query(opSpaces, s.spaces),
-		shard.Query(opSpace, s.space)}
+	return []shard.Handler{
+		shard.Command(opCreateSpace, s.createSpace),
+		shard.Query(opSpaces, s.spaces),
+		shard.Query(opSpace, s.space),
+		shard.Command(opChangeSpace, s.changeSpace),
+		shard.Query(opSpaceMarks, s.spaceMarks),
+		shard.Command(opSetMembership, s.setMembership),
+		shard.Query(opMembers, s.spaceMembers),
+		shard.Query(opRolesOf, s.rolesOf),
+		shard.Command(opSetSpaceRule, s.setSpaceRule),
+		shard.Query(opSpaceRules, s.spaceRules),
+		shard.Query(opSpacesSince, s.spacesSince),
+	}
+}
+
+// spaceMarks say how far a copy of the spaces is. They are times in ms, made to rise with every change, so that they
+// also rise past the changes that a restore has lost.
+type spaceMarks struct {
+	Any    uint64 `cbor:"1,keyasint"` // of the last change, members included
+	Spaces uint64 `cbor:"2,keyasint"` // the highest Space.Changed
+}
+
+func (s *service) spaceMarks(v *shard.View, _ *nothing) (m spaceMarks, err error) {
+	v.Get(at(tableSpaceMarks), &m)
+	return m, nil
+}
+
+// nextMarks returns the marks with one more change.
+func nextMarks(tx *shard.Tx) (m spaceMarks) {
+	tx.Get(at(tableSpaceMarks), &m)
+	m.Any = max(m.Any+1, uint64(max(tx.Now().UnixMilli(), 0)))
+	return m
+}
+
+// putSpace writes a space that has changed, or whose rules have.
+func putSpace(tx *shard.Tx, space *ticketing.Space) {
+	m := nextMarks(tx)
+	m.Spaces, space.Changed = m.Any, m.Any
+	tx.Put(at(tableSpaceMarks), &m)
+	tx.Put(at(tableSpace, []byte(space.Slug)), space)
 }
 
 func (s *service) createSpace(tx *shard.Tx, c *ticketing.CreateSpace) (ticketing.Space, error) {
 	const op = "control.createSpace"
 	space := c.Space
-	if !c.By.Roles.Has(ticketing.RoleOperator) {
+	if !c.By.Operates(ticketing.FirstSpace) {
 		return space, ticketing.Errorf(ticketing.Forbidden, "Only an operator may make a space.")
 	}
 	if err := ticketing.NeedsFormat(tx.Format(), ticketing.SpaceFormat); err != nil {
@@ -34,20 +88,35 @@ func (s *service) createSpace(tx *shard.Tx, c *ticketing.CreateSpace) (ticketing
 	if err := space.Validate(); err != nil {
 		return space, ticketing.Wrap(op, err)
 	}
-	all, err := s.spaces(&tx.View, nil)
-	if err != nil {
-		return space, ticketing.Wrap(op, err)
-	}
-	key := at(tableSpace, []byte(space.Slug))
+	all := 0
+	tx.Scan(at(tableSpace), func(shard.Key, func(any)) bool { all++; return true })
 	switch {
-	case tx.Has(key):
+	case tx.Has(at(tableSpace, []byte(space.Slug))):
 		return space, ticketing.Errorf(ticketing.Conflict, "There is a space %s already.", space.Slug)
-	case len(all) >= ticketing.MaxSpaces:
-		return space, ticketing.Errorf(ticketing.Conflict, "There are %d spaces, and no room for more.", len(all))
+	case all >= ticketing.MaxSpaces:
+		return space, ticketing.Errorf(ticketing.Conflict, "There are %d spaces, and no room for more.", all)
 	}
 	space.CreatedAt, space.CreatedBy = tx.At(), c.By.ID
 	space.ID = ticketing.NewID(0, tx.At(), ticketing.Hash64([]byte(space.Slug)))
-	tx.Put(key, &space)
+	putSpace(tx, &space)
+	return space, nil
+}
+
+func (s *service) changeSpace(tx *shard.Tx, c *ticketing.ChangeSpace) (ticketing.Space, error) {
+	space, err := s.space(&tx.View, &bySlug{c.Slug})
+	if err == nil {
+		space, err = c.Apply(space)
+	}
+	if err != nil {
+		return space, ticketing.Wrap("control.changeSpace", err)
+	}
+	set := present(&tx.View)
+	for _, name := range space.Without {
+		if find(&set, name) == nil {
+			return space, ticketing.InvalidField("without", "The server has no rule %.64q.", name)
+		}
+	}
+	putSpace(tx, &space)
 	return space, nil
 }
 
@@ -71,26 +140,4 @@ func (s *service) space(v *shard.View, q *bySlug) (one ticketing.Space, err erro
 		err = ticketing.Errorf(ticketing.NotFound, "There is no such space.")
 	}
 	return one, err
-}
-
-// CreateSpace implements ticketing.SpaceService.
-func (c Client) CreateSpace(ctx context.Context, cmd ticketing.CreateSpace) (ticketing.Space, error) {
-	s, _, err := system.Command[ticketing.Space](ctx, c.sys, Name, 0, opCreateSpace, &cmd)
-	return s, err
-}
-
-// Spaces implements ticketing.SpaceService.
-func (c Client) Spaces(ctx context.Context) ([]ticketing.Space, error) {
-	return system.Query[[]ticketing.Space](ctx, c.sys, Name, 0, opSpaces, &nothing{})
-}
-
-// Space implements ticketing.SpaceService. Every node has a replica of control, which is asked first.
-func (c Client) Space(ctx context.Context, slug string) (ticketing.Space, error) {
-	q := &bySlug{slug}
-	if a := c.sys.Shard(Name, 0).Local(); a != nil {
-		if one, err := a.Stale(opSpace, q); err == nil {
-			return one.(ticketing.Space), nil
-		}
-	}
-	return system.Query[ticketing.Space](ctx, c.sys, Name, 0, opSpace, q)
 }

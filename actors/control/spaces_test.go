@@ -1,14 +1,18 @@
 package control_test
 
 import (
+	"reflect"
 	"testing"
 	"time"
+
+	"ticketing/actors/control"
 
 	"ticketing"
 )
 
 func TestSpaces(t *testing.T) {
-	c, _ := open(t)
+	client, _ := open(t)
+	c := control.NewDirectory(client)
 	n := uint64(0)
 	create := func(slug, name string, roles ticketing.Roles) ticketing.Kind {
 		n++
@@ -40,7 +44,7 @@ func TestSpaces(t *testing.T) {
 	if err != nil || len(all) != 2 || all[0].Slug != "a-site" || all[1].Name != "Our game" {
 		t.Errorf("%+v, %v", all, err)
 	}
-	if s, err := c.Space(t.Context(), "game"); err != nil || s != all[1] {
+	if s, err := c.Space(t.Context(), "game"); err != nil || !reflect.DeepEqual(s, all[1]) {
 		t.Errorf("%+v, %v", s, err)
 	}
 	if _, err := c.Space(t.Context(), "none"); ticketing.KindOf(err) != ticketing.NotFound {

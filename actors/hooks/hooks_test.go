@@ -180,6 +180,7 @@ func TestWebhookOfSpace(t *testing.T) {
 	for _, space := range []string{"game", "chat", "chat"} {
 		m := decided(ticketing.Held)
 		m.Text = &ticketing.OutsideText{Space: space, Key: "7", Text: "Private.", Writer: "kim"}
+		m.Decision.Space = space
 		d.hear(m, 1)
 	}
 	d.hear(decided(ticketing.Held), 1)

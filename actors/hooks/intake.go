@@ -18,14 +18,14 @@ func eventID(ev *ticketing.Event, what string) ticketing.ID {
 func (s *service) moderated(tx *shard.Tx, ev *ticketing.Event, m *ticketing.Moderated) error {
 	d := &m.Decision
 	e := ticketing.WebhookEvent{At: ev.At, Kind: d.Kind, Subject: d.Subject, Rev: d.Rev, Post: d.Post, Author: d.Author,
-		Outside: named(m.Text)}
+		Outside: named(m.Text), Space: d.Space}
 	if d.Editor != nil && d.Ticket.IsZero() {
 		edited := e
 		edited.Type = ticketing.HookItemEdited
 		edited.ID = eventID(ev, edited.Type)
 		s.tell(tx, &edited)
 	}
-	e.Type, e.Action, e.Reason, e.Labels = ticketing.HookItemDecided, action(d), d.Reason, labels(d)
+	e.Type, e.Action, e.Reason, e.Labels = ticketing.HookItemDecided, d.Action(), d.Reason, d.Labels()
 	if e.Action == ticketing.ActionHold {
 		e.Type = ticketing.HookItemHeld
 	}
@@ -42,50 +42,9 @@ func named(t *ticketing.OutsideText) *ticketing.OutsideText {
 	return &ticketing.OutsideText{Space: t.Space, Key: t.Key, Writer: t.Writer, Link: t.Link}
 }
 
-// action is what a decision comes to.
-func action(d *ticketing.Decision) ticketing.Action {
-	switch d.Status {
-	case ticketing.Approved:
-		for i := range d.Rules {
-			if o := &d.Rules[i]; !o.Abstain && o.Action == ticketing.ActionFlag {
-				return ticketing.ActionFlag
-			}
-		}
-		return ticketing.ActionAllow
-	case ticketing.Rejected:
-		return ticketing.ActionReject
-	}
-	return ticketing.ActionHold // also what no rule has judged, when a person's word is taken back
-}
-
-// labels are what rules call a text, each with the highest score that one gave it.
-func labels(d *ticketing.Decision) (all []ticketing.Scored) {
-	for i := range d.Rules {
-		o := &d.Rules[i]
-		for j, name := range o.Labels {
-			score := uint16(ticketing.FullScore)
-			if len(o.LabelScores) == len(o.Labels) {
-				score = o.LabelScores[j]
-			}
-			all = label(all, name, score)
-		}
-	}
-	return all
-}
-
-func label(all []ticketing.Scored, name string, score uint16) []ticketing.Scored {
-	for i := range all {
-		if all[i].Name == name {
-			all[i].Score = max(all[i].Score, score)
-			return all
-		}
-	}
-	return append(all, ticketing.Scored{Name: name, Score: score})
-}
-
 func (s *service) disputed(tx *shard.Tx, ev *ticketing.Event, d *ticketing.Disputed) error {
 	e := ticketing.WebhookEvent{Type: ticketing.HookItemReported, At: ev.At, Kind: d.Item, Subject: d.Subject, Rev: d.Rev,
-		Post: d.Post, Author: d.Author, Outside: named(d.Text)}
+		Post: d.Post, Author: d.Author, Outside: named(d.Text), Space: d.Space}
 	if d.Kind == ticketing.TicketAppeal {
 		e.Type = ticketing.HookItemAppealed
 	}

@@ -14,8 +14,8 @@ import (
 func (s *service) tell(tx *shard.Tx, e *ticketing.WebhookEvent) {
 	var all, near []interest
 	tx.Get(interestsKey(""), &all)
-	if e.Outside != nil {
-		tx.Get(interestsKey(e.Outside.Space), &near)
+	if e.Space != ticketing.FirstSpace {
+		tx.Get(interestsKey(e.Space), &near)
 	}
 	for _, i := range append(all, near...) {
 		if i.in(e.Type) {

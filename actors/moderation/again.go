@@ -93,8 +93,8 @@ func (s *service) again(tx *shard.Tx, judge ticketing.Judge, generation uint64, 
 		return
 	}
 	named(&tx.View, &e)
-	memory := &latecomer{memory: memory{tx: tx, slot: d.Author.Slot()}, had: answered(&d)}
-	judged := judge.Judge(&e.Item, memory)
+	memory := &latecomer{memory: memory{tx: tx, slot: d.Author.Slot(), space: d.Space}, had: answered(&d)}
+	judged := s.hear(&tx.View, judge, &e.Item, memory)
 	reads := make([][]byte, len(judged.Outcomes))
 	for i := range judged.Outcomes {
 		o := &judged.Outcomes[i]
@@ -109,20 +109,20 @@ func (s *service) again(tx *shard.Tx, judge ticketing.Judge, generation uint64, 
 	}
 	next := conclude(&e.Item, judged.Outcomes)
 	await(tx, next, &e.Item)
-	next.ID, next.Generation, next.At, next.Editor = d.ID, generation, tx.Now(), d.Editor
+	next.ID, next.Kind, next.Generation, next.At, next.Editor = d.ID, d.Kind, generation, tx.Now(), d.Editor
 	next.Ticket, next.Told = d.ID, tx.Now() // an item that was decided listens only to what names a ticket
 	tx.Put(key, next)
 	keep(tx, next.ID, &e.Item, reads, e.Outside)
-	recount(tx, d.Author, d.Status, next.Status)
+	recount(tx, next, d.Status)
 	if next.Status != ticketing.Held { // else its ticket stays as it is
-		tx.Emit(&ticketing.Moderated{Decision: *next})
+		tx.Emit(&ticketing.Moderated{Decision: *next, Text: e.brief()})
 	}
 }
 
-// recount moves one of an author's items from one count to another.
-func recount(tx *shard.Tx, author ticketing.ID, from, to ticketing.Status) {
+// recount moves one of an author's items from one count to that of a decision.
+func recount(tx *shard.Tx, d *ticketing.Decision, from ticketing.Status) {
 	var c ticketing.Counts
-	key := shard.KeyOf(tableCounts, author)
+	key := countsKey(d.Space, d.Author)
 	tx.Get(key, &c)
 	for status, n := range map[ticketing.Status]*uint32{ticketing.Approved: &c.Approved, ticketing.Held: &c.Held,
 		ticketing.Rejected: &c.Rejected} {
@@ -130,7 +130,7 @@ func recount(tx *shard.Tx, author ticketing.ID, from, to ticketing.Status) {
 			*n--
 		}
 	}
-	count(&c, to)
+	count(&c, d.Status)
 	tx.Put(key, &c)
 }
 

@@ -13,16 +13,16 @@ func bring(tx *shard.Tx, item *ticketing.Item, was *ticketing.Content, by ticket
 		return
 	}
 	d := &ticketing.Decision{Kind: item.Kind, Subject: item.ID, Rev: item.Rev, Author: item.Author.ID,
-		Status: was.Status, Reason: was.Reason, By: by, At: tx.At()}
+		Status: was.Status, Reason: was.Reason, By: by, At: tx.At(), Space: item.Space}
 	if d.Status != ticketing.Approved {
 		d.Post = item.Post
 	}
 	d.ID = decisionID(item.Author.ID.Slot(), item.ID, item.Rev, 0, d.At)
 	var counts ticketing.Counts
-	countsKey := shard.KeyOf(tableCounts, item.Author.ID)
-	tx.Get(countsKey, &counts)
+	counted := countsKey(item.Space, item.Author.ID)
+	tx.Get(counted, &counts)
 	count(&counts, d.Status)
-	tx.Put(countsKey, &counts)
+	tx.Put(counted, &counts)
 	tx.Put(key, d)
 	keep(tx, d.ID, item, nil, nil)
 }

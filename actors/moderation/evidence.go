@@ -27,8 +27,10 @@ func evidenceKey(decision ticketing.ID) shard.Key { return shard.KeyOf(tableEvid
 
 // keep stores what the rules saw. outside is the item if it is another system's.
 func keep(tx *shard.Tx, decision ticketing.ID, item *ticketing.Item, reads [][]byte, outside *ticketing.OutsideText) {
-	e := storedEvidence{Item: *item, Reads: reads, Name: nameOf(tx, &item.Author), Outside: outside}
-	e.Item.Author.Name = ""
+	e := storedEvidence{Item: *item, Reads: reads, Outside: outside}
+	if outside == nil { // else there is no account, and the name goes with the text
+		e.Name, e.Item.Author.Name = nameOf(tx, &item.Author), ""
+	}
 	tx.Put(evidenceKey(decision), &e)
 }
 
@@ -39,16 +41,32 @@ func (s *service) withdraw(tx *shard.Tx, gone *ticketing.Withdrawn) error {
 		return err
 	}
 	for i := range ds {
-		d := &ds[i]
-		var e storedEvidence
-		if tx.Get(evidenceKey(d.ID), &e) && !e.Gone {
-			left := ticketing.Item{Kind: d.Kind, ID: d.Subject, Rev: d.Rev, Author: ticketing.Author{ID: d.Author},
-				At: e.Item.At}
-			tx.Put(evidenceKey(d.ID), &storedEvidence{Item: left, Gone: true})
-		}
+		forget(tx, ds[i].ID)
 	}
 	tx.Emit(gone)
 	return nil
+}
+
+// forget takes the evidence of a decision away, and returns what is left of its item; nil if there was none.
+func forget(tx *shard.Tx, decision ticketing.ID) *ticketing.Item {
+	var e storedEvidence
+	if !tx.Get(evidenceKey(decision), &e) || e.Gone {
+		return nil
+	}
+	it := &e.Item
+	left := ticketing.Item{Kind: it.Kind, ID: it.ID, Rev: it.Rev, Author: ticketing.Author{ID: it.Author.ID}, At: it.At}
+	tx.Put(evidenceKey(decision), &storedEvidence{Item: left, Gone: true})
+	return &left
+}
+
+// brief returns the item as tickets have it if it is another system's, and else nil.
+func (e *storedEvidence) brief() *ticketing.OutsideText {
+	if e.Outside == nil {
+		return nil
+	}
+	text := *e.Outside
+	text.Title, text.Text = e.Item.Title, e.Item.Text
+	return text.Brief()
 }
 
 type byID struct {

@@ -119,6 +119,7 @@ func (s *service) gain(v *shard.View) error {
 }
 
 func (s *service) lose() {
+	s.dismiss(func(*panel) bool { return true })
 	for g, j := range s.judges {
 		j.Close()
 		delete(s.judges, g)

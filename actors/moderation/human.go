@@ -14,7 +14,7 @@ func (s *service) ticketOpened(tx *shard.Tx, _ *ticketing.Event, e *ticketing.Ti
 	if e.Ticket.Kind != ticketing.TicketReport {
 		return nil
 	}
-	key := shard.KeyOf(tableCounts, e.Ticket.Author)
+	key := countsKey(e.Ticket.Space, e.Ticket.Author)
 	var c ticketing.Counts
 	tx.Get(key, &c)
 	c.Reports++
@@ -35,7 +35,7 @@ func dispute(tx *shard.Tx, t *ticketing.Ticket) {
 	about := t.Kind == ticketing.TicketReport || t.Kind == ticketing.TicketAppeal
 	if about && !t.Subject.IsZero() && tx.Format() >= ticketing.WebhookFormat {
 		tx.Emit(&ticketing.Disputed{Kind: t.Kind, Ticket: t.ID, Item: t.Item, Subject: t.Subject, Rev: t.Rev,
-			Author: t.Author, Post: t.Post, Text: t.Outside})
+			Author: t.Author, Post: t.Post, Space: t.Space, Text: t.Outside})
 	}
 }
 
@@ -56,7 +56,7 @@ func (s *service) ticketDecided(tx *shard.Tx, _ *ticketing.Event, e *ticketing.T
 
 // record turns a ticket that is decided into decisions.
 func record(tx *shard.Tx, t *ticketing.Ticket) {
-	d := ticketing.Decision{Kind: t.Item, Subject: t.Subject, Rev: t.Rev, Author: t.Author, By: t.DecidedBy, Ticket: t.ID, At: t.ClosedAt, Post: t.Post}
+	d := ticketing.Decision{Kind: t.Item, Subject: t.Subject, Rev: t.Rev, Author: t.Author, By: t.DecidedBy, Ticket: t.ID, At: t.ClosedAt, Post: t.Post, Space: t.Space}
 	switch t.Outcome {
 	case ticketing.OutcomeApprove:
 		d.Status = ticketing.Approved
@@ -148,7 +148,7 @@ func takeBack(tx *shard.Tx, t *ticketing.Ticket) {
 	}
 	left := standing(tx, t.Author, t.Subject)
 	for _, rev := range slices.Compact(taken) {
-		d := ticketing.Decision{Kind: t.Item, Subject: t.Subject, Rev: rev, Author: t.Author, Status: ticketing.Pending, Post: t.Post} // if no rule has judged it
+		d := ticketing.Decision{Kind: t.Item, Subject: t.Subject, Rev: rev, Author: t.Author, Status: ticketing.Pending, Post: t.Post, Space: t.Space} // if no rule has judged it
 		if i := slices.IndexFunc(left, func(one ticketing.Decision) bool { return one.Rev == rev }); i >= 0 {
 			d = left[i]
 		}

@@ -17,6 +17,7 @@ type service struct {
 	judges map[uint64]ticketing.Judge // by generation: the present one, and the one before until the switch has committed
 	known  known
 	stats  tally
+	panels map[string]*panel // by space: its own rules, while it has texts
 }
 
 // known is the generation as one batch has read it: a batch may be discarded, so the next one reads again.
@@ -39,7 +40,7 @@ func (s *service) postCreated(tx *shard.Tx, _ *ticketing.Event, e *ticketing.Pos
 func (s *service) postEdited(tx *shard.Tx, _ *ticketing.Event, e *ticketing.PostEdited) error {
 	if e.Removal != nil {
 		return removed(tx, &ticketing.Decision{Kind: ticketing.KindPost, Subject: e.Post.ID, Rev: e.Post.Rev,
-			Author: e.Post.Author.ID, At: e.Post.ReviewedAt}, e.Removal)
+			Author: e.Post.Author.ID, At: e.Post.ReviewedAt, Space: e.Post.Space}, e.Removal)
 	}
 	if !e.By.IsZero() {
 		bring(tx, postItem(&e.Post, e.Post.CreatedAt), &e.Post.Content, e.By)
@@ -63,7 +64,7 @@ func (s *service) commentCreated(tx *shard.Tx, _ *ticketing.Event, e *ticketing.
 func (s *service) commentEdited(tx *shard.Tx, _ *ticketing.Event, e *ticketing.CommentEdited) error {
 	if m := &e.Comment; e.Removal != nil {
 		return removed(tx, &ticketing.Decision{Kind: ticketing.KindComment, Subject: m.ID, Rev: m.Rev, Author: m.Author.ID,
-			At: m.ReviewedAt, Post: m.Post}, e.Removal)
+			At: m.ReviewedAt, Post: m.Post, Space: m.Space}, e.Removal)
 	}
 	if !e.By.IsZero() {
 		bring(tx, commentItem(&e.Comment, e.Comment.CreatedAt), &e.Comment.Content, e.By)
@@ -99,7 +100,7 @@ func (s *service) judgeNew(tx *shard.Tx, item *ticketing.Item, by *ticketing.Ame
 	if err != nil {
 		return ticketing.Wrap("moderation.judge", err)
 	}
-	judged, d := ask(tx, judge, item)
+	judged, d := s.ask(tx, judge, item)
 	await(tx, d, item)
 	d.Generation = generation
 	if by != nil {
@@ -126,10 +127,11 @@ func (s *service) judgeNew(tx *shard.Tx, item *ticketing.Item, by *ticketing.Ame
 }
 
 // ask has the rules judge a revision, and returns what they said and what follows from it.
-func ask(tx *shard.Tx, judge ticketing.Judge, item *ticketing.Item) (ticketing.Judgement, *ticketing.Decision) {
-	tx.Get(shard.KeyOf(tableCounts, item.Author.ID), &item.Counts)
-	memory := memory{tx: tx, slot: item.Author.ID.Slot()}
-	judged := judge.Judge(item, &memory)
+func (s *service) ask(tx *shard.Tx, judge ticketing.Judge, item *ticketing.Item) (ticketing.Judgement,
+	*ticketing.Decision) {
+	tx.Get(countsKey(item.Space, item.Author.ID), &item.Counts)
+	memory := memory{tx: tx, slot: item.Author.ID.Slot(), space: item.Space}
+	judged := s.hear(&tx.View, judge, item, &memory)
 	memory.sweep(item.At)
 	d := conclude(item, judged.Outcomes)
 	d.At = tx.At()
@@ -137,11 +139,16 @@ func ask(tx *shard.Tx, judge ticketing.Judge, item *ticketing.Item) (ticketing.J
 	return judged, d
 }
 
+// countsKey is where an author's items in one space are counted.
+func countsKey(space string, author ticketing.ID) shard.Key {
+	return append(shard.KeyOf(tableCounts, author), space...)
+}
+
 // countItem counts what became of an item for its author.
 func countItem(tx *shard.Tx, item *ticketing.Item, s ticketing.Status) {
 	counts := item.Counts
 	count(&counts, s)
-	tx.Put(shard.KeyOf(tableCounts, item.Author.ID), &counts)
+	tx.Put(countsKey(item.Space, item.Author.ID), &counts)
 }
 
 // overtaken reports whether there is a decision behind the one under key: a person's about the same revision,
@@ -161,7 +168,8 @@ func decisionID(slot ticketing.Slot, subject ticketing.ID, rev uint32, number ui
 
 // conclude combines the rules' answers: the strictest action counts, and when no rule answered a human decides.
 func conclude(item *ticketing.Item, outcomes []ticketing.RuleOutcome) *ticketing.Decision {
-	d := &ticketing.Decision{Kind: item.Kind, Subject: item.ID, Rev: item.Rev, Author: item.Author.ID, Rules: outcomes}
+	d := &ticketing.Decision{Kind: item.Kind, Subject: item.ID, Rev: item.Rev, Author: item.Author.ID, Rules: outcomes,
+		Space: item.Space}
 	var worst *ticketing.RuleOutcome
 	for i := range outcomes {
 		if o := &outcomes[i]; !o.Abstain && (worst == nil || o.Action > worst.Action) {

@@ -34,11 +34,12 @@ type logQuery struct {
 	Limit  int              `cbor:"4,keyasint"`
 	Status ticketing.Status `cbor:"5,keyasint,omitempty"`
 	Rule   string           `cbor:"6,keyasint,omitempty"`
+	Space  string           `cbor:"7,keyasint,omitempty"`
 }
 
 // has reports whether a decision passes the filter.
 func (q *logQuery) has(d *ticketing.Decision) bool {
-	return (q.Status == 0 || d.Status == q.Status) &&
+	return (q.Status == 0 || d.Status == q.Status) && (q.Space == "" || d.Space == q.Space) &&
 		(q.Rule == "" || slices.ContainsFunc(d.Rules, func(o ticketing.RuleOutcome) bool {
 			return o.Rule == q.Rule && o.Catches()
 		}))
@@ -53,7 +54,7 @@ type logPart struct {
 // recent answers the newest decisions that pass the filter.
 func (s *service) recent(v *shard.View, q *logQuery) (p logPart, err error) {
 	look := q.Limit
-	if q.Status != 0 || q.Rule != "" {
+	if q.Status != 0 || q.Rule != "" || q.Space != "" {
 		look = logKeys
 	}
 	ids := lastIDs(v, q, look+1)
@@ -106,7 +107,7 @@ func (c Client) DecisionLog(ctx context.Context, f ticketing.DecisionFilter,
 	p ticketing.Page) (out ticketing.DecisionPage, err error) {
 	const op = "moderation.DecisionLog"
 	q := logQuery{Before: ticketing.NewID(0, time.UnixMilli(1<<48-1), 1<<64-1), Limit: p.Limit, Status: f.Status,
-		Rule: f.Rule}
+		Rule: f.Rule, Space: f.Space}
 	if p.After != "" {
 		if q.Before, err = ticketing.ParseID(p.After); err != nil {
 			return out, ticketing.Wrap(op, err)

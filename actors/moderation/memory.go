@@ -11,9 +11,10 @@ import (
 
 // memory is what the rules remember in one slot, as one command sees it: what they write commits with the decision.
 type memory struct {
-	tx   *shard.Tx
-	slot ticketing.Slot
-	due  []due // rules whose rows are to be looked at when the item is judged
+	tx    *shard.Tx
+	slot  ticketing.Slot
+	space string // of the item: a rule has another memory in each
+	due   []due  // rules whose rows are to be looked at when the item is judged
 }
 
 var _ ticketing.RuleState = (*memory)(nil)
@@ -35,6 +36,7 @@ func valuePrefix(slot ticketing.Slot, rule string) shard.Key {
 // AddCounter implements ticketing.RuleState.
 func (m *memory) AddCounter(rule string, ns uint32, key []byte, delta int64, window time.Duration,
 	at time.Time) (int64, bool) {
+	rule = ticketing.SpaceRuleName(m.space, rule)
 	k := append(binary.BigEndian.AppendUint32(counterPrefix(m.slot, rule), ns), key...)
 	var n ticketing.WindowCounter
 	if !m.tx.Get(k, &n) && !m.account(rule, k, change{rows: 1, bytes: ticketing.CounterSize(key)}) {
@@ -47,6 +49,7 @@ func (m *memory) AddCounter(rule string, ns uint32, key []byte, delta int64, win
 
 // Value implements ticketing.RuleState.
 func (m *memory) Value(rule string, key []byte, at time.Time) ([]byte, bool) {
+	rule = ticketing.SpaceRuleName(m.space, rule)
 	var v storedValue
 	if !m.tx.Get(append(valuePrefix(m.slot, rule), key...), &v) || v.ended(at) {
 		return nil, false
@@ -58,6 +61,7 @@ func (v *storedValue) ended(at time.Time) bool { return !v.Until.IsZero() && !at
 
 // SetValue implements ticketing.RuleState.
 func (m *memory) SetValue(rule string, key, value []byte, ttl time.Duration, at time.Time) bool {
+	rule = ticketing.SpaceRuleName(m.space, rule)
 	k := append(valuePrefix(m.slot, rule), key...)
 	var c change
 	var old storedValue

@@ -1,52 +1,131 @@
 package moderation
 
 import (
+	"cmp"
 	"context"
+	"sync"
 
 	"ticketing"
 	"ticketing/runtime/shard"
 	"ticketing/runtime/system"
 )
 
-// judgeText judges a text of another system in the entry that asks for it. A revision that is kept is judged once.
-func (s *service) judgeText(tx *shard.Tx, c *ticketing.JudgeText) (ticketing.Decision, error) {
-	const op = "moderation.judgeText"
+// What one command carries, and after how much time in the rules it leaves the rest to the next: others wait behind it.
+const (
+	textsMost   = 64
+	textsBytes  = 128 << 10
+	textsMicros = 20_000
+)
+
+type judgeTexts struct {
+	ticketing.Meta `cbor:"1,keyasint"`
+	Texts          []ticketing.JudgeText `cbor:"2,keyasint"`
+}
+
+// judgeTexts judges texts of another system in the entry that asks for it: the first, and others while there is time.
+func (s *service) judgeTexts(tx *shard.Tx, c *judgeTexts) ([]ticketing.Decision, error) {
+	const op = "moderation.judgeTexts"
 	if err := ticketing.NeedsFormat(tx.Format(), ticketing.SpaceFormat); err != nil {
-		return ticketing.Decision{}, ticketing.Wrap(op, err)
+		return nil, ticketing.Wrap(op, err)
 	}
 	s.stats.turn(&tx.View) // before anything is written, by which it looks
-	item := c.Item()
-	item.At = tx.At()
-	key := decisionKey(item.Author.ID, item.ID, item.Rev, 0)
-	var d ticketing.Decision
-	if c.Keep && tx.Get(key, &d) {
-		return d, nil
-	}
 	judge, generation, err := s.current(&tx.View)
 	if err != nil {
-		return d, ticketing.Wrap(op, err)
+		return nil, ticketing.Wrap(op, err)
 	}
-	judged, concluded := ask(tx, judge, item)
-	countItem(tx, item, concluded.Status)
-	d = *concluded
+	all := make([]ticketing.Decision, 0, len(c.Texts))
+	for micros := 0; len(all) < len(c.Texts) && micros < textsMicros; {
+		d := *s.judgeText(tx, judge, generation, &c.Texts[len(all)])
+		var said []ticketing.RuleOutcome // the reply is stored, and most rules have nothing to say
+		for i := range d.Rules {
+			o := &d.Rules[i]
+			if micros += int(o.Micros); o.Action >= ticketing.ActionFlag || len(o.Labels) > 0 {
+				said = append(said, *o)
+			}
+		}
+		d.Rules = said
+		all = append(all, d)
+	}
+	return all, nil
+}
+
+// judgeText judges one. A revision that is kept is judged once.
+func (s *service) judgeText(tx *shard.Tx, judge ticketing.Judge, generation uint64,
+	c *ticketing.JudgeText) *ticketing.Decision {
+	item := c.Item(tx.At())
+	key := countsKey(item.Space, item.Author.ID)
+	if c.Keep {
+		key = decisionKey(item.Author.ID, item.ID, item.Rev, 0)
+		if d := new(ticketing.Decision); tx.Get(key, d) {
+			return d
+		}
+	}
+	judged, d := s.ask(tx, judge, item)
 	d.Kind, d.Generation = ticketing.KindText, generation
-	if !c.Keep {
-		s.stats.count(tx, shard.KeyOf(tableCounts, item.Author.ID), item, &judged)
-		return d, nil
+	if c.Keep {
+		await(tx, d, item)
+		tx.Put(key, d)
+		keepText(tx, d, item, judged.Reads, &c.Text)
 	}
-	tx.Put(key, &d)
-	text := c.Text
-	text.Title, text.Text = "", ""
-	keep(tx, d.ID, item, judged.Reads, &text)
+	countItem(tx, item, d.Status)
+	item.Title, item.Text = "", "" // a shadow's samples would outlast the text
 	s.stats.count(tx, key, item, &judged)
-	text = c.Text
-	text.Text = (&ticketing.Item{Text: text.Text}).Excerpt(ticketing.OutsideExcerpt)
-	tx.Emit(&ticketing.Moderated{Decision: d, Text: &text})
-	return d, nil
+	return d
+}
+
+// keepText stores a text beside its decision, and tells of both.
+func keepText(tx *shard.Tx, d *ticketing.Decision, item *ticketing.Item, reads [][]byte, text *ticketing.OutsideText) {
+	rest := text.Brief()
+	rest.Title, rest.Text = "", "" // the item has them
+	keep(tx, d.ID, item, reads, rest)
+	tx.Put(keptKey(d.Space, d.ID), true)
+	if rules := onlyUnasked(d); rules != nil {
+		tx.Put(unaskedKey(d.Author, d.Subject), &unasked{d.Rev, rules})
+	}
+	tx.Emit(&ticketing.Moderated{Decision: *d, Text: text.Brief()})
 }
 
 // Judge implements ticketing.ModerationService.
-func (c Client) Judge(ctx context.Context, cmd ticketing.JudgeText) (ticketing.Decision, error) {
-	d, _, err := system.Command[ticketing.Decision](ctx, c.sys, Name, cmd.Text.Author().ID.Slot(), opJudgeText, &cmd)
-	return d, err
+func (c Client) Judge(ctx context.Context, m ticketing.Meta, texts []ticketing.JudgeText) ([]ticketing.Decision, error) {
+	if len(texts) == 1 {
+		return c.judgeOn(ctx, m, texts)
+	}
+	shards := len(c.sys.Shards(Name))
+	parts, homes := make([][]ticketing.JudgeText, shards), make([]int, len(texts))
+	for i := range texts {
+		homes[i] = texts[i].Text.Author().ID.Slot().Shard(shards)
+		parts[homes[i]] = append(parts[homes[i]], texts[i])
+	}
+	decided, errs := make([][]ticketing.Decision, shards), make([]error, shards)
+	var wg sync.WaitGroup
+	for i := range parts {
+		wg.Go(func() { decided[i], errs[i] = c.judgeOn(ctx, m, parts[i]) })
+	}
+	wg.Wait()
+	if err := cmp.Or(errs...); err != nil {
+		return nil, err
+	}
+	all := make([]ticketing.Decision, len(texts))
+	for i, home := range homes {
+		all[i], decided[home] = decided[home][0], decided[home][1:]
+	}
+	return all, nil
+}
+
+// judgeOn has the texts of one shard judged, some at a time. m names the first command.
+func (c Client) judgeOn(ctx context.Context, m ticketing.Meta,
+	texts []ticketing.JudgeText) (all []ticketing.Decision, err error) {
+	for len(texts) > 0 {
+		n := 0
+		for size := 0; n < min(len(texts), textsMost) && size < textsBytes; n++ {
+			size += len(texts[n].Text.Text) + len(texts[n].Text.ParentText) + len(texts[n].Text.Link)
+		}
+		cmd, slot := &judgeTexts{m, texts[:n]}, texts[0].Text.Author().ID.Slot()
+		some, _, err := system.Command[[]ticketing.Decision](ctx, c.sys, Name, slot, opJudgeTexts, cmd)
+		if err != nil {
+			return nil, err
+		}
+		all, texts, m = append(all, some...), texts[min(len(some), n):], ticketing.Meta{At: m.At}
+	}
+	return all, nil
 }

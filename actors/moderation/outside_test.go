@@ -2,7 +2,6 @@ package moderation
 
 import (
 	"testing"
-	"time"
 
 	"ticketing"
 	"ticketing/plugins/host/hosttest"
@@ -10,10 +9,16 @@ import (
 
 // outsideText is one that HoldAll holds.
 func outsideText(key string, keep bool) ticketing.JudgeText {
-	at := time.UnixMilli(1_800_000_000_000)
-	return ticketing.JudgeText{
-		Meta: ticketing.Meta{ID: ticketing.NewCommandID(at, ticketing.Hash64([]byte(key))), At: at, Fresh: true},
-		Text: ticketing.OutsideText{Space: "game", Key: key, Text: "Hello.", Writer: "kim"}, Rev: 1, Keep: keep}
+	return ticketing.JudgeText{Text: ticketing.OutsideText{Space: "game", Key: key, Text: "Hello.", Writer: "kim"}, Rev: 1,
+		Keep: keep}
+}
+
+func (w *world) judgeOne(text ticketing.JudgeText) (ticketing.Decision, error) {
+	all, err := w.Client.Judge(w.t.Context(), ticketing.Meta{At: w.at}, []ticketing.JudgeText{text})
+	if err != nil {
+		return ticketing.Decision{}, err
+	}
+	return all[0], nil
 }
 
 // A kept text is judged once, whoever asks again; its decision can be made again. Of another only its author's counts
@@ -22,17 +27,17 @@ func TestJudgeText(t *testing.T) {
 	w := newWorld(t, hosttest.HoldAll)
 	w.rules(rule("hold", hosttest.HoldAll, ""))
 	w.format.Store(ticketing.SpaceFormat - 1)
-	if _, err := w.Judge(t.Context(), outsideText("early", true)); err == nil {
+	if _, err := w.judgeOne(outsideText("early", true)); err == nil {
 		t.Error("a cluster of an older format judges outside texts")
 	}
 	w.format.Store(ticketing.SpaceFormat)
-	first, err := w.Judge(t.Context(), outsideText("1", true))
+	first, err := w.judgeOne(outsideText("1", true))
 	if err != nil || first.Status != ticketing.Held || first.Kind != ticketing.KindText || first.ID.IsZero() {
 		t.Fatalf("%+v, %v", first, err)
 	}
 	again := outsideText("1", true)
-	again.ID, again.Text.Text = ticketing.NewCommandID(again.At, 99), "Something else."
-	if second, err := w.Judge(t.Context(), again); err != nil || second.ID != first.ID {
+	again.Text.Text = "Something else."
+	if second, err := w.judgeOne(again); err != nil || second.ID != first.ID {
 		t.Errorf("judged again: %+v, %v", second, err)
 	}
 	kept, err := w.Kept(t.Context(), first.ID)
@@ -42,7 +47,7 @@ func TestJudgeText(t *testing.T) {
 	if r := w.replay(first.ID); !r.Same {
 		t.Errorf("%+v", r)
 	}
-	check, err := w.Judge(t.Context(), outsideText("2", false))
+	check, err := w.judgeOne(outsideText("2", false))
 	if err != nil || check.Status != ticketing.Held {
 		t.Fatalf("%+v, %v", check, err)
 	}
@@ -52,7 +57,7 @@ func TestJudgeText(t *testing.T) {
 	if left, err := w.Decisions(t.Context(), check.Author, check.Subject); err != nil || len(left) != 0 {
 		t.Errorf("%+v stays of a check, %v", left, err)
 	}
-	record, err := w.Record(t.Context(), first.Author, nil)
+	record, err := w.RecordIn(t.Context(), "game", first.Author, nil)
 	if err != nil || check.Author != first.Author || record.Counts.Held != 2 {
 		t.Errorf("%+v, %v", record, err)
 	}

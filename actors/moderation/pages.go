@@ -305,6 +305,8 @@ func readItem(w *wire.Reader, it *ticketing.Item) {
 			it.Locale = string(w.Text())
 		case 13:
 			it.Roles = ticketing.Roles(w.Uint())
+		case 14:
+			it.Space = string(w.Text())
 		default:
 			w.Skip()
 		}

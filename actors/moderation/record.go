@@ -17,12 +17,13 @@ const maxSubjects = 100
 type byAuthor struct {
 	Author   ticketing.ID   `cbor:"1,keyasint"`
 	Subjects []ticketing.ID `cbor:"2,keyasint"`
+	Space    string         `cbor:"3,keyasint,omitempty"`
 }
 
 // record returns an author's counts, and the last decision about each of the subjects.
 func (s *service) record(v *shard.View, q *byAuthor) (ticketing.AuthorRecord, error) {
 	r := ticketing.AuthorRecord{Decisions: []ticketing.Decision{}}
-	v.Get(shard.KeyOf(tableCounts, q.Author), &r.Counts)
+	v.Get(countsKey(q.Space, q.Author), &r.Counts)
 	for _, subject := range q.Subjects[:min(len(q.Subjects), maxSubjects)] {
 		ds, err := s.decisions(v, &bySubject{q.Author, subject})
 		if err != nil {
@@ -38,5 +39,12 @@ func (s *service) record(v *shard.View, q *byAuthor) (ticketing.AuthorRecord, er
 // Record implements ticketing.ModerationService.
 func (c Client) Record(ctx context.Context, author ticketing.ID,
 	subjects []ticketing.ID) (ticketing.AuthorRecord, error) {
-	return system.Query[ticketing.AuthorRecord](ctx, c.sys, Name, author.Slot(), opRecord, &byAuthor{author, subjects})
+	return c.RecordIn(ctx, ticketing.FirstSpace, author, subjects)
+}
+
+// RecordIn implements ticketing.ModerationService.
+func (c Client) RecordIn(ctx context.Context, space string, author ticketing.ID,
+	subjects []ticketing.ID) (ticketing.AuthorRecord, error) {
+	q := &byAuthor{author, subjects, space}
+	return system.Query[ticketing.AuthorRecord](ctx, c.sys, Name, author.Slot(), opRecord, q)
 }

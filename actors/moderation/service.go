@@ -30,14 +30,20 @@ const (
 	opFlushStats
 	opLog
 	opJudgeAgain
-	opJudgeText
+	_ // judged one text
 	opKept
+	opJudgeTexts
+	opSpacesMark
+	opTakeSpaces
+	opRest
+	opExpired
+	opExpire
 )
 
 // New returns what the service answers and listens to. engine opens the rules that this shard judges by; shards is into
 // how many the service is cut.
 func New(engine ticketing.RuleEngine, shards int, log *slog.Logger) shard.Spec {
-	s := &service{engine: engine, shards: shards, log: log, judges: map[uint64]ticketing.Judge{}, stats: newTally(shards)}
+	s := &service{engine: engine, shards: shards, log: log, judges: map[uint64]ticketing.Judge{}, stats: newTally(shards), panels: map[string]*panel{}}
 	return shard.Spec{
 		Service: Name,
 		Handlers: []shard.Handler{
@@ -53,7 +59,12 @@ func New(engine ticketing.RuleEngine, shards int, log *slog.Logger) shard.Spec {
 			shard.Command(opFlushStats, s.stats.flushAll),
 			shard.Query(opLog, s.recent),
 			shard.Command(opJudgeAgain, s.judgeAgain),
-			shard.Command(opJudgeText, s.judgeText),
+			shard.Command(opJudgeTexts, s.judgeTexts),
+			shard.Query(opSpacesMark, s.spacesMark),
+			shard.Command(opTakeSpaces, s.takeSpaces),
+			shard.Command(opRest, s.rest),
+			shard.Query(opExpired, s.expired),
+			shard.Command(opExpire, s.expire),
 			shard.Query(opKept, s.kept),
 		},
 		Subscriptions: []shard.Subscription{{
@@ -91,13 +102,17 @@ func New(engine ticketing.RuleEngine, shards int, log *slog.Logger) shard.Spec {
 // PerShard reports whether a value says which rules a shard judges by, or did: where two shards
 // have it, it is the same.
 func PerShard(k shard.Key) bool {
-	return k.Table() == tableGeneration || k.Table() == tableRuleSet || k.Table() == tableConfig
+	switch k.Table() {
+	case tableGeneration, tableRuleSet, tableConfig, tableSpacesMark, tableSpace, tableSpaceRules:
+		return true
+	}
+	return false
 }
 
 // Tables of the state.
 const (
 	tableDecision   = 'd' // author id, subject id, revision(4), number(2) → Decision; number 0 is the automatic one
-	tableCounts     = 'a' // author id → Counts
+	tableCounts     = 'a' // author id, slug of the space → Counts
 	tableCounter    = 'c' // slot, rule, 0, namespace(4), key → WindowCounter
 	tableValue      = 'v' // slot, rule, 0, key → storedValue
 	tableUsed       = 'u' // slot, rule → used
@@ -109,6 +124,10 @@ const (
 	tableNames      = 'n' // author id → storedNames
 	tableConfig     = 'f' // slot 0, sha256 → the configuration of a rule
 	tableUnasked    = 'q' // author id, subject id → unasked
+	tableSpacesMark = 'M' // slot 0 → SpacesMark
+	tableSpace      = 'P' // slot 0, slug → storedSpace
+	tableSpaceRules = 'R' // slot 0, slug → its own rules
+	tableKept       = 'k' // slot, slug, 0, decision id → true: its evidence has a text of another system
 	// first slot of the shard (of those there were when it was written), rule, 0, digest, role → storedStats
 	tableStats = 's'
 )

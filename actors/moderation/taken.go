@@ -53,7 +53,9 @@ func settle(tx *shard.Tx, author, subject ticketing.ID) {
 		d.Status, d.Reason = ticketing.Held, takenDownReason
 		d.Ticket, d.Told = d.ID, tx.Now()
 		tx.Put(decisionKey(author, subject, d.Rev, 0), &d)
-		recount(tx, author, was, d.Status)
-		tx.Emit(&ticketing.Moderated{Decision: d})
+		recount(tx, &d, was)
+		var e storedEvidence
+		tx.Get(evidenceKey(d.ID), &e)
+		tx.Emit(&ticketing.Moderated{Decision: d, Text: e.brief()})
 	}
 }

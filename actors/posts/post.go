@@ -33,7 +33,7 @@ func (s *service) create(tx *shard.Tx, c *ticketing.CreatePost) (ticketing.Creat
 	}
 	p := ticketing.Post{ID: c.ID, Author: c.Author, Title: c.Title, Body: c.Body,
 		Content: ticketing.Content{Rev: 1, Status: ticketing.Pending, CreatedAt: at, Moved: 1, Locale: c.Locale,
-			Roles: c.Roles, Format: c.Format}}
+			Roles: c.Roles, Format: c.Format, Space: c.Space}}
 	made := ticketing.PostCreated{}
 	if s := c.Standing; s != nil {
 		if err := ticketing.NeedsFormat(tx.Format(), ticketing.StandingFormat); err != nil {
@@ -67,7 +67,7 @@ func load(tx *shard.Tx, id ticketing.ID, by ticketing.Principal, ifMatch uint64)
 	if !tx.Get(key(id), &p) || p.Deleted {
 		return p, ticketing.Errorf(ticketing.NotFound, "There is no such post.")
 	}
-	if mine := p.Author.ID == by.ID; !mine && !by.Roles.Moderates() {
+	if mine := p.Author.ID == by.ID; !mine && !by.Moderates(p.Space) {
 		if !p.Visible() {
 			return p, ticketing.Errorf(ticketing.NotFound, "There is no such post.")
 		}

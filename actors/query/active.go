@@ -75,7 +75,7 @@ func (c *change) writeActive(b *pebble.Batch) error {
 			continue
 		}
 		now := standingOf(&have.Content)
-		if err := c.move(b, ranked{post, have.Author.ID, n}, now, now); err != nil {
+		if err := c.move(b, ranked{post, have.Author.ID, n, have.Space}, now, now); err != nil {
 			return err
 		}
 	}
@@ -87,7 +87,7 @@ func (c *change) writeActive(b *pebble.Batch) error {
 		if err != nil {
 			return err
 		}
-		if err := c.move(b, ranked{id, s.now.Author.ID, n}, s.before, standingOf(&s.now.Content)); err != nil {
+		if err := c.move(b, ranked{id, s.now.Author.ID, n, s.now.Space}, s.before, standingOf(&s.now.Content)); err != nil {
 			return err
 		}
 	}
@@ -98,6 +98,7 @@ func (c *change) writeActive(b *pebble.Batch) error {
 type ranked struct {
 	post, author ticketing.ID
 	comments     *countsState
+	space        string
 }
 
 // move writes a post's new place, and takes it from the old one.
@@ -112,16 +113,18 @@ func (c *change) move(b *pebble.Batch, l ranked, before, now standing) error {
 	if m.from != nil && m.to != nil && *m.from == *m.to {
 		return nil
 	}
-	c.moves = append(c.moves, m)
+	if l.space == ticketing.FirstSpace { // no other has a window
+		c.moves = append(c.moves, m)
+	}
 	if m.from != nil {
-		if err := b.Delete(postsKey(kindActive, m.from.at), nil); err != nil {
+		if err := b.Delete(within(l.space, postsKey(kindActive, m.from.at)), nil); err != nil {
 			return err
 		}
 	}
 	if m.to == nil {
 		return nil
 	}
-	return b.Set(postsKey(kindActive, m.to.at), feedValue(m.to.visible, l.author), nil)
+	return b.Set(within(l.space, postsKey(kindActive, m.to.at)), feedValue(m.to.visible, l.author), nil)
 }
 
 // remaining finds when the latest comment appeared that was visible before and still is; until is when the latest of

@@ -20,8 +20,9 @@ type change struct {
 	counts   map[ticketing.ID]*countsState
 	marks    map[ticketing.ID]int64 // up to when users have read their notices, in ms
 	trimmed  map[ticketing.ID]bool  // users whose notices this change has trimmed
-	days     map[int64]*ticketing.Figures
+	days     map[ledgerDay]*ticketing.Figures
 	totals   totals
+	spaces   map[string]*totals
 	shows    bool // something changes that Feed shows
 	docs     []document
 	moves    []move
@@ -56,15 +57,16 @@ type countsState struct {
 	came  int64 // when the latest comment appeared that is visible only now
 	lost  bool  // one from when the latest one appeared is not visible any more
 	dirty bool
-	shown bool // the number of visible comments changes
+	shown bool   // the number of visible comments changes
+	space string // of the post, if it does
 }
 
 func newChange(p *Projection) *change {
 	return &change{p: p, comments: map[ticketing.ID]*commentState{}, posts: map[ticketing.ID]*postState{},
 		users: map[ticketing.ID]*userState{}, tickets: map[ticketing.ID]*ticketState{},
 		counts: map[ticketing.ID]*countsState{},
-		days:   map[int64]*ticketing.Figures{},
-		marks:  map[ticketing.ID]int64{}, trimmed: map[ticketing.ID]bool{}}
+		days:   map[ledgerDay]*ticketing.Figures{},
+		marks:  map[ticketing.ID]int64{}, trimmed: map[ticketing.ID]bool{}, spaces: map[string]*totals{}}
 }
 
 func (c *change) reset() {
@@ -74,6 +76,7 @@ func (c *change) reset() {
 	clear(c.tickets)
 	clear(c.counts)
 	clear(c.days)
+	clear(c.spaces)
 	clear(c.marks)
 	clear(c.trimmed)
 	c.totals, c.shows, c.docs, c.moves = c.p.totals, false, c.docs[:0], c.moves[:0]

@@ -14,7 +14,7 @@ import (
 //	version 1 | flags(1) | status(1) | author(16) | rev uvarint | shown rev uvarint | moved uvarint | created time |
 //	edited time, parent(16), reviewed time, answers(16), each if flagged | author's name | reason | text | shown text |
 //	locale if flagged | if flagged, what few comments have: flags(1), and of an amendment by(16), name, reason, title,
-//	text, time of its publication
+//	text, time of its publication, space
 //
 // with times as seconds varint, nanoseconds uvarint, and texts as length uvarint, bytes. ID and post are in the key.
 // Told, ShownTold, Written and Roles are left out: only the comment's owner asks which decision came first and which
@@ -40,6 +40,7 @@ const (
 	rareShownAmended
 	rarePublished
 	rareMarkdown
+	rareSpace
 )
 
 // commentAuthor is where a comment's author is, so that scans need not decode what they skip.
@@ -109,6 +110,9 @@ func appendComment(b []byte, c *ticketing.Comment) []byte {
 	if rare&rarePublished != 0 {
 		b = appendTime(b, c.PublishedAt)
 	}
+	if rare&rareSpace != 0 {
+		b = appendText(b, c.Space)
+	}
 	return b
 }
 
@@ -127,6 +131,9 @@ func rareFlags(c *ticketing.Comment) (flags byte) {
 	}
 	if c.Format == ticketing.Markdown {
 		flags |= rareMarkdown
+	}
+	if c.Space != ticketing.FirstSpace {
+		flags |= rareSpace
 	}
 	return flags
 }
@@ -241,6 +248,9 @@ func (r *reader) rare(c *ticketing.Comment) {
 	}
 	if flags&rareMarkdown != 0 {
 		c.Format = ticketing.Markdown
+	}
+	if flags&rareSpace != 0 {
+		c.Space = r.string()
 	}
 }
 

@@ -33,7 +33,7 @@ func (c *change) commit(cursor func(*pebble.Batch) error, published func()) erro
 	b := c.p.db.NewBatch()
 	defer b.Close()
 	for _, write := range []func(*pebble.Batch) error{c.writeUsers, c.writePosts, c.writeComments, c.writeActive,
-		c.writeCounts, c.writeTickets, c.writeDays, c.writeMarks, c.writeLog} {
+		c.writeCounts, c.writeTickets, c.writeDays, c.writeSpaces, c.writeMarks, c.writeLog} {
 		if err := write(b); err != nil {
 			return err
 		}
@@ -86,7 +86,7 @@ func (c *change) writePosts(b *pebble.Batch) error {
 			continue
 		}
 		now := standingOf(&s.now.Content)
-		if err := c.countItem(ticketing.KindPost, s.now.CreatedAt, s.before, now); err != nil {
+		if err := c.countItem(ticketing.KindPost, &s.now.Content, s.before); err != nil {
 			return err
 		}
 		c.document(document{at: placeOf(s.now.CreatedAt, id)}, s.before, now)
@@ -94,7 +94,7 @@ func (c *change) writePosts(b *pebble.Batch) error {
 		if err := c.listPost(b, s, now); err != nil {
 			return err
 		}
-		key := postsKey(kindFeed, placeOf(s.now.CreatedAt, id))
+		key := within(s.now.Space, postsKey(kindFeed, placeOf(s.now.CreatedAt, id)))
 		var err error
 		if now.present {
 			err = b.Set(key, feedValue(now.visible, s.now.Author.ID), nil)
@@ -133,11 +133,11 @@ func (c *change) writeComments(b *pebble.Batch) error {
 			return err
 		}
 		now := standingOf(&s.now.Content)
-		if err := c.countItem(ticketing.KindComment, s.now.CreatedAt, s.before, now); err != nil {
+		if err := c.countItem(ticketing.KindComment, &s.now.Content, s.before); err != nil {
 			return err
 		}
 		if now.visible != s.before.visible {
-			n.dirty, n.shown = true, true
+			n.dirty, n.shown, n.space = true, true, s.now.Space
 			if now.visible {
 				n.now.visible++
 			} else {
@@ -221,7 +221,7 @@ func (c *change) publish(published func()) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	for id, s := range c.posts {
-		if s.dirty {
+		if s.dirty && s.now.Space == ticketing.FirstSpace {
 			p.window.put(feedEntry{placeOf(s.now.CreatedAt, id), s.now.Author.ID, s.now.Visible()}, s.now.Deleted)
 		}
 	}
@@ -229,6 +229,9 @@ func (c *change) publish(published func()) {
 		p.active.move(m)
 	}
 	p.totals = c.totals
+	for space, n := range c.spaces {
+		p.spaces[space] = *n
+	}
 	if c.shows {
 		p.version.Add(1)
 	}

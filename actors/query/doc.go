@@ -52,6 +52,13 @@
 //	y author(16) kind(1) place post or comment of an author: post(16) for a comment
 //	z author(16) kind(1) status(1) place  the rejected and the held ones among them: the same
 //
+// # Spaces
+//
+// Every space but the first has keys of the kinds d, f, h, i (0, 1, 5 and 6) and m (its totals) for itself: the kind in
+// upper case, its slug, 0, and the rest. Its posts are in no other feed. Its tickets and figures are in those of the
+// whole server, too; the values of all lists of tickets end with the slug. In search all its terms begin with it. So a
+// space is read at the cost of what is in it.
+//
 // # Notices
 //
 // A notice is a function of the item or ticket that it is about, as it is now: what is in the key follows from it,

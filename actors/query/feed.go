@@ -29,7 +29,7 @@ func feedValue(visible bool, author ticketing.ID) []byte {
 }
 
 func readFeedEntry(k, v []byte) (feedEntry, error) {
-	if len(k) != 1+placeLen || len(v) != 17 {
+	if len(k) < 1+placeLen || len(v) != 17 {
 		return feedEntry{}, errFormat
 	}
 	return feedEntry{lastPlace(k), ticketing.ID(v[1:]), v[0] == 1}, nil
@@ -101,7 +101,7 @@ func (p *Projection) fill(window *window) error {
 	slices.Reverse(w.entries)
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	*window = w
+	window.entries, window.max, window.whole = w.entries, w.max, w.whole // its list is read without the lock
 	return it.Error()
 }
 
@@ -156,9 +156,10 @@ func (p *Projection) Feed(ctx context.Context, v ticketing.Viewer, pg ticketing.
 	switch {
 	case len(pg.IDs) > 0:
 		page, err := p.thesePosts(v, pg.IDs)
+		page.Posts = slices.DeleteFunc(page.Posts, func(f ticketing.FeedPost) bool { return f.Post.Space != pg.Space })
 		return page, ticketing.Wrap(op, err)
 	case !pg.Author.IsZero():
-		page, err := p.postsOf(v, pg, 0, listFeed)
+		page, err := p.postsOf(v, pg, listFeed, 0)
 		return page, ticketing.Wrap(op, err)
 	}
 	list, w := byte(listFeed), &p.window
@@ -174,7 +175,7 @@ func (p *Projection) Feed(ctx context.Context, v ticketing.Viewer, pg ticketing.
 		bound = &before
 	}
 	g := p.pager(pg)
-	ids, err := p.feedIDs(v, w, bound, &g)
+	ids, err := p.feedIDs(v, pg.Space, w, bound, &g)
 	if err != nil {
 		return ticketing.FeedPage{}, ticketing.Wrap(op, err)
 	}
@@ -207,8 +208,12 @@ func (p *Projection) thesePosts(v ticketing.Viewer, ids []ticketing.ID) (ticketi
 }
 
 // feedIDs finds the posts of a page: those of the window, then those of the DB.
-func (p *Projection) feedIDs(v ticketing.Viewer, w *window, before *place, g *pager) ([]ticketing.ID, error) {
+func (p *Projection) feedIDs(v ticketing.Viewer, space string, w *window, before *place,
+	g *pager) ([]ticketing.ID, error) {
 	ids := make([]ticketing.ID, 0, g.limit)
+	if space != ticketing.FirstSpace {
+		return p.olderFeedIDs(v, within(space, []byte{w.list}), before, g, ids)
+	}
 	p.mu.RLock()
 	i := len(w.entries)
 	if before != nil {
@@ -234,16 +239,16 @@ func (p *Projection) feedIDs(v ticketing.Viewer, w *window, before *place, g *pa
 	if whole {
 		return ids, nil
 	}
-	return p.olderFeedIDs(v, w.list, before, g, ids)
+	return p.olderFeedIDs(v, []byte{w.list}, before, g, ids)
 }
 
-func (p *Projection) olderFeedIDs(v ticketing.Viewer, list byte, before *place, g *pager,
+func (p *Projection) olderFeedIDs(v ticketing.Viewer, list []byte, before *place, g *pager,
 	ids []ticketing.ID) ([]ticketing.ID, error) {
-	upper := []byte{list + 1}
+	upper := after(list)
 	if before != nil {
-		upper = postsKey(list, *before)
+		upper = before.append(slices.Clone(list))
 	}
-	it, err := p.db.NewIter(&pebble.IterOptions{LowerBound: []byte{list}, UpperBound: upper})
+	it, err := p.db.NewIter(&pebble.IterOptions{LowerBound: list, UpperBound: upper})
 	if err != nil {
 		return nil, err
 	}

@@ -37,7 +37,7 @@ func (p *Projection) find(ctx context.Context, v ticketing.Viewer, f ticketing.S
 	pg ticketing.Page) (ticketing.SearchPage, error) {
 	page := ticketing.SearchPage{Hits: []ticketing.SearchHit{}}
 	h, err := p.hunt(v, f)
-	if err == nil && p.wholeWords {
+	if err == nil && p.wholeWords && f.Space == ticketing.FirstSpace {
 		err = h.askWholeWords()
 	}
 	if err != nil {
@@ -93,9 +93,9 @@ func (p *Projection) hunt(v ticketing.Viewer, f ticketing.SearchFilter) (*hunt, 
 			"Only moderators can search what is not published. You can search your own texts: give yourself as the author.")
 	}
 	h := &hunt{SearchFilter: f, query: words.NewQuery(f.Text)}
-	terms, mark := h.query.Terms(), ""
+	terms, mark := h.query.Terms(), spaceMark(f.Space)
 	if f.Status > ticketing.Approved {
-		mark = markStopped
+		mark += markStopped
 	}
 	for i := range terms {
 		terms[i].Text = mark + terms[i].Text
@@ -171,7 +171,7 @@ func (p *Projection) hit(h *hunt, d document) (hit ticketing.SearchHit, ok bool,
 		post = d.post
 	}
 	have, err := p.post(post)
-	if err != nil || have == nil || have.Deleted {
+	if err != nil || have == nil || have.Deleted || have.Space != h.Space {
 		return hit, false, err
 	}
 	if d.post.IsZero() {

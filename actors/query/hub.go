@@ -159,7 +159,7 @@ func (c *change) hints(add func(hint)) {
 	}
 	for id, s := range c.counts {
 		if s.shown {
-			add(hint{Hint: ticketing.Hint{Kind: ticketing.HintFeed, ID: id}})
+			add(hint{Hint: ticketing.Hint{Kind: ticketing.HintFeed, ID: id, Space: s.space}})
 		}
 	}
 	for id, s := range c.tickets {
@@ -179,7 +179,7 @@ func noticeHint(user ticketing.ID) hint {
 func (c *change) postHints(id ticketing.ID, s *postState, add func(hint)) {
 	now, author := standingOf(&s.now.Content), s.now.Author.ID
 	if now.visible || s.before.visible {
-		add(hint{Hint: ticketing.Hint{Kind: ticketing.HintFeed, ID: id}})
+		add(hint{Hint: ticketing.Hint{Kind: ticketing.HintFeed, ID: id, Space: s.now.Space}})
 	}
 	add(hint{Hint: ticketing.Hint{Kind: ticketing.HintItem, Item: ticketing.KindPost, ID: id, Status: now.status},
 		user: author})
@@ -192,7 +192,7 @@ func (c *change) commentHints(id ticketing.ID, s *commentState, add func(hint)) 
 	m := &s.now
 	now := standingOf(&m.Content)
 	if now.visible || s.before.visible {
-		add(hint{Hint: ticketing.Hint{Kind: ticketing.HintComment, ID: id, Post: m.Post}})
+		add(hint{Hint: ticketing.Hint{Kind: ticketing.HintComment, ID: id, Post: m.Post, Space: m.Space}})
 	}
 	add(hint{Hint: ticketing.Hint{Kind: ticketing.HintItem, Item: ticketing.KindComment, ID: id, Post: m.Post,
 		Status: now.status}, user: m.Author.ID})
@@ -206,7 +206,9 @@ func (c *change) commentHints(id ticketing.ID, s *commentState, add func(hint)) 
 
 func ticketHints(id ticketing.ID, s *ticketState, add func(hint)) {
 	h := ticketing.Hint{Kind: ticketing.HintTicket, ID: id, State: s.now.State}
-	add(hint{Hint: h})
+	staff := h
+	staff.Space, staff.Staff = s.now.Space, s.now.Space != ticketing.FirstSpace
+	add(hint{Hint: staff})
 	for _, user := range owners(s.now) {
 		add(hint{Hint: h, user: user})
 	}

@@ -51,10 +51,10 @@ func newMemIndex() *memIndex {
 }
 
 // add indexes a document by its author and its texts.
-func (m *memIndex) add(d document, author ticketing.ID, texts ...string) {
+func (m *memIndex) add(d document, space string, author ticketing.ID, texts ...string) {
 	n := uint32(len(m.docs))
 	m.docs = append(m.docs, d)
-	m.key = m.key[:0]
+	m.key = append(m.key[:0], spaceMark(space)...)
 	if d.rev&stoppedRev != 0 {
 		m.key = append(m.key, markStopped...)
 	}

@@ -134,19 +134,22 @@ func (p *Projection) own(prefix []byte, list byte, pg ticketing.Page,
 func (p *Projection) OwnPosts(ctx context.Context, author ticketing.ID, only ticketing.Status,
 	pg ticketing.Page) (ticketing.FeedPage, error) {
 	pg.Author = author
-	page, err := p.postsOf(ticketing.Viewer{ID: author}, pg, only, listPosts)
+	page, err := p.postsOf(ticketing.Viewer{ID: author}, pg, listPosts, only)
 	return page, ticketing.Wrap("query.OwnPosts", err)
 }
 
 // postsOf lists the posts of the page's author as somebody may see them, newest first.
-func (p *Projection) postsOf(v ticketing.Viewer, pg ticketing.Page, only ticketing.Status,
-	list byte) (ticketing.FeedPage, error) {
+func (p *Projection) postsOf(v ticketing.Viewer, pg ticketing.Page, list byte,
+	only ticketing.Status) (ticketing.FeedPage, error) {
 	page := ticketing.FeedPage{Posts: []ticketing.FeedPost{}}
 	g := p.pager(pg)
 	err := p.own(ownRange(pg.Author, ticketing.KindPost, only), list, pg, func(at place, _ []byte) (bool, error) {
 		post, ok, err := p.feedPost(v, at.id)
 		if err != nil {
 			return false, err
+		}
+		if ok && list == listFeed && post.Post.Space != pg.Space { // a feed is one space's, and so are its cursors
+			return true, nil
 		}
 		taken, end := g.take(at, ok && (only == 0 || post.Post.Status == only))
 		if taken {
@@ -195,11 +198,16 @@ func (p *Projection) comment(post, id ticketing.ID) (ticketing.Comment, bool, er
 
 // AuthorItems counts the newest items of an author by status, and shows the newest few.
 func (p *Projection) AuthorItems(ctx context.Context, author ticketing.ID) (ticketing.AuthorItems, error) {
+	return p.AuthorItemsIn(ctx, "", author)
+}
+
+// AuthorItemsIn does so for those that are in a space, of the author's newest; without one, for all.
+func (p *Projection) AuthorItemsIn(_ context.Context, space string, author ticketing.ID) (ticketing.AuthorItems, error) {
 	const op = "query.AuthorItems"
 	a := ticketing.AuthorItems{Posts: map[string]int{}, Comments: map[string]int{}}
 	var recent []recentItem
 	for _, kind := range []ticketing.ItemKind{ticketing.KindPost, ticketing.KindComment} {
-		n := 0
+		n, shown := 0, 0
 		err := p.own(ownRange(author, kind, 0), listPosts, ticketing.Page{}, func(at place, post []byte) (bool, error) {
 			if n == ticketing.MaxHistory {
 				a.More = true
@@ -209,7 +217,10 @@ func (p *Projection) AuthorItems(ctx context.Context, author ticketing.ID) (tick
 			if err != nil || status == 0 {
 				return err == nil, err
 			}
-			if n++; n <= recentItems {
+			if n++; space != "" && hit.Space() != space {
+				return true, nil
+			}
+			if shown++; shown <= recentItems {
 				recent = append(recent, recentItem{at, hit})
 			}
 			counts := a.Posts

@@ -82,7 +82,8 @@ type Projection struct {
 	window   window // of the feed
 	active   window // of the posts by their activity
 	totals   totals
-	segments []segment // by newest document, newest first; replaced, never modified
+	spaces   map[string]totals // of each but the first
+	segments []segment         // by newest document, newest first; replaced, never modified
 
 	indexing sync.RWMutex // guards what is in index; held after mu
 	index    *memIndex    // replaced under mu
@@ -118,8 +119,8 @@ func Open(db *pebble.DB, options ...Option) (*Projection, error) {
 	}
 	p.change = newChange(p)
 	close(p.cut)
-	for _, load := range []func() error{p.openFormat, p.openCursors, p.openTotals, p.openStatistics, p.openWindows,
-		p.openSearch} {
+	for _, load := range []func() error{p.openFormat, p.openCursors, p.openTotals, p.openSpaces, p.openStatistics,
+		p.openWindows, p.openSearch} {
 		if err := load(); err != nil {
 			return nil, fmt.Errorf("query: opening: %w", err)
 		}

@@ -166,3 +166,27 @@ func (r *Relay) Watch(in ticketing.Interest, after string) (ticketing.Watch, err
 	defer r.mu.RUnlock()
 	return r.hold().Watch(in, after)
 }
+
+// TotalsIn implements ticketing.QueryService.
+func (r *Relay) TotalsIn(ctx context.Context, spaces ...string) (ticketing.Totals, error) {
+	defer r.mu.RUnlock()
+	return r.hold().TotalsIn(ctx, spaces...)
+}
+
+// StatisticsIn implements ticketing.QueryService.
+func (r *Relay) StatisticsIn(ctx context.Context, space string, since time.Time) (ticketing.Statistics, error) {
+	defer r.mu.RUnlock()
+	return r.hold().StatisticsIn(ctx, space, since)
+}
+
+// AuthorItemsIn implements ticketing.QueryService.
+func (r *Relay) AuthorItemsIn(ctx context.Context, space string, author ticketing.ID) (ticketing.AuthorItems, error) {
+	defer r.mu.RUnlock()
+	return r.hold().AuthorItemsIn(ctx, space, author)
+}
+
+// SpaceOf implements ticketing.QueryService.
+func (r *Relay) SpaceOf(post ticketing.ID) (space string, known bool, err error) {
+	defer r.mu.RUnlock()
+	return r.hold().SpaceOf(post)
+}

@@ -57,10 +57,10 @@ func (p *Projection) indexAgain(d document) error {
 func (p *Projection) indexPost(d document, post *ticketing.Post) {
 	switch {
 	case d.rev == post.Rev|stoppedRev && standingOf(&post.Content).stopped():
-		p.index.add(d, post.Author.ID, post.Title, markdown.Plain(post.Format, post.Body))
+		p.index.add(d, post.Space, post.Author.ID, post.Title, markdown.Plain(post.Format, post.Body))
 	case d.rev == post.ShownRev && post.Visible():
 		title, body := shownPost(post)
-		p.index.add(d, post.Author.ID, title, body)
+		p.index.add(d, post.Space, post.Author.ID, title, body)
 	}
 }
 
@@ -68,9 +68,9 @@ func (p *Projection) indexPost(d document, post *ticketing.Post) {
 func (p *Projection) indexComment(d document, c *ticketing.Comment) {
 	switch {
 	case d.rev == c.Rev|stoppedRev && standingOf(&c.Content).stopped():
-		p.index.add(d, c.Author.ID, markdown.Plain(c.Format, c.Text))
+		p.index.add(d, c.Space, c.Author.ID, markdown.Plain(c.Format, c.Text))
 	case d.rev == c.ShownRev && c.Visible():
-		p.index.add(d, c.Author.ID, shownComment(c))
+		p.index.add(d, c.Space, c.Author.ID, shownComment(c))
 	}
 }
 

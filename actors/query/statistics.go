@@ -28,12 +28,18 @@ func dayOf(at time.Time) int64 {
 	return day
 }
 
+// A ledgerDay is a day of the whole server, or of one space.
+type ledgerDay struct {
+	ledger string
+	day    int64
+}
+
 // dayKey is where a day's figures are, and those of each moderator behind them.
-func dayKey(day int64) []byte { return appendMS([]byte{kindDay}, day) }
+func dayKey(d ledgerDay) []byte { return within(d.ledger, appendMS([]byte{kindDay}, d.day)) }
 
 // day finds the figures of a day.
-func (c *change) day(at time.Time) (*ticketing.Figures, error) {
-	day := dayOf(at)
+func (c *change) day(ledger string, at time.Time) (*ticketing.Figures, error) {
+	day := ledgerDay{ledger, dayOf(at)}
 	f := c.days[day]
 	if f != nil {
 		return f, nil
@@ -74,6 +80,7 @@ func (p *Projection) countAgain() error {
 	b := p.db.NewBatch()
 	defer b.Close()
 	err := errors.Join(b.Delete(metaKey("counted"), nil), b.DeleteRange([]byte{kindDay}, []byte{kindDay + 1}, nil),
+		b.DeleteRange([]byte{ofSpaces(kindDay)}, []byte{ofSpaces(kindDay) + 1}, nil),
 		b.Commit(pebble.NoSync))
 	if err != nil {
 		return err
@@ -98,18 +105,17 @@ func (c *change) countPosts() error {
 		if err := wire.Unmarshal(v, &post); err != nil {
 			return err
 		}
-		return c.countItem(ticketing.KindPost, post.CreatedAt, standing{}, standingOf(&post.Content))
+		return c.countItem(ticketing.KindPost, &post.Content, standing{})
 	})
 }
 
 func (c *change) countComments() error {
 	return c.p.scan([]byte{kindComment}, func(k, v []byte) error {
-		flags, _, err := commentHead(v)
+		m, err := decodeComment(ticketing.ID{}, lastPlace(k).id, v)
 		if err != nil {
 			return err
 		}
-		now := standing{present: flags&flagDeleted == 0, status: ticketing.Status(v[2])}
-		return c.countItem(ticketing.KindComment, time.UnixMilli(lastPlace(k).ms), standing{}, now)
+		return c.countItem(ticketing.KindComment, &m.Content, standing{})
 	})
 }
 
@@ -142,11 +148,21 @@ func appendNumbers(b []byte, all ...uint64) []byte {
 	return b
 }
 
-// countItem counts a post or a comment that was written at a time, in all and on its day.
-func (c *change) countItem(kind ticketing.ItemKind, at time.Time, before, now standing) error {
-	totals := &c.totals.comments
+// countItem counts what has become of a post or a comment.
+func (c *change) countItem(kind ticketing.ItemKind, item *ticketing.Content, before standing) error {
+	for _, ledger := range ledgers(item.Space) {
+		if err := c.countItemIn(ledger, kind, item.CreatedAt, before, standingOf(item)); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// countItemIn counts one that was written at a time, in all and on its day.
+func (c *change) countItemIn(ledger string, kind ticketing.ItemKind, at time.Time, before, now standing) error {
+	totals := &c.totalsOf(ledger).comments
 	if kind == ticketing.KindPost {
-		totals = &c.totals.posts
+		totals = &c.totalsOf(ledger).posts
 	}
 	if before.present {
 		totals[before.status]--
@@ -158,7 +174,7 @@ func (c *change) countItem(kind ticketing.ItemKind, at time.Time, before, now st
 	if before.present == now.present && rejected(before) == rejected(now) {
 		return nil
 	}
-	f, err := c.day(at)
+	f, err := c.day(ledger, at)
 	if err != nil {
 		return err
 	}
@@ -183,10 +199,21 @@ func step(n *uint64, before, now bool) {
 
 // countTicket counts a ticket, or with -1 no longer.
 func (c *change) countTicket(t *ticketing.Ticket, by uint64) error {
+	for _, ledger := range ledgers(t.Space) {
+		c.totalsOf(ledger).ticket(t, by)
+		if err := c.countTicketIn(ledger, t, by); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// countTicketIn counts it on its days.
+func (c *change) countTicketIn(ledger string, t *ticketing.Ticket, by uint64) error {
 	if t.Kind == ticketing.TicketRule {
 		return nil
 	}
-	f, err := c.day(t.CreatedAt)
+	f, err := c.day(ledger, t.CreatedAt)
 	if err != nil {
 		return err
 	}
@@ -202,18 +229,18 @@ func (c *change) countTicket(t *ticketing.Ticket, by uint64) error {
 	if t.State != ticketing.TicketClosed {
 		return nil
 	}
-	if f, err = c.day(t.ClosedAt); err != nil {
+	if f, err = c.day(ledger, t.ClosedAt); err != nil {
 		return err
 	}
 	f.Closed += by
 	if t.DecidedBy.IsZero() {
 		return nil
 	}
-	return c.countDecision(f, t, by)
+	return c.countDecision(ledger, f, t, by)
 }
 
 // countDecision counts what a person decided on a day.
-func (c *change) countDecision(f *ticketing.Figures, t *ticketing.Ticket, by uint64) error {
+func (c *change) countDecision(ledger string, f *ticketing.Figures, t *ticketing.Ticket, by uint64) error {
 	if t.Kind == ticketing.TicketAppeal {
 		f.Reviewed += by
 		if t.Outcome == ticketing.OutcomeApprove {
@@ -229,7 +256,7 @@ func (c *change) countDecision(f *ticketing.Figures, t *ticketing.Ticket, by uin
 	}
 	d, known := f.By[t.DecidedBy]
 	if !known {
-		v, _, err := c.p.get(append(dayKey(dayOf(t.ClosedAt)), t.DecidedBy[:]...))
+		v, _, err := c.p.get(append(dayKey(ledgerDay{ledger, dayOf(t.ClosedAt)}), t.DecidedBy[:]...))
 		if err != nil {
 			return err
 		}
@@ -271,16 +298,22 @@ func (c *change) writeDays(b *pebble.Batch) error {
 }
 
 // Statistics returns what happened since the day of a time.
-func (p *Projection) Statistics(_ context.Context, since time.Time) (ticketing.Statistics, error) {
+func (p *Projection) Statistics(ctx context.Context, since time.Time) (ticketing.Statistics, error) {
+	return p.StatisticsIn(ctx, "", since)
+}
+
+// StatisticsIn returns that of a space; without one, of the whole server.
+func (p *Projection) StatisticsIn(_ context.Context, space string, since time.Time) (ticketing.Statistics, error) {
 	const op = "query.Statistics"
 	s := ticketing.Statistics{}
-	it, err := p.db.NewIter(&pebble.IterOptions{LowerBound: dayKey(dayOf(since)), UpperBound: after([]byte{kindDay})})
+	days, first := within(space, []byte{kindDay}), dayKey(ledgerDay{space, dayOf(since)})
+	it, err := p.db.NewIter(&pebble.IterOptions{LowerBound: first, UpperBound: after(days)})
 	if err != nil {
 		return s, ticketing.Wrap(op, err)
 	}
 	defer it.Close()
 	for ok := it.First(); ok; ok = it.Next() {
-		k := it.Key()[1:]
+		k := it.Key()[len(days):]
 		if len(k) == 8 {
 			f := ticketing.Figures{From: time.UnixMilli(readMS(k) * dayLength).UTC(), By: map[ticketing.ID]ticketing.Decided{}}
 			f.SetNumbers(readNumbers(it.Value()))
@@ -295,21 +328,24 @@ func (p *Projection) Statistics(_ context.Context, since time.Time) (ticketing.S
 	s.Days = slices.DeleteFunc(s.Days, func(f ticketing.Figures) bool { // what happened was taken back, or deleted
 		return len(f.By) == 0 && !slices.ContainsFunc(f.Numbers(), func(n uint64) bool { return n > 0 })
 	})
-	s.Waiting, err = p.waiting()
+	s.Waiting, err = p.waiting(space)
 	return s, ticketing.Wrap(op, err)
 }
 
 // waiting counts the open tickets, and finds the oldest of each kind.
-func (p *Projection) waiting() (all []ticketing.Waiting, err error) {
+func (p *Projection) waiting(ledger string) (all []ticketing.Waiting, err error) {
 	p.mu.RLock()
 	open := p.totals.open
+	if ledger != "" {
+		open = p.spaces[ledger].open
+	}
 	p.mu.RUnlock()
 	for _, kind := range ticketing.TicketKinds {
 		if kind == ticketing.TicketRule {
 			continue
 		}
 		w := ticketing.Waiting{Kind: kind, Open: open[kind]}
-		prefix := ticketList(ticketsByStateKind, byte(ticketing.TicketOpen), byte(kind))
+		prefix := within(ledger, ticketList(ticketsByStateKind, byte(ticketing.TicketOpen), byte(kind)))
 		it, err := p.db.NewIter(&pebble.IterOptions{LowerBound: prefix, UpperBound: after(prefix)})
 		if err != nil {
 			return nil, err

@@ -13,6 +13,7 @@ const (
 	markAuthor  = "\x02" // before the id of who wrote it
 	markBegin   = "\x03" // before the first characters of a word, in filters and in memory
 	markLonger  = "\x04" // before some more of them, in filters
+	markSpace   = "\x05" // around the slug of a space, before everything of a text that is not in the first
 )
 
 // longer is how many characters those are.
@@ -21,20 +22,35 @@ const longer = 5
 // authorTerm is what all items of an author are found by.
 func authorTerm(id ticketing.ID) string { return markAuthor + string(id[:]) }
 
+// spaceMark is what the terms of a space begin with.
+func spaceMark(space string) string {
+	if space == ticketing.FirstSpace {
+		return ""
+	}
+	return markSpace + space + markSpace
+}
+
+// cutMarks parts a term into what says where it is found, and the rest.
+func cutMarks(term string) (marks, word string) {
+	word, spaced := strings.CutPrefix(term, markSpace)
+	if spaced {
+		_, word, _ = strings.Cut(word, markSpace)
+	}
+	word = strings.TrimPrefix(word, markStopped)
+	return term[:len(term)-len(word)], word
+}
+
 // beginning returns under what all words are filed that begin like a term, "" for terms that are found only whole.
 func beginning(term string) string {
-	word, stopped := strings.CutPrefix(term, markStopped)
+	marks, word := cutMarks(term)
 	if strings.HasPrefix(word, markAuthor) {
 		return ""
 	}
 	b := words.Beginning(word)
-	switch {
-	case b == "":
+	if b == "" {
 		return ""
-	case stopped:
-		return markBegin + markStopped + b
 	}
-	return markBegin + b
+	return markBegin + marks + b
 }
 
 // longerBeginning returns the first characters of a term, more than a beginning has, by which filters tell that no word
@@ -43,13 +59,10 @@ func longerBeginning(term string) string {
 	if beginning(term) == "" {
 		return ""
 	}
-	word, stopped := strings.CutPrefix(term, markStopped)
+	marks, word := cutMarks(term)
 	runes := []rune(word)
 	if len(runes) < longer {
 		return ""
 	}
-	if word = string(runes[:longer]); stopped {
-		word = markStopped + word
-	}
-	return markLonger + word
+	return markLonger + marks + string(runes[:longer])
 }

@@ -26,23 +26,33 @@ const (
 
 func ticketList(list byte, of ...byte) []byte { return append([]byte{kindTickets, list}, of...) }
 
-// ticketPrefix picks the shortest list that has all that the filter selects.
-func ticketPrefix(f ticketing.TicketFilter) []byte {
+// ticketLists picks the shortest lists that have all that the filter selects, together.
+func ticketLists(f *ticketing.TicketFilter) (lists [][]byte) {
+	list := ticketList(allTickets)
 	switch {
 	case !f.Claimant.IsZero():
-		return ticketList(ticketsByClaimant, f.Claimant[:]...)
+		return [][]byte{ticketList(ticketsByClaimant, f.Claimant[:]...)}
 	case f.Escalated && f.State == ticketing.TicketOpen:
-		return ticketList(escalatedTickets)
+		list = ticketList(escalatedTickets)
 	case !f.Opener.IsZero():
-		return ticketList(ticketsByUser, f.Opener[:]...)
+		return [][]byte{ticketList(ticketsByUser, f.Opener[:]...)}
 	case !f.Author.IsZero():
-		return ticketList(ticketsByAuthor, f.Author[:]...)
+		return [][]byte{ticketList(ticketsByAuthor, f.Author[:]...)}
 	case f.State != 0 && f.Kind != 0:
-		return ticketList(ticketsByStateKind, byte(f.State), byte(f.Kind))
+		list = ticketList(ticketsByStateKind, byte(f.State), byte(f.Kind))
 	case f.State != 0:
-		return ticketList(ticketsByState, byte(f.State))
+		list = ticketList(ticketsByState, byte(f.State))
 	}
-	return ticketList(allTickets)
+	if f.Spaces == nil {
+		return [][]byte{list}
+	}
+	for _, space := range f.Spaces {
+		lists = append(lists, within(space, list))
+	}
+	if !f.Own.IsZero() {
+		lists = append(lists, ticketList(ticketsByUser, f.Own[:]...))
+	}
+	return lists
 }
 
 // selects reports whether a ticket passes a filter.
@@ -50,7 +60,8 @@ func selects(f *ticketing.TicketFilter, t *ticketing.Ticket) bool {
 	return (f.State == 0 || t.State == f.State) && (f.Kind == 0 || t.Kind == f.Kind) &&
 		(f.Opener.IsZero() || belongs(t, f.Opener)) && (f.Author.IsZero() || t.Author == f.Author) &&
 		(f.Claimant.IsZero() || t.ClaimedBy.ID == f.Claimant && t.Claimed(f.At)) &&
-		(!f.Escalated || !t.EscalatedAt.IsZero()) && (!f.NoRules || t.Kind != ticketing.TicketRule)
+		(!f.Escalated || !t.EscalatedAt.IsZero()) && (!f.NoRules || t.Kind != ticketing.TicketRule) &&
+		(f.Spaces == nil || slices.Contains(f.Spaces, t.Space) || !f.Own.IsZero() && belongs(t, f.Own))
 }
 
 // belongs reports whether a user finds a ticket among their own.
@@ -72,9 +83,14 @@ func ticketKeys(t *ticketing.Ticket) map[string]bool {
 	at := placeOf(t.CreatedAt, t.ID)
 	keys := map[string]bool{}
 	add := func(prefix []byte) { keys[string(at.append(prefix))] = true }
-	add(ticketList(allTickets))
-	add(ticketList(ticketsByState, byte(t.State)))
-	add(ticketList(ticketsByStateKind, byte(t.State), byte(t.Kind)))
+	for _, ledger := range ledgers(t.Space) {
+		add(within(ledger, ticketList(allTickets)))
+		add(within(ledger, ticketList(ticketsByState, byte(t.State))))
+		add(within(ledger, ticketList(ticketsByStateKind, byte(t.State), byte(t.Kind))))
+		if escalated(t) {
+			add(within(ledger, ticketList(escalatedTickets)))
+		}
+	}
 	for _, user := range owners(t) {
 		add(ticketList(ticketsByUser, user[:]...))
 	}
@@ -83,9 +99,6 @@ func ticketKeys(t *ticketing.Ticket) map[string]bool {
 	}
 	if !t.Author.IsZero() {
 		add(ticketList(ticketsByAuthor, t.Author[:]...))
-	}
-	if escalated(t) {
-		add(ticketList(escalatedTickets))
 	}
 	return keys
 }
@@ -136,12 +149,10 @@ func (c *change) writeTickets(b *pebble.Batch) error {
 			continue
 		}
 		if s.before != nil {
-			c.totals.ticket(s.before, ^uint64(0))
 			if err := c.countTicket(s.before, ^uint64(0)); err != nil {
 				return err
 			}
 		}
-		c.totals.ticket(s.now, 1)
 		if err := c.countTicket(s.now, 1); err != nil {
 			return err
 		}
@@ -156,8 +167,9 @@ func (c *change) writeTickets(b *pebble.Batch) error {
 				}
 			}
 		}
+		c.buf = append(append(c.buf[:0], byte(s.now.State)), s.now.Space...)
 		for k := range keys {
-			if err := b.Set([]byte(k), []byte{byte(s.now.State)}, nil); err != nil {
+			if err := b.Set([]byte(k), c.buf, nil); err != nil {
 				return err
 			}
 		}
@@ -183,37 +195,30 @@ func (p *Projection) Tickets(ctx context.Context, f ticketing.TicketFilter,
 	if err != nil {
 		return ticketing.TicketPage{}, ticketing.Wrap(op, err)
 	}
-	prefix := ticketPrefix(f)
-	o := &pebble.IterOptions{LowerBound: prefix, UpperBound: after(prefix)}
-	from := placeOf(f.From.At, f.From.ID)
-	switch {
-	case ok && f.Oldest:
-		o.LowerBound = append(behind.append(slices.Clone(prefix)), 0)
-	case ok:
-		o.UpperBound = behind.append(slices.Clone(prefix))
-	case f.From.ID.IsZero():
-	case f.Oldest:
-		o.LowerBound = from.append(slices.Clone(prefix))
-	default:
-		o.UpperBound = append(from.append(slices.Clone(prefix)), 0)
-	}
-	it, err := p.db.NewIter(o)
-	if err != nil {
-		return ticketing.TicketPage{}, ticketing.Wrap(op, err)
-	}
-	defer it.Close()
-	first, next := it.Last, it.Prev
-	if f.Oldest {
-		first, next = it.First, it.Next
+	it := &merged{oldest: f.Oldest}
+	defer it.close()
+	for _, prefix := range ticketLists(&f) {
+		part := ticketRange(&f, prefix)
+		if ok && f.Oldest {
+			part.LowerBound = append(behind.append(slices.Clone(prefix)), 0)
+		} else if ok {
+			part.UpperBound = behind.append(slices.Clone(prefix))
+		}
+		if err := it.add(p.db, part); err != nil {
+			return ticketing.TicketPage{}, ticketing.Wrap(op, err)
+		}
 	}
 	page := ticketing.TicketPage{Tickets: []ticketing.Ticket{}}
 	g := p.pager(pg)
-	for ok := first(); ok; ok = next() {
-		t, err := p.listed(&f, it.Key(), it.Value())
+	for key, value := range it.all {
+		if f.Spaces != nil && f.Own.IsZero() && !slices.Contains(f.Spaces, string(value[1:])) {
+			continue // however many there are of other spaces, they end no page
+		}
+		t, err := p.listed(&f, key, value)
 		if err != nil {
 			return ticketing.TicketPage{}, ticketing.Wrap(op, err)
 		}
-		taken, end := g.take(lastPlace(it.Key()), t != nil)
+		taken, end := g.take(lastPlace(key), t != nil)
 		if end {
 			break
 		}
@@ -226,7 +231,20 @@ func (p *Projection) Tickets(ctx context.Context, f ticketing.TicketFilter,
 		}
 	}
 	page.Next = g.next(list)
-	return page, ticketing.Wrap(op, it.Error())
+	return page, ticketing.Wrap(op, it.err())
+}
+
+// ticketRange is a list from where the filter has it begin.
+func ticketRange(f *ticketing.TicketFilter, prefix []byte) *pebble.IterOptions {
+	o := &pebble.IterOptions{LowerBound: prefix, UpperBound: after(prefix)}
+	switch from := placeOf(f.From.At, f.From.ID); {
+	case f.From.ID.IsZero():
+	case f.Oldest:
+		o.LowerBound = from.append(slices.Clone(prefix))
+	default:
+		o.UpperBound = append(from.append(slices.Clone(prefix)), 0)
+	}
+	return o
 }
 
 // subject reads what a ticket is about; nothing if it is deleted, or not known yet.
@@ -245,7 +263,7 @@ func (p *Projection) subject(t *ticketing.Ticket) (ticketing.SearchHit, error) {
 		}
 		return ticketing.SearchHit{Comment: &m}, p.name(&m.Author)
 	case ticketing.KindText:
-		if t.Outside != nil {
+		if t.Outside != nil && t.Outside.Text != "" {
 			m := t.Outside.Comment(t)
 			return ticketing.SearchHit{Comment: &m}, nil
 		}
@@ -255,7 +273,7 @@ func (p *Projection) subject(t *ticketing.Ticket) (ticketing.SearchHit, error) {
 
 // listed reads a ticket of a list; nil if the filter does not select it.
 func (p *Projection) listed(f *ticketing.TicketFilter, key, value []byte) (*ticketing.Ticket, error) {
-	if f.State != 0 && (len(value) != 1 || ticketing.TicketState(value[0]) != f.State) {
+	if f.State != 0 && (len(value) == 0 || ticketing.TicketState(value[0]) != f.State) {
 		return nil, nil
 	}
 	at := lastPlace(key)

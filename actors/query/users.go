@@ -40,8 +40,11 @@ func (p *Projection) name(a *ticketing.Author) error {
 // Totals counts users, posts, comments and tickets; deleted items do not count.
 func (p *Projection) Totals(ctx context.Context) (ticketing.Totals, error) {
 	p.mu.RLock()
-	n := p.totals
-	p.mu.RUnlock()
+	defer p.mu.RUnlock()
+	return p.totals.named(), nil
+}
+
+func (n *totals) named() ticketing.Totals {
 	t := ticketing.Totals{Users: n.users, Posts: map[string]uint64{}, Comments: map[string]uint64{},
 		Tickets: map[string]uint64{}, Open: map[string]uint64{}, Escalated: n.escalated}
 	for s := ticketing.Pending; s <= ticketing.Held; s++ {
@@ -53,5 +56,5 @@ func (p *Projection) Totals(ctx context.Context) (ticketing.Totals, error) {
 	for _, k := range ticketing.TicketKinds {
 		t.Open[k.String()] = n.open[k]
 	}
-	return t, nil
+	return t
 }

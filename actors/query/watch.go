@@ -129,7 +129,7 @@ func (w *watch) wants(n *hint) bool {
 	case ticketing.HintComment:
 		return n.Post == w.in.Post
 	case ticketing.HintTicket:
-		return n.user == v.ID && !v.ID.IsZero() || n.user.IsZero() && v.Moderates
+		return (n.user == v.ID || n.Staff) && !v.ID.IsZero() || n.user.IsZero() && v.Moderates
 	}
 	return n.user == v.ID && !v.ID.IsZero()
 }
@@ -142,19 +142,20 @@ type collector struct {
 }
 
 type thing struct {
-	kind ticketing.HintKind
-	id   ticketing.ID
+	kind  ticketing.HintKind
+	id    ticketing.ID
+	space string
 }
 
 func (l *collector) add(h ticketing.Hint) {
 	if l.many {
 		h = general(h)
 	}
-	if i, ok := l.where[thing{h.Kind, h.ID}]; ok {
+	if i, ok := l.where[thing{h.Kind, h.ID, h.Space}]; ok {
 		l.list[i] = h
 		return
 	}
-	if len(l.list) == maxChanges {
+	if len(l.list) == maxChanges && !l.many {
 		l.generalize()
 		l.add(h)
 		return
@@ -162,13 +163,13 @@ func (l *collector) add(h ticketing.Hint) {
 	if l.where == nil {
 		l.where = map[thing]int{}
 	}
-	l.where[thing{h.Kind, h.ID}] = len(l.list)
+	l.where[thing{h.Kind, h.ID, h.Space}] = len(l.list)
 	l.list = append(l.list, h)
 }
 
 // general is the hint that stands for all of its kind.
 func general(h ticketing.Hint) ticketing.Hint {
-	g := ticketing.Hint{Kind: h.Kind}
+	g := ticketing.Hint{Kind: h.Kind, Space: h.Space, Staff: h.Staff}
 	if h.Kind == ticketing.HintComment {
 		g.Post = h.Post // a watcher watches one post
 	}

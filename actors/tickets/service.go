@@ -60,10 +60,11 @@ func New() shard.Spec {
 
 // Tables of the state.
 const (
-	tableTicket = 't' // ticket id → Ticket
-	tableOpen   = 'o' // slot, ticket kind(1), subject id → id of the open ticket about the subject
-	tableEntry  = 'e' // ticket id, number(4) → TicketEntry
-	tableAppeal = 'a' // author id, subject id, revision(4) → id of the appeal
+	tableTicket  = 't' // ticket id → Ticket
+	tableOpen    = 'o' // slot, ticket kind(1), subject id → id of the open ticket about the subject
+	tableEntry   = 'e' // ticket id, number(4) → TicketEntry
+	tableAppeal  = 'a' // author id, subject id, revision(4) → id of the appeal
+	tableOutside = 'x' // author id, subject id, revision(4), ticket id → id of a ticket that has another system's text
 )
 
 func key(id ticketing.ID) shard.Key { return shard.KeyOf(tableTicket, id) }

@@ -23,7 +23,7 @@ func (s *service) open(tx *shard.Tx, c *ticketing.OpenTicket) (ticketing.TicketC
 	if err := ticketing.CheckTicketText("text", c.Text); err != nil {
 		return ticketing.TicketChange{}, ticketing.Wrap(op, err)
 	}
-	t := ticketing.Ticket{ID: c.ID, Kind: c.Kind, State: ticketing.TicketOpen, Opener: c.By.ID, Text: c.Text, CreatedAt: tx.At()}
+	t := ticketing.Ticket{ID: c.ID, Kind: c.Kind, State: ticketing.TicketOpen, Opener: c.By.ID, Text: c.Text, CreatedAt: tx.At(), Space: c.Space}
 	switch c.Kind {
 	case ticketing.TicketSupport:
 	case ticketing.TicketReport:
@@ -100,7 +100,7 @@ func find(tx *shard.Tx, id ticketing.ID, by ticketing.Principal, what string) (t
 	if !by.Roles.Moderates() {
 		return t, ticketing.Errorf(ticketing.Forbidden, "Only a moderator may %s a ticket.", what)
 	}
-	if !tx.Get(key(id), &t) || !t.VisibleTo(by) {
+	if !tx.Get(key(id), &t) || !t.VisibleTo(by) || !by.Moderates(t.Space) {
 		return t, ticketing.Errorf(ticketing.NotFound, "There is no such ticket.")
 	}
 	return t, nil
@@ -174,7 +174,9 @@ func closeOpen(tx *shard.Tx, t *ticketing.Ticket, outcome, why string) {
 
 // put writes a ticket that has changed.
 func put(tx *shard.Tx, t *ticketing.Ticket) {
-	t.Moved++
+	if t.Moved++; t.Moved == 1 && t.Outside != nil {
+		tx.Put(append(outsideKey(t.Author, t.Subject, t.Rev), t.ID[:]...), t.ID)
+	}
 	tx.Put(key(t.ID), t)
 }
 
@@ -200,7 +202,7 @@ func (s *service) moderated(tx *shard.Tx, _ *ticketing.Event, e *ticketing.Moder
 	rev := binary.BigEndian.AppendUint32(nil, d.Rev)
 	t := ticketing.Ticket{ID: ticketing.NewID(d.Author.Slot(), tx.At(), ticketing.Hash64([]byte("held"), d.Subject[:], rev)),
 		Kind: ticketing.TicketHeld, State: ticketing.TicketOpen, Item: d.Kind, Subject: d.Subject, Rev: d.Rev, Author: d.Author,
-		Text: d.Reason, CreatedAt: tx.At(), Post: d.Post, Outside: e.Text}
+		Text: d.Reason, CreatedAt: tx.At(), Post: d.Post, Outside: e.Text, Space: d.Space}
 	tx.Put(openKey(d.Author, t.Kind, t.Subject), t.ID)
 	record(tx, &t, ticketing.TicketEntry{Kind: ticketing.EntryOpened, Text: d.Reason})
 	put(tx, &t)
@@ -231,6 +233,10 @@ func overtaken(tx *shard.Tx, d *ticketing.Decision, human bool) (stays bool) {
 
 // withdrawn closes the tickets about an item that is gone.
 func (s *service) withdrawn(tx *shard.Tx, _ *ticketing.Event, e *ticketing.Withdrawn) error {
+	if e.Kind == ticketing.KindText {
+		expire(tx, e)
+		return nil
+	}
 	for _, kind := range []ticketing.TicketKind{ticketing.TicketHeld, ticketing.TicketReport, ticketing.TicketAppeal} {
 		if t, ok := openAbout(tx, e.Author, kind, e.Subject); ok {
 			closeOpen(tx, &t, ticketing.OutcomeWithdrawn, "It was deleted.")

@@ -76,7 +76,7 @@ func (s *service) note(tx *shard.Tx, c *ticketing.NoteTicket) (ticketing.TicketC
 	talks := t.Kind == ticketing.TicketSupport || t.Kind == ticketing.TicketAppeal
 	opener := t.Opener == c.By.ID && talks
 	switch {
-	case !opener && !c.By.Roles.Moderates():
+	case !opener && !c.By.Moderates(t.Space):
 		return ticketing.TicketChange{}, ticketing.Errorf(ticketing.Forbidden, "Only a moderator may add to this ticket.")
 	case t.State != ticketing.TicketOpen && !(opener && t.Kind == ticketing.TicketSupport && tx.Format() >= ticketing.UndoFormat):
 		return ticketing.TicketChange{}, ticketing.CodeTicketClosed.Errorf("This ticket is already closed.")

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -14,7 +15,8 @@ import (
 )
 
 func (a *app) key() *cobra.Command {
-	return group("key", "Manage the keys that let programs in", a.keyCreate(), a.keyList(), a.keyRotate(), a.keyDelete())
+	return group("key", "Manage the keys that let programs in", inSpace(a.keyCreate()), inSpace(a.keyList()),
+		a.keyRotate(), a.keyDelete())
 }
 
 func (a *app) keyCreate() *cobra.Command {
@@ -62,9 +64,9 @@ func (a *app) keyList() *cobra.Command {
 			rows := make([][]string, len(keys))
 			for i, k := range keys {
 				rows[i] = []string{k.ID.String(), k.Name, k.Start + "…", strings.Join(k.Scopes, ","), moment(k.UsedAt),
-					moment(k.ExpiresAt)}
+					moment(k.ExpiresAt), cmp.Or(k.Space, "-")}
 			}
-			return a.table([]string{"ID", "NAME", "KEY", "SCOPES", "LAST USED", "EXPIRES"}, rows)
+			return a.table([]string{"ID", "NAME", "KEY", "SCOPES", "LAST USED", "EXPIRES", "SPACE"}, rows)
 		})
 }
 

@@ -83,7 +83,7 @@ const exitInterrupted = 130
 
 func (a *app) root() *cobra.Command {
 	root := group("ticketing", "A discussion backend whose moderation rules are WebAssembly plugins",
-		a.serve(), a.cluster(), a.config(), a.user(), a.key(), a.keys(), a.plugin(), a.decision(), a.webhook(),
+		a.serve(), a.cluster(), a.config(), a.user(), a.key(), a.space(), a.keys(), a.plugin(), a.decision(), a.webhook(),
 		a.imports(), a.backup(), a.restore(), a.demo(), a.bench(),
 		a.openapi(), a.version(), a.compile())
 	root.SilenceErrors, root.SilenceUsage = true, true

@@ -25,9 +25,10 @@ import (
 func (a *app) plugin() *cobra.Command {
 	return group("plugin", "Write, test, upload, activate and watch moderation rules",
 		a.pluginNew(), a.pluginBuild(), a.pluginPack(), a.pluginTest(), a.pluginInspect(),
-		a.pluginPush(), a.pluginList(), a.pluginActivate(), a.pluginShadow(), a.pluginCanary(), a.pluginPromote(),
-		a.pluginRollback(), a.pluginRetire(), a.pluginResume(), a.pluginWords(),
-		a.pluginHistory(), a.pluginLogs(), a.pluginUsage(), a.pluginSign(), a.pluginKeys(), a.pluginDecisions(),
+		a.pluginPush(), inSpace(a.pluginList()), inSpace(a.pluginActivate()), a.pluginShadow(), a.pluginCanary(),
+		a.pluginPromote(), inSpace(a.pluginRollback()), inSpace(a.pluginRetire()), a.pluginResume(),
+		inSpace(a.pluginWords()), a.pluginHistory(), inSpace(a.pluginLogs()), a.pluginUsage(), a.pluginSign(),
+		a.pluginKeys(), inSpace(a.pluginDecisions()),
 		a.pluginBacktest(), a.pluginBacktests(), a.pluginTrain())
 }
 
@@ -40,6 +41,7 @@ func (a *app) pluginCommand(use, short string, args cobra.PositionalArgs,
 	r.flags(c)
 	c.Flags().BoolVar(&asJSON, "json", false, "print JSON")
 	c.RunE = func(c *cobra.Command, args []string) error {
+		r.space, _ = c.Flags().GetString("space") // few commands have it
 		api, err := r.connect(c.Context())
 		if err != nil {
 			return err

@@ -13,7 +13,7 @@ import (
 )
 
 // remote is how a command finds its server and proves who asks.
-type remote struct{ url, token, email, ca, fingerprint string }
+type remote struct{ url, token, email, ca, fingerprint, space string }
 
 // flags adds the remote's flags. What the environment says is the default; its secrets are not shown in the help.
 func (r *remote) flags(c *cobra.Command) {
@@ -55,7 +55,7 @@ func (r *remote) signedIn() bool { return r.bearer() != "" }
 // connectToRead is connect for commands that are answered without a majority, too, if they come with a token.
 func (r *remote) connectToRead(ctx context.Context) (*client.Client, error) {
 	token := r.bearer()
-	o := client.Options{Token: token, Fingerprint: r.fingerprint}
+	o := client.Options{Token: token, Fingerprint: r.fingerprint, Space: r.space}
 	if r.ca != "" {
 		pem, err := pemfile.Read(r.ca)
 		if err != nil {

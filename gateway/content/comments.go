@@ -34,7 +34,7 @@ func (g *Handlers) CreateComment(c *edge.Call) error {
 	out := ticketing.Comment{
 		ID: made.ID, Post: post, Parent: in.Parent, Author: c.Author(), Text: in.Text,
 		Content: ticketing.Content{Rev: 1, Moved: 1, Status: made.Status, CreatedAt: made.CreatedAt, Locale: in.Locale,
-			Format: in.Format},
+			Format: in.Format, Space: c.Slug()},
 	}
 	c.SetPosition(made.Position)
 	c.SetLocation("/api/posts/"+post.String()+"/comments/", made.ID)
@@ -57,6 +57,9 @@ func (g *Handlers) reply(c *edge.Call, post ticketing.ID, in *commentInput) (tic
 	}
 	meta, err := c.Meta()
 	if err != nil {
+		return ticketing.Created{}, err
+	}
+	if err := c.ChargeSpace(1); err != nil {
 		return ticketing.Created{}, err
 	}
 	cmd := ticketing.CreateComment{
@@ -118,7 +121,11 @@ func (g *Handlers) Comment(c *edge.Call, id ticketing.ID) (ticketing.Comment, er
 	if err != nil {
 		return m, ticketing.Wrap(op, err)
 	}
-	v := c.Viewer()
+	who, err := c.In(m.Space)
+	if err != nil {
+		return m, err
+	}
+	v := who.Viewer()
 	switch post, err := g.Services.Posts.Post(c.Context(), m.Post); {
 	case ticketing.KindOf(err) == ticketing.NotFound: // lost with a part of the cluster: what is left of the thread is its authors' and the staff's
 		if !v.Sees(m.Author.ID) {

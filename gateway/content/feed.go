@@ -34,6 +34,7 @@ func (p *feedPage) compressed() []byte {
 
 type feedKey struct {
 	viewer ticketing.Viewer
+	space  string
 	active bool
 	cursor string
 	limit  int
@@ -89,7 +90,7 @@ func (g *Handlers) ListFeed(c *edge.Call) error {
 		return err
 	}
 	// The version is read before the page is made: at worst a page is made once more.
-	version, key := g.Services.Query.FeedVersion(), feedKey{c.Viewer(), choice.Active, cursor, limit}
+	version, key := g.Services.Query.FeedVersion(), feedKey{c.Viewer(), c.Slug(), choice.Active, cursor, limit}
 	cache := g.feed
 	if c.Who != nil { // apart, so that they do not push the public's pages out
 		cache = g.viewersFeed
@@ -140,6 +141,7 @@ func (g *Handlers) renderFeed(c *edge.Call, choice ticketing.Page, scope string)
 		return nil, err
 	}
 	page.Author, page.IDs, page.Active = choice.Author, choice.IDs, choice.Active
+	page.Space = c.Slug()
 	f, err := g.Services.Query.Feed(c.Context(), c.Viewer(), page)
 	if err != nil {
 		return nil, ticketing.Wrap("gateway.renderFeed", err)
@@ -221,7 +223,7 @@ func (g *Handlers) ListComments(c *edge.Call) error {
 }
 
 func (g *Handlers) Stats(c *edge.Call) error {
-	t, err := g.Services.Query.Totals(c.Context())
+	t, err := c.TotalsIn(edge.Reach{All: c.Space == nil, Spaces: []string{c.Slug()}})
 	if err != nil {
 		return ticketing.Wrap("gateway.stats", err)
 	}

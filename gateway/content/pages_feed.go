@@ -26,15 +26,15 @@ func (g *Handlers) FeedPage(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	path, scope := "/", feedScope(active)
+	path, scope := web.LinkToSpace(c.Slug()), feedScope(active)
 	if active {
-		path = "/?sort=active"
+		path += "?sort=active"
 	}
 	page, err := c.Page(scope)
 	if err != nil {
 		return err
 	}
-	page.Active = active
+	page.Active, page.Space = active, c.Slug()
 	f, err := g.Services.Query.Feed(c.Context(), c.Viewer(), page)
 	if err != nil {
 		return ticketing.Wrap("gateway.feedPage", err)

@@ -94,7 +94,7 @@ func (g *Handlers) RemovePost(c *edge.Call) error {
 	}
 	c.SetPosition(done.Position)
 	if r.Mine {
-		return web.SeeNotice(c, "/", "deleted")
+		return web.SeeNotice(c, web.LinkToSpace(c.Slug()), "deleted")
 	}
 	return web.SeeNotice(c, r.Back, removedNotice("post-removed", done.Removal))
 }

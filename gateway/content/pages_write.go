@@ -55,7 +55,8 @@ func (g *Handlers) NewPostPage(c *edge.Call) error {
 }
 
 func (g *Handlers) showNewPost(c *edge.Call, status int, in postInput, f *web.Faults, seen *web.Written) error {
-	w := writing{Action: "/new", Back: "/", New: true, Title: in.Title, Text: in.Body, Format: c.Writes(),
+	w := writing{Action: "/new" + web.InSpace(c.Slug()), Back: web.LinkToSpace(c.Slug()), New: true, Title: in.Title,
+		Text: in.Body, Format: c.Writes(),
 		Preview: seen}
 	return g.Render(c, status, "write.html", web.View{Title: "Start a discussion", Tab: "feed", Faults: f, Data: &w})
 }

@@ -1,6 +1,7 @@
 package content
 
 import (
+	"cmp"
 	"encoding/binary"
 
 	"ticketing"
@@ -13,11 +14,15 @@ type postInput struct {
 	Body   string               `json:"body"`
 	Locale string               `json:"locale"`
 	Format ticketing.TextFormat `json:"format"`
+	Space  string               `json:"space"`
 }
 
 func (g *Handlers) CreatePost(c *edge.Call) error {
 	var in postInput
 	if err := c.JSON(&in); err != nil {
+		return err
+	}
+	if err := c.Choose(in.Space); err != nil {
 		return err
 	}
 	made, err := g.publish(c, &in)
@@ -27,7 +32,7 @@ func (g *Handlers) CreatePost(c *edge.Call) error {
 	p := ticketing.Post{
 		ID: made.ID, Author: c.Author(), Title: in.Title, Body: in.Body,
 		Content: ticketing.Content{Rev: 1, Moved: 1, Status: made.Status, CreatedAt: made.CreatedAt, Locale: in.Locale,
-			Format: in.Format},
+			Format: in.Format, Space: c.Slug()},
 	}
 	c.SetPosition(made.Position)
 	c.SetLocation("/api/posts/", made.ID)
@@ -52,11 +57,14 @@ func (g *Handlers) publish(c *edge.Call, in *postInput) (ticketing.Created, erro
 	if err != nil {
 		return ticketing.Created{}, err
 	}
+	if err := c.ChargeSpace(1); err != nil {
+		return ticketing.Created{}, err
+	}
 	author := c.Author()
 	key, _ := c.IdempotencyKey() // meta has checked it
 	slot := ticketing.PostSlot(author.ID, key, binary.BigEndian.AppendUint64(nil, edge.Entropy()))
 	cmd := ticketing.CreatePost{Meta: meta, ID: c.NewID(slot, meta), Author: author, Title: in.Title, Body: in.Body,
-		Locale: in.Locale, Roles: c.Who.Principal().Roles, Format: in.Format}
+		Locale: in.Locale, Roles: c.Who.Principal().Roles, Format: in.Format, Space: c.Slug()}
 	made, err := g.Services.Posts.CreatePost(c.Context(), cmd)
 	return made, ticketing.Wrap("gateway.publish", err)
 }
@@ -67,7 +75,11 @@ func (g *Handlers) Post(c *edge.Call, id ticketing.ID) (ticketing.Post, error) {
 	if err != nil {
 		return p, ticketing.Wrap("gateway.post", err)
 	}
-	return showPost(p, c.Viewer())
+	who, err := c.In(p.Space)
+	if err != nil {
+		return p, err
+	}
+	return showPost(p, who.Viewer())
 }
 
 // showPost returns a post as the viewer may see it, or NotFound.
@@ -178,6 +190,11 @@ func (g *Handlers) DeletePost(c *edge.Call) error {
 	why, err := c.Query("reason")
 	if err != nil {
 		return err
+	}
+	if c.Outsider {
+		if p, err := g.Post(c, id); p.Author.ID != c.Who.User {
+			return cmp.Or(err, edge.NotFound())
+		}
 	}
 	changed, err := g.deletePost(c, ticketing.DeleteItem{Meta: meta, By: c.Who.Principal(), ID: id, IfMatch: match,
 		Reason: why})

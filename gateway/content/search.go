@@ -18,6 +18,9 @@ type search struct {
 // searchOf reads ?q=, author=, kind= and status=.
 func searchOf(c *edge.Call) (s search, err error) {
 	s.Values = url.Values{}
+	if s.Space = c.Slug(); s.Space != ticketing.FirstSpace {
+		s.Set("space", s.Space)
+	}
 	for _, name := range []string{"q", "author", "kind", "status"} {
 		value, err := c.Query(name)
 		if err != nil {

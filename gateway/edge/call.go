@@ -5,6 +5,7 @@ import (
 	"context"
 	"encoding/binary"
 	"math/rand/v2"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -23,18 +24,23 @@ import (
 // Call is one request on its way through its handler. It dies with the request.
 type Call struct {
 	*fasthttp.RequestCtx
-	Edge   *Edge
-	Route  *Route
-	Who    *Identity // nil: nobody
-	Use    Use       // which kind of token named who
-	Sent   *Form     // what Form has read
-	Many   int       // length of a list whose request names no limit; 0: DefaultLimit
-	At     time.Time // UTC, to the millisecond: the time of everything that the request makes
-	ctx    context.Context
-	cancel context.CancelFunc
-	span   trace.Span // nil: the request is not traced
-	stale  bool       // old answers will do
-	Late   bool       // query has not seen the request's position in time
+	Edge  *Edge
+	Route *Route
+	Who   *Identity        // with their roles in Space; nil: nobody
+	self  *Identity        // with those on the server; nil: Who
+	Space *ticketing.Space // that the request is in; nil: the first
+	// Outsider says that the path names something in a space that is closed to the caller. The request is not in it: but
+	// who has left a space can still read their tickets, and delete what they wrote.
+	Outsider bool
+	Use      Use       // which kind of token named who
+	Sent     *Form     // what Form has read
+	Many     int       // length of a list whose request names no limit; 0: DefaultLimit
+	At       time.Time // UTC, to the millisecond: the time of everything that the request makes
+	ctx      context.Context
+	cancel   context.CancelFunc
+	span     trace.Span // nil: the request is not traced
+	stale    bool       // old answers will do
+	Late     bool       // query has not seen the request's position in time
 	// staleUsed reports whether there was one; nil as long as nothing was asked, or if stale is not set
 	staleUsed func() bool
 	tagged    bool      // the reply has a tag that says whether it changed
@@ -67,12 +73,7 @@ func (g *Edge) Within(c *Call, in *fasthttp.Request, handle func(*Call) error) *
 }
 
 // Viewer is who asks, as what they may see goes by; nobody is the zero Viewer.
-func (c *Call) Viewer() ticketing.Viewer {
-	if c.Who == nil {
-		return ticketing.Viewer{}
-	}
-	return ticketing.Viewer{ID: c.Who.User, Moderates: c.Who.Roles.Moderates()}
-}
+func (c *Call) Viewer() ticketing.Viewer { return c.Who.Viewer() }
 
 // Author is who asks, as what they write names them.
 func (c *Call) Author() ticketing.Author { return ticketing.Author{ID: c.Who.User, Name: c.Who.Name} }
@@ -153,7 +154,9 @@ func (c *Call) Query(name string) (string, error) {
 	if c.read == nil {
 		c.read = c.few[:0]
 	}
-	c.read = append(c.read, name)
+	if !slices.Contains(c.read, name) {
+		c.read = append(c.read, name)
+	}
 	var value []byte
 	found := false
 	for k, v := range c.QueryArgs().All() {

@@ -15,7 +15,7 @@ func PostOf(p *ticketing.Post, comments uint32) api.Post {
 	return api.Post{
 		ID: p.ID, Author: p.Author, Title: p.Title, Body: p.Body, Status: p.Status, Reason: p.Reason, Locale: p.Locale,
 		CreatedAt: p.CreatedAt.UTC(), EditedAt: p.EditedAt.UTC(), Version: p.Moved, EditedByModerator: p.Amendment != nil, CommentCount: int(comments),
-		Format: p.Format,
+		Format: p.Format, Space: p.Space,
 	}
 }
 
@@ -31,7 +31,7 @@ func CommentOf(c *ticketing.Comment) api.Comment {
 	return api.Comment{
 		ID: c.ID, PostID: c.Post, ParentID: c.Parent, Author: c.Author, Text: c.Text, Status: c.Status, Reason: c.Reason, Locale: c.Locale,
 		CreatedAt: c.CreatedAt.UTC(), EditedAt: c.EditedAt.UTC(), Version: c.Moved, EditedByModerator: c.Amendment != nil,
-		Format: c.Format,
+		Format: c.Format, Space: c.Space,
 	}
 }
 
@@ -152,7 +152,7 @@ func appendPost(b []byte, p *api.Post) []byte {
 // appendPostFields leaves the object open.
 func appendPostFields(b []byte, p *api.Post) []byte {
 	b = append(b, `{"id":`...)
-	b = appendID(b, p.ID)
+	b = appendSpace(appendID(b, p.ID), p.Space)
 	b = append(b, ',')
 	b = appendAuthor(b, p.Author)
 	b = append(b, `,"title":`...)
@@ -165,7 +165,7 @@ func appendPostFields(b []byte, p *api.Post) []byte {
 
 func appendComment(b []byte, c *api.Comment) []byte {
 	b = append(b, `{"id":`...)
-	b = appendID(b, c.ID)
+	b = appendSpace(appendID(b, c.ID), c.Space)
 	b = append(b, `,"postId":`...)
 	b = appendID(b, c.PostID)
 	if !c.ParentID.IsZero() {
@@ -229,6 +229,13 @@ func appendState(b []byte, status ticketing.Status, reason, locale string) []byt
 		b = appendString(b, locale)
 	}
 	return b
+}
+
+func appendSpace(b []byte, slug string) []byte {
+	if slug == ticketing.FirstSpace {
+		return b
+	}
+	return appendString(append(b, `,"space":`...), slug)
 }
 
 func appendFormat(b []byte, f ticketing.TextFormat) []byte {

@@ -58,7 +58,7 @@ func (g *Edge) Events(c *Call) error {
 
 // OpenStream makes a stream for the caller.
 func (g *Edge) OpenStream(c *Call) (*Stream, error) {
-	who := c.Who
+	who := c.Self()
 	if who == nil {
 		who = &Identity{Session: addressKey(Reads, g.clientAddr(c.RequestCtx)).who}
 	}
@@ -72,6 +72,7 @@ func (g *Edge) OpenStream(c *Call) (*Stream, error) {
 		return nil, unauthorized()
 	}
 	s.request, s.Timing, s.checked = RequestID(c.RequestCtx), g.Timing, time.Now()
+	s.there = c.Who
 	return s, nil
 }
 
@@ -150,7 +151,7 @@ func (c *Call) LastEventID() (string, error) {
 
 // stream writes what a watch sees.
 func (g *Edge) stream(s *Stream, w *bufio.Writer) {
-	if s.hello(w) != nil {
+	if g.hello(s, w) != nil {
 		return
 	}
 	checked := time.Now()
@@ -160,7 +161,7 @@ func (g *Edge) stream(s *Stream, w *bufio.Writer) {
 			s.Goodbye(w)
 			return
 		}
-		if s.write(w, &c, err != nil) != nil {
+		if g.write(s, w, &c) != nil {
 			return // the client is gone, or does not read
 		}
 		if time.Since(checked) >= s.Timing.Recheck || s.expired(g.Now()) {
@@ -208,6 +209,9 @@ func (g *Edge) GoesOn(s *Stream, w *bufio.Writer) bool {
 			s.Cancel(err)
 		}
 	}
+	if err := g.stillThere(s); err != nil {
+		s.Cancel(err)
+	}
 	if s.Ctx.Err() != nil {
 		s.Goodbye(w)
 		return false
@@ -238,7 +242,7 @@ func (s *Stream) Rest() {
 }
 
 // hello tells the client how to come back, and from where on it hears.
-func (s *Stream) hello(w *bufio.Writer) error {
+func (g *Edge) hello(s *Stream, w *bufio.Writer) error {
 	now, cancel := context.WithCancel(s.Ctx)
 	cancel()
 	c, err := s.watch.Next(now) // what was missed, or where we are
@@ -247,16 +251,17 @@ func (s *Stream) hello(w *bufio.Writer) error {
 		return err
 	}
 	_, _ = w.WriteString("retry: 3000\nevent: ready\ndata: {\"type\":\"ready\"}\n\n") // Flush reports a failure
-	return s.write(w, &c, err != nil)
+	return g.write(s, w, &c)
 }
 
 // write sends changes, or a heartbeat. The id comes with the last event: whoever loses the connection in between hears all again.
-func (s *Stream) write(w *bufio.Writer, c *ticketing.Changes, beat bool) error {
+func (g *Edge) write(s *Stream, w *bufio.Writer, c *ticketing.Changes) error {
+	c.Hints = g.audible(s, c.Hints)
 	if err := s.Deadline(s.Timing.Write); err != nil {
 		return err
 	}
 	switch {
-	case beat:
+	case !c.Reset && len(c.Hints) == 0:
 		WriteEvent(w, c.At, "", nil)
 	case c.Reset:
 		WriteEvent(w, c.At, "reset", api.Event{Type: "reset"})

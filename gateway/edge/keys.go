@@ -37,17 +37,17 @@ func (g *Edge) program(c *Call, text []byte) (*Identity, error) {
 		}
 		return nil, code.Errorf("The key %s lacks the scope %s.", k.Name, need.Names()[0])
 	}
-	if space, _ := c.UserValue("space").(string); k.Space != "" && k.Space != space && !c.Route.Shared {
-		return nil, ticketing.CodeOtherSpace.Errorf("The key %s is for the space %s alone.", k.Name, k.Space)
-	}
 	account, err := g.accountOf(c, k.ID)
 	if err != nil {
 		return nil, err
 	}
 	who := *account
 	who.Roles, who.key, who.Expires = k.Scopes.Roles(c.Route.Scope), ticketing.DigestOf(text), k.ExpiresAt
-	if who.Space = k.Space; c.Route.Access == Operator { // an operator gave it the scope that opens the route
+	if c.Route.Access == Operator { // an operator gave it the scope that opens the route
 		who.Roles |= ticketing.RoleOperator
+	}
+	if k.Space != "" {
+		who.home, who.atHome, who.Roles = k.Space, who.Roles, ticketing.RoleUser
 	}
 	return &who, nil
 }

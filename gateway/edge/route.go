@@ -38,7 +38,7 @@ type Route struct {
 	Certain bool          // for anyone, but a cookie that cannot be checked is an error
 	Bare    bool          // a cookie does not speak for its requests: their handler says where one would matter
 	Foreign bool          // another product's API, which a document of its own describes
-	Shared  bool          // a key for one space opens it, too: its handler shows and changes what is of that space
+	Where   Where         // in which space its requests are
 	Class   Class         // what its requests count as
 	Weaker  time.Time     // since when another route takes its place, if one does: the answers say that it is deprecated
 	series  *series       // of the metrics

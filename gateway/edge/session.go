@@ -100,13 +100,12 @@ func (g *Edge) authenticate(c *Call) error {
 			return err
 		}
 	}
-	switch {
-	case a == Anyone:
-		return nil
-	case c.Who == nil:
+	if c.Who == nil && a > Anyone {
 		return unauthorized()
-	case !a.grants(c.Who.Roles):
-		return ticketing.Errorf(ticketing.Forbidden, "")
+	}
+	switch err := g.admit(c); {
+	case err != nil || a == Anyone:
+		return err
 	case c.Route.Speaks && c.Suspended():
 		return g.suspended(c)
 	case c.Route.Proven && c.Use == ForBrowser && c.At.Sub(c.Who.proven) > provenLife:
@@ -167,6 +166,7 @@ func identityOf(us ticketing.UserSession, now time.Time) *Identity {
 	return &Identity{
 		User: us.User.ID, Session: us.Session.ID, Email: us.User.Email, Name: us.User.Name, Roles: us.User.Roles,
 		Verified: us.User.Verified, Suspended: us.User.Suspension.Until, proven: us.Session.Proven(), known: now, Expires: now.Add(TokenLife),
+		byApp: !us.Session.App.IsZero(),
 	}
 }
 

@@ -26,6 +26,7 @@ type Timing struct {
 
 // Stream is one client that listens.
 type Stream struct {
+	there   *Identity // Who in the space of the request
 	Who     *Identity
 	Use     Use
 	conn    net.Conn

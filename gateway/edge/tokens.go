@@ -40,6 +40,7 @@ type claims struct {
 	Name     string           `json:"name"`
 	Roles    []string         `json:"roles"`
 	Session  string           `json:"sid"`
+	ByApp    bool             `json:"by_app,omitempty"`
 	Proven   *jwt.NumericDate `json:"auth_time,omitempty"` // when the password was last given
 	Silent   *jwt.NumericDate `json:"suspended,omitempty"` // until when the user may not write
 }
@@ -55,8 +56,19 @@ type Identity struct {
 	known         time.Time // since when the roles are known to hold
 	Expires       time.Time
 
-	key   ticketing.Digest // of the text of the program's key; zero: it is a person's token
-	Space string           // the one that the key is for; empty: all
+	key    ticketing.Digest // of the text of the program's key; zero: it is a person's token
+	Space  string           // the one in which Roles count; empty: all
+	home   string           // the space that the key is for; empty: all
+	atHome ticketing.Roles  // what its scopes make it there; elsewhere it is nobody
+	byApp  bool             // an app has signed them in
+}
+
+// Viewer is who asks, as what they may see goes by; nobody (nil) is the zero Viewer.
+func (id *Identity) Viewer() ticketing.Viewer {
+	if id == nil {
+		return ticketing.Viewer{}
+	}
+	return ticketing.Viewer{ID: id.User, Moderates: id.Roles.Moderates()}
 }
 
 // Principal is who asks, as services judge them.
@@ -111,6 +123,7 @@ func (t *Tokens) Issue(u Use, us ticketing.UserSession) (string, error) {
 		},
 		Client: issuer, ID: us.User.ID.String(), Email: us.User.Email, Name: us.User.Name, Roles: us.User.Roles.Names(),
 		Session: us.Session.ID.String(), Verified: us.User.Verified, Proven: jwt.NewNumericDate(us.Session.Proven()),
+		ByApp: !us.Session.App.IsZero(),
 	}
 	if us.User.Suspension.Active(now) {
 		said.Silent = jwt.NewNumericDate(us.User.Suspension.Until)
@@ -195,7 +208,7 @@ func (c *claims) identity() (*Identity, error) {
 		return nil, err
 	}
 	id := &Identity{
-		User: user, Session: session, Email: c.Email, Name: c.Name, Roles: roles, Verified: c.Verified,
+		User: user, Session: session, Email: c.Email, Name: c.Name, Roles: roles, Verified: c.Verified, byApp: c.ByApp,
 		known:   c.IssuedAt.Time.Add(-tokenLeeway), // another gateway's clock may be ahead of ours
 		Expires: c.ExpiresAt.Time,
 	}

@@ -233,6 +233,7 @@ components:
         editedAt: {$ref: '#/components/schemas/Time'}
         version: {$ref: '#/components/schemas/Version'}
         editedByModerator: {type: boolean, description: The text is a moderator's and no longer the author's own.}
+        space: {type: string, description: The slug of its space; left out for the first.}
     CommentList:
       type: object
       required: [items]

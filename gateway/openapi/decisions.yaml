@@ -36,6 +36,7 @@ paths:
         - {$ref: '#/components/parameters/Limit'}
         - {$ref: '#/components/parameters/Cursor'}
         - {$ref: '#/components/parameters/AllowStale'}
+        - {$ref: '#/components/parameters/InSpace'}
       responses:
         '200':
           description: The decisions.
@@ -161,6 +162,7 @@ components:
         ticket: {$ref: '#/components/schemas/Id', description: The ticket in which a person decided.}
         postId: {$ref: '#/components/schemas/Id', description: Of a comment that was held or rejected.}
         at: {$ref: '#/components/schemas/Time'}
+        space: {type: string, description: The slug of its space; left out for the first.}
     RuleOutcome:
       type: object
       description: What one rule answered, or how it failed to.

@@ -93,7 +93,7 @@ tags:
   - name: Reading
     description: Posts together with their comments, as they are read. These answers may be some milliseconds behind a write; see Position.
   - name: Spaces
-    description: Texts that live in other systems and are moderated here.
+    description: Sites, games and communities with their own members, rules and keys, and verdicts about texts that live there. Where an operation is about something in a space, the caller's role in that space counts like one on the server.
   - name: Tickets
     description: Cases for a person. Rules hold items, users report items and ask for help; moderators decide.
   - name: People

@@ -6,7 +6,7 @@ paths:
       summary: Count what there is
       security: [{bearer: [moderator]}, {session: [moderator]}]
       x-key-scope: moderate
-      parameters: [{$ref: '#/components/parameters/AllowStale'}]
+      parameters: [{$ref: '#/components/parameters/AllowStale'}, {$ref: '#/components/parameters/InSpace'}]
       responses:
         '200':
           description: The counts.
@@ -27,6 +27,7 @@ paths:
         '400': {$ref: '#/components/responses/BadRequest'}
         '401': {$ref: '#/components/responses/Unauthorized'}
         '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
         '429': {$ref: '#/components/responses/RateLimited'}
         '500': {$ref: '#/components/responses/InternalError'}
         '503': {$ref: '#/components/responses/Unavailable'}

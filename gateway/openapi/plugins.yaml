@@ -7,7 +7,7 @@ paths:
       description: By name, and then in the order of upload. The list is not paged.
       security: [{bearer: [operator]}, {session: [operator]}]
       x-key-scope: rules
-      parameters: [{$ref: '#/components/parameters/AllowStale'}]
+      parameters: [{$ref: '#/components/parameters/AllowStale'}, {$ref: '#/components/parameters/InSpace'}]
       responses:
         '200':
           description: All versions.
@@ -32,6 +32,7 @@ paths:
         '400': {$ref: '#/components/responses/BadRequest'}
         '401': {$ref: '#/components/responses/Unauthorized'}
         '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
         '429': {$ref: '#/components/responses/RateLimited'}
         '500': {$ref: '#/components/responses/InternalError'}
         '503': {$ref: '#/components/responses/Unavailable'}
@@ -94,7 +95,7 @@ paths:
       description: In the order of upload. The list is not paged.
       security: [{bearer: [operator]}, {session: [operator]}]
       x-key-scope: rules
-      parameters: [{$ref: '#/components/parameters/AllowStale'}]
+      parameters: [{$ref: '#/components/parameters/AllowStale'}, {$ref: '#/components/parameters/InSpace'}]
       responses:
         '200':
           description: The versions.

@@ -61,12 +61,14 @@ paths:
         - {$ref: '#/components/parameters/IfNoneMatch'}
         - {$ref: '#/components/parameters/Position'}
         - {$ref: '#/components/parameters/AllowStale'}
+        - {$ref: '#/components/parameters/InSpace'}
       responses:
         '200': {$ref: '#/components/responses/PostList'}
         '304': {$ref: '#/components/responses/NotModified'}
         '400': {$ref: '#/components/responses/BadRequest'}
         '401': {$ref: '#/components/responses/Unauthorized'}
         '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
         '429': {$ref: '#/components/responses/RateLimited'}
         '500': {$ref: '#/components/responses/InternalError'}
         '503': {$ref: '#/components/responses/Unavailable'}
@@ -230,6 +232,7 @@ components:
         body: {type: string, minLength: 1, maxLength: 20000, description: Line breaks are kept.}
         format: {$ref: '#/components/schemas/TextFormat'}
         locale: {$ref: '#/components/schemas/OptionalLocale'}
+        space: {type: string, description: The slug of its space; left out for the first.}
     PostEdit:
       type: object
       minProperties: 1
@@ -274,6 +277,7 @@ components:
         editedByModerator: {type: boolean, description: The text is a moderator's and no longer the author's own.}
         commentCount: {type: integer, minimum: 0, description: 'Approved comments. Left out where they are not counted, in search results.'}
         activeAt: {$ref: '#/components/schemas/Time', description: 'When the post or, if that was later, its last approved comment appeared; in lists and threads.'}
+        space: {type: string, description: The slug of its space; left out for the first.}
     PostList:
       type: object
       required: [items]

@@ -6,7 +6,7 @@ paths:
       summary: List the keys of programs
       description: The oldest first, without the texts that open something. The list is not paged.
       security: [{bearer: [operator]}, {session: [operator]}]
-      parameters: [{$ref: '#/components/parameters/AllowStale'}]
+      parameters: [{$ref: '#/components/parameters/AllowStale'}, {$ref: '#/components/parameters/InSpace'}]
       responses:
         '200':
           description: The keys.
@@ -28,6 +28,7 @@ paths:
         '400': {$ref: '#/components/responses/BadRequest'}
         '401': {$ref: '#/components/responses/Unauthorized'}
         '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
         '429': {$ref: '#/components/responses/RateLimited'}
         '500': {$ref: '#/components/responses/InternalError'}
         '503': {$ref: '#/components/responses/Unavailable'}

@@ -21,6 +21,7 @@ paths:
           schema: {type: string, enum: [words, domains]}
           example: words
         - {$ref: '#/components/parameters/AllowStale'}
+        - {$ref: '#/components/parameters/InSpace'}
       responses:
         '200':
           description: The lists, in the order of the config.
@@ -52,7 +53,7 @@ paths:
       x-key-scope: rules
       x-recent-password: true
       x-body-limit: 4194304
-      parameters: [{$ref: '#/components/parameters/IfMatchOptional'}, {$ref: '#/components/parameters/IdempotencyKey'}]
+      parameters: [{$ref: '#/components/parameters/IfMatchOptional'}, {$ref: '#/components/parameters/IdempotencyKey'}, {$ref: '#/components/parameters/InSpace'}]
       requestBody:
         required: true
         content:

@@ -7,7 +7,7 @@ paths:
       description: In the order in which the rules are asked. The list is not paged.
       security: [{bearer: [operator]}, {session: [operator]}]
       x-key-scope: rules
-      parameters: [{$ref: '#/components/parameters/AllowStale'}]
+      parameters: [{$ref: '#/components/parameters/AllowStale'}, {$ref: '#/components/parameters/InSpace'}]
       responses:
         '200':
           description: The rules of the present generation.
@@ -31,6 +31,7 @@ paths:
         '400': {$ref: '#/components/responses/BadRequest'}
         '401': {$ref: '#/components/responses/Unauthorized'}
         '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
         '429': {$ref: '#/components/responses/RateLimited'}
         '500': {$ref: '#/components/responses/InternalError'}
         '503': {$ref: '#/components/responses/Unavailable'}
@@ -43,7 +44,7 @@ paths:
       summary: Read a rule
       security: [{bearer: [operator]}, {session: [operator]}]
       x-key-scope: rules
-      parameters: [{$ref: '#/components/parameters/AllowStale'}]
+      parameters: [{$ref: '#/components/parameters/AllowStale'}, {$ref: '#/components/parameters/InSpace'}]
       responses:
         '200': {$ref: '#/components/responses/Rule'}
         '400': {$ref: '#/components/responses/BadRequest'}
@@ -68,6 +69,7 @@ paths:
       parameters:
         - {$ref: '#/components/parameters/IfMatchOptional'}
         - {$ref: '#/components/parameters/IdempotencyKey'}
+        - {$ref: '#/components/parameters/InSpace'}
       requestBody:
         required: true
         content:
@@ -107,6 +109,7 @@ paths:
       parameters:
         - {$ref: '#/components/parameters/IfMatch'}
         - {$ref: '#/components/parameters/IdempotencyKey'}
+        - {$ref: '#/components/parameters/InSpace'}
       requestBody:
         required: false
         content:
@@ -145,6 +148,7 @@ paths:
       parameters:
         - {$ref: '#/components/parameters/IfMatchOptional'}
         - {$ref: '#/components/parameters/IdempotencyKey'}
+        - {$ref: '#/components/parameters/InSpace'}
       requestBody:
         required: false
         content:
@@ -208,7 +212,7 @@ paths:
       description: By version and role, over all parts of the server.
       security: [{bearer: [operator]}, {session: [operator]}]
       x-key-scope: rules
-      parameters: [{$ref: '#/components/parameters/AllowStale'}]
+      parameters: [{$ref: '#/components/parameters/AllowStale'}, {$ref: '#/components/parameters/InSpace'}]
       responses:
         '200':
           description: The statistics.
@@ -236,7 +240,7 @@ paths:
       description: The newest lines of all nodes that answer, oldest first. Nodes keep a bounded number of lines in memory.
       security: [{bearer: [operator]}, {session: [operator]}]
       x-key-scope: rules
-      parameters: [{$ref: '#/components/parameters/Limit'}, {$ref: '#/components/parameters/AllowStale'}]
+      parameters: [{$ref: '#/components/parameters/Limit'}, {$ref: '#/components/parameters/AllowStale'}, {$ref: '#/components/parameters/InSpace'}]
       responses:
         '200':
           description: The lines.
@@ -265,6 +269,7 @@ paths:
       security: [{bearer: [operator]}, {session: [operator], csrf: []}]
       x-key-scope: rules
       x-body-limit: 1048576
+      parameters: [{$ref: '#/components/parameters/InSpace'}]
       requestBody:
         required: true
         content:

@@ -97,6 +97,7 @@ paths:
         - {$ref: '#/components/parameters/Cursor'}
         - {$ref: '#/components/parameters/Position'}
         - {$ref: '#/components/parameters/AllowStale'}
+        - {$ref: '#/components/parameters/InSpace'}
       responses:
         '200':
           description: A page of tickets.
@@ -111,6 +112,7 @@ paths:
         '400': {$ref: '#/components/responses/BadRequest'}
         '401': {$ref: '#/components/responses/Unauthorized'}
         '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
         '429': {$ref: '#/components/responses/RateLimited'}
         '500': {$ref: '#/components/responses/InternalError'}
         '503': {$ref: '#/components/responses/Unavailable'}
@@ -298,7 +300,7 @@ paths:
       summary: Count the open tickets
       security: [{bearer: [moderator]}, {session: [moderator]}]
       x-key-scope: moderate
-      parameters: [{$ref: '#/components/parameters/Position'}, {$ref: '#/components/parameters/AllowStale'}]
+      parameters: [{$ref: '#/components/parameters/Position'}, {$ref: '#/components/parameters/AllowStale'}, {$ref: '#/components/parameters/InSpace'}]
       responses:
         '200':
           description: The counts.
@@ -313,6 +315,7 @@ paths:
         '400': {$ref: '#/components/responses/BadRequest'}
         '401': {$ref: '#/components/responses/Unauthorized'}
         '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
         '429': {$ref: '#/components/responses/RateLimited'}
         '500': {$ref: '#/components/responses/InternalError'}
         '503': {$ref: '#/components/responses/Unavailable'}
@@ -560,6 +563,7 @@ components:
         postId: {$ref: '#/components/schemas/OptionalId', description: 'Instead of `subject`: a post. Beside it: the post of a reported comment.'}
         commentId: {$ref: '#/components/schemas/OptionalId', description: 'Instead of `subject`: a comment.'}
         text: {type: string, minLength: 1, maxLength: 4000, description: 'What is wrong, or what you need.'}
+        space: {type: string, description: The slug of the space whose moderators are asked for support; left out for the first.}
     TicketState:
       type: string
       enum: [open, closed]
@@ -608,6 +612,7 @@ components:
         escalatedAt: {$ref: '#/components/schemas/Time', description: When a moderator asked for an operator; for moderators.}
         origin: {$ref: '#/components/schemas/Id', description: The ticket whose outcome an appeal is against; for moderators.}
         notes: {type: integer, minimum: 1, description: How many notes and messages it has; for moderators.}
+        space: {type: string, description: The slug of its space; left out for the first.}
     TicketList:
       type: object
       required: [items]

@@ -8,7 +8,7 @@ paths:
         The oldest comes first. A program whose key is for one space sees and changes the webhooks of that space.
       security: [{bearer: [operator]}, {session: [operator]}]
       x-key-scope: events
-      parameters: [{$ref: '#/components/parameters/AllowStale'}]
+      parameters: [{$ref: '#/components/parameters/AllowStale'}, {$ref: '#/components/parameters/InSpace'}]
       responses:
         '200':
           description: All webhooks.
@@ -23,6 +23,7 @@ paths:
         '401': {$ref: '#/components/responses/Unauthorized'}
         '403': {$ref: '#/components/responses/Forbidden'}
         '409': {$ref: '#/components/responses/Conflict'}
+        '404': {$ref: '#/components/responses/NotFound'}
         '429': {$ref: '#/components/responses/RateLimited'}
         '500': {$ref: '#/components/responses/InternalError'}
         '503': {$ref: '#/components/responses/Unavailable'}

@@ -88,7 +88,7 @@ func (g *Handlers) Notices(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	f, err := g.Services.Query.Notices(c.Context(), c.Who.User, c.At.Add(-ticketing.NoticeAge), page)
+	f, err := g.noticesOf(c, page)
 	if err != nil {
 		return ticketing.Wrap("gateway.notices", err)
 	}

@@ -34,10 +34,11 @@ type waits struct {
 
 // waiting counts what needs a moderator's attention; nothing for others.
 func (g *Handlers) waiting(c *edge.Call) ([]waits, error) {
-	if !c.Who.Roles.Moderates() {
-		return nil, nil
+	moderated, err := c.Reach(edge.Moderator)
+	if err != nil || !moderated.Any() {
+		return nil, err
 	}
-	totals, err := g.Services.Query.Totals(c.Context())
+	totals, err := c.TotalsIn(moderated)
 	if err != nil {
 		return nil, ticketing.Wrap("gateway.waiting", err)
 	}
@@ -72,7 +73,8 @@ func (g *Handlers) DashboardPage(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	out := dashboard{Posts: posts.Posts, Comments: comments.Comments, Tickets: web.OwnTickets(&tickets, c.Viewer()), Notices: notices.Notices, Unread: notices.Unread,
+	out := dashboard{Posts: posts.Posts, Comments: comments.Comments, Tickets: web.OwnTickets(c, &tickets),
+		Notices: notices.Notices, Unread: notices.Unread,
 		Verified: c.Who.Verified, CanMail: g.account.CanMail()}
 	if out.Waits, err = g.waiting(c); err != nil {
 		return err
@@ -80,9 +82,16 @@ func (g *Handlers) DashboardPage(c *edge.Call) error {
 	return g.Render(c, http.StatusOK, "dashboard.html", web.View{Title: "Dashboard", Tab: "dashboard", Data: &out})
 }
 
-// noticesOf lists the notices that are still shown.
+// noticesOf lists the notices that are still shown. Who has left a private space reads no answers from it.
 func (g *Handlers) noticesOf(c *edge.Call, p ticketing.Page) (ticketing.NoticePage, error) {
 	found, err := g.Services.Query.Notices(c.Context(), c.Who.User, c.At.Add(-ticketing.NoticeAge), p)
+	found.Notices = slices.DeleteFunc(found.Notices, func(n ticketing.Notice) bool {
+		if n.Kind != ticketing.NoticeReply {
+			return false
+		}
+		_, closed := c.In(n.Comment.Space)
+		return closed != nil
+	})
 	return found, ticketing.Wrap("gateway.noticesOf", err)
 }
 

@@ -4,6 +4,7 @@ import (
 	"encoding/hex"
 	"errors"
 	"log/slog"
+	"slices"
 	"time"
 
 	"ticketing"
@@ -23,9 +24,19 @@ func keyOf(k *ticketing.APIKey, text string, now time.Time) *api.Key {
 	return out
 }
 
-// ListKeys answers with all keys, the oldest first.
+// keys lists those of the spaces that the caller operates, the oldest first.
+func (g *Handlers) keys(c *edge.Call) ([]ticketing.APIKey, error) {
+	operated, err := c.Narrowed(edge.Operator)
+	if err != nil {
+		return nil, err
+	}
+	all, err := g.Services.Programs.APIKeys(c.Context())
+	return slices.DeleteFunc(all, func(k ticketing.APIKey) bool { return !operated.Has(k.Space) }), err
+}
+
+// ListKeys answers with them.
 func (g *Handlers) ListKeys(c *edge.Call) error {
-	keys, err := g.Services.Programs.APIKeys(c.Context())
+	keys, err := g.keys(c)
 	if err != nil {
 		return ticketing.Wrap("gateway.listKeys", err)
 	}
@@ -87,22 +98,18 @@ func (g *Handlers) createKey(c *edge.Call, meta ticketing.Meta, in api.NewKey) (
 
 // keyFrom reports all faults of a new key at once.
 func (g *Handlers) keyFrom(c *edge.Call, in *api.NewKey) (ticketing.APIKey, error) {
-	k := ticketing.APIKey{Name: in.Name, Space: in.Space, ExpiresAt: in.ExpiresAt}
+	elsewhere := c.Choose(in.Space)
+	if elsewhere != nil && ticketing.KindOf(elsewhere) != ticketing.Invalid {
+		return ticketing.APIKey{}, elsewhere
+	}
+	k := ticketing.APIKey{Name: in.Name, Space: c.Slug(), ExpiresAt: in.ExpiresAt}
 	scopes, wrong := ticketing.ParseScopes(in.Scopes)
 	k.Scopes = scopes
 	var f ticketing.Fields
-	for _, err := range []error{ticketing.CheckName(in.Name), wrong} {
+	for _, err := range []error{ticketing.CheckName(in.Name), wrong, elsewhere} {
 		var e *ticketing.Error
 		if errors.As(err, &e) {
 			f = append(f, e.Fields...)
-		}
-	}
-	if in.Space != "" {
-		_, err := g.Services.Spaces.Space(c.Context(), in.Space)
-		if ticketing.KindOf(err) == ticketing.NotFound {
-			f.Add("space", "There is no space %q. Leave it out for a key that is good in all.", in.Space)
-		} else if err != nil {
-			return k, ticketing.Wrap("gateway.keyFrom", err)
 		}
 	}
 	if k.Over(c.At) {

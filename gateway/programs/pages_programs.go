@@ -21,7 +21,6 @@ type programsView struct {
 	Name   string // of the new key, as it was entered
 	For    string // the space of the new key
 	App    api.NewApp
-	Space  api.NewSpace
 	Made   *made // what was just made, and is nowhere else
 	Now    time.Time
 	Proven bool
@@ -52,16 +51,18 @@ func (g *Handlers) ProgramsPage(c *edge.Call) error {
 }
 
 func (g *Handlers) showPrograms(c *edge.Call, status int, v programsView, f *web.Faults) (err error) {
-	if v.Keys, err = g.Services.Programs.APIKeys(c.Context()); err != nil {
+	if v.Keys, err = g.keys(c); err != nil {
 		return ticketing.Wrap("gateway.showPrograms", err)
 	}
-	if v.Apps, err = g.Services.Apps.Apps(c.Context()); err != nil {
+	if c.Space != nil {
+		v.Keys = slices.DeleteFunc(v.Keys, func(k ticketing.APIKey) bool { return k.Space != c.Slug() })
+	} else if v.Apps, err = g.Services.Apps.Apps(c.Context()); err == nil {
+		v.Spaces, err = c.Spaces()
+	}
+	if err != nil {
 		return ticketing.Wrap("gateway.showPrograms", err)
 	}
-	if v.Spaces, err = g.Services.Spaces.Spaces(c.Context()); err != nil {
-		return ticketing.Wrap("gateway.showPrograms", err)
-	}
-	v.Now, v.Proven, v.Here = c.At, c.Proven(), "/programs"
+	v.Now, v.Proven, v.Here = c.At, c.Proven(), "/programs"+web.InSpace(c.Slug())
 	if v.Scopes == nil {
 		v.Scopes = scopeWords
 	}
@@ -119,7 +120,7 @@ func (g *Handlers) EndKeyForm(c *edge.Call) error {
 		if err := g.endKey(c, meta, id); err != nil {
 			return err
 		}
-		return web.SeeNotice(c, "/programs", "key-ended")
+		return web.SeeNotice(c, "/programs"+web.InSpace(c.Slug()), "key-ended")
 	})
 }
 
@@ -176,31 +177,4 @@ func (g *Handlers) act(c *edge.Call, do func(meta ticketing.Meta, id ticketing.I
 		})
 	}
 	return nil
-}
-
-// SpaceForm makes a space for the texts of another system.
-func (g *Handlers) SpaceForm(c *edge.Call) error {
-	f, err := c.Form()
-	if err != nil {
-		return err
-	}
-	meta, err := c.Meta()
-	if err != nil {
-		return err
-	}
-	in := api.NewSpace{Slug: f.Get("slug"), Name: f.Get("spaceName")}
-	err = c.Needs(ticketing.SpaceFormat)
-	if err == nil {
-		_, err = g.Services.Spaces.CreateSpace(c.Context(), ticketing.CreateSpace{Meta: meta, By: c.Who.Principal(),
-			Space: ticketing.Space{Slug: in.Slug, Name: in.Name}})
-	}
-	if !ticketing.Shows(in.Name) { // the page has another field of that name
-		err = ticketing.InvalidField("spaceName", "Enter a name.")
-	}
-	if err != nil {
-		return g.ShowAgain(c, err, func(status int, fs *web.Faults) error {
-			return g.showPrograms(c, status, programsView{Space: in}, fs)
-		})
-	}
-	return web.SeeNotice(c, "/programs", "space-made")
 }

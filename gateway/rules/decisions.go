@@ -32,18 +32,22 @@ func (g *Handlers) ListDecisions(c *edge.Call) error {
 	if err != nil {
 		return ticketing.InvalidField("subject", "This is not an id.")
 	}
-	author, err := g.authorOf(c, kind, subject)
+	author, space, err := g.authorOf(c, kind, subject)
 	if err != nil {
 		return err
 	}
-	if !c.Viewer().Sees(author) {
+	who, err := c.In(space)
+	if err != nil {
+		return err
+	}
+	if !who.Viewer().Sees(author) {
 		return edge.NotFound()
 	}
 	found, err := g.Services.Moderation.Decisions(c.Context(), author, subject)
 	if err != nil {
 		return ticketing.Wrap("gateway.listDecisions", err)
 	}
-	if !c.Who.Roles.Moderates() {
+	if !who.Roles.Moderates() {
 		for i := range found {
 			found[i] = found[i].ForAuthor()
 		}
@@ -94,6 +98,7 @@ func decisionLogOf(c *edge.Call) (log decisionLog, err error) {
 	if log.Filter.Before, err = before(c); err != nil {
 		return log, err
 	}
+	log.Filter.Space = c.Slug()
 	log.scope = fmt.Sprintf("decisions/%v/%s", log.Filter.Status, log.Filter.Rule)
 	log.page, err = c.Page(log.scope)
 	return log, err
@@ -122,14 +127,15 @@ func decisionKind(c *edge.Call) (string, error) {
 	return kind, err
 }
 
-// authorOf finds the author of a post or a comment, deleted ones included. A kind spares the second question.
-func (g *Handlers) authorOf(c *edge.Call, kind string, id ticketing.ID) (ticketing.ID, error) {
+// authorOf finds the author and the space of a post or a comment, deleted ones included.
+// A kind spares the second question.
+func (g *Handlers) authorOf(c *edge.Call, kind string, id ticketing.ID) (ticketing.ID, string, error) {
 	if kind != "comment" {
 		p, err := g.Services.Posts.Post(c.Context(), id)
 		if ticketing.KindOf(err) != ticketing.NotFound || kind == "post" {
-			return p.Author.ID, ticketing.Wrap("gateway.authorOf", err)
+			return p.Author.ID, p.Space, ticketing.Wrap("gateway.authorOf", err)
 		}
 	}
 	m, err := g.Services.Comments.Comment(c.Context(), id)
-	return m.Author.ID, ticketing.Wrap("gateway.authorOf", err)
+	return m.Author.ID, m.Space, ticketing.Wrap("gateway.authorOf", err)
 }

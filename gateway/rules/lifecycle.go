@@ -182,7 +182,7 @@ func (g *Handlers) rule(c *edge.Call) (*ticketing.Rule, error) {
 	if err != nil {
 		return nil, err
 	}
-	set, err := g.Services.Plugins.RuleSet(c.Context())
+	set, err := c.Rules().RuleSet(c.Context())
 	if err != nil {
 		return nil, ticketing.Wrap("gateway.rule", err)
 	}
@@ -230,7 +230,7 @@ func (g *Handlers) RuleStats(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	all, err := g.Services.Plugins.Stats(c.Context(), r.Name)
+	all, err := c.Rules().Stats(c.Context(), r.Name)
 	if err != nil {
 		return ticketing.Wrap(op, err)
 	}
@@ -255,7 +255,7 @@ func (g *Handlers) RuleLogs(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	lines, err := g.Services.Plugins.Logs(c.Context(), r.Name, limit)
+	lines, err := c.Rules().Logs(c.Context(), r.Name, limit)
 	if err != nil {
 		return ticketing.Wrap("gateway.ruleLogs", err)
 	}
@@ -314,7 +314,7 @@ func (g *Handlers) try(c *edge.Call, name string, in *tryInput) (*api.Tried, err
 	if err := in.check(); err != nil {
 		return nil, err
 	}
-	set, err := g.Services.Plugins.RuleSet(c.Context())
+	set, err := c.Rules().RuleSet(c.Context())
 	if err != nil {
 		return nil, ticketing.Wrap(op, err)
 	}

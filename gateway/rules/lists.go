@@ -72,7 +72,7 @@ func (g *Handlers) listedRule(c *edge.Call) (*ticketing.Rule, error) {
 	if err != nil {
 		return nil, err
 	}
-	set, err := g.Services.Plugins.RuleSet(c.Context())
+	set, err := c.Rules().RuleSet(c.Context())
 	if err != nil {
 		return nil, ticketing.Wrap("gateway.listedRule", err)
 	}

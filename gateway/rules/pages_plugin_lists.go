@@ -86,6 +86,7 @@ func (g *Handlers) listsPage(c *edge.Call, f *edge.Form) (*listsPage, error) {
 		return nil, err
 	}
 	p := &listsPage{pluginTop: top}
+	p.Here += web.InSpace(c.Slug())
 	if p.Rule == nil {
 		return p, nil
 	}
@@ -154,6 +155,9 @@ func (g *Handlers) ListsForm(c *edge.Call) error {
 	if err == nil {
 		name, _ := c.UserValue("name").(string)
 		query := url.Values{"list": {done.List}, "kind": {done.Kind}}
+		if c.Space != nil {
+			query.Set("space", c.Slug())
+		}
 		return web.SeeNotice(c, "/plugins/"+name+"/lists?"+query.Encode(), "list-saved")
 	}
 	return g.ShowAgain(c, err, func(status int, fs *web.Faults) error {

@@ -66,7 +66,7 @@ func (g *Handlers) showPlugins(c *edge.Call, status int, name string, f *web.Fau
 // pluginCards lists the plugins, the active ones first.
 func (g *Handlers) pluginCards(c *edge.Call) ([]pluginCard, ticketing.RuleSet, error) {
 	const op = "gateway.pluginCards"
-	set, err := g.Services.Plugins.RuleSet(c.Context())
+	set, err := c.Rules().RuleSet(c.Context())
 	if err != nil {
 		return nil, set, ticketing.Wrap(op, err)
 	}

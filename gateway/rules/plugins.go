@@ -10,7 +10,7 @@ import (
 )
 
 func (g *Handlers) ListPlugins(c *edge.Call) error {
-	all, err := g.Services.Plugins.Plugins(c.Context())
+	all, err := c.Rules().Plugins(c.Context())
 	if err != nil {
 		return ticketing.Wrap("gateway.listPlugins", err)
 	}
@@ -22,7 +22,7 @@ func (g *Handlers) ListVersions(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	all, err := g.Services.Plugins.Plugins(c.Context())
+	all, err := c.Rules().Plugins(c.Context())
 	if err != nil {
 		return ticketing.Wrap("gateway.listVersions", err)
 	}

@@ -78,7 +78,7 @@ func findVersion(all []ticketing.PluginVersion, name string, d ticketing.Digest)
 }
 
 func (g *Handlers) ListRules(c *edge.Call) error {
-	set, err := g.Services.Plugins.RuleSet(c.Context())
+	set, err := c.Rules().RuleSet(c.Context())
 	if err != nil {
 		return ticketing.Wrap("gateway.listRules", err)
 	}
@@ -117,7 +117,7 @@ func (g *Handlers) GetRule(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	set, err := g.Services.Plugins.RuleSet(c.Context())
+	set, err := c.Rules().RuleSet(c.Context())
 	if err != nil {
 		return ticketing.Wrap("gateway.getRule", err)
 	}
@@ -170,7 +170,7 @@ func (g *Handlers) PutRule(c *edge.Call) error {
 	if err := in.check(); err != nil {
 		return err
 	}
-	set, err := g.Services.Plugins.RuleSet(c.Context())
+	set, err := c.Rules().RuleSet(c.Context())
 	if err != nil {
 		return ticketing.Wrap("gateway.putRule", err)
 	}
@@ -252,7 +252,7 @@ func (g *Handlers) change(c *edge.Call, cmd ticketing.SetRule) (set ticketing.Ru
 		return set, err
 	}
 	cmd.By = c.Who.Principal()
-	if set, err = g.Services.Plugins.RuleSet(c.Context()); err != nil {
+	if set, err = c.Rules().RuleSet(c.Context()); err != nil {
 		return set, ticketing.Wrap(op, err)
 	}
 	if err := understand(&cmd, web.FindRule(&set, cmd.Name)); err != nil {
@@ -261,7 +261,7 @@ func (g *Handlers) change(c *edge.Call, cmd ticketing.SetRule) (set ticketing.Ru
 	if err := g.shorten(c, &cmd); err != nil {
 		return set, err
 	}
-	set, err = g.Services.Plugins.SetRule(c.Context(), cmd)
+	set, err = c.Rules().SetRule(c.Context(), cmd)
 	return set, ticketing.Wrap(op, err)
 }
 
@@ -276,7 +276,7 @@ func (g *Handlers) RetireRule(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	set, err := g.Services.Plugins.RuleSet(c.Context())
+	set, err := c.Rules().RuleSet(c.Context())
 	if err != nil {
 		return ticketing.Wrap("gateway.retireRule", err)
 	}

@@ -72,11 +72,9 @@ func (g *Handlers) appeal(c *edge.Call, v *appealView) error {
 		return err
 	}
 	d, by := &v.Decision, v.Text.Author()
-	text := v.Text
-	text.Text = (&ticketing.Item{Text: text.Text}).Excerpt(ticketing.OutsideExcerpt)
 	_, err = g.Services.Tickets.OpenTicket(c.Context(), ticketing.OpenTicket{
 		Meta: meta, ID: c.NewID(by.ID.Slot(), meta), By: ticketing.Principal{ID: by.ID, Name: by.Name},
 		Kind: ticketing.TicketAppeal, Item: ticketing.KindText, Subject: d.Subject, Rev: d.Rev, Author: d.Author,
-		Text: v.Words, Origin: d.Ticket, Outside: &text})
+		Text: v.Words, Origin: d.Ticket, Outside: v.Text.Brief(), Space: v.Text.Space})
 	return ticketing.Wrap("spaces.appeal", err)
 }

@@ -1,27 +1,27 @@
 package spaces
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"slices"
 	"strconv"
-	"sync"
 	"time"
 
 	"ticketing"
 	"ticketing/api"
 	"ticketing/gateway/edge"
-	"ticketing/gateway/web"
+	"ticketing/internal/locale"
 )
 
-// MaxBatch is how many texts one request can have, and atOnce how many of them are asked for at a time.
+// MaxBatch is how many texts one request can have.
+const MaxBatch = 1_000
+
+// longest bounds the timeout that a caller may choose, and afterwards how long a text that is to be kept is tried.
 const (
-	MaxBatch = 1_000
-	atOnce   = 64
+	longest    = 10 * time.Second
+	afterwards = 30 * time.Second
 )
-
-// longest bounds the timeout that a caller may choose.
-const longest = 10 * time.Second
 
 // actions are those that an answer has.
 var actions = []string{"allow", "flag", "hold", "reject"}
@@ -32,7 +32,7 @@ func (g *Handlers) Judge(c *edge.Call) error {
 	if err := c.JSON(&in); err != nil {
 		return err
 	}
-	space, err := g.begin(c)
+	text, err := textOf(c.Slug(), &in)
 	if err != nil {
 		return err
 	}
@@ -40,16 +40,16 @@ func (g *Handlers) Judge(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	v, err := g.judge(c.Context(), meta, space, &in)
+	out, err := g.judge(c, meta, []api.Judged{in}, []ticketing.JudgeText{text})
 	if err != nil {
 		return err
 	}
-	return c.Reply(200, v)
+	return c.Reply(200, &out[0])
 }
 
 // JudgeMany does the same for many texts, each of which has its own verdict. One that cannot be taken refuses all,
 // before any is judged.
-func (g *Handlers) JudgeMany(c *edge.Call) error {
+func (g *Handlers) JudgeMany(c *edge.Call) (err error) {
 	var in struct {
 		Items []api.Judged `json:"items"`
 	}
@@ -59,36 +59,20 @@ func (g *Handlers) JudgeMany(c *edge.Call) error {
 	if n := len(in.Items); n == 0 || n > MaxBatch {
 		return ticketing.InvalidField("items", "Send 1 to %d texts.", MaxBatch)
 	}
-	space, err := g.begin(c)
-	if err != nil {
-		return err
-	}
+	texts := make([]ticketing.JudgeText, len(in.Items))
 	for i := range in.Items {
-		if err := check(space, &in.Items[i]); err != nil {
+		if texts[i], err = textOf(c.Slug(), &in.Items[i]); err != nil {
 			return numbered(err, i)
 		}
 	}
-	out := make([]*api.Verdict, len(in.Items))
-	failed := make([]error, len(in.Items))
-	var all sync.WaitGroup
-	turns := make(chan struct{}, atOnce)
-	for i := range in.Items {
-		turns <- struct{}{}
-		all.Go(func() {
-			defer func() { <-turns }()
-			out[i], failed[i] = g.judge(c.Context(), c.FreshMeta(), space, &in.Items[i])
-		})
+	out, err := g.judge(c, c.FreshMeta(), in.Items, texts)
+	if err != nil {
+		return err
 	}
-	all.Wait()
 	for i := range out {
-		if failed[i] != nil {
-			return failed[i]
-		}
 		out[i].ID = in.Items[i].ID
 	}
-	return c.Reply(200, struct {
-		Items []*api.Verdict `json:"items"`
-	}{out})
+	return c.Reply(200, api.List[api.Verdict]{Items: out})
 }
 
 // numbered says in which of many texts the faults are.
@@ -104,102 +88,88 @@ func numbered(err error, i int) error {
 	return f.Err()
 }
 
-// begin reads the space of a request.
-func (g *Handlers) begin(c *edge.Call) (string, error) {
-	if err := c.Needs(ticketing.SpaceFormat); err != nil {
-		return "", err
+// textOf returns what moderation is asked, or what is wrong with a text, as Invalid.
+func textOf(space string, in *api.Judged) (t ticketing.JudgeText, err error) {
+	t = ticketing.JudgeText{Rev: max(in.Revision, 1), Since: in.Author.CreatedAt, Keep: in.Keep, Kind: in.Kind,
+		Text: ticketing.OutsideText{Space: space, Key: in.ID, Title: in.Title, Text: in.Text, Link: in.Link,
+			Writer: in.Author.ID, Name: in.Author.Name, ParentKey: in.Parent.ID, ParentText: in.Parent.Text}}
+	for _, name := range in.Author.Roles {
+		roles, _ := ticketing.ParseSpaceRole(name) // other systems have roles that mean nothing to rules
+		t.Roles |= roles
 	}
-	return g.space(c)
-}
-
-// check reports what is wrong with a text, as Invalid.
-func check(space string, in *api.Judged) error {
 	var f ticketing.Fields
+	if t.Locale, err = locale.Parse(in.Language); err != nil {
+		f.Add("language", "Name the language by its tag, such as en or pt-BR.")
+	}
+	if in.Kind != 0 && !in.Kind.Judged() {
+		f.Add("kind", "The kinds are post and comment.")
+	}
 	if in.TimeoutMs < 0 || in.TimeoutMs > int(longest/time.Millisecond) {
 		f.Add("timeoutMs", "Wait up to %d milliseconds.", longest/time.Millisecond)
 	}
 	if in.OnTimeout != "" && !slices.Contains(actions, in.OnTimeout) {
 		f.Add("onTimeout", "The actions are allow, flag, hold and reject.")
 	}
-	if err := f.Err(); err != nil {
-		return err
-	}
-	text := outside(space, in)
-	return text.Validate()
+	return t, cmp.Or(f.Err(), t.Text.Validate())
 }
 
-func outside(space string, in *api.Judged) ticketing.OutsideText {
-	return ticketing.OutsideText{Space: space, Key: in.ID, Title: in.Title, Text: in.Text, Link: in.Link,
-		Writer: in.Author.ID, Name: in.Author.Name}
-}
+var errTimeUp = ticketing.Errorf(ticketing.Unavailable, "The rules have not answered within timeoutMs.")
 
-// judge asks for one verdict. Past the caller's time it is what they chose, if they did.
-func (g *Handlers) judge(ctx context.Context, meta ticketing.Meta, space string,
-	in *api.Judged) (*api.Verdict, error) {
-	if err := check(space, in); err != nil {
+// judge asks for verdicts. Past the caller's time they are what the caller chose, if they did.
+func (g *Handlers) judge(c *edge.Call, meta ticketing.Meta, in []api.Judged,
+	texts []ticketing.JudgeText) ([]api.Verdict, error) {
+	if err := c.ChargeSpace(len(texts)); err != nil {
 		return nil, err
 	}
-	if in.TimeoutMs > 0 {
-		var cancel context.CancelFunc
-		ctx, cancel = context.WithTimeout(ctx, time.Duration(in.TimeoutMs)*time.Millisecond)
+	decisions, err := g.decide(c.Context(), meta, texts, patience(in))
+	late := err != nil && (errors.Is(err, errTimeUp) || c.Context().Err() != nil)
+	out := make([]api.Verdict, len(in))
+	for i := range out {
+		switch {
+		case late && in[i].OnTimeout != "":
+			out[i] = api.Verdict{Action: in[i].OnTimeout, Labels: []api.VerdictLabel{}, TimedOut: true}
+		case err != nil:
+			return nil, ticketing.Wrap("spaces.judge", err)
+		default:
+			out[i] = g.verdict(c.Context(), &decisions[i], &in[i])
+		}
+	}
+	return out, nil
+}
+
+// patience is the shortest time that a text names, 0 if none does: there is one answer for all.
+func patience(in []api.Judged) (least time.Duration) {
+	for i := range in {
+		if d := time.Duration(in[i].TimeoutMs) * time.Millisecond; d > 0 && (least == 0 || d < least) {
+			least = d
+		}
+	}
+	return least
+}
+
+// decide waits for the decisions, but no longer than the caller does. What is to be kept is judged all the same, and
+// its decision follows as an event.
+func (g *Handlers) decide(ctx context.Context, meta ticketing.Meta, texts []ticketing.JudgeText,
+	wait time.Duration) ([]ticketing.Decision, error) {
+	if wait == 0 {
+		return g.Services.Moderation.Judge(ctx, meta, texts)
+	}
+	if slices.ContainsFunc(texts, func(t ticketing.JudgeText) bool { return t.Keep }) {
+		ctx = context.WithoutCancel(ctx)
+	}
+	var all []ticketing.Decision
+	done := make(chan error, 1)
+	go func() {
+		ctx, cancel := context.WithTimeout(ctx, wait+afterwards)
 		defer cancel()
+		var err error
+		all, err = g.Services.Moderation.Judge(ctx, meta, texts)
+		done <- err
+	}()
+	select {
+	case err := <-done:
+		return all, err
+	case <-time.After(wait):
+		return nil, errTimeUp
 	}
-	cmd := ticketing.JudgeText{Meta: meta, Text: outside(space, in), Rev: max(in.Revision, 1), Since: in.Author.CreatedAt,
-		Locale: in.Language, Keep: in.Keep}
-	d, err := g.Services.Moderation.Judge(ctx, cmd)
-	if err != nil && ctx.Err() != nil && in.OnTimeout != "" {
-		return &api.Verdict{Action: in.OnTimeout, Labels: []api.VerdictLabel{}, TimedOut: true}, nil
-	}
-	if err != nil {
-		return nil, ticketing.Wrap("spaces.judge", err)
-	}
-	v := verdict(&d)
-	if in.Keep && d.Status == ticketing.Rejected {
-		v.Appeal = g.Home() + ticketing.AppealPath(g.Keys.Secret(), d.ID)
-	}
-	v.Hits, err = g.hits(ctx, &d, in)
-	return v, err
-}
-
-// verdict tells a decision in the words of the caller.
-func verdict(d *ticketing.Decision) *api.Verdict {
-	v := &api.Verdict{Action: "allow", Labels: []api.VerdictLabel{}, Reason: d.Reason, Decision: d.ID}
-	for i := range d.Rules {
-		o := &d.Rules[i]
-		if o.Action == ticketing.ActionFlag {
-			v.Action = "flag"
-		}
-		for n, name := range o.Labels {
-			score := 1.0
-			if n < len(o.LabelScores) {
-				score = float64(o.LabelScores[n]) / ticketing.FullScore
-			}
-			v.Labels = append(v.Labels, api.VerdictLabel{Name: name, Score: score})
-		}
-	}
-	switch d.Status {
-	case ticketing.Held:
-		v.Action = "hold"
-	case ticketing.Rejected:
-		v.Action = "reject"
-	}
-	return v
-}
-
-// hits returns the words of the text that those rules look for which had something to say.
-func (g *Handlers) hits(ctx context.Context, d *ticketing.Decision, in *api.Judged) (hits []string, err error) {
-	if !slices.ContainsFunc(d.Rules, func(o ticketing.RuleOutcome) bool { return o.Action >= ticketing.ActionFlag }) {
-		return nil, nil
-	}
-	set, err := g.Services.Plugins.RuleSet(ctx)
-	if err != nil {
-		return nil, ticketing.Wrap("spaces.hits", err)
-	}
-	listed := g.Marks.Looked(ctx, &set, d.Rules)
-	for _, p := range append(web.Marked(in.Title, listed...), web.Marked(in.Text, listed...)...) {
-		if p.Mark && !slices.Contains(hits, p.Text) {
-			hits = append(hits, p.Text)
-		}
-	}
-	return hits, nil
 }

@@ -65,7 +65,7 @@ func (g *Handlers) read(c *edge.Call) (out api.Statistics, err error) {
 		return out, err
 	}
 	at := begins(out.By, c.At)
-	found, err := g.Services.Query.Statistics(c.Context(), at[0])
+	found, err := g.Services.Query.StatisticsIn(c.Context(), c.Slug(), at[0])
 	if err != nil {
 		return out, ticketing.Wrap(op, err)
 	}

@@ -40,17 +40,36 @@ func (g *Handlers) each(c *edge.Call, ids []ticketing.ID, change func(ticketing.
 	return errs, nil
 }
 
+// moderated reads a ticket of a space that the caller moderates, and who they are there. Any other is NotFound.
+func (g *Handlers) moderated(c *edge.Call, id ticketing.ID) (t ticketing.Ticket, by ticketing.Principal, err error) {
+	if t, err = g.Services.Tickets.Ticket(c.Context(), id); err != nil {
+		return t, by, err
+	}
+	who, err := c.In(t.Space)
+	if ticketing.KindOf(err) == ticketing.Unavailable {
+		return t, by, err
+	}
+	if err != nil || !who.Roles.Moderates() || !t.VisibleTo(who.Principal()) {
+		return t, by, ticketing.Errorf(ticketing.NotFound, "There is no such ticket.")
+	}
+	return t, who.Principal(), nil
+}
+
 // decideEach decides many tickets alike. shown is the form under what was decided about, if it was a page that showed it.
 func (g *Handlers) decideEach(c *edge.Call, shown *edge.Form, ids []ticketing.ID, outcome, note string) ([]error, error) {
 	if err := checkDecision(outcome, note); err != nil {
 		return nil, err
 	}
 	return g.each(c, ids, func(m ticketing.Meta, id ticketing.ID) (ticketing.TicketChange, error) {
+		_, by, err := g.moderated(c, id)
+		if err != nil {
+			return ticketing.TicketChange{}, err
+		}
 		if err := g.unread(c, shown.Get("revision."+id.String()), id); err != nil {
 			return ticketing.TicketChange{}, err
 		}
 		return g.Services.Tickets.DecideTicket(c.Context(), ticketing.DecideTicket{
-			Meta: m, By: c.Who.Principal(), ID: id, Outcome: outcome, Note: note, IfMatch: ticketing.AnyMatch,
+			Meta: m, By: by, ID: id, Outcome: outcome, Note: note, IfMatch: ticketing.AnyMatch,
 		})
 	})
 }
@@ -104,10 +123,7 @@ type bulkView struct {
 
 // chosen reads a ticket with what it is about, and says why it cannot be decided with others.
 func (g *Handlers) chosen(c *edge.Call, id ticketing.ID) chosenTicket {
-	t, err := g.Services.Tickets.Ticket(c.Context(), id)
-	if err == nil && !t.VisibleTo(c.Who.Principal()) {
-		err = edge.NotFound()
-	}
+	t, _, err := g.moderated(c, id)
 	if err != nil {
 		return chosenTicket{queueTicket: queueTicket{Ticket: ticketing.Ticket{ID: id}, Title: "Ticket"}, Why: edge.Sentence(err)}
 	}
@@ -183,7 +199,7 @@ func (g *Handlers) showBulk(c *edge.Call, status int, out *bulkView, ids []ticke
 }
 
 func (g *Handlers) renderBulk(c *edge.Call, status int, out *bulkView, f *web.Faults) (err error) {
-	if out.Filter, _, err = g.FilterOf(c.Operates(), c.Query); err != nil {
+	if out.Filter, _, err = g.FilterOf(c); err != nil {
 		return err
 	}
 	return g.Render(c, status, "bulk.html", web.View{Title: "Several tickets", Tab: "queue", Faults: f, Data: out})
@@ -230,7 +246,7 @@ func (g *Handlers) showChanged(c *edge.Call, out *bulkView, ids []ticketing.ID, 
 		if out.Outcome == "" {
 			return web.SeeNotice(c, "/queue?mine=1", "undone-all")
 		}
-		f, _, err := g.FilterOf(c.Operates(), c.Query)
+		f, _, err := g.FilterOf(c)
 		if err != nil {
 			return err
 		}

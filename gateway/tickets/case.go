@@ -43,7 +43,7 @@ func (g *Handlers) GetTicket(c *edge.Call) error {
 		}
 	}
 	if !t.Author.IsZero() && v.Moderates {
-		if out.History, err = g.history(c, t.Author); err != nil {
+		if out.History, err = g.history(c, t.Space, t.Author); err != nil {
 			return ticketing.Wrap("gateway.getTicket", err)
 		}
 	}
@@ -106,7 +106,7 @@ func (g *Handlers) AuthorHistory(c *edge.Call) error {
 	if _, err := g.Services.Users.User(c.Context(), id); err != nil {
 		return ticketing.Wrap("gateway.authorHistory", err)
 	}
-	h, err := g.history(c, id)
+	h, err := g.history(c, "", id)
 	if err != nil {
 		return ticketing.Wrap("gateway.authorHistory", err)
 	}
@@ -114,8 +114,9 @@ func (g *Handlers) AuthorHistory(c *edge.Call) error {
 	return c.Reply(200, h)
 }
 
-func (g *Handlers) history(c *edge.Call, author ticketing.ID) (*api.History, error) {
-	items, err := g.Services.Query.AuthorItems(c.Context(), author)
+// history is what an author wrote in a space; without one, on the whole server.
+func (g *Handlers) history(c *edge.Call, space string, author ticketing.ID) (*api.History, error) {
+	items, err := g.Services.Query.AuthorItemsIn(c.Context(), space, author)
 	if err != nil {
 		return nil, err
 	}
@@ -123,7 +124,7 @@ func (g *Handlers) history(c *edge.Call, author ticketing.ID) (*api.History, err
 	for _, h := range items.Recent {
 		subjects = append(subjects, subjectOf(h))
 	}
-	r, err := g.Services.Moderation.Record(c.Context(), author, subjects)
+	r, err := g.Services.Moderation.RecordIn(c.Context(), space, author, subjects)
 	if err != nil {
 		return nil, err
 	}

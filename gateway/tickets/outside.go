@@ -1,6 +1,8 @@
 package tickets
 
 import (
+	"slices"
+
 	"ticketing"
 	"ticketing/gateway/edge"
 )
@@ -8,6 +10,9 @@ import (
 // outside shows a text of another system: whole, as the rules saw it, or its beginning if that is no longer kept.
 func (g *Handlers) outside(c *edge.Call, t *ticketing.Ticket) (*subjectView, error) {
 	m := t.Outside.Comment(t)
+	if m.Deleted {
+		return nil, nil
+	}
 	v := &subjectView{Link: t.Outside.Link, Title: t.Outside.Title, Text: t.Outside.Text, Author: m.Author,
 		Content: m.Content, Outside: true}
 	decided, err := g.Services.Moderation.Decisions(c.Context(), t.Author, t.Subject)
@@ -22,4 +27,16 @@ func (g *Handlers) outside(c *edge.Call, t *ticketing.Ticket) (*subjectView, err
 		v.Text = seen.Text
 	}
 	return v, nil
+}
+
+// earlierMost is how many other tickets about the author of such a text are shown beside it.
+const earlierMost = 10
+
+// earlier returns the newest texts of the same author that people had to look at.
+func (g *Handlers) earlier(c *edge.Call, t *ticketing.Ticket) ([]ticketing.Ticket, error) {
+	filter := ticketing.TicketFilter{Author: t.Author, Spaces: []string{t.Space}}
+	found, err := g.Services.Query.Tickets(c.Context(), filter, ticketing.Page{Limit: earlierMost})
+	return slices.DeleteFunc(found.Tickets, func(other ticketing.Ticket) bool {
+		return other.ID == t.ID || other.Outside == nil || other.Outside.Text == ""
+	}), ticketing.Wrap("gateway.earlier", err)
 }

@@ -32,6 +32,7 @@ type queueView struct {
 	Filter  web.QueueFilter
 	Tickets []queueTicket
 	Totals  ticketing.Totals
+	Spaces  []queueSpace // to switch between; nil if there is only one
 	One     *reviewView
 	links   func(*web.View) // to other parts of the list
 }
@@ -50,6 +51,7 @@ type reviewView struct {
 	ItemText  []web.Piece
 	Decisions []ticketing.Decision
 	History   *ticketing.AuthorItems
+	Earlier   []ticketing.Ticket // about other texts of an author who has no account here
 	Record    ticketing.AuthorRecord
 	Next      string // where a decision leads
 	Note      string // what the form of the decision holds
@@ -99,7 +101,10 @@ func (g *Handlers) queue(c *edge.Call, open *reviewView) (out queueView, err err
 			v.First = path
 		}
 	}
-	out.Totals, err = g.Services.Query.Totals(c.Context())
+	if out.Spaces, err = g.queueSpaces(c, out.Filter.Space); err != nil {
+		return out, err
+	}
+	out.Totals, err = c.TotalsIn(edge.Reach{All: filter.Spaces == nil, Spaces: filter.Spaces})
 	return out, ticketing.Wrap(op, err)
 }
 
@@ -108,7 +113,14 @@ func (g *Handlers) queueFilter(c *edge.Call) (web.QueueFilter, ticketing.TicketF
 	if err := c.AwaitPosition(); err != nil {
 		return web.QueueFilter{}, ticketing.TicketFilter{}, err
 	}
-	f, filter, err := g.FilterOf(c.Operates(), c.Query)
+	f, filter, err := g.FilterOf(c)
+	if err != nil {
+		return f, filter, err
+	}
+	moderated, err := c.Narrowed(edge.Moderator)
+	if filter.Spaces = moderated.Spaces; err == nil && !moderated.Any() {
+		err = ticketing.Errorf(ticketing.Forbidden, "")
+	}
 	if f.Mine {
 		filter.Claimant, filter.At = c.Who.User, c.At
 	}
@@ -238,14 +250,9 @@ func (g *Handlers) review(c *edge.Call) (*reviewView, error) {
 	if out.Decisions, err = g.Services.Moderation.Decisions(c.Context(), t.Author, t.Subject); err != nil {
 		return nil, ticketing.Wrap(op, err)
 	}
-	if out.Record, err = g.Services.Moderation.Record(c.Context(), t.Author, nil); err != nil {
+	if err := g.aboutAuthor(c, t, out); err != nil {
 		return nil, ticketing.Wrap(op, err)
 	}
-	items, err := g.Services.Query.AuthorItems(c.Context(), t.Author)
-	if err != nil {
-		return nil, ticketing.Wrap(op, err)
-	}
-	out.History = &items
 	if out.Item == nil {
 		return out, nil
 	}
@@ -258,17 +265,30 @@ func (g *Handlers) review(c *edge.Call) (*reviewView, error) {
 	if err := g.surroundings(c, t, out); err != nil {
 		return nil, err
 	}
-	set, err := g.Services.Plugins.RuleSet(c.Context())
-	if err != nil {
-		return nil, ticketing.Wrap(op, err)
-	}
 	var said []ticketing.RuleOutcome
 	for i := range out.Decisions {
 		said = append(said, out.Decisions[i].Rules...)
 	}
-	listed := g.Marks.Looked(c.Context(), &set, said)
+	listed, err := g.Looked(c.Context(), said)
+	if err != nil {
+		return nil, ticketing.Wrap(op, err)
+	}
 	out.ItemTitle, out.ItemText = web.Marked(out.Item.Title, listed...), web.Marked(out.Item.Text, listed...)
 	return out, nil
+}
+
+// aboutAuthor reads what is known of an item's author in its space.
+func (g *Handlers) aboutAuthor(c *edge.Call, t *ticketing.Ticket, out *reviewView) (err error) {
+	if out.Record, err = g.Services.Moderation.RecordIn(c.Context(), t.Space, t.Author, nil); err != nil {
+		return err
+	}
+	if t.Outside != nil {
+		out.Earlier, err = g.earlier(c, t)
+		return err
+	}
+	items, err := g.Services.Query.AuthorItemsIn(c.Context(), t.Space, t.Author)
+	out.History = &items
+	return err
 }
 
 // barred says why whoever looks may not decide about a ticket, so that they do not write a message in vain.
@@ -325,7 +345,7 @@ func (g *Handlers) act(c *edge.Call, do func(ticketing.Meta, *edge.Form, ticketi
 		return g.ShowAgain(c, err, func(status int, fs *web.Faults) error { return g.showReview(c, status, f, fs) })
 	}
 	c.SetPosition(changed.Position)
-	filter, _, err := g.FilterOf(c.Operates(), c.Query)
+	filter, _, err := g.FilterOf(c)
 	if err != nil {
 		return err
 	}

@@ -37,7 +37,7 @@ func (g *Handlers) TicketsPage(c *edge.Call) error {
 	if err != nil {
 		return ticketing.Wrap("gateway.ticketsPage", err)
 	}
-	v := web.View{Title: "Your tickets", Tab: "tickets", Data: ticketList{state, web.OwnTickets(&found, c.Viewer())}}
+	v := web.View{Title: "Your tickets", Tab: "tickets", Data: ticketList{state, web.OwnTickets(c, &found)}}
 	path := "/tickets"
 	if state != "" {
 		path += "?state=" + state
@@ -313,14 +313,14 @@ func (g *Handlers) raise(c *edge.Call, r *raising) (ticketing.TicketChange, erro
 	if err != nil {
 		return ticketing.TicketChange{}, err
 	}
-	cmd := ticketing.OpenTicket{Meta: meta, By: c.Who.Principal(), Kind: r.Kind, Text: r.Text}
+	cmd := ticketing.OpenTicket{Meta: meta, By: c.Who.Principal(), Kind: r.Kind, Text: r.Text, Space: c.Slug()}
 	slot := c.Who.User.Slot()
 	if r.Item != nil {
 		cmd.Item, cmd.Subject, cmd.Rev, cmd.Author = ticketing.KindPost, r.Post, r.Item.Content.Rev, r.Item.Author.ID
 		if !r.Comment.IsZero() {
 			cmd.Item, cmd.Subject, cmd.Post = ticketing.KindComment, r.Comment, r.Post
 		}
-		slot = cmd.Author.Slot()
+		slot, cmd.Space = cmd.Author.Slot(), r.Item.Content.Space
 	}
 	if r.Kind == ticketing.TicketAppeal {
 		return g.lodge(c, cmd)

@@ -2,6 +2,7 @@ package tickets
 
 import (
 	"fmt"
+	"strings"
 
 	"ticketing"
 	"ticketing/api"
@@ -10,12 +11,17 @@ import (
 	"ticketing/internal/markdown"
 )
 
-// ListTickets shows moderators all tickets, and others those that they opened or joined and those about their own held items.
+// ListTickets shows people the tickets of the spaces that they moderate, those that they opened or joined, and those
+// about their own held items.
 func (g *Handlers) ListTickets(c *edge.Call) error {
 	if err := c.AwaitPosition(); err != nil {
 		return err
 	}
-	f, err := ticketFilter(c)
+	moderated, err := c.Narrowed(edge.Moderator)
+	if err != nil {
+		return err
+	}
+	f, err := ticketFilter(c, moderated)
 	if err != nil {
 		return err
 	}
@@ -31,9 +37,10 @@ func (g *Handlers) ListTickets(c *edge.Call) error {
 	items, called := make([]api.Ticket, len(found.Tickets)), g.Called(c)
 	for i := range found.Tickets {
 		t := &found.Tickets[i]
-		items[i] = TicketOf(t, c.Viewer(), c.At)
+		v := ticketing.Viewer{ID: c.Who.User, Moderates: moderated.Has(t.Space)}
+		items[i] = TicketOf(t, v, c.At)
 		nameTicket(&items[i], called)
-		if i < len(found.Items) && !t.Author.IsZero() && c.Viewer().Sees(t.Author) {
+		if i < len(found.Items) && !t.Author.IsZero() && v.Sees(t.Author) {
 			items[i].Excerpt, _ = beginning(found.Items[i])
 		}
 	}
@@ -41,10 +48,16 @@ func (g *Handlers) ListTickets(c *edge.Call) error {
 }
 
 // ticketFilter reads ?state=, kind, author, sort, and the switches mine (claimed by the caller) and escalated.
-func ticketFilter(c *edge.Call) (ticketing.TicketFilter, error) {
+func ticketFilter(c *edge.Call, moderated edge.Reach) (ticketing.TicketFilter, error) {
 	f := ticketing.TicketFilter{At: c.At, NoRules: !c.Operates()}
 	v := c.Viewer()
-	if !v.Moderates {
+	switch named := string(c.QueryArgs().Peek("space")); {
+	case named != "":
+		f.Spaces = []string{strings.TrimPrefix(named, edge.FirstSpaceName)}
+	case len(moderated.Spaces) > 0:
+		f.Spaces, f.Own = moderated.Spaces, v.ID
+	}
+	if !moderated.Any() {
 		f.Opener = v.ID
 	}
 	mine := false
@@ -119,7 +132,11 @@ func (g *Handlers) CountTickets(c *edge.Call) error {
 	if err := c.AwaitPosition(); err != nil {
 		return err
 	}
-	t, err := g.Services.Query.Totals(c.Context())
+	moderated, err := c.Narrowed(edge.Moderator)
+	if err != nil {
+		return err
+	}
+	t, err := c.TotalsIn(moderated)
 	if err != nil {
 		return ticketing.Wrap("gateway.countTickets", err)
 	}

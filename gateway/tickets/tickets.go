@@ -12,14 +12,14 @@ import (
 func TicketOf(t *ticketing.Ticket, v ticketing.Viewer, at time.Time) api.Ticket {
 	out := api.Ticket{
 		ID: t.ID, Kind: t.Kind, State: t.State, SubjectKind: t.Item.String(), Subject: t.Subject, Revision: int(t.Rev),
-		Author: t.Author, CreatedAt: t.CreatedAt.UTC(), Outcome: t.Outcome, Note: t.Note, PostID: t.Post, Rule: t.Rule,
+		Author: t.Author, CreatedAt: t.CreatedAt.UTC(), Outcome: t.Outcome, Note: t.Note, PostID: t.Post, Rule: t.Rule, Space: t.Space,
 	}
 	if !t.ClosedAt.IsZero() {
 		out.ClosedAt = t.ClosedAt.UTC()
 	}
 	if o := t.Outside; o != nil {
 		out.Outside = &api.Outside{Space: o.Space, ID: o.Key, Title: o.Title, Text: o.Text, Link: o.Link,
-			Author: api.Writer{ID: o.Writer, Name: o.Name}}
+			Author: api.Writer{ID: o.Writer, Name: o.Name}, Parent: api.Answered{ID: o.ParentKey, Text: o.ParentText}}
 	}
 	// A held item's text is the rule's reason, which its author may know.
 	if v.Moderates || t.Opener == v.ID || t.Kind == ticketing.TicketHeld {
@@ -47,6 +47,7 @@ type ticketInput struct {
 	PostID      ticketing.ID       `json:"postId"`    // of a reported comment; may be left out. Of an appeal: the post
 	CommentID   ticketing.ID       `json:"commentId"` // of an appeal
 	Text        string             `json:"text"`
+	Space       string             `json:"space"` // whose moderators are asked for help
 }
 
 // settle lets reports and appeals name their item in either way: by subjectKind and subject, or by postId or commentId alone.
@@ -85,7 +86,10 @@ func (g *Handlers) OpenTicket(c *edge.Call) error {
 		if !in.Subject.IsZero() || in.SubjectKind != 0 {
 			return ticketing.InvalidField("subject", "A support ticket has no subject.")
 		}
-		cmd.Kind = ticketing.TicketSupport
+		if err := c.Choose(in.Space); err != nil {
+			return err
+		}
+		cmd.Kind, cmd.Space = ticketing.TicketSupport, c.Slug()
 	case "report":
 		cmd.Kind, cmd.Item, cmd.Subject = ticketing.TicketReport, in.SubjectKind, in.Subject
 		if err = g.reported(c, &cmd, in.PostID); err != nil {
@@ -119,7 +123,7 @@ func (g *Handlers) reported(c *edge.Call, cmd *ticketing.OpenTicket, post ticket
 	if cmd.Item == ticketing.KindComment && !post.IsZero() && item.Post != post {
 		return edge.NotFound()
 	}
-	cmd.Author, cmd.Rev, cmd.Post = item.Author.ID, item.Content.Rev, item.Post
+	cmd.Author, cmd.Rev, cmd.Post, cmd.Space = item.Author.ID, item.Content.Rev, item.Post, item.Content.Space
 	return nil
 }
 

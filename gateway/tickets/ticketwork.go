@@ -48,7 +48,11 @@ func (g *Handlers) undo(c *edge.Call, meta ticketing.Meta, id ticketing.ID) (non
 	if err != nil {
 		return none, err
 	}
-	if by := c.Who.Principal(); t.Undoable(by, c.At) && !t.Subject.IsZero() {
+	who, err := c.In(t.Space)
+	if err != nil {
+		return none, err
+	}
+	if by := who.Principal(); t.Undoable(by, c.At) && !t.Subject.IsZero() {
 		stands, err := g.stands(c, &t)
 		if err != nil {
 			return none, err
@@ -57,7 +61,7 @@ func (g *Handlers) undo(c *edge.Call, meta ticketing.Meta, id ticketing.ID) (non
 			return none, ticketing.Errorf(ticketing.Conflict, "The %s has been changed or deleted since, so this decision cannot be taken back.", t.Item)
 		}
 	}
-	return g.Services.Tickets.UndoTicket(c.Context(), ticketing.UndoTicket{Meta: meta, By: c.Who.Principal(), ID: id})
+	return g.Services.Tickets.UndoTicket(c.Context(), ticketing.UndoTicket{Meta: meta, By: who.Principal(), ID: id})
 }
 
 // stands reports whether what a closed ticket decided is about the text that its item has now. A report that was not rejected left the item as it was.
@@ -163,8 +167,11 @@ func (g *Handlers) lodge(c *edge.Call, cmd ticketing.OpenTicket) (none ticketing
 	} else {
 		cmd.Author, cmd.Post = hit.Comment.Author.ID, hit.Comment.Post
 	}
-	switch {
-	case content.Deleted || !c.Viewer().Sees(cmd.Author) && !content.Visible():
+	who, err := c.In(content.Space)
+	switch cmd.Space = content.Space; {
+	case err != nil:
+		return none, err
+	case content.Deleted || !who.Viewer().Sees(cmd.Author) && !content.Visible():
 		return none, edge.NotFound()
 	case cmd.Author != c.Who.User:
 		return none, ticketing.CodeNotAuthor.Errorf("Only the author may appeal.")

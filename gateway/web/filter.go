@@ -10,6 +10,7 @@ import (
 // QueueFilter is which tickets the queue shows.
 type QueueFilter struct {
 	Kind      string // "" for all
+	Space     string // as ?space= has it; "" for all that whoever looks moderates
 	Mine      bool   // claimed by whoever looks
 	Escalated bool
 	Kinds     []string
@@ -20,6 +21,9 @@ func (f QueueFilter) Query() string {
 	q := url.Values{}
 	if f.Kind != "" {
 		q.Set("kind", f.Kind)
+	}
+	if f.Space != "" {
+		q.Set("space", f.Space)
 	}
 	if f.Mine {
 		q.Set("mine", "1")
@@ -33,8 +37,12 @@ func (f QueueFilter) Query() string {
 	return "?" + q.Encode()
 }
 
-// FilterOf reads which tickets a page of the queue lists; get returns a parameter by its name.
-func (g *Web) FilterOf(operator bool, get func(string) (string, error)) (f QueueFilter, t ticketing.TicketFilter, err error) {
+// FilterOf reads which tickets a page of the queue lists, but for the spaces that the caller may see.
+func (g *Web) FilterOf(c *edge.Call) (f QueueFilter, t ticketing.TicketFilter, err error) {
+	operator := c.Who != nil && c.Self().Roles.Has(ticketing.RoleOperator)
+	if f.Space, err = c.Query("space"); err != nil {
+		return f, t, err
+	}
 	for _, k := range ticketing.TicketKinds {
 		if k == ticketing.TicketRule && !operator {
 			continue
@@ -42,13 +50,13 @@ func (g *Web) FilterOf(operator bool, get func(string) (string, error)) (f Queue
 		f.Kinds = append(f.Kinds, k.String())
 	}
 	var mine, escalated string
-	if f.Kind, err = get("kind"); err != nil {
+	if f.Kind, err = c.Query("kind"); err != nil {
 		return f, t, err
 	}
-	if mine, err = get("mine"); err != nil {
+	if mine, err = c.Query("mine"); err != nil {
 		return f, t, err
 	}
-	if escalated, err = get("escalated"); err != nil {
+	if escalated, err = c.Query("escalated"); err != nil {
 		return f, t, err
 	}
 	f.Mine, f.Escalated = mine != "", escalated != ""

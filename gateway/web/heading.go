@@ -3,6 +3,8 @@ package web
 import (
 	"strings"
 
+	"ticketing/gateway/edge"
+
 	"ticketing"
 )
 
@@ -13,14 +15,14 @@ type OwnTicket struct {
 }
 
 // OwnTickets names each ticket of a page by the first words of its item, as far as the viewer may read them, or of the question.
-func OwnTickets(found *ticketing.TicketPage, v ticketing.Viewer) []OwnTicket {
+func OwnTickets(c *edge.Call, found *ticketing.TicketPage) []OwnTicket {
 	out := make([]OwnTicket, len(found.Tickets))
 	for i, t := range found.Tickets {
 		out[i].Ticket = t
 		if t.Kind == ticketing.TicketSupport {
 			out[i].Heading = t.Text
-		} else if i < len(found.Items) {
-			out[i].Heading = heading(found.Items[i], v)
+		} else if who, err := c.In(t.Space); err == nil && i < len(found.Items) {
+			out[i].Heading = heading(found.Items[i], who.Viewer())
 		}
 		if out[i].Heading = strings.TrimSpace(out[i].Heading); out[i].Heading == "" {
 			out[i].Heading = TicketTitle(&t)

@@ -67,7 +67,7 @@ var onlyEnglish = map[string]bool{
 	"plugin.html": true, "plugin_agreement.html": true, "plugin_change.html": true, "plugin_cost.html": true,
 	"plugin_history.html": true, "plugin_lists.html": true, "plugin_logs.html": true, "plugin_resume.html": true,
 	"plugin_try.html": true, "plugins.html": true, "programs.html": true, "replay.html": true, "webhook.html": true,
-	"webhooks.html": true,
+	"webhooks.html": true, "space_rules.html": true, "space_settings.html": true,
 }
 
 // tagged returns the edition of a language, nil if there is none.

@@ -5,6 +5,7 @@ import (
 	"crypto/sha256"
 	"errors"
 	"slices"
+	"strings"
 	"sync"
 
 	"github.com/go-json-experiment/json"
@@ -42,28 +43,50 @@ const mostReady = 250_000
 func NewMarks(l longLists) *Marks { return &Marks{lists: l} }
 
 // Looked returns what the configs of rules look for, as far as those rules had something to say.
-func (m *Marks) Looked(ctx context.Context, set *ticketing.RuleSet, outcomes []ticketing.RuleOutcome) (
-	all []*words.Marker) {
-	for _, o := range outcomes {
+func (g *Web) Looked(ctx context.Context, outcomes []ticketing.RuleOutcome) (all []*words.Marker, err error) {
+	for i := range outcomes {
+		o := &outcomes[i]
 		if o.Action < ticketing.ActionFlag {
 			continue
 		}
-		if r := FindRule(set, o.Rule); r != nil {
-			if one := m.Named(ctx, r.Config); !slices.Contains(all, one) {
-				all = append(all, one)
+		one := g.Marks.known(o.Config)
+		if one == nil {
+			if one, err = g.markerOf(ctx, o.Rule); err != nil {
+				return nil, ticketing.Wrap("gateway.Looked", err)
 			}
 		}
+		if one != nil && !slices.Contains(all, one) {
+			all = append(all, one)
+		}
 	}
-	return all
+	return all, nil
+}
+
+// markerOf returns what a rule of the server or of a space looks for today, nil if there is none of the name.
+func (g *Web) markerOf(ctx context.Context, rule string) (*words.Marker, error) {
+	rules := g.Services.Plugins
+	if space, name, ok := strings.Cut(rule, "/"); ok {
+		rules, rule = g.Services.Spaces.Rules(space), name
+	}
+	set, err := rules.RuleSet(ctx)
+	if r := FindRule(&set, rule); r != nil {
+		return g.Marks.Named(ctx, r.Config), nil
+	}
+	return nil, err
+}
+
+// known returns what the config of a digest names, nil if that is not ready.
+func (m *Marks) known(config ticketing.Digest) *words.Marker {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	return m.ready[config]
 }
 
 // Named returns what a config names; nothing if it has another shape. A long list that cannot be read at the moment is
 // left out: marks help, no more.
 func (m *Marks) Named(ctx context.Context, config []byte) *words.Marker {
 	key := sha256.Sum256(config)
-	m.mu.Lock()
-	ready := m.ready[key]
-	m.mu.Unlock()
+	ready := m.known(key)
 	if ready != nil {
 		return ready
 	}

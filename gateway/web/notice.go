@@ -65,7 +65,9 @@ var notices = map[string]string{
 	"renamed":         "Their name was changed.",
 	"roles":           "The roles were changed.",
 	"app-ended":       "The app signs in nobody any more.",
-	"space-made":      "The space is there. Its programs can have texts judged now.",
+	"space-made":      "The space was created.",
+	"space-left":      "You have left the space.",
+	"member-removed":  "They are no longer a member.",
 	"key-ended":       "The key no longer works.",
 	"signed-out-all":  "They are signed out everywhere.",
 	"disabled":        "The account is disabled: nobody can sign in to it.",
@@ -106,7 +108,7 @@ func (g *Web) takeNotice(c *edge.Call, v *View) {
 			v.Undone = append(v.Undone, id)
 		}
 	}
-	f, _, err := g.FilterOf(c.Operates(), c.Query)
+	f, _, err := g.FilterOf(c)
 	n := len(v.Undone)
 	if v.Notice == "" {
 		v.Notice = decidedNotice(parts[0], n)

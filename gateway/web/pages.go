@@ -72,6 +72,7 @@ type View struct {
 	Sent   string // key of the form that led here
 	Tally  Tally
 	Site   siteView
+	Space  spaceView
 	Others []*edition // the languages to choose from
 	Data   any
 }
@@ -147,7 +148,9 @@ func nextKey(c *edge.Call, status int) string {
 // Render answers with a page.
 func (g *Web) Render(c *edge.Call, status int, name string, v View) error {
 	if c.Who != nil {
-		v.Who = &visitor{ID: c.Who.User, Name: c.Who.Name, Moderates: c.Who.Roles.Moderates(), Operates: c.Operates()}
+		roles := c.Self().Roles
+		v.Who = &visitor{ID: c.Who.User, Name: c.Who.Name, Moderates: roles.Moderates(),
+			Operates: roles.Has(ticketing.RoleOperator)}
 		if c.Suspended() {
 			v.Who.Suspended = c.Who.Suspended
 		}
@@ -169,6 +172,7 @@ func (g *Web) Render(c *edge.Call, status int, name string, v View) error {
 	}
 	in := g.speak(c, name, &v)
 	v.Site = g.siteOf(c)
+	g.place(c, &v)
 	v.Action, v.Sent = string(c.RequestURI()), g.TakeSent(c, status)
 	if c.Who != nil {
 		v.Tally = g.tallyOf(c)

@@ -10,8 +10,9 @@ import (
 
 // Tally is what waits for whoever looks at a page. Its navigation shows it.
 type Tally struct {
-	Unread  int // notices
-	Waiting int // open tickets, for moderators
+	Unread  int  // notices
+	Waiting int  // open tickets, for moderators
+	Queue   bool // they moderate somewhere
 }
 
 // tallyOf counts what waits for the caller, from this node's memory and the keys of the notices that they have not read. What cannot be counted
@@ -20,11 +21,12 @@ func (g *Web) tallyOf(c *edge.Call) (t Tally) {
 	if n, err := g.Services.Query.Unread(c.Context(), c.Who.User, c.At.Add(-ticketing.NoticeAge)); err == nil {
 		t.Unread = n
 	}
-	if !c.Who.Roles.Moderates() {
+	moderated, _ := c.Reach(edge.Moderator)
+	if t.Queue = moderated.Any(); !t.Queue {
 		return t
 	}
-	if totals, err := g.Services.Query.Totals(c.Context()); err == nil {
-		t.Waiting = Waiting(totals, c.Operates())
+	if totals, err := c.TotalsIn(moderated); err == nil {
+		t.Waiting = Waiting(totals, c.Self().Roles.Has(ticketing.RoleOperator))
 	}
 	return t
 }

@@ -45,6 +45,11 @@ func formOf(url string, events []string) form {
 	return f
 }
 
+// ofSpace leaves the events that a webhook of a space can have: those about its texts.
+func (f *form) ofSpace() {
+	f.Events = slices.DeleteFunc(f.Events, func(e choice) bool { return !strings.HasPrefix(e.Type, "item.") })
+}
+
 // listView is the page with all webhooks.
 type listView struct {
 	Webhooks []api.Webhook
@@ -64,8 +69,10 @@ func (g *Handlers) showAll(c *edge.Call, status int, f form, faults *web.Faults)
 	if err != nil {
 		return err
 	}
-	out := listView{Form: f, Proven: c.Proven(), Here: "/webhooks"}
-	if out.Spaces, err = g.Services.Spaces.Spaces(c.Context()); err != nil {
+	out := listView{Form: f, Proven: c.Proven(), Here: "/webhooks" + web.InSpace(c.Slug())}
+	if c.Space != nil {
+		out.Form.ofSpace()
+	} else if out.Spaces, err = c.Spaces(); err != nil {
 		return ticketing.Wrap("gateway.webhooks", err)
 	}
 	for i := range all {
@@ -134,9 +141,8 @@ func (g *Handlers) show(c *edge.Call, status int, secret string, f *form, faults
 	if f != nil {
 		out.Form = *f
 	}
-	if w.Space != "" { // its texts are all that it hears of
-		about := func(e choice) bool { return !strings.HasPrefix(e.Type, "item.") }
-		out.Form.Events = slices.DeleteFunc(out.Form.Events, about)
+	if w.Space != "" {
+		out.Form.ofSpace()
 	}
 	next := ""
 	for i := range entries {
@@ -194,7 +200,7 @@ func (g *Handlers) act(
 		return g.ShowAgain(c, err, func(status int, fs *web.Faults) error { return g.show(c, status, "", nil, fs) })
 	}
 	if done == "hook-deleted" {
-		return web.SeeNotice(c, "/webhooks", done)
+		return web.SeeNotice(c, "/webhooks"+web.InSpace(c.Slug()), done)
 	}
 	return web.SeeNotice(c, "/webhooks/"+id.String(), done)
 }

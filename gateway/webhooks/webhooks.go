@@ -2,7 +2,6 @@
 package webhooks
 
 import (
-	"cmp"
 	"encoding/base64"
 	"log/slog"
 	"slices"
@@ -59,17 +58,11 @@ func (g *Handlers) create(c *edge.Call, in *api.NewWebhook, m ticketing.Meta) (t
 	if err := c.Needs(ticketing.WebhookFormat); err != nil {
 		return ticketing.Webhook{}, err
 	}
-	space := cmp.Or(in.Space, c.Who.Space)
-	if space != "" {
-		if _, err := g.Services.Spaces.Space(c.Context(), space); ticketing.KindOf(err) == ticketing.NotFound {
-			return ticketing.Webhook{}, ticketing.InvalidField("space",
-				"There is no space %q. Leave it out for the events of the whole server.", space)
-		} else if err != nil {
-			return ticketing.Webhook{}, ticketing.Wrap("gateway.createWebhook", err)
-		}
+	if err := c.Choose(in.Space); err != nil {
+		return ticketing.Webhook{}, err
 	}
 	w, err := g.Services.Webhooks.SetWebhook(c.Context(), ticketing.SetWebhook{Meta: m, By: c.Who.Principal(),
-		ID: c.NewID(0, m), New: true, URL: in.URL, Events: in.Events, On: in.Enabled, Space: space})
+		ID: c.NewID(0, m), New: true, URL: in.URL, Events: in.Events, On: in.Enabled, Space: c.Slug()})
 	if err == nil {
 		g.audit(c, "webhook made", &w)
 	}
@@ -97,10 +90,12 @@ func (g *Handlers) all(c *edge.Call) ([]ticketing.Webhook, error) {
 	if err := c.Needs(ticketing.WebhookFormat); err != nil {
 		return nil, err
 	}
-	all, err := g.Services.Webhooks.Webhooks(c.Context())
-	if near := c.Who.Space; near != "" {
-		all = slices.DeleteFunc(all, func(w ticketing.Webhook) bool { return w.Space != near })
+	operated, err := c.Narrowed(edge.Operator)
+	if err != nil {
+		return nil, err
 	}
+	all, err := g.Services.Webhooks.Webhooks(c.Context())
+	all = slices.DeleteFunc(all, func(w ticketing.Webhook) bool { return !operated.Has(w.Space) })
 	return all, ticketing.Wrap("gateway.webhooks", err)
 }
 

@@ -46,6 +46,8 @@ func tour(w *world) []visitor {
 			{"promote", "/plugins/spam/change/promote"}, {"retire", "/plugins/spam/change/retire"},
 			{"backtest", "/plugins/backtests/" + w.backtest}, {"decisions", "/decisions"},
 			{"replay", "/decisions/" + w.decision + "/replay"},
+			{"spaces", "/spaces"}, {"space", "/spaces/my-game"}, {"space-members", "/spaces/my-game/members"},
+			{"space-rules", "/spaces/my-game/rules?text=gold"}, {"space-settings", "/spaces/my-game/settings"},
 			{"programs", "/programs"}, {"cluster", "/cluster"}, {"drain", "/cluster/n1/drain"},
 			{"webhooks", "/webhooks"}, {"webhook", "/webhooks/" + w.hook}}},
 	}
@@ -172,6 +174,10 @@ func furnish(t *testing.T, s *server) world {
 	w.hook = op.must(t, 201, "POST", "/api/webhooks", // off, so that nobody is called
 		map[string]any{"url": "https://example.org/hooks", "enabled": false}).str("id")
 	op.must(t, 201, "POST", "/api/spaces", map[string]string{"slug": "my-game", "name": "My game"})
+	op.must(t, 200, "POST", "/api/spaces/my-game/members", map[string]string{"email": "mira@example.org"})
+	op.must(t, 201, "PUT", "/api/rules/blocklist?space=my-game", map[string]any{
+		"active": op.must(t, 200, "GET", "/api/rules/blocklist", nil).str("active"),
+		"config": map[string]any{"match": [][]string{{"gold"}}}})
 	rejected := op.must(t, 200, "POST", "/api/spaces/my-game/judge", map[string]any{"id": "1", "keep": true,
 		"author": map[string]string{"id": "kim"}, "text": "Subscribe to my channel at http://videos.example now!"})
 	w.appeal = strings.TrimPrefix(rejected.str("appeal"), s.url)

@@ -119,6 +119,7 @@ type Node struct {
 	certificate certificate.Source // nil with Dev
 	keys        *keys
 	programs    *programs
+	spaces      spaces
 	mail        gateway.Mailer // nil: there is no mail system
 	setup       *setup
 	backups     *backups
@@ -424,7 +425,7 @@ func (n *Node) Services() gateway.Services {
 		Users: n.users, Posts: posts.NewClient(n.sys), Comments: comments.NewClient(n.sys), Moderation: n.rules.moderation,
 		Tickets: tickets.NewClient(n.sys), Plugins: n.rules, Query: n.lists,
 		Mail: n.mail, Setup: n.setup, Cluster: n, Backups: n.backups, Backtests: n.backtests, Scorer: n.scorer,
-		Suggestions: n.control, Spaces: n.control, Programs: n.programs, Apps: n.control,
+		Suggestions: n.control, Spaces: n.spaces, Programs: n.programs, Apps: n.control,
 		Site: n.site, Webhooks: hooks.NewClient(n.sys),
 	}
 }

@@ -65,18 +65,8 @@ func (m *ruleManager) trySet(ctx context.Context, c ticketing.SetRule) (next tic
 	if err != nil {
 		return set, false, err
 	}
-	versions, err := m.control.Versions(ctx)
-	if err != nil {
-		return set, false, err
-	}
-	presetLimits(&set, &c)
-	next, err = m.policy.Change(set, &c, m.now(), func(name string, d ticketing.Digest) (ticketing.PluginVersion, bool) {
-		i := slices.IndexFunc(versions, func(v ticketing.PluginVersion) bool { return v.Name == name && v.Digest == d })
-		if i < 0 {
-			return ticketing.PluginVersion{}, false
-		}
-		return versions[i], true
-	})
+presetLimits(&set, &c)
+next, err = m.changed(ctx, set, &c)
 	if err != nil {
 		return set, false, err
 	}
@@ -89,6 +79,22 @@ func (m *ruleManager) trySet(ctx context.Context, c ticketing.SetRule) (next tic
 	c.Prepared = set.Generation
 	next, err = m.control.SetRule(ctx, c)
 	return next, ticketing.KindOf(err) == ticketing.Conflict, err // what else is Conflict was found above
+}
+
+// changed returns what control would make of a rule set by a change.
+func (m *ruleManager) changed(ctx context.Context, set ticketing.RuleSet, c *ticketing.SetRule) (ticketing.RuleSet,
+	error) {
+	versions, err := m.control.Versions(ctx)
+	if err != nil {
+		return set, err
+	}
+	return m.policy.Change(set, c, m.now(), func(name string, d ticketing.Digest) (ticketing.PluginVersion, bool) {
+		i := slices.IndexFunc(versions, func(v ticketing.PluginVersion) bool { return v.Name == name && v.Digest == d })
+		if i < 0 {
+			return ticketing.PluginVersion{}, false
+		}
+		return versions[i], true
+	})
 }
 
 // checkLimits refuses limits that the engine would cut. Those that a rule has from before stay with it.

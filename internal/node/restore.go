@@ -257,7 +257,9 @@ func (t *restore) deliver(ctx context.Context, dir string) error {
 	if err != nil {
 		return fmt.Errorf("delivering what was under way: %w", err)
 	}
-	err = n.deliverAll(ctx, func(p backup.Progress) { t.Progress("delivering", p) })
+	if err = n.spaces.spread(ctx); err == nil { // the old shards have to agree about them
+		err = n.deliverAll(ctx, func(p backup.Progress) { t.Progress("delivering", p) })
+	}
 	return errors.Join(err, n.Close(ctx))
 }
 

@@ -129,6 +129,7 @@ func (n *Node) startServices(ctx, running context.Context) error {
 	}
 	n.running.Go(func() { n.keys.follow(running) })
 	n.programs = newPrograms(n)
+	n.spaces = spaces{control.NewDirectory(n.control), n.rules}
 	n.users = users.NewClient(n.sys, secrets.Slot, n.opts.Now)
 	// The rules are in place before the first item can arrive: a set without rules holds everything. In a cluster they are already.
 	if err := n.whenAlone(ctx, running, "the built-in rules", n.rules.establish); err != nil {
@@ -139,6 +140,7 @@ func (n *Node) startServices(ctx, running context.Context) error {
 	n.rules.prepareKnown(ctx)
 	n.running.Go(func() { n.rules.run(running) })
 	n.running.Go(func() { n.rules.runTrips(running) })
+	n.running.Go(func() { n.spaces.run(running) })
 	n.running.Go(func() { n.backtests.run(running) })
 	if err := <-copied; err != nil {
 		return err

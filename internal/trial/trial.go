@@ -21,14 +21,18 @@ const (
 type Site struct {
 	URL      string
 	Operator *client.Client
+	Node     *node.Node
 }
 
 // Start starts a server that ends with the test.
-func Start(tb testing.TB) *Site {
+func Start(tb testing.TB, changes ...func(*config.Config)) *Site {
 	tb.Helper()
 	cfg := config.Default()
 	cfg.Dev, cfg.Data, cfg.Shards, cfg.Cache, cfg.MemTable = true, tb.TempDir(), 1, 4, 1
 	cfg.OperatorEmail, cfg.OperatorPassword = email, password
+	for _, change := range changes {
+		change(&cfg)
+	}
 	n, err := node.Open(tb.Context(), cfg, node.Options{Log: slog.New(slog.DiscardHandler),
 		Fatal: func(err error) { tb.Error(err) }})
 	if err != nil {
@@ -48,7 +52,7 @@ func Start(tb testing.TB) *Site {
 			tb.Error(err)
 		}
 	})
-	s := &Site{URL: "http://" + ln.Addr().String()}
+	s := &Site{URL: "http://" + ln.Addr().String(), Node: n}
 	s.Operator = s.client(tb, "")
 	if err := s.Operator.SignIn(tb.Context(), email, password); err != nil {
 		tb.Fatal(err)

@@ -96,7 +96,7 @@ func (c *contender) judge(j *judge, state ticketing.RuleState, o *ticketing.Rule
 	o.Fuel = min(c.call.used(), c.call.limits.Fuel)
 	if failure != "" {
 		c.close()
-		o.Failure, o.Action = failure, onFailure(c.policy)
+		o.Failure, o.Action = failure, c.policy.Action()
 		c.host.opts.Log.Debug("rule failed", "rule", o.Rule, "version", o.Version, "item", j.view.item.ID, "failure", failure)
 	} else {
 		o.Abstain, o.Action, o.Score = verdict.Status == abi.StatusAbstain, verdict.Action, verdict.Score
@@ -116,17 +116,6 @@ func (c *contender) judge(j *judge, state ticketing.RuleState, o *ticketing.Rule
 }
 
 func micros(ns int64) uint32 { return uint32(min(max(ns+500, 0)/1_000, 1<<32-1)) }
-
-func onFailure(p ticketing.FailurePolicy) ticketing.Action {
-	switch p {
-	case ticketing.FailAllow:
-		return ticketing.ActionNone
-	case ticketing.FailReject:
-		return ticketing.ActionReject
-	default:
-		return ticketing.ActionHold
-	}
-}
 
 // ask runs the rule on an item. failure says in a few words what went wrong. The time of a call is that of the clock,
 // of which a busy machine may take most: a version that ends within its fuel on a second try, with as much time as any

@@ -91,8 +91,10 @@ func (j *judge) Judge(item *ticketing.Item, state ticketing.RuleState) ticketing
 func (j *judge) judge(item *ticketing.Item, state ticketing.RuleState, out *ticketing.Judgement) {
 	j.view.show(item)
 	j.now = j.host.clock()
+	scope, _ := state.(ticketing.RuleScope)
 	for i := range j.rules {
 		switch r := &j.rules[i]; {
+		case scope != nil && !scope.Asks(r.rule.Name):
 		case item.Kind < kinds && r.kinds[item.Kind]:
 			j.apply(r, state, out)
 		case r.rule.Watches(item.Kind):
@@ -161,7 +163,7 @@ func (r *judgeRule) judge(j *judge, state ticketing.RuleState, o *ticketing.Rule
 	if first == nil {
 		*o = ticketing.RuleOutcome{
 			Rule: r.rule.Name, Version: r.rule.Version, Digest: r.rule.Active, Config: ticketing.DigestOf(r.rule.Config),
-			Failure: ticketing.FailedQuarantined, Action: onFailure(r.rule.OnFailure), Limits: set(r.rule.Limits),
+			Failure: ticketing.FailedQuarantined, Action: r.rule.OnFailure.Action(), Limits: set(r.rule.Limits),
 		}
 		return nil
 	}

@@ -89,6 +89,8 @@ var outside = map[string]string{
 	failedLate: "It took too long then, which depends on the machine and what else it did. This is " +
 		"what it says when it has time.",
 	ticketing.FailedQuarantined: "The version was in quarantine then and not asked. This is what it would have said.",
+	ticketing.FailedShare:       "Its space had used up its share of fuel then. This is what it would have said.",
+	ticketing.FailedLoading:     "It could not be loaded then. This is what it would have said.",
 	failedHost:                  "The server failed then, and not the rule. This is what it says.",
 	failedStart:                 "It did not start then, which depends on the machine as well. This is what it says.",
 }

@@ -1,0 +1,145 @@
+package control
+
+import (
+	"context"
+	"sync"
+	"time"
+
+	"ticketing"
+	"ticketing/runtime/system"
+)
+
+// directoryAge is how old a node's knowledge of spaces may be: who was taken out of one gets in no longer than that.
+const directoryAge = 4 * time.Second
+
+// Directory answers what requests need to know of spaces and their members. It reads this node's replica, as long as
+// that is as far as the leader lately was, and asks the leader otherwise. It is safe for concurrent use.
+type Directory struct {
+	sys *system.System
+
+	mu    sync.Mutex
+	mark  uint64    // held: mu; how far the leader was,
+	asked time.Time // held: mu; at this time or later
+	wrote time.Time // held: mu; when this node last changed something
+}
+
+// NewDirectory makes the directory of a node.
+func NewDirectory(c Client) *Directory { return &Directory{sys: c.sys} }
+
+// needed returns how far this node's replica has to be.
+func (d *Directory) needed(ctx context.Context) (uint64, error) {
+	now := time.Now()
+	d.mu.Lock()
+	mark, good := d.mark, d.asked.After(d.wrote) && now.Sub(d.asked) < directoryAge
+	d.mu.Unlock()
+	if good {
+		return mark, nil
+	}
+	old := func() bool { return false }
+	tell := ticketing.StaleAllowed(ctx)
+	if tell != nil {
+		ctx, old = ticketing.AllowStale(ctx)
+	}
+	marks, err := system.Query[spaceMarks](ctx, d.sys, Name, 0, opSpaceMarks, &nothing{})
+	if err != nil {
+		return 0, err
+	}
+	if old() { // good for this request alone
+		tell()
+		return 0, nil
+	}
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	if now.After(d.asked) {
+		d.mark, d.asked = marks.Any, now
+	}
+	return marks.Any, nil
+}
+
+// nearby asks this node's replica; ok is false if that has no answer.
+func nearby[R any](d *Directory, op uint16, q any) (r R, ok bool) {
+	if a := d.sys.Shard(Name, 0).Local(); a != nil {
+		if v, err := a.Stale(op, q); err == nil {
+			return v.(R), true
+		}
+	}
+	return r, false
+}
+
+// lookUp asks this node's replica if that is far enough. What it does not find may be new: then the leader is asked.
+func lookUp[R any](ctx context.Context, d *Directory, op uint16, q any) (r R, err error) {
+	mark, err := d.needed(ctx)
+	if err != nil {
+		return r, err
+	}
+	if have, ok := nearby[spaceMarks](d, opSpaceMarks, &nothing{}); ok && have.Any >= mark {
+		if r, ok := nearby[R](d, op, q); ok {
+			return r, nil
+		}
+	}
+	return system.Query[R](ctx, d.sys, Name, 0, op, q)
+}
+
+// changed makes the next request see what this node has changed, or may have.
+func (d *Directory) changed() {
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	d.wrote = time.Now()
+}
+
+// Space implements ticketing.SpaceService.
+func (d *Directory) Space(ctx context.Context, slug string) (ticketing.Space, error) {
+	return lookUp[ticketing.Space](ctx, d, opSpace, &bySlug{slug})
+}
+
+// Spaces implements ticketing.SpaceService.
+func (d *Directory) Spaces(ctx context.Context) ([]ticketing.Space, error) {
+	return lookUp[[]ticketing.Space](ctx, d, opSpaces, &nothing{})
+}
+
+// Any reports whether this node knows of a space beside the first.
+func (d *Directory) Any() bool {
+	marks, _ := nearby[spaceMarks](d, opSpaceMarks, &nothing{})
+	return marks.Any != 0
+}
+
+// RolesOf implements ticketing.SpaceService. That somebody is in no space opens nothing, and needs no leader's word: so
+// the first space does not depend on control.
+func (d *Directory) RolesOf(ctx context.Context, user ticketing.ID) (map[string]ticketing.Roles, error) {
+	d.mu.Lock()
+	mark, quiet := d.mark, time.Since(d.wrote) > directoryAge
+	d.mu.Unlock()
+	have, _ := nearby[spaceMarks](d, opSpaceMarks, &nothing{})
+	roles, _ := nearby[map[string]ticketing.Roles](d, opRolesOf, &byUser{user})
+	if len(roles) == 0 && quiet && have.Any >= mark {
+		return nil, nil
+	}
+	return lookUp[map[string]ticketing.Roles](ctx, d, opRolesOf, &byUser{user})
+}
+
+// Members implements ticketing.SpaceService.
+func (d *Directory) Members(ctx context.Context, slug string, after ticketing.ID, limit int) ([]ticketing.Membership,
+	error) {
+	return system.Query[[]ticketing.Membership](ctx, d.sys, Name, 0, opMembers, &whichMembers{slug, after, limit})
+}
+
+// CreateSpace implements ticketing.SpaceService.
+func (d *Directory) CreateSpace(ctx context.Context, c ticketing.CreateSpace) (ticketing.Space, error) {
+	defer d.changed()
+	s, _, err := system.Command[ticketing.Space](ctx, d.sys, Name, 0, opCreateSpace, &c)
+	return s, err
+}
+
+// ChangeSpace implements ticketing.SpaceService.
+func (d *Directory) ChangeSpace(ctx context.Context, c ticketing.ChangeSpace) (ticketing.Space, error) {
+	defer d.changed()
+	s, _, err := system.Command[ticketing.Space](ctx, d.sys, Name, 0, opChangeSpace, &c)
+	return s, err
+}
+
+// SetMembership implements ticketing.SpaceService.
+func (d *Directory) SetMembership(ctx context.Context, c ticketing.SetMembership) (ticketing.Membership, error) {
+	defer d.changed()
+	m, _, err := system.Command[ticketing.Membership](ctx, d.sys, Name, 0, opSetMembership, &c)
+	return m, err
+}

@@ -1,0 +1,151 @@
+package moderation
+
+import (
+	"context"
+	"maps"
+	"slices"
+	"time"
+
+	"ticketing"
+	"ticketing/runtime/shard"
+	"ticketing/runtime/system"
+)
+
+const (
+	// maxPanels bounds of how many spaces one shard has instances at a time.
+	maxPanels = 256
+	// fuelBurst is how much of its share a space can save up.
+	fuelBurst = 10 * time.Second
+	// failureFuel is what a failed call costs at least: its instance is lost, and starting another is work, too.
+	failureFuel = 5_000_000
+	// reopenAfter is for how long rules that could not be loaded are not tried again.
+	reopenAfter = 15 * time.Second
+)
+
+// A panel is the rules that a space has of its own, on one shard. It is made for the first text, and goes when none has
+// come for a while. Nothing that it does counts against a version: a space cannot put a rule into quarantine for others.
+type panel struct {
+	changed uint64 // of the space, when its rules were read
+	rules   []ticketing.Rule
+	judge   ticketing.Judge // nil: they could not be loaded
+	opened  time.Time
+	used    time.Time
+	busy    bool    // it has judged since the last rest
+	spent   float64 // fuel that the space's share has not made up for yet
+}
+
+// hearPanel asks a space's own rules, while its share of fuel lasts. Each shard has an equal part of that.
+func (s *service) hearPanel(v *shard.View, space *storedSpace, item *ticketing.Item,
+	state ticketing.RuleState) ticketing.Judgement {
+	p, share := s.panelOf(v, item.Space, space.Changed), float64(space.Fuel)/float64(s.shards)
+	p.spent = max(p.spent-share*v.Now().Sub(p.used).Seconds(), 0)
+	p.used, p.busy = v.Now(), true
+	switch {
+	case p.judge == nil:
+		return p.unheard(item, ticketing.FailedLoading)
+	case p.spent >= share*fuelBurst.Seconds():
+		return p.unheard(item, ticketing.FailedShare)
+	}
+	judged := p.judge.Judge(item, state)
+	for i := range judged.Outcomes {
+		o := &judged.Outcomes[i]
+		if o.Failure == "" || o.Failure == ticketing.FailedQuarantined {
+			p.spent += float64(o.Fuel)
+		} else {
+			p.spent += float64(max(o.Fuel, failureFuel))
+		}
+	}
+	return judged
+}
+
+// unheard is what comes of rules that are not asked: their failure policies.
+func (p *panel) unheard(item *ticketing.Item, why string) (j ticketing.Judgement) {
+	for i := range p.rules {
+		if r := &p.rules[i]; r.Applies(item.Kind) {
+			j.Outcomes = append(j.Outcomes, ticketing.RuleOutcome{Rule: r.Name, Version: r.Version, Digest: r.Active,
+				Config: ticketing.DigestOf(r.Config), Failure: why, Action: r.OnFailure.Action()})
+		}
+	}
+	return j
+}
+
+// panelOf returns the panel of a space, with the rules that the state has.
+func (s *service) panelOf(v *shard.View, slug string, changed uint64) *panel {
+	p := s.panels[slug]
+	if p == nil {
+		if len(s.panels) >= maxPanels {
+			oldest := slices.MinFunc(slices.Collect(maps.Values(s.panels)),
+				func(a, b *panel) int { return a.used.Compare(b.used) })
+			s.dismiss(func(p *panel) bool { return p == oldest })
+		}
+		p = &panel{}
+		s.panels[slug] = p
+	}
+	if p.changed != changed || p.judge == nil && v.Now().Sub(p.opened) >= reopenAfter {
+		if p.judge != nil {
+			defer p.judge.Close() // after the next one has taken hold of what they share
+		}
+		p.changed, p.opened, p.rules = changed, v.Now(), rulesOf(v, slug)
+		p.judge = s.convene(slug, ticketing.RuleSet{Rules: p.rules})
+	}
+	return p
+}
+
+// rulesOf reads the rules of a space. Those whose version may not judge are suspended.
+func rulesOf(v *shard.View, slug string) (rules []ticketing.Rule) {
+	var mark SpacesMark
+	v.Get(spacesMarkKey(), &mark)
+	v.Get(spaceRulesKey(slug), &rules)
+	for i := range rules {
+		if slices.Contains(mark.Barred, rules[i].Active) {
+			rules[i].SuspendedUntil = v.Now()
+		}
+	}
+	return rules
+}
+
+// convene starts the rules of a space; nil if they cannot be. The shard goes on for the others.
+func (s *service) convene(slug string, set ticketing.RuleSet) (j ticketing.Judge) {
+	ctx, cancel := context.WithTimeout(context.Background(), openTimeout)
+	defer cancel()
+	err := s.engine.Prove(ctx, set)
+	if err == nil {
+		j, err = s.engine.Open(ctx, set)
+	}
+	if err != nil {
+		s.log.Warn("the rules of a space cannot be loaded; their failure policies decide", "space", slug, "error", err)
+		return nil
+	}
+	return j
+}
+
+// dismiss frees some panels.
+func (s *service) dismiss(which func(*panel) bool) {
+	for slug, p := range s.panels {
+		if !which(p) {
+			continue
+		}
+		if p.judge != nil {
+			p.judge.Close()
+		}
+		delete(s.panels, slug)
+	}
+}
+
+type rest struct {
+	ticketing.Meta `cbor:"1,keyasint"`
+}
+
+func (s *service) rest(*shard.Tx, *rest) (struct{}, error) {
+	s.dismiss(func(p *panel) bool { return !p.busy })
+	for _, p := range s.panels {
+		p.busy = false
+	}
+	return struct{}{}, nil
+}
+
+// Rest has a shard free the instances of those spaces' rules that have judged nothing since it was last told so.
+func (c Client) Rest(ctx context.Context, index int) error {
+	_, _, err := system.Command[struct{}](ctx, c.sys, Name, c.first(index), opRest, &rest{})
+	return ticketing.Wrap("moderation.Rest", err)
+}

@@ -1,0 +1,84 @@
+package moderation
+
+import (
+	"context"
+	"slices"
+	"time"
+
+	"ticketing"
+	"ticketing/runtime/shard"
+	"ticketing/runtime/system"
+)
+
+// expireMost is how many texts one command takes away.
+const expireMost = 256
+
+// keptKey sorts the kept texts of a slot by space, and then by time.
+func keptKey(space string, decision ticketing.ID) shard.Key {
+	return shard.KeyAt(tableKept, decision.Slot(), []byte(space), []byte{0}, decision[:])
+}
+
+func readKeptKey(k shard.Key) (space string, decision ticketing.ID) {
+	id := len(k) - len(decision)
+	return string(k[3 : id-1]), ticketing.ID(k[id:])
+}
+
+type whichExpired struct {
+	Slot ticketing.Slot `cbor:"1,keyasint"`
+	At   time.Time      `cbor:"2,keyasint"`
+}
+
+// expired finds texts in a slot that are older than their space keeps them. Of each space it looks at one more.
+func (s *service) expired(v *shard.View, q *whichExpired) (keys []shard.Key, err error) {
+	all := shard.KeyAt(tableKept, q.Slot)
+	for next := all; next != nil; {
+		from := next
+		next = nil
+		v.ScanFrom(all, from, func(k shard.Key, _ func(any)) bool {
+			slug, decision := readKeptKey(k)
+			var space storedSpace
+			v.Get(spaceKey(slug), &space)
+			if space.RetentionDays == 0 || q.At.Before(decision.Time().AddDate(0, 0, space.RetentionDays)) {
+				next = shard.KeyAt(tableKept, q.Slot, []byte(slug), []byte{1})
+				return false
+			}
+			keys = append(keys, slices.Clone(k))
+			return len(keys) < expireMost
+		})
+	}
+	return keys, nil
+}
+
+type expire struct {
+	ticketing.Meta `cbor:"1,keyasint"`
+	Keys           []shard.Key `cbor:"2,keyasint"`
+}
+
+// expire takes texts away. Their decisions stay, so that they are not judged again.
+func (s *service) expire(tx *shard.Tx, c *expire) (struct{}, error) {
+	for _, k := range c.Keys {
+		tx.Delete(k)
+		_, decision := readKeptKey(k)
+		if it := forget(tx, decision); it != nil {
+			tx.Emit(&ticketing.Withdrawn{Kind: ticketing.KindText, Subject: it.ID, Author: it.Author.ID, Rev: it.Rev})
+		}
+	}
+	return struct{}{}, nil
+}
+
+// Expire takes away the texts of other systems that are older at a time than their spaces keep them.
+func (c Client) Expire(ctx context.Context, at time.Time) error {
+	for slot := ticketing.Slot(0); slot < ticketing.Slots; {
+		keys, err := aside[[]shard.Key](ctx, c, slot, opExpired, &whichExpired{slot, at})
+		if err == nil && len(keys) > 0 {
+			_, _, err = system.Command[struct{}](ctx, c.sys, Name, slot, opExpire, &expire{Keys: keys})
+		}
+		if err != nil {
+			return ticketing.Wrap("moderation.Expire", err)
+		}
+		if len(keys) < expireMost {
+			slot++
+		}
+	}
+	return nil
+}

@@ -1,0 +1,110 @@
+package moderation
+
+import (
+	"cmp"
+	"context"
+	"slices"
+
+	"ticketing"
+	"ticketing/runtime/shard"
+	"ticketing/runtime/system"
+)
+
+// SpacesMark says how far a shard's copy of the spaces is.
+type SpacesMark struct {
+	Changed uint64             `cbor:"1,keyasint"`           // of the last space that it took
+	Barred  []ticketing.Digest `cbor:"2,keyasint,omitempty"` // versions that may not judge
+}
+
+// storedSpace is what is read of a space for each of its texts.
+type storedSpace struct {
+	Changed       uint64   `cbor:"1,keyasint"`
+	Without       []string `cbor:"2,keyasint,omitempty"`
+	Fuel          int64    `cbor:"3,keyasint,omitempty"` // units a second; 0: it has no rules of its own
+	RetentionDays int      `cbor:"4,keyasint,omitempty"`
+}
+
+func spacesMarkKey() shard.Key            { return shard.KeyAt(tableSpacesMark, 0) }
+func spaceKey(slug string) shard.Key      { return shard.KeyAt(tableSpace, 0, []byte(slug)) }
+func spaceRulesKey(slug string) shard.Key { return shard.KeyAt(tableSpaceRules, 0, []byte(slug)) }
+
+func (s *service) spacesMark(v *shard.View, _ *struct{}) (m SpacesMark, err error) {
+	v.Get(spacesMarkKey(), &m)
+	return m, nil
+}
+
+// TakeSpaces brings a shard the spaces that have changed since a mark. A shard that is elsewhere by now takes nothing.
+type TakeSpaces struct {
+	ticketing.Meta `cbor:"1,keyasint"`
+	Since          uint64                 `cbor:"2,keyasint"`
+	Spaces         []ticketing.SpaceRules `cbor:"3,keyasint,omitempty"` // in the order of their changes
+	Barred         []ticketing.Digest     `cbor:"4,keyasint,omitempty"`
+}
+
+func (s *service) takeSpaces(tx *shard.Tx, c *TakeSpaces) (m SpacesMark, err error) {
+	if tx.Get(spacesMarkKey(), &m); m.Changed != c.Since {
+		return m, nil
+	}
+	for _, one := range c.Spaces {
+		space := storedSpace{Changed: one.Space.Changed, Without: one.Space.Without, RetentionDays: one.Space.RetentionDays}
+		if len(one.Rules) > 0 {
+			space.Fuel = cmp.Or(one.Space.FuelPerSecond, ticketing.UsualSpaceFuel)
+		}
+		tx.Put(spaceKey(one.Space.Slug), &space)
+		tx.Put(spaceRulesKey(one.Space.Slug), one.Rules)
+		keepConfigs(tx, &ticketing.RuleSet{Rules: one.Rules})
+		m.Changed = space.Changed
+	}
+	if !slices.Equal(m.Barred, c.Barred) {
+		m.Barred = c.Barred
+		s.dismiss(func(*panel) bool { return true })
+	}
+	tx.Put(spacesMarkKey(), &m)
+	return m, nil
+}
+
+// hear asks the server's rules about an item, as far as they judge in its space, and then the space's own.
+func (s *service) hear(v *shard.View, server ticketing.Judge, item *ticketing.Item,
+	state ticketing.RuleState) ticketing.Judgement {
+	if item.Space == ticketing.FirstSpace {
+		return server.Judge(item, state)
+	}
+	var space storedSpace
+	v.Get(spaceKey(item.Space), &space)
+	all := server.Judge(item, scope{state, space.Without})
+	if space.Fuel == 0 {
+		return all
+	}
+	own := s.hearPanel(v, &space, item, state)
+	if all.Reads != nil || own.Reads != nil {
+		reads := make([][]byte, len(all.Outcomes)+len(own.Outcomes))
+		copy(reads, all.Reads)
+		copy(reads[len(all.Outcomes):], own.Reads)
+		all.Reads = reads
+	}
+	all.Outcomes = append(all.Outcomes, own.Outcomes...)
+	return all
+}
+
+// scope keeps some rules from being asked.
+type scope struct {
+	ticketing.RuleState
+	without []string
+}
+
+// Asks implements ticketing.RuleScope.
+func (s scope) Asks(rule string) bool { return !slices.Contains(s.without, rule) }
+
+// first returns a slot of a shard.
+func (c Client) first(index int) ticketing.Slot { return slotOf(index, len(c.sys.Shards(Name))) }
+
+// SpacesMark returns how far a shard's copy of the spaces is.
+func (c Client) SpacesMark(ctx context.Context, index int) (SpacesMark, error) {
+	return system.Query[SpacesMark](ctx, c.sys, Name, c.first(index), opSpacesMark, &struct{}{})
+}
+
+// TakeSpaces moves a shard's copy of the spaces on, and returns how far it then is.
+func (c Client) TakeSpaces(ctx context.Context, index int, cmd TakeSpaces) (SpacesMark, error) {
+	m, _, err := system.Command[SpacesMark](ctx, c.sys, Name, c.first(index), opTakeSpaces, &cmd)
+	return m, err
+}

@@ -1,0 +1,94 @@
+package query
+
+import (
+	"context"
+	"slices"
+
+	"github.com/cockroachdb/pebble/v2"
+
+	"ticketing"
+)
+
+// within returns a key, or the beginning of keys, as a space has it for itself: its kind in upper case, the slug, and
+// the rest. Those of the first space, and of the whole server, stay as they are.
+func within(space string, key []byte) []byte {
+	if space == ticketing.FirstSpace {
+		return key
+	}
+	return slices.Concat([]byte{ofSpaces(key[0])}, []byte(space), []byte{0}, key[1:])
+}
+
+func ofSpaces(kind byte) byte { return kind - 'a' + 'A' }
+
+// ledgers are where something in a space is counted and listed: for the whole server, and for the space.
+func ledgers(space string) []string {
+	both := [...]string{"", space}
+	if space == ticketing.FirstSpace {
+		return both[:1]
+	}
+	return both[:]
+}
+
+// totalsOf finds the totals of a ledger.
+func (c *change) totalsOf(ledger string) *totals {
+	if ledger == "" {
+		return &c.totals
+	}
+	if c.spaces[ledger] == nil {
+		c.spaces[ledger] = new(c.p.spaces[ledger])
+	}
+	return c.spaces[ledger]
+}
+
+func (c *change) writeSpaces(b *pebble.Batch) error {
+	for space, n := range c.spaces {
+		if err := b.Set(within(space, []byte{kindMeta}), n.append(nil), nil); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func (p *Projection) openSpaces() error {
+	p.spaces = map[string]totals{}
+	return p.scan([]byte{ofSpaces(kindMeta)}, func(k, v []byte) error {
+		var n totals
+		err := n.decode(v)
+		p.spaces[string(k[1:len(k)-1])] = n
+		return err
+	})
+}
+
+// add adds other totals, or with -1 takes them away.
+func (t *totals) add(other totals, by uint64) {
+	var all []uint64
+	other.fields(func(n *uint64) { all = append(all, *n) })
+	t.fields(func(n *uint64) { *n, all = *n+by*all[0], all[1:] })
+}
+
+// TotalsIn implements ticketing.QueryService.
+func (p *Projection) TotalsIn(_ context.Context, spaces ...string) (ticketing.Totals, error) {
+	p.mu.RLock()
+	defer p.mu.RUnlock()
+	var sum totals
+	for _, space := range spaces {
+		if space != ticketing.FirstSpace {
+			sum.add(p.spaces[space], 1)
+			continue
+		}
+		sum.add(p.totals, 1)
+		for _, other := range p.spaces {
+			sum.add(other, ^uint64(0))
+		}
+	}
+	return sum.named(), nil
+}
+
+// SpaceOf implements ticketing.QueryService.
+func (p *Projection) SpaceOf(post ticketing.ID) (space string, known bool, err error) {
+	have, err := p.post(post)
+	if err != nil || have == nil {
+		return "", false, ticketing.Wrap("query.SpaceOf", err)
+	}
+	return have.Space, true, nil
+}

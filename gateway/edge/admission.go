@@ -1,0 +1,144 @@
+package edge
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"strings"
+
+	"ticketing"
+)
+
+// admit finds the space of a request, and refuses whoever does not have the route's Access there.
+func (g *Edge) admit(c *Call) error {
+	a := c.Route.Access
+	if c.Route.Where == Anywhere && a > User {
+		r, err := c.Reach(a)
+		if err == nil && !r.Any() {
+			err = ticketing.Errorf(ticketing.Forbidden, "")
+		}
+		return err
+	}
+	err := g.locate(c)
+	switch closed := ticketing.KindOf(err) == ticketing.NotFound; {
+	case err != nil && !closed:
+		return err
+	case closed && c.Who == nil && c.Route.Page: // they may be a member
+		return unauthorized()
+	case closed && c.Who != nil && c.Who.home != "":
+		return err
+	case a > User && !a.grants(c.Who.Roles):
+		return ticketing.Errorf(ticketing.Forbidden, "")
+	case closed && c.Route.Where == OfTicket, closed && c.Route.Where == OfPost && c.IsDelete():
+		c.Outsider = true
+		return nil
+	case closed && c.Route.Where == OfPost:
+		return NotFound()
+	}
+	return err
+}
+
+// locate makes a space the request's, as its route says.
+func (g *Edge) locate(c *Call) (err error) {
+	slug := ticketing.FirstSpace
+	switch c.Route.Where {
+	case Anywhere:
+		return nil
+	case InPath:
+		name, _ := c.UserValue("space").(string)
+		slug = strings.Clone(name) // the path's own text dies with the request
+	case InQuery:
+		slug, err = c.named()
+	case OfPost:
+		slug, err = g.spaceOfPost(c)
+	case OfTicket, OfKey, OfWebhook:
+		slug, err = g.spaceOfThing(c)
+	}
+	if ticketing.KindOf(err) == ticketing.NotFound && (c.Who == nil || c.Who.home == "") {
+		return nil // the handler says what it is that there is not
+	}
+	if err != nil {
+		return ticketing.Wrap("gateway.locate", err)
+	}
+	return c.enter(slug)
+}
+
+// spaceOfPost asks this node's copy, and for a post that is too new for that, its owner.
+func (g *Edge) spaceOfPost(c *Call) (string, error) {
+	id, err := c.ID("post")
+	if err != nil {
+		return "", err
+	}
+	if slug, known, err := g.Services.Query.SpaceOf(id); known || err != nil {
+		return slug, err
+	}
+	p, err := g.Services.Posts.Post(c.Context(), id)
+	return p.Space, err
+}
+
+// spaceOfThing finds the space of a ticket, a key or a webhook, if the caller could be more there than on the server.
+func (g *Edge) spaceOfThing(c *Call) (string, error) {
+	if c.Operates() {
+		return ticketing.FirstSpace, nil
+	}
+	if roles, err := c.Memberships(); err != nil || len(roles) == 0 {
+		return ticketing.FirstSpace, err
+	}
+	id, err := c.ID("id")
+	if err != nil {
+		return "", err
+	}
+	switch c.Route.Where {
+	case OfKey:
+		all, err := g.Services.Programs.APIKeys(c.Context())
+		if i := slices.IndexFunc(all, func(k ticketing.APIKey) bool { return k.ID == id }); i >= 0 {
+			return all[i].Space, nil
+		}
+		return "", cmp.Or(err, NotFound())
+	case OfWebhook:
+		all, err := g.Services.Webhooks.Webhooks(c.Context())
+		if i := slices.IndexFunc(all, func(w ticketing.Webhook) bool { return w.ID == id }); i >= 0 {
+			return all[i].Space, nil
+		}
+		return "", cmp.Or(err, NotFound())
+	}
+	t, err := g.Services.Tickets.Ticket(c.Context(), id)
+	return t.Space, err
+}
+
+// audible leaves the hints that a stream's listener may hear, as they stand in each space now.
+func (g *Edge) audible(s *Stream, hints []ticketing.Hint) []ticketing.Hint {
+	who := s.Who
+	if who.User.IsZero() {
+		who = nil
+	}
+	type standing struct{ admitted, moderates bool }
+	known := map[string]standing{ticketing.FirstSpace: {admitted: s.Who.home == ""}}
+	return slices.DeleteFunc(hints, func(h ticketing.Hint) bool {
+		in, ok := known[h.Space]
+		if !ok {
+			ctx, cancel := context.WithTimeout(s.Ctx, g.Config.RequestTimeout)
+			defer cancel()
+			_, there, err := g.visit(ctx, who, h.Space)
+			in = standing{err == nil, there.Viewer().Moderates}
+			known[h.Space] = in
+		}
+		return !in.admitted || h.Staff && !in.moderates
+	})
+}
+
+// stillThere reports why a stream ends that was opened by somebody's roles in a space, nil if they have them.
+func (g *Edge) stillThere(s *Stream) error {
+	if s.there == nil || s.there.Space == "" {
+		return nil
+	}
+	ctx, cancel := context.WithTimeout(s.Ctx, g.Config.RequestTimeout)
+	defer cancel()
+	switch _, now, err := g.visit(ctx, s.Who, s.there.Space); {
+	case ticketing.KindOf(err) == ticketing.Unavailable:
+		return errStopping
+	case err != nil || now.Roles != s.there.Roles:
+		return errRolesChanged
+	}
+	return nil
+}

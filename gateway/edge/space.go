@@ -1,0 +1,248 @@
+package edge
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"time"
+
+	"ticketing"
+)
+
+// Where says in which space the requests of a route are. There the caller's roles in that space count beside those on
+// the server: for the route's Access, and for all that its handler does.
+type Where uint8
+
+const (
+	OnServer Where = iota // in none: roles in spaces count for nothing, and a space's key is refused
+	InPath                // {space} names it
+	InQuery               // ?space= names it; without that it is the key's, or the first
+	OfPost                // that of the path's {post}
+	OfTicket              // that of what the path's {id} names
+	OfKey
+	OfWebhook
+	// Anywhere lets in who has the route's Access in some space. Their roles there count only where the handler asks for
+	// them: by [Call.Choose], [Call.In] or [Call.Reach].
+	Anywhere
+)
+
+// FirstSpaceName stands for the first space in ?space=, where leaving that out means all.
+const FirstSpaceName = "-"
+
+// Self is who asks, with their roles on the server.
+func (c *Call) Self() *Identity { return cmp.Or(c.self, c.Who) }
+
+// Rules are the plugins, with the rule set of the request's space.
+func (c *Call) Rules() ticketing.PluginService {
+	if c.Space == nil {
+		return c.Edge.Services.Plugins
+	}
+	return c.Edge.Services.Spaces.Rules(c.Space.Slug)
+}
+
+// Slug is that of the request's space.
+func (c *Call) Slug() string {
+	if c.Space == nil {
+		return ticketing.FirstSpace
+	}
+	return c.Space.Slug
+}
+
+// hasSpaces reports whether there can be spaces beside the first.
+func (g *Edge) hasSpaces() bool { return g.Services.Spaces != nil && g.Knows(ticketing.SpaceFormat) }
+
+// AnySpace reports whether this node knows of a space beside the first.
+func (g *Edge) AnySpace() bool { return g.hasSpaces() && g.Services.Spaces.Any() }
+
+// membershipsOf returns somebody's roles by space. A key has those of its scopes, and who comes by an app is an ordinary
+// member, whatever their accounts are.
+func (g *Edge) membershipsOf(ctx context.Context, who *Identity) (map[string]ticketing.Roles, error) {
+	switch {
+	case who == nil || !g.hasSpaces():
+		return nil, nil
+	case who.home != "":
+		return map[string]ticketing.Roles{who.home: who.atHome}, nil
+	}
+	roles, err := g.Services.Spaces.RolesOf(ctx, who.User)
+	if who.byApp || !who.key.IsZero() {
+		for space := range roles {
+			roles[space] = ticketing.RoleUser
+		}
+	}
+	return roles, ticketing.Wrap("gateway.membershipsOf", err)
+}
+
+// Memberships returns the caller's roles in the spaces that they are a member of.
+func (c *Call) Memberships() (map[string]ticketing.Roles, error) {
+	return c.Edge.membershipsOf(c.Context(), c.Self())
+}
+
+// Spaces lists those that are there for the caller, by slug.
+func (c *Call) Spaces() ([]ticketing.Space, error) {
+	roles, err := c.Memberships()
+	if err != nil || !c.Edge.hasSpaces() {
+		return nil, err
+	}
+	all, err := c.Edge.Services.Spaces.Spaces(c.Context())
+	all = slices.DeleteFunc(all, func(s ticketing.Space) bool { return !c.Self().admitted(&s, roles[s.Slug]) })
+	return all, ticketing.Wrap("gateway.Spaces", err)
+}
+
+// admitted reports whether a space is there for somebody, or for nobody (nil), who has these roles in it.
+func (id *Identity) admitted(s *ticketing.Space, roles ticketing.Roles) bool {
+	return roles != 0 || id == nil && s.Public || id != nil && id.home == "" && (s.Public || id.Roles.Moderates())
+}
+
+// visit returns a space, nil for the first, and who somebody is there. One that is closed to them is NotFound, like one
+// that there is not.
+func (g *Edge) visit(ctx context.Context, who *Identity, slug string) (*ticketing.Space, *Identity, error) {
+	switch {
+	case who != nil && who.home != "" && who.home != slug:
+		return nil, nil, who.errOtherSpace()
+	case slug == ticketing.FirstSpace:
+		return nil, who, nil
+	case !g.hasSpaces():
+		return nil, nil, errNoSpace()
+	}
+	space, err := g.Services.Spaces.Space(ctx, slug)
+	if err != nil {
+		return nil, nil, ticketing.Wrap("gateway.visit", err)
+	}
+	roles, err := g.membershipsOf(ctx, who)
+	switch {
+	case err != nil:
+		return nil, nil, err
+	case !who.admitted(&space, roles[slug]):
+		return nil, nil, errNoSpace()
+	case roles[slug] == 0 || who.Roles.Has(ticketing.RoleOperator):
+		return &space, who, nil
+	}
+	there := *who
+	there.Roles, there.Space = who.Roles|roles[slug], space.Slug
+	return &space, &there, nil
+}
+
+func errNoSpace() error { return ticketing.Errorf(ticketing.NotFound, "There is no such space.") }
+
+func (id *Identity) errOtherSpace() error {
+	return ticketing.CodeOtherSpace.Errorf("The key %s is for the space %s alone.", id.Name, id.home)
+}
+
+// In returns who the caller is in a space, nil for nobody; NotFound if it is closed to them. It changes nothing, and may
+// be called side by side once the request has its Context.
+func (c *Call) In(slug string) (*Identity, error) {
+	if slug == c.Slug() && (c.Space != nil || c.Who == nil || c.Who.home == "") {
+		return c.Who, nil
+	}
+	_, who, err := c.Edge.visit(c.Context(), c.Self(), slug)
+	if ticketing.KindOf(err) == ticketing.NotFound {
+		err = NotFound()
+	}
+	return who, err
+}
+
+// enter makes a space the request's.
+func (c *Call) enter(slug string) error {
+	self := c.Self()
+	if slug == ticketing.FirstSpace && (self == nil || self.home == "") {
+		return nil
+	}
+	space, who, err := c.Edge.visit(c.Context(), self, slug)
+	if err == nil {
+		c.Space, c.self, c.Who = space, self, who
+	}
+	return err
+}
+
+// named returns the space that ?space= names, or else the key's.
+func (c *Call) named() (string, error) {
+	slug, err := c.Query("space")
+	switch {
+	case slug == FirstSpaceName:
+		slug = ticketing.FirstSpace
+	case slug == "" && c.Who != nil:
+		slug = c.Self().home
+	}
+	return slug, err
+}
+
+// Choose makes the space the request's in which something is to be made: the one that the body names, or else as
+// [InQuery] says. The caller needs the route's Access there.
+func (c *Call) Choose(slug string) error {
+	otherwise, err := c.named()
+	if slug = cmp.Or(slug, otherwise); err == nil {
+		err = c.enter(slug)
+	}
+	switch {
+	case ticketing.KindOf(err) == ticketing.NotFound:
+		return ticketing.InvalidField("space", "There is no such space.")
+	case err == nil && !c.Route.Access.grants(c.Who.Roles):
+		return ticketing.Errorf(ticketing.Forbidden, "")
+	}
+	return err
+}
+
+// Reach is the spaces in which somebody has a role.
+type Reach struct {
+	All    bool     // it is a role on the server
+	Spaces []string // sorted; nil with All, and only then
+}
+
+// Has reports whether a space is among them.
+func (r Reach) Has(space string) bool { return r.All || slices.Contains(r.Spaces, space) }
+
+// Any reports whether there is one.
+func (r Reach) Any() bool { return r.All || len(r.Spaces) > 0 }
+
+// Reach returns where the caller has an Access.
+func (c *Call) Reach(a Access) (Reach, error) {
+	if self := c.Self(); self.home == "" && a.grants(self.Roles) {
+		return Reach{All: true}, nil
+	}
+	r := Reach{Spaces: []string{}}
+	roles, err := c.Memberships()
+	for space := range roles {
+		if a.grants(roles[space]) {
+			r.Spaces = append(r.Spaces, space)
+		}
+	}
+	slices.Sort(r.Spaces)
+	return r, err
+}
+
+// Narrowed is Reach for lists: with ?space= that one is left, or none.
+func (c *Call) Narrowed(a Access) (Reach, error) {
+	r, err := c.Reach(a)
+	if err != nil || len(c.QueryArgs().Peek("space")) == 0 {
+		return r, err
+	}
+	slug, err := c.named()
+	if err == nil {
+		_, _, err = c.Edge.visit(c.Context(), c.Self(), slug)
+	}
+	if err != nil || !r.Has(slug) {
+		return Reach{Spaces: []string{}}, err
+	}
+	return Reach{Spaces: []string{slug}}, nil
+}
+
+// TotalsIn counts what is in some spaces.
+func (c *Call) TotalsIn(r Reach) (ticketing.Totals, error) {
+	if r.All {
+		return c.Edge.Services.Query.Totals(c.Context())
+	}
+	return c.Edge.Services.Query.TotalsIn(c.Context(), r.Spaces...)
+}
+
+// ChargeSpace counts new texts against the limit of the request's space.
+func (c *Call) ChargeSpace(texts int) error {
+	if c.Space == nil || c.Space.TextsPerMinute == 0 {
+		return nil
+	}
+	if most := c.Space.TextsPerMinute; texts > most {
+		return ticketing.InvalidField("items", "This space takes %d texts a minute. Send fewer at once.", most)
+	}
+	q := quota{"space", float64(c.Space.TextsPerMinute), time.Minute}
+	each := quota{burst: q.burst / float64(texts), period: q.period}
+	return c.limited(q, c.Edge.limits.take(limitKey{class: keyed, kind: 'p', who: c.Space.ID}, each))
+}

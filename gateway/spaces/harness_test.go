@@ -1,0 +1,160 @@
+package spaces_test
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"net/http"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"ticketing/client"
+	"ticketing/config"
+
+	"ticketing"
+	"ticketing/internal/trial"
+)
+
+// site is a real server with two private spaces, chess and golf.
+type site struct {
+	*trial.Site
+	t   testing.TB
+	ctx context.Context
+}
+
+// person is an account that is signed in.
+type person struct {
+	*client.Client
+	id ticketing.ID
+}
+
+func newSite(t testing.TB, changes ...func(*config.Config)) *site {
+	changes = append(changes, func(c *config.Config) { c.Limits = 0 }) // all come from one address
+	s := &site{trial.Start(t, changes...), t, t.Context()}
+	for _, slug := range []string{"chess", "golf"} {
+		must(s.Operator.CreateSpace(s.ctx, slug, "The "+slug+" club"))
+	}
+	return s
+}
+
+// must ends the test, with the place, where what it builds on fails.
+func must[T any](v T, err error) T {
+	if err != nil {
+		panic(err)
+	}
+	return v
+}
+
+// person makes an account with a role in some spaces.
+func (s *site) person(name, role string, spaces ...string) person {
+	const password = "a long passphrase"
+	c, email := s.as("", ""), name+"@example.org"
+	u := must(c.SignUp(s.ctx, email, password, name))
+	must(0, c.SignIn(s.ctx, email, password))
+	for _, space := range spaces {
+		must(s.Operator.SetSpaceMember(s.ctx, space, client.NewSpaceMember{Email: strings.ToUpper(email), Role: role}))
+	}
+	return person{c, u.ID}
+}
+
+// as returns a client with a token, or nobody's, in a space.
+func (s *site) as(token, space string) *client.Client {
+	return must(client.New(s.URL, client.Options{Token: token, Space: space}))
+}
+
+func (s *site) key(space string, scopes ...string) client.Key {
+	return must(s.Operator.CreateKey(s.ctx, client.NewKey{Name: "Robot", Space: space, Scopes: scopes}))
+}
+
+// until waits for a condition.
+func (s *site) until(what string, holds func() bool) {
+	s.t.Helper()
+	tick, end := time.Tick(5*time.Millisecond), time.After(2*time.Minute)
+	for !holds() {
+		select {
+		case <-tick:
+		case <-end:
+			s.t.Fatal("never: " + what)
+		}
+	}
+}
+
+// post writes one, and returns it when it is decided and listed.
+func (s *site) post(by person, space, text string) (p client.Post) {
+	s.t.Helper()
+	c := s.as(by.Token(), space)
+	id := must(c.CreatePost(s.ctx, "", text, text)).ID
+	s.until("the post is decided", func() bool {
+		found := must(c.Feed(s.ctx, client.Page{IDs: []ticketing.ID{id}})).Items
+		if len(found) == 1 {
+			p = found[0]
+		}
+		return p.Status > ticketing.Pending
+	})
+	return p
+}
+
+// shortened is a text that the server's rules hold.
+const shortened = "There is more about it at bit.ly/abc"
+
+// ticket waits for the open ticket about something.
+func (s *site) ticket(about func(client.Ticket) bool) (t client.Ticket) {
+	s.t.Helper()
+	s.until("there is a ticket", func() bool {
+		all := must(s.Operator.Tickets(s.ctx, client.TicketFilter{State: ticketing.TicketOpen}, client.Page{Limit: 100})).Items
+		i := slices.IndexFunc(all, about)
+		if i >= 0 {
+			t = all[i]
+		}
+		return i >= 0
+	})
+	return t
+}
+
+// held writes a post that waits for a moderator, and returns its ticket.
+func (s *site) held(by person, space string) client.Ticket {
+	s.t.Helper()
+	p := s.post(by, space, shortened)
+	return s.ticket(func(t client.Ticket) bool { return t.Subject == p.ID })
+}
+
+// request sends one as it is. The answer to a stream is its header.
+func (s *site) request(token, method, path, body string) (status int, text string) {
+	req := must(http.NewRequestWithContext(s.ctx, method, s.URL+path, strings.NewReader(body)))
+	if req.Header.Set("Content-Type", "application/json"); !strings.HasPrefix(path, "/api/") {
+		req.Header.Set("Content-Type", "application/x-www-form-urlencoded")
+	}
+	if method == http.MethodDelete {
+		req.Header.Set("If-Match", `"999"`) // so that texts and rules stay
+	}
+	if token != "" {
+		req.Header.Set("Authorization", "Bearer "+token)
+	}
+	resp := must(http.DefaultTransport.RoundTrip(req))
+	defer resp.Body.Close()
+	switch {
+	case strings.HasPrefix(resp.Header.Get("Location"), "/login"):
+		return http.StatusUnauthorized, ""
+	case resp.Header.Get("Content-Type") == "text/event-stream":
+		return resp.StatusCode, ""
+	}
+	return resp.StatusCode, string(must(io.ReadAll(resp.Body)))
+}
+
+// statusOf is that of a refusal, 0 for none.
+func statusOf(_ any, err error) int {
+	if e, ok := errors.AsType[*client.Error](err); ok {
+		return e.Status
+	}
+	return must(0, err)
+}
+
+func (s *site) equal(what string, got, want any) {
+	s.t.Helper()
+	if fmt.Sprint(got) != fmt.Sprint(want) {
+		s.t.Errorf("%s: %v, want %v", what, got, want)
+	}
+}

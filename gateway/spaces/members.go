@@ -1,0 +1,125 @@
+package spaces
+
+import (
+	"cmp"
+	"log/slog"
+
+	"ticketing"
+	"ticketing/api"
+	"ticketing/gateway/account"
+	"ticketing/gateway/edge"
+)
+
+func memberOf(m ticketing.Membership, name string) api.SpaceMember {
+	return api.SpaceMember{ID: m.User, Name: name, Role: m.Roles.SpaceRole(), Since: m.Since.UTC()}
+}
+
+// members reads a page of the members of the request's space.
+func (g *Handlers) members(c *edge.Call) (out api.List[api.SpaceMember], page ticketing.Page, err error) {
+	scope := "members/" + c.Slug()
+	if page, err = c.Page(scope); err != nil {
+		return out, page, err
+	}
+	after, err := edge.OptionalID(page.After)
+	if err != nil {
+		return out, page, err
+	}
+	all, err := g.Services.Spaces.Members(c.Context(), c.Slug(), after, page.Limit+1)
+	if len(all) > page.Limit {
+		all = all[:page.Limit]
+		out.Next = c.Next(scope, all[len(all)-1].User.String())
+	}
+	called := g.Called(c)
+	for _, m := range all {
+		out.Items = append(out.Items, memberOf(m, called(m.User)))
+	}
+	return out, page, ticketing.Wrap("spaces.members", err)
+}
+
+// ListMembers answers a page of them.
+func (g *Handlers) ListMembers(c *edge.Call) error {
+	out, _, err := g.members(c)
+	if err != nil {
+		return err
+	}
+	return c.Reply(200, &out)
+}
+
+// SetMember lets an account in, or gives it another role.
+func (g *Handlers) SetMember(c *edge.Call) error {
+	var in api.NewSpaceMember
+	if err := c.JSON(&in); err != nil {
+		return err
+	}
+	m, err := g.setMember(c, &in)
+	if err != nil {
+		return err
+	}
+	return c.Reply(200, &m)
+}
+
+func (g *Handlers) setMember(c *edge.Call, in *api.NewSpaceMember) (api.SpaceMember, error) {
+	roles, err := ticketing.ParseSpaceRole(cmp.Or(in.Role, "member"))
+	if err != nil {
+		return api.SpaceMember{}, err
+	}
+	u, err := g.accountOf(c, in)
+	if err != nil {
+		return api.SpaceMember{}, err
+	}
+	m, err := g.setRoles(c, u.ID, roles)
+	return memberOf(m, u.Name), err
+}
+
+// accountOf finds who is meant.
+func (g *Handlers) accountOf(c *edge.Call, in *api.NewSpaceMember) (u ticketing.User, err error) {
+	field := "id"
+	if !in.ID.IsZero() {
+		if in.Email != "" {
+			return u, ticketing.InvalidField("email", "Give the id or the e-mail address, not both.")
+		}
+		u, err = g.Services.Users.User(c.Context(), in.ID)
+	} else if u.Email, err = account.NormalizeEmail(in.Email); err == nil {
+		var known ticketing.Credentials
+		known, err = g.Services.Users.Credentials(c.Context(), u.Email)
+		field, u = "email", known.User
+	}
+	if ticketing.KindOf(err) == ticketing.NotFound || u.Removed {
+		return u, ticketing.InvalidField(field, "There is no such account. Ask them to sign up first.")
+	}
+	return u, ticketing.Wrap("spaces.accountOf", err)
+}
+
+// setRoles gives somebody roles in the request's space; without any they are no member.
+func (g *Handlers) setRoles(c *edge.Call, user ticketing.ID, roles ticketing.Roles) (m ticketing.Membership, err error) {
+	cmd := ticketing.SetMembership{By: c.Who.Principal(), Space: c.Slug(), User: user, Roles: roles}
+	if cmd.Meta, err = c.Meta(); err != nil {
+		return m, err
+	}
+	if m, err = g.Services.Spaces.SetMembership(c.Context(), cmd); err != nil {
+		return m, ticketing.Wrap("spaces.setRoles", err)
+	}
+	g.Audit(c, slog.LevelInfo, "membership changed", user, slog.String("by", c.Who.User.String()),
+		slog.String("space", c.Slug()), slog.String("role", roles.SpaceRole()))
+	return m, nil
+}
+
+// RemoveMember takes somebody out of a space. What they wrote stays.
+func (g *Handlers) RemoveMember(c *edge.Call) error {
+	id, err := c.ID("id")
+	if err != nil {
+		return err
+	}
+	return g.remove(c, id)
+}
+
+// Leave takes the caller out.
+func (g *Handlers) Leave(c *edge.Call) error { return g.remove(c, c.Who.User) }
+
+func (g *Handlers) remove(c *edge.Call, user ticketing.ID) error {
+	_, err := g.setRoles(c, user, 0)
+	if err == nil {
+		c.SetStatusCode(204)
+	}
+	return err
+}

@@ -1,0 +1,104 @@
+package spaces
+
+import (
+	"cmp"
+	"net/http"
+	"slices"
+	"strings"
+
+	"ticketing"
+	"ticketing/api"
+	"ticketing/gateway/edge"
+	"ticketing/gateway/web"
+)
+
+// listView is the page of all spaces.
+type listView struct {
+	Spaces []api.Space
+	New    api.NewSpace // what the form holds
+}
+
+// ListPage shows the spaces that are there for whoever looks.
+func (g *Handlers) ListPage(c *edge.Call) error {
+	return g.showList(c, http.StatusOK, api.NewSpace{}, nil)
+}
+
+func (g *Handlers) showList(c *edge.Call, status int, in api.NewSpace, f *web.Faults) error {
+	all, err := list(c)
+	if err != nil {
+		return err
+	}
+	return g.Render(c, status, "spaces.html", web.View{Title: "Spaces", Tab: "spaces", Faults: f, Data: &listView{all, in}})
+}
+
+// CreateForm makes a space.
+func (g *Handlers) CreateForm(c *edge.Call) error {
+	f, err := c.Form()
+	if err != nil {
+		return err
+	}
+	in := api.NewSpace{Slug: strings.ToLower(strings.TrimSpace(f.Get("slug"))), Name: f.Get("name"),
+		Public: f.Get("public") != ""}
+	if _, err := g.create(c, &in); err != nil {
+		return g.ShowAgain(c, err, func(status int, fs *web.Faults) error { return g.showList(c, status, in, fs) })
+	}
+	return web.SeeNotice(c, web.LinkToSpace(in.Slug)+"/members", "space-made")
+}
+
+// LeaveForm takes whoever sends it out of a space.
+func (g *Handlers) LeaveForm(c *edge.Call) error {
+	if _, err := g.setRoles(c, c.Who.User, 0); err != nil {
+		return err
+	}
+	return web.SeeNotice(c, "/spaces", "space-left")
+}
+
+// membersView is the page of a space's members.
+type membersView struct {
+	Members []api.SpaceMember
+	New     api.NewSpaceMember // what the form holds
+}
+
+// MembersPage shows who is in a space.
+func (g *Handlers) MembersPage(c *edge.Call) error {
+	return g.showMembers(c, http.StatusOK, api.NewSpaceMember{}, nil)
+}
+
+func (g *Handlers) showMembers(c *edge.Call, status int, in api.NewSpaceMember, f *web.Faults) error {
+	c.Many = ticketing.MaxLimit
+	found, page, err := g.members(c)
+	if err != nil {
+		return err
+	}
+	slices.SortStableFunc(found.Items, func(a, b api.SpaceMember) int { // operators, moderators, members
+		return cmp.Or(cmp.Compare(b.Role, a.Role), cmp.Compare(strings.ToLower(a.Name), strings.ToLower(b.Name)))
+	})
+	v := web.View{Title: "Members", Tab: "members", Faults: f, Data: &membersView{found.Items, in}}
+	web.Links(c, &v, web.LinkToSpace(c.Slug())+"/members", page, found.Next)
+	return g.Render(c, status, "space_members.html", v)
+}
+
+// MemberForm lets somebody in, gives them another role, or takes them out.
+func (g *Handlers) MemberForm(c *edge.Call) error {
+	f, err := c.Form()
+	if err != nil {
+		return err
+	}
+	in, done := api.NewSpaceMember{Email: f.Get("email"), Role: f.Get("role")}, "noted"
+	if in.ID, err = f.ID("id"); err != nil {
+		return err
+	}
+	if f.Get("remove") != "" {
+		_, err = g.setRoles(c, in.ID, 0)
+		done = "member-removed"
+	} else {
+		_, err = g.setMember(c, &in)
+	}
+	if err != nil {
+		return g.ShowAgain(c, err, func(status int, fs *web.Faults) error { return g.showMembers(c, status, in, fs) })
+	}
+	if in.ID == c.Who.User { // the page may not be theirs any more
+		return web.SeeNotice(c, "/spaces", "noted")
+	}
+	return web.SeeNotice(c, web.LinkToSpace(c.Slug())+"/members", done)
+}

@@ -1,0 +1,84 @@
+package spaces
+
+import (
+	"cmp"
+	"net/http"
+	"net/url"
+	"slices"
+	"strconv"
+	"strings"
+
+	"ticketing"
+	"ticketing/gateway/edge"
+	"ticketing/gateway/web"
+)
+
+// settingsView is the page on which a space is changed.
+type settingsView struct {
+	Form   url.Values
+	Rules  []string // of the server
+	Proven bool
+	Here   string
+}
+
+// Without reports whether a rule of the server is switched off in the form.
+func (v *settingsView) Without(rule string) bool { return slices.Contains(v.Form["without"], rule) }
+
+// SettingsPage shows what can be said about a space.
+func (g *Handlers) SettingsPage(c *edge.Call) error {
+	s := c.Space
+	form := url.Values{"name": {s.Name}, "link": {s.Link}, "without": s.Without}
+	if s.Public {
+		form.Set("public", "1")
+	}
+	for name, n := range map[string]int64{"retentionDays": int64(s.RetentionDays),
+		"textsPerMinute": int64(s.TextsPerMinute), "fuelPerSecond": s.FuelPerSecond} {
+		if n != 0 {
+			form.Set(name, strconv.FormatInt(n, 10))
+		}
+	}
+	return g.showSettings(c, http.StatusOK, form, nil)
+}
+
+func (g *Handlers) showSettings(c *edge.Call, status int, form url.Values, f *web.Faults) error {
+	set, err := g.Services.Plugins.RuleSet(c.Context())
+	if err != nil {
+		return ticketing.Wrap("spaces.showSettings", err)
+	}
+	v := settingsView{Form: form, Proven: c.Proven(), Here: web.LinkToSpace(c.Slug()) + "/settings"}
+	for _, r := range set.Rules {
+		if !r.Idle() || v.Without(r.Name) {
+			v.Rules = append(v.Rules, r.Name)
+		}
+	}
+	return g.Render(c, status, "space_settings.html", web.View{Title: "Settings", Tab: "settings", Faults: f, Data: &v})
+}
+
+// SettingsForm changes a space.
+func (g *Handlers) SettingsForm(c *edge.Call) error {
+	f, err := c.Form()
+	if err != nil {
+		return err
+	}
+	var faults ticketing.Fields
+	number := func(name string) int {
+		n, err := strconv.Atoi(cmp.Or(strings.TrimSpace(f.Get(name)), "0"))
+		if err != nil {
+			faults.Add(name, "Enter a whole number, or nothing.")
+		}
+		return n
+	}
+	to := ticketing.SpaceChange{Name: new(f.Get("name")), Link: new(strings.TrimSpace(f.Get("link"))),
+		Public: new(f.Get("public") != ""), RetentionDays: new(number("retentionDays"))}
+	if c.Who.Principal().Operates(ticketing.FirstSpace) {
+		to.TextsPerMinute, to.FuelPerSecond = new(number("textsPerMinute")), new(int64(number("fuelPerSecond")))
+		to.Without = new(edge.OrEmpty(f.Values["without"]))
+	}
+	if err = faults.Err(); err == nil {
+		_, err = g.change(c, to)
+	}
+	if err != nil {
+		return g.ShowAgain(c, err, func(status int, fs *web.Faults) error { return g.showSettings(c, status, f.Values, fs) })
+	}
+	return web.SeeNotice(c, web.LinkToSpace(c.Slug())+"/settings", "noted")
+}

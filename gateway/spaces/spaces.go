@@ -1,0 +1,100 @@
+package spaces
+
+import (
+	"cmp"
+	"log/slog"
+
+	"ticketing"
+	"ticketing/api"
+	"ticketing/gateway/edge"
+)
+
+// shown returns spaces as the caller may know them.
+func shown(c *edge.Call, all ...ticketing.Space) ([]api.Space, error) {
+	roles, err := c.Memberships()
+	out := make([]api.Space, len(all))
+	for i, s := range all {
+		if !roles[s.Slug].Moderates() && !c.Self().Viewer().Moderates {
+			s.CreatedBy, s.TextsPerMinute, s.FuelPerSecond, s.Without = ticketing.ID{}, 0, 0, nil
+		}
+		out[i] = api.Space{Space: s, Role: roles[s.Slug].SpaceRole()}
+	}
+	return out, err
+}
+
+func send(c *edge.Call, status int, s ticketing.Space) error {
+	out, err := shown(c, s)
+	if err != nil {
+		return err
+	}
+	return c.Reply(status, &out[0])
+}
+
+func list(c *edge.Call) ([]api.Space, error) {
+	all, err := c.Spaces()
+	if err != nil {
+		return nil, err
+	}
+	return shown(c, all...)
+}
+
+// List answers the spaces that are there for the caller, by slug.
+func (g *Handlers) List(c *edge.Call) error {
+	all, err := list(c)
+	if err != nil {
+		return err
+	}
+	return c.Reply(200, api.List[api.Space]{Items: all})
+}
+
+// Get answers one.
+func (g *Handlers) Get(c *edge.Call) error { return send(c, 200, *c.Space) }
+
+// Create makes a space.
+func (g *Handlers) Create(c *edge.Call) error {
+	var in api.NewSpace
+	if err := c.JSON(&in); err != nil {
+		return err
+	}
+	s, err := g.create(c, &in)
+	if err != nil {
+		return err
+	}
+	return send(c, 201, s)
+}
+
+func (g *Handlers) create(c *edge.Call, in *api.NewSpace) (ticketing.Space, error) {
+	s := ticketing.Space{Slug: in.Slug, Name: in.Name, Link: in.Link, Public: in.Public}
+	meta, err := c.Meta()
+	if err := cmp.Or(c.Needs(ticketing.SpaceFormat), err); err != nil {
+		return s, err
+	}
+	s, err = g.Services.Spaces.CreateSpace(c.Context(), ticketing.CreateSpace{Meta: meta, By: c.Who.Principal(), Space: s})
+	return s, ticketing.Wrap("spaces.create", err)
+}
+
+// Change changes what the request names of a space.
+func (g *Handlers) Change(c *edge.Call) error {
+	var in ticketing.SpaceChange
+	if err := c.JSON(&in); err != nil {
+		return err
+	}
+	s, err := g.change(c, in)
+	if err != nil {
+		return err
+	}
+	return send(c, 200, s)
+}
+
+func (g *Handlers) change(c *edge.Call, to ticketing.SpaceChange) (s ticketing.Space, err error) {
+	cmd := ticketing.ChangeSpace{By: c.Who.Principal(), Slug: c.Slug(), To: to}
+	if cmd.Meta, err = c.Meta(); err != nil {
+		return s, err
+	}
+	if s, err = g.Services.Spaces.ChangeSpace(c.Context(), cmd); err != nil {
+		return s, ticketing.Wrap("spaces.change", err)
+	}
+	g.Audit(c, slog.LevelWarn, "space changed", c.Who.User, slog.String("space", s.Slug), slog.Bool("public", s.Public),
+		slog.Int("retentionDays", s.RetentionDays), slog.Any("without", s.Without))
+	return s, nil
+}

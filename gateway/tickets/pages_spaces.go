@@ -1,0 +1,56 @@
+package tickets
+
+import (
+	"cmp"
+	"math"
+	"slices"
+
+	"ticketing"
+	"ticketing/gateway/edge"
+	"ticketing/gateway/web"
+)
+
+// spacesMost is between how many spaces the queue lets moderators switch. The others have a link on their own pages.
+const spacesMost = 8
+
+// queueSpace is a space to switch to.
+type queueSpace struct {
+	Slug    string // as ?space= has it
+	Name    string // "" for the first
+	Waiting int
+}
+
+// queueSpaces lists the spaces that the caller moderates, if they are several: the chosen one, and those in which most
+// waits.
+func (g *Handlers) queueSpaces(c *edge.Call, chosen string) (out []queueSpace, err error) {
+	const op = "gateway.queueSpaces"
+	moderated, err := c.Reach(edge.Moderator)
+	if err != nil || len(moderated.Spaces) == 1 || !g.AnySpace() {
+		return nil, err
+	}
+	all, err := g.Services.Spaces.Spaces(c.Context())
+	if err != nil {
+		return nil, ticketing.Wrap(op, err)
+	}
+	for _, s := range append(all, ticketing.Space{}) {
+		if !moderated.Has(s.Slug) {
+			continue
+		}
+		totals, err := g.Services.Query.TotalsIn(c.Context(), s.Slug)
+		if err != nil {
+			return nil, ticketing.Wrap(op, err)
+		}
+		waiting := web.Waiting(totals, c.Self().Roles.Has(ticketing.RoleOperator))
+		out = append(out, queueSpace{cmp.Or(s.Slug, edge.FirstSpaceName), s.Name, waiting})
+	}
+	rank := func(s queueSpace) int {
+		if s.Slug == chosen || s.Slug == edge.FirstSpaceName {
+			return math.MaxInt
+		}
+		return s.Waiting
+	}
+	slices.SortStableFunc(out, func(a, b queueSpace) int { return cmp.Compare(rank(b), rank(a)) })
+	out = out[:min(len(out), spacesMost)]
+	slices.SortFunc(out, func(a, b queueSpace) int { return cmp.Compare(a.Slug, b.Slug) })
+	return out, nil
+}

@@ -1,0 +1,129 @@
+package node
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"sync"
+	"time"
+
+	"ticketing"
+	"ticketing/actors/control"
+	"ticketing/actors/moderation"
+	"ticketing/plugins/rules"
+)
+
+// How often control's leader looks after the spaces.
+const (
+	restEvery   = time.Minute // rules that have judged nothing for so long give their memory back
+	expireEvery = time.Hour
+)
+
+// spaces brings what control knows of spaces to the gateway, and to the shards of moderation.
+type spaces struct {
+	*control.Directory
+	rules *ruleManager
+}
+
+var _ ticketing.SpaceService = spaces{}
+
+// ChangeSpace implements ticketing.SpaceService.
+func (s spaces) ChangeSpace(ctx context.Context, c ticketing.ChangeSpace) (ticketing.Space, error) {
+	space, err := s.Directory.ChangeSpace(ctx, c)
+	if err == nil {
+		s.spreadNow(ctx)
+	}
+	return space, err
+}
+
+// Rules implements ticketing.SpaceService.
+func (s spaces) Rules(slug string) ticketing.PluginService { return spaceRules{s.rules, s, slug} }
+
+// spreadNow has a change count for the next text. It is committed: run brings it to a shard that does not answer now.
+func (s spaces) spreadNow(ctx context.Context) {
+	if err := s.spread(ctx); err != nil {
+		s.rules.log.Warn("a change of a space is committed, and not on every shard yet", "error", err)
+	}
+}
+
+// spread brings every shard of moderation the spaces that it lacks, and which versions may not judge.
+func (s spaces) spread(ctx context.Context) error {
+	m := s.rules
+	versions, err := m.control.Versions(ctx)
+	if err != nil {
+		return err
+	}
+	var barred []ticketing.Digest
+	for i := range versions {
+		if v := &versions[i]; v.State == ticketing.VersionQuarantined || v.State.Runnable() && m.policy.Lacks(v) {
+			barred = append(barred, v.Digest)
+		}
+	}
+	return s.eachShard(func(i int) error {
+		mark, err := m.moderation.SpacesMark(ctx, i)
+		for err == nil {
+			take := moderation.TakeSpaces{Since: mark.Changed, Barred: barred}
+			take.Spaces, err = m.control.SpacesSince(ctx, mark.Changed)
+			if err != nil || len(take.Spaces) == 0 && slices.Equal(mark.Barred, barred) {
+				break
+			}
+			for _, space := range take.Spaces {
+				for n := range space.Rules { // built-in rules come with limits; a space sets none
+					space.Rules[n].Limits = rules.LimitsOf(space.Rules[n].Active)
+				}
+			}
+			mark, err = m.moderation.TakeSpaces(ctx, i, take)
+		}
+		return err
+	})
+}
+
+func (s spaces) eachShard(do func(index int) error) error {
+	errs := make([]error, s.rules.shards)
+	var wg sync.WaitGroup
+	for i := range errs {
+		wg.Go(func() { errs[i] = do(i) })
+	}
+	wg.Wait()
+	return cmp.Or(errs...)
+}
+
+func (s spaces) rest(ctx context.Context) error {
+	return s.eachShard(func(i int) error { return s.rules.moderation.Rest(ctx, i) })
+}
+
+func (s spaces) expire(ctx context.Context) error {
+	if err := s.spread(ctx); err != nil { // nothing goes by a time of retention that was made longer since
+		return err
+	}
+	return s.rules.moderation.Expire(ctx, s.rules.now())
+}
+
+// run looks after the spaces while this node leads control, until ctx ends.
+func (s spaces) run(ctx context.Context) {
+	var wg sync.WaitGroup
+	wg.Go(func() { s.repeat(ctx, reconcileEvery, "spaces could not be brought to every shard", s.spread) })
+	wg.Go(func() { s.repeat(ctx, restEvery, "idle rules of spaces could not be freed", s.rest) })
+	wg.Go(func() { s.repeat(ctx, expireEvery, "texts beyond their retention could not be deleted", s.expire) })
+	wg.Wait()
+}
+
+// repeat does a job as soon as this node leads, and from then on every so often; one that fails, soon again.
+func (s spaces) repeat(ctx context.Context, every time.Duration, failure string, do func(context.Context) error) {
+	for wait := reconcileEvery; ; {
+		select {
+		case <-ctx.Done():
+			return
+		case <-time.After(wait):
+		}
+		if wait = reconcileEvery; !s.rules.leads() || !s.Any() {
+			continue
+		}
+		switch err := do(ctx); {
+		case err == nil:
+			wait = every
+		case ctx.Err() == nil && ticketing.KindOf(err) != ticketing.Unavailable: // others say that a shard has no leader
+			s.rules.log.Error(failure, "error", err)
+		}
+	}
+}

@@ -1,0 +1,54 @@
+package ticketing
+
+import (
+	"strings"
+	"time"
+)
+
+// Membership is somebody's place in a space.
+type Membership struct {
+	User  ID        `cbor:"1,keyasint"`
+	Roles Roles     `cbor:"2,keyasint"`
+	Since time.Time `cbor:"3,keyasint"`
+}
+
+// SetMembership lets somebody into a space, or gives them another role there. Without Roles it takes them out. It is for
+// the operators of the space, but everybody may leave.
+type SetMembership struct {
+	Meta  `cbor:"1,keyasint"`
+	By    Principal `cbor:"2,keyasint"`
+	Space string    `cbor:"3,keyasint"`
+	User  ID        `cbor:"4,keyasint"`
+	Roles Roles     `cbor:"5,keyasint,omitempty"`
+}
+
+// SpaceRole names the highest of somebody's roles in a space: member, moderator or operator; "" for none.
+func (rs Roles) SpaceRole() string {
+	switch {
+	case rs.Has(RoleOperator):
+		return "operator"
+	case rs.Has(RoleModerator):
+		return "moderator"
+	case rs.Has(RoleUser):
+		return "member"
+	}
+	return ""
+}
+
+// ParseSpaceRole reads what [Roles.SpaceRole] returns; anything else is Invalid.
+func ParseSpaceRole(name string) (Roles, error) {
+	for _, rs := range [...]Roles{RoleUser, RoleUser | RoleModerator, RoleUser | RoleOperator} {
+		if strings.EqualFold(rs.SpaceRole(), name) {
+			return rs, nil
+		}
+	}
+	return 0, InvalidField("role", "The roles are member, moderator and operator.")
+}
+
+// Moderates reports whether the principal decides about the texts of a space.
+func (p Principal) Moderates(space string) bool { return p.Roles.Moderates() && p.reaches(space) }
+
+// Operates reports whether the principal is an operator of a space. Those of [FirstSpace] are the server's.
+func (p Principal) Operates(space string) bool { return p.Roles.Has(RoleOperator) && p.reaches(space) }
+
+func (p Principal) reaches(space string) bool { return p.Space == "" || p.Space == space }

@@ -1,0 +1,144 @@
+package ticketing
+
+import (
+	"strings"
+	"time"
+	"unicode/utf8"
+)
+
+// Bounds of the texts of other systems.
+const (
+	MaxOutsideKey = 200   // bytes of an id that another system gives
+	MaxOutsideURL = 2_000 // bytes of a link
+
+	OutsideExcerpt = 2_000 // bytes of a text that go with its ticket; all of it is with its decision
+)
+
+// An OutsideText is a text that lives in another system, as people here see it.
+type OutsideText struct {
+	Space  string `cbor:"1,keyasint"`           // its slug
+	Key    string `cbor:"2,keyasint"`           // the id that the text has there
+	Title  string `cbor:"3,keyasint,omitempty"` // of most there is none
+	Text   string `cbor:"4,keyasint"`
+	Link   string `cbor:"5,keyasint,omitempty"`
+	Writer string `cbor:"6,keyasint"`           // the id that its author has there
+	Name   string `cbor:"7,keyasint,omitempty"` // and what they are called
+	// What it answers, if anything: the id of that, and its beginning for moderators.
+	ParentKey  string `cbor:"8,keyasint,omitempty"`
+	ParentText string `cbor:"9,keyasint,omitempty"`
+}
+
+// JudgeText asks what the rules say about an outside text. If it is kept, it has a decision that can be looked up, and
+// when a person has to decide, a ticket; the same revision again has the same decision. Otherwise only the author's
+// counts stay.
+type JudgeText struct {
+	Text   OutsideText `cbor:"2,keyasint"`
+	Rev    uint32      `cbor:"3,keyasint"`          // from 1
+	Since  time.Time   `cbor:"4,keyasint,omitzero"` // when the author's account there was made; zero: it is no new one
+	Locale string      `cbor:"5,keyasint,omitempty"`
+	Keep   bool        `cbor:"6,keyasint,omitempty"`
+	Kind   ItemKind    `cbor:"7,keyasint,omitempty"` // 0: a post if it has a title, else a comment
+	Roles  Roles       `cbor:"8,keyasint,omitempty"` // of the author there
+}
+
+// KeptText is a text of another system with what counts about it now.
+type KeptText struct {
+	Text     OutsideText `cbor:"1,keyasint"`
+	Decision Decision    `cbor:"2,keyasint"`
+}
+
+// known is how old an account is taken for if nobody says.
+const known = 365 * 24 * time.Hour
+
+// Author is under which id the text's author is known here: the same for all their texts in the space.
+func (t *OutsideText) Author() Author {
+	h := Hash64([]byte("author"), []byte(t.Space), []byte(t.Writer))
+	return Author{ID: NewID(Slot(h%Slots), time.Time{}, h), Name: t.Name}
+}
+
+// Brief returns the text as tickets have it: its beginning.
+func (t OutsideText) Brief() *OutsideText {
+	t.Text = (&Item{Text: t.Text}).Excerpt(OutsideExcerpt)
+	t.ParentText = (&Item{Text: t.ParentText}).Excerpt(OutsideExcerpt)
+	return &t
+}
+
+// Item is the text as rules see it.
+func (c *JudgeText) Item(at time.Time) *Item {
+	t, by := &c.Text, c.Text.Author()
+	age := known
+	if !c.Since.IsZero() {
+		age = max(at.Sub(c.Since), 0)
+	}
+	it := &Item{Kind: KindComment, Rev: c.Rev, Title: t.Title, Text: t.Text, Author: by, AuthorAge: age.Milliseconds(),
+		At: at, Locale: c.Locale, ID: NewID(by.ID.Slot(), time.Time{}, Hash64([]byte(t.Space), []byte(t.Key))),
+		Roles: c.Roles, Space: t.Space}
+	if c.Kind == KindPost || c.Kind == 0 && t.Title != "" {
+		it.Kind = KindPost
+	}
+	if t.ParentKey != "" {
+		it.Parent = NewID(0, time.Time{}, Hash64([]byte(t.Space), []byte(t.ParentKey)))
+	}
+	return it
+}
+
+// Validate reports every fault of the text, by the names of the API.
+func (t *OutsideText) Validate() error {
+	var f Fields
+	checkKey(&f, "id", t.Key)
+	checkKey(&f, "author.id", t.Writer)
+	checkText(&f, "text", t.Text, MaxBody, true)
+	if t.Title != "" {
+		checkText(&f, "title", t.Title, MaxTitle, false)
+	}
+	if t.Name != "" {
+		checkText(&f, "author.name", t.Name, MaxSpaceName, false)
+	}
+	if t.ParentKey != "" || t.ParentText != "" {
+		checkKey(&f, "parent.id", t.ParentKey)
+	}
+	if t.ParentText != "" {
+		checkText(&f, "parent.text", t.ParentText, MaxBody, true)
+	}
+	checkLink(&f, t.Link)
+	return f.Err()
+}
+
+func checkLink(f *Fields, link string) {
+	web := strings.HasPrefix(link, "https://") || strings.HasPrefix(link, "http://")
+	if link != "" && (len(link) > MaxOutsideURL || !web || !printable(link, false)) {
+		f.Add("link", "A link begins with https:// or http:// and has at most %d bytes.", MaxOutsideURL)
+	}
+}
+
+func checkKey(f *Fields, field, key string) {
+	control := func(r rune) bool { return r < ' ' }
+	if n := len(key); n == 0 || n > MaxOutsideKey || !utf8.ValidString(key) || strings.ContainsFunc(key, control) {
+		f.Add(field, "Give the id that it has on your side, of 1 to %d bytes.", MaxOutsideKey)
+	}
+}
+
+// Comment shows the text as a comment without a thread. What a ticket decided about it is the ticket's to say.
+func (t *OutsideText) Comment(about *Ticket) Comment {
+	by := t.Author()
+	if by.Name == "" {
+		by.Name = t.Writer
+	}
+	text := t.Text
+	if t.Title != "" {
+		text = t.Title + "\n\n" + text
+	}
+	c := Comment{ID: about.Subject, Author: by, Text: text}
+	c.Rev, c.CreatedAt, c.Status = about.Rev, about.CreatedAt, Held
+	c.Space, c.Deleted = t.Space, t.Text == "" // its time of retention is over
+	if about.Kind == TicketAppeal {
+		c.Status = Rejected
+	}
+	switch about.Outcome {
+	case OutcomeApprove:
+		c.Status, c.ShownRev = Approved, about.Rev
+	case OutcomeReject:
+		c.Status, c.Reason = Rejected, about.Note
+	}
+	return c
+}
