@@ -136,3 +136,16 @@ func TestSessionsEndWithTheirApp(t *testing.T) {
 		t.Errorf("%s", code)
 	}
 }
+
+// Who comes by an app is an ordinary member of a space, whatever their account is there.
+func TestAppsBringNoRolesInSpaces(t *testing.T) {
+	s := newSite(t)
+	op := s.signedIn("op", ticketing.RoleOperator)
+	app := op.do("POST", "/api/apps", `{"name":"Garden Club"}`).want(201)
+	in := s.enter(s.assert(jwt.SigningMethodHS256, []byte(app.str("secret")), jwt.MapClaims{"iss": app.str("id")}))
+	op.do("POST", "/api/spaces", `{"slug":"roses","name":"Roses"}`).want(201)
+	op.do("POST", "/api/spaces/roses/members", fmt.Sprintf(`{"id":%q,"role":"operator"}`, in.me(s)["id"])).want(200)
+	kim := &client{site: s, bearer: in.str("accessToken")}
+	kim.do("GET", "/api/spaces/roses", "").want(200)
+	kim.do("GET", "/api/spaces/roses/members", "").want(403)
+}

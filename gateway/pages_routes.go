@@ -122,7 +122,7 @@ func (g *Gateway) pageRoutes(moduleSize int) []edge.Route {
 
 		{Method: "GET", Pattern: "/programs", Access: edge.Operator, Handler: g.programs.ProgramsPage},
 		{Method: "POST", Pattern: "/programs/keys", Access: edge.Operator, Proven: true, Limit: edge.TextLimit,
-			Handler: g.programs.KeyForm},
+			Speaks: true, Handler: g.programs.KeyForm},
 		{Method: "POST", Pattern: "/programs/keys/{id}/rotate", Access: edge.Operator, Proven: true, Limit: edge.TextLimit,
 			Handler: g.programs.RotateKeyForm},
 		{Method: "POST", Pattern: "/programs/keys/{id}/end", Access: edge.Operator, Proven: true, Limit: edge.TextLimit,

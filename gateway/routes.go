@@ -50,7 +50,7 @@ func (g *Gateway) routes(moduleSize int) []edge.Route {
 		{Method: "POST", Pattern: "/api/keys/rotate", Access: edge.Operator, Proven: true, Limit: edge.TextLimit, Handler: g.account.RotateKeys},
 		{Method: "GET", Pattern: "/api/keys", Access: edge.Operator, Handler: g.programs.ListKeys},
 		{Method: "POST", Pattern: "/api/keys", Access: edge.Operator, Proven: true, Limit: edge.TextLimit,
-			Handler: g.programs.CreateKey},
+			Speaks: true, Handler: g.programs.CreateKey},
 		{Method: "POST", Pattern: "/api/keys/{id}/rotate", Access: edge.Operator, Proven: true, Limit: edge.TextLimit,
 			Handler: g.programs.RotateKey},
 		{Method: "DELETE", Pattern: "/api/keys/{id}", Access: edge.Operator, Proven: true, Limit: edge.TextLimit,

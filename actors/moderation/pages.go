@@ -24,6 +24,7 @@ type Query struct {
 	From  time.Time            `cbor:"3,keyasint,omitzero"` // of the decision, inclusive
 	To    time.Time            `cbor:"4,keyasint,omitzero"` // exclusive
 	Kinds []ticketing.ItemKind `cbor:"5,keyasint,omitempty"`
+	Rule  string               `cbor:"6,keyasint,omitempty"` // spaces in which it does not judge are left out
 }
 
 // has reports whether a decision of a time and kind is asked for.
@@ -120,7 +121,7 @@ func (r *pageReader) cases() {
 // one takes a piece of evidence into the page, if it is asked for.
 func (r *pageReader) one(k shard.Key, val []byte) {
 	var e storedEvidence
-	if r.failed(k, e.read(val)) || !r.hasKind(e.Item.Kind) {
+	if r.failed(k, e.read(val)) || !r.hasKind(e.Item.Kind) || !judgesIn(r.view, e.Item.Space, r.Rule) {
 		return
 	}
 	if e.Gone {

@@ -86,6 +86,16 @@ func (s *service) hear(v *shard.View, server ticketing.Judge, item *ticketing.It
 	return all
 }
 
+// judgesIn reports whether a rule of the server judges in a space.
+func judgesIn(v *shard.View, slug, rule string) bool {
+	if slug == ticketing.FirstSpace {
+		return true
+	}
+	var space storedSpace
+	v.Get(spaceKey(slug), &space)
+	return scope{without: space.Without}.Asks(rule)
+}
+
 // scope keeps some rules from being asked.
 type scope struct {
 	ticketing.RuleState

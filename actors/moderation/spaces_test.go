@@ -112,3 +112,16 @@ func TestIdleSpacesHoldNoInstances(t *testing.T) {
 		t.Errorf("afterwards: %+v", d)
 	}
 }
+
+// A backtest of a rule gets no texts of spaces in which it is switched off.
+func TestEvidenceWhereARuleJudges(t *testing.T) {
+	w := newWorld(t, hosttest.ApproveAll)
+	w.rules(rule("fine", hosttest.ApproveAll, ""))
+	w.space(ticketing.Space{Slug: "game", Without: []string{"off"}}, nil)
+	slot := w.inSpace("game", "1").Author.Slot()
+	for name, want := range map[string]int{"fine": 1, "off": 0} {
+		if page, err := w.Evidence(t.Context(), Query{Slot: slot, Rule: name}); err != nil || len(page.Cases) != want {
+			t.Errorf("%s: %+v, %v", name, page, err)
+		}
+	}
+}

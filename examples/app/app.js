@@ -64,7 +64,7 @@
     $("enter").hidden = signedIn;
     $("reply").hidden = !signedIn || !post;
     if (!post) {
-      const {items} = await read("/api/feed");
+      const {items} = await read("/api/feed?" + new URLSearchParams({space: query.get("space") || ""}));
       return $("posts").replaceChildren(...items.map((one) => {
         const li = line(""), a = document.createElement("a");
         a.href = `?${new URLSearchParams({server, post: one.id})}`;

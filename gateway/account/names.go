@@ -113,6 +113,12 @@ func (g *Handlers) checkName(ctx context.Context, user ticketing.ID, roles ticke
 	return err
 }
 
+// CheckProgramName reports what is wrong with the name under which somebody's program is to write. The operators of a
+// space are no staff of the site.
+func (g *Handlers) CheckProgramName(c *edge.Call, name string) error {
+	return g.checkName(c.Context(), c.Who.User, c.Self().Roles, name)
+}
+
 // judgeName asks the rules about a name, as they are asked about a comment, but without any effect on what they
 // remember. A name that one rejects is refused. why is set if a person has to approve it.
 func (g *Handlers) judgeName(c *edge.Call, u ticketing.User, name string) (why string, err error) {

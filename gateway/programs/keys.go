@@ -99,17 +99,16 @@ func (g *Handlers) createKey(c *edge.Call, meta ticketing.Meta, in api.NewKey) (
 // keyFrom reports all faults of a new key at once.
 func (g *Handlers) keyFrom(c *edge.Call, in *api.NewKey) (ticketing.APIKey, error) {
 	elsewhere := c.Choose(in.Space)
-	if elsewhere != nil && ticketing.KindOf(elsewhere) != ticketing.Invalid {
-		return ticketing.APIKey{}, elsewhere
-	}
 	k := ticketing.APIKey{Name: in.Name, Space: c.Slug(), ExpiresAt: in.ExpiresAt}
 	scopes, wrong := ticketing.ParseScopes(in.Scopes)
 	k.Scopes = scopes
 	var f ticketing.Fields
-	for _, err := range []error{ticketing.CheckName(in.Name), wrong, elsewhere} {
+	for _, err := range []error{g.account.CheckProgramName(c, in.Name), wrong, elsewhere} {
 		var e *ticketing.Error
-		if errors.As(err, &e) {
+		if errors.As(err, &e) && e.Kind == ticketing.Invalid {
 			f = append(f, e.Fields...)
+		} else if err != nil {
+			return k, err
 		}
 	}
 	if k.Over(c.At) {

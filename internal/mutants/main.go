@@ -123,6 +123,16 @@ var mutants = []mutant{
 	{"21", "a node is ready before it has caught up", "internal/node/node.go", " && !n.catchingUp()", "", "./internal/node", "TestServesBeforeItIsReady"},
 	{"21", "a node that starts asks itself how much there is", "internal/node/feeds.go", "f.newest(producer, index, shard.Cursor{})¦isWhole(a.Leading())", "f.find(producer, index, shard.Cursor{})¦isWhole(true)", "./internal/node", "TestStartsCaughtUp"},
 	{"21", "no news of sessions is good news", "gateway/edge/stale.go", "h == nil || h.HearsOf(user)", "true || h.HearsOf(user)", "./gateway", "TestNoNewsOfSessions"},
+	{"22", "a private space is open to every account", "gateway/edge/space.go", "(s.Public || id.Roles.Moderates())",
+		"true", "./gateway/spaces", "TestDiscussions"},
+	{"22", "a member of a space moderates it", "gateway/edge/space.go", "if a.grants(roles[space]) {", "if true {",
+		"./gateway/spaces", "TestQueue"},
+	{"22", "streams tell of all spaces", "gateway/edge/events.go", "g.audible(s, c.Hints)", "c.Hints[:]",
+		"./gateway/spaces", "TestEvents"},
+	{"22", "rules have one memory for all spaces", "actors/moderation/judge.go", ", space: item.Space}", "}",
+		"./gateway/spaces", "TestRulesOfASpace"},
+	{"22", "a space has any amount of fuel", "actors/moderation/panel.go", "p.spent >= share*fuelBurst.Seconds()",
+		"false", "./actors/moderation", "TestShareOfFuel"},
 }
 
 func main() {

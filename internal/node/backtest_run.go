@@ -88,7 +88,7 @@ func (r *backtestRun) all(ctx context.Context) error {
 
 // oneSlot judges a slot, page by page.
 func (r *backtestRun) oneSlot(ctx context.Context) error {
-	q := moderation.Query{Slot: r.slot, From: r.t.From, To: r.t.To, Kinds: r.t.Kinds}
+	q := moderation.Query{Slot: r.slot, From: r.t.From, To: r.t.To, Kinds: r.t.Kinds, Rule: r.t.Rule}
 	for {
 		page, err := r.moderation.Evidence(ctx, q)
 		if err != nil {

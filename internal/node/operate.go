@@ -65,8 +65,8 @@ func (m *ruleManager) trySet(ctx context.Context, c ticketing.SetRule) (next tic
 	if err != nil {
 		return set, false, err
 	}
-presetLimits(&set, &c)
-next, err = m.changed(ctx, set, &c)
+	presetLimits(&set, &c)
+	next, err = m.changed(ctx, set, &c)
 	if err != nil {
 		return set, false, err
 	}

@@ -68,7 +68,7 @@ func caught(s ticketing.Status) bool { return s == ticketing.Held || s == ticket
 type Run struct {
 	judge  ticketing.Judge
 	rule   string
-	state  *memstate.State
+	states map[string]*memstate.State // of the slot, by space
 	slot   ticketing.Slot
 	report ticketing.BacktestReport
 }
@@ -76,7 +76,7 @@ type Run struct {
 // New begins a run of a judge that has one rule. report is that of the cases so far, if it goes on after them; the next
 // case is then of another slot.
 func New(judge ticketing.Judge, rule string, report *ticketing.BacktestReport) *Run {
-	r := &Run{judge: judge, rule: rule, state: memstate.New()}
+	r := &Run{judge: judge, rule: rule, states: map[string]*memstate.State{}}
 	if report != nil {
 		r.report = Clone(report)
 	}
@@ -103,11 +103,16 @@ func (r *Run) Skip(n uint64) { r.report.Unseen += n }
 // and the case is not counted.
 func (r *Run) Judge(c *Case) {
 	if slot := c.Item.Author.ID.Slot(); slot != r.slot {
-		r.state.Reset()
+		clear(r.states)
 		r.slot = slot
 	}
-	j := r.judge.Judge(c.Item, r.state)
-	r.state.Settle()
+	state := r.states[c.Item.Space]
+	if state == nil {
+		state = memstate.New()
+		r.states[c.Item.Space] = state
+	}
+	j := r.judge.Judge(c.Item, state)
+	state.Settle()
 	if len(j.Outcomes) == 0 {
 		return
 	}
