@@ -39,7 +39,7 @@ func (w written) Read() (map[string]any, error) {
 		return nil, withUnseen(err, text)
 	}
 	if documents.Decode(&more) == nil && len(more.Content[0].Content) > 0 {
-		return nil, fmt.Errorf("line %d: a second document begins, whose settings would not count: take --- away", more.Line)
+		return nil, fmt.Errorf("line %d: a second document begins, which would not count: take --- away", more.Line)
 	}
 	asTyped(&root)
 	var all map[string]any

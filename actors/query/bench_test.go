@@ -183,7 +183,8 @@ func full(b *testing.B) (*Projection, *traffic) {
 		n, _ = strconv.Atoi(s)
 	}
 	f := newTraffic()
-	s, err := store.Open(store.Options{Dir: b.TempDir(), Services: []string{"query"}, Logger: slog.New(slog.DiscardHandler)})
+	s, err := store.Open(store.Options{Dir: b.TempDir(), Services: []string{"query"},
+		Logger: slog.New(slog.DiscardHandler)})
 	if err != nil {
 		b.Fatal(err)
 	}

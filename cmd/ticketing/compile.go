@@ -19,7 +19,7 @@ func (a *app) compile() *cobra.Command {
 	c.RunE = func(_ *cobra.Command, args []string) error {
 		// If memory runs out, this process goes and not the server. Where it cannot be said, nothing is lost.
 		_ = os.WriteFile("/proc/self/oom_score_adj", []byte("800"), 0)
-		if limit, err := memlimit.FromCgroup(); err == nil { // it shares that with the server, and collects only at its limit
+		if limit, err := memlimit.FromCgroup(); err == nil { // shared with the server; nothing is collected below it
 			debug.SetMemoryLimit(min(int64(limit/4), debug.SetMemoryLimit(-1)))
 		}
 		if code := compile.Child(args, a.in, a.out, a.err); code != 0 {

@@ -35,7 +35,8 @@ func TestLabelsOfDataSets(t *testing.T) {
 }
 
 func TestTableIsNoJSONLines(t *testing.T) {
-	for first, table := range map[string]bool{"id,text": true, `"id";"text"`: true, `{"a":1,"b":2}`: false, "// a, b": false} {
+	for first, table := range map[string]bool{"id,text": true, `"id";"text"`: true,
+		`{"a":1,"b":2}`: false, "// a, b": false} {
 		if err := otherKind([]byte(first)); (err != nil) != table {
 			t.Errorf("%s: %v", first, err)
 		}

@@ -24,8 +24,8 @@ type build struct {
 // unstamped is the version of a program that was built without version control.
 const unstamped = "(devel)"
 
-// buildMark tells such programs apart, for whoever follows an upgrade. The linker puts an id of the build into the first
-// 32 KiB of the file.
+// buildMark tells such programs apart, for whoever follows an upgrade. The linker puts an id of the build into the
+// first 32 KiB of the file.
 func buildMark() string {
 	f, err := os.Open("/proc/self/exe") // this one, also when the next is installed already
 	if err != nil {

@@ -31,7 +31,8 @@ type Source interface {
 // Config returns the settings of a listener: HTTP/1.1 only, and TLS 1.2 or what is asked for. Go chooses the cipher suites, all of them
 // with forward secrecy.
 func Config(s Source, version uint16) *tls.Config {
-	return &tls.Config{MinVersion: max(version, tls.VersionTLS12), NextProtos: []string{"http/1.1", acmez.ACMETLS1Protocol},
+	return &tls.Config{MinVersion: max(version, tls.VersionTLS12),
+		NextProtos:     []string{"http/1.1", acmez.ACMETLS1Protocol},
 		GetCertificate: s.Get}
 }
 

@@ -13,7 +13,7 @@ import (
 )
 
 const (
-	// The pause after an order doubles, from the first to the last of these, until a certificate is there that is not due.
+	// The pause after an order doubles, from the first to the last of these, until the certificate is not due.
 	// Authorities refuse whoever fails too often, Let's Encrypt five times an hour: then a repair would not help at once.
 	shortPause = 2 * time.Minute
 	longPause  = 15 * time.Minute

@@ -81,7 +81,8 @@ func TestFailedOrdersPause(t *testing.T) {
 		age time.Duration
 	}{"none": {t.TempDir(), 0}, "due": {o.Dir, life * 7 / 10}, "expired": {o.Dir, life + time.Hour}} {
 		var log bytes.Buffer
-		a, err := ACME(Order{Hosts: o.Hosts, Dir: tc.dir, Directory: refusing.URL}, slog.New(slog.NewTextHandler(&log, nil)))
+		a, err := ACME(Order{Hosts: o.Hosts, Dir: tc.dir, Directory: refusing.URL},
+			slog.New(slog.NewTextHandler(&log, nil)))
 		if err != nil {
 			t.Fatal(err)
 		}

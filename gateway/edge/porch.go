@@ -88,7 +88,7 @@ func (p *Porch) attend(c net.Conn) (taken bool) {
 	var ctx fasthttp.RequestCtx
 	var seen bytes.Buffer
 	_ = c.SetDeadline(time.Now().Add(porchRead))
-	_ = ctx.Request.Header.Read(bufio.NewReaderSize(io.TeeReader(c, &seen), headerLimit)) // faults are the server's to name
+	_ = ctx.Request.Header.Read(bufio.NewReaderSize(io.TeeReader(c, &seen), headerLimit)) // the server names faults
 	if seen.Len() == 0 {
 		return false
 	}

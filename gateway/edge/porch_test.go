@@ -48,7 +48,8 @@ func TestPorch(t *testing.T) {
 		for tick := time.Tick(time.Millisecond); len(p.seats) == 0; {
 			<-tick
 		}
-		if got := ask("/healthz", "") + ask("/readyz", ""); got != `200 {"ok":true}503 {"ready":false,"detail":{"starting":true}}` {
+		got := ask("/healthz", "") + ask("/readyz", "")
+		if got != `200 {"ok":true}503 {"ready":false,"detail":{"starting":true}}` {
 			t.Errorf("%s: %s", scheme, got)
 		}
 		go func() {

@@ -122,6 +122,8 @@ var mutants = []mutant{
 	{"20", "a canary is never promoted", "internal/node/canary.go", "	return canaryPromoted, told", "	return canaryWaits, told", "./internal/node", "TestWeigh"},
 	{"21", "a node is ready before it has caught up", "internal/node/node.go", " && !n.catchingUp()", "", "./internal/node", "TestServesBeforeItIsReady"},
 	{"21", "a node that starts asks itself how much there is", "internal/node/feeds.go", "f.newest(producer, index, shard.Cursor{})¦isWhole(a.Leading())", "f.find(producer, index, shard.Cursor{})¦isWhole(true)", "./internal/node", "TestStartsCaughtUp"},
+	{"21", "a copy of query answers before it is built", "internal/node/node.go",
+		"Query: n.lists", "Query: n.query", "./internal/node", "TestOldCopyAnswers"},
 	{"21", "no news of sessions is good news", "gateway/edge/stale.go", "h == nil || h.HearsOf(user)", "true || h.HearsOf(user)", "./gateway", "TestNoNewsOfSessions"},
 	{"22", "a private space is open to every account", "gateway/edge/space.go", "(s.Public || id.Roles.Moderates())",
 		"true", "./gateway/spaces", "TestDiscussions"},

@@ -53,7 +53,7 @@ func (n *Node) gatewayConfig() (gateway.Config, error) {
 	return c, nil
 }
 
-// startPatience is how long a request waits for a node that starts. Most starts take less, and then nobody sees an error.
+// startPatience is how long a request waits for a node that starts. Most starts take less: then nobody sees an error.
 const startPatience = 10 * time.Second
 
 // openPorch answers on the node's listener until the gateway does.
