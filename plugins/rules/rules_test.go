@@ -213,6 +213,11 @@ func TestSpamSignals(t *testing.T) {
 	}{
 		{"http://example.com/x", ticketing.ActionHold, "link,mostly-links", "A moderator will check it first: it contains " +
 			"a link and has no text beside links."},
+		{"ｈｔｔｐ：／／ｅｘａｍｐｌｅ．ｊｐ/x", ticketing.ActionHold, "link,mostly-links", ""},
+		{"ﷺ, and then do visit ｅｘａｍｐｌｅ.ｃｏｍ", ticketing.ActionHold, "promotion,link", ""},
+		{"Subscribe!", ticketing.ActionHold, "promotion", ""},
+		{"a nice song http://example.com/?ref=4711", ticketing.ActionHold, "link,money", ""},
+		{"I will check example.com, example.net and example.org", ticketing.ActionHold, "link", ""},
 		{"look: http://example.com/x", ticketing.ActionNone, "", ""},
 		{"it is all at www.example.com, example.net and ftp://example.org/x today", ticketing.ActionHold, "link", "A " +
 			"moderator will check it first: it contains several links."},

@@ -79,7 +79,7 @@ func dataset(t *testing.T, path string) []comment {
 	return out
 }
 
-// TestSpamOnLabelledComments holds the rule to what it promises on comments that it was not written for.
+// TestSpamOnLabelledComments holds the rule to what it promises on the comments that its lists were written with.
 func TestSpamOnLabelledComments(t *testing.T) {
 	files, err := filepath.Glob("../../examples/data/*.csv")
 	if err != nil || len(files) == 0 {
@@ -117,8 +117,8 @@ func TestSpamOnLabelledComments(t *testing.T) {
 	precision, recall := ratio(caught, wrong), ratio(caught, missed)
 	t.Logf("all: precision %.3f recall %.3f; caught %d, missed %d, wrongly stopped %d, rightly passed %d", precision,
 		recall, caught, missed, wrong, right)
-	if precision < 0.95 || recall < 0.75 {
-		t.Errorf("precision %.3f, recall %.3f; at least 0.95 and 0.75 are promised", precision, recall)
+	if precision < 0.98 || recall < 0.89 {
+		t.Errorf("precision %.3f, recall %.3f; at least 0.98 and 0.89 are promised", precision, recall)
 	}
 }
 

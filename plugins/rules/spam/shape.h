@@ -16,6 +16,7 @@ enum { HALF = 16, BLOCK = 32 };
 enum {
 	LOOKED_AT = 20 << 10, /* bytes; of longer texts the beginning counts */
 	PLACES_LOOKED_AT = 300, /* that can be a link or an address */
+	WIDE = 600,           /* characters from U+F000 to U+FFFF, among which wide forms are read as ASCII */
 	WORDS = 600,          /* of which it is noticed if they are repeated */
 	WORDS_IN_ROW = 4,     /* are repetition */
 	BYTES_IN_ROW = 8,
@@ -249,12 +250,32 @@ static inline VECTORS int repeats(place *l, words *w, block v) {
 	return 0;
 }
 
+/* narrow copies a text with ASCII in the place of its wide forms, as in ｅｘａｍｐｌｅ．ｃｏｍ, and returns its length then. It
+ * reads and writes up to HALF bytes more. */
+static VECTORS uint32_t narrow(uint8_t *out, const uint8_t *p, uint32_t n) {
+	const uint8_t *end = p + n;
+	uint8_t *to = out;
+	for (uint32_t seen = 0; p < end && seen < WIDE;) {
+		v128_t v = wasm_v128_load(p);
+		uint32_t plain = (uint32_t)__builtin_ctz(bits(wasm_i8x16_eq(v, wasm_i8x16_splat((char)0xef))) | 1 << HALF);
+		if (p + plain + 3 > end) break;
+		wasm_v128_store(to, v);
+		p += plain, to += plain;
+		if (plain == HALF) continue;
+		uint32_t c = (uint32_t)(p[1] - 0xbc) << 6 | (p[2] & 0x3f); /* from U+FF00 on */
+		if (c - 1 < 94) *to++ = (uint8_t)(' ' + c), p += 3;
+		else *to++ = *p++;
+		seen++;
+	}
+	__builtin_memcpy(to, p, (size_t)(end - p));
+	return (uint32_t)(to - out + (end - p));
+}
+
 /* look adds the shape of a text to what it has of others. */
 static VECTORS void look(tk_bytes t, shape *s) {
 	static uint8_t room[BLOCK + LOOKED_AT + 3 * BLOCK];
-	uint32_t n = t.n < LOOKED_AT ? t.n : LOOKED_AT;
+	uint32_t n = narrow(room + BLOCK, t.p, t.n < LOOKED_AT ? t.n : LOOKED_AT);
 	const uint8_t *p = room + BLOCK;
-	__builtin_memcpy(room + BLOCK, t.p, n);
 	__builtin_memset(room + BLOCK + n, 0, 3 * BLOCK);
 	place l = {.p = p, .token = p, .word = p, .at = p, .quiet = p, .was_space = 1};
 	words w = {p, 0, 0, 0};

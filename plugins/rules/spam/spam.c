@@ -11,12 +11,14 @@
 #include "ticketing.h"
 
 enum { SETS = 64 };
+enum { SHORT = 24 }; /* bytes, without spaces, of a text that says little beside a phrase */
 
 /* What was seen, as bits; the lowest one that is set is the reason code, counted from 1. */
 enum {
 	SEEN_PROMOTION, SEEN_LINK, SEEN_LINKS_ONLY, SEEN_CONTACT, SEEN_MONEY, SEEN_PLEA, SEEN_SHOUT, SEEN_REPEAT, SEEN_RATE,
 	SEEN_END,
 	KNOWN_SITE, /* no signal: a link to one is not counted */
+	ORDINARY,   /* no signal: a harmless use of the words of other sets, which takes points off */
 };
 
 static struct { const char *label, *clause; } seen_texts[SEEN_END] = {
@@ -40,19 +42,19 @@ static int32_t contact = 50, shout = 10, repeat = 10;
 static int32_t known_after = 3, known_percent = 60; /* approved items that make an author known; what points count then */
 static int32_t rate_items = 20, rate_seconds = 60; /* 0 items: no limit */
 
-
-static struct { uint8_t seen; int32_t points; } sets[SETS];
+static struct { uint8_t seen; int32_t points, if_short; } sets[SETS];
 static uint32_t set_count;
 
 static int32_t read_set(tk_bytes set) {
 	static const struct { const char *name; uint8_t seen; } signals[] = {
 		{"promotion", SEEN_PROMOTION}, {"contact", SEEN_CONTACT}, {"money", SEEN_MONEY}, {"plea", SEEN_PLEA},
-		{"known-site", KNOWN_SITE},
+		{"known-site", KNOWN_SITE}, {"ordinary", ORDINARY},
 	};
 	tk_bytes signal = tk_json_text(tk_json_get(set, "signal"));
 	for (uint32_t i = 0; i < sizeof signals / sizeof *signals; i++) {
 		if (!tk_is(signal, signals[i].name)) continue;
 		sets[set_count].seen = signals[i].seen;
+		if (!tk_json_int(set, "short", 0, 100, &sets[set_count].if_short)) return REFUSED_NUMBER;
 		return tk_json_int(set, "points", 0, 100, &sets[set_count].points) ? 0 : REFUSED_NUMBER;
 	}
 	return REFUSED_SIGNAL;
@@ -95,11 +97,17 @@ static void note(result *r, uint32_t what, int32_t points) {
 
 /* judge_words looks for the sets of the configuration in a field, after its shape is known. */
 static void judge_words(result *r, uint32_t field, shape *s) {
+	result words = {0, 0};
 	for (uint32_t i = 0; i < set_count; i++) {
 		if (tk_match((int32_t)i, (int32_t)field) < 0) continue;
-		if (sets[i].seen != KNOWN_SITE) note(r, sets[i].seen, sets[i].points);
+		int32_t points = sets[i].points + (s->solid <= SHORT ? sets[i].if_short : 0);
+		if (sets[i].seen == ORDINARY) words.points -= points;
+		else if (sets[i].seen != KNOWN_SITE) note(&words, sets[i].seen, points);
 		else if (s->links) s->links--;
 	}
+	if (words.points <= 0) return;
+	r->seen |= words.seen;
+	r->points += words.points;
 }
 
 static void judge_shape(result *r, const shape *s) {
