@@ -40,6 +40,9 @@ type Options struct {
 	Fingerprint string
 	// Renewed is called whenever the tokens change, so that they can be kept; it must not call the client.
 	Renewed func(Tokens)
+	// Kept returns what was kept last, where several programs share a session: a refresh token that another one has used
+	// would end it. It is called before tokens are renewed; zero means that there are none. It must not call the client.
+	Kept func() Tokens
 	// Format is that of the posts and comments that the client writes; plain text if nothing else is said.
 	Format ticketing.TextFormat
 	// Space is the slug of the one that the client is in: whose feed, search, queue, statistics, rules, keys and webhooks
@@ -53,6 +56,7 @@ type Client struct {
 	http    *http.Client
 	stream  *http.Client // without a timeout for the whole reply
 	renewed func(Tokens)
+	kept    func() Tokens
 	format  ticketing.TextFormat
 	space   string
 
@@ -80,7 +84,7 @@ func New(base string, o Options) (*Client, error) {
 	// A redirect is never part of the API; following one could carry the token elsewhere.
 	stay := func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse }
 	return &Client{
-		base: u.Scheme + "://" + u.Host, renewed: o.Renewed, format: o.Format, space: o.Space,
+		base: u.Scheme + "://" + u.Host, renewed: o.Renewed, kept: o.Kept, format: o.Format, space: o.Space,
 		tokens: Tokens{Access: o.Token, Refresh: o.Refresh},
 		http:   &http.Client{Timeout: callTimeout, CheckRedirect: stay, Transport: transport},
 		stream: &http.Client{CheckRedirect: stay, Transport: transport},

@@ -1,6 +1,7 @@
 package client
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"net/http"
@@ -65,6 +66,9 @@ func (c *Client) renew(ctx context.Context, used string) error {
 	c.mu.Unlock()
 	if now.Access != used {
 		return nil
+	}
+	if c.kept != nil {
+		now = cmp.Or(c.kept(), now)
 	}
 	if now.Refresh != "" {
 		err := c.trade(ctx, map[string]string{"refreshToken": now.Refresh})

@@ -85,7 +85,7 @@ func (a *app) root() *cobra.Command {
 	root := group("ticketing", "A discussion backend whose moderation rules are WebAssembly plugins",
 		a.serve(), a.cluster(), a.config(), a.user(), a.key(), a.space(), a.keys(), a.plugin(), a.decision(), a.webhook(),
 		a.imports(), a.backup(), a.restore(), a.demo(), a.bench(),
-		a.openapi(), a.version(), a.compile())
+		a.login(), a.logout(), a.openapi(), a.version(), a.compile())
 	root.SilenceErrors, root.SilenceUsage = true, true
 	root.CompletionOptions.HiddenDefaultCmd = true
 	root.SetFlagErrorFunc(func(c *cobra.Command, err error) error {

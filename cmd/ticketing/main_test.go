@@ -63,8 +63,7 @@ func write(t *testing.T, name, text string) string {
 }
 
 func TestErrorsWithoutServer(t *testing.T) {
-	t.Setenv("TICKETING_TOKEN", "")
-	t.Setenv("TICKETING_PASSWORD", "")
+	anonymous(t)
 	missing := filepath.Join(t.TempDir(), "missing")
 	unknown := write(t, "unknown.yaml", "colour: blue\n")
 	broken := write(t, "broken.yaml", "data: [\n")

@@ -17,19 +17,25 @@ type remote struct{ url, token, email, ca, fingerprint, space string }
 
 // flags adds the remote's flags. What the environment says is the default; its secrets are not shown in the help.
 func (r *remote) flags(c *cobra.Command) {
+	r.serverFlags(c)
+	f := c.Flags()
+	f.StringVar(&r.token, "token", "", "bearer token; also TICKETING_TOKEN")
+	f.StringVar(&r.email, "email", "",
+		"sign in as this account, with the password in TICKETING_PASSWORD; also TICKETING_EMAIL")
+}
+
+// serverFlags adds those that say which server it is.
+func (r *remote) serverFlags(c *cobra.Command) {
 	url := os.Getenv("TICKETING_URL")
 	if url == "" {
 		url = "http://127.0.0.1:8080"
 	}
 	f := c.Flags()
 	f.StringVar(&r.url, "url", url, "the server; also TICKETING_URL")
-	f.StringVar(&r.token, "token", "", "bearer token; also TICKETING_TOKEN")
 	f.StringVar(&r.ca, "ca", os.Getenv("TICKETING_CA"),
 		"file with the authority of the server's certificate (PEM); also TICKETING_CA")
 	f.StringVar(&r.fingerprint, "fingerprint", os.Getenv("TICKETING_FINGERPRINT"),
 		"SHA-256 of the server's certificate, which a self-signed server prints at start; also TICKETING_FINGERPRINT")
-	f.StringVar(&r.email, "email", "",
-		"sign in as this account, with the password in TICKETING_PASSWORD; also TICKETING_EMAIL")
 }
 
 // connect returns a client that has signed in. It fails with errNoMajority where that cannot be.
@@ -50,31 +56,51 @@ func (r *remote) bearer() string {
 }
 
 // signedIn reports whether there is a token from before.
-func (r *remote) signedIn() bool { return r.bearer() != "" }
+func (r *remote) signedIn() bool { return r.bearer() != "" || r.resumable() != nil }
 
 // connectToRead is connect for commands that are answered without a majority, too, if they come with a token.
 func (r *remote) connectToRead(ctx context.Context) (*client.Client, error) {
-	token := r.bearer()
-	o := client.Options{Token: token, Fingerprint: r.fingerprint, Space: r.space}
-	if r.ca != "" {
-		pem, err := pemfile.Read(r.ca)
-		if err != nil {
-			return nil, err
-		}
-		o.CA = pem
+	if s := r.resumable(); s != nil {
+		return s.resume(ctx, *r)
 	}
-	c, err := client.New(r.url, o)
+	token := r.bearer()
+	c, err := r.open(client.Options{Token: token})
 	if err != nil || token != "" {
 		return c, err
 	}
-	email := cmp.Or(r.email, os.Getenv("TICKETING_EMAIL"))
+	email := r.account()
 	if email == "" {
-		return nil, errors.New("say who asks: --token or TICKETING_TOKEN, or --email or TICKETING_EMAIL with " +
-			"TICKETING_PASSWORD")
+		return nil, errors.New("say who asks: ticketing login, --token or TICKETING_TOKEN, or --email or " +
+			"TICKETING_EMAIL with TICKETING_PASSWORD")
 	}
 	password := os.Getenv("TICKETING_PASSWORD")
 	if password == "" {
 		return nil, errors.New("TICKETING_PASSWORD is not set; it is the password of " + email)
 	}
 	return c, r.withMajority(ctx, c, func(ctx context.Context) error { return c.SignIn(ctx, email, password) })
+}
+
+// account is the e-mail address that was given, if any.
+func (r *remote) account() string { return cmp.Or(r.email, os.Getenv("TICKETING_EMAIL")) }
+
+// resumable returns the session of ticketing login, unless the command says otherwise who asks; else nil.
+func (r *remote) resumable() *session {
+	email := r.account()
+	if r.bearer() != "" || email != "" && os.Getenv("TICKETING_PASSWORD") != "" {
+		return nil
+	}
+	if s := keptSession(r.url); s != nil && (email == "" || email == s.Email) {
+		return s
+	}
+	return nil
+}
+
+// open returns a client that trusts the server's certificate.
+func (r *remote) open(o client.Options) (c *client.Client, err error) {
+	if o.Fingerprint, o.Space = r.fingerprint, r.space; r.ca != "" {
+		if o.CA, err = pemfile.Read(r.ca); err != nil {
+			return nil, err
+		}
+	}
+	return client.New(r.url, o)
 }
