@@ -137,7 +137,7 @@ func (g *Handlers) judgeName(c *edge.Call, u ticketing.User, name string) (why s
 			continue
 		}
 		r.Shadow, r.Canary = nil, nil
-		out, _, err := g.Services.Plugins.Try(c.Context(), r, item)
+		out, err := g.tryName(c.Context(), r, item)
 		switch {
 		case err != nil:
 			return "", ticketing.Wrap(op, err)
@@ -152,6 +152,20 @@ func (g *Handlers) judgeName(c *edge.Call, u ticketing.User, name string) (why s
 		}
 	}
 	return why, nil
+}
+
+// tryName asks one rule. What that says without the name, too, is about the account, such as that it is new: there the
+// rule abstains, or nobody could sign up.
+func (g *Handlers) tryName(ctx context.Context, r ticketing.Rule, item *ticketing.Item) (ticketing.RuleOutcome, error) {
+	out, _, err := g.Services.Plugins.Try(ctx, r, item)
+	if err != nil || out.Action < ticketing.ActionHold || out.Failure != "" {
+		return out, err
+	}
+	nameless := *item
+	nameless.Text, nameless.Author.Name = "", ""
+	anyway, _, err := g.Services.Plugins.Try(ctx, r, &nameless)
+	out.Abstain = anyway.Failure == "" && anyway.Action == out.Action && anyway.Code == out.Code
+	return out, err
 }
 
 // errNoWish keeps the words of the cluster's own errors from people who can do nothing about them.

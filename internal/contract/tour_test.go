@@ -42,6 +42,7 @@ func tour(w *world) []visitor {
 			{"plugins", "/plugins"}, {"plugin", "/plugins/spam"}, {"agreement", "/plugins/spam/agreement"},
 			{"cost", "/plugins/spam/cost"}, {"history", "/plugins/spam/history"}, {"log", "/plugins/spam/logs"},
 			{"playground", "/plugins/spam/try"}, {"lists", "/plugins/blocklist/lists?text=see+bit.ly%2Fx"},
+			{"conditions", "/plugins/conditions/conditions"},
 			{"shadow", "/plugins/spam/change/shadow"}, {"canary", "/plugins/spam/change/canary"},
 			{"promote", "/plugins/spam/change/promote"}, {"retire", "/plugins/spam/change/retire"},
 			{"backtest", "/plugins/backtests/" + w.backtest}, {"decisions", "/decisions"},

@@ -30,22 +30,27 @@ static int read_action(tk_bytes json, uint32_t *out) {
 	return 1;
 }
 
+/* read_category reads one, whose action is the usual one unless it names another. */
+static inline int32_t read_category(tk_bytes set, uint32_t usual, category *c) {
+	c->action = usual;
+	if (!read_action(tk_json_get(set, "action"), &c->action)) return REFUSED_ACTION;
+	if (!tk_json_copy(c->label, sizeof c->label, tk_json_get(set, "label"))) return REFUSED_LABEL;
+	return tk_json_copy(c->detail, sizeof c->detail, tk_json_get(set, "detail")) ? 0 : REFUSED_LABEL;
+}
+
 /* read_categories reads the member "match" of a configuration. */
-static int32_t read_categories(tk_bytes config) {
+static inline int32_t read_categories(tk_bytes config) {
 	tk_bytes sets = tk_json_get(config, "match"), key, set;
 	for (uint32_t at = 0; tk_json_next(sets, &at, &key, &set); category_count++) {
 		if (category_count == CATEGORIES) return REFUSED_SETS;
-		category *c = &categories[category_count];
-		c->action = TK_REJECT;
-		if (!read_action(tk_json_get(set, "action"), &c->action)) return REFUSED_ACTION;
-		if (!tk_json_copy(c->label, sizeof c->label, tk_json_get(set, "label"))) return REFUSED_LABEL;
-		if (!tk_json_copy(c->detail, sizeof c->detail, tk_json_get(set, "detail"))) return REFUSED_LABEL;
+		int32_t fault = read_category(set, TK_REJECT, &categories[category_count]);
+		if (fault) return fault;
 	}
 	return 0;
 }
 
 /* hit_category labels the item with every category that is hit and returns the worst one, 0 for none. */
-static const category *hit_category(void) {
+static inline const category *hit_category(void) {
 	const category *worst = 0;
 	for (uint32_t i = 0; i < category_count; i++) {
 		if (tk_match((int32_t)i, TK_TEXT) < 0 && tk_match((int32_t)i, TK_TITLE) < 0) continue;

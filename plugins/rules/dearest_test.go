@@ -112,3 +112,12 @@ func BenchmarkDearestText(b *testing.B) {
 		})
 	}
 }
+
+// As many conditions with patterns as there may be leave the rule nine tenths of its fuel.
+func TestConditionsWithPatterns(t *testing.T) {
+	one := `{"patterns": ["` + strings.Repeat("x", 30) + `"]}`
+	s := search{judge: open(t, "conditions", `{"any": [{"links": 1}], "regex": [`+strings.Repeat(one+",", 7)+one+`]}`)}
+	if fuel := s.cost("😀"); fuel <= usualFuel || fuel > 20_000_000 {
+		t.Errorf("%d units", fuel)
+	}
+}

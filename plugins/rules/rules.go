@@ -32,11 +32,13 @@ var files embed.FS
 func Builtin() []Rule {
 	toxicity := builtin("toxicity", true)
 	toxicity.Limits.Fuel = 80_000_000 // it weighs every letter; ten times what the dearest text may take
+	conditions := builtin("conditions", false)
+	conditions.Limits.Fuel = 200_000_000 // patterns are paid by their size times that of the text
 	return []Rule{
 		builtin("blocklist", true, "9f422e8b5df4150331d8d7660cff2e859b23ec96aa31f566121619df6c774c28"),
 		builtin("spam", true, "21a19d9394b435f6fa55213ac923beb2357345ea5aa533d33e9516ab57115711"),
 		toxicity,
-		builtin("links", false), builtin("repeat", false), builtin("velocity", false),
+		builtin("links", false), builtin("repeat", false), builtin("velocity", false), conditions,
 	}
 }
 

@@ -35,7 +35,8 @@ func openHost(t testing.TB, name, config string) (*host.Host, ticketing.Judge) {
 		h := host.New(hosttest.NewSource(r.Module), host.Options{})
 		t.Cleanup(h.Close)
 		j, err := h.Open(t.Context(), ticketing.RuleSet{Generation: 1, Rules: []ticketing.Rule{
-			{Name: name, Active: ticketing.DigestOf(r.Module), Version: "v1", Trusted: true, Config: []byte(config)},
+			{Name: name, Active: ticketing.DigestOf(r.Module), Version: "v1", Trusted: true, Config: []byte(config),
+				Limits: r.Limits},
 		}})
 		if err != nil {
 			t.Fatal(err)
