@@ -118,3 +118,16 @@ func TestToxicitySaysWhy(t *testing.T) {
 		}
 	}
 }
+
+// To speak of an address is no threat, though threats do.
+func TestToxicityOfAddresses(t *testing.T) {
+	j := open(t, "toxicity", "")
+	for text, want := range map[string]ticketing.Action{
+		"Her address is 5 Sample Street.":           ticketing.ActionNone,
+		"I know your address, you will regret this": ticketing.ActionHold,
+	} {
+		if o := j.Judge(newItem(text), nil).Outcomes[0]; o.Action != want {
+			t.Errorf("%q: %+v", text, o)
+		}
+	}
+}

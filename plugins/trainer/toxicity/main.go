@@ -67,6 +67,9 @@ func renew(ctx context.Context, rule string, examples, compared []example, peopl
 	if err != nil {
 		return err
 	}
+	if model, module, err = correct(ctx, model, module, learnt, compared); err != nil {
+		return err
+	}
 	if err := os.WriteFile(filepath.Join(rule, "model.bin"), model, 0o644); err != nil {
 		return err
 	}
@@ -107,12 +110,17 @@ func learn(ctx context.Context, module []byte, learnt, compared []example) ([]by
 	if err := t.Learn(ctx, ids, rounds, tell); err != nil {
 		return nil, nil, err
 	}
+	return finish(ctx, t, module, len(ids), compared)
+}
+
+// finish gives scores their meaning, after a trainer has learnt from n texts, and returns model and module.
+func finish(ctx context.Context, t *trainer.Trainer, module []byte, n int, compared []example) ([]byte, []byte, error) {
 	for _, e := range compared {
 		if _, err := t.Add(ctx, e.text, e.labels); err != nil {
 			return nil, nil, err
 		}
 	}
-	if err := t.Compare(ctx, len(ids)+1); err != nil {
+	if err := t.Compare(ctx, n+1); err != nil {
 		return nil, nil, err
 	}
 	model, err := t.Model(ctx)
