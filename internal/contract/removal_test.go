@@ -149,6 +149,12 @@ func amended(t *testing.T, path string, author, reader, mia, max *client) {
 	if seen := reader.must(t, 200, "GET", path, nil); seen.body["editedByModerator"] != true || strings.Contains(seen.raw, "Calmer") || strings.Contains(seen.raw, "mia") {
 		t.Errorf("others read %s", seen.raw)
 	}
+	visitor := &client{url: reader.url, http: reader.http}
+	for _, page := range map[string][]string{"text": {"/search?q=talk"}, "body": {"/search?q=talk", "/"}}[field] {
+		wait(t, page+" says whose words they are", func() bool {
+			return strings.Contains(visitor.must(t, 200, "GET", page, nil).raw, "edited by a moderator")
+		})
+	}
 	var told map[string]any
 	wait(t, "the author is told", func() bool {
 		all := author.must(t, 200, "GET", "/api/users/me/notices", nil).items()
