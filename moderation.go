@@ -231,9 +231,9 @@ type ModerationService interface {
 	Seen(ctx context.Context, id ID) (Item, error)
 	// Stats sums what the versions of a rule have answered, over all shards.
 	Stats(ctx context.Context, rule string) ([]VersionStats, error)
-	// Judge asks the rules about texts of another system, those of one author in order, and returns a decision for each.
-	// Of its outcomes it has those with something to say. After an error some texts may have been judged.
-	Judge(ctx context.Context, m Meta, texts []JudgeText) ([]Decision, error)
+	// Judge asks the rules about texts of another system, those of one author in order, and returns a verdict for each.
+	// After an error some may have been judged.
+	Judge(ctx context.Context, m Meta, texts []JudgeText) ([]Verdict, error)
 	// Kept returns the text of another system that a decision is about; NotFound if it is about none.
 	Kept(ctx context.Context, decision ID) (KeptText, error)
 }

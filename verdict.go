@@ -1,7 +1,35 @@
 package ticketing
 
-// Action is what a decision comes to.
-func (d *Decision) Action() Action {
+import "slices"
+
+// A Verdict is what another system learns of a decision about its text.
+type Verdict struct {
+	Decision  ID         `cbor:"1,keyasint"`
+	Action    Action     `cbor:"2,keyasint"`
+	Reason    string     `cbor:"3,keyasint,omitempty"`
+	Labels    []Scored   `cbor:"4,keyasint,omitempty"`
+	Objectors []Objector `cbor:"5,keyasint,omitempty"`
+}
+
+// An Objector is a rule that flagged, held or rejected a text.
+type Objector struct {
+	Rule   string `cbor:"1,keyasint"`
+	Config Digest `cbor:"2,keyasint"` // by which it did
+}
+
+// Verdict sums a decision up.
+func (d *Decision) Verdict() Verdict {
+	v := Verdict{Decision: d.ID, Action: d.action(), Reason: d.Reason, Labels: d.labels()}
+	for i := range d.Rules {
+		if o := &d.Rules[i]; o.Action >= ActionFlag {
+			v.Objectors = append(v.Objectors, Objector{o.Rule, o.Config})
+		}
+	}
+	return v
+}
+
+// action is what a decision comes to.
+func (d *Decision) action() Action {
 	switch d.Status {
 	case Approved:
 		for i := range d.Rules {
@@ -16,10 +44,11 @@ func (d *Decision) Action() Action {
 	return ActionHold // also what no rule has judged, when a person's word is taken back
 }
 
-// Labels are what rules call a text, each with the highest score that one gave it.
-func (d *Decision) Labels() (all []Scored) {
+// labels are what rules call a text, each with the highest score that one gave it.
+func (d *Decision) labels() (all []Scored) {
 	for i := range d.Rules {
 		o := &d.Rules[i]
+		all = slices.Grow(all, len(o.Labels))
 		for j, name := range o.Labels {
 			score := uint16(FullScore)
 			if len(o.LabelScores) == len(o.Labels) {

@@ -125,12 +125,12 @@ func (m *memorySpaces) Space(_ context.Context, slug string) (ticketing.Space, e
 
 // Judge holds every text with an exclamation mark, and rejects "No.".
 func (m *memory) Judge(ctx context.Context, meta ticketing.Meta,
-	texts []ticketing.JudgeText) (all []ticketing.Decision, err error) {
+	texts []ticketing.JudgeText) (all []ticketing.Verdict, err error) {
 	if err := ctx.Err(); err != nil {
 		return nil, &ticketing.Error{Kind: ticketing.Unavailable, Err: err}
 	}
 	for _, c := range texts {
-		all = append(all, m.judgeText(c, meta.At))
+		all = append(all, new(m.judgeText(c, meta.At)).Verdict())
 	}
 	return all, nil
 }

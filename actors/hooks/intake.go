@@ -25,7 +25,8 @@ func (s *service) moderated(tx *shard.Tx, ev *ticketing.Event, m *ticketing.Mode
 		edited.ID = eventID(ev, edited.Type)
 		s.tell(tx, &edited)
 	}
-	e.Type, e.Action, e.Reason, e.Labels = ticketing.HookItemDecided, d.Action(), d.Reason, d.Labels()
+	v := d.Verdict()
+	e.Type, e.Action, e.Reason, e.Labels = ticketing.HookItemDecided, v.Action, v.Reason, v.Labels
 	if e.Action == ticketing.ActionHold {
 		e.Type = ticketing.HookItemHeld
 	}

@@ -23,7 +23,7 @@ type judgeTexts struct {
 }
 
 // judgeTexts judges texts of another system in the entry that asks for it: the first, and others while there is time.
-func (s *service) judgeTexts(tx *shard.Tx, c *judgeTexts) ([]ticketing.Decision, error) {
+func (s *service) judgeTexts(tx *shard.Tx, c *judgeTexts) ([]ticketing.Verdict, error) {
 	const op = "moderation.judgeTexts"
 	if err := ticketing.NeedsFormat(tx.Format(), ticketing.SpaceFormat); err != nil {
 		return nil, ticketing.Wrap(op, err)
@@ -33,18 +33,13 @@ func (s *service) judgeTexts(tx *shard.Tx, c *judgeTexts) ([]ticketing.Decision,
 	if err != nil {
 		return nil, ticketing.Wrap(op, err)
 	}
-	all := make([]ticketing.Decision, 0, len(c.Texts))
+	all := make([]ticketing.Verdict, 0, len(c.Texts))
 	for micros := 0; len(all) < len(c.Texts) && micros < textsMicros; {
-		d := *s.judgeText(tx, judge, generation, &c.Texts[len(all)])
-		var said []ticketing.RuleOutcome // the reply is stored, and most rules have nothing to say
+		d := s.judgeText(tx, judge, generation, &c.Texts[len(all)])
 		for i := range d.Rules {
-			o := &d.Rules[i]
-			if micros += int(o.Micros); o.Action >= ticketing.ActionFlag || len(o.Labels) > 0 {
-				said = append(said, *o)
-			}
+			micros += int(d.Rules[i].Micros)
 		}
-		d.Rules = said
-		all = append(all, d)
+		all = append(all, d.Verdict())
 	}
 	return all, nil
 }
@@ -56,7 +51,9 @@ func (s *service) judgeText(tx *shard.Tx, judge ticketing.Judge, generation uint
 	key := countsKey(item.Space, item.Author.ID)
 	if c.Keep {
 		key = decisionKey(item.Author.ID, item.ID, item.Rev, 0)
-		if d := new(ticketing.Decision); tx.Get(key, d) {
+		if tx.Has(key) {
+			d := new(ticketing.Decision)
+			tx.Get(key, d)
 			return d
 		}
 	}
@@ -86,7 +83,7 @@ func keepText(tx *shard.Tx, d *ticketing.Decision, item *ticketing.Item, reads [
 }
 
 // Judge implements ticketing.ModerationService.
-func (c Client) Judge(ctx context.Context, m ticketing.Meta, texts []ticketing.JudgeText) ([]ticketing.Decision, error) {
+func (c Client) Judge(ctx context.Context, m ticketing.Meta, texts []ticketing.JudgeText) ([]ticketing.Verdict, error) {
 	if len(texts) == 1 {
 		return c.judgeOn(ctx, m, texts)
 	}
@@ -96,7 +93,7 @@ func (c Client) Judge(ctx context.Context, m ticketing.Meta, texts []ticketing.J
 		homes[i] = texts[i].Text.Author().ID.Slot().Shard(shards)
 		parts[homes[i]] = append(parts[homes[i]], texts[i])
 	}
-	decided, errs := make([][]ticketing.Decision, shards), make([]error, shards)
+	decided, errs := make([][]ticketing.Verdict, shards), make([]error, shards)
 	var wg sync.WaitGroup
 	for i := range parts {
 		wg.Go(func() { decided[i], errs[i] = c.judgeOn(ctx, m, parts[i]) })
@@ -105,7 +102,7 @@ func (c Client) Judge(ctx context.Context, m ticketing.Meta, texts []ticketing.J
 	if err := cmp.Or(errs...); err != nil {
 		return nil, err
 	}
-	all := make([]ticketing.Decision, len(texts))
+	all := make([]ticketing.Verdict, len(texts))
 	for i, home := range homes {
 		all[i], decided[home] = decided[home][0], decided[home][1:]
 	}
@@ -114,14 +111,14 @@ func (c Client) Judge(ctx context.Context, m ticketing.Meta, texts []ticketing.J
 
 // judgeOn has the texts of one shard judged, some at a time. m names the first command.
 func (c Client) judgeOn(ctx context.Context, m ticketing.Meta,
-	texts []ticketing.JudgeText) (all []ticketing.Decision, err error) {
+	texts []ticketing.JudgeText) (all []ticketing.Verdict, err error) {
 	for len(texts) > 0 {
 		n := 0
 		for size := 0; n < min(len(texts), textsMost) && size < textsBytes; n++ {
 			size += len(texts[n].Text.Text) + len(texts[n].Text.ParentText) + len(texts[n].Text.Link)
 		}
 		cmd, slot := &judgeTexts{m, texts[:n]}, texts[0].Text.Author().ID.Slot()
-		some, _, err := system.Command[[]ticketing.Decision](ctx, c.sys, Name, slot, opJudgeTexts, cmd)
+		some, _, err := system.Command[[]ticketing.Verdict](ctx, c.sys, Name, slot, opJudgeTexts, cmd)
 		if err != nil {
 			return nil, err
 		}

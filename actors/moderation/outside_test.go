@@ -13,12 +13,22 @@ func outsideText(key string, keep bool) ticketing.JudgeText {
 		Keep: keep}
 }
 
+// judgeOne returns the decision that is stored about a text, and else what its verdict says of that.
 func (w *world) judgeOne(text ticketing.JudgeText) (ticketing.Decision, error) {
 	all, err := w.Client.Judge(w.t.Context(), ticketing.Meta{At: w.at}, []ticketing.JudgeText{text})
 	if err != nil {
 		return ticketing.Decision{}, err
 	}
-	return all[0], nil
+	if text.Keep {
+		r, err := w.Client.record(w.t.Context(), all[0].Decision)
+		return r.Decision, err
+	}
+	item := text.Item(w.at)
+	d := ticketing.Decision{ID: all[0].Decision, Subject: item.ID, Author: item.Author.ID}
+	if all[0].Action == ticketing.ActionHold {
+		d.Status = ticketing.Held
+	}
+	return d, nil
 }
 
 // A kept text is judged once, whoever asks again; its decision can be made again. Of another only its author's counts

@@ -41,12 +41,7 @@ func (w *world) inSpace(space, key string) ticketing.Decision {
 	return d
 }
 
-func failureOf(d ticketing.Decision) string {
-	if len(d.Rules) == 0 {
-		return ""
-	}
-	return d.Rules[0].Failure
-}
+func failureOf(d ticketing.Decision) string { return d.Rules[len(d.Rules)-1].Failure }
 
 // A rule that never comes back uses up its own space's share, and no other's. The share comes back with time.
 func TestShareOfFuel(t *testing.T) {

@@ -76,7 +76,7 @@ func AppendComment(b []byte, c *ticketing.Comment) []byte {
 
 // AppendComments writes a page of comments.
 func AppendComments(b []byte, comments []ticketing.Comment, gone []ticketing.GoneComment, next string) []byte {
-	return appendNext(appendGone(appendEach(append(b, `{"items":`...), comments), gone), next)
+	return appendNext(appendGone(appendList(append(b, `{"items":`...), comments, AppendComment), gone), next)
 }
 
 // AppendThread writes a post with a page of its comments.
@@ -85,7 +85,7 @@ func AppendThread(b []byte, t *ticketing.ThreadPage, next string) []byte {
 	p := FeedPostOf(&t.Post)
 	b = appendPost(b, &p)
 	b = append(b, `,"comments":`...)
-	return appendNext(appendGone(appendEach(b, t.Comments), t.Gone), next)
+	return appendNext(appendGone(appendList(b, t.Comments, AppendComment), t.Gone), next)
 }
 
 func appendGone(b []byte, gone []ticketing.GoneComment) []byte {
@@ -120,13 +120,13 @@ func AppendHits(b []byte, hits []ticketing.SearchHit, next string) []byte {
 	return appendNext(append(b, ']'), next)
 }
 
-func appendEach(b []byte, comments []ticketing.Comment) []byte {
+func appendList[T any](b []byte, all []T, one func([]byte, *T) []byte) []byte {
 	b = append(b, '[')
-	for i := range comments {
+	for i := range all {
 		if i > 0 {
 			b = append(b, ',')
 		}
-		b = AppendComment(b, &comments[i])
+		b = one(b, &all[i])
 	}
 	return append(b, ']')
 }

@@ -87,3 +87,11 @@ func TestEncodersWritePages(t *testing.T) {
 		}
 	}
 }
+
+func TestEncodersWriteVerdicts(t *testing.T) {
+	all := []api.Verdict{fields.Filled[api.Verdict](), {Action: "allow"},
+		{Labels: []api.VerdictLabel{{Score: 0.0001}, {Score: 1}, {Name: `"`}}}}
+	if got, want := string(AppendVerdicts(nil, all)), marshal(t, api.List[api.Verdict]{Items: all}); got != want {
+		t.Errorf("verdicts are\n%s, want\n%s", got, want)
+	}
+}

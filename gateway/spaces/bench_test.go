@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"io/fs"
 	"runtime"
+	"runtime/debug"
 	"slices"
 	"strconv"
 	"sync"
@@ -22,8 +23,11 @@ import (
 	"ticketing/plugins/host/hosttest"
 )
 
-// authors is how many people write. The processor time of all benchmarks is that of server and generator together.
-const authors = 256
+// The processor time of all benchmarks is that of server and generator together.
+const (
+	authors = 256
+	shards  = 4
+)
 
 // load sends the real comments of examples/data to a server with the usual settings and rules.
 type load struct {
@@ -34,9 +38,11 @@ type load struct {
 }
 
 func newLoad(b *testing.B) *load {
+	before := debug.SetGCPercent(220) // as ticketing serve has it
+	b.Cleanup(func() { debug.SetGCPercent(before) })
 	l := &load{site: newSite(b, func(c *config.Config) {
 		usual := config.Default()
-		c.Shards, c.Cache, c.MemTable = usual.Shards, usual.Cache, usual.MemTable
+		c.Shards, c.Cache, c.MemTable = shards, usual.Cache, usual.MemTable
 	})}
 	l.token = l.key("chess", "judge").Key
 	for _, name := range must(fs.Glob(data.Files, "*.csv")) {
@@ -163,7 +169,7 @@ func BenchmarkIdleSpaces(b *testing.B) {
 		l.equal(slug, must(l.Operator.Judge(l.ctx, slug, line("1", slug))).Action, "reject")
 	}
 	b.ReportMetric(heap()-before, "KB/busy-space")
-	for i := range 2 * config.Default().Shards {
+	for i := range 2 * shards {
 		must(0, l.Node.Services().Moderation.(moderation.Client).Rest(l.ctx, i/2))
 	}
 	b.ReportMetric(heap()-before, "KB/idle-space")

@@ -23,6 +23,9 @@ const (
 	afterwards = 30 * time.Second
 )
 
+// verdictSize is about how many bytes one has in JSON.
+const verdictSize = 512
+
 // actions are those that an answer has.
 var actions = []string{"allow", "flag", "hold", "reject"}
 
@@ -44,7 +47,8 @@ func (g *Handlers) Judge(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	return c.Reply(200, &out[0])
+	c.SendLine(200, edge.AppendVerdict(make([]byte, 0, verdictSize), &out[0]))
+	return nil
 }
 
 // JudgeMany does the same for many texts, each of which has its own verdict. One that cannot be taken refuses all,
@@ -72,7 +76,8 @@ func (g *Handlers) JudgeMany(c *edge.Call) (err error) {
 	for i := range out {
 		out[i].ID = in.Items[i].ID
 	}
-	return c.Reply(200, api.List[api.Verdict]{Items: out})
+	c.SendLine(200, edge.AppendVerdicts(make([]byte, 0, verdictSize*len(out)), out))
+	return nil
 }
 
 // numbered says in which of many texts the faults are.
@@ -150,14 +155,14 @@ func patience(in []api.Judged) (least time.Duration) {
 // decide waits for the decisions, but no longer than the caller does. What is to be kept is judged all the same, and
 // its decision follows as an event.
 func (g *Handlers) decide(ctx context.Context, meta ticketing.Meta, texts []ticketing.JudgeText,
-	wait time.Duration) ([]ticketing.Decision, error) {
+	wait time.Duration) ([]ticketing.Verdict, error) {
 	if wait == 0 {
 		return g.Services.Moderation.Judge(ctx, meta, texts)
 	}
 	if slices.ContainsFunc(texts, func(t ticketing.JudgeText) bool { return t.Keep }) {
 		ctx = context.WithoutCancel(ctx)
 	}
-	var all []ticketing.Decision
+	var all []ticketing.Verdict
 	done := make(chan error, 1)
 	go func() {
 		ctx, cancel := context.WithTimeout(ctx, wait+afterwards)

@@ -11,15 +11,16 @@ import (
 )
 
 // verdict tells a decision in the words of the caller.
-func (g *Handlers) verdict(ctx context.Context, d *ticketing.Decision, in *api.Judged) api.Verdict {
-	v := api.Verdict{Action: d.Action().String(), Labels: []api.VerdictLabel{}, Reason: d.Reason, Decision: d.ID}
-	for _, l := range d.Labels() {
+func (g *Handlers) verdict(ctx context.Context, d *ticketing.Verdict, in *api.Judged) api.Verdict {
+	v := api.Verdict{Action: d.Action.String(), Reason: d.Reason, Decision: d.Decision,
+		Labels: make([]api.VerdictLabel, 0, len(d.Labels))}
+	for _, l := range d.Labels {
 		v.Labels = append(v.Labels, api.VerdictLabel{Name: l.Name, Score: float64(l.Score) / ticketing.FullScore})
 	}
-	if in.Keep && d.Status == ticketing.Rejected {
-		v.Appeal = g.Home() + ticketing.AppealPath(g.Keys.Secret(), d.ID)
+	if in.Keep && d.Action == ticketing.ActionReject {
+		v.Appeal = g.Home() + ticketing.AppealPath(g.Keys.Secret(), d.Decision)
 	}
-	if listed, _ := g.Looked(ctx, d.Rules); len(listed) > 0 { // a verdict without its places is better than none
+	if listed, _ := g.Looked(ctx, d.Objectors); len(listed) > 0 { // a verdict without its places is better than none
 		addHits(&v, "title", web.Marked(in.Title, listed...))
 		addHits(&v, "text", web.Marked(in.Text, listed...))
 	}

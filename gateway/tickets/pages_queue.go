@@ -265,9 +265,9 @@ func (g *Handlers) review(c *edge.Call) (*reviewView, error) {
 	if err := g.surroundings(c, t, out); err != nil {
 		return nil, err
 	}
-	var said []ticketing.RuleOutcome
+	var said []ticketing.Objector
 	for i := range out.Decisions {
-		said = append(said, out.Decisions[i].Rules...)
+		said = append(said, out.Decisions[i].Verdict().Objectors...)
 	}
 	listed, err := g.Looked(c.Context(), said)
 	if err != nil {

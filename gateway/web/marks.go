@@ -36,19 +36,19 @@ type longLists interface {
 	List(ctx context.Context, d ticketing.Digest) ([]byte, error)
 }
 
-// mostReady is how many entries are kept ready, in all lists together.
-const mostReady = 250_000
+// mostReady is how many entries are kept ready, in all lists together. Each counts for leastReady at least: short ones
+// take more room for an entry, and every space may have some.
+const (
+	mostReady  = 250_000
+	leastReady = 500
+)
 
 // NewMarks returns marks for configs whose long lists can be read there.
 func NewMarks(l longLists) *Marks { return &Marks{lists: l} }
 
-// Looked returns what the configs of rules look for, as far as those rules had something to say.
-func (g *Web) Looked(ctx context.Context, outcomes []ticketing.RuleOutcome) (all []*words.Marker, err error) {
-	for i := range outcomes {
-		o := &outcomes[i]
-		if o.Action < ticketing.ActionFlag {
-			continue
-		}
+// Looked returns what the configs of rules look for.
+func (g *Web) Looked(ctx context.Context, rules []ticketing.Objector) (all []*words.Marker, err error) {
+	for _, o := range rules {
 		one := g.Marks.known(o.Config)
 		if one == nil {
 			if one, err = g.markerOf(ctx, o.Rule); err != nil {
@@ -97,7 +97,7 @@ func (m *Marks) Named(ctx context.Context, config []byte) *words.Marker {
 	}
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	if m.entries += len(list); m.ready == nil || m.entries > mostReady {
+	if m.entries += max(len(list), leastReady); m.ready == nil || m.entries > mostReady {
 		m.ready, m.entries = map[[sha256.Size]byte]*words.Marker{}, len(list)
 	}
 	m.ready[key] = ready

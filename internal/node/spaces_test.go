@@ -42,7 +42,7 @@ func TestSpacesAreRestored(t *testing.T) {
 		}
 		text := ticketing.OutsideText{Space: "chess", Key: "1", Writer: "kim", Text: "A patzer."}
 		d, err := s.Moderation.Judge(ctx, meta(r), []ticketing.JudgeText{{Text: text, Rev: 1}})
-		if err != nil || d[0].Status != ticketing.Rejected {
+		if err != nil || d[0].Action != ticketing.ActionReject {
 			t.Errorf("the space's rule: %+v, %v", d, err)
 		}
 		for space, want := range map[string]int{"chess": 1, ticketing.FirstSpace: 0} {

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 	"strings"
+	"sync"
 	"unicode/utf8"
 )
 
@@ -47,10 +48,20 @@ func NewMarker(list []Entry) *Marker {
 // Len is how many entries the list has.
 func (m *Marker) Len() int { return len(m.open) }
 
+// A placing is what Places needs for one text, and keeps for the next.
+type placing struct {
+	Folder
+	at []int32
+}
+
+var placings = sync.Pool{New: func() any { return new(placing) }}
+
 // Places finds where in a text the entries of lists are, in order and without overlaps.
 func Places(text string, markers ...*Marker) []Place {
-	var f Folder
-	folded, at := f.Append(nil, text), f.Origins(nil, text)
+	p := placings.Get().(*placing)
+	defer placings.Put(p)
+	p.at = p.Origins(p.at, text)
+	folded, at := p.b, p.at // Origins has folded it
 	var found []Place
 	for _, m := range markers {
 		found = m.places(found, m.plain, folded)

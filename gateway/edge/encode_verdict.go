@@ -1,0 +1,51 @@
+package edge
+
+import (
+	"strconv"
+
+	"ticketing/api"
+)
+
+// AppendVerdicts writes the answer to a batch of texts.
+func AppendVerdicts(b []byte, all []api.Verdict) []byte {
+	return append(appendList(append(b, `{"items":`...), all, AppendVerdict), '}')
+}
+
+// AppendVerdict writes what the rules say about a text of another system.
+func AppendVerdict(b []byte, v *api.Verdict) []byte {
+	if b = append(b, '{'); v.ID != "" {
+		b = append(appendString(append(b, `"id":`...), v.ID), ',')
+	}
+	b = appendString(append(b, `"action":`...), v.Action)
+	b = appendList(append(b, `,"labels":`...), v.Labels, appendLabel)
+	if len(v.Hits) > 0 {
+		b = appendList(append(b, `,"hits":`...), v.Hits, func(b []byte, s *string) []byte { return appendString(b, *s) })
+	}
+	if len(v.Places) > 0 {
+		b = appendList(append(b, `,"places":`...), v.Places, appendPlace)
+	}
+	if v.Reason != "" {
+		b = appendString(append(b, `,"reason":`...), v.Reason)
+	}
+	if !v.Decision.IsZero() {
+		b = appendID(append(b, `,"decision":`...), v.Decision)
+	}
+	if v.Appeal != "" {
+		b = appendString(append(b, `,"appeal":`...), v.Appeal)
+	}
+	if v.TimedOut {
+		b = append(b, `,"timedOut":true`...)
+	}
+	return append(b, '}')
+}
+
+func appendLabel(b []byte, l *api.VerdictLabel) []byte {
+	b = appendString(append(b, `{"name":`...), l.Name)
+	return append(strconv.AppendFloat(append(b, `,"score":`...), l.Score, 'f', -1, 64), '}')
+}
+
+func appendPlace(b []byte, p *api.Place) []byte {
+	b = appendString(append(b, `{"field":`...), p.Field)
+	b = strconv.AppendInt(append(b, `,"start":`...), int64(p.Start), 10)
+	return append(strconv.AppendInt(append(b, `,"end":`...), int64(p.End), 10), '}')
+}
