@@ -61,7 +61,8 @@ func (h *Host) golden(ctx context.Context, d ticketing.Digest, wasm []byte) ([]T
 }
 
 // trials runs the golden tests of a version within some fuel.
-func (h *Host) trials(ctx context.Context, v *version, left uint64) ([]Trial, error) {
+func (h *Host) trials(ctx context.Context, of *version, left uint64) ([]Trial, error) {
+	v := &tried{version: of}
 	trials := make([]Trial, len(v.golden))
 	for i := range v.golden {
 		if err := h.afresh(ctx, v, &v.golden[i], &trials[i], &left); err != nil {
@@ -81,7 +82,7 @@ func (h *Host) trials(ctx context.Context, v *version, left uint64) ([]Trial, er
 }
 
 // afresh runs a golden test on an instance of its own.
-func (h *Host) afresh(ctx context.Context, v *version, g *ticketing.GoldenCase, t *Trial, left *uint64) error {
+func (h *Host) afresh(ctx context.Context, v *tried, g *ticketing.GoldenCase, t *Trial, left *uint64) error {
 	t.Case = g.Name
 	s, err := h.stand(v, g.Config)
 	if err != nil {
@@ -106,7 +107,7 @@ func (h *Host) afresh(ctx context.Context, v *version, g *ticketing.GoldenCase, 
 
 // again runs the golden tests of one configuration that have passed on one instance, twice, so that each is judged
 // after all others and after itself.
-func (h *Host) again(ctx context.Context, v *version, config []byte, trials []Trial, left *uint64) error {
+func (h *Host) again(ctx context.Context, v *tried, config []byte, trials []Trial, left *uint64) error {
 	s, err := h.stand(v, config)
 	if err != nil {
 		return nil // all of them have failed
@@ -138,6 +139,13 @@ func (t *Trial) fails(f *ticketing.GoldenFault) {
 	}
 }
 
+// tried is a version with the configuration of its last golden test, which is mostly that of the next one, too.
+type tried struct {
+	*version
+	config []byte
+	sets   *sets
+}
+
 // A stand is where golden tests of one configuration are judged.
 type stand struct {
 	host      *Host
@@ -151,16 +159,19 @@ type stand struct {
 
 // stand makes one. Golden tests are about verdicts, not about speed: they run with the most time that a rule may have.
 // A configuration that does not fit is Invalid. Whoever gets a stand closes its contender.
-func (h *Host) stand(v *version, config []byte) (*stand, error) {
-	sets, err := parseConfig(config)
-	if err == nil {
-		err = checkSchema(v.schema, config)
-	}
-	if err != nil {
-		return nil, err
+func (h *Host) stand(v *tried, config []byte) (*stand, error) {
+	if v.sets == nil || !bytes.Equal(v.config, config) {
+		sets, err := parseConfig(config)
+		if err == nil {
+			err = checkSchema(v.schema, config)
+		}
+		if err != nil {
+			return nil, err
+		}
+		v.config, v.sets = config, sets
 	}
 	rule := ticketing.Rule{Name: v.manifest.Name, Version: v.manifest.Version, Active: v.key.digest, Config: config}
-	l := &loadedRule{key: ruleKey{v.key, ticketing.DigestOf(config)}, version: v, sets: sets}
+	l := &loadedRule{key: ruleKey{v.key, ticketing.DigestOf(config)}, version: v.version, sets: v.sets}
 	s := &stand{host: h, judge: &judge{host: h}}
 	s.contender = h.contender(&s.judge.view, &rule, seat{roleActive, rule.Version, l}, &tally{})
 	s.contender.call.limits.WallMicros = h.opts.Most.WallMicros
