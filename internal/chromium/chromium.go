@@ -23,6 +23,9 @@ func Start(tb testing.TB) (tab context.Context, stop func()) {
 		chromedp.Flag("disable-renderer-backgrounding", true),
 		chromedp.Flag("disable-backgrounding-occluded-windows", true), chromedp.Flag("disable-dev-shm-usage", true),
 		chromedp.Flag("hide-scrollbars", true), chromedp.Flag("lang", "en-GB"),
+		// Parts of the browser's own window are pages, too, each with a process. Nobody sees them here.
+		chromedp.Flag("disable-features",
+			"WebUIOmniboxPopup,WebUIOmniboxAimPopup,InitialWebUI,PreloadTopChromeWebUI,SpareRendererForSitePerProcess"),
 		chromedp.WindowSize(1280, 900), chromedp.WSURLReadTimeout(time.Minute))
 	tab, endTab := chromedp.NewContext(alloc)
 	stop = func() { endTab(); end() }

@@ -256,7 +256,8 @@ func (b *tab) inspect(what string) {
 	}
 	ask[bool](b, axe+";true")
 	found := ask[[]violation](b,
-		`axe.run(document, {runOnly: ["wcag2a","wcag2aa","wcag21a","wcag21aa","wcag22aa"]}).then(r => r.violations)`)
+		`axe.run(document, {runOnly: ["wcag2a","wcag2aa","wcag21a","wcag21aa","wcag22aa"],
+			resultTypes: ["violations"]}).then(r => r.violations)`) // what passes is not described
 	for _, v := range found {
 		for _, n := range v.Nodes {
 			b.t.Errorf("%s: %s (%s): %v %s\n%s", what, v.Help, v.ID, n.Target, n.HTML, n.FailureSummary)
