@@ -14,6 +14,7 @@ import (
 	"testing"
 
 	"ticketing/internal/freeport"
+	"ticketing/runtime/wire"
 )
 
 // built is the binary under test; TICKETING_BINARY names one that is there already.
@@ -26,7 +27,7 @@ var built = sync.OnceValues(func() (string, error) {
 		return "", err
 	}
 	path := filepath.Join(dir, "ticketing")
-	out, err := exec.Command("go", "build", "-o", path, "ticketing/cmd/ticketing").CombinedOutput()
+	out, err := exec.Command("go", "build", "-ldflags=-w", "-o", path, "ticketing/cmd/ticketing").CombinedOutput()
 	if err != nil {
 		return "", fmt.Errorf("%w: %s", err, out)
 	}
@@ -47,7 +48,14 @@ func Binary(tb testing.TB) string {
 // knows one more cluster format.
 func Next(tb testing.TB) string {
 	tb.Helper()
-	return build(tb, "-tags", "nextformat")
+	return OfFormat(tb, wire.Formats().Newest+1)
+}
+
+// OfFormat builds the program under test with another newest cluster format. The tag shows in its version.
+func OfFormat(tb testing.TB, newest int) string {
+	tb.Helper()
+	return build(tb, fmt.Sprintf("-tags=format%d", newest),
+		fmt.Sprintf("-ldflags=-w -X ticketing/runtime/wire.linkedFormat=%d", newest))
 }
 
 // Altered builds a program of another version: the one under test, but for a piece of one of its files. No file is
@@ -75,7 +83,7 @@ func Altered(tb testing.TB, file, from, to string) string {
 	if err != nil {
 		tb.Fatal(err)
 	}
-	return build(tb, "-overlay", overlay)
+	return build(tb, "-ldflags=-w", "-overlay", overlay)
 }
 
 // build builds another program from the code of the one under test. It is removed with the test.

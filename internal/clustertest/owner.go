@@ -1,31 +1,63 @@
 package clustertest
 
 import (
-	"bufio"
+	"encoding/binary"
 	"fmt"
+	"math"
 	"os"
-	"strconv"
-	"strings"
+
+	"golang.org/x/sys/unix"
 )
 
 // socketOf finds the inode of the TCP socket on loopback that is connected from one port to another; 0:
 // there is none any more. The first port alone would not do: the system gives it to several connections, if
 // they lead to different ports.
+//
+// It asks for this one socket, as sock_diag(7) says: to list all of them takes milliseconds for each connection.
 func socketOf(from, to int) uint64 {
-	f, err := os.Open("/proc/net/tcp")
+	fd, err := unix.Socket(unix.AF_NETLINK, unix.SOCK_DGRAM|unix.SOCK_CLOEXEC, unix.NETLINK_SOCK_DIAG)
 	if err != nil {
 		return 0
 	}
-	defer f.Close()
-	local, remote := fmt.Sprintf("0100007F:%04X", from), fmt.Sprintf("0100007F:%04X", to)
-	for sc := bufio.NewScanner(f); sc.Scan(); {
-		fields := strings.Fields(sc.Text())
-		if len(fields) > 9 && fields[1] == local && fields[2] == remote {
-			inode, _ := strconv.ParseUint(fields[9], 10, 64)
-			return inode
-		}
+	defer unix.Close(fd)
+	loopback := [16]byte{127, 0, 0, 1}
+	q := socketQuestion{Family: unix.AF_INET, Protocol: unix.IPPROTO_TCP, States: math.MaxUint32,
+		Hosts: [2][16]byte{loopback, loopback}, Cookie: math.MaxUint64}
+	q.Header = unix.NlMsghdr{Len: uint32(binary.Size(q)), Type: unix.SOCK_DIAG_BY_FAMILY, Flags: unix.NLM_F_REQUEST}
+	binary.BigEndian.PutUint16(q.Ports[0][:], uint16(from))
+	binary.BigEndian.PutUint16(q.Ports[1][:], uint16(to))
+	b, _ := binary.Append(nil, binary.NativeEndian, q) // its size is fixed
+	if _, err := unix.Write(fd, b); err != nil {
+		return 0
 	}
-	return 0
+	var a socketAnswer
+	b = make([]byte, binary.Size(a))
+	if _, err := unix.Read(fd, b); err != nil {
+		return 0
+	}
+	if _, err := binary.Decode(b, binary.NativeEndian, &a); err != nil || a.Header.Type != q.Header.Type {
+		return 0
+	}
+	return uint64(a.Inode)
+}
+
+// socketQuestion is Linux's inet_diag_req_v2, as a message.
+type socketQuestion struct {
+	Header           unix.NlMsghdr
+	Family, Protocol uint8
+	_                uint16
+	States           uint32
+	Ports            [2][2]byte
+	Hosts            [2][16]byte
+	_                uint32
+	Cookie           uint64
+}
+
+// socketAnswer is its inet_diag_msg.
+type socketAnswer struct {
+	Header unix.NlMsghdr
+	_      [68]byte
+	Inode  uint32
 }
 
 // holds reports whether a process has a socket open.

@@ -5,6 +5,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"ticketing"
 )
 
 // TestTakeDown has a moderator remove comments while the programs of a cluster are exchanged, and while the node dies
@@ -12,7 +14,7 @@ import (
 // back.
 func TestTakeDown(t *testing.T) {
 	beside(t)
-	before := Altered(t, "runtime/wire/format_newest.go", "= ticketing.PeopleFormat", "= ticketing.UndoFormat")
+	before := OfFormat(t, ticketing.UndoFormat)
 	c := Start(t, Options{Program: before})
 	nodes := c.Nodes()
 	ada, bob := c.SignUp(nodes[0], "ada"), c.SignUp(nodes[0], "bob")

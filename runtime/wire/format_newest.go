@@ -1,8 +1,19 @@
-//go:build !nextformat
-
 package wire
 
-import "ticketing"
+import (
+	"strconv"
+
+	"ticketing"
+)
 
 // newestFormat is the newest cluster format that this program knows.
-const newestFormat = ticketing.PeopleFormat
+var newestFormat = func() int {
+	if n, err := strconv.Atoi(linkedFormat); err == nil {
+		return n
+	}
+	return ticketing.PeopleFormat
+}()
+
+// linkedFormat is set by the linker for the programs before and after this one, with which tests upgrade a cluster.
+// Nothing else sets it. As a constant it would have them compile everything again.
+var linkedFormat string
