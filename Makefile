@@ -60,19 +60,41 @@ toxicity:
 ALONE  := ticketing/internal/clustertest ticketing/internal/contract
 # The packages whose tests take longest begin first, so that none of them is left alone at the end.
 LONG   := ticketing/internal/node ticketing/gateway ticketing/cmd/ticketing ticketing/runtime/replica
-# Half as many again as there are processors at a time: tests wait a third of their time, for elections and the like.
-AHEAD   = -p $(shell echo $$(($$(getconf _NPROCESSORS_ONLN) * 3 / 2)))
 # Tests that the race detector cannot watch, or would take minutes for, are in files that say so.
 NORACE  = $(shell grep -rl --include='*_test.go' '^//go:build .*!race' .)
+PLAIN   = ./internal/node/ $(sort $(dir $(NORACE)))
+WATCHED = $(LONG) $$($(GO) list ./... | grep -vFx $(ALONE:%=-e %))
+# The race detector does not watch how wazero turns a module into machine code, which shares nothing with us.
+WAZEVO := github.com/tetratelabs/wazero/internal/engine/wazevo
+RACE   := -race $(foreach p,frontend ssa backend/...,-gcflags=$(WAZEVO)/$(p)=-race=false)
+TEST    = $(GO) test -vet=off -timeout 20m
+PARTS  := test-processes test-meanwhile test-race test-plain
+.PHONY: $(PARTS)
 
-## test: everything
-test: export GORACE = atexit_sleep_ms=0
+test $(PARTS): export GORACE = atexit_sleep_ms=0
 # What is packaged is built without cgo, which the race detector needs; so every library is compiled twice and not three times.
-test: export CGO_ENABLED = 0
-test: deps check build
-	CGO_ENABLED=1 $(GO) test -race -vet=off -timeout 20m $(AHEAD) $(LONG) $$($(GO) list ./... | grep -vFx $(ALONE:%=-e %))
-	$(GO) test -vet=off -timeout 20m $(AHEAD) -run "^($$(sed -n 's/^func \(\(Test\|Fuzz\)[^(]*\).*/\1/p' $(NORACE) | paste -sd '|'))$$" $(sort $(dir $(NORACE)))
-	$(GO) test -vet=off -p 1 -parallel 3 -timeout 20m $(ALONE)
+test $(PARTS): export CGO_ENABLED = 0
+# What only debuggers read takes a quarter of the compiler's time.
+test $(PARTS): export GOFLAGS := $(shell $(GO) env GOFLAGS) -gcflags=ticketing/...=-dwarf=false
+
+## test: everything, two parts at a time
+test: deps build
+	@$(MAKE) --no-print-directory -j2 test-processes test-meanwhile
+	@$(MAKE) --no-print-directory -j2 test-race test-plain
+
+test-processes:
+	$(TEST) -p 1 -parallel 3 $(ALONE)
+
+# What has no clock to keep gets the processors while those wait: the checks, and compiling the other tests.
+test-meanwhile:
+	nice -n 19 $(MAKE) check
+	CGO_ENABLED=1 nice -n 19 $(GO) list $(RACE) -export -test $(WATCHED) >/dev/null
+
+test-race:
+	CGO_ENABLED=1 $(TEST) $(RACE) $(WATCHED)
+
+test-plain:
+	$(TEST) -run "^($$(sed -n 's/^func \(\(Test\|Fuzz\)[^(]*\).*/\1/p' $(NORACE) | paste -sd '|'))$$" $(PLAIN)
 
 ## screenshots: pictures of every page, light and dark, narrow and wide, in docs/images, of which git keeps those that the docs show
 screenshots: deps build
