@@ -58,28 +58,20 @@ func OfFormat(tb testing.TB, newest int) string {
 		fmt.Sprintf("-ldflags=-w -X ticketing/runtime/wire.linkedFormat=%d", newest))
 }
 
-// Altered builds a program of another version: the one under test, but for a piece of one of its files. No file is
-// changed; the go command compiles an overlay.
-func Altered(tb testing.TB, file, from, to string) string {
+// Altered builds a program of another version: the one under test, with one more file in package main, so that nothing
+// else is compiled again. No file is changed; the go command compiles an overlay.
+func Altered(tb testing.TB, source string) string {
 	tb.Helper()
-	path, err := filepath.Abs(filepath.Join("..", "..", file))
+	path, err := filepath.Abs(filepath.Join("..", "..", "cmd", "ticketing", "altered.go"))
 	if err != nil {
 		tb.Fatal(err)
-	}
-	text, err := os.ReadFile(path)
-	if err != nil {
-		tb.Fatal(err)
-	}
-	if strings.Count(string(text), from) != 1 {
-		tb.Fatalf("the text to alter is not in %s, or more than once", file)
 	}
 	altered, overlay := filepath.Join(tb.TempDir(), "altered.go"), filepath.Join(tb.TempDir(), "overlay.json")
 	replace, err := json.Marshal(map[string]map[string]string{"Replace": {path: altered}})
 	if err != nil {
 		tb.Fatal(err)
 	}
-	next := strings.Replace(string(text), from, to, 1)
-	err = errors.Join(os.WriteFile(altered, []byte(next), 0o600), os.WriteFile(overlay, replace, 0o600))
+	err = errors.Join(os.WriteFile(altered, []byte(source), 0o600), os.WriteFile(overlay, replace, 0o600))
 	if err != nil {
 		tb.Fatal(err)
 	}

@@ -134,7 +134,9 @@ func failedGoldenTests(t *testing.T, c *Cluster, _ *Load) {
 	c.WaitStatus(2*time.Minute, haveRules(g))
 
 	victim.Stop()
-	victim.Program = Altered(t, "internal/words/fold.go", ", unicode.Variation_Selector", "")
+	victim.Program = Altered(t, `package main
+		import "unicode"
+		func init() { unicode.Variation_Selector = &unicode.RangeTable{} }`)
 	victim.Start()
 	victim.WaitReady()
 	c.saysUnprepared(t, victim, g, "The rule remarks cannot be used: 1 of its golden tests do not pass; "+test+

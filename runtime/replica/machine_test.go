@@ -233,8 +233,16 @@ func (s *single) expect(n uint64) {
 	if got := s.machine.total(); got != n {
 		s.t.Errorf("%d commands are applied, want %d", got, n)
 	}
+	it, err := s.machine.db.NewIter(nil) // one for all: under the race detector Pebble keeps a stack for each
+	if err != nil {
+		s.t.Fatal(err)
+	}
+	defer it.Close()
 	for id := uint64(1); id <= n; id++ {
-		if got := s.machine.get(countKey(3, id)); got != 1 {
+		if key := countKey(3, id); !it.SeekGE(key) || string(it.Key()) != string(key) {
+			s.t.Fatalf("command %d was not applied (%v)", id, it.Error())
+		}
+		if got := binary.BigEndian.Uint64(it.Value()); got != 1 {
 			s.t.Fatalf("command %d was applied %d times", id, got)
 		}
 	}
