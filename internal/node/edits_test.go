@@ -44,3 +44,30 @@ func TestEditSentTwice(t *testing.T) {
 		b.kind(err, ticketing.Precondition)
 	}
 }
+
+// A comment that is sent twice under a generated id has the same reply, whatever has become of it and of its post.
+func TestCommentSentTwice(t *testing.T) {
+	n := open(t, vfs.NewMem(), &later{})
+	comments := n.Services().Comments
+	b := &bench{T: t, users: n.users, at: time.Now().UTC().Truncate(time.Millisecond)}
+	ann := b.signUp("ann@example.org", "h", ticketing.RoleUser)
+	post := ticketing.PostRef{ID: ticketing.NewID(0, b.at, 1), Rev: 1, Moved: 2, Status: ticketing.Approved, Shown: true}
+	const entropy = 1 << 60
+	c := ticketing.CreateComment{Meta: ticketing.Meta{ID: ticketing.NewCommandID(b.at, entropy), At: b.at},
+		ID: ticketing.NewID(0, b.at, entropy), Post: post.ID, Known: &post, Text: "Hello",
+		Author: ticketing.Author{ID: ann.ID, Name: ann.Name}}
+	first, err := comments.CreateComment(t.Context(), c)
+	b.must(err)
+	_, err = comments.DeleteComment(t.Context(), ticketing.DeleteItem{Meta: b.meta(), ID: c.ID,
+		By: ticketing.Principal{ID: ann.ID}, IfMatch: ticketing.AnyMatch})
+	b.must(err)
+	c.Known = &ticketing.PostRef{ID: post.ID, Moved: 3, Deleted: true}
+	again, err := comments.CreateComment(t.Context(), c)
+	b.must(err)
+	if again.Position = first.Position; again != first {
+		t.Errorf("%+v, then %+v", first, again)
+	}
+	if is, err := comments.Comment(t.Context(), c.ID); err != nil || !is.Deleted {
+		t.Errorf("%+v, %v", is, err)
+	}
+}
