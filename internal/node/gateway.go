@@ -53,8 +53,9 @@ func (n *Node) gatewayConfig() (gateway.Config, error) {
 	return c, nil
 }
 
-// startPatience is how long a request waits for a node that starts. Most starts take less: then nobody sees an error.
-const startPatience = 10 * time.Second
+// startPatience is how long a request waits for a node that starts. nginx asks no /readyz, and passes a 503 on to
+// visitors; after a minute without an answer it tries another node.
+const startPatience = 75 * time.Second
 
 // openPorch answers on the node's listener until the gateway does.
 func (n *Node) openPorch() {

@@ -101,8 +101,9 @@ func (n *Node) standIn(running context.Context, old *standIn) (built bool) {
 	for _, s := range n.sources() {
 		followers.Go(func() { shard.Follow(following, old, queryName, feeds{n}, s.Service, s.Shard, n.log) })
 	}
-	// The second time for what was written during the first: the old copy stands still only for a moment.
-	built = n.drawsLevel(following, old) && n.drawsLevel(following, old)
+	if n.drawsLevel(following, old) { // again, for what was written meanwhile: the old copy stands still only briefly
+		built = n.drawsLevel(following, old)
+	}
 	stop()
 	followers.Wait()
 	return built && n.drawsLevel(running, old)
