@@ -13,9 +13,7 @@ import (
 	"syscall"
 	"time"
 
-	"ticketing"
 	"ticketing/client"
-	"ticketing/plugins/rules"
 )
 
 // Options say what to measure.
@@ -56,8 +54,8 @@ func (o Options) Validate() error {
 		return errors.New("--users is a number from 1 to 10000, --posts one from 1 to 100000")
 	case o.Prefill < 0 || o.Runs < 1:
 		return errors.New("--prefill is not negative, and --runs at least 1")
-	case o.Rules < 0 || o.Rules > ticketing.MaxRules-len(rules.Builtin()):
-		return fmt.Errorf("--rules is a number from 0 to %d", ticketing.MaxRules-len(rules.Builtin()))
+	case o.Rules < 0 || o.Rules > mostRules:
+		return fmt.Errorf("--rules is a number from 0 to %d", mostRules)
 	case o.Rules > 0 && (o.URL != "" || o.Generations > 0):
 		return errors.New("--rules is for servers that are started, and not with --generations, which " +
 			"changes the built-in ones")
