@@ -17,6 +17,9 @@ const (
 	MaxChoice       = 200    // each of them
 )
 
+// MaxRefusedDomains is how many domains a site can refuse addresses of.
+const MaxRefusedDomains = 10_000
+
 // A Site is what operators say about their own. What is empty is not shown, or the program has words of its own for it.
 type Site struct {
 	Name         string       `cbor:"1,keyasint,omitempty"` // in titles, headers and mails
@@ -25,6 +28,8 @@ type Site struct {
 	Privacy      string       `cbor:"4,keyasint,omitempty"` // what becomes of what is known about them
 	Reasons      []string     `cbor:"5,keyasint,omitempty"` // see [Site.Choices]
 	Moved        uint64       `cbor:"6,keyasint,omitempty"` // number of changes so far; the site's ETag
+	// RefusedDomains are those of addresses that nobody signs up with, in ASCII; ".xyz" is all that end so.
+	RefusedDomains []string `cbor:"7,keyasint,omitempty"`
 }
 
 // An Announcement is what all pages show for a while.
@@ -58,6 +63,14 @@ func (s *Site) Choices() []string {
 	return slices.Clone(usualReasons[:])
 }
 
+// Refuses reports whether a normalized e-mail address is of a refused domain, or of one below.
+func (s *Site) Refuses(email string) bool {
+	return slices.ContainsFunc(s.RefusedDomains, func(domain string) bool {
+		rest, ok := strings.CutSuffix(email, strings.TrimPrefix(domain, "."))
+		return ok && (strings.HasSuffix(rest, "@") || strings.HasSuffix(rest, "."))
+	})
+}
+
 // Check reports everything that is wrong with a site's words, as Invalid.
 func (s *Site) Check() error {
 	var f Fields
@@ -68,6 +81,9 @@ func (s *Site) Check() error {
 	checkWords(&f, "announcement", s.Announcement.Text, MaxAnnouncement, true)
 	checkWords(&f, "rules", s.Rules, MaxSiteText, true)
 	checkWords(&f, "privacy", s.Privacy, MaxSiteText, true)
+	if len(s.RefusedDomains) > MaxRefusedDomains {
+		f.Say(CodeTooLong, "refusedDomains", "There can be at most %d domains.", MaxRefusedDomains)
+	}
 	if len(s.Reasons) > MaxChoices {
 		f.Say(CodeTooLong, "reasons", "There can be at most %d reasons.", MaxChoices)
 	}
@@ -105,6 +121,8 @@ type ChangeSite struct {
 	Privacy      *string       `cbor:"6,keyasint,omitempty"`
 	Reasons      *[]string     `cbor:"7,keyasint,omitempty"`
 	IfMatch      uint64        `cbor:"8,keyasint"` // AnyMatch: no check
+
+	RefusedDomains *[]string `cbor:"9,keyasint,omitempty"`
 }
 
 // Apply returns the site as it is after the change, made at the given time; what is wrong with it is Invalid.
@@ -121,6 +139,9 @@ func (c *ChangeSite) Apply(s Site, at time.Time) (Site, error) {
 		if s.Reasons = slices.Clone(*c.Reasons); slices.Equal(s.Reasons, usualReasons[:]) {
 			s.Reasons = nil // so that the site gets those of later programs
 		}
+	}
+	if c.RefusedDomains != nil {
+		s.RefusedDomains = slices.Clone(*c.RefusedDomains)
 	}
 	if c.Announcement != nil {
 		if err := s.Announcement.replace(*c.Announcement, at); err != nil {

@@ -27,6 +27,8 @@ type SiteChange struct {
 	Rules        *string       `json:"rules,omitempty"`
 	Privacy      *string       `json:"privacy,omitempty"`
 	Reasons      *[]string     `json:"reasons,omitempty"` // an empty list brings the usual ones back
+
+	RefusedDomains *[]string `json:"refusedDomains,omitempty"`
 }
 
 // Site reads what operators say about the site.

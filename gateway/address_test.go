@@ -26,6 +26,31 @@ func TestInternationalAddress(t *testing.T) {
 	}
 }
 
+// Nobody gets an address of a domain that operators refuse; whoever has one keeps it.
+func TestRefusedDomains(t *testing.T) {
+	s, _ := newMailSite(t)
+	with := func(email string) string { return `{"email":"` + email + `","password":"correct horse battery"}` }
+	ann := s.anonymous()
+	ann.do("POST", "/api/users/signup", with("ann@trash.example")).want(201)
+	op := s.signedIn("op", ticketing.RoleOperator)
+	for _, wrong := range []string{"al@trash.example", "trash", "trash.example/al"} {
+		op.do("PATCH", "/api/site", `{"refusedDomains":["`+wrong+`"]}`).want(400)
+	}
+	op.fill("/site", "/site", "version", "0", "refusedDomains", "@Trash.example\r\n\r\nmüll.example\r\n.xyz").want(303)
+	for email, status := range map[string]int{"al@TRASH.example": 400, "al@in.trash.example": 400,
+		"al@müll.example": 400, "al@mail.xyz": 400, "al@notrash.example": 201, "trash.example@example.org": 201} {
+		s.anonymous().do("POST", "/api/users/signup", with(email)).want(status)
+	}
+	ann.do("POST", "/api/users/me/email", with("ann@mail.xyz")).want(400)
+	s.anonymous().do("POST", "/api/token", with("ann@trash.example")).want(200)
+	lists := func(a answer) bool { return strings.Contains(string(a.want(200).Body), "trash.example") }
+	if !lists(op.do("PATCH", "/api/site", "{}")) || lists(ann.do("GET", "/api/site", "")) {
+		t.Error("the list is for operators, and for them alone")
+	}
+	op.do("PATCH", "/api/site", `{"refusedDomains":[]}`).want(200)
+	ann.do("POST", "/api/users/me/email", with("ann@mail.xyz")).want(202)
+}
+
 // An address changes when the new one is confirmed. The old one hears of it, and takes the account back with a new
 // password.
 func TestChangeAddress(t *testing.T) {

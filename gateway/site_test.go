@@ -11,6 +11,7 @@ import (
 
 	"ticketing"
 	goclient "ticketing/client"
+	"ticketing/runtime/wire"
 )
 
 // memorySite is what operators say about a site, as a cluster would keep it.
@@ -26,7 +27,11 @@ func (s *memorySite) Site() *ticketing.Site {
 	return &now
 }
 
-func (s *memorySite) ChangeSite(_ context.Context, c ticketing.ChangeSite) (ticketing.Site, error) {
+func (s *memorySite) ChangeSite(_ context.Context, sent ticketing.ChangeSite) (ticketing.Site, error) {
+	var c ticketing.ChangeSite // as it reaches a leader on another node
+	if err := wire.Unmarshal(wire.Marshal(&sent), &c); err != nil {
+		return ticketing.Site{}, err
+	}
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if c.IfMatch != ticketing.AnyMatch && c.IfMatch != s.site.Moved {
@@ -83,6 +88,15 @@ func TestSiteStory(t *testing.T) {
 	s.again(op).do("PATCH", "/api/site", `{"name":"","rules":""}`).want(200)
 	if page := read("/"); !strings.Contains(page, "· ticketing</title>") || strings.Contains(page, `href="/rules"`) {
 		t.Error("what was taken away is still there")
+	}
+}
+
+func TestUsualReasonsComeBack(t *testing.T) {
+	op := newSite(t).signedIn("op", ticketing.RoleOperator)
+	op.fill("/site", "/site", "version", "0", "reasons", "Too fast.").want(303)
+	op.fill("/site", "/site", "version", "1", "reasons", "").want(303)
+	if site := op.do("GET", "/api/site", "").Body; !strings.Contains(string(site), "This is advertising.") {
+		t.Errorf("%s", site)
 	}
 }
 

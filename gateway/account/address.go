@@ -20,6 +20,15 @@ func NormalizeEmail(address string) (string, error) {
 	return ticketing.NormalizeEmail(address)
 }
 
+// newAddress normalizes one that somebody wants for their account, unless the site refuses it.
+func (g *Handlers) newAddress(address string) (string, error) {
+	email, err := NormalizeEmail(address)
+	if err == nil && g.Site().Refuses(email) {
+		err = ticketing.InvalidField("email", "This site does not accept addresses from this provider. Use another one.")
+	}
+	return email, err
+}
+
 func isASCII(s string) bool {
 	for i := 0; i < len(s); i++ {
 		if s[i] >= 0x80 {

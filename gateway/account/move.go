@@ -35,7 +35,7 @@ func (g *Handlers) MoveEmail(c *edge.Call) error {
 // password in the one that is named.
 func (g *Handlers) askMove(c *edge.Call, in credentials, field string) error {
 	const op = "gateway.askMove"
-	email, err := NormalizeEmail(in.Email)
+	email, err := g.newAddress(in.Email)
 	switch {
 	case err != nil:
 		return err

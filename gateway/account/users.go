@@ -153,7 +153,7 @@ func (g *Handlers) checkSignUp(c *edge.Call, in newAccount, roles ticketing.Role
 			f = append(f, e.Fields...)
 		}
 	}
-	normal, err := NormalizeEmail(in.Email)
+	normal, err := g.newAddress(in.Email)
 	add(err)
 	add(g.Passwords.check("password", in.Password, normal, in.Name, g.Site().Name))
 	if in.Name != "" {

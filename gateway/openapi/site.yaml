@@ -85,6 +85,10 @@ components:
           type: array
           description: To choose from when something is reported, rejected or removed.
           items: {type: string}
+        refusedDomains:
+          type: array
+          description: Of e-mail addresses that nobody signs up with or changes to. Only in the answer to a change.
+          items: {type: string}
         version: {type: integer, minimum: 0, description: The number in the ETag.}
     Announcement:
       type: object
@@ -106,3 +110,8 @@ components:
           type: array
           maxItems: 20
           items: {type: string, maxLength: 200}
+        refusedDomains:
+          type: array
+          description: Each with the domains below it; `.xyz` is all that end so.
+          maxItems: 10000
+          items: {type: string}

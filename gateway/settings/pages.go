@@ -16,6 +16,7 @@ import (
 type page struct {
 	ticketing.Site
 	Reasons string   // one a line
+	Domains string   // the same
 	Days    string   // for how long the announcement is to be shown
 	Lengths []length // to choose from
 }
@@ -32,7 +33,7 @@ var lengths = []length{{"", "until you take it away"}, {"1", "for a day"}, {"3",
 // SettingsPage shows operators what they say about the site, to change it.
 func (g *Handlers) SettingsPage(c *edge.Call) error {
 	s := *g.Site()
-	form := page{Site: s, Reasons: strings.Join(s.Choices(), "\n")}
+	form := page{Site: s, Reasons: strings.Join(s.Choices(), "\n"), Domains: strings.Join(s.RefusedDomains, "\n")}
 	if !s.Announcement.Until.IsZero() {
 		form.Days = asItIs
 	}
@@ -59,12 +60,14 @@ func (g *Handlers) SettingsForm(c *edge.Call) error {
 	}
 	form := page{Reasons: f.Get("reasons"), Days: f.Get("days"), Site: ticketing.Site{Name: f.Get("name"),
 		Rules: f.Get("rules"), Privacy: f.Get("privacy"), Moved: version}}
-	form.Announcement.Text = f.Get("announcement")
+	form.Announcement.Text, form.Domains = f.Get("announcement"), f.Get("refusedDomains")
 	cmd := ticketing.ChangeSite{Name: &form.Name, Rules: &form.Rules, Privacy: &form.Privacy,
 		Announcement: &form.Announcement, IfMatch: version}
-	reasons := linesOf(form.Reasons)
-	cmd.Reasons = &reasons
+	cmd.Reasons = new(edge.OrEmpty(linesOf(form.Reasons))) // another node would read a nil list as no change
 	form.Announcement.Until, err = g.ending(c, form.Days)
+	if err == nil {
+		cmd.RefusedDomains, err = domainsOf(form.Domains)
+	}
 	if err == nil {
 		cmd.Meta, err = c.Meta()
 	}

@@ -1,12 +1,16 @@
 package settings
 
 import (
+	"fmt"
 	"log/slog"
 	"net/http"
+	"slices"
+	"strings"
 
 	"ticketing"
 	"ticketing/api"
 	"ticketing/gateway/edge"
+	"ticketing/internal/lists"
 )
 
 // siteOf is the site for programs.
@@ -15,7 +19,28 @@ func siteOf(c *edge.Call, s *ticketing.Site) api.Site {
 	if a := &s.Announcement; a.Shown(c.At) {
 		out.Announcement = &api.Announcement{Text: a.Text, Until: a.Until, Since: a.Since}
 	}
+	if c.Who != nil && c.Who.Roles.Has(ticketing.RoleOperator) {
+		out.RefusedDomains = s.RefusedDomains
+	}
 	return out
+}
+
+// domainsOf reads the domains of addresses as people list them, one a line.
+func domainsOf(text string) (*[]string, error) {
+	list := lists.Domains(text)
+	wrong := slices.IndexFunc(list.Entries, func(e string) bool { return strings.Contains(e, "/") })
+	switch {
+	case len(list.Refused) > 0:
+		return nil, notADomain(list.Refused[0].Text)
+	case wrong >= 0:
+		return nil, notADomain(list.Entries[wrong])
+	}
+	return new(edge.OrEmpty(list.Entries)), nil
+}
+
+func notADomain(line string) error {
+	return ticketing.InvalidField("refusedDomains", "%s is not a domain. Write what follows the @, one per line.",
+		fmt.Sprintf("%.80q", line))
 }
 
 // Get answers what operators say about the site.
@@ -34,6 +59,7 @@ func (g *Handlers) Change(c *edge.Call) error {
 		Rules        *string           `json:"rules"`
 		Privacy      *string           `json:"privacy"`
 		Reasons      *[]string         `json:"reasons"`
+		Domains      *[]string         `json:"refusedDomains"`
 	}
 	if err := c.JSON(&in); err != nil {
 		return err
@@ -50,6 +76,11 @@ func (g *Handlers) Change(c *edge.Call) error {
 		IfMatch: match}
 	if a := in.Announcement; a != nil {
 		cmd.Announcement = &ticketing.Announcement{Text: a.Text, Until: a.Until.UTC()}
+	}
+	if in.Domains != nil {
+		if cmd.RefusedDomains, err = domainsOf(strings.Join(*in.Domains, "\n")); err != nil {
+			return err
+		}
 	}
 	s, err := g.change(c, cmd)
 	if err != nil {

@@ -215,7 +215,7 @@ func (g *Handlers) ChangeForm(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	url, events := f.Get("url"), f.Values["event"]
+	url, events := f.Get("url"), edge.OrEmpty(f.Values["event"])
 	if _, err := g.change(c, id, &api.NewWebhook{URL: &url, Events: &events}, meta); err != nil {
 		return g.ShowAgain(c, err, func(status int, fs *web.Faults) error {
 			entered := formOf(url, events)

@@ -42,7 +42,7 @@ var arrows = map[string][]string{
 	"gateway/content": {"", "api", "gateway/edge", "gateway/web", "internal/hypertext", "internal/locale",
 		"internal/markdown"},
 	"gateway/tickets":    {"", "api", "gateway/edge", "gateway/web", "gateway/content", "internal/markdown"},
-	"gateway/settings":   {"", "api", "gateway/edge", "gateway/web"},
+	"gateway/settings":   {"", "api", "gateway/edge", "gateway/web", "internal/lists"},
 	"gateway/statistics": {"", "api", "gateway/edge", "gateway/web"},
 	"gateway/own": {"", "api", "gateway/edge", "gateway/web", "gateway/account", "gateway/tickets",
 		"internal/markdown"},
