@@ -12,8 +12,8 @@ type Membership struct {
 	Since time.Time `cbor:"3,keyasint"`
 }
 
-// SetMembership lets somebody into a space, or gives them another role there. Without Roles it takes them out. It is for
-// the operators of the space, but everybody may leave.
+// SetMembership lets somebody into a space, or gives them another role there. Without Roles it takes them out. It is
+// for the operators of the space, but everybody may leave.
 type SetMembership struct {
 	Meta  `cbor:"1,keyasint"`
 	By    Principal `cbor:"2,keyasint"`

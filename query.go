@@ -116,7 +116,8 @@ type TicketFilter struct {
 	Oldest    bool // oldest first; else newest first
 	// From is where the list begins, the ticket at that place included; zero: at its end.
 	From TicketPlace
-	// Spaces are those whose tickets are listed; nil: all. The tickets that Own finds among their own are listed beside them.
+	// Spaces are those whose tickets are listed; nil: all. The tickets that Own finds among their own are listed
+	// beside them.
 	Spaces []string
 	Own    ID
 }

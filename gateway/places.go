@@ -7,8 +7,8 @@ import (
 )
 
 // places say in which space the requests of a route are. What is not here, and has no {space} or {post} in its path, is
-// the server's alone: no role in a space counts there. A pattern without a method stands for all, and one that ends with
-// * for what begins so.
+// the server's alone: no role in a space counts there. A pattern without a method stands for all, and one that ends
+// with * for what begins so.
 var places = map[edge.Where][]string{
 	edge.InQuery: {
 		"GET /api/posts", "/api/feed", "/api/search", "/api/stats", "/api/statistics", "/api/decisions",

@@ -202,7 +202,8 @@ var scopes = map[ticketing.Scopes][]string{
 	ticketing.ScopeRead: {
 		"GET /api/users/me", "GET /api/users/names", "GET /api/users/me/posts", "GET /api/users/me/comments",
 		"GET /api/users/me/notices", "GET /api/posts", "GET /api/posts/{post}", "GET /api/posts/{post}/comments",
-		"GET /api/posts/{post}/comments/{comment}", "GET /api/feed", "GET /api/feed/{post}", "GET /api/search", "GET /api/spaces/{space}",
+		"GET /api/posts/{post}/comments/{comment}", "GET /api/feed", "GET /api/feed/{post}", "GET /api/search",
+		"GET /api/spaces/{space}",
 	},
 	ticketing.ScopeWrite: {
 		"POST /api/posts", "PATCH /api/posts/{post}", "DELETE /api/posts/{post}", "POST /api/posts/{post}/comments",

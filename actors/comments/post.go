@@ -35,7 +35,8 @@ func (s *service) postDeleted(tx *shard.Tx, _ *ticketing.Event, e *ticketing.Pos
 		if decode(&c); c.Post == e.Post.ID && !c.Deleted {
 			left--
 			tx.Emit(&ticketing.CommentDeleted{Comment: ticketing.Comment{ID: c.ID, Post: c.Post,
-				Author: ticketing.Author{ID: c.Author.ID}, Content: ticketing.Content{CreatedAt: c.CreatedAt, Deleted: true, Space: c.Space}}})
+				Author: ticketing.Author{ID: c.Author.ID}, Content: ticketing.Content{CreatedAt: c.CreatedAt,
+					Deleted: true, Space: c.Space}}})
 		}
 		return left > 0
 	})

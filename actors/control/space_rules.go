@@ -20,8 +20,8 @@ type setSpaceRule struct {
 	Space             string `cbor:"2,keyasint"`
 }
 
-// setSpaceRule makes the next generation of a space's own rules. The versions that they use keep their states, which are
-// about the server's rules.
+// setSpaceRule makes the next generation of a space's own rules. The versions that they use keep their states, which
+// are about the server's rules.
 func (s *service) setSpaceRule(tx *shard.Tx, c *setSpaceRule) (set ticketing.RuleSet, err error) {
 	if !c.By.Operates(c.Space) {
 		return set, ticketing.Errorf(ticketing.Forbidden, "Only an operator may change the rules.")

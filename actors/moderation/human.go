@@ -56,7 +56,8 @@ func (s *service) ticketDecided(tx *shard.Tx, _ *ticketing.Event, e *ticketing.T
 
 // record turns a ticket that is decided into decisions.
 func record(tx *shard.Tx, t *ticketing.Ticket) {
-	d := ticketing.Decision{Kind: t.Item, Subject: t.Subject, Rev: t.Rev, Author: t.Author, By: t.DecidedBy, Ticket: t.ID, At: t.ClosedAt, Post: t.Post, Space: t.Space}
+	d := ticketing.Decision{Kind: t.Item, Subject: t.Subject, Rev: t.Rev, Author: t.Author, By: t.DecidedBy,
+		Ticket: t.ID, At: t.ClosedAt, Post: t.Post, Space: t.Space}
 	switch t.Outcome {
 	case ticketing.OutcomeApprove:
 		d.Status = ticketing.Approved
@@ -148,7 +149,8 @@ func takeBack(tx *shard.Tx, t *ticketing.Ticket) {
 	}
 	left := standing(tx, t.Author, t.Subject)
 	for _, rev := range slices.Compact(taken) {
-		d := ticketing.Decision{Kind: t.Item, Subject: t.Subject, Rev: rev, Author: t.Author, Status: ticketing.Pending, Post: t.Post, Space: t.Space} // if no rule has judged it
+		d := ticketing.Decision{Kind: t.Item, Subject: t.Subject, Rev: rev, Author: t.Author,
+			Status: ticketing.Pending, Post: t.Post, Space: t.Space} // if no rule has judged it
 		if i := slices.IndexFunc(left, func(one ticketing.Decision) bool { return one.Rev == rev }); i >= 0 {
 			d = left[i]
 		}

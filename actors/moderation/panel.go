@@ -23,7 +23,8 @@ const (
 )
 
 // A panel is the rules that a space has of its own, on one shard. It is made for the first text, and goes when none has
-// come for a while. Nothing that it does counts against a version: a space cannot put a rule into quarantine for others.
+// come for a while. Nothing that it does counts against a version: a space cannot put a rule into quarantine for
+// others.
 type panel struct {
 	changed uint64 // of the space, when its rules were read
 	rules   []ticketing.Rule

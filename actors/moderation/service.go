@@ -43,7 +43,8 @@ const (
 // New returns what the service answers and listens to. engine opens the rules that this shard judges by; shards is into
 // how many the service is cut.
 func New(engine ticketing.RuleEngine, shards int, log *slog.Logger) shard.Spec {
-	s := &service{engine: engine, shards: shards, log: log, judges: map[uint64]ticketing.Judge{}, stats: newTally(shards), panels: map[string]*panel{}}
+	s := &service{engine: engine, shards: shards, log: log, judges: map[uint64]ticketing.Judge{},
+		stats: newTally(shards), panels: map[string]*panel{}}
 	return shard.Spec{
 		Service: Name,
 		Handlers: []shard.Handler{

@@ -202,7 +202,8 @@ func (p *Projection) AuthorItems(ctx context.Context, author ticketing.ID) (tick
 }
 
 // AuthorItemsIn does so for those that are in a space, of the author's newest; without one, for all.
-func (p *Projection) AuthorItemsIn(_ context.Context, space string, author ticketing.ID) (ticketing.AuthorItems, error) {
+func (p *Projection) AuthorItemsIn(_ context.Context, space string,
+	author ticketing.ID) (ticketing.AuthorItems, error) {
 	const op = "query.AuthorItems"
 	a := ticketing.AuthorItems{Posts: map[string]int{}, Comments: map[string]int{}}
 	var recent []recentItem

@@ -11,7 +11,8 @@ func removed(tx *shard.Tx, d *ticketing.Decision, r *ticketing.Removal) {
 		closeOpen(tx, &report, ticketing.OutcomeReject, "A moderator removed it.")
 	}
 	t := ticketing.Ticket{ID: r.Ticket, Kind: ticketing.TicketReport, State: ticketing.TicketClosed, Outcome: ticketing.OutcomeReject,
-		Item: d.Kind, Subject: d.Subject, Rev: d.Rev, Author: d.Author, Post: d.Post, Note: r.Reason, DecidedBy: r.By.ID, CreatedAt: d.At, ClosedAt: d.At, Space: d.Space}
+		Item: d.Kind, Subject: d.Subject, Rev: d.Rev, Author: d.Author, Post: d.Post, Note: r.Reason,
+		DecidedBy: r.By.ID, CreatedAt: d.At, ClosedAt: d.At, Space: d.Space}
 	record(tx, &t, ticketing.TicketEntry{Kind: ticketing.EntryDecided, By: r.By, Staff: true, Text: r.Reason, Outcome: t.Outcome})
 	put(tx, &t)
 	tx.Emit(&ticketing.TicketChanged{Ticket: t})

@@ -23,7 +23,8 @@ func (s *service) open(tx *shard.Tx, c *ticketing.OpenTicket) (ticketing.TicketC
 	if err := ticketing.CheckTicketText("text", c.Text); err != nil {
 		return ticketing.TicketChange{}, ticketing.Wrap(op, err)
 	}
-	t := ticketing.Ticket{ID: c.ID, Kind: c.Kind, State: ticketing.TicketOpen, Opener: c.By.ID, Text: c.Text, CreatedAt: tx.At(), Space: c.Space}
+	t := ticketing.Ticket{ID: c.ID, Kind: c.Kind, State: ticketing.TicketOpen, Opener: c.By.ID, Text: c.Text,
+		CreatedAt: tx.At(), Space: c.Space}
 	switch c.Kind {
 	case ticketing.TicketSupport:
 	case ticketing.TicketReport:

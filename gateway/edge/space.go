@@ -54,8 +54,8 @@ func (g *Edge) hasSpaces() bool { return g.Services.Spaces != nil && g.Knows(tic
 // AnySpace reports whether this node knows of a space beside the first.
 func (g *Edge) AnySpace() bool { return g.hasSpaces() && g.Services.Spaces.Any() }
 
-// membershipsOf returns somebody's roles by space. A key has those of its scopes, and who comes by an app is an ordinary
-// member, whatever their accounts are.
+// membershipsOf returns somebody's roles by space. A key has those of its scopes, and who comes by an app is an
+// ordinary member, whatever their accounts are.
 func (g *Edge) membershipsOf(ctx context.Context, who *Identity) (map[string]ticketing.Roles, error) {
 	switch {
 	case who == nil || !g.hasSpaces():
@@ -128,8 +128,8 @@ func (id *Identity) errOtherSpace() error {
 	return ticketing.CodeOtherSpace.Errorf("The key %s is for the space %s alone.", id.Name, id.home)
 }
 
-// In returns who the caller is in a space, nil for nobody; NotFound if it is closed to them. It changes nothing, and may
-// be called side by side once the request has its Context.
+// In returns who the caller is in a space, nil for nobody; NotFound if it is closed to them. It changes nothing, and
+// may be called side by side once the request has its Context.
 func (c *Call) In(slug string) (*Identity, error) {
 	if slug == c.Slug() && (c.Space != nil || c.Who == nil || c.Who.home == "") {
 		return c.Who, nil

@@ -50,7 +50,8 @@ func newStage(t *testing.T) *stage {
 	with, without, other := map[string]string{}, map[string]string{}, map[string]string{}
 	for _, scope := range append(ticketing.AllScopes(), "closed") {
 		with[scope], other[scope] = s.key("chess", all...).Key, s.key("golf", all...).Key
-		without[scope] = s.key("chess", slices.DeleteFunc(slices.Clone(all), func(n string) bool { return n == scope })...).Key
+		without[scope] = s.key("chess", slices.DeleteFunc(slices.Clone(all),
+			func(n string) bool { return n == scope })...).Key
 	}
 	s.callers = []caller{
 		{name: "nobody", outside: true, person: person{Client: s.as("", "")}},

@@ -151,7 +151,8 @@ func BenchmarkKept(b *testing.B) {
 	b.ReportMetric(float64(kept)/float64(comments), "of-a-comment")
 }
 
-// BenchmarkIdleSpaces fills the server with spaces, each of which has a list of its own and judges a text. It runs once.
+// BenchmarkIdleSpaces fills the server with spaces, each of which has a list of its own and judges a text. It runs
+// once.
 func BenchmarkIdleSpaces(b *testing.B) {
 	const spaces = ticketing.MaxSpaces - 2
 	l := newLoad(b)

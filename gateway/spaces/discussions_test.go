@@ -118,7 +118,8 @@ func TestEvents(t *testing.T) {
 	ada, ola := s.person("ada", "member", "chess", "golf"), s.person("ola", "operator", "chess")
 	hook := must(ola.CreateWebhook(s.ctx, client.NewWebhook{Space: "chess"}))
 	s.equal("a webhook for the server", statusOf(ola.CreateWebhook(s.ctx, client.NewWebhook{})), 403)
-	s.equal("a key for the server", statusOf(ola.CreateKey(s.ctx, client.NewKey{Name: "x", Scopes: []string{"read"}})), 403)
+	s.equal("a key for the server", statusOf(ola.CreateKey(s.ctx, client.NewKey{Name: "x",
+		Scopes: []string{"read"}})), 403)
 	req := must(http.NewRequestWithContext(s.ctx, "GET", s.URL+"/api/events", nil))
 	req.Header.Set("Authorization", "Bearer "+ola.Token())
 	stream := must(http.DefaultClient.Do(req))

@@ -1,5 +1,6 @@
 // Package spaces serves spaces and their members, and judges texts that live in other systems: a program sends one and
-// has the verdict in the same answer. Discussions, tickets and rules of a space are served where those of the first are.
+// has the verdict in the same answer. Discussions, tickets and rules of a space are served where those of the first
+// are.
 package spaces
 
 import "ticketing/gateway/web"

@@ -104,7 +104,8 @@ const shortened = "There is more about it at bit.ly/abc"
 func (s *site) ticket(about func(client.Ticket) bool) (t client.Ticket) {
 	s.t.Helper()
 	s.until("there is a ticket", func() bool {
-		all := must(s.Operator.Tickets(s.ctx, client.TicketFilter{State: ticketing.TicketOpen}, client.Page{Limit: 100})).Items
+		all := must(s.Operator.Tickets(s.ctx, client.TicketFilter{State: ticketing.TicketOpen},
+			client.Page{Limit: 100})).Items
 		i := slices.IndexFunc(all, about)
 		if i >= 0 {
 			t = all[i]

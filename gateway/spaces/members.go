@@ -91,7 +91,8 @@ func (g *Handlers) accountOf(c *edge.Call, in *api.NewSpaceMember) (u ticketing.
 }
 
 // setRoles gives somebody roles in the request's space; without any they are no member.
-func (g *Handlers) setRoles(c *edge.Call, user ticketing.ID, roles ticketing.Roles) (m ticketing.Membership, err error) {
+func (g *Handlers) setRoles(c *edge.Call, user ticketing.ID,
+	roles ticketing.Roles) (m ticketing.Membership, err error) {
 	cmd := ticketing.SetMembership{By: c.Who.Principal(), Space: c.Slug(), User: user, Roles: roles}
 	if cmd.Meta, err = c.Meta(); err != nil {
 		return m, err

@@ -28,7 +28,8 @@ func (g *Handlers) showList(c *edge.Call, status int, in api.NewSpace, f *web.Fa
 	if err != nil {
 		return err
 	}
-	return g.Render(c, status, "spaces.html", web.View{Title: "Spaces", Tab: "spaces", Faults: f, Data: &listView{all, in}})
+	return g.Render(c, status, "spaces.html", web.View{Title: "Spaces", Tab: "spaces", Faults: f,
+		Data: &listView{all, in}})
 }
 
 // CreateForm makes a space.

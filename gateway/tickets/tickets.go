@@ -12,7 +12,8 @@ import (
 func TicketOf(t *ticketing.Ticket, v ticketing.Viewer, at time.Time) api.Ticket {
 	out := api.Ticket{
 		ID: t.ID, Kind: t.Kind, State: t.State, SubjectKind: t.Item.String(), Subject: t.Subject, Revision: int(t.Rev),
-		Author: t.Author, CreatedAt: t.CreatedAt.UTC(), Outcome: t.Outcome, Note: t.Note, PostID: t.Post, Rule: t.Rule, Space: t.Space,
+		Author: t.Author, CreatedAt: t.CreatedAt.UTC(), Outcome: t.Outcome, Note: t.Note, PostID: t.Post,
+		Rule: t.Rule, Space: t.Space,
 	}
 	if !t.ClosedAt.IsZero() {
 		out.ClosedAt = t.ClosedAt.UTC()

@@ -3,7 +3,8 @@ package web
 // forPrograms are files whose sentences are for programs or operators alone, or are found another way.
 var forPrograms = []string{
 	"app.go", "backtest.go", "cluster.go", "code.go", "error.go", "event.go", "format.go", "id.go", "label.go",
-	"manifest.go", "moderation.go", "plugin.go", "rule.go", "scope.go", "space.go", "outside.go", "ticket.go", "webhook.go",
+	"manifest.go", "moderation.go", "plugin.go", "rule.go", "scope.go", "space.go", "outside.go", "ticket.go",
+	"webhook.go",
 	"actors/moderation/again.go", "actors/moderation/configs.go", "actors/moderation/evidence.go",
 	"actors/moderation/replay.go", "actors/query/watch.go", "actors/tickets/rule.go",
 	"gateway/account/assertion.go", "gateway/account/authors.go", "gateway/account/keys.go",

@@ -27,7 +27,8 @@ func (s spaceRules) Plugins(ctx context.Context) (all []ticketing.PluginVersion,
 	}
 	versions, err := s.ruleManager.Plugins(ctx)
 	for _, v := range versions {
-		used := slices.ContainsFunc(set.Rules, func(r ticketing.Rule) bool { return r.Name == v.Name && r.Active == v.Digest })
+		used := slices.ContainsFunc(set.Rules,
+			func(r ticketing.Rule) bool { return r.Name == v.Name && r.Active == v.Digest })
 		switch runs := v.State.Runnable(); {
 		case runs && used:
 			v.State = ticketing.VersionActive

@@ -11,7 +11,8 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs"
 )
 
-// A backup has a space whole, also a rule that no shard of moderation had taken yet; so has the start after the restore.
+// A backup has a space whole, also a rule that no shard of moderation had taken yet; so has the start after the
+// restore.
 func TestSpacesAreRestored(t *testing.T) {
 	w := &town{Node: openShards(t, vfs.NewMem(), 2), t: t}
 	ctx, r, ada := t.Context(), rand.New(rand.NewPCG(1, 1)), ticketing.ID{0, 1}
@@ -22,7 +23,8 @@ func TestSpacesAreRestored(t *testing.T) {
 		}
 	}
 	ok(w.spaces.CreateSpace(ctx, ticketing.CreateSpace{By: nobody, Space: ticketing.Space{Slug: "chess", Name: "Chess"}}))
-	ok(w.spaces.SetMembership(ctx, ticketing.SetMembership{By: nobody, Space: "chess", User: ada, Roles: ticketing.RoleUser}))
+	ok(w.spaces.SetMembership(ctx, ticketing.SetMembership{By: nobody, Space: "chess", User: ada,
+		Roles: ticketing.RoleUser}))
 	ok(w.Services().Posts.CreatePost(ctx, ticketing.CreatePost{Meta: meta(r), ID: ticketing.ID{0, 2}, Space: "chess",
 		Author: ticketing.Author{ID: ada, Name: "Ada"}, Title: "Openings", Body: "Which one?"}))
 	set, err := w.control.RuleSet(ctx)

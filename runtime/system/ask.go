@@ -167,7 +167,8 @@ func (sh *Shard) heard(from string, reply shard.Reply) {
 
 // attemptAt asks another node. A node that does not answer for a while may have stopped: the outcome is unknown,
 // and somebody else is asked.
-func (s *System) attemptAt(ctx context.Context, sh *Shard, node string, q *question) (reply shard.Reply, answered bool) {
+func (s *System) attemptAt(ctx context.Context, sh *Shard, node string,
+	q *question) (reply shard.Reply, answered bool) {
 	if q.encoded == nil {
 		q.encoded = wire.Marshal(q.cmd)
 	}
