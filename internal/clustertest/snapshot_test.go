@@ -37,12 +37,16 @@ func TestInterruptedSnapshots(t *testing.T) {
 	})
 	victim.Kill() // what it holds now is all it has
 	spool := filepath.Join(victim.Dir, "spool")
+	slow := func(each time.Duration) {
+		for _, name := range c.Names(victim.Name) {
+			c.Net.Delay(name, victim.Name, each)
+		}
+	}
 	receive := func() { // a part of a snapshot, from whoever leads by then
 		c.Net.Heal()
-		for _, name := range c.Names(victim.Name) {
-			c.Net.Delay(name, victim.Name, 2*time.Millisecond) // so that the middle is long enough to be met
-		}
+		slow(5 * time.Millisecond) // so that the middle is long enough to be met
 		c.until("a part of a snapshot is received", func() bool { return spooled(spool) > 4<<20 })
+		slow(150 * time.Millisecond) // the rest would take 100 s: a busy machine needs long to fill a disk
 	}
 	victim.Start()
 	receive()
