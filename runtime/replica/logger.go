@@ -63,6 +63,12 @@ func lacksEntry(msg string, args []any) bool {
 	})
 }
 
+// isUnreached reports whether an argument of a message says that there was no connection to a node.
+func isUnreached(arg any) bool {
+	err, ok := arg.(error)
+	return ok && errors.As(err, new(*dialError))
+}
+
 type logSink struct {
 	to   *slog.Logger
 	drop func(args []any) bool
@@ -77,7 +83,7 @@ func (s *logSink) Accept(_ string, level hclog.Level, msg string, args ...any) {
 	case level > hclog.Warn:
 		to = slog.LevelError
 	}
-	if isRoutine(msg) || lacksEntry(msg, args) {
+	if isRoutine(msg) || lacksEntry(msg, args) || slices.ContainsFunc(args, isUnreached) {
 		to = slog.LevelDebug
 	}
 	if !s.to.Enabled(context.Background(), to) || s.drop != nil && s.drop(args) {
