@@ -31,13 +31,14 @@ const (
 )
 
 // newClient makes a client that connects only to where the guard lets it, and follows no redirect. Proxies of the
-// environment do not count: they would connect in its place.
+// environment do not count: they would connect in its place. Connections to a host are not bounded here but by each
+// worker: webhooks on one host would wait for each other.
 func newClient(allow []netip.Prefix) *http.Client {
 	dialer := &net.Dialer{Timeout: answerTimeout / 2, Control: guard{allow}.control}
 	return &http.Client{
 		Timeout: answerTimeout,
 		Transport: &http.Transport{DialContext: dialer.DialContext, TLSHandshakeTimeout: answerTimeout / 2,
-			MaxResponseHeaderBytes: answerBytes, MaxConnsPerHost: atOnce, MaxIdleConnsPerHost: atOnce,
+			MaxResponseHeaderBytes: answerBytes, MaxIdleConnsPerHost: atOnce,
 			IdleConnTimeout: 30 * time.Second, ForceAttemptHTTP2: true},
 		CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse },
 	}
