@@ -17,6 +17,7 @@ const (
 	MaxSpaceName     = 100 // characters
 	MaxSpaceRules    = 10  // their configs have MaxRuleConfig bytes together
 	MaxSpaceKeys     = 20
+	MaxSpaceLists    = 1 << 20 // bytes of the long lists that its rules name, together
 	MaxRetentionDays = 3_650
 
 	UsualSpaceFuel = 100_000_000 // units a second

@@ -344,7 +344,7 @@ func (g *Handlers) try(c *edge.Call, name string, in *tryInput) (*api.Tried, err
 		}
 		rule.Config = config
 	}
-	outcome, logs, err := g.Services.Plugins.Try(c.Context(), rule, in.item(c))
+	outcome, logs, err := c.Rules().Try(c.Context(), rule, in.item(c))
 	if err != nil {
 		return nil, ticketing.Wrap(op, err)
 	}

@@ -284,7 +284,7 @@ func (g *Handlers) store(c *edge.Call, l *ruleconfig.List) error {
 	}
 	// the request's own id is for the change of the rule
 	keep := ticketing.KeepList{Meta: c.FreshMeta(), By: c.Who.Principal(), Text: text}
-	d, err := g.Services.Plugins.KeepList(c.Context(), keep)
+	d, err := c.Rules().KeepList(c.Context(), keep)
 	if err != nil {
 		return ticketing.Wrap("gateway.store", err)
 	}

@@ -52,6 +52,12 @@ func TestRulesOfASpace(t *testing.T) {
 	must(s.as(s.key("chess", "rules").Key, "").ChangeRuleList(s.ctx, "blocklist",
 		client.RuleListChange{Mode: "add", Entries: long}))
 	s.equal("a long list", action("chess", "What a blunder9999."), "reject")
+	stored := `{"words":"` + ticketing.DigestOf(ticketing.ListText(append([]string{"patzer"}, long...))).String() + `"}`
+	change.Config = []byte(`{"match":[` + strings.Repeat(stored+",", 9) + stored + `]}`)
+	s.equal("ten times that", statusOf(ola.SetRule(s.ctx, "blocklist", "*", change)), 400)
+	_, tried := s.request(ola.Token(), "POST", "/api/rules/blocklist/try?space=chess",
+		`{"text":"Hello.","config":`+string(change.Config)+`}`)
+	s.equal("nor is it tried: "+tried, strings.Contains(tried, "long lists of a space"), true)
 	must(ola.Rollback(s.ctx, "blocklist", ""))
 	s.equal("rolled back", action("chess", "What a blunder9999."), "allow")
 

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"ticketing"
+	"ticketing/plugins/host"
 )
 
 // spaceRules is the server's plugins, with the rule set of one space in the place of the server's.
@@ -61,6 +62,9 @@ func (s spaceRules) starts(ctx context.Context, c *ticketing.SetRule) error {
 	if err == nil {
 		set, err = s.changed(ctx, set, c)
 	}
+	if err == nil {
+		err = s.affords(ctx, slices.DeleteFunc(slices.Clone(set.Rules), ticketing.Rule.Idle)...)
+	}
 	if err != nil {
 		return err
 	}
@@ -75,6 +79,44 @@ func (s spaceRules) starts(ctx context.Context, c *ticketing.SetRule) error {
 		j.Close()
 	}
 	return err
+}
+
+var errSpaceLists = ticketing.Errorf(ticketing.Invalid,
+	"The long lists of a space have at most %d bytes together. Take some entries out.", ticketing.MaxSpaceLists)
+
+// affords refuses rules whose long lists are more than a space's share: they take the memory of every node, and a shard
+// waits while they are made ready.
+func (s spaceRules) affords(ctx context.Context, rules ...ticketing.Rule) error {
+	size := 0
+	for i := range rules {
+		for _, d := range host.LongLists(rules[i].Config) {
+			text, err := s.List(ctx, d)
+			if err != nil && ticketing.KindOf(err) != ticketing.NotFound { // that is said when the rule is loaded
+				return err
+			}
+			if size += len(text); size > ticketing.MaxSpaceLists {
+				return errSpaceLists
+			}
+		}
+	}
+	return nil
+}
+
+// KeepList implements ticketing.PluginService.
+func (s spaceRules) KeepList(ctx context.Context, c ticketing.KeepList) (ticketing.Digest, error) {
+	if len(c.Text) > ticketing.MaxSpaceLists {
+		return ticketing.Digest{}, errSpaceLists
+	}
+	return s.ruleManager.KeepList(ctx, c)
+}
+
+// Try implements ticketing.PluginService.
+func (s spaceRules) Try(ctx context.Context, rule ticketing.Rule, item *ticketing.Item) (ticketing.RuleOutcome,
+	[]ticketing.RuleLog, error) {
+	if err := s.affords(ctx, rule); err != nil {
+		return ticketing.RuleOutcome{}, nil, err
+	}
+	return s.ruleManager.Try(ctx, rule, item)
 }
 
 // Stats implements ticketing.PluginService.

@@ -23,6 +23,15 @@ func (h *Host) withLists(ctx context.Context, config []byte) ([]byte, error) {
 	})
 }
 
+// LongLists returns the long lists that a configuration names, each as often as it does.
+func LongLists(config []byte) (all []ticketing.Digest) {
+	_, _ = replaceLists(config, func(d ticketing.Digest) (any, error) { // what is wrong is said when it is loaded
+		all = append(all, d)
+		return nil, nil
+	})
+	return all
+}
+
 // withoutLists returns a configuration with empty lists where it names long ones, which is what a schema has to know.
 func withoutLists(config []byte) []byte {
 	short, err := replaceLists(config, func(ticketing.Digest) (any, error) { return []string{}, nil })
