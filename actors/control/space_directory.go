@@ -28,13 +28,36 @@ func NewDirectory(c Client) *Directory { return &Directory{sys: c.sys} }
 
 // needed returns how far this node's replica has to be.
 func (d *Directory) needed(ctx context.Context) (uint64, error) {
-	now := time.Now()
 	d.mu.Lock()
-	mark, good := d.mark, d.asked.After(d.wrote) && now.Sub(d.asked) < directoryAge
+	mark, good := d.mark, d.asked.After(d.wrote) && time.Since(d.asked) < directoryAge
 	d.mu.Unlock()
 	if good {
 		return mark, nil
 	}
+	return d.ask(ctx)
+}
+
+// Follow asks the leader how far it is before requests have to, until ctx ends: so they do not wait for an election.
+func (d *Directory) Follow(ctx context.Context) {
+	t := time.NewTicker(directoryAge / 4)
+	defer t.Stop()
+	for {
+		select {
+		case <-ctx.Done():
+			return
+		case <-t.C:
+		}
+		if d.Any() {
+			asking, cancel := context.WithTimeout(ctx, directoryAge)
+			_, _ = d.ask(asking) // a request that needs the answer asks again, and says why there is none
+			cancel()
+		}
+	}
+}
+
+// ask returns how far the leader is, and remembers it.
+func (d *Directory) ask(ctx context.Context) (uint64, error) {
+	now := time.Now()
 	old := func() bool { return false }
 	tell := ticketing.StaleAllowed(ctx)
 	if tell != nil {

@@ -99,9 +99,10 @@ func (s spaces) expire(ctx context.Context) error {
 	return s.rules.moderation.Expire(ctx, s.rules.now())
 }
 
-// run looks after the spaces while this node leads control, until ctx ends.
+// run follows the spaces, and looks after them while this node leads control, until ctx ends.
 func (s spaces) run(ctx context.Context) {
 	var wg sync.WaitGroup
+	wg.Go(func() { s.Follow(ctx) })
 	wg.Go(func() { s.repeat(ctx, reconcileEvery, "spaces could not be brought to every shard", s.spread) })
 	wg.Go(func() { s.repeat(ctx, restEvery, "idle rules of spaces could not be freed", s.rest) })
 	wg.Go(func() { s.repeat(ctx, expireEvery, "texts beyond their retention could not be deleted", s.expire) })
