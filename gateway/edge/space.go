@@ -166,11 +166,25 @@ func (c *Call) named() (string, error) {
 	return slug, err
 }
 
-// Choose makes the space the request's in which something is to be made: the one that the body names, or else as
-// [InQuery] says. The caller needs the route's Access there.
-func (c *Call) Choose(slug string) error {
+// slugOf returns the slug of the caller's space that has an id. Any other name stays as it is.
+func (c *Call) slugOf(name string) (string, error) {
+	id, err := ticketing.ParseID(name)
+	if err != nil {
+		return name, nil
+	}
+	all, err := c.Spaces()
+	if i := slices.IndexFunc(all, func(s ticketing.Space) bool { return s.ID == id }); i >= 0 {
+		name = all[i].Slug
+	}
+	return name, err
+}
+
+// Choose makes the space the request's in which something is to be made: the one that the body names by its slug or its
+// id, or else as [InQuery] says. The caller needs the route's Access there.
+func (c *Call) Choose(name string) error {
 	otherwise, err := c.named()
-	if slug = cmp.Or(slug, otherwise); err == nil {
+	slug, failed := c.slugOf(cmp.Or(name, otherwise))
+	if err = cmp.Or(err, failed); err == nil {
 		err = c.enter(slug)
 	}
 	switch {

@@ -194,7 +194,7 @@ components:
       properties:
         name: {type: string, minLength: 1, maxLength: 60, description: What the program is called.}
         scopes: {type: array, minItems: 1, items: {$ref: '#/components/schemas/Scope'}}
-        space: {type: string, description: The slug of the only space that the key opens; left out for the whole site.}
+        space: {type: string, description: The slug or the id of the only space that the key opens; left out for the whole site.}
         expiresAt: {$ref: '#/components/schemas/Time', description: 'Left out: it never expires.'}
     KeyRotation:
       type: object

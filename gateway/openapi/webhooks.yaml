@@ -358,7 +358,7 @@ components:
       type: object
       properties:
         url: {type: string, maxLength: 2000, description: 'Where events are sent: an address with `https` or `http`. Without one they are only kept.'}
-        space: {type: string, description: 'The short name of the space whose texts the events are about. Left out, they are about the whole server, or the space that the key is for. It cannot change.'}
+        space: {type: string, description: 'The slug or the id of the space whose texts the events are about. Left out, they are about the whole server, or the space that the key is for. It cannot change.'}
         events:
           type: array
           description: Which events it carries; none, or left out for a new one, stands for all.

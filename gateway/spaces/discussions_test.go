@@ -116,7 +116,7 @@ func TestQueue(t *testing.T) {
 func TestEvents(t *testing.T) {
 	s := newSite(t)
 	ada, ola := s.person("ada", "member", "chess", "golf"), s.person("ola", "operator", "chess")
-	hook := must(ola.CreateWebhook(s.ctx, client.NewWebhook{Space: "chess"}))
+	hook := must(ola.CreateWebhook(s.ctx, client.NewWebhook{Space: must(ola.Space(s.ctx, "chess")).ID.String()}))
 	s.equal("a webhook for the server", statusOf(ola.CreateWebhook(s.ctx, client.NewWebhook{})), 403)
 	s.equal("a key for the server", statusOf(ola.CreateKey(s.ctx, client.NewKey{Name: "x",
 		Scopes: []string{"read"}})), 403)
