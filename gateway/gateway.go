@@ -154,7 +154,7 @@ func (g *Gateway) Registry() prometheus.Gatherer { return g.edge.Registry() }
 // SessionEnded event.
 func (g *Gateway) Revoke(user, session ticketing.ID, at time.Time) { g.edge.Revoke(user, session, at) }
 
-// TellWebhookOff mails all operators that a webhook was switched off, because nothing arrived there.
+// TellWebhookOff mails its operators that a webhook was switched off, because nothing arrived there.
 func (g *Gateway) TellWebhookOff(ctx context.Context, w *ticketing.Webhook) {
 	g.account.TellWebhookOff(ctx, w)
 }

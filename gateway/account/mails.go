@@ -5,6 +5,7 @@ import (
 	"crypto/hmac"
 	"crypto/sha256"
 	"fmt"
+	"strings"
 	"time"
 
 	"ticketing"
@@ -69,7 +70,7 @@ var mailTexts = map[string]mailText{
 	suspendedMail: {"Your account is suspended", askPath,
 		"A moderator has suspended your account until UNTIL. Until then you can sign in and read, but not post.\n\n" +
 			"Reason: REASON\n\nIf you think this is a mistake, tell the moderators here:\n\n", "\n", false, 0},
-	webhookMail: {"A webhook was switched off", "/webhooks",
+	webhookMail: {"A webhook was switched off", "/webhooks/WEBHOOK",
 		"The webhook to ADDRESS was switched off. REASON\n\nIts events are kept. When the receiver works again, switch it " +
 			"on here:\n\n", "\n", false, 0},
 }
@@ -88,7 +89,7 @@ func (g *Handlers) send(ctx context.Context, m *ticketing.Mail, begin func() err
 	if text.secret && left < leastLife {
 		return ticketing.Errorf(ticketing.Conflict, "The link would end before anybody opens it.")
 	}
-	to, link := m.To, g.link(text.path, "")
+	to, link := m.To, g.link(strings.NewReplacer(m.Words...).Replace(text.path), "")
 	if text.secret {
 		u, token, err := g.proveMail(ctx, m, text.proof)
 		if err != nil || token == "" {

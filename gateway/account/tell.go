@@ -1,6 +1,7 @@
 package account
 
 import (
+	"cmp"
 	"context"
 	"time"
 
@@ -28,16 +29,41 @@ func (g *Handlers) TellSuspended(u ticketing.User) {
 	g.tell(u, suspendedMail, "UNTIL", web.WhenText(u.Suspension.Until), "REASON", u.Suspension.Reason)
 }
 
-// TellWebhookOff mails all operators that a webhook is off.
+// TellWebhookOff mails the operators of the server, and those of its space, that a webhook is off.
 func (g *Handlers) TellWebhookOff(ctx context.Context, w *ticketing.Webhook) {
 	page := ticketing.Page{Limit: ticketing.MaxLimit}
 	found, err := g.Services.Query.People(ctx, ticketing.PeopleFilter{Role: ticketing.RoleOperator}, page)
-	if err != nil {
+	near, nearErr := g.operatorsIn(ctx, w.Space)
+	if err := cmp.Or(err, nearErr); err != nil {
 		g.Log.Warn("operators are not told of a webhook that is off", "webhook", w.ID, "error", err)
 	}
-	for _, u := range found.People {
-		g.tell(u, webhookMail, "ADDRESS", w.URL, "REASON", w.OffReason)
+	for _, u := range append(found.People, near...) {
+		g.tell(u, webhookMail, "ADDRESS", w.URL, "REASON", w.OffReason, "WEBHOOK", w.ID.String())
 	}
+}
+
+// operatorsIn lists the operators of a space who are not the server's.
+func (g *Handlers) operatorsIn(ctx context.Context, space string) (all []ticketing.User, err error) {
+	for after, more := (ticketing.ID{}), space != ticketing.FirstSpace; more; {
+		members, err := g.Services.Spaces.Members(ctx, space, after, ticketing.MaxLimit)
+		if err != nil {
+			return all, err
+		}
+		for _, m := range members {
+			if after = m.User; !m.Roles.Has(ticketing.RoleOperator) {
+				continue
+			}
+			u, err := g.Services.Users.User(ctx, m.User)
+			if err != nil {
+				return all, err
+			}
+			if !u.Roles.Has(ticketing.RoleOperator) {
+				all = append(all, u)
+			}
+		}
+		more = len(members) == ticketing.MaxLimit
+	}
+	return all, nil
 }
 
 // settling is how long a new account's owner is still busy signing in for the first time, here and on the phone.
