@@ -4,6 +4,7 @@ import (
 	"context"
 	"slices"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"ticketing"
@@ -15,6 +16,8 @@ type memorySpaces struct {
 	all     []ticketing.Space
 	members map[string][]ticketing.Membership
 	rules   ticketing.PluginService
+	stalled chan struct{} // nothing is judged before it is closed; nil: at once
+	judged  atomic.Int64  // texts
 }
 
 func (m *memorySpaces) Any() bool {
@@ -126,9 +129,16 @@ func (m *memorySpaces) Space(_ context.Context, slug string) (ticketing.Space, e
 // Judge holds every text with an exclamation mark, and rejects "No.".
 func (m *memory) Judge(ctx context.Context, meta ticketing.Meta,
 	texts []ticketing.JudgeText) (all []ticketing.Verdict, err error) {
+	if m.spaces.stalled != nil {
+		select {
+		case <-m.spaces.stalled:
+		case <-ctx.Done():
+		}
+	}
 	if err := ctx.Err(); err != nil {
 		return nil, &ticketing.Error{Kind: ticketing.Unavailable, Err: err}
 	}
+	m.spaces.judged.Add(int64(len(texts)))
 	for _, c := range texts {
 		all = append(all, new(m.judgeText(c, meta.At)).Verdict())
 	}

@@ -3,8 +3,10 @@ package gateway
 import (
 	"strings"
 	"testing"
+	"time"
 
 	"ticketing"
+	"ticketing/gateway/edge"
 )
 
 // TestJudgeOutsideTexts is what another system's program sees.
@@ -52,6 +54,47 @@ func TestJudgeOutsideTexts(t *testing.T) {
 	a = mod.do("POST", judge+"/batch", `{"items":[`+fine+`,{"id":"9","text":"","author":{"id":"p4"}}]}`).want(400)
 	if !strings.Contains(string(a.Body), `"items.1.text"`) {
 		t.Errorf("%s", a.Body)
+	}
+}
+
+// While the rules do not answer, callers get what they chose, and what they keep is judged later. A node promises that
+// for no more texts than it has room for.
+func TestJudgedLater(t *testing.T) {
+	m := newMemory()
+	m.spaces.stalled = make(chan struct{})
+	s := newSiteOf(t, m, func(c *edge.Config) { c.RequestTimeout = 100 * time.Millisecond })
+	op := s.signedIn("op", ticketing.RoleOperator)
+	op.do("POST", "/api/spaces", `{"slug":"my-game","name":"My game"}`).want(201)
+	const judge, text = "/api/spaces/my-game/judge", `{"id":"7","text":"Hello.","author":{"id":"p4"},"keep":true,`
+	if a := op.do("POST", judge, text+`"onTimeout":"hold"}`).want(200); a.str("action") != "hold" {
+		t.Errorf("without timeoutMs: %s", a.Body)
+	}
+	promised, one := int64(1), text+`"onTimeout":"allow","timeoutMs":1}`
+	batch := `{"items":[` + strings.Repeat(one+",", 999) + one + `]}`
+	for op.do("POST", judge+"/batch", batch).Status != 503 {
+		if promised += 1_000; promised > 20_000 {
+			t.Fatal("there is no end to what waits")
+		}
+	}
+	close(m.spaces.stalled)
+	s.eventually("all is judged that was promised", func() bool { return m.spaces.judged.Load() >= promised })
+}
+
+// A webhook of a space that is switched off is its operators' matter, too.
+func TestSpaceHearsOfItsWebhook(t *testing.T) {
+	s, mails := newMailSite(t)
+	s.anonymous().do("POST", "/api/users/signup", signUpAnn).want(201)
+	s.anonymous().do("POST", "/api/users/verify/confirm", `{"token":`+quote(mailedToken(t, mails.Next(), "/verify"))+`}`)
+	op := s.signedIn("op", ticketing.RoleOperator)
+	for slug, role := range map[string]string{"chess": "operator", "golf": "moderator"} {
+		op.do("POST", "/api/spaces", `{"slug":"`+slug+`","name":"A club"}`).want(201)
+		op.do("POST", "/api/spaces/"+slug+"/members", `{"email":"ann@example.org","role":"`+role+`"}`).want(200)
+	}
+	id := ticketing.ID{0, 7}
+	s.g.TellWebhookOff(t.Context(), &ticketing.Webhook{ID: ticketing.ID{0, 6}, Space: "golf"})
+	s.g.TellWebhookOff(t.Context(), &ticketing.Webhook{ID: id, Space: "chess"})
+	if m := mails.Next(); m.To != "ann@example.org" || !strings.Contains(m.Text, "/webhooks/"+id.String()+"\n") {
+		t.Errorf("%+v", m)
 	}
 }
 

@@ -3,10 +3,17 @@
 // are.
 package spaces
 
-import "ticketing/gateway/web"
+import (
+	"sync/atomic"
+
+	"ticketing/gateway/web"
+)
 
 // Handlers answer requests. Which request a handler answers stands in the routes of package gateway.
-type Handlers struct{ *web.Web }
+type Handlers struct {
+	*web.Web
+	owed atomic.Int64 // bytes of the texts that are judged after their callers have had an answer
+}
 
 // New returns the handlers.
-func New(w *web.Web) *Handlers { return &Handlers{w} }
+func New(w *web.Web) *Handlers { return &Handlers{Web: w} }

@@ -2,7 +2,6 @@ package spaces
 
 import (
 	"cmp"
-	"context"
 	"errors"
 	"slices"
 	"strconv"
@@ -16,12 +15,6 @@ import (
 
 // MaxBatch is how many texts one request can have.
 const MaxBatch = 1_000
-
-// longest bounds the timeout that a caller may choose, and afterwards how long a text that is to be kept is tried.
-const (
-	longest    = 10 * time.Second
-	afterwards = 30 * time.Second
-)
 
 // verdictSize is about how many bytes one has in JSON.
 const verdictSize = 512
@@ -118,20 +111,17 @@ func textOf(space string, in *api.Judged) (t ticketing.JudgeText, err error) {
 	return t, cmp.Or(f.Err(), t.Text.Validate())
 }
 
-var errTimeUp = ticketing.Errorf(ticketing.Unavailable, "The rules have not answered within timeoutMs.")
-
 // judge asks for verdicts. Past the caller's time they are what the caller chose, if they did.
 func (g *Handlers) judge(c *edge.Call, meta ticketing.Meta, in []api.Judged,
 	texts []ticketing.JudgeText) ([]api.Verdict, error) {
 	if err := c.ChargeSpace(len(texts)); err != nil {
 		return nil, err
 	}
-	decisions, err := g.decide(c.Context(), meta, texts, patience(in))
-	late := err != nil && (errors.Is(err, errTimeUp) || c.Context().Err() != nil)
+	decisions, err := g.decide(c, meta, texts, patience(in, c.Route.Timeout))
 	out := make([]api.Verdict, len(in))
 	for i := range out {
 		switch {
-		case late && in[i].OnTimeout != "":
+		case errors.Is(err, errTimeUp) && in[i].OnTimeout != "":
 			out[i] = api.Verdict{Action: in[i].OnTimeout, Labels: []api.VerdictLabel{}, TimedOut: true}
 		case err != nil:
 			return nil, ticketing.Wrap("spaces.judge", err)
@@ -140,41 +130,4 @@ func (g *Handlers) judge(c *edge.Call, meta ticketing.Meta, in []api.Judged,
 		}
 	}
 	return out, nil
-}
-
-// patience is the shortest time that a text names, 0 if none does: there is one answer for all.
-func patience(in []api.Judged) (least time.Duration) {
-	for i := range in {
-		if d := time.Duration(in[i].TimeoutMs) * time.Millisecond; d > 0 && (least == 0 || d < least) {
-			least = d
-		}
-	}
-	return least
-}
-
-// decide waits for the decisions, but no longer than the caller does. What is to be kept is judged all the same, and
-// its decision follows as an event.
-func (g *Handlers) decide(ctx context.Context, meta ticketing.Meta, texts []ticketing.JudgeText,
-	wait time.Duration) ([]ticketing.Verdict, error) {
-	if wait == 0 {
-		return g.Services.Moderation.Judge(ctx, meta, texts)
-	}
-	if slices.ContainsFunc(texts, func(t ticketing.JudgeText) bool { return t.Keep }) {
-		ctx = context.WithoutCancel(ctx)
-	}
-	var all []ticketing.Verdict
-	done := make(chan error, 1)
-	go func() {
-		ctx, cancel := context.WithTimeout(ctx, wait+afterwards)
-		defer cancel()
-		var err error
-		all, err = g.Services.Moderation.Judge(ctx, meta, texts)
-		done <- err
-	}()
-	select {
-	case err := <-done:
-		return all, err
-	case <-time.After(wait):
-		return nil, errTimeUp
-	}
 }
