@@ -349,6 +349,10 @@ components:
         tickets:
           type: array
           items: {$ref: '#/components/schemas/Ticket'}
+        spaces:
+          type: object
+          additionalProperties: {type: string}
+          description: The role in each space that the account is a member of, by its slug.
         posts:
           type: array
           items: {$ref: '#/components/schemas/Post'}

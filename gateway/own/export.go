@@ -17,6 +17,8 @@ type exported struct {
 	Account    api.User      `json:"account"`
 	Sessions   []api.Session `json:"sessions"`
 	Tickets    []api.Ticket  `json:"tickets"`
+	// Spaces has their role in each that they are a member of, by its slug.
+	Spaces map[string]string `json:"spaces,omitempty"`
 	// Posts and Comments are in every status, newest first; what was deleted is not kept.
 	Posts    []api.Post    `json:"posts"`
 	Comments []api.Comment `json:"comments"`
@@ -41,9 +43,16 @@ func (g *Handlers) export(c *edge.Call) (*exported, error) {
 	if err != nil {
 		return nil, ticketing.Wrap(op, err)
 	}
-	out := &exported{ExportedAt: c.At, Account: account.UserOf(u)}
+	out := &exported{ExportedAt: c.At, Account: account.UserOf(u), Spaces: map[string]string{}}
 	if out.Sessions, err = g.account.SessionsOf(c); err != nil {
 		return nil, err
+	}
+	memberships, err := c.Memberships()
+	if err != nil {
+		return nil, err
+	}
+	for slug, roles := range memberships {
+		out.Spaces[slug] = roles.SpaceRole()
 	}
 	err = eachPage(func(p ticketing.Page) (string, error) {
 		found, err := g.Services.Query.Tickets(c.Context(), ticketing.TicketFilter{Opener: c.Who.User}, p)

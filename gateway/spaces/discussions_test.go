@@ -55,6 +55,7 @@ func TestDiscussions(t *testing.T) {
 	}
 
 	must(0, ada.LeaveSpace(s.ctx, "chess"))
+	s.equal("their export", strings.Contains(string(must(ada.Export(s.ctx))), `"spaces":{"golf":"member"}`), true)
 	s.equal("who has left reads", statusOf(ada.Thread(s.ctx, old.ID, client.Page{})), 404)
 	s.equal("their notices", len(must(ada.Notices(s.ctx, client.Page{})).Items), 0)
 	s.equal("they delete another's", statusOf(ada.DeleteComment(s.ctx, old.ID, reply.ID, "*")), 404)
