@@ -80,12 +80,14 @@ func TestJudgedLater(t *testing.T) {
 	s.eventually("all is judged that was promised", func() bool { return m.spaces.judged.Load() >= promised })
 }
 
-// A webhook of a space that is switched off is its operators' matter, too.
-func TestSpaceHearsOfItsWebhook(t *testing.T) {
+// An address lets into a space who has confirmed it. The space's operators hear of its webhook that is switched off.
+func TestSpacesAndMail(t *testing.T) {
 	s, mails := newMailSite(t)
 	s.anonymous().do("POST", "/api/users/signup", signUpAnn).want(201)
-	s.anonymous().do("POST", "/api/users/verify/confirm", `{"token":`+quote(mailedToken(t, mails.Next(), "/verify"))+`}`)
 	op := s.signedIn("op", ticketing.RoleOperator)
+	op.do("POST", "/api/spaces", `{"slug":"polo","name":"A club"}`).want(201)
+	op.do("POST", "/api/spaces/polo/members", `{"email":"ann@example.org"}`).want(400)
+	s.anonymous().do("POST", "/api/users/verify/confirm", `{"token":`+quote(mailedToken(t, mails.Next(), "/verify"))+`}`)
 	for slug, role := range map[string]string{"chess": "operator", "golf": "moderator"} {
 		op.do("POST", "/api/spaces", `{"slug":"`+slug+`","name":"A club"}`).want(201)
 		op.do("POST", "/api/spaces/"+slug+"/members", `{"email":"ann@example.org","role":"`+role+`"}`).want(200)

@@ -486,7 +486,7 @@ components:
     NewSpaceMember:
       type: object
       additionalProperties: false
-      description: An account, by its id or by its address.
+      description: An account, by its id or by its address. Where the server sends mail, the address has to be confirmed.
       properties:
         id: {$ref: '#/components/schemas/Id'}
         email: {type: string}
