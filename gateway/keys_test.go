@@ -173,3 +173,13 @@ func TestKeysAndWebhooks(t *testing.T) {
 	chat.do("DELETE", "/api/webhooks/"+hooks["chat"], "").want(204)
 	op.do("POST", "/api/webhooks", `{"space":"none"}`).want(400)
 }
+
+// While programs are exchanged an older one may lead control, which does not know the question for keys.
+func TestKeysBeforeTheirFormat(t *testing.T) {
+	s := newSite(t)
+	s.program("robot", ticketing.ScopeRead)
+	s.state.old.Store(true)
+	if a := s.signedIn("op", ticketing.RoleOperator).do("GET", "/api/keys", "").want(200); len(a.items()) > 0 {
+		t.Errorf("control was asked: %s", a.Body)
+	}
+}

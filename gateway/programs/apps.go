@@ -19,9 +19,17 @@ func appOf(a *ticketing.App) *api.App {
 	return out
 }
 
+// apps lists them. While older programs run there are none, and these cannot be asked.
+func (g *Handlers) apps(c *edge.Call) ([]ticketing.App, error) {
+	if !g.Knows(ticketing.ProgramsFormat) {
+		return nil, nil
+	}
+	return g.Services.Apps.Apps(c.Context())
+}
+
 // ListApps answers with all apps, the oldest first.
 func (g *Handlers) ListApps(c *edge.Call) error {
-	apps, err := g.Services.Apps.Apps(c.Context())
+	apps, err := g.apps(c)
 	if err != nil {
 		return ticketing.Wrap("gateway.listApps", err)
 	}

@@ -27,7 +27,7 @@ func keyOf(k *ticketing.APIKey, text string, now time.Time) *api.Key {
 // keys lists those of the spaces that the caller operates, the oldest first.
 func (g *Handlers) keys(c *edge.Call) ([]ticketing.APIKey, error) {
 	operated, err := c.Narrowed(edge.Operator)
-	if err != nil {
+	if err != nil || !g.Knows(ticketing.ProgramsFormat) { // there are none before, and older programs cannot be asked
 		return nil, err
 	}
 	all, err := g.Services.Programs.APIKeys(c.Context())

@@ -56,7 +56,7 @@ func (g *Handlers) showPrograms(c *edge.Call, status int, v programsView, f *web
 	}
 	if c.Space != nil {
 		v.Keys = slices.DeleteFunc(v.Keys, func(k ticketing.APIKey) bool { return k.Space != c.Slug() })
-	} else if v.Apps, err = g.Services.Apps.Apps(c.Context()); err == nil {
+	} else if v.Apps, err = g.apps(c); err == nil {
 		v.Spaces, err = c.Spaces()
 	}
 	if err != nil {
