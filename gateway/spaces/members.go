@@ -88,7 +88,7 @@ func (g *Handlers) accountOf(c *edge.Call, in *api.NewSpaceMember) (u ticketing.
 	case ticketing.KindOf(err) == ticketing.NotFound || u.Removed:
 		return u, ticketing.InvalidField(field, "There is no such account. Ask them to sign up first.")
 	case err == nil && field == "email" && !u.Verified && g.Services.Mail != nil: // anybody can sign up with any address
-		return u, ticketing.InvalidField(field, "This address is not confirmed. Ask them to open the link in their mail.")
+		return u, ticketing.InvalidField(field, "This address is not confirmed yet. Ask them to do that first.")
 	}
 	return u, ticketing.Wrap("spaces.accountOf", err)
 }
