@@ -26,8 +26,8 @@ import (
 var released = flag.String("released", "", "the binary to compare with")
 
 // Two binaries on equal data answer the same requests with the same statuses and bodies: the whole table
-// of routes, pages and API, asked by everybody. What differs is for a person to read: it may be a feature
-// that only one of them has.
+// of routes, pages and API, asked by everybody. Routes that the other one lacks, and answers that only
+// say more, are counted. Whatever else differs is for a person to read: it may be a result that was corrected.
 func TestSameAnswers(t *testing.T) {
 	if *released == "" {
 		t.Fatal("name a binary to compare with: make same RELEASED=path/of/ticketing")
@@ -37,17 +37,29 @@ func TestSameAnswers(t *testing.T) {
 		t.Fatal(err)
 	}
 	before, now := newAsker(t, *released), newAsker(t, ours)
-	asked := 0
+	var same, grown, unknown int
 	for _, q := range questions(t) {
-		for who := range before.people {
-			was, is := before.asks(who, &q), now.asks(who, &q)
-			if asked++; was != is && !slices.Equal(parts(was), parts(is)) {
+		answers := before.askAll(&q)
+		if !slices.ContainsFunc(answers, func(was string) bool { return !noRoute.MatchString(was) }) {
+			unknown++ // ours is not asked, so that the data stay equal
+			continue
+		}
+		for who, is := range now.askAll(&q) {
+			switch was := answers[who]; {
+			case slices.Equal(parts(was), parts(is)):
+				same++
+			case len(lost(was, is)) == 0:
+				grown++
+			default:
 				t.Errorf("%s asks %s %s %s:\n%s", before.people[who].name, q.method, q.path, q.body, difference(was, is))
 			}
 		}
 	}
-	t.Logf("%d answers were compared", asked)
+	t.Logf("%d answers are the same, %d say more, and %d questions are about new routes", same, grown, unknown)
 }
+
+// noRoute is the answer of a program that does not know a path, or a method there.
+var noRoute = regexp.MustCompile(`^Method Not Allowed |(?s)^Not Found .*There is nothing here\.`)
 
 // A question is a request whose ids are those of the description's examples, or words for what a world holds.
 type question struct{ method, path, kind, body string }
@@ -195,15 +207,15 @@ func newAsker(t *testing.T, path string) *asker {
 	return a
 }
 
-// enter gives somebody a browser that is signed in.
-func (a *asker) enter(p *person) {
+// enter gives somebody a browser that is signed in, and returns the status of that.
+func (a *asker) enter(p *person) int {
 	jar, _ := cookiejar.New(nil) // never fails
 	p.browser = &http.Client{Jar: jar, Timeout: 30 * time.Second,
 		CheckRedirect: func(*http.Request, []*http.Request) error {
 			return http.ErrUseLastResponse
 		}}
 	if p.email == "" {
-		return
+		return http.StatusOK
 	}
 	resp, err := p.browser.Post(a.url+"/api/users/signin", "application/json",
 		strings.NewReader(fmt.Sprintf(`{"email":%q,"password":%q}`, p.email, p.password)))
@@ -211,20 +223,34 @@ func (a *asker) enter(p *person) {
 		a.t.Fatal(err)
 	}
 	resp.Body.Close()
-	if resp.StatusCode != http.StatusOK {
-		a.t.Fatalf("%s cannot sign in: %d", p.name, resp.StatusCode)
-	}
+	return resp.StatusCode
 }
 
 // endsSessions are the words of paths after which somebody may have to sign in again.
 var endsSessions = regexp.MustCompile(`/users|/account|/logout|/login|/signup|/reset|/setup`)
 
-// asks returns the status, the place that it leads to, and the body, without what differs from run to run.
-func (a *asker) asks(who int, q *question) string {
+// askAll lets one person after the other ask.
+func (a *asker) askAll(q *question) (answers []string) {
 	a.t.Helper()
-	p := &a.people[who]
-	if p.browser == nil || changes(q.method) > 0 && endsSessions.MatchString(q.path) {
-		a.enter(p)
+	for i := range a.people {
+		answers = append(answers, a.asks(&a.people[i], q))
+	}
+	if changes(q.method) > 0 && endsSessions.MatchString(q.path) && !noRoute.MatchString(answers[0]) {
+		for i := range a.people {
+			a.people[i].browser = nil
+		}
+	}
+	return answers
+}
+
+// asks returns the status, the place that it leads to, and the body, without what differs from run to run.
+func (a *asker) asks(p *person, q *question) string {
+	a.t.Helper()
+	if p.browser == nil {
+		if status := a.enter(p); status != http.StatusOK { // an operator has disabled the account
+			p.browser = nil
+			return "cannot sign in: " + http.StatusText(status)
+		}
 	}
 	path := a.real.Replace(q.path)
 	req, err := http.NewRequestWithContext(a.t.Context(), q.method, a.url+path, strings.NewReader(a.real.Replace(q.body)))
@@ -250,7 +276,7 @@ func (a *asker) asks(who int, q *question) string {
 	return status + head + masked(read(a.t, resp))
 }
 
-var csrfField = regexp.MustCompile(`name="csrf_token" value="([^"]+)"|"token":"([^"]+)"`)
+var csrfField = regexp.MustCompile(`name="csrf_token" value="([^"]+)"|"csrfToken":"([^"]+)"`)
 
 // measures are paths whose answers are data as they lie on the disk, or pictures of what a canary happened to judge.
 var measures = regexp.MustCompile(`^/api/backup|^/plugins/spam(/cost|/agreement)?$`)
@@ -269,6 +295,7 @@ func (a *asker) token(p *person, path string) string {
 			return m[1] + m[2]
 		}
 	}
+	a.t.Fatalf("%s has no token for %s, and both binaries would refuse alike", p.name, path)
 	return ""
 }
 
@@ -310,17 +337,22 @@ func masked(text string) string {
 
 // parts are what an answer is made of, sorted: some lists are in the order of ids, which are chance.
 func parts(answer string) []string {
-	all := strings.FieldsFunc(answer, func(r rune) bool { return strings.ContainsRune("<>{},[]", r) })
+	all := strings.FieldsFunc(answer, func(r rune) bool { return strings.ContainsRune("<>{},[]\n", r) })
 	slices.Sort(all)
 	return all
 }
 
-// difference shows where two answers part.
+// lost are the parts of one answer that the other lacks.
+func lost(was, is string) []string {
+	have := parts(is)
+	return slices.DeleteFunc(slices.Compact(parts(was)), func(p string) bool { return slices.Contains(have, p) })
+}
+
+// difference shows the statuses of two answers, and what each has alone.
 func difference(was, is string) string {
-	at := 0
-	for at < min(len(was), len(is)) && was[at] == is[at] {
-		at++
+	side := func(one, other string) string {
+		head, _, _ := strings.Cut(one, "\n")
+		return fmt.Sprintf("%s %.400q", head, strings.Join(lost(one, other), " "))
 	}
-	part := func(s string) string { return s[max(0, at-60):min(len(s), at+100)] }
-	return fmt.Sprintf("\twas %q\n\tis  %q", part(was), part(is))
+	return "\twas " + side(was, is) + "\n\tis  " + side(is, was)
 }

@@ -65,6 +65,7 @@ func TestEveryPageIsAccessible(t *testing.T) {
 	toured := []visitor{{pages: [][2]string{{"setup", "/setup?token=" + setupToken(t, empty)}}}}
 	s := serve(t, t.TempDir())
 	w := furnish(t, s)
+	furnishSite(t, s, &w)
 	toured = append(toured, tour(&w)...)
 	lacksNoPage(t, toured)
 	views := []view{{"light", 1280}, {"dark", 360}}
@@ -146,7 +147,7 @@ func patternOf(patterns []string, path string) (best string) {
 // world is what there is to look at.
 type world struct{ post, comment, own, spam, held, help, backtest, decision, person, hook, appeal string }
 
-// furnish fills a server with what pages show.
+// furnish fills a server with what pages show, by routes that the released program has, too.
 func furnish(t *testing.T, s *server) world {
 	t.Helper()
 	var w world
@@ -170,18 +171,6 @@ func furnish(t *testing.T, s *server) world {
 		})
 		return id
 	}
-	op.must(t, 200, "PATCH", "/api/site", map[string]string{"privacy": "We store what you write, until you delete it.",
-		"rules": "Be kind to each other.\n\nWhat we remove, and why, is at https://example.org/moderation."})
-	w.hook = op.must(t, 201, "POST", "/api/webhooks", // off, so that nobody is called
-		map[string]any{"url": "https://example.org/hooks", "enabled": false}).str("id")
-	op.must(t, 201, "POST", "/api/spaces", map[string]string{"slug": "my-game", "name": "My game"})
-	op.must(t, 200, "POST", "/api/spaces/my-game/members", map[string]string{"email": "mira@example.org"})
-	op.must(t, 201, "PUT", "/api/rules/blocklist?space=my-game", map[string]any{
-		"active": op.must(t, 200, "GET", "/api/rules/blocklist", nil).str("active"),
-		"config": map[string]any{"match": [][]string{{"gold"}}}})
-	rejected := op.must(t, 200, "POST", "/api/spaces/my-game/judge", map[string]any{"id": "1", "keep": true,
-		"author": map[string]string{"id": "kim"}, "text": "Subscribe to my channel at http://videos.example now!"})
-	w.appeal = strings.TrimPrefix(rejected.str("appeal"), s.url)
 	w.person = jonas.must(t, 200, "GET", "/api/users/me", nil).str("id")
 	write(aylin, "Night trains: which ones are worth it?", "I have taken the one to Vienna twice and liked it. Has "+
 		"anybody tried the new couchettes? I wonder whether they are quieter, and whether two people can sleep in one "+
@@ -214,6 +203,24 @@ func furnish(t *testing.T, s *server) world {
 	op.must(t, 200, "POST", "/api/tickets/"+w.help+"/notes",
 		map[string]any{"text": "You can edit the title at any time; the comments stay.", "visible": true})
 	return w
+}
+
+// furnishSite adds the texts of the site, a webhook and a space.
+func furnishSite(t *testing.T, s *server, w *world) {
+	t.Helper()
+	op := s.operator()
+	op.must(t, 200, "PATCH", "/api/site", map[string]string{"privacy": "We store what you write, until you delete it.",
+		"rules": "Be kind to each other.\n\nWhat we remove, and why, is at https://example.org/moderation."})
+	w.hook = op.must(t, 201, "POST", "/api/webhooks", // off, so that nobody is called
+		map[string]any{"url": "https://example.org/hooks", "enabled": false}).str("id")
+	op.must(t, 201, "POST", "/api/spaces", map[string]string{"slug": "my-game", "name": "My game"})
+	op.must(t, 200, "POST", "/api/spaces/my-game/members", map[string]string{"email": "mira@example.org"})
+	op.must(t, 201, "PUT", "/api/rules/blocklist?space=my-game", map[string]any{
+		"active": op.must(t, 200, "GET", "/api/rules/blocklist", nil).str("active"),
+		"config": map[string]any{"match": [][]string{{"gold"}}}})
+	rejected := op.must(t, 200, "POST", "/api/spaces/my-game/judge", map[string]any{"id": "1", "keep": true,
+		"author": map[string]string{"id": "kim"}, "text": "Subscribe to my channel at http://videos.example now!"})
+	w.appeal = strings.TrimPrefix(rejected.str("appeal"), s.url)
 }
 
 // signUpAs makes an account with a name as people write it.
