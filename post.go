@@ -351,19 +351,18 @@ func (c *Content) Keep(s *Standing) {
 }
 
 // Corrects reports whether an import brings an item anew as its file has it by now: nobody has edited it or decided
-// about it here, and text or standing differ. s is nil for what the rules judge.
-func (c *Content) Corrects(id ID, sameText bool, s *Standing) bool {
+// about it here, and the row or its standing differ. s is nil for what the rules judge.
+func (c *Content) Corrects(id ID, same bool, s *Standing) bool {
 	ours := id.Timeless() && !c.Deleted && c.Roles == 0 && c.Amendment == nil && c.ReviewedAt.IsZero()
-	return ours && (!sameText || s != nil && (s.Deleted || s.Status != c.Status))
+	return ours && (!same || s != nil && (s.Deleted || s.Status != c.Status))
 }
 
 // Correct begins the revision that an import brings, and returns who answers for it. Readers do not hear that it was
-// edited. Without a standing nobody answers: it is an edit at the item's own time, which the rules judge.
+// edited. Without a standing nobody answers, and the rules judge it.
 func (c *Content) Correct(s *Standing) (by ID) {
 	c.Edit(c.EditedAt)
 	c.ShownRev, c.ShownTold, c.ShownAmended = 0, time.Time{}, false
 	if s == nil {
-		c.EditedAt = c.CreatedAt
 		return ID{}
 	}
 	c.Keep(s)

@@ -74,9 +74,14 @@ func (s *service) create(tx *shard.Tx, c *ticketing.CreateComment) (ticketing.Cr
 
 // again answers an import that meets its comment, and brings it up to date.
 func again(tx *shard.Tx, m *ticketing.Comment, c *ticketing.CreateComment) ticketing.Created {
-	changed := tx.Format() >= ticketing.StandingFormat && m.Corrects(m.ID, m.Text == c.Text, c.Standing)
+	parent := m.Parent
+	if parent.IsZero() && fitsBelow(tx, m, c.Parent) { // what it answers was missing in an earlier file
+		parent = c.Parent
+	}
+	changed := tx.Format() >= ticketing.StandingFormat &&
+		m.Corrects(m.ID, m.Text == c.Text && m.Format == c.Format && m.Parent == parent, c.Standing)
 	if changed {
-		m.Text, m.ShownText = c.Text, ""
+		m.Text, m.Format, m.Parent, m.ShownText = c.Text, c.Format, parent, ""
 		by := m.Correct(c.Standing)
 		tx.Put(key(m.ID), m)
 		if m.Deleted {
@@ -86,6 +91,18 @@ func again(tx *shard.Tx, m *ticketing.Comment, c *ticketing.CreateComment) ticke
 		}
 	}
 	return ticketing.Created{ID: m.ID, CreatedAt: m.CreatedAt, Status: m.Status, Existed: true, Changed: changed}
+}
+
+// fitsBelow reports whether a comment of the same post is there, and is neither m nor stands below it.
+func fitsBelow(tx *shard.Tx, m *ticketing.Comment, parent ticketing.ID) bool {
+	for id := parent; !id.IsZero(); {
+		var above ticketing.Comment
+		if id == m.ID || !tx.Get(key(id), &above) || above.Post != m.Post {
+			return false
+		}
+		id = above.Parent
+	}
+	return !parent.IsZero()
 }
 
 // answerable reports whether an answer's author sees the comment, or is about to.

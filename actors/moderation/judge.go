@@ -46,7 +46,7 @@ func (s *service) postEdited(tx *shard.Tx, _ *ticketing.Event, e *ticketing.Post
 		bring(tx, postItem(&e.Post, e.Post.CreatedAt), &e.Post.Content, e.By)
 		return nil
 	}
-	return s.judge(tx, postItem(&e.Post, e.Post.EditedAt), e.Post.Amendment)
+	return s.judge(tx, postItem(&e.Post, writtenAt(&e.Post.Content)), e.Post.Amendment)
 }
 
 func (s *service) commentCreated(tx *shard.Tx, _ *ticketing.Event, e *ticketing.CommentCreated) error {
@@ -70,7 +70,15 @@ func (s *service) commentEdited(tx *shard.Tx, _ *ticketing.Event, e *ticketing.C
 		bring(tx, commentItem(&e.Comment, e.Comment.CreatedAt), &e.Comment.Content, e.By)
 		return nil
 	}
-	return s.judge(tx, commentItem(&e.Comment, e.Comment.EditedAt), e.Comment.Amendment)
+	return s.judge(tx, commentItem(&e.Comment, writtenAt(&e.Comment.Content)), e.Comment.Amendment)
+}
+
+// writtenAt is the time of an edited item's text. What an import has corrected keeps the time of the item.
+func writtenAt(c *ticketing.Content) time.Time {
+	if c.EditedAt.IsZero() {
+		return c.CreatedAt
+	}
+	return c.EditedAt
 }
 
 func (s *service) postDeleted(tx *shard.Tx, _ *ticketing.Event, e *ticketing.PostDeleted) error {

@@ -51,9 +51,9 @@ func (s *service) create(tx *shard.Tx, c *ticketing.CreatePost) (ticketing.Creat
 // again answers an import that meets its post, and brings it up to date.
 func again(tx *shard.Tx, p *ticketing.Post, c *ticketing.CreatePost) ticketing.Created {
 	changed := tx.Format() >= ticketing.StandingFormat &&
-		p.Corrects(p.ID, p.Title == c.Title && p.Body == c.Body, c.Standing)
+		p.Corrects(p.ID, p.Title == c.Title && p.Body == c.Body && p.Format == c.Format, c.Standing)
 	if changed {
-		p.Title, p.Body, p.ShownTitle, p.ShownBody = c.Title, c.Body, "", ""
+		p.Title, p.Body, p.Format, p.ShownTitle, p.ShownBody = c.Title, c.Body, c.Format, "", ""
 		by := p.Correct(c.Standing)
 		tx.Put(key(p.ID), p)
 		tx.Emit(&ticketing.PostEdited{Post: *p, By: by})

@@ -7,6 +7,7 @@ import (
 	"testing"
 	"time"
 
+	"ticketing"
 	"ticketing/client"
 )
 
@@ -53,14 +54,63 @@ func TestImportOfCorrectedTexts(t *testing.T) {
 		if s.Posts.Changed != i%2 || s.Comments.Changed != i%2 {
 			t.Fatalf("file %d: %+v", i, s)
 		}
-		for end, tick := time.Now().Add(2*time.Minute), time.Tick(10*time.Millisecond); ; <-tick {
-			found, err := l.api.Search(t.Context(), word, client.Page{})
-			if err != nil || time.Now().After(end) {
-				t.Fatalf("%s: %+v, %v", word, found, err)
+		for _, hit := range found(t, l, word, func(hits []client.Hit) bool { return len(hits) == 2 }) {
+			if hit.Post != nil && !hit.Post.EditedAt.IsZero() || hit.Comment != nil && !hit.Comment.EditedAt.IsZero() {
+				t.Errorf("readers hear of an edit: %+v, %+v", hit.Post, hit.Comment)
 			}
-			if len(found.Items) == 2 {
-				break
+		}
+	}
+}
+
+// An answer whose comment was refused at first goes below it with the mended file, unless that makes a circle. The
+// format of texts is corrected, too.
+func TestImportOfMendedFile(t *testing.T) {
+	l := server(t)
+	const rows = `{"type":"post","key":"p","title":"Peas","format":"FORMAT","status":"approved"}
+{"type":"comment","key":"a","post":"p","text":"peas 1","createdAt":"DAY","status":"approved"}
+{"type":"comment","key":"b","post":"p","text":"peas 2","parent":"a","createdAt":"2015-03-24","status":"approved"}
+{"type":"comment","key":"c","post":"p","text":"peas 3","format":"FORMAT","createdAt":"2015-03-25","status":"approved"}`
+	file := func(day, format string) string {
+		return strings.NewReplacer("DAY", day, "FORMAT", format).Replace(rows)
+	}
+	if code, _, said := command(t, file("03/04/2015", "text"), "import", "jsonl", "-"); code != exitPartly {
+		t.Fatalf("%d, %s", code, said)
+	}
+	mended := file("2015-03-04", "markdown")
+	s := decode[importSummary](t, succeed(t, mended, "import", "jsonl", "-", "--json"))
+	if s.Posts.Changed != 1 || s.Comments.Changed != 2 {
+		t.Fatalf("mended: %+v", s)
+	}
+	var by [4]client.Comment // by the number in their texts
+	found(t, l, "peas", func(hits []client.Hit) bool {
+		markdown := false
+		for _, hit := range hits {
+			if c := hit.Comment; c != nil {
+				by[c.Text[5]-'0'] = *c
+			} else {
+				markdown = hit.Post.Format == ticketing.Markdown
 			}
+		}
+		return len(hits) == 4 && by[2].ParentID == by[1].ID && by[3].Format == ticketing.Markdown && markdown
+	})
+	circle := strings.Replace(mended, `"key":"a",`, `"key":"a","parentId":"`+by[2].ID.String()+`",`, 1)
+	for _, again := range []string{mended, circle} {
+		if s := decode[importSummary](t, succeed(t, again, "import", "jsonl", "-", "--json")); s.Comments.Changed > 0 {
+			t.Errorf("again: %+v", s)
+		}
+	}
+}
+
+// found searches until the hits are as wanted.
+func found(t *testing.T, l *local, text string, wanted func([]client.Hit) bool) []client.Hit {
+	t.Helper()
+	for end, tick := time.Now().Add(2*time.Minute), time.Tick(10*time.Millisecond); ; <-tick {
+		hits, err := l.api.Search(t.Context(), text, client.Page{})
+		if err != nil || time.Now().After(end) {
+			t.Fatalf("%s: %+v, %v", text, hits, err)
+		}
+		if wanted(hits.Items) {
+			return hits.Items
 		}
 	}
 }

@@ -110,7 +110,7 @@ type exportOptions struct {
 
 func (o *exportOptions) flags(c *cobra.Command) {
 	c.Flags().StringVar(&o.encoding, "encoding", "", "of files that are not in UTF-8, such as windows-1252")
-	c.Flags().BoolVar(&o.judge, "judge", false, "have the rules judge everything anew")
+	c.Flags().BoolVar(&o.judge, "judge", false, "have the rules judge what is new here, whatever was decided there")
 }
 
 // importFiles reads all files, and then sends what is in them.
