@@ -3,6 +3,7 @@
 package lists
 
 import (
+	"cmp"
 	"fmt"
 	"net/netip"
 	"regexp"
@@ -63,7 +64,7 @@ func Words(text string) *List {
 			l.Refused = append(l.Refused, Note{line, s, "there is nothing to look for"})
 			return
 		}
-		if why := literal(word); why != "" {
+		if why := cmp.Or(literal(word), pasted(s)); why != "" {
 			l.Warned = append(l.Warned, Note{line, s, why})
 		}
 		l.add(word)
@@ -84,6 +85,22 @@ func literal(word string) string {
 		return "a * counts only at the beginning or the end of a word; this one is looked for as a *"
 	case strings.Contains(inner, "|"):
 		return "this is looked for with its |: write one word a line"
+	}
+	return ""
+}
+
+var (
+	several = regexp.MustCompile(`[;\t，、；]|\D,|,\D`) // but not 1,000
+	marked  = regexp.MustCompile(`^(?:[-•]|\d+[.)])\s|^["“„].*["”“]$`)
+)
+
+// pasted says what a line seems to have kept of a table, or of another program's list; "" for ordinary words.
+func pasted(line string) string {
+	switch {
+	case several.MatchString(line):
+		return "this is looked for as one phrase: if it is several words, write one a line"
+	case marked.MatchString(line):
+		return "this is looked for with its quotes, bullet or number: write the word alone"
 	}
 	return ""
 }

@@ -86,6 +86,19 @@ func TestWords(t *testing.T) {
 	}
 }
 
+// What other programs keep in one line, or with marks around it, would never be found.
+func TestWordsOfOtherLists(t *testing.T) {
+	for line, warns := range map[string]bool{
+		"casino, poker": true, "casino;poker": true, "赌场，扑克": true, "赌场、扑克": true, "casino\tblock": true,
+		`"casino"`: true, "“casino”": true, "- casino": true, "• casino": true, "12. casino": true, "* casino": false,
+		"1,000,000 views": false, "e-mail": false, "-ish": false, "3.5 mm": false, "don't": false, "free money": false,
+	} {
+		if l := Words(line); (len(l.Warned) == 1) != warns || len(l.Entries) != 1 {
+			t.Errorf("%q: %q, %v", line, l.Entries, l.Warned)
+		}
+	}
+}
+
 func TestHost(t *testing.T) {
 	for text, want := range map[string]string{
 		" Board.example.org ": "board.example.org", "board:8080": "board:8080", "10.0.0.1": "10.0.0.1", "::1": "::1",
