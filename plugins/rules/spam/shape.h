@@ -134,10 +134,14 @@ static int is_com(const uint8_t *p) {
 	return (p[0] | 32) == 'c' && (p[1] | 32) == 'o' && (p[2] | 32) == 'm' && !is_letter(p[3]) && !is_digit(p[3]) && p[3] < 0x80;
 }
 
+/* is_unspaced reports whether a character that begins with the byte is of the scripts of Asia, many of which have no
+ * spaces: U+0800 to U+D7FF, without the signs and arrows from U+2000 on. */
+static inline int is_unspaced(uint8_t c) { return c >= 0xe0 && c <= 0xed && c != 0xe2; }
+
 static VECTORS const uint8_t *add_link(const uint8_t *from, const uint8_t *p, shape *s) {
 	const uint8_t *end = next_space(p);
 	s->links++;
-	s->linked += (uint32_t)(end - from);
+	if (!is_unspaced(*from)) s->linked += (uint32_t)(end - from); /* else it is a sentence with a link in it */
 	return end;
 }
 
