@@ -101,6 +101,13 @@ func TestImportOfMendedFile(t *testing.T) {
 	}
 }
 
+// The post that stands for a page is hardly more than its link. If a rule held it, nobody would see its comments.
+func TestImportJudgesNoPages(t *testing.T) {
+	l := server(t)
+	succeed(t, "link,text,status\nhttps://garden.example/peas,Peas climb.,spam\n", "import", "csv", "-", "--judge")
+	found(t, l, "climb", func(hits []client.Hit) bool { return len(hits) == 1 })
+}
+
 // found searches until the hits are as wanted.
 func found(t *testing.T, l *local, text string, wanted func([]client.Hit) bool) []client.Hit {
 	t.Helper()

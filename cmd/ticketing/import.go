@@ -72,7 +72,7 @@ func (a *app) importExport(name, short, long string, read func(io.Reader, export
 	var o exportOptions
 	c := a.importCommand(name+" FILE…", short, long+kept, func(ctx context.Context, api *client.Client, files []string) (
 		importSummary, error) {
-		o.read, o.talks = read, name != "csv"
+		o.read, o.pages = read, true
 		return a.importFiles(ctx, api, files, &o)
 	})
 	o.flags(c)
@@ -105,7 +105,7 @@ type exportOptions struct {
 	read     func(io.Reader, exports.Target) error
 	encoding string
 	judge    bool
-	talks    bool // only posts with comments are wanted
+	pages    bool // posts stand for pages of a site: those with comments are wanted, and no rule is asked about them
 }
 
 func (o *exportOptions) flags(c *cobra.Command) {

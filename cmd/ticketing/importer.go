@@ -124,11 +124,11 @@ func (im *importer) sendPile(ctx context.Context, p *pile, o *exportOptions) err
 			}
 			typ = r.Type
 		}
-		if o.judge && r.Status != "deleted" {
+		if page := o.pages && r.Type == "post"; o.judge && r.Status != "deleted" && !page {
 			r.Status = ""
 		}
 		switch {
-		case o.talks && p.silent(r.Row):
+		case o.pages && p.silent(r.Row):
 			im.skip("pages without comments")
 		case im.missing(r, "user", r.Author) || im.missing(r, "post", r.Post):
 		default:
