@@ -2,6 +2,7 @@ package ticketing
 
 import (
 	"context"
+	"slices"
 	"strings"
 	"time"
 )
@@ -196,6 +197,34 @@ func (d Decision) ForAuthor() Decision {
 
 // Late reports whether the rules have decided anew, because some of them were in quarantine the first time.
 func (d *Decision) Late() bool { return !d.ID.IsZero() && d.Ticket == d.ID }
+
+// TakenDown returns the last decision by which a person has taken something away from an item before a revision, and
+// that still stands; nil if there is none. A rejection stands until a person approves the very text; the edit of a
+// moderator until one approves a later text. all are the item's decisions, by revision and the oldest first.
+func TakenDown(all []Decision, before uint32) *Decision {
+	var stand []*Decision
+	for i := range all {
+		switch d := &all[i]; {
+		case d.Rev >= before:
+		case d.Editor != nil, !d.By.IsZero() && d.Status == Rejected:
+			stand = append(stand, d)
+		case !d.By.IsZero() && d.Status == Approved:
+			stand = slices.DeleteFunc(stand, func(s *Decision) bool {
+				if s.Editor != nil {
+					return s.Rev < d.Rev
+				}
+				// One report may have rejected several revisions, of which only the last can be appealed.
+				return slices.ContainsFunc(all[:i], func(o Decision) bool {
+					return o.Rev == d.Rev && o.By == s.By && o.Ticket == s.Ticket
+				})
+			})
+		}
+	}
+	if len(stand) == 0 {
+		return nil
+	}
+	return stand[len(stand)-1]
+}
 
 func (d *Decision) toldBefore(newer time.Time) bool { return !d.Told.IsZero() && d.Told.Before(newer) }
 

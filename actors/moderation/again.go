@@ -108,8 +108,8 @@ func (s *service) again(tx *shard.Tx, judge ticketing.Judge, generation uint64, 
 		}
 	}
 	next := conclude(&e.Item, judged.Outcomes)
-	await(tx, next, &e.Item)
 	next.ID, next.Kind, next.Generation, next.At, next.Editor = d.ID, d.Kind, generation, tx.Now(), d.Editor
+	await(tx, next, &e.Item)
 	next.Ticket, next.Told = d.ID, tx.Now() // an item that was decided listens only to what names a ticket
 	tx.Put(key, next)
 	keep(tx, next.ID, &e.Item, reads, e.Outside)

@@ -109,11 +109,11 @@ func (s *service) judgeNew(tx *shard.Tx, item *ticketing.Item, by *ticketing.Ame
 		return ticketing.Wrap("moderation.judge", err)
 	}
 	judged, d := s.ask(tx, judge, item)
-	await(tx, d, item)
 	d.Generation = generation
 	if by != nil {
 		d.Editor = &by.By
-	} else {
+	}
+	if await(tx, d, item); by == nil {
 		countItem(tx, item, d.Status)
 	}
 	// of others it does not matter: nobody is asked to look

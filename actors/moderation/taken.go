@@ -1,43 +1,51 @@
 package moderation
 
 import (
-	"time"
-
 	"ticketing"
 	"ticketing/runtime/shard"
 )
 
-// takenDownReason is what the author of a revision reads that waits for a person because one took an earlier text down.
-const takenDownReason = "A moderator took an earlier version down, so a person has to check this one first."
+// What the author of a revision reads that waits for a person because one took something away from an earlier text.
+const (
+	takenDownReason = "A moderator took an earlier version down, so a person has to check this one first."
+	amendedReason   = "A moderator edited an earlier version, so a person has to check this one first."
+)
 
-// takenDown reports whether the last word that people have said about the earlier revisions of an item is that they are
-// not published.
-func takenDown(tx *shard.Tx, author, subject ticketing.ID, rev uint32) (down bool) {
-	var last time.Time
-	scanDecisions(tx, author, subject, func(_ shard.Key, one *ticketing.Decision) {
-		if !one.By.IsZero() && one.Rev < rev && !one.At.Before(last) {
-			last, down = one.At, one.Status == ticketing.Rejected
+// waits says why a revision that the rules have approved needs a person, "" if it does not. Rules cannot know what a
+// person objected to, so they never publish what the author writes afterwards. A moderator's own edit waits only where
+// it would publish what is down or unread.
+func waits(tx *shard.Tx, d *ticketing.Decision) (reason string) {
+	if d.Rev < 2 || d.Status != ticketing.Approved || !d.By.IsZero() {
+		return ""
+	}
+	var earlier []ticketing.Decision
+	scanDecisions(tx, d.Author, d.Subject, func(_ shard.Key, one *ticketing.Decision) {
+		if one.Rev < d.Rev {
+			earlier = append(earlier, *one)
 		}
 	})
-	return down
-}
-
-// unread reports whether the text before a revision still waits for a person because an earlier one was taken down.
-func unread(tx *shard.Tx, author, subject ticketing.ID, rev uint32) (waits bool) {
-	for _, one := range standing(tx, author, subject) {
-		if one.Rev < rev {
-			waits = one.Status == ticketing.Held && one.Reason == takenDownReason
-		}
+	if len(earlier) == 0 {
+		return ""
 	}
-	return waits
+	last, taken := &earlier[len(earlier)-1], ticketing.TakenDown(earlier, d.Rev)
+	switch {
+	case last.Status == ticketing.Held && last.Reason == takenDownReason: // also if that was undone since
+		return takenDownReason
+	case taken == nil:
+		return ""
+	case taken.Editor == nil && (d.Editor == nil || taken == last):
+		return takenDownReason
+	case d.Editor == nil:
+		return amendedReason
+	}
+	return ""
 }
 
 // await makes a decision one that a person has to make, if the rules alone would publish what somebody has taken down,
 // with or without changes.
 func await(tx *shard.Tx, d *ticketing.Decision, item *ticketing.Item) {
-	if d.Rev > 1 && d.Status == ticketing.Approved &&
-		(takenDown(tx, d.Author, d.Subject, d.Rev) || unread(tx, d.Author, d.Subject, d.Rev)) {
-		d.Status, d.Reason, d.Post = ticketing.Held, takenDownReason, item.Post
+	if reason := waits(tx, d); reason != "" {
+		d.Status, d.Reason, d.Post = ticketing.Held, reason, item.Post
 	}
 }
 
@@ -46,14 +54,14 @@ func await(tx *shard.Tx, d *ticketing.Decision, item *ticketing.Item) {
 // ticket, and nobody has read it yet.
 func settle(tx *shard.Tx, author, subject ticketing.ID) {
 	for _, d := range standing(tx, author, subject) {
-		was := d.Status
-		if !d.By.IsZero() || was != ticketing.Approved || !takenDown(tx, author, subject, d.Rev) {
+		reason := waits(tx, &d)
+		if reason == "" {
 			continue
 		}
-		d.Status, d.Reason = ticketing.Held, takenDownReason
+		d.Status, d.Reason = ticketing.Held, reason
 		d.Ticket, d.Told = d.ID, tx.Now()
 		tx.Put(decisionKey(author, subject, d.Rev, 0), &d)
-		recount(tx, &d, was)
+		recount(tx, &d, ticketing.Approved)
 		var e storedEvidence
 		tx.Get(evidenceKey(d.ID), &e)
 		tx.Emit(&ticketing.Moderated{Decision: d, Text: e.brief()})

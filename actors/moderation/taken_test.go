@@ -8,57 +8,93 @@ import (
 	"ticketing/plugins/host/hosttest"
 )
 
-// What a person took down comes back by a person alone: every later revision waits, until one is approved, or the word
-// is taken back.
-func TestAPersonsRejectionStands(t *testing.T) {
+// A history is what happens to one comment, which the rules have nothing against.
+type history struct {
+	*world
+	t      *testing.T
+	ann    ticketing.Author
+	first  ticketing.Decision
+	ticket uint64
+}
+
+func newHistory(t *testing.T) *history {
 	w := newWorld(t, hosttest.ApproveAll)
 	w.rules(rule("approve", hosttest.ApproveAll, ""))
 	ann := w.author(0)
-	d := w.comment(ann, "Her address is 5 Sample Street.")
-	edit := func(rev uint32) ticketing.Decision {
-		t.Helper()
-		w.later(time.Minute)
-		before, err := w.Decisions(t.Context(), ann.ID, d.Subject)
-		if err != nil {
-			t.Fatal(err)
-		}
-		w.emit("comments", &ticketing.CommentEdited{Comment: ticketing.Comment{ID: d.Subject, Author: ann, Text: "Her address is 5 Sample Street.", Content: ticketing.Content{Rev: rev, EditedAt: w.at}}})
-		return w.last(ann.ID, d.Subject, len(before)+1)
+	return &history{world: w, t: t, ann: ann, first: w.comment(ann, "Her address is 5 Sample Street.")}
+}
+
+// write makes a revision, of the author or by a moderator, and wants it published or held for a reason.
+func (h *history) write(rev uint32, by *ticketing.Amendment, reason string) {
+	h.t.Helper()
+	h.later(time.Minute)
+	before, err := h.Decisions(h.t.Context(), h.ann.ID, h.first.Subject)
+	if err != nil {
+		h.t.Fatal(err)
 	}
-	ticket := uint64(0)
-	say := func(kind ticketing.TicketKind, rev uint32, outcome string, moved uint64) {
-		t.Helper()
-		w.later(time.Minute)
-		if moved == 1 {
-			ticket++
-		}
-		w.emit("tickets", &ticketing.TicketDecided{Ticket: ticketing.Ticket{ID: ticketing.NewID(ann.ID.Slot(), noon, ticket), Kind: kind, State: ticketing.TicketClosed, Moved: moved,
-			ClosedAt: w.at, Item: d.Kind, Subject: d.Subject, Rev: rev, Author: ann.ID, Outcome: outcome, DecidedBy: ticketing.NewID(3, noon, 3)}})
+	h.emit("comments", &ticketing.CommentEdited{Comment: ticketing.Comment{ID: h.first.Subject, Author: h.ann,
+		Text: "Her address is 5 Sample Street.", Content: ticketing.Content{Rev: rev, EditedAt: h.at, Amendment: by}}})
+	d := h.last(h.ann.ID, h.first.Subject, len(before)+1)
+	if d.Reason != reason || (d.Status == ticketing.Approved) != (reason == "") {
+		h.t.Errorf("revision %d is %s: %q, want %q", rev, d.Status, d.Reason, reason)
 	}
-	are := func(want ...string) {
-		t.Helper()
-		w.last(ann.ID, d.Subject, len(want))
-		w.decisionsAre(&d, want)
+}
+
+// say decides a new ticket, or with moved above 1 the last one anew, and waits until the decisions are as wanted.
+func (h *history) say(kind ticketing.TicketKind, rev uint32, outcome string, moved uint64, want ...string) {
+	h.t.Helper()
+	h.later(time.Minute)
+	if moved == 1 {
+		h.ticket++
 	}
-	say(ticketing.TicketReport, 1, ticketing.OutcomeReject, 1)
-	are("1 approved", "1 rejected")
-	edit(2)
-	are("1 approved", "1 rejected", "2 held")
-	say(ticketing.TicketReport, 1, "", 2)
-	are("1 approved", "2 held")
-	if next := edit(3); next.Status != ticketing.Held {
-		t.Errorf("nobody has read the text, and it is published: %+v", next)
-	}
-	say(ticketing.TicketReport, 1, ticketing.OutcomeReject, 3)
-	are("1 approved", "1 rejected", "2 held", "3 held")
-	for rev := uint32(4); rev < 6; rev++ { // and again
-		if next := edit(rev); next.Status != ticketing.Held || next.Reason != takenDownReason {
-			t.Errorf("revision %d: %+v", rev, next)
-		}
-	}
-	say(ticketing.TicketHeld, 5, ticketing.OutcomeApprove, 1)
-	are("1 approved", "1 rejected", "2 held", "3 held", "4 held", "5 held", "5 approved")
-	if next := edit(6); next.Status != ticketing.Approved {
-		t.Errorf("a person has approved the last text: %+v", next)
-	}
+	h.emit("tickets", &ticketing.TicketDecided{Ticket: ticketing.Ticket{
+		ID: ticketing.NewID(h.ann.ID.Slot(), noon, h.ticket), Kind: kind, State: ticketing.TicketClosed, Moved: moved,
+		ClosedAt: h.at, Item: h.first.Kind, Subject: h.first.Subject, Rev: rev, Author: h.ann.ID, Outcome: outcome,
+		DecidedBy: ticketing.NewID(3, noon, 3)}})
+	h.last(h.ann.ID, h.first.Subject, len(want))
+	h.decisionsAre(&h.first, want)
+}
+
+var byMia = &ticketing.Amendment{By: ticketing.Author{ID: ticketing.NewID(3, noon, 3), Name: "Mia"}}
+
+// What a person took down comes back by a person alone: every later revision waits, also behind a harmless one that
+// was approved, and one that nobody has read when the word is taken back.
+func TestAPersonsRejectionStands(t *testing.T) {
+	h := newHistory(t)
+	h.say(ticketing.TicketReport, 1, ticketing.OutcomeReject, 1, "1 approved", "1 rejected")
+	h.write(2, nil, takenDownReason)
+	h.say(ticketing.TicketReport, 1, "", 2, "1 approved", "2 held")
+	h.write(3, nil, takenDownReason)
+	h.say(ticketing.TicketReport, 1, ticketing.OutcomeReject, 3, "1 approved", "1 rejected", "2 held", "3 held")
+	h.write(4, byMia, takenDownReason)
+	h.say(ticketing.TicketHeld, 4, ticketing.OutcomeApprove, 1,
+		"1 approved", "1 rejected", "2 held", "3 held", "4 held", "4 approved")
+	h.write(5, byMia, "") // what everybody reads can be mended at once
+	h.write(6, nil, amendedReason)
+	h.say(ticketing.TicketHeld, 6, ticketing.OutcomeApprove, 1,
+		"1 approved", "1 rejected", "2 held", "3 held", "4 held", "4 approved", "5 approved", "6 held", "6 approved")
+	h.write(7, nil, takenDownReason)
+}
+
+// Who wins an appeal edits as before, also where the report had rejected several revisions.
+func TestAnAppealEndsTheWaiting(t *testing.T) {
+	h := newHistory(t)
+	h.write(2, nil, "")
+	h.say(ticketing.TicketReport, 1, ticketing.OutcomeReject, 1, "1 approved", "1 rejected", "2 approved", "2 rejected")
+	h.say(ticketing.TicketAppeal, 2, ticketing.OutcomeApprove, 1,
+		"1 approved", "1 rejected", "2 approved", "2 rejected", "2 approved")
+	h.write(3, nil, "")
+}
+
+// What a moderator has edited out, the author does not put back unseen.
+func TestAModeratorsEditStands(t *testing.T) {
+	h := newHistory(t)
+	h.write(2, byMia, "")
+	h.write(3, byMia, "")
+	h.say(ticketing.TicketReport, 3, ticketing.OutcomeApprove, 1, "1 approved", "2 approved", "3 approved", "3 approved")
+	h.write(4, nil, amendedReason)
+	h.write(5, nil, amendedReason)
+	h.say(ticketing.TicketHeld, 5, ticketing.OutcomeApprove, 1,
+		"1 approved", "2 approved", "3 approved", "3 approved", "4 held", "5 held", "5 approved")
+	h.write(6, nil, "")
 }

@@ -46,7 +46,7 @@ type reviewView struct {
 	Thread    *ticketing.Post    // where a comment stands
 	Parent    *ticketing.Comment // what it answers
 	Reported  *ticketing.Item    // what was reported, if its author has changed it since
-	Taken     *ticketing.Item    // what a person took down before this
+	Taken     *takenView         // what a person took down before this
 	ItemTitle []web.Piece
 	ItemText  []web.Piece
 	Decisions []ticketing.Decision

@@ -1,6 +1,7 @@
 package tickets
 
 import (
+	"slices"
 	"strconv"
 
 	"ticketing"
@@ -15,20 +16,29 @@ func (g *Handlers) reportedText(c *edge.Call, t *ticketing.Ticket, now *subjectV
 	return g.revision(c, t.Rev, decisions)
 }
 
-// takenText returns the text that a person took down before the one that waits for them; nil if nobody did, or it is no longer kept.
-func (g *Handlers) takenText(c *edge.Call, t *ticketing.Ticket, decisions []ticketing.Decision) (*ticketing.Item, error) {
-	if t.Kind != ticketing.TicketHeld {
+// takenText returns the text that a person took down or edited before the one that waits; nil if nobody did, or it is
+// no longer kept.
+func (g *Handlers) takenText(c *edge.Call, t *ticketing.Ticket, decisions []ticketing.Decision) (*takenView, error) {
+	d := ticketing.TakenDown(decisions, t.Rev)
+	if t.Kind != ticketing.TicketHeld || d == nil {
 		return nil, nil
 	}
-	for i := len(decisions) - 1; i >= 0; i-- {
-		if d := &decisions[i]; !d.By.IsZero() && d.Rev < t.Rev {
-			if d.Status != ticketing.Rejected {
-				break
-			}
-			return g.revision(c, d.Rev, decisions)
-		}
+	rev, edited := d.Rev, d.Editor != nil
+	amended := func(o ticketing.Decision) bool { return o.Rev == rev && o.Editor != nil }
+	for edited && slices.ContainsFunc(decisions, amended) {
+		rev-- // to the author's own words
 	}
-	return nil, nil
+	item, err := g.revision(c, rev, decisions)
+	if item == nil {
+		return nil, err
+	}
+	return &takenView{item, edited}, err
+}
+
+// takenView is a text that a person has objected to.
+type takenView struct {
+	*ticketing.Item
+	Edited bool // and not taken down
 }
 
 // revision returns an item's revision as the rules saw it, nil if that is no longer kept.

@@ -177,6 +177,12 @@ func amended(t *testing.T, path string, author, reader, mia, max *client) {
 		t.Errorf("the author reads %s", r.raw)
 	}
 	author.must(t, 200, "PATCH", path, map[string]string{field: old}, "If-Match", "*")
+	until(t, author, path, "held") // what was edited out comes back by a person alone
+	if seen := reader.must(t, 200, "GET", path, nil); seen.str(field) != "Let us talk." {
+		t.Errorf("others read %s", seen.raw)
+	}
+	ticket := fmt.Sprint(openTicket(t, max, item)["id"])
+	max.must(t, 200, "POST", "/api/tickets/"+ticket+"/decide", map[string]string{"outcome": "approve"})
 	wait(t, "the author's own words are back", func() bool { return !strings.Contains(reader.must(t, 200, "GET", path, nil).raw, "editedByModerator") })
 	until(t, author, path, "approved")
 }
