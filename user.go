@@ -73,6 +73,8 @@ type User struct {
 
 	Suspension Suspension `cbor:"9,keyasint,omitzero"`  // the last one, which may be over
 	Wish       NameWish   `cbor:"10,keyasint,omitzero"` // another name, which waits for a moderator
+	// Renamed is set while they have a name that a moderator gave in the place of theirs. The next one waits for one.
+	Renamed bool `cbor:"11,keyasint,omitempty"`
 }
 
 // NormalizeEmail lower-cases and trims an address and checks its shape (one @, a dotted domain, printable ASCII without

@@ -33,7 +33,9 @@ func (m *memory) Suspend(_ context.Context, c ticketing.Suspend) (ticketing.User
 
 func (m *memory) GiveName(_ context.Context, c ticketing.GiveName) (ticketing.User, error) {
 	return once(m, c.Meta, func() (ticketing.User, error) {
-		return m.change(c.User, c.By, func(u *ticketing.User) { u.Name, u.Wish = c.Name, ticketing.NameWish{} })
+		return m.change(c.User, c.By, func(u *ticketing.User) {
+			u.Name, u.Wish, u.Renamed = c.Name, ticketing.NameWish{}, c.Name != u.Wish.Name
+		})
 	})
 }
 

@@ -31,6 +31,12 @@ func TestNamesAreModerated(t *testing.T) {
 	if name := s.m.users[ann.user].Name; !strings.HasPrefix(name, "user-") {
 		t.Error(name)
 	}
+	if page := string(ann.do("GET", "/account", "").want(200).Body); !strings.Contains(page, "removed your name") {
+		t.Error("she is not told")
+	}
+	if a := ann.do("PATCH", "/api/users/me", `{"name":"ann"}`).want(200); a.str("wantedName") != "ann" {
+		t.Errorf("she takes a name back that no rule has anything against: %s", a.Body)
+	}
 	fresh := s.anonymous()
 	fresh.do("POST", "/api/users/signup",
 		`{"email":"bob@example.org","password":"correct horse battery","name":"hold me"}`).want(201)

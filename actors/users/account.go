@@ -124,6 +124,7 @@ func (s *service) setName(tx *shard.Tx, c *ticketing.SetName) (ticketing.User, e
 	if err != nil || a.User.Name == c.Name && a.User.Wish.Name == "" {
 		return a.User, err
 	}
+	a.User.Renamed = a.User.Renamed && a.User.Name == c.Name
 	a.User.Name, a.User.Wish = c.Name, ticketing.NameWish{}
 	save(tx, &a)
 	return a.User, nil

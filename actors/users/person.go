@@ -101,6 +101,7 @@ func (s *service) giveName(tx *shard.Tx, c *ticketing.GiveName) (ticketing.User,
 	}
 	if a.User.Name != c.Name {
 		note(tx, c.User, c.By, ticketing.AccountEntry{Act: ticketing.ActNamed, Text: a.User.Name})
+		a.User.Renamed = c.Name != a.User.Wish.Name
 	}
 	a.User.Name, a.User.Wish = c.Name, ticketing.NameWish{}
 	save(tx, &a)

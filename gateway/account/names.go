@@ -120,12 +120,16 @@ func (g *Handlers) CheckProgramName(c *edge.Call, name string) error {
 }
 
 // judgeName asks the rules about a name, as they are asked about a comment, but without any effect on what they
-// remember. A name that one rejects is refused. why is set if a person has to approve it.
+// remember. A name that one rejects is refused. why is set if a person has to approve it, as one always has after
+// taking the name before away.
 func (g *Handlers) judgeName(c *edge.Call, u ticketing.User, name string) (why string, err error) {
 	const op = "gateway.judgeName"
 	set, err := g.Services.Plugins.RuleSet(c.Context())
 	if err != nil {
 		return "", ticketing.Wrap(op, err)
+	}
+	if u.Renamed && !u.Roles.Moderates() {
+		why = "A moderator removed my name before."
 	}
 	item := &ticketing.Item{Kind: ticketing.KindComment, ID: ticketing.NewID(u.ID.Slot(), c.At, edge.Entropy()),
 		Rev: 1, Text: name,

@@ -225,6 +225,7 @@ type accountView struct {
 	Suspension *api.Suspension
 	// WantedName waits for a moderator.
 	WantedName string
+	Renamed    bool // by a moderator
 }
 
 func (g *Handlers) AccountPage(c *edge.Call) error {
@@ -241,7 +242,7 @@ func (g *Handlers) showAccount(c *edge.Call, status int, name string, f *web.Fau
 	if err != nil {
 		return ticketing.Wrap("gateway.showAccount", err)
 	}
-	if out.WantedName = u.Wish.Name; u.Suspension.Active(c.At) {
+	if out.WantedName, out.Renamed = u.Wish.Name, u.Renamed; u.Suspension.Active(c.At) {
 		out.Suspension = SuspensionOf(&u)
 	}
 	return g.Render(c, status, "account.html", web.View{Title: "Your account", Tab: "dashboard", Faults: f, Data: &out})

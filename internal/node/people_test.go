@@ -74,6 +74,28 @@ func TestPeopleService(t *testing.T) {
 	}
 }
 
+// An account knows that a moderator has taken its name away, until one allows another.
+func TestNameThatWasTakenAway(t *testing.T) {
+	n := open(t, vfs.NewMem(), &later{})
+	b := &bench{T: t, users: n.users, at: time.Now().UTC().Truncate(time.Millisecond)}
+	ann := b.signUp("ann@example.org", "h", ticketing.RoleUser)
+	plain := ticketing.PlainName(ann.ID)
+	for _, step := range []struct {
+		wish, given string
+		want        bool
+	}{{"Queen", "Queen", false}, {"", plain, true}, {"Queen", plain, true}, {"Ann", "Ann", false}} {
+		if step.wish != "" {
+			b.must(second(n.users.WishName(t.Context(), ticketing.WishName{Meta: b.meta(), User: ann.ID,
+				Wish: ticketing.NameWish{Name: step.wish}})))
+		}
+		u, err := n.users.GiveName(t.Context(), ticketing.GiveName{Meta: b.meta(), User: ann.ID, Name: step.given,
+			By: ticketing.Principal{Roles: ticketing.RoleModerator}})
+		if b.must(err); u.Renamed != step.want {
+			t.Errorf("%+v: %+v", step, u)
+		}
+	}
+}
+
 func second[T any](_ T, err error) error { return err }
 
 // An address moves between slots, and the one before is kept for its owner while that can be undone.
