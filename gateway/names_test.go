@@ -74,3 +74,33 @@ func TestNamesOfNewStaff(t *testing.T) {
 	ann.do("PATCH", "/api/users/me", `{"name":"Maria"}`).want(400)
 	ann.do("PATCH", "/api/users/me", `{"name":"Mia"}`).want(200)
 }
+
+// Items and tickets keep the name that they were written under. Nobody reads it once it was changed, taken away, or
+// went with its account.
+func TestFormerNamesAreNotShown(t *testing.T) {
+	s := newSite(t)
+	mod, eve, bob := s.signedIn("mia", ticketing.RoleModerator), s.signedIn("Evelyn", 0), s.signedIn("bob", 0)
+	post := eve.post("Hello")
+	comment := eve.comment(post, "Hello again.").String()
+	s.m.judge(post, ticketing.Approved, "")
+	report := func(by *client) string {
+		return by.do("POST", "/api/tickets", `{"kind":"report","subjectKind":"comment","subject":"`+comment+
+			`","postId":"`+post.String()+`","text":"Rude."}`).want(201).str("id")
+	}
+	reported := report(bob)
+	asked := eve.do("POST", "/api/tickets", `{"kind":"support","text":"Help."}`).want(201).str("id")
+	eve.do("PATCH", "/api/users/me", `{"name":"Nobody"}`).want(200)
+	thread := "/posts/" + post.String()
+	for who, paths := range map[*client][]string{
+		bob: {"/report?post=" + post.String(), "/report?post=" + post.String() + "&comment=" + comment,
+			"/tickets/" + reported},
+		mod: {thread + "/edit", thread + "/delete", thread + "/comments/" + comment + "/delete",
+			"/api/tickets/" + asked, "/tickets/" + asked, "/tickets/" + reported},
+	} {
+		for _, path := range paths {
+			if page := string(who.do("GET", path, "").want(200).Body); strings.Contains(page, "Evelyn") {
+				t.Errorf("%s has the former name", path)
+			}
+		}
+	}
+}

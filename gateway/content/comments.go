@@ -136,6 +136,7 @@ func (g *Handlers) Comment(c *edge.Call, id ticketing.ID) (ticketing.Comment, er
 	case post.Deleted || !post.Visible() && !v.Sees(post.Author.ID) && !v.Sees(m.Author.ID):
 		return m, edge.NotFound()
 	}
+	g.NewestName(c, &m.Author)
 	return ShowComment(m, v)
 }
 
@@ -158,7 +159,6 @@ func (g *Handlers) GetComment(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	g.NewestName(c, &m.Author)
 	if c.Item(m.Moved) {
 		return nil
 	}
@@ -197,6 +197,7 @@ func (g *Handlers) EditComment(c *edge.Call) error {
 	}
 	c.SetPosition(changed.Position)
 	c.SetETag(changed.Comment.Moved)
+	changed.Comment.Author = m.Author
 	c.SendLine(200, edge.AppendComment(make([]byte, 0, 512+len(in.Text)), &changed.Comment))
 	return nil
 }

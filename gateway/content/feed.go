@@ -180,7 +180,6 @@ func (g *Handlers) thread(c *edge.Call, id ticketing.ID) (t ticketing.ThreadPage
 	case c.Late && !g.Behind():
 		p, failed := g.Post(c, id)
 		if ticketing.KindOf(failed) != ticketing.Unavailable {
-			p.Author = t.Post.Post.Author // the owner has the name of then
 			t.Post.Post, err = p, failed
 		}
 	}

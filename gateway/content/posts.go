@@ -79,6 +79,7 @@ func (g *Handlers) Post(c *edge.Call, id ticketing.ID) (ticketing.Post, error) {
 	if err != nil {
 		return p, err
 	}
+	g.NewestName(c, &p.Author)
 	return showPost(p, who.Viewer())
 }
 
@@ -114,7 +115,6 @@ func (g *Handlers) sendPost(c *edge.Call, p *ticketing.Post) error {
 	if t, err := g.Services.Query.Thread(c.Context(), c.Viewer(), p.ID, ticketing.Page{Limit: 1}); err == nil {
 		comments = t.Post.Comments
 	}
-	g.NewestName(c, &p.Author)
 	if c.Item(p.Moved) && c.IsGet() {
 		return nil
 	}
@@ -155,6 +155,7 @@ func (g *Handlers) EditPost(c *edge.Call) error {
 		return ticketing.Wrap("gateway.editPost", err)
 	}
 	c.SetPosition(changed.Position)
+	g.NewestName(c, &changed.Post.Author)
 	return g.sendPost(c, &changed.Post)
 }
 

@@ -1,6 +1,8 @@
 package tickets
 
 import (
+	"cmp"
+
 	"ticketing"
 	"ticketing/api"
 	"ticketing/gateway/edge"
@@ -23,12 +25,23 @@ func timelineOf(entries []ticketing.TicketEntry, p ticketing.Principal) []api.En
 	return out
 }
 
+// readCase reads a ticket and its timeline, in which people have the names of now.
+func (g *Handlers) readCase(c *edge.Call, id ticketing.ID) (ticketing.TicketCase, error) {
+	found, err := g.Services.Tickets.Case(c.Context(), id)
+	called := g.Called(c)
+	for i := range found.Timeline {
+		by := &found.Timeline[i].By
+		by.Name = cmp.Or(called(by.ID), by.Name)
+	}
+	return found, err
+}
+
 func (g *Handlers) GetTicket(c *edge.Call) error {
 	id, err := c.ID("id")
 	if err != nil {
 		return err
 	}
-	found, err := g.Services.Tickets.Case(c.Context(), id)
+	found, err := g.readCase(c, id)
 	if err != nil {
 		return ticketing.Wrap("gateway.getTicket", err)
 	}
@@ -89,9 +102,11 @@ func (g *Handlers) itemOf(c *edge.Call, t *ticketing.Ticket) (ticketing.SearchHi
 func (g *Handlers) item(c *edge.Call, kind ticketing.ItemKind, id ticketing.ID) (ticketing.SearchHit, ticketing.Content, error) {
 	if kind == ticketing.KindPost {
 		p, err := g.Services.Posts.Post(c.Context(), id)
+		g.NewestName(c, &p.Author)
 		return ticketing.SearchHit{Post: &p}, p.Content, err
 	}
 	m, err := g.Services.Comments.Comment(c.Context(), id)
+	g.NewestName(c, &m.Author)
 	return ticketing.SearchHit{Comment: &m}, m.Content, err
 }
 

@@ -322,6 +322,7 @@ func (g *Handlers) surroundings(c *edge.Call, t *ticketing.Ticket, out *reviewVi
 	}
 	parent, err := g.Services.Comments.Comment(c.Context(), out.Item.Parent)
 	if err == nil && !parent.Deleted {
+		g.NewestName(c, &parent.Author)
 		out.Parent = &parent
 	} else if err != nil && ticketing.KindOf(err) != ticketing.NotFound {
 		return ticketing.Wrap("gateway.surroundings", err)

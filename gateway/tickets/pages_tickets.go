@@ -69,7 +69,7 @@ func (g *Handlers) caseFor(c *edge.Call) (ticketing.TicketCase, error) {
 	if err != nil {
 		return ticketing.TicketCase{}, err
 	}
-	tc, err := g.Services.Tickets.Case(c.Context(), id)
+	tc, err := g.readCase(c, id)
 	if err != nil {
 		return tc, ticketing.Wrap("gateway.caseFor", err)
 	}
