@@ -175,6 +175,7 @@ func (s *service) delete(tx *shard.Tx, cmd *ticketing.DeleteItem) (ticketing.Com
 		return remove(tx, &c, cmd)
 	}
 	c.Deleted, c.ShownRev, c.Text, c.ShownText, c.Locale, c.Amendment = true, 0, "", "", "", nil
+	c.Author.Name = ""
 	c.Moved++
 	tx.Delete(takenKey(c.ID))
 	tx.Put(key(c.ID), &c)

@@ -120,7 +120,7 @@ func (s *service) delete(tx *shard.Tx, c *ticketing.DeleteItem) (ticketing.PostC
 	if p.Author.ID != c.By.ID && tx.Format() >= ticketing.RemovalFormat {
 		return remove(tx, &p, c)
 	}
-	p.Deleted, p.ShownRev, p.Amendment = true, 0, nil
+	p.Deleted, p.ShownRev, p.Amendment, p.Author.Name = true, 0, nil, ""
 	p.Title, p.Body, p.ShownTitle, p.ShownBody, p.Locale = "", "", "", "", ""
 	p.Moved++
 	tx.Delete(takenKey(p.ID))

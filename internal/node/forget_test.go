@@ -44,7 +44,7 @@ func TestDeletedMeansDeleted(t *testing.T) {
 	n := open(t, fs, clock)
 	b := &bench{T: t, users: n.Services().Users, at: clock.now().UTC().Truncate(time.Millisecond)}
 	u := b.signUp(mark+"@example.org", mark, ticketing.RoleUser)
-	c := ticketing.CreatePost{Meta: b.meta(), Author: ticketing.Author{ID: u.ID, Name: u.Name}, Title: "Open", Body: mark}
+	c := ticketing.CreatePost{Meta: b.meta(), Author: ticketing.Author{ID: u.ID, Name: mark}, Title: "Open", Body: mark}
 	c.Meta.ID = ticketing.KeyCommandID(u.ID, "POST /api/posts", "key")
 	c.ID = ticketing.NewID(ticketing.SlotOf(u.ID[:]), c.At, r.Uint64())
 	_, err := n.Services().Posts.CreatePost(t.Context(), c)
@@ -53,7 +53,17 @@ func TestDeletedMeansDeleted(t *testing.T) {
 		p, err := n.Services().Posts.Post(t.Context(), c.ID)
 		return err == nil && p.Status != ticketing.Pending
 	})
-	_, err = n.Services().Posts.DeletePost(t.Context(), ticketing.DeleteItem{Meta: b.meta(), ID: c.ID, By: ticketing.Principal{ID: u.ID, Roles: u.Roles}, IfMatch: ticketing.AnyMatch})
+	m := ticketing.CreateComment{Meta: b.meta(), Author: c.Author, Post: c.ID, Text: mark}
+	m.ID = ticketing.NewID(c.ID.Slot(), m.At, r.Uint64())
+	eventually(t, "comments know the post", func() bool {
+		m.Meta = b.meta()
+		return second(n.Services().Comments.CreateComment(t.Context(), m)) == nil
+	})
+	gone := ticketing.DeleteItem{Meta: b.meta(), ID: m.ID, By: ticketing.Principal{ID: u.ID, Roles: u.Roles},
+		IfMatch: ticketing.AnyMatch}
+	b.must(second(n.Services().Comments.DeleteComment(t.Context(), gone)))
+	gone.Meta, gone.ID = b.meta(), c.ID
+	_, err = n.Services().Posts.DeletePost(t.Context(), gone)
 	b.must(err)
 	_, err = n.Services().Users.RemoveUser(t.Context(), ticketing.RemoveUser{Meta: b.meta(), User: u.ID, PasswordHash: mark})
 	b.must(err)
