@@ -251,7 +251,7 @@ type ModerationService interface {
 	DecisionLog(ctx context.Context, f DecisionFilter, p Page) (DecisionPage, error)
 	// Record returns what is known of an author, with the last decision about each of the author's subjects (100 at most).
 	Record(ctx context.Context, author ID, subjects []ID) (AuthorRecord, error)
-	// RecordIn is Record with the counts of another space than the first.
+	// RecordIn is Record with the counts of one space other than the first; Record has those of all together.
 	RecordIn(ctx context.Context, space string, author ID, subjects []ID) (AuthorRecord, error)
 	// Replay recomputes an automatic decision from its evidence. One that is not there is NotFound; one whose evidence
 	// is gone, as it goes with its item, comes back with a note that says so.

@@ -20,6 +20,10 @@ func TestInternationalAddress(t *testing.T) {
 		s.anonymous().do("POST", "/api/token", `{"email":"`+email+`","password":"correct horse battery"}`).want(200)
 	}
 	s.anonymous().do("POST", "/api/users/reset", `{"email":"anna@müller.example"}`).want(202)
+	op := s.signedIn("op", ticketing.RoleOperator)
+	if found := op.do("GET", "/api/users?q=anna@m%C3%BCller.example", "").want(200); len(found.items()) != 1 {
+		t.Errorf("an operator finds %s", found.Body)
+	}
 	for _, email := range []string{"änna@example.org", "anna@", "anna@-ü.example", "anna@ü..example"} {
 		s.anonymous().do("POST", "/api/users/signup",
 			`{"email":"`+email+`","password":"correct horse battery"}`).want(400)

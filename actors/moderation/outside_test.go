@@ -71,4 +71,7 @@ func TestJudgeText(t *testing.T) {
 	if err != nil || check.Author != first.Author || record.Counts.Held != 2 {
 		t.Errorf("%+v, %v", record, err)
 	}
+	if all, err := w.Record(t.Context(), first.Author, nil); err != nil || all.Counts != record.Counts {
+		t.Errorf("on the whole server: %+v, %v", all, err)
+	}
 }

@@ -23,7 +23,18 @@ type byAuthor struct {
 // record returns an author's counts, and the last decision about each of the subjects.
 func (s *service) record(v *shard.View, q *byAuthor) (ticketing.AuthorRecord, error) {
 	r := ticketing.AuthorRecord{Decisions: []ticketing.Decision{}}
-	v.Get(countsKey(q.Space, q.Author), &r.Counts)
+	if q.Space != ticketing.FirstSpace {
+		v.Get(countsKey(q.Space, q.Author), &r.Counts)
+	} else { // its moderators are those of all spaces
+		v.Scan(countsKey(q.Space, q.Author), func(_ shard.Key, decode func(any)) bool {
+			var c ticketing.Counts
+			decode(&c)
+			sum := &r.Counts
+			sum.Approved, sum.Held = sum.Approved+c.Approved, sum.Held+c.Held
+			sum.Rejected, sum.Reports = sum.Rejected+c.Rejected, sum.Reports+c.Reports
+			return true
+		})
+	}
 	for _, subject := range q.Subjects[:min(len(q.Subjects), maxSubjects)] {
 		ds, err := s.decisions(v, &bySubject{q.Author, subject})
 		if err != nil {

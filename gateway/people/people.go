@@ -33,6 +33,9 @@ func filter(c *edge.Call) (f ticketing.PeopleFilter, who string, err error) {
 		return f, "", ticketing.InvalidField("q", "A search can have at most %d bytes.", ticketing.MaxSearch)
 	}
 	f.Emails = c.Operates()
+	if email, err := account.NormalizeEmail(f.Text); err == nil && f.Emails { // as it is stored, whatever its domain
+		f.Text = email
+	}
 	if who, err = c.Query("who"); err != nil {
 		return f, "", err
 	}
