@@ -44,3 +44,16 @@ func TestHonestTextsPass(t *testing.T) {
 		}
 	}
 }
+
+// Threats and slurs that the model of toxicity does not know are on a list.
+func TestHostileTextsWait(t *testing.T) {
+	j := open(t, "blocklist", "")
+	for text, want := range map[string]ticketing.Action{
+		"I know where you live.": ticketing.ActionHold, "these gooks": ticketing.ActionHold,
+		"Gas the Jews": ticketing.ActionHold, "What gobbledygook!": ticketing.ActionNone,
+	} {
+		if o := j.Judge(newItem(text), nil).Outcomes[0]; o.Failure != "" || o.Action != want {
+			t.Errorf("%q: %+v", text, o)
+		}
+	}
+}

@@ -35,7 +35,8 @@ func Builtin() []Rule {
 	conditions := builtin("conditions", false)
 	conditions.Limits.Fuel = 200_000_000 // patterns are paid by their size times that of the text
 	return []Rule{
-		builtin("blocklist", true, "9f422e8b5df4150331d8d7660cff2e859b23ec96aa31f566121619df6c774c28"),
+		builtin("blocklist", true, "9f422e8b5df4150331d8d7660cff2e859b23ec96aa31f566121619df6c774c28",
+			"4f1f9503ec772c7ceed96a43b8fde2f7deb9d990a7eb323bcf39f41cd91534b3"),
 		builtin("spam", true, "21a19d9394b435f6fa55213ac923beb2357345ea5aa533d33e9516ab57115711"),
 		toxicity,
 		builtin("links", false), builtin("repeat", false), builtin("velocity", false), conditions,
