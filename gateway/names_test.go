@@ -20,7 +20,11 @@ func TestNamesAreModerated(t *testing.T) {
 		t.Error("the queue does not tell of it")
 	}
 	person := "/people/" + ann.user.String()
-	mod.fill(person, person+"/name", "name", "Please hold").want(303)
+	ticket := "/queue/" + s.m.tickets[0].ID.String()
+	if page := string(mod.do("GET", ticket, "").want(200).Body); !strings.Contains(page, person+"/name") {
+		t.Error("the ticket has no buttons for it")
+	}
+	mod.fill(ticket, person+"/name", "name", "Please hold").want(303)
 	if u := s.m.users[ann.user]; u.Name != "Please hold" || u.Wish.Name != "" {
 		t.Errorf("%+v", u)
 	}
@@ -36,6 +40,10 @@ func TestNamesAreModerated(t *testing.T) {
 	}
 	if a := ann.do("PATCH", "/api/users/me", `{"name":"ann"}`).want(200); a.str("wantedName") != "ann" {
 		t.Errorf("she takes a name back that no rule has anything against: %s", a.Body)
+	}
+	mod.do("POST", "/api/tickets/"+s.m.tickets[1].ID.String()+"/decide", `{"outcome":"answered"}`).want(200)
+	if ann.do("PATCH", "/api/users/me", `{"name":"ann"}`).want(200); len(s.m.tickets) != 3 {
+		t.Error("her ticket was closed without a word on the name, and she cannot ask again")
 	}
 	fresh := s.anonymous()
 	fresh.do("POST", "/api/users/signup",

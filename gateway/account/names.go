@@ -129,7 +129,7 @@ func (g *Handlers) judgeName(c *edge.Call, u ticketing.User, name string) (why s
 		return "", ticketing.Wrap(op, err)
 	}
 	if u.Renamed && !u.Roles.Moderates() {
-		why = "A moderator removed my name before."
+		why = "A moderator removed the previous name, so a person has to check this one first."
 	}
 	item := &ticketing.Item{Kind: ticketing.KindComment, ID: ticketing.NewID(u.ID.Slot(), c.At, edge.Entropy()),
 		Rev: 1, Text: name,
@@ -181,16 +181,15 @@ var errNoWish = ticketing.Errorf(ticketing.Unavailable, "A moderator has to chec
 // wish lets a name wait for a moderator, who hears of it by a ticket of the user's.
 func (g *Handlers) wish(c *edge.Call, u ticketing.User, name, why string) (ticketing.User, error) {
 	const op = "gateway.wish"
-	if u.Wish.Name == name {
-		return u, nil
-	}
 	by := ticketing.Principal{ID: u.ID, Name: u.Name, Roles: u.Roles}
-	text := "I would like to be called “" + name + "”.\n\nA moderator can allow it on my page, or keep my current " +
-		"name. " + why
+	text := "I would like to be called “" + name + "”.\n\n" + why
 	meta, id, open := c.FreshMeta(), u.Wish.Ticket, false
 	if !id.IsZero() {
 		t, err := g.Services.Tickets.Ticket(c.Context(), id)
 		open = err == nil && t.State == ticketing.TicketOpen
+	}
+	if open && u.Wish.Name == name {
+		return u, nil
 	}
 	if !open {
 		id = c.NewID(u.ID.Slot(), meta)

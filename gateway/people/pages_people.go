@@ -93,6 +93,9 @@ func (p *personView) Decided(subject ticketing.ID) *ticketing.Decision {
 	return nil
 }
 
+// Wisher is who may want another name.
+func (p *personView) Wisher() *api.Person { return &p.Person }
+
 // Has reports whether the person has a role.
 func (p *personView) Has(role string) bool {
 	for _, r := range p.Roles {

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"ticketing"
+	"ticketing/api"
 	"ticketing/gateway/edge"
 	"ticketing/gateway/web"
 )
@@ -34,6 +35,7 @@ type queueView struct {
 	Totals  ticketing.Totals
 	Spaces  []queueSpace // to switch between; nil if there is only one
 	One     *reviewView
+	Wisher  *api.Person     // who asks for another name by that ticket
 	links   func(*web.View) // to other parts of the list
 }
 
@@ -214,11 +216,24 @@ func (g *Handlers) showReview(c *edge.Call, status int, sent *edge.Form, f *web.
 	if err != nil {
 		return err
 	}
+	q.Wisher = g.wisher(c, &one.Ticket)
 	one.Note, one.Said = web.Reason(sent, "note"), sent.Get("text")
 	one.Next = withAfter("/queue/next"+q.Filter.Query(), one.ID)
 	v := web.View{Title: one.Title, Tab: "queue", Wide: true, Faults: f, Data: &q}
 	q.links(&v)
 	return g.Render(c, status, "queue.html", v)
+}
+
+// wisher returns who asks for another name by a ticket, if whoever looks can settle that.
+func (g *Handlers) wisher(c *edge.Call, t *ticketing.Ticket) *api.Person {
+	if t.Kind != ticketing.TicketSupport || !c.Self().Roles.Moderates() {
+		return nil
+	}
+	u, err := g.Services.Query.User(c.Context(), t.Opener)
+	if err != nil || u.Wish.Ticket != t.ID {
+		return nil
+	}
+	return &api.Person{ID: u.ID, Name: u.Name, WantedName: u.Wish.Name}
 }
 
 // review reads a ticket, the item, what the rules said about it, and what is known of its author.
