@@ -152,4 +152,7 @@ func TestReportedPersonIsNamed(t *testing.T) {
 	if !strings.Contains(page, `href="/people/`+eve.user.String()+`" dir="auto">eve</a>`) {
 		t.Error("the ticket does not name who was reported")
 	}
+	if strings.Contains(page, `name="visible"`) {
+		t.Error("the ticket offers to send a message, which a report does not take")
+	}
 }
