@@ -70,6 +70,9 @@ func (a *Authority) Get(h *tls.ClientHelloInfo) (*tls.Certificate, error) {
 	if slices.Equal(h.SupportedProtos, []string{acmez.ACMETLS1Protocol}) {
 		return a.issuer.challenges.certificate(host)
 	}
+	if host == "" { // health checks ask for an address
+		host = a.hosts[0]
+	}
 	l := a.leases[subject{host, onlyRSA(h)}]
 	if l == nil {
 		return nil, fmt.Errorf("certificate: %q is not among acme.hosts", host)

@@ -120,6 +120,11 @@ func TestACMEByTLSALPN(t *testing.T) {
 	if _, err := get(ln, roots, "other.example.test"); err == nil {
 		t.Error("a certificate was asked for a host that is not ours")
 	}
+	probe := visitor() // health checks ask for an address, and name no host
+	probe.ServerName = ""
+	if c, err := a.Get(probe); err != nil || !c.Leaf.Equal(state.PeerCertificates[0]) {
+		t.Errorf("who names no host: %v", err)
+	}
 	// The next start finds it in its directory: nobody is asked.
 	ln = listen(t)
 	acmeSite(t, ln, Order{Hosts: []string{acmeHost}, Directory: "http://127.0.0.1:1/none", Dir: dir})
