@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"io"
 	"io/fs"
+	"os"
 	"strings"
 	"time"
 
@@ -39,6 +40,7 @@ func Child(args []string, in io.Reader, out, trouble io.Writer) int {
 		return exitTrouble
 	}
 	go endWhenTired()
+	go endWhenCrowded(os.DirFS(ownGroup))
 	wasm, err := io.ReadAll(io.LimitReader(in, 4*ticketing.MaxModule)) // it has a meter in it by now
 	if err != nil {
 		fmt.Fprintln(trouble, "the module cannot be read:", err)
