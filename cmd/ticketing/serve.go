@@ -113,6 +113,7 @@ func (a *app) runServer(ctx context.Context, cfg config.Config) error {
 		_, _ = memlimit.Set() // nine tenths of the control group's limit, if there is one and no GOMEMLIMIT
 	}
 	log := a.logger(cfg)
+	defer onHangup(func() {})() // a reload must not end a start; files are read again without one, too
 	// Listening comes first: a port in use must not cost a recovery.
 	ln, err := listen(ctx, log, "http", cfg.Address())
 	if err != nil {

@@ -238,3 +238,28 @@ func TestOutOfMemoryEndsTheCompiler(t *testing.T) {
 	_ = stdin.Close()
 	_ = cmd.Wait() // nothing is no module
 }
+
+// A reload, as after a certificate's renewal, does not end a server that is still starting.
+func TestHangupDuringTheStart(t *testing.T) {
+	t.Parallel()
+	path, err := binary()
+	if err != nil {
+		t.Fatal(err)
+	}
+	taken, err := net.Listen("tcp", "127.0.0.1:0") // which it waits for, and then gives up
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer taken.Close()
+	cmd := exec.Command(path, "serve", "--dev", "--data", t.TempDir(), "--http", taken.Addr().String(), "--log", "debug")
+	log := &lines{}
+	cmd.Stderr = lineWriter{log}
+	if err := cmd.Start(); err != nil {
+		t.Fatal(err)
+	}
+	wait(t, "it waits", func() bool { return strings.Contains(log.String(), "waiting for an address") })
+	_ = cmd.Process.Signal(syscall.SIGHUP) // on a busy machine it may have given up by now
+	if err := cmd.Wait(); cmd.ProcessState.ExitCode() != 1 {
+		t.Errorf("%v\n%s", err, log)
+	}
+}
