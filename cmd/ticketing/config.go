@@ -28,6 +28,9 @@ func (a *app) configCheck() *cobra.Command {
 		if err := node.Check(cfg); err != nil {
 			return err
 		}
+		if err := node.Uninitialized(cfg); err != nil { // no fault: settings are checked before cluster init, too
+			fmt.Fprintln(a.err, "before the first start:", err)
+		}
 		_, err = fmt.Fprintln(a.out, "ok")
 		return err
 	}

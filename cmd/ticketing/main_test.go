@@ -120,6 +120,9 @@ func TestConfigAndVersion(t *testing.T) {
 	if out := succeed(t, "", "config", "check"); out != "ok\n" {
 		t.Errorf("check: %q", out)
 	}
+	if _, _, said := command(t, "", "config", "check"); !strings.Contains(said, "holds no cluster") {
+		t.Errorf("check says of an empty data directory: %q", said)
+	}
 	for _, form := range [][]string{{"config", "print"}, {"config", "print", "--json"}} {
 		out := succeed(t, "", form...)
 		if strings.Contains(out, "correct-horse") || !strings.Contains(out, "(hidden)") || !strings.Contains(out, "1h0m0s") {

@@ -2,6 +2,7 @@
 package web
 
 import (
+	"cmp"
 	"fmt"
 	"strings"
 
@@ -27,13 +28,27 @@ func New(e *edge.Edge) (*Web, error) {
 	if err != nil {
 		return nil, err
 	}
-	w := &Web{Edge: e, Marks: NewMarks(e.Services.Plugins), assets: a, editions: all, usual: all.all[0]}
-	if tag := e.Config.Language; tag != "" {
-		if w.usual = all.tagged(tag); w.usual == nil {
-			return nil, fmt.Errorf("the setting language is %q, and there are pages in %s", tag,
-				strings.Join(all.tags(), ", "))
-		}
+	w := &Web{Edge: e, Marks: NewMarks(e.Services.Plugins), assets: a, editions: all}
+	if w.usual, err = all.set(e.Config.Language); err != nil {
+		return nil, err
 	}
 	e.ErrorPage = w.failPage
 	return w, nil
+}
+
+// CheckLanguage says whether [New] takes a value of the setting language.
+func CheckLanguage(tag string) error {
+	all, err := loadEditions()
+	if err == nil {
+		_, err = all.set(tag)
+	}
+	return err
+}
+
+// set returns the edition that the setting language names; English if it is empty.
+func (e *editions) set(tag string) (*edition, error) {
+	if one := e.tagged(cmp.Or(tag, e.all[0].Tag)); one != nil {
+		return one, nil
+	}
+	return nil, fmt.Errorf("the setting language is %q, and there are pages in %s", tag, strings.Join(e.tags(), ", "))
 }

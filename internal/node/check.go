@@ -12,7 +12,7 @@ import (
 	"ticketing"
 	"ticketing/config"
 	"ticketing/gateway"
-	"ticketing/internal/pemfile"
+	"ticketing/gateway/web"
 )
 
 // Check finds out whether a node with these settings would start, as far as its files tell: certificates that belong to their keys, the cluster
@@ -28,10 +28,19 @@ func Check(cfg config.Config) error {
 			return err
 		}
 	}
-	if cfg.TLSCert != "" {
-		if _, err := pemfile.KeyPair(cfg.TLSCert, cfg.TLSKey); err != nil {
-			return fmt.Errorf("tls.cert: %w", err)
+	if cfg.TLSCert != "" || len(cfg.ACMEHosts) > 0 { // one of its own would be made
+		if err := n.openCertificate(); err != nil {
+			return err
 		}
+		if _, err := n.gatewayConfig(); err != nil {
+			return err
+		}
+	}
+	if _, err := newMailer(cfg); err != nil {
+		return err
+	}
+	if err := web.CheckLanguage(cfg.Language); err != nil {
+		return err
 	}
 	r, found, err := readCluster(n.opts.FS, cfg.Data)
 	if err != nil {
@@ -40,8 +49,28 @@ func Check(cfg config.Config) error {
 	if !found {
 		return checkOperator(cfg)
 	}
-	_, err = r.complete(cfg, cluster)
-	return err
+	if _, err := r.complete(cfg, cluster); err != nil {
+		return err
+	}
+	return n.loadMap()
+}
+
+// Uninitialized returns what a node lacks whose data directory is still empty, and nil if it needs nothing.
+func Uninitialized(cfg config.Config) error {
+	_, found, _ := readCluster(vfs.Default, cfg.Data)
+	if found || len(cfg.ClusterJoin) > 0 || foundsItself(cfg) {
+		return nil
+	}
+	return noCluster(cfg.Data)
+}
+
+// foundsItself reports whether a node makes a cluster in an empty directory. One that has had others must not begin
+// anew beside them.
+func foundsItself(cfg config.Config) bool { return cfg.Dev && !cfg.Clustered() }
+
+func noCluster(dir string) error {
+	return fmt.Errorf("%s holds no cluster; create one with cluster init, join one with cluster.join, "+
+		"or serve with --dev", dir)
 }
 
 // checkOperator says whether the first start can make the operator that the settings name.
