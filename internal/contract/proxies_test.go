@@ -2,6 +2,7 @@ package contract
 
 import (
 	"bufio"
+	"context"
 	"fmt"
 	"io"
 	"net"
@@ -9,6 +10,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"strconv"
 	"strings"
 	"syscall"
 	"testing"
@@ -17,13 +19,13 @@ import (
 // proxyFiles are what the examples name, relative to the directory of a test.
 var proxyFiles = []string{"/etc/nginx/forum.pem", "cert.pem", "/etc/nginx/forum.key", "key.pem",
 	"/etc/nginx/ticketing-ca.pem", "ca.pem", "/etc/haproxy/forum.pem", "both.pem",
-	"/etc/haproxy/ticketing-ca.pem", "ca.pem"}
+	"/etc/haproxy/ticketing-ca.pem", "ca.pem", "/etc/caddy/ticketing-ca.pem", "ca.pem"}
 
 // The proxies' configs in examples/proxy work as they are: pages, edits by the API, live
 // events, and clients' own limits.
 func TestBehindAProxy(t *testing.T) {
 	t.Parallel()
-	s, _ := serveTLS(t, "--proxies", "127.0.0.0/8")
+	s, _ := serveTLS(t, "--proxies", "127.0.0.1/32")
 	for name, run := range map[string]func(dir, config string) []string{
 		"nginx.conf": func(dir, config string) []string {
 			paths := ""
@@ -39,17 +41,25 @@ func TestBehindAProxy(t *testing.T) {
 			write(t, filepath.Join(dir, "haproxy.cfg"), config)
 			return []string{"haproxy", "-f", filepath.Join(dir, "haproxy.cfg")}
 		},
+		"Caddyfile": func(dir, config string) []string { // it asks no authority, and listens nowhere else
+			const alone = "{\nadmin off\nauto_https off\nservers {\nprotocols h1\n}\n}\n"
+			own := fmt.Sprintf("bind 127.0.0.1\ntls %[1]s/cert.pem %[1]s/key.pem\nreverse_proxy ", dir)
+			file := filepath.Join(dir, "Caddyfile")
+			write(t, file, alone+strings.Replace(config, "reverse_proxy ", own, 1))
+			return []string{"env", "XDG_DATA_HOME=" + dir, "XDG_CONFIG_HOME=" + dir, "caddy", "run", "--config", file}
+		},
 	} {
 		t.Run(name, func(t *testing.T) {
-			dir, address := t.TempDir(), "127.0.0.1:"+freePort(t)
+			dir, front := t.TempDir(), freePort(t)
+			address := "127.0.0.1:" + front
 			for _, file := range []string{"ca.pem", "cert.pem", "key.pem"} {
 				write(t, filepath.Join(dir, file), text(t, filepath.Join(s.dir, "tls", file)))
 			}
 			write(t, filepath.Join(dir, "both.pem"),
 				text(t, filepath.Join(dir, "cert.pem"))+text(t, filepath.Join(dir, "key.pem")))
 			_, port, _ := net.SplitHostPort(strings.TrimPrefix(s.url, "https://"))
-			change := []string{"listen 443 ", "listen " + address + " ", "bind :443 ", "bind " + address + " ", "127.0.0.1:8443",
-				"127.0.0.1:" + port}
+			change := []string{"listen 443 ", "listen " + address + " ", "bind :443 ", "bind " + address + " ",
+				"forum.example.org {", "https://localhost:" + front + " {", "127.0.0.1:8443", "127.0.0.1:" + port}
 			for i := 0; i < len(proxyFiles); i += 2 {
 				change = append(change, proxyFiles[i], filepath.Join(dir, proxyFiles[i+1]))
 			}
@@ -111,15 +121,7 @@ func serves(t *testing.T, s *server, address string) {
 		r, err := c.do(t.Context(), "GET", "/", nil)
 		return err == nil && r.status == http.StatusOK
 	})
-	name := strings.ReplaceAll(address, ":", ".")
-	for i := range 8 { // a client alone has five sign-ups
-		from := fmt.Sprintf("203.0.113.%d", i)
-		account := map[string]string{"email": fmt.Sprintf("ann%d@%s.example", i, name), "name": "ann",
-			"password": "a long passphrase"}
-		c.must(t, 201, "POST", "/api/users/signup", account, "X-Forwarded-For", from)
-	}
-	c.token = c.must(t, 200, "POST", "/api/token",
-		map[string]string{"email": "ann0@" + name + ".example", "password": "a long passphrase"}).str("accessToken")
+	c.token = c.must(t, 200, "POST", "/api/token", signsUp(t, s, address)).str("accessToken")
 	live := c.events(t)
 	post := c.must(t, 201, "POST", "/api/posts",
 		map[string]string{"title": "Behind a proxy", "body": strings.Repeat("A lovely morning. ", 100)})
@@ -129,6 +131,27 @@ func serves(t *testing.T, s *server, address string) {
 	if line, err := live.ReadString('\n'); err != nil || !strings.Contains(line, ":") {
 		t.Errorf("no live event: %q, %v", line, err)
 	}
+}
+
+// signsUp checks that each visitor has limits of their own, whatever they claim, and returns somebody's credentials.
+func signsUp(t *testing.T, s *server, address string) map[string]string {
+	t.Helper()
+	_, port, _ := net.SplitHostPort(address)
+	number, _ := strconv.Atoi(port) // visitors of another proxy have other addresses
+	account := func(i int) map[string]string {
+		return map[string]string{"email": fmt.Sprintf("ann%d@%s.example", i, port), "password": "a long passphrase"}
+	}
+	for i, want := range []int{201, 201, 201, 201, 201, 429, 201} { // the last is another visitor
+		from := &net.Dialer{LocalAddr: &net.TCPAddr{IP: net.IPv4(127, byte(number>>8), byte(number), byte(2+i/6))}}
+		c := &client{url: "https://localhost", http: secureClient(s.pool(), address)}
+		c.http.Transport.(*http.Transport).DialContext = func(ctx context.Context, _, _ string) (net.Conn, error) {
+			return from.DialContext(ctx, "tcp", address)
+		}
+		ann := account(i)
+		ann["name"] = "ann"
+		c.must(t, want, "POST", "/api/users/signup", ann, "X-Forwarded-For", fmt.Sprint("203.0.113.", i))
+	}
+	return account(0)
 }
 
 // restarts starts the server anew behind the proxy: streams end, and begin again.

@@ -1,0 +1,89 @@
+# Three nodes in Kubernetes, behind a balancer that passes TLS on. Put in your image (see the Dockerfile), and have the
+# certificate of your host name in the secret ticketing-tls, as cert-manager makes it. Once, in this folder:
+#
+#   all=ticketing-0.nodes:7000,ticketing-1.nodes:7000,ticketing-2.nodes:7000
+#   ticketing cluster init --dir keys --node ticketing-0 --advertise ticketing-0.nodes:7000 --join $all --data unused
+#   for n in ticketing-1 ticketing-2; do
+#       ticketing cluster add $n --dir keys --advertise $n.nodes:7000 --join $all --out keys/$n.yaml
+#   done
+#   kubectl create secret generic ticketing --from-file=keys/ticketing-{0,1,2}.yaml
+#   kubectl create -f once.yaml && kubectl wait --for=condition=complete --timeout=5m job/ticketing-init
+#   kubectl delete job ticketing-init
+#
+# Then, and after every change:
+#
+#   kubectl apply -f nodes.yaml
+#   kubectl exec ticketing-0 -- /ticketing cluster status --data /data/node --wait
+#   kubectl logs ticketing-0     # the link that makes the first operator; open it under your host name
+apiVersion: v1
+kind: Service
+metadata: {name: nodes}
+spec:
+  clusterIP: None
+  publishNotReadyAddresses: true    # no node gets ready before it has found the others
+  selector: {app: ticketing}
+  ports: [{name: nodes, port: 7000}]
+---
+apiVersion: v1
+kind: Service
+metadata: {name: forum}
+spec:
+  type: LoadBalancer
+  externalTrafficPolicy: Local    # visitors keep their addresses, and so their own limits
+  selector: {app: ticketing}
+  ports: [{name: https, port: 443, targetPort: 8443}]
+---
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata: {name: ticketing}
+spec:
+  maxUnavailable: 1
+  selector: {matchLabels: {app: ticketing}}
+---
+apiVersion: apps/v1
+kind: StatefulSet
+metadata: {name: ticketing}
+spec:
+  serviceName: nodes
+  replicas: 3
+  podManagementPolicy: Parallel    # one node alone has no majority
+  selector: {matchLabels: {app: ticketing}}
+  template:
+    metadata: {labels: {app: ticketing}}
+    spec:
+      enableServiceLinks: false    # their variables could begin with TICKETING_, as settings do
+      automountServiceAccountToken: false
+      terminationGracePeriodSeconds: 40
+      securityContext:
+        runAsNonRoot: true
+        fsGroup: 65532
+        fsGroupChangePolicy: OnRootMismatch
+        seccompProfile: {type: RuntimeDefault}
+      topologySpreadConstraints:
+        - maxSkew: 1
+          topologyKey: kubernetes.io/hostname
+          whenUnsatisfiable: DoNotSchedule
+          labelSelector: {matchLabels: {app: ticketing}}
+      containers:
+        - name: ticketing
+          image: registry.example.org/ticketing
+          args: [serve, --config, "/config/$(POD).yaml", --data, /data/node,
+                 --tls.cert, /tls/tls.crt, --tls.key, /tls/tls.key]
+          env: [{name: POD, valueFrom: {fieldRef: {fieldPath: metadata.name}}}]
+          resources: {requests: {cpu: "1", memory: 1Gi}, limits: {memory: 2Gi}}
+          securityContext: {readOnlyRootFilesystem: true, allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}}
+          # Certificates are not checked, and any Host is answered.
+          startupProbe: {httpGet: {path: /healthz, port: 8443, scheme: HTTPS}, periodSeconds: 1, failureThreshold: 300}
+          readinessProbe: {httpGet: {path: /readyz, port: 8443, scheme: HTTPS}, periodSeconds: 2}
+          livenessProbe: {httpGet: {path: /healthz, port: 8443, scheme: HTTPS}, periodSeconds: 10, failureThreshold: 6}
+          lifecycle: {preStop: {sleep: {seconds: 5}}}    # the balancer stops sending meanwhile
+          volumeMounts:
+            - {name: data, mountPath: /data}
+            - {name: config, mountPath: /config}
+            - {name: tls, mountPath: /tls}
+      volumes:
+        - {name: config, secret: {secretName: ticketing}}
+        - {name: tls, secret: {secretName: ticketing-tls}}
+  volumeClaimTemplates:
+    - metadata: {name: data}
+      spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 20Gi}}}
