@@ -162,8 +162,11 @@ func nodeRow(n *ticketing.NodeStatus, now time.Time) []string {
 		rules += " (not the newest)"
 	}
 	used, free := size(int64(n.DiskUsed)), size(int64(n.DiskFree))
-	if !n.Alive && n.SeenAt.IsZero() {
-		used, free, rules = "?", "?", "?"
+	if n.DiskUsed+n.DiskFree == 0 { // who is asked has not heard it
+		used, free = "?", "?"
+	}
+	if !n.Alive && n.Generation == 0 && n.RuleError == "" {
+		rules = "?"
 	}
 	return []string{n.Node, n.State.String(), alive, strconv.Itoa(n.Leaders), strconv.Itoa(n.Replicas), strconv.FormatUint(n.Lag, 10),
 		used, free, rules, n.Version, n.Address}

@@ -407,6 +407,9 @@ func TestClusterStatusIsPrinted(t *testing.T) {
 			t.Errorf("%q is missing:\n%s", part, out)
 		}
 	}
+	if strings.Contains(out, " 0 KiB") {
+		t.Errorf("a disk that nobody knows of looks full:\n%s", out)
+	}
 	if got := decode[ticketing.ClusterStatus](t, succeed(t, "", "cluster", "status", "--json")); got.Nodes[1].State != ticketing.MemberDraining || len(got.Groups[0].Replicas) != 3 {
 		t.Errorf("%+v", got)
 	}

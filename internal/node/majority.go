@@ -24,9 +24,12 @@ const (
 // majority tells the log that most nodes are away: who leads control would say which node is silent, and now nobody does.
 type majority struct{ since, told time.Time }
 
+// knowsMajority reports whether control has a leader, as far as this node knows.
+func (n *Node) knowsMajority() bool { return n.sys.Shard(control.Name, 0).Leader() != "" }
+
 // look is called about once a second.
 func (w *majority) look(running context.Context, n *Node, now time.Time) {
-	if n.sys.Shard(control.Name, 0).Leader() != "" {
+	if n.knowsMajority() {
 		if !w.told.IsZero() {
 			n.log.Info("there is a majority of the nodes again")
 		}
@@ -46,10 +49,11 @@ func (w *majority) look(running context.Context, n *Node, now time.Time) {
 // aloneFaults says first why this node knows only itself, and takes what it cannot know out of its faults.
 func (n *Node) aloneFaults(ctx context.Context, s *ticketing.ClusterStatus) {
 	for i := range s.Nodes {
-		s.Faults = slices.DeleteFunc(s.Faults, func(f string) bool { return f == placement.Unheard(s.Nodes[i].Node) })
+		unheard := placement.Unheard(s.Nodes[i].Node)
+		s.Faults = slices.DeleteFunc(s.Faults, func(f string) bool { return strings.HasPrefix(f, unheard) })
 	}
 	first := []string{"The leader of control cannot be reached; this is what " + n.name + " knows by itself."}
-	if away := n.silent(ctx); len(away) > 0 && n.sys.Shard(control.Name, 0).Leader() == "" {
+	if away := n.silent(ctx); len(away) > 0 && !n.knowsMajority() {
 		first = append([]string{"Nothing can be written until enough of these nodes are back, which do not answer: " +
 			strings.Join(away, ", ") + ". Start them."}, first...)
 	}

@@ -18,7 +18,10 @@ func TestClocks(t *testing.T) {
 		"all right": {map[string]time.Duration{"n1": 0, "n2": 300 * time.Millisecond, "n3": -time.Second}, ""},
 		"one ahead": {map[string]time.Duration{"n1": 0, "n2": 0, "n3": 10 * time.Minute},
 			"The clock of the node n3 is 10m0s ahead of the others': it leads nothing"},
-		"the leader's":       {map[string]time.Duration{"n1": 0, "n2": time.Hour, "n3": time.Hour}, "The clock of the node n1 is 1h0m0s behind"},
+		"the leader's": {map[string]time.Duration{"n1": 0, "n2": time.Hour, "n3": time.Hour},
+			"The clock of the node n1 is 1h0m0s behind"},
+		"one against one": {map[string]time.Duration{"n1": 0, "n2": -time.Hour},
+			"The clock of the node n1 is 1h0m0s ahead of the others', unless theirs are wrong"},
 		"nobody to compare":  {map[string]time.Duration{"n1": 0}, ""},
 		"an older program's": {map[string]time.Duration{"n1": 0, "n2": 0, "n3": time.Duration(-1 << 62)}, ""},
 	} {

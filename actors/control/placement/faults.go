@@ -14,11 +14,7 @@ import (
 func (pl *planner) faults(st *ticketing.ClusterStatus, retention time.Duration) (faults []string) {
 	say := func(format string, args ...any) { faults = append(faults, fmt.Sprintf(format, args...)) }
 	away, short := pl.short()
-	for i := range st.Nodes {
-		if f := clockFault(&st.Nodes[i]); f != "" {
-			say("%s", f)
-		}
-	}
+	faults = clockFaults(st.Nodes)
 	for i := range st.Nodes {
 		if f := nodeFault(&st.Nodes[i], away[st.Nodes[i].Node]); f != "" {
 			say("%s", f)
@@ -89,8 +85,11 @@ func (pl *planner) short() (away map[string]int, others map[string]string) {
 	return away, others
 }
 
-// Unheard is what is wrong with a node that has not reported to who asks.
-func Unheard(node string) string { return fmt.Sprintf("The node %s has not been heard of yet.", node) }
+// Unheard begins what is wrong with a node that has not reported to who asks: it may have led control until it died.
+func Unheard(node string) string { return fmt.Sprintf("The node %s is silent.", node) }
+
+// startIt is what to do about a node that is silent.
+const startIt = " Start it, or if it is lost: cluster remove --dead."
 
 // nodeFault says what is wrong with a node, and of how many shards it is the missing voter.
 func nodeFault(n *ticketing.NodeStatus, missed int) string {
@@ -102,13 +101,13 @@ func nodeFault(n *ticketing.NodeStatus, missed int) string {
 	case n.State == ticketing.MemberRemoved:
 		return ""
 	case !n.Alive && n.SeenAt.IsZero():
-		return Unheard(n.Node) + without
+		return Unheard(n.Node) + without + startIt
 	case !n.Alive && n.DiskError != "":
 		return fmt.Sprintf("The node %s has been silent since %s. Before that its disk did not answer (%s).%s", n.Node,
 			n.SeenAt.UTC().Format(time.RFC3339), n.DiskError, without)
 	case !n.Alive:
-		return fmt.Sprintf("The node %s has been silent since %s.%s Start it, or if it is lost: cluster remove --dead.",
-			n.Node, n.SeenAt.UTC().Format(time.RFC3339), without)
+		return fmt.Sprintf("The node %s has been silent since %s.", n.Node, n.SeenAt.UTC().Format(time.RFC3339)) +
+			without + startIt
 	case n.DiskError != "":
 		return fmt.Sprintf("The disk of the node %s hangs (%s): others lead until it answers. If it goes on, the node ends.",
 			n.Node, n.DiskError)
@@ -116,7 +115,7 @@ func nodeFault(n *ticketing.NodeStatus, missed int) string {
 		return fmt.Sprintf("The node %s could not prepare the rule set: %s", n.Node, n.RuleError)
 	case !n.Ready && n.State == ticketing.MemberDraining:
 		return fmt.Sprintf("The node %s is drained, as was asked for: it leads nothing and gets no requests.", n.Node)
-	case !n.Ready && time.Duration(n.ClockAhead*float64(time.Second)).Abs() >= ClockLimit: // which was said
+	case !n.Ready && clockAhead(n).Abs() >= ClockLimit: // which was said
 	case !n.Ready:
 		return fmt.Sprintf("The node %s is not ready.", n.Node)
 	}
@@ -145,19 +144,34 @@ func fullFaults(nodes []ticketing.NodeStatus) (faults []string) {
 	return faults
 }
 
-func clockFault(n *ticketing.NodeStatus) string {
-	off := time.Duration(n.ClockAhead * float64(time.Second))
-	if off.Abs() < ClockTolerance {
-		return ""
+// clockFaults says whose clocks are off. Where as many are off as not, nobody knows which are right.
+func clockFaults(nodes []ticketing.NodeStatus) (faults []string) {
+	var off []*ticketing.NodeStatus
+	alive := 0
+	for i := range nodes {
+		if n := &nodes[i]; n.Alive {
+			if alive++; clockAhead(n).Abs() >= ClockTolerance {
+				off = append(off, n)
+			}
+		}
 	}
-	where := "ahead of"
-	if off < 0 {
-		where = "behind"
+	for _, n := range off {
+		by, where, until := clockAhead(n).Abs(), "ahead of the others'", "set it right"
+		if n.ClockAhead < 0 {
+			where = "behind the others'"
+		}
+		if 2*len(off) >= alive {
+			where += ", unless theirs are wrong"
+		}
+		if by >= ClockLimit {
+			until = "it leads nothing and is not ready until they agree"
+		}
+		faults = append(faults, fmt.Sprintf("The clock of the node %s is %v %s: %s.", n.Node,
+			by.Round(100*time.Millisecond), where, until))
 	}
-	until := "set it right"
-	if off.Abs() >= ClockLimit {
-		until = "it leads nothing and is not ready until it is set right"
-	}
-	off = off.Abs().Round(100 * time.Millisecond)
-	return fmt.Sprintf("The clock of the node %s is %v %s the others': %s.", n.Node, off, where, until)
+	return faults
+}
+
+func clockAhead(n *ticketing.NodeStatus) time.Duration {
+	return time.Duration(n.ClockAhead * float64(time.Second))
 }

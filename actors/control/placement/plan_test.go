@@ -372,7 +372,9 @@ func TestStatus(t *testing.T) {
 		t.Errorf("%+v\n%+v", st.Moves, st.Groups)
 	}
 	delete(heard, "n3")
-	if got := Status(c.m, heard, time.Hour).Faults[1]; got != "The node n3 has not been heard of yet. Shards that lack its vote: 1." {
+	const unheard = "The node n3 is silent. Shards that lack its vote: 1. " +
+		"Start it, or if it is lost: cluster remove --dead."
+	if got := Status(c.m, heard, time.Hour).Faults[1]; got != unheard {
 		t.Error(got)
 	}
 }
