@@ -2,6 +2,7 @@ package node
 
 import (
 	"bufio"
+	"log/slog"
 	"net"
 	"net/http"
 	"strings"
@@ -46,13 +47,15 @@ func (f sickFile) SyncData() error {
 }
 
 // TestListenersLeaveAHangingDisk: a node of a cluster ends the streams of changes while its disk hangs, as it hears of
-// none. Their clients come back, and a balancer gives them another node.
+// none. Their clients come back, and a balancer gives them another node. The log says why.
 func TestListenersLeaveAHangingDisk(t *testing.T) {
 	first := firstNode(t)
 	closeNode(t, first)
 	cfg, opts, disk := first.cfg, first.opts, &sickDisk{FS: vfs.Default}
 	cfg.DiskTimeout = time.Second
 	opts.FS, opts.Fatal = disk, func(error) {} // it would end the process, which is not what this is about
+	var said awaited
+	opts.Log = slog.New(slog.NewTextHandler(&said, nil))
 	n, err := Open(t.Context(), cfg, opts)
 	if err != nil {
 		t.Fatal(err)
@@ -82,8 +85,31 @@ func TestListenersLeaveAHangingDisk(t *testing.T) {
 	time.AfterFunc(time.Minute, func() { _ = resp.Body.Close() })
 	for lines := bufio.NewScanner(resp.Body); lines.Scan(); {
 		if lines.Text() == "event: end" {
+			said.await(t, "the disk hangs")
 			return
 		}
 	}
 	t.Error("the stream goes on, though nothing can be heard")
+}
+
+// awaited is a log in which a test waits for a line.
+type awaited struct {
+	mu   sync.Mutex
+	text []byte
+}
+
+func (a *awaited) Write(line []byte) (int, error) {
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	a.text = append(a.text, line...)
+	return len(line), nil
+}
+
+func (a *awaited) await(t *testing.T, part string) {
+	t.Helper()
+	eventually(t, "the log says "+part, func() bool {
+		a.mu.Lock()
+		defer a.mu.Unlock()
+		return strings.Contains(string(a.text), part)
+	})
 }

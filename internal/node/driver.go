@@ -40,7 +40,7 @@ type driver struct {
 func (n *Node) runPlacement(running context.Context) {
 	d := driver{n: n}
 	defer d.running.Wait()
-	silent, wrong := map[string]bool{}, map[string]bool{}
+	silent, wrong := map[string]bool{}, wrongClocks{}
 	t := time.NewTicker(placeEvery)
 	defer t.Stop()
 	for {
@@ -58,7 +58,7 @@ func (n *Node) runPlacement(running context.Context) {
 			continue
 		}
 		n.silences(live, silent)
-		n.clocks(wrong)
+		wrong.look(n.log, placement.Clocks(n.reports.heardOf()), time.Now())
 		d.place(running, live, underway)
 	}
 }

@@ -201,6 +201,7 @@ func Open(ctx context.Context, cfg config.Config, opts Options) (n *Node, err er
 		return n, err
 	}
 	n.running.Go(func() { n.watchCertificates(n.life) })
+	n.running.Go(func() { n.watchDisk(n.life) })
 	n.control = control.NewClient(n.sys)
 	compiler, err := n.compiler()
 	if err != nil {

@@ -257,19 +257,6 @@ func (n *Node) silences(live map[string]ticketing.NodeReport, silent map[string]
 	}
 }
 
-// clocks notes whose clocks are wrong, so that the log says so once.
-func (n *Node) clocks(wrong map[string]bool) {
-	for node, ahead := range placement.Clocks(n.reports.heardOf()) {
-		if off := ahead.Abs() >= placement.ClockTolerance; off != wrong[node] {
-			if wrong[node] = off; off {
-				n.log.Warn("a node's clock is wrong: set it right", "node", node, "ahead", ahead)
-			} else {
-				n.log.Info("a node's clock is right again", "node", node)
-			}
-		}
-	}
-}
-
 // runReports tells control's leader how this node is, until running ends.
 func (n *Node) runReports(running context.Context) {
 	t := time.NewTicker(reportEvery)
