@@ -1,10 +1,15 @@
-# Alarms for ticketing: name this file under rule_files in prometheus.yml. The nodes' setting admin is what Prometheus scrapes; what is said of
-# the cluster comes from one node at a time, the leader of control.
+# Alarms for ticketing: name this file under rule_files in prometheus.yml. Prometheus scrapes the setting admin of
+# every node; what is said of the whole cluster comes from one node at a time, the leader of control.
 groups:
   - name: ticketing
     rules:
+      - alert: TicketingUnreachable
+        expr: absent(ticketing_cluster_majority)
+        for: 1m
+        labels: {severity: page}
+        annotations: {summary: "No node gives its metrics: all are down or starting, or Prometheus cannot get in"}
       - alert: TicketingNoMajority
-        expr: absent(ticketing_cluster_nodes)
+        expr: max(ticketing_cluster_majority) == 0
         for: 1m
         labels: {severity: page}
         annotations: {summary: "The cluster has no leader: no writes until a majority of the nodes is back"}
@@ -23,6 +28,11 @@ groups:
         for: 1m
         labels: {severity: page}
         annotations: {summary: "The clock of {{ $labels.node }} is {{ $value }} s ahead of the others'"}
+      - alert: TicketingDiskHangs
+        expr: ticketing_cluster_disk_hangs > 0
+        for: 1m
+        labels: {severity: page}
+        annotations: {summary: "The disk of {{ $labels.node }} does not answer: others lead in its place"}
       - alert: TicketingDiskFull
         expr: ticketing_store_free_bytes < 2e9 or predict_linear(ticketing_store_free_bytes[6h], 2 * 86400) < 0
         for: 15m
@@ -42,3 +52,8 @@ groups:
         for: 10m
         labels: {severity: ticket}
         annotations: {summary: "{{ $labels.service }}: a consumer lacks events of the last {{ $value }} s"}
+      - alert: TicketingFaults
+        expr: max(ticketing_cluster_faults) > 0 unless on () ticketing_cluster_nodes{alive="no"} > 0
+        for: 15m
+        labels: {severity: ticket}
+        annotations: {summary: "Something is wrong, such as a disk, a rule or a replica: ticketing cluster status"}

@@ -6,6 +6,7 @@ import (
 	"io"
 	"net/http"
 	"net/url"
+	"os/exec"
 	"path/filepath"
 	"regexp"
 	"strings"
@@ -94,8 +95,11 @@ func (p prometheus) knows(dashboard string) {
 	p.t.Helper()
 	var d struct {
 		Panels []struct {
-			Title   string
-			Targets []struct{ Expr string }
+			Title, Type string
+			Targets     []struct {
+				Expr    string
+				Instant bool
+			}
 		}
 	}
 	if err := json.Unmarshal([]byte(text(p.t, dashboard)), &d); err != nil || len(d.Panels) < 10 {
@@ -104,6 +108,9 @@ func (p prometheus) knows(dashboard string) {
 	released := text(p.t, "../promises/testdata/metrics.txt") // some are there only after something has happened
 	for _, panel := range d.Panels {
 		for _, target := range panel.Targets {
+			if panel.Type == "stat" && !target.Instant {
+				p.t.Errorf("%s: when nobody knows, it shows what was known hours ago", panel.Title)
+			}
 			if got := p.get("query", target.Expr); !strings.Contains(got, `"status":"success"`) {
 				p.t.Errorf("%s: %s", panel.Title, got)
 			}
@@ -114,5 +121,13 @@ func (p prometheus) knows(dashboard string) {
 				}
 			}
 		}
+	}
+}
+
+// TestAlarms: each of some troubles sets off the alarm that names it, in Prometheus' own simulation.
+func TestAlarms(t *testing.T) {
+	t.Parallel()
+	if out, err := exec.Command("promtool", "test", "rules", "testdata/alarms.yaml").CombinedOutput(); err != nil {
+		t.Errorf("%v: %s", err, out)
 	}
 }
