@@ -233,6 +233,7 @@ func (a *app) changeRule(ctx context.Context, api *client.Client, name string, a
 	if r != nil {
 		etag, next = r.ETag, r.Change()
 	}
+	before := next.Config
 	config, err := change(&next, r != nil && r.Active != "")
 	if err != nil {
 		return err
@@ -240,6 +241,9 @@ func (a *app) changeRule(ctx context.Context, api *client.Client, name string, a
 	changed, err := api.SetRule(ctx, name, etag, next)
 	if err == nil && config.From != "" {
 		fmt.Fprintf(a.err, "config: %s: %s\n", config.From, excerpt(config.Config))
+	}
+	if err == nil {
+		a.warnOfWords(before, config.Config)
 	}
 	return a.printRule(changed, err, asJSON)
 }

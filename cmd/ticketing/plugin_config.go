@@ -4,11 +4,13 @@ import (
 	"bytes"
 	"encoding/json"
 	"fmt"
+	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
 
 	"ticketing/client"
+	"ticketing/internal/lists"
 	"ticketing/internal/ruleconfig"
 )
 
@@ -59,6 +61,25 @@ func (a *app) warnOfLosses(now, next json.RawMessage) {
 	if lost := ruleconfig.Lost(now, next); len(lost) > 0 {
 		fmt.Fprintf(a.err, "this config removes %s; --set and --add-word change one thing and keep the rest\n",
 			strings.Join(lost, ", "))
+	}
+}
+
+// warnOfWords names the words that are new in a config, and will not be looked for as they seem to be meant.
+func (a *app) warnOfWords(now, next json.RawMessage) {
+	known := map[string]bool{}
+	for _, l := range ruleconfig.Lists(now) {
+		for _, word := range l.Entries {
+			known[word] = true
+		}
+	}
+	for _, l := range ruleconfig.Lists(next) {
+		if l.Kind != ruleconfig.Words {
+			continue
+		}
+		added := slices.DeleteFunc(l.Entries, func(word string) bool { return known[word] })
+		for _, n := range lists.Words(strings.Join(added, "\n")).Warned {
+			fmt.Fprintf(a.err, "%s, %s: %s\n", printable(l.Name), printable(n.Text), n.Why)
+		}
 	}
 }
 

@@ -24,3 +24,21 @@ func TestConfigEdit(t *testing.T) {
 		}
 	}
 }
+
+// Who writes a pattern among the words of a config hears once that it is none.
+func TestPatternsAmongWords(t *testing.T) {
+	server(t)
+	const config = `{"match":[{"label":"abuse","words":["plain*","a*b","/bad.*/"]}]}`
+	for _, tc := range []struct{ args, want string }{
+		{"activate blocklist v1 --config " + config,
+			"abuse, a*b: a * counts only at the beginning or the end of a word; this one is looked for as a *\n" +
+				"abuse, /bad.*/: this is looked for as it stands, not as a regular expression\n"},
+		{"activate blocklist v1 --add-word one|other",
+			"abuse, one|other: this is looked for with its |: write one word a line\n"},
+	} {
+		code, _, errs := command(t, "", append([]string{"plugin"}, strings.Fields(tc.args)...)...)
+		if code != 0 || !strings.Contains(errs, tc.want) || strings.Count(errs, "abuse, ") != strings.Count(tc.want, "\n") {
+			t.Errorf("%s: exit code %d, %s", tc.args, code, errs)
+		}
+	}
+}
