@@ -41,6 +41,10 @@ func TestSuspensionStory(t *testing.T) {
 	}
 	s.clock.advance(48*time.Hour + time.Second)
 	s.again(eve).do("POST", "/api/posts", post).want(201)
+	me := s.again(eve).do("PATCH", "/api/users/me", `{"name":"Adam"}`).want(200)
+	if strings.Contains(string(me.Body), "suspension") {
+		t.Errorf("it is over, and her account says %s", me.Body)
+	}
 }
 
 // again signs somebody in anew.

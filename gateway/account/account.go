@@ -58,7 +58,7 @@ func (g *Handlers) SetPassword(c *edge.Call) error {
 		return err
 	}
 	if c.Use != edge.ForAPI {
-		return c.Reply(200, UserOf(us.User))
+		return c.Reply(200, UserOf(us.User, c.At))
 	}
 	view, err := g.programView(us, refresh)
 	if err != nil {
@@ -117,7 +117,7 @@ func (g *Handlers) PatchMe(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	return c.Reply(200, UserOf(u))
+	return c.Reply(200, UserOf(u, c.At))
 }
 
 // rename changes the display name of whoever is signed in, which everything that they have written shows. If the rules want a person to look at
@@ -200,7 +200,7 @@ func (g *Handlers) setDisabled(c *edge.Call, cmd ticketing.SetDisabled) (err err
 	return c.Reply(200, struct {
 		api.User
 		Disabled bool `json:"disabled"` // said in both cases
-	}{UserOf(u), u.Disabled})
+	}{UserOf(u, c.At), u.Disabled})
 }
 
 // Disable closes or opens somebody's account, in the name of who asks.

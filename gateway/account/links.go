@@ -85,7 +85,7 @@ func (g *Handlers) ConfirmReset(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	return c.Reply(200, UserOf(u))
+	return c.Reply(200, UserOf(u, c.At))
 }
 
 // resetPassword sets a password by a mailed token. All sessions of the account end; nobody is signed in by it. Faults are
@@ -161,7 +161,7 @@ func (g *Handlers) ConfirmVerify(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	return c.Reply(200, UserOf(u))
+	return c.Reply(200, UserOf(u, c.At))
 }
 
 // verifyEmail confirms an address by a mailed token. The fault of a bad one is in the field token.

@@ -86,7 +86,7 @@ func (g *Handlers) ConfirmEmail(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	return c.Reply(200, UserOf(u))
+	return c.Reply(200, UserOf(u, c.At))
 }
 
 // moveEmail gives an account the address that a token was mailed to. The one before hears of it, and can undo it.
@@ -123,7 +123,7 @@ func (g *Handlers) RestoreEmail(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	return c.Reply(200, UserOf(u))
+	return c.Reply(200, UserOf(u, c.At))
 }
 
 // restoreEmail gives an account back to the owner of the address that it had, with a new password.

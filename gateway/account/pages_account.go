@@ -242,9 +242,7 @@ func (g *Handlers) showAccount(c *edge.Call, status int, name string, f *web.Fau
 	if err != nil {
 		return ticketing.Wrap("gateway.showAccount", err)
 	}
-	if out.WantedName, out.Renamed = u.Wish.Name, u.Renamed; u.Suspension.Active(c.At) {
-		out.Suspension = SuspensionOf(&u)
-	}
+	out.WantedName, out.Renamed, out.Suspension = u.Wish.Name, u.Renamed, SuspensionOf(&u, c.At)
 	return g.Render(c, status, "account.html", web.View{Title: "Your account", Tab: "dashboard", Faults: f, Data: &out})
 }
 

@@ -114,7 +114,7 @@ func (g *Handlers) admitProgram(c *edge.Call, in credentials) (api.Token, error)
 
 // welcomeProgram answers a sign-up that asked for tokens. If there are none to be had, the account is there all the same.
 func (g *Handlers) welcomeProgram(c *edge.Call, u ticketing.User) error {
-	out := UserOf(u)
+	out := UserOf(u, c.At)
 	if t, err := g.enterProgram(c, ticketing.Credentials{User: u}, ticketing.ID{}); err == nil {
 		out.Tokens = &t
 	} else {

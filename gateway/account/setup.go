@@ -19,7 +19,7 @@ func (g *Handlers) Setup(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	return c.Reply(201, UserOf(u))
+	return c.Reply(201, UserOf(u, c.At))
 }
 
 var errSetup = ticketing.Errorf(ticketing.Forbidden, "This link is no longer valid. Until there is an operator, "+

@@ -6,6 +6,7 @@ import (
 	"encoding/binary"
 	"log/slog"
 	"strings"
+	"time"
 
 	"ticketing"
 	"ticketing/api"
@@ -13,14 +14,14 @@ import (
 )
 
 // UserOf is an account as its owner and operators see it.
-func UserOf(u ticketing.User) api.User {
-	return api.User{ID: u.ID, Email: u.Email, Name: u.Name, Roles: u.Roles.Names(), CreatedAt: u.CreatedAt.UTC(), Verified: u.Verified,
-		Suspension: SuspensionOf(&u), WantedName: u.Wish.Name}
+func UserOf(u ticketing.User, now time.Time) api.User {
+	return api.User{ID: u.ID, Email: u.Email, Name: u.Name, Roles: u.Roles.Names(), CreatedAt: u.CreatedAt.UTC(),
+		Verified: u.Verified, Suspension: SuspensionOf(&u, now), WantedName: u.Wish.Name}
 }
 
 // SuspensionOf is what keeps a user from writing; nil if nothing does.
-func SuspensionOf(u *ticketing.User) *api.Suspension {
-	if u.Suspension.Until.IsZero() {
+func SuspensionOf(u *ticketing.User, now time.Time) *api.Suspension {
+	if !u.Suspension.Active(now) {
 		return nil
 	}
 	return &api.Suspension{Until: u.Suspension.Until.UTC(), Reason: u.Suspension.Reason}
@@ -65,7 +66,7 @@ func (g *Handlers) SignUp(c *edge.Call) error {
 	if in.Tokens {
 		return g.welcomeProgram(c, u)
 	}
-	return c.Reply(201, UserOf(u))
+	return c.Reply(201, UserOf(u, c.At))
 }
 
 // checkMailText is the whole answer to a sign-up in strict mode.
@@ -228,7 +229,7 @@ func (g *Handlers) SignIn(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	return c.Reply(200, UserOf(us.User))
+	return c.Reply(200, UserOf(us.User, c.At))
 }
 
 // admit opens a session in the browser of somebody who proves who they are.
@@ -306,7 +307,7 @@ func (g *Handlers) SetRoles(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	return c.Reply(200, UserOf(u))
+	return c.Reply(200, UserOf(u, c.At))
 }
 
 // GiveRoles gives somebody exactly these roles, in the name of who asks.

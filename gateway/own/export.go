@@ -43,7 +43,7 @@ func (g *Handlers) export(c *edge.Call) (*exported, error) {
 	if err != nil {
 		return nil, ticketing.Wrap(op, err)
 	}
-	out := &exported{ExportedAt: c.At, Account: account.UserOf(u), Spaces: map[string]string{}}
+	out := &exported{ExportedAt: c.At, Account: account.UserOf(u, c.At), Spaces: map[string]string{}}
 	if out.Sessions, err = g.account.SessionsOf(c); err != nil {
 		return nil, err
 	}

@@ -14,12 +14,9 @@ import (
 // personOf is an account as the caller may see it: addresses are for operators.
 func personOf(c *edge.Call, u *ticketing.User) api.Person {
 	p := api.Person{ID: u.ID, Name: u.Name, Roles: u.Roles.Names(), CreatedAt: u.CreatedAt.UTC(), Verified: u.Verified,
-		Disabled: u.Disabled, Removed: u.Removed, WantedName: u.Wish.Name}
+		Disabled: u.Disabled, Removed: u.Removed, WantedName: u.Wish.Name, Suspension: account.SuspensionOf(u, c.At)}
 	if c.Operates() {
 		p.Email = u.Email
-	}
-	if u.Suspension.Active(c.At) {
-		p.Suspension = account.SuspensionOf(u)
 	}
 	return p
 }
