@@ -180,6 +180,7 @@ func (g *Handlers) thread(c *edge.Call, id ticketing.ID) (t ticketing.ThreadPage
 	case c.Late && !g.Behind():
 		p, failed := g.Post(c, id)
 		if ticketing.KindOf(failed) != ticketing.Unavailable {
+			p.Author = t.Post.Post.Author // as the rest of the thread has it
 			t.Post.Post, err = p, failed
 		}
 	}
