@@ -6,6 +6,7 @@ import (
 	"io"
 	"net"
 	"net/url"
+	"os"
 	"strings"
 	"testing"
 
@@ -112,6 +113,9 @@ func TestKindsOfFailure(t *testing.T) {
 func TestServerByIPv6(t *testing.T) {
 	ln, err := net.Listen("tcp", "[::1]:0")
 	if err != nil {
+		if os.Getenv("CI") == "true" {
+			t.Fatal(err)
+		}
 		t.Skip("this machine has no IPv6: ", err)
 	}
 	m, err := New(Config{URL: "smtp://" + hangsUp(t, ln, "250 ok\r\n"), From: "noreply@example.org"})
