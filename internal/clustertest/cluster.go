@@ -111,7 +111,9 @@ func (c *Cluster) owner(from, to int) string {
 	if socket == 0 {
 		return ""
 	}
-	for _, n := range c.Nodes() {
+	dialed := ":" + strconv.Itoa(to)
+	others := slices.DeleteFunc(c.Nodes(), func(n *Node) bool { return strings.HasSuffix(n.Peer, dialed) })
+	for _, n := range slices.Concat(others, c.Nodes()) { // a node seldom dials itself
 		if pid := n.Pid(); pid != 0 && holds(pid, socket) {
 			return n.Name
 		}
@@ -350,6 +352,14 @@ func (c *Cluster) until(what string, cond func() bool) {
 
 // chaotic reports whether this is make chaos, where limits of time count.
 func chaotic() bool { return os.Getenv("CHAOS_ROUNDS") != "" }
+
+// shards is for tests that are not about several shards: each has its heartbeats, and make test has many clusters.
+func shards() int {
+	if chaotic() {
+		return 2
+	}
+	return 1
+}
 
 // rounds is how often a test does harm: as CHAOS_ROUNDS says in make chaos.
 func rounds(otherwise int) int {

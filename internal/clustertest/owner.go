@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"math"
 	"os"
+	"slices"
 
 	"golang.org/x/sys/unix"
 )
@@ -60,10 +61,9 @@ type socketAnswer struct {
 	Inode  uint32
 }
 
-// holds reports whether a process has a socket open.
+// holds reports whether a process has a socket open. It looks at the highest numbers first: most new sockets have them.
 func holds(pid int, socket uint64) bool {
-	dir := fmt.Sprintf("/proc/%d/fd", pid)
-	d, err := os.Open(dir)
+	d, err := os.Open(fmt.Sprintf("/proc/%d/fd", pid))
 	if err != nil {
 		return false
 	}
@@ -72,9 +72,9 @@ func holds(pid int, socket uint64) bool {
 	if err != nil {
 		return false
 	}
-	want := fmt.Sprintf("socket:[%d]", socket)
-	for _, name := range names {
-		if target, err := os.Readlink(dir + "/" + name); err == nil && target == want {
+	want, dir, target := fmt.Sprintf("socket:[%d]", socket), int(d.Fd()), make([]byte, 32)
+	for _, name := range slices.Backward(names) {
+		if n, err := unix.Readlinkat(dir, name, target); err == nil && string(target[:n]) == want {
 			return true
 		}
 	}

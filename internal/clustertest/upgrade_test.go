@@ -20,7 +20,7 @@ import (
 func TestRollingUpgrade(t *testing.T) {
 	beside(t)
 	before, next := os.Getenv("TICKETING_OLD_BINARY"), Next(t)
-	c := Start(t, Options{Program: before})
+	c := Start(t, Options{Shards: shards(), Program: before})
 	l := c.NewLoad("upgrade")
 	from, to := c.WaitSettled().Format, wire.Formats().Newest+1
 	rollUpgrade(t, c, l, before, next, from, to)
@@ -57,8 +57,7 @@ func TestRollingUpgrade(t *testing.T) {
 
 // rollUpgrade gives every node the next program while clients write, and takes the first one back once.
 func rollUpgrade(t *testing.T, c *Cluster, l *Load, before, next string, from, to int) {
-	full := l.saturation(t, 16)
-	l.Rate, l.Retries = full/2, 1
+	l.Rate, l.Retries = l.halfLoad(t, 16), 1
 	defer func() { l.Rate, l.Retries = 0, -1 }()
 	ready := c.watchReady(t)
 	began := time.Now()
@@ -90,8 +89,8 @@ func rollUpgrade(t *testing.T, c *Cluster, l *Load, before, next string, from, t
 	if s := c.WaitSettled(); s.Format != from || s.Common != to {
 		t.Errorf("all have the next program: format %d, and all know %d", s.Format, s.Common)
 	}
-	t.Logf("exchanged %v in %v at %.0f writes/s of %.0f: %d writes, p50 %v, p99 %v, longest %v", steps,
-		time.Since(began).Round(time.Millisecond), full/2, full, l.since(began),
+	t.Logf("exchanged %v in %v at %.0f writes/s: %d writes, p50 %v, p99 %v, longest %v", steps,
+		time.Since(began).Round(time.Millisecond), l.Rate, l.since(began),
 		l.quantile(0.5, began).Round(time.Microsecond), l.quantile(0.99, began).Round(time.Microsecond),
 		l.quantile(1, began).Round(time.Microsecond))
 }
