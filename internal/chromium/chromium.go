@@ -33,10 +33,10 @@ func Start(tb testing.TB) (tab context.Context, stop func()) {
 	return tab, stop
 }
 
-// path finds the browser that .ci/deps installs.
+// path finds a browser. The one that .ci/deps installs comes first: it has no window of its own to draw.
 func path(tb testing.TB) string {
 	tb.Helper()
-	for _, name := range []string{"chromium", "chromium-browser", "google-chrome"} {
+	for _, name := range []string{"chromium-headless-shell", "chromium", "chromium-browser", "google-chrome"} {
 		if path, err := exec.LookPath(name); err == nil {
 			return path
 		}

@@ -254,7 +254,9 @@ func (b *tab) inspect(what string) {
 			FailureSummary string `json:"failureSummary"`
 		} `json:"nodes"`
 	}
-	ask[bool](b, axe+";true")
+	if !ask[bool](b, `"axe" in window`) {
+		ask[bool](b, axe+";true")
+	}
 	found := ask[[]violation](b,
 		`axe.run(document, {runOnly: ["wcag2a","wcag2aa","wcag21a","wcag21aa","wcag22aa"],
 			resultTypes: ["violations"]}).then(r => r.violations)`) // what passes is not described

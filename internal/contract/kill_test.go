@@ -17,7 +17,7 @@ import (
 	"ticketing"
 )
 
-// kills is how often the server is killed: 20 times in make test, as CHAOS_SEEDS says in make chaos.
+// kills is how often the server is killed: a few times in make test, as CHAOS_SEEDS says in make chaos.
 func kills(otherwise int) int {
 	if n, err := strconv.Atoi(os.Getenv("CHAOS_SEEDS")); err == nil {
 		return n
@@ -70,7 +70,7 @@ func TestKill(t *testing.T) {
 	post := user.must(t, 201, "POST", "/api/posts",
 		map[string]string{"title": "A thread", "body": "About nothing much."}).str("id")
 	w := &writers{acked: map[string]string{}, pending: map[string]bool{}}
-	for round := range kills(20) {
+	for round := range kills(6) {
 		w.round(t, s, user, post, round, time.Duration(100+rng.IntN(500))*time.Millisecond)
 		s = serve(t, dir)
 		user.url = s.url
@@ -97,7 +97,7 @@ func TestKill(t *testing.T) {
 	if len(a.created) != len(w.acked) {
 		t.Errorf("%d comments are stored, %d were acknowledged", len(a.created), len(w.acked))
 	}
-	t.Logf("%d kills, %d comments, events %v", kills(20), len(w.acked), a.events)
+	t.Logf("%d kills, %d comments, events %v", kills(6), len(w.acked), a.events)
 }
 
 // round writes from several connections until the server is killed.

@@ -33,8 +33,9 @@ func tool(t *testing.T, dir, name string, args ...string) string {
 type clientKit func(t *testing.T, dir string) []string
 
 func pythonKit(t *testing.T, dir string) []string {
-	tool(t, dir, "python3", "-m", "venv", ".")
-	tool(t, dir, "bin/pip", "install", "--quiet", "--disable-pip-version-check", "google-api-python-client")
+	tool(t, dir, "python3", "-m", "venv", "--without-pip", ".") // the pip of make deps fills it
+	tool(t, dir, filepath.Join(bring(t, dir), "python/bin/pip"), "--python", "bin/python", "install", "--quiet",
+		"--disable-pip-version-check", "--no-compile", "google-api-python-client")
 	return []string{filepath.Join(dir, "bin/python"), "client.py"}
 }
 

@@ -24,7 +24,7 @@ import (
 // any part of it). A fixed set of seeds in make test, as many as CHAOS_SEEDS says in make chaos.
 func TestPowerLoss(t *testing.T) {
 	t.Parallel()
-	seeds := kills(8)
+	seeds := kills(4)
 	total := 0
 	for seed := range seeds {
 		n, err := powerLoss(t, uint64(seed+1))

@@ -72,11 +72,9 @@ func TestEveryPageIsAccessible(t *testing.T) {
 	if *images != "" {
 		views = append(views, view{"dark", 1280}, view{"light", 360})
 	}
-	for _, v := range views {
-		empty.show(t, &toured[0], v)
-		for i := range toured[1:] {
-			s.show(t, &toured[1+i], v)
-		}
+	empty.show(t, &toured[0], views)
+	for i := range toured[1:] {
+		s.show(t, &toured[1+i], views)
 	}
 }
 
@@ -86,20 +84,22 @@ type view struct {
 	width int64
 }
 
-// show leads somebody through the pages.
-func (s *server) show(t *testing.T, who *visitor, v view) {
+// show leads somebody through the pages. Each is loaded once, and then seen in all views.
+func (s *server) show(t *testing.T, who *visitor, views []view) {
 	t.Helper()
 	b := s.open(t)
 	if who.email != "" {
 		b.signIn(who.email, who.password)
 	}
-	b.dress(v.width, v.theme)
 	for _, p := range who.pages {
 		if _, status := b.visit(p[1]); status != max(200, refusals[p[0]]) {
 			t.Errorf("%s answers %d", p[1], status)
 		}
-		b.inspect(fmt.Sprintf("%s (%s, %d px)", p[1], v.theme, v.width))
-		b.picture(fmt.Sprintf("%s-%s-%d", p[0], v.theme, v.width))
+		for _, v := range views {
+			b.dress(v.width, v.theme)
+			b.inspect(fmt.Sprintf("%s (%s, %d px)", p[1], v.theme, v.width))
+			b.picture(fmt.Sprintf("%s-%s-%d", p[0], v.theme, v.width))
+		}
 	}
 	b.calm()
 	b.close()

@@ -1,10 +1,11 @@
+//go:build chaos
+
 package contract
 
 import (
 	"encoding/json"
 	"fmt"
 	"math/rand/v2"
-	"reflect"
 	"slices"
 	"strings"
 	"testing"
@@ -14,112 +15,6 @@ import (
 	"ticketing/plugins/abi"
 	"ticketing/plugins/host/hosttest"
 )
-
-// ruleRecord is a rule as operators read it.
-type ruleRecord struct {
-	Name, Active, Previous string
-	Shadow, Canary         *struct{ Digest string }
-	SuspendedUntil         time.Time
-}
-
-func rulesOf(t *testing.T, op *client) map[string]ruleRecord {
-	t.Helper()
-	var all struct{ Items []ruleRecord }
-	if r := op.must(t, 200, "GET", "/api/rules", nil); json.Unmarshal([]byte(r.raw), &all) != nil {
-		t.Fatalf("%s", r.raw)
-	}
-	rules := map[string]ruleRecord{}
-	for _, r := range all.Items {
-		rules[r.Name] = r
-	}
-	return rules
-}
-
-// roles returns what a rule uses its versions for.
-func (r *ruleRecord) roles() map[string]ticketing.VersionState {
-	m := map[string]ticketing.VersionState{}
-	if r.Shadow != nil {
-		m[r.Shadow.Digest] = ticketing.VersionShadow
-	}
-	if r.Canary != nil {
-		m[r.Canary.Digest] = ticketing.VersionCanary
-	}
-	if r.Active != "" {
-		m[r.Active] = ticketing.VersionActive
-		if !r.SuspendedUntil.IsZero() {
-			m[r.Active] = ticketing.VersionQuarantined
-		}
-	}
-	return m
-}
-
-// lives is what operators can read of all versions: what they are, how they became it, and what the rules use them for.
-type lives struct {
-	versions []ticketing.PluginVersion
-	steps    map[string][]ticketing.VersionChange // by plugin, oldest first
-	rules    map[string]ruleRecord
-}
-
-// livesOf reads everything at a moment at which nothing changed.
-func livesOf(t *testing.T, op *client) (l lives) {
-	t.Helper()
-	wait(t, "nothing changes while it is read", func() bool {
-		l = lives{versions: versionsOf(t, op), steps: map[string][]ticketing.VersionChange{}, rules: rulesOf(t, op)}
-		for _, v := range l.versions {
-			if l.steps[v.Name] != nil {
-				continue
-			}
-			var all struct{ Items []ticketing.VersionChange }
-			if r := op.must(t, 200, "GET", "/api/plugins/"+v.Name+"/history?limit=100", nil); json.Unmarshal([]byte(r.raw), &all) != nil {
-				t.Fatalf("%s", r.raw)
-			}
-			slices.Reverse(all.Items)
-			l.steps[v.Name] = all.Items
-		}
-		return reflect.DeepEqual(l.versions, versionsOf(t, op))
-	})
-	return l
-}
-
-// at returns the state in which a version was at a moment, "" if it was not there yet.
-func (l *lives) at(v *ticketing.PluginVersion, moment time.Time) (s ticketing.VersionState) {
-	for _, c := range l.steps[v.Name] {
-		if c.Version == v.Version && !c.At.After(moment) {
-			s = c.To
-		}
-	}
-	return s
-}
-
-// legal fails the test unless every version's history is a way that there is and ends in its state, and the states are
-// what the rules use the versions for.
-func legal(t *testing.T, op *client) lives {
-	t.Helper()
-	l := livesOf(t, op)
-	for _, v := range l.versions {
-		var at ticketing.VersionState
-		for _, c := range l.steps[v.Name] {
-			if c.Version != v.Version {
-				continue
-			}
-			if c.From != at || c.To != at && !at.CanBecome(c.To) {
-				t.Errorf("%s %s was %q, and went from %q to %q", v.Name, v.Version, at, c.From, c.To)
-			}
-			at = c.To
-		}
-		if at != v.State || !v.State.Known() {
-			t.Errorf("%s %s is %s, and its history ends with %q", v.Name, v.Version, v.State, at)
-		}
-		rule := l.rules[v.Name]
-		want, used := rule.roles()[v.Digest.String()]
-		judges := v.State == ticketing.VersionActive || v.State == ticketing.VersionCanary ||
-			v.State == ticketing.VersionShadow
-		if used && want != v.State || !used && judges {
-			t.Errorf("%s %s is %s, while its rule has it as %q", v.Name, v.Version, v.State, want)
-		}
-	}
-	return l
-}
 
 // mortal is a server that is killed and comes back, again and again.
 type mortal struct {
@@ -482,4 +377,14 @@ func (m *mortal) killBacktest() {
 	ask["cpu"] = 1
 	id = m.op.must(m.t, 201, "POST", "/api/backtests", ask).str("id")
 	wait(m.t, "the next backtest is done", func() bool { return state() == "done" })
+}
+
+// at returns the state in which a version was at a moment, "" if it was not there yet.
+func (l *lives) at(v *ticketing.PluginVersion, moment time.Time) (s ticketing.VersionState) {
+	for _, c := range l.steps[v.Name] {
+		if c.Version == v.Version && !c.At.After(moment) {
+			s = c.To
+		}
+	}
+	return s
 }
