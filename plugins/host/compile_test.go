@@ -18,8 +18,16 @@ func TestMain(m *testing.M) {
 	if len(os.Args) > 2 && os.Args[1] == "compile" {
 		os.Exit(compile.Child(os.Args[2:], os.Stdin, os.Stdout, os.Stderr))
 	}
-	os.Exit(m.Run())
+	var err error
+	if sharedCode, err = os.MkdirTemp("", "ticketing-code-"); err != nil {
+		panic(err)
+	}
+	defer os.RemoveAll(sharedCode)
+	m.Run()
 }
+
+// sharedCode is where the hosts of all tests keep machine code: a guest in Go takes seconds to compile.
+var sharedCode string
 
 func compiler(t testing.TB, dir string) *compile.Compiler {
 	t.Helper()

@@ -44,6 +44,7 @@ type Host struct {
 	began  time.Time
 	logs   *logs
 	books  *books
+	code   string // where hosts without a compiler share machine code, as those of tests do; empty: nowhere
 
 	live    atomic.Int64 // instances that run
 	loading sync.Mutex   // held while rules are loaded, so that nothing is compiled twice at a time

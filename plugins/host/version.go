@@ -110,7 +110,7 @@ func (h *Host) memory(a *admitted, pages uint32) (uint32, error) {
 func (h *Host) compile(ctx context.Context, v *version, metered []byte) error {
 	c := h.opts.Compiler
 	if c == nil {
-		return v.load(metered, "")
+		return v.load(metered, h.code)
 	}
 	dir, err := c.Ensure(ctx, metered)
 	if err != nil {
