@@ -4,5 +4,5 @@ package cluster
 
 import "testing"
 
-// TestChaosShards is for as many seeds as half a minute has time for.
-func TestChaosShards(t *testing.T) { chaosShards(t, 20) }
+// TestChaosShards is for a few seeds; make chaos has more.
+func TestChaosShards(t *testing.T) { chaosShards(t, 10) }

@@ -76,6 +76,7 @@ func three(t *testing.T) []*Node {
 
 // TestBackupOfCluster: a backup by a node that leads only some of the shards, and has replicas of others, while people write on another one.
 func TestBackupOfCluster(t *testing.T) {
+	t.Parallel()
 	nodes := three(t)
 	first := nodes[0]
 	eventually(t, "several nodes lead something", func() bool {

@@ -348,12 +348,15 @@ func newVisitor(t *testing.T, n *Node, people []ticketing.User) *town {
 
 func eventually(t *testing.T, what string, cond func() bool) {
 	t.Helper()
-	tick := time.NewTicker(2 * time.Millisecond)
+	pause := 2 * time.Millisecond
+	tick := time.NewTicker(pause)
 	defer tick.Stop()
-	for left := 30_000; !cond(); <-tick.C {
-		if left--; left < 0 {
+	for end := time.Now().Add(3 * time.Minute); !cond(); <-tick.C {
+		if time.Now().After(end) {
 			t.Fatalf("never: %s", what)
 		}
+		pause = min(pause+time.Millisecond, 50*time.Millisecond) // looking takes the processor from what is waited for
+		tick.Reset(pause)
 	}
 }
 

@@ -39,6 +39,7 @@ func (n *notes) count(what string) int {
 // TestJoinTakesCopy: a node that joins takes over the copy of query that another has, and follows on from there. Where all that it is sent is of no use,
 // it builds its own, which is no other.
 func TestJoinTakesCopy(t *testing.T) {
+	t.Parallel()
 	ca, err := peer.NewAuthority("testcluster", time.Now())
 	if err != nil {
 		t.Fatal(err)

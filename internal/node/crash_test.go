@@ -22,6 +22,7 @@ import (
 // TestRestoreCrash: a crash at any time of a restore leaves a directory that is refused, and that the next restore makes good; or one that
 // is whole.
 func TestRestoreCrash(t *testing.T) {
+	t.Parallel()
 	w := newTown(t, openShards(t, vfs.NewMem(), 2))
 	acked, keyed := w.written()
 	path := filepath.Join(t.TempDir(), "b")
@@ -82,6 +83,7 @@ func isFresh(t *testing.T, n *Node) bool {
 
 // TestRecoverCrash: a crash at any time of a recovery leaves a node that does not start until it is recovered again, and then has everything.
 func TestRecoverCrash(t *testing.T) {
+	t.Parallel()
 	fs, people, acked, keyed := lonely(t, 1)
 	watched := &watchedFS{FS: fs, mem: fs, every: 2}
 	if _, err := Recover(t.Context(), smallConfig(0), quietOptions(t, watched), RefuseMissing); err != nil {
@@ -114,6 +116,7 @@ func TestRecoverCrash(t *testing.T) {
 
 // A crash at any time while a service joins leaves data that go on from there at the next start.
 func TestNewServiceCrash(t *testing.T) {
+	t.Parallel()
 	disk := storetest.NewDisk()
 	w := newTown(t, before.open(t, disk))
 	closeNode(t, w.Node)

@@ -13,6 +13,7 @@ import (
 
 // TestDrainKeepsStatistics: nodes that are drained while people write hand over what they have counted: the statistics say what was decided.
 func TestDrainKeepsStatistics(t *testing.T) {
+	t.Parallel()
 	nodes := three(t)
 	w := newTown(t, nodes[0])
 	stop := w.busy(31)

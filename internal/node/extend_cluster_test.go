@@ -18,6 +18,7 @@ import (
 // new program brings appears when the format is raised, and not before, also if a node dies just then. It loses nothing when another one dies, and a node that
 // joins finds it.
 func TestNewServiceJoinsCluster(t *testing.T) {
+	t.Parallel()
 	ca, err := peer.NewAuthority("testcluster", time.Now())
 	if err != nil {
 		t.Fatal(err)

@@ -13,6 +13,7 @@ import (
 
 // TestLetters: any node lists the events that shards could not take, wherever they lead, and lets them take one again.
 func TestLetters(t *testing.T) {
+	t.Parallel()
 	nodes := three(t)
 	var leader *group
 	key := shardKey{"moderation", 1}

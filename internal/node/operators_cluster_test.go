@@ -11,6 +11,7 @@ import (
 
 // TestSetupLinkOfCluster: nodes that start together learn only from a majority that there is no operator. Each has a link then.
 func TestSetupLinkOfCluster(t *testing.T) {
+	t.Parallel()
 	nodes := three(t)
 	for _, n := range nodes {
 		closeNode(t, n)

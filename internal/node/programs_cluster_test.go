@@ -14,6 +14,7 @@ import (
 // A key that is made on one node works on all, until it is ended on any; a node that cannot ask the others does not go
 // on with what it knew.
 func TestKeysOnAllNodes(t *testing.T) {
+	t.Parallel()
 	nodes := three(t)
 	by := ticketing.Principal{ID: ticketing.ID{0, 1}, Roles: ticketing.RoleOperator}
 	meta := func() ticketing.Meta {

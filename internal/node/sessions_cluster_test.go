@@ -13,6 +13,7 @@ import (
 
 // TestStartsCaughtUp: a node that was away serves only when it shows what the others have acknowledged meanwhile, and hears of the ends of sessions.
 func TestStartsCaughtUp(t *testing.T) {
+	t.Parallel()
 	nodes := three(t)
 	w := newTown(t, nodes[0])
 	away := nodes[2]

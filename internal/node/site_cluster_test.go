@@ -12,6 +12,7 @@ import (
 
 // What an operator says about the site on one node, all others show, also one that was stopped meanwhile.
 func TestSiteIsTheSameEverywhere(t *testing.T) {
+	t.Parallel()
 	nodes := three(t)
 	name := "Elbe Cyclists"
 	change := ticketing.ChangeSite{By: nobody, Name: &name, IfMatch: ticketing.AnyMatch}
