@@ -6,7 +6,7 @@ SEEDS ?= 1000
 CHAOS ?= 300
 BENCH ?= --duration 15s
 
-.PHONY: run cluster demo test check lint-api bench bench-peers chaos rules toxicity build deps fuzz mutants same screenshots package
+.PHONY: run cluster demo test check lint-api bench bench-peers chaos faults rules toxicity build deps fuzz mutants same screenshots package
 
 ## build: the one binary, in bin/
 build:
@@ -34,11 +34,14 @@ deps:
 package:
 	mkdir -p dist && GOFLAGS="$$GOFLAGS -trimpath" ./packaging/build.sh dist
 
+# Tests that only other targets run are checked, too.
+TAGS := chaos,netns,released,mutants
+
 ## check: format, vet, static analysis, linters of scripts
 check: deps
 	@test -z "$$(gofmt -l $$(git ls-files '*.go'))" || { gofmt -l $$(git ls-files '*.go'); echo "run gofmt"; exit 1; }
-	$(GO) vet -tags netns,released,mutants ./...
-	$(GO) tool staticcheck ./...
+	$(GO) vet -tags $(TAGS) ./...
+	$(GO) tool staticcheck -tags $(TAGS) ./...
 	shellcheck $$(git grep -lE '^#!.*[/ ](ba)?sh$$')
 	.ci/eslint/node_modules/.bin/eslint --config .ci/eslint/eslint.config.js .
 
@@ -56,31 +59,35 @@ rules: deps
 toxicity:
 	$(GO) run ./plugins/trainer/toxicity $(if $(CROSS),-cross) $(DATA) plugins/rules/toxicity
 
-# Tests of clusters and kills: they drive processes that the race detector does not watch.
-ALONE  := ticketing/internal/clustertest ticketing/internal/contract
+# Tests of clusters and kills: they drive processes, which the race detector does not watch.
+ALONE   := ticketing/internal/clustertest ticketing/internal/contract
 # The packages whose tests take longest begin first, so that none of them is left alone at the end.
-LONG   := ticketing/internal/node ticketing/gateway ticketing/cmd/ticketing ticketing/runtime/replica
-# Tests that the race detector cannot watch, or would take minutes for, are in files that say so.
-NORACE  = $(shell grep -rl --include='*_test.go' '^//go:build .*!race' .)
-PLAIN   = ./internal/node/ $(sort $(dir $(NORACE)))
-WATCHED = $(LONG) $$($(GO) list ./... | grep -vFx $(ALONE:%=-e %))
+LONG    := ticketing/internal/node ticketing/cmd/ticketing ticketing/gateway ticketing/runtime/replica
+OTHERS   = $(LONG) $$($(GO) list ./... | grep -vFx $(ALONE:%=-e %))
+# The race detector makes a test three to ten times as dear. make test lets it watch the packages whose goroutines share
+# state, but for tests that are mostly bulk, and some tests of whole gateways and nodes. make race watches all.
+SHARING := ./runtime/... ./actors/... ./plugins/host ./gateway/edge ./client
+BULK    := PowerLoss|Crash|TestRebuild$$|PlacementChaos|JoinMovesFew|SendTables|BadPieces|TestSplit$$|EndedRowsGo|SentState
+WHOLE   := ./internal/node ./gateway
+BUSY    := Stream|TestEvent|StalledReader|WebhooksArrive|CanaryIsGivenUp|BacktestCancelled|StopFlushes|TripRestores
 # The race detector does not watch how wazero turns a module into machine code, which shares nothing with us.
-WAZEVO := github.com/tetratelabs/wazero/internal/engine/wazevo
-RACE   := -race $(foreach p,frontend ssa backend/...,-gcflags=$(WAZEVO)/$(p)=-race=false)
-TEST    = $(GO) test -vet=off -timeout 20m
-PARTS  := test-processes test-meanwhile test-race test-plain
-.PHONY: $(PARTS)
+WAZEVO  := github.com/tetratelabs/wazero/internal/engine/wazevo
+RACE    := -race $(foreach p,frontend ssa backend/...,-gcflags=$(WAZEVO)/$(p)=-race=false)
+TEST     = $(GO) test -vet=off -timeout 30m
+PARTS   := test-processes test-meanwhile test-plain test-race
+.PHONY: race $(PARTS)
 
-test $(PARTS): export GORACE = atexit_sleep_ms=0
+test race $(PARTS): export GORACE = atexit_sleep_ms=0
 # What is packaged is built without cgo, which the race detector needs; so every library is compiled twice and not three times.
-test $(PARTS): export CGO_ENABLED = 0
+test race $(PARTS): export CGO_ENABLED = 0
 # What only debuggers read takes a quarter of the compiler's time.
-test $(PARTS): export GOFLAGS := $(shell $(GO) env GOFLAGS) -gcflags=ticketing/...=-dwarf=false
+test race $(PARTS): export GOFLAGS := $(shell $(GO) env GOFLAGS) -gcflags=ticketing/...=-dwarf=false
 
-## test: everything, two parts at a time
-test: deps build
+## test: the checks and the tests, two parts at a time
+test:
+	@$(MAKE) --no-print-directory -j2 deps build
 	@$(MAKE) --no-print-directory -j2 test-processes test-meanwhile
-	@$(MAKE) --no-print-directory -j2 test-race test-plain
+	@$(MAKE) --no-print-directory -j2 test-plain test-race
 
 test-processes:
 	$(TEST) -p 1 -parallel 3 $(ALONE)
@@ -88,13 +95,19 @@ test-processes:
 # What has no clock to keep gets the processors while those wait: the checks, and compiling the other tests.
 test-meanwhile:
 	nice -n 19 $(MAKE) check
-	CGO_ENABLED=1 nice -n 19 $(GO) list $(RACE) -export -test $(WATCHED) >/dev/null
-
-test-race:
-	CGO_ENABLED=1 $(TEST) $(RACE) $(WATCHED)
+	nice -n 19 $(GO) list -export -test $(OTHERS) >/dev/null
+	CGO_ENABLED=1 nice -n 19 $(GO) list $(RACE) -export -test $(SHARING) $(WHOLE) >/dev/null
 
 test-plain:
-	$(TEST) -run "^($$(sed -n 's/^func \(\(Test\|Fuzz\)[^(]*\).*/\1/p' $(NORACE) | paste -sd '|'))$$" $(PLAIN)
+	$(TEST) $(OTHERS)
+
+test-race:
+	CGO_ENABLED=1 $(TEST) $(RACE) -p 1 -short -skip '$(BULK)' $(SHARING)
+	CGO_ENABLED=1 $(TEST) $(RACE) -p 1 -run '$(BUSY)' $(WHOLE)
+
+## race: all other packages than those of test-processes, whole, with the race detector
+race: deps
+	CGO_ENABLED=1 $(TEST) $(RACE) $(OTHERS)
 
 ## screenshots: pictures of every page, light and dark, narrow and wide, in docs/images, of which git keeps those that the docs show
 screenshots: deps build
@@ -116,8 +129,12 @@ same:
 	$(GO) test -count=1 -tags released -timeout 30m -run TestSameAnswers -v ./internal/contract -args -released "$(abspath $(RELEASED))"
 
 ## chaos: kills, power losses and plans of placement, SEEDS of them
-chaos: deps build
-	CHAOS_SEEDS=$(SEEDS) CHAOS_SECONDS=$(CHAOS) CHAOS_ROUNDS=20 $(GO) test -tags netns -timeout 0 -run 'Chaos|Crash|PowerLoss|Kill' -v ./runtime/... ./actors/control/... ./internal/...
+chaos: deps build faults
+	CHAOS_SEEDS=$(SEEDS) CHAOS_SECONDS=$(CHAOS) CHAOS_ROUNDS=20 $(GO) test -tags chaos,netns -timeout 0 -run 'Chaos|Crash|PowerLoss|Kill' -v ./runtime/... ./actors/control/... ./internal/...
+
+## faults: every test of processes once, also those under load that make test leaves out; make chaos begins with it
+faults: deps
+	$(TEST) -tags chaos -p 1 -parallel 3 $(ALONE)
 
 ## mutants: break every invariant on purpose; a test must turn red each time
 mutants:
