@@ -26,7 +26,7 @@ var arrows = map[string][]string{
 	"runtime/system":  {"", "config", "runtime/shard", "runtime/wire"},
 	"actors":          {"", "config", "runtime", "internal/words", "internal/markdown"},
 	"plugins": {"", "config", "plugins", "internal/lists", "internal/locale", "internal/nearest",
-		"internal/textfile", "internal/words"},
+		"internal/textfile", "internal/words", "internal/checkout"},
 	// the routes, and below them a package for each subject, which says what it needs of others
 	"gateway":             {"", "gateway"},
 	"gateway/openapi":     {},
@@ -80,7 +80,8 @@ var arrows = map[string][]string{
 	"internal/trial":       {"", "config", "client", "internal/node"},
 	"cmd/ticketing":        {"", "config", "client", "internal", "gateway", "plugins", "examples/data"},
 	"internal/archtest":    {},
-	"internal/promises":    {},
+	"internal/checkout":    {},
+	"internal/promises":    {"internal/checkout"},
 	"internal/mutants":     {},
 	"internal/guests":      {"", "plugins", "internal/authoring"},
 	"internal/doctable":    {},
