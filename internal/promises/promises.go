@@ -15,21 +15,18 @@ package promises
 import (
 	"flag"
 	"os"
-	"path/filepath"
-	"runtime"
 	"slices"
 	"strings"
 	"testing"
+
+	"ticketing/internal/checkout"
 )
 
 // Release is set while release.sh makes the files: the program is not held to them, but writes them.
 var Release = flag.Bool("release", false, "write what the program offers to the files of promises")
 
 // Path returns the path of a file of promises.
-func Path(name string) string {
-	_, here, _, _ := runtime.Caller(0)
-	return filepath.Join(filepath.Dir(here), "testdata", name)
-}
+func Path(name string) string { return checkout.Path("internal/promises/testdata/" + name) }
 
 // Keep fails the test for each line of a file that the program does not offer. What it offers beyond them is no fault.
 func Keep(t *testing.T, name string, offered []string) {

@@ -9,8 +9,8 @@ here=$PWD
 then=$(mktemp -d)
 trap 'rm -rf "$then"' EXIT
 git archive "$1" | tar -x -C "$then"
-rm -rf "$then/internal/promises"
-cp -R internal/promises "$then/internal/"
+rm -rf "$then/internal/promises" "$then/internal/checkout"
+cp -R internal/promises internal/checkout "$then/internal/"
 cp cmd/ticketing/promises_test.go "$then/cmd/ticketing/"
 cp internal/node/promises_test.go "$then/internal/node/"
 cd "$then"

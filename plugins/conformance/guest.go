@@ -3,9 +3,9 @@ package conformance
 import (
 	"os"
 	"path/filepath"
-	"runtime"
 	"testing"
 
+	"ticketing/internal/checkout"
 	"ticketing/plugins/abi"
 	"ticketing/plugins/host/hosttest"
 )
@@ -14,8 +14,7 @@ import (
 // committed, and Go is there.
 func Module(t testing.TB, lang string) []byte {
 	t.Helper()
-	_, here, _, _ := runtime.Caller(0)
-	dir := filepath.Join(filepath.Dir(here), lang)
+	dir := checkout.Path("plugins/conformance/" + lang)
 	manifest, err := abi.ReadManifest(os.DirFS(dir))
 	if err != nil {
 		t.Fatal(err)

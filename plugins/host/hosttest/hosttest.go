@@ -8,8 +8,9 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
-	"runtime"
 	"testing"
+
+	"ticketing/internal/checkout"
 
 	"ticketing"
 )
@@ -75,8 +76,7 @@ const (
 // GoGuest builds the rule in testdata/goguest, which is written in stock Go.
 func GoGuest(t testing.TB) []byte {
 	t.Helper()
-	_, here, _, _ := runtime.Caller(0)
-	return BuildGo(t, filepath.Join(filepath.Dir(here), "testdata", "goguest"))
+	return BuildGo(t, checkout.Path("plugins/host/hosttest/testdata/goguest"))
 }
 
 // BuildGo builds the rule in a directory with the stock Go toolchain.

@@ -1,0 +1,22 @@
+// Package checkout finds files of this repository for tests that run in another package's directory. A binary cannot
+// tell where its sources are: they are compiled without their paths.
+package checkout
+
+import (
+	"os"
+	"path/filepath"
+)
+
+// start is where the test began, whichever directory it has changed to since.
+var start, _ = os.Getwd()
+
+// Path returns the absolute path of a file that is named from the repository's top, with slashes. It panics if the
+// process was started outside of a checkout.
+func Path(name string) string {
+	for dir := start; dir != filepath.Dir(dir); dir = filepath.Dir(dir) {
+		if _, err := os.Stat(filepath.Join(dir, "internal", "checkout")); err == nil {
+			return filepath.Join(dir, filepath.FromSlash(name))
+		}
+	}
+	panic("checkout: " + start + " is not in a checkout of ticketing")
+}
