@@ -112,3 +112,22 @@ func TestFormerNamesAreNotShown(t *testing.T) {
 		}
 	}
 }
+
+// A removed account cannot be reported, so the form about its texts does not offer that.
+func TestRemovedAuthorIsNotOfferedForAReport(t *testing.T) {
+	s := newSite(t)
+	ann, bob := s.anonymous(), s.signedIn("bob", 0)
+	ann.do("POST", "/api/users/signup", signUpAnn).want(201)
+	post := ann.post("Hello")
+	s.m.judge(post, ticketing.Approved, "")
+	offered := func() bool {
+		return strings.Contains(string(bob.do("GET", "/report?post="+post.String(), "").want(200).Body), `href="/people/`)
+	}
+	if !offered() {
+		t.Error("its author cannot be reported")
+	}
+	ann.do("DELETE", "/api/users/me", `{"password":"correct horse battery"}`).want(200)
+	if offered() {
+		t.Error("the form links to a removed account")
+	}
+}

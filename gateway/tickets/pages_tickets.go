@@ -207,6 +207,12 @@ type raising struct {
 	Back    string
 }
 
+// AuthorIsThere reports whether the item's author still has an account, and so can be reported. Nobody else can have
+// the name of a removed one.
+func (r *raising) AuthorIsThere() bool {
+	return r.Item != nil && r.Item.Author.Name != ticketing.RemovedName
+}
+
 // raisedBy reads what a ticket would be about: ?post= and for a comment ?comment=.
 func (g *Handlers) raisedBy(c *edge.Call, kind ticketing.TicketKind, get func(string) string) (raising, error) {
 	out := raising{Kind: kind, Back: "/tickets"}
