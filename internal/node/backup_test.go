@@ -16,6 +16,7 @@ import (
 
 	"ticketing"
 	"ticketing/config"
+	"ticketing/gateway"
 	"ticketing/internal/backup"
 )
 
@@ -59,10 +60,19 @@ type town struct {
 	keyed []ticketing.CreatePost // under keys of clients
 }
 
+// townHash is of everybody's password: each hash takes as long as a hundred comments.
+var townHash = sync.OnceValue(func() string { return gateway.HashPassword("correct horse battery") })
+
 func newTown(t *testing.T, n *Node) *town {
 	w := &town{Node: n, t: t, acked: map[ticketing.ID]ticketing.ID{}}
 	for i := range 6 {
-		u, err := n.CreateUser(t.Context(), fmt.Sprintf("u%d@example.org", i), fmt.Sprintf("User %d", i), "correct horse battery", ticketing.RoleUser)
+		email := fmt.Sprintf("u%d@example.org", i)
+		id, err := n.users.UserID(t.Context(), email, n.opts.Now())
+		if err != nil {
+			t.Fatal(err)
+		}
+		u, err := n.users.SignUp(t.Context(), ticketing.SignUp{ID: id, Email: email, Name: fmt.Sprintf("User %d", i),
+			PasswordHash: townHash(), Roles: ticketing.RoleUser, Verified: true})
 		if err != nil {
 			t.Fatal(err)
 		}
