@@ -6,6 +6,9 @@ SEEDS ?= 1000
 CHAOS ?= 300
 BENCH ?= --duration 15s
 
+# Without paths in it, what was compiled and checked in one checkout serves every other.
+export GOFLAGS := $(shell $(GO) env GOFLAGS) -trimpath
+
 .PHONY: run cluster demo test check lint-api bench bench-peers chaos faults rules toxicity build deps fuzz mutants same screenshots package
 
 ## build: the one binary, in bin/
@@ -32,7 +35,7 @@ deps:
 
 ## package: a .deb and a .tar.gz for this machine's architecture, in dist
 package:
-	mkdir -p dist && GOFLAGS="$$GOFLAGS -trimpath" ./packaging/build.sh dist
+	mkdir -p dist && ./packaging/build.sh dist
 
 # Tests that only other targets run are checked, too.
 TAGS := chaos,netns,released,mutants
@@ -62,18 +65,22 @@ toxicity:
 # Tests of clusters and kills: they drive processes, which the race detector does not watch.
 ALONE   := ticketing/internal/clustertest ticketing/internal/contract
 # The packages whose tests take longest begin first, so that none of them is left alone at the end.
-LONG    := ticketing/internal/node ticketing/cmd/ticketing ticketing/gateway ticketing/runtime/replica
+LONG    := ticketing/internal/node ticketing/cmd/ticketing ticketing/gateway ticketing/packaging ticketing/plugins/meter \
+           ticketing/runtime/replica ticketing/plugins/host
 OTHERS   = $(LONG) $$($(GO) list ./... | grep -vFx $(ALONE:%=-e %))
 # The race detector makes a test three to ten times as dear. make test lets it watch the packages whose goroutines share
 # state, but for tests that are mostly bulk, and some tests of whole gateways and nodes. make race watches all.
 SHARING := ./runtime/... ./actors/... ./plugins/host ./gateway/edge ./client
-BULK    := PowerLoss|Crash|TestRebuild$$|PlacementChaos|JoinMovesFew|SendTables|BadPieces|TestSplit$$|EndedRowsGo|SentState
+BULK    := PowerLoss Crash TestRebuild$$ PlacementChaos JoinMovesFew SendTables BadPieces TestSplit$$ EndedRowsGo \
+           SentState LogStoreModel CompactInTurn Suggestions Bounded$$ StatsAreExact WhatIsRare EncodersWrite
 WHOLE   := ./internal/node ./gateway
-BUSY    := Stream|TestEvent|StalledReader|WebhooksArrive|CanaryIsGivenUp|BacktestCancelled|StopFlushes|TripRestores
+BUSY    := Stream TestEvent StalledReader WebhooksArrive CanaryIsGivenUp BacktestCancelled StopFlushes TripRestores
+any      = "$$(echo '$(1)' | tr ' ' '|')"
 # The race detector does not watch how wazero turns a module into machine code, which shares nothing with us.
 WAZEVO  := github.com/tetratelabs/wazero/internal/engine/wazevo
 RACE    := -race $(foreach p,frontend ssa backend/...,-gcflags=$(WAZEVO)/$(p)=-race=false)
-TEST     = $(GO) test -vet=off -timeout 30m
+# The integration server takes no result of an earlier run.
+TEST     = $(GO) test -vet=off -timeout 30m $(if $(CI),-count=1)
 PARTS   := test-processes test-meanwhile test-plain test-race
 .PHONY: race $(PARTS)
 
@@ -81,7 +88,9 @@ test race $(PARTS): export GORACE = atexit_sleep_ms=0
 # What is packaged is built without cgo, which the race detector needs; so every library is compiled twice and not three times.
 test race $(PARTS): export CGO_ENABLED = 0
 # What only debuggers read takes a quarter of the compiler's time.
-test race $(PARTS): export GOFLAGS := $(shell $(GO) env GOFLAGS) -gcflags=ticketing/...=-dwarf=false
+test race $(PARTS): export GOFLAGS := $(GOFLAGS) -gcflags=ticketing/...=-dwarf=false
+# Tests and checkers collect garbage as seldom as the server does.
+test race $(PARTS): export GOGC = 220
 
 ## test: the checks and the tests, two parts at a time
 test:
@@ -102,8 +111,8 @@ test-plain:
 	$(TEST) $(OTHERS)
 
 test-race:
-	CGO_ENABLED=1 $(TEST) $(RACE) -p 1 -short -skip '$(BULK)' $(SHARING)
-	CGO_ENABLED=1 $(TEST) $(RACE) -p 1 -run '$(BUSY)' $(WHOLE)
+	CGO_ENABLED=1 $(TEST) $(RACE) -p 1 -short -skip $(call any,$(BULK)) $(SHARING)
+	CGO_ENABLED=1 $(TEST) $(RACE) -p 1 -run $(call any,$(BUSY)) $(WHOLE)
 
 ## race: all other packages than those of test-processes, whole, with the race detector
 race: deps
