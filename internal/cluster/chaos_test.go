@@ -76,6 +76,9 @@ func chaos(t *testing.T, seed uint64, sum *tally) (err error) {
 			err = errors.Join(err, leaked(p, sum))
 		}
 	}()
+	// Pebble keeps channels in pools, and one of an earlier bubble ends the process. Two collections empty every pool.
+	runtime.GC()
+	runtime.GC()
 	synctest.Test(t, func(*testing.T) { err = life(seed, sum) })
 	return err
 }
