@@ -84,13 +84,13 @@ TEST     = $(GO) test -vet=off -timeout 30m $(if $(CI),-count=1)
 PARTS   := test-processes test-meanwhile test-plain test-race
 .PHONY: race $(PARTS)
 
-test race $(PARTS): export GORACE = atexit_sleep_ms=0
+test race faults $(PARTS): export GORACE = atexit_sleep_ms=0
 # What is packaged is built without cgo, which the race detector needs; so every library is compiled twice and not three times.
-test race $(PARTS): export CGO_ENABLED = 0
+test race faults $(PARTS): export CGO_ENABLED = 0
 # What only debuggers read takes a quarter of the compiler's time.
-test race $(PARTS): export GOFLAGS := $(GOFLAGS) -gcflags=ticketing/...=-dwarf=false
+test race faults $(PARTS): export GOFLAGS := $(GOFLAGS) -gcflags=ticketing/...=-dwarf=false
 # Tests and checkers collect garbage as seldom as the server does.
-test race $(PARTS): export GOGC = 220
+test race faults $(PARTS): export GOGC = 220
 
 ## test: the checks and the tests, two parts at a time
 test:
@@ -141,7 +141,7 @@ same:
 chaos: deps build faults
 	CHAOS_SEEDS=$(SEEDS) CHAOS_SECONDS=$(CHAOS) CHAOS_ROUNDS=20 $(GO) test -tags chaos,netns -timeout 0 -run 'Chaos|Crash|PowerLoss|Kill' -v ./runtime/... ./actors/control/... ./internal/...
 
-## faults: every test of processes once, also those under load that make test leaves out; make chaos begins with it
+## faults: every test of processes at its full size, also those that make test leaves out; make chaos begins with it
 faults: deps
 	$(TEST) -tags chaos -p 1 -parallel 3 $(ALONE)
 

@@ -353,14 +353,6 @@ func (c *Cluster) until(what string, cond func() bool) {
 // chaotic reports whether this is make chaos, where limits of time count.
 func chaotic() bool { return os.Getenv("CHAOS_ROUNDS") != "" }
 
-// shards is for tests that are not about several shards: each has its heartbeats, and make test has many clusters.
-func shards() int {
-	if chaotic() {
-		return 2
-	}
-	return 1
-}
-
 // rounds is how often a test does harm: as CHAOS_ROUNDS says in make chaos.
 func rounds(otherwise int) int {
 	if n, err := strconv.Atoi(os.Getenv("CHAOS_ROUNDS")); err == nil {

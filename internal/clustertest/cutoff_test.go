@@ -13,7 +13,7 @@ func TestLeaderIsCutOff(t *testing.T) {
 	beside(t)
 	c := Start(t, Options{})
 	inside, outside := c.NewLoad("inside"), c.NewLoad("outside")
-	for round := range rounds(1) {
+	for round := range rounds(failovers) {
 		victim := c.Leader("comments", round%c.shards)
 		began := time.Now()
 		inside.during(t, 8, func() *Node { return victim }, func() {

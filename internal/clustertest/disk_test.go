@@ -17,7 +17,7 @@ import (
 func TestDisks(t *testing.T) {
 	beside(t)
 	needsStrace(t)
-	c := Start(t, Options{Shards: shards(), Disks: true, Config: diskTimeout})
+	c := Start(t, Options{Disks: true, Config: diskTimeout})
 	l := c.NewLoad("disks")
 	c.through(t, l, []episode{
 		{"failing fsync", failingSync},

@@ -17,7 +17,7 @@ func TestLeaderIsKilled(t *testing.T) {
 	c := Start(t, Options{})
 	l := c.NewLoad("failover")
 	var outages []time.Duration
-	for round := range rounds(1) {
+	for round := range rounds(failovers) {
 		victim := c.Leader("comments", round%c.shards)
 		lost := c.ledBy(victim, "comments")
 		ctx, cancel := context.WithCancel(t.Context())

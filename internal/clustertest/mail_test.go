@@ -13,7 +13,7 @@ import (
 func TestMailOutlivesItsNode(t *testing.T) {
 	beside(t)
 	mails := mailtest.New(t, mailtest.Plain)
-	c := Start(t, Options{Shards: 1, Config: fmt.Sprintf("smtp:\n  url: smtp://%s\n  from: noreply@example.org\n", mails.Addr) +
+	c := Start(t, Options{Shards: shards, Config: fmt.Sprintf("smtp:\n  url: smtp://%s\n  from: noreply@example.org\n", mails.Addr) +
 		"public:\n  url: https://example.org\n"})
 	mails.Fail(450)
 	asked := c.Leader("users", 0)

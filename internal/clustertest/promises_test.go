@@ -17,7 +17,7 @@ import (
 // A cluster loses a node, and then its majority.
 func TestOutages(t *testing.T) {
 	beside(t)
-	c := Start(t, Options{Shards: shards()})
+	c := Start(t, Options{Shards: shards})
 	l := c.NewLoad("outages")
 	c.through(t, l, []episode{
 		{"the key after a kill", sameKeyAfterKill},
@@ -70,12 +70,11 @@ func (l *Load) during(t *testing.T, clients int, pick func() *Node, do func()) {
 	<-done
 }
 
-// halfLoad returns half of the writes per second that a number of clients get through. In make test, where others need
-// the processors too, it is a rate that any machine can take.
+// halfLoad returns half of the writes per second that a number of clients get through, or the fixed rate.
 func (l *Load) halfLoad(t *testing.T, clients int) float64 {
 	t.Helper()
-	if !chaotic() {
-		return 40
+	if fixedRate > 0 {
+		return fixedRate
 	}
 	l.Rate, l.Pause = 0, 0
 	defer func() { l.Pause = unhurried() }()

@@ -15,7 +15,7 @@ import (
 func TestTakeDown(t *testing.T) {
 	beside(t)
 	before := OfFormat(t, ticketing.UndoFormat)
-	c := Start(t, Options{Shards: 1, Program: before})
+	c := Start(t, Options{Shards: shards, Program: before})
 	nodes := c.Nodes()
 	ada, bob := c.SignUp(nodes[0], "ada"), c.SignUp(nodes[0], "bob")
 	post := ada.must(t, nodes[0], http.StatusCreated, "POST", "/api/posts",

@@ -20,7 +20,7 @@ import (
 func TestRollingUpgrade(t *testing.T) {
 	beside(t)
 	before, next := os.Getenv("TICKETING_OLD_BINARY"), Next(t)
-	c := Start(t, Options{Shards: shards(), Program: before})
+	c := Start(t, Options{Shards: shards, Program: before})
 	l := c.NewLoad("upgrade")
 	from, to := c.WaitSettled().Format, wire.Formats().Newest+1
 	rollUpgrade(t, c, l, before, next, from, to)
