@@ -26,11 +26,13 @@ func main() {
 	post, err := api.CreatePostWithResponse(ctx, nil, NewPost{Title: "Hello", Body: "From a generated client."}, me)
 	check(err)
 	thread := post.JSON201.Id
+	var position string // lists follow writes; with it they wait for the last one
 	for _, text := range []string{"One", "Two"} {
-		_, err = api.CreateCommentWithResponse(ctx, thread, nil, NewComment{Text: text}, me)
+		made, err := api.CreateCommentWithResponse(ctx, thread, nil, NewComment{Text: text}, me)
 		check(err)
+		position = made.HTTPResponse.Header.Get("Position")
 	}
-	first, err := api.ListCommentsWithResponse(ctx, thread, &ListCommentsParams{Limit: new(1)}, me)
+	first, err := api.ListCommentsWithResponse(ctx, thread, &ListCommentsParams{Limit: new(1), Position: &position}, me)
 	check(err)
 	second, err := api.ListCommentsWithResponse(ctx, thread, &ListCommentsParams{Limit: new(1), Cursor: first.JSON200.Next}, me)
 	check(err)

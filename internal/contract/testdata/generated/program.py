@@ -20,8 +20,9 @@ me = AuthenticatedClient(base_url=url, token=token.access_token)
 
 post = create_post.sync(client=me, body=NewPost(title="Hello", body="From a generated client."))
 for text in "One", "Two":
-    create_comment.sync(post.id, client=me, body=NewComment(text=text))
-first = list_comments.sync(post.id, client=me, limit=1)
+    made = create_comment.sync_detailed(post.id, client=me, body=NewComment(text=text))
+# Lists follow writes; with its position they wait for the last one.
+first = list_comments.sync(post.id, client=me, limit=1, position=made.headers["Position"])
 [comment] = list_comments.sync(post.id, client=me, limit=1, cursor=first.next_).items
 
 read = f'"{comment.version}"'

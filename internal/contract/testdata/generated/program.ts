@@ -17,9 +17,13 @@ const headers = bearer(token.data.accessToken);
 const post = await api.POST("/api/posts", {headers, body: {title: "Hello", body: "From a generated client."}});
 if (!post.data) throw post.error;
 const thread = {post: post.data.id};
-for (const text of ["One", "Two"]) await api.POST("/api/posts/{post}/comments", {headers, params: {path: thread}, body: {text}});
+let Position: string | undefined; // lists follow writes; with it they wait for the last one
+for (const text of ["One", "Two"]) {
+	const made = await api.POST("/api/posts/{post}/comments", {headers, params: {path: thread}, body: {text}});
+	Position = made.response.headers.get("Position") ?? undefined;
+}
 const page = (cursor?: string) =>
-	api.GET("/api/posts/{post}/comments", {headers, params: {path: thread, query: {limit: 1, cursor}}});
+	api.GET("/api/posts/{post}/comments", {headers, params: {path: thread, header: {Position}, query: {limit: 1, cursor}}});
 const first = await page(), second = await page(first.data?.next);
 if (!second.data) throw second.error;
 
