@@ -177,7 +177,23 @@ func (g *Handlers) removeAccount(c *edge.Call, password string) error {
 	g.RoleChanged(c.Who.User)
 	g.Audit(c, slog.LevelWarn, "account removed", c.Who.User)
 	g.forgetBrowser(c)
+	if err := g.leaveSpaces(c); err != nil { // the account is gone all the same, so this is no answer to its owner
+		g.Log.Warn("a removed account may still be listed as a member of spaces; their operators can take it out",
+			"user", c.Who.User, "error", err)
+	}
 	return nil
+}
+
+// leaveSpaces takes whoever is signed in out of every space.
+func (g *Handlers) leaveSpaces(c *edge.Call) error {
+	spaces, err := c.Memberships()
+	for space := range spaces {
+		leave := ticketing.SetMembership{Meta: c.FreshMeta(), By: c.Who.Principal(), Space: space, User: c.Who.User}
+		if _, err = g.Services.Spaces.SetMembership(c.Context(), leave); err != nil {
+			break
+		}
+	}
+	return err
 }
 
 func (g *Handlers) DisableUser(c *edge.Call) error {

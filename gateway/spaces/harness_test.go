@@ -48,9 +48,10 @@ func must[T any](v T, err error) T {
 	return v
 }
 
+const password = "a long passphrase"
+
 // person makes an account with a role in some spaces.
 func (s *site) person(name, role string, spaces ...string) person {
-	const password = "a long passphrase"
 	c, email := s.as("", ""), name+"@example.org"
 	u := must(c.SignUp(s.ctx, email, password, name))
 	must(0, c.SignIn(s.ctx, email, password))
