@@ -7,6 +7,7 @@ import (
 	"math/rand/v2"
 	"runtime"
 	"testing"
+	"time"
 
 	"ticketing"
 	"ticketing/plugins/host"
@@ -121,20 +122,21 @@ func BenchmarkSwap(b *testing.B) {
 		}
 		b.Run(changed.name+"/next", func(b *testing.B) {
 			j := openIn(b, h, set(0))
+			// The timer runs on: preparing takes hundreds of times as long as a swap, and has to bound the rounds.
+			var swapping time.Duration
 			for n := 1; b.Loop(); n++ {
-				b.StopTimer()
 				prepare(b, h, set(n))
-				b.StartTimer()
+				began := time.Now()
 				next, err := j.Next(b.Context(), set(n))
-				b.StopTimer()
+				swapping += time.Since(began)
 				if err != nil {
 					b.Fatal(err)
 				}
 				j.Close()
 				j = next
-				b.StartTimer()
 			}
 			j.Close()
+			b.ReportMetric(float64(swapping)/float64(b.N), "ns/op")
 		})
 		b.Run(changed.name+"/first", func(b *testing.B) {
 			prepare(b, h, set(0))
