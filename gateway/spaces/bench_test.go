@@ -90,6 +90,31 @@ func (l *load) cost(n, connections int, do func(i int)) time.Duration {
 	return hosttest.CPU() - began
 }
 
+// BenchmarkIdleSpaces fills the server with spaces, each of which has a list of its own and judges a text. It runs
+// once, and before the others: their servers leave the heap late, which would be taken off its figures.
+func BenchmarkIdleSpaces(b *testing.B) {
+	const spaces = ticketing.MaxSpaces - 2
+	l := newLoad(b)
+	heap := func() float64 {
+		var m runtime.MemStats
+		runtime.GC()
+		runtime.ReadMemStats(&m)
+		return float64(m.HeapAlloc) / spaces / 1e3
+	}
+	before := heap()
+	for i := range spaces {
+		slug := must(l.Operator.CreateSpace(l.ctx, "s"+strconv.Itoa(i), "A space")).Slug
+		words := must(json.Marshal(append(hosttest.TwentyWords(), slug)))
+		l.ownRule(slug, "blocklist", `{"match":[{"action":"reject","words":`+string(words)+`}]}`)
+		l.equal(slug, must(l.Operator.Judge(l.ctx, slug, line("1", slug))).Action, "reject")
+	}
+	b.ReportMetric(heap()-before, "KB/busy-space")
+	for i := range 2 * shards {
+		must(0, l.Node.Services().Moderation.(moderation.Client).Rest(l.ctx, i/2))
+	}
+	b.ReportMetric(heap()-before, "KB/idle-space")
+}
+
 // BenchmarkCheck sends a check every millisecond, whether the one before is answered or not.
 func BenchmarkCheck(b *testing.B) {
 	l := newLoad(b)
@@ -149,29 +174,4 @@ func BenchmarkKept(b *testing.B) {
 	}
 	b.ReportMetric(float64(kept.Microseconds())/float64(sent), "cpu-µs/kept")
 	b.ReportMetric(float64(kept)/float64(comments), "of-a-comment")
-}
-
-// BenchmarkIdleSpaces fills the server with spaces, each of which has a list of its own and judges a text. It runs
-// once.
-func BenchmarkIdleSpaces(b *testing.B) {
-	const spaces = ticketing.MaxSpaces - 2
-	l := newLoad(b)
-	heap := func() float64 {
-		var m runtime.MemStats
-		runtime.GC()
-		runtime.ReadMemStats(&m)
-		return float64(m.HeapAlloc) / spaces / 1e3
-	}
-	before := heap()
-	for i := range spaces {
-		slug := must(l.Operator.CreateSpace(l.ctx, "s"+strconv.Itoa(i), "A space")).Slug
-		words := must(json.Marshal(append(hosttest.TwentyWords(), slug)))
-		l.ownRule(slug, "blocklist", `{"match":[{"action":"reject","words":`+string(words)+`}]}`)
-		l.equal(slug, must(l.Operator.Judge(l.ctx, slug, line("1", slug))).Action, "reject")
-	}
-	b.ReportMetric(heap()-before, "KB/busy-space")
-	for i := range 2 * shards {
-		must(0, l.Node.Services().Moderation.(moderation.Client).Rest(l.ctx, i/2))
-	}
-	b.ReportMetric(heap()-before, "KB/idle-space")
 }
