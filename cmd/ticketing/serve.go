@@ -103,8 +103,8 @@ func configFlags(f *pflag.FlagSet) {
 // runServer serves until ctx ends, and then stops cleanly. The limit on open files needs no care: the Go runtime raises it by itself.
 func (a *app) runServer(ctx context.Context, cfg config.Config) error {
 	if os.Getenv("GOGC") == "" {
-		// Most memory is the databases' and not the collector's business: letting the small heap grow by more costs some 60 MiB and saves a
-		// tenth of the processor time under load.
+		// Letting the heap grow by more saves a tenth of the processor time under load. That costs some 60 MiB with cgo,
+		// where Pebble keeps its memory outside of the heap, and some 150 without.
 		debug.SetGCPercent(220)
 	}
 	if cfg.Memory > 0 {
