@@ -187,13 +187,16 @@ func (g *Handlers) removeAccount(c *edge.Call, password string) error {
 // leaveSpaces takes whoever is signed in out of every space.
 func (g *Handlers) leaveSpaces(c *edge.Call) error {
 	spaces, err := c.Memberships()
+	if err != nil {
+		return err
+	}
 	for space := range spaces {
 		leave := ticketing.SetMembership{Meta: c.FreshMeta(), By: c.Who.Principal(), Space: space, User: c.Who.User}
-		if _, err = g.Services.Spaces.SetMembership(c.Context(), leave); err != nil {
-			break
+		if _, err := g.Services.Spaces.SetMembership(c.Context(), leave); err != nil {
+			return err
 		}
 	}
-	return err
+	return nil
 }
 
 func (g *Handlers) DisableUser(c *edge.Call) error {
