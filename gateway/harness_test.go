@@ -58,7 +58,7 @@ func (n *nodeState) Format() int {
 	if n.old.Load() {
 		return ticketing.UndoFormat
 	}
-	return ticketing.PeopleFormat
+	return ticketing.Format6
 }
 
 func (n *nodeState) HearsOf(ticketing.ID) bool { return !n.deaf.Load() }
