@@ -43,7 +43,7 @@ var arrows = map[string][]string{
 		"internal/markdown"},
 	"gateway/tickets":    {"", "api", "gateway/edge", "gateway/web", "gateway/content", "internal/markdown"},
 	"gateway/settings":   {"", "api", "gateway/edge", "gateway/web", "internal/lists"},
-	"gateway/statistics": {"", "api", "gateway/edge", "gateway/web"},
+	"gateway/statistics": {"", "api", "gateway/edge", "gateway/web", "internal/textfile"},
 	"gateway/own": {"", "api", "gateway/edge", "gateway/web", "gateway/account", "gateway/tickets",
 		"internal/markdown"},
 	"gateway/programs": {"", "api", "gateway/edge", "gateway/web", "gateway/account"},
