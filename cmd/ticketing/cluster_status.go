@@ -94,15 +94,15 @@ func (a *app) watchCluster(ctx context.Context, api statusSource) error {
 			return err
 		}
 		text := new(strings.Builder)
-		page := &app{out: text, err: a.err}
+		page := &app{out: escapingWriter{text}, err: a.err}
 		if err != nil {
-			fmt.Fprintln(text, oneLine(err))
+			fmt.Fprintln(page.out, oneLine(err))
 		} else if err := page.printCluster(s, time.Now()); err != nil {
 			return err
 		}
 		// Home, each line cleared to its end, and then the rest of the screen: nothing flickers.
 		screen := "\x1b[H" + strings.ReplaceAll(text.String(), "\n", "\x1b[K\n") + "\x1b[J"
-		if _, err := io.WriteString(a.out, screen); err != nil {
+		if _, err := io.WriteString(unescaped(a.out), screen); err != nil {
 			return err
 		}
 		select {

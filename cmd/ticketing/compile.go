@@ -22,7 +22,7 @@ func (a *app) compile() *cobra.Command {
 		if limit, err := memlimit.FromCgroup(); err == nil { // shared with the server; nothing is collected below it
 			debug.SetMemoryLimit(min(int64(limit/4), debug.SetMemoryLimit(-1)))
 		}
-		if code := compile.Child(args, a.in, a.out, a.err); code != 0 {
+		if code := compile.Child(args, a.in, unescaped(a.out), a.err); code != 0 {
 			os.Exit(code) // it says more than that there was an error
 		}
 		return nil

@@ -11,7 +11,6 @@ import (
 	"unicode"
 
 	"github.com/schollz/progressbar/v3"
-	"golang.org/x/term"
 )
 
 // json prints a value, indented, for programs and people.
@@ -50,16 +49,6 @@ func printable(s string) string {
 	}, s)
 }
 
-// terminal reports whether a stream is one, and its descriptor.
-func terminal(stream any) (int, bool) {
-	f, ok := stream.(*os.File)
-	if !ok {
-		return 0, false
-	}
-	fd := int(f.Fd())
-	return fd, term.IsTerminal(fd)
-}
-
 // progress shows how far something is on the error stream, if that is a terminal. A negative total
 // means that nobody knows it.
 type progress struct{ bar *progressbar.ProgressBar }
@@ -67,7 +56,7 @@ type progress struct{ bar *progressbar.ProgressBar }
 func (a *app) progress(total int64, what, unit string) progress {
 	var w io.Writer = io.Discard
 	if _, ok := terminal(a.err); ok {
-		w = a.err
+		w = unescaped(a.err)
 	}
 	return progress{progressbar.NewOptions64(total, progressbar.OptionSetWriter(w), progressbar.OptionSetDescription(what),
 		progressbar.OptionShowCount(), progressbar.OptionShowIts(), progressbar.OptionSetItsString(unit),

@@ -228,7 +228,7 @@ func (a *app) printCases(cases []authoring.Case, verbose bool) error {
 	if failed > 0 {
 		sum += ", " + a.colour(red, fmt.Sprintf("%d failed", failed))
 	}
-	_, err := fmt.Fprintln(a.out, "\n"+sum)
+	_, err := fmt.Fprintln(unescaped(a.out), "\n"+sum)
 	return err
 }
 
@@ -241,7 +241,7 @@ func (a *app) printCase(c *authoring.Case, verbose bool) {
 	if !c.Passed {
 		name = a.colour(red, name)
 	}
-	fmt.Fprintln(a.out, "\n"+name)
+	fmt.Fprintln(unescaped(a.out), "\n"+name)
 	if !c.Passed {
 		fmt.Fprintf(a.out, "  want %s\n  got  %s\n", printable(c.Want), printable(c.Got))
 	}
@@ -300,9 +300,9 @@ func (a *app) printInspection(in *authoring.Inspection) error {
 	if !in.Admitted {
 		state = a.colour(red, "refused") + ": " + printable(in.Refusal)
 	}
-	fmt.Fprintf(a.out, "%s: %s\n\n", in.Path, state)
+	fmt.Fprintf(unescaped(a.out), "%s: %s\n\n", printable(in.Path), state)
 	if in.Large != "" {
-		fmt.Fprintf(a.out, "%s: %s\n\n", a.colour(red, "too large for most servers"), in.Large)
+		fmt.Fprintf(unescaped(a.out), "%s: %s\n\n", a.colour(red, "too large for most servers"), printable(in.Large))
 	}
 	rows := [][]string{{"digest", in.Digest.String()}, {"bytes", strconv.Itoa(in.Bytes)},
 		{"functions", strconv.Itoa(in.Functions)}, {"memory", fmt.Sprintf("%d pages of 64 KiB", in.Memory)}}

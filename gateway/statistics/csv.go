@@ -5,12 +5,12 @@ import (
 	"encoding/csv"
 	"net/http"
 	"strconv"
-	"strings"
 	"time"
 
 	"ticketing"
 	"ticketing/api"
 	"ticketing/gateway/edge"
+	"ticketing/internal/textfile"
 )
 
 // periodRows are the periods, with a head.
@@ -38,19 +38,11 @@ func moderatorRows(s *api.Statistics) [][]string {
 	for i := range s.Periods {
 		p := &s.Periods[i]
 		for _, m := range p.Moderators {
-			rows = append(rows, []string{p.From.Format(time.DateOnly), plain(m.Name), m.ID.String(),
+			rows = append(rows, []string{p.From.Format(time.DateOnly), textfile.TextCell(m.Name), m.ID.String(),
 				strconv.FormatUint(m.Approved, 10), strconv.FormatUint(m.Rejected, 10), strconv.FormatUint(m.Answered, 10)})
 		}
 	}
 	return rows
-}
-
-// plain keeps spreadsheets from taking what somebody has written for a formula.
-func plain(cell string) string {
-	if strings.IndexAny(cell, "=+-@\t\r") == 0 {
-		return "'" + cell
-	}
-	return cell
 }
 
 var typeCSV = []byte("text/csv; charset=utf-8")

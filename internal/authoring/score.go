@@ -64,6 +64,9 @@ func WriteMistakes(to io.Writer, all []Mistake) error {
 		}
 		row := []string{kind, o.Action.String(), strconv.Itoa(int(o.Score)), strings.Join(o.Labels, " "), o.Detail,
 			o.Failure, m.Text}
+		for i := range row {
+			row[i] = textfile.TextCell(row[i])
+		}
 		if err := w.Write(row); err != nil {
 			return err
 		}
