@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"encoding/json"
 	"maps"
-	"os"
 	"regexp"
 	"slices"
 	"strconv"
@@ -26,16 +25,13 @@ func TestAPIStays(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if *promises.Release {
-		promises.Write(t, "openapi.json", withoutProse(t, d.JSON()))
-		return
-	}
-	promised, err := os.ReadFile(promises.Path("openapi.json"))
-	if err != nil {
-		t.Fatal(err)
-	}
-	for _, broken := range breaks(t, promised, d.JSON()) {
-		t.Error(broken)
+	for _, r := range promises.Releases(t) {
+		if promises.Recording() {
+			r.Write(t, "openapi.json", withoutProse(t, d.JSON()))
+		}
+		for _, broken := range breaks(t, r.Read(t, "openapi.json"), d.JSON()) {
+			t.Errorf("against %s: %s", r, broken)
+		}
 	}
 }
 

@@ -19,36 +19,38 @@ import (
 
 // Rules that were compiled then load, take the configurations of then, pass their golden tests, and answer the same.
 func TestGuestsStay(t *testing.T) {
-	if *promises.Release {
-		keepGuests(t)
+	for _, release := range promises.Releases(t) {
+		if promises.Recording() {
+			keepGuests(t, release)
+		}
+		files, err := filepath.Glob(release.Path("guests/*.wasm"))
+		if err != nil || len(files) == 0 {
+			t.Fatal("no guests", err)
+		}
+		var answers []string
+		for _, file := range files {
+			answers = append(answers, answersOf(t, release, file)...)
+		}
+		release.Keep(t, "verdicts.txt", answers)
 	}
-	files, err := filepath.Glob(promises.Path("guests/*.wasm"))
-	if err != nil || len(files) == 0 {
-		t.Fatal("no guests", err)
-	}
-	var answers []string
-	for _, file := range files {
-		answers = append(answers, answersOf(t, file)...)
-	}
-	promises.Keep(t, "verdicts.txt", answers)
 }
 
 // keepGuests copies a module of every kind: the built-in rules, small ones that need neither manifest nor memory, and
 // the one that does what a text says, through every function of the host.
-func keepGuests(t *testing.T) {
+func keepGuests(t *testing.T, release promises.Release) {
 	t.Helper()
 	for _, r := range rules.Builtin() {
 		if len(r.Module) > 64<<10 {
 			continue // it holds a model, and asks no more of the host than the others
 		}
-		promises.Write(t, "guests/"+r.Name+".wasm", r.Module)
-		promises.Write(t, "guests/"+r.Name+".json", r.Config)
+		release.Write(t, "guests/"+r.Name+".wasm", r.Module)
+		release.Write(t, "guests/"+r.Name+".json", r.Config)
 	}
-	promises.Write(t, "guests/reject_all.wasm", hosttest.RejectAll)
-	promises.Write(t, "guests/words.wasm", hosttest.Words)
-	promises.Write(t, "guests/words.json", []byte(`{"match": [["free", "gift"]]}`))
-	promises.Write(t, "guests/conformance.wasm", conformance.Module(t, "c"))
-	promises.Write(t, "guests/conformance.json", []byte(conformance.Config))
+	release.Write(t, "guests/reject_all.wasm", hosttest.RejectAll)
+	release.Write(t, "guests/words.wasm", hosttest.Words)
+	release.Write(t, "guests/words.json", []byte(`{"match": [["free", "gift"]]}`))
+	release.Write(t, "guests/conformance.wasm", conformance.Module(t, "c"))
+	release.Write(t, "guests/conformance.json", []byte(conformance.Config))
 }
 
 // texts are what the rules judge, with a title and without.
@@ -61,12 +63,12 @@ var texts = [][2]string{
 }
 
 // questions are what a module is asked: what it was asked then.
-func questions(t *testing.T, name string) (all [][2]string) {
+func questions(t *testing.T, release promises.Release, name string) (all [][2]string) {
 	t.Helper()
-	if *promises.Release && name != "conformance" {
+	if promises.Recording() && name != "conformance" {
 		return texts
 	}
-	if *promises.Release {
+	if promises.Recording() {
 		for _, c := range conformance.Cases() {
 			all = append(all, [2]string{c.Title, c.Text})
 		}
@@ -75,11 +77,7 @@ func questions(t *testing.T, name string) (all [][2]string) {
 		}
 		return all
 	}
-	promised, err := os.ReadFile(promises.Path("verdicts.txt"))
-	if err != nil {
-		t.Fatal(err)
-	}
-	for line := range strings.Lines(string(promised)) {
+	for line := range strings.Lines(string(release.Read(t, "verdicts.txt"))) {
 		var of, title, text string
 		var i int
 		if _, err := fmt.Sscanf(line, "%s %d %q %q", &of, &i, &title, &text); err != nil {
@@ -93,7 +91,7 @@ func questions(t *testing.T, name string) (all [][2]string) {
 }
 
 // answersOf returns what a module says, a line for each text.
-func answersOf(t *testing.T, file string) (lines []string) {
+func answersOf(t *testing.T, release promises.Release, file string) (lines []string) {
 	t.Helper()
 	module, err := os.ReadFile(file)
 	if err != nil {
@@ -120,7 +118,7 @@ func answersOf(t *testing.T, file string) (lines []string) {
 	}
 	defer judge.Close()
 	state, at := memstate.New(), time.Unix(1_767_268_800, 0)
-	for i, text := range questions(t, name) {
+	for i, text := range questions(t, release, name) {
 		item := &ticketing.Item{Kind: ticketing.KindComment, ID: ticketing.NewID(1, at, uint64(i)), Rev: 1,
 			Post: ticketing.NewID(1, at, 99), Title: text[0], Text: text[1],
 			Author: ticketing.Author{ID: ticketing.NewID(1, at, 3), Name: "Ann"}, Counts: ticketing.Counts{Approved: 4},

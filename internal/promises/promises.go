@@ -1,20 +1,21 @@
-// Package promises keeps what the released version offers: programs, scripts and rules that rely on it go on
-// working. The files in testdata and names were made from that version by release.sh, and a test fails when the
-// program offers less than they say:
+// Package promises tests backward compatibility: clients, scripts and plugins that were written against a release must
+// keep working. release.sh records each release in testdata/RELEASE and names/RELEASE, and a test fails when the
+// current code offers less than any of them:
 //
-//   - testdata/openapi.json: the description of the API (api_test.go)
-//   - names: programs that use every exported name of the packages that are offered to others
-//   - testdata/commands.txt: commands and flags (cmd/ticketing)
-//   - testdata/settings.txt: settings with their defaults and environment variables (settings_test.go)
-//   - testdata/metrics.txt: metrics and their labels (internal/node)
-//   - testdata/guests, verdicts.txt: rules as they were compiled, and what they answered (guests_test.go)
+//   - openapi.json: the API description (api_test.go)
+//   - names/RELEASE: Go files that use every exported name of the public packages, and compare the comparable structs
+//   - commands.txt: commands and flags (cmd/ticketing)
+//   - settings.txt: settings with their defaults and environment variables (settings_test.go)
+//   - metrics.txt: metrics and their labels (internal/node)
+//   - guests, verdicts.txt: compiled plugins and their verdicts (guests_test.go)
 //
-// CONTRIBUTING.md says how a promise is changed.
+// CONTRIBUTING.md describes how to deprecate something.
 package promises
 
 import (
 	"flag"
 	"os"
+	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
@@ -22,35 +23,72 @@ import (
 	"ticketing/internal/checkout"
 )
 
-// Release is set while release.sh makes the files: the program is not held to them, but writes them.
-var Release = flag.Bool("release", false, "write what the program offers to the files of promises")
+var record = flag.String("release", "", "record the compatibility files under this release name instead of checking them")
 
-// Path returns the path of a file of promises.
-func Path(name string) string { return checkout.Path("internal/promises/testdata/" + name) }
+// Recording reports whether release.sh is recording a release. The tests then write the files instead of checking them.
+func Recording() bool { return *record != "" }
 
-// Keep fails the test for each line of a file that the program does not offer. What it offers beyond them is no fault.
+// A Release names the folder of one release's files.
+type Release string
+
+// Releases returns the recorded releases, or only the one that is being recorded.
+func Releases(t *testing.T) (all []Release) {
+	t.Helper()
+	if Recording() {
+		return []Release{Release(*record)}
+	}
+	folders, err := os.ReadDir(Release("").Path(""))
+	if err != nil || len(folders) == 0 {
+		t.Fatal("no release is recorded:", err)
+	}
+	for _, f := range folders {
+		all = append(all, Release(f.Name()))
+	}
+	return all
+}
+
+// Keep calls [Release.Keep] for every release.
 func Keep(t *testing.T, name string, offered []string) {
 	t.Helper()
-	if *Release {
+	for _, r := range Releases(t) {
+		r.Keep(t, name, offered)
+	}
+}
+
+// Path returns the path of one of the release's files.
+func (r Release) Path(name string) string {
+	return filepath.Join(checkout.Path("internal/promises/testdata"), string(r), name)
+}
+
+// Keep fails the test for each line of a file that is not in offered. Additional lines in offered are fine.
+func (r Release) Keep(t *testing.T, name string, offered []string) {
+	t.Helper()
+	if Recording() {
 		slices.Sort(offered)
-		Write(t, name, []byte(strings.Join(offered, "\n")+"\n"))
+		r.Write(t, name, []byte(strings.Join(offered, "\n")+"\n"))
 		return
 	}
-	promised, err := os.ReadFile(Path(name))
-	if err != nil {
-		t.Fatal(err)
-	}
-	for line := range strings.Lines(string(promised)) {
+	for line := range strings.Lines(string(r.Read(t, name))) {
 		if line = strings.TrimSuffix(line, "\n"); !slices.Contains(offered, line) {
-			t.Errorf("%s promises, and the program does not offer: %s", name, line)
+			t.Errorf("release %s has this in %s, and the current code does not: %s", r, name, line)
 		}
 	}
 }
 
-// Write writes a file of promises.
-func Write(t *testing.T, name string, content []byte) {
+// Read returns one of the release's files.
+func (r Release) Read(t *testing.T, name string) []byte {
 	t.Helper()
-	if err := os.WriteFile(Path(name), content, 0o644); err != nil {
+	content, err := os.ReadFile(r.Path(name))
+	if err != nil {
+		t.Fatal(err)
+	}
+	return content
+}
+
+// Write writes one of the release's files.
+func (r Release) Write(t *testing.T, name string, content []byte) {
+	t.Helper()
+	if err := os.WriteFile(r.Path(name), content, 0o644); err != nil {
 		t.Fatal(err)
 	}
 }

@@ -1,27 +1,31 @@
 #!/bin/sh
-# Makes the files of promises from a released commit: today's tests write what the program of then offers. It also leaves new data directories
-# beside those of earlier releases.
+# Records a release for the compatibility tests, beside the earlier ones: runs today's tests on the code of that commit
+# to write down what it offers, then lets its binary create the data directories in internal/released/testdata.
 #
 #   internal/promises/release.sh COMMIT
 set -eu
 cd "$(git rev-parse --show-toplevel)"
 here=$PWD
-then=$(mktemp -d)
-trap 'rm -rf "$then"' EXIT
-git archive "$1" | tar -x -C "$then"
-rm -rf "$then/internal/promises" "$then/internal/checkout"
-cp -R internal/promises internal/checkout "$then/internal/"
-cp cmd/ticketing/promises_test.go "$then/cmd/ticketing/"
-cp internal/node/promises_test.go "$then/internal/node/"
-cd "$then"
-rm -f internal/promises/names/*_test.go internal/promises/testdata/*.* internal/promises/testdata/guests/*
-go run ./internal/promises/names
-GOFLAGS=-mod=mod go test -count=1 -run 'Stays?$' ./internal/promises ./cmd/ticketing ./internal/node -args -release
-rm -rf "$here/internal/promises/testdata" "$here"/internal/promises/names/*_test.go
-cp -R internal/promises/testdata "$here/internal/promises/"
-cp internal/promises/names/*_test.go "$here/internal/promises/names/"
-go build -o "$then/ticketing" ./cmd/ticketing
+release=$(git rev-parse --short=7 "$1")
+old=$(mktemp -d)
+trap 'rm -rf "$old"' EXIT
+git archive "$release" | tar -x -C "$old"
+rm -rf "$old/internal/promises" "$old/internal/checkout"
+cp -R internal/promises internal/checkout "$old/internal/"
+cp cmd/ticketing/promises_test.go "$old/cmd/ticketing/"
+cp internal/node/promises_test.go "$old/internal/node/"
+cd "$old"
+data=internal/promises/testdata/$release names=internal/promises/names/$release
+rm -rf "$data" "$names"
+mkdir -p "$data/guests" "$names"
+go run ./internal/promises/names "$names"
+go test -mod=mod -vet=off -count=1 -run 'Stays?$' ./internal/promises ./cmd/ticketing ./internal/node -args -release "$release"
+for folder in "$data" "$names"; do
+	rm -rf "${here:?}/$folder"
+	cp -R "$folder" "$here/$folder"
+done
+go build -o "$old/ticketing" ./cmd/ticketing
 cd "$here"
 for kind in alone cluster; do
-	go run ./internal/released/make "$then/ticketing" $kind "internal/released/testdata/$(git rev-parse --short "$1")-$kind.tar.zst"
+	go run ./internal/released/make "$old/ticketing" $kind "internal/released/testdata/$release-$kind.tar.zst"
 done

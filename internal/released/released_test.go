@@ -74,6 +74,40 @@ func stays(t *testing.T, file, but string) {
 	renewed(t, base, operator)
 	upgrade(t, base, operator)
 	compare(t, base, &r)
+	replay(t, base, operator, &r)
+}
+
+// replay recomputes the recorded decisions. Each that has its evidence must give the same outcomes with the same fuel.
+func replay(t *testing.T, base string, operator *released.Person, r *released.Record) {
+	t.Helper()
+	ids, replayed := map[string]bool{}, 0
+	for _, a := range r.Answers {
+		var list struct{ Items []struct{ ID string } }
+		if strings.HasPrefix(a.Path, "/api/decisions?") && json.Unmarshal(a.Body, &list) == nil {
+			for _, d := range list.Items {
+				ids[d.ID] = true
+			}
+		}
+	}
+	for id := range ids {
+		status, body, err := operator.Ask(base, http.MethodGet, "/api/decisions/"+id+"/replay", nil)
+		var got struct {
+			Same, SameFuel bool
+			Note           string
+		}
+		if err != nil || status != http.StatusOK || json.Unmarshal(body, &got) != nil {
+			t.Fatalf("replay of %s: %d %s %v", id, status, body, err)
+		}
+		if got.Note != "" { // a moderator's decision, or a deleted item
+			continue
+		}
+		if replayed++; !got.Same || !got.SameFuel {
+			t.Errorf("the replay of %s differs: %s", id, body)
+		}
+	}
+	if replayed < 10 {
+		t.Errorf("only %d of %d decisions were replayed", replayed, len(ids))
+	}
 }
 
 // open starts the nodes of a directory, and returns where one of them answers. They go on at the time at which the directory was left: no session or

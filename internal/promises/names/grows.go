@@ -7,4 +7,6 @@ var grows = map[string]bool{
 	"ticketing.PostService": true, "ticketing.QueryService": true, "ticketing.OwnQuery": true, "ticketing.TicketService": true, "ticketing.UserService": true,
 	"ticketing.RuleEngine": true, "ticketing.RuleConsole": true, "ticketing.Judge": true, "ticketing.Replayer": true, "ticketing.Watch": true, "ticketing.EventData": true,
 	"gateway.Backup": true, "gateway.Backups": true, "gateway.Cluster": true, "gateway.Health": true, "gateway.Keys": true, "gateway.Mailer": true, "gateway.Setup": true,
+	"ticketing.SiteService": true, "ticketing.SpaceService": true, "ticketing.WebhookService": true,
+	"gateway.Programs": true, "gateway.Apps": true,
 }

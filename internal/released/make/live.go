@@ -30,6 +30,7 @@ func (t *town) live() {
 	question := t.made("ticket", bob, "/api/tickets", object{"kind": "support", "text": "How do I change my name?"})
 	t.post(mo, "/api/tickets/"+question+"/decide", object{"outcome": "answered", "note": "In your settings."})
 	t.post(mo, "/api/tickets/"+t.made("ticket", ada, "/api/tickets", object{"kind": "support", "text": "Who runs this place?"})+"/escalate", object{"text": "For an operator."})
+	t.format5(operator, mo, ada, bob)
 	t.leave(operator)
 	t.until("all nodes have their replicas", func() bool {
 		status := t.do(operator, http.MethodGet, "/api/cluster", nil)
@@ -100,6 +101,7 @@ func (t *town) questions() []string {
 	all := []string{"/api/users/me", "/api/users/me/posts?limit=100", "/api/users/me/comments?limit=100", "/api/users/me/notices?limit=100", "/api/users/me/sessions",
 		"/api/posts?limit=100", "/api/feed?limit=100", "/api/search?q=lovely", "/api/tickets?limit=100", "/api/tickets?state=closed&limit=100", "/api/tickets/counts",
 		"/api/plugins/house/versions", "/api/plugins/house/history", "/api/rules/house", "/api/decisions?limit=100", "/.well-known/jwks.json"}
+	all = append(all, format5Questions...)
 	for _, id := range t.ids["post"] {
 		all = append(all, "/api/posts/"+id, "/api/feed/"+id+"?limit=100", "/api/posts/"+id+"/comments?limit=100")
 	}

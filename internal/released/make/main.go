@@ -52,9 +52,11 @@ func run(program string, cluster bool, file string) (err error) {
 	if err := s.during(func() { r = t.record() }); err != nil { // after another start: what was in memory only is no promise
 		return err
 	}
-	for _, node := range s.nodes { // machine code, which every node makes for itself
-		if err := os.RemoveAll(filepath.Join(dir, node, "compiled")); err != nil {
-			return err
+	for _, node := range s.nodes { // every node creates its machine code and its admin socket again
+		for _, name := range []string{"compiled", "status.sock"} {
+			if err := os.RemoveAll(filepath.Join(dir, node, name)); err != nil {
+				return err
+			}
 		}
 	}
 	r.At = time.Now().UTC().Truncate(time.Second)
