@@ -265,10 +265,29 @@ func (b *tab) inspect(what string) {
 			b.t.Errorf("%s: %s (%s): %v %s\n%s", what, v.Help, v.ID, n.Target, n.HTML, n.FailureSummary)
 		}
 	}
-	if over := ask[float64](b, `document.documentElement.scrollWidth - document.documentElement.clientWidth`); over > 0 {
-		b.t.Errorf("%s is %v px wider than the window", what, over)
+	if over := ask[string](b, overflow); over != "" {
+		b.t.Errorf("%s %s", what, over)
 	}
 }
+
+// overflow is a script that says by how much the page is wider than the window, and which elements stick out. It tries
+// the page's own font, and then fonts that are wider than any that a system uses for its interface.
+const overflow = `(() => {
+	const root = document.documentElement, found = [];
+	for (const [font, spacing] of [["", ""], ["DejaVu Sans", ".06em"], ["DejaVu Sans Mono", ".06em"]]) {
+		root.style.setProperty("--pico-font-family", font);
+		root.style.letterSpacing = spacing;
+		const over = root.scrollWidth - root.clientWidth;
+		const sticksOut = e => e.getBoundingClientRect().right > root.clientWidth + .5 && !e.closest("nav, .overflow-auto");
+		if (over > 0) {
+			const culprits = [...document.querySelectorAll("body *")].filter(sticksOut).slice(-3);
+			found.push("is " + over + " px wider than the window in " + (font || "its own font") + ": " +
+				culprits.map(e => e.outerHTML.slice(0, 120)).join(" "));
+		}
+	}
+	root.removeAttribute("style");
+	return found.join("; ");
+})()`
 
 // picture keeps what the page looks like, if pictures are wanted.
 func (b *tab) picture(name string) {
