@@ -9,7 +9,7 @@ BENCH ?= --duration 15s
 # Without paths in it, what was compiled and checked in one checkout serves every other.
 export GOFLAGS := $(shell $(GO) env GOFLAGS) -trimpath
 
-.PHONY: run cluster demo test check lint-api bench bench-peers chaos faults rules toxicity build deps fuzz mutants same screenshots package
+.PHONY: run cluster demo test check lint-api vulncheck bench bench-peers chaos faults rules toxicity build deps fuzz mutants same screenshots package
 
 ## build: the one binary, in bin/
 build:
@@ -52,6 +52,10 @@ check: deps
 lint-api: build
 	./bin/ticketing openapi > bin/openapi.json
 	REDOCLY_TELEMETRY=off npx --yes @redocly/cli@2.77.0 lint --config .ci/redocly.yaml bin/openapi.json
+
+## vulncheck: report known vulnerabilities in the code that the binary uses; downloads Go's vulnerability database
+vulncheck:
+	$(GO) run golang.org/x/vuln/cmd/govulncheck@v1.11.0 ./cmd/ticketing
 
 ## rules: rebuild the committed modules in C, with the compiler that they are of
 rules: deps
