@@ -27,6 +27,7 @@ licences() { # from, to
 }
 licences . ticketing
 licences gateway/web/vendor pages
+licences internal/words/unicode unicode
 install -D -m 0644 examples/data/README.md "$tree/licences/comments/README.md"
 licences "$("$go" env GOROOT)" go
 # A library may hold code of others in a package of its own.

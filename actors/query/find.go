@@ -92,7 +92,7 @@ func (p *Projection) hunt(v ticketing.Viewer, f ticketing.SearchFilter) (*hunt, 
 		return nil, ticketing.Errorf(ticketing.Forbidden,
 			"Only moderators can search what is not published. You can search your own texts: give yourself as the author.")
 	}
-	h := &hunt{SearchFilter: f, query: words.NewQuery(f.Text)}
+	h := &hunt{SearchFilter: f, query: words.NewQuery(p.limits.words, f.Text)}
 	terms, mark := h.query.Terms(), spaceMark(f.Space)
 	if f.Status > ticketing.Approved {
 		mark += markStopped

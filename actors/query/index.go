@@ -46,8 +46,8 @@ type memIndex struct {
 
 type posting struct{ docs []uint32 }
 
-func newMemIndex() *memIndex {
-	return &memIndex{words: make(map[string]*posting, 1024), begins: map[string][]string{}}
+func newMemIndex(v words.Version) *memIndex {
+	return &memIndex{words: make(map[string]*posting, 1024), begins: map[string][]string{}, terms: words.NewTerms(v)}
 }
 
 // add indexes a document by its author and its texts.

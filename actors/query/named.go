@@ -22,7 +22,7 @@ func namedKey(b []byte, word string) []byte {
 
 // listNames files an account under the words of its name, and no longer under those of the name before.
 func (c *change) listNames(b *pebble.Batch, id ticketing.ID, before, now *ticketing.User) error {
-	was, is := termsOfName(before), termsOfName(now)
+	was, is := c.p.termsOfName(before), c.p.termsOfName(now)
 	for _, w := range was {
 		if !slices.Contains(is, w) {
 			if err := b.Delete(append(namedKey(nil, w), id[:]...), nil); err != nil {
@@ -40,11 +40,11 @@ func (c *change) listNames(b *pebble.Batch, id ticketing.ID, before, now *ticket
 	return nil
 }
 
-func termsOfName(u *ticketing.User) (terms []string) {
+func (p *Projection) termsOfName(u *ticketing.User) (terms []string) {
 	if u == nil || u.Removed {
 		return nil
 	}
-	var t words.Terms
+	t := words.NewTerms(p.limits.words)
 	t.Reset(u.Name)
 	for w := t.Term(); w != nil; w = t.Term() {
 		terms = append(terms, string(w))

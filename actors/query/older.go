@@ -17,6 +17,7 @@ import (
 const (
 	wholeWordsFormat = 2 // its index has words in lower case and nothing else; posts have no order of activity
 	activeFormat     = 4 // and all later ones
+	variantsFormat   = 5 // the first whose search terms are those of words.V3
 )
 
 // OpenOlder makes a projection of a DB that an older program wrote, to answer until a new one is built: see [Relay].
@@ -40,7 +41,11 @@ func OpenOlder(db *pebble.DB) (*Projection, error) {
 	if err := db.Delete(metaKey("format"), pebble.NoSync); err != nil {
 		return nil, err
 	}
-	p, err := Open(db)
+	p, err := Open(db, func(l *limits) {
+		if was < variantsFormat { // queries and new documents must have the same terms as the stored segments
+			l.words = words.V2
+		}
+	})
 	if err != nil || was != wholeWordsFormat {
 		return p, err
 	}

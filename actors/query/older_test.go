@@ -9,6 +9,7 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs"
 
 	"ticketing"
+	"ticketing/internal/words"
 )
 
 // ofWholeWords opens a DB of that format with a post and a comment, which a segment has under these words.
@@ -18,7 +19,7 @@ func ofWholeWords(t *testing.T, c ticketing.Comment, terms ...string) *Projectio
 	p := openOn(t, db)
 	push(t, p, fromPosts, &ticketing.PostCreated{Post: thePost("title", content(1, 1, ticketing.Approved, 1))})
 	push(t, p, fromComments, &ticketing.CommentCreated{Comment: c})
-	at, index, b := placeOf(c.CreatedAt, c.ID), newMemIndex(), db.NewBatch()
+	at, index, b := placeOf(c.CreatedAt, c.ID), newMemIndex(words.V2), db.NewBatch()
 	index.docs = []document{{at: at, post: postID, rev: 1}}
 	for _, term := range terms {
 		index.words[term] = &posting{docs: []uint32{0}}
@@ -36,6 +37,38 @@ func ofWholeWords(t *testing.T, c ticketing.Comment, terms ...string) *Projectio
 		t.Fatal(err)
 	}
 	return p
+}
+
+// An index of format 4 has the terms of words.V2. Until the new index is built, it finds what it found before, in its
+// segments and in comments that arrive later. The new index finds more.
+func TestSearchAcrossFormats(t *testing.T) {
+	const text = "کتاب ۱۴۰۳ ソフトウェアエンジニア C++ 🍕"
+	db := openDB(t, vfs.NewMem())
+	old := openOn(t, db, WithSegment(1), func(l *limits) { l.words = words.V2 })
+	rebuilt := openOn(t, openDB(t, vfs.NewMem()), WithSegment(1))
+	for _, p := range []*Projection{old, rebuilt} {
+		push(t, p, fromPosts, &ticketing.PostCreated{Post: thePost(text, content(1, 1, ticketing.Approved, 1))})
+	}
+	if err := errors.Join(old.Close(), db.Set(metaKey("format"), []byte{activeFormat}, pebble.NoSync)); err != nil {
+		t.Fatal(err)
+	}
+	old, err := OpenOlder(db)
+	if err != nil || len(old.segments) == 0 {
+		t.Fatalf("no segment was opened: %v", err)
+	}
+	defer old.Close()
+	for i, p := range []*Projection{old, rebuilt} {
+		c := theComment(text, "", content(1, 1, ticketing.Approved, 1))
+		push(t, p, fromComments, &ticketing.CommentCreated{Comment: c})
+		for query, hits := range map[string][2]int{
+			"کتاب ۱۴۰۳": {2, 2}, "ソフトウェア": {2, 2}, "C++": {2, 2},
+			"كتاب 1403": {0, 2}, "エンジニア": {0, 2}, "🍕": {0, 2}, "C#": {2, 0},
+		} {
+			if page, err := p.Search(t.Context(), query, ticketing.Page{}); err != nil || len(page.Hits) != hits[i] {
+				t.Errorf("index %d, %s: %d hits, want %d: %v", i, query, len(page.Hits), hits[i], err)
+			}
+		}
+	}
 }
 
 // TestIndexOfWholeWords: an old index finds what it found, until that is taken down, and says what it cannot find.

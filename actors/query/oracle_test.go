@@ -261,7 +261,7 @@ func finds(w *world) (all []ticketing.SearchFilter) {
 
 // find looks at everything.
 func (w *world) find(f ticketing.SearchFilter) []ticketing.SearchHit {
-	q := words.NewQuery(f.Text)
+	q := words.NewQuery(words.Newest, f.Text)
 	matches := func(c *ticketing.Content, kind ticketing.ItemKind, author *ticketing.Author, texts ...string) bool {
 		*author = w.named(*author)
 		wanted := q.In(texts...) || f.Author.IsZero() && q.In(author.Name) || f.Text == "" && !f.Author.IsZero()

@@ -10,14 +10,15 @@ import (
 	"github.com/cockroachdb/pebble/v2"
 
 	"ticketing"
+	"ticketing/internal/words"
 )
 
 var _ ticketing.QueryService = (*Projection)(nil)
 
 // format is the version of everything in the DB.
 // format 1 had no lists of authors' items and no notices; format 2 searched whole words alone; format 3 had no order of
-// activity.
-const format = 4
+// activity; format 4 made its search terms with words.V2.
+const format = 5
 
 // Bounds of what is kept in memory; see doc.go.
 const (
@@ -93,6 +94,8 @@ type Projection struct {
 type limits struct {
 	window, segmentDocs, segmentPostings int
 	scan                                 int // how many items that the viewer does not see one page may pass over
+
+	words words.Version // of the search terms
 }
 
 // Option changes how a projection is opened.
@@ -108,16 +111,16 @@ func WithSegment(n int) Option { return func(l *limits) { l.segmentDocs = min(ma
 // emptied, one of a newer version is refused. The DB stays the caller's, who closes it after the projection.
 func Open(db *pebble.DB, options ...Option) (*Projection, error) {
 	p := &Projection{
-		db: db, limits: limits{windowPosts, segmentDocs, segmentPostings, 1000},
+		db: db, limits: limits{windowPosts, segmentDocs, segmentPostings, 1000, words.V3},
 		recent: newCache[*ticketing.Comment](recentBytes), posts: newCache[*ticketing.Post](postBytes),
 		counts: newCache[counts](countsKept), names: newCache[string](namesKept), noticed: newCache[int](noticedKept),
-		done: make(chan struct{}), cut: make(chan struct{}), feeds: map[Source]*feed{}, index: newMemIndex(),
+		done: make(chan struct{}), cut: make(chan struct{}), feeds: map[Source]*feed{},
 		tickets: map[ticketing.Slot][]byte{},
 	}
 	for _, o := range options {
 		o(&p.limits)
 	}
-	p.change = newChange(p)
+	p.change, p.index = newChange(p), newMemIndex(p.limits.words)
 	close(p.cut)
 	for _, load := range []func() error{p.openFormat, p.openCursors, p.openTotals, p.openSpaces, p.openStatistics,
 		p.openWindows, p.openSearch} {

@@ -111,7 +111,7 @@ func (p *Projection) cutSegment() error {
 		return p.cutFailed
 	}
 	p.mu.Lock()
-	p.cutting, p.index = p.index, newMemIndex()
+	p.cutting, p.index = p.index, newMemIndex(p.limits.words)
 	p.mu.Unlock()
 	p.cut = make(chan struct{})
 	go func(logged uint64, done chan struct{}) {

@@ -61,3 +61,36 @@ func BenchmarkBuild(b *testing.B) {
 		b.ReportMetric(float64(4*len(f.next)+24*len(f.thin))/(1<<20), "MiB")
 	}
 }
+
+// typicalComments have about 150 characters each.
+var typicalComments = []struct{ language, text string }{
+	{"english", "I tried the wider tires last weekend and I can’t believe the difference. The ride is smoother, and " +
+		"I was no slower on the climb. Thanks for the tip! 👍"},
+	{"german", strings.Repeat("Ich bin am Wochenende die große Runde gefahren, und die Straße war viel schöner. ", 2)},
+	{"turkish", strings.Repeat("Hafta sonu geniş lastikleri denedim, sürüş çok daha rahattı. Sık sık çıkacağım. ", 2)},
+	{"russian", strings.Repeat("В выходные я попробовал широкие шины, и всё стало гораздо удобнее. Спасибо! ", 2)},
+	{"greek", strings.Repeat("Δοκίμασα τα φαρδιά λάστιχα το Σάββατο και η διαφορά είναι πολύ μεγάλη. ", 2)},
+	{"persian", strings.Repeat("آخر هفته لاستیک های پهن را امتحان کردم و خیلی راحت تر بود. ممنون از راهنمایی. ", 2)},
+	{"japanese", strings.Repeat("週末に太いタイヤを試してみましたが、乗り心地がとても良くなりました。", 4)},
+}
+
+// BenchmarkMatchComment folds a comment and looks for 1,000 words in it, by each version.
+func BenchmarkMatchComment(b *testing.B) {
+	l, _ := invented(b, 1_000)
+	for _, c := range typicalComments {
+		for _, v := range []Version{V2, V3} {
+			l.version = v
+			f, err := l.Build(1, MaxEnding)
+			if err != nil {
+				b.Fatal(err)
+			}
+			folder, folded, hits, t := NewFolder(v), Folded{}, make([]Hit, 1), Trail{}
+			b.Run(fmt.Sprint(c.language, "/v", v), func(b *testing.B) {
+				for b.Loop() {
+					folder.Fold(&folded, c.text)
+					folded.First(f, hits, &t)
+				}
+			})
+		}
+	}
+}

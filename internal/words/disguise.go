@@ -1,27 +1,33 @@
 package words
 
-import (
-	"unicode/utf8"
-
-	"github.com/mtibben/confusables"
-)
+import "unicode/utf8"
 
 // A Disguise shows through the ways in which people hide a word from a list: digits and signs in the place of letters
 // (b4dword), letters of other alphabets that look the same, accents, and letters that stand alone (b a d w o r d). It
 // is scratch memory; the zero value is ready.
 type Disguise struct {
+	Version Version // set before the first use
 	letters map[rune]rune
-	at      []int32 // for each byte of what Append made, where it comes from
-	gaps    []Place // between letters that stand alone, in what Append made
+	at      []int32 // for each byte of what Reveal made, where it comes from
+	gaps    []Place // between letters that stand alone, in what Reveal made
 	alone   int     // how many such letters are in a row
 }
 
 // joinFrom is how many letters that stand alone are a word: "I'm in B, a friend" has two.
 const joinFrom = 3
 
-// Append appends what a folded text says without disguises.
-func (d *Disguise) Append(b, folded []byte) []byte {
-	from := len(b)
+// Reveal overwrites plain with what a folded text says without disguises. Only the traits that say where words and
+// flags end are kept, so that ı and ß match i and ss.
+func (d *Disguise) Reveal(plain, x *Folded) {
+	plain.reset()
+	plain.Text = d.append(plain.Text, x)
+	for i := 0; i < len(plain.Text) && int(d.at[i]) < len(x.traits); i++ {
+		plain.traits = append(plain.traits, x.traits[d.at[i]]&(styles|flagEnd))
+	}
+}
+
+func (d *Disguise) append(b []byte, x *Folded) []byte {
+	from, folded := len(b), x.Text
 	d.at, d.gaps, d.alone = d.at[:0], d.gaps[:0], 0
 	put := func(r rune, at int) {
 		b = utf8.AppendRune(b, r)
@@ -51,7 +57,7 @@ func (d *Disguise) Append(b, folded []byte) []byte {
 		for i < end {
 			r, n := utf8.DecodeRune(folded[i:])
 			if letters > 0 {
-				r = d.letter(folded, i, r)
+				r = d.letter(x, i, r)
 			}
 			put(r, i)
 			i += n
@@ -102,9 +108,14 @@ var signs = map[rune]rune{'@': 'a', '$': 's', '!': 'i', '|': 'i', '€': 'e'}
 // digits are the letters that they stand for.
 const digits = "oizeastbg9"
 
+// arabicDigits are the same for the Arabic digits, of which 1, 5 and 7 look like l, o and v.
+const arabicDigits = "olzeaobvg9"
+
 // letter returns what a character of a word with letters stands for.
-func (d *Disguise) letter(text []byte, at int, r rune) rune {
-	switch {
+func (d *Disguise) letter(x *Folded, at int, r rune) rune {
+	switch text := x.Text; {
+	case r >= '0' && r <= '9' && x.traits.at(at)&arabicDigit != 0:
+		return rune(arabicDigits[r-'0'])
 	case r == '1' && (lastRune(text, at) == '1' || firstRune(text, at+1) == '1'):
 		return 'l'
 	case r >= '0' && r <= '9':
@@ -119,29 +130,30 @@ func (d *Disguise) letter(text []byte, at int, r rune) rune {
 		if d.letters == nil || len(d.letters) == mostClusters {
 			d.letters = map[rune]rune{}
 		}
-		to = plainLook(r)
+		to = plainLook(d.Version, r)
 		d.letters[r] = to
 	}
 	return to
 }
 
 // plainLook returns the letter of the Latin alphabet that a character looks like, or the character.
-func plainLook(r rune) rune {
+func plainLook(v Version, r rune) rune {
 	base, _ := utf8.DecodeRune(appendBase(nil, r))
 	if base != utf8.RuneError && base < utf8.RuneSelf {
 		return base
 	}
-	alike := confusables.Skeleton(string(r))
+	alike := confusablesOf(v).skeleton(string(r))
 	if len(alike) == 1 && IsLetter(rune(alike[0])) {
 		return rune(appendLower(nil, alike)[0])
 	}
 	return r
 }
 
-// Word returns a listed word as it is found in what Append makes.
+// Word returns a listed word as it is found in what Reveal makes.
 func (d *Disguise) Word(f *Folder, spelled string) string {
-	return string(d.Append(nil, f.Append(nil, spelled)))
+	f.Fold(&f.scratch, spelled)
+	return string(d.append(nil, &f.scratch))
 }
 
-// Origin returns where in the folded text the character begins that a byte of what Append made comes from.
+// Origin returns where in the folded text the character begins that a byte of what Reveal made comes from.
 func (d *Disguise) Origin(at int32) int32 { return d.at[at] }

@@ -6,6 +6,10 @@
 // of phones. Where a word ends ([List]) depends on its script: there are no spaces between Chinese words, and Korean
 // ones are followed by particles.
 //
+// Folding also merges letters that differ between keyboards, such as Arabic and Persian yeh. Some merged letters can
+// still make different words (Turkish sık and sik). Search ignores that. For lists, [Folded] records such traits, and a
+// match must agree in them.
+//
 // What decisions were made by has to stay as it was, so that they can be made again: a [Version] names the way of
 // folding and of finding words.
 package words

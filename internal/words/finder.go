@@ -27,12 +27,13 @@ const (
 
 // A word is one pattern of a word set, folded.
 type word struct {
-	set, number int32 // the set, and the word's number in it
-	size        int32 // in bytes
-	head, tail  bool  // must not go on with a word before, behind
-	domain      bool  // the rules for domains hold
-	spaced      bool  // there is a space in it
-	same        int32 // the next word that is spelled so, -1 for none
+	set, number int32  // the set, and the word's number in it
+	size        int32  // in bytes
+	head, tail  bool   // must not go on with a word before, behind
+	domain      bool   // the rules for domains hold
+	spaced      bool   // there is a space in it
+	same        int32  // the next word that is spelled so, -1 for none
+	traits      traits // see entryTraits
 }
 
 // A Finder finds the words of a list in texts: an Aho-Corasick automaton over all its sets, so that one pass over a
@@ -94,9 +95,10 @@ func (l *List) Build(sets, ending int) (*Finder, error) {
 	return f, nil
 }
 
-// Join makes one finder of several, whose sets follow each other in it; nil if they are too many for one.
+// Join makes one finder of several, whose sets follow each other in it; nil if they are too many for one. They must
+// have the same version.
 func Join(finders []*Finder) *Finder {
-	all := &List{version: Newest}
+	all := &List{version: finders[0].version}
 	sets := 0
 	for _, f := range finders {
 		for _, w := range f.words {

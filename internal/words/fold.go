@@ -2,7 +2,6 @@ package words
 
 import (
 	"bytes"
-	"sync"
 	"unicode"
 	"unicode/utf8"
 
@@ -16,16 +15,24 @@ type Version uint8
 const (
 	// Oldest folds letter by letter, and wants no letter beside a word. Its own code is in oldest.go.
 	Oldest Version = 1
-	// Newest is what everything uses but replays of decisions that were made by another.
-	Newest Version = 2
+	// V2 folds clusters by NFKC and full case folding, and knows scripts without spaces.
+	V2 Version = 2
+	// V3 also merges keyboard variants, checks candidates against the traits that folding removes, uses the confusables
+	// of Unicode 18, and gives regular expressions Unicode word boundaries.
+	V3 Version = 3
+	// Newest is the default: the zero Version, and the zero value of every type here, behave like it.
+	Newest = V3
 )
+
+func (v Version) before(other Version) bool { return v != 0 && v < other }
 
 // A Folder folds texts. Its state is only scratch memory, which the next text uses again. The zero value is of the
 // newest version.
 type Folder struct {
-	oldest   *oldestFolder     // nil: the newest version
-	clusters map[string]string // folded ones
-	b        []byte
+	version  Version
+	oldest   *oldestFolder // nil for all later versions
+	clusters map[string]foldedCluster
+	scratch  Folded
 }
 
 // mostClusters bounds the folded clusters that are at hand, and longCluster their length in bytes.
@@ -37,17 +44,24 @@ const (
 // NewFolder returns a folder of a version.
 func NewFolder(v Version) Folder {
 	if v == Oldest {
-		return Folder{oldest: &oldestFolder{}}
+		return Folder{version: v, oldest: &oldestFolder{}}
 	}
-	return Folder{}
+	return Folder{version: v}
 }
 
 // Append appends the folded form of s.
 func (f *Folder) Append(b []byte, s string) []byte {
-	if f.oldest != nil {
-		return f.oldest.append(b, s)
+	f.Fold(&f.scratch, s)
+	return append(b, f.scratch.Text...)
+}
+
+// Fold overwrites x with the folded form of s.
+func (f *Folder) Fold(x *Folded, s string) {
+	if x.reset(); f.oldest != nil {
+		x.Text = f.oldest.append(x.Text, s)
+		return
 	}
-	return f.append(b, s, nil)
+	f.fold(x, s, nil)
 }
 
 // Origins returns, for each byte of the folded form of s and for its end, where in s the character begins that it comes
@@ -56,52 +70,52 @@ func (f *Folder) Origins(at []int32, s string) []int32 {
 	if at = at[:0]; f.oldest != nil {
 		return f.oldest.origins(at, s)
 	}
-	f.b = f.append(f.b[:0], s, &at)
+	f.scratch.reset()
+	f.fold(&f.scratch, s, &at)
 	return append(at, int32(len(s)))
 }
 
-// append folds a text cluster by cluster: a character, and those behind it that combine with it or are not seen. Most
-// clusters are one character that becomes one other, which a table knows. If at is not nil, b begins empty, and at gets
-// the place in s for each byte of it.
-func (f *Folder) append(b []byte, s string, at *[]int32) []byte {
-	table, last, kept := letters(), 0, len(b) // where the last cluster begins, in s and in b
-	for i := 0; i < len(s); {
-		if s[i] < utf8.RuneSelf {
-			from := i
-			for i++; i < len(s) && s[i] < utf8.RuneSelf; i++ {
-			}
-			b = appendLower(b, s[from:i])
-			for ; at != nil && from < i; from++ {
-				*at = append(*at, int32(from))
-			}
-			last, kept = i-1, len(b)-1
-			continue
+// fold folds a text cluster by cluster: a character, and those behind it that combine with it or are not seen. Most
+// clusters are one character that becomes one other, which a table knows. x begins empty. If at is not nil, it gets the
+// place in s for each byte of the result.
+func (f *Folder) fold(x *Folded, s string, at *[]int32) {
+	table := lettersOf(f.version)
+	var flags flagPairs
+	for i := 0; ; {
+		simple := i
+		i = table.foldSimple(x, s, i)
+		noteEach(at, x.Text, s[:i], simple)
+		if i == len(s) {
+			return
 		}
+		from, kept := i, len(x.Text) // where the cluster begins, in s and in x.Text
 		r, n := utf8.DecodeRuneInString(s[i:])
-		if to := table.fold(r); to != 0 {
-			last, kept = i, len(b)
-			b = utf8.AppendRune(b, to)
-			i += n
-			note(at, b, last)
-			continue
-		}
-		if i > 0 && attaches(s[i:], r) {
-			if b = b[:kept]; at != nil {
+		if simple < i && f.attaches(s[i:], r) {
+			from, kept = i-utf8.RuneLen(lastRune(s, i)), kept-utf8.RuneLen(lastRune(x.Text, kept))
+			if x.Text, x.traits = x.Text[:kept], x.traits[:min(kept, len(x.traits))]; at != nil {
 				*at = (*at)[:kept]
 			}
-		} else {
-			last = i
 		}
 		for i += n; i < len(s); i += n {
-			if r, n = utf8.DecodeRuneInString(s[i:]); !attaches(s[i:], r) {
+			if r, n = utf8.DecodeRuneInString(s[i:]); !f.attaches(s[i:], r) {
 				break
 			}
 		}
-		b = append(b, f.cluster(s[last:i])...)
-		note(at, b, last)
-		last, kept = i, len(b)
+		c := f.cluster(s[from:i])
+		if !f.version.before(V3) && flags.completes(s, from, i) {
+			c.traits |= flagEnd
+		}
+		x.Text, x.Changed = append(x.Text, c.text...), x.Changed || c.changed
+		if c.traits != 0 {
+			x.traits.set(kept, len(x.Text), c.traits)
+		}
+		note(at, x.Text, from)
 	}
-	return b
+}
+
+// attaches is the function of that name, except that since V3 a keycap belongs to its digit.
+func (f *Folder) attaches(s string, r rune) bool {
+	return r == keycap && !f.version.before(V3) || attaches(s, r)
 }
 
 // appendLower appends the lower case of a text in ASCII.
@@ -125,16 +139,27 @@ func note(at *[]int32, b []byte, from int) {
 	}
 }
 
+// noteEach does the same for the characters of s from an offset on, of which each has become one character of b.
+func noteEach(at *[]int32, b []byte, s string, from int) {
+	if at == nil {
+		return
+	}
+	for i := range s[from:] {
+		_, n := utf8.DecodeRune(b[len(*at):])
+		note(at, b[:len(*at)+n], from+i)
+	}
+}
+
 // cluster folds one cluster. Some take a hundred times as long as others, so each is folded once.
-func (f *Folder) cluster(s string) string {
+func (f *Folder) cluster(s string) foldedCluster {
 	folded, known := f.clusters[s]
 	if known {
 		return folded
 	}
-	folded = string(foldCluster(s))
+	folded = foldClusterBy(f.version, s)
 	if len(s) <= longCluster {
 		if f.clusters == nil || len(f.clusters) == mostClusters {
-			f.clusters = map[string]string{}
+			f.clusters = map[string]foldedCluster{}
 		}
 		f.clusters[s] = folded
 	}
@@ -171,7 +196,10 @@ func foldCluster(s string) []byte {
 
 // attaches reports whether the character r, with which s begins, belongs to the cluster of the one before it.
 func attaches(s string, r rune) bool {
-	return r >= 0xad && (unseen(r) || !norm.NFKC.PropertiesString(s).BoundaryBefore())
+	if r < 0x300 || r >= 0x1f300 && r <= 0x1faff { // spares Latin letters and emoji the lookups
+		return r == 0xad
+	}
+	return (unseen(r) || !norm.NFKC.PropertiesString(s).BoundaryBefore())
 }
 
 // unseen reports whether a character shows nothing of its own: zero-width spaces and joiners, soft hyphens, direction
@@ -210,37 +238,6 @@ func typed(r rune) rune {
 		return r - 8
 	}
 	return r
-}
-
-// A letterTable has what single characters become, for those below its length; 0 for those that attach to others,
-// vanish, or become several.
-type letterTable [0x3400]uint16
-
-// letters returns the table, which takes some milliseconds to make.
-var letters = sync.OnceValue(func() *letterTable {
-	t := new(letterTable)
-	for r := range rune(len(t)) {
-		s := string(r)
-		if attaches(s, r) || unseen(r) {
-			continue
-		}
-		folded := foldCluster(s)
-		if to, n := utf8.DecodeRune(folded); n == len(folded) && to < 1<<16 && to != utf8.RuneError {
-			t[r] = uint16(to)
-		}
-	}
-	return t
-})
-
-// fold returns what a character becomes, 0 if that takes a closer look.
-func (t *letterTable) fold(r rune) rune {
-	switch {
-	case int(r) < len(t):
-		return rune(t[r])
-	case r <= 0x9fff, r >= 0xac00 && r <= 0xd7a3: // Chinese characters and Korean syllables
-		return r
-	}
-	return 0
 }
 
 // IsASCII reports whether s needs no folding beyond what a [Finder] does itself. It takes eight bytes at a time: the

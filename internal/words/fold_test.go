@@ -6,7 +6,6 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/mtibben/confusables"
 	"golang.org/x/text/unicode/norm"
 
 	"ticketing"
@@ -14,13 +13,14 @@ import (
 
 // odd are characters that normalization treats in ways of their own: marks, parts of syllables, what becomes
 // many or nothing, what sorts.
-var odd = []rune("aA1. \u00a0éÉ\u0301\u0327\u0338\u0345\u034f\u200b\u200d\ufe0f\u00adﷺﷻﬁ㌀㋿㍍ｱﾞｶﾟ한각ᄒ\u1161\u11ab語😀𝐚ΐΣς\u0344İı\u0ddc\u0dca\U0001d160\u0f73\u0f71ℌ①ａ．。ѕо\u0374")
+var odd = []rune("aA1. \u00a0éÉ\u0301\u0327\u0338\u0345\u034f\u200b\u200d\ufe0f\u00adﷺﷻﬁ㌀㋿㍍ｱﾞｶﾟ한각ᄒ\u1161\u11ab語😀𝐚ΐΣς\u0344İı\u0ddc\u0dca\U0001d160\u0f73\u0f71ℌ①ａ．。ѕо\u0374" +
+	"ёşе\u0308أيه\u0654۴™🅱🇦ß")
 
 // TestSegmentsFoldAsTheWhole: texts are folded and made skeletons piece by piece, with the same result as in one.
 func TestSegmentsFoldAsTheWhole(t *testing.T) {
 	r := rand.New(rand.NewPCG(1, 0))
 	f := NewFolder(Oldest)
-	var k Skeletons
+	k := Skeletons{Version: Oldest}
 	for range 100_000 {
 		text := make([]rune, r.IntN(12))
 		for i := range text {
@@ -39,7 +39,7 @@ func TestSegmentsFoldAsTheWhole(t *testing.T) {
 			}
 			return r
 		}, s)
-		if got, want := k.Append(nil, s), confusables.Skeleton(visible); string(got) != want {
+		if got, want := k.Append(nil, s), oldConfusables().skeleton(visible); string(got) != want {
 			t.Fatalf("the skeleton of %+q is %+q, not %+q", s, got, want)
 		}
 	}

@@ -10,6 +10,7 @@ import (
 type List struct {
 	version Version
 	folder  Folder
+	entry   Folded // scratch
 	words   []word
 	text    []string
 	seen    map[spelling]struct{}
@@ -22,7 +23,7 @@ func NewList(v Version) *List { return &List{version: v, folder: NewFolder(v)} }
 // A spelling is what makes a word different from the others of its set.
 type spelling struct {
 	set                int
-	text               string
+	text, traits       string
 	head, tail, domain bool
 }
 
@@ -35,7 +36,10 @@ func (l *List) Add(set, number int, spelled string, domain bool) error {
 		s, w.head = cutStar(s, strings.CutPrefix)
 		s, w.tail = cutStar(s, strings.CutSuffix)
 	}
-	s = strings.Join(strings.Fields(string(l.folder.Append(nil, s))), " ")
+	if l.folder.Fold(&l.entry, s); !l.version.before(V3) {
+		w.traits = entryTraits(&l.entry, domain || inCapitals(s))
+	}
+	s = strings.Join(strings.Fields(string(l.entry.Text)), " ")
 	if s == "" {
 		return l.nothing(spelled)
 	}
@@ -43,7 +47,7 @@ func (l *List) Add(set, number int, spelled string, domain bool) error {
 	last, _ := utf8.DecodeLastRuneInString(s)
 	w.head, w.tail = w.head && IsLetter(first), w.tail && IsLetter(last)
 	w.size, w.spaced = int32(len(s)), strings.Contains(s, " ")
-	is := spelling{set, s, w.head, w.tail, domain}
+	is := spelling{set, s, string(w.traits), w.head, w.tail, domain}
 	if _, twice := l.seen[is]; twice {
 		return nil
 	}

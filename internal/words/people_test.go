@@ -17,8 +17,13 @@ func finds(t *testing.T, text, word string) bool {
 	if err != nil {
 		t.Fatal(err)
 	}
-	var folder Folder
-	return First(f, folder.Append(nil, text), make([]Hit, 1), &Trail{}) == 1
+	var folded Folded
+	l.folder.Fold(&folded, text)
+	found := folded.First(f, make([]Hit, 1), &Trail{}) == 1
+	if IsASCII(text) && found != (First(f, text, make([]Hit, 1), &Trail{}) == 1) {
+		t.Errorf("%q in %q: the result differs without folding", word, text)
+	}
+	return found
 }
 
 // TestWordsAsPeopleWriteThem has a listed word and texts where a reader sees it.
@@ -26,8 +31,8 @@ func TestWordsAsPeopleWriteThem(t *testing.T) {
 	for word, texts := range map[string][]string{
 		"κόσμος":   {"ΚΌΣΜΟΣ", "ο κόσμος!"},
 		"scheiße":  {"SCHEISSE", "so eine Scheiße"},
-		"kısır":    {"KISIR", "Kısır", "kisir"},
-		"istanbul": {"İSTANBUL", "Istanbul", "ıstanbul"},
+		"kısır":    {"KISIR", "Kısır"},
+		"istanbul": {"İSTANBUL", "Istanbul"},
 		"kys": {"k\u034fys", "k\u180bys", "k\u3164ys", "k\U000e0100ys", "k\u0336y\u0336s\u0336",
 			"k\u200bys", "ｋｙｓ", "𝐤𝐲𝐬"},
 		"café":          {"cafe\u0301", "CAFÉ", "cafe\u200b\u0301"},
@@ -78,8 +83,9 @@ func TestOtherWords(t *testing.T) {
 // comes from the beginning of a character.
 func TestClustersFoldAsTheWhole(t *testing.T) {
 	r := rand.New(rand.NewPCG(2, 0))
-	var f Folder
-	for range 200_000 {
+	folders := [...]Folder{NewFolder(V2), NewFolder(V3)}
+	for n := range 200_000 {
+		f := &folders[n%2]
 		text := make([]rune, r.IntN(12))
 		for i := range text {
 			if text[i] = odd[r.IntN(len(odd))]; r.IntN(8) == 0 {
@@ -88,7 +94,7 @@ func TestClustersFoldAsTheWhole(t *testing.T) {
 		}
 		s := string(text) // which has U+FFFD for what is no character
 		got := string(f.Append(nil, s))
-		if want := string(foldCluster(s)); got != want {
+		if want := foldClusterBy(f.version, s).text; got != want {
 			t.Fatalf("%+q folds to %+q, not %+q", s, got, want)
 		}
 		if twice := string(f.Append(nil, got)); twice != got {

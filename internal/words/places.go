@@ -61,17 +61,18 @@ func Places(text string, markers ...*Marker) []Place {
 	p := placings.Get().(*placing)
 	defer placings.Put(p)
 	p.at = p.Origins(p.at, text)
-	folded, at := p.b, p.at // Origins has folded it
+	folded, at := &p.scratch, p.at // Origins has folded it
 	var found []Place
 	for _, m := range markers {
 		found = m.places(found, m.plain, folded)
 	}
 	if slices.ContainsFunc(markers, func(m *Marker) bool { return m.hidden != nil }) {
 		var d Disguise
-		plain := d.Append(nil, folded)
+		var plain Folded
+		d.Reveal(&plain, folded)
 		var hidden []Place
 		for _, m := range markers {
-			hidden = m.places(hidden, m.hidden, plain)
+			hidden = m.places(hidden, m.hidden, &plain)
 		}
 		for _, p := range hidden {
 			found = append(found, Place{int(d.at[p.From]), int(d.at[p.To])})
@@ -84,13 +85,13 @@ func Places(text string, markers ...*Marker) []Place {
 }
 
 // places appends where a finder finds something in a folded text.
-func (m *Marker) places(found []Place, by *Finder, text []byte) []Place {
+func (m *Marker) places(found []Place, by *Finder, text *Folded) []Place {
 	if by == nil {
 		return found
 	}
-	All(by, text, 0, &Trail{}, func(number, start, end int32) bool {
+	text.All(by, 0, &Trail{}, func(number, start, end int32) bool {
 		if m.open[number] {
-			end = wordEnd(text, end)
+			end = wordEnd(text.Text, end)
 		}
 		found = append(found, Place{int(start), int(end)})
 		return true

@@ -7,7 +7,10 @@ import (
 
 // A Query is what somebody looks for: words, each of which may be the beginning of one, and phrases in quotes, whose
 // words stand beside each other as they are.
-type Query struct{ phrases []phrase }
+type Query struct {
+	version Version
+	phrases []phrase
+}
 
 type phrase struct {
 	units []unit
@@ -19,6 +22,8 @@ type unit struct {
 	single, next bool
 }
 
+func (u unit) isPictograph() bool { return isPictograph(firstRune(u.text, 0)) }
+
 // A Term is one that every text has which a query finds; Begins says that others which begin with it will do.
 type Term struct {
 	Text   string
@@ -29,9 +34,10 @@ type Term struct {
 const quotes = "\"“”„‟«»＂"
 
 // NewQuery reads what somebody typed. A query without words finds nothing.
-func NewQuery(text string) *Query {
-	q := &Query{}
-	var u Units
+// The version must be that of the index.
+func NewQuery(v Version, text string) *Query {
+	q := &Query{version: v}
+	u := Units{folder: NewFolder(v)}
 	quoted, from := false, 0
 	for i, r := range text + "\"" {
 		if !strings.ContainsRune(quotes, r) {
@@ -96,7 +102,7 @@ func (q *Query) In(texts ...string) bool {
 	if q.Empty() {
 		return false
 	}
-	var u Units
+	u := Units{folder: NewFolder(q.version)}
 	all := make([][]unit, len(texts))
 	for i, t := range texts {
 		all[i] = unitsOf(&u, t)
@@ -116,15 +122,21 @@ func (p phrase) in(text []unit) bool {
 	return false
 }
 
-// at reports whether a text begins with the phrase.
+// at reports whether a text begins with the phrase. Emoji between two words do not interrupt it.
 func (p phrase) at(text []unit) bool {
 	for i, u := range p.units {
+		for i > 0 && !u.isPictograph() && len(text) > 0 && text[0].isPictograph() {
+			text = text[1:]
+		}
 		switch {
-		case text[i].text == u.text && (i == 0 || !u.next || text[i].next):
-		case i == len(p.units)-1 && p.open && !u.single && Beginning(u.text) != "" && strings.HasPrefix(text[i].text, u.text):
+		case len(text) == 0:
+			return false
+		case text[0].text == u.text && (i == 0 || !u.next || text[0].next):
+		case i == len(p.units)-1 && p.open && !u.single && Beginning(u.text) != "" && strings.HasPrefix(text[0].text, u.text):
 		default:
 			return false
 		}
+		text = text[1:]
 	}
 	return true
 }

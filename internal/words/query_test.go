@@ -40,7 +40,7 @@ func TestQueriesFind(t *testing.T) {
 		"":                {nil, {"", "x"}},
 		"\"\" ... \u200b": {nil, {"", "x"}},
 	} {
-		q := NewQuery(query)
+		q := NewQuery(Newest, query)
 		for _, text := range texts[0] {
 			if !q.In(text) {
 				t.Errorf("%s is not found in %q", query, text)
@@ -69,7 +69,7 @@ func TestTermsLeadToWhatAQueryFinds(t *testing.T) {
 	r := rand.New(rand.NewPCG(4, 0))
 	parts := []string{"a", "cat", "cats", "category", "é", "東", "京", "塔", "กา", "แฟ", "서울", "에서",
 		"バカ", "ー", " ", " ", " ", "'", "-",
-		"\"", "を", "3", "का", "ß", "ies", ","}
+		"\"", "を", "3", "का", "ß", "ies", ",", "c", "+", "#", "™", "🍕", "🇦", "🇺", "۳", "ı"}
 	text := func(n int) string {
 		var b strings.Builder
 		for range r.IntN(n) {
@@ -78,9 +78,9 @@ func TestTermsLeadToWhatAQueryFinds(t *testing.T) {
 		return b.String()
 	}
 	found := 0
-	for range 100_000 {
+	for range 150_000 {
 		body, typed := text(12), text(4)
-		q := NewQuery(typed)
+		q := NewQuery(Newest, typed)
 		if !q.In(body) {
 			continue
 		}

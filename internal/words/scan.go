@@ -9,9 +9,13 @@ type Hit int64
 const NoHit Hit = -1
 
 // First finds the first hit of every set, and returns how many sets have one. hits has one element for each set and is
-// overwritten; t is scratch. The text is folded, or ASCII.
-func First[T string | []byte](f *Finder, text T, hits []Hit, t *Trail) (sets int) {
-	t.reset()
+// overwritten; t is scratch. The text is ASCII; for other texts, see [Folded.First].
+func First(f *Finder, text string, hits []Hit, t *Trail) (sets int) {
+	t.reset(nil)
+	return first(f, text, hits, t)
+}
+
+func first[T string | []byte](f *Finder, text T, hits []Hit, t *Trail) (sets int) {
 	for i := range hits {
 		hits[i] = NoHit
 	}
@@ -36,7 +40,7 @@ func First[T string | []byte](f *Finder, text T, hits []Hit, t *Trail) (sets int
 // FirstPlain does the same for a text that may turn out not to be ASCII: plain is false then, and nothing is found.
 // While the automaton waits for its next state it costs nothing to look at the byte.
 func FirstPlain(f *Finder, text string, hits []Hit, t *Trail) (sets int, plain bool) {
-	t.reset()
+	t.reset(nil)
 	for i := range hits {
 		hits[i] = NoHit
 	}
@@ -85,8 +89,13 @@ func collect[T string | []byte](f *Finder, text T, end int, state uint32, hits [
 type EachHit func(number, start, end int32) (more bool)
 
 // All finds all hits of one set, in the order of their ends and then the longest first, until each has enough.
-func All[T string | []byte](f *Finder, text T, set int32, t *Trail, each EachHit) {
-	t.reset()
+// The text is ASCII; for other texts, see [Folded.All].
+func All(f *Finder, text string, set int32, t *Trail, each EachHit) {
+	t.reset(nil)
+	all(f, text, set, t, each)
+}
+
+func all[T string | []byte](f *Finder, text T, set int32, t *Trail, each EachHit) {
 	state := uint32(0)
 	for i := range len(text) {
 		if state = f.step(state&^found, f.class[text[i]]); state < found {
@@ -110,14 +119,15 @@ func All[T string | []byte](f *Finder, text T, set int32, t *Trail, each EachHit
 
 // hitsAt reports whether a word, which is spelled before end, may end and begin where it does, and where it begins.
 func hitsAt[T string | []byte](f *Finder, w *word, text T, end int, t *Trail) (start int, ok bool) {
-	if !tailFits(f, w, text, end) {
+	if !tailFits(f, w, text, end) && !t.traits.styleChanges(end) {
 		return 0, false
 	}
 	if start = end - int(w.size); w.spaced {
 		follow(t, text, end)
 		start = t.begin(int(w.size))
 	}
-	return start, headFits(f, w, text, start)
+	return start, (headFits(f, w, text, start) || t.traits.styleChanges(start)) &&
+		(f.version.before(V3) || agrees(w.traits, text, t.traits, start, end))
 }
 
 // tailFits reports whether a word may end before end.

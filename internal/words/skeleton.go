@@ -2,9 +2,9 @@ package words
 
 import (
 	"sync"
+	"unicode"
 	"unicode/utf8"
 
-	"github.com/mtibben/confusables"
 	"golang.org/x/text/unicode/norm"
 )
 
@@ -15,17 +15,26 @@ const mostAlike = 4096
 // newer versions of the standard do. Its state is only scratch memory: some characters take a hundred times as long as
 // others, so each is looked up once.
 type Skeletons struct {
+	Version Version // set before the first use
 	visible []byte
 	alone   map[rune]string
 }
 
-// alikeASCII are the Skeletons of ASCII.
-var alikeASCII = sync.OnceValue(func() (all [utf8.RuneSelf]string) {
-	for c := range all {
-		all[c] = confusables.Skeleton(string(rune(c)))
+// The skeletons of ASCII.
+var (
+	oldASCII = sync.OnceValue(func() *asciiSkeletons { return oldConfusables().ascii() })
+	newASCII = sync.OnceValue(func() *asciiSkeletons { return newConfusables().ascii() })
+)
+
+type asciiSkeletons [utf8.RuneSelf]string
+
+func (c confusables) ascii() *asciiSkeletons {
+	all := new(asciiSkeletons)
+	for r := range all {
+		all[r] = c.skeleton(string(rune(r)))
 	}
 	return all
-})
+}
 
 // append appends the skeleton of s.
 func (k *Skeletons) Append(b []byte, s string) []byte {
@@ -35,14 +44,22 @@ func (k *Skeletons) Append(b []byte, s string) []byte {
 			k.visible = utf8.AppendRune(k.visible, r)
 		}
 	}
-	from, ascii := len(b), alikeASCII()
+	from, ascii := len(b), newASCII()
+	if k.Version.before(V3) {
+		ascii = oldASCII()
+	}
 	for s := string(k.visible); s != ""; {
 		if s[0] < utf8.RuneSelf && (len(s) == 1 || s[1] < utf8.RuneSelf) {
 			b, s = append(b, ascii[s[0]]...), s[1:]
 			continue
 		}
 		n := segment(norm.NFD, s)
-		b, s = k.appendSegment(b, s[:n]), s[n:]
+		start := len(b)
+		b = k.appendSegment(b, s[:n])
+		if b[start] == 'l' && !k.Version.before(V3) && endsSentence(s, n) {
+			b = append(b[:start], s[:n]...)
+		}
+		s = s[n:]
 	}
 	if norm.NFD.IsNormal(b[from:]) {
 		return b
@@ -50,18 +67,26 @@ func (k *Skeletons) Append(b []byte, s string) []byte {
 	return append(b[:from], norm.NFD.Bytes(b[from:])...)
 }
 
+// endsSentence reports whether the first n bytes of s are punctuation at the end of a word. The full stops of Hindi and
+// Burmese look like an l, which would turn every link at the end of a sentence into a look-alike of another.
+func endsSentence(s string, n int) bool {
+	next := firstRune(s, n)
+	return unicode.Is(unicode.Terminal_Punctuation, firstRune(s, 0)) &&
+		(next >= utf8.RuneSelf || !IsLetter(next) && next != '.' && next != '-')
+}
+
 // appendSegment appends the skeleton of a character and what belongs to it.
 func (k *Skeletons) appendSegment(b []byte, s string) []byte {
 	r, size := utf8.DecodeRuneInString(s)
 	if size < len(s) {
-		return append(b, confusables.Skeleton(s)...)
+		return append(b, confusablesOf(k.Version).skeleton(s)...)
 	}
 	alike, known := k.alone[r]
 	if !known {
 		if k.alone == nil || len(k.alone) == mostAlike {
 			k.alone = map[rune]string{}
 		}
-		alike = confusables.Skeleton(s)
+		alike = confusablesOf(k.Version).skeleton(s)
 		k.alone[r] = alike
 	}
 	return append(b, alike...)

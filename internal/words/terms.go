@@ -11,6 +11,9 @@ type Terms struct {
 	next  []byte // the unit after it, which is a word
 }
 
+// NewTerms returns scratch memory for the terms of a version.
+func NewTerms(v Version) Terms { return Terms{units: Units{folder: NewFolder(v)}} }
+
 // Reset begins a text.
 func (t *Terms) Reset(text string) {
 	t.units.Reset(text)

@@ -6,6 +6,7 @@ type Trail struct {
 	seen    int // bytes of the text
 	dropped int // of them
 	runs    []run
+	traits  traits // of the text
 }
 
 // A run is one of several white spaces.
@@ -13,7 +14,7 @@ type run struct{ end, dropped int } // dropped: with all before it
 
 func isSpace(c byte) bool { return c == ' ' || c >= '\t' && c <= '\r' }
 
-func (t *Trail) reset() { t.seen, t.dropped, t.runs = 0, 0, t.runs[:0] }
+func (t *Trail) reset(of traits) { t.seen, t.dropped, t.runs, t.traits = 0, 0, t.runs[:0], of }
 
 // follow looks at the text before end, of which it has seen a part.
 func follow[T string | []byte](t *Trail, text T, end int) {

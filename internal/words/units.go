@@ -1,28 +1,33 @@
 package words
 
 import (
+	"slices"
 	"strings"
 	"sync"
+	"unicode"
 	"unicode/utf8"
 
 	"golang.org/x/text/unicode/norm"
 )
 
 // Units cuts a text into what a search compares: words, without accents and in the singular, and single characters of
-// scripts whose words follow each other without spaces. It is scratch memory; the zero value is ready.
+// scripts whose words follow each other without spaces. Since V3, emoji and the signs in names such as C++ are
+// units too. It is scratch memory; the zero value is ready.
 type Units struct {
-	folder Folder
-	folded []byte
-	rest   []byte
-	unit   []byte
+	folder  Folder
+	folded  Folded
+	rest    []byte
+	unit    []byte
+	symbols bool // the text has symbols such as ™
 	// Single says that the last unit is one character of such a script, and Next that it follows the one before directly.
 	Single, Next bool
 }
 
 // Reset begins a text.
 func (u *Units) Reset(text string) {
-	u.folded = u.folder.Append(u.folded[:0], text)
-	u.rest, u.Single, u.Next = u.folded, false, false
+	u.folder.Fold(&u.folded, text)
+	u.rest, u.Single, u.Next = u.folded.Text, false, false
+	u.symbols = slices.ContainsFunc(u.folded.traits, func(t trait) bool { return t&styles == styleSymbol })
 }
 
 // Unit returns the next unit, valid until the next call, or nil at the end.
@@ -34,12 +39,20 @@ func (u *Units) Unit() []byte {
 			if plainLetter[c] {
 				return u.plain(skipped)
 			}
+			if (c == '+' || c == '#') && skipped == 0 {
+				if n := u.suffix(0); n > 0 {
+					return u.take(n)
+				}
+			}
 			u.rest, skipped = u.rest[1:], skipped+1
 			continue
 		}
 		r, n := utf8.DecodeRune(u.rest)
 		if IsLetter(r) {
 			return u.word(r, n, skipped)
+		}
+		if isPictograph(r) && !u.folder.version.before(V3) {
+			return u.take(u.pictograph(r, n))
 		}
 		u.rest, skipped = u.rest[n:], skipped+1
 	}
@@ -52,8 +65,11 @@ func (u *Units) plain(skipped int) []byte {
 	for n < len(u.rest) && plainLetter[u.rest[n]] {
 		n++
 	}
-	if n < len(u.rest) && u.rest[n] >= utf8.RuneSelf {
+	if n < len(u.rest) && u.rest[n] >= utf8.RuneSelf || u.symbols && u.hasSymbol(n) {
 		return u.word(rune(u.rest[0]), 1, skipped)
+	}
+	if n == 1 {
+		n += u.suffix(1)
 	}
 	word := u.rest[:n]
 	u.rest, u.Single, u.Next = u.rest[n:], false, skipped == 0 && u.Single
@@ -63,11 +79,13 @@ func (u *Units) plain(skipped int) []byte {
 // word takes what begins with the letter r, of n bytes.
 func (u *Units) word(r rune, n, skipped int) []byte {
 	u.Next = skipped == 0 && u.Single
-	u.Single = writingOf(r) == unspaced
+	w := writingOf(r)
+	split := !u.folder.version.before(V3) && (w == unspaced || w == katakana) // so that parts of compounds are found
+	u.Single = split || w == unspaced
 	u.unit = appendBase(u.unit[:0], r)
 	for n < len(u.rest) {
 		next, size := utf8.DecodeRune(u.rest[n:])
-		if !together(r, next) {
+		if split && !unicode.IsMark(next) || !together(r, next) || u.symbols && u.isSymbol(n-1) != u.isSymbol(n) {
 			break
 		}
 		r, n = next, n+size

@@ -9,7 +9,8 @@ import (
 
 // slowly finds what scan should, by looking at every end of every word: the first hit that ends
 // first, then the longest.
-func slowly(l *List, sets int, text string) []Hit {
+func slowly(l *List, sets int, x *Folded) []Hit {
+	text := string(x.Text)
 	f := &Finder{version: l.version}
 	hits := make([]Hit, sets)
 	for i := range hits {
@@ -22,8 +23,10 @@ func slowly(l *List, sets int, text string) []Hit {
 		best := make([]int, sets)
 		for n, w := range l.words {
 			start, ok := endsHere(text[:end], l.text[n])
-			if !ok || hits[w.set] != NoHit && best[w.set] == 0 || !tailFits(f, &w, text, end) || !headFits(f, &w, text, start) ||
-				int(w.size) <= best[w.set] {
+			if !ok || hits[w.set] != NoHit && best[w.set] == 0 || int(w.size) <= best[w.set] ||
+				!tailFits(f, &w, text, end) && !x.traits.styleChanges(end) ||
+				!headFits(f, &w, text, start) && !x.traits.styleChanges(start) ||
+				l.version >= V3 && !agrees(w.traits, text, x.traits, start, end) {
 				continue
 			}
 			best[w.set] = int(w.size)
@@ -57,11 +60,13 @@ func FuzzWords(f *testing.F) {
 	f.Add("a|a*|*a|*a*", "baab a")
 	f.Add("plea*", "please, naïve")
 	f.Add("a_b|b_a_b|a_b_a_b*", "a  b a \t b \n\n a b")
+	f.Add("sık|sik*|maßen|🇦🇺|tm", "SIK sıkıcı™ Massen 🇨🇦🇺🇸🇦🇺")
+	f.Add("sık_ıs|sik", "sik is SIK  IS")
 	f.Fuzz(func(t *testing.T, list, text string) {
 		if len(list) > 200 || !utf8.ValidString(list) || !utf8.ValidString(text) {
 			return
 		}
-		for _, v := range []Version{Oldest, Newest} {
+		for _, v := range []Version{Oldest, V2, V3} {
 			for _, slim := range []bool{false, true} {
 				compare(t, v, slim, list, text)
 			}
@@ -88,10 +93,11 @@ func compare(t *testing.T, v Version, slim bool, list, text string) {
 	if err != nil {
 		return
 	}
-	folded := string(l.folder.Append(nil, text))
+	folded := new(Folded)
+	l.folder.Fold(folded, text)
 	var t0 Trail
 	got, want := make([]Hit, len(sets)), slowly(l, len(sets), folded)
-	First(w, folded, got, &t0)
+	folded.First(w, got, &t0)
 	for i := range got {
 		if got[i] != want[i] {
 			t.Errorf("set %d of %q in %q: %x, want %x", i, list, folded, int64(got[i]), int64(want[i]))

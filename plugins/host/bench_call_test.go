@@ -19,7 +19,7 @@ func BenchmarkCall(b *testing.B) {
 	h := New(hosttest.NewSource(hosttest.Empty), Options{})
 	defer h.Close()
 	j, err := h.open(b.Context(), ticketing.RuleSet{Generation: 1,
-		Rules: []ticketing.Rule{{Name: "empty", Active: ticketing.DigestOf(hosttest.Empty)}}}, nil)
+		Rules: []ticketing.Rule{{Name: "empty", Active: ticketing.DigestOf(hosttest.Empty)}}}, words.Newest, nil)
 	if err != nil {
 		b.Fatal(err)
 	}
@@ -43,7 +43,7 @@ func BenchmarkJudgeInto(b *testing.B) {
 	h := New(hosttest.NewSource(hosttest.Empty), Options{})
 	defer h.Close()
 	j, err := h.open(b.Context(), ticketing.RuleSet{Generation: 1,
-		Rules: []ticketing.Rule{{Name: "empty", Active: ticketing.DigestOf(hosttest.Empty)}}}, nil)
+		Rules: []ticketing.Rule{{Name: "empty", Active: ticketing.DigestOf(hosttest.Empty)}}}, words.Newest, nil)
 	if err != nil {
 		b.Fatal(err)
 	}
@@ -84,7 +84,7 @@ func BenchmarkWordsCall(b *testing.B) {
 	h := New(hosttest.NewSource(hosttest.Words), Options{})
 	defer h.Close()
 	rule := ticketing.Rule{Name: "words", Active: ticketing.DigestOf(hosttest.Words), Config: twenty(b)}
-	j, err := h.open(b.Context(), ticketing.RuleSet{Generation: 1, Rules: []ticketing.Rule{rule}}, nil)
+	j, err := h.open(b.Context(), ticketing.RuleSet{Generation: 1, Rules: []ticketing.Rule{rule}}, words.Newest, nil)
 	if err != nil {
 		b.Fatal(err)
 	}
@@ -123,7 +123,7 @@ func BenchmarkCollector(b *testing.B) {
 	var running sync.WaitGroup
 	for _, m := range [][]byte{hosttest.Loop, hosttest.Bomb} {
 		j, err := h.open(b.Context(), ticketing.RuleSet{Rules: []ticketing.Rule{{Name: "r", Active: ticketing.DigestOf(m)}}},
-			nil)
+			words.Newest, nil)
 		if err != nil {
 			b.Fatal(err)
 		}

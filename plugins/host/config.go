@@ -28,7 +28,7 @@ type sets struct {
 	// disguised looks for those of them that a configuration also wants where people hide them; nil if there are none
 	disguised *words.Finder
 	exprs     []exprs
-	lists     []map[string]struct{} // of folded entries
+	lists     []words.Set
 	guest     []byte
 }
 
@@ -44,11 +44,20 @@ func (s *sets) scanCost(n int) int {
 	return cost
 }
 
-// parseConfig reads a rule's configuration. Faults are sentences for its author.
-func parseConfig(config []byte) (*sets, error) { return parseConfigBy(words.Newest, config) }
-
-// parseConfigBy reads one for finding words by a version.
+// parseConfigBy reads a rule's configuration for a version of text matching. Faults are sentences for its author.
 func parseConfigBy(v words.Version, config []byte) (*sets, error) {
+	s, err := parseConfigWithin(v, words.MaxEnding, config)
+	if err != nil && v > words.V2 {
+		// V3 merges more letters, so more words can be endings of each other. Lists that V2 accepted must still load.
+		if _, before := parseConfigWithin(words.V2, words.MaxEnding, config); before == nil {
+			return parseConfigWithin(v, len(config), config)
+		}
+	}
+	return s, err
+}
+
+// parseConfigWithin allows at most maxEnding words to end at one place of a text.
+func parseConfigWithin(v words.Version, maxEnding int, config []byte) (*sets, error) {
 	members := map[string]json.RawMessage{}
 	if len(config) > 0 {
 		if err := json.Unmarshal(config, &members); err != nil || members == nil {
@@ -56,10 +65,10 @@ func parseConfigBy(v words.Version, config []byte) (*sets, error) {
 		}
 	}
 	s := &sets{}
-	if err := s.parseMatch(v, members); err != nil {
+	if err := s.parseMatch(v, maxEnding, members); err != nil {
 		return nil, err
 	}
-	if err := s.parseRegex(members); err != nil {
+	if err := s.parseRegex(v, members); err != nil {
 		return nil, err
 	}
 	if err := s.parseLists(v, members); err != nil {
@@ -120,7 +129,7 @@ func takeSets(members map[string]json.RawMessage, name string, lists ...string) 
 	return out, err
 }
 
-func (s *sets) parseMatch(v words.Version, members map[string]json.RawMessage) error {
+func (s *sets) parseMatch(v words.Version, maxEnding int, members map[string]json.RawMessage) error {
 	found, err := takeSets(members, "match", "words", "domains")
 	if err != nil || found == nil {
 		return err
@@ -139,10 +148,10 @@ func (s *sets) parseMatch(v words.Version, members map[string]json.RawMessage) e
 			}
 		}
 	}
-	if s.words, err = l.Build(len(found), words.MaxEnding); err != nil {
+	if s.words, err = l.Build(len(found), maxEnding); err != nil {
 		return err
 	}
-	return s.parseDisguised(v, found)
+	return s.parseDisguised(v, maxEnding, found)
 }
 
 func (s *sets) parseLists(v words.Version, members map[string]json.RawMessage) error {
@@ -152,13 +161,11 @@ func (s *sets) parseLists(v words.Version, members map[string]json.RawMessage) e
 	}
 	f := words.NewFolder(v)
 	for i, set := range found {
-		list := map[string]struct{}{}
+		list := words.Set{}
 		for n, entry := range set.lists["entries"] {
-			folded := f.Append(nil, entry)
-			if len(folded) == 0 {
+			if !list.Add(&f, entry) {
 				return fmt.Errorf("lists[%d].entries[%d]: %q has nothing to look for", i, n, entry)
 			}
-			list[string(folded)] = struct{}{}
 		}
 		s.lists = append(s.lists, list)
 	}
@@ -170,6 +177,8 @@ type exprs struct {
 	any  *regexp.Regexp // nil if the set is empty
 	each []*regexp.Regexp
 	size int // instructions of all
+	// unicode replaces any and each for texts that are not ASCII; nil if the result would be the same
+	unicode *unicodeExprs
 }
 
 // cost returns what it costs to look for the expressions in n bytes: a byte may go through every instruction.
@@ -177,7 +186,7 @@ func (x *exprs) cost(n int) int {
 	return min(n, maxSearched) * (costRegex + x.size/instructionsPerUnit)
 }
 
-func (s *sets) parseRegex(members map[string]json.RawMessage) error {
+func (s *sets) parseRegex(v words.Version, members map[string]json.RawMessage) error {
 	found, err := takeSets(members, "regex", "patterns")
 	if err != nil {
 		return err
@@ -204,7 +213,10 @@ func (s *sets) parseRegex(members map[string]json.RawMessage) error {
 				return fmt.Errorf("regex[%d].patterns[%d]: %w", i, n, err)
 			}
 		}
-		if x.any, err = combine(forms); err != nil {
+		if x.any, err = combine(forms); err == nil && v >= words.V3 {
+			x.unicode, err = compileUnicode(list)
+		}
+		if err != nil {
 			return fmt.Errorf("regex[%d]: %w", i, err)
 		}
 		s.exprs = append(s.exprs, x)
@@ -249,6 +261,9 @@ func combine(patterns []string) (*regexp.Regexp, error) {
 func (x *exprs) find(text string, between func()) words.Hit {
 	if len(text) > maxSearched {
 		text = text[:maxSearched]
+	}
+	if x.unicode != nil && !words.IsASCII(text) {
+		return x.unicode.find(text, between)
 	}
 	if x.any == nil || !x.any.MatchString(text) {
 		return words.NoHit

@@ -5,7 +5,6 @@ import (
 	"time"
 
 	"ticketing"
-	"ticketing/internal/words"
 	"ticketing/plugins/abi"
 	"ticketing/plugins/meter"
 )
@@ -51,7 +50,7 @@ func (h *Host) contender(v *view, rule *ticketing.Rule, s seat, t *tally) *conte
 	c.outcome = ticketing.RuleOutcome{
 		Rule: rule.Name, Version: s.version, Digest: s.loaded.key.digest, Config: s.loaded.key.config,
 		Canary: s.role == roleCanary, Meter: meter.Version, Limits: set(rule.Limits),
-		Words: uint8(words.Newest),
+		Words: uint8(v.version),
 	}
 	c.call = newCall(h, rule.Name, s.version, s.loaded, h.Effective(*rule, s.loaded.version.manifest))
 	c.call.scanner, c.call.base = v.scannerFor(s.loaded)

@@ -11,8 +11,8 @@ import (
 
 // parseDisguised makes the finder of the words that are also looked for where people hide them: those of sets with the
 // member "disguised".
-func (s *sets) parseDisguised(v words.Version, found []patternSet) error {
-	l, f, d := words.NewList(v), words.NewFolder(v), words.Disguise{}
+func (s *sets) parseDisguised(v words.Version, maxEnding int, found []patternSet) error {
+	l, f, d := words.NewList(v), words.NewFolder(v), words.Disguise{Version: v}
 	some := false
 	for i, set := range found {
 		wanted := false
@@ -33,7 +33,7 @@ func (s *sets) parseDisguised(v words.Version, found []patternSet) error {
 		return nil
 	}
 	var err error
-	s.disguised, err = l.Build(len(found), words.MaxEnding)
+	s.disguised, err = l.Build(len(found), maxEnding)
 	return err
 }
 
@@ -41,7 +41,7 @@ func (s *sets) parseDisguised(v words.Version, found []patternSet) error {
 type unveiled struct {
 	disguise words.Disguise
 	finder   *words.Finder // nil: nobody has looked at the present item yet
-	text     []byte
+	text     words.Folded
 	hits     []words.Hit
 }
 
@@ -51,9 +51,10 @@ func (v *view) unveil(w *words.Finder, i int, f *abi.Field) []words.Hit {
 	if u.finder == w {
 		return u.hits
 	}
-	u.finder, u.text = w, u.disguise.Append(u.text[:0], v.foldedText(f))
+	u.finder = w
+	u.disguise.Reveal(&u.text, v.matchText(f))
 	u.hits = slices.Grow(u.hits[:0], w.Sets())[:w.Sets()]
-	words.First(w, u.text, u.hits, &v.trail)
+	u.text.First(w, u.hits, &v.trail)
 	for n, h := range u.hits {
 		if h != words.NoHit {
 			u.hits[n] = h>>32<<32 | words.Hit(u.disguise.Origin(int32(h)))

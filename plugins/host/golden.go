@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"ticketing"
+	"ticketing/internal/words"
 	"ticketing/plugins/abi"
 	"ticketing/plugins/golden"
 	"ticketing/plugins/memstate"
@@ -44,11 +45,11 @@ func (h *Host) Golden(ctx context.Context, d ticketing.Digest) ([]Trial, error) 
 	if err != nil {
 		return nil, ticketing.Wrap(op, err)
 	}
-	trials, err := h.golden(ctx, d, wasm)
+	trials, err := h.golden(ctx, d, wasm, h.wordsVersion())
 	return trials, ticketing.Wrap(op, err)
 }
 
-func (h *Host) golden(ctx context.Context, d ticketing.Digest, wasm []byte) ([]Trial, error) {
+func (h *Host) golden(ctx context.Context, d ticketing.Digest, wasm []byte, by words.Version) ([]Trial, error) {
 	v, err := h.build(ctx, versionKey{digest: d}, wasm)
 	if err != nil {
 		return nil, err
@@ -57,12 +58,12 @@ func (h *Host) golden(ctx context.Context, d ticketing.Digest, wasm []byte) ([]T
 	if len(v.golden) == 0 {
 		return nil, h.starts(v)
 	}
-	return h.trials(ctx, v, probeFuel)
+	return h.trials(ctx, v, by, probeFuel)
 }
 
 // trials runs the golden tests of a version within some fuel.
-func (h *Host) trials(ctx context.Context, of *version, left uint64) ([]Trial, error) {
-	v := &tried{version: of}
+func (h *Host) trials(ctx context.Context, of *version, by words.Version, left uint64) ([]Trial, error) {
+	v := &tried{version: of, words: by}
 	trials := make([]Trial, len(v.golden))
 	for i := range v.golden {
 		if err := h.afresh(ctx, v, &v.golden[i], &trials[i], &left); err != nil {
@@ -142,6 +143,7 @@ func (t *Trial) fails(f *ticketing.GoldenFault) {
 // tried is a version with the configuration of its last golden test, which is mostly that of the next one, too.
 type tried struct {
 	*version
+	words  words.Version
 	config []byte
 	sets   *sets
 }
@@ -161,7 +163,7 @@ type stand struct {
 // A configuration that does not fit is Invalid. Whoever gets a stand closes its contender.
 func (h *Host) stand(v *tried, config []byte) (*stand, error) {
 	if v.sets == nil || !bytes.Equal(v.config, config) {
-		sets, err := parseConfig(config)
+		sets, err := parseConfigBy(v.words, config)
 		if err == nil {
 			err = checkSchema(v.schema, config)
 		}
@@ -171,8 +173,9 @@ func (h *Host) stand(v *tried, config []byte) (*stand, error) {
 		v.config, v.sets = config, sets
 	}
 	rule := ticketing.Rule{Name: v.manifest.Name, Version: v.manifest.Version, Active: v.key.digest, Config: config}
-	l := &loadedRule{key: ruleKey{v.key, ticketing.DigestOf(config)}, version: v.version, sets: v.sets}
+	l := &loadedRule{key: ruleKey{v.key, ticketing.DigestOf(config), v.words}, version: v.version, sets: v.sets}
 	s := &stand{host: h, judge: &judge{host: h}}
+	s.judge.view.setVersion(v.words)
 	s.contender = h.contender(&s.judge.view, &rule, seat{roleActive, rule.Version, l}, &tally{})
 	s.contender.call.limits.WallMicros = h.opts.Most.WallMicros
 	return s, nil

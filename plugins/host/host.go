@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"ticketing"
+	"ticketing/internal/words"
 	"ticketing/plugins/compile"
 )
 
@@ -21,6 +22,8 @@ type Options struct {
 	Compiler *compile.Compiler    // compiles apart from this process; nil: modules are compiled here
 	// told when a version fails too often, on the judge's goroutine: it must not wait; nil: nobody
 	Tripped func(ticketing.RuleTrip)
+	// Format returns the cluster format, which selects the version of text matching; nil: the newest
+	Format func() int
 }
 
 func (o Options) withDefaults() Options {
@@ -97,13 +100,14 @@ func (h *Host) Prepare(ctx context.Context, set ticketing.RuleSet) error {
 	if err := h.Prove(ctx, set); err != nil {
 		return ticketing.Wrap(op, err)
 	}
-	casts, err := h.acquire(ctx, set)
+	v := h.wordsVersion()
+	casts, err := h.acquire(ctx, set, v)
 	if err != nil {
 		return ticketing.Wrap(op, err)
 	}
 	trial := set
 	trial.Generation = 0
-	j, err := newJudge(h, trial, casts, nil) // to see that every configuration is accepted
+	j, err := newJudge(h, trial, casts, v, nil) // to see that every configuration is accepted
 	if err != nil {
 		h.release(casts)
 		return ticketing.Wrap(op, err)
@@ -129,20 +133,20 @@ func named(rule *ticketing.Rule, err error) error {
 // Open implements ticketing.RuleEngine. A set that was not prepared is loaded first. One of generation 0 is a trial:
 // what its judge does is not counted in the usage and trips no breaker.
 func (h *Host) Open(ctx context.Context, set ticketing.RuleSet) (ticketing.Judge, error) {
-	j, err := h.open(ctx, set, nil)
+	j, err := h.open(ctx, set, h.wordsVersion(), nil)
 	if err != nil {
 		return nil, ticketing.Wrap("host.Open", err)
 	}
-	return j, nil
+	return upgrading(j, set), nil
 }
 
 // open opens a judge, which follows another unless that is nil.
-func (h *Host) open(ctx context.Context, set ticketing.RuleSet, before *judge) (*judge, error) {
-	casts, err := h.acquire(ctx, set)
+func (h *Host) open(ctx context.Context, set ticketing.RuleSet, v words.Version, before *judge) (*judge, error) {
+	casts, err := h.acquire(ctx, set, v)
 	if err != nil {
 		return nil, err
 	}
-	j, err := newJudge(h, set, casts, before)
+	j, err := newJudge(h, set, casts, v, before)
 	if err != nil {
 		h.release(casts)
 		return nil, err

@@ -141,9 +141,8 @@ func importListHas(c *call, _ api.Memory, stack []uint64) {
 		return
 	}
 	c.charge(costScan * len(f.Text))
-	_, ok := c.loaded.sets.lists[list][string(c.view.foldedText(f))]
 	stack[0] = 0
-	if ok {
+	if c.loaded.sets.lists[list].Has(c.view.matchText(f)) {
 		stack[0] = 1
 	}
 }

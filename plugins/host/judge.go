@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"ticketing"
+	"ticketing/internal/words"
 )
 
 // A judge is one goroutine's instances of a rule set.
@@ -35,8 +36,9 @@ const kinds = ticketing.KindTicket + 1
 
 // newJudge gives every rule an instance: that of the judge before, if there is one, or a spare, or else a new one. A
 // trial has new ones alone. The judge takes over the references of acquire, unless there is an error.
-func newJudge(h *Host, set ticketing.RuleSet, casts []cast, before *judge) (*judge, error) {
+func newJudge(h *Host, set ticketing.RuleSet, casts []cast, v words.Version, before *judge) (*judge, error) {
 	j := &judge{host: h, casts: casts}
+	j.view.setVersion(v)
 	j.view.joint = h.joint(casts)
 	for i := range set.Rules {
 		if set.Rules[i].Idle() {
@@ -182,11 +184,11 @@ func (r *judgeRule) judge(j *judge, state ticketing.RuleState, o *ticketing.Rule
 
 // Next implements ticketing.Judge.
 func (j *judge) Next(ctx context.Context, set ticketing.RuleSet) (ticketing.Judge, error) {
-	next, err := j.host.open(ctx, set, j)
+	next, err := j.host.open(ctx, set, j.host.wordsVersion(), j)
 	if err != nil {
 		return nil, ticketing.Wrap("host.Next", err)
 	}
-	return next, nil
+	return upgrading(next, set), nil
 }
 
 // Close implements ticketing.Judge.

@@ -5,6 +5,7 @@ import (
 	"errors"
 
 	"ticketing"
+	"ticketing/internal/words"
 )
 
 // Probe implements ticketing.RuleEngine: it is Golden, for those who only want to know what is wrong.
@@ -14,7 +15,7 @@ func (h *Host) Probe(ctx context.Context, d ticketing.Digest) ([]ticketing.Golde
 	if err != nil {
 		return nil, ticketing.Wrap(op, err)
 	}
-	faults, err := h.probe(ctx, d, wasm)
+	faults, err := h.probe(ctx, d, wasm, h.wordsVersion())
 	if err == nil && len(faults) == 0 {
 		h.proofs.note(d, h.opts.Now(), nil)
 	}
@@ -22,8 +23,9 @@ func (h *Host) Probe(ctx context.Context, d ticketing.Digest) ([]ticketing.Golde
 }
 
 // probe returns which golden tests of a module do not pass.
-func (h *Host) probe(ctx context.Context, d ticketing.Digest, wasm []byte) (faults []ticketing.GoldenFault, err error) {
-	trials, err := h.golden(ctx, d, wasm)
+func (h *Host) probe(ctx context.Context, d ticketing.Digest, wasm []byte,
+	by words.Version) (faults []ticketing.GoldenFault, err error) {
+	trials, err := h.golden(ctx, d, wasm, by)
 	if err != nil {
 		return nil, err
 	}

@@ -36,7 +36,7 @@ func TestGoldenTestsEnd(t *testing.T) {
 		defer v.close()
 		v.golden = []ticketing.GoldenCase{{Name: "often", Item: ticketing.GoldenItem{Text: "x", Repeat: 1_000}}}
 		ctx = &shortContext{t.Context(), 0, ends}
-		trials, err := h.trials(ctx, v, left)
+		trials, err := h.trials(ctx, v, h.wordsVersion(), left)
 		if len(trials) > 0 {
 			f = trials[0].Fault
 		}

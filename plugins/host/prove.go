@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"ticketing"
+	"ticketing/internal/words"
 	"ticketing/plugins/golden"
 )
 
@@ -89,13 +90,30 @@ func (h *Host) prove(ctx context.Context, d ticketing.Digest) error {
 	}
 	m, err := h.Check(wasm)
 	if err == nil && m.Golden > 0 { // that it starts, with its configuration, is seen when it is prepared
-		var faults []ticketing.GoldenFault
-		if faults, err = h.probe(ctx, d, wasm); err == nil {
-			err = golden.Err(faults)
-		}
+		err = h.passes(ctx, d, wasm)
 	}
 	if err == nil || ticketing.KindOf(err) == ticketing.Invalid {
 		h.proofs.note(d, h.opts.Now(), err)
 	}
 	return err
+}
+
+// passes runs the golden tests of an uploaded module. A module from before the cluster upgrade may expect a result of
+// words.V2 that V3 corrects. That must not stop it, because a node that cannot prepare a rule moderates nothing.
+func (h *Host) passes(ctx context.Context, d ticketing.Digest, wasm []byte) error {
+	by := h.wordsVersion()
+	faults, err := h.probe(ctx, d, wasm, by)
+	if err != nil || len(faults) == 0 {
+		return err
+	}
+	other := words.V2
+	if by == words.V2 { // this node may not have heard of the upgrade yet
+		other = words.V3
+	}
+	if again, err := h.probe(ctx, d, wasm, other); err != nil || len(again) > 0 {
+		return golden.Err(faults)
+	}
+	h.opts.Log.Warn("a plugin's golden tests expect another version of text matching; update them before the next upload",
+		"digest", d, "test", faults[0].Case)
+	return nil
 }

@@ -23,11 +23,16 @@ func (h *Host) Replay(ctx context.Context, item *ticketing.Item, stored ticketin
 		r.Note = "The configuration is not the one by which the decision was made."
 		return r, nil
 	}
+	v := max(words.Version(stored.Words), words.Oldest)
+	if v > words.Newest {
+		r.Note = "A newer release made this decision. Replay it on a node that runs that release."
+		return r, nil
+	}
 	rule := ticketing.Rule{Name: stored.Rule, Version: stored.Version, Active: stored.Digest, Config: config}
 	if stored.Limits != nil {
 		rule.Limits = *stored.Limits
 	}
-	j, err := h.alone(ctx, rule)
+	j, err := h.alone(ctx, rule, v)
 	if ticketing.KindOf(err) == ticketing.Invalid {
 		switch {
 		case h.gone(ctx, stored.Digest):
@@ -41,9 +46,6 @@ func (h *Host) Replay(ctx context.Context, item *ticketing.Item, stored ticketin
 		return r, ticketing.Wrap(op, err)
 	}
 	defer j.Close()
-	if err := j.readAs(words.Version(max(stored.Words, uint8(words.Oldest)))); err != nil {
-		return r, ticketing.Wrap(op, err)
-	}
 	j.rules[0].active.call.limits.WallMicros = h.opts.Most.WallMicros
 	j.rules[0].active.call.log = func(ticketing.RuleLog) {} // it has been logged
 	state := &recorded{rest: reads}
@@ -65,23 +67,6 @@ func (h *Host) Replay(ctx context.Context, item *ticketing.Item, stored ticketin
 	}
 	r.SameFuel = r.Same && stored.Meter == meter.Version && stored.Fuel == r.Now.Fuel
 	return r, nil
-}
-
-// readAs has the only rule of a judge served by another version of folding texts and finding words.
-func (j *judge) readAs(v words.Version) error {
-	if v == words.Newest {
-		return nil
-	}
-	c := j.rules[0].active
-	served := *c.loaded
-	var err error
-	if served.sets, err = parseConfigBy(v, j.rules[0].rule.Config); err != nil {
-		return invalid("%v.", err)
-	}
-	j.view.folder = words.NewFolder(v)
-	c.loaded, c.call.loaded, c.outcome.Words = &served, &served, uint8(v)
-	c.call.scanner, c.call.base = j.view.addScanner(served.sets.words), 0
-	return nil
 }
 
 // outside are the failures that do not follow from the item, and why.

@@ -4,12 +4,14 @@ import (
 	"context"
 
 	"ticketing"
+	"ticketing/internal/words"
 )
 
 // A ruleKey names a version with a configuration.
 type ruleKey struct {
 	versionKey
 	config ticketing.Digest
+	words  words.Version // that the configuration is compiled for
 }
 
 // A want is one version that a rule set needs, with its configuration.
@@ -18,8 +20,8 @@ type want struct {
 	config []byte
 }
 
-func wanted(rule *ticketing.Rule, d ticketing.Digest, config []byte) want {
-	return want{ruleKey{versionKey{d, rule.Limits.MemoryPages}, ticketing.DigestOf(config)}, config}
+func wanted(rule *ticketing.Rule, d ticketing.Digest, config []byte, v words.Version) want {
+	return want{ruleKey{versionKey{d, rule.Limits.MemoryPages}, ticketing.DigestOf(config), v}, config}
 }
 
 // A loadedRule is a version with one configuration. It is immutable but for the count.
@@ -43,14 +45,14 @@ func (c *cast) all() []*loadedRule {
 // acquire loads what the rules of a set need, in its order, and holds it. An error holds nothing. A rule that is
 // retired or in quarantine needs nothing, and a new one that only watches needs its shadow. That the version before
 // cannot be loaded any more, or fails its golden tests here, is no error: there is nothing to fall back on then.
-func (h *Host) acquire(ctx context.Context, set ticketing.RuleSet) ([]cast, error) {
+func (h *Host) acquire(ctx context.Context, set ticketing.RuleSet, v words.Version) ([]cast, error) {
 	casts := make([]cast, len(set.Rules))
 	for i := range set.Rules {
 		rule, c := &set.Rules[i], &casts[i]
 		if rule.Idle() || !rule.SuspendedUntil.IsZero() {
 			continue
 		}
-		err := h.fillCast(ctx, rule, c)
+		err := h.fillCast(ctx, rule, v, c)
 		if err != nil {
 			h.release(casts)
 			return nil, named(rule, err)
@@ -59,9 +61,9 @@ func (h *Host) acquire(ctx context.Context, set ticketing.RuleSet) ([]cast, erro
 	return casts, nil
 }
 
-func (h *Host) fillCast(ctx context.Context, rule *ticketing.Rule, c *cast) (err error) {
+func (h *Host) fillCast(ctx context.Context, rule *ticketing.Rule, v words.Version, c *cast) (err error) {
 	if !rule.Active.IsZero() {
-		if c.active, err = h.rule(ctx, wanted(rule, rule.Active, rule.Config)); err != nil {
+		if c.active, err = h.rule(ctx, wanted(rule, rule.Active, rule.Config, v)); err != nil {
 			return err
 		}
 	}
@@ -72,11 +74,11 @@ func (h *Host) fillCast(ctx context.Context, rule *ticketing.Rule, c *cast) (err
 		if candidate.of == nil {
 			continue
 		}
-		if *candidate.to, err = h.rule(ctx, wanted(rule, candidate.of.Digest, candidate.of.Config)); err != nil {
+		if *candidate.to, err = h.rule(ctx, wanted(rule, candidate.of.Digest, candidate.of.Config, v)); err != nil {
 			return err
 		}
 	}
-	if before := wanted(rule, rule.Previous, rule.PrevConf); c.active != nil && fallsBack(rule) &&
+	if before := wanted(rule, rule.Previous, rule.PrevConf, v); c.active != nil && fallsBack(rule) &&
 		before.key != c.active.key {
 		if err, _ = h.proofs.of(rule.Previous, h.opts.Now()); err == nil {
 			c.previous, err = h.rule(ctx, before)
@@ -134,7 +136,7 @@ func (h *Host) load(ctx context.Context, w want) (*loadedRule, error) {
 	if err != nil {
 		return nil, err
 	}
-	s, err := parseConfig(config)
+	s, err := parseConfigBy(w.key.words, config)
 	if err != nil {
 		return nil, invalid("%v.", err)
 	}

@@ -18,7 +18,10 @@ type view struct {
 	shapes []frame               // what the rules may see, each once
 	some   []abi.Field           // scratch for the fields of a shape
 	folded [abi.FieldEnd]folding // of texts
-	folder words.Folder
+
+	version words.Version
+	folder  words.Folder
+	stable  words.Folder // for foldedText
 
 	skeletons words.Skeletons
 
@@ -55,10 +58,10 @@ func (v *view) shapeOf(s shape) int {
 
 // A folding is the folded form of a text, made when a rule first asks for it.
 type folding struct {
-	state foldState
-	text  []byte  // if state is foldDone
-	plain []byte  // the folded text of one that is ASCII, if somebody asked for it
-	from  []int32 // where in the text each byte of the folded one comes from, if somebody asked for it
+	state  foldState
+	text   words.Folded // if state is foldDone; for ASCII, if somebody asked for it
+	stable []byte       // see foldedText; only if it differs from text and somebody asked for it
+	from   []int32      // where in the text each byte of the folded one comes from, if somebody asked for it
 }
 
 type foldState uint8
@@ -69,6 +72,14 @@ const (
 	foldDone
 )
 
+// setVersion selects the version of text matching. Call it before the first item.
+func (v *view) setVersion(by words.Version) {
+	v.version, v.folder, v.stable, v.skeletons.Version = by, words.NewFolder(by), words.NewFolder(words.V2), by
+	for i := range v.unveiled {
+		v.unveiled[i].disguise.Version = by
+	}
+}
+
 // show makes the view one of another item.
 func (v *view) show(item *ticketing.Item) {
 	var rev [4]byte
@@ -76,8 +87,8 @@ func (v *view) show(item *ticketing.Item) {
 	v.item, v.fields, v.seed = item, v.fields[:0], ticketing.Hash64(item.ID[:], rev[:])
 	clear(v.index[:])
 	for i := range v.folded {
-		v.folded[i].state, v.folded[i].plain = foldUnknown, v.folded[i].plain[:0]
-		v.folded[i].from = v.folded[i].from[:0]
+		f := &v.folded[i]
+		f.state, f.text.Text, f.stable, f.from = foldUnknown, f.text.Text[:0], f.stable[:0], f.from[:0]
 	}
 	for i := range v.shapes {
 		v.shapes[i].built = false
@@ -179,22 +190,33 @@ func (v *view) fold(f *abi.Field) *folding {
 	fold := &v.folded[f.ID]
 	if fold.state == foldUnknown {
 		if fold.state = foldASCII; !words.IsASCII(f.Text) {
-			fold.state, fold.text = foldDone, v.folder.Append(fold.text[:0], f.Text)
+			fold.state = foldDone
+			v.folder.Fold(&fold.text, f.Text)
 		}
 	}
 	return fold
 }
 
-// foldedText returns a text's folded form.
-func (v *view) foldedText(f *abi.Field) []byte {
+// matchText returns the form of a text that lists are matched against.
+func (v *view) matchText(f *abi.Field) *words.Folded {
 	fold := v.fold(f)
-	if fold.state == foldDone {
-		return fold.text
+	if fold.state == foldASCII && len(fold.text.Text) == 0 {
+		v.folder.Fold(&fold.text, f.Text)
 	}
-	if len(fold.plain) == 0 {
-		fold.plain = v.folder.Append(fold.plain, f.Text)
+	return &fold.text
+}
+
+// foldedText returns the folded form that rules get from the imports norm and hash. Rules store these values, so the
+// form stays that of words.V2 in later versions.
+func (v *view) foldedText(f *abi.Field) []byte {
+	if text := v.matchText(f); !text.Changed {
+		return text.Text
 	}
-	return fold.plain
+	fold := &v.folded[f.ID]
+	if len(fold.stable) == 0 {
+		fold.stable = v.stable.Append(fold.stable, f.Text)
+	}
+	return fold.stable
 }
 
 // scan finds the first hit of every set in a text, and returns how many sets have one; offsets are those of the folded
@@ -207,7 +229,7 @@ func (v *view) scan(w *words.Finder, f *abi.Field, hits []words.Hit) (sets int) 
 		}
 	}
 	if fold := v.fold(f); fold.state == foldDone {
-		return words.First(w, fold.text, hits, &v.trail)
+		return fold.text.First(w, hits, &v.trail)
 	}
 	return words.First(w, f.Text, hits, &v.trail)
 }
@@ -217,7 +239,7 @@ func (v *view) scanAll(w *words.Finder, f *abi.Field, set int32, each words.Each
 	if fold := v.fold(f); fold.state == foldASCII {
 		words.All(w, f.Text, set, &v.trail, each)
 	} else {
-		words.All(w, fold.text, set, &v.trail, each)
+		fold.text.All(w, set, &v.trail, each)
 	}
 }
 

@@ -96,3 +96,5 @@ func TestConfigForTheGuest(t *testing.T) {
 		t.Errorf("no configuration: %v", err)
 	}
 }
+
+func parseConfig(config []byte) (*sets, error) { return parseConfigBy(words.Newest, config) }

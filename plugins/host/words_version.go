@@ -1,0 +1,65 @@
+package host
+
+import (
+	"context"
+	"time"
+
+	"ticketing"
+	"ticketing/internal/words"
+)
+
+// wordsVersion returns the version of text matching for new decisions. V3 waits for cluster format 6, because a node of
+// an earlier release would replay its decisions with V2.
+func (h *Host) wordsVersion() words.Version {
+	if h.opts.Format != nil && h.opts.Format() < ticketing.Format6 {
+		return words.V2
+	}
+	return words.V3
+}
+
+// The timeout for reloading the rules after a cluster upgrade, and the pause after a failed attempt.
+const (
+	reloadTimeout = 10 * time.Second
+	reloadRetry   = time.Minute
+)
+
+// An upgradingJudge was opened with an older version of text matching. It reloads its rules when the cluster format
+// allows a newer one, so that an upgrade takes effect without a restart or a change of the rules.
+type upgradingJudge struct {
+	*judge
+	set     ticketing.RuleSet
+	retryAt time.Time
+}
+
+// upgrading returns j, wrapped if a cluster upgrade would outdate it.
+func upgrading(j *judge, set ticketing.RuleSet) ticketing.Judge {
+	if j.view.version == words.Newest {
+		return j
+	}
+	return &upgradingJudge{judge: j, set: set}
+}
+
+// Judge implements ticketing.Judge.
+func (u *upgradingJudge) Judge(item *ticketing.Item, state ticketing.RuleState) ticketing.Judgement {
+	if v := u.host.wordsVersion(); v > u.view.version && !u.host.opts.Now().Before(u.retryAt) {
+		u.reload(v)
+	}
+	return u.judge.Judge(item, state)
+}
+
+// Close implements ticketing.Judge. It is not promoted from the field, so that a method value follows a reload.
+func (u *upgradingJudge) Close() { u.judge.Close() }
+
+// reload replaces the judge. If that fails, the old one continues, and its decisions name its version.
+func (u *upgradingJudge) reload(v words.Version) {
+	ctx, cancel := context.WithTimeout(context.Background(), reloadTimeout)
+	defer cancel()
+	next, err := u.host.open(ctx, u.set, v, u.judge)
+	if err != nil {
+		u.retryAt = u.host.opts.Now().Add(reloadRetry)
+		u.host.opts.Log.Warn("the rules cannot be reloaded after the cluster upgrade and match words as before", "err", err)
+		return
+	}
+	u.judge.Close()
+	u.judge = next
+}
