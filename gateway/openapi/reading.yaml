@@ -95,9 +95,10 @@ paths:
       summary: Find posts and comments
       description: >-
         Finds what has every word of the text, newest first. Each may be the beginning of one (from three letters on), in
-        any letter case, with or without accents; `"words in quotes"` have to stand beside each other. What people wrote
-        whose name has all of the words is found, too. Moderators can search what is held or rejected, and others what
-        they wrote themselves.
+        any letter case, with or without accents; `"words in quotes"` have to stand beside each other. Keyboard variants
+        of a letter or digit match each other. Emoji, flags and names such as `C++` can be searched for. What people
+        wrote whose name has all of the words is found, too. Moderators can search what is held or rejected, and others
+        what they wrote themselves.
       security: [{}, {bearer: []}, {session: []}]
       x-key-scope: read
       parameters:

@@ -89,13 +89,13 @@
 //	regex(set i32, field i32) -> i64                                                              [regex]
 //	    the same as match for a set of regular expressions
 //	norm(form i32, field i32, ptr i32, cap i32) -> i32                                            [norm]
-//	    a text in another form: 1 lower case, 2 folded as match compares, 3 the skeleton of UTS #39, which is the same
+//	    a text in another form: 1 lower case, 2 folded (see Configuration), 3 the skeleton of UTS #39, which is the same
 //	    for texts that look alike; returns the whole length, copied to ptr only if it fits in cap
 //	hash(kind i32, field i32) -> i64                                                              [hash]
 //	    kind 1: a 64-bit hash of the folded text. kind 2: a 64-bit SimHash of the folded text's words, taken three at a
 //	    time: texts that are nearly the same differ in few bits. Every number but the error codes may be a hash
 //	list_has(list i32, field i32) -> i32                                                          [lists]
-//	    1 if the field's folded value is an entry of a list of the configuration, else 0
+//	    1 if the whole field is an entry of a list of the configuration, compared like words, else 0
 //	label(ptr i32, len i32, score i32) -> i32
 //	    adds a label (1…64 bytes of UTF-8); score 0…10000 is how sure the rule is of it
 //	detail(ptr i32, len i32) -> i32
@@ -211,7 +211,15 @@
 // first number. At most 128 words may be endings of the same one, with the words that are equal in several sets; the
 // most that are is what a byte of a text costs two units each.
 //
+// From cluster format 6 on, words and list entries also match across keyboard variants: Arabic and Persian letters,
+// digits of all scripts, Romanian cedilla and comma, and Russian ё. Turkish ı and i are different letters, and only the
+// capital I matches both. In a text, ss matches a listed ß, and a Greek vowel without an accent matches a listed one
+// with it. Symbols such as ™ and ² do not extend a word, and a flag matches only as a whole. The results of the import
+// hash, and of norm with form 2, do not include these steps, so values that a rule has stored stay valid.
+//
 // Regular expressions are RE2 as in Go, run on the field as it is, on its first 64 KiB; of several patterns that hit,
 // the lowest number counts. Those of a set have at most 2,000 instructions together (compiled: about one for each
-// character, times what is repeated); a byte of the text costs 16 units, and one for each two of them.
+// character, times what is repeated); a byte of the text costs 16 units, and one for each two of them. From
+// cluster format 6 on, \b, \B, \w and \W work in every script, and in scripts without spaces \b matches between any two
+// letters. \d, \s and classes such as [[:alpha:]] are ASCII only; use \p{Nd}, \pZ and \pL for other scripts.
 package abi
