@@ -100,7 +100,7 @@ func compare(t *testing.T, v Version, slim bool, list, text string) {
 	folded.First(w, got, &t0)
 	for i := range got {
 		if got[i] != want[i] {
-			t.Errorf("set %d of %q in %q: %x, want %x", i, list, folded, int64(got[i]), int64(want[i]))
+			t.Errorf("set %d of %q in %q: %x, want %x", i, list, folded.Text, int64(got[i]), int64(want[i]))
 		}
 	}
 	count, plain := FirstPlain(w, text, got, &t0)
