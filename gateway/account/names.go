@@ -7,11 +7,11 @@ import (
 	"strings"
 	"unicode"
 
-	"github.com/mtibben/confusables"
 	"golang.org/x/text/unicode/norm"
 
 	"ticketing"
 	"ticketing/gateway/edge"
+	"ticketing/internal/words"
 )
 
 // speaking are words that only the staff's names may have: who is called so seems to speak for the site.
@@ -30,8 +30,8 @@ func looks(name string) [2]string {
 		}
 		return r
 	}, norm.NFKD.String(name))
-	return [2]string{"A" + confusables.Skeleton(strings.ToUpper(plain)),
-		"a" + confusables.Skeleton(strings.ToLower(plain))}
+	return [2]string{"A" + words.Skeleton(strings.ToUpper(plain)),
+		"a" + words.Skeleton(strings.ToLower(plain))}
 }
 
 // isOne reports whether a name looks like one of some words.
