@@ -3,6 +3,7 @@ package markdown
 import (
 	"bytes"
 	"net/url"
+	"strings"
 
 	"github.com/yuin/goldmark/ast"
 	"github.com/yuin/goldmark/parser"
@@ -26,14 +27,10 @@ func (addresses) Parse(parent ast.Node, r text.Reader, pc parser.Context) ast.No
 	}
 	word := before.Segment.Value(r.Source())
 	n := len(scheme(string(word[max(0, len(word)-len("xhttps")-3):]))) // with the character before, of up to four bytes
-	line = line[len("://"):]
-	if end := bytes.IndexAny(line, " \t\r\n<>"); end >= 0 {
-		line = line[:end]
-	}
 	if n == 0 {
 		return nil
 	}
-	end := len(address(string(line)))
+	end := len(address(util.BytesToReadOnlyString(line[len("://"):]), openEmphasis(pc)))
 	if end == 0 {
 		return nil
 	}
@@ -43,14 +40,12 @@ func (addresses) Parse(parent ast.Node, r text.Reader, pc parser.Context) ast.No
 		ast.NewTextSegment(text.NewSegment(at.Start-n, at.Start+len("://")+end)))
 }
 
-// target is where a link leads, as it was typed.
-func target(n *ast.Link) []byte {
-	return util.UnescapePunctuations(util.ResolveNumericReferences(util.ResolveEntityNames(n.Destination)))
-}
-
 // web returns an address as browsers get it, "" if it does not lead to the web or hides where: then there is no link.
 func web(address []byte) string {
 	href := string(util.URLEscape(address, false))
+	if bytes.HasPrefix(hostOf(address), []byte("[")) { // an IPv6 address keeps its brackets
+		href = strings.Replace(strings.Replace(href, "%5B", "[", 1), "%5D", "]", 1)
+	}
 	u, err := url.Parse(href)
 	if err != nil || u.Scheme != "http" && u.Scheme != "https" || u.Hostname() == "" ||
 		bytes.Contains(hostOf(address), []byte("%")) {

@@ -16,7 +16,9 @@ import (
 // dear are beginnings of texts that cost a parser more than their length if nobody takes care.
 var dear = []string{">", "> ", "- ", "-\n", "1. ", "- a\n  ", "[", "]", "[]", "[a](", "[a](<", "[a](b \"", "[a](b (",
 	"![", "[a][", "[a](b)", "*a", "*a*", "*a_", "a**b", "_a*", "**a*", "`", "`a``", "<", "<a:", "\\", "&", "&#", "http://", "http://a<",
-	"a\n", "\n", "#", "# a\n", "```\n", "~~~", "a  \n", ">a\n", ">-\n", "((", "https://a.example/(", "é*"}
+	"a\n", "\n", "#", "# a\n", "```\n", "~~~", "a  \n", ">a\n", ">-\n", "((", "https://a.example/(", "é*",
+	"    a\n", "\t", "1. a\n", "1.\n", "[a](http://b \"c\")", "![a](b)", "http://a，", "http://あ ", "*http://a/", "a**", "> א\n",
+	"http://a/)", "a://"}
 
 // longest repeats the beginning of a text until that is as long as any may be.
 func longest(beginning string) string {

@@ -3,10 +3,12 @@ package markdown
 import (
 	"bytes"
 	"regexp"
+	"strings"
 	"sync"
 
 	"github.com/microcosm-cc/bluemonday"
 	"github.com/yuin/goldmark/ast"
+	"github.com/yuin/goldmark/parser"
 	"github.com/yuin/goldmark/renderer"
 	"github.com/yuin/goldmark/renderer/html"
 	"github.com/yuin/goldmark/util"
@@ -16,21 +18,42 @@ import (
 const rel = "nofollow ugc noopener"
 
 // HTML returns a Markdown text for browsers. It cannot fail: whatever was typed is a text.
-func HTML(source string) string {
-	var b bytes.Buffer
-	in := []byte(source)
-	if err := theRenderer().Render(&b, in, parse(in)); err != nil {
+func HTML(source string) string { return renderHTML(theParser(), source) }
+
+func renderHTML(p parser.Parser, source string) string {
+	doc, in := parse(p, source)
+	if hasRightToLeft(source) { // otherwise everything inherits left to right
+		setDirections(doc, in)
+	}
+	var b buffer
+	b.Grow(2 * len(in))
+	if err := theRenderer().Render(&b, in, doc); err != nil {
 		panic(err) // a buffer takes everything
 	}
-	return string(policy().SanitizeBytes(b.Bytes()))
+	// The sanitizer is a second line of defense, and the most expensive step. A source without these characters has
+	// nothing that needs escaping, and no link other than autolinks, which start with http or https.
+	if !strings.ContainsAny(source, "<&\"'\r") && !strings.Contains(source, "](") {
+		return b.String()
+	}
+	return policy().SanitizeReader(&b).String()
 }
+
+// buffer is a [util.BufWriter], which saves goldmark from allocating a bufio.Writer around it.
+type buffer struct{ bytes.Buffer }
+
+func (*buffer) Buffered() int { return 0 }
+func (*buffer) Flush() error  { return nil }
+
+var attrHref = []byte("href")
 
 // policy lets through what the renderer writes, and would stop anything else.
 var policy = sync.OnceValue(func() *bluemonday.Policy {
 	p := bluemonday.NewPolicy()
-	p.AllowElements("p", "br", "em", "strong", "code", "pre", "blockquote", "ul", "ol", "li", "h3", "h4", "h5", "h6")
+	p.AllowElements("p", "br", "em", "strong", "code", "pre", "blockquote", "ul", "ol", "li", "h3", "h4", "h5", "h6",
+		"small")
+	p.AllowAttrs("dir").Globally()
 	p.AllowAttrs("start").Matching(bluemonday.Integer).OnElements("ol")
-	p.AllowAttrs("href").OnElements("a")
+	p.AllowAttrs("href", "title").OnElements("a")
 	p.AllowAttrs("rel").Matching(regexp.MustCompile("^" + rel + "$")).OnElements("a")
 	p.AllowURLSchemes("http", "https")
 	p.RequireParseableURLs(true)
@@ -51,34 +74,63 @@ func (ours) RegisterFuncs(r renderer.NodeRendererFuncRegisterer) {
 	r.Register(ast.KindLink, link)
 	r.Register(ast.KindAutoLink, autoLink)
 	r.Register(ast.KindFencedCodeBlock, code)
+	r.Register(ast.KindCodeBlock, code)
+	r.Register(kindRefusedLink, childrenOnly)
+}
+
+// The functions below write to a [buffer], which cannot fail.
+
+func write(w util.BufWriter, pieces ...string) {
+	for _, s := range pieces {
+		_, _ = w.WriteString(s)
+	}
+}
+
+func writeEscaped(w util.BufWriter, b []byte) { _, _ = w.Write(util.EscapeHTML(b)) }
+
+// endStartTag writes the node's direction, if it has one, and the closing ">".
+func endStartTag(w util.BufWriter, n ast.Node) {
+	if dir, ok := n.Attribute(attrDir); ok {
+		write(w, ` dir="`, dir.(string), `"`)
+	}
+	write(w, ">")
+}
+
+func childrenOnly(util.BufWriter, []byte, ast.Node, bool) (ast.WalkStatus, error) {
+	return ast.WalkContinue, nil
 }
 
 // heading writes one that is smaller than those of the page.
 func heading(w util.BufWriter, _ []byte, n ast.Node, entering bool) (ast.WalkStatus, error) {
-	tag := "h" + string("3456"[min(n.(*ast.Heading).Level-1, 3)]) + ">"
+	tag := [...]string{"h3", "h4", "h5", "h6"}[min(n.(*ast.Heading).Level-1, 3)]
 	if entering {
-		_, err := w.WriteString("<" + tag)
-		return ast.WalkContinue, err
+		write(w, "<", tag)
+		endStartTag(w, n)
+	} else {
+		write(w, "</", tag, ">\n")
 	}
-	_, err := w.WriteString("</" + tag + "\n")
-	return ast.WalkContinue, err
+	return ast.WalkContinue, nil
 }
 
 func link(w util.BufWriter, _ []byte, n ast.Node, entering bool) (ast.WalkStatus, error) {
-	href := web(target(n.(*ast.Link)))
-	switch {
-	case href == "":
-		return ast.WalkContinue, nil
-	case entering:
-		return ast.WalkContinue, open(w, href)
+	if entering {
+		href, _ := n.Attribute(attrHref)
+		open(w, n, href.(string), n.(*ast.Link).Title)
+	} else {
+		write(w, "</a>")
 	}
-	_, err := w.WriteString("</a>")
-	return ast.WalkContinue, err
+	return ast.WalkContinue, nil
 }
 
-func open(w util.BufWriter, href string) error {
-	_, err := w.WriteString(`<a href="` + string(util.EscapeHTML([]byte(href))) + `" rel="` + rel + `">`)
-	return err
+func open(w util.BufWriter, n ast.Node, href string, title []byte) {
+	write(w, `<a href="`)
+	writeEscaped(w, util.StringToReadOnlyBytes(href))
+	if len(title) > 0 {
+		write(w, `" title="`)
+		writeEscaped(w, title)
+	}
+	write(w, `" rel="`+rel+`"`)
+	endStartTag(w, n)
 }
 
 func autoLink(w util.BufWriter, source []byte, n ast.Node, entering bool) (ast.WalkStatus, error) {
@@ -88,26 +140,36 @@ func autoLink(w util.BufWriter, source []byte, n ast.Node, entering bool) (ast.W
 	label := n.(*ast.AutoLink).Label(source)
 	href := web(label)
 	if href != "" {
-		if err := open(w, href); err != nil {
-			return ast.WalkStop, err
-		}
+		open(w, n, href, nil)
 	}
-	if _, err := w.Write(util.EscapeHTML(label)); err != nil || href == "" {
-		return ast.WalkContinue, err
+	if writeEscaped(w, label); href != "" {
+		write(w, "</a>")
 	}
-	_, err := w.WriteString("</a>")
-	return ast.WalkContinue, err
+	return ast.WalkContinue, nil
 }
 
-// code leaves the language out: nothing is coloured.
+// code writes a code block. The info string of a fence becomes its caption.
 func code(w util.BufWriter, source []byte, n ast.Node, entering bool) (ast.WalkStatus, error) {
 	if !entering {
-		_, err := w.WriteString("</code></pre>\n")
-		return ast.WalkContinue, err
+		return ast.WalkContinue, nil
 	}
-	if _, err := w.WriteString("<pre><code>"); err != nil {
-		return ast.WalkStop, err
+	write(w, "<pre")
+	endStartTag(w, n)
+	if info := infoString(n, source); len(info) > 0 {
+		write(w, "<small>")
+		writeEscaped(w, info)
+		write(w, "</small>\n")
 	}
-	_, err := w.Write(util.EscapeHTML(n.Lines().Value(source)))
-	return ast.WalkContinue, err
+	write(w, "<code>")
+	writeEscaped(w, n.Lines().Value(source))
+	write(w, "</code></pre>\n")
+	return ast.WalkContinue, nil
+}
+
+// infoString returns the text after the opening fence of a code block, usually the name of a language.
+func infoString(n ast.Node, source []byte) []byte {
+	if fenced, ok := n.(*ast.FencedCodeBlock); ok && fenced.Info != nil {
+		return fenced.Info.Segment.Value(source)
+	}
+	return nil
 }

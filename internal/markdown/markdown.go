@@ -1,12 +1,14 @@
-// Package markdown reads texts as people write them: plain ones, in which web addresses are links, and those in a
-// careful subset of Markdown. That has emphasis, lists, quotes, code, links and small headings; neither HTML nor
-// images, and one line break is one. What it does not know stays as it was typed.
+// Package markdown renders posts and comments: plain text, in which URLs become links, and a subset of Markdown with
+// emphasis, lists, quotes, code, links and small headings. It has neither raw HTML nor images, and a newline is a line
+// break. Unsupported syntax stays as it was typed.
 //
-// [HTML] is what browsers get, and [Text] is what people read there, in plain text. Both come from one tree, so that
-// whatever looks at the second has seen the first.
+// [HTML] and [Text] come from the same syntax tree, and both contain every word of the source, including link targets,
+// link titles and the info strings of code fences. API clients get the source, so no part of it may be hidden from the
+// rules, from search or from moderators.
 package markdown
 
 import (
+	"slices"
 	"sync"
 
 	"github.com/yuin/goldmark/ast"
@@ -27,23 +29,46 @@ func Plain(f ticketing.TextFormat, text string) string {
 
 // theParser is safe for concurrent use.
 var theParser = sync.OnceValue(func() parser.Parser {
+	// Without a parser for indented lines, goldmark silently drops them.
+	return newParser(links{InlineParser: parser.NewLinkParser()}, util.Prioritized(parser.NewCodeBlockParser(), 500))
+})
+
+func newParser(l links, blocks ...util.PrioritizedValue) parser.Parser {
 	return parser.NewParser(
-		parser.WithBlockParsers(
-			util.Prioritized(shallow{parser.NewListParser()}, 300),
-			util.Prioritized(parser.NewListItemParser(), 400),
+		parser.WithBlockParsers(slices.Concat(blocks, []util.PrioritizedValue{
+			util.Prioritized(shallow{numberedLists{parser.NewListParser()}}, 300),
+			util.Prioritized(numberedItems{parser.NewListItemParser()}, 400),
 			util.Prioritized(parser.NewATXHeadingParser(), 600),
-			util.Prioritized(parser.NewFencedCodeBlockParser(), 700),
+			util.Prioritized(fences{parser.NewFencedCodeBlockParser(), l.legacy}, 700),
 			util.Prioritized(shallow{parser.NewBlockquoteParser()}, 800),
 			util.Prioritized(parser.NewParagraphParser(), 1000),
-		),
+		})...),
 		parser.WithInlineParsers(
 			util.Prioritized(parser.NewCodeSpanParser(), 100),
-			util.Prioritized(links{parser.NewLinkParser()}, 200),
+			util.Prioritized(l, 200),
 			util.Prioritized(parser.NewAutoLinkParser(), 300),
-			util.Prioritized(emphasis{parser.NewEmphasisParser()}, 500),
+			util.Prioritized(emphasis{}, 500),
 			util.Prioritized(addresses{}, 600),
 		),
 	)
-})
+}
 
-func parse(source []byte) ast.Node { return theParser().Parse(text.NewReader(source)) }
+// parse returns the syntax tree, and the bytes that its segments refer to.
+func parse(p parser.Parser, source string) (ast.Node, []byte) {
+	// goldmark loses a one-letter info string at the end of the input unless a newline follows it.
+	in := append(make([]byte, 0, len(source)+1), source...)
+	if len(in) > 0 && in[len(in)-1] != '\n' {
+		in = append(in, '\n')
+	}
+	pc := parser.NewContext()
+	doc := p.Parse(text.NewReader(in), parser.WithContext(pc))
+	unwrapIrregularLists(pc)
+	return doc, in
+}
+
+// verbatim returns an inline node that shows s as it is.
+func verbatim(s []byte) *ast.String {
+	n := ast.NewString(s)
+	n.SetRaw(true)
+	return n
+}

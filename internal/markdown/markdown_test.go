@@ -16,8 +16,8 @@ var texts = []struct{ name, source, html, text string }{
 	{"lines", "a\nb\n\nc", "<p>a<br>\nb</p>\n<p>c</p>", "a\nb\n\nc"},
 	{"a quote", "> ka\n> kb\n\nno", "<blockquote>\n<p>ka<br>\nkb</p>\n</blockquote>\n<p>no</p>", "> ka\nkb\nno"},
 	{"lists", "- a\n- b\n\n3. c", "<ul>\n<li>a</li>\n<li>b</li>\n</ul>\n<ol start=\"3\">\n<li>c</li>\n</ol>",
-		"- a\n- b\n- c"},
-	{"code", "```go\na *b* <c>\n```", "<pre><code>a *b* &lt;c&gt;\n</code></pre>", "a *b* <c>"},
+		"- a\n- b\n3. c"},
+	{"code", "```go\na *b* <c>\n```", "<pre><small>go</small>\n<code>a *b* &lt;c&gt;\n</code></pre>", "go\na *b* <c>"},
 	{"headings", "# One\n###### Six", "<h3>One</h3>\n<h6>Six</h6>", "One\nSix"},
 	{"a link", "[a](https://x.example/b?c&d)", `<p><a href="https://x.example/b?c&amp;d"` + attributes + ">a</a></p>",
 		"a\nhttps://x.example/b?c&d"},
@@ -34,12 +34,24 @@ var texts = []struct{ name, source, html, text string }{
 		">https://x.example</a></p>", "https://x.example"},
 	{"an image", "![a cat](https://x.example/cat.png)", `<p><a href="https://x.example/cat.png"` + attributes +
 		">a cat</a></p>", "a cat\nhttps://x.example/cat.png"},
-	{"a script's address", "[a](javascript:alert(1)) [b](//x.example) [c](https://%62ad.example)", "<p>a b c</p>", "a b c"},
+	{"a script's address", "[a](javascript:alert(1)) [b](//x.example) [c](https://%62ad.example)",
+		"<p>[a](javascript:alert(1)) [b](//x.example) [c](https://%62ad.example)</p>",
+		"[a](javascript:alert(1)) [b](//x.example) [c](https://%62ad.example)"},
 	{"HTML", "<b onclick=x>a</b> <script>", "<p>&lt;b onclick=x&gt;a&lt;/b&gt; &lt;script&gt;</p>",
 		"<b onclick=x>a</b> <script>"},
 	{"what stands for itself", `\*a\* &#98;ad &amp;lt; C:\dir`, `<p>*a* bad &amp;lt; C:\dir</p>`, `*a* bad &lt; C:\dir`},
 	{"what it does not know", "a\n---\n~~b~~ | c\n[d]: https://x.example", "<p>a<br>\n---<br>\n~~b~~ | c<br>\n[d]: " +
 		`<a href="https://x.example"` + attributes + ">https://x.example</a></p>", "a\n---\n~~b~~ | c\n[d]: https://x.example"},
+	{"indented code", "Run this:\n\n    make run\n\nThen open the page.",
+		"<p>Run this:</p>\n<pre><code>make run\n</code></pre>\n<p>Then open the page.</p>",
+		"Run this:\nmake run\nThen open the page."},
+	{"a leading tab", "\tDear all", "<pre><code>Dear all\n</code></pre>", "Dear all"},
+	{"indented code in a list", "- a\n\n      deep\n- b",
+		"<ul>\n<li>\n<p>a</p>\n<pre><code>deep\n</code></pre>\n</li>\n<li>\n<p>b</p>\n</li>\n</ul>", "- a\ndeep\n- b"},
+	{"a link title", `[ok](https://x.example "a <title>")`,
+		`<p><a href="https://x.example" title="a &lt;title&gt;"` + attributes + ">ok</a></p>",
+		"ok\nhttps://x.example\na <title>"},
+	{"a list that counts up", "1. a\n2.\n3. c", "<ol>\n<li>a</li>\n<li></li>\n<li>c</li>\n</ol>", "1. a\n2.\n3. c"},
 	{"nothing", "", "", ""},
 }
 
@@ -89,7 +101,7 @@ func FuzzText(f *testing.F) {
 			if i < 0 {
 				t.Fatalf("%q is shown, and is not in %q", r, text)
 			}
-			if skipped := strings.Trim(rest[:i], ">-"); skipped != "" {
+			if skipped := strings.Trim(rest[:i], ">-0123456789.)"); skipped != "" { // browsers draw the markers
 				t.Fatalf("%q is not shown of %q", skipped, text)
 			}
 			rest = rest[i+utf8.RuneLen(r):]

@@ -21,8 +21,11 @@ func Parts(text string) (out []Part) {
 		next += at
 		at = next + len("://")
 		from := next - len(scheme(text[done:next]))
-		end := at + len(address(text[at:]))
-		if from == next || end == at {
+		if from == next {
+			continue
+		}
+		end := at + len(address(text[at:], enclosure{underscore: strings.HasSuffix(text[:from], "_")}))
+		if end == at {
 			continue
 		}
 		if from > done {
@@ -47,30 +50,4 @@ func scheme(before string) string {
 
 func isASCIIWord(r rune) bool {
 	return r < utf8.RuneSelf && (unicode.IsLetter(r) || unicode.IsDigit(r))
-}
-
-// address returns what follows "://" in a text, "" if that is no host.
-func address(after string) string {
-	end := strings.IndexFunc(after, func(r rune) bool {
-		return unicode.IsSpace(r) || unicode.IsControl(r) || strings.ContainsRune("<>\"`{}|\\^「」『』。、，！？；：（）【】《》", r)
-	})
-	if end >= 0 {
-		after = after[:end]
-	}
-	for {
-		last, n := utf8.DecodeLastRuneInString(after)
-		open := strings.IndexRune(")]", last)
-		switch {
-		case n == 0:
-			return ""
-		case open >= 0 && strings.Count(after, string(last)) <= strings.Count(after, string("(["[open])):
-		case open >= 0 || strings.ContainsRune(".,;:!?'*_~…’”»", last):
-			after = after[:len(after)-n]
-			continue
-		}
-		if first, _ := utf8.DecodeRuneInString(after); !unicode.IsLetter(first) && !unicode.IsDigit(first) && first != '[' {
-			return ""
-		}
-		return after
-	}
 }

@@ -1,77 +1,83 @@
 package markdown
 
 import (
-	"bufio"
 	"bytes"
+	"cmp"
 	stdhtml "html"
 	"slices"
 	"strings"
 
 	"github.com/yuin/goldmark/ast"
+	"github.com/yuin/goldmark/parser"
 	"github.com/yuin/goldmark/renderer/html"
 )
 
 // Text returns what people read of a Markdown text: a word that marks divide is whole again. Quotes begin with "> "
-// and items of lists with "- ". Where links lead follows at the end, as far as their texts do not say it. The result
-// has at most one character more than the source.
-func Text(source string) string {
-	w := writer{source: []byte(source)}
-	if err := ast.Walk(parse(w.source), w.visit); err != nil {
+// and items of lists with "- " or their number. Link targets and titles follow at the end, unless the label shows them.
+// The result has at most one character more than the source.
+func Text(source string) string { return renderText(theParser(), source) }
+
+func renderText(p parser.Parser, source string) string {
+	doc, in := parse(p, source)
+	w := writer{source: in}
+	w.out.Grow(len(in))
+	if err := ast.Walk(doc, w.visit); err != nil {
 		panic(err) // visit returns none
 	}
-	text := strings.TrimRight(w.out.String(), "\n")
-	for i, t := range w.targets {
-		if !slices.Contains(w.targets[:i], t) {
-			text += "\n" + t
+	for i, note := range w.notes {
+		if !slices.Contains(w.notes[:i], note) {
+			w.newlines = 1
+			w.say(note)
 		}
 	}
-	return strings.TrimLeft(text, "\n")
+	return w.out.String()
 }
 
 type writer struct {
-	source  []byte
-	out     strings.Builder
-	mark    string // of a quote or an item that has said nothing yet
-	links   []int  // where the texts of open links begin
-	targets []string
+	source   []byte
+	out      strings.Builder
+	newlines int      // to write before the next text
+	numbers  string   // markers of the ordered items that have no text yet
+	mark     string   // of a quote or an item that has said nothing yet
+	notes    []string // link targets and titles
 }
 
 func (w *writer) say(s string) {
-	if s != "" {
-		w.out.WriteString(w.mark)
-		w.mark = ""
-		w.out.WriteString(s)
+	if s == "" {
+		return
 	}
+	if w.out.Len() > 0 {
+		w.out.WriteString("\n\n"[:w.newlines])
+	}
+	w.out.WriteString(cmp.Or(w.numbers, w.mark))
+	w.out.WriteString(s)
+	w.newlines, w.numbers, w.mark = 0, "", ""
 }
 
 // apart begins a new line, or leaves one empty between two paragraphs.
 func (w *writer) apart(n ast.Node) {
-	if w.out.Len() == 0 {
-		return
-	}
-	w.out.WriteByte('\n')
+	w.newlines = 1
 	if before := n.PreviousSibling(); before != nil && ast.IsParagraph(n) && ast.IsParagraph(before) {
-		w.out.WriteByte('\n')
+		w.newlines = 2
 	}
 }
 
 func (w *writer) visit(n ast.Node, entering bool) (ast.WalkStatus, error) {
-	if l, ok := n.(*ast.Link); ok {
-		w.link(l, entering)
-	}
 	if !entering {
+		w.leave(n)
 		return ast.WalkContinue, nil
 	}
 	switch n := n.(type) {
 	case *ast.Blockquote:
 		w.mark = "> "
 	case *ast.ListItem:
-		w.mark = "- "
+		if w.mark = "- "; marker(n) != "" {
+			w.numbers += marker(n) + " "
+		}
 	case *ast.Paragraph, *ast.TextBlock, *ast.Heading:
 		w.apart(n)
-	case *ast.FencedCodeBlock:
-		w.apart(n)
-		w.say(strings.TrimRight(string(n.Lines().Value(w.source)), "\n"))
+	case *ast.FencedCodeBlock, *ast.CodeBlock:
+		w.code(n)
 	case *ast.CodeSpan:
 		for c := n.FirstChild(); c != nil; c = c.NextSibling() {
 			w.say(strings.ReplaceAll(string(c.(*ast.Text).Segment.Value(w.source)), "\n", " "))
@@ -84,27 +90,41 @@ func (w *writer) visit(n ast.Node, entering bool) (ast.WalkStatus, error) {
 	case *ast.Text:
 		w.say(literal(n.Segment.Value(w.source)))
 		if n.SoftLineBreak() || n.HardLineBreak() {
-			w.out.WriteByte('\n')
+			w.newlines = 1
 		}
 	}
 	return ast.WalkContinue, nil
 }
 
-// link notes where a link leads if its text does not say so.
-func (w *writer) link(n *ast.Link, entering bool) {
-	to := target(n)
-	if web(to) == "" {
-		return
+func (w *writer) leave(n ast.Node) {
+	switch n := n.(type) {
+	case *ast.Link:
+		if !labelIsTarget(n, w.source) {
+			w.notes = append(w.notes, string(n.Destination))
+		}
+		if len(n.Title) > 0 {
+			w.notes = append(w.notes, string(n.Title))
+		}
+	case *ast.Blockquote:
+		w.mark = ""
+	case *ast.ListItem:
+		numbers := strings.TrimSpace(w.numbers)
+		if w.numbers, w.mark = "", ""; numbers != "" { // the item is empty
+			w.newlines = 1
+			w.say(numbers)
+		}
 	}
-	if entering {
-		w.links = append(w.links, w.out.Len()+len(w.mark))
-		return
+}
+
+func (w *writer) code(n ast.Node) {
+	w.newlines = 1
+	w.say(string(infoString(n, w.source)))
+	var lines []byte
+	for _, line := range n.Lines().Sliced(0, n.Lines().Len()) {
+		lines = append(lines, w.source[line.Start:line.Stop]...) // without the padding that tabs expand to
 	}
-	from := w.links[len(w.links)-1]
-	w.links = w.links[:len(w.links)-1]
-	if shown := w.out.String(); from > len(shown) || shown[from:] != string(to) {
-		w.targets = append(w.targets, string(to))
-	}
+	w.newlines = 1
+	w.say(strings.Trim(string(lines), "\n"))
 }
 
 // literal is a piece of the source as it is shown: without the backslashes that keep marks from being some, and with
@@ -113,9 +133,7 @@ func literal(piece []byte) string {
 	if !bytes.ContainsAny(piece, `\&`) {
 		return string(piece)
 	}
-	var b bytes.Buffer
-	w := bufio.NewWriter(&b)
-	html.DefaultWriter.Write(w, piece)
-	_ = w.Flush() // a buffer takes everything
+	var b buffer
+	html.DefaultWriter.Write(&b, piece)
 	return stdhtml.UnescapeString(b.String())
 }

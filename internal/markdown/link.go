@@ -1,0 +1,107 @@
+package markdown
+
+import (
+	"bytes"
+
+	"github.com/yuin/goldmark/ast"
+	"github.com/yuin/goldmark/parser"
+	"github.com/yuin/goldmark/text"
+	"github.com/yuin/goldmark/util"
+)
+
+// links parses links, and images as links. It stops trying after mostBroken failures.
+type links struct {
+	parser.InlineParser
+	legacy bool // drop titles and refused targets; see [LegacyHTML]
+}
+
+// refusedLink is a link that does not lead to the web. Its children spell it as it was typed.
+type refusedLink struct{ ast.BaseInline }
+
+var kindRefusedLink = ast.NewNodeKind("RefusedLink")
+
+// Kind implements [ast.Node].
+func (*refusedLink) Kind() ast.NodeKind { return kindRefusedLink }
+
+// Dump implements [ast.Node].
+func (n *refusedLink) Dump(source []byte, level int) { ast.DumpHelper(n, source, level, nil, nil) }
+
+// Parse implements [parser.InlineParser].
+func (l links) Parse(parent ast.Node, r text.Reader, pc parser.Context) ast.Node {
+	if broken, _ := pc.Get(brokenKey).(int); broken >= mostBroken {
+		return nil
+	}
+	line, _ := r.PeekLine()
+	expensive := len(line) > 1 && line[0] == ']' && (line[1] == '(' || line[1] == '[')
+	switch n := l.InlineParser.Parse(parent, r, pc).(type) {
+	case nil:
+		if expensive {
+			spent(pc, brokenKey)
+		}
+		return nil
+	case *ast.Link:
+		return l.link(n, "[", n.Destination, n.Title)
+	case *ast.Image:
+		return l.link(n, "![", n.Destination, n.Title)
+	default:
+		return n
+	}
+}
+
+// link returns the node for a parsed link or image, whose children are its label. The destination and title of a
+// returned [ast.Link] are unescaped, and its href attribute is safe to use.
+func (l links) link(parsed ast.Node, opener string, destination, title []byte) ast.Node {
+	target := unescape(destination)
+	href := web(target)
+	if href == "" {
+		n := moveChildren(&refusedLink{}, parsed)
+		if !l.legacy {
+			closer := append([]byte("]("), target...)
+			if len(title) > 0 {
+				closer = append(append(append(closer, ` "`...), unescape(title)...), '"')
+			}
+			prepend(n, verbatim([]byte(opener)))
+			n.AppendChild(n, verbatim(append(closer, ')')))
+		}
+		return n
+	}
+	n := ast.NewLink()
+	n.Destination = target
+	n.SetAttribute(attrHref, href)
+	if !l.legacy {
+		n.Title = unescape(title)
+	}
+	if moveChildren(n, parsed); !n.HasChildren() {
+		n.AppendChild(n, verbatim(target))
+	}
+	return n
+}
+
+// CloseBlock implements [parser.CloseBlocker].
+func (l links) CloseBlock(parent ast.Node, r text.Reader, pc parser.Context) {
+	l.InlineParser.(parser.CloseBlocker).CloseBlock(parent, r, pc)
+}
+
+// unescape resolves the backslash escapes and character references in a link's destination or title.
+func unescape(b []byte) []byte {
+	if !bytes.ContainsAny(b, `\&`) {
+		return b
+	}
+	return util.UnescapePunctuations(util.ResolveNumericReferences(util.ResolveEntityNames(b)))
+}
+
+// moveChildren appends the children of from to those of to, and returns to.
+func moveChildren(to, from ast.Node) ast.Node {
+	for c := from.FirstChild(); c != nil; c = from.FirstChild() {
+		to.AppendChild(to, c)
+	}
+	return to
+}
+
+func prepend(parent, child ast.Node) {
+	if first := parent.FirstChild(); first != nil {
+		parent.InsertBefore(parent, first, child)
+	} else {
+		parent.AppendChild(parent, child)
+	}
+}

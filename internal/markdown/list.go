@@ -1,0 +1,96 @@
+package markdown
+
+import (
+	"bytes"
+	"strconv"
+
+	"github.com/yuin/goldmark/ast"
+	"github.com/yuin/goldmark/parser"
+	"github.com/yuin/goldmark/text"
+)
+
+// CommonMark renumbers ordered lists, which turns the dates "3. Mai" and "7. Juni" into "3. Mai" and "4. Juni". Here a
+// list stays a list only if that shows the numbers that were typed.
+
+var (
+	attrMarker      = []byte("marker") // of an item in an ordered list, such as "7."
+	orderedListsKey = parser.NewContextKey()
+)
+
+// numberedLists collects the ordered lists of a document.
+type numberedLists struct{ parser.BlockParser }
+
+// Open implements [parser.BlockParser].
+func (p numberedLists) Open(parent ast.Node, r text.Reader, pc parser.Context) (ast.Node, parser.State) {
+	n, state := p.BlockParser.Open(parent, r, pc)
+	if list, ok := n.(*ast.List); ok && list.IsOrdered() {
+		lists, _ := pc.Get(orderedListsKey).([]*ast.List)
+		pc.Set(orderedListsKey, append(lists, list))
+	}
+	return n, state
+}
+
+// numberedItems records the marker of each item in an ordered list.
+type numberedItems struct{ parser.BlockParser }
+
+// Open implements [parser.BlockParser].
+func (p numberedItems) Open(parent ast.Node, r text.Reader, pc parser.Context) (ast.Node, parser.State) {
+	line, _ := r.PeekLine()
+	n, state := p.BlockParser.Open(parent, r, pc)
+	if list, ok := parent.(*ast.List); n != nil && ok && list.IsOrdered() {
+		line = bytes.TrimLeft(line, " ")
+		n.SetAttribute(attrMarker, string(line[:bytes.IndexByte(line, list.Marker)+1]))
+	}
+	return n, state
+}
+
+// marker returns the marker of an item in an ordered list, and "" for other nodes.
+func marker(item ast.Node) string {
+	m, _ := item.Attribute(attrMarker)
+	s, _ := m.(string)
+	return s
+}
+
+// unwrapIrregularLists replaces each ordered list that does not count up by its content, with the markers as text.
+func unwrapIrregularLists(pc parser.Context) {
+	lists, _ := pc.Get(orderedListsKey).([]*ast.List)
+	for _, list := range lists {
+		number := list.Start
+		for item := list.FirstChild(); item != nil; item = item.NextSibling() {
+			if m := marker(item); m != strconv.Itoa(number)+string(list.Marker) {
+				unwrap(list)
+				break
+			}
+			number++
+		}
+	}
+}
+
+func unwrap(list *ast.List) {
+	parent := list.Parent()
+	var lines *ast.Paragraph // takes the next item, unless another block came between
+	for item := list.FirstChild(); item != nil; item = item.NextSibling() {
+		if lines == nil || !list.IsTight {
+			lines = ast.NewParagraph()
+			parent.InsertBefore(parent, list, lines)
+		} else {
+			lineBreak := ast.NewText()
+			lineBreak.SetSoftLineBreak(true)
+			lines.AppendChild(lines, lineBreak)
+		}
+		start := marker(item)
+		first := item.FirstChild()
+		if first != nil && (first.Kind() == ast.KindParagraph || first.Kind() == ast.KindTextBlock) {
+			lines.AppendChild(lines, verbatim([]byte(start+" ")))
+			moveChildren(lines, first)
+			item.RemoveChild(item, first)
+		} else {
+			lines.AppendChild(lines, verbatim([]byte(start)))
+		}
+		for c := item.FirstChild(); c != nil; c = item.FirstChild() {
+			parent.InsertBefore(parent, list, c)
+			lines = nil
+		}
+	}
+	parent.RemoveChild(parent, list)
+}

@@ -1,0 +1,49 @@
+package markdown
+
+import (
+	"slices"
+	"strings"
+	"unicode/utf8"
+
+	"ticketing"
+)
+
+// contextWords is how many words on each side of a word with asterisks are repeated with it, so that listed phrases
+// match.
+const contextWords = 2
+
+// ForRules returns the text that rules evaluate: [Plain], followed by the passages in which asterisks split a word,
+// without the asterisks. Pages show "k*y*s" as it was typed, but a client that renders CommonMark shows "kys".
+//
+// The passages are left out where they would make the text longer than [ticketing.MaxBody], which the rules' limits are
+// sized for.
+func ForRules(f ticketing.TextFormat, source string) string {
+	text := Plain(f, source)
+	if f != ticketing.Markdown || strings.Count(text, "*") < 2 {
+		return text
+	}
+	words := strings.Fields(text)
+	room := ticketing.MaxBody - utf8.RuneCountInString(text)
+	var out strings.Builder
+	out.WriteString(text)
+	separator := "\n"
+	for i, word := range words {
+		near := words[max(0, i-contextWords):min(len(words), i+contextWords+1)]
+		if isURL(word) || !slices.ContainsFunc(near, isSplit) { // a repeated URL would count as another link
+			separator = "\n"
+			continue
+		}
+		word = separator + strings.ReplaceAll(word, "*", "")
+		if room -= utf8.RuneCountInString(word); room < 0 {
+			break
+		}
+		out.WriteString(word)
+		separator = " "
+	}
+	return out.String()
+}
+
+func isURL(word string) bool { return strings.Contains(word, "://") }
+
+// isSplit reports whether a word has an asterisk between other characters.
+func isSplit(word string) bool { return strings.Contains(strings.Trim(word, "*"), "*") && !isURL(word) }
