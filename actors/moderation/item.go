@@ -11,13 +11,13 @@ import (
 
 func postItem(p *ticketing.Post, at time.Time) *ticketing.Item {
 	return &ticketing.Item{Kind: ticketing.KindPost, ID: p.ID, Rev: p.Rev, Title: p.Title,
-		Text: markdown.Plain(p.Format, p.Body), Author: p.Author, AuthorAge: age(p.Author.ID, at), At: at,
+		Text: markdown.ForRules(p.Format, p.Body), Author: p.Author, AuthorAge: age(p.Author.ID, at), At: at,
 		Locale: p.Locale, Roles: p.Roles, Space: p.Space}
 }
 
 func commentItem(c *ticketing.Comment, at time.Time) *ticketing.Item {
 	return &ticketing.Item{Kind: ticketing.KindComment, ID: c.ID, Rev: c.Rev, Post: c.Post, Parent: c.Parent,
-		Text: markdown.Plain(c.Format, c.Text), Author: c.Author, AuthorAge: age(c.Author.ID, at), At: at,
+		Text: markdown.ForRules(c.Format, c.Text), Author: c.Author, AuthorAge: age(c.Author.ID, at), At: at,
 		Locale: c.Locale, Roles: c.Roles, Space: c.Space}
 }
 
