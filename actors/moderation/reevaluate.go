@@ -1,0 +1,194 @@
+package moderation
+
+import (
+	"bytes"
+	"context"
+	"encoding/binary"
+	"slices"
+	"time"
+
+	"ticketing"
+	"ticketing/internal/markdown"
+	"ticketing/runtime/shard"
+	"ticketing/runtime/system"
+)
+
+// Markdown that was stored under cluster format 5 may have been approved without parts of its text; see
+// [markdown.HasHiddenText]. The node finds those revisions and has each of them re-evaluated once.
+//
+// The original decision and its evidence never change, so they still replay. If the rules object to the full text, a
+// new decision is appended. It is announced like any [ticketing.Decision.Late] decision, which format 5 already knows.
+
+const (
+	opReevaluate = iota + 80
+	opReevaluationCursor
+	opAdvanceReevaluation
+)
+
+const (
+	tableReevaluated        = 'h' // author id, subject id, revision(4) → reevaluation
+	tableReevaluationCursor = 'H' // slot 0 → []byte
+)
+
+const hiddenTextReason = "Part of the text was hidden when it was approved, so a moderator has to check it again."
+
+// reevaluation records that a revision needs no further re-evaluation.
+type reevaluation struct {
+	Decision ticketing.ID `cbor:"1,keyasint,omitzero"`  // that was appended; zero: none
+	Number   uint16       `cbor:"2,keyasint,omitempty"` // in that decision's key
+}
+
+func reevaluatedKey(author, subject ticketing.ID, rev uint32) shard.Key {
+	return binary.BigEndian.AppendUint32(shard.KeyOf(tableReevaluated, author, subject[:]), rev)
+}
+
+// evidenceNumber returns the number in the key of the automatic decision that has the given ID and item.
+func evidenceNumber(v *shard.View, decision ticketing.ID, item *ticketing.Item) uint16 {
+	var r reevaluation
+	if v.Get(reevaluatedKey(item.Author.ID, item.ID, item.Rev), &r) && r.Decision == decision {
+		return r.Number
+	}
+	return 0
+}
+
+// A MarkdownRevision is one revision of a post or comment, with its source.
+type MarkdownRevision struct {
+	Author  ticketing.ID `cbor:"1,keyasint"`
+	Subject ticketing.ID `cbor:"2,keyasint"`
+	Rev     uint32       `cbor:"3,keyasint"`
+	Source  string       `cbor:"4,keyasint"`
+}
+
+type reevaluate struct {
+	ticketing.Meta   `cbor:"1,keyasint"`
+	MarkdownRevision `cbor:"2,keyasint"`
+}
+
+// reevaluate runs the rules on the full text of an approved revision, unless they have seen it. It reports whether the
+// revision's standing decision is one that a re-evaluation has made.
+func (s *service) reevaluate(tx *shard.Tx, c *reevaluate) (stopped bool, err error) {
+	all := standing(tx, c.Author, c.Subject)
+	i := slices.IndexFunc(all, func(d ticketing.Decision) bool { return d.Rev == c.Rev })
+	if i < 0 { // it is pending, and will be evaluated in full
+		return false, nil
+	}
+	var r reevaluation
+	marker := reevaluatedKey(c.Author, c.Subject, c.Rev)
+	if tx.Get(marker, &r) {
+		return r.Decision == all[i].ID, nil
+	}
+	var first ticketing.Decision
+	var e storedEvidence
+	text := markdown.ForRules(ticketing.Markdown, c.Source)
+	if !tx.Get(decisionKey(c.Author, c.Subject, c.Rev, 0), &first) || !tx.Get(evidenceKey(first.ID), &e) || e.Gone ||
+		e.Item.Text == text {
+		return false, nil
+	}
+	superseded := i < len(all)-1
+	if all[i].Status == ticketing.Approved {
+		named(&tx.View, &e)
+		e.Item.Text = text
+		if r, err = s.evaluateInFull(tx, &e.Item, &all[i], superseded); err != nil {
+			return false, ticketing.Wrap("moderation.reevaluate", err)
+		}
+	} else if !superseded {
+		// A moderator sees the full text before approving it. The end of a quarantine would use the stored evidence.
+		tx.Delete(unaskedKey(c.Author, c.Subject))
+	}
+	tx.Put(marker, &r)
+	return !r.Decision.IsZero(), nil
+}
+
+// evaluateInFull runs the rules on an approved revision, and appends a decision if they object.
+func (s *service) evaluateInFull(tx *shard.Tx, item *ticketing.Item, approval *ticketing.Decision,
+	superseded bool) (r reevaluation, err error) {
+	judge, generation, err := s.current(&tx.View)
+	if err != nil {
+		return r, err
+	}
+	judged := s.hear(&tx.View, judge, item, noMemory{})
+	if slices.ContainsFunc(judged.Outcomes, func(o ticketing.RuleOutcome) bool {
+		return o.Failure == ticketing.FailedShare
+	}) {
+		return r, ticketing.Errorf(ticketing.Unavailable, ticketing.FailedShare)
+	}
+	d := conclude(item, judged.Outcomes)
+	switch {
+	case d.Status == ticketing.Approved:
+		return r, nil
+	case superseded: // it is shown in place of a newer revision, and a ticket can only be about that one
+		d.Status = ticketing.Rejected
+	case !approval.By.IsZero(): // rules do not overrule a moderator, but this one has not seen everything
+		d.Status, d.Reason = ticketing.Held, hiddenTextReason
+	}
+	key := decisionKey(d.Author, d.Subject, d.Rev, 0)
+	tx.Scan(key[:len(key)-2], func(k shard.Key, _ func(any)) bool {
+		r.Number = numberOf(k) + 1
+		return true
+	})
+	r.Decision = decisionID(d.Author.Slot(), d.Subject, d.Rev, r.Number, tx.Now())
+	d.ID, d.Ticket, d.Generation, d.At = r.Decision, r.Decision, generation, tx.Now()
+	d.Told = tx.Now()
+	tx.Put(decisionKey(d.Author, d.Subject, d.Rev, r.Number), d)
+	keep(tx, d.ID, item, judged.Reads, nil)
+	if approval.By.IsZero() && approval.Editor == nil {
+		recount(tx, d, ticketing.Approved)
+	}
+	tx.Emit(&ticketing.Moderated{Decision: *d})
+	return r, nil
+}
+
+// noMemory is an empty rule state that discards writes. Rules have already counted a revision that is re-evaluated, and
+// must not take it for a repeat of itself.
+type noMemory struct{}
+
+func (noMemory) AddCounter(string, uint32, []byte, int64, time.Duration, time.Time) (int64, bool) {
+	return 0, true
+}
+func (noMemory) Value(string, []byte, time.Time) ([]byte, bool)                 { return nil, false }
+func (noMemory) SetValue(string, []byte, []byte, time.Duration, time.Time) bool { return true }
+func (noMemory) Mark() int                                                      { return 0 }
+func (noMemory) Rewind(int)                                                     {}
+
+type advanceReevaluation struct {
+	ticketing.Meta `cbor:"1,keyasint"`
+	Cursor         []byte `cbor:"2,keyasint"`
+}
+
+func reevaluationCursor(v *shard.View, _ *struct{}) (cursor []byte, err error) {
+	v.Get(shard.KeyAt(tableReevaluationCursor, 0), &cursor)
+	return cursor, nil
+}
+
+// advanceReevaluationCursor stores the cursor, unless a later one is stored. Before format 6, a node can go back to the
+// earlier release and approve hidden text behind the cursor.
+func advanceReevaluationCursor(tx *shard.Tx, c *advanceReevaluation) (struct{}, error) {
+	if err := ticketing.NeedsFormat(tx.Format(), ticketing.Format6); err != nil {
+		return struct{}{}, err
+	}
+	stored, err := reevaluationCursor(&tx.View, nil)
+	if bytes.Compare(c.Cursor, stored) > 0 {
+		tx.Put(shard.KeyAt(tableReevaluationCursor, 0), c.Cursor)
+	}
+	return struct{}{}, err
+}
+
+// Reevaluate runs the rules on the full text of a revision, if it was approved without a part of it. It is idempotent.
+// stopped says that the re-evaluation has held or rejected the revision, and that no moderator has decided since.
+func (c Client) Reevaluate(ctx context.Context, r MarkdownRevision) (stopped bool, err error) {
+	cmd := &reevaluate{MarkdownRevision: r}
+	stopped, _, err = system.Command[bool](ctx, c.sys, Name, r.Author.Slot(), opReevaluate, cmd)
+	return stopped, err
+}
+
+// ReevaluationCursor returns how far the cluster's re-evaluation has come. It is empty at the start.
+func (c Client) ReevaluationCursor(ctx context.Context) ([]byte, error) {
+	return system.Query[[]byte](ctx, c.sys, Name, 0, opReevaluationCursor, &struct{}{})
+}
+
+// AdvanceReevaluation stores a cursor that sorts after the stored one. It needs [ticketing.Format6].
+func (c Client) AdvanceReevaluation(ctx context.Context, cursor []byte) error {
+	cmd := &advanceReevaluation{Cursor: cursor}
+	_, _, err := system.Command[struct{}](ctx, c.sys, Name, 0, opAdvanceReevaluation, cmd)
+	return err
+}
