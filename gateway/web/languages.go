@@ -3,6 +3,7 @@ package web
 import (
 	"bytes"
 	"html/template"
+	"io"
 	"slices"
 	"strings"
 	"sync"
@@ -20,6 +21,7 @@ type edition struct {
 	Tag                   string
 	Name                  string // of the language, as its speakers call it
 	pages                 *template.Template
+	legacyPages           func() (*template.Template, error) // see legacyFuncs; parsed on first use
 	others                []*edition
 }
 
@@ -32,7 +34,7 @@ type editions struct {
 // loadEditions makes them for all gateways of the process. Nobody changes them.
 var loadEditions = sync.OnceValues(func() (*editions, error) {
 	const op = "gateway.loadEditions"
-	pages, err := loadPages(nil)
+	pages, err := translatedPages(nil)
 	if err != nil {
 		return nil, ticketing.Wrap(op, err)
 	}
@@ -43,23 +45,50 @@ var loadEditions = sync.OnceValues(func() (*editions, error) {
 		return nil, ticketing.Wrap(op, err)
 	}
 	for _, l := range languages {
-		if pages, err = loadPages(l); err != nil {
+		if pages, err = translatedPages(l); err != nil {
 			return nil, ticketing.Wrap(op, err)
-		}
-		for _, t := range pages.Templates() {
-			if t.Tree != nil && !onlyEnglish[t.Tree.ParseName] {
-				translation.Template(t.Tree, l.Sayer(t.Tree.ParseName))
-			}
 		}
 		out.all = append(out.all, &edition{Language: l, Tag: l.Tag, Name: l.Name(), pages: pages})
 		tags = append(tags, language.Make(l.Tag))
 	}
 	for _, e := range out.all {
 		e.others = slices.DeleteFunc(slices.Clone(out.all), func(other *edition) bool { return other == e })
+		e.legacyPages = sync.OnceValues(func() (*template.Template, error) {
+			pages, err := translatedPages(e.Language)
+			if err != nil {
+				return nil, err
+			}
+			return pages.Funcs(legacyFuncs()), nil
+		})
 	}
 	out.matcher = language.NewMatcher(tags)
 	return out, nil
 })
+
+// translatedPages parses the templates and translates them; nil is English.
+func translatedPages(l *translation.Language) (*template.Template, error) {
+	pages, err := loadPages(l)
+	if err != nil || l == nil {
+		return pages, err
+	}
+	for _, t := range pages.Templates() {
+		if t.Tree != nil && !onlyEnglish[t.Tree.ParseName] {
+			translation.Template(t.Tree, l.Sayer(t.Tree.ParseName))
+		}
+	}
+	return pages, nil
+}
+
+// execute renders a page of an edition.
+func (g *Web) execute(w io.Writer, in *edition, name string, data any) (err error) {
+	pages := in.pages
+	if g.Reevaluating() {
+		if pages, err = in.legacyPages(); err != nil {
+			return err
+		}
+	}
+	return pages.ExecuteTemplate(w, name, data)
+}
 
 // onlyEnglish are the pages for operators that no language has yet. They are wholly English.
 var onlyEnglish = map[string]bool{

@@ -21,6 +21,25 @@ func NewWritten(f ticketing.TextFormat, text string) Written {
 	return Written{Text: text}
 }
 
+// legacyFuncs replace the template functions that show stored content while the cluster re-evaluates it. They leave out
+// the text that an earlier release did not evaluate. A moderator's ticket does not use them, and shows everything.
+func legacyFuncs() template.FuncMap {
+	return template.FuncMap{
+		"written": func(f ticketing.TextFormat, text string) Written {
+			if f == ticketing.Markdown {
+				return Written{HTML: template.HTML(markdown.LegacyHTML(text))}
+			}
+			return Written{Text: text}
+		},
+		"plain": func(f ticketing.TextFormat, text string) string {
+			if f == ticketing.Markdown {
+				return markdown.LegacyText(text)
+			}
+			return text
+		},
+	}
+}
+
 // markHelp says below a field which marks its text may have.
 func markHelp(f ticketing.TextFormat) string {
 	if f != ticketing.Markdown {
