@@ -247,7 +247,8 @@ components:
       default: text
       description: |
         How the text is to be read: as it stands, or as Markdown with emphasis, lists, quotes, code, links and headings.
-        Other marks, HTML and images stay as they were typed. An edit keeps the format. Left out for `text`.
+        Other marks, HTML and links that do not lead to the web stay as they were typed, and images become links.
+        Rules evaluate every word of the source. An edit keeps the format. Left out for `text`.
     EditReason:
       type: string
       maxLength: 4000

@@ -42,6 +42,8 @@ type ruleManager struct {
 	seeded     atomic.Bool // the built-in rules are there
 	late       uint64      // the generation in which what waited for rules in quarantine was judged
 
+	reevaluation reevaluation
+
 	readyMu    sync.Mutex
 	generation uint64 // of the newest committed set that is prepared here
 	failed     uint64 // a newer one that could not be; 0: none

@@ -188,6 +188,10 @@ func (n *Node) serveable(ctx, running context.Context) error {
 	case <-ctx.Done():
 		return fmt.Errorf("query has not caught up: %w", ctx.Err())
 	}
+	select { // so that pages are complete from the first request if nothing is left to re-evaluate
+	case <-n.startReevaluation(running):
+	case <-time.After(reevaluationPatience):
+	}
 	return n.whenAlone(ctx, running, "the first operator", func(ctx context.Context) error {
 		if err := n.firstOperator(ctx); err != nil {
 			return err

@@ -1,0 +1,271 @@
+package node
+
+import (
+	"io"
+	"math/rand/v2"
+	"net"
+	"net/http"
+	"reflect"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/cockroachdb/pebble/v2/vfs"
+
+	"ticketing"
+	"ticketing/internal/markdown"
+	"ticketing/runtime/shard"
+)
+
+// format5 returns the options of a release that knows format 5, and evaluates new content without its hidden text.
+func format5(t *testing.T, fs vfs.FS) Options {
+	opts := program{newest: ticketing.MarkdownFormat}.options(t, fs)
+	opts.wrapModeration = func(spec shard.Spec) shard.Spec {
+		for _, s := range spec.Subscriptions {
+			for kind, handle := range s.On {
+				s.On[kind] = func(tx *shard.Tx, ev *ticketing.Event) error { return handle(tx, withoutHiddenText(*ev)) }
+			}
+		}
+		return spec
+	}
+	return opts
+}
+
+func withoutHiddenText(ev ticketing.Event) *ticketing.Event {
+	switch e := ev.Data.(type) {
+	case *ticketing.PostCreated:
+		seen := *e
+		seen.Post.Body, seen.Post.Format = markdown.LegacyText(e.Post.Body), ticketing.PlainText
+		ev.Data = &seen
+	case *ticketing.CommentCreated:
+		seen := *e
+		seen.Comment.Text, seen.Comment.Format = markdown.LegacyText(e.Comment.Text), ticketing.PlainText
+		ev.Data = &seen
+	}
+	return &ev
+}
+
+// A forum writes and reviews Markdown comments in one thread.
+type forum struct {
+	*town
+	random *rand.Rand
+	thread ticketing.ID
+}
+
+func newForum(t *testing.T, n *Node) *forum {
+	f := &forum{town: newTown(t, n), random: rand.New(rand.NewPCG(1, 2))}
+	f.thread = f.posts[0]
+	return f
+}
+
+func (f *forum) check(err error) {
+	f.t.Helper()
+	if err != nil {
+		f.t.Fatal(err)
+	}
+}
+
+// say writes a comment, and waits for its decision.
+func (f *forum) say(user int, source string, want ticketing.Status) ticketing.ID {
+	f.t.Helper()
+	return f.write(user, source, nil, want)
+}
+
+func (f *forum) write(user int, source string, imported *ticketing.Standing, want ticketing.Status) ticketing.ID {
+	f.t.Helper()
+	u, m := f.users[user], meta(f.random)
+	post, err := f.Services().Posts.Post(f.t.Context(), f.thread)
+	f.check(err)
+	known := post.Ref()
+	made, err := f.Services().Comments.CreateComment(f.t.Context(), ticketing.CreateComment{Meta: m, Post: f.thread,
+		ID: ticketing.NewID(f.thread.Slot(), m.At, f.random.Uint64()), Known: &known, Text: source,
+		Author: ticketing.Author{ID: u.ID, Name: u.Name}, Format: ticketing.Markdown, Standing: imported})
+	f.check(err)
+	f.await(made.ID, want)
+	return made.ID
+}
+
+func (f *forum) stored(id ticketing.ID) ticketing.Comment {
+	f.t.Helper()
+	c, err := f.Services().Comments.Comment(f.t.Context(), id)
+	f.check(err)
+	return c
+}
+
+func (f *forum) await(id ticketing.ID, want ticketing.Status) {
+	f.t.Helper()
+	eventually(f.t, "the comment is "+want.String(), func() bool { return f.stored(id).Status == want })
+}
+
+// review decides the open ticket about a comment.
+func (f *forum) review(id ticketing.ID, outcome string, want ticketing.Status) {
+	f.t.Helper()
+	var ticket ticketing.ID
+	eventually(f.t, "there is a ticket", func() bool {
+		open, err := f.lists.Tickets(f.t.Context(), ticketing.TicketFilter{State: ticketing.TicketOpen},
+			ticketing.Page{Limit: 20})
+		f.check(err)
+		for _, t := range open.Tickets {
+			if t.Subject == id {
+				ticket = t.ID
+			}
+		}
+		return !ticket.IsZero()
+	})
+	moderator := ticketing.Principal{ID: f.posts[1], Name: "Mod", Roles: ticketing.RoleUser | ticketing.RoleModerator}
+	_, err := f.Services().Tickets.DecideTicket(f.t.Context(), ticketing.DecideTicket{Meta: meta(f.random), By: moderator,
+		ID: ticket, Outcome: outcome, IfMatch: ticketing.AnyMatch})
+	f.check(err)
+	f.await(id, want)
+}
+
+func (f *forum) decisions(ids ...ticketing.ID) (all []ticketing.Decision) {
+	f.t.Helper()
+	for _, id := range ids {
+		some, err := f.Services().Moderation.Decisions(f.t.Context(), f.stored(id).Author.ID, id)
+		f.check(err)
+		all = append(all, some...)
+	}
+	return all
+}
+
+// restart opens the node's data with other options, and returns a function that gets a page of the new node.
+func (f *forum) restart(opts Options) (page func(path string) string) {
+	f.t.Helper()
+	closeNode(f.t, f.Node)
+	n, err := Open(f.t.Context(), f.cfg, opts)
+	f.check(err)
+	f.Node = n
+	f.t.Cleanup(func() { closeNode(f.t, n) })
+	ln, err := net.Listen("tcp", "127.0.0.1:0")
+	f.check(err)
+	go n.Serve(ln) // closed with the node
+	return func(path string) string {
+		resp, err := http.Get(n.URL(ln.Addr()) + path)
+		f.check(err)
+		defer resp.Body.Close()
+		body, err := io.ReadAll(resp.Body)
+		f.check(err)
+		return string(body)
+	}
+}
+
+func (f *forum) awaitReevaluation() {
+	f.t.Helper()
+	eventually(f.t, "the re-evaluation is done", func() bool { return !f.Reevaluating() })
+}
+
+func TestHiddenTextIsReevaluatedOnce(t *testing.T) {
+	t.Parallel()
+	fs := vfs.NewMem()
+	n, err := Open(t.Context(), smallConfig(2), format5(t, fs))
+	if err != nil {
+		t.Fatal(err)
+	}
+	f := newForum(t, n)
+	harmless := f.say(1, "Run this in the folder of the project:\n\n    make run", ticketing.Approved)
+	abusive := f.say(2, "Lovely weather.\n\n    kys", ticketing.Approved)
+	approved := f.say(3, "See bit.ly/map for the route.\n\n    kys", ticketing.Held)
+	f.review(approved, ticketing.OutcomeApprove, ticketing.Approved)
+	rejected := f.say(4, "See bit.ly/tour for a tour.\n\n    make tea", ticketing.Held)
+	f.review(rejected, ticketing.OutcomeReject, ticketing.Rejected)
+	edited := f.say(5, `Good [point](https://a.example "kys").`, ticketing.Approved)
+	_, err = f.Services().Comments.EditComment(t.Context(), ticketing.EditComment{Meta: meta(f.random), ID: edited,
+		By: ticketing.Principal{ID: f.users[5].ID}, Text: "See bit.ly/x", IfMatch: ticketing.AnyMatch})
+	f.check(err)
+	f.await(edited, ticketing.Held)
+	all := []ticketing.ID{harmless, abusive, approved, rejected, edited}
+	before := f.decisions(all...)
+
+	page := f.restart(quietOptions(t, fs)) // the format stays 5
+	f.awaitReevaluation()
+	if html := page("/posts/" + f.thread.String()); strings.Contains(html, "kys") || !strings.Contains(html, "make run") {
+		t.Errorf("the thread is %s", html)
+	}
+	for _, id := range all {
+		if c := f.stored(id); c.Visible() != (id == harmless) {
+			t.Errorf("%q is %v, and readers see revision %d", c.Text, c.Status, c.ShownRev)
+		}
+	}
+	if c := f.stored(approved); c.Status != ticketing.Held || !strings.Contains(c.Reason, "hidden") {
+		t.Errorf("what a moderator had approved is %v: %s", c.Status, c.Reason)
+	}
+	f.review(approved, ticketing.OutcomeApprove, ticketing.Approved)
+	after := f.decisions(all...)
+	if len(after) != len(before)+4 {
+		t.Errorf("%d decisions, and before %d; want three re-evaluations and a review more", len(after), len(before))
+	}
+	f.checkHistory(before, after)
+
+	f.restart(quietOptions(t, fs))
+	raised(t, f.Node, ticketing.Format6)
+	f.awaitReevaluation()
+	if again := f.decisions(all...); !reflect.DeepEqual(again, after) {
+		t.Errorf("the second scan has changed the decisions to %+v", again)
+	}
+}
+
+// checkHistory checks that the earlier decisions are unchanged, and that every automatic decision replays.
+func (f *forum) checkHistory(before, after []ticketing.Decision) {
+	f.t.Helper()
+	for _, d := range before {
+		if !slices.ContainsFunc(after, func(now ticketing.Decision) bool { return reflect.DeepEqual(now, d) }) {
+			f.t.Errorf("this decision has changed: %+v", d)
+		}
+	}
+	for _, d := range after {
+		if r, err := f.Services().Moderation.Replay(f.t.Context(), d.ID); err != nil || d.By.IsZero() && !r.Same {
+			f.t.Errorf("decision %v replays as %+v, %v", d.ID, r, err)
+		}
+	}
+}
+
+// While the scan cannot go on, pages leave the hidden text out. The cursor is stored, and the next start continues.
+func TestReevaluationResumes(t *testing.T) {
+	t.Parallel()
+	fs := vfs.NewMem()
+	n, err := Open(t.Context(), smallConfig(2), format5(t, fs))
+	if err != nil {
+		t.Fatal(err)
+	}
+	f := newForum(t, n)
+	var abusive []ticketing.ID
+	for range 40 { // more than one page of the scan
+		imported := &ticketing.Standing{By: f.users[0].ID, Status: ticketing.Approved}
+		abusive = append(abusive, f.write(1, "Lovely weather.\n\n    kys", imported, ticketing.Approved))
+	}
+	eventually(t, "moderation has the imports", func() bool { return len(f.decisions(abusive...)) == len(abusive) })
+	stalled := quietOptions(t, fs)
+	stalled.wrapModeration = func(spec shard.Spec) shard.Spec {
+		const opReevaluate = 80
+		spec.Handlers = slices.DeleteFunc(spec.Handlers, func(h shard.Handler) bool {
+			return reflect.ValueOf(h).FieldByName("code").Uint() == opReevaluate
+		})
+		return spec
+	}
+	page := f.restart(stalled)
+	raised(t, f.Node, ticketing.Format6)
+	storedPhase := func(phase byte) func() bool {
+		return func() bool {
+			cursor, _ := f.rules.moderation.ReevaluationCursor(t.Context())
+			return len(cursor) > 0 && scanCursor(cursor).phase() == phase
+		}
+	}
+	eventually(t, "the posts are scanned", storedPhase(scanComments))
+	for _, path := range []string{"/posts/" + f.thread.String(), "/search?q=lovely"} {
+		if html := page(path); strings.Contains(html, "kys") || !strings.Contains(html, "Lovely weather.") {
+			t.Errorf("%s is %s", path, html)
+		}
+	}
+
+	f.restart(quietOptions(t, fs))
+	f.awaitReevaluation()
+	for _, id := range abusive {
+		if c := f.stored(id); c.Status != ticketing.Held {
+			t.Errorf("an imported comment is %v", c.Status)
+		}
+	}
+	if !storedPhase(scanDone)() {
+		t.Error("the end of the scan is not stored")
+	}
+}
