@@ -28,6 +28,7 @@ func New() shard.Spec {
 			shard.Command(opEdit, s.edit),
 			shard.Command(opDelete, s.delete),
 			shard.Query(opComment, s.comment),
+			shard.Listing(opListHiddenText, tableComment, mayHaveHiddenText),
 		},
 		Subscriptions: []shard.Subscription{{
 			Producer: "posts", Route: shard.BySubject,

@@ -88,7 +88,7 @@ func (s *service) decision(v *shard.View, q *byID) (Record, error) {
 	var e storedEvidence
 	key := shard.Key(nil)
 	if v.Get(evidenceKey(q.ID), &e) {
-		key = decisionKey(e.Item.Author.ID, e.Item.ID, e.Item.Rev, 0)
+		key = decisionKey(e.Item.Author.ID, e.Item.ID, e.Item.Rev, evidenceNumber(v, q.ID, &e.Item))
 		if r.Gone = e.Gone; !e.Gone {
 			r.Nameless = !named(v, &e)
 			r.Evidence = &ticketing.Evidence{Item: e.Item, Reads: e.Reads}

@@ -67,6 +67,9 @@ func New(engine ticketing.RuleEngine, shards int, log *slog.Logger) shard.Spec {
 			shard.Query(opExpired, s.expired),
 			shard.Command(opExpire, s.expire),
 			shard.Query(opKept, s.kept),
+			shard.Command(opReevaluate, s.reevaluate),
+			shard.Query(opReevaluationCursor, reevaluationCursor),
+			shard.Command(opAdvanceReevaluation, advanceReevaluationCursor),
 		},
 		Subscriptions: []shard.Subscription{{
 			Producer: "posts", Route: shard.ByAuthor,

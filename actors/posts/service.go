@@ -28,6 +28,7 @@ func New() shard.Spec {
 			shard.Command(opEdit, s.edit),
 			shard.Command(opDelete, s.delete),
 			shard.Query(opPost, s.post),
+			shard.Listing(opListHiddenText, tablePost, mayHaveHiddenText),
 		},
 		Subscriptions: []shard.Subscription{{
 			Producer: "moderation", Route: shard.BySubject,

@@ -178,7 +178,7 @@ func (g *Web) Render(c *edge.Call, status int, name string, v View) error {
 		v.Tally = g.tallyOf(c)
 	}
 	b := bytes.NewBuffer(make([]byte, 0, 16<<10))
-	if err := in.pages.ExecuteTemplate(b, name, &v); err != nil {
+	if err := g.execute(b, in, name, &v); err != nil {
 		return ticketing.Wrap("gateway.render", err)
 	}
 	c.Response.Header.SetCanonical(edge.HdrCSP, valPageCSP)

@@ -36,6 +36,7 @@ import (
 	"ticketing/plugins/scorer"
 	"ticketing/runtime/peer"
 	"ticketing/runtime/replica"
+	"ticketing/runtime/shard"
 	"ticketing/runtime/store"
 	"ticketing/runtime/system"
 )
@@ -68,6 +69,8 @@ type Options struct {
 
 	rest     func(context.Context, time.Duration) // how a backtest rests; default: it waits
 	patience time.Duration                        // with query; default: catchUpTimeout
+
+	wrapModeration func(shard.Spec) shard.Spec // of tests: makes the service behave like that of another release
 }
 
 // Node is a running node.

@@ -33,7 +33,13 @@ type serviceSpec struct {
 
 // services lists the Raft services that this program knows, control first.
 func (n *Node) services() []serviceSpec {
-	judged := func() shard.Spec { return moderation.New(n.opts.Trace.Engine(n.host), n.cfg.Shards, n.log) }
+	judged := func() shard.Spec {
+		spec := moderation.New(n.opts.Trace.Engine(n.host), n.cfg.Shards, n.log)
+		if n.opts.wrapModeration != nil {
+			return n.opts.wrapModeration(spec)
+		}
+		return spec
+	}
 	agreed := func() shard.Spec { return control.New(rulePolicy(n.cfg)) }
 	told := func() shard.Spec { return hooks.New(n.cfg.Shards, func() { n.webhooks.News() }) }
 	all := []serviceSpec{
