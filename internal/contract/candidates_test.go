@@ -37,7 +37,7 @@ func candidates(t *testing.T, op *client, say func(text string)) (backtest strin
 	module, config := strictSpam()
 	digest := upload(t, op, "spam", module)
 	rule := op.must(t, 200, "GET", "/api/rules/spam", nil)
-	config = bytes.Replace(config, []byte(`"reject": 90`), []byte(`"reject": 45`), 1)
+	config = bytes.Replace(config, []byte(`"reject": 120`), []byte(`"reject": 45`), 1)
 	next := map[string]any{"digest": digest, "config": config}
 	body := map[string]any{"active": rule.str("active"), "config": rule.body["config"], "shadow": next,
 		"why": "It may catch more.", "canary": map[string]any{"digest": digest, "config": rule.body["config"], "share": 2500,

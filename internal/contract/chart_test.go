@@ -25,7 +25,7 @@ func TestChartOfDecisions(t *testing.T) {
 	c.token = c.must(t, 200, "POST", "/api/token",
 		map[string]string{"email": operatorEmail, "password": operatorPassword}).str("accessToken")
 	for range 4 {
-		for _, text := range []string{"A thread about gardens.", "Subscribe to my channel http://videos.example"} {
+		for _, text := range []string{"A thread about gardens.", "Subscribe to my channel, earn money: videos.example/1"} {
 			id := c.must(t, 201, "POST", "/api/posts", map[string]string{"title": "A thread", "body": text}).str("id")
 			wait(t, "it is decided", func() bool {
 				return c.must(t, 200, "GET", "/api/posts/"+id, nil).str("status") != "pending"

@@ -178,7 +178,7 @@ func TestPagesWithoutScripts(t *testing.T) {
 	b.fill("password", password)
 	b.goes("main form button", "/dashboard")
 	eve := s.signIn("eve@example.org", password)
-	spam := eve.must(t, 201, "POST", "/api/posts", map[string]string{"title": "SUBSCRIBE", "body": "Please subscribe to my channel http://spam.example"}).str("id")
+	spam := eve.must(t, 201, "POST", "/api/posts", map[string]string{"title": "SUBSCRIBE", "body": "Please subscribe to my channel, earn money: http://spam.example"}).str("id")
 	b.visit("/new")
 	b.fill("title", "A first post")
 	b.fill("body", "With a\nbody of two lines.")

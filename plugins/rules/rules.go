@@ -30,16 +30,19 @@ var files embed.FS
 
 // Builtin returns the built-in rules in the order in which they are asked. Nobody may change their bytes.
 func Builtin() []Rule {
-	toxicity := builtin("toxicity", true)
+	toxicity := builtin("toxicity", true, "61d74d3d22ac6b7ab2874c6a9e817f5ea8bfd44df1c5a5963865516778023f4c")
 	toxicity.Limits.Fuel = 80_000_000 // it weighs every letter; ten times what the dearest text may take
 	conditions := builtin("conditions", false)
 	conditions.Limits.Fuel = 200_000_000 // patterns are paid by their size times that of the text
 	return []Rule{
 		builtin("blocklist", true, "9f422e8b5df4150331d8d7660cff2e859b23ec96aa31f566121619df6c774c28",
-			"4f1f9503ec772c7ceed96a43b8fde2f7deb9d990a7eb323bcf39f41cd91534b3"),
-		builtin("spam", true, "21a19d9394b435f6fa55213ac923beb2357345ea5aa533d33e9516ab57115711"),
+			"4f1f9503ec772c7ceed96a43b8fde2f7deb9d990a7eb323bcf39f41cd91534b3",
+			"a002c853c727c4ae9494aeb45d3431e952dc675bdf1fc818e3a8bf21258a28e9"),
+		builtin("spam", true, "21a19d9394b435f6fa55213ac923beb2357345ea5aa533d33e9516ab57115711",
+			"44a1c8b30acd1e08f2d71a136b4f3a55596a200c038a993d143f42f77ecb8dc6"),
 		toxicity,
-		builtin("links", false), builtin("repeat", false), builtin("velocity", false), conditions,
+		builtin("links", false, "ffad5b3adbd2e57391acfeeabbd73f0cf46ef6d21c250382deb14f01c304e468"),
+		builtin("repeat", false), builtin("velocity", false), conditions,
 	}
 }
 

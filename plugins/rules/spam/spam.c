@@ -6,12 +6,14 @@
  * count less for an author with approved items. From "hold" points on a person decides, from "reject" points on the
  * item is rejected. Apart from points, an author who sends too much in a short time is held. See README.md.
  */
+#include "evidence.h"
 #include "shape.h"
 #include "../staff.h"
 #include "ticketing.h"
 
 enum { SETS = 64 };
 enum { SHORT = 24 }; /* bytes, without spaces, of a text that says little beside a phrase */
+enum { STRONG = 20 }; /* points from which a phrase counts as evidence for a rejection */
 
 /* What was seen, as bits; the lowest one that is set is the reason code, counted from 1. */
 enum {
@@ -37,6 +39,7 @@ enum { REFUSED_NUMBER = 1, REFUSED_SIGNAL, REFUSED_SETS, REFUSED_ORDER };
 
 /* The settings, with their defaults: points unless said otherwise. */
 static int32_t hold = 50, reject = 90;
+static int reject_one_phrase = 1; /* 0: a rejection needs two independent phrases */
 static int32_t link = 50, more_links = 10, links_only = 10;
 static int32_t contact = 50, shout = 10, repeat = 10;
 static int32_t known_after = 3, known_percent = 60; /* approved items that make an author known; what points count then */
@@ -68,7 +71,8 @@ static int32_t tk_init_rule(tk_bytes config) {
 	    !tk_json_int(points, "more_links", 0, 100, &more_links) || !tk_json_int(points, "links_only", 0, 100, &links_only) ||
 	    !tk_json_int(points, "contact", 0, 100, &contact) || !tk_json_int(points, "shouting", 0, 100, &shout) ||
 	    !tk_json_int(points, "repetition", 0, 100, &repeat) || !tk_json_int(rate, "items", 0, 1000000, &rate_items) ||
-	    !tk_json_int(rate, "seconds", 1, 86400, &rate_seconds) || !read_staff(config))
+	    !tk_json_int(rate, "seconds", 1, 86400, &rate_seconds) || !read_staff(config) ||
+	    !tk_json_bool(config, "reject_one_phrase", &reject_one_phrase))
 		return REFUSED_NUMBER;
 	if (hold > reject) {
 		static const char why[] = "hold must not be higher than reject";
@@ -87,7 +91,7 @@ static int32_t tk_init_rule(tk_bytes config) {
 
 /* ---- the verdict ---- */
 
-typedef struct { uint32_t seen; int32_t points; } result;
+typedef struct { uint32_t seen; int32_t points; int corroborated; /* by independent phrases */ } result;
 
 static void note(result *r, uint32_t what, int32_t points) {
 	if (points <= 0) return;
@@ -96,10 +100,13 @@ static void note(result *r, uint32_t what, int32_t points) {
 }
 
 /* judge_words looks for the sets of the configuration in a field, after its shape is known. */
-static void judge_words(result *r, uint32_t field, shape *s) {
-	result words = {0, 0};
+static void judge_words(result *r, uint32_t field, tk_bytes text, shape *s) {
+	result words = {0};
+	uint32_t starts[SETS], strong = 0;
 	for (uint32_t i = 0; i < set_count; i++) {
-		if (tk_match((int32_t)i, (int32_t)field) < 0) continue;
+		int64_t hit = tk_match((int32_t)i, (int32_t)field);
+		if (hit < 0) continue;
+		if (sets[i].seen < SEEN_END && sets[i].points >= STRONG) starts[strong++] = (uint32_t)hit;
 		int32_t points = sets[i].points + (s->solid <= SHORT ? sets[i].if_short : 0);
 		if (sets[i].seen == ORDINARY) words.points -= points;
 		else if (sets[i].seen != KNOWN_SITE) note(&words, sets[i].seen, points);
@@ -108,6 +115,7 @@ static void judge_words(result *r, uint32_t field, shape *s) {
 	if (words.points <= 0) return;
 	r->seen |= words.seen;
 	r->points += words.points;
+	r->corroborated |= strong > 1 && independent(text, starts, strong);
 }
 
 static void judge_shape(result *r, const shape *s) {
@@ -148,14 +156,14 @@ static uint32_t say(uint32_t seen, int several) {
 
 static uint64_t tk_eval_rule(tk_bytes frame) {
 	if (passes(frame)) return TK_OK;
-	result r = {0, 0};
+	result r = {0};
 	shape s = {0};
-	tk_bytes title = tk_value(frame, TK_TITLE);
-	look(tk_value(frame, TK_TEXT), &s);
-	judge_words(&r, TK_TEXT, &s);
+	tk_bytes title = tk_value(frame, TK_TITLE), text = tk_value(frame, TK_TEXT);
+	look(text, &s);
+	judge_words(&r, TK_TEXT, text, &s);
 	if (title.n) {
 		look(title, &s);
-		judge_words(&r, TK_TITLE, &s);
+		judge_words(&r, TK_TITLE, title, &s);
 	}
 	judge_shape(&r, &s);
 	if (tk_number(frame, TK_APPROVED) >= (uint64_t)known_after) r.points = r.points * known_percent / 100;
@@ -164,5 +172,6 @@ static uint64_t tk_eval_rule(tk_bytes frame) {
 	if (r.points < hold && !fast) return tk_verdict(TK_NONE, score, 0, 0);
 	if (r.points < hold) r.seen = 0; /* what it is held for is the rate alone */
 	uint32_t code = say(r.seen | (fast ? 1u << SEEN_RATE : 0), s.links > 1);
-	return tk_verdict(r.points >= reject ? TK_REJECT : TK_HOLD, score, r.points >= reject ? 150 : 80, code);
+	int rejected = r.points >= reject && (reject_one_phrase || r.corroborated);
+	return tk_verdict(rejected ? TK_REJECT : TK_HOLD, score, rejected ? 150 : 80, code);
 }
