@@ -4,6 +4,9 @@ import (
 	"crypto/hmac"
 	"crypto/sha256"
 	"encoding/base64"
+	"strings"
+	"unicode"
+	"unicode/utf8"
 )
 
 // AppealsPath is where the pages are on which authors of other systems ask to look again at a decision.
@@ -32,4 +35,27 @@ func signAppeal(cluster []byte, decision ID) []byte {
 	mac.Write([]byte("appeal\x00"))
 	mac.Write(decision[:])
 	return append(decision[:len(decision):len(decision)], mac.Sum(nil)[:appealMAC]...)
+}
+
+// AppealDenied is the sentence that a denied appeal adds to the reason of a rejection.
+const AppealDenied = "Your appeal was denied."
+
+// DeniedAppealReason returns the reason of a rejection after an appeal was denied: the original reason, [AppealDenied],
+// and the moderator's note. The original reason and the note may be empty.
+func DeniedAppealReason(original, note string) string {
+	original = strings.TrimSpace(original)
+	if last, _ := utf8.DecodeLastRuneInString(original); unicode.In(last, unicode.Letter, unicode.Number) {
+		original += "."
+	}
+	return strings.TrimSpace(original + " " + AppealDenied + " " + note)
+}
+
+// AppealDenied reports whether the decision upholds a rejection after an appeal.
+func (d *Decision) AppealDenied() bool {
+	return d.Status == Rejected && strings.Contains(d.Reason, AppealDenied)
+}
+
+// AppealDenied reports whether the current revision stays rejected after an appeal.
+func (c Content) AppealDenied() bool {
+	return c.Status == Rejected && strings.Contains(c.Reason, AppealDenied)
 }

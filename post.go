@@ -172,6 +172,9 @@ func (c *Content) Remove(reason string, at time.Time) bool {
 	if c.Status == Rejected && c.ShownRev == 0 && !c.Told.IsZero() { // a person has said so already
 		return false
 	}
+	if reason == "" && c.Status == Rejected {
+		reason = c.Reason
+	}
 	c.Removed = c.Removed || c.ShownRev != 0
 	c.Status, c.Reason, c.ShownRev, c.ReviewedAt = Rejected, reason, 0, at
 	c.Moved++

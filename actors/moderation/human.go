@@ -1,6 +1,7 @@
 package moderation
 
 import (
+	"cmp"
 	"encoding/binary"
 	"slices"
 
@@ -62,10 +63,7 @@ func record(tx *shard.Tx, t *ticketing.Ticket) {
 	case ticketing.OutcomeApprove:
 		d.Status = ticketing.Approved
 	case ticketing.OutcomeReject:
-		d.Status, d.Reason = ticketing.Rejected, "The moderator did not give a reason."
-		if t.Note != "" {
-			d.Reason = t.Note
-		}
+		d.Status, d.Reason = ticketing.Rejected, rejectionReason(tx, &d, t)
 	default:
 		return
 	}
@@ -96,8 +94,10 @@ func news(tx *shard.Tx, t *ticketing.Ticket) bool {
 // removed records that a moderator has taken an item down without a ticket. One is made of it, so that they can take
 // that back and somebody else looks at an appeal.
 func removed(tx *shard.Tx, d *ticketing.Decision, r *ticketing.Removal) error {
-	d.Status, d.Reason, d.By, d.Ticket = ticketing.Rejected, r.Reason, r.By.ID, r.Ticket
+	d.Status, d.Reason, d.By, d.Ticket = ticketing.Rejected, cmp.Or(r.Reason, standingReason(tx, d)), r.By.ID, r.Ticket
+	before := standing(tx, d.Author, d.Subject)
 	if enter(tx, d) {
+		rememberPublished(tx, d, before)
 		d.Told = tx.Now()
 		tx.Emit(&ticketing.Moderated{Decision: *d, Removal: r})
 	}
@@ -130,6 +130,9 @@ func enter(tx *shard.Tx, d *ticketing.Decision) bool {
 	key = decisionKey(d.Author, d.Subject, d.Rev, number)
 	tx.Put(key, d)
 	tx.Put(personKey(d.ID), key)
+	if d.Status == ticketing.Rejected {
+		rememberRemoved(tx, d, d.Rev)
+	}
 	return true
 }
 

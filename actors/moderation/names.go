@@ -14,6 +14,8 @@ const maxNames = 100
 type storedNames struct {
 	Names   []string `cbor:"1,keyasint,omitempty"`
 	Removed bool     `cbor:"2,keyasint,omitempty"` // the account was, and with it the names; none is kept any more
+	// Fingerprinted says that the author may have a record in tableRemoved. It spares all other authors the lookup.
+	Fingerprinted bool `cbor:"10,keyasint,omitempty"`
 }
 
 func namesKey(author ticketing.ID) shard.Key { return shard.KeyOf(tableNames, author) }
@@ -59,6 +61,7 @@ func (n *storedNames) name(e *storedEvidence) bool {
 func (s *service) userChanged(tx *shard.Tx, _ *ticketing.Event, e *ticketing.UserChanged) error {
 	if e.User.Removed && tx.Format() >= ticketing.PlatformFormat {
 		tx.Put(namesKey(e.User.ID), &storedNames{Removed: true})
+		tx.Delete(removedKey(e.User.ID))
 	}
 	return nil
 }

@@ -42,9 +42,13 @@ func waits(tx *shard.Tx, d *ticketing.Decision) (reason string) {
 }
 
 // await makes a decision one that a person has to make, if the rules alone would publish what somebody has taken down,
-// with or without changes.
+// with or without changes, or a copy of it.
 func await(tx *shard.Tx, d *ticketing.Decision, item *ticketing.Item) {
-	if reason := waits(tx, d); reason != "" {
+	reason := waits(tx, d)
+	if reason == "" && d.Status == ticketing.Approved && d.Editor == nil && repeatsRemoved(tx, item) {
+		reason = removedCopyReason
+	}
+	if reason != "" {
 		d.Status, d.Reason, d.Post = ticketing.Held, reason, item.Post
 	}
 }

@@ -168,6 +168,11 @@ func (l *Language) Reason(text string) string {
 	if l == nil || text == "" {
 		return text
 	}
+	if original, note, denied := strings.Cut(text, ticketing.AppealDenied); denied {
+		sentence, _ := l.find(&l.reasons, ticketing.AppealDenied)
+		return strings.TrimSpace(l.Reason(strings.TrimSpace(original)) + " " + sentence + " " +
+			l.Reason(strings.TrimSpace(note)))
+	}
 	if said, ok := l.find(&l.reasons, text); ok {
 		return said
 	}

@@ -1,0 +1,123 @@
+package moderation
+
+import (
+	"bytes"
+	"cmp"
+	"crypto/sha256"
+	"slices"
+	"unicode"
+
+	"ticketing"
+	"ticketing/internal/words"
+	"ticketing/runtime/shard"
+)
+
+// removedCopyReason is why an author's copy of removed content is held.
+const removedCopyReason = "It repeats earlier content by the same author that a moderator removed or rejected."
+
+// maxFingerprints is how many fingerprints are kept for an author. The oldest is dropped first.
+const maxFingerprints = 100
+
+// A fingerprint identifies a text that a moderator removed or rejected. It outlives the item, because the author could
+// otherwise delete the item and post the text again. It points to the revision whose decisions say whether the removal
+// still stands, so an undo or an appeal needs no bookkeeping here.
+type fingerprint struct {
+	Hash    [16]byte     `cbor:"1,keyasint"`
+	Subject ticketing.ID `cbor:"2,keyasint"`
+	Rev     uint32       `cbor:"3,keyasint"`
+}
+
+func removedKey(author ticketing.ID) shard.Key { return shard.KeyOf(tableRemoved, author) }
+
+// textHash hashes an item's text, ignoring case, spacing, punctuation and symbols. Symbols count if the text has
+// nothing else. A post is identified by its body, so that a new title does not make a new text.
+func textHash(item *ticketing.Item) [16]byte {
+	var folder words.Folder
+	folded := folder.Append(nil, cmp.Or(item.Text, item.Title))
+	kept := only(folded, unicode.Letter, unicode.Number, unicode.Mark)
+	if len(kept) == 0 {
+		kept = only(folded, unicode.Symbol)
+	}
+	sum := sha256.Sum256(slices.Concat(item.Author.ID[:], []byte(item.Space), []byte{0}, kept))
+	return [16]byte(sum[:])
+}
+
+// only returns the characters of a text that are in the given categories.
+func only(text []byte, categories ...*unicode.RangeTable) []byte {
+	return bytes.Map(func(r rune) rune {
+		if unicode.In(r, categories...) {
+			return r
+		}
+		return -1
+	}, text)
+}
+
+// rememberRemoved stores the fingerprint of revision rev, which a moderator's decision d took down.
+func rememberRemoved(tx *shard.Tx, d *ticketing.Decision, rev uint32) {
+	var author storedNames
+	var judged ticketing.Decision
+	var seen storedEvidence
+	tx.Get(namesKey(d.Author), &author)
+	if tx.Format() < ticketing.Format6 || author.Removed || // an older release would not erase it with the account
+		!tx.Get(decisionKey(d.Author, d.Subject, rev, 0), &judged) || !tx.Get(evidenceKey(judged.ID), &seen) || seen.Gone {
+		return
+	}
+	var all []fingerprint
+	tx.Get(removedKey(d.Author), &all)
+	if f := (fingerprint{textHash(&seen.Item), d.Subject, d.Rev}); !slices.Contains(all, f) {
+		all = append(all, f)
+		tx.Put(removedKey(d.Author), all[max(0, len(all)-maxFingerprints):])
+	}
+	if !author.Fingerprinted {
+		author.Fingerprinted = true
+		tx.Put(namesKey(d.Author), &author)
+	}
+}
+
+// rememberPublished stores the fingerprint of the revision that readers saw until a removal, which is an earlier one
+// if an edit was waiting or rejected.
+func rememberPublished(tx *shard.Tx, removal *ticketing.Decision, before []ticketing.Decision) {
+	for _, d := range slices.Backward(before) {
+		if d.Rev <= removal.Rev && d.Status == ticketing.Approved {
+			rememberRemoved(tx, removal, d.Rev)
+			return
+		}
+	}
+}
+
+// forgetRemoved deletes the fingerprints of one item.
+func forgetRemoved(tx *shard.Tx, author, subject ticketing.ID) {
+	var all []fingerprint
+	if !tx.Get(removedKey(author), &all) {
+		return
+	}
+	if all = slices.DeleteFunc(all, func(f fingerprint) bool { return f.Subject == subject }); len(all) == 0 {
+		tx.Delete(removedKey(author))
+		return
+	}
+	tx.Put(removedKey(author), all)
+}
+
+// repeatsRemoved reports whether an item repeats removed content of its author. If moderators decided about several
+// copies, the latest decision counts.
+func repeatsRemoved(tx *shard.Tx, item *ticketing.Item) bool {
+	var author struct { // of storedNames, which every evaluation reads anyway, so it is cached
+		Fingerprinted bool `cbor:"10,keyasint,omitempty"`
+	}
+	if tx.Get(namesKey(item.Author.ID), &author); !author.Fingerprinted {
+		return false
+	}
+	var all []fingerprint
+	var latest ticketing.Decision
+	tx.Get(removedKey(item.Author.ID), &all)
+	hash := textHash(item)
+	for _, f := range all {
+		if f.Hash != hash {
+			continue
+		}
+		if d := lastDecision(tx, item.Author.ID, f.Subject, f.Rev); !d.By.IsZero() && !d.At.Before(latest.At) {
+			latest = d
+		}
+	}
+	return latest.Status == ticketing.Rejected
+}
