@@ -143,8 +143,8 @@ func (s *service) edit(tx *shard.Tx, cmd *ticketing.EditComment) (ticketing.Comm
 	if tx.Get(postKey(c.Post), &post) && post.Deleted {
 		return ticketing.CommentChange{}, ticketing.Errorf(ticketing.NotFound, "There is no such comment.")
 	}
-	if ticketing.KindOf(err) == ticketing.Precondition && c.Text == cmd.Text {
-		return ticketing.CommentChange{Comment: c}, nil // sent twice
+	if (err == nil || ticketing.KindOf(err) == ticketing.Precondition) && c.Text == cmd.Text {
+		return ticketing.CommentChange{Comment: c}, nil // saved unchanged, or sent twice
 	}
 	if err != nil {
 		return ticketing.CommentChange{}, err

@@ -89,8 +89,8 @@ func (s *service) edit(tx *shard.Tx, c *ticketing.EditPost) (ticketing.PostChang
 		return ticketing.PostChange{}, ticketing.Wrap(op, err)
 	}
 	p, err := load(tx, c.ID, c.By, c.IfMatch)
-	if ticketing.KindOf(err) == ticketing.Precondition && p.Title == c.Title && p.Body == c.Body {
-		return ticketing.PostChange{Post: p}, nil // sent twice
+	if (err == nil || ticketing.KindOf(err) == ticketing.Precondition) && p.Title == c.Title && p.Body == c.Body {
+		return ticketing.PostChange{Post: p}, nil // saved unchanged, or sent twice
 	}
 	if err != nil {
 		return ticketing.PostChange{}, err
