@@ -6,7 +6,7 @@ paths:
       summary: Report an item, appeal, or ask for help
       description: |
         A `report` names a post or a comment that you see as `subject`; a second report of the same item joins the first one's
-        ticket while that is open. An `appeal` names a rejected post or comment of your own as `postId` or `commentId`. A
+        ticket while that is open. An `appeal` names a rejected post or comment of your own with the same fields. A
         `support` ticket has no subject.
       security: [{bearer: []}, {session: [], csrf: []}]
       x-key-scope: write
@@ -560,7 +560,7 @@ components:
         kind: {type: string, enum: [report, appeal, support]}
         subjectKind: {type: [string, 'null'], enum: [post, comment, null], description: The kind of `subject`.}
         subject: {$ref: '#/components/schemas/OptionalId', description: 'The item that is reported, or that an appeal is for.'}
-        postId: {$ref: '#/components/schemas/OptionalId', description: 'Instead of `subject`: a post. Beside it: the post of a reported comment.'}
+        postId: {$ref: '#/components/schemas/OptionalId', description: 'Instead of `subject`: a post. Beside it: the post of the comment.'}
         commentId: {$ref: '#/components/schemas/OptionalId', description: 'Instead of `subject`: a comment.'}
         text: {type: string, minLength: 1, maxLength: 4000, description: 'What is wrong, or what you need.'}
         space: {type: string, description: The slug of the space whose moderators are asked for support; left out for the first.}

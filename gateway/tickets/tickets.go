@@ -45,23 +45,24 @@ type ticketInput struct {
 	Kind        string             `json:"kind"`
 	SubjectKind ticketing.ItemKind `json:"subjectKind"`
 	Subject     ticketing.ID       `json:"subject"`
-	PostID      ticketing.ID       `json:"postId"`    // of a reported comment; may be left out. Of an appeal: the post
-	CommentID   ticketing.ID       `json:"commentId"` // of an appeal
+	PostID      ticketing.ID       `json:"postId"`    // the item, or the post of a comment, which may be left out
+	CommentID   ticketing.ID       `json:"commentId"` // the item
 	Text        string             `json:"text"`
 	Space       string             `json:"space"` // whose moderators are asked for help
 }
 
-// settle lets reports and appeals name their item in either way: by subjectKind and subject, or by postId or commentId alone.
+// settle lets reports and appeals name their item in the same ways: by subjectKind and subject, by commentId, or by
+// postId alone. Afterward subjectKind and subject name it.
 func (in *ticketInput) settle() {
 	switch {
-	case in.Kind == "report" && in.Subject.IsZero() && !in.CommentID.IsZero():
+	case in.Kind == "support" || !in.Subject.IsZero():
+	case !in.CommentID.IsZero():
 		in.SubjectKind, in.Subject = ticketing.KindComment, in.CommentID
-	case in.Kind == "report" && in.Subject.IsZero() && in.SubjectKind == 0:
+		if in.Kind == "appeal" { // released clients may send any postId with it
+			in.PostID = ticketing.ID{}
+		}
+	case in.SubjectKind == 0:
 		in.SubjectKind, in.Subject = ticketing.KindPost, in.PostID
-	case in.Kind == "appeal" && in.PostID.IsZero() && in.CommentID.IsZero() && in.SubjectKind == ticketing.KindComment:
-		in.CommentID, in.Subject, in.SubjectKind = in.Subject, ticketing.ID{}, 0
-	case in.Kind == "appeal" && in.PostID.IsZero() && in.CommentID.IsZero() && in.SubjectKind == ticketing.KindPost:
-		in.PostID, in.Subject, in.SubjectKind = in.Subject, ticketing.ID{}, 0
 	}
 }
 

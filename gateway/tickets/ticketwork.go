@@ -135,12 +135,15 @@ func (g *Handlers) AppealTicket(c *edge.Call) error {
 
 // appealItem appeals for an item that a ticket may never have been about.
 func (g *Handlers) appealItem(c *edge.Call, in *ticketInput, meta ticketing.Meta) error {
-	cmd := ticketing.OpenTicket{Meta: meta, Item: ticketing.KindComment, Subject: in.CommentID, Text: in.Text}
-	if in.CommentID.IsZero() {
-		cmd.Item, cmd.Subject = ticketing.KindPost, in.PostID
-	}
-	if cmd.Subject.IsZero() || !in.Subject.IsZero() || in.SubjectKind != 0 {
+	if in.Subject.IsZero() {
 		return ticketing.InvalidField("postId", "Name the post, or the comment by commentId.")
+	}
+	if !in.SubjectKind.Judged() {
+		return ticketing.InvalidField("subjectKind", "The kinds are post and comment.")
+	}
+	cmd := ticketing.OpenTicket{Meta: meta, Item: in.SubjectKind, Subject: in.Subject, Text: in.Text}
+	if cmd.Item == ticketing.KindComment {
+		cmd.Post = in.PostID
 	}
 	return g.appeal(c, cmd)
 }
@@ -162,9 +165,12 @@ func (g *Handlers) lodge(c *edge.Call, cmd ticketing.OpenTicket) (none ticketing
 	if err != nil {
 		return none, ticketing.Wrap(op, err)
 	}
-	if hit.Post != nil {
+	switch {
+	case hit.Post != nil:
 		cmd.Author = hit.Post.Author.ID
-	} else {
+	case !cmd.Post.IsZero() && cmd.Post != hit.Comment.Post:
+		return none, edge.NotFound()
+	default:
 		cmd.Author, cmd.Post = hit.Comment.Author.ID, hit.Comment.Post
 	}
 	who, err := c.In(content.Space)
