@@ -216,6 +216,7 @@ func (g *Handlers) showReview(c *edge.Call, status int, sent *edge.Form, f *web.
 	if err != nil {
 		return err
 	}
+	one.sayOnce()
 	q.Wisher = g.wisher(c, &one.Ticket)
 	one.Note, one.Said = web.Reason(sent, "note"), sent.Get("text")
 	one.Next = withAfter("/queue/next"+q.Filter.Query(), one.ID)
@@ -288,6 +289,7 @@ func (g *Handlers) review(c *edge.Call) (*reviewView, error) {
 	if err != nil {
 		return nil, ticketing.Wrap(op, err)
 	}
+	listed = append(listed, web.QuotedWords(out.Decisions))
 	out.ItemTitle, out.ItemText = web.Marked(out.Item.Title, listed...), web.Marked(out.Item.Text, listed...)
 	return out, nil
 }

@@ -1,0 +1,64 @@
+package tickets
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"ticketing"
+)
+
+// sayOnce blanks the reasons that the review page would repeat. A hold's reason is in the ticket, its timeline, the
+// decision and the rule's outcome; the page keeps the first.
+func (v *reviewView) sayOnce() {
+	said := map[string]bool{}
+	once := func(reason *string) {
+		if said[*reason] {
+			*reason = ""
+		}
+		said[*reason] = true
+	}
+	for i := range v.Timeline {
+		if e := &v.Timeline[i]; e.Kind == ticketing.EntryOpened && v.Kind == ticketing.TicketHeld {
+			said[e.Text], e.Text = true, "" // Reasons shows it above the item
+		}
+	}
+	v.Decisions = slices.Clone(v.Decisions)
+	for i := range v.Decisions {
+		d := &v.Decisions[i]
+		once(&d.Reason)
+		d.Rules = slices.Clone(d.Rules)
+		for k := range d.Rules {
+			once(&d.Rules[k].Detail)
+		}
+	}
+}
+
+// labelView is a rule's label as a moderator reads it.
+type labelView struct {
+	Name    string
+	Percent int // 0 if the rule gives no scores
+}
+
+// labelNames are the display names of the toxicity rule's labels.
+var labelNames = map[string]string{
+	"toxicity": "Toxicity", "severe_toxicity": "Severe toxicity", "insult": "Insult", "profanity": "Profanity",
+	"threat": "Threat", "identity_attack": "Identity attack",
+}
+
+// Labels returns the labels that a rule was sure of or acted on, the highest score first.
+func (*reviewView) Labels(o ticketing.RuleOutcome) (all []labelView) {
+	sure := o.Sure()
+	for i, label := range o.Labels {
+		view, decisive := labelView{Name: cmp.Or(labelNames[label], strings.ReplaceAll(label, "_", " "))}, false
+		if len(o.LabelScores) == len(o.Labels) {
+			view.Percent = int(o.LabelScores[i]) * 100 / ticketing.FullScore
+			decisive = o.Action >= ticketing.ActionFlag && o.LabelScores[i] >= o.Score
+		}
+		if decisive || slices.Contains(sure, label) {
+			all = append(all, view)
+		}
+	}
+	slices.SortStableFunc(all, func(a, b labelView) int { return b.Percent - a.Percent })
+	return all
+}
