@@ -130,6 +130,15 @@ func (c Confusion) F1() float64 {
 	return ratio(2*c.TruePositive, 2*c.TruePositive+c.FalsePositive+c.FalseNegative)
 }
 
+// Ratios are precision, recall and F1 for display. A ratio with a denominator of 0 is undefined, and NaN here.
+type Ratios struct{ Precision, Recall, F1 float64 }
+
+// Ratios returns the ratios for display. [Confusion.Precision] and the others return 0 where these are NaN.
+func (c Confusion) Ratios() Ratios {
+	tp, fp, fn := float64(c.TruePositive), float64(c.FalsePositive), float64(c.FalseNegative)
+	return Ratios{Precision: tp / (tp + fp), Recall: tp / (tp + fn), F1: 2 * tp / (2*tp + fp + fn)}
+}
+
 func ratio(a, b uint64) float64 {
 	if b == 0 {
 		return 0

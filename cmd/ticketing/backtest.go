@@ -268,9 +268,12 @@ func (a *app) printBacktest(b client.Backtest, html string, asJSON bool) error {
 	if r == nil {
 		return nil
 	}
-	fmt.Fprintf(a.out,
-		"%d judged, %d failed, %d of deleted items, %d from before there was evidence; %.1f µs and %d fuel each\n\n",
-		r.Judged, r.Failed, r.Missing, r.Unseen, r.MeanMicros, r.MeanFuel)
+	fmt.Fprintf(a.out, "%d judged, %d failed, %d of deleted items, %d from before there was evidence",
+		r.Judged, r.Failed, r.Missing, r.Unseen)
+	if r.Judged > 0 {
+		fmt.Fprintf(a.out, "; %.1f µs and %d fuel each", r.MeanMicros, r.MeanFuel)
+	}
+	fmt.Fprint(a.out, "\n\n")
 	var rows [][]string
 	for _, m := range r.Matrix {
 		rows = append(rows, []string{m.Action.String(), number(m.Approved), number(m.Held), number(m.Rejected)})
@@ -282,7 +285,8 @@ func (a *app) printBacktest(b client.Backtest, html string, asJSON bool) error {
 	rows = nil
 	add := func(title string, c client.Confusion) {
 		if c.Total() > 0 {
-			rows = append(rows, []string{title, percent(c.Precision), percent(c.Recall), percent(c.F1), number(c.Total())})
+			r := c.Ratios()
+			rows = append(rows, []string{title, percent(r.Precision), percent(r.Recall), percent(r.F1), number(c.Total())})
 		}
 	}
 	add("rules", r.Automatic)

@@ -267,7 +267,12 @@ func (a *app) pluginUsage() *cobra.Command {
 			}
 			var rows [][]string
 			for _, u := range all {
-				per := func(n uint64) string { return strconv.FormatFloat(float64(n)/float64(max(u.Calls, 1)), 'f', 1, 64) }
+				per := func(n uint64) string {
+					if u.Calls == 0 {
+						return undefined
+					}
+					return strconv.FormatFloat(float64(n)/float64(u.Calls), 'f', 1, 64)
+				}
 				rows = append(rows, []string{u.Node, u.Rule, u.Version, u.Role, strconv.FormatUint(u.Calls, 10),
 					strconv.FormatUint(u.Failed, 10), per(u.Fuel), per(u.Micros), strconv.FormatFloat(100*u.Share, 'f', 2, 64) + " %"})
 			}

@@ -2,6 +2,7 @@ package main
 
 import (
 	"fmt"
+	"math"
 	"strings"
 
 	"ticketing"
@@ -116,9 +117,10 @@ func (a *app) printScores(s *scores, videos int) error {
 	}
 	var rows [][]string
 	for _, r := range append(s.Rules, s.All) {
+		m := ratios(r.CaughtSpam, r.CaughtHam, r.MissedSpam)
 		rows = append(rows, []string{r.Rule, fmt.Sprint(r.CaughtSpam), fmt.Sprint(r.MissedSpam), fmt.Sprint(r.CaughtHam),
-			fmt.Sprint(r.PassedHam), fmt.Sprint(r.Rejected), fmt.Sprint(r.Held), percent(r.Precision), percent(r.Recall),
-			percent(r.F1)})
+			fmt.Sprint(r.PassedHam), fmt.Sprint(r.Rejected), fmt.Sprint(r.Held), percent(m.Precision), percent(m.Recall),
+			percent(m.F1)})
 	}
 	err := a.table([]string{"RULE", "SPAM CAUGHT", "SPAM MISSED", "HAM CAUGHT", "HAM PASSED", "REJECTED", "HELD",
 		"PRECISION", "RECALL", "F1"}, rows)
@@ -131,17 +133,35 @@ func (a *app) printScores(s *scores, videos int) error {
 		width = max(width, len(r.Rule))
 	}
 	for _, r := range append(s.Rules, s.All) {
-		fmt.Fprintf(a.out, "%-*s  precision %s %s\n", width, r.Rule, bar(r.Precision), percent(r.Precision))
-		fmt.Fprintf(a.out, "%-*s  recall    %s %s\n", width, "", bar(r.Recall), percent(r.Recall))
+		m := ratios(r.CaughtSpam, r.CaughtHam, r.MissedSpam)
+		fmt.Fprintf(a.out, "%-*s  precision %s %s\n", width, r.Rule, bar(m.Precision), percent(m.Precision))
+		fmt.Fprintf(a.out, "%-*s  recall    %s %s\n", width, "", bar(m.Recall), percent(m.Recall))
 	}
 	return nil
 }
 
-func percent(x float64) string { return fmt.Sprintf("%.1f %%", 100*x) }
+// ratios returns precision, recall and F1 for display.
+func ratios(truePositive, falsePositive, falseNegative int) ticketing.Ratios {
+	return ticketing.Confusion{TruePositive: uint64(truePositive), FalsePositive: uint64(falsePositive),
+		FalseNegative: uint64(falseNegative)}.Ratios()
+}
+
+// undefined is printed for a ratio or an average of nothing.
+const undefined = "n/a"
+
+func percent(x float64) string {
+	if math.IsNaN(x) {
+		return undefined
+	}
+	return fmt.Sprintf("%.1f %%", 100*x)
+}
 
 // bar draws a part of 1.
 func bar(x float64) string {
 	const width = 40
-	n := int(x*width + 0.5)
+	n := 0
+	if !math.IsNaN(x) {
+		n = int(x*width + 0.5)
+	}
 	return strings.Repeat("█", n) + strings.Repeat("░", width-n)
 }

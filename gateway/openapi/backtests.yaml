@@ -312,8 +312,8 @@ components:
         falsePositive: {type: integer, minimum: 0, description: Good and caught.}
         trueNegative: {type: integer, minimum: 0, description: Good and not caught.}
         falseNegative: {type: integer, minimum: 0, description: Bad and not caught.}
-        precision: {type: number, minimum: 0, maximum: 1, description: The share of what was caught that is bad.}
-        recall: {type: number, minimum: 0, maximum: 1, description: The share of what is bad that was caught.}
+        precision: {type: number, minimum: 0, maximum: 1, description: The share of what was caught that is bad; 0 if nothing was caught.}
+        recall: {type: number, minimum: 0, maximum: 1, description: The share of what is bad that was caught; 0 if nothing is bad.}
         f1: {type: number, minimum: 0, maximum: 1}
     BacktestSample:
       type: object

@@ -174,15 +174,22 @@ func newDuel(all []ticketing.VersionStats, r *ticketing.Rule) *duel {
 	row("Held", of(func(s *api.RuleStats) uint64 { return s.Actions["hold"] }))
 	row("Rejected", of(func(s *api.RuleStats) uint64 { return s.Actions["reject"] }))
 	row("Failed", of(func(s *api.RuleStats) uint64 { return s.Failed }))
-	row("Fuel per item", func(s *api.RuleStats) string { return web.Number(web.Each(s.Fuel, s.Judged)) })
-	row("Microseconds per item", func(s *api.RuleStats) string { return web.Decimal(web.PerCall(s.Micros, s.Judged)) })
+	row("Fuel per item", func(s *api.RuleStats) string {
+		return averageOf(s.Judged, web.Number(web.Each(s.Fuel, s.Judged)))
+	})
+	row("Microseconds per item", func(s *api.RuleStats) string {
+		return averageOf(s.Judged, web.Decimal(web.PerCall(s.Micros, s.Judged)))
+	})
 	return d
 }
 
 // partOf is a share for people; a dash if there is nothing to have a share of.
-func partOf(n, all uint64) string {
-	if all == 0 {
-		return "–"
+func partOf(n, all uint64) string { return averageOf(all, web.Share(float64(n)/float64(all))) }
+
+// averageOf returns the text of an average over n items, or a dash if there are none.
+func averageOf(n uint64, text string) string {
+	if n == 0 {
+		return web.Undefined
 	}
-	return web.Share(float64(n) / float64(all))
+	return text
 }

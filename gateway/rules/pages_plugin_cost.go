@@ -102,8 +102,12 @@ func costCharts(all []ticketing.RuleUsage, name string) []costChart {
 		costChart{ID: "cores", Title: "Share of one core, by rule"}
 	for _, s := range own {
 		label := s.version + ", " + s.role
-		fuel.bar(costBar{Label: label, Mine: s.role == string(ticketing.VersionActive), amount: web.PerCall(s.fuel, s.calls), Value: web.Number(web.Each(s.fuel, s.calls)) + " units"})
-		micros.bar(costBar{Label: label, Mine: s.role == string(ticketing.VersionActive), amount: web.PerCall(s.micros, s.calls), Value: web.Decimal(web.PerCall(s.micros, s.calls)) + " µs"})
+		fuel.bar(costBar{Label: label, Mine: s.role == string(ticketing.VersionActive),
+			amount: web.PerCall(s.fuel, s.calls),
+			Value:  averageOf(s.calls, web.Number(web.Each(s.fuel, s.calls))+" units")})
+		micros.bar(costBar{Label: label, Mine: s.role == string(ticketing.VersionActive),
+			amount: web.PerCall(s.micros, s.calls),
+			Value:  averageOf(s.calls, web.Decimal(web.PerCall(s.micros, s.calls))+" µs")})
 	}
 	slices.SortStableFunc(rules, func(a, b costSum) int { return cmp.Compare(b.share, a.share) })
 	for _, s := range rules {

@@ -2,6 +2,7 @@ package web
 
 import (
 	"fmt"
+	"math"
 	"strconv"
 	"strings"
 
@@ -141,6 +142,9 @@ func noticeWord(n ticketing.Notice) string {
 	case ticketing.NoticeHeld:
 		return "Your " + what + " is waiting for a moderator"
 	case ticketing.NoticeRejected:
+		if c.AppealDenied() {
+			return "Your appeal was denied"
+		}
 		if c.Removed {
 			return "A moderator removed your " + what
 		}
@@ -181,8 +185,16 @@ const RemovedText = "Your account was deleted. Your posts and comments stay, und
 // FormTime is how forms send a time; ours ask for UTC.
 const FormTime = "2006-01-02T15:04"
 
-// Share is a share for people.
-func Share(f float64) string { return strconv.FormatFloat(100*f, 'f', 1, 64) + "%" }
+// Undefined is shown for a ratio or an average of nothing.
+const Undefined = "–"
+
+// Share is a share for people; NaN is [Undefined].
+func Share(f float64) string {
+	if math.IsNaN(f) {
+		return Undefined
+	}
+	return strconv.FormatFloat(100*f, 'f', 1, 64) + "%"
+}
 
 var byteUnits = [...]string{"KiB", "MiB", "GiB", "TiB"}
 
