@@ -82,7 +82,7 @@ func TestTextsOfOtherSystems(t *testing.T) {
 
 	texts := make([]client.JudgedText, 300)
 	for i := range texts {
-		texts[i] = line(strconv.Itoa(i), []string{"Good game.", shortened, "kys"}[i%3])
+		texts[i] = line(strconv.Itoa(i), []string{"Good game.", shortened, blatantSpam}[i%3])
 	}
 	for i, v := range must(game.JudgeMany(s.ctx, "chess", texts)) {
 		s.equal("in a batch", []string{v.ID, v.Action}, []string{texts[i].ID, []string{"allow", "hold", "reject"}[i%3]})
@@ -129,7 +129,7 @@ func TestRetention(t *testing.T) {
 		tickets[one] = s.ticket(func(t client.Ticket) bool { return t.Outside.ID == one }).ID
 	}
 	must(s.Operator.Decide(s.ctx, tickets["chess closed"], "", "approve", ""))
-	text.ID, text.Text = "rejected", "kys"
+	text.ID, text.Text = "rejected", blatantSpam
 	appeal := strings.TrimPrefix(must(s.Operator.Judge(s.ctx, "chess", text)).Appeal, s.URL)
 	must(s.Operator.ChangeSpace(s.ctx, "chess", ticketing.SpaceChange{RetentionDays: new(30)}))
 	for _, after := range []struct{ days, status int }{{29, 200}, {31, 404}} {

@@ -1,0 +1,165 @@
+package spaces_test
+
+import (
+	"fmt"
+	"io"
+	"net/http"
+	"regexp"
+	"strings"
+	"testing"
+
+	"ticketing"
+	"ticketing/client"
+)
+
+// blatantSpam is a text that the server's rules reject.
+const blatantSpam = "Check out my channel http://spam.example and SUBSCRIBE!!!"
+
+// pageShows waits until a page, in a language, has all the given texts, and returns it.
+func (s *site) pageShows(token, language, path string, texts ...string) (page string) {
+	s.t.Helper()
+	s.until(fmt.Sprintf("%s shows %q", path, texts[0]), func() bool {
+		req := must(http.NewRequestWithContext(s.ctx, "GET", s.URL+path, nil))
+		if req.Header.Set("Accept-Language", language); token != "" {
+			req.Header.Set("Authorization", "Bearer "+token)
+		}
+		resp := must(http.DefaultTransport.RoundTrip(req))
+		defer resp.Body.Close()
+		page = string(must(io.ReadAll(resp.Body)))
+		return strings.Contains(page, texts[0])
+	})
+	for _, text := range texts[1:] {
+		if !strings.Contains(page, text) {
+			s.t.Errorf("%s lacks %q", path, text)
+		}
+	}
+	return page
+}
+
+// commentBecomes waits until a comment has a status, and returns it.
+func (s *site) commentBecomes(by person, m client.Comment, want ticketing.Status) client.Comment {
+	s.t.Helper()
+	s.until("the comment is "+want.String(), func() bool {
+		m = must(by.Comment(s.ctx, m.PostID, m.ID))
+		return m.Status == want
+	})
+	return m
+}
+
+func TestHumanReview(t *testing.T) {
+	s := newSite(t)
+	ada := s.person("ada", "")
+	thread := s.post(ada, "", "Sunday ride")
+	say := func(text string, want ticketing.Status) client.Comment {
+		return s.commentBecomes(ada, must(ada.CreateComment(s.ctx, "", thread.ID, ticketing.ID{}, text)), want)
+	}
+	for name, check := range map[string]func(*site){
+		"unchanged text":    func(s *site) { savesUnchangedText(s, ada, thread, say("See you.", ticketing.Approved)) },
+		"denied appeal":     func(s *site) { deniesAppeal(s, ada, say("Buy my hats.", ticketing.Approved)) },
+		"removed copy":      func(s *site) { holdsRemovedCopy(s, ada, say("She lives in Bern.", ticketing.Approved)) },
+		"explained ticket":  func(s *site) { explainsTicket(s, say("What an Id1ot you are!", ticketing.Held)) },
+		"external appeal":   deniesExternalAppeal,
+		"listed name":       holdsListedName,
+		"operator controls": explainsControls,
+	} {
+		t.Run(name, func(t *testing.T) { check(&site{s.Site, t, s.ctx}) })
+	}
+}
+
+func savesUnchangedText(s *site, ada person, thread client.Post, m client.Comment) {
+	p := must(ada.Post(s.ctx, thread.ID))
+	for _, by := range []*client.Client{ada.Client, s.Operator} {
+		post := must(by.EditPost(s.ctx, p.ID, p.ETag, p.Title, p.Body))
+		s.equal("the post", []any{post.ETag, post.EditedAt.IsZero()}, []any{p.ETag, true})
+		comment := must(by.EditComment(s.ctx, p.ID, m.ID, m.ETag, m.Text))
+		s.equal("the comment", []any{comment.ETag, comment.EditedAt.IsZero()}, []any{m.ETag, true})
+	}
+	other := s.person("bob", "")
+	s.equal("someone else", statusOf(other.EditComment(s.ctx, p.ID, m.ID, m.ETag, m.Text)), 403)
+}
+
+func deniesAppeal(s *site, ada person, m client.Comment) {
+	must(s.Operator.RemoveComment(s.ctx, m.PostID, m.ID, m.ETag, "This is advertising."))
+	appeal := func(post ticketing.ID) int {
+		status, _ := s.request(ada.Token(), "POST", "/api/tickets", fmt.Sprintf(
+			`{"kind":"appeal","subjectKind":"comment","subject":"%s","postId":"%s","text":"Why?"}`, m.ID, post))
+		return status
+	}
+	s.equal("an appeal with another post", appeal(m.ID), 404)
+	if status := appeal(m.PostID); status != 201 {
+		s.t.Fatalf("an appeal with the fields of a report: %d", status)
+	}
+	ticket := s.ticket(func(t client.Ticket) bool { return t.Subject == m.ID })
+	must(s.Operator.Decide(s.ctx, ticket.ID, "", "reject", ""))
+	const (
+		reason = "This is advertising. Your appeal was denied."
+		german = "Das ist Werbung. Dein Einspruch wurde abgelehnt."
+	)
+	s.pageShows(ada.Token(), "en", "/api/users/me/notices", reason)
+	s.pageShows(ada.Token(), "en", "/posts/"+m.PostID.String(), reason)
+	s.pageShows(ada.Token(), "de", "/posts/"+m.PostID.String(), german)
+	s.pageShows(ada.Token(), "en", "/dashboard", reason, ">Your appeal was denied</a>")
+	s.pageShows(ada.Token(), "de", "/dashboard", german, ">Dein Einspruch wurde abgelehnt</a>")
+}
+
+func deniesExternalAppeal(s *site) {
+	v := must(s.Operator.Judge(s.ctx, "chess", client.JudgedText{ID: "1", Author: client.Writer{ID: "kim"}, Keep: true,
+		Text: blatantSpam}))
+	path := strings.TrimPrefix(v.Appeal, s.URL)
+	kept := must(s.Node.Services().Moderation.Kept(s.ctx, v.Decision))
+	d := &kept.Decision
+	ticket := must(s.Node.Services().Tickets.OpenTicket(s.ctx, ticketing.OpenTicket{
+		ID: ticketing.NewID(d.Author.Slot(), d.At, 1), By: ticketing.Principal{ID: d.Author}, Text: "Why?",
+		Kind: ticketing.TicketAppeal, Item: d.Kind, Subject: d.Subject, Rev: d.Rev, Author: d.Author,
+		Outside: kept.Text.Brief(), Space: d.Space})).Ticket
+	must(s.Operator.Decide(s.ctx, ticket.ID, "", "reject", ""))
+	if page := s.pageShows("", "en", path, "Your appeal was denied.", v.Reason); strings.Contains(page, "<textarea") {
+		s.t.Error("the page offers another appeal")
+	}
+}
+
+func holdsRemovedCopy(s *site, ada person, m client.Comment) {
+	must(s.Operator.RemoveComment(s.ctx, m.PostID, m.ID, m.ETag, "Private."))
+	again := s.post(ada, "", "she lives in BERN")
+	if again.Status != ticketing.Held {
+		s.t.Fatalf("the copy is %v", again.Status)
+	}
+	ticket := s.ticket(func(t client.Ticket) bool { return t.Subject == again.ID })
+	s.pageShows(s.Operator.Token(), "en", "/queue/"+ticket.ID.String(), "that a moderator removed or rejected")
+}
+
+func explainsTicket(s *site, m client.Comment) {
+	ticket := s.ticket(func(t client.Ticket) bool { return t.Subject == m.ID })
+	page := s.pageShows(s.Operator.Token(), "en", "/queue/"+ticket.ID.String(), "It reads as", "<mark>Id1ot</mark>")
+	s.equal("how often the reason appears", strings.Count(page, "It reads as"), 1)
+	s.equal("a label with its score", regexp.MustCompile(`Insult \d+%`).MatchString(page), true)
+	s.equal("a raw label", strings.Contains(page, "severe_toxicity"), false)
+}
+
+func holdsListedName(s *site) {
+	if _, err := s.as("", "").SignUp(s.ctx, "kike@example.org", password, "Kike García"); err != nil {
+		s.t.Fatal(err)
+	}
+	s.ticket(func(t client.Ticket) bool { return strings.Contains(t.Text, "Kike García") })
+}
+
+var disclosures = regexp.MustCompile(`(?s)<details.*?</details>`)
+
+func explainsControls(s *site) {
+	op := s.Operator.Token()
+	s.pageShows(op, "en", "/plugins/blocklist/lists?list=abuse&kind=words", "abuse", "is held for review")
+	s.pageShows(op, "en", "/plugins/spam/lists?list=2&kind=words", "entries", "adds 55 points")
+	s.pageShows(op, "en", "/plugins/spam/lists?list=1&kind=domains", "entries", "does not count")
+	s.key("", "judge")
+	s.person("cid", "member", "golf")
+	for path, actions := range map[string][]string{
+		"/programs": {`/end"`, `/rotate"`}, "/spaces/golf/members": {`name="remove"`},
+	} {
+		page := s.pageShows(op, "en", path, actions[0], actions[len(actions)-1])
+		for _, action := range actions {
+			if strings.Contains(disclosures.ReplaceAllString(page, ""), action) {
+				s.t.Errorf("%s: %s takes one click", path, action)
+			}
+		}
+	}
+}
