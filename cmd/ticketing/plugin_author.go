@@ -161,10 +161,11 @@ func (a *app) printTest(r *authoring.Report, verbose bool) error {
 		fmt.Fprintf(a.out, "rows without a text or a label are left out: %d\n", d.LeftOut)
 	}
 	fmt.Fprintln(a.out)
+	shown := ratios(d.Caught, d.Wrong, d.Missed)
 	for _, m := range []struct {
 		name  string
 		value float64
-	}{{"precision", d.Precision}, {"recall", d.Recall}, {"F1", d.F1}} {
+	}{{"precision", shown.Precision}, {"recall", shown.Recall}, {"F1", shown.F1}} {
 		fmt.Fprintf(a.out, "%-9s  %s %s\n", m.name, bar(m.value), percent(m.value))
 	}
 	fmt.Fprintf(a.out, "\nper text: %d units of fuel (at most %d), %v\n", d.Fuel, d.MaxFuel,

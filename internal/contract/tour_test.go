@@ -185,7 +185,7 @@ func furnish(t *testing.T, s *server) world {
 	w.own = say(mira, w.comment, "How many would I need for six square metres?")
 	say(jonas, w.own, "Four large ones should do. Cover the ground with straw as well; that makes the bigger difference.")
 	say(aylin, "", "A drip hose with a cheap timer. Test it for a few days before you leave!")
-	w.spam = write(mira, "My new channel", "Please subscribe to my channel http://videos.example")
+	w.spam = write(mira, "My new channel", "Please subscribe to my channel, earn money: http://videos.example")
 	push(t, op, "holder", hosttest.HoldAll, nil)
 	held := say(jonas, "", "You could also check out my channel on gardens.")
 	op.must(t, 200, "DELETE", "/api/rules/holder", nil, "If-Match",
@@ -219,7 +219,7 @@ func furnishSite(t *testing.T, s *server, w *world) {
 		"active": op.must(t, 200, "GET", "/api/rules/blocklist", nil).str("active"),
 		"config": map[string]any{"match": [][]string{{"gold"}}}})
 	rejected := op.must(t, 200, "POST", "/api/spaces/my-game/judge", map[string]any{"id": "1", "keep": true,
-		"author": map[string]string{"id": "kim"}, "text": "Subscribe to my channel at http://videos.example now!"})
+		"author": map[string]string{"id": "kim"}, "text": "Subscribe to my channel, earn money: videos.example/1"})
 	w.appeal = strings.TrimPrefix(rejected.str("appeal"), s.url)
 }
 
