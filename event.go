@@ -181,8 +181,11 @@ type (
 		Kind    ItemKind `cbor:"1,keyasint"`
 		Subject ID       `cbor:"2,keyasint"`
 		Author  ID       `cbor:"3,keyasint"`
-		// Rev is the one revision of a text of another system whose time of retention is over.
-		Rev uint32 `cbor:"4,keyasint,omitempty"`
+		// Rev is the one revision of a text of another system whose time of retention is over. From Format6 on, a deleted
+		// post or comment has its last revision here, and also Post and Space.
+		Rev   uint32 `cbor:"4,keyasint,omitempty"`
+		Post  ID     `cbor:"9,keyasint,omitzero"`
+		Space string `cbor:"10,keyasint,omitempty"`
 	}
 	// TicketOpened says that a case waits for a human.
 	TicketOpened struct {

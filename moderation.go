@@ -101,6 +101,16 @@ type Item struct {
 	Locale    string    `cbor:"12,keyasint,omitempty"`
 	Roles     Roles     `cbor:"13,keyasint,omitempty"` // of whoever wrote the revision, at that time
 	Space     string    `cbor:"14,keyasint,omitempty"` // says which rules judge it, and with which memory
+	// FromZero marks external content whose first revision is 0.
+	FromZero bool `cbor:"19,keyasint,omitempty"`
+}
+
+// RuleRevision is the revision number that rules see: 1 for new content, and above 1 for an edit.
+func (it *Item) RuleRevision() uint64 {
+	if it.FromZero {
+		return uint64(it.Rev) + 1
+	}
+	return uint64(it.Rev)
 }
 
 // FullScore is the highest score of an outcome and of a label.

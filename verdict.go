@@ -4,11 +4,16 @@ import "slices"
 
 // A Verdict is what another system learns of a decision about its text.
 type Verdict struct {
-	Decision  ID         `cbor:"1,keyasint"`
-	Action    Action     `cbor:"2,keyasint"`
-	Reason    string     `cbor:"3,keyasint,omitempty"`
-	Labels    []Scored   `cbor:"4,keyasint,omitempty"`
-	Objectors []Objector `cbor:"5,keyasint,omitempty"`
+	Decision   ID         `cbor:"1,keyasint"`
+	Action     Action     `cbor:"2,keyasint"`
+	Reason     string     `cbor:"3,keyasint,omitempty"`
+	Labels     []Scored   `cbor:"4,keyasint,omitempty"`
+	Objectors  []Objector `cbor:"5,keyasint,omitempty"`
+	Human      bool       `cbor:"6,keyasint,omitempty"` // a moderator decided, not the rules
+	Superseded bool       `cbor:"7,keyasint,omitempty"` // a newer revision of the item is stored
+	// Conflict means that there is no decision, because the revision is stored with other content. Reason explains
+	// that, and Action is ActionHold, so that a reader which ignores this field does not publish the text.
+	Conflict bool `cbor:"8,keyasint,omitempty"`
 }
 
 // An Objector is a rule that flagged, held or rejected a text.
@@ -19,7 +24,7 @@ type Objector struct {
 
 // Verdict sums a decision up.
 func (d *Decision) Verdict() Verdict {
-	v := Verdict{Decision: d.ID, Action: d.action(), Reason: d.Reason, Labels: d.labels()}
+	v := Verdict{Decision: d.ID, Action: d.action(), Reason: d.Reason, Labels: d.labels(), Human: !d.By.IsZero()}
 	for i := range d.Rules {
 		if o := &d.Rules[i]; o.Action >= ActionFlag {
 			v.Objectors = append(v.Objectors, Objector{o.Rule, o.Config})

@@ -20,6 +20,8 @@ type storedEvidence struct {
 	Name uint32 `cbor:"4,keyasint,omitempty"`
 	// Outside names the item if it is another system's. Its text is the item's.
 	Outside *ticketing.OutsideText `cbor:"5,keyasint,omitempty"`
+	// Content is the contentDigest of external content. It outlasts the text. Release 916abab did not store it.
+	Content ticketing.Digest `cbor:"10,keyasint,omitzero"`
 }
 
 // evidenceKey sorts by slot, and within it by the time of the decision, as ids do.
@@ -30,6 +32,8 @@ func keep(tx *shard.Tx, decision ticketing.ID, item *ticketing.Item, reads [][]b
 	e := storedEvidence{Item: *item, Reads: reads, Outside: outside}
 	if outside == nil { // else there is no account, and the name goes with the text
 		e.Name, e.Item.Author.Name = nameOf(tx, &item.Author), ""
+	} else {
+		e.Content = contentDigest(item)
 	}
 	tx.Put(evidenceKey(decision), &e)
 }
@@ -41,7 +45,13 @@ func (s *service) withdraw(tx *shard.Tx, gone *ticketing.Withdrawn) error {
 		return err
 	}
 	for i := range ds {
-		forget(tx, ds[i].ID)
+		left := forget(tx, ds[i].ID)
+		if tx.Format() < ticketing.Format6 {
+			continue
+		}
+		if gone.Rev, gone.Space = ds[i].Rev, ds[i].Space; left != nil {
+			gone.Post = left.Post
+		}
 	}
 	tx.Emit(gone)
 	return nil
@@ -54,8 +64,9 @@ func forget(tx *shard.Tx, decision ticketing.ID) *ticketing.Item {
 		return nil
 	}
 	it := &e.Item
-	left := ticketing.Item{Kind: it.Kind, ID: it.ID, Rev: it.Rev, Author: ticketing.Author{ID: it.Author.ID}, At: it.At}
-	tx.Put(evidenceKey(decision), &storedEvidence{Item: left, Gone: true})
+	left := ticketing.Item{Kind: it.Kind, ID: it.ID, Rev: it.Rev, Author: ticketing.Author{ID: it.Author.ID}, At: it.At,
+		Post: it.Post}
+	tx.Put(evidenceKey(decision), &storedEvidence{Item: left, Gone: true, Content: e.digest()})
 	return &left
 }
 

@@ -35,47 +35,59 @@ func (s *service) judgeTexts(tx *shard.Tx, c *judgeTexts) ([]ticketing.Verdict, 
 	}
 	all := make([]ticketing.Verdict, 0, len(c.Texts))
 	for micros := 0; len(all) < len(c.Texts) && micros < textsMicros; {
-		d := s.judgeText(tx, judge, generation, &c.Texts[len(all)])
-		for i := range d.Rules {
-			micros += int(d.Rules[i].Micros)
-		}
-		all = append(all, d.Verdict())
+		verdict, spent := s.judgeText(tx, judge, generation, &c.Texts[len(all)])
+		all, micros = append(all, verdict), micros+spent
 	}
 	return all, nil
 }
 
-// judgeText judges one. A revision that is kept is judged once.
+// judgeText returns the verdict about one text, and the microseconds that the rules took. A revision that is kept is
+// evaluated once.
 func (s *service) judgeText(tx *shard.Tx, judge ticketing.Judge, generation uint64,
-	c *ticketing.JudgeText) *ticketing.Decision {
+	c *ticketing.JudgeText) (v ticketing.Verdict, micros int) {
 	item := c.Item(tx.At())
 	key := countsKey(item.Space, item.Author.ID)
+	var stored revisions
 	if c.Keep {
-		key = decisionKey(item.Author.ID, item.ID, item.Rev, 0)
-		if tx.Has(key) {
-			d := new(ticketing.Decision)
-			tx.Get(key, d)
-			return d
+		key, stored = decisionKey(item.Author.ID, item.ID, item.Rev, 0), storedRevisions(tx, item)
+		if v, ok := stored.repeated(tx, item); ok {
+			return v, 0
 		}
 	}
+	item.FromZero = (item.Rev == 0 || stored.hasZero) && tx.Format() >= ticketing.Format6
 	judged, d := s.ask(tx, judge, item)
 	d.Kind, d.Generation = ticketing.KindText, generation
+	superseded := stored.next > item.Rev
 	if c.Keep {
 		await(tx, d, item)
 		tx.Put(key, d)
 		keepText(tx, d, item, judged.Reads, &c.Text)
+		if !superseded { // an outdated revision needs no ticket, and its event would follow that of the current one
+			publishText(tx, d, &c.Text)
+		}
 	}
 	countItem(tx, item, d.Status)
 	item.Title, item.Text = "", "" // a shadow's samples would outlast the text
 	s.stats.count(tx, key, item, &judged)
-	return d
+	for i := range d.Rules {
+		micros += int(d.Rules[i].Micros)
+	}
+	v = d.Verdict()
+	v.Superseded = superseded
+	return v, micros
 }
 
-// keepText stores a text beside its decision, and tells of both.
+// keepText stores a text beside its decision.
 func keepText(tx *shard.Tx, d *ticketing.Decision, item *ticketing.Item, reads [][]byte, text *ticketing.OutsideText) {
 	rest := text.Brief()
 	rest.Title, rest.Text = "", "" // the item has them
 	keep(tx, d.ID, item, reads, rest)
 	tx.Put(keptKey(d.Space, d.ID), true)
+}
+
+// publishText emits the decision about an item's newest revision, and schedules another evaluation if rules were
+// quarantined.
+func publishText(tx *shard.Tx, d *ticketing.Decision, text *ticketing.OutsideText) {
 	if rules := onlyUnasked(d); rules != nil {
 		tx.Put(unaskedKey(d.Author, d.Subject), &unasked{d.Rev, rules})
 	}

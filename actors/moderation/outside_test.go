@@ -45,9 +45,7 @@ func TestJudgeText(t *testing.T) {
 	if err != nil || first.Status != ticketing.Held || first.Kind != ticketing.KindText || first.ID.IsZero() {
 		t.Fatalf("%+v, %v", first, err)
 	}
-	again := outsideText("1", true)
-	again.Text.Text = "Something else."
-	if second, err := w.judgeOne(again); err != nil || second.ID != first.ID {
+	if second, err := w.judgeOne(outsideText("1", true)); err != nil || second.ID != first.ID {
 		t.Errorf("judged again: %+v, %v", second, err)
 	}
 	kept, err := w.Kept(t.Context(), first.ID)

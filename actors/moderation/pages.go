@@ -308,6 +308,8 @@ func readItem(w *wire.Reader, it *ticketing.Item) {
 			it.Roles = ticketing.Roles(w.Uint())
 		case 14:
 			it.Space = string(w.Text())
+		case 19:
+			it.FromZero = w.Bool()
 		default:
 			w.Skip()
 		}

@@ -56,7 +56,7 @@ func TestReadEvidence(t *testing.T) {
 		if err := wire.Unmarshal(b, &want); err != nil {
 			t.Fatal(err)
 		}
-		want.Reads, want.Outside = nil, nil // no backtest asks for them
+		want.Reads, want.Outside, want.Content = nil, nil, ticketing.Digest{} // no backtest asks for them
 		if err := got.read(b); err != nil || !reflect.DeepEqual(got, want) {
 			t.Errorf("%v\n%+v, want\n%+v", err, got, want)
 		}

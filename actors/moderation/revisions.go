@@ -1,0 +1,100 @@
+package moderation
+
+import (
+	"crypto/sha256"
+	"encoding/binary"
+	"slices"
+
+	"ticketing"
+	"ticketing/runtime/shard"
+)
+
+// Reasons of a verdict with Conflict.
+const (
+	otherContent  = "This id and revision were sent before with other content. Send changed content as a new revision."
+	purgedContent = "This id and revision were sent before, and that content has expired, so it cannot be compared. " +
+		"Send it as a new revision."
+)
+
+// revisions summarizes the stored revisions of an external item.
+type revisions struct {
+	hasZero bool
+	next    uint32 // the first revision after the one that was sent; without one, not above it
+	has     bool   // the revision that was sent
+}
+
+// storedRevisions reads keys only, and stops at the first one after the revision that was sent.
+func storedRevisions(tx *shard.Tx, item *ticketing.Item) (r revisions) {
+	prefix, from := shard.KeyOf(tableDecision, item.Author.ID, item.ID[:]), decisionKey(item.Author.ID, item.ID, 0, 0)
+	if item.Rev > 1 { // skip the revisions in between
+		r.hasZero, from = tx.Has(from), decisionKey(item.Author.ID, item.ID, item.Rev, 0)
+	}
+	tx.ScanFrom(prefix, from, func(k shard.Key, _ func(any)) bool {
+		r.next = binary.BigEndian.Uint32(k[len(prefix):])
+		r.has, r.hasZero = r.has || r.next == item.Rev, r.hasZero || r.next == 0
+		return r.next <= item.Rev
+	})
+	return r
+}
+
+// repeated returns the response to a revision that is already stored: its current decision if the content is the same,
+// and otherwise a conflict.
+func (r revisions) repeated(tx *shard.Tx, item *ticketing.Item) (v ticketing.Verdict, ok bool) {
+	rev := item.Rev
+	legacyZero := !r.has && rev == 0 && r.next == 1 // release 916abab stored revision 0 as revision 1
+	if legacyZero {
+		rev = 1
+	} else if !r.has {
+		return v, false
+	}
+	current, e := currentDecision(tx, item, rev)
+	switch digest := e.digest(); {
+	case legacyZero && !e.Content.IsZero(): // a later release stored it, so it really is revision 1
+		return v, false
+	case digest.IsZero():
+		return conflict(purgedContent), true
+	case digest != contentDigest(item):
+		return conflict(otherContent), true
+	}
+	v = current.Verdict()
+	v.Superseded = r.next > rev
+	return v, true
+}
+
+func conflict(reason string) ticketing.Verdict {
+	return ticketing.Verdict{Action: ticketing.ActionHold, Reason: reason, Conflict: true}
+}
+
+// currentDecision returns the last decision about a stored revision, and the evidence of the automatic one.
+func currentDecision(tx *shard.Tx, item *ticketing.Item, rev uint32) (d ticketing.Decision, e storedEvidence) {
+	first := decisionKey(item.Author.ID, item.ID, rev, 0)
+	var automatic ticketing.ID
+	tx.Scan(first[:len(first)-2], func(k shard.Key, decode func(any)) bool {
+		d = ticketing.Decision{}
+		if decode(&d); numberOf(k) == 0 {
+			automatic = d.ID
+		}
+		return true
+	})
+	tx.Get(evidenceKey(automatic), &e)
+	return d, e
+}
+
+// digest returns the contentDigest of external content. It is zero for a post or comment, and for content that release
+// 916abab purged.
+func (e *storedEvidence) digest() ticketing.Digest {
+	if e.Content.IsZero() && e.Outside != nil {
+		return contentDigest(&e.Item)
+	}
+	return e.Content
+}
+
+// contentDigest covers everything that rules read about the content itself. Facts about the author, such as the name
+// and roles, may change between retries and are left out.
+func contentDigest(item *ticketing.Item) ticketing.Digest {
+	b := slices.Concat(item.ID[:], item.Parent[:], []byte{byte(item.Kind)})
+	for _, field := range []string{item.Locale, item.Title, item.Text} {
+		b = append(binary.AppendUvarint(b, uint64(len(field))), field...)
+	}
+	return sha256.Sum256(b)
+}
