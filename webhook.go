@@ -22,6 +22,7 @@ const (
 	WebhookOverlap    = 24 * time.Hour      // how long the secret before the present one signs, too
 	WebhookPatience   = 5 * 24 * time.Hour  // for how long nothing may arrive before a webhook is switched off
 	WebhookTries      = 3 * 24 * time.Hour  // for how long an event is tried that is refused while others arrive
+	MaxWebhookSecrets = 10                  // that sign a delivery at once
 	MaxAttempts       = 10                  // that are remembered of a delivery, the newest
 )
 
@@ -43,6 +44,13 @@ type Webhook struct {
 	WebhookSpool `cbor:"11,keyasint,omitzero"`
 	// ChangedAt is the last time of that. What failed before is not waited for any more.
 	ChangedAt time.Time `cbor:"12,keyasint,omitzero" json:"-"`
+	// OlderUntil continues OverlapUntil: until when the secrets Key-2, Key-3… sign.
+	OlderUntil []time.Time `cbor:"13,keyasint,omitempty" json:"-"`
+	// NeedsSecret means that the secret was lost in a restore. Nothing is sent until it is rotated.
+	NeedsSecret bool `cbor:"14,keyasint,omitempty" json:"needsSecret,omitzero"`
+	// Deletions means that an empty Events includes [HookItemDeleted]. It is set for webhooks created from Format6 on,
+	// so that an upgrade sends no new type of event to an existing receiver.
+	Deletions bool `cbor:"15,keyasint,omitempty" json:"-"`
 }
 
 // WebhookSpool is how it stands with the events of a webhook. They have the numbers 1, 2, 3…
@@ -77,6 +85,11 @@ func (w *Webhook) Secrets(cluster []byte, at time.Time) [][]byte {
 	keys := [][]byte{w.Secret(cluster, w.Key)}
 	if w.Key > 1 && at.Before(w.OverlapUntil) {
 		keys = append(keys, w.Secret(cluster, w.Key-1))
+	}
+	for i, until := range w.OlderUntil {
+		if at.Before(until) {
+			keys = append(keys, w.Secret(cluster, w.Key-2-uint32(i)))
+		}
 	}
 	return keys
 }
@@ -212,10 +225,11 @@ func CheckWebhookURL(address string) error {
 // CheckWebhookEvents reports types of events that there are not, or that are never about the texts of a space, as
 // Invalid.
 func CheckWebhookEvents(events []string, space string) error {
+	types := WebhookEventTypes()
 	for i, e := range events {
 		switch {
-		case !slices.Contains(WebhookEvents[:], e):
-			return InvalidField("events", "There is no event %q. There are %s.", e, strings.Join(WebhookEvents[:], ", "))
+		case !slices.Contains(types, e):
+			return InvalidField("events", "There is no event %q. There are %s.", e, strings.Join(types, ", "))
 		case slices.Contains(events[:i], e):
 			return InvalidField("events", "Name %s once.", e)
 		case space != "" && !strings.HasPrefix(e, "item."):

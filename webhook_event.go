@@ -9,6 +9,7 @@ const (
 	HookItemAppealed     = "item.appealed"     // its author asks to look again
 	HookItemReported     = "item.reported"     // somebody reported it
 	HookItemEdited       = "item.edited"       // a moderator changed the text
+	HookItemDeleted      = "item.deleted"      // an author deleted a post or comment; from Format6 on
 	HookAccountSuspended = "account.suspended" // a moderator keeps somebody from writing
 	HookAccountRestored  = "account.restored"  // and lets them write again, before that ended by itself
 	HookRuleChanged      = "rule.changed"      // a version of a rule began or ceased to judge, or is configured anew
@@ -16,9 +17,12 @@ const (
 	HookTest             = "webhook.test"      // an operator tries the webhook
 )
 
-// WebhookEvents are the types that a webhook can ask for. Tests come in any case.
+// WebhookEvents are the types of the first release with webhooks. [WebhookEventTypes] returns all types.
 var WebhookEvents = [...]string{HookItemDecided, HookItemHeld, HookItemAppealed, HookItemReported, HookItemEdited,
 	HookAccountSuspended, HookAccountRestored, HookRuleChanged, HookRuleQuarantined}
+
+// WebhookEventTypes returns the types that a webhook can subscribe to. Test events need no subscription.
+func WebhookEventTypes() []string { return append(WebhookEvents[:], HookItemDeleted) }
 
 // WebhookEvent is something that receivers are told. It has no texts of users, and nobody's address.
 type WebhookEvent struct {

@@ -175,6 +175,7 @@ func (d *desk) spec() shard.Spec {
 		}
 		return false, nil
 	}))
+	spec.Handlers = append(spec.Handlers, shard.Command(opRestore, restoreWithoutKeys))
 	spec.Tidy = nil
 	return spec
 }

@@ -54,6 +54,16 @@ func (s *service) disputed(tx *shard.Tx, ev *ticketing.Event, d *ticketing.Dispu
 	return nil
 }
 
+// withdrawn reports that an author deleted a post or comment. The end of external content's retention is no deletion,
+// and events from before Format6 lack the revision and the space.
+func (s *service) withdrawn(tx *shard.Tx, ev *ticketing.Event, w *ticketing.Withdrawn) error {
+	if w.Kind != ticketing.KindText && w.Rev > 0 {
+		s.tell(tx, &ticketing.WebhookEvent{ID: eventID(ev, ticketing.HookItemDeleted), Type: ticketing.HookItemDeleted,
+			At: ev.At, Kind: w.Kind, Subject: w.Subject, Rev: w.Rev, Post: w.Post, Author: w.Author, Space: w.Space})
+	}
+	return nil
+}
+
 // userChanged tells of suspensions. The event says what an account is like after any change of it, so it is compared
 // with what receivers were told.
 func (s *service) userChanged(tx *shard.Tx, ev *ticketing.Event, c *ticketing.UserChanged) error {

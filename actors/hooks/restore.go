@@ -8,9 +8,25 @@ import (
 	"ticketing/runtime/wire"
 )
 
-// RestoreValue returns what becomes of a value of the state when a backup is restored: webhooks are off. The cluster
-// that the backup is of may still run and tell the same receivers, and the secrets may be others.
+// RestoreValue returns what becomes of a value of the state when a backup is restored: webhooks are off, because the
+// cluster that the backup is of may still run and tell the same receivers.
 func RestoreValue(k shard.Key, value []byte, at time.Time) ([]byte, error) {
+	return rewriteWebhook(k, value, func(w *ticketing.Webhook) {
+		if w.OffSince.IsZero() {
+			w.OffSince, w.OffReason = at, "This server was restored from a backup."
+		}
+	})
+}
+
+// LoseSecret marks a webhook that is restored without the cluster's keys, from which its secrets were derived. Other
+// values of the state are returned unchanged.
+func LoseSecret(k shard.Key, value []byte) ([]byte, error) {
+	return rewriteWebhook(k, value, func(w *ticketing.Webhook) {
+		w.NeedsSecret, w.OverlapUntil, w.OlderUntil = w.URL != "", time.Time{}, nil
+	})
+}
+
+func rewriteWebhook(k shard.Key, value []byte, change func(*ticketing.Webhook)) ([]byte, error) {
 	if k.Table() != tableWebhook {
 		return value, nil
 	}
@@ -18,9 +34,6 @@ func RestoreValue(k shard.Key, value []byte, at time.Time) ([]byte, error) {
 	if err := wire.Unmarshal(value, &w); err != nil {
 		return nil, err
 	}
-	if w.OffSince.IsZero() {
-		w.OffSince = at
-		w.OffReason = "This server was restored from a backup. Make a new secret, unless the keys were restored, too."
-	}
+	change(&w)
 	return wire.Marshal(&w), nil
 }

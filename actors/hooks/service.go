@@ -53,6 +53,7 @@ func New(producers int, news func()) shard.Spec {
 				ticketing.EvModerated:   shard.On(s.moderated),
 				ticketing.EvPostDecided: shard.On(s.moderated),
 				ticketing.EvDisputed:    shard.On(s.disputed),
+				ticketing.EvWithdrawn:   shard.On(s.withdrawn),
 			},
 		}, {
 			Producer: "users", Shards: producers, Route: here,

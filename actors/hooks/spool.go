@@ -2,6 +2,7 @@ package hooks
 
 import (
 	"fmt"
+	"net/http"
 	"sort"
 	"time"
 
@@ -95,9 +96,8 @@ func (s *service) report(tx *shard.Tx, c *ticketing.DeliveryReport) (taken ticke
 		}
 		w.Done++
 	}
-	if w.OffSince.IsZero() && !w.FailingAt.IsZero() && tx.At().Sub(w.FailingAt) >= ticketing.WebhookPatience {
-		w.OffSince = tx.At()
-		w.OffReason = fmt.Sprintf("Nothing has arrived since %s.", w.FailingAt.UTC().Format("2 January 2006, 15:04 UTC"))
+	if reason := disableReason(tx, &w, c.Results); reason != "" && w.OffSince.IsZero() {
+		w.OffSince, w.OffReason = tx.At(), reason
 		put(tx, &w)
 		s.news()
 		taken.Off = &w
@@ -105,6 +105,20 @@ func (s *service) report(tx *shard.Tx, c *ticketing.DeliveryReport) (taken ticke
 	}
 	tx.Put(spoolKey(w.ID), &w.WebhookSpool)
 	return taken, nil
+}
+
+// disableReason returns why a webhook is to be disabled after these attempts, or "". A 410 does not count if its
+// request began before the webhook was last changed: it may come from the previous URL.
+func disableReason(tx *shard.Tx, w *ticketing.Webhook, results []ticketing.Delivered) string {
+	for i := range results {
+		if a := &results[i].Attempt; a.Status == http.StatusGone && !a.At.Before(w.ChangedAt) {
+			return "The receiver responded with 410 Gone."
+		}
+	}
+	if !w.FailingAt.IsZero() && tx.At().Sub(w.FailingAt) >= ticketing.WebhookPatience {
+		return fmt.Sprintf("Nothing has arrived since %s.", w.FailingAt.UTC().Format("2 January 2006, 15:04 UTC"))
+	}
+	return ""
 }
 
 // record takes one try down, and returns the state of the delivery.

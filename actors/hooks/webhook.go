@@ -12,13 +12,17 @@ type nothing struct{}
 
 // interest is what one webhook wants.
 type interest struct {
-	ID     ticketing.ID `cbor:"1,keyasint"`
-	Events []string     `cbor:"2,keyasint,omitempty"` // empty: all
-	Kept   bool         `cbor:"3,keyasint,omitempty"` // nothing is sent: there is no address
+	ID        ticketing.ID `cbor:"1,keyasint"`
+	Events    []string     `cbor:"2,keyasint,omitempty"` // empty: all
+	Kept      bool         `cbor:"3,keyasint,omitempty"` // nothing is sent: there is no address
+	Deletions bool         `cbor:"4,keyasint,omitempty"` // see Webhook.Deletions
 }
 
 func (i *interest) in(event string) bool {
-	return len(i.Events) == 0 || slices.Contains(i.Events, event)
+	if len(i.Events) == 0 {
+		return i.Deletions || event != ticketing.HookItemDeleted
+	}
+	return slices.Contains(i.Events, event)
 }
 
 // allowed refuses changes by anybody but operators.
@@ -89,7 +93,7 @@ func (s *service) set(tx *shard.Tx, c *ticketing.SetWebhook) (w ticketing.Webhoo
 		}
 	}
 	if c.Events != nil {
-		if err := ticketing.CheckWebhookEvents(*c.Events, w.Space); err != nil {
+		if err := checkEvents(tx, *c.Events, w.Space); err != nil {
 			return w, err
 		}
 		w.Events = *c.Events
@@ -101,9 +105,24 @@ func (s *service) set(tx *shard.Tx, c *ticketing.SetWebhook) (w ticketing.Webhoo
 	case w.OffSince.IsZero():
 		w.OffSince, w.OffReason = tx.At(), "An operator switched it off."
 	}
+	if w.NeedsSecret && w.OffSince.IsZero() && w.URL != "" {
+		return w, errNeedsSecret
+	}
 	s.changed(tx, &w)
-	interested(tx, &w, &interest{w.ID, w.Events, w.URL == ""})
+	interested(tx, &w, &interest{w.ID, w.Events, w.URL == "", w.Deletions})
 	return w, nil
+}
+
+var errNeedsSecret = ticketing.Errorf(ticketing.Conflict,
+	"This webhook's secret was lost in a restore. Make a new secret and give it to the receiver first.")
+
+// checkEvents refuses event types that are unknown, or that the cluster's format does not have yet.
+func checkEvents(tx *shard.Tx, events []string, space string) error {
+	err := ticketing.CheckWebhookEvents(events, space)
+	if err == nil && slices.Contains(events, ticketing.HookItemDeleted) {
+		return ticketing.NeedsFormat(tx.Format(), ticketing.Format6)
+	}
+	return err
 }
 
 // create begins a webhook. Its spool begins with what happens from now on.
@@ -123,7 +142,7 @@ func create(tx *shard.Tx, c *ticketing.SetWebhook) (w ticketing.Webhook, err err
 			max(len(near), all))
 	}
 	return ticketing.Webhook{ID: c.ID, Space: c.Space, CreatedAt: tx.At(), Key: 1,
-		WebhookSpool: ticketing.WebhookSpool{First: 1}}, nil
+		Deletions: tx.Format() >= ticketing.Format6, WebhookSpool: ticketing.WebhookSpool{First: 1}}, nil
 }
 
 // interested notes what a webhook wants; nil: it is gone.
@@ -138,13 +157,30 @@ func interested(tx *shard.Tx, w *ticketing.Webhook, wants *interest) {
 	tx.Put(key, all)
 }
 
+// maxSecrets is how many secrets may sign at once. Before Format6 the sender may be one that knows only two.
+func maxSecrets(tx *shard.Tx) int {
+	if tx.Format() < ticketing.Format6 {
+		return 2
+	}
+	return ticketing.MaxWebhookSecrets
+}
+
 func (s *service) rotate(tx *shard.Tx, c *ticketing.WebhookCommand) (ticketing.Webhook, error) {
 	w, err := found(tx, c.By, c.ID)
 	if err != nil {
 		return w, err
 	}
+	signing := slices.DeleteFunc(append([]time.Time{w.OverlapUntil}, w.OlderUntil...),
+		func(until time.Time) bool { return !tx.At().Before(until) })
+	if len(signing)+2 > maxSecrets(tx) {
+		return w, ticketing.Errorf(ticketing.Conflict, "Another rotation would end a secret that is valid until %s. "+
+			"Rotate again after that.", signing[len(signing)-1].UTC().Format("2 January 2006, 15:04 UTC"))
+	}
 	w.Key++
-	w.OverlapUntil = tx.At().Add(ticketing.WebhookOverlap)
+	if !w.NeedsSecret { // a lost secret cannot sign
+		w.OverlapUntil, w.OlderUntil = tx.At().Add(ticketing.WebhookOverlap), signing
+	}
+	w.NeedsSecret = false
 	s.changed(tx, &w)
 	return w, nil
 }

@@ -82,7 +82,7 @@ func (a *app) webhookList() *cobra.Command {
 
 // eventsHelp explains the flag that names types of events.
 var eventsHelp = "types of events, with commas between them (default all): " + strings.Join(
-	ticketing.WebhookEvents[:],
+	ticketing.WebhookEventTypes(),
 	", ",
 )
 

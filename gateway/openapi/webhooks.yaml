@@ -164,7 +164,8 @@ paths:
       tags: [Webhooks]
       summary: Give a webhook another secret
       description: |
-        For 24 hours deliveries are signed with the old secret, too, so that the receiver can change in between.
+        For 24 hours deliveries are signed with the old secret, too, so that the receiver can change in between. That also
+        holds after another rotation. A rotation that would make more than 10 secrets valid at once is a conflict.
       security: [{bearer: [operator]}, {session: [operator], csrf: []}]
       x-key-scope: events
       x-recent-password: true
@@ -352,8 +353,9 @@ components:
       description: |
         A type of event that a webhook can carry: a text was decided about, is held for a moderator, appealed for, reported, or
         changed by a moderator; an account was suspended, or restored before that ended; a version of a rule judges, ceases to,
-        or is in quarantine.
-      enum: [item.decided, item.held, item.appealed, item.reported, item.edited, account.suspended, account.restored, rule.changed, rule.quarantined]
+        or is in quarantine; an author deleted a post or comment. A webhook from before cluster format 6 gets `item.deleted` only
+        if it names that type.
+      enum: [item.decided, item.held, item.appealed, item.reported, item.edited, account.suspended, account.restored, rule.changed, rule.quarantined, item.deleted]
     NewWebhook:
       type: object
       properties:
@@ -380,6 +382,7 @@ components:
         enabled: {type: boolean}
         offSince: {$ref: '#/components/schemas/Time'}
         offReason: {type: string, description: What switched it off.}
+        needsSecret: {type: boolean, description: The secret was lost in a restore. The webhook cannot be enabled until it is rotated.}
         oldSecretUntil: {$ref: '#/components/schemas/Time'}
         secret: {type: string, description: 'With it the receiver checks signatures. It is shown only when it is made.'}
         waiting: {type: integer, minimum: 0, description: Events that are still to be sent.}

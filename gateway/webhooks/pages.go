@@ -24,8 +24,8 @@ type form struct {
 	Events     []choice
 }
 
-// eventWords say what each of [ticketing.WebhookEvents] is, in the same order.
-var eventWords = [len(ticketing.WebhookEvents)]string{
+// eventWords say what each of [ticketing.WebhookEventTypes] is, in the same order.
+var eventWords = [...]string{
 	"A text was published or rejected",
 	"A text waits for a moderator",
 	"An author appealed",
@@ -35,11 +35,12 @@ var eventWords = [len(ticketing.WebhookEvents)]string{
 	"A suspension was lifted",
 	"A rule was changed",
 	"A rule is in quarantine",
+	"An author deleted a post or comment",
 }
 
 func formOf(url string, events []string) form {
 	f := form{URL: url}
-	for i, e := range ticketing.WebhookEvents {
+	for i, e := range ticketing.WebhookEventTypes() {
 		f.Events = append(f.Events, choice{e, eventWords[i], slices.Contains(events, e)})
 	}
 	return f
@@ -92,6 +93,11 @@ type hookView struct {
 
 // entryView is an event on the page.
 type entryView struct{ api.WebhookEntry }
+
+// Linked reports whether the event has a link that a browser can follow. External content may link into an app instead.
+func (e entryView) Linked() bool {
+	return strings.HasPrefix(e.Event.Data.Link, "https://") || strings.HasPrefix(e.Event.Data.Link, "http://")
+}
 
 // About names what the event's link leads to.
 func (e entryView) About() string {

@@ -86,16 +86,26 @@ func send(client *http.Client, req *http.Request) (status int, after time.Durati
 	case code >= 300 && code < 400:
 		return code, 0, fault("The receiver redirects (%d), which is not followed. Change the webhook's address.", code)
 	default:
-		return code, retryAfter(resp.Header), fault("The receiver answered %d %s.", code, http.StatusText(code))
+		after = retryAfter(resp.Header, time.Now())
+		return code, after, fault("The receiver answered %d %s.", code, http.StatusText(code))
 	}
 }
 
-func retryAfter(h http.Header) time.Duration {
-	seconds, err := strconv.Atoi(h.Get("Retry-After"))
-	if err != nil || seconds < 0 {
+// retryAfter reads Retry-After as seconds or as an HTTP date. A date is compared with the response's own Date header if
+// there is one, so that the receiver's clock does not have to agree with ours.
+func retryAfter(h http.Header, now time.Time) time.Duration {
+	value := h.Get("Retry-After")
+	if seconds, err := strconv.ParseUint(value, 10, 31); err == nil || errors.Is(err, strconv.ErrRange) {
+		return min(time.Duration(seconds)*time.Second, maxRetryAfter)
+	}
+	until, err := http.ParseTime(value)
+	if err != nil {
 		return 0
 	}
-	return min(time.Duration(seconds)*time.Second, maxRetryAfter)
+	if sent, err := http.ParseTime(h.Get("Date")); err == nil {
+		now = sent
+	}
+	return min(max(until.Sub(now), 0), maxRetryAfter)
 }
 
 // reached says why there was no answer, for people.

@@ -232,6 +232,7 @@ func (w *worker) report(ctx context.Context) {
 				w.remove(n)
 			}
 			if taken.Off != nil {
+				w.rest = w.Now().Add(downWait) // the sender stops this worker when it sees the new state
 				w.Off(ctx, taken.Off)
 			}
 			return
