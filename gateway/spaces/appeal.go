@@ -2,6 +2,7 @@ package spaces
 
 import (
 	"net/http"
+	"slices"
 	"strings"
 
 	"ticketing"
@@ -15,6 +16,7 @@ type appealView struct {
 	Rejected bool
 	Words    string // the author's, as they were entered
 	Sent     bool
+	Messages []ticketing.TicketEntry // from the moderators, about the appeal
 }
 
 // appealed reads what the signed address of the page is about.
@@ -35,7 +37,30 @@ func (g *Handlers) AppealPage(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
+	if v.Messages, err = g.appealMessages(c, &v.Decision); err != nil {
+		return ticketing.Wrap("spaces.AppealPage", err)
+	}
 	return g.showAppeal(c, http.StatusOK, &v, nil)
+}
+
+// appealMessages returns what moderators wrote to the author in the appeal against a decision, if there is one.
+func (g *Handlers) appealMessages(c *edge.Call, d *ticketing.Decision) ([]ticketing.TicketEntry, error) {
+	filter := ticketing.TicketFilter{Kind: ticketing.TicketAppeal, Author: d.Author, Spaces: []string{d.Space}}
+	for page := (ticketing.Page{Limit: ticketing.MaxLimit}); ; {
+		found, err := g.Services.Query.Tickets(c.Context(), filter, page)
+		i := slices.IndexFunc(found.Tickets, func(t ticketing.Ticket) bool {
+			return t.Subject == d.Subject && t.Rev == d.Rev
+		})
+		if i >= 0 {
+			appeal, err := g.Services.Tickets.Case(c.Context(), found.Tickets[i].ID)
+			return slices.DeleteFunc(appeal.Timeline, func(e ticketing.TicketEntry) bool {
+				return e.Kind != ticketing.EntryMessage
+			}), err
+		}
+		if page.After = found.Next; err != nil || page.After == "" {
+			return nil, err
+		}
+	}
 }
 
 func (g *Handlers) showAppeal(c *edge.Call, status int, v *appealView, f *web.Faults) error {
