@@ -16,6 +16,7 @@ const (
 	CodeTooLarge       Code = "too_large"
 	CodeMedia          Code = "unsupported_media_type"
 	CodeKeyReused      Code = "idempotency_key_reused"
+	CodeRevisionReused Code = "revision_reused"
 	CodeMatchNeeded    Code = "if_match_required"
 	CodeChanged        Code = "version_conflict"
 	CodeConflict       Code = "conflict"
@@ -120,6 +121,7 @@ var codes = [...]CodeMeaning{
 	{CodeChanged, Precondition, "Somebody has changed the item since it was read. Read it again."},
 	{CodeMatchNeeded, Required, "The request needs If-Match."},
 	{CodeKeyReused, Reused, "The Idempotency-Key was used with another body."},
+	{CodeRevisionReused, Reused, "The item's id and revision were used for other content. Send it as a new revision."},
 	{CodeTooLarge, TooLarge, "The body is larger than it may be."},
 	{CodeMedia, Unsupported, "The body has another media type than is taken here."},
 	{CodeConflict, Conflict, "The request contradicts what is stored."},

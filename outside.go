@@ -29,11 +29,11 @@ type OutsideText struct {
 }
 
 // JudgeText asks what the rules say about an outside text. If it is kept, it has a decision that can be looked up, and
-// when a person has to decide, a ticket; the same revision again has the same decision. Otherwise only the author's
-// counts stay.
+// when a person has to decide, a ticket; the same revision again has its current decision. Otherwise only the
+// author's counts stay.
 type JudgeText struct {
 	Text   OutsideText `cbor:"2,keyasint"`
-	Rev    uint32      `cbor:"3,keyasint"`          // from 1
+	Rev    uint32      `cbor:"3,keyasint"`          // from 0 or 1, as the caller counts
 	Since  time.Time   `cbor:"4,keyasint,omitzero"` // when the author's account there was made; zero: it is no new one
 	Locale string      `cbor:"5,keyasint,omitempty"`
 	Keep   bool        `cbor:"6,keyasint,omitempty"`
@@ -82,26 +82,47 @@ func (c *JudgeText) Item(at time.Time) *Item {
 	return it
 }
 
-// Validate reports every fault of the text, by the names of the API.
+// Validate reports every fault of the text, by the names of the API. Any character is valid: the other system has
+// already accepted the text, and needs a verdict about it.
 func (t *OutsideText) Validate() error {
 	var f Fields
 	checkKey(&f, "id", t.Key)
 	checkKey(&f, "author.id", t.Writer)
-	checkText(&f, "text", t.Text, MaxBody, true)
-	if t.Title != "" {
-		checkText(&f, "title", t.Title, MaxTitle, false)
+	if t.Text == "" {
+		f.Say(CodeRequired, "text", "Enter a text.")
 	}
-	if t.Name != "" {
-		checkText(&f, "author.name", t.Name, MaxSpaceName, false)
-	}
+	checkExternalText(&f, "text", t.Text, MaxBody)
+	checkExternalText(&f, "title", t.Title, MaxTitle)
+	checkExternalText(&f, "author.name", t.Name, MaxSpaceName)
 	if t.ParentKey != "" || t.ParentText != "" {
 		checkKey(&f, "parent.id", t.ParentKey)
 	}
-	if t.ParentText != "" {
-		checkText(&f, "parent.text", t.ParentText, MaxBody, true)
+	checkExternalText(&f, "parent.text", t.ParentText, MaxBody)
+	if t.Link != "" && (len(t.Link) > MaxOutsideURL || !utf8.ValidString(t.Link) || !linkable(t.Link)) {
+		f.Add("link", "A link begins with https://, http:// or your app's scheme, such as mygame://, and has at most "+
+			"%d bytes.", MaxOutsideURL)
 	}
-	checkLink(&f, t.Link)
 	return f.Err()
+}
+
+func checkExternalText(f *Fields, field, s string, limit int) {
+	switch {
+	case len(s) > limit && utf8.RuneCountInString(s) > limit:
+		f.Say(CodeTooLong, field, "A %s can have at most %d characters.", field, limit)
+	case !utf8.ValidString(s):
+		f.Add(field, "A %s must be valid UTF-8.", field)
+	}
+}
+
+// linkable reports whether a link begins with "scheme://" (RFC 3986), and the scheme is not one with which browsers run
+// code or read local data.
+func linkable(link string) bool {
+	scheme, _, found := strings.Cut(link, "://")
+	switch scheme = strings.ToLower(scheme); scheme {
+	case "", "javascript", "vbscript", "data", "blob", "file":
+		return false
+	}
+	return found && scheme[0] >= 'a' && strings.Trim(scheme, "abcdefghijklmnopqrstuvwxyz0123456789+-.") == ""
 }
 
 func checkLink(f *Fields, link string) {
@@ -112,8 +133,7 @@ func checkLink(f *Fields, link string) {
 }
 
 func checkKey(f *Fields, field, key string) {
-	control := func(r rune) bool { return r < ' ' }
-	if n := len(key); n == 0 || n > MaxOutsideKey || !utf8.ValidString(key) || strings.ContainsFunc(key, control) {
+	if n := len(key); n == 0 || n > MaxOutsideKey || !utf8.ValidString(key) {
 		f.Add(field, "Give the id that it has on your side, of 1 to %d bytes.", MaxOutsideKey)
 	}
 }
@@ -121,7 +141,7 @@ func checkKey(f *Fields, field, key string) {
 // Comment shows the text as a comment without a thread. What a ticket decided about it is the ticket's to say.
 func (t *OutsideText) Comment(about *Ticket) Comment {
 	by := t.Author()
-	if by.Name == "" {
+	if !Shows(by.Name) {
 		by.Name = t.Writer
 	}
 	text := t.Text

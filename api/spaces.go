@@ -38,7 +38,7 @@ type SpaceMember struct {
 // Judged is a text of another system that somebody wants judged.
 type Judged struct {
 	ID       string             `json:"id"`                // that it has there
-	Revision uint32             `json:"revision,omitzero"` // of the text; left out: the first
+	Revision uint32             `json:"revision,omitzero"` // of the text; left out: 1
 	Kind     ticketing.ItemKind `json:"kind,omitzero"`     // post or comment; left out: a post if it has a title
 	Parent   Answered           `json:"parent,omitzero"`
 	Title    string             `json:"title,omitempty"`
@@ -50,6 +50,8 @@ type Judged struct {
 	// TimeoutMs and OnTimeout are how long the caller waits, and what the action is then.
 	TimeoutMs int    `json:"timeoutMs,omitzero"`
 	OnTimeout string `json:"onTimeout,omitempty"`
+	// FromZero makes the Go client send a Revision of 0. Without it, 0 is left out, which means revision 1.
+	FromZero bool `json:"-"`
 }
 
 // Writer is the author of such a text.
@@ -88,6 +90,18 @@ type Verdict struct {
 	Decision ticketing.ID   `json:"decision,omitzero"`
 	Appeal   string         `json:"appeal,omitempty"`  // a page for the author, if the text is kept and rejected
 	TimedOut bool           `json:"timedOut,omitzero"` // the action is the caller's own onTimeout
+	By       string         `json:"by,omitempty"`      // "moderator" after human review
+	// Superseded means that a newer revision of the item is stored, so this verdict should not change the item.
+	Superseded bool `json:"superseded,omitzero"`
+	// Error is set for an item of a batch that has no verdict. Action is then "hold", and no event follows.
+	Error *ItemError `json:"error,omitempty"`
+}
+
+// ItemError is the error that an item of a batch would have gotten as a request of its own.
+type ItemError struct {
+	Status int            `json:"status"`
+	Code   ticketing.Code `json:"code"`
+	Detail string         `json:"detail"`
 }
 
 // VerdictLabel is what a rule calls a text, and how sure it is, from 0 to 1.

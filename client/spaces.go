@@ -15,6 +15,7 @@ type (
 	Writer     = api.Writer
 	Answered   = api.Answered
 	Verdict    = api.Verdict
+	ItemError  = api.ItemError
 )
 
 // Spaces and their members.
@@ -79,20 +80,47 @@ func (c *Client) Spaces(ctx context.Context) ([]Space, error) {
 	return out.Items, err
 }
 
-// Judge has a text judged by the rules. One that is kept may be sent again: it is judged once.
+// withRevision returns a text as it is sent: with its revision even if that is 0, where the caller counts from 0.
+func withRevision(t JudgedText) any {
+	if !t.FromZero {
+		return t
+	}
+	return struct {
+		JudgedText
+		Revision uint32 `json:"revision"`
+	}{t, t.Revision}
+}
+
+// Judge has a text judged by the rules. Sending a kept text again returns its current verdict. Other content under the
+// same id and revision is an error with [ticketing.CodeRevisionReused].
 func (c *Client) Judge(ctx context.Context, space string, t JudgedText) (Verdict, error) {
 	var v Verdict
 	r := request{method: http.MethodPost, path: spacePath(space) + "/judge", keyed: true}
-	_, err := c.send(ctx, r, t, &v)
+	_, err := c.send(ctx, r, withRevision(t), &v)
 	return v, err
 }
 
-// JudgeMany has up to 1,000 texts judged, and returns the verdicts in the same order.
+// JudgeMany has up to 1,000 texts judged, and returns the verdicts in the same order. One invalid text fails the call.
+// A text that reuses a revision has a verdict with an Error.
 func (c *Client) JudgeMany(ctx context.Context, space string, texts []JudgedText) ([]Verdict, error) {
+	return c.judgeBatch(ctx, space, texts, map[string]any{})
+}
+
+// JudgeEach is like JudgeMany, but an invalid text has a verdict with an Error, and the others are evaluated.
+func (c *Client) JudgeEach(ctx context.Context, space string, texts []JudgedText) ([]Verdict, error) {
+	return c.judgeBatch(ctx, space, texts, map[string]any{"partial": true})
+}
+
+func (c *Client) judgeBatch(ctx context.Context, space string, texts []JudgedText,
+	body map[string]any) ([]Verdict, error) {
+	items := make([]any, len(texts))
+	for i := range texts {
+		items[i] = withRevision(texts[i])
+	}
+	body["items"] = items
 	var out struct {
 		Items []Verdict `json:"items"`
 	}
-	r := request{method: http.MethodPost, path: spacePath(space) + "/judge/batch"}
-	_, err := c.send(ctx, r, map[string]any{"items": texts}, &out)
+	_, err := c.send(ctx, request{method: http.MethodPost, path: spacePath(space) + "/judge/batch"}, body, &out)
 	return out.Items, err
 }

@@ -49,7 +49,7 @@ var describedTypes = map[string]any{
 	"ModeratorFigures": api.Moderator{}, "Waiting": ticketing.Waiting{},
 
 	"SpaceChange": ticketing.SpaceChange{}, "SpaceMember": api.SpaceMember{}, "NewSpaceMember": api.NewSpaceMember{},
-	"AnsweredText": api.Answered{}, "HitPlace": api.Place{},
+	"AnsweredText": api.Answered{}, "HitPlace": api.Place{}, "ItemError": api.ItemError{},
 	"Space": api.Space{}, "NewSpace": api.NewSpace{}, "JudgedText": api.Judged{}, "Writer": api.Writer{},
 	"Verdict": api.Verdict{}, "OutsideText": api.Outside{}, "VerdictLabel": api.VerdictLabel{},
 	"Key": api.Key{}, "NewKey": api.NewKey{}, "App": api.App{}, "NewApp": api.NewApp{},

@@ -110,7 +110,7 @@ func New(c Config, s Services, k Keys, h Health, log *slog.Logger) (*Gateway, er
 	g.programs = programs.New(w, g.account)
 	g.site, g.stats = settings.New(w), statistics.New(w)
 	g.hooks = webhooks.New(w)
-	e.Mount(append(g.routes(c.ModuleSize), g.pageRoutes(c.ModuleSize)...))
+	e.Mount(append(g.withDeadlines(g.routes(c.ModuleSize)), g.pageRoutes(c.ModuleSize)...))
 	return g, nil
 }
 

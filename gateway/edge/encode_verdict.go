@@ -36,7 +36,22 @@ func AppendVerdict(b []byte, v *api.Verdict) []byte {
 	if v.TimedOut {
 		b = append(b, `,"timedOut":true`...)
 	}
+	if v.By != "" {
+		b = appendString(append(b, `,"by":`...), v.By)
+	}
+	if v.Superseded {
+		b = append(b, `,"superseded":true`...)
+	}
+	if v.Error != nil {
+		b = appendItemError(append(b, `,"error":`...), v.Error)
+	}
 	return append(b, '}')
+}
+
+func appendItemError(b []byte, e *api.ItemError) []byte {
+	b = strconv.AppendInt(append(b, `{"status":`...), int64(e.Status), 10)
+	b = appendString(append(b, `,"code":`...), string(e.Code))
+	return append(appendString(append(b, `,"detail":`...), e.Detail), '}')
 }
 
 func appendLabel(b []byte, l *api.VerdictLabel) []byte {

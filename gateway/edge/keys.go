@@ -116,11 +116,23 @@ func (g *Edge) stillOpen(ctx context.Context, key ticketing.Digest) error {
 	return errSessionOver
 }
 
+// A keyCache knows the API keys as this node last read them, without waiting for a leader.
+type keyCache interface {
+	CachedKey(text ticketing.Digest) (ticketing.APIKey, bool)
+}
+
 // presentsKey reports whether a header alone shows a key for which requests may be large: an early hint for limits, not
-// a permission.
+// a permission. It prefers the cache, because it runs before the request's own timeout is known.
 func (g *Edge) presentsKey(text []byte) bool {
+	const large = ticketing.ScopeRules | ticketing.ScopeJudge
+	if cache, ok := g.Services.Programs.(keyCache); ok {
+		hash, _ := ticketing.HashKey(string(text))
+		if k, found := cache.CachedKey(hash); found {
+			return k.Scopes&large != 0 && !k.Over(g.Now())
+		}
+	}
 	ctx, cancel := context.WithTimeout(context.Background(), time.Second)
 	defer cancel()
 	k, err := g.keyOf(ctx, text)
-	return err == nil && k.Scopes&(ticketing.ScopeRules|ticketing.ScopeJudge) != 0
+	return err == nil && k.Scopes&large != 0
 }

@@ -44,6 +44,9 @@ type Route struct {
 	series  *series       // of the metrics
 
 	Scope ticketing.Scopes // what a program's key must be good for; 0: none will do
+
+	// Around, if set, gets the request before authentication. It calls serve, which authenticates and runs Handler.
+	Around func(c *Call, serve func(*Call) error) error
 }
 
 // noRoute answers what the table does not have.
@@ -106,6 +109,15 @@ func (g *Edge) run(c *Call) error {
 	if suspect && !welcome(c.RequestCtx) && !g.sameOrigin(c.RequestCtx) {
 		return refuseOrigin(c)
 	}
+	if c.Route.Around != nil {
+		return c.Route.Around(c, g.dispatch)
+	}
+	return g.dispatch(c)
+}
+
+// dispatch authenticates a request whose origin is accepted, applies the rate limits, and runs the route's handler.
+func (g *Edge) dispatch(c *Call) error {
+	suspect := forgeable(c)
 	// Who fails to say who they are is counted by address.
 	err := c.askStale()
 	if err == nil {

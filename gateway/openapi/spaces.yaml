@@ -256,7 +256,9 @@ paths:
         the answer is their verdict. Ids are the other system's own.
 
         Without `keep` nothing of the text stays; its author's counts do. With it the decision stays, the same id and
-        revision is judged once, and what is held is a ticket in the moderators' queue.
+        revision is judged once, and what is held is a ticket in the moderators' queue. Sending a kept revision again returns
+        its current verdict, including a moderator's decision. Other content under the same id and revision is a 422 with
+        the code `revision_reused`.
       security: [{bearer: [moderator]}, {session: [moderator], csrf: []}]
       x-key-scope: judge
       x-body-limit: 262144
@@ -294,8 +296,9 @@ paths:
       tags: [Spaces]
       summary: Have many texts judged
       description: |
-        Up to 1,000 texts, each with a verdict of its own, in the same order. One that cannot be taken refuses all of them
-        before any is judged. When the server fails in between, send them again: those that are kept are judged once.
+        Up to 1,000 texts, each with a verdict of its own, in the same order. A text that reuses a revision has an `error`
+        instead. An invalid text fails the request before any text is evaluated, or with `partial` has an `error` too.
+        When the server fails in between, send them again: those that are kept are judged once.
         The texts of one author are judged in order, and the shortest `timeoutMs` counts for all.
         Bodies of more than 1 MiB are taken from operators and keys.
       security: [{bearer: [moderator]}, {session: [moderator], csrf: []}]
@@ -393,14 +396,14 @@ components:
       required: [id, text, author]
       properties:
         id: {type: string, minLength: 1, maxLength: 200, description: The id that the text has in the other system.}
-        revision: {type: integer, minimum: 0, maximum: 4294967295, description: Counts the changes of the text; 1 if left out.}
+        revision: {type: integer, minimum: 0, maximum: 4294967295, description: 'Counts the changes of the text, from 0 or from 1. Left out, it is 1.'}
         title: {type: string, maxLength: 200}
         text: {type: string, minLength: 1, maxLength: 20000}
-        language: {type: string, description: A BCP 47 tag.}
+        language: {type: string, description: A BCP 47 tag. The `reason` is in this language if the server has a translation.}
         author: {$ref: '#/components/schemas/Writer'}
-        link: {type: string, maxLength: 2000, description: Where moderators can see the text in its place.}
+        link: {type: string, maxLength: 2000, description: 'Where moderators can see the text in its place. A link into an app, such as `mygame://match/7`, is shown as text.'}
         keep: {type: boolean, description: Whether the decision stays and people see what is held.}
-        timeoutMs: {type: integer, minimum: 0, maximum: 10000, description: How long the caller waits; 0 as long as any request.}
+        timeoutMs: {type: integer, minimum: 0, maximum: 10000, description: 'How long the whole request may take, authentication included; 0 as long as any request.'}
         onTimeout: {type: string, enum: [allow, flag, hold, reject], description: The action of the answer if that time is over. Without it the answer is 503 then.}
         kind: {type: string, enum: [post, comment], description: 'Left out, a text with a title is a post.'}
         parent: {$ref: '#/components/schemas/AnsweredText'}
@@ -426,6 +429,7 @@ components:
           minItems: 1
           maxItems: 1000
           items: {$ref: '#/components/schemas/JudgedText'}
+        partial: {type: boolean, description: 'Whether an invalid text gets an `error` in its verdict, instead of failing the request.'}
     Verdict:
       type: object
       required: [action, labels]
@@ -444,6 +448,17 @@ components:
         appeal: {type: string, description: 'A page on which its author can appeal, if the text is kept and rejected. Give it to nobody else.'}
         timedOut: {type: boolean, description: The action is the `onTimeout` of the request. What is kept is judged all the same and told as an event.}
         places: {type: array, items: {$ref: '#/components/schemas/HitPlace'}, description: Where the hits stand.}
+        by: {type: string, enum: [moderator], description: Present after human review.}
+        superseded: {type: boolean, description: 'A newer revision of the text is stored, so this verdict should not change the item.'}
+        error: {$ref: '#/components/schemas/ItemError'}
+    ItemError:
+      type: object
+      description: Why a text of a batch has no verdict. Its `action` is then `hold`, nothing is stored, and no event follows.
+      required: [status, code, detail]
+      properties:
+        status: {type: integer, description: The HTTP status that the text would have gotten as a request of its own.}
+        code: {type: string, description: '`invalid_request` or `revision_reused`.'}
+        detail: {type: string}
     VerdictLabel:
       type: object
       required: [name, score]

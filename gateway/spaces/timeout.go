@@ -2,7 +2,6 @@ package spaces
 
 import (
 	"context"
-	"slices"
 	"time"
 
 	"ticketing"
@@ -31,7 +30,7 @@ var (
 
 // patience is the shortest time that a text names: there is one answer for all. One that says only what it wants when
 // the time is up has the usual time. It is 0 if none says either.
-func patience(in []api.Judged, usual time.Duration) (least time.Duration) {
+func patience(in []item, usual time.Duration) (least time.Duration) {
 	for i := range in {
 		d := time.Duration(in[i].TimeoutMs) * time.Millisecond
 		if d == 0 && in[i].OnTimeout != "" {
@@ -44,42 +43,83 @@ func patience(in []api.Judged, usual time.Duration) (least time.Duration) {
 	return least
 }
 
+// admitInTime runs authentication and the handler under the request's own timeout. If the caller cannot be
+// authenticated in time, the response is its own onTimeout action, which reveals nothing about keys or spaces. The
+// request is then served once more in the background, so that items with keep are stored if the caller is authorized.
+func (g *Handlers) admitInTime(c *edge.Call, r *request, serve func(*edge.Call) error) error {
+	c.SetUserValue(requestKey{}, r)
+	wait := min(patience(r.items, c.Route.Timeout), max(longest, c.Route.Timeout))
+	if wait == 0 {
+		return serve(c)
+	}
+	r.deadline = c.Time().Add(wait)
+	c.SetDeadline(r.deadline)
+	err := serve(c)
+	switch {
+	case r.admitted || ticketing.KindOf(err) != ticketing.Unavailable:
+		return err
+	case r.err != nil:
+		return r.err
+	case r.keeps():
+		retry, untimed := c.Detach(), *r
+		untimed.deadline = time.Time{}
+		retry.SetUserValue(requestKey{}, &untimed)
+		if !g.owe(r, len(c.PostBody()), func() error { return retry.RunFor(afterwards, serve) }) {
+			return errOwed
+		}
+	}
+	return r.timedOut(c)
+}
+
+// timedOut responds with the onTimeout action of every item, or returns errTimeUp if an item has none.
+func (r *request) timedOut(c *edge.Call) error {
+	out := make([]api.Verdict, len(r.valid))
+	for i, in := range r.valid {
+		if in.OnTimeout == "" {
+			return errTimeUp
+		}
+		out[i] = api.Verdict{Action: in.OnTimeout, TimedOut: true}
+	}
+	r.respond(c, out)
+	return nil
+}
+
 // decide waits for the decisions, but no longer than the caller does, whose time began with the request. After
 // errTimeUp what is to be kept is judged all the same, and its decision follows as an event.
-func (g *Handlers) decide(c *edge.Call, meta ticketing.Meta, texts []ticketing.JudgeText,
-	wait time.Duration) ([]ticketing.Verdict, error) {
-	if wait == 0 {
-		return g.Services.Moderation.Judge(c.Context(), meta, texts)
+func (g *Handlers) decide(c *edge.Call, meta ticketing.Meta, r *request) ([]ticketing.Verdict, error) {
+	if r.deadline.IsZero() {
+		return g.Services.Moderation.Judge(c.Context(), meta, r.texts)
 	}
-	ctx, cancel := context.WithTimeout(context.WithoutCancel(c.Context()), wait+afterwards)
+	ctx, cancel := context.WithDeadline(context.WithoutCancel(c.Context()), r.deadline.Add(afterwards))
 	var all []ticketing.Verdict
 	done := make(chan error, 1)
 	go func() {
 		defer cancel()
 		var err error
-		all, err = g.Services.Moderation.Judge(ctx, meta, texts)
+		all, err = g.Services.Moderation.Judge(ctx, meta, r.texts)
 		done <- err
 	}()
 	select {
 	case err := <-done:
 		return all, err
-	case <-time.After(wait - time.Since(c.Time())):
+	case <-c.Context().Done():
 	}
 	switch {
-	case !slices.ContainsFunc(texts, func(t ticketing.JudgeText) bool { return t.Keep }):
+	case !r.keeps():
 		cancel()
-	case !g.owe(texts, done):
+	case !g.owe(r, 0, func() error { return <-done }):
 		cancel()
 		return nil, errOwed
 	}
 	return nil, errTimeUp
 }
 
-// owe counts texts that nobody waits for until they are done, and reports whether there was room for them.
-func (g *Handlers) owe(texts []ticketing.JudgeText, done <-chan error) bool {
-	var size int64
-	for i := range texts {
-		size += int64(eachOwed + len(texts[i].Text.Text) + len(texts[i].Text.ParentText))
+// owe runs finish in the background and counts the request's texts, and extra bytes, until it returns. It reports
+// whether there was room for them; if not, finish is not called.
+func (g *Handlers) owe(r *request, extra int, finish func() error) bool {
+	size := int64(extra)
+	for i := range r.texts {
+		size += int64(eachOwed + len(r.texts[i].Text.Text) + len(r.texts[i].Text.ParentText))
 	}
 	if g.owed.Add(size) > mostOwed {
 		g.owed.Add(-size)
@@ -87,10 +127,11 @@ func (g *Handlers) owe(texts []ticketing.JudgeText, done <-chan error) bool {
 	}
 	go func() {
 		defer g.owed.Add(-size)
-		if err := <-done; err != nil {
-			first := &texts[0].Text
+		// A caller without valid credentials must not be able to fill the log.
+		if err := finish(); err != nil && ticketing.KindOf(err) != ticketing.Unauthorized {
+			first := &r.texts[0].Text
 			g.Log.Warn("texts whose time was up may not be judged; their program has to send them again",
-				"space", first.Space, "texts", len(texts), "first", first.Key, "error", err)
+				"space", first.Space, "texts", len(r.texts), "first", first.Key, "error", err)
 		}
 	}()
 	return true

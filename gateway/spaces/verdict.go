@@ -3,41 +3,99 @@ package spaces
 import (
 	"context"
 	"slices"
+	"strings"
 	"unicode/utf8"
 
 	"ticketing"
 	"ticketing/api"
+	"ticketing/gateway/edge"
 	"ticketing/gateway/web"
 )
 
 // verdict tells a decision in the words of the caller.
-func (g *Handlers) verdict(ctx context.Context, d *ticketing.Verdict, in *api.Judged) api.Verdict {
-	v := api.Verdict{Action: d.Action.String(), Reason: d.Reason, Decision: d.Decision,
-		Labels: make([]api.VerdictLabel, 0, len(d.Labels))}
+func (g *Handlers) verdict(d *ticketing.Verdict, in *ticketing.JudgeText) api.Verdict {
+	if d.Conflict {
+		return failed(revisionReused(d))
+	}
+	v := api.Verdict{Action: d.Action.String(), Reason: g.translate(d.Reason, in.Locale), Decision: d.Decision,
+		Labels: make([]api.VerdictLabel, 0, len(d.Labels)), Superseded: d.Superseded}
 	for _, l := range d.Labels {
 		v.Labels = append(v.Labels, api.VerdictLabel{Name: l.Name, Score: float64(l.Score) / ticketing.FullScore})
 	}
-	if in.Keep && d.Action == ticketing.ActionReject {
-		v.Appeal = g.Home() + ticketing.AppealPath(g.Keys.Secret(), d.Decision)
+	if d.Human {
+		v.By = "moderator"
 	}
-	if listed, _ := g.Looked(ctx, d.Objectors); len(listed) > 0 { // a verdict without its places is better than none
-		addHits(&v, "title", web.Marked(in.Title, listed...))
-		addHits(&v, "text", web.Marked(in.Text, listed...))
+	if in.Keep && d.Action == ticketing.ActionReject && !d.Superseded {
+		v.Appeal = g.Home() + ticketing.AppealPath(g.Keys.Secret(), d.Decision)
 	}
 	return v
 }
 
-// addHits adds the words of a field that rules look for, and where they stand.
-func addHits(v *api.Verdict, field string, pieces []web.Piece) {
-	end := 0
+func revisionReused(d *ticketing.Verdict) error {
+	return ticketing.CodeRevisionReused.Errorf("%s", d.Reason)
+}
+
+// failed stands for an item of a batch that has no verdict. Clients that do not know the error field hold the item.
+func failed(err error) api.Verdict {
+	kind, code := ticketing.KindOf(err), ticketing.CodeInvalidRequest
+	if kind == ticketing.Reused {
+		code = ticketing.CodeRevisionReused
+	}
+	return api.Verdict{Action: ticketing.ActionHold.String(),
+		Error: &api.ItemError{Status: edge.StatusFor(kind), Code: code, Detail: edge.Sentence(err)}}
+}
+
+// translate returns a reason in the language of a BCP 47 tag, or unchanged if there is no translation.
+func (g *Handlers) translate(reason, tag string) string {
+	base, _, _ := strings.Cut(tag, "-")
+	if l := g.Speech(base); l.Code() == base {
+		return l.Reason(reason)
+	}
+	return reason
+}
+
+// withHits adds hits and places to the verdicts. That can mean loading a word list, so the verdicts are returned
+// without them if the request's deadline comes first. The list is then ready for a later request.
+func (g *Handlers) withHits(c *edge.Call, r *request, decided []ticketing.Verdict, out []api.Verdict) []api.Verdict {
+	mark := func(ctx context.Context, out []api.Verdict) []api.Verdict {
+		for i := range out {
+			if listed, _ := g.Looked(ctx, decided[i].Objectors); len(listed) > 0 { // better no places than no verdict
+				addHits(&out[i], "title", r.valid[i].Title, web.Marked(r.texts[i].Text.Title, listed...))
+				addHits(&out[i], "text", r.valid[i].Text, web.Marked(r.texts[i].Text.Text, listed...))
+			}
+		}
+		return out
+	}
+	objected := slices.ContainsFunc(decided, func(d ticketing.Verdict) bool { return len(d.Objectors) > 0 })
+	if r.deadline.IsZero() || !objected {
+		return mark(c.Context(), out)
+	}
+	ctx, cancel := context.WithTimeout(context.WithoutCancel(c.Context()), c.Route.Timeout)
+	marked, unmarked := make(chan []api.Verdict, 1), slices.Clone(out)
+	go func() {
+		defer cancel()
+		marked <- mark(ctx, out)
+	}()
+	select {
+	case all := <-marked:
+		return all
+	case <-c.Context().Done():
+		return unmarked
+	}
+}
+
+// addHits adds the words of a field that rules look for, and where they stand. The pieces are those of the text that
+// rules saw, which has as many code points as the text that was sent. Hits quote the latter.
+func addHits(v *api.Verdict, field, sent string, pieces []web.Piece) {
+	original, end := []rune(sent), 0
 	for _, p := range pieces {
 		start := end
 		if end += utf8.RuneCountInString(p.Text); !p.Mark {
 			continue
 		}
 		v.Places = append(v.Places, api.Place{Field: field, Start: start, End: end})
-		if !slices.Contains(v.Hits, p.Text) {
-			v.Hits = append(v.Hits, p.Text)
+		if hit := string(original[start:end]); !slices.Contains(v.Hits, hit) {
+			v.Hits = append(v.Hits, hit)
 		}
 	}
 }

@@ -131,6 +131,14 @@ func (p *programs) KeyOf(ctx context.Context, text ticketing.Digest) (ticketing.
 	return *k, nil
 }
 
+// CachedKey looks a key up in the list that was read last, however old that is. The key may have been revoked since.
+func (p *programs) CachedKey(text ticketing.Digest) (ticketing.APIKey, bool) {
+	if k := p.known.Load().of[text]; k != nil && k.Opens(text, p.now()) {
+		return *k, true
+	}
+	return ticketing.APIKey{}, false
+}
+
 // sayUsed tells the cluster which keys were used. What it does not hear is said again.
 func (p *programs) sayUsed(ctx context.Context) {
 	p.usedMu.Lock()

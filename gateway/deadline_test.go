@@ -1,0 +1,62 @@
+package gateway
+
+import (
+	"context"
+	"strings"
+	"testing"
+
+	"ticketing"
+	"ticketing/gateway/edge"
+)
+
+// stalledKeys waits for a quorum before it looks up an API key, as a node does that has lost contact with the others.
+type stalledKeys struct {
+	edge.Programs
+	quorum chan struct{}
+}
+
+func (s *stalledKeys) KeyOf(ctx context.Context, text ticketing.Digest) (ticketing.APIKey, error) {
+	select {
+	case <-s.quorum:
+	default:
+		select {
+		case <-s.quorum:
+		case <-ctx.Done():
+			return ticketing.APIKey{}, &ticketing.Error{Kind: ticketing.Unavailable, Err: ctx.Err()}
+		}
+	}
+	return s.Programs.KeyOf(ctx, text)
+}
+
+func TestTimeoutCoversAuthentication(t *testing.T) {
+	m := newMemory()
+	s := newSiteOf(t, m)
+	op := s.signedIn("op", ticketing.RoleOperator)
+	op.do("POST", "/api/spaces", `{"slug":"game","name":"Game"}`).want(201)
+	op.do("POST", "/api/spaces", `{"slug":"other","name":"Other"}`).want(201)
+	key := op.do("POST", "/api/keys", `{"name":"Chat","space":"game","scopes":["judge"]}`).want(201).str("key")
+	keys := &stalledKeys{Programs: s.g.edge.Services.Programs, quorum: make(chan struct{})}
+	s.g.edge.Services.Programs = keys
+	bot := &client{site: s, bearer: key}
+
+	const item = `{"id":"7","text":"Hello.","author":{"id":"p4"},"timeoutMs":5`
+	const fallback, kept = `{"action":"flag","labels":[],"timedOut":true}`, item + `,"onTimeout":"flag","keep":true}`
+	for _, space := range []string{"other", "missing", "game"} { // the response does not tell them apart
+		if a := bot.do("POST", "/api/spaces/"+space+"/judge", kept).want(200); string(a.Body) != fallback+"\n" {
+			t.Errorf("%s: %s", space, a.Body)
+		}
+	}
+	const judge = "/api/spaces/game/judge"
+	bot.do("POST", judge, item+`,"onTimeout":"flag"}`).want(200)
+	if a := bot.do("POST", judge, item+`}`).want(503); !strings.Contains(a.str("detail"), "timeoutMs") {
+		t.Errorf("without onTimeout: %s", a.Body)
+	}
+	bot.do("POST", judge, item+`,"onTimeout":"maybe"}`).want(400)
+	s.anonymous().do("POST", judge, kept).want(401)
+
+	close(keys.quorum)
+	s.eventually("the stored item is evaluated", func() bool { return m.spaces.judged.Load() > 0 })
+	if n := m.spaces.judged.Load(); n != 1 {
+		t.Errorf("%d items were evaluated, want the one that is kept and authorized", n)
+	}
+}

@@ -1,0 +1,24 @@
+package edge
+
+import (
+	"github.com/go-json-experiment/json"
+	"github.com/go-json-experiment/json/jsontext"
+)
+
+var lenient = json.JoinOptions(strict, jsontext.AllowInvalidUTF8(true))
+
+// LenientJSON is [Call.JSON] for bodies that relay what users of another system wrote. An invalid UTF-8 byte or an
+// unpaired surrogate, such as half of a truncated emoji, becomes one U+FFFD instead of failing the request.
+func (c *Call) LenientJSON(v any) error {
+	b, err := c.Body("application/json")
+	if err != nil {
+		return err
+	}
+	if tooDeep(b) {
+		return DecodeJSON(b, v) // for its error
+	}
+	if err := json.Unmarshal(b, v, lenient); err != nil {
+		return jsonFault(err)
+	}
+	return nil
+}

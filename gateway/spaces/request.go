@@ -1,0 +1,144 @@
+package spaces
+
+import (
+	"cmp"
+	"errors"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+	"unicode"
+
+	"ticketing"
+	"ticketing/api"
+	"ticketing/gateway/edge"
+	"ticketing/internal/locale"
+)
+
+// MaxBatch is how many texts one request can have.
+const MaxBatch = 1_000
+
+// actions are those that an answer has.
+var actions = []string{"allow", "flag", "hold", "reject"}
+
+// item is api.Judged with a revision that tells 0 from a missing field.
+type item struct {
+	api.Judged
+	Revision *uint32 `json:"revision"`
+
+	err error // why the item is invalid
+}
+
+// A request is the body of a Moderation API call. It is parsed before authentication, because it holds the timeout.
+type request struct {
+	batch bool
+	items []item
+	valid []*item
+	texts []ticketing.JudgeText // one for each valid item
+	err   error                 // why the whole request is invalid
+
+	deadline time.Time // zero: the caller set none
+	admitted bool      // the caller is authorized, and the handler has run
+}
+
+// requestKey is the key of the request among the user values of a call.
+type requestKey struct{}
+
+func readOne(c *edge.Call) *request {
+	r := &request{items: make([]item, 1)}
+	if r.err = c.LenientJSON(&r.items[0]); r.err == nil {
+		r.validate(c)
+		r.err = r.items[0].err
+	}
+	return r
+}
+
+// readBatch parses a batch. One invalid item makes the request invalid, unless the caller accepts a partial result.
+func readBatch(c *edge.Call) *request {
+	var in struct {
+		Items   []item `json:"items"`
+		Partial bool   `json:"partial"`
+	}
+	if err := c.LenientJSON(&in); err != nil {
+		return &request{err: err}
+	}
+	if n := len(in.Items); n == 0 || n > MaxBatch {
+		return &request{err: ticketing.InvalidField("items", "Send 1 to %d texts.", MaxBatch)}
+	}
+	r := &request{batch: true, items: in.Items}
+	r.validate(c)
+	if i := slices.IndexFunc(r.items, func(it item) bool { return it.err != nil }); i >= 0 && !in.Partial {
+		r.err = numbered(r.items[i].err, i)
+	}
+	return r
+}
+
+func (r *request) validate(c *edge.Call) {
+	space, _ := c.UserValue("space").(string)
+	space = strings.Clone(space) // the path's text is reused after the request
+	r.valid, r.texts = make([]*item, 0, len(r.items)), make([]ticketing.JudgeText, 0, len(r.items))
+	for i := range r.items {
+		text, err := textOf(space, &r.items[i])
+		if r.items[i].err = err; err == nil {
+			r.valid, r.texts = append(r.valid, &r.items[i]), append(r.texts, text)
+		}
+	}
+}
+
+// keeps reports whether an item is to be stored.
+func (r *request) keeps() bool {
+	return slices.ContainsFunc(r.valid, func(it *item) bool { return it.Keep })
+}
+
+// numbered says in which of many texts the faults are.
+func numbered(err error, i int) error {
+	e := (*ticketing.Error)(nil)
+	if !errors.As(err, &e) {
+		return err
+	}
+	var f ticketing.Fields
+	for _, one := range e.Fields {
+		f.Say(one.Code, "items."+strconv.Itoa(i)+"."+one.Field, "%s", one.Message)
+	}
+	return f.Err()
+}
+
+// textOf returns what moderation is asked, or what is wrong with a text, as Invalid.
+func textOf(space string, in *item) (t ticketing.JudgeText, err error) {
+	t = ticketing.JudgeText{Rev: 1, Since: in.Author.CreatedAt, Keep: in.Keep, Kind: in.Kind,
+		Text: ticketing.OutsideText{Space: space, Key: in.ID, Link: in.Link, Writer: in.Author.ID, ParentKey: in.Parent.ID,
+			Title: withoutControls(in.Title), Text: withoutControls(in.Text), Name: withoutControls(in.Author.Name),
+			ParentText: withoutControls(in.Parent.Text)}}
+	if in.Revision != nil {
+		t.Rev = *in.Revision
+	}
+	for _, name := range in.Author.Roles {
+		roles, _ := ticketing.ParseSpaceRole(name) // other systems have roles that mean nothing to rules
+		t.Roles |= roles
+	}
+	var f ticketing.Fields
+	if t.Locale, err = locale.Parse(in.Language); err != nil {
+		f.Add("language", "Name the language by its tag, such as en or pt-BR.")
+	}
+	if in.Kind != 0 && !in.Kind.Judged() {
+		f.Add("kind", "The kinds are post and comment.")
+	}
+	if in.TimeoutMs < 0 || in.TimeoutMs > int(longest/time.Millisecond) {
+		f.Add("timeoutMs", "Wait up to %d milliseconds.", longest/time.Millisecond)
+	}
+	if in.OnTimeout != "" && !slices.Contains(actions, in.OnTimeout) {
+		f.Add("onTimeout", "The actions are allow, flag, hold and reject.")
+	}
+	return t, cmp.Or(f.Err(), t.Text.Validate())
+}
+
+// withoutControls replaces each control character other than white space by a zero-width space. Readers see neither,
+// but rules skip only the latter, so a control character cannot split a listed word. Code point offsets do not change.
+func withoutControls(s string) string {
+	return strings.Map(func(r rune) rune {
+		if unicode.IsControl(r) && !unicode.IsSpace(r) {
+			return '\u200b'
+		}
+		return r
+	}, s)
+}
