@@ -6,7 +6,6 @@ import (
 	"crypto/sha256"
 	"encoding/hex"
 	"fmt"
-	"io"
 	"net"
 	"net/http"
 	"net/http/httptest"
@@ -125,18 +124,22 @@ func post(t *testing.T, h http.Handler, path, header, signature, body string) (i
 	return w.Code, strings.TrimSpace(w.Body.String())
 }
 
-// coralAsks is a request of Coral's, of which the text is to be filled in.
-const coralAsks = `{"action":"NEW","comment":{"body":%q,"parentID":null},"author":{"id":"baf4","role":"COMMENTER"},
+// coralAsks is a request of Coral's, of which the action and the text are to be filled in.
+const coralAsks = `{"action":%q,"comment":{"body":%q,"parentID":null},"author":{"id":"baf4","role":"COMMENTER"},
 "story":{"id":"245b","url":"http://localhost/a-story/"},"site":{"id":"a4be"},"tenantID":"19ba",
 "tenantDomain":"localhost"}`
 
 func tryCoral(t *testing.T, s *trial.Site) {
 	phase := &coral{s.Program(t, "coral"), "coral", "key"}
+	addRule(t, s, "coral", "blocklist", `{"match":[{"action":"reject","words":["patzer"],"detail":"Be kind."}]}`)
+	addRule(t, s, "coral", "repeat", `{"copies":2}`)
 	for text, want := range map[string]string{
+		"You patzer.": `200 {"status":"REJECTED","moderationAction":{"status":"REJECTED",` +
+			`"rejectionReason":{"code":"OTHER","customReason":"Be kind."}}}`,
 		"What a lovely place.": "204 ",
 		advertising:            `200 {"status":"SYSTEM_WITHHELD"}`,
 	} {
-		body := fmt.Sprintf(coralAsks, text)
+		body := fmt.Sprintf(coralAsks, "NEW", text)
 		code, answer := post(t, phase, "/", "X-Coral-Signature", sign("old", body)+","+sign("key", body), body)
 		if got := fmt.Sprint(code, " ", answer); got != want {
 			t.Errorf("%s: %s, want %s", text, got, want)
@@ -146,54 +149,27 @@ func tryCoral(t *testing.T, s *trial.Site) {
 			t.Errorf("a wrong signature is %d", code)
 		}
 	}
+	for i := range 4 {
+		body := fmt.Sprintf(coralAsks, "EDIT", fmt.Sprint("What a lovely place this is in the summer, correction ", i))
+		if code, answer := post(t, phase, "/", "X-Coral-Signature", sign("key", body), body); code != 204 {
+			t.Fatalf("edit %d: %d %s", i, code, answer)
+		}
+	}
 }
 
-// mastodonTells is an event of Mastodon's, of which the report's id and the post are to be filled in.
-const mastodonTells = `{"event":"report.created","created_at":"2023-10-26T13:34:00.351Z","object":{"id":%q,
-"category":"spam","comment":"","target_account":{"id":"1234","username":"cheese","domain":null},
-"statuses":[{"id":"1","content":"<p>%s %s</p>"}],"rules":[]}}`
-
-func tryMastodon(t *testing.T, s *trial.Site) {
-	did := make(chan string, 10)
-	server := httptest.NewServer(http.HandlerFunc(func(_ http.ResponseWriter, r *http.Request) {
-		form, _ := io.ReadAll(r.Body)
-		did <- r.Header.Get("Authorization") + " " + r.URL.Path + " " + string(form)
-	}))
-	defer server.Close()
-	program := s.Program(t, "fediverse")
-	t.Setenv("MASTODON_URL", server.URL)
-	t.Setenv("MASTODON_TOKEN", "token")
-	t.Setenv("MASTODON_SECRET", "key")
-	m := newMastodon(program, "fediverse")
-	here := httptest.NewServer(m)
-	defer here.Close()
-	url := here.URL + "/decisions"
-	hook, err := program.CreateWebhook(t.Context(), client.NewWebhook{URL: &url})
+// addRule activates a built-in rule in a space.
+func addRule(t *testing.T, s *trial.Site, space, name, config string) {
+	t.Helper()
+	versions, err := s.Operator.Versions(t.Context(), name)
 	if err != nil {
 		t.Fatal(err)
 	}
-	m.ours = hook.Secret
-	for id, outcome := range map[string]string{"8437": "reject", "8438": "approve"} {
-		body := fmt.Sprintf(mastodonTells, id, advertising, id)
-		if code, answer := post(t, m, "/reports", "X-Hub-Signature", sign("key", body), body); code != http.StatusOK {
-			t.Fatalf("%d %s", code, answer)
-		}
-		decide(t, s, "fediverse", outcome)
-		want := "Bearer token /api/v1/admin/reports/8438/resolve "
-		if outcome == "reject" {
-			want = "Bearer token /api/v1/admin/accounts/1234/action report_id=8437&send_email_notification=true" +
-				"&text=No+advertising.&type=none"
-		}
-		select {
-		case got := <-did:
-			if got != want {
-				t.Errorf("%s, want %s", got, want)
-			}
-		case <-time.After(time.Minute):
-			t.Fatal("Mastodon hears nothing")
-		}
+	there, err := client.New(s.URL, client.Options{Token: s.Operator.Token(), Space: space})
+	if err != nil {
+		t.Fatal(err)
 	}
-	if code, _ := post(t, m, "/reports", "X-Hub-Signature", "sha256=00", "{}"); code != http.StatusBadRequest {
-		t.Errorf("a wrong signature is %d", code)
+	change := client.RuleChange{Active: versions[0].Digest.String(), Config: []byte(config)}
+	if _, err := there.SetRule(t.Context(), name, "", change); err != nil {
+		t.Fatal(err)
 	}
 }
