@@ -15,7 +15,8 @@ const (
 // person objected to, so they never publish what the author writes afterwards. A moderator's own edit waits only where
 // it would publish what is down or unread.
 func waits(tx *shard.Tx, d *ticketing.Decision) (reason string) {
-	if d.Rev < 2 || d.Status != ticketing.Approved || !d.By.IsZero() {
+	first := d.Rev == 0 || d.Rev == 1 && d.Kind != ticketing.KindText // external content may count from 0
+	if first || d.Status != ticketing.Approved || !d.By.IsZero() {
 		return ""
 	}
 	var earlier []ticketing.Decision

@@ -188,7 +188,9 @@ func (s *service) moderated(tx *shard.Tx, _ *ticketing.Event, e *ticketing.Moder
 	waits := d.Status == ticketing.Held && (d.Ticket.IsZero() || d.Late() || restored(tx, d))
 	human := !d.Ticket.IsZero() && !waits // somebody decided, or took that back
 	stays := false
-	if human || d.Rev > 1 || d.Status == ticketing.Held { // most decisions are none of these, and find nothing to close
+	// External content may count its revisions from 0.
+	edit := d.Rev > 1 || d.Rev == 1 && d.Kind == ticketing.KindText
+	if human || edit || d.Status == ticketing.Held { // most decisions are none of these, and find nothing to close
 		stays = overtaken(tx, d, human)
 	}
 	if e.Removal != nil {

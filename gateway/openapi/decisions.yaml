@@ -145,7 +145,7 @@ components:
         id: {$ref: '#/components/schemas/Id'}
         kind: {$ref: '#/components/schemas/ItemKind'}
         subject: {$ref: '#/components/schemas/Id'}
-        revision: {type: integer, minimum: 1}
+        revision: {type: integer, minimum: 0}
         author: {$ref: '#/components/schemas/Id', description: Of the subject.}
         status: {$ref: '#/components/schemas/Status'}
         reason: {type: string, description: For the author.}

@@ -429,7 +429,7 @@ components:
             id: {type: string, description: 'Of a text of another system, the one that it has there.'}
             space: {type: string, description: The space of such a text.}
             kind: {type: string, enum: [post, comment, text]}
-            revision: {type: integer, minimum: 1}
+            revision: {type: integer, minimum: 0}
             postId: {$ref: '#/components/schemas/Id'}
             author: {type: string, description: 'The id of its author, here or there.'}
         account:

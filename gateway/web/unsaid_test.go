@@ -6,6 +6,7 @@ var forPrograms = []string{
 	"manifest.go", "moderation.go", "plugin.go", "rule.go", "scope.go", "space.go", "outside.go", "ticket.go",
 	"webhook.go",
 	"actors/moderation/again.go", "actors/moderation/configs.go", "actors/moderation/evidence.go",
+	"actors/moderation/revisions.go",
 	"actors/moderation/replay.go", "actors/query/watch.go", "actors/tickets/rule.go",
 	"gateway/account/assertion.go", "gateway/account/authors.go", "gateway/account/keys.go",
 	"gateway/account/outbox.go", "gateway/account/refresh.go", "gateway/account/sessions.go",

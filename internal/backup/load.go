@@ -128,6 +128,9 @@ func (w *writer) pair(id store.ShardID, kind store.Kind, key, value []byte) erro
 		if service == hooks.Name {
 			value, err = hooks.RestoreValue(key, value, w.at)
 		}
+		if service == hooks.Name && err == nil && w.place.Secrets == nil {
+			value, err = hooks.LoseSecret(key, value)
+		}
 	}
 	if err != nil || !keep {
 		return err

@@ -110,7 +110,7 @@ func (v *view) show(item *ticketing.Item) {
 	v.number(abi.FieldRejected, uint64(item.Counts.Rejected))
 	v.number(abi.FieldHeld, uint64(item.Counts.Held))
 	v.number(abi.FieldReports, uint64(item.Counts.Reports))
-	v.number(abi.FieldRevision, uint64(item.Rev))
+	v.number(abi.FieldRevision, item.RuleRevision())
 	v.text(abi.FieldLocale, item.Locale)
 	v.text(abi.FieldAuthorName, item.Author.Name)
 	v.text(abi.FieldText, item.Text)
@@ -172,7 +172,7 @@ func (v *view) frameOf(i int) []byte {
 	if f.time {
 		h.Time = v.item.At.UnixMilli()
 	}
-	if v.item.Rev > 1 {
+	if v.item.RuleRevision() > 1 {
 		h.Flags = abi.FlagEdit
 	}
 	if v.item.Roles.Has(ticketing.RoleModerator) {
