@@ -1,0 +1,108 @@
+// Package langdetect identifies the language of a comment.
+//
+// The library whatlanggo names the language, from the script and from trigram profiles. Trigrams say little about a
+// few words, and alone they mistake many short English comments for another language. A text that consists mostly of
+// common English words therefore never reaches the library, which also keeps English cheap. docs/PERSPECTIVE.md has
+// the error rates.
+package langdetect
+
+import (
+	"slices"
+	"strings"
+	"sync"
+
+	"github.com/RadhiFadlillah/whatlanggo"
+)
+
+// Undetermined is the result for a text in a non-Latin script whose language the library cannot name.
+const Undetermined = "und"
+
+const (
+	// minEnglishWords is how many English words it takes to call a text English. Other languages borrow a few.
+	minEnglishWords = 3
+	// minUnknownWords is how many other words it takes to suspect another language, rather than a name or a typo.
+	minUnknownWords = 2
+	// maxProfiled bounds the bytes that the library reads.
+	maxProfiled = 300
+	// The confidence that it takes to replace an expected language, and one that is listed earlier in common.
+	expectedMargin, commonMargin = 0.5, 0.03
+)
+
+// common lists widely used languages, which win over their relatives when a text is too short to tell them apart.
+var common = strings.Fields("es pt fr de it nl pl tr id vi sv ro cs hu fi tl ru uk ar fa hi he")
+
+// byCode maps ISO 639-1 codes to the library's languages.
+var byCode = sync.OnceValue(func() map[string]whatlanggo.Lang {
+	langs := make(map[string]whatlanggo.Lang, len(whatlanggo.Langs))
+	for lang := range whatlanggo.Langs {
+		langs[code(lang)] = lang
+	}
+	return langs
+})
+
+// Detect returns the language of a text as an ISO 639 code such as "de", or [Undetermined]. It returns "" if the text
+// is too short or too ambiguous to tell. English and the expected languages get the benefit of the doubt.
+//
+// The result depends on the arguments alone. Only the beginning of a long text is read.
+func Detect(text string, expected ...string) string {
+	var buffer [maxWords]string
+	s := newSample(text, buffer[:0])
+	switch {
+	case s.nonLatin > s.english+s.unknown:
+		if lang := identify(s.join(nonLatin), expected, 0); lang != "" {
+			return lang
+		}
+		return Undetermined
+	case s.english >= s.unknown && s.englishWords >= minEnglishWords:
+		return "en"
+	case s.english >= s.unknown || s.unknownWords < minUnknownWords:
+		return ""
+	}
+	// The more of the text is English, the more clearly the trigrams must match another language.
+	margin := 0.1 + float64(s.englishWords)/float64(s.englishWords+s.unknownWords)
+	if s.unknownWords == minUnknownWords {
+		margin += 0.2
+	}
+	if lang := identify(s.join(latin), append([]string{"en"}, expected...), margin); lang != "en" {
+		return lang
+	}
+	return ""
+}
+
+// identify asks the library. Without a reliable result it compares candidates in pairs, in a fixed order: the library
+// reports only the winner of a comparison, and breaks ties at random. To replace English, another language must win
+// with a confidence above margin.
+func identify(text string, preferred []string, margin float64) string {
+	if info := whatlanggo.Detect(text); info.IsReliable() {
+		return code(info.Lang)
+	}
+	best := ""
+	for _, candidate := range slices.Concat(preferred, common) {
+		lang, ok := byCode()[candidate]
+		if !ok || candidate == best {
+			continue
+		}
+		pair, needed := map[whatlanggo.Lang]bool{lang: true}, commonMargin
+		if best != "" {
+			pair[byCode()[best]] = true
+		}
+		if best == "en" {
+			needed = margin
+		} else if slices.Contains(preferred, best) {
+			needed = expectedMargin
+		}
+		info := whatlanggo.DetectWithOptions(text, whatlanggo.Options{Whitelist: pair})
+		if info.Lang == lang && info.Confidence > needed {
+			best = candidate
+		}
+	}
+	return best
+}
+
+// code returns the two-letter code of a language, or its three-letter code if it has none.
+func code(lang whatlanggo.Lang) string {
+	if short := lang.Iso6391(); short != "" {
+		return short
+	}
+	return lang.Iso6393()
+}
