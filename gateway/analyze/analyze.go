@@ -40,11 +40,13 @@ type attributeScore struct {
 	Summary score       `json:"summaryScore"`
 }
 
+type attributeScores map[string]attributeScore
+
 type answer struct {
-	Scores    map[string]attributeScore `json:"attributeScores,omitempty"` // nil if all are below their thresholds
-	Languages []string                  `json:"languages"`
-	Detected  []string                  `json:"detectedLanguages"`
-	Token     string                    `json:"clientToken,omitempty"`
+	Scores    attributeScores `json:"attributeScores,omitempty"` // empty if all are below their thresholds
+	Languages []string        `json:"languages"`
+	Detected  []string        `json:"detectedLanguages"`
+	Token     string          `json:"clientToken,omitempty"`
 }
 
 // Analyze scores a comment.
@@ -81,8 +83,12 @@ func (g *Handlers) analyze(c *edge.Call, r *request) (any, error) {
 	if err != nil {
 		return nil, ticketing.Wrap(op, err)
 	}
-	language, err := r.language(names[0], known)
-	if err != nil {
+	languages, detected := r.languages(known)
+	a := &answer{Languages: languages, Detected: []string{detected}, Token: r.Token}
+	if err := checkLanguages(names[0], languages, known); err != nil {
+		if r.Drop {
+			return a, nil
+		}
 		return nil, err
 	}
 	spans := whole(r.Comment.Text)
@@ -95,28 +101,30 @@ func (g *Handlers) analyze(c *edge.Call, r *request) (any, error) {
 			texts = append(texts, s.text)
 		}
 	}
-	outcomes, err := g.Services.Scorer.Score(c.Context(), language, texts)
+	outcomes, err := g.Services.Scorer.Score(c.Context(), baseLanguage(languages[0]), texts)
 	if err != nil {
 		return nil, ticketing.Wrap(op, err)
 	}
-	a := answer{Languages: r.Languages, Detected: []string{language}, Token: r.Token}
-	if len(a.Languages) == 0 {
-		a.Languages = a.Detected
-	}
+	a.Scores, err = r.scores(names, outcomes, spans)
+	return a, err
+}
+
+// scores returns the scores of the requested attributes that reach their thresholds.
+func (r *request) scores(names []string, outcomes []ticketing.RuleOutcome, spans []span) (attributeScores, error) {
+	all := make(attributeScores, len(names))
 	for _, name := range names {
 		s, err := scoreOf(name, outcomes, spans)
+		if _, unknown := errors.AsType[*fault](err); unknown && r.Drop {
+			continue
+		}
 		if err != nil {
 			return nil, err
 		}
-		if s.Summary.Value < r.Wanted[name].Threshold {
-			continue
+		if s.Summary.Value >= r.Wanted[name].Threshold {
+			all[name] = s
 		}
-		if a.Scores == nil {
-			a.Scores = make(map[string]attributeScore, len(names))
-		}
-		a.Scores[name] = s
 	}
-	return &a, nil
+	return all, nil
 }
 
 // scoreOf gathers the scores of an attribute. The first outcome is the whole text's, and the others are those of the spans, unless the one

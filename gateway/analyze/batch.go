@@ -27,9 +27,14 @@ func (g *Handlers) Batch(c *edge.Call) error {
 		edge.GoogleError(c.RequestCtx, http.StatusBadRequest, "A batch is of the type multipart/mixed.", edge.PerspectiveFault("INVALID_REQUEST"))
 		return nil
 	}
+	forBatch, forParts := inflater(c.Route.Limit), inflater(c.Route.Limit)
+	body, err := forBatch.inflate(c.PostBody(), string(c.Request.Header.ContentEncoding()))
+	if err != nil {
+		return err
+	}
 	var out bytes.Buffer
 	answers := multipart.NewWriter(&out)
-	parts := multipart.NewReader(bytes.NewReader(c.PostBody()), params["boundary"])
+	parts := multipart.NewReader(bytes.NewReader(body), params["boundary"])
 	for n := 0; ; n++ {
 		part, err := parts.NextRawPart()
 		if errors.Is(err, io.EOF) {
@@ -39,7 +44,7 @@ func (g *Handlers) Batch(c *edge.Call) error {
 			edge.GoogleError(c.RequestCtx, http.StatusBadRequest, fmt.Sprintf("The batch is malformed, or has more than %d requests.", maxBatch), edge.PerspectiveFault("INVALID_REQUEST"))
 			return nil
 		}
-		if err := write(answers, part.Header.Get("Content-Id"), g.one(c, part)); err != nil {
+		if err := write(answers, part.Header.Get("Content-Id"), g.one(c, part, &forParts)); err != nil {
 			return err
 		}
 	}
@@ -52,12 +57,14 @@ func (g *Handlers) Batch(c *edge.Call) error {
 }
 
 // one answers a part. Of what it says about itself only path, key and body count: who asks is who sent the batch.
-func (g *Handlers) one(c *edge.Call, part io.Reader) *fasthttp.Response {
+func (g *Handlers) one(c *edge.Call, part io.Reader, z *inflater) *fasthttp.Response {
 	in := new(fasthttp.Request)
 	c.Request.Header.CopyTo(&in.Header)
+	in.Header.Del(fasthttp.HeaderContentEncoding)
 	handle := func(c *edge.Call) error { return edge.NotFound() }
 	if r, err := http.ReadRequest(bufio.NewReader(part)); err == nil {
 		body, _ := io.ReadAll(r.Body) // what is missing of it makes it malformed
+		body, err = z.inflate(body, r.Header.Get("Content-Encoding"))
 		in.SetBody(body)
 		in.SetRequestURI(string(c.Path()) + "?" + r.URL.RawQuery)
 		if key := r.Header.Get("X-Goog-Api-Key"); key != "" {
@@ -68,6 +75,9 @@ func (g *Handlers) one(c *edge.Call, part io.Reader) *fasthttp.Response {
 			handle = g.Analyze
 		case "/v1alpha1/comments:suggestscore":
 			handle = g.Suggest
+		}
+		if err != nil {
+			handle = func(*edge.Call) error { return err }
 		}
 	}
 	return g.Within(c, in, handle)

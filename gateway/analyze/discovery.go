@@ -1,6 +1,8 @@
 package analyze
 
 import (
+	"strings"
+
 	"ticketing/gateway/edge"
 )
 
@@ -31,7 +33,8 @@ func describe(root string) object {
 		"SpanScore":           {"begin": object{"type": "integer", "format": "int32"}, "end": object{"type": "integer", "format": "int32"}, "score": ref("Score")},
 		"AttributeScores":     {"summaryScore": ref("Score"), "spanScores": object{"type": "array", "items": ref("SpanScore")}},
 		"AnalyzeCommentRequest": {"comment": ref("TextEntry"), "requestedAttributes": each(ref("AttributeParameters")), "languages": texts,
-			"spanAnnotations": yes, "doNotStore": yes, "clientToken": text, "sessionId": text, "communityId": text},
+			"spanAnnotations": yes, "doNotStore": yes, "clientToken": text, "sessionId": text, "communityId": text,
+			"dropUnsupportedAttributes": yes},
 		"AnalyzeCommentResponse": {"attributeScores": each(ref("AttributeScores")), "languages": texts, "detectedLanguages": texts, "clientToken": text},
 		"SuggestCommentScoreRequest": {"comment": ref("TextEntry"), "attributeScores": each(ref("AttributeScores")), "languages": texts,
 			"clientToken": text, "communityId": text},
@@ -47,9 +50,20 @@ func describe(root string) object {
 	return object{
 		"kind": "discovery#restDescription", "discoveryVersion": "v1", "protocol": "rest", "id": "commentanalyzer:v1alpha1", "name": "commentanalyzer", "version": "v1alpha1",
 		"title": "Scores of comments, as Perspective gave them", "rootUrl": root, "baseUrl": root, "servicePath": "", "batchPath": "v1alpha1/batch",
-		"parameters": object{"key": object{"type": "string", "location": "query"}, "alt": object{"type": "string", "location": "query"}},
+		"parameters": standardParameters(),
 		"schemas":    schemas,
 		"resources": object{"comments": object{"methods": object{"analyze": method("analyze", "AnalyzeComment"),
 			"suggestscore": method("suggestscore", "SuggestCommentScore")}}},
 	}
+}
+
+// standardParameters are the query parameters of every Google API. Client libraries send only those that the document
+// lists. The server reads key and ignores the others.
+func standardParameters() object {
+	all := object{"prettyPrint": object{"type": "boolean", "location": "query"}}
+	const names = "$.xgafv access_token alt callback fields key oauth_token quotaUser uploadType upload_protocol"
+	for name := range strings.FieldsSeq(names) {
+		all[name] = object{"type": "string", "location": "query"}
+	}
+	return all
 }

@@ -1,6 +1,7 @@
 package analyze
 
 import (
+	"errors"
 	"maps"
 	"slices"
 	"strings"
@@ -25,27 +26,34 @@ const scoreType = "PROBABILITY"
 type request struct {
 	Comment struct {
 		Text string `json:"text"`
-		Type string `json:"type"`
+		Type enum   `json:"type"`
 	} `json:"comment"`
 	Wanted    map[string]wanted    `json:"requestedAttributes"`
 	Suggested map[string]suggested `json:"attributeScores"`
 	Languages []string             `json:"languages"`
 	Spans     bool                 `json:"spanAnnotations"`
+	Drop      bool                 `json:"dropUnsupportedAttributes"`
 	Token     string               `json:"clientToken"`
 	Community string               `json:"communityId"`
 }
 
 // wanted is how an attribute is asked for.
 type wanted struct {
-	Type      string  `json:"scoreType"`
+	Type      enum    `json:"scoreType"`
 	Threshold float64 `json:"scoreThreshold"`
 }
 
 // suggested is how somebody would score a comment.
 type suggested struct {
-	Summary struct {
-		Value float64 `json:"value"`
-	} `json:"summaryScore"`
+	Summary *suggestedScore `json:"summaryScore"`
+	Spans   []struct {
+		Score *suggestedScore `json:"score"`
+	} `json:"spanScores"`
+}
+
+// suggestedScore is a score in a request. Protobuf clients leave out a value of 0.
+type suggestedScore struct {
+	Value float64 `json:"value"`
 }
 
 // A fault is an error that the original documents.
@@ -64,13 +72,14 @@ var generous = json.JoinOptions(json.MatchCaseInsensitiveNames(true), jsontext.A
 
 // read decodes a request, and checks what does not depend on the rule.
 func read(c *edge.Call) (*request, error) {
-	body := c.PostBody()
-	if len(c.Request.Header.ContentEncoding()) > 0 {
-		return nil, refuse("INVALID_REQUEST", "Send the body without Content-Encoding.")
+	limit := inflater(c.Route.Limit)
+	body, err := limit.inflate(c.PostBody(), string(c.Request.Header.ContentEncoding()))
+	if err != nil {
+		return nil, err
 	}
-	r := new(request)
-	if !utf8.Valid(body) || json.Unmarshal(body, r, generous) != nil {
-		return nil, refuse("INVALID_REQUEST", "Invalid JSON payload received.")
+	r, err := decode(body)
+	if err != nil {
+		return nil, err
 	}
 	switch text := r.Comment.Text; {
 	case text == "":
@@ -82,6 +91,34 @@ func read(c *edge.Call) (*request, error) {
 		return nil, refuse("INVALID_REQUEST", "Only comments of the type PLAIN_TEXT are supported.")
 	}
 	return r, nil
+}
+
+// decode reads a body as JSON, and if that fails as leniently as Google does.
+func decode(body []byte) (*request, error) {
+	const invalid = "Invalid JSON payload received."
+	if !utf8.Valid(body) {
+		return nil, refuse("INVALID_REQUEST", invalid+" It is not UTF-8.")
+	}
+	r := new(request)
+	if json.Unmarshal(body, r, generous) == nil {
+		return r, nil
+	}
+	*r = request{}
+	err := json.Unmarshal(toStrictJSON(body), r, lenient)
+	if err == nil {
+		return r, nil
+	}
+	var at jsontext.Pointer
+	if syntax, ok := errors.AsType[*jsontext.SyntacticError](err); ok {
+		at = syntax.JSONPointer
+	} else if semantic, ok := errors.AsType[*json.SemanticError](err); ok {
+		at = semantic.JSONPointer
+	}
+	if at == "" {
+		return nil, refuse("INVALID_REQUEST", invalid)
+	}
+	field := short(strings.Join(slices.Collect(at.Tokens()), "."))
+	return nil, refuse("INVALID_REQUEST", invalid+" The error is at '"+field+"'.")
 }
 
 // names returns the attributes that are asked for, in order.
@@ -99,23 +136,6 @@ func (r *request) names() ([]string, error) {
 		}
 	}
 	return names, nil
-}
-
-// language returns the one in which the text is judged. Without any it is the first that the rule reads.
-func (r *request) language(attribute string, known []string) (string, error) {
-	chosen := known[0]
-	for i, asked := range r.Languages {
-		base, _, _ := strings.Cut(strings.ToLower(asked), "-")
-		if !slices.Contains(known, base) {
-			f := refuse("LANGUAGE_NOT_SUPPORTED_BY_ATTRIBUTE", "Attribute "+short(attribute)+" does not support request languages: "+short(asked))
-			f.detail.Language = &edge.LanguageFault{Attribute: attribute, Detected: []string{asked}}
-			return "", f
-		}
-		if i == 0 {
-			chosen = base
-		}
-	}
-	return chosen, nil
 }
 
 // short keeps what a client sent fit for a message.

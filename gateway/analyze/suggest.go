@@ -24,10 +24,11 @@ func (g *Handlers) suggest(c *edge.Call, r *request) (any, error) {
 	}
 	s := ticketing.Suggestion{Text: r.Comment.Text, Scores: make(map[string]float64, len(r.Suggested)), Community: short(r.Community)}
 	for name, score := range r.Suggested {
-		if v := score.Summary.Value; v < 0 || v > 1 {
-			return nil, refuse("INVALID_REQUEST", "A score is a number from 0 to 1.")
+		value, err := score.value()
+		if err != nil {
+			return nil, err
 		}
-		s.Scores[short(name)] = score.Summary.Value
+		s.Scores[short(name)] = value
 	}
 	if len(r.Languages) > 0 {
 		s.Language = short(r.Languages[0])
@@ -40,6 +41,30 @@ func (g *Handlers) suggest(c *edge.Call, r *request) (any, error) {
 	return struct {
 		Token string `json:"clientToken,omitempty"`
 	}{r.Token}, nil
+}
+
+// value returns the score of the whole comment: the summary score, or without one the highest score of a span.
+func (s suggested) value() (float64, error) {
+	scores := []*suggestedScore{s.Summary}
+	if s.Summary == nil {
+		for _, span := range s.Spans {
+			scores = append(scores, span.Score)
+		}
+	}
+	highest := -1.0
+	for _, score := range scores {
+		if score == nil {
+			continue
+		}
+		if score.Value < 0 || score.Value > 1 {
+			return 0, refuse("INVALID_REQUEST", "A score is a number from 0 to 1.")
+		}
+		highest = max(highest, score.Value)
+	}
+	if highest < 0 {
+		return 0, refuse("INVALID_REQUEST", "Each attribute needs a summary score or a span score.")
+	}
+	return highest, nil
 }
 
 // ListSuggestions answers what was kept of that, the oldest first.

@@ -1,0 +1,36 @@
+package analyze
+
+import (
+	"bytes"
+	"compress/gzip"
+	"io"
+	"strings"
+
+	"ticketing"
+)
+
+// An inflater decompresses the bodies of one request. Its value is the number of bytes that it may still produce.
+type inflater int
+
+// inflate undoes a body's Content-Encoding. Google's Java client compresses every request.
+func (left *inflater) inflate(body []byte, encoding string) ([]byte, error) {
+	switch strings.ToLower(encoding) {
+	case "", "identity":
+		return body, nil
+	case "gzip", "x-gzip":
+	default:
+		return nil, ticketing.Errorf(ticketing.BadRequest, "The only supported Content-Encoding is gzip.")
+	}
+	var plain []byte
+	r, err := gzip.NewReader(bytes.NewReader(body))
+	if err == nil {
+		plain, err = io.ReadAll(io.LimitReader(r, int64(*left)+1))
+	}
+	if *left -= inflater(len(plain)); *left < 0 {
+		return nil, ticketing.Errorf(ticketing.TooLarge, "The request is too large when it is decompressed.")
+	}
+	if err != nil {
+		return nil, ticketing.Errorf(ticketing.BadRequest, "The body is not valid gzip data.")
+	}
+	return plain, nil
+}
