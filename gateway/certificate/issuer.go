@@ -10,14 +10,19 @@ import (
 	"encoding/pem"
 	"errors"
 	"fmt"
+	"io/fs"
 	"net/http"
+	"os"
+	"path/filepath"
 	"sync"
 	"time"
 
 	"github.com/mholt/acmez/v3"
 	"github.com/mholt/acmez/v3/acme"
-	"golang.org/x/crypto/acme/autocert"
 )
+
+// letsEncrypt is the default ACME directory.
+const letsEncrypt = "https://acme-v02.api.letsencrypt.org/directory"
 
 // accountFile holds the key of the account.
 const accountFile = "acme_account+key"
@@ -25,7 +30,7 @@ const accountFile = "acme_account+key"
 // An issuer speaks to the authority, and stores what it gets as autocert does: a key, and its certificates behind it.
 type issuer struct {
 	client     *acme.Client
-	files      autocert.DirCache
+	dir        string
 	email      string
 	known      Account
 	challenges challenges
@@ -34,8 +39,8 @@ type issuer struct {
 }
 
 func newIssuer(o Order) *issuer {
-	return &issuer{files: autocert.DirCache(o.Dir), email: o.Email, known: o.Account, client: &acme.Client{
-		Directory:  cmp.Or(o.Directory, autocert.DefaultACMEDirectory),
+	return &issuer{dir: o.Dir, email: o.Email, known: o.Account, client: &acme.Client{
+		Directory:  cmp.Or(o.Directory, letsEncrypt),
 		HTTPClient: cmp.Or(o.HTTP, &http.Client{Timeout: 30 * time.Second}),
 		UserAgent:  "ticketing",
 	}}
@@ -72,7 +77,7 @@ func (i *issuer) order(ctx context.Context, s subject, replaces *x509.Certificat
 
 // account finds the account of the stored key, or makes it.
 func (i *issuer) account(ctx context.Context) (a acme.Account, err error) {
-	if a.PrivateKey, err = i.accountKey(ctx); err != nil {
+	if a.PrivateKey, err = i.accountKey(); err != nil {
 		return a, err
 	}
 	if found, err := i.client.GetAccount(ctx, a); err == nil { // some authorities take a binding only once
@@ -91,14 +96,14 @@ func (i *issuer) account(ctx context.Context) (a acme.Account, err error) {
 	return i.client.NewAccount(ctx, a)
 }
 
-func (i *issuer) accountKey(ctx context.Context) (crypto.Signer, error) {
-	text, err := i.files.Get(ctx, accountFile)
-	if errors.Is(err, autocert.ErrCacheMiss) {
+func (i *issuer) accountKey() (crypto.Signer, error) {
+	text, err := os.ReadFile(filepath.Join(i.dir, accountFile))
+	if errors.Is(err, fs.ErrNotExist) {
 		key, err := subject{}.newKey()
 		if err != nil {
 			return nil, err
 		}
-		return key, i.store(ctx, accountFile, &tls.Certificate{PrivateKey: key})
+		return key, i.store(accountFile, &tls.Certificate{PrivateKey: key})
 	}
 	if err != nil {
 		return nil, err
@@ -110,22 +115,25 @@ func (i *issuer) accountKey(ctx context.Context) (crypto.Signer, error) {
 		}
 		return x509.ParseECPrivateKey(block.Bytes)
 	}
-	return nil, fmt.Errorf("%s in %s holds no key; delete it to get a new account", accountFile, i.files)
+	return nil, fmt.Errorf("%s in %s holds no key; delete it to get a new account", accountFile, i.dir)
 }
 
 // stored returns nil if there is no certificate that can be read: then one is ordered.
 func (i *issuer) stored(s subject) *tls.Certificate {
-	text, _ := i.files.Get(context.Background(), s.file())
+	text, _ := os.ReadFile(filepath.Join(i.dir, s.file()))
 	c, _ := s.read(text)
 	return c
 }
 
-func (i *issuer) store(ctx context.Context, file string, c *tls.Certificate) error {
+func (i *issuer) store(file string, c *tls.Certificate) error {
 	text, err := asPEM(c)
 	if err != nil {
 		return err
 	}
-	return i.files.Put(ctx, file, text)
+	if err := os.MkdirAll(i.dir, 0o700); err != nil {
+		return err
+	}
+	return replaceFile(filepath.Join(i.dir, file), text)
 }
 
 // asPEM writes a key, and its certificates if it has any.

@@ -13,10 +13,11 @@ import (
 )
 
 const (
-	// The pause after an order doubles, from the first to the last of these, until the certificate is not due.
-	// Authorities refuse whoever fails too often, Let's Encrypt five times an hour: then a repair would not help at once.
-	shortPause = 2 * time.Minute
-	longPause  = 15 * time.Minute
+	// The pause after an order triples, from the first to the last of these, until the certificate is not due.
+	// Let's Encrypt blocks a name after five failed validations in an hour, and an order fails two if it tries both
+	// challenges. A blocked name would get no certificate right after the operator has fixed the cause.
+	shortPause = 5 * time.Minute
+	longPause  = time.Hour
 	// adviceEvery is how often the authority is asked when to renew, unless it wants to be asked sooner.
 	adviceEvery = 6 * time.Hour
 	// orderTimeout bounds an order with all its challenges.
@@ -58,21 +59,21 @@ func (a *Authority) tend(ctx context.Context, l *lease) {
 		replaces = old.Leaf
 	}
 	c, err := a.issuer.order(ctx, l.subject, replaces)
-	l.pause = min(max(2*l.pause, shortPause), longPause)
+	l.pause = min(max(3*l.pause, shortPause), longPause)
 	l.orderAt = a.now().Add(l.pause)
 	if err == nil {
-		a.take(ctx, l, c)
+		a.take(l, c)
 	} else if !errors.Is(err, context.Canceled) {
 		a.log.Error("the authority gives no certificate", "host", l.host, "error", err, "again", l.orderAt.UTC())
 	}
 }
 
 // take serves a new certificate from now on. held: l.mu
-func (a *Authority) take(ctx context.Context, l *lease, c *tls.Certificate) {
+func (a *Authority) take(l *lease, c *tls.Certificate) {
 	l.current.Store(c)
 	l.advice, l.askAt = acme.RenewalInfo{}, time.Time{}
 	a.log.Info("a new certificate is served", "host", l.host, "until", c.Leaf.NotAfter.UTC())
-	if err := a.issuer.store(ctx, l.file(), c); err != nil {
+	if err := a.issuer.store(l.file(), c); err != nil {
 		a.log.Error("the certificate is not stored; the next start orders another one", "host", l.host, "error", err)
 	}
 }

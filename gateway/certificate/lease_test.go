@@ -96,12 +96,14 @@ func TestFailedOrdersPause(t *testing.T) {
 			}
 			return strings.Count(log.String(), "the authority gives no certificate")
 		}
-		count := 0
-		for end := now.Add(time.Hour); now.Before(end); now = now.Add(time.Minute) {
-			count += orders()
+		// Let's Encrypt allows five failed validations, and one more every 12 minutes. An order may fail two.
+		count, allowance := 0, 5.0
+		for end := now.Add(6 * time.Hour); now.Before(end) && allowance >= 0; now = now.Add(time.Minute) {
+			n := orders()
+			count, allowance = count+n, min(5, allowance+1.0/12)-2*float64(n)
 		}
-		if count < 3 || count > 7 { // five, and one more for every 12 minutes
-			t.Errorf("%s: %d orders in an hour", name, count)
+		if count < 6 || allowance < 0 {
+			t.Errorf("%s: %d orders leave an allowance of %.1f", name, count, allowance)
 		}
 		if orders(); orders() != 0 {
 			t.Errorf("%s: one order follows the other", name)

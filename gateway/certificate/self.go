@@ -194,11 +194,16 @@ func (a authority) sign(t *x509.Certificate, parent *tls.Certificate, cert, key 
 
 // writePEM replaces a file in one step.
 func writePEM(path, kind string, der []byte) error {
+	return replaceFile(path, pem.EncodeToMemory(&pem.Block{Type: kind, Bytes: der}))
+}
+
+// replaceFile atomically writes a file that only its owner can read.
+func replaceFile(path string, data []byte) error {
 	f, err := os.OpenFile(path+".new", os.O_WRONLY|os.O_CREATE|os.O_TRUNC, 0o600)
 	if err != nil {
 		return err
 	}
-	err = pem.Encode(f, &pem.Block{Type: kind, Bytes: der})
+	_, err = f.Write(data)
 	if err == nil {
 		err = f.Sync()
 	}
