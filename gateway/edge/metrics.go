@@ -4,6 +4,7 @@ import (
 	"context"
 	"log/slog"
 	"strconv"
+	"sync"
 	"time"
 
 	"github.com/prometheus/client_golang/prometheus"
@@ -41,6 +42,11 @@ func newMetrics() *Metrics {
 		}),
 	}
 	m.registry.MustRegister(m.requests, m.duration, m.refused, m.limited, m.Panics)
+	// Both metrics exist before the first request, and a sum of errors is 0 instead of absent.
+	unrouted := m.series("none", "none")
+	unrouted.duration()
+	unrouted.class[4]()
+	unrouted.class[5]()
 	return m
 }
 
@@ -58,25 +64,30 @@ func (m *Metrics) watchStreams(s *streams) {
 	}, func() float64 { return float64(s.number()) }))
 }
 
-// series is a route's metrics, looked up once.
+// series is a route's metrics. Each is created when it is first used, because hosted Prometheus services bill by series
+// and most routes never answer with most classes.
 type series struct {
-	class    [6]prometheus.Counter // 1xx at 1 … 5xx at 5
-	duration prometheus.Observer
+	class    [6]func() prometheus.Counter // 1xx at 1 … 5xx at 5
+	duration func() prometheus.Observer
 }
 
 func (m *Metrics) series(method, pattern string) *series {
-	s := &series{duration: m.duration.WithLabelValues(pattern, method)}
+	s := &series{duration: sync.OnceValue(func() prometheus.Observer {
+		return m.duration.WithLabelValues(pattern, method)
+	})}
 	for i := range s.class {
-		s.class[i] = m.requests.WithLabelValues(pattern, method, strconv.Itoa(i)+"xx")
+		s.class[i] = sync.OnceValue(func() prometheus.Counter {
+			return m.requests.WithLabelValues(pattern, method, strconv.Itoa(i)+"xx")
+		})
 	}
 	return s
 }
 
 func (s *series) observe(status int, took time.Duration) {
 	if i := status / 100; i >= 0 && i < len(s.class) {
-		s.class[i].Inc()
+		s.class[i]().Inc()
 	}
-	s.duration.Observe(took.Seconds())
+	s.duration().Observe(took.Seconds())
 }
 
 // Registry holds the gateway's metrics, for the admin listener.
