@@ -127,7 +127,9 @@ func (p prometheus) knows(dashboard string) {
 // TestAlarms: each of some troubles sets off the alarm that names it, in Prometheus' own simulation.
 func TestAlarms(t *testing.T) {
 	t.Parallel()
-	if out, err := exec.Command("promtool", "test", "rules", "testdata/alarms.yaml").CombinedOutput(); err != nil {
+	promtool := exec.Command("promtool", "test", "rules", "testdata/alarms.yaml", "testdata/alerts_disk.yaml",
+		"testdata/alerts_certificates.yaml")
+	if out, err := promtool.CombinedOutput(); err != nil {
 		t.Errorf("%v: %s", err, out)
 	}
 }

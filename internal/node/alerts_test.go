@@ -8,6 +8,8 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/prometheus/client_golang/prometheus"
+
 	"ticketing/actors/posts"
 )
 
@@ -44,6 +46,9 @@ func TestAlertsNameMetrics(t *testing.T) {
 	names := regexp.MustCompile(`\bticketing_[a-z_]+`).FindAllString(string(rules), -1)
 	if len(names) < 8 {
 		t.Errorf("%d metrics in the alarms", len(names))
+	}
+	for _, desc := range []*prometheus.Desc{hookFailing, hookDropped, hookRefused} { // only a node with webhooks has them
+		page.Body.WriteString("\n" + regexp.MustCompile(`ticketing_[a-z_]+`).FindString(desc.String()))
 	}
 	for _, name := range names {
 		if !strings.Contains(name, "certificate") && !strings.Contains(page.Body.String(), "\n"+name) { // those are not there with --dev
