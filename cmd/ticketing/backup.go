@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -8,6 +9,7 @@ import (
 	"time"
 
 	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
 
 	"ticketing/config"
 	"ticketing/internal/backup"
@@ -20,8 +22,8 @@ func (a *app) backup() *cobra.Command {
 	c := &cobra.Command{Use: "backup OUT",
 		Short: "Back a running cluster up, into a directory or a file that ends with .tar.zst", Args: between(1, 1),
 		Long: `Everything that was acknowledged before the backup began is in it; the cluster goes on meanwhile.
-The keys that sign sessions are left out, unless --keys is given: then they are in it, encrypted
-with a passphrase, and sessions outlive a restore.`}
+The keys that sign sessions and appeal links are left out, unless --keys is given: then they are
+in it, encrypted with a passphrase, and sessions and appeal links outlive a restore.`}
 	r.flags(c)
 	c.Flags().BoolVar(&keys, "keys", false, "with the cluster's keys, encrypted with a passphrase")
 	c.Flags().BoolVar(&fromStdin, "passphrase-stdin", false, "read the passphrase from standard input")
@@ -143,19 +145,35 @@ first, on a node in this process that nobody reaches.`}
 	f.BoolVar(&o.fromStdin, "passphrase-stdin", false, "read the passphrase from standard input")
 	f.BoolVar(&o.json, "json", false, "print JSON")
 	c.RunE = func(c *cobra.Command, args []string) error {
-		cfg, err := config.Load(o.file, os.Environ(), c.Flags())
+		cfg, err := o.config(c.Flags())
 		if err != nil {
-			return err
-		}
-		if o.node != "" {
-			cfg.NodeID = o.node
-		}
-		if err := cfg.Validate(); err != nil {
 			return err
 		}
 		return a.runRestore(c.Context(), cfg, args[0], o)
 	}
 	return c
+}
+
+// config returns the settings of the restored node. It refuses flags that contradict the file or the environment,
+// because serve would then refuse the data directory.
+func (o restoreOptions) config(flags *pflag.FlagSet) (config.Config, error) {
+	configured, err := config.Read(o.file, os.Environ(), nil)
+	if err != nil {
+		return configured, err
+	}
+	cfg, err := config.Load(o.file, os.Environ(), flags)
+	if err != nil {
+		return cfg, err
+	}
+	cfg.Shards, cfg.NodeID = cmp.Or(cfg.Shards, configured.Shards), cmp.Or(o.node, cfg.NodeID)
+	const conflict = "%s %v contradicts the setting %s: %v, so the node would not start; change one of them"
+	switch {
+	case configured.Shards != 0 && cfg.Shards != configured.Shards:
+		return cfg, fmt.Errorf(conflict, "--shards", cfg.Shards, "shards", configured.Shards)
+	case configured.NodeID != "" && cfg.NodeID != configured.NodeID:
+		return cfg, fmt.Errorf(conflict, "--node", cfg.NodeID, "node.id", configured.NodeID)
+	}
+	return cfg, cfg.Validate()
 }
 
 func (a *app) runRestore(ctx context.Context, cfg config.Config, path string, o restoreOptions) (err error) {
@@ -192,7 +210,7 @@ func (a *app) runRestore(ctx context.Context, cfg config.Config, path string, o 
 			Keys    bool   `json:"keys"`
 		}{cfg.Data, out.Cluster, out.Node, out.Shards, out.Epoch, out.Backup.Bytes(), out.Keys})
 	}
-	ended := "everybody signs in again"
+	ended := "everybody signs in again, and appeal links from before no longer work"
 	if out.Keys {
 		ended = "sessions go on"
 	}

@@ -32,7 +32,7 @@ func TestBackupCommands(t *testing.T) {
 			t.Errorf("%q", out)
 		}
 	}
-	data := filepath.Join(dir, "data")
+	data, settings := filepath.Join(dir, "data"), write(t, "n1.yaml", "shards: 2\nnode.id: n1\n")
 	for want, args := range map[string][]string{
 		"is not empty":                {"backup", folder},
 		"there is a":                  {"backup", file},
@@ -42,6 +42,8 @@ func TestBackupCommands(t *testing.T) {
 		"is not a power of two":       {"restore", folder, "--data", data, "--shards", "3"},
 		"no such file":                {"restore", filepath.Join(dir, "nowhere"), "--data", data},
 		"is not 1 to 32":              {"restore", folder, "--data", data, "--node", "N 1"},
+		"--shards 4 contradicts":      {"restore", folder, "--data", data, "--config", settings, "--shards", "4"},
+		"--node n2 contradicts":       {"restore", folder, "--data", data, "--config", settings, "--node", "n2"},
 		"usage: ticketing backup OUT": {"backup"},
 	} {
 		stdin := "incorrect horse battery\n"
@@ -54,6 +56,9 @@ func TestBackupCommands(t *testing.T) {
 	}
 	if _, err := os.Stat(data); err == nil {
 		t.Error("a restore that was refused left something")
+	}
+	if out := succeed(t, "", "restore", folder, "--data", filepath.Join(dir, "keyless")); !strings.Contains(out, "appeal") {
+		t.Errorf("the loss of appeal links is not reported: %q", out)
 	}
 	out = succeed(t, "correct horse battery\n", "restore", file, "--data", data, "--node", "n7", "--shards", "1", "--keys",
 		"--passphrase-stdin")
