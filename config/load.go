@@ -90,7 +90,17 @@ func read(path string, environ []string, flags *pflag.FlagSet) (c Config, k *koa
 		return Config{}, nil, fmt.Errorf("config: %w", faultsOf(err))
 	}
 	c.Hosts = hostsOf(c.Hosts)
+	c.trimSpaces()
 	return c, k, nil
+}
+
+// trimSpaces removes the spaces around addresses, URLs and keywords. Passwords and paths may begin or end with one.
+func (c *Config) trimSpaces() {
+	for _, s := range []*string{&c.HTTP, &c.Admin, &c.Redirect, &c.ClusterListen, &c.ClusterAdvertise, &c.NodeID,
+		&c.PublicURL, &c.TraceEndpoint, &c.ACMEDirectory, &c.ACMEEmail, &c.SMTPURL, &c.OperatorEmail, &c.TLSMin,
+		&c.Language, &c.Log} {
+		*s = strings.TrimSpace(*s)
+	}
 }
 
 // checkKeys names every key of a file that is not one, and what it may have been meant to be.
