@@ -36,6 +36,7 @@ x-node: &node
   <<: *ticketing
   command: [serve, --config, /node.yaml]
   environment:
+    TICKETING_PUBLIC_URL: https://localhost:8441    # the same on all nodes; with a load balancer, its address
     TICKETING_ADMIN: "${METRICS_TOKEN:+:9090}"
     TICKETING_METRICS_TOKEN: "${METRICS_TOKEN:-}"
   restart: unless-stopped

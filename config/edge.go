@@ -20,8 +20,7 @@ func (c Config) validateEdge(fault func(format string, args ...any)) {
 		}
 	}
 	for _, o := range c.CORSOrigins {
-		u, err := url.Parse(o)
-		if o != "*" && (err != nil || u.Scheme != "https" && u.Scheme != "http" || u.Scheme+"://"+u.Host != o || u.Host != strings.ToLower(u.Host) || u.Host == "") {
+		if !validOrigin(o) {
 			fault("cors.origins: %q is not an origin, such as https://app.example.org, or *", o)
 		}
 	}

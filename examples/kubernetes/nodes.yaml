@@ -1,5 +1,6 @@
-# Three nodes in Kubernetes, behind a balancer that passes TLS on. Put in your image (see the Dockerfile), and have the
-# certificate of your host name in the secret ticketing-tls, as cert-manager makes it. Once, in this folder:
+# Three nodes in Kubernetes, behind a balancer that passes TLS on. Put in your image (see the Dockerfile) and your
+# --public.url, and have the certificate of your host name in the secret ticketing-tls, as cert-manager makes it.
+# Once, in this folder:
 #
 #   all=ticketing-0.nodes:7000,ticketing-1.nodes:7000,ticketing-2.nodes:7000
 #   ticketing cluster init --dir keys --node ticketing-0 --advertise ticketing-0.nodes:7000 --join $all --data unused
@@ -14,7 +15,7 @@
 #
 #   kubectl apply -f nodes.yaml
 #   kubectl exec ticketing-0 -- /ticketing cluster status --data /data/node --wait
-#   kubectl logs ticketing-0     # the link that makes the first operator; open it under your host name
+#   kubectl logs ticketing-0     # the link that makes the first operator
 apiVersion: v1
 kind: Service
 metadata: {name: nodes}
@@ -68,7 +69,8 @@ spec:
         - name: ticketing
           image: registry.example.org/ticketing
           args: [serve, --config, "/config/$(POD).yaml", --data, /data/node,
-                 --tls.cert, /tls/tls.crt, --tls.key, /tls/tls.key]
+                 --tls.cert, /tls/tls.crt, --tls.key, /tls/tls.key,
+                 --public.url, "https://forum.example.org"]    # with the Service's port, not the pod's
           env: [{name: POD, valueFrom: {fieldRef: {fieldPath: metadata.name}}}]
           resources: {requests: {cpu: "1", memory: 1Gi}, limits: {memory: 2Gi}}
           securityContext: {readOnlyRootFilesystem: true, allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}}

@@ -136,7 +136,7 @@ type Config struct {
 	Access         bool             // log every request
 	Tracer         trace.Tracer     // makes the spans of requests; nil: none
 	MaxConns       int              // open connections, 10,000, at most what the limit on open files leaves
-	PublicURL      string           // what links in mails begin with, such as "https://example.org"; with Dev: the listener's by default
+	PublicURL      string           // base of absolute links, such as "https://example.org"; see [PublicURL]
 	PasswordMin    int              // characters of a new password, 8
 	Language       string           // of pages for those who ask for none that there is, "en"
 	SignUpStrict   bool             // a sign-up does not tell whether the address is taken

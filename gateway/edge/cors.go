@@ -16,13 +16,15 @@ var (
 	hdrVary        = []byte("Vary")
 
 	corsAlways = []struct{ name, value []byte }{
-		{[]byte("Access-Control-Expose-Headers"), []byte("ETag, Location, Position, Retry-After, RateLimit, RateLimit-Policy, Stale, Ignored-Parameters, Deprecation, Link, WWW-Authenticate, X-Request-Id")},
+		{[]byte("Access-Control-Expose-Headers"), []byte("ETag, Location, Position, Retry-After, RateLimit, RateLimit-Policy, Stale, Ignored-Parameters, Deprecation, Link, WWW-Authenticate, X-Request-Id, " +
+			"Content-Disposition")},
 		{[]byte("Cross-Origin-Resource-Policy"), []byte("cross-origin")},
 	}
 	corsPreflight = []struct{ name, value []byte }{
 		{[]byte("Access-Control-Allow-Methods"), []byte("GET, HEAD, POST, PUT, PATCH, DELETE")},
 		{[]byte("Access-Control-Allow-Headers"), []byte("Authorization, Content-Type, Accept-Language, If-Match, If-None-Match, Idempotency-Key, Position, " +
-			"Allow-Stale, Last-Event-ID, X-Request-Id, X-Goog-Api-Key, X-Goog-Api-Client")},
+			"Allow-Stale, Last-Event-ID, X-Request-Id, X-Goog-Api-Key, X-Goog-Api-Client, Content-Encoding, " +
+			"Traceparent, Tracestate, Baggage")},
 		{[]byte("Access-Control-Max-Age"), []byte("7200")},
 	}
 
@@ -65,11 +67,17 @@ func (g *Edge) guest(ctx *fasthttp.RequestCtx) bool {
 	if !isAPI(ctx.Path()) || !g.fromElsewhere(ctx) {
 		return false
 	}
+	ctx.Request.Header.DelAllCookies()
+	g.allowOrigin(ctx)
+	return true
+}
+
+// allowOrigin adds the CORS headers if a request for the API comes from an allowed origin.
+func (g *Edge) allowOrigin(ctx *fasthttp.RequestCtx) {
 	h := &ctx.Request.Header
-	h.DelAllCookies()
 	origin := h.PeekBytes(hdrOrigin)
-	if len(h.PeekAll("Origin")) != 1 || !g.origins["*"] && !g.origins[string(origin)] {
-		return true
+	if len(h.PeekAll("Origin")) != 1 || !allowedOrigins(g.Config.Origins).allow(origin) || !isAPI(ctx.Path()) {
+		return
 	}
 	out := &ctx.Response.Header
 	out.SetCanonical(hdrAllowOrigin, origin)
@@ -81,7 +89,6 @@ func (g *Edge) guest(ctx *fasthttp.RequestCtx) bool {
 			out.SetCanonical(corsPreflight[i].name, corsPreflight[i].value)
 		}
 	}
-	return true
 }
 
 // release ends what guest began: a shared cache must not give the answer to another origin, and the browser gets no cookie.
@@ -89,6 +96,17 @@ func release(ctx *fasthttp.RequestCtx) {
 	h := &ctx.Response.Header
 	h.DelAllCookies()
 	h.Del("Clear-Site-Data")
+	varyByOrigin(h)
+}
+
+// varyIfCacheable keeps caches from giving an API response without CORS headers to a request that needs them.
+func varyIfCacheable(ctx *fasthttp.RequestCtx) {
+	if h := &ctx.Response.Header; string(h.PeekBytes(HdrCache)) != "no-store" && isAPI(ctx.Path()) {
+		varyByOrigin(h)
+	}
+}
+
+func varyByOrigin(h *fasthttp.ResponseHeader) {
 	if vary := h.PeekBytes(hdrVary); len(vary) > 0 {
 		h.SetCanonical(hdrVary, append(append([]byte{}, vary...), ", Origin"...))
 	} else {

@@ -37,11 +37,11 @@ type Edge struct {
 	server    *fasthttp.Server
 	router    fasthttp.RequestHandler
 	bounds    []bodyBound
-	origins   map[string]bool // that may use the API; "*": all
-	targets   []string        // patterns of the pages that a sign-in may lead to
-	hsts      []byte          // value of Strict-Transport-Security; nil: none
+	targets   []string // patterns of the pages that a sign-in may lead to
+	hsts      []byte   // value of Strict-Transport-Security; nil: none
 	hosts     atomic.Pointer[map[string]bool]
 	address   atomic.Pointer[string] // of the listener
+	home      atomic.Pointer[string] // the public URL
 	conns     connSet
 	proxySeen atomic.Bool // the warning of it was logged
 	draining  atomic.Bool
@@ -55,10 +55,6 @@ func New(c Config, s Services, k Keys, h Health, log *slog.Logger) *Edge {
 		Tokens: newTokens(k, c.Now), marks: newMarks(c.Now), CSRF: newCSRF(secret), Cursors: newCursors(secret), Names: newLogNames(secret),
 		limits: newLimits(c.Limits, secret, c.Now), Metrics: newMetrics(), streams: newStreams(max(1, c.MaxConns/2)),
 		Timing: Timing{Heartbeat: 15 * time.Second, Recheck: time.Minute, Pause: 100 * time.Millisecond, Write: 10 * time.Second},
-	}
-	e.origins = make(map[string]bool, len(c.Origins))
-	for _, o := range c.Origins {
-		e.origins[o] = true
 	}
 	e.conns.fresh = make(map[*conn]struct{})
 	if c.HSTS { // for this name alone: it holds for all ports, and nobody can click it away

@@ -1,6 +1,7 @@
 package edge
 
 import (
+	"cmp"
 	"net"
 	"strings"
 )
@@ -12,6 +13,8 @@ func (g *Edge) SetHosts(ln net.Addr) {
 		address := ln.String()
 		g.address.Store(&address)
 	}
+	home, _ := PublicURL(&g.Config, cmp.Or(g.listening(), g.Config.HTTP))
+	g.home.Store(&home)
 	hosts := make(map[string]bool)
 	for _, h := range g.Config.Hosts {
 		h = strings.ToLower(h)
@@ -60,26 +63,15 @@ func (g *Edge) listening() string {
 }
 
 // URL is where browsers find a gateway that serves the listener: its address, or if that is no particular one, the first allowed host.
-func (g *Edge) URL(ln net.Addr) string { return g.urlOf(ln.String()) }
+func (g *Edge) URL(ln net.Addr) string { return g.Config.listenerURL(ln.String()) }
 
-// Home is what links elsewhere begin with, such as https://example.org; empty before Serve if the config does not say.
-func (g *Edge) Home() string {
-	switch at := g.listening(); {
-	case g.Config.PublicURL != "":
-		return g.Config.PublicURL
-	case at != "":
-		return g.urlOf(at)
-	}
-	return ""
-}
-
-func (g *Edge) urlOf(address string) string {
-	if g.Config.TLS == nil {
+func (c *Config) listenerURL(address string) string {
+	if c.TLS == nil {
 		return "http://" + address
 	}
 	host, port, err := net.SplitHostPort(address)
-	if ip := net.ParseIP(host); err == nil && ip != nil && ip.IsUnspecified() && len(g.Config.Hosts) > 0 {
-		host = g.Config.Hosts[0]
+	if ip := net.ParseIP(host); err == nil && (host == "" || ip.IsUnspecified()) && len(c.Hosts) > 0 {
+		host = c.Hosts[0]
 		if _, _, err := net.SplitHostPort(host); err == nil {
 			return "https://" + host
 		}

@@ -62,9 +62,8 @@ func (g *Edge) Handle(ctx *fasthttp.RequestCtx) {
 		if status == fasthttp.StatusMisdirectedRequest {
 			detail = strangeHost(ctx.Request.Header.Host())
 		}
-		Problem(ctx, status, detail)
+		g.refuseUnrouted(ctx, status, detail)
 		ctx.SetConnectionClose()
-		g.Metrics.refused.Inc()
 		return
 	}
 	if g.refusePlain(ctx) {
@@ -72,8 +71,17 @@ func (g *Edge) Handle(ctx *fasthttp.RequestCtx) {
 	}
 	if g.guest(ctx) {
 		defer release(ctx)
+	} else {
+		defer varyIfCacheable(ctx)
 	}
 	g.router(ctx)
+}
+
+// refuseUnrouted answers a request that does not reach the router. Scripts of allowed origins can read the error.
+func (g *Edge) refuseUnrouted(ctx *fasthttp.RequestCtx, status int, detail string) {
+	Problem(ctx, status, detail)
+	g.allowOrigin(ctx)
+	g.Metrics.refused.Inc()
 }
 
 // full reports whether as many connections are open as may be.
@@ -174,9 +182,8 @@ func (g *Edge) refuseUnread(ctx *fasthttp.RequestCtx, err error) {
 	}
 	ctx.Response.Reset()
 	g.prepare(ctx)
-	Problem(ctx, status, detail)
+	g.refuseUnrouted(ctx, status, detail)
 	ctx.SetConnectionClose()
-	g.Metrics.refused.Inc()
 }
 
 // headerReceived bounds the body of the few routes that need more than usual, or may be set to take less, and there only for operators:
@@ -216,8 +223,7 @@ func (g *Edge) expect(ctx *fasthttp.RequestCtx) int {
 	}
 	if status != fasthttp.StatusContinue {
 		g.prepare(ctx)
-		Problem(ctx, status, detail)
-		g.Metrics.refused.Inc()
+		g.refuseUnrouted(ctx, status, detail)
 	}
 	return status
 }

@@ -1,0 +1,54 @@
+package edge
+
+import (
+	"crypto/tls"
+	"net"
+	"net/netip"
+	"strings"
+	"testing"
+)
+
+func TestPublicURL(t *testing.T) {
+	proxy := []netip.Prefix{netip.MustParsePrefix("127.0.0.0/8")}
+	hosts := strings.Fields
+	for name, tc := range map[string]struct {
+		config         Config
+		listener, want string
+		guessed        bool
+	}{
+		"set": {Config{PublicURL: "https://a.example", Hosts: hosts("b.example c.example")},
+			"0.0.0.0:8443", "https://a.example", false},
+		"behind a proxy": {Config{Hosts: hosts("a.example"), Proxies: proxy},
+			"127.0.0.1:21430", "https://a.example", false},
+		"a proxy on another port": {Config{Hosts: hosts("a.example:444"), Proxies: proxy},
+			"0.0.0.0:8443", "https://a.example:444", false},
+		"local names beside the public one": {Config{Hosts: hosts("localhost 10.0.0.1 n1 a.example"), Proxies: proxy},
+			"0.0.0.0:8443", "https://a.example", false},
+		"several names": {Config{Hosts: hosts("a.example b.example"), Proxies: proxy},
+			"0.0.0.0:8443", "https://a.example", true},
+		"a proxy and no public name": {Config{Hosts: hosts("localhost"), Proxies: proxy},
+			"127.0.0.1:8443", "https://127.0.0.1:8443", true},
+		"on port 443": {Config{Hosts: hosts("a.example")}, "10.0.0.1:443", "https://a.example", false},
+		"on a port that may be mapped": {Config{Hosts: hosts("a.example")},
+			"0.0.0.0:8443", "https://a.example:8443", true},
+		"an address only": {Config{Hosts: hosts("192.0.2.1")}, "0.0.0.0:8443", "https://192.0.2.1:8443", true},
+		"development":     {Config{Dev: true, Hosts: hosts("a.example")}, "127.0.0.1:8080", "http://127.0.0.1:8080", false},
+		"development behind a proxy": {Config{Dev: true, Hosts: hosts("a.example"), Proxies: proxy},
+			"127.0.0.1:8080", "https://a.example", false},
+	} {
+		if tc.config.HTTP = tc.listener; !tc.config.Dev {
+			tc.config.TLS = new(tls.Config)
+		}
+		e := newEdge(tc.config)
+		if got := e.Home(); got != tc.want { // webhooks are sent before the gateway serves
+			t.Errorf("%s: %s before it listens, want %s", name, got, tc.want)
+		}
+		e.SetHosts(net.TCPAddrFromAddrPort(netip.MustParseAddrPort(tc.listener)))
+		if got := e.Home(); got != tc.want {
+			t.Errorf("%s: %s, want %s", name, got, tc.want)
+		}
+		if _, doubt := PublicURL(&tc.config, tc.listener); (doubt != "") != tc.guessed {
+			t.Errorf("%s: the doubt is %q", name, doubt)
+		}
+	}
+}
