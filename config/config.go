@@ -30,7 +30,7 @@ type Config struct {
 	// name with HTTP's port. Empty: the names of the certificate.
 	Hosts []string `koanf:"hosts"`
 	// CORSOrigins are those whose pages may use the API from the browser, with bearer tokens, such as https://app.example.org; * stands for all.
-	// Cookies never count there.
+	// Cookies never count there. https://*.example.org matches subdomains, and apps may have schemes of their own.
 	CORSOrigins []string `koanf:"cors.origins"`
 	// TLSCert and TLSKey are PEM files: a certificate chain and its key. They are read again when they change.
 	TLSCert string `koanf:"tls.cert"`
@@ -95,7 +95,7 @@ type Config struct {
 	DiskTimeout time.Duration `koanf:"disk.timeout"`
 	// MemTable is the size of one database's memtable, in MiB.
 	MemTable int `koanf:"memtable"`
-	// Memory is a soft limit on the memory of the Go heap, in MiB; 0: nine tenths of what the process's control group may take, if it has a limit.
+	// Memory is a soft limit on the memory of the Go heap, in MiB; 0: 75 % of the cgroup's limit, if there is one.
 	Memory int `koanf:"memory"`
 	// Retention is how long events are kept at least, so that consumers may be away; not below 20 minutes.
 	Retention time.Duration `koanf:"retention"`
@@ -114,7 +114,8 @@ type Config struct {
 	SMTPURL string `koanf:"smtp.url"`
 	// SMTPFrom is the sender of mails, such as "Ticketing <noreply@example.org>".
 	SMTPFrom string `koanf:"smtp.from"`
-	// PublicURL is what links in mails begin with, such as https://example.org; with Dev the address of HTTP by default.
+	// PublicURL is the base of links in emails, of appeal links and of webhook events, such as https://example.org.
+	// By default it is derived from Hosts, and with Dev it is the address of HTTP.
 	PublicURL string `koanf:"public.url"`
 	// Language is that of pages for whoever asks for none that there is, such as de; empty: English.
 	Language string `koanf:"language"`

@@ -28,6 +28,9 @@ func (a *app) configCheck() *cobra.Command {
 		if err := node.Check(cfg); err != nil {
 			return err
 		}
+		for _, warning := range node.Warnings(cfg) {
+			fmt.Fprintln(a.err, "warning:", warning)
+		}
 		if err := node.Uninitialized(cfg); err != nil { // no fault: settings are checked before cluster init, too
 			fmt.Fprintln(a.err, "before the first start:", err)
 		}

@@ -20,6 +20,7 @@ import (
 
 	"ticketing/config"
 	"ticketing/internal/node"
+	"ticketing/plugins/compile"
 )
 
 // stopTimeout bounds a clean stop. It is longer than a reply may take to a client that reads nothing (gateway.Config.WriteTimeout).
@@ -82,13 +83,13 @@ func configFlags(f *pflag.FlagSet) {
 	f.Int("cache", d.Cache, "block cache of all databases, MiB")
 	f.Duration("disk.timeout", d.DiskTimeout, "how long a write or sync may take before the disk has failed, and the node ends")
 	f.Int("memtable", d.MemTable, "memtable of one database, MiB")
-	f.Int("memory", d.Memory, "soft limit on the Go heap, MiB; 0: nine tenths of the control group's")
+	f.Int("memory", d.Memory, "soft limit on the Go heap, MiB; 0: 75 % of the cgroup's limit")
 	f.Duration("retention", d.Retention, "how long events are kept at least; 20m or more")
 	f.Int("queue", d.Queue, "requests that wait for one shard at most")
 	f.Int("connections", d.Connections, "open HTTP connections at most")
 	f.Duration("idle", d.Idle, "how long an HTTP connection stays open between two requests")
 	f.String("smtp.from", d.SMTPFrom, "sender of mails; their server is smtp.url, in the file or TICKETING_SMTP_URL")
-	f.String("public.url", d.PublicURL, "what links in mails begin with, such as https://example.org")
+	f.String("public.url", d.PublicURL, "base of links that leave the site, such as https://example.org (default: from hosts)")
 	f.String("language", d.Language, "language of pages for whoever asks for none that there is, such as de")
 	f.Bool("signup.strict", d.SignUpStrict, "a sign-up does not tell whether the e-mail has an account")
 	f.Int("password.min", d.PasswordMin, "characters of a new password at least, 8 to 15")
@@ -110,7 +111,7 @@ func (a *app) runServer(ctx context.Context, cfg config.Config) error {
 	if cfg.Memory > 0 {
 		debug.SetMemoryLimit(int64(cfg.Memory) << 20)
 	} else {
-		_, _ = memlimit.Set() // nine tenths of the control group's limit, if there is one and no GOMEMLIMIT
+		_, _ = memlimit.Set(memlimit.WithRatio(compile.ServerShare)) // if the cgroup has a limit, and no GOMEMLIMIT is set
 	}
 	log := a.logger(cfg)
 	defer onHangup(func() {})() // a reload must not end a start; files are read again without one, too
@@ -159,10 +160,11 @@ func (a *app) runServer(ctx context.Context, cfg config.Config) error {
 	if plain != nil {
 		go func() { failed <- serveRedirect(plain, n) }()
 	}
+	n.LogWarnings(ln.Addr())
 	log.Info("the node serves", "version", readBuild().Version, "format", n.Format())
 	fmt.Fprintf(a.err, "process id %d\nlistening on %s\n", os.Getpid(), n.URL(ln.Addr())) // scripts look for lines that begin so
 	go func() {
-		if link := n.SetupLink(ctx, n.URL(ln.Addr())); link != "" {
+		if link := n.SetupLink(ctx, n.SetupURL(ln.Addr())); link != "" {
 			fmt.Fprintf(a.err, "there is no operator yet; make one at %s\n", link)
 		}
 	}()

@@ -11,6 +11,11 @@ import (
 // ownGroup is where the processes of a container find their control group.
 const ownGroup = "/sys/fs/cgroup"
 
+// ServerShare is the part of a cgroup's memory limit that the server's Go heap may fill. The rest is for compiling and
+// for memory outside the heap. It must stay well below the 90 % at which the compiler gives up (see crowded), or a busy
+// server could never compile a rule.
+const ServerShare = 0.75
+
 // endWhenCrowded kills this process before the system would kill the server with it. Kubernetes has all processes of a
 // container killed when its memory runs out, whatever their oom_score_adj is.
 func endWhenCrowded(group fs.FS) {

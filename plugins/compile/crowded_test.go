@@ -13,11 +13,12 @@ func TestCrowded(t *testing.T) {
 		used, cached    int
 		want            bool
 	}{
-		"there is room":           {"1", "524288000", 400, 0, false},
-		"there is hardly any":     {"1", "524288000", 480, 10, true},
-		"files can make room":     {"1", "524288000", 500, 100, false},
-		"the system ends but one": {"0", "524288000", 480, 10, false},
-		"there is no limit":       {"1", "max", 480, 10, false},
+		"there is room":              {"1", "524288000", 400, 0, false},
+		"the server is at its limit": {"1", "524288000", int(500*ServerShare) + 64, 0, false},
+		"there is hardly any":        {"1", "524288000", 480, 10, true},
+		"files can make room":        {"1", "524288000", 500, 100, false},
+		"the system ends but one":    {"0", "524288000", 480, 10, false},
+		"there is no limit":          {"1", "max", 480, 10, false},
 	} {
 		group := fstest.MapFS{}
 		for file, text := range map[string]any{"oom.group": tc.together, "max": tc.limit, "current": tc.used * mib,
