@@ -46,7 +46,10 @@ var byCode = sync.OnceValue(func() map[string]whatlanggo.Lang {
 // The result depends on the arguments alone. Only the beginning of a long text is read.
 func Detect(text string, expected ...string) string {
 	var buffer [maxWords]string
-	s := newSample(text, buffer[:0])
+	s := newSample(Words(buffer[:0], text, openingWords))
+	if clearlyEnglish := s.englishWords >= openingWords-2; !clearlyEnglish && len(s.words) == openingWords {
+		s = newSample(Words(buffer[:0], text, maxWords))
+	}
 	switch {
 	case s.nonLatin > s.english+s.unknown:
 		if lang := identify(s.join(nonLatin), expected, 0); lang != "" {

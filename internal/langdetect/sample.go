@@ -6,8 +6,10 @@ import (
 	"unicode/utf8"
 )
 
-// maxWords bounds the words that are read.
-const maxWords = 64
+const (
+	maxWords     = 64 // that are read
+	openingWords = 10 // that suffice if they are clearly English
+)
 
 // script is a coarse class of writing system.
 type script int
@@ -27,9 +29,8 @@ type sample struct {
 	englishWords, unknownWords int
 }
 
-// newSample reads a text, and appends its words to buffer.
-func newSample(text string, buffer []string) sample {
-	words := Words(buffer, text, maxWords)
+// newSample weighs the words of a text.
+func newSample(words []string) sample {
 	s := sample{words: words}
 	vocabulary := english()
 	for _, word := range words {
