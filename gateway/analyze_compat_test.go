@@ -27,7 +27,7 @@ func TestAnalyzeAcceptsLenientJSON(t *testing.T) {
 		"a quoted number":  comment + `"requestedAttributes":{"TOXICITY":{"scoreThreshold":"0.1"}}}`,
 		"a quoted boolean": comment + `"spanAnnotations":"true",` + toxicity,
 		"one language":     comment + `"languages":"en",` + toxicity,
-		"numbered enums":   `{"comment":{"text":"You idiot.","type":1},"requestedAttributes":{"TOXICITY":{"scoreType":1}}}`,
+		"enums":            `{"comment":{"text":"You idiot.","type":1},"requestedAttributes":{"TOXICITY":{"scoreType":1}}}`,
 		"nulls":            `{comment:{text:"You idiot.",type:null},languages:null,spanAnnotations:null,` + toxicity,
 	} {
 		a := c.do("POST", analyzePath, body)

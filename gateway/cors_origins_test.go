@@ -42,7 +42,8 @@ func TestCORSHeaders(t *testing.T) {
 	}
 	for _, path := range []string{"/openapi.json", "/.well-known/jwks.json"} {
 		for _, headers := range [][]string{nil, fromApp()} {
-			if vary := c.do("GET", path, "", headers...).want(200).Header.Get("Vary"); strings.Count(vary, "Origin") != 1 {
+			vary := c.do("GET", path, "", headers...).want(200).Header.Get("Vary")
+			if strings.Count(vary, "Origin") != 1 {
 				t.Errorf("%s with %v: Vary is %q", path, headers, vary)
 			}
 		}

@@ -57,7 +57,8 @@ func TestBackupCommands(t *testing.T) {
 	if _, err := os.Stat(data); err == nil {
 		t.Error("a restore that was refused left something")
 	}
-	if out := succeed(t, "", "restore", folder, "--data", filepath.Join(dir, "keyless")); !strings.Contains(out, "appeal") {
+	out = succeed(t, "", "restore", folder, "--data", filepath.Join(dir, "keyless"))
+	if !strings.Contains(out, "appeal") {
 		t.Errorf("the loss of appeal links is not reported: %q", out)
 	}
 	out = succeed(t, "correct horse battery\n", "restore", file, "--data", data, "--node", "n7", "--shards", "1", "--keys",

@@ -89,7 +89,7 @@ func configFlags(f *pflag.FlagSet) {
 	f.Int("connections", d.Connections, "open HTTP connections at most")
 	f.Duration("idle", d.Idle, "how long an HTTP connection stays open between two requests")
 	f.String("smtp.from", d.SMTPFrom, "sender of mails; their server is smtp.url, in the file or TICKETING_SMTP_URL")
-	f.String("public.url", d.PublicURL, "base of links that leave the site, such as https://example.org (default: from hosts)")
+	f.String("public.url", d.PublicURL, "base of absolute links, such as https://example.org (default: from hosts)")
 	f.String("language", d.Language, "language of pages for whoever asks for none that there is, such as de")
 	f.Bool("signup.strict", d.SignUpStrict, "a sign-up does not tell whether the e-mail has an account")
 	f.Int("password.min", d.PasswordMin, "characters of a new password at least, 8 to 15")
@@ -111,7 +111,7 @@ func (a *app) runServer(ctx context.Context, cfg config.Config) error {
 	if cfg.Memory > 0 {
 		debug.SetMemoryLimit(int64(cfg.Memory) << 20)
 	} else {
-		_, _ = memlimit.Set(memlimit.WithRatio(compile.ServerShare)) // if the cgroup has a limit, and no GOMEMLIMIT is set
+		_, _ = memlimit.Set(memlimit.WithRatio(compile.ServerShare)) // of the cgroup's limit, unless GOMEMLIMIT is set
 	}
 	log := a.logger(cfg)
 	defer onHangup(func() {})() // a reload must not end a start; files are read again without one, too

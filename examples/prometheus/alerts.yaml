@@ -12,7 +12,7 @@ groups:
         expr: up{job="ticketing"} == 0 and on () ticketing_cluster_majority
         for: 10m
         labels: {severity: ticket}
-        annotations: {summary: "Prometheus cannot scrape {{ $labels.instance }}: its disk and certificates are unwatched"}
+        annotations: {summary: "Prometheus cannot scrape {{ $labels.instance }}, so its disk is not watched"}
       - alert: TicketingNoMajority
         expr: max(ticketing_cluster_majority) == 0
         for: 1m

@@ -32,7 +32,7 @@ func TestPublicURL(t *testing.T) {
 		"on a port that may be mapped": {Config{Hosts: hosts("a.example")},
 			"0.0.0.0:8443", "https://a.example:8443", true},
 		"an address only": {Config{Hosts: hosts("192.0.2.1")}, "0.0.0.0:8443", "https://192.0.2.1:8443", true},
-		"development":     {Config{Dev: true, Hosts: hosts("a.example")}, "127.0.0.1:8080", "http://127.0.0.1:8080", false},
+		"dev":             {Config{Dev: true, Hosts: hosts("a.example")}, "127.0.0.1:8080", "http://127.0.0.1:8080", false},
 		"development behind a proxy": {Config{Dev: true, Hosts: hosts("a.example"), Proxies: proxy},
 			"127.0.0.1:8080", "https://a.example", false},
 	} {

@@ -47,7 +47,7 @@ func TestAlertsNameMetrics(t *testing.T) {
 	if len(names) < 8 {
 		t.Errorf("%d metrics in the alarms", len(names))
 	}
-	for _, desc := range []*prometheus.Desc{hookFailing, hookDropped, hookRefused} { // only a node with webhooks has them
+	for _, desc := range []*prometheus.Desc{hookFailing, hookDropped, hookRefused} { // absent without webhooks
 		page.Body.WriteString("\n" + regexp.MustCompile(`ticketing_[a-z_]+`).FindString(desc.String()))
 	}
 	for _, name := range names {

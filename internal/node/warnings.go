@@ -33,8 +33,8 @@ func (n *Node) LogWarnings(ln net.Addr) {
 func (n *Node) warnings(address string) []string {
 	warnings := n.cfg.Warnings()
 	if url, doubt := n.publicURL(address); doubt != "" {
-		warnings = append(warnings, fmt.Sprintf("public.url: not set, and %s; appeal links and webhook events will use %s",
-			doubt, url))
+		warnings = append(warnings, fmt.Sprintf(
+			"public.url: not set, and %s; appeal links and webhook events will use %s", doubt, url))
 	}
 	return warnings
 }
