@@ -105,7 +105,7 @@ func (p prometheus) knows(dashboard string) {
 	if err := json.Unmarshal([]byte(text(p.t, dashboard)), &d); err != nil || len(d.Panels) < 10 {
 		p.t.Fatalf("%d panels: %v", len(d.Panels), err)
 	}
-	released := text(p.t, "../promises/testdata/metrics.txt") // some are there only after something has happened
+	released := text(p.t, "../promises/testdata/916abab/metrics.txt") // some are there only after something has happened
 	for _, panel := range d.Panels {
 		for _, target := range panel.Targets {
 			if panel.Type == "stat" && !target.Instant {
