@@ -106,19 +106,31 @@ func pasted(line string) string {
 }
 
 // Domains reads a list of domains: plain ones, addresses, hosts files, and lists of ad blockers and name servers.
+// It also reads a table with a domain column, such as Mastodon's domain blocks.
 func Domains(text string) *List {
+	if l, ok := domainTable(text); ok {
+		return l
+	}
 	l := &List{}
-	each(text, func(line int, s string) {
-		for _, name := range namesIn(s) {
-			domain, err := Domain(name)
-			if err != nil {
-				l.Refused = append(l.Refused, Note{line, s, err.Error()})
-				return
-			}
-			l.add(domain)
-		}
-	})
+	each(text, l.addDomains)
 	return l
+}
+
+// addDomains adds the domains that a line names.
+func (l *List) addDomains(line int, s string) {
+	for _, name := range namesIn(s) {
+		domain, err := Domain(name)
+		if err == nil {
+			l.add(domain)
+			continue
+		}
+		why := err.Error()
+		if strings.ContainsAny(name, columnSeparators) {
+			why += "; if this is a table, its first line must name a column domain"
+		}
+		l.Refused = append(l.Refused, Note{line, s, why})
+		return
+	}
 }
 
 var (

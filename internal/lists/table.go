@@ -1,0 +1,48 @@
+package lists
+
+import (
+	"encoding/csv"
+	"slices"
+	"strings"
+)
+
+const columnSeparators = ",;\t"
+
+// domainTable reads the domain column of a table. It reports false if the first line is not such a header.
+func domainTable(text string) (*List, bool) {
+	first, _, _ := strings.Cut(strings.TrimSpace(text), "\n")
+	if strings.HasPrefix(first, "# ") {
+		return nil, false
+	}
+	r := csv.NewReader(strings.NewReader(text))
+	r.LazyQuotes, r.FieldsPerRecord = true, -1
+	if i := strings.IndexAny(first, columnSeparators); i >= 0 {
+		r.Comma = rune(first[i])
+	}
+	header, _ := r.Read() // without a header there is no domain column
+	domain, severity := columnIndex(header, "domain"), columnIndex(header, "severity")
+	if domain < 0 {
+		return nil, false
+	}
+	l := &List{}
+	for row, err := r.Read(); err == nil; row, err = r.Read() { // with these settings the only error is io.EOF
+		line, _ := r.FieldPos(0)
+		switch {
+		case strings.HasPrefix(row[0], "# "):
+		case len(row) <= domain:
+			l.addDomains(line, strings.Join(row, string(r.Comma)))
+		case severity >= 0 && severity < len(row) && row[severity] == "noop":
+			l.Warned = append(l.Warned, Note{line, row[domain], "it is not added, because its severity is noop"})
+		default:
+			l.addDomains(line, row[domain])
+		}
+	}
+	return l, true
+}
+
+// columnIndex finds a column by name. Mastodon starts its column names with #.
+func columnIndex(header []string, name string) int {
+	return slices.IndexFunc(header, func(h string) bool {
+		return strings.EqualFold(strings.TrimPrefix(strings.TrimSpace(h), "#"), name)
+	})
+}
