@@ -103,6 +103,9 @@ func NotUTF8(text []byte) error {
 			i += n
 			continue
 		}
+		if cutOff(text[i:]) {
+			return fmt.Errorf("%w: a character is cut off; if there are many, save the file as UTF-8", ErrEncoding)
+		}
 		looks := "Windows-1252"
 		if foreign(text[i:]) {
 			looks = "an older encoding, such as windows-1251 or shift_jis"
@@ -111,6 +114,9 @@ func NotUTF8(text []byte) error {
 	}
 	return nil
 }
+
+// cutOff reports whether invalid text starts with two or three bytes of a longer UTF-8 sequence.
+func cutOff(text []byte) bool { return len(text) >= 2 && !utf8.FullRune(text[:2]) }
 
 // foreign reports whether a text goes on with characters that are not ASCII: accents of western languages stand alone.
 func foreign(text []byte) bool {

@@ -9,6 +9,7 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"unicode/utf8"
 )
 
 // Header is the first row of a table. Columns are found by their names, in any case and order.
@@ -56,7 +57,12 @@ func (h *Header) String() string { return fmt.Sprintf("%.200s", strings.Join(h.n
 // Table reads a file of rows with a header. Rows without any value are passed over.
 type Table struct {
 	Header
-	csv  *csv.Reader
+	Row
+	records recordReader
+}
+
+// Row is one row of a table. It stays valid after the table has moved on.
+type Row struct {
 	row  []string
 	line int
 }
@@ -68,7 +74,7 @@ func NewTable(from io.Reader) (*Table, error) {
 	if err != nil {
 		return nil, err
 	}
-	b := bufio.NewReaderSize(UTF8(text), 64<<10)
+	b := bufio.NewReaderSize(text, 64<<10)
 	first, err := b.Peek(64 << 10)
 	if err != nil && !errors.Is(err, io.EOF) && len(first) == 0 {
 		return nil, err
@@ -81,14 +87,14 @@ func NewTable(from io.Reader) (*Table, error) {
 	case strings.HasPrefix(text, "{"), strings.HasPrefix(text, "["):
 		return nil, errors.New("this is a JSON file, not CSV")
 	}
-	t := &Table{Header: Header{Comma: separator(string(first)), at: map[string]int{}}, csv: csv.NewReader(b)}
+	t := &Table{Header: Header{Comma: separator(string(first)), at: map[string]int{}}}
 	if m := said.FindSubmatch(first); m != nil {
 		t.Comma = rune(m[1][0])
 		if _, err := b.Discard(len(m[0])); err != nil {
 			return nil, err
 		}
 	}
-	t.csv.Comma, t.csv.FieldsPerRecord = t.Comma, -1
+	t.records = recordReader{in: b, comma: string(t.Comma)}
 	if err := t.header(); err != nil {
 		return nil, err
 	}
@@ -98,8 +104,11 @@ func NewTable(from io.Reader) (*Table, error) {
 
 func (t *Table) header() error {
 	for {
-		row, err := t.csv.Read()
+		err := t.read()
+		row := t.row
 		switch {
+		case errors.Is(err, ErrEncoding):
+			return err
 		case errors.Is(err, io.EOF) && t.names != nil: // the only column
 			return nil
 		case err != nil:
@@ -154,23 +163,31 @@ func fold(name string) string {
 // ErrRow is that a row cannot be read. The next one may be.
 var ErrRow = errors.New("the row cannot be read")
 
-// Next reads a row, and returns io.EOF after the last.
-func (t *Table) Next() (err error) {
+// Next reads a row, and returns io.EOF after the last. Reading can continue after [ErrRow] and [ErrEncoding].
+func (t *Table) Next() error {
 	for {
-		t.row, err = t.csv.Read()
-		var bad *csv.ParseError
-		if errors.As(err, &bad) {
-			t.line = bad.StartLine
-			return fmt.Errorf("%w: %w", ErrRow, bad.Err)
+		err := t.read()
+		if errors.Is(err, ErrQuote) {
+			return fmt.Errorf("%w: %w", ErrRow, err)
 		}
 		if err != nil {
 			return err
 		}
 		if filled(t.row) {
-			t.line, _ = t.csv.FieldPos(0)
 			return t.fits()
 		}
 	}
+}
+
+// read reads the next record and checks its encoding.
+func (t *Table) read() (err error) {
+	t.row, t.line, err = t.records.read()
+	for _, field := range t.row {
+		if !utf8.ValidString(field) {
+			return fmt.Errorf("line %d: %w", t.line, NotUTF8([]byte(field)))
+		}
+	}
+	return err
 }
 
 // fits refuses a row that has got apart, or has a separator in a text without quotes. Spreadsheets leave out empty
@@ -196,12 +213,12 @@ func values(row []string) (n int) {
 }
 
 // Line is where the row begins, from 1.
-func (t *Table) Line() int { return t.line }
+func (r Row) Line() int { return r.line }
 
 // Value is what the row has in a column; "" for -1 and behind its end.
-func (t *Table) Value(column int) string {
-	if column < 0 || column >= len(t.row) {
+func (r Row) Value(column int) string {
+	if column < 0 || column >= len(r.row) {
 		return ""
 	}
-	return t.row[column]
+	return r.row[column]
 }

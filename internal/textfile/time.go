@@ -23,8 +23,24 @@ var layouts = []string{
 // slashed are dates that Americans and others read in two ways.
 var slashed = regexp.MustCompile(`^(\d{1,2})/(\d{1,2})/(\d{4})\b`)
 
+// DateOrder infers from the values of one column whether dates like 04/05/2021 start with the day or the month.
+type DateOrder struct{ dayFirst, monthFirst bool }
+
+// Observe takes a value of the column as evidence.
+func (o *DateOrder) Observe(text string) {
+	if m := slashed.FindStringSubmatch(strings.TrimSpace(text)); m != nil {
+		first, _ := strconv.Atoi(m[1])
+		second, _ := strconv.Atoi(m[2])
+		o.dayFirst = o.dayFirst || first > 12 && second <= 12
+		o.monthFirst = o.monthFirst || second > 12 && first <= 12
+	}
+}
+
 // Time reads a time. An empty text is the zero time, as are the zeros that databases write for none.
-func Time(text string) (time.Time, error) {
+func Time(text string) (time.Time, error) { return DateOrder{}.Time(text) }
+
+// Time is like the function [Time], but accepts an ambiguous date if all the evidence points to one order.
+func (o DateOrder) Time(text string) (time.Time, error) {
 	s := strings.TrimSpace(text)
 	if s == "" || strings.HasPrefix(s, "0000-00-00") || strings.EqualFold(s, "null") {
 		return time.Time{}, nil
@@ -40,11 +56,11 @@ func Time(text string) (time.Time, error) {
 	if m := slashed.FindStringSubmatch(s); m != nil {
 		first, _ := strconv.Atoi(m[1])
 		second, _ := strconv.Atoi(m[2])
-		if first <= 12 && second <= 12 && first != second {
+		if first <= 12 && second <= 12 && first != second && o.dayFirst == o.monthFirst {
 			return time.Time{}, fmt.Errorf("%q may be %[2]s-%02[3]d-%02[4]d or %[2]s-%02[4]d-%02[3]d: write it like that",
 				s, m[3], first, second)
 		}
-		if first > 12 {
+		if first > 12 || second <= 12 && o.dayFirst {
 			first, second = second, first
 		}
 		s = fmt.Sprintf("%s-%02d-%02d%s", m[3], first, second, s[len(m[0]):])
