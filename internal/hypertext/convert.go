@@ -1,9 +1,10 @@
-// Package hypertext turns the HTML in which other platforms keep comments into the plain text that people read there.
+// Package hypertext converts the HTML in which other platforms keep comments to the Markdown subset that package
+// markdown renders. Markup outside that subset becomes text with the same meaning: a table becomes lines with bars,
+// <del> becomes ~~text~~, and <sup> becomes superscript digits or ^(text). Line breaks stay, because many platforms
+// store them instead of tags.
 package hypertext
 
 import (
-	"bytes"
-	"net/url"
 	"regexp"
 	"strings"
 
@@ -11,182 +12,172 @@ import (
 	"golang.org/x/net/html/atom"
 )
 
-// Text returns what a piece of HTML says. Paragraphs are apart by an empty line, quotes begin with "> ", items of lists
-// with "- ", and a link is followed by its address unless its text is one. Line breaks stay: many platforms keep them
-// instead of tags.
+// Convert returns Markdown if the source has markup that needs it, and otherwise plain text without escapes.
+func Convert(source string) (text string, isMarkdown bool) {
+	root := parse(source)
+	var plain converter
+	if text = plain.blocks(root); !plain.sawMarkup {
+		return text, false
+	}
+	return (&converter{markdown: true}).blocks(root), true
+}
+
+// Text returns plain text, for names and titles.
 func Text(source string) string {
-	var w writer
-	for z := html.NewTokenizer(strings.NewReader(source)); ; {
-		switch z.Next() {
-		case html.ErrorToken: // of a string only its end
-			w.close(0)
-			return tidy(string(w.text))
-		case html.TextToken:
-			if w.mute == 0 {
-				w.add(z.Token().Data)
-			}
-		case html.StartTagToken, html.SelfClosingTagToken:
-			w.start(z.Token())
-		case html.EndTagToken:
-			w.end(z.Token().DataAtom)
-		}
+	if !strings.ContainsAny(source, "<&") {
+		return source
+	}
+	return new(converter).blocks(parse(source))
+}
+
+// maxNesting bounds the depth of quotes, lists and tables. Deeper ones become paragraphs.
+const maxNesting = 6
+
+type converter struct {
+	markdown   bool // write Markdown rather than plain text
+	sawMarkup  bool // something would be lost in plain text
+	depth      int
+	inLine     bool // inside a heading, cell or span, which cannot contain blocks
+	inLink     bool
+	inEmphasis bool
+}
+
+// flow collects a sequence of blocks.
+type flow struct {
+	blocks  []string
+	inline  strings.Builder // the text since the last block
+	lastEnd string          // the delimiter after the numbers of the last block, if it is a numbered list
+}
+
+// blocks converts the children of a node.
+func (c *converter) blocks(n *html.Node) string {
+	var f flow
+	c.children(&f, n)
+	c.endParagraph(&f)
+	return strings.Join(f.blocks, "\n\n")
+}
+
+func (c *converter) children(f *flow, n *html.Node) {
+	for child := range n.ChildNodes() {
+		c.node(f, child)
 	}
 }
 
-var emptyLines = regexp.MustCompile(`[ \t]*\n[ \t]*(\n[ \t]*)+`)
-
-// tidy leaves one empty line where there are more, and none around the text.
-func tidy(text string) string { return strings.TrimSpace(emptyLines.ReplaceAllString(text, "\n\n")) }
-
-// mostOpen bounds how deep quotes are in each other.
-const mostOpen = 16
-
-type writer struct {
-	text []byte
-	open []element // links and quotes that have not ended
-	mute atom.Atom // what nobody sees goes on until this ends
-}
-
-// element is where a link or a quote begins.
-type element struct {
-	tag  atom.Atom
-	from int
-	href string
-}
-
-func (w *writer) start(t html.Token) {
-	switch t.DataAtom {
-	case atom.Script, atom.Style:
-		if t.Type == html.StartTagToken {
-			w.mute = t.DataAtom
+func (c *converter) node(f *flow, n *html.Node) {
+	switch {
+	case n.Type == html.TextNode:
+		text := n.Data
+		if n.PrevSibling != nil && n.PrevSibling.DataAtom == atom.Br {
+			text = strings.TrimPrefix(text, "\n")
 		}
-	case atom.Br:
-		w.add("\n")
-	case atom.Li:
-		w.line("\n")
-		w.add("- ")
-	case atom.A:
-		w.end(atom.A) // there is none in another
-		w.begin(element{tag: atom.A, href: target(attribute(t, "href"))})
-	case atom.Blockquote:
-		w.line("\n\n")
-		w.begin(element{tag: atom.Blockquote})
-	case atom.Img, atom.Iframe, atom.Embed, atom.Video:
-		if at := attribute(t, "src"); address(at) {
-			w.add(" " + at + " ")
-		}
+		f.inline.WriteString(c.escape(text))
+	case n.Type != html.ElementNode || hidden(n):
+	case !isBlock(n):
+		c.inlineElement(f, n)
 	default:
-		if apart(t.DataAtom) {
-			w.line("\n\n")
+		c.endParagraph(f)
+		if c.inLine || c.depth >= maxNesting || !c.structure(f, n) {
+			c.children(f, n)
+			c.endParagraph(f)
 		}
 	}
 }
 
-func (w *writer) add(s string) { w.text = append(w.text, s...) }
+var blankLines = regexp.MustCompile(`\n{2,}`)
 
-func (w *writer) begin(e element) {
-	if len(w.open) < mostOpen {
-		e.from = len(w.text)
-		w.open = append(w.open, e)
-	}
-}
-
-func (w *writer) end(tag atom.Atom) {
-	switch {
-	case tag == w.mute:
-		w.mute = 0
-	case tag == atom.A || tag == atom.Blockquote:
-		for i := len(w.open) - 1; i >= 0; i-- {
-			if w.open[i].tag == tag {
-				w.close(i)
-				return
-			}
-		}
-	case apart(tag):
-		w.line("\n\n")
-	}
-}
-
-// close ends the elements from the given one on.
-func (w *writer) close(from int) {
-	for i := len(w.open) - 1; i >= from; i-- {
-		e := w.open[i]
-		inside := string(w.text[e.from:])
-		w.text = w.text[:e.from]
-		if e.tag == atom.A {
-			w.add(link(inside, e.href))
-		} else {
-			w.add("> " + strings.ReplaceAll(tidy(inside), "\n", "\n> ") + "\n\n")
+// endParagraph turns the pending text into blocks.
+func (c *converter) endParagraph(f *flow) {
+	lines := strings.Split(f.inline.String(), "\n")
+	f.inline.Reset()
+	for i, line := range lines {
+		if lines[i] = strings.TrimSpace(line); c.markdown && !c.inLine {
+			lines[i] = escapeLineStart(lines[i])
 		}
 	}
-	w.open = w.open[:from]
+	f.add(blankLines.ReplaceAllString(strings.Trim(strings.Join(lines, "\n"), "\n"), "\n\n"))
 }
 
-// link is a link's text with its address. Platforms shorten long addresses, and leave "http://" out.
-func link(text, href string) string {
-	shown := strings.TrimRight(strings.TrimSuffix(strings.TrimSpace(text), "…"), ".")
-	switch {
-	case !address(href) || strings.Contains(text, href):
-		return text
-	case shown == "" || strings.HasPrefix(bare(href), bare(shown)):
-		return href
-	}
-	return text + " " + href
-}
-
-// target returns where a link leads that goes by way of Disqus, as all do in what it exports: the address, and behind a
-// colon its signature. Others stay as they are.
-func target(href string) string {
-	u, err := url.Parse(href)
-	if err != nil || u.Hostname() != "disq.us" || u.Path != "/url" {
-		return href
-	}
-	to := u.Query().Get("url")
-	if end := strings.LastIndexByte(to, ':'); end > len("https") {
-		to = to[:end]
-	}
-	if !address(to) {
-		return href
-	}
-	return to
-}
-
-// bare is an address without what people leave out.
-func bare(address string) string {
-	_, rest, ok := strings.Cut(address, "://")
-	if !ok {
-		rest = address
-	}
-	return strings.TrimPrefix(strings.ToLower(rest), "www.")
-}
-
-func address(s string) bool {
-	s = strings.ToLower(s)
-	return strings.HasPrefix(s, "http://") || strings.HasPrefix(s, "https://") || strings.HasPrefix(s, "mailto:")
-}
-
-// line makes sure that the text so far, if there is any, ends with line breaks.
-func (w *writer) line(breaks string) {
-	if len(w.text) > 0 && !bytes.HasSuffix(w.text, []byte(breaks)) {
-		w.add(breaks)
+func (f *flow) add(block string) {
+	if block != "" {
+		f.blocks, f.lastEnd = append(f.blocks, block), ""
 	}
 }
 
-// apart reports whether an element is a paragraph of its own.
-func apart(tag atom.Atom) bool {
-	switch tag {
-	case atom.P, atom.Div, atom.Ul, atom.Ol, atom.Pre, atom.Table, atom.Tr, atom.Hr,
-		atom.H1, atom.H2, atom.H3, atom.H4, atom.H5, atom.H6:
+// structure converts a block element that is more than a paragraph, and reports whether n is one.
+func (c *converter) structure(f *flow, n *html.Node) bool {
+	c.depth++
+	defer func() { c.depth-- }()
+	switch n.DataAtom {
+	case atom.Blockquote:
+		f.add(prefixLines(c.blocks(n), "> ", "> "))
+	case atom.Ul, atom.Ol:
+		c.list(f, n)
+	case atom.Li: // outside a list
+		f.add(prefixLines(c.blocks(n), "- ", "  "))
+	case atom.Pre:
+		f.add(c.codeBlock(rawText(n)))
+	case atom.H1, atom.H2, atom.H3, atom.H4, atom.H5, atom.H6:
+		f.add(c.heading(n))
+	case atom.Table:
+		c.table(f, n)
+		c.endParagraph(f)
 		return true
+	default:
+		return false
 	}
-	return false
+	c.sawMarkup = true
+	return true
 }
 
-func attribute(t html.Token, name string) string {
-	for _, a := range t.Attr {
-		if a.Key == name {
-			return strings.TrimSpace(a.Val)
+func prefixLines(text, first, others string) string {
+	if text == "" {
+		return ""
+	}
+	lines := strings.Split(text, "\n")
+	for i, line := range lines {
+		if lines[i], first = first+line, others; line == "" {
+			lines[i] = strings.TrimRight(lines[i], " ")
 		}
 	}
-	return ""
+	return strings.Join(lines, "\n")
+}
+
+func (c *converter) heading(n *html.Node) string {
+	text := c.line(n)
+	if text == "" || !c.markdown {
+		return text
+	}
+	if strings.HasSuffix(text, "#") { // would be read as the heading's closing mark
+		text = text[:len(text)-1] + `\#`
+	}
+	return strings.Repeat("#", int(n.Data[1]-'0')) + " " + text
+}
+
+func (c *converter) codeBlock(code string) string {
+	if code = strings.Trim(code, "\n"); !c.markdown || strings.TrimSpace(code) == "" {
+		return strings.TrimSpace(code)
+	}
+	fence := strings.Repeat("`", max(3, longestBackticks(code)+1))
+	return fence + "\n" + code + "\n" + fence
+}
+
+// table writes each row as a line, with bars between the cells.
+func (c *converter) table(f *flow, n *html.Node) {
+	for child := range n.ChildNodes() {
+		switch {
+		case child.Type != html.ElementNode || hidden(child):
+		case child.DataAtom == atom.Caption:
+			f.inline.WriteString(c.line(child) + "\n")
+		case child.DataAtom != atom.Tr:
+			c.table(f, child)
+		default:
+			var cells []string
+			for cell := range child.ChildNodes() {
+				if cell.Type == html.ElementNode && !hidden(cell) {
+					cells = append(cells, c.line(cell))
+				}
+			}
+			f.inline.WriteString(strings.Join(cells, " | ") + "\n")
+		}
+	}
 }
