@@ -6,7 +6,8 @@ import (
 )
 
 // bring records what was decided about an item before it was imported, as the word of the person who did that. It takes
-// the place of the rules' decision, so they are not asked; of a deleted item there is nothing to decide.
+// the place of the rules' decision, so they are not asked; of a deleted item there is nothing to decide. An item
+// that was awaiting approval gets a ticket.
 func bring(tx *shard.Tx, item *ticketing.Item, was *ticketing.Content, by ticketing.ID) {
 	key := decisionKey(item.Author.ID, item.ID, item.Rev, 0)
 	if was.Deleted || tx.Has(key) {
@@ -17,6 +18,9 @@ func bring(tx *shard.Tx, item *ticketing.Item, was *ticketing.Content, by ticket
 	if d.Status != ticketing.Approved {
 		d.Post = item.Post
 	}
+	if d.Status == ticketing.Held {
+		d.By = ticketing.ID{} // nobody has reviewed it
+	}
 	d.ID = decisionID(item.Author.ID.Slot(), item.ID, item.Rev, 0, d.At)
 	var counts ticketing.Counts
 	counted := countsKey(item.Space, item.Author.ID)
@@ -25,4 +29,15 @@ func bring(tx *shard.Tx, item *ticketing.Item, was *ticketing.Content, by ticket
 	tx.Put(counted, &counts)
 	tx.Put(key, d)
 	keep(tx, d.ID, item, nil, nil)
+	if d.Status == ticketing.Held || previouslyHeld(tx, item) { // the event opens a ticket, or supersedes the open one
+		e := ticketing.Moderated{Decision: *d}
+		e.Decision.Post = item.Post
+		tx.Emit(&e)
+	}
+}
+
+// previouslyHeld reports whether the revision before this one was held.
+func previouslyHeld(tx *shard.Tx, item *ticketing.Item) bool {
+	var d ticketing.Decision
+	return item.Rev > 1 && tx.Get(decisionKey(item.Author.ID, item.ID, item.Rev-1, 0), &d) && d.Status == ticketing.Held
 }
