@@ -125,9 +125,19 @@ type Row struct {
 	ParentID  ticketing.ID `json:"parentId,omitzero"`
 	Text      string       `json:"text,omitempty"`
 	Format    string       `json:"format,omitempty"` // text, which is the default, html or markdown
-	Status    string       `json:"status,omitempty"` // approved, rejected or deleted: kept; empty: the rules judge
+	Status    string       `json:"status,omitempty"` // approved, rejected, held or deleted; empty: the rules judge
 	Locale    string       `json:"locale,omitempty"`
 	CreatedAt time.Time    `json:"createdAt,omitzero"`
+
+	// Guest marks a user whose name and email were never verified. A guest does not get an account with another name.
+	Guest bool `json:"guest,omitzero"`
+	// OffsetMs is added to a comment's time, or to its post's if it has none, to order comments with equal times.
+	OffsetMs int64 `json:"offsetMs,omitzero"`
+	// Truncate imports the beginning of a comment or body that is too long, instead of refusing the row.
+	Truncate bool `json:"truncate,omitzero"`
+	// FormerKey and FormerPost are the keys that the item and a comment's post may have had in an earlier import.
+	FormerKey  string `json:"formerKey,omitempty"`
+	FormerPost string `json:"formerPost,omitempty"`
 }
 
 // RowResult answers a row. Line counts from 1 within the request. A row that was there before has an ID and is not Created.
@@ -137,4 +147,6 @@ type RowResult struct {
 	Created bool         `json:"created"`
 	Changed bool         `json:"changed,omitempty"` // it was there, and has a newer text or status
 	Error   string       `json:"error,omitempty"`
+	// Truncated reports that only the beginning of the text was imported.
+	Truncated bool `json:"truncated,omitzero"`
 }

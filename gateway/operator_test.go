@@ -414,7 +414,8 @@ func TestImportFromElsewhere(t *testing.T) {
 	}{{"Hello,\n\nWorld.", ticketing.Approved, true}, {"", ticketing.Approved, false}, {"Cheap", ticketing.Rejected, false},
 		{"New to the rules", ticketing.Pending, false}, {"", ticketing.Approved, false}} {
 		c := s.m.comments[id(items, 2+i)]
-		if c.Text != want.text || c.Status != want.status || c.Visible() != want.visible || !c.CreatedAt.Equal(p.CreatedAt) {
+		if c.Text != want.text || c.Status != want.status || c.Visible() != want.visible ||
+			!c.CreatedAt.Equal(p.CreatedAt.Add(time.Duration(i)*time.Millisecond)) {
 			t.Errorf("comment %d: %+v", i+1, c)
 		}
 	}

@@ -2,9 +2,9 @@ package content
 
 import (
 	"bytes"
+	"cmp"
 	"context"
-	"crypto/sha256"
-	"encoding/hex"
+	"fmt"
 	"log/slog"
 	"slices"
 	"sync"
@@ -17,18 +17,28 @@ import (
 
 const maxImportRows = 1_000
 
+// maxFutureOffset bounds how far into the future an offset moves a comment. A post without a time is dated now, so its
+// comments without a time are a few milliseconds ahead.
+const maxFutureOffset = time.Hour
+
 // importer runs one request.
 type importer struct {
-	g       *Handlers
-	ctx     context.Context
-	at      time.Time
-	by      ticketing.ID
-	rows    []api.Row
-	results []api.RowResult
-	ids     sync.Map // string → ticketing.ID: by type, a NUL, and key
-	names   sync.Map // ticketing.ID → string: of authors
-	times   sync.Map // ticketing.ID → time.Time: of posts
-	changed sync.Map // ticketing.ID → true: what was there, and is newer now
+	g        *Handlers
+	ctx      context.Context
+	at       time.Time
+	by       ticketing.ID
+	rows     []api.Row
+	results  []api.RowResult
+	ids      sync.Map // string → ticketing.ID: by type, a NUL, and key
+	accounts sync.Map // ticketing.ID → importAccount
+	times    sync.Map // ticketing.ID → time.Time: of posts
+	changed  sync.Map // ticketing.ID → true: what was there, and is newer now
+
+	// These are filled before the first write, and only read afterwards.
+	fromHTML  []bool                   // by row
+	byKey     map[string]*api.Row      // by type, a NUL, and key: the first valid row
+	referrers map[string][]int         // by type, a NUL, and key: the rows that name it as their author or post
+	stored    map[*api.Row]*storedItem // the items that an earlier import created
 
 	unsigned struct { // who wrote rows without an author
 		sync.Mutex
@@ -46,10 +56,16 @@ func (g *Handlers) ImportRows(c *edge.Call) error {
 	if len(body) == 0 {
 		return ticketing.Errorf(ticketing.BadRequest, "The body is empty: send one JSON object a line.")
 	}
-	im := &importer{g: g, ctx: c.Context(), at: c.At, by: c.Who.User}
-	if err := im.parse(body); err != nil {
+	if space, err := c.Query("space"); err != nil || space != "" && space != edge.FirstSpaceName {
+		return cmp.Or[error](err, ticketing.InvalidField("space", "Imports can only go into the default space."))
+	}
+	im := &importer{g: g, ctx: c.Context(), at: c.At, by: c.Who.User, stored: map[*api.Row]*storedItem{}}
+	if err := im.parse(body, c.Needs(ticketing.Format6)); err != nil {
 		return err
 	}
+	im.index()
+	im.orderTies()
+	im.findStored()
 	im.step("user", im.user)
 	im.step("post", im.post)
 	im.step("comment", im.comment)
@@ -69,8 +85,8 @@ func (g *Handlers) ImportRows(c *edge.Call) error {
 	return c.Reply(200, &out)
 }
 
-// parse decodes the lines; empty ones are skipped, but counted.
-func (im *importer) parse(body []byte) error {
+// parse decodes the lines; empty ones are skipped, but counted. cannotHold, if not nil, refuses held rows.
+func (im *importer) parse(body []byte, cannotHold error) error {
 	line := 0
 	for l := range bytes.Lines(body) {
 		line++
@@ -83,14 +99,63 @@ func (im *importer) parse(body []byte) error {
 		}
 		var r api.Row
 		res := api.RowResult{Line: line}
-		if err := edge.DecodeJSON(l, &r); err != nil {
-			res.Error = edge.Sentence(err)
-		} else if err := checkRow(&r, im.at); err != nil {
+		err := edge.DecodeJSON(l, &r)
+		im.fromHTML = append(im.fromHTML, r.Format == "html")
+		if err == nil {
+			res.Truncated, err = checkRow(&r, im.at)
+		}
+		if err == nil && r.Status == ticketing.Held.String() {
+			err = cannotHold
+		}
+		if err != nil {
 			res.Error = edge.Sentence(err)
 		}
 		im.rows, im.results = append(im.rows, r), append(im.results, res)
 	}
 	return nil
+}
+
+// index records which rows refer to which, and refuses a row that has the key of a different row before it.
+func (im *importer) index() {
+	im.byKey, im.referrers = map[string]*api.Row{}, map[string][]int{}
+	type scopedKey struct {
+		name, post string
+		postID     ticketing.ID
+	}
+	first := map[scopedKey]int{}
+	for i := range im.rows {
+		r, res := &im.rows[i], &im.results[i]
+		for _, name := range []string{"user\x00" + r.Author, "post\x00" + r.Post} {
+			if name[len(name)-1] != 0 {
+				im.referrers[name] = append(im.referrers[name], i)
+			}
+		}
+		key := scopedKey{r.Type + "\x00" + r.Key, r.Post, r.PostID}
+		switch other, taken := first[key]; {
+		case res.Error != "":
+		case !taken:
+			first[key], im.byKey[key.name] = i, r
+		case im.rows[other] != *r:
+			res.Error = fmt.Sprintf("key: Line %d has the same key, but is a different row.", im.results[other].Line)
+		}
+	}
+}
+
+// orderTies gives comments with the same post and time offsets in the order of their lines, unless they have one.
+func (im *importer) orderTies() {
+	type tie struct {
+		post   string
+		postID ticketing.ID
+		at     time.Time
+	}
+	next := map[tie]int64{}
+	for _, i := range im.of("comment") {
+		if r := &im.rows[i]; r.OffsetMs == 0 {
+			t := tie{r.Post, r.PostID, r.CreatedAt}
+			r.OffsetMs = next[t]
+			next[t]++
+		}
+	}
 }
 
 // of returns the good rows of a type.
@@ -205,105 +270,30 @@ func (im *importer) ref(typ, field, key string, id ticketing.ID) (ticketing.ID, 
 	return known.(ticketing.ID), nil
 }
 
-// author resolves a row's author, with the name that the account has. Rows without an author share an account.
-func (im *importer) author(r *api.Row) (ticketing.Author, error) {
-	if r.Author == "" && r.AuthorID.IsZero() {
-		return im.nobody()
-	}
-	id, err := im.ref("user", "author", r.Author, r.AuthorID)
-	if err != nil {
-		return ticketing.Author{}, err
-	}
-	if name, ok := im.names.Load(id); ok {
-		return ticketing.Author{ID: id, Name: name.(string)}, nil
-	}
-	u, err := im.g.Services.Users.User(im.ctx, id)
-	if err != nil {
-		return ticketing.Author{}, err
-	}
-	im.names.Store(id, u.Name)
-	return ticketing.Author{ID: id, Name: u.Name}, nil
-}
-
-// nobody is the author of what nobody has signed.
-func (im *importer) nobody() (ticketing.Author, error) {
-	im.unsigned.Lock()
-	defer im.unsigned.Unlock()
-	if im.unsigned.Author.ID.IsZero() {
-		name := ticketing.ImportedName("")
-		id, _, err := im.user(&api.Row{Name: name})
-		if err != nil {
-			return ticketing.Author{}, err
-		}
-		im.unsigned.Author = ticketing.Author{ID: id, Name: name}
-	}
-	return im.unsigned.Author, nil
-}
-
-// owner finds the account of an address, and whether there is none. An account that somebody has opened with it and not
-// proved it is nobody's: other people's texts are not for them.
-func (im *importer) owner(email string) (u ticketing.User, free bool, err error) {
-	found, err := im.g.Services.Users.Credentials(im.ctx, email)
-	if ticketing.KindOf(err) == ticketing.NotFound {
-		return u, true, nil
-	}
-	if u = found.User; err == nil && u.Email == "" { // it began with another address, and lives elsewhere
-		u, err = im.g.Services.Users.User(im.ctx, u.ID)
-	}
-	if err != nil || !u.Verified && found.PasswordHash != "" {
-		return ticketing.User{}, false, err
-	}
-	return u, false, nil
-}
-
-// user makes an account without a password. Under the person's own address they get it by proving that; else nobody can
-// sign in to it.
-func (im *importer) user(r *api.Row) (ticketing.ID, bool, error) {
-	sum := sha256.Sum256([]byte("import\x00" + r.Key))
-	email := hex.EncodeToString(sum[:16]) + "@import.invalid"
-	if r.Email != "" && im.g.CanMail() {
-		owner, free, err := im.owner(r.Email)
-		switch {
-		case err != nil:
-			return owner.ID, false, err
-		case free:
-			email = r.Email
-		case !owner.ID.IsZero():
-			im.names.Store(owner.ID, owner.Name)
-			return owner.ID, false, nil
-		}
-	}
-	id, err := im.g.Services.Users.UserID(im.ctx, email, im.at)
-	if err != nil {
-		return id, false, err
-	}
-	u, err := im.g.Services.Users.SignUp(im.ctx, ticketing.SignUp{
-		Meta: im.meta(), ID: id, Email: email, Name: r.Name, Roles: ticketing.RoleUser, Existing: true,
-	})
-	if err != nil {
-		return id, false, err
-	}
-	im.names.Store(u.ID, u.Name)
-	return u.ID, u.ID == id, nil
-}
-
 func (im *importer) post(r *api.Row) (ticketing.ID, bool, error) {
+	id, s := importedPostID(r.Key), im.stored[r]
+	if s != nil {
+		id = s.id
+	} else if !im.postNeeded(r) {
+		return ticketing.ID{}, false, nil
+	}
+	if frozen, err := im.frozen(r, s); frozen || err != nil {
+		return id, false, err
+	}
 	author, err := im.author(r)
 	if err != nil {
 		return ticketing.ID{}, false, err
 	}
-	if !r.CreatedAt.IsZero() { // earlier programs made the id of author and time, too
+	if s == nil && !r.CreatedAt.IsZero() { // earlier programs made the id of author and time, too
 		slot := ticketing.PostSlot(author.ID, r.Key, nil)
 		before := ticketing.NewID(slot, r.CreatedAt, ticketing.ImportEntropy(r.Key))
 		if _, err := im.g.Services.Posts.Post(im.ctx, before); ticketing.KindOf(err) != ticketing.NotFound {
 			return before, false, err
 		}
 	}
-	slot := ticketing.PostSlot(ticketing.ID{}, r.Key, nil)
 	made, err := im.g.Services.Posts.CreatePost(im.ctx, ticketing.CreatePost{
-		Meta: im.meta(), ID: ticketing.ImportedID(ticketing.KindPost, slot, r.Key), Author: author, Title: r.Title,
-		Body: r.Body, Dated: r.CreatedAt, Import: true, Locale: r.Locale, Standing: im.standing(r),
-		Format: formatOf(r),
+		Meta: im.meta(), ID: id, Author: author, Title: r.Title, Body: r.Body, Dated: r.CreatedAt, Import: true,
+		Locale: r.Locale, Standing: im.standing(r), Format: formatOf(r),
 	})
 	im.times.Store(made.ID, made.CreatedAt)
 	if made.Changed {
@@ -312,42 +302,54 @@ func (im *importer) post(r *api.Row) (ticketing.ID, bool, error) {
 	return made.ID, !made.Existed, err
 }
 
-func (im *importer) comment(r *api.Row) (ticketing.ID, bool, error) {
-	author, err := im.author(r)
-	if err != nil {
+func (im *importer) comment(r *api.Row) (_ ticketing.ID, created bool, err error) {
+	s := im.stored[r]
+	if frozen, err := im.frozen(r, s); frozen || err != nil {
+		return s.id, false, err
+	}
+	cmd := ticketing.CreateComment{Meta: im.meta(), Text: r.Text, Import: true, Locale: r.Locale,
+		Standing: im.standing(r), Format: formatOf(r)}
+	if cmd.Author, err = im.author(r); err != nil {
 		return ticketing.ID{}, false, err
 	}
-	post, err := im.ref("post", "post", r.Post, r.PostID)
-	if err != nil {
-		return ticketing.ID{}, false, err
-	}
-	var parent ticketing.ID
 	if r.Parent != "" || !r.ParentID.IsZero() {
-		if parent, err = im.ref("comment", "parent", r.Parent, r.ParentID); err != nil {
+		if cmd.Parent, err = im.ref("comment", "parent", r.Parent, r.ParentID); err != nil {
 			return ticketing.ID{}, false, err
 		}
 	}
-	at := r.CreatedAt
-	if at.IsZero() {
-		if at, err = im.timeOf(post); err != nil {
-			return ticketing.ID{}, false, err
-		}
+	if s != nil {
+		cmd.ID, cmd.Post = s.id, s.post
+	} else if existing, err := im.place(r, &cmd); !existing.IsZero() || err != nil {
+		return existing, false, err
 	}
-	if !post.Timeless() { // it may have comments from earlier programs, whose ids have their times
-		before := ticketing.NewID(post.Slot(), at, ticketing.ImportEntropy(r.Key))
-		if _, err := im.g.Services.Comments.Comment(im.ctx, before); ticketing.KindOf(err) != ticketing.NotFound {
-			return before, false, err
-		}
-	}
-	made, err := im.g.sendComment(im.ctx, ticketing.CreateComment{
-		Meta: im.meta(), ID: ticketing.ImportedID(ticketing.KindComment, post.Slot(), r.Key),
-		Post: post, Parent: parent, Author: author, Text: r.Text, Dated: at, Import: true, Locale: r.Locale,
-		Standing: im.standing(r), Format: formatOf(r),
-	})
+	made, err := im.g.sendComment(im.ctx, cmd)
 	if made.Changed {
 		im.changed.Store(made.ID, true)
 	}
 	return made.ID, !made.Existed, err
+}
+
+// place sets the post, id and time of a new comment. If release c03cc67 has imported the comment, it returns that id.
+func (im *importer) place(r *api.Row, cmd *ticketing.CreateComment) (existing ticketing.ID, err error) {
+	if cmd.Post, err = im.ref("post", "post", r.Post, r.PostID); err != nil {
+		return existing, err
+	}
+	at := r.CreatedAt
+	if at.IsZero() {
+		if at, err = im.timeOf(cmd.Post); err != nil {
+			return existing, err
+		}
+	}
+	if !cmd.Post.Timeless() { // it may have comments from earlier programs, whose ids have their times
+		before := ticketing.NewID(cmd.Post.Slot(), at, ticketing.ImportEntropy(r.Key))
+		if _, err := im.g.Services.Comments.Comment(im.ctx, before); ticketing.KindOf(err) != ticketing.NotFound {
+			return before, err
+		}
+	}
+	offset := min(r.OffsetMs, (im.at.Sub(at) + maxFutureOffset).Milliseconds())
+	cmd.ID = ticketing.ImportedID(ticketing.KindComment, cmd.Post.Slot(), r.Key)
+	cmd.Dated = at.Add(time.Duration(offset) * time.Millisecond)
+	return existing, nil
 }
 
 // timeOf returns when a post was written, which is the time of the comments below it that have none.
@@ -372,6 +374,8 @@ func (im *importer) standing(r *api.Row) *ticketing.Standing {
 		return nil
 	case ticketing.Rejected.String():
 		return &ticketing.Standing{By: im.by, Status: ticketing.Rejected}
+	case ticketing.Held.String():
+		return &ticketing.Standing{By: im.by, Status: ticketing.Held}
 	}
 	return &ticketing.Standing{By: im.by, Status: ticketing.Approved, Deleted: r.Status == deleted}
 }

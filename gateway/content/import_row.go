@@ -3,6 +3,7 @@ package content
 import (
 	"strings"
 	"time"
+	"unicode/utf8"
 
 	"ticketing"
 	"ticketing/api"
@@ -14,44 +15,66 @@ import (
 const deleted = "deleted"
 
 // checkRow reports what is wrong with a row, as Invalid. It brings everything else into the form that it has here.
-func checkRow(r *api.Row, now time.Time) (err error) {
-	if r.Key == "" || len(r.Key) > ticketing.MaxImportKey {
-		return ticketing.InvalidField("key", "A key has 1 to %d bytes.", ticketing.MaxImportKey)
-	}
-	if !r.CreatedAt.IsZero() && (r.CreatedAt.Year() < 1970 || r.CreatedAt.After(now)) {
-		return ticketing.InvalidField("createdAt", "The time is before 1970 or has not come yet.")
+func checkRow(r *api.Row, now time.Time) (truncated bool, err error) {
+	switch {
+	case r.Key == "" || len(r.Key) > ticketing.MaxImportKey:
+		return false, ticketing.InvalidField("key", "A key has 1 to %d bytes.", ticketing.MaxImportKey)
+	case !r.CreatedAt.IsZero() && (r.CreatedAt.Year() < 1970 || r.CreatedAt.After(now)):
+		return false, ticketing.InvalidField("createdAt", "The time is before 1970 or has not come yet.")
+	case r.OffsetMs < 0 || r.OffsetMs > now.UnixMilli():
+		return false, ticketing.InvalidField("offsetMs", "The offset is negative or too large.")
 	}
 	r.CreatedAt = r.CreatedAt.UTC().Truncate(time.Millisecond)
-	if r.Locale, err = locale.Parse(r.Locale); err != nil {
-		return err
+	if r.Status == ticketing.Pending.String() {
+		r.Status = ticketing.Held.String()
 	}
-	if err := plain(r); err != nil {
-		return err
+	if r.Locale, err = locale.Parse(r.Locale); err != nil {
+		return false, err
+	}
+	if err := convertTexts(r); err != nil {
+		return false, err
 	}
 	switch r.Type {
 	case "user":
-		return checkUser(r)
+		return false, checkUser(r)
 	case "post":
-		return checkPost(r)
+		truncated = r.Truncate && truncate(&r.Body, ticketing.MaxBody-len("\n\n"+r.Link))
+		return truncated, checkPost(r)
 	case "comment":
-		return checkComment(r)
+		truncated = r.Truncate && r.Status != deleted && truncate(&r.Text, ticketing.MaxComment)
+		return truncated, checkComment(r)
 	}
-	return ticketing.InvalidField("type", "The types are user, post and comment.")
+	return false, ticketing.InvalidField("type", "The types are user, post and comment.")
 }
 
-// plain turns the texts of a row into plain text, but for those that are Markdown.
-func plain(r *api.Row) error {
-	texts := []*string{&r.Name, &r.Title, &r.Body, &r.Text}
+// truncate cuts a text to a number of characters, marks the cut, and reports whether the text was too long.
+func truncate(text *string, limit int) bool {
+	mark := []rune(" […]")
+	if utf8.RuneCountInString(*text) <= limit || limit < len(mark) {
+		return false
+	}
+	*text = string(append([]rune(*text)[:limit-len(mark)], mark...))
+	return true
+}
+
+// convertTexts removes control characters, and converts HTML to Markdown or, if it has no markup, to plain text.
+func convertTexts(r *api.Row) error {
 	switch r.Format {
 	case "", "text", ticketing.Markdown.String():
 	case "html":
-		for _, s := range texts {
-			*s = hypertext.Text(*s)
+		content := &r.Text
+		if r.Type == "post" {
+			content = &r.Body
 		}
+		var isMarkdown bool
+		if *content, isMarkdown = hypertext.Convert(ticketing.ImportedText(*content)); isMarkdown {
+			r.Format = ticketing.Markdown.String()
+		}
+		r.Name, r.Title = hypertext.Text(r.Name), hypertext.Text(r.Title)
 	default:
 		return ticketing.InvalidField("format", "The formats are text, html and markdown.")
 	}
-	for _, s := range texts {
+	for _, s := range []*string{&r.Name, &r.Title, &r.Body, &r.Text} {
 		*s = ticketing.ImportedText(*s)
 	}
 	return nil
@@ -77,8 +100,10 @@ func checkUser(r *api.Row) (err error) {
 
 // checkPost lets a thread have no body: those of most comment platforms are a title and a page.
 func checkPost(r *api.Row) error {
-	if r.Status != "" && r.Status != ticketing.Approved.String() && r.Status != ticketing.Rejected.String() {
-		return ticketing.InvalidField("status", "The status of a post is approved or rejected, or there is none.")
+	switch r.Status {
+	case "", ticketing.Approved.String(), ticketing.Rejected.String(), ticketing.Held.String():
+	default:
+		return ticketing.InvalidField("status", "The status of a post is approved, rejected or held, or there is none.")
 	}
 	r.Link = strings.TrimSpace(r.Link)
 	if r.Title = ticketing.ImportedTitle(r.Title); r.Title == "" {
@@ -100,8 +125,9 @@ func checkComment(r *api.Row) error {
 	case deleted:
 		r.Text = ""
 		return nil
-	case "", ticketing.Approved.String(), ticketing.Rejected.String():
+	case "", ticketing.Approved.String(), ticketing.Rejected.String(), ticketing.Held.String():
 		return ticketing.CheckComment(r.Text)
 	}
-	return ticketing.InvalidField("status", "The status of a comment is approved, rejected or deleted, or there is none.")
+	return ticketing.InvalidField("status",
+		"The status of a comment is approved, rejected, held or deleted, or there is none.")
 }

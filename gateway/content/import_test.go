@@ -44,7 +44,7 @@ func TestImportKeepsAuthorsInOrder(t *testing.T) {
 		im := &importer{g: &Handlers{Web: &web.Web{Edge: &edge.Edge{Services: edge.Services{Comments: s}}}}, ctx: t.Context(), at: time.Now(), results: make([]api.RowResult, authors*each)}
 		for n := range authors * each {
 			author := ticketing.NewID(0, im.at, uint64(n%authors))
-			im.names.Store(author, "Ann")
+			im.remember(ticketing.User{ID: author, Name: "Ann"})
 			r := api.Row{Type: "comment", Key: strconv.Itoa(n), AuthorID: author, PostID: ticketing.NewID(0, im.at, 1), Text: strconv.Itoa(n / authors)}
 			if n/authors == 1 {
 				r.Parent = strconv.Itoa(authors - 1) // somebody's first
@@ -76,7 +76,7 @@ func FuzzImportRow(f *testing.F) {
 		var row api.Row
 		err := edge.DecodeJSON(b, &row)
 		if err == nil {
-			err = checkRow(&row, time.Now())
+			_, err = checkRow(&row, time.Now())
 		}
 		if status := edge.StatusFor(ticketing.KindOf(err)); status >= 500 {
 			t.Errorf("status %d for %v", status, err)

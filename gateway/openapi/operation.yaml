@@ -43,6 +43,8 @@ paths:
         Faults of a row are in its result; the others go ahead. An import has 60 seconds. Imported users have no password. Those with an
         `email` get their account by asking for a new one, if the server sends mail; the others cannot sign in.
         Posts and comments with a `status` keep it, as the decision of whoever imports them. The rules judge the others.
+        A row is refused if an earlier line has the same key with other content, or if the key belongs to a stored item that differs in at least
+        two of text, author and time. Imports go into the default space; a `space` parameter that names another is refused with 400.
         Let comments come oldest first: rules that count over a window of time count them as they come. Those of one author are made one after
         another, in the order of their lines, and those of different authors at once.
       security: [{bearer: [operator]}, {session: [operator], csrf: []}]
@@ -253,17 +255,23 @@ components:
         parent: {type: string, description: The key of a comment of this request; of a comment.}
         parentId: {$ref: '#/components/schemas/OptionalId'}
         text: {type: string, description: Of a comment. One without a text is a deleted one.}
-        format: {type: string, enum: ['', text, html, markdown], description: 'Of texts, and in HTML of names and titles. HTML becomes plain text; Markdown stays.'}
-        status: {type: string, enum: ['', approved, rejected, deleted], description: 'Of a deleted comment the place stays, for its answers.'}
+        format: {type: string, enum: ['', text, html, markdown], description: 'Of texts, and in HTML of names and titles. HTML becomes Markdown, or plain text if it has no markup.'}
+        status: {type: string, enum: ['', approved, rejected, held, pending, deleted], description: 'Of a deleted comment the place stays, for its answers. `held` and `pending` put the item in the review queue, and need cluster format 6.'}
         locale: {type: string, maxLength: 35, description: 'The author''s locale, a language tag of BCP 47; of a post or a comment.'}
         createdAt: {$ref: '#/components/schemas/Time', description: A comment without a time takes its post's.}
+        guest: {type: boolean, description: 'Of a user whose name and email were never verified. A guest does not get an existing account that has another name.'}
+        offsetMs: {type: integer, minimum: 0, description: 'Milliseconds added to a comment''s time, to order comments with equal times across requests. Within one request, they keep the order of their lines without it.'}
+        truncate: {type: boolean, description: 'Import the beginning of a text or body that is too long, instead of refusing the row.'}
+        formerKey: {type: string, description: 'The key that an earlier import may have used for this post or comment. If that item exists, no new one is created.'}
+        formerPost: {type: string, description: 'The key of the post under which a comment had its `formerKey`.'}
     ImportResult:
       type: object
       required: [line, created]
       properties:
         line: {type: integer, minimum: 1}
-        id: {$ref: '#/components/schemas/Id'}
+        id: {$ref: '#/components/schemas/Id', description: 'Absent for a faulty row, for a guest who has no new item in the request, and for a post whose comments all exist under former keys.'}
         created: {type: boolean, description: False for what was there before.}
+        truncated: {type: boolean, description: Only the beginning of the text was imported.}
         changed: {type: boolean, description: 'It was there, and has got the text or status that the row has by now.'}
         error: {type: string, description: 'What is wrong with the row, for people.'}
     ImportResults:
