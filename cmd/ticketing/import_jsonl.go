@@ -15,8 +15,8 @@ import (
 	"ticketing/internal/textfile"
 )
 
-// maxLine bounds a line of JSON: a post of 20,000 characters, each of which may be an escape.
-const maxLine = 256 << 10
+// maxLine bounds a line of JSON. It is far above the longest post, so that a longer text is truncated and not lost.
+const maxLine = 16 << 20
 
 // jsonLines reads a row from each line.
 func jsonLines(r io.Reader, to exports.Target) error {

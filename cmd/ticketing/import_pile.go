@@ -2,6 +2,7 @@ package main
 
 import (
 	"bufio"
+	"cmp"
 	"encoding/json"
 	"errors"
 	"io"
@@ -17,28 +18,38 @@ import (
 // first, then posts, then comments, the oldest first but none before the one that it answers. In memory are a few
 // numbers for each row.
 type pile struct {
-	file  *os.File
-	out   *bufio.Writer
-	size  int64
-	files []string // names of where rows come from
-	piled map[string][]piled
-	posts map[uint64]*thread // by the hash of their keys
+	file    *os.File
+	out     *bufio.Writer
+	size    int64
+	files   []string // names of where rows come from
+	piled   map[string][]piled
+	index   map[pileKey]int32  // position in piled
+	posts   map[uint64]*thread // by the hash of their keys
+	authors map[uint64]bool    // hashes of the user keys that rows refer to
+}
+
+type pileKey struct {
+	typ string
+	key uint64
 }
 
 // piled is where a row is, and what its order depends on.
 type piled struct {
-	at          int64
-	size        int32
-	line        int32
-	file        int32
-	key, parent uint64 // hashes; 0: none
-	time        int64  // in ms
+	at                int64
+	size              int32
+	line              int32
+	file              int32
+	key, parent, post uint64 // hashes; 0: none
+	time              int64  // in ms
+	offset            int64  // see [client.Row.OffsetMs]
 }
 
 // thread is what comments say of their post.
 type thread struct {
 	comments int
 	first    int64 // time of the oldest comment that has one; 0: none has
+	time     int64 // of the post; 0: its row has none
+	hasRow   bool  // false for a post that comments name by its id
 }
 
 // newPile makes an empty pile. Nobody else can open its file, which is gone when the process ends.
@@ -51,7 +62,7 @@ func newPile() (*pile, error) {
 		return nil, errors.Join(err, f.Close())
 	}
 	return &pile{file: f, out: bufio.NewWriterSize(f, 256<<10), piled: map[string][]piled{},
-		posts: map[uint64]*thread{}}, nil
+		index: map[pileKey]int32{}, posts: map[uint64]*thread{}, authors: map[uint64]bool{}}, nil
 }
 
 func (p *pile) close() { _ = p.file.Close() }
@@ -63,35 +74,53 @@ func hashOf(key string) uint64 {
 	return ticketing.Hash64([]byte(key))
 }
 
-// add puts a row on the pile.
+// add puts a row on the pile, in place of the row with the same type and key if there is one.
 func (p *pile) add(r sourced) error {
 	b, err := json.Marshal(r.Row)
 	if err != nil {
 		return err
 	}
-	if n := len(p.files); n == 0 || p.files[n-1] != r.file {
-		p.files = append(p.files, r.file)
-	}
 	one := piled{at: p.size, size: int32(len(b)), line: int32(r.line), file: int32(len(p.files) - 1),
-		key: hashOf(r.Key), parent: hashOf(r.Parent)}
+		key: hashOf(r.Key), parent: hashOf(r.Parent), post: hashOf(cmp.Or(r.Post, r.PostID.String()))}
 	if !r.CreatedAt.IsZero() {
 		one.time = r.CreatedAt.UnixMilli()
 	}
-	if post := hashOf(r.Post); post != 0 {
-		t := p.posts[post]
-		if t == nil {
-			t = &thread{}
-			p.posts[post] = t
-		}
-		t.comments++
-		if one.time != 0 && (t.first == 0 || one.time < t.first) {
+	p.authors[hashOf(r.Author)] = true
+	switch r.Type {
+	case "post":
+		t := p.thread(one.key)
+		t.time, t.hasRow = one.time, true
+	case "comment":
+		t := p.thread(one.post)
+		if t.comments++; one.time > 0 && one.time <= time.Now().UnixMilli() && (t.first == 0 || one.time < t.first) {
 			t.first = one.time
 		}
 	}
-	p.piled[r.Type] = append(p.piled[r.Type], one)
+	if i, ok := p.index[pileKey{r.Type, one.key}]; ok && one.key != 0 {
+		p.piled[r.Type][i] = one
+	} else {
+		p.index[pileKey{r.Type, one.key}] = int32(len(p.piled[r.Type]))
+		p.piled[r.Type] = append(p.piled[r.Type], one)
+	}
 	p.size += int64(len(b))
 	_, err = p.out.Write(b)
 	return err
+}
+
+func (p *pile) thread(post uint64) *thread {
+	if p.posts[post] == nil {
+		p.posts[post] = &thread{}
+	}
+	return p.posts[post]
+}
+
+// find returns the position of a row. That of a comment is only valid until [pile.each] sorts them.
+func (p *pile) find(typ, key string) (piled, bool) {
+	i, ok := p.index[pileKey{typ, hashOf(key)}]
+	if !ok || key == "" {
+		return piled{}, false
+	}
+	return p.piled[typ][i], true
 }
 
 // rows is how many there are.
@@ -104,11 +133,7 @@ func (p *pile) rows() (n int) {
 
 // each calls do for every row, in their order.
 func (p *pile) each(do func(sourced) error) error {
-	if err := p.out.Flush(); err != nil {
-		return err
-	}
-	comments := p.piled["comment"]
-	slices.SortStableFunc(comments, func(a, b piled) int { return int(max(min(a.time-b.time, 1), -1)) })
+	comments := p.sortComments()
 	rest := []string{"user", "post"}
 	for typ := range p.piled {
 		if typ != "user" && typ != "post" && typ != "comment" {
@@ -123,6 +148,31 @@ func (p *pile) each(do func(sourced) error) error {
 		}
 	}
 	return inOrder(comments, func(one piled) error { return p.hand(one, do) })
+}
+
+// sortComments sorts the comments by time, and gives them offsets so that the server shows ties in the file's order.
+// The server dates a comment without a time like its post; its offset moves it behind the comment above it in the file.
+func (p *pile) sortComments() []piled {
+	comments, last := p.piled["comment"], map[uint64]int64{}
+	for i := range comments {
+		c, t := &comments[i], p.posts[comments[i].post]
+		if c.time == 0 && t.hasRow {
+			base := cmp.Or(t.time, t.first)
+			c.time = max(base, last[c.post])
+			c.offset = c.time - base
+		}
+		last[c.post] = c.time
+	}
+	slices.SortStableFunc(comments, func(a, b piled) int { return cmp.Compare(a.time, b.time) })
+	next := map[uint64]int64{} // by post: the first free millisecond
+	for i := range comments {
+		c := &comments[i]
+		at := max(c.time, next[c.post])
+		if c.time >= 0 { // the server refuses earlier times
+			c.offset, next[c.post] = c.offset+at-c.time, at+1
+		}
+	}
+	return comments
 }
 
 // inOrder calls do for each comment, after the one that it answers.
@@ -150,19 +200,31 @@ func inOrder(comments []piled, do func(piled) error) error {
 
 // hand reads a row back. A post without a time takes that of its oldest comment.
 func (p *pile) hand(one piled, do func(sourced) error) error {
-	b := make([]byte, one.size)
-	if _, err := p.file.ReadAt(b, one.at); err != nil && !errors.Is(err, io.EOF) {
+	r, err := p.read(one)
+	if err != nil {
 		return err
 	}
-	r := sourced{file: p.files[one.file], line: int(one.line)}
-	if err := json.Unmarshal(b, &r.Row); err != nil {
-		return err
-	}
-	if t := p.posts[one.key]; t != nil && r.Type == "post" && r.CreatedAt.IsZero() && t.first != 0 {
+	if t := p.posts[one.key]; r.Type == "post" && r.CreatedAt.IsZero() && t.first != 0 {
 		r.CreatedAt = time.UnixMilli(t.first).UTC()
 	}
+	r.OffsetMs = cmp.Or(r.OffsetMs, one.offset)
 	return do(r)
 }
 
+// read returns a row as it was added.
+func (p *pile) read(one piled) (sourced, error) {
+	r := sourced{file: p.files[one.file], line: int(one.line)}
+	if err := p.out.Flush(); err != nil {
+		return r, err
+	}
+	b := make([]byte, one.size)
+	if _, err := p.file.ReadAt(b, one.at); err != nil && !errors.Is(err, io.EOF) {
+		return r, err
+	}
+	return r, json.Unmarshal(b, &r.Row)
+}
+
 // silent reports whether a post has no comment.
-func (p *pile) silent(r client.Row) bool { return r.Type == "post" && p.posts[hashOf(r.Key)] == nil }
+func (p *pile) silent(r client.Row) bool {
+	return r.Type == "post" && p.thread(hashOf(r.Key)).comments == 0
+}

@@ -42,12 +42,14 @@ type tally struct {
 
 // importSummary is what an import did.
 type importSummary struct {
-	Files    int           `json:"files"`
-	Users    tally         `json:"users"`
-	Posts    tally         `json:"posts"`
-	Comments tally         `json:"comments"`
-	Bad      int           `json:"bad"`
-	Faults   []importFault `json:"faults"`
+	Files    int   `json:"files"`
+	Users    tally `json:"users"`
+	Posts    tally `json:"posts"`
+	Comments tally `json:"comments"`
+	Bad      int   `json:"bad"`
+	// Partial counts the rows that were imported without a part, such as the end of a long text. Each has a fault.
+	Partial int           `json:"partial,omitempty"`
+	Faults  []importFault `json:"faults"`
 	// Skipped counts what was left out on purpose, by what it is.
 	Skipped map[string]int `json:"skipped,omitempty"`
 	// Alone are the answers whose comment is missing. They stand below the post.
@@ -74,21 +76,44 @@ type importer struct {
 	bad     map[string]int // by type, a NUL and key: the number of the fault with a row, from 1
 	summary importSummary
 	started time.Time
+
+	// withheld returns a user or post that is only sent together with the rows that refer to it. It may be nil.
+	withheld func(typ, key string) (r sourced, ok bool, err error)
+	attached map[string]bool // by type, a NUL and key: withheld rows in the batch
+	unneeded map[string]bool // withheld rows that the server has not needed so far; they count as existing
 }
 
 func newImporter(api *client.Client, bar progress) *importer {
 	return &importer{api: api, bar: bar, ids: map[string]ticketing.ID{}, bad: map[string]int{}, started: time.Now(),
-		summary: importSummary{Faults: []importFault{}}}
+		attached: map[string]bool{}, unneeded: map[string]bool{}, summary: importSummary{Faults: []importFault{}}}
 }
 
 // add takes a row. An error is the server's or the network's, and ends the import; faults of rows are only noted.
 func (im *importer) add(ctx context.Context, r sourced) error {
-	im.batch = append(im.batch, r)
-	im.bytes += len(r.Text) + len(r.Body)
-	if len(im.batch) < importRows && im.bytes < importBytes {
-		return nil
+	if err := im.push(r); err != nil || len(im.batch) < importRows && im.bytes < importBytes {
+		return err
 	}
 	return im.flush(ctx)
+}
+
+// push appends a row to the batch, after the withheld rows that it refers to.
+func (im *importer) push(r sourced) error {
+	for _, ref := range [][2]string{{"user", r.Author}, {"post", r.Post}} {
+		name := ref[0] + "\x00" + ref[1]
+		if _, known := im.ids[name]; known || im.attached[name] || im.bad[name] > 0 || im.withheld == nil {
+			continue
+		}
+		needed, ok, err := im.withheld(ref[0], ref[1])
+		if ok && err == nil {
+			im.attached[name], err = true, im.push(needed)
+		}
+		if err != nil {
+			return err
+		}
+	}
+	im.batch = append(im.batch, r)
+	im.bytes += len(r.Text) + len(r.Body) + len(r.Title) + len(r.Link) + len(r.Name) + len(r.Email)
+	return nil
 }
 
 func (im *importer) addAll(ctx context.Context, rows []sourced) error {
@@ -106,6 +131,12 @@ func (im *importer) fault(file string, line int, message string) {
 	im.summary.Faults = append(im.summary.Faults, importFault{File: file, Line: line, Error: message})
 }
 
+// partial notes a row that goes in without a part.
+func (im *importer) partial(file string, line int, message string) {
+	im.summary.Partial++
+	im.summary.Faults = append(im.summary.Faults, importFault{File: file, Line: line, Error: message})
+}
+
 // skip counts what is left out on purpose.
 func (im *importer) skip(what string) {
 	if im.summary.Skipped == nil {
@@ -114,46 +145,21 @@ func (im *importer) skip(what string) {
 	im.summary.Skipped[what]++
 }
 
-// sendPile sends everything on a pile.
-func (im *importer) sendPile(ctx context.Context, p *pile, o *exportOptions) error {
-	typ := ""
-	return p.each(func(r sourced) error {
-		if r.Type != typ { // what comes may name what is in the batch
-			if err := im.flush(ctx); err != nil {
-				return err
-			}
-			typ = r.Type
-		}
-		if page := o.pages && r.Type == "post"; o.judge && r.Status != "deleted" && !page {
-			r.Status = ""
-		}
-		switch {
-		case o.pages && p.silent(r.Row):
-			im.skip("pages without comments")
-		case im.missing(r, "user", r.Author) || im.missing(r, "post", r.Post):
-		default:
-			return im.add(ctx, r)
-		}
-		im.bar.add(1)
-		return nil
-	})
-}
-
-// missing reports whether a row names another one that is not there. It is lost with that one, and counted there.
-func (im *importer) missing(r sourced, typ, key string) bool {
-	name := typ + "\x00" + key
-	if _, ok := im.ids[name]; ok || key == "" {
-		return false
-	}
-	if n := im.bad[name]; n > 0 {
+// lost reports whether a row names a user or post that has failed. The row is counted with that fault.
+func (im *importer) lost(r sourced) bool {
+	n := cmp.Or(im.bad["user\x00"+r.Author], im.bad["post\x00"+r.Post])
+	if n > 0 {
 		im.summary.Bad++
 		im.summary.Faults[n-1].Lost++
-	} else {
-		im.fault(r.file, r.line, fmt.Sprintf("There is no %s with the key %q.", typ, key))
-		im.bad[name] = len(im.summary.Faults)
+		im.markBad(r, n)
 	}
-	im.bad[r.Type+"\x00"+r.Key] = im.bad[name]
-	return true
+	return n > 0
+}
+
+func (im *importer) markBad(r sourced, fault int) {
+	if r.Key != "" {
+		im.bad[r.Type+"\x00"+r.Key] = fault
+	}
 }
 
 // flush sends the batch. A Ctrl-C waits for the answer, so that what went in is known.
@@ -176,9 +182,15 @@ func (im *importer) flush(ctx context.Context) error {
 			}
 			im.note(r, res)
 		}
-		last = len(again) == len(im.batch) // they answer each other
+		last = len(again) == len(im.batch)-len(im.attached) // they answer each other
 		im.bar.add(len(im.batch) - len(again))
-		im.batch, im.bytes = append(im.batch[:0], again...), 0
+		im.batch, im.bytes = im.batch[:0], 0
+		clear(im.attached)
+		for _, r := range again {
+			if err := im.push(r); err != nil {
+				return err
+			}
+		}
 	}
 	return nil
 }
@@ -214,17 +226,30 @@ func (im *importer) resolved() []client.Row {
 
 func (im *importer) note(r sourced, res client.RowResult) {
 	if res.Error != "" {
-		im.fault(r.file, r.line, res.Error)
-		im.bad[r.Type+"\x00"+r.Key] = len(im.summary.Faults)
+		if !im.lost(r) {
+			im.fault(r.file, r.line, res.Error)
+			im.markBad(r, len(im.summary.Faults))
+		}
 		return
 	}
-	im.ids[r.Type+"\x00"+r.Key] = res.ID
+	if res.Truncated {
+		im.partial(r.file, r.line, truncatedText)
+	}
 	t := &im.summary.Comments
 	switch r.Type {
 	case "user":
 		t = &im.summary.Users
 	case "post":
 		t = &im.summary.Posts
+	}
+	name := r.Type + "\x00" + r.Key
+	if im.unneeded[name] { // counted before
+		t.Existing--
+	}
+	if res.ID.IsZero() {
+		im.unneeded[name] = true
+	} else {
+		im.ids[name] = res.ID
 	}
 	if res.Created {
 		t.New++
@@ -258,6 +283,8 @@ func (a *app) report(s importSummary, asJSON bool) error {
 		a.printImport(&s)
 	}
 	switch {
+	case s.Bad == 0 && s.Partial > 0:
+		return errPartly(fmt.Sprintf("%d rows are imported only in part", s.Partial))
 	case s.Bad == 0:
 		return nil
 	case s.done() == 0:
@@ -275,7 +302,7 @@ func (a *app) printImport(s *importSummary) {
 		fmt.Fprintf(a.err, "%s:%d: %s%s\n", f.File, f.Line, printable(f.Error), more)
 	}
 	for _, what := range slices.Sorted(maps.Keys(s.Skipped)) {
-		fmt.Fprintf(a.err, "left out: %s (%d)\n", what, s.Skipped[what])
+		fmt.Fprintf(a.err, "left out: %s (%d)\n", printable(what), s.Skipped[what])
 	}
 	if s.Alone > 0 {
 		fmt.Fprintf(a.err, "%d answers stand below their post, for what they answered is missing\n", s.Alone)

@@ -1,108 +1,111 @@
 package exports
 
 import (
-	"encoding/xml"
+	"cmp"
+	"errors"
 	"fmt"
 	"io"
-	"strings"
+	"strconv"
 
 	"ticketing/api"
 	"ticketing/internal/textfile"
 )
 
-// disqusItem is a thread or a comment, which Disqus calls post.
-type disqusItem struct {
-	ID        string `xml:"http://disqus.com/disqus-internals id,attr"`
-	Forum     string `xml:"forum"`
-	Link      string `xml:"link"`
-	Title     string `xml:"title"`
-	Message   string `xml:"message"`
-	CreatedAt string `xml:"createdAt"`
-	IsDeleted bool   `xml:"isDeleted"`
-	IsSpam    bool   `xml:"isSpam"`
-	Author    struct {
-		Email     string `xml:"email"`
-		Name      string `xml:"name"`
-		Username  string `xml:"username"`
-		Anonymous bool   `xml:"isAnonymous"`
-	} `xml:"author"`
-	Thread disqusRef `xml:"thread"`
-	Parent disqusRef `xml:"parent"`
-}
-
-type disqusRef struct {
-	ID string `xml:"http://disqus.com/disqus-internals id,attr"`
-}
-
 type disqus struct {
 	to      Target
 	people  *people
-	deleted map[string]bool // threads
+	deleted map[string]bool   // threads
+	pages   map[string]string // by thread id: its canonical link and title
+	threads map[string]string // by page: the first thread that has a comment
 }
 
 // Disqus reads an export of Disqus.
 func Disqus(r io.Reader, to Target) error {
-	x := &disqus{to: to, people: newPeople(to, "disqus"), deleted: map[string]bool{}}
-	read := func(do func(line int, it *disqusItem) error) reader {
-		return func(d *xml.Decoder, start *xml.StartElement, line int) error {
-			var it disqusItem
-			if err := decode(d, start, &it); err != nil {
-				return err
-			}
-			return do(line, &it)
-		}
-	}
-	return elements(r, "disqus", map[string]reader{"thread": read(x.thread), "post": read(x.comment)})
+	x := &disqus{to: to, people: newPeople(to, "disqus"), deleted: map[string]bool{}, pages: map[string]string{},
+		threads: map[string]string{}}
+	return readRecords(r, "disqus", handlers{"thread": x.thread, "post": x.comment})
 }
 
-func (x *disqus) thread(line int, it *disqusItem) error {
-	if it.IsDeleted {
-		x.deleted[it.ID] = true
+func (x *disqus) thread(e *element) error {
+	if disqusFlag(e, "isDeleted") {
+		x.deleted[e.id] = true
 		return nil
 	}
-	row := api.Row{Type: "post", Key: key("disqus", "thread", it.ID), Title: it.Title, Link: it.Link, Format: "html",
-		Status: approved}
-	return x.row(line, it, row)
+	row := api.Row{Type: "post", Key: key("disqus", "thread", e.id), Title: x.to.pageTitle(e), Link: e.field("link"),
+		Format: "html", Status: approved}
+	if e.id == "" {
+		e.err = cmp.Or(e.err, errors.New("the thread has no dsq:id"))
+	}
+	// Disqus starts a thread for each spelling of a link. A misconfigured site reports one link for many pages, so the
+	// titles must match too.
+	if row.Link != "" && e.err == nil {
+		x.pages[e.id] = CanonicalLink(row.Link) + "\x00" + row.Title
+	}
+	return x.row(e, row)
 }
 
-func (x *disqus) comment(line int, it *disqusItem) error {
-	if x.deleted[it.Thread.ID] {
+func (x *disqus) comment(e *element) error {
+	thread := e.child("thread").id
+	if x.deleted[thread] {
 		x.to.Skip("comments on deleted pages")
 		return nil
 	}
-	row := api.Row{Type: "comment", Key: key("disqus", it.ID), Post: key("disqus", "thread", it.Thread.ID),
-		Text: it.Message, Format: "html", Status: approved}
-	if it.Parent.ID != "" {
-		row.Parent = key("disqus", it.Parent.ID)
+	row := api.Row{Type: "comment", Post: key("disqus", "thread", thread), Text: e.field("message"), Format: "html",
+		Status: disqusStatus(e)}
+	row.Key = key("disqus", cmp.Or(e.id, contentID(e.field("author", "name"), thread, e.field("createdAt"), row.Text)))
+	if page, ok := x.pages[thread]; ok {
+		if x.threads[page] = cmp.Or(x.threads[page], thread); x.threads[page] != thread {
+			row.FormerKey, row.FormerPost, row.Post = row.Key, row.Post, key("disqus", "thread", x.threads[page])
+		}
 	}
+	if parent := e.child("parent").id; parent != "" {
+		row.Parent = key("disqus", parent)
+	}
+	return x.row(e, row)
+}
+
+func disqusStatus(e *element) string {
 	switch {
-	case it.IsDeleted:
-		row.Status = deleted
-	case it.IsSpam:
-		row.Status = rejected
+	case disqusFlag(e, "isDeleted"):
+		return deleted
+	case disqusFlag(e, "isSpam"):
+		return rejected
+	case e.field("isApproved") != "" && !disqusFlag(e, "isApproved"):
+		return held
 	}
-	return x.row(line, it, row)
+	return approved
+}
+
+// disqusFlag reads a boolean field, which is false if it is missing. It sets e.err for any other value.
+func disqusFlag(e *element, path ...string) bool {
+	text := e.field(path...)
+	set, err := strconv.ParseBool(cmp.Or(text, "false"))
+	if err != nil {
+		e.err = cmp.Or(e.err, fmt.Errorf("%s is %.40q, but must be true or false", path[len(path)-1], text))
+	}
+	return set
 }
 
 // row completes a row with what threads and comments share.
-func (x *disqus) row(line int, it *disqusItem, row api.Row) (err error) {
-	if it.ID == "" {
-		x.to.Fault(line, fmt.Errorf("the %s has no dsq:id", row.Type))
+func (x *disqus) row(e *element, row api.Row) (err error) {
+	who := person{email: e.field("author", "email"), name: e.field("author", "name")}
+	if !disqusFlag(e, "author", "isAnonymous") {
+		who.account = e.field("author", "username")
+		who.registered = who.account != ""
+	}
+	if row.Type == "post" && who == (person{}) {
+		who.name = e.field("forum")
+	}
+	if row.CreatedAt, err = textfile.Time(e.field("createdAt")); row.Type == "comment" {
+		e.err = cmp.Or(e.err, err)
+	}
+	if e.err != nil {
+		x.to.Fault(e.line, e.err)
 		return nil
 	}
-	if row.CreatedAt, err = textfile.Time(it.CreatedAt); err != nil {
-		x.to.Fault(line, err)
-		return nil
-	}
-	who := person{it.Author.Username, it.Author.Email, it.Author.Name}
-	if it.Author.Anonymous {
-		who.account = ""
-	}
-	if row.Type == "post" && strings.TrimSpace(who.account+who.email+who.name) == "" {
-		who.name = it.Forum
-	}
-	if row.Author, err = x.people.key(line, who); err != nil {
+	x.to.withoutTime(e, err)
+	if row.Author, err = x.people.key(e.line, who); err != nil {
 		return err
 	}
-	return x.to.Row(line, row)
+	return x.to.Row(e.line, row)
 }

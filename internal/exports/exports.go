@@ -1,14 +1,16 @@
 // Package exports reads what other comment platforms export, as rows for the import: the XML of Disqus, the WXR of
 // WordPress, and CSV with named columns. A file is read as a stream, so its size does not matter.
 //
-// What was decided there is kept: approved and rejected comments stay so, and of a deleted one the place stays for its
-// answers. Keys are made of the platform's own ids, so that a later export of the same site meets the rows of
-// an earlier one.
+// Every comment gets an explicit status, and only content that is known to have been public is approved: types and
+// statuses are checked against allow lists. Keys are made of the platform's own ids, so that a later export of the same
+// site meets the rows of an earlier one.
 package exports
 
 import (
 	"crypto/sha256"
 	"encoding/hex"
+	"fmt"
+	"slices"
 	"strings"
 
 	"ticketing"
@@ -21,8 +23,12 @@ type Target struct {
 	Row func(line int, r api.Row) error
 	// Fault takes what is wrong with a row that is left out.
 	Fault func(line int, err error)
+	// Partial takes what is wrong with a row that is imported without the faulty part.
+	Partial func(line int, err error)
 	// Skip counts what is left out on purpose, under its name.
 	Skip func(what string)
+	// PostTypes are the site's own public WordPress post types, in addition to the standard ones.
+	PostTypes []string
 }
 
 // Statuses of rows.
@@ -30,7 +36,50 @@ const (
 	approved = "approved"
 	rejected = "rejected"
 	deleted  = "deleted"
+	held     = "held"
 )
+
+// WordPress and its plugins also keep internal records, such as orders and editorial notes, as posts and comments.
+var (
+	publicPostTypes    = []string{"", "post", "page", "attachment", "product"}
+	publicCommentTypes = []string{"", "comment", "review", "reply"}
+)
+
+// excludedPostType returns the name under which pages of a type are counted as left out, or "" for a public type.
+func (to Target) excludedPostType(typ string) string {
+	if slices.Contains(publicPostTypes, typ) || slices.Contains(to.PostTypes, typ) {
+		return ""
+	}
+	return fmt.Sprintf("pages of type %.40q; if they are public, use --post-type", typ)
+}
+
+// excludedCommentType is excludedPostType for comments.
+func excludedCommentType(typ string) string {
+	switch {
+	case slices.Contains(publicCommentTypes, typ):
+		return ""
+	case typ == "pingback" || typ == "trackback":
+		return typ + "s"
+	}
+	return fmt.Sprintf("comments of type %.40q", typ)
+}
+
+// pageTitle reads the title of a page. A bad character in it must not cost the page's comments.
+func (to Target) pageTitle(e *element) string {
+	title := e.child("title")
+	text := title.field()
+	if title.err != nil {
+		to.Partial(title.line, title.err)
+	}
+	return strings.ReplaceAll(text, string(invalidByte), "\ufffd")
+}
+
+// withoutTime reports a page whose time is unreadable. The page takes the time of its oldest comment.
+func (to Target) withoutTime(e *element, err error) {
+	if err != nil {
+		to.Partial(e.line, fmt.Errorf("the page is imported without its time: %w", err))
+	}
+}
 
 // key makes a row's key of what names it elsewhere. What is too long for one is hashed.
 func key(parts ...string) string {
@@ -40,6 +89,22 @@ func key(parts ...string) string {
 	}
 	sum := sha256.Sum256([]byte(k))
 	return parts[0] + "/" + hex.EncodeToString(sum[:])
+}
+
+// contentID stands in for the id of a comment that has none.
+func contentID(name, email, date, text string) string {
+	sum := sha256.Sum256([]byte(strings.Join([]string{name, email, date, text}, "\x00")))
+	return hex.EncodeToString(sum[:16])
+}
+
+// InSource moves the keys of a row into the namespace of a source, so that they cannot collide with another site's.
+func InSource(source string, r api.Row) api.Row {
+	for _, k := range []*string{&r.Key, &r.Author, &r.Post, &r.Parent, &r.FormerKey, &r.FormerPost} {
+		if source != "" && *k != "" {
+			*k = key("@"+source, *k)
+		}
+	}
+	return r
 }
 
 // people makes accounts of authors, each once.
@@ -54,21 +119,21 @@ func newPeople(to Target, platform string) *people {
 }
 
 // person is an author as a platform knows them. Any of it may be empty.
-type person struct{ account, email, name string }
+type person struct {
+	account, email, name string
+	registered           bool // the person signed in there; a guest can type any name and address
+}
 
 // key returns the key of an author's account, "" if nothing is known of them. The first time it hands the account over.
 func (p *people) key(line int, who person) (string, error) {
-	who.account, who.email = strings.TrimSpace(who.account), strings.ToLower(strings.TrimSpace(who.email))
-	if email, err := ticketing.NormalizeEmail(who.email); err != nil || strings.HasSuffix(email, ".invalid") {
-		who.email = "" // people typed anything there
-	}
+	who.account, who.email = strings.TrimSpace(who.account), personalEmail(who.email)
 	name := strings.TrimSpace(who.name)
 	var k string
 	switch {
 	case who.account != "":
 		k = key(p.platform, "account", who.account)
 	case who.email != "":
-		k = key(p.platform, "email", who.email)
+		k = key(p.platform, "email", who.email, name)
 	case name != "":
 		k = key(p.platform, "name", name)
 	default:
@@ -81,5 +146,21 @@ func (p *people) key(line int, who person) (string, error) {
 	if name == "" {
 		name = who.account
 	}
-	return k, p.to.Row(line, api.Row{Type: "user", Key: k, Name: name, Email: who.email, Format: "html"})
+	user := api.Row{Type: "user", Key: k, Name: name, Email: who.email, Format: "html", Guest: !who.registered}
+	return k, p.to.Row(line, user)
+}
+
+// placeholderMailboxes are what people and migration tools enter when a form requires an address.
+var placeholderMailboxes = []string{"none", "no", "na", "nobody", "noone", "noreply", "no-reply", "donotreply",
+	"nomail", "noemail", "anon", "anonymous", "guest", "unknown", "nospam"}
+
+// personalEmail normalizes an address. It returns "" for one that is malformed or a placeholder.
+func personalEmail(text string) string {
+	email, err := ticketing.NormalizeEmail(text)
+	mailbox, _, _ := strings.Cut(email, "@")
+	if err != nil || slices.Contains(placeholderMailboxes, mailbox) ||
+		strings.HasSuffix(email, ".invalid") || strings.HasSuffix(email, ".disqus.net") {
+		return ""
+	}
+	return email
 }

@@ -14,10 +14,11 @@ import (
 // read returns the rows of a sample, and lines about the rest.
 func read(t *testing.T, text string, do func(io.Reader, Target) error) (rows []api.Row, rest []string) {
 	t.Helper()
+	fault := func(line int, err error) { rest = append(rest, fmt.Sprintf("%d: %v", line, err)) }
 	err := do(strings.NewReader(text), Target{
 		Row:   func(_ int, r api.Row) error { rows = append(rows, r); return nil },
-		Fault: func(line int, err error) { rest = append(rest, fmt.Sprintf("%d: %v", line, err)) },
-		Skip:  func(what string) { rest = append(rest, what) },
+		Fault: fault, Partial: fault,
+		Skip: func(what string) { rest = append(rest, what) },
 	})
 	if err != nil {
 		rest = append(rest, err.Error())
@@ -54,8 +55,8 @@ func TestExports(t *testing.T) {
 			"user disqus/account/gardener by : Gardener in to",
 			"post disqus/thread/100 03-01T08 by disqus/account/gardener: Tomatoes &amp; basil in to approved",
 			"post disqus/thread/101 03-02T08 by disqus/account/gardener: Nobody wrote here in to approved",
-			"user disqus/email/cy@people.example by : Cy cy@people.example in to",
-			"comment disqus/203 03-04T10 by disqus/email/cy@people.example: <p>An answer to what is gone.</p> " +
+			"user disqus/email/cy@people.example/Cy by : Cy cy@people.example in to",
+			"comment disqus/203 03-04T10 by disqus/email/cy@people.example/Cy: <p>An answer to what is gone.</p> " +
 				"in disqus/thread/100 to disqus/202 approved",
 			"user disqus/account/bea by : Bea B. bea@people.example in to",
 			`comment disqus/201 03-02T09 by disqus/account/bea: <p>They grow well. See <a href="https://seeds.example/" ` +
@@ -65,27 +66,28 @@ func TestExports(t *testing.T) {
 			"comment disqus/204 03-05T09 by disqus/name/Watches: <p>Cheap watches</p> in disqus/thread/100 to rejected",
 		}, []string{"comments on deleted pages"}},
 		{"wordpress.xml", WordPress, []string{
-			"user wordpress/email/gard@garden.example by : The Gardener gard@garden.example in to",
-			"post wordpress/garden.example/page/7 03-02T08 by wordpress/email/gard@garden.example: Beans in to approved",
+			"user wordpress/email/gard@garden.example/The Gardener by : The Gardener gard@garden.example in to",
+			"post wordpress/garden.example/page/7 03-02T08 by wordpress/email/gard@garden.example/The Gardener: " +
+				"Beans in to approved",
 			"user wordpress/name/Eve by : Eve in to",
 			"comment wordpress/garden.example/12 03-04T09 by wordpress/name/Eve: Mine did not. " +
 				"in wordpress/garden.example/page/7 to wordpress/garden.example/11 approved",
-			"user wordpress/email/dan@people.example by : Dan dan@people.example in to",
-			"comment wordpress/garden.example/11 03-03T09 by wordpress/email/dan@people.example: They came up in a week. " +
-				"<strong>Thanks!</strong> in wordpress/garden.example/page/7 to approved",
+			"user wordpress/email/dan@people.example/Dan by : Dan dan@people.example in to",
+			"comment wordpress/garden.example/11 03-03T09 by wordpress/email/dan@people.example/Dan: " +
+				"They came up in a week. <strong>Thanks!</strong> in wordpress/garden.example/page/7 to approved",
 		}, []string{"pingbacks", "pages that are not public", "pages without comments"}},
 		{"comments.csv", CSV, []string{
 			"user csv/name/garden.example by : garden.example in to",
-			"post csv/https://garden.example/peas/ by csv/name/garden.example: Peas in to approved",
+			"post csv/https://garden.example/peas by csv/name/garden.example: Peas in to approved",
 			"user csv/name/Ann by : Ann in to",
-			"comment csv/https://garden.example/peas//2 03-03T10 by csv/name/Ann: Yes; they do " +
-				"in csv/https://garden.example/peas/ to csv/https://garden.example/peas//1 approved",
-			"user csv/email/bob@people.example by : Bob bob@people.example in to",
-			"comment csv/https://garden.example/peas//1 03-02T10 by csv/email/bob@people.example: Do peas climb? " +
-				"in csv/https://garden.example/peas/ to approved",
+			"comment csv/https://garden.example/peas/2 03-03T10 by csv/name/Ann: Yes; they do " +
+				"in csv/https://garden.example/peas to csv/https://garden.example/peas/1 approved",
+			"user csv/email/bob@people.example/Bob by : Bob bob@people.example in to",
+			"comment csv/https://garden.example/peas/1 03-02T10 by csv/email/bob@people.example/Bob: Do peas climb? " +
+				"in csv/https://garden.example/peas to held",
 			"user csv/name/Spammer by : Spammer in to",
-			"comment csv/https://garden.example/peas//3 03-04T10 by csv/name/Spammer: Cheap watches " +
-				"in csv/https://garden.example/peas/ to rejected",
+			"comment csv/https://garden.example/peas/3 03-04T10 by csv/name/Spammer: Cheap watches " +
+				"in csv/https://garden.example/peas to rejected",
 		}, nil},
 	} {
 		rows, rest := read(t, sample(t, tc.file), tc.read)
@@ -125,10 +127,10 @@ func TestOtherFiles(t *testing.T) {
 		{"XML for CSV", disqus, CSV, "this is an XML or HTML file, not CSV"},
 		{"no text", "id,link\n1,a\n", CSV, "there is no column text or comment; the columns are id, link"},
 		{"no place", "id,text\n1,a\n", CSV, "no column says where the comments belong"},
-		{"Windows-1252", "link,text\na,b\na,caf\xe9\n", CSV, "line 3: it is not UTF-8: this looks like Windows-1252"},
+		{"Windows-1252", "link,text\na,b\na,caf\xe9\n", CSV, "3: it is not UTF-8: this looks like Windows-1252"},
 		{"a sum", "link,text,id\na,b,1\nTotal,,1\n,,1\n", CSV, "rows without a comment"},
 		{"a long id", "link,text,id\na,b,1.23E+15\n", CSV, "2: the id \"1.23E+15\" has lost digits in a spreadsheet"},
-		{"a stray byte", strings.Replace(disqus, "Tomatoes", "Tomat\xf6es", 1), Disqus, "line 9: it is not UTF-8"},
+		{"a stray byte", strings.Replace(disqus, "Tomatoes", "Tomat\xf6es", 1), Disqus, "9: it is not UTF-8"},
 		{"an ambiguous date", "link,text,date\na,b,01/02/2024\n", CSV, "2: \"01/02/2024\" may be 2024-01-02 or 2024-02-01"},
 	} {
 		_, rest := read(t, tc.text, tc.read)

@@ -2,7 +2,8 @@ package exports
 
 import (
 	"cmp"
-	"encoding/xml"
+	"errors"
+	"fmt"
 	"io"
 	"strings"
 	"time"
@@ -11,135 +12,161 @@ import (
 	"ticketing/internal/textfile"
 )
 
-// wpItem is a post, a page, or anything else that WordPress keeps in one table with them.
-type wpItem struct {
-	Title    string      `xml:"title"`
-	Link     string      `xml:"link"`
-	Creator  string      `xml:"creator"`
-	ID       string      `xml:"post_id"`
-	Date     string      `xml:"post_date_gmt"`
-	Local    string      `xml:"post_date"`
-	Status   string      `xml:"status"`
-	Password string      `xml:"post_password"`
-	Comments []wpComment `xml:"comment"`
-}
-
-type wpComment struct {
-	ID       string `xml:"comment_id"`
-	Author   string `xml:"comment_author"`
-	Email    string `xml:"comment_author_email"`
-	Date     string `xml:"comment_date_gmt"`
-	Local    string `xml:"comment_date"`
-	Content  string `xml:"comment_content"`
-	Approved string `xml:"comment_approved"`
-	Type     string `xml:"comment_type"`
-	Parent   string `xml:"comment_parent"`
-}
-
-// wpAuthor is somebody with an account. Items name them by login.
-type wpAuthor struct {
-	Login string `xml:"author_login"`
-	Email string `xml:"author_email"`
-	Name  string `xml:"author_display_name"`
+// wpStatuses maps the values of comment_approved. Plugins use other values for comments that are not public.
+var wpStatuses = map[string]string{
+	"1": approved, "approve": approved, "approved": approved,
+	"0": held, "": held, "hold": held, "unapproved": held, "pending": held,
+	"spam": rejected, "trash": deleted, "post-trashed": deleted,
 }
 
 type wordPress struct {
-	to      Target
-	people  *people
-	site    string
-	authors map[string]wpAuthor
+	to        Target
+	people    *people
+	site      string
+	authors   map[string]person // by login
+	public    map[string]bool   // by post id
+	inherited []*element        // items that are as public as their parent, which may come later in the file
 }
 
 // WordPress reads an export of WordPress. Pages without comments and what is not public are left out.
 func WordPress(r io.Reader, to Target) error {
-	x := &wordPress{to: to, people: newPeople(to, "wordpress"), authors: map[string]wpAuthor{}}
-	return elements(r, "rss", map[string]reader{
-		"base_blog_url": func(d *xml.Decoder, start *xml.StartElement, _ int) error {
-			var url string
-			err := decode(d, start, &url)
-			_, x.site, _ = strings.Cut(strings.TrimRight(strings.TrimSpace(url), "/"), "://") // http becomes https
-			return err
-		},
-		"author": func(d *xml.Decoder, start *xml.StartElement, _ int) error {
-			var a wpAuthor
-			err := decode(d, start, &a)
-			x.authors[a.Login] = a
-			return err
-		},
-		"item": func(d *xml.Decoder, start *xml.StartElement, line int) error {
-			var it wpItem
-			if err := decode(d, start, &it); err != nil {
-				return err
-			}
-			return x.item(line, &it)
-		},
-	})
-}
-
-func (x *wordPress) item(line int, it *wpItem) error {
-	switch {
-	case len(it.Comments) == 0:
-		x.to.Skip("pages without comments")
-		return nil
-	case it.Status != "publish" && it.Status != "inherit" && it.Status != "" || it.Password != "":
-		x.to.Skip("pages that are not public")
-		return nil
-	}
-	at, err := date(it.Date, it.Local)
-	if err != nil {
-		x.to.Fault(line, err)
-		return nil
-	}
-	a := x.authors[it.Creator]
-	author, err := x.people.key(line, person{email: a.Email, name: cmp.Or(a.Name, it.Creator, x.site)})
+	x := &wordPress{to: to, people: newPeople(to, "wordpress"), authors: map[string]person{}, public: map[string]bool{}}
+	err := readRecords(r, "rss", handlers{"base_blog_url": x.siteURL, "author": x.author, "item": x.item})
 	if err != nil {
 		return err
 	}
-	post := api.Row{Type: "post", Key: key("wordpress", x.site, "page", it.ID), Author: author, Title: it.Title,
-		Link: it.Link, Format: "html", Status: approved, CreatedAt: at}
-	if err := x.to.Row(line, post); err != nil {
-		return err
-	}
-	for i := range it.Comments {
-		if err := x.comment(line, post.Key, &it.Comments[i]); err != nil {
+	for _, e := range x.inherited {
+		parent := e.field("post_parent") // WordPress publishes an attachment that has none
+		if err := x.page(e, parent == "" || parent == "0" || x.public[parent]); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-func (x *wordPress) comment(line int, post string, c *wpComment) (err error) {
-	if c.Type == "pingback" || c.Type == "trackback" {
-		x.to.Skip(c.Type + "s")
-		return nil
-	}
-	row := api.Row{Type: "comment", Key: key("wordpress", x.site, c.ID), Post: post, Text: c.Content, Format: "html"}
-	switch c.Approved {
-	case "1", "approve", "approved":
-		row.Status = approved
-	case "spam":
-		row.Status = rejected
-	case "trash", "post-trashed":
-		row.Status = deleted
-	} // the others waited there, and are judged here
-	if c.Parent != "" && c.Parent != "0" {
-		row.Parent = key("wordpress", x.site, c.Parent)
-	}
-	if row.CreatedAt, err = date(c.Date, c.Local); err != nil {
-		x.to.Fault(line, err)
-		return nil
-	}
-	if row.Author, err = x.people.key(line, person{email: c.Email, name: c.Author}); err != nil {
-		return err
-	}
-	return x.to.Row(line, row)
+func (x *wordPress) siteURL(e *element) error {
+	_, x.site, _ = strings.Cut(strings.TrimRight(e.field(), "/"), "://") // http becomes https
+	return nil
 }
 
-// date is a time in UTC, or the local one where WordPress has written none.
-func date(utc, local string) (time.Time, error) {
-	at, err := textfile.Time(utc)
+func (x *wordPress) author(e *element) error {
+	who := person{email: e.field("author_email"), name: e.field("author_display_name"), registered: true}
+	if e.err == nil {
+		x.authors[e.field("author_login")] = who
+	}
+	return nil
+}
+
+// item reads a post, a page, or anything else that WordPress keeps in one table with them.
+func (x *wordPress) item(e *element) error {
+	status, excluded := e.field("status"), x.to.excludedPostType(e.field("post_type"))
+	open := e.field("post_password") == ""
+	public := open && (status == "publish" || status == "") // the WXR that Disqus documents has no status
+	if public && excluded == "" && e.err == nil {
+		x.public[e.field("post_id")] = true
+	}
+	switch {
+	case e.child("comment").name == "" && e.err == nil:
+		x.to.Skip("pages without comments")
+	case excluded != "":
+		x.to.Skip(excluded)
+	case open && status == "inherit":
+		x.inherited = append(x.inherited, e)
+	default:
+		return x.page(e, public)
+	}
+	return nil
+}
+
+// page imports an item with its comments, if it is public.
+func (x *wordPress) page(e *element, public bool) error {
+	if !public && e.err == nil {
+		x.to.Skip("pages that are not public")
+		return nil
+	}
+	id, creator := e.field("post_id"), e.field("creator")
+	post := api.Row{Type: "post", Key: key("wordpress", x.site, "page", id), Title: x.to.pageTitle(e),
+		Link: e.field("link"), Format: "html", Status: approved}
+	if id == "" {
+		id = cmp.Or(CanonicalLink(post.Link), e.field("thread_identifier"), post.Title)
+		post.FormerKey, post.Key = post.Key, key("wordpress", x.site, "page", id)
+	}
+	at, err := wpDate(e, "post_date")
+	if id == "" {
+		e.err = errors.New("the item has no id, link or title")
+	}
+	if e.err != nil {
+		x.to.Fault(e.line, fmt.Errorf("the page and its comments are not imported: %w", e.err))
+		return nil
+	}
+	x.to.withoutTime(e, err)
+	who := x.authors[creator]
+	who.name, post.CreatedAt = cmp.Or(who.name, creator, x.site), at
+	if post.Author, err = x.people.key(e.line, who); err != nil {
+		return err
+	}
+	err = x.to.Row(e.line, post)
+	for _, c := range e.children {
+		if err == nil && c.name == "comment" {
+			err = x.comment(c, &post)
+		}
+	}
+	return err
+}
+
+func (x *wordPress) comment(e *element, post *api.Row) (err error) {
+	status, excluded := e.field("comment_approved"), excludedCommentType(e.field("comment_type"))
+	if excluded == "" && wpStatuses[status] == "" {
+		excluded = fmt.Sprintf("comments with status %.40q", status)
+	}
+	if excluded != "" {
+		x.to.Skip(excluded)
+		return nil
+	}
+	row := api.Row{Type: "comment", Post: post.Key, Text: e.field("comment_content"), Format: "html",
+		Status: wpStatuses[status]}
+	user := e.field("comment_user_id")
+	who := person{email: e.field("comment_author_email"), name: e.field("comment_author"),
+		registered: user != "" && user != "0"}
+	row.CreatedAt, err = wpDate(e, "comment_date")
+	x.setKeys(&row, e, post)
+	if err = cmp.Or(e.err, err); err != nil {
+		x.to.Fault(e.line, err)
+		return nil
+	}
+	if row.Author, err = x.people.key(e.line, who); err != nil {
+		return err
+	}
+	return x.to.Row(e.line, row)
+}
+
+// setKeys sets the keys of a comment and its parent. A file without post ids was not written by WordPress, and may
+// number the comments of each page from 1.
+func (x *wordPress) setKeys(row *api.Row, e *element, post *api.Row) {
+	keyOf := func(id string) string {
+		if post.FormerKey != "" {
+			return key("wordpress", post.Key, id)
+		}
+		return key("wordpress", x.site, id)
+	}
+	id := e.field("comment_id")
+	if id == "" || post.FormerKey != "" {
+		row.FormerKey, row.FormerPost = key("wordpress", x.site, id), cmp.Or(post.FormerKey, post.Key)
+	}
+	if id == "" {
+		id = contentID(e.field("comment_author"), post.Key, row.CreatedAt.Format(time.RFC3339), row.Text)
+	}
+	row.Key = keyOf(id)
+	if parent := e.field("comment_parent"); parent != "" && parent != "0" {
+		row.Parent = keyOf(parent)
+	}
+}
+
+// wpDate reads a time in UTC, or the local one where WordPress has written none.
+func wpDate(e *element, field string) (time.Time, error) {
+	at, err := textfile.Time(e.field(field + "_gmt"))
 	if err == nil && at.IsZero() {
-		return textfile.Time(local)
+		return textfile.Time(e.field(field))
 	}
 	return at, err
 }

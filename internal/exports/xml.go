@@ -1,93 +1,190 @@
 package exports
 
 import (
-	"bytes"
+	"bufio"
 	"encoding/xml"
 	"errors"
 	"fmt"
+	"html"
 	"io"
+	"slices"
 	"strings"
 
 	"ticketing/internal/textfile"
 )
 
-// reader decodes an element that begins in a line.
-type reader = func(d *xml.Decoder, start *xml.StartElement, line int) error
+// element is an XML element. Names are local names, without a namespace prefix.
+type element struct {
+	name     string
+	id       string // the id attribute
+	line     int
+	text     []byte
+	children []*element
+	err      error // the first syntax error inside the element, or encoding error in a field that was read
+}
 
-// elements calls do for each element of the names, wherever it is.
-func elements(r io.Reader, root string, do map[string]reader) error {
-	d := xml.NewDecoder(&printable{textfile.UTF8(r)})
-	d.Strict = false // exports have unknown entities
-	d.Entity = xml.HTMLEntity
-	d.CharsetReader = func(_ string, in io.Reader) (io.Reader, error) { return in, nil } // it is UTF-8 by now
-	inside := false
-	for {
-		t, err := d.Token()
-		if errors.Is(err, io.EOF) {
-			if !inside {
-				return fmt.Errorf("this is no such export: it has no element <%s>", root)
-			}
-			return nil
+// child returns the first child with a name, or an empty element.
+func (e *element) child(name string) *element {
+	if i := slices.IndexFunc(e.children, func(c *element) bool { return c.name == name }); i >= 0 {
+		return e.children[i]
+	}
+	return &element{}
+}
+
+// field returns the trimmed text at a path below the element. It sets e.err if the text had invalid UTF-8.
+func (e *element) field(path ...string) string {
+	at := e
+	for _, name := range path {
+		at = at.child(name)
+	}
+	text := strings.TrimSpace(string(at.text))
+	if e.err == nil && strings.ContainsRune(text, invalidByte) {
+		e.err = fmt.Errorf("%w: <%s> has a cut-off character or another encoding, such as Windows-1252; "+
+			"save the file as UTF-8", textfile.ErrEncoding, at.name)
+	}
+	return text
+}
+
+// handlers maps the names of a format's records to the functions that import them.
+type handlers map[string]func(*element) error
+
+// recordParser builds the tree of one record at a time. A syntax error inside a record spoils only that record.
+type recordParser struct {
+	in       *xmlSanitizer
+	root     string
+	handlers handlers
+	started  bool
+	outer    []string   // open elements around the records
+	open     []*element // the current record and its open descendants
+}
+
+// readRecords calls a handler for each element of its name that is not inside another record.
+func readRecords(r io.Reader, root string, h handlers) error {
+	p := &recordParser{in: &xmlSanitizer{from: bufio.NewReader(r), line: 1}, root: root, handlers: h}
+	for d := p.decoder(); ; {
+		t, err := d.RawToken()
+		var syntax *xml.SyntaxError
+		switch {
+		case err == nil:
+			err = p.token(t)
+		case errors.Is(p.in.err, io.EOF):
+			return p.finish()
+		case p.in.err != nil || !errors.As(err, &syntax):
+		case len(p.open) == 0:
+			err = fmt.Errorf("line %d: it is not XML: %s", p.in.line, syntax.Msg)
+		default:
+			p.spoil(fmt.Errorf("it is not XML in line %d: %s", p.in.line, syntax.Msg))
+			d, err = p.decoder(), nil
 		}
 		if err != nil {
-			return broken(err)
-		}
-		start, ok := t.(xml.StartElement)
-		if !ok {
-			continue
-		}
-		if !inside && start.Name.Local != root {
-			return fmt.Errorf("this is no such export: it begins with <%s>, not with <%s>", start.Name.Local, root)
-		}
-		inside = true
-		if f := do[start.Name.Local]; f != nil {
-			line, _ := d.InputPos()
-			if err := f(d, &start, line); err != nil {
-				return err
-			}
+			return err
 		}
 	}
 }
 
-// decode reads an element.
-func decode(d *xml.Decoder, start *xml.StartElement, v any) error {
-	if err := d.DecodeElement(v, start); err != nil {
-		return broken(err)
+// decoder starts decoding at the current position. The decoder does not read ahead, because p.in is a ByteReader.
+func (p *recordParser) decoder() *xml.Decoder {
+	d := xml.NewDecoder(p.in)
+	d.Strict = false // exports have unknown entities
+	d.Entity = xml.HTMLEntity
+	d.CharsetReader = func(_ string, in io.Reader) (io.Reader, error) { return in, nil } // it is UTF-8 by now
+	return d
+}
+
+func (p *recordParser) finish() error {
+	switch {
+	case !p.started:
+		return fmt.Errorf("this is no such export: it has no element <%s>", p.root)
+	case len(p.outer) > 0:
+		return fmt.Errorf("line %d: the file ends in the middle: it is not complete", p.in.line)
 	}
 	return nil
 }
 
-// broken is an error of the file as a whole.
-func broken(err error) error {
-	var syntax *xml.SyntaxError
-	if errors.As(err, &syntax) {
-		if strings.Contains(syntax.Msg, "unexpected EOF") {
-			return fmt.Errorf("line %d: the file ends in the middle: it is not complete", syntax.Line)
-		}
-		return fmt.Errorf("line %d: it is not XML: %s", syntax.Line, syntax.Msg)
+// spoil attaches an error to the open WordPress comment, or else to the record.
+func (p *recordParser) spoil(err error) {
+	e := p.open[0]
+	if len(p.open) > 1 && p.open[1].name == "comment" {
+		e = p.open[1]
 	}
-	return err // of the text, which says where
-}
-
-// printable leaves out the control characters that XML does not know and exports have all the same.
-type printable struct{ from io.Reader }
-
-func (p *printable) Read(b []byte) (int, error) {
-	for {
-		n, err := p.from.Read(b)
-		if bytes.ContainsFunc(b[:n], unprintable) {
-			kept := b[:0]
-			for _, c := range b[:n] {
-				if !unprintable(rune(c)) {
-					kept = append(kept, c)
-				}
-			}
-			n = len(kept)
-		}
-		if n > 0 || err != nil {
-			return n, err
-		}
+	if e.err == nil {
+		e.err = err
 	}
 }
 
-func unprintable(c rune) bool { return c < ' ' && c != '\n' && c != '\t' && c != '\r' }
+func (p *recordParser) token(t xml.Token) error {
+	switch t := t.(type) {
+	case xml.StartElement:
+		return p.start(t)
+	case xml.EndElement:
+		return p.end(t.Name.Local)
+	case xml.CharData:
+		p.write(string(t))
+	case xml.ProcInst:
+		p.write("<?" + t.Target + " " + string(t.Inst) + "?>")
+	}
+	return nil
+}
+
+func (p *recordParser) write(text string) {
+	if n := len(p.open); n > 0 {
+		p.open[n-1].text = append(p.open[n-1].text, text...)
+	}
+}
+
+// inCommentText reports whether tags are HTML that the exporter failed to escape.
+func (p *recordParser) inCommentText() bool {
+	n := len(p.open)
+	return n > 0 && (p.open[n-1].name == "message" || p.open[n-1].name == "comment_content")
+}
+
+// maxDepth is deeper than any field of an export. It bounds the search for the element that an end tag closes.
+const maxDepth = 32
+
+func (p *recordParser) start(t xml.StartElement) error {
+	e := &element{name: t.Name.Local, line: p.in.line}
+	if i := slices.IndexFunc(t.Attr, func(a xml.Attr) bool { return a.Name.Local == "id" }); i >= 0 {
+		e.id = strings.TrimSpace(t.Attr[i].Value)
+	}
+	switch n := len(p.open); {
+	case !p.started && e.name != p.root:
+		return fmt.Errorf("this is no such export: it begins with <%s>, not with <%s>", e.name, p.root)
+	case p.inCommentText():
+		p.write("<" + e.name)
+		for _, a := range t.Attr {
+			p.write(" " + a.Name.Local + `="` + html.EscapeString(a.Value) + `"`)
+		}
+		p.write(">")
+	case n >= maxDepth:
+	case n > 0:
+		p.open[n-1].children = append(p.open[n-1].children, e)
+		p.open = append(p.open, e)
+	case p.started && p.handlers[e.name] != nil:
+		p.open = append(p.open, e)
+	case len(p.outer) < maxDepth:
+		p.started, p.outer = true, append(p.outer, e.name)
+	}
+	return nil
+}
+
+// end closes the innermost element with a name, and the unclosed elements inside it.
+func (p *recordParser) end(name string) error {
+	for i, e := range slices.Backward(p.open) {
+		if e.name != name {
+			continue
+		}
+		if i < len(p.open)-1 { // the fields after an unclosed one, such as a status, cannot be found
+			p.spoil(fmt.Errorf("it is not XML: <%s> is not closed", p.open[i+1].name))
+		}
+		if p.open = p.open[:i]; i == 0 {
+			return p.handlers[name](e)
+		}
+		return nil
+	}
+	if i := slices.Index(p.outer, name); i >= 0 && len(p.open) == 0 {
+		p.outer = p.outer[:i]
+	} else if p.inCommentText() && name != "br" {
+		p.write("</" + name + ">")
+	}
+	return nil
+}

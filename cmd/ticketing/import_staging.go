@@ -1,0 +1,194 @@
+package main
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+
+	"ticketing"
+	"ticketing/client"
+	"ticketing/internal/exports"
+)
+
+// Longer fields are cut before they are sent, so that one row cannot exceed the size limit of a request. The limits are
+// far above what the server stores.
+const (
+	maxTextBytes  = 256 << 10
+	maxFieldBytes = 8 << 10
+)
+
+const truncatedText = "The text is too long, so only its beginning is imported."
+
+// staging checks the rows of an import against each other, and decides what is sent when.
+type staging struct {
+	im        *importer
+	pile      *pile
+	options   *exportOptions
+	addresses map[string]*emailUse
+	refused   map[string]int // by key: pages of the current file that were refused, as the number of the fault
+}
+
+// emailUse records under which names an address appears.
+type emailUse struct {
+	name    string // the first
+	shared  bool   // there is another one
+	account string // the name of the registered user who has the address
+}
+
+func (st *staging) startFile(name string) {
+	st.pile.files, st.refused = append(st.pile.files, name), map[string]int{}
+}
+
+// add puts a row on the pile, unless it repeats or contradicts an earlier row.
+func (st *staging) add(r sourced) error {
+	if n := st.refused[r.Post]; n > 0 {
+		st.im.summary.Bad++
+		st.im.summary.Faults[n-1].Lost++
+		return nil
+	}
+	st.clip(&r)
+	if one, ok := st.pile.find(r.Type, r.Key); ok {
+		earlier, err := st.pile.read(one)
+		if err != nil || !st.replaces(r, earlier, int(one.file) == len(st.pile.files)-1) {
+			return err
+		}
+	}
+	if r.Type == "comment" && r.Status != "deleted" && strings.TrimSpace(r.Text) == "" {
+		st.im.skip("comments without a text, but for their places")
+	}
+	if r.Type == "user" && r.Email != "" {
+		st.noteAddress(r.Row)
+	}
+	return st.pile.add(r)
+}
+
+func (st *staging) clip(r *sourced) {
+	cut := func(s *string, limit int) bool {
+		if *s = ticketing.ImportedText(*s); len(*s) <= limit {
+			return false
+		}
+		*s = strings.ToValidUTF8((*s)[:limit], "")
+		return true
+	}
+	// The server reports truncation itself, unless converting HTML makes the rest short enough.
+	if long := cut(&r.Text, maxTextBytes) || cut(&r.Body, maxTextBytes); long && r.Format == "html" {
+		st.im.partial(r.file, r.line, fmt.Sprintf("Only the first %d KiB of the HTML are read.", maxTextBytes>>10))
+	}
+	for _, s := range []*string{&r.Name, &r.Email, &r.Title, &r.Link, &r.Format, &r.Locale, &r.Status} {
+		if len(*s) > maxFieldBytes {
+			cut(s, maxFieldBytes)
+		}
+	}
+	r.Truncate = len(r.Text)+len(r.Body) > 0
+}
+
+// replaces decides between two rows with one key, and accounts for the one that is dropped.
+func (st *staging) replaces(r, earlier sourced, sameFile bool) bool {
+	pages := st.options.pages
+	anyDeleted := r.Status == "deleted" || earlier.Status == "deleted"
+	switch {
+	case pages && r.Type == "user", pages && r.Type == "post" && samePage(r.Row, earlier.Row):
+		delete(st.refused, r.Key)
+	case r.Row == earlier.Row:
+		st.im.skip("duplicates of an earlier row")
+	case !sameFile && r.Type == "comment" && r.Post == earlier.Post && r.CreatedAt.Equal(earlier.CreatedAt) &&
+		(r.Author == earlier.Author || anyDeleted):
+		st.im.skip("other versions of a comment that is in several files")
+		return earlier.Status != "deleted"
+	default:
+		where, hint := fmt.Sprintf("line %d", earlier.line), ""
+		if !sameFile {
+			where += " of " + earlier.file
+			hint = " Import files from different sites one by one, with --source NAME."
+		}
+		st.im.fault(r.file, r.line, fmt.Sprintf("The key %q is already used by a different %s in %s.%s", r.Key, r.Type,
+			where, hint))
+		if pages && r.Type == "post" {
+			st.refused[r.Key] = len(st.im.summary.Faults)
+		}
+	}
+	return false
+}
+
+func samePage(a, b client.Row) bool {
+	return a.Link != "" && exports.CanonicalLink(a.Link) == exports.CanonicalLink(b.Link) ||
+		a.Title == b.Title && a.Author == b.Author
+}
+
+func emailKey(r client.Row) string { return strings.ToLower(strings.TrimSpace(r.Email)) }
+
+func (st *staging) noteAddress(r client.Row) {
+	use := cmp.Or(st.addresses[emailKey(r)], &emailUse{name: r.Name})
+	use.shared = use.shared || !strings.EqualFold(use.name, r.Name)
+	if st.options.pages && !r.Guest {
+		use.account = r.Name
+	}
+	st.addresses[emailKey(r)] = use
+}
+
+// prepare applies what is only known after all files are read.
+func (st *staging) prepare(r sourced) sourced {
+	o := st.options
+	// The owner of a mailbox can claim its account, so an address that several names share proves nothing. It stays
+	// with a user who was registered at the source.
+	use := st.addresses[emailKey(r.Row)]
+	if use != nil && use.shared && (!o.pages || r.Guest && r.Name != use.account) {
+		r.Email, r.Guest = "", true
+	}
+	decided := slices.Contains([]string{"approved", "rejected", "held", "pending"}, r.Status)
+	if page := o.pages && r.Type == "post"; o.judge && decided && !page {
+		r.Status = ""
+	}
+	return r
+}
+
+// withheld reports whether a row is only sent together with the rows that refer to it. From those, the server can tell
+// whether an earlier import knew the user or page under another key, or used the key for another site's page.
+func (st *staging) withheld(typ, key string) bool {
+	return typ == "user" && key != "" && (st.options.pages || st.pile.authors[hashOf(key)]) ||
+		typ == "post" && st.options.pages
+}
+
+// send sends everything on the pile.
+func (st *staging) send(ctx context.Context) error {
+	im, typ := st.im, ""
+	im.withheld = func(typ, key string) (row sourced, ok bool, err error) {
+		if one, found := st.pile.find(typ, key); found && st.withheld(typ, key) {
+			ok, err = true, st.pile.hand(one, func(r sourced) error { row = st.prepare(r); return nil })
+		}
+		return row, ok, err
+	}
+	return st.pile.each(func(r sourced) error {
+		if r.Type != typ { // what comes may name what is in the batch
+			if err := im.flush(ctx); err != nil {
+				return err
+			}
+			typ = r.Type
+		}
+		switch {
+		case st.options.pages && st.pile.silent(r.Row):
+			im.skip("pages without comments")
+		case st.withheld(r.Type, r.Key):
+			return nil
+		case im.lost(r) || st.missing(r, "user", r.Author) || st.missing(r, "post", r.Post):
+		default:
+			return im.add(ctx, st.prepare(r))
+		}
+		im.bar.add(1)
+		return nil
+	})
+}
+
+// missing reports a row that names a user or post that is in no file. Later rows that name it are lost with this one.
+func (st *staging) missing(r sourced, typ, key string) bool {
+	if _, ok := st.pile.find(typ, key); ok || key == "" {
+		return false
+	}
+	im := st.im
+	im.fault(r.file, r.line, fmt.Sprintf("There is no %s with the key %.200q.", typ, key))
+	im.bad[typ+"\x00"+key] = len(im.summary.Faults)
+	im.markBad(r, len(im.summary.Faults))
+	return true
+}

@@ -1,0 +1,33 @@
+package exports
+
+import (
+	"net/url"
+	"regexp"
+	"slices"
+	"strings"
+)
+
+var (
+	// ignoredParameter matches query parameters that track a visit or select a comment, and do not identify the page.
+	ignoredParameter = regexp.MustCompile(`^(utm_\w*|fbclid|gclid|msclkid|mc_[ce]id|replytocom|cpage)(=|$)|^$`)
+	commentPage      = regexp.MustCompile(`/comment-page-\d+$`)
+)
+
+// CanonicalLink returns one form for all spellings of a page's URL. The result is part of stored keys, so it must not
+// change. Text that is not a web URL is returned as it is.
+func CanonicalLink(link string) string {
+	u, err := url.Parse(link)
+	if err != nil || u.Host == "" || u.Scheme != "http" && u.Scheme != "https" {
+		return link
+	}
+	host := strings.TrimPrefix(strings.ToLower(u.Host), "www.")
+	host = strings.TrimSuffix(strings.TrimSuffix(host, ":80"), ":443")
+	path := commentPage.ReplaceAllString(strings.TrimRight(u.Path, "/"), "")
+	query := slices.DeleteFunc(strings.Split(u.RawQuery, "&"), ignoredParameter.MatchString)
+	slices.Sort(query)
+	page := url.URL{Scheme: "https", Host: host, Path: path, RawQuery: strings.Join(query, "&")}
+	if strings.HasPrefix(u.Fragment, "!") || strings.HasPrefix(u.Fragment, "/") { // a single-page app's route
+		page.Fragment = u.Fragment
+	}
+	return page.String()
+}

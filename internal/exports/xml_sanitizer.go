@@ -1,0 +1,76 @@
+package exports
+
+import (
+	"bufio"
+	"regexp"
+	"strconv"
+	"unicode/utf8"
+)
+
+// invalidByte replaces each byte that is not UTF-8. It is a Unicode noncharacter that XML allows.
+const invalidByte = '\ufdd0'
+
+// xmlSanitizer drops the characters that XML forbids, whether raw or written as references, and counts lines.
+type xmlSanitizer struct {
+	from    *bufio.Reader
+	line    int
+	err     error  // from the underlying reader, including io.EOF
+	pending []byte // the unread bytes of the current character
+	buf     [utf8.UTFMax]byte
+}
+
+// Read implements io.Reader.
+func (s *xmlSanitizer) Read(p []byte) (n int, err error) {
+	for ; n < len(p); n++ {
+		if p[n], err = s.ReadByte(); err != nil {
+			break
+		}
+	}
+	return n, err
+}
+
+// ReadByte implements io.ByteReader.
+func (s *xmlSanitizer) ReadByte() (byte, error) {
+	for len(s.pending) == 0 {
+		r, size, err := s.from.ReadRune()
+		switch {
+		case err != nil:
+			s.err = err
+			return 0, err
+		case r == utf8.RuneError && size == 1:
+			r = invalidByte
+		case r == '\n':
+			s.line++
+		case !legalInXML(r) || r == invalidByte || r == '&' && s.skipIllegalReference():
+			continue
+		}
+		s.pending = utf8.AppendRune(s.buf[:0], r)
+	}
+	b := s.pending[0]
+	s.pending = s.pending[1:]
+	return b, nil
+}
+
+var characterReference = regexp.MustCompile(`^#(?:(\d+)|[xX]([[:xdigit:]]+));`)
+
+// skipIllegalReference skips the rest of a reference such as &#8; after its ampersand.
+func (s *xmlSanitizer) skipIllegalReference() bool {
+	next, _ := s.from.Peek(24) // an error comes again with the next read
+	m := characterReference.FindSubmatch(next)
+	if m == nil {
+		return false
+	}
+	digits, base := m[1], 10
+	if digits == nil {
+		digits, base = m[2], 16
+	}
+	if n, err := strconv.ParseInt(string(digits), base, 32); err == nil && legalInXML(rune(n)) {
+		return false
+	}
+	_, _ = s.from.Discard(len(m[0])) // the bytes are buffered
+	return true
+}
+
+func legalInXML(r rune) bool {
+	return r == '\t' || r == '\n' || r == '\r' || r >= ' ' && utf8.ValidRune(r) && r != 0xfffe && r != 0xffff
+}
