@@ -239,6 +239,8 @@ func testImportErasure(t *testing.T, l *local) {
 	must(l.api.EditComment(ctx, post, c[2].ID, "*", "redacted"))
 	must(l.api.RemoveComment(ctx, post, c[3].ID, "*", "Personal data."))
 	wantNoChange(t, runImport(t, 0, "csv", file))
+	// The stored comments identify the account, even under an address that it did not have when it was deleted.
+	wantNoChange(t, runImport(t, 0, "csv", strings.ReplaceAll(file, "ida@", "ida.before@")))
 	wantNoChange(t, runImport(t, 0, "csv", strings.ReplaceAll(file, "two", "two (edited)")))
 	poll(t, func() ([]client.Comment, error) { return published(t, l, "Erased", 2), nil },
 		func(c []client.Comment) bool {

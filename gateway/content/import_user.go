@@ -86,7 +86,9 @@ func (im *importer) previousAccount(r *api.Row) (ticketing.ID, error) {
 		if s == nil || im.results[i].Error != "" {
 			continue
 		}
-		if a, err := im.account(s.author.ID); err != nil || a.removed || s.author.Name == r.Name {
+		// A deleted item has lost its author's name. That of a guest may be stored under another guest's account.
+		same := s.author.Name == r.Name || s.author.Name == "" && !r.Guest
+		if a, err := im.account(s.author.ID); err != nil || a.removed || same {
 			return s.author.ID, err
 		}
 	}
