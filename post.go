@@ -334,7 +334,7 @@ type DeleteItem struct {
 // Standing is what was decided about an imported item where it comes from. Rules are not asked about it.
 type Standing struct {
 	By      ID     `cbor:"1,keyasint"`           // who imports the item, and answers for it
-	Status  Status `cbor:"2,keyasint"`           // Approved or Rejected
+	Status  Status `cbor:"2,keyasint"`           // Approved, Rejected or, from Format6, Held
 	Deleted bool   `cbor:"3,keyasint,omitempty"` // of a comment only its place is left, for the answers below it
 }
 
@@ -348,6 +348,8 @@ func (c *Content) Keep(s *Standing) {
 	case s.Deleted:
 	case s.Status == Approved:
 		c.ShownRev = c.Rev
+	case s.Status == Held:
+		c.Reason = "It was awaiting approval when it was imported."
 	default:
 		c.Reason = broughtReason
 	}
@@ -356,7 +358,8 @@ func (c *Content) Keep(s *Standing) {
 // Corrects reports whether an import brings an item anew as its file has it by now: nobody has edited it or decided
 // about it here, and the row or its standing differ. s is nil for what the rules judge.
 func (c *Content) Corrects(id ID, same bool, s *Standing) bool {
-	ours := id.Timeless() && !c.Deleted && c.Roles == 0 && c.Amendment == nil && c.ReviewedAt.IsZero()
+	ours := id.Timeless() && !c.Deleted && c.Roles == 0 && c.Amendment == nil && c.ReviewedAt.IsZero() &&
+		c.Told.IsZero()
 	return ours && (!same || s != nil && (s.Deleted || s.Status != c.Status))
 }
 

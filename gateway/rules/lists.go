@@ -214,6 +214,10 @@ func edited(in *api.RuleListChange, kind string, before []string) (next []string
 		}
 		next = slices.DeleteFunc(slices.Clone(before), func(e string) bool { return has[e] })
 	case "replace":
+		if len(read.Entries) == 0 && strings.TrimSpace(text) != "" {
+			return nil, nil, ticketing.InvalidField("entries", "Nothing was saved: %s.",
+				cmp.Or(firstNotes(read.Refused), "no line contains an entry"))
+		}
 		next = read.Entries
 	default:
 		return nil, nil, ticketing.InvalidField("mode", "The modes are add, remove and replace.")
