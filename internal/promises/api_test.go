@@ -46,6 +46,10 @@ var takes = regexp.MustCompile(`^response-(optional-property|non-success-status|
 var looser = regexp.MustCompile("^(PUT /api/rules/{name}|POST /api/token): removed `subschema #1, subschema #2` from " +
 	"the request body `anyOf` list$")
 
+// revisionZero is a corrected wrong result: the Moderation API took revision 0 and reported it as revision 1. Only
+// callers that send 0 get it back.
+var revisionZero = regexp.MustCompile("/revision` response property's min was decreased from `1.00` to `0.00`")
+
 // breaks returns what programs that were written for one description miss in another.
 func breaks(t *testing.T, promised, offered []byte) (all []string) {
 	t.Helper()
@@ -57,7 +61,8 @@ func breaks(t *testing.T, promised, offered []byte) (all []string) {
 	for _, c := range checker.CheckBackwardCompatibilityUntilLevel(checker.NewConfig(checker.GetAllChecks()), found,
 		sources, checker.INFO) {
 		if id := c.GetId(); c.GetLevel() >= checker.WARN && !grows.MatchString(id) || takes.MatchString(id) {
-			if text := c.GetOperation() + " " + c.GetPath() + ": " + c.GetUncolorizedText(say); !looser.MatchString(text) {
+			text := c.GetOperation() + " " + c.GetPath() + ": " + c.GetUncolorizedText(say)
+			if !looser.MatchString(text) && !revisionZero.MatchString(text) {
 				all = append(all, text)
 			}
 		}
