@@ -12,9 +12,12 @@ import (
 	"net/mail"
 	"net/textproto"
 	"net/url"
+	"regexp"
 	"strconv"
 	"strings"
+	"sync/atomic"
 	"time"
+	"unicode"
 
 	smtp "github.com/wneessen/go-mail"
 
@@ -31,7 +34,8 @@ type Config struct {
 	URL string
 	// From is the sender, such as "Ticketing <noreply@example.org>".
 	From string
-	// TLS, if set, replaces the system's certificates.
+	// TLS, if set, replaces the system's certificates. Without it, the certificate of a server on loopback is not
+	// verified: stock local servers have a self-signed one, and the connection never leaves the machine.
 	TLS *tls.Config
 }
 
@@ -42,6 +46,8 @@ type Mailer struct {
 	domain   string // of from
 	implicit bool
 	options  []smtp.Option
+
+	sent, failed atomic.Uint64
 }
 
 // New checks a config. It connects to nothing.
@@ -66,26 +72,38 @@ func New(c Config) (*Mailer, error) {
 	}
 	// Many servers refuse a greeting without a domain, and that is what containers are called.
 	m.options = append(m.options, smtp.WithPort(port), smtp.WithTimeout(timeout), smtp.WithoutNoop(), smtp.WithHELO(m.domain))
-	tc := &tls.Config{MinVersion: tls.VersionTLS12}
-	if c.TLS != nil {
-		tc = c.TLS.Clone()
-	}
-	tc.ServerName = m.host
-	m.options = append(m.options, smtp.WithTLSConfig(tc))
-	switch ip := net.ParseIP(m.host); {
-	case m.implicit:
-		m.options = append(m.options, smtp.WithSSL())
-	case m.host == "localhost" || ip != nil && ip.IsLoopback():
-		m.options = append(m.options, smtp.WithTLSPolicy(smtp.TLSOpportunistic))
-	default:
-		m.options = append(m.options, smtp.WithTLSPolicy(smtp.TLSMandatory))
-	}
-	if u.User != nil {
-		password, _ := u.User.Password()
-		m.options = append(m.options, smtp.WithSMTPAuth(smtp.SMTPAuthAutoDiscover), smtp.WithUsername(u.User.Username()), smtp.WithPassword(password))
-	}
+	m.options = append(m.options, m.securityOptions(c.TLS, u.User)...)
 	return m, nil
 }
+
+// securityOptions chooses TLS and authentication. Only a server on loopback may do without TLS, even for a password.
+func (m *Mailer) securityOptions(trust *tls.Config, user *url.Userinfo) []smtp.Option {
+	local := strings.EqualFold(m.host, "localhost") || net.ParseIP(m.host).IsLoopback()
+	tc := &tls.Config{MinVersion: tls.VersionTLS12, InsecureSkipVerify: local}
+	if trust != nil {
+		tc = trust.Clone()
+	}
+	tc.ServerName = m.host
+	transport, auth := smtp.WithTLSPolicy(smtp.TLSMandatory), smtp.WithSMTPAuth(smtp.SMTPAuthAutoDiscover)
+	if local {
+		transport = smtp.WithTLSPolicy(smtp.TLSOpportunistic)
+		// Automatic discovery never picks PLAIN or LOGIN without TLS. It still applies if none of these is offered.
+		auth = smtp.WithOpportunisticSMTPAuth(smtp.SMTPAuthSCRAMSHA256, smtp.SMTPAuthSCRAMSHA1,
+			smtp.SMTPAuthPlainNoEnc, smtp.SMTPAuthLoginNoEnc)
+	}
+	if m.implicit {
+		transport = smtp.WithSSL()
+	}
+	options := []smtp.Option{smtp.WithTLSConfig(tc), transport}
+	if user != nil {
+		password, _ := user.Password()
+		options = append(options, auth, smtp.WithUsername(user.Username()), smtp.WithPassword(password))
+	}
+	return options
+}
+
+// Deliveries counts the attempts to hand an email to the server since the Mailer was created. Each retry counts.
+func (m *Mailer) Deliveries() (sent, failed uint64) { return m.sent.Load(), m.failed.Load() }
 
 // Send hands a plain text over to the server. An error of kind Unavailable is worth another try; any other is not.
 func (m *Mailer) Send(ctx context.Context, to, subject, text string) error {
@@ -116,16 +134,20 @@ func (m *Mailer) SendOnce(ctx context.Context, to, subject, text string, begin f
 		}
 		err = client.Send(msg)
 	}
-	switch {
-	case err == nil || msg.IsDelivered():
+	if err == nil || msg.IsDelivered() {
+		m.sent.Add(1)
 		return nil
-	case refused(err):
-		return &ticketing.Error{Kind: ticketing.BadRequest, Op: op, Msg: "The mail server refuses the mail.", Err: cause(err)}
-	case uncertain(err):
-		return &ticketing.Error{Kind: ticketing.Internal, Op: op, Err: cause(err),
-			Msg: "The mail server has the mail, and does not say whether it takes it."}
 	}
-	return &ticketing.Error{Kind: ticketing.Unavailable, Op: op, Msg: "The mail server does not take the mail.", Err: cause(err)}
+	m.failed.Add(1)
+	fault := &ticketing.Error{Kind: ticketing.Unavailable, Op: op, Msg: "The mail server does not take the mail.",
+		Err: cause(err, to)}
+	switch {
+	case refused(err):
+		fault.Kind, fault.Msg = ticketing.BadRequest, "The mail server refuses the mail."
+	case uncertain(err):
+		fault.Kind, fault.Msg = ticketing.Internal, "The mail server has the mail, and does not say whether it takes it."
+	}
+	return fault
 }
 
 func (m *Mailer) message(to, subject, text string) (*smtp.Msg, error) {
@@ -144,13 +166,18 @@ func (m *Mailer) message(to, subject, text string) (*smtp.Msg, error) {
 	return msg, nil
 }
 
-// cause is an error for the log, without the recipient, whom the library and many servers name.
-func cause(err error) error {
-	var sent *smtp.SendError
-	if errors.As(err, &sent) {
-		return fmt.Errorf("%s (SMTP %d %s)", sent.Reason, sent.ErrorCode(), sent.EnhancedStatusCode())
-	}
-	return err
+// maxCause bounds the characters of a server's reply in the log.
+const maxCause = 500
+
+// cause returns the error, including the server's reply, as one line for the log. It hides the recipient, whom the
+// library and many servers name, either in full or by the local part alone.
+func cause(err error, to string) error {
+	text, _, _ := strings.Cut(err.Error(), ", affected ") // the library appends recipients and the message ID
+	local, domain, _ := strings.Cut(regexp.QuoteMeta(strings.ToValidUTF8(to, "")), "@")
+	recipient := regexp.MustCompile(`(?i)(^|[^a-z0-9])` + local + `(@` + domain + `|\b)`)
+	text = recipient.ReplaceAllString(text, "${1}[recipient]")
+	words := strings.FieldsFunc(text, func(r rune) bool { return r == ' ' || !unicode.IsPrint(r) })
+	return fmt.Errorf("%.*s", maxCause, strings.Join(words, " "))
 }
 
 // refused reports whether the server has said no for good.

@@ -63,6 +63,7 @@ func (c collector) Collect(out chan<- prometheus.Metric) {
 	}
 	c.cluster(out)
 	c.webhooks(out)
+	c.mail(out)
 }
 
 // service sums over the shards of a service.

@@ -8,6 +8,7 @@ import (
 	"crypto/rand"
 	"crypto/tls"
 	"crypto/x509"
+	"encoding/pem"
 	"io"
 	"math/big"
 	"net"
@@ -41,6 +42,7 @@ type Mail struct {
 type Server struct {
 	Addr string      // host:port
 	TLS  *tls.Config // for clients: trusts the server
+	CA   []byte      // the server's self-signed certificate, in PEM
 
 	t    testing.TB
 	smtp *smtp.Server
@@ -48,6 +50,8 @@ type Server struct {
 	// fail answers recipients as long as it has errors, one at a time.
 	fail  []error
 	mails chan Mail
+	// Mechanism is the only SASL mechanism that the server offers: PLAIN, the default, or LOGIN.
+	Mechanism string
 }
 
 // Mode is how a server encrypts.
@@ -67,10 +71,12 @@ func New(t testing.TB, mode Mode) *Server {
 		t.Fatal(err)
 	}
 	cert, pool := certificate(t)
-	s := &Server{t: t, Addr: ln.Addr().String(), TLS: &tls.Config{RootCAs: pool}, mails: make(chan Mail, 1024)}
+	s := &Server{t: t, Addr: ln.Addr().String(), TLS: &tls.Config{RootCAs: pool}, mails: make(chan Mail, 1024),
+		Mechanism: sasl.Plain}
+	s.CA = pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: cert.Certificate[0]})
 	s.smtp = smtp.NewServer(s)
 	s.smtp.Domain, s.smtp.ReadTimeout, s.smtp.WriteTimeout = "mail.test", 10*time.Second, 10*time.Second
-	s.smtp.ErrorLog = discard{}
+	s.smtp.ErrorLog, s.smtp.AllowInsecureAuth = discard{}, mode == Plain
 	if mode != Plain {
 		s.smtp.TLSConfig = &tls.Config{Certificates: []tls.Certificate{cert}}
 	}
@@ -118,16 +124,38 @@ type session struct {
 	mail   Mail
 }
 
-func (s *session) AuthMechanisms() []string { return []string{sasl.Plain} }
+func (s *session) AuthMechanisms() []string { return []string{s.server.Mechanism} }
 
-func (s *session) Auth(string) (sasl.Server, error) {
-	return sasl.NewPlainServer(func(_, user, password string) error {
-		if user != User || password != Password {
-			return smtp.ErrAuthFailed
-		}
-		s.mail.User = user
-		return nil
-	}), nil
+func (s *session) Auth(mechanism string) (sasl.Server, error) {
+	if mechanism == sasl.Login {
+		return &login{session: s}, nil
+	}
+	return sasl.NewPlainServer(func(_, user, password string) error { return s.authenticate(user, password) }), nil
+}
+
+func (s *session) authenticate(user, password string) error {
+	if user != User || password != Password {
+		return smtp.ErrAuthFailed
+	}
+	s.mail.User = user
+	return nil
+}
+
+// login is the server side of the LOGIN mechanism, which go-sasl does not have.
+type login struct {
+	session *session
+	user    string
+}
+
+func (l *login) Next(response []byte) (challenge []byte, done bool, err error) {
+	switch {
+	case response == nil:
+		return []byte("Username:"), false, nil
+	case l.user == "":
+		l.user = string(response)
+		return []byte("Password:"), false, nil
+	}
+	return nil, true, l.session.authenticate(l.user, string(response))
 }
 
 func (s *session) Mail(from string, _ *smtp.MailOptions) error {
