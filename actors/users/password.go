@@ -32,9 +32,7 @@ func (s *service) setPassword(tx *shard.Tx, c *ticketing.SetPassword) (ticketing
 	}
 	a.Hash = c.New
 	tx.Put(accountKey(c.User), a)
-	s.endAll(tx, c.User, ticketing.ID{})
-	tx.Delete(proofKey(c.User, ticketing.ProveReset))
-	tx.Delete(proofKey(c.User, ticketing.ProveHandover))
+	s.revokeAccess(tx, c.User)
 	n := s.open(tx, &c.Session, c.User)
 	return ticketing.UserSession{Session: n, User: a.User}, nil
 }
@@ -113,7 +111,7 @@ func (s *service) resetPassword(tx *shard.Tx, c *ticketing.ResetPassword) (ticke
 		tx.Emit(&ticketing.UserChanged{User: a.User})
 	}
 	tx.Put(accountKey(c.User), a)
-	s.endAll(tx, c.User, ticketing.ID{})
+	s.revokeAccess(tx, c.User)
 	return a.User, nil
 }
 
@@ -128,9 +126,20 @@ func (s *service) verifyEmail(tx *shard.Tx, c *ticketing.VerifyEmail) (ticketing
 	return a.User, nil
 }
 
+// revokeAccess ends everything that gives access to an account without its new password: sessions, password links and a
+// pending email change. Links that undo an email change stay, or an intruder could lock the owner out for good.
+func (s *service) revokeAccess(tx *shard.Tx, user ticketing.ID) {
+	s.endAll(tx, user, ticketing.ID{})
+	forgetAccessProofs(tx, user)
+}
+
 func forgetProofs(tx *shard.Tx, user ticketing.ID) {
-	tx.Delete(proofKey(user, ticketing.ProveReset))
 	tx.Delete(proofKey(user, ticketing.ProveVerify))
+	forgetAccessProofs(tx, user)
+}
+
+func forgetAccessProofs(tx *shard.Tx, user ticketing.ID) {
+	tx.Delete(proofKey(user, ticketing.ProveReset))
 	tx.Delete(proofKey(user, ticketing.ProveHandover))
 	tx.Delete(proofKey(user, ticketing.ProveAddress))
 }

@@ -148,6 +148,7 @@ func (s *service) refreshSession(tx *shard.Tx, c *ticketing.RefreshSession) (tic
 func (s *service) endSession(tx *shard.Tx, c *ticketing.EndSession) (struct{}, error) {
 	if c.Session.IsZero() {
 		s.endAll(tx, c.User, c.Except)
+		tx.Delete(proofKey(c.User, ticketing.ProveAddress)) // one of the ended sessions may have requested the change
 		if !c.By.ID.IsZero() {
 			note(tx, c.User, c.By, ticketing.AccountEntry{Act: ticketing.ActSignedOut})
 		}
