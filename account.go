@@ -31,6 +31,8 @@ type RemoveUser struct {
 	Meta         `cbor:"1,keyasint"`
 	User         ID     `cbor:"2,keyasint"`
 	PasswordHash string `cbor:"3,keyasint"`
+	// SSO means that the app which created the account has just authenticated its owner, so no password is checked.
+	SSO bool `cbor:"4,keyasint,omitempty"`
 }
 
 // SetPassword replaces a password. Old is the hash that the present one was checked against: if it is another by now, the

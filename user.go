@@ -225,7 +225,9 @@ type UserService interface {
 	// UserID returns the ID that a new account of this normalized e-mail gets: its slot is a keyed hash of the e-mail, so
 	// that one shard decides uniqueness.
 	UserID(ctx context.Context, email string, at time.Time) (ID, error)
-	// SignUp creates an account. A taken e-mail is Conflict.
+	// SignUp creates an account. A taken e-mail is Conflict. The account inherits the active suspension of the previous
+	// owner of its address. With Existing and no password, an address that belonged to a deleted account returns that
+	// account, with Removed set, and nothing is stored.
 	SignUp(ctx context.Context, c SignUp) (User, error)
 	// Credentials finds an account by normalized e-mail; NotFound if there is none.
 	Credentials(ctx context.Context, email string) (Credentials, error)
@@ -241,7 +243,7 @@ type UserService interface {
 	StartHandover(ctx context.Context, c StartHandover) (User, error)
 	// AccountLog returns what moderators and operators did to an account, newest first.
 	AccountLog(ctx context.Context, user ID) ([]AccountEntry, error)
-	// RemoveUser takes an account's e-mail, name and password away, and ends its sessions.
+	// RemoveUser takes an account's e-mail, name and password away, and ends its sessions. An active suspension stays.
 	RemoveUser(ctx context.Context, c RemoveUser) (User, error)
 
 	StartSession(ctx context.Context, c StartSession) (UserSession, error)
@@ -253,7 +255,8 @@ type UserService interface {
 	// Sessions lists a user's live sessions, at most [MaxSessions] of each kind, in the order in which they began.
 	Sessions(ctx context.Context, user ID) ([]Session, error)
 
-	// SetPassword replaces a password that the caller has proved, ends every session, and opens the one that it carries.
+	// SetPassword replaces a password that the caller has proved, revokes every session, password link and pending email
+	// change, and opens the session that it carries.
 	SetPassword(ctx context.Context, c SetPassword) (UserSession, error)
 	// StartProof remembers the hash of a token that goes out by mail. A second one of a kind replaces the first.
 	StartProof(ctx context.Context, c StartProof) (User, error)

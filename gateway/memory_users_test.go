@@ -93,7 +93,7 @@ func (m *memory) SetDisabled(_ context.Context, c ticketing.SetDisabled) (ticket
 func (m *memory) RemoveUser(_ context.Context, c ticketing.RemoveUser) (ticketing.User, error) {
 	return once(m, c.Meta, func() (ticketing.User, error) {
 		u, err := m.member(c.User)
-		if err != nil || m.hashes[u.ID] != c.PasswordHash {
+		if err != nil || !c.SSO && m.hashes[u.ID] != c.PasswordHash {
 			return u, ticketing.Errorf(ticketing.Unauthorized, "")
 		}
 		delete(m.emails, u.Email)

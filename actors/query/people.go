@@ -50,7 +50,9 @@ func foldName(s string) string {
 
 func isWanted(f *ticketing.PeopleFilter, c *card) bool {
 	switch {
-	case c.removed, f.Role != 0 && c.roles&f.Role == 0, !f.Suspended.IsZero() && !f.Suspended.Before(c.suspended):
+	case c.removed && f.Suspended.IsZero(): // deleted accounts are listed only so that a suspension can be lifted
+		return false
+	case f.Role != 0 && c.roles&f.Role == 0, !f.Suspended.IsZero() && !f.Suspended.Before(c.suspended):
 		return false
 	case f.Text == "", strings.Contains(c.name, f.Text):
 		return true

@@ -20,8 +20,15 @@ type byID struct {
 	ID ticketing.ID `cbor:"1,keyasint"`
 }
 
-// signUp checks that the e-mail is free, and writes the account.
-func (s *service) signUp(tx *shard.Tx, c *ticketing.SignUp) (ticketing.User, error) {
+func (s *service) signUp(tx *shard.Tx, c *signUpCommand) (r signUpReply, err error) {
+	if r.Previous = previousOwners(tx, c.Address); len(r.Previous) == 0 {
+		r.User, err = createAccount(tx, c)
+	}
+	return r, err
+}
+
+// createAccount checks that the email address is free, and writes the account.
+func createAccount(tx *shard.Tx, c *signUpCommand) (ticketing.User, error) {
 	const op = "users.signUp"
 	if email, err := ticketing.NormalizeEmail(c.Email); err != nil || email != c.Email {
 		return ticketing.User{}, ticketing.InvalidField("email", "The e-mail address is not in its normal form.")
@@ -46,9 +53,11 @@ func (s *service) signUp(tx *shard.Tx, c *ticketing.SignUp) (ticketing.User, err
 	}
 	u := ticketing.User{ID: c.ID, Email: c.Email, Name: c.Name, Roles: c.Roles | ticketing.RoleUser, CreatedAt: tx.At(), Verified: c.Verified}
 	tx.Put(emailKey(c.ID.Slot(), c.Email), c.ID)
-	tx.Put(accountKey(u.ID), account{User: u, Hash: c.PasswordHash})
+	a := account{User: u, Hash: c.PasswordHash}
+	tx.Put(accountKey(u.ID), a)
 	tx.Emit(&ticketing.UserSignedUp{User: u})
-	return u, nil
+	inherit(tx, &a, c.Inherited)
+	return a.User, nil
 }
 
 func find(v *shard.View, id ticketing.ID) (account, error) {
@@ -158,13 +167,13 @@ func (s *service) setDisabled(tx *shard.Tx, c *ticketing.SetDisabled) (ticketing
 }
 
 // removeUser takes away what says who somebody is. The account stays as the author of what was written; its e-mail is
-// free.
-func (s *service) removeUser(tx *shard.Tx, c *ticketing.RemoveUser) (ticketing.User, error) {
+// free. An active suspension stays.
+func (s *service) removeUser(tx *shard.Tx, c *removeCommand) (ticketing.User, error) {
 	a, err := member(&tx.View, c.User)
 	if err != nil {
 		return ticketing.User{}, err
 	}
-	if a.Hash == "" || a.Hash != c.PasswordHash {
+	if proven := c.SSO && a.Foreign != "" || a.Hash != "" && a.Hash == c.PasswordHash; !proven {
 		return ticketing.User{}, errChanged
 	}
 	if a.User.Roles.Has(ticketing.RoleOperator) {
@@ -174,7 +183,9 @@ func (s *service) removeUser(tx *shard.Tx, c *ticketing.RemoveUser) (ticketing.U
 	tx.Delete(triedKey(c.User))
 	tx.Delete(foreignKey(c.User, a.Foreign))
 	tx.Delete(logKey(c.User))
-	a = account{User: ticketing.User{ID: c.User, Name: ticketing.RemovedName, Roles: ticketing.RoleUser, CreatedAt: a.User.CreatedAt, Removed: true}}
+	recordOwner(tx, c.User.Slot(), c.Address, c.User)
+	a = account{User: ticketing.User{ID: c.User, Name: ticketing.RemovedName, Roles: ticketing.RoleUser,
+		CreatedAt: a.User.CreatedAt, Removed: true, Suspension: retainSuspension(tx, &a)}}
 	tx.Put(accountKey(c.User), a)
 	tx.Emit(&ticketing.UserChanged{User: a.User})
 	s.endAll(tx, c.User, ticketing.ID{})

@@ -36,7 +36,8 @@ type atEmail struct {
 	Slot           ticketing.Slot `cbor:"2,keyasint"`
 	Email          string         `cbor:"3,keyasint"`
 	User           ticketing.ID   `cbor:"4,keyasint"`
-	Until          time.Time      `cbor:"5,keyasint,omitzero"` // keep it for the user until then
+	Until          time.Time      `cbor:"5,keyasint,omitzero"`  // keep it for the user until then
+	Address        addressHash    `cbor:"6,keyasint,omitempty"` // of Email; empty: leave its history alone
 }
 
 // byToken asks for the address that a token is about.
@@ -58,18 +59,18 @@ func held(tx *shard.Tx, slot ticketing.Slot, email string, user ticketing.ID) bo
 }
 
 // claimEmail lets an address lead to a user, unless it is somebody else's.
-func (s *service) claimEmail(tx *shard.Tx, c *atEmail) (struct{}, error) {
+func (s *service) claimEmail(tx *shard.Tx, c *atEmail) (claimReply, error) {
 	var owner ticketing.ID
 	if tx.Get(emailKey(c.Slot, c.Email), &owner) && owner != c.User || held(tx, c.Slot, c.Email, c.User) {
-		return struct{}{}, errTaken
+		return claimReply{}, errTaken
 	}
 	tx.Put(emailKey(c.Slot, c.Email), c.User)
 	tx.Delete(heldKey(c.Slot, c.Email))
-	return struct{}{}, nil
+	return claimReply{previousOwners(tx, c.Address)}, nil
 }
 
 // releaseEmail lets an address lead to a user no longer.
-func (s *service) releaseEmail(tx *shard.Tx, c *atEmail) (struct{}, error) {
+func (s *service) releaseEmail(tx *shard.Tx, c *atEmail) (claimReply, error) {
 	var owner ticketing.ID
 	if tx.Get(emailKey(c.Slot, c.Email), &owner) && owner == c.User {
 		tx.Delete(emailKey(c.Slot, c.Email))
@@ -79,7 +80,8 @@ func (s *service) releaseEmail(tx *shard.Tx, c *atEmail) (struct{}, error) {
 	} else if !held(tx, c.Slot, c.Email, c.User) {
 		tx.Delete(heldKey(c.Slot, c.Email))
 	}
-	return struct{}{}, nil
+	recordOwner(tx, c.Slot, c.Address, c.User)
+	return claimReply{}, nil
 }
 
 // moveEmail remembers the token that goes to a new address.
@@ -185,10 +187,28 @@ func (s *service) credentialsOf(v *shard.View, q *byID) (ticketing.Credentials, 
 
 // at sends a command to the slot of an address. A second command of a request needs an id of its own, which follows
 // from the first one's.
-func (c Client) at(ctx context.Context, op uint16, m ticketing.Meta, cmd atEmail) error {
-	cmd.Meta, cmd.Slot = m, c.slot(cmd.Email)
-	cmd.Meta.ID = ticketing.KeyCommandID(cmd.User, "email\x00"+string(rune(op))+cmd.Email, string(m.ID[:]))
-	_, _, err := system.Command[struct{}](ctx, c.sys, Name, cmd.Slot, op, &cmd)
+func (c Client) at(ctx context.Context, op uint16, m ticketing.Meta, cmd atEmail) (claimReply, error) {
+	cmd.Meta, cmd.Slot = followUp(m, cmd.User, "email\x00"+string(rune(op))+cmd.Email), c.slot(cmd.Email)
+	r, _, err := system.Command[claimReply](ctx, c.sys, Name, cmd.Slot, op, &cmd)
+	return r, err
+}
+
+// claim reserves an address for a user, who inherits the suspension of its previous owner.
+func (c Client) claim(ctx context.Context, m ticketing.Meta, user ticketing.ID, email string) error {
+	r, err := c.at(ctx, opClaimEmail, m, atEmail{Email: email, User: user, Address: c.hash(email)})
+	if err != nil {
+		return err
+	}
+	s, err := c.lastSuspension(ctx, r.Previous)
+	if err != nil {
+		return err
+	}
+	return c.passOn(ctx, m, user, s)
+}
+
+// release gives up an address that a user had, and records that in its history. Nobody else can take it before until.
+func (c Client) release(ctx context.Context, m ticketing.Meta, user ticketing.ID, email string, until time.Time) error {
+	_, err := c.at(ctx, opReleaseEmail, m, atEmail{Email: email, User: user, Until: until, Address: c.hash(email)})
 	return err
 }
 
@@ -220,7 +240,7 @@ func (c Client) move(ctx context.Context, m ticketing.Meta, user ticketing.ID, t
 	change func() (ticketing.EmailChanged, error)) (ticketing.EmailChanged, error) {
 	email, err := system.Query[string](ctx, c.sys, Name, user.Slot(), opNextEmail, &byToken{user, token})
 	if err == nil {
-		err = c.at(ctx, opClaimEmail, m, atEmail{Email: email, User: user})
+		err = c.claim(ctx, m, user, email)
 	}
 	if err != nil {
 		return ticketing.EmailChanged{}, err
@@ -229,5 +249,5 @@ func (c Client) move(ctx context.Context, m ticketing.Meta, user ticketing.ID, t
 	if err != nil || r.Before == "" || r.Before == r.User.Email {
 		return r, err
 	}
-	return r, c.at(ctx, opReleaseEmail, m, atEmail{Email: r.Before, User: user, Until: m.At.Add(keep)})
+	return r, c.release(ctx, m, user, r.Before, m.At.Add(keep))
 }

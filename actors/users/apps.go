@@ -1,8 +1,10 @@
 package users
 
 import (
+	"cmp"
 	"context"
 	"strings"
+	"time"
 
 	"ticketing"
 	"ticketing/runtime/shard"
@@ -84,9 +86,12 @@ func (s *service) signUpByApp(tx *shard.Tx, c *ticketing.EnterByApp) (ticketing.
 	}
 	u := ticketing.User{ID: c.ID, Email: c.Foreign, Name: c.Name, Roles: ticketing.RoleUser, CreatedAt: tx.At()}
 	tx.Put(foreignKey(c.ID, c.Foreign), foreign{User: c.ID, Said: c.Said})
-	tx.Put(accountKey(c.ID), account{User: u, Foreign: c.Foreign})
+	a, deleted := account{User: u, Foreign: c.Foreign}, deletedSSOKey(c.ID, c.Foreign)
+	tx.Put(accountKey(c.ID), a)
 	tx.Emit(&ticketing.UserSignedUp{User: u})
-	return u, nil
+	inherit(tx, &a, deletedSSOSuspension(tx, deleted))
+	tx.Delete(deleted)
+	return a.User, nil
 }
 
 // setAppEmail comes after the address was claimed. Who has chosen another one here keeps it.
@@ -132,12 +137,22 @@ func (c Client) EnterByApp(ctx context.Context, cmd ticketing.EnterByApp) (ticke
 
 // SetAppEmail implements ticketing.UserService.
 func (c Client) SetAppEmail(ctx context.Context, cmd ticketing.SetAppEmail) (ticketing.User, error) {
-	if err := c.at(ctx, opClaimEmail, cmd.Meta, atEmail{Email: cmd.Email, User: cmd.User}); err != nil {
+	err := c.claim(ctx, cmd.Meta, cmd.User, cmd.Email)
+	if ticketing.KindOf(err) == ticketing.Conflict { // the app vouches that this user is the address's owner
+		if owner, ownerErr := c.Credentials(ctx, cmd.Email); ownerErr == nil {
+			err = cmp.Or(c.passOn(ctx, cmd.Meta, cmd.User, owner.User.Suspension), err)
+		}
+	}
+	if err != nil {
 		return ticketing.User{}, err
 	}
 	r, _, err := system.Command[ticketing.EmailChanged](ctx, c.sys, Name, cmd.User.Slot(), opSetAppEmail, &cmd)
 	if err != nil || r.Before == r.User.Email || strings.HasSuffix(r.Before, "@app.invalid") {
 		return r.User, err
 	}
-	return r.User, c.at(ctx, opReleaseEmail, cmd.Meta, atEmail{Email: r.Before, User: cmd.User})
+	if r.Before == cmd.Email { // claimed but never used, so it gets no history
+		_, err = c.at(ctx, opReleaseEmail, cmd.Meta, atEmail{Email: r.Before, User: cmd.User})
+		return r.User, err
+	}
+	return r.User, c.release(ctx, cmd.Meta, cmd.User, r.Before, time.Time{})
 }

@@ -2,9 +2,6 @@ package users
 
 import (
 	"context"
-	"crypto/hmac"
-	"crypto/sha256"
-	"encoding/binary"
 	"math/rand/v2"
 	"slices"
 	"time"
@@ -29,21 +26,11 @@ func NewClient(sys *system.System, key []byte, now func() time.Time) Client {
 	return Client{sys, key, now}
 }
 
-func (c Client) slot(email string) ticketing.Slot {
-	h := hmac.New(sha256.New, c.key)
-	h.Write([]byte(email))
-	return ticketing.Slot(binary.BigEndian.Uint16(h.Sum(nil)) % ticketing.Slots)
-}
+func (c Client) slot(email string) ticketing.Slot { return c.hash(email).slot() }
 
 // UserID implements ticketing.UserService.
 func (c Client) UserID(_ context.Context, email string, at time.Time) (ticketing.ID, error) {
 	return ticketing.NewID(c.slot(email), at, rand.Uint64()), nil
-}
-
-// SignUp implements ticketing.UserService.
-func (c Client) SignUp(ctx context.Context, cmd ticketing.SignUp) (ticketing.User, error) {
-	u, _, err := system.Command[ticketing.User](ctx, c.sys, Name, cmd.ID.Slot(), opSignUp, &cmd)
-	return u, err
 }
 
 // Credentials implements ticketing.UserService.
@@ -136,13 +123,14 @@ func (c Client) RemoveUser(ctx context.Context, cmd ticketing.RemoveUser) (ticke
 	}
 	// A leader of an older program does not know of them; they go by themselves when they cannot be taken back to.
 	gone, _ := system.Query[[]string](ctx, c.sys, Name, cmd.User.Slot(), opFormers, &byID{cmd.User})
-	r, _, err := system.Command[ticketing.User](ctx, c.sys, Name, cmd.User.Slot(), opRemoveUser, &cmd)
+	r, _, err := system.Command[ticketing.User](ctx, c.sys, Name, cmd.User.Slot(), opRemoveUser,
+		&removeCommand{cmd, c.hash(before.Email)})
 	if c.slot(before.Email) != cmd.User.Slot() {
 		gone = append(gone, before.Email)
 	}
 	for _, email := range gone {
 		if err == nil {
-			err = c.at(ctx, opReleaseEmail, cmd.Meta, atEmail{Email: email, User: cmd.User})
+			err = c.release(ctx, cmd.Meta, cmd.User, email, time.Time{})
 		}
 	}
 	return r, err

@@ -60,7 +60,7 @@ func managed(tx *shard.Tx, by ticketing.Principal, user ticketing.ID) (account, 
 // suspend keeps somebody from writing for a while, or lets them write again.
 func (s *service) suspend(tx *shard.Tx, c *ticketing.Suspend) (ticketing.User, error) {
 	a, err := managed(tx, c.By, c.User)
-	if err != nil {
+	if liftsRetained := a.User.Removed && c.Until.IsZero(); err != nil && !liftsRetained {
 		return ticketing.User{}, err
 	}
 	if c.By.ID == c.User {

@@ -88,6 +88,7 @@ func New() shard.Spec {
 			shard.Query(opAppUser, s.appUser),
 			shard.Command(opEnterByApp, s.enterByApp),
 			shard.Command(opSetAppEmail, s.setAppEmail),
+			shard.Command(opInheritSuspension, s.inheritSuspension),
 		},
 		Tidy:   s.tidy,
 		Export: export,

@@ -38,7 +38,9 @@ func tidyRow(tx *shard.Tx, k shard.Key, decode func(any)) {
 		var p proof
 		decode(&p)
 		over = !tx.At().Before(p.Expires)
-	case tableSpent:
+	case tableDeletedSSO:
+		over = !deletedSSOSuspension(tx, k).Active(tx.At())
+	case tableSpent, tableInherited:
 		var until time.Time
 		decode(&until)
 		over = !tx.At().Before(until)

@@ -1,0 +1,38 @@
+package users
+
+import (
+	"reflect"
+	"testing"
+	"time"
+
+	"ticketing"
+	"ticketing/runtime/wire"
+)
+
+// Nodes of an older release send and expect the public types, so both encodings must be interchangeable.
+func TestExtendedMessagesAreCompatible(t *testing.T) {
+	meta, id := ticketing.Meta{ID: ticketing.CommandID{1}, At: time.UnixMilli(1_700_000_000_123).UTC()}, ticketing.ID{2}
+	signUp := ticketing.SignUp{Meta: meta, ID: id, Email: "e", Name: "n", Existing: true}
+	remove, user := ticketing.RemoveUser{Meta: meta, User: id, PasswordHash: "h"}, ticketing.User{ID: id, Name: "n"}
+	hash, owners := addressHash{3}, []ticketing.ID{id}
+	full := signUpCommand{signUp, hash, ticketing.Suspension{Until: meta.At}}
+	for _, tc := range []struct{ sent, want any }{
+		{full, full},
+		{full, signUp},
+		{signUp, signUpCommand{SignUp: signUp}},
+		{removeCommand{remove, hash}, removeCommand{remove, hash}},
+		{removeCommand{remove, hash}, remove},
+		{remove, removeCommand{RemoveUser: remove}},
+		{signUpReply{Previous: owners}, signUpReply{Previous: owners}},
+		{signUpReply{User: user}, user},
+		{user, signUpReply{User: user}},
+		{claimReply{owners}, struct{}{}},
+		{struct{}{}, claimReply{}},
+	} {
+		got := reflect.New(reflect.TypeOf(tc.want))
+		err := wire.Unmarshal(wire.Marshal(tc.sent), got.Interface())
+		if err != nil || !reflect.DeepEqual(got.Elem().Interface(), tc.want) {
+			t.Errorf("%T is read as %+v, %v; want %+v", tc.sent, got.Elem(), err, tc.want)
+		}
+	}
+}

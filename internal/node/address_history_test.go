@@ -1,0 +1,53 @@
+package node
+
+import (
+	"path/filepath"
+	"testing"
+	"time"
+
+	"github.com/cockroachdb/pebble/v2/vfs"
+
+	"ticketing"
+)
+
+// The address history is written before the cluster is upgraded, and survives a restore into more shards.
+func TestAddressHistoryInBackup(t *testing.T) {
+	n := program{newest: ticketing.PeopleFormat}.open(t, vfs.NewMem())
+	b := &bench{T: t, users: n.users, at: time.Now().UTC().Truncate(time.Millisecond)}
+	until := b.at.Add(time.Hour)
+	var deleted ticketing.User
+	for _, email := range []string{"ann@example.org", "bob@example.org"} {
+		u := b.signUp(email, "h", ticketing.RoleUser)
+		b.must(second(n.users.Suspend(t.Context(), ticketing.Suspend{Meta: b.meta(), User: u.ID, Until: until,
+			Reason: "Spam.", By: ticketing.Principal{ID: ticketing.ID{1}, Roles: ticketing.RoleModerator}})))
+		b.must(second(n.users.RemoveUser(t.Context(), ticketing.RemoveUser{Meta: b.meta(), User: u.ID,
+			PasswordHash: "h"})))
+		deleted = u
+	}
+	path, fs := filepath.Join(t.TempDir(), "backup"), vfs.NewMem()
+	(&town{Node: n, t: t}).backup(path, "")
+	closeNode(t, n)
+	b.must(second(Restore(t.Context(), smallConfig(0), path, Restoration{Shards: 4}, quietOptions(t, fs))))
+	b.users = openShards(t, fs, 0).users
+
+	signUp := func(c ticketing.SignUp) ticketing.User {
+		var err error
+		c.Name = "Ann"
+		c.ID, err = b.users.UserID(t.Context(), c.Email, b.at)
+		b.must(err)
+		u, err := b.users.SignUp(t.Context(), c)
+		b.must(err)
+		return u
+	}
+	if u := signUp(ticketing.SignUp{Email: deleted.Email, Existing: true}); u.ID != deleted.ID || !u.Removed {
+		t.Errorf("an import recreates %+v", u)
+	}
+	retried := ticketing.SignUp{Meta: b.meta(), Email: "ann@example.org", PasswordHash: "h"}
+	if u, again := signUp(retried), signUp(retried); !u.Suspension.Until.Equal(until) || again.ID != u.ID {
+		t.Errorf("signed up as %+v, and on retry as %+v", u, again)
+	}
+	b.at = until
+	if u := b.signUp("bob@example.org", "h", ticketing.RoleUser); !u.Suspension.Until.IsZero() {
+		t.Errorf("an expired suspension is inherited: %+v", u)
+	}
+}
