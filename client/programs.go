@@ -66,3 +66,11 @@ func (c *Client) SignInByApp(ctx context.Context, assertion string) error {
 	defer c.renewing.Unlock()
 	return c.trade(ctx, map[string]string{"assertion": assertion})
 }
+
+// RemoveAppUser deletes the account of the user whom an app's assertion names. It cannot be undone. The client does not
+// have to be signed in.
+func (c *Client) RemoveAppUser(ctx context.Context, assertion string) error {
+	_, err := c.send(ctx, request{method: http.MethodPost, path: "/api/users/remove"},
+		map[string]string{"assertion": assertion}, nil)
+	return err
+}

@@ -80,7 +80,8 @@ func (c *Client) SetPassword(ctx context.Context, current, password string) erro
 	return nil
 }
 
-// RemoveMe removes the user's account. It cannot be undone.
+// RemoveMe removes the user's account. It cannot be undone. For 15 minutes after [Client.SignInByApp] the password may
+// be empty.
 func (c *Client) RemoveMe(ctx context.Context, password string) error {
 	_, err := c.send(ctx, request{method: http.MethodDelete, path: "/api/users/me"}, map[string]string{"password": password}, nil)
 	if err == nil {

@@ -149,3 +149,20 @@ func TestAppsBringNoRolesInSpaces(t *testing.T) {
 	kim.do("GET", "/api/spaces/roses", "").want(200)
 	kim.do("GET", "/api/spaces/roses/members", "").want(403)
 }
+
+// A single sign-on proves who the user is for 15 minutes. Refreshing the tokens does not extend that.
+func TestDeletionNeedsRecentSingleSignOn(t *testing.T) {
+	s := newSite(t)
+	app := s.signedIn("op", ticketing.RoleOperator).do("POST", "/api/apps", `{"name":"Garden Club"}`).want(201)
+	sign := func() string {
+		return s.assert(jwt.SigningMethodHS256, []byte(app.str("secret")), jwt.MapClaims{"iss": app.str("id")})
+	}
+	refresh := s.enter(sign()).want(200).str("refreshToken")
+	s.clock.advance(16 * time.Minute)
+	tokens := s.anonymous().do("POST", "/api/token", `{"refreshToken":"`+refresh+`"}`).want(200)
+	kim := &client{site: s, bearer: tokens.str("accessToken")}
+	if a := kim.do("DELETE", "/api/users/me", `{}`).want(400); !strings.Contains(string(a.Body), "through your app") {
+		t.Errorf("%s", a.Body)
+	}
+	kim.do("DELETE", "/api/users/me", `{"assertion":"`+sign()+`"}`).want(200)
+}

@@ -15,6 +15,8 @@ import (
 
 	"go.yaml.in/yaml/v3"
 
+	"github.com/golang-jwt/jwt/v5"
+
 	"ticketing"
 	"ticketing/gateway/edge"
 	"ticketing/gateway/openapi"
@@ -34,6 +36,7 @@ const (
 	exampleTested    = "000g38g89hy40b75xy2asam56g" // a backtest
 	exampleHook      = "0000g38g88vz00mpm4aw6ne0z8"
 	exampleDecided   = "04t038g89hy40b75xy2asam56g"
+	exampleAssertion = "eyJhbGciOiJIUzI1NiJ9.eyJzdWIiOiI3In0.c2lnbmF0dXJl"
 	exampleSetup     = "EXAMPLE7TOKEN3OF5THE2LINK"
 	exampleSignature = "6qx2kZJ0v1yM3XqYb0C6m8cQvW5b5c9p1l2m3n4o5p6q7r8s9t0u1v2w3x4y5z6A7B8C9D0E1F2G3H4I5J6K7A=="
 	exampleDigest    = "sha256:e9526e247f3d9cc11ea0e04661c75d50c7f35e2a36e45a057c56d75befe2a77a"
@@ -114,6 +117,13 @@ func (w *world) as(op *openapi.Operation) *client {
 		w.op.do("POST", "/api/spaces", `{"slug":"my-game","name":"My game","public":true}`).want(201)
 	case "redeliver":
 		w.m.seedLetters(w.clock.now())
+	case "removeAppUser":
+		app := w.op.do("POST", "/api/apps", `{"name":"Garden Club"}`).want(201)
+		sign := func() string {
+			return w.assert(jwt.SigningMethodHS256, []byte(app.str("secret")), jwt.MapClaims{"iss": app.str("id")})
+		}
+		w.enter(sign()).want(200)
+		w.real = strings.NewReplacer(exampleAssertion, sign())
 	case "endApp":
 		id, _ := ticketing.ParseID(exampleTested)
 		w.m.programs.apps = append(w.m.programs.apps, ticketing.App{ID: id})

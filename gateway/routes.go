@@ -20,6 +20,8 @@ func (g *Gateway) routes(moduleSize int) []edge.Route {
 		{Method: "GET", Pattern: "/api/users/me", Access: edge.User, Handler: g.account.Me},
 		{Method: "PATCH", Pattern: "/api/users/me", Access: edge.User, Speaks: true, Limit: edge.TextLimit, Handler: g.account.PatchMe},
 		{Method: "DELETE", Pattern: "/api/users/me", Access: edge.User, Class: edge.Auth, Limit: edge.TextLimit, Handler: g.account.DeleteMe},
+		{Method: "POST", Pattern: "/api/users/remove", Access: edge.Open, Bare: true, Class: edge.Auth,
+			Limit: edge.TextLimit, Handler: g.account.DeleteAppUser},
 		{Method: "POST", Pattern: "/api/users/me/password", Access: edge.User, Class: edge.Auth, Limit: edge.TextLimit, Handler: g.account.SetPassword},
 		{Method: "POST", Pattern: "/api/users/me/email", Access: edge.User, Class: edge.Resets, Limit: edge.TextLimit, Handler: g.account.MoveEmail},
 		{Method: "POST", Pattern: "/api/users/email/confirm", Access: edge.Open, Class: edge.Auth, Limit: edge.TextLimit, Handler: g.account.ConfirmEmail},

@@ -10,19 +10,25 @@ import (
 	"ticketing"
 	"ticketing/api"
 	"ticketing/gateway/edge"
-	"ticketing/gateway/web"
 )
 
-// confirm checks the password of whoever is signed in, and returns what it was checked against. It computes one hash in
-// every case.
-func (g *Handlers) confirm(c *edge.Call, field, password string) (ticketing.Credentials, error) {
-	const op = "gateway.confirm"
+// ownCredentials returns the caller's credentials. The hash is empty if the account cannot sign in with a password.
+func (g *Handlers) ownCredentials(c *edge.Call) (ticketing.Credentials, error) {
 	known, err := g.Services.Users.Credentials(c.Context(), c.Who.Email)
-	if err != nil && ticketing.KindOf(err) != ticketing.NotFound {
-		return known, ticketing.Wrap(op, err)
+	if ticketing.KindOf(err) == ticketing.NotFound || err == nil && known.User.ID != c.Who.User {
+		return ticketing.Credentials{}, nil
 	}
-	if known.User.ID != c.Who.User {
-		known = ticketing.Credentials{}
+	return known, ticketing.Wrap("gateway.ownCredentials", err)
+}
+
+// confirm checks the password of whoever is signed in, and returns what it was checked against.
+func (g *Handlers) confirm(c *edge.Call, field, password string) (ticketing.Credentials, error) {
+	known, err := g.ownCredentials(c)
+	if err != nil {
+		return known, err
+	}
+	if known.PasswordHash == "" {
+		return known, ticketing.CodeNotYours.Field(field, "This account has no password. It signs in through an app.")
 	}
 	try, err := g.AttemptInSession(c)
 	if err != nil {
@@ -146,57 +152,6 @@ func (g *Handlers) rename(c *edge.Call, meta ticketing.Meta, name string) (ticke
 	}
 	g.RoleChanged(u.ID)
 	return u, nil
-}
-
-func (g *Handlers) DeleteMe(c *edge.Call) error {
-	var in struct {
-		Password string `json:"password"`
-	}
-	if err := c.JSON(&in); err != nil {
-		return err
-	}
-	if err := g.removeAccount(c, in.Password); err != nil {
-		return err
-	}
-	return c.Reply(200, struct {
-		Message string `json:"message"`
-	}{web.RemovedText})
-}
-
-// removeAccount removes the account of whoever is signed in. The fault of a wrong password is in the field password.
-func (g *Handlers) removeAccount(c *edge.Call, password string) error {
-	known, err := g.confirm(c, "password", password)
-	if err != nil {
-		return err
-	}
-	_, err = g.Services.Users.RemoveUser(c.Context(), ticketing.RemoveUser{Meta: c.FreshMeta(), User: c.Who.User, PasswordHash: known.PasswordHash})
-	if err != nil {
-		return ticketing.Wrap("gateway.removeAccount", err)
-	}
-	g.Revoke(c.Who.User, ticketing.ID{}, c.At)
-	g.RoleChanged(c.Who.User)
-	g.Audit(c, slog.LevelWarn, "account removed", c.Who.User)
-	g.forgetBrowser(c)
-	if err := g.leaveSpaces(c); err != nil { // the account is gone all the same, so this is no answer to its owner
-		g.Log.Warn("a removed account may still be listed as a member of spaces; their operators can take it out",
-			"user", c.Who.User, "error", err)
-	}
-	return nil
-}
-
-// leaveSpaces takes whoever is signed in out of every space.
-func (g *Handlers) leaveSpaces(c *edge.Call) error {
-	spaces, err := c.Memberships()
-	if err != nil {
-		return err
-	}
-	for space := range spaces {
-		leave := ticketing.SetMembership{Meta: c.FreshMeta(), By: c.Who.Principal(), Space: space, User: c.Who.User}
-		if _, err := g.Services.Spaces.SetMembership(c.Context(), leave); err != nil {
-			return err
-		}
-	}
-	return nil
 }
 
 func (g *Handlers) DisableUser(c *edge.Call) error {

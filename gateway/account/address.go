@@ -29,6 +29,10 @@ func (g *Handlers) newAddress(address string) (string, error) {
 	return email, err
 }
 
+// HasMailbox reports whether an address is a real one. Imported authors, API keys and SSO users may have a placeholder
+// under the reserved domain .invalid instead.
+func HasMailbox(email string) bool { return !strings.HasSuffix(email, ".invalid") }
+
 func isASCII(s string) bool {
 	for i := 0; i < len(s); i++ {
 		if s[i] >= 0x80 {

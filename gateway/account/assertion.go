@@ -28,7 +28,7 @@ func signatures(public any) []string {
 	case []byte:
 		return []string{"HS256"}
 	case ed25519.PublicKey:
-		return []string{"EdDSA"}
+		return []string{"EdDSA", "Ed25519"}
 	case *rsa.PublicKey:
 		if k.N.BitLen() >= minRSA {
 			return []string{"RS256", "PS256"}
@@ -63,13 +63,11 @@ func (g *Handlers) appKey(a *ticketing.App) (any, error) {
 	return x509.ParsePKIXPublicKey(a.PublicKey)
 }
 
-// asserted is what an app's server says about its user.
-type asserted struct {
-	jwt.RegisteredClaims
-	Name     string `json:"name"`
-	Email    string `json:"email"`
-	Verified bool   `json:"email_verified"`
-}
+var (
+	errAssertionAlone = ticketing.InvalidField("assertion", "Send an assertion alone.")
+	errNoAssertion    = ticketing.CodeRequired.Field("assertion", "Send a JWT that your app has signed for the user.")
+	errOtherSubject   = badAssertion("The assertion is not for the user who is signed in.")
+)
 
 func badAssertion(format string, args ...any) error {
 	return ticketing.CodeAssertionInvalid.Errorf(format, args...)
@@ -78,8 +76,8 @@ func badAssertion(format string, args ...any) error {
 // openAssertion verifies an assertion, and returns the app that made it.
 func (g *Handlers) openAssertion(c *edge.Call, text string) (app ticketing.App, said asserted, err error) {
 	parser := jwt.NewParser(jwt.WithExpirationRequired(), jwt.WithIssuedAt(), jwt.WithLeeway(ticketing.AssertionDrift),
-		jwt.WithStrictDecoding(), jwt.WithTimeFunc(g.Now))
-	_, err = parser.ParseWithClaims(text, &said, func(t *jwt.Token) (any, error) {
+		jwt.WithStrictDecoding(), jwt.WithPaddingAllowed(), jwt.WithTimeFunc(g.Now))
+	token, err := parser.ParseWithClaims(strings.TrimSpace(text), &said, func(t *jwt.Token) (any, error) {
 		id, err := ticketing.ParseID(said.Issuer)
 		if err != nil {
 			return nil, badAssertion("iss must be the id of the app.")
@@ -95,10 +93,17 @@ func (g *Handlers) openAssertion(c *edge.Call, text string) (app ticketing.App, 
 		}
 		return key, err
 	})
-	if err == nil {
+	switch {
+	case err == nil:
 		err = g.checkAsserted(c, &said)
+	case errors.Is(err, jwt.ErrTokenUnverifiable) && token != nil && token.Method == nil:
+		alg, _ := token.Header["alg"].(string)
+		err = badAssertion("The algorithm %.20q in the header alg is not supported.", alg)
 	}
-	return app, said, assertionFault(err)
+	if err = assertionFault(err); err != nil {
+		g.Audit(c, slog.LevelWarn, "assertion refused", ticketing.ID{}, slog.String("why", edge.Sentence(err)))
+	}
+	return app, said, err
 }
 
 // assertionFault says what is wrong in words that help whoever writes the app.
@@ -146,7 +151,6 @@ func (g *Handlers) isHere(c *edge.Call, aud string) bool {
 func (g *Handlers) admitByApp(c *edge.Call, text string) (api.Token, error) {
 	app, said, err := g.openAssertion(c, text)
 	if err != nil {
-		g.Audit(c, slog.LevelWarn, "assertion refused", ticketing.ID{}, slog.String("why", edge.Sentence(err)))
 		return api.Token{}, err
 	}
 	u, err := g.userOfApp(c, &app, &said)
@@ -154,6 +158,31 @@ func (g *Handlers) admitByApp(c *edge.Call, text string) (api.Token, error) {
 		return api.Token{}, err
 	}
 	return g.enterProgram(c, ticketing.Credentials{User: u}, app.ID)
+}
+
+// redemption returns the command that uses an assertion up. id is the user's, or that of a new account.
+func redemption(c *edge.Call, app ticketing.ID, said *asserted, id ticketing.ID) ticketing.EnterByApp {
+	hash := sha256.Sum256([]byte(app.String() + said.ID))
+	return ticketing.EnterByApp{Meta: c.FreshMeta(), ID: id, Foreign: ticketing.ForeignUser(app, said.Subject),
+		Assertion: hash[:16], Until: said.ExpiresAt.Add(2 * ticketing.AssertionDrift)}
+}
+
+// assertedUser uses an assertion up and returns its user, without creating or changing an account. It returns NotFound
+// if the user has no account.
+func (g *Handlers) assertedUser(c *edge.Call, text string) (ticketing.User, error) {
+	const op = "gateway.assertedUser"
+	app, said, err := g.openAssertion(c, text)
+	if err != nil {
+		return ticketing.User{}, err
+	}
+	known, err := g.Services.Users.AppUser(c.Context(), ticketing.ForeignUser(app.ID, said.Subject))
+	if err != nil {
+		return ticketing.User{}, ticketing.Wrap(op, err)
+	}
+	cmd := redemption(c, app.ID, &said, known.User.ID)
+	cmd.Said = known.Said
+	u, err := g.Services.Users.EnterByApp(c.Context(), cmd)
+	return u, ticketing.Wrap(op, err)
 }
 
 // userOfApp finds or makes the account of an app's user, and brings what it says of itself up to date.
@@ -172,10 +201,7 @@ func (g *Handlers) userOfApp(c *edge.Call, app *ticketing.App, said *asserted) (
 	if isNew {
 		known.User = ticketing.User{ID: id, Roles: ticketing.RoleUser}
 	}
-	hash := sha256.Sum256([]byte(app.ID.String() + said.ID))
-	cmd := ticketing.EnterByApp{Meta: c.FreshMeta(), ID: id, Foreign: foreign, Assertion: hash[:16],
-		Until: said.ExpiresAt.Add(2 * ticketing.AssertionDrift)}
-	why := ""
+	cmd, why := redemption(c, app.ID, said, id), ""
 	if slices.Contains(app.Claims, ticketing.ClaimName) && ticketing.Shows(said.Name) {
 		cmd.Said = ticketing.ImportedName(said.Name)
 	}

@@ -21,6 +21,7 @@ type Handlers struct {
 func New(w *web.Web) *Handlers {
 	g := &Handlers{Web: w, Passwords: newPasswords(w.Config.PasswordMin, siteWords(w.Config.Hosts)...),
 		Outbox: newOutbox(w.Log, w.Now), refresh: newRefreshKey(w.Keys.Secret())}
+	registerEd25519()
 	w.SignInPage = g.keepForm
 	g.Outbox.send, g.Outbox.name = g.send, w.Names.Of
 	if w.Services.Mail != nil { // a developer's server shows links at once

@@ -145,6 +145,9 @@ func (g *Handlers) sendVerification(c *edge.Call, user ticketing.ID, email strin
 	if !g.CanMail() {
 		return ticketing.Errorf(ticketing.Unavailable, "This site cannot send mail at the moment.")
 	}
+	if !HasMailbox(email) {
+		return nil
+	}
 	g.Outbox.add(ticketing.Mail{Kind: verifyMail, To: email, User: user, Until: g.Now().Add(ticketing.VerifyLife),
 		Language: g.LanguageOf(c)})
 	return nil

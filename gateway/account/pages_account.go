@@ -2,6 +2,7 @@ package account
 
 import (
 	"net/http"
+	"net/url"
 	"time"
 
 	"ticketing"
@@ -54,7 +55,8 @@ func (g *Handlers) keepForm(c *edge.Call, next string, kept []edge.Kept) error {
 }
 
 func (g *Handlers) showSignIn(c *edge.Call, status int, in entrance, f *web.Faults) error {
-	return g.Render(c, status, "login.html", web.View{Title: "Sign in", Tab: "login", Faults: f, Data: &in})
+	return g.Render(c, status, "login.html", web.View{Title: "Sign in", Tab: "login", Here: in.Next, Faults: f,
+		Data: &in})
 }
 
 func (g *Handlers) SignInForm(c *edge.Call) error {
@@ -86,7 +88,8 @@ func (g *Handlers) SignUpPage(c *edge.Call) error {
 }
 
 func (g *Handlers) showSignUp(c *edge.Call, status int, in entrance, f *web.Faults) error {
-	return g.Render(c, status, "signup.html", web.View{Title: "Create an account", Tab: "signup", Faults: f, Data: &in})
+	return g.Render(c, status, "signup.html", web.View{Title: "Create an account", Tab: "signup", Here: in.Next,
+		Faults: f, Data: &in})
 }
 
 func (g *Handlers) SignUpForm(c *edge.Call) error {
@@ -101,6 +104,7 @@ func (g *Handlers) SignUpForm(c *edge.Call) error {
 		return g.ShowAgain(c, err, func(status int, f *web.Faults) error { return g.showSignUp(c, status, in, f) })
 	}
 	if u.ID.IsZero() {
+		g.keepNext(c, in.Next)
 		return g.say(c, "Check your mail", checkMailText)
 	}
 	g.WriteCookie(c, g.PreName(), "", -1)
@@ -112,6 +116,25 @@ func (g *Handlers) SignOutForm(c *edge.Call) error {
 		return err
 	}
 	return web.SeeNotice(c, "/", "signed-out")
+}
+
+// nextCookie carries the destination of a sign-up or password reset across the visit to the mailbox.
+const nextCookie = "next"
+
+func (g *Handlers) keepNext(c *edge.Call, next string) {
+	if next != edge.Home {
+		g.Keep(c, nextCookie, url.QueryEscape(next), int(time.Hour/time.Second))
+	}
+}
+
+// resumeAt returns the sign-in page that leads to the destination that keepNext saved, or otherwise if there is none.
+func (g *Handlers) resumeAt(c *edge.Call, otherwise string) string {
+	next, _ := url.QueryUnescape(g.Keeps(c, nextCookie))
+	if next == "" {
+		return otherwise
+	}
+	g.Keep(c, nextCookie, "", -1)
+	return "/login?next=" + url.QueryEscape(g.SafeNext(next))
 }
 
 // say answers with a page that only says something.
@@ -131,14 +154,18 @@ func (g *Handlers) ResetPage(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	if in.Token == "" && !g.CanMail() {
+	next, err := c.Query("next")
+	if err != nil {
+		return err
+	}
+	if in.Next = g.SafeNext(next); in.Token == "" && !g.CanMail() {
 		return g.say(c, "Set a new password", noMailText)
 	}
 	return g.showReset(c, http.StatusOK, in, nil)
 }
 
 func (g *Handlers) showReset(c *edge.Call, status int, in entrance, f *web.Faults) error {
-	return g.Render(c, status, "reset.html", web.View{Title: "Set a new password", Faults: f, Data: &in})
+	return g.Render(c, status, "reset.html", web.View{Title: "Set a new password", Here: in.Next, Faults: f, Data: &in})
 }
 
 func (g *Handlers) ResetForm(c *edge.Call) error {
@@ -146,17 +173,18 @@ func (g *Handlers) ResetForm(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	in := entrance{Email: f.Get("email"), Token: f.Get("token")}
+	in := entrance{Email: f.Get("email"), Token: f.Get("token"), Next: g.SafeNext(f.Get("next"))}
 	if in.Token == "" {
 		if err := g.askReset(c, in.Email); err != nil {
 			return g.ShowAgain(c, err, func(status int, f *web.Faults) error { return g.showReset(c, status, in, f) })
 		}
+		g.keepNext(c, in.Next)
 		return g.say(c, "Check your mail", g.resetText())
 	}
 	if _, err := g.resetPassword(c, in.Token, f.Get("password")); err != nil {
 		return g.ShowAgain(c, err, func(status int, f *web.Faults) error { return g.showReset(c, status, in, f) })
 	}
-	return web.SeeNotice(c, "/login", "reset")
+	return web.SeeNotice(c, g.resumeAt(c, "/login"), "reset")
 }
 
 // VerifyPage has a button: programs that look at links in mails before their readers do must not use the token up.
@@ -181,7 +209,7 @@ func (g *Handlers) VerifyForm(c *edge.Call) error {
 	if _, err := g.verifyEmail(c, in.Token); err != nil {
 		return g.ShowAgain(c, err, func(status int, f *web.Faults) error { return g.showVerify(c, status, in, f) })
 	}
-	return web.SeeNotice(c, edge.Home, "verified")
+	return web.SeeNotice(c, g.resumeAt(c, edge.Home), "verified")
 }
 
 func (g *Handlers) SetupPage(c *edge.Call) error {
@@ -226,6 +254,8 @@ type accountView struct {
 	// WantedName waits for a moderator.
 	WantedName string
 	Renamed    bool // by a moderator
+	// HasPassword is false for an account that signs in only through an app.
+	HasPassword bool
 }
 
 func (g *Handlers) AccountPage(c *edge.Call) error {
@@ -241,6 +271,13 @@ func (g *Handlers) showAccount(c *edge.Call, status int, name string, f *web.Fau
 	u, err := g.Services.Users.User(c.Context(), c.Who.User)
 	if err != nil {
 		return ticketing.Wrap("gateway.showAccount", err)
+	}
+	known, err := g.ownCredentials(c)
+	if err != nil {
+		return err
+	}
+	if out.HasPassword = known.PasswordHash != ""; !out.HasPassword && !HasMailbox(out.Email) {
+		out.Email, out.CanMail = "", false
 	}
 	out.WantedName, out.Renamed, out.Suspension = u.Wish.Name, u.Renamed, SuspensionOf(&u, c.At)
 	return g.Render(c, status, "account.html", web.View{Title: "Your account", Tab: "dashboard", Faults: f, Data: &out})
@@ -311,7 +348,7 @@ func (g *Handlers) RemoveAccountForm(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	if err := g.removeAccount(c, f.Get("password")); err != nil {
+	if err := g.removeOwnAccount(c, ownerProof{Password: f.Get("password")}); err != nil {
 		return g.accountForm(c, c.Who.Name, err, "")
 	}
 	return web.SeeNotice(c, "/", "removed")

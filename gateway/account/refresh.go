@@ -75,6 +75,9 @@ var errRefresh = ticketing.CodeRefreshInvalid.Errorf("This refresh token is no l
 
 // Token gives a program its credentials, for a password or for the refresh token that it got last.
 func (g *Handlers) Token(c *edge.Call) error {
+	if c.PostArgs().Has("grant_type") {
+		return g.oauthToken(c)
+	}
 	var in struct {
 		credentials  `json:",inline"`
 		RefreshToken string `json:"refreshToken"`
@@ -87,7 +90,7 @@ func (g *Handlers) Token(c *edge.Call) error {
 	var err error
 	switch {
 	case in.Assertion != "" && (in.Email != "" || in.Password != "" || in.RefreshToken != ""):
-		err = ticketing.InvalidField("assertion", "Send an assertion alone.")
+		err = errAssertionAlone
 	case in.Assertion != "":
 		view, err = g.admitByApp(c, in.Assertion)
 	case in.RefreshToken == "":

@@ -291,10 +291,10 @@ components:
         name: {type: string, minLength: 1, maxLength: 60, description: The name that others see.}
     PasswordProof:
       type: object
-      required: [password]
       additionalProperties: false
       properties:
-        password: {type: string, description: 'Your password, as proof that it is you.'}
+        password: {type: [string, 'null'], description: 'Your password, as proof that it is you.'}
+        assertion: {type: [string, 'null'], description: 'An unused JWT from your single sign-on app, instead of a password.'}
     NewEmail:
       type: object
       required: [email, password]
@@ -349,6 +349,16 @@ components:
         tickets:
           type: array
           items: {$ref: '#/components/schemas/Ticket'}
+        messages:
+          type: array
+          description: Your own messages in those tickets, after the opening text.
+          items:
+            type: object
+            required: [ticket, at, text]
+            properties:
+              ticket: {$ref: '#/components/schemas/Id'}
+              at: {$ref: '#/components/schemas/Time'}
+              text: {type: string}
         spaces:
           type: object
           additionalProperties: {type: string}

@@ -103,8 +103,49 @@ paths:
         '500': {$ref: '#/components/responses/InternalError'}
         '503': {$ref: '#/components/responses/Unavailable'}
         default: {$ref: '#/components/responses/Protocol'}
+  /api/users/remove:
+    post:
+      operationId: removeAppUser
+      tags: [Programs]
+      summary: Delete the account of an app's user
+      description: |
+        A single sign-on app deletes one of its users with the same kind of JWT that signs the user in. The effect is that
+        of `DELETE /api/users/me`. A user without an account is 404, a disabled account is 403, and an operator's is 409.
+      security: []
+      x-body-limit: 262144
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/AppAssertion'}
+            example: {assertion: eyJhbGciOiJIUzI1NiJ9.eyJzdWIiOiI3In0.c2lnbmF0dXJl}
+      responses:
+        '200':
+          description: The account is deleted.
+          headers: {X-Request-Id: {$ref: '#/components/headers/RequestId'}}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Message'}
+              example: {message: "Your account was deleted. Your posts and comments stay, under the name “deleted user”."}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/UnsupportedMedia'}
+        '429': {$ref: '#/components/responses/RateLimited'}
+        '500': {$ref: '#/components/responses/InternalError'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Protocol'}
 components:
   schemas:
+    AppAssertion:
+      type: object
+      required: [assertion]
+      additionalProperties: false
+      properties:
+        assertion: {type: string, description: An unused JWT that the app has signed for the user.}
     App:
       type: object
       required: [id, name, claims, createdAt, createdBy]

@@ -230,11 +230,16 @@ paths:
       operationId: removeMe
       tags: [Account]
       summary: Remove your account
-      description: Ends every session. Posts and comments stay, under another name. It cannot be undone. A wrong password is a fault of the field `password`.
+      description: |
+        Ends every session. Posts and comments stay, under another name. It cannot be undone. An active suspension passes
+        to the next account with the same email address.
+
+        Send your `password`; a wrong one is an error in that field. A single sign-on user sends a new `assertion`
+        instead, or no body within 15 minutes of signing in.
       security: [{bearer: []}, {session: [], csrf: []}]
       x-body-limit: 262144
       requestBody:
-        required: true
+        required: false
         content:
           application/json:
             schema: {$ref: '#/components/schemas/PasswordProof'}
@@ -252,6 +257,7 @@ paths:
         '400': {$ref: '#/components/responses/BadRequest'}
         '401': {$ref: '#/components/responses/Unauthorized'}
         '403': {$ref: '#/components/responses/Forbidden'}
+        '409': {$ref: '#/components/responses/Conflict'}
         '413': {$ref: '#/components/responses/TooLarge'}
         '415': {$ref: '#/components/responses/UnsupportedMedia'}
         '429': {$ref: '#/components/responses/RateLimited'}
@@ -397,6 +403,9 @@ paths:
         A refresh token works once and is replaced by the one in the answer. Within 30 seconds the same one gets the same answer, so that two
         tabs may ask at once; with an `Idempotency-Key` a repeated request gets it until the answer was used. When one comes back later, somebody
         else has a copy, and the session ends.
+
+        OAuth 2.0 libraries can send a form instead, with the `grant_type` `urn:ietf:params:oauth:grant-type:jwt-bearer`
+        (RFC 7523) or `refresh_token`. They get tokens and errors in the format of RFC 6749, section 5.
       security: []
       x-body-limit: 262144
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]

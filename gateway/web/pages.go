@@ -77,6 +77,10 @@ type View struct {
 	Data   any
 }
 
+// CanPost is false for a suspended visitor, who gets no controls for writing. Anonymous visitors get them, because they
+// lead to the sign-in page.
+func (v *View) CanPost() bool { return v.Who == nil || v.Who.Suspended.IsZero() }
+
 // Faults are what was wrong with a form.
 type Faults struct {
 	General string

@@ -9,6 +9,7 @@ var forPrograms = []string{
 	"actors/moderation/revisions.go",
 	"actors/moderation/replay.go", "actors/query/watch.go", "actors/tickets/rule.go",
 	"gateway/account/assertion.go", "gateway/account/authors.go", "gateway/account/keys.go",
+	"gateway/account/claims.go", "gateway/account/oauth.go",
 	"gateway/account/outbox.go", "gateway/account/refresh.go", "gateway/account/sessions.go",
 	"gateway/content/import.go", "gateway/content/import_row.go", "gateway/content/import_stored.go",
 	"gateway/content/search.go", "gateway/edge/config.go",

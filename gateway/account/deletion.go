@@ -1,0 +1,135 @@
+package account
+
+import (
+	"log/slog"
+	"time"
+
+	"ticketing"
+	"ticketing/gateway/edge"
+	"ticketing/gateway/web"
+)
+
+// recentSignIn is how long after a single sign-on its session may delete the account without further proof.
+const recentSignIn = 15 * time.Minute
+
+// ownerProof shows that the caller owns the account. Both fields are empty if a recent single sign-on is the proof.
+type ownerProof struct {
+	Password  string `json:"password"`
+	Assertion string `json:"assertion"`
+}
+
+// DeleteMe deletes the caller's account.
+func (g *Handlers) DeleteMe(c *edge.Call) error {
+	var in ownerProof
+	if err := c.OptionalJSON(&in); err != nil {
+		return err
+	}
+	if err := g.removeOwnAccount(c, in); err != nil {
+		return err
+	}
+	return replyRemoved(c)
+}
+
+// DeleteAppUser deletes the account of the user whom an app's assertion names.
+func (g *Handlers) DeleteAppUser(c *edge.Call) error {
+	var in struct {
+		Assertion string `json:"assertion"`
+	}
+	if err := c.JSON(&in); err != nil {
+		return err
+	}
+	if in.Assertion == "" {
+		return errNoAssertion
+	}
+	u, err := g.assertedUser(c, in.Assertion)
+	if err != nil {
+		return err
+	}
+	if err := g.removeAccount(c, ticketing.RemoveUser{User: u.ID, SSO: true}); err != nil {
+		return err
+	}
+	return replyRemoved(c)
+}
+
+func replyRemoved(c *edge.Call) error {
+	return c.Reply(200, struct {
+		Message string `json:"message"`
+	}{web.RemovedText})
+}
+
+// removeOwnAccount deletes the caller's account. A wrong password is an error in the field password.
+func (g *Handlers) removeOwnAccount(c *edge.Call, proof ownerProof) error {
+	cmd, err := g.proveOwner(c, proof)
+	if err == nil {
+		err = g.removeAccount(c, cmd)
+	}
+	if err == nil {
+		g.forgetBrowser(c)
+	}
+	return err
+}
+
+// proveOwner checks the proof, and returns the command that deletes the caller's account.
+func (g *Handlers) proveOwner(c *edge.Call, proof ownerProof) (ticketing.RemoveUser, error) {
+	bySSO := ticketing.RemoveUser{User: c.Who.User, SSO: true}
+	switch {
+	case proof.Assertion != "" && proof.Password != "":
+		return bySSO, errAssertionAlone
+	case proof.Assertion != "":
+		u, err := g.assertedUser(c, proof.Assertion)
+		if ticketing.KindOf(err) == ticketing.NotFound || err == nil && u.ID != c.Who.User {
+			err = errOtherSubject
+		}
+		return bySSO, err
+	case proof.Password == "":
+		us, err := g.Services.Users.Session(c.Context(), c.Who.User, c.Who.Session)
+		switch {
+		case err != nil:
+			return bySSO, ticketing.Wrap("gateway.proveOwner", err)
+		case us.Session.App.IsZero(): // signed in with a password, which is now missing
+		case c.At.Sub(us.Session.Proven()) <= recentSignIn:
+			return bySSO, nil
+		default:
+			return bySSO, ticketing.CodeNotYours.Field("password",
+				"Sign in through your app again, then delete the account within 15 minutes.")
+		}
+	}
+	known, err := g.confirm(c, "password", proof.Password)
+	return ticketing.RemoveUser{User: c.Who.User, PasswordHash: known.PasswordHash}, err
+}
+
+// removeAccount deletes an account whose owner has been authenticated.
+func (g *Handlers) removeAccount(c *edge.Call, cmd ticketing.RemoveUser) error {
+	cmd.Meta = c.FreshMeta()
+	u, err := g.Services.Users.RemoveUser(c.Context(), cmd)
+	if err != nil {
+		return ticketing.Wrap("gateway.removeAccount", err)
+	}
+	g.Revoke(u.ID, ticketing.ID{}, c.At)
+	g.RoleChanged(u.ID)
+	g.Audit(c, slog.LevelWarn, "account removed", u.ID)
+	if err := g.leaveSpaces(c, u); err != nil { // the account is deleted regardless, so the request succeeds
+		g.Log.Warn("a removed account may still be listed as a member of spaces; their operators can take it out",
+			"user", u.ID, "error", err)
+	}
+	return nil
+}
+
+// leaveSpaces removes a user from every space.
+func (g *Handlers) leaveSpaces(c *edge.Call, u ticketing.User) error {
+	if g.Services.Spaces == nil || !g.Knows(ticketing.SpaceFormat) {
+		return nil
+	}
+	spaces, err := g.Services.Spaces.RolesOf(c.Context(), u.ID)
+	if err != nil {
+		return err
+	}
+	by := ticketing.Principal{ID: u.ID, Name: u.Name, Roles: u.Roles}
+	for space := range spaces {
+		leave := ticketing.SetMembership{Meta: c.FreshMeta(), By: by, Space: space, User: u.ID}
+		if _, err := g.Services.Spaces.SetMembership(c.Context(), leave); err != nil {
+			return err
+		}
+	}
+	return nil
+}

@@ -1,0 +1,51 @@
+package account
+
+import (
+	"ticketing"
+	"ticketing/api"
+	"ticketing/gateway/edge"
+)
+
+// jwtBearerGrant is the grant type of RFC 7523.
+const jwtBearerGrant = "urn:ietf:params:oauth:grant-type:jwt-bearer"
+
+// oauthToken serves a form-encoded token request, and responds in the format of RFC 6749, section 5.
+func (g *Handlers) oauthToken(c *edge.Call) error {
+	f, err := c.Form()
+	if err != nil {
+		return err
+	}
+	var exchange func(*edge.Call, string) (api.Token, error)
+	var parameter string
+	switch f.Get("grant_type") {
+	case jwtBearerGrant:
+		exchange, parameter = g.admitByApp, "assertion"
+	case "refresh_token":
+		exchange, parameter = g.continueProgram, "refresh_token"
+	default:
+		return oauthError(c, "unsupported_grant_type", "The grant types are "+jwtBearerGrant+" and refresh_token.")
+	}
+	if f.Get(parameter) == "" {
+		return oauthError(c, "invalid_request", "The parameter "+parameter+" is missing.")
+	}
+	t, err := exchange(c, f.Get(parameter))
+	switch ticketing.KindOf(err) {
+	case ticketing.OK:
+		return c.Reply(200, struct {
+			Access  string `json:"access_token"`
+			Type    string `json:"token_type"`
+			Expires int    `json:"expires_in"`
+			Refresh string `json:"refresh_token"`
+		}{t.AccessToken, "Bearer", t.ExpiresIn, t.RefreshToken})
+	case ticketing.Unauthorized, ticketing.Forbidden:
+		return oauthError(c, "invalid_grant", edge.Sentence(err))
+	}
+	return err
+}
+
+func oauthError(c *edge.Call, code, description string) error {
+	return c.Reply(400, struct {
+		Error       string `json:"error"`
+		Description string `json:"error_description"`
+	}{code, description})
+}
