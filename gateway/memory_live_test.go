@@ -140,6 +140,11 @@ func (m *memory) Notices(_ context.Context, user ticketing.ID, _ time.Time, p ti
 	return ticketing.NoticePage{Notices: out, Unread: unread, Next: next}, err
 }
 
+func (m *memory) ReadableNotices(ctx context.Context, user ticketing.ID, since time.Time, p ticketing.Page,
+	_ func(string) bool) (ticketing.NoticePage, error) {
+	return m.Notices(ctx, user, since, p) // it has no replies
+}
+
 func (m *memory) Unread(ctx context.Context, user ticketing.ID, since time.Time) (int, error) {
 	found, err := m.Notices(ctx, user, since, ticketing.Page{})
 	return found.Unread, err

@@ -203,6 +203,12 @@ func (p *Projection) mark(user ticketing.ID) (int64, error) {
 // Notices lists a user's notices since a time, newest first.
 func (p *Projection) Notices(ctx context.Context, user ticketing.ID, since time.Time,
 	pg ticketing.Page) (ticketing.NoticePage, error) {
+	return p.ReadableNotices(ctx, user, since, pg, func(string) bool { return true })
+}
+
+// ReadableNotices implements ticketing.QueryService.
+func (p *Projection) ReadableNotices(ctx context.Context, user ticketing.ID, since time.Time, pg ticketing.Page,
+	canRead func(space string) bool) (ticketing.NoticePage, error) {
 	const op = "query.Notices"
 	page := ticketing.NoticePage{Notices: []ticketing.Notice{}}
 	before, ok, err := parseAfter(listNotices, pg.After)
@@ -220,26 +226,27 @@ func (p *Projection) Notices(ctx context.Context, user ticketing.ID, since time.
 		return page, ticketing.Wrap(op, err)
 	}
 	defer it.Close()
-	g := p.pager(pg)
-	full := false
-	valid := it.Last()
-	for n := 0; valid && n < ticketing.MaxNotices; n++ {
+	g, full := p.pager(pg), false
+	for n, valid := 0, it.Last(); valid && n < ticketing.MaxNotices; n, valid = n+1, it.Prev() {
 		at := lastPlace(it.Key())
-		if at.ms > read {
+		unread, wanted := at.ms > read, !full && (!ok || before.newer(at))
+		if !unread && !wanted {
+			continue
+		}
+		notice, seen, err := p.resolve(at, it.Value())
+		if err != nil {
+			return page, ticketing.Wrap(op, err)
+		}
+		seen = seen && (notice.Kind != ticketing.NoticeReply || canRead(notice.Comment.Space))
+		if seen && unread {
 			page.Unread++
 		}
-		if !full && (!ok || before.newer(at)) {
-			notice, seen, err := p.resolve(at, it.Value())
-			if err != nil {
-				return page, ticketing.Wrap(op, err)
-			}
-			var taken bool
-			if taken, full = g.take(at, seen); taken {
-				notice.Read = at.ms <= read
+		if wanted {
+			if wanted, full = g.take(at, seen); wanted {
+				notice.Read = !unread
 				page.Notices = append(page.Notices, notice)
 			}
 		}
-		valid = it.Prev()
 	}
 	page.Next = g.next(listNotices)
 	return page, ticketing.Wrap(op, it.Error())

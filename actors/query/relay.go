@@ -149,6 +149,13 @@ func (r *Relay) Notices(ctx context.Context, user ticketing.ID, since time.Time,
 	return r.hold().Notices(ctx, user, since, p)
 }
 
+// ReadableNotices implements ticketing.QueryService.
+func (r *Relay) ReadableNotices(ctx context.Context, user ticketing.ID, since time.Time, p ticketing.Page,
+	canRead func(space string) bool) (ticketing.NoticePage, error) {
+	defer r.mu.RUnlock()
+	return r.hold().ReadableNotices(ctx, user, since, p, canRead)
+}
+
 // Unread implements ticketing.QueryService.
 func (r *Relay) Unread(ctx context.Context, user ticketing.ID, since time.Time) (int, error) {
 	defer r.mu.RUnlock()

@@ -88,7 +88,7 @@ func (g *Handlers) Notices(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	f, err := g.noticesOf(c, page)
+	f, err := g.NoticesOf(c, page)
 	if err != nil {
 		return ticketing.Wrap("gateway.notices", err)
 	}

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"ticketing"
+	"ticketing/gateway/account"
 	"ticketing/gateway/edge"
 	"ticketing/gateway/web"
 )
@@ -69,30 +70,17 @@ func (g *Handlers) DashboardPage(c *edge.Call) error {
 	if err != nil {
 		return ticketing.Wrap(op, err)
 	}
-	notices, err := g.noticesOf(c, first)
+	notices, err := g.NoticesOf(c, first)
 	if err != nil {
 		return err
 	}
 	out := dashboard{Posts: posts.Posts, Comments: comments.Comments, Tickets: web.OwnTickets(c, &tickets),
 		Notices: notices.Notices, Unread: notices.Unread,
-		Verified: c.Who.Verified, CanMail: g.account.CanMail()}
+		Verified: c.Who.Verified, CanMail: g.account.CanMail() && account.HasMailbox(c.Who.Email)}
 	if out.Waits, err = g.waiting(c); err != nil {
 		return err
 	}
 	return g.Render(c, http.StatusOK, "dashboard.html", web.View{Title: "Dashboard", Tab: "dashboard", Data: &out})
-}
-
-// noticesOf lists the notices that are still shown. Who has left a private space reads no answers from it.
-func (g *Handlers) noticesOf(c *edge.Call, p ticketing.Page) (ticketing.NoticePage, error) {
-	found, err := g.Services.Query.Notices(c.Context(), c.Who.User, c.At.Add(-ticketing.NoticeAge), p)
-	found.Notices = slices.DeleteFunc(found.Notices, func(n ticketing.Notice) bool {
-		if n.Kind != ticketing.NoticeReply {
-			return false
-		}
-		_, closed := c.In(n.Comment.Space)
-		return closed != nil
-	})
-	return found, ticketing.Wrap("gateway.noticesOf", err)
 }
 
 func (g *Handlers) NoticesPage(c *edge.Call) error {
@@ -103,7 +91,7 @@ func (g *Handlers) NoticesPage(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	found, err := g.noticesOf(c, page)
+	found, err := g.NoticesOf(c, page)
 	if err != nil {
 		return err
 	}

@@ -18,9 +18,7 @@ type Tally struct {
 // tallyOf counts what waits for the caller, from this node's memory and the keys of the notices that they have not read. What cannot be counted
 // is left out: no page fails for it.
 func (g *Web) tallyOf(c *edge.Call) (t Tally) {
-	if n, err := g.Services.Query.Unread(c.Context(), c.Who.User, c.At.Add(-ticketing.NoticeAge)); err == nil {
-		t.Unread = n
-	}
+	t.Unread = g.unread(c)
 	moderated, _ := c.Reach(edge.Moderator)
 	if t.Queue = moderated.Any(); !t.Queue {
 		return t
@@ -29,6 +27,31 @@ func (g *Web) tallyOf(c *edge.Call) (t Tally) {
 		t.Waiting = Waiting(totals, c.Self().Roles.Has(ticketing.RoleOperator))
 	}
 	return t
+}
+
+// unread counts the unread notifications that [Web.NoticesOf] lists; 0 if they cannot be read. Every page calls it, so
+// it counts keys first and loads notifications only if a space could hide some of them.
+func (g *Web) unread(c *edge.Call) int {
+	n, _ := g.Services.Query.Unread(c.Context(), c.Who.User, c.At.Add(-ticketing.NoticeAge))
+	if n == 0 || !g.AnySpace() {
+		return n
+	}
+	found, _ := g.NoticesOf(c, ticketing.Page{Limit: 1})
+	return found.Unread
+}
+
+// NoticesOf lists the caller's notifications, without replies in spaces that the caller can no longer read.
+func (g *Web) NoticesOf(c *edge.Call, p ticketing.Page) (ticketing.NoticePage, error) {
+	readable := map[string]bool{}
+	found, err := g.Services.Query.ReadableNotices(c.Context(), c.Who.User, c.At.Add(-ticketing.NoticeAge), p,
+		func(space string) bool {
+			if _, known := readable[space]; !known {
+				_, closed := c.In(space)
+				readable[space] = closed == nil
+			}
+			return readable[space]
+		})
+	return found, ticketing.Wrap("gateway.NoticesOf", err)
 }
 
 // Waiting counts the open tickets that a moderator sees, or an operator.
