@@ -13,15 +13,23 @@ import (
 
 // exported is everything that is kept about whoever is signed in.
 type exported struct {
-	ExportedAt time.Time     `json:"exportedAt"`
-	Account    api.User      `json:"account"`
-	Sessions   []api.Session `json:"sessions"`
-	Tickets    []api.Ticket  `json:"tickets"`
+	ExportedAt time.Time         `json:"exportedAt"`
+	Account    api.User          `json:"account"`
+	Sessions   []api.Session     `json:"sessions"`
+	Tickets    []api.Ticket      `json:"tickets"`
+	Messages   []exportedMessage `json:"messages,omitempty"`
 	// Spaces has their role in each that they are a member of, by its slug.
 	Spaces map[string]string `json:"spaces,omitempty"`
 	// Posts and Comments are in every status, newest first; what was deleted is not kept.
 	Posts    []api.Post    `json:"posts"`
 	Comments []api.Comment `json:"comments"`
+}
+
+// exportedMessage is a message that the user wrote in a ticket.
+type exportedMessage struct {
+	Ticket ticketing.ID `json:"ticket"`
+	At     time.Time    `json:"at"`
+	Text   string       `json:"text"`
 }
 
 // ExportMe answers with the user's data as a file.
@@ -57,7 +65,9 @@ func (g *Handlers) export(c *edge.Call) (*exported, error) {
 	err = eachPage(func(p ticketing.Page) (string, error) {
 		found, err := g.Services.Query.Tickets(c.Context(), ticketing.TicketFilter{Opener: c.Who.User}, p)
 		for i := range found.Tickets {
-			out.Tickets = append(out.Tickets, tickets.TicketOf(&found.Tickets[i], c.Viewer(), c.At))
+			if err := g.exportTicket(c, &found.Tickets[i], out); err != nil {
+				return "", err
+			}
 		}
 		return found.Next, err
 	})
@@ -65,6 +75,27 @@ func (g *Handlers) export(c *edge.Call) (*exported, error) {
 		err = g.exportItems(c, out)
 	}
 	return out, ticketing.Wrap(op, err)
+}
+
+// exportTicket adds a ticket and the user's messages in it. The text of a report is the user's own, even if another
+// user reported first.
+func (g *Handlers) exportTicket(c *edge.Call, t *ticketing.Ticket, out *exported) error {
+	found, err := g.Services.Tickets.Case(c.Context(), t.ID)
+	if err != nil && ticketing.KindOf(err) != ticketing.NotFound { // NotFound: purged since it was listed
+		return err
+	}
+	view := tickets.TicketOf(t, c.Viewer(), c.At)
+	for _, e := range found.Timeline {
+		switch {
+		case e.By.ID != c.Who.User:
+		case e.Kind == ticketing.EntryJoined:
+			view.Text = e.Text
+		case e.Kind == ticketing.EntryMessage:
+			out.Messages = append(out.Messages, exportedMessage{t.ID, e.At.UTC(), e.Text})
+		}
+	}
+	out.Tickets = append(out.Tickets, view)
+	return nil
 }
 
 // exportItems adds what the user wrote.
