@@ -15,11 +15,23 @@ import (
 )
 
 // speaking are words that only the staff's names may have: who is called so seems to speak for the site.
-var speaking = []string{"admin", "administrator", "mod", "moderator", "operator", "sysadmin", "webmaster"}
+// Accents and a final s are ignored.
+var speaking = []string{"admin", "administrator", "mod", "moderator", "operator", "sysadmin", "webmaster",
+	// German
+	"administratorin", "administratoren", "administratorinnen", "betreiber", "betreiberin", "betreiberinnen",
+	"moderatorin", "moderatoren", "moderatorinnen", "moderationsteam", "operatorin",
+	// French, Spanish, Portuguese, Italian
+	"administrateur", "administratrice", "moderateur", "moderatrice", "administrador", "administradora",
+	"administradores", "moderador", "moderadora", "moderadores", "amministratore", "amministratrice", "moderatore",
+	// Dutch, Polish, Turkish, Russian
+	"beheerder", "administratorka", "moderatorka", "yönetici", "админ", "администратор", "модератор",
+	// Chinese, Japanese, Korean
+	"管理员", "管理員", "版主", "管理者", "管理人", "モデレーター", "관리자", "운영자"}
 
 // official are whole names that nobody gets for the same reason.
 var official = []string{"deleted", "deleteduser", "official", "root", "staff", "support", "system", "team",
-	"thesystem", "ticketing"}
+	"thesystem", "ticketing", "administration", "moderation", "die Moderation", "das System", "gelöscht",
+	"gelöschtes Konto", "offiziell"}
 
 // looks are what is left of a name for a reader who does not look closely: letters and digits, those that look alike
 // as one. Some look alike as capitals only, and some as small letters.
