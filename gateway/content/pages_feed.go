@@ -79,6 +79,8 @@ type threadComment struct {
 	Why   *judgedBy // who held or rejected it; nil: nobody, or the reader is not its author
 	// Appeal is the reader's appeal for it, if there is one.
 	Appeal ticketing.ID
+	// ReadOnly hides the controls for writing from a suspended reader.
+	ReadOnly bool
 }
 
 // amended is what an item's author and moderators read of a moderator's edit.
@@ -141,6 +143,9 @@ func (g *Handlers) showPost(c *edge.Call, status int, sent *commentInput, f *web
 	out := threadView{FeedPost: t.Post, Thread: tree(marked(&t), c.Viewer()),
 		Format: c.Writes()}
 	out.Mine, out.Ours = isMine(c.Viewer(), t.Post.Post.Author.ID), c.Viewer().Sees(t.Post.Post.Author.ID)
+	for i := range out.Thread {
+		out.Thread[i].ReadOnly = c.Suspended()
+	}
 	if err := g.aim(c, &out, sent); err != nil {
 		return err
 	}
@@ -194,7 +199,7 @@ func (g *Handlers) aim(c *edge.Call, t *threadView, sent *commentInput) error {
 		return err
 	}
 	one := tree([]ticketing.Comment{m}, c.Viewer())
-	t.Linked = &one[0]
+	t.Linked, one[0].ReadOnly = &one[0], c.Suspended()
 	return nil
 }
 
@@ -217,7 +222,8 @@ func tree(comments []ticketing.Comment, v ticketing.Viewer) []threadComment {
 	walk = func(parent ticketing.ID, level int) {
 		for _, i := range replies[parent] {
 			author := comments[i].Author.ID
-			out = append(out, threadComment{comments[i], min(level, maxLevel), isMine(v, author), v.Sees(author), nil, ticketing.ID{}})
+			out = append(out, threadComment{Comment: comments[i], Level: min(level, maxLevel),
+				Mine: isMine(v, author), Ours: v.Sees(author)})
 			walk(comments[i].ID, level+1)
 		}
 	}

@@ -53,7 +53,7 @@ func (g *Handlers) ItemsPage(c *edge.Call) error {
 	if err != nil {
 		return ticketing.Wrap(op, err)
 	}
-	v := web.View{Title: out.Person.Name, Quoted: true, Tab: "people", Data: &out}
+	v := web.View{Title: out.Person.Name, Quoted: !out.Person.Removed, Tab: "people", Data: &out}
 	web.Links(c, &v, path, page, c.Next(path, next))
 	return g.Render(c, http.StatusOK, "person_items.html", v)
 }

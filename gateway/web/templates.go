@@ -66,12 +66,27 @@ func spoken(l *translation.Language) template.FuncMap {
 		"gone":     func(t ticketing.Ticket) string { return l.Say(goneText(t)) },
 		"result":   func(t ticketing.Ticket) string { return l.Say(TicketResult(t)) },
 		"kind":     func(kind string) string { return l.Say(kindWord(kind)) },
-		"entry":    func(e ticketing.TicketEntry) string { return l.Say(entryWord(e)) },
+		"entry":    func(e ticketing.TicketEntry) string { return sayAbout(l, entryWord(e)) },
 		"did":      func(e ticketing.AccountEntry) string { return l.Say(actWord(e)) },
-		"notice":   func(n ticketing.Notice) string { return l.Say(noticeWord(n)) },
+		"notice":   func(n ticketing.Notice) string { return sayAbout(l, noticeWord(n)) },
 		"status":   func(status any) string { return l.Say(statusWord(status)) },
+		"person":   func(name string) string { return personName(l, name) },
 		"agent":    func(agent string) string { return agentText(l, agent) },
 	}
+}
+
+// personName translates the name of deleted accounts. Other names stay as they are.
+func personName(l *translation.Language, name string) string {
+	if name == ticketing.RemovedName {
+		return l.Say(name)
+	}
+	return name
+}
+
+// sayAbout translates a sentence that names a person. Isolated names are never translated, so the name of deleted
+// accounts loses its isolation first.
+func sayAbout(l *translation.Language, sentence string) string {
+	return l.Say(strings.ReplaceAll(sentence, ticketing.Isolated(ticketing.RemovedName), ticketing.RemovedName))
 }
 
 // Count says how many there are of something.
