@@ -114,6 +114,8 @@ type Config struct {
 	SMTPURL string `koanf:"smtp.url"`
 	// SMTPFrom is the sender of mails, such as "Ticketing <noreply@example.org>".
 	SMTPFrom string `koanf:"smtp.from"`
+	// SMTPCA is a PEM file with the certificate authorities to trust for the SMTP server instead of the system's.
+	SMTPCA string `koanf:"smtp.ca"`
 	// PublicURL is the base of links in emails, of appeal links and of webhook events, such as https://example.org.
 	// By default it is derived from Hosts, and with Dev it is the address of HTTP.
 	PublicURL string `koanf:"public.url"`

@@ -89,6 +89,7 @@ func configFlags(f *pflag.FlagSet) {
 	f.Int("connections", d.Connections, "open HTTP connections at most")
 	f.Duration("idle", d.Idle, "how long an HTTP connection stays open between two requests")
 	f.String("smtp.from", d.SMTPFrom, "sender of mails; their server is smtp.url, in the file or TICKETING_SMTP_URL")
+	f.String("smtp.ca", d.SMTPCA, "PEM file with the CA certificates of a private SMTP relay; empty: the system's")
 	f.String("public.url", d.PublicURL, "base of absolute links, such as https://example.org (default: from hosts)")
 	f.String("language", d.Language, "language of pages for whoever asks for none that there is, such as de")
 	f.Bool("signup.strict", d.SignUpStrict, "a sign-up does not tell whether the e-mail has an account")

@@ -5,6 +5,9 @@ import (
 	"crypto/rand"
 	"crypto/sha256"
 	"crypto/subtle"
+	"crypto/tls"
+	"crypto/x509"
+	"fmt"
 	"strings"
 	"sync"
 
@@ -14,6 +17,7 @@ import (
 	"ticketing/config"
 	"ticketing/gateway"
 	"ticketing/internal/mail"
+	"ticketing/internal/pemfile"
 )
 
 // onceOperator names the mark in control that says that this cluster has, or had, an operator.
@@ -171,5 +175,16 @@ func newMailer(c config.Config) (gateway.Mailer, error) {
 	if c.SMTPURL == "" {
 		return nil, nil
 	}
-	return mail.New(mail.Config{URL: c.SMTPURL, From: c.SMTPFrom})
+	cfg := mail.Config{URL: c.SMTPURL, From: c.SMTPFrom}
+	if c.SMTPCA != "" {
+		text, err := pemfile.Read(c.SMTPCA)
+		if err != nil {
+			return nil, fmt.Errorf("smtp.ca: %w", err)
+		}
+		cfg.TLS = &tls.Config{MinVersion: tls.VersionTLS12, RootCAs: x509.NewCertPool()}
+		if !cfg.TLS.RootCAs.AppendCertsFromPEM(text) {
+			return nil, fmt.Errorf("smtp.ca: %s contains no certificate", c.SMTPCA)
+		}
+	}
+	return mail.New(cfg)
 }

@@ -1,0 +1,30 @@
+package node
+
+import (
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"ticketing/config"
+	"ticketing/internal/mail/mailtest"
+)
+
+func TestSMTPCA(t *testing.T) {
+	relay, other := mailtest.New(t, mailtest.STARTTLS), mailtest.New(t, mailtest.STARTTLS)
+	for content, want := range map[string]string{string(relay.CA): "", string(other.CA): "certificate",
+		"text": "smtp.ca"} {
+		cfg := config.Config{SMTPURL: "smtp://" + relay.Addr, SMTPFrom: "noreply@example.org",
+			SMTPCA: filepath.Join(t.TempDir(), "ca.pem")}
+		if err := os.WriteFile(cfg.SMTPCA, []byte(content), 0o600); err != nil {
+			t.Fatal(err)
+		}
+		m, err := newMailer(cfg)
+		if err == nil {
+			err = m.SendOnce(t.Context(), "ann@example.org", "s", "t", func() error { return nil })
+		}
+		if (err == nil) != (want == "") || err != nil && !strings.Contains(err.Error(), want) {
+			t.Errorf("%v, want %q", err, want)
+		}
+	}
+}
