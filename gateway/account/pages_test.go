@@ -24,7 +24,7 @@ func (r response) links() (all []*url.URL) {
 
 func TestSignInLinksKeepNext(t *testing.T) {
 	s := newServer(t)
-	thread := "/posts/" + s.publish(s.signUp("ann@example.org"), "Bicycles")
+	thread := "/posts/" + s.publish(s.signUp("ann@example.org"), "Gardens")
 	next := "?next=" + url.QueryEscape(thread)
 	for _, path := range []string{thread, "/login" + next, "/signup" + next, "/reset" + next} {
 		for _, link := range s.do("", "GET", path, nil).want(200).links() {
@@ -60,7 +60,7 @@ func TestSignInLinksKeepNext(t *testing.T) {
 func TestSuspendedUsersSeeNoDeadControls(t *testing.T) {
 	s := newServer(t)
 	ann, bob := s.signUp("ann@example.org"), s.signUp("bob@example.org")
-	post, quiet := s.publish(ann, "Bicycles"), s.publish(ann, "Trains")
+	post, quiet := s.publish(ann, "Gardens"), s.publish(ann, "Trains")
 	s.do(ann.token, "POST", "/api/posts/"+post+"/comments", object{"text": "Wide tires."}).want(201)
 	s.until("the comment is shown", func() bool {
 		return strings.Contains(s.do("", "GET", "/posts/"+post, nil).body, "Wide tires.")
@@ -85,14 +85,14 @@ func TestSuspendedUsersSeeNoDeadControls(t *testing.T) {
 func TestDeletedUserIsTranslated(t *testing.T) {
 	s := newServer(t)
 	ann := s.signUp("ann@example.org")
-	post, own := s.publish(ann, "Bicycles"), s.publish(user{token: s.Operator.Token()}, "Trains")
+	post, own := s.publish(ann, "Gardens"), s.publish(user{token: s.Operator.Token()}, "Trains")
 	s.do(ann.token, "POST", "/api/posts/"+own+"/comments", object{"text": "A reply."}).want(201)
 	s.until("the reply is announced", func() bool {
 		return must(s.Operator.Notices(t.Context(), client.Page{})).Unread == 1
 	})
 	s.remove(ann)
 	s.until("the name is gone", func() bool { return strings.Contains(s.do("", "GET", "/", nil).body, "deleted user") })
-	for _, path := range []string{"/", "/posts/" + post, "/search?q=bicycles", "/account", "/dashboard",
+	for _, path := range []string{"/", "/posts/" + post, "/search?q=gardens", "/account", "/dashboard",
 		"/posts/" + own, "/people/" + ann.id,
 		"/people/" + ann.id + "/posts",
 		"/posts/" + post + "/delete", "/posts/" + post + "/edit"} {

@@ -44,7 +44,7 @@ func TestImportDoesNotUndoErasure(t *testing.T) {
 func TestExportHasOwnTicketTexts(t *testing.T) {
 	s := newServer(t)
 	ann, bob, cy := s.signUp("ann@example.org"), s.signUp("bob@example.org"), s.signUp("cy@example.org")
-	post := s.publish(ann, "Bicycles")
+	post := s.publish(ann, "Gardens")
 	for i, u := range []user{bob, cy} {
 		by := []string{"Bob", "Cy"}[i]
 		s.do(u.token, "POST", "/api/tickets", object{"kind": "report", "postId": post,
@@ -79,7 +79,7 @@ func TestUnreadCountMatchesList(t *testing.T) {
 			nil).status == 200
 	})
 	c := must(client.New(s.URL, client.Options{Token: ann.token}))
-	for i, post := range []string{s.publish(ann, "Bicycles"), post} {
+	for i, post := range []string{s.publish(ann, "Gardens"), post} {
 		s.do(bob.token, "POST", "/api/posts/"+post+"/comments", object{"text": "About " + post}).want(201)
 		s.until("the reply is counted", func() bool {
 			return must(c.Notices(t.Context(),

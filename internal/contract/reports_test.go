@@ -19,14 +19,15 @@ func TestReportOutlivesEdits(t *testing.T) {
 		edit   string // what becomes of it
 		module []byte
 	}{{"approved", hosttest.ApproveAll}, {"held", hosttest.HoldAll}} {
+		rude := "You are wrong about what is " + rule.edit // never the same twice: a copy of removed content is held
 		for _, item := range []struct {
 			kind, path string
 			body, edit map[string]string
 		}{
-			{"post", "/api/posts", map[string]string{"title": "Rude", "body": "You are wrong."},
-				map[string]string{"body": "You are wrong!"}},
-			{"comment", "/api/posts/" + thread + "/comments", map[string]string{"text": "You are wrong."},
-				map[string]string{"text": "You are wrong!"}},
+			{"post", "/api/posts", map[string]string{"title": "Rude", "body": rude + " in posts."},
+				map[string]string{"body": rude + " in posts!"}},
+			{"comment", "/api/posts/" + thread + "/comments", map[string]string{"text": rude + "."},
+				map[string]string{"text": rude + "!"}},
 		} {
 			t.Run(item.kind+", the edit is "+rule.edit, func(t *testing.T) {
 				push(t, op, "judge", hosttest.ApproveAll, map[string]any{"allowOlder": true})

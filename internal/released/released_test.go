@@ -212,6 +212,11 @@ func compare(t *testing.T, base string, r *released.Record) {
 		if strings.HasPrefix(a.Path, "/api/rules/") {
 			delete(want.(map[string]any), "generation") // it goes on: newer built-in rules take over
 		}
+		if a.Path == "/api/webhooks" { // its backlog grows: each upgrade of a built-in rule is an event
+			for _, hook := range want.(map[string]any)["items"].([]any) {
+				delete(hook.(map[string]any), "waiting")
+			}
+		}
 		if lost := lacks(got, want, ""); lost != "" {
 			t.Errorf("%s asks for %s: %s", a.Who, a.Path, lost)
 		}
