@@ -32,7 +32,11 @@ func TestAPersonsWordStands(t *testing.T) {
 	op.must(t, 200, "POST", "/api/tickets/"+report(private)+"/decide", map[string]string{"outcome": "reject", "note": "No private addresses."})
 	until(t, bob, path+"/"+private, "rejected")
 	var held string
-	for _, text := range []string{address, address + "!"} {
+	unchanged := bob.must(t, 200, "PATCH", path+"/"+private, map[string]string{"text": address}, "If-Match", "*")
+	if unchanged.str("status") != "rejected" {
+		t.Errorf("saving the same text changed the comment: %s", unchanged.raw)
+	}
+	for _, text := range []string{address + "!", address} {
 		bob.must(t, 200, "PATCH", path+"/"+private, map[string]string{"text": text}, "If-Match", "*")
 		if r := until(t, bob, path+"/"+private, "held"); !strings.Contains(r.str("reason"), "took an earlier version down") {
 			t.Errorf("the author reads %q", r.str("reason"))
