@@ -35,7 +35,7 @@ deps:
 
 ## package: a .deb and a .tar.gz for this machine's architecture, in dist
 package:
-	mkdir -p dist && ./packaging/build.sh dist
+	mkdir -p dist && ./deploy/packaging/build.sh dist
 
 # Tests that only other targets run are checked, too.
 TAGS := chaos,netns,released,mutants
@@ -59,7 +59,7 @@ vulncheck:
 
 ## rules: rebuild the committed modules in C, with the compiler that they are of
 rules: deps
-	$(GO) run ./internal/guests
+	$(GO) run ./plugins/buildwasm
 
 ## toxicity: learn the model of the rule toxicity anew, DATA=… holds train.csv.gz and perspective-scores.csv; some three minutes. CROSS=1 counts
 ## false alarms about people anew before, which takes eight minutes more
@@ -67,9 +67,9 @@ toxicity:
 	$(GO) run ./plugins/trainer/toxicity $(if $(CROSS),-cross) $(DATA) plugins/rules/toxicity
 
 # Tests of clusters and kills: they drive processes, which the race detector does not watch.
-ALONE   := ticketing/internal/clustertest ticketing/internal/contract
+ALONE   := ticketing/test/cluster ticketing/test/contract
 # The packages whose tests take longest begin first, so that none of them is left alone at the end.
-LONG    := ticketing/internal/node ticketing/cmd/ticketing ticketing/gateway ticketing/packaging ticketing/plugins/meter \
+LONG    := ticketing/node ticketing/cmd/ticketing ticketing/gateway ticketing/deploy/packaging ticketing/plugins/meter \
            ticketing/runtime/replica ticketing/plugins/host
 OTHERS   = $(LONG) $$($(GO) list ./... | grep -vFx $(ALONE:%=-e %))
 # The race detector makes a test three to ten times as dear. make test lets it watch the packages whose goroutines share
@@ -77,7 +77,7 @@ OTHERS   = $(LONG) $$($(GO) list ./... | grep -vFx $(ALONE:%=-e %))
 SHARING := ./runtime/... ./actors/... ./plugins/host ./gateway/edge ./client
 BULK    := PowerLoss Crash TestRebuild$$ PlacementChaos JoinMovesFew SendTables BadPieces TestSplit$$ EndedRowsGo \
            SentState LogStoreModel CompactInTurn Suggestions Bounded$$ StatsAreExact WhatIsRare EncodersWrite
-WHOLE   := ./internal/node ./gateway
+WHOLE   := ./node ./node/rollout ./gateway
 BUSY    := Stream TestEvent StalledReader WebhooksArrive CanaryIsGivenUp BacktestCancelled StopFlushes TripRestores
 any      = "$$(echo '$(1)' | tr ' ' '|')"
 # The race detector does not watch how wazero turns a module into machine code, which shares nothing with us.
@@ -124,7 +124,7 @@ race: deps
 
 ## screenshots: pictures of every page, light and dark, narrow and wide, in docs/images, of which git keeps those that the docs show
 screenshots: deps build
-	$(GO) test -count=1 -run TestEveryPageIsAccessible ./internal/contract -args -images $(CURDIR)/docs/images
+	$(GO) test -count=1 -run TestEveryPageIsAccessible ./test/contract -args -images $(CURDIR)/docs/images
 
 ## bench: speed, in one run on this machine
 bench: build
@@ -139,7 +139,7 @@ bench-peers:
 
 ## same: asks another binary and this one for everything that there is, and prints where the answers differ; RELEASED=path/of/ticketing
 same:
-	$(GO) test -count=1 -tags released -timeout 30m -run TestSameAnswers -v ./internal/contract -args -released "$(abspath $(RELEASED))"
+	$(GO) test -count=1 -tags released -timeout 30m -run TestSameAnswers -v ./test/contract -args -released "$(abspath $(RELEASED))"
 
 ## chaos: kills, power losses and plans of placement, SEEDS of them
 chaos: deps build faults
@@ -151,8 +151,8 @@ faults: deps
 
 ## mutants: break every invariant on purpose; a test must turn red each time
 mutants:
-	$(GO) run ./internal/mutants
-	$(GO) test -tags mutants -timeout 20m -run TestCheckersTurnRed ./internal/cluster
+	$(GO) run ./test/mutation
+	$(GO) test -tags mutants -timeout 20m -run TestCheckersTurnRed ./test/simulation
 
 ## fuzz: every parser of foreign bytes, 30 s each
 fuzz:

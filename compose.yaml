@@ -15,7 +15,7 @@
 #   export TICKETING_PASSWORD=…  # the operator's
 #   docker compose run --rm -e TICKETING_PASSWORD admin cluster status --wait --url https://n1:8441 --ca /data/tls/ca.pem --email …
 #
-# A Prometheus in a container of its own, at http://localhost:9090, with the alarms of examples/prometheus:
+# A Prometheus in a container of its own, at http://localhost:9090, with the alarms of deploy/prometheus:
 #
 #   (umask 077; openssl rand -hex 16 > data/compose/keys/ticketing.token)
 #   export METRICS_TOKEN=$(cat data/compose/keys/ticketing.token)    # needed before every later command, too
@@ -84,7 +84,7 @@ services:
     ports: ["127.0.0.1:9090:9090"]
     tmpfs: ["/prometheus:uid=${UID},gid=${GID}"]    # where it keeps its data
     volumes:
-      - ./examples/prometheus/prometheus.yml:/etc/prometheus/prometheus.yml:ro
-      - ./examples/prometheus/alerts.yaml:/etc/prometheus/alerts.yaml:ro
+      - ./deploy/prometheus/prometheus.yml:/etc/prometheus/prometheus.yml:ro
+      - ./deploy/prometheus/alerts.yaml:/etc/prometheus/alerts.yaml:ro
       - ./data/compose/keys/ticketing.token:/etc/prometheus/ticketing.token:ro
       - ./data/compose/keys/ticketing-ca.pem:/etc/prometheus/ticketing-ca.pem:ro

@@ -3,20 +3,20 @@ package api
 import (
 	"time"
 
-	"ticketing"
+	"ticketing/domain"
 )
 
 // Key is a program's key, without the text that opens something.
 type Key struct {
-	ID        ticketing.ID `json:"id"` // of the account, too, that what the program writes belongs to
-	Name      string       `json:"name"`
-	Scopes    []string     `json:"scopes"`
-	Space     string       `json:"space,omitempty"` // the slug of the one that it is for
-	Start     string       `json:"start"`           // what the key begins with, so that people know it again
-	CreatedAt time.Time    `json:"createdAt"`
-	CreatedBy ticketing.ID `json:"createdBy"`
-	ExpiresAt time.Time    `json:"expiresAt,omitzero"` // left out: never
-	UsedAt    time.Time    `json:"usedAt,omitzero"`    // to the minute; left out: never
+	ID        domain.ID `json:"id"` // of the account, too, that what the program writes belongs to
+	Name      string    `json:"name"`
+	Scopes    []string  `json:"scopes"`
+	Space     string    `json:"space,omitempty"` // the slug of the one that it is for
+	Start     string    `json:"start"`           // what the key begins with, so that people know it again
+	CreatedAt time.Time `json:"createdAt"`
+	CreatedBy domain.ID `json:"createdBy"`
+	ExpiresAt time.Time `json:"expiresAt,omitzero"` // left out: never
+	UsedAt    time.Time `json:"usedAt,omitzero"`    // to the minute; left out: never
 	// FormerEndsAt is until when the text is good that the key had before it was rotated.
 	FormerEndsAt time.Time `json:"formerEndsAt,omitzero"`
 	// Key is the text itself: only in the answer that makes it.
@@ -33,12 +33,12 @@ type NewKey struct {
 
 // App is a site or a program with users of its own, whom its server signs in here.
 type App struct {
-	ID        ticketing.ID `json:"id"` // the iss of its assertions
-	Name      string       `json:"name"`
-	PublicKey string       `json:"publicKey,omitempty"` // PEM; left out: it has a secret
-	Claims    []string     `json:"claims"`              // what it may say about its users: name, email
-	CreatedAt time.Time    `json:"createdAt"`
-	CreatedBy ticketing.ID `json:"createdBy"`
+	ID        domain.ID `json:"id"` // the iss of its assertions
+	Name      string    `json:"name"`
+	PublicKey string    `json:"publicKey,omitempty"` // PEM; left out: it has a secret
+	Claims    []string  `json:"claims"`              // what it may say about its users: name, email
+	CreatedAt time.Time `json:"createdAt"`
+	CreatedBy domain.ID `json:"createdBy"`
 	// Secret is what an app without a public key signs with, by HS256: only in the answer that makes it.
 	Secret string `json:"secret,omitempty"`
 }

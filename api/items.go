@@ -3,25 +3,25 @@ package api
 import (
 	"time"
 
-	"ticketing"
+	"ticketing/domain"
 )
 
 // Post is the opening of a discussion.
 type Post struct {
 	Meta
-	ID     ticketing.ID     `json:"id"`
-	Space  string           `json:"space,omitempty"` // its slug; empty: the first
-	Author ticketing.Author `json:"author"`
-	Title  string           `json:"title"`
-	Body   string           `json:"body"`
+	ID     domain.ID     `json:"id"`
+	Space  string        `json:"space,omitempty"` // its slug; empty: the first
+	Author domain.Author `json:"author"`
+	Title  string        `json:"title"`
+	Body   string        `json:"body"`
 	// Format is how the body is to be read; the title is always plain.
-	Format    ticketing.TextFormat `json:"format,omitzero"`
-	Status    ticketing.Status     `json:"status"`
-	Reason    string               `json:"reason,omitempty"` // why it was rejected or held
-	Locale    string               `json:"locale,omitempty"` // the author's, a BCP 47 tag; for the author and for moderators
-	CreatedAt time.Time            `json:"createdAt"`
-	EditedAt  time.Time            `json:"editedAt,omitzero"`
-	Version   uint64               `json:"version,omitzero"` // the number in the ETag
+	Format    domain.TextFormat `json:"format,omitzero"`
+	Status    domain.Status     `json:"status"`
+	Reason    string            `json:"reason,omitempty"` // why it was rejected or held
+	Locale    string            `json:"locale,omitempty"` // the author's, a BCP 47 tag; for the author and for moderators
+	CreatedAt time.Time         `json:"createdAt"`
+	EditedAt  time.Time         `json:"editedAt,omitzero"`
+	Version   uint64            `json:"version,omitzero"` // the number in the ETag
 	// EditedByModerator says that the text is not the author's own any more.
 	EditedByModerator bool `json:"editedByModerator,omitzero"`
 	CommentCount      int  `json:"commentCount"`
@@ -32,36 +32,36 @@ type Post struct {
 // Comment is a reply to a post, or to another comment of it.
 type Comment struct {
 	Meta
-	ID        ticketing.ID         `json:"id"`
-	Space     string               `json:"space,omitempty"` // its post's
-	PostID    ticketing.ID         `json:"postId"`
-	ParentID  ticketing.ID         `json:"parentId,omitzero"`
-	Author    ticketing.Author     `json:"author"`
-	Text      string               `json:"text"`
-	Format    ticketing.TextFormat `json:"format,omitzero"`
-	Status    ticketing.Status     `json:"status"`
-	Reason    string               `json:"reason,omitempty"`
-	Locale    string               `json:"locale,omitempty"`
-	CreatedAt time.Time            `json:"createdAt"`
-	EditedAt  time.Time            `json:"editedAt,omitzero"`
-	Version   uint64               `json:"version,omitzero"`
+	ID        domain.ID         `json:"id"`
+	Space     string            `json:"space,omitempty"` // its post's
+	PostID    domain.ID         `json:"postId"`
+	ParentID  domain.ID         `json:"parentId,omitzero"`
+	Author    domain.Author     `json:"author"`
+	Text      string            `json:"text"`
+	Format    domain.TextFormat `json:"format,omitzero"`
+	Status    domain.Status     `json:"status"`
+	Reason    string            `json:"reason,omitempty"`
+	Locale    string            `json:"locale,omitempty"`
+	CreatedAt time.Time         `json:"createdAt"`
+	EditedAt  time.Time         `json:"editedAt,omitzero"`
+	Version   uint64            `json:"version,omitzero"`
 	// EditedByModerator is as in [Post].
 	EditedByModerator bool `json:"editedByModerator,omitzero"`
 }
 
 // Thread is a post with a page of its comments, oldest first.
 type Thread struct {
-	Post     Post                    `json:"post"`
-	Comments []Comment               `json:"comments"`
-	Gone     []ticketing.GoneComment `json:"gone,omitempty"`
-	Next     string                  `json:"next,omitempty"`
+	Post     Post                 `json:"post"`
+	Comments []Comment            `json:"comments"`
+	Gone     []domain.GoneComment `json:"gone,omitempty"`
+	Next     string               `json:"next,omitempty"`
 }
 
 // CommentList is a page of comments.
 type CommentList struct {
-	Items []Comment               `json:"items"`
-	Gone  []ticketing.GoneComment `json:"gone,omitempty"` // in a thread
-	Next  string                  `json:"next,omitempty"`
+	Items []Comment            `json:"items"`
+	Gone  []domain.GoneComment `json:"gone,omitempty"` // in a thread
+	Next  string               `json:"next,omitempty"`
 }
 
 // Hit is a post or a comment. The server does not count the comments of such a post.
@@ -72,17 +72,17 @@ type Hit struct {
 
 // Notice says what happened to something of the user's.
 type Notice struct {
-	Kind        string            `json:"kind"` // held, rejected, approved, edited, reply, answered, decided
-	At          time.Time         `json:"at"`
-	Read        bool              `json:"read"`
-	SubjectKind string            `json:"subjectKind"`
-	Subject     ticketing.ID      `json:"subject"`         // the post, comment or ticket; of a reply it is the reply
-	PostID      ticketing.ID      `json:"postId,omitzero"` // of a comment
-	Excerpt     string            `json:"excerpt,omitempty"`
-	Reason      string            `json:"reason,omitempty"`
-	By          *ticketing.Author `json:"by,omitzero"`       // who wrote a reply
-	Outcome     string            `json:"outcome,omitempty"` // of a ticket
-	Before      *Words            `json:"before,omitzero"`   // what you had written, if a moderator has changed it
+	Kind        string         `json:"kind"` // held, rejected, approved, edited, reply, answered, decided
+	At          time.Time      `json:"at"`
+	Read        bool           `json:"read"`
+	SubjectKind string         `json:"subjectKind"`
+	Subject     domain.ID      `json:"subject"`         // the post, comment or ticket; of a reply it is the reply
+	PostID      domain.ID      `json:"postId,omitzero"` // of a comment
+	Excerpt     string         `json:"excerpt,omitempty"`
+	Reason      string         `json:"reason,omitempty"`
+	By          *domain.Author `json:"by,omitzero"`       // who wrote a reply
+	Outcome     string         `json:"outcome,omitempty"` // of a ticket
+	Before      *Words         `json:"before,omitzero"`   // what you had written, if a moderator has changed it
 }
 
 // Words are the texts of a post or a comment, which has no title.
@@ -99,35 +99,35 @@ type Notices struct {
 
 // Event says that something changed; read it again.
 type Event struct {
-	Type   string       `json:"type"`           // feed, comment, item, ticket, notice, reset, ready, end
-	ID     ticketing.ID `json:"id,omitzero"`    // zero when several of the type changed
-	Kind   string       `json:"kind,omitempty"` // post or comment, of an item
-	PostID ticketing.ID `json:"postId,omitzero"`
-	Status string       `json:"status,omitempty"`
-	State  string       `json:"state,omitempty"`
-	Reason string       `json:"reason,omitempty"` // why a stream ends
+	Type   string    `json:"type"`           // feed, comment, item, ticket, notice, reset, ready, end
+	ID     domain.ID `json:"id,omitzero"`    // zero when several of the type changed
+	Kind   string    `json:"kind,omitempty"` // post or comment, of an item
+	PostID domain.ID `json:"postId,omitzero"`
+	Status string    `json:"status,omitempty"`
+	State  string    `json:"state,omitempty"`
+	Reason string    `json:"reason,omitempty"` // why a stream ends
 }
 
 // Row is a line of an import. References are keys of rows in the same request, or ids.
 type Row struct {
-	Type      string       `json:"type"` // user, post, comment
-	Key       string       `json:"key"`  // the importer's own name of it
-	Name      string       `json:"name,omitempty"`
-	Email     string       `json:"email,omitempty"` // of a user, who gets the account by proving it
-	Author    string       `json:"author,omitempty"`
-	AuthorID  ticketing.ID `json:"authorId,omitzero"`
-	Title     string       `json:"title,omitempty"`
-	Body      string       `json:"body,omitempty"`
-	Link      string       `json:"link,omitempty"` // of the page that a post is about
-	Post      string       `json:"post,omitempty"`
-	PostID    ticketing.ID `json:"postId,omitzero"`
-	Parent    string       `json:"parent,omitempty"`
-	ParentID  ticketing.ID `json:"parentId,omitzero"`
-	Text      string       `json:"text,omitempty"`
-	Format    string       `json:"format,omitempty"` // text, which is the default, html or markdown
-	Status    string       `json:"status,omitempty"` // approved, rejected, held or deleted; empty: the rules judge
-	Locale    string       `json:"locale,omitempty"`
-	CreatedAt time.Time    `json:"createdAt,omitzero"`
+	Type      string    `json:"type"` // user, post, comment
+	Key       string    `json:"key"`  // the importer's own name of it
+	Name      string    `json:"name,omitempty"`
+	Email     string    `json:"email,omitempty"` // of a user, who gets the account by proving it
+	Author    string    `json:"author,omitempty"`
+	AuthorID  domain.ID `json:"authorId,omitzero"`
+	Title     string    `json:"title,omitempty"`
+	Body      string    `json:"body,omitempty"`
+	Link      string    `json:"link,omitempty"` // of the page that a post is about
+	Post      string    `json:"post,omitempty"`
+	PostID    domain.ID `json:"postId,omitzero"`
+	Parent    string    `json:"parent,omitempty"`
+	ParentID  domain.ID `json:"parentId,omitzero"`
+	Text      string    `json:"text,omitempty"`
+	Format    string    `json:"format,omitempty"` // text, which is the default, html or markdown
+	Status    string    `json:"status,omitempty"` // approved, rejected, held or deleted; empty: the rules judge
+	Locale    string    `json:"locale,omitempty"`
+	CreatedAt time.Time `json:"createdAt,omitzero"`
 
 	// Guest marks a user whose name and email were never verified. A guest does not get an account with another name.
 	Guest bool `json:"guest,omitzero"`
@@ -142,11 +142,11 @@ type Row struct {
 
 // RowResult answers a row. Line counts from 1 within the request. A row that was there before has an ID and is not Created.
 type RowResult struct {
-	Line    int          `json:"line"`
-	ID      ticketing.ID `json:"id,omitzero"`
-	Created bool         `json:"created"`
-	Changed bool         `json:"changed,omitempty"` // it was there, and has a newer text or status
-	Error   string       `json:"error,omitempty"`
+	Line    int       `json:"line"`
+	ID      domain.ID `json:"id,omitzero"`
+	Created bool      `json:"created"`
+	Changed bool      `json:"changed,omitempty"` // it was there, and has a newer text or status
+	Error   string    `json:"error,omitempty"`
 	// Truncated reports that only the beginning of the text was imported.
 	Truncated bool `json:"truncated,omitzero"`
 }

@@ -4,34 +4,34 @@ import (
 	"encoding/json"
 	"time"
 
-	"ticketing"
+	"ticketing/domain"
 )
 
 // Rule is an entry of the rule set.
 type Rule struct {
-	Name            string               `json:"name"`
-	Active          string               `json:"active"` // a digest; empty: retired
-	Version         string               `json:"version,omitempty"`
-	Trusted         bool                 `json:"trusted,omitzero"`
-	Config          json.RawMessage      `json:"config"`
-	OnFailure       string               `json:"onFailure"`
-	Scope           []string             `json:"scope"`
-	Previous        string               `json:"previous,omitempty"`
-	PreviousVersion string               `json:"previousVersion,omitempty"`
-	Shadow          *Candidate           `json:"shadow,omitzero"`
-	Canary          *Candidate           `json:"canary,omitzero"`
-	Limits          ticketing.RuleLimits `json:"limits,omitzero"`          // the operator's
-	Effective       ticketing.RuleLimits `json:"effectiveLimits,omitzero"` // under which it runs
-	Signed          bool                 `json:"signed,omitzero"`
-	SuspendedUntil  time.Time            `json:"suspendedUntil,omitzero"`
-	ETag            string               `json:"etag"`
-	Generation      uint64               `json:"generation,omitzero"` // of the whole set, where the rule stands alone
+	Name            string            `json:"name"`
+	Active          string            `json:"active"` // a digest; empty: retired
+	Version         string            `json:"version,omitempty"`
+	Trusted         bool              `json:"trusted,omitzero"`
+	Config          json.RawMessage   `json:"config"`
+	OnFailure       string            `json:"onFailure"`
+	Scope           []string          `json:"scope"`
+	Previous        string            `json:"previous,omitempty"`
+	PreviousVersion string            `json:"previousVersion,omitempty"`
+	Shadow          *Candidate        `json:"shadow,omitzero"`
+	Canary          *Candidate        `json:"canary,omitzero"`
+	Limits          domain.RuleLimits `json:"limits,omitzero"`          // the operator's
+	Effective       domain.RuleLimits `json:"effectiveLimits,omitzero"` // under which it runs
+	Signed          bool              `json:"signed,omitzero"`
+	SuspendedUntil  time.Time         `json:"suspendedUntil,omitzero"`
+	ETag            string            `json:"etag"`
+	Generation      uint64            `json:"generation,omitzero"` // of the whole set, where the rule stands alone
 }
 
 // Change is the rule as a change that leaves it as it is.
 func (r *Rule) Change() RuleChange {
 	c := RuleChange{Active: r.Active, Config: r.Config, OnFailure: r.OnFailure, Scope: r.Scope, Shadow: r.Shadow.asked(), Canary: r.Canary.asked(), Signed: &r.Signed}
-	if r.Limits != (ticketing.RuleLimits{}) {
+	if r.Limits != (domain.RuleLimits{}) {
 		c.Limits = &r.Limits
 	}
 	return c
@@ -105,16 +105,16 @@ func (c *Candidate) asked() *Candidate {
 
 // RuleChange is what a rule shall become.
 type RuleChange struct {
-	Active     string                `json:"active,omitempty"` // empty: only its Shadow looks at items
-	Config     json.RawMessage       `json:"config,omitempty"`
-	OnFailure  string                `json:"onFailure,omitempty"`
-	Scope      []string              `json:"scope,omitempty"`
-	Shadow     *Candidate            `json:"shadow,omitempty"`
-	Canary     *Candidate            `json:"canary,omitempty"`
-	Limits     *ticketing.RuleLimits `json:"limits,omitempty"`
-	Signed     *bool                 `json:"signed,omitempty"` // nil: as it is
-	Why        string                `json:"why,omitempty"`
-	AllowOlder bool                  `json:"allowOlder,omitempty"`
+	Active     string             `json:"active,omitempty"` // empty: only its Shadow looks at items
+	Config     json.RawMessage    `json:"config,omitempty"`
+	OnFailure  string             `json:"onFailure,omitempty"`
+	Scope      []string           `json:"scope,omitempty"`
+	Shadow     *Candidate         `json:"shadow,omitempty"`
+	Canary     *Candidate         `json:"canary,omitempty"`
+	Limits     *domain.RuleLimits `json:"limits,omitempty"`
+	Signed     *bool              `json:"signed,omitempty"` // nil: as it is
+	Why        string             `json:"why,omitempty"`
+	AllowOlder bool               `json:"allowOlder,omitempty"`
 }
 
 // Promotion is how a candidate goes a step on. Empty members are the server's defaults.
@@ -127,40 +127,40 @@ type Promotion struct {
 	Why        string `json:"why,omitempty"`
 	AllowOlder bool   `json:"allowOlder,omitempty"` // a version that was uploaded before the active one is meant
 
-	Limits *ticketing.RuleLimits `json:"limits,omitempty"` // nil: as they are
-	Match  string                `json:"-"`                // the ETag of the rule that is meant; empty: any
+	Limits *domain.RuleLimits `json:"limits,omitempty"` // nil: as they are
+	Match  string             `json:"-"`                // the ETag of the rule that is meant; empty: any
 }
 
 // Signer is a key whose signatures count.
 type Signer struct {
 	ID string `json:"id"`
-	ticketing.SignerKey
+	domain.SignerKey
 }
 
 // VersionChange is one step in a version's life, with the name of who took it.
 type VersionChange struct {
-	ticketing.VersionChange
+	domain.VersionChange
 	ByName string `json:"byName,omitempty"` // empty: the server itself, or somebody of whom no name can be had
 }
 
 // RuleStats is what one version of a rule has answered so far.
 type RuleStats struct {
-	Rule      string                  `json:"rule"`
-	Digest    ticketing.Digest        `json:"digest"`
-	Role      string                  `json:"role"` // active, canary or shadow
-	Judged    uint64                  `json:"judged"`
-	Abstained uint64                  `json:"abstained"`
-	Failed    uint64                  `json:"failed"`
-	Fuel      uint64                  `json:"fuel"`   // sum of units
-	Micros    uint64                  `json:"micros"` // sum of wall time
-	MaxFuel   uint64                  `json:"maxFuel"`
-	Samples   []ticketing.StatsSample `json:"samples,omitempty"` // the newest items about which a shadow and the rule disagreed
-	Since     time.Time               `json:"since"`
-	Version   string                  `json:"version,omitempty"`
-	Actions   map[string]uint64       `json:"actions"`
-	Failures  []Cause                 `json:"failures,omitempty"`
-	Matrix    []AgreementRow          `json:"matrix,omitempty"`   // of a shadow
-	Agreement *float64                `json:"agreement,omitzero"` // of a shadow with the rule, 0 to 1
+	Rule      string               `json:"rule"`
+	Digest    domain.Digest        `json:"digest"`
+	Role      string               `json:"role"` // active, canary or shadow
+	Judged    uint64               `json:"judged"`
+	Abstained uint64               `json:"abstained"`
+	Failed    uint64               `json:"failed"`
+	Fuel      uint64               `json:"fuel"`   // sum of units
+	Micros    uint64               `json:"micros"` // sum of wall time
+	MaxFuel   uint64               `json:"maxFuel"`
+	Samples   []domain.StatsSample `json:"samples,omitempty"` // the newest items about which a shadow and the rule disagreed
+	Since     time.Time            `json:"since"`
+	Version   string               `json:"version,omitempty"`
+	Actions   map[string]uint64    `json:"actions"`
+	Failures  []Cause              `json:"failures,omitempty"`
+	Matrix    []AgreementRow       `json:"matrix,omitempty"`   // of a shadow
+	Agreement *float64             `json:"agreement,omitzero"` // of a shadow with the rule, 0 to 1
 }
 
 // Cause counts the failures of one cause.
@@ -171,7 +171,7 @@ type Cause struct {
 
 // AgreementRow counts what a shadow answered, by action, where the rule itself answered one action.
 type AgreementRow struct {
-	Actual ticketing.Action  `json:"actual"`
+	Actual domain.Action     `json:"actual"`
 	Shadow map[string]uint64 `json:"shadow"`
 }
 
@@ -183,14 +183,14 @@ type Trial struct {
 	Digest string          `json:"digest,omitempty"`
 	Config json.RawMessage `json:"config,omitempty"`
 
-	Author    string           `json:"author,omitempty"`    // the author's name; default: the caller's
-	AuthorAge int64            `json:"authorAge,omitempty"` // milliseconds
-	Counts    ticketing.Counts `json:"counts,omitzero"`     // how the author's items ended before
-	Locale    string           `json:"locale,omitempty"`    // the author's, a BCP 47 tag
+	Author    string        `json:"author,omitempty"`    // the author's name; default: the caller's
+	AuthorAge int64         `json:"authorAge,omitempty"` // milliseconds
+	Counts    domain.Counts `json:"counts,omitzero"`     // how the author's items ended before
+	Locale    string        `json:"locale,omitempty"`    // the author's, a BCP 47 tag
 }
 
 // Tried is what a rule answered to a Trial, and what it logged.
 type Tried struct {
-	Outcome ticketing.RuleOutcome `json:"outcome"`
-	Logs    []ticketing.RuleLog   `json:"logs"`
+	Outcome domain.RuleOutcome `json:"outcome"`
+	Logs    []domain.RuleLog   `json:"logs"`
 }

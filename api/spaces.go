@@ -3,7 +3,7 @@ package api
 import (
 	"time"
 
-	"ticketing"
+	"ticketing/domain"
 )
 
 // NewSpace asks for a space.
@@ -16,37 +16,37 @@ type NewSpace struct {
 
 // Space is one with the caller's role in it. Its limits and rules are told to its moderators and operators.
 type Space struct {
-	ticketing.Space
+	domain.Space
 	Role string `json:"role,omitempty"` // member, moderator or operator; empty: they are no member
 }
 
 // NewSpaceMember lets an account into a space, by its id or its address, or gives it another role there.
 type NewSpaceMember struct {
-	ID    ticketing.ID `json:"id,omitzero"`
-	Email string       `json:"email,omitempty"`
-	Role  string       `json:"role,omitempty"` // empty: member
+	ID    domain.ID `json:"id,omitzero"`
+	Email string    `json:"email,omitempty"`
+	Role  string    `json:"role,omitempty"` // empty: member
 }
 
 // SpaceMember is an account in a space.
 type SpaceMember struct {
-	ID    ticketing.ID `json:"id"`
-	Name  string       `json:"name"`
-	Role  string       `json:"role"`
-	Since time.Time    `json:"since"`
+	ID    domain.ID `json:"id"`
+	Name  string    `json:"name"`
+	Role  string    `json:"role"`
+	Since time.Time `json:"since"`
 }
 
 // Judged is a text of another system that somebody wants judged.
 type Judged struct {
-	ID       string             `json:"id"`                // that it has there
-	Revision uint32             `json:"revision,omitzero"` // of the text; left out: 1
-	Kind     ticketing.ItemKind `json:"kind,omitzero"`     // post or comment; left out: a post if it has a title
-	Parent   Answered           `json:"parent,omitzero"`
-	Title    string             `json:"title,omitempty"`
-	Text     string             `json:"text"`
-	Language string             `json:"language,omitempty"` // a BCP 47 tag
-	Author   Writer             `json:"author"`
-	Link     string             `json:"link,omitempty"` // to where it stands
-	Keep     bool               `json:"keep,omitzero"`  // the decision stays, and people see what is held
+	ID       string          `json:"id"`                // that it has there
+	Revision uint32          `json:"revision,omitzero"` // of the text; left out: 1
+	Kind     domain.ItemKind `json:"kind,omitzero"`     // post or comment; left out: a post if it has a title
+	Parent   Answered        `json:"parent,omitzero"`
+	Title    string          `json:"title,omitempty"`
+	Text     string          `json:"text"`
+	Language string          `json:"language,omitempty"` // a BCP 47 tag
+	Author   Writer          `json:"author"`
+	Link     string          `json:"link,omitempty"` // to where it stands
+	Keep     bool            `json:"keep,omitzero"`  // the decision stays, and people see what is held
 	// TimeoutMs and OnTimeout are how long the caller waits, and what the action is then.
 	TimeoutMs int    `json:"timeoutMs,omitzero"`
 	OnTimeout string `json:"onTimeout,omitempty"`
@@ -87,7 +87,7 @@ type Verdict struct {
 	Hits     []string       `json:"hits,omitempty"`   // words of the text that rules look for
 	Places   []Place        `json:"places,omitempty"` // where they stand
 	Reason   string         `json:"reason,omitempty"`
-	Decision ticketing.ID   `json:"decision,omitzero"`
+	Decision domain.ID      `json:"decision,omitzero"`
 	Appeal   string         `json:"appeal,omitempty"`  // a page for the author, if the text is kept and rejected
 	TimedOut bool           `json:"timedOut,omitzero"` // the action is the caller's own onTimeout
 	By       string         `json:"by,omitempty"`      // "moderator" after human review
@@ -99,9 +99,9 @@ type Verdict struct {
 
 // ItemError is the error that an item of a batch would have gotten as a request of its own.
 type ItemError struct {
-	Status int            `json:"status"`
-	Code   ticketing.Code `json:"code"`
-	Detail string         `json:"detail"`
+	Status int         `json:"status"`
+	Code   domain.Code `json:"code"`
+	Detail string      `json:"detail"`
 }
 
 // VerdictLabel is what a rule calls a text, and how sure it is, from 0 to 1.

@@ -3,14 +3,14 @@ package api
 import (
 	"time"
 
-	"ticketing"
+	"ticketing/domain"
 )
 
 // Statistics are what happened by day or by week, and what waits for a person now.
 type Statistics struct {
-	By      string              `json:"by"`      // day or week
-	Periods []Period            `json:"periods"` // the oldest first; the last one is not over yet
-	Waiting []ticketing.Waiting `json:"waiting"`
+	By      string           `json:"by"`      // day or week
+	Periods []Period         `json:"periods"` // the oldest first; the last one is not over yet
+	Waiting []domain.Waiting `json:"waiting"`
 }
 
 // Period is a day, or a week that begins on a Monday, in UTC.
@@ -32,11 +32,11 @@ type Period struct {
 
 // Moderator is what somebody decided in a period.
 type Moderator struct {
-	ID       ticketing.ID `json:"id"`
-	Name     string       `json:"name"`
-	Approved uint64       `json:"approved"`
-	Rejected uint64       `json:"rejected"`
-	Answered uint64       `json:"answered"`
+	ID       domain.ID `json:"id"`
+	Name     string    `json:"name"`
+	Approved uint64    `json:"approved"`
+	Rejected uint64    `json:"rejected"`
+	Answered uint64    `json:"answered"`
 }
 
 // All is the sum of somebody's decisions.

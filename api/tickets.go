@@ -3,30 +3,30 @@ package api
 import (
 	"time"
 
-	"ticketing"
+	"ticketing/domain"
 )
 
 // Ticket is a case for a person. What an opener wrote is for moderators and the opener; who reported and who decided is for moderators.
 type Ticket struct {
 	Meta
-	ID          ticketing.ID          `json:"id"`
-	Space       string                `json:"space,omitempty"` // whose moderators it is for; empty: the first
-	Kind        ticketing.TicketKind  `json:"kind"`
-	State       ticketing.TicketState `json:"state"`
-	SubjectKind string                `json:"subjectKind,omitempty"`
-	Subject     ticketing.ID          `json:"subject,omitzero"`
-	Revision    int                   `json:"revision,omitzero"`
-	Author      ticketing.ID          `json:"author,omitzero"`
-	Text        string                `json:"text,omitempty"`
-	CreatedAt   time.Time             `json:"createdAt"`
-	ClosedAt    time.Time             `json:"closedAt,omitzero"`
-	Outcome     string                `json:"outcome,omitempty"`
-	Note        string                `json:"note,omitempty"`
-	Opener      ticketing.ID          `json:"opener,omitzero"`
-	Reporters   []ticketing.ID        `json:"reporters,omitempty"`
-	DecidedBy   ticketing.ID          `json:"decidedBy,omitzero"`
-	PostID      ticketing.ID          `json:"postId,omitzero"` // of a comment
-	Rule        string                `json:"rule,omitempty"`  // that failed, for operators
+	ID          domain.ID          `json:"id"`
+	Space       string             `json:"space,omitempty"` // whose moderators it is for; empty: the first
+	Kind        domain.TicketKind  `json:"kind"`
+	State       domain.TicketState `json:"state"`
+	SubjectKind string             `json:"subjectKind,omitempty"`
+	Subject     domain.ID          `json:"subject,omitzero"`
+	Revision    int                `json:"revision,omitzero"`
+	Author      domain.ID          `json:"author,omitzero"`
+	Text        string             `json:"text,omitempty"`
+	CreatedAt   time.Time          `json:"createdAt"`
+	ClosedAt    time.Time          `json:"closedAt,omitzero"`
+	Outcome     string             `json:"outcome,omitempty"`
+	Note        string             `json:"note,omitempty"`
+	Opener      domain.ID          `json:"opener,omitzero"`
+	Reporters   []domain.ID        `json:"reporters,omitempty"`
+	DecidedBy   domain.ID          `json:"decidedBy,omitzero"`
+	PostID      domain.ID          `json:"postId,omitzero"` // of a comment
+	Rule        string             `json:"rule,omitempty"`  // that failed, for operators
 
 	// Excerpt is the beginning of the item as it is now; in lists, for moderators and the item's author.
 	Excerpt string `json:"excerpt,omitempty"`
@@ -38,55 +38,55 @@ type Ticket struct {
 	DecidedByName string   `json:"decidedByName,omitempty"`
 
 	// For moderators. A claim that is over is none.
-	ClaimedBy    *ticketing.Author `json:"claimedBy,omitzero"`
-	ClaimedUntil time.Time         `json:"claimedUntil,omitzero"`
-	EscalatedAt  time.Time         `json:"escalatedAt,omitzero"`
-	Origin       ticketing.ID      `json:"origin,omitzero"` // the ticket whose outcome an appeal is against
-	Notes        int               `json:"notes,omitzero"`
-	Outside      *Outside          `json:"outside,omitzero"` // the text of another system that it is about
+	ClaimedBy    *domain.Author `json:"claimedBy,omitzero"`
+	ClaimedUntil time.Time      `json:"claimedUntil,omitzero"`
+	EscalatedAt  time.Time      `json:"escalatedAt,omitzero"`
+	Origin       domain.ID      `json:"origin,omitzero"` // the ticket whose outcome an appeal is against
+	Notes        int            `json:"notes,omitzero"`
+	Outside      *Outside       `json:"outside,omitzero"` // the text of another system that it is about
 }
 
 // Case is a ticket with all that belongs to it, as far as the user may see it.
 type Case struct {
 	Ticket
-	Timeline  []Entry              `json:"timeline"`
-	Item      *Hit                 `json:"item,omitzero"`
-	Decisions []ticketing.Decision `json:"decisions,omitempty"`
-	History   *History             `json:"authorHistory,omitzero"`
+	Timeline  []Entry           `json:"timeline"`
+	Item      *Hit              `json:"item,omitzero"`
+	Decisions []domain.Decision `json:"decisions,omitempty"`
+	History   *History          `json:"authorHistory,omitzero"`
 }
 
 // Entry is a line of a ticket's timeline.
 type Entry struct {
-	Kind    string            `json:"kind"`
-	At      time.Time         `json:"at"`
-	By      *ticketing.Author `json:"by,omitzero"`
-	Staff   bool              `json:"staff,omitzero"`
-	Text    string            `json:"text,omitempty"`
-	Outcome string            `json:"outcome,omitempty"`
+	Kind    string         `json:"kind"`
+	At      time.Time      `json:"at"`
+	By      *domain.Author `json:"by,omitzero"`
+	Staff   bool           `json:"staff,omitzero"`
+	Text    string         `json:"text,omitempty"`
+	Outcome string         `json:"outcome,omitempty"`
 }
 
 // History is what moderators see of an author.
 type History struct {
-	Author   ticketing.ID     `json:"author"`
-	Name     string           `json:"authorName,omitempty"`
-	Rules    ticketing.Counts `json:"rules"`    // how rules decided about all items ever, and how many reports there were
-	Posts    map[string]int   `json:"posts"`    // the newest 1,000 by status now
-	Comments map[string]int   `json:"comments"` // the same
-	More     bool             `json:"more,omitzero"`
-	Recent   []Past           `json:"recent"` // the newest items
+	Author   domain.ID      `json:"author"`
+	Name     string         `json:"authorName,omitempty"`
+	Rules    domain.Counts  `json:"rules"`    // how rules decided about all items ever, and how many reports there were
+	Posts    map[string]int `json:"posts"`    // the newest 1,000 by status now
+	Comments map[string]int `json:"comments"` // the same
+	More     bool           `json:"more,omitzero"`
+	Recent   []Past         `json:"recent"` // the newest items
 }
 
 // Past is an item with the last decision about it, nil if there is none.
 type Past = struct {
-	Item     Hit                 `json:"item"`
-	Decision *ticketing.Decision `json:"decision"`
+	Item     Hit              `json:"item"`
+	Decision *domain.Decision `json:"decision"`
 }
 
 // Decided is what became of one ticket of many.
 type Decided struct {
-	ID      ticketing.ID `json:"id"`
-	Decided bool         `json:"decided"`
-	Error   string       `json:"error,omitempty"` // why it was not
+	ID      domain.ID `json:"id"`
+	Decided bool      `json:"decided"`
+	Error   string    `json:"error,omitempty"` // why it was not
 }
 
 // Queue counts the open tickets.

@@ -3,19 +3,19 @@ package api
 import (
 	"time"
 
-	"ticketing"
+	"ticketing/domain"
 )
 
 // User is an account.
 type User struct {
-	ID        ticketing.ID `json:"id"`
-	Email     string       `json:"email"`
-	Name      string       `json:"name"`
-	Roles     []string     `json:"roles"`
-	CreatedAt time.Time    `json:"createdAt"`
-	Verified  bool         `json:"verified"`          // the address is theirs
-	Disabled  bool         `json:"disabled,omitzero"` // only in answers to Disable and Enable
-	Tokens    *Token       `json:"tokens,omitempty"`  // only in answers to a sign-up that asked for them
+	ID        domain.ID `json:"id"`
+	Email     string    `json:"email"`
+	Name      string    `json:"name"`
+	Roles     []string  `json:"roles"`
+	CreatedAt time.Time `json:"createdAt"`
+	Verified  bool      `json:"verified"`          // the address is theirs
+	Disabled  bool      `json:"disabled,omitzero"` // only in answers to Disable and Enable
+	Tokens    *Token    `json:"tokens,omitempty"`  // only in answers to a sign-up that asked for them
 	// Suspension keeps the user from writing at the moment.
 	Suspension *Suspension `json:"suspension,omitempty"`
 	// WantedName waits for a moderator; until then the user has the name before.
@@ -30,18 +30,18 @@ type Suspension struct {
 
 // Person is an account as moderators see it.
 type Person struct {
-	ID         ticketing.ID `json:"id"`
-	Email      string       `json:"email,omitempty"` // for operators only
-	Name       string       `json:"name"`
-	Roles      []string     `json:"roles"`
-	CreatedAt  time.Time    `json:"createdAt"`
-	Verified   bool         `json:"verified"`
-	Disabled   bool         `json:"disabled,omitzero"`
-	Removed    bool         `json:"removed,omitzero"` // by its owner
-	Suspension *Suspension  `json:"suspension,omitempty"`
-	WantedName string       `json:"wantedName,omitempty"`
+	ID         domain.ID   `json:"id"`
+	Email      string      `json:"email,omitempty"` // for operators only
+	Name       string      `json:"name"`
+	Roles      []string    `json:"roles"`
+	CreatedAt  time.Time   `json:"createdAt"`
+	Verified   bool        `json:"verified"`
+	Disabled   bool        `json:"disabled,omitzero"`
+	Removed    bool        `json:"removed,omitzero"` // by its owner
+	Suspension *Suspension `json:"suspension,omitempty"`
+	WantedName string      `json:"wantedName,omitempty"`
 	// Log is what moderators and operators did to the account, newest first; only where one person is asked for.
-	Log []ticketing.AccountEntry `json:"log,omitempty"`
+	Log []domain.AccountEntry `json:"log,omitempty"`
 }
 
 // PasswordLink lets somebody set a new password.
@@ -52,12 +52,12 @@ type PasswordLink struct {
 
 // Session is a sign-in that holds.
 type Session struct {
-	ID        ticketing.ID `json:"id"`
-	StartedAt time.Time    `json:"startedAt"`
-	SeenAt    time.Time    `json:"seenAt"`            // to a quarter of an hour
-	Current   bool         `json:"current"`           // the one that asks
-	Agent     string       `json:"agent,omitempty"`   // what the program called itself when the session began
-	Address   string       `json:"address,omitempty"` // where it was then
+	ID        domain.ID `json:"id"`
+	StartedAt time.Time `json:"startedAt"`
+	SeenAt    time.Time `json:"seenAt"`            // to a quarter of an hour
+	Current   bool      `json:"current"`           // the one that asks
+	Agent     string    `json:"agent,omitempty"`   // what the program called itself when the session began
+	Address   string    `json:"address,omitempty"` // where it was then
 }
 
 // Token is what a program proves with who asks.

@@ -4,12 +4,12 @@ import (
 	"net/url"
 	"time"
 
-	"ticketing"
+	"ticketing/domain"
 )
 
 // Webhook is a webhook as operators see it.
 type Webhook struct {
-	ticketing.Webhook
+	domain.Webhook
 	Enabled bool   `json:"enabled"`
 	Waiting uint64 `json:"waiting"`          // events that are still to be sent
 	Secret  string `json:"secret,omitempty"` // in the answers that make one, and nowhere else
@@ -25,27 +25,27 @@ type NewWebhook struct {
 
 // WebhookReplay says since when events are sent again: since a time, or since one of them.
 type WebhookReplay struct {
-	Since time.Time    `json:"since,omitzero"`
-	Event ticketing.ID `json:"event,omitzero"`
+	Since time.Time `json:"since,omitzero"`
+	Event domain.ID `json:"event,omitzero"`
 }
 
 // WebhookEntry is an event of a webhook, with how its delivery stands.
 type WebhookEntry struct {
-	Number   uint64             `json:"number"` // 1, 2, 3… within the webhook
-	Event    CloudEvent         `json:"event"`
-	Delivery ticketing.Delivery `json:"delivery"`
+	Number   uint64          `json:"number"` // 1, 2, 3… within the webhook
+	Event    CloudEvent      `json:"event"`
+	Delivery domain.Delivery `json:"delivery"`
 }
 
 // CloudEvent is an event as receivers of webhooks get it, in the JSON of CloudEvents 1.0.
 type CloudEvent struct {
-	SpecVersion string       `json:"specversion"`
-	ID          ticketing.ID `json:"id"`     // the same however often it is sent; also the header webhook-id
-	Source      string       `json:"source"` // this site
-	Type        string       `json:"type"`
-	Subject     string       `json:"subject,omitempty"` // the item, account or rule; events about one arrive in order
-	Time        time.Time    `json:"time"`
-	ContentType string       `json:"datacontenttype"`
-	Data        EventData    `json:"data"`
+	SpecVersion string    `json:"specversion"`
+	ID          domain.ID `json:"id"`     // the same however often it is sent; also the header webhook-id
+	Source      string    `json:"source"` // this site
+	Type        string    `json:"type"`
+	Subject     string    `json:"subject,omitempty"` // the item, account or rule; events about one arrive in order
+	Time        time.Time `json:"time"`
+	ContentType string    `json:"datacontenttype"`
+	Data        EventData `json:"data"`
 }
 
 // EventData says what has happened.
@@ -57,7 +57,7 @@ type EventData struct {
 	Action   string         `json:"action,omitempty"` // allow, flag, hold or reject
 	Reason   string         `json:"reason,omitempty"`
 	Labels   []VerdictLabel `json:"labels,omitempty"`
-	Decision ticketing.ID   `json:"decision,omitzero"`
+	Decision domain.ID      `json:"decision,omitzero"`
 	Appeal   string         `json:"appeal,omitempty"` // a page for the author of a text of another system
 	By       string         `json:"by,omitempty"`     // who decided: rules or moderator
 	Undone   bool           `json:"undone,omitzero"`  // a moderator took their decision back; this is what counts again
@@ -66,17 +66,17 @@ type EventData struct {
 
 // EventItem is the text that an event is about.
 type EventItem struct {
-	ID       string             `json:"id"`              // of a text of another system: the one that it has there
-	Space    string             `json:"space,omitempty"` // of such a text
-	Kind     ticketing.ItemKind `json:"kind"`
-	Revision uint32             `json:"revision"`
-	PostID   ticketing.ID       `json:"postId,omitzero"` // of a comment
-	Author   string             `json:"author"`          // their id, here or there
+	ID       string          `json:"id"`              // of a text of another system: the one that it has there
+	Space    string          `json:"space,omitempty"` // of such a text
+	Kind     domain.ItemKind `json:"kind"`
+	Revision uint32          `json:"revision"`
+	PostID   domain.ID       `json:"postId,omitzero"` // of a comment
+	Author   string          `json:"author"`          // their id, here or there
 }
 
 // EventAccount is the account that an event is about.
 type EventAccount struct {
-	ID ticketing.ID `json:"id"`
+	ID domain.ID `json:"id"`
 }
 
 // EventRule is the version of a rule that an event is about.
@@ -88,23 +88,23 @@ type EventRule struct {
 
 // NewCloudEvent makes what receivers get of an event. site is where people find the server, such as
 // https://example.org, and cluster its secret, which signs links.
-func NewCloudEvent(e *ticketing.WebhookEvent, site string, cluster []byte) CloudEvent {
+func NewCloudEvent(e *domain.WebhookEvent, site string, cluster []byte) CloudEvent {
 	out := CloudEvent{SpecVersion: "1.0", ID: e.ID, Source: site, Type: e.Type, Time: e.At.UTC(),
 		ContentType: "application/json"}
 	d := EventData{Reason: e.Reason, Decision: e.Decision, Undone: e.Undone, Until: e.Until}
 	for _, l := range e.Labels {
-		d.Labels = append(d.Labels, VerdictLabel{l.Name, float64(l.Score) / ticketing.FullScore})
+		d.Labels = append(d.Labels, VerdictLabel{l.Name, float64(l.Score) / domain.FullScore})
 	}
 	switch o := e.Outside; {
 	case o != nil:
 		d.Item = &EventItem{ID: o.Key, Space: o.Space, Kind: e.Kind, Revision: e.Rev, Author: o.Writer}
 		out.Subject, d.Link = o.Key, o.Link
-		if e.Action == ticketing.ActionReject {
-			d.Appeal = site + ticketing.AppealPath(cluster, e.Decision)
+		if e.Action == domain.ActionReject {
+			d.Appeal = site + domain.AppealPath(cluster, e.Decision)
 		}
 	case e.Kind != 0:
 		d.Item = &EventItem{e.Subject.String(), e.Space, e.Kind, e.Rev, e.Post, e.Author.String()}
-		out.Subject, d.Link = e.Subject.String(), site+ticketing.ItemPath(e.Kind, e.Subject, e.Post)
+		out.Subject, d.Link = e.Subject.String(), site+domain.ItemPath(e.Kind, e.Subject, e.Post)
 	case e.Rule != "":
 		d.Rule = &EventRule{e.Rule, e.Version, e.State}
 		out.Subject, d.Link = e.Rule, site+"/plugins/"+url.PathEscape(e.Rule)
@@ -112,7 +112,7 @@ func NewCloudEvent(e *ticketing.WebhookEvent, site string, cluster []byte) Cloud
 		d.Account = &EventAccount{e.Author}
 		out.Subject, d.Link = e.Author.String(), site+"/people/"+e.Author.String()
 	}
-	if e.Action != ticketing.ActionNone {
+	if e.Action != domain.ActionNone {
 		d.Action, d.By = e.Action.String(), "rules"
 		if e.Human {
 			d.By = "moderator"

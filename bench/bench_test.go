@@ -15,7 +15,7 @@ import (
 	"testing"
 	"time"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/examples/data"
 )
 
@@ -123,7 +123,7 @@ func TestClosedLoopCountsFailures(t *testing.T) {
 }
 
 func TestShows(t *testing.T) {
-	id, other := ticketing.NewID(1, time.Unix(1, 0), 1), ticketing.NewID(1, time.Unix(1, 0), 2)
+	id, other := domain.NewID(1, time.Unix(1, 0), 1), domain.NewID(1, time.Unix(1, 0), 2)
 	page := func(status string) []byte {
 		return fmt.Appendf(nil, `{"post":{"id":"x","status":"approved"},"comments":[`+
 			`{"id":"%s","text":"a \",\"status\":\"approved","status":"%s"},{"id":"%s","status":"approved"}]}`,
@@ -134,7 +134,7 @@ func TestShows(t *testing.T) {
 			t.Errorf("%s: %v", status, got)
 		}
 	}
-	if shows(page("approved"), ticketing.NewID(1, time.Unix(1, 0), 3)) {
+	if shows(page("approved"), domain.NewID(1, time.Unix(1, 0), 3)) {
 		t.Error("an absent comment is shown")
 	}
 }

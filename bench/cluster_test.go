@@ -8,17 +8,17 @@ import (
 	"testing"
 	"time"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/plugins/rules"
 )
 
 // whole is a settled cluster of three nodes with one shard.
-func whole() ticketing.ClusterStatus {
-	s := ticketing.ClusterStatus{Replication: 3}
-	g := ticketing.ShardStatus{Service: "posts", Leader: "n1", Serving: true}
+func whole() domain.ClusterStatus {
+	s := domain.ClusterStatus{Replication: 3}
+	g := domain.ShardStatus{Service: "posts", Leader: "n1", Serving: true}
 	for _, node := range []string{"n1", "n2", "n3"} {
-		s.Nodes = append(s.Nodes, ticketing.NodeStatus{Node: node, Ready: true})
-		g.Replicas = append(g.Replicas, ticketing.ReplicaStatus{Node: node, Stage: ticketing.StageVoter})
+		s.Nodes = append(s.Nodes, domain.NodeStatus{Node: node, Ready: true})
+		g.Replicas = append(g.Replicas, domain.ReplicaStatus{Node: node, Stage: domain.StageVoter})
 	}
 	s.Groups = append(s.Groups, g)
 	return s
@@ -27,18 +27,18 @@ func whole() ticketing.ClusterStatus {
 func TestUnsettled(t *testing.T) {
 	for _, tc := range []struct {
 		name, want string
-		change     func(*ticketing.ClusterStatus)
+		change     func(*domain.ClusterStatus)
 	}{
-		{"settled", "", func(*ticketing.ClusterStatus) {}},
-		{"a fault", "all is lost", func(s *ticketing.ClusterStatus) { s.Faults = []string{"all is lost"} }},
-		{"too few", "2 of 3", func(s *ticketing.ClusterStatus) { s.Nodes = s.Nodes[:2] }},
-		{"not ready", "n2 is not ready", func(s *ticketing.ClusterStatus) { s.Nodes[1].Ready = false }},
-		{"a move", "1 replicas move", func(s *ticketing.ClusterStatus) { s.Moves = make([]ticketing.ReplicaStatus, 1) }},
-		{"a learner", "posts/0 has 2 voters", func(s *ticketing.ClusterStatus) {
-			s.Groups[0].Replicas[2].Stage = ticketing.StageLearner
+		{"settled", "", func(*domain.ClusterStatus) {}},
+		{"a fault", "all is lost", func(s *domain.ClusterStatus) { s.Faults = []string{"all is lost"} }},
+		{"too few", "2 of 3", func(s *domain.ClusterStatus) { s.Nodes = s.Nodes[:2] }},
+		{"not ready", "n2 is not ready", func(s *domain.ClusterStatus) { s.Nodes[1].Ready = false }},
+		{"a move", "1 replicas move", func(s *domain.ClusterStatus) { s.Moves = make([]domain.ReplicaStatus, 1) }},
+		{"a learner", "posts/0 has 2 voters", func(s *domain.ClusterStatus) {
+			s.Groups[0].Replicas[2].Stage = domain.StageLearner
 		}},
-		{"no leader", "posts/0", func(s *ticketing.ClusterStatus) { s.Groups[0].Serving = false }},
-		{"no map", "0 replicas move", func(s *ticketing.ClusterStatus) { s.Groups = nil }},
+		{"no leader", "posts/0", func(s *domain.ClusterStatus) { s.Groups[0].Serving = false }},
+		{"no map", "0 replicas move", func(s *domain.ClusterStatus) { s.Groups = nil }},
 	} {
 		s := whole()
 		tc.change(&s)
@@ -147,7 +147,7 @@ func TestClusterOptions(t *testing.T) {
 		"a join alone":  func(o *Options) { o.Nodes, o.Generations = 1, 0 },
 		"changes alone": func(o *Options) { o.Nodes, o.Join = 1, false },
 		"negative":      func(o *Options) { o.Generations = -1 }, "rules and changes": func(o *Options) { o.Rules = 1 },
-		"too many rules": func(o *Options) { o.Generations, o.Rules = 0, ticketing.MaxRules },
+		"too many rules": func(o *Options) { o.Generations, o.Rules = 0, domain.MaxRules },
 		"no rules":       func(o *Options) { o.Generations, o.Rules = 0, -1 },
 	} {
 		o := good

@@ -11,8 +11,8 @@ import (
 	"time"
 
 	"ticketing/config"
-	"ticketing/internal/clusterconfig"
 	"ticketing/internal/freeport"
+	"ticketing/node/clusterconfig"
 )
 
 // fleet is the servers that the benchmark runs itself: one that is alone, or the nodes of a cluster on loopback, with

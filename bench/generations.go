@@ -8,8 +8,8 @@ import (
 	"fmt"
 	"time"
 
-	"ticketing"
 	"ticketing/client"
+	"ticketing/domain"
 	"ticketing/plugins/rules"
 )
 
@@ -72,7 +72,7 @@ func (l *lives) medians() Live { return Live{middle(l.answered), middle(l.judged
 
 // change makes a new generation, in which the first rule has another config, or another module if one is given, and
 // waits until all judge by it.
-func (b *bencher) change(ctx context.Context, l *lives, module *ticketing.Digest) error {
+func (b *bencher) change(ctx context.Context, l *lives, module *domain.Digest) error {
 	op := b.w.operator
 	r, err := op.Rule(ctx, rules.Builtin()[0].Name)
 	if err != nil {
@@ -143,7 +143,7 @@ func (b *bencher) judgedBy(ctx context.Context, generation uint64) error {
 
 func (b *bencher) judged(ctx context.Context, i int, generation uint64) error {
 	a := b.w.authors[i%len(b.w.authors)]
-	c, err := a.api.CreateComment(ctx, "", b.w.posts[i%len(b.w.posts)], ticketing.ID{}, "Is this judged by the new rules?")
+	c, err := a.api.CreateComment(ctx, "", b.w.posts[i%len(b.w.posts)], domain.ID{}, "Is this judged by the new rules?")
 	if err != nil {
 		return err
 	}
@@ -151,7 +151,7 @@ func (b *bencher) judged(ctx context.Context, i int, generation uint64) error {
 	defer t.Stop()
 	for begin := time.Now(); time.Since(begin) < sampleExpiry; {
 		ds, err := b.w.operator.Decisions(ctx, c.ID)
-		if err != nil && ticketing.KindOf(err) != ticketing.NotFound {
+		if err != nil && domain.KindOf(err) != domain.NotFound {
 			return err
 		}
 		if len(ds) > 0 && ds[0].Generation < generation {

@@ -6,7 +6,7 @@ import (
 	"fmt"
 	"time"
 
-	"ticketing"
+	"ticketing/domain"
 )
 
 // Join is what happened when one more node joined a cluster under load.
@@ -76,7 +76,7 @@ func (b *bencher) received(ctx context.Context, p *process, j *Join, started <-c
 	var first, last, serves, quiet time.Time
 	seen := newMoves(p.name, time.Now())
 	voters, read, counters := 0, 0, map[string]float64{}
-	err := watch(ctx, b.w.operator, func(s ticketing.ClusterStatus) string {
+	err := watch(ctx, b.w.operator, func(s domain.ClusterStatus) string {
 		now := time.Now()
 		seen.look(s, now)
 		placed, have := replicasOf(s, p.name)
@@ -121,14 +121,14 @@ func (b *bencher) received(ctx context.Context, p *process, j *Join, started <-c
 }
 
 // replicasOf counts a node's replicas, without control's, and those of them that vote.
-func replicasOf(s ticketing.ClusterStatus, node string) (placed, voters int) {
+func replicasOf(s domain.ClusterStatus, node string) (placed, voters int) {
 	for _, g := range s.Groups {
 		for _, r := range g.Replicas {
-			if r.Node != node || g.Service == ticketing.ServiceControl {
+			if r.Node != node || g.Service == domain.ServiceControl {
 				continue
 			}
 			placed++
-			if r.Stage == ticketing.StageVoter {
+			if r.Stage == domain.StageVoter {
 				voters++
 			}
 		}

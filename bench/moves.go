@@ -7,7 +7,7 @@ import (
 	"sync"
 	"time"
 
-	"ticketing"
+	"ticketing/domain"
 )
 
 // Move is what became of one replica of a node that joined, in milliseconds from the join's beginning. It is seen by
@@ -41,7 +41,7 @@ func newMoves(node string, begun time.Time) *moves {
 }
 
 // look notes what has changed.
-func (m *moves) look(s ticketing.ClusterStatus, now time.Time) {
+func (m *moves) look(s domain.ClusterStatus, now time.Time) {
 	at := milliseconds(now.Sub(m.begun))
 	for _, g := range s.Groups {
 		name := fmt.Sprintf("%s/%02d", g.Service, g.Shard)
@@ -51,8 +51,8 @@ func (m *moves) look(s ticketing.ClusterStatus, now time.Time) {
 			}
 			m.led[name] = g.Leader
 		}
-		i := slices.IndexFunc(g.Replicas, func(r ticketing.ReplicaStatus) bool { return r.Node == m.node })
-		if i < 0 || g.Service == ticketing.ServiceControl {
+		i := slices.IndexFunc(g.Replicas, func(r domain.ReplicaStatus) bool { return r.Node == m.node })
+		if i < 0 || g.Service == domain.ServiceControl {
 			continue
 		}
 		mv := m.seen[name]
@@ -61,10 +61,10 @@ func (m *moves) look(s ticketing.ClusterStatus, now time.Time) {
 			m.seen[name] = mv
 		}
 		stage := g.Replicas[i].Stage
-		if mv.Learner == 0 && stage != ticketing.StageAdding {
+		if mv.Learner == 0 && stage != domain.StageAdding {
 			mv.Learner = at
 		}
-		if mv.Voter == 0 && stage == ticketing.StageVoter {
+		if mv.Voter == 0 && stage == domain.StageVoter {
 			mv.Voter = at
 		}
 		if mv.Over == 0 && mv.Voter != 0 && len(g.Replicas) <= s.Replication {

@@ -4,7 +4,7 @@ import (
 	"testing"
 	"time"
 
-	"ticketing"
+	"ticketing/domain"
 )
 
 func TestMoves(t *testing.T) {
@@ -14,12 +14,12 @@ func TestMoves(t *testing.T) {
 	at := func(ms int) { m.look(s, begun.Add(time.Duration(ms)*time.Millisecond)) }
 	at(0)
 	g := &s.Groups[0]
-	g.Replicas = append(g.Replicas, ticketing.ReplicaStatus{Node: "n4", Stage: ticketing.StageAdding})
+	g.Replicas = append(g.Replicas, domain.ReplicaStatus{Node: "n4", Stage: domain.StageAdding})
 	at(100)
-	g.Replicas[3].Stage = ticketing.StageLearner
+	g.Replicas[3].Stage = domain.StageLearner
 	at(150)
 	at(250)
-	g.Replicas[3].Stage, g.Leader = ticketing.StageVoter, "n4"
+	g.Replicas[3].Stage, g.Leader = domain.StageVoter, "n4"
 	at(350)
 	g.Replicas = g.Replicas[1:]
 	at(650)

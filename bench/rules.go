@@ -6,7 +6,7 @@ import (
 	"fmt"
 	"math/rand/v2"
 
-	"ticketing"
+	"ticketing/domain"
 
 	"ticketing/client"
 	"ticketing/plugins/rules"
@@ -16,7 +16,7 @@ import (
 const wordsOfRule = 20
 
 // mostRules leaves room in the rule set for the built-in ones that judge until these take over.
-const mostRules = ticketing.MaxRules - 5
+const mostRules = domain.MaxRules - 5
 
 // wordRules lets n rules judge and no others: copies of the built-in blocklist, each with words of its own that nobody
 // writes. So runs with different numbers of rules decide alike, and differ only in what judging costs.

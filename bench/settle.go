@@ -7,8 +7,8 @@ import (
 	"strings"
 	"time"
 
-	"ticketing"
 	"ticketing/client"
+	"ticketing/domain"
 )
 
 const (
@@ -24,7 +24,7 @@ func (f *fleet) settled(ctx context.Context, operator *client.Client) error {
 	ctx, cancel := context.WithTimeout(ctx, settleTimeout)
 	defer cancel()
 	last, since := "", time.Now()
-	return watch(ctx, operator, func(s ticketing.ClusterStatus) string {
+	return watch(ctx, operator, func(s domain.ClusterStatus) string {
 		if missing := unsettled(s, len(f.nodes)); missing != "" {
 			since = time.Now()
 			return missing
@@ -40,7 +40,7 @@ func (f *fleet) settled(ctx context.Context, operator *client.Client) error {
 }
 
 // watch looks at the cluster's status until cond, which says what is missing, is content.
-func watch(ctx context.Context, operator *client.Client, cond func(ticketing.ClusterStatus) string) error {
+func watch(ctx context.Context, operator *client.Client, cond func(domain.ClusterStatus) string) error {
 	t := time.NewTicker(settleEvery)
 	defer t.Stop()
 	missing := "the cluster does not answer"
@@ -59,7 +59,7 @@ func watch(ctx context.Context, operator *client.Client, cond func(ticketing.Clu
 }
 
 // unsettled says what is left to do in a cluster of so many nodes.
-func unsettled(s ticketing.ClusterStatus, nodes int) string {
+func unsettled(s domain.ClusterStatus, nodes int) string {
 	if len(s.Faults) > 0 {
 		return strings.Join(s.Faults, " ")
 	}
@@ -77,7 +77,7 @@ func unsettled(s ticketing.ClusterStatus, nodes int) string {
 	for _, g := range s.Groups {
 		voters := 0
 		for _, r := range g.Replicas {
-			if r.Stage == ticketing.StageVoter {
+			if r.Stage == domain.StageVoter {
 				voters++
 			}
 		}
@@ -89,7 +89,7 @@ func unsettled(s ticketing.ClusterStatus, nodes int) string {
 }
 
 // leaders is who leads what.
-func leaders(s ticketing.ClusterStatus) string {
+func leaders(s domain.ClusterStatus) string {
 	var b strings.Builder
 	for _, g := range s.Groups {
 		fmt.Fprintf(&b, "%s/%d %s ", g.Service, g.Shard, g.Leader)

@@ -9,7 +9,7 @@ import (
 	"sync"
 	"time"
 
-	"ticketing"
+	"ticketing/domain"
 )
 
 const (
@@ -26,7 +26,7 @@ type sampler struct {
 	c      *conn
 	auth   string
 	bodies int // the next text
-	post   ticketing.ID
+	post   domain.ID
 	used   int
 	number int
 	rec    *recorder
@@ -115,14 +115,14 @@ func (s *sampler) thread() (err error) {
 }
 
 // write sends a post or a comment and returns its id.
-func (s *sampler) write(line string, body []byte) (ticketing.ID, error) {
+func (s *sampler) write(line string, body []byte) (domain.ID, error) {
 	b := []byte(line + s.auth + "\r\nContent-Type: application/json\r\nContent-Length: " +
 		strconv.Itoa(len(body)) + "\r\n\r\n")
 	status, reply, err := s.c.do(append(b, body...))
 	if err != nil {
-		return ticketing.ID{}, err
+		return domain.ID{}, err
 	}
-	var item struct{ ID ticketing.ID }
+	var item struct{ ID domain.ID }
 	if status != 201 {
 		return item.ID, fmt.Errorf("status %d", status)
 	}
@@ -131,7 +131,7 @@ func (s *sampler) write(line string, body []byte) (ticketing.ID, error) {
 
 // shows reports whether a thread's page holds the comment, and not as pending. Quotes within texts are escaped, so the
 // marks cannot be part of one.
-func shows(page []byte, id ticketing.ID) bool {
+func shows(page []byte, id domain.ID) bool {
 	_, rest, ok := bytes.Cut(page, []byte(`{"id":"`+id.String()+`"`))
 	if !ok {
 		return false

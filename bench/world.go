@@ -11,9 +11,9 @@ import (
 	"sync"
 	"time"
 
-	"ticketing"
 	"ticketing/client"
-	"ticketing/internal/youtube"
+	"ticketing/domain"
+	"ticketing/internal/importer/youtube"
 )
 
 // tokenAge is how old the authors' tokens may be when a phase begins; they live for 15 minutes.
@@ -30,7 +30,7 @@ type world struct {
 	hosts    []string // of the servers: for the Host header, and to dial
 	operator *client.Client
 	authors  []author
-	posts    []ticketing.ID
+	posts    []domain.ID
 	bodies   [][]byte
 	signedIn time.Time
 }
@@ -141,7 +141,7 @@ func (w *world) writePosts(ctx context.Context, run string, n int) error {
 
 // decided waits until nothing is pending and at least n comments are decided, and returns the totals. It
 // gives up when nothing moves.
-func (w *world) decided(ctx context.Context, n uint64) (ticketing.Totals, error) {
+func (w *world) decided(ctx context.Context, n uint64) (domain.Totals, error) {
 	tick := time.NewTicker(10 * time.Millisecond)
 	defer tick.Stop()
 	last, moved := uint64(0), time.Now()
@@ -169,7 +169,7 @@ func (w *world) decided(ctx context.Context, n uint64) (ticketing.Totals, error)
 	}
 }
 
-func decidedOf(t ticketing.Totals) uint64 {
+func decidedOf(t domain.Totals) uint64 {
 	return t.Comments["approved"] + t.Comments["rejected"] + t.Comments["held"]
 }
 

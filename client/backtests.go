@@ -6,7 +6,7 @@ import (
 	"net/url"
 	"strconv"
 
-	"ticketing"
+	"ticketing/domain"
 )
 
 // StartBacktest queues a backtest.
@@ -22,17 +22,17 @@ func (c *Client) Backtests(ctx context.Context, limit int) ([]Backtest, error) {
 	return l.Items, err
 }
 
-func backtestPath(id ticketing.ID) string { return "/api/backtests/" + id.String() }
+func backtestPath(id domain.ID) string { return "/api/backtests/" + id.String() }
 
 // Backtest reads a backtest with its report so far.
-func (c *Client) Backtest(ctx context.Context, id ticketing.ID) (Backtest, error) {
+func (c *Client) Backtest(ctx context.Context, id domain.ID) (Backtest, error) {
 	var b Backtest
 	_, err := c.get(ctx, backtestPath(id), nil, &b)
 	return b, err
 }
 
 // CancelBacktest ends a backtest; one that has ended stays as it is.
-func (c *Client) CancelBacktest(ctx context.Context, id ticketing.ID) (Backtest, error) {
+func (c *Client) CancelBacktest(ctx context.Context, id domain.ID) (Backtest, error) {
 	var b Backtest
 	_, err := c.call(ctx, request{method: http.MethodDelete, path: backtestPath(id), repeatable: true}, &b)
 	return b, err
@@ -40,7 +40,7 @@ func (c *Client) CancelBacktest(ctx context.Context, id ticketing.ID) (Backtest,
 
 // FollowBacktest calls handle with a backtest's progress until it has ended, ctx ends, or handle returns an error, which it returns. A lost
 // connection is made again.
-func (c *Client) FollowBacktest(ctx context.Context, id ticketing.ID, handle func(BacktestProgress) error) error {
+func (c *Client) FollowBacktest(ctx context.Context, id domain.ID, handle func(BacktestProgress) error) error {
 	over := false
 	s := &stream{client: c, path: backtestPath(id) + "/events", wait: firstWait, take: func(data []byte) error {
 		p, err := decodeEvent[BacktestProgress](data)
@@ -63,8 +63,8 @@ func (c *Client) FollowBacktest(ctx context.Context, id ticketing.ID, handle fun
 }
 
 // Replay recomputes a decision of rules from what the server has kept of it.
-func (c *Client) Replay(ctx context.Context, decision ticketing.ID) (ticketing.Replay, error) {
-	var r ticketing.Replay
+func (c *Client) Replay(ctx context.Context, decision domain.ID) (domain.Replay, error) {
+	var r domain.Replay
 	_, err := c.get(ctx, "/api/decisions/"+decision.String()+"/replay", nil, &r)
 	return r, err
 }

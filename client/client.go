@@ -21,7 +21,7 @@ import (
 	"sync"
 	"time"
 
-	"ticketing"
+	"ticketing/domain"
 )
 
 const (
@@ -44,7 +44,7 @@ type Options struct {
 	// would end it. It is called before tokens are renewed; zero means that there are none. It must not call the client.
 	Kept func() Tokens
 	// Format is that of the posts and comments that the client writes; plain text if nothing else is said.
-	Format ticketing.TextFormat
+	Format domain.TextFormat
 	// Space is the slug of the one that the client is in: whose feed, search, queue, statistics, rules, keys and webhooks
 	// it reads and adds to. Empty: the key's, or the first.
 	Space string
@@ -57,7 +57,7 @@ type Client struct {
 	stream  *http.Client // without a timeout for the whole reply
 	renewed func(Tokens)
 	kept    func() Tokens
-	format  ticketing.TextFormat
+	format  domain.TextFormat
 	space   string
 
 	renewing sync.Mutex // one renewal at a time: a refresh token works once
@@ -250,10 +250,10 @@ func (c *Client) send(ctx context.Context, r request, in, out any) (reply, error
 
 // Error is a server's refusal.
 type Error struct {
-	Status     int            // of HTTP
-	Code       ticketing.Code // why, for programs; empty from servers that have none
-	Detail     string         // a sentence for people
-	Fields     []ticketing.FieldError
+	Status     int         // of HTTP
+	Code       domain.Code // why, for programs; empty from servers that have none
+	Detail     string      // a sentence for people
+	Fields     []domain.FieldError
 	RequestID  string        // what to quote when reporting it
 	RetryAfter time.Duration // when Status is 429 or 503
 }
@@ -289,10 +289,10 @@ func (e *Error) Field(name string) string {
 // refusal reads problem+json; anything else still says the status.
 func refusal(resp *http.Response, body []byte) error {
 	var p struct {
-		Code      ticketing.Code         `json:"code"`
-		Detail    string                 `json:"detail"`
-		RequestID string                 `json:"requestId"`
-		Errors    []ticketing.FieldError `json:"errors"`
+		Code      domain.Code         `json:"code"`
+		Detail    string              `json:"detail"`
+		RequestID string              `json:"requestId"`
+		Errors    []domain.FieldError `json:"errors"`
 	}
 	_ = json.Unmarshal(body, &p)
 	e := &Error{Status: resp.StatusCode, Code: p.Code, Detail: p.Detail, Fields: p.Errors, RequestID: p.RequestID}
@@ -309,10 +309,10 @@ type Page struct {
 	Position string // Meta.Position of a write that the list shall show
 
 	// What follows is for lists of posts and of comments; servers of before it do not heed it.
-	Newest bool           // comments, newest first
-	Active bool           // posts of the feed, by their latest activity
-	Author ticketing.ID   // only what they wrote; zero: everybody
-	IDs    []ticketing.ID // only these, at most 100
+	Newest bool        // comments, newest first
+	Active bool        // posts of the feed, by their latest activity
+	Author domain.ID   // only what they wrote; zero: everybody
+	IDs    []domain.ID // only these, at most 100
 }
 
 func (p Page) query() url.Values {
@@ -339,7 +339,7 @@ func (p Page) query() url.Values {
 }
 
 // joined writes ids with commas between them.
-func joined(ids []ticketing.ID) string {
+func joined(ids []domain.ID) string {
 	all := make([]string, len(ids))
 	for i, id := range ids {
 		all[i] = id.String()

@@ -15,7 +15,7 @@ import (
 	"sync"
 	"testing"
 
-	"ticketing"
+	"ticketing/domain"
 )
 
 // answers is a server that gives its answers in turn, and notes what it was asked.
@@ -305,7 +305,7 @@ func TestEventsResume(t *testing.T) {
 			_, _ = io.WriteString(w, "id: 1.C\nevent: feed\ndata: {\"type\":\"feed\"}\n\n")
 		})
 	var types []string
-	err := c.Events(t.Context(), ticketing.ID{}, func(e Event) error {
+	err := c.Events(t.Context(), domain.ID{}, func(e Event) error {
 		if types = append(types, e.Type); e.Type == "feed" {
 			return lost
 		}
@@ -316,7 +316,7 @@ func TestEventsResume(t *testing.T) {
 	}
 	var e *Error
 	c, _ = serve(t, problem(401, `{}`))
-	if err := c.Events(t.Context(), ticketing.ID{}, nil); !errors.As(err, &e) || e.Status != 401 {
+	if err := c.Events(t.Context(), domain.ID{}, nil); !errors.As(err, &e) || e.Status != 401 {
 		t.Errorf("%v", err)
 	}
 }

@@ -6,13 +6,13 @@ import (
 	"net/url"
 	"strconv"
 
-	"ticketing"
+	"ticketing/domain"
 )
 
 // Cluster says how the nodes and shards are; for operators. While a majority is lost it is what the node knows by itself, also for a token
 // whose time has just ended.
-func (c *Client) Cluster(ctx context.Context) (ticketing.ClusterStatus, error) {
-	var s ticketing.ClusterStatus
+func (c *Client) Cluster(ctx context.Context) (domain.ClusterStatus, error) {
+	var s domain.ClusterStatus
 	_, err := c.call(ctx, request{method: http.MethodGet, path: "/api/cluster", stale: true}, &s)
 	return s, err
 }
@@ -55,13 +55,13 @@ func (c *Client) setMember(ctx context.Context, r request) error {
 }
 
 // DeadLetters returns events that services could not take, the oldest first.
-func (c *Client) DeadLetters(ctx context.Context, limit int) ([]ticketing.DeadLetter, error) {
-	l, err := list[ticketing.DeadLetter](ctx, c, lettersPath, url.Values{"limit": {strconv.Itoa(limit)}}, Page{})
+func (c *Client) DeadLetters(ctx context.Context, limit int) ([]domain.DeadLetter, error) {
+	l, err := list[domain.DeadLetter](ctx, c, lettersPath, url.Values{"limit": {strconv.Itoa(limit)}}, Page{})
 	return l.Items, err
 }
 
 // Redeliver lets a service take one of them once more. It is refused if the service still cannot.
-func (c *Client) Redeliver(ctx context.Context, id ticketing.LetterID) error {
+func (c *Client) Redeliver(ctx context.Context, id domain.LetterID) error {
 	_, err := c.call(ctx, request{method: http.MethodPost, path: lettersPath + "/" + url.PathEscape(id.String()) + "/redeliver", keyed: true}, nil)
 	return err
 }

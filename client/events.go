@@ -12,7 +12,7 @@ import (
 	"strings"
 	"time"
 
-	"ticketing"
+	"ticketing/domain"
 )
 
 // firstWait is how long a lost connection is waited for; it doubles with every further loss.
@@ -27,7 +27,7 @@ const silence = 45 * time.Second
 // Events calls handle for each change until ctx ends or handle returns an error, which it returns. When the connection is lost or
 // the session needs new tokens, it comes back where it was: nothing is missed, though an event may come twice. A post, if
 // given, is one whose comments are of interest. It ends with the server's refusal when nobody is signed in.
-func (c *Client) Events(ctx context.Context, post ticketing.ID, handle func(Event) error) error {
+func (c *Client) Events(ctx context.Context, post domain.ID, handle func(Event) error) error {
 	s := &stream{client: c, path: "/api/events", wait: firstWait, take: func(data []byte) error {
 		e, err := decodeEvent[Event](data)
 		if err != nil {

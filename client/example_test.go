@@ -8,8 +8,8 @@ import (
 	"net/http"
 	"os"
 
-	"ticketing"
 	"ticketing/client"
+	"ticketing/domain"
 )
 
 // A program signs in, writes a post, and reads the feed until it shows the post.
@@ -70,7 +70,7 @@ func ExampleClient_Tickets() {
 		log.Fatal(err)
 	}
 	for page := (client.Page{Limit: 100}); ; {
-		list, err := c.Tickets(ctx, client.TicketFilter{State: ticketing.TicketOpen, Oldest: true}, page)
+		list, err := c.Tickets(ctx, client.TicketFilter{State: domain.TicketOpen, Oldest: true}, page)
 		if err != nil {
 			log.Fatal(err)
 		}
@@ -89,7 +89,7 @@ func ExampleClient_Events() {
 	if err != nil {
 		log.Fatal(err)
 	}
-	err = c.Events(context.Background(), ticketing.ID{}, func(e client.Event) error {
+	err = c.Events(context.Background(), domain.ID{}, func(e client.Event) error {
 		fmt.Println(e.Type, e.ID)
 		return nil
 	})

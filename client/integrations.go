@@ -5,8 +5,8 @@ import (
 	"net/http"
 	"time"
 
-	"ticketing"
 	"ticketing/api"
+	"ticketing/domain"
 )
 
 // What operators let in, and what that is made from.
@@ -30,14 +30,14 @@ func (c *Client) CreateKey(ctx context.Context, n NewKey) (k Key, err error) {
 }
 
 // RotateKey gives a key another text, and returns it. The one before is good for overlap, to the second.
-func (c *Client) RotateKey(ctx context.Context, id ticketing.ID, overlap time.Duration) (k Key, err error) {
+func (c *Client) RotateKey(ctx context.Context, id domain.ID, overlap time.Duration) (k Key, err error) {
 	_, err = c.send(ctx, request{method: http.MethodPost, path: "/api/keys/" + id.String() + "/rotate", keyed: true},
 		map[string]any{"overlapSeconds": int(overlap / time.Second)}, &k)
 	return k, err
 }
 
 // EndKey takes a key away. It opens nothing any more, on any node, within five seconds.
-func (c *Client) EndKey(ctx context.Context, id ticketing.ID) error {
+func (c *Client) EndKey(ctx context.Context, id domain.ID) error {
 	_, err := c.call(ctx, request{method: http.MethodDelete, path: "/api/keys/" + id.String(), keyed: true}, nil)
 	return err
 }
@@ -55,7 +55,7 @@ func (c *Client) CreateApp(ctx context.Context, n NewApp) (a App, err error) {
 }
 
 // EndApp lets it sign in nobody any more. Its users' sessions end within fifteen minutes.
-func (c *Client) EndApp(ctx context.Context, id ticketing.ID) error {
+func (c *Client) EndApp(ctx context.Context, id domain.ID) error {
 	_, err := c.call(ctx, request{method: http.MethodDelete, path: "/api/apps/" + id.String(), keyed: true}, nil)
 	return err
 }

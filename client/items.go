@@ -6,7 +6,7 @@ import (
 	"net/url"
 	"time"
 
-	"ticketing"
+	"ticketing/domain"
 )
 
 // CreatePost writes a post. Whoever repeats it with the same key gets the same post; an empty key is made up. A key has
@@ -18,7 +18,7 @@ func (c *Client) CreatePost(ctx context.Context, key, title, body string) (Post,
 
 // written adds the format to a new text, unless it is the one that every server takes for granted.
 func (c *Client) written(in map[string]string) map[string]string {
-	if c.format != ticketing.PlainText {
+	if c.format != domain.PlainText {
 		in["format"] = c.format.String()
 	}
 	return in
@@ -33,24 +33,24 @@ func (c *Client) post(ctx context.Context, r request, in any) (Post, error) {
 }
 
 // Post reads a post from its owner: one's own writes are seen at once.
-func (c *Client) Post(ctx context.Context, id ticketing.ID) (Post, error) {
+func (c *Client) Post(ctx context.Context, id domain.ID) (Post, error) {
 	return c.post(ctx, request{method: http.MethodGet, path: "/api/posts/" + id.String()}, nil)
 }
 
 // EditPost replaces title and body, if the post still has the ETag; "*" is any.
-func (c *Client) EditPost(ctx context.Context, id ticketing.ID, etag, title, body string) (Post, error) {
+func (c *Client) EditPost(ctx context.Context, id domain.ID, etag, title, body string) (Post, error) {
 	in := map[string]string{"title": title, "body": body}
 	return c.post(ctx, request{method: http.MethodPatch, path: "/api/posts/" + id.String(), keyed: true, match: etag}, in)
 }
 
 // DeletePost withdraws a post, if it still has the ETag; "*" is any.
-func (c *Client) DeletePost(ctx context.Context, id ticketing.ID, etag string) (Meta, error) {
+func (c *Client) DeletePost(ctx context.Context, id domain.ID, etag string) (Meta, error) {
 	rep, err := c.call(ctx, request{method: http.MethodDelete, path: "/api/posts/" + id.String(), keyed: true, match: etag}, nil)
 	return rep.meta(), err
 }
 
 // RemovePost takes somebody else's post down as a moderator, for a reason that its author reads.
-func (c *Client) RemovePost(ctx context.Context, id ticketing.ID, etag, reason string) (Meta, error) {
+func (c *Client) RemovePost(ctx context.Context, id domain.ID, etag, reason string) (Meta, error) {
 	r := request{method: http.MethodDelete, path: "/api/posts/" + id.String(), query: url.Values{"reason": {reason}}, keyed: true, match: etag}
 	rep, err := c.call(ctx, r, nil)
 	return rep.meta(), err
@@ -62,7 +62,7 @@ func (c *Client) Feed(ctx context.Context, p Page) (List[Post], error) {
 }
 
 // Thread reads a post with a page of its comments.
-func (c *Client) Thread(ctx context.Context, post ticketing.ID, p Page) (Thread, error) {
+func (c *Client) Thread(ctx context.Context, post domain.ID, p Page) (Thread, error) {
 	var t Thread
 	r := request{method: http.MethodGet, path: "/api/feed/" + post.String(), query: p.query(), position: p.Position}
 	_, err := c.call(ctx, r, &t)
@@ -71,7 +71,7 @@ func (c *Client) Thread(ctx context.Context, post ticketing.ID, p Page) (Thread,
 
 // Find finds posts and comments that have a text, newest first. The other fields of the filter select all if they are
 // zero.
-func (c *Client) Find(ctx context.Context, f ticketing.SearchFilter, p Page) (List[Hit], error) {
+func (c *Client) Find(ctx context.Context, f domain.SearchFilter, p Page) (List[Hit], error) {
 	q := url.Values{}
 	set := func(name, value string, given bool) {
 		if given {
@@ -92,10 +92,10 @@ func (c *Client) Search(ctx context.Context, text string, p Page) (List[Hit], er
 	return list[Hit](ctx, c, "/api/search", url.Values{"q": {text}}, p)
 }
 
-func comments(post ticketing.ID) string { return "/api/posts/" + post.String() + "/comments" }
+func comments(post domain.ID) string { return "/api/posts/" + post.String() + "/comments" }
 
 // CreateComment answers a post, or with a parent a comment of it. The key is as [Client.CreatePost] has it.
-func (c *Client) CreateComment(ctx context.Context, key string, post, parent ticketing.ID, text string) (Comment, error) {
+func (c *Client) CreateComment(ctx context.Context, key string, post, parent domain.ID, text string) (Comment, error) {
 	in := c.written(map[string]string{"text": text})
 	if !parent.IsZero() {
 		in["parentId"] = parent.String()
@@ -112,42 +112,42 @@ func (c *Client) comment(ctx context.Context, r request, in any) (Comment, error
 }
 
 // Comments lists a post's comments, oldest first.
-func (c *Client) Comments(ctx context.Context, post ticketing.ID, p Page) (List[Comment], error) {
+func (c *Client) Comments(ctx context.Context, post domain.ID, p Page) (List[Comment], error) {
 	return list[Comment](ctx, c, comments(post), nil, p)
 }
 
 // Comment reads a comment from its owner.
-func (c *Client) Comment(ctx context.Context, post, id ticketing.ID) (Comment, error) {
+func (c *Client) Comment(ctx context.Context, post, id domain.ID) (Comment, error) {
 	return c.comment(ctx, request{method: http.MethodGet, path: comments(post) + "/" + id.String()}, nil)
 }
 
 // EditComment replaces a comment's text, if it still has the ETag; "*" is any.
-func (c *Client) EditComment(ctx context.Context, post, id ticketing.ID, etag, text string) (Comment, error) {
+func (c *Client) EditComment(ctx context.Context, post, id domain.ID, etag, text string) (Comment, error) {
 	r := request{method: http.MethodPatch, path: comments(post) + "/" + id.String(), keyed: true, match: etag}
 	return c.comment(ctx, r, map[string]string{"text": text})
 }
 
 // DeleteComment withdraws a comment, if it still has the ETag; "*" is any.
-func (c *Client) DeleteComment(ctx context.Context, post, id ticketing.ID, etag string) (Meta, error) {
+func (c *Client) DeleteComment(ctx context.Context, post, id domain.ID, etag string) (Meta, error) {
 	r := request{method: http.MethodDelete, path: comments(post) + "/" + id.String(), keyed: true, match: etag}
 	rep, err := c.call(ctx, r, nil)
 	return rep.meta(), err
 }
 
 // RemoveComment takes somebody else's comment down as a moderator, for a reason that its author reads.
-func (c *Client) RemoveComment(ctx context.Context, post, id ticketing.ID, etag, reason string) (Meta, error) {
+func (c *Client) RemoveComment(ctx context.Context, post, id domain.ID, etag, reason string) (Meta, error) {
 	r := request{method: http.MethodDelete, path: comments(post) + "/" + id.String(), query: url.Values{"reason": {reason}}, keyed: true, match: etag}
 	rep, err := c.call(ctx, r, nil)
 	return rep.meta(), err
 }
 
 // MyPosts lists the user's posts, newest first, in every status or only in one.
-func (c *Client) MyPosts(ctx context.Context, only ticketing.Status, p Page) (List[Post], error) {
+func (c *Client) MyPosts(ctx context.Context, only domain.Status, p Page) (List[Post], error) {
 	return list[Post](ctx, c, "/api/users/me/posts", url.Values{"status": {only.String()}}, p)
 }
 
 // MyComments lists the user's comments, newest first, in every status or only in one.
-func (c *Client) MyComments(ctx context.Context, only ticketing.Status, p Page) (List[Comment], error) {
+func (c *Client) MyComments(ctx context.Context, only domain.Status, p Page) (List[Comment], error) {
 	return list[Comment](ctx, c, "/api/users/me/comments", url.Values{"status": {only.String()}}, p)
 }
 

@@ -8,12 +8,12 @@ import (
 	"io"
 	"net/http"
 
-	"ticketing"
+	"ticketing/domain"
 )
 
 // Stats counts what the server holds; for moderators.
-func (c *Client) Stats(ctx context.Context) (ticketing.Totals, error) {
-	var t ticketing.Totals
+func (c *Client) Stats(ctx context.Context) (domain.Totals, error) {
+	var t domain.Totals
 	_, err := c.get(ctx, "/api/stats", nil, &t)
 	return t, err
 }

@@ -7,7 +7,7 @@ import (
 	"strconv"
 	"time"
 
-	"ticketing"
+	"ticketing/domain"
 )
 
 // reason is the body of a change that may say why it is made, and nothing else.
@@ -16,19 +16,19 @@ type reason struct {
 }
 
 // Plugins lists the uploaded versions.
-func (c *Client) Plugins(ctx context.Context) ([]ticketing.PluginVersion, error) {
-	l, err := list[ticketing.PluginVersion](ctx, c, "/api/plugins", nil, Page{})
+func (c *Client) Plugins(ctx context.Context) ([]domain.PluginVersion, error) {
+	l, err := list[domain.PluginVersion](ctx, c, "/api/plugins", nil, Page{})
 	return l.Items, err
 }
 
 // Versions lists the versions of a plugin in the order of upload.
-func (c *Client) Versions(ctx context.Context, name string) ([]ticketing.PluginVersion, error) {
-	l, err := list[ticketing.PluginVersion](ctx, c, "/api/plugins/"+url.PathEscape(name)+"/versions", nil, Page{})
+func (c *Client) Versions(ctx context.Context, name string) ([]domain.PluginVersion, error) {
+	l, err := list[domain.PluginVersion](ctx, c, "/api/plugins/"+url.PathEscape(name)+"/versions", nil, Page{})
 	return l.Items, err
 }
 
 // Upload sends a module. Existed says that the server had these bytes already.
-func (c *Client) Upload(ctx context.Context, name string, module []byte) (v ticketing.PluginVersion, existed bool, err error) {
+func (c *Client) Upload(ctx context.Context, name string, module []byte) (v domain.PluginVersion, existed bool, err error) {
 	rep, err := c.call(ctx, request{method: http.MethodPost, path: "/api/plugins/" + url.PathEscape(name) + "/versions",
 		media: "application/wasm", body: module, repeatable: true, large: true}, &v)
 	return v, rep.status == http.StatusOK, err
@@ -103,8 +103,8 @@ func (c *Client) Promote(ctx context.Context, name string, p Promotion) (Rule, e
 }
 
 // RuleLogs returns the newest lines that a rule logged, oldest first.
-func (c *Client) RuleLogs(ctx context.Context, name string, limit int) ([]ticketing.RuleLog, error) {
-	l, err := list[ticketing.RuleLog](ctx, c, rulePath(name)+"/logs", url.Values{"limit": {strconv.Itoa(limit)}}, Page{})
+func (c *Client) RuleLogs(ctx context.Context, name string, limit int) ([]domain.RuleLog, error) {
+	l, err := list[domain.RuleLog](ctx, c, rulePath(name)+"/logs", url.Values{"limit": {strconv.Itoa(limit)}}, Page{})
 	return l.Items, err
 }
 
@@ -115,24 +115,24 @@ func (c *Client) PluginHistory(ctx context.Context, name string, limit int) ([]V
 }
 
 // Usage returns what each version has cost on each node.
-func (c *Client) Usage(ctx context.Context) ([]ticketing.RuleUsage, error) {
-	l, err := list[ticketing.RuleUsage](ctx, c, "/api/plugins/usage", nil, Page{})
+func (c *Client) Usage(ctx context.Context) ([]domain.RuleUsage, error) {
+	l, err := list[domain.RuleUsage](ctx, c, "/api/plugins/usage", nil, Page{})
 	return l.Items, err
 }
 
 // Sign attaches a signature to a version.
-func (c *Client) Sign(ctx context.Context, name string, d ticketing.Digest, key string, signature []byte) (v ticketing.PluginVersion, err error) {
+func (c *Client) Sign(ctx context.Context, name string, d domain.Digest, key string, signature []byte) (v domain.PluginVersion, err error) {
 	_, err = c.send(ctx, request{method: http.MethodPost, path: "/api/plugins/" + url.PathEscape(name) + "/signatures", keyed: true},
 		map[string]any{"digest": d, "key": key, "signature": signature}, &v)
 	return v, err
 }
 
 // Resume lets a version out of quarantine before its time. Why is for the history, and may be empty.
-func (c *Client) Resume(ctx context.Context, name string, d ticketing.Digest, why string) (v ticketing.PluginVersion, err error) {
+func (c *Client) Resume(ctx context.Context, name string, d domain.Digest, why string) (v domain.PluginVersion, err error) {
 	_, err = c.send(ctx, request{method: http.MethodPost, path: "/api/plugins/" + url.PathEscape(name) + "/resume", keyed: true},
 		struct {
-			Digest ticketing.Digest `json:"digest"`
-			Why    string           `json:"why,omitempty"`
+			Digest domain.Digest `json:"digest"`
+			Why    string        `json:"why,omitempty"`
 		}{d, why}, &v)
 	return v, err
 }
@@ -156,18 +156,18 @@ func (c *Client) RemoveSigner(ctx context.Context, id string) error {
 }
 
 // Decisions returns what was decided about an item, oldest first.
-func (c *Client) Decisions(ctx context.Context, subject ticketing.ID) ([]ticketing.Decision, error) {
-	l, err := list[ticketing.Decision](ctx, c, "/api/decisions", url.Values{"subject": {subject.String()}}, Page{})
+func (c *Client) Decisions(ctx context.Context, subject domain.ID) ([]domain.Decision, error) {
+	l, err := list[domain.Decision](ctx, c, "/api/decisions", url.Values{"subject": {subject.String()}}, Page{})
 	return l.Items, err
 }
 
 // DecisionLog lists the decisions about all items, newest first. Where few pass the filter a page may be empty, and not the last.
-func (c *Client) DecisionLog(ctx context.Context, f ticketing.DecisionFilter, p Page) (List[ticketing.Decision], error) {
+func (c *Client) DecisionLog(ctx context.Context, f domain.DecisionFilter, p Page) (List[domain.Decision], error) {
 	q := url.Values{"status": {f.Status.String()}, "rule": {f.Rule}}
 	if !f.Before.IsZero() {
 		q.Set("before", f.Before.UTC().Format(time.RFC3339Nano))
 	}
-	return list[ticketing.Decision](ctx, c, "/api/decisions", q, p)
+	return list[domain.Decision](ctx, c, "/api/decisions", q, p)
 }
 
 // RuleStats returns what the versions of a rule have answered.

@@ -11,13 +11,13 @@ import (
 	"testing"
 	"time"
 
-	"ticketing"
+	"ticketing/domain"
 )
 
 // TestRequestsOfOperators: what the methods for rules, backtests and decisions ask the server, to the letter.
 func TestRequestsOfOperators(t *testing.T) {
-	d := ticketing.Digest(sha256.Sum256([]byte("m")))
-	id := ticketing.NewID(3, time.UnixMilli(1_700_000_000_000), 1)
+	d := domain.Digest(sha256.Sum256([]byte("m")))
+	id := domain.NewID(3, time.UnixMilli(1_700_000_000_000), 1)
 	key, keyless := true, false
 	for _, tc := range []struct {
 		name  string
@@ -39,7 +39,7 @@ func TestRequestsOfOperators(t *testing.T) {
 			return err
 		}, `POST /api/rules/r/promote {"to":"canary","share":100,"auto":true}`, "", key},
 		{"a promotion with limits", func(c *Client) error {
-			_, err := c.Promote(t.Context(), "r", Promotion{Limits: &ticketing.RuleLimits{Fuel: 9}, Match: `"7"`})
+			_, err := c.Promote(t.Context(), "r", Promotion{Limits: &domain.RuleLimits{Fuel: 9}, Match: `"7"`})
 			return err
 		}, `POST /api/rules/r/promote {"limits":{"fuel":9}}`, `"7"`, key},
 		{"a retirement", func(c *Client) error { _, err := c.Retire(t.Context(), "r", "*", ""); return err }, `DELETE /api/rules/r {}`, "*", key},
@@ -64,14 +64,14 @@ func TestRequestsOfOperators(t *testing.T) {
 		{"one backtest", func(c *Client) error { _, err := c.Backtest(t.Context(), id); return err }, `GET /api/backtests/` + id.String() + ` `, "", keyless},
 		{"a backtest that is cancelled", func(c *Client) error { _, err := c.CancelBacktest(t.Context(), id); return err }, `DELETE /api/backtests/` + id.String() + ` `, "", keyless},
 		{"decisions", func(c *Client) error {
-			_, err := c.DecisionLog(t.Context(), ticketing.DecisionFilter{Status: ticketing.Rejected, Rule: "r", Before: time.Unix(1, 0)}, Page{Limit: 5, Cursor: "c"})
+			_, err := c.DecisionLog(t.Context(), domain.DecisionFilter{Status: domain.Rejected, Rule: "r", Before: time.Unix(1, 0)}, Page{Limit: 5, Cursor: "c"})
 			return err
 		}, `GET /api/decisions?before=1970-01-01T00%3A00%3A01Z&cursor=c&limit=5&rule=r&status=rejected `, "", keyless},
 		{"a replay", func(c *Client) error { _, err := c.Replay(t.Context(), id); return err }, `GET /api/decisions/` + id.String() + `/replay `, "", keyless},
 		{"the format", func(c *Client) error { _, err := c.RaiseFormat(t.Context()); return err }, `POST /api/cluster/format `, "", key},
 		{"letters", func(c *Client) error { _, err := c.DeadLetters(t.Context(), 5); return err }, `GET /api/cluster/letters?limit=5 `, "", keyless},
 		{"a letter", func(c *Client) error {
-			return c.Redeliver(t.Context(), ticketing.LetterID{Service: "tickets", Shard: 1, Producer: "control", Seq: 7})
+			return c.Redeliver(t.Context(), domain.LetterID{Service: "tickets", Shard: 1, Producer: "control", Seq: 7})
 		}, `POST /api/cluster/letters/tickets.1.control.0.7/redeliver `, "", key},
 	} {
 		t.Run(tc.name, func(t *testing.T) {
@@ -124,7 +124,7 @@ func TestUploadThatIsTooLarge(t *testing.T) {
 		w.WriteHeader(http.StatusRequestEntityTooLarge)
 		fmt.Fprint(w, `{"status":413,"detail":"The body can have at most 7 bytes here."}`)
 	})
-	_, _, err := c.Upload(t.Context(), "links", make([]byte, ticketing.MaxModule))
+	_, _, err := c.Upload(t.Context(), "links", make([]byte, domain.MaxModule))
 	var e *Error
 	if !errors.As(err, &e) || e.Status != http.StatusRequestEntityTooLarge || e.Detail != "The body can have at most 7 bytes here." || a.asked != 1 {
 		t.Errorf("%v after %d", err, a.asked)
@@ -133,7 +133,7 @@ func TestUploadThatIsTooLarge(t *testing.T) {
 
 // TestFollowBacktest: progress comes in order, a lost connection is made again, and the end or the caller's error ends it.
 func TestFollowBacktest(t *testing.T) {
-	id := ticketing.NewID(3, time.UnixMilli(1_700_000_000_000), 1)
+	id := domain.NewID(3, time.UnixMilli(1_700_000_000_000), 1)
 	stream := func(events ...string) func(http.ResponseWriter, *http.Request) {
 		return func(w http.ResponseWriter, r *http.Request) {
 			if r.URL.Path != "/api/backtests/"+id.String()+"/events" {

@@ -8,8 +8,8 @@ import (
 	"net/url"
 	"strconv"
 
-	"ticketing"
 	"ticketing/api"
+	"ticketing/domain"
 )
 
 // Tokens prove who asks. They are secrets.
@@ -116,7 +116,7 @@ func (c *Client) Sessions(ctx context.Context) ([]Session, error) {
 }
 
 // EndSession ends one of the user's sessions.
-func (c *Client) EndSession(ctx context.Context, id ticketing.ID) error {
+func (c *Client) EndSession(ctx context.Context, id domain.ID) error {
 	_, err := c.send(ctx, request{method: http.MethodDelete, path: "/api/users/me/sessions/" + id.String()}, nil, nil)
 	return err
 }

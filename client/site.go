@@ -5,14 +5,14 @@ import (
 	"net/http"
 	"strconv"
 
-	"ticketing"
 	"ticketing/api"
+	"ticketing/domain"
 )
 
 const sitePath = "/api/site"
 
 // AnyVersion stands for whatever version there is.
-const AnyVersion = ticketing.AnyMatch
+const AnyVersion = domain.AnyMatch
 
 // Types of the site.
 type (

@@ -5,8 +5,8 @@ import (
 	"net/http"
 	"net/url"
 
-	"ticketing"
 	"ticketing/api"
+	"ticketing/domain"
 )
 
 // Texts of other systems, as they are sent to be judged, and what comes back.
@@ -42,7 +42,7 @@ func (c *Client) Space(ctx context.Context, slug string) (s Space, err error) {
 }
 
 // ChangeSpace changes what is named of a space. It is for its operators.
-func (c *Client) ChangeSpace(ctx context.Context, slug string, to ticketing.SpaceChange) (s Space, err error) {
+func (c *Client) ChangeSpace(ctx context.Context, slug string, to domain.SpaceChange) (s Space, err error) {
 	_, err = c.send(ctx, request{method: http.MethodPatch, path: spacePath(slug), keyed: true}, to, &s)
 	return s, err
 }
@@ -59,7 +59,7 @@ func (c *Client) SetSpaceMember(ctx context.Context, slug string, who NewSpaceMe
 }
 
 // RemoveSpaceMember takes somebody out of a space. What they wrote stays.
-func (c *Client) RemoveSpaceMember(ctx context.Context, slug string, user ticketing.ID) error {
+func (c *Client) RemoveSpaceMember(ctx context.Context, slug string, user domain.ID) error {
 	r := request{method: http.MethodDelete, path: spacePath(slug) + "/members/" + user.String(), keyed: true}
 	_, err := c.call(ctx, r, nil)
 	return err
@@ -92,7 +92,7 @@ func withRevision(t JudgedText) any {
 }
 
 // Judge has a text judged by the rules. Sending a kept text again returns its current verdict. Other content under the
-// same id and revision is an error with [ticketing.CodeRevisionReused].
+// same id and revision is an error with [domain.CodeRevisionReused].
 func (c *Client) Judge(ctx context.Context, space string, t JudgedText) (Verdict, error) {
 	var v Verdict
 	r := request{method: http.MethodPost, path: spacePath(space) + "/judge", keyed: true}

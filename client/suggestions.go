@@ -4,14 +4,14 @@ import (
 	"context"
 	"net/http"
 
-	"ticketing"
+	"ticketing/domain"
 )
 
 const suggestionsPath = "/api/suggestions"
 
 // Suggestions lists what people elsewhere said of texts, as far as the server keeps it, the oldest first; for operators.
-func (c *Client) Suggestions(ctx context.Context, p Page) (List[ticketing.Suggestion], error) {
-	return list[ticketing.Suggestion](ctx, c, suggestionsPath, nil, p)
+func (c *Client) Suggestions(ctx context.Context, p Page) (List[domain.Suggestion], error) {
+	return list[domain.Suggestion](ctx, c, suggestionsPath, nil, p)
 }
 
 // ForgetSuggestions takes all of them away, for good.

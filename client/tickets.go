@@ -5,15 +5,15 @@ import (
 	"net/http"
 	"net/url"
 
-	"ticketing"
+	"ticketing/domain"
 )
 
 // TicketFilter selects tickets. Zero fields select all.
 type TicketFilter struct {
-	State     ticketing.TicketState
-	Kind      ticketing.TicketKind
-	Author    ticketing.ID // tickets about this user's items
-	Mine      bool         // claimed by the user
+	State     domain.TicketState
+	Kind      domain.TicketKind
+	Author    domain.ID // tickets about this user's items
+	Mine      bool      // claimed by the user
 	Escalated bool
 	Oldest    bool // oldest first; else newest first
 }
@@ -40,7 +40,7 @@ func (c *Client) Tickets(ctx context.Context, f TicketFilter, p Page) (List[Tick
 }
 
 // Ticket reads a ticket.
-func (c *Client) Ticket(ctx context.Context, id ticketing.ID) (Case, error) {
+func (c *Client) Ticket(ctx context.Context, id domain.ID) (Case, error) {
 	var out Case
 	rep, err := c.get(ctx, "/api/tickets/"+id.String(), nil, &out)
 	out.Meta = rep.meta()
@@ -56,7 +56,7 @@ func (c *Client) ticket(ctx context.Context, path string, etag string, in any) (
 }
 
 // Report tells moderators about a post or comment.
-func (c *Client) Report(ctx context.Context, kind ticketing.ItemKind, subject ticketing.ID, text string) (Ticket, error) {
+func (c *Client) Report(ctx context.Context, kind domain.ItemKind, subject domain.ID, text string) (Ticket, error) {
 	in := map[string]string{"kind": "report", "subjectKind": kind.String(), "subject": subject.String(), "text": text}
 	return c.ticket(ctx, "/api/tickets", "", in)
 }
@@ -67,9 +67,9 @@ func (c *Client) Ask(ctx context.Context, text string) (Ticket, error) {
 }
 
 // Appeal asks moderators to look again at a rejected post or comment of the user's.
-func (c *Client) Appeal(ctx context.Context, kind ticketing.ItemKind, subject ticketing.ID, text string) (Ticket, error) {
+func (c *Client) Appeal(ctx context.Context, kind domain.ItemKind, subject domain.ID, text string) (Ticket, error) {
 	in := map[string]string{"kind": "appeal", "text": text}
-	if kind == ticketing.KindComment {
+	if kind == domain.KindComment {
 		in["commentId"] = subject.String()
 	} else {
 		in["postId"] = subject.String()
@@ -80,42 +80,42 @@ func (c *Client) Appeal(ctx context.Context, kind ticketing.ItemKind, subject ti
 // AppealTicket asks moderators to look again at the item of a ticket.
 //
 // Deprecated: use [Client.Appeal], which needs no ticket.
-func (c *Client) AppealTicket(ctx context.Context, id ticketing.ID, text string) (Ticket, error) {
+func (c *Client) AppealTicket(ctx context.Context, id domain.ID, text string) (Ticket, error) {
 	return c.ticket(ctx, "/api/tickets/"+id.String()+"/appeal", "", map[string]string{"text": text})
 }
 
 // Claim takes a ticket for 15 minutes, or prolongs the claim; for moderators.
-func (c *Client) Claim(ctx context.Context, id ticketing.ID) (Ticket, error) {
+func (c *Client) Claim(ctx context.Context, id domain.ID) (Ticket, error) {
 	return c.ticket(ctx, "/api/tickets/"+id.String()+"/claim", "", nil)
 }
 
 // Release gives a claim back.
-func (c *Client) Release(ctx context.Context, id ticketing.ID) (Ticket, error) {
+func (c *Client) Release(ctx context.Context, id domain.ID) (Ticket, error) {
 	return c.ticket(ctx, "/api/tickets/"+id.String()+"/release", "", nil)
 }
 
 // Note adds a note for moderators to a ticket.
-func (c *Client) Note(ctx context.Context, id ticketing.ID, text string) (Ticket, error) {
+func (c *Client) Note(ctx context.Context, id domain.ID, text string) (Ticket, error) {
 	return c.ticket(ctx, "/api/tickets/"+id.String()+"/notes", "", map[string]any{"text": text})
 }
 
 // Message adds a message between the opener of a ticket and the moderators.
-func (c *Client) Message(ctx context.Context, id ticketing.ID, text string) (Ticket, error) {
+func (c *Client) Message(ctx context.Context, id domain.ID, text string) (Ticket, error) {
 	return c.ticket(ctx, "/api/tickets/"+id.String()+"/notes", "", map[string]any{"text": text, "visible": true})
 }
 
 // Escalate marks a ticket for operators.
-func (c *Client) Escalate(ctx context.Context, id ticketing.ID, text string) (Ticket, error) {
+func (c *Client) Escalate(ctx context.Context, id domain.ID, text string) (Ticket, error) {
 	return c.ticket(ctx, "/api/tickets/"+id.String()+"/escalate", "", map[string]string{"text": text})
 }
 
 // Decide closes a ticket with the outcome approve, reject or answered, if it still has the ETag; "" is any.
-func (c *Client) Decide(ctx context.Context, id ticketing.ID, etag, outcome, note string) (Ticket, error) {
+func (c *Client) Decide(ctx context.Context, id domain.ID, etag, outcome, note string) (Ticket, error) {
 	return c.ticket(ctx, "/api/tickets/"+id.String()+"/decide", etag, map[string]string{"outcome": outcome, "note": note})
 }
 
 // DecideAll closes up to 100 tickets with one outcome. Those that cannot be decided say why; the others are.
-func (c *Client) DecideAll(ctx context.Context, ids []ticketing.ID, outcome, note string) ([]Decided, error) {
+func (c *Client) DecideAll(ctx context.Context, ids []domain.ID, outcome, note string) ([]Decided, error) {
 	var out struct {
 		Items []Decided `json:"items"`
 	}
@@ -125,7 +125,7 @@ func (c *Client) DecideAll(ctx context.Context, ids []ticketing.ID, outcome, not
 }
 
 // Undo takes the user's own decision back, for ten minutes after it. The ticket is open again, and claimed by the user.
-func (c *Client) Undo(ctx context.Context, id ticketing.ID) (Ticket, error) {
+func (c *Client) Undo(ctx context.Context, id domain.ID) (Ticket, error) {
 	return c.ticket(ctx, "/api/tickets/"+id.String()+"/undo", "", nil)
 }
 
@@ -137,7 +137,7 @@ func (c *Client) CountTickets(ctx context.Context) (Queue, error) {
 }
 
 // History reads what an author wrote and how it was decided; for moderators.
-func (c *Client) History(ctx context.Context, author ticketing.ID) (History, error) {
+func (c *Client) History(ctx context.Context, author domain.ID) (History, error) {
 	var h History
 	_, err := c.get(ctx, "/api/users/"+author.String()+"/history", nil, &h)
 	return h, err

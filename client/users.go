@@ -5,8 +5,8 @@ import (
 	"encoding/json"
 	"net/http"
 
-	"ticketing"
 	"ticketing/api"
+	"ticketing/domain"
 )
 
 // SignUp creates an account. It does not sign in. A server that does not tell whether an address is taken answers with a zero User:
@@ -38,8 +38,8 @@ func (c *Client) CurrentUser(ctx context.Context) (*User, error) {
 }
 
 // Names returns the names of people, at most 100 at once. Who is not known is left out.
-func (c *Client) Names(ctx context.Context, people ...ticketing.ID) ([]ticketing.Author, error) {
-	l, err := list[ticketing.Author](ctx, c, "/api/users/names", nil, Page{IDs: people})
+func (c *Client) Names(ctx context.Context, people ...domain.ID) ([]domain.Author, error) {
+	l, err := list[domain.Author](ctx, c, "/api/users/names", nil, Page{IDs: people})
 	return l.Items, err
 }
 
@@ -148,18 +148,18 @@ func (c *Client) SetUp(ctx context.Context, token, email, password, name string)
 }
 
 // SetRoles gives a user exactly these roles; for operators.
-func (c *Client) SetRoles(ctx context.Context, id ticketing.ID, roles ...string) (User, error) {
+func (c *Client) SetRoles(ctx context.Context, id domain.ID, roles ...string) (User, error) {
 	in := map[string][]string{"roles": append([]string{}, roles...)}
 	return c.user(ctx, request{method: http.MethodPost, path: "/api/users/" + id.String() + "/roles", keyed: true}, in)
 }
 
 // Disable keeps a user from signing in, and ends their sessions; for operators.
-func (c *Client) Disable(ctx context.Context, id ticketing.ID) (User, error) {
+func (c *Client) Disable(ctx context.Context, id domain.ID) (User, error) {
 	return c.user(ctx, request{method: http.MethodPost, path: "/api/users/" + id.String() + "/disable", keyed: true}, nil)
 }
 
 // Enable lets a user sign in again; for operators.
-func (c *Client) Enable(ctx context.Context, id ticketing.ID) (User, error) {
+func (c *Client) Enable(ctx context.Context, id domain.ID) (User, error) {
 	return c.user(ctx, request{method: http.MethodPost, path: "/api/users/" + id.String() + "/enable", keyed: true}, nil)
 }
 

@@ -11,7 +11,7 @@ import (
 
 	"github.com/spf13/pflag"
 
-	"ticketing"
+	"ticketing/domain"
 )
 
 func write(t *testing.T, text string) string {
@@ -165,10 +165,10 @@ func TestRulesSignedFromTheEnvironment(t *testing.T) {
 
 // As large as the platform takes a module, and what it usually is.
 func TestModuleSizes(t *testing.T) {
-	if c, err := Load("", []string{fmt.Sprintf("TICKETING_RULES_MODULE_SIZE=%d", ticketing.MaxModule>>10)}, nil); err != nil || c.RulesModuleSize<<10 != ticketing.MaxModule {
+	if c, err := Load("", []string{fmt.Sprintf("TICKETING_RULES_MODULE_SIZE=%d", domain.MaxModule>>10)}, nil); err != nil || c.RulesModuleSize<<10 != domain.MaxModule {
 		t.Errorf("%d, %v", c.RulesModuleSize, err)
 	}
-	if n := Default().RulesModuleSize << 10; n != ticketing.UsualModule {
+	if n := Default().RulesModuleSize << 10; n != domain.UsualModule {
 		t.Errorf("%d bytes by default", n)
 	}
 }

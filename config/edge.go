@@ -9,7 +9,7 @@ import (
 	"strings"
 	"time"
 
-	"ticketing/internal/lists"
+	"ticketing/internal/text/lists"
 )
 
 // validateEdge checks what stands between the network and the gateway.

@@ -14,7 +14,7 @@ import (
 	"github.com/knadh/koanf/v2"
 	"github.com/spf13/pflag"
 
-	"ticketing/internal/nearest"
+	"ticketing/internal/text/nearest"
 )
 
 // envPrefix begins the name of every environment variable that is read.

@@ -15,7 +15,7 @@ import (
 	"github.com/go-viper/mapstructure/v2"
 	"go.yaml.in/yaml/v3"
 
-	"ticketing/internal/lists"
+	"ticketing/internal/text/lists"
 	"ticketing/internal/textfile"
 )
 

@@ -1,4 +1,4 @@
-package ticketing
+package domain
 
 // ServiceShards is a service with the number of its shards.
 type ServiceShards struct {

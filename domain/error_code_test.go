@@ -1,4 +1,4 @@
-package ticketing
+package domain
 
 import (
 	"flag"
@@ -9,11 +9,11 @@ import (
 	"testing"
 )
 
-var update = flag.Bool("update", false, "add new codes to testdata/codes.txt")
+var update = flag.Bool("update", false, "add new codes to domain/testdata/codes.txt")
 
 // Programs act on codes: each that was ever there stays, with its kind.
 func TestCodesStay(t *testing.T) {
-	const path = "testdata/codes.txt"
+	const path = "domain/testdata/codes.txt"
 	known, err := os.ReadFile(path)
 	if err != nil && !*update {
 		t.Fatal(err)

@@ -1,11 +1,11 @@
-package ticketing
+package domain
 
 // TextFormat says how the text of a post or a comment is to be read. Titles are always plain.
 type TextFormat uint8
 
 const (
 	PlainText TextFormat = iota
-	Markdown             // a subset of it: package internal/markdown
+	Markdown             // a subset of it: package internal/text/markdown
 )
 
 var formatNames = [...]string{"text", "markdown"}

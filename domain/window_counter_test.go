@@ -1,18 +1,18 @@
-package ticketing_test
+package domain_test
 
 import (
 	"math/rand/v2"
 	"testing"
 	"time"
 
-	"ticketing"
+	"ticketing/domain"
 )
 
 // The sum lies between what happened in 11/12 of the window and in the whole of it, for times that never go back.
 func TestCounterWindow(t *testing.T) {
 	const window = 60 * time.Second
 	rng := rand.New(rand.NewPCG(1, 2))
-	var c ticketing.WindowCounter
+	var c domain.WindowCounter
 	var times []time.Time
 	at := time.UnixMilli(1_700_000_000_000)
 	for range 5000 {
@@ -38,7 +38,7 @@ func TestCounterWindow(t *testing.T) {
 func TestCounterGoesBack(t *testing.T) {
 	const window = 12 * time.Second
 	at := time.UnixMilli(1_700_000_000_000)
-	var c ticketing.WindowCounter
+	var c domain.WindowCounter
 	for _, tc := range []struct {
 		after time.Duration
 		want  int64
@@ -52,7 +52,7 @@ func TestCounterGoesBack(t *testing.T) {
 // Another window under the same key begins anew.
 func TestCounterNewWindow(t *testing.T) {
 	at := time.UnixMilli(1_700_000_000_000)
-	var c ticketing.WindowCounter
+	var c domain.WindowCounter
 	c.Add(5, time.Minute, at)
 	if got := c.Add(1, time.Hour, at); got != 1 {
 		t.Errorf("%d, want 1", got)

@@ -11,7 +11,7 @@ import (
 	"testing"
 	"time"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/gateway/edge"
 )
 
@@ -70,7 +70,7 @@ func accessRow(r *edge.Route) string {
 func TestAccessIsWritten(t *testing.T) {
 	g := &Gateway{}
 	var rows []string
-	for _, r := range append(g.routes(ticketing.UsualModule), g.pageRoutes(ticketing.UsualModule)...) {
+	for _, r := range append(g.routes(domain.UsualModule), g.pageRoutes(domain.UsualModule)...) {
 		rows = append(rows, accessRow(&r))
 	}
 	slices.Sort(rows)
@@ -106,9 +106,9 @@ func TestAccessIsKept(t *testing.T) {
 	s := newSite(t)
 	login := form{browser: s.browser()}
 	login.token = login.browser.token("/login")
-	s.m.spaces.all = []ticketing.Space{{Slug: "open", Name: "Open", Public: true}}
+	s.m.spaces.all = []domain.Space{{Slug: "open", Name: "Open", Public: true}}
 	people := 0
-	somebody := func(r ticketing.Roles) *client { // new each time: some routes end the session, or the account
+	somebody := func(r domain.Roles) *client { // new each time: some routes end the session, or the account
 		people++
 		return s.signedIn(fmt.Sprintf("u%d", people), r)
 	}
@@ -116,7 +116,7 @@ func TestAccessIsKept(t *testing.T) {
 		f := strings.Fields(row)
 		level := slices.Index(accessNames[:], f[colAccess])
 		for who, c := range map[edge.Access]*client{
-			edge.Anyone: s.anonymous(), edge.User: somebody(0), edge.Moderator: somebody(ticketing.RoleModerator), edge.Operator: somebody(ticketing.RoleOperator),
+			edge.Anyone: s.anonymous(), edge.User: somebody(0), edge.Moderator: somebody(domain.RoleModerator), edge.Operator: somebody(domain.RoleOperator),
 		} {
 			want := letIn
 			switch {
@@ -131,7 +131,7 @@ func TestAccessIsKept(t *testing.T) {
 				t.Errorf("%s: %s is %s, want %s", row, accessNames[who], got, want)
 			}
 		}
-		late := somebody(ticketing.RoleOperator)
+		late := somebody(domain.RoleOperator)
 		s.clock.advance(provenLife + time.Second)
 		got := late.tries(login, f[colMethod], f[colPattern])
 		if (got == signInFirst) != (f[colPassword] == "password") && !slices.Contains(askForMore, f[colPattern]) {
@@ -145,9 +145,9 @@ func TestScopesAreKept(t *testing.T) {
 	s := newSite(t)
 	login := form{browser: s.browser()}
 	login.token = login.browser.token("/login")
-	all, _ := ticketing.ParseScopes(ticketing.AllScopes())
+	all, _ := domain.ParseScopes(domain.AllScopes())
 	keys, others := map[string]*client{}, map[string]*client{"closed": s.program("all", all)}
-	for i, name := range ticketing.AllScopes() {
+	for i, name := range domain.AllScopes() {
 		keys[name], others[name] = s.program(name, 1<<i), s.program("not-"+name, all&^(1<<i))
 	}
 	for _, row := range accessRows(t) {
@@ -195,7 +195,7 @@ func (c *client) tries(login form, method, pattern string) string {
 		body, kind = "", "application/x-www-form-urlencoded"
 	}
 	pattern = strings.ReplaceAll(pattern, "{space}", "open")
-	req := c.request(method, variables.ReplaceAllString(pattern, ticketing.NewID(1, c.clock.now(), 1).String()), body, "Content-Type", kind)
+	req := c.request(method, variables.ReplaceAllString(pattern, domain.NewID(1, c.clock.now(), 1).String()), body, "Content-Type", kind)
 	if slices.ContainsFunc(c.g.pageRoutes(0), func(r edge.Route) bool { return r.Pre && r.Pattern == pattern }) {
 		req.Header.Add("Cookie", "pre="+login.browser.cookies["pre"])
 		req.Header.Set(csrfHeader, login.token)

@@ -5,7 +5,7 @@ import (
 	"testing"
 	"time"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/gateway/edge"
 )
 
@@ -18,7 +18,7 @@ func TestSignInHashesOnce(t *testing.T) {
 	gone := s.anonymous()
 	gone.do("POST", "/api/users/signup", strings.ReplaceAll(signUpAnn, "nn@", "mo@")).want(201) // amo@
 	s.signedIn("imported", 0)                                                                   // has no password
-	op := s.signedIn("op", ticketing.RoleOperator)
+	op := s.signedIn("op", domain.RoleOperator)
 	id := closed.do("GET", "/api/users/me", "").want(200).str("id")
 	op.do("POST", "/api/users/"+id+"/disable", "").want(200)
 	gone.do("DELETE", "/api/users/me", `{"password":"correct horse battery"}`).want(200)
@@ -134,7 +134,7 @@ func TestDisable(t *testing.T) {
 	s := newSite(t)
 	c := s.anonymous()
 	id := c.do("POST", "/api/users/signup", signUpAnn).want(201).str("id")
-	op := s.signedIn("op", ticketing.RoleOperator)
+	op := s.signedIn("op", domain.RoleOperator)
 	c.do("POST", "/api/users/"+id+"/disable", "").want(403)
 	s.clock.advance(time.Second)
 	if a := op.do("POST", "/api/users/"+id+"/disable", "").want(200); a.json()["disabled"] != true {
@@ -145,7 +145,7 @@ func TestDisable(t *testing.T) {
 	op.do("POST", "/api/users/"+id+"/enable", "").want(200)
 	s.anonymous().do("POST", "/api/users/signin", signInAnn).want(200)
 	c.do("GET", "/api/users/me", "").want(401) // the old session stays over
-	op.do("POST", "/api/users/"+ticketing.NewID(1, s.clock.now(), 1).String()+"/disable", "").want(404)
+	op.do("POST", "/api/users/"+domain.NewID(1, s.clock.now(), 1).String()+"/disable", "").want(404)
 }
 
 func TestExport(t *testing.T) {

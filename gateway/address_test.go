@@ -5,7 +5,7 @@ import (
 	"testing"
 	"time"
 
-	"ticketing"
+	"ticketing/domain"
 )
 
 // An address with a domain in another alphabet is the same account however it is typed.
@@ -20,7 +20,7 @@ func TestInternationalAddress(t *testing.T) {
 		s.anonymous().do("POST", "/api/token", `{"email":"`+email+`","password":"correct horse battery"}`).want(200)
 	}
 	s.anonymous().do("POST", "/api/users/reset", `{"email":"anna@müller.example"}`).want(202)
-	op := s.signedIn("op", ticketing.RoleOperator)
+	op := s.signedIn("op", domain.RoleOperator)
 	if found := op.do("GET", "/api/users?q=anna@m%C3%BCller.example", "").want(200); len(found.items()) != 1 {
 		t.Errorf("an operator finds %s", found.Body)
 	}
@@ -36,7 +36,7 @@ func TestRefusedDomains(t *testing.T) {
 	with := func(email string) string { return `{"email":"` + email + `","password":"correct horse battery"}` }
 	ann := s.anonymous()
 	ann.do("POST", "/api/users/signup", with("ann@trash.example")).want(201)
-	op := s.signedIn("op", ticketing.RoleOperator)
+	op := s.signedIn("op", domain.RoleOperator)
 	for _, wrong := range []string{"al@trash.example", "trash", "trash.example/al"} {
 		op.do("PATCH", "/api/site", `{"refusedDomains":["`+wrong+`"]}`).want(400)
 	}
@@ -120,7 +120,7 @@ func TestSecurityMails(t *testing.T) {
 	expect("New sign-in to your account")
 	ann.send("POST", "/logout", encoded(csrfField, ann.token("/account"))).want(303)
 	sign(ann) // it is known by now
-	op := s.signedIn("op", ticketing.RoleOperator)
+	op := s.signedIn("op", domain.RoleOperator)
 	op.do("POST", "/api/users/"+u.String()+"/roles", `{"roles":["moderator"]}`).want(200)
 	expect("Your roles have changed")
 	op.do("POST", "/api/users/"+u.String()+"/suspend", `{"until":"2026-12-24T12:00:00Z","reason":"Insults."}`).want(200)

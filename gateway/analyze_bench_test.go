@@ -11,12 +11,12 @@ import (
 
 	"github.com/valyala/fasthttp"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/gateway/edge"
 	"ticketing/plugins/host"
-	"ticketing/plugins/host/hosttest"
 	"ticketing/plugins/rules"
 	"ticketing/plugins/scorer"
+	"ticketing/test/testutil/hosttest"
 )
 
 // shippedScorer scores by the built-in rule.
@@ -25,8 +25,8 @@ func shippedScorer(b *testing.B) *scorer.Scorer {
 	all := rules.Builtin()
 	t := all[slices.IndexFunc(all, func(r rules.Rule) bool { return r.Name == "toxicity" })]
 	h := host.New(hosttest.NewSource(t.Module), host.Options{})
-	rule := ticketing.Rule{Name: t.Name, Active: ticketing.DigestOf(t.Module), Config: t.Config}
-	s := scorer.New(scorer.Source{Rule: func() (ticketing.Rule, error) { return rule, nil }, Consult: h.Consult, Log: slog.New(slog.DiscardHandler), Now: time.Now})
+	rule := domain.Rule{Name: t.Name, Active: domain.DigestOf(t.Module), Config: t.Config}
+	s := scorer.New(scorer.Source{Rule: func() (domain.Rule, error) { return rule, nil }, Consult: h.Consult, Log: slog.New(slog.DiscardHandler), Now: time.Now})
 	b.Cleanup(func() { s.Close(); h.Close() })
 	return s
 }

@@ -16,11 +16,11 @@ import (
 	"testing"
 	"time"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/gateway/edge"
 	"ticketing/plugins/host"
-	"ticketing/plugins/host/hosttest"
 	"ticketing/plugins/scorer"
+	"ticketing/test/testutil/hosttest"
 )
 
 const analyzePath = "/v1alpha1/comments:analyze"
@@ -29,8 +29,8 @@ const analyzePath = "/v1alpha1/comments:analyze"
 func scoringSite(t testing.TB, config string, change ...func(*edge.Config)) (*site, *host.Host) {
 	t.Helper()
 	h := host.New(hosttest.NewSource(hosttest.Scores), host.Options{})
-	rule := ticketing.Rule{Name: "toxicity", Active: ticketing.DigestOf(hosttest.Scores), Config: []byte(config), Changed: 1}
-	s := scorer.New(scorer.Source{Rule: func() (ticketing.Rule, error) { return rule, nil }, Consult: h.Consult, Log: slog.New(slog.DiscardHandler), Now: time.Now})
+	rule := domain.Rule{Name: "toxicity", Active: domain.DigestOf(hosttest.Scores), Config: []byte(config), Changed: 1}
+	s := scorer.New(scorer.Source{Rule: func() (domain.Rule, error) { return rule, nil }, Consult: h.Consult, Log: slog.New(slog.DiscardHandler), Now: time.Now})
 	t.Cleanup(func() { s.Close(); h.Close() })
 	m := newMemory()
 	m.scorer = s
@@ -293,20 +293,20 @@ func TestAnalyzeBatch(t *testing.T) {
 }
 
 // kept are suggestions as a cluster would keep them.
-type kept []ticketing.Suggestion
+type kept []domain.Suggestion
 
-func (k *kept) Suggest(_ context.Context, c ticketing.Suggest) error {
-	c.Suggestion.ID, c.Suggestion.At = ticketing.NewID(0, c.At, uint64(len(*k))), c.At
+func (k *kept) Suggest(_ context.Context, c domain.Suggest) error {
+	c.Suggestion.ID, c.Suggestion.At = domain.NewID(0, c.At, uint64(len(*k))), c.At
 	*k = append(*k, c.Suggestion)
 	return nil
 }
 
-func (k *kept) Suggestions(_ context.Context, after ticketing.ID, limit int) ([]ticketing.Suggestion, error) {
-	from := 1 + slices.IndexFunc(*k, func(s ticketing.Suggestion) bool { return s.ID == after })
+func (k *kept) Suggestions(_ context.Context, after domain.ID, limit int) ([]domain.Suggestion, error) {
+	from := 1 + slices.IndexFunc(*k, func(s domain.Suggestion) bool { return s.ID == after })
 	return (*k)[from:min(from+limit, len(*k))], nil
 }
 
-func (k *kept) ForgetSuggestions(context.Context, ticketing.ForgetSuggestions) error {
+func (k *kept) ForgetSuggestions(context.Context, domain.ForgetSuggestions) error {
 	*k = nil
 	return nil
 }
@@ -322,7 +322,7 @@ func TestSuggestScore(t *testing.T) {
 	if string(a.Body) != `{"clientToken":"comment:7"}`+"\n" {
 		t.Errorf("%s", a.Body)
 	}
-	want := ticketing.Suggestion{ID: ticketing.NewID(0, site.clock.now(), 0), At: site.clock.now(), Text: "Go away.", Scores: map[string]float64{"TOXICITY": 1, "THREAT": 0}, Language: "en", Community: "Coral:https://news.example.org"}
+	want := domain.Suggestion{ID: domain.NewID(0, site.clock.now(), 0), At: site.clock.now(), Text: "Go away.", Scores: map[string]float64{"TOXICITY": 1, "THREAT": 0}, Language: "en", Community: "Coral:https://news.example.org"}
 	if len(*k) != 1 || !reflect.DeepEqual((*k)[0], want) || !want.Bad() {
 		t.Errorf("%+v", *k)
 	}
@@ -333,9 +333,9 @@ func TestSuggestScore(t *testing.T) {
 		t.Errorf("%+v", *k)
 	}
 	c.do("POST", path, `{"comment":{"text":"Hello."},"attributeScores":{"TOXICITY":{"summaryScore":{"value":0}}}}`).want(200)
-	op := site.signedIn("op", ticketing.RoleOperator)
+	op := site.signedIn("op", domain.RoleOperator)
 	var page struct {
-		Items []ticketing.Suggestion
+		Items []domain.Suggestion
 		Next  string
 	}
 	for i, text := range []string{"Go away.", "Hello."} {
@@ -358,7 +358,7 @@ func TestAnalyzeIsDiscovered(t *testing.T) {
 	if root := doc.str("rootUrl"); root != "http://"+site.addr+"/" {
 		t.Error(root)
 	}
-	for _, r := range (&Gateway{}).routes(ticketing.UsualModule) {
+	for _, r := range (&Gateway{}).routes(domain.UsualModule) {
 		if r.Foreign && r.Method == "POST" && !bytes.Contains(doc.Body, []byte(`:"`+r.Pattern[1:]+`"`)) {
 			t.Errorf("%s is not in the document: %s", r.Pattern, doc.Body)
 		}

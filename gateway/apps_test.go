@@ -15,7 +15,7 @@ import (
 
 	"github.com/golang-jwt/jwt/v5"
 
-	"ticketing"
+	"ticketing/domain"
 )
 
 // assert signs what an app says: that its user 7 is called Kim, but for what said has in the place of that.
@@ -50,7 +50,7 @@ func (a answer) me(s *site) map[string]any {
 // The users of an app are the same people each time, whatever the kind of its key.
 func TestAppSignsItsUsersIn(t *testing.T) {
 	s := newSite(t)
-	op := s.signedIn("op", ticketing.RoleOperator)
+	op := s.signedIn("op", domain.RoleOperator)
 	_, ed, _ := ed25519.GenerateKey(rand.Reader)
 	ec, _ := ecdsa.GenerateKey(elliptic.P256(), rand.Reader)
 	rs, _ := rsa.GenerateKey(rand.Reader, 2048)
@@ -76,7 +76,7 @@ func TestAppSignsItsUsersIn(t *testing.T) {
 		// The public key is no secret: whoever signs with it as if it were one is nobody.
 		said["jti"] = rand.Text()
 		forged := s.enter(s.assert(jwt.SigningMethodHS256, []byte(text), said))
-		if code := forged.refusal(401); code != ticketing.CodeAssertionInvalid {
+		if code := forged.refusal(401); code != domain.CodeAssertionInvalid {
 			t.Errorf("%s: a confused algorithm is %s", tc.method.Alg(), code)
 		}
 	}
@@ -85,7 +85,7 @@ func TestAppSignsItsUsersIn(t *testing.T) {
 // Nobody gets somebody else's account by saying that they have the address, and each fault is named.
 func TestAssertionsAreChecked(t *testing.T) {
 	s := newSite(t)
-	op := s.signedIn("op", ticketing.RoleOperator)
+	op := s.signedIn("op", domain.RoleOperator)
 	app := op.do("POST", "/api/apps", `{"name":"Garden Club"}`).want(201)
 	secret, iss := []byte(app.str("secret")), app.str("id")
 	mira := s.signedIn("mira", 0)
@@ -110,7 +110,7 @@ func TestAssertionsAreChecked(t *testing.T) {
 			said["iss"] = iss
 		}
 		a := s.enter(s.assert(jwt.SigningMethodHS256, secret, said))
-		if code := a.refusal(401); code != ticketing.CodeAssertionInvalid || !strings.Contains(a.str("detail"), want) {
+		if code := a.refusal(401); code != domain.CodeAssertionInvalid || !strings.Contains(a.str("detail"), want) {
 			t.Errorf("%s: %s", want, a.Body)
 		}
 	}
@@ -125,14 +125,14 @@ func TestAssertionsAreChecked(t *testing.T) {
 // When an app ends, so do the sessions that it opened.
 func TestSessionsEndWithTheirApp(t *testing.T) {
 	s := newSite(t)
-	op := s.signedIn("op", ticketing.RoleOperator)
+	op := s.signedIn("op", domain.RoleOperator)
 	app := op.do("POST", "/api/apps", `{"name":"Garden Club"}`).want(201)
 	said := jwt.MapClaims{"iss": app.str("id")}
 	tokens := s.enter(s.assert(jwt.SigningMethodHS256, []byte(app.str("secret")), said)).want(200)
 	next := s.anonymous().do("POST", "/api/token", `{"refreshToken":"`+tokens.str("refreshToken")+`"}`).want(200)
 	op.do("DELETE", "/api/apps/"+app.str("id"), "").want(204)
 	ended := s.anonymous().do("POST", "/api/token", `{"refreshToken":"`+next.str("refreshToken")+`"}`)
-	if code := ended.refusal(401); code != ticketing.CodeRefreshInvalid {
+	if code := ended.refusal(401); code != domain.CodeRefreshInvalid {
 		t.Errorf("%s", code)
 	}
 }
@@ -140,7 +140,7 @@ func TestSessionsEndWithTheirApp(t *testing.T) {
 // Who comes by an app is an ordinary member of a space, whatever their account is there.
 func TestAppsBringNoRolesInSpaces(t *testing.T) {
 	s := newSite(t)
-	op := s.signedIn("op", ticketing.RoleOperator)
+	op := s.signedIn("op", domain.RoleOperator)
 	app := op.do("POST", "/api/apps", `{"name":"Garden Club"}`).want(201)
 	in := s.enter(s.assert(jwt.SigningMethodHS256, []byte(app.str("secret")), jwt.MapClaims{"iss": app.str("id")}))
 	op.do("POST", "/api/spaces", `{"slug":"roses","name":"Roses"}`).want(201)
@@ -153,7 +153,7 @@ func TestAppsBringNoRolesInSpaces(t *testing.T) {
 // A single sign-on proves who the user is for 15 minutes. Refreshing the tokens does not extend that.
 func TestDeletionNeedsRecentSingleSignOn(t *testing.T) {
 	s := newSite(t)
-	app := s.signedIn("op", ticketing.RoleOperator).do("POST", "/api/apps", `{"name":"Garden Club"}`).want(201)
+	app := s.signedIn("op", domain.RoleOperator).do("POST", "/api/apps", `{"name":"Garden Club"}`).want(201)
 	sign := func() string {
 		return s.assert(jwt.SigningMethodHS256, []byte(app.str("secret")), jwt.MapClaims{"iss": app.str("id")})
 	}

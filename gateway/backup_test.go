@@ -12,7 +12,7 @@ import (
 	"testing"
 	"time"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/gateway/edge"
 )
 
@@ -59,7 +59,7 @@ func (m *memoryBackups) Close() { m.closed <- struct{}{} }
 func TestBackupIsCutOff(t *testing.T) {
 	for name, end := range map[string]func(s *site, stop func(), op *client){
 		"the node stops":          func(_ *site, stop func(), _ *client) { stop() },
-		"the account is disabled": func(s *site, _ func(), op *client) { s.g.edge.Revoke(op.user, ticketing.ID{}, s.clock.now()) },
+		"the account is disabled": func(s *site, _ func(), op *client) { s.g.edge.Revoke(op.user, domain.ID{}, s.clock.now()) },
 		"the role is taken":       func(s *site, _ func(), op *client) { s.g.edge.RoleChanged(op.user) },
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -68,7 +68,7 @@ func TestBackupIsCutOff(t *testing.T) {
 			life, stop := context.WithCancel(t.Context())
 			defer stop()
 			m.life, s.g.edge.Services.Backups = life, m
-			op := s.signedIn("op", ticketing.RoleOperator)
+			op := s.signedIn("op", domain.RoleOperator)
 			nc, err := net.Dial("tcp", s.addr)
 			if err != nil {
 				t.Fatal(err)
@@ -93,10 +93,10 @@ func TestBackup(t *testing.T) {
 	m := newMemoryBackups(t)
 	s := newSite(t)
 	s.g.edge.Services.Backups = m
-	op := s.signedIn("op", ticketing.RoleOperator)
+	op := s.signedIn("op", domain.RoleOperator)
 	s.anonymous().do("GET", "/api/backup", "").want(401)
-	s.signedIn("ann", ticketing.RoleUser).do("GET", "/api/backup", "").want(403)
-	s.signedIn("mod", ticketing.RoleModerator).do("GET", "/api/backup", "").want(403)
+	s.signedIn("ann", domain.RoleUser).do("GET", "/api/backup", "").want(403)
+	s.signedIn("mod", domain.RoleModerator).do("GET", "/api/backup", "").want(403)
 	a := op.do("GET", "/api/backup?keys=age1x", "").want(200)
 	<-m.closed
 	r := tar.NewReader(bytes.NewReader(a.Body))
@@ -121,14 +121,14 @@ func TestBackup(t *testing.T) {
 	if strings.HasSuffix(string(a.Body), strings.Repeat("\x00", 1024)) {
 		t.Error("a backup that broke off has an end")
 	}
-	m.begin = ticketing.Errorf(ticketing.Unavailable, "A shard has no leader.")
+	m.begin = domain.Errorf(domain.Unavailable, "A shard has no leader.")
 	if a := op.do("GET", "/api/backup", "").want(503); a.Header.Get("Retry-After") == "" {
 		t.Error("nobody says when to come back")
 	}
-	m.begin = ticketing.InvalidField("keys", "This is no recipient.")
+	m.begin = domain.InvalidField("keys", "This is no recipient.")
 	op.do("GET", "/api/backup?keys=x", "").want(400)
 	s.clock.advance(provenLife + time.Minute)
 	op.do("GET", "/api/backup", "").want(401)
 	s.g.edge.Services.Backups = nil
-	s.signedIn("op2", ticketing.RoleOperator).do("GET", "/api/backup", "").want(503)
+	s.signedIn("op2", domain.RoleOperator).do("GET", "/api/backup", "").want(503)
 }

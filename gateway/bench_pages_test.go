@@ -7,21 +7,21 @@ import (
 	"testing"
 	"time"
 
-	"ticketing"
+	"ticketing/domain"
 )
 
 // seedThread writes 50 posts, and 50 comments to the last one, which it returns.
-func seedThread(m *memory) (post ticketing.ID) {
-	author := ticketing.Author{ID: ticketing.NewID(1, time.Now(), 1), Name: "Author"}
+func seedThread(m *memory) (post domain.ID) {
+	author := domain.Author{ID: domain.NewID(1, time.Now(), 1), Name: "Author"}
 	for i := range 50 {
-		post = ticketing.NewID(1, time.Now(), uint64(i))
-		m.CreatePost(context.Background(), ticketing.CreatePost{Meta: testMeta(time.Now()), ID: post, Author: author, Title: fmt.Sprint("Post ", i), Body: strings.Repeat("Some text. ", 30)})
-		m.judge(post, ticketing.Approved, "")
+		post = domain.NewID(1, time.Now(), uint64(i))
+		m.CreatePost(context.Background(), domain.CreatePost{Meta: testMeta(time.Now()), ID: post, Author: author, Title: fmt.Sprint("Post ", i), Body: strings.Repeat("Some text. ", 30)})
+		m.judge(post, domain.Approved, "")
 	}
 	for i := range 50 {
-		id := ticketing.NewID(1, time.Now(), uint64(1000+i))
-		m.CreateComment(context.Background(), ticketing.CreateComment{Meta: testMeta(time.Now()), ID: id, Post: post, Author: author, Text: strings.Repeat("Some words of a comment. ", 8)})
-		m.judge(id, ticketing.Approved, "")
+		id := domain.NewID(1, time.Now(), uint64(1000+i))
+		m.CreateComment(context.Background(), domain.CreateComment{Meta: testMeta(time.Now()), ID: id, Post: post, Author: author, Text: strings.Repeat("Some words of a comment. ", 8)})
+		m.judge(id, domain.Approved, "")
 	}
 	return post
 }

@@ -11,9 +11,9 @@ import (
 
 	"github.com/valyala/fasthttp"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/gateway/edge"
-	"ticketing/plugins/host/hosttest"
+	"ticketing/test/testutil/hosttest"
 )
 
 // benchGateway is a gateway that no listener serves; handle is called directly.
@@ -30,8 +30,8 @@ func benchGateway(b testing.TB) (*Gateway, *memory) {
 func benchToken(b *testing.B, g *Gateway, m *memory) string {
 	b.Helper()
 	now := time.Now()
-	u := ticketing.User{ID: ticketing.NewID(1, now, 1), Email: "bench@example.org", Name: "Bench", Roles: ticketing.RoleUser}
-	token, err := g.edge.Tokens.Issue(edge.ForAPI, ticketing.UserSession{User: u, Session: ticketing.Session{ID: ticketing.NewID(1, now, 2)}})
+	u := domain.User{ID: domain.NewID(1, now, 1), Email: "bench@example.org", Name: "Bench", Roles: domain.RoleUser}
+	token, err := g.edge.Tokens.Issue(edge.ForAPI, domain.UserSession{User: u, Session: domain.Session{ID: domain.NewID(1, now, 2)}})
 	if err != nil {
 		b.Fatal(err)
 	}
@@ -72,11 +72,11 @@ func benchCPU(b *testing.B, serve func()) {
 // BenchmarkFeedPage compares a page that is kept, the 304 in its place, and one that is made anew because something has changed.
 func BenchmarkFeedPage(b *testing.B) {
 	g, m := benchGateway(b)
-	author := ticketing.Author{ID: ticketing.NewID(1, time.Now(), 1), Name: "Author"}
+	author := domain.Author{ID: domain.NewID(1, time.Now(), 1), Name: "Author"}
 	for i := range 50 {
-		id := ticketing.NewID(1, time.Now(), uint64(i))
-		m.CreatePost(context.Background(), ticketing.CreatePost{Meta: testMeta(time.Now()), ID: id, Author: author, Title: fmt.Sprint("Post ", i), Body: strings.Repeat("Some text. ", 30)})
-		m.judge(id, ticketing.Approved, "")
+		id := domain.NewID(1, time.Now(), uint64(i))
+		m.CreatePost(context.Background(), domain.CreatePost{Meta: testMeta(time.Now()), ID: id, Author: author, Title: fmt.Sprint("Post ", i), Body: strings.Repeat("Some text. ", 30)})
+		m.judge(id, domain.Approved, "")
 	}
 	ctx := request(b, "GET /api/feed?limit=20 HTTP/1.1\r\nHost: bench\r\n\r\n")
 	b.Run("cached", func(b *testing.B) { benchCPU(b, func() { benchRun(b, g, ctx, 200) }) })
@@ -110,10 +110,10 @@ func BenchmarkThread(b *testing.B) {
 }
 
 // fixedComments answers every comment at once: what is left is the gateway's own time.
-type fixedComments struct{ ticketing.CommentService }
+type fixedComments struct{ domain.CommentService }
 
-func (fixedComments) CreateComment(_ context.Context, c ticketing.CreateComment) (ticketing.Created, error) {
-	return ticketing.Created{ID: c.ID, CreatedAt: c.At, Status: ticketing.Pending, Position: ticketing.Position{Service: "comments", Shard: 3, Epoch: 2, Seq: 10_000}}, nil
+func (fixedComments) CreateComment(_ context.Context, c domain.CreateComment) (domain.Created, error) {
+	return domain.Created{ID: c.ID, CreatedAt: c.At, Status: domain.Pending, Position: domain.Position{Service: "comments", Shard: 3, Epoch: 2, Seq: 10_000}}, nil
 }
 
 func BenchmarkPostComment(b *testing.B) {
@@ -121,7 +121,7 @@ func BenchmarkPostComment(b *testing.B) {
 	g.edge.Services.Comments = fixedComments{}
 	token := benchToken(b, g, m)
 	body := `{"text":"` + strings.Repeat("A comment of the usual length. ", 6) + `"}`
-	head := "POST /api/posts/" + ticketing.NewID(1, time.Now(), 9).String() + "/comments HTTP/1.1\r\nHost: bench\r\n" +
+	head := "POST /api/posts/" + domain.NewID(1, time.Now(), 9).String() + "/comments HTTP/1.1\r\nHost: bench\r\n" +
 		"Content-Type: application/json\r\nAuthorization: Bearer " + token + "\r\n" + fmt.Sprintf("Content-Length: %d\r\n", len(body))
 	for name, extra := range map[string]string{"plain": "", "with key": "Idempotency-Key: 0123456789abcdef\r\n"} {
 		b.Run(name, func(b *testing.B) {

@@ -8,14 +8,14 @@ import (
 	"strings"
 	"testing"
 
-	"ticketing"
+	"ticketing/domain"
 )
 
 // heldTickets opens tickets about comments of one author.
 func (s *site) heldTickets(c *client, n int) (ids []string) {
 	post := c.post("A title")
 	for i := range n {
-		ids = append(ids, s.heldTicket(ticketing.TicketHeld, c.comment(post, fmt.Sprintf("Cheap tyres %d.", i)), c.user).String())
+		ids = append(ids, s.heldTicket(domain.TicketHeld, c.comment(post, fmt.Sprintf("Cheap tyres %d.", i)), c.user).String())
 	}
 	return ids
 }
@@ -23,7 +23,7 @@ func (s *site) heldTickets(c *client, n int) (ids []string) {
 func TestDecideTogether(t *testing.T) {
 	s := newSite(t)
 	ann := s.signedIn("ann", 0)
-	mia, max := s.signedIn("mia", ticketing.RoleModerator), s.signedIn("max", ticketing.RoleModerator)
+	mia, max := s.signedIn("mia", domain.RoleModerator), s.signedIn("max", domain.RoleModerator)
 	ids := s.heldTickets(ann, 3)
 	max.do("POST", "/api/tickets/"+ids[1]+"/decide", `{"outcome":"approve"}`).want(200)
 	body := func(outcome string, ids ...string) string {
@@ -52,9 +52,9 @@ func TestDecideTogether(t *testing.T) {
 // Several tickets from the queue, without scripts: first what would happen, then what did, and back.
 func TestDecideTogetherOnPages(t *testing.T) {
 	s := newSite(t)
-	ann, max := s.signedIn("ann", 0), s.signedIn("max", ticketing.RoleModerator)
+	ann, max := s.signedIn("ann", 0), s.signedIn("max", domain.RoleModerator)
 	b := s.browser()
-	b.cookies["session"] = s.signedIn("mia", ticketing.RoleModerator).cookie
+	b.cookies["session"] = s.signedIn("mia", domain.RoleModerator).cookie
 	ids := s.heldTickets(ann, 4)
 	max.do("POST", "/api/tickets/"+ids[0]+"/claim", "").want(200)
 	max.do("POST", "/api/tickets/"+ids[1]+"/decide", `{"outcome":"approve"}`).want(200)
@@ -77,7 +77,7 @@ func TestDecideTogetherOnPages(t *testing.T) {
 	max.do("POST", "/api/tickets/"+ids[2]+"/decide", `{"outcome":"approve"}`).want(200)
 	fields := encoded(csrfField, b.token("/queue"), "outcome", "reject") + "&" + url.Values{"id": ids[2:]}.Encode()
 	b.send("POST", "/queue/bulk", strings.Replace(fields, csrfField, "x", 1)).want(403)
-	contains(b.send("POST", "/queue/bulk", fields+"&note="+strings.Repeat("x", ticketing.MaxTicketText+1)).want(400), "Remove 1 item?", `id="e-note"`)
+	contains(b.send("POST", "/queue/bulk", fields+"&note="+strings.Repeat("x", domain.MaxTicketText+1)).want(400), "Remove 1 item?", `id="e-note"`)
 	contains(b.send("POST", "/queue/bulk", fields).want(200), "1 item was removed", "Not changed", "The ticket is closed.", "Undo all", `value="`+ids[3]+`"`)
 
 	// A text that took the place of the one on the page is not decided about unread; the others are.

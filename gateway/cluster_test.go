@@ -5,12 +5,12 @@ import (
 	"testing"
 	"time"
 
-	"ticketing"
+	"ticketing/domain"
 )
 
 func TestClusterStatus(t *testing.T) {
 	s := newSite(t)
-	op := s.signedIn("op", ticketing.RoleOperator)
+	op := s.signedIn("op", domain.RoleOperator)
 	a := op.do("GET", "/api/cluster", "").want(200)
 	nodes := a.json()["nodes"].([]any)
 	if n := nodes[0].(map[string]any); len(nodes) != 3 || n["node"] != "n1" || n["state"] != "up" || n["alive"] != true || n["seenAt"] != "2026-11-23T12:00:00Z" {
@@ -33,7 +33,7 @@ func TestClusterStatus(t *testing.T) {
 
 func TestClusterMembers(t *testing.T) {
 	s := newSite(t)
-	op := s.signedIn("op", ticketing.RoleOperator)
+	op := s.signedIn("op", domain.RoleOperator)
 	state := func(node string) string {
 		t.Helper()
 		for _, n := range op.do("GET", "/api/cluster", "").want(200).json()["nodes"].([]any) {
@@ -74,20 +74,20 @@ func TestClusterMembers(t *testing.T) {
 // The format is raised once, and a second time it is refused as long as some node knows no newer one.
 func TestRaiseFormat(t *testing.T) {
 	s := newSite(t)
-	op := s.signedIn("op", ticketing.RoleOperator)
+	op := s.signedIn("op", domain.RoleOperator)
 	a := op.do("POST", "/api/cluster/format", "", "Idempotency-Key", "raise-0001").want(200)
 	if strings.TrimSpace(string(a.Body)) != `{"format":2}` || !strings.Contains(s.logs.String(), "format raised") {
 		t.Errorf("%s", a.Body)
 	}
 	op.do("POST", "/api/cluster/format", "", "Idempotency-Key", "raise-0001").want(200)
 	op.do("POST", "/api/cluster/format", "").want(409)
-	s.signedIn("ada", ticketing.RoleUser).do("POST", "/api/cluster/format", "").want(403)
+	s.signedIn("ada", domain.RoleUser).do("POST", "/api/cluster/format", "").want(403)
 }
 
 // Whoever delivers an event again finds it no more; one that still cannot be taken stays.
 func TestLetters(t *testing.T) {
 	s := newSite(t)
-	op := s.signedIn("op", ticketing.RoleOperator)
+	op := s.signedIn("op", domain.RoleOperator)
 	if a := op.do("GET", "/api/cluster/letters", "").want(200); strings.TrimSpace(string(a.Body)) != `{"items":[]}` {
 		t.Errorf("%s", a.Body)
 	}
@@ -97,7 +97,7 @@ func TestLetters(t *testing.T) {
 		t.Errorf("%v", items)
 	}
 	const again, key = "/api/cluster/letters/comments.3.moderation.1.512/redeliver", "Idempotency-Key"
-	s.signedIn("ada", ticketing.RoleUser).do("POST", again, "").want(403)
+	s.signedIn("ada", domain.RoleUser).do("POST", again, "").want(403)
 	for range 2 {
 		op.do("POST", again, "", key, "again-0001").want(204)
 	}
@@ -114,12 +114,12 @@ func TestLetters(t *testing.T) {
 // A key names one change of one node: what is asked for again under it is the same, or is refused.
 func TestClusterKeys(t *testing.T) {
 	s := newSite(t)
-	op := s.signedIn("op", ticketing.RoleOperator)
+	op := s.signedIn("op", domain.RoleOperator)
 	const key = "Idempotency-Key"
 	op.do("POST", "/api/cluster/nodes/n2/drain", "", key, "key-0001").want(200)
 	op.do("POST", "/api/cluster/nodes/n2/undrain", "", key, "key-0002").want(200)
 	op.do("POST", "/api/cluster/nodes/n2/drain", "", key, "key-0001").want(200)
-	if st := s.m.cluster.Nodes[1].State; st != ticketing.MemberUp {
+	if st := s.m.cluster.Nodes[1].State; st != domain.MemberUp {
 		t.Errorf("a repeated request was done again: %v", st)
 	}
 	op.do("DELETE", "/api/cluster/nodes/n3", "", key, "key-0003").want(200)
@@ -129,7 +129,7 @@ func TestClusterKeys(t *testing.T) {
 // Whoever finds an unlocked screen must not be able to take nodes away.
 func TestClusterNeedsRecentPassword(t *testing.T) {
 	s := newSite(t)
-	op := s.signedIn("op", ticketing.RoleOperator)
+	op := s.signedIn("op", domain.RoleOperator)
 	s.clock.advance(provenLife + time.Second)
 	op.do("GET", "/api/cluster", "").want(200)
 	op.do("POST", "/api/cluster/nodes/n2/drain", "").want(401)

@@ -6,13 +6,13 @@ import (
 	"testing"
 	"time"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/gateway/edge"
 )
 
 func TestPostsLifecycle(t *testing.T) {
 	s := newSite(t)
-	ann, bob, mod := s.signedIn("ann", 0), s.signedIn("bob", 0), s.signedIn("mod", ticketing.RoleModerator)
+	ann, bob, mod := s.signedIn("ann", 0), s.signedIn("bob", 0), s.signedIn("mod", domain.RoleModerator)
 	s.anonymous().do("POST", "/api/posts", `{"title":"t","body":"b"}`).want(401)
 	a := ann.do("POST", "/api/posts", `{"title":"A <title>","body":"line\nline"}`).want(201)
 	id := a.id("id")
@@ -28,7 +28,7 @@ func TestPostsLifecycle(t *testing.T) {
 	bob.do("GET", path, "").want(404)
 	s.anonymous().do("GET", path, "").want(404)
 
-	s.m.judge(id, ticketing.Approved, "")
+	s.m.judge(id, domain.Approved, "")
 	b := s.anonymous().do("GET", path, "").want(200)
 	if b.str("status") != "approved" || b.Header.Get("ETag") != `"2"` {
 		t.Errorf("%v %s", b.Header, b.Body)
@@ -46,7 +46,7 @@ func TestPostsLifecycle(t *testing.T) {
 	if p := bob.do("GET", path, "").want(200); p.str("title") != "A <title>" || p.str("status") != "approved" {
 		t.Errorf("others see the approved revision: %s", p.Body)
 	}
-	s.m.judge(id, ticketing.Rejected, "Too new.")
+	s.m.judge(id, domain.Rejected, "Too new.")
 	if p := ann.do("GET", path, "").want(200); p.str("reason") != "Too new." {
 		t.Errorf("%s", p.Body)
 	}
@@ -72,7 +72,7 @@ func TestCommentsLifecycle(t *testing.T) {
 	}
 	ann.do("GET", path, "").want(404)
 	bob.do("GET", path, "").want(200)
-	s.m.judge(id, ticketing.Approved, "")
+	s.m.judge(id, domain.Approved, "")
 	ann.do("GET", path, "").want(200)
 	ann.do("GET", "/api/posts/"+other.String()+"/comments/"+id.String(), "").want(404)
 	bob.do("PATCH", "/api/posts/"+other.String()+"/comments/"+id.String(), `{"text":"x"}`, "If-Match", "*").want(404)
@@ -92,13 +92,13 @@ func TestCommentsLifecycle(t *testing.T) {
 	bob.do("DELETE", path, "", "If-Match", `"3"`, "Idempotency-Key", "delete-0001").want(204)
 	bob.do("DELETE", path, "", "If-Match", `"3"`).want(404)
 	bob.do("GET", path, "").want(404)
-	bob.do("POST", "/api/posts/"+ticketing.NewID(1, time.Now(), 1).String()+"/comments", `{"text":"x"}`).want(404)
+	bob.do("POST", "/api/posts/"+domain.NewID(1, time.Now(), 1).String()+"/comments", `{"text":"x"}`).want(404)
 }
 
 // An item has its author's locale, which rules may look at: the one that was sent with it, or else what their browser prefers. Nobody else sees it.
 func TestLocale(t *testing.T) {
 	s := newSite(t)
-	ann, bob, mod := s.signedIn("ann", 0), s.signedIn("bob", 0), s.signedIn("mod", ticketing.RoleModerator)
+	ann, bob, mod := s.signedIn("ann", 0), s.signedIn("bob", 0), s.signedIn("mod", domain.RoleModerator)
 	post := ann.post("One")
 	for _, base := range []string{"/api/posts", "/api/posts/" + post.String() + "/comments"} {
 		fields := `"text":"Olá"`
@@ -114,7 +114,7 @@ func TestLocale(t *testing.T) {
 			}
 			a := ann.do("POST", base, body, "Accept-Language", tc.header).want(201)
 			id := a.id("id")
-			s.m.judge(id, ticketing.Approved, "")
+			s.m.judge(id, domain.Approved, "")
 			path := base + "/" + id.String()
 			for who, c := range map[string]*client{"author": ann, "moderator": mod} {
 				if got := c.do("GET", path, "").want(200).str("locale"); got != tc.want || a.str("locale") != tc.want {
@@ -139,7 +139,7 @@ func TestCommentOnAPostThatCommentsDoesNotKnow(t *testing.T) {
 	if a := c.do("GET", "/api/feed/"+post.String(), "").want(200); a.json()["post"].(map[string]any)["title"] != "One" {
 		t.Errorf("%s", a.Body)
 	}
-	s.m.judge(post, ticketing.Rejected, "")
+	s.m.judge(post, domain.Rejected, "")
 	s.m.posts[post].ShownRev = 0
 	c.do("POST", "/api/posts/"+post.String()+"/comments", `{"text":"x"}`).want(404)
 }
@@ -196,7 +196,7 @@ func TestHostileJSON(t *testing.T) {
 		{"cut", `{"title":"t"`},
 		{"comment", `{"title":"t",/**/"body":"b"}`},
 		{"empty title", `{"title":" ","body":"b"}`},
-		{"long title", `{"title":"` + strings.Repeat("é", ticketing.MaxTitle+1) + `","body":"b"}`},
+		{"long title", `{"title":"` + strings.Repeat("é", domain.MaxTitle+1) + `","body":"b"}`},
 		{"missing", `{}`},
 	} {
 		t.Run(tc.name, func(t *testing.T) { c.do("POST", "/api/posts", tc.body).want(400) })
@@ -229,7 +229,7 @@ func TestFieldErrors(t *testing.T) {
 
 func TestFeedPages(t *testing.T) {
 	s := newSite(t)
-	ann, mod := s.signedIn("ann", 0), s.signedIn("mod", ticketing.RoleModerator)
+	ann, mod := s.signedIn("ann", 0), s.signedIn("mod", domain.RoleModerator)
 	for i := range 5 {
 		ann.post(fmt.Sprint("Post ", i))
 	}
@@ -286,7 +286,7 @@ func TestCursorsAndLimits(t *testing.T) {
 		"limit twice":      "/api/feed?limit=1&limit=2",
 		"limit in threads": "/api/feed/" + post.String() + "?limit=x",
 		"no query":         "/api/search",
-		"long query":       "/api/search?q=" + strings.Repeat("a", ticketing.MaxSearch+1),
+		"long query":       "/api/search?q=" + strings.Repeat("a", domain.MaxSearch+1),
 		"bad UTF-8":        "/api/search?q=%ff",
 	} {
 		if a := s.anonymous().do("GET", path, ""); a.Status != 400 {
@@ -314,7 +314,7 @@ func TestSearch(t *testing.T) {
 
 func TestSearchFilters(t *testing.T) {
 	s := newSite(t)
-	ann, bob, mod := s.signedIn("ann", 0), s.signedIn("bob", 0), s.signedIn("mod", ticketing.RoleModerator)
+	ann, bob, mod := s.signedIn("ann", 0), s.signedIn("bob", 0), s.signedIn("mod", domain.RoleModerator)
 	post := ann.post("Needle")
 	bob.comment(post, "another Needle")
 	found := func(who *client, query string) int {

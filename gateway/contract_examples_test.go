@@ -17,7 +17,7 @@ import (
 
 	"github.com/golang-jwt/jwt/v5"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/gateway/edge"
 	"ticketing/gateway/openapi"
 	"ticketing/gateway/web"
@@ -46,7 +46,7 @@ const (
 type world struct {
 	*site
 	author, mod, op *client
-	comment         ticketing.ID
+	comment         domain.ID
 	people          int               // who were made up
 	real            *strings.Replacer // from the examples' names to what there is
 }
@@ -54,19 +54,19 @@ type world struct {
 func newWorld(t testing.TB) *world {
 	t.Helper()
 	s := newSite(t)
-	w := &world{site: s, author: s.signedIn("author", 0), mod: s.signedIn("mod", ticketing.RoleModerator), op: s.signedIn("op", ticketing.RoleOperator)}
+	w := &world{site: s, author: s.signedIn("author", 0), mod: s.signedIn("mod", domain.RoleModerator), op: s.signedIn("op", domain.RoleOperator)}
 	post := w.author.post("Which bicycle?")
 	refused := w.author.post("Buy!")
-	w.m.judge(refused, ticketing.Rejected, "No advertising.")
+	w.m.judge(refused, domain.Rejected, "No advertising.")
 	parent := w.author.comment(post, "A question.")
 	w.comment = w.author.comment(post, "Wide tyres.")
 	ticket := w.author.do("POST", "/api/tickets", `{"kind":"report","subjectKind":"comment","subject":"`+w.comment.String()+`","text":"x"}`).want(201)
 	module := w.op.do("POST", "/api/plugins/links/versions", wasm, "Content-Type", "application/wasm").want(201)
 	w.op.do("PUT", "/api/rules/links", `{"active":"`+module.str("digest")+`"}`).want(201)
 	tested := w.op.do("POST", "/api/backtests", `{"rule":"links","digest":"`+module.str("digest")+`"}`).want(201)
-	s.m.backtests.goOn(tested.id("id"), func(b *ticketing.Backtest) {
-		b.State, b.EndedAt, b.Report = ticketing.BacktestDone, s.clock.now(), &ticketing.BacktestReport{Judged: 3, Caught: []ticketing.Sample{{
-			Kind: ticketing.KindComment, Subject: w.comment, Author: w.author.user, Text: "Wide tyres.", Was: ticketing.Approved, Now: ticketing.ActionHold}}}
+	s.m.backtests.goOn(tested.id("id"), func(b *domain.Backtest) {
+		b.State, b.EndedAt, b.Report = domain.BacktestDone, s.clock.now(), &domain.BacktestReport{Judged: 3, Caught: []domain.Sample{{
+			Kind: domain.KindComment, Subject: w.comment, Author: w.author.user, Text: "Wide tyres.", Was: domain.Approved, Now: domain.ActionHold}}}
 	})
 	hook := w.op.do("POST", "/api/webhooks", `{"url":"https://example.org/"}`).want(201)
 	w.op.do("POST", "/api/webhooks/"+hook.str("id")+"/test", "").want(200)
@@ -84,7 +84,7 @@ type oneTimeLink struct{ *memory }
 
 func (l oneTimeLink) Open(token string) bool { return token == exampleSetup }
 
-func (l oneTimeLink) Claim(ctx context.Context, _ string, c ticketing.SignUp) (ticketing.User, error) {
+func (l oneTimeLink) Claim(ctx context.Context, _ string, c domain.SignUp) (domain.User, error) {
 	return l.SignUp(ctx, c)
 }
 
@@ -99,15 +99,15 @@ func (w *world) as(op *openapi.Operation) *client {
 		}
 		return c
 	case "confirmReset":
-		w.prove(ticketing.ProveReset)
+		w.prove(domain.ProveReset)
 	case "confirmVerification":
-		w.prove(ticketing.ProveVerify)
+		w.prove(domain.ProveVerify)
 	case "confirmEmail", "undoEmail":
 		text, hash := mailed(w.author.user)
-		w.m.moving = &ticketing.MoveEmail{Email: "ann@example.net", Token: hash}
+		w.m.moving = &domain.MoveEmail{Email: "ann@example.net", Token: hash}
 		w.real = strings.NewReplacer(exampleProof, text)
 	case "appealTicket":
-		w.m.judge(w.comment, ticketing.Rejected, "No.")
+		w.m.judge(w.comment, domain.Rejected, "No.")
 	case "undoDecision":
 		w.mod.do("POST", w.real.Replace("/api/tickets/"+exampleTicket+"/decide"), `{"outcome":"reject"}`).want(200)
 	case "addNote":
@@ -125,19 +125,19 @@ func (w *world) as(op *openapi.Operation) *client {
 		w.enter(sign()).want(200)
 		w.real = strings.NewReplacer(exampleAssertion, sign())
 	case "endApp":
-		id, _ := ticketing.ParseID(exampleTested)
-		w.m.programs.apps = append(w.m.programs.apps, ticketing.App{ID: id})
+		id, _ := domain.ParseID(exampleTested)
+		w.m.programs.apps = append(w.m.programs.apps, domain.App{ID: id})
 		w.real = strings.NewReplacer()
 	case "endKey", "rotateKey":
-		w.m.programs.keys = append(w.m.programs.keys, ticketing.APIKey{ID: w.author.user, Name: "CI",
-			Scopes: ticketing.ScopeRules, Start: "tkt_ABCD", CreatedAt: w.clock.now(), CreatedBy: w.op.user})
+		w.m.programs.keys = append(w.m.programs.keys, domain.APIKey{ID: w.author.user, Name: "CI",
+			Scopes: domain.ScopeRules, Start: "tkt_ABCD", CreatedAt: w.clock.now(), CreatedBy: w.op.user})
 	case "signVersion", "removeSigner":
 		w.sign()
 	case "resumeVersion":
-		w.m.plugins[0].State = ticketing.VersionQuarantined
+		w.m.plugins[0].State = domain.VersionQuarantined
 	case "promoteRule":
 		r := web.FindRule(&w.m.set, "links")
-		r.Shadow = &ticketing.Candidate{Digest: r.Active}
+		r.Shadow = &domain.Candidate{Digest: r.Active}
 	case "listRuleLists", "changeRuleList":
 		web.FindRule(&w.m.set, "links").Config = []byte(`{"match":[{"label":"abuse","words":["kys"]},` +
 			`{"label":"link-shortener","domains":["bit.ly"]}]}`)
@@ -161,17 +161,17 @@ func (w *world) sign() {
 		w.t.Fatal(err)
 	}
 	key := ed25519.NewKeyFromSeed(seed)
-	w.m.signers = []ticketing.SignerKey{{Name: "release", Public: key.Public().(ed25519.PublicKey)}}
+	w.m.signers = []domain.SignerKey{{Name: "release", Public: key.Public().(ed25519.PublicKey)}}
 	v := w.m.plugins[0]
-	sig := ed25519.Sign(key, ticketing.SignedMessage(v.Digest, v.Name, v.Manifest.Version))
+	sig := ed25519.Sign(key, domain.SignedMessage(v.Digest, v.Name, v.Manifest.Version))
 	w.real = strings.NewReplacer(exampleDigest, v.Digest.String(), exampleSignature, base64.StdEncoding.EncodeToString(sig))
 }
 
 // prove makes the link of a mail, and lets the example stand for it.
-func (w *world) prove(k ticketing.ProofKind) {
+func (w *world) prove(k domain.ProofKind) {
 	w.t.Helper()
 	text, hash := mailed(w.author.user)
-	_, err := w.m.StartProof(w.t.Context(), ticketing.StartProof{Meta: testMeta(w.clock.now()), User: w.author.user, Kind: k, Token: hash})
+	_, err := w.m.StartProof(w.t.Context(), domain.StartProof{Meta: testMeta(w.clock.now()), User: w.author.user, Kind: k, Token: hash})
 	if err != nil {
 		w.t.Fatal(err)
 	}

@@ -9,7 +9,7 @@ import (
 	"strings"
 	"testing"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/gateway/openapi"
 )
 
@@ -66,7 +66,7 @@ func (g *generator) named(name string, depth int) any {
 		if g.luck(80) {
 			return g.w.real.Replace(pick(g, []string{exampleUser, examplePost, exampleComment, exampleParent, exampleTicket, exampleRefused}))
 		}
-		return ticketing.NewID(ticketing.Slot(g.IntN(ticketing.Slots)), g.w.clock.now(), g.Uint64()).String()
+		return domain.NewID(domain.Slot(g.IntN(domain.Slots)), g.w.clock.now(), g.Uint64()).String()
 	case "Digest":
 		return g.w.real.Replace(exampleDigest)
 	case "Time":
@@ -190,7 +190,7 @@ func (g *generator) who() *client {
 	if g.luck(10) {
 		return g.w.anonymous()
 	}
-	roles := pick(g, []ticketing.Roles{ticketing.RoleUser, ticketing.RoleModerator, ticketing.RoleOperator, ticketing.RoleOperator})
+	roles := pick(g, []domain.Roles{domain.RoleUser, domain.RoleModerator, domain.RoleOperator, domain.RoleOperator})
 	g.w.people++ // the same seed may run twice
 	return g.w.signedIn("u"+strconv.Itoa(g.w.people), roles)
 }

@@ -9,7 +9,7 @@ import (
 	"sync"
 	"testing"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/gateway/edge"
 	"ticketing/gateway/openapi"
 )
@@ -92,8 +92,8 @@ func checkCodes(resp *http.Response, reply []byte) error {
 		return nil
 	}
 	var p struct {
-		Code   ticketing.Code
-		Errors []ticketing.FieldError
+		Code   domain.Code
+		Errors []domain.FieldError
 	}
 	if err := json.Unmarshal(reply, &p); err != nil {
 		return err
@@ -109,8 +109,8 @@ func checkCodes(resp *http.Response, reply []byte) error {
 	return nil
 }
 
-func knownCode(code ticketing.Code, status int) bool {
-	return slices.ContainsFunc(ticketing.Codes(), func(c ticketing.CodeMeaning) bool { return c.Code == code && edge.StatusFor(c.Kind) == status })
+func knownCode(code domain.Code, status int) bool {
+	return slices.ContainsFunc(domain.Codes(), func(c domain.CodeMeaning) bool { return c.Code == code && edge.StatusFor(c.Kind) == status })
 }
 
 // checkUndescribed is for what the description does not have: pages are not its business, everything else is refused.

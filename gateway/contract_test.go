@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/gateway/edge"
 	"ticketing/gateway/openapi"
 )
@@ -62,7 +62,7 @@ func TestDescriptionMatchesRoutes(t *testing.T) {
 		op := &m.Operations[i]
 		described[op.Method+" "+op.Path] = op
 	}
-	for _, r := range (&Gateway{}).routes(ticketing.UsualModule) {
+	for _, r := range (&Gateway{}).routes(domain.UsualModule) {
 		if r.Page || r.Foreign {
 			continue
 		}
@@ -185,12 +185,12 @@ var limitsOfTheDomain = []struct {
 	schema, property string
 	max              int
 }{
-	{"NewPost", "title", ticketing.MaxTitle}, {"NewPost", "body", ticketing.MaxBody},
-	{"PostEdit", "title", ticketing.MaxTitle}, {"PostEdit", "body", ticketing.MaxBody},
-	{"NewComment", "text", ticketing.MaxComment}, {"CommentEdit", "text", ticketing.MaxComment},
-	{"NewAccount", "name", ticketing.MaxUserName}, {"NewAccount", "password", ticketing.MaxPassword},
-	{"NewTicket", "text", ticketing.MaxTicketText}, {"TicketDecision", "note", ticketing.MaxTicketText},
-	{"Reason", "why", ticketing.MaxWhy},
+	{"NewPost", "title", domain.MaxTitle}, {"NewPost", "body", domain.MaxBody},
+	{"PostEdit", "title", domain.MaxTitle}, {"PostEdit", "body", domain.MaxBody},
+	{"NewComment", "text", domain.MaxComment}, {"CommentEdit", "text", domain.MaxComment},
+	{"NewAccount", "name", domain.MaxUserName}, {"NewAccount", "password", domain.MaxPassword},
+	{"NewTicket", "text", domain.MaxTicketText}, {"TicketDecision", "note", domain.MaxTicketText},
+	{"Reason", "why", domain.MaxWhy},
 }
 
 func TestDescriptionIsServed(t *testing.T) {

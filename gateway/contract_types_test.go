@@ -10,22 +10,22 @@ import (
 	"strings"
 	"testing"
 
-	"ticketing"
 	"ticketing/api"
+	"ticketing/domain"
 	"ticketing/gateway/openapi"
-	"ticketing/internal/fields"
+	"ticketing/test/testutil/fields"
 )
 
 // describedTypes says which type each schema of the description is of. A property's own schema is named by a point, also that of a list's items.
 var describedTypes = map[string]any{
-	"Author": ticketing.Author{}, "FieldError": ticketing.FieldError{}, "Stats": ticketing.Totals{},
+	"Author": domain.Author{}, "FieldError": domain.FieldError{}, "Stats": domain.Totals{},
 
 	"Post": api.Post{}, "PostList": api.List[api.Post]{}, "Comment": api.Comment{}, "CommentList": api.CommentList{},
-	"GoneComment": ticketing.GoneComment{},
+	"GoneComment": domain.GoneComment{},
 	"Thread":      api.Thread{}, "Hit": api.Hit{}, "HitList": api.List[api.Hit]{},
 	"Notice": api.Notice{}, "Words": api.Words{}, "NoticeList": api.Notices{}, "Event": api.Event{}, "ImportRow": api.Row{}, "ImportResult": api.RowResult{},
 	"DisabledUser": api.User{}, "Session": api.Session{}, "Person": api.Person{}, "PersonList": api.List[api.Person]{}, "Suspension": api.Suspension{},
-	"AccountEntry": ticketing.AccountEntry{}, "PasswordLink": api.PasswordLink{}, "Token": api.Token{},
+	"AccountEntry": domain.AccountEntry{}, "PasswordLink": api.PasswordLink{}, "Token": api.Token{},
 
 	"TicketList.items": api.Ticket{}, "TicketCase": api.Case{}, "TimelineEntry": api.Entry{}, "History": api.History{}, "PastItem": api.Past{},
 	"TicketsDecided.items": api.Decided{}, "TicketQueue": api.Queue{},
@@ -33,29 +33,29 @@ var describedTypes = map[string]any{
 	"Rule": api.Rule{}, "Candidate": api.Candidate{}, "NewRule": api.RuleChange{}, "Promotion": api.Promotion{},
 	"RuleList": api.RuleList{}, "RuleListChange": api.RuleListChange{}, "RuleListChanged": api.RuleListChanged{},
 	"ListNote":  api.ListNote{},
-	"RuleTrial": api.Trial{}, "RuleTried": api.Tried{}, "TrialCounts": ticketing.Counts{},
-	"VersionStats": api.RuleStats{}, "VersionStats.failures": api.Cause{}, "VersionStats.matrix": api.AgreementRow{}, "VersionStats.samples": ticketing.StatsSample{},
-	"PluginVersion": ticketing.PluginVersion{}, "Manifest": ticketing.Manifest{}, "RuleLimits": ticketing.RuleLimits{}, "Signature": ticketing.Signature{},
-	"Signer": api.Signer{}, "VersionChange": api.VersionChange{}, "RuleUsage": ticketing.RuleUsage{}, "RuleLog": ticketing.RuleLog{},
-	"Decision": ticketing.Decision{}, "RuleOutcome": ticketing.RuleOutcome{}, "Replay": ticketing.Replay{}, "RuleReplay": ticketing.RuleReplay{},
+	"RuleTrial": api.Trial{}, "RuleTried": api.Tried{}, "TrialCounts": domain.Counts{},
+	"VersionStats": api.RuleStats{}, "VersionStats.failures": api.Cause{}, "VersionStats.matrix": api.AgreementRow{}, "VersionStats.samples": domain.StatsSample{},
+	"PluginVersion": domain.PluginVersion{}, "Manifest": domain.Manifest{}, "RuleLimits": domain.RuleLimits{}, "Signature": domain.Signature{},
+	"Signer": api.Signer{}, "VersionChange": api.VersionChange{}, "RuleUsage": domain.RuleUsage{}, "RuleLog": domain.RuleLog{},
+	"Decision": domain.Decision{}, "RuleOutcome": domain.RuleOutcome{}, "Replay": domain.Replay{}, "RuleReplay": domain.RuleReplay{},
 
 	"Backtest": api.Backtest{}, "NewBacktest": api.NewBacktest{}, "Label": api.Label{}, "BacktestReport": api.BacktestReport{},
-	"BacktestRow": api.BacktestRow{}, "Confusion": api.Confusion{}, "BacktestSample": ticketing.Sample{},
+	"BacktestRow": api.BacktestRow{}, "Confusion": api.Confusion{}, "BacktestSample": domain.Sample{},
 
-	"Cluster": ticketing.ClusterStatus{}, "ClusterNode": ticketing.NodeStatus{}, "ShardGroup": ticketing.ShardStatus{}, "Replica": ticketing.ReplicaStatus{},
-	"Letter": ticketing.DeadLetter{},
+	"Cluster": domain.ClusterStatus{}, "ClusterNode": domain.NodeStatus{}, "ShardGroup": domain.ShardStatus{}, "Replica": domain.ReplicaStatus{},
+	"Letter": domain.DeadLetter{},
 
 	"Site": api.Site{}, "Announcement": api.Announcement{}, "Statistics": api.Statistics{}, "Period": api.Period{},
-	"ModeratorFigures": api.Moderator{}, "Waiting": ticketing.Waiting{},
+	"ModeratorFigures": api.Moderator{}, "Waiting": domain.Waiting{},
 
-	"SpaceChange": ticketing.SpaceChange{}, "SpaceMember": api.SpaceMember{}, "NewSpaceMember": api.NewSpaceMember{},
+	"SpaceChange": domain.SpaceChange{}, "SpaceMember": api.SpaceMember{}, "NewSpaceMember": api.NewSpaceMember{},
 	"AnsweredText": api.Answered{}, "HitPlace": api.Place{}, "ItemError": api.ItemError{},
 	"Space": api.Space{}, "NewSpace": api.NewSpace{}, "JudgedText": api.Judged{}, "Writer": api.Writer{},
 	"Verdict": api.Verdict{}, "OutsideText": api.Outside{}, "VerdictLabel": api.VerdictLabel{},
 	"Key": api.Key{}, "NewKey": api.NewKey{}, "App": api.App{}, "NewApp": api.NewApp{},
 	"Webhook": api.Webhook{}, "NewWebhook": api.NewWebhook{}, "WebhookReplay": api.WebhookReplay{},
 	"WebhookEntry":          api.WebhookEntry{},
-	"WebhookEntry.delivery": ticketing.Delivery{}, "CloudEvent": api.CloudEvent{}, "WebhookEventData": api.EventData{},
+	"WebhookEntry.delivery": domain.Delivery{}, "CloudEvent": api.CloudEvent{}, "WebhookEventData": api.EventData{},
 	"WebhookEventData.item": api.EventItem{}, "WebhookEventData.account": api.EventAccount{},
 	"WebhookEventData.rule": api.EventRule{},
 }

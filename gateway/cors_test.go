@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/gateway/edge"
 )
 
@@ -90,7 +90,7 @@ func TestPublicEvents(t *testing.T) {
 	l := s.anonymous().listen("")
 	l.want("ready")
 	s.m.mu.Lock()
-	s.m.changed(ticketing.Hint{Kind: ticketing.HintFeed})
+	s.m.changed(domain.Hint{Kind: domain.HintFeed})
 	s.m.mu.Unlock()
 	l.want("feed")
 	gone := s.signedIn("bob", 0)

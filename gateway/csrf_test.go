@@ -5,7 +5,7 @@ import (
 	"testing"
 	"time"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/gateway/edge"
 )
 
@@ -82,7 +82,7 @@ func TestScriptsNeedTheSessionsToken(t *testing.T) {
 // Row 59, and what is allowed.
 func TestSafeNext(t *testing.T) {
 	g, _ := benchGateway(t)
-	id := ticketing.NewID(1, time.Now(), 1).String()
+	id := domain.NewID(1, time.Now(), 1).String()
 	for _, next := range []string{"/", "/posts/" + id, "/?cursor=abc", "/posts/" + id + "?cursor=a%20b"} {
 		if got := g.edge.SafeNext(next); got != next {
 			t.Errorf("%s leads to %s", next, got)

@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/gateway/edge"
 )
 
@@ -15,14 +15,14 @@ type stalledKeys struct {
 	quorum chan struct{}
 }
 
-func (s *stalledKeys) KeyOf(ctx context.Context, text ticketing.Digest) (ticketing.APIKey, error) {
+func (s *stalledKeys) KeyOf(ctx context.Context, text domain.Digest) (domain.APIKey, error) {
 	select {
 	case <-s.quorum:
 	default:
 		select {
 		case <-s.quorum:
 		case <-ctx.Done():
-			return ticketing.APIKey{}, &ticketing.Error{Kind: ticketing.Unavailable, Err: ctx.Err()}
+			return domain.APIKey{}, &domain.Error{Kind: domain.Unavailable, Err: ctx.Err()}
 		}
 	}
 	return s.Programs.KeyOf(ctx, text)
@@ -31,7 +31,7 @@ func (s *stalledKeys) KeyOf(ctx context.Context, text ticketing.Digest) (ticketi
 func TestTimeoutCoversAuthentication(t *testing.T) {
 	m := newMemory()
 	s := newSiteOf(t, m)
-	op := s.signedIn("op", ticketing.RoleOperator)
+	op := s.signedIn("op", domain.RoleOperator)
 	op.do("POST", "/api/spaces", `{"slug":"game","name":"Game"}`).want(201)
 	op.do("POST", "/api/spaces", `{"slug":"other","name":"Other"}`).want(201)
 	key := op.do("POST", "/api/keys", `{"name":"Chat","space":"game","scopes":["judge"]}`).want(201).str("key")

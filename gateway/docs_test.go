@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"ticketing"
+	"ticketing/domain"
 )
 
 var (
@@ -67,7 +67,7 @@ func TestDocs(t *testing.T) {
 			t.Errorf("%s is not shown", e.Key)
 		}
 	}
-	for _, code := range ticketing.Codes() {
+	for _, code := range domain.Codes() {
 		if !targets["/docs/errors#"+string(code.Code)] {
 			t.Errorf("%s is not listed", code.Code)
 		}
@@ -106,7 +106,7 @@ func TestSecurityEventsAreListed(t *testing.T) {
 // TestRefusalsAreLogged: who tries what they may not do is seen.
 func TestRefusalsAreLogged(t *testing.T) {
 	s := newSite(t)
-	ann := s.signedIn("ann", ticketing.RoleUser)
+	ann := s.signedIn("ann", domain.RoleUser)
 	ann.do("GET", "/api/backup", "").want(403)
 	if log := s.logs.String(); !strings.Contains(log, "access refused") || !strings.Contains(log, ann.user.String()) || !strings.Contains(log, "/api/backup") {
 		t.Errorf("the log says only\n%s", log)

@@ -11,7 +11,7 @@ import (
 	"testing"
 	"time"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/gateway/edge"
 )
 
@@ -125,7 +125,7 @@ func (s *site) streams() int {
 	return 0
 }
 
-func (s *site) hint(h ticketing.Hint) {
+func (s *site) hint(h domain.Hint) {
 	s.m.mu.Lock()
 	defer s.m.mu.Unlock()
 	s.m.changed(h)
@@ -165,15 +165,15 @@ func TestEvents(t *testing.T) {
 		t.Errorf("status %d, header %v", l.resp.StatusCode, h)
 	}
 	l.want("ready")
-	id := ticketing.NewID(1, time.UnixMilli(1), 2)
-	s.hint(ticketing.Hint{Kind: ticketing.HintItem, Item: ticketing.KindComment, ID: id, Post: id, Status: ticketing.Rejected})
+	id := domain.NewID(1, time.UnixMilli(1), 2)
+	s.hint(domain.Hint{Kind: domain.HintItem, Item: domain.KindComment, ID: id, Post: id, Status: domain.Rejected})
 	e := l.want("item")
 	if e.data["id"] != id.String() || e.data["kind"] != "comment" || e.data["status"] != "rejected" || e.data["postId"] != id.String() || e.id == "" {
 		t.Errorf("%+v", e)
 	}
 	l.stop()
-	s.hint(ticketing.Hint{Kind: ticketing.HintNotice})
-	s.hint(ticketing.Hint{Kind: ticketing.HintTicket, ID: id, State: ticketing.TicketOpen})
+	s.hint(domain.Hint{Kind: domain.HintNotice})
+	s.hint(domain.Hint{Kind: domain.HintTicket, ID: id, State: domain.TicketOpen})
 	again := ann.listen("", "Last-Event-ID", l.last) // what happened meanwhile comes first
 	again.want("ready")
 	if e := again.want("notice"); e.id != "" {
@@ -237,7 +237,7 @@ func TestStreamEnds(t *testing.T) {
 		end          func(s *site, c *client)
 	}{
 		{"the session is revoked", "session", func(s *site, c *client) { s.g.edge.Revoke(c.user, sessionOf(c.cookie), s.clock.now()) }},
-		{"all sessions are revoked", "session", func(s *site, c *client) { s.g.edge.Revoke(c.user, ticketing.ID{}, s.clock.now()) }},
+		{"all sessions are revoked", "session", func(s *site, c *client) { s.g.edge.Revoke(c.user, domain.ID{}, s.clock.now()) }},
 		{"the user signs out", "session", func(s *site, c *client) { c.do("POST", "/api/users/signout", "").want(200) }},
 		{"roles change", "roles", func(s *site, c *client) { s.g.edge.RoleChanged(c.user) }},
 		{"the node drains", "stopping", func(s *site, c *client) { s.g.Drain() }},
@@ -260,7 +260,7 @@ func TestStreamEnds(t *testing.T) {
 				}
 				return
 			}
-			s.hint(ticketing.Hint{Kind: ticketing.HintFeed})
+			s.hint(domain.Hint{Kind: domain.HintFeed})
 			stays.want("feed") // somebody else's goes on
 		})
 	}
@@ -273,16 +273,16 @@ func TestStreamAsksAgain(t *testing.T) {
 		change       func(s *site, c *client)
 	}{
 		{"the record is gone", "session", func(s *site, c *client) {
-			if err := s.m.EndSession(context.Background(), ticketing.EndSession{User: c.user}); err != nil {
+			if err := s.m.EndSession(context.Background(), domain.EndSession{User: c.user}); err != nil {
 				t.Error(err)
 			}
 		}},
-		{"the session is too old", "session", func(s *site, c *client) { s.clock.advance(ticketing.SessionIdle + time.Second) }},
+		{"the session is too old", "session", func(s *site, c *client) { s.clock.advance(domain.SessionIdle + time.Second) }},
 		{"the roles are others", "roles", func(s *site, c *client) {
 			s.m.mu.Lock()
 			defer s.m.mu.Unlock()
 			u := s.m.users[c.user]
-			u.Roles |= ticketing.RoleModerator
+			u.Roles |= domain.RoleModerator
 			s.m.users[c.user] = u
 		}},
 		{"nobody knows", "stopping", func(s *site, c *client) {
@@ -321,9 +321,9 @@ func TestStalledReader(t *testing.T) {
 	eventually(t, "the stream is given up", func() bool {
 		s.m.mu.Lock()
 		for i := range 2000 {
-			s.m.hints = append(s.m.hints, ticketing.Hint{Kind: ticketing.HintFeed, ID: ticketing.NewID(1, time.UnixMilli(1), uint64(i))})
+			s.m.hints = append(s.m.hints, domain.Hint{Kind: domain.HintFeed, ID: domain.NewID(1, time.UnixMilli(1), uint64(i))})
 		}
-		s.m.changed(ticketing.Hint{Kind: ticketing.HintFeed})
+		s.m.changed(domain.Hint{Kind: domain.HintFeed})
 		s.m.mu.Unlock()
 		return s.streams() == 0
 	})
@@ -338,7 +338,7 @@ func TestStreamPanic(t *testing.T) {
 	ann := s.signedIn("ann", 0)
 	l := ann.listen("")
 	l.want("ready")
-	s.hint(ticketing.Hint{}) // of no kind: the test's watch panics
+	s.hint(domain.Hint{}) // of no kind: the test's watch panics
 	if e, ok := l.next(); ok {
 		t.Errorf("%+v", e)
 	}

@@ -9,7 +9,7 @@ import (
 	"testing"
 	"time"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/gateway/edge"
 )
 
@@ -170,7 +170,7 @@ func TestWayToSignIn(t *testing.T) {
 	}
 	b.send("GET", "/dashboard", "", "Authorization", "Bearer x").want(401)
 	// A password that was given too long ago is asked for again.
-	op := s.signedIn("op", ticketing.RoleOperator)
+	op := s.signedIn("op", domain.RoleOperator)
 	b.cookies["session"] = op.cookie
 	token := b.token("/plugins")
 	s.clock.advance(provenLife + time.Second)

@@ -17,15 +17,15 @@ import (
 
 	"github.com/prometheus/client_golang/prometheus"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/gateway/account"
-	"ticketing/gateway/analyze"
 	"ticketing/gateway/cluster"
 	"ticketing/gateway/content"
+	"ticketing/gateway/dashboard"
 	"ticketing/gateway/edge"
-	"ticketing/gateway/own"
+	"ticketing/gateway/integrations"
 	"ticketing/gateway/people"
-	"ticketing/gateway/programs"
+	"ticketing/gateway/perspective"
 	"ticketing/gateway/rules"
 	"ticketing/gateway/settings"
 	"ticketing/gateway/spaces"
@@ -74,16 +74,16 @@ type Gateway struct {
 	account *account.Handlers
 	content *content.Handlers
 	tickets *tickets.Handlers
-	own     *own.Handlers
+	own     *dashboard.Handlers
 	people  *people.Handlers
 	cluster *cluster.Handlers
 	rules   *rules.Handlers
-	analyze *analyze.Handlers
+	analyze *perspective.Handlers
 	spaces  *spaces.Handlers
 	site    *settings.Handlers
 	stats   *statistics.Handlers
 
-	programs *programs.Handlers
+	programs *integrations.Handlers
 	hooks    *webhooks.Handlers
 }
 
@@ -102,12 +102,12 @@ func New(c Config, s Services, k Keys, h Health, log *slog.Logger) (*Gateway, er
 	}
 	g := &Gateway{edge: e, web: w, account: account.New(w), content: content.New(w), cluster: cluster.New(w)}
 	g.tickets = tickets.New(w, g.content)
-	g.own = own.New(w, g.account)
+	g.own = dashboard.New(w, g.account)
 	g.people = people.New(w, g.account)
 	g.rules = rules.New(w, g.cluster)
-	g.analyze = analyze.New(e)
+	g.analyze = perspective.New(e)
 	g.spaces = spaces.New(w)
-	g.programs = programs.New(w, g.account)
+	g.programs = integrations.New(w, g.account)
 	g.site, g.stats = settings.New(w), statistics.New(w)
 	g.hooks = webhooks.New(w)
 	e.Mount(append(g.withDeadlines(g.routes(c.ModuleSize)), g.pageRoutes(c.ModuleSize)...))
@@ -119,7 +119,7 @@ func (g *Gateway) Serve(ln net.Listener) error {
 	g.edge.SetHosts(ln.Addr())
 	g.account.Start()
 	if err := g.edge.Serve(ln); err != nil {
-		return ticketing.Wrap("gateway.Serve", err)
+		return domain.Wrap("gateway.Serve", err)
 	}
 	return nil
 }
@@ -128,7 +128,7 @@ func (g *Gateway) Serve(ln net.Listener) error {
 func (g *Gateway) Shutdown(ctx context.Context) error {
 	err := g.edge.Stop(ctx)
 	g.account.Stop(ctx)
-	return ticketing.Wrap("gateway.Shutdown", err)
+	return domain.Wrap("gateway.Shutdown", err)
 }
 
 // Drain makes /readyz say no, so that a load balancer looks elsewhere, and ends streams, while requests are still served.
@@ -152,12 +152,12 @@ func (g *Gateway) Registry() prometheus.Gatherer { return g.edge.Registry() }
 
 // Revoke ends a session here, or with a zero session all sessions of the user that began until the given time. The node calls it for every
 // SessionEnded event.
-func (g *Gateway) Revoke(user, session ticketing.ID, at time.Time) { g.edge.Revoke(user, session, at) }
+func (g *Gateway) Revoke(user, session domain.ID, at time.Time) { g.edge.Revoke(user, session, at) }
 
 // TellWebhookOff mails its operators that a webhook was switched off, because nothing arrived there.
-func (g *Gateway) TellWebhookOff(ctx context.Context, w *ticketing.Webhook) {
+func (g *Gateway) TellWebhookOff(ctx context.Context, w *domain.Webhook) {
 	g.account.TellWebhookOff(ctx, w)
 }
 
 // RoleChanged makes the gateway ask users about this user at the next request. The node calls it for every UserChanged event.
-func (g *Gateway) RoleChanged(user ticketing.ID) { g.edge.RoleChanged(user) }
+func (g *Gateway) RoleChanged(user domain.ID) { g.edge.RoleChanged(user) }

@@ -8,8 +8,8 @@ import (
 
 	"github.com/golang-jwt/jwt/v5"
 
-	"ticketing"
 	goclient "ticketing/client"
+	"ticketing/domain"
 )
 
 // useBacktests starts one, follows it over a lost connection to its end, and cancels another.
@@ -18,9 +18,9 @@ func (w *world) useBacktests(p *goProgram) {
 	versions, err := p.Plugins(p.ctx)
 	p.ok(err)
 	n := goclient.NewBacktest{Rule: versions[0].Name, Digest: versions[0].Digest.String(), Config: []byte(`{"max":2}`), Kinds: []string{"comment"}, CPU: 0.5,
-		Labels: []goclient.Label{{Key: "k", Label: "bad"}, {ID: ticketing.ID{0, 7}, Label: "good"}}}
+		Labels: []goclient.Label{{Key: "k", Label: "bad"}, {ID: domain.ID{0, 7}, Label: "good"}}}
 	b, err := p.StartBacktest(p.ctx, n)
-	if p.ok(err); b.State != ticketing.BacktestQueued || b.CPU != 0.5 || b.Labels != 2 || string(b.Config) != `{"max":2}` {
+	if p.ok(err); b.State != domain.BacktestQueued || b.CPU != 0.5 || b.Labels != 2 || string(b.Config) != `{"max":2}` {
 		p.t.Errorf("%+v", b)
 	}
 	var seen []goclient.BacktestProgress
@@ -29,21 +29,21 @@ func (w *world) useBacktests(p *goProgram) {
 		if g.State.Ended() {
 			return nil
 		}
-		w.m.backtests.goOn(b.ID, func(t *ticketing.Backtest) {
-			t.State, t.Total = ticketing.BacktestRunning, 2
+		w.m.backtests.goOn(b.ID, func(t *domain.Backtest) {
+			t.State, t.Total = domain.BacktestRunning, 2
 			if t.Done++; t.Done == 2 {
-				t.State = ticketing.BacktestDone
-				t.Report = &ticketing.BacktestReport{Judged: 2, Unseen: 7, Labels: ticketing.Confusion{TruePositive: 1, FalseNegative: 1}}
+				t.State = domain.BacktestDone
+				t.Report = &domain.BacktestReport{Judged: 2, Unseen: 7, Labels: domain.Confusion{TruePositive: 1, FalseNegative: 1}}
 			}
 		})
 		return nil
 	})
-	if p.ok(err); len(seen) != 3 || seen[2].State != ticketing.BacktestDone || seen[2].Type != "end" || seen[1].Done != 1 {
+	if p.ok(err); len(seen) != 3 || seen[2].State != domain.BacktestDone || seen[2].Type != "end" || seen[1].Done != 1 {
 		p.t.Errorf("%+v", seen)
 	}
 	other, err := p.StartBacktest(p.ctx, n)
 	p.ok(err)
-	if other, err = p.CancelBacktest(p.ctx, other.ID); err != nil || other.State != ticketing.BacktestCancelled {
+	if other, err = p.CancelBacktest(p.ctx, other.ID); err != nil || other.State != domain.BacktestCancelled {
 		p.t.Errorf("%+v, %v", other, err)
 	}
 	all, err := p.Backtests(p.ctx, 10)
@@ -95,7 +95,7 @@ func (w *world) useOperation(p *goProgram) {
 	_, err4 := p.Rules(p.ctx)
 	_, err5 := p.Plugins(p.ctx)
 	_, err6 := p.Versions(p.ctx, "links")
-	_, err7 := p.DecisionLog(p.ctx, ticketing.DecisionFilter{Status: ticketing.Approved}, goclient.Page{Limit: 1})
+	_, err7 := p.DecisionLog(p.ctx, domain.DecisionFilter{Status: domain.Approved}, goclient.Page{Limit: 1})
 	_, err8 := p.Import(p.ctx, []goclient.Row{{Type: "user", Key: "u1", Name: "Bob"}})
 	p.ok(err1, err2, err3, err4, err5, err6, err7, err8)
 	_, err1 = p.SetRoles(p.ctx, w.author.user, "moderator")
@@ -123,7 +123,7 @@ func (w *world) useOperation(p *goProgram) {
 // useWebhooks does everything with one.
 func (w *world) useWebhooks(p *goProgram) {
 	p.t.Helper()
-	url, off, events := "https://example.org/hooks", false, []string{ticketing.HookItemHeld}
+	url, off, events := "https://example.org/hooks", false, []string{domain.HookItemHeld}
 	made, err := p.CreateWebhook(p.ctx, goclient.NewWebhook{URL: &url, Events: &events})
 	if p.ok(err); !strings.HasPrefix(made.Secret, "whsec_") || !made.Enabled || made.URL != url || len(made.Events) != 1 {
 		p.t.Errorf("%+v", made)
@@ -138,12 +138,12 @@ func (w *world) useWebhooks(p *goProgram) {
 	p.ok(err)
 	back, err := p.NewestWebhookEvents(p.ctx, made.ID, goclient.Page{Limit: 1})
 	if p.ok(err); len(forth.Items) != 1 || len(back.Items) != 1 || forth.Items[0].Event.ID != sent.Event.ID ||
-		back.Items[0].Event.Type != ticketing.HookTest {
+		back.Items[0].Event.Type != domain.HookTest {
 		p.t.Errorf("%+v, %+v", forth, back)
 	}
 	enough, heard := errors.New("enough"), sent.Number-1
 	err = p.FollowWebhook(p.ctx, made.ID, heard, func(e goclient.WebhookEntry) error {
-		if heard++; e.Number != heard || e.Event.Type != ticketing.HookTest {
+		if heard++; e.Number != heard || e.Event.Type != domain.HookTest {
 			p.t.Errorf("%+v", e)
 		}
 		if heard > sent.Number {
@@ -182,7 +182,7 @@ func (w *world) useRules(p *goProgram) {
 	if p.ok(err); len(keys) != 1 || keys[0].Name != "ann" {
 		p.t.Fatalf("%+v", keys)
 	}
-	signed, err := p.Sign(p.ctx, "lives", v.Digest, keys[0].ID, ed25519.Sign(private, ticketing.SignedMessage(v.Digest, "lives", v.Manifest.Version)))
+	signed, err := p.Sign(p.ctx, "lives", v.Digest, keys[0].ID, ed25519.Sign(private, domain.SignedMessage(v.Digest, "lives", v.Manifest.Version)))
 	if p.ok(err); len(signed.Signatures) != 1 {
 		p.t.Errorf("%+v", signed)
 	}
@@ -207,12 +207,12 @@ func (w *world) useRules(p *goProgram) {
 	if p.ok(err); len(stats) != 2 || stats[0].Judged != 3 || stats[1].Agreement == nil || len(stats[1].Matrix) != 5 || stats[1].Samples[0].ShadowWhy == "" {
 		p.t.Errorf("%+v", stats)
 	}
-	tried, err := p.Try(p.ctx, "lives", goclient.Trial{Text: "please hold it", Author: "Somebody", AuthorAge: 1000, Counts: ticketing.Counts{Held: 2}})
-	if p.ok(err); tried.Outcome.Action != ticketing.ActionHold || len(tried.Logs) != 1 || tried.Logs[0].Text != "Seen an item of Somebody, 1000 ms old, 2 held." {
+	tried, err := p.Try(p.ctx, "lives", goclient.Trial{Text: "please hold it", Author: "Somebody", AuthorAge: 1000, Counts: domain.Counts{Held: 2}})
+	if p.ok(err); tried.Outcome.Action != domain.ActionHold || len(tried.Logs) != 1 || tried.Logs[0].Text != "Seen an item of Somebody, 1000 ms old, 2 held." {
 		p.t.Errorf("%+v", tried)
 	}
-	w.m.pluginVersion("lives", v.Digest).State = ticketing.VersionQuarantined
-	if v, err = p.Resume(p.ctx, "lives", v.Digest, "It is fine."); err != nil || v.State != ticketing.VersionStandby {
+	w.m.pluginVersion("lives", v.Digest).State = domain.VersionQuarantined
+	if v, err = p.Resume(p.ctx, "lives", v.Digest, "It is fine."); err != nil || v.State != domain.VersionStandby {
 		p.t.Errorf("%+v, %v", v, err)
 	}
 	lived, err := p.PluginHistory(p.ctx, "lives", 1)
@@ -228,10 +228,10 @@ func (w *world) useRules(p *goProgram) {
 func (w *world) useCluster(p *goProgram) {
 	p.t.Helper()
 	status, err := p.Cluster(p.ctx)
-	if p.ok(err); len(status.Nodes) != 3 || status.Nodes[1].Node != "n2" || len(status.Groups) != 3 || status.Groups[0].Replicas[0].Stage != ticketing.StageVoter {
+	if p.ok(err); len(status.Nodes) != 3 || status.Nodes[1].Node != "n2" || len(status.Groups) != 3 || status.Groups[0].Replicas[0].Stage != domain.StageVoter {
 		p.t.Errorf("%+v", status)
 	}
-	state := func(i int, want ticketing.MemberState) {
+	state := func(i int, want domain.MemberState) {
 		p.t.Helper()
 		if got := w.m.cluster.Nodes[i].State; got != want {
 			p.t.Errorf("the node %d is %v, not %v", i, got, want)
@@ -251,12 +251,12 @@ func (w *world) useCluster(p *goProgram) {
 		p.t.Error("the letter was not delivered")
 	}
 	p.ok(p.Drain(p.ctx, "n2"))
-	state(1, ticketing.MemberDraining)
+	state(1, domain.MemberDraining)
 	p.ok(p.Undrain(p.ctx, "n2"))
-	state(1, ticketing.MemberUp)
+	state(1, domain.MemberUp)
 	p.ok(p.RemoveNode(p.ctx, "n2"), p.RemoveDeadNode(p.ctx, "n3"))
-	state(1, ticketing.MemberLeaving)
-	state(2, ticketing.MemberRemoved)
+	state(1, domain.MemberLeaving)
+	state(2, domain.MemberRemoved)
 	var e *goclient.Error
 	if err := p.RemoveDeadNode(p.ctx, "n1"); !errors.As(err, &e) || e.Status != 409 {
 		p.t.Errorf("a node that is alive: %v", err)
@@ -268,7 +268,7 @@ func (w *world) useSpaces(p *goProgram) {
 	p.t.Helper()
 	s, err := p.CreateSpace(p.ctx, "chat", "Our chat")
 	p.ok(err)
-	_, err = p.ChangeSpace(p.ctx, s.Slug, ticketing.SpaceChange{Public: new(true)})
+	_, err = p.ChangeSpace(p.ctx, s.Slug, domain.SpaceChange{Public: new(true)})
 	p.ok(err)
 	s, err = p.Space(p.ctx, s.Slug)
 	p.ok(err)
@@ -306,7 +306,7 @@ func (w *world) usePrograms(p *goProgram) {
 	if p.ok(err); rotated.Key == k.Key {
 		p.t.Error("the text is as before")
 	}
-	if keys, err := p.APIKeys(p.ctx); err != nil || len(keys) != 1 || keys[0].Start != ticketing.KeyStart(rotated.Key) {
+	if keys, err := p.APIKeys(p.ctx); err != nil || len(keys) != 1 || keys[0].Start != domain.KeyStart(rotated.Key) {
 		p.t.Errorf("%+v, %v", keys, err)
 	}
 	p.ok(p.EndKey(p.ctx, k.ID))

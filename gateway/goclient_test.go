@@ -11,8 +11,8 @@ import (
 	"testing"
 	"time"
 
-	"ticketing"
 	goclient "ticketing/client"
+	"ticketing/domain"
 	"ticketing/gateway/edge"
 )
 
@@ -128,7 +128,7 @@ func (w *world) useAccount(p *goProgram) {
 		p.t.Errorf("%+v", sessions)
 	}
 	text, hash := mailed(u.ID)
-	_, err = w.m.StartProof(p.ctx, ticketing.StartProof{Meta: testMeta(w.clock.now()), User: u.ID, Kind: ticketing.ProveVerify, Token: hash})
+	_, err = w.m.StartProof(p.ctx, domain.StartProof{Meta: testMeta(w.clock.now()), User: u.ID, Kind: domain.ProveVerify, Token: hash})
 	p.ok(err)
 	if u, err = p.ConfirmVerification(p.ctx, text); err != nil || !u.Verified {
 		p.t.Errorf("%+v, %v", u, err)
@@ -163,9 +163,9 @@ func (p *goProgram) useItems() {
 	if _, err := p.EditPost(p.ctx, post.ID, read.ETag, "", "x"); !errors.As(err, &e) || e.Status != 400 || e.Field("title") == "" {
 		p.t.Errorf("%v", err)
 	}
-	comment, err := p.CreateComment(p.ctx, "comment-0001", post.ID, ticketing.ID{}, "One")
+	comment, err := p.CreateComment(p.ctx, "comment-0001", post.ID, domain.ID{}, "One")
 	p.ok(err)
-	again, err := p.CreateComment(p.ctx, "comment-0001", post.ID, ticketing.ID{}, "One")
+	again, err := p.CreateComment(p.ctx, "comment-0001", post.ID, domain.ID{}, "One")
 	if p.ok(err); again.ID != comment.ID {
 		p.t.Error("a key makes two comments")
 	}
@@ -188,7 +188,7 @@ func (p *goProgram) useItems() {
 	_, err2 := p.Feed(p.ctx, goclient.Page{})
 	_, err3 := p.Thread(p.ctx, post.ID, goclient.Page{})
 	_, err4 := p.Search(p.ctx, "bicycle", goclient.Page{})
-	_, err5 := p.MyPosts(p.ctx, ticketing.Pending, goclient.Page{})
+	_, err5 := p.MyPosts(p.ctx, domain.Pending, goclient.Page{})
 	_, err6 := p.MyComments(p.ctx, 0, goclient.Page{})
 	_, err7 := p.Notices(p.ctx, goclient.Page{})
 	_, err8 := p.ReadNotices(p.ctx, post.CreatedAt)
@@ -200,16 +200,16 @@ func (p *goProgram) useItems() {
 func (p *goProgram) useRemoval(mod *goProgram) {
 	p.t.Helper()
 	post, err1 := p.CreatePost(p.ctx, "", "A title", "A body.")
-	comment, err2 := p.CreateComment(p.ctx, "", post.ID, ticketing.ID{}, "One")
+	comment, err2 := p.CreateComment(p.ctx, "", post.ID, domain.ID{}, "One")
 	p.ok(err1, err2)
 	_, err1 = mod.RemoveComment(p.ctx, post.ID, comment.ID, "*", "An advertisement.")
 	taken, err2 := p.Comment(p.ctx, post.ID, comment.ID)
-	if p.ok(err1, err2); taken.Status != ticketing.Rejected || taken.Reason != "An advertisement." {
+	if p.ok(err1, err2); taken.Status != domain.Rejected || taken.Reason != "An advertisement." {
 		p.t.Errorf("%+v", taken)
 	}
 	_, err1 = mod.RemovePost(p.ctx, post.ID, "*", "Another one.")
 	post, err2 = p.Post(p.ctx, post.ID)
-	if p.ok(err1, err2); post.Status != ticketing.Rejected || post.Reason != "Another one." {
+	if p.ok(err1, err2); post.Status != domain.Rejected || post.Reason != "Another one." {
 		p.t.Errorf("%+v", post)
 	}
 }
@@ -227,35 +227,35 @@ func (w *world) useTickets(author, mod *goProgram) {
 	_, err6 := mod.CountTickets(ctx)
 	_, err7 := mod.History(ctx, w.author.user)
 	author.ok(err1, err2, err3, err4, err5, err6, err7)
-	report, err := mod.Report(ctx, ticketing.KindComment, w.comment, "Spam.")
+	report, err := mod.Report(ctx, domain.KindComment, w.comment, "Spam.")
 	author.ok(err)
 	found, err := mod.Ticket(ctx, report.ID)
 	if author.ok(err); found.Item == nil || found.Item.Comment == nil || found.ETag == "" {
 		author.t.Errorf("%+v", found)
 	}
 	decided, err := mod.Decide(ctx, report.ID, found.ETag, "reject", "It is.")
-	if author.ok(err); decided.State != ticketing.TicketClosed {
+	if author.ok(err); decided.State != domain.TicketClosed {
 		author.t.Errorf("%+v", decided)
 	}
-	if all, err := mod.DecideAll(ctx, []ticketing.ID{report.ID}, "reject", ""); err != nil || len(all) != 1 || all[0].Decided || all[0].Error == "" {
+	if all, err := mod.DecideAll(ctx, []domain.ID{report.ID}, "reject", ""); err != nil || len(all) != 1 || all[0].Decided || all[0].Error == "" {
 		author.t.Errorf("%+v %v", all, err)
 	}
 	undone, err := mod.Undo(ctx, report.ID)
-	if author.ok(err); undone.State != ticketing.TicketOpen || undone.ClaimedBy == nil {
+	if author.ok(err); undone.State != domain.TicketOpen || undone.ClaimedBy == nil {
 		author.t.Errorf("%+v", undone)
 	}
-	w.m.judge(w.comment, ticketing.Rejected, "It is.")
-	open, err := mod.Tickets(ctx, goclient.TicketFilter{State: ticketing.TicketOpen, Oldest: true}, goclient.Page{})
+	w.m.judge(w.comment, domain.Rejected, "It is.")
+	open, err := mod.Tickets(ctx, goclient.TicketFilter{State: domain.TicketOpen, Oldest: true}, goclient.Page{})
 	if author.ok(err); len(open.Items) == 0 {
 		author.t.Error("no ticket is open")
 	}
 	_, err1 = author.AppealTicket(ctx, mustID(author.t, w.real.Replace(exampleTicket)), "It is not.")
 	_, err2 = mod.Stats(ctx)
 	_, err3 = author.Decisions(ctx, w.comment)
-	_, err4 = author.Appeal(ctx, ticketing.KindPost, mustID(author.t, w.real.Replace(exampleRefused)), "It is not.")
+	_, err4 = author.Appeal(ctx, domain.KindPost, mustID(author.t, w.real.Replace(exampleRefused)), "It is not.")
 	author.ok(err1, err2, err3, err4)
 	stop := errors.New("heard enough")
-	if err := author.Events(ctx, ticketing.ID{}, func(goclient.Event) error { return stop }); !errors.Is(err, stop) {
+	if err := author.Events(ctx, domain.ID{}, func(goclient.Event) error { return stop }); !errors.Is(err, stop) {
 		author.t.Errorf("%v", err)
 	}
 }
@@ -266,7 +266,7 @@ func (w *world) useEnd(p *goProgram) {
 	me, err := p.Me(p.ctx)
 	p.ok(err, p.EndOtherSessions(p.ctx))
 	text, hash := mailed(me.ID)
-	_, err = w.m.StartProof(p.ctx, ticketing.StartProof{Meta: testMeta(w.clock.now()), User: me.ID, Kind: ticketing.ProveReset, Token: hash})
+	_, err = w.m.StartProof(p.ctx, domain.StartProof{Meta: testMeta(w.clock.now()), User: me.ID, Kind: domain.ProveReset, Token: hash})
 	p.ok(err)
 	_, err = p.ConfirmReset(p.ctx, text, annsPassword)
 	w.clock.advance(time.Second)

@@ -15,7 +15,7 @@ import (
 	"testing"
 	"time"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/gateway/edge"
 )
 
@@ -56,12 +56,12 @@ func (n *nodeState) Behind() bool     { return n.behind.Load() }
 
 func (n *nodeState) Format() int {
 	if n.old.Load() {
-		return ticketing.UndoFormat
+		return domain.UndoFormat
 	}
-	return ticketing.Format6
+	return domain.Format6
 }
 
-func (n *nodeState) HearsOf(ticketing.ID) bool { return !n.deaf.Load() }
+func (n *nodeState) HearsOf(domain.ID) bool { return !n.deaf.Load() }
 
 type logBuffer struct {
 	mu sync.Mutex
@@ -141,7 +141,7 @@ func (s *site) awaitStart() {
 type client struct {
 	*site
 	cookie, bearer string
-	user           ticketing.ID
+	user           domain.ID
 }
 
 // answer is a reply, read whole.
@@ -228,9 +228,9 @@ func (a answer) str(field string) string {
 	return s
 }
 
-func (a answer) id(field string) ticketing.ID {
+func (a answer) id(field string) domain.ID {
 	a.t.Helper()
-	id, err := ticketing.ParseID(a.str(field))
+	id, err := domain.ParseID(a.str(field))
 	if err != nil {
 		a.t.Fatalf("%s: %v in %s", field, err, a.Body)
 	}
@@ -247,17 +247,17 @@ func (a answer) items() []any {
 }
 
 // signedIn makes an account with roles, without the cost of a password, and signs it in by cookie.
-func (s *site) signedIn(name string, roles ticketing.Roles) *client {
+func (s *site) signedIn(name string, roles domain.Roles) *client {
 	s.t.Helper()
 	ctx := context.Background()
 	email := name + "@example.org"
 	at := s.clock.now()
 	id, _ := s.m.UserID(ctx, email, at)
-	u, err := s.m.SignUp(ctx, ticketing.SignUp{Meta: testMeta(at), ID: id, Email: email, Name: name, Roles: roles | ticketing.RoleUser})
+	u, err := s.m.SignUp(ctx, domain.SignUp{Meta: testMeta(at), ID: id, Email: email, Name: name, Roles: roles | domain.RoleUser})
 	if err != nil {
 		s.t.Fatal(err)
 	}
-	us, err := s.m.StartSession(ctx, ticketing.StartSession{Meta: testMeta(at), User: u.ID, ID: ticketing.NewID(u.ID.Slot(), at, edge.Entropy())})
+	us, err := s.m.StartSession(ctx, domain.StartSession{Meta: testMeta(at), User: u.ID, ID: domain.NewID(u.ID.Slot(), at, edge.Entropy())})
 	if err != nil {
 		s.t.Fatal(err)
 	}
@@ -268,22 +268,22 @@ func (s *site) signedIn(name string, roles ticketing.Roles) *client {
 	return &client{site: s, cookie: cookie, user: u.ID}
 }
 
-func testMeta(at time.Time) ticketing.Meta {
-	return ticketing.Meta{ID: ticketing.NewCommandID(at, edge.Entropy()), At: at}
+func testMeta(at time.Time) domain.Meta {
+	return domain.Meta{ID: domain.NewCommandID(at, edge.Entropy()), At: at}
 }
 
 // post writes a post and has it approved.
-func (c *client) post(title string) ticketing.ID {
+func (c *client) post(title string) domain.ID {
 	c.t.Helper()
 	id := c.do("POST", "/api/posts", `{"title":`+quote(title)+`,"body":"A body."}`).want(201).id("id")
-	c.m.judge(id, ticketing.Approved, "")
+	c.m.judge(id, domain.Approved, "")
 	return id
 }
 
-func (c *client) comment(post ticketing.ID, text string) ticketing.ID {
+func (c *client) comment(post domain.ID, text string) domain.ID {
 	c.t.Helper()
 	id := c.do("POST", "/api/posts/"+post.String()+"/comments", `{"text":`+quote(text)+`}`).want(201).id("id")
-	c.m.judge(id, ticketing.Approved, "")
+	c.m.judge(id, domain.Approved, "")
 	return id
 }
 
@@ -299,16 +299,16 @@ func quote(s string) string {
 func changes(method string) bool { return method != http.MethodGet && method != http.MethodHead }
 
 // sessionOf reads which session a cookie names, whether it is good or not; zero if it names none.
-func sessionOf(cookie string) ticketing.ID {
+func sessionOf(cookie string) domain.ID {
 	parts := strings.Split(cookie, ".")
 	if len(parts) != 3 {
-		return ticketing.ID{}
+		return domain.ID{}
 	}
 	var claims struct {
-		Session ticketing.ID `json:"sid"`
+		Session domain.ID `json:"sid"`
 	}
 	if raw, err := base64.RawURLEncoding.DecodeString(parts[1]); err != nil || json.Unmarshal(raw, &claims) != nil {
-		return ticketing.ID{}
+		return domain.ID{}
 	}
 	return claims.Session
 }

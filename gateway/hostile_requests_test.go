@@ -15,7 +15,7 @@ import (
 	"testing"
 	"time"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/gateway/edge"
 )
 
@@ -60,13 +60,13 @@ var hostileRows = []struct {
 	{33, "Expect and a body over the limit", "gateway.TestHostileBytes"},
 	{34, "another Expect", "gateway.TestHostileBytes"},
 	{35, "an upgrade to h2c", "gateway.TestHostileBytes"},
-	{36, "slow headers and bodies", "gateway.TestHostileBytes internal/contract.TestSlowClients36"},
-	{37, "TLS on the plain port and the reverse", "gateway.TestHostileBytes internal/contract.TestFirstStartIsSecure"},
+	{36, "slow headers and bodies", "gateway.TestHostileBytes test/contract.TestSlowClients36"},
+	{37, "TLS on the plain port and the reverse", "gateway.TestHostileBytes test/contract.TestFirstStartIsSecure"},
 	{38, "pipelined requests", "gateway.TestHostileBytes gateway.TestPipelinedRequestsAreCounted38"},
 	{39, "control characters in a cookie", "gateway.TestHostileBytes"},
-	{40, "more sockets than files", "internal/contract.TestOutOfFiles40"},
-	{41, "silent TLS sockets", "internal/contract.TestSilentTLS41"},
-	{42, "a stalled reader", "internal/contract.TestStalledReaders42 gateway.TestStalledReader"},
+	{40, "more sockets than files", "test/contract.TestOutOfFiles40"},
+	{41, "silent TLS sockets", "test/contract.TestSilentTLS41"},
+	{42, "a stalled reader", "test/contract.TestStalledReaders42 gateway.TestStalledReader"},
 	{43, "sign-up with a taken address", "gateway.TestTakenAddress43"},
 	{44, "sign-in: unknown or wrong", "gateway.TestSignInFailuresLookAlike gateway.TestSignInHashesOnce"},
 	{45, "guessing passwords", "gateway.TestWrongPasswords45 gateway.TestManyAccounts45"},
@@ -98,14 +98,14 @@ var hostileRows = []struct {
 	{71, "a gzip bomb", "gateway.TestHostileJSON"},
 	{72, "many streams of one session", "gateway.TestStreamsPerSession gateway.TestEvents"},
 	{73, "webhooks to inside", "none: there are no webhooks"},
-	{74, "markup in every field", "gateway.TestPages internal/contract.TestTextsAreTexts"},
+	{74, "markup in every field", "gateway.TestPages test/contract.TestTextsAreTexts"},
 	{75, "framing", "gateway.TestFraming75"},
 	{76, "line breaks for the log", "gateway.TestLogInjection76"},
 	{77, "a panic", "gateway.TestPanicIsAnInternalError"},
 	{78, "a service that is down", "gateway.TestServiceDown78"},
-	{79, "a stop under load", "internal/contract.TestStopUnderLoad79 gateway.TestShutdownEndsStreams"},
+	{79, "a stop under load", "test/contract.TestStopUnderLoad79 gateway.TestShutdownEndsStreams"},
 	{80, "what is not for outside", "gateway.TestNotForOutside80"},
-	{81, "plain HTTP", "internal/contract.TestFirstStartIsSecure"},
+	{81, "plain HTTP", "test/contract.TestFirstStartIsSecure"},
 	{82, "old TLS", "gateway/certificate.TestHandshakes82"},
 }
 
@@ -280,7 +280,7 @@ func TestForeignItems63(t *testing.T) {
 	ann, bob := s.signedIn("ann", 0), s.signedIn("bob", 0)
 	ticket := ann.do("POST", "/api/tickets", `{"kind":"support","text":"Help."}`).want(201).str("id")
 	pending := ann.do("POST", "/api/posts", `{"title":"pending","body":"b"}`).want(201).str("id")
-	nobody := ticketing.NewID(1, time.Now(), 7).String()
+	nobody := domain.NewID(1, time.Now(), 7).String()
 	for _, path := range []string{"/api/tickets/", "/api/posts/"} {
 		theirs := map[string]string{"/api/tickets/": ticket, "/api/posts/": pending}[path]
 		a, b := bob.do("GET", path+theirs, "", "X-Request-Id", "12345678").want(404), bob.do("GET", path+nobody, "", "X-Request-Id", "12345678").want(404)
@@ -309,7 +309,7 @@ func TestSameKeyAtOnce67(t *testing.T) {
 
 func TestHostileUploads69(t *testing.T) {
 	s := newSite(t)
-	op, ann := s.signedIn("op", ticketing.RoleOperator), s.signedIn("ann", 0)
+	op, ann := s.signedIn("op", domain.RoleOperator), s.signedIn("ann", 0)
 	const wasm = "\x00asm\x01\x00\x00\x00"
 	for _, name := range []string{"..%2f..%2fx", "a%0d%0ab", "A", "%00", strings.Repeat("a", 64), "-x"} {
 		op.do("POST", "/api/plugins/"+name+"/versions", wasm, "Content-Type", "application/wasm").want(400)
@@ -350,12 +350,12 @@ func TestLogInjection76(t *testing.T) {
 
 // brokenComments fails as it is told.
 type brokenComments struct {
-	ticketing.CommentService
+	domain.CommentService
 	fail func(context.Context) error
 }
 
-func (b brokenComments) CreateComment(ctx context.Context, _ ticketing.CreateComment) (ticketing.Created, error) {
-	return ticketing.Created{}, b.fail(ctx)
+func (b brokenComments) CreateComment(ctx context.Context, _ domain.CreateComment) (domain.Created, error) {
+	return domain.Created{}, b.fail(ctx)
 }
 
 func TestServiceDown78(t *testing.T) {
@@ -369,11 +369,11 @@ func TestServiceDown78(t *testing.T) {
 	}{
 		"database": {func(context.Context) error { return errors.New("pebble: secret detail") }, 500, ""},
 		"full": {func(context.Context) error {
-			return &ticketing.Error{Kind: ticketing.Unavailable, Err: errors.New("secret detail")}
+			return &domain.Error{Kind: domain.Unavailable, Err: errors.New("secret detail")}
 		}, 503, "1"},
 		"slow": {func(ctx context.Context) error {
 			<-ctx.Done()
-			return &ticketing.Error{Kind: ticketing.Unavailable, RetryAfter: 2 * time.Second, Err: ctx.Err()}
+			return &domain.Error{Kind: domain.Unavailable, RetryAfter: 2 * time.Second, Err: ctx.Err()}
 		}, 503, "2"},
 	} {
 		s.g.edge.Services.Comments = brokenComments{s.m, tc.fail}
@@ -386,7 +386,7 @@ func TestServiceDown78(t *testing.T) {
 
 func TestNotForOutside80(t *testing.T) {
 	s := newSite(t)
-	op := s.signedIn("op", ticketing.RoleOperator)
+	op := s.signedIn("op", domain.RoleOperator)
 	for _, path := range []string{"/metrics", "/debug/pprof/", "/debug/pprof/heap", "/.git/config", "/.env", "/assets/../gateway.go", "/server-status"} {
 		if st := op.do("GET", path, "").Status; st != http.StatusNotFound && st != http.StatusBadRequest {
 			t.Errorf("%s: %d", path, st)

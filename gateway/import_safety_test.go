@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	"ticketing"
+	"ticketing/domain"
 )
 
 func (c *client) importRows(query, rows string) answer {
@@ -13,7 +13,7 @@ func (c *client) importRows(query, rows string) answer {
 
 func TestImportRefusesSpace(t *testing.T) {
 	s := newSite(t)
-	op := s.signedIn("op", ticketing.RoleOperator)
+	op := s.signedIn("op", domain.RoleOperator)
 	const row = `{"type":"post","key":"p","title":"Private","status":"approved"}`
 	if a := op.importRows("?space=chess", row).want(400); len(s.m.posts) > 0 {
 		t.Errorf("%s", a.Body)
@@ -24,7 +24,7 @@ func TestImportRefusesSpace(t *testing.T) {
 // The previous release would store a held item without a ticket, so the row waits for the upgrade.
 func TestImportHoldsOnlyAfterUpgrade(t *testing.T) {
 	s := newSite(t)
-	op := s.signedIn("op", ticketing.RoleOperator)
+	op := s.signedIn("op", domain.RoleOperator)
 	const row = `{"type":"post","key":"p","title":"Waiting","status":"pending"}`
 	s.state.old.Store(true)
 	if a := op.importRows("", row).want(200); len(s.m.posts) > 0 || !strings.Contains(string(a.Body), "upgrade") {
@@ -32,13 +32,13 @@ func TestImportHoldsOnlyAfterUpgrade(t *testing.T) {
 	}
 	s.state.old.Store(false)
 	id := mustID(t, op.importRows("", row).want(200).items()[0].(map[string]any)["id"])
-	if p := s.m.posts[id]; p.Status != ticketing.Held || p.Visible() {
+	if p := s.m.posts[id]; p.Status != domain.Held || p.Visible() {
 		t.Errorf("%+v", p)
 	}
 }
 
 func TestImportRefusesOneKeyForTwoRows(t *testing.T) {
-	op := newSite(t).signedIn("op", ticketing.RoleOperator)
+	op := newSite(t).signedIn("op", domain.RoleOperator)
 	a := op.importRows("", `{"type":"post","key":"p","title":"One"}
 {"type":"post","key":"p","title":"One"}
 {"type":"post","key":"p","title":"Two"}`).want(200)
@@ -49,10 +49,10 @@ func TestImportRefusesOneKeyForTwoRows(t *testing.T) {
 
 func TestImportConvertsHTMLToMarkdown(t *testing.T) {
 	s := newSite(t)
-	a := s.signedIn("op", ticketing.RoleOperator).importRows("", `{"type":"post","key":"p","title":"Steps"}
+	a := s.signedIn("op", domain.RoleOperator).importRows("", `{"type":"post","key":"p","title":"Steps"}
 {"type":"comment","key":"c","post":"p","text":"<ol><li>2*3<li><b>Stop</b></ol>","format":"html"}`).want(200)
 	c := s.m.comments[mustID(t, a.items()[1].(map[string]any)["id"])]
-	if c.Format != ticketing.Markdown || c.Text != "1. 2\\*3\n2. **Stop**" {
+	if c.Format != domain.Markdown || c.Text != "1. 2\\*3\n2. **Stop**" {
 		t.Errorf("%+v", c)
 	}
 }

@@ -8,7 +8,7 @@ import (
 	"testing"
 	"time"
 
-	"ticketing"
+	"ticketing/domain"
 )
 
 var hiddenField = regexp.MustCompile(`<input type="hidden" name="([^"]+)" value="([^"]*)">`)
@@ -59,13 +59,13 @@ func TestPasswordAgainGoesOn(t *testing.T) {
 	s := newSite(t)
 	s.anonymous().do("POST", "/api/users/signup", signUpAnn).want(201)
 	for id := range s.m.users {
-		if _, err := s.m.SetRoles(t.Context(), ticketing.SetRoles{Meta: testMeta(s.clock.now()), User: id, Roles: ticketing.RoleUser | ticketing.RoleOperator}); err != nil {
+		if _, err := s.m.SetRoles(t.Context(), domain.SetRoles{Meta: testMeta(s.clock.now()), User: id, Roles: domain.RoleUser | domain.RoleOperator}); err != nil {
 			t.Fatal(err)
 		}
 	}
 	b := s.browser()
 	b.send("POST", "/login", encoded(csrfField, b.token("/login"), "email", "ann@example.org", "password", "correct horse battery")).want(303)
-	op := s.signedIn("op", ticketing.RoleOperator)
+	op := s.signedIn("op", domain.RoleOperator)
 	digest := op.do("POST", "/api/plugins/words/versions", "\x00asm\x01\x00\x00\x00", "Content-Type", "application/wasm").want(201).str("digest")
 	form := []string{"version", "0", "active", digest, "onFailure", "hold", "scope", "post", "config", `{"words": ["one"]}`}
 	token := b.token("/plugins/words")
@@ -106,7 +106,7 @@ func TestPagesAfterForms(t *testing.T) {
 // The navigation says what waits.
 func TestNavigationCounts(t *testing.T) {
 	s := newSite(t)
-	ann, mia := s.signedIn("ann", 0), s.signedIn("mia", ticketing.RoleModerator)
+	ann, mia := s.signedIn("ann", 0), s.signedIn("mia", domain.RoleModerator)
 	count := func(c *client, path, id string) string {
 		t.Helper()
 		m := regexp.MustCompile(`id="` + id + `"[^>]*>(\d*)`).FindSubmatch(c.do("GET", path, "").want(200).Body)
@@ -116,7 +116,7 @@ func TestNavigationCounts(t *testing.T) {
 		return string(m[1])
 	}
 	post := ann.post("A post")
-	s.m.judge(ann.comment(post, "One."), ticketing.Rejected, "Because.")
+	s.m.judge(ann.comment(post, "One."), domain.Rejected, "Because.")
 	ann.do("POST", "/api/tickets", `{"kind":"support","text":"Help!"}`).want(201)
 	for _, path := range []string{"/", "/tally", "/posts/" + post.String()} {
 		if a, m := count(ann, path, "n-unread"), count(mia, path, "n-waiting"); a != "1" || m != "1" {

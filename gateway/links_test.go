@@ -5,10 +5,10 @@ import (
 	"testing"
 	"time"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/gateway/edge"
 	"ticketing/internal/mail"
-	"ticketing/internal/mail/mailtest"
+	"ticketing/test/testutil/mailtest"
 )
 
 // newMailSite is a site that sends mail to a real SMTP server.
@@ -106,7 +106,7 @@ func TestResetPassword(t *testing.T) {
 
 	s.anonymous().do("POST", "/api/users/reset", `{"email":"ann@example.org"}`).want(202)
 	late := mailedToken(t, mails.Next(), "/reset")
-	s.clock.advance(ticketing.ResetLife)
+	s.clock.advance(domain.ResetLife)
 	confirm(late, "a third long one").want(400)
 	if mails.Waiting() != 0 {
 		t.Error("somebody else got mail")

@@ -14,7 +14,7 @@ import (
 	"testing"
 	"time"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/gateway/certificate"
 	"ticketing/gateway/edge"
 )
@@ -62,11 +62,11 @@ func BenchmarkListener(b *testing.B) {
 }
 
 func fill(m *memory) {
-	author := ticketing.Author{ID: ticketing.NewID(1, time.Now(), 1), Name: "Author"}
+	author := domain.Author{ID: domain.NewID(1, time.Now(), 1), Name: "Author"}
 	for i := range 50 {
-		id := ticketing.NewID(1, time.Now(), uint64(i))
-		m.CreatePost(context.Background(), ticketing.CreatePost{Meta: testMeta(time.Now()), ID: id, Author: author, Title: fmt.Sprint("Post ", i), Body: strings.Repeat("Some text. ", 10)})
-		m.judge(id, ticketing.Approved, "")
+		id := domain.NewID(1, time.Now(), uint64(i))
+		m.CreatePost(context.Background(), domain.CreatePost{Meta: testMeta(time.Now()), ID: id, Author: author, Title: fmt.Sprint("Post ", i), Body: strings.Repeat("Some text. ", 10)})
+		m.judge(id, domain.Approved, "")
 	}
 }
 

@@ -6,16 +6,16 @@ import (
 	"testing"
 	"time"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/gateway/edge"
 )
 
 // heldTicket opens a ticket about a comment, as the service would.
-func (s *site) heldTicket(kind ticketing.TicketKind, comment, author ticketing.ID) ticketing.ID {
+func (s *site) heldTicket(kind domain.TicketKind, comment, author domain.ID) domain.ID {
 	s.m.mu.Lock()
 	defer s.m.mu.Unlock()
-	t := &ticketing.Ticket{ID: ticketing.NewID(author.Slot(), s.clock.now(), edge.Entropy()), Kind: kind, State: ticketing.TicketOpen,
-		Item: ticketing.KindComment, Subject: comment, Rev: 1, Author: author, Text: "held for a look", CreatedAt: s.clock.now(), Moved: 1}
+	t := &domain.Ticket{ID: domain.NewID(author.Slot(), s.clock.now(), edge.Entropy()), Kind: kind, State: domain.TicketOpen,
+		Item: domain.KindComment, Subject: comment, Rev: 1, Author: author, Text: "held for a look", CreatedAt: s.clock.now(), Moved: 1}
 	s.m.tickets = append(s.m.tickets, t)
 	return t.ID
 }
@@ -23,11 +23,11 @@ func (s *site) heldTicket(kind ticketing.TicketKind, comment, author ticketing.I
 func TestTicketWork(t *testing.T) {
 	s := newSite(t)
 	ann, bob := s.signedIn("ann", 0), s.signedIn("bob", 0)
-	mia, max := s.signedIn("mia", ticketing.RoleModerator), s.signedIn("max", ticketing.RoleModerator)
+	mia, max := s.signedIn("mia", domain.RoleModerator), s.signedIn("max", domain.RoleModerator)
 	post := ann.post("A title")
 	comment := ann.comment(post, "Please look.")
-	s.m.judge(comment, ticketing.Held, "a rule says so")
-	path := "/api/tickets/" + s.heldTicket(ticketing.TicketHeld, comment, ann.user).String()
+	s.m.judge(comment, domain.Held, "a rule says so")
+	path := "/api/tickets/" + s.heldTicket(domain.TicketHeld, comment, ann.user).String()
 
 	for _, work := range []string{"claim", "release", "escalate", "decide"} {
 		ann.do("POST", path+"/"+work, `{"text":"x"}`).want(403)
@@ -38,14 +38,14 @@ func TestTicketWork(t *testing.T) {
 	}
 	a := mia.do("POST", path+"/claim", "").want(200)
 	by, _ := a.json()["claimedBy"].(map[string]any)
-	if until, err := time.Parse(time.RFC3339, a.str("claimedUntil")); err != nil || by["name"] != "mia" || !until.Equal(s.clock.now().Add(ticketing.TicketLease)) {
+	if until, err := time.Parse(time.RFC3339, a.str("claimedUntil")); err != nil || by["name"] != "mia" || !until.Equal(s.clock.now().Add(domain.TicketLease)) {
 		t.Errorf("%s", a.Body)
 	}
 	if a := max.do("POST", path+"/claim", "").want(409); !strings.Contains(string(a.Body), "mia") {
 		t.Errorf("%s", a.Body)
 	}
 	mia.do("POST", path+"/notes", `{"text":""}`).want(400)
-	mia.do("POST", path+"/notes", `{"text":"`+strings.Repeat("x", ticketing.MaxTicketText+1)+`"}`).want(400)
+	mia.do("POST", path+"/notes", `{"text":"`+strings.Repeat("x", domain.MaxTicketText+1)+`"}`).want(400)
 	mia.do("POST", path+"/notes", `{"text":"x","secret":1}`).want(400)
 	mia.do("POST", path+"/notes", `{"text":"Only for us."}`).want(200)
 	mia.do("POST", path+"/escalate", `{"text":"Ask Opal."}`).want(200)
@@ -67,7 +67,7 @@ func TestTicketWork(t *testing.T) {
 	}
 	bob.do("GET", path, "").want(404)
 
-	s.clock.advance(ticketing.TicketLease)
+	s.clock.advance(domain.TicketLease)
 	if a := max.do("GET", path, "").want(200); strings.Contains(string(a.Body), "claimedBy") {
 		t.Errorf("a claim that is over: %s", a.Body)
 	}
@@ -83,7 +83,7 @@ func TestAppealRoutes(t *testing.T) {
 	byItem := fmt.Sprintf(`{"kind":"appeal","commentId":%q,"text":"Look again."}`, comment)
 	ann.do("POST", "/api/tickets", byItem).want(409) // it is approved
 	bob.do("POST", "/api/tickets", byItem).want(403)
-	s.m.judge(comment, ticketing.Rejected, "no")
+	s.m.judge(comment, domain.Rejected, "no")
 	ann.do("POST", "/api/tickets", `{"kind":"appeal","text":"Look again."}`).want(400)
 	ann.do("POST", "/api/tickets", fmt.Sprintf(`{"kind":"appeal","subject":%q,"commentId":%q,"text":"x"}`, comment, comment)).want(400)
 	ann.do("POST", "/api/tickets", fmt.Sprintf(`{"kind":"appeal","postId":%q,"text":"x"}`, comment)).want(404)
@@ -91,21 +91,21 @@ func TestAppealRoutes(t *testing.T) {
 	if a.str("kind") != "appeal" || a.str("subject") != comment.String() || a.str("postId") != post.String() || a.Header.Get("Location") != "/api/tickets/"+a.str("id") {
 		t.Errorf("%s", a.Body)
 	}
-	path := "/api/tickets/" + s.heldTicket(ticketing.TicketHeld, comment, ann.user).String() + "/appeal"
+	path := "/api/tickets/" + s.heldTicket(domain.TicketHeld, comment, ann.user).String() + "/appeal"
 	bob.do("POST", path, `{"text":"x"}`).want(404)
 	ann.do("POST", path, `{"text":" "}`).want(400)
 	ann.do("POST", path, `{"text":"Look again."}`).want(201)
-	report := "/api/tickets/" + s.heldTicket(ticketing.TicketReport, comment, ann.user).String() + "/appeal"
+	report := "/api/tickets/" + s.heldTicket(domain.TicketReport, comment, ann.user).String() + "/appeal"
 	ann.do("POST", report, `{"text":"x"}`).want(404) // who was reported does not see the report
 	support := ann.do("POST", "/api/tickets", `{"kind":"support","text":"Help."}`).want(201).str("id")
 	ann.do("POST", "/api/tickets/"+support+"/appeal", `{"text":"x"}`).want(409)
-	s.m.judge(post, ticketing.Rejected, "no")
+	s.m.judge(post, domain.Rejected, "no")
 	ann.do("POST", "/api/tickets", fmt.Sprintf(`{"kind":"appeal","postId":%q,"text":"Look again."}`, post)).want(201)
 }
 
 func TestTicketFilters(t *testing.T) {
 	s := newSite(t)
-	ann, mia := s.signedIn("ann", 0), s.signedIn("mia", ticketing.RoleModerator)
+	ann, mia := s.signedIn("ann", 0), s.signedIn("mia", domain.RoleModerator)
 	for _, bad := range []string{"state=half", "kind=x", "author=x", "mine=1", "escalated=yes", "sort=random", "state=open&state=closed"} {
 		mia.do("GET", "/api/tickets?"+bad, "").want(400)
 	}
@@ -123,10 +123,10 @@ func TestTicketFilters(t *testing.T) {
 
 func TestOwnRoutes(t *testing.T) {
 	s := newSite(t)
-	ann, bob, mia := s.signedIn("ann", 0), s.signedIn("bob", 0), s.signedIn("mia", ticketing.RoleModerator)
+	ann, bob, mia := s.signedIn("ann", 0), s.signedIn("bob", 0), s.signedIn("mia", domain.RoleModerator)
 	post := ann.post("A title")
 	comment := ann.comment(post, "A text.")
-	s.m.judge(comment, ticketing.Rejected, "no")
+	s.m.judge(comment, domain.Rejected, "no")
 	for path, want := range map[string]int{
 		"/api/users/me/posts": 1, "/api/users/me/posts?status=approved": 1, "/api/users/me/posts?status=held": 0,
 		"/api/users/me/comments": 1, "/api/users/me/comments?status=rejected": 1, "/api/users/me/comments?status=approved": 0,

@@ -5,9 +5,9 @@ import (
 	"testing"
 	"time"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/gateway/edge"
-	"ticketing/internal/mail/mailtest"
+	"ticketing/test/testutil/mailtest"
 )
 
 // greylisted is a site where a mail with a new password's link waits, because the mail server has not taken it yet.
@@ -45,7 +45,7 @@ func TestMailOutlivesItsNode(t *testing.T) {
 
 // A link that nobody could open in time is not sent.
 func TestMailComesTooLate(t *testing.T) {
-	const life = ticketing.ResetLife
+	const life = domain.ResetLife
 	for name, later := range map[string]time.Duration{"ends": life, "nearly": life - time.Minute} {
 		t.Run(name, func(t *testing.T) {
 			s, mails := greylisted(t)

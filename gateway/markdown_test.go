@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	"ticketing"
+	"ticketing/domain"
 )
 
 const (
@@ -63,7 +63,7 @@ func TestNoMarkdownForOldPrograms(t *testing.T) {
 	b.cookies["session"] = ann.cookie
 	b.send("POST", "/new", encoded(csrfField, b.token("/new"), "title", "a", "body", marked)).want(303)
 	for _, p := range s.m.posts {
-		if p.Format != ticketing.PlainText {
+		if p.Format != domain.PlainText {
 			t.Errorf("the post is %v", p.Format)
 		}
 	}
@@ -72,7 +72,7 @@ func TestNoMarkdownForOldPrograms(t *testing.T) {
 // Lists, notices, tickets and what people take along have the words, and where links lead, but no marks.
 func TestExcerptsHaveNoMarks(t *testing.T) {
 	s := newSite(t)
-	ann, mod := s.signedIn("ann", 0), s.signedIn("mod", ticketing.RoleModerator)
+	ann, mod := s.signedIn("ann", 0), s.signedIn("mod", domain.RoleModerator)
 	said := `{"title":"one","body":` + quote(marked) + `,"format":"markdown"}`
 	post := ann.do("POST", "/api/posts", said).want(201).id("id").String()
 	for _, path := range []string{"/", "/dashboard/posts", "/api/users/me/export"} {

@@ -5,27 +5,27 @@ import (
 	"slices"
 	"time"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/gateway/edge"
 )
 
 // memoryPrograms are the keys of programs, and the apps.
 type memoryPrograms struct {
 	m    *memory
-	keys []ticketing.APIKey
-	apps []ticketing.App
+	keys []domain.APIKey
+	apps []domain.App
 	now  func() time.Time
 }
 
-func (p *memoryPrograms) APIKeys(context.Context) ([]ticketing.APIKey, error) {
+func (p *memoryPrograms) APIKeys(context.Context) ([]domain.APIKey, error) {
 	p.m.mu.Lock()
 	defer p.m.mu.Unlock()
-	return append([]ticketing.APIKey{}, p.keys...), nil
+	return append([]domain.APIKey{}, p.keys...), nil
 }
 
-func (p *memoryPrograms) CreateKey(_ context.Context, c ticketing.CreateKey) (ticketing.APIKey, error) {
+func (p *memoryPrograms) CreateKey(_ context.Context, c domain.CreateKey) (domain.APIKey, error) {
 	c.Meta.ID[0]++ // another service's command
-	return once(p.m, c.Meta, func() (ticketing.APIKey, error) {
+	return once(p.m, c.Meta, func() (domain.APIKey, error) {
 		c.Key.CreatedAt, c.Key.CreatedBy = c.At, c.By.ID
 		p.keys = append(p.keys, c.Key)
 		return c.Key, nil
@@ -33,7 +33,7 @@ func (p *memoryPrograms) CreateKey(_ context.Context, c ticketing.CreateKey) (ti
 }
 
 // find returns a key for a change. held: mu
-func (p *memoryPrograms) find(id ticketing.ID) (int, error) {
+func (p *memoryPrograms) find(id domain.ID) (int, error) {
 	for i := range p.keys {
 		if p.keys[i].ID == id {
 			return i, nil
@@ -42,11 +42,11 @@ func (p *memoryPrograms) find(id ticketing.ID) (int, error) {
 	return 0, edge.NotFound()
 }
 
-func (p *memoryPrograms) RotateKey(_ context.Context, c ticketing.RotateKey) (ticketing.APIKey, error) {
-	return once(p.m, c.Meta, func() (ticketing.APIKey, error) {
+func (p *memoryPrograms) RotateKey(_ context.Context, c domain.RotateKey) (domain.APIKey, error) {
+	return once(p.m, c.Meta, func() (domain.APIKey, error) {
 		i, err := p.find(c.ID)
 		if err != nil {
-			return ticketing.APIKey{}, err
+			return domain.APIKey{}, err
 		}
 		k := &p.keys[i]
 		k.Former, k.FormerEnd, k.Hash, k.Start = k.Hash, c.At.Add(c.Overlap), c.Hash, c.Start
@@ -54,7 +54,7 @@ func (p *memoryPrograms) RotateKey(_ context.Context, c ticketing.RotateKey) (ti
 	})
 }
 
-func (p *memoryPrograms) EndKey(_ context.Context, c ticketing.EndKey) error {
+func (p *memoryPrograms) EndKey(_ context.Context, c domain.EndKey) error {
 	_, err := once(p.m, c.Meta, func() (struct{}, error) {
 		i, err := p.find(c.ID)
 		if err == nil {
@@ -65,7 +65,7 @@ func (p *memoryPrograms) EndKey(_ context.Context, c ticketing.EndKey) error {
 	return err
 }
 
-func (p *memoryPrograms) KeyOf(_ context.Context, text ticketing.Digest) (ticketing.APIKey, error) {
+func (p *memoryPrograms) KeyOf(_ context.Context, text domain.Digest) (domain.APIKey, error) {
 	p.m.mu.Lock()
 	defer p.m.mu.Unlock()
 	for _, k := range p.keys {
@@ -73,16 +73,16 @@ func (p *memoryPrograms) KeyOf(_ context.Context, text ticketing.Digest) (ticket
 			return k, nil
 		}
 	}
-	return ticketing.APIKey{}, edge.NotFound()
+	return domain.APIKey{}, edge.NotFound()
 }
 
-func (p *memoryPrograms) Apps(context.Context) ([]ticketing.App, error) {
+func (p *memoryPrograms) Apps(context.Context) ([]domain.App, error) {
 	p.m.mu.Lock()
 	defer p.m.mu.Unlock()
-	return append([]ticketing.App{}, p.apps...), nil
+	return append([]domain.App{}, p.apps...), nil
 }
 
-func (p *memoryPrograms) App(_ context.Context, id ticketing.ID) (ticketing.App, error) {
+func (p *memoryPrograms) App(_ context.Context, id domain.ID) (domain.App, error) {
 	p.m.mu.Lock()
 	defer p.m.mu.Unlock()
 	for _, a := range p.apps {
@@ -90,23 +90,23 @@ func (p *memoryPrograms) App(_ context.Context, id ticketing.ID) (ticketing.App,
 			return a, nil
 		}
 	}
-	return ticketing.App{}, edge.NotFound()
+	return domain.App{}, edge.NotFound()
 }
 
-func (p *memoryPrograms) CreateApp(_ context.Context, c ticketing.CreateApp) (ticketing.App, error) {
+func (p *memoryPrograms) CreateApp(_ context.Context, c domain.CreateApp) (domain.App, error) {
 	if err := c.App.Check(); err != nil {
 		return c.App, err
 	}
-	return once(p.m, c.Meta, func() (ticketing.App, error) {
+	return once(p.m, c.Meta, func() (domain.App, error) {
 		c.App.CreatedAt, c.App.CreatedBy = c.At, c.By.ID
 		p.apps = append(p.apps, c.App)
 		return c.App, nil
 	})
 }
 
-func (p *memoryPrograms) EndApp(_ context.Context, c ticketing.EndApp) error {
+func (p *memoryPrograms) EndApp(_ context.Context, c domain.EndApp) error {
 	_, err := once(p.m, c.Meta, func() (struct{}, error) {
-		i := slices.IndexFunc(p.apps, func(a ticketing.App) bool { return a.ID == c.ID })
+		i := slices.IndexFunc(p.apps, func(a domain.App) bool { return a.ID == c.ID })
 		if i < 0 {
 			return struct{}{}, edge.NotFound()
 		}
@@ -117,21 +117,21 @@ func (p *memoryPrograms) EndApp(_ context.Context, c ticketing.EndApp) error {
 }
 
 // AppUser and the others are what users promises about apps' users, but for assertions that are used twice.
-func (m *memory) AppUser(_ context.Context, foreign string) (ticketing.AppUser, error) {
+func (m *memory) AppUser(_ context.Context, foreign string) (domain.AppUser, error) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	u, ok := m.users[m.emails[foreign]]
 	if !ok {
-		return ticketing.AppUser{}, edge.NotFound()
+		return domain.AppUser{}, edge.NotFound()
 	}
-	return ticketing.AppUser{User: u, Said: u.Name}, nil
+	return domain.AppUser{User: u, Said: u.Name}, nil
 }
 
-func (m *memory) EnterByApp(_ context.Context, c ticketing.EnterByApp) (ticketing.User, error) {
-	return once(m, c.Meta, func() (ticketing.User, error) {
+func (m *memory) EnterByApp(_ context.Context, c domain.EnterByApp) (domain.User, error) {
+	return once(m, c.Meta, func() (domain.User, error) {
 		u, ok := m.users[m.emails[c.Foreign]]
 		if !ok {
-			u = ticketing.User{ID: c.ID, Email: c.Foreign, Roles: ticketing.RoleUser, CreatedAt: c.At}
+			u = domain.User{ID: c.ID, Email: c.Foreign, Roles: domain.RoleUser, CreatedAt: c.At}
 			m.emails[c.Foreign] = c.ID
 		}
 		if c.Name != "" {
@@ -142,10 +142,10 @@ func (m *memory) EnterByApp(_ context.Context, c ticketing.EnterByApp) (ticketin
 	})
 }
 
-func (m *memory) SetAppEmail(_ context.Context, c ticketing.SetAppEmail) (ticketing.User, error) {
-	return once(m, c.Meta, func() (ticketing.User, error) {
+func (m *memory) SetAppEmail(_ context.Context, c domain.SetAppEmail) (domain.User, error) {
+	return once(m, c.Meta, func() (domain.User, error) {
 		if _, taken := m.emails[c.Email]; taken {
-			return ticketing.User{}, ticketing.Errorf(ticketing.Conflict, "taken")
+			return domain.User{}, domain.Errorf(domain.Conflict, "taken")
 		}
 		u := m.users[c.User]
 		u.Email, u.Verified = c.Email, true

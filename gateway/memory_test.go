@@ -8,7 +8,7 @@ import (
 	"sync"
 	"time"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/gateway/edge"
 )
 
@@ -16,50 +16,50 @@ import (
 // about items with [memory.judge].
 type memory struct {
 	mu        sync.Mutex
-	users     map[ticketing.ID]ticketing.User
-	hashes    map[ticketing.ID]string
-	emails    map[string]ticketing.ID
-	sessions  map[ticketing.ID]ticketing.Session
-	refresh   map[ticketing.ID][]byte
+	users     map[domain.ID]domain.User
+	hashes    map[domain.ID]string
+	emails    map[string]domain.ID
+	sessions  map[domain.ID]domain.Session
+	refresh   map[domain.ID][]byte
 	proofs    map[proofOf]proofHash
 	mailer    edge.Mailer
-	moving    *ticketing.MoveEmail // the change of address that waits, or can be undone
-	proved    int                  // proofs that were begun
-	mails     map[ticketing.ID]ticketing.Mail
-	posts     map[ticketing.ID]*ticketing.Post
-	comments  map[ticketing.ID]*ticketing.Comment
-	order     []ticketing.ID // posts, as created
-	replayed  func(*ticketing.Replay)
-	kept      map[ticketing.ID]ticketing.KeptText // by decision
-	replies   map[ticketing.ID][]ticketing.ID
-	tickets   []*ticketing.Ticket
-	decisions []ticketing.Decision
-	seen      map[ticketing.ID]ticketing.Item // posts, by the decision about them
+	moving    *domain.MoveEmail // the change of address that waits, or can be undone
+	proved    int               // proofs that were begun
+	mails     map[domain.ID]domain.Mail
+	posts     map[domain.ID]*domain.Post
+	comments  map[domain.ID]*domain.Comment
+	order     []domain.ID // posts, as created
+	replayed  func(*domain.Replay)
+	kept      map[domain.ID]domain.KeptText // by decision
+	replies   map[domain.ID][]domain.ID
+	tickets   []*domain.Ticket
+	decisions []domain.Decision
+	seen      map[domain.ID]domain.Item // posts, by the decision about them
 	spaces    memorySpaces
-	plugins   []ticketing.PluginVersion
-	steps     []ticketing.VersionChange // oldest first
-	signers   []ticketing.SignerKey
-	lists     map[ticketing.Digest][]byte // long ones, of rules
-	lines     []ticketing.RuleLog         // nil: one that is made up
-	set       ticketing.RuleSet
+	plugins   []domain.PluginVersion
+	steps     []domain.VersionChange // oldest first
+	signers   []domain.SignerKey
+	lists     map[domain.Digest][]byte // long ones, of rules
+	lines     []domain.RuleLog         // nil: one that is made up
+	set       domain.RuleSet
 	why       string // of its last change
-	done      map[ticketing.CommandID]reply
+	done      map[domain.CommandID]reply
 	version   uint64
 	seq       uint64
-	unknown   map[ticketing.ID]bool           // posts that comments has not heard of
-	shown     map[ticketing.ID]ticketing.Post // posts as query still shows them; with any, it reaches no position
-	down      bool                            // users answers Unavailable
-	lost      bool                            // nothing has a leader
-	asked     int                             // calls of Session and RenewSession
-	old       bool                            // moderation runs a program that knows no log of decisions
-	silent    bool                            // commands take effect, and nobody hears of it
-	timelines map[ticketing.ID][]ticketing.TicketEntry
-	read      map[ticketing.ID]time.Time // notices
-	hints     []ticketing.Hint
+	unknown   map[domain.ID]bool        // posts that comments has not heard of
+	shown     map[domain.ID]domain.Post // posts as query still shows them; with any, it reaches no position
+	down      bool                      // users answers Unavailable
+	lost      bool                      // nothing has a leader
+	asked     int                       // calls of Session and RenewSession
+	old       bool                      // moderation runs a program that knows no log of decisions
+	silent    bool                      // commands take effect, and nobody hears of it
+	timelines map[domain.ID][]domain.TicketEntry
+	read      map[domain.ID]time.Time // notices
+	hints     []domain.Hint
 	wake      chan struct{} // closed by the next change
 	watches   int           // that are open
-	cluster   ticketing.ClusterStatus
-	letters   []ticketing.DeadLetter
+	cluster   domain.ClusterStatus
+	letters   []domain.DeadLetter
 	backtests memoryBacktests
 	webhooks  memoryWebhooks
 	scorer    edge.Scorer
@@ -75,12 +75,12 @@ type reply struct {
 
 func newMemory() *memory {
 	m := &memory{
-		users: map[ticketing.ID]ticketing.User{}, hashes: map[ticketing.ID]string{}, emails: map[string]ticketing.ID{},
-		sessions: map[ticketing.ID]ticketing.Session{}, refresh: map[ticketing.ID][]byte{}, proofs: map[proofOf]proofHash{}, posts: map[ticketing.ID]*ticketing.Post{},
-		mails:    map[ticketing.ID]ticketing.Mail{},
-		comments: map[ticketing.ID]*ticketing.Comment{}, replies: map[ticketing.ID][]ticketing.ID{},
-		done: map[ticketing.CommandID]reply{}, unknown: map[ticketing.ID]bool{}, version: 1, seen: map[ticketing.ID]ticketing.Item{},
-		timelines: map[ticketing.ID][]ticketing.TicketEntry{}, read: map[ticketing.ID]time.Time{}, wake: make(chan struct{}),
+		users: map[domain.ID]domain.User{}, hashes: map[domain.ID]string{}, emails: map[string]domain.ID{},
+		sessions: map[domain.ID]domain.Session{}, refresh: map[domain.ID][]byte{}, proofs: map[proofOf]proofHash{}, posts: map[domain.ID]*domain.Post{},
+		mails:    map[domain.ID]domain.Mail{},
+		comments: map[domain.ID]*domain.Comment{}, replies: map[domain.ID][]domain.ID{},
+		done: map[domain.CommandID]reply{}, unknown: map[domain.ID]bool{}, version: 1, seen: map[domain.ID]domain.Item{},
+		timelines: map[domain.ID][]domain.TicketEntry{}, read: map[domain.ID]time.Time{}, wake: make(chan struct{}),
 	}
 	m.backtests.m, m.webhooks.m, m.programs.m, m.programs.now = m, m, m, time.Now
 	m.spaces.rules = m
@@ -94,7 +94,7 @@ func (m *memory) services() edge.Services {
 }
 
 // once answers a repeated command as before, and else runs it.
-func once[T any](m *memory, meta ticketing.Meta, do func() (T, error)) (T, error) {
+func once[T any](m *memory, meta domain.Meta, do func() (T, error)) (T, error) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	if m.lost {
@@ -104,7 +104,7 @@ func once[T any](m *memory, meta ticketing.Meta, do func() (T, error)) (T, error
 	if r, ok := m.done[meta.ID]; ok {
 		if r.body != meta.Body {
 			var zero T
-			return zero, ticketing.Errorf(ticketing.Reused, "The key was used for another request.")
+			return zero, domain.Errorf(domain.Reused, "The key was used for another request.")
 		}
 		return r.v.(T), nil
 	}
@@ -120,59 +120,59 @@ func once[T any](m *memory, meta ticketing.Meta, do func() (T, error)) (T, error
 	return v, err
 }
 
-var errLost = ticketing.Errorf(ticketing.Unavailable, "nobody leads")
+var errLost = domain.Errorf(domain.Unavailable, "nobody leads")
 
 // reach refuses a question when nothing has a leader, unless an old answer will do. held: mu
 func (m *memory) reach(ctx context.Context) error {
 	if !m.lost {
 		return nil
 	}
-	if use := ticketing.StaleAllowed(ctx); use != nil {
+	if use := domain.StaleAllowed(ctx); use != nil {
 		use()
 		return nil
 	}
 	return errLost
 }
 
-func (m *memory) position() ticketing.Position {
-	return ticketing.Position{Service: "posts", Shard: 1, Epoch: 1, Seq: m.seq}
+func (m *memory) position() domain.Position {
+	return domain.Position{Service: "posts", Shard: 1, Epoch: 1, Seq: m.seq}
 }
 
-func (m *memory) UserID(_ context.Context, email string, at time.Time) (ticketing.ID, error) {
-	return ticketing.NewID(ticketing.SlotOf([]byte(email)), at, ticketing.Hash64([]byte(email))), nil
+func (m *memory) UserID(_ context.Context, email string, at time.Time) (domain.ID, error) {
+	return domain.NewID(domain.SlotOf([]byte(email)), at, domain.Hash64([]byte(email))), nil
 }
 
-func (m *memory) SignUp(_ context.Context, c ticketing.SignUp) (ticketing.User, error) {
-	return once(m, c.Meta, func() (ticketing.User, error) {
+func (m *memory) SignUp(_ context.Context, c domain.SignUp) (domain.User, error) {
+	return once(m, c.Meta, func() (domain.User, error) {
 		if id, ok := m.emails[c.Email]; ok {
 			if c.Existing {
 				return m.users[id], nil
 			} else if c.Discreet {
-				return ticketing.User{}, nil
+				return domain.User{}, nil
 			}
-			return ticketing.User{}, ticketing.Errorf(ticketing.Conflict, "taken")
+			return domain.User{}, domain.Errorf(domain.Conflict, "taken")
 		}
-		u := ticketing.User{ID: c.ID, Email: c.Email, Name: c.Name, Roles: c.Roles, CreatedAt: c.At, Verified: c.Verified}
+		u := domain.User{ID: c.ID, Email: c.Email, Name: c.Name, Roles: c.Roles, CreatedAt: c.At, Verified: c.Verified}
 		m.users[u.ID], m.hashes[u.ID], m.emails[u.Email] = u, c.PasswordHash, u.ID
 		return u, nil
 	})
 }
 
-func (m *memory) Credentials(_ context.Context, email string) (ticketing.Credentials, error) {
+func (m *memory) Credentials(_ context.Context, email string) (domain.Credentials, error) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	id, ok := m.emails[email]
 	if !ok {
-		return ticketing.Credentials{}, edge.NotFound()
+		return domain.Credentials{}, edge.NotFound()
 	}
-	return ticketing.Credentials{User: m.users[id], PasswordHash: m.hashes[id]}, nil
+	return domain.Credentials{User: m.users[id], PasswordHash: m.hashes[id]}, nil
 }
 
-func (m *memory) User(ctx context.Context, id ticketing.ID) (ticketing.User, error) {
+func (m *memory) User(ctx context.Context, id domain.ID) (domain.User, error) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	if err := m.reach(ctx); err != nil {
-		return ticketing.User{}, err
+		return domain.User{}, err
 	}
 	u, ok := m.users[id]
 	if !ok {
@@ -181,187 +181,187 @@ func (m *memory) User(ctx context.Context, id ticketing.ID) (ticketing.User, err
 	return u, nil
 }
 
-func (m *memory) CreatePost(_ context.Context, c ticketing.CreatePost) (ticketing.Created, error) {
-	return once(m, c.Meta, func() (ticketing.Created, error) {
+func (m *memory) CreatePost(_ context.Context, c domain.CreatePost) (domain.Created, error) {
+	return once(m, c.Meta, func() (domain.Created, error) {
 		at := c.At
 		if !c.Dated.IsZero() {
 			at = c.Dated
 		}
 		if p, ok := m.posts[c.ID]; ok && c.Import {
-			return ticketing.Created{ID: c.ID, CreatedAt: p.CreatedAt, Status: p.Status, Existed: true}, nil
+			return domain.Created{ID: c.ID, CreatedAt: p.CreatedAt, Status: p.Status, Existed: true}, nil
 		} else if ok {
-			return ticketing.Created{}, ticketing.Errorf(ticketing.Conflict, "there already")
+			return domain.Created{}, domain.Errorf(domain.Conflict, "there already")
 		}
-		p := &ticketing.Post{ID: c.ID, Author: c.Author, Title: c.Title, Body: c.Body,
-			Content: ticketing.Content{Rev: 1, Moved: 1, Status: ticketing.Pending, CreatedAt: at, Locale: c.Locale,
+		p := &domain.Post{ID: c.ID, Author: c.Author, Title: c.Title, Body: c.Body,
+			Content: domain.Content{Rev: 1, Moved: 1, Status: domain.Pending, CreatedAt: at, Locale: c.Locale,
 				Format: c.Format}}
 		if c.Standing != nil {
 			p.Keep(c.Standing)
 		}
 		m.posts[c.ID] = p
 		m.order = append(m.order, c.ID)
-		return ticketing.Created{ID: c.ID, CreatedAt: at, Status: ticketing.Pending, Position: m.position()}, nil
+		return domain.Created{ID: c.ID, CreatedAt: at, Status: domain.Pending, Position: m.position()}, nil
 	})
 }
 
-func (m *memory) Post(ctx context.Context, id ticketing.ID) (ticketing.Post, error) {
+func (m *memory) Post(ctx context.Context, id domain.ID) (domain.Post, error) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	if err := m.reach(ctx); err != nil {
-		return ticketing.Post{}, err
+		return domain.Post{}, err
 	}
 	if p := m.posts[id]; p != nil {
 		return *p, nil
 	}
-	return ticketing.Post{}, edge.NotFound()
+	return domain.Post{}, edge.NotFound()
 }
 
 // may checks a change of an item by somebody.
-func may(c *ticketing.Content, author ticketing.ID, by ticketing.Principal, match uint64) error {
+func may(c *domain.Content, author domain.ID, by domain.Principal, match uint64) error {
 	switch {
 	case c.Deleted, c.ShownRev == 0 && by.ID != author && !by.Roles.Moderates():
 		return edge.NotFound()
 	case by.ID != author && !by.Roles.Moderates():
-		return ticketing.Errorf(ticketing.Forbidden, "Only the author may do this.")
+		return domain.Errorf(domain.Forbidden, "Only the author may do this.")
 	case !c.Matches(match):
-		return ticketing.Errorf(ticketing.Precondition, "The item has changed in the meantime.")
+		return domain.Errorf(domain.Precondition, "The item has changed in the meantime.")
 	}
 	return nil
 }
 
-func (m *memory) EditPost(_ context.Context, c ticketing.EditPost) (ticketing.PostChange, error) {
-	return once(m, c.Meta, func() (ticketing.PostChange, error) {
+func (m *memory) EditPost(_ context.Context, c domain.EditPost) (domain.PostChange, error) {
+	return once(m, c.Meta, func() (domain.PostChange, error) {
 		p := m.posts[c.ID]
 		if p == nil {
-			return ticketing.PostChange{}, edge.NotFound()
+			return domain.PostChange{}, edge.NotFound()
 		}
 		if err := may(&p.Content, p.Author.ID, c.By, c.IfMatch); err != nil {
-			return ticketing.PostChange{}, err
+			return domain.PostChange{}, err
 		}
 		if p.ShownRev == p.Rev {
 			p.ShownTitle, p.ShownBody = p.Title, p.Body
 		}
 		p.Title, p.Body = c.Title, c.Body
 		p.Edit(c.At)
-		return ticketing.PostChange{Post: *p, Position: m.position()}, nil
+		return domain.PostChange{Post: *p, Position: m.position()}, nil
 	})
 }
 
-func (m *memory) DeletePost(_ context.Context, c ticketing.DeleteItem) (ticketing.PostChange, error) {
-	return once(m, c.Meta, func() (ticketing.PostChange, error) {
+func (m *memory) DeletePost(_ context.Context, c domain.DeleteItem) (domain.PostChange, error) {
+	return once(m, c.Meta, func() (domain.PostChange, error) {
 		p := m.posts[c.ID]
 		if p == nil {
-			return ticketing.PostChange{}, edge.NotFound()
+			return domain.PostChange{}, edge.NotFound()
 		}
 		if err := may(&p.Content, p.Author.ID, c.By, c.IfMatch); err != nil {
-			return ticketing.PostChange{}, err
+			return domain.PostChange{}, err
 		}
 		if p.Author.ID != c.By.ID {
 			p.Remove(c.Reason, c.At)
-			return ticketing.PostChange{Post: *p, Position: m.position(), Removal: ticketing.NewRemoval(&c, p.Author.ID, p.Rev, c.At)}, nil
+			return domain.PostChange{Post: *p, Position: m.position(), Removal: domain.NewRemoval(&c, p.Author.ID, p.Rev, c.At)}, nil
 		}
 		p.Deleted, p.Moved = true, p.Moved+1
-		return ticketing.PostChange{Post: *p, Position: m.position()}, nil
+		return domain.PostChange{Post: *p, Position: m.position()}, nil
 	})
 }
 
-func (m *memory) CreateComment(_ context.Context, c ticketing.CreateComment) (ticketing.Created, error) {
-	return once(m, c.Meta, func() (ticketing.Created, error) {
+func (m *memory) CreateComment(_ context.Context, c domain.CreateComment) (domain.Created, error) {
+	return once(m, c.Meta, func() (domain.Created, error) {
 		p := m.posts[c.Post]
 		if p == nil || !c.OpenTo(p.Ref()) || m.unknown[c.Post] && c.Known == nil {
-			return ticketing.Created{}, edge.NotFound()
+			return domain.Created{}, edge.NotFound()
 		}
 		at := c.At
 		if !c.Dated.IsZero() {
 			at = c.Dated
 		}
 		if old := m.comments[c.ID]; old != nil && c.Import {
-			return ticketing.Created{ID: c.ID, CreatedAt: old.CreatedAt, Status: old.Status, Existed: true}, nil
+			return domain.Created{ID: c.ID, CreatedAt: old.CreatedAt, Status: old.Status, Existed: true}, nil
 		}
-		n := &ticketing.Comment{ID: c.ID, Post: c.Post, Parent: c.Parent, Author: c.Author, Text: c.Text,
-			Content: ticketing.Content{Rev: 1, Moved: 1, Status: ticketing.Pending, CreatedAt: at, Locale: c.Locale,
+		n := &domain.Comment{ID: c.ID, Post: c.Post, Parent: c.Parent, Author: c.Author, Text: c.Text,
+			Content: domain.Content{Rev: 1, Moved: 1, Status: domain.Pending, CreatedAt: at, Locale: c.Locale,
 				Format: c.Format}}
 		if c.Standing != nil {
 			n.Keep(c.Standing)
 		}
 		m.comments[c.ID] = n
 		m.replies[c.Post] = append(m.replies[c.Post], c.ID)
-		return ticketing.Created{ID: c.ID, CreatedAt: at, Status: ticketing.Pending, Position: m.position()}, nil
+		return domain.Created{ID: c.ID, CreatedAt: at, Status: domain.Pending, Position: m.position()}, nil
 	})
 }
 
-func (m *memory) EditComment(_ context.Context, c ticketing.EditComment) (ticketing.CommentChange, error) {
-	return once(m, c.Meta, func() (ticketing.CommentChange, error) {
+func (m *memory) EditComment(_ context.Context, c domain.EditComment) (domain.CommentChange, error) {
+	return once(m, c.Meta, func() (domain.CommentChange, error) {
 		x := m.comments[c.ID]
 		if x == nil {
-			return ticketing.CommentChange{}, edge.NotFound()
+			return domain.CommentChange{}, edge.NotFound()
 		}
 		if err := may(&x.Content, x.Author.ID, c.By, c.IfMatch); err != nil {
-			return ticketing.CommentChange{}, err
+			return domain.CommentChange{}, err
 		}
 		if x.ShownRev == x.Rev {
 			x.ShownText = x.Text
 		}
 		x.Text = c.Text
 		x.Edit(c.At)
-		return ticketing.CommentChange{Comment: *x, Position: m.position()}, nil
+		return domain.CommentChange{Comment: *x, Position: m.position()}, nil
 	})
 }
 
-func (m *memory) DeleteComment(_ context.Context, c ticketing.DeleteItem) (ticketing.CommentChange, error) {
-	return once(m, c.Meta, func() (ticketing.CommentChange, error) {
+func (m *memory) DeleteComment(_ context.Context, c domain.DeleteItem) (domain.CommentChange, error) {
+	return once(m, c.Meta, func() (domain.CommentChange, error) {
 		x := m.comments[c.ID]
 		if x == nil {
-			return ticketing.CommentChange{}, edge.NotFound()
+			return domain.CommentChange{}, edge.NotFound()
 		}
 		if err := may(&x.Content, x.Author.ID, c.By, c.IfMatch); err != nil {
-			return ticketing.CommentChange{}, err
+			return domain.CommentChange{}, err
 		}
 		if x.Author.ID != c.By.ID {
 			x.Remove(c.Reason, c.At)
-			return ticketing.CommentChange{Comment: *x, Position: m.position(), Removal: ticketing.NewRemoval(&c, x.Author.ID, x.Rev, c.At)}, nil
+			return domain.CommentChange{Comment: *x, Position: m.position(), Removal: domain.NewRemoval(&c, x.Author.ID, x.Rev, c.At)}, nil
 		}
 		x.Deleted, x.Moved = true, x.Moved+1
-		return ticketing.CommentChange{Comment: *x, Position: m.position()}, nil
+		return domain.CommentChange{Comment: *x, Position: m.position()}, nil
 	})
 }
 
-func (m *memory) Comment(ctx context.Context, id ticketing.ID) (ticketing.Comment, error) {
+func (m *memory) Comment(ctx context.Context, id domain.ID) (domain.Comment, error) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	if err := m.reach(ctx); err != nil {
-		return ticketing.Comment{}, err
+		return domain.Comment{}, err
 	}
 	if c := m.comments[id]; c != nil {
 		return *c, nil
 	}
-	return ticketing.Comment{}, edge.NotFound()
+	return domain.Comment{}, edge.NotFound()
 }
 
 // judge is moderation deciding about the latest revision of an item.
-func (m *memory) judge(id ticketing.ID, s ticketing.Status, reason string) {
+func (m *memory) judge(id domain.ID, s domain.Status, reason string) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	m.version++
-	d := ticketing.Decision{ID: ticketing.NewID(id.Slot(), time.UnixMilli(0), m.version), Subject: id, Status: s, Reason: reason, At: time.UnixMilli(0).UTC()}
-	apply := func(c *ticketing.Content) {
+	d := domain.Decision{ID: domain.NewID(id.Slot(), time.UnixMilli(0), m.version), Subject: id, Status: s, Reason: reason, At: time.UnixMilli(0).UTC()}
+	apply := func(c *domain.Content) {
 		d.Rev = c.Rev
 		c.Status, c.Reason, c.Moved, c.ReviewedAt = s, reason, c.Moved+1, c.Reviewed(s, time.UnixMilli(0).UTC())
-		if s == ticketing.Approved {
+		if s == domain.Approved {
 			c.ShownRev = c.Rev
 		}
 	}
 	if p := m.posts[id]; p != nil {
-		d.Kind, d.Author, m.seen[d.ID] = ticketing.KindPost, p.Author.ID, ticketing.Item{Title: p.Title, Text: p.Body}
+		d.Kind, d.Author, m.seen[d.ID] = domain.KindPost, p.Author.ID, domain.Item{Title: p.Title, Text: p.Body}
 		apply(&p.Content)
 	} else if c := m.comments[id]; c != nil {
-		d.Kind, d.Author = ticketing.KindComment, c.Author.ID
+		d.Kind, d.Author = domain.KindComment, c.Author.ID
 		apply(&c.Content)
 	}
 	m.decisions = append(m.decisions, d)
 }
 
-func (m *memory) Decisions(_ context.Context, author, subject ticketing.ID) (out []ticketing.Decision, err error) {
+func (m *memory) Decisions(_ context.Context, author, subject domain.ID) (out []domain.Decision, err error) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	for _, d := range m.decisions {
@@ -372,11 +372,11 @@ func (m *memory) Decisions(_ context.Context, author, subject ticketing.ID) (out
 	return out, nil
 }
 
-func (m *memory) DecisionLog(_ context.Context, f ticketing.DecisionFilter, p ticketing.Page) (out ticketing.DecisionPage, err error) {
+func (m *memory) DecisionLog(_ context.Context, f domain.DecisionFilter, p domain.Page) (out domain.DecisionPage, err error) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	if m.old {
-		return out, ticketing.Errorf(ticketing.Unavailable, "This node does not know the operation.")
+		return out, domain.Errorf(domain.Unavailable, "This node does not know the operation.")
 	}
 	after := p.After != ""
 	for _, d := range slices.Backward(m.decisions) {
@@ -426,7 +426,7 @@ func (k *keyring) Published() []edge.PublicKey {
 	return []edge.PublicKey{{Kid: "k2", Key: k.keys["k2"].Public().(ed25519.PublicKey)}, {Kid: "k1", Key: k.keys["k1"].Public().(ed25519.PublicKey)}}
 }
 
-func (k *keyring) Rotate(context.Context, ticketing.Principal, ticketing.Meta) (string, error) {
+func (k *keyring) Rotate(context.Context, domain.Principal, domain.Meta) (string, error) {
 	k.kid = "k1"
 	return k.kid, nil
 }

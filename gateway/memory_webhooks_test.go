@@ -5,37 +5,37 @@ import (
 	"context"
 	"slices"
 
-	"ticketing"
+	"ticketing/domain"
 )
 
 // memoryWebhooks keeps webhooks, and sends nothing.
 type memoryWebhooks struct {
 	m      *memory
-	all    []ticketing.Webhook
-	events map[ticketing.ID][]ticketing.WebhookEntry
+	all    []domain.Webhook
+	events map[domain.ID][]domain.WebhookEntry
 }
 
-var errNoWebhook = ticketing.Errorf(ticketing.NotFound, "There is no such webhook.")
+var errNoWebhook = domain.Errorf(domain.NotFound, "There is no such webhook.")
 
 // theirs refuses a key for another space.
-func theirs(by ticketing.Principal, space string) error {
+func theirs(by domain.Principal, space string) error {
 	if by.Space != "" && by.Space != space {
-		return ticketing.CodeOtherSpace.Errorf("")
+		return domain.CodeOtherSpace.Errorf("")
 	}
 	return nil
 }
 
 // do changes a webhook.
 func (h *memoryWebhooks) do(
-	m ticketing.Meta,
-	by ticketing.Principal,
-	id ticketing.ID,
-	change func(w *ticketing.Webhook) error,
-) (ticketing.Webhook, error) {
-	return once(h.m, m, func() (ticketing.Webhook, error) {
-		i := slices.IndexFunc(h.all, func(w ticketing.Webhook) bool { return w.ID == id })
+	m domain.Meta,
+	by domain.Principal,
+	id domain.ID,
+	change func(w *domain.Webhook) error,
+) (domain.Webhook, error) {
+	return once(h.m, m, func() (domain.Webhook, error) {
+		i := slices.IndexFunc(h.all, func(w domain.Webhook) bool { return w.ID == id })
 		if i < 0 {
-			return ticketing.Webhook{}, errNoWebhook
+			return domain.Webhook{}, errNoWebhook
 		}
 		w := h.all[i]
 		if err := theirs(by, w.Space); err != nil {
@@ -49,8 +49,8 @@ func (h *memoryWebhooks) do(
 	})
 }
 
-func (h *memoryWebhooks) SetWebhook(_ context.Context, c ticketing.SetWebhook) (ticketing.Webhook, error) {
-	set := func(w *ticketing.Webhook) error {
+func (h *memoryWebhooks) SetWebhook(_ context.Context, c domain.SetWebhook) (domain.Webhook, error) {
+	set := func(w *domain.Webhook) error {
 		if c.URL != nil {
 			w.URL = *c.URL
 		}
@@ -58,18 +58,18 @@ func (h *memoryWebhooks) SetWebhook(_ context.Context, c ticketing.SetWebhook) (
 			w.Events = *c.Events
 		}
 		if w.OffSince = w.CreatedAt; c.On == nil || *c.On {
-			w.OffSince = ticketing.Webhook{}.OffSince
+			w.OffSince = domain.Webhook{}.OffSince
 		}
-		if err := ticketing.CheckWebhookURL(w.URL); err != nil {
+		if err := domain.CheckWebhookURL(w.URL); err != nil {
 			return err
 		}
-		return ticketing.CheckWebhookEvents(w.Events, w.Space)
+		return domain.CheckWebhookEvents(w.Events, w.Space)
 	}
 	if !c.New {
 		return h.do(c.Meta, c.By, c.ID, set)
 	}
-	return once(h.m, c.Meta, func() (ticketing.Webhook, error) {
-		w := ticketing.Webhook{ID: c.ID, Space: c.Space, CreatedAt: c.At, Key: 1}
+	return once(h.m, c.Meta, func() (domain.Webhook, error) {
+		w := domain.Webhook{ID: c.ID, Space: c.Space, CreatedAt: c.At, Key: 1}
 		if err := cmp.Or(theirs(c.By, c.Space), set(&w)); err != nil {
 			return w, err
 		}
@@ -78,33 +78,33 @@ func (h *memoryWebhooks) SetWebhook(_ context.Context, c ticketing.SetWebhook) (
 	})
 }
 
-func (h *memoryWebhooks) RotateWebhook(_ context.Context, c ticketing.WebhookCommand) (ticketing.Webhook, error) {
-	return h.do(c.Meta, c.By, c.ID, func(w *ticketing.Webhook) error {
-		w.Key, w.OverlapUntil = w.Key+1, c.At.Add(ticketing.WebhookOverlap)
+func (h *memoryWebhooks) RotateWebhook(_ context.Context, c domain.WebhookCommand) (domain.Webhook, error) {
+	return h.do(c.Meta, c.By, c.ID, func(w *domain.Webhook) error {
+		w.Key, w.OverlapUntil = w.Key+1, c.At.Add(domain.WebhookOverlap)
 		return nil
 	})
 }
 
-func (h *memoryWebhooks) DeleteWebhook(_ context.Context, c ticketing.WebhookCommand) error {
-	_, err := h.do(c.Meta, c.By, c.ID, func(w *ticketing.Webhook) error { w.OffSince = c.At; return nil })
+func (h *memoryWebhooks) DeleteWebhook(_ context.Context, c domain.WebhookCommand) error {
+	_, err := h.do(c.Meta, c.By, c.ID, func(w *domain.Webhook) error { w.OffSince = c.At; return nil })
 	h.m.mu.Lock()
 	defer h.m.mu.Unlock()
 	if err == nil {
-		h.all = slices.DeleteFunc(h.all, func(w ticketing.Webhook) bool { return w.ID == c.ID })
+		h.all = slices.DeleteFunc(h.all, func(w domain.Webhook) bool { return w.ID == c.ID })
 	}
 	return err
 }
 
 func (h *memoryWebhooks) TestWebhook(
 	_ context.Context,
-	c ticketing.WebhookCommand,
-) (e ticketing.WebhookEntry, err error) {
-	_, err = h.do(c.Meta, c.By, c.ID, func(w *ticketing.Webhook) error {
+	c domain.WebhookCommand,
+) (e domain.WebhookEntry, err error) {
+	_, err = h.do(c.Meta, c.By, c.ID, func(w *domain.Webhook) error {
 		w.Last++
-		e = ticketing.WebhookEntry{Number: w.Last, Delivery: ticketing.Delivery{State: ticketing.DeliveryWaiting},
-			Event: ticketing.WebhookEvent{ID: ticketing.NewID(0, c.At, w.Last), Type: ticketing.HookTest, At: c.At}}
+		e = domain.WebhookEntry{Number: w.Last, Delivery: domain.Delivery{State: domain.DeliveryWaiting},
+			Event: domain.WebhookEvent{ID: domain.NewID(0, c.At, w.Last), Type: domain.HookTest, At: c.At}}
 		if h.events == nil {
-			h.events = map[ticketing.ID][]ticketing.WebhookEntry{}
+			h.events = map[domain.ID][]domain.WebhookEntry{}
 		}
 		h.events[w.ID] = append(h.events[w.ID], e)
 		return nil
@@ -112,11 +112,11 @@ func (h *memoryWebhooks) TestWebhook(
 	return e, err
 }
 
-func (h *memoryWebhooks) ReplayWebhook(_ context.Context, c ticketing.ReplayWebhook) (ticketing.Webhook, error) {
-	return h.do(c.Meta, c.By, c.ID, func(w *ticketing.Webhook) error { w.Done = 0; return nil })
+func (h *memoryWebhooks) ReplayWebhook(_ context.Context, c domain.ReplayWebhook) (domain.Webhook, error) {
+	return h.do(c.Meta, c.By, c.ID, func(w *domain.Webhook) error { w.Done = 0; return nil })
 }
 
-func (h *memoryWebhooks) Webhooks(ctx context.Context) ([]ticketing.Webhook, error) {
+func (h *memoryWebhooks) Webhooks(ctx context.Context) ([]domain.Webhook, error) {
 	h.m.mu.Lock()
 	defer h.m.mu.Unlock()
 	return slices.Clone(h.all), h.m.reach(ctx)
@@ -124,18 +124,18 @@ func (h *memoryWebhooks) Webhooks(ctx context.Context) ([]ticketing.Webhook, err
 
 func (h *memoryWebhooks) WebhookEvents(
 	ctx context.Context,
-	q ticketing.ListWebhookEvents,
-) ([]ticketing.WebhookEntry, error) {
+	q domain.ListWebhookEvents,
+) ([]domain.WebhookEntry, error) {
 	h.m.mu.Lock()
 	defer h.m.mu.Unlock()
-	if !slices.ContainsFunc(h.all, func(w ticketing.Webhook) bool { return w.ID == q.ID }) {
+	if !slices.ContainsFunc(h.all, func(w domain.Webhook) bool { return w.ID == q.ID }) {
 		return nil, errNoWebhook
 	}
 	all := slices.Clone(h.events[q.ID])
 	if q.Newest {
 		slices.Reverse(all)
 	}
-	all = slices.DeleteFunc(all, func(e ticketing.WebhookEntry) bool {
+	all = slices.DeleteFunc(all, func(e domain.WebhookEntry) bool {
 		return !q.Newest && e.Number <= q.From || q.Newest && q.From > 0 && e.Number >= q.From
 	})
 	return all[:min(q.Limit, len(all))], h.m.reach(ctx)

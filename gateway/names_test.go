@@ -4,14 +4,14 @@ import (
 	"strings"
 	"testing"
 
-	"ticketing"
+	"ticketing/domain"
 )
 
 // A name that the rules hold waits for a moderator, and the old one stays until then.
 func TestNamesAreModerated(t *testing.T) {
 	s := newSite(t)
-	s.m.set.Rules = []ticketing.Rule{{Name: "spam", Active: ticketing.Digest{1}}}
-	mod, ann := s.signedIn("mia", ticketing.RoleModerator), s.signedIn("ann", 0)
+	s.m.set.Rules = []domain.Rule{{Name: "spam", Active: domain.Digest{1}}}
+	mod, ann := s.signedIn("mia", domain.RoleModerator), s.signedIn("ann", 0)
 	if a := ann.do("PATCH", "/api/users/me", `{"name":"Please hold"}`).want(200); a.str("name") != "ann" ||
 		a.str("wantedName") != "Please hold" {
 		t.Errorf("%s", a.Body)
@@ -28,7 +28,7 @@ func TestNamesAreModerated(t *testing.T) {
 	if u := s.m.users[ann.user]; u.Name != "Please hold" || u.Wish.Name != "" {
 		t.Errorf("%+v", u)
 	}
-	if n := len(s.m.tickets); n != 1 || s.m.tickets[0].State != ticketing.TicketClosed {
+	if n := len(s.m.tickets); n != 1 || s.m.tickets[0].State != domain.TicketClosed {
 		t.Errorf("%d tickets, %+v", n, s.m.tickets)
 	}
 	mod.fill(person, person+"/name").want(303) // taken away
@@ -56,7 +56,7 @@ func TestNamesAreModerated(t *testing.T) {
 // Nobody is called like the site, its staff, or nothing that can be seen.
 func TestReservedNames(t *testing.T) {
 	s := newSite(t)
-	s.signedIn("Olga", ticketing.RoleOperator)
+	s.signedIn("Olga", domain.RoleOperator)
 	ann := s.signedIn("ann", 0)
 	for name, status := range map[string]int{
 		"Moderator": 400, "the moderators": 400, "Admin 1": 400, "Моdеrаtоr": 400, "m.o.d": 400, "Deleted User": 400, "ticketing": 400, "OLGA": 400, "0lga": 400,
@@ -67,7 +67,7 @@ func TestReservedNames(t *testing.T) {
 			t.Errorf("%q: %d, want %d", name, a.Status, status)
 		}
 	}
-	olga := s.signedIn("mia", ticketing.RoleModerator)
+	olga := s.signedIn("mia", domain.RoleModerator)
 	olga.do("PATCH", "/api/users/me", `{"name":"Moderator Mia"}`).want(200)
 }
 
@@ -76,7 +76,7 @@ func TestNamesOfNewStaff(t *testing.T) {
 	s := newSite(t)
 	ann := s.signedIn("ann", 0)
 	ann.do("PATCH", "/api/users/me", `{"name":"Anna"}`).want(200)
-	mia := s.signedIn("mia", ticketing.RoleModerator)
+	mia := s.signedIn("mia", domain.RoleModerator)
 	ann.do("PATCH", "/api/users/me", `{"name":"Mia"}`).want(400)
 	mia.do("PATCH", "/api/users/me", `{"name":"Maria"}`).want(200)
 	ann.do("PATCH", "/api/users/me", `{"name":"Maria"}`).want(400)
@@ -87,10 +87,10 @@ func TestNamesOfNewStaff(t *testing.T) {
 // went with its account.
 func TestFormerNamesAreNotShown(t *testing.T) {
 	s := newSite(t)
-	mod, eve, bob := s.signedIn("mia", ticketing.RoleModerator), s.signedIn("Evelyn", 0), s.signedIn("bob", 0)
+	mod, eve, bob := s.signedIn("mia", domain.RoleModerator), s.signedIn("Evelyn", 0), s.signedIn("bob", 0)
 	post := eve.post("Hello")
 	comment := eve.comment(post, "Hello again.").String()
-	s.m.judge(post, ticketing.Approved, "")
+	s.m.judge(post, domain.Approved, "")
 	report := func(by *client) string {
 		return by.do("POST", "/api/tickets", `{"kind":"report","subjectKind":"comment","subject":"`+comment+
 			`","postId":"`+post.String()+`","text":"Rude."}`).want(201).str("id")
@@ -119,7 +119,7 @@ func TestRemovedAuthorIsNotOfferedForAReport(t *testing.T) {
 	ann, bob := s.anonymous(), s.signedIn("bob", 0)
 	ann.do("POST", "/api/users/signup", signUpAnn).want(201)
 	post := ann.post("Hello")
-	s.m.judge(post, ticketing.Approved, "")
+	s.m.judge(post, domain.Approved, "")
 	offered := func() bool {
 		return strings.Contains(string(bob.do("GET", "/report?post="+post.String(), "").want(200).Body), `href="/people/`)
 	}

@@ -10,7 +10,7 @@ import (
 	"testing"
 	"time"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/gateway/edge"
 	"ticketing/gateway/rules"
 )
@@ -19,10 +19,10 @@ const wasm = "\x00asm\x01\x00\x00\x00"
 
 func TestRoutesAreGuarded(t *testing.T) {
 	s := newSite(t)
-	id := ticketing.NewID(1, s.clock.now(), 1).String()
+	id := domain.NewID(1, s.clock.now(), 1).String()
 	fill := strings.NewReplacer("{post}", id, "{comment}", id, "{id}", id, "{name}", "rule", "{file}", "x", "{node}", "n1")
-	nobody, ann, mod := s.anonymous(), s.signedIn("ann", 0), s.signedIn("mod", ticketing.RoleModerator)
-	for _, r := range (&Gateway{}).routes(ticketing.UsualModule) {
+	nobody, ann, mod := s.anonymous(), s.signedIn("ann", 0), s.signedIn("mod", domain.RoleModerator)
+	for _, r := range (&Gateway{}).routes(domain.UsualModule) {
 		path := fill.Replace(r.Pattern)
 		if r.Access >= edge.User {
 			if a := nobody.do(r.Method, path, ""); a.Status != 401 {
@@ -47,7 +47,7 @@ func TestRoutesAreGuarded(t *testing.T) {
 
 func TestTickets(t *testing.T) {
 	s := newSite(t)
-	ann, bob, mod := s.signedIn("ann", 0), s.signedIn("bob", 0), s.signedIn("mod", ticketing.RoleModerator)
+	ann, bob, mod := s.signedIn("ann", 0), s.signedIn("bob", 0), s.signedIn("mod", domain.RoleModerator)
 	post := ann.post("One")
 	comment := ann.comment(post, "a comment")
 	hidden := ann.do("POST", "/api/posts", `{"title":"pending","body":"b"}`).want(201).str("id")
@@ -97,19 +97,19 @@ func (a answer) names() string {
 
 func TestPluginsAndRules(t *testing.T) {
 	s := newSite(t)
-	op := s.signedIn("op", ticketing.RoleOperator)
+	op := s.signedIn("op", domain.RoleOperator)
 	upload := func(name, module string) answer {
 		return op.do("POST", "/api/plugins/"+name+"/versions", module, "Content-Type", "application/wasm")
 	}
 	a := upload("links", wasm).want(201)
-	if a.str("name") != "links" || a.str("digest") != ticketing.DigestOf([]byte(wasm)).String() || a.str("state") != "probed" {
+	if a.str("name") != "links" || a.str("digest") != domain.DigestOf([]byte(wasm)).String() || a.str("state") != "probed" {
 		t.Errorf("%s", a.Body)
 	}
 	if b := upload("links", wasm).want(200); string(b.Body) != string(a.Body) {
 		t.Errorf("%s", b.Body)
 	}
 	upload("links", "<html>").want(400)
-	for _, want := range []string{"module refused", ticketing.DigestOf([]byte("<html>")).String(), "This is not a Wasm module."} {
+	for _, want := range []string{"module refused", domain.DigestOf([]byte("<html>")).String(), "This is not a Wasm module."} {
 		if !strings.Contains(s.logs.String(), want) {
 			t.Errorf("the log says nothing of %q after a module was refused", want)
 		}
@@ -122,7 +122,7 @@ func TestPluginsAndRules(t *testing.T) {
 		}
 		op.do("GET", "/api/plugins/"+name+"/versions", "").want(404)
 	}
-	upload("links", wasm+strings.Repeat("x", ticketing.UsualModule-len(wasm))).want(201)
+	upload("links", wasm+strings.Repeat("x", domain.UsualModule-len(wasm))).want(201)
 	upload("a%0d%0a", wasm).want(400)
 	if n := len(op.do("GET", "/api/plugins/links/versions", "").want(200).items()); n != 2 {
 		t.Errorf("%d versions", n)
@@ -176,7 +176,7 @@ func TestPluginsAndRules(t *testing.T) {
 
 func TestUploadLimitIsForOperators(t *testing.T) {
 	s := newSite(t)
-	for _, c := range []*client{s.anonymous(), s.signedIn("ann", 0), s.signedIn("mod", ticketing.RoleModerator)} {
+	for _, c := range []*client{s.anonymous(), s.signedIn("ann", 0), s.signedIn("mod", domain.RoleModerator)} {
 		for _, path := range []string{"/api/plugins/links/versions", "/api/import"} {
 			cookie := ""
 			if c.cookie != "" {
@@ -188,9 +188,9 @@ func TestUploadLimitIsForOperators(t *testing.T) {
 			}
 		}
 	}
-	op := s.signedIn("op", ticketing.RoleOperator)
+	op := s.signedIn("op", domain.RoleOperator)
 	got := s.raw(t, "POST /api/plugins/links/versions HTTP/1.1\r\nHost: HOST\r\nCookie: session="+op.cookie+
-		fmt.Sprintf("\r\nContent-Length: %d\r\n\r\n", ticketing.UsualModule+edge.ModuleExcess+1))
+		fmt.Sprintf("\r\nContent-Length: %d\r\n\r\n", domain.UsualModule+edge.ModuleExcess+1))
 	if len(got) != 1 || got[0] != 413 {
 		t.Errorf("%v", got)
 	}
@@ -198,9 +198,9 @@ func TestUploadLimitIsForOperators(t *testing.T) {
 
 // A server takes modules as large as it is set to, and says so of a larger one before it is sent.
 func TestModuleSize(t *testing.T) {
-	for _, size := range []int{64 << 10, ticketing.MaxModule} {
+	for _, size := range []int{64 << 10, domain.MaxModule} {
 		s := newSite(t, func(c *edge.Config) { c.ModuleSize = size })
-		op := s.signedIn("op", ticketing.RoleOperator)
+		op := s.signedIn("op", domain.RoleOperator)
 		path := "/api/plugins/links/versions"
 		op.do("POST", path, wasm+strings.Repeat("x", size-len(wasm)), "Content-Type", "application/wasm").want(201)
 		for _, expects := range []string{"", "Expect: 100-continue\r\n"} {
@@ -216,7 +216,7 @@ func TestModuleSize(t *testing.T) {
 // How large a module may be says nothing about the other forms of plugins.
 func TestModuleSizeBoundsNoOtherForm(t *testing.T) {
 	s := newSite(t, func(c *edge.Config) { c.ModuleSize = 64 << 10 })
-	op := s.signedIn("op", ticketing.RoleOperator)
+	op := s.signedIn("op", domain.RoleOperator)
 	for _, tc := range []struct {
 		path   string
 		length int
@@ -260,10 +260,10 @@ func (s *site) announce(t *testing.T, head string) (status int, text string) {
 
 func TestDecisions(t *testing.T) {
 	s := newSite(t)
-	ann, bob, mod := s.signedIn("ann", 0), s.signedIn("bob", 0), s.signedIn("mod", ticketing.RoleModerator)
+	ann, bob, mod := s.signedIn("ann", 0), s.signedIn("bob", 0), s.signedIn("mod", domain.RoleModerator)
 	post := ann.post("One")
 	comment := ann.comment(post, "c")
-	for _, id := range []ticketing.ID{post, comment} {
+	for _, id := range []domain.ID{post, comment} {
 		for _, c := range []*client{ann, mod} {
 			a := c.do("GET", "/api/decisions?subject="+id.String(), "").want(200)
 			if d, _ := a.items()[0].(map[string]any); len(a.items()) != 1 || d["status"] != "approved" || d["authorName"] != "ann" {
@@ -283,7 +283,7 @@ func TestDecisions(t *testing.T) {
 
 func TestImport(t *testing.T) {
 	s := newSite(t)
-	op := s.signedIn("op", ticketing.RoleOperator)
+	op := s.signedIn("op", domain.RoleOperator)
 	send := func(rows string) answer {
 		return op.do("POST", "/api/import", rows, "Content-Type", "application/x-ndjson").want(200)
 	}
@@ -324,9 +324,9 @@ not json`
 	op.do("POST", "/api/import", strings.Repeat("{}\n", 1001), "Content-Type", "application/x-ndjson").want(400)
 }
 
-func mustID(t *testing.T, v any) ticketing.ID {
+func mustID(t *testing.T, v any) domain.ID {
 	t.Helper()
-	id, err := ticketing.ParseID(fmt.Sprint(v))
+	id, err := domain.ParseID(fmt.Sprint(v))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -348,7 +348,7 @@ func TestHealthAndMetrics(t *testing.T) {
 // The log of decisions is read to its end, page after page.
 func TestDecisionLog(t *testing.T) {
 	s := newSite(t)
-	ann, mod := s.signedIn("ann", 0), s.signedIn("mod", ticketing.RoleModerator)
+	ann, mod := s.signedIn("ann", 0), s.signedIn("mod", domain.RoleModerator)
 	post := ann.post("One")
 	for range 4 {
 		ann.comment(post, "c")
@@ -366,7 +366,7 @@ func TestDecisionLog(t *testing.T) {
 	if len(seen) != 5 {
 		t.Errorf("%d decisions", len(seen))
 	}
-	s.m.judge(post, ticketing.Rejected, "Because.")
+	s.m.judge(post, domain.Rejected, "Because.")
 	if n := len(mod.do("GET", "/api/decisions?status=rejected", "").want(200).items()); n != 1 {
 		t.Errorf("%d were rejected", n)
 	}
@@ -379,7 +379,7 @@ func TestDecisionLog(t *testing.T) {
 // they are made again.
 func TestImportFromElsewhere(t *testing.T) {
 	s := newSite(t)
-	op := s.signedIn("op", ticketing.RoleOperator)
+	op := s.signedIn("op", domain.RoleOperator)
 	send := func(rows string) (items []any) {
 		a := op.do("POST", "/api/import", rows, "Content-Type", "application/x-ndjson").want(200)
 		if a.json()["failed"] != 0.0 {
@@ -387,7 +387,7 @@ func TestImportFromElsewhere(t *testing.T) {
 		}
 		return a.items()
 	}
-	id := func(items []any, i int) ticketing.ID { return mustID(t, items[i].(map[string]any)["id"]) }
+	id := func(items []any, i int) domain.ID { return mustID(t, items[i].(map[string]any)["id"]) }
 	rows := `{"type":"user","key":"u","name":"Bea\tB.","email":"Bea@people.example"}
 {"type":"post","key":"1","title":"Tom &amp; Ann","format":"html","link":"https://garden.example/","createdAt":"2015-01-01T00:00:00Z","status":"approved"}
 {"type":"comment","key":"1","post":"1","author":"u","text":"<p>Hello,</p><p>World.</p>","format":"html","status":"approved"}
@@ -397,11 +397,11 @@ func TestImportFromElsewhere(t *testing.T) {
 {"type":"comment","key":"5","post":"1","text":"\n"}
 {"type":"comment","key":"6","post":"1","text":"*Hello*","format":"markdown","status":"approved"}`
 	items := send(rows)
-	if c := s.m.comments[id(items, 7)]; c.Format != ticketing.Markdown || c.Text != "*Hello*" {
+	if c := s.m.comments[id(items, 7)]; c.Format != domain.Markdown || c.Text != "*Hello*" {
 		t.Errorf("%+v", c)
 	}
 	p := s.m.posts[id(items, 1)]
-	if p.Title != "Tom & Ann" || p.Body != "https://garden.example/" || p.Status != ticketing.Approved || !p.Visible() {
+	if p.Title != "Tom & Ann" || p.Body != "https://garden.example/" || p.Status != domain.Approved || !p.Visible() {
 		t.Errorf("%+v", p)
 	}
 	if p.Author.Name != "Unnamed" {
@@ -409,10 +409,10 @@ func TestImportFromElsewhere(t *testing.T) {
 	}
 	for i, want := range []struct {
 		text    string
-		status  ticketing.Status
+		status  domain.Status
 		visible bool
-	}{{"Hello,\n\nWorld.", ticketing.Approved, true}, {"", ticketing.Approved, false}, {"Cheap", ticketing.Rejected, false},
-		{"New to the rules", ticketing.Pending, false}, {"", ticketing.Approved, false}} {
+	}{{"Hello,\n\nWorld.", domain.Approved, true}, {"", domain.Approved, false}, {"Cheap", domain.Rejected, false},
+		{"New to the rules", domain.Pending, false}, {"", domain.Approved, false}} {
 		c := s.m.comments[id(items, 2+i)]
 		if c.Text != want.text || c.Status != want.status || c.Visible() != want.visible ||
 			!c.CreatedAt.Equal(p.CreatedAt.Add(time.Duration(i)*time.Millisecond)) {
@@ -438,7 +438,7 @@ func TestImportFromElsewhere(t *testing.T) {
 // Who has opened an account with somebody else's address, and never proved it, does not get that person's texts.
 func TestImportForOthersAddress(t *testing.T) {
 	s := newSite(t)
-	op := s.signedIn("op", ticketing.RoleOperator)
+	op := s.signedIn("op", domain.RoleOperator)
 	eve := s.signedIn("eve", 0).user
 	s.m.hashes[eve] = "a password"
 	email := s.m.users[eve].Email

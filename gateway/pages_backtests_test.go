@@ -11,7 +11,7 @@ import (
 	"strings"
 	"testing"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/gateway/rules"
 )
 
@@ -29,10 +29,10 @@ func TestBacktestPages(t *testing.T) {
 			t.Errorf("no %s in %s", part, page)
 		}
 	}
-	w.m.backtests.goOn(b.id("id"), func(t *ticketing.Backtest) {
-		t.State, t.Done, t.Total = ticketing.BacktestDone, 7, 7
-		t.Report = &ticketing.BacktestReport{Judged: 7, Unseen: 3, NewCaught: 60, Automatic: ticketing.Confusion{TruePositive: 3, FalsePositive: 1},
-			Caught: []ticketing.Sample{{Kind: ticketing.KindComment, Text: "<b>bold</b>", Was: ticketing.Approved, Now: ticketing.ActionHold, Human: true}}}
+	w.m.backtests.goOn(b.id("id"), func(t *domain.Backtest) {
+		t.State, t.Done, t.Total = domain.BacktestDone, 7, 7
+		t.Report = &domain.BacktestReport{Judged: 7, Unseen: 3, NewCaught: 60, Automatic: domain.Confusion{TruePositive: 3, FalsePositive: 1},
+			Caught: []domain.Sample{{Kind: domain.KindComment, Text: "<b>bold</b>", Was: domain.Approved, Now: domain.ActionHold, Human: true}}}
 	})
 	page = string(w.op.do("GET", path, "").want(200).Body)
 	for _, part := range []string{"7 of 7", "75.0%", "Newly caught: 60", "&lt;b&gt;bold", "by a person",
@@ -48,7 +48,7 @@ func TestBacktestPages(t *testing.T) {
 	if list := string(w.op.do("GET", "/plugins", "").want(200).Body); !strings.Contains(list, path) || !strings.Contains(list, "/replay") {
 		t.Error("the plugins' page does not lead to backtests and replays")
 	}
-	w.m.backtests.goOn(b.id("id"), func(t *ticketing.Backtest) { t.Labels, t.Report.Labels = 5, ticketing.Confusion{TruePositive: 1} })
+	w.m.backtests.goOn(b.id("id"), func(t *domain.Backtest) { t.Labels, t.Report.Labels = 5, domain.Confusion{TruePositive: 1} })
 	page = string(w.op.do("GET", path, "").want(200).Body)
 	if !strings.Contains(page, "What labels say") || !strings.Contains(page, "5 labels") {
 		t.Errorf("%s", page)
@@ -58,10 +58,10 @@ func TestBacktestPages(t *testing.T) {
 	if page := string(w.op.do("GET", "/decisions/"+w.m.decisions[0].ID.String()+"/replay", "").want(200).Body); !strings.Contains(page, "bit for bit, with the same fuel") {
 		t.Errorf("%s", page)
 	}
-	w.m.replayed = func(r *ticketing.Replay) {
-		fuel := ticketing.RuleReplay{Rule: "keeps", Same: true}
+	w.m.replayed = func(r *domain.Replay) {
+		fuel := domain.RuleReplay{Rule: "keeps", Same: true}
 		fuel.Stored.Fuel, fuel.Now.Fuel = 700, 701
-		r.Rules, r.SameFuel = []ticketing.RuleReplay{fuel}, false
+		r.Rules, r.SameFuel = []domain.RuleReplay{fuel}, false
 	}
 	shows := func(parts ...string) {
 		t.Helper()
@@ -73,12 +73,12 @@ func TestBacktestPages(t *testing.T) {
 		}
 	}
 	shows("bit for bit; some took another amount of fuel", "700, now 701", "with other fuel")
-	w.m.replayed = func(r *ticketing.Replay) {
-		r.Rules, r.Same, r.SameFuel = []ticketing.RuleReplay{{Rule: "late", Outside: true, Note: "It took too long then."}}, false, false
+	w.m.replayed = func(r *domain.Replay) {
+		r.Rules, r.Same, r.SameFuel = []domain.RuleReplay{{Rule: "late", Outside: true, Note: "It took too long then."}}, false, false
 	}
 	shows("does not follow from the item alone", "not compared</span> It took too long then.")
-	w.m.replayed = func(r *ticketing.Replay) {
-		r.Rules, r.Same, r.SameFuel = []ticketing.RuleReplay{{Rule: "odd", Note: "score 1 and 2"}}, false, false
+	w.m.replayed = func(r *domain.Replay) {
+		r.Rules, r.Same, r.SameFuel = []domain.RuleReplay{{Rule: "odd", Note: "score 1 and 2"}}, false, false
 	}
 	shows("An outcome differs from what is stored", "differs</span> score 1 and 2")
 }
@@ -87,7 +87,7 @@ func TestBacktestPages(t *testing.T) {
 func TestBacktestLabelsAreChecked(t *testing.T) {
 	w := newWorld(t)
 	start := `{"rule":"links","digest":"` + w.m.plugins[0].Digest.String() + `","labels":`
-	id := ticketing.ID{0, 7}.String()
+	id := domain.ID{0, 7}.String()
 	before := len(w.m.backtests.all)
 	for in, want := range map[string]string{
 		`[{"label":"bad"}]`: "Label 1: name the item",
@@ -130,7 +130,7 @@ func multipartForm(t testing.TB, fileName, file string, pairs ...string) (body, 
 func (c *console) backtest(fileName, file string, more ...string) answer {
 	c.t.Helper()
 	fields := []string{csrfField, c.token("/plugins/links"), keyField, rand.Text(), "version", "1", "active", c.second.Digest.String(), "config", `{"max": 7}`, "onFailure", "allow", "scope", "post", "older", "1"}
-	for _, name := range ticketing.LimitNames() {
+	for _, name := range domain.LimitNames() {
 		fields = append(fields, "limits."+name, "")
 	}
 	body, contentType := multipartForm(c.w.t, fileName, file, append(fields, more...)...)
@@ -141,15 +141,15 @@ func (c *console) backtest(fileName, file string, more ...string) answer {
 func TestBacktestFormTakesLabels(t *testing.T) {
 	c := newConsole(t)
 	c.page("/plugins/links", `formaction="/plugins/links/backtest" formenctype="multipart/form-data"`, `name="file" type="file" accept=".csv,text/csv"`)
-	id := ticketing.ID{0, 7}
+	id := domain.ID{0, 7}
 	for _, tc := range []struct {
 		name, file string
-		want       ticketing.Labels
+		want       domain.Labels
 	}{
-		{"ids.csv", "id,label\n" + id.String() + ",spam\n", ticketing.Labels{Bad: []ticketing.ID{id}}},
-		{"psy.csv", "COMMENT_ID,AUTHOR,CLASS\nz1,Ann,1\nz2,Bob,0\nz3,Cleo,\n", ticketing.Labels{
-			Good: []ticketing.ID{ticketing.ImportedAs("youtube:z2")}, Bad: []ticketing.ID{ticketing.ImportedAs("youtube:z1")}}},
-		{"", "", ticketing.Labels{}},
+		{"ids.csv", "id,label\n" + id.String() + ",spam\n", domain.Labels{Bad: []domain.ID{id}}},
+		{"psy.csv", "COMMENT_ID,AUTHOR,CLASS\nz1,Ann,1\nz2,Bob,0\nz3,Cleo,\n", domain.Labels{
+			Good: []domain.ID{domain.ImportedAs("youtube:z2")}, Bad: []domain.ID{domain.ImportedAs("youtube:z1")}}},
+		{"", "", domain.Labels{}},
 	} {
 		a := c.backtest(tc.name, tc.file, "scope", "comment").want(http.StatusSeeOther) // all fields that there are
 		asked := c.w.m.backtests.asked
@@ -167,7 +167,7 @@ func TestBacktestFormSaysWhatIsWrong(t *testing.T) {
 	kept := []string{`value="` + c.second.Digest.String() + `" selected`, `value="allow" selected`, `value="post" checked`, `value="comment"> comments`, `name="older" value="1" checked`}
 	var many strings.Builder
 	many.WriteString("key,label\n")
-	for i := range ticketing.MaxLabels + 1 {
+	for i := range domain.MaxLabels + 1 {
 		many.WriteString(strconv.Itoa(i) + ",1\n")
 	}
 	for in, want := range map[string]string{

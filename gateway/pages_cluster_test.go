@@ -5,15 +5,15 @@ import (
 	"testing"
 	"time"
 
-	"ticketing"
+	"ticketing/domain"
 )
 
 func TestClusterPage(t *testing.T) {
 	s := newSite(t)
-	op := s.signedIn("op", ticketing.RoleOperator)
+	op := s.signedIn("op", domain.RoleOperator)
 	s.m.cluster.Nodes[2].SeenAt = s.clock.now().Add(-3 * time.Minute)
 	s.m.cluster.Groups[1].Leader = ""
-	s.m.cluster.Groups[2].Replicas[1].Stage = ticketing.StageLearner
+	s.m.cluster.Groups[2].Replicas[1].Stage = domain.StageLearner
 	s.m.cluster.Groups[2].Replicas[1].Lag = 300
 	body := string(op.do("GET", "/cluster", "").want(200).Body)
 	for _, part := range []string{
@@ -42,17 +42,17 @@ func TestClusterPage(t *testing.T) {
 // Nodes are changed by forms, after a page that asks.
 func TestClusterForms(t *testing.T) {
 	s := newSite(t)
-	op := s.signedIn("op", ticketing.RoleOperator)
+	op := s.signedIn("op", domain.RoleOperator)
 	b := s.browser()
 	b.cookies["session"] = op.cookie
 	for _, tc := range []struct {
 		path   string
 		notice string
-		want   ticketing.MemberState
+		want   domain.MemberState
 	}{
-		{"/cluster/n2/drain", "handing over its work", ticketing.MemberDraining},
-		{"/cluster/n2/undrain", "back in service", ticketing.MemberUp},
-		{"/cluster/n2/remove", "moved, one by one", ticketing.MemberLeaving},
+		{"/cluster/n2/drain", "handing over its work", domain.MemberDraining},
+		{"/cluster/n2/undrain", "back in service", domain.MemberUp},
+		{"/cluster/n2/remove", "moved, one by one", domain.MemberLeaving},
 	} {
 		token := b.token(tc.path)
 		if a := b.send("POST", tc.path, encoded(csrfField, token)).want(303); a.Header.Get("Location") != "/cluster" {

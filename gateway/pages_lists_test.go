@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"ticketing"
+	"ticketing/domain"
 )
 
 // list sends the form of a list.
@@ -81,7 +81,7 @@ func TestLongLists(t *testing.T) {
 	}
 	big := `{"match":[{"words":["` + strings.Join(many[:30_000], `","`) + `"]}]}`
 	c.save(big, "drop", "1").want(303)
-	if n := len(c.rule().Config); n > 1000 || len(big) < ticketing.MaxRuleConfig {
+	if n := len(c.rule().Config); n > 1000 || len(big) < domain.MaxRuleConfig {
 		t.Errorf("a config of %d bytes is stored with %d", len(big), n)
 	}
 	op.do("POST", "/api/rules/links/lists", `{"list":"none","mode":"add","entries":["b"]}`).want(400)

@@ -7,7 +7,7 @@ import (
 	"testing"
 	"time"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/gateway/web"
 )
 
@@ -15,7 +15,7 @@ import (
 type console struct {
 	*browser
 	w      *world
-	second ticketing.PluginVersion // v2 of links, the first judges
+	second domain.PluginVersion // v2 of links, the first judges
 }
 
 func newConsole(t *testing.T) *console {
@@ -26,7 +26,7 @@ func newConsole(t *testing.T) *console {
 	return &console{b, w, w.m.plugins[1]}
 }
 
-func (c *console) rule() *ticketing.Rule { return web.FindRule(&c.w.m.set, "links") }
+func (c *console) rule() *domain.Rule { return web.FindRule(&c.w.m.set, "links") }
 
 func (c *console) page(path string, parts ...string) string {
 	c.t.Helper()
@@ -163,7 +163,7 @@ func TestStaleRuleForms(t *testing.T) {
 func TestPluginPageExplainsVersions(t *testing.T) {
 	c := newConsole(t)
 	v := &c.w.m.plugins[1]
-	v.Gaps = []ticketing.LimitGap{{Limit: "fuel", Asked: 50_000_000, Granted: 10_000_000}}
+	v.Gaps = []domain.LimitGap{{Limit: "fuel", Asked: 50_000_000, Granted: 10_000_000}}
 	c.page("/plugins/links", "It asks for "+web.Number(50_000_000)+" <code>fuel</code>, and gets "+web.Number(10_000_000)+" unless")
 	v.Manifest.Name = "other"
 	c.page("/plugins/links", "Its manifest calls it <code>other</code>; here it is a version of links.")
@@ -171,7 +171,7 @@ func TestPluginPageExplainsVersions(t *testing.T) {
 	if strings.Contains(string(c.send("GET", "/plugins/links", "").want(200).Body), "Its manifest calls it") {
 		t.Error("the name is its own")
 	}
-	v.State, v.Reason = ticketing.VersionAdmitted, "It waits for <you>."
+	v.State, v.Reason = domain.VersionAdmitted, "It waits for <you>."
 	c.page("/plugins/links", "It waits for &lt;you&gt;.")
 }
 
@@ -209,7 +209,7 @@ func TestFormsBeginWithAConfig(t *testing.T) {
 		holds(path+second.Digest.String(), present, own)
 		holds(path+second.Digest.String(), "For v2: the rule&#39;s present one.")
 	}
-	c.rule().Shadow = &ticketing.Candidate{Digest: second.Digest, Version: "v2", Config: []byte(`{"max":9}`)}
+	c.rule().Shadow = &domain.Candidate{Digest: second.Digest, Version: "v2", Config: []byte(`{"max":9}`)}
 	for _, path := range []string{"/plugins/links?version=" + second.Digest.String(), "/plugins/links/change/canary"} {
 		holds(path, "&#34;max&#34;: 9", present)
 	}
@@ -219,7 +219,7 @@ func TestFormsBeginWithAConfig(t *testing.T) {
 // beside its field.
 func TestLimitsInTheForm(t *testing.T) {
 	c := newConsole(t)
-	c.rule().Limits = ticketing.RuleLimits{Fuel: 5_000_000, HostCalls: 70}
+	c.rule().Limits = domain.RuleLimits{Fuel: 5_000_000, HostCalls: 70}
 	save := func(pairs ...string) answer {
 		t.Helper()
 		all := []string{csrfField, c.token("/plugins/links"), "version", fmt.Sprint(c.rule().Changed), "active", c.rule().Active.String(), "config", "{}", "onFailure", "hold", "scope", "post"}
@@ -228,11 +228,11 @@ func TestLimitsInTheForm(t *testing.T) {
 	c.page("/plugins/links", `name="limits.fuel" type="number" min="0" max="200000000" step="1" value="5000000" placeholder="10000000"`, "in effect: "+web.Number(1_000)+"; at most "+web.Number(200_000_000),
 		`name="limits.memoryPages" type="number" min="0" max="1024" step="1" value="" placeholder="256"`)
 	save("limits.fuel", "20000000", "limits.memoryPages", " 512 ").want(303)
-	if l := c.rule().Limits; l != (ticketing.RuleLimits{Fuel: 20_000_000, MemoryPages: 512, HostCalls: 70}) {
+	if l := c.rule().Limits; l != (domain.RuleLimits{Fuel: 20_000_000, MemoryPages: 512, HostCalls: 70}) {
 		t.Errorf("%+v", l)
 	}
 	save("limits.fuel", "", "limits.memoryPages", "0").want(303)
-	if l := c.rule().Limits; l != (ticketing.RuleLimits{HostCalls: 70}) {
+	if l := c.rule().Limits; l != (domain.RuleLimits{HostCalls: 70}) {
 		t.Errorf("%+v", l)
 	}
 	save().want(303)
@@ -240,7 +240,7 @@ func TestLimitsInTheForm(t *testing.T) {
 		a := save("limits.fuel", wrong).want(400)
 		c.says(a, `value="`+wrong+`"`, `aria-describedby="e-limits.fuel h-limits.fuel" aria-invalid="true"`, `<details class="limits" open><summary>Limits`, `href="#f-limits.fuel"`)
 	}
-	if l := c.rule().Limits; l != (ticketing.RuleLimits{HostCalls: 70}) {
+	if l := c.rule().Limits; l != (domain.RuleLimits{HostCalls: 70}) {
 		t.Errorf("%+v", l)
 	}
 	old := fmt.Sprint(c.rule().Changed)
@@ -255,7 +255,7 @@ func TestResumePage(t *testing.T) {
 	c := newConsole(t)
 	v := &c.w.m.plugins[1]
 	c.page("/plugins/links/change/resume?version="+v.Digest.String(), "is not in quarantine")
-	v.State, v.Reason, v.Until, v.Trips = ticketing.VersionQuarantined, "5 failures in 60 s: <trap>", c.clock.now(), 2
+	v.State, v.Reason, v.Until, v.Trips = domain.VersionQuarantined, "5 failures in 60 s: <trap>", c.clock.now(), 2
 	c.page("/plugins/links", "in quarantine", "change/resume?version=")
 	c.rule().Active, c.rule().SuspendedUntil = v.Digest, v.Until
 	c.page("/plugins/links", "nothing has taken its place", "every item is held for a moderator",
@@ -265,7 +265,7 @@ func TestResumePage(t *testing.T) {
 	c.page(path+"?version="+v.Digest.String(), "5 failures in 60 s: &lt;trap&gt;", "happened 2 times", "twice as long")
 	token := c.token(path)
 	c.send("POST", path, encoded(csrfField, token, "digest", v.Digest.String(), "why", "Repaired.")).want(303)
-	if v.State != ticketing.VersionStandby {
+	if v.State != domain.VersionStandby {
 		t.Errorf("%+v", v)
 	}
 	c.says(c.send("POST", path, encoded(csrfField, token, "digest", v.Digest.String())).want(409), "is not in quarantine")
@@ -275,9 +275,9 @@ func TestResumePage(t *testing.T) {
 // The matrix counts by what becomes of an item, its cells lead to the samples, and these have both sides' reasons.
 func TestAgreementPage(t *testing.T) {
 	c := newConsole(t)
-	c.rule().Shadow = &ticketing.Candidate{Digest: c.rule().Active, Version: "v1"}
+	c.rule().Shadow = &domain.Candidate{Digest: c.rule().Active, Version: "v1"}
 	page := c.page("/plugins/links/agreement", "<strong>50.0%</strong>", "agreement?actual=approve&amp;wanted=hold#samples", "A remark.", "It says so.", "without a reason",
-		"/posts/"+ticketing.NewID(1, time.UnixMilli(1_700_000_000_000).UTC(), 3).String()+"?comment=", "failed on 1 item,")
+		"/posts/"+domain.NewID(1, time.UnixMilli(1_700_000_000_000).UTC(), 3).String()+"?comment=", "failed on 1 item,")
 	if strings.Contains(page, "Show all") {
 		t.Error("nothing is narrowed")
 	}
@@ -301,7 +301,7 @@ func TestCostPage(t *testing.T) {
 func TestLogPage(t *testing.T) {
 	c := newConsole(t)
 	for i := range 10_000 {
-		c.w.m.lines = append(c.w.m.lines, ticketing.RuleLog{At: c.clock.now(), Node: "n1", Rule: "links", Version: "v1", Level: []string{"debug", "info", "warn", "error"}[i%4],
+		c.w.m.lines = append(c.w.m.lines, domain.RuleLog{At: c.clock.now(), Node: "n1", Rule: "links", Version: "v1", Level: []string{"debug", "info", "warn", "error"}[i%4],
 			Text: fmt.Sprintf("%d <script>alert(1)</script>\u202e%s", i, strings.Repeat("x", 1000))})
 	}
 	page := c.page("/plugins/links/logs", "9999 &lt;script&gt;", `<pre dir="auto">`, "Show 150 more")
@@ -315,7 +315,7 @@ func TestLogPage(t *testing.T) {
 		t.Error("other levels are shown")
 	}
 	c.page("/plugins/links/logs?level=%3Cscript%3E", "9999 ")
-	c.w.m.lines = []ticketing.RuleLog{}
+	c.w.m.lines = []domain.RuleLog{}
 	c.page("/plugins/links/logs", "Nothing has been logged.")
 	c.send("GET", "/plugins/nothing/logs", "").want(404)
 }
@@ -340,7 +340,7 @@ func TestPlaygroundPage(t *testing.T) {
 	c.says(try("text", "x", "locale", "Klingon").want(400), "Enter a language tag", `value="Klingon"`)
 	c.says(try("text", "x", "kind", "ticket2").want(400), "kinds")
 	c.says(try("text", "x", "digest", "").want(400), "Choose a version.")
-	c.w.m.plugins[1].State = ticketing.VersionRejected
+	c.w.m.plugins[1].State = domain.VersionRejected
 	c.says(try("text", "x").want(409), "does not run")
 	if c.w.m.set.Generation != before {
 		t.Error("a trial has changed the rules")
@@ -355,9 +355,9 @@ func TestWhyItWasHeld(t *testing.T) {
 	path := "/posts/" + post.String()
 	id := w.author.comment(post, "Look here.")
 	read := func(c *client) string { return string(c.do("GET", path, "").want(200).Body) }
-	w.m.judge(id, ticketing.Held, "It has a link.")
+	w.m.judge(id, domain.Held, "It has a link.")
 	last := &w.m.decisions[len(w.m.decisions)-1]
-	last.Rules = []ticketing.RuleOutcome{{Rule: "spam", Version: "v9", Abstain: true}, {Rule: "links", Version: "v2", Action: ticketing.ActionHold}, {Rule: "other", Version: "v3", Action: ticketing.ActionHold}}
+	last.Rules = []domain.RuleOutcome{{Rule: "spam", Version: "v9", Abstain: true}, {Rule: "links", Version: "v2", Action: domain.ActionHold}, {Rule: "other", Version: "v3", Action: domain.ActionHold}}
 	for _, part := range []string{"A moderator will check this before others can see it. Reason: <bdi>It has a " +
 		"link.</bdi>", "by the rule <strong>links</strong>."} {
 		if page := read(w.author); !strings.Contains(page, part) {

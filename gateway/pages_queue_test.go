@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"ticketing"
+	"ticketing/domain"
 )
 
 // Whoever works through the queue goes on behind the ticket that they decided, and sees where they are.
@@ -14,7 +14,7 @@ func TestQueueKeepsThePlace(t *testing.T) {
 	s := newSite(t)
 	ann := s.signedIn("ann", 0)
 	b := s.browser()
-	b.cookies["session"] = s.signedIn("mia", ticketing.RoleModerator).cookie
+	b.cookies["session"] = s.signedIn("mia", domain.RoleModerator).cookie
 	var ids []string
 	for i := range 12 {
 		ids = append(ids, ann.do("POST", "/api/tickets", fmt.Sprintf(`{"kind":"support","text":"Question %d."}`, i)).want(201).str("id"))
@@ -57,12 +57,12 @@ func TestQueueKeepsThePlace(t *testing.T) {
 // Beside a comment stands what it is about: the thread, what it answers, and who complains of it.
 func TestReviewShowsTheSurroundings(t *testing.T) {
 	s := newSite(t)
-	ann, mia := s.signedIn("ann", 0), s.signedIn("mia", ticketing.RoleModerator)
+	ann, mia := s.signedIn("ann", 0), s.signedIn("mia", domain.RoleModerator)
 	post := ann.post("Tomatoes in May")
 	parent := ann.comment(post, "Bring them in at night.")
 	answer := ann.do("POST", "/api/posts/"+post.String()+"/comments", `{"text":"Nonsense.","parentId":"`+parent.String()+`"}`).want(201).id("id")
-	s.m.judge(answer, ticketing.Approved, "")
-	page := string(mia.do("GET", "/queue/"+s.heldTicket(ticketing.TicketReport, answer, ann.user).String(), "").want(200).Body)
+	s.m.judge(answer, domain.Approved, "")
+	page := string(mia.do("GET", "/queue/"+s.heldTicket(domain.TicketReport, answer, ann.user).String(), "").want(200).Body)
 	for _, part := range []string{"Tomatoes in May", "Bring them in at night.", "Nonsense."} {
 		if !strings.Contains(page, part) {
 			t.Errorf("it lacks %q", part)
@@ -73,16 +73,16 @@ func TestReviewShowsTheSurroundings(t *testing.T) {
 // Who may not decide about a ticket reads so before they write a message, and has no buttons for it.
 func TestOwnCasesHaveNoButtons(t *testing.T) {
 	s := newSite(t)
-	ann, mia := s.signedIn("ann", 0), s.signedIn("mia", ticketing.RoleModerator)
-	op := s.signedIn("olga", ticketing.RoleOperator)
+	ann, mia := s.signedIn("ann", 0), s.signedIn("mia", domain.RoleModerator)
+	op := s.signedIn("olga", domain.RoleOperator)
 	post := ann.post("Tomatoes in May")
-	own := s.heldTicket(ticketing.TicketHeld, mia.comment(post, "Cheap tyres."), mia.user)
+	own := s.heldTicket(domain.TicketHeld, mia.comment(post, "Cheap tyres."), mia.user)
 	comment := ann.comment(post, "Cheap tyres, too.")
-	held := s.heldTicket(ticketing.TicketHeld, comment, ann.user)
+	held := s.heldTicket(domain.TicketHeld, comment, ann.user)
 	mia.do("POST", "/api/tickets/"+held.String()+"/decide", `{"outcome":"reject"}`).want(200)
-	appeal := s.heldTicket(ticketing.TicketAppeal, comment, ann.user)
+	appeal := s.heldTicket(domain.TicketAppeal, comment, ann.user)
 	s.m.tickets[len(s.m.tickets)-1].Origin = held
-	for ticket, why := range map[ticketing.ID]string{
+	for ticket, why := range map[domain.ID]string{
 		own: "something you wrote yourself", appeal: "against your own decision",
 	} {
 		for _, c := range []*client{mia, op} {

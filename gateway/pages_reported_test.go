@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"ticketing"
+	"ticketing/domain"
 )
 
 // A moderator reads what everybody sees, and what was reported if that was something else; a text that took the place of the one on the form is
@@ -17,7 +17,7 @@ func TestReportOfChangedText(t *testing.T) {
 	post := ann.post("A rumour")
 	report := bob.do("POST", "/api/tickets", `{"kind":"report","subjectKind":"post","subject":"`+post.String()+`","text":"Rude."}`).want(201).str("id")
 	b := s.browser()
-	b.cookies["session"] = s.signedIn("mia", ticketing.RoleModerator).cookie
+	b.cookies["session"] = s.signedIn("mia", domain.RoleModerator).cookie
 	path := "/queue/" + report
 	reads := func(a answer, title string, more ...string) (revision string) {
 		t.Helper()
@@ -43,31 +43,31 @@ func TestReportOfChangedText(t *testing.T) {
 	old := reads(b.send("GET", path, "").want(200), "A rumour")
 	edit("A joke")
 	reads(b.send("GET", path, "").want(200), "A rumour") // nobody else sees the new one yet
-	s.m.judge(post, ticketing.Approved, "")
+	s.m.judge(post, domain.Approved, "")
 	now := reads(reject(old).want(412), "A joke", "the author has changed the text since you opened it", "My note.", `<p class="itemtitle" dir="auto">A rumour</p>`)
 	reject(now).want(303)
 	edit("Peace")
-	s.m.judge(post, ticketing.Approved, "")
+	s.m.judge(post, domain.Approved, "")
 	reject(now).want(303) // sent again, because the answer was lost
 }
 
 // Also a moderator, who sees a newer text that the rules rejected, reports what everybody sees: approving the report must not publish the other.
 func TestReportOfWhatEverybodySees(t *testing.T) {
 	s := newSite(t)
-	ann, mia := s.signedIn("ann", 0), s.signedIn("mia", ticketing.RoleModerator)
+	ann, mia := s.signedIn("ann", 0), s.signedIn("mia", domain.RoleModerator)
 	b := s.browser()
 	b.cookies["session"] = mia.cookie
 	post := ann.post("Hello")
 	comment := ann.comment(post, "Hello.")
 	for _, tc := range []struct {
 		kind, path, edit, query string
-		id                      ticketing.ID
+		id                      domain.ID
 	}{
 		{"post", "/api/posts/" + post.String(), `{"title":"Cheap tyres"}`, "post=" + post.String(), post},
 		{"comment", "/api/posts/" + post.String() + "/comments/" + comment.String(), `{"text":"Cheap tyres."}`, "post=" + post.String() + "&comment=" + comment.String(), comment},
 	} {
 		ann.do("PATCH", tc.path, tc.edit, "If-Match", "*").want(200)
-		s.m.judge(tc.id, ticketing.Rejected, "Spam.")
+		s.m.judge(tc.id, domain.Rejected, "Spam.")
 		mia.do("POST", "/api/tickets", `{"kind":"report","subjectKind":"`+tc.kind+`","subject":"`+tc.id.String()+`","text":"Rude."}`).want(201)
 		if form := string(b.send("GET", "/report?"+tc.query, "").want(200).Body); !strings.Contains(form, "Hello") || strings.Contains(form, "Cheap tyres") {
 			t.Errorf("the form shows another text of the %s", tc.kind)
@@ -88,11 +88,11 @@ func TestReportOfWhatEverybodySees(t *testing.T) {
 // says so.
 func TestFormsSayWhoReadsTheMessage(t *testing.T) {
 	s := newSite(t)
-	ann, bob, mia := s.signedIn("ann", 0), s.signedIn("bob", 0), s.signedIn("mia", ticketing.RoleModerator)
+	ann, bob, mia := s.signedIn("ann", 0), s.signedIn("bob", 0), s.signedIn("mia", domain.RoleModerator)
 	post := ann.post("Hello")
 	report := bob.do("POST", "/api/tickets",
 		`{"kind":"report","subjectKind":"post","subject":"`+post.String()+`","text":"Rude."}`).want(201).str("id")
-	held := s.heldTicket(ticketing.TicketHeld, ann.comment(post, "Cheap tyres."), ann.user).String()
+	held := s.heldTicket(domain.TicketHeld, ann.comment(post, "Cheap tyres."), ann.user).String()
 	for path, both := range map[string]bool{
 		"/queue/" + report: true, "/queue/bulk?outcome=reject&id=" + held + "&id=" + report: true,
 		"/queue/" + held: false, "/queue/bulk?outcome=reject&id=" + held: false,

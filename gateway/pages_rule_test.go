@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"testing"
 
-	"ticketing"
+	"ticketing/domain"
 )
 
 // save sends the form of the rule on the plugin's page.
@@ -57,7 +57,7 @@ func TestNewRuleBeginsAsShadow(t *testing.T) {
 	token := c.token("/plugins/fresh/change/shadow")
 	c.send("POST", "/plugins/fresh/change/shadow", encoded(csrfField, token, "version", "0", "digest", v, "config", `{"max":1}`)).want(303)
 	for _, r := range c.w.m.set.Rules {
-		if r.Name == "fresh" && (r.Shadow == nil || r.Shadow.Digest.String() != v || !r.Active.IsZero() || r.OnFailure != ticketing.FailHold) {
+		if r.Name == "fresh" && (r.Shadow == nil || r.Shadow.Digest.String() != v || !r.Active.IsZero() || r.OnFailure != domain.FailHold) {
 			t.Errorf("%+v", r)
 		}
 	}

@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"ticketing"
+	"ticketing/domain"
 )
 
 const nasty = `<script>alert(1)</script>"'><img src=x onerror=alert(1)>`
@@ -62,7 +62,7 @@ func TestPagination(t *testing.T) {
 
 func TestErrorPages(t *testing.T) {
 	s := newSite(t)
-	id := ticketing.NewID(1, s.clock.now(), 1).String()
+	id := domain.NewID(1, s.clock.now(), 1).String()
 	for _, path := range []string{"/posts/" + id, "/nothing"} {
 		a := s.anonymous().do("GET", path, "", "Accept", "text/html").want(404)
 		if !strings.Contains(string(a.Body), "<h1>Page not found</h1>") {
@@ -78,7 +78,7 @@ func TestErrorPages(t *testing.T) {
 // Every page can be shown, empty and not.
 func TestEveryPage(t *testing.T) {
 	s := newSite(t)
-	ann, op := s.signedIn("ann", 0), s.signedIn("op", ticketing.RoleOperator)
+	ann, op := s.signedIn("ann", 0), s.signedIn("op", domain.RoleOperator)
 	all := func(c *client, paths ...string) {
 		t.Helper()
 		for _, p := range paths {
@@ -93,7 +93,7 @@ func TestEveryPage(t *testing.T) {
 	all(s.anonymous(), "/", "/login", "/signup", "/reset", "/reset?token=x", "/verify?token=x", "/search?q=a")
 	post := ann.post("A post")
 	comment := ann.comment(post, "A comment")
-	s.m.judge(comment, ticketing.Rejected, "Because.")
+	s.m.judge(comment, domain.Rejected, "Because.")
 	path := "/posts/" + post.String()
 	ticket := ann.do("POST", "/api/tickets", `{"kind":"support","text":"Help!"}`).want(201).str("id")
 	report := op.do("POST", "/api/tickets", `{"kind":"report","subjectKind":"post","subject":"`+post.String()+`","text":"Look!"}`).want(201).str("id")
@@ -112,10 +112,10 @@ func TestEveryPage(t *testing.T) {
 // The page of decisions leads to older ones of the same filter, and back.
 func TestDecisionsPage(t *testing.T) {
 	s := newSite(t)
-	ann, op := s.signedIn("ann", 0), s.signedIn("op", ticketing.RoleOperator)
+	ann, op := s.signedIn("ann", 0), s.signedIn("op", domain.RoleOperator)
 	post := ann.post("A post")
 	for i := range 51 {
-		s.m.judge(post, ticketing.Rejected, fmt.Sprintf("Reason %d.", i))
+		s.m.judge(post, domain.Rejected, fmt.Sprintf("Reason %d.", i))
 	}
 	first := string(op.do("GET", "/decisions?status=rejected", "").want(200).Body)
 	_, next, _ := strings.Cut(first, `<a href="/decisions?status=rejected&amp;cursor=`)
@@ -129,7 +129,7 @@ func TestDecisionsPage(t *testing.T) {
 	}
 	ann.do("GET", "/decisions", "").want(403)
 
-	s.m.decisions[len(s.m.decisions)-1].By = s.signedIn("mia", ticketing.RoleModerator).user
+	s.m.decisions[len(s.m.decisions)-1].By = s.signedIn("mia", domain.RoleModerator).user
 	log := string(op.do("GET", "/decisions", "").want(200).Body)
 	if !strings.Contains(log, ` dir="auto">mia</a>`) || !strings.Contains(log, "<bdi>ann</bdi>") {
 		t.Errorf("who decided about whose text? %s", log)

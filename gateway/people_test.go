@@ -5,8 +5,8 @@ import (
 	"testing"
 	"time"
 
-	"ticketing"
 	goclient "ticketing/client"
+	"ticketing/domain"
 	"ticketing/gateway/edge"
 )
 
@@ -14,13 +14,13 @@ import (
 // itself.
 func TestSuspensionStory(t *testing.T) {
 	s := newSite(t)
-	mod := s.signedIn("mod", ticketing.RoleModerator)
+	mod := s.signedIn("mod", domain.RoleModerator)
 	eve := s.signedIn("eve", 0)
 	found := mod.do("GET", "/api/users?q=eve", "").want(200)
 	if len(found.items()) != 1 || strings.Contains(string(found.Body), "eve@example.org") {
 		t.Errorf("a moderator finds %s", found.Body)
 	}
-	if op := s.signedIn("op", ticketing.RoleOperator); !strings.Contains(string(op.do("GET", "/api/users?q=eve@",
+	if op := s.signedIn("op", domain.RoleOperator); !strings.Contains(string(op.do("GET", "/api/users?q=eve@",
 		"").want(200).Body), "eve@example.org") {
 		t.Error("an operator does not find an address")
 	}
@@ -51,8 +51,8 @@ func TestSuspensionStory(t *testing.T) {
 func (s *site) again(c *client) *client {
 	s.t.Helper()
 	at := s.clock.now()
-	us, err := s.m.StartSession(s.t.Context(), ticketing.StartSession{Meta: testMeta(at), User: c.user,
-		ID: ticketing.NewID(c.user.Slot(), at, 7)})
+	us, err := s.m.StartSession(s.t.Context(), domain.StartSession{Meta: testMeta(at), User: c.user,
+		ID: domain.NewID(c.user.Slot(), at, 7)})
 	if err != nil {
 		s.t.Fatal(err)
 	}
@@ -74,7 +74,7 @@ func (c *client) fill(page, action string, pairs ...string) answer {
 // What moderators may not do to each other, and only operators may at all.
 func TestPeopleAreProtected(t *testing.T) {
 	s := newSite(t)
-	mod, other := s.signedIn("mod", ticketing.RoleModerator), s.signedIn("other", ticketing.RoleModerator)
+	mod, other := s.signedIn("mod", domain.RoleModerator), s.signedIn("other", domain.RoleModerator)
 	until := s.clock.now().Add(time.Hour).Format(time.RFC3339)
 	mod.do("POST", "/api/users/"+other.user.String()+"/suspend", `{"until":"`+until+`","reason":"x"}`).want(403)
 	mod.do("POST", "/api/users/"+other.user.String()+"/name", `{}`).want(403)
@@ -88,10 +88,10 @@ func TestPeopleAreProtected(t *testing.T) {
 // An operator makes the first moderator in the browser, and lets somebody back in who has forgotten the password.
 func TestOperatorHelps(t *testing.T) {
 	s := newSite(t)
-	op, ann := s.signedIn("op", ticketing.RoleOperator), s.signedIn("ann", 0)
+	op, ann := s.signedIn("op", domain.RoleOperator), s.signedIn("ann", 0)
 	page := "/people/" + ann.user.String()
 	op.fill(page, page+"/roles", "role", "moderator").want(303)
-	if !s.m.users[ann.user].Roles.Has(ticketing.RoleModerator) {
+	if !s.m.users[ann.user].Roles.Has(domain.RoleModerator) {
 		t.Error("she is no moderator")
 	}
 	body := string(op.fill(page, page+"/password-link").want(200).Body)
@@ -146,7 +146,7 @@ func (w *world) usePeople(p *goProgram) {
 // Moderators read who was reported, and do not take whoever reported them for that person.
 func TestReportedPersonIsNamed(t *testing.T) {
 	s := newSite(t)
-	mia, eve, bob := s.signedIn("mia", ticketing.RoleModerator), s.signedIn("eve", 0), s.signedIn("bob", 0)
+	mia, eve, bob := s.signedIn("mia", domain.RoleModerator), s.signedIn("eve", 0), s.signedIn("bob", 0)
 	ticket := bob.do("POST", "/api/users/"+eve.user.String()+"/report", `{"text":"A rude name."}`).
 		want(201).str("ticket")
 	page := string(mia.do("GET", "/queue/"+ticket, "").want(200).Body)

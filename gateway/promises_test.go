@@ -5,7 +5,7 @@ import (
 	"encoding/base64"
 	"time"
 
-	"ticketing"
+	"ticketing/domain"
 )
 
 // What clients and people go by, in words and numbers of its own: a test that took them from the code would not notice that they change.
@@ -35,7 +35,7 @@ var protection = []string{
 }
 
 // mailed is the token of a link that was mailed to a user, and the hash of it that the users service keeps.
-func mailed(user ticketing.ID) (text string, hash []byte) {
+func mailed(user domain.ID) (text string, hash []byte) {
 	raw := append(user[:], "32 bytes that nobody could guess"...)
 	sum := sha256.Sum256(raw)
 	return base64.RawURLEncoding.EncodeToString(raw), sum[:]

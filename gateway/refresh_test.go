@@ -7,7 +7,7 @@ import (
 	"testing"
 	"time"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/gateway/edge"
 )
 
@@ -42,9 +42,9 @@ func TestRefresh(t *testing.T) {
 			t.Error("what is stored is not a hash")
 		}
 	}
-	s.clock.advance(ticketing.ProgramIdle - time.Second) // a phone in a drawer
+	s.clock.advance(domain.ProgramIdle - time.Second) // a phone in a drawer
 	first = s.trade(first).want(200).str("refreshToken")
-	s.clock.advance(ticketing.ProgramIdle)
+	s.clock.advance(domain.ProgramIdle)
 	s.trade(first).want(401)
 }
 
@@ -53,7 +53,7 @@ func TestRefreshSentTwice(t *testing.T) {
 	s := newSite(t)
 	_, first := program(s)
 	a, b := s.trade(first, "Idempotency-Key", "the-one-tab"), s.trade(first, "Idempotency-Key", "the-other-tab")
-	s.clock.advance(ticketing.RefreshAgain)
+	s.clock.advance(domain.RefreshAgain)
 	c := s.trade(first).want(200)
 	if next := a.want(200).str("refreshToken"); b.want(200).str("refreshToken") != next || c.str("refreshToken") != next {
 		t.Fatalf("%s\n%s\n%s", a.Body, b.Body, c.Body)
@@ -95,7 +95,7 @@ func TestRefreshReplay(t *testing.T) {
 	s := newSite(t)
 	c, first := program(s)
 	a := s.trade(first).want(200)
-	s.clock.advance(ticketing.RefreshAgain + time.Second)
+	s.clock.advance(domain.RefreshAgain + time.Second)
 	replay := s.trade(first, "X-Request-Id", "12345678").want(401)
 	c.do("GET", "/api/users/me", "").want(401)
 	(&client{site: s, bearer: a.str("accessToken")}).do("GET", "/api/users/me", "").want(401)
@@ -121,7 +121,7 @@ func TestRefreshAgainWithKey(t *testing.T) {
 	}
 	(&client{site: s, bearer: b.str("accessToken")}).do("GET", "/api/users/me", "").want(200)
 	for _, r := range s.m.done {
-		if v, ok := r.v.(ticketing.Refreshed); ok && v.Session.Refreshes != 2 {
+		if v, ok := r.v.(domain.Refreshed); ok && v.Session.Refreshes != 2 {
 			t.Errorf("%+v", v)
 		}
 	}
@@ -190,7 +190,7 @@ func TestKeyRotation(t *testing.T) {
 	s := newSite(t)
 	c := s.signedIn("ann", 0)
 	c.do("POST", "/api/keys/rotate", "").want(403)
-	op := s.signedIn("op", ticketing.RoleOperator)
+	op := s.signedIn("op", domain.RoleOperator)
 	if kid := op.do("POST", "/api/keys/rotate", "").want(200).str("kid"); kid != "k1" {
 		t.Errorf("%s", kid)
 	}

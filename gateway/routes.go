@@ -4,7 +4,7 @@ import (
 	"slices"
 	"time"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/gateway/cluster"
 	"ticketing/gateway/edge"
 )
@@ -200,19 +200,19 @@ func (g *Gateway) routes(moduleSize int) []edge.Route {
 
 // scopes say which scope of a program's key opens a route. What is not here needs a person: who somebody is, who may do
 // what, whose signatures count, and the cluster.
-var scopes = map[ticketing.Scopes][]string{
-	ticketing.ScopeRead: {
+var scopes = map[domain.Scopes][]string{
+	domain.ScopeRead: {
 		"GET /api/users/me", "GET /api/users/names", "GET /api/users/me/posts", "GET /api/users/me/comments",
 		"GET /api/users/me/notices", "GET /api/posts", "GET /api/posts/{post}", "GET /api/posts/{post}/comments",
 		"GET /api/posts/{post}/comments/{comment}", "GET /api/feed", "GET /api/feed/{post}", "GET /api/search",
 		"GET /api/spaces/{space}",
 	},
-	ticketing.ScopeWrite: {
+	domain.ScopeWrite: {
 		"POST /api/posts", "PATCH /api/posts/{post}", "DELETE /api/posts/{post}", "POST /api/posts/{post}/comments",
 		"PATCH /api/posts/{post}/comments/{comment}", "DELETE /api/posts/{post}/comments/{comment}",
 		"POST /api/users/me/notices/read", "POST /api/users/{id}/report", "POST /api/tickets",
 	},
-	ticketing.ScopeModerate: {
+	domain.ScopeModerate: {
 		"GET /api/users", "GET /api/users/{id}", "GET /api/users/{id}/history", "POST /api/users/{id}/suspend",
 		"POST /api/users/{id}/unsuspend", "POST /api/users/{id}/name", "GET /api/stats", "GET /api/statistics",
 		"GET /api/tickets", "GET /api/tickets/counts", "GET /api/tickets/{id}", "POST /api/tickets/decide",
@@ -221,7 +221,7 @@ var scopes = map[ticketing.Scopes][]string{
 		"POST /api/tickets/{id}/notes", "POST /api/tickets/{id}/escalate", "GET /api/decisions",
 		"GET /api/spaces/{space}/members",
 	},
-	ticketing.ScopeRules: {
+	domain.ScopeRules: {
 		"GET /api/plugins", "GET /api/plugins/usage", "GET /api/plugins/{name}/versions", "GET /api/plugins/{name}/history",
 		"POST /api/plugins/{name}/versions", "POST /api/plugins/{name}/signatures", "POST /api/plugins/{name}/resume",
 		"GET /api/signers", "GET /api/rules", "GET /api/rules/{name}", "PUT /api/rules/{name}", "DELETE /api/rules/{name}",
@@ -231,13 +231,13 @@ var scopes = map[ticketing.Scopes][]string{
 		"GET /api/backtests/{id}", "DELETE /api/backtests/{id}",
 		"GET /api/backtests/{id}/events", "GET /api/suggestions",
 	},
-	ticketing.ScopeEvents: {
+	domain.ScopeEvents: {
 		"GET /api/events", "POST /api/webhooks", "GET /api/webhooks", "GET /api/webhooks/{id}",
 		"PATCH /api/webhooks/{id}", "DELETE /api/webhooks/{id}", "POST /api/webhooks/{id}/secret",
 		"POST /api/webhooks/{id}/test", "POST /api/webhooks/{id}/replay", "GET /api/webhooks/{id}/events",
 		"GET /api/webhooks/{id}/stream",
 	},
-	ticketing.ScopeJudge: {"GET /api/spaces", "POST /api/spaces/{space}/judge", "POST /api/spaces/{space}/judge/batch"},
+	domain.ScopeJudge: {"GET /api/spaces", "POST /api/spaces/{space}/judge", "POST /api/spaces/{space}/judge/batch"},
 }
 
 // scoped gives each route its scope.

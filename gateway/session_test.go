@@ -11,7 +11,7 @@ import (
 
 	"github.com/golang-jwt/jwt/v5"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/gateway/edge"
 )
 
@@ -185,7 +185,7 @@ func TestExpiredCookieIsRenewed(t *testing.T) {
 	if c.cookie == first {
 		t.Error("no new cookie")
 	}
-	s.clock.advance(ticketing.SessionIdle)
+	s.clock.advance(domain.SessionIdle)
 	c.do("GET", "/api/users/me", "").want(401)
 	c.do("GET", "/api/feed", "").want(200) // open to all: as if nobody was signed in
 }
@@ -205,20 +205,20 @@ func TestRevocation(t *testing.T) {
 	s := newSite(t)
 	c := s.signedIn("ann", 0)
 	c.do("GET", "/api/users/me", "").want(200)
-	s.g.edge.Revoke(c.user, ticketing.ID{}, s.clock.now())
+	s.g.edge.Revoke(c.user, domain.ID{}, s.clock.now())
 	a := c.do("GET", "/api/users/me", "").want(401)
 	if strings.Contains(string(a.Body), "revoked") {
 		t.Errorf("%s", a.Body)
 	}
 	s.clock.advance(time.Second)
 	d := s.signedIn("ann2", 0)
-	s.g.edge.Revoke(d.user, ticketing.ID{}, s.clock.now().Add(-time.Millisecond))
+	s.g.edge.Revoke(d.user, domain.ID{}, s.clock.now().Add(-time.Millisecond))
 	d.do("GET", "/api/users/me", "").want(200) // began afterwards
 }
 
 func TestRolesChange(t *testing.T) {
 	s := newSite(t)
-	op := s.signedIn("op", ticketing.RoleOperator)
+	op := s.signedIn("op", domain.RoleOperator)
 	c := s.signedIn("ann", 0)
 	c.do("GET", "/api/stats", "").want(403)
 	op.do("POST", "/api/users/"+c.user.String()+"/roles", `{"roles":["moderator"]}`).want(200)
@@ -252,7 +252,7 @@ func TestTwoCookies(t *testing.T) {
 func forge(t *testing.T, k *keyring, kid string, change func(jwt.MapClaims, map[string]any)) string {
 	t.Helper()
 	now := time.Date(2026, 11, 23, 12, 0, 0, 0, time.UTC)
-	id := ticketing.NewID(1, now, 1).String()
+	id := domain.NewID(1, now, 1).String()
 	claims := jwt.MapClaims{"iss": "ticketing", "aud": string(edge.ForAPI), "sub": id, "id": id, "sid": id, "roles": []string{"operator"},
 		"iat": now.Unix(), "exp": now.Add(edge.TokenLife).Unix()}
 	tok := jwt.NewWithClaims(jwt.SigningMethodEdDSA, claims)
@@ -291,7 +291,7 @@ func TestForgedTokens(t *testing.T) {
 		"browser's aud": with(func(c jwt.MapClaims, _ map[string]any) { c["aud"] = string(edge.ForBrowser) }),
 		"wrong iss":     with(func(c jwt.MapClaims, _ map[string]any) { c["iss"] = "evil" }),
 		"wrong typ":     with(func(_ jwt.MapClaims, h map[string]any) { h["typ"] = "id+jwt" }),
-		"other subject": with(func(c jwt.MapClaims, _ map[string]any) { c["sub"] = ticketing.NewID(2, now, 2).String() }),
+		"other subject": with(func(c jwt.MapClaims, _ map[string]any) { c["sub"] = domain.NewID(2, now, 2).String() }),
 		"unknown role":  with(func(c jwt.MapClaims, _ map[string]any) { c["roles"] = []string{"king"} }),
 		"no signature":  parts[0] + "." + parts[1] + ".",
 		"no parts":      "nonsense",

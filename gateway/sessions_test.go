@@ -5,7 +5,7 @@ import (
 	"testing"
 	"time"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/gateway/edge"
 )
 
@@ -24,7 +24,7 @@ func TestSessionList(t *testing.T) {
 	}
 	newest, mine := items[0].(map[string]any), items[1].(map[string]any)
 	if mine["current"] != true || newest["current"] != false || mine["agent"] != "Firefox 1" || mine["address"] != "127.0.0.1" ||
-		mine["startedAt"] != "2026-11-23T12:00:00Z" || len(newest["agent"].(string)) != ticketing.MaxAgent {
+		mine["startedAt"] != "2026-11-23T12:00:00Z" || len(newest["agent"].(string)) != domain.MaxAgent {
 		t.Errorf("%v", items)
 	}
 	other := s.signedIn("bob", 0)
@@ -65,7 +65,7 @@ func TestEndSessions(t *testing.T) {
 // What an operator does to rules needs a password that was given lately, if a browser asks.
 func TestSensitiveRoutesNeedALatePassword(t *testing.T) {
 	s := newSite(t)
-	op := s.signedIn("op", ticketing.RoleOperator)
+	op := s.signedIn("op", domain.RoleOperator)
 	us, err := s.m.Session(t.Context(), op.user, s.m.sessionOf(op.user))
 	if err != nil {
 		t.Fatal(err)
@@ -94,7 +94,7 @@ func TestSensitiveRoutesNeedALatePassword(t *testing.T) {
 
 func TestCleanAgent(t *testing.T) {
 	for in, want := range map[string]string{"a\r\nb\x00c": "abc", "": "", "\xff\xfeok": "ok", strings.Repeat("x", 500): strings.Repeat("x", 200)} {
-		if got := ticketing.CleanAgent(in); got != want {
+		if got := domain.CleanAgent(in); got != want {
 			t.Errorf("%q: %q", in, got)
 		}
 	}

@@ -9,33 +9,33 @@ import (
 	"testing"
 	"time"
 
-	"ticketing"
 	goclient "ticketing/client"
+	"ticketing/domain"
 	"ticketing/runtime/wire"
 )
 
 // memorySite is what operators say about a site, as a cluster would keep it.
 type memorySite struct {
 	mu   sync.Mutex
-	site ticketing.Site
+	site domain.Site
 }
 
-func (s *memorySite) Site() *ticketing.Site {
+func (s *memorySite) Site() *domain.Site {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	now := s.site
 	return &now
 }
 
-func (s *memorySite) ChangeSite(_ context.Context, sent ticketing.ChangeSite) (ticketing.Site, error) {
-	var c ticketing.ChangeSite // as it reaches a leader on another node
+func (s *memorySite) ChangeSite(_ context.Context, sent domain.ChangeSite) (domain.Site, error) {
+	var c domain.ChangeSite // as it reaches a leader on another node
 	if err := wire.Unmarshal(wire.Marshal(&sent), &c); err != nil {
-		return ticketing.Site{}, err
+		return domain.Site{}, err
 	}
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if c.IfMatch != ticketing.AnyMatch && c.IfMatch != s.site.Moved {
-		return s.site, ticketing.Errorf(ticketing.Precondition, "Somebody else has changed the site.")
+	if c.IfMatch != domain.AnyMatch && c.IfMatch != s.site.Moved {
+		return s.site, domain.Errorf(domain.Precondition, "Somebody else has changed the site.")
 	}
 	next, err := c.Apply(s.site, c.At)
 	if err == nil {
@@ -55,7 +55,7 @@ func TestSiteStory(t *testing.T) {
 	}
 	s.browser().send("GET", "/rules", "").want(404)
 
-	op := s.signedIn("op", ticketing.RoleOperator)
+	op := s.signedIn("op", domain.RoleOperator)
 	form := func(version string, pairs ...string) answer {
 		return op.fill("/site", "/site", append(pairs, "version", version)...)
 	}
@@ -92,7 +92,7 @@ func TestSiteStory(t *testing.T) {
 }
 
 func TestUsualReasonsComeBack(t *testing.T) {
-	op := newSite(t).signedIn("op", ticketing.RoleOperator)
+	op := newSite(t).signedIn("op", domain.RoleOperator)
 	op.fill("/site", "/site", "version", "0", "reasons", "Too fast.").want(303)
 	op.fill("/site", "/site", "version", "1", "reasons", "").want(303)
 	if site := op.do("GET", "/api/site", "").Body; !strings.Contains(string(site), "This is advertising.") {
@@ -104,7 +104,7 @@ func TestUsualReasonsComeBack(t *testing.T) {
 // another one.
 func TestAnnouncementIsPutAway(t *testing.T) {
 	s := newSite(t)
-	op := s.signedIn("op", ticketing.RoleOperator)
+	op := s.signedIn("op", domain.RoleOperator)
 	announce := func(text string) {
 		s.clock.advance(time.Minute)
 		op.do("PATCH", "/api/site", `{"announcement":{"text":"`+text+`"}}`).want(200)
@@ -139,15 +139,15 @@ func TestAnnouncementIsPutAway(t *testing.T) {
 // Wrong words are refused with their fields, and whoever is no operator changes nothing.
 func TestSiteIsRefused(t *testing.T) {
 	s := newSite(t)
-	op := s.signedIn("op", ticketing.RoleOperator)
-	s.signedIn("mod", ticketing.RoleModerator).do("PATCH", "/api/site", `{"name":"Mine"}`).want(403)
+	op := s.signedIn("op", domain.RoleOperator)
+	s.signedIn("mod", domain.RoleModerator).do("PATCH", "/api/site", `{"name":"Mine"}`).want(403)
 	for body, field := range map[string]string{
-		`{"name":"` + strings.Repeat("x", 61) + `"}`:                                      "name",
-		`{"name":"a\u202eb"}`:                                                             "name",
-		`{"announcement":{"text":"Too late.","until":"2020-01-01T00:00:00Z"}}`:            "until",
-		`{"reasons":["One.","One."]}`:                                                     "reasons",
-		`{"rules":"\u200b"}`:                                                              "rules",
-		`{"privacy":"` + strings.Repeat("x", ticketing.MaxSiteText) + `y","name":"Fine"}`: "privacy",
+		`{"name":"` + strings.Repeat("x", 61) + `"}`:                                   "name",
+		`{"name":"a\u202eb"}`:                                                          "name",
+		`{"announcement":{"text":"Too late.","until":"2020-01-01T00:00:00Z"}}`:         "until",
+		`{"reasons":["One.","One."]}`:                                                  "reasons",
+		`{"rules":"\u200b"}`:                                                           "rules",
+		`{"privacy":"` + strings.Repeat("x", domain.MaxSiteText) + `y","name":"Fine"}`: "privacy",
 	} {
 		if a := op.do("PATCH", "/api/site", body).want(400); !strings.Contains(string(a.Body), `"field":"`+field+`"`) {
 			t.Errorf("%.60s: %s", body, a.Body)
@@ -161,7 +161,7 @@ func TestSiteIsRefused(t *testing.T) {
 // Mails name the site, and nobody may be called like it.
 func TestSiteIsNamed(t *testing.T) {
 	s, mails := newMailSite(t)
-	s.signedIn("op", ticketing.RoleOperator).do("PATCH", "/api/site", `{"name":"Elbe Cyclists"}`).want(200)
+	s.signedIn("op", domain.RoleOperator).do("PATCH", "/api/site", `{"name":"Elbe Cyclists"}`).want(200)
 	s.anonymous().do("POST", "/api/users/signup", strings.Replace(signUpAnn, `"Ann"`, `"Elbe cyclists"`, 1)).want(400)
 	s.anonymous().do("POST", "/api/users/signup", signUpAnn).want(201)
 	if m := mails.Next(); m.Header.Get("Subject") != "[Elbe Cyclists] Confirm your e-mail address" ||

@@ -5,14 +5,14 @@ import (
 	"testing"
 	"time"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/gateway/edge"
 )
 
 // TestJudgeOutsideTexts is what another system's program sees.
 func TestJudgeOutsideTexts(t *testing.T) {
 	s := newSite(t)
-	op, mod := s.signedIn("op", ticketing.RoleOperator), s.signedIn("mod", ticketing.RoleModerator)
+	op, mod := s.signedIn("op", domain.RoleOperator), s.signedIn("mod", domain.RoleModerator)
 	bob := s.signedIn("bob", 0)
 	a := op.do("POST", "/api/spaces", `{"slug":"my-game","name":"My game"}`).want(201)
 	if a.str("slug") != "my-game" || a.str("name") != "My game" || a.str("id") == "" {
@@ -49,7 +49,7 @@ func TestJudgeOutsideTexts(t *testing.T) {
 	if len(many) != 2 || many[0].(map[string]any)["action"] != "allow" || many[1].(map[string]any)["id"] != "8" {
 		t.Errorf("%v", many)
 	}
-	long := `{"id":"7","text":"` + strings.Repeat("a", ticketing.MaxBody) + `","author":{"id":"p4"}}`
+	long := `{"id":"7","text":"` + strings.Repeat("a", domain.MaxBody) + `","author":{"id":"p4"}}`
 	op.do("POST", judge+"/batch", `{"items":[`+strings.Repeat(long+",", 80)+fine+`]}`).want(200) // 1.6 MB
 	a = mod.do("POST", judge+"/batch", `{"items":[`+fine+`,{"id":"9","text":"","author":{"id":"p4"}}]}`).want(400)
 	if !strings.Contains(string(a.Body), `"items.1.text"`) {
@@ -63,7 +63,7 @@ func TestJudgedLater(t *testing.T) {
 	m := newMemory()
 	m.spaces.stalled = make(chan struct{})
 	s := newSiteOf(t, m, func(c *edge.Config) { c.RequestTimeout = 100 * time.Millisecond })
-	op := s.signedIn("op", ticketing.RoleOperator)
+	op := s.signedIn("op", domain.RoleOperator)
 	op.do("POST", "/api/spaces", `{"slug":"my-game","name":"My game"}`).want(201)
 	const judge, text = "/api/spaces/my-game/judge", `{"id":"7","text":"Hello.","author":{"id":"p4"},"keep":true,`
 	if a := op.do("POST", judge, text+`"onTimeout":"hold"}`).want(200); a.str("action") != "hold" {
@@ -84,7 +84,7 @@ func TestJudgedLater(t *testing.T) {
 func TestSpacesAndMail(t *testing.T) {
 	s, mails := newMailSite(t)
 	s.anonymous().do("POST", "/api/users/signup", signUpAnn).want(201)
-	op := s.signedIn("op", ticketing.RoleOperator)
+	op := s.signedIn("op", domain.RoleOperator)
 	op.do("POST", "/api/spaces", `{"slug":"polo","name":"A club"}`).want(201)
 	op.do("POST", "/api/spaces/polo/members", `{"email":"ann@example.org"}`).want(400)
 	s.anonymous().do("POST", "/api/users/verify/confirm", `{"token":`+quote(mailedToken(t, mails.Next(), "/verify"))+`}`)
@@ -92,9 +92,9 @@ func TestSpacesAndMail(t *testing.T) {
 		op.do("POST", "/api/spaces", `{"slug":"`+slug+`","name":"A club"}`).want(201)
 		op.do("POST", "/api/spaces/"+slug+"/members", `{"email":"ann@example.org","role":"`+role+`"}`).want(200)
 	}
-	id := ticketing.ID{0, 7}
-	s.g.TellWebhookOff(t.Context(), &ticketing.Webhook{ID: ticketing.ID{0, 6}, Space: "golf"})
-	s.g.TellWebhookOff(t.Context(), &ticketing.Webhook{ID: id, Space: "chess"})
+	id := domain.ID{0, 7}
+	s.g.TellWebhookOff(t.Context(), &domain.Webhook{ID: domain.ID{0, 6}, Space: "golf"})
+	s.g.TellWebhookOff(t.Context(), &domain.Webhook{ID: id, Space: "chess"})
 	if m := mails.Next(); m.To != "ann@example.org" || !strings.Contains(m.Text, "/webhooks/"+id.String()+"\n") {
 		t.Errorf("%+v", m)
 	}
@@ -103,7 +103,7 @@ func TestSpacesAndMail(t *testing.T) {
 // TestSpacesInTheBrowser: an operator makes a space, and a key that judges there alone.
 func TestSpacesInTheBrowser(t *testing.T) {
 	s := newSite(t)
-	op := s.signedIn("op", ticketing.RoleOperator)
+	op := s.signedIn("op", domain.RoleOperator)
 	bad := op.fill("/spaces", "/spaces", "slug", "My Game", "name", "My game").want(400)
 	if !strings.Contains(string(bad.Body), "hyphens") {
 		t.Errorf("a bad short name: %s", bad.Body)
@@ -123,15 +123,15 @@ func TestSpacesInTheBrowser(t *testing.T) {
 // TestAppealByLink: the author of a kept text that was rejected has no account here, and appeals by the link.
 func TestAppealByLink(t *testing.T) {
 	s := newSite(t)
-	op := s.signedIn("op", ticketing.RoleOperator)
+	op := s.signedIn("op", domain.RoleOperator)
 	op.do("POST", "/api/spaces", `{"slug":"game","name":"Game"}`).want(201)
 	const judge = "/api/spaces/game/judge"
 	if a := op.do("POST", judge, `{"id":"7","text":"No.","author":{"id":"kim"}}`).want(200); a.str("appeal") != "" {
 		t.Error("a text that is not kept can be appealed")
 	}
 	a := op.do("POST", judge, `{"id":"7","text":"No.","author":{"id":"kim","name":"Kim"},"keep":true}`).want(200)
-	_, path, found := strings.Cut(a.str("appeal"), ticketing.AppealsPath)
-	if path = ticketing.AppealsPath + path; !found {
+	_, path, found := strings.Cut(a.str("appeal"), domain.AppealsPath)
+	if path = domain.AppealsPath + path; !found {
 		t.Fatalf("%s", a.Body)
 	}
 	kim := s.browser()

@@ -5,7 +5,7 @@ import (
 	"testing"
 	"time"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/gateway/edge"
 )
 
@@ -68,10 +68,10 @@ func TestStaleSession(t *testing.T) {
 		t.Error("a cookie was made from an old record")
 	}
 	s.m.mu.Lock()
-	s.m.endAll(ben.user, ticketing.ID{})
+	s.m.endAll(ben.user, domain.ID{})
 	s.m.mu.Unlock()
 	ben.do("GET", "/api/users/me", "", allowStale, "1").want(503) // as far as is known here the session is over
-	change := func(f func(*ticketing.Session)) {
+	change := func(f func(*domain.Session)) {
 		s.m.mu.Lock()
 		defer s.m.mu.Unlock()
 		for id, x := range s.m.sessions {
@@ -79,9 +79,9 @@ func TestStaleSession(t *testing.T) {
 			s.m.sessions[id] = x
 		}
 	}
-	change(func(x *ticketing.Session) { x.StartedAt = x.StartedAt.Add(-ticketing.SessionAbsolute) })
+	change(func(x *domain.Session) { x.StartedAt = x.StartedAt.Add(-domain.SessionAbsolute) })
 	ann.do("GET", "/api/users/me", "", allowStale, "1").want(503) // it has been one for too long
-	change(func(x *ticketing.Session) { x.StartedAt = x.StartedAt.Add(ticketing.SessionAbsolute) })
+	change(func(x *domain.Session) { x.StartedAt = x.StartedAt.Add(domain.SessionAbsolute) })
 	ann.do("GET", "/api/users/me", "", allowStale, "1").want(200)
 	s.clock.advance(staleLife)
 	ann.do("GET", "/api/users/me", "", allowStale, "1").want(503)
@@ -114,7 +114,7 @@ func TestStaleBearer(t *testing.T) {
 // Roles that an old record had are not remembered for later.
 func TestStaleRoles(t *testing.T) {
 	s := newSite(t)
-	mod := s.signedIn("mod", ticketing.RoleModerator)
+	mod := s.signedIn("mod", domain.RoleModerator)
 	s.clock.advance(time.Second)
 	s.g.edge.RoleChanged(mod.user)
 	s.clock.advance(time.Second) // what is known from now on is not outdated by it
@@ -124,7 +124,7 @@ func TestStaleRoles(t *testing.T) {
 	s.lose(false)
 	s.m.mu.Lock()
 	u := s.m.users[mod.user]
-	u.Roles = ticketing.RoleUser
+	u.Roles = domain.RoleUser
 	s.m.users[mod.user] = u
 	s.m.mu.Unlock()
 	mod.do("GET", "/api/stats", "").want(403)
@@ -135,14 +135,14 @@ const staleWords = "This server is catching up"
 // What comes from the node's own copy is marked while the node knows that the copy may be behind, and pages say so.
 func TestBehind(t *testing.T) {
 	s := newSite(t)
-	mod := s.signedIn("mod", ticketing.RoleModerator)
+	mod := s.signedIn("mod", domain.RoleModerator)
 	post := mod.post("One")
 	own := mod.do("GET", "/api/posts/"+post.String(), "").want(200)
 	fill := strings.NewReplacer("{post}", post.String(), "{id}", mod.user.String())
 	for _, behind := range []bool{false, true} {
 		s.state.behind.Store(behind)
 		n := 0
-		for _, r := range (&Gateway{}).routes(ticketing.UsualModule) {
+		for _, r := range (&Gateway{}).routes(domain.UsualModule) {
 			if r.Copy {
 				n++
 				path := fill.Replace(r.Pattern)
@@ -175,7 +175,7 @@ func TestPositionInVain(t *testing.T) {
 	s.m.mu.Lock()
 	shown := *s.m.posts[post]
 	shown.Author.Name = "Ann Now"
-	s.m.shown = map[ticketing.ID]ticketing.Post{post: shown}
+	s.m.shown = map[domain.ID]domain.Post{post: shown}
 	s.m.mu.Unlock()
 	own, thread := "/api/posts/"+post.String(), "/api/feed/"+post.String()
 	title := func(a answer) any {
@@ -211,7 +211,7 @@ func TestReadsBecauseOfAnEvent(t *testing.T) {
 	post := ann.post("One")
 	l := ann.listen("")
 	l.want("ready")
-	s.hint(ticketing.Hint{Kind: ticketing.HintFeed, ID: post})
+	s.hint(domain.Hint{Kind: domain.HintFeed, ID: post})
 	l.want("feed")
 	page, thread := "/posts/"+post.String(), "/api/feed/"+post.String()
 	ann.do("GET", page, "", "Last-Event-ID", l.last).want(200).stale(false)
@@ -241,7 +241,7 @@ func TestNoNewsOfSessions(t *testing.T) {
 	s := newSite(t)
 	ann, ben := s.signedIn("ann", 0), s.signedIn("ben", 0)
 	s.m.mu.Lock()
-	s.m.endAll(ben.user, ticketing.ID{})
+	s.m.endAll(ben.user, domain.ID{})
 	s.m.mu.Unlock()
 	const sessions, own = "/api/users/me/sessions", "/api/users/me/posts"
 	ben.do("GET", sessions, "").want(200) // the news takes a moment

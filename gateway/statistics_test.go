@@ -4,13 +4,13 @@ import (
 	"strings"
 	"testing"
 
-	"ticketing"
+	"ticketing/domain"
 )
 
 // Moderators see what happened, as a page, as JSON and as a table that no spreadsheet takes for formulas.
 func TestStatisticsStory(t *testing.T) {
 	s := newSite(t)
-	mod := s.signedIn("=HYPERLINK(1)", ticketing.RoleModerator)
+	mod := s.signedIn("=HYPERLINK(1)", domain.RoleModerator)
 	all := mod.do("GET", "/api/statistics?by=day", "").want(200)
 	if !strings.Contains(string(all.Body), `"appealsWon":1`) || !strings.Contains(string(all.Body), `"halfWithin":3600`) {
 		t.Errorf("%s", all.Body)

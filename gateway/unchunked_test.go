@@ -7,7 +7,7 @@ import (
 	"net/http"
 	"testing"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/gateway/edge"
 )
 
@@ -30,11 +30,11 @@ func TestStreamOverHTTP10(t *testing.T) {
 		t.Errorf("it begins with %q, %v", first, err)
 	}
 	l.want("ready")
-	s.hint(ticketing.Hint{Kind: ticketing.HintNotice})
+	s.hint(domain.Hint{Kind: domain.HintNotice})
 	l.want("notice")
 	conn.Close()
 	eventually(t, "the stream is freed", func() bool {
-		s.hint(ticketing.Hint{Kind: ticketing.HintNotice})
+		s.hint(domain.Hint{Kind: domain.HintNotice})
 		return s.streams() == 0
 	})
 }

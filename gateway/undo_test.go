@@ -5,15 +5,15 @@ import (
 	"strings"
 	"testing"
 
-	"ticketing"
+	"ticketing/domain"
 )
 
 func TestUndo(t *testing.T) {
 	s := newSite(t)
 	ann := s.signedIn("ann", 0)
-	mia, max := s.signedIn("mia", ticketing.RoleModerator), s.signedIn("max", ticketing.RoleModerator)
+	mia, max := s.signedIn("mia", domain.RoleModerator), s.signedIn("max", domain.RoleModerator)
 	comment := ann.comment(ann.post("A title"), "Please look.")
-	path := "/api/tickets/" + s.heldTicket(ticketing.TicketHeld, comment, ann.user).String()
+	path := "/api/tickets/" + s.heldTicket(domain.TicketHeld, comment, ann.user).String()
 	ann.do("POST", path+"/undo", "").want(403)
 	mia.do("POST", path+"/decide", `{"outcome":"reject"}`).want(200)
 	max.do("POST", path+"/undo", "").want(409)
@@ -38,9 +38,9 @@ func TestUndo(t *testing.T) {
 // A report is about what everybody sees, also when that is a newer text than the reported one: what was said of it can be taken back.
 func TestUndoReportOfEdited(t *testing.T) {
 	s := newSite(t)
-	ann, mia := s.signedIn("ann", 0), s.signedIn("mia", ticketing.RoleModerator)
+	ann, mia := s.signedIn("ann", 0), s.signedIn("mia", domain.RoleModerator)
 	comment := ann.comment(ann.post("A title"), "You are wrong.")
-	ticket := s.heldTicket(ticketing.TicketReport, comment, ann.user)
+	ticket := s.heldTicket(domain.TicketReport, comment, ann.user)
 	path := "/api/tickets/" + ticket.String()
 	s.m.mu.Lock()
 	s.m.comments[comment].Rev++
@@ -51,7 +51,7 @@ func TestUndoReportOfEdited(t *testing.T) {
 	}
 	mia.do("POST", path+"/decide", `{"outcome":"reject"}`).want(200)
 	mia.do("POST", path+"/undo", "").want(409) // the newer text was not rejected with it
-	s.m.judge(comment, ticketing.Rejected, "Rude.")
+	s.m.judge(comment, domain.Rejected, "Rude.")
 	s.m.mu.Lock()
 	s.m.decisions[len(s.m.decisions)-1].Ticket = ticket
 	s.m.mu.Unlock()
@@ -63,8 +63,8 @@ func TestUndoOnPages(t *testing.T) {
 	s := newSite(t)
 	ann := s.signedIn("ann", 0)
 	b := s.browser()
-	b.cookies["session"] = s.signedIn("mia", ticketing.RoleModerator).cookie
-	id := s.heldTicket(ticketing.TicketHeld, ann.comment(ann.post("A title"), "Please look."), ann.user).String()
+	b.cookies["session"] = s.signedIn("mia", domain.RoleModerator).cookie
+	id := s.heldTicket(domain.TicketHeld, ann.comment(ann.post("A title"), "Please look."), ann.user).String()
 	a := b.send("POST", "/queue/"+id+"/decide?kind=held", encoded(csrfField, b.token("/queue"), "outcome", "approve")).want(303)
 	for a.Status == 303 {
 		a = b.send("GET", a.Header.Get("Location"), "")

@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	"ticketing"
+	"ticketing/domain"
 )
 
 // While the programs of a cluster are exchanged, people read in plain words what has to wait, and operators what they
@@ -12,7 +12,7 @@ import (
 func TestWhileUpdating(t *testing.T) {
 	s := newSite(t)
 	s.state.old.Store(true)
-	mod, op := s.signedIn("mod", ticketing.RoleModerator), s.signedIn("op", ticketing.RoleOperator)
+	mod, op := s.signedIn("mod", domain.RoleModerator), s.signedIn("op", domain.RoleOperator)
 	eve := s.signedIn("eve", 0)
 	path := "/api/users/" + eve.user.String()
 	for what, a := range map[string]answer{
@@ -35,16 +35,16 @@ func TestWhileUpdating(t *testing.T) {
 func TestRemovalWhileUpdating(t *testing.T) {
 	s := newSite(t)
 	s.state.old.Store(true)
-	mod, ann := s.signedIn("mod", ticketing.RoleModerator), s.signedIn("ann", 0)
+	mod, ann := s.signedIn("mod", domain.RoleModerator), s.signedIn("ann", 0)
 	post := ann.do("POST", "/api/posts", `{"title":"Hello","body":"World"}`).want(201).id("id")
 	s.m.mu.Lock()
 	p := s.m.posts[post]
-	p.Rev, p.Status, p.ShownRev, p.ShownTitle, p.ShownBody = 2, ticketing.Held, 1, "Hello", "World"
+	p.Rev, p.Status, p.ShownRev, p.ShownTitle, p.ShownBody = 2, domain.Held, 1, "Hello", "World"
 	s.m.mu.Unlock()
 	mod.do("DELETE", "/api/posts/"+post.String(), "", "If-Match", "*").want(204)
 	var removed []uint32
 	for _, t := range s.m.tickets {
-		if t.Subject == post && t.Outcome == ticketing.OutcomeReject {
+		if t.Subject == post && t.Outcome == domain.OutcomeReject {
 			removed = append(removed, t.Rev)
 		}
 	}

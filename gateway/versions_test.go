@@ -4,13 +4,13 @@ import (
 	"fmt"
 	"testing"
 
-	"ticketing"
+	"ticketing/domain"
 )
 
 // Whoever has read an item's present text may change it, whatever was decided since: only another text is a conflict.
 func TestEditsConflictWithOtherTextsOnly(t *testing.T) {
 	s := newSite(t)
-	ann, mod := s.signedIn("ann", 0), s.signedIn("mod", ticketing.RoleModerator)
+	ann, mod := s.signedIn("ann", 0), s.signedIn("mod", domain.RoleModerator)
 	for _, tc := range []struct{ path, edit string }{
 		{"/api/posts", `{"title":%q,"body":"A body."}`},
 		{"/api/posts/" + ann.post("One").String() + "/comments", `{"text":%q}`},
@@ -19,17 +19,17 @@ func TestEditsConflictWithOtherTextsOnly(t *testing.T) {
 		made := ann.do("POST", tc.path, text("first")).want(201)
 		id, first := made.id("id"), made.Header.Get("ETag")
 		path := tc.path + "/" + id.String()
-		s.m.judge(id, ticketing.Approved, "")
+		s.m.judge(id, domain.Approved, "")
 		second := ann.do("PATCH", path, text("second"), "If-Match", first).want(200).Header.Get("ETag")
-		s.m.judge(id, ticketing.Rejected, "No.")
-		s.m.judge(id, ticketing.Approved, "")
+		s.m.judge(id, domain.Rejected, "No.")
+		s.m.judge(id, domain.Approved, "")
 		ann.do("PATCH", path, text("late"), "If-Match", first).want(412)
 		third := ann.do("PATCH", path, text("third"), "If-Match", second).want(200).Header.Get("ETag")
 		mod.do("PATCH", path, text("a moderator's"), "If-Match", third).want(200)
 		ann.do("PATCH", path, text("fourth"), "If-Match", third).want(412)
 		ann.do("PATCH", path, text("fourth"), "If-Match", `"99"`).want(412)
 		ann.do("DELETE", path, "", "If-Match", third).want(412)
-		s.m.judge(id, ticketing.Approved, "")
+		s.m.judge(id, domain.Approved, "")
 		ann.do("DELETE", path, "", "If-Match", ann.do("GET", path, "").want(200).Header.Get("ETag")).want(204)
 	}
 }

@@ -14,9 +14,10 @@ import (
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 
-	"ticketing"
 	"ticketing/actors/control"
 	"ticketing/config"
+	"ticketing/domain"
+	"ticketing/node/credentials"
 )
 
 // later is a clock that can be put forward.
@@ -44,32 +45,32 @@ func open(t *testing.T, fs vfs.FS, clock *later) *Node {
 // bench is the users service of a node, and what tests need of it.
 type bench struct {
 	*testing.T
-	users ticketing.UserService
+	users domain.UserService
 	at    time.Time
 	ids   uint64
 }
 
-func (b *bench) meta() ticketing.Meta {
+func (b *bench) meta() domain.Meta {
 	b.ids++
-	return ticketing.Meta{ID: ticketing.NewCommandID(b.at, b.ids), At: b.at}
+	return domain.Meta{ID: domain.NewCommandID(b.at, b.ids), At: b.at}
 }
 
-func (b *bench) signUp(email, hash string, roles ticketing.Roles) ticketing.User {
+func (b *bench) signUp(email, hash string, roles domain.Roles) domain.User {
 	b.Helper()
 	id, err := b.users.UserID(b.Context(), email, b.at)
 	b.must(err)
-	u, err := b.users.SignUp(b.Context(), ticketing.SignUp{Meta: b.meta(), ID: id, Email: email, Name: "Ann", PasswordHash: hash, Roles: roles})
+	u, err := b.users.SignUp(b.Context(), domain.SignUp{Meta: b.meta(), ID: id, Email: email, Name: "Ann", PasswordHash: hash, Roles: roles})
 	b.must(err)
 	return u
 }
 
-func (b *bench) start(u ticketing.User, hash string, refresh []byte) (ticketing.Session, error) {
-	us, err := b.users.StartSession(b.Context(), ticketing.StartSession{Meta: b.meta(), User: u.ID, PasswordHash: hash,
-		ID: ticketing.NewID(u.ID.Slot(), b.at, b.ids), Agent: "test", Address: "::1", Refresh: refresh})
+func (b *bench) start(u domain.User, hash string, refresh []byte) (domain.Session, error) {
+	us, err := b.users.StartSession(b.Context(), domain.StartSession{Meta: b.meta(), User: u.ID, PasswordHash: hash,
+		ID: domain.NewID(u.ID.Slot(), b.at, b.ids), Agent: "test", Address: "::1", Refresh: refresh})
 	return us.Session, err
 }
 
-func (b *bench) session(u ticketing.User) ticketing.Session {
+func (b *bench) session(u domain.User) domain.Session {
 	b.Helper()
 	s, err := b.start(u, "", nil)
 	b.must(err)
@@ -83,15 +84,15 @@ func (b *bench) must(err error) {
 	}
 }
 
-func (b *bench) kind(err error, want ticketing.Kind) {
+func (b *bench) kind(err error, want domain.Kind) {
 	b.Helper()
-	if got := ticketing.KindOf(err); got != want {
+	if got := domain.KindOf(err); got != want {
 		b.Fatalf("%v (%v), want %v", got, err, want)
 	}
 }
 
 // alive fails the test unless exactly these sessions of a user live.
-func (b *bench) alive(u ticketing.User, want ...ticketing.Session) {
+func (b *bench) alive(u domain.User, want ...domain.Session) {
 	b.Helper()
 	got, err := b.users.Sessions(b.Context(), u.ID)
 	b.must(err)
@@ -109,35 +110,35 @@ func hashOf(text string) []byte { h := sha256.Sum256([]byte(text)); return h[:] 
 func TestSessions(t *testing.T) {
 	n := open(t, vfs.NewMem(), &later{})
 	b := &bench{T: t, users: n.users, at: time.Now().UTC().Truncate(time.Millisecond)}
-	ann, bob := b.signUp("ann@example.org", "h", ticketing.RoleUser), b.signUp("bob@example.org", "h", ticketing.RoleUser)
+	ann, bob := b.signUp("ann@example.org", "h", domain.RoleUser), b.signUp("bob@example.org", "h", domain.RoleUser)
 	first, second, third := b.session(ann), b.session(ann), b.session(ann)
 	his := b.session(bob)
 	if first.Agent != "test" || first.Address != "::1" || !first.ProvenAt.Equal(b.at) {
 		t.Errorf("%+v", first)
 	}
-	end := func(u ticketing.User, session, except ticketing.ID) {
+	end := func(u domain.User, session, except domain.ID) {
 		t.Helper()
-		b.must(n.users.EndSession(t.Context(), ticketing.EndSession{Meta: b.meta(), User: u.ID, Session: session, Except: except}))
+		b.must(n.users.EndSession(t.Context(), domain.EndSession{Meta: b.meta(), User: u.ID, Session: session, Except: except}))
 	}
-	end(bob, first.ID, ticketing.ID{}) // not his
+	end(bob, first.ID, domain.ID{}) // not his
 	b.alive(ann, first, second, third)
-	end(ann, second.ID, ticketing.ID{})
-	end(ann, second.ID, ticketing.ID{}) // no fault
+	end(ann, second.ID, domain.ID{})
+	end(ann, second.ID, domain.ID{}) // no fault
 	b.alive(ann, first, third)
-	end(ann, ticketing.ID{}, third.ID)
+	end(ann, domain.ID{}, third.ID)
 	b.alive(ann, third)
-	end(ann, ticketing.ID{}, ticketing.ID{})
+	end(ann, domain.ID{}, domain.ID{})
 	b.alive(ann)
 	b.alive(bob, his)
 	// More sign-ins than a user may have end the session that was used least recently.
 	oldest := b.session(ann)
 	b.at = b.at.Add(time.Second)
-	for range ticketing.MaxSessions {
+	for range domain.MaxSessions {
 		b.session(ann)
 	}
 	_, err := n.users.Session(t.Context(), ann.ID, oldest.ID)
-	b.kind(err, ticketing.Unauthorized)
-	if all, _ := n.users.Sessions(t.Context(), ann.ID); len(all) != ticketing.MaxSessions {
+	b.kind(err, domain.Unauthorized)
+	if all, _ := n.users.Sessions(t.Context(), ann.ID); len(all) != domain.MaxSessions {
 		t.Errorf("%d sessions", len(all))
 	}
 }
@@ -146,19 +147,19 @@ func TestSessions(t *testing.T) {
 func TestSessionsEndByKind(t *testing.T) {
 	n := open(t, vfs.NewMem(), &later{})
 	b := &bench{T: t, users: n.users, at: time.Now().UTC().Truncate(time.Millisecond)}
-	ann := b.signUp("ann@example.org", "h", ticketing.RoleUser)
+	ann := b.signUp("ann@example.org", "h", domain.RoleUser)
 	browser := b.session(ann)
-	enter := func(agent string) ticketing.Session {
+	enter := func(agent string) domain.Session {
 		t.Helper()
-		us, err := b.users.StartSession(t.Context(), ticketing.StartSession{Meta: b.meta(), User: ann.ID, ID: ticketing.NewID(ann.ID.Slot(), b.at, b.ids),
+		us, err := b.users.StartSession(t.Context(), domain.StartSession{Meta: b.meta(), User: ann.ID, ID: domain.NewID(ann.ID.Slot(), b.at, b.ids),
 			Agent: agent, Refresh: hashOf("1"), Idle: time.Hour * 24 * 90})
 		b.must(err)
 		return us.Session
 	}
 	phone := enter("phone")
-	b.at = b.at.Add(ticketing.SessionIdle - time.Second)
-	want := []ticketing.Session{browser, phone}
-	for i := range ticketing.MaxSessions + 3 {
+	b.at = b.at.Add(domain.SessionIdle - time.Second)
+	want := []domain.Session{browser, phone}
+	for i := range domain.MaxSessions + 3 {
 		if s := enter("job"); i >= 4 {
 			want = append(want, s)
 		}
@@ -174,11 +175,11 @@ func TestSessionsEndByKind(t *testing.T) {
 func TestRefreshTokens(t *testing.T) {
 	n := open(t, vfs.NewMem(), &later{})
 	b := &bench{T: t, users: n.users, at: time.Now().UTC().Truncate(time.Millisecond)}
-	ann := b.signUp("ann@example.org", "h", ticketing.RoleUser)
+	ann := b.signUp("ann@example.org", "h", domain.RoleUser)
 	s, err := b.start(ann, "h", hashOf("1"))
 	b.must(err)
-	refresh := func(m ticketing.Meta, old, next string) (ticketing.Refreshed, error) {
-		return n.users.RefreshSession(t.Context(), ticketing.RefreshSession{Meta: m, User: ann.ID, Session: s.ID, Old: hashOf(old), New: hashOf(next)})
+	refresh := func(m domain.Meta, old, next string) (domain.Refreshed, error) {
+		return n.users.RefreshSession(t.Context(), domain.RefreshSession{Meta: m, User: ann.ID, Session: s.ID, Old: hashOf(old), New: hashOf(next)})
 	}
 	lost := b.meta()
 	r, err := refresh(lost, "1", "2")
@@ -193,12 +194,12 @@ func TestRefreshTokens(t *testing.T) {
 		t.Errorf("an old token: %+v, %v", r, err)
 	}
 	_, err = refresh(b.meta(), "3", "4")
-	b.kind(err, ticketing.Unauthorized)
+	b.kind(err, domain.Unauthorized)
 	b.alive(ann)
 
 	s = b.session(ann) // without
 	_, err = refresh(b.meta(), "", "1")
-	b.kind(err, ticketing.Unauthorized)
+	b.kind(err, domain.Unauthorized)
 	b.alive(ann, s)
 
 	// Two at once with one token get the same answer. Who comes later ends the session.
@@ -206,7 +207,7 @@ func TestRefreshTokens(t *testing.T) {
 	b.must(err)
 	var wg sync.WaitGroup
 	var good, reused atomic.Int32
-	metas := []ticketing.Meta{b.meta(), b.meta()}
+	metas := []domain.Meta{b.meta(), b.meta()}
 	for _, m := range metas {
 		wg.Go(func() {
 			if r, err := refresh(m, "1", "2"); err == nil && !r.Reused {
@@ -220,7 +221,7 @@ func TestRefreshTokens(t *testing.T) {
 	if good.Load() != 2 || reused.Load() != 0 {
 		t.Errorf("%d good, %d reused", good.Load(), reused.Load())
 	}
-	b.at = b.at.Add(ticketing.RefreshAgain + time.Second)
+	b.at = b.at.Add(domain.RefreshAgain + time.Second)
 	if r, err = refresh(b.meta(), "1", "2"); err != nil || !r.Reused {
 		t.Errorf("late: %+v, %v", r, err)
 	}
@@ -229,92 +230,92 @@ func TestRefreshTokens(t *testing.T) {
 func TestPasswords(t *testing.T) {
 	n := open(t, vfs.NewMem(), &later{})
 	b := &bench{T: t, users: n.users, at: time.Now().UTC().Truncate(time.Millisecond)}
-	ann := b.signUp("ann@example.org", "old", ticketing.RoleUser)
+	ann := b.signUp("ann@example.org", "old", domain.RoleUser)
 	b.session(ann)
-	set := func(old, next string) (ticketing.UserSession, error) {
-		start := ticketing.StartSession{User: ann.ID, ID: ticketing.NewID(ann.ID.Slot(), b.at, b.ids+1000)}
-		return n.users.SetPassword(t.Context(), ticketing.SetPassword{Meta: b.meta(), User: ann.ID, Old: old, New: next, Session: start})
+	set := func(old, next string) (domain.UserSession, error) {
+		start := domain.StartSession{User: ann.ID, ID: domain.NewID(ann.ID.Slot(), b.at, b.ids+1000)}
+		return n.users.SetPassword(t.Context(), domain.SetPassword{Meta: b.meta(), User: ann.ID, Old: old, New: next, Session: start})
 	}
 	_, err := set("wrong", "new")
-	b.kind(err, ticketing.Unauthorized)
+	b.kind(err, domain.Unauthorized)
 	us, err := set("old", "new")
 	b.must(err)
 	b.alive(ann, us.Session)
 	_, err = b.start(ann, "old", nil) // proved before the change, arrives after it
-	b.kind(err, ticketing.Unauthorized)
+	b.kind(err, domain.Unauthorized)
 	_, err = b.start(ann, "new", nil)
 	b.must(err)
 
-	proof := func(k ticketing.ProofKind, token string) error {
-		_, err := n.users.StartProof(t.Context(), ticketing.StartProof{Meta: b.meta(), User: ann.ID, Kind: k, Token: hashOf(token)})
+	proof := func(k domain.ProofKind, token string) error {
+		_, err := n.users.StartProof(t.Context(), domain.StartProof{Meta: b.meta(), User: ann.ID, Kind: k, Token: hashOf(token)})
 		return err
 	}
 	reset := func(token string) error {
-		_, err := n.users.ResetPassword(t.Context(), ticketing.ResetPassword{Meta: b.meta(), User: ann.ID, Token: hashOf(token), PasswordHash: "reset"})
+		_, err := n.users.ResetPassword(t.Context(), domain.ResetPassword{Meta: b.meta(), User: ann.ID, Token: hashOf(token), PasswordHash: "reset"})
 		return err
 	}
 	verify := func(token string) error {
-		_, err := n.users.VerifyEmail(t.Context(), ticketing.VerifyEmail{Meta: b.meta(), User: ann.ID, Token: hashOf(token)})
+		_, err := n.users.VerifyEmail(t.Context(), domain.VerifyEmail{Meta: b.meta(), User: ann.ID, Token: hashOf(token)})
 		return err
 	}
-	b.kind(reset(""), ticketing.Invalid)
-	b.must(proof(ticketing.ProveReset, "a"))
-	b.must(proof(ticketing.ProveVerify, "v"))
-	b.kind(reset("v"), ticketing.Invalid) // a proof of another kind
-	b.at = b.at.Add(ticketing.ResetLife)
-	b.kind(reset("a"), ticketing.Invalid) // too old
-	b.must(proof(ticketing.ProveReset, "b"))
-	b.must(proof(ticketing.ProveReset, "c"))
-	b.kind(reset("b"), ticketing.Invalid) // replaced
-	b.at = b.at.Add(ticketing.ResetLife - time.Millisecond)
+	b.kind(reset(""), domain.Invalid)
+	b.must(proof(domain.ProveReset, "a"))
+	b.must(proof(domain.ProveVerify, "v"))
+	b.kind(reset("v"), domain.Invalid) // a proof of another kind
+	b.at = b.at.Add(domain.ResetLife)
+	b.kind(reset("a"), domain.Invalid) // too old
+	b.must(proof(domain.ProveReset, "b"))
+	b.must(proof(domain.ProveReset, "c"))
+	b.kind(reset("b"), domain.Invalid) // replaced
+	b.at = b.at.Add(domain.ResetLife - time.Millisecond)
 	b.must(reset("c"))
-	b.kind(reset("c"), ticketing.Invalid)
+	b.kind(reset("c"), domain.Invalid)
 	b.alive(ann)
 	if known, err := n.users.Credentials(t.Context(), ann.Email); err != nil || known.PasswordHash != "reset" || !known.User.Verified {
 		t.Errorf("%+v, %v", known, err)
 	}
-	b.kind(verify("v"), ticketing.Invalid) // the reset has verified the address
-	b.kind(proof(ticketing.ProveVerify, "w"), ticketing.Conflict)
+	b.kind(verify("v"), domain.Invalid) // the reset has verified the address
+	b.kind(proof(domain.ProveVerify, "w"), domain.Conflict)
 }
 
 func TestRemovedAndDisabled(t *testing.T) {
 	n := open(t, vfs.NewMem(), &later{})
 	b := &bench{T: t, users: n.users, at: time.Now().UTC().Truncate(time.Millisecond)}
-	ann := b.signUp("ann@example.org", "h", ticketing.RoleUser)
-	op := b.signUp("op@example.org", "h", ticketing.RoleUser|ticketing.RoleOperator)
-	by := ticketing.Principal{ID: op.ID, Roles: op.Roles}
-	disable := func(by ticketing.Principal, id ticketing.ID, disabled bool) error {
-		_, err := n.users.SetDisabled(t.Context(), ticketing.SetDisabled{Meta: b.meta(), By: by, User: id, Disabled: disabled})
+	ann := b.signUp("ann@example.org", "h", domain.RoleUser)
+	op := b.signUp("op@example.org", "h", domain.RoleUser|domain.RoleOperator)
+	by := domain.Principal{ID: op.ID, Roles: op.Roles}
+	disable := func(by domain.Principal, id domain.ID, disabled bool) error {
+		_, err := n.users.SetDisabled(t.Context(), domain.SetDisabled{Meta: b.meta(), By: by, User: id, Disabled: disabled})
 		return err
 	}
-	remove := func(u ticketing.User, hash string) error {
-		_, err := n.users.RemoveUser(t.Context(), ticketing.RemoveUser{Meta: b.meta(), User: u.ID, PasswordHash: hash})
+	remove := func(u domain.User, hash string) error {
+		_, err := n.users.RemoveUser(t.Context(), domain.RemoveUser{Meta: b.meta(), User: u.ID, PasswordHash: hash})
 		return err
 	}
 	b.session(ann)
-	b.kind(disable(ticketing.Principal{ID: ann.ID, Roles: ann.Roles}, op.ID, true), ticketing.Forbidden)
-	b.kind(disable(by, op.ID, true), ticketing.Conflict)
+	b.kind(disable(domain.Principal{ID: ann.ID, Roles: ann.Roles}, op.ID, true), domain.Forbidden)
+	b.kind(disable(by, op.ID, true), domain.Conflict)
 	b.must(disable(by, ann.ID, true))
 	b.alive(ann)
 	_, err := b.start(ann, "h", nil)
-	b.kind(err, ticketing.Unauthorized)
-	_, err = n.users.SetName(t.Context(), ticketing.SetName{Meta: b.meta(), User: ann.ID, Name: "x"})
-	b.kind(err, ticketing.Unauthorized)
-	_, err = n.users.StartProof(t.Context(), ticketing.StartProof{Meta: b.meta(), User: ann.ID, Kind: ticketing.ProveReset, Token: hashOf("a")})
-	b.kind(err, ticketing.Forbidden)
+	b.kind(err, domain.Unauthorized)
+	_, err = n.users.SetName(t.Context(), domain.SetName{Meta: b.meta(), User: ann.ID, Name: "x"})
+	b.kind(err, domain.Unauthorized)
+	_, err = n.users.StartProof(t.Context(), domain.StartProof{Meta: b.meta(), User: ann.ID, Kind: domain.ProveReset, Token: hashOf("a")})
+	b.kind(err, domain.Forbidden)
 	b.must(disable(by, ann.ID, false))
 
 	s := b.session(ann)
-	b.kind(remove(ann, "wrong"), ticketing.Unauthorized)
-	b.kind(remove(op, "h"), ticketing.Conflict)
+	b.kind(remove(ann, "wrong"), domain.Unauthorized)
+	b.kind(remove(op, "h"), domain.Conflict)
 	b.alive(ann, s)
 	b.must(remove(ann, "h"))
 	b.alive(ann)
-	if u, err := n.users.User(t.Context(), ann.ID); err != nil || u.Name != ticketing.RemovedName || u.Email != "" || !u.Removed {
+	if u, err := n.users.User(t.Context(), ann.ID); err != nil || u.Name != domain.RemovedName || u.Email != "" || !u.Removed {
 		t.Errorf("%+v, %v", u, err)
 	}
-	b.kind(disable(by, ann.ID, false), ticketing.Conflict)
-	again := b.signUp("ann@example.org", "h2", ticketing.RoleUser)
+	b.kind(disable(by, ann.ID, false), domain.Conflict)
+	again := b.signUp("ann@example.org", "h2", domain.RoleUser)
 	if again.ID == ann.ID {
 		t.Error("the new account is the old one")
 	}
@@ -322,7 +323,7 @@ func TestRemovedAndDisabled(t *testing.T) {
 	// A discreet sign-up of a taken address changes nothing, and says nothing.
 	id, err := n.users.UserID(t.Context(), again.Email, b.at)
 	b.must(err)
-	u, err := n.users.SignUp(t.Context(), ticketing.SignUp{Meta: b.meta(), ID: id, Email: again.Email, Name: "Eve", PasswordHash: "h3", Discreet: true})
+	u, err := n.users.SignUp(t.Context(), domain.SignUp{Meta: b.meta(), ID: id, Email: again.Email, Name: "Eve", PasswordHash: "h3", Discreet: true})
 	if known, _ := n.users.Credentials(t.Context(), again.Email); err != nil || !u.ID.IsZero() || known.PasswordHash != "h2" || known.User.Name != "Ann" {
 		t.Errorf("%+v, %v, %+v", u, err, known)
 	}
@@ -332,15 +333,15 @@ func TestRemovedAndDisabled(t *testing.T) {
 func TestKeyRotation(t *testing.T) {
 	clock, fs := &later{}, vfs.NewMem()
 	n := open(t, fs, clock)
-	rotate := func(roles ticketing.Roles) (string, error) {
-		return n.keys.Rotate(t.Context(), ticketing.Principal{Roles: roles}, ticketing.Meta{At: clock.now().UTC().Truncate(time.Millisecond)})
+	rotate := func(roles domain.Roles) (string, error) {
+		return n.keys.Rotate(t.Context(), domain.Principal{Roles: roles}, domain.Meta{At: clock.now().UTC().Truncate(time.Millisecond)})
 	}
-	if _, err := rotate(ticketing.RoleModerator); ticketing.KindOf(err) != ticketing.Forbidden {
+	if _, err := rotate(domain.RoleModerator); domain.KindOf(err) != domain.Forbidden {
 		t.Errorf("%v", err)
 	}
 	first, _ := n.keys.Signing()
 	public, _ := n.keys.Verifying(first)
-	second, err := rotate(ticketing.RoleOperator)
+	second, err := rotate(domain.RoleOperator)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -358,12 +359,12 @@ func TestKeyRotation(t *testing.T) {
 	}
 	signs(first)
 	verifies(second, true)
-	third, err := rotate(ticketing.RoleOperator) // while the second does not sign yet
+	third, err := rotate(domain.RoleOperator) // while the second does not sign yet
 	if err != nil {
 		t.Fatal(err)
 	}
 	signs(first)
-	clock.by.Add(int64(keyDelay))
+	clock.by.Add(int64(credentials.RotationDelay))
 	signs(third)
 	for _, kid := range []string{first, second, third} {
 		verifies(kid, true)
@@ -380,13 +381,13 @@ func TestKeyRotation(t *testing.T) {
 	n = open(t, fs, clock)
 	signs(third)
 	verifies(first, true)
-	clock.by.Add(int64(ticketing.SessionIdle + time.Hour))
+	clock.by.Add(int64(domain.SessionIdle + time.Hour))
 	verifies(first, false)
 	verifies(third, true)
 	if all := n.keys.Published(); len(all) != 1 {
 		t.Errorf("%v", all)
 	}
-	if _, err := rotate(ticketing.RoleOperator); err != nil {
+	if _, err := rotate(domain.RoleOperator); err != nil {
 		t.Fatal(err)
 	}
 	var k control.Keys
@@ -410,11 +411,11 @@ func TestSetup(t *testing.T) {
 		if err != nil {
 			return err
 		}
-		_, err = n.setup.Claim(t.Context(), token, ticketing.SignUp{ID: id, Email: email, Name: "Op", PasswordHash: "h", Roles: ticketing.RoleOperator})
+		_, err = n.setup.Claim(t.Context(), token, domain.SignUp{ID: id, Email: email, Name: "Op", PasswordHash: "h", Roles: domain.RoleOperator})
 		return err
 	}
 	for _, bad := range []string{"", "x", token + "x"} {
-		if err := claim(bad, 0); ticketing.KindOf(err) != ticketing.Forbidden || n.setup.Open(bad) {
+		if err := claim(bad, 0); domain.KindOf(err) != domain.Forbidden || n.setup.Open(bad) {
 			t.Errorf("%q: %v", bad, err)
 		}
 	}
@@ -424,7 +425,7 @@ func TestSetup(t *testing.T) {
 		wg.Go(func() {
 			if err := claim(token, i); err == nil {
 				made.Add(1)
-			} else if ticketing.KindOf(err) != ticketing.Forbidden {
+			} else if domain.KindOf(err) != domain.Forbidden {
 				t.Error(err)
 			}
 		})
@@ -444,7 +445,7 @@ func TestSetup(t *testing.T) {
 // The address that the config names for the first operator may have an account already. An operator's was made just before a crash; anybody else's
 // gets no role by it, and the link that makes an operator stays.
 func TestOperatorsAddressIsTaken(t *testing.T) {
-	for roles, want := range map[ticketing.Roles]bool{ticketing.RoleUser: true, ticketing.RoleOperator: false} {
+	for roles, want := range map[domain.Roles]bool{domain.RoleUser: true, domain.RoleOperator: false} {
 		fs := vfs.NewMem()
 		cfg := smallConfig(1)
 		n := openShards(t, fs, 1)

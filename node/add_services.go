@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"slices"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/runtime/replica"
 	"ticketing/runtime/store"
 )
@@ -21,10 +21,10 @@ func (n *Node) existing() []serviceSpec {
 
 // exists reports whether the cluster has a service, as far as this node knows.
 func (n *Node) exists(s *serviceSpec) bool {
-	if s.since <= ticketing.FirstFormat {
+	if s.since <= domain.FirstFormat {
 		return true
 	}
-	m, ok := n.members.current()
+	m, ok := n.members.Current()
 	return ok && m.Placement(s.name, 0) != nil
 }
 
@@ -42,7 +42,7 @@ func (n *Node) begun() ([]serviceSpec, error) {
 		if err != nil {
 			return nil, err
 		}
-		if found || n.record.Creating || s.since <= ticketing.FirstFormat {
+		if found || n.record.Creating || s.since <= domain.FirstFormat {
 			all = append(all, s)
 		}
 	}
@@ -50,18 +50,18 @@ func (n *Node) begun() ([]serviceSpec, error) {
 }
 
 // missing are the services that the cluster's format brings and its map lacks.
-func (n *Node) missing(m *ticketing.ClusterMap) (all []ticketing.ServiceShards) {
+func (n *Node) missing(m *domain.ClusterMap) (all []domain.ServiceShards) {
 	for _, s := range n.services() {
 		if s.since <= m.Format && m.Placement(s.name, s.shards-1) == nil {
-			all = append(all, ticketing.ServiceShards{Service: s.name, Shards: s.shards})
+			all = append(all, domain.ServiceShards{Service: s.name, Shards: s.shards})
 		}
 	}
 	return all
 }
 
 // extend places what is missing on the nodes that are alive, and reports whether anything was. This node leads control.
-func (n *Node) extend(running context.Context, m *ticketing.ClusterMap, live map[string]ticketing.NodeReport) bool {
-	c := ticketing.ExtendCluster{Services: n.missing(m)}
+func (n *Node) extend(running context.Context, m *domain.ClusterMap, live map[string]domain.NodeReport) bool {
+	c := domain.ExtendCluster{Services: n.missing(m)}
 	if len(c.Services) == 0 {
 		return false
 	}
@@ -84,16 +84,16 @@ func (n *Node) extend(running context.Context, m *ticketing.ClusterMap, live map
 func (n *Node) extendAlone(ctx, running context.Context) error {
 	n.extending.Lock()
 	defer n.extending.Unlock()
-	m, _ := n.members.current()
+	m, _ := n.members.Current()
 	if services := n.missing(&m); len(services) > 0 {
-		if err := n.lead(ctx, []*group{n.replicaOf(shardKey{ticketing.ServiceControl, 0})}); err != nil {
+		if err := n.lead(ctx, []*group{n.replicaOf(shardKey{domain.ServiceControl, 0})}); err != nil {
 			return err
 		}
-		if err := n.control.Extend(ctx, ticketing.ExtendCluster{Services: services, Nodes: []string{n.name}}); err != nil {
+		if err := n.control.Extend(ctx, domain.ExtendCluster{Services: services, Nodes: []string{n.name}}); err != nil {
 			return fmt.Errorf("placing new services: %w", err)
 		}
 		n.readMap()
-		m, _ = n.members.current()
+		m, _ = n.members.Current()
 	}
 	n.matchReplicas(running, &m)
 	if have, want := len(n.replicas()), len(m.Placements); have != want {
@@ -104,7 +104,7 @@ func (n *Node) extendAlone(ctx, running context.Context) error {
 	}
 	for i := range m.Placements { // in a cluster its leader does this, by what the groups report
 		if p := &m.Placements[i]; p.Founding() {
-			vote := ticketing.StageReplica{Service: p.Service, Shard: p.Shard, ID: p.Replicas[0].ID, From: ticketing.StageAdding, To: ticketing.StageVoter}
+			vote := domain.StageReplica{Service: p.Service, Shard: p.Shard, ID: p.Replicas[0].ID, From: domain.StageAdding, To: domain.StageVoter}
 			if err := n.control.Stage(ctx, vote); err != nil {
 				return fmt.Errorf("placing new services: %w", err)
 			}

@@ -10,7 +10,8 @@ import (
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 
-	"ticketing"
+	"ticketing/domain"
+	"ticketing/node/rollout"
 	"ticketing/runtime/peer"
 )
 
@@ -55,7 +56,7 @@ func TestNewServiceJoinsCluster(t *testing.T) {
 		node int
 		p    program
 	}{{0, after}, {0, before}, {0, after}, {1, after}, {2, after}} {
-		if _, err := nodes[1].RaiseFormat(t.Context(), ticketing.RaiseFormat{By: nobody}); err == nil && step.p.further != nil && step.node > 0 {
+		if _, err := nodes[1].RaiseFormat(t.Context(), domain.RaiseFormat{By: rollout.System}); err == nil && step.p.further != nil && step.node > 0 {
 			t.Error("the format rises before all nodes have the new program")
 		}
 		exchange(step.node, step.p)
@@ -65,12 +66,12 @@ func TestNewServiceJoinsCluster(t *testing.T) {
 	away := nodes[2]
 	closeNode(t, away)
 	// Control's leader had not noticed when it placed the first shard: the other two create its group without the third.
-	c := ticketing.ExtendCluster{Services: []ticketing.ServiceShards{{Service: ledgerName, Shards: 1}}, Nodes: []string{"n1", "n2", "n3"}}
+	c := domain.ExtendCluster{Services: []domain.ServiceShards{{Service: ledgerName, Shards: 1}}, Nodes: []string{"n1", "n2", "n3"}}
 	if err := w.control.Extend(t.Context(), c); err != nil {
 		t.Fatal(err)
 	}
 	stop := w.busy(7)
-	if format, err := w.RaiseFormat(t.Context(), ticketing.RaiseFormat{By: nobody}); format != after.newest || err != nil {
+	if format, err := w.RaiseFormat(t.Context(), domain.RaiseFormat{By: rollout.System}); format != after.newest || err != nil {
 		t.Fatalf("format %d, %v", format, err)
 	}
 	eventually(t, "two nodes have the new service", func() bool { return shardsOf(t, w.Node, ledgerName) == 2 })
@@ -87,7 +88,7 @@ func TestNewServiceJoinsCluster(t *testing.T) {
 		votes := 0
 		for _, p := range m.Placements {
 			for _, r := range p.Replicas {
-				if p.Service == ledgerName && r.Stage == ticketing.StageVoter {
+				if p.Service == ledgerName && r.Stage == domain.StageVoter {
 					votes++
 				}
 			}

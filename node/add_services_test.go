@@ -8,32 +8,32 @@ import (
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 
-	"ticketing"
 	"ticketing/actors/posts"
+	"ticketing/domain"
 	"ticketing/runtime/shard"
 	"ticketing/runtime/system"
 )
 
 // The program before and the one after it, which has a service more. Its format brings it.
 var (
-	before = program{newest: ticketing.TablesFormat}
-	after  = program{newest: ticketing.UndoFormat, further: ledger}
+	before = program{newest: domain.TablesFormat}
+	after  = program{newest: domain.UndoFormat, further: ledger}
 )
 
 // ledgerName is the name of a service that notes every post that it hears of or is told of.
 const ledgerName = "ledger"
 
 type notePost struct {
-	ticketing.Meta `cbor:"1,keyasint"`
-	Post           ticketing.ID `cbor:"2,keyasint"`
+	domain.Meta `cbor:"1,keyasint"`
+	Post        domain.ID `cbor:"2,keyasint"`
 }
 
 type notedPost struct {
-	Post ticketing.ID `cbor:"1,keyasint"`
+	Post domain.ID `cbor:"1,keyasint"`
 }
 
 func ledger(shards int) []serviceSpec {
-	key := func(id ticketing.ID) shard.Key { return shard.KeyOf('p', id) }
+	key := func(id domain.ID) shard.Key { return shard.KeyOf('p', id) }
 	spec := func() shard.Spec {
 		return shard.Spec{
 			Service: ledgerName,
@@ -41,21 +41,21 @@ func ledger(shards int) []serviceSpec {
 				shard.Command(1, func(tx *shard.Tx, c *notePost) (struct{}, error) { tx.Put(key(c.Post), true); return struct{}{}, nil }),
 				shard.Query(2, func(v *shard.View, q *notedPost) (bool, error) { return v.Has(key(q.Post)), nil }),
 			},
-			Subscriptions: []shard.Subscription{{Producer: posts.Name, Route: shard.BySubject, On: map[ticketing.EventType]shard.EventHandler{
-				ticketing.EvPostCreated: shard.On(func(tx *shard.Tx, _ *ticketing.Event, e *ticketing.PostCreated) error {
+			Subscriptions: []shard.Subscription{{Producer: posts.Name, Route: shard.BySubject, On: map[domain.EventType]shard.EventHandler{
+				domain.EvPostCreated: shard.On(func(tx *shard.Tx, _ *domain.Event, e *domain.PostCreated) error {
 					tx.Put(key(e.Post.ID), true)
 					return nil
 				}),
 			}}},
 		}
 	}
-	return []serviceSpec{{ledgerName, 60, ticketing.UndoFormat, shards, spec}}
+	return []serviceSpec{{ledgerName, 60, domain.UndoFormat, shards, spec}}
 }
 
 // noted waits until the ledger of a node has all posts, and checks that it takes commands.
-func noted(t *testing.T, n *Node, all []ticketing.CreatePost) {
+func noted(t *testing.T, n *Node, all []domain.CreatePost) {
 	t.Helper()
-	has := func(id ticketing.ID) bool {
+	has := func(id domain.ID) bool {
 		ok, err := system.Query[bool](t.Context(), n.sys, ledgerName, id.Slot(), 2, &notedPost{id})
 		if err != nil {
 			t.Fatal(err)
@@ -68,7 +68,7 @@ func noted(t *testing.T, n *Node, all []ticketing.CreatePost) {
 	r := rand.New(rand.NewPCG(4, uint64(len(all))))
 	for i := range 8 { // in every shard
 		m := meta(r)
-		id := ticketing.NewID(ticketing.Slot(i*ticketing.Slots/8), m.At, r.Uint64())
+		id := domain.NewID(domain.Slot(i*domain.Slots/8), m.At, r.Uint64())
 		if _, _, err := system.Command[struct{}](t.Context(), n.sys, ledgerName, id.Slot(), 1, &notePost{m, id}); err != nil || !has(id) {
 			t.Errorf("the ledger does not take what it is told: %v", err)
 		}

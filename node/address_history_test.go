@@ -7,20 +7,20 @@ import (
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 
-	"ticketing"
+	"ticketing/domain"
 )
 
 // The address history is written before the cluster is upgraded, and survives a restore into more shards.
 func TestAddressHistoryInBackup(t *testing.T) {
-	n := program{newest: ticketing.PeopleFormat}.open(t, vfs.NewMem())
+	n := program{newest: domain.PeopleFormat}.open(t, vfs.NewMem())
 	b := &bench{T: t, users: n.users, at: time.Now().UTC().Truncate(time.Millisecond)}
 	until := b.at.Add(time.Hour)
-	var deleted ticketing.User
+	var deleted domain.User
 	for _, email := range []string{"ann@example.org", "bob@example.org"} {
-		u := b.signUp(email, "h", ticketing.RoleUser)
-		b.must(second(n.users.Suspend(t.Context(), ticketing.Suspend{Meta: b.meta(), User: u.ID, Until: until,
-			Reason: "Spam.", By: ticketing.Principal{ID: ticketing.ID{1}, Roles: ticketing.RoleModerator}})))
-		b.must(second(n.users.RemoveUser(t.Context(), ticketing.RemoveUser{Meta: b.meta(), User: u.ID,
+		u := b.signUp(email, "h", domain.RoleUser)
+		b.must(second(n.users.Suspend(t.Context(), domain.Suspend{Meta: b.meta(), User: u.ID, Until: until,
+			Reason: "Spam.", By: domain.Principal{ID: domain.ID{1}, Roles: domain.RoleModerator}})))
+		b.must(second(n.users.RemoveUser(t.Context(), domain.RemoveUser{Meta: b.meta(), User: u.ID,
 			PasswordHash: "h"})))
 		deleted = u
 	}
@@ -30,7 +30,7 @@ func TestAddressHistoryInBackup(t *testing.T) {
 	b.must(second(Restore(t.Context(), smallConfig(0), path, Restoration{Shards: 4}, quietOptions(t, fs))))
 	b.users = openShards(t, fs, 0).users
 
-	signUp := func(c ticketing.SignUp) ticketing.User {
+	signUp := func(c domain.SignUp) domain.User {
 		var err error
 		c.Name = "Ann"
 		c.ID, err = b.users.UserID(t.Context(), c.Email, b.at)
@@ -39,15 +39,15 @@ func TestAddressHistoryInBackup(t *testing.T) {
 		b.must(err)
 		return u
 	}
-	if u := signUp(ticketing.SignUp{Email: deleted.Email, Existing: true}); u.ID != deleted.ID || !u.Removed {
+	if u := signUp(domain.SignUp{Email: deleted.Email, Existing: true}); u.ID != deleted.ID || !u.Removed {
 		t.Errorf("an import recreates %+v", u)
 	}
-	retried := ticketing.SignUp{Meta: b.meta(), Email: "ann@example.org", PasswordHash: "h"}
+	retried := domain.SignUp{Meta: b.meta(), Email: "ann@example.org", PasswordHash: "h"}
 	if u, again := signUp(retried), signUp(retried); !u.Suspension.Until.Equal(until) || again.ID != u.ID {
 		t.Errorf("signed up as %+v, and on retry as %+v", u, again)
 	}
 	b.at = until
-	if u := b.signUp("bob@example.org", "h", ticketing.RoleUser); !u.Suspension.Until.IsZero() {
+	if u := b.signUp("bob@example.org", "h", domain.RoleUser); !u.Suspension.Until.IsZero() {
 		t.Errorf("an expired suspension is inherited: %+v", u)
 	}
 }

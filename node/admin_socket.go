@@ -16,7 +16,7 @@ import (
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 
-	"ticketing"
+	"ticketing/domain"
 )
 
 // hereFile is a socket in the data directory. Who may open it is the node's user or root, and needs no account: it
@@ -26,9 +26,9 @@ const hereFile = "status.sock"
 // hereTimeout is longer than control's leader is waited for.
 const hereTimeout = 5 * time.Second
 
-// answerHere serves the status on this machine until running ends. A file system without sockets is no reason not to
+// serveAdminSocket serves the status on this machine until running ends. A file system without sockets is no reason not to
 // run.
-func (n *Node) answerHere(running context.Context) {
+func (n *Node) serveAdminSocket(running context.Context) {
 	if n.opts.FS != vfs.Default {
 		return
 	}
@@ -82,7 +82,7 @@ func within(dir string, do func(path string) error) error {
 }
 
 // StatusHere asks the server that runs with a data directory on this machine how its cluster is.
-func StatusHere(ctx context.Context, dir string) (s ticketing.ClusterStatus, err error) {
+func StatusHere(ctx context.Context, dir string) (s domain.ClusterStatus, err error) {
 	transport := &http.Transport{DialContext: func(ctx context.Context, _, _ string) (conn net.Conn, err error) {
 		err = within(dir, func(path string) error {
 			conn, err = new(net.Dialer).DialContext(ctx, "unix", path)

@@ -39,7 +39,7 @@ func TestAlertsNameMetrics(t *testing.T) {
 	n := firstNode(t)
 	page := httptest.NewRecorder()
 	n.Metrics().ServeHTTP(page, httptest.NewRequest(http.MethodGet, "/metrics", http.NoBody))
-	rules, err := os.ReadFile("../../examples/prometheus/alerts.yaml")
+	rules, err := os.ReadFile("../deploy/prometheus/alerts.yaml")
 	if err != nil {
 		t.Fatal(err)
 	}

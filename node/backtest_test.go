@@ -12,18 +12,18 @@ import (
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/plugins/rules"
 )
 
 // testator is who asks for backtests.
-var testator = ticketing.Principal{Name: "olga", Roles: ticketing.RoleUser | ticketing.RoleOperator}
+var testator = domain.Principal{Name: "olga", Roles: domain.RoleUser | domain.RoleOperator}
 
 // write makes people say things, some of them advertising, and waits until all is decided. It returns how much.
 func (w *town) write(n int) (decided uint64) {
 	w.t.Helper()
 	r := rand.New(rand.NewPCG(7, 8))
-	var last ticketing.CreateComment
+	var last domain.CreateComment
 	for i := range n {
 		u := w.users[i%len(w.users)]
 		text := fmt.Sprint("a thought, number ", i)
@@ -31,11 +31,11 @@ func (w *town) write(n int) (decided uint64) {
 			text = fmt.Sprint("check out my channel, number ", i)
 		}
 		post := w.posts[r.IntN(len(w.posts))]
-		last = ticketing.CreateComment{Meta: meta(r), Post: post, Author: ticketing.Author{ID: u.ID, Name: u.Name}, Text: text}
-		last.ID = ticketing.NewID(post.Slot(), last.At, r.Uint64())
+		last = domain.CreateComment{Meta: meta(r), Post: post, Author: domain.Author{ID: u.ID, Name: u.Name}, Text: text}
+		last.ID = domain.NewID(post.Slot(), last.At, r.Uint64())
 		eventually(w.t, "the post is known", func() bool {
 			_, err := w.Services().Comments.CreateComment(w.t.Context(), last)
-			if err != nil && ticketing.KindOf(err) != ticketing.NotFound {
+			if err != nil && domain.KindOf(err) != domain.NotFound {
 				w.t.Fatal(err)
 			}
 			return err == nil
@@ -47,7 +47,7 @@ func (w *town) write(n int) (decided uint64) {
 }
 
 // ended waits until a backtest is over.
-func ended(t *testing.T, n *Node, id ticketing.ID) (b ticketing.Backtest) {
+func ended(t *testing.T, n *Node, id domain.ID) (b domain.Backtest) {
 	t.Helper()
 	eventually(t, "the backtest ends", func() bool {
 		var err error
@@ -60,10 +60,10 @@ func ended(t *testing.T, n *Node, id ticketing.ID) (b ticketing.Backtest) {
 }
 
 // spamTest is a backtest of a stricter or milder built-in rule.
-func spamTest(config string) ticketing.StartBacktest {
+func spamTest(config string) domain.StartBacktest {
 	for _, b := range rules.Builtin() {
 		if b.Name == "spam" {
-			return ticketing.StartBacktest{By: testator, Rule: b.Name, Digest: ticketing.DigestOf(b.Module), Config: []byte(config), CPU: 1}
+			return domain.StartBacktest{By: testator, Rule: b.Name, Digest: domain.DigestOf(b.Module), Config: []byte(config), CPU: 1}
 		}
 	}
 	panic("there is no spam")
@@ -76,13 +76,13 @@ func TestBacktest(t *testing.T) {
 		if b.Name == "spam" {
 			continue
 		}
-		c := ticketing.SetRule{By: testator, Name: b.Name, IfMatch: ticketing.AnyMatch}
-		if _, err := n.rules.SetRule(t.Context(), c); err != nil && ticketing.KindOf(err) != ticketing.NotFound {
+		c := domain.SetRule{By: testator, Name: b.Name, IfMatch: domain.AnyMatch}
+		if _, err := n.rules.SetRule(t.Context(), c); err != nil && domain.KindOf(err) != domain.NotFound {
 			t.Fatal(err)
 		}
 	}
 	all := newTown(t, n).write(60)
-	start := func(c ticketing.StartBacktest) ticketing.Backtest {
+	start := func(c domain.StartBacktest) domain.Backtest {
 		t.Helper()
 		b, err := n.backtests.StartBacktest(t.Context(), c)
 		if err != nil {
@@ -92,7 +92,7 @@ func TestBacktest(t *testing.T) {
 	}
 	same := spamTest("")
 	same.Config = nil // as it judges now
-	if b := start(same); b.State != ticketing.BacktestDone || b.Done != all || b.Total != all || b.Report.Judged != all || b.Report.NewCaught+b.Report.NewFree != 0 ||
+	if b := start(same); b.State != domain.BacktestDone || b.Done != all || b.Total != all || b.Report.Judged != all || b.Report.NewCaught+b.Report.NewFree != 0 ||
 		b.Report.Automatic.TruePositive != 20 || b.Report.Automatic.TrueNegative != all-20 {
 		t.Errorf("the same: %s %s %+v", b.State, b.Why, b.Report)
 	}
@@ -102,10 +102,10 @@ func TestBacktest(t *testing.T) {
 	links := spamTest("")
 	for _, b := range rules.Builtin() {
 		if links.Config = nil; b.Name == "links" {
-			links.Rule, links.Digest = b.Name, ticketing.DigestOf(b.Module)
+			links.Rule, links.Digest = b.Name, domain.DigestOf(b.Module)
 		}
 	}
-	for from, c := range map[ticketing.ConfigSource]ticketing.StartBacktest{ticketing.ConfigOfRule: same, ticketing.ConfigGiven: spamTest(`{}`), ticketing.ConfigBuiltin: links} {
+	for from, c := range map[domain.ConfigSource]domain.StartBacktest{domain.ConfigOfRule: same, domain.ConfigGiven: spamTest(`{}`), domain.ConfigBuiltin: links} {
 		want := c.Config
 		if want == nil {
 			want = rules.ConfigOf(c.Digest) // the rule that judges has it, too
@@ -115,15 +115,15 @@ func TestBacktest(t *testing.T) {
 		}
 	}
 	strict := spamTest(`{"match": [{"signal": "plea", "points": 100, "words": ["a thought"]}]}`)
-	strict.Kinds = []ticketing.ItemKind{ticketing.KindComment}
+	strict.Kinds = []domain.ItemKind{domain.KindComment}
 	if b := start(strict); b.Report.NewCaught != 40 || b.Report.Judged != 60 || len(b.Report.Caught) != 40 {
 		t.Errorf("stricter: %+v", b.Report)
 	}
 	strict.To = time.Now().Add(-time.Hour)
-	if b := start(strict); b.Report.Judged != 0 || b.State != ticketing.BacktestDone {
+	if b := start(strict); b.Report.Judged != 0 || b.State != domain.BacktestDone {
 		t.Errorf("of another time: %+v", b.Report)
 	}
-	if _, err := n.backtests.StartBacktest(t.Context(), spamTest(`{"match": 3}`)); ticketing.KindOf(err) != ticketing.Invalid {
+	if _, err := n.backtests.StartBacktest(t.Context(), spamTest(`{"match": 3}`)); domain.KindOf(err) != domain.Invalid {
 		t.Errorf("a bad config: %v", err)
 	}
 }
@@ -141,7 +141,7 @@ func TestBacktestResumes(t *testing.T) {
 		clock.by.Add(int64(d))
 		switch rests++; {
 		case rests == 10:
-			clock.by.Add(int64(2 * saveEvery)) // the end of this slot is saved
+			clock.by.Add(int64(2 * time.Second)) // the end of this slot is saved
 		case rests > 12:
 			if rests == 13 {
 				close(stuck)
@@ -179,10 +179,10 @@ func TestBacktestResumes(t *testing.T) {
 		t.Fatalf("it did not stop midway: %v %v", half.Progress, err)
 	}
 	b = ended(t, n, b.ID)
-	if b.State != ticketing.BacktestDone {
+	if b.State != domain.BacktestDone {
 		t.Fatalf("%s %s", b.State, b.Why)
 	}
-	c.CPU, c.To, c.Meta = 1, b.To, ticketing.Meta{}
+	c.CPU, c.To, c.Meta = 1, b.To, domain.Meta{}
 	whole, err := n.backtests.StartBacktest(t.Context(), c)
 	if err != nil {
 		t.Fatal(err)
@@ -191,30 +191,6 @@ func TestBacktestResumes(t *testing.T) {
 	b.Report.Micros, whole.Report.Micros = 0, 0
 	if !reflect.DeepEqual(b.Report, whole.Report) || b.Done != whole.Done || whole.Report.NewCaught == 0 || whole.Report.Labels.Total() != uint64(len(w.posts)) {
 		t.Errorf("interrupted:\n%+v\nin one go:\n%+v", b.Report, whole.Report)
-	}
-}
-
-// A run has its share of a core and no more, however small that is, and however badly it sleeps; it has not saved up what it slept too long.
-func TestPace(t *testing.T) {
-	r := rand.New(rand.NewPCG(1, 2))
-	for _, share := range []float64{0.01, 0.05, 0.25, 0.9, 1} {
-		p := pace{share: share}
-		var work, rest time.Duration
-		for work < 20*time.Second {
-			d := time.Duration(r.Int64N(int64(20 * time.Millisecond)))
-			work += d
-			for p.worked(d); p.owed >= minRest; {
-				d := min(p.owed, sayEvery) + time.Duration(r.Int64N(int64(2*time.Millisecond)))
-				rest += d
-				p.rested(d)
-			}
-		}
-		if got := float64(work) / float64(work+rest); got < share*0.995 || got > share*1.005 {
-			t.Errorf("of a share of %v it took %.4f", share, got)
-		}
-		if p.rested(time.Hour); p.owed != -maxCredit {
-			t.Errorf("after an hour's sleep it owes %v", p.owed)
-		}
 	}
 }
 
@@ -229,7 +205,7 @@ func TestBacktestInALongSlot(t *testing.T) {
 		return clock.now()
 	}
 	var n *Node
-	var id ticketing.ID
+	var id domain.ID
 	var rested, after time.Duration // since it was cancelled
 	var last, step uint64
 	cancelled, asked := false, make(chan struct{})
@@ -261,7 +237,7 @@ func TestBacktestInALongSlot(t *testing.T) {
 	all := w.write(60)
 	slow.Store(true)
 	c := spamTest("")
-	c.CPU, c.Kinds = 0.01, []ticketing.ItemKind{ticketing.KindComment}
+	c.CPU, c.Kinds = 0.01, []domain.ItemKind{domain.KindComment}
 	b, err := n.backtests.StartBacktest(t.Context(), c)
 	if err != nil {
 		t.Fatal(err)
@@ -272,10 +248,10 @@ func TestBacktestInALongSlot(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if b := ended(t, n, next.ID); b.State != ticketing.BacktestDone || b.Done != all {
+	if b := ended(t, n, next.ID); b.State != domain.BacktestDone || b.Done != all {
 		t.Fatalf("%s %s", b.State, b.Why)
 	}
-	if !cancelled || step > 10 || after > sayEvery+minRest || rested < 30*time.Second/10 {
+	if !cancelled || step > 10 || after > time.Second+10*time.Millisecond || rested < 30*time.Second/10 {
 		t.Errorf("cancelled %v after %v of rest in steps of %d, and rested %v more", cancelled, rested, step, after)
 	}
 }
@@ -296,15 +272,15 @@ func TestBacktestCancelled(t *testing.T) {
 	}
 	eventually(t, "it runs", func() bool {
 		b, err := n.backtests.Backtest(t.Context(), first.ID)
-		return err == nil && b.State == ticketing.BacktestRunning
+		return err == nil && b.State == domain.BacktestRunning
 	})
-	if b, err := n.backtests.CancelBacktest(t.Context(), testator, first.ID); err != nil || b.State != ticketing.BacktestCancelled {
+	if b, err := n.backtests.CancelBacktest(t.Context(), testator, first.ID); err != nil || b.State != domain.BacktestCancelled {
 		t.Fatal(b.State, err)
 	}
-	if b := ended(t, n, next.ID); b.State != ticketing.BacktestDone {
+	if b := ended(t, n, next.ID); b.State != domain.BacktestDone {
 		t.Errorf("%s %s", b.State, b.Why)
 	}
-	if b, err := n.backtests.Backtest(t.Context(), first.ID); err != nil || b.State != ticketing.BacktestCancelled {
+	if b, err := n.backtests.Backtest(t.Context(), first.ID); err != nil || b.State != domain.BacktestCancelled {
 		t.Error(b.State, err)
 	}
 }

@@ -8,9 +8,9 @@ import (
 	"sync"
 	"time"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/gateway"
-	"ticketing/internal/backup"
+	"ticketing/node/backup"
 	"ticketing/runtime/shard"
 	"ticketing/runtime/system"
 	"ticketing/runtime/wire"
@@ -55,7 +55,7 @@ func (b *backups) stop() {
 	b.open.Wait()
 }
 
-var errStopping error = &ticketing.Error{Kind: ticketing.Unavailable, Msg: "This node is stopping.", RetryAfter: time.Second}
+var errStopping error = &domain.Error{Kind: domain.Unavailable, Msg: "This node is stopping.", RetryAfter: time.Second}
 
 // BeginBackup implements gateway.Backups.
 func (b *backups) BeginBackup(ctx context.Context, recipient string) (gateway.Backup, error) {
@@ -66,7 +66,7 @@ func (b *backups) BeginBackup(ctx context.Context, recipient string) (gateway.Ba
 		Recipient: recipient, Now: b.n.opts.Now})
 	if err != nil {
 		b.leave()
-		return nil, ticketing.Wrap("node.BeginBackup", err)
+		return nil, domain.Wrap("node.BeginBackup", err)
 	}
 	return &runningBackup{b, r}, nil
 }
@@ -83,7 +83,7 @@ func (r *runningBackup) WriteTar(w io.Writer) error {
 	if err == nil {
 		r.b.n.log.Info("a backup was made", "bytes", m.Bytes(), "shards", len(m.Cuts))
 	}
-	return ticketing.Wrap("node.WriteTar", err)
+	return domain.Wrap("node.WriteTar", err)
 }
 
 // Context implements gateway.Backup.
@@ -146,13 +146,13 @@ func (e everywhere) order(ctx context.Context, q freezeShard) error {
 	defer cancel()
 	for {
 		leader := n.sys.Shard(q.Service, q.Index).Leader()
-		err := error(&ticketing.Error{Kind: ticketing.Unavailable, Msg: "The shard " + system.Name(q.Service, q.Index) + " has no leader.", RetryAfter: time.Second})
+		err := error(&domain.Error{Kind: domain.Unavailable, Msg: "The shard " + system.Name(q.Service, q.Index) + " has no leader.", RetryAfter: time.Second})
 		if leader == n.name || !n.cfg.Clustered() {
 			_, err = e.b.freeze(ctx, n.name, q)
 		} else if leader != "" {
 			_, err = call[nothing](ctx, n, leader, callFreeze, q)
 		}
-		if ticketing.KindOf(err) != ticketing.Unavailable {
+		if domain.KindOf(err) != domain.Unavailable {
 			return err
 		}
 		n.pause(ctx, orderAgain)
@@ -178,7 +178,7 @@ func (b *backups) actor(service string, index int) (*shard.Actor, error) {
 	if sh := b.n.sys.Shard(service, index); sh != nil && sh.Local() != nil {
 		return sh.Local(), nil
 	}
-	return nil, ticketing.Errorf(ticketing.Unavailable, "There is no replica of %s here.", system.Name(service, index))
+	return nil, domain.Errorf(domain.Unavailable, "There is no replica of %s here.", system.Name(service, index))
 }
 
 // Cut implements backup.Source.
@@ -236,7 +236,7 @@ const cutPurpose = "cut"
 // fetch opens a cut on the node that leads a shard, or on another one that holds a replica and has applied the freeze.
 func (b *backups) fetch(ctx context.Context, s backup.Shard, id string) (io.ReadCloser, error) {
 	n := b.n
-	nodes := n.members.holders(s.Service, s.Index)
+	nodes := n.members.Holders(s.Service, s.Index)
 	if leader := n.sys.Shard(s.Service, s.Index).Leader(); leader != "" {
 		nodes = append([]string{leader}, nodes...)
 	}
@@ -259,7 +259,7 @@ func (b *backups) fetch(ctx context.Context, s backup.Shard, id string) (io.Read
 		}
 		errs = append(errs, err)
 	}
-	return nil, &ticketing.Error{Kind: ticketing.Unavailable, Msg: "No replica of " + system.Name(s.Service, s.Index) + " can be copied at the moment.",
+	return nil, &domain.Error{Kind: domain.Unavailable, Msg: "No replica of " + system.Name(s.Service, s.Index) + " can be copied at the moment.",
 		RetryAfter: time.Second, Err: errors.Join(errs...)}
 }
 

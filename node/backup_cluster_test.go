@@ -81,7 +81,7 @@ func TestBackupOfCluster(t *testing.T) {
 	first := nodes[0]
 	eventually(t, "several nodes lead something", func() bool {
 		leads := map[string]bool{}
-		m, _ := first.members.current()
+		m, _ := first.members.Current()
 		for _, p := range m.Placements {
 			if node := first.sys.Shard(p.Service, p.Shard).Leader(); node != "" {
 				leads[node] = true

@@ -14,10 +14,10 @@ import (
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 
-	"ticketing"
 	"ticketing/config"
+	"ticketing/domain"
 	"ticketing/gateway"
-	"ticketing/internal/backup"
+	"ticketing/node/backup"
 )
 
 func openShards(t *testing.T, fs vfs.FS, shards int) *Node {
@@ -52,27 +52,27 @@ func quietOptions(t *testing.T, fs vfs.FS) Options {
 type town struct {
 	*Node
 	t     *testing.T
-	users []ticketing.User
+	users []domain.User
 
 	mu    sync.Mutex
-	acked map[ticketing.ID]ticketing.ID // post or comment → author
-	posts []ticketing.ID
-	keyed []ticketing.CreatePost // under keys of clients
+	acked map[domain.ID]domain.ID // post or comment → author
+	posts []domain.ID
+	keyed []domain.CreatePost // under keys of clients
 }
 
 // townHash is of everybody's password: each hash takes as long as a hundred comments.
 var townHash = sync.OnceValue(func() string { return gateway.HashPassword("correct horse battery") })
 
 func newTown(t *testing.T, n *Node) *town {
-	w := &town{Node: n, t: t, acked: map[ticketing.ID]ticketing.ID{}}
+	w := &town{Node: n, t: t, acked: map[domain.ID]domain.ID{}}
 	for i := range 6 {
 		email := fmt.Sprintf("u%d@example.org", i)
 		id, err := n.users.UserID(t.Context(), email, n.opts.Now())
 		if err != nil {
 			t.Fatal(err)
 		}
-		u, err := n.users.SignUp(t.Context(), ticketing.SignUp{ID: id, Email: email, Name: fmt.Sprintf("User %d", i),
-			PasswordHash: townHash(), Roles: ticketing.RoleUser, Verified: true})
+		u, err := n.users.SignUp(t.Context(), domain.SignUp{ID: id, Email: email, Name: fmt.Sprintf("User %d", i),
+			PasswordHash: townHash(), Roles: domain.RoleUser, Verified: true})
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -84,18 +84,18 @@ func newTown(t *testing.T, n *Node) *town {
 	return w
 }
 
-func meta(r *rand.Rand) ticketing.Meta {
+func meta(r *rand.Rand) domain.Meta {
 	at := time.Now().UTC().Truncate(time.Millisecond)
-	return ticketing.Meta{ID: ticketing.NewCommandID(at, r.Uint64()), At: at, Fresh: true}
+	return domain.Meta{ID: domain.NewCommandID(at, r.Uint64()), At: at, Fresh: true}
 }
 
 // post writes a post under a client's key.
 func (w *town) post(r *rand.Rand) {
 	w.t.Helper()
 	u := w.users[r.IntN(len(w.users))]
-	c := ticketing.CreatePost{Meta: meta(r), Author: ticketing.Author{ID: u.ID, Name: u.Name}, Title: "A title", Body: fmt.Sprint("A body of ", r.Uint32())}
-	c.Meta.ID, c.Meta.Fresh = ticketing.KeyCommandID(u.ID, "POST /api/posts", fmt.Sprint("key", r.Uint64())), false
-	c.ID = ticketing.NewID(ticketing.SlotOf(u.ID[:], c.Meta.ID[:]), c.Meta.At, r.Uint64())
+	c := domain.CreatePost{Meta: meta(r), Author: domain.Author{ID: u.ID, Name: u.Name}, Title: "A title", Body: fmt.Sprint("A body of ", r.Uint32())}
+	c.Meta.ID, c.Meta.Fresh = domain.KeyCommandID(u.ID, "POST /api/posts", fmt.Sprint("key", r.Uint64())), false
+	c.ID = domain.NewID(domain.SlotOf(u.ID[:], c.Meta.ID[:]), c.Meta.At, r.Uint64())
 	made, err := w.Services().Posts.CreatePost(w.t.Context(), c)
 	if err != nil {
 		w.t.Error(err)
@@ -115,9 +115,9 @@ func (w *town) comment(r *rand.Rand) {
 	w.mu.Unlock()
 	u := w.users[r.IntN(len(w.users))]
 	m := meta(r)
-	c := ticketing.CreateComment{Meta: m, ID: ticketing.NewID(post.Slot(), m.At, r.Uint64()), Post: post, Author: ticketing.Author{ID: u.ID, Name: u.Name}, Text: fmt.Sprint("A remark, ", r.Uint32())}
+	c := domain.CreateComment{Meta: m, ID: domain.NewID(post.Slot(), m.At, r.Uint64()), Post: post, Author: domain.Author{ID: u.ID, Name: u.Name}, Text: fmt.Sprint("A remark, ", r.Uint32())}
 	made, err := w.Services().Comments.CreateComment(w.t.Context(), c)
-	if ticketing.KindOf(err) == ticketing.NotFound {
+	if domain.KindOf(err) == domain.NotFound {
 		return
 	}
 	if err != nil {
@@ -155,14 +155,14 @@ func (w *town) busy(seed uint64) (stop func()) {
 	return stop
 }
 
-func (w *town) written() (map[ticketing.ID]ticketing.ID, []ticketing.CreatePost) {
+func (w *town) written() (map[domain.ID]domain.ID, []domain.CreatePost) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
-	acked := make(map[ticketing.ID]ticketing.ID, len(w.acked))
+	acked := make(map[domain.ID]domain.ID, len(w.acked))
 	for id, author := range w.acked {
 		acked[id] = author
 	}
-	return acked, append([]ticketing.CreatePost(nil), w.keyed...)
+	return acked, append([]domain.CreatePost(nil), w.keyed...)
 }
 
 // backup makes a backup of a node, with its keys if there is a passphrase.
@@ -195,7 +195,7 @@ func (w *town) backup(path, passphrase string) {
 }
 
 // settled checks a restored node: what was acknowledged is there, everything is decided once, and repeated requests meet themselves.
-func settled(t *testing.T, n *Node, people []ticketing.User, acked map[ticketing.ID]ticketing.ID, keyed []ticketing.CreatePost) {
+func settled(t *testing.T, n *Node, people []domain.User, acked map[domain.ID]domain.ID, keyed []domain.CreatePost) {
 	t.Helper()
 	ctx, cancel := context.WithTimeout(t.Context(), 60*time.Second)
 	defer cancel()
@@ -205,7 +205,7 @@ func settled(t *testing.T, n *Node, people []ticketing.User, acked map[ticketing
 	s := n.Services()
 	for id, author := range acked {
 		_, err := s.Comments.Comment(ctx, id)
-		if ticketing.KindOf(err) == ticketing.NotFound {
+		if domain.KindOf(err) == domain.NotFound {
 			_, err = s.Posts.Post(ctx, id)
 		}
 		if err != nil {
@@ -227,24 +227,24 @@ func settled(t *testing.T, n *Node, people []ticketing.User, acked map[ticketing
 			t.Errorf("a repeated request made %v, not %v (%v)", made.ID, c.ID, err)
 		}
 	}
-	if _, err := n.CreateUser(ctx, people[0].Email, "Again", "correct horse battery", ticketing.RoleUser); ticketing.KindOf(err) != ticketing.Conflict {
+	if _, err := n.CreateUser(ctx, people[0].Email, "Again", "correct horse battery", domain.RoleUser); domain.KindOf(err) != domain.Conflict {
 		t.Errorf("an account is not found by its e-mail: %v", err)
 	}
 }
 
 // decidedOnce checks that everything that somebody wrote has one automatic decision, which counts once, and returns how much there is.
-func decidedOnce(t *testing.T, n *Node, u ticketing.User) (items int) {
+func decidedOnce(t *testing.T, n *Node, u domain.User) (items int) {
 	t.Helper()
 	s := n.Services()
-	var subjects []ticketing.ID
-	p := ticketing.Page{Limit: ticketing.MaxLimit}
+	var subjects []domain.ID
+	p := domain.Page{Limit: domain.MaxLimit}
 	for {
 		f, err := s.Query.OwnPosts(t.Context(), u.ID, 0, p)
 		if err != nil {
 			t.Fatal(err)
 		}
 		for _, one := range f.Posts {
-			if one.Post.Status == ticketing.Pending {
+			if one.Post.Status == domain.Pending {
 				t.Errorf("the post %v is pending", one.Post.ID)
 			}
 			subjects = append(subjects, one.Post.ID)
@@ -260,7 +260,7 @@ func decidedOnce(t *testing.T, n *Node, u ticketing.User) (items int) {
 			t.Fatal(err)
 		}
 		for _, one := range f.Comments {
-			if one.Status == ticketing.Pending {
+			if one.Status == domain.Pending {
 				t.Errorf("the comment %v is pending", one.ID)
 			}
 			subjects = append(subjects, one.ID)
@@ -303,7 +303,7 @@ func TestBackup(t *testing.T) {
 			eventually(t, "people write", func() bool { acked, _ := w.written(); return len(acked) > 300 })
 			acked, keyed := w.written()
 			path := filepath.Join(t.TempDir(), tc.file)
-			waiting := ticketing.KeepMail{Mail: ticketing.Mail{ID: ticketing.ID{1}, Change: 1}}
+			waiting := domain.KeepMail{Mail: domain.Mail{ID: domain.ID{1}, Change: 1}}
 			if err := w.Node.users.KeepMail(t.Context(), waiting); err != nil {
 				t.Fatal(err)
 			}
@@ -352,8 +352,8 @@ func TestBackup(t *testing.T) {
 }
 
 // newVisitor writes on a node whose people are there already.
-func newVisitor(t *testing.T, n *Node, people []ticketing.User) *town {
-	return &town{Node: n, t: t, users: people, acked: map[ticketing.ID]ticketing.ID{}}
+func newVisitor(t *testing.T, n *Node, people []domain.User) *town {
+	return &town{Node: n, t: t, users: people, acked: map[domain.ID]domain.ID{}}
 }
 
 func eventually(t *testing.T, what string, cond func() bool) {
@@ -424,7 +424,7 @@ func TestDeliverAll(t *testing.T) {
 	}
 	acked, _ := w.written()
 	for id := range acked {
-		if p, err := w.Services().Posts.Post(t.Context(), id); err != nil || p.Status == ticketing.Pending {
+		if p, err := w.Services().Posts.Post(t.Context(), id); err != nil || p.Status == domain.Pending {
 			t.Errorf("%v is %v (%v)", id, p.Status, err)
 		}
 	}

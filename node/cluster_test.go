@@ -5,7 +5,6 @@ import (
 	"log/slog"
 	"net"
 	"path/filepath"
-	"reflect"
 	"strings"
 	"sync"
 	"testing"
@@ -13,8 +12,9 @@ import (
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 
-	"ticketing"
 	"ticketing/config"
+	"ticketing/domain"
+	"ticketing/node/rollout"
 	"ticketing/runtime/peer"
 	"ticketing/runtime/wire"
 )
@@ -57,35 +57,36 @@ func TestRecord(t *testing.T) {
 	}
 }
 
-func someMap() ticketing.ClusterMap {
-	return ticketing.ClusterMap{Version: 5, Cluster: "abc", Format: ticketing.FirstFormat, Next: 20, Members: []ticketing.Member{
-		{Node: "n1", Incarnation: 1, Address: "h1:7000", State: ticketing.MemberUp},
-		{Node: "n2", Incarnation: 7, Address: "h2:7000", State: ticketing.MemberDraining},
-		{Node: "n3", Incarnation: 9, Address: "h3:7000", State: ticketing.MemberRemoved},
-	}, Placements: []ticketing.Placement{{Service: "posts", Shard: 0, Replicas: []ticketing.ReplicaPlace{
-		{Node: "n3", ID: "n3.10", Stage: ticketing.StageLeaving}, {Node: "n2", ID: "n2.8", Stage: ticketing.StageAdding},
-		{Node: "n4", ID: "n4.9", Stage: ticketing.StageLearner}, {Node: "n1", ID: "n1", Stage: ticketing.StageVoter}}}}}
+func someMap() domain.ClusterMap {
+	return domain.ClusterMap{Version: 5, Cluster: "abc", Format: domain.FirstFormat, Next: 20, Members: []domain.Member{
+		{Node: "n1", Incarnation: 1, Address: "h1:7000", State: domain.MemberUp},
+		{Node: "n2", Incarnation: 7, Address: "h2:7000", State: domain.MemberDraining},
+		{Node: "n3", Incarnation: 9, Address: "h3:7000", State: domain.MemberRemoved},
+	}, Placements: []domain.Placement{{Service: "posts", Shard: 0, Replicas: []domain.ReplicaPlace{
+		{Node: "n3", ID: "n3.10", Stage: domain.StageLeaving}, {Node: "n2", ID: "n2.8", Stage: domain.StageAdding},
+		{Node: "n4", ID: "n4.9", Stage: domain.StageLearner}, {Node: "n1", ID: "n1", Stage: domain.StageVoter}}}}}
 }
 
 // TestMembers: who is reached, who may connect, and who is asked for a shard's log follows from the map.
 func TestMembers(t *testing.T) {
-	var m members
-	if _, ok := m.resolve("n1"); ok || m.admit("n9", "raft") != nil {
+	var n Node
+	m := &n.members
+	if _, ok := m.Resolve("n1"); ok || n.admit("n9", "raft") != nil {
 		t.Error("without a map nobody is found, and everybody with a certificate may connect")
 	}
-	m.set(someMap())
-	if a, ok := m.resolve("n2"); !ok || a != "h2:7000" {
+	m.Set(someMap())
+	if a, ok := m.Resolve("n2"); !ok || a != "h2:7000" {
 		t.Errorf("%q, %v", a, ok)
 	}
 	for _, tc := range []struct {
 		node, purpose string
 		want          bool
 	}{{"n1", "raft", true}, {"n2", "actors", true}, {"n3", "raft", false}, {"n9", "actors", false}, {"n9", joinPurpose, true}, {"n3", joinPurpose, true}} {
-		if err := m.admit(tc.node, tc.purpose); (err == nil) != tc.want {
+		if err := n.admit(tc.node, tc.purpose); (err == nil) != tc.want {
 			t.Errorf("%s for %s: %v", tc.node, tc.purpose, err)
 		}
 	}
-	if got := strings.Join(m.holders("posts", 0), " "); got != "n1 n4 n3" {
+	if got := strings.Join(m.Holders("posts", 0), " "); got != "n1 n4 n3" {
 		t.Errorf("holders %q: voters come first, and who has nothing yet is not asked", got)
 	}
 }
@@ -124,15 +125,15 @@ func TestBelongs(t *testing.T) {
 func TestMapFile(t *testing.T) {
 	fs := vfs.NewMem()
 	n := &Node{opts: Options{FS: fs}, log: slog.New(slog.DiscardHandler)}
-	if err := n.loadMap(); err != nil || n.members.version() != 0 {
+	if err := n.loadMap(); err != nil || n.members.Version() != 0 {
 		t.Errorf("without a file: %v", err)
 	}
 	if err := n.writeMap(someMap()); err != nil {
 		t.Fatal(err)
 	}
 	again := &Node{opts: Options{FS: fs}}
-	if err := again.loadMap(); err != nil || again.members.version() != 5 {
-		t.Errorf("version %d, %v", again.members.version(), err)
+	if err := again.loadMap(); err != nil || again.members.Version() != 5 {
+		t.Errorf("version %d, %v", again.members.Version(), err)
 	}
 	newer := someMap()
 	newer.Format = wire.Formats().Newest + 1
@@ -150,123 +151,32 @@ func TestMapFile(t *testing.T) {
 	}
 }
 
-// TestReports: who was heard of lately is alive; who was not is dead only once this node has listened for long enough.
-func TestReports(t *testing.T) {
-	now := time.UnixMilli(1_700_000_000_000)
-	r := reports{now: func() time.Time { return now }}
-	r.take(ticketing.NodeReport{Node: "n2"})
-	if _, known := r.alive("n2"); known {
-		t.Error("a node that does not lead control knows nothing")
-	}
-	r.lead(true)
-	r.take(ticketing.NodeReport{Node: "n2"})
-	if alive, known := r.alive("n2"); !alive || !known {
-		t.Error("n2 has just reported")
-	}
-	if _, known := r.alive("n3"); known {
-		t.Error("n3 may report in a moment")
-	}
-	if _, ok := r.fresh(); ok {
-		t.Error("a new leader plans before it has heard of all")
-	}
-	now = now.Add(aliveFor + time.Millisecond)
-	if alive, known := r.alive("n2"); alive || !known {
-		t.Error("n2 is silent")
-	}
-	if live, ok := r.fresh(); len(live) != 0 || !ok {
-		t.Errorf("%v, %v", live, ok)
-	}
-	r.lead(true) // still: nothing is forgotten
-	if _, ok := r.fresh(); !ok {
-		t.Error("leading on is not leading anew")
-	}
-	r.lead(false)
-	if _, known := r.alive("n3"); known {
-		t.Error("it does not lead any more")
-	}
-
-	r.all = func() []string { return []string{"n1", "n2"} }
-	r.lead(true)
-	r.take(ticketing.NodeReport{Node: "n1"})
-	if _, ok := r.fresh(); ok {
-		t.Error("n2 has not reported yet")
-	}
-	r.take(ticketing.NodeReport{Node: "n2"})
-	if _, ok := r.fresh(); !ok {
-		t.Error("all have reported: there is nothing to wait for")
-	}
-}
-
-// Whoever leads next knows why a node fell silent, although it has never heard the node itself.
-func TestLastWords(t *testing.T) {
-	now := time.UnixMilli(1_700_000_000_000).UTC()
-	clock := func() time.Time { return now }
-	before, next := reports{now: clock}, reports{now: clock}
-	before.lead(true)
-	before.take(ticketing.NodeReport{Node: "n2", Incarnation: 7, DiskError: "syncing a log"})
-	next.remember(before.told())
-	before.lead(false)
-	next.lead(true)
-	if h := next.heardOf()["n2"]; h.Alive || h.At != now || h.Report.DiskError != "syncing a log" ||
-		h.Report.Incarnation != 7 {
-		t.Errorf("%+v", h)
-	}
-	if _, ok := next.fresh(); ok {
-		t.Error("words of others are no report")
-	}
-	next.take(ticketing.NodeReport{Node: "n2", Incarnation: 7})
-	if h := next.heardOf()["n2"]; !h.Alive || h.Report.DiskError != "" || len(next.told()) != 0 {
-		t.Errorf("it is well again: %+v", h)
-	}
-}
-
 // TestNextReport: a node reports often while others wait for its news, and again at once if control's leader has not heard it.
 func TestNextReport(t *testing.T) {
-	place := func(service string, stages ...ticketing.ReplicaStage) ticketing.ClusterMap {
-		p := ticketing.Placement{Service: service}
+	place := func(service string, stages ...domain.ReplicaStage) domain.ClusterMap {
+		p := domain.Placement{Service: service}
 		for i, stage := range stages {
-			p.Replicas = append(p.Replicas, ticketing.ReplicaPlace{Node: fmt.Sprint("n", i+1), Stage: stage})
+			p.Replicas = append(p.Replicas, domain.ReplicaPlace{Node: fmt.Sprint("n", i+1), Stage: stage})
 		}
-		return ticketing.ClusterMap{Version: 1, Placements: []ticketing.Placement{p}}
+		return domain.ClusterMap{Version: 1, Placements: []domain.Placement{p}}
 	}
 	for _, tc := range []struct {
 		name string
-		m    ticketing.ClusterMap
+		m    domain.ClusterMap
 		last reportReply
 		want time.Duration
 	}{
-		{"nothing happens", place("posts", ticketing.StageVoter, ticketing.StageVoter), reportReply{}, reportEvery},
-		{"it gets data", place("posts", ticketing.StageLearner, ticketing.StageVoter), reportReply{}, reportOften},
-		{"a learner of control may stay one", place(ticketing.ServiceControl, ticketing.StageLearner), reportReply{}, reportEvery},
-		{"another replica leaves", place("posts", ticketing.StageVoter, ticketing.StageLeaving), reportReply{}, reportOften},
-		{"somebody else leads control", place("posts", ticketing.StageVoter), reportReply{Leader: "n2"}, reportSoon},
+		{"nothing happens", place("posts", domain.StageVoter, domain.StageVoter), reportReply{}, reportEvery},
+		{"it gets data", place("posts", domain.StageLearner, domain.StageVoter), reportReply{}, reportOften},
+		{"a learner of control may stay one", place(domain.ServiceControl, domain.StageLearner), reportReply{}, reportEvery},
+		{"another replica leaves", place("posts", domain.StageVoter, domain.StageLeaving), reportReply{}, reportOften},
+		{"somebody else leads control", place("posts", domain.StageVoter), reportReply{Leader: "n2"}, reportSoon},
 	} {
 		n := &Node{name: "n1"}
-		n.members.set(tc.m)
+		n.members.Set(tc.m)
 		if got := n.nextReport(tc.last); got != tc.want {
 			t.Errorf("%s: %v, want %v", tc.name, got, tc.want)
 		}
-	}
-}
-
-// TestAmend: what a leader answers to a change of its group counts as reported by its node, and only if that has reported the group.
-func TestAmend(t *testing.T) {
-	r := reports{now: time.Now, all: func() []string { return []string{"n1"} }}
-	r.lead(true)
-	before := ticketing.GroupReport{Service: "posts", Shard: 1, ID: "n1", Last: 3}
-	r.take(ticketing.NodeReport{Node: "n1", Groups: []ticketing.GroupReport{{Service: "posts", ID: "n1"}, before}})
-	was, _ := r.fresh()
-	after := before
-	after.Last, after.Members = 4, []ticketing.GroupMember{{ID: "n1", Node: "n1", Voter: true}, {ID: "n4.9", Node: "n4"}}
-	r.amend("n1", after)
-	r.amend("n2", after)
-	r.amend("n1", ticketing.GroupReport{Service: "posts", Shard: 1, ID: "n1.7", Last: 9})
-	now, _ := r.fresh()
-	if groups := now["n1"].Groups; len(now) != 1 || len(groups) != 2 || groups[0].Last != 0 || !reflect.DeepEqual(groups[1], after) {
-		t.Errorf("%+v", now)
-	}
-	if !reflect.DeepEqual(was["n1"].Groups[1], before) {
-		t.Error("a report that somebody reads has changed")
 	}
 }
 
@@ -300,7 +210,7 @@ func TestMapIsTakenOverAtOnce(t *testing.T) {
 		t.Fatal(err)
 	}
 	t.Cleanup(func() { closeNode(t, n) })
-	before, changed := n.members.version(), make(chan struct{})
+	before, changed := n.members.Version(), make(chan struct{})
 	var wg sync.WaitGroup
 	for range 8 {
 		wg.Go(func() {
@@ -315,7 +225,7 @@ func TestMapIsTakenOverAtOnce(t *testing.T) {
 		})
 	}
 	for round := range 40 {
-		c := ticketing.AnnounceMember{Node: n.name, Incarnation: n.record.Incarnation, Address: fmt.Sprintf("h%d:7000", round), Formats: wire.Formats()}
+		c := domain.AnnounceMember{Node: n.name, Incarnation: n.record.Incarnation, Address: fmt.Sprintf("h%d:7000", round), Formats: wire.Formats()}
 		if err := n.control.Announce(t.Context(), c); err != nil {
 			t.Error(err)
 		}
@@ -323,7 +233,7 @@ func TestMapIsTakenOverAtOnce(t *testing.T) {
 	close(changed)
 	wg.Wait()
 	n.readMap()
-	if got := n.members.version(); got <= before {
+	if got := n.members.Version(); got <= before {
 		t.Errorf("version %d, before %d", got, before)
 	}
 }
@@ -340,8 +250,8 @@ func TestFirstNodeOfCluster(t *testing.T) {
 func TestStatusHasTheChange(t *testing.T) {
 	n := firstNode(t)
 	for round := range 40 {
-		want := []ticketing.MemberState{ticketing.MemberDraining, ticketing.MemberUp}[round%2]
-		c := ticketing.SetMember{By: nobody, Node: n.name, State: want}
+		want := []domain.MemberState{domain.MemberDraining, domain.MemberUp}[round%2]
+		c := domain.SetMember{By: rollout.System, Node: n.name, State: want}
 		err := n.SetMember(t.Context(), c)
 		s, statusErr := n.ClusterStatus(t.Context())
 		if err != nil || statusErr != nil || s.Nodes[0].State != want {
@@ -354,18 +264,18 @@ func TestStatusHasTheChange(t *testing.T) {
 func TestNewLeaderSetsMembers(t *testing.T) {
 	n := firstNode(t)
 	anew := func() {
-		n.reports.lead(false)
-		n.reports.lead(true)
+		n.reports.Lead(false)
+		n.reports.Lead(true)
 	}
-	for _, to := range []ticketing.MemberState{ticketing.MemberDraining, ticketing.MemberUp} {
+	for _, to := range []domain.MemberState{domain.MemberDraining, domain.MemberUp} {
 		anew()
-		if err := n.SetMember(t.Context(), ticketing.SetMember{By: nobody, Node: n.name, State: to}); err != nil {
+		if err := n.SetMember(t.Context(), domain.SetMember{By: rollout.System, Node: n.name, State: to}); err != nil {
 			t.Errorf("%v: %v", to, err)
 		}
 	}
 	anew()
-	err := n.SetMember(t.Context(), ticketing.SetMember{By: nobody, Node: n.name, State: ticketing.MemberRemoved})
-	if ticketing.KindOf(err) != ticketing.Conflict || !strings.Contains(err.Error(), "is alive") {
+	err := n.SetMember(t.Context(), domain.SetMember{By: rollout.System, Node: n.name, State: domain.MemberRemoved})
+	if domain.KindOf(err) != domain.Conflict || !strings.Contains(err.Error(), "is alive") {
 		t.Errorf("a live node is given up: %v", err)
 	}
 }

@@ -12,7 +12,7 @@ import (
 	"github.com/prometheus/common/expfmt"
 	"github.com/prometheus/common/model"
 
-	"ticketing/internal/promises"
+	"ticketing/test/compat"
 )
 
 // Metrics keep their names, kinds and labels. Those that the Prometheus library adds about Go and the process are its own.
@@ -49,5 +49,5 @@ func TestMetricsStay(t *testing.T) {
 		slices.Sort(labels)
 		offered = append(offered, fmt.Sprintf("%s %s {%s}", name, strings.ToLower(f.GetType().String()), strings.Join(labels, ",")))
 	}
-	promises.Keep(t, "metrics.txt", offered)
+	compat.Keep(t, "metrics.txt", offered)
 }

@@ -9,8 +9,8 @@ import (
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 
-	"ticketing"
 	"ticketing/config"
+	"ticketing/domain"
 	"ticketing/gateway"
 	"ticketing/gateway/web"
 )
@@ -82,7 +82,7 @@ func checkOperator(cfg config.Config) error {
 	if err == nil {
 		err = gateway.CheckPassword(cfg.OperatorPassword, email, cfg.PasswordMin)
 	}
-	if e := new(ticketing.Error); errors.As(err, &e) && len(e.Fields) > 0 {
+	if e := new(domain.Error); errors.As(err, &e) && len(e.Fields) > 0 {
 		return fmt.Errorf("operator.%s: %s", e.Fields[0].Field, e.Fields[0].Message)
 	}
 	return err

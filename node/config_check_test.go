@@ -10,8 +10,8 @@ import (
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 
-	"ticketing"
 	"ticketing/config"
+	"ticketing/domain"
 	"ticketing/gateway/certificate"
 	"ticketing/runtime/peer"
 	"ticketing/runtime/wire"
@@ -39,9 +39,9 @@ func TestCheck(t *testing.T) {
 			c.TLSCert, c.TLSKey = ownCertificate(t, "forum.example.org")
 		}, ""},
 		"a program that is too old": {func(c *config.Config) {
-			mapped(t, c, func(m *ticketing.ClusterMap) { m.Format = wire.Formats().Newest + 1 })
+			mapped(t, c, func(m *domain.ClusterMap) { m.Format = wire.Formats().Newest + 1 })
 		}, "is of format"},
-		"data of this program": {func(c *config.Config) { mapped(t, c, func(*ticketing.ClusterMap) {}) }, ""},
+		"data of this program": {func(c *config.Config) { mapped(t, c, func(*domain.ClusterMap) {}) }, ""},
 		"another cluster's":    {func(c *config.Config) { c.ClusterCA = other.ClusterCA }, "cluster.cert"},
 	} {
 		c := a
@@ -63,7 +63,7 @@ func ownCertificate(t *testing.T, host string) (cert, key string) {
 }
 
 // mapped gives a config the data directory of a node that has run.
-func mapped(t *testing.T, c *config.Config, change func(*ticketing.ClusterMap)) {
+func mapped(t *testing.T, c *config.Config, change func(*domain.ClusterMap)) {
 	t.Helper()
 	c.Data = t.TempDir()
 	m, n := someMap(), &Node{cfg: *c, opts: Options{FS: vfs.Default}}

@@ -16,7 +16,7 @@ import (
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 
-	"ticketing/runtime/store/storetest"
+	"ticketing/test/testutil/storetest"
 )
 
 // TestRestoreCrash: a crash at any time of a restore leaves a directory that is refused, and that the next restore makes good; or one that
@@ -130,7 +130,7 @@ func TestNewServiceCrash(t *testing.T) {
 	met := map[int]int{}
 	for i, fs := range left {
 		n := after.open(t, fs)
-		met[n.members.format()]++
+		met[n.members.Format()]++
 		raised(t, n, after.newest)
 		noted(t, n, keyed)
 		if i == len(left)-1 {

@@ -8,7 +8,8 @@ import (
 	"math/rand/v2"
 	"testing"
 
-	"ticketing"
+	"ticketing/domain"
+	"ticketing/node/rollout"
 )
 
 // TestLetters: any node lists the events that shards could not take, wherever they lead, and lets them take one again.
@@ -36,14 +37,14 @@ func TestLetters(t *testing.T) {
 	if err != nil || len(letters) != 1 || letters[0].ID.String() != "moderation.1.comments.0.9000" || letters[0].Subject != c.ID {
 		t.Fatalf("%+v, %v", letters, err)
 	}
-	again := ticketing.Redeliver{Meta: meta(rand.New(rand.NewPCG(5, 5))), By: nobody, Letter: letters[0].ID}
+	again := domain.Redeliver{Meta: meta(rand.New(rand.NewPCG(5, 5))), By: rollout.System, Letter: letters[0].ID}
 	for range 2 {
 		if err := asked.Redeliver(t.Context(), again); err != nil {
 			t.Error(err)
 		}
 	}
 	ds, err := asked.Services().Moderation.Decisions(t.Context(), c.Author.ID, c.ID)
-	if err != nil || len(ds) != 1 || ds[0].Status != ticketing.Approved {
+	if err != nil || len(ds) != 1 || ds[0].Status != domain.Approved {
 		t.Errorf("%+v, %v", ds, err)
 	}
 	if letters, err := asked.DeadLetters(t.Context(), 10); err != nil || len(letters) != 0 {

@@ -9,7 +9,8 @@ import (
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 
-	"ticketing"
+	"ticketing/domain"
+	"ticketing/node/rollout"
 	"ticketing/runtime/shard"
 	"ticketing/runtime/store"
 	"ticketing/runtime/wire"
@@ -31,7 +32,7 @@ func TestLettersMove(t *testing.T) {
 	if err != nil || len(letters) != 1 || letters[0].ID.String() != "moderation.1.comments.0.9000" {
 		t.Fatalf("%+v, %v", letters, err)
 	}
-	if err := n.Redeliver(t.Context(), ticketing.Redeliver{Meta: meta(rand.New(rand.NewPCG(6, 6))), By: nobody, Letter: letters[0].ID}); err != nil {
+	if err := n.Redeliver(t.Context(), domain.Redeliver{Meta: meta(rand.New(rand.NewPCG(6, 6))), By: rollout.System, Letter: letters[0].ID}); err != nil {
 		t.Error(err)
 	}
 	if ds, err := n.Services().Moderation.Decisions(t.Context(), c.Author.ID, c.ID); err != nil || len(ds) != 1 {
@@ -41,12 +42,12 @@ func TestLettersMove(t *testing.T) {
 
 // parkedComment is one whose event, number 9000 of comments/0, is in the dead-letter list of a shard of moderation, as an entry of its leader would
 // put it there. Its author is in the last slot.
-func parkedComment(t *testing.T, nodes []*Node, key shardKey) ticketing.Comment {
+func parkedComment(t *testing.T, nodes []*Node, key shardKey) domain.Comment {
 	t.Helper()
 	at := time.Now().UTC().Truncate(time.Millisecond)
-	c := ticketing.Comment{ID: ticketing.NewID(0, at, 1), Author: ticketing.Author{ID: ticketing.NewID(ticketing.Slots-1, at, 2), Name: "Ann"}, Text: "Wide tyres."}
-	c.Rev, c.Status, c.CreatedAt = 1, ticketing.Pending, at
-	letter := wire.Marshal(map[int]any{1: "comments", 2: 0, 3: 9000, 4: ticketing.EvCommentCreated, 5: c.ID, 6: wire.Marshal(&ticketing.CommentCreated{Comment: c}), 7: "no room", 8: at})
+	c := domain.Comment{ID: domain.NewID(0, at, 1), Author: domain.Author{ID: domain.NewID(domain.Slots-1, at, 2), Name: "Ann"}, Text: "Wide tyres."}
+	c.Rev, c.Status, c.CreatedAt = 1, domain.Pending, at
+	letter := wire.Marshal(map[int]any{1: "comments", 2: 0, 3: 9000, 4: domain.EvCommentCreated, 5: c.ID, 6: wire.Marshal(&domain.CommentCreated{Comment: c}), 7: "no room", 8: at})
 	place := binary.BigEndian.AppendUint64([]byte("comments/\x00\x00"), 9000)
 	eventually(t, "the letter is there", func() bool {
 		for _, n := range nodes {

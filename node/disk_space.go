@@ -1,11 +1,13 @@
 package node
 
 import (
+	"context"
 	"slices"
+	"time"
 
-	"ticketing"
 	"ticketing/actors/control"
 	"ticketing/actors/users"
+	"ticketing/domain"
 )
 
 // fullFor returns what says whether a shard of a service can take nothing new in, for its actor. Control and
@@ -30,12 +32,12 @@ func (n *Node) crowd(without []string) {
 	if n.store.Full() && !slices.Contains(without, n.name) {
 		without = append(without, n.name)
 	}
-	m, _ := n.members.current()
+	m, _ := n.members.Current()
 	for i := range m.Placements {
 		p := &m.Placements[i]
 		voters, room := 0, 0
 		for _, r := range p.Replicas {
-			if r.Stage == ticketing.StageVoter {
+			if r.Stage == domain.StageVoter {
 				voters++
 				if !slices.Contains(without, r.Node) {
 					room++
@@ -49,17 +51,15 @@ func (n *Node) crowd(without []string) {
 	n.full.Store(&full)
 }
 
-// without returns the nodes that store nothing more because they are full, or silent while another one is full.
-func (r *reports) without() (nodes []string) {
-	full := false
-	for node, h := range r.heardOf() {
-		full = full || h.Alive && h.Report.DiskFull
-		if !h.Alive || h.Report.DiskFull {
-			nodes = append(nodes, node)
+// watchDisk tells the log when the disk hangs, and when it answers again, until running ends.
+func (n *Node) watchDisk(running context.Context) {
+	for hung := false; running.Err() == nil; n.pause(running, time.Second) {
+		why := n.store.Hanging()
+		if why != "" && !hung {
+			n.log.Warn("the disk hangs: if it goes on, the node ends", "error", why, "after", n.cfg.DiskTimeout.String())
+		} else if why == "" && hung {
+			n.log.Info("the disk answers again")
 		}
+		hung = why != ""
 	}
-	if !full {
-		return nil
-	}
-	return nodes
 }

@@ -7,8 +7,9 @@ package node
 import (
 	"testing"
 
-	"ticketing"
 	"ticketing/actors/moderation"
+	"ticketing/domain"
+	"ticketing/node/rollout"
 )
 
 // TestDrainKeepsStatistics: nodes that are drained while people write hand over what they have counted: the statistics say what was decided.
@@ -25,7 +26,7 @@ func TestDrainKeepsStatistics(t *testing.T) {
 			leader = nodes[0].sys.Shard(moderation.Name, round%2).Leader()
 			return leader != ""
 		})
-		setMember(t, nodes[0], leader, ticketing.MemberDraining)
+		setMember(t, nodes[0], leader, domain.MemberDraining)
 		eventually(t, "it leads no moderation", func() bool {
 			for shard := range 2 {
 				if now := nodes[0].sys.Shard(moderation.Name, shard).Leader(); now == "" || now == leader {
@@ -34,7 +35,7 @@ func TestDrainKeepsStatistics(t *testing.T) {
 			}
 			return true
 		})
-		setMember(t, nodes[0], leader, ticketing.MemberUp)
+		setMember(t, nodes[0], leader, domain.MemberUp)
 	}
 	stop()
 	acked, _ := w.written()
@@ -45,11 +46,11 @@ func TestDrainKeepsStatistics(t *testing.T) {
 }
 
 // setMember changes the state of a node.
-func setMember(t *testing.T, via *Node, node string, state ticketing.MemberState) {
+func setMember(t *testing.T, via *Node, node string, state domain.MemberState) {
 	t.Helper()
 	eventually(t, "the node's state is changed", func() bool {
-		err := via.SetMember(t.Context(), ticketing.SetMember{By: nobody, Node: node, State: state})
-		if err != nil && ticketing.KindOf(err) != ticketing.Unavailable { // control is changing its leader
+		err := via.SetMember(t.Context(), domain.SetMember{By: rollout.System, Node: node, State: state})
+		if err != nil && domain.KindOf(err) != domain.Unavailable { // control is changing its leader
 			t.Fatal(err)
 		}
 		return err == nil

@@ -7,7 +7,8 @@ import (
 	"fmt"
 	"time"
 
-	"ticketing"
+	"ticketing/domain"
+	"ticketing/node/credentials"
 	"ticketing/runtime/shard"
 	"ticketing/runtime/system"
 	"ticketing/runtime/wire"
@@ -41,7 +42,7 @@ func (f feeds) elsewhere(sh *system.Shard) string {
 	if leader := sh.Leader(); leader != "" && leader != f.n.name {
 		return leader
 	}
-	for _, node := range f.n.members.holders(sh.Service, sh.Index) {
+	for _, node := range f.n.members.Holders(sh.Service, sh.Index) {
 		if node != f.n.name {
 			return node
 		}
@@ -122,7 +123,7 @@ type polled struct {
 }
 
 // Poll implements shard.Source.
-func (f feeds) Poll(ctx context.Context, producer string, index int, c shard.Consumer, after shard.Cursor, durable uint64, wait time.Duration) ([]ticketing.Event, shard.Cursor, error) {
+func (f feeds) Poll(ctx context.Context, producer string, index int, c shard.Consumer, after shard.Cursor, durable uint64, wait time.Duration) ([]domain.Event, shard.Cursor, error) {
 	here, node, err := f.find(producer, index, after)
 	if err != nil {
 		return nil, after, err
@@ -133,7 +134,7 @@ func (f feeds) Poll(ctx context.Context, producer string, index int, c shard.Con
 
 // PollNewest is Poll, but asks the log's leader if one is known and answers. complete reports whether everything that was acknowledged before the
 // call lies before upto.
-func (f feeds) PollNewest(ctx context.Context, producer string, index int, c shard.Consumer, after shard.Cursor, wait time.Duration) (evs []ticketing.Event, upto shard.Cursor, complete bool, err error) {
+func (f feeds) PollNewest(ctx context.Context, producer string, index int, c shard.Consumer, after shard.Cursor, wait time.Duration) (evs []domain.Event, upto shard.Cursor, complete bool, err error) {
 	here, node, err := f.newest(producer, index, after)
 	if err == nil {
 		evs, upto, complete, err = f.pollAt(ctx, here, node, c, pollLog{producer, index, c.Service, c.Shard, after, after.Seq, wait})
@@ -145,7 +146,7 @@ func (f feeds) PollNewest(ctx context.Context, producer string, index int, c sha
 }
 
 // pollAt polls a replica here, or else another node's.
-func (f feeds) pollAt(ctx context.Context, here *shard.Actor, node string, c shard.Consumer, q pollLog) (evs []ticketing.Event, upto shard.Cursor, complete bool, err error) {
+func (f feeds) pollAt(ctx context.Context, here *shard.Actor, node string, c shard.Consumer, q pollLog) (evs []domain.Event, upto shard.Cursor, complete bool, err error) {
 	if here != nil {
 		return pollHere(ctx, here, c, q.After, q.Durable, q.Wait)
 	}
@@ -169,13 +170,13 @@ func (f feeds) pollAt(ctx context.Context, here *shard.Actor, node string, c sha
 }
 
 // pollHere polls a replica of this node. Only what a leader had before and after is certainly everything.
-func pollHere(ctx context.Context, a *shard.Actor, c shard.Consumer, after shard.Cursor, durable uint64, wait time.Duration) (evs []ticketing.Event, upto shard.Cursor, complete bool, err error) {
+func pollHere(ctx context.Context, a *shard.Actor, c shard.Consumer, after shard.Cursor, durable uint64, wait time.Duration) (evs []domain.Event, upto shard.Cursor, complete bool, err error) {
 	led, head := a.Leading(), a.Feed().Head()
 	evs, upto, err = a.Feed().Poll(ctx, c, after, durable, wait)
 	return evs, upto, err == nil && led && a.Leading() && upto.Seq >= head.Seq, err
 }
 
-func appendEvents(evs []ticketing.Event) [][]byte {
+func appendEvents(evs []domain.Event) [][]byte {
 	out := make([][]byte, len(evs))
 	for i := range evs {
 		out[i] = wire.AppendEventOf(binary.BigEndian.AppendUint64(nil, evs[i].Seq), &evs[i])
@@ -183,8 +184,8 @@ func appendEvents(evs []ticketing.Event) [][]byte {
 	return out
 }
 
-func readEvents(raw [][]byte) ([]ticketing.Event, error) {
-	evs := make([]ticketing.Event, len(raw))
+func readEvents(raw [][]byte) ([]domain.Event, error) {
+	evs := make([]domain.Event, len(raw))
 	for i, b := range raw {
 		if len(b) < 8 {
 			return nil, errors.New("node: an event without a number")
@@ -225,9 +226,9 @@ func (f feeds) poll(ctx context.Context, _ string, q pollLog) (polled, error) {
 }
 
 // wants returns which of a producer's events a consumer has subscribed to, so that no others travel; nil: all.
-func (n *Node) wants(consumer string, index int, producer string) func(*ticketing.Event) bool {
-	if consumer == revocationsName {
-		return revokes
+func (n *Node) wants(consumer string, index int, producer string) func(*domain.Event) bool {
+	if consumer == credentials.RevocationConsumer {
+		return credentials.Revokes
 	}
 	for _, s := range n.services() {
 		if s.name != consumer {
@@ -235,7 +236,7 @@ func (n *Node) wants(consumer string, index int, producer string) func(*ticketin
 		}
 		for _, sub := range s.spec().Subscriptions {
 			if sub.Producer == producer {
-				return func(ev *ticketing.Event) bool { return sub.Wanted(ev, index, s.shards) }
+				return func(ev *domain.Event) bool { return sub.Wanted(ev, index, s.shards) }
 			}
 		}
 	}
@@ -353,4 +354,10 @@ func (n *Node) answerFeeds() {
 	answer(n, callAck, f.ack)
 	answer(n, callLog, f.bounds)
 	n.peers.Handle(exportPurpose, f.export)
+}
+
+// Window implements credentials.EventLogs.
+func (f feeds) Window(ctx context.Context, producer string, index int, since time.Time) (from, head shard.Cursor, err error) {
+	b, err := f.Bounds(ctx, producer, index, since)
+	return b.Since, b.Head, err
 }

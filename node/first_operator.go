@@ -11,10 +11,10 @@ import (
 	"strings"
 	"sync"
 
-	"ticketing"
 	"ticketing/actors/control"
 	"ticketing/actors/users"
 	"ticketing/config"
+	"ticketing/domain"
 	"ticketing/gateway"
 	"ticketing/internal/mail"
 	"ticketing/internal/pemfile"
@@ -30,8 +30,8 @@ func (n *Node) firstOperator(ctx context.Context) error {
 		return nil
 	}
 	err := n.control.Once(ctx, onceOperator, func(ctx context.Context) error {
-		_, taken := n.CreateUser(ctx, n.cfg.OperatorEmail, "Operator", n.cfg.OperatorPassword, ticketing.RoleOperator)
-		if ticketing.KindOf(taken) != ticketing.Conflict {
+		_, taken := n.CreateUser(ctx, n.cfg.OperatorEmail, "Operator", n.cfg.OperatorPassword, domain.RoleOperator)
+		if domain.KindOf(taken) != domain.Conflict {
 			return taken
 		}
 		made, err := n.operates(ctx, n.cfg.OperatorEmail)
@@ -40,7 +40,7 @@ func (n *Node) firstOperator(ctx context.Context) error {
 		}
 		return taken
 	})
-	if ticketing.KindOf(err) == ticketing.Conflict {
+	if domain.KindOf(err) == domain.Conflict {
 		n.log.Error("operator.email has an account already, which is no operator's; make the first operator by the link that the server prints, with another address")
 		return nil
 	}
@@ -54,25 +54,25 @@ func (n *Node) operates(ctx context.Context, email string) (bool, error) {
 		return false, err
 	}
 	c, err := n.users.Credentials(ctx, email)
-	return c.User.Roles.Has(ticketing.RoleOperator), err
+	return c.User.Roles.Has(domain.RoleOperator), err
 }
 
 // CreateUser makes an account with a password and roles, without signing it in. Nobody is asked to confirm the e-mail.
 // Errors are those of sign-up.
-func (n *Node) CreateUser(ctx context.Context, email, name, password string, roles ticketing.Roles) (ticketing.User, error) {
+func (n *Node) CreateUser(ctx context.Context, email, name, password string, roles domain.Roles) (domain.User, error) {
 	email, err := gateway.NormalizeEmail(email)
 	if err != nil {
-		return ticketing.User{}, err
+		return domain.User{}, err
 	}
 	if err := gateway.CheckPassword(password, email, n.cfg.PasswordMin); err != nil {
-		return ticketing.User{}, err
+		return domain.User{}, err
 	}
 	id, err := n.users.UserID(ctx, email, n.opts.Now())
 	if err != nil {
-		return ticketing.User{}, err
+		return domain.User{}, err
 	}
-	return n.users.SignUp(ctx, ticketing.SignUp{ID: id, Email: email, Name: name, PasswordHash: gateway.HashPassword(password),
-		Roles: roles | ticketing.RoleUser, Verified: true})
+	return n.users.SignUp(ctx, domain.SignUp{ID: id, Email: email, Name: name, PasswordHash: gateway.HashPassword(password),
+		Roles: roles | domain.RoleUser, Verified: true})
 }
 
 // OperatorExists notes that somebody can manage this cluster, so that no link for making an operator is printed any more.
@@ -146,13 +146,13 @@ func (s *setup) fits(token string) bool {
 }
 
 // Claim implements gateway.Setup.
-func (s *setup) Claim(ctx context.Context, token string, c ticketing.SignUp) (u ticketing.User, err error) {
+func (s *setup) Claim(ctx context.Context, token string, c domain.SignUp) (u domain.User, err error) {
 	const op = "node.Claim"
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	closed := ticketing.Errorf(ticketing.Forbidden, "There is an operator already.")
+	closed := domain.Errorf(domain.Forbidden, "There is an operator already.")
 	if !s.fits(token) {
-		return u, ticketing.Wrap(op, closed)
+		return u, domain.Wrap(op, closed)
 	}
 	made := false
 	err = s.control.Once(ctx, onceOperator, func(ctx context.Context) error {
@@ -162,9 +162,9 @@ func (s *setup) Claim(ctx context.Context, token string, c ticketing.SignUp) (u 
 	})
 	switch {
 	case err != nil:
-		return u, ticketing.Wrap(op, err)
+		return u, domain.Wrap(op, err)
 	case !made: // on another node
-		err = ticketing.Wrap(op, closed)
+		err = domain.Wrap(op, closed)
 	}
 	s.token = ""
 	return u, err

@@ -6,7 +6,8 @@ import (
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 
-	"ticketing"
+	"ticketing/domain"
+	"ticketing/node/rollout"
 )
 
 // program is one that a test lets a node run: the newest format that it knows, and what services it has besides today's.
@@ -18,7 +19,7 @@ type program struct {
 func (p program) options(t *testing.T, fs vfs.FS) Options {
 	opts := quietOptions(t, fs)
 	opts.Log = slog.New(slog.NewTextHandler(t.Output(), &slog.HandlerOptions{Level: slog.LevelError}))
-	opts.formats, opts.further = ticketing.Formats{Oldest: ticketing.FirstFormat, Newest: p.newest}, p.further
+	opts.formats, opts.further = domain.Formats{Oldest: domain.FirstFormat, Newest: p.newest}, p.further
 	return opts
 }
 
@@ -35,17 +36,17 @@ func (p program) open(t *testing.T, fs vfs.FS) *Node {
 // raised raises the format of a node without others, and checks what people and services see of it.
 func raised(t *testing.T, n *Node, want int) {
 	t.Helper()
-	format, err := n.RaiseFormat(t.Context(), ticketing.RaiseFormat{By: nobody})
+	format, err := n.RaiseFormat(t.Context(), domain.RaiseFormat{By: rollout.System})
 	s, statusErr := n.ClusterStatus(t.Context())
-	if format != want || s.Format != want || s.Common != want || n.members.format() != want || err != nil || statusErr != nil {
-		t.Errorf("format %d, status %d of %d, entries of %d, want %d; %v, %v", format, s.Format, s.Common, n.members.format(), want, err, statusErr)
+	if format != want || s.Format != want || s.Common != want || n.members.Format() != want || err != nil || statusErr != nil {
+		t.Errorf("format %d, status %d of %d, entries of %d, want %d; %v, %v", format, s.Format, s.Common, n.members.Format(), want, err, statusErr)
 	}
 }
 
 // Data that an older program made on a node without others stay of its format, and it may come back to them, until an operator raises the format:
 // at once, without another start.
 func TestLoneNodeReachesTheNewestFormat(t *testing.T) {
-	old, now := program{newest: ticketing.TablesFormat}, program{newest: ticketing.UndoFormat}
+	old, now := program{newest: domain.TablesFormat}, program{newest: domain.UndoFormat}
 	fs := vfs.NewMem()
 	closeNode(t, old.open(t, fs))
 

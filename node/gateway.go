@@ -12,6 +12,7 @@ import (
 	"strings"
 	"time"
 
+	"ticketing/domain"
 	"ticketing/gateway"
 	"ticketing/gateway/certificate"
 	"ticketing/gateway/edge"
@@ -57,8 +58,8 @@ func (n *Node) gatewayConfig() (gateway.Config, error) {
 // visitors; after a minute without an answer it tries another node.
 const startPatience = 75 * time.Second
 
-// openPorch answers on the node's listener until the gateway does.
-func (n *Node) openPorch() {
+// openStartupListener answers on the node's listener until the gateway does.
+func (n *Node) openStartupListener() {
 	if n.opts.Listener == nil {
 		return
 	}
@@ -66,7 +67,7 @@ func (n *Node) openPorch() {
 	if !n.cfg.Dev {
 		secure = n.TLS()
 	}
-	n.porch = edge.NewPorch(n.opts.Listener, secure, startPatience)
+	n.startup = edge.NewStartupListener(n.opts.Listener, secure, startPatience)
 }
 
 // TLS is for listeners with the certificate for browsers; there is none with --dev.
@@ -179,3 +180,6 @@ func (n *Node) Redirect() http.Handler {
 
 // URL is where browsers find a node that listens there.
 func (n *Node) URL(ln net.Addr) string { return n.gateway.URL(ln) }
+
+// HearsOf implements gateway.Health.
+func (n *Node) HearsOf(user domain.ID) bool { return n.revoked.Current(user) }

@@ -12,9 +12,9 @@ import (
 	"sync"
 	"time"
 
-	"ticketing"
 	"ticketing/actors/control"
 	"ticketing/config"
+	"ticketing/domain"
 	"ticketing/runtime/peer"
 	"ticketing/runtime/wire"
 )
@@ -30,16 +30,16 @@ const (
 )
 
 type joinRequest struct {
-	Address string            `cbor:"1,keyasint"`
-	Version string            `cbor:"2,keyasint,omitempty"`
-	Formats ticketing.Formats `cbor:"3,keyasint"`
-	Token   string            `cbor:"4,keyasint,omitempty"`
-	Shards  int               `cbor:"5,keyasint,omitempty"`
+	Address string         `cbor:"1,keyasint"`
+	Version string         `cbor:"2,keyasint,omitempty"`
+	Formats domain.Formats `cbor:"3,keyasint"`
+	Token   string         `cbor:"4,keyasint,omitempty"`
+	Shards  int            `cbor:"5,keyasint,omitempty"`
 }
 
 type joinReply struct {
-	Error  *ticketing.Error `cbor:"1,keyasint,omitempty"`
-	Joined ticketing.Joined `cbor:"2,keyasint,omitempty"`
+	Error  *domain.Error `cbor:"1,keyasint,omitempty"`
+	Joined domain.Joined `cbor:"2,keyasint,omitempty"`
 }
 
 // peerFiles returns the files of the cluster's authority, and of this node's certificate and its key. What the config holds as text is
@@ -77,7 +77,7 @@ func certified(cfg config.Config) (string, error) {
 }
 
 // join asks the nodes of the config, one after another and again and again, to take this one in. A refusal ends it.
-func (n *Node) join(ctx context.Context) (ticketing.Joined, error) {
+func (n *Node) join(ctx context.Context) (domain.Joined, error) {
 	arg := wire.Marshal(joinRequest{Address: n.cfg.Advertised(), Version: n.opts.Version, Formats: n.formats(), Token: n.cfg.ClusterToken, Shards: n.cfg.Shards})
 	var last error
 	for {
@@ -92,10 +92,10 @@ func (n *Node) join(ctx context.Context) (ticketing.Joined, error) {
 			last = fmt.Errorf("joining by %s: %w", address, err)
 			var refused *peer.Refused
 			switch {
-			case r.Error != nil && r.Error.Kind != ticketing.Unavailable && r.Error.Kind != ticketing.Internal:
-				return ticketing.Joined{}, Outcast{last}
+			case r.Error != nil && r.Error.Kind != domain.Unavailable && r.Error.Kind != domain.Internal:
+				return domain.Joined{}, Evicted{last}
 			case errors.As(err, &refused) || errors.Is(err, peer.ErrCertificate): // a clock may be wrong, and set right soon
-				return ticketing.Joined{}, last
+				return domain.Joined{}, last
 			}
 			if n.refused.first(last.Error(), n.opts.Now()) {
 				n.log.Warn("the cluster could not be joined yet", "address", address, "error", err)
@@ -103,7 +103,7 @@ func (n *Node) join(ctx context.Context) (ticketing.Joined, error) {
 		}
 		select {
 		case <-ctx.Done():
-			return ticketing.Joined{}, last
+			return domain.Joined{}, last
 		case <-time.After(joinEvery):
 		}
 	}
@@ -133,9 +133,9 @@ func (n *Node) joining(conn net.Conn, node string, arg []byte) {
 	var reply joinReply
 	joined, err := n.admitted(ctx, node, arg)
 	if err != nil {
-		e := &ticketing.Error{Kind: ticketing.Internal, Msg: "The cluster could not take the node in; its log says why."}
-		var known *ticketing.Error
-		if errors.As(err, &known) && known.Kind != ticketing.Internal {
+		e := &domain.Error{Kind: domain.Internal, Msg: "The cluster could not take the node in; its log says why."}
+		var known *domain.Error
+		if errors.As(err, &known) && known.Kind != domain.Internal {
 			e = known
 		}
 		reply.Error = e
@@ -169,52 +169,52 @@ func (o *onceAMinute) first(what string, now time.Time) bool {
 }
 
 // admitted checks what a node shows, and asks control's leader to take it in.
-func (n *Node) admitted(ctx context.Context, node string, arg []byte) (none ticketing.Joined, err error) {
+func (n *Node) admitted(ctx context.Context, node string, arg []byte) (none domain.Joined, err error) {
 	var q joinRequest
 	if err := wire.Unmarshal(arg, &q); err != nil {
-		return none, &ticketing.Error{Kind: ticketing.BadRequest, Msg: "This node does not understand the request to join; it may be of another version.", Err: err}
+		return none, &domain.Error{Kind: domain.BadRequest, Msg: "This node does not understand the request to join; it may be of another version.", Err: err}
 	}
-	cmd := ticketing.JoinCluster{Node: node, Address: q.Address, Version: q.Version, Formats: q.Formats, Shards: q.Shards}
+	cmd := domain.JoinCluster{Node: node, Address: q.Address, Version: q.Version, Formats: q.Formats, Shards: q.Shards}
 	if q.Token != "" {
 		ca, err := config.ReadPEM(n.cfg.ClusterCA)
 		if err != nil {
 			return none, err
 		}
 		if cmd.Token, err = peer.CheckToken(ca, q.Token, node, n.opts.Now()); err != nil {
-			return none, &ticketing.Error{Kind: ticketing.Forbidden, Msg: "The join token of " + node + " is not accepted: " + err.Error() + ".", Err: err}
+			return none, &domain.Error{Kind: domain.Forbidden, Msg: "The join token of " + node + " is not accepted: " + err.Error() + ".", Err: err}
 		}
 	}
 	leader := n.sys.Shard(control.Name, 0).Leader()
 	if leader == "" {
-		return none, ticketing.Errorf(ticketing.Unavailable, "The cluster has no leader at the moment.")
+		return none, domain.Errorf(domain.Unavailable, "The cluster has no leader at the moment.")
 	}
-	return call[ticketing.Joined](ctx, n, leader, callJoin, cmd)
+	return call[domain.Joined](ctx, n, leader, callJoin, cmd)
 }
 
 // pingTimeout bounds how long a node that is asked whether it runs may take.
 const pingTimeout = 2 * time.Second
 
 // ping answers that this node runs.
-func (n *Node) ping(context.Context, string, nothing) (ticketing.NodeReport, error) {
-	return ticketing.NodeReport{Node: n.name, Incarnation: n.incarnation.Load()}, nil
+func (n *Node) ping(context.Context, string, nothing) (domain.NodeReport, error) {
+	return domain.NodeReport{Node: n.name, Incarnation: n.incarnation.Load()}, nil
 }
 
 // answers reports whether a node answers a ping in time.
 func (n *Node) answers(ctx context.Context, node string, within time.Duration) bool {
 	ctx, cancel := context.WithTimeout(ctx, within)
 	defer cancel()
-	_, err := call[ticketing.NodeReport](ctx, n, node, callPing, nothing{})
+	_, err := call[domain.NodeReport](ctx, n, node, callPing, nothing{})
 	return err == nil
 }
 
 // takeIn makes a node a member: it runs on control's leader, which hears of the nodes that are alive.
-func (n *Node) takeIn(ctx context.Context, _ string, c ticketing.JoinCluster) (none ticketing.Joined, err error) {
-	alive, heard := n.reports.alive(c.Node)
+func (n *Node) takeIn(ctx context.Context, _ string, c domain.JoinCluster) (none domain.Joined, err error) {
+	alive, heard := n.reports.Alive(c.Node)
 	if !heard {
-		return none, ticketing.Errorf(ticketing.Unavailable, "The leader has just changed; it will know in a moment which nodes are alive.")
+		return none, domain.Errorf(domain.Unavailable, "The leader has just changed; it will know in a moment which nodes are alive.")
 	}
 	c.Alive = alive && n.answers(ctx, c.Node, pingTimeout) // it may just have ended, and come back without its disk
-	c.Meta = ticketing.Meta{}
+	c.Meta = domain.Meta{}
 	return n.control.Join(ctx, c)
 }
 
@@ -222,8 +222,8 @@ func (n *Node) takeIn(ctx context.Context, _ string, c ticketing.JoinCluster) (n
 const announceEvery = time.Second
 
 // announcement is what control is told of a node that has started.
-func (n *Node) announcement() ticketing.AnnounceMember {
-	return ticketing.AnnounceMember{Node: n.name, Incarnation: n.record.Incarnation, Address: n.cfg.Advertised(), Version: n.opts.Version, Formats: n.formats()}
+func (n *Node) announcement() domain.AnnounceMember {
+	return domain.AnnounceMember{Node: n.name, Incarnation: n.record.Incarnation, Address: n.cfg.Advertised(), Version: n.opts.Version, Formats: n.formats()}
 }
 
 // announce tells control where this node is reached and what it runs, until that is committed; the node then knows that what it reads of
@@ -231,14 +231,14 @@ func (n *Node) announcement() ticketing.AnnounceMember {
 func (n *Node) announce(running context.Context) {
 	for running.Err() == nil {
 		err := n.control.Announce(running, n.announcement())
-		switch kind := ticketing.KindOf(err); {
-		case kind == ticketing.OK:
+		switch kind := domain.KindOf(err); {
+		case kind == domain.OK:
 			if n.catchUp(running) {
 				return
 			}
-		case kind == ticketing.Forbidden || kind == ticketing.Conflict || kind == ticketing.Invalid:
+		case kind == domain.Forbidden || kind == domain.Conflict || kind == domain.Invalid:
 			if running.Err() == nil {
-				n.opts.Fatal(Outcast{fmt.Errorf("the cluster does not accept this node: %w", err)})
+				n.opts.Fatal(Evicted{fmt.Errorf("the cluster does not accept this node: %w", err)})
 			}
 			return
 		default:
@@ -255,7 +255,7 @@ func (n *Node) announce(running context.Context) {
 func (n *Node) reached(context.Context, string, nothing) (uint64, error) {
 	a := n.sys.Shard(control.Name, 0).Local()
 	if a == nil || !a.Leading() {
-		return 0, ticketing.Errorf(ticketing.Unavailable, "This node does not lead control.")
+		return 0, domain.Errorf(domain.Unavailable, "This node does not lead control.")
 	}
 	return a.Applied(), nil
 }

@@ -11,18 +11,18 @@ import (
 // behindAfter is how long a shard has no leader known here before this node counts as behind: longer than a leader takes to be replaced.
 const behindAfter = 4 * time.Second
 
-// lookout notices when this node cannot follow the others' changes.
-type lookout struct {
+// lagMonitor detects that this node has stopped receiving changes from the others.
+type lagMonitor struct {
 	since  map[shardKey]time.Time // since when no leader is known; used by one goroutine
 	behind atomic.Bool
 }
 
 // look goes through the shards. It is called about once a second.
-func (l *lookout) look(n *Node, now time.Time) {
+func (l *lagMonitor) look(n *Node, now time.Time) {
 	if l.since == nil {
 		l.since = map[shardKey]time.Time{}
 	}
-	m, _ := n.members.current()
+	m, _ := n.members.Current()
 	behind := false
 	for i := range m.Placements {
 		p := &m.Placements[i]
@@ -43,7 +43,7 @@ func (l *lookout) look(n *Node, now time.Time) {
 }
 
 // Behind implements gateway.Health.
-func (n *Node) Behind() bool { return n.lookout.behind.Load() || n.store.Hangs() }
+func (n *Node) Behind() bool { return n.lag.behind.Load() || n.store.Hangs() }
 
 // dismissListeners sends whoever listens to live events elsewhere while the disk hangs, until running ends: what
 // happens meanwhile is not heard of here.
@@ -57,4 +57,4 @@ func (n *Node) dismissListeners(running context.Context) {
 }
 
 // Format implements gateway.Health.
-func (n *Node) Format() int { return n.members.format() }
+func (n *Node) Format() int { return n.members.Format() }

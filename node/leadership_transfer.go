@@ -4,7 +4,7 @@ import (
 	"context"
 	"time"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/runtime/system"
 )
 
@@ -17,8 +17,8 @@ type whichShard struct {
 	Shard   int    `cbor:"2,keyasint"`
 }
 
-// prepareHeir tells a node that it is about to lead a shard.
-func (n *Node) prepareHeir(node string, key shardKey) {
+// prepareTransfer tells a node that it is about to lead a shard.
+func (n *Node) prepareTransfer(node string, key shardKey) {
 	ctx, cancel := context.WithTimeout(n.life, reachPatience)
 	defer cancel()
 	if _, err := call[nothing](ctx, n, node, callReachOut, whichShard{key.service, key.index}); err != nil {
@@ -30,7 +30,7 @@ func (n *Node) prepareHeir(node string, key shardKey) {
 func (n *Node) reachOut(_ context.Context, _ string, s whichShard) (nothing, error) {
 	g := n.replicaOf(shardKey{s.Service, s.Shard})
 	if g == nil {
-		return nothing{}, ticketing.Errorf(ticketing.Unavailable, "This node has no replica of %s.", system.Name(s.Service, s.Shard))
+		return nothing{}, domain.Errorf(domain.Unavailable, "This node has no replica of %s.", system.Name(s.Service, s.Shard))
 	}
 	g.replica.ReachOut()
 	return nothing{}, nil

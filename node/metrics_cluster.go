@@ -6,7 +6,7 @@ import (
 
 	"github.com/prometheus/client_golang/prometheus"
 
-	"ticketing"
+	"ticketing/domain"
 )
 
 // What the node that leads control knows of the cluster. The others do not say it, so that nothing is counted twice: where it is missing on all
@@ -55,7 +55,7 @@ func (c collector) cluster(out chan<- prometheus.Metric) {
 		if n.State.Stays() {
 			staying++
 		}
-		if n.State != ticketing.MemberRemoved {
+		if n.State != domain.MemberRemoved {
 			alive[n.Alive]++
 			gauge(clockAhead, n.ClockAhead, n.Node)
 			gauge(diskHangs, oneIf[n.DiskError != ""], n.Node)
@@ -70,7 +70,7 @@ func (c collector) cluster(out chan<- prometheus.Metric) {
 		}
 		voters := 0
 		for _, r := range g.Replicas {
-			if r.Alive && r.Stage >= ticketing.StageVoter {
+			if r.Alive && r.Stage >= domain.StageVoter {
 				voters++
 			}
 		}

@@ -15,7 +15,6 @@ import (
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 
-	"ticketing"
 	"ticketing/actors/comments"
 	"ticketing/actors/control"
 	"ticketing/actors/control/placement"
@@ -26,11 +25,15 @@ import (
 	"ticketing/actors/tickets"
 	"ticketing/actors/users"
 	"ticketing/config"
+	"ticketing/domain"
 	"ticketing/gateway"
 	"ticketing/gateway/certificate"
 	"ticketing/gateway/edge"
 	"ticketing/internal/trace"
 	"ticketing/internal/webhook"
+	"ticketing/node/credentials"
+	"ticketing/node/membership"
+	"ticketing/node/rollout"
 	"ticketing/plugins/compile"
 	"ticketing/plugins/host"
 	"ticketing/plugins/scorer"
@@ -62,10 +65,10 @@ type Options struct {
 	// Listener is what Serve will be called with. If it is given, health checks are answered while the node starts.
 	Listener net.Listener
 
-	compiler *compile.Compiler    // of tests, whose nodes share one
-	limits   ticketing.RuleLimits // of tests: what rules get for which nobody sets any; default: the host's
-	further  furtherServices      // of tests: what the program has besides its own
-	formats  ticketing.Formats    // of tests: the cluster formats that the program knows; default: those of package wire
+	compiler *compile.Compiler // of tests, whose nodes share one
+	limits   domain.RuleLimits // of tests: what rules get for which nobody sets any; default: the host's
+	further  furtherServices   // of tests: what the program has besides its own
+	formats  domain.Formats    // of tests: the cluster formats that the program knows; default: those of package wire
 
 	rest     func(context.Context, time.Duration) // how a backtest rests; default: it waits
 	patience time.Duration                        // with query; default: catchUpTimeout
@@ -93,50 +96,52 @@ type Node struct {
 	pace       *replica.Pace // of the copies that this node sends; nil: they are not held back
 	copied     atomic.Uint64 // bytes of other nodes' states that query's copy was begun with
 	copiedAt   atomic.Int64  // when the copy was taken over, in ns since 1970; 0: never
-	members    members
+	members    membership.Map
 	mapMu      sync.Mutex    // held while a newer map is taken over
 	mapChanged chan struct{} // has room for one
 	news       chan struct{} // something to report; has room for one
 	toPlace    chan struct{} // a report has come in; has room for one
 	extending  sync.Mutex    // held while a node without others opens its replicas
 	current    atomic.Bool   // the map is no older than this node's start
-	reports    reports
+	reports    *membership.Reports
 	disk       measured
 	full       atomic.Pointer[[]shardKey] // shards that can take nothing new in, on a node with others
 	ahead      atomic.Int64               // how far this node's clock is ahead of most, in ns
 	refused    onceAMinute                // nodes that wanted to join
-	lookout    lookout
+	lag        lagMonitor
 
 	groupsMu sync.Mutex
 	groups   map[shardKey]*group  // held: groupsMu
 	gone     map[string][]float64 // held: groupsMu; by service, what the replicas had counted that this node has no more
 
-	host        *host.Host
-	rules       *ruleManager
-	users       users.Client
-	query       *query.Projection
-	lists       lists // what answers: query, or an older copy while that is built
-	gateway     *gateway.Gateway
-	porch       *edge.Porch        // nil without Options.Listener
-	certificate certificate.Source // nil with Dev
-	keys        *keys
-	programs    *programs
-	spaces      spaces
-	mail        gateway.Mailer // nil: there is no mail system
-	setup       *setup
-	backups     *backups
-	backtests   *backtests
-	scorer      *scorer.Scorer
-	webhooks    *webhook.Sender
-	control     control.Client
-	site        *site
-	life        context.Context // ends when the node stops
-	stop        context.CancelFunc
-	running     sync.WaitGroup
-	revoked     *revocations
-	caught      chan struct{} // closed when the node has caught up for the first time, see caughtUp
-	closing     sync.Once
-	closeErr    error
+	host         *host.Host
+	rules        *rollout.Controller
+	moderation   moderation.Client
+	users        users.Client
+	query        *query.Projection
+	lists        lists // what answers: query, or an older copy while that is built
+	gateway      *gateway.Gateway
+	startup      *edge.StartupListener // nil without Options.Listener
+	certificate  certificate.Source    // nil with Dev
+	keys         *credentials.SigningKeys
+	apiKeys      *credentials.APIKeys
+	spaces       rollout.Spaces
+	mail         gateway.Mailer // nil: there is no mail system
+	setup        *setup
+	backups      *backups
+	backtests    *rollout.Backtests
+	scorer       *scorer.Scorer
+	webhooks     *webhook.Sender
+	control      control.Client
+	site         *site
+	life         context.Context // ends when the node stops
+	stop         context.CancelFunc
+	running      sync.WaitGroup
+	revoked      *credentials.Revocations
+	caught       chan struct{} // closed when the node has caught up for the first time, see caughtUp
+	reevaluation reevaluation
+	closing      sync.Once
+	closeErr     error
 }
 
 // Open starts a node. When it returns, Serve may be called: query and the gateway have caught up, and on a node that is alone every shard
@@ -157,7 +162,7 @@ func Open(ctx context.Context, cfg config.Config, opts Options) (n *Node, err er
 	n = &Node{cfg: cfg, opts: opts, log: opts.Log, started: opts.Now().UTC(), mapChanged: make(chan struct{}, 1),
 		news: make(chan struct{}, 1), toPlace: make(chan struct{}, 1), caught: make(chan struct{}),
 		groups: map[shardKey]*group{}, gone: map[string][]float64{}}
-	n.reports.now, n.reports.all = opts.Now, n.members.names
+	n.reports = membership.NewReports(opts.Now, n.members.Names)
 	if cfg.ClusterMoveRate > 0 {
 		n.pace = replica.NewPace(int64(cfg.ClusterMoveRate) * 1e6)
 	}
@@ -181,7 +186,7 @@ func Open(ctx context.Context, cfg config.Config, opts Options) (n *Node, err er
 	if err := n.openCertificate(); err != nil {
 		return n, err
 	}
-	n.openPorch()
+	n.openStartupListener()
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
 	soon := ctx
@@ -199,34 +204,27 @@ func Open(ctx context.Context, cfg config.Config, opts Options) (n *Node, err er
 	for _, s := range n.services() {
 		n.sys.Define(s.name, s.shards)
 	}
-	n.revoked = newRevocations(n.cfg.Shards)
+	n.revoked = credentials.NewRevocations(n.cfg.Shards)
 	if err := n.openTrace(soon); err != nil {
 		return n, err
 	}
 	n.running.Go(func() { n.watchCertificates(n.life) })
 	n.running.Go(func() { n.watchDisk(n.life) })
 	n.control = control.NewClient(n.sys)
-	compiler, err := n.compiler()
-	if err != nil {
+	if err := n.openRules(); err != nil {
 		return n, err
 	}
-	n.rules = &ruleManager{control: n.control, policy: rulePolicy(cfg), moduleSize: cfg.RulesModuleSize << 10, shards: n.cfg.Shards, log: n.log,
-		others: n.prepareOthers, leads: n.leadsControl, format: n.members.format, now: opts.Now, usage: n.usageOfAll, logs: n.logsOfAll}
-	n.host = host.New(n.control, host.Options{Log: n.log, Node: n.name, Compiler: compiler, Usual: opts.limits,
-		Tripped: n.rules.trips.add, Format: n.Format})
-	n.rules.engine, n.rules.console, n.rules.moderation = n.host, n.host, moderation.NewClient(n.sys, n.host)
-	n.backtests, n.scorer = newBacktests(n), newScorer(n)
 	if n.cfg.Clustered() {
 		if err := n.connect(); err != nil { // before replicas: whoever opens one must reach the others
 			return n, err
 		}
-		if err := n.bygone(soon); err != nil { // before it votes
+		if err := n.probeRecovery(soon); err != nil { // before it votes
 			return n, err
 		}
-		n.running.Go(func() { n.watchBygone(n.life) })
+		n.running.Go(func() { n.watchRecovery(n.life) })
 		n.running.Go(func() { n.runReports(n.life) }) // before them, too: a node that nobody hears of gets no data
 	}
-	n.answerHere(n.life) // somebody may ask why the rest takes so long
+	n.serveAdminSocket(n.life) // somebody may ask why the rest takes so long
 	if err := n.openReplicas(soon, n.life); err != nil {
 		return n, err
 	}
@@ -256,9 +254,9 @@ func (n *Node) identify(ctx context.Context) error {
 	case found:
 		changed, err = r.complete(n.cfg, cluster)
 	case len(n.cfg.ClusterJoin) > 0:
-		var j ticketing.Joined
+		var j domain.Joined
 		if j, err = n.join(ctx); err == nil {
-			n.members.set(j.Map)
+			n.members.Set(j.Map)
 			r, changed = clusterRecord{Format: formatVersion, Shards: j.Map.Shards, Created: n.started, Cluster: j.Map.Cluster, Node: n.cfg.NodeID,
 				Incarnation: j.Incarnation, Control: j.Control, Joining: true}, true
 		}
@@ -293,7 +291,7 @@ func (n *Node) storeOptions(cfg config.Config) store.Options {
 // Serve answers HTTP on the listener until Close.
 func (n *Node) Serve(ln net.Listener) error {
 	if ln == n.opts.Listener {
-		ln = n.porch
+		ln = n.startup
 	}
 	return n.gateway.Serve(ln)
 }
@@ -356,7 +354,7 @@ func (n *Node) transfer(g *group, id string) error {
 	if g.key.service == moderation.Name && g.actor.Leading() {
 		ctx, cancel := context.WithTimeout(n.life, flushPatience)
 		defer cancel()
-		if err := n.rules.moderation.FlushStats(ctx, g.key.index); err != nil {
+		if err := n.moderation.FlushStats(ctx, g.key.index); err != nil {
 			n.log.Warn("the latest statistics of rules are not stored", "group", g.name, "error", err)
 		}
 	}
@@ -379,7 +377,7 @@ func (n *Node) closeReplicas() error {
 // with runs, it has caught up since its start, its disk answers, and its clock is right. A shard without a leader
 // is another node's business, unless this one holds its only voter.
 func (n *Node) Ready() (bool, any) {
-	m, known := n.members.current()
+	m, known := n.members.Current()
 	leaderless, missing, own := []string{}, []string{}, 0
 	for i := range m.Placements {
 		p := &m.Placements[i]
@@ -408,15 +406,15 @@ func (n *Node) Ready() (bool, any) {
 }
 
 // lacks reports whether a replica with which this node votes does not run here. Until the map is known to be current it may be an old one.
-func (n *Node) lacks(p *ticketing.Placement) bool {
+func (n *Node) lacks(p *domain.Placement) bool {
 	return n.current.Load() && n.replicaOf(shardKey{p.Service, p.Shard}) == nil &&
-		slices.ContainsFunc(p.Replicas, func(r ticketing.ReplicaPlace) bool { return r.Node == n.name && r.Stage == ticketing.StageVoter })
+		slices.ContainsFunc(p.Replicas, func(r domain.ReplicaPlace) bool { return r.Node == n.name && r.Stage == domain.StageVoter })
 }
 
 // soleVoter reports whether a shard has no voter but this node's.
-func (n *Node) soleVoter(p *ticketing.Placement) bool {
+func (n *Node) soleVoter(p *domain.Placement) bool {
 	for _, r := range p.Replicas {
-		if r.Stage == ticketing.StageVoter && r.Node != n.name {
+		if r.Stage == domain.StageVoter && r.Node != n.name {
 			return false
 		}
 	}
@@ -426,10 +424,10 @@ func (n *Node) soleVoter(p *ticketing.Placement) bool {
 // Services returns the clients of the node's services, for the gateway and for whoever works on a data directory without HTTP.
 func (n *Node) Services() gateway.Services {
 	return gateway.Services{
-		Users: n.users, Posts: posts.NewClient(n.sys), Comments: comments.NewClient(n.sys), Moderation: n.rules.moderation,
+		Users: n.users, Posts: posts.NewClient(n.sys), Comments: comments.NewClient(n.sys), Moderation: n.moderation,
 		Tickets: tickets.NewClient(n.sys), Plugins: n.rules, Query: n.lists,
 		Mail: n.mail, Setup: n.setup, Cluster: n, Backups: n.backups, Backtests: n.backtests, Scorer: n.scorer,
-		Suggestions: n.control, Spaces: n.spaces, Programs: n.programs, Apps: n.control,
+		Suggestions: n.control, Spaces: n.spaces, Programs: n.apiKeys, Apps: n.control,
 		Site: n.site, Webhooks: hooks.NewClient(n.sys),
 	}
 }

@@ -5,14 +5,14 @@ import (
 	"fmt"
 	"io/fs"
 	"path/filepath"
-	"slices"
 	"sync"
 	"syscall"
 	"time"
 
-	"ticketing"
 	"ticketing/actors/control"
 	"ticketing/actors/control/placement"
+	"ticketing/domain"
+	"ticketing/node/membership"
 )
 
 const (
@@ -23,161 +23,17 @@ const (
 	reportOften = 100 * time.Millisecond
 	// reportSoon is how long a change, such as a replica that was opened, waits for others before it is reported.
 	reportSoon = 50 * time.Millisecond
-	// aliveFor is how long a report is believed. A node that is silent for longer counts as dead for placement, and for nothing else.
-	aliveFor = 4 * time.Second
 )
 
-// reports is what control's leader hears from the nodes. It begins anew with every leader.
-type reports struct {
-	mu    sync.Mutex
-	now   func() time.Time
-	all   func() []string // the members; nil: not known
-	since time.Time       // when this node began to lead control; zero: it does not
-	last  map[string]heard
-	words []lastWords // of nodes that a leader before this one has heard
-}
-
-// lastWords are what a node said about its disk. Every node keeps them, because a node that dies of its disk may have
-// led, or may make another one lead, who has not heard it.
-type lastWords struct {
-	Node        string    `cbor:"1,keyasint"`
-	Incarnation uint64    `cbor:"2,keyasint"`
-	At          time.Time `cbor:"3,keyasint"`
-	DiskError   string    `cbor:"4,keyasint"`
-}
-
-type heard struct {
-	at     time.Time
-	report ticketing.NodeReport
-}
-
-// lead says whether this node leads control; who begins to has heard nothing yet.
-func (r *reports) lead(leading bool) {
-	r.mu.Lock()
-	defer r.mu.Unlock()
-	switch {
-	case !leading:
-		r.since, r.last = time.Time{}, nil
-	case r.since.IsZero():
-		r.since, r.last = r.now(), map[string]heard{}
-	}
-}
-
-// warm reports whether this node has heard of everybody who is alive: it has led control for long enough, or all members have reported. held: mu
-func (r *reports) warm() bool {
-	if r.since.IsZero() {
-		return false
-	}
-	if r.now().Sub(r.since) > aliveFor {
-		return true
-	}
-	var all []string
-	if r.all != nil {
-		all = r.all()
-	}
-	return len(all) > 0 && !slices.ContainsFunc(all, func(node string) bool { return r.last[node].at.IsZero() })
-}
-
-// take notes a report.
-func (r *reports) take(report ticketing.NodeReport) {
-	r.mu.Lock()
-	defer r.mu.Unlock()
-	if r.last != nil {
-		r.last[report.Node] = heard{r.now(), report}
-	}
-}
-
-// amend replaces what a node said last about one of its groups. That the node is alive is known from its own reports only.
-func (r *reports) amend(node string, g ticketing.GroupReport) {
-	r.mu.Lock()
-	defer r.mu.Unlock()
-	h, ok := r.last[node]
-	i := slices.IndexFunc(h.report.Groups, func(old ticketing.GroupReport) bool {
-		return old.ID == g.ID && old.Service == g.Service && old.Shard == g.Shard
-	})
-	if !ok || i < 0 {
-		return
-	}
-	h.report.Groups = slices.Clone(h.report.Groups) // others read the one before
-	h.report.Groups[i] = g
-	r.last[node] = h
-}
-
-// alive reports whether a node was heard of lately; known is false while this node cannot tell.
-func (r *reports) alive(node string) (alive, known bool) {
-	r.mu.Lock()
-	defer r.mu.Unlock()
-	h, ok := r.last[node]
-	alive = ok && r.now().Sub(h.at) < aliveFor
-	return alive, alive || r.warm()
-}
-
-// fresh returns the reports that are believed, by node; ok is false while this node has not listened for long enough.
-func (r *reports) fresh() (live map[string]ticketing.NodeReport, ok bool) {
-	r.mu.Lock()
-	defer r.mu.Unlock()
-	live = map[string]ticketing.NodeReport{}
-	for node, h := range r.last {
-		if r.now().Sub(h.at) < aliveFor {
-			live[node] = h.report
-		}
-	}
-	return live, r.warm()
-}
-
-// sick returns what nodes said last whose disk did not answer. held: mu
-func (r *reports) sick() (all []lastWords) {
-	for node, h := range r.last {
-		if h.report.DiskError != "" {
-			all = append(all, lastWords{node, h.report.Incarnation, h.at, h.report.DiskError})
-		}
-	}
-	for _, w := range r.words {
-		if _, ok := r.last[w.Node]; !ok {
-			all = append(all, w)
-		}
-	}
-	return all
-}
-
-// told returns what others are to remember if this node leads no longer.
-func (r *reports) told() []lastWords {
-	r.mu.Lock()
-	defer r.mu.Unlock()
-	return r.sick()
-}
-
-// remember keeps what control's leader has told.
-func (r *reports) remember(words []lastWords) {
-	r.mu.Lock()
-	defer r.mu.Unlock()
-	r.words = words
-}
-
-// heardOf returns what every node said last.
-func (r *reports) heardOf() map[string]placement.Heard {
-	r.mu.Lock()
-	defer r.mu.Unlock()
-	out := map[string]placement.Heard{}
-	for _, w := range r.sick() {
-		said := ticketing.NodeReport{Node: w.Node, Incarnation: w.Incarnation, DiskError: w.DiskError}
-		out[w.Node] = placement.Heard{Report: said, At: w.At.UTC()}
-	}
-	for node, h := range r.last {
-		out[node] = placement.Heard{Report: h.report, At: h.at.UTC(), Alive: r.now().Sub(h.at) < aliveFor}
-	}
-	return out
-}
-
 // report is what this node says of itself.
-func (n *Node) report() ticketing.NodeReport {
+func (n *Node) report() domain.NodeReport {
 	ready, _ := n.Ready()
-	r := ticketing.NodeReport{Node: n.name, Incarnation: n.incarnation.Load(), Version: n.opts.Version, Address: n.cfg.Advertised(),
+	r := domain.NodeReport{Node: n.name, Incarnation: n.incarnation.Load(), Version: n.opts.Version, Address: n.cfg.Advertised(),
 		StartedAt: n.started, DiskUsed: n.disk.by(func() uint64 { return diskUsed(n.cfg.Data) }),
 		DiskFree: diskFree(n.cfg.Data), Clock: n.opts.Now().UTC(), Draining: n.draining(), Ready: ready,
 		DiskError: n.store.Hanging(), DiskFull: n.store.Full(), CertificateError: n.lateCertificates()}
 	if n.rules != nil {
-		r.Generation, r.RuleError = n.rules.prepared()
+		r.Generation, r.RuleError = n.rules.Prepared()
 	}
 	for _, g := range n.replicas() {
 		r.Groups = append(r.Groups, g.report())
@@ -185,12 +41,12 @@ func (n *Node) report() ticketing.NodeReport {
 	return r
 }
 
-func (g *group) report() ticketing.GroupReport {
+func (g *group) report() domain.GroupReport {
 	s, lag := g.replica.Status(), g.actor.Lag()
-	r := ticketing.GroupReport{Service: g.key.service, Shard: g.key.index, ID: g.id, State: s.State, Leader: s.Leader, Term: s.Term, Last: s.Last,
+	r := domain.GroupReport{Service: g.key.service, Shard: g.key.index, ID: g.id, State: s.State, Leader: s.Leader, Term: s.Term, Last: s.Last,
 		Commit: s.Commit, Applied: s.Handled, Serving: g.actor.Leading(), Size: g.size.by(g.replica.Size), Lag: lag.Age, Slowest: lag.Consumer}
 	for _, m := range s.Members {
-		r.Members = append(r.Members, ticketing.GroupMember{ID: m.ID, Node: m.Node, Voter: m.Voter})
+		r.Members = append(r.Members, domain.GroupMember{ID: m.ID, Node: m.Node, Voter: m.Voter})
 	}
 	return r
 }
@@ -239,15 +95,15 @@ func diskFree(dir string) uint64 {
 }
 
 // silences notes which nodes fall silent and come back, so that the log says so once.
-func (n *Node) silences(live map[string]ticketing.NodeReport, silent map[string]bool) {
-	m, ok := n.members.current()
+func (n *Node) silences(live map[string]domain.NodeReport, silent map[string]bool) {
+	m, ok := n.members.Current()
 	if !ok {
 		return
 	}
 	for _, member := range m.Members {
 		_, alive := live[member.Node]
 		switch {
-		case member.State == ticketing.MemberRemoved || alive != silent[member.Node]:
+		case member.State == domain.MemberRemoved || alive != silent[member.Node]:
 		case alive:
 			n.log.Info("a node answers again", "node", member.Node)
 		default:
@@ -261,12 +117,12 @@ func (n *Node) silences(live map[string]ticketing.NodeReport, silent map[string]
 func (n *Node) runReports(running context.Context) {
 	t := time.NewTicker(reportEvery)
 	defer t.Stop()
-	var out outcast
-	var most majority
+	var out removalDetector
+	var most quorumMonitor
 	for try := 0; ; try++ {
 		var r reportReply
-		n.reports.lead(n.leadsControl())
-		n.lookout.look(n, time.Now())
+		n.reports.Lead(n.leadsControl())
+		n.lag.look(n, time.Now())
 		most.look(running, n, time.Now())
 		if node := n.whoLeadsControl(try); node != "" {
 			ctx, cancel := context.WithTimeout(running, reportEvery)
@@ -280,11 +136,11 @@ func (n *Node) runReports(running context.Context) {
 				sh.SetLeader(r.Leader)
 			} else {
 				n.ahead.Store(int64(r.Ahead))
-				n.reports.remember(r.Sick)
+				n.reports.RememberDiskFailures(r.Sick)
 				n.crowd(r.Without)
 			}
 			if r.Unknown {
-				n.opts.Fatal(Outcast{fmt.Errorf("the node %s was removed from the cluster, or has begun anew with another data "+
+				n.opts.Fatal(Evicted{fmt.Errorf("the node %s was removed from the cluster, or has begun anew with another data "+
 					"directory; this one is of no use any more", n.name)})
 				return
 			}
@@ -307,16 +163,16 @@ func (n *Node) nextReport(last reportReply) time.Duration {
 	if last.Leader != "" {
 		return reportSoon
 	}
-	m, _ := n.members.current()
+	m, _ := n.members.Current()
 	for i := range m.Placements {
 		p := &m.Placements[i]
 		here, leaving := false, false
 		for _, r := range p.Replicas {
-			if r.Node == n.name && r.Stage == ticketing.StageLearner && p.Service != control.Name { // there are learners of control that stay so
+			if r.Node == n.name && r.Stage == domain.StageLearner && p.Service != control.Name { // there are learners of control that stay so
 				return reportOften
 			}
 			here = here || r.Node == n.name
-			leaving = leaving || r.Stage == ticketing.StageLeaving
+			leaving = leaving || r.Stage == domain.StageLeaving
 		}
 		if here && leaving {
 			return reportOften
@@ -339,7 +195,7 @@ func (n *Node) whoLeadsControl(try int) string {
 		return leader
 	}
 	var others []string
-	for _, node := range n.members.holders(control.Name, 0) {
+	for _, node := range n.members.Holders(control.Name, 0) {
 		if node != n.name {
 			others = append(others, node)
 		}
@@ -359,7 +215,7 @@ func (n *Node) leadsControl() bool {
 type reportReply struct {
 	Leader string `cbor:"1,keyasint,omitempty"`
 	// Leaders are the leaders of all shards as control's leader has heard, for nodes without a replica of theirs.
-	Leaders []leaderOf `cbor:"2,keyasint,omitempty"`
+	Leaders []membership.Leader `cbor:"2,keyasint,omitempty"`
 	// Unknown says that the node is no member any more, or that another one has its name. Only control's leader says so.
 	Unknown bool `cbor:"3,keyasint,omitempty"`
 	// Ahead is how far the node's clock is ahead of most, as control's leader has heard.
@@ -367,17 +223,11 @@ type reportReply struct {
 	// Without are the nodes that store nothing more, if some have no room.
 	Without []string `cbor:"5,keyasint,omitempty"`
 	// Sick is what every node is to remember.
-	Sick []lastWords `cbor:"6,keyasint,omitempty"`
-}
-
-type leaderOf struct {
-	Service string `cbor:"1,keyasint"`
-	Shard   int    `cbor:"2,keyasint"`
-	Node    string `cbor:"3,keyasint"`
+	Sick []membership.DiskFailure `cbor:"6,keyasint,omitempty"`
 }
 
 // hear takes over who leads the shards that this node has no replica of.
-func (n *Node) hear(leaders []leaderOf) {
+func (n *Node) hear(leaders []membership.Leader) {
 	for _, l := range leaders {
 		if sh := n.sys.Shard(l.Service, l.Shard); sh != nil && sh.Local() == nil {
 			sh.SetLeader(l.Node)
@@ -385,38 +235,25 @@ func (n *Node) hear(leaders []leaderOf) {
 	}
 }
 
-// leaders returns who leads, by the reports.
-func (r *reports) leaders() (out []leaderOf) {
-	live, _ := r.fresh()
-	for node, report := range live {
-		for _, g := range report.Groups {
-			if g.Serving {
-				out = append(out, leaderOf{g.Service, g.Shard, node})
-			}
-		}
-	}
-	return out
-}
-
-func (n *Node) reported(_ context.Context, from string, r ticketing.NodeReport) (reply reportReply, err error) {
+func (n *Node) reported(_ context.Context, from string, r domain.NodeReport) (reply reportReply, err error) {
 	if r.Node != from {
-		return reply, ticketing.Errorf(ticketing.Forbidden, "A node reports of itself.")
+		return reply, domain.Errorf(domain.Forbidden, "A node reports of itself.")
 	}
 	if !n.leadsControl() {
 		if leader := n.sys.Shard(control.Name, 0).Leader(); leader != n.name {
 			reply.Leader = leader
 		}
 	}
-	if m, ok := n.members.current(); ok && n.leadsControl() && r.Incarnation > 0 && r.Incarnation < m.Next {
+	if m, ok := n.members.Current(); ok && n.leadsControl() && r.Incarnation > 0 && r.Incarnation < m.Next {
 		if self := m.Member(r.Node); self == nil || self.Incarnation != r.Incarnation {
 			reply.Unknown = true
 			return reply, nil
 		}
 	}
-	n.reports.take(r)
-	reply.Leaders, reply.Without = n.reports.leaders(), n.reports.without()
-	reply.Ahead = placement.Clocks(n.reports.heardOf())[r.Node]
-	reply.Sick = n.reports.told()
+	n.reports.Add(r)
+	reply.Leaders, reply.Without = n.reports.Leaders(), n.reports.Unwritable()
+	reply.Ahead = placement.Clocks(n.reports.Latest())[r.Node]
+	reply.Sick = n.reports.DiskFailures()
 	n.placeNow()
 	return reply, nil
 }

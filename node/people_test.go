@@ -7,37 +7,37 @@ import (
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 
-	"ticketing"
+	"ticketing/domain"
 )
 
 // What moderators do to accounts: whom they may, what is written down, and that it ends by itself.
 func TestPeopleService(t *testing.T) {
 	n := open(t, vfs.NewMem(), &later{})
 	b := &bench{T: t, users: n.users, at: time.Now().UTC().Truncate(time.Millisecond)}
-	ann := b.signUp("ann@example.org", "h", ticketing.RoleUser)
-	mod := b.signUp("mod@example.org", "h", ticketing.RoleUser|ticketing.RoleModerator)
-	op := b.signUp("op@example.org", "h", ticketing.RoleUser|ticketing.RoleOperator)
-	by := func(u ticketing.User) ticketing.Principal {
-		return ticketing.Principal{ID: u.ID, Name: u.Name, Roles: u.Roles}
+	ann := b.signUp("ann@example.org", "h", domain.RoleUser)
+	mod := b.signUp("mod@example.org", "h", domain.RoleUser|domain.RoleModerator)
+	op := b.signUp("op@example.org", "h", domain.RoleUser|domain.RoleOperator)
+	by := func(u domain.User) domain.Principal {
+		return domain.Principal{ID: u.ID, Name: u.Name, Roles: u.Roles}
 	}
-	suspend := func(who, whom ticketing.User, until time.Time, why string) (ticketing.User, error) {
-		return n.users.Suspend(t.Context(), ticketing.Suspend{Meta: b.meta(), By: by(who), User: whom.ID,
+	suspend := func(who, whom domain.User, until time.Time, why string) (domain.User, error) {
+		return n.users.Suspend(t.Context(), domain.Suspend{Meta: b.meta(), By: by(who), User: whom.ID,
 			Until: until, Reason: why})
 	}
 	until := b.at.Add(time.Hour)
 	for _, tc := range []struct {
-		who, whom ticketing.User
+		who, whom domain.User
 		until     time.Time
 		why       string
-		want      ticketing.Kind
+		want      domain.Kind
 	}{
-		{ann, mod, until, "x", ticketing.Forbidden}, {mod, op, until, "x", ticketing.Forbidden}, {op, op, until,
-			"x", ticketing.Forbidden},
-		{mod, ann, b.at.Add(-time.Hour), "x", ticketing.Invalid}, {mod, ann, until, " ", ticketing.Invalid}, {mod,
-			ann, until, "Insults.", ticketing.OK},
-		{op, mod, until, "x", ticketing.OK},
+		{ann, mod, until, "x", domain.Forbidden}, {mod, op, until, "x", domain.Forbidden}, {op, op, until,
+			"x", domain.Forbidden},
+		{mod, ann, b.at.Add(-time.Hour), "x", domain.Invalid}, {mod, ann, until, " ", domain.Invalid}, {mod,
+			ann, until, "Insults.", domain.OK},
+		{op, mod, until, "x", domain.OK},
 	} {
-		if _, err := suspend(tc.who, tc.whom, tc.until, tc.why); ticketing.KindOf(err) != tc.want {
+		if _, err := suspend(tc.who, tc.whom, tc.until, tc.why); domain.KindOf(err) != tc.want {
 			t.Errorf("%s suspends %s: %v", tc.who.Email, tc.whom.Email, err)
 		}
 	}
@@ -45,22 +45,22 @@ func TestPeopleService(t *testing.T) {
 	if b.must(err); !u.Suspension.Active(b.at) || u.Suspension.Active(until) || u.Suspension.Reason != "Insults." {
 		t.Errorf("%+v", u.Suspension)
 	}
-	_, err = n.users.WishName(t.Context(), ticketing.WishName{Meta: b.meta(), User: ann.ID,
-		Wish: ticketing.NameWish{Name: "Queen"}})
+	_, err = n.users.WishName(t.Context(), domain.WishName{Meta: b.meta(), User: ann.ID,
+		Wish: domain.NameWish{Name: "Queen"}})
 	b.must(err)
-	u, err = n.users.GiveName(t.Context(), ticketing.GiveName{Meta: b.meta(), By: by(mod), User: ann.ID, Name: "Queen"})
+	u, err = n.users.GiveName(t.Context(), domain.GiveName{Meta: b.meta(), By: by(mod), User: ann.ID, Name: "Queen"})
 	if b.must(err); u.Name != "Queen" || u.Wish.Name != "" {
 		t.Errorf("%+v", u)
 	}
 	// A link that an operator hands over sets a password, and says nothing about the address.
-	_, err = n.users.StartHandover(t.Context(), ticketing.StartHandover{Meta: b.meta(), By: by(op), User: ann.ID,
+	_, err = n.users.StartHandover(t.Context(), domain.StartHandover{Meta: b.meta(), By: by(op), User: ann.ID,
 		Token: hashOf("t")})
 	b.must(err)
-	reset := ticketing.ResetPassword{Meta: b.meta(), User: ann.ID, Token: hashOf("t"), PasswordHash: "new"}
+	reset := domain.ResetPassword{Meta: b.meta(), User: ann.ID, Token: hashOf("t"), PasswordHash: "new"}
 	if u, err = n.users.ResetPassword(t.Context(), reset); err != nil || u.Verified {
 		t.Errorf("%+v, %v", u, err)
 	}
-	if reset.Meta = b.meta(); ticketing.KindOf(second(n.users.ResetPassword(t.Context(), reset))) != ticketing.Invalid {
+	if reset.Meta = b.meta(); domain.KindOf(second(n.users.ResetPassword(t.Context(), reset))) != domain.Invalid {
 		t.Error("the link works twice")
 	}
 	log, err := n.users.AccountLog(t.Context(), ann.ID)
@@ -68,7 +68,7 @@ func TestPeopleService(t *testing.T) {
 	for _, e := range log {
 		acts = append(acts, e.Act)
 	}
-	if want := []string{ticketing.ActHandover, ticketing.ActNamed, ticketing.ActSuspended}; err != nil ||
+	if want := []string{domain.ActHandover, domain.ActNamed, domain.ActSuspended}; err != nil ||
 		!slices.Equal(acts, want) || log[2].By.ID != mod.ID {
 		t.Errorf("%+v, %v", log, err)
 	}
@@ -78,18 +78,18 @@ func TestPeopleService(t *testing.T) {
 func TestNameThatWasTakenAway(t *testing.T) {
 	n := open(t, vfs.NewMem(), &later{})
 	b := &bench{T: t, users: n.users, at: time.Now().UTC().Truncate(time.Millisecond)}
-	ann := b.signUp("ann@example.org", "h", ticketing.RoleUser)
-	plain := ticketing.PlainName(ann.ID)
+	ann := b.signUp("ann@example.org", "h", domain.RoleUser)
+	plain := domain.PlainName(ann.ID)
 	for _, step := range []struct {
 		wish, given string
 		want        bool
 	}{{"Queen", "Queen", false}, {"", plain, true}, {"Queen", plain, true}, {"Ann", "Ann", false}} {
 		if step.wish != "" {
-			b.must(second(n.users.WishName(t.Context(), ticketing.WishName{Meta: b.meta(), User: ann.ID,
-				Wish: ticketing.NameWish{Name: step.wish}})))
+			b.must(second(n.users.WishName(t.Context(), domain.WishName{Meta: b.meta(), User: ann.ID,
+				Wish: domain.NameWish{Name: step.wish}})))
 		}
-		u, err := n.users.GiveName(t.Context(), ticketing.GiveName{Meta: b.meta(), User: ann.ID, Name: step.given,
-			By: ticketing.Principal{Roles: ticketing.RoleModerator}})
+		u, err := n.users.GiveName(t.Context(), domain.GiveName{Meta: b.meta(), User: ann.ID, Name: step.given,
+			By: domain.Principal{Roles: domain.RoleModerator}})
 		if b.must(err); u.Renamed != step.want {
 			t.Errorf("%+v: %+v", step, u)
 		}
@@ -102,62 +102,62 @@ func second[T any](_ T, err error) error { return err }
 func TestAddressMoves(t *testing.T) {
 	n := open(t, vfs.NewMem(), &later{})
 	b := &bench{T: t, users: n.users, at: time.Now().UTC().Truncate(time.Millisecond)}
-	ann, bob := b.signUp("ann@example.org", "h", ticketing.RoleUser), b.signUp("bob@example.org", "h",
-		ticketing.RoleUser)
-	_, err := n.users.StartProof(t.Context(), ticketing.StartProof{Meta: b.meta(), User: ann.ID,
-		Kind: ticketing.ProveVerify, Token: hashOf("v")})
+	ann, bob := b.signUp("ann@example.org", "h", domain.RoleUser), b.signUp("bob@example.org", "h",
+		domain.RoleUser)
+	_, err := n.users.StartProof(t.Context(), domain.StartProof{Meta: b.meta(), User: ann.ID,
+		Kind: domain.ProveVerify, Token: hashOf("v")})
 	b.must(err)
-	_, err = n.users.VerifyEmail(t.Context(), ticketing.VerifyEmail{Meta: b.meta(), User: ann.ID, Token: hashOf("v")})
+	_, err = n.users.VerifyEmail(t.Context(), domain.VerifyEmail{Meta: b.meta(), User: ann.ID, Token: hashOf("v")})
 	b.must(err)
-	move := func(u ticketing.User, email, token string) (ticketing.EmailChanged, error) {
-		_, err := n.users.MoveEmail(t.Context(), ticketing.MoveEmail{Meta: b.meta(), User: u.ID,
+	move := func(u domain.User, email, token string) (domain.EmailChanged, error) {
+		_, err := n.users.MoveEmail(t.Context(), domain.MoveEmail{Meta: b.meta(), User: u.ID,
 			PasswordHash: "h", Email: email, Token: hashOf(token)})
 		b.must(err)
-		return n.users.ChangeEmail(t.Context(), ticketing.ChangeEmail{Meta: b.meta(), User: u.ID,
+		return n.users.ChangeEmail(t.Context(), domain.ChangeEmail{Meta: b.meta(), User: u.ID,
 			Token: hashOf(token), Undo: hashOf("undo " + token)})
 	}
-	lives := func(email string, want ticketing.ID) {
+	lives := func(email string, want domain.ID) {
 		t.Helper()
 		if c, err := n.users.Credentials(t.Context(), email); c.User.ID != want ||
-			want.IsZero() != (ticketing.KindOf(err) == ticketing.NotFound) {
+			want.IsZero() != (domain.KindOf(err) == domain.NotFound) {
 			t.Errorf("%s leads to %v, %v", email, c.User.ID, err)
 		}
 	}
 	_, err = move(ann, "bob@example.org", "1")
-	b.kind(err, ticketing.Conflict)
+	b.kind(err, domain.Conflict)
 	r, err := move(ann, "ann@example.net", "2")
 	if b.must(err); r.Before != "ann@example.org" || !r.Proved || r.User.Email != "ann@example.net" {
 		t.Errorf("%+v", r)
 	}
 	lives("ann@example.net", ann.ID)
-	lives("ann@example.org", ticketing.ID{})
+	lives("ann@example.org", domain.ID{})
 	_, err = move(bob, "ann@example.org", "3")
-	b.kind(err, ticketing.Conflict) // she can still take it back
+	b.kind(err, domain.Conflict) // she can still take it back
 	signUp := func(email string) error {
 		id, err := n.users.UserID(t.Context(), email, b.at)
 		b.must(err)
-		return second(n.users.SignUp(t.Context(), ticketing.SignUp{Meta: b.meta(), ID: id, Email: email,
+		return second(n.users.SignUp(t.Context(), domain.SignUp{Meta: b.meta(), ID: id, Email: email,
 			Name: "X", PasswordHash: "h"}))
 	}
-	b.kind(signUp("ann@example.org"), ticketing.Conflict)
-	b.kind(signUp("ann@example.net"), ticketing.Conflict)
+	b.kind(signUp("ann@example.org"), domain.Conflict)
+	b.kind(signUp("ann@example.net"), domain.Conflict)
 
 	s := b.session(ann)
-	r, err = n.users.RestoreEmail(t.Context(), ticketing.RestoreEmail{Meta: b.meta(), User: ann.ID,
+	r, err = n.users.RestoreEmail(t.Context(), domain.RestoreEmail{Meta: b.meta(), User: ann.ID,
 		Token: hashOf("undo 2"), PasswordHash: "new"})
 	if b.must(err); r.User.Email != "ann@example.org" {
 		t.Errorf("%+v", r)
 	}
-	b.kind(second(n.users.Session(t.Context(), ann.ID, s.ID)), ticketing.Unauthorized)
+	b.kind(second(n.users.Session(t.Context(), ann.ID, s.ID)), domain.Unauthorized)
 	lives("ann@example.org", ann.ID)
-	lives("ann@example.net", ticketing.ID{})
+	lives("ann@example.net", domain.ID{})
 	b.must(signUp("ann@example.net")) // it is free again
 	_, err = move(bob, "bob@example.net", "4")
 	b.must(err)
-	b.must(second(n.users.RemoveUser(t.Context(), ticketing.RemoveUser{Meta: b.meta(), User: bob.ID,
+	b.must(second(n.users.RemoveUser(t.Context(), domain.RemoveUser{Meta: b.meta(), User: bob.ID,
 		PasswordHash: "h"})))
 	b.must(signUp("bob@example.net"))
-	b.at = b.at.Add(ticketing.UndoLife + time.Second)
+	b.at = b.at.Add(domain.UndoLife + time.Second)
 	b.must(signUp("bob@example.org"))
 }
 
@@ -167,21 +167,21 @@ func TestOldAddressesAreForgotten(t *testing.T) {
 	clock := &later{}
 	n := open(t, vfs.NewMem(), clock)
 	b := &bench{T: t, users: n.users, at: clock.now().UTC().Truncate(time.Millisecond)}
-	move := func(u ticketing.User, email string) {
-		b.must(second(n.users.MoveEmail(t.Context(), ticketing.MoveEmail{Meta: b.meta(), User: u.ID,
+	move := func(u domain.User, email string) {
+		b.must(second(n.users.MoveEmail(t.Context(), domain.MoveEmail{Meta: b.meta(), User: u.ID,
 			PasswordHash: "h", Email: email, Token: hashOf(email)})))
 	}
-	change := func(u ticketing.User, email string) {
+	change := func(u domain.User, email string) {
 		move(u, email)
-		b.must(second(n.users.ChangeEmail(t.Context(), ticketing.ChangeEmail{Meta: b.meta(), User: u.ID,
+		b.must(second(n.users.ChangeEmail(t.Context(), domain.ChangeEmail{Meta: b.meta(), User: u.ID,
 			Token: hashOf(email), Undo: hashOf("undo")})))
 	}
-	ann, bob := b.signUp(mark+"@example.org", "h", ticketing.RoleUser), b.signUp("bob."+mark+"@example.org", "h",
-		ticketing.RoleUser)
+	ann, bob := b.signUp(mark+"@example.org", "h", domain.RoleUser), b.signUp("bob."+mark+"@example.org", "h",
+		domain.RoleUser)
 	change(ann, "ann@example.org")
 	move(ann, "ann."+mark+"@example.org") // and nobody opens the link
-	b.must(second(n.users.StartSession(t.Context(), ticketing.StartSession{Meta: b.meta(), User: ann.ID,
-		ID: ticketing.NewID(ann.ID.Slot(), b.at, 1), Agent: mark})))
+	b.must(second(n.users.StartSession(t.Context(), domain.StartSession{Meta: b.meta(), User: ann.ID,
+		ID: domain.NewID(ann.ID.Slot(), b.at, 1), Agent: mark})))
 	left := func() int {
 		for _, g := range n.replicas() {
 			g.actor.Tidy()
@@ -189,12 +189,12 @@ func TestOldAddressesAreForgotten(t *testing.T) {
 		return len(holding(t, n.store.State("users"), mark))
 	}
 	change(bob, "bob@example.org")
-	b.must(second(n.users.RemoveUser(t.Context(), ticketing.RemoveUser{Meta: b.meta(), User: bob.ID,
+	b.must(second(n.users.RemoveUser(t.Context(), domain.RemoveUser{Meta: b.meta(), User: bob.ID,
 		PasswordHash: "h"})))
-	again := b.signUp("bob."+mark+"@example.org", "h", ticketing.RoleUser) // it is free at once
-	b.must(second(n.users.RemoveUser(t.Context(), ticketing.RemoveUser{Meta: b.meta(), User: again.ID,
+	again := b.signUp("bob."+mark+"@example.org", "h", domain.RoleUser) // it is free at once
+	b.must(second(n.users.RemoveUser(t.Context(), domain.RemoveUser{Meta: b.meta(), User: again.ID,
 		PasswordHash: "h"})))
-	clock.by.Add(int64(ticketing.UndoLife - time.Hour))
+	clock.by.Add(int64(domain.UndoLife - time.Hour))
 	eventually(t, "what can be taken back is all that is left", func() bool { return left() == 2 })
 	clock.by.Add(int64(3 * time.Hour))
 	eventually(t, "the old address is forgotten", func() bool { return left() == 0 })

@@ -9,8 +9,9 @@ import (
 	"sync"
 	"time"
 
-	"ticketing"
 	"ticketing/actors/control/placement"
+	"ticketing/domain"
+	"ticketing/node/membership"
 	"ticketing/runtime/replica"
 	"ticketing/runtime/system"
 )
@@ -25,8 +26,8 @@ const (
 	actionsAtOnce = 8
 )
 
-// driver carries out what placement plans. An action that takes long keeps only those of its own shard waiting.
-type driver struct {
+// placementDriver carries out what placement plans. An action that takes long keeps only those of its own shard waiting.
+type placementDriver struct {
 	n       *Node
 	running sync.WaitGroup
 
@@ -38,9 +39,9 @@ type driver struct {
 
 // runPlacement carries out what placement plans, while this node leads control and until running ends.
 func (n *Node) runPlacement(running context.Context) {
-	d := driver{n: n}
+	d := placementDriver{n: n}
 	defer d.running.Wait()
-	silent, wrong := map[string]bool{}, wrongClocks{}
+	silent, wrong := map[string]bool{}, membership.ClockMonitor{}
 	t := time.NewTicker(placeEvery)
 	defer t.Stop()
 	for {
@@ -51,14 +52,14 @@ func (n *Node) runPlacement(running context.Context) {
 		case <-n.toPlace:
 		}
 		underway := d.underway() // before the reports: what ends from now on may not be in them
-		live, ok := n.reports.fresh()
+		live, ok := n.reports.Fresh()
 		if !ok || !n.leadsControl() {
 			clear(silent)
 			clear(wrong)
 			continue
 		}
 		n.silences(live, silent)
-		wrong.look(n.log, placement.Clocks(n.reports.heardOf()), time.Now())
+		wrong.Check(n.log, placement.Clocks(n.reports.Latest()), time.Now())
 		d.place(running, live, underway)
 	}
 }
@@ -72,14 +73,14 @@ func (n *Node) placeNow() {
 }
 
 // underway returns the actions that are not over.
-func (d *driver) underway() []placement.Action {
+func (d *placementDriver) underway() []placement.Action {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	return slices.Clone(d.begun)
 }
 
 // place makes one plan and begins to carry it out. An action that fails is planned again if it still makes sense.
-func (d *driver) place(running context.Context, live map[string]ticketing.NodeReport, underway []placement.Action) {
+func (d *placementDriver) place(running context.Context, live map[string]domain.NodeReport, underway []placement.Action) {
 	ctx, cancel := context.WithTimeout(running, actionTimeout)
 	m, err := d.n.control.Map(ctx)
 	cancel()
@@ -89,7 +90,7 @@ func (d *driver) place(running context.Context, live map[string]ticketing.NodeRe
 	if d.n.extend(running, &m, live) {
 		return // the next plan is for what there is then
 	}
-	clocks := placement.Clocks(d.n.reports.heardOf())
+	clocks := placement.Clocks(d.n.reports.Latest())
 	plan := placement.Plan(m, live, placement.DefaultLimits(), underway, clocks)
 	if len(plan)+len(underway) == 0 {
 		d.settle()
@@ -109,7 +110,7 @@ func (d *driver) place(running context.Context, live map[string]ticketing.NodeRe
 }
 
 // begin notes that an action begins, unless there are enough, or it was begun already.
-func (d *driver) begin(a placement.Action) bool {
+func (d *placementDriver) begin(a placement.Action) bool {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	if len(d.begun) == actionsAtOnce || slices.Contains(d.begun, a) {
@@ -122,7 +123,7 @@ func (d *driver) begin(a placement.Action) bool {
 	return true
 }
 
-func (d *driver) end(a placement.Action, done bool) {
+func (d *placementDriver) end(a placement.Action, done bool) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	if done {
@@ -132,7 +133,7 @@ func (d *driver) end(a placement.Action, done bool) {
 }
 
 // settle says once that nothing is left to do. The steps are in the log at the level debug.
-func (d *driver) settle() {
+func (d *placementDriver) settle() {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	if d.steps > 0 {
@@ -180,18 +181,18 @@ func describe(a placement.Action) string {
 func (n *Node) act(ctx context.Context, a placement.Action) error {
 	switch a.Step {
 	case placement.Assign:
-		_, err := n.control.Assign(ctx, ticketing.AssignReplica{Service: a.Service, Shard: a.Shard, Node: a.Node})
+		_, err := n.control.Assign(ctx, domain.AssignReplica{Service: a.Service, Shard: a.Shard, Node: a.Node})
 		return err
 	case placement.SetStage:
-		return n.control.Stage(ctx, ticketing.StageReplica{Service: a.Service, Shard: a.Shard, ID: a.ID, From: a.From, To: a.To})
+		return n.control.Stage(ctx, domain.StageReplica{Service: a.Service, Shard: a.Shard, ID: a.ID, From: a.From, To: a.To})
 	case placement.FinishRemoval:
-		return n.control.FinishMember(ctx, ticketing.FinishMember{Node: a.Node, Incarnation: a.Incarnation})
+		return n.control.FinishMember(ctx, domain.FinishMember{Node: a.Node, Incarnation: a.Incarnation})
 	case placement.Drop:
 		// What the leader reported may not have been committed: a configuration without the replica is, when this returns.
 		if err := n.changeGroup(ctx, a, placement.Remove); err != nil {
 			return err
 		}
-		return n.control.Drop(ctx, ticketing.DropReplica{Service: a.Service, Shard: a.Shard, ID: a.ID})
+		return n.control.Drop(ctx, domain.DropReplica{Service: a.Service, Shard: a.Shard, ID: a.ID})
 	case placement.AddLearner, placement.Promote, placement.Remove, placement.TransferLeader:
 		return n.changeGroup(ctx, a, a.Step)
 	}
@@ -209,7 +210,7 @@ type groupChange struct {
 
 // groupChanged is what became of the group, as its node would report it. It is empty if the node's program is from before it said so.
 type groupChanged struct {
-	Group ticketing.GroupReport `cbor:"1,keyasint"`
+	Group domain.GroupReport `cbor:"1,keyasint"`
 }
 
 // changeGroup has a group's leader carry out a step. What the group is then counts as reported: a plan on what was reported before would ask
@@ -220,7 +221,7 @@ func (n *Node) changeGroup(ctx context.Context, a placement.Action, step placeme
 	}
 	r, err := call[groupChanged](ctx, n, a.Leader, callChange, groupChange{step, a.Service, a.Shard, a.ID, a.Node})
 	if err == nil && r.Group.ID != "" {
-		n.reports.amend(a.Leader, r.Group)
+		n.reports.Amend(a.Leader, r.Group)
 	}
 	return err
 }
@@ -230,7 +231,7 @@ func (n *Node) change(_ context.Context, _ string, c groupChange) (groupChanged,
 	defer n.tell()
 	g := n.replicaOf(shardKey{c.Service, c.Shard})
 	if g == nil {
-		return groupChanged{}, ticketing.Errorf(ticketing.Unavailable, "This node has no replica of %s.", system.Name(c.Service, c.Shard))
+		return groupChanged{}, domain.Errorf(domain.Unavailable, "This node has no replica of %s.", system.Name(c.Service, c.Shard))
 	}
 	var err error
 	switch c.Step {
@@ -243,13 +244,13 @@ func (n *Node) change(_ context.Context, _ string, c groupChange) (groupChanged,
 	case placement.TransferLeader:
 		err = n.transfer(g, c.ID)
 	default:
-		return groupChanged{}, ticketing.Errorf(ticketing.Unavailable, "This node does not know the change %d.", c.Step)
+		return groupChanged{}, domain.Errorf(domain.Unavailable, "This node does not know the change %d.", c.Step)
 	}
 	switch {
 	case errors.Is(err, replica.ErrNotLeader):
-		err = ticketing.Errorf(ticketing.Unavailable, "This node does not lead %s.", g.name)
+		err = domain.Errorf(domain.Unavailable, "This node does not lead %s.", g.name)
 	case err != nil:
-		err = &ticketing.Error{Kind: ticketing.Unavailable, Msg: "The change of " + g.name + " is not known to have happened.", Err: err}
+		err = &domain.Error{Kind: domain.Unavailable, Msg: "The change of " + g.name + " is not known to have happened.", Err: err}
 	}
 	if err != nil {
 		return groupChanged{}, err

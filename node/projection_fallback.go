@@ -7,33 +7,33 @@ import (
 	"sync"
 	"time"
 
-	"ticketing"
 	"ticketing/actors/query"
+	"ticketing/domain"
 	"ticketing/runtime/shard"
 	"ticketing/runtime/store"
 )
 
 // lists is what feeds, threads and searches are read from.
 type lists interface {
-	ticketing.QueryService
+	domain.QueryService
 	WaitFor(context.Context, query.Source, query.Cursor) error
 }
 
-// A standIn is the copy of query that an older program has left. It answers while this program builds its own.
-type standIn struct {
+// fallbackProjection is the read model that an older release has left. It serves reads while the new one is built.
+type fallbackProjection struct {
 	projection
 	scratch *store.Scratch
 	giveUp  context.CancelFunc
 }
 
 // Load implements shard.Projection. A copy whose events are gone would have to be built anew itself.
-func (s *standIn) Load(string, int, []ticketing.Event) error {
+func (s *fallbackProjection) Load(string, int, []domain.Event) error {
 	s.giveUp()
 	return context.Canceled
 }
 
 // Loaded implements shard.Projection.
-func (s *standIn) Loaded(producer string, index int, _ shard.Cursor) error {
+func (s *fallbackProjection) Loaded(producer string, index int, _ shard.Cursor) error {
 	return s.Load(producer, index, nil)
 }
 
@@ -69,7 +69,7 @@ func (n *Node) openQuery(running context.Context) (err error) {
 }
 
 // openStandIn returns nil if none is needed, or there is none.
-func (n *Node) openStandIn() (*standIn, error) {
+func (n *Node) openStandIn() (*fallbackProjection, error) {
 	others, err := n.otherQueries()
 	if err != nil || len(others) == 0 || n.complete(n.query) {
 		return nil, err
@@ -82,7 +82,7 @@ func (n *Node) openStandIn() (*standIn, error) {
 	if err != nil {
 		return nil, errors.Join(err, scratch.Close())
 	}
-	return &standIn{projection: projection{Projection: p}, scratch: scratch}, nil
+	return &fallbackProjection{projection: projection{Projection: p}, scratch: scratch}, nil
 }
 
 // complete reports whether a projection has begun with all that it follows.
@@ -94,7 +94,7 @@ func (n *Node) complete(p *query.Projection) bool {
 }
 
 // standIn keeps the old copy up to date until the new one shows all that it shows, and reports whether it came to that.
-func (n *Node) standIn(running context.Context, old *standIn) (built bool) {
+func (n *Node) standIn(running context.Context, old *fallbackProjection) (built bool) {
 	following, stop := context.WithCancel(running)
 	old.giveUp = stop
 	var followers sync.WaitGroup
@@ -110,7 +110,7 @@ func (n *Node) standIn(running context.Context, old *standIn) (built bool) {
 }
 
 // drawsLevel waits until the new copy has been where the old one is, and reports whether that was before ctx ended.
-func (n *Node) drawsLevel(ctx context.Context, old *standIn) bool {
+func (n *Node) drawsLevel(ctx context.Context, old *fallbackProjection) bool {
 	for _, s := range n.sources() {
 		if at, _ := old.Projection.Cursor(s); n.query.WaitFor(ctx, s, at) != nil {
 			return false

@@ -8,7 +8,7 @@ import (
 	"github.com/cockroachdb/pebble/v2"
 	"github.com/cockroachdb/pebble/v2/vfs"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/runtime/store"
 )
 
@@ -37,8 +37,8 @@ func TestOldCopyAnswers(t *testing.T) {
 	}
 	r, gone := rand.New(rand.NewPCG(2, 2)), w.posts[0]
 	w.post(r)
-	_, err := w.Services().Posts.DeletePost(t.Context(), ticketing.DeleteItem{Meta: meta(r), ID: gone,
-		By: ticketing.Principal{ID: w.acked[gone]}, IfMatch: ticketing.AnyMatch})
+	_, err := w.Services().Posts.DeletePost(t.Context(), domain.DeleteItem{Meta: meta(r), ID: gone,
+		By: domain.Principal{ID: w.acked[gone]}, IfMatch: domain.AnyMatch})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -62,15 +62,15 @@ func TestOldCopyAnswers(t *testing.T) {
 }
 
 // listsAllBut checks that moderators get every post that was written, and not one that was deleted.
-func (w *town) listsAllBut(gone ticketing.ID) {
+func (w *town) listsAllBut(gone domain.ID) {
 	w.t.Helper()
 	w.mu.Lock()
-	ids := append([]ticketing.ID{gone}, w.posts...)
+	ids := append([]domain.ID{gone}, w.posts...)
 	w.mu.Unlock()
 	if err := w.caughtUp(w.t.Context()); err != nil {
 		w.t.Fatal(err)
 	}
-	page, err := w.Services().Query.Feed(w.t.Context(), ticketing.Viewer{Moderates: true}, ticketing.Page{IDs: ids})
+	page, err := w.Services().Query.Feed(w.t.Context(), domain.Viewer{Moderates: true}, domain.Page{IDs: ids})
 	if err != nil || len(page.Posts) != len(ids)-1 || page.Posts[0].Post.ID == gone {
 		w.t.Fatalf("%d of %d posts, %v", len(page.Posts), len(ids)-1, err)
 	}

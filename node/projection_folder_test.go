@@ -5,14 +5,14 @@ import (
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/runtime/wire"
 )
 
 // TestCopiesOfOlderPrograms: the copy of query that the program before has left stays until that cannot come back.
 func TestCopiesOfOlderPrograms(t *testing.T) {
 	fs := vfs.NewMem()
-	before := program{newest: ticketing.UndoFormat}
+	before := program{newest: domain.UndoFormat}
 	closeNode(t, before.open(t, fs))
 	left := fs.PathJoin(smallConfig(0).Data, queryName)
 	if err := fs.MkdirAll(left, 0o755); err != nil {

@@ -12,8 +12,8 @@ import (
 	"strings"
 	"time"
 
-	"ticketing"
 	"ticketing/actors/query"
+	"ticketing/domain"
 	"ticketing/runtime/pairs"
 	"ticketing/runtime/peer"
 	"ticketing/runtime/store"
@@ -92,7 +92,7 @@ func (n *Node) senders(ctx context.Context) []string {
 	if s, err := n.ClusterStatus(ctx); err == nil {
 		for _, g := range s.Groups {
 			for _, r := range g.Replicas {
-				if r.Node == n.name && r.Stage <= ticketing.StageLearner {
+				if r.Node == n.name && r.Stage <= domain.StageLearner {
 					owed[g.Leader] += g.Size
 				}
 			}
@@ -110,7 +110,7 @@ func leastFirst(nodes []string, work map[string]uint64) []string {
 
 // others returns the members besides this node.
 func (n *Node) others() (nodes []string) {
-	for _, node := range n.members.names() {
+	for _, node := range n.members.Names() {
 		if node != n.name {
 			nodes = append(nodes, node)
 		}

@@ -14,7 +14,7 @@ import (
 	"testing"
 	"time"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/runtime/peer"
 )
 
@@ -87,16 +87,16 @@ func TestJoinTakesCopy(t *testing.T) {
 
 // shown is what a node shows everybody.
 func shown(t *testing.T, n *Node) (all struct {
-	Feed   ticketing.FeedPage
-	Found  ticketing.SearchPage
-	Totals ticketing.Totals
+	Feed   domain.FeedPage
+	Found  domain.SearchPage
+	Totals domain.Totals
 }) {
 	t.Helper()
 	var err error
-	if all.Feed, err = n.query.Feed(t.Context(), ticketing.Viewer{}, ticketing.Page{Limit: 50}); err != nil {
+	if all.Feed, err = n.query.Feed(t.Context(), domain.Viewer{}, domain.Page{Limit: 50}); err != nil {
 		t.Fatal(err)
 	}
-	if all.Found, err = n.query.Search(t.Context(), "body", ticketing.Page{Limit: 50}); err != nil {
+	if all.Found, err = n.query.Search(t.Context(), "body", domain.Page{Limit: 50}); err != nil {
 		t.Fatal(err)
 	}
 	if all.Totals, err = n.query.Totals(t.Context()); err != nil {

@@ -15,7 +15,7 @@ import (
 	"github.com/cockroachdb/pebble/v2"
 	"github.com/cockroachdb/pebble/v2/vfs"
 
-	"ticketing"
+	"ticketing/domain"
 )
 
 // holding lists the values of a database that hold a text.
@@ -43,29 +43,29 @@ func TestDeletedMeansDeleted(t *testing.T) {
 	clock, fs, r := &later{}, vfs.NewMem(), rand.New(rand.NewPCG(1, 0))
 	n := open(t, fs, clock)
 	b := &bench{T: t, users: n.Services().Users, at: clock.now().UTC().Truncate(time.Millisecond)}
-	u := b.signUp(mark+"@example.org", mark, ticketing.RoleUser)
-	c := ticketing.CreatePost{Meta: b.meta(), Author: ticketing.Author{ID: u.ID, Name: mark}, Title: "Open", Body: mark}
-	c.Meta.ID = ticketing.KeyCommandID(u.ID, "POST /api/posts", "key")
-	c.ID = ticketing.NewID(ticketing.SlotOf(u.ID[:]), c.At, r.Uint64())
+	u := b.signUp(mark+"@example.org", mark, domain.RoleUser)
+	c := domain.CreatePost{Meta: b.meta(), Author: domain.Author{ID: u.ID, Name: mark}, Title: "Open", Body: mark}
+	c.Meta.ID = domain.KeyCommandID(u.ID, "POST /api/posts", "key")
+	c.ID = domain.NewID(domain.SlotOf(u.ID[:]), c.At, r.Uint64())
 	_, err := n.Services().Posts.CreatePost(t.Context(), c)
 	b.must(err)
 	eventually(t, "the post is judged", func() bool {
 		p, err := n.Services().Posts.Post(t.Context(), c.ID)
-		return err == nil && p.Status != ticketing.Pending
+		return err == nil && p.Status != domain.Pending
 	})
-	m := ticketing.CreateComment{Meta: b.meta(), Author: c.Author, Post: c.ID, Text: mark}
-	m.ID = ticketing.NewID(c.ID.Slot(), m.At, r.Uint64())
+	m := domain.CreateComment{Meta: b.meta(), Author: c.Author, Post: c.ID, Text: mark}
+	m.ID = domain.NewID(c.ID.Slot(), m.At, r.Uint64())
 	eventually(t, "comments know the post", func() bool {
 		m.Meta = b.meta()
 		return second(n.Services().Comments.CreateComment(t.Context(), m)) == nil
 	})
-	gone := ticketing.DeleteItem{Meta: b.meta(), ID: m.ID, By: ticketing.Principal{ID: u.ID, Roles: u.Roles},
-		IfMatch: ticketing.AnyMatch}
+	gone := domain.DeleteItem{Meta: b.meta(), ID: m.ID, By: domain.Principal{ID: u.ID, Roles: u.Roles},
+		IfMatch: domain.AnyMatch}
 	b.must(second(n.Services().Comments.DeleteComment(t.Context(), gone)))
 	gone.Meta, gone.ID = b.meta(), c.ID
 	_, err = n.Services().Posts.DeletePost(t.Context(), gone)
 	b.must(err)
-	_, err = n.Services().Users.RemoveUser(t.Context(), ticketing.RemoveUser{Meta: b.meta(), User: u.ID, PasswordHash: mark})
+	_, err = n.Services().Users.RemoveUser(t.Context(), domain.RemoveUser{Meta: b.meta(), User: u.ID, PasswordHash: mark})
 	b.must(err)
 
 	clock.by.Add(int64(26 * time.Hour))

@@ -8,9 +8,9 @@ import (
 	"sync"
 	"time"
 
-	"ticketing"
 	"ticketing/actors/control"
 	"ticketing/actors/control/placement"
+	"ticketing/domain"
 	"ticketing/runtime/peer"
 )
 
@@ -21,19 +21,19 @@ const (
 	majorityEvery = time.Minute
 )
 
-// majority tells the log that most nodes are away: who leads control would say which node is silent, and now nobody does.
-type majority struct{ since, told time.Time }
+// quorumMonitor logs the loss of a quorum. Without a leader of the control service, nothing else would report it.
+type quorumMonitor struct{ since, told time.Time }
 
 // knowsMajority reports whether control has a leader, as far as this node knows.
 func (n *Node) knowsMajority() bool { return n.sys.Shard(control.Name, 0).Leader() != "" }
 
 // look is called about once a second.
-func (w *majority) look(running context.Context, n *Node, now time.Time) {
+func (w *quorumMonitor) look(running context.Context, n *Node, now time.Time) {
 	if n.knowsMajority() {
 		if !w.told.IsZero() {
 			n.log.Info("there is a majority of the nodes again")
 		}
-		*w = majority{}
+		*w = quorumMonitor{}
 		return
 	}
 	if w.since.IsZero() {
@@ -47,7 +47,7 @@ func (w *majority) look(running context.Context, n *Node, now time.Time) {
 }
 
 // aloneFaults says first why this node knows only itself, and takes what it cannot know out of its faults.
-func (n *Node) aloneFaults(ctx context.Context, s *ticketing.ClusterStatus) {
+func (n *Node) aloneFaults(ctx context.Context, s *domain.ClusterStatus) {
 	for i := range s.Nodes {
 		unheard := placement.Unheard(s.Nodes[i].Node)
 		s.Faults = slices.DeleteFunc(s.Faults, func(f string) bool { return strings.HasPrefix(f, unheard) })
@@ -64,7 +64,7 @@ func (n *Node) aloneFaults(ctx context.Context, s *ticketing.ClusterStatus) {
 func (n *Node) silent(running context.Context) []string {
 	ctx, cancel := context.WithTimeout(running, reportEvery)
 	defer cancel()
-	m, _ := n.members.current()
+	m, _ := n.members.Current()
 	var mu sync.Mutex
 	var all []string
 	var asked sync.WaitGroup

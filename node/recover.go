@@ -12,10 +12,10 @@ import (
 	"github.com/cockroachdb/pebble/v2"
 	"github.com/cockroachdb/pebble/v2/vfs"
 
-	"ticketing"
 	"ticketing/actors/control"
 	"ticketing/actors/query"
 	"ticketing/config"
+	"ticketing/domain"
 	"ticketing/runtime/replica"
 	"ticketing/runtime/shard"
 	"ticketing/runtime/store"
@@ -113,7 +113,7 @@ func Recover(ctx context.Context, cfg config.Config, opts Options, missing Missi
 		return s, err
 	}
 	// Everything is in place; from now on the directory is an ordinary one.
-	r.record.Recovery, r.record.Incarnation, r.record.Control = nil, s.Number, ticketing.ReplicaID(s.Node, s.Number)
+	r.record.Recovery, r.record.Incarnation, r.record.Control = nil, s.Number, domain.ReplicaID(s.Node, s.Number)
 	return s, writeCluster(r.n.opts.FS, r.n.cfg.Data, r.record)
 }
 
@@ -287,7 +287,7 @@ func (r *recoveryRun) applyAll(ctx context.Context, number uint64) error {
 	var wg sync.WaitGroup
 	for i := range r.shards {
 		if r.shards[i].found {
-			wg.Go(func() { errs[i] = r.apply(ctx, &r.shards[i], ticketing.ReplicaID(r.record.Node, number)) })
+			wg.Go(func() { errs[i] = r.apply(ctx, &r.shards[i], domain.ReplicaID(r.record.Node, number)) })
 		}
 	}
 	wg.Wait()
@@ -344,7 +344,7 @@ func (r *recoveryRun) forgetLost(renewal *shard.Renewal) error {
 // renew rewrites a shard's records, and returns how its group begins.
 func (r *recoveryRun) renew(one *recoveredShard, renewal *shard.Renewal, s *Survivor) (replica.Sole, error) {
 	db := r.n.store.State(one.service.name)
-	g := replica.Sole{Shard: one.id, ID: ticketing.ReplicaID(s.Node, s.Number), Node: s.Node, Index: 2, Term: 1}
+	g := replica.Sole{Shard: one.id, ID: domain.ReplicaID(s.Node, s.Number), Node: s.Node, Index: 2, Term: 1}
 	b := db.NewBatch()
 	defer b.Close()
 	if !one.found {

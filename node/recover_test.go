@@ -14,12 +14,12 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs"
 	"github.com/hashicorp/raft"
 
-	"ticketing"
 	"ticketing/actors/query"
+	"ticketing/domain"
 	"ticketing/runtime/replica"
 	"ticketing/runtime/shard"
 	"ticketing/runtime/store"
-	"ticketing/runtime/store/storetest"
+	"ticketing/test/testutil/storetest"
 )
 
 // offline opens the databases of a stopped node.
@@ -61,7 +61,7 @@ func bereave(t *testing.T, fs vfs.FS, shards int) {
 }
 
 // lonely has a town that lost its other nodes, and what was acknowledged there.
-func lonely(t *testing.T, shards int) (fs *storetest.Disk, people []ticketing.User, acked map[ticketing.ID]ticketing.ID, keyed []ticketing.CreatePost) {
+func lonely(t *testing.T, shards int) (fs *storetest.Disk, people []domain.User, acked map[domain.ID]domain.ID, keyed []domain.CreatePost) {
 	t.Helper()
 	fs = storetest.NewDisk()
 	w := newTown(t, openShards(t, fs, shards))
@@ -118,12 +118,12 @@ func TestRecover(t *testing.T) {
 	if renewed == 0 {
 		t.Error("no log has begun anew")
 	}
-	m, _ := n.members.current()
+	m, _ := n.members.Current()
 	if len(m.Members) != 1 || m.Members[0].Incarnation != done.Number || m.Next <= done.Number {
 		t.Errorf("%+v", m)
 	}
 	for _, p := range m.Placements {
-		if len(p.Replicas) != 1 || p.Replicas[0].ID != ticketing.ReplicaID("n1", done.Number) {
+		if len(p.Replicas) != 1 || p.Replicas[0].ID != domain.ReplicaID("n1", done.Number) {
 			t.Errorf("%+v", p)
 		}
 	}
@@ -193,12 +193,12 @@ func TestRecoverMissing(t *testing.T) {
 func TestRecoverForgetsTheLost(t *testing.T) {
 	for _, tc := range []struct {
 		name string
-		lose func(n *Node, lost ticketing.CreatePost) error
+		lose func(n *Node, lost domain.CreatePost) error
 	}{
-		{"a shard begins empty", func(n *Node, lost ticketing.CreatePost) error {
+		{"a shard begins empty", func(n *Node, lost domain.CreatePost) error {
 			return replica.Destroy(n.store, "posts", store.NewShardID(2, lost.ID.Slot().Shard(2)))
 		}},
-		{"a shard was behind", func(n *Node, lost ticketing.CreatePost) error {
+		{"a shard was behind", func(n *Node, lost domain.CreatePost) error {
 			p, err := query.Open(n.store.State(queryFolder()))
 			if err != nil {
 				return err
@@ -207,8 +207,8 @@ func TestRecoverForgetsTheLost(t *testing.T) {
 			at, _ := p.Cursor(s)
 			to := query.Cursor{Epoch: at.Epoch, Seq: at.Seq + 1000}
 			lost.ID[15]++
-			made := &ticketing.PostCreated{Post: ticketing.Post{ID: lost.ID, Author: lost.Author, Title: lost.Title, Content: ticketing.Content{Rev: 1, CreatedAt: lost.At}}}
-			return errors.Join(p.Apply(s, at, []ticketing.Event{{Seq: to.Seq, Type: ticketing.EvPostCreated, Data: made}}, to), p.Close())
+			made := &domain.PostCreated{Post: domain.Post{ID: lost.ID, Author: lost.Author, Title: lost.Title, Content: domain.Content{Rev: 1, CreatedAt: lost.At}}}
+			return errors.Join(p.Apply(s, at, []domain.Event{{Seq: to.Seq, Type: domain.EvPostCreated, Data: made}}, to), p.Close())
 		}},
 	} {
 		t.Run(tc.name, func(t *testing.T) {
@@ -229,7 +229,7 @@ func TestRecoverForgetsTheLost(t *testing.T) {
 				}
 			}
 			for _, u := range people {
-				f, err := s.Query.OwnPosts(t.Context(), u.ID, 0, ticketing.Page{Limit: ticketing.MaxLimit})
+				f, err := s.Query.OwnPosts(t.Context(), u.ID, 0, domain.Page{Limit: domain.MaxLimit})
 				if err != nil {
 					t.Fatal(err)
 				}

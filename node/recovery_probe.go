@@ -16,29 +16,21 @@ const recoveryPurpose = "recovery"
 // bygoneEvery is how often a node asks others for a recovery that it does not know.
 const bygoneEvery = 10 * time.Second
 
-// recovery is the number of the last recovery that this node knows.
-func (m *members) recovery() uint64 {
-	if k := m.known.Load(); k != nil {
-		return k.Recovery
-	}
-	return 0
-}
-
 // sayRecovery answers which recovery this node knows.
 func (n *Node) sayRecovery(conn net.Conn, _ string, _ []byte) {
 	defer conn.Close()
 	_ = conn.SetDeadline(time.Now().Add(pingTimeout))
-	_, _ = conn.Write(binary.BigEndian.AppendUint64(nil, n.members.recovery()))
+	_, _ = conn.Write(binary.BigEndian.AppendUint64(nil, n.members.Recovery()))
 }
 
-// bygone asks all addresses that this node has ever heard of whether the cluster was recovered without it. After that its data are of the past:
+// probeRecovery asks all addresses that this node has ever heard of whether the cluster was recovered without it. After that its data are of the past:
 // it must neither lead nor vote, even if a majority of the nodes from before is here. Who does not answer is no reason to stop.
-func (n *Node) bygone(ctx context.Context) error {
+func (n *Node) probeRecovery(ctx context.Context) error {
 	ctx, cancel := context.WithTimeout(ctx, pingTimeout)
 	defer cancel()
 	asked := map[string]bool{n.cfg.Advertised(): true}
 	addresses := n.cfg.ClusterJoin
-	m, _ := n.members.current()
+	m, _ := n.members.Current()
 	for i := range m.Members {
 		addresses = append(addresses[:len(addresses):len(addresses)], m.Members[i].Address)
 	}
@@ -71,17 +63,17 @@ func (n *Node) bygoneBy(ctx context.Context, address string) error {
 	if _, err := io.ReadFull(conn, b[:]); err != nil {
 		return nil
 	}
-	if binary.BigEndian.Uint64(b[:]) <= n.members.recovery() {
+	if binary.BigEndian.Uint64(b[:]) <= n.members.Recovery() {
 		return nil
 	}
-	return Outcast{fmt.Errorf("the cluster was recovered without this node, as %s at %s says; "+
+	return Evicted{fmt.Errorf("the cluster was recovered without this node, as %s at %s says; "+
 		"to come back it needs an empty data directory and a new join token", node, address)}
 }
 
-// watchBygone ends a node that was left behind by a recovery.
-func (n *Node) watchBygone(running context.Context) {
+// watchRecovery ends a node that was left behind by a recovery.
+func (n *Node) watchRecovery(running context.Context) {
 	for running.Err() == nil {
-		if err := n.bygone(running); err != nil && running.Err() == nil {
+		if err := n.probeRecovery(running); err != nil && running.Err() == nil {
 			n.opts.Fatal(err)
 			return
 		}

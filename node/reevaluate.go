@@ -8,11 +8,11 @@ import (
 	"sync/atomic"
 	"time"
 
-	"ticketing"
 	"ticketing/actors/comments"
 	"ticketing/actors/moderation"
 	"ticketing/actors/posts"
-	"ticketing/internal/markdown"
+	"ticketing/domain"
+	"ticketing/internal/text/markdown"
 	"ticketing/runtime/shard"
 )
 
@@ -39,20 +39,20 @@ const (
 // A scanCursor is a phase, followed by the next key to look at. Later cursors sort after earlier ones.
 type scanCursor []byte
 
-func startOf(phase byte, slot ticketing.Slot) scanCursor {
+func startOf(phase byte, slot domain.Slot) scanCursor {
 	return binary.BigEndian.AppendUint16(scanCursor{phase}, uint16(slot))
 }
 
-func (c scanCursor) phase() byte          { return c[0] }
-func (c scanCursor) key() shard.Key       { return shard.Key(c[1:]) }
-func (c scanCursor) slot() ticketing.Slot { return ticketing.Slot(binary.BigEndian.Uint16(c[1:])) }
+func (c scanCursor) phase() byte       { return c[0] }
+func (c scanCursor) key() shard.Key    { return shard.Key(c[1:]) }
+func (c scanCursor) slot() domain.Slot { return domain.Slot(binary.BigEndian.Uint16(c[1:])) }
 
 // advance returns the cursor at the next key, or at the next shard if there is no next key.
 func (c scanCursor) advance(next shard.Key, shards int) scanCursor {
 	if len(next) > 0 {
 		return append(scanCursor{c.phase()}, next...)
 	}
-	for slot := c.slot(); slot < ticketing.Slots; slot++ {
+	for slot := c.slot(); slot < domain.Slots; slot++ {
 		if slot.Shard(shards) != c.slot().Shard(shards) {
 			return startOf(c.phase(), slot)
 		}
@@ -61,7 +61,7 @@ func (c scanCursor) advance(next shard.Key, shards int) scanCursor {
 }
 
 // errNotYet says that the scan waits for another node or service.
-var errNotYet = ticketing.Errorf(ticketing.Unavailable, "the re-evaluation is waiting")
+var errNotYet = domain.Errorf(domain.Unavailable, "the re-evaluation is waiting")
 
 // reevaluation is a node's part in the scan.
 type reevaluation struct {
@@ -70,15 +70,15 @@ type reevaluation struct {
 }
 
 // Reevaluating reports whether pages must still leave out the text that an earlier release did not evaluate.
-func (n *Node) Reevaluating() bool { return !n.rules.reevaluation.done.Load() || !n.allUpgraded() }
+func (n *Node) Reevaluating() bool { return !n.reevaluation.done.Load() || !n.allUpgraded() }
 
 // allUpgraded reports whether every member evaluates Markdown in full.
 func (n *Node) allUpgraded() bool {
-	m, ok := n.members.current()
+	m, ok := n.members.Current()
 	if ok && len(m.Members) == 1 { // a single node does not announce its release
-		return n.formats().Newest >= ticketing.Format6
+		return n.formats().Newest >= domain.Format6
 	}
-	return ok && m.Common() >= ticketing.Format6
+	return ok && m.Common() >= domain.Format6
 }
 
 // startReevaluation starts the scan. The returned channel is closed when the scan is done or has to wait.
@@ -90,18 +90,18 @@ func (n *Node) startReevaluation(running context.Context) <-chan struct{} {
 
 func (n *Node) runReevaluation(running context.Context, settle func()) {
 	defer settle()
-	n.rules.reevaluation.cursor = startOf(scanPosts, 0)
+	n.reevaluation.cursor = startOf(scanPosts, 0)
 	var logged string
 	for running.Err() == nil {
-		durable := n.Format() >= ticketing.Format6
+		durable := n.Format() >= domain.Format6
 		err := n.reevaluationStep(running, durable)
-		done := err == nil && n.rules.reevaluation.done.Load()
+		done := err == nil && n.reevaluation.done.Load()
 		switch {
 		case done && durable:
 			return
 		case err == nil && !done:
 			continue
-		case err != nil && ticketing.KindOf(err) != ticketing.Unavailable && running.Err() == nil && err.Error() != logged:
+		case err != nil && domain.KindOf(err) != domain.Unavailable && running.Err() == nil && err.Error() != logged:
 			logged = err.Error()
 			n.log.Warn("stored Markdown could not be re-evaluated; retrying", "error", err)
 		}
@@ -112,7 +112,7 @@ func (n *Node) runReevaluation(running context.Context, settle func()) {
 
 // reevaluationStep scans one page, or finishes the scan. durable says that the cursor is stored in the cluster.
 func (n *Node) reevaluationStep(ctx context.Context, durable bool) (err error) {
-	r := &n.rules.reevaluation
+	r := &n.reevaluation
 	if !n.allUpgraded() {
 		r.cursor = startOf(scanPosts, 0)
 		r.done.Store(false)
@@ -126,7 +126,7 @@ func (n *Node) reevaluationStep(ctx context.Context, durable bool) (err error) {
 	switch {
 	case r.cursor.phase() == scanDone:
 		return n.finishReevaluation(ctx)
-	case durable && !n.rules.leads():
+	case durable && !n.leadsControl():
 		return errNotYet
 	}
 	revisions, next, err := n.listHiddenText(ctx, r.cursor)
@@ -141,22 +141,22 @@ func (n *Node) reevaluationStep(ctx context.Context, durable bool) (err error) {
 
 // syncCursor moves the node's cursor and the stored one to whichever is further.
 func (n *Node) syncCursor(ctx context.Context) error {
-	mayBeStale, _ := ticketing.AllowStale(ctx) // the stored cursor only moves forward
-	stored, err := n.rules.moderation.ReevaluationCursor(mayBeStale)
-	switch r := &n.rules.reevaluation; {
+	mayBeStale, _ := domain.AllowStale(ctx) // the stored cursor only moves forward
+	stored, err := n.moderation.ReevaluationCursor(mayBeStale)
+	switch r := &n.reevaluation; {
 	case err != nil:
 		return err
 	case bytes.Compare(stored, r.cursor) >= 0:
 		r.cursor = stored
 	case !bytes.Equal(r.cursor, startOf(scanPosts, 0)):
-		return n.rules.moderation.AdvanceReevaluation(ctx, r.cursor)
+		return n.moderation.AdvanceReevaluation(ctx, r.cursor)
 	}
 	return nil
 }
 
 // finishReevaluation waits until the read model has what the scan has caused.
 func (n *Node) finishReevaluation(ctx context.Context) error {
-	if n.rules.reevaluation.done.Load() {
+	if n.reevaluation.done.Load() {
 		return nil
 	}
 	ctx, cancel := context.WithTimeout(ctx, n.opts.patience)
@@ -164,7 +164,7 @@ func (n *Node) finishReevaluation(ctx context.Context) error {
 	if err := n.caughtUp(ctx); err != nil {
 		return errors.Join(errNotYet, err)
 	}
-	n.rules.reevaluation.done.Store(true)
+	n.reevaluation.done.Store(true)
 	return nil
 }
 
@@ -175,9 +175,9 @@ type storedRevision struct {
 }
 
 // revisionsOf returns the current revision of an item, and the older one that readers see in its place.
-func revisionsOf(author, id ticketing.ID, c *ticketing.Content, text, shown string) []storedRevision {
+func revisionsOf(author, id domain.ID, c *domain.Content, text, shown string) []storedRevision {
 	current := moderation.MarkdownRevision{Author: author, Subject: id, Rev: c.Rev, Source: text}
-	all := []storedRevision{{current, c.ShownRev == c.Rev || c.Status == ticketing.Pending}}
+	all := []storedRevision{{current, c.ShownRev == c.Rev || c.Status == domain.Pending}}
 	if c.ShownRev != 0 && c.ShownRev != c.Rev {
 		older := moderation.MarkdownRevision{Author: author, Subject: id, Rev: c.ShownRev, Source: shown}
 		all = append(all, storedRevision{older, true})
@@ -208,7 +208,7 @@ func (n *Node) reevaluateAll(ctx context.Context, revisions []storedRevision) (w
 		if !markdown.HasHiddenText(r.Source) {
 			continue
 		}
-		stopped, err := n.rules.moderation.Reevaluate(ctx, r.MarkdownRevision)
+		stopped, err := n.moderation.Reevaluate(ctx, r.MarkdownRevision)
 		if err != nil {
 			return err
 		}

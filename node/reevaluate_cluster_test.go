@@ -10,7 +10,7 @@ import (
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/runtime/peer"
 )
 
@@ -28,9 +28,9 @@ func TestReevaluationAfterRollingUpgrade(t *testing.T) {
 	}
 	f := newForum(t, nodes[0])
 	m, u := meta(f.random), f.users[1]
-	made, err := f.Services().Posts.CreatePost(t.Context(), ticketing.CreatePost{Meta: m, Title: "Spring",
-		ID: ticketing.NewID(ticketing.Slots-1, m.At, 1), Author: ticketing.Author{ID: u.ID, Name: u.Name},
-		Body: "Lovely weather.\n\n    kys", Format: ticketing.Markdown})
+	made, err := f.Services().Posts.CreatePost(t.Context(), domain.CreatePost{Meta: m, Title: "Spring",
+		ID: domain.NewID(domain.Slots-1, m.At, 1), Author: domain.Author{ID: u.ID, Name: u.Name},
+		Body: "Lovely weather.\n\n    kys", Format: domain.Markdown})
 	f.check(err)
 	visible := func() bool {
 		p, err := f.Services().Posts.Post(t.Context(), made.ID)
@@ -63,11 +63,11 @@ func TestReevaluationAfterRollingUpgrade(t *testing.T) {
 }
 
 func allVote(n *Node) bool {
-	m, _ := n.members.current()
+	m, _ := n.members.Current()
 	for _, p := range m.Placements {
 		voters := 0
 		for _, r := range p.Replicas {
-			if r.Stage == ticketing.StageVoter {
+			if r.Stage == domain.StageVoter {
 				voters++
 			}
 		}

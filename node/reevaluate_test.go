@@ -12,18 +12,18 @@ import (
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 
-	"ticketing"
-	"ticketing/internal/markdown"
+	"ticketing/domain"
+	"ticketing/internal/text/markdown"
 	"ticketing/runtime/shard"
 )
 
 // format5 returns the options of a release that knows format 5, and evaluates new content without its hidden text.
 func format5(t *testing.T, fs vfs.FS) Options {
-	opts := program{newest: ticketing.MarkdownFormat}.options(t, fs)
+	opts := program{newest: domain.MarkdownFormat}.options(t, fs)
 	opts.wrapModeration = func(spec shard.Spec) shard.Spec {
 		for _, s := range spec.Subscriptions {
 			for kind, handle := range s.On {
-				s.On[kind] = func(tx *shard.Tx, ev *ticketing.Event) error { return handle(tx, withoutHiddenText(*ev)) }
+				s.On[kind] = func(tx *shard.Tx, ev *domain.Event) error { return handle(tx, withoutHiddenText(*ev)) }
 			}
 		}
 		return spec
@@ -31,15 +31,15 @@ func format5(t *testing.T, fs vfs.FS) Options {
 	return opts
 }
 
-func withoutHiddenText(ev ticketing.Event) *ticketing.Event {
+func withoutHiddenText(ev domain.Event) *domain.Event {
 	switch e := ev.Data.(type) {
-	case *ticketing.PostCreated:
+	case *domain.PostCreated:
 		seen := *e
-		seen.Post.Body, seen.Post.Format = markdown.LegacyText(e.Post.Body), ticketing.PlainText
+		seen.Post.Body, seen.Post.Format = markdown.LegacyText(e.Post.Body), domain.PlainText
 		ev.Data = &seen
-	case *ticketing.CommentCreated:
+	case *domain.CommentCreated:
 		seen := *e
-		seen.Comment.Text, seen.Comment.Format = markdown.LegacyText(e.Comment.Text), ticketing.PlainText
+		seen.Comment.Text, seen.Comment.Format = markdown.LegacyText(e.Comment.Text), domain.PlainText
 		ev.Data = &seen
 	}
 	return &ev
@@ -49,7 +49,7 @@ func withoutHiddenText(ev ticketing.Event) *ticketing.Event {
 type forum struct {
 	*town
 	random *rand.Rand
-	thread ticketing.ID
+	thread domain.ID
 }
 
 func newForum(t *testing.T, n *Node) *forum {
@@ -66,44 +66,44 @@ func (f *forum) check(err error) {
 }
 
 // say writes a comment, and waits for its decision.
-func (f *forum) say(user int, source string, want ticketing.Status) ticketing.ID {
+func (f *forum) say(user int, source string, want domain.Status) domain.ID {
 	f.t.Helper()
 	return f.write(user, source, nil, want)
 }
 
-func (f *forum) write(user int, source string, imported *ticketing.Standing, want ticketing.Status) ticketing.ID {
+func (f *forum) write(user int, source string, imported *domain.Standing, want domain.Status) domain.ID {
 	f.t.Helper()
 	u, m := f.users[user], meta(f.random)
 	post, err := f.Services().Posts.Post(f.t.Context(), f.thread)
 	f.check(err)
 	known := post.Ref()
-	made, err := f.Services().Comments.CreateComment(f.t.Context(), ticketing.CreateComment{Meta: m, Post: f.thread,
-		ID: ticketing.NewID(f.thread.Slot(), m.At, f.random.Uint64()), Known: &known, Text: source,
-		Author: ticketing.Author{ID: u.ID, Name: u.Name}, Format: ticketing.Markdown, Standing: imported})
+	made, err := f.Services().Comments.CreateComment(f.t.Context(), domain.CreateComment{Meta: m, Post: f.thread,
+		ID: domain.NewID(f.thread.Slot(), m.At, f.random.Uint64()), Known: &known, Text: source,
+		Author: domain.Author{ID: u.ID, Name: u.Name}, Format: domain.Markdown, Standing: imported})
 	f.check(err)
 	f.await(made.ID, want)
 	return made.ID
 }
 
-func (f *forum) stored(id ticketing.ID) ticketing.Comment {
+func (f *forum) stored(id domain.ID) domain.Comment {
 	f.t.Helper()
 	c, err := f.Services().Comments.Comment(f.t.Context(), id)
 	f.check(err)
 	return c
 }
 
-func (f *forum) await(id ticketing.ID, want ticketing.Status) {
+func (f *forum) await(id domain.ID, want domain.Status) {
 	f.t.Helper()
 	eventually(f.t, "the comment is "+want.String(), func() bool { return f.stored(id).Status == want })
 }
 
 // review decides the open ticket about a comment.
-func (f *forum) review(id ticketing.ID, outcome string, want ticketing.Status) {
+func (f *forum) review(id domain.ID, outcome string, want domain.Status) {
 	f.t.Helper()
-	var ticket ticketing.ID
+	var ticket domain.ID
 	eventually(f.t, "there is a ticket", func() bool {
-		open, err := f.lists.Tickets(f.t.Context(), ticketing.TicketFilter{State: ticketing.TicketOpen},
-			ticketing.Page{Limit: 20})
+		open, err := f.lists.Tickets(f.t.Context(), domain.TicketFilter{State: domain.TicketOpen},
+			domain.Page{Limit: 20})
 		f.check(err)
 		for _, t := range open.Tickets {
 			if t.Subject == id {
@@ -112,14 +112,14 @@ func (f *forum) review(id ticketing.ID, outcome string, want ticketing.Status) {
 		}
 		return !ticket.IsZero()
 	})
-	moderator := ticketing.Principal{ID: f.posts[1], Name: "Mod", Roles: ticketing.RoleUser | ticketing.RoleModerator}
-	_, err := f.Services().Tickets.DecideTicket(f.t.Context(), ticketing.DecideTicket{Meta: meta(f.random), By: moderator,
-		ID: ticket, Outcome: outcome, IfMatch: ticketing.AnyMatch})
+	moderator := domain.Principal{ID: f.posts[1], Name: "Mod", Roles: domain.RoleUser | domain.RoleModerator}
+	_, err := f.Services().Tickets.DecideTicket(f.t.Context(), domain.DecideTicket{Meta: meta(f.random), By: moderator,
+		ID: ticket, Outcome: outcome, IfMatch: domain.AnyMatch})
 	f.check(err)
 	f.await(id, want)
 }
 
-func (f *forum) decisions(ids ...ticketing.ID) (all []ticketing.Decision) {
+func (f *forum) decisions(ids ...domain.ID) (all []domain.Decision) {
 	f.t.Helper()
 	for _, id := range ids {
 		some, err := f.Services().Moderation.Decisions(f.t.Context(), f.stored(id).Author.ID, id)
@@ -163,18 +163,18 @@ func TestHiddenTextIsReevaluatedOnce(t *testing.T) {
 		t.Fatal(err)
 	}
 	f := newForum(t, n)
-	harmless := f.say(1, "Run this in the folder of the project:\n\n    make run", ticketing.Approved)
-	abusive := f.say(2, "Lovely weather.\n\n    kys", ticketing.Approved)
-	approved := f.say(3, "See bit.ly/map for the route.\n\n    kys", ticketing.Held)
-	f.review(approved, ticketing.OutcomeApprove, ticketing.Approved)
-	rejected := f.say(4, "See bit.ly/tour for a tour.\n\n    make tea", ticketing.Held)
-	f.review(rejected, ticketing.OutcomeReject, ticketing.Rejected)
-	edited := f.say(5, `Good [point](https://a.example "kys").`, ticketing.Approved)
-	_, err = f.Services().Comments.EditComment(t.Context(), ticketing.EditComment{Meta: meta(f.random), ID: edited,
-		By: ticketing.Principal{ID: f.users[5].ID}, Text: "See bit.ly/x", IfMatch: ticketing.AnyMatch})
+	harmless := f.say(1, "Run this in the folder of the project:\n\n    make run", domain.Approved)
+	abusive := f.say(2, "Lovely weather.\n\n    kys", domain.Approved)
+	approved := f.say(3, "See bit.ly/map for the route.\n\n    kys", domain.Held)
+	f.review(approved, domain.OutcomeApprove, domain.Approved)
+	rejected := f.say(4, "See bit.ly/tour for a tour.\n\n    make tea", domain.Held)
+	f.review(rejected, domain.OutcomeReject, domain.Rejected)
+	edited := f.say(5, `Good [point](https://a.example "kys").`, domain.Approved)
+	_, err = f.Services().Comments.EditComment(t.Context(), domain.EditComment{Meta: meta(f.random), ID: edited,
+		By: domain.Principal{ID: f.users[5].ID}, Text: "See bit.ly/x", IfMatch: domain.AnyMatch})
 	f.check(err)
-	f.await(edited, ticketing.Held)
-	all := []ticketing.ID{harmless, abusive, approved, rejected, edited}
+	f.await(edited, domain.Held)
+	all := []domain.ID{harmless, abusive, approved, rejected, edited}
 	before := f.decisions(all...)
 
 	page := f.restart(quietOptions(t, fs)) // the format stays 5
@@ -187,10 +187,10 @@ func TestHiddenTextIsReevaluatedOnce(t *testing.T) {
 			t.Errorf("%q is %v, and readers see revision %d", c.Text, c.Status, c.ShownRev)
 		}
 	}
-	if c := f.stored(approved); c.Status != ticketing.Held || !strings.Contains(c.Reason, "hidden") {
+	if c := f.stored(approved); c.Status != domain.Held || !strings.Contains(c.Reason, "hidden") {
 		t.Errorf("what a moderator had approved is %v: %s", c.Status, c.Reason)
 	}
-	f.review(approved, ticketing.OutcomeApprove, ticketing.Approved)
+	f.review(approved, domain.OutcomeApprove, domain.Approved)
 	after := f.decisions(all...)
 	if len(after) != len(before)+4 {
 		t.Errorf("%d decisions, and before %d; want three re-evaluations and a review more", len(after), len(before))
@@ -198,7 +198,7 @@ func TestHiddenTextIsReevaluatedOnce(t *testing.T) {
 	f.checkHistory(before, after)
 
 	f.restart(quietOptions(t, fs))
-	raised(t, f.Node, ticketing.Format6)
+	raised(t, f.Node, domain.Format6)
 	f.awaitReevaluation()
 	if again := f.decisions(all...); !reflect.DeepEqual(again, after) {
 		t.Errorf("the second scan has changed the decisions to %+v", again)
@@ -206,10 +206,10 @@ func TestHiddenTextIsReevaluatedOnce(t *testing.T) {
 }
 
 // checkHistory checks that the earlier decisions are unchanged, and that every automatic decision replays.
-func (f *forum) checkHistory(before, after []ticketing.Decision) {
+func (f *forum) checkHistory(before, after []domain.Decision) {
 	f.t.Helper()
 	for _, d := range before {
-		if !slices.ContainsFunc(after, func(now ticketing.Decision) bool { return reflect.DeepEqual(now, d) }) {
+		if !slices.ContainsFunc(after, func(now domain.Decision) bool { return reflect.DeepEqual(now, d) }) {
 			f.t.Errorf("this decision has changed: %+v", d)
 		}
 	}
@@ -229,10 +229,10 @@ func TestReevaluationResumes(t *testing.T) {
 		t.Fatal(err)
 	}
 	f := newForum(t, n)
-	var abusive []ticketing.ID
+	var abusive []domain.ID
 	for range 40 { // more than one page of the scan
-		imported := &ticketing.Standing{By: f.users[0].ID, Status: ticketing.Approved}
-		abusive = append(abusive, f.write(1, "Lovely weather.\n\n    kys", imported, ticketing.Approved))
+		imported := &domain.Standing{By: f.users[0].ID, Status: domain.Approved}
+		abusive = append(abusive, f.write(1, "Lovely weather.\n\n    kys", imported, domain.Approved))
 	}
 	eventually(t, "moderation has the imports", func() bool { return len(f.decisions(abusive...)) == len(abusive) })
 	stalled := quietOptions(t, fs)
@@ -244,10 +244,10 @@ func TestReevaluationResumes(t *testing.T) {
 		return spec
 	}
 	page := f.restart(stalled)
-	raised(t, f.Node, ticketing.Format6)
+	raised(t, f.Node, domain.Format6)
 	storedPhase := func(phase byte) func() bool {
 		return func() bool {
-			cursor, _ := f.rules.moderation.ReevaluationCursor(t.Context())
+			cursor, _ := f.moderation.ReevaluationCursor(t.Context())
 			return len(cursor) > 0 && scanCursor(cursor).phase() == phase
 		}
 	}
@@ -261,7 +261,7 @@ func TestReevaluationResumes(t *testing.T) {
 	f.restart(quietOptions(t, fs))
 	f.awaitReevaluation()
 	for _, id := range abusive {
-		if c := f.stored(id); c.Status != ticketing.Held {
+		if c := f.stored(id); c.Status != domain.Held {
 			t.Errorf("an imported comment is %v", c.Status)
 		}
 	}

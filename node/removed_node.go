@@ -14,26 +14,27 @@ import (
 // helloPurpose names streams that say nothing: that one is accepted, or why not, is the answer.
 const helloPurpose = "hello"
 
-// Outcast is why a node ended that the cluster does not take again as it is: to start it once more is of no use.
-type Outcast struct{ error }
+// Evicted is the error of a node that the cluster refuses in its current state. Restarting the node does not help.
+type Evicted struct{ error }
 
 // Unwrap returns the cause.
-func (o Outcast) Unwrap() error { return o.error }
+func (o Evicted) Unwrap() error { return o.error }
 
 // Forever reports whether a node ended for a reason that no restart takes away: it is an outcast, or its program is too
 // old for the cluster, whoever found that out.
-func Forever(err error) bool { return errors.As(err, new(Outcast)) || errors.Is(err, wire.ErrTooOld) }
+func Forever(err error) bool { return errors.As(err, new(Evicted)) || errors.Is(err, wire.ErrTooOld) }
 
 // outcastAfter is how many times in a row, a second apart, most other nodes must refuse this one before it believes that it was removed. A
 // single node may have an old map.
 const outcastAfter = 5
 
-// outcast counts how often this node was refused. A node that was removed hears no more of the map, so it has to be told.
-type outcast struct{ rounds int }
+// removalDetector counts how often the other nodes refused this one. A removed node gets no more map updates, so
+// refusals are the only way for it to find out.
+type removalDetector struct{ rounds int }
 
 // look asks the other nodes whether they still know this one, after it could not report. It ends the node if they do not.
-func (o *outcast) look(ctx context.Context, n *Node) {
-	m, ok := n.members.current()
+func (o *removalDetector) look(ctx context.Context, n *Node) {
+	m, ok := n.members.Current()
 	if !ok {
 		return
 	}
@@ -58,7 +59,7 @@ func (o *outcast) look(ctx context.Context, n *Node) {
 		return
 	}
 	if o.rounds++; o.rounds >= outcastAfter {
-		n.opts.Fatal(Outcast{fmt.Errorf("the cluster does not know this node any more: %w", last)})
+		n.opts.Fatal(Evicted{fmt.Errorf("the cluster does not know this node any more: %w", last)})
 	}
 }
 

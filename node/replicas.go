@@ -10,8 +10,8 @@ import (
 
 	"golang.org/x/sync/errgroup"
 
-	"ticketing"
 	"ticketing/actors/control"
+	"ticketing/domain"
 	"ticketing/runtime/replica"
 	"ticketing/runtime/shard"
 	"ticketing/runtime/store"
@@ -55,7 +55,7 @@ func create(c *replica.Config) { c.Bootstrap = true } // make the group, with th
 func enter(c *replica.Config)  { c.Join = true }      // wait until the group's leader adds it
 
 // createWith makes the group together with the other replicas of a placement.
-func createWith(p *ticketing.Placement) how {
+func createWith(p *domain.Placement) how {
 	return func(c *replica.Config) {
 		c.Bootstrap = true
 		for _, r := range p.Replicas {
@@ -74,7 +74,7 @@ func (n *Node) open(running context.Context, s serviceSpec, index int, id string
 	}
 	c := replica.Config{ID: id, Node: n.name, Shard: shardID, Name: g.name, Store: n.store, Service: s.name, Machine: machine,
 		Single: true, Heartbeat: heartbeat, Fatal: n.opts.Fatal, Logger: n.log, Pace: n.pace,
-		Tables: func() bool { return n.members.format() >= ticketing.TablesFormat }, Heir: func(node string) { n.prepareHeir(node, g.key) }}
+		Tables: func() bool { return n.members.Format() >= domain.TablesFormat }, Heir: func(node string) { n.prepareTransfer(node, g.key) }}
 	if n.network != nil {
 		c.Network = n.network
 	}
@@ -85,7 +85,7 @@ func (n *Node) open(running context.Context, s serviceSpec, index int, id string
 	g.actor = shard.NewActor(shard.Config{Shard: shardID, Index: index, Shards: s.shards, Log: g.replica, Machine: machine, Spec: s.spec,
 		Source: n.newSource(), Consumers: n.consumers(s.name), Absent: n.absent, Retention: n.cfg.Retention, MaxQueue: n.cfg.Queue, Now: n.opts.Now,
 		Fatal: n.opts.Fatal, Logger: n.log, Leader: func(node string) { g.shard.SetLeader(node); n.tell() },
-		Committed: n.opts.Trace.Commits(s.name), Format: n.members.format, Full: n.fullFor(g.key)})
+		Committed: n.opts.Trace.Commits(s.name), Format: n.members.Format, Full: n.fullFor(g.key)})
 	ref, err := g.shard.Spawn(g.actor)
 	if err != nil {
 		return nil, errors.Join(err, g.replica.Close())
@@ -157,7 +157,7 @@ func (n *Node) runReplicas(running context.Context) {
 		case <-n.mapChanged:
 		case <-t.C:
 		}
-		if m, ok := n.members.current(); ok {
+		if m, ok := n.members.Current(); ok {
 			n.matchReplicas(running, &m)
 		}
 	}
@@ -172,7 +172,7 @@ func (n *Node) wakeReplicas() {
 
 // matchReplicas makes this node's replicas those that the map places here, several at a time: to open one is mostly to wait for the disk. What
 // deletes data, or ends the node because data are gone, waits until the map is known to be current: after a start it may be an old one.
-func (n *Node) matchReplicas(running context.Context, m *ticketing.ClusterMap) {
+func (n *Node) matchReplicas(running context.Context, m *domain.ClusterMap) {
 	var all errgroup.Group
 	all.SetLimit(matchedAtOnce)
 	for _, s := range n.services() {
@@ -192,20 +192,20 @@ func (n *Node) matchReplicas(running context.Context, m *ticketing.ClusterMap) {
 }
 
 // wanted returns the replica that the map places on this node: of several, the one that is not on its way out.
-func (n *Node) wanted(m *ticketing.ClusterMap, s serviceSpec, index int) (r ticketing.ReplicaPlace, ok bool) {
+func (n *Node) wanted(m *domain.ClusterMap, s serviceSpec, index int) (r domain.ReplicaPlace, ok bool) {
 	p := m.Placement(s.name, index)
 	if p == nil {
 		return r, false
 	}
 	for _, place := range p.Replicas {
-		if place.Node == n.name && (!ok || place.Stage != ticketing.StageLeaving) {
+		if place.Node == n.name && (!ok || place.Stage != domain.StageLeaving) {
 			r, ok = place, true
 		}
 	}
 	return r, ok
 }
 
-func (n *Node) matchReplica(running context.Context, s serviceSpec, index int, m *ticketing.ClusterMap) error {
+func (n *Node) matchReplica(running context.Context, s serviceSpec, index int, m *domain.ClusterMap) error {
 	key := shardKey{s.name, index}
 	have := n.replicaOf(key)
 	want, placed := n.wanted(m, s, index)
@@ -231,7 +231,7 @@ func (n *Node) matchReplica(running context.Context, s serviceSpec, index int, m
 }
 
 // openPlaced opens the replica that the map places here, if there is one, and deletes the data of another.
-func (n *Node) openPlaced(running context.Context, s serviceSpec, index int, m *ticketing.ClusterMap) error {
+func (n *Node) openPlaced(running context.Context, s serviceSpec, index int, m *domain.ClusterMap) error {
 	want, placed := n.wanted(m, s, index)
 	shardID := store.NewShardID(s.number, index)
 	stored, found, err := replica.StoredID(n.store, shardID)
@@ -253,9 +253,9 @@ func (n *Node) openPlaced(running context.Context, s serviceSpec, index int, m *
 	}
 	begin, founding := beginning(m, s, index, want)
 	switch {
-	case !placed, want.Stage == ticketing.StageLeaving && !found, founding && !n.current.Load():
+	case !placed, want.Stage == domain.StageLeaving && !found, founding && !n.current.Load():
 		return nil
-	case found, want.Stage == ticketing.StageAdding:
+	case found, want.Stage == domain.StageAdding:
 		if !found {
 			n.log.Info("a replica is added here", "shard", system.Name(s.name, index), "replica", want.ID)
 		}
@@ -268,25 +268,25 @@ func (n *Node) openPlaced(running context.Context, s serviceSpec, index int, m *
 }
 
 // beginning is how a replica that is placed here begins. Until it has a vote or learns, a crash may have left it without anything but its name.
-func beginning(m *ticketing.ClusterMap, s serviceSpec, index int, place ticketing.ReplicaPlace) (begin how, founding bool) {
+func beginning(m *domain.ClusterMap, s serviceSpec, index int, place domain.ReplicaPlace) (begin how, founding bool) {
 	p := m.Placement(s.name, index)
 	switch {
 	case p != nil && p.Founding():
 		return createWith(p), true
-	case place.Stage == ticketing.StageAdding:
+	case place.Stage == domain.StageAdding:
 		return enter, false
 	}
 	return reopen, false
 }
 
 // enters reports whether a shard is to get another replica.
-func enters(m *ticketing.ClusterMap, key shardKey) bool {
+func enters(m *domain.ClusterMap, key shardKey) bool {
 	p := m.Placement(key.service, key.index)
-	return p != nil && slices.ContainsFunc(p.Replicas, func(r ticketing.ReplicaPlace) bool { return r.Stage == ticketing.StageAdding })
+	return p != nil && slices.ContainsFunc(p.Replicas, func(r domain.ReplicaPlace) bool { return r.Stage == domain.StageAdding })
 }
 
 // listed reports whether the map has a replica of this ID.
-func (n *Node) listed(m *ticketing.ClusterMap, s serviceSpec, index int, id string) bool {
+func (n *Node) listed(m *domain.ClusterMap, s serviceSpec, index int, id string) bool {
 	p := m.Placement(s.name, index)
 	return p != nil && p.Replica(id) != nil
 }

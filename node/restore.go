@@ -14,12 +14,12 @@ import (
 	"github.com/cockroachdb/pebble/v2"
 	"github.com/cockroachdb/pebble/v2/vfs"
 
-	"ticketing"
 	"ticketing/actors/control"
 	"ticketing/actors/hooks"
 	"ticketing/actors/moderation"
 	"ticketing/config"
-	"ticketing/internal/backup"
+	"ticketing/domain"
+	"ticketing/node/backup"
 	"ticketing/runtime/shard"
 	"ticketing/runtime/store"
 )
@@ -212,7 +212,7 @@ func (t *restore) place(s *store.Node, epoch uint64) backup.Place {
 	p := backup.Place{Store: s, Numbers: map[string]int{}, Node: t.record.Node, Epoch: epoch, Secrets: t.secrets}
 	for _, svc := range t.n.services() {
 		p.Numbers[svc.name] = svc.number
-		if svc.since > ticketing.FirstFormat {
+		if svc.since > domain.FirstFormat {
 			p.Later = append(p.Later, svc.name)
 		}
 	}
@@ -257,7 +257,7 @@ func (t *restore) deliver(ctx context.Context, dir string) error {
 	if err != nil {
 		return fmt.Errorf("delivering what was under way: %w", err)
 	}
-	if err = n.spaces.spread(ctx); err == nil { // the old shards have to agree about them
+	if err = n.spaces.Distribute(ctx); err == nil { // the old shards have to agree about them
 		err = n.deliverAll(ctx, func(p backup.Progress) { t.Progress("delivering", p) })
 	}
 	return errors.Join(err, n.Close(ctx))

@@ -3,7 +3,7 @@ package node
 import (
 	"context"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/runtime/wire"
 )
 
@@ -43,7 +43,7 @@ func answer[Q, R any](n *Node, op byte, fn func(ctx context.Context, from string
 	n.sys.HandleCall(op, func(ctx context.Context, from string, request []byte) ([]byte, error) {
 		var q Q
 		if err := wire.Unmarshal(request, &q); err != nil {
-			return nil, &ticketing.Error{Kind: ticketing.Unavailable, Msg: "This node does not understand the call; it may be of another version.", Err: err}
+			return nil, &domain.Error{Kind: domain.Unavailable, Msg: "This node does not understand the call; it may be of another version.", Err: err}
 		}
 		r, err := fn(ctx, from, q)
 		if err != nil {

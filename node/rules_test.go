@@ -5,27 +5,27 @@ import (
 	"errors"
 	"slices"
 	"strings"
-	"sync"
 	"testing"
 	"time"
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 
-	"ticketing"
 	"ticketing/actors/control"
-	"ticketing/plugins/host/hosttest"
+	"ticketing/domain"
+	"ticketing/node/rollout"
+	"ticketing/test/testutil/hosttest"
 )
 
 // became waits until a version is in a state.
-func became(t *testing.T, n *Node, d ticketing.Digest, want ticketing.VersionState) ticketing.PluginVersion {
+func became(t *testing.T, n *Node, d domain.Digest, want domain.VersionState) domain.PluginVersion {
 	t.Helper()
-	var v ticketing.PluginVersion
+	var v domain.PluginVersion
 	for end := time.Now().Add(time.Minute); ; {
 		all, err := n.rules.Plugins(t.Context())
 		if err != nil {
 			t.Fatal(err)
 		}
-		states := map[string]ticketing.VersionState{}
+		states := map[string]domain.VersionState{}
 		for _, v = range all {
 			if v.Digest == d && v.State == want {
 				return v
@@ -43,14 +43,14 @@ func became(t *testing.T, n *Node, d ticketing.Digest, want ticketing.VersionSta
 func TestInterruptedUploadIsTakenUp(t *testing.T) {
 	fs := vfs.NewMem()
 	n := openShards(t, fs, 1)
-	modules := map[ticketing.VersionState][]byte{"": hosttest.ApproveAll, ticketing.VersionAdmitted: hosttest.RejectAll, ticketing.VersionCompiled: hosttest.HoldAll}
+	modules := map[domain.VersionState][]byte{"": hosttest.ApproveAll, domain.VersionAdmitted: hosttest.RejectAll, domain.VersionCompiled: hosttest.HoldAll}
 	for last, module := range modules {
-		v, _, err := n.control.Register(t.Context(), ticketing.UploadPlugin{By: nobody, Name: "links", Module: module})
+		v, _, err := n.control.Register(t.Context(), domain.UploadPlugin{By: rollout.System, Name: "links", Module: module})
 		if err != nil {
 			t.Fatal(err)
 		}
-		for _, to := range []ticketing.VersionState{ticketing.VersionAdmitted, ticketing.VersionCompiled} {
-			if last == "" || last == ticketing.VersionAdmitted && to == ticketing.VersionCompiled {
+		for _, to := range []domain.VersionState{domain.VersionAdmitted, domain.VersionCompiled} {
+			if last == "" || last == domain.VersionAdmitted && to == domain.VersionCompiled {
 				break
 			}
 			if v, err = n.control.Step(t.Context(), control.Step{Name: "links", Digest: v.Digest, From: v.State, To: to}); err != nil {
@@ -61,97 +61,44 @@ func TestInterruptedUploadIsTakenUp(t *testing.T) {
 	closeNode(t, n)
 	n = openShards(t, fs, 1)
 	for _, module := range modules {
-		became(t, n, ticketing.DigestOf(module), ticketing.VersionProbed)
+		became(t, n, domain.DigestOf(module), domain.VersionProbed)
 	}
-}
-
-// gatedEngine compiles when it is let.
-type gatedEngine struct {
-	ticketing.RuleEngine
-	entered chan struct{}
-}
-
-func (e *gatedEngine) Compile(ctx context.Context, d ticketing.Digest) error {
-	close(e.entered)
-	<-ctx.Done()
-	return ctx.Err()
-}
-
-// While an interrupted upload is compiled, the leader goes on with everything else, and its loop ends with the node.
-func TestTakingUpHoldsNothingUp(t *testing.T) {
-	n := openShards(t, vfs.NewMem(), 1)
-	d := ticketing.DigestOf(hosttest.HoldAll)
-	n.rules.uploads.begin(d) // the node's own loop leaves it alone
-	if _, _, err := n.control.Register(t.Context(), ticketing.UploadPlugin{By: nobody, Name: "links", Module: hosttest.HoldAll}); err != nil {
-		t.Fatal(err)
-	}
-	e := &gatedEngine{n.host, make(chan struct{})}
-	rounds := make(chan struct{})
-	ctx, cancel := context.WithCancel(t.Context())
-	m := &ruleManager{control: n.control, moderation: n.rules.moderation, engine: e, console: n.host, shards: 1, log: n.log, format: n.rules.format, now: n.rules.now,
-		leads: func() bool {
-			select {
-			case rounds <- struct{}{}:
-			case <-ctx.Done():
-			}
-			return true
-		}}
-	m.seeded.Store(true)
-	var run sync.WaitGroup
-	run.Go(func() { m.run(ctx) })
-	late := time.After(time.Minute)
-	after := 0
-	for entered := e.entered; after < 2; {
-		select {
-		case <-entered:
-			entered = nil
-		case <-rounds:
-			if entered == nil {
-				after++
-			}
-		case <-late:
-			t.Error("the leader's loop stands still")
-			after = 2
-		}
-	}
-	cancel()
-	run.Wait()
 }
 
 // A breaker's word puts the version into quarantine, the last good one judges on every shard, and operators find a ticket.
 func TestTripRestores(t *testing.T) {
 	n := openShards(t, vfs.NewMem(), 2)
 	for _, module := range [][]byte{hosttest.ApproveAll, hosttest.Trap} {
-		v, _, err := n.rules.Upload(t.Context(), ticketing.UploadPlugin{By: nobody, Name: "links", Module: module})
-		if err != nil || v.State != ticketing.VersionProbed {
+		v, _, err := n.rules.Upload(t.Context(), domain.UploadPlugin{By: rollout.System, Name: "links", Module: module})
+		if err != nil || v.State != domain.VersionProbed {
 			t.Fatalf("%+v %v", v, err)
 		}
-		if _, err := n.rules.SetRule(t.Context(), ticketing.SetRule{By: nobody, Name: "links", Active: v.Digest, IfMatch: ticketing.AnyMatch}); err != nil {
+		if _, err := n.rules.SetRule(t.Context(), domain.SetRule{By: rollout.System, Name: "links", Active: v.Digest, IfMatch: domain.AnyMatch}); err != nil {
 			t.Fatal(err)
 		}
 	}
-	bad := ticketing.DigestOf(hosttest.Trap)
+	bad := domain.DigestOf(hosttest.Trap)
 	for range 3 {
-		n.rules.trips.add(ticketing.RuleTrip{Rule: "links", Digest: bad, Role: "active", Cause: "trap"})
+		n.rules.Trip(domain.RuleTrip{Rule: "links", Digest: bad, Role: "active", Cause: "trap"})
 	}
-	v := became(t, n, bad, ticketing.VersionQuarantined)
+	v := became(t, n, bad, domain.VersionQuarantined)
 	if v.Trips != 1 {
 		t.Errorf("%d quarantines", v.Trips)
 	}
-	became(t, n, ticketing.DigestOf(hosttest.ApproveAll), ticketing.VersionActive)
+	became(t, n, domain.DigestOf(hosttest.ApproveAll), domain.VersionActive)
 	set, err := n.rules.RuleSet(t.Context())
 	if err != nil {
 		t.Fatal(err)
 	}
 	for i := range 2 {
 		for g := uint64(0); g < set.Generation; n.pause(t.Context(), 5*time.Millisecond) {
-			if g, err = n.rules.moderation.Generation(t.Context(), i, 2); err != nil {
+			if g, err = n.moderation.Generation(t.Context(), i, 2); err != nil {
 				t.Fatal(err)
 			}
 		}
 	}
 	for end := time.Now().Add(time.Minute); ; n.pause(t.Context(), 20*time.Millisecond) {
-		found, err := n.query.Tickets(t.Context(), ticketing.TicketFilter{Kind: ticketing.TicketRule, State: ticketing.TicketOpen}, ticketing.Page{Limit: 10})
+		found, err := n.query.Tickets(t.Context(), domain.TicketFilter{Kind: domain.TicketRule, State: domain.TicketOpen}, domain.Page{Limit: 10})
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -165,56 +112,59 @@ func TestTripRestores(t *testing.T) {
 }
 
 // fullEngine has no room for another set.
-type fullEngine struct{ ticketing.RuleEngine }
+type fullEngine struct{ domain.RuleEngine }
 
-func (fullEngine) Prepare(context.Context, ticketing.RuleSet) error { return errors.New("no room") }
+func (fullEngine) Prepare(context.Context, domain.RuleSet) error { return errors.New("no room") }
 
 // However a suspended rule comes back, all nodes have prepared it before: one that was started meanwhile has never loaded it. A rule that cannot be
 // prepared does not come back.
 func TestSuspendedRuleIsPrepared(t *testing.T) {
 	n := openShards(t, vfs.NewMem(), 1)
-	v, _, err := n.rules.Upload(t.Context(), ticketing.UploadPlugin{By: nobody, Name: "fresh", Module: hosttest.HoldAll})
+	v, _, err := n.rules.Upload(t.Context(), domain.UploadPlugin{By: rollout.System, Name: "fresh", Module: hosttest.HoldAll})
 	if err != nil {
 		t.Fatal(err)
 	}
-	if _, err := n.rules.SetRule(t.Context(), ticketing.SetRule{By: nobody, Name: "fresh", Active: v.Digest, IfMatch: ticketing.AnyMatch}); err != nil {
+	if _, err := n.rules.SetRule(t.Context(), domain.SetRule{By: rollout.System, Name: "fresh", Active: v.Digest, IfMatch: domain.AnyMatch}); err != nil {
 		t.Fatal(err)
 	}
-	suspended := func(set ticketing.RuleSet, err error) bool {
+	suspended := func(set domain.RuleSet, err error) bool {
 		if err != nil {
 			t.Error(err)
 		}
-		return slices.ContainsFunc(set.Rules, func(r ticketing.Rule) bool { return r.Name == "fresh" && !r.SuspendedUntil.IsZero() })
+		return slices.ContainsFunc(set.Rules, func(r domain.Rule) bool { return r.Name == "fresh" && !r.SuspendedUntil.IsZero() })
 	}
 	var clock later // the node's own loop has another one, by which no time is over
 	prepared := false
-	m := &ruleManager{control: n.control, moderation: n.rules.moderation, shards: 1, log: n.log, format: n.rules.format, now: clock.now,
-		others: func(ctx context.Context, set ticketing.RuleSet) {
-			prepared = !suspended(set, nil) && suspended(n.control.RuleSet(ctx))
-		}}
+	var m *rollout.Controller
+	o := n.rolloutOptions()
+	o.Now, o.PrepareOthers = clock.now, func(ctx context.Context, set domain.RuleSet) {
+		prepared = !suspended(set, nil) && suspended(n.control.RuleSet(ctx))
+	}
+	reconcile := func(ctx context.Context) error { return m.Reconcile(ctx) }
 	resume := func(ctx context.Context) error {
-		_, err := m.Resume(ctx, ticketing.ResumeVersion{By: nobody, Name: "fresh", Digest: v.Digest})
+		_, err := m.Resume(ctx, domain.ResumeVersion{By: rollout.System, Name: "fresh", Digest: v.Digest})
 		return err
 	}
 	for _, tc := range []struct {
 		name   string
-		engine ticketing.RuleEngine
+		engine domain.RuleEngine
 		end    func(context.Context) error
 		back   bool
 	}{
 		{"an operator resumes it", n.host, resume, true},
-		{"its time is over", n.host, m.reconcile, true},
-		{"its time is over, and there is no room", fullEngine{n.host}, m.reconcile, false},
+		{"its time is over", n.host, reconcile, true},
+		{"its time is over, and there is no room", fullEngine{n.host}, reconcile, false},
 	} {
-		trip := ticketing.RuleTrip{Rule: "fresh", Digest: v.Digest, Role: string(ticketing.VersionActive), Cause: "trap"}
-		if err := n.rules.giveUp(t.Context(), control.Quarantine{Meta: ticketing.Meta{At: clock.now().UTC().Truncate(time.Millisecond)}, Trip: trip}); err != nil {
+		trip := domain.RuleTrip{Rule: "fresh", Digest: v.Digest, Role: string(domain.VersionActive), Cause: "trap"}
+		if err := n.rules.Quarantine(t.Context(), control.Quarantine{Meta: domain.Meta{At: clock.now().UTC().Truncate(time.Millisecond)}, Trip: trip}); err != nil {
 			t.Fatal(err)
 		}
 		if !suspended(n.control.RuleSet(t.Context())) {
 			t.Fatalf("%s: it is not suspended", tc.name)
 		}
 		clock.by.Add(int64(time.Hour))
-		m.engine, prepared = tc.engine, false
+		o.Engine, prepared = tc.engine, false
+		m = rollout.New(o)
 		if err := tc.end(t.Context()); err != nil || suspended(n.control.RuleSet(t.Context())) == tc.back || prepared != tc.back {
 			t.Errorf("%s: prepared by the others %v, %v", tc.name, prepared, err)
 		}
@@ -224,43 +174,23 @@ func TestSuspendedRuleIsPrepared(t *testing.T) {
 // A backtest runs under the limits that the operator has set for the rule.
 func TestBacktestHasTheRulesLimits(t *testing.T) {
 	n := openShards(t, vfs.NewMem(), 1)
-	v, _, err := n.rules.Upload(t.Context(), ticketing.UploadPlugin{By: nobody, Name: "links", Module: hosttest.HoldAll})
+	v, _, err := n.rules.Upload(t.Context(), domain.UploadPlugin{By: rollout.System, Name: "links", Module: hosttest.HoldAll})
 	if err != nil {
 		t.Fatal(err)
 	}
 	for fuel, failure := range map[uint64]string{0: "", 1: "fuel"} {
-		if _, err := n.rules.SetRule(t.Context(), ticketing.SetRule{By: nobody, Name: "links", Active: v.Digest, IfMatch: ticketing.AnyMatch,
-			Limits: ticketing.RuleLimits{Fuel: fuel}}); err != nil {
+		if _, err := n.rules.SetRule(t.Context(), domain.SetRule{By: rollout.System, Name: "links", Active: v.Digest, IfMatch: domain.AnyMatch,
+			Limits: domain.RuleLimits{Fuel: fuel}}); err != nil {
 			t.Fatal(err)
 		}
-		j, err := n.backtests.open(t.Context(), &ticketing.Backtest{Rule: "links", Digest: v.Digest})
+		j, err := n.backtests.OpenCandidate(t.Context(), &domain.Backtest{Rule: "links", Digest: v.Digest})
 		if err != nil {
 			t.Fatal(err)
 		}
-		if o := j.Judge(&ticketing.Item{Kind: ticketing.KindPost, Text: "x", At: time.Unix(1_000_000, 0)}, nil).Outcomes[0]; o.Failure != failure {
+		if o := j.Judge(&domain.Item{Kind: domain.KindPost, Text: "x", At: time.Unix(1_000_000, 0)}, nil).Outcomes[0]; o.Failure != failure {
 			t.Errorf("with %d units: %+v", fuel, o)
 		}
 		j.Close()
-	}
-}
-
-// A generation that cannot be prepared is tried again every two seconds, and is in the log once.
-func TestFailedPreparationIsNewsOnce(t *testing.T) {
-	var m ruleManager
-	for i, tc := range []struct {
-		generation uint64
-		err        error
-		news       bool
-	}{
-		{1, nil, true}, {2, errors.New("no room"), true}, {2, ticketing.Wrap("host.Prepare", errors.New("no room")), false}, {3, errors.New("no room"), true}, {3, errors.New("no room"), false},
-		{3, nil, true}, {4, errors.New("no room"), true},
-	} {
-		if news := m.note(tc.generation, tc.err); news != tc.news {
-			t.Errorf("step %d is news: %v", i, news)
-		}
-		if have, failure := m.prepared(); (failure == "") != (tc.err == nil) || have == tc.generation != (tc.err == nil) {
-			t.Errorf("step %d: generation %d, %q", i, have, failure)
-		}
 	}
 }
 

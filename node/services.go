@@ -8,7 +8,6 @@ import (
 
 	"golang.org/x/sync/errgroup"
 
-	"ticketing"
 	"ticketing/actors/comments"
 	"ticketing/actors/control"
 	"ticketing/actors/hooks"
@@ -17,7 +16,9 @@ import (
 	"ticketing/actors/query"
 	"ticketing/actors/tickets"
 	"ticketing/actors/users"
+	"ticketing/domain"
 	"ticketing/internal/trace"
+	"ticketing/node/credentials"
 	"ticketing/runtime/shard"
 	"ticketing/runtime/system"
 )
@@ -40,16 +41,16 @@ func (n *Node) services() []serviceSpec {
 		}
 		return spec
 	}
-	agreed := func() shard.Spec { return control.New(rulePolicy(n.cfg)) }
+	agreed := func() shard.Spec { return control.New(n.rulePolicy()) }
 	told := func() shard.Spec { return hooks.New(n.cfg.Shards, func() { n.webhooks.News() }) }
 	all := []serviceSpec{
-		{control.Name, 0, ticketing.FirstFormat, control.Shards, agreed},
-		{users.Name, 1, ticketing.FirstFormat, n.cfg.Shards, users.New},
-		{posts.Name, 2, ticketing.FirstFormat, n.cfg.Shards, posts.New},
-		{comments.Name, 3, ticketing.FirstFormat, n.cfg.Shards, comments.New},
-		{moderation.Name, 4, ticketing.FirstFormat, n.cfg.Shards, judged},
-		{tickets.Name, 5, ticketing.FirstFormat, n.cfg.Shards, tickets.New},
-		{hooks.Name, 6, ticketing.WebhookFormat, hooks.Shards, told},
+		{control.Name, 0, domain.FirstFormat, control.Shards, agreed},
+		{users.Name, 1, domain.FirstFormat, n.cfg.Shards, users.New},
+		{posts.Name, 2, domain.FirstFormat, n.cfg.Shards, posts.New},
+		{comments.Name, 3, domain.FirstFormat, n.cfg.Shards, comments.New},
+		{moderation.Name, 4, domain.FirstFormat, n.cfg.Shards, judged},
+		{tickets.Name, 5, domain.FirstFormat, n.cfg.Shards, tickets.New},
+		{hooks.Name, 6, domain.WebhookFormat, hooks.Shards, told},
 	}
 	if n.opts.further != nil {
 		all = append(all, n.opts.further(n.cfg.Shards)...)
@@ -84,8 +85,9 @@ func (n *Node) follow(running context.Context) {
 			n.running.Go(func() { shard.Follow(running, p, queryName, feeds{n}, service, i, n.log) })
 		}
 	}
+	feed := credentials.Feed{Logs: feeds{n}, Gateway: n.gateway, Now: n.opts.Now, Log: n.log}
 	for i := range n.sys.Shards(users.Name) {
-		n.revoked.follow(n, running, i)
+		n.running.Go(func() { n.revoked.Follow(running, feed, i) })
 	}
 }
 
@@ -143,7 +145,7 @@ func (n *Node) caughtUp(ctx context.Context) error {
 	if err := all.Wait(); err != nil {
 		return err
 	}
-	for !n.revoked.loaded() {
+	for !n.revoked.Loaded() {
 		if n.pause(ctx, 5*time.Millisecond); ctx.Err() != nil {
 			return errors.New("the revocations of the last minutes cannot be read")
 		}
@@ -183,14 +185,14 @@ func (p projection) Cursor(producer string, index int) (shard.Cursor, bool) {
 	return shard.Cursor(c), ok
 }
 
-func (p projection) Apply(producer string, index int, from shard.Cursor, evs []ticketing.Event, to shard.Cursor) error {
+func (p projection) Apply(producer string, index int, from shard.Cursor, evs []domain.Event, to shard.Cursor) error {
 	if done := p.trace.Delivered(producer, queryName, false, evs); done != nil {
 		defer done()
 	}
 	return p.Projection.Apply(query.Source{Service: producer, Shard: index}, query.Cursor(from), evs, query.Cursor(to))
 }
 
-func (p projection) Load(producer string, index int, evs []ticketing.Event) error {
+func (p projection) Load(producer string, index int, evs []domain.Event) error {
 	return p.Projection.Load(query.Source{Service: producer, Shard: index}, evs)
 }
 

@@ -4,29 +4,29 @@ import (
 	"context"
 	"sync/atomic"
 
-	"ticketing"
 	"ticketing/actors/control"
+	"ticketing/domain"
 	"ticketing/runtime/shard"
 )
 
 // site is what operators say about their site, as this node knows it.
 type site struct {
 	control control.Client
-	known   atomic.Pointer[ticketing.Site] // nil: nothing yet
+	known   atomic.Pointer[domain.Site] // nil: nothing yet
 }
 
-var _ ticketing.SiteService = (*site)(nil)
+var _ domain.SiteService = (*site)(nil)
 
-// Site implements ticketing.SiteService.
-func (s *site) Site() *ticketing.Site {
+// Site implements domain.SiteService.
+func (s *site) Site() *domain.Site {
 	if known := s.known.Load(); known != nil {
 		return known
 	}
-	return &ticketing.Site{}
+	return &domain.Site{}
 }
 
-// ChangeSite implements ticketing.SiteService. Whoever changes it sees that at once on this node.
-func (s *site) ChangeSite(ctx context.Context, c ticketing.ChangeSite) (ticketing.Site, error) {
+// ChangeSite implements domain.SiteService. Whoever changes it sees that at once on this node.
+func (s *site) ChangeSite(ctx context.Context, c domain.ChangeSite) (domain.Site, error) {
 	changed, err := s.control.ChangeSite(ctx, c)
 	if err == nil {
 		s.take(&changed)
@@ -35,7 +35,7 @@ func (s *site) ChangeSite(ctx context.Context, c ticketing.ChangeSite) (ticketin
 }
 
 // take makes it what this node knows, unless that is newer.
-func (s *site) take(next *ticketing.Site) {
+func (s *site) take(next *domain.Site) {
 	for {
 		known := s.known.Load()
 		if known != nil && known.Moved >= next.Moved || s.known.CompareAndSwap(known, next) {
@@ -50,7 +50,7 @@ func (n *Node) readSite() {
 	if a == nil {
 		return
 	}
-	var next ticketing.Site
+	var next domain.Site
 	err := a.Read(func(v *shard.View) error {
 		next = control.ReadSite(v)
 		return nil

@@ -7,7 +7,8 @@ package node
 import (
 	"testing"
 
-	"ticketing"
+	"ticketing/domain"
+	"ticketing/node/rollout"
 )
 
 // What an operator says about the site on one node, all others show, also one that was stopped meanwhile.
@@ -15,7 +16,7 @@ func TestSiteIsTheSameEverywhere(t *testing.T) {
 	t.Parallel()
 	nodes := three(t)
 	name := "Elbe Cyclists"
-	change := ticketing.ChangeSite{By: nobody, Name: &name, IfMatch: ticketing.AnyMatch}
+	change := domain.ChangeSite{By: rollout.System, Name: &name, IfMatch: domain.AnyMatch}
 	s, err := nodes[1].site.ChangeSite(t.Context(), change)
 	if err != nil || nodes[1].site.Site().Name != name {
 		t.Fatalf("%+v, %v", s, err)

@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"ticketing/config"
-	"ticketing/internal/mail/mailtest"
+	"ticketing/test/testutil/mailtest"
 )
 
 func TestSMTPCA(t *testing.T) {

@@ -6,10 +6,12 @@ import (
 	"fmt"
 	"time"
 
-	"ticketing"
 	"ticketing/actors/control"
 	"ticketing/actors/users"
+	"ticketing/domain"
 	"ticketing/gateway"
+	"ticketing/node/credentials"
+	"ticketing/node/rollout"
 )
 
 // openReplicas starts this node's replicas: control's first, which knows the others.
@@ -30,7 +32,7 @@ func (n *Node) openReplicas(ctx, running context.Context) error {
 		return err
 	}
 	n.readMap()
-	m, ok := n.members.current()
+	m, ok := n.members.Current()
 	if ok {
 		n.useMap(&m) // it may be the copy of the last one
 	}
@@ -43,7 +45,7 @@ func (n *Node) openReplicas(ctx, running context.Context) error {
 			return err
 		}
 		n.readMap()
-		m, _ = n.members.current()
+		m, _ = n.members.Current()
 	case !ok:
 		return errors.New("this node has no map of the cluster, and nobody to get one from")
 	}
@@ -69,7 +71,7 @@ func (n *Node) openReplicas(ctx, running context.Context) error {
 }
 
 // openAlone opens the replicas of a node without others, and waits until all lead.
-func (n *Node) openAlone(ctx, running context.Context, m *ticketing.ClusterMap) error {
+func (n *Node) openAlone(ctx, running context.Context, m *domain.ClusterMap) error {
 	if len(m.Members) > 1 {
 		return fmt.Errorf("this node is one of %d of the cluster %s; set cluster.listen, so that it can reach the others", len(m.Members), m.Cluster)
 	}
@@ -90,10 +92,10 @@ func (n *Node) found(ctx, running context.Context, ctl *group) error {
 	if err := n.lead(ctx, append(own, ctl)); err != nil {
 		return err
 	}
-	c := ticketing.FoundCluster{Cluster: n.record.Cluster, Node: n.name, Address: n.cfg.Advertised(), Version: n.opts.Version, Formats: n.formats(),
+	c := domain.FoundCluster{Cluster: n.record.Cluster, Node: n.name, Address: n.cfg.Advertised(), Version: n.opts.Version, Formats: n.formats(),
 		Format: n.formats().Newest, Replication: n.cfg.ClusterReplication, Shards: n.cfg.Shards}
 	for _, s := range services {
-		c.Services = append(c.Services, ticketing.ServiceShards{Service: s.name, Shards: s.shards})
+		c.Services = append(c.Services, domain.ServiceShards{Service: s.name, Shards: s.shards})
 	}
 	if err := n.control.Found(ctx, c); err != nil {
 		return fmt.Errorf("the first map of the cluster: %w", err)
@@ -106,7 +108,7 @@ func (n *Node) found(ctx, running context.Context, ctl *group) error {
 func (n *Node) firstMap(ctx context.Context) error {
 	for {
 		n.readMap()
-		if m, ok := n.members.current(); ok && !n.sys.Shard(control.Name, 0).Local().Empty() {
+		if m, ok := n.members.Current(); ok && !n.sys.Shard(control.Name, 0).Local().Empty() {
 			if self := m.Member(n.name); self != nil && self.Incarnation == n.record.Incarnation {
 				n.record.Joining = false
 				return writeCluster(n.opts.FS, n.cfg.Data, n.record)
@@ -124,24 +126,25 @@ func (n *Node) startServices(ctx, running context.Context) error {
 	if err != nil {
 		return fmt.Errorf("the cluster's keys: %w", err)
 	}
-	if n.keys, err = newKeys(n.control, secrets, n.opts.Now, n.log); err != nil {
+	if n.keys, err = credentials.NewSigningKeys(n.control, secrets, n.opts.Now, n.log); err != nil {
 		return err
 	}
-	n.running.Go(func() { n.keys.follow(running) })
-	n.programs = newPrograms(n)
-	n.spaces = spaces{control.NewDirectory(n.control), n.rules}
+	n.running.Go(func() { n.keys.Run(running) })
+	n.apiKeys = credentials.NewAPIKeys(n.control, n.members.Format, n.opts.Now, n.log,
+		func(key domain.ID) { n.gateway.RoleChanged(key) })
+	n.spaces = rollout.NewSpaces(n.rules)
 	n.users = users.NewClient(n.sys, secrets.Slot, n.opts.Now)
 	// The rules are in place before the first item can arrive: a set without rules holds everything. In a cluster they are already.
-	if err := n.whenAlone(ctx, running, "the built-in rules", n.rules.establish); err != nil {
+	if err := n.whenAlone(ctx, running, "the built-in rules", n.rules.Establish); err != nil {
 		return err
 	}
 	copied := make(chan error, 1)
 	go func() { copied <- n.beginQuery(ctx) }()
-	n.rules.prepareKnown(ctx)
-	n.running.Go(func() { n.rules.run(running) })
-	n.running.Go(func() { n.rules.runTrips(running) })
-	n.running.Go(func() { n.spaces.run(running) })
-	n.running.Go(func() { n.backtests.run(running) })
+	n.rules.PrepareKnown(ctx)
+	n.running.Go(func() { n.rules.Run(running) })
+	n.running.Go(func() { n.rules.RunQuarantine(running) })
+	n.running.Go(func() { n.spaces.Run(running) })
+	n.running.Go(func() { n.backtests.Run(running) })
 	if err := <-copied; err != nil {
 		return err
 	}
@@ -156,7 +159,7 @@ func (n *Node) startServices(ctx, running context.Context) error {
 	}
 	n.site = &site{control: n.control}
 	n.readSite()
-	n.running.Go(func() { n.followControl(running, ticketing.EvSiteChanged, n.readSite) })
+	n.running.Go(func() { n.followControl(running, domain.EvSiteChanged, n.readSite) })
 	n.setup = &setup{control: n.control, users: n.users, known: make(chan struct{})}
 	front, err := n.gatewayConfig()
 	if err != nil {
@@ -167,7 +170,7 @@ func (n *Node) startServices(ctx, running context.Context) error {
 	}
 	n.running.Go(func() { n.webhooks.Run(running) })
 	n.follow(running)
-	n.running.Go(func() { n.programs.follow(running) })
+	n.running.Go(func() { n.apiKeys.Run(running) })
 	if n.cfg.Clustered() {
 		n.running.Go(func() { n.dismissListeners(running) })
 	}
@@ -203,7 +206,7 @@ func (n *Node) serveable(ctx, running context.Context) error {
 // secrets returns the cluster's keys. A node of a cluster that was stopped as a whole does not have them again before there is a majority.
 func (n *Node) secrets(ctx context.Context) (k control.Keys, err error) {
 	for first := true; ; first = false {
-		if k, err = n.control.Keys(ctx); err == nil || !n.cfg.Clustered() || ticketing.KindOf(err) != ticketing.Unavailable {
+		if k, err = n.control.Keys(ctx); err == nil || !n.cfg.Clustered() || domain.KindOf(err) != domain.Unavailable {
 			return k, err
 		}
 		if first { // how long, and for whom, is said every minute
@@ -221,7 +224,7 @@ const establishEvery = 2 * time.Second
 // whenAlone does what needs leaders: now, on a node that is alone or has just founded its cluster; otherwise beside everything else, until it
 // succeeds, because there may be no quorum.
 func (n *Node) whenAlone(ctx, running context.Context, what string, do func(context.Context) error) error {
-	m, _ := n.members.current()
+	m, _ := n.members.Current()
 	if n.founder || len(m.Members) <= 1 {
 		return do(ctx)
 	}
@@ -236,4 +239,11 @@ func (n *Node) whenAlone(ctx, running context.Context, what string, do func(cont
 		}
 	})
 	return nil
+}
+
+func (n *Node) pause(running context.Context, d time.Duration) {
+	select {
+	case <-running.Done():
+	case <-time.After(d):
+	}
 }

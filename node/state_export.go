@@ -9,7 +9,7 @@ import (
 	"net"
 	"time"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/runtime/shard"
 	"ticketing/runtime/system"
 	"ticketing/runtime/wire"
@@ -27,7 +27,7 @@ const (
 )
 
 // Export implements shard.Exporter.
-func (f feeds) Export(ctx context.Context, producer string, index int, take func([]ticketing.Event) error) (shard.Cursor, error) {
+func (f feeds) Export(ctx context.Context, producer string, index int, take func([]domain.Event) error) (shard.Cursor, error) {
 	here, node, err := f.find(producer, index, shard.Cursor{})
 	if err != nil {
 		return shard.Cursor{}, err
@@ -76,7 +76,7 @@ func (f feeds) export(conn net.Conn, _ string, arg []byte) {
 	if sh == nil || f.local(sh, shard.Cursor{}) == nil {
 		return
 	}
-	at, err := sh.Local().Export(func(evs []ticketing.Event) error {
+	at, err := sh.Local().Export(func(evs []domain.Event) error {
 		b := wire.Marshal(appendEvents(evs))
 		if err := f.n.pace.Wait(f.n.life.Done(), len(b)); err != nil {
 			return err

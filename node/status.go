@@ -4,21 +4,21 @@ import (
 	"context"
 	"time"
 
-	"ticketing"
 	"ticketing/actors/control"
 	"ticketing/actors/control/placement"
+	"ticketing/domain"
 	"ticketing/gateway"
 )
 
 var _ gateway.Cluster = (*Node)(nil)
 
 // ClusterStatus implements gateway.Cluster. If control's leader cannot be reached, it is what this node knows by itself, and says so.
-func (n *Node) ClusterStatus(ctx context.Context) (ticketing.ClusterStatus, error) {
+func (n *Node) ClusterStatus(ctx context.Context) (domain.ClusterStatus, error) {
 	leader := n.sys.Shard(control.Name, 0).Leader()
 	if n.cfg.Clustered() && leader != "" && leader != n.name {
 		ctx, cancel := context.WithTimeout(ctx, 2*time.Second)
 		defer cancel()
-		if s, err := call[ticketing.ClusterStatus](ctx, n, leader, callStatus, nothing{}); err == nil {
+		if s, err := call[domain.ClusterStatus](ctx, n, leader, callStatus, nothing{}); err == nil {
 			return s, nil
 		}
 	}
@@ -26,17 +26,17 @@ func (n *Node) ClusterStatus(ctx context.Context) (ticketing.ClusterStatus, erro
 }
 
 // status says how the cluster is, as far as this node has heard.
-func (n *Node) status(ctx context.Context, _ string, _ nothing) (ticketing.ClusterStatus, error) {
-	m, ok := n.members.current()
+func (n *Node) status(ctx context.Context, _ string, _ nothing) (domain.ClusterStatus, error) {
+	m, ok := n.members.Current()
 	if !ok {
-		return ticketing.ClusterStatus{}, ticketing.Errorf(ticketing.Unavailable, "This node does not know the cluster yet.")
+		return domain.ClusterStatus{}, domain.Errorf(domain.Unavailable, "This node does not know the cluster yet.")
 	}
 	if self := m.Member(n.name); self != nil && !n.cfg.Clustered() { // it tells control only when it must
 		alone := *self
 		alone.Version, alone.Formats = n.opts.Version, n.formats()
-		m.Members = []ticketing.Member{alone}
+		m.Members = []domain.Member{alone}
 	}
-	all := n.reports.heardOf()
+	all := n.reports.Latest()
 	all[n.name] = placement.Heard{Report: n.report(), At: n.opts.Now().UTC(), Alive: true}
 	s := placement.Status(m, all, n.cfg.Retention)
 	if !n.leadsControl() {
@@ -46,13 +46,13 @@ func (n *Node) status(ctx context.Context, _ string, _ nothing) (ticketing.Clust
 }
 
 // SetMember implements gateway.Cluster.
-func (n *Node) SetMember(ctx context.Context, c ticketing.SetMember) error {
+func (n *Node) SetMember(ctx context.Context, c domain.SetMember) error {
 	if !n.cfg.Clustered() {
-		return ticketing.Errorf(ticketing.Conflict, "This node is alone; there is no cluster to change.")
+		return domain.Errorf(domain.Conflict, "This node is alone; there is no cluster to change.")
 	}
 	leader := n.sys.Shard(control.Name, 0).Leader()
 	if leader == "" {
-		return ticketing.Errorf(ticketing.Unavailable, "The cluster has no leader at the moment.")
+		return domain.Errorf(domain.Unavailable, "The cluster has no leader at the moment.")
 	}
 	_, err := call[nothing](ctx, n, leader, callSetMember, c)
 	return err
@@ -60,7 +60,7 @@ func (n *Node) SetMember(ctx context.Context, c ticketing.SetMember) error {
 
 // RaiseFormat implements gateway.Cluster. A node without others announces itself only here, and not at its start: a program that went back to its data
 // would believe what the newer one had said, and raise the format to one that it does not know.
-func (n *Node) RaiseFormat(ctx context.Context, c ticketing.RaiseFormat) (int, error) {
+func (n *Node) RaiseFormat(ctx context.Context, c domain.RaiseFormat) (int, error) {
 	if !n.cfg.Clustered() {
 		if err := n.control.Announce(ctx, n.announcement()); err != nil {
 			return 0, err
@@ -76,12 +76,12 @@ func (n *Node) RaiseFormat(ctx context.Context, c ticketing.RaiseFormat) (int, e
 
 // setMember runs on control's leader, which hears which nodes are alive. Only a node that is given up as dead depends on that; a leader that has
 // just begun then listens for as long as it takes to know, or ctx lasts.
-func (n *Node) setMember(ctx context.Context, _ string, c ticketing.SetMember) (none nothing, err error) {
-	if c.State == ticketing.MemberRemoved {
+func (n *Node) setMember(ctx context.Context, _ string, c domain.SetMember) (none nothing, err error) {
+	if c.State == domain.MemberRemoved {
 		known := false
-		for c.Alive, known = n.reports.alive(c.Node); !known; c.Alive, known = n.reports.alive(c.Node) {
+		for c.Alive, known = n.reports.Alive(c.Node); !known; c.Alive, known = n.reports.Alive(c.Node) {
 			if ctx.Err() != nil || !n.leadsControl() {
-				return none, ticketing.Errorf(ticketing.Unavailable, "The leader has just changed; it will know in a moment which nodes are alive.")
+				return none, domain.Errorf(domain.Unavailable, "The leader has just changed; it will know in a moment which nodes are alive.")
 			}
 			n.pause(ctx, reportEvery/4)
 		}
@@ -93,10 +93,10 @@ func (n *Node) setMember(ctx context.Context, _ string, c ticketing.SetMember) (
 
 // draining reports whether this node is to lead nothing and to get no requests.
 func (n *Node) draining() bool {
-	m, ok := n.members.current()
+	m, ok := n.members.Current()
 	if !ok {
 		return false
 	}
 	member := m.Member(n.name)
-	return member != nil && member.State != ticketing.MemberUp
+	return member != nil && member.State != domain.MemberUp
 }

@@ -11,8 +11,8 @@ import (
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 
-	"ticketing"
 	"ticketing/actors/posts"
+	"ticketing/domain"
 	"ticketing/runtime/replica"
 	"ticketing/runtime/store"
 	"ticketing/runtime/wire"
@@ -74,7 +74,7 @@ func TestStopFlushesStatistics(t *testing.T) {
 // evidence returns how many items were decided.
 func evidence(t *testing.T, n *Node) uint64 {
 	t.Helper()
-	items, err := n.rules.moderation.CountEvidence(t.Context(), time.Time{}, time.Time{})
+	items, err := n.moderation.CountEvidence(t.Context(), time.Time{}, time.Time{})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -84,7 +84,7 @@ func evidence(t *testing.T, n *Node) uint64 {
 // counted returns how many items the statistics say that a rule has judged which judges everything.
 func counted(t *testing.T, n *Node) (items uint64) {
 	t.Helper()
-	rows, err := n.rules.moderation.Stats(t.Context(), "spam")
+	rows, err := n.moderation.Stats(t.Context(), "spam")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -108,7 +108,7 @@ func TestReplicaThatDoesNotStop(t *testing.T) {
 	running := &group{shard: g.shard, actor: g.actor, replica: g.replica, cancel: g.cancel}
 	stuck := errors.New("it goes on")
 	g.stopping.Do(func() { g.stopErr = stuck })
-	m, _ := n.members.current()
+	m, _ := n.members.Current()
 	m.Placements = slices.Clone(m.Placements)
 	p := m.Placement(posts.Name, 0)
 	p.Replicas = slices.Clone(p.Replicas)
@@ -140,12 +140,12 @@ func TestReady(t *testing.T) {
 	if err := n.close(n.replicaOf(shardKey{posts.Name, 0})); err != nil {
 		t.Fatal(err)
 	}
-	m, _ := n.members.current() // another node votes there, too, so that the shard may have a leader
+	m, _ := n.members.Current() // another node votes there, too, so that the shard may have a leader
 	m.Version++
 	m.Placements = slices.Clone(m.Placements)
 	p := m.Placement(posts.Name, 0)
-	p.Replicas = append(slices.Clone(p.Replicas), ticketing.ReplicaPlace{ID: "n2.9", Node: "n2", Stage: ticketing.StageVoter})
-	n.members.set(m)
+	p.Replicas = append(slices.Clone(p.Replicas), domain.ReplicaPlace{ID: "n2.9", Node: "n2", Stage: domain.StageVoter})
+	n.members.Set(m)
 	ok, why := n.Ready()
 	if missing, _ := why.(map[string]any)["missing"].([]string); ok || len(missing) != 1 || !strings.HasPrefix(missing[0], "posts/") {
 		t.Errorf("%v, %+v", ok, why)

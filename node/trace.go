@@ -5,8 +5,8 @@ import (
 	"sync"
 	"time"
 
-	"ticketing"
 	"ticketing/actors/moderation"
+	"ticketing/domain"
 	"ticketing/internal/trace"
 	"ticketing/runtime/shard"
 )
@@ -47,7 +47,7 @@ func (n *Node) newSource() shard.Source {
 }
 
 // Poll implements shard.Source. Who asks for more has committed what it got before.
-func (s *tracedSource) Poll(ctx context.Context, producer string, index int, c shard.Consumer, after shard.Cursor, durable uint64, wait time.Duration) ([]ticketing.Event, shard.Cursor, error) {
+func (s *tracedSource) Poll(ctx context.Context, producer string, index int, c shard.Consumer, after shard.Cursor, durable uint64, wait time.Duration) ([]domain.Event, shard.Cursor, error) {
 	key := pull{producer, index, c.Service, c.Shard}
 	s.mu.Lock()
 	done := s.spans[key]

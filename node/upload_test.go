@@ -8,9 +8,10 @@ import (
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 
-	"ticketing"
+	"ticketing/domain"
+	"ticketing/node/rollout"
 	"ticketing/plugins/abi"
-	"ticketing/plugins/host/hosttest"
+	"ticketing/test/testutil/hosttest"
 )
 
 // Whoever uploads a module that asks for more than it gets is told, and so is who looks at it later; what an operator alone can allow is meant.
@@ -21,11 +22,11 @@ func TestUploadTellsLimits(t *testing.T) {
 		t.Fatal(err)
 	}
 	n := openShards(t, vfs.NewMem(), 1)
-	v, _, err := n.rules.Upload(t.Context(), ticketing.UploadPlugin{By: nobody, Name: "links", Module: module})
+	v, _, err := n.rules.Upload(t.Context(), domain.UploadPlugin{By: rollout.System, Name: "links", Module: module})
 	if err != nil {
 		t.Fatal(err)
 	}
-	want := []ticketing.LimitGap{{Limit: "fuel", Asked: 50_000_000, Granted: 10_000_000}}
+	want := []domain.LimitGap{{Limit: "fuel", Asked: 50_000_000, Granted: 10_000_000}}
 	if !slices.Equal(v.Gaps, want) {
 		t.Errorf("%+v", v.Gaps)
 	}
@@ -49,17 +50,17 @@ func padded(module []byte, by int) []byte {
 // A node takes modules as large as it is set to, and uses larger ones that are there: another node, or the same one before, may have taken them.
 func TestUploadSize(t *testing.T) {
 	fs, cfg := vfs.NewMem(), smallConfig(1)
-	cfg.RulesModuleSize = ticketing.MaxModule >> 10
+	cfg.RulesModuleSize = domain.MaxModule >> 10
 	n, err := Open(t.Context(), cfg, quietOptions(t, fs))
 	if err != nil {
 		t.Fatal(err)
 	}
-	large := padded(hosttest.HoldAll, ticketing.UsualModule+1)
-	v, _, err := n.rules.Upload(t.Context(), ticketing.UploadPlugin{By: nobody, Name: "links", Module: large})
-	if err != nil || v.State != ticketing.VersionProbed || v.Size != len(large) {
+	large := padded(hosttest.HoldAll, domain.UsualModule+1)
+	v, _, err := n.rules.Upload(t.Context(), domain.UploadPlugin{By: rollout.System, Name: "links", Module: large})
+	if err != nil || v.State != domain.VersionProbed || v.Size != len(large) {
 		t.Fatalf("%+v, %v", v, err)
 	}
-	if _, err := n.rules.SetRule(t.Context(), ticketing.SetRule{By: nobody, Name: "links", Active: v.Digest, IfMatch: ticketing.AnyMatch}); err != nil {
+	if _, err := n.rules.SetRule(t.Context(), domain.SetRule{By: rollout.System, Name: "links", Active: v.Digest, IfMatch: domain.AnyMatch}); err != nil {
 		t.Fatal(err)
 	}
 	closeNode(t, n)
@@ -72,16 +73,16 @@ func TestUploadSize(t *testing.T) {
 	if err := n.host.Prepare(t.Context(), set); err != nil {
 		t.Errorf("a module that is there: %v", err)
 	}
-	other := padded(hosttest.RejectAll, ticketing.UsualModule+1)
-	_, _, err = n.rules.Upload(t.Context(), ticketing.UploadPlugin{By: nobody, Name: "links", Module: other})
-	if ticketing.KindOf(err) != ticketing.TooLarge || !strings.Contains(err.Error(), "4194304 (rules.module_size)") {
+	other := padded(hosttest.RejectAll, domain.UsualModule+1)
+	_, _, err = n.rules.Upload(t.Context(), domain.UploadPlugin{By: rollout.System, Name: "links", Module: other})
+	if domain.KindOf(err) != domain.TooLarge || !strings.Contains(err.Error(), "4194304 (rules.module_size)") {
 		t.Errorf("a new one: %v", err)
 	}
 	all, err := n.rules.Plugins(t.Context())
-	if err != nil || slices.ContainsFunc(all, func(v ticketing.PluginVersion) bool { return v.Digest == ticketing.DigestOf(other) }) {
+	if err != nil || slices.ContainsFunc(all, func(v domain.PluginVersion) bool { return v.Digest == domain.DigestOf(other) }) {
 		t.Errorf("it is registered: %v", err)
 	}
-	if _, _, err := n.rules.Upload(t.Context(), ticketing.UploadPlugin{By: nobody, Name: "links", Module: hosttest.RejectAll}); err != nil {
+	if _, _, err := n.rules.Upload(t.Context(), domain.UploadPlugin{By: rollout.System, Name: "links", Module: hosttest.RejectAll}); err != nil {
 		t.Errorf("a small one: %v", err)
 	}
 }

@@ -3,8 +3,8 @@ package node
 import (
 	"context"
 
-	"ticketing"
 	"ticketing/actors/hooks"
+	"ticketing/domain"
 	"ticketing/internal/webhook"
 )
 
@@ -23,6 +23,6 @@ func newWebhooks(n *Node) (*webhook.Sender, error) {
 		Secret: func() []byte { return n.keys.Secret() },
 		Site:   func() string { return n.gateway.Home() },
 		Allow:  allow, Now: n.opts.Now, Log: n.log,
-		Off: func(ctx context.Context, w *ticketing.Webhook) { n.gateway.TellWebhookOff(ctx, w) },
+		Off: func(ctx context.Context, w *domain.Webhook) { n.gateway.TellWebhookOff(ctx, w) },
 	}), nil
 }

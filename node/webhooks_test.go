@@ -16,8 +16,8 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs"
 	standardwebhooks "github.com/standard-webhooks/standard-webhooks/libraries/go"
 
-	"ticketing"
 	"ticketing/api"
+	"ticketing/domain"
 )
 
 // inbox is a receiver of webhooks.
@@ -26,13 +26,13 @@ type inbox struct {
 	mu     sync.Mutex
 	events []api.CloudEvent // in the order in which they came, each once
 	refuse func(e *api.CloudEvent, times int) bool
-	times  map[ticketing.ID]int
+	times  map[domain.ID]int
 	faults []string
 }
 
 // newInbox runs a receiver that checks signatures by a published library, and refuses what it is told to.
 func newInbox(t *testing.T, secret func() string, refuse func(e *api.CloudEvent, times int) bool) *inbox {
-	in := &inbox{refuse: refuse, times: map[ticketing.ID]int{}}
+	in := &inbox{refuse: refuse, times: map[domain.ID]int{}}
 	in.Server = httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		body, err := io.ReadAll(r.Body)
 		var e api.CloudEvent
@@ -93,14 +93,14 @@ func TestWebhooksArrive(t *testing.T) {
 	n := open(t, vfs.NewMem(), &later{})
 	site := serve(t, n)
 	b := &bench{T: t, users: n.users, at: time.Now().UTC().Truncate(time.Millisecond)}
-	olga := b.signUp("olga@example.org", "h", ticketing.RoleOperator|ticketing.RoleUser)
-	by := ticketing.Principal{ID: olga.ID, Name: olga.Name, Roles: olga.Roles}
+	olga := b.signUp("olga@example.org", "h", domain.RoleOperator|domain.RoleUser)
+	by := domain.Principal{ID: olga.ID, Name: olga.Name, Roles: olga.Roles}
 	hooks := n.Services().Webhooks
-	hook := func(url string) ticketing.Webhook {
+	hook := func(url string) domain.Webhook {
 		m := b.meta()
 		w, err := hooks.SetWebhook(
 			t.Context(),
-			ticketing.SetWebhook{Meta: m, By: by, ID: ticketing.NewID(0, b.at, b.ids), New: true, URL: &url},
+			domain.SetWebhook{Meta: m, By: by, ID: domain.NewID(0, b.at, b.ids), New: true, URL: &url},
 		)
 		b.must(err)
 		return w
@@ -127,7 +127,7 @@ func TestWebhooksArrive(t *testing.T) {
 	for _, path := range []string{"/silent", "/elsewhere", "/broken", "/long"} {
 		hook(bad.URL + path)
 	}
-	var good ticketing.Webhook
+	var good domain.Webhook
 	ready := make(chan struct{})
 	in := newInbox(t, func() string {
 		<-ready
@@ -139,17 +139,17 @@ func TestWebhooksArrive(t *testing.T) {
 	close(ready)
 
 	const posts, revisions = 20, 3
-	author := ticketing.Author{ID: olga.ID, Name: olga.Name}
+	author := domain.Author{ID: olga.ID, Name: olga.Name}
 	for i := range posts {
-		post := ticketing.NewID(ticketing.PostSlot(olga.ID, "a post", nil), b.at, uint64(1000+i))
+		post := domain.NewID(domain.PostSlot(olga.ID, "a post", nil), b.at, uint64(1000+i))
 		_, err := n.Services().Posts.CreatePost(
 			t.Context(),
-			ticketing.CreatePost{Meta: b.meta(), ID: post, Author: author, Title: "One", Body: "A body."},
+			domain.CreatePost{Meta: b.meta(), ID: post, Author: author, Title: "One", Body: "A body."},
 		)
 		b.must(err)
 		for range revisions - 1 {
-			_, err := n.Services().Posts.EditPost(t.Context(), ticketing.EditPost{Meta: b.meta(), By: by, ID: post,
-				Title: "Two", Body: "Another body " + strings.Repeat("!", int(b.ids%7)), IfMatch: ticketing.AnyMatch})
+			_, err := n.Services().Posts.EditPost(t.Context(), domain.EditPost{Meta: b.meta(), By: by, ID: post,
+				Title: "Two", Body: "Another body " + strings.Repeat("!", int(b.ids%7)), IfMatch: domain.AnyMatch})
 			b.must(err)
 		}
 	}
@@ -161,7 +161,7 @@ func TestWebhooksArrive(t *testing.T) {
 	last := map[string]uint32{}
 	for _, e := range got {
 		item := e.Data.Item
-		if item == nil || e.Type != ticketing.HookItemDecided || e.Data.Action != "allow" ||
+		if item == nil || e.Type != domain.HookItemDecided || e.Data.Action != "allow" ||
 			e.Data.Link != site+"/posts/"+item.ID {
 			t.Fatalf("%+v", e)
 		}
@@ -187,9 +187,9 @@ func TestWebhooksArrive(t *testing.T) {
 
 	_, err := hooks.ReplayWebhook(
 		t.Context(),
-		ticketing.ReplayWebhook{
+		domain.ReplayWebhook{
 			Since:          b.at.Add(-time.Hour),
-			WebhookCommand: ticketing.WebhookCommand{Meta: b.meta(), By: by, ID: good.ID},
+			WebhookCommand: domain.WebhookCommand{Meta: b.meta(), By: by, ID: good.ID},
 		},
 	)
 	b.must(err)

@@ -3,22 +3,22 @@ package comments
 import (
 	"context"
 
-	"ticketing"
-	"ticketing/internal/markdown"
+	"ticketing/domain"
+	"ticketing/internal/text/markdown"
 	"ticketing/runtime/shard"
 	"ticketing/runtime/system"
 )
 
 const opListHiddenText = 20
 
-func mayHaveHiddenText(c *ticketing.Comment) bool {
-	return c.Format == ticketing.Markdown &&
+func mayHaveHiddenText(c *domain.Comment) bool {
+	return c.Format == domain.Markdown &&
 		(markdown.MayHaveHiddenText(c.Text) || markdown.MayHaveHiddenText(c.ShownText))
 }
 
 // ListHiddenText returns a page of the comments that may need to be re-evaluated, from the shard that has the slot.
-func (c Client) ListHiddenText(ctx context.Context, slot ticketing.Slot,
-	from shard.Key) (shard.ListingPage[ticketing.Comment], error) {
+func (c Client) ListHiddenText(ctx context.Context, slot domain.Slot,
+	from shard.Key) (shard.ListingPage[domain.Comment], error) {
 	q := &shard.ListingQuery{From: from}
-	return system.Query[shard.ListingPage[ticketing.Comment]](ctx, c.sys, Name, slot, opListHiddenText, q)
+	return system.Query[shard.ListingPage[domain.Comment]](ctx, c.sys, Name, slot, opListHiddenText, q)
 }

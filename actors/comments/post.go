@@ -1,24 +1,24 @@
 package comments
 
 import (
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/runtime/shard"
 )
 
 // learn keeps what an event says of a post, unless something newer is known already (a command may have brought it).
-func learn(tx *shard.Tx, r ticketing.PostRef) error {
-	var have ticketing.PostRef
+func learn(tx *shard.Tx, r domain.PostRef) error {
+	var have domain.PostRef
 	if !tx.Get(postKey(r.ID), &have) || have.Moved < r.Moved {
 		tx.Put(postKey(r.ID), r)
 	}
 	return nil
 }
 
-func (s *service) postCreated(tx *shard.Tx, _ *ticketing.Event, e *ticketing.PostCreated) error {
+func (s *service) postCreated(tx *shard.Tx, _ *domain.Event, e *domain.PostCreated) error {
 	return learn(tx, e.Post.Ref())
 }
 
-func (s *service) postEdited(tx *shard.Tx, _ *ticketing.Event, e *ticketing.PostEdited) error {
+func (s *service) postEdited(tx *shard.Tx, _ *domain.Event, e *domain.PostEdited) error {
 	return learn(tx, e.Post.Ref())
 }
 
@@ -28,14 +28,14 @@ const mostGone = 5_000
 // postDeleted says of the post's comments that they are gone, so that nobody has to decide about them any
 // more. They stay as they are, and their authors' own: the events tell no more than who wrote them, and are
 // older than what anybody knows.
-func (s *service) postDeleted(tx *shard.Tx, _ *ticketing.Event, e *ticketing.PostDeleted) error {
+func (s *service) postDeleted(tx *shard.Tx, _ *domain.Event, e *domain.PostDeleted) error {
 	left := mostGone
 	tx.Scan(shard.KeyAt(tableComment, e.Post.ID.Slot()), func(_ shard.Key, decode func(any)) bool {
-		var c ticketing.Comment
+		var c domain.Comment
 		if decode(&c); c.Post == e.Post.ID && !c.Deleted {
 			left--
-			tx.Emit(&ticketing.CommentDeleted{Comment: ticketing.Comment{ID: c.ID, Post: c.Post,
-				Author: ticketing.Author{ID: c.Author.ID}, Content: ticketing.Content{CreatedAt: c.CreatedAt,
+			tx.Emit(&domain.CommentDeleted{Comment: domain.Comment{ID: c.ID, Post: c.Post,
+				Author: domain.Author{ID: c.Author.ID}, Content: domain.Content{CreatedAt: c.CreatedAt,
 					Deleted: true, Space: c.Space}}})
 		}
 		return left > 0
@@ -43,6 +43,6 @@ func (s *service) postDeleted(tx *shard.Tx, _ *ticketing.Event, e *ticketing.Pos
 	return learn(tx, e.Post.Ref())
 }
 
-func (s *service) postModerated(tx *shard.Tx, _ *ticketing.Event, e *ticketing.PostModerated) error {
+func (s *service) postModerated(tx *shard.Tx, _ *domain.Event, e *domain.PostModerated) error {
 	return learn(tx, e.Ref)
 }

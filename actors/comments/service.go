@@ -3,7 +3,7 @@
 package comments
 
 import (
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/runtime/shard"
 )
 
@@ -32,15 +32,15 @@ func New() shard.Spec {
 		},
 		Subscriptions: []shard.Subscription{{
 			Producer: "posts", Route: shard.BySubject,
-			On: map[ticketing.EventType]shard.EventHandler{
-				ticketing.EvPostCreated:   shard.On(s.postCreated),
-				ticketing.EvPostEdited:    shard.On(s.postEdited),
-				ticketing.EvPostDeleted:   shard.On(s.postDeleted),
-				ticketing.EvPostModerated: shard.On(s.postModerated),
+			On: map[domain.EventType]shard.EventHandler{
+				domain.EvPostCreated:   shard.On(s.postCreated),
+				domain.EvPostEdited:    shard.On(s.postEdited),
+				domain.EvPostDeleted:   shard.On(s.postDeleted),
+				domain.EvPostModerated: shard.On(s.postModerated),
 			},
 		}, {
 			Producer: "moderation", Route: shard.BySubject,
-			On: map[ticketing.EventType]shard.EventHandler{ticketing.EvModerated: shard.On(s.decided)},
+			On: map[domain.EventType]shard.EventHandler{domain.EvModerated: shard.On(s.decided)},
 		}},
 		Export: export,
 	}
@@ -53,19 +53,19 @@ const (
 	tableTaken   = 't' // comment id → taken
 )
 
-func key(id ticketing.ID) shard.Key { return shard.KeyOf(tableComment, id) }
+func key(id domain.ID) shard.Key { return shard.KeyOf(tableComment, id) }
 
-func postKey(id ticketing.ID) shard.Key { return shard.KeyOf(tablePost, id) }
+func postKey(id domain.ID) shard.Key { return shard.KeyOf(tablePost, id) }
 
 // export emits every comment as it is, for projections that begin from nothing.
-func export(v *shard.View, emit func(ticketing.EventData) error) (err error) {
+func export(v *shard.View, emit func(domain.EventData) error) (err error) {
 	v.Scan(nil, func(k shard.Key, decode func(any)) bool {
 		if k.Table() != tableComment {
 			return true
 		}
-		var c ticketing.Comment
+		var c domain.Comment
 		decode(&c)
-		err = emit(&ticketing.CommentCreated{Comment: c})
+		err = emit(&domain.CommentCreated{Comment: c})
 		return err == nil
 	})
 	return err

@@ -4,24 +4,24 @@ import (
 	"context"
 	"slices"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/runtime/shard"
 	"ticketing/runtime/system"
 )
 
 // extend places the shards of services that the map does not have. Nobody has created their groups.
-func (s *service) extend(tx *shard.Tx, c *ticketing.ExtendCluster) (struct{}, error) {
+func (s *service) extend(tx *shard.Tx, c *domain.ExtendCluster) (struct{}, error) {
 	var none struct{}
 	h, err := head(tx)
 	if err != nil {
 		return none, err
 	}
 	nodes := slices.DeleteFunc(slices.Clone(c.Nodes), func(node string) bool {
-		var m ticketing.Member
-		return !tx.Get(memberKey(node), &m) || m.State != ticketing.MemberUp
+		var m domain.Member
+		return !tx.Get(memberKey(node), &m) || m.State != domain.MemberUp
 	})
 	if len(nodes) == 0 {
-		return none, ticketing.Errorf(ticketing.Conflict,
+		return none, domain.Errorf(domain.Conflict,
 			"None of the nodes %v is up; new services have nowhere to go.", c.Nodes)
 	}
 	placed := false
@@ -30,11 +30,11 @@ func (s *service) extend(tx *shard.Tx, c *ticketing.ExtendCluster) (struct{}, er
 			if tx.Has(placeKey(svc.Service, i)) {
 				continue
 			}
-			p := ticketing.Placement{Service: svc.Service, Shard: i}
+			p := domain.Placement{Service: svc.Service, Shard: i}
 			for k := range min(h.Replication, len(nodes)) {
 				node := nodes[(i+k)%len(nodes)]
-				p.Replicas = append(p.Replicas, ticketing.ReplicaPlace{Node: node, ID: ticketing.ReplicaID(node, h.take()),
-					Stage: ticketing.StageAdding})
+				p.Replicas = append(p.Replicas, domain.ReplicaPlace{Node: node, ID: domain.ReplicaID(node, h.take()),
+					Stage: domain.StageAdding})
 			}
 			putPlacement(tx, &p)
 			placed = true
@@ -47,7 +47,7 @@ func (s *service) extend(tx *shard.Tx, c *ticketing.ExtendCluster) (struct{}, er
 }
 
 // Extend adds services that the cluster does not have yet.
-func (c Client) Extend(ctx context.Context, cmd ticketing.ExtendCluster) error {
+func (c Client) Extend(ctx context.Context, cmd domain.ExtendCluster) error {
 	_, _, err := system.Command[struct{}](ctx, c.sys, Name, 0, opExtend, &cmd)
 	return err
 }

@@ -4,8 +4,8 @@ import (
 	"slices"
 	"testing"
 
-	"ticketing"
 	"ticketing/actors/control"
+	"ticketing/domain"
 )
 
 // New services are spread over the nodes that are up, as often as the cluster wishes; what the map has stays. Until the
@@ -17,9 +17,9 @@ func TestExtend(t *testing.T) {
 		_, err := c.Join(ctx, joining(node, "token of "+node))
 		must(t, err)
 	}
-	must(t, c.SetMember(ctx, ticketing.SetMember{By: operator, Node: "n3", State: ticketing.MemberDraining}))
+	must(t, c.SetMember(ctx, domain.SetMember{By: operator, Node: "n3", State: domain.MemberDraining}))
 	before := mapOf(t, c)
-	extend := ticketing.ExtendCluster{Services: []ticketing.ServiceShards{{Service: control.Name, Shards: 1}, posts,
+	extend := domain.ExtendCluster{Services: []domain.ServiceShards{{Service: control.Name, Shards: 1}, posts,
 		{Service: "ledger", Shards: 2}}, Nodes: []string{"n1", "n2", "n3", "n9"}}
 	for range 2 {
 		must(t, c.Extend(ctx, extend))
@@ -36,7 +36,7 @@ func TestExtend(t *testing.T) {
 			t.Errorf("%+v", p)
 		}
 		for _, r := range p.Replicas {
-			if ids = append(ids, r.ID); r.Node == "n3" || r.Stage != ticketing.StageAdding {
+			if ids = append(ids, r.ID); r.Node == "n3" || r.Stage != domain.StageAdding {
 				t.Errorf("%+v", r)
 			}
 		}
@@ -47,5 +47,5 @@ func TestExtend(t *testing.T) {
 	_, err := c.Join(ctx, joining("n2", "")) // with an empty disk
 	must(t, err)
 	extend.Services[2].Service, extend.Nodes = "another", []string{"n3"}
-	refused(t, c.Extend(ctx, extend), ticketing.Conflict, "nowhere to go")
+	refused(t, c.Extend(ctx, extend), domain.Conflict, "nowhere to go")
 }

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"time"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/runtime/shard"
 	"ticketing/runtime/system"
 )
@@ -22,12 +22,12 @@ const (
 // tableAPIKey holds programs' keys: id → APIKey.
 const tableAPIKey = 'a'
 
-func apiKeyKey(id ticketing.ID) shard.Key { return at(tableAPIKey, id[:]) }
+func apiKeyKey(id domain.ID) shard.Key { return at(tableAPIKey, id[:]) }
 
 // usedKeys says when programs came with their keys.
 type usedKeys struct {
-	ticketing.Meta `cbor:"1,keyasint"`
-	Keys           []ticketing.KeyUse `cbor:"2,keyasint"`
+	domain.Meta `cbor:"1,keyasint"`
+	Keys        []domain.KeyUse `cbor:"2,keyasint"`
 }
 
 func (s *service) apiKeyHandlers() []shard.Handler {
@@ -36,33 +36,33 @@ func (s *service) apiKeyHandlers() []shard.Handler {
 }
 
 // letsIn refuses whoever may not say which programs come in.
-func letsIn(tx *shard.Tx, by ticketing.Principal) error {
-	if !by.Roles.Has(ticketing.RoleOperator) {
-		return ticketing.Errorf(ticketing.Forbidden, "Only an operator may let programs in.")
+func letsIn(tx *shard.Tx, by domain.Principal) error {
+	if !by.Roles.Has(domain.RoleOperator) {
+		return domain.Errorf(domain.Forbidden, "Only an operator may let programs in.")
 	}
-	return ticketing.NeedsFormat(tx.Format(), ticketing.ProgramsFormat)
+	return domain.NeedsFormat(tx.Format(), domain.ProgramsFormat)
 }
 
-var errNoKey = ticketing.Errorf(ticketing.NotFound, "There is no such key.")
+var errNoKey = domain.Errorf(domain.NotFound, "There is no such key.")
 
-func (s *service) createKey(tx *shard.Tx, c *ticketing.CreateKey) (ticketing.APIKey, error) {
+func (s *service) createKey(tx *shard.Tx, c *domain.CreateKey) (domain.APIKey, error) {
 	k := c.Key
 	if err := letsIn(tx, c.By); err != nil {
 		return k, err
 	}
 	if k.Over(tx.At()) {
-		return k, ticketing.InvalidField("expiresAt", "A key must end in the future, or never.")
+		return k, domain.InvalidField("expiresAt", "A key must end in the future, or never.")
 	}
 	if !c.By.Operates(k.Space) {
-		return k, ticketing.Errorf(ticketing.Forbidden, "Only an operator may let programs in.")
+		return k, domain.Errorf(domain.Forbidden, "Only an operator may let programs in.")
 	}
 	have, _ := s.apiKeys(&tx.View, nil)
-	if len(have) >= ticketing.MaxKeys {
-		return k, ticketing.Errorf(ticketing.Conflict, "There are %d keys. End some first.", ticketing.MaxKeys)
+	if len(have) >= domain.MaxKeys {
+		return k, domain.Errorf(domain.Conflict, "There are %d keys. End some first.", domain.MaxKeys)
 	}
-	have = slices.DeleteFunc(have, func(other ticketing.APIKey) bool { return other.Space != k.Space })
-	if k.Space != "" && len(have) >= ticketing.MaxSpaceKeys {
-		return k, ticketing.Errorf(ticketing.Conflict, "There are %d keys. End some first.", ticketing.MaxSpaceKeys)
+	have = slices.DeleteFunc(have, func(other domain.APIKey) bool { return other.Space != k.Space })
+	if k.Space != "" && len(have) >= domain.MaxSpaceKeys {
+		return k, domain.Errorf(domain.Conflict, "There are %d keys. End some first.", domain.MaxSpaceKeys)
 	}
 	k.CreatedAt, k.CreatedBy = tx.At(), c.By.ID
 	tx.Put(apiKeyKey(k.ID), &k)
@@ -70,10 +70,10 @@ func (s *service) createKey(tx *shard.Tx, c *ticketing.CreateKey) (ticketing.API
 }
 
 // apiKeys lists the keys in the order of their ids.
-func (s *service) apiKeys(v *shard.View, _ *nothing) ([]ticketing.APIKey, error) {
-	all := []ticketing.APIKey{}
+func (s *service) apiKeys(v *shard.View, _ *nothing) ([]domain.APIKey, error) {
+	all := []domain.APIKey{}
 	v.Scan(at(tableAPIKey), func(_ shard.Key, decode func(any)) bool {
-		var k ticketing.APIKey
+		var k domain.APIKey
 		decode(&k)
 		all = append(all, k)
 		return true
@@ -81,13 +81,13 @@ func (s *service) apiKeys(v *shard.View, _ *nothing) ([]ticketing.APIKey, error)
 	return all, nil
 }
 
-func (s *service) rotateKey(tx *shard.Tx, c *ticketing.RotateKey) (k ticketing.APIKey, err error) {
+func (s *service) rotateKey(tx *shard.Tx, c *domain.RotateKey) (k domain.APIKey, err error) {
 	if err := letsIn(tx, c.By); err != nil {
 		return k, err
 	}
-	if c.Overlap < 0 || c.Overlap > ticketing.MaxOverlap {
-		return k, ticketing.InvalidField("overlapSeconds", "The key before can stay good for %d seconds at most.",
-			ticketing.MaxOverlap/time.Second)
+	if c.Overlap < 0 || c.Overlap > domain.MaxOverlap {
+		return k, domain.InvalidField("overlapSeconds", "The key before can stay good for %d seconds at most.",
+			domain.MaxOverlap/time.Second)
 	}
 	if !tx.Get(apiKeyKey(c.ID), &k) || !c.By.Operates(k.Space) {
 		return k, errNoKey
@@ -98,11 +98,11 @@ func (s *service) rotateKey(tx *shard.Tx, c *ticketing.RotateKey) (k ticketing.A
 	return k, nil
 }
 
-func (s *service) endKey(tx *shard.Tx, c *ticketing.EndKey) (struct{}, error) {
+func (s *service) endKey(tx *shard.Tx, c *domain.EndKey) (struct{}, error) {
 	if err := letsIn(tx, c.By); err != nil {
 		return struct{}{}, err
 	}
-	if k := new(ticketing.APIKey); !tx.Get(apiKeyKey(c.ID), k) || !c.By.Operates(k.Space) {
+	if k := new(domain.APIKey); !tx.Get(apiKeyKey(c.ID), k) || !c.By.Operates(k.Space) {
 		return struct{}{}, errNoKey
 	}
 	tx.Delete(apiKeyKey(c.ID))
@@ -112,7 +112,7 @@ func (s *service) endKey(tx *shard.Tx, c *ticketing.EndKey) (struct{}, error) {
 // usedKeys moves the times at which keys were last used.
 func (s *service) usedKeys(tx *shard.Tx, c *usedKeys) (struct{}, error) {
 	for _, use := range c.Keys {
-		var k ticketing.APIKey
+		var k domain.APIKey
 		if tx.Get(apiKeyKey(use.ID), &k) && use.At.After(k.UsedAt) {
 			k.UsedAt = use.At
 			tx.Put(apiKeyKey(use.ID), &k)
@@ -122,30 +122,30 @@ func (s *service) usedKeys(tx *shard.Tx, c *usedKeys) (struct{}, error) {
 }
 
 // APIKeys lists the keys of programs.
-func (c Client) APIKeys(ctx context.Context) ([]ticketing.APIKey, error) {
-	return system.Query[[]ticketing.APIKey](ctx, c.sys, Name, 0, opAPIKeys, &nothing{})
+func (c Client) APIKeys(ctx context.Context) ([]domain.APIKey, error) {
+	return system.Query[[]domain.APIKey](ctx, c.sys, Name, 0, opAPIKeys, &nothing{})
 }
 
 // CreateKey makes a key.
-func (c Client) CreateKey(ctx context.Context, cmd ticketing.CreateKey) (ticketing.APIKey, error) {
-	k, _, err := system.Command[ticketing.APIKey](ctx, c.sys, Name, 0, opCreateKey, &cmd)
+func (c Client) CreateKey(ctx context.Context, cmd domain.CreateKey) (domain.APIKey, error) {
+	k, _, err := system.Command[domain.APIKey](ctx, c.sys, Name, 0, opCreateKey, &cmd)
 	return k, err
 }
 
 // RotateKey gives a key another text.
-func (c Client) RotateKey(ctx context.Context, cmd ticketing.RotateKey) (ticketing.APIKey, error) {
-	k, _, err := system.Command[ticketing.APIKey](ctx, c.sys, Name, 0, opRotateKey, &cmd)
+func (c Client) RotateKey(ctx context.Context, cmd domain.RotateKey) (domain.APIKey, error) {
+	k, _, err := system.Command[domain.APIKey](ctx, c.sys, Name, 0, opRotateKey, &cmd)
 	return k, err
 }
 
 // EndKey takes a key away.
-func (c Client) EndKey(ctx context.Context, cmd ticketing.EndKey) error {
+func (c Client) EndKey(ctx context.Context, cmd domain.EndKey) error {
 	_, _, err := system.Command[struct{}](ctx, c.sys, Name, 0, opEndKey, &cmd)
 	return err
 }
 
 // UsedKeys says when programs came with their keys.
-func (c Client) UsedKeys(ctx context.Context, uses []ticketing.KeyUse) error {
+func (c Client) UsedKeys(ctx context.Context, uses []domain.KeyUse) error {
 	_, _, err := system.Command[struct{}](ctx, c.sys, Name, 0, opUsedKeys, &usedKeys{Keys: uses})
 	return err
 }

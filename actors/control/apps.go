@@ -3,7 +3,7 @@ package control
 import (
 	"context"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/runtime/shard"
 	"ticketing/runtime/system"
 )
@@ -19,20 +19,20 @@ const (
 // tableApp holds the apps that sign their users in: id → App.
 const tableApp = 'A'
 
-func appKey(id ticketing.ID) shard.Key { return at(tableApp, id[:]) }
+func appKey(id domain.ID) shard.Key { return at(tableApp, id[:]) }
 
 type byID struct {
-	ID ticketing.ID `cbor:"1,keyasint"`
+	ID domain.ID `cbor:"1,keyasint"`
 }
 
-var errNoApp = ticketing.Errorf(ticketing.NotFound, "There is no such app.")
+var errNoApp = domain.Errorf(domain.NotFound, "There is no such app.")
 
 func (s *service) appHandlers() []shard.Handler {
 	return []shard.Handler{shard.Command(opCreateApp, s.createApp), shard.Query(opApps, s.apps), shard.Query(opApp, s.app),
 		shard.Command(opEndApp, s.endApp)}
 }
 
-func (s *service) createApp(tx *shard.Tx, c *ticketing.CreateApp) (ticketing.App, error) {
+func (s *service) createApp(tx *shard.Tx, c *domain.CreateApp) (domain.App, error) {
 	a := c.App
 	if err := letsIn(tx, c.By); err != nil {
 		return a, err
@@ -40,18 +40,18 @@ func (s *service) createApp(tx *shard.Tx, c *ticketing.CreateApp) (ticketing.App
 	if err := a.Check(); err != nil {
 		return a, err
 	}
-	if have, _ := s.apps(&tx.View, nil); len(have) >= ticketing.MaxApps {
-		return a, ticketing.Errorf(ticketing.Conflict, "There are %d apps. End some first.", ticketing.MaxApps)
+	if have, _ := s.apps(&tx.View, nil); len(have) >= domain.MaxApps {
+		return a, domain.Errorf(domain.Conflict, "There are %d apps. End some first.", domain.MaxApps)
 	}
 	a.CreatedAt, a.CreatedBy = tx.At(), c.By.ID
 	tx.Put(appKey(a.ID), &a)
 	return a, nil
 }
 
-func (s *service) apps(v *shard.View, _ *nothing) ([]ticketing.App, error) {
-	all := []ticketing.App{}
+func (s *service) apps(v *shard.View, _ *nothing) ([]domain.App, error) {
+	all := []domain.App{}
 	v.Scan(at(tableApp), func(_ shard.Key, decode func(any)) bool {
-		var a ticketing.App
+		var a domain.App
 		decode(&a)
 		all = append(all, a)
 		return true
@@ -59,14 +59,14 @@ func (s *service) apps(v *shard.View, _ *nothing) ([]ticketing.App, error) {
 	return all, nil
 }
 
-func (s *service) app(v *shard.View, q *byID) (a ticketing.App, err error) {
+func (s *service) app(v *shard.View, q *byID) (a domain.App, err error) {
 	if !v.Get(appKey(q.ID), &a) {
 		err = errNoApp
 	}
 	return a, err
 }
 
-func (s *service) endApp(tx *shard.Tx, c *ticketing.EndApp) (struct{}, error) {
+func (s *service) endApp(tx *shard.Tx, c *domain.EndApp) (struct{}, error) {
 	if err := letsIn(tx, c.By); err != nil {
 		return struct{}{}, err
 	}
@@ -78,23 +78,23 @@ func (s *service) endApp(tx *shard.Tx, c *ticketing.EndApp) (struct{}, error) {
 }
 
 // CreateApp lets an app sign its users in.
-func (c Client) CreateApp(ctx context.Context, cmd ticketing.CreateApp) (ticketing.App, error) {
-	a, _, err := system.Command[ticketing.App](ctx, c.sys, Name, 0, opCreateApp, &cmd)
+func (c Client) CreateApp(ctx context.Context, cmd domain.CreateApp) (domain.App, error) {
+	a, _, err := system.Command[domain.App](ctx, c.sys, Name, 0, opCreateApp, &cmd)
 	return a, err
 }
 
 // Apps lists them, the oldest first.
-func (c Client) Apps(ctx context.Context) ([]ticketing.App, error) {
-	return system.Query[[]ticketing.App](ctx, c.sys, Name, 0, opApps, &nothing{})
+func (c Client) Apps(ctx context.Context) ([]domain.App, error) {
+	return system.Query[[]domain.App](ctx, c.sys, Name, 0, opApps, &nothing{})
 }
 
 // App finds one; NotFound if it is not there, or no longer.
-func (c Client) App(ctx context.Context, id ticketing.ID) (ticketing.App, error) {
-	return system.Query[ticketing.App](ctx, c.sys, Name, 0, opApp, &byID{id})
+func (c Client) App(ctx context.Context, id domain.ID) (domain.App, error) {
+	return system.Query[domain.App](ctx, c.sys, Name, 0, opApp, &byID{id})
 }
 
 // EndApp lets it sign in nobody any more.
-func (c Client) EndApp(ctx context.Context, cmd ticketing.EndApp) error {
+func (c Client) EndApp(ctx context.Context, cmd domain.EndApp) error {
 	_, _, err := system.Command[struct{}](ctx, c.sys, Name, 0, opEndApp, &cmd)
 	return err
 }

@@ -6,14 +6,14 @@ import (
 	"testing"
 	"time"
 
-	"ticketing"
 	"ticketing/actors/control"
+	"ticketing/domain"
 )
 
 // queue makes a plugin and queues backtests of it.
-func queue(t *testing.T, c control.Client, n int) (started []ticketing.Backtest) {
+func queue(t *testing.T, c control.Client, n int) (started []domain.Backtest) {
 	t.Helper()
-	v := ticketing.PluginVersion{Digest: ticketing.DigestOf([]byte("a module"))}
+	v := domain.PluginVersion{Digest: domain.DigestOf([]byte("a module"))}
 	if known, err := c.Versions(t.Context()); err != nil {
 		t.Fatal(err)
 	} else if len(known) == 0 {
@@ -21,7 +21,7 @@ func queue(t *testing.T, c control.Client, n int) (started []ticketing.Backtest)
 		r.probed("links", "a module")
 	}
 	for range n {
-		b, err := c.StartBacktest(t.Context(), ticketing.StartBacktest{By: operator, Rule: "links", Digest: v.Digest})
+		b, err := c.StartBacktest(t.Context(), domain.StartBacktest{By: operator, Rule: "links", Digest: v.Digest})
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -34,22 +34,22 @@ func queue(t *testing.T, c control.Client, n int) (started []ticketing.Backtest)
 func TestBacktestLife(t *testing.T) {
 	c, _ := open(t)
 	two := queue(t, c, 2)
-	if b := two[0]; b.State != ticketing.BacktestQueued || b.CPU != 0.25 || b.To.IsZero() || b.Version != "v1" ||
+	if b := two[0]; b.State != domain.BacktestQueued || b.CPU != 0.25 || b.To.IsZero() || b.Version != "v1" ||
 		b.By != operator.ID {
 		t.Errorf("%+v", b)
 	}
 	first, ok, err := c.ClaimBacktest(t.Context(), "n1")
-	if err != nil || !ok || first.ID != two[0].ID || first.State != ticketing.BacktestRunning {
+	if err != nil || !ok || first.ID != two[0].ID || first.State != domain.BacktestRunning {
 		t.Fatalf("%+v %v %v", first, ok, err)
 	}
-	save := control.BacktestSave{Backtest: first.ID, Runner: "n1", State: ticketing.BacktestRunning, Done: 3, Total: 9,
-		Progress: []byte{1}, Report: &ticketing.BacktestReport{Judged: 3}}
-	if state, err := c.SaveBacktest(t.Context(), save); err != nil || state != ticketing.BacktestRunning {
+	save := control.BacktestSave{Backtest: first.ID, Runner: "n1", State: domain.BacktestRunning, Done: 3, Total: 9,
+		Progress: []byte{1}, Report: &domain.BacktestReport{Judged: 3}}
+	if state, err := c.SaveBacktest(t.Context(), save); err != nil || state != domain.BacktestRunning {
 		t.Fatal(state, err)
 	}
 	word := save
 	word.Done, word.Report, word.Progress = 5, nil, nil // how far it is, and nothing else
-	if state, err := c.SaveBacktest(t.Context(), word); err != nil || state != ticketing.BacktestRunning {
+	if state, err := c.SaveBacktest(t.Context(), word); err != nil || state != domain.BacktestRunning {
 		t.Fatal(state, err)
 	}
 	again, ok, err := c.ClaimBacktest(t.Context(), "n2") // a new leader
@@ -57,11 +57,11 @@ func TestBacktestLife(t *testing.T) {
 		again.Report.Judged != 3 {
 		t.Fatalf("%+v %v", again, err)
 	}
-	if _, err := c.SaveBacktest(t.Context(), save); ticketing.KindOf(err) != ticketing.Conflict {
+	if _, err := c.SaveBacktest(t.Context(), save); domain.KindOf(err) != domain.Conflict {
 		t.Errorf("the one before saves: %v", err)
 	}
-	save.Runner, save.State, save.Done = "n2", ticketing.BacktestDone, 9
-	if state, err := c.SaveBacktest(t.Context(), save); err != nil || state != ticketing.BacktestDone {
+	save.Runner, save.State, save.Done = "n2", domain.BacktestDone, 9
+	if state, err := c.SaveBacktest(t.Context(), save); err != nil || state != domain.BacktestDone {
 		t.Fatal(state, err)
 	}
 	if b, err := c.Backtest(t.Context(), first.ID); err != nil || b.Done != 9 || b.Report == nil || b.EndedAt.IsZero() {
@@ -80,10 +80,10 @@ func TestBacktestLife(t *testing.T) {
 func TestBacktestOfUnsignedVersion(t *testing.T) {
 	r, _, sign := signedRegistry(t, control.Policy{Signed: true})
 	v1 := r.probed("links", "one")
-	_, err := r.StartBacktest(t.Context(), ticketing.StartBacktest{By: operator, Rule: "links", Digest: v1})
-	refused(t, err, ticketing.Conflict, "This server takes only signed versions")
+	_, err := r.StartBacktest(t.Context(), domain.StartBacktest{By: operator, Rule: "links", Digest: v1})
+	refused(t, err, domain.Conflict, "This server takes only signed versions")
 	sign(v1)
-	_, err = r.StartBacktest(t.Context(), ticketing.StartBacktest{By: operator, Rule: "links", Digest: v1})
+	_, err = r.StartBacktest(t.Context(), domain.StartBacktest{By: operator, Rule: "links", Digest: v1})
 	must(t, err)
 }
 
@@ -96,24 +96,24 @@ func TestBacktestCancel(t *testing.T) {
 		t.Fatal(err)
 	}
 	for _, b := range two {
-		if _, err := c.CancelBacktest(t.Context(), ticketing.Principal{Roles: ticketing.RoleUser}, b.ID); ticketing.KindOf(err) != ticketing.Forbidden {
+		if _, err := c.CancelBacktest(t.Context(), domain.Principal{Roles: domain.RoleUser}, b.ID); domain.KindOf(err) != domain.Forbidden {
 			t.Error(err)
 		}
 		for range 2 {
 			if b, err := c.CancelBacktest(t.Context(), operator, b.ID); err != nil ||
-				b.State != ticketing.BacktestCancelled || b.Why == "" {
+				b.State != domain.BacktestCancelled || b.Why == "" {
 				t.Errorf("%+v %v", b, err)
 			}
 		}
 	}
-	save := control.BacktestSave{Backtest: running.ID, Runner: "n1", State: ticketing.BacktestDone, Done: 99}
-	if state, err := c.SaveBacktest(t.Context(), save); err != nil || state != ticketing.BacktestCancelled {
+	save := control.BacktestSave{Backtest: running.ID, Runner: "n1", State: domain.BacktestDone, Done: 99}
+	if state, err := c.SaveBacktest(t.Context(), save); err != nil || state != domain.BacktestCancelled {
 		t.Error(state, err)
 	}
 	if _, ok, err := c.ClaimBacktest(t.Context(), "n1"); ok || err != nil {
 		t.Error("there is something left to run", err)
 	}
-	if _, err := c.CancelBacktest(t.Context(), operator, ticketing.NewID(0, time.UnixMilli(1), 1)); ticketing.KindOf(err) != ticketing.NotFound {
+	if _, err := c.CancelBacktest(t.Context(), operator, domain.NewID(0, time.UnixMilli(1), 1)); domain.KindOf(err) != domain.NotFound {
 		t.Error(err)
 	}
 }
@@ -124,23 +124,23 @@ func TestBacktestRefusals(t *testing.T) {
 	d := queue(t, c, 1)[0].Digest
 	now := time.Now()
 	for name, tc := range map[string]struct {
-		c    ticketing.StartBacktest
-		want ticketing.Kind
+		c    domain.StartBacktest
+		want domain.Kind
 	}{
-		"user": {ticketing.StartBacktest{By: ticketing.Principal{Roles: ticketing.RoleUser}, Rule: "links", Digest: d},
-			ticketing.Forbidden},
-		"version": {ticketing.StartBacktest{By: operator, Rule: "links", Digest: ticketing.Digest{1}}, ticketing.NotFound},
-		"cpu":     {ticketing.StartBacktest{By: operator, Rule: "links", Digest: d, CPU: 1.5}, ticketing.Invalid},
-		"nan":     {ticketing.StartBacktest{By: operator, Rule: "links", Digest: d, CPU: math.NaN()}, ticketing.Invalid},
-		"range":   {ticketing.StartBacktest{By: operator, Rule: "links", Digest: d, From: now, To: now}, ticketing.Invalid},
-		"kind": {ticketing.StartBacktest{By: operator, Rule: "links", Digest: d, Kinds: []ticketing.ItemKind{9}},
-			ticketing.Invalid},
-		"config": {ticketing.StartBacktest{By: operator, Rule: "links", Digest: d,
-			Config: make([]byte, ticketing.MaxRuleConfig+1)}, ticketing.Invalid},
-		"labels": {ticketing.StartBacktest{By: operator, Rule: "links", Digest: d,
-			Labels: ticketing.Labels{Good: []ticketing.ID{{1}}, Bad: []ticketing.ID{{1}}}}, ticketing.Invalid},
+		"user": {domain.StartBacktest{By: domain.Principal{Roles: domain.RoleUser}, Rule: "links", Digest: d},
+			domain.Forbidden},
+		"version": {domain.StartBacktest{By: operator, Rule: "links", Digest: domain.Digest{1}}, domain.NotFound},
+		"cpu":     {domain.StartBacktest{By: operator, Rule: "links", Digest: d, CPU: 1.5}, domain.Invalid},
+		"nan":     {domain.StartBacktest{By: operator, Rule: "links", Digest: d, CPU: math.NaN()}, domain.Invalid},
+		"range":   {domain.StartBacktest{By: operator, Rule: "links", Digest: d, From: now, To: now}, domain.Invalid},
+		"kind": {domain.StartBacktest{By: operator, Rule: "links", Digest: d, Kinds: []domain.ItemKind{9}},
+			domain.Invalid},
+		"config": {domain.StartBacktest{By: operator, Rule: "links", Digest: d,
+			Config: make([]byte, domain.MaxRuleConfig+1)}, domain.Invalid},
+		"labels": {domain.StartBacktest{By: operator, Rule: "links", Digest: d,
+			Labels: domain.Labels{Good: []domain.ID{{1}}, Bad: []domain.ID{{1}}}}, domain.Invalid},
 	} {
-		if _, err := c.StartBacktest(t.Context(), tc.c); ticketing.KindOf(err) != tc.want {
+		if _, err := c.StartBacktest(t.Context(), tc.c); domain.KindOf(err) != tc.want {
 			t.Errorf("%s: %v", name, err)
 		}
 	}
@@ -153,8 +153,8 @@ func TestBacktestRefusals(t *testing.T) {
 func TestBacktestLabels(t *testing.T) {
 	c, _ := open(t)
 	d := queue(t, c, 1)[0].Digest
-	labels := ticketing.Labels{Good: []ticketing.ID{{0, 1}}, Bad: []ticketing.ID{{0, 2}, ticketing.ImportedAs("k")}}
-	b, err := c.StartBacktest(t.Context(), ticketing.StartBacktest{By: operator, Rule: "links", Digest: d, Labels: labels})
+	labels := domain.Labels{Good: []domain.ID{{0, 1}}, Bad: []domain.ID{{0, 2}, domain.ImportedAs("k")}}
+	b, err := c.StartBacktest(t.Context(), domain.StartBacktest{By: operator, Rule: "links", Digest: d, Labels: labels})
 	if err != nil || b.Labels != 3 {
 		t.Fatal(b.Labels, err)
 	}
@@ -189,7 +189,7 @@ func TestBacktestsAreBounded(t *testing.T) {
 		t.Errorf("%d are kept, %v", len(list), err)
 	}
 	queue(t, c, 19)
-	if _, err := c.StartBacktest(t.Context(), ticketing.StartBacktest{By: operator, Rule: "links", Digest: waiting.Digest}); ticketing.KindOf(err) != ticketing.Conflict {
+	if _, err := c.StartBacktest(t.Context(), domain.StartBacktest{By: operator, Rule: "links", Digest: waiting.Digest}); domain.KindOf(err) != domain.Conflict {
 		t.Error(err)
 	}
 }

@@ -4,20 +4,20 @@ import (
 	"context"
 	"errors"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/runtime/system"
 )
 
 // Client asks the service, wherever its shard leads.
 type Client struct{ sys *system.System }
 
-var _ ticketing.ModuleSource = Client{}
+var _ domain.ModuleSource = Client{}
 
 // NewClient makes a client.
 func NewClient(sys *system.System) Client { return Client{sys} }
 
 // Register stores a module in parts, and names it. Its validity is the caller's business.
-func (c Client) Register(ctx context.Context, u ticketing.UploadPlugin) (v ticketing.PluginVersion,
+func (c Client) Register(ctx context.Context, u domain.UploadPlugin) (v domain.PluginVersion,
 	existed bool, err error) {
 	d, err := c.putParts(ctx, u.Meta, u.By, u.Module)
 	if err != nil {
@@ -29,12 +29,12 @@ func (c Client) Register(ctx context.Context, u ticketing.UploadPlugin) (v ticke
 }
 
 // putParts stores what is too large for one command, and returns its name.
-func (c Client) putParts(ctx context.Context, meta ticketing.Meta, by ticketing.Principal,
-	whole []byte) (ticketing.Digest, error) {
-	d := ticketing.DigestOf(whole)
+func (c Client) putParts(ctx context.Context, meta domain.Meta, by domain.Principal,
+	whole []byte) (domain.Digest, error) {
+	d := domain.DigestOf(whole)
 	for n := 0; n*chunkSize < len(whole); n++ {
 		part := whole[n*chunkSize : min((n+1)*chunkSize, len(whole))]
-		chunk := putChunk{Meta: ticketing.Meta{At: meta.At}, By: by.ID, Digest: d, Number: uint32(n), Bytes: part}
+		chunk := putChunk{Meta: domain.Meta{At: meta.At}, By: by.ID, Digest: d, Number: uint32(n), Bytes: part}
 		if _, _, err := system.Command[struct{}](ctx, c.sys, Name, 0, opPutChunk, &chunk); err != nil {
 			return d, err
 		}
@@ -43,32 +43,32 @@ func (c Client) putParts(ctx context.Context, meta ticketing.Meta, by ticketing.
 }
 
 // Versions lists all uploaded versions, by name and then in the order of upload.
-func (c Client) Versions(ctx context.Context) ([]ticketing.PluginVersion, error) {
-	return system.Query[[]ticketing.PluginVersion](ctx, c.sys, Name, 0, opVersions, &nothing{})
+func (c Client) Versions(ctx context.Context) ([]domain.PluginVersion, error) {
+	return system.Query[[]domain.PluginVersion](ctx, c.sys, Name, 0, opVersions, &nothing{})
 }
 
 // RuleSet returns the present rule set; generation 0 is the empty one.
-func (c Client) RuleSet(ctx context.Context) (ticketing.RuleSet, error) {
-	return system.Query[ticketing.RuleSet](ctx, c.sys, Name, 0, opRuleSet, &nothing{})
+func (c Client) RuleSet(ctx context.Context) (domain.RuleSet, error) {
+	return system.Query[domain.RuleSet](ctx, c.sys, Name, 0, opRuleSet, &nothing{})
 }
 
 // Known returns the rule set as this node's replica has it, which may be behind.
-func (c Client) Known() (ticketing.RuleSet, error) {
+func (c Client) Known() (domain.RuleSet, error) {
 	a := c.sys.Shard(Name, 0).Local()
 	if a == nil {
-		return ticketing.RuleSet{}, ticketing.Errorf(ticketing.Unavailable,
+		return domain.RuleSet{}, domain.Errorf(domain.Unavailable,
 			"This node has no replica of control at the moment.")
 	}
 	set, err := a.Stale(opRuleSet, &nothing{})
 	if err != nil {
-		return ticketing.RuleSet{}, err
+		return domain.RuleSet{}, err
 	}
-	return set.(ticketing.RuleSet), nil
+	return set.(domain.RuleSet), nil
 }
 
 // SetRule commits the next generation. Its rules were prepared by the caller.
-func (c Client) SetRule(ctx context.Context, cmd ticketing.SetRule) (ticketing.RuleSet, error) {
-	set, _, err := system.Command[ticketing.RuleSet](ctx, c.sys, Name, 0, opSetRule, &cmd)
+func (c Client) SetRule(ctx context.Context, cmd domain.SetRule) (domain.RuleSet, error) {
+	set, _, err := system.Command[domain.RuleSet](ctx, c.sys, Name, 0, opSetRule, &cmd)
 	return set, err
 }
 
@@ -91,13 +91,13 @@ func (c Client) Done(ctx context.Context, name string) (bool, error) {
 	return system.Query[bool](ctx, c.sys, Name, 0, opMarked, &whichMark{name})
 }
 
-// Module implements ticketing.ModuleSource.
-func (c Client) Module(ctx context.Context, d ticketing.Digest) ([]byte, error) {
-	ctx, _ = ticketing.AllowStale(ctx) // a module never changes
+// Module implements domain.ModuleSource.
+func (c Client) Module(ctx context.Context, d domain.Digest) ([]byte, error) {
+	ctx, _ = domain.AllowStale(ctx) // a module never changes
 	var module []byte
 	for n := uint32(0); ; n++ {
 		part, err := system.Query[[]byte](ctx, c.sys, Name, 0, opChunk, &whichChunk{d, n})
-		if ticketing.KindOf(err) == ticketing.NotFound && n > 0 {
+		if domain.KindOf(err) == domain.NotFound && n > 0 {
 			break
 		}
 		if err != nil {
@@ -108,8 +108,8 @@ func (c Client) Module(ctx context.Context, d ticketing.Digest) ([]byte, error) 
 			break
 		}
 	}
-	if ticketing.DigestOf(module) != d {
-		return nil, ticketing.Wrap("control.Module", errors.New("the stored module does not have its digest"))
+	if domain.DigestOf(module) != d {
+		return nil, domain.Wrap("control.Module", errors.New("the stored module does not have its digest"))
 	}
 	return module, nil
 }

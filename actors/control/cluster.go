@@ -5,7 +5,7 @@ import (
 	"context"
 	"encoding/binary"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/runtime/shard"
 	"ticketing/runtime/system"
 )
@@ -31,20 +31,20 @@ func placeKey(service string, index int) shard.Key {
 
 // ReadMap reads the members and the shard map as of the view's moment; ok is false if the cluster has none yet. A node
 // reads its own replica's, which may be behind.
-func ReadMap(v *shard.View) (m ticketing.ClusterMap, ok bool) {
+func ReadMap(v *shard.View) (m domain.ClusterMap, ok bool) {
 	var h clusterHead
 	if !v.Get(headKey(), &h) {
 		return m, false
 	}
-	m = ticketing.ClusterMap{Version: h.Version, Cluster: h.Cluster, Format: h.Format, Replication: h.Replication,
+	m = domain.ClusterMap{Version: h.Version, Cluster: h.Cluster, Format: h.Format, Replication: h.Replication,
 		Shards: h.Shards, Next: h.Next, Recovery: h.Recovery}
 	m.Members, m.Placements = members(v), placements(v)
 	return m, true
 }
 
-func members(v *shard.View) (ms []ticketing.Member) {
+func members(v *shard.View) (ms []domain.Member) {
 	v.Scan(at(tableMember), func(_ shard.Key, decode func(any)) bool {
-		var m ticketing.Member
+		var m domain.Member
 		decode(&m)
 		ms = append(ms, m)
 		return true
@@ -52,9 +52,9 @@ func members(v *shard.View) (ms []ticketing.Member) {
 	return ms
 }
 
-func placements(v *shard.View) (ps []ticketing.Placement) {
+func placements(v *shard.View) (ps []domain.Placement) {
 	v.Scan(at(tablePlacement), func(_ shard.Key, decode func(any)) bool {
-		var p ticketing.Placement
+		var p domain.Placement
 		decode(&p)
 		ps = append(ps, p)
 		return true
@@ -62,7 +62,7 @@ func placements(v *shard.View) (ps []ticketing.Placement) {
 	return ps
 }
 
-func (s *service) clusterMap(v *shard.View, _ *nothing) (ticketing.ClusterMap, error) {
+func (s *service) clusterMap(v *shard.View, _ *nothing) (domain.ClusterMap, error) {
 	m, ok := ReadMap(v)
 	if !ok {
 		return m, errNoCluster()
@@ -71,7 +71,7 @@ func (s *service) clusterMap(v *shard.View, _ *nothing) (ticketing.ClusterMap, e
 }
 
 func errNoCluster() error {
-	return ticketing.Errorf(ticketing.NotFound, "The cluster has no map yet.")
+	return domain.Errorf(domain.NotFound, "The cluster has no map yet.")
 }
 
 // head reads what every change begins with.
@@ -93,18 +93,18 @@ func (h *clusterHead) take() uint64 {
 func (h *clusterHead) changed(tx *shard.Tx) {
 	h.Version++
 	tx.Put(headKey(), h)
-	tx.Emit(&ticketing.ClusterChanged{Version: h.Version})
+	tx.Emit(&domain.ClusterChanged{Version: h.Version})
 }
 
 // putPlacement writes a shard's placement.
-func putPlacement(tx *shard.Tx, p *ticketing.Placement) { tx.Put(placeKey(p.Service, p.Shard), p) }
+func putPlacement(tx *shard.Tx, p *domain.Placement) { tx.Put(placeKey(p.Service, p.Shard), p) }
 
 // found writes the first map.
-func (s *service) found(tx *shard.Tx, c *ticketing.FoundCluster) (struct{}, error) {
+func (s *service) found(tx *shard.Tx, c *domain.FoundCluster) (struct{}, error) {
 	var h clusterHead
 	if tx.Get(headKey(), &h) {
 		if h.Cluster != c.Cluster {
-			return struct{}{}, ticketing.Errorf(ticketing.Conflict, "This is the cluster %s, not %s.", h.Cluster, c.Cluster)
+			return struct{}{}, domain.Errorf(domain.Conflict, "This is the cluster %s, not %s.", h.Cluster, c.Cluster)
 		}
 		return struct{}{}, nil
 	}
@@ -112,20 +112,20 @@ func (s *service) found(tx *shard.Tx, c *ticketing.FoundCluster) (struct{}, erro
 		return struct{}{}, err
 	}
 	h = clusterHead{Cluster: c.Cluster, Format: c.Format, Replication: c.Replication, Shards: c.Shards, Next: 1}
-	tx.Put(memberKey(c.Node), &ticketing.Member{Node: c.Node, Incarnation: h.take(), Address: c.Address,
-		State: ticketing.MemberUp, Version: c.Version, Formats: c.Formats, JoinedAt: tx.At(), BeganAt: tx.At()})
+	tx.Put(memberKey(c.Node), &domain.Member{Node: c.Node, Incarnation: h.take(), Address: c.Address,
+		State: domain.MemberUp, Version: c.Version, Formats: c.Formats, JoinedAt: tx.At(), BeganAt: tx.At()})
 	for _, svc := range c.Services {
 		for i := range svc.Shards {
-			putPlacement(tx, &ticketing.Placement{Service: svc.Service, Shard: i,
-				Replicas: []ticketing.ReplicaPlace{{Node: c.Node, ID: c.Node, Stage: ticketing.StageVoter}}})
+			putPlacement(tx, &domain.Placement{Service: svc.Service, Shard: i,
+				Replicas: []domain.ReplicaPlace{{Node: c.Node, ID: c.Node, Stage: domain.StageVoter}}})
 		}
 	}
 	h.changed(tx)
 	return struct{}{}, nil
 }
 
-func checkFound(c *ticketing.FoundCluster) error {
-	var f ticketing.Fields
+func checkFound(c *domain.FoundCluster) error {
+	var f domain.Fields
 	if c.Cluster == "" {
 		f.Add("cluster", "A cluster has an ID.")
 	}
@@ -137,7 +137,7 @@ func checkFound(c *ticketing.FoundCluster) error {
 	}
 	control := false
 	for _, svc := range c.Services {
-		control = control || svc == ticketing.ServiceShards{Service: Name, Shards: Shards}
+		control = control || svc == domain.ServiceShards{Service: Name, Shards: Shards}
 	}
 	if !control {
 		f.Add("services", "The service %s with its shard is missing.", Name)
@@ -146,8 +146,8 @@ func checkFound(c *ticketing.FoundCluster) error {
 	return f.Err()
 }
 
-func checkNode(f *ticketing.Fields, node, address string) {
-	if !ticketing.ValidNode(node) {
+func checkNode(f *domain.Fields, node, address string) {
+	if !domain.ValidNode(node) {
 		f.Add("node", "A node's name has 1 to 32 of a-z, 0-9 and -, and begins with a letter.")
 	}
 	if address == "" {
@@ -156,12 +156,12 @@ func checkNode(f *ticketing.Fields, node, address string) {
 }
 
 // Found writes the cluster's first map, unless there is one.
-func (c Client) Found(ctx context.Context, cmd ticketing.FoundCluster) error {
+func (c Client) Found(ctx context.Context, cmd domain.FoundCluster) error {
 	_, _, err := system.Command[struct{}](ctx, c.sys, Name, 0, opFound, &cmd)
 	return err
 }
 
 // Map returns the members and the shard map as the leader has them; NotFound if there are none yet.
-func (c Client) Map(ctx context.Context) (ticketing.ClusterMap, error) {
-	return system.Query[ticketing.ClusterMap](ctx, c.sys, Name, 0, opMap, &nothing{})
+func (c Client) Map(ctx context.Context) (domain.ClusterMap, error) {
+	return system.Query[domain.ClusterMap](ctx, c.sys, Name, 0, opMap, &nothing{})
 }

@@ -6,7 +6,7 @@ import (
 	"strings"
 	"time"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/runtime/shard"
 	"ticketing/runtime/system"
 )
@@ -24,14 +24,14 @@ const (
 )
 
 type legacy struct {
-	ticketing.Meta `cbor:"1,keyasint"`
-	Name           string             `cbor:"2,keyasint"`
-	Modules        []ticketing.Digest `cbor:"3,keyasint"`
+	domain.Meta `cbor:"1,keyasint"`
+	Name        string          `cbor:"2,keyasint"`
+	Modules     []domain.Digest `cbor:"3,keyasint"`
 }
 
 type forget struct {
-	ticketing.Meta `cbor:"1,keyasint"`
-	Digest         ticketing.Digest `cbor:"2,keyasint"`
+	domain.Meta `cbor:"1,keyasint"`
+	Digest      domain.Digest `cbor:"2,keyasint"`
 }
 
 // Older is the service with an operation that leaves parts behind as an older program did: without a record.
@@ -46,21 +46,21 @@ func Older() shard.Spec {
 }
 
 // Forget takes the record of parts away.
-func (c Client) Forget(ctx context.Context, d ticketing.Digest) error {
+func (c Client) Forget(ctx context.Context, d domain.Digest) error {
 	_, _, err := system.Command[struct{}](ctx, c.sys, Name, 0, opForget, &forget{Digest: d})
 	return err
 }
 
 // PutPart sends one part of a module.
-func (c Client) PutPart(ctx context.Context, at time.Time, by ticketing.ID, d ticketing.Digest, n uint32,
+func (c Client) PutPart(ctx context.Context, at time.Time, by domain.ID, d domain.Digest, n uint32,
 	part []byte) error {
 	_, _, err := system.Command[struct{}](ctx, c.sys, Name, 0, opPutChunk,
-		&putChunk{Meta: ticketing.Meta{At: at}, By: by, Digest: d, Number: n, Bytes: part})
+		&putChunk{Meta: domain.Meta{At: at}, By: by, Digest: d, Number: n, Bytes: part})
 	return err
 }
 
 // Part reads one part of a module.
-func (c Client) Part(ctx context.Context, d ticketing.Digest, n uint32) ([]byte, error) {
+func (c Client) Part(ctx context.Context, d domain.Digest, n uint32) ([]byte, error) {
 	return system.Query[[]byte](ctx, c.sys, Name, 0, opChunk, &whichChunk{d, n})
 }
 
@@ -69,19 +69,19 @@ func (c Client) Part(ctx context.Context, d ticketing.Digest, n uint32) ([]byte,
 func writeLegacy(tx *shard.Tx, c *legacy) (struct{}, error) {
 	for i, d := range c.Modules {
 		n := uint32(i + 1)
-		v := &ticketing.PluginVersion{Name: c.Name, Version: fmt.Sprintf("v%d", n), Digest: d,
-			State: ticketing.VersionAdmitted, UploadedAt: tx.At()}
+		v := &domain.PluginVersion{Name: c.Name, Version: fmt.Sprintf("v%d", n), Digest: d,
+			State: domain.VersionAdmitted, UploadedAt: tx.At()}
 		tx.Put(versionKey(c.Name, n), v)
 		tx.Put(digestKey(c.Name, d), n)
 		tx.Put(chunkKey(d, 0), []byte{})
-		tx.Emit(&ticketing.PluginUploaded{Version: *v})
+		tx.Emit(&domain.PluginUploaded{Version: *v})
 	}
 	last := len(c.Modules) - 1
-	set := ticketing.RuleSet{Generation: 1,
-		Rules: []ticketing.Rule{{Name: c.Name, Active: c.Modules[last], Version: fmt.Sprintf("v%d", last+1),
+	set := domain.RuleSet{Generation: 1,
+		Rules: []domain.Rule{{Name: c.Name, Active: c.Modules[last], Version: fmt.Sprintf("v%d", last+1),
 			Previous: c.Modules[last-1]}}}
 	tx.Put(at(tableRuleSet), &set)
-	tx.Emit(&ticketing.RuleSetChanged{Set: set})
+	tx.Emit(&domain.RuleSetChanged{Set: set})
 	return struct{}{}, nil
 }
 
@@ -97,7 +97,7 @@ func tables(v *shard.View, _ *nothing) (found string, err error) {
 }
 
 // Legacy writes versions as a program of the first format did.
-func (c Client) Legacy(ctx context.Context, name string, modules ...ticketing.Digest) error {
+func (c Client) Legacy(ctx context.Context, name string, modules ...domain.Digest) error {
 	_, _, err := system.Command[struct{}](ctx, c.sys, Name, 0, opLegacy, &legacy{Name: name, Modules: modules})
 	return err
 }

@@ -5,15 +5,15 @@ import (
 	"slices"
 	"strings"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/runtime/shard"
 	"ticketing/runtime/system"
 )
 
 // raise makes the cluster one of the newest format that all members know.
-func (s *service) raise(tx *shard.Tx, c *ticketing.RaiseFormat) (int, error) {
-	if !c.By.Roles.Has(ticketing.RoleOperator) {
-		return 0, ticketing.Errorf(ticketing.Forbidden, "Only an operator may raise the cluster's format.")
+func (s *service) raise(tx *shard.Tx, c *domain.RaiseFormat) (int, error) {
+	if !c.By.Roles.Has(domain.RoleOperator) {
+		return 0, domain.Errorf(domain.Forbidden, "Only an operator may raise the cluster's format.")
 	}
 	h, err := head(tx)
 	if err != nil {
@@ -26,7 +26,7 @@ func (s *service) raise(tx *shard.Tx, c *ticketing.RaiseFormat) (int, error) {
 		return common, nil
 	}
 	if behind := behind(&m); len(behind) > 0 {
-		return 0, ticketing.Errorf(ticketing.Conflict,
+		return 0, domain.Errorf(domain.Conflict,
 			"This cluster stays of format %d while these nodes run a program that knows no newer one: %s.", h.Format,
 			strings.Join(behind, ", "))
 	}
@@ -35,17 +35,17 @@ func (s *service) raise(tx *shard.Tx, c *ticketing.RaiseFormat) (int, error) {
 
 // platform refuses what programs of the first format do not know.
 func platform(tx *shard.Tx) error {
-	return ticketing.NeedsFormat(tx.Format(), ticketing.PlatformFormat)
+	return domain.NeedsFormat(tx.Format(), domain.PlatformFormat)
 }
 
 // behind names the members that keep the others from a newer format.
-func behind(m *ticketing.ClusterMap) (nodes []string) {
+func behind(m *domain.ClusterMap) (nodes []string) {
 	for _, member := range m.Members {
 		if member.Formats.Newest <= m.Format {
 			nodes = append(nodes, member.Node)
 		}
 	}
-	newer := func(member ticketing.Member) bool { return member.Formats.Newest > m.Format }
+	newer := func(member domain.Member) bool { return member.Formats.Newest > m.Format }
 	if !slices.ContainsFunc(m.Members, newer) {
 		return nil
 	}
@@ -54,7 +54,7 @@ func behind(m *ticketing.ClusterMap) (nodes []string) {
 
 // RaiseFormat makes the cluster one of the newest format that all members know, on an
 // operator's behalf, and returns it.
-func (c Client) RaiseFormat(ctx context.Context, cmd ticketing.RaiseFormat) (int, error) {
+func (c Client) RaiseFormat(ctx context.Context, cmd domain.RaiseFormat) (int, error) {
 	format, _, err := system.Command[int](ctx, c.sys, Name, 0, opRaise, &cmd)
 	return format, err
 }

@@ -6,8 +6,8 @@ import (
 	"testing"
 	"time"
 
-	"ticketing"
 	"ticketing/actors/control"
+	"ticketing/domain"
 	"ticketing/runtime/shard"
 )
 
@@ -16,17 +16,17 @@ import (
 func TestFormatRisesWithTheLastMember(t *testing.T) {
 	c, _ := founded(t, 3, posts)
 	ctx := t.Context()
-	raise := func() (int, error) { return c.RaiseFormat(ctx, ticketing.RaiseFormat{By: operator}) }
+	raise := func() (int, error) { return c.RaiseFormat(ctx, domain.RaiseFormat{By: operator}) }
 	j, err := c.Join(ctx, joining("n2", "token"))
 	must(t, err)
 	announce := func(newest int) error {
-		return c.Announce(ctx, ticketing.AnnounceMember{Node: "n2", Incarnation: j.Incarnation, Address: "n2:1",
-			Formats: ticketing.Formats{Oldest: 1, Newest: newest}})
+		return c.Announce(ctx, domain.AnnounceMember{Node: "n2", Incarnation: j.Incarnation, Address: "n2:1",
+			Formats: domain.Formats{Oldest: 1, Newest: newest}})
 	}
 	_, err = raise()
-	refused(t, err, ticketing.Conflict, "no newer one: n2.")
-	_, err = c.RaiseFormat(ctx, ticketing.RaiseFormat{By: ticketing.Principal{Roles: ticketing.RoleUser}})
-	refused(t, err, ticketing.Forbidden, "operator")
+	refused(t, err, domain.Conflict, "no newer one: n2.")
+	_, err = c.RaiseFormat(ctx, domain.RaiseFormat{By: domain.Principal{Roles: domain.RoleUser}})
+	refused(t, err, domain.Forbidden, "operator")
 	must(t, announce(3))
 	before := mapOf(t, c)
 	if before.Format != 1 || before.Common() != 2 { // n1 knows 1 and 2
@@ -42,16 +42,16 @@ func TestFormatRisesWithTheLastMember(t *testing.T) {
 	if m := mapOf(t, c); m.Format != 2 || m.Version != before.Version+3 {
 		t.Errorf("format %d, version %d after %d", m.Format, m.Version, before.Version)
 	}
-	refused(t, announce(1), ticketing.Conflict, "is of format 2; the program on n2 knows the formats 1 to 1")
+	refused(t, announce(1), domain.Conflict, "is of format 2; the program on n2 knows the formats 1 to 1")
 	_, err = c.Join(ctx, joining("n3", "another"))
-	refused(t, err, ticketing.Conflict, "is of format 2; the program on n3 knows the formats 1 to 1")
+	refused(t, err, domain.Conflict, "is of format 2; the program on n3 knows the formats 1 to 1")
 }
 
 // A cluster whose members all know the same is as it should be.
 func TestFormatThatIsTheNewest(t *testing.T) {
 	c, _ := founded(t, 1, posts)
 	for range 2 {
-		if format, err := c.RaiseFormat(t.Context(), ticketing.RaiseFormat{By: operator}); err != nil || format != 2 {
+		if format, err := c.RaiseFormat(t.Context(), domain.RaiseFormat{By: operator}); err != nil || format != 2 {
 			t.Errorf("%d, %v", format, err)
 		}
 	}
@@ -61,8 +61,8 @@ func TestFormatThatIsTheNewest(t *testing.T) {
 // firstEvents of its events.
 const firstTables = "kpdmrgfcnstx"
 
-func firstEvents(t ticketing.EventType) bool {
-	return t == ticketing.EvPluginUploaded || t == ticketing.EvRuleSetChanged || t == ticketing.EvClusterChanged
+func firstEvents(t domain.EventType) bool {
+	return t == domain.EvPluginUploaded || t == domain.EvRuleSetChanged || t == domain.EvClusterChanged
 }
 
 // TestPlatformWaitsForTheFormat: while programs of the first format may be among the cluster's nodes nothing is written
@@ -70,63 +70,63 @@ func firstEvents(t ticketing.EventType) bool {
 // soon as the format is raised.
 func TestPlatformWaitsForTheFormat(t *testing.T) {
 	var format atomic.Int64
-	format.Store(ticketing.FirstFormat)
+	format.Store(domain.FirstFormat)
 	c, a := openSpec(t, control.Older, func() int { return int(format.Load()) })
 	r := &registry{c, t, a, time.Now().UTC().Truncate(time.Millisecond), control.Policy{}}
 	ctx := t.Context()
-	v1, v2 := ticketing.DigestOf([]byte("one")), ticketing.DigestOf([]byte("two"))
+	v1, v2 := domain.DigestOf([]byte("one")), domain.DigestOf([]byte("two"))
 	must(t, r.Legacy(ctx, "spam", v1, v2))
 
-	shadow := &ticketing.Candidate{Digest: v1}
+	shadow := &domain.Candidate{Digest: v1}
 	later := map[string]func() error{
 		"an upload": func() error {
-			_, _, err := r.Register(ctx, ticketing.UploadPlugin{Meta: r.meta(), By: operator, Name: "links",
+			_, _, err := r.Register(ctx, domain.UploadPlugin{Meta: r.meta(), By: operator, Name: "links",
 				Module: []byte("m")})
 			return err
 		},
 		"an empty one": func() error {
-			_, _, err := r.Register(ctx, ticketing.UploadPlugin{Meta: r.meta(), By: operator, Name: "links"})
+			_, _, err := r.Register(ctx, domain.UploadPlugin{Meta: r.meta(), By: operator, Name: "links"})
 			return err
 		},
-		"a shadow": func() error { _, err := r.set(ticketing.SetRule{Name: "spam", Active: v2, Shadow: shadow}); return err },
+		"a shadow": func() error { _, err := r.set(domain.SetRule{Name: "spam", Active: v2, Shadow: shadow}); return err },
 		"a limit": func() error {
-			_, err := r.set(ticketing.SetRule{Name: "spam", Active: v2, Limits: ticketing.RuleLimits{Fuel: 1000}})
+			_, err := r.set(domain.SetRule{Name: "spam", Active: v2, Limits: domain.RuleLimits{Fuel: 1000}})
 			return err
 		},
 		"a step": func() error {
-			_, err := r.Step(ctx, control.Step{Meta: r.meta(), Name: "spam", Digest: v2, From: ticketing.VersionActive,
-				To: ticketing.VersionActive})
+			_, err := r.Step(ctx, control.Step{Meta: r.meta(), Name: "spam", Digest: v2, From: domain.VersionActive,
+				To: domain.VersionActive})
 			return err
 		},
 		"a key": func() error {
-			_, err := r.SetSigner(ctx, ticketing.SetSigner{Meta: r.meta(), By: operator,
-				Key: ticketing.SignerKey{Name: "k", Public: make([]byte, 32)}})
+			_, err := r.SetSigner(ctx, domain.SetSigner{Meta: r.meta(), By: operator,
+				Key: domain.SignerKey{Name: "k", Public: make([]byte, 32)}})
 			return err
 		},
 		"a sweep": func() error { _, err := r.SweepUploads(ctx, r.at); return err },
 		"a backtest": func() error {
-			_, err := r.StartBacktest(ctx, ticketing.StartBacktest{Meta: r.meta(), By: operator, Rule: "spam", Digest: v2})
+			_, err := r.StartBacktest(ctx, domain.StartBacktest{Meta: r.meta(), By: operator, Rule: "spam", Digest: v2})
 			return err
 		},
 		"a settlement": func() error { _, err := r.Settle(ctx, control.Settle{Meta: r.meta(), Generation: 100}); return err },
 		"a trip": func() error {
 			_, err := r.Quarantine(ctx, control.Quarantine{Meta: r.meta(),
-				Trip: ticketing.RuleTrip{Rule: "spam", Digest: v2, Role: "active"}})
+				Trip: domain.RuleTrip{Rule: "spam", Digest: v2, Role: "active"}})
 			return err
 		},
 	}
 	for what, do := range later {
-		if err := do(); ticketing.KindOf(err) != ticketing.Conflict || !strings.Contains(err.Error(), "needs format 2") ||
+		if err := do(); domain.KindOf(err) != domain.Conflict || !strings.Contains(err.Error(), "needs format 2") ||
 			!strings.Contains(err.Error(), "ticketing cluster upgrade") {
 			t.Errorf("%s: %v", what, err)
 		}
 	}
-	r.done(ticketing.SetRule{Name: "spam", Active: v2, Config: []byte("{}"), OnFailure: ticketing.FailAllow})
-	if rule := r.done(ticketing.SetRule{Name: "spam", Rollback: true}); rule.Active != v2 || rule.Previous != v2 {
+	r.done(domain.SetRule{Name: "spam", Active: v2, Config: []byte("{}"), OnFailure: domain.FailAllow})
+	if rule := r.done(domain.SetRule{Name: "spam", Rollback: true}); rule.Active != v2 || rule.Previous != v2 {
 		t.Errorf("%+v", rule)
 	}
-	r.done(ticketing.SetRule{Name: "spam"})
-	r.done(ticketing.SetRule{Name: "spam", Active: v2, Older: true})
+	r.done(domain.SetRule{Name: "spam"})
+	r.done(domain.SetRule{Name: "spam", Active: v2, Older: true})
 
 	evs, _, err := a.Feed().Poll(ctx, shard.Consumer{Service: "node"}, shard.Cursor{Epoch: 1}, 0, time.Second)
 	must(t, err)
@@ -141,7 +141,7 @@ func TestPlatformWaitsForTheFormat(t *testing.T) {
 		t.Errorf("tables that the first format does not have: %q; %d events", s, len(evs))
 	}
 
-	format.Store(ticketing.PlatformFormat)
+	format.Store(domain.PlatformFormat)
 	delete(later, "a backtest") // of a version that has left its rule; and the trip comes to nothing
 	for what, do := range later {
 		if err := do(); err != nil && strings.Contains(err.Error(), "format") {

@@ -9,8 +9,8 @@ import (
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 
-	"ticketing"
 	"ticketing/actors/control"
+	"ticketing/domain"
 	"ticketing/runtime/replica"
 	"ticketing/runtime/shard"
 	"ticketing/runtime/store"
@@ -20,7 +20,7 @@ import (
 
 var began = time.UnixMilli(1_700_000_000_000).UTC()
 
-var operator = ticketing.Principal{Name: "op", Roles: ticketing.RoleUser | ticketing.RoleOperator}
+var operator = domain.Principal{Name: "op", Roles: domain.RoleUser | domain.RoleOperator}
 
 // open runs the service on a replica of its own.
 func open(t testing.TB) (control.Client, *shard.Actor) {
@@ -77,21 +77,21 @@ func openSpec(t testing.TB, spec func() shard.Spec, format func() int) (control.
 }
 
 // founded is a cluster of the node n1 and of the services given.
-func founded(t testing.TB, replication int, services ...ticketing.ServiceShards) (control.Client, *shard.Actor) {
+func founded(t testing.TB, replication int, services ...domain.ServiceShards) (control.Client, *shard.Actor) {
 	t.Helper()
 	c, a := open(t)
 	must(t, c.Found(t.Context(), founding(replication, services...)))
 	return c, a
 }
 
-func founding(replication int, services ...ticketing.ServiceShards) ticketing.FoundCluster {
-	services = append([]ticketing.ServiceShards{{Service: control.Name, Shards: 1}}, services...)
-	return ticketing.FoundCluster{Cluster: "c", Node: "n1", Address: "n1:1", Format: ticketing.FirstFormat,
-		Formats: ticketing.Formats{Oldest: 1, Newest: 2}, Replication: replication, Shards: 4, Services: services}
+func founding(replication int, services ...domain.ServiceShards) domain.FoundCluster {
+	services = append([]domain.ServiceShards{{Service: control.Name, Shards: 1}}, services...)
+	return domain.FoundCluster{Cluster: "c", Node: "n1", Address: "n1:1", Format: domain.FirstFormat,
+		Formats: domain.Formats{Oldest: 1, Newest: 2}, Replication: replication, Shards: 4, Services: services}
 }
 
-func joining(node, token string) ticketing.JoinCluster {
-	return ticketing.JoinCluster{Node: node, Address: node + ":1", Formats: ticketing.Formats{Oldest: 1, Newest: 1},
+func joining(node, token string) domain.JoinCluster {
+	return domain.JoinCluster{Node: node, Address: node + ":1", Formats: domain.Formats{Oldest: 1, Newest: 1},
 		Token: token}
 }
 
@@ -102,7 +102,7 @@ func must(t testing.TB, err error) {
 	}
 }
 
-func mapOf(t testing.TB, c control.Client) ticketing.ClusterMap {
+func mapOf(t testing.TB, c control.Client) domain.ClusterMap {
 	t.Helper()
 	m, err := c.Map(t.Context())
 	must(t, err)

@@ -8,8 +8,8 @@ import (
 	"testing"
 	"time"
 
-	"ticketing"
 	"ticketing/actors/control"
+	"ticketing/domain"
 	"ticketing/runtime/shard"
 )
 
@@ -27,35 +27,35 @@ func newRegistry(t *testing.T) *registry {
 	return &registry{c, t, a, time.Now().UTC().Truncate(time.Millisecond), control.Policy{}}
 }
 
-func (r *registry) meta() ticketing.Meta { return ticketing.Meta{At: r.at} }
+func (r *registry) meta() domain.Meta { return domain.Meta{At: r.at} }
 
 // upload registers a module without more.
-func (r *registry) upload(name, module string) ticketing.Digest {
+func (r *registry) upload(name, module string) domain.Digest {
 	r.t.Helper()
 	v, existed, err := r.Register(r.t.Context(),
-		ticketing.UploadPlugin{Meta: r.meta(), By: operator, Name: name, Module: []byte(module)})
+		domain.UploadPlugin{Meta: r.meta(), By: operator, Name: name, Module: []byte(module)})
 	must(r.t, err)
-	if existed || v.State != ticketing.VersionUploaded {
+	if existed || v.State != domain.VersionUploaded {
 		r.t.Fatalf("%+v, existed %v", v, existed)
 	}
 	return v.Digest
 }
 
-func (r *registry) step(name string, d ticketing.Digest, from, to ticketing.VersionState) ticketing.PluginVersion {
+func (r *registry) step(name string, d domain.Digest, from, to domain.VersionState) domain.PluginVersion {
 	r.t.Helper()
 	v, err := r.Step(r.t.Context(), control.Step{Meta: r.meta(), Name: name, Digest: d, From: from, To: to,
-		Manifest: ticketing.Manifest{Version: "1.0"}})
+		Manifest: domain.Manifest{Version: "1.0"}})
 	must(r.t, err)
 	return v
 }
 
 // probed registers a module that passes everything.
-func (r *registry) probed(name, module string) ticketing.Digest {
+func (r *registry) probed(name, module string) domain.Digest {
 	r.t.Helper()
 	d := r.upload(name, module)
-	r.step(name, d, ticketing.VersionUploaded, ticketing.VersionAdmitted)
-	r.step(name, d, ticketing.VersionAdmitted, ticketing.VersionCompiled)
-	if v := r.step(name, d, ticketing.VersionCompiled, ticketing.VersionProbed); v.State != ticketing.VersionProbed ||
+	r.step(name, d, domain.VersionUploaded, domain.VersionAdmitted)
+	r.step(name, d, domain.VersionAdmitted, domain.VersionCompiled)
+	if v := r.step(name, d, domain.VersionCompiled, domain.VersionProbed); v.State != domain.VersionProbed ||
 		v.Manifest.Version != "1.0" {
 		r.t.Fatalf("%+v", v)
 	}
@@ -63,24 +63,24 @@ func (r *registry) probed(name, module string) ticketing.Digest {
 }
 
 // set changes a rule, upon the present set.
-func (r *registry) set(c ticketing.SetRule) (ticketing.RuleSet, error) {
+func (r *registry) set(c domain.SetRule) (domain.RuleSet, error) {
 	r.t.Helper()
 	set, err := r.RuleSet(r.t.Context())
 	must(r.t, err)
 	if c.Meta, c.By, c.Prepared = r.meta(), operator, set.Generation; c.IfMatch == 0 {
-		c.IfMatch = ticketing.AnyMatch
+		c.IfMatch = domain.AnyMatch
 	}
 	return r.SetRule(r.t.Context(), c)
 }
 
-func (r *registry) done(c ticketing.SetRule) ticketing.Rule {
+func (r *registry) done(c domain.SetRule) domain.Rule {
 	r.t.Helper()
 	set, err := r.set(c)
 	must(r.t, err)
 	return ruleOf(r.t, set, c.Name)
 }
 
-func ruleOf(t *testing.T, set ticketing.RuleSet, name string) ticketing.Rule {
+func ruleOf(t *testing.T, set domain.RuleSet, name string) domain.Rule {
 	t.Helper()
 	for _, rule := range set.Rules {
 		if rule.Name == name {
@@ -88,11 +88,11 @@ func ruleOf(t *testing.T, set ticketing.RuleSet, name string) ticketing.Rule {
 		}
 	}
 	t.Fatalf("no rule %s in %+v", name, set)
-	return ticketing.Rule{}
+	return domain.Rule{}
 }
 
 // settle fails unless the rules become what nodes are told to prepare before.
-func (r *registry) settle(generation uint64) ticketing.RuleSet {
+func (r *registry) settle(generation uint64) domain.RuleSet {
 	r.t.Helper()
 	all, err := r.Versions(r.t.Context())
 	must(r.t, err)
@@ -107,15 +107,15 @@ func (r *registry) settle(generation uint64) ticketing.RuleSet {
 	return set
 }
 
-func (r *registry) trip(rule string, d ticketing.Digest, role string) ticketing.RuleSet {
+func (r *registry) trip(rule string, d domain.Digest, role string) domain.RuleSet {
 	r.t.Helper()
 	set, err := r.Quarantine(r.t.Context(), control.Quarantine{Meta: r.meta(),
-		Trip: ticketing.RuleTrip{Rule: rule, Digest: d, Role: role, Cause: "5 failures in 60 s: trap"}})
+		Trip: domain.RuleTrip{Rule: rule, Digest: d, Role: role, Cause: "5 failures in 60 s: trap"}})
 	must(r.t, err)
 	return set
 }
 
-func (r *registry) version(name string, d ticketing.Digest) ticketing.PluginVersion {
+func (r *registry) version(name string, d domain.Digest) domain.PluginVersion {
 	r.t.Helper()
 	all, err := r.Versions(r.t.Context())
 	must(r.t, err)
@@ -125,11 +125,11 @@ func (r *registry) version(name string, d ticketing.Digest) ticketing.PluginVers
 		}
 	}
 	r.t.Fatalf("no version %v of %s", d, name)
-	return ticketing.PluginVersion{}
+	return domain.PluginVersion{}
 }
 
 // is fails unless versions are in the states given.
-func (r *registry) is(name string, want map[ticketing.Digest]ticketing.VersionState) {
+func (r *registry) is(name string, want map[domain.Digest]domain.VersionState) {
 	r.t.Helper()
 	for d, state := range want {
 		if v := r.version(name, d); v.State != state {
@@ -140,23 +140,23 @@ func (r *registry) is(name string, want map[ticketing.Digest]ticketing.VersionSt
 
 // lawful fails unless the history of a plugin is a chain of lawful steps for each version, and
 // the events tell the same.
-func (r *registry) lawful(name string) []ticketing.VersionChange {
+func (r *registry) lawful(name string) []domain.VersionChange {
 	r.t.Helper()
 	h, err := r.History(r.t.Context(), name, 10_000)
 	must(r.t, err)
 	evs, _, err := r.actor.Feed().Poll(r.t.Context(), shard.Consumer{Service: "node"}, shard.Cursor{Epoch: 1},
 		0, time.Second)
 	must(r.t, err)
-	var told []ticketing.VersionChange
+	var told []domain.VersionChange
 	for _, ev := range evs {
-		if e, ok := ev.Data.(*ticketing.PluginChanged); ok && e.Change.Name == name {
-			told = append([]ticketing.VersionChange{e.Change}, told...)
+		if e, ok := ev.Data.(*domain.PluginChanged); ok && e.Change.Name == name {
+			told = append([]domain.VersionChange{e.Change}, told...)
 		}
 	}
 	if !reflect.DeepEqual(h, told) {
 		r.t.Errorf("history:\n%+v\nevents:\n%+v", h, told)
 	}
-	at := map[ticketing.Digest]ticketing.VersionState{}
+	at := map[domain.Digest]domain.VersionState{}
 	for i := len(h) - 1; i >= 0; i-- {
 		c := h[i]
 		if at[c.Digest] != c.From || c.From != c.To && !c.From.CanBecome(c.To) || c.At.IsZero() {
@@ -172,41 +172,41 @@ func (r *registry) lawful(name string) []ticketing.VersionChange {
 func TestLifeOfVersions(t *testing.T) {
 	r := newRegistry(t)
 	v1, v2 := r.probed("links", "one"), r.probed("links", "two")
-	r.done(ticketing.SetRule{Name: "links", Active: v1, Why: "first"})
-	rule := r.done(ticketing.SetRule{Name: "links", Active: v1,
-		Shadow: &ticketing.Candidate{Digest: v2, Config: []byte(`{}`)}, Why: "look"})
+	r.done(domain.SetRule{Name: "links", Active: v1, Why: "first"})
+	rule := r.done(domain.SetRule{Name: "links", Active: v1,
+		Shadow: &domain.Candidate{Digest: v2, Config: []byte(`{}`)}, Why: "look"})
 	if s := rule.Shadow; s == nil || s.Version != "v2" || !s.Since.Equal(r.at) || s.By != operator.ID {
 		t.Errorf("%+v", s)
 	}
-	r.is("links", map[ticketing.Digest]ticketing.VersionState{v1: ticketing.VersionActive, v2: ticketing.VersionShadow})
+	r.is("links", map[domain.Digest]domain.VersionState{v1: domain.VersionActive, v2: domain.VersionShadow})
 	began := r.at
-	r.done(ticketing.SetRule{Name: "links", Active: v1, Canary: &ticketing.Candidate{Digest: v2, Share: 100}})
-	r.is("links", map[ticketing.Digest]ticketing.VersionState{v2: ticketing.VersionCanary})
+	r.done(domain.SetRule{Name: "links", Active: v1, Canary: &domain.Candidate{Digest: v2, Share: 100}})
+	r.is("links", map[domain.Digest]domain.VersionState{v2: domain.VersionCanary})
 	r.at = r.at.Add(time.Second)
-	if rule = r.done(ticketing.SetRule{Name: "links", Active: v1, Canary: &ticketing.Candidate{Digest: v2, Share: 900}}); !rule.Canary.Since.Equal(began) {
+	if rule = r.done(domain.SetRule{Name: "links", Active: v1, Canary: &domain.Candidate{Digest: v2, Share: 900}}); !rule.Canary.Since.Equal(began) {
 		t.Errorf("a growing share begins anew at %v", rule.Canary.Since)
 	}
-	rule = r.done(ticketing.SetRule{Name: "links", Active: v2})
+	rule = r.done(domain.SetRule{Name: "links", Active: v2})
 	if rule.Previous != v1 || rule.PrevVersion != "v1" {
 		t.Errorf("%+v", rule)
 	}
-	r.is("links", map[ticketing.Digest]ticketing.VersionState{v1: ticketing.VersionDraining, v2: ticketing.VersionActive})
+	r.is("links", map[domain.Digest]domain.VersionState{v1: domain.VersionDraining, v2: domain.VersionActive})
 	r.settle(rule.Changed - 1)
-	r.is("links", map[ticketing.Digest]ticketing.VersionState{v1: ticketing.VersionDraining})
+	r.is("links", map[domain.Digest]domain.VersionState{v1: domain.VersionDraining})
 	r.settle(rule.Changed)
-	r.is("links", map[ticketing.Digest]ticketing.VersionState{v1: ticketing.VersionStandby})
-	rule = r.done(ticketing.SetRule{Name: "links", Rollback: true, Why: "it caught too much"})
+	r.is("links", map[domain.Digest]domain.VersionState{v1: domain.VersionStandby})
+	rule = r.done(domain.SetRule{Name: "links", Rollback: true, Why: "it caught too much"})
 	if rule.Active != v1 || rule.Previous != v2 {
 		t.Errorf("%+v", rule)
 	}
-	r.is("links", map[ticketing.Digest]ticketing.VersionState{v1: ticketing.VersionActive, v2: ticketing.VersionDraining})
-	rule = r.done(ticketing.SetRule{Name: "links"})
+	r.is("links", map[domain.Digest]domain.VersionState{v1: domain.VersionActive, v2: domain.VersionDraining})
+	rule = r.done(domain.SetRule{Name: "links"})
 	r.settle(rule.Changed)
-	r.is("links", map[ticketing.Digest]ticketing.VersionState{v1: ticketing.VersionRetired})
-	rule = r.done(ticketing.SetRule{Name: "links", Rollback: true})
-	r.is("links", map[ticketing.Digest]ticketing.VersionState{v1: ticketing.VersionActive})
+	r.is("links", map[domain.Digest]domain.VersionState{v1: domain.VersionRetired})
+	rule = r.done(domain.SetRule{Name: "links", Rollback: true})
+	r.is("links", map[domain.Digest]domain.VersionState{v1: domain.VersionActive})
 	h := r.lawful("links")
-	if c := h[0]; c.Why != "rolled back" || c.To != ticketing.VersionActive || c.From != ticketing.VersionRetired ||
+	if c := h[0]; c.Why != "rolled back" || c.To != domain.VersionActive || c.From != domain.VersionRetired ||
 		c.Generation != rule.Changed || c.By != operator.ID || c.Version != "v1" {
 		t.Errorf("%+v", c)
 	}
@@ -217,7 +217,7 @@ func TestLifeOfVersions(t *testing.T) {
 		t.Errorf("%v %v", h, err)
 	}
 	_, err := r.History(t.Context(), "nothing", 3)
-	refused(t, err, ticketing.NotFound, "no plugin")
+	refused(t, err, domain.NotFound, "no plugin")
 }
 
 // A rollback undoes the last change: a canary goes first, also when it is the version that judged before, and what
@@ -225,36 +225,36 @@ func TestLifeOfVersions(t *testing.T) {
 func TestRollbackTakesCanaryAway(t *testing.T) {
 	r := newRegistry(t)
 	v1, v2, v3 := r.probed("links", "one"), r.probed("links", "two"), r.probed("links", "three")
-	r.done(ticketing.SetRule{Name: "links", Active: v1, Config: []byte(`{"max":1}`)})
-	r.done(ticketing.SetRule{Name: "links", Active: v1, Config: []byte(`{"max":1}`),
-		Canary: &ticketing.Candidate{Digest: v3, Share: 1_000}})
-	if rule := r.done(ticketing.SetRule{Name: "links", Rollback: true}); rule.Active != v1 || rule.Canary != nil ||
+	r.done(domain.SetRule{Name: "links", Active: v1, Config: []byte(`{"max":1}`)})
+	r.done(domain.SetRule{Name: "links", Active: v1, Config: []byte(`{"max":1}`),
+		Canary: &domain.Candidate{Digest: v3, Share: 1_000}})
+	if rule := r.done(domain.SetRule{Name: "links", Rollback: true}); rule.Active != v1 || rule.Canary != nil ||
 		!rule.Previous.IsZero() {
 		t.Errorf("a canary beside the first version that judged: %+v", rule)
 	}
-	for _, canary := range []ticketing.Digest{v3, v1} {
-		r.done(ticketing.SetRule{Name: "links", Active: v1, Config: []byte(`{"max":1}`), Older: true})
-		r.settle(r.done(ticketing.SetRule{Name: "links", Active: v2}).Changed)
-		was := r.done(ticketing.SetRule{Name: "links", Active: v2, Older: true, Shadow: &ticketing.Candidate{Digest: v3},
-			Canary: &ticketing.Candidate{Digest: canary, Share: 1_000}})
-		rule := r.done(ticketing.SetRule{Name: "links", Rollback: true})
+	for _, canary := range []domain.Digest{v3, v1} {
+		r.done(domain.SetRule{Name: "links", Active: v1, Config: []byte(`{"max":1}`), Older: true})
+		r.settle(r.done(domain.SetRule{Name: "links", Active: v2}).Changed)
+		was := r.done(domain.SetRule{Name: "links", Active: v2, Older: true, Shadow: &domain.Candidate{Digest: v3},
+			Canary: &domain.Candidate{Digest: canary, Share: 1_000}})
+		rule := r.done(domain.SetRule{Name: "links", Rollback: true})
 		if rule.Active != v2 || rule.Canary != nil || rule.Shadow == nil || rule.Previous != v1 ||
 			rule.Changed == was.Changed {
 			t.Errorf("%+v", rule)
 		}
-		r.is("links", map[ticketing.Digest]ticketing.VersionState{v1: ticketing.VersionStandby, v2: ticketing.VersionActive,
-			v3: ticketing.VersionShadow})
-		rule = r.done(ticketing.SetRule{Name: "links", Rollback: true})
+		r.is("links", map[domain.Digest]domain.VersionState{v1: domain.VersionStandby, v2: domain.VersionActive,
+			v3: domain.VersionShadow})
+		rule = r.done(domain.SetRule{Name: "links", Rollback: true})
 		if rule.Active != v1 || string(rule.Config) != `{"max":1}` || rule.Shadow == nil || rule.Previous != v2 {
 			t.Errorf("%+v", rule)
 		}
 		r.settle(rule.Changed)
 	}
-	r.done(ticketing.SetRule{Name: "links", Active: v3, Canary: &ticketing.Candidate{Digest: v2, Share: 1_000},
+	r.done(domain.SetRule{Name: "links", Active: v3, Canary: &domain.Candidate{Digest: v2, Share: 1_000},
 		Older: true})
 	r.trip("links", v3, "active")
 	r.trip("links", v1, "active") // none is left to judge but the canary
-	if rule := r.done(ticketing.SetRule{Name: "links", Rollback: true}); rule.Canary != nil || rule.Active != v1 ||
+	if rule := r.done(domain.SetRule{Name: "links", Rollback: true}); rule.Canary != nil || rule.Active != v1 ||
 		rule.SuspendedUntil.IsZero() {
 		t.Errorf("a canary beside a version in quarantine: %+v", rule)
 	}
@@ -266,20 +266,20 @@ func TestRollbackTakesCanaryAway(t *testing.T) {
 func TestResume(t *testing.T) {
 	r := newRegistry(t)
 	v1, v2 := r.probed("links", "one"), r.probed("links", "two")
-	resume := func(by ticketing.Principal, d ticketing.Digest, why string) (ticketing.RuleSet, error) {
-		return r.Resume(t.Context(), ticketing.ResumeVersion{Meta: r.meta(), By: by, Name: "links", Digest: d, Why: why})
+	resume := func(by domain.Principal, d domain.Digest, why string) (domain.RuleSet, error) {
+		return r.Resume(t.Context(), domain.ResumeVersion{Meta: r.meta(), By: by, Name: "links", Digest: d, Why: why})
 	}
-	r.done(ticketing.SetRule{Name: "links", Active: v1, Canary: &ticketing.Candidate{Digest: v2, Share: 100}})
+	r.done(domain.SetRule{Name: "links", Active: v1, Canary: &domain.Candidate{Digest: v2, Share: 100}})
 	r.trip("links", v2, "canary")
 	first := r.version("links", v2).Until.Sub(r.at)
-	_, err := resume(ticketing.Principal{ID: operator.ID}, v2, "")
-	refused(t, err, ticketing.Forbidden, "operator")
+	_, err := resume(domain.Principal{ID: operator.ID}, v2, "")
+	refused(t, err, domain.Forbidden, "operator")
 	_, err = resume(operator, v1, "")
-	refused(t, err, ticketing.Conflict, "not in quarantine")
-	_, err = resume(operator, ticketing.Digest{1}, "")
-	refused(t, err, ticketing.NotFound, "no version")
-	_, err = resume(operator, v2, strings.Repeat("x", ticketing.MaxWhy+1))
-	refused(t, err, ticketing.Invalid, "reason")
+	refused(t, err, domain.Conflict, "not in quarantine")
+	_, err = resume(operator, domain.Digest{1}, "")
+	refused(t, err, domain.NotFound, "no version")
+	_, err = resume(operator, v2, strings.Repeat("x", domain.MaxWhy+1))
+	refused(t, err, domain.Invalid, "reason")
 	before, err := r.RuleSet(t.Context())
 	must(t, err)
 	set, err := resume(operator, v2, "the list is there again")
@@ -287,11 +287,11 @@ func TestResume(t *testing.T) {
 	if set.Generation != before.Generation {
 		t.Error("a version that no rule uses makes a new generation")
 	}
-	r.is("links", map[ticketing.Digest]ticketing.VersionState{v1: ticketing.VersionActive, v2: ticketing.VersionStandby})
+	r.is("links", map[domain.Digest]domain.VersionState{v1: domain.VersionActive, v2: domain.VersionStandby})
 	if c := r.lawful("links")[0]; c.Why != "the list is there again" || c.By != operator.ID {
 		t.Errorf("%+v", c)
 	}
-	r.done(ticketing.SetRule{Name: "links", Active: v1, Canary: &ticketing.Candidate{Digest: v2, Share: 100}})
+	r.done(domain.SetRule{Name: "links", Active: v1, Canary: &domain.Candidate{Digest: v2, Share: 100}})
 	r.trip("links", v2, "canary")
 	if second := r.version("links", v2).Until.Sub(r.at); second != 2*first {
 		t.Errorf("a quarantine of %v after one of %v", second, first)
@@ -307,7 +307,7 @@ func TestResume(t *testing.T) {
 		rule.Changed != set.Generation {
 		t.Errorf("%+v", rule)
 	}
-	r.is("links", map[ticketing.Digest]ticketing.VersionState{v1: ticketing.VersionActive})
+	r.is("links", map[domain.Digest]domain.VersionState{v1: domain.VersionActive})
 	if c := r.lawful("links")[0]; c.Why != "let out of quarantine" || c.By != operator.ID {
 		t.Errorf("%+v", c)
 	}
@@ -318,31 +318,31 @@ func TestResume(t *testing.T) {
 func TestStepsAreIdempotent(t *testing.T) {
 	r := newRegistry(t)
 	d := r.probed("links", "one")
-	if v := r.step("links", d, ticketing.VersionAdmitted, ticketing.VersionRejected); v.State != ticketing.VersionProbed {
+	if v := r.step("links", d, domain.VersionAdmitted, domain.VersionRejected); v.State != domain.VersionProbed {
 		t.Errorf("%+v", v)
 	}
 	bad := r.upload("links", "bad")
-	v, err := r.Step(t.Context(), control.Step{Name: "links", Digest: bad, From: ticketing.VersionUploaded,
-		To: ticketing.VersionRejected, Reason: "no good", Golden: []ticketing.GoldenFault{{Case: "a", Want: "b", Got: "c"}}})
+	v, err := r.Step(t.Context(), control.Step{Name: "links", Digest: bad, From: domain.VersionUploaded,
+		To: domain.VersionRejected, Reason: "no good", Golden: []domain.GoldenFault{{Case: "a", Want: "b", Got: "c"}}})
 	must(t, err)
-	if v.State != ticketing.VersionRejected || v.Reason != "no good" || len(v.Golden) != 1 {
+	if v.State != domain.VersionRejected || v.Reason != "no good" || len(v.Golden) != 1 {
 		t.Errorf("%+v", v)
 	}
-	_, err = r.set(ticketing.SetRule{Name: "links", Active: bad})
-	refused(t, err, ticketing.Conflict, "rejected: no good")
+	_, err = r.set(domain.SetRule{Name: "links", Active: bad})
+	refused(t, err, domain.Conflict, "rejected: no good")
 	again, existed, err := r.Register(t.Context(),
-		ticketing.UploadPlugin{By: operator, Name: "links", Module: []byte("bad")})
-	if err != nil || !existed || again.State != ticketing.VersionUploaded || again.Version != v.Version ||
+		domain.UploadPlugin{By: operator, Name: "links", Module: []byte("bad")})
+	if err != nil || !existed || again.State != domain.VersionUploaded || again.Version != v.Version ||
 		again.Reason != "" || again.Golden != nil {
 		t.Errorf("%+v %v %v", again, existed, err)
 	}
-	if c := r.lawful("links")[0]; c.From != ticketing.VersionRejected || c.To != ticketing.VersionUploaded ||
+	if c := r.lawful("links")[0]; c.From != domain.VersionRejected || c.To != domain.VersionUploaded ||
 		c.By != operator.ID || c.Why != "uploaded again" {
 		t.Errorf("%+v", c)
 	}
-	r.step("links", bad, ticketing.VersionUploaded, ticketing.VersionAdmitted)
-	r.step("links", bad, ticketing.VersionAdmitted, ticketing.VersionCompiled)
-	if v := r.step("links", bad, ticketing.VersionCompiled, ticketing.VersionProbed); v.State != ticketing.VersionProbed {
+	r.step("links", bad, domain.VersionUploaded, domain.VersionAdmitted)
+	r.step("links", bad, domain.VersionAdmitted, domain.VersionCompiled)
+	if v := r.step("links", bad, domain.VersionCompiled, domain.VersionProbed); v.State != domain.VersionProbed {
 		t.Errorf("%+v", v)
 	}
 	r.lawful("links")
@@ -352,36 +352,36 @@ func TestStepsAreIdempotent(t *testing.T) {
 func TestRuleRefusals(t *testing.T) {
 	r := newRegistry(t)
 	v1, v2, raw := r.probed("links", "one"), r.probed("links", "two"), r.upload("links", "three")
-	for _, c := range []ticketing.SetRule{
+	for _, c := range []domain.SetRule{
 		{Active: raw},
-		{Active: v1, Shadow: &ticketing.Candidate{Digest: raw}},
-		{Active: v1, Canary: &ticketing.Candidate{Digest: raw, Share: 1}},
+		{Active: v1, Shadow: &domain.Candidate{Digest: raw}},
+		{Active: v1, Canary: &domain.Candidate{Digest: raw, Share: 1}},
 	} {
 		c.Name = "links"
 		_, err := r.set(c)
-		refused(t, err, ticketing.Conflict, "golden tests")
+		refused(t, err, domain.Conflict, "golden tests")
 	}
-	r.done(ticketing.SetRule{Name: "links", Active: v2})
-	_, err := r.set(ticketing.SetRule{Name: "links", Active: v1})
-	refused(t, err, ticketing.Conflict, "older")
-	_, err = r.set(ticketing.SetRule{Name: "links", Active: v2, Canary: &ticketing.Candidate{Digest: v1, Share: 1}})
-	refused(t, err, ticketing.Conflict, "older")
-	r.done(ticketing.SetRule{Name: "links", Active: v2, Shadow: &ticketing.Candidate{Digest: v1}}) // it has no effect
-	r.done(ticketing.SetRule{Name: "links", Active: v1, Older: true})
-	r.done(ticketing.SetRule{Name: "links", Active: v2})
-	r.done(ticketing.SetRule{Name: "links"})
-	_, err = r.set(ticketing.SetRule{Name: "links", Active: v1})
-	refused(t, err, ticketing.Conflict, "older") // retiring in between is no way around
-	for says, c := range map[string]ticketing.SetRule{
-		"shadow": {Active: v2, Shadow: &ticketing.Candidate{Digest: v1, Share: 1}},
-		"canary": {Active: v2, Canary: &ticketing.Candidate{Digest: v2, Share: 1}},
-		"share":  {Active: v2, Canary: &ticketing.Candidate{Digest: v1}},
-		"active": {Canary: &ticketing.Candidate{Digest: v1, Share: 1}},
-		"reason": {Active: v2, Why: strings.Repeat("x", ticketing.MaxWhy+1)},
+	r.done(domain.SetRule{Name: "links", Active: v2})
+	_, err := r.set(domain.SetRule{Name: "links", Active: v1})
+	refused(t, err, domain.Conflict, "older")
+	_, err = r.set(domain.SetRule{Name: "links", Active: v2, Canary: &domain.Candidate{Digest: v1, Share: 1}})
+	refused(t, err, domain.Conflict, "older")
+	r.done(domain.SetRule{Name: "links", Active: v2, Shadow: &domain.Candidate{Digest: v1}}) // it has no effect
+	r.done(domain.SetRule{Name: "links", Active: v1, Older: true})
+	r.done(domain.SetRule{Name: "links", Active: v2})
+	r.done(domain.SetRule{Name: "links"})
+	_, err = r.set(domain.SetRule{Name: "links", Active: v1})
+	refused(t, err, domain.Conflict, "older") // retiring in between is no way around
+	for says, c := range map[string]domain.SetRule{
+		"shadow": {Active: v2, Shadow: &domain.Candidate{Digest: v1, Share: 1}},
+		"canary": {Active: v2, Canary: &domain.Candidate{Digest: v2, Share: 1}},
+		"share":  {Active: v2, Canary: &domain.Candidate{Digest: v1}},
+		"active": {Canary: &domain.Candidate{Digest: v1, Share: 1}},
+		"reason": {Active: v2, Why: strings.Repeat("x", domain.MaxWhy+1)},
 	} {
 		c.Name = "links"
 		_, err := r.set(c)
-		if text := fmt.Sprintf("%+v", err); ticketing.KindOf(err) != ticketing.Invalid ||
+		if text := fmt.Sprintf("%+v", err); domain.KindOf(err) != domain.Invalid ||
 			!strings.Contains(fmt.Sprintf("%s %+v", text, fieldsOf(err)), says) {
 			t.Errorf("%s: %v %+v", says, err, fieldsOf(err))
 		}
@@ -389,8 +389,8 @@ func TestRuleRefusals(t *testing.T) {
 	r.lawful("links")
 }
 
-func fieldsOf(err error) []ticketing.FieldError {
-	if e, ok := err.(*ticketing.Error); ok {
+func fieldsOf(err error) []domain.FieldError {
+	if e, ok := err.(*domain.Error); ok {
 		return e.Fields
 	}
 	return nil
@@ -401,26 +401,26 @@ func fieldsOf(err error) []ticketing.FieldError {
 func TestNewRuleAsShadow(t *testing.T) {
 	r := newRegistry(t)
 	v1 := r.probed("links", "one")
-	shadow := &ticketing.Candidate{Digest: v1}
-	if rule := r.done(ticketing.SetRule{Name: "links", Shadow: shadow}); !rule.Active.IsZero() || rule.Shadow == nil ||
+	shadow := &domain.Candidate{Digest: v1}
+	if rule := r.done(domain.SetRule{Name: "links", Shadow: shadow}); !rule.Active.IsZero() || rule.Shadow == nil ||
 		rule.Shadow.Version != "v1" {
 		t.Fatalf("%+v", rule)
 	}
-	r.is("links", map[ticketing.Digest]ticketing.VersionState{v1: ticketing.VersionShadow})
+	r.is("links", map[domain.Digest]domain.VersionState{v1: domain.VersionShadow})
 	if rule := ruleOf(t, r.trip("links", v1, "shadow"), "links"); rule.Shadow != nil {
 		t.Errorf("%+v", rule)
 	}
-	r.is("links", map[ticketing.Digest]ticketing.VersionState{v1: ticketing.VersionQuarantined})
+	r.is("links", map[domain.Digest]domain.VersionState{v1: domain.VersionQuarantined})
 	r.at = r.at.Add(time.Minute)
 	r.settle(100)
-	r.done(ticketing.SetRule{Name: "links", Shadow: shadow})
-	r.done(ticketing.SetRule{Name: "links"})
-	r.is("links", map[ticketing.Digest]ticketing.VersionState{v1: ticketing.VersionRetired})
-	r.done(ticketing.SetRule{Name: "links", Shadow: shadow})
-	if rule := r.done(ticketing.SetRule{Name: "links", Active: v1}); rule.Active != v1 || !rule.Previous.IsZero() {
+	r.done(domain.SetRule{Name: "links", Shadow: shadow})
+	r.done(domain.SetRule{Name: "links"})
+	r.is("links", map[domain.Digest]domain.VersionState{v1: domain.VersionRetired})
+	r.done(domain.SetRule{Name: "links", Shadow: shadow})
+	if rule := r.done(domain.SetRule{Name: "links", Active: v1}); rule.Active != v1 || !rule.Previous.IsZero() {
 		t.Errorf("%+v", rule)
 	}
-	r.is("links", map[ticketing.Digest]ticketing.VersionState{v1: ticketing.VersionActive})
+	r.is("links", map[domain.Digest]domain.VersionState{v1: domain.VersionActive})
 	r.lawful("links")
 }
 
@@ -428,31 +428,31 @@ func TestNewRuleAsShadow(t *testing.T) {
 func TestStaleChange(t *testing.T) {
 	r := newRegistry(t)
 	v1, v2, other := r.probed("links", "one"), r.probed("links", "two"), r.probed("spam", "three")
-	rule := r.done(ticketing.SetRule{Name: "links", Active: v1})
+	rule := r.done(domain.SetRule{Name: "links", Active: v1})
 	set, err := r.RuleSet(t.Context())
 	must(t, err)
-	a := ticketing.SetRule{By: operator, Name: "links", Active: v2, IfMatch: rule.Changed, Prepared: set.Generation}
+	a := domain.SetRule{By: operator, Name: "links", Active: v2, IfMatch: rule.Changed, Prepared: set.Generation}
 	_, err = r.SetRule(t.Context(), a)
 	must(t, err)
 	_, err = r.SetRule(t.Context(), a)
-	refused(t, err, ticketing.Precondition, "changed since")
-	b := ticketing.SetRule{By: operator, Name: "spam", Active: other, Prepared: set.Generation}
+	refused(t, err, domain.Precondition, "changed since")
+	b := domain.SetRule{By: operator, Name: "spam", Active: other, Prepared: set.Generation}
 	_, err = r.SetRule(t.Context(), b)
-	refused(t, err, ticketing.Conflict, "in the meantime") // its preparation is of no use, but nobody changed its rule
+	refused(t, err, domain.Conflict, "in the meantime") // its preparation is of no use, but nobody changed its rule
 }
 
 // A version that failed too often goes, the last good one judges in its place; however many nodes say so, once.
 func TestQuarantineRestores(t *testing.T) {
 	r := newRegistry(t)
 	v1, v2 := r.probed("links", "one"), r.probed("links", "two")
-	r.done(ticketing.SetRule{Name: "links", Active: v1, Config: []byte(`{"a":1}`)})
-	g := r.done(ticketing.SetRule{Name: "links", Active: v2, Config: []byte(`{"b":2}`)}).Changed
+	r.done(domain.SetRule{Name: "links", Active: v1, Config: []byte(`{"a":1}`)})
+	g := r.done(domain.SetRule{Name: "links", Active: v2, Config: []byte(`{"b":2}`)}).Changed
 	r.at = r.at.Add(-11 * time.Second)
 	r.trip("links", v2, "active") // from before it judged
 	r.at = r.at.Add(11 * time.Second)
 	r.trip("links", v1, "active")
 	r.trip("links", v2, "canary")
-	r.is("links", map[ticketing.Digest]ticketing.VersionState{v2: ticketing.VersionActive})
+	r.is("links", map[domain.Digest]domain.VersionState{v2: domain.VersionActive})
 	set := r.trip("links", v2, "active")
 	rule := ruleOf(t, set, "links")
 	if rule.Active != v1 || rule.Version != "v1" || string(rule.Config) != `{"a":1}` || !rule.Previous.IsZero() ||
@@ -465,19 +465,19 @@ func TestQuarantineRestores(t *testing.T) {
 		}
 	}
 	v := r.version("links", v2)
-	if v.State != ticketing.VersionQuarantined || !v.Until.Equal(r.at.Add(30*time.Second)) || v.Trips != 1 ||
+	if v.State != domain.VersionQuarantined || !v.Until.Equal(r.at.Add(30*time.Second)) || v.Trips != 1 ||
 		!strings.Contains(v.Reason, "trap") {
 		t.Errorf("%+v", v)
 	}
-	_, err := r.set(ticketing.SetRule{Name: "links", Active: v2})
-	refused(t, err, ticketing.Conflict, "in quarantine until")
+	_, err := r.set(domain.SetRule{Name: "links", Active: v2})
+	refused(t, err, domain.Conflict, "in quarantine until")
 	if h := r.lawful("links"); h[1].Until != v.Until && h[0].Until != v.Until {
 		t.Errorf("%+v", h[:2])
 	}
 	r.at = v.Until
 	r.settle(g + 1)
-	r.is("links", map[ticketing.Digest]ticketing.VersionState{v1: ticketing.VersionActive, v2: ticketing.VersionStandby})
-	r.done(ticketing.SetRule{Name: "links", Active: v2})
+	r.is("links", map[domain.Digest]domain.VersionState{v1: domain.VersionActive, v2: domain.VersionStandby})
+	r.done(domain.SetRule{Name: "links", Active: v2})
 	r.lawful("links")
 }
 
@@ -487,17 +487,17 @@ func TestQuarantineRestoresTheConfiguration(t *testing.T) {
 	r := newRegistry(t)
 	v1 := r.probed("links", "one")
 	good, bad, other := []byte(`{"a":1}`), []byte(`{"b":2}`), []byte(`{"c":3}`)
-	trip := func(role string, config []byte) ticketing.RuleSet {
+	trip := func(role string, config []byte) domain.RuleSet {
 		t.Helper()
 		set, err := r.Quarantine(t.Context(), control.Quarantine{Meta: r.meta(),
-			Trip: ticketing.RuleTrip{Rule: "links", Digest: v1, Role: role, Cause: "trap", Config: ticketing.DigestOf(config)}})
+			Trip: domain.RuleTrip{Rule: "links", Digest: v1, Role: role, Cause: "trap", Config: domain.DigestOf(config)}})
 		must(t, err)
 		return set
 	}
-	r.done(ticketing.SetRule{Name: "links", Active: v1, Config: good})
-	g := r.done(ticketing.SetRule{Name: "links", Active: v1, Config: bad,
-		Shadow: &ticketing.Candidate{Digest: v1, Config: other},
-		Canary: &ticketing.Candidate{Digest: v1, Config: good, Share: 100}}).Changed
+	r.done(domain.SetRule{Name: "links", Active: v1, Config: good})
+	g := r.done(domain.SetRule{Name: "links", Active: v1, Config: bad,
+		Shadow: &domain.Candidate{Digest: v1, Config: other},
+		Canary: &domain.Candidate{Digest: v1, Config: good, Share: 100}}).Changed
 	for _, role := range []string{"active", "canary", "shadow"} { // none of them has this one
 		if set := trip(role, []byte(`{}`)); set.Generation != g {
 			t.Errorf("%s: %+v", role, set)
@@ -513,11 +513,11 @@ func TestQuarantineRestoresTheConfiguration(t *testing.T) {
 			t.Errorf("%+v", rule)
 		}
 	}
-	r.is("links", map[ticketing.Digest]ticketing.VersionState{v1: ticketing.VersionActive})
+	r.is("links", map[domain.Digest]domain.VersionState{v1: domain.VersionActive})
 	if rule := ruleOf(t, trip("active", good), "links"); rule.SuspendedUntil.IsZero() {
 		t.Errorf("there is none left: %+v", rule)
 	}
-	r.is("links", map[ticketing.Digest]ticketing.VersionState{v1: ticketing.VersionQuarantined})
+	r.is("links", map[domain.Digest]domain.VersionState{v1: domain.VersionQuarantined})
 	r.lawful("links")
 }
 
@@ -526,26 +526,26 @@ func TestHistoryOfConfigurations(t *testing.T) {
 	r := newRegistry(t)
 	v1 := r.probed("links", "one")
 	config, other := []byte(`{"a":1}`), []byte(`{"b":2}`)
-	r.done(ticketing.SetRule{Name: "links", Active: v1})
-	told := func(g uint64, why string, givenUp ticketing.VersionState) {
+	r.done(domain.SetRule{Name: "links", Active: v1})
+	told := func(g uint64, why string, givenUp domain.VersionState) {
 		t.Helper()
 		h := r.lawful("links")
 		c := h[0]
-		if c.From != ticketing.VersionActive || c.To != c.From || c.Generation != g || !strings.Contains(c.Why, why) ||
+		if c.From != domain.VersionActive || c.To != c.From || c.Generation != g || !strings.Contains(c.Why, why) ||
 			c.GivenUp != givenUp || h[1].Generation == g {
 			t.Errorf("%+v", h[:2])
 		}
 	}
-	for role, c := range map[ticketing.VersionState]ticketing.SetRule{
-		ticketing.VersionActive: {Config: other},
-		ticketing.VersionCanary: {Config: config, Canary: &ticketing.Candidate{Digest: v1, Config: other, Share: 100}},
-		ticketing.VersionShadow: {Config: config, Shadow: &ticketing.Candidate{Digest: v1, Config: other}},
+	for role, c := range map[domain.VersionState]domain.SetRule{
+		domain.VersionActive: {Config: other},
+		domain.VersionCanary: {Config: config, Canary: &domain.Candidate{Digest: v1, Config: other, Share: 100}},
+		domain.VersionShadow: {Config: config, Shadow: &domain.Candidate{Digest: v1, Config: other}},
 	} {
-		told(r.done(ticketing.SetRule{Name: "links", Active: v1, Config: config}).Changed, "configuration changed", "")
+		told(r.done(domain.SetRule{Name: "links", Active: v1, Config: config}).Changed, "configuration changed", "")
 		c.Name, c.Active, c.Why = "links", v1, "look"
 		told(r.done(c).Changed, "look", "")
 		told(ruleOf(t, r.trip("links", v1, string(role)), "links").Changed, "trap", role)
-		r.done(ticketing.SetRule{Name: "links", Active: v1})
+		r.done(domain.SetRule{Name: "links", Active: v1})
 	}
 }
 
@@ -555,16 +555,16 @@ func TestHistoryOfRoles(t *testing.T) {
 	r := newRegistry(t)
 	v1 := r.probed("links", "one")
 	config, other := []byte(`{"a":1}`), []byte(`{"b":2}`)
-	r.done(ticketing.SetRule{Name: "links", Active: v1, Config: config})
+	r.done(domain.SetRule{Name: "links", Active: v1, Config: config})
 	for _, step := range []struct {
-		c   ticketing.SetRule
+		c   domain.SetRule
 		why string
 	}{
-		{ticketing.SetRule{Config: config, Shadow: &ticketing.Candidate{Digest: v1, Config: config}}, "shadow started"},
-		{ticketing.SetRule{Config: config}, "shadow stopped"},
-		{ticketing.SetRule{Config: config, Canary: &ticketing.Candidate{Digest: v1, Config: other, Share: 100}},
+		{domain.SetRule{Config: config, Shadow: &domain.Candidate{Digest: v1, Config: config}}, "shadow started"},
+		{domain.SetRule{Config: config}, "shadow stopped"},
+		{domain.SetRule{Config: config, Canary: &domain.Candidate{Digest: v1, Config: other, Share: 100}},
 			"canary started"},
-		{ticketing.SetRule{Config: other}, "configuration changed"},
+		{domain.SetRule{Config: other}, "configuration changed"},
 	} {
 		step.c.Name, step.c.Active = "links", v1
 		r.done(step.c)
@@ -578,12 +578,12 @@ func TestHistoryOfRoles(t *testing.T) {
 func TestQuarantineBarsTheVersionBefore(t *testing.T) {
 	r := newRegistry(t)
 	v1, v2 := r.probed("links", "one"), r.probed("links", "two")
-	r.done(ticketing.SetRule{Name: "links", Active: v1})
-	if rule := r.done(ticketing.SetRule{Name: "links", Active: v2}); rule.Previous != v1 || rule.Barred {
+	r.done(domain.SetRule{Name: "links", Active: v1})
+	if rule := r.done(domain.SetRule{Name: "links", Active: v2}); rule.Previous != v1 || rule.Barred {
 		t.Errorf("%+v", rule)
 	}
 	r.settle(100)
-	r.done(ticketing.SetRule{Name: "links", Active: v2, Canary: &ticketing.Candidate{Digest: v1, Share: 10}, Older: true})
+	r.done(domain.SetRule{Name: "links", Active: v2, Canary: &domain.Candidate{Digest: v1, Share: 10}, Older: true})
 	if rule := ruleOf(t, r.trip("links", v1, "canary"), "links"); rule.Previous != v1 || !rule.Barred {
 		t.Errorf("%+v", rule)
 	}
@@ -599,7 +599,7 @@ func TestQuarantineBarsTheVersionBefore(t *testing.T) {
 func TestSuspension(t *testing.T) {
 	r := newRegistry(t)
 	v1 := r.probed("links", "one")
-	r.done(ticketing.SetRule{Name: "links", Active: v1})
+	r.done(domain.SetRule{Name: "links", Active: v1})
 	for i, want := range []time.Duration{30 * time.Second, time.Minute, 2 * time.Minute, 4 * time.Minute, 8 * time.Minute,
 		16 * time.Minute, 32 * time.Minute, time.Hour, time.Hour} {
 		set := r.trip("links", v1, "active")
@@ -607,7 +607,7 @@ func TestSuspension(t *testing.T) {
 		if rule.Active != v1 || !rule.SuspendedUntil.Equal(r.at.Add(want)) {
 			t.Fatalf("%d: %+v", i, rule)
 		}
-		r.is("links", map[ticketing.Digest]ticketing.VersionState{v1: ticketing.VersionQuarantined})
+		r.is("links", map[domain.Digest]domain.VersionState{v1: domain.VersionQuarantined})
 		r.at = rule.SuspendedUntil.Add(-time.Millisecond)
 		if set = r.settle(set.Generation); ruleOf(t, set, "links").SuspendedUntil.IsZero() {
 			t.Fatalf("%d: it resumes too early", i)
@@ -617,7 +617,7 @@ func TestSuspension(t *testing.T) {
 		if rule = ruleOf(t, set, "links"); !rule.SuspendedUntil.IsZero() || rule.Changed != set.Generation {
 			t.Fatalf("%d: %+v", i, rule)
 		}
-		r.is("links", map[ticketing.Digest]ticketing.VersionState{v1: ticketing.VersionActive})
+		r.is("links", map[domain.Digest]domain.VersionState{v1: domain.VersionActive})
 	}
 	r.at = r.at.Add(25 * time.Hour)
 	if rule := ruleOf(t, r.trip("links", v1, "active"), "links"); !rule.SuspendedUntil.Equal(r.at.Add(30 * time.Second)) {
@@ -625,7 +625,7 @@ func TestSuspension(t *testing.T) {
 	}
 	// A new version ends the suspension; the old one is nothing to go back to.
 	v2 := r.probed("links", "two")
-	rule := r.done(ticketing.SetRule{Name: "links", Active: v2})
+	rule := r.done(domain.SetRule{Name: "links", Active: v2})
 	if !rule.SuspendedUntil.IsZero() || !rule.Previous.IsZero() {
 		t.Errorf("%+v", rule)
 	}
@@ -637,9 +637,9 @@ func TestSuspension(t *testing.T) {
 func TestCandidatesTrip(t *testing.T) {
 	r := newRegistry(t)
 	v1, v2, v3 := r.probed("links", "one"), r.probed("links", "two"), r.probed("links", "three")
-	r.done(ticketing.SetRule{Name: "links", Active: v1})
-	r.done(ticketing.SetRule{Name: "links", Active: v1, Canary: &ticketing.Candidate{Digest: v2, Share: 10},
-		Shadow: &ticketing.Candidate{Digest: v3}})
+	r.done(domain.SetRule{Name: "links", Active: v1})
+	r.done(domain.SetRule{Name: "links", Active: v1, Canary: &domain.Candidate{Digest: v2, Share: 10},
+		Shadow: &domain.Candidate{Digest: v3}})
 	rule := ruleOf(t, r.trip("links", v2, "canary"), "links")
 	if rule.Active != v1 || rule.Canary != nil || rule.Shadow == nil {
 		t.Errorf("%+v", rule)
@@ -648,16 +648,16 @@ func TestCandidatesTrip(t *testing.T) {
 	if rule.Active != v1 || rule.Shadow != nil {
 		t.Errorf("%+v", rule)
 	}
-	r.is("links", map[ticketing.Digest]ticketing.VersionState{v1: ticketing.VersionActive,
-		v2: ticketing.VersionQuarantined, v3: ticketing.VersionQuarantined})
+	r.is("links", map[domain.Digest]domain.VersionState{v1: domain.VersionActive,
+		v2: domain.VersionQuarantined, v3: domain.VersionQuarantined})
 	// A shadow that is the active version with another config: the version is not at fault.
-	r.done(ticketing.SetRule{Name: "links", Active: v1,
-		Shadow: &ticketing.Candidate{Digest: v1, Config: []byte(`{"x":1}`)}})
+	r.done(domain.SetRule{Name: "links", Active: v1,
+		Shadow: &domain.Candidate{Digest: v1, Config: []byte(`{"x":1}`)}})
 	rule = ruleOf(t, r.trip("links", v1, "shadow"), "links")
 	if rule.Shadow != nil || rule.Active != v1 {
 		t.Errorf("%+v", rule)
 	}
-	r.is("links", map[ticketing.Digest]ticketing.VersionState{v1: ticketing.VersionActive})
+	r.is("links", map[domain.Digest]domain.VersionState{v1: domain.VersionActive})
 	r.lawful("links")
 }
 
@@ -666,28 +666,28 @@ func TestSignatures(t *testing.T) {
 	r := newRegistry(t)
 	ctx := t.Context()
 	v1, v2 := r.probed("links", "one"), r.probed("links", "two")
-	r.done(ticketing.SetRule{Name: "links", Active: v1})
+	r.done(domain.SetRule{Name: "links", Active: v1})
 	private := ed25519.NewKeyFromSeed(make([]byte, 32))
-	key := ticketing.SignerKey{Name: "release", Public: private.Public().(ed25519.PublicKey)}
-	_, err := r.set(ticketing.SetRule{Name: "links", Active: v2, Signed: true})
-	refused(t, err, ticketing.Conflict, "signed")
-	sign := func(d ticketing.Digest, name, version string) error {
-		_, err := r.Sign(ctx, ticketing.SignVersion{By: operator, Name: "links", Digest: d,
-			Signature: ticketing.Signature{Key: key.ID(),
-				Sig: ed25519.Sign(private, ticketing.SignedMessage(d, name, version))}})
+	key := domain.SignerKey{Name: "release", Public: private.Public().(ed25519.PublicKey)}
+	_, err := r.set(domain.SetRule{Name: "links", Active: v2, Signed: true})
+	refused(t, err, domain.Conflict, "signed")
+	sign := func(d domain.Digest, name, version string) error {
+		_, err := r.Sign(ctx, domain.SignVersion{By: operator, Name: "links", Digest: d,
+			Signature: domain.Signature{Key: key.ID(),
+				Sig: ed25519.Sign(private, domain.SignedMessage(d, name, version))}})
 		return err
 	}
-	if ticketing.KindOf(sign(v2, "links", "1.0")) != ticketing.Invalid {
+	if domain.KindOf(sign(v2, "links", "1.0")) != domain.Invalid {
 		t.Error("an unknown key counts")
 	}
-	keys, err := r.SetSigner(ctx, ticketing.SetSigner{Meta: r.meta(), By: operator, Key: key})
+	keys, err := r.SetSigner(ctx, domain.SetSigner{Meta: r.meta(), By: operator, Key: key})
 	must(t, err)
 	if len(keys) != 1 || keys[0].Name != "release" || !keys[0].AddedAt.Equal(r.at) {
 		t.Errorf("%+v", keys)
 	}
 	for _, err := range []error{sign(v2, "spam", "1.0"), sign(v2, "links", "1.1"),
-		sign(ticketing.DigestOf(nil), "links", "1.0")} {
-		if ticketing.KindOf(err) != ticketing.Invalid && ticketing.KindOf(err) != ticketing.NotFound {
+		sign(domain.DigestOf(nil), "links", "1.0")} {
+		if domain.KindOf(err) != domain.Invalid && domain.KindOf(err) != domain.NotFound {
 			t.Errorf("%v", err)
 		}
 	}
@@ -696,21 +696,21 @@ func TestSignatures(t *testing.T) {
 	if s := r.version("links", v2).Signatures; len(s) != 1 || s[0].Name != "release" {
 		t.Errorf("%+v", s)
 	}
-	if rule := r.done(ticketing.SetRule{Name: "links", Active: v2, Signed: true}); rule.Previous != v1 || !rule.Barred {
+	if rule := r.done(domain.SetRule{Name: "links", Active: v2, Signed: true}); rule.Previous != v1 || !rule.Barred {
 		t.Errorf("an unsigned version judges what the active one fails on: %+v", rule)
 	}
-	_, err = r.set(ticketing.SetRule{Name: "links", Rollback: true})
-	refused(t, err, ticketing.Conflict, "signed") // what is not signed does not come back either
+	_, err = r.set(domain.SetRule{Name: "links", Rollback: true})
+	refused(t, err, domain.Conflict, "signed") // what is not signed does not come back either
 	if rule := ruleOf(t, r.trip("links", v2, "active"), "links"); rule.Active != v2 || rule.SuspendedUntil.IsZero() {
 		t.Errorf("an unsigned version judges: %+v", rule)
 	}
-	_, err = r.SetSigner(ctx, ticketing.SetSigner{By: operator, Key: key, Remove: true})
+	_, err = r.SetSigner(ctx, domain.SetSigner{By: operator, Key: key, Remove: true})
 	must(t, err)
 	if s := r.version("links", v2).Signatures; len(s) != 0 {
 		t.Errorf("%+v", s)
 	}
-	_, err = r.SetSigner(ctx, ticketing.SetSigner{By: operator, Key: key, Remove: true})
-	refused(t, err, ticketing.NotFound, "no such key")
+	_, err = r.SetSigner(ctx, domain.SetSigner{By: operator, Key: key, Remove: true})
+	refused(t, err, domain.NotFound, "no such key")
 	r.lawful("links")
 }
 
@@ -719,7 +719,7 @@ func TestHistoryIsBounded(t *testing.T) {
 	r := newRegistry(t)
 	v1, v2 := r.probed("links", "one"), r.probed("links", "two")
 	for i := range 600 {
-		r.done(ticketing.SetRule{Name: "links", Active: []ticketing.Digest{v1, v2}[i%2], Older: true})
+		r.done(domain.SetRule{Name: "links", Active: []domain.Digest{v1, v2}[i%2], Older: true})
 	}
 	h, err := r.History(t.Context(), "links", 10_000)
 	must(t, err)
@@ -732,25 +732,25 @@ func TestHistoryIsBounded(t *testing.T) {
 // left the others without use.
 func TestStandbysAreRetired(t *testing.T) {
 	r := newRegistry(t)
-	var all []ticketing.Digest
+	var all []domain.Digest
 	for _, module := range []string{"one", "two", "three", "four", "five"} {
 		d := r.probed("links", module)
 		all = append(all, d)
-		rule := r.done(ticketing.SetRule{Name: "links", Active: d})
+		rule := r.done(domain.SetRule{Name: "links", Active: d})
 		if len(all) != 3 { // the second one still drains when the fourth comes
 			r.settle(rule.Changed)
 		}
 	}
-	r.is("links", map[ticketing.Digest]ticketing.VersionState{all[0]: ticketing.VersionRetired,
-		all[1]: ticketing.VersionRetired, all[2]: ticketing.VersionRetired, all[3]: ticketing.VersionStandby,
-		all[4]: ticketing.VersionActive})
-	r.done(ticketing.SetRule{Name: "links", Rollback: true})
-	r.done(ticketing.SetRule{Name: "links", Active: all[0], Older: true})
-	r.is("links", map[ticketing.Digest]ticketing.VersionState{all[0]: ticketing.VersionActive,
-		all[3]: ticketing.VersionDraining})
+	r.is("links", map[domain.Digest]domain.VersionState{all[0]: domain.VersionRetired,
+		all[1]: domain.VersionRetired, all[2]: domain.VersionRetired, all[3]: domain.VersionStandby,
+		all[4]: domain.VersionActive})
+	r.done(domain.SetRule{Name: "links", Rollback: true})
+	r.done(domain.SetRule{Name: "links", Active: all[0], Older: true})
+	r.is("links", map[domain.Digest]domain.VersionState{all[0]: domain.VersionActive,
+		all[3]: domain.VersionDraining})
 	told := 0
 	for _, c := range r.lawful("links") {
-		if c.To == ticketing.VersionRetired && c.Why == "nothing goes back to it any more" {
+		if c.To == domain.VersionRetired && c.Why == "nothing goes back to it any more" {
 			told++
 		}
 	}
@@ -763,13 +763,13 @@ func TestStandbysAreRetired(t *testing.T) {
 func TestOlderCanaryIsMeant(t *testing.T) {
 	r := newRegistry(t)
 	v1, v2, v3 := r.probed("links", "one"), r.probed("links", "two"), r.probed("links", "three")
-	canary := &ticketing.Candidate{Digest: v2, Share: 100, Auto: true}
-	r.done(ticketing.SetRule{Name: "links", Active: v1, Canary: canary})
-	_, err := r.set(ticketing.SetRule{Name: "links", Active: v3, Canary: canary})
-	refused(t, err, ticketing.Conflict, "The canary v2 of links is older than v3")
-	r.done(ticketing.SetRule{Name: "links", Active: v3, Canary: canary, Older: true})
-	r.done(ticketing.SetRule{Name: "links", Active: v3, Canary: canary}) // it was said
-	r.done(ticketing.SetRule{Name: "links", Active: v3})
-	_, err = r.set(ticketing.SetRule{Name: "links", Active: v3, Canary: canary})
-	refused(t, err, ticketing.Conflict, "v2 of links is older than v3")
+	canary := &domain.Candidate{Digest: v2, Share: 100, Auto: true}
+	r.done(domain.SetRule{Name: "links", Active: v1, Canary: canary})
+	_, err := r.set(domain.SetRule{Name: "links", Active: v3, Canary: canary})
+	refused(t, err, domain.Conflict, "The canary v2 of links is older than v3")
+	r.done(domain.SetRule{Name: "links", Active: v3, Canary: canary, Older: true})
+	r.done(domain.SetRule{Name: "links", Active: v3, Canary: canary}) // it was said
+	r.done(domain.SetRule{Name: "links", Active: v3})
+	_, err = r.set(domain.SetRule{Name: "links", Active: v3, Canary: canary})
+	refused(t, err, domain.Conflict, "v2 of links is older than v3")
 }

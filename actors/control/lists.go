@@ -6,7 +6,7 @@ import (
 	"slices"
 	"time"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/runtime/shard"
 	"ticketing/runtime/system"
 )
@@ -16,34 +16,34 @@ const keepList = time.Hour
 
 // storedList is a long list of words or domains, whose text is stored in parts, as modules are.
 type storedList struct {
-	By   ticketing.ID `cbor:"1,keyasint,omitzero"`
-	At   time.Time    `cbor:"2,keyasint"` // when it was last sent
-	Size int          `cbor:"3,keyasint"`
+	By   domain.ID `cbor:"1,keyasint,omitzero"`
+	At   time.Time `cbor:"2,keyasint"` // when it was last sent
+	Size int       `cbor:"3,keyasint"`
 }
 
 type putList struct {
-	ticketing.Meta `cbor:"1,keyasint"`
-	By             ticketing.Principal `cbor:"2,keyasint"`
-	Digest         ticketing.Digest    `cbor:"3,keyasint"`
-	Size           int                 `cbor:"4,keyasint"`
+	domain.Meta `cbor:"1,keyasint"`
+	By          domain.Principal `cbor:"2,keyasint"`
+	Digest      domain.Digest    `cbor:"3,keyasint"`
+	Size        int              `cbor:"4,keyasint"`
 }
 
-func listKey(d ticketing.Digest) shard.Key { return at(tableList, d[:]) }
+func listKey(d domain.Digest) shard.Key { return at(tableList, d[:]) }
 
 // putList takes a list in whose parts are stored, and lets those go that no rule names any more.
 func (s *service) putList(tx *shard.Tx, c *putList) (struct{}, error) {
-	if !c.By.Roles.Has(ticketing.RoleOperator) {
-		return struct{}{}, ticketing.Errorf(ticketing.Forbidden, "Only an operator may change the rules.")
+	if !c.By.Roles.Has(domain.RoleOperator) {
+		return struct{}{}, domain.Errorf(domain.Forbidden, "Only an operator may change the rules.")
 	}
-	if err := ticketing.NeedsFormat(tx.Format(), ticketing.ListsFormat); err != nil {
+	if err := domain.NeedsFormat(tx.Format(), domain.ListsFormat); err != nil {
 		return struct{}{}, err
 	}
-	if c.Size < 1 || c.Size > ticketing.MaxList {
-		return struct{}{}, ticketing.Errorf(ticketing.TooLarge, "A list can have at most %d bytes.", ticketing.MaxList)
+	if c.Size < 1 || c.Size > domain.MaxList {
+		return struct{}{}, domain.Errorf(domain.TooLarge, "A list can have at most %d bytes.", domain.MaxList)
 	}
 	for n := range parts(c.Size) {
 		if !tx.Has(chunkKey(c.Digest, n)) {
-			return struct{}{}, ticketing.Errorf(ticketing.Conflict, "A part of the list is missing; send it again.")
+			return struct{}{}, domain.Errorf(domain.Conflict, "A part of the list is missing; send it again.")
 		}
 	}
 	tx.Put(listKey(c.Digest), &storedList{By: c.By.ID, At: tx.At(), Size: c.Size})
@@ -58,12 +58,12 @@ func parts(size int) uint32 { return uint32((size + chunkSize - 1) / chunkSize) 
 // sweepLists deletes the lists that are old, and that no rule set names of those that are kept.
 func sweepLists(tx *shard.Tx) {
 	type list struct {
-		digest ticketing.Digest
+		digest domain.Digest
 		storedList
 	}
 	var old []list
 	tx.Scan(at(tableList), func(k shard.Key, decode func(any)) bool {
-		l := list{digest: ticketing.Digest(k[len(k)-len(ticketing.Digest{}):])}
+		l := list{digest: domain.Digest(k[len(k)-len(domain.Digest{}):])}
 		if decode(&l.storedList); tx.At().Sub(l.At) >= keepList {
 			old = append(old, l)
 		}
@@ -74,7 +74,7 @@ func sweepLists(tx *shard.Tx) {
 	}
 	for _, table := range [...]byte{tablePast, tableSpaceRules} {
 		tx.Scan(at(table), func(_ shard.Key, decode func(any)) bool {
-			var set ticketing.RuleSet
+			var set domain.RuleSet
 			decode(&set)
 			old = slices.DeleteFunc(old, func(l list) bool { return names(&set, l.digest) })
 			return len(old) > 0
@@ -89,12 +89,12 @@ func sweepLists(tx *shard.Tx) {
 }
 
 // names reports whether a config of a rule set names a list.
-func names(set *ticketing.RuleSet, d ticketing.Digest) bool {
+func names(set *domain.RuleSet, d domain.Digest) bool {
 	name := []byte(d.String())
 	for i := range set.Rules {
 		r := &set.Rules[i]
 		configs := [][]byte{r.Config, r.PrevConf}
-		for _, c := range []*ticketing.Candidate{r.Shadow, r.Canary} {
+		for _, c := range []*domain.Candidate{r.Shadow, r.Canary} {
 			if c != nil {
 				configs = append(configs, c.Config)
 			}
@@ -109,7 +109,7 @@ func names(set *ticketing.RuleSet, d ticketing.Digest) bool {
 }
 
 // KeepList stores a long list, and returns what configs call it.
-func (c Client) KeepList(ctx context.Context, l ticketing.KeepList) (ticketing.Digest, error) {
+func (c Client) KeepList(ctx context.Context, l domain.KeepList) (domain.Digest, error) {
 	d, err := c.putParts(ctx, l.Meta, l.By, l.Text)
 	if err != nil {
 		return d, err

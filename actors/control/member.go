@@ -3,24 +3,24 @@ package control
 import (
 	"context"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/runtime/shard"
 	"ticketing/runtime/system"
 )
 
 // setMember changes what is intended with a member.
-func (s *service) setMember(tx *shard.Tx, c *ticketing.SetMember) (struct{}, error) {
+func (s *service) setMember(tx *shard.Tx, c *domain.SetMember) (struct{}, error) {
 	var none struct{}
-	if !c.By.Roles.Has(ticketing.RoleOperator) {
-		return none, ticketing.Errorf(ticketing.Forbidden, "Only an operator may change the cluster's members.")
+	if !c.By.Roles.Has(domain.RoleOperator) {
+		return none, domain.Errorf(domain.Forbidden, "Only an operator may change the cluster's members.")
 	}
 	h, err := head(tx)
 	if err != nil {
 		return none, err
 	}
-	var m ticketing.Member
+	var m domain.Member
 	if !tx.Get(memberKey(c.Node), &m) {
-		return none, ticketing.Errorf(ticketing.NotFound, "The cluster has no node %q.", c.Node)
+		return none, domain.Errorf(domain.NotFound, "The cluster has no node %q.", c.Node)
 	}
 	if m.State == c.State {
 		return none, nil
@@ -35,21 +35,21 @@ func (s *service) setMember(tx *shard.Tx, c *ticketing.SetMember) (struct{}, err
 }
 
 // mayBecome checks a change of a member's state.
-func mayBecome(tx *shard.Tx, m *ticketing.Member, c *ticketing.SetMember) error {
+func mayBecome(tx *shard.Tx, m *domain.Member, c *domain.SetMember) error {
 	switch {
-	case m.State == ticketing.MemberRemoved:
-		return ticketing.Errorf(ticketing.Conflict,
+	case m.State == domain.MemberRemoved:
+		return domain.Errorf(domain.Conflict,
 			"The node %s was removed; there is no way back but to join again.", m.Node)
-	case c.State == ticketing.MemberUp:
+	case c.State == domain.MemberUp:
 		return nil
-	case c.State == ticketing.MemberDraining && m.State == ticketing.MemberUp:
+	case c.State == domain.MemberDraining && m.State == domain.MemberUp:
 		return nil
-	case c.State == ticketing.MemberDraining:
-		return ticketing.Errorf(ticketing.Conflict, "The node %s is leaving, which drains it, too.", m.Node)
-	case c.State != ticketing.MemberLeaving && c.State != ticketing.MemberRemoved:
-		return ticketing.Errorf(ticketing.BadRequest, "A member cannot be made that.")
-	case c.State == ticketing.MemberRemoved && c.Alive:
-		return ticketing.Errorf(ticketing.Conflict,
+	case c.State == domain.MemberDraining:
+		return domain.Errorf(domain.Conflict, "The node %s is leaving, which drains it, too.", m.Node)
+	case c.State != domain.MemberLeaving && c.State != domain.MemberRemoved:
+		return domain.Errorf(domain.BadRequest, "A member cannot be made that.")
+	case c.State == domain.MemberRemoved && c.Alive:
+		return domain.Errorf(domain.Conflict,
 			"The node %s is alive. Remove it without saying that it is dead, and it hands over what it has.", m.Node)
 	}
 	return dispensable(tx, m.Node, c.State)
@@ -57,23 +57,23 @@ func mayBecome(tx *shard.Tx, m *ticketing.Member, c *ticketing.SetMember) error 
 
 // dispensable checks that the cluster can be without a node: another one must be up, and a dead one may not hold
 // the only copy of anything.
-func dispensable(tx *shard.Tx, node string, becomes ticketing.MemberState) error {
+func dispensable(tx *shard.Tx, node string, becomes domain.MemberState) error {
 	others := 0
 	for _, m := range members(&tx.View) {
-		if m.Node != node && m.State == ticketing.MemberUp {
+		if m.Node != node && m.State == domain.MemberUp {
 			others++
 		}
 	}
 	if others == 0 {
-		return ticketing.Errorf(ticketing.Conflict,
+		return domain.Errorf(domain.Conflict,
 			"The node %s is the last one that is up; its replicas have nowhere to go.", node)
 	}
-	if becomes != ticketing.MemberRemoved {
+	if becomes != domain.MemberRemoved {
 		return nil
 	}
 	for _, p := range placements(&tx.View) {
 		if onlyCopy(&p, node) {
-			return ticketing.Errorf(ticketing.Conflict,
+			return domain.Errorf(domain.Conflict,
 				"The node %s holds the only copy of %s. Bring it back, or restore a backup.", node, system.Name(p.Service, p.Shard))
 		}
 	}
@@ -81,23 +81,23 @@ func dispensable(tx *shard.Tx, node string, becomes ticketing.MemberState) error
 }
 
 // finish forgets a member that nothing is left of.
-func (s *service) finish(tx *shard.Tx, c *ticketing.FinishMember) (struct{}, error) {
+func (s *service) finish(tx *shard.Tx, c *domain.FinishMember) (struct{}, error) {
 	var none struct{}
 	h, err := head(tx)
 	if err != nil {
 		return none, err
 	}
-	var m ticketing.Member
+	var m domain.Member
 	if !tx.Get(memberKey(c.Node), &m) || m.Incarnation != c.Incarnation {
 		return none, nil
 	}
 	if m.State.Stays() {
-		return none, ticketing.Errorf(ticketing.Conflict, "The node %s is to stay.", c.Node)
+		return none, domain.Errorf(domain.Conflict, "The node %s is to stay.", c.Node)
 	}
 	for _, p := range placements(&tx.View) {
 		for _, r := range p.Replicas {
 			if r.Node == c.Node {
-				return none, ticketing.Errorf(ticketing.Conflict, "The node %s still has a replica of %s.", c.Node,
+				return none, domain.Errorf(domain.Conflict, "The node %s still has a replica of %s.", c.Node,
 					system.Name(p.Service, p.Shard))
 			}
 		}
@@ -109,13 +109,13 @@ func (s *service) finish(tx *shard.Tx, c *ticketing.FinishMember) (struct{}, err
 }
 
 // SetMember changes what is intended with a member, on an operator's behalf.
-func (c Client) SetMember(ctx context.Context, cmd ticketing.SetMember) error {
+func (c Client) SetMember(ctx context.Context, cmd domain.SetMember) error {
 	_, _, err := system.Command[struct{}](ctx, c.sys, Name, 0, opSetMember, &cmd)
 	return err
 }
 
 // FinishMember forgets a member that nothing is left of.
-func (c Client) FinishMember(ctx context.Context, cmd ticketing.FinishMember) error {
+func (c Client) FinishMember(ctx context.Context, cmd domain.FinishMember) error {
 	_, _, err := system.Command[struct{}](ctx, c.sys, Name, 0, opFinishMember, &cmd)
 	return err
 }

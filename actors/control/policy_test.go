@@ -5,35 +5,35 @@ import (
 	"testing"
 	"time"
 
-	"ticketing"
 	"ticketing/actors/control"
+	"ticketing/domain"
 	"ticketing/runtime/shard"
 	"ticketing/runtime/wire"
 )
 
 // signedRegistry is a control service under a policy, with a key, and a function that signs by it.
-func signedRegistry(t *testing.T, p control.Policy) (r *registry, key ticketing.SignerKey,
-	sign func(ticketing.Digest)) {
+func signedRegistry(t *testing.T, p control.Policy) (r *registry, key domain.SignerKey,
+	sign func(domain.Digest)) {
 	c, a := openSpec(t, func() shard.Spec { return control.New(p) }, func() int { return wire.Formats().Newest })
 	r = &registry{c, t, a, time.Now().UTC().Truncate(time.Millisecond), p}
 	private := ed25519.NewKeyFromSeed(make([]byte, 32))
-	key = ticketing.SignerKey{Name: "release", Public: private.Public().(ed25519.PublicKey)}
-	return r, key, func(d ticketing.Digest) {
+	key = domain.SignerKey{Name: "release", Public: private.Public().(ed25519.PublicKey)}
+	return r, key, func(d domain.Digest) {
 		t.Helper()
-		_, err := r.SetSigner(t.Context(), ticketing.SetSigner{By: operator, Key: key})
+		_, err := r.SetSigner(t.Context(), domain.SetSigner{By: operator, Key: key})
 		must(t, err)
-		_, err = r.Sign(t.Context(), ticketing.SignVersion{Meta: r.meta(), By: operator, Name: "links", Digest: d,
-			Signature: ticketing.Signature{Key: key.ID(),
-				Sig: ed25519.Sign(private, ticketing.SignedMessage(d, "links", "1.0"))}})
+		_, err = r.Sign(t.Context(), domain.SignVersion{Meta: r.meta(), By: operator, Name: "links", Digest: d,
+			Signature: domain.Signature{Key: key.ID(),
+				Sig: ed25519.Sign(private, domain.SignedMessage(d, "links", "1.0"))}})
 		must(t, err)
 	}
 }
 
 // withdrawn gives a version up for its missing signature.
-func (r *registry) withdrawn(d ticketing.Digest, role ticketing.VersionState) ticketing.Rule {
+func (r *registry) withdrawn(d domain.Digest, role domain.VersionState) domain.Rule {
 	r.t.Helper()
 	set, err := r.Quarantine(r.t.Context(),
-		control.Quarantine{Meta: r.meta(), Trip: ticketing.RuleTrip{Rule: "links", Digest: d, Role: string(role),
+		control.Quarantine{Meta: r.meta(), Trip: domain.RuleTrip{Rule: "links", Digest: d, Role: string(role),
 			Cause: "no signature"}})
 	must(r.t, err)
 	return ruleOf(r.t, set, "links")
@@ -43,25 +43,25 @@ func (r *registry) withdrawn(d ticketing.Digest, role ticketing.VersionState) ti
 func TestServerTakesSignedVersions(t *testing.T) {
 	r, key, sign := signedRegistry(t, control.Policy{Signed: true})
 	v1, v2 := r.probed("links", "one"), r.probed("links", "two")
-	_, err := r.set(ticketing.SetRule{Name: "links", Active: v1})
-	refused(t, err, ticketing.Conflict, "This server takes only signed versions")
+	_, err := r.set(domain.SetRule{Name: "links", Active: v1})
+	refused(t, err, domain.Conflict, "This server takes only signed versions")
 	sign(v1)
-	r.done(ticketing.SetRule{Name: "links", Active: v1})
-	for _, c := range []ticketing.SetRule{
-		{Name: "links", Active: v1, Shadow: &ticketing.Candidate{Digest: v2}},
-		{Name: "links", Active: v1, Canary: &ticketing.Candidate{Digest: v2, Share: 100}},
+	r.done(domain.SetRule{Name: "links", Active: v1})
+	for _, c := range []domain.SetRule{
+		{Name: "links", Active: v1, Shadow: &domain.Candidate{Digest: v2}},
+		{Name: "links", Active: v1, Canary: &domain.Candidate{Digest: v2, Share: 100}},
 	} {
 		_, err := r.set(c)
-		refused(t, err, ticketing.Conflict, "signed")
+		refused(t, err, domain.Conflict, "signed")
 	}
 	sign(v2)
-	r.done(ticketing.SetRule{Name: "links", Active: v2})
-	_, err = r.SetSigner(t.Context(), ticketing.SetSigner{By: operator, Key: key, Remove: true})
+	r.done(domain.SetRule{Name: "links", Active: v2})
+	_, err = r.SetSigner(t.Context(), domain.SetSigner{By: operator, Key: key, Remove: true})
 	must(t, err)
 	sign(v2)
-	_, err = r.set(ticketing.SetRule{Name: "links", Rollback: true})
-	refused(t, err, ticketing.Conflict, "signed")
-	if rule := r.withdrawn(v1, ticketing.VersionStandby); !rule.Barred || rule.Active != v2 || rule.Previous != v1 {
+	_, err = r.set(domain.SetRule{Name: "links", Rollback: true})
+	refused(t, err, domain.Conflict, "signed")
+	if rule := r.withdrawn(v1, domain.VersionStandby); !rule.Barred || rule.Active != v2 || rule.Previous != v1 {
 		t.Errorf("an unsigned version judges what the active one fails on: %+v", rule)
 	}
 	sign(v1)
@@ -88,22 +88,22 @@ func TestUnsignedActiveVersion(t *testing.T) {
 			r, key, sign := signedRegistry(t, tc.policy)
 			v1 := r.probed("links", "one")
 			sign(v1)
-			r.done(ticketing.SetRule{Name: "links", Active: v1, Signed: tc.signed})
-			_, err := r.SetSigner(t.Context(), ticketing.SetSigner{By: operator, Key: key, Remove: true})
+			r.done(domain.SetRule{Name: "links", Active: v1, Signed: tc.signed})
+			_, err := r.SetSigner(t.Context(), domain.SetSigner{By: operator, Key: key, Remove: true})
 			must(t, err)
-			if rule := r.withdrawn(v1, ticketing.VersionActive); rule.SuspendedUntil.IsZero() {
+			if rule := r.withdrawn(v1, domain.VersionActive); rule.SuspendedUntil.IsZero() {
 				t.Errorf("an unsigned version judges: %+v", rule)
 			}
 			r.at = r.at.Add(2 * time.Hour)
 			r.settle(100)
-			r.is("links", map[ticketing.Digest]ticketing.VersionState{v1: ticketing.VersionQuarantined})
-			_, err = r.Resume(t.Context(), ticketing.ResumeVersion{Meta: r.meta(), By: operator, Name: "links", Digest: v1})
-			refused(t, err, ticketing.Conflict, "signed")
+			r.is("links", map[domain.Digest]domain.VersionState{v1: domain.VersionQuarantined})
+			_, err = r.Resume(t.Context(), domain.ResumeVersion{Meta: r.meta(), By: operator, Name: "links", Digest: v1})
+			refused(t, err, domain.Conflict, "signed")
 			sign(v1)
 			if rule := ruleOf(t, r.settle(100), "links"); rule.Active != v1 || !rule.SuspendedUntil.IsZero() {
 				t.Errorf("%+v", rule)
 			}
-			r.is("links", map[ticketing.Digest]ticketing.VersionState{v1: ticketing.VersionActive})
+			r.is("links", map[domain.Digest]domain.VersionState{v1: domain.VersionActive})
 			r.lawful("links")
 		})
 	}
@@ -114,13 +114,13 @@ func TestRetiredRuleAsksForNothing(t *testing.T) {
 	r, key, sign := signedRegistry(t, control.Policy{})
 	v1 := r.probed("links", "one")
 	sign(v1)
-	r.done(ticketing.SetRule{Name: "links", Active: v1, Signed: true})
-	_, err := r.SetSigner(t.Context(), ticketing.SetSigner{By: operator, Key: key, Remove: true})
+	r.done(domain.SetRule{Name: "links", Active: v1, Signed: true})
+	_, err := r.SetSigner(t.Context(), domain.SetSigner{By: operator, Key: key, Remove: true})
 	must(t, err)
-	r.withdrawn(v1, ticketing.VersionActive)
-	r.done(ticketing.SetRule{Name: "links"})
+	r.withdrawn(v1, domain.VersionActive)
+	r.done(domain.SetRule{Name: "links"})
 	r.at = r.at.Add(time.Hour)
 	r.settle(100)
-	r.is("links", map[ticketing.Digest]ticketing.VersionState{v1: ticketing.VersionStandby})
+	r.is("links", map[domain.Digest]domain.VersionState{v1: domain.VersionStandby})
 	r.lawful("links")
 }

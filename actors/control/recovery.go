@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"time"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/runtime/shard"
 	"ticketing/runtime/wire"
 )
@@ -40,15 +40,15 @@ func Survive(v *shard.View, s Survivor) ([]Rewrite, error) {
 			continue
 		}
 		found = true
-		m.Incarnation, m.State = s.Number, ticketing.MemberUp
+		m.Incarnation, m.State = s.Number, domain.MemberUp
 		put(memberKey(m.Node), &m)
 	}
 	if !found {
 		return nil, fmt.Errorf("control: the node %s is no member of the cluster %s", s.Node, h.Cluster)
 	}
 	for _, p := range placements(v) {
-		p.Replicas = []ticketing.ReplicaPlace{{Node: s.Node, ID: ticketing.ReplicaID(s.Node, s.Number),
-			Stage: ticketing.StageVoter}}
+		p.Replicas = []domain.ReplicaPlace{{Node: s.Node, ID: domain.ReplicaID(s.Node, s.Number),
+			Stage: domain.StageVoter}}
 		put(placeKey(p.Service, p.Shard), &p)
 	}
 	h.Version++

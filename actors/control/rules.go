@@ -6,25 +6,25 @@ import (
 	"slices"
 	"time"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/runtime/shard"
 )
 
 // keepPast is how many past generations are kept to read.
 const keepPast = 100
 
-func present(v *shard.View) ticketing.RuleSet {
-	var set ticketing.RuleSet
+func present(v *shard.View) domain.RuleSet {
+	var set domain.RuleSet
 	v.Get(at(tableRuleSet), &set)
 	return set
 }
 
-func (s *service) ruleSet(v *shard.View, _ *nothing) (ticketing.RuleSet, error) {
+func (s *service) ruleSet(v *shard.View, _ *nothing) (domain.RuleSet, error) {
 	return present(v), nil
 }
 
 // find returns a rule of a set, nil if it has none of the name.
-func find(set *ticketing.RuleSet, name string) *ticketing.Rule {
+func find(set *domain.RuleSet, name string) *domain.Rule {
 	for i := range set.Rules {
 		if set.Rules[i].Name == name {
 			return &set.Rules[i]
@@ -35,23 +35,23 @@ func find(set *ticketing.RuleSet, name string) *ticketing.Rule {
 
 // setRule makes the next generation. What is wrong with the change itself comes before the set that it was prepared
 // upon: of two operators who change one rule at once, the second learns that the first has.
-func (s *service) setRule(tx *shard.Tx, c *ticketing.SetRule) (ticketing.RuleSet, error) {
-	if !c.By.Operates(ticketing.FirstSpace) {
-		return ticketing.RuleSet{}, ticketing.Errorf(ticketing.Forbidden, "Only an operator may change the rules.")
+func (s *service) setRule(tx *shard.Tx, c *domain.SetRule) (domain.RuleSet, error) {
+	if !c.By.Operates(domain.FirstSpace) {
+		return domain.RuleSet{}, domain.Errorf(domain.Forbidden, "Only an operator may change the rules.")
 	}
 	if err := Needs(tx.Format(), c); err != nil {
-		return ticketing.RuleSet{}, err
+		return domain.RuleSet{}, err
 	}
 	set := present(&tx.View)
-	next, err := s.policy.changed(&set, c, tx.At(), func(name string, d ticketing.Digest) (ticketing.PluginVersion, bool) {
+	next, err := s.policy.changed(&set, c, tx.At(), func(name string, d domain.Digest) (domain.PluginVersion, bool) {
 		v, _, ok := lookup(&tx.View, &set, name, d)
 		return v, ok
 	})
 	if err != nil {
-		return ticketing.RuleSet{}, err
+		return domain.RuleSet{}, err
 	}
 	if c.Prepared != set.Generation {
-		return ticketing.RuleSet{}, ticketing.Errorf(ticketing.Conflict, "The rule set has changed in the meantime. Try "+
+		return domain.RuleSet{}, domain.Errorf(domain.Conflict, "The rule set has changed in the meantime. Try "+
 			"again.")
 	}
 	why := c.Why
@@ -62,13 +62,13 @@ func (s *service) setRule(tx *shard.Tx, c *ticketing.SetRule) (ticketing.RuleSet
 }
 
 // commit makes the generation in which a rule reads as given, and takes its versions along.
-func (s *service) commit(tx *shard.Tx, set ticketing.RuleSet, rule ticketing.Rule,
-	why step) (ticketing.RuleSet, error) {
-	old := ticketing.Rule{Name: rule.Name}
+func (s *service) commit(tx *shard.Tx, set domain.RuleSet, rule domain.Rule,
+	why step) (domain.RuleSet, error) {
+	old := domain.Rule{Name: rule.Name}
 	if r := find(&set, rule.Name); r != nil {
 		old = *r
 	}
-	s.policy.bar(&rule, func(name string, d ticketing.Digest) (ticketing.PluginVersion, bool) {
+	s.policy.bar(&rule, func(name string, d domain.Digest) (domain.PluginVersion, bool) {
 		v, _, ok := lookup(&tx.View, &set, name, d)
 		return v, ok
 	})
@@ -79,8 +79,8 @@ func (s *service) commit(tx *shard.Tx, set ticketing.RuleSet, rule ticketing.Rul
 	if next.Generation > keepPast {
 		tx.Delete(at(tablePast, binary.BigEndian.AppendUint64(nil, next.Generation-keepPast)))
 	}
-	tx.Emit(&ticketing.RuleSetChanged{Set: next})
-	if tx.Format() < ticketing.PlatformFormat { // records without a state: the rule set tells, see stateOf
+	tx.Emit(&domain.RuleSetChanged{Set: next})
+	if tx.Format() < domain.PlatformFormat { // records without a state: the rule set tells, see stateOf
 		return next, nil
 	}
 	if err := retire(tx, &set, &rule, why); err != nil {
@@ -91,15 +91,15 @@ func (s *service) commit(tx *shard.Tx, set ticketing.RuleSet, rule ticketing.Rul
 
 // Needs returns why a change cannot be made in a cluster of a format: programs of the first one would judge by the rule
 // as if it had no candidates and no limits, and take these away with their next change of it.
-func Needs(format int, c *ticketing.SetRule) error {
-	if c.Shadow == nil && c.Canary == nil && c.Limits == (ticketing.RuleLimits{}) && !c.Signed {
+func Needs(format int, c *domain.SetRule) error {
+	if c.Shadow == nil && c.Canary == nil && c.Limits == (domain.RuleLimits{}) && !c.Signed {
 		return nil
 	}
-	return ticketing.NeedsFormat(format, ticketing.PlatformFormat)
+	return domain.NeedsFormat(format, domain.PlatformFormat)
 }
 
 // with returns the generation after a set, in which a rule reads as given. The set itself is not touched.
-func with(set ticketing.RuleSet, rule ticketing.Rule, at time.Time) ticketing.RuleSet {
+func with(set domain.RuleSet, rule domain.Rule, at time.Time) domain.RuleSet {
 	set.Generation, set.At = set.Generation+1, at
 	rule.Changed = set.Generation
 	set.Rules = slices.Clone(set.Rules)
@@ -112,13 +112,13 @@ func with(set ticketing.RuleSet, rule ticketing.Rule, at time.Time) ticketing.Ru
 }
 
 // Lookup finds an uploaded version.
-type Lookup func(name string, d ticketing.Digest) (ticketing.PluginVersion, bool)
+type Lookup func(name string, d domain.Digest) (domain.PluginVersion, bool)
 
 // Change returns the generation that a change makes of a rule set, or why it may not: Precondition for a stale IfMatch,
 // Invalid for faults of the change itself, Conflict for versions that may not be used so. It is a pure function, so
 // that a node can prepare what control is going to commit.
-func (p Policy) Change(set ticketing.RuleSet, c *ticketing.SetRule, at time.Time,
-	version Lookup) (ticketing.RuleSet, error) {
+func (p Policy) Change(set domain.RuleSet, c *domain.SetRule, at time.Time,
+	version Lookup) (domain.RuleSet, error) {
 	rule, err := p.changed(&set, c, at, version)
 	if err != nil {
 		return set, err
@@ -128,7 +128,7 @@ func (p Policy) Change(set ticketing.RuleSet, c *ticketing.SetRule, at time.Time
 }
 
 // bar says whether the version before may judge what the active one fails on.
-func (p Policy) bar(r *ticketing.Rule, version Lookup) {
+func (p Policy) bar(r *domain.Rule, version Lookup) {
 	if r.Barred = false; r.Previous.IsZero() {
 		return
 	}
@@ -137,27 +137,27 @@ func (p Policy) bar(r *ticketing.Rule, version Lookup) {
 }
 
 // changed returns what a rule becomes by a change.
-func (p Policy) changed(set *ticketing.RuleSet, c *ticketing.SetRule, at time.Time,
-	version Lookup) (ticketing.Rule, error) {
+func (p Policy) changed(set *domain.RuleSet, c *domain.SetRule, at time.Time,
+	version Lookup) (domain.Rule, error) {
 	if err := check(c); err != nil {
-		return ticketing.Rule{}, err
+		return domain.Rule{}, err
 	}
-	var old ticketing.Rule
+	var old domain.Rule
 	r := find(set, c.Name)
 	if r != nil {
 		old = *r
 	}
-	if c.IfMatch != ticketing.AnyMatch && c.IfMatch != old.Changed {
-		return old, ticketing.Errorf(ticketing.Precondition, "The rule has changed since you read it.")
+	if c.IfMatch != domain.AnyMatch && c.IfMatch != old.Changed {
+		return old, domain.Errorf(domain.Precondition, "The rule has changed since you read it.")
 	}
-	next := ticketing.Rule{Name: c.Name, Active: c.Active, Config: c.Config, OnFailure: c.OnFailure, Scope: c.Scope,
+	next := domain.Rule{Name: c.Name, Active: c.Active, Config: c.Config, OnFailure: c.OnFailure, Scope: c.Scope,
 		Shadow: candidate(c.Shadow, old.Shadow, c.By.ID, at), Canary: candidate(c.Canary, old.Canary, c.By.ID, at),
 		Limits: c.Limits, Signed: c.Signed}
 	if r == nil && (c.Rollback || next.Idle()) {
-		return old, ticketing.Errorf(ticketing.NotFound, "There is no rule %q.", c.Name)
+		return old, domain.Errorf(domain.NotFound, "There is no rule %q.", c.Name)
 	}
-	if r == nil && len(set.Rules) >= ticketing.MaxRules {
-		return old, ticketing.Errorf(ticketing.Conflict, "A rule set has at most %d rules.", ticketing.MaxRules)
+	if r == nil && len(set.Rules) >= domain.MaxRules {
+		return old, domain.Errorf(domain.Conflict, "A rule set has at most %d rules.", domain.MaxRules)
 	}
 	if c.Rollback {
 		next = undone(old)
@@ -165,7 +165,7 @@ func (p Policy) changed(set *ticketing.RuleSet, c *ticketing.SetRule, at time.Ti
 		case old.Canary != nil: // nothing is taken in that has to be admitted
 			return next, nil
 		case old.Previous.IsZero():
-			return old, ticketing.Errorf(ticketing.Conflict, "The rule %s has no version to go back to.", c.Name)
+			return old, domain.Errorf(domain.Conflict, "The rule %s has no version to go back to.", c.Name)
 		}
 	}
 	if err := p.admit(&old, &next, c, version); err != nil {
@@ -177,7 +177,7 @@ func (p Policy) changed(set *ticketing.RuleSet, c *ticketing.SetRule, at time.Ti
 
 // undone is a rule after a rollback: a canary is taken away, or else the version before judges. A shadow decides
 // nothing and stays, unless it is what judges now.
-func undone(r ticketing.Rule) ticketing.Rule {
+func undone(r domain.Rule) domain.Rule {
 	if r.Canary != nil {
 		r.Canary = nil
 		return r
@@ -188,16 +188,16 @@ func undone(r ticketing.Rule) ticketing.Rule {
 }
 
 // check reports what is wrong with a change whatever the rules are, as Invalid.
-func check(c *ticketing.SetRule) error {
-	var f ticketing.Fields
+func check(c *domain.SetRule) error {
+	var f domain.Fields
 	config := func(field string, b []byte) {
-		if len(b) > ticketing.MaxRuleConfig {
-			f.Add(field, "A rule's config can have at most %d bytes.", ticketing.MaxRuleConfig)
+		if len(b) > domain.MaxRuleConfig {
+			f.Add(field, "A rule's config can have at most %d bytes.", domain.MaxRuleConfig)
 		}
 	}
 	config("config", c.Config)
-	if len(c.Why) > ticketing.MaxWhy {
-		f.Add("why", "A reason can have at most %d bytes.", ticketing.MaxWhy)
+	if len(c.Why) > domain.MaxWhy {
+		f.Add("why", "A reason can have at most %d bytes.", domain.MaxWhy)
 	}
 	if s := c.Shadow; s != nil {
 		config("shadow", s.Config)
@@ -207,8 +207,8 @@ func check(c *ticketing.SetRule) error {
 	}
 	if n := c.Canary; n != nil {
 		config("canary", n.Config)
-		if n.Share < 1 || n.Share > ticketing.CanaryShares {
-			f.Add("canary", "A canary's share is 1 to %d of %d.", ticketing.CanaryShares, ticketing.CanaryShares)
+		if n.Share < 1 || n.Share > domain.CanaryShares {
+			f.Add("canary", "A canary's share is 1 to %d of %d.", domain.CanaryShares, domain.CanaryShares)
 		}
 		if n.Digest == c.Active && bytes.Equal(n.Config, c.Config) {
 			f.Add("canary", "This version is already judging with this config.")
@@ -221,7 +221,7 @@ func check(c *ticketing.SetRule) error {
 }
 
 // candidate returns a candidate as it is kept. One that only gets another share has been there since it began.
-func candidate(c, old *ticketing.Candidate, by ticketing.ID, at time.Time) *ticketing.Candidate {
+func candidate(c, old *domain.Candidate, by domain.ID, at time.Time) *domain.Candidate {
 	if c == nil {
 		return nil
 	}
@@ -234,7 +234,7 @@ func candidate(c, old *ticketing.Candidate, by ticketing.ID, at time.Time) *tick
 }
 
 // unless returns a copy of a candidate, nil if it has become what judges.
-func unless(c *ticketing.Candidate, r *ticketing.Rule) *ticketing.Candidate {
+func unless(c *domain.Candidate, r *domain.Rule) *domain.Candidate {
 	if c == nil || c.Digest == r.Active && bytes.Equal(c.Config, r.Config) {
 		return nil
 	}
@@ -243,11 +243,11 @@ func unless(c *ticketing.Candidate, r *ticketing.Rule) *ticketing.Candidate {
 }
 
 // admit checks the versions of a rule, and completes what the rule says of them.
-func (p Policy) admit(old, next *ticketing.Rule, c *ticketing.SetRule, version Lookup) error {
-	usable := func(field string, d ticketing.Digest) (ticketing.PluginVersion, error) {
+func (p Policy) admit(old, next *domain.Rule, c *domain.SetRule, version Lookup) error {
+	usable := func(field string, d domain.Digest) (domain.PluginVersion, error) {
 		v, ok := version(next.Name, d)
 		if !ok {
-			return v, ticketing.InvalidField(field, "The plugin %s has no version of this digest.", next.Name)
+			return v, domain.InvalidField(field, "The plugin %s has no version of this digest.", next.Name)
 		}
 		return v, p.fit(next, &v)
 	}
@@ -278,7 +278,7 @@ func (p Policy) admit(old, next *ticketing.Rule, c *ticketing.SetRule, version L
 	}
 	// it may be promoted by the server
 	if k := next.Canary; k != nil && old.Active != next.Active && upload(k.Version) < upload(next.Version) {
-		return ticketing.Errorf(ticketing.Conflict,
+		return domain.Errorf(domain.Conflict,
 			"The canary %s of %s is older than %s. Stop it, or say that an older version is meant.", k.Version, next.Name,
 			next.Version)
 	}
@@ -292,7 +292,7 @@ func (p Policy) admit(old, next *ticketing.Rule, c *ticketing.SetRule, version L
 	}
 	for _, v := range judging {
 		if v != "" && upload(v) < upload(newest) {
-			return ticketing.Errorf(ticketing.Conflict,
+			return domain.Errorf(domain.Conflict,
 				"%s of %s is older than %s. Roll back, or say that an older version is meant.", v, next.Name, newest)
 		}
 	}
@@ -300,28 +300,28 @@ func (p Policy) admit(old, next *ticketing.Rule, c *ticketing.SetRule, version L
 }
 
 // fit reports why a rule may not use a version, as Conflict.
-func (p Policy) fit(r *ticketing.Rule, v *ticketing.PluginVersion) error {
+func (p Policy) fit(r *domain.Rule, v *domain.PluginVersion) error {
 	switch {
-	case v.State == ticketing.VersionQuarantined:
-		return ticketing.Errorf(ticketing.Conflict, "%s of %s is in quarantine until %s: %s.", v.Version, v.Name,
+	case v.State == domain.VersionQuarantined:
+		return domain.Errorf(domain.Conflict, "%s of %s is in quarantine until %s: %s.", v.Version, v.Name,
 			v.Until.UTC().Format("15:04:05 UTC"), v.Reason)
-	case v.State == ticketing.VersionRejected:
-		return ticketing.Errorf(ticketing.Conflict, "%s of %s was rejected: %s", v.Version, v.Name, v.Reason)
+	case v.State == domain.VersionRejected:
+		return domain.Errorf(domain.Conflict, "%s of %s was rejected: %s", v.Version, v.Name, v.Reason)
 	case !v.State.Runnable():
-		return ticketing.Errorf(ticketing.Conflict, "%s of %s is only %s: its golden tests have not passed here yet.",
+		return domain.Errorf(domain.Conflict, "%s of %s is only %s: its golden tests have not passed here yet.",
 			v.Version, v.Name, v.State)
 	}
 	return p.unsigned(r, v)
 }
 
 // remember keeps what a rollback of the change would activate. A version that was given up is nothing to go back to.
-func remember(old, next *ticketing.Rule) {
+func remember(old, next *domain.Rule) {
 	next.Previous, next.PrevConf, next.PrevVersion = old.Previous, old.PrevConf, old.PrevVersion
 	same := old.Active == next.Active && bytes.Equal(old.Config, next.Config)
 	switch {
 	case old.Active.IsZero() || same:
 	case !old.SuspendedUntil.IsZero():
-		next.Previous, next.PrevConf, next.PrevVersion = ticketing.Digest{}, nil, ""
+		next.Previous, next.PrevConf, next.PrevVersion = domain.Digest{}, nil, ""
 	default:
 		next.Previous, next.PrevConf, next.PrevVersion = old.Active, old.Config, old.Version
 	}

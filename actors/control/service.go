@@ -6,12 +6,12 @@ package control
 import (
 	"slices"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/runtime/shard"
 )
 
 // Name is the service's name.
-const Name = ticketing.ServiceControl
+const Name = domain.ServiceControl
 
 // Shards is its number of shards.
 const Shards = 1
@@ -128,8 +128,8 @@ type service struct{ policy Policy }
 type nothing struct{}
 
 type mark struct {
-	ticketing.Meta `cbor:"1,keyasint"`
-	Name           string `cbor:"2,keyasint"`
+	domain.Meta `cbor:"1,keyasint"`
+	Name        string `cbor:"2,keyasint"`
 }
 
 type whichMark struct {

@@ -6,7 +6,7 @@ import (
 	"crypto/rand"
 	"time"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/runtime/shard"
 	"ticketing/runtime/system"
 	"ticketing/runtime/wire"
@@ -14,7 +14,7 @@ import (
 
 // keyLife is how long a key is accepted after another one took its place: the longest that a browser may come back with
 // a cookie that the old key signed, and something for clocks that differ.
-const keyLife = ticketing.SessionIdle + time.Hour
+const keyLife = domain.SessionIdle + time.Hour
 
 // maxPast bounds how many old keys are accepted at once.
 const maxPast = 16
@@ -37,15 +37,15 @@ type PastKey struct {
 }
 
 type putKeys struct {
-	ticketing.Meta `cbor:"1,keyasint"`
-	Keys           Keys `cbor:"2,keyasint"`
+	domain.Meta `cbor:"1,keyasint"`
+	Keys        Keys `cbor:"2,keyasint"`
 }
 
 type rotateKeys struct {
-	ticketing.Meta `cbor:"1,keyasint"`
-	By             ticketing.Principal `cbor:"2,keyasint"`
-	Kid            string              `cbor:"3,keyasint"`
-	Seed           []byte              `cbor:"4,keyasint"`
+	domain.Meta `cbor:"1,keyasint"`
+	By          domain.Principal `cbor:"2,keyasint"`
+	Kid         string           `cbor:"3,keyasint"`
+	Seed        []byte           `cbor:"4,keyasint"`
 }
 
 // putKeys stores the cluster's first keys; there is no second time. The reply holds none of them.
@@ -59,7 +59,7 @@ func (s *service) putKeys(tx *shard.Tx, c *putKeys) (struct{}, error) {
 func (s *service) keys(v *shard.View, _ *nothing) (Keys, error) {
 	var k Keys
 	if !v.Get(at(tableKeys), &k) {
-		return k, ticketing.Errorf(ticketing.NotFound, "The cluster has no keys yet.")
+		return k, domain.Errorf(domain.NotFound, "The cluster has no keys yet.")
 	}
 	return k, nil
 }
@@ -67,11 +67,11 @@ func (s *service) keys(v *shard.View, _ *nothing) (Keys, error) {
 // rotateKeys puts a new signing key in the place of the present one, and answers its name. It answers the first name
 // again when the command is repeated, whatever seed the repetition carries.
 func (s *service) rotateKeys(tx *shard.Tx, c *rotateKeys) (string, error) {
-	if !c.By.Roles.Has(ticketing.RoleOperator) {
-		return "", ticketing.Errorf(ticketing.Forbidden, "Only an operator may rotate the keys.")
+	if !c.By.Roles.Has(domain.RoleOperator) {
+		return "", domain.Errorf(domain.Forbidden, "Only an operator may rotate the keys.")
 	}
 	if len(c.Seed) != ed25519.SeedSize || c.Kid == "" {
-		return "", ticketing.Errorf(ticketing.BadRequest, "This is not a key.")
+		return "", domain.Errorf(domain.BadRequest, "This is not a key.")
 	}
 	k, err := s.keys(&tx.View, nil)
 	if err != nil {
@@ -85,7 +85,7 @@ func (s *service) rotateKeys(tx *shard.Tx, c *rotateKeys) (string, error) {
 		}
 	}
 	if len(past) > maxPast {
-		return "", ticketing.Errorf(ticketing.Conflict,
+		return "", domain.Errorf(domain.Conflict,
 			"The keys were rotated %d times lately, and sessions still rest on each. Try again in a few hours.", maxPast)
 	}
 	k.Kid, k.Seed, k.Made, k.Past = c.Kid, c.Seed, tx.At(), past
@@ -95,9 +95,9 @@ func (s *service) rotateKeys(tx *shard.Tx, c *rotateKeys) (string, error) {
 
 // Keys returns the cluster's keys, which the first caller makes. Without a leader it returns those that this node has.
 func (c Client) Keys(ctx context.Context) (Keys, error) {
-	ctx, _ = ticketing.AllowStale(ctx)
+	ctx, _ = domain.AllowStale(ctx)
 	k, err := system.Query[Keys](ctx, c.sys, Name, 0, opKeys, &nothing{})
-	if ticketing.KindOf(err) != ticketing.NotFound {
+	if domain.KindOf(err) != domain.NotFound {
 		return k, err
 	}
 	first := Keys{Kid: newKid(), Seed: secret(), Slot: secret(), Mac: secret()}
@@ -117,8 +117,8 @@ func (c Client) Secrets(ctx context.Context) ([]byte, error) {
 }
 
 // RotateKeys makes a new signing key and returns its name. Those before are accepted for
-// [ticketing.SessionIdle] and an hour.
-func (c Client) RotateKeys(ctx context.Context, by ticketing.Principal, m ticketing.Meta) (kid string, err error) {
+// [domain.SessionIdle] and an hour.
+func (c Client) RotateKeys(ctx context.Context, by domain.Principal, m domain.Meta) (kid string, err error) {
 	kid, _, err = system.Command[string](ctx, c.sys, Name, 0, opRotateKeys,
 		&rotateKeys{Meta: m, By: by, Kid: newKid(), Seed: secret()})
 	return kid, err

@@ -7,9 +7,9 @@ import (
 	"strconv"
 	"testing"
 
-	"ticketing"
 	"ticketing/actors/control"
 	"ticketing/actors/control/placement"
+	"ticketing/domain"
 )
 
 // TestPlacementChaos runs the planner and the real service against a model cluster: nodes join, drain, leave, fall
@@ -23,7 +23,7 @@ func TestPlacementChaos(t *testing.T) {
 	done := map[placement.Step]int{}
 	for seed := range seeds {
 		t.Run(fmt.Sprint("seed=", seed), func(t *testing.T) {
-			w := newWorld(t, seed, ticketing.ServiceShards{Service: "comments", Shards: 4}, ticketing.ServiceShards{Service: ticketing.ServiceModeration, Shards: 2}, posts)
+			w := newWorld(t, seed, domain.ServiceShards{Service: "comments", Shards: 4}, domain.ServiceShards{Service: domain.ServiceModeration, Shards: 2}, posts)
 			for range 150 {
 				w.disturb()
 				w.round()
@@ -85,13 +85,13 @@ func (w *world) check(plan []placement.Action) {
 	for _, p := range w.m.Placements {
 		coming, nodes := 0, map[string]bool{}
 		for _, r := range p.Replicas {
-			if r.Stage == ticketing.StageAdding || r.Stage == ticketing.StageLearner {
+			if r.Stage == domain.StageAdding || r.Stage == domain.StageLearner {
 				coming++
 				if n := w.machines[r.Node]; n != nil && n.runs && p.Service != control.Name && coming == 1 {
 					moves++
 				}
 			}
-			if r.Stage == ticketing.StageLeaving {
+			if r.Stage == domain.StageLeaving {
 				continue
 			}
 			if nodes[r.Node] {
@@ -133,12 +133,12 @@ func (w *world) disturb() {
 		}
 	case 10: // gone for good, and an operator says so
 		if m != nil && w.dispensable(name) && len(w.machines) > 4 {
-			if w.c.SetMember(w.t.Context(), ticketing.SetMember{By: operator, Node: name, State: ticketing.MemberRemoved}) == nil {
+			if w.c.SetMember(w.t.Context(), domain.SetMember{By: operator, Node: name, State: domain.MemberRemoved}) == nil {
 				n.copies, n.runs, n.dead = map[shardName]*copyOf{}, false, true
 			}
 		}
 	case 11:
-		to := []ticketing.MemberState{ticketing.MemberUp, ticketing.MemberDraining, ticketing.MemberUp, ticketing.MemberLeaving}[w.rnd.IntN(4)]
+		to := []domain.MemberState{domain.MemberUp, domain.MemberDraining, domain.MemberUp, domain.MemberLeaving}[w.rnd.IntN(4)]
 		_ = set(w.c, w.t.Context(), name, to)
 	case 12: // a new rule set, which a node may not be able to prepare
 		for _, n := range w.machines {
@@ -169,8 +169,8 @@ func (w *world) rejoin() {
 func (w *world) settle() {
 	w.calm = true
 	for _, n := range w.machines {
-		if m := w.m.Member(n.name); m != nil && m.State == ticketing.MemberDraining {
-			must(w.t, set(w.c, w.t.Context(), n.name, ticketing.MemberUp))
+		if m := w.m.Member(n.name); m != nil && m.State == domain.MemberDraining {
+			must(w.t, set(w.c, w.t.Context(), n.name, domain.MemberUp))
 		}
 		n.runs, n.generation, n.ruleError = !n.dead, 1000, ""
 	}
@@ -191,7 +191,7 @@ func (w *world) settle() {
 func (w *world) goal() {
 	up := 0
 	for _, m := range w.m.Members {
-		if m.State != ticketing.MemberUp {
+		if m.State != domain.MemberUp {
 			w.t.Fatalf("%s is still %v\n%s", m.Node, m.State, w.picture())
 		}
 		up++
@@ -200,12 +200,12 @@ func (w *world) goal() {
 	for _, p := range w.m.Placements {
 		g, voters := w.groups[shardName{p.Service, p.Shard}], 0
 		for _, r := range p.Replicas {
-			if r.Stage == ticketing.StageVoter {
+			if r.Stage == domain.StageVoter {
 				voters++
-			} else if p.Service != control.Name || r.Stage != ticketing.StageLearner {
+			} else if p.Service != control.Name || r.Stage != domain.StageLearner {
 				w.t.Errorf("%s/%d: %+v is not done", p.Service, p.Shard, r)
 			}
-			if m := g.conf[r.ID]; m.Node != r.Node || m.Voter != (r.Stage == ticketing.StageVoter) {
+			if m := g.conf[r.ID]; m.Node != r.Node || m.Voter != (r.Stage == domain.StageVoter) {
 				w.t.Errorf("%s/%d: the map says %+v, the group %+v", p.Service, p.Shard, r, m)
 			}
 			if p.Service != control.Name {
@@ -214,7 +214,7 @@ func (w *world) goal() {
 		}
 		want := min(3, up)
 		if p.Service == control.Name {
-			want = min(ticketing.MaxControlVoters, up)
+			want = min(domain.MaxControlVoters, up)
 			if len(p.Replicas) != up {
 				w.t.Errorf("control is on %d of %d members", len(p.Replicas), up)
 			}

@@ -3,7 +3,7 @@ package control
 import (
 	"context"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/runtime/shard"
 	"ticketing/runtime/system"
 )
@@ -11,26 +11,26 @@ import (
 // opChangeSite is a code on the wire: never reuse it.
 const opChangeSite = 130
 
-// tableSite has what operators say about their site, once: → ticketing.Site.
+// tableSite has what operators say about their site, once: → domain.Site.
 const tableSite = 'S'
 
 // ReadSite reads what operators say about their site. A node reads its own replica's, which may be behind.
-func ReadSite(v *shard.View) (s ticketing.Site) {
+func ReadSite(v *shard.View) (s domain.Site) {
 	v.Get(at(tableSite), &s)
 	return s
 }
 
 // changeSite changes what is said about the site.
-func (s *service) changeSite(tx *shard.Tx, c *ticketing.ChangeSite) (ticketing.Site, error) {
+func (s *service) changeSite(tx *shard.Tx, c *domain.ChangeSite) (domain.Site, error) {
 	site := ReadSite(&tx.View)
-	if !c.By.Roles.Has(ticketing.RoleOperator) {
-		return site, ticketing.Errorf(ticketing.Forbidden, "Only an operator may change the site.")
+	if !c.By.Roles.Has(domain.RoleOperator) {
+		return site, domain.Errorf(domain.Forbidden, "Only an operator may change the site.")
 	}
-	if err := ticketing.NeedsFormat(tx.Format(), ticketing.SiteFormat); err != nil {
+	if err := domain.NeedsFormat(tx.Format(), domain.SiteFormat); err != nil {
 		return site, err
 	}
-	if c.IfMatch != ticketing.AnyMatch && c.IfMatch != site.Moved {
-		return site, ticketing.Errorf(ticketing.Precondition,
+	if c.IfMatch != domain.AnyMatch && c.IfMatch != site.Moved {
+		return site, domain.Errorf(domain.Precondition,
 			"Somebody else has changed the site since you opened this page.")
 	}
 	site, err := c.Apply(site, tx.At())
@@ -38,12 +38,12 @@ func (s *service) changeSite(tx *shard.Tx, c *ticketing.ChangeSite) (ticketing.S
 		return site, err
 	}
 	tx.Put(at(tableSite), &site)
-	tx.Emit(&ticketing.SiteChanged{Version: site.Moved})
+	tx.Emit(&domain.SiteChanged{Version: site.Moved})
 	return site, nil
 }
 
 // ChangeSite changes what operators say about their site, and returns it as it is then.
-func (c Client) ChangeSite(ctx context.Context, cmd ticketing.ChangeSite) (ticketing.Site, error) {
-	site, _, err := system.Command[ticketing.Site](ctx, c.sys, Name, 0, opChangeSite, &cmd)
-	return site, ticketing.Wrap("control.ChangeSite", err)
+func (c Client) ChangeSite(ctx context.Context, cmd domain.ChangeSite) (domain.Site, error) {
+	site, _, err := system.Command[domain.Site](ctx, c.sys, Name, 0, opChangeSite, &cmd)
+	return site, domain.Wrap("control.ChangeSite", err)
 }

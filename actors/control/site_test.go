@@ -4,8 +4,8 @@ import (
 	"testing"
 	"time"
 
-	"ticketing"
 	"ticketing/actors/control"
+	"ticketing/domain"
 	"ticketing/runtime/shard"
 	"ticketing/runtime/wire"
 )
@@ -16,18 +16,18 @@ func name(s string) *string { return &s }
 func TestSite(t *testing.T) {
 	c, a := open(t)
 	ctx := t.Context()
-	news := &ticketing.Announcement{Text: "Closed on Sunday."}
-	first, err := c.ChangeSite(ctx, ticketing.ChangeSite{By: operator, Name: name("Elbe"), Announcement: news})
+	news := &domain.Announcement{Text: "Closed on Sunday."}
+	first, err := c.ChangeSite(ctx, domain.ChangeSite{By: operator, Name: name("Elbe"), Announcement: news})
 	must(t, err)
 	if first.Moved != 1 || first.Announcement.Since.IsZero() {
 		t.Errorf("%+v", first)
 	}
-	second, err := c.ChangeSite(ctx, ticketing.ChangeSite{By: operator, Rules: name("Be kind."), IfMatch: 1})
+	second, err := c.ChangeSite(ctx, domain.ChangeSite{By: operator, Rules: name("Be kind."), IfMatch: 1})
 	must(t, err)
-	_, err = c.ChangeSite(ctx, ticketing.ChangeSite{By: operator, Rules: name("Be quick."), IfMatch: 1})
-	refused(t, err, ticketing.Precondition, "Somebody else")
-	_, err = c.ChangeSite(ctx, ticketing.ChangeSite{By: ticketing.Principal{Roles: ticketing.RoleModerator}, IfMatch: 2})
-	refused(t, err, ticketing.Forbidden, "operator")
+	_, err = c.ChangeSite(ctx, domain.ChangeSite{By: operator, Rules: name("Be quick."), IfMatch: 1})
+	refused(t, err, domain.Precondition, "Somebody else")
+	_, err = c.ChangeSite(ctx, domain.ChangeSite{By: domain.Principal{Roles: domain.RoleModerator}, IfMatch: 2})
+	refused(t, err, domain.Forbidden, "operator")
 
 	must(t, a.Read(func(v *shard.View) error {
 		if s := control.ReadSite(v); s.Name != "Elbe" || s.Rules != "Be kind." || s.Announcement != first.Announcement ||
@@ -38,18 +38,18 @@ func TestSite(t *testing.T) {
 	}))
 	evs, _, err := a.Feed().Poll(ctx, shard.Consumer{Service: "node"}, shard.Cursor{Epoch: 1}, 0, time.Second)
 	must(t, err)
-	if len(evs) != 2 || evs[1].Type != ticketing.EvSiteChanged {
+	if len(evs) != 2 || evs[1].Type != domain.EvSiteChanged {
 		t.Errorf("the nodes hear %+v", evs)
 	}
 }
 
 // Programs before that know neither the event nor the table, so nothing is written as long as there may be one.
 func TestSiteWaitsForTheFormat(t *testing.T) {
-	format := ticketing.SiteFormat - 1
+	format := domain.SiteFormat - 1
 	c, _ := openSpec(t, newControl, func() int { return format })
-	_, err := c.ChangeSite(t.Context(), ticketing.ChangeSite{By: operator, Name: name("Elbe")})
-	refused(t, err, ticketing.Conflict, "ticketing cluster upgrade")
-	if wire.Formats().Newest < ticketing.SiteFormat {
+	_, err := c.ChangeSite(t.Context(), domain.ChangeSite{By: operator, Name: name("Elbe")})
+	refused(t, err, domain.Conflict, "ticketing cluster upgrade")
+	if wire.Formats().Newest < domain.SiteFormat {
 		t.Error("this program does not know the format that it needs")
 	}
 }

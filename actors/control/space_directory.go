@@ -5,7 +5,7 @@ import (
 	"sync"
 	"time"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/runtime/system"
 )
 
@@ -59,9 +59,9 @@ func (d *Directory) Follow(ctx context.Context) {
 func (d *Directory) ask(ctx context.Context) (uint64, error) {
 	now := time.Now()
 	old := func() bool { return false }
-	tell := ticketing.StaleAllowed(ctx)
+	tell := domain.StaleAllowed(ctx)
 	if tell != nil {
-		ctx, old = ticketing.AllowStale(ctx)
+		ctx, old = domain.AllowStale(ctx)
 	}
 	marks, err := system.Query[spaceMarks](ctx, d.sys, Name, 0, opSpaceMarks, &nothing{})
 	if err != nil {
@@ -110,14 +110,14 @@ func (d *Directory) changed() {
 	d.wrote = time.Now()
 }
 
-// Space implements ticketing.SpaceService.
-func (d *Directory) Space(ctx context.Context, slug string) (ticketing.Space, error) {
-	return lookUp[ticketing.Space](ctx, d, opSpace, &bySlug{slug})
+// Space implements domain.SpaceService.
+func (d *Directory) Space(ctx context.Context, slug string) (domain.Space, error) {
+	return lookUp[domain.Space](ctx, d, opSpace, &bySlug{slug})
 }
 
-// Spaces implements ticketing.SpaceService.
-func (d *Directory) Spaces(ctx context.Context) ([]ticketing.Space, error) {
-	return lookUp[[]ticketing.Space](ctx, d, opSpaces, &nothing{})
+// Spaces implements domain.SpaceService.
+func (d *Directory) Spaces(ctx context.Context) ([]domain.Space, error) {
+	return lookUp[[]domain.Space](ctx, d, opSpaces, &nothing{})
 }
 
 // Any reports whether this node knows of a space beside the first.
@@ -126,43 +126,43 @@ func (d *Directory) Any() bool {
 	return marks.Any != 0
 }
 
-// RolesOf implements ticketing.SpaceService. That somebody is in no space opens nothing, and needs no leader's word: so
+// RolesOf implements domain.SpaceService. That somebody is in no space opens nothing, and needs no leader's word: so
 // the first space does not depend on control.
-func (d *Directory) RolesOf(ctx context.Context, user ticketing.ID) (map[string]ticketing.Roles, error) {
+func (d *Directory) RolesOf(ctx context.Context, user domain.ID) (map[string]domain.Roles, error) {
 	d.mu.Lock()
 	mark, quiet := d.mark, time.Since(d.wrote) > directoryAge
 	d.mu.Unlock()
 	have, _ := nearby[spaceMarks](d, opSpaceMarks, &nothing{})
-	roles, _ := nearby[map[string]ticketing.Roles](d, opRolesOf, &byUser{user})
+	roles, _ := nearby[map[string]domain.Roles](d, opRolesOf, &byUser{user})
 	if len(roles) == 0 && quiet && have.Any >= mark {
 		return nil, nil
 	}
-	return lookUp[map[string]ticketing.Roles](ctx, d, opRolesOf, &byUser{user})
+	return lookUp[map[string]domain.Roles](ctx, d, opRolesOf, &byUser{user})
 }
 
-// Members implements ticketing.SpaceService.
-func (d *Directory) Members(ctx context.Context, slug string, after ticketing.ID, limit int) ([]ticketing.Membership,
+// Members implements domain.SpaceService.
+func (d *Directory) Members(ctx context.Context, slug string, after domain.ID, limit int) ([]domain.Membership,
 	error) {
-	return system.Query[[]ticketing.Membership](ctx, d.sys, Name, 0, opMembers, &whichMembers{slug, after, limit})
+	return system.Query[[]domain.Membership](ctx, d.sys, Name, 0, opMembers, &whichMembers{slug, after, limit})
 }
 
-// CreateSpace implements ticketing.SpaceService.
-func (d *Directory) CreateSpace(ctx context.Context, c ticketing.CreateSpace) (ticketing.Space, error) {
+// CreateSpace implements domain.SpaceService.
+func (d *Directory) CreateSpace(ctx context.Context, c domain.CreateSpace) (domain.Space, error) {
 	defer d.changed()
-	s, _, err := system.Command[ticketing.Space](ctx, d.sys, Name, 0, opCreateSpace, &c)
+	s, _, err := system.Command[domain.Space](ctx, d.sys, Name, 0, opCreateSpace, &c)
 	return s, err
 }
 
-// ChangeSpace implements ticketing.SpaceService.
-func (d *Directory) ChangeSpace(ctx context.Context, c ticketing.ChangeSpace) (ticketing.Space, error) {
+// ChangeSpace implements domain.SpaceService.
+func (d *Directory) ChangeSpace(ctx context.Context, c domain.ChangeSpace) (domain.Space, error) {
 	defer d.changed()
-	s, _, err := system.Command[ticketing.Space](ctx, d.sys, Name, 0, opChangeSpace, &c)
+	s, _, err := system.Command[domain.Space](ctx, d.sys, Name, 0, opChangeSpace, &c)
 	return s, err
 }
 
-// SetMembership implements ticketing.SpaceService.
-func (d *Directory) SetMembership(ctx context.Context, c ticketing.SetMembership) (ticketing.Membership, error) {
+// SetMembership implements domain.SpaceService.
+func (d *Directory) SetMembership(ctx context.Context, c domain.SetMembership) (domain.Membership, error) {
 	defer d.changed()
-	m, _, err := system.Command[ticketing.Membership](ctx, d.sys, Name, 0, opSetMembership, &c)
+	m, _, err := system.Command[domain.Membership](ctx, d.sys, Name, 0, opSetMembership, &c)
 	return m, err
 }

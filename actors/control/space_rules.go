@@ -5,26 +5,26 @@ import (
 	"context"
 	"slices"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/runtime/shard"
 	"ticketing/runtime/system"
 )
 
-func (s *service) spaceRules(v *shard.View, q *bySlug) (set ticketing.RuleSet, err error) {
+func (s *service) spaceRules(v *shard.View, q *bySlug) (set domain.RuleSet, err error) {
 	v.Get(at(tableSpaceRules, []byte(q.Slug)), &set)
 	return set, nil
 }
 
 type setSpaceRule struct {
-	ticketing.SetRule `cbor:"1,keyasint"`
-	Space             string `cbor:"2,keyasint"`
+	domain.SetRule `cbor:"1,keyasint"`
+	Space          string `cbor:"2,keyasint"`
 }
 
 // setSpaceRule makes the next generation of a space's own rules. The versions that they use keep their states, which
 // are about the server's rules.
-func (s *service) setSpaceRule(tx *shard.Tx, c *setSpaceRule) (set ticketing.RuleSet, err error) {
+func (s *service) setSpaceRule(tx *shard.Tx, c *setSpaceRule) (set domain.RuleSet, err error) {
 	if !c.By.Operates(c.Space) {
-		return set, ticketing.Errorf(ticketing.Forbidden, "Only an operator may change the rules.")
+		return set, domain.Errorf(domain.Forbidden, "Only an operator may change the rules.")
 	}
 	space, err := s.space(&tx.View, &bySlug{c.Space})
 	if err != nil {
@@ -33,7 +33,7 @@ func (s *service) setSpaceRule(tx *shard.Tx, c *setSpaceRule) (set ticketing.Rul
 	key, server := at(tableSpaceRules, []byte(c.Space)), present(&tx.View)
 	tx.Get(key, &set)
 	set, err = s.policy.Change(set, &c.SetRule, tx.At(),
-		func(name string, d ticketing.Digest) (ticketing.PluginVersion, bool) {
+		func(name string, d domain.Digest) (domain.PluginVersion, bool) {
 			v, _, ok := lookup(&tx.View, &server, name, d)
 			return v, ok
 		})
@@ -50,21 +50,21 @@ func (s *service) setSpaceRule(tx *shard.Tx, c *setSpaceRule) (set ticketing.Rul
 }
 
 // fitsSpace reports why rules cannot be those of a space, as Invalid.
-func fitsSpace(set *ticketing.RuleSet) error {
+func fitsSpace(set *domain.RuleSet) error {
 	rules, size := 0, 0
 	for i := range set.Rules {
 		r := &set.Rules[i]
-		if r.Shadow != nil || r.Canary != nil || r.Signed || r.Limits != (ticketing.RuleLimits{}) {
-			return ticketing.Errorf(ticketing.Invalid, "Shadows, canaries, signatures and limits are for the server's rules. "+
+		if r.Shadow != nil || r.Canary != nil || r.Signed || r.Limits != (domain.RuleLimits{}) {
+			return domain.Errorf(domain.Invalid, "Shadows, canaries, signatures and limits are for the server's rules. "+
 				"A rule of a space has a version, a config, a scope and a failure policy.")
 		}
 		if !r.Idle() {
 			rules, size = rules+1, size+len(r.Config)
 		}
 	}
-	if rules > ticketing.MaxSpaceRules || size > ticketing.MaxRuleConfig {
-		return ticketing.Errorf(ticketing.Invalid, "A space has at most %d rules, with %d bytes of configs together.",
-			ticketing.MaxSpaceRules, ticketing.MaxRuleConfig)
+	if rules > domain.MaxSpaceRules || size > domain.MaxRuleConfig {
+		return domain.Errorf(domain.Invalid, "A space has at most %d rules, with %d bytes of configs together.",
+			domain.MaxSpaceRules, domain.MaxRuleConfig)
 	}
 	return nil
 }
@@ -75,21 +75,21 @@ type sinceMark struct {
 
 // spacesSince returns spaces that have changed since a mark, in that order, as many as one command can carry. Who is
 // ahead, after a restore or a recovery, begins again.
-func (s *service) spacesSince(v *shard.View, q *sinceMark) (out []ticketing.SpaceRules, err error) {
+func (s *service) spacesSince(v *shard.View, q *sinceMark) (out []domain.SpaceRules, err error) {
 	const overhead = 512 // bytes, about, of a space and of a rule
 	marks, _ := s.spaceMarks(v, nil)
 	if q.Mark == marks.Spaces {
 		return nil, nil
 	}
 	all, _ := s.spaces(v, nil)
-	all = slices.DeleteFunc(all, func(one ticketing.Space) bool { return one.Changed <= q.Mark && q.Mark < marks.Spaces })
-	slices.SortFunc(all, func(a, b ticketing.Space) int { return cmp.Compare(a.Changed, b.Changed) })
+	all = slices.DeleteFunc(all, func(one domain.Space) bool { return one.Changed <= q.Mark && q.Mark < marks.Spaces })
+	slices.SortFunc(all, func(a, b domain.Space) int { return cmp.Compare(a.Changed, b.Changed) })
 	for size := 0; len(all) > 0 && size < chunkSize; all = all[1:] {
 		set, _ := s.spaceRules(v, &bySlug{all[0].Slug})
-		one := ticketing.SpaceRules{Space: all[0]}
+		one := domain.SpaceRules{Space: all[0]}
 		size += overhead + len(one.Space.Link)
-		for _, r := range slices.DeleteFunc(set.Rules, ticketing.Rule.Idle) {
-			one.Rules = append(one.Rules, ticketing.Rule{Name: ticketing.SpaceRuleName(one.Space.Slug, r.Name),
+		for _, r := range slices.DeleteFunc(set.Rules, domain.Rule.Idle) {
+			one.Rules = append(one.Rules, domain.Rule{Name: domain.SpaceRuleName(one.Space.Slug, r.Name),
 				Active: r.Active, Version: r.Version, Config: r.Config, OnFailure: r.OnFailure, Scope: r.Scope})
 			size += overhead + len(r.Config)
 		}
@@ -99,17 +99,17 @@ func (s *service) spacesSince(v *shard.View, q *sinceMark) (out []ticketing.Spac
 }
 
 // SpaceRules returns the rules that a space has of its own.
-func (c Client) SpaceRules(ctx context.Context, space string) (ticketing.RuleSet, error) {
-	return system.Query[ticketing.RuleSet](ctx, c.sys, Name, 0, opSpaceRules, &bySlug{space})
+func (c Client) SpaceRules(ctx context.Context, space string) (domain.RuleSet, error) {
+	return system.Query[domain.RuleSet](ctx, c.sys, Name, 0, opSpaceRules, &bySlug{space})
 }
 
 // SetSpaceRule changes one of them. That it starts with its config is the caller's to try.
-func (c Client) SetSpaceRule(ctx context.Context, space string, cmd ticketing.SetRule) (ticketing.RuleSet, error) {
-	set, _, err := system.Command[ticketing.RuleSet](ctx, c.sys, Name, 0, opSetSpaceRule, &setSpaceRule{cmd, space})
+func (c Client) SetSpaceRule(ctx context.Context, space string, cmd domain.SetRule) (domain.RuleSet, error) {
+	set, _, err := system.Command[domain.RuleSet](ctx, c.sys, Name, 0, opSetSpaceRule, &setSpaceRule{cmd, space})
 	return set, err
 }
 
 // SpacesSince returns the next spaces whose Changed is behind a mark, with the rules that judge; none if that is all.
-func (c Client) SpacesSince(ctx context.Context, mark uint64) ([]ticketing.SpaceRules, error) {
-	return system.Query[[]ticketing.SpaceRules](ctx, c.sys, Name, 0, opSpacesSince, &sinceMark{mark})
+func (c Client) SpacesSince(ctx context.Context, mark uint64) ([]domain.SpaceRules, error) {
+	return system.Query[[]domain.SpaceRules](ctx, c.sys, Name, 0, opSpacesSince, &sinceMark{mark})
 }

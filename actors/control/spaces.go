@@ -1,7 +1,7 @@
 package control
 
 import (
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/runtime/shard"
 )
 
@@ -69,61 +69,61 @@ func nextMarks(tx *shard.Tx) (m spaceMarks) {
 }
 
 // putSpace writes a space that has changed, or whose rules have.
-func putSpace(tx *shard.Tx, space *ticketing.Space) {
+func putSpace(tx *shard.Tx, space *domain.Space) {
 	m := nextMarks(tx)
 	m.Spaces, space.Changed = m.Any, m.Any
 	tx.Put(at(tableSpaceMarks), &m)
 	tx.Put(at(tableSpace, []byte(space.Slug)), space)
 }
 
-func (s *service) createSpace(tx *shard.Tx, c *ticketing.CreateSpace) (ticketing.Space, error) {
+func (s *service) createSpace(tx *shard.Tx, c *domain.CreateSpace) (domain.Space, error) {
 	const op = "control.createSpace"
 	space := c.Space
-	if !c.By.Operates(ticketing.FirstSpace) {
-		return space, ticketing.Errorf(ticketing.Forbidden, "Only an operator may make a space.")
+	if !c.By.Operates(domain.FirstSpace) {
+		return space, domain.Errorf(domain.Forbidden, "Only an operator may make a space.")
 	}
-	if err := ticketing.NeedsFormat(tx.Format(), ticketing.SpaceFormat); err != nil {
-		return space, ticketing.Wrap(op, err)
+	if err := domain.NeedsFormat(tx.Format(), domain.SpaceFormat); err != nil {
+		return space, domain.Wrap(op, err)
 	}
 	if err := space.Validate(); err != nil {
-		return space, ticketing.Wrap(op, err)
+		return space, domain.Wrap(op, err)
 	}
 	all := 0
 	tx.Scan(at(tableSpace), func(shard.Key, func(any)) bool { all++; return true })
 	switch {
 	case tx.Has(at(tableSpace, []byte(space.Slug))):
-		return space, ticketing.Errorf(ticketing.Conflict, "There is a space %s already.", space.Slug)
-	case all >= ticketing.MaxSpaces:
-		return space, ticketing.Errorf(ticketing.Conflict, "There are %d spaces, and no room for more.", all)
+		return space, domain.Errorf(domain.Conflict, "There is a space %s already.", space.Slug)
+	case all >= domain.MaxSpaces:
+		return space, domain.Errorf(domain.Conflict, "There are %d spaces, and no room for more.", all)
 	}
 	space.CreatedAt, space.CreatedBy = tx.At(), c.By.ID
-	space.ID = ticketing.NewID(0, tx.At(), ticketing.Hash64([]byte(space.Slug)))
+	space.ID = domain.NewID(0, tx.At(), domain.Hash64([]byte(space.Slug)))
 	putSpace(tx, &space)
 	return space, nil
 }
 
-func (s *service) changeSpace(tx *shard.Tx, c *ticketing.ChangeSpace) (ticketing.Space, error) {
+func (s *service) changeSpace(tx *shard.Tx, c *domain.ChangeSpace) (domain.Space, error) {
 	space, err := s.space(&tx.View, &bySlug{c.Slug})
 	if err == nil {
 		space, err = c.Apply(space)
 	}
 	if err != nil {
-		return space, ticketing.Wrap("control.changeSpace", err)
+		return space, domain.Wrap("control.changeSpace", err)
 	}
 	set := present(&tx.View)
 	for _, name := range space.Without {
 		if find(&set, name) == nil {
-			return space, ticketing.InvalidField("without", "The server has no rule %.64q.", name)
+			return space, domain.InvalidField("without", "The server has no rule %.64q.", name)
 		}
 	}
 	putSpace(tx, &space)
 	return space, nil
 }
 
-func (s *service) spaces(v *shard.View, _ *nothing) ([]ticketing.Space, error) {
-	all := []ticketing.Space{}
+func (s *service) spaces(v *shard.View, _ *nothing) ([]domain.Space, error) {
+	all := []domain.Space{}
 	v.Scan(at(tableSpace), func(_ shard.Key, decode func(any)) bool {
-		var one ticketing.Space
+		var one domain.Space
 		decode(&one)
 		all = append(all, one)
 		return true
@@ -135,9 +135,9 @@ type bySlug struct {
 	Slug string `cbor:"1,keyasint"`
 }
 
-func (s *service) space(v *shard.View, q *bySlug) (one ticketing.Space, err error) {
+func (s *service) space(v *shard.View, q *bySlug) (one domain.Space, err error) {
 	if !v.Get(at(tableSpace, []byte(q.Slug)), &one) {
-		err = ticketing.Errorf(ticketing.NotFound, "There is no such space.")
+		err = domain.Errorf(domain.NotFound, "There is no such space.")
 	}
 	return one, err
 }

@@ -7,34 +7,34 @@ import (
 
 	"ticketing/actors/control"
 
-	"ticketing"
+	"ticketing/domain"
 )
 
 func TestSpaces(t *testing.T) {
 	client, _ := open(t)
 	c := control.NewDirectory(client)
 	n := uint64(0)
-	create := func(slug, name string, roles ticketing.Roles) ticketing.Kind {
+	create := func(slug, name string, roles domain.Roles) domain.Kind {
 		n++
 		at := time.UnixMilli(1_800_000_000_000)
-		_, err := c.CreateSpace(t.Context(), ticketing.CreateSpace{
-			Meta:  ticketing.Meta{ID: ticketing.NewCommandID(at, n), At: at, Fresh: true},
-			By:    ticketing.Principal{ID: ticketing.ID{1}, Roles: roles},
-			Space: ticketing.Space{Slug: slug, Name: name}})
-		return ticketing.KindOf(err)
+		_, err := c.CreateSpace(t.Context(), domain.CreateSpace{
+			Meta:  domain.Meta{ID: domain.NewCommandID(at, n), At: at, Fresh: true},
+			By:    domain.Principal{ID: domain.ID{1}, Roles: roles},
+			Space: domain.Space{Slug: slug, Name: name}})
+		return domain.KindOf(err)
 	}
 	for _, tc := range []struct {
 		slug, name string
-		roles      ticketing.Roles
-		want       ticketing.Kind
+		roles      domain.Roles
+		want       domain.Kind
 	}{
-		{"game", "Our game", ticketing.RoleModerator, ticketing.Forbidden},
-		{"game", "Our game", ticketing.RoleOperator, ticketing.OK},
-		{"game", "Another", ticketing.RoleOperator, ticketing.Conflict},
-		{"a-site", "A site", ticketing.RoleOperator, ticketing.OK},
-		{"Game", "x", ticketing.RoleOperator, ticketing.Invalid},
-		{"-x", "x", ticketing.RoleOperator, ticketing.Invalid},
-		{"x", "", ticketing.RoleOperator, ticketing.Invalid},
+		{"game", "Our game", domain.RoleModerator, domain.Forbidden},
+		{"game", "Our game", domain.RoleOperator, domain.OK},
+		{"game", "Another", domain.RoleOperator, domain.Conflict},
+		{"a-site", "A site", domain.RoleOperator, domain.OK},
+		{"Game", "x", domain.RoleOperator, domain.Invalid},
+		{"-x", "x", domain.RoleOperator, domain.Invalid},
+		{"x", "", domain.RoleOperator, domain.Invalid},
 	} {
 		if got := create(tc.slug, tc.name, tc.roles); got != tc.want {
 			t.Errorf("%s, %s: %v, want %v", tc.slug, tc.name, got, tc.want)
@@ -47,7 +47,7 @@ func TestSpaces(t *testing.T) {
 	if s, err := c.Space(t.Context(), "game"); err != nil || !reflect.DeepEqual(s, all[1]) {
 		t.Errorf("%+v, %v", s, err)
 	}
-	if _, err := c.Space(t.Context(), "none"); ticketing.KindOf(err) != ticketing.NotFound {
+	if _, err := c.Space(t.Context(), "none"); domain.KindOf(err) != domain.NotFound {
 		t.Errorf("a space that there is not: %v", err)
 	}
 }

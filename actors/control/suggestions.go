@@ -4,7 +4,7 @@ import (
 	"context"
 	"crypto/sha256"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/runtime/shard"
 	"ticketing/runtime/system"
 )
@@ -30,9 +30,9 @@ type stock struct {
 	Ever  uint64 `cbor:"3,keyasint"` // how many there have been: it keeps those of a millisecond in order
 }
 
-func suggestionKey(id ticketing.ID) shard.Key { return at(tableSuggestion, id[:]) }
+func suggestionKey(id domain.ID) shard.Key { return at(tableSuggestion, id[:]) }
 
-func suggestedKey(s *ticketing.Suggestion) shard.Key {
+func suggestedKey(s *domain.Suggestion) shard.Key {
 	hash := sha256.Sum256([]byte(s.Community + "\x00" + s.Text))
 	return at(tableSuggested, hash[:16])
 }
@@ -44,18 +44,18 @@ func (s *service) suggestionHandlers() []shard.Handler {
 
 // suggest keeps a suggestion, in the place of what was said of the same text before, and forgets the
 // oldest ones beyond the bounds.
-func (s *service) suggest(tx *shard.Tx, c *ticketing.Suggest) (struct{}, error) {
+func (s *service) suggest(tx *shard.Tx, c *domain.Suggest) (struct{}, error) {
 	one := c.Suggestion
-	if len(one.Text) > ticketing.MaxSuggestionBytes {
-		return struct{}{}, ticketing.InvalidField("text", "The text is too long.")
+	if len(one.Text) > domain.MaxSuggestionBytes {
+		return struct{}{}, domain.InvalidField("text", "The text is too long.")
 	}
 	var all stock
 	tx.Get(at(tableStock), &all)
 	all.Ever++
-	one.ID, one.At = ticketing.NewID(0, tx.At(), all.Ever), tx.At()
-	var before ticketing.ID
+	one.ID, one.At = domain.NewID(0, tx.At(), all.Ever), tx.At()
+	var before domain.ID
 	if tx.Get(suggestedKey(&one), &before) {
-		var old ticketing.Suggestion
+		var old domain.Suggestion
 		tx.Get(suggestionKey(before), &old)
 		old.ID = before
 		dropSuggestion(tx, &old, &all)
@@ -70,13 +70,13 @@ func (s *service) suggest(tx *shard.Tx, c *ticketing.Suggest) (struct{}, error) 
 
 // trimSuggestions takes the oldest ones away until the others are within the bounds.
 func trimSuggestions(tx *shard.Tx, all *stock) {
-	var oldest []ticketing.Suggestion
-	count, bytes := all.Count-ticketing.MaxSuggestions, all.Bytes-ticketing.MaxSuggestionBytes
+	var oldest []domain.Suggestion
+	count, bytes := all.Count-domain.MaxSuggestions, all.Bytes-domain.MaxSuggestionBytes
 	if count <= 0 && bytes <= 0 {
 		return
 	}
 	tx.Scan(at(tableSuggestion), func(_ shard.Key, decode func(any)) bool {
-		var old ticketing.Suggestion
+		var old domain.Suggestion
 		decode(&old)
 		oldest = append(oldest, old)
 		count, bytes = count-1, bytes-len(old.Text)
@@ -88,15 +88,15 @@ func trimSuggestions(tx *shard.Tx, all *stock) {
 }
 
 // dropSuggestion takes a suggestion away.
-func dropSuggestion(tx *shard.Tx, s *ticketing.Suggestion, all *stock) {
+func dropSuggestion(tx *shard.Tx, s *domain.Suggestion, all *stock) {
 	tx.Delete(suggestionKey(s.ID))
 	tx.Delete(suggestedKey(s))
 	all.Count, all.Bytes = all.Count-1, all.Bytes-len(s.Text)
 }
 
-func (s *service) forgetSuggestions(tx *shard.Tx, c *ticketing.ForgetSuggestions) (struct{}, error) {
-	if !c.By.Roles.Has(ticketing.RoleOperator) {
-		return struct{}{}, ticketing.Errorf(ticketing.Forbidden, "Only an operator may take suggestions away.")
+func (s *service) forgetSuggestions(tx *shard.Tx, c *domain.ForgetSuggestions) (struct{}, error) {
+	if !c.By.Roles.Has(domain.RoleOperator) {
+		return struct{}{}, domain.Errorf(domain.Forbidden, "Only an operator may take suggestions away.")
 	}
 	for _, table := range [...]byte{tableSuggestion, tableSuggested} {
 		tx.Scan(at(table), func(k shard.Key, _ func(any)) bool {
@@ -112,14 +112,14 @@ func (s *service) forgetSuggestions(tx *shard.Tx, c *ticketing.ForgetSuggestions
 
 // whichSuggestions asks for those that follow one.
 type whichSuggestions struct {
-	After ticketing.ID `cbor:"1,keyasint,omitzero"`
-	Limit int          `cbor:"2,keyasint"`
+	After domain.ID `cbor:"1,keyasint,omitzero"`
+	Limit int       `cbor:"2,keyasint"`
 }
 
-func (s *service) suggestions(v *shard.View, q *whichSuggestions) ([]ticketing.Suggestion, error) {
-	all := []ticketing.Suggestion{}
+func (s *service) suggestions(v *shard.View, q *whichSuggestions) ([]domain.Suggestion, error) {
+	all := []domain.Suggestion{}
 	v.ScanFrom(at(tableSuggestion), suggestionKey(q.After), func(_ shard.Key, decode func(any)) bool {
-		var one ticketing.Suggestion
+		var one domain.Suggestion
 		if decode(&one); one.ID != q.After {
 			all = append(all, one)
 		}
@@ -129,18 +129,18 @@ func (s *service) suggestions(v *shard.View, q *whichSuggestions) ([]ticketing.S
 }
 
 // Suggest keeps what a person elsewhere says of a text.
-func (c Client) Suggest(ctx context.Context, cmd ticketing.Suggest) error {
+func (c Client) Suggest(ctx context.Context, cmd domain.Suggest) error {
 	_, _, err := system.Command[struct{}](ctx, c.sys, Name, 0, opSuggest, &cmd)
 	return err
 }
 
 // Suggestions returns the oldest suggestions after one, or of all if it is zero; none: there are no more.
-func (c Client) Suggestions(ctx context.Context, after ticketing.ID, limit int) ([]ticketing.Suggestion, error) {
-	return system.Query[[]ticketing.Suggestion](ctx, c.sys, Name, 0, opSuggestions, &whichSuggestions{after, limit})
+func (c Client) Suggestions(ctx context.Context, after domain.ID, limit int) ([]domain.Suggestion, error) {
+	return system.Query[[]domain.Suggestion](ctx, c.sys, Name, 0, opSuggestions, &whichSuggestions{after, limit})
 }
 
 // ForgetSuggestions takes all away. Whoever is no operator is Forbidden.
-func (c Client) ForgetSuggestions(ctx context.Context, cmd ticketing.ForgetSuggestions) error {
+func (c Client) ForgetSuggestions(ctx context.Context, cmd domain.ForgetSuggestions) error {
 	_, _, err := system.Command[struct{}](ctx, c.sys, Name, 0, opForgetSuggestions, &cmd)
 	return err
 }

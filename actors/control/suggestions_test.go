@@ -6,22 +6,22 @@ import (
 	"sync"
 	"testing"
 
-	"ticketing"
 	"ticketing/actors/control"
+	"ticketing/domain"
 )
 
 func suggest(t *testing.T, c control.Client, text string, score float64) {
 	t.Helper()
-	s := ticketing.Suggestion{Text: text, Scores: map[string]float64{"TOXICITY": score}, Community: "one"}
-	if err := c.Suggest(t.Context(), ticketing.Suggest{Suggestion: s}); err != nil {
+	s := domain.Suggestion{Text: text, Scores: map[string]float64{"TOXICITY": score}, Community: "one"}
+	if err := c.Suggest(t.Context(), domain.Suggest{Suggestion: s}); err != nil {
 		t.Error(err)
 	}
 }
 
 // suggestions reads all, page by page.
-func suggestions(t *testing.T, c control.Client) (all []ticketing.Suggestion) {
+func suggestions(t *testing.T, c control.Client) (all []domain.Suggestion) {
 	t.Helper()
-	var after ticketing.ID
+	var after domain.ID
 	for {
 		page, err := c.Suggestions(t.Context(), after, 7)
 		if err != nil {
@@ -46,11 +46,11 @@ func TestSuggestions(t *testing.T) {
 		t.Fatalf("%+v", all)
 	}
 	const size = 1 << 20
-	for i := range ticketing.MaxSuggestionBytes/size + 2 {
+	for i := range domain.MaxSuggestionBytes/size + 2 {
 		suggest(t, c, strings.Repeat(string(rune('a'+i)), size), 1)
 	}
 	all = suggestions(t, c)
-	if len(all) != ticketing.MaxSuggestionBytes/size || all[0].Text[0] != 'c' {
+	if len(all) != domain.MaxSuggestionBytes/size || all[0].Text[0] != 'c' {
 		t.Errorf("%d are left", len(all))
 	}
 }
@@ -60,13 +60,13 @@ func TestSuggestionsAreForgotten(t *testing.T) {
 	c, _ := open(t)
 	suggest(t, c, "Go away.", 1)
 	suggest(t, c, "Hello.", 0)
-	if err := c.ForgetSuggestions(t.Context(), ticketing.ForgetSuggestions{By: ticketing.Principal{Roles: ticketing.RoleModerator}}); ticketing.KindOf(err) != ticketing.Forbidden {
+	if err := c.ForgetSuggestions(t.Context(), domain.ForgetSuggestions{By: domain.Principal{Roles: domain.RoleModerator}}); domain.KindOf(err) != domain.Forbidden {
 		t.Errorf("a moderator: %v", err)
 	}
 	if n := len(suggestions(t, c)); n != 2 {
 		t.Errorf("%d are left", n)
 	}
-	if err := c.ForgetSuggestions(t.Context(), ticketing.ForgetSuggestions{By: ticketing.Principal{Roles: ticketing.RoleOperator}}); err != nil {
+	if err := c.ForgetSuggestions(t.Context(), domain.ForgetSuggestions{By: domain.Principal{Roles: domain.RoleOperator}}); err != nil {
 		t.Fatal(err)
 	}
 	if all := suggestions(t, c); len(all) != 0 {
@@ -85,13 +85,13 @@ func TestSuggestionsAreBounded(t *testing.T) {
 	var wg sync.WaitGroup
 	for w := range 32 {
 		wg.Go(func() {
-			for i := w; i < ticketing.MaxSuggestions+more; i += 32 {
+			for i := w; i < domain.MaxSuggestions+more; i += 32 {
 				suggest(t, c, strconv.Itoa(i), 1)
 			}
 		})
 	}
 	wg.Wait()
-	if n := len(suggestions(t, c)); n != ticketing.MaxSuggestions {
+	if n := len(suggestions(t, c)); n != domain.MaxSuggestions {
 		t.Errorf("%d are kept", n)
 	}
 }

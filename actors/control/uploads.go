@@ -5,7 +5,7 @@ import (
 	"context"
 	"time"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/runtime/shard"
 	"ticketing/runtime/system"
 )
@@ -13,23 +13,23 @@ import (
 // Bounds of modules of which parts are stored, and which nobody has registered yet.
 const (
 	keepUpload = time.Hour // after the last part
-	// of one operator; the oldest goes first. Each has at most ticketing.MaxModule bytes, and a part
+	// of one operator; the oldest goes first. Each has at most domain.MaxModule bytes, and a part
 	maxUploads = 4
 )
 
 // storedUpload is a module on its way: an interrupted one stays until it is swept.
 type storedUpload struct {
-	By    ticketing.ID `cbor:"1,keyasint,omitzero"`
-	At    time.Time    `cbor:"2,keyasint"`           // of the last part
-	Parts uint32       `cbor:"3,keyasint,omitempty"` // up to which number
+	By    domain.ID `cbor:"1,keyasint,omitzero"`
+	At    time.Time `cbor:"2,keyasint"`           // of the last part
+	Parts uint32    `cbor:"3,keyasint,omitempty"` // up to which number
 }
 
-func uploadKey(d ticketing.Digest) shard.Key { return at(tableUpload, d[:]) }
+func uploadKey(d domain.Digest) shard.Key { return at(tableUpload, d[:]) }
 
-func chunkKey(d ticketing.Digest, n uint32) shard.Key { return at(tableChunk, d[:], number(n)) }
+func chunkKey(d domain.Digest, n uint32) shard.Key { return at(tableChunk, d[:], number(n)) }
 
 // isRegistered reports whether parts are of a version of any plugin, or of a list. Only keys are read.
-func isRegistered(v *shard.View, d ticketing.Digest) (found bool) {
+func isRegistered(v *shard.View, d domain.Digest) (found bool) {
 	if v.Has(listKey(d)) {
 		return true
 	}
@@ -43,8 +43,8 @@ func isRegistered(v *shard.View, d ticketing.Digest) (found bool) {
 // putChunk stores a part of a module. A module without a registration is not used by anything; sending it again
 // overwrites it. One that is registered stays as it is.
 func (s *service) putChunk(tx *shard.Tx, c *putChunk) (struct{}, error) {
-	if len(c.Bytes) > chunkSize || c.Number >= ticketing.MaxModule/chunkSize+1 {
-		return struct{}{}, ticketing.Errorf(ticketing.TooLarge, "A module has at most %d bytes.", ticketing.MaxModule)
+	if len(c.Bytes) > chunkSize || c.Number >= domain.MaxModule/chunkSize+1 {
+		return struct{}{}, domain.Errorf(domain.TooLarge, "A module has at most %d bytes.", domain.MaxModule)
 	}
 	if err := platform(tx); err != nil {
 		return struct{}{}, err
@@ -63,14 +63,14 @@ func (s *service) putChunk(tx *shard.Tx, c *putChunk) (struct{}, error) {
 
 // A pendingUpload is a module that is not registered.
 type pendingUpload struct {
-	digest ticketing.Digest
+	digest domain.Digest
 	storedUpload
 }
 
 // pending lists what is not registered, by digest.
 func pending(v *shard.View) (all []pendingUpload) {
 	v.Scan(at(tableUpload), func(k shard.Key, decode func(any)) bool {
-		p := pendingUpload{digest: ticketing.Digest(k[len(k)-len(ticketing.Digest{}):])}
+		p := pendingUpload{digest: domain.Digest(k[len(k)-len(domain.Digest{}):])}
 		decode(&p.storedUpload)
 		all = append(all, p)
 		return true
@@ -80,7 +80,7 @@ func pending(v *shard.View) (all []pendingUpload) {
 
 // sweep takes away what was begun too long ago, and makes room for one more of an operator, if there is one. It returns
 // how many modules have gone.
-func sweep(tx *shard.Tx, by ticketing.ID) (gone int) {
+func sweep(tx *shard.Tx, by domain.ID) (gone int) {
 	all := pending(&tx.View)
 	kept := all[:0]
 	for _, p := range all {
@@ -116,7 +116,7 @@ func drop(tx *shard.Tx, p *pendingUpload) {
 }
 
 type sweepUploads struct {
-	ticketing.Meta `cbor:"1,keyasint"`
+	domain.Meta `cbor:"1,keyasint"`
 }
 
 // markRecorded is put when all parts have a record. Those that a program before records left have none, and cannot come
@@ -132,16 +132,16 @@ func (s *service) sweepUploads(tx *shard.Tx, _ *sweepUploads) (int, error) {
 		recordParts(tx)
 		tx.Put(at(tableMark, []byte(markRecorded)), true)
 	}
-	return sweep(tx, ticketing.ID{}), nil
+	return sweep(tx, domain.ID{}), nil
 }
 
 // recordParts makes a record of every module that has none and is not registered.
 func recordParts(tx *shard.Tx) {
-	parts := map[ticketing.Digest]uint32{}
-	var order []ticketing.Digest
+	parts := map[domain.Digest]uint32{}
+	var order []domain.Digest
 	tx.Scan(at(tableChunk), func(k shard.Key, _ func(any)) bool {
 		end := len(k) - 4
-		d := ticketing.Digest(k[end-len(ticketing.Digest{}) : end])
+		d := domain.Digest(k[end-len(domain.Digest{}) : end])
 		if parts[d]++; parts[d] == 1 {
 			order = append(order, d)
 		}
@@ -149,7 +149,7 @@ func recordParts(tx *shard.Tx) {
 	})
 	for _, d := range order {
 		if !tx.Has(uploadKey(d)) && !isRegistered(&tx.View, d) {
-			tx.Put(uploadKey(d), &storedUpload{At: tx.At(), Parts: ticketing.MaxModule/chunkSize + 1})
+			tx.Put(uploadKey(d), &storedUpload{At: tx.At(), Parts: domain.MaxModule/chunkSize + 1})
 		}
 	}
 }
@@ -175,6 +175,6 @@ func (c Client) SweepUploads(ctx context.Context, now time.Time) (gone int, err 
 		return 0, err
 	}
 	gone, _, err = system.Command[int](ctx, c.sys, Name, 0, opSweepUploads,
-		&sweepUploads{Meta: ticketing.Meta{At: now.UTC().Truncate(time.Millisecond)}})
+		&sweepUploads{Meta: domain.Meta{At: now.UTC().Truncate(time.Millisecond)}})
 	return gone, err
 }

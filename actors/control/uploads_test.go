@@ -4,22 +4,22 @@ import (
 	"testing"
 	"time"
 
-	"ticketing"
 	"ticketing/actors/control"
+	"ticketing/domain"
 )
 
 // parts is a control service that gets parts of modules.
 type parts struct{ *registry }
 
 func newParts(t *testing.T) parts {
-	c, a := openSpec(t, control.Older, func() int { return ticketing.PlatformFormat })
+	c, a := openSpec(t, control.Older, func() int { return domain.PlatformFormat })
 	return parts{&registry{c, t, a, time.Now().UTC().Truncate(time.Millisecond), control.Policy{}}}
 }
 
 // put sends three parts of a module that is never registered.
-func (p parts) put(by ticketing.ID, name byte) ticketing.Digest {
+func (p parts) put(by domain.ID, name byte) domain.Digest {
 	p.t.Helper()
-	d := ticketing.DigestOf([]byte{name})
+	d := domain.DigestOf([]byte{name})
 	for i := range uint32(3) {
 		must(p.t, p.PutPart(p.t.Context(), p.at, by, d, i, []byte{name, byte(i)}))
 	}
@@ -27,7 +27,7 @@ func (p parts) put(by ticketing.ID, name byte) ticketing.Digest {
 }
 
 // there checks of which modules there is everything, or nothing.
-func (p parts) there(want bool, digests ...ticketing.Digest) {
+func (p parts) there(want bool, digests ...domain.Digest) {
 	p.t.Helper()
 	for i, d := range digests {
 		for n := range uint32(3) {
@@ -45,7 +45,7 @@ func (p parts) sweep() {
 }
 
 // whole checks that a module can be read.
-func (p parts) whole(d ticketing.Digest) {
+func (p parts) whole(d domain.Digest) {
 	p.t.Helper()
 	_, err := p.Module(p.t.Context(), d)
 	must(p.t, err)
@@ -55,9 +55,9 @@ func (p parts) whole(d ticketing.Digest) {
 // them at most. What is registered stays as it is, whoever sends a part of it.
 func TestAbandonedUploads(t *testing.T) {
 	p := newParts(t)
-	ann, bob := ticketing.NewID(1, p.at, 1), ticketing.NewID(1, p.at, 2)
+	ann, bob := domain.NewID(1, p.at, 1), domain.NewID(1, p.at, 2)
 	kept := p.upload("kept", "registered")
-	var ds []ticketing.Digest
+	var ds []domain.Digest
 	for i := range control.MaxUploads + 2 {
 		ds = append(ds, p.put(ann, byte(i)))
 		p.at = p.at.Add(time.Minute)
@@ -85,7 +85,7 @@ func TestAbandonedUploads(t *testing.T) {
 func TestPartsWithoutRecord(t *testing.T) {
 	p := newParts(t)
 	kept := p.upload("kept", "registered")
-	old := p.put(ticketing.ID{}, 1)
+	old := p.put(domain.ID{}, 1)
 	must(t, p.Forget(t.Context(), old))
 	p.at = p.at.Add(2 * control.KeepUpload)
 	p.sweep()

@@ -8,7 +8,7 @@ import (
 	"strconv"
 	"strings"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/runtime/shard"
 )
 
@@ -16,7 +16,7 @@ import (
 const keepHistory = 1000
 
 // lookup finds a version of a plugin, and its number.
-func lookup(v *shard.View, set *ticketing.RuleSet, name string, d ticketing.Digest) (p ticketing.PluginVersion,
+func lookup(v *shard.View, set *domain.RuleSet, name string, d domain.Digest) (p domain.PluginVersion,
 	n uint32, ok bool) {
 	ok = v.Get(digestKey(name, d), &n) && v.Get(versionKey(name, n), &p)
 	p.State = stateOf(&p, set)
@@ -25,7 +25,7 @@ func lookup(v *shard.View, set *ticketing.RuleSet, name string, d ticketing.Dige
 
 // stateOf returns the state of a version. Records from before states were kept say "admitted" whatever
 // they are: the rule set tells.
-func stateOf(p *ticketing.PluginVersion, set *ticketing.RuleSet) ticketing.VersionState {
+func stateOf(p *domain.PluginVersion, set *domain.RuleSet) domain.VersionState {
 	if !p.ChangedAt.IsZero() {
 		return p.State
 	}
@@ -33,9 +33,9 @@ func stateOf(p *ticketing.PluginVersion, set *ticketing.RuleSet) ticketing.Versi
 		switch r := &set.Rules[i]; {
 		case r.Name != p.Name:
 		case r.Active == p.Digest:
-			return ticketing.VersionActive
+			return domain.VersionActive
 		case r.Previous == p.Digest:
-			return ticketing.VersionStandby
+			return domain.VersionStandby
 		}
 	}
 	return p.State
@@ -49,18 +49,18 @@ func upload(version string) int {
 
 // A step is why a version changes its state.
 type step struct {
-	by         ticketing.ID
+	by         domain.ID
 	why        string
 	generation uint64
-	trip       *ticketing.RuleTrip // what the server gives up by it; nil: nothing
+	trip       *domain.RuleTrip // what the server gives up by it; nil: nothing
 }
 
 // detours are the states over which a version may pass to one that it cannot become at once.
-var detours = [...]ticketing.VersionState{"", ticketing.VersionDraining, ticketing.VersionStandby}
+var detours = [...]domain.VersionState{"", domain.VersionDraining, domain.VersionStandby}
 
 // move takes a version to a state, over another one if it must be, and records every step. A way that
 // there is not is Conflict.
-func move(tx *shard.Tx, p *ticketing.PluginVersion, number uint32, to ticketing.VersionState, s step) error {
+func move(tx *shard.Tx, p *domain.PluginVersion, number uint32, to domain.VersionState, s step) error {
 	if p.State == to {
 		return nil
 	}
@@ -76,7 +76,7 @@ func move(tx *shard.Tx, p *ticketing.PluginVersion, number uint32, to ticketing.
 		tx.Put(versionKey(p.Name, number), p)
 		return nil
 	}
-	return ticketing.Errorf(ticketing.Conflict, "The version %s of %s is %s and cannot become %s.", p.Version,
+	return domain.Errorf(domain.Conflict, "The version %s of %s is %s and cannot become %s.", p.Version,
 		p.Name, p.State, to)
 }
 
@@ -93,14 +93,14 @@ func changeKey(name string, n uint64) shard.Key {
 }
 
 // record changes the state of a version, which is the caller's to write, and keeps and tells the step.
-func record(tx *shard.Tx, p *ticketing.PluginVersion, to ticketing.VersionState, s step) {
-	c := ticketing.VersionChange{Name: p.Name, Version: p.Version, Digest: p.Digest, From: p.State, To: to,
+func record(tx *shard.Tx, p *domain.PluginVersion, to domain.VersionState, s step) {
+	c := domain.VersionChange{Name: p.Name, Version: p.Version, Digest: p.Digest, From: p.State, To: to,
 		By: s.by, Why: s.why, Generation: s.generation, At: tx.At()}
-	if to == ticketing.VersionQuarantined {
+	if to == domain.VersionQuarantined {
 		c.Until = p.Until
 	}
 	if s.trip != nil && s.trip.Digest == p.Digest {
-		c.GivenUp = ticketing.VersionState(s.trip.Role)
+		c.GivenUp = domain.VersionState(s.trip.Role)
 	}
 	p.State, p.ChangedAt, p.Generation = to, tx.At(), s.generation
 	var h history
@@ -111,7 +111,7 @@ func record(tx *shard.Tx, p *ticketing.PluginVersion, to ticketing.VersionState,
 		tx.Delete(changeKey(p.Name, h.First))
 	}
 	tx.Put(historyKey(p.Name), &h)
-	tx.Emit(&ticketing.PluginChanged{Change: c})
+	tx.Emit(&domain.PluginChanged{Change: c})
 }
 
 type whichHistory struct {
@@ -120,15 +120,15 @@ type whichHistory struct {
 }
 
 // history returns the newest steps of a plugin's versions, newest first.
-func (s *service) history(v *shard.View, q *whichHistory) ([]ticketing.VersionChange, error) {
-	if !ticketing.ValidPluginName(q.Name) || !v.Has(versionKey(q.Name, 1)) {
-		return nil, ticketing.Errorf(ticketing.NotFound, "There is no plugin %q.", q.Name)
+func (s *service) history(v *shard.View, q *whichHistory) ([]domain.VersionChange, error) {
+	if !domain.ValidPluginName(q.Name) || !v.Has(versionKey(q.Name, 1)) {
+		return nil, domain.Errorf(domain.NotFound, "There is no plugin %q.", q.Name)
 	}
 	var h history
 	v.Get(historyKey(q.Name), &h)
-	all := []ticketing.VersionChange{}
+	all := []domain.VersionChange{}
 	for n := h.Next; n > h.First && len(all) < q.Limit; n-- {
-		var c ticketing.VersionChange
+		var c domain.VersionChange
 		v.Get(changeKey(q.Name, n-1), &c)
 		all = append(all, c)
 	}
@@ -136,11 +136,11 @@ func (s *service) history(v *shard.View, q *whichHistory) ([]ticketing.VersionCh
 }
 
 // versions lists every version, by name and then in the order of upload.
-func (s *service) versions(v *shard.View, _ *nothing) ([]ticketing.PluginVersion, error) {
-	vs := []ticketing.PluginVersion{}
+func (s *service) versions(v *shard.View, _ *nothing) ([]domain.PluginVersion, error) {
+	vs := []domain.PluginVersion{}
 	set := present(v)
 	v.Scan(at(tableVersion), func(_ shard.Key, decode func(any)) bool {
-		var p ticketing.PluginVersion
+		var p domain.PluginVersion
 		decode(&p)
 		p.State = stateOf(&p, &set)
 		vs = append(vs, p)
@@ -150,31 +150,31 @@ func (s *service) versions(v *shard.View, _ *nothing) ([]ticketing.PluginVersion
 }
 
 // roles returns what a rule uses each of its versions for, as the version's state.
-func roles(r *ticketing.Rule) map[ticketing.Digest]ticketing.VersionState {
-	m := map[ticketing.Digest]ticketing.VersionState{}
+func roles(r *domain.Rule) map[domain.Digest]domain.VersionState {
+	m := map[domain.Digest]domain.VersionState{}
 	if r.Shadow != nil {
-		m[r.Shadow.Digest] = ticketing.VersionShadow
+		m[r.Shadow.Digest] = domain.VersionShadow
 	}
 	if r.Canary != nil {
-		m[r.Canary.Digest] = ticketing.VersionCanary
+		m[r.Canary.Digest] = domain.VersionCanary
 	}
 	if !r.Active.IsZero() {
-		m[r.Active] = ticketing.VersionActive // a version may be a candidate of itself, with another config
+		m[r.Active] = domain.VersionActive // a version may be a candidate of itself, with another config
 	}
 	return m
 }
 
 // configs returns the configurations with which a rule uses a version, by role.
-func configs(r *ticketing.Rule, d ticketing.Digest) map[ticketing.VersionState]string {
-	m := map[ticketing.VersionState]string{}
+func configs(r *domain.Rule, d domain.Digest) map[domain.VersionState]string {
+	m := map[domain.VersionState]string{}
 	if r.Active == d {
-		m[ticketing.VersionActive] = string(r.Config)
+		m[domain.VersionActive] = string(r.Config)
 	}
 	if r.Canary != nil && r.Canary.Digest == d {
-		m[ticketing.VersionCanary] = string(r.Canary.Config)
+		m[domain.VersionCanary] = string(r.Canary.Config)
 	}
 	if r.Shadow != nil && r.Shadow.Digest == d {
-		m[ticketing.VersionShadow] = string(r.Shadow.Config)
+		m[domain.VersionShadow] = string(r.Shadow.Config)
 	}
 	return m
 }
@@ -182,22 +182,22 @@ func configs(r *ticketing.Rule, d ticketing.Digest) map[ticketing.VersionState]s
 // follow takes the versions of a rule from the states that it had them in to those that it has them in now, and tells
 // of those that stay what they are with other configurations. They go in the order in which they were uploaded, so that
 // all replicas and all runs tell the same story.
-func follow(tx *shard.Tx, set *ticketing.RuleSet, old, next *ticketing.Rule, s step) error {
+func follow(tx *shard.Tx, set *domain.RuleSet, old, next *domain.Rule, s step) error {
 	before, after := roles(old), roles(next)
 	type mover struct {
-		version ticketing.PluginVersion
+		version domain.PluginVersion
 		number  uint32
-		to      ticketing.VersionState
+		to      domain.VersionState
 	}
 	var movers []mover
-	add := func(d ticketing.Digest, to ticketing.VersionState) {
+	add := func(d domain.Digest, to domain.VersionState) {
 		if p, n, ok := lookup(&tx.View, set, next.Name, d); ok &&
 			(p.State != to || !maps.Equal(configs(old, d), configs(next, d))) {
 			movers = append(movers, mover{p, n, to})
 		}
 	}
 	for d, state := range before {
-		if p, _, _ := lookup(&tx.View, set, next.Name, d); after[d] == "" && p.State != ticketing.VersionQuarantined {
+		if p, _, _ := lookup(&tx.View, set, next.Name, d); after[d] == "" && p.State != domain.VersionQuarantined {
 			add(d, left(state, next))
 		}
 	}
@@ -221,11 +221,11 @@ func follow(tx *shard.Tx, set *ticketing.RuleSet, old, next *ticketing.Rule, s s
 
 // turn says what became of a version that stays what it is: it got another configuration, or another role
 // beside the one that it has.
-func turn(old, next map[ticketing.VersionState]string) string {
-	for _, role := range []ticketing.VersionState{ticketing.VersionCanary, ticketing.VersionShadow} {
+func turn(old, next map[domain.VersionState]string) string {
+	for _, role := range []domain.VersionState{domain.VersionCanary, domain.VersionShadow} {
 		_, was := old[role]
 		switch _, is := next[role]; {
-		case old[ticketing.VersionActive] != next[ticketing.VersionActive]:
+		case old[domain.VersionActive] != next[domain.VersionActive]:
 		case is && !was:
 			return string(role) + " started"
 		case was && !is:
@@ -236,13 +236,13 @@ func turn(old, next map[ticketing.VersionState]string) string {
 }
 
 // retire retires the versions on standby that a change of the rule leaves nobody to go back to.
-func retire(tx *shard.Tx, set *ticketing.RuleSet, next *ticketing.Rule, s step) error {
+func retire(tx *shard.Tx, set *domain.RuleSet, next *domain.Rule, s step) error {
 	used := roles(next)
-	var idle []ticketing.PluginVersion
+	var idle []domain.PluginVersion
 	tx.Scan(at(tableVersion, []byte(next.Name), []byte{0}), func(_ shard.Key, decode func(any)) bool {
-		var p ticketing.PluginVersion
+		var p domain.PluginVersion
 		decode(&p)
-		if p.State = stateOf(&p, set); p.State == ticketing.VersionStandby && used[p.Digest] == "" &&
+		if p.State = stateOf(&p, set); p.State == domain.VersionStandby && used[p.Digest] == "" &&
 			p.Digest != next.Previous {
 			idle = append(idle, p)
 		}
@@ -250,7 +250,7 @@ func retire(tx *shard.Tx, set *ticketing.RuleSet, next *ticketing.Rule, s step) 
 	})
 	s.why = "nothing goes back to it any more"
 	for i := range idle {
-		if err := move(tx, &idle[i], uint32(upload(idle[i].Version)), ticketing.VersionRetired, s); err != nil {
+		if err := move(tx, &idle[i], uint32(upload(idle[i].Version)), domain.VersionRetired, s); err != nil {
 			return err
 		}
 	}
@@ -258,12 +258,12 @@ func retire(tx *shard.Tx, set *ticketing.RuleSet, next *ticketing.Rule, s step) 
 }
 
 // left returns what becomes of a version that a rule does not use any more, unless it is in quarantine.
-func left(was ticketing.VersionState, next *ticketing.Rule) ticketing.VersionState {
+func left(was domain.VersionState, next *domain.Rule) domain.VersionState {
 	switch {
-	case was == ticketing.VersionActive:
-		return ticketing.VersionDraining // until every shard judges by the new generation
+	case was == domain.VersionActive:
+		return domain.VersionDraining // until every shard judges by the new generation
 	case next.Active.IsZero():
-		return ticketing.VersionRetired
+		return domain.VersionRetired
 	}
-	return ticketing.VersionStandby
+	return domain.VersionStandby
 }

@@ -4,25 +4,25 @@ import (
 	"testing"
 	"time"
 
-	"ticketing"
+	"ticketing/domain"
 )
 
 // Records from before states were kept say "admitted" of everything; the rule set tells what they are. A record
 // with a time tells itself.
 func TestStateOfOldRecords(t *testing.T) {
-	active, previous, idle := ticketing.DigestOf([]byte("a")), ticketing.DigestOf([]byte("b")),
-		ticketing.DigestOf([]byte("c"))
-	set := &ticketing.RuleSet{Rules: []ticketing.Rule{{Name: "spam", Active: idle},
+	active, previous, idle := domain.DigestOf([]byte("a")), domain.DigestOf([]byte("b")),
+		domain.DigestOf([]byte("c"))
+	set := &domain.RuleSet{Rules: []domain.Rule{{Name: "spam", Active: idle},
 		{Name: "links", Active: active, Previous: previous}}}
-	for d, want := range map[ticketing.Digest]ticketing.VersionState{
-		active: ticketing.VersionActive, previous: ticketing.VersionStandby, idle: ticketing.VersionAdmitted,
+	for d, want := range map[domain.Digest]domain.VersionState{
+		active: domain.VersionActive, previous: domain.VersionStandby, idle: domain.VersionAdmitted,
 	} {
-		old := ticketing.PluginVersion{Name: "links", Digest: d, State: ticketing.VersionAdmitted}
+		old := domain.PluginVersion{Name: "links", Digest: d, State: domain.VersionAdmitted}
 		if got := stateOf(&old, set); got != want {
 			t.Errorf("%s, want %s", got, want)
 		}
 		old.ChangedAt = time.Now()
-		if got := stateOf(&old, set); got != ticketing.VersionAdmitted {
+		if got := stateOf(&old, set); got != domain.VersionAdmitted {
 			t.Errorf("a new record: %s", got)
 		}
 	}

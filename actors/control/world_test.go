@@ -8,9 +8,9 @@ import (
 	"strings"
 	"testing"
 
-	"ticketing"
 	"ticketing/actors/control"
 	"ticketing/actors/control/placement"
+	"ticketing/domain"
 )
 
 // copyOf is a replica's data on a node.
@@ -35,7 +35,7 @@ type shardName struct {
 	shard   int
 }
 
-type config map[string]ticketing.GroupMember // by ID
+type config map[string]domain.GroupMember // by ID
 
 // group is a Raft group of the model.
 type group struct {
@@ -53,12 +53,12 @@ type world struct {
 	t        testing.TB
 	rnd      *rand.Rand
 	c        control.Client
-	m        ticketing.ClusterMap
+	m        domain.ClusterMap
 	machines map[string]*machine
 	groups   map[shardName]*group
 	order    []shardName
-	reported map[string]ticketing.NodeReport // the reports of the round before
-	ids      map[string]bool                 // every replica ID and incarnation that was ever given
+	reported map[string]domain.NodeReport // the reports of the round before
+	ids      map[string]bool              // every replica ID and incarnation that was ever given
 	limits   placement.Limits
 	calm     bool // nothing goes wrong any more
 	step     int
@@ -67,7 +67,7 @@ type world struct {
 	late     []placement.Action // planned in an earlier round and not carried out yet
 }
 
-func newWorld(t testing.TB, seed uint64, services ...ticketing.ServiceShards) *world {
+func newWorld(t testing.TB, seed uint64, services ...domain.ServiceShards) *world {
 	c, _ := founded(t, 3, services...)
 	w := &world{t: t, rnd: rand.New(rand.NewPCG(seed, 7)), c: c, machines: map[string]*machine{},
 		groups: map[shardName]*group{}, ids: map[string]bool{"n1": true, "1": true},
@@ -92,7 +92,7 @@ func (w *world) chance(percent int) bool { return !w.calm && w.rnd.IntN(100) < p
 func (w *world) names() []string { return slices.Sorted(maps.Keys(w.machines)) }
 
 // at finds the copy of a group's member, nil if its node does not run or has no such copy.
-func (w *world) at(g *group, m ticketing.GroupMember) *copyOf {
+func (w *world) at(g *group, m domain.GroupMember) *copyOf {
 	n := w.machines[m.Node]
 	if n == nil || !n.runs {
 		return nil
@@ -100,7 +100,7 @@ func (w *world) at(g *group, m ticketing.GroupMember) *copyOf {
 	return w.onDisk(g, m)
 }
 
-func (w *world) onDisk(g *group, m ticketing.GroupMember) *copyOf {
+func (w *world) onDisk(g *group, m domain.GroupMember) *copyOf {
 	if n := w.machines[m.Node]; n != nil && n.copies[g.name] != nil && n.copies[g.name].id == m.ID {
 		return n.copies[g.name]
 	}
@@ -108,7 +108,7 @@ func (w *world) onDisk(g *group, m ticketing.GroupMember) *copyOf {
 }
 
 // majority reports whether most voters of a configuration have what is asked.
-func majority(c config, has func(ticketing.GroupMember) bool) bool {
+func majority(c config, has func(domain.GroupMember) bool) bool {
 	voters, n := 0, 0
 	for _, m := range c {
 		if m.Voter {
@@ -122,7 +122,7 @@ func majority(c config, has func(ticketing.GroupMember) bool) bool {
 }
 
 func (w *world) quorum(g *group) bool {
-	return majority(g.conf, func(m ticketing.GroupMember) bool { return w.at(g, m) != nil })
+	return majority(g.conf, func(m domain.GroupMember) bool { return w.at(g, m) != nil })
 }
 
 // raft lets a group work for a moment: elect, append, replicate, commit.
@@ -147,7 +147,7 @@ func (w *world) raft(g *group) {
 		}
 	}
 	for i := g.last; i > g.committed; i-- {
-		if majority(g.conf, func(m ticketing.GroupMember) bool { c := w.onDisk(g, m); return c != nil && c.match >= i }) {
+		if majority(g.conf, func(m domain.GroupMember) bool { c := w.onDisk(g, m); return c != nil && c.match >= i }) {
 			g.committed = i
 			if !w.chance(30) {
 				g.old = nil
@@ -167,12 +167,12 @@ func (w *world) elect(g *group) {
 	if g.old != nil && w.chance(50) {
 		g.conf, g.old = g.old, nil // the new leader has never seen the change
 	}
-	var able []ticketing.GroupMember
+	var able []domain.GroupMember
 	for _, id := range slices.Sorted(maps.Keys(g.conf)) {
 		m := g.conf[id]
 		c := w.at(g, m)
 		if m.Voter && c != nil && majority(g.conf,
-			func(v ticketing.GroupMember) bool { vc := w.at(g, v); return vc != nil && vc.match <= c.match }) {
+			func(v domain.GroupMember) bool { vc := w.at(g, v); return vc != nil && vc.match <= c.match }) {
 			able = append(able, m)
 		}
 	}
@@ -196,25 +196,25 @@ func (w *world) elect(g *group) {
 }
 
 // reports are what the nodes that run say; some of it is a round old.
-func (w *world) reports() map[string]ticketing.NodeReport {
-	now := map[string]ticketing.NodeReport{}
+func (w *world) reports() map[string]domain.NodeReport {
+	now := map[string]domain.NodeReport{}
 	for _, n := range w.machines {
 		if !n.runs {
 			continue
 		}
-		r := ticketing.NodeReport{Node: n.name, Incarnation: n.incarnation, Generation: n.generation, RuleError: n.ruleError}
+		r := domain.NodeReport{Node: n.name, Incarnation: n.incarnation, Generation: n.generation, RuleError: n.ruleError}
 		for _, name := range w.order {
 			g, c := w.groups[name], n.copies[name]
 			if c == nil {
 				continue
 			}
-			gr := ticketing.GroupReport{Service: name.service, Shard: name.shard, ID: c.id, State: ticketing.GroupFollower,
+			gr := domain.GroupReport{Service: name.service, Shard: name.shard, ID: c.id, State: domain.GroupFollower,
 				Term: g.term, Applied: c.applied, Commit: c.applied}
 			if l, ok := g.conf[g.leader]; ok {
 				gr.Leader = l.Node
 			}
 			if c.id == g.leader {
-				gr.State, gr.Commit, gr.Last = ticketing.GroupLeader, g.committed, g.last
+				gr.State, gr.Commit, gr.Last = domain.GroupLeader, g.committed, g.last
 				for _, id := range slices.Sorted(maps.Keys(g.conf)) {
 					gr.Members = append(gr.Members, g.conf[id])
 				}
@@ -253,7 +253,7 @@ func (w *world) obey() {
 				delete(n.copies, sn)
 			}
 			for _, r := range p.Replicas {
-				if r.Node == name && r.Stage == ticketing.StageAdding && n.copies[sn] == nil {
+				if r.Node == name && r.Stage == domain.StageAdding && n.copies[sn] == nil {
 					n.copies[sn] = &copyOf{id: r.ID}
 				}
 			}
@@ -354,18 +354,18 @@ func (w *world) carryOut(a placement.Action) {
 		return
 	}
 	ctx, g := w.t.Context(), w.groups[shardName{a.Service, a.Shard}]
-	member := ticketing.GroupMember{ID: a.ID, Node: a.Node}
+	member := domain.GroupMember{ID: a.ID, Node: a.Node}
 	if a.Leader != "" && (g.leader == "" || g.conf[g.leader].Node != a.Leader) {
 		return // it has changed meanwhile
 	}
 	remove := func(c config) bool { delete(c, a.ID); return a.ID != g.leader }
 	switch a.Step {
 	case placement.Assign:
-		if r, err := w.c.Assign(ctx, ticketing.AssignReplica{Service: a.Service, Shard: a.Shard, Node: a.Node}); err == nil {
+		if r, err := w.c.Assign(ctx, domain.AssignReplica{Service: a.Service, Shard: a.Shard, Node: a.Node}); err == nil {
 			w.given(r.ID)
 		}
 	case placement.SetStage:
-		_ = w.c.Stage(ctx, ticketing.StageReplica{Service: a.Service, Shard: a.Shard, ID: a.ID, From: a.From, To: a.To})
+		_ = w.c.Stage(ctx, domain.StageReplica{Service: a.Service, Shard: a.Shard, ID: a.ID, From: a.From, To: a.To})
 	case placement.AddLearner:
 		w.change(g, func(c config) bool {
 			for _, m := range c {
@@ -387,14 +387,14 @@ func (w *world) carryOut(a placement.Action) {
 		w.change(g, remove)
 	case placement.Drop:
 		if w.change(g, remove) && !w.chance(20) {
-			_ = w.c.Drop(ctx, ticketing.DropReplica{Service: a.Service, Shard: a.Shard, ID: a.ID})
+			_ = w.c.Drop(ctx, domain.DropReplica{Service: a.Service, Shard: a.Shard, ID: a.ID})
 		}
 	case placement.TransferLeader:
 		if c := w.at(g, g.conf[a.ID]); c != nil && g.conf[a.ID].Voter && c.match == g.last && g.old == nil {
 			g.leader, g.term = a.ID, g.term+1
 		}
 	case placement.FinishRemoval:
-		_ = w.c.FinishMember(ctx, ticketing.FinishMember{Node: a.Node, Incarnation: a.Incarnation})
+		_ = w.c.FinishMember(ctx, domain.FinishMember{Node: a.Node, Incarnation: a.Incarnation})
 	}
 }
 
@@ -407,7 +407,7 @@ func (w *world) dispensable(name string) bool {
 				touched = touched || m.Node == name
 			}
 			if touched && !majority(conf,
-				func(m ticketing.GroupMember) bool { return m.Node != name && w.onDisk(g, m) != nil }) {
+				func(m domain.GroupMember) bool { return m.Node != name && w.onDisk(g, m) != nil }) {
 				return false
 			}
 		}

@@ -3,7 +3,7 @@ package hooks
 import (
 	"encoding/binary"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/runtime/shard"
 )
 
@@ -16,16 +16,16 @@ func numberIn(k shard.Key) uint64 { return binary.BigEndian.Uint64(k[len(k)-8:])
 func (s *service) tidy(tx *shard.Tx) (more bool) {
 	left := tidyMost
 	tx.Scan(at(tableSpool), func(k shard.Key, decode func(any)) bool {
-		var id ticketing.ID
+		var id domain.ID
 		copy(id[:], k[len(k)-len(id):])
-		var spool ticketing.WebhookSpool
+		var spool domain.WebhookSpool
 		decode(&spool)
 		gone := !tx.Has(webhookKey(id))
 		before := spool.First
 		for ; left > 0 && spool.First <= spool.Last; spool.First++ {
-			var e ticketing.WebhookEvent
+			var e domain.WebhookEvent
 			tx.Get(eventKey(id, spool.First), &e)
-			if !gone && tx.Now().Sub(e.Spooled) < ticketing.WebhookEventLife {
+			if !gone && tx.Now().Sub(e.Spooled) < domain.WebhookEventLife {
 				break
 			}
 			forget(tx, id, spool.First)

@@ -7,43 +7,43 @@ import (
 	"testing"
 	"time"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/runtime/shard"
 	"ticketing/runtime/wire"
 )
 
 // answered reports a failed delivery that started at a time and got an HTTP status.
-func (d *desk) answered(w ticketing.Webhook, at time.Time, status int) ticketing.ReportTaken {
+func (d *desk) answered(w domain.Webhook, at time.Time, status int) domain.ReportTaken {
 	d.t.Helper()
-	return ask[ticketing.ReportTaken](d, ticketing.OK, opReport, &ticketing.DeliveryReport{Meta: d.meta(), ID: w.ID,
-		Results: []ticketing.Delivered{{Number: 1, Attempt: ticketing.Attempt{At: at, Status: status, Error: "No."}}}})
+	return ask[domain.ReportTaken](d, domain.OK, opReport, &domain.DeliveryReport{Meta: d.meta(), ID: w.ID,
+		Results: []domain.Delivered{{Number: 1, Attempt: domain.Attempt{At: at, Status: status, Error: "No."}}}})
 }
 
-func (d *desk) enable(id ticketing.ID, want ticketing.Kind) {
+func (d *desk) enable(id domain.ID, want domain.Kind) {
 	d.t.Helper()
-	ask[ticketing.Webhook](d, want, opSet, &ticketing.SetWebhook{Meta: d.meta(), By: operator, ID: id, On: new(true)})
+	ask[domain.Webhook](d, want, opSet, &domain.SetWebhook{Meta: d.meta(), By: operator, ID: id, On: new(true)})
 }
 
-func (d *desk) rotate(id ticketing.ID, want ticketing.Kind) ticketing.Webhook {
+func (d *desk) rotate(id domain.ID, want domain.Kind) domain.Webhook {
 	d.t.Helper()
-	return ask[ticketing.Webhook](d, want, opRotate, &ticketing.WebhookCommand{Meta: d.meta(), By: operator, ID: id})
+	return ask[domain.Webhook](d, want, opRotate, &domain.WebhookCommand{Meta: d.meta(), By: operator, ID: id})
 }
 
 func TestGoneDisablesTheWebhook(t *testing.T) {
 	d := newDesk(t)
 	w, before := d.hook(), d.now()
-	d.hear(decided(ticketing.Approved), 1)
+	d.hear(decided(domain.Approved), 1)
 	if d.answered(w, d.now(), http.StatusNotFound).Off != nil {
 		t.Error("404 disables the webhook")
 	}
 	if d.answered(w, d.now(), http.StatusGone).Off == nil || d.read(w.ID).OffSince.IsZero() {
 		t.Fatal("410 does not disable the webhook")
 	}
-	if state := d.events(w.ID)[0].Delivery.State; state != ticketing.DeliveryWaiting {
+	if state := d.events(w.ID)[0].Delivery.State; state != domain.DeliveryWaiting {
 		t.Errorf("the event is %s", state)
 	}
 	d.pass(time.Second)
-	d.enable(w.ID, ticketing.OK)
+	d.enable(w.ID, domain.OK)
 	if d.answered(w, before, http.StatusGone).Off != nil {
 		t.Error("a response from before the webhook was changed disables it")
 	}
@@ -62,7 +62,7 @@ func TestEverySecretSignsForADayAfterItsRotation(t *testing.T) {
 	}
 	for range 3 {
 		d.pass(time.Hour)
-		d.rotate(w.ID, ticketing.OK)
+		d.rotate(w.ID, domain.OK)
 	}
 	signing(4, 3, 2, 1)
 	d.pass(22 * time.Hour)
@@ -70,19 +70,19 @@ func TestEverySecretSignsForADayAfterItsRotation(t *testing.T) {
 	d.pass(2 * time.Hour)
 	signing(4)
 	for range 9 {
-		d.rotate(w.ID, ticketing.OK)
+		d.rotate(w.ID, domain.OK)
 	}
-	d.rotate(w.ID, ticketing.Conflict)
+	d.rotate(w.ID, domain.Conflict)
 	signing(13, 12, 11, 10, 9, 8, 7, 6, 5, 4)
 }
 
 // A webhook that 916abab created for all events gets deletions only if it names them.
 func TestDeletionsAreOptInForExistingWebhooks(t *testing.T) {
 	for want, i := range map[string]interest{
-		"no, existing": {}, "no, other types": {Deletions: true, Events: []string{ticketing.HookItemHeld}},
-		"yes, named": {Events: []string{ticketing.HookItemDeleted}}, "yes, new": {Deletions: true},
+		"no, existing": {}, "no, other types": {Deletions: true, Events: []string{domain.HookItemHeld}},
+		"yes, named": {Events: []string{domain.HookItemDeleted}}, "yes, new": {Deletions: true},
 	} {
-		if got := i.in(ticketing.HookItemDeleted); got != (want[0] == 'y') {
+		if got := i.in(domain.HookItemDeleted); got != (want[0] == 'y') {
 			t.Errorf("%t, want %s", got, want)
 		}
 	}
@@ -91,7 +91,7 @@ func TestDeletionsAreOptInForExistingWebhooks(t *testing.T) {
 // opRestore rewrites a webhook as a restore without keys does.
 const opRestore = 98
 
-func restoreWithoutKeys(tx *shard.Tx, c *ticketing.WebhookCommand) (w ticketing.Webhook, err error) {
+func restoreWithoutKeys(tx *shard.Tx, c *domain.WebhookCommand) (w domain.Webhook, err error) {
 	key := webhookKey(c.ID)
 	tx.Get(key, &w)
 	value, err := RestoreValue(key, wire.Marshal(&w), tx.At())
@@ -108,13 +108,13 @@ func restoreWithoutKeys(tx *shard.Tx, c *ticketing.WebhookCommand) (w ticketing.
 func TestLostSecretMustBeRotatedFirst(t *testing.T) {
 	d := newDesk(t)
 	sent, polled := d.hook(), d.spaceHook("game", "")
-	for _, id := range []ticketing.ID{sent.ID, polled.ID} {
-		ask[ticketing.Webhook](d, ticketing.OK, opRestore, &ticketing.WebhookCommand{Meta: d.meta(), ID: id})
+	for _, id := range []domain.ID{sent.ID, polled.ID} {
+		ask[domain.Webhook](d, domain.OK, opRestore, &domain.WebhookCommand{Meta: d.meta(), ID: id})
 	}
-	d.enable(polled.ID, ticketing.OK)
-	d.enable(sent.ID, ticketing.Conflict)
-	if w := d.rotate(sent.ID, ticketing.OK); w.NeedsSecret || len(w.Secrets(nil, d.now())) != 1 {
+	d.enable(polled.ID, domain.OK)
+	d.enable(sent.ID, domain.Conflict)
+	if w := d.rotate(sent.ID, domain.OK); w.NeedsSecret || len(w.Secrets(nil, d.now())) != 1 {
 		t.Errorf("after the rotation: %+v", w)
 	}
-	d.enable(sent.ID, ticketing.OK)
+	d.enable(sent.ID, domain.OK)
 }

@@ -11,7 +11,7 @@ import (
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/runtime/replica"
 	"ticketing/runtime/shard"
 	"ticketing/runtime/store"
@@ -86,7 +86,7 @@ func (d *desk) Poll(
 	after shard.Cursor,
 	_ uint64,
 	_ time.Duration,
-) ([]ticketing.Event, shard.Cursor, error) {
+) ([]domain.Event, shard.Cursor, error) {
 	<-ctx.Done()
 	return nil, after, errors.New("there is no such producer")
 }
@@ -97,9 +97,9 @@ func (d *desk) Acked(string, int, shard.Consumer, uint64) {}
 const opHear = 99
 
 type hear struct {
-	ticketing.Meta `cbor:"1,keyasint"`
-	Times          int `cbor:"2,keyasint"`
-	event          ticketing.EventData
+	domain.Meta `cbor:"1,keyasint"`
+	Times       int `cbor:"2,keyasint"`
+	event       domain.EventData
 }
 
 func newDesk(t *testing.T) *desk {
@@ -163,7 +163,7 @@ func (d *desk) spec() shard.Spec {
 		}
 		for range c.Times {
 			d.n++
-			ev := &ticketing.Event{Seq: d.n, At: tx.At(), Data: c.event}
+			ev := &domain.Event{Seq: d.n, At: tx.At(), Data: c.event}
 			ev.Type, ev.Subject, ev.Author, ev.Rev = c.event.Header()
 			for i := range spec.Subscriptions {
 				if take := spec.Subscriptions[i].On[ev.Type]; take != nil {
@@ -180,21 +180,21 @@ func (d *desk) spec() shard.Spec {
 	return spec
 }
 
-func (d *desk) meta() ticketing.Meta {
+func (d *desk) meta() domain.Meta {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	d.n++
-	return ticketing.Meta{ID: ticketing.NewCommandID(d.at, d.n), At: d.at}
+	return domain.Meta{ID: domain.NewCommandID(d.at, d.n), At: d.at}
 }
 
 // ask sends a command or a query and fails unless it ends with the kind.
-func ask[R any](d *desk, want ticketing.Kind, code uint16, cmd any) (out R) {
+func ask[R any](d *desk, want domain.Kind, code uint16, cmd any) (out R) {
 	d.t.Helper()
 	r := &shard.Request{Code: code, Cmd: cmd, Reply: make(chan shard.Reply, 1)}
 	d.box.Send(r)
 	select {
 	case reply := <-r.Reply:
-		if ticketing.KindOf(reply.Err) != want {
+		if domain.KindOf(reply.Err) != want {
 			d.t.Fatalf("%T: %v, want %v", cmd, reply.Err, want)
 		}
 		out, _ = reply.Value.(R)
@@ -205,7 +205,7 @@ func ask[R any](d *desk, want ticketing.Kind, code uint16, cmd any) (out R) {
 }
 
 // hear lets the service take an event, so many times.
-func (d *desk) hear(e ticketing.EventData, times int) {
+func (d *desk) hear(e domain.EventData, times int) {
 	d.t.Helper()
-	ask[bool](d, ticketing.OK, opHear, &hear{Meta: d.meta(), Times: times, event: e})
+	ask[bool](d, domain.OK, opHear, &hear{Meta: d.meta(), Times: times, event: e})
 }

@@ -4,113 +4,113 @@ import (
 	"testing"
 	"time"
 
-	"ticketing"
+	"ticketing/domain"
 )
 
 var (
-	operator = ticketing.Principal{ID: ticketing.ID{0, 1, 1}, Name: "Olga", Roles: ticketing.RoleOperator}
-	item     = ticketing.ID{0, 3, 3}
+	operator = domain.Principal{ID: domain.ID{0, 1, 1}, Name: "Olga", Roles: domain.RoleOperator}
+	item     = domain.ID{0, 3, 3}
 )
 
-func (d *desk) hook(events ...string) ticketing.Webhook {
+func (d *desk) hook(events ...string) domain.Webhook {
 	d.t.Helper()
 	url, m := "https://example.org/hooks", d.meta()
-	return ask[ticketing.Webhook](d, ticketing.OK, opSet, &ticketing.SetWebhook{Meta: m, By: operator,
-		ID: ticketing.NewID(0, m.At, d.n), New: true, URL: &url, Events: &events})
+	return ask[domain.Webhook](d, domain.OK, opSet, &domain.SetWebhook{Meta: m, By: operator,
+		ID: domain.NewID(0, m.At, d.n), New: true, URL: &url, Events: &events})
 }
 
 // spaceHook makes a webhook for the texts of a space, by a key of that space.
-func (d *desk) spaceHook(space, url string) ticketing.Webhook {
+func (d *desk) spaceHook(space, url string) domain.Webhook {
 	d.t.Helper()
 	m, by := d.meta(), operator
 	by.Space = space
-	return ask[ticketing.Webhook](d, ticketing.OK, opSet, &ticketing.SetWebhook{Meta: m, By: by, Space: space,
-		ID: ticketing.NewID(0, m.At, d.n), New: true, URL: &url})
+	return ask[domain.Webhook](d, domain.OK, opSet, &domain.SetWebhook{Meta: m, By: by, Space: space,
+		ID: domain.NewID(0, m.At, d.n), New: true, URL: &url})
 }
 
-func (d *desk) read(id ticketing.ID) ticketing.Webhook {
+func (d *desk) read(id domain.ID) domain.Webhook {
 	d.t.Helper()
-	for _, w := range ask[[]ticketing.Webhook](d, ticketing.OK, opList, &nothing{}) {
+	for _, w := range ask[[]domain.Webhook](d, domain.OK, opList, &nothing{}) {
 		if w.ID == id {
 			return w
 		}
 	}
 	d.t.Fatal("the webhook is gone")
-	return ticketing.Webhook{}
+	return domain.Webhook{}
 }
 
-func (d *desk) events(id ticketing.ID) []ticketing.WebhookEntry {
+func (d *desk) events(id domain.ID) []domain.WebhookEntry {
 	d.t.Helper()
-	return ask[[]ticketing.WebhookEntry](d, ticketing.OK, opEvents, &ticketing.ListWebhookEvents{ID: id, Limit: 100})
+	return ask[[]domain.WebhookEntry](d, domain.OK, opEvents, &domain.ListWebhookEvents{ID: id, Limit: 100})
 }
 
 // tried reports a try of an event; why is empty if it arrived.
-func (d *desk) tried(w ticketing.Webhook, n uint64, why string) ticketing.ReportTaken {
+func (d *desk) tried(w domain.Webhook, n uint64, why string) domain.ReportTaken {
 	d.t.Helper()
 	m := d.meta()
-	return ask[ticketing.ReportTaken](
+	return ask[domain.ReportTaken](
 		d,
-		ticketing.OK,
+		domain.OK,
 		opReport,
-		&ticketing.DeliveryReport{Meta: m, ID: w.ID, Round: w.Round,
-			Results: []ticketing.Delivered{{Number: n, Attempt: ticketing.Attempt{At: m.At, Error: why}}}},
+		&domain.DeliveryReport{Meta: m, ID: w.ID, Round: w.Round,
+			Results: []domain.Delivered{{Number: n, Attempt: domain.Attempt{At: m.At, Error: why}}}},
 	)
 }
 
-func decided(s ticketing.Status) *ticketing.Moderated {
-	return &ticketing.Moderated{
-		Decision: ticketing.Decision{ID: ticketing.ID{0, 3, 9}, Kind: ticketing.KindPost, Subject: item,
-			Author: ticketing.ID{0, 2, 2}, Rev: 1, Status: s, Reason: "Why."},
+func decided(s domain.Status) *domain.Moderated {
+	return &domain.Moderated{
+		Decision: domain.Decision{ID: domain.ID{0, 3, 9}, Kind: domain.KindPost, Subject: item,
+			Author: domain.ID{0, 2, 2}, Rev: 1, Status: s, Reason: "Why."},
 	}
 }
 
-func step(from, to ticketing.VersionState) *ticketing.PluginChanged {
-	return &ticketing.PluginChanged{Change: ticketing.VersionChange{Name: "links", From: from, To: to}}
+func step(from, to domain.VersionState) *domain.PluginChanged {
+	return &domain.PluginChanged{Change: domain.VersionChange{Name: "links", From: from, To: to}}
 }
 
 // Each webhook gets what it asks for, with nothing in it that is private.
 func TestEventsAreTold(t *testing.T) {
 	d := newDesk(t)
-	all, held := d.hook(), d.hook(ticketing.HookItemHeld)
-	edited := decided(ticketing.Approved)
-	edited.Decision.Editor = &ticketing.Author{ID: operator.ID, Name: "Olga"}
-	edited.Decision.Rules = []ticketing.RuleOutcome{
-		{Rule: "a", Action: ticketing.ActionFlag, Labels: []string{"spam", "ad"}, LabelScores: []uint16{10, 20}},
+	all, held := d.hook(), d.hook(domain.HookItemHeld)
+	edited := decided(domain.Approved)
+	edited.Decision.Editor = &domain.Author{ID: operator.ID, Name: "Olga"}
+	edited.Decision.Rules = []domain.RuleOutcome{
+		{Rule: "a", Action: domain.ActionFlag, Labels: []string{"spam", "ad"}, LabelScores: []uint16{10, 20}},
 		{Rule: "b", Labels: []string{"spam"}},
 	}
-	suspended := ticketing.User{ID: ticketing.ID{0, 2, 2}, Email: "ann@example.org", Name: "Ann",
-		Suspension: ticketing.Suspension{Until: d.at.Add(time.Hour), Reason: "Insults."}}
+	suspended := domain.User{ID: domain.ID{0, 2, 2}, Email: "ann@example.org", Name: "Ann",
+		Suspension: domain.Suspension{Until: d.at.Add(time.Hour), Reason: "Insults."}}
 	renamed, restored := suspended, suspended
-	renamed.Name, restored.Suspension = "Anna", ticketing.Suspension{}
-	for _, e := range []ticketing.EventData{
-		decided(ticketing.Held), decided(ticketing.Rejected), edited,
-		&ticketing.Disputed{Kind: ticketing.TicketReport, Item: ticketing.KindPost, Subject: item, Rev: 1},
-		&ticketing.Disputed{Kind: ticketing.TicketAppeal, Item: ticketing.KindPost, Subject: item, Rev: 1},
-		&ticketing.UserChanged{User: suspended}, &ticketing.UserChanged{User: renamed},
-		&ticketing.UserChanged{User: restored},
-		&ticketing.UserChanged{User: restored},
-		step("", ticketing.VersionUploaded), step(ticketing.VersionProbed, ticketing.VersionActive),
-		step(ticketing.VersionActive, ticketing.VersionQuarantined),
+	renamed.Name, restored.Suspension = "Anna", domain.Suspension{}
+	for _, e := range []domain.EventData{
+		decided(domain.Held), decided(domain.Rejected), edited,
+		&domain.Disputed{Kind: domain.TicketReport, Item: domain.KindPost, Subject: item, Rev: 1},
+		&domain.Disputed{Kind: domain.TicketAppeal, Item: domain.KindPost, Subject: item, Rev: 1},
+		&domain.UserChanged{User: suspended}, &domain.UserChanged{User: renamed},
+		&domain.UserChanged{User: restored},
+		&domain.UserChanged{User: restored},
+		step("", domain.VersionUploaded), step(domain.VersionProbed, domain.VersionActive),
+		step(domain.VersionActive, domain.VersionQuarantined),
 	} {
 		d.hear(e, 1)
 	}
 	want := []string{
-		ticketing.HookItemHeld,
-		ticketing.HookItemDecided,
-		ticketing.HookItemEdited,
-		ticketing.HookItemDecided,
-		ticketing.HookItemReported,
-		ticketing.HookItemAppealed,
-		ticketing.HookAccountSuspended,
-		ticketing.HookAccountRestored,
-		ticketing.HookRuleChanged,
-		ticketing.HookRuleQuarantined,
+		domain.HookItemHeld,
+		domain.HookItemDecided,
+		domain.HookItemEdited,
+		domain.HookItemDecided,
+		domain.HookItemReported,
+		domain.HookItemAppealed,
+		domain.HookAccountSuspended,
+		domain.HookAccountRestored,
+		domain.HookRuleChanged,
+		domain.HookRuleQuarantined,
 	}
 	got := d.events(all.ID)
-	ids := map[ticketing.ID]bool{}
+	ids := map[domain.ID]bool{}
 	for i, e := range got {
 		if i >= len(want) || e.Event.Type != want[i] || e.Number != uint64(i+1) ||
-			e.Delivery.State != ticketing.DeliveryWaiting ||
+			e.Delivery.State != domain.DeliveryWaiting ||
 			ids[e.Event.ID] {
 			t.Fatalf("event %d: %+v", i, e)
 		}
@@ -119,8 +119,8 @@ func TestEventsAreTold(t *testing.T) {
 	if len(got) != len(want) || len(d.events(held.ID)) != 1 {
 		t.Errorf("%d and %d events", len(got), len(d.events(held.ID)))
 	}
-	if e := got[3].Event; e.Action != ticketing.ActionFlag || len(e.Labels) != 2 ||
-		e.Labels[0] != (ticketing.Scored{Name: "spam", Score: ticketing.FullScore}) {
+	if e := got[3].Event; e.Action != domain.ActionFlag || len(e.Labels) != 2 ||
+		e.Labels[0] != (domain.Scored{Name: "spam", Score: domain.FullScore}) {
 		t.Errorf("%+v", e)
 	}
 }
@@ -129,14 +129,14 @@ func TestEventsAreTold(t *testing.T) {
 func TestPatience(t *testing.T) {
 	d := newDesk(t)
 	w := d.hook()
-	d.hear(decided(ticketing.Held), 3)
+	d.hear(decided(domain.Held), 3)
 	d.tried(w, 1, "no")
 	d.pass(time.Hour)
 	d.tried(w, 2, "")
 	if got := d.read(w.ID); got.Done != 0 || got.Delivered != 1 || !got.FailingAt.IsZero() {
 		t.Errorf("%+v", got)
 	}
-	d.pass(ticketing.WebhookTries - 2*time.Hour)
+	d.pass(domain.WebhookTries - 2*time.Hour)
 	if taken := d.tried(w, 1, "no"); len(taken.Refused) != 0 {
 		t.Error("given up too soon")
 	}
@@ -148,7 +148,7 @@ func TestPatience(t *testing.T) {
 		t.Errorf("%+v", got)
 	}
 	since := d.read(w.ID).FailingAt
-	d.pass(since.Add(ticketing.WebhookPatience - time.Minute).Sub(d.now()))
+	d.pass(since.Add(domain.WebhookPatience - time.Minute).Sub(d.now()))
 	if taken := d.tried(w, 3, "no"); taken.Off != nil {
 		t.Error("off too soon")
 	}
@@ -159,13 +159,13 @@ func TestPatience(t *testing.T) {
 	if taken := d.tried(w, 3, "no"); taken.Off != nil {
 		t.Error("told twice")
 	}
-	d.hear(decided(ticketing.Held), 1)
+	d.hear(decided(domain.Held), 1)
 	on := true
-	w = ask[ticketing.Webhook](
+	w = ask[domain.Webhook](
 		d,
-		ticketing.OK,
+		domain.OK,
 		opSet,
-		&ticketing.SetWebhook{Meta: d.meta(), By: operator, ID: w.ID, On: &on},
+		&domain.SetWebhook{Meta: d.meta(), By: operator, ID: w.ID, On: &on},
 	)
 	if w.Waiting() != 2 || !w.OffSince.IsZero() || !w.FailingAt.IsZero() {
 		t.Errorf("%+v", w)
@@ -178,17 +178,17 @@ func TestWebhookOfSpace(t *testing.T) {
 	d := newDesk(t)
 	all, game, chat := d.hook(), d.spaceHook("game", "https://example.org/"), d.spaceHook("chat", "")
 	for _, space := range []string{"game", "chat", "chat"} {
-		m := decided(ticketing.Held)
-		m.Text = &ticketing.OutsideText{Space: space, Key: "7", Text: "Private.", Writer: "kim"}
+		m := decided(domain.Held)
+		m.Text = &domain.OutsideText{Space: space, Key: "7", Text: "Private.", Writer: "kim"}
 		m.Decision.Space = space
 		d.hear(m, 1)
 	}
-	d.hear(decided(ticketing.Held), 1)
+	d.hear(decided(domain.Held), 1)
 	if n := len(d.events(all.ID)); n != 4 {
 		t.Errorf("the server's has %d events", n)
 	}
 	got := d.events(chat.ID)
-	if len(got) != 2 || got[0].Event.Outside.Space != "chat" || got[1].Delivery.State != ticketing.DeliveryKept {
+	if len(got) != 2 || got[0].Event.Outside.Space != "chat" || got[1].Delivery.State != domain.DeliveryKept {
 		t.Errorf("%+v", got)
 	}
 	if w := d.read(game.ID); w.Waiting() != 1 || w.Space != "game" || len(d.events(w.ID)) != 1 {
@@ -199,16 +199,16 @@ func TestWebhookOfSpace(t *testing.T) {
 	}
 	key := operator
 	key.Space = "chat"
-	ask[any](d, ticketing.Forbidden, opDelete, &ticketing.WebhookCommand{Meta: d.meta(), By: key, ID: game.ID})
-	ask[any](d, ticketing.Forbidden, opSet, &ticketing.SetWebhook{Meta: d.meta(), By: key, ID: item, New: true})
-	ask[any](d, ticketing.Invalid, opSet, &ticketing.SetWebhook{Meta: d.meta(), By: key, ID: chat.ID,
-		Events: &[]string{ticketing.HookRuleChanged}})
-	replay := &ticketing.ReplayWebhook{WebhookCommand: ticketing.WebhookCommand{Meta: d.meta(), By: key, ID: chat.ID}}
-	ask[any](d, ticketing.Conflict, opReplay, replay)
+	ask[any](d, domain.Forbidden, opDelete, &domain.WebhookCommand{Meta: d.meta(), By: key, ID: game.ID})
+	ask[any](d, domain.Forbidden, opSet, &domain.SetWebhook{Meta: d.meta(), By: key, ID: item, New: true})
+	ask[any](d, domain.Invalid, opSet, &domain.SetWebhook{Meta: d.meta(), By: key, ID: chat.ID,
+		Events: &[]string{domain.HookRuleChanged}})
+	replay := &domain.ReplayWebhook{WebhookCommand: domain.WebhookCommand{Meta: d.meta(), By: key, ID: chat.ID}}
+	ask[any](d, domain.Conflict, opReplay, replay)
 	url := "https://example.org/chat"
-	ask[any](d, ticketing.OK, opSet, &ticketing.SetWebhook{Meta: d.meta(), By: key, ID: chat.ID, URL: &url})
+	ask[any](d, domain.OK, opSet, &domain.SetWebhook{Meta: d.meta(), By: key, ID: chat.ID, URL: &url})
 	replay.Meta = d.meta()
-	if w := ask[ticketing.Webhook](d, ticketing.OK, opReplay, replay); w.Waiting() != 2 {
+	if w := ask[domain.Webhook](d, domain.OK, opReplay, replay); w.Waiting() != 2 {
 		t.Errorf("with an address %d of them wait", w.Waiting())
 	}
 }
@@ -217,27 +217,27 @@ func TestWebhookOfSpace(t *testing.T) {
 func TestWebhooksAreGuarded(t *testing.T) {
 	d := newDesk(t)
 	w := d.hook()
-	moderator := ticketing.Principal{ID: ticketing.ID{0, 1, 5}, Roles: ticketing.RoleModerator}
-	ask[any](d, ticketing.Forbidden, opDelete, &ticketing.WebhookCommand{Meta: d.meta(), By: moderator, ID: w.ID})
-	ask[any](d, ticketing.NotFound, opTest, &ticketing.WebhookCommand{Meta: d.meta(), By: operator, ID: item})
+	moderator := domain.Principal{ID: domain.ID{0, 1, 5}, Roles: domain.RoleModerator}
+	ask[any](d, domain.Forbidden, opDelete, &domain.WebhookCommand{Meta: d.meta(), By: moderator, ID: w.ID})
+	ask[any](d, domain.NotFound, opTest, &domain.WebhookCommand{Meta: d.meta(), By: operator, ID: item})
 	for _, url := range []string{"example.org", "ftp://example.org/", "https://u:p@example.org/", "https:///x",
 		"https://example.org/#x", "http://a b/"} {
-		ask[any](d, ticketing.Invalid, opSet, &ticketing.SetWebhook{Meta: d.meta(), By: operator, ID: w.ID, URL: &url})
+		ask[any](d, domain.Invalid, opSet, &domain.SetWebhook{Meta: d.meta(), By: operator, ID: w.ID, URL: &url})
 	}
 	ask[any](
 		d,
-		ticketing.Invalid,
+		domain.Invalid,
 		opSet,
-		&ticketing.SetWebhook{Meta: d.meta(), By: operator, ID: w.ID, Events: &[]string{"item.eaten"}},
+		&domain.SetWebhook{Meta: d.meta(), By: operator, ID: w.ID, Events: &[]string{"item.eaten"}},
 	)
-	for range ticketing.MaxWebhooks - 1 {
+	for range domain.MaxWebhooks - 1 {
 		d.hook()
 	}
 	url := "https://example.org/"
 	ask[any](
 		d,
-		ticketing.Conflict,
+		domain.Conflict,
 		opSet,
-		&ticketing.SetWebhook{Meta: d.meta(), By: operator, ID: item, New: true, URL: &url},
+		&domain.SetWebhook{Meta: d.meta(), By: operator, ID: item, New: true, URL: &url},
 	)
 }

@@ -3,7 +3,7 @@ package hooks
 import (
 	"time"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/runtime/shard"
 	"ticketing/runtime/wire"
 )
@@ -11,7 +11,7 @@ import (
 // RestoreValue returns what becomes of a value of the state when a backup is restored: webhooks are off, because the
 // cluster that the backup is of may still run and tell the same receivers.
 func RestoreValue(k shard.Key, value []byte, at time.Time) ([]byte, error) {
-	return rewriteWebhook(k, value, func(w *ticketing.Webhook) {
+	return rewriteWebhook(k, value, func(w *domain.Webhook) {
 		if w.OffSince.IsZero() {
 			w.OffSince, w.OffReason = at, "This server was restored from a backup."
 		}
@@ -21,16 +21,16 @@ func RestoreValue(k shard.Key, value []byte, at time.Time) ([]byte, error) {
 // LoseSecret marks a webhook that is restored without the cluster's keys, from which its secrets were derived. Other
 // values of the state are returned unchanged.
 func LoseSecret(k shard.Key, value []byte) ([]byte, error) {
-	return rewriteWebhook(k, value, func(w *ticketing.Webhook) {
+	return rewriteWebhook(k, value, func(w *domain.Webhook) {
 		w.NeedsSecret, w.OverlapUntil, w.OlderUntil = w.URL != "", time.Time{}, nil
 	})
 }
 
-func rewriteWebhook(k shard.Key, value []byte, change func(*ticketing.Webhook)) ([]byte, error) {
+func rewriteWebhook(k shard.Key, value []byte, change func(*domain.Webhook)) ([]byte, error) {
 	if k.Table() != tableWebhook {
 		return value, nil
 	}
-	var w ticketing.Webhook
+	var w domain.Webhook
 	if err := wire.Unmarshal(value, &w); err != nil {
 		return nil, err
 	}

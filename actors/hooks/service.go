@@ -9,7 +9,7 @@ package hooks
 import (
 	"encoding/binary"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/runtime/shard"
 )
 
@@ -49,25 +49,25 @@ func New(producers int, news func()) shard.Spec {
 		},
 		Subscriptions: []shard.Subscription{{
 			Producer: "moderation", Shards: producers, Route: here,
-			On: map[ticketing.EventType]shard.EventHandler{
-				ticketing.EvModerated:   shard.On(s.moderated),
-				ticketing.EvPostDecided: shard.On(s.moderated),
-				ticketing.EvDisputed:    shard.On(s.disputed),
-				ticketing.EvWithdrawn:   shard.On(s.withdrawn),
+			On: map[domain.EventType]shard.EventHandler{
+				domain.EvModerated:   shard.On(s.moderated),
+				domain.EvPostDecided: shard.On(s.moderated),
+				domain.EvDisputed:    shard.On(s.disputed),
+				domain.EvWithdrawn:   shard.On(s.withdrawn),
 			},
 		}, {
 			Producer: "users", Shards: producers, Route: here,
-			On: map[ticketing.EventType]shard.EventHandler{ticketing.EvUserChanged: shard.On(s.userChanged)},
+			On: map[domain.EventType]shard.EventHandler{domain.EvUserChanged: shard.On(s.userChanged)},
 		}, {
-			Producer: ticketing.ServiceControl, Shards: 1, Route: here,
-			On: map[ticketing.EventType]shard.EventHandler{ticketing.EvPluginChanged: shard.On(s.pluginChanged)},
+			Producer: domain.ServiceControl, Shards: 1, Route: here,
+			On: map[domain.EventType]shard.EventHandler{domain.EvPluginChanged: shard.On(s.pluginChanged)},
 		}},
 		Tidy: s.tidy,
 	}
 }
 
 // here routes every event to the one shard.
-func here(*ticketing.Event) ticketing.Slot { return 0 }
+func here(*domain.Event) domain.Slot { return 0 }
 
 type service struct{ news func() }
 
@@ -85,14 +85,14 @@ func at(table byte, rest ...[]byte) shard.Key { return shard.KeyAt(table, 0, res
 
 func interestsKey(space string) shard.Key { return at(tableInterests, []byte(space)) }
 
-func webhookKey(id ticketing.ID) shard.Key { return at(tableWebhook, id[:]) }
+func webhookKey(id domain.ID) shard.Key { return at(tableWebhook, id[:]) }
 
-func spoolKey(id ticketing.ID) shard.Key { return at(tableSpool, id[:]) }
+func spoolKey(id domain.ID) shard.Key { return at(tableSpool, id[:]) }
 
-func eventKey(id ticketing.ID, n uint64) shard.Key {
+func eventKey(id domain.ID, n uint64) shard.Key {
 	return binary.BigEndian.AppendUint64(at(tableEvent, id[:]), n)
 }
 
-func deliveryKey(id ticketing.ID, n uint64) shard.Key {
+func deliveryKey(id domain.ID, n uint64) shard.Key {
 	return binary.BigEndian.AppendUint64(at(tableDelivery, id[:]), n)
 }

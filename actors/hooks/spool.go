@@ -6,16 +6,16 @@ import (
 	"sort"
 	"time"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/runtime/shard"
 )
 
 // tell puts an event into the spools of all webhooks that want it: the server's, and those of the space that it is
 // about.
-func (s *service) tell(tx *shard.Tx, e *ticketing.WebhookEvent) {
+func (s *service) tell(tx *shard.Tx, e *domain.WebhookEvent) {
 	var all, near []interest
 	tx.Get(interestsKey(""), &all)
-	if e.Space != ticketing.FirstSpace {
+	if e.Space != domain.FirstSpace {
 		tx.Get(interestsKey(e.Space), &near)
 	}
 	for _, i := range append(all, near...) {
@@ -27,18 +27,18 @@ func (s *service) tell(tx *shard.Tx, e *ticketing.WebhookEvent) {
 
 // add puts an event behind the others of a webhook, and returns its number. What is too much goes at the front. What is
 // only kept waits for nothing.
-func (s *service) add(tx *shard.Tx, id ticketing.ID, e *ticketing.WebhookEvent, kept bool) uint64 {
-	var spool ticketing.WebhookSpool
+func (s *service) add(tx *shard.Tx, id domain.ID, e *domain.WebhookEvent, kept bool) uint64 {
+	var spool domain.WebhookSpool
 	tx.Get(spoolKey(id), &spool)
 	spool.Last++
 	e.Spooled = tx.Now()
 	tx.Put(eventKey(id, spool.Last), e)
 	if kept {
 		spool.Done = spool.Last
-	} else if spool.Waiting() > ticketing.MaxWebhookWaiting {
+	} else if spool.Waiting() > domain.MaxWebhookWaiting {
 		drop(tx, id, &spool)
 	}
-	if spool.Last-spool.First >= ticketing.MaxWebhookEvents {
+	if spool.Last-spool.First >= domain.MaxWebhookEvents {
 		forget(tx, id, spool.First)
 		spool.First++
 	}
@@ -48,45 +48,45 @@ func (s *service) add(tx *shard.Tx, id ticketing.ID, e *ticketing.WebhookEvent, 
 }
 
 // drop gives up the first event that is not done, unless it had arrived out of turn.
-func drop(tx *shard.Tx, id ticketing.ID, spool *ticketing.WebhookSpool) {
+func drop(tx *shard.Tx, id domain.ID, spool *domain.WebhookSpool) {
 	d := delivery(&tx.View, id, spool.Done+1, spool)
 	if spool.Done++; settled(&d) {
 		return
 	}
-	d.State, d.Next = ticketing.DeliveryDropped, time.Time{}
+	d.State, d.Next = domain.DeliveryDropped, time.Time{}
 	tx.Put(deliveryKey(id, spool.Done), &d)
 	spool.Dropped, spool.DroppedAt = spool.Dropped+1, tx.At()
 }
 
-func forget(tx *shard.Tx, id ticketing.ID, n uint64) {
+func forget(tx *shard.Tx, id domain.ID, n uint64) {
 	tx.Delete(eventKey(id, n))
 	tx.Delete(deliveryKey(id, n))
 }
 
 // delivery returns how it stands with an event. What was settled before it is sent again waits anew.
-func delivery(v *shard.View, id ticketing.ID, n uint64, spool *ticketing.WebhookSpool) (d ticketing.Delivery) {
+func delivery(v *shard.View, id domain.ID, n uint64, spool *domain.WebhookSpool) (d domain.Delivery) {
 	known := v.Get(deliveryKey(id, n), &d)
 	switch {
 	case n > spool.Done && d.Round != spool.Round, n > spool.Done && !known:
-		d = ticketing.Delivery{State: ticketing.DeliveryWaiting, Attempts: d.Attempts, Round: spool.Round}
+		d = domain.Delivery{State: domain.DeliveryWaiting, Attempts: d.Attempts, Round: spool.Round}
 	case n <= spool.Done && !settled(&d):
-		d.State, d.Next = ticketing.DeliveryKept, time.Time{}
+		d.State, d.Next = domain.DeliveryKept, time.Time{}
 	}
 	return d
 }
 
-func settled(d *ticketing.Delivery) bool {
-	return d.State != "" && d.State != ticketing.DeliveryWaiting
+func settled(d *domain.Delivery) bool {
+	return d.State != "" && d.State != domain.DeliveryWaiting
 }
 
 // report takes down what became of tries.
-func (s *service) report(tx *shard.Tx, c *ticketing.DeliveryReport) (taken ticketing.ReportTaken, err error) {
+func (s *service) report(tx *shard.Tx, c *domain.DeliveryReport) (taken domain.ReportTaken, err error) {
 	w, err := find(&tx.View, c.ID)
 	if err != nil || c.Round != w.Round { // gone, or to be sent again
 		return taken, nil
 	}
 	for i := range c.Results {
-		if record(tx, &w, &c.Results[i]) == ticketing.DeliveryRefused {
+		if record(tx, &w, &c.Results[i]) == domain.DeliveryRefused {
 			taken.Refused = append(taken.Refused, c.Results[i].Number)
 		}
 	}
@@ -109,20 +109,20 @@ func (s *service) report(tx *shard.Tx, c *ticketing.DeliveryReport) (taken ticke
 
 // disableReason returns why a webhook is to be disabled after these attempts, or "". A 410 does not count if its
 // request began before the webhook was last changed: it may come from the previous URL.
-func disableReason(tx *shard.Tx, w *ticketing.Webhook, results []ticketing.Delivered) string {
+func disableReason(tx *shard.Tx, w *domain.Webhook, results []domain.Delivered) string {
 	for i := range results {
 		if a := &results[i].Attempt; a.Status == http.StatusGone && !a.At.Before(w.ChangedAt) {
 			return "The receiver responded with 410 Gone."
 		}
 	}
-	if !w.FailingAt.IsZero() && tx.At().Sub(w.FailingAt) >= ticketing.WebhookPatience {
+	if !w.FailingAt.IsZero() && tx.At().Sub(w.FailingAt) >= domain.WebhookPatience {
 		return fmt.Sprintf("Nothing has arrived since %s.", w.FailingAt.UTC().Format("2 January 2006, 15:04 UTC"))
 	}
 	return ""
 }
 
 // record takes one try down, and returns the state of the delivery.
-func record(tx *shard.Tx, w *ticketing.Webhook, r *ticketing.Delivered) string {
+func record(tx *shard.Tx, w *domain.Webhook, r *domain.Delivered) string {
 	d := delivery(&tx.View, w.ID, r.Number, &w.WebhookSpool)
 	if r.Number <= w.Done || r.Number > w.Last || settled(&d) {
 		return d.State
@@ -131,14 +131,14 @@ func record(tx *shard.Tx, w *ticketing.Webhook, r *ticketing.Delivered) string {
 		d.Since = r.Attempt.At
 	}
 	d.Attempts = append(d.Attempts, r.Attempt)
-	d.Attempts = d.Attempts[max(0, len(d.Attempts)-ticketing.MaxAttempts):]
+	d.Attempts = d.Attempts[max(0, len(d.Attempts)-domain.MaxAttempts):]
 	d.Next = r.Next
 	switch {
 	case r.Attempt.Error == "":
-		d.State = ticketing.DeliveryDelivered
+		d.State = domain.DeliveryDelivered
 		w.Delivered, w.ArrivedAt, w.FailingAt, w.Failure = w.Delivered+1, r.Attempt.At, time.Time{}, ""
-	case r.Attempt.At.Sub(d.Since) >= ticketing.WebhookTries && w.ArrivedAt.After(d.Since):
-		d.State, d.Next = ticketing.DeliveryRefused, time.Time{}
+	case r.Attempt.At.Sub(d.Since) >= domain.WebhookTries && w.ArrivedAt.After(d.Since):
+		d.State, d.Next = domain.DeliveryRefused, time.Time{}
 		w.Refused++
 	default:
 		if w.FailingAt.IsZero() {
@@ -150,32 +150,32 @@ func record(tx *shard.Tx, w *ticketing.Webhook, r *ticketing.Delivered) string {
 	return d.State
 }
 
-func (s *service) test(tx *shard.Tx, c *ticketing.WebhookCommand) (e ticketing.WebhookEntry, err error) {
+func (s *service) test(tx *shard.Tx, c *domain.WebhookCommand) (e domain.WebhookEntry, err error) {
 	w, err := found(tx, c.By, c.ID)
 	if err != nil {
 		return e, err
 	}
 	if !w.OffSince.IsZero() {
-		return e, ticketing.Errorf(ticketing.Conflict, "This webhook is switched off. Switch it on first.")
+		return e, domain.Errorf(domain.Conflict, "This webhook is switched off. Switch it on first.")
 	}
 	s.changed(tx, &w)
-	e.Event = ticketing.WebhookEvent{Type: ticketing.HookTest, At: tx.At(),
-		ID: ticketing.NewID(0, tx.At(), ticketing.Hash64([]byte(ticketing.HookTest), w.ID[:], c.Meta.ID[:]))}
+	e.Event = domain.WebhookEvent{Type: domain.HookTest, At: tx.At(),
+		ID: domain.NewID(0, tx.At(), domain.Hash64([]byte(domain.HookTest), w.ID[:], c.Meta.ID[:]))}
 	e.Number = s.add(tx, w.ID, &e.Event, w.URL == "")
-	if e.Delivery.State = ticketing.DeliveryWaiting; w.URL == "" {
-		e.Delivery.State = ticketing.DeliveryKept
+	if e.Delivery.State = domain.DeliveryWaiting; w.URL == "" {
+		e.Delivery.State = domain.DeliveryKept
 	}
 	return e, nil
 }
 
 // replay makes what has happened since a time or an event wait once more.
-func (s *service) replay(tx *shard.Tx, c *ticketing.ReplayWebhook) (ticketing.Webhook, error) {
+func (s *service) replay(tx *shard.Tx, c *domain.ReplayWebhook) (domain.Webhook, error) {
 	w, err := found(tx, c.By, c.ID)
 	if err != nil {
 		return w, err
 	}
 	if w.URL == "" {
-		return w, ticketing.Errorf(ticketing.Conflict, "This webhook has no address. Read its events instead.")
+		return w, domain.Errorf(domain.Conflict, "This webhook has no address. Read its events instead.")
 	}
 	since := c.Since
 	if !c.Event.IsZero() {
@@ -184,7 +184,7 @@ func (s *service) replay(tx *shard.Tx, c *ticketing.ReplayWebhook) (ticketing.We
 	from := after(&tx.View, &w, since)
 	if !c.Event.IsZero() {
 		if from = numberOf(&tx.View, &w, from, c.Event); from == 0 {
-			return w, ticketing.Errorf(ticketing.NotFound, "This webhook has no such event any more.")
+			return w, domain.Errorf(domain.NotFound, "This webhook has no such event any more.")
 		}
 	}
 	w.Done, w.Round = min(w.Done, from-1), w.Round+1
@@ -194,19 +194,19 @@ func (s *service) replay(tx *shard.Tx, c *ticketing.ReplayWebhook) (ticketing.We
 
 // after returns the number of the first event that was put into the spool at a time or later; the one behind the last
 // if there is none.
-func after(v *shard.View, w *ticketing.Webhook, since time.Time) uint64 {
+func after(v *shard.View, w *domain.Webhook, since time.Time) uint64 {
 	return w.First + uint64(sort.Search(int(w.Last+1-w.First), func(i int) bool {
-		var e ticketing.WebhookEvent
+		var e domain.WebhookEvent
 		v.Get(eventKey(w.ID, w.First+uint64(i)), &e)
 		return !e.Spooled.Before(since)
 	}))
 }
 
 // numberOf finds an event by its id, from a number on; 0: it is not there.
-func numberOf(v *shard.View, w *ticketing.Webhook, from uint64, id ticketing.ID) (n uint64) {
+func numberOf(v *shard.View, w *domain.Webhook, from uint64, id domain.ID) (n uint64) {
 	v.ScanFrom(at(tableEvent, w.ID[:]), eventKey(w.ID, from), func(k shard.Key, decode func(any)) bool {
 		var e struct {
-			ID ticketing.ID `cbor:"1,keyasint"`
+			ID domain.ID `cbor:"1,keyasint"`
 		}
 		if decode(&e); e.ID == id {
 			n = numberIn(k)
@@ -217,7 +217,7 @@ func numberOf(v *shard.View, w *ticketing.Webhook, from uint64, id ticketing.ID)
 }
 
 // events lists events with their deliveries.
-func (s *service) events(v *shard.View, q *ticketing.ListWebhookEvents) ([]ticketing.WebhookEntry, error) {
+func (s *service) events(v *shard.View, q *domain.ListWebhookEvents) ([]domain.WebhookEntry, error) {
 	w, err := find(v, q.ID)
 	if err != nil {
 		return nil, err
@@ -229,9 +229,9 @@ func (s *service) events(v *shard.View, q *ticketing.ListWebhookEvents) ([]ticke
 			n = min(n, q.From-1)
 		}
 	}
-	all := []ticketing.WebhookEntry{}
+	all := []domain.WebhookEntry{}
 	for ; n >= w.First && n <= w.Last && len(all) < q.Limit; n += step {
-		e := ticketing.WebhookEntry{Number: n, Delivery: delivery(v, w.ID, n, &w.WebhookSpool)}
+		e := domain.WebhookEntry{Number: n, Delivery: delivery(v, w.ID, n, &w.WebhookSpool)}
 		if v.Get(eventKey(w.ID, n), &e.Event) {
 			all = append(all, e)
 		}

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"time"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/runtime/shard"
 )
 
@@ -12,41 +12,41 @@ type nothing struct{}
 
 // interest is what one webhook wants.
 type interest struct {
-	ID        ticketing.ID `cbor:"1,keyasint"`
-	Events    []string     `cbor:"2,keyasint,omitempty"` // empty: all
-	Kept      bool         `cbor:"3,keyasint,omitempty"` // nothing is sent: there is no address
-	Deletions bool         `cbor:"4,keyasint,omitempty"` // see Webhook.Deletions
+	ID        domain.ID `cbor:"1,keyasint"`
+	Events    []string  `cbor:"2,keyasint,omitempty"` // empty: all
+	Kept      bool      `cbor:"3,keyasint,omitempty"` // nothing is sent: there is no address
+	Deletions bool      `cbor:"4,keyasint,omitempty"` // see Webhook.Deletions
 }
 
 func (i *interest) in(event string) bool {
 	if len(i.Events) == 0 {
-		return i.Deletions || event != ticketing.HookItemDeleted
+		return i.Deletions || event != domain.HookItemDeleted
 	}
 	return slices.Contains(i.Events, event)
 }
 
 // allowed refuses changes by anybody but operators.
-func allowed(tx *shard.Tx, by ticketing.Principal) error {
-	if err := ticketing.NeedsFormat(tx.Format(), ticketing.WebhookFormat); err != nil {
+func allowed(tx *shard.Tx, by domain.Principal) error {
+	if err := domain.NeedsFormat(tx.Format(), domain.WebhookFormat); err != nil {
 		return err
 	}
-	if !by.Roles.Has(ticketing.RoleOperator) {
-		return ticketing.Errorf(ticketing.Forbidden, "Only an operator may change webhooks.")
+	if !by.Roles.Has(domain.RoleOperator) {
+		return domain.Errorf(domain.Forbidden, "Only an operator may change webhooks.")
 	}
 	return nil
 }
 
 // find returns a webhook with its spool.
-func find(v *shard.View, id ticketing.ID) (w ticketing.Webhook, err error) {
+func find(v *shard.View, id domain.ID) (w domain.Webhook, err error) {
 	if !v.Get(webhookKey(id), &w) {
-		return w, ticketing.Errorf(ticketing.NotFound, "There is no such webhook.")
+		return w, domain.Errorf(domain.NotFound, "There is no such webhook.")
 	}
 	v.Get(spoolKey(id), &w.WebhookSpool)
 	return w, nil
 }
 
 // found is find for whoever may change it.
-func found(tx *shard.Tx, by ticketing.Principal, id ticketing.ID) (w ticketing.Webhook, err error) {
+func found(tx *shard.Tx, by domain.Principal, id domain.ID) (w domain.Webhook, err error) {
 	if err := allowed(tx, by); err != nil {
 		return w, err
 	}
@@ -57,25 +57,25 @@ func found(tx *shard.Tx, by ticketing.Principal, id ticketing.ID) (w ticketing.W
 	return w, err
 }
 
-var errOtherSpace = ticketing.CodeOtherSpace.Errorf("This webhook is none of the space that the key is for.")
+var errOtherSpace = domain.CodeOtherSpace.Errorf("This webhook is none of the space that the key is for.")
 
 // put writes a webhook, and its spool apart, which changes far more often.
-func put(tx *shard.Tx, w *ticketing.Webhook) {
+func put(tx *shard.Tx, w *domain.Webhook) {
 	tx.Put(spoolKey(w.ID), &w.WebhookSpool)
 	alone := *w
-	alone.WebhookSpool = ticketing.WebhookSpool{}
+	alone.WebhookSpool = domain.WebhookSpool{}
 	tx.Put(webhookKey(w.ID), &alone)
 }
 
 // changed writes a webhook that somebody has changed. What waits is tried at once.
-func (s *service) changed(tx *shard.Tx, w *ticketing.Webhook) {
+func (s *service) changed(tx *shard.Tx, w *domain.Webhook) {
 	w.Changed, w.ChangedAt = w.Changed+1, tx.At()
 	w.FailingAt, w.Failure = time.Time{}, ""
 	put(tx, w)
 	s.news()
 }
 
-func (s *service) set(tx *shard.Tx, c *ticketing.SetWebhook) (w ticketing.Webhook, err error) {
+func (s *service) set(tx *shard.Tx, c *domain.SetWebhook) (w domain.Webhook, err error) {
 	if c.New {
 		w, err = create(tx, c)
 	} else {
@@ -85,7 +85,7 @@ func (s *service) set(tx *shard.Tx, c *ticketing.SetWebhook) (w ticketing.Webhoo
 		return w, err
 	}
 	if c.URL != nil {
-		if err := ticketing.CheckWebhookURL(*c.URL); err != nil {
+		if err := domain.CheckWebhookURL(*c.URL); err != nil {
 			return w, err
 		}
 		if w.URL = *c.URL; w.URL == "" {
@@ -113,20 +113,20 @@ func (s *service) set(tx *shard.Tx, c *ticketing.SetWebhook) (w ticketing.Webhoo
 	return w, nil
 }
 
-var errNeedsSecret = ticketing.Errorf(ticketing.Conflict,
+var errNeedsSecret = domain.Errorf(domain.Conflict,
 	"This webhook's secret was lost in a restore. Make a new secret and give it to the receiver first.")
 
 // checkEvents refuses event types that are unknown, or that the cluster's format does not have yet.
 func checkEvents(tx *shard.Tx, events []string, space string) error {
-	err := ticketing.CheckWebhookEvents(events, space)
-	if err == nil && slices.Contains(events, ticketing.HookItemDeleted) {
-		return ticketing.NeedsFormat(tx.Format(), ticketing.Format6)
+	err := domain.CheckWebhookEvents(events, space)
+	if err == nil && slices.Contains(events, domain.HookItemDeleted) {
+		return domain.NeedsFormat(tx.Format(), domain.Format6)
 	}
 	return err
 }
 
 // create begins a webhook. Its spool begins with what happens from now on.
-func create(tx *shard.Tx, c *ticketing.SetWebhook) (w ticketing.Webhook, err error) {
+func create(tx *shard.Tx, c *domain.SetWebhook) (w domain.Webhook, err error) {
 	if err := allowed(tx, c.By); err != nil {
 		return w, err
 	}
@@ -137,16 +137,16 @@ func create(tx *shard.Tx, c *ticketing.SetWebhook) (w ticketing.Webhook, err err
 	tx.Get(interestsKey(c.Space), &near)
 	all := 0
 	tx.Scan(at(tableWebhook), func(shard.Key, func(any)) bool { all++; return true })
-	if len(near) >= ticketing.MaxWebhooks || all >= ticketing.MaxWebhooksAll {
-		return w, ticketing.Errorf(ticketing.Conflict, "There are %d webhooks already. Delete one first.",
+	if len(near) >= domain.MaxWebhooks || all >= domain.MaxWebhooksAll {
+		return w, domain.Errorf(domain.Conflict, "There are %d webhooks already. Delete one first.",
 			max(len(near), all))
 	}
-	return ticketing.Webhook{ID: c.ID, Space: c.Space, CreatedAt: tx.At(), Key: 1,
-		Deletions: tx.Format() >= ticketing.Format6, WebhookSpool: ticketing.WebhookSpool{First: 1}}, nil
+	return domain.Webhook{ID: c.ID, Space: c.Space, CreatedAt: tx.At(), Key: 1,
+		Deletions: tx.Format() >= domain.Format6, WebhookSpool: domain.WebhookSpool{First: 1}}, nil
 }
 
 // interested notes what a webhook wants; nil: it is gone.
-func interested(tx *shard.Tx, w *ticketing.Webhook, wants *interest) {
+func interested(tx *shard.Tx, w *domain.Webhook, wants *interest) {
 	key := interestsKey(w.Space)
 	var all []interest
 	tx.Get(key, &all)
@@ -159,13 +159,13 @@ func interested(tx *shard.Tx, w *ticketing.Webhook, wants *interest) {
 
 // maxSecrets is how many secrets may sign at once. Before Format6 the sender may be one that knows only two.
 func maxSecrets(tx *shard.Tx) int {
-	if tx.Format() < ticketing.Format6 {
+	if tx.Format() < domain.Format6 {
 		return 2
 	}
-	return ticketing.MaxWebhookSecrets
+	return domain.MaxWebhookSecrets
 }
 
-func (s *service) rotate(tx *shard.Tx, c *ticketing.WebhookCommand) (ticketing.Webhook, error) {
+func (s *service) rotate(tx *shard.Tx, c *domain.WebhookCommand) (domain.Webhook, error) {
 	w, err := found(tx, c.By, c.ID)
 	if err != nil {
 		return w, err
@@ -173,12 +173,12 @@ func (s *service) rotate(tx *shard.Tx, c *ticketing.WebhookCommand) (ticketing.W
 	signing := slices.DeleteFunc(append([]time.Time{w.OverlapUntil}, w.OlderUntil...),
 		func(until time.Time) bool { return !tx.At().Before(until) })
 	if len(signing)+2 > maxSecrets(tx) {
-		return w, ticketing.Errorf(ticketing.Conflict, "Another rotation would end a secret that is valid until %s. "+
+		return w, domain.Errorf(domain.Conflict, "Another rotation would end a secret that is valid until %s. "+
 			"Rotate again after that.", signing[len(signing)-1].UTC().Format("2 January 2006, 15:04 UTC"))
 	}
 	w.Key++
 	if !w.NeedsSecret { // a lost secret cannot sign
-		w.OverlapUntil, w.OlderUntil = tx.At().Add(ticketing.WebhookOverlap), signing
+		w.OverlapUntil, w.OlderUntil = tx.At().Add(domain.WebhookOverlap), signing
 	}
 	w.NeedsSecret = false
 	s.changed(tx, &w)
@@ -186,7 +186,7 @@ func (s *service) rotate(tx *shard.Tx, c *ticketing.WebhookCommand) (ticketing.W
 }
 
 // delete takes a webhook away. Its events go with time, because they may be many: see tidy.
-func (s *service) delete(tx *shard.Tx, c *ticketing.WebhookCommand) (struct{}, error) {
+func (s *service) delete(tx *shard.Tx, c *domain.WebhookCommand) (struct{}, error) {
 	w, err := found(tx, c.By, c.ID)
 	if err != nil {
 		return struct{}{}, err
@@ -198,10 +198,10 @@ func (s *service) delete(tx *shard.Tx, c *ticketing.WebhookCommand) (struct{}, e
 }
 
 // list returns all webhooks, the oldest first: their keys begin with when they were made.
-func (s *service) list(v *shard.View, _ *nothing) ([]ticketing.Webhook, error) {
-	all := []ticketing.Webhook{}
+func (s *service) list(v *shard.View, _ *nothing) ([]domain.Webhook, error) {
+	all := []domain.Webhook{}
 	v.Scan(at(tableWebhook), func(_ shard.Key, decode func(any)) bool {
-		var w ticketing.Webhook
+		var w domain.Webhook
 		decode(&w)
 		v.Get(spoolKey(w.ID), &w.WebhookSpool)
 		all = append(all, w)

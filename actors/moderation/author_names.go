@@ -3,7 +3,7 @@ package moderation
 import (
 	"slices"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/runtime/shard"
 )
 
@@ -18,10 +18,10 @@ type storedNames struct {
 	Fingerprinted bool `cbor:"10,keyasint,omitempty"`
 }
 
-func namesKey(author ticketing.ID) shard.Key { return shard.KeyOf(tableNames, author) }
+func namesKey(author domain.ID) shard.Key { return shard.KeyOf(tableNames, author) }
 
 // nameOf returns the number of an author's name, and keeps the name if it is new. It is 0 if it may not be kept.
-func nameOf(tx *shard.Tx, a *ticketing.Author) uint32 {
+func nameOf(tx *shard.Tx, a *domain.Author) uint32 {
 	var n storedNames
 	tx.Get(namesKey(a.ID), &n)
 	i := slices.Index(n.Names, a.Name)
@@ -48,7 +48,7 @@ func (n *storedNames) name(e *storedEvidence) bool {
 	i := int(e.Name) - 1
 	switch {
 	case n.Removed, i >= len(n.Names):
-		e.Item.Author.Name = ticketing.RemovedName
+		e.Item.Author.Name = domain.RemovedName
 		return false
 	case i >= 0:
 		e.Item.Author.Name = n.Names[i]
@@ -58,8 +58,8 @@ func (n *storedNames) name(e *storedEvidence) bool {
 
 // userChanged takes an author's names away when the account was removed. What was written stays, under the
 // name of all removed accounts.
-func (s *service) userChanged(tx *shard.Tx, _ *ticketing.Event, e *ticketing.UserChanged) error {
-	if e.User.Removed && tx.Format() >= ticketing.PlatformFormat {
+func (s *service) userChanged(tx *shard.Tx, _ *domain.Event, e *domain.UserChanged) error {
+	if e.User.Removed && tx.Format() >= domain.PlatformFormat {
 		tx.Put(namesKey(e.User.ID), &storedNames{Removed: true})
 		tx.Delete(removedKey(e.User.ID))
 	}

@@ -6,10 +6,10 @@ import (
 	"testing"
 	"time"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/plugins/backtest"
-	"ticketing/plugins/host/hosttest"
 	"ticketing/plugins/rules"
+	"ticketing/test/testutil/hosttest"
 )
 
 // Shape of the benchmark's evidence.
@@ -23,7 +23,7 @@ const (
 // the server have decided about all of them.
 func (w *world) decided(comments int) {
 	w.t.Helper()
-	var set []ticketing.Rule
+	var set []domain.Rule
 	for _, b := range rules.Builtin() {
 		set = append(set, rule(b.Name, b.Module, string(b.Config)))
 	}
@@ -31,16 +31,16 @@ func (w *world) decided(comments int) {
 	texts := []string{"a nice thought", "subscribe to my channel http://x.example now", "what a day",
 		"check out my channel"}
 	r := rand.New(rand.NewPCG(3, 4))
-	var batch []ticketing.EventData
+	var batch []domain.EventData
 	for i := range comments {
 		w.at = w.at.Add(time.Second)
 		n := r.IntN(benchAuthors)
-		author := ticketing.Author{ID: ticketing.NewID(ticketing.Slot(n%benchSlots), noon.Add(-time.Hour), uint64(n)),
+		author := domain.Author{ID: domain.NewID(domain.Slot(n%benchSlots), noon.Add(-time.Hour), uint64(n)),
 			Name: fmt.Sprint("author ", n)}
-		batch = append(batch, &ticketing.CommentCreated{Comment: ticketing.Comment{ID: ticketing.NewID(0, w.at, uint64(i)),
-			Post: ticketing.NewID(0, noon, 1), Author: author,
+		batch = append(batch, &domain.CommentCreated{Comment: domain.Comment{ID: domain.NewID(0, w.at, uint64(i)),
+			Post: domain.NewID(0, noon, 1), Author: author,
 			Text:    fmt.Sprintf("%-200s", fmt.Sprint(texts[r.IntN(len(texts))], " ", i)),
-			Content: ticketing.Content{Rev: 1, CreatedAt: w.at}}})
+			Content: domain.Content{Rev: 1, CreatedAt: w.at}}})
 		if len(batch) == 500 || i == comments-1 {
 			w.emit("comments", batch...)
 			batch = nil
@@ -66,7 +66,7 @@ func BenchmarkBacktest(b *testing.B) {
 	run := func(b *testing.B, judge func(*Case)) {
 		cpu, events := hosttest.CPU(), uint64(0)
 		for b.Loop() {
-			for slot := range ticketing.Slot(benchSlots) {
+			for slot := range domain.Slot(benchSlots) {
 				for q := (Query{Slot: slot}); ; {
 					page, err := w.Evidence(b.Context(), q)
 					if err != nil {
@@ -92,7 +92,7 @@ func BenchmarkBacktest(b *testing.B) {
 	for _, r := range rules.Builtin() {
 		b.Run(r.Name, func(b *testing.B) {
 			j, err := w.host.Open(b.Context(),
-				ticketing.RuleSet{Rules: []ticketing.Rule{{Name: r.Name, Active: ticketing.DigestOf(r.Module), Config: r.Config,
+				domain.RuleSet{Rules: []domain.Rule{{Name: r.Name, Active: domain.DigestOf(r.Module), Config: r.Config,
 					Trusted: true}}})
 			if err != nil {
 				b.Fatal(err)
@@ -111,10 +111,10 @@ func BenchmarkBacktest(b *testing.B) {
 func BenchmarkDecisionLog(b *testing.B) {
 	w := newWorld(b)
 	w.decided(benchComments)
-	for name, f := range map[string]ticketing.DecisionFilter{"all": {}, "none": {Rule: "nothing"}} {
+	for name, f := range map[string]domain.DecisionFilter{"all": {}, "none": {Rule: "nothing"}} {
 		b.Run(name, func(b *testing.B) {
 			for b.Loop() {
-				if _, err := w.DecisionLog(b.Context(), f, ticketing.Page{Limit: 50}); err != nil {
+				if _, err := w.DecisionLog(b.Context(), f, domain.Page{Limit: 50}); err != nil {
 					b.Fatal(err)
 				}
 			}

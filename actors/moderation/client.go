@@ -4,33 +4,33 @@ import (
 	"context"
 	"encoding/binary"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/runtime/system"
 )
 
 // Client asks the service, wherever its shards lead.
 type Client struct {
 	sys      *system.System
-	replayer ticketing.Replayer
+	replayer domain.Replayer
 }
 
-var _ ticketing.ModerationService = Client{}
+var _ domain.ModerationService = Client{}
 
 // NewClient makes a client. replayer recomputes outcomes on this node.
-func NewClient(sys *system.System, replayer ticketing.Replayer) Client {
+func NewClient(sys *system.System, replayer domain.Replayer) Client {
 	return Client{sys, replayer}
 }
 
-// Decisions implements ticketing.ModerationService.
-func (c Client) Decisions(ctx context.Context, author, subject ticketing.ID) ([]ticketing.Decision, error) {
-	return system.Query[[]ticketing.Decision](ctx, c.sys, Name, author.Slot(), opDecisions, &bySubject{author, subject})
+// Decisions implements domain.ModerationService.
+func (c Client) Decisions(ctx context.Context, author, subject domain.ID) ([]domain.Decision, error) {
+	return system.Query[[]domain.Decision](ctx, c.sys, Name, author.Slot(), opDecisions, &bySubject{author, subject})
 }
 
 // TakeGeneration moves one shard to a rule set, unless it has a newer one. It returns the
 // generation that the shard then has.
-func (c Client) TakeGeneration(ctx context.Context, index, shards int, set ticketing.RuleSet) (uint64, error) {
+func (c Client) TakeGeneration(ctx context.Context, index, shards int, set domain.RuleSet) (uint64, error) {
 	cmd := &takeGeneration{Shard: index, Set: set}
-	cmd.ID = ticketing.DerivedCommandID("generation", binary.BigEndian.AppendUint64(nil, set.Generation),
+	cmd.ID = domain.DerivedCommandID("generation", binary.BigEndian.AppendUint64(nil, set.Generation),
 		[]byte{byte(index)})
 	g, _, err := system.Command[uint64](ctx, c.sys, Name, slotOf(index, shards), opTakeGeneration, cmd)
 	return g, err
@@ -42,6 +42,6 @@ func (c Client) Generation(ctx context.Context, index, shards int) (uint64, erro
 }
 
 // slotOf returns a slot of the shard.
-func slotOf(index, shards int) ticketing.Slot {
-	return ticketing.Slot(index * ticketing.Slots / shards)
+func slotOf(index, shards int) domain.Slot {
+	return domain.Slot(index * domain.Slots / shards)
 }

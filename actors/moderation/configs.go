@@ -1,21 +1,21 @@
 package moderation
 
 import (
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/runtime/shard"
 )
 
 // configKey is in the first slot: every shard keeps the configurations that its own decisions name.
-func configKey(d ticketing.Digest) shard.Key { return shard.KeyAt(tableConfig, 0, d[:]) }
+func configKey(d domain.Digest) shard.Key { return shard.KeyAt(tableConfig, 0, d[:]) }
 
 // keepConfigs stores the configurations of a rule set's versions for ever, each once: decisions name them by digest,
 // and are replayed with them long after control has forgotten the generation.
-func keepConfigs(tx *shard.Tx, set *ticketing.RuleSet) {
-	if tx.Format() < ticketing.PlatformFormat {
+func keepConfigs(tx *shard.Tx, set *domain.RuleSet) {
+	if tx.Format() < domain.PlatformFormat {
 		return
 	}
 	eachConfig(set, func(config []byte) bool {
-		if k := configKey(ticketing.DigestOf(config)); !tx.Has(k) {
+		if k := configKey(domain.DigestOf(config)); !tx.Has(k) {
 			tx.Put(k, config)
 		}
 		return true
@@ -23,11 +23,11 @@ func keepConfigs(tx *shard.Tx, set *ticketing.RuleSet) {
 }
 
 // eachConfig calls fn with every configuration by which a set may judge, until it returns false.
-func eachConfig(set *ticketing.RuleSet, fn func(config []byte) bool) {
+func eachConfig(set *domain.RuleSet, fn func(config []byte) bool) {
 	for i := range set.Rules {
 		r := &set.Rules[i]
 		configs := [][]byte{r.Config, r.PrevConf}
-		for _, c := range []*ticketing.Candidate{r.Canary, r.Shadow} {
+		for _, c := range []*domain.Candidate{r.Canary, r.Shadow} {
 			if c != nil {
 				configs = append(configs, c.Config)
 			}
@@ -41,7 +41,7 @@ func eachConfig(set *ticketing.RuleSet, fn func(config []byte) bool) {
 }
 
 type whichConfig struct {
-	Digest ticketing.Digest `cbor:"1,keyasint"`
+	Digest domain.Digest `cbor:"1,keyasint"`
 }
 
 // config finds a configuration by its digest. A rule set that was taken before configurations were kept has its own.
@@ -49,17 +49,17 @@ func (s *service) config(v *shard.View, q *whichConfig) (config []byte, err erro
 	if v.Get(configKey(q.Digest), &config) {
 		return config, nil
 	}
-	var set ticketing.RuleSet
+	var set domain.RuleSet
 	v.Get(ruleSetKey(), &set)
 	found := false
 	eachConfig(&set, func(c []byte) bool {
-		if ticketing.DigestOf(c) == q.Digest {
+		if domain.DigestOf(c) == q.Digest {
 			config, found = c, true
 		}
 		return !found
 	})
 	if !found {
-		return nil, ticketing.Errorf(ticketing.NotFound, "The rule's configuration of that time is not kept.")
+		return nil, domain.Errorf(domain.NotFound, "The rule's configuration of that time is not kept.")
 	}
 	return config, nil
 }

@@ -7,8 +7,8 @@ import (
 	"slices"
 	"unicode"
 
-	"ticketing"
-	"ticketing/internal/words"
+	"ticketing/domain"
+	"ticketing/internal/text/words"
 	"ticketing/runtime/shard"
 )
 
@@ -22,16 +22,16 @@ const maxFingerprints = 100
 // otherwise delete the item and post the text again. It points to the revision whose decisions say whether the removal
 // still stands, so an undo or an appeal needs no bookkeeping here.
 type fingerprint struct {
-	Hash    [16]byte     `cbor:"1,keyasint"`
-	Subject ticketing.ID `cbor:"2,keyasint"`
-	Rev     uint32       `cbor:"3,keyasint"`
+	Hash    [16]byte  `cbor:"1,keyasint"`
+	Subject domain.ID `cbor:"2,keyasint"`
+	Rev     uint32    `cbor:"3,keyasint"`
 }
 
-func removedKey(author ticketing.ID) shard.Key { return shard.KeyOf(tableRemoved, author) }
+func removedKey(author domain.ID) shard.Key { return shard.KeyOf(tableRemoved, author) }
 
 // textHash hashes an item's text, ignoring case, spacing, punctuation and symbols. Symbols count if the text has
 // nothing else. A post is identified by its body, so that a new title does not make a new text.
-func textHash(item *ticketing.Item) [16]byte {
+func textHash(item *domain.Item) [16]byte {
 	var folder words.Folder
 	folded := folder.Append(nil, cmp.Or(item.Text, item.Title))
 	kept := only(folded, unicode.Letter, unicode.Number, unicode.Mark)
@@ -53,12 +53,12 @@ func only(text []byte, categories ...*unicode.RangeTable) []byte {
 }
 
 // rememberRemoved stores the fingerprint of revision rev, which a moderator's decision d took down.
-func rememberRemoved(tx *shard.Tx, d *ticketing.Decision, rev uint32) {
+func rememberRemoved(tx *shard.Tx, d *domain.Decision, rev uint32) {
 	var author storedNames
-	var judged ticketing.Decision
+	var judged domain.Decision
 	var seen storedEvidence
 	tx.Get(namesKey(d.Author), &author)
-	if tx.Format() < ticketing.Format6 || author.Removed || // an older release would not erase it with the account
+	if tx.Format() < domain.Format6 || author.Removed || // an older release would not erase it with the account
 		!tx.Get(decisionKey(d.Author, d.Subject, rev, 0), &judged) || !tx.Get(evidenceKey(judged.ID), &seen) || seen.Gone {
 		return
 	}
@@ -76,9 +76,9 @@ func rememberRemoved(tx *shard.Tx, d *ticketing.Decision, rev uint32) {
 
 // rememberPublished stores the fingerprint of the revision that readers saw until a removal, which is an earlier one
 // if an edit was waiting or rejected.
-func rememberPublished(tx *shard.Tx, removal *ticketing.Decision, before []ticketing.Decision) {
+func rememberPublished(tx *shard.Tx, removal *domain.Decision, before []domain.Decision) {
 	for _, d := range slices.Backward(before) {
-		if d.Rev <= removal.Rev && d.Status == ticketing.Approved {
+		if d.Rev <= removal.Rev && d.Status == domain.Approved {
 			rememberRemoved(tx, removal, d.Rev)
 			return
 		}
@@ -86,7 +86,7 @@ func rememberPublished(tx *shard.Tx, removal *ticketing.Decision, before []ticke
 }
 
 // forgetRemoved deletes the fingerprints of one item.
-func forgetRemoved(tx *shard.Tx, author, subject ticketing.ID) {
+func forgetRemoved(tx *shard.Tx, author, subject domain.ID) {
 	var all []fingerprint
 	if !tx.Get(removedKey(author), &all) {
 		return
@@ -100,7 +100,7 @@ func forgetRemoved(tx *shard.Tx, author, subject ticketing.ID) {
 
 // repeatsRemoved reports whether an item repeats removed content of its author. If moderators decided about several
 // copies, the latest decision counts.
-func repeatsRemoved(tx *shard.Tx, item *ticketing.Item) bool {
+func repeatsRemoved(tx *shard.Tx, item *domain.Item) bool {
 	var author struct { // of storedNames, which every evaluation reads anyway, so it is cached
 		Fingerprinted bool `cbor:"10,keyasint,omitempty"`
 	}
@@ -108,7 +108,7 @@ func repeatsRemoved(tx *shard.Tx, item *ticketing.Item) bool {
 		return false
 	}
 	var all []fingerprint
-	var latest ticketing.Decision
+	var latest domain.Decision
 	tx.Get(removedKey(item.Author.ID), &all)
 	hash := textHash(item)
 	for _, f := range all {
@@ -119,5 +119,5 @@ func repeatsRemoved(tx *shard.Tx, item *ticketing.Item) bool {
 			latest = d
 		}
 	}
-	return latest.Status == ticketing.Rejected
+	return latest.Status == domain.Rejected
 }

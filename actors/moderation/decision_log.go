@@ -8,7 +8,7 @@ import (
 	"sync"
 	"time"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/runtime/shard"
 )
 
@@ -21,34 +21,34 @@ const (
 )
 
 // personKey leads from the id of a person's decision to its key.
-func personKey(decision ticketing.ID) shard.Key { return shard.KeyOf(tablePerson, decision) }
+func personKey(decision domain.ID) shard.Key { return shard.KeyOf(tablePerson, decision) }
 
 // newestFirst compares ids of all slots: what follows the slot begins with the time.
-func newestFirst(a, b ticketing.ID) int { return bytes.Compare(b[2:], a[2:]) }
+func newestFirst(a, b domain.ID) int { return bytes.Compare(b[2:], a[2:]) }
 
 // logQuery asks for the newest decisions in a range of slots.
 type logQuery struct {
-	First  ticketing.Slot   `cbor:"1,keyasint"`
-	End    ticketing.Slot   `cbor:"2,keyasint"` // exclusive
-	Before ticketing.ID     `cbor:"3,keyasint"` // only what comes after it, newest first; its slot says nothing
-	Limit  int              `cbor:"4,keyasint"`
-	Status ticketing.Status `cbor:"5,keyasint,omitempty"`
-	Rule   string           `cbor:"6,keyasint,omitempty"`
-	Space  string           `cbor:"7,keyasint,omitempty"`
+	First  domain.Slot   `cbor:"1,keyasint"`
+	End    domain.Slot   `cbor:"2,keyasint"` // exclusive
+	Before domain.ID     `cbor:"3,keyasint"` // only what comes after it, newest first; its slot says nothing
+	Limit  int           `cbor:"4,keyasint"`
+	Status domain.Status `cbor:"5,keyasint,omitempty"`
+	Rule   string        `cbor:"6,keyasint,omitempty"`
+	Space  string        `cbor:"7,keyasint,omitempty"`
 }
 
 // has reports whether a decision passes the filter.
-func (q *logQuery) has(d *ticketing.Decision) bool {
+func (q *logQuery) has(d *domain.Decision) bool {
 	return (q.Status == 0 || d.Status == q.Status) && (q.Space == "" || d.Space == q.Space) &&
-		(q.Rule == "" || slices.ContainsFunc(d.Rules, func(o ticketing.RuleOutcome) bool {
+		(q.Rule == "" || slices.ContainsFunc(d.Rules, func(o domain.RuleOutcome) bool {
 			return o.Rule == q.Rule && o.Catches()
 		}))
 }
 
 type logPart struct {
-	Decisions []ticketing.Decision `cbor:"1,keyasint,omitempty"`
+	Decisions []domain.Decision `cbor:"1,keyasint,omitempty"`
 	// the last decision that was looked at; zero: there are no more
-	Next ticketing.ID `cbor:"2,keyasint,omitzero"`
+	Next domain.ID `cbor:"2,keyasint,omitzero"`
 }
 
 // recent answers the newest decisions that pass the filter.
@@ -64,7 +64,7 @@ func (s *service) recent(v *shard.View, q *logQuery) (p logPart, err error) {
 			break
 		}
 		r, err := s.decision(v, &byID{id})
-		if ticketing.KindOf(err) == ticketing.NotFound { // taken back since its id was read
+		if domain.KindOf(err) == domain.NotFound { // taken back since its id was read
 			continue
 		}
 		if err != nil {
@@ -79,8 +79,8 @@ func (s *service) recent(v *shard.View, q *logQuery) (p logPart, err error) {
 
 // lastIDs returns the ids of the n newest decisions, newest first. Of each slot it reads keys until they are
 // too old to be among them.
-func lastIDs(v *shard.View, q *logQuery, n int) []ticketing.ID {
-	ids := make([]ticketing.ID, 0, n+1)
+func lastIDs(v *shard.View, q *logQuery, n int) []domain.ID {
+	ids := make([]domain.ID, 0, n+1)
 	keys := v.Scanner(nil)
 	defer keys.Close()
 	for slot := q.First; slot < q.End; slot++ {
@@ -88,7 +88,7 @@ func lastIDs(v *shard.View, q *logQuery, n int) []ticketing.ID {
 		binary.BigEndian.PutUint16(before[:], uint16(slot))
 		for _, table := range [...]byte{tableEvidence, tablePerson} {
 			keys.Back(shard.KeyAt(table, slot), shard.KeyOf(table, before), func(k shard.Key) bool {
-				id := ticketing.ID(k[3:])
+				id := domain.ID(k[3:])
 				i, _ := slices.BinarySearchFunc(ids, id, newestFirst)
 				if i == n {
 					return false
@@ -102,23 +102,23 @@ func lastIDs(v *shard.View, q *logQuery, n int) []ticketing.ID {
 	return ids
 }
 
-// DecisionLog implements ticketing.ModerationService.
-func (c Client) DecisionLog(ctx context.Context, f ticketing.DecisionFilter,
-	p ticketing.Page) (out ticketing.DecisionPage, err error) {
+// DecisionLog implements domain.ModerationService.
+func (c Client) DecisionLog(ctx context.Context, f domain.DecisionFilter,
+	p domain.Page) (out domain.DecisionPage, err error) {
 	const op = "moderation.DecisionLog"
-	q := logQuery{Before: ticketing.NewID(0, time.UnixMilli(1<<48-1), 1<<64-1), Limit: p.Limit, Status: f.Status,
+	q := logQuery{Before: domain.NewID(0, time.UnixMilli(1<<48-1), 1<<64-1), Limit: p.Limit, Status: f.Status,
 		Rule: f.Rule, Space: f.Space}
 	if p.After != "" {
-		if q.Before, err = ticketing.ParseID(p.After); err != nil {
-			return out, ticketing.Wrap(op, err)
+		if q.Before, err = domain.ParseID(p.After); err != nil {
+			return out, domain.Wrap(op, err)
 		}
 	} else if !f.Before.IsZero() {
-		q.Before = ticketing.NewID(0, f.Before, 0)
+		q.Before = domain.NewID(0, f.Before, 0)
 	}
 	for range logTurns {
 		found, next, err := c.logTurn(ctx, q)
 		if err != nil {
-			return out, ticketing.Wrap(op, err)
+			return out, domain.Wrap(op, err)
 		}
 		out.Decisions = append(out.Decisions, found...)
 		if q.Before, q.Limit = next, q.Limit-len(found); next.IsZero() || q.Limit == 0 {
@@ -132,7 +132,7 @@ func (c Client) DecisionLog(ctx context.Context, f ticketing.DecisionFilter,
 }
 
 // logTurn asks all shards once. next is the last decision up to which all of them have looked; zero: there are no more.
-func (c Client) logTurn(ctx context.Context, q logQuery) (found []ticketing.Decision, next ticketing.ID, err error) {
+func (c Client) logTurn(ctx context.Context, q logQuery) (found []domain.Decision, next domain.ID, err error) {
 	n := len(c.sys.Shards(Name))
 	parts, errs := make([]logPart, n), make([]error, n)
 	var wg sync.WaitGroup
@@ -154,8 +154,8 @@ func (c Client) logTurn(ctx context.Context, q logQuery) (found []ticketing.Deci
 		}
 	}
 	// the next turn finds them again
-	found = slices.DeleteFunc(found, func(d ticketing.Decision) bool { return newestFirst(d.ID, next) > 0 })
-	slices.SortFunc(found, func(a, b ticketing.Decision) int { return newestFirst(a.ID, b.ID) })
+	found = slices.DeleteFunc(found, func(d domain.Decision) bool { return newestFirst(d.ID, next) > 0 })
+	slices.SortFunc(found, func(a, b domain.Decision) int { return newestFirst(a.ID, b.ID) })
 	if len(found) > q.Limit {
 		found = found[:q.Limit]
 		next = found[q.Limit-1].ID

@@ -9,15 +9,15 @@ import (
 
 	"github.com/cockroachdb/pebble/v2"
 
-	"ticketing"
-	"ticketing/plugins/host/hosttest"
+	"ticketing/domain"
 	"ticketing/runtime/store"
+	"ticketing/test/testutil/hosttest"
 )
 
 // log reads the log of decisions to its end, page after page.
-func (w *world) log(f ticketing.DecisionFilter, limit int) (all []ticketing.Decision) {
+func (w *world) log(f domain.DecisionFilter, limit int) (all []domain.Decision) {
 	w.t.Helper()
-	for p := (ticketing.Page{Limit: limit}); ; {
+	for p := (domain.Page{Limit: limit}); ; {
 		page, err := w.DecisionLog(w.t.Context(), f, p)
 		if err != nil || len(page.Decisions) > limit {
 			w.t.Fatalf("%d decisions, %v", len(page.Decisions), err)
@@ -30,12 +30,12 @@ func (w *world) log(f ticketing.DecisionFilter, limit int) (all []ticketing.Deci
 }
 
 // overturn makes a person decide about an item that was held, and returns the decision.
-func (w *world) overturn(held *ticketing.Decision, outcome string) ticketing.Decision {
+func (w *world) overturn(held *domain.Decision, outcome string) domain.Decision {
 	w.t.Helper()
 	w.n++
-	w.emit("tickets", &ticketing.TicketDecided{Ticket: ticketing.Ticket{ID: ticketing.NewID(held.Author.Slot(), w.at, w.n),
-		Kind: ticketing.TicketHeld, ClosedAt: w.at, Item: held.Kind, Subject: held.Subject, Rev: held.Rev,
-		Author: held.Author, DecidedBy: ticketing.NewID(3, noon, 3), Outcome: outcome}})
+	w.emit("tickets", &domain.TicketDecided{Ticket: domain.Ticket{ID: domain.NewID(held.Author.Slot(), w.at, w.n),
+		Kind: domain.TicketHeld, ClosedAt: w.at, Item: held.Kind, Subject: held.Subject, Rev: held.Rev,
+		Author: held.Author, DecidedBy: domain.NewID(3, noon, 3), Outcome: outcome}})
 	return w.last(held.Author, held.Subject, 2)
 }
 
@@ -44,41 +44,41 @@ func (w *world) overturn(held *ticketing.Decision, outcome string) ticketing.Dec
 func TestDecisionLog(t *testing.T) {
 	w := newWorld(t, hosttest.HoldAll)
 	w.rules(rule("hold", hosttest.HoldAll, ""))
-	if all := w.log(ticketing.DecisionFilter{}, 5); all != nil {
+	if all := w.log(domain.DecisionFilter{}, 5); all != nil {
 		t.Errorf("%+v", all)
 	}
-	var want []ticketing.Decision
+	var want []domain.Decision
 	for i := range 12 {
-		by := ticketing.Author{ID: ticketing.NewID(ticketing.Slot(i*389%ticketing.Slots), noon, uint64(i)), Name: "ann"}
+		by := domain.Author{ID: domain.NewID(domain.Slot(i*389%domain.Slots), noon, uint64(i)), Name: "ann"}
 		want = append(want, w.comment(by, "a text"))
 		w.later(time.Second)
 		if i%4 == 3 {
-			want = append(want, w.overturn(&want[len(want)-3], ticketing.OutcomeReject))
+			want = append(want, w.overturn(&want[len(want)-3], domain.OutcomeReject))
 			w.later(time.Second)
 		}
 	}
-	w.emit("comments", &ticketing.CommentDeleted{Comment: ticketing.Comment{ID: want[0].Subject,
-		Author: ticketing.Author{ID: want[0].Author}}})
+	w.emit("comments", &domain.CommentDeleted{Comment: domain.Comment{ID: want[0].Subject,
+		Author: domain.Author{ID: want[0].Author}}})
 	eventually(t, "it is gone", func() bool { return w.replay(want[0].ID).Note != "" })
 	slices.Reverse(want)
 	for _, limit := range []int{1, 4, 15, 100} {
-		if got := w.log(ticketing.DecisionFilter{}, limit); !reflect.DeepEqual(got, want) {
+		if got := w.log(domain.DecisionFilter{}, limit); !reflect.DeepEqual(got, want) {
 			t.Errorf("by %d: %d decisions, want %d:\n%+v", limit, len(got), len(want), got)
 		}
 	}
 	for _, tc := range []struct {
-		f    ticketing.DecisionFilter
-		want func(*ticketing.Decision) bool
+		f    domain.DecisionFilter
+		want func(*domain.Decision) bool
 		n    int
 	}{
-		{ticketing.DecisionFilter{Status: ticketing.Rejected}, func(d *ticketing.Decision) bool { return !d.By.IsZero() }, 3},
-		{ticketing.DecisionFilter{Rule: "hold"}, func(d *ticketing.Decision) bool { return d.By.IsZero() }, 12},
-		{ticketing.DecisionFilter{Rule: "other"}, func(*ticketing.Decision) bool { return false }, 0},
-		{ticketing.DecisionFilter{Before: want[5].At},
-			func(d *ticketing.Decision) bool { return d.At.Before(want[5].At) }, 9},
+		{domain.DecisionFilter{Status: domain.Rejected}, func(d *domain.Decision) bool { return !d.By.IsZero() }, 3},
+		{domain.DecisionFilter{Rule: "hold"}, func(d *domain.Decision) bool { return d.By.IsZero() }, 12},
+		{domain.DecisionFilter{Rule: "other"}, func(*domain.Decision) bool { return false }, 0},
+		{domain.DecisionFilter{Before: want[5].At},
+			func(d *domain.Decision) bool { return d.At.Before(want[5].At) }, 9},
 	} {
 		got := w.log(tc.f, 2)
-		if len(got) != tc.n || slices.ContainsFunc(got, func(d ticketing.Decision) bool { return !tc.want(&d) }) {
+		if len(got) != tc.n || slices.ContainsFunc(got, func(d domain.Decision) bool { return !tc.want(&d) }) {
 			t.Errorf("%+v: %d decisions, want %d", tc.f, len(got), tc.n)
 		}
 	}
@@ -89,20 +89,20 @@ func TestDecisionLogFindsWhatIsRare(t *testing.T) {
 	w := newWorld(t, hosttest.HoldAll)
 	w.rules(rule("hold", hosttest.HoldAll, ""))
 	held := w.comment(w.author(0), "a text")
-	rare := w.overturn(&held, ticketing.OutcomeApprove)
-	var later []ticketing.EventData
+	rare := w.overturn(&held, domain.OutcomeApprove)
+	var later []domain.EventData
 	for i := range 2 * logKeys {
 		w.later(time.Millisecond)
-		later = append(later, &ticketing.CommentCreated{Comment: ticketing.Comment{ID: ticketing.NewID(1, w.at, uint64(i)),
-			Author: w.author(1), Text: fmt.Sprint(i), Content: ticketing.Content{Rev: 1, CreatedAt: w.at}}})
+		later = append(later, &domain.CommentCreated{Comment: domain.Comment{ID: domain.NewID(1, w.at, uint64(i)),
+			Author: w.author(1), Text: fmt.Sprint(i), Content: domain.Content{Rev: 1, CreatedAt: w.at}}})
 	}
 	w.emit("comments", later...)
 	eventually(t, "all are decided", func() bool {
 		n, err := w.CountEvidence(t.Context(), time.Time{}, time.Time{})
 		return err == nil && n == uint64(len(later)+1)
 	})
-	page, err := w.DecisionLog(t.Context(), ticketing.DecisionFilter{Status: ticketing.Approved},
-		ticketing.Page{Limit: 10})
+	page, err := w.DecisionLog(t.Context(), domain.DecisionFilter{Status: domain.Approved},
+		domain.Page{Limit: 10})
 	if err != nil || len(page.Decisions) != 1 || page.Decisions[0].ID != rare.ID {
 		t.Errorf("%+v, %v", page, err)
 	}
@@ -113,13 +113,13 @@ func TestDecisionLogDuringUndo(t *testing.T) {
 	w := newWorld(t, hosttest.HoldAll)
 	w.rules(rule("hold", hosttest.HoldAll, ""))
 	held := w.comment(w.author(0), "a text")
-	w.overturn(&held, ticketing.OutcomeApprove)
+	w.overturn(&held, domain.OutcomeApprove)
 	gone := store.AppendStateKey(nil, store.NewShardID(4, 0), store.KindState,
 		decisionKey(held.Author, held.Subject, 1, 1))
 	if err := w.db.Delete(gone, pebble.NoSync); err != nil {
 		t.Fatal(err)
 	}
-	if all := w.log(ticketing.DecisionFilter{}, 1); len(all) != 1 || all[0].ID != held.ID {
+	if all := w.log(domain.DecisionFilter{}, 1); len(all) != 1 || all[0].ID != held.ID {
 		t.Errorf("%+v", all)
 	}
 }

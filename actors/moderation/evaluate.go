@@ -6,29 +6,29 @@ import (
 	"log/slog"
 	"time"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/runtime/shard"
 )
 
 type service struct {
-	engine ticketing.RuleEngine
+	engine domain.RuleEngine
 	shards int // of the service
 	log    *slog.Logger
-	judges map[uint64]ticketing.Judge // by generation: the present one, and the one before until the switch has committed
+	judges map[uint64]domain.Judge // by generation: the present one, and the one before until the switch has committed
 	known  known
-	stats  tally
-	panels map[string]*panel // by space: its own rules, while it has texts
+	stats  ruleStats
+	panels map[string]*spaceRuleSet // by space: its own rules, while it has texts
 }
 
 // known is the generation as one batch has read it: a batch may be discarded, so the next one reads again.
 type known struct{ batch, generation uint64 }
 
-func decisionKey(author, subject ticketing.ID, rev uint32, number uint16) shard.Key {
+func decisionKey(author, subject domain.ID, rev uint32, number uint16) shard.Key {
 	k := shard.KeyOf(tableDecision, author, subject[:])
 	return binary.BigEndian.AppendUint16(binary.BigEndian.AppendUint32(k, rev), number)
 }
 
-func (s *service) postCreated(tx *shard.Tx, _ *ticketing.Event, e *ticketing.PostCreated) error {
+func (s *service) postCreated(tx *shard.Tx, _ *domain.Event, e *domain.PostCreated) error {
 	item := postItem(&e.Post, e.Post.CreatedAt)
 	if e.By.IsZero() {
 		return s.judge(tx, item, nil)
@@ -37,9 +37,9 @@ func (s *service) postCreated(tx *shard.Tx, _ *ticketing.Event, e *ticketing.Pos
 	return nil
 }
 
-func (s *service) postEdited(tx *shard.Tx, _ *ticketing.Event, e *ticketing.PostEdited) error {
+func (s *service) postEdited(tx *shard.Tx, _ *domain.Event, e *domain.PostEdited) error {
 	if e.Removal != nil {
-		return removed(tx, &ticketing.Decision{Kind: ticketing.KindPost, Subject: e.Post.ID, Rev: e.Post.Rev,
+		return removed(tx, &domain.Decision{Kind: domain.KindPost, Subject: e.Post.ID, Rev: e.Post.Rev,
 			Author: e.Post.Author.ID, At: e.Post.ReviewedAt, Space: e.Post.Space}, e.Removal)
 	}
 	if !e.By.IsZero() {
@@ -49,7 +49,7 @@ func (s *service) postEdited(tx *shard.Tx, _ *ticketing.Event, e *ticketing.Post
 	return s.judge(tx, postItem(&e.Post, writtenAt(&e.Post.Content)), e.Post.Amendment)
 }
 
-func (s *service) commentCreated(tx *shard.Tx, _ *ticketing.Event, e *ticketing.CommentCreated) error {
+func (s *service) commentCreated(tx *shard.Tx, _ *domain.Event, e *domain.CommentCreated) error {
 	item := commentItem(&e.Comment, e.Comment.CreatedAt)
 	if e.By.IsZero() {
 		if tx.InOrder() && item.ID.Time().Equal(tx.At()) { // its id is as new as the event: no import has brought it before
@@ -61,9 +61,9 @@ func (s *service) commentCreated(tx *shard.Tx, _ *ticketing.Event, e *ticketing.
 	return nil
 }
 
-func (s *service) commentEdited(tx *shard.Tx, _ *ticketing.Event, e *ticketing.CommentEdited) error {
+func (s *service) commentEdited(tx *shard.Tx, _ *domain.Event, e *domain.CommentEdited) error {
 	if m := &e.Comment; e.Removal != nil {
-		return removed(tx, &ticketing.Decision{Kind: ticketing.KindComment, Subject: m.ID, Rev: m.Rev, Author: m.Author.ID,
+		return removed(tx, &domain.Decision{Kind: domain.KindComment, Subject: m.ID, Rev: m.Rev, Author: m.Author.ID,
 			At: m.ReviewedAt, Post: m.Post, Space: m.Space}, e.Removal)
 	}
 	if !e.By.IsZero() {
@@ -74,26 +74,26 @@ func (s *service) commentEdited(tx *shard.Tx, _ *ticketing.Event, e *ticketing.C
 }
 
 // writtenAt is the time of an edited item's text. What an import has corrected keeps the time of the item.
-func writtenAt(c *ticketing.Content) time.Time {
+func writtenAt(c *domain.Content) time.Time {
 	if c.EditedAt.IsZero() {
 		return c.CreatedAt
 	}
 	return c.EditedAt
 }
 
-func (s *service) postDeleted(tx *shard.Tx, _ *ticketing.Event, e *ticketing.PostDeleted) error {
-	return s.withdraw(tx, &ticketing.Withdrawn{Kind: ticketing.KindPost, Subject: e.Post.ID, Author: e.Post.Author.ID})
+func (s *service) postDeleted(tx *shard.Tx, _ *domain.Event, e *domain.PostDeleted) error {
+	return s.withdraw(tx, &domain.Withdrawn{Kind: domain.KindPost, Subject: e.Post.ID, Author: e.Post.Author.ID})
 }
 
-func (s *service) commentDeleted(tx *shard.Tx, _ *ticketing.Event, e *ticketing.CommentDeleted) error {
-	return s.withdraw(tx, &ticketing.Withdrawn{Kind: ticketing.KindComment, Subject: e.Comment.ID,
+func (s *service) commentDeleted(tx *shard.Tx, _ *domain.Event, e *domain.CommentDeleted) error {
+	return s.withdraw(tx, &domain.Withdrawn{Kind: domain.KindComment, Subject: e.Comment.ID,
 		Author: e.Comment.Author.ID})
 }
 
 // judge asks the rules about a revision, and records what follows from their answers. A revision that was
 // judged is not judged again. What a moderator wrote in the author's place, by an amendment, does not count
 // for or against the author.
-func (s *service) judge(tx *shard.Tx, item *ticketing.Item, by *ticketing.Amendment) error {
+func (s *service) judge(tx *shard.Tx, item *domain.Item, by *domain.Amendment) error {
 	if tx.Has(decisionKey(item.Author.ID, item.ID, item.Rev, 0)) {
 		return nil
 	}
@@ -101,12 +101,12 @@ func (s *service) judge(tx *shard.Tx, item *ticketing.Item, by *ticketing.Amendm
 }
 
 // judgeNew is judge for a revision that the rules have not decided about.
-func (s *service) judgeNew(tx *shard.Tx, item *ticketing.Item, by *ticketing.Amendment) error {
+func (s *service) judgeNew(tx *shard.Tx, item *domain.Item, by *domain.Amendment) error {
 	s.stats.turn(&tx.View) // before anything is written, by which it looks
 	key := decisionKey(item.Author.ID, item.ID, item.Rev, 0)
 	judge, generation, err := s.current(&tx.View)
 	if err != nil {
-		return ticketing.Wrap("moderation.judge", err)
+		return domain.Wrap("moderation.judge", err)
 	}
 	judged, d := s.ask(tx, judge, item)
 	d.Generation = generation
@@ -117,9 +117,9 @@ func (s *service) judgeNew(tx *shard.Tx, item *ticketing.Item, by *ticketing.Ame
 		countItem(tx, item, d.Status)
 	}
 	// of others it does not matter: nobody is asked to look
-	late := d.Status == ticketing.Held && overtaken(tx, item.Author.ID, item.ID, key)
+	late := d.Status == domain.Held && overtaken(tx, item.Author.ID, item.ID, key)
 	tx.Put(key, d)
-	if tx.Format() >= ticketing.PlatformFormat { // an older program would keep it when the item is deleted
+	if tx.Format() >= domain.PlatformFormat { // an older program would keep it when the item is deleted
 		keep(tx, d.ID, item, judged.Reads, nil)
 		if rules := onlyUnasked(d); rules != nil && !late {
 			tx.Put(unaskedKey(item.Author.ID, item.ID), &unasked{item.Rev, rules})
@@ -127,7 +127,7 @@ func (s *service) judgeNew(tx *shard.Tx, item *ticketing.Item, by *ticketing.Ame
 	}
 	s.stats.count(tx, key, item, &judged)
 	if !late {
-		told := ticketing.Moderated{Decision: *d}
+		told := domain.Moderated{Decision: *d}
 		told.Decision.Post = item.Post // whoever hears of it may have nothing else to find the comment by
 		tx.Emit(&told)
 	}
@@ -135,8 +135,8 @@ func (s *service) judgeNew(tx *shard.Tx, item *ticketing.Item, by *ticketing.Ame
 }
 
 // ask has the rules judge a revision, and returns what they said and what follows from it.
-func (s *service) ask(tx *shard.Tx, judge ticketing.Judge, item *ticketing.Item) (ticketing.Judgement,
-	*ticketing.Decision) {
+func (s *service) ask(tx *shard.Tx, judge domain.Judge, item *domain.Item) (domain.Judgement,
+	*domain.Decision) {
 	tx.Get(countsKey(item.Space, item.Author.ID), &item.Counts)
 	memory := memory{tx: tx, slot: item.Author.ID.Slot(), space: item.Space}
 	judged := s.hear(&tx.View, judge, item, &memory)
@@ -148,12 +148,12 @@ func (s *service) ask(tx *shard.Tx, judge ticketing.Judge, item *ticketing.Item)
 }
 
 // countsKey is where an author's items in one space are counted.
-func countsKey(space string, author ticketing.ID) shard.Key {
+func countsKey(space string, author domain.ID) shard.Key {
 	return append(shard.KeyOf(tableCounts, author), space...)
 }
 
 // countItem counts what became of an item for its author.
-func countItem(tx *shard.Tx, item *ticketing.Item, s ticketing.Status) {
+func countItem(tx *shard.Tx, item *domain.Item, s domain.Status) {
 	counts := item.Counts
 	count(&counts, s)
 	tx.Put(countsKey(item.Space, item.Author.ID), &counts)
@@ -161,7 +161,7 @@ func countItem(tx *shard.Tx, item *ticketing.Item, s ticketing.Status) {
 
 // overtaken reports whether there is a decision behind the one under key: a person's about the same revision,
 // or any about a newer one.
-func overtaken(tx *shard.Tx, author, subject ticketing.ID, key shard.Key) (found bool) {
+func overtaken(tx *shard.Tx, author, subject domain.ID, key shard.Key) (found bool) {
 	tx.ScanFrom(shard.KeyOf(tableDecision, author, subject[:]), key, func(k shard.Key, _ func(any)) bool {
 		found = !bytes.Equal(k, key)
 		return !found
@@ -169,16 +169,16 @@ func overtaken(tx *shard.Tx, author, subject ticketing.ID, key shard.Key) (found
 	return found
 }
 
-func decisionID(slot ticketing.Slot, subject ticketing.ID, rev uint32, number uint16, at time.Time) ticketing.ID {
+func decisionID(slot domain.Slot, subject domain.ID, rev uint32, number uint16, at time.Time) domain.ID {
 	n := binary.BigEndian.AppendUint32(nil, rev)
-	return ticketing.NewID(slot, at, ticketing.Hash64(subject[:], binary.BigEndian.AppendUint16(n, number)))
+	return domain.NewID(slot, at, domain.Hash64(subject[:], binary.BigEndian.AppendUint16(n, number)))
 }
 
 // conclude combines the rules' answers: the strictest action counts, and when no rule answered a human decides.
-func conclude(item *ticketing.Item, outcomes []ticketing.RuleOutcome) *ticketing.Decision {
-	d := &ticketing.Decision{Kind: item.Kind, Subject: item.ID, Rev: item.Rev, Author: item.Author.ID, Rules: outcomes,
+func conclude(item *domain.Item, outcomes []domain.RuleOutcome) *domain.Decision {
+	d := &domain.Decision{Kind: item.Kind, Subject: item.ID, Rev: item.Rev, Author: item.Author.ID, Rules: outcomes,
 		Space: item.Space}
-	var worst *ticketing.RuleOutcome
+	var worst *domain.RuleOutcome
 	for i := range outcomes {
 		if o := &outcomes[i]; !o.Abstain && (worst == nil || o.Action > worst.Action) {
 			worst = o
@@ -186,21 +186,21 @@ func conclude(item *ticketing.Item, outcomes []ticketing.RuleOutcome) *ticketing
 	}
 	switch {
 	case worst == nil:
-		d.Status, d.Reason = ticketing.Held, "No rule could decide, so a moderator will."
-	case worst.Action == ticketing.ActionReject:
-		d.Status, d.Reason = ticketing.Rejected, reason(worst, "It breaks the rule ")
-	case worst.Action == ticketing.ActionHold:
-		d.Status, d.Reason = ticketing.Held, reason(worst, "A moderator will look at it because of the rule ")
+		d.Status, d.Reason = domain.Held, "No rule could decide, so a moderator will."
+	case worst.Action == domain.ActionReject:
+		d.Status, d.Reason = domain.Rejected, reason(worst, "It breaks the rule ")
+	case worst.Action == domain.ActionHold:
+		d.Status, d.Reason = domain.Held, reason(worst, "A moderator will look at it because of the rule ")
 	default:
-		d.Status = ticketing.Approved
+		d.Status = domain.Approved
 	}
-	if d.Status != ticketing.Approved {
+	if d.Status != domain.Approved {
 		d.Post = item.Post
 	}
 	return d
 }
 
-func reason(o *ticketing.RuleOutcome, otherwise string) string {
+func reason(o *domain.RuleOutcome, otherwise string) string {
 	switch {
 	case o.Failure != "":
 		return "It could not be checked automatically."
@@ -210,13 +210,13 @@ func reason(o *ticketing.RuleOutcome, otherwise string) string {
 	return otherwise + o.Rule + "."
 }
 
-func count(c *ticketing.Counts, s ticketing.Status) {
+func count(c *domain.Counts, s domain.Status) {
 	switch s {
-	case ticketing.Approved:
+	case domain.Approved:
 		c.Approved++
-	case ticketing.Rejected:
+	case domain.Rejected:
 		c.Rejected++
-	case ticketing.Held:
+	case domain.Held:
 		c.Held++
 	}
 }

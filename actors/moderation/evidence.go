@@ -5,7 +5,7 @@ import (
 	"encoding/binary"
 	"time"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/runtime/shard"
 	"ticketing/runtime/system"
 )
@@ -13,22 +13,22 @@ import (
 // storedEvidence is what the rules saw when they made a decision. Of an item that was withdrawn only what names it is
 // left. The author's name stands elsewhere, once for all items, so that it can be taken away.
 type storedEvidence struct {
-	Item  ticketing.Item `cbor:"1,keyasint"`
-	Reads [][]byte       `cbor:"2,keyasint,omitempty"`
-	Gone  bool           `cbor:"3,keyasint,omitempty"`
+	Item  domain.Item `cbor:"1,keyasint"`
+	Reads [][]byte    `cbor:"2,keyasint,omitempty"`
+	Gone  bool        `cbor:"3,keyasint,omitempty"`
 	// which of the author's storedNames, from 1; 0: the one in Item, or none is kept
 	Name uint32 `cbor:"4,keyasint,omitempty"`
 	// Outside names the item if it is another system's. Its text is the item's.
-	Outside *ticketing.OutsideText `cbor:"5,keyasint,omitempty"`
+	Outside *domain.OutsideText `cbor:"5,keyasint,omitempty"`
 	// Content is the contentDigest of external content. It outlasts the text. Release 916abab did not store it.
-	Content ticketing.Digest `cbor:"10,keyasint,omitzero"`
+	Content domain.Digest `cbor:"10,keyasint,omitzero"`
 }
 
 // evidenceKey sorts by slot, and within it by the time of the decision, as ids do.
-func evidenceKey(decision ticketing.ID) shard.Key { return shard.KeyOf(tableEvidence, decision) }
+func evidenceKey(decision domain.ID) shard.Key { return shard.KeyOf(tableEvidence, decision) }
 
 // keep stores what the rules saw. outside is the item if it is another system's.
-func keep(tx *shard.Tx, decision ticketing.ID, item *ticketing.Item, reads [][]byte, outside *ticketing.OutsideText) {
+func keep(tx *shard.Tx, decision domain.ID, item *domain.Item, reads [][]byte, outside *domain.OutsideText) {
 	e := storedEvidence{Item: *item, Reads: reads, Outside: outside}
 	if outside == nil { // else there is no account, and the name goes with the text
 		e.Name, e.Item.Author.Name = nameOf(tx, &item.Author), ""
@@ -39,14 +39,14 @@ func keep(tx *shard.Tx, decision ticketing.ID, item *ticketing.Item, reads [][]b
 }
 
 // withdraw takes the evidence of all decisions about an item away, and says that the item is gone.
-func (s *service) withdraw(tx *shard.Tx, gone *ticketing.Withdrawn) error {
+func (s *service) withdraw(tx *shard.Tx, gone *domain.Withdrawn) error {
 	ds, err := s.decisions(&tx.View, &bySubject{gone.Author, gone.Subject})
 	if err != nil {
 		return err
 	}
 	for i := range ds {
 		left := forget(tx, ds[i].ID)
-		if tx.Format() < ticketing.Format6 {
+		if tx.Format() < domain.Format6 {
 			continue
 		}
 		if gone.Rev, gone.Space = ds[i].Rev, ds[i].Space; left != nil {
@@ -58,20 +58,20 @@ func (s *service) withdraw(tx *shard.Tx, gone *ticketing.Withdrawn) error {
 }
 
 // forget takes the evidence of a decision away, and returns what is left of its item; nil if there was none.
-func forget(tx *shard.Tx, decision ticketing.ID) *ticketing.Item {
+func forget(tx *shard.Tx, decision domain.ID) *domain.Item {
 	var e storedEvidence
 	if !tx.Get(evidenceKey(decision), &e) || e.Gone {
 		return nil
 	}
 	it := &e.Item
-	left := ticketing.Item{Kind: it.Kind, ID: it.ID, Rev: it.Rev, Author: ticketing.Author{ID: it.Author.ID}, At: it.At,
+	left := domain.Item{Kind: it.Kind, ID: it.ID, Rev: it.Rev, Author: domain.Author{ID: it.Author.ID}, At: it.At,
 		Post: it.Post}
 	tx.Put(evidenceKey(decision), &storedEvidence{Item: left, Gone: true, Content: e.digest()})
 	return &left
 }
 
 // brief returns the item as tickets have it if it is another system's, and else nil.
-func (e *storedEvidence) brief() *ticketing.OutsideText {
+func (e *storedEvidence) brief() *domain.OutsideText {
 	if e.Outside == nil {
 		return nil
 	}
@@ -81,14 +81,14 @@ func (e *storedEvidence) brief() *ticketing.OutsideText {
 }
 
 type byID struct {
-	ID ticketing.ID `cbor:"1,keyasint"`
+	ID domain.ID `cbor:"1,keyasint"`
 }
 
 // A Record is a decision and what is left of its evidence.
 type Record struct {
-	Decision ticketing.Decision  `cbor:"1,keyasint"`
-	Evidence *ticketing.Evidence `cbor:"2,keyasint,omitempty"` // nil: there is none
-	Gone     bool                `cbor:"3,keyasint,omitempty"` // there was, but the item was withdrawn
+	Decision domain.Decision  `cbor:"1,keyasint"`
+	Evidence *domain.Evidence `cbor:"2,keyasint,omitempty"` // nil: there is none
+	Gone     bool             `cbor:"3,keyasint,omitempty"` // there was, but the item was withdrawn
 	// the author's account was removed, and with it the name that the rules saw
 	Nameless bool `cbor:"4,keyasint,omitempty"`
 }
@@ -102,24 +102,24 @@ func (s *service) decision(v *shard.View, q *byID) (Record, error) {
 		key = decisionKey(e.Item.Author.ID, e.Item.ID, e.Item.Rev, evidenceNumber(v, q.ID, &e.Item))
 		if r.Gone = e.Gone; !e.Gone {
 			r.Nameless = !named(v, &e)
-			r.Evidence = &ticketing.Evidence{Item: e.Item, Reads: e.Reads}
+			r.Evidence = &domain.Evidence{Item: e.Item, Reads: e.Reads}
 		}
 	} else if !v.Get(personKey(q.ID), &key) {
 		key = search(v, q.ID)
 	}
 	if key == nil || !v.Get(key, &r.Decision) || r.Decision.ID != q.ID {
-		return Record{}, ticketing.Errorf(ticketing.NotFound, "There is no such decision.")
+		return Record{}, domain.Errorf(domain.NotFound, "There is no such decision.")
 	}
 	return r, nil
 }
 
 // search finds the key of a decision that is older than evidence, or than the keys of people's decisions: of the keys
 // in its slot it is the one of which its id was made. Nothing but keys is read.
-func search(v *shard.View, id ticketing.ID) (found shard.Key) {
-	const idLen = len(ticketing.ID{})
+func search(v *shard.View, id domain.ID) (found shard.Key) {
+	const idLen = len(domain.ID{})
 	v.Scan(shard.KeyAt(tableDecision, id.Slot()), func(k shard.Key, _ func(any)) bool {
 		rest := k[3:]
-		subject := ticketing.ID(rest[idLen : 2*idLen])
+		subject := domain.ID(rest[idLen : 2*idLen])
 		rev, number := binary.BigEndian.Uint32(rest[2*idLen:]), binary.BigEndian.Uint16(rest[2*idLen+4:])
 		if decisionID(id.Slot(), subject, rev, number, id.Time()) == id {
 			found = k
@@ -131,18 +131,18 @@ func search(v *shard.View, id ticketing.ID) (found shard.Key) {
 
 // A Range is slots and times.
 type Range struct {
-	First ticketing.Slot `cbor:"1,keyasint"`
-	End   ticketing.Slot `cbor:"2,keyasint"` // exclusive
-	From  time.Time      `cbor:"3,keyasint,omitzero"`
-	To    time.Time      `cbor:"4,keyasint,omitzero"`
+	First domain.Slot `cbor:"1,keyasint"`
+	End   domain.Slot `cbor:"2,keyasint"` // exclusive
+	From  time.Time   `cbor:"3,keyasint,omitzero"`
+	To    time.Time   `cbor:"4,keyasint,omitzero"`
 }
 
 // count tells how much evidence there is in a range, of all kinds, withdrawn items included. Only keys are read.
 func (s *service) count(v *shard.View, q *Range) (n uint64, err error) {
 	for slot := q.First; slot < q.End; slot++ {
-		v.ScanFrom(shard.KeyAt(tableEvidence, slot), evidenceKey(ticketing.NewID(slot, q.From, 0)),
+		v.ScanFrom(shard.KeyAt(tableEvidence, slot), evidenceKey(domain.NewID(slot, q.From, 0)),
 			func(k shard.Key, _ func(any)) bool {
-				if !q.To.IsZero() && !ticketing.ID(k[3:]).Time().Before(q.To) {
+				if !q.To.IsZero() && !domain.ID(k[3:]).Time().Before(q.To) {
 					return false
 				}
 				n++
@@ -173,7 +173,7 @@ func (c Client) CountEvidence(ctx context.Context, from, to time.Time) (n uint64
 }
 
 // aside asks a query of a shard without holding its commands up, if it leads here.
-func aside[R any](ctx context.Context, c Client, slot ticketing.Slot, code uint16, q any) (r R, err error) {
+func aside[R any](ctx context.Context, c Client, slot domain.Slot, code uint16, q any) (r R, err error) {
 	shards := len(c.sys.Shards(Name))
 	a := c.sys.Shard(Name, slot.Shard(shards)).Local()
 	if a == nil || !a.Leading() {

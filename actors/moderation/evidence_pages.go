@@ -5,7 +5,7 @@ import (
 	"slices"
 	"time"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/runtime/shard"
 	"ticketing/runtime/wire"
 )
@@ -19,29 +19,29 @@ const (
 
 // A Query of evidence names decisions of rules in one slot, in the order of their times.
 type Query struct {
-	Slot  ticketing.Slot       `cbor:"1,keyasint"`
-	After ticketing.ID         `cbor:"2,keyasint,omitzero"` // the last decision of the page before
-	From  time.Time            `cbor:"3,keyasint,omitzero"` // of the decision, inclusive
-	To    time.Time            `cbor:"4,keyasint,omitzero"` // exclusive
-	Kinds []ticketing.ItemKind `cbor:"5,keyasint,omitempty"`
-	Rule  string               `cbor:"6,keyasint,omitempty"` // spaces in which it does not judge are left out
+	Slot  domain.Slot       `cbor:"1,keyasint"`
+	After domain.ID         `cbor:"2,keyasint,omitzero"` // the last decision of the page before
+	From  time.Time         `cbor:"3,keyasint,omitzero"` // of the decision, inclusive
+	To    time.Time         `cbor:"4,keyasint,omitzero"` // exclusive
+	Kinds []domain.ItemKind `cbor:"5,keyasint,omitempty"`
+	Rule  string            `cbor:"6,keyasint,omitempty"` // spaces in which it does not judge are left out
 }
 
 // has reports whether a decision of a time and kind is asked for.
-func (q *Query) has(at time.Time, kind ticketing.ItemKind) bool {
+func (q *Query) has(at time.Time, kind domain.ItemKind) bool {
 	return !at.Before(q.From) && (q.To.IsZero() || at.Before(q.To)) && q.hasKind(kind)
 }
 
-func (q *Query) hasKind(kind ticketing.ItemKind) bool {
+func (q *Query) hasKind(kind domain.ItemKind) bool {
 	return len(q.Kinds) == 0 || slices.Contains(q.Kinds, kind)
 }
 
 // A Page is a part of the evidence that was asked for.
 type Page struct {
-	Cases   []Case       `cbor:"1,keyasint,omitempty"`
-	Missing uint64       `cbor:"2,keyasint,omitempty"` // decisions whose item was withdrawn
-	Next    ticketing.ID `cbor:"3,keyasint,omitzero"`  // to go on after; zero: that was the last page
-	Looked  uint64       `cbor:"4,keyasint,omitempty"` // decisions, whether they were asked for or not
+	Cases   []Case    `cbor:"1,keyasint,omitempty"`
+	Missing uint64    `cbor:"2,keyasint,omitempty"` // decisions whose item was withdrawn
+	Next    domain.ID `cbor:"3,keyasint,omitzero"`  // to go on after; zero: that was the last page
+	Looked  uint64    `cbor:"4,keyasint,omitempty"` // decisions, whether they were asked for or not
 	// of the whole slot, on its first page: decisions that were asked for, of which no evidence was ever kept
 	Unseen uint64 `cbor:"5,keyasint,omitempty"`
 }
@@ -50,10 +50,10 @@ type Page struct {
 // pages asks other rules, which have a memory of their own. So is what they said: of the decision there is what names
 // it, its status, and by name and action the rules that caught the item.
 type Case struct {
-	Evidence ticketing.Evidence `cbor:"1,keyasint"`
-	Was      ticketing.Decision `cbor:"2,keyasint"`           // by the rules
-	Status   ticketing.Status   `cbor:"3,keyasint"`           // that counts now
-	Human    bool               `cbor:"4,keyasint,omitempty"` // because a person said so
+	Evidence domain.Evidence `cbor:"1,keyasint"`
+	Was      domain.Decision `cbor:"2,keyasint"`           // by the rules
+	Status   domain.Status   `cbor:"3,keyasint"`           // that counts now
+	Human    bool            `cbor:"4,keyasint,omitempty"` // because a person said so
 }
 
 // size is about what the case takes in bytes.
@@ -69,7 +69,7 @@ func (c *Case) size() int {
 // evidence returns a page.
 func (s *service) evidence(v *shard.View, q *Query) (Page, error) {
 	r := pageReader{Query: q, view: v, evidence: v.Scanner(shard.KeyAt(tableEvidence, q.Slot)),
-		decisions: v.Scanner(shard.KeyAt(tableDecision, q.Slot)), names: map[ticketing.ID]storedNames{},
+		decisions: v.Scanner(shard.KeyAt(tableDecision, q.Slot)), names: map[domain.ID]storedNames{},
 		rules: map[string]string{}}
 	defer r.evidence.Close()
 	defer r.decisions.Close()
@@ -87,20 +87,20 @@ type pageReader struct {
 	view                *shard.View
 	evidence, decisions shard.Scanner
 	page                Page
-	size                int                          // of what goes into the page
-	names               map[ticketing.ID]storedNames // of the authors so far
-	rules               map[string]string            // the names of rules so far, so that each is allocated once
+	size                int                       // of what goes into the page
+	names               map[domain.ID]storedNames // of the authors so far
+	rules               map[string]string         // the names of rules so far, so that each is allocated once
 	err                 error
 }
 
 // cases reads evidence until the page is full.
 func (r *pageReader) cases() {
-	from, last := ticketing.NewID(r.Slot, r.From, 0), r.After
+	from, last := domain.NewID(r.Slot, r.From, 0), r.After
 	if !last.IsZero() {
 		from = last
 	}
 	r.evidence.Scan(shard.KeyAt(tableEvidence, r.Slot), evidenceKey(from), func(k shard.Key, val []byte) bool {
-		id := ticketing.ID(k[3:])
+		id := domain.ID(k[3:])
 		if id == r.After {
 			return true
 		}
@@ -134,7 +134,7 @@ func (r *pageReader) one(k shard.Key, val []byte) {
 		r.names[e.Item.Author.ID] = names
 	}
 	names.name(&e)
-	r.page.Cases = append(r.page.Cases, Case{Evidence: ticketing.Evidence{Item: e.Item}})
+	r.page.Cases = append(r.page.Cases, Case{Evidence: domain.Evidence{Item: e.Item}})
 	c := &r.page.Cases[len(r.page.Cases)-1]
 	r.decided(c)
 	r.size += c.size()
@@ -146,7 +146,7 @@ func (r *pageReader) decided(c *Case) {
 	all := decisionKey(item.Author.ID, item.ID, item.Rev, 0)
 	all = all[:len(all)-2]
 	r.decisions.Scan(all, all, func(k shard.Key, val []byte) bool {
-		var d ticketing.Decision
+		var d domain.Decision
 		if r.failed(k, r.read(&d, val)) {
 			return false
 		}
@@ -184,7 +184,7 @@ func (r *pageReader) unseen() {
 		if !automatic(k) {
 			return true
 		}
-		var d ticketing.Decision
+		var d domain.Decision
 		if r.failed(k, r.read(&d, val)) {
 			return false
 		}
@@ -204,14 +204,14 @@ func (r *pageReader) failed(k shard.Key, err error) bool {
 }
 
 // read reads of a stored decision what a [Case] has of it, and who made it.
-func (r *pageReader) read(d *ticketing.Decision, val []byte) error {
+func (r *pageReader) read(d *domain.Decision, val []byte) error {
 	w := wire.NewReader(val)
 	for n := w.Map(); n > 0; n-- {
 		switch w.Uint() {
 		case 1:
 			w.Fill(d.ID[:])
 		case 2:
-			d.Kind = ticketing.ItemKind(w.Uint())
+			d.Kind = domain.ItemKind(w.Uint())
 		case 3:
 			w.Fill(d.Subject[:])
 		case 4:
@@ -219,7 +219,7 @@ func (r *pageReader) read(d *ticketing.Decision, val []byte) error {
 		case 5:
 			w.Fill(d.Author[:])
 		case 6:
-			d.Status = ticketing.Status(w.Uint())
+			d.Status = domain.Status(w.Uint())
 		case 9:
 			for n := w.Array(); n > 0; n-- {
 				if o := r.outcome(&w); o.Catches() {
@@ -236,7 +236,7 @@ func (r *pageReader) read(d *ticketing.Decision, val []byte) error {
 }
 
 // outcome reads who answered, and what.
-func (r *pageReader) outcome(w *wire.Reader) (o ticketing.RuleOutcome) {
+func (r *pageReader) outcome(w *wire.Reader) (o domain.RuleOutcome) {
 	for n := w.Map(); n > 0; n-- {
 		switch w.Uint() {
 		case 1:
@@ -250,7 +250,7 @@ func (r *pageReader) outcome(w *wire.Reader) (o ticketing.RuleOutcome) {
 		case 4:
 			o.Abstain = w.Bool()
 		case 5:
-			o.Action = ticketing.Action(w.Uint())
+			o.Action = domain.Action(w.Uint())
 		default:
 			w.Skip()
 		}
@@ -277,11 +277,11 @@ func (e *storedEvidence) read(val []byte) error {
 }
 
 // readItem reads all of an item.
-func readItem(w *wire.Reader, it *ticketing.Item) {
+func readItem(w *wire.Reader, it *domain.Item) {
 	for n := w.Map(); n > 0; n-- {
 		switch w.Uint() {
 		case 1:
-			it.Kind = ticketing.ItemKind(w.Uint())
+			it.Kind = domain.ItemKind(w.Uint())
 		case 2:
 			w.Fill(it.ID[:])
 		case 3:
@@ -305,7 +305,7 @@ func readItem(w *wire.Reader, it *ticketing.Item) {
 		case 12:
 			it.Locale = string(w.Text())
 		case 13:
-			it.Roles = ticketing.Roles(w.Uint())
+			it.Roles = domain.Roles(w.Uint())
 		case 14:
 			it.Space = string(w.Text())
 		case 19:
@@ -316,7 +316,7 @@ func readItem(w *wire.Reader, it *ticketing.Item) {
 	}
 }
 
-func readAuthor(w *wire.Reader, a *ticketing.Author) {
+func readAuthor(w *wire.Reader, a *domain.Author) {
 	for n := w.Map(); n > 0; n-- {
 		switch w.Uint() {
 		case 1:
@@ -329,7 +329,7 @@ func readAuthor(w *wire.Reader, a *ticketing.Author) {
 	}
 }
 
-func readCounts(w *wire.Reader, c *ticketing.Counts) {
+func readCounts(w *wire.Reader, c *domain.Counts) {
 	for n := w.Map(); n > 0; n-- {
 		switch w.Uint() {
 		case 1:

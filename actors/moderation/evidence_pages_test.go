@@ -6,10 +6,10 @@ import (
 	"testing"
 	"time"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/plugins/abi"
-	"ticketing/plugins/host/hosttest"
 	"ticketing/runtime/wire"
+	"ticketing/test/testutil/hosttest"
 )
 
 // fill sets every field of a struct that travels to something that is not zero.
@@ -50,13 +50,13 @@ func fill(v reflect.Value) {
 func TestReadEvidence(t *testing.T) {
 	var full storedEvidence
 	fill(reflect.ValueOf(&full).Elem())
-	for _, e := range []storedEvidence{full, {}, {Item: ticketing.Item{AuthorAge: -5, At: noon}}} {
+	for _, e := range []storedEvidence{full, {}, {Item: domain.Item{AuthorAge: -5, At: noon}}} {
 		var want, got storedEvidence
 		b := wire.Marshal(&e)
 		if err := wire.Unmarshal(b, &want); err != nil {
 			t.Fatal(err)
 		}
-		want.Reads, want.Outside, want.Content = nil, nil, ticketing.Digest{} // no backtest asks for them
+		want.Reads, want.Outside, want.Content = nil, nil, domain.Digest{} // no backtest asks for them
 		if err := got.read(b); err != nil || !reflect.DeepEqual(got, want) {
 			t.Errorf("%v\n%+v, want\n%+v", err, got, want)
 		}
@@ -65,17 +65,17 @@ func TestReadEvidence(t *testing.T) {
 
 // Of a decision a page has what it promises, of all rules those that caught the item.
 func TestReadDecision(t *testing.T) {
-	var full ticketing.Decision
+	var full domain.Decision
 	fill(reflect.ValueOf(&full).Elem())
-	full.Rules = append(full.Rules, ticketing.RuleOutcome{Rule: "flags", Action: ticketing.ActionFlag},
-		ticketing.RuleOutcome{Rule: "holds", Action: ticketing.ActionHold},
-		ticketing.RuleOutcome{Rule: "abstains", Action: ticketing.ActionReject, Abstain: true},
-		ticketing.RuleOutcome{Rule: "rejects", Action: ticketing.ActionReject, Detail: "d"})
-	want := ticketing.Decision{ID: full.ID, Kind: full.Kind, Subject: full.Subject, Rev: full.Rev, Author: full.Author,
-		Status: full.Status, By: full.By, Rules: []ticketing.RuleOutcome{{Rule: "holds", Action: ticketing.ActionHold},
-			{Rule: "rejects", Action: ticketing.ActionReject}}}
+	full.Rules = append(full.Rules, domain.RuleOutcome{Rule: "flags", Action: domain.ActionFlag},
+		domain.RuleOutcome{Rule: "holds", Action: domain.ActionHold},
+		domain.RuleOutcome{Rule: "abstains", Action: domain.ActionReject, Abstain: true},
+		domain.RuleOutcome{Rule: "rejects", Action: domain.ActionReject, Detail: "d"})
+	want := domain.Decision{ID: full.ID, Kind: full.Kind, Subject: full.Subject, Rev: full.Rev, Author: full.Author,
+		Status: full.Status, By: full.By, Rules: []domain.RuleOutcome{{Rule: "holds", Action: domain.ActionHold},
+			{Rule: "rejects", Action: domain.ActionReject}}}
 	r := pageReader{rules: map[string]string{}}
-	var got ticketing.Decision
+	var got domain.Decision
 	if err := r.read(&got, wire.Marshal(&full)); err != nil || !reflect.DeepEqual(got, want) {
 		t.Errorf("%v\n%+v, want\n%+v", err, got, want)
 	}
@@ -96,10 +96,10 @@ func TestPagesSayWhatIsStored(t *testing.T) {
 		held := w.post(zoe, "a title", fmt.Sprint("number ", i))
 		for person := range i % 3 {
 			w.later(time.Second)
-			w.emit("tickets", &ticketing.TicketDecided{Ticket: ticketing.Ticket{ID: ticketing.NewID(0, w.at, uint64(i)),
-				Kind: ticketing.TicketHeld, ClosedAt: w.at, Item: ticketing.KindPost, Subject: held.Subject, Rev: 1, Author: zoe.ID,
-				DecidedBy: ticketing.NewID(3, noon, 3),
-				Outcome:   []string{ticketing.OutcomeReject, ticketing.OutcomeApprove}[person]}})
+			w.emit("tickets", &domain.TicketDecided{Ticket: domain.Ticket{ID: domain.NewID(0, w.at, uint64(i)),
+				Kind: domain.TicketHeld, ClosedAt: w.at, Item: domain.KindPost, Subject: held.Subject, Rev: 1, Author: zoe.ID,
+				DecidedBy: domain.NewID(3, noon, 3),
+				Outcome:   []string{domain.OutcomeReject, domain.OutcomeApprove}[person]}})
 			w.last(zoe.ID, held.Subject, 2+person)
 		}
 	}
@@ -123,7 +123,7 @@ func TestPagesSayWhatIsStored(t *testing.T) {
 			c.Was.Subject != ds[0].Subject {
 			t.Errorf("%+v, want %+v", c, ds)
 		}
-		if len(c.Was.Rules) != 1 || c.Was.Rules[0].Rule != "hold" || c.Was.Rules[0].Action != ticketing.ActionHold {
+		if len(c.Was.Rules) != 1 || c.Was.Rules[0].Rule != "hold" || c.Was.Rules[0].Action != domain.ActionHold {
 			t.Errorf("%+v", c.Was.Rules)
 		}
 		if c.Human {

@@ -8,10 +8,10 @@ import (
 	"testing"
 	"time"
 
-	"ticketing"
-	"ticketing/plugins/host/hosttest"
+	"ticketing/domain"
 	"ticketing/runtime/shard"
 	"ticketing/runtime/wire"
+	"ticketing/test/testutil/hosttest"
 )
 
 // all reads the evidence of a slot page by page.
@@ -38,7 +38,7 @@ func TestEvidencePages(t *testing.T) {
 	ann := w.author(1)
 	slot := ann.ID.Slot()
 	long := strings.Repeat("a long text ", 6_000) // four fill a page
-	var ids []ticketing.ID
+	var ids []domain.ID
 	for i := range 12 {
 		d := w.comment(ann, fmt.Sprint(i, long))
 		ids = append(ids, d.Subject)
@@ -50,11 +50,11 @@ func TestEvidencePages(t *testing.T) {
 		t.Errorf("%d cases, %d missing, %d looked at, %d pages", len(cases), missing, looked, pages)
 	}
 	for i, c := range cases[:12] {
-		if c.Evidence.Item.ID != ids[i] || c.Was.Subject != ids[i] || c.Status != ticketing.Held || c.Human {
+		if c.Evidence.Item.ID != ids[i] || c.Was.Subject != ids[i] || c.Status != domain.Held || c.Human {
 			t.Errorf("%d: %+v", i, c.Was)
 		}
 	}
-	if cases, _, looked, _ := w.all(Query{Slot: slot, Kinds: []ticketing.ItemKind{ticketing.KindPost}}); len(cases) != 1 ||
+	if cases, _, looked, _ := w.all(Query{Slot: slot, Kinds: []domain.ItemKind{domain.KindPost}}); len(cases) != 1 ||
 		looked != 13 {
 		t.Errorf("%d posts of %d", len(cases), looked)
 	}
@@ -64,16 +64,16 @@ func TestEvidencePages(t *testing.T) {
 	if n, err := w.CountEvidence(t.Context(), noon.Add(3*time.Second), time.Time{}); err != nil || n != 10 {
 		t.Errorf("%d %v", n, err)
 	}
-	w.emit("tickets", &ticketing.TicketDecided{Ticket: ticketing.Ticket{ID: ticketing.NewID(slot, w.at, 1),
-		Kind: ticketing.TicketHeld, ClosedAt: w.at, Item: ticketing.KindComment, Subject: ids[0], Rev: 1, Author: ann.ID,
-		DecidedBy: ticketing.NewID(3, noon, 3), Outcome: ticketing.OutcomeReject}})
+	w.emit("tickets", &domain.TicketDecided{Ticket: domain.Ticket{ID: domain.NewID(slot, w.at, 1),
+		Kind: domain.TicketHeld, ClosedAt: w.at, Item: domain.KindComment, Subject: ids[0], Rev: 1, Author: ann.ID,
+		DecidedBy: domain.NewID(3, noon, 3), Outcome: domain.OutcomeReject}})
 	w.last(ann.ID, ids[0], 2)
-	w.emit("comments", &ticketing.CommentDeleted{Comment: ticketing.Comment{ID: ids[1], Author: ann}})
+	w.emit("comments", &domain.CommentDeleted{Comment: domain.Comment{ID: ids[1], Author: ann}})
 	eventually(t, "one is gone", func() bool {
 		cases, missing, _, _ = w.all(Query{Slot: slot})
 		return missing == 1
 	})
-	if c := cases[0]; len(cases) != 12 || !c.Human || c.Status != ticketing.Rejected || c.Was.Status != ticketing.Held {
+	if c := cases[0]; len(cases) != 12 || !c.Human || c.Status != domain.Rejected || c.Was.Status != domain.Held {
 		t.Errorf("%d cases, %v %v", len(cases), c.Status, c.Human)
 	}
 	if slices.ContainsFunc(cases, func(c Case) bool { return c.Evidence.Item.ID == ids[1] }) {
@@ -84,15 +84,15 @@ func TestEvidencePages(t *testing.T) {
 // What is stored, byte by byte: a changed key or type turns it red.
 func TestStoredEvidence(t *testing.T) {
 	at := time.UnixMilli(1_700_000_000_123).UTC()
-	id := ticketing.NewID(3, at, 7)
-	item := ticketing.Item{Kind: ticketing.KindComment, ID: id, Rev: 2, Text: "t",
-		Author: ticketing.Author{ID: id, Name: "n"}, At: at}
+	id := domain.NewID(3, at, 7)
+	item := domain.Item{Kind: domain.KindComment, ID: id, Rev: 2, Text: "t",
+		Author: domain.Author{ID: id, Name: "n"}, At: at}
 	for _, v := range []any{
 		storedEvidence{Item: item, Reads: [][]byte{{1}, nil}},
 		storedEvidence{Item: item, Gone: true},
-		storedStats{Stats: ticketing.VersionStats{Rule: "r", Role: roleShadow, Judged: 1}, Last: at},
-		[]shard.Key{evidenceKey(id), configKey(ticketing.Digest{1}),
-			statsKey(5, statsID{"r", ticketing.Digest{2}, roleActive}), personKey(id)},
+		storedStats{Stats: domain.VersionStats{Rule: "r", Role: roleShadow, Judged: 1}, Last: at},
+		[]shard.Key{evidenceKey(id), configKey(domain.Digest{1}),
+			statsKey(5, statsID{"r", domain.Digest{2}, roleActive}), personKey(id)},
 		[]int{opDecision, opConfig, opEvidence, opCount, opStats, opLog},
 		unasked{2, []string{"r"}},
 		[]shard.Key{unaskedKey(id, id)},
@@ -103,7 +103,7 @@ func TestStoredEvidence(t *testing.T) {
 			t.Errorf("%s is stored as\n%s", name, got)
 		}
 	}
-	if !PerShard(configKey(ticketing.Digest{})) || PerShard(evidenceKey(id)) {
+	if !PerShard(configKey(domain.Digest{})) || PerShard(evidenceKey(id)) {
 		t.Error("configurations are every shard's, evidence is not")
 	}
 }
@@ -112,7 +112,7 @@ func TestStoredEvidence(t *testing.T) {
 // are stored: such a program would keep the text of an item that is deleted. As soon as the format is raised they are.
 func TestNothingNewBeforeTheFormat(t *testing.T) {
 	w := newWorld(t, hosttest.HoldAll)
-	w.format.Store(ticketing.FirstFormat)
+	w.format.Store(domain.FirstFormat)
 	w.rules(rule("hold", hosttest.HoldAll, `{"a": 1}`))
 	ann := w.author(0)
 	early := w.comment(ann, "early")
@@ -124,7 +124,7 @@ func TestNothingNewBeforeTheFormat(t *testing.T) {
 	if r := w.replay(early.ID); r.Same || !strings.Contains(r.Note, "from before the server kept what the rules saw") {
 		t.Errorf("%+v", r)
 	}
-	w.format.Store(ticketing.PlatformFormat)
+	w.format.Store(domain.PlatformFormat)
 	w.later(2 * flushEvery)
 	late := w.comment(ann, "late")
 	if r := w.replay(late.ID); !r.Same {
@@ -138,11 +138,11 @@ func TestNothingNewBeforeTheFormat(t *testing.T) {
 		t.Errorf("%d decisions without evidence, %d cases, %v", p.Unseen, len(p.Cases), err)
 	}
 	p, err = w.Evidence(t.Context(), Query{Slot: ann.ID.Slot(), From: early.At.Add(time.Millisecond),
-		Kinds: []ticketing.ItemKind{ticketing.KindComment}})
+		Kinds: []domain.ItemKind{domain.KindComment}})
 	if err != nil || p.Unseen != 1 {
 		t.Errorf("%d decisions without evidence after the first, %v", p.Unseen, err)
 	}
-	p, err = w.Evidence(t.Context(), Query{Slot: ann.ID.Slot(), Kinds: []ticketing.ItemKind{ticketing.KindPost}})
+	p, err = w.Evidence(t.Context(), Query{Slot: ann.ID.Slot(), Kinds: []domain.ItemKind{domain.KindPost}})
 	if err != nil || p.Unseen != 0 {
 		t.Errorf("%d decisions about posts without evidence, %v", p.Unseen, err)
 	}
@@ -161,14 +161,14 @@ func TestRemovedAccount(t *testing.T) {
 	zoltan.Name, bela.Name = "zoltan the third", "bela"
 	first := w.post(zoltan, "name", "one")
 	other := w.post(bela, "name", "two")
-	w.emit("users", &ticketing.UserChanged{User: ticketing.User{ID: zoltan.ID, Name: "zoltan"}})
+	w.emit("users", &domain.UserChanged{User: domain.User{ID: zoltan.ID, Name: "zoltan"}})
 	zoltan.Name = "zoltan the fourth"
 	second := w.post(zoltan, "name", "three")
 	if first.Rules[0].Code != 16 || other.Rules[0].Code != 4 || !w.stores("zoltan the third") ||
 		!w.stores("zoltan the fourth") || !w.replay(first.ID).Same {
 		t.Fatalf("this proves nothing: %+v, %+v", first.Rules, other.Rules)
 	}
-	w.emit("users", &ticketing.UserChanged{User: ticketing.User{ID: zoltan.ID, Name: ticketing.RemovedName,
+	w.emit("users", &domain.UserChanged{User: domain.User{ID: zoltan.ID, Name: domain.RemovedName,
 		Removed: true}})
 	eventually(t, "the names are gone", func() bool {
 		return !w.stores("zoltan the third") && !w.stores("zoltan the fourth")
@@ -179,7 +179,7 @@ func TestRemovedAccount(t *testing.T) {
 	}
 	cases, _, _, _ := w.all(Query{Slot: zoltan.ID.Slot()})
 	for _, c := range cases {
-		want := ticketing.RemovedName
+		want := domain.RemovedName
 		if c.Was.Author == bela.ID {
 			want = "bela"
 		}
@@ -187,7 +187,7 @@ func TestRemovedAccount(t *testing.T) {
 			t.Errorf("%+v", c.Evidence.Item)
 		}
 	}
-	for _, d := range []ticketing.Decision{first, second} {
+	for _, d := range []domain.Decision{first, second} {
 		if r := w.replay(d.ID); r.Same || !strings.Contains(r.Rules[0].Note, "account was removed") {
 			t.Errorf("%+v", r)
 		}

@@ -5,7 +5,7 @@ import (
 	"context"
 	"sync"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/runtime/shard"
 	"ticketing/runtime/system"
 )
@@ -18,22 +18,22 @@ const (
 )
 
 type judgeTexts struct {
-	ticketing.Meta `cbor:"1,keyasint"`
-	Texts          []ticketing.JudgeText `cbor:"2,keyasint"`
+	domain.Meta `cbor:"1,keyasint"`
+	Texts       []domain.JudgeText `cbor:"2,keyasint"`
 }
 
 // judgeTexts judges texts of another system in the entry that asks for it: the first, and others while there is time.
-func (s *service) judgeTexts(tx *shard.Tx, c *judgeTexts) ([]ticketing.Verdict, error) {
+func (s *service) judgeTexts(tx *shard.Tx, c *judgeTexts) ([]domain.Verdict, error) {
 	const op = "moderation.judgeTexts"
-	if err := ticketing.NeedsFormat(tx.Format(), ticketing.SpaceFormat); err != nil {
-		return nil, ticketing.Wrap(op, err)
+	if err := domain.NeedsFormat(tx.Format(), domain.SpaceFormat); err != nil {
+		return nil, domain.Wrap(op, err)
 	}
 	s.stats.turn(&tx.View) // before anything is written, by which it looks
 	judge, generation, err := s.current(&tx.View)
 	if err != nil {
-		return nil, ticketing.Wrap(op, err)
+		return nil, domain.Wrap(op, err)
 	}
-	all := make([]ticketing.Verdict, 0, len(c.Texts))
+	all := make([]domain.Verdict, 0, len(c.Texts))
 	for micros := 0; len(all) < len(c.Texts) && micros < textsMicros; {
 		verdict, spent := s.judgeText(tx, judge, generation, &c.Texts[len(all)])
 		all, micros = append(all, verdict), micros+spent
@@ -43,8 +43,8 @@ func (s *service) judgeTexts(tx *shard.Tx, c *judgeTexts) ([]ticketing.Verdict, 
 
 // judgeText returns the verdict about one text, and the microseconds that the rules took. A revision that is kept is
 // evaluated once.
-func (s *service) judgeText(tx *shard.Tx, judge ticketing.Judge, generation uint64,
-	c *ticketing.JudgeText) (v ticketing.Verdict, micros int) {
+func (s *service) judgeText(tx *shard.Tx, judge domain.Judge, generation uint64,
+	c *domain.JudgeText) (v domain.Verdict, micros int) {
 	item := c.Item(tx.At())
 	key := countsKey(item.Space, item.Author.ID)
 	var stored revisions
@@ -54,9 +54,9 @@ func (s *service) judgeText(tx *shard.Tx, judge ticketing.Judge, generation uint
 			return v, 0
 		}
 	}
-	item.FromZero = (item.Rev == 0 || stored.hasZero) && tx.Format() >= ticketing.Format6
+	item.FromZero = (item.Rev == 0 || stored.hasZero) && tx.Format() >= domain.Format6
 	judged, d := s.ask(tx, judge, item)
-	d.Kind, d.Generation = ticketing.KindText, generation
+	d.Kind, d.Generation = domain.KindText, generation
 	superseded := stored.next > item.Rev
 	if c.Keep {
 		await(tx, d, item)
@@ -78,7 +78,7 @@ func (s *service) judgeText(tx *shard.Tx, judge ticketing.Judge, generation uint
 }
 
 // keepText stores a text beside its decision.
-func keepText(tx *shard.Tx, d *ticketing.Decision, item *ticketing.Item, reads [][]byte, text *ticketing.OutsideText) {
+func keepText(tx *shard.Tx, d *domain.Decision, item *domain.Item, reads [][]byte, text *domain.OutsideText) {
 	rest := text.Brief()
 	rest.Title, rest.Text = "", "" // the item has them
 	keep(tx, d.ID, item, reads, rest)
@@ -87,25 +87,25 @@ func keepText(tx *shard.Tx, d *ticketing.Decision, item *ticketing.Item, reads [
 
 // publishText emits the decision about an item's newest revision, and schedules another evaluation if rules were
 // quarantined.
-func publishText(tx *shard.Tx, d *ticketing.Decision, text *ticketing.OutsideText) {
+func publishText(tx *shard.Tx, d *domain.Decision, text *domain.OutsideText) {
 	if rules := onlyUnasked(d); rules != nil {
 		tx.Put(unaskedKey(d.Author, d.Subject), &unasked{d.Rev, rules})
 	}
-	tx.Emit(&ticketing.Moderated{Decision: *d, Text: text.Brief()})
+	tx.Emit(&domain.Moderated{Decision: *d, Text: text.Brief()})
 }
 
-// Judge implements ticketing.ModerationService.
-func (c Client) Judge(ctx context.Context, m ticketing.Meta, texts []ticketing.JudgeText) ([]ticketing.Verdict, error) {
+// Judge implements domain.ModerationService.
+func (c Client) Judge(ctx context.Context, m domain.Meta, texts []domain.JudgeText) ([]domain.Verdict, error) {
 	if len(texts) == 1 {
 		return c.judgeOn(ctx, m, texts)
 	}
 	shards := len(c.sys.Shards(Name))
-	parts, homes := make([][]ticketing.JudgeText, shards), make([]int, len(texts))
+	parts, homes := make([][]domain.JudgeText, shards), make([]int, len(texts))
 	for i := range texts {
 		homes[i] = texts[i].Text.Author().ID.Slot().Shard(shards)
 		parts[homes[i]] = append(parts[homes[i]], texts[i])
 	}
-	decided, errs := make([][]ticketing.Verdict, shards), make([]error, shards)
+	decided, errs := make([][]domain.Verdict, shards), make([]error, shards)
 	var wg sync.WaitGroup
 	for i := range parts {
 		wg.Go(func() { decided[i], errs[i] = c.judgeOn(ctx, m, parts[i]) })
@@ -114,7 +114,7 @@ func (c Client) Judge(ctx context.Context, m ticketing.Meta, texts []ticketing.J
 	if err := cmp.Or(errs...); err != nil {
 		return nil, err
 	}
-	all := make([]ticketing.Verdict, len(texts))
+	all := make([]domain.Verdict, len(texts))
 	for i, home := range homes {
 		all[i], decided[home] = decided[home][0], decided[home][1:]
 	}
@@ -122,19 +122,19 @@ func (c Client) Judge(ctx context.Context, m ticketing.Meta, texts []ticketing.J
 }
 
 // judgeOn has the texts of one shard judged, some at a time. m names the first command.
-func (c Client) judgeOn(ctx context.Context, m ticketing.Meta,
-	texts []ticketing.JudgeText) (all []ticketing.Verdict, err error) {
+func (c Client) judgeOn(ctx context.Context, m domain.Meta,
+	texts []domain.JudgeText) (all []domain.Verdict, err error) {
 	for len(texts) > 0 {
 		n := 0
 		for size := 0; n < min(len(texts), textsMost) && size < textsBytes; n++ {
 			size += len(texts[n].Text.Text) + len(texts[n].Text.ParentText) + len(texts[n].Text.Link)
 		}
 		cmd, slot := &judgeTexts{m, texts[:n]}, texts[0].Text.Author().ID.Slot()
-		some, _, err := system.Command[[]ticketing.Verdict](ctx, c.sys, Name, slot, opJudgeTexts, cmd)
+		some, _, err := system.Command[[]domain.Verdict](ctx, c.sys, Name, slot, opJudgeTexts, cmd)
 		if err != nil {
 			return nil, err
 		}
-		all, texts, m = append(all, some...), texts[min(len(some), n):], ticketing.Meta{At: m.At}
+		all, texts, m = append(all, some...), texts[min(len(some), n):], domain.Meta{At: m.At}
 	}
 	return all, nil
 }

@@ -3,30 +3,30 @@ package moderation
 import (
 	"testing"
 
-	"ticketing"
-	"ticketing/plugins/host/hosttest"
+	"ticketing/domain"
+	"ticketing/test/testutil/hosttest"
 )
 
 // outsideText is one that HoldAll holds.
-func outsideText(key string, keep bool) ticketing.JudgeText {
-	return ticketing.JudgeText{Text: ticketing.OutsideText{Space: "game", Key: key, Text: "Hello.", Writer: "kim"}, Rev: 1,
+func outsideText(key string, keep bool) domain.JudgeText {
+	return domain.JudgeText{Text: domain.OutsideText{Space: "game", Key: key, Text: "Hello.", Writer: "kim"}, Rev: 1,
 		Keep: keep}
 }
 
 // judgeOne returns the decision that is stored about a text, and else what its verdict says of that.
-func (w *world) judgeOne(text ticketing.JudgeText) (ticketing.Decision, error) {
-	all, err := w.Client.Judge(w.t.Context(), ticketing.Meta{At: w.at}, []ticketing.JudgeText{text})
+func (w *world) judgeOne(text domain.JudgeText) (domain.Decision, error) {
+	all, err := w.Client.Judge(w.t.Context(), domain.Meta{At: w.at}, []domain.JudgeText{text})
 	if err != nil {
-		return ticketing.Decision{}, err
+		return domain.Decision{}, err
 	}
 	if text.Keep {
 		r, err := w.Client.record(w.t.Context(), all[0].Decision)
 		return r.Decision, err
 	}
 	item := text.Item(w.at)
-	d := ticketing.Decision{ID: all[0].Decision, Subject: item.ID, Author: item.Author.ID}
-	if all[0].Action == ticketing.ActionHold {
-		d.Status = ticketing.Held
+	d := domain.Decision{ID: all[0].Decision, Subject: item.ID, Author: item.Author.ID}
+	if all[0].Action == domain.ActionHold {
+		d.Status = domain.Held
 	}
 	return d, nil
 }
@@ -36,13 +36,13 @@ func (w *world) judgeOne(text ticketing.JudgeText) (ticketing.Decision, error) {
 func TestJudgeText(t *testing.T) {
 	w := newWorld(t, hosttest.HoldAll)
 	w.rules(rule("hold", hosttest.HoldAll, ""))
-	w.format.Store(ticketing.SpaceFormat - 1)
+	w.format.Store(domain.SpaceFormat - 1)
 	if _, err := w.judgeOne(outsideText("early", true)); err == nil {
 		t.Error("a cluster of an older format judges outside texts")
 	}
-	w.format.Store(ticketing.SpaceFormat)
+	w.format.Store(domain.SpaceFormat)
 	first, err := w.judgeOne(outsideText("1", true))
-	if err != nil || first.Status != ticketing.Held || first.Kind != ticketing.KindText || first.ID.IsZero() {
+	if err != nil || first.Status != domain.Held || first.Kind != domain.KindText || first.ID.IsZero() {
 		t.Fatalf("%+v, %v", first, err)
 	}
 	if second, err := w.judgeOne(outsideText("1", true)); err != nil || second.ID != first.ID {
@@ -56,10 +56,10 @@ func TestJudgeText(t *testing.T) {
 		t.Errorf("%+v", r)
 	}
 	check, err := w.judgeOne(outsideText("2", false))
-	if err != nil || check.Status != ticketing.Held {
+	if err != nil || check.Status != domain.Held {
 		t.Fatalf("%+v, %v", check, err)
 	}
-	if _, err := w.Kept(t.Context(), check.ID); ticketing.KindOf(err) != ticketing.NotFound {
+	if _, err := w.Kept(t.Context(), check.ID); domain.KindOf(err) != domain.NotFound {
 		t.Errorf("the text of a check: %v", err)
 	}
 	if left, err := w.Decisions(t.Context(), check.Author, check.Subject); err != nil || len(left) != 0 {

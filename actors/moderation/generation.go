@@ -4,7 +4,7 @@ import (
 	"context"
 	"time"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/runtime/shard"
 )
 
@@ -12,9 +12,9 @@ import (
 const openTimeout = 10 * time.Second
 
 type takeGeneration struct {
-	ticketing.Meta `cbor:"1,keyasint"`
-	Shard          int               `cbor:"2,keyasint"`
-	Set            ticketing.RuleSet `cbor:"3,keyasint"`
+	domain.Meta `cbor:"1,keyasint"`
+	Shard       int            `cbor:"2,keyasint"`
+	Set         domain.RuleSet `cbor:"3,keyasint"`
 }
 
 type whichGeneration struct{}
@@ -34,15 +34,15 @@ func (s *service) takeGeneration(tx *shard.Tx, c *takeGeneration) (uint64, error
 	ctx, cancel := context.WithTimeout(context.Background(), openTimeout)
 	defer cancel()
 	if err := s.engine.Prove(ctx, c.Set); err != nil {
-		return have, ticketing.Wrap(op, err)
+		return have, domain.Wrap(op, err)
 	}
 	if err := s.open(&c.Set); err != nil {
-		return have, ticketing.Wrap(op, err)
+		return have, domain.Wrap(op, err)
 	}
 	s.stats.turn(&tx.View) // before anything is written, by which it looks
 	s.known = known{}
 	tx.Put(generationKey(), c.Set.Generation)
-	var before ticketing.RuleSet
+	var before domain.RuleSet
 	if tx.Get(ruleSetKey(), &before) {
 		keepConfigs(tx, &before) // it may be from before they were kept
 		s.stats.renew(tx, c.Shard, &before, &c.Set)
@@ -59,7 +59,7 @@ func (s *service) generation(v *shard.View, _ *whichGeneration) (uint64, error) 
 }
 
 // open opens a set's rules. Judges of generations before the one before are closed: no batch in flight can need them.
-func (s *service) open(set *ticketing.RuleSet) error {
+func (s *service) open(set *domain.RuleSet) error {
 	if s.judges[set.Generation] != nil {
 		return nil
 	}
@@ -80,7 +80,7 @@ func (s *service) open(set *ticketing.RuleSet) error {
 }
 
 // next opens a set after the newest, whose instances it takes over where it can.
-func (s *service) next(ctx context.Context, set *ticketing.RuleSet) (ticketing.Judge, error) {
+func (s *service) next(ctx context.Context, set *domain.RuleSet) (domain.Judge, error) {
 	if j := s.judges[s.newest()]; j != nil {
 		return j.Next(ctx, *set)
 	}
@@ -96,7 +96,7 @@ func (s *service) newest() (g uint64) {
 
 // current returns the rules of the generation that the state names. A shard that never took one judges by the empty
 // set, which holds everything.
-func (s *service) current(v *shard.View) (ticketing.Judge, uint64, error) {
+func (s *service) current(v *shard.View) (domain.Judge, uint64, error) {
 	g := s.known.generation
 	if v.Batch() == 0 || v.Batch() != s.known.batch {
 		g = 0
@@ -106,7 +106,7 @@ func (s *service) current(v *shard.View) (ticketing.Judge, uint64, error) {
 	if j := s.judges[g]; j != nil {
 		return j, g, nil
 	}
-	var set ticketing.RuleSet
+	var set domain.RuleSet
 	v.Get(ruleSetKey(), &set)
 	err := s.open(&set)
 	return s.judges[g], g, err
@@ -119,7 +119,7 @@ func (s *service) gain(v *shard.View) error {
 }
 
 func (s *service) lose() {
-	s.dismiss(func(*panel) bool { return true })
+	s.dismiss(func(*spaceRuleSet) bool { return true })
 	for g, j := range s.judges {
 		j.Close()
 		delete(s.judges, g)

@@ -3,8 +3,8 @@ package moderation
 import (
 	"testing"
 
-	"ticketing"
-	"ticketing/plugins/host/hosttest"
+	"ticketing/domain"
+	"ticketing/test/testutil/hosttest"
 )
 
 // A shard starts nothing when it moves to a set that is prepared: it has what it had before,
@@ -16,14 +16,14 @@ func TestASwapStartsNothing(t *testing.T) {
 	same := rule("same", hosttest.Picky, `{"accept": 1}`)
 	w.rules(same, rule("changed", hosttest.Picky, `{"accept": 1}`))
 	next := rule("changed", hosttest.Picky, `{"accept": 1, "n": 2}`)
-	if err := w.host.Prepare(t.Context(), ticketing.RuleSet{Generation: w.gen + 1, Rules: []ticketing.Rule{same, next}}); err != nil {
+	if err := w.host.Prepare(t.Context(), domain.RuleSet{Generation: w.gen + 1, Rules: []domain.Rule{same, next}}); err != nil {
 		t.Fatal(err)
 	}
 	before := started()
 	w.rules(same, next)
 	for i := range worldShards {
 		if d := w.comment(w.author(i), "fine"); d.Generation != w.gen || len(d.Rules) != 2 ||
-			d.Rules[1].Config != ticketing.DigestOf(next.Config) {
+			d.Rules[1].Config != domain.DigestOf(next.Config) {
 			t.Errorf("%+v", d)
 		}
 	}

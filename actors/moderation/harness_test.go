@@ -13,21 +13,21 @@ import (
 	"github.com/cockroachdb/pebble/v2"
 	"github.com/cockroachdb/pebble/v2/vfs"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/plugins/host"
-	"ticketing/plugins/host/hosttest"
 	"ticketing/plugins/rules"
 	"ticketing/runtime/replica"
 	"ticketing/runtime/shard"
 	"ticketing/runtime/store"
 	"ticketing/runtime/system"
 	"ticketing/runtime/wire"
+	"ticketing/test/testutil/hosttest"
 )
 
 // tell makes a producer tell of something, in another service's name.
 type tell struct {
-	ticketing.Meta `cbor:"1,keyasint"`
-	data           []ticketing.EventData // stays in this process
+	domain.Meta `cbor:"1,keyasint"`
+	data        []domain.EventData // stays in this process
 }
 
 const opTell = 1
@@ -85,7 +85,7 @@ func newWorld(t testing.TB, modules ...[]byte) *world {
 	for _, b := range rules.Builtin() {
 		modules = append(modules, b.Module)
 	}
-	slow := ticketing.RuleLimits{WallMicros: 10_000_000} // the machine may be
+	slow := domain.RuleLimits{WallMicros: 10_000_000} // the machine may be
 	w := &world{t: t, host: host.New(hosttest.NewSource(modules...), host.Options{Usual: slow, Most: slow}),
 		sys: system.New(quiet), at: noon}
 	w.now.Store(noon.UnixMilli())
@@ -154,7 +154,7 @@ func (w *world) Acked(string, int, shard.Consumer, uint64) {} // polls tell
 
 // Poll implements shard.Source.
 func (w *world) Poll(ctx context.Context, name string, index int, c shard.Consumer, after shard.Cursor, durable uint64,
-	wait time.Duration) ([]ticketing.Event, shard.Cursor, error) {
+	wait time.Duration) ([]domain.Event, shard.Cursor, error) {
 	sh := w.sys.Shard(name, index)
 	if sh == nil || sh.Local() == nil {
 		return nil, after, errors.New("there is no such producer")
@@ -163,28 +163,28 @@ func (w *world) Poll(ctx context.Context, name string, index int, c shard.Consum
 }
 
 // rules makes every shard judge by rules.
-func (w *world) rules(rules ...ticketing.Rule) {
+func (w *world) rules(rules ...domain.Rule) {
 	w.t.Helper()
 	w.gen++
 	for i := range worldShards {
-		if _, err := w.TakeGeneration(w.t.Context(), i, worldShards, ticketing.RuleSet{Generation: w.gen, Rules: rules}); err != nil {
+		if _, err := w.TakeGeneration(w.t.Context(), i, worldShards, domain.RuleSet{Generation: w.gen, Rules: rules}); err != nil {
 			w.t.Fatal(err)
 		}
 	}
 }
 
-func rule(name string, module []byte, config string) ticketing.Rule {
-	return ticketing.Rule{Name: name, Version: "v1", Active: ticketing.DigestOf(module), Config: []byte(config)}
+func rule(name string, module []byte, config string) domain.Rule {
+	return domain.Rule{Name: name, Version: "v1", Active: domain.DigestOf(module), Config: []byte(config)}
 }
 
 // author makes an author whose items are judged in a shard.
-func (w *world) author(index int) ticketing.Author {
+func (w *world) author(index int) domain.Author {
 	w.n++
-	return ticketing.Author{ID: ticketing.NewID(slotOf(index, worldShards)+5, noon.Add(-time.Hour), w.n), Name: "ann"}
+	return domain.Author{ID: domain.NewID(slotOf(index, worldShards)+5, noon.Add(-time.Hour), w.n), Name: "ann"}
 }
 
 // emit tells of events in a service's name.
-func (w *world) emit(service string, data ...ticketing.EventData) {
+func (w *world) emit(service string, data ...domain.EventData) {
 	w.t.Helper()
 	c := &tell{data: data}
 	c.At = w.at
@@ -194,27 +194,27 @@ func (w *world) emit(service string, data ...ticketing.EventData) {
 }
 
 // comment makes an author say something, and returns the decision about it.
-func (w *world) comment(by ticketing.Author, text string) ticketing.Decision {
+func (w *world) comment(by domain.Author, text string) domain.Decision {
 	w.t.Helper()
 	w.n++
-	c := ticketing.Comment{ID: ticketing.NewID(0, w.at, w.n), Post: ticketing.NewID(0, noon, 1), Author: by, Text: text,
-		Content: ticketing.Content{Rev: 1, CreatedAt: w.at}}
-	w.emit("comments", &ticketing.CommentCreated{Comment: c})
+	c := domain.Comment{ID: domain.NewID(0, w.at, w.n), Post: domain.NewID(0, noon, 1), Author: by, Text: text,
+		Content: domain.Content{Rev: 1, CreatedAt: w.at}}
+	w.emit("comments", &domain.CommentCreated{Comment: c})
 	return w.last(by.ID, c.ID, 1)
 }
 
 // post makes an author write a post, and returns the decision about it.
-func (w *world) post(by ticketing.Author, title, body string) ticketing.Decision {
+func (w *world) post(by domain.Author, title, body string) domain.Decision {
 	w.t.Helper()
 	w.n++
-	p := ticketing.Post{ID: ticketing.NewID(0, w.at, w.n), Author: by, Title: title, Body: body,
-		Content: ticketing.Content{Rev: 1, CreatedAt: w.at}}
-	w.emit("posts", &ticketing.PostCreated{Post: p})
+	p := domain.Post{ID: domain.NewID(0, w.at, w.n), Author: by, Title: title, Body: body,
+		Content: domain.Content{Rev: 1, CreatedAt: w.at}}
+	w.emit("posts", &domain.PostCreated{Post: p})
 	return w.last(by.ID, p.ID, 1)
 }
 
 // last waits until there are so many decisions about an item, and returns the last.
-func (w *world) last(author, subject ticketing.ID, n int) (d ticketing.Decision) {
+func (w *world) last(author, subject domain.ID, n int) (d domain.Decision) {
 	w.t.Helper()
 	eventually(w.t, "the item is decided", func() bool {
 		ds, err := w.Decisions(w.t.Context(), author, subject)
@@ -235,7 +235,7 @@ func (w *world) later(d time.Duration) {
 	w.now.Add(d.Milliseconds())
 }
 
-func (w *world) replay(id ticketing.ID) ticketing.Replay {
+func (w *world) replay(id domain.ID) domain.Replay {
 	w.t.Helper()
 	r, err := w.Replay(w.t.Context(), id)
 	if err != nil {

@@ -5,18 +5,18 @@ import (
 	"encoding/binary"
 	"slices"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/runtime/shard"
 )
 
 // ticketOpened counts reports against the author.
-func (s *service) ticketOpened(tx *shard.Tx, _ *ticketing.Event, e *ticketing.TicketOpened) error {
+func (s *service) ticketOpened(tx *shard.Tx, _ *domain.Event, e *domain.TicketOpened) error {
 	dispute(tx, &e.Ticket)
-	if e.Ticket.Kind != ticketing.TicketReport {
+	if e.Ticket.Kind != domain.TicketReport {
 		return nil
 	}
 	key := countsKey(e.Ticket.Space, e.Ticket.Author)
-	var c ticketing.Counts
+	var c domain.Counts
 	tx.Get(key, &c)
 	c.Reports++
 	tx.Put(key, &c)
@@ -24,7 +24,7 @@ func (s *service) ticketOpened(tx *shard.Tx, _ *ticketing.Event, e *ticketing.Ti
 }
 
 // ticketChanged tells of further reports.
-func (s *service) ticketChanged(tx *shard.Tx, _ *ticketing.Event, e *ticketing.TicketChanged) error {
+func (s *service) ticketChanged(tx *shard.Tx, _ *domain.Event, e *domain.TicketChanged) error {
 	if e.Reported {
 		dispute(tx, &e.Ticket)
 	}
@@ -32,10 +32,10 @@ func (s *service) ticketChanged(tx *shard.Tx, _ *ticketing.Event, e *ticketing.T
 }
 
 // dispute tells of a report or an appeal. Whoever follows moderation hears of it behind the decision that it is about.
-func dispute(tx *shard.Tx, t *ticketing.Ticket) {
-	about := t.Kind == ticketing.TicketReport || t.Kind == ticketing.TicketAppeal
-	if about && !t.Subject.IsZero() && tx.Format() >= ticketing.WebhookFormat {
-		tx.Emit(&ticketing.Disputed{Kind: t.Kind, Ticket: t.ID, Item: t.Item, Subject: t.Subject, Rev: t.Rev,
+func dispute(tx *shard.Tx, t *domain.Ticket) {
+	about := t.Kind == domain.TicketReport || t.Kind == domain.TicketAppeal
+	if about && !t.Subject.IsZero() && tx.Format() >= domain.WebhookFormat {
+		tx.Emit(&domain.Disputed{Kind: t.Kind, Ticket: t.ID, Item: t.Item, Subject: t.Subject, Rev: t.Rev,
 			Author: t.Author, Post: t.Post, Space: t.Space, Text: t.Outside})
 	}
 }
@@ -44,7 +44,7 @@ func dispute(tx *shard.Tx, t *ticketing.Ticket) {
 // the same ticket had decided before. Who rejects a report takes away what everybody sees. Which text that is by now
 // only the item knows, so the verdict is about all of them that were approved since; what is written after it waits for
 // a person.
-func (s *service) ticketDecided(tx *shard.Tx, _ *ticketing.Event, e *ticketing.TicketDecided) error {
+func (s *service) ticketDecided(tx *shard.Tx, _ *domain.Event, e *domain.TicketDecided) error {
 	t := &e.Ticket
 	if t.Subject.IsZero() || !news(tx, t) {
 		return nil
@@ -56,23 +56,23 @@ func (s *service) ticketDecided(tx *shard.Tx, _ *ticketing.Event, e *ticketing.T
 }
 
 // record turns a ticket that is decided into decisions.
-func record(tx *shard.Tx, t *ticketing.Ticket) {
-	d := ticketing.Decision{Kind: t.Item, Subject: t.Subject, Rev: t.Rev, Author: t.Author, By: t.DecidedBy,
+func record(tx *shard.Tx, t *domain.Ticket) {
+	d := domain.Decision{Kind: t.Item, Subject: t.Subject, Rev: t.Rev, Author: t.Author, By: t.DecidedBy,
 		Ticket: t.ID, At: t.ClosedAt, Post: t.Post, Space: t.Space}
 	switch t.Outcome {
-	case ticketing.OutcomeApprove:
-		d.Status = ticketing.Approved
-	case ticketing.OutcomeReject:
-		d.Status, d.Reason = ticketing.Rejected, rejectionReason(tx, &d, t)
+	case domain.OutcomeApprove:
+		d.Status = domain.Approved
+	case domain.OutcomeReject:
+		d.Status, d.Reason = domain.Rejected, rejectionReason(tx, &d, t)
 	default:
 		return
 	}
 	decide(tx, d, t.Outside)
-	if t.Kind != ticketing.TicketReport || d.Status != ticketing.Rejected {
+	if t.Kind != domain.TicketReport || d.Status != domain.Rejected {
 		return
 	}
 	for _, one := range standing(tx, t.Author, t.Subject) {
-		if one.Rev > t.Rev && one.Status == ticketing.Approved && !one.At.After(d.At) {
+		if one.Rev > t.Rev && one.Status == domain.Approved && !one.At.After(d.At) {
 			d.Rev = one.Rev
 			decide(tx, d, t.Outside)
 		}
@@ -81,7 +81,7 @@ func record(tx *shard.Tx, t *ticketing.Ticket) {
 
 // news remembers how often a ticket has changed, and reports whether nothing newer is known: an event that could not be
 // taken may come again later.
-func news(tx *shard.Tx, t *ticketing.Ticket) bool {
+func news(tx *shard.Tx, t *domain.Ticket) bool {
 	var known uint64
 	k := shard.KeyOf(tableTicket, t.ID)
 	if tx.Get(k, &known) && known > t.Moved {
@@ -93,32 +93,32 @@ func news(tx *shard.Tx, t *ticketing.Ticket) bool {
 
 // removed records that a moderator has taken an item down without a ticket. One is made of it, so that they can take
 // that back and somebody else looks at an appeal.
-func removed(tx *shard.Tx, d *ticketing.Decision, r *ticketing.Removal) error {
-	d.Status, d.Reason, d.By, d.Ticket = ticketing.Rejected, cmp.Or(r.Reason, standingReason(tx, d)), r.By.ID, r.Ticket
+func removed(tx *shard.Tx, d *domain.Decision, r *domain.Removal) error {
+	d.Status, d.Reason, d.By, d.Ticket = domain.Rejected, cmp.Or(r.Reason, standingReason(tx, d)), r.By.ID, r.Ticket
 	before := standing(tx, d.Author, d.Subject)
 	if enter(tx, d) {
 		rememberPublished(tx, d, before)
 		d.Told = tx.Now()
-		tx.Emit(&ticketing.Moderated{Decision: *d, Removal: r})
+		tx.Emit(&domain.Moderated{Decision: *d, Removal: r})
 	}
 	settle(tx, d.Author, d.Subject)
 	return nil
 }
 
 // decide records a person's decision, and tells of it.
-func decide(tx *shard.Tx, d ticketing.Decision, about *ticketing.OutsideText) {
+func decide(tx *shard.Tx, d domain.Decision, about *domain.OutsideText) {
 	if enter(tx, &d) {
-		announce(tx, ticketing.Moderated{Decision: d, Text: about})
+		announce(tx, domain.Moderated{Decision: d, Text: about})
 	}
 }
 
 // enter records a person's decision behind the others about the revision, unless somebody has decided by another ticket
 // after them.
-func enter(tx *shard.Tx, d *ticketing.Decision) bool {
+func enter(tx *shard.Tx, d *domain.Decision) bool {
 	number, late := uint16(1), false // behind the last one: where one was taken back is a gap
 	key := decisionKey(d.Author, d.Subject, d.Rev, 0)
 	tx.Scan(key[:len(key)-2], func(k shard.Key, decode func(any)) bool {
-		var one ticketing.Decision
+		var one domain.Decision
 		decode(&one)
 		number, late = numberOf(k)+1, !one.By.IsZero() && one.At.After(d.At)
 		return true
@@ -130,7 +130,7 @@ func enter(tx *shard.Tx, d *ticketing.Decision) bool {
 	key = decisionKey(d.Author, d.Subject, d.Rev, number)
 	tx.Put(key, d)
 	tx.Put(personKey(d.ID), key)
-	if d.Status == ticketing.Rejected {
+	if d.Status == domain.Rejected {
 		rememberRemoved(tx, d, d.Rev)
 	}
 	return true
@@ -138,9 +138,9 @@ func enter(tx *shard.Tx, d *ticketing.Decision) bool {
 
 // takeBack deletes what was decided by a ticket, so that what was decided before counts again, and tells the item's
 // owner.
-func takeBack(tx *shard.Tx, t *ticketing.Ticket) {
+func takeBack(tx *shard.Tx, t *domain.Ticket) {
 	var taken []uint32
-	scanDecisions(tx, t.Author, t.Subject, func(k shard.Key, one *ticketing.Decision) {
+	scanDecisions(tx, t.Author, t.Subject, func(k shard.Key, one *domain.Decision) {
 		if one.Ticket == t.ID {
 			tx.Delete(k)
 			tx.Delete(personKey(one.ID))
@@ -152,25 +152,25 @@ func takeBack(tx *shard.Tx, t *ticketing.Ticket) {
 	}
 	left := standing(tx, t.Author, t.Subject)
 	for _, rev := range slices.Compact(taken) {
-		d := ticketing.Decision{Kind: t.Item, Subject: t.Subject, Rev: rev, Author: t.Author,
-			Status: ticketing.Pending, Post: t.Post, Space: t.Space} // if no rule has judged it
-		if i := slices.IndexFunc(left, func(one ticketing.Decision) bool { return one.Rev == rev }); i >= 0 {
+		d := domain.Decision{Kind: t.Item, Subject: t.Subject, Rev: rev, Author: t.Author,
+			Status: domain.Pending, Post: t.Post, Space: t.Space} // if no rule has judged it
+		if i := slices.IndexFunc(left, func(one domain.Decision) bool { return one.Rev == rev }); i >= 0 {
 			d = left[i]
 		}
 		d.Ticket, d.At = t.ID, tx.At() // told in the ticket's name, which therefore stays open
-		announce(tx, ticketing.Moderated{Decision: d, Undone: true, Text: t.Outside})
+		announce(tx, domain.Moderated{Decision: d, Undone: true, Text: t.Outside})
 	}
 }
 
 // announce tells of what counts now that a person has decided, or taken that back.
-func announce(tx *shard.Tx, m ticketing.Moderated) {
+func announce(tx *shard.Tx, m domain.Moderated) {
 	m.Decision.Told = tx.Now()
 	tx.Emit(&m)
 }
 
 // standing returns the last decision about each revision of an item.
-func standing(tx *shard.Tx, author, subject ticketing.ID) (last []ticketing.Decision) {
-	scanDecisions(tx, author, subject, func(_ shard.Key, one *ticketing.Decision) {
+func standing(tx *shard.Tx, author, subject domain.ID) (last []domain.Decision) {
+	scanDecisions(tx, author, subject, func(_ shard.Key, one *domain.Decision) {
 		if n := len(last); n > 0 && last[n-1].Rev == one.Rev {
 			last = last[:n-1]
 		}
@@ -180,9 +180,9 @@ func standing(tx *shard.Tx, author, subject ticketing.ID) (last []ticketing.Deci
 }
 
 // scanDecisions goes through the decisions about an item, by revision and the oldest first.
-func scanDecisions(tx *shard.Tx, author, subject ticketing.ID, fn func(k shard.Key, one *ticketing.Decision)) {
+func scanDecisions(tx *shard.Tx, author, subject domain.ID, fn func(k shard.Key, one *domain.Decision)) {
 	tx.Scan(shard.KeyOf(tableDecision, author, subject[:]), func(k shard.Key, decode func(any)) bool {
-		var d ticketing.Decision
+		var d domain.Decision
 		decode(&d)
 		fn(k, &d)
 		return true
@@ -193,14 +193,14 @@ func scanDecisions(tx *shard.Tx, author, subject ticketing.ID, fn func(k shard.K
 func numberOf(k shard.Key) uint16 { return binary.BigEndian.Uint16(k[len(k)-2:]) }
 
 type bySubject struct {
-	Author  ticketing.ID `cbor:"1,keyasint"`
-	Subject ticketing.ID `cbor:"2,keyasint"`
+	Author  domain.ID `cbor:"1,keyasint"`
+	Subject domain.ID `cbor:"2,keyasint"`
 }
 
-func (s *service) decisions(v *shard.View, q *bySubject) ([]ticketing.Decision, error) {
-	ds := []ticketing.Decision{}
+func (s *service) decisions(v *shard.View, q *bySubject) ([]domain.Decision, error) {
+	ds := []domain.Decision{}
 	v.Scan(shard.KeyOf(tableDecision, q.Author, q.Subject[:]), func(_ shard.Key, decode func(any)) bool {
-		var d ticketing.Decision
+		var d domain.Decision
 		decode(&d)
 		ds = append(ds, d)
 		return true

@@ -6,9 +6,9 @@ import (
 	"testing"
 	"time"
 
-	"ticketing"
-	"ticketing/plugins/host/hosttest"
+	"ticketing/domain"
 	"ticketing/runtime/shard"
+	"ticketing/test/testutil/hosttest"
 )
 
 // A report is about what everybody sees, and only the item knows which of the texts that rules have approved since that
@@ -18,24 +18,24 @@ func TestVerdictFollowsEdits(t *testing.T) {
 	w := newWorld(t, hosttest.ApproveAll)
 	w.rules(rule("approve", hosttest.ApproveAll, ""))
 	for _, tc := range []struct {
-		kind    ticketing.TicketKind
+		kind    domain.TicketKind
 		outcome string
 		want    []string
 	}{
-		{ticketing.TicketReport, ticketing.OutcomeReject, []string{"1 approved", "1 rejected", "2 approved", "2 rejected", "3 approved", "3 rejected"}},
-		{ticketing.TicketReport, ticketing.OutcomeApprove, []string{"1 approved", "1 approved", "2 approved", "3 approved"}},
-		{ticketing.TicketHeld, ticketing.OutcomeReject, []string{"1 approved", "1 rejected", "2 held", "3 held"}},
+		{domain.TicketReport, domain.OutcomeReject, []string{"1 approved", "1 rejected", "2 approved", "2 rejected", "3 approved", "3 rejected"}},
+		{domain.TicketReport, domain.OutcomeApprove, []string{"1 approved", "1 approved", "2 approved", "3 approved"}},
+		{domain.TicketHeld, domain.OutcomeReject, []string{"1 approved", "1 rejected", "2 held", "3 held"}},
 	} {
 		t.Run(tc.kind.String()+", "+tc.outcome, func(t *testing.T) {
 			ann := w.author(0)
 			d := w.comment(ann, "rude")
 			for rev := uint32(2); rev <= 3; rev++ {
-				w.emit("comments", &ticketing.CommentEdited{Comment: ticketing.Comment{ID: d.Subject, Author: ann, Text: "ruder", Content: ticketing.Content{Rev: rev, EditedAt: w.at}}})
+				w.emit("comments", &domain.CommentEdited{Comment: domain.Comment{ID: d.Subject, Author: ann, Text: "ruder", Content: domain.Content{Rev: rev, EditedAt: w.at}}})
 			}
 			w.last(ann.ID, d.Subject, 3)
-			ticket := ticketing.Ticket{ID: ticketing.NewID(ann.ID.Slot(), w.at, w.n), Kind: tc.kind, Item: ticketing.KindComment, Subject: d.Subject, Rev: 1, Author: ann.ID,
-				Outcome: tc.outcome, DecidedBy: ticketing.NewID(0, w.at, 2), ClosedAt: w.at}
-			w.emit("tickets", &ticketing.TicketDecided{Ticket: ticket})
+			ticket := domain.Ticket{ID: domain.NewID(ann.ID.Slot(), w.at, w.n), Kind: tc.kind, Item: domain.KindComment, Subject: d.Subject, Rev: 1, Author: ann.ID,
+				Outcome: tc.outcome, DecidedBy: domain.NewID(0, w.at, 2), ClosedAt: w.at}
+			w.emit("tickets", &domain.TicketDecided{Ticket: ticket})
 			w.last(ann.ID, d.Subject, len(tc.want))
 			w.decisionsAre(&d, tc.want)
 		})
@@ -49,31 +49,31 @@ func TestTakenBack(t *testing.T) {
 	w.rules(rule("hold", hosttest.HoldAll, ""))
 	ann := w.author(0)
 	held := w.comment(ann, "Well.")
-	first, second := ticketing.NewID(0, noon, 1), ticketing.NewID(0, noon, 2)
+	first, second := domain.NewID(0, noon, 1), domain.NewID(0, noon, 2)
 	moved := uint64(0)
-	say := func(ticket ticketing.ID, outcome string) {
+	say := func(ticket domain.ID, outcome string) {
 		w.later(time.Second)
 		moved++
-		c := ticketing.Ticket{ID: ticket, Moved: moved, ClosedAt: w.at, Kind: ticketing.TicketReport, State: ticketing.TicketClosed, Item: ticketing.KindComment, Subject: held.Subject, Rev: 1,
-			Author: ann.ID, Outcome: outcome, DecidedBy: ticketing.NewID(3, noon, 3)}
+		c := domain.Ticket{ID: ticket, Moved: moved, ClosedAt: w.at, Kind: domain.TicketReport, State: domain.TicketClosed, Item: domain.KindComment, Subject: held.Subject, Rev: 1,
+			Author: ann.ID, Outcome: outcome, DecidedBy: domain.NewID(3, noon, 3)}
 		if outcome == "" {
-			c.State, c.DecidedBy = ticketing.TicketOpen, ticketing.ID{}
+			c.State, c.DecidedBy = domain.TicketOpen, domain.ID{}
 		}
-		w.emit("tickets", &ticketing.TicketDecided{Ticket: c})
+		w.emit("tickets", &domain.TicketDecided{Ticket: c})
 	}
-	approve, reject, undo := ticketing.OutcomeApprove, ticketing.OutcomeReject, ""
+	approve, reject, undo := domain.OutcomeApprove, domain.OutcomeReject, ""
 	for _, step := range []struct {
-		ticket  ticketing.ID
+		ticket  domain.ID
 		outcome string
-		stands  ticketing.Status
+		stands  domain.Status
 		left    int
 	}{
-		{first, approve, ticketing.Approved, 2},
-		{second, reject, ticketing.Rejected, 3},
-		{first, undo, ticketing.Rejected, 2},
-		{first, approve, ticketing.Approved, 3}, // later than the other, though its number was free
-		{first, undo, ticketing.Rejected, 2},
-		{second, undo, ticketing.Held, 1},
+		{first, approve, domain.Approved, 2},
+		{second, reject, domain.Rejected, 3},
+		{first, undo, domain.Rejected, 2},
+		{first, approve, domain.Approved, 3}, // later than the other, though its number was free
+		{first, undo, domain.Rejected, 2},
+		{second, undo, domain.Held, 1},
 	} {
 		say(step.ticket, step.outcome)
 		eventually(t, "the decision is told", func() bool {
@@ -84,7 +84,7 @@ func TestTakenBack(t *testing.T) {
 			if err != nil || len(evs) == 0 {
 				t.Fatal(len(evs), err)
 			}
-			d := evs[len(evs)-1].Data.(*ticketing.Moderated).Decision
+			d := evs[len(evs)-1].Data.(*domain.Moderated).Decision
 			return d.At.Equal(w.at) && d.Ticket == step.ticket && d.Status == step.stands
 		})
 		ds, err := w.Decisions(t.Context(), ann.ID, held.Subject)
@@ -92,10 +92,10 @@ func TestTakenBack(t *testing.T) {
 			t.Fatalf("%v %v: %+v, %v", step.ticket, step.outcome, ds, err)
 		}
 	}
-	if cases, _, _, _ := w.all(Query{Slot: ann.ID.Slot()}); len(cases) != 1 || cases[0].Human || cases[0].Status != ticketing.Held {
+	if cases, _, _, _ := w.all(Query{Slot: ann.ID.Slot()}); len(cases) != 1 || cases[0].Human || cases[0].Status != domain.Held {
 		t.Errorf("a backtest would take it for a person's: %+v", cases)
 	}
-	if log, err := w.DecisionLog(t.Context(), ticketing.DecisionFilter{}, ticketing.Page{Limit: 10}); err != nil || len(log.Decisions) != 1 {
+	if log, err := w.DecisionLog(t.Context(), domain.DecisionFilter{}, domain.Page{Limit: 10}); err != nil || len(log.Decisions) != 1 {
 		t.Errorf("the log has %+v (%v)", log.Decisions, err)
 	}
 }
@@ -105,19 +105,19 @@ func TestTakenBack(t *testing.T) {
 func TestTakenBackBeforeRules(t *testing.T) {
 	w := newWorld(t, hosttest.HoldAll)
 	ann := w.author(0)
-	c := ticketing.Ticket{ID: ticketing.NewID(ann.ID.Slot(), noon, 1), Kind: ticketing.TicketReport, State: ticketing.TicketClosed, Moved: 1, ClosedAt: noon, Item: ticketing.KindComment,
-		Subject: ticketing.NewID(0, noon, 2), Rev: 1, Author: ann.ID, Outcome: ticketing.OutcomeApprove, DecidedBy: ticketing.NewID(3, noon, 3)}
+	c := domain.Ticket{ID: domain.NewID(ann.ID.Slot(), noon, 1), Kind: domain.TicketReport, State: domain.TicketClosed, Moved: 1, ClosedAt: noon, Item: domain.KindComment,
+		Subject: domain.NewID(0, noon, 2), Rev: 1, Author: ann.ID, Outcome: domain.OutcomeApprove, DecidedBy: domain.NewID(3, noon, 3)}
 	undone := c
-	undone.State, undone.Moved, undone.Outcome = ticketing.TicketOpen, 2, ""
+	undone.State, undone.Moved, undone.Outcome = domain.TicketOpen, 2, ""
 	log := w.sys.Shard(Name, 0).Local().Feed()
 	before := log.Head()
-	w.emit("tickets", &ticketing.TicketDecided{Ticket: c}, &ticketing.TicketDecided{Ticket: undone})
+	w.emit("tickets", &domain.TicketDecided{Ticket: c}, &domain.TicketDecided{Ticket: undone})
 	eventually(t, "it waits", func() bool {
 		evs, _, err := log.Poll(t.Context(), shard.Consumer{Service: "test"}, before, before.Seq, 0)
 		if err != nil {
 			t.Fatal(err)
 		}
-		return len(evs) == 2 && evs[1].Data.(*ticketing.Moderated).Decision.Status == ticketing.Pending
+		return len(evs) == 2 && evs[1].Data.(*domain.Moderated).Decision.Status == domain.Pending
 	})
 }
 
@@ -126,38 +126,38 @@ func TestTakenBackBeforeRules(t *testing.T) {
 func TestLateVerdict(t *testing.T) {
 	w := newWorld(t, hosttest.ApproveAll)
 	w.rules(rule("approve", hosttest.ApproveAll, ""))
-	verdict := func(d *ticketing.Decision, ticket uint64, moved uint64, after time.Duration, outcome string) *ticketing.TicketDecided {
-		t := ticketing.Ticket{ID: ticketing.NewID(d.Author.Slot(), d.At, ticket), Kind: ticketing.TicketReport, State: ticketing.TicketClosed, Moved: moved, ClosedAt: d.At.Add(after),
-			Item: d.Kind, Subject: d.Subject, Rev: 1, Author: d.Author, Outcome: outcome, DecidedBy: ticketing.NewID(3, noon, 3)}
+	verdict := func(d *domain.Decision, ticket uint64, moved uint64, after time.Duration, outcome string) *domain.TicketDecided {
+		t := domain.Ticket{ID: domain.NewID(d.Author.Slot(), d.At, ticket), Kind: domain.TicketReport, State: domain.TicketClosed, Moved: moved, ClosedAt: d.At.Add(after),
+			Item: d.Kind, Subject: d.Subject, Rev: 1, Author: d.Author, Outcome: outcome, DecidedBy: domain.NewID(3, noon, 3)}
 		if outcome == "" {
-			t.State, t.ClosedAt, t.DecidedBy = ticketing.TicketOpen, time.Time{}, ticketing.ID{}
+			t.State, t.ClosedAt, t.DecidedBy = domain.TicketOpen, time.Time{}, domain.ID{}
 		}
-		return &ticketing.TicketDecided{Ticket: t}
+		return &domain.TicketDecided{Ticket: t}
 	}
-	approve, reject, undo := ticketing.OutcomeApprove, ticketing.OutcomeReject, ""
+	approve, reject, undo := domain.OutcomeApprove, domain.OutcomeReject, ""
 	for _, tc := range []struct {
 		name   string
-		events func(d *ticketing.Decision) []ticketing.EventData
+		events func(d *domain.Decision) []domain.EventData
 		want   []string
 	}{
-		{"in order", func(d *ticketing.Decision) []ticketing.EventData {
-			return []ticketing.EventData{verdict(d, 1, 3, time.Second, approve), verdict(d, 2, 1, 2*time.Second, reject)}
+		{"in order", func(d *domain.Decision) []domain.EventData {
+			return []domain.EventData{verdict(d, 1, 3, time.Second, approve), verdict(d, 2, 1, 2*time.Second, reject)}
 		}, []string{"1 approved", "1 approved", "1 rejected", "2 held"}},
-		{"after it was taken back", func(d *ticketing.Decision) []ticketing.EventData {
-			return []ticketing.EventData{verdict(d, 1, 4, 0, undo), verdict(d, 1, 3, time.Second, reject)}
+		{"after it was taken back", func(d *domain.Decision) []domain.EventData {
+			return []domain.EventData{verdict(d, 1, 4, 0, undo), verdict(d, 1, 3, time.Second, reject)}
 		}, []string{"1 approved", "2 approved"}},
-		{"after another one by the same ticket", func(d *ticketing.Decision) []ticketing.EventData {
-			return []ticketing.EventData{verdict(d, 1, 3, time.Second, reject), verdict(d, 1, 5, 3*time.Second, approve), verdict(d, 1, 4, 0, undo)}
+		{"after another one by the same ticket", func(d *domain.Decision) []domain.EventData {
+			return []domain.EventData{verdict(d, 1, 3, time.Second, reject), verdict(d, 1, 5, 3*time.Second, approve), verdict(d, 1, 4, 0, undo)}
 		}, []string{"1 approved", "1 approved", "2 held"}}, // which was written after the rejection
-		{"after another ticket's", func(d *ticketing.Decision) []ticketing.EventData {
-			return []ticketing.EventData{verdict(d, 2, 1, 2*time.Second, approve), verdict(d, 1, 3, time.Second, reject)}
+		{"after another ticket's", func(d *domain.Decision) []domain.EventData {
+			return []domain.EventData{verdict(d, 2, 1, 2*time.Second, approve), verdict(d, 1, 3, time.Second, reject)}
 		}, []string{"1 approved", "1 approved", "2 approved"}},
 	} {
 		t.Run(tc.name, func(t *testing.T) {
 			ann := w.author(0)
 			d, last := w.comment(ann, "Well."), w.comment(ann, "And now?")
 			w.later(time.Minute)
-			w.emit("comments", &ticketing.CommentEdited{Comment: ticketing.Comment{ID: d.Subject, Author: ann, Text: "Well!", Content: ticketing.Content{Rev: 2, EditedAt: w.at}}})
+			w.emit("comments", &domain.CommentEdited{Comment: domain.Comment{ID: d.Subject, Author: ann, Text: "Well!", Content: domain.Content{Rev: 2, EditedAt: w.at}}})
 			w.last(ann.ID, d.Subject, 2)
 			w.emit("tickets", append(tc.events(&d), verdict(&last, 9, 1, time.Second, reject))...)
 			w.last(ann.ID, last.Subject, 2)
@@ -167,7 +167,7 @@ func TestLateVerdict(t *testing.T) {
 }
 
 // decisionsAre compares all decisions about an item's revisions, such as "1 approved", in their order.
-func (w *world) decisionsAre(about *ticketing.Decision, want []string) {
+func (w *world) decisionsAre(about *domain.Decision, want []string) {
 	w.t.Helper()
 	ds, err := w.Decisions(w.t.Context(), about.Author, about.Subject)
 	var got []string

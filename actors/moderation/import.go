@@ -1,43 +1,43 @@
 package moderation
 
 import (
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/runtime/shard"
 )
 
 // bring records what was decided about an item before it was imported, as the word of the person who did that. It takes
 // the place of the rules' decision, so they are not asked; of a deleted item there is nothing to decide. An item
 // that was awaiting approval gets a ticket.
-func bring(tx *shard.Tx, item *ticketing.Item, was *ticketing.Content, by ticketing.ID) {
+func bring(tx *shard.Tx, item *domain.Item, was *domain.Content, by domain.ID) {
 	key := decisionKey(item.Author.ID, item.ID, item.Rev, 0)
 	if was.Deleted || tx.Has(key) {
 		return
 	}
-	d := &ticketing.Decision{Kind: item.Kind, Subject: item.ID, Rev: item.Rev, Author: item.Author.ID,
+	d := &domain.Decision{Kind: item.Kind, Subject: item.ID, Rev: item.Rev, Author: item.Author.ID,
 		Status: was.Status, Reason: was.Reason, By: by, At: tx.At(), Space: item.Space}
-	if d.Status != ticketing.Approved {
+	if d.Status != domain.Approved {
 		d.Post = item.Post
 	}
-	if d.Status == ticketing.Held {
-		d.By = ticketing.ID{} // nobody has reviewed it
+	if d.Status == domain.Held {
+		d.By = domain.ID{} // nobody has reviewed it
 	}
 	d.ID = decisionID(item.Author.ID.Slot(), item.ID, item.Rev, 0, d.At)
-	var counts ticketing.Counts
+	var counts domain.Counts
 	counted := countsKey(item.Space, item.Author.ID)
 	tx.Get(counted, &counts)
 	count(&counts, d.Status)
 	tx.Put(counted, &counts)
 	tx.Put(key, d)
 	keep(tx, d.ID, item, nil, nil)
-	if d.Status == ticketing.Held || previouslyHeld(tx, item) { // the event opens a ticket, or supersedes the open one
-		e := ticketing.Moderated{Decision: *d}
+	if d.Status == domain.Held || previouslyHeld(tx, item) { // the event opens a ticket, or supersedes the open one
+		e := domain.Moderated{Decision: *d}
 		e.Decision.Post = item.Post
 		tx.Emit(&e)
 	}
 }
 
 // previouslyHeld reports whether the revision before this one was held.
-func previouslyHeld(tx *shard.Tx, item *ticketing.Item) bool {
-	var d ticketing.Decision
-	return item.Rev > 1 && tx.Get(decisionKey(item.Author.ID, item.ID, item.Rev-1, 0), &d) && d.Status == ticketing.Held
+func previouslyHeld(tx *shard.Tx, item *domain.Item) bool {
+	var d domain.Decision
+	return item.Rev > 1 && tx.Get(decisionKey(item.Author.ID, item.ID, item.Rev-1, 0), &d) && d.Status == domain.Held
 }

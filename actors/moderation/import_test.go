@@ -3,8 +3,8 @@ package moderation
 import (
 	"testing"
 
-	"ticketing"
-	"ticketing/plugins/host/hosttest"
+	"ticketing/domain"
+	"ticketing/test/testutil/hosttest"
 )
 
 // What was decided about an item before it was imported is a person's decision: no rule is asked, and backtests compare
@@ -12,12 +12,12 @@ import (
 func TestBring(t *testing.T) {
 	w := newWorld(t, hosttest.HoldAll)
 	w.rules(rule("hold", hosttest.HoldAll, ""))
-	ann, by := w.author(0), ticketing.NewID(1, noon, 99)
-	for i, status := range []ticketing.Status{ticketing.Approved, ticketing.Rejected} {
-		c := ticketing.Comment{ID: ticketing.NewID(0, noon, uint64(i+1)), Post: ticketing.NewID(0, noon, 9), Author: ann,
-			Text: "Well.", Content: ticketing.Content{Rev: 1, CreatedAt: noon}}
-		c.Keep(&ticketing.Standing{By: by, Status: status})
-		w.emit("comments", &ticketing.CommentCreated{Comment: c, By: by})
+	ann, by := w.author(0), domain.NewID(1, noon, 99)
+	for i, status := range []domain.Status{domain.Approved, domain.Rejected} {
+		c := domain.Comment{ID: domain.NewID(0, noon, uint64(i+1)), Post: domain.NewID(0, noon, 9), Author: ann,
+			Text: "Well.", Content: domain.Content{Rev: 1, CreatedAt: noon}}
+		c.Keep(&domain.Standing{By: by, Status: status})
+		w.emit("comments", &domain.CommentCreated{Comment: c, By: by})
 		if d := w.last(ann.ID, c.ID, 1); d.Status != status || d.By != by || len(d.Rules) > 0 || d.Reason != c.Reason {
 			t.Errorf("%+v", d)
 		}

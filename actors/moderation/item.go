@@ -3,26 +3,26 @@ package moderation
 import (
 	"time"
 
-	"ticketing"
-	"ticketing/internal/markdown"
+	"ticketing/domain"
+	"ticketing/internal/text/markdown"
 )
 
 // Rules get texts as people read them, and where links lead: marks neither hide a word nor add one.
 
-func postItem(p *ticketing.Post, at time.Time) *ticketing.Item {
-	return &ticketing.Item{Kind: ticketing.KindPost, ID: p.ID, Rev: p.Rev, Title: p.Title,
+func postItem(p *domain.Post, at time.Time) *domain.Item {
+	return &domain.Item{Kind: domain.KindPost, ID: p.ID, Rev: p.Rev, Title: p.Title,
 		Text: markdown.ForRules(p.Format, p.Body), Author: p.Author, AuthorAge: age(p.Author.ID, at), At: at,
 		Locale: p.Locale, Roles: p.Roles, Space: p.Space}
 }
 
-func commentItem(c *ticketing.Comment, at time.Time) *ticketing.Item {
-	return &ticketing.Item{Kind: ticketing.KindComment, ID: c.ID, Rev: c.Rev, Post: c.Post, Parent: c.Parent,
+func commentItem(c *domain.Comment, at time.Time) *domain.Item {
+	return &domain.Item{Kind: domain.KindComment, ID: c.ID, Rev: c.Rev, Post: c.Post, Parent: c.Parent,
 		Text: markdown.ForRules(c.Format, c.Text), Author: c.Author, AuthorAge: age(c.Author.ID, at), At: at,
 		Locale: c.Locale, Roles: c.Roles, Space: c.Space}
 }
 
 // age is how long the author's account existed at a time, in milliseconds: an account's ID carries when it was made.
 // Imported items may be older than their author's account; then it is 0.
-func age(author ticketing.ID, at time.Time) int64 {
+func age(author domain.ID, at time.Time) int64 {
 	return max(at.Sub(author.Time()).Milliseconds(), 0)
 }

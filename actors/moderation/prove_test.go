@@ -3,9 +3,9 @@ package moderation
 import (
 	"testing"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/plugins/abi"
-	"ticketing/plugins/host/hosttest"
+	"ticketing/test/testutil/hosttest"
 )
 
 // A shard takes no rules whose golden tests fail on its node, and judges by those that it has.
@@ -18,11 +18,11 @@ func TestShardTakesProvenRules(t *testing.T) {
 	w := newWorld(t, hosttest.ApproveAll, bad)
 	w.rules(rule("r", hosttest.ApproveAll, ""))
 	_, err = w.TakeGeneration(t.Context(), 0, worldShards,
-		ticketing.RuleSet{Generation: w.gen + 1, Rules: []ticketing.Rule{rule("r", bad, "")}})
-	if ticketing.KindOf(err) != ticketing.Invalid {
+		domain.RuleSet{Generation: w.gen + 1, Rules: []domain.Rule{rule("r", bad, "")}})
+	if domain.KindOf(err) != domain.Invalid {
 		t.Errorf("taken: %v", err)
 	}
-	if d := w.comment(w.author(0), "x"); d.Generation != w.gen || d.Status != ticketing.Approved {
+	if d := w.comment(w.author(0), "x"); d.Generation != w.gen || d.Status != domain.Approved {
 		t.Errorf("%+v", d)
 	}
 }

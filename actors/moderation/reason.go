@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/runtime/shard"
 )
 
@@ -13,10 +13,10 @@ import (
 const noReason = "The moderator did not give a reason."
 
 // lastDecision returns the decision that counts for a revision, or the zero value if there is none.
-func lastDecision(tx *shard.Tx, author, subject ticketing.ID, rev uint32) (d ticketing.Decision) {
+func lastDecision(tx *shard.Tx, author, subject domain.ID, rev uint32) (d domain.Decision) {
 	key := decisionKey(author, subject, rev, 0)
 	tx.Scan(key[:len(key)-2], func(_ shard.Key, decode func(any)) bool {
-		d = ticketing.Decision{}
+		d = domain.Decision{}
 		decode(&d)
 		return true
 	})
@@ -25,20 +25,20 @@ func lastDecision(tx *shard.Tx, author, subject ticketing.ID, rev uint32) (d tic
 
 // standingReason returns the reason that a rejection without a note keeps: that of an earlier rejection, or what a rule
 // found when it held the revision. A reason that only announces the review would be wrong after it.
-func standingReason(tx *shard.Tx, d *ticketing.Decision) string {
+func standingReason(tx *shard.Tx, d *domain.Decision) string {
 	last := lastDecision(tx, d.Author, d.Subject, d.Rev)
-	found := slices.ContainsFunc(last.Rules, func(o ticketing.RuleOutcome) bool { return o.Detail == last.Reason }) &&
+	found := slices.ContainsFunc(last.Rules, func(o domain.RuleOutcome) bool { return o.Detail == last.Reason }) &&
 		!strings.Contains(last.Reason, "moderator will")
-	if last.Status == ticketing.Rejected || last.Status == ticketing.Held && (found || last.Reason == removedCopyReason) {
+	if last.Status == domain.Rejected || last.Status == domain.Held && (found || last.Reason == removedCopyReason) {
 		return last.Reason
 	}
 	return ""
 }
 
 // rejectionReason returns the reason of the decision d, by which a ticket rejects a revision.
-func rejectionReason(tx *shard.Tx, d *ticketing.Decision, t *ticketing.Ticket) string {
-	if t.Kind == ticketing.TicketAppeal {
-		return ticketing.DeniedAppealReason(standingReason(tx, d), t.Note)
+func rejectionReason(tx *shard.Tx, d *domain.Decision, t *domain.Ticket) string {
+	if t.Kind == domain.TicketAppeal {
+		return domain.DeniedAppealReason(standingReason(tx, d), t.Note)
 	}
 	return cmp.Or(t.Note, standingReason(tx, d), noReason)
 }

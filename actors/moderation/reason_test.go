@@ -3,7 +3,7 @@ package moderation
 import (
 	"testing"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/plugins/rules"
 )
 
@@ -12,16 +12,16 @@ func TestEmptyNoteKeepsTheReason(t *testing.T) {
 	spam := rules.Builtin()[1]
 	w.rules(rule(spam.Name, spam.Module, string(spam.Config)))
 	const advert, links, blatant = "Subscribe!", "a.com b.com c.com", "Check out my channel a.com and subscribe"
-	reject := func(d ticketing.Decision, kind ticketing.TicketKind, note string) ticketing.Decision {
-		_, d = w.review(d, kind, ticketing.OutcomeReject, note)
+	reject := func(d domain.Decision, kind domain.TicketKind, note string) domain.Decision {
+		_, d = w.review(d, kind, domain.OutcomeReject, note)
 		return d
 	}
-	say := func(text string) ticketing.Decision { return w.comment(w.author(0), text) }
-	held, report, appeal := ticketing.TicketHeld, ticketing.TicketReport, ticketing.TicketAppeal
+	say := func(text string) domain.Decision { return w.comment(w.author(0), text) }
+	held, report, appeal := domain.TicketHeld, domain.TicketReport, domain.TicketAppeal
 	heldFor, rejectedFor := say(advert).Reason, say(blatant).Reason
 	for _, tc := range []struct {
 		name string
-		got  ticketing.Decision
+		got  domain.Decision
 		want string
 	}{
 		{"appeal", reject(reject(say(advert), held, "No ads."), appeal, ""), "No ads. Your appeal was denied."},
@@ -36,7 +36,7 @@ func TestEmptyNoteKeepsTheReason(t *testing.T) {
 		{"held only for a review", reject(say(links), held, ""), "The moderator did not give a reason."},
 		{"published content", reject(say("Hello."), report, ""), "The moderator did not give a reason."},
 	} {
-		if tc.got.Status != ticketing.Rejected || tc.got.Reason != tc.want {
+		if tc.got.Status != domain.Rejected || tc.got.Reason != tc.want {
 			t.Errorf("%s: %v %q, want %q", tc.name, tc.got.Status, tc.got.Reason, tc.want)
 		}
 	}

@@ -3,7 +3,7 @@ package moderation
 import (
 	"context"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/runtime/shard"
 	"ticketing/runtime/system"
 )
@@ -15,19 +15,19 @@ const opRecord = 40
 const maxSubjects = 100
 
 type byAuthor struct {
-	Author   ticketing.ID   `cbor:"1,keyasint"`
-	Subjects []ticketing.ID `cbor:"2,keyasint"`
-	Space    string         `cbor:"3,keyasint,omitempty"`
+	Author   domain.ID   `cbor:"1,keyasint"`
+	Subjects []domain.ID `cbor:"2,keyasint"`
+	Space    string      `cbor:"3,keyasint,omitempty"`
 }
 
 // record returns an author's counts, and the last decision about each of the subjects.
-func (s *service) record(v *shard.View, q *byAuthor) (ticketing.AuthorRecord, error) {
-	r := ticketing.AuthorRecord{Decisions: []ticketing.Decision{}}
-	if q.Space != ticketing.FirstSpace {
+func (s *service) record(v *shard.View, q *byAuthor) (domain.AuthorRecord, error) {
+	r := domain.AuthorRecord{Decisions: []domain.Decision{}}
+	if q.Space != domain.FirstSpace {
 		v.Get(countsKey(q.Space, q.Author), &r.Counts)
 	} else { // its moderators are those of all spaces
 		v.Scan(countsKey(q.Space, q.Author), func(_ shard.Key, decode func(any)) bool {
-			var c ticketing.Counts
+			var c domain.Counts
 			decode(&c)
 			sum := &r.Counts
 			sum.Approved, sum.Held = sum.Approved+c.Approved, sum.Held+c.Held
@@ -47,15 +47,15 @@ func (s *service) record(v *shard.View, q *byAuthor) (ticketing.AuthorRecord, er
 	return r, nil
 }
 
-// Record implements ticketing.ModerationService.
-func (c Client) Record(ctx context.Context, author ticketing.ID,
-	subjects []ticketing.ID) (ticketing.AuthorRecord, error) {
-	return c.RecordIn(ctx, ticketing.FirstSpace, author, subjects)
+// Record implements domain.ModerationService.
+func (c Client) Record(ctx context.Context, author domain.ID,
+	subjects []domain.ID) (domain.AuthorRecord, error) {
+	return c.RecordIn(ctx, domain.FirstSpace, author, subjects)
 }
 
-// RecordIn implements ticketing.ModerationService.
-func (c Client) RecordIn(ctx context.Context, space string, author ticketing.ID,
-	subjects []ticketing.ID) (ticketing.AuthorRecord, error) {
+// RecordIn implements domain.ModerationService.
+func (c Client) RecordIn(ctx context.Context, space string, author domain.ID,
+	subjects []domain.ID) (domain.AuthorRecord, error) {
 	q := &byAuthor{author, subjects, space}
-	return system.Query[ticketing.AuthorRecord](ctx, c.sys, Name, author.Slot(), opRecord, q)
+	return system.Query[domain.AuthorRecord](ctx, c.sys, Name, author.Slot(), opRecord, q)
 }

@@ -7,8 +7,8 @@ import (
 	"slices"
 	"time"
 
-	"ticketing"
-	"ticketing/internal/markdown"
+	"ticketing/domain"
+	"ticketing/internal/text/markdown"
 	"ticketing/runtime/shard"
 	"ticketing/runtime/system"
 )
@@ -17,7 +17,7 @@ import (
 // [markdown.HasHiddenText]. The node finds those revisions and has each of them re-evaluated once.
 //
 // The original decision and its evidence never change, so they still replay. If the rules object to the full text, a
-// new decision is appended. It is announced like any [ticketing.Decision.Late] decision, which format 5 already knows.
+// new decision is appended. It is announced like any [domain.Decision.Late] decision, which format 5 already knows.
 
 const (
 	opReevaluate = iota + 80
@@ -34,16 +34,16 @@ const hiddenTextReason = "Part of the text was hidden when it was approved, so a
 
 // reevaluation records that a revision needs no further re-evaluation.
 type reevaluation struct {
-	Decision ticketing.ID `cbor:"1,keyasint,omitzero"`  // that was appended; zero: none
-	Number   uint16       `cbor:"2,keyasint,omitempty"` // in that decision's key
+	Decision domain.ID `cbor:"1,keyasint,omitzero"`  // that was appended; zero: none
+	Number   uint16    `cbor:"2,keyasint,omitempty"` // in that decision's key
 }
 
-func reevaluatedKey(author, subject ticketing.ID, rev uint32) shard.Key {
+func reevaluatedKey(author, subject domain.ID, rev uint32) shard.Key {
 	return binary.BigEndian.AppendUint32(shard.KeyOf(tableReevaluated, author, subject[:]), rev)
 }
 
 // evidenceNumber returns the number in the key of the automatic decision that has the given ID and item.
-func evidenceNumber(v *shard.View, decision ticketing.ID, item *ticketing.Item) uint16 {
+func evidenceNumber(v *shard.View, decision domain.ID, item *domain.Item) uint16 {
 	var r reevaluation
 	if v.Get(reevaluatedKey(item.Author.ID, item.ID, item.Rev), &r) && r.Decision == decision {
 		return r.Number
@@ -53,14 +53,14 @@ func evidenceNumber(v *shard.View, decision ticketing.ID, item *ticketing.Item) 
 
 // A MarkdownRevision is one revision of a post or comment, with its source.
 type MarkdownRevision struct {
-	Author  ticketing.ID `cbor:"1,keyasint"`
-	Subject ticketing.ID `cbor:"2,keyasint"`
-	Rev     uint32       `cbor:"3,keyasint"`
-	Source  string       `cbor:"4,keyasint"`
+	Author  domain.ID `cbor:"1,keyasint"`
+	Subject domain.ID `cbor:"2,keyasint"`
+	Rev     uint32    `cbor:"3,keyasint"`
+	Source  string    `cbor:"4,keyasint"`
 }
 
 type reevaluate struct {
-	ticketing.Meta   `cbor:"1,keyasint"`
+	domain.Meta      `cbor:"1,keyasint"`
 	MarkdownRevision `cbor:"2,keyasint"`
 }
 
@@ -68,7 +68,7 @@ type reevaluate struct {
 // revision's standing decision is one that a re-evaluation has made.
 func (s *service) reevaluate(tx *shard.Tx, c *reevaluate) (stopped bool, err error) {
 	all := standing(tx, c.Author, c.Subject)
-	i := slices.IndexFunc(all, func(d ticketing.Decision) bool { return d.Rev == c.Rev })
+	i := slices.IndexFunc(all, func(d domain.Decision) bool { return d.Rev == c.Rev })
 	if i < 0 { // it is pending, and will be evaluated in full
 		return false, nil
 	}
@@ -77,19 +77,19 @@ func (s *service) reevaluate(tx *shard.Tx, c *reevaluate) (stopped bool, err err
 	if tx.Get(marker, &r) {
 		return r.Decision == all[i].ID, nil
 	}
-	var first ticketing.Decision
+	var first domain.Decision
 	var e storedEvidence
-	text := markdown.ForRules(ticketing.Markdown, c.Source)
+	text := markdown.ForRules(domain.Markdown, c.Source)
 	if !tx.Get(decisionKey(c.Author, c.Subject, c.Rev, 0), &first) || !tx.Get(evidenceKey(first.ID), &e) || e.Gone ||
 		e.Item.Text == text {
 		return false, nil
 	}
 	superseded := i < len(all)-1
-	if all[i].Status == ticketing.Approved {
+	if all[i].Status == domain.Approved {
 		named(&tx.View, &e)
 		e.Item.Text = text
 		if r, err = s.evaluateInFull(tx, &e.Item, &all[i], superseded); err != nil {
-			return false, ticketing.Wrap("moderation.reevaluate", err)
+			return false, domain.Wrap("moderation.reevaluate", err)
 		}
 	} else if !superseded {
 		// A moderator sees the full text before approving it. The end of a quarantine would use the stored evidence.
@@ -100,26 +100,26 @@ func (s *service) reevaluate(tx *shard.Tx, c *reevaluate) (stopped bool, err err
 }
 
 // evaluateInFull runs the rules on an approved revision, and appends a decision if they object.
-func (s *service) evaluateInFull(tx *shard.Tx, item *ticketing.Item, approval *ticketing.Decision,
+func (s *service) evaluateInFull(tx *shard.Tx, item *domain.Item, approval *domain.Decision,
 	superseded bool) (r reevaluation, err error) {
 	judge, generation, err := s.current(&tx.View)
 	if err != nil {
 		return r, err
 	}
 	judged := s.hear(&tx.View, judge, item, noMemory{})
-	if slices.ContainsFunc(judged.Outcomes, func(o ticketing.RuleOutcome) bool {
-		return o.Failure == ticketing.FailedShare
+	if slices.ContainsFunc(judged.Outcomes, func(o domain.RuleOutcome) bool {
+		return o.Failure == domain.FailedShare
 	}) {
-		return r, ticketing.Errorf(ticketing.Unavailable, ticketing.FailedShare)
+		return r, domain.Errorf(domain.Unavailable, domain.FailedShare)
 	}
 	d := conclude(item, judged.Outcomes)
 	switch {
-	case d.Status == ticketing.Approved:
+	case d.Status == domain.Approved:
 		return r, nil
 	case superseded: // it is shown in place of a newer revision, and a ticket can only be about that one
-		d.Status = ticketing.Rejected
+		d.Status = domain.Rejected
 	case !approval.By.IsZero(): // rules do not overrule a moderator, but this one has not seen everything
-		d.Status, d.Reason = ticketing.Held, hiddenTextReason
+		d.Status, d.Reason = domain.Held, hiddenTextReason
 	}
 	key := decisionKey(d.Author, d.Subject, d.Rev, 0)
 	tx.Scan(key[:len(key)-2], func(k shard.Key, _ func(any)) bool {
@@ -132,9 +132,9 @@ func (s *service) evaluateInFull(tx *shard.Tx, item *ticketing.Item, approval *t
 	tx.Put(decisionKey(d.Author, d.Subject, d.Rev, r.Number), d)
 	keep(tx, d.ID, item, judged.Reads, nil)
 	if approval.By.IsZero() && approval.Editor == nil {
-		recount(tx, d, ticketing.Approved)
+		recount(tx, d, domain.Approved)
 	}
-	tx.Emit(&ticketing.Moderated{Decision: *d})
+	tx.Emit(&domain.Moderated{Decision: *d})
 	return r, nil
 }
 
@@ -151,8 +151,8 @@ func (noMemory) Mark() int                                                      
 func (noMemory) Rewind(int)                                                     {}
 
 type advanceReevaluation struct {
-	ticketing.Meta `cbor:"1,keyasint"`
-	Cursor         []byte `cbor:"2,keyasint"`
+	domain.Meta `cbor:"1,keyasint"`
+	Cursor      []byte `cbor:"2,keyasint"`
 }
 
 func reevaluationCursor(v *shard.View, _ *struct{}) (cursor []byte, err error) {
@@ -163,7 +163,7 @@ func reevaluationCursor(v *shard.View, _ *struct{}) (cursor []byte, err error) {
 // advanceReevaluationCursor stores the cursor, unless a later one is stored. Before format 6, a node can go back to the
 // earlier release and approve hidden text behind the cursor.
 func advanceReevaluationCursor(tx *shard.Tx, c *advanceReevaluation) (struct{}, error) {
-	if err := ticketing.NeedsFormat(tx.Format(), ticketing.Format6); err != nil {
+	if err := domain.NeedsFormat(tx.Format(), domain.Format6); err != nil {
 		return struct{}{}, err
 	}
 	stored, err := reevaluationCursor(&tx.View, nil)
@@ -186,7 +186,7 @@ func (c Client) ReevaluationCursor(ctx context.Context) ([]byte, error) {
 	return system.Query[[]byte](ctx, c.sys, Name, 0, opReevaluationCursor, &struct{}{})
 }
 
-// AdvanceReevaluation stores a cursor that sorts after the stored one. It needs [ticketing.Format6].
+// AdvanceReevaluation stores a cursor that sorts after the stored one. It needs [domain.Format6].
 func (c Client) AdvanceReevaluation(ctx context.Context, cursor []byte) error {
 	cmd := &advanceReevaluation{Cursor: cursor}
 	_, _, err := system.Command[struct{}](ctx, c.sys, Name, 0, opAdvanceReevaluation, cmd)

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"time"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/runtime/shard"
 	"ticketing/runtime/system"
 )
@@ -19,18 +19,18 @@ type unasked struct {
 	Rules []string `cbor:"2,keyasint"`
 }
 
-func unaskedKey(author, subject ticketing.ID) shard.Key {
+func unaskedKey(author, subject domain.ID) shard.Key {
 	return shard.KeyOf(tableUnasked, author, subject[:])
 }
 
 // onlyUnasked returns the rules in quarantine, if nothing else keeps the item from being published.
-func onlyUnasked(d *ticketing.Decision) (rules []string) {
-	if d.Status == ticketing.Approved {
+func onlyUnasked(d *domain.Decision) (rules []string) {
+	if d.Status == domain.Approved {
 		return nil
 	}
 	for i := range d.Rules {
 		switch o := &d.Rules[i]; {
-		case o.Failure == ticketing.FailedQuarantined:
+		case o.Failure == domain.FailedQuarantined:
 			rules = append(rules, o.Rule)
 		case o.Catches():
 			return nil
@@ -40,25 +40,25 @@ func onlyUnasked(d *ticketing.Decision) (rules []string) {
 }
 
 type judgeAgain struct {
-	ticketing.Meta `cbor:"1,keyasint"`
-	First          ticketing.Slot `cbor:"2,keyasint"` // of the shard
-	End            ticketing.Slot `cbor:"3,keyasint"` // exclusive
-	Generation     uint64         `cbor:"4,keyasint"` // in which rules judge again
+	domain.Meta `cbor:"1,keyasint"`
+	First       domain.Slot `cbor:"2,keyasint"` // of the shard
+	End         domain.Slot `cbor:"3,keyasint"` // exclusive
+	Generation  uint64      `cbor:"4,keyasint"` // in which rules judge again
 }
 
 // judgeAgain judges some of what waits for rules that are out of quarantine, and reports whether there is more.
 func (s *service) judgeAgain(tx *shard.Tx, c *judgeAgain) (more bool, err error) {
 	judge, generation, err := s.current(&tx.View)
 	if err != nil {
-		return false, ticketing.Wrap("moderation.judgeAgain", err)
+		return false, domain.Wrap("moderation.judgeAgain", err)
 	}
 	if generation < c.Generation {
-		return false, ticketing.Errorf(ticketing.Unavailable, "The shard does not have these rules yet.")
+		return false, domain.Errorf(domain.Unavailable, "The shard does not have these rules yet.")
 	}
-	var set ticketing.RuleSet
+	var set domain.RuleSet
 	tx.Get(ruleSetKey(), &set)
 	suspended := func(name string) bool {
-		return slices.ContainsFunc(set.Rules, func(r ticketing.Rule) bool {
+		return slices.ContainsFunc(set.Rules, func(r domain.Rule) bool {
 			return r.Name == name && !r.SuspendedUntil.IsZero()
 		})
 	}
@@ -78,7 +78,7 @@ func (s *service) judgeAgain(tx *shard.Tx, c *judgeAgain) (more bool, err error)
 	}
 	for _, k := range keys {
 		tx.Delete(k)
-		author, subject := ticketing.ID(k[3:]), ticketing.ID(k[3+len(ticketing.ID{}):])
+		author, subject := domain.ID(k[3:]), domain.ID(k[3+len(domain.ID{}):])
 		s.again(tx, judge, generation, decisionKey(author, subject, due[string(k)].Rev, 0))
 	}
 	return more, nil
@@ -86,8 +86,8 @@ func (s *service) judgeAgain(tx *shard.Tx, c *judgeAgain) (more bool, err error)
 
 // again makes the rules' decision about a revision anew, with what the rules say that were not asked then,
 // unless something newer counts.
-func (s *service) again(tx *shard.Tx, judge ticketing.Judge, generation uint64, key shard.Key) {
-	var d ticketing.Decision
+func (s *service) again(tx *shard.Tx, judge domain.Judge, generation uint64, key shard.Key) {
+	var d domain.Decision
 	var e storedEvidence
 	if !tx.Get(key, &d) || !tx.Get(evidenceKey(d.ID), &e) || e.Gone || overtaken(tx, d.Author, d.Subject, key) {
 		return
@@ -98,7 +98,7 @@ func (s *service) again(tx *shard.Tx, judge ticketing.Judge, generation uint64, 
 	reads := make([][]byte, len(judged.Outcomes))
 	for i := range judged.Outcomes {
 		o := &judged.Outcomes[i]
-		if n := slices.IndexFunc(d.Rules, func(old ticketing.RuleOutcome) bool { return old.Rule == o.Rule }); n >= 0 &&
+		if n := slices.IndexFunc(d.Rules, func(old domain.RuleOutcome) bool { return old.Rule == o.Rule }); n >= 0 &&
 			memory.had[o.Rule] {
 			if *o = d.Rules[n]; n < len(e.Reads) {
 				reads[i] = e.Reads[n]
@@ -114,18 +114,18 @@ func (s *service) again(tx *shard.Tx, judge ticketing.Judge, generation uint64, 
 	tx.Put(key, next)
 	keep(tx, next.ID, &e.Item, reads, e.Outside)
 	recount(tx, next, d.Status)
-	if next.Status != ticketing.Held { // else its ticket stays as it is
-		tx.Emit(&ticketing.Moderated{Decision: *next, Text: e.brief()})
+	if next.Status != domain.Held { // else its ticket stays as it is
+		tx.Emit(&domain.Moderated{Decision: *next, Text: e.brief()})
 	}
 }
 
 // recount moves one of an author's items from one count to that of a decision.
-func recount(tx *shard.Tx, d *ticketing.Decision, from ticketing.Status) {
-	var c ticketing.Counts
+func recount(tx *shard.Tx, d *domain.Decision, from domain.Status) {
+	var c domain.Counts
 	key := countsKey(d.Space, d.Author)
 	tx.Get(key, &c)
-	for status, n := range map[ticketing.Status]*uint32{ticketing.Approved: &c.Approved, ticketing.Held: &c.Held,
-		ticketing.Rejected: &c.Rejected} {
+	for status, n := range map[domain.Status]*uint32{domain.Approved: &c.Approved, domain.Held: &c.Held,
+		domain.Rejected: &c.Rejected} {
 		if status == from && *n > 0 {
 			*n--
 		}
@@ -135,10 +135,10 @@ func recount(tx *shard.Tx, d *ticketing.Decision, from ticketing.Status) {
 }
 
 // answered are the rules that were asked.
-func answered(d *ticketing.Decision) map[string]bool {
+func answered(d *domain.Decision) map[string]bool {
 	had := map[string]bool{}
 	for i := range d.Rules {
-		had[d.Rules[i].Rule] = d.Rules[i].Failure != ticketing.FailedQuarantined
+		had[d.Rules[i].Rule] = d.Rules[i].Failure != domain.FailedQuarantined
 	}
 	return had
 }
@@ -150,7 +150,7 @@ type latecomer struct {
 	had map[string]bool
 }
 
-// AddCounter implements ticketing.RuleState.
+// AddCounter implements domain.RuleState.
 func (m *latecomer) AddCounter(rule string, ns uint32, key []byte, delta int64, window time.Duration,
 	at time.Time) (int64, bool) {
 	if m.had[rule] {
@@ -159,7 +159,7 @@ func (m *latecomer) AddCounter(rule string, ns uint32, key []byte, delta int64, 
 	return m.memory.AddCounter(rule, ns, key, delta, window, at)
 }
 
-// Value implements ticketing.RuleState.
+// Value implements domain.RuleState.
 func (m *latecomer) Value(rule string, key []byte, at time.Time) ([]byte, bool) {
 	if m.had[rule] {
 		return nil, false
@@ -167,7 +167,7 @@ func (m *latecomer) Value(rule string, key []byte, at time.Time) ([]byte, bool) 
 	return m.memory.Value(rule, key, at)
 }
 
-// SetValue implements ticketing.RuleState.
+// SetValue implements domain.RuleState.
 func (m *latecomer) SetValue(rule string, key, value []byte, ttl time.Duration, at time.Time) bool {
 	return m.had[rule] || m.memory.SetValue(rule, key, value, ttl, at)
 }
@@ -179,7 +179,7 @@ func (c Client) JudgeAgain(ctx context.Context, index, shards int, generation ui
 		var err error
 		cmd := &judgeAgain{First: slotOf(index, shards), End: slotOf(index+1, shards), Generation: generation}
 		if more, _, err = system.Command[bool](ctx, c.sys, Name, cmd.First, opJudgeAgain, cmd); err != nil {
-			return ticketing.Wrap("moderation.JudgeAgain", err)
+			return domain.Wrap("moderation.JudgeAgain", err)
 		}
 	}
 	return nil

@@ -4,8 +4,8 @@ import (
 	"testing"
 	"time"
 
-	"ticketing"
-	"ticketing/plugins/host/hosttest"
+	"ticketing/domain"
+	"ticketing/test/testutil/hosttest"
 )
 
 func (w *world) judgeAgain() {
@@ -27,32 +27,32 @@ func TestWhatAQuarantineHeldIsJudged(t *testing.T) {
 	w.rules(gone, counts)
 	ann := w.author(0)
 	fine, bad, decided := w.comment(ann, "fine"), w.comment(ann, "boom"), w.comment(ann, "a person looks")
-	if fine.Status != ticketing.Held || bad.Status != ticketing.Held {
+	if fine.Status != domain.Held || bad.Status != domain.Held {
 		t.Fatalf("%+v", fine)
 	}
-	w.emit("tickets", &ticketing.TicketDecided{Ticket: ticketing.Ticket{ID: ticketing.NewID(ann.ID.Slot(), noon, 99),
-		Kind: ticketing.TicketHeld, Item: ticketing.KindComment, Subject: decided.Subject, Rev: 1, Author: ann.ID,
-		Outcome: ticketing.OutcomeReject, DecidedBy: ticketing.NewID(9, noon, 1), ClosedAt: noon, Moved: 2}})
+	w.emit("tickets", &domain.TicketDecided{Ticket: domain.Ticket{ID: domain.NewID(ann.ID.Slot(), noon, 99),
+		Kind: domain.TicketHeld, Item: domain.KindComment, Subject: decided.Subject, Rev: 1, Author: ann.ID,
+		Outcome: domain.OutcomeReject, DecidedBy: domain.NewID(9, noon, 1), ClosedAt: noon, Moved: 2}})
 	w.last(ann.ID, decided.Subject, 2)
 	w.judgeAgain() // nothing: the rule is not back
-	if d := w.last(ann.ID, fine.Subject, 1); d.Status != ticketing.Held {
+	if d := w.last(ann.ID, fine.Subject, 1); d.Status != domain.Held {
 		t.Fatalf("%+v", d)
 	}
 
 	w.rules(boom, counts)
 	w.judgeAgain()
 	d := w.last(ann.ID, fine.Subject, 1)
-	if d.Status != ticketing.Approved || d.ID != fine.ID || !d.Late() || d.Generation != w.gen ||
+	if d.Status != domain.Approved || d.ID != fine.ID || !d.Late() || d.Generation != w.gen ||
 		d.Rules[0].Failure != "" || d.Rules[1].Code != fine.Rules[1].Code {
 		t.Errorf("%+v", d)
 	}
 	if r := w.replay(d.ID); !r.Same {
 		t.Errorf("%+v", r)
 	}
-	if d := w.last(ann.ID, bad.Subject, 1); d.Status != ticketing.Held || d.Rules[0].Failure != "trap: unreachable" {
+	if d := w.last(ann.ID, bad.Subject, 1); d.Status != domain.Held || d.Rules[0].Failure != "trap: unreachable" {
 		t.Errorf("%+v", d)
 	}
-	if d := w.last(ann.ID, decided.Subject, 2); d.Status != ticketing.Rejected || d.By.IsZero() {
+	if d := w.last(ann.ID, decided.Subject, 2); d.Status != domain.Rejected || d.By.IsZero() {
 		t.Errorf("%+v", d)
 	}
 	if r, err := w.Record(t.Context(), ann.ID, nil); err != nil || r.Counts.Held != 2 || r.Counts.Approved != 1 {

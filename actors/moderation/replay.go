@@ -4,18 +4,18 @@ import (
 	"context"
 	"errors"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/runtime/system"
 )
 
-// Replay implements ticketing.ModerationService.
-func (c Client) Replay(ctx context.Context, id ticketing.ID) (ticketing.Replay, error) {
+// Replay implements domain.ModerationService.
+func (c Client) Replay(ctx context.Context, id domain.ID) (domain.Replay, error) {
 	const op = "moderation.Replay"
 	r, err := c.record(ctx, id)
 	if err != nil {
-		return ticketing.Replay{}, ticketing.Wrap(op, err)
+		return domain.Replay{}, domain.Wrap(op, err)
 	}
-	out := ticketing.Replay{Decision: r.Decision, Rules: []ticketing.RuleReplay{}}
+	out := domain.Replay{Decision: r.Decision, Rules: []domain.RuleReplay{}}
 	if out.Note = why(&r); out.Note != "" {
 		return out, nil
 	}
@@ -27,7 +27,7 @@ func (c Client) Replay(ctx context.Context, id ticketing.ID) (ticketing.Replay, 
 		}
 		again, err := c.replayOne(ctx, r.Evidence, stored, reads)
 		if err != nil {
-			return out, ticketing.Wrap(op, err)
+			return out, domain.Wrap(op, err)
 		}
 		if r.Nameless && !again.Same && again.Note != "" {
 			again.Note += " The author's account was removed, and with it the name that the rule saw."
@@ -38,20 +38,20 @@ func (c Client) Replay(ctx context.Context, id ticketing.ID) (ticketing.Replay, 
 	return out, nil
 }
 
-// Seen implements ticketing.ModerationService.
-func (c Client) Seen(ctx context.Context, id ticketing.ID) (ticketing.Item, error) {
+// Seen implements domain.ModerationService.
+func (c Client) Seen(ctx context.Context, id domain.ID) (domain.Item, error) {
 	r, err := c.record(ctx, id)
 	if err == nil && r.Evidence == nil {
-		err = ticketing.Errorf(ticketing.NotFound, "What the rules saw is not kept.")
+		err = domain.Errorf(domain.NotFound, "What the rules saw is not kept.")
 	}
 	if err != nil {
-		return ticketing.Item{}, ticketing.Wrap("moderation.Seen", err)
+		return domain.Item{}, domain.Wrap("moderation.Seen", err)
 	}
 	return r.Evidence.Item, nil
 }
 
 // record finds a decision and its evidence.
-func (c Client) record(ctx context.Context, id ticketing.ID) (Record, error) {
+func (c Client) record(ctx context.Context, id domain.ID) (Record, error) {
 	return system.Query[Record](ctx, c.sys, Name, id.Slot(), opDecision, &byID{id})
 }
 
@@ -71,19 +71,19 @@ func why(r *Record) string {
 }
 
 // replayOne recomputes one outcome. What is not there any more is said in its note; other errors are returned.
-func (c Client) replayOne(ctx context.Context, e *ticketing.Evidence, stored ticketing.RuleOutcome,
-	reads []byte) (ticketing.RuleReplay, error) {
-	out := ticketing.RuleReplay{Rule: stored.Rule, Stored: stored}
+func (c Client) replayOne(ctx context.Context, e *domain.Evidence, stored domain.RuleOutcome,
+	reads []byte) (domain.RuleReplay, error) {
+	out := domain.RuleReplay{Rule: stored.Rule, Stored: stored}
 	config, err := system.Query[[]byte](ctx, c.sys, Name, e.Item.Author.ID.Slot(), opConfig, &whichConfig{stored.Config})
 	if err == nil {
 		out, err = c.replayer.Replay(ctx, &e.Item, stored, config, reads)
 	}
-	switch ticketing.KindOf(err) {
-	case ticketing.OK:
+	switch domain.KindOf(err) {
+	case domain.OK:
 		return out, nil
-	case ticketing.NotFound:
+	case domain.NotFound:
 		out.Same, out.Note = false, err.Error()
-		if e := new(ticketing.Error); errors.As(err, &e) {
+		if e := new(domain.Error); errors.As(err, &e) {
 			out.Note = e.Msg
 		}
 		return out, nil

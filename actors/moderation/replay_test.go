@@ -4,9 +4,9 @@ import (
 	"testing"
 	"time"
 
-	"ticketing"
-	"ticketing/plugins/host/hosttest"
+	"ticketing/domain"
 	"ticketing/plugins/rules"
+	"ticketing/test/testutil/hosttest"
 )
 
 // Every decision of rules is recomputed bit for bit from what is stored: what counters said then, not what they say
@@ -17,7 +17,7 @@ func TestReplay(t *testing.T) {
 	w.rules(rule("spam", spam.Module, `{"rate": {"items": 2, "seconds": 60}}`), rule("probe", hosttest.Probe, ""),
 		rule("trap", hosttest.Trap, ""))
 	ann := w.author(1)
-	var decisions []ticketing.Decision
+	var decisions []domain.Decision
 	for range 4 {
 		decisions = append(decisions, w.comment(ann, "hello there, this is a comment"))
 		w.later(time.Second)
@@ -42,7 +42,7 @@ func TestReplayOfMemory(t *testing.T) {
 	w := newWorld(t, hosttest.Ask)
 	w.rules(rule("ask", hosttest.Ask, ""))
 	ann := w.author(1)
-	var decisions []ticketing.Decision
+	var decisions []domain.Decision
 	for _, text := range []string{"one", "three", "sixteen", "two"} {
 		decisions = append(decisions, w.post(ann, "count and put", text))
 		w.later(time.Second)
@@ -77,7 +77,7 @@ func TestReplayNotices(t *testing.T) {
 		t.Fatal(err)
 	}
 	reads = rec.Evidence.Reads[0]
-	again := func(stored ticketing.RuleOutcome, config string, reads []byte) ticketing.RuleReplay {
+	again := func(stored domain.RuleOutcome, config string, reads []byte) domain.RuleReplay {
 		t.Helper()
 		r, err := w.host.Replay(t.Context(), &rec.Evidence.Item, stored, []byte(config), reads)
 		if err != nil {
@@ -90,7 +90,7 @@ func TestReplayNotices(t *testing.T) {
 	}
 	other := d.Rules[0]
 	other.Score++
-	for name, r := range map[string]ticketing.RuleReplay{
+	for name, r := range map[string]domain.RuleReplay{
 		"config": again(d.Rules[0], `{"rate": {"items": 100, "seconds": 60}}`, reads),
 		"reads":  again(d.Rules[0], config, []byte{2}),
 		"short":  again(d.Rules[0], config, nil),
@@ -109,10 +109,10 @@ func TestReplayWithoutEvidence(t *testing.T) {
 	ann := w.author(1)
 	d := w.comment(ann, "hello")
 	w.later(time.Second)
-	ticket := ticketing.Ticket{ID: ticketing.NewID(ann.ID.Slot(), w.at, 1), Kind: ticketing.TicketHeld, ClosedAt: w.at,
-		Item: ticketing.KindComment, Subject: d.Subject, Rev: 1, Author: ann.ID, DecidedBy: ticketing.NewID(3, noon, 3),
-		Outcome: ticketing.OutcomeApprove}
-	w.emit("tickets", &ticketing.TicketDecided{Ticket: ticket})
+	ticket := domain.Ticket{ID: domain.NewID(ann.ID.Slot(), w.at, 1), Kind: domain.TicketHeld, ClosedAt: w.at,
+		Item: domain.KindComment, Subject: d.Subject, Rev: 1, Author: ann.ID, DecidedBy: domain.NewID(3, noon, 3),
+		Outcome: domain.OutcomeApprove}
+	w.emit("tickets", &domain.TicketDecided{Ticket: ticket})
 	human := w.last(ann.ID, d.Subject, 2)
 	if r := w.replay(human.ID); r.Same || r.Note == "" || r.Decision.By != ticket.DecidedBy || len(r.Rules) != 0 {
 		t.Errorf("a person's decision: %+v", r)
@@ -120,7 +120,7 @@ func TestReplayWithoutEvidence(t *testing.T) {
 	if r := w.replay(d.ID); !r.Same {
 		t.Errorf("%+v", r)
 	}
-	w.emit("comments", &ticketing.CommentDeleted{Comment: ticketing.Comment{ID: d.Subject, Author: ann}})
+	w.emit("comments", &domain.CommentDeleted{Comment: domain.Comment{ID: d.Subject, Author: ann}})
 	eventually(t, "the evidence is gone", func() bool { return !w.replay(d.ID).Same })
 	if r := w.replay(d.ID); r.Note == "" || r.Decision.ID != d.ID || len(r.Rules) != 0 {
 		t.Errorf("of a deleted item: %+v", r)
@@ -128,8 +128,8 @@ func TestReplayWithoutEvidence(t *testing.T) {
 	if rec, err := w.record(t.Context(), d.ID); err != nil || !rec.Gone || rec.Evidence != nil {
 		t.Errorf("the text stayed: %+v %v", rec, err)
 	}
-	for _, id := range []ticketing.ID{ticketing.NewID(ann.ID.Slot(), w.at, 99), ticketing.NewID(700, w.at, 1)} {
-		if _, err := w.Replay(t.Context(), id); ticketing.KindOf(err) != ticketing.NotFound {
+	for _, id := range []domain.ID{domain.NewID(ann.ID.Slot(), w.at, 99), domain.NewID(700, w.at, 1)} {
+		if _, err := w.Replay(t.Context(), id); domain.KindOf(err) != domain.NotFound {
 			t.Errorf("%v", err)
 		}
 	}

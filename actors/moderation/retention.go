@@ -5,7 +5,7 @@ import (
 	"slices"
 	"time"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/runtime/shard"
 	"ticketing/runtime/system"
 )
@@ -14,18 +14,18 @@ import (
 const expireMost = 256
 
 // keptKey sorts the kept texts of a slot by space, and then by time.
-func keptKey(space string, decision ticketing.ID) shard.Key {
+func keptKey(space string, decision domain.ID) shard.Key {
 	return shard.KeyAt(tableKept, decision.Slot(), []byte(space), []byte{0}, decision[:])
 }
 
-func readKeptKey(k shard.Key) (space string, decision ticketing.ID) {
+func readKeptKey(k shard.Key) (space string, decision domain.ID) {
 	id := len(k) - len(decision)
-	return string(k[3 : id-1]), ticketing.ID(k[id:])
+	return string(k[3 : id-1]), domain.ID(k[id:])
 }
 
 type whichExpired struct {
-	Slot ticketing.Slot `cbor:"1,keyasint"`
-	At   time.Time      `cbor:"2,keyasint"`
+	Slot domain.Slot `cbor:"1,keyasint"`
+	At   time.Time   `cbor:"2,keyasint"`
 }
 
 // expired finds texts in a slot that are older than their space keeps them. Of each space it looks at one more.
@@ -50,8 +50,8 @@ func (s *service) expired(v *shard.View, q *whichExpired) (keys []shard.Key, err
 }
 
 type expire struct {
-	ticketing.Meta `cbor:"1,keyasint"`
-	Keys           []shard.Key `cbor:"2,keyasint"`
+	domain.Meta `cbor:"1,keyasint"`
+	Keys        []shard.Key `cbor:"2,keyasint"`
 }
 
 // expire takes texts away. Their decisions stay, so that they are not judged again.
@@ -61,7 +61,7 @@ func (s *service) expire(tx *shard.Tx, c *expire) (struct{}, error) {
 		_, decision := readKeptKey(k)
 		if it := forget(tx, decision); it != nil {
 			forgetRemoved(tx, it.Author.ID, it.ID)
-			tx.Emit(&ticketing.Withdrawn{Kind: ticketing.KindText, Subject: it.ID, Author: it.Author.ID, Rev: it.Rev})
+			tx.Emit(&domain.Withdrawn{Kind: domain.KindText, Subject: it.ID, Author: it.Author.ID, Rev: it.Rev})
 		}
 	}
 	return struct{}{}, nil
@@ -69,13 +69,13 @@ func (s *service) expire(tx *shard.Tx, c *expire) (struct{}, error) {
 
 // Expire takes away the texts of other systems that are older at a time than their spaces keep them.
 func (c Client) Expire(ctx context.Context, at time.Time) error {
-	for slot := ticketing.Slot(0); slot < ticketing.Slots; {
+	for slot := domain.Slot(0); slot < domain.Slots; {
 		keys, err := aside[[]shard.Key](ctx, c, slot, opExpired, &whichExpired{slot, at})
 		if err == nil && len(keys) > 0 {
 			_, _, err = system.Command[struct{}](ctx, c.sys, Name, slot, opExpire, &expire{Keys: keys})
 		}
 		if err != nil {
-			return ticketing.Wrap("moderation.Expire", err)
+			return domain.Wrap("moderation.Expire", err)
 		}
 		if len(keys) < expireMost {
 			slot++

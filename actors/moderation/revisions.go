@@ -5,7 +5,7 @@ import (
 	"encoding/binary"
 	"slices"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/runtime/shard"
 )
 
@@ -24,7 +24,7 @@ type revisions struct {
 }
 
 // storedRevisions reads keys only, and stops at the first one after the revision that was sent.
-func storedRevisions(tx *shard.Tx, item *ticketing.Item) (r revisions) {
+func storedRevisions(tx *shard.Tx, item *domain.Item) (r revisions) {
 	prefix, from := shard.KeyOf(tableDecision, item.Author.ID, item.ID[:]), decisionKey(item.Author.ID, item.ID, 0, 0)
 	if item.Rev > 1 { // skip the revisions in between
 		r.hasZero, from = tx.Has(from), decisionKey(item.Author.ID, item.ID, item.Rev, 0)
@@ -39,7 +39,7 @@ func storedRevisions(tx *shard.Tx, item *ticketing.Item) (r revisions) {
 
 // repeated returns the response to a revision that is already stored: its current decision if the content is the same,
 // and otherwise a conflict.
-func (r revisions) repeated(tx *shard.Tx, item *ticketing.Item) (v ticketing.Verdict, ok bool) {
+func (r revisions) repeated(tx *shard.Tx, item *domain.Item) (v domain.Verdict, ok bool) {
 	rev := item.Rev
 	legacyZero := !r.has && rev == 0 && r.next == 1 // release 916abab stored revision 0 as revision 1
 	if legacyZero {
@@ -61,16 +61,16 @@ func (r revisions) repeated(tx *shard.Tx, item *ticketing.Item) (v ticketing.Ver
 	return v, true
 }
 
-func conflict(reason string) ticketing.Verdict {
-	return ticketing.Verdict{Action: ticketing.ActionHold, Reason: reason, Conflict: true}
+func conflict(reason string) domain.Verdict {
+	return domain.Verdict{Action: domain.ActionHold, Reason: reason, Conflict: true}
 }
 
 // currentDecision returns the last decision about a stored revision, and the evidence of the automatic one.
-func currentDecision(tx *shard.Tx, item *ticketing.Item, rev uint32) (d ticketing.Decision, e storedEvidence) {
+func currentDecision(tx *shard.Tx, item *domain.Item, rev uint32) (d domain.Decision, e storedEvidence) {
 	first := decisionKey(item.Author.ID, item.ID, rev, 0)
-	var automatic ticketing.ID
+	var automatic domain.ID
 	tx.Scan(first[:len(first)-2], func(k shard.Key, decode func(any)) bool {
-		d = ticketing.Decision{}
+		d = domain.Decision{}
 		if decode(&d); numberOf(k) == 0 {
 			automatic = d.ID
 		}
@@ -82,7 +82,7 @@ func currentDecision(tx *shard.Tx, item *ticketing.Item, rev uint32) (d ticketin
 
 // digest returns the contentDigest of external content. It is zero for a post or comment, and for content that release
 // 916abab purged.
-func (e *storedEvidence) digest() ticketing.Digest {
+func (e *storedEvidence) digest() domain.Digest {
 	if e.Content.IsZero() && e.Outside != nil {
 		return contentDigest(&e.Item)
 	}
@@ -91,7 +91,7 @@ func (e *storedEvidence) digest() ticketing.Digest {
 
 // contentDigest covers everything that rules read about the content itself. Facts about the author, such as the name
 // and roles, may change between retries and are left out.
-func contentDigest(item *ticketing.Item) ticketing.Digest {
+func contentDigest(item *domain.Item) domain.Digest {
 	b := slices.Concat(item.ID[:], item.Parent[:], []byte{byte(item.Kind)})
 	for _, field := range []string{item.Locale, item.Title, item.Text} {
 		b = append(binary.AppendUvarint(b, uint64(len(field))), field...)

@@ -5,23 +5,23 @@ import (
 
 	"github.com/cockroachdb/pebble/v2"
 
-	"ticketing"
-	"ticketing/plugins/host/hosttest"
+	"ticketing/domain"
 	"ticketing/runtime/shard"
 	"ticketing/runtime/store"
 	"ticketing/runtime/system"
 	"ticketing/runtime/wire"
+	"ticketing/test/testutil/hosttest"
 )
 
 // storeAs916abab writes a rejected item without a content digest, as that release did.
-func (w *world) storeAs916abab(text ticketing.JudgeText, purged bool) ticketing.ID {
+func (w *world) storeAs916abab(text domain.JudgeText, purged bool) domain.ID {
 	w.t.Helper()
 	item := text.Item(w.at)
-	d := ticketing.Decision{Kind: ticketing.KindText, Subject: item.ID, Rev: 1, Author: item.Author.ID,
-		Status: ticketing.Rejected, ID: decisionID(item.Author.ID.Slot(), item.ID, 1, 0, w.at)}
+	d := domain.Decision{Kind: domain.KindText, Subject: item.ID, Rev: 1, Author: item.Author.ID,
+		Status: domain.Rejected, ID: decisionID(item.Author.ID.Slot(), item.ID, 1, 0, w.at)}
 	e := storedEvidence{Item: *item, Outside: &text.Text}
 	if purged {
-		e = storedEvidence{Item: ticketing.Item{ID: item.ID, Rev: 1}, Gone: true}
+		e = storedEvidence{Item: domain.Item{ID: item.ID, Rev: 1}, Gone: true}
 	}
 	const service = 4 // its number in newWorld
 	put := func(k shard.Key, value any) {
@@ -35,11 +35,11 @@ func (w *world) storeAs916abab(text ticketing.JudgeText, purged bool) ticketing.
 	return d.ID
 }
 
-func (w *world) verdict(key string, rev uint32, text string) ticketing.Verdict {
+func (w *world) verdict(key string, rev uint32, text string) domain.Verdict {
 	w.t.Helper()
 	c := outsideText(key, true)
 	c.Rev, c.Text.Text = rev, text
-	all, err := w.Client.Judge(w.t.Context(), ticketing.Meta{At: w.at}, []ticketing.JudgeText{c})
+	all, err := w.Client.Judge(w.t.Context(), domain.Meta{At: w.at}, []domain.JudgeText{c})
 	if err != nil {
 		w.t.Fatal(err)
 	}
@@ -76,7 +76,7 @@ func TestContentIsComparedAfterItExpires(t *testing.T) {
 	if _, _, err := system.Command[struct{}](t.Context(), w.sys, Name, id.Slot(), opExpire, purge); err != nil {
 		t.Fatal(err)
 	}
-	if _, err := w.Kept(t.Context(), id); ticketing.KindOf(err) != ticketing.NotFound {
+	if _, err := w.Kept(t.Context(), id); domain.KindOf(err) != domain.NotFound {
 		t.Fatalf("the text is still stored: %v", err)
 	}
 	if same, other := w.verdict("a", 1, "A secret."), w.verdict("a", 1, "Other."); same.Decision != id || !other.Conflict {

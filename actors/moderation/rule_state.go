@@ -5,19 +5,19 @@ import (
 	"encoding/binary"
 	"time"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/runtime/shard"
 )
 
 // memory is what the rules remember in one slot, as one command sees it: what they write commits with the decision.
 type memory struct {
 	tx    *shard.Tx
-	slot  ticketing.Slot
+	slot  domain.Slot
 	space string // of the item: a rule has another memory in each
 	due   []due  // rules whose rows are to be looked at when the item is judged
 }
 
-var _ ticketing.RuleState = (*memory)(nil)
+var _ domain.RuleState = (*memory)(nil)
 
 // storedValue is a rule's value under a key.
 type storedValue struct {
@@ -25,21 +25,21 @@ type storedValue struct {
 	Until time.Time `cbor:"2,keyasint,omitzero"` // zero: for good
 }
 
-func counterPrefix(slot ticketing.Slot, rule string) shard.Key {
+func counterPrefix(slot domain.Slot, rule string) shard.Key {
 	return shard.KeyAt(tableCounter, slot, []byte(rule), []byte{0})
 }
 
-func valuePrefix(slot ticketing.Slot, rule string) shard.Key {
+func valuePrefix(slot domain.Slot, rule string) shard.Key {
 	return shard.KeyAt(tableValue, slot, []byte(rule), []byte{0})
 }
 
-// AddCounter implements ticketing.RuleState.
+// AddCounter implements domain.RuleState.
 func (m *memory) AddCounter(rule string, ns uint32, key []byte, delta int64, window time.Duration,
 	at time.Time) (int64, bool) {
-	rule = ticketing.SpaceRuleName(m.space, rule)
+	rule = domain.SpaceRuleName(m.space, rule)
 	k := append(binary.BigEndian.AppendUint32(counterPrefix(m.slot, rule), ns), key...)
-	var n ticketing.WindowCounter
-	if !m.tx.Get(k, &n) && !m.account(rule, k, change{rows: 1, bytes: ticketing.CounterSize(key)}) {
+	var n domain.WindowCounter
+	if !m.tx.Get(k, &n) && !m.account(rule, k, change{rows: 1, bytes: domain.CounterSize(key)}) {
 		return 0, false
 	}
 	sum := n.Add(delta, window, at)
@@ -47,9 +47,9 @@ func (m *memory) AddCounter(rule string, ns uint32, key []byte, delta int64, win
 	return sum, true
 }
 
-// Value implements ticketing.RuleState.
+// Value implements domain.RuleState.
 func (m *memory) Value(rule string, key []byte, at time.Time) ([]byte, bool) {
-	rule = ticketing.SpaceRuleName(m.space, rule)
+	rule = domain.SpaceRuleName(m.space, rule)
 	var v storedValue
 	if !m.tx.Get(append(valuePrefix(m.slot, rule), key...), &v) || v.ended(at) {
 		return nil, false
@@ -59,14 +59,14 @@ func (m *memory) Value(rule string, key []byte, at time.Time) ([]byte, bool) {
 
 func (v *storedValue) ended(at time.Time) bool { return !v.Until.IsZero() && !at.Before(v.Until) }
 
-// SetValue implements ticketing.RuleState.
+// SetValue implements domain.RuleState.
 func (m *memory) SetValue(rule string, key, value []byte, ttl time.Duration, at time.Time) bool {
-	rule = ticketing.SpaceRuleName(m.space, rule)
+	rule = domain.SpaceRuleName(m.space, rule)
 	k := append(valuePrefix(m.slot, rule), key...)
 	var c change
 	var old storedValue
 	if m.tx.Get(k, &old) {
-		c = change{rows: -1, bytes: -ticketing.ValueSize(key, old.Value)}
+		c = change{rows: -1, bytes: -domain.ValueSize(key, old.Value)}
 	} else if value == nil {
 		return true
 	}
@@ -75,7 +75,7 @@ func (m *memory) SetValue(rule string, key, value []byte, ttl time.Duration, at 
 		m.tx.Delete(k)
 		return true
 	}
-	c = change{rows: c.rows + 1, bytes: c.bytes + ticketing.ValueSize(key, value)}
+	c = change{rows: c.rows + 1, bytes: c.bytes + domain.ValueSize(key, value)}
 	if !m.account(rule, k, c) {
 		return false
 	}
@@ -87,10 +87,10 @@ func (m *memory) SetValue(rule string, key, value []byte, ttl time.Duration, at 
 	return true
 }
 
-// Mark implements ticketing.RuleState.
+// Mark implements domain.RuleState.
 func (m *memory) Mark() int { return m.tx.Mark() }
 
-// Rewind implements ticketing.RuleState.
+// Rewind implements domain.RuleState.
 func (m *memory) Rewind(mark int) { m.tx.Rewind(mark) }
 
 // used is how much a rule has stored in one slot. The count is made anew with every pass over the rule's
@@ -103,7 +103,7 @@ type used struct {
 	Seen  int    `cbor:"4,keyasint,omitempty"` // bytes of the rows up to After
 }
 
-func usedKey(slot ticketing.Slot, rule string) shard.Key {
+func usedKey(slot domain.Slot, rule string) shard.Key {
 	return shard.KeyAt(tableUsed, slot, []byte(rule))
 }
 
@@ -112,12 +112,12 @@ type change struct{ rows, bytes int }
 
 // account counts a change of a key, and reports whether the rule may make it.
 func (m *memory) account(rule string, k shard.Key, c change) bool {
-	if m.tx.Format() < ticketing.PlatformFormat { // an older program would write without counting
+	if m.tx.Format() < domain.PlatformFormat { // an older program would write without counting
 		return true
 	}
 	var u used
 	m.tx.Get(usedKey(m.slot, rule), &u)
-	if c.bytes > 0 && u.Bytes+c.bytes > ticketing.MaxRuleMemory {
+	if c.bytes > 0 && u.Bytes+c.bytes > domain.MaxRuleMemory {
 		m.look(due{rule, true})
 		return false
 	}

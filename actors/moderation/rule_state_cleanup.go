@@ -4,7 +4,7 @@ import (
 	"bytes"
 	"time"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/runtime/shard"
 )
 
@@ -55,14 +55,14 @@ func (m *memory) pass(rule string, at time.Time) {
 	m.tx.Get(usedKey(m.slot, rule), &u)
 	p := pass{used: &u, left: sweepRows}
 	p.rows(m.tx, counterPrefix(m.slot, rule), func(k shard.Key, decode func(any)) (int, bool) {
-		var n ticketing.WindowCounter
+		var n domain.WindowCounter
 		decode(&n)
-		return ticketing.CounterSize(k[4:]), n.Ended(at) // behind the number of the counter
+		return domain.CounterSize(k[4:]), n.Ended(at) // behind the number of the counter
 	})
 	p.rows(m.tx, valuePrefix(m.slot, rule), func(k shard.Key, decode func(any)) (int, bool) {
 		var v storedValue
 		decode(&v)
-		return ticketing.ValueSize(k, v.Value), v.ended(at)
+		return domain.ValueSize(k, v.Value), v.ended(at)
 	})
 	for _, k := range p.gone {
 		m.tx.Delete(k)

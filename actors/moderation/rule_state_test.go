@@ -6,17 +6,17 @@ import (
 	"testing"
 	"time"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/plugins/abi"
-	"ticketing/plugins/host/hosttest"
 	"ticketing/plugins/rules"
 	"ticketing/runtime/shard"
 	"ticketing/runtime/store"
 	"ticketing/runtime/wire"
+	"ticketing/test/testutil/hosttest"
 )
 
 // rows returns how many rows of a rule a table has, and what they take by the rules of the quota.
-func (w *world) rows(slot ticketing.Slot, table byte, rule string) (n, size int) {
+func (w *world) rows(slot domain.Slot, table byte, rule string) (n, size int) {
 	w.t.Helper()
 	prefix := shard.KeyAt(table, slot, []byte(rule), []byte{0})
 	it, err := w.db.NewIter(nil)
@@ -32,20 +32,20 @@ func (w *world) rows(slot ticketing.Slot, table byte, rule string) (n, size int)
 		n++
 		key := it.Key()[skip+len(prefix):]
 		if table == tableCounter {
-			size += ticketing.CounterSize(key[4:])
+			size += domain.CounterSize(key[4:])
 			continue
 		}
 		var v storedValue
 		if err := wire.Unmarshal(it.Value(), &v); err != nil {
 			w.t.Fatal(err)
 		}
-		size += ticketing.ValueSize(key, v.Value)
+		size += domain.ValueSize(key, v.Value)
 	}
 	return n, size
 }
 
 // used returns what the state says that a rule has stored.
-func (w *world) used(slot ticketing.Slot, rule string) (u used) {
+func (w *world) used(slot domain.Slot, rule string) (u used) {
 	w.t.Helper()
 	it, err := w.db.NewIter(nil)
 	if err != nil {
@@ -71,7 +71,7 @@ func TestMemoryHasABound(t *testing.T) {
 	ann := w.author(0)
 	slot := ann.ID.Slot()
 	did, refused := uint32(0), uint32(-abi.Limit)
-	var last ticketing.Decision
+	var last domain.Decision
 	for i := range 40 {
 		last = w.post(ann, "fill", fmt.Sprintf("fill %02d ", i))
 		code := last.Rules[0].Code
@@ -81,7 +81,7 @@ func TestMemoryHasABound(t *testing.T) {
 		did += code / 100
 	}
 	n, size := w.rows(slot, tableValue, "ask")
-	if n != int(did) || size > ticketing.MaxRuleMemory || size < ticketing.MaxRuleMemory-8<<10 ||
+	if n != int(did) || size > domain.MaxRuleMemory || size < domain.MaxRuleMemory-8<<10 ||
 		w.used(slot, "ask").Bytes != size {
 		t.Errorf("%d values of %d, %d bytes, counted %+v", n, did, size, w.used(slot, "ask"))
 	}
@@ -155,7 +155,7 @@ func TestEndedRowsGo(t *testing.T) {
 // Before the format is raised nothing is counted. What was stored until then is found by the passes over the rows.
 func TestMemoryOfBeforeTheFormatIsCounted(t *testing.T) {
 	w := newWorld(t, hosttest.Ask)
-	w.format.Store(ticketing.FirstFormat)
+	w.format.Store(domain.FirstFormat)
 	w.rules(rule("ask", hosttest.Ask, ""))
 	ann := w.author(0)
 	slot := ann.ID.Slot()
@@ -165,7 +165,7 @@ func TestMemoryOfBeforeTheFormatIsCounted(t *testing.T) {
 	if n, _ := w.rows(slot, tableValue, "ask"); n != 20*(abi.MaxKept/4073) || w.used(slot, "ask").Bytes != 0 {
 		t.Fatalf("%d values, counted %+v", n, w.used(slot, "ask"))
 	}
-	w.format.Store(ticketing.PlatformFormat)
+	w.format.Store(domain.PlatformFormat)
 	for i := range 40 {
 		w.post(ann, "fill", fmt.Sprintf("new %02d ", i))
 	}

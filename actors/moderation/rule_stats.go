@@ -7,7 +7,7 @@ import (
 	"strings"
 	"time"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/runtime/shard"
 )
 
@@ -22,39 +22,39 @@ const (
 
 // Roles in which a version answers.
 const (
-	roleActive = string(ticketing.VersionActive)
-	roleCanary = string(ticketing.VersionCanary)
-	roleShadow = string(ticketing.VersionShadow)
+	roleActive = string(domain.VersionActive)
+	roleCanary = string(domain.VersionCanary)
+	roleShadow = string(domain.VersionShadow)
 )
 
 // statsID names a row of the statistics.
 type statsID struct {
 	rule   string
-	digest ticketing.Digest
+	digest domain.Digest
 	role   string
 }
 
 // storedStats is a row of the statistics.
 type storedStats struct {
-	Stats ticketing.VersionStats `cbor:"1,keyasint"`
-	Last  time.Time              `cbor:"2,keyasint"` // when it was last counted
+	Stats domain.VersionStats `cbor:"1,keyasint"`
+	Last  time.Time           `cbor:"2,keyasint"` // when it was last counted
 }
 
-// A tally is a shard's statistics between two flushes. Counting writes nothing; about once a second the sums go into
+// A ruleStats is a shard's statistics between two flushes. Counting writes nothing; about once a second the sums go into
 // the state with a decision. What was counted in an entry that did not commit is forgotten, as the decisions in it are:
 // whether it did is seen by its last decision, or by the row that it flushed on request. A leader that crashes takes
 // what it has not flushed with it; one that is about to hand over or to stop is asked to flush, and from then on does
 // so with each decision: whatever it still decides is counted where it is decided.
-type tally struct {
+type ruleStats struct {
 	shards  int
-	kept    map[statsID]*ticketing.VersionStats // counted in committed entries, and not flushed
-	open    map[statsID]*ticketing.VersionStats // counted in the entry in hand, since the flush in it if there was one
-	batch   uint64                              // the entry in hand
-	last    shard.Key                           // of the last decision in it
-	flushed bool                                // it holds kept
-	proof   proof                               // of an entry in hand that may have no decision in it
-	at      time.Time                           // of the last flush
-	until   time.Time                           // when it need not flush with each decision any more
+	kept    map[statsID]*domain.VersionStats // counted in committed entries, and not flushed
+	open    map[statsID]*domain.VersionStats // counted in the entry in hand, since the flush in it if there was one
+	batch   uint64                           // the entry in hand
+	last    shard.Key                        // of the last decision in it
+	flushed bool                             // it holds kept
+	proof   proof                            // of an entry in hand that may have no decision in it
+	at      time.Time                        // of the last flush
+	until   time.Time                        // when it need not flush with each decision any more
 }
 
 // A proof is a row that was flushed, and how much it has judged since: less, if that did not commit.
@@ -68,13 +68,13 @@ func (p *proof) holds(v *shard.View) bool {
 	return p.row != nil && v.Get(p.row, &s) && s.Stats.Judged >= p.judged
 }
 
-func newTally(shards int) tally {
-	return tally{shards: shards, kept: map[statsID]*ticketing.VersionStats{}, open: map[statsID]*ticketing.VersionStats{}}
+func newRuleStats(shards int) ruleStats {
+	return ruleStats{shards: shards, kept: map[statsID]*domain.VersionStats{}, open: map[statsID]*domain.VersionStats{}}
 }
 
 // turn notices that there is another entry in hand, and finds out what became of the one before. It comes before
 // anything else is done in an entry.
-func (t *tally) turn(v *shard.View) {
+func (t *ruleStats) turn(v *shard.View) {
 	if v.Batch() == t.batch {
 		return
 	}
@@ -91,8 +91,8 @@ func (t *tally) turn(v *shard.View) {
 }
 
 // count counts a judgement, whose decision is stored under key.
-func (t *tally) count(tx *shard.Tx, key shard.Key, item *ticketing.Item, j *ticketing.Judgement) {
-	for _, outcomes := range [...][]ticketing.RuleOutcome{j.Outcomes, j.Failed} {
+func (t *ruleStats) count(tx *shard.Tx, key shard.Key, item *domain.Item, j *domain.Judgement) {
+	for _, outcomes := range [...][]domain.RuleOutcome{j.Outcomes, j.Failed} {
 		for i := range outcomes {
 			o, role := &outcomes[i], roleActive
 			if o.Canary {
@@ -112,22 +112,22 @@ func (t *tally) count(tx *shard.Tx, key shard.Key, item *ticketing.Item, j *tick
 	if t.at.IsZero() {
 		t.at = now
 	}
-	if (now.Sub(t.at) >= flushEvery || now.Before(t.until)) && tx.Format() >= ticketing.PlatformFormat {
+	if (now.Sub(t.at) >= flushEvery || now.Before(t.until)) && tx.Format() >= domain.PlatformFormat {
 		t.flush(tx, item.Author.ID.Slot())
 		t.at = now
 	}
 }
 
-func row(m map[statsID]*ticketing.VersionStats, id statsID) *ticketing.VersionStats {
+func row(m map[statsID]*domain.VersionStats, id statsID) *domain.VersionStats {
 	s := m[id]
 	if s == nil {
-		s = &ticketing.VersionStats{Rule: id.rule, Digest: id.digest, Role: id.role}
+		s = &domain.VersionStats{Rule: id.rule, Digest: id.digest, Role: id.role}
 		m[id] = s
 	}
 	return s
 }
 
-func countOutcome(s *ticketing.VersionStats, o *ticketing.RuleOutcome, at time.Time) {
+func countOutcome(s *domain.VersionStats, o *domain.RuleOutcome, at time.Time) {
 	if s.Judged++; s.Since.IsZero() {
 		s.Since = at
 	}
@@ -147,7 +147,7 @@ func countOutcome(s *ticketing.VersionStats, o *ticketing.RuleOutcome, at time.T
 const otherCauses = "other"
 
 // blame counts failures of a cause.
-func blame(s *ticketing.VersionStats, cause string, n uint64) {
+func blame(s *domain.VersionStats, cause string, n uint64) {
 	if s.Failures == nil {
 		s.Failures = map[string]uint64{}
 	}
@@ -163,20 +163,20 @@ func blame(s *ticketing.VersionStats, cause string, n uint64) {
 
 // rival returns the outcome that a shadow is compared with: its rule's, or, if nothing of its rule judges, the one that
 // decided. It is empty if there is none.
-func rival(outcomes []ticketing.RuleOutcome, s *ticketing.ShadowOutcome) *ticketing.RuleOutcome {
-	i := slices.IndexFunc(outcomes, func(o ticketing.RuleOutcome) bool {
+func rival(outcomes []domain.RuleOutcome, s *domain.ShadowOutcome) *domain.RuleOutcome {
+	i := slices.IndexFunc(outcomes, func(o domain.RuleOutcome) bool {
 		return o.Rule == s.Rule || s.Alone && o.Action == s.Actual
 	})
 	if i >= 0 {
 		return &outcomes[i]
 	}
-	return &ticketing.RuleOutcome{}
+	return &domain.RuleOutcome{}
 }
 
 // countShadow compares a shadow's answer with the rule's own, or with what all rules came to, if nothing of its rule
 // judges. A shadow that failed has not answered.
-func countShadow(s *ticketing.VersionStats, o *ticketing.ShadowOutcome, actual *ticketing.RuleOutcome,
-	item *ticketing.Item) {
+func countShadow(s *domain.VersionStats, o *domain.ShadowOutcome, actual *domain.RuleOutcome,
+	item *domain.Item) {
 	would := o.Would()
 	if o.Failure != "" || int(o.Actual) >= len(s.Matrix) || int(would) >= len(s.Matrix) {
 		return
@@ -185,13 +185,13 @@ func countShadow(s *ticketing.VersionStats, o *ticketing.ShadowOutcome, actual *
 	if o.Actual == would {
 		return
 	}
-	s.Samples = newest(s.Samples, ticketing.StatsSample{Kind: item.Kind, Subject: item.ID, Post: item.Post,
+	s.Samples = newest(s.Samples, domain.StatsSample{Kind: item.Kind, Subject: item.ID, Post: item.Post,
 		Author: item.Author.ID, Actual: o.Actual, Shadow: would, Text: item.Excerpt(sampleBytes), At: item.At,
 		ActualWhy: grounds(actual), ShadowWhy: grounds(&o.RuleOutcome)})
 }
 
 // grounds is what a rule gave as its reason, up to sampleBytes.
-func grounds(o *ticketing.RuleOutcome) string {
+func grounds(o *domain.RuleOutcome) string {
 	text := o.Detail
 	switch {
 	case o.Failure != "":
@@ -199,20 +199,20 @@ func grounds(o *ticketing.RuleOutcome) string {
 	case text == "":
 		text = strings.Join(o.Sure(), ", ")
 	}
-	return (&ticketing.Item{Text: text}).Excerpt(sampleBytes)
+	return (&domain.Item{Text: text}).Excerpt(sampleBytes)
 }
 
 // newest appends samples and keeps the last ones.
-func newest(have []ticketing.StatsSample, more ...ticketing.StatsSample) []ticketing.StatsSample {
+func newest(have []domain.StatsSample, more ...domain.StatsSample) []domain.StatsSample {
 	have = append(have, more...)
 	if n := len(have) - maxSamples; n > 0 {
-		have = append([]ticketing.StatsSample(nil), have[n:]...)
+		have = append([]domain.StatsSample(nil), have[n:]...)
 	}
 	return have
 }
 
 // add adds what was counted later.
-func add(s, more *ticketing.VersionStats) {
+func add(s, more *domain.VersionStats) {
 	if s.Since.IsZero() || !more.Since.IsZero() && more.Since.Before(s.Since) {
 		s.Since = more.Since
 	}
@@ -233,14 +233,14 @@ func add(s, more *ticketing.VersionStats) {
 }
 
 // home is the slot in which a shard keeps its statistics: its first.
-func (t *tally) home(of ticketing.Slot) ticketing.Slot { return slotOf(of.Shard(t.shards), t.shards) }
+func (t *ruleStats) home(of domain.Slot) domain.Slot { return slotOf(of.Shard(t.shards), t.shards) }
 
-func statsKey(slot ticketing.Slot, id statsID) shard.Key {
+func statsKey(slot domain.Slot, id statsID) shard.Key {
 	return shard.KeyAt(tableStats, slot, []byte(id.rule), []byte{0}, id.digest[:], []byte(id.role))
 }
 
 // flush adds what was counted to what is stored.
-func (t *tally) flush(tx *shard.Tx, of ticketing.Slot) {
+func (t *ruleStats) flush(tx *shard.Tx, of domain.Slot) {
 	sums := t.open
 	if !t.flushed {
 		sums = t.sums()
@@ -250,7 +250,7 @@ func (t *tally) flush(tx *shard.Tx, of ticketing.Slot) {
 		var s storedStats
 		key := statsKey(home, id)
 		if !tx.Get(key, &s) {
-			s.Stats = ticketing.VersionStats{Rule: id.rule, Digest: id.digest, Role: id.role}
+			s.Stats = domain.VersionStats{Rule: id.rule, Digest: id.digest, Role: id.role}
 			makeRoom(tx, home, id.rule)
 		}
 		add(&s.Stats, more)
@@ -261,15 +261,15 @@ func (t *tally) flush(tx *shard.Tx, of ticketing.Slot) {
 		}
 	}
 	t.flushed = true
-	t.open = map[statsID]*ticketing.VersionStats{}
+	t.open = map[statsID]*domain.VersionStats{}
 }
 
 // renew forgets what was counted of the candidates that are new in a rule set: an earlier time of the same version,
 // maybe with another configuration, says nothing of them.
-func (t *tally) renew(tx *shard.Tx, index int, before, next *ticketing.RuleSet) {
+func (t *ruleStats) renew(tx *shard.Tx, index int, before, next *domain.RuleSet) {
 	for i := range next.Rules {
-		r, old := &next.Rules[i], ticketing.Rule{}
-		if j := slices.IndexFunc(before.Rules, func(b ticketing.Rule) bool { return b.Name == r.Name }); j >= 0 {
+		r, old := &next.Rules[i], domain.Rule{}
+		if j := slices.IndexFunc(before.Rules, func(b domain.Rule) bool { return b.Name == r.Name }); j >= 0 {
 			old = before.Rules[j]
 		}
 		if r.Canary != nil && !r.Canary.Same(old.Canary) {
@@ -283,7 +283,7 @@ func (t *tally) renew(tx *shard.Tx, index int, before, next *ticketing.RuleSet) 
 
 // forget deletes a row, which may be in other slots than the shard's first, see read. What is not stored of it is gone
 // even if the entry does not commit: the next one that does forgets it as well.
-func (t *tally) forget(tx *shard.Tx, index int, id statsID) {
+func (t *ruleStats) forget(tx *shard.Tx, index int, id statsID) {
 	delete(t.kept, id)
 	delete(t.open, id)
 	for slot := slotOf(index, t.shards); slot < slotOf(index+1, t.shards); slot++ {
@@ -298,15 +298,15 @@ const handsOverFor = 30 * time.Second
 
 // flushStats asks one shard, which is about to have another leader, to store what it has counted.
 type flushStats struct {
-	ticketing.Meta `cbor:"1,keyasint"`
-	First          ticketing.Slot `cbor:"2,keyasint"` // of the shard
+	domain.Meta `cbor:"1,keyasint"`
+	First       domain.Slot `cbor:"2,keyasint"` // of the shard
 }
 
 // flushAll flushes, if there is anything, and has every decision do so for a while.
-func (t *tally) flushAll(tx *shard.Tx, c *flushStats) (struct{}, error) {
+func (t *ruleStats) flushAll(tx *shard.Tx, c *flushStats) (struct{}, error) {
 	t.turn(&tx.View)
 	t.until = tx.Now().Add(handsOverFor)
-	if len(t.open) == 0 && (t.flushed || len(t.kept) == 0) || tx.Format() < ticketing.PlatformFormat {
+	if len(t.open) == 0 && (t.flushed || len(t.kept) == 0) || tx.Format() < domain.PlatformFormat {
 		return struct{}{}, nil
 	}
 	t.flush(tx, c.First)
@@ -315,9 +315,9 @@ func (t *tally) flushAll(tx *shard.Tx, c *flushStats) (struct{}, error) {
 }
 
 // sums is everything that was counted and is not stored.
-func (t *tally) sums() map[statsID]*ticketing.VersionStats {
-	all := map[statsID]*ticketing.VersionStats{}
-	for _, part := range []map[statsID]*ticketing.VersionStats{t.kept, t.open} {
+func (t *ruleStats) sums() map[statsID]*domain.VersionStats {
+	all := map[statsID]*domain.VersionStats{}
+	for _, part := range []map[statsID]*domain.VersionStats{t.kept, t.open} {
 		for id, more := range part {
 			add(row(all, id), more)
 		}
@@ -326,7 +326,7 @@ func (t *tally) sums() map[statsID]*ticketing.VersionStats {
 }
 
 // makeRoom deletes the row of a rule that was counted longest ago, if there are as many as there may be.
-func makeRoom(tx *shard.Tx, home ticketing.Slot, rule string) {
+func makeRoom(tx *shard.Tx, home domain.Slot, rule string) {
 	var oldest shard.Key
 	var when time.Time
 	n := 0

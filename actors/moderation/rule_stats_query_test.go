@@ -9,15 +9,15 @@ import (
 	"testing"
 	"time"
 
-	"ticketing"
-	"ticketing/plugins/host/hosttest"
+	"ticketing/domain"
 	"ticketing/plugins/rules"
+	"ticketing/test/testutil/hosttest"
 )
 
 // model counts decisions as the statistics must.
-type model map[statsID]*ticketing.VersionStats
+type model map[statsID]*domain.VersionStats
 
-func (m model) count(d ticketing.Decision) {
+func (m model) count(d domain.Decision) {
 	for _, o := range d.Rules {
 		s := row(m, statsID{o.Rule, o.Digest, "active"})
 		s.Judged++
@@ -49,7 +49,7 @@ func (w *world) compare(m model, names ...string) {
 		if err != nil {
 			w.t.Fatal(err)
 		}
-		want := map[statsID]*ticketing.VersionStats{}
+		want := map[statsID]*domain.VersionStats{}
 		for id, s := range m {
 			if id.rule == name {
 				want[id] = s
@@ -67,11 +67,11 @@ func TestStatsAreExact(t *testing.T) {
 	spam := rules.Builtin()[1]
 	w := newWorld(t, hosttest.Boom, hosttest.HoldAll, hosttest.RejectAll)
 	r := rand.New(rand.NewPCG(1, 2))
-	authors := []ticketing.Author{w.author(0), w.author(1), w.author(0)}
+	authors := []domain.Author{w.author(0), w.author(1), w.author(0)}
 	texts := []string{"hello", "boom", "check out my channel", "boom boom",
 		"subscribe to my channel http://x.com now", "fine"}
 	m := model{}
-	sets := [][]ticketing.Rule{
+	sets := [][]domain.Rule{
 		{rule("spam", spam.Module, string(spam.Config)), rule("b", hosttest.Boom, "")},
 		{rule("spam", spam.Module, "{}"), rule("b", hosttest.HoldAll, "")},
 		{rule("b", hosttest.RejectAll, "")},
@@ -163,14 +163,14 @@ func (w *world) flush() {
 }
 
 // stored returns the statistics in a shard's state, as a copy has them that does not lead.
-func (w *world) stored(index int, rule string) []ticketing.VersionStats {
+func (w *world) stored(index int, rule string) []domain.VersionStats {
 	w.t.Helper()
 	v, err := w.sys.Shard(Name, index).Local().Stale(opStats,
 		&whichStats{rule, slotOf(index, worldShards), slotOf(index+1, worldShards)})
 	if err != nil {
 		w.t.Fatal(err)
 	}
-	return v.([]ticketing.VersionStats)
+	return v.([]domain.VersionStats)
 }
 
 // Statistics of old versions are bounded: the ones that were counted longest ago go.
@@ -190,11 +190,11 @@ func TestStatsAreBounded(t *testing.T) {
 	w.later(flushEvery)
 	w.comment(ann, "the last one is flushed, too")
 	rows := w.stored(0, "r")
-	if len(rows) != maxRows || rows[0].Digest != ticketing.DigestOf(modules[versions-1]) {
+	if len(rows) != maxRows || rows[0].Digest != domain.DigestOf(modules[versions-1]) {
 		t.Errorf("%d rows", len(rows))
 	}
 	for _, r := range rows {
-		if r.Digest == ticketing.DigestOf(modules[0]) {
+		if r.Digest == domain.DigestOf(modules[0]) {
 			t.Error("the oldest stayed")
 		}
 	}
@@ -207,9 +207,9 @@ func TestStatsAreBounded(t *testing.T) {
 func TestStatsOfCandidates(t *testing.T) {
 	w := newWorld(t, hosttest.Boom, hosttest.HoldAll, hosttest.RejectAll)
 	r := rule("b", hosttest.Boom, "")
-	r.Shadow = &ticketing.Candidate{Digest: ticketing.DigestOf(hosttest.HoldAll), Version: "v2"}
-	r.Canary = &ticketing.Candidate{Digest: ticketing.DigestOf(hosttest.RejectAll), Version: "v3",
-		Share: ticketing.CanaryShares / 2}
+	r.Shadow = &domain.Candidate{Digest: domain.DigestOf(hosttest.HoldAll), Version: "v2"}
+	r.Canary = &domain.Candidate{Digest: domain.DigestOf(hosttest.RejectAll), Version: "v3",
+		Share: domain.CanaryShares / 2}
 	w.rules(r)
 	chosen, others := uint64(0), uint64(0)
 	for i := range 20 {
@@ -233,16 +233,16 @@ func TestStatsOfCandidates(t *testing.T) {
 	for _, s := range stats {
 		switch s.Role {
 		case "active":
-			if s.Judged != others || s.Actions[ticketing.ActionNone]+s.Actions[ticketing.ActionAllow] != others {
+			if s.Judged != others || s.Actions[domain.ActionNone]+s.Actions[domain.ActionAllow] != others {
 				t.Errorf("%+v", s)
 			}
 		case "canary":
-			if s.Judged != chosen || s.Actions[ticketing.ActionReject] != chosen {
+			if s.Judged != chosen || s.Actions[domain.ActionReject] != chosen {
 				t.Errorf("%+v", s)
 			}
 		case "shadow":
-			hold := ticketing.ActionHold
-			if s.Judged != 20 || s.Matrix[0][hold]+s.Matrix[1][hold]+s.Matrix[ticketing.ActionReject][hold] != 20 ||
+			hold := domain.ActionHold
+			if s.Judged != 20 || s.Matrix[0][hold]+s.Matrix[1][hold]+s.Matrix[domain.ActionReject][hold] != 20 ||
 				len(s.Samples) != 20 || s.Agreement() != 0 {
 				t.Errorf("%+v", s)
 			}
@@ -255,8 +255,8 @@ func TestStatsOfCandidates(t *testing.T) {
 func TestStatsOfACandidateBeginAnew(t *testing.T) {
 	w := newWorld(t, hosttest.ApproveAll, hosttest.HoldAll)
 	r := rule("b", hosttest.ApproveAll, "")
-	shadow := ticketing.Candidate{Digest: ticketing.DigestOf(hosttest.HoldAll), Since: noon}
-	r.Canary = &ticketing.Candidate{Digest: shadow.Digest, Since: noon, Share: ticketing.CanaryShares}
+	shadow := domain.Candidate{Digest: domain.DigestOf(hosttest.HoldAll), Since: noon}
+	r.Canary = &domain.Candidate{Digest: shadow.Digest, Since: noon, Share: domain.CanaryShares}
 	said := uint64(0)
 	counted := func(canary, shadow uint64) {
 		t.Helper()
@@ -272,7 +272,7 @@ func TestStatsOfACandidateBeginAnew(t *testing.T) {
 			t.Errorf("%v, want %d and %d", got, canary, shadow)
 		}
 	}
-	for _, next := range []ticketing.Candidate{
+	for _, next := range []domain.Candidate{
 		shadow,
 		{Digest: shadow.Digest, Since: noon, Config: []byte(`{}`)},
 		{Digest: shadow.Digest, Since: noon.Add(time.Hour), Config: []byte(`{}`)},
@@ -288,7 +288,7 @@ func TestStatsOfACandidateBeginAnew(t *testing.T) {
 			}
 		}
 		said += 2 * worldShards
-		r.Canary = &ticketing.Candidate{Digest: shadow.Digest, Since: noon, Share: ticketing.CanaryShares - 1} // the same one
+		r.Canary = &domain.Candidate{Digest: shadow.Digest, Since: noon, Share: domain.CanaryShares - 1} // the same one
 		w.rules(r)
 		counted(said, 2*worldShards)
 	}
@@ -299,9 +299,9 @@ func TestStatsOfACandidateBeginAnew(t *testing.T) {
 func TestStatsOfFailuresThatAnotherVersionMadeGood(t *testing.T) {
 	w := newWorld(t, hosttest.Boom, hosttest.HoldAll, hosttest.Trap)
 	r := rule("b", hosttest.Boom, "")
-	r.Previous, r.PrevVersion = ticketing.DigestOf(hosttest.HoldAll), "v0"
-	r.Canary = &ticketing.Candidate{Digest: ticketing.DigestOf(hosttest.Trap), Version: "v2",
-		Share: ticketing.CanaryShares / 2}
+	r.Previous, r.PrevVersion = domain.DigestOf(hosttest.HoldAll), "v0"
+	r.Canary = &domain.Candidate{Digest: domain.DigestOf(hosttest.Trap), Version: "v2",
+		Share: domain.CanaryShares / 2}
 	w.rules(r)
 	chosen, others := uint64(0), uint64(0)
 	for i := range 20 {
@@ -323,7 +323,7 @@ func TestStatsOfFailuresThatAnotherVersionMadeGood(t *testing.T) {
 		t.Fatalf("%+v %v", stats, err)
 	}
 	for _, s := range stats {
-		want := map[ticketing.Digest][2]uint64{r.Canary.Digest: {chosen, chosen}, r.Active: {20, 20},
+		want := map[domain.Digest][2]uint64{r.Canary.Digest: {chosen, chosen}, r.Active: {20, 20},
 			r.Previous: {others, 0}}[s.Digest]
 		if got := [2]uint64{s.Judged, s.Failed}; got != want || s.Failures["trap: unreachable"] != s.Failed ||
 			(s.Role == "canary") != (s.Digest == r.Canary.Digest) {
@@ -335,7 +335,7 @@ func TestStatsOfFailuresThatAnotherVersionMadeGood(t *testing.T) {
 // The shadow of a rule of which nothing judges is compared with the item's decision: a matter of what would change.
 func TestStatsOfANewRule(t *testing.T) {
 	w := newWorld(t, hosttest.HoldAll, hosttest.ApproveAll, hosttest.RejectAll)
-	fresh := ticketing.Rule{Name: "new", Shadow: &ticketing.Candidate{Digest: ticketing.DigestOf(hosttest.HoldAll),
+	fresh := domain.Rule{Name: "new", Shadow: &domain.Candidate{Digest: domain.DigestOf(hosttest.HoldAll),
 		Version: "v1"}}
 	for _, others := range []struct {
 		module []byte
@@ -343,7 +343,7 @@ func TestStatsOfANewRule(t *testing.T) {
 	}{{hosttest.ApproveAll, 3}, {hosttest.RejectAll, 2}} {
 		w.rules(fresh, rule("b", others.module, ""))
 		for i := range others.items {
-			if d := w.comment(w.author(i%worldShards), "fine"); len(d.Rules) != 1 || d.Status == ticketing.Held {
+			if d := w.comment(w.author(i%worldShards), "fine"); len(d.Rules) != 1 || d.Status == domain.Held {
 				t.Fatalf("it decides: %+v", d)
 			}
 		}
@@ -353,9 +353,9 @@ func TestStatsOfANewRule(t *testing.T) {
 		t.Fatalf("%+v %v", stats, err)
 	}
 	s := stats[0]
-	if s.Role != "shadow" || s.Judged != 5 || s.Actions[ticketing.ActionHold] != 5 ||
-		s.Matrix[ticketing.ActionAllow][ticketing.ActionHold] != 3 ||
-		s.Matrix[ticketing.ActionReject][ticketing.ActionReject] != 2 || s.Agreement() != 0.4 || len(s.Samples) != 3 {
+	if s.Role != "shadow" || s.Judged != 5 || s.Actions[domain.ActionHold] != 5 ||
+		s.Matrix[domain.ActionAllow][domain.ActionHold] != 3 ||
+		s.Matrix[domain.ActionReject][domain.ActionReject] != 2 || s.Agreement() != 0.4 || len(s.Samples) != 3 {
 		t.Errorf("%+v", s)
 	}
 }
@@ -363,22 +363,22 @@ func TestStatsOfANewRule(t *testing.T) {
 // A shadow is compared with the rule's own answers; one that failed has not answered. Samples and causes are
 // bounded, the newest stay.
 func TestShadowsAreCounted(t *testing.T) {
-	s := &ticketing.VersionStats{}
-	item := &ticketing.Item{Kind: ticketing.KindComment, ID: ticketing.ID{1},
-		Author: ticketing.Author{ID: ticketing.ID{2}}, At: noon}
+	s := &domain.VersionStats{}
+	item := &domain.Item{Kind: domain.KindComment, ID: domain.ID{1},
+		Author: domain.Author{ID: domain.ID{2}}, At: noon}
 	for i := range 3 * maxSamples {
 		item.Text = fmt.Sprint(i)
 		item.At = item.At.Add(time.Second)
-		o := &ticketing.ShadowOutcome{Actual: ticketing.ActionNone,
-			RuleOutcome: ticketing.RuleOutcome{Rule: "b", Action: ticketing.ActionHold, Labels: []string{"one", "two"}}}
+		o := &domain.ShadowOutcome{Actual: domain.ActionNone,
+			RuleOutcome: domain.RuleOutcome{Rule: "b", Action: domain.ActionHold, Labels: []string{"one", "two"}}}
 		switch i % 3 {
 		case 1:
-			o.Action = ticketing.ActionNone
+			o.Action = domain.ActionNone
 		case 2:
 			o.Failure = fmt.Sprint("cause ", i)
 		}
 		countOutcome(s, &o.RuleOutcome, item.At)
-		actual := []ticketing.RuleOutcome{{Rule: "a"}, {Rule: "b", Detail: strings.Repeat("é", sampleBytes)}}
+		actual := []domain.RuleOutcome{{Rule: "a"}, {Rule: "b", Detail: strings.Repeat("é", sampleBytes)}}
 		countShadow(s, o, rival(actual, o), item)
 	}
 	if s.Matrix[0][3] != maxSamples || s.Matrix[0][0] != maxSamples || s.Failed != maxSamples || s.Agreement() != 0.5 {
@@ -394,7 +394,7 @@ func TestShadowsAreCounted(t *testing.T) {
 	if len(s.Failures) != maxCauses || s.Failures["other"] != maxSamples-maxCauses+1 {
 		t.Errorf("%v", s.Failures)
 	}
-	twice := &ticketing.VersionStats{}
+	twice := &domain.VersionStats{}
 	add(twice, s)
 	add(twice, s)
 	if twice.Judged != 2*s.Judged || len(twice.Samples) != maxSamples || twice.Matrix[0][3] != 2*maxSamples ||

@@ -6,7 +6,7 @@ package moderation
 import (
 	"log/slog"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/runtime/shard"
 )
 
@@ -42,9 +42,9 @@ const (
 
 // New returns what the service answers and listens to. engine opens the rules that this shard judges by; shards is into
 // how many the service is cut.
-func New(engine ticketing.RuleEngine, shards int, log *slog.Logger) shard.Spec {
-	s := &service{engine: engine, shards: shards, log: log, judges: map[uint64]ticketing.Judge{},
-		stats: newTally(shards), panels: map[string]*panel{}}
+func New(engine domain.RuleEngine, shards int, log *slog.Logger) shard.Spec {
+	s := &service{engine: engine, shards: shards, log: log, judges: map[uint64]domain.Judge{},
+		stats: newRuleStats(shards), panels: map[string]*spaceRuleSet{}}
 	return shard.Spec{
 		Service: Name,
 		Handlers: []shard.Handler{
@@ -73,29 +73,29 @@ func New(engine ticketing.RuleEngine, shards int, log *slog.Logger) shard.Spec {
 		},
 		Subscriptions: []shard.Subscription{{
 			Producer: "posts", Route: shard.ByAuthor,
-			On: map[ticketing.EventType]shard.EventHandler{
-				ticketing.EvPostCreated: shard.On(s.postCreated),
-				ticketing.EvPostEdited:  shard.On(s.postEdited),
-				ticketing.EvPostDeleted: shard.On(s.postDeleted),
+			On: map[domain.EventType]shard.EventHandler{
+				domain.EvPostCreated: shard.On(s.postCreated),
+				domain.EvPostEdited:  shard.On(s.postEdited),
+				domain.EvPostDeleted: shard.On(s.postDeleted),
 			},
 		}, {
 			Producer: "comments", Route: shard.ByAuthor,
-			On: map[ticketing.EventType]shard.EventHandler{
-				ticketing.EvCommentCreated: shard.On(s.commentCreated),
-				ticketing.EvCommentEdited:  shard.On(s.commentEdited),
-				ticketing.EvCommentDeleted: shard.On(s.commentDeleted),
+			On: map[domain.EventType]shard.EventHandler{
+				domain.EvCommentCreated: shard.On(s.commentCreated),
+				domain.EvCommentEdited:  shard.On(s.commentEdited),
+				domain.EvCommentDeleted: shard.On(s.commentDeleted),
 			},
 		}, {
 			Producer: "users", Route: shard.ByAuthor,
-			On: map[ticketing.EventType]shard.EventHandler{
-				ticketing.EvUserChanged: shard.On(s.userChanged),
+			On: map[domain.EventType]shard.EventHandler{
+				domain.EvUserChanged: shard.On(s.userChanged),
 			},
 		}, {
 			Producer: "tickets", Route: shard.ByAuthor,
-			On: map[ticketing.EventType]shard.EventHandler{
-				ticketing.EvTicketOpened:  shard.On(s.ticketOpened),
-				ticketing.EvTicketChanged: shard.On(s.ticketChanged),
-				ticketing.EvTicketDecided: shard.On(s.ticketDecided),
+			On: map[domain.EventType]shard.EventHandler{
+				domain.EvTicketOpened:  shard.On(s.ticketOpened),
+				domain.EvTicketChanged: shard.On(s.ticketChanged),
+				domain.EvTicketDecided: shard.On(s.ticketDecided),
 			},
 		}},
 		Gain: s.gain,

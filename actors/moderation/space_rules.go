@@ -6,7 +6,7 @@ import (
 	"slices"
 	"time"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/runtime/shard"
 	"ticketing/runtime/system"
 )
@@ -22,13 +22,12 @@ const (
 	reopenAfter = 15 * time.Second
 )
 
-// A panel is the rules that a space has of its own, on one shard. It is made for the first text, and goes when none has
-// come for a while. Nothing that it does counts against a version: a space cannot put a rule into quarantine for
-// others.
-type panel struct {
+// spaceRuleSet is a space's own rules on one shard. It is started for the first item and stopped when idle. Its
+// failures do not count against a plugin version, so one space cannot get a rule quarantined for the others.
+type spaceRuleSet struct {
 	changed uint64 // of the space, when its rules were read
-	rules   []ticketing.Rule
-	judge   ticketing.Judge // nil: they could not be loaded
+	rules   []domain.Rule
+	judge   domain.Judge // nil: they could not be loaded
 	opened  time.Time
 	used    time.Time
 	busy    bool    // it has judged since the last rest
@@ -36,21 +35,21 @@ type panel struct {
 }
 
 // hearPanel asks a space's own rules, while its share of fuel lasts. Each shard has an equal part of that.
-func (s *service) hearPanel(v *shard.View, space *storedSpace, item *ticketing.Item,
-	state ticketing.RuleState) ticketing.Judgement {
+func (s *service) hearPanel(v *shard.View, space *storedSpace, item *domain.Item,
+	state domain.RuleState) domain.Judgement {
 	p, share := s.panelOf(v, item.Space, space.Changed), float64(space.Fuel)/float64(s.shards)
 	p.spent = max(p.spent-share*v.Now().Sub(p.used).Seconds(), 0)
 	p.used, p.busy = v.Now(), true
 	switch {
 	case p.judge == nil:
-		return p.unheard(item, ticketing.FailedLoading)
+		return p.unheard(item, domain.FailedLoading)
 	case p.spent >= share*fuelBurst.Seconds():
-		return p.unheard(item, ticketing.FailedShare)
+		return p.unheard(item, domain.FailedShare)
 	}
 	judged := p.judge.Judge(item, state)
 	for i := range judged.Outcomes {
 		o := &judged.Outcomes[i]
-		if o.Failure == "" || o.Failure == ticketing.FailedQuarantined {
+		if o.Failure == "" || o.Failure == domain.FailedQuarantined {
 			p.spent += float64(o.Fuel)
 		} else {
 			p.spent += float64(max(o.Fuel, failureFuel))
@@ -60,26 +59,26 @@ func (s *service) hearPanel(v *shard.View, space *storedSpace, item *ticketing.I
 }
 
 // unheard is what comes of rules that are not asked: their failure policies.
-func (p *panel) unheard(item *ticketing.Item, why string) (j ticketing.Judgement) {
+func (p *spaceRuleSet) unheard(item *domain.Item, why string) (j domain.Judgement) {
 	for i := range p.rules {
 		if r := &p.rules[i]; r.Applies(item.Kind) {
-			j.Outcomes = append(j.Outcomes, ticketing.RuleOutcome{Rule: r.Name, Version: r.Version, Digest: r.Active,
-				Config: ticketing.DigestOf(r.Config), Failure: why, Action: r.OnFailure.Action()})
+			j.Outcomes = append(j.Outcomes, domain.RuleOutcome{Rule: r.Name, Version: r.Version, Digest: r.Active,
+				Config: domain.DigestOf(r.Config), Failure: why, Action: r.OnFailure.Action()})
 		}
 	}
 	return j
 }
 
 // panelOf returns the panel of a space, with the rules that the state has.
-func (s *service) panelOf(v *shard.View, slug string, changed uint64) *panel {
+func (s *service) panelOf(v *shard.View, slug string, changed uint64) *spaceRuleSet {
 	p := s.panels[slug]
 	if p == nil {
 		if len(s.panels) >= maxPanels {
 			oldest := slices.MinFunc(slices.Collect(maps.Values(s.panels)),
-				func(a, b *panel) int { return a.used.Compare(b.used) })
-			s.dismiss(func(p *panel) bool { return p == oldest })
+				func(a, b *spaceRuleSet) int { return a.used.Compare(b.used) })
+			s.dismiss(func(p *spaceRuleSet) bool { return p == oldest })
 		}
-		p = &panel{}
+		p = &spaceRuleSet{}
 		s.panels[slug] = p
 	}
 	if p.changed != changed || p.judge == nil && v.Now().Sub(p.opened) >= reopenAfter {
@@ -87,13 +86,13 @@ func (s *service) panelOf(v *shard.View, slug string, changed uint64) *panel {
 			defer p.judge.Close() // after the next one has taken hold of what they share
 		}
 		p.changed, p.opened, p.rules = changed, v.Now(), rulesOf(v, slug)
-		p.judge = s.convene(slug, ticketing.RuleSet{Rules: p.rules})
+		p.judge = s.convene(slug, domain.RuleSet{Rules: p.rules})
 	}
 	return p
 }
 
 // rulesOf reads the rules of a space. Those whose version may not judge are suspended.
-func rulesOf(v *shard.View, slug string) (rules []ticketing.Rule) {
+func rulesOf(v *shard.View, slug string) (rules []domain.Rule) {
 	var mark SpacesMark
 	v.Get(spacesMarkKey(), &mark)
 	v.Get(spaceRulesKey(slug), &rules)
@@ -106,7 +105,7 @@ func rulesOf(v *shard.View, slug string) (rules []ticketing.Rule) {
 }
 
 // convene starts the rules of a space; nil if they cannot be. The shard goes on for the others.
-func (s *service) convene(slug string, set ticketing.RuleSet) (j ticketing.Judge) {
+func (s *service) convene(slug string, set domain.RuleSet) (j domain.Judge) {
 	ctx, cancel := context.WithTimeout(context.Background(), openTimeout)
 	defer cancel()
 	err := s.engine.Prove(ctx, set)
@@ -121,7 +120,7 @@ func (s *service) convene(slug string, set ticketing.RuleSet) (j ticketing.Judge
 }
 
 // dismiss frees some panels.
-func (s *service) dismiss(which func(*panel) bool) {
+func (s *service) dismiss(which func(*spaceRuleSet) bool) {
 	for slug, p := range s.panels {
 		if !which(p) {
 			continue
@@ -134,11 +133,11 @@ func (s *service) dismiss(which func(*panel) bool) {
 }
 
 type rest struct {
-	ticketing.Meta `cbor:"1,keyasint"`
+	domain.Meta `cbor:"1,keyasint"`
 }
 
 func (s *service) rest(*shard.Tx, *rest) (struct{}, error) {
-	s.dismiss(func(p *panel) bool { return !p.busy })
+	s.dismiss(func(p *spaceRuleSet) bool { return !p.busy })
 	for _, p := range s.panels {
 		p.busy = false
 	}
@@ -148,5 +147,5 @@ func (s *service) rest(*shard.Tx, *rest) (struct{}, error) {
 // Rest has a shard free the instances of those spaces' rules that have judged nothing since it was last told so.
 func (c Client) Rest(ctx context.Context, index int) error {
 	_, _, err := system.Command[struct{}](ctx, c.sys, Name, c.first(index), opRest, &rest{})
-	return ticketing.Wrap("moderation.Rest", err)
+	return domain.Wrap("moderation.Rest", err)
 }

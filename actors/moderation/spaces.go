@@ -5,15 +5,15 @@ import (
 	"context"
 	"slices"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/runtime/shard"
 	"ticketing/runtime/system"
 )
 
 // SpacesMark says how far a shard's copy of the spaces is.
 type SpacesMark struct {
-	Changed uint64             `cbor:"1,keyasint"`           // of the last space that it took
-	Barred  []ticketing.Digest `cbor:"2,keyasint,omitempty"` // versions that may not judge
+	Changed uint64          `cbor:"1,keyasint"`           // of the last space that it took
+	Barred  []domain.Digest `cbor:"2,keyasint,omitempty"` // versions that may not judge
 }
 
 // storedSpace is what is read of a space for each of its texts.
@@ -35,10 +35,10 @@ func (s *service) spacesMark(v *shard.View, _ *struct{}) (m SpacesMark, err erro
 
 // TakeSpaces brings a shard the spaces that have changed since a mark. A shard that is elsewhere by now takes nothing.
 type TakeSpaces struct {
-	ticketing.Meta `cbor:"1,keyasint"`
-	Since          uint64                 `cbor:"2,keyasint"`
-	Spaces         []ticketing.SpaceRules `cbor:"3,keyasint,omitempty"` // in the order of their changes
-	Barred         []ticketing.Digest     `cbor:"4,keyasint,omitempty"`
+	domain.Meta `cbor:"1,keyasint"`
+	Since       uint64              `cbor:"2,keyasint"`
+	Spaces      []domain.SpaceRules `cbor:"3,keyasint,omitempty"` // in the order of their changes
+	Barred      []domain.Digest     `cbor:"4,keyasint,omitempty"`
 }
 
 func (s *service) takeSpaces(tx *shard.Tx, c *TakeSpaces) (m SpacesMark, err error) {
@@ -48,25 +48,25 @@ func (s *service) takeSpaces(tx *shard.Tx, c *TakeSpaces) (m SpacesMark, err err
 	for _, one := range c.Spaces {
 		space := storedSpace{Changed: one.Space.Changed, Without: one.Space.Without, RetentionDays: one.Space.RetentionDays}
 		if len(one.Rules) > 0 {
-			space.Fuel = cmp.Or(one.Space.FuelPerSecond, ticketing.UsualSpaceFuel)
+			space.Fuel = cmp.Or(one.Space.FuelPerSecond, domain.UsualSpaceFuel)
 		}
 		tx.Put(spaceKey(one.Space.Slug), &space)
 		tx.Put(spaceRulesKey(one.Space.Slug), one.Rules)
-		keepConfigs(tx, &ticketing.RuleSet{Rules: one.Rules})
+		keepConfigs(tx, &domain.RuleSet{Rules: one.Rules})
 		m.Changed = space.Changed
 	}
 	if !slices.Equal(m.Barred, c.Barred) {
 		m.Barred = c.Barred
-		s.dismiss(func(*panel) bool { return true })
+		s.dismiss(func(*spaceRuleSet) bool { return true })
 	}
 	tx.Put(spacesMarkKey(), &m)
 	return m, nil
 }
 
 // hear asks the server's rules about an item, as far as they judge in its space, and then the space's own.
-func (s *service) hear(v *shard.View, server ticketing.Judge, item *ticketing.Item,
-	state ticketing.RuleState) ticketing.Judgement {
-	if item.Space == ticketing.FirstSpace {
+func (s *service) hear(v *shard.View, server domain.Judge, item *domain.Item,
+	state domain.RuleState) domain.Judgement {
+	if item.Space == domain.FirstSpace {
 		return server.Judge(item, state)
 	}
 	var space storedSpace
@@ -88,7 +88,7 @@ func (s *service) hear(v *shard.View, server ticketing.Judge, item *ticketing.It
 
 // judgesIn reports whether a rule of the server judges in a space.
 func judgesIn(v *shard.View, slug, rule string) bool {
-	if slug == ticketing.FirstSpace {
+	if slug == domain.FirstSpace {
 		return true
 	}
 	var space storedSpace
@@ -98,15 +98,15 @@ func judgesIn(v *shard.View, slug, rule string) bool {
 
 // scope keeps some rules from being asked.
 type scope struct {
-	ticketing.RuleState
+	domain.RuleState
 	without []string
 }
 
-// Asks implements ticketing.RuleScope.
+// Asks implements domain.RuleScope.
 func (s scope) Asks(rule string) bool { return !slices.Contains(s.without, rule) }
 
 // first returns a slot of a shard.
-func (c Client) first(index int) ticketing.Slot { return slotOf(index, len(c.sys.Shards(Name))) }
+func (c Client) first(index int) domain.Slot { return slotOf(index, len(c.sys.Shards(Name))) }
 
 // SpacesMark returns how far a shard's copy of the spaces is.
 func (c Client) SpacesMark(ctx context.Context, index int) (SpacesMark, error) {

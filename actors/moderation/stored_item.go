@@ -3,35 +3,35 @@ package moderation
 import (
 	"context"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/runtime/shard"
 	"ticketing/runtime/system"
 )
 
 // kept finds the text of another system that a decision is about, by the id of any decision about it.
-func (s *service) kept(v *shard.View, q *byID) (k ticketing.KeptText, err error) {
+func (s *service) kept(v *shard.View, q *byID) (k domain.KeptText, err error) {
 	r, err := s.decision(v, q)
 	if err != nil {
 		return k, err
 	}
-	d, first := &r.Decision, ticketing.Decision{}
+	d, first := &r.Decision, domain.Decision{}
 	var e storedEvidence
 	v.Get(decisionKey(d.Author, d.Subject, d.Rev, 0), &first)
 	if !v.Get(evidenceKey(first.ID), &e) || e.Outside == nil {
-		return k, ticketing.Errorf(ticketing.NotFound, "There is no such text.")
+		return k, domain.Errorf(domain.NotFound, "There is no such text.")
 	}
 	k.Text = *e.Outside
 	k.Text.Title, k.Text.Text = e.Item.Title, e.Item.Text
 	prefix := decisionKey(d.Author, d.Subject, d.Rev, 0)
 	v.Scan(prefix[:len(prefix)-2], func(_ shard.Key, decode func(any)) bool {
-		k.Decision = ticketing.Decision{}
+		k.Decision = domain.Decision{}
 		decode(&k.Decision)
 		return true
 	})
 	return k, nil
 }
 
-// Kept implements ticketing.ModerationService.
-func (c Client) Kept(ctx context.Context, decision ticketing.ID) (ticketing.KeptText, error) {
-	return system.Query[ticketing.KeptText](ctx, c.sys, Name, decision.Slot(), opKept, &byID{decision})
+// Kept implements domain.ModerationService.
+func (c Client) Kept(ctx context.Context, decision domain.ID) (domain.KeptText, error) {
+	return system.Query[domain.KeptText](ctx, c.sys, Name, decision.Slot(), opKept, &byID{decision})
 }

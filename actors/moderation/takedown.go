@@ -1,7 +1,7 @@
 package moderation
 
 import (
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/runtime/shard"
 )
 
@@ -14,13 +14,13 @@ const (
 // waits says why a revision that the rules have approved needs a person, "" if it does not. Rules cannot know what a
 // person objected to, so they never publish what the author writes afterwards. A moderator's own edit waits only where
 // it would publish what is down or unread.
-func waits(tx *shard.Tx, d *ticketing.Decision) (reason string) {
-	first := d.Rev == 0 || d.Rev == 1 && d.Kind != ticketing.KindText // external content may count from 0
-	if first || d.Status != ticketing.Approved || !d.By.IsZero() {
+func waits(tx *shard.Tx, d *domain.Decision) (reason string) {
+	first := d.Rev == 0 || d.Rev == 1 && d.Kind != domain.KindText // external content may count from 0
+	if first || d.Status != domain.Approved || !d.By.IsZero() {
 		return ""
 	}
-	var earlier []ticketing.Decision
-	scanDecisions(tx, d.Author, d.Subject, func(_ shard.Key, one *ticketing.Decision) {
+	var earlier []domain.Decision
+	scanDecisions(tx, d.Author, d.Subject, func(_ shard.Key, one *domain.Decision) {
 		if one.Rev < d.Rev {
 			earlier = append(earlier, *one)
 		}
@@ -28,9 +28,9 @@ func waits(tx *shard.Tx, d *ticketing.Decision) (reason string) {
 	if len(earlier) == 0 {
 		return ""
 	}
-	last, taken := &earlier[len(earlier)-1], ticketing.TakenDown(earlier, d.Rev)
+	last, taken := &earlier[len(earlier)-1], domain.TakenDown(earlier, d.Rev)
 	switch {
-	case last.Status == ticketing.Held && last.Reason == takenDownReason: // also if that was undone since
+	case last.Status == domain.Held && last.Reason == takenDownReason: // also if that was undone since
 		return takenDownReason
 	case taken == nil:
 		return ""
@@ -44,31 +44,31 @@ func waits(tx *shard.Tx, d *ticketing.Decision) (reason string) {
 
 // await makes a decision one that a person has to make, if the rules alone would publish what somebody has taken down,
 // with or without changes, or a copy of it.
-func await(tx *shard.Tx, d *ticketing.Decision, item *ticketing.Item) {
+func await(tx *shard.Tx, d *domain.Decision, item *domain.Item) {
 	reason := waits(tx, d)
-	if reason == "" && d.Status == ticketing.Approved && d.Editor == nil && repeatsRemoved(tx, item) {
+	if reason == "" && d.Status == domain.Approved && d.Editor == nil && repeatsRemoved(tx, item) {
 		reason = removedCopyReason
 	}
 	if reason != "" {
-		d.Status, d.Reason, d.Post = ticketing.Held, reason, item.Post
+		d.Status, d.Reason, d.Post = domain.Held, reason, item.Post
 	}
 }
 
 // settle has a person look at what the rules have approved of an item since somebody took it down: an event of theirs
 // may come after the judgement of a later text. What waits goes on waiting when they take their word back: it has a
 // ticket, and nobody has read it yet.
-func settle(tx *shard.Tx, author, subject ticketing.ID) {
+func settle(tx *shard.Tx, author, subject domain.ID) {
 	for _, d := range standing(tx, author, subject) {
 		reason := waits(tx, &d)
 		if reason == "" {
 			continue
 		}
-		d.Status, d.Reason = ticketing.Held, reason
+		d.Status, d.Reason = domain.Held, reason
 		d.Ticket, d.Told = d.ID, tx.Now()
 		tx.Put(decisionKey(author, subject, d.Rev, 0), &d)
-		recount(tx, &d, ticketing.Approved)
+		recount(tx, &d, domain.Approved)
 		var e storedEvidence
 		tx.Get(evidenceKey(d.ID), &e)
-		tx.Emit(&ticketing.Moderated{Decision: d, Text: e.brief()})
+		tx.Emit(&domain.Moderated{Decision: d, Text: e.brief()})
 	}
 }

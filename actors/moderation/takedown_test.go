@@ -4,16 +4,16 @@ import (
 	"testing"
 	"time"
 
-	"ticketing"
-	"ticketing/plugins/host/hosttest"
+	"ticketing/domain"
+	"ticketing/test/testutil/hosttest"
 )
 
 // A history is what happens to one comment, which the rules have nothing against.
 type history struct {
 	*world
 	t      *testing.T
-	ann    ticketing.Author
-	first  ticketing.Decision
+	ann    domain.Author
+	first  domain.Decision
 	ticket uint64
 }
 
@@ -25,53 +25,53 @@ func newHistory(t *testing.T) *history {
 }
 
 // write makes a revision, of the author or by a moderator, and wants it published or held for a reason.
-func (h *history) write(rev uint32, by *ticketing.Amendment, reason string) {
+func (h *history) write(rev uint32, by *domain.Amendment, reason string) {
 	h.t.Helper()
 	h.later(time.Minute)
 	before, err := h.Decisions(h.t.Context(), h.ann.ID, h.first.Subject)
 	if err != nil {
 		h.t.Fatal(err)
 	}
-	h.emit("comments", &ticketing.CommentEdited{Comment: ticketing.Comment{ID: h.first.Subject, Author: h.ann,
-		Text: "Her address is 5 Sample Street.", Content: ticketing.Content{Rev: rev, EditedAt: h.at, Amendment: by}}})
+	h.emit("comments", &domain.CommentEdited{Comment: domain.Comment{ID: h.first.Subject, Author: h.ann,
+		Text: "Her address is 5 Sample Street.", Content: domain.Content{Rev: rev, EditedAt: h.at, Amendment: by}}})
 	d := h.last(h.ann.ID, h.first.Subject, len(before)+1)
-	if d.Reason != reason || (d.Status == ticketing.Approved) != (reason == "") {
+	if d.Reason != reason || (d.Status == domain.Approved) != (reason == "") {
 		h.t.Errorf("revision %d is %s: %q, want %q", rev, d.Status, d.Reason, reason)
 	}
 }
 
 // say decides a new ticket, or with moved above 1 the last one anew, and waits until the decisions are as wanted.
-func (h *history) say(kind ticketing.TicketKind, rev uint32, outcome string, moved uint64, want ...string) {
+func (h *history) say(kind domain.TicketKind, rev uint32, outcome string, moved uint64, want ...string) {
 	h.t.Helper()
 	h.later(time.Minute)
 	if moved == 1 {
 		h.ticket++
 	}
-	h.emit("tickets", &ticketing.TicketDecided{Ticket: ticketing.Ticket{
-		ID: ticketing.NewID(h.ann.ID.Slot(), noon, h.ticket), Kind: kind, State: ticketing.TicketClosed, Moved: moved,
+	h.emit("tickets", &domain.TicketDecided{Ticket: domain.Ticket{
+		ID: domain.NewID(h.ann.ID.Slot(), noon, h.ticket), Kind: kind, State: domain.TicketClosed, Moved: moved,
 		ClosedAt: h.at, Item: h.first.Kind, Subject: h.first.Subject, Rev: rev, Author: h.ann.ID, Outcome: outcome,
-		DecidedBy: ticketing.NewID(3, noon, 3)}})
+		DecidedBy: domain.NewID(3, noon, 3)}})
 	h.last(h.ann.ID, h.first.Subject, len(want))
 	h.decisionsAre(&h.first, want)
 }
 
-var byMia = &ticketing.Amendment{By: ticketing.Author{ID: ticketing.NewID(3, noon, 3), Name: "Mia"}}
+var byMia = &domain.Amendment{By: domain.Author{ID: domain.NewID(3, noon, 3), Name: "Mia"}}
 
 // What a person took down comes back by a person alone: every later revision waits, also behind a harmless one that
 // was approved, and one that nobody has read when the word is taken back.
 func TestAPersonsRejectionStands(t *testing.T) {
 	h := newHistory(t)
-	h.say(ticketing.TicketReport, 1, ticketing.OutcomeReject, 1, "1 approved", "1 rejected")
+	h.say(domain.TicketReport, 1, domain.OutcomeReject, 1, "1 approved", "1 rejected")
 	h.write(2, nil, takenDownReason)
-	h.say(ticketing.TicketReport, 1, "", 2, "1 approved", "2 held")
+	h.say(domain.TicketReport, 1, "", 2, "1 approved", "2 held")
 	h.write(3, nil, takenDownReason)
-	h.say(ticketing.TicketReport, 1, ticketing.OutcomeReject, 3, "1 approved", "1 rejected", "2 held", "3 held")
+	h.say(domain.TicketReport, 1, domain.OutcomeReject, 3, "1 approved", "1 rejected", "2 held", "3 held")
 	h.write(4, byMia, takenDownReason)
-	h.say(ticketing.TicketHeld, 4, ticketing.OutcomeApprove, 1,
+	h.say(domain.TicketHeld, 4, domain.OutcomeApprove, 1,
 		"1 approved", "1 rejected", "2 held", "3 held", "4 held", "4 approved")
 	h.write(5, byMia, "") // what everybody reads can be mended at once
 	h.write(6, nil, amendedReason)
-	h.say(ticketing.TicketHeld, 6, ticketing.OutcomeApprove, 1,
+	h.say(domain.TicketHeld, 6, domain.OutcomeApprove, 1,
 		"1 approved", "1 rejected", "2 held", "3 held", "4 held", "4 approved", "5 approved", "6 held", "6 approved")
 	h.write(7, nil, takenDownReason)
 }
@@ -80,8 +80,8 @@ func TestAPersonsRejectionStands(t *testing.T) {
 func TestAnAppealEndsTheWaiting(t *testing.T) {
 	h := newHistory(t)
 	h.write(2, nil, "")
-	h.say(ticketing.TicketReport, 1, ticketing.OutcomeReject, 1, "1 approved", "1 rejected", "2 approved", "2 rejected")
-	h.say(ticketing.TicketAppeal, 2, ticketing.OutcomeApprove, 1,
+	h.say(domain.TicketReport, 1, domain.OutcomeReject, 1, "1 approved", "1 rejected", "2 approved", "2 rejected")
+	h.say(domain.TicketAppeal, 2, domain.OutcomeApprove, 1,
 		"1 approved", "1 rejected", "2 approved", "2 rejected", "2 approved")
 	h.write(3, nil, "")
 }
@@ -91,10 +91,10 @@ func TestAModeratorsEditStands(t *testing.T) {
 	h := newHistory(t)
 	h.write(2, byMia, "")
 	h.write(3, byMia, "")
-	h.say(ticketing.TicketReport, 3, ticketing.OutcomeApprove, 1, "1 approved", "2 approved", "3 approved", "3 approved")
+	h.say(domain.TicketReport, 3, domain.OutcomeApprove, 1, "1 approved", "2 approved", "3 approved", "3 approved")
 	h.write(4, nil, amendedReason)
 	h.write(5, nil, amendedReason)
-	h.say(ticketing.TicketHeld, 5, ticketing.OutcomeApprove, 1,
+	h.say(domain.TicketHeld, 5, domain.OutcomeApprove, 1,
 		"1 approved", "2 approved", "3 approved", "3 approved", "4 held", "5 held", "5 approved")
 	h.write(6, nil, "")
 }

@@ -3,7 +3,7 @@
 package posts
 
 import (
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/runtime/shard"
 )
 
@@ -32,7 +32,7 @@ func New() shard.Spec {
 		},
 		Subscriptions: []shard.Subscription{{
 			Producer: "moderation", Route: shard.BySubject,
-			On: map[ticketing.EventType]shard.EventHandler{ticketing.EvPostDecided: shard.On(s.decided)},
+			On: map[domain.EventType]shard.EventHandler{domain.EvPostDecided: shard.On(s.decided)},
 		}},
 		Export: export,
 	}
@@ -44,17 +44,17 @@ const (
 	tableTaken = 't' // post id → taken
 )
 
-func key(id ticketing.ID) shard.Key { return shard.KeyOf(tablePost, id) }
+func key(id domain.ID) shard.Key { return shard.KeyOf(tablePost, id) }
 
 // export emits every post as it is, for projections that begin from nothing.
-func export(v *shard.View, emit func(ticketing.EventData) error) (err error) {
+func export(v *shard.View, emit func(domain.EventData) error) (err error) {
 	v.Scan(nil, func(k shard.Key, decode func(any)) bool {
 		if k.Table() != tablePost {
 			return true
 		}
-		var p ticketing.Post
+		var p domain.Post
 		decode(&p)
-		err = emit(&ticketing.PostCreated{Post: p})
+		err = emit(&domain.PostCreated{Post: p})
 		return err == nil
 	})
 	return err

@@ -1,33 +1,33 @@
 package posts
 
 import (
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/runtime/shard"
 )
 
-// taken is what everybody could read until a person took it away by a ticket. If they take that back, it is shown
-// again, also beside a newer text that waits.
-type taken struct {
-	Ticket  ticketing.ID `cbor:"1,keyasint"`
-	Rev     uint32       `cbor:"2,keyasint"`
-	Title   string       `cbor:"3,keyasint"`
-	Body    string       `cbor:"4,keyasint"`
-	Amended bool         `cbor:"5,keyasint,omitempty"`
+// takedown is the published text that a moderator removed through a ticket. Undoing the decision publishes it again,
+// even if a newer revision is waiting for review.
+type takedown struct {
+	Ticket  domain.ID `cbor:"1,keyasint"`
+	Rev     uint32    `cbor:"2,keyasint"`
+	Title   string    `cbor:"3,keyasint"`
+	Body    string    `cbor:"4,keyasint"`
+	Amended bool      `cbor:"5,keyasint,omitempty"`
 }
 
-func takenKey(id ticketing.ID) shard.Key { return shard.KeyOf(tableTaken, id) }
+func takenKey(id domain.ID) shard.Key { return shard.KeyOf(tableTaken, id) }
 
 // setAside keeps what everybody reads of a post, which a person is about to take away.
-func setAside(tx *shard.Tx, p *ticketing.Post, ticket ticketing.ID) {
-	if seen, ok := p.Public(); ok && !ticket.IsZero() && tx.Format() >= ticketing.RemovalFormat {
-		tx.Put(takenKey(p.ID), &taken{ticket, seen.Rev, seen.Title, seen.Body, seen.Amendment != nil})
+func setAside(tx *shard.Tx, p *domain.Post, ticket domain.ID) {
+	if seen, ok := p.Public(); ok && !ticket.IsZero() && tx.Format() >= domain.RemovalFormat {
+		tx.Put(takenKey(p.ID), &takedown{ticket, seen.Rev, seen.Title, seen.Body, seen.Amendment != nil})
 	}
 }
 
 // bringBack shows what a person took away and has given back, and reports whether it did. A text that the post still
 // has needs only the decision.
-func bringBack(tx *shard.Tx, p *ticketing.Post, e *ticketing.Moderated) bool {
-	var t taken
+func bringBack(tx *shard.Tx, p *domain.Post, e *domain.Moderated) bool {
+	var t takedown
 	if !e.Undone || !tx.Get(takenKey(p.ID), &t) || t.Ticket != e.Decision.Ticket {
 		return false
 	}

@@ -5,7 +5,7 @@ import (
 
 	"github.com/cockroachdb/pebble/v2"
 
-	"ticketing"
+	"ticketing/domain"
 )
 
 // A move is what a change does to a post's place in the order of activity; nil: it has none.
@@ -23,7 +23,7 @@ func (w *window) move(m move) {
 // activity is when something last happened to a post: it appeared, or was answered.
 func activity(post standing, answered int64) int64 { return max(post.appeared, answered) }
 
-func answeredKey(post ticketing.ID, p place) []byte {
+func answeredKey(post domain.ID, p place) []byte {
 	return p.append(append([]byte{kindAnswered}, post[:]...))
 }
 
@@ -96,7 +96,7 @@ func (c *change) writeActive(b *pebble.Batch) error {
 
 // ranked is a post in the order of activity.
 type ranked struct {
-	post, author ticketing.ID
+	post, author domain.ID
 	comments     *countsState
 	space        string
 }
@@ -113,7 +113,7 @@ func (c *change) move(b *pebble.Batch, l ranked, before, now standing) error {
 	if m.from != nil && m.to != nil && *m.from == *m.to {
 		return nil
 	}
-	if l.space == ticketing.FirstSpace { // no other has a window
+	if l.space == domain.FirstSpace { // no other has a window
 		c.moves = append(c.moves, m)
 	}
 	if m.from != nil {
@@ -129,7 +129,7 @@ func (c *change) move(b *pebble.Batch, l ranked, before, now standing) error {
 
 // remaining finds when the latest comment appeared that was visible before and still is; until is when the latest of
 // all did. What stood behind that is gone for good: the graves there are not looked at.
-func (c *change) remaining(post ticketing.ID, until int64) (latest int64, err error) {
+func (c *change) remaining(post domain.ID, until int64) (latest int64, err error) {
 	it, err := c.p.db.NewIter(&pebble.IterOptions{
 		LowerBound: answeredKey(post, place{ms: never}),
 		UpperBound: answeredKey(post, place{ms: until + 1}),

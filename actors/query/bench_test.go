@@ -17,7 +17,7 @@ import (
 	"github.com/cockroachdb/pebble/v2"
 	"github.com/cockroachdb/pebble/v2/vfs"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/runtime/store"
 )
 
@@ -29,7 +29,7 @@ type traffic struct {
 	rng   *rand.Rand
 	words *rand.Zipf
 	posts *rand.Zipf
-	ids   []ticketing.ID
+	ids   []domain.ID
 	now   time.Time
 	n     uint64
 }
@@ -38,7 +38,7 @@ func newTraffic() *traffic {
 	rng := rand.New(rand.NewPCG(1, 2))
 	f := &traffic{rng: rng, words: rand.NewZipf(rng, 1.1, 8, 60_000), posts: rand.NewZipf(rng, 1.2, 20, benchPosts-1), now: began}
 	for i := range benchPosts {
-		f.ids = append(f.ids, ticketing.NewID(ticketing.Slot(i*ticketing.Slots/benchPosts), began, uint64(i)))
+		f.ids = append(f.ids, domain.NewID(domain.Slot(i*domain.Slots/benchPosts), began, uint64(i)))
 	}
 	return f
 }
@@ -55,42 +55,42 @@ func (f *traffic) text() string {
 
 func (f *traffic) openPosts(b *testing.B, p *Projection) {
 	for _, id := range f.ids {
-		c := content(1, 1, ticketing.Approved, 1)
-		push(b, p, fromPosts, &ticketing.PostCreated{Post: ticketing.Post{ID: id, Author: ann, Title: f.text(), Body: f.text() + f.text(), Content: c}})
+		c := content(1, 1, domain.Approved, 1)
+		push(b, p, fromPosts, &domain.PostCreated{Post: domain.Post{ID: id, Author: ann, Title: f.text(), Body: f.text() + f.text(), Content: c}})
 	}
 }
 
-func (f *traffic) comment() *ticketing.Comment {
+func (f *traffic) comment() *domain.Comment {
 	f.n++
 	f.now = f.now.Add(100 * time.Microsecond)
 	at := f.now.Truncate(time.Millisecond)
 	post := f.ids[f.posts.Uint64()]
-	return &ticketing.Comment{ID: ticketing.NewID(post.Slot(), at, f.rng.Uint64()), Post: post, Author: bob, Answers: ann.ID, Text: f.text(),
-		Content: ticketing.Content{Rev: 1, Moved: 1, Status: ticketing.Pending, CreatedAt: at}}
+	return &domain.Comment{ID: domain.NewID(post.Slot(), at, f.rng.Uint64()), Post: post, Author: bob, Answers: ann.ID, Text: f.text(),
+		Content: domain.Content{Rev: 1, Moved: 1, Status: domain.Pending, CreatedAt: at}}
 }
 
 // batches makes batches of lifecycles of one shard: each creates size comments and approves those of the batch before
 // last.
-func (f *traffic) batches(n, size int) [][]ticketing.Event {
-	var all [][]ticketing.Event
-	var waiting [][]*ticketing.Comment
+func (f *traffic) batches(n, size int) [][]domain.Event {
+	var all [][]domain.Event
+	var waiting [][]*domain.Comment
 	seq := uint64(0)
 	for range n {
-		var events []ticketing.Event
-		add := func(d ticketing.EventData) {
+		var events []domain.Event
+		add := func(d domain.EventData) {
 			seq++
 			typ, subject, author, rev := d.Header()
-			events = append(events, ticketing.Event{Seq: seq, Type: typ, Subject: subject, Author: author, Rev: rev, Data: d})
+			events = append(events, domain.Event{Seq: seq, Type: typ, Subject: subject, Author: author, Rev: rev, Data: d})
 		}
-		var now []*ticketing.Comment
+		var now []*domain.Comment
 		for range size {
 			c := f.comment()
 			now = append(now, c)
-			add(&ticketing.CommentCreated{Comment: *c})
+			add(&domain.CommentCreated{Comment: *c})
 		}
 		if waiting = append(waiting, now); len(waiting) > 2 {
 			for _, c := range waiting[0] {
-				add(&ticketing.CommentModerated{ID: c.ID, Post: c.Post, Author: c.Author.ID, Rev: 1, Moved: 2, Status: ticketing.Approved})
+				add(&domain.CommentModerated{ID: c.ID, Post: c.Post, Author: c.Author.ID, Rev: 1, Moved: 2, Status: domain.Approved})
 			}
 			waiting = waiting[1:]
 		}
@@ -99,7 +99,7 @@ func (f *traffic) batches(n, size int) [][]ticketing.Event {
 	return all
 }
 
-func apply(b testing.TB, p *Projection, s Source, events []ticketing.Event) {
+func apply(b testing.TB, p *Projection, s Source, events []domain.Event) {
 	from, _ := p.Cursor(s)
 	if err := p.Apply(s, from, events, Cursor{1, events[len(events)-1].Seq}); err != nil {
 		b.Fatal(err)
@@ -138,7 +138,7 @@ func BenchmarkIngest(b *testing.B) {
 			f.openPosts(b, p)
 			batches := f.batches(b.N/size+1, size)
 			for range tc.watchers {
-				follow(b, p, ticketing.Interest{Viewer: ticketing.Viewer{ID: bob.ID}, Post: f.ids[0]})
+				follow(b, p, domain.Interest{Viewer: domain.Viewer{ID: bob.ID}, Post: f.ids[0]})
 			}
 			runtime.GC()
 			b.ResetTimer()
@@ -157,7 +157,7 @@ func BenchmarkIngest(b *testing.B) {
 }
 
 // follow watches as a stream does, with a rest between two looks, until the projection is closed.
-func follow(b *testing.B, p *Projection, in ticketing.Interest) {
+func follow(b *testing.B, p *Projection, in domain.Interest) {
 	w, err := p.Watch(in, "")
 	if err != nil {
 		b.Fatal(err)
@@ -196,12 +196,12 @@ func full(b *testing.B) (*Projection, *traffic) {
 	f.openPosts(b, p)
 	seq := uint64(0)
 	for range n / 500 {
-		var events []ticketing.Event
+		var events []domain.Event
 		for range 500 {
 			c := f.comment()
-			c.Status, c.ShownRev = ticketing.Approved, 1
+			c.Status, c.ShownRev = domain.Approved, 1
 			seq++
-			events = append(events, ticketing.Event{Seq: seq, Data: &ticketing.CommentCreated{Comment: *c}})
+			events = append(events, domain.Event{Seq: seq, Data: &domain.CommentCreated{Comment: *c}})
 		}
 		apply(b, p, fromComments, events)
 	}
@@ -219,7 +219,7 @@ func BenchmarkRead(b *testing.B) {
 	p, f := full(b)
 	ctx := b.Context()
 	hot := f.ids[0]
-	first, err := p.Thread(ctx, ticketing.Viewer{}, hot, ticketing.Page{})
+	first, err := p.Thread(ctx, domain.Viewer{}, hot, domain.Page{})
 	if err != nil {
 		b.Fatal(err)
 	}
@@ -227,26 +227,26 @@ func BenchmarkRead(b *testing.B) {
 		name string
 		ask  func() error
 	}{
-		{"feed", func() error { _, err := p.Feed(ctx, ticketing.Viewer{}, ticketing.Page{}); return err }},
+		{"feed", func() error { _, err := p.Feed(ctx, domain.Viewer{}, domain.Page{}); return err }},
 		{"feed by activity", func() error {
-			_, err := p.Feed(ctx, ticketing.Viewer{}, ticketing.Page{Active: true})
+			_, err := p.Feed(ctx, domain.Viewer{}, domain.Page{Active: true})
 			return err
 		}},
-		{"thread", func() error { _, err := p.Thread(ctx, ticketing.Viewer{}, hot, ticketing.Page{}); return err }},
+		{"thread", func() error { _, err := p.Thread(ctx, domain.Viewer{}, hot, domain.Page{}); return err }},
 		{"thread page 2", func() error {
-			_, err := p.Thread(ctx, ticketing.Viewer{}, hot, ticketing.Page{After: first.Next})
+			_, err := p.Thread(ctx, domain.Viewer{}, hot, domain.Page{After: first.Next})
 			return err
 		}},
-		{"search common", func() error { _, err := p.Search(ctx, "wo1", ticketing.Page{}); return err }},
-		{"search two", func() error { _, err := p.Search(ctx, "wo1 wo2s", ticketing.Page{}); return err }},
-		{"search rare", func() error { _, err := p.Search(ctx, "wo9xy", ticketing.Page{}); return err }},
-		{"search rare two", func() error { _, err := p.Search(ctx, "wo9xy wo8zz", ticketing.Page{}); return err }},
+		{"search common", func() error { _, err := p.Search(ctx, "wo1", domain.Page{}); return err }},
+		{"search two", func() error { _, err := p.Search(ctx, "wo1 wo2s", domain.Page{}); return err }},
+		{"search rare", func() error { _, err := p.Search(ctx, "wo9xy", domain.Page{}); return err }},
+		{"search rare two", func() error { _, err := p.Search(ctx, "wo9xy wo8zz", domain.Page{}); return err }},
 		{"search others each time", func() error {
-			_, err := p.Search(ctx, strings.Join(strings.Fields(f.text())[:2], " "), ticketing.Page{})
+			_, err := p.Search(ctx, strings.Join(strings.Fields(f.text())[:2], " "), domain.Page{})
 			return err
 		}},
-		{"search phrase", func() error { _, err := p.Search(ctx, `"wo1 wo2"`, ticketing.Page{}); return err }},
-		{"search absent", func() error { _, err := p.Search(ctx, "nothing", ticketing.Page{}); return err }},
+		{"search phrase", func() error { _, err := p.Search(ctx, `"wo1 wo2"`, domain.Page{}); return err }},
+		{"search absent", func() error { _, err := p.Search(ctx, "nothing", domain.Page{}); return err }},
 	} {
 		b.Run(bc.name, func(b *testing.B) {
 			before := cpu()
@@ -286,12 +286,12 @@ func BenchmarkPeople(b *testing.B) {
 		b.Fatal(err)
 	}
 	b.Cleanup(func() { _ = p.Close(); _ = p.db.Close() })
-	var events []ticketing.Event
+	var events []domain.Event
 	for i := range 100_000 {
 		at := began.Add(time.Duration(i) * time.Second)
-		u := ticketing.User{ID: ticketing.NewID(ticketing.Slot(i%1024), at, uint64(i)), CreatedAt: at,
-			Name: fmt.Sprint("Member ", i), Email: fmt.Sprint("member", i, "@example.org"), Roles: ticketing.RoleUser}
-		events = append(events, ticketing.Event{Seq: uint64(i + 1), Data: &ticketing.UserSignedUp{User: u}})
+		u := domain.User{ID: domain.NewID(domain.Slot(i%1024), at, uint64(i)), CreatedAt: at,
+			Name: fmt.Sprint("Member ", i), Email: fmt.Sprint("member", i, "@example.org"), Roles: domain.RoleUser}
+		events = append(events, domain.Event{Seq: uint64(i + 1), Data: &domain.UserSignedUp{User: u}})
 	}
 	for some := range slices.Chunk(events, 1000) {
 		apply(b, p, Source{"users", 0}, some)
@@ -304,11 +304,11 @@ func BenchmarkPeople(b *testing.B) {
 			}
 		}
 	})
-	for name, f := range map[string]ticketing.PeopleFilter{"all": {}, "rare": {Text: "er 99999", Emails: true},
-		"staff": {Role: ticketing.RoleModerator}} {
+	for name, f := range map[string]domain.PeopleFilter{"all": {}, "rare": {Text: "er 99999", Emails: true},
+		"staff": {Role: domain.RoleModerator}} {
 		b.Run(name, func(b *testing.B) {
 			for b.Loop() {
-				if _, err := p.People(b.Context(), f, ticketing.Page{}); err != nil {
+				if _, err := p.People(b.Context(), f, domain.Page{}); err != nil {
 					b.Fatal(err)
 				}
 			}

@@ -1,6 +1,6 @@
 package query
 
-import "ticketing"
+import "ticketing/domain"
 
 // A filter says of a word whether a segment may have it (a Bloom filter, wrong for about one absent word in a hundred),
 // so that a search for a rare word reads only few segments.
@@ -32,7 +32,7 @@ func (f filter) probe(word string, do func(i uint64, bit byte) bool) bool {
 	if len(f) == 0 {
 		return true
 	}
-	h := ticketing.Hash64([]byte(word))
+	h := domain.Hash64([]byte(word))
 	step := h>>32 | 1
 	for range filterProbes {
 		n := h % (uint64(len(f)) * 8)

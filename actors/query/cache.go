@@ -3,7 +3,7 @@ package query
 import (
 	"sync"
 
-	"ticketing"
+	"ticketing/domain"
 )
 
 // A cache keeps what was used lately, up to a cost, in two generations: when the younger one holds half of the bound,
@@ -13,7 +13,7 @@ import (
 // put since they missed it, because then theirs may be old.
 type cache[V any] struct {
 	mu         sync.Mutex
-	young, old map[ticketing.ID]cached[V]
+	young, old map[domain.ID]cached[V]
 	size, max  int // cost of young; bound of both
 	puts       uint64
 }
@@ -24,11 +24,11 @@ type cached[V any] struct {
 }
 
 func newCache[V any](limit int) *cache[V] {
-	return &cache[V]{young: map[ticketing.ID]cached[V]{}, max: limit}
+	return &cache[V]{young: map[domain.ID]cached[V]{}, max: limit}
 }
 
 // get finds a value. On a miss, since is what fill wants to know.
-func (c *cache[V]) get(id ticketing.ID) (v V, ok bool, since uint64) {
+func (c *cache[V]) get(id domain.ID) (v V, ok bool, since uint64) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	e, ok := c.young[id]
@@ -41,7 +41,7 @@ func (c *cache[V]) get(id ticketing.ID) (v V, ok bool, since uint64) {
 }
 
 // put sets a committed value.
-func (c *cache[V]) put(id ticketing.ID, v V, cost int) {
+func (c *cache[V]) put(id domain.ID, v V, cost int) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	c.puts++
@@ -49,7 +49,7 @@ func (c *cache[V]) put(id ticketing.ID, v V, cost int) {
 }
 
 // fill sets a value that a reader found in the DB after get missed it.
-func (c *cache[V]) fill(id ticketing.ID, v V, cost int, since uint64) {
+func (c *cache[V]) fill(id domain.ID, v V, cost int, since uint64) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	if c.puts == since {
@@ -58,11 +58,11 @@ func (c *cache[V]) fill(id ticketing.ID, v V, cost int, since uint64) {
 }
 
 // set is held: mu.
-func (c *cache[V]) set(id ticketing.ID, e cached[V]) {
+func (c *cache[V]) set(id domain.ID, e cached[V]) {
 	if have, ok := c.young[id]; ok {
 		c.size -= have.cost
 	} else if c.size > c.max/2 {
-		c.old, c.young, c.size = c.young, make(map[ticketing.ID]cached[V], len(c.young)/2), 0
+		c.old, c.young, c.size = c.young, make(map[domain.ID]cached[V], len(c.young)/2), 0
 	}
 	c.young[id] = e
 	c.size += e.cost

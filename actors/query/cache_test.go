@@ -3,12 +3,12 @@ package query
 import (
 	"testing"
 
-	"ticketing"
+	"ticketing/domain"
 )
 
 func TestCache(t *testing.T) {
 	c := newCache[string](10)
-	id := func(n int) ticketing.ID { return ticketing.NewID(0, began, uint64(n)) }
+	id := func(n int) domain.ID { return domain.NewID(0, began, uint64(n)) }
 	_, ok, since := c.get(id(1))
 	c.put(id(1), "new", 1)
 	c.fill(id(1), "old", 1, since) // the reader had looked before the writer committed

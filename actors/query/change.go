@@ -6,21 +6,21 @@ import (
 
 	"github.com/cockroachdb/pebble/v2"
 
-	"ticketing"
+	"ticketing/domain"
 )
 
 // A change is what a batch of events does: items are read once, changed in memory by all events, and
 // written once. held: write
 type change struct {
 	p        *Projection
-	comments map[ticketing.ID]*commentState
-	posts    map[ticketing.ID]*postState
-	users    map[ticketing.ID]*userState
-	tickets  map[ticketing.ID]*ticketState
-	counts   map[ticketing.ID]*countsState
-	marks    map[ticketing.ID]int64 // up to when users have read their notices, in ms
-	trimmed  map[ticketing.ID]bool  // users whose notices this change has trimmed
-	days     map[ledgerDay]*ticketing.Figures
+	comments map[domain.ID]*commentState
+	posts    map[domain.ID]*postState
+	users    map[domain.ID]*userState
+	tickets  map[domain.ID]*ticketState
+	counts   map[domain.ID]*countsState
+	marks    map[domain.ID]int64 // up to when users have read their notices, in ms
+	trimmed  map[domain.ID]bool  // users whose notices this change has trimmed
+	days     map[ledgerDay]*domain.Figures
 	totals   totals
 	spaces   map[string]*totals
 	shows    bool // something changes that Feed shows
@@ -31,7 +31,7 @@ type change struct {
 
 type commentState struct {
 	before standing
-	now    ticketing.Comment
+	now    domain.Comment
 	at     place
 	known  bool
 	dirty  bool
@@ -39,16 +39,16 @@ type commentState struct {
 
 type postState struct {
 	before standing
-	now    *ticketing.Post // nil: unknown; replaced, not modified
+	now    *domain.Post // nil: unknown; replaced, not modified
 	dirty  bool
 }
 
 type userState struct {
-	before, now *ticketing.User
+	before, now *domain.User
 }
 
 type ticketState struct {
-	before, now *ticketing.Ticket
+	before, now *domain.Ticket
 }
 
 type countsState struct {
@@ -62,11 +62,11 @@ type countsState struct {
 }
 
 func newChange(p *Projection) *change {
-	return &change{p: p, comments: map[ticketing.ID]*commentState{}, posts: map[ticketing.ID]*postState{},
-		users: map[ticketing.ID]*userState{}, tickets: map[ticketing.ID]*ticketState{},
-		counts: map[ticketing.ID]*countsState{},
-		days:   map[ledgerDay]*ticketing.Figures{},
-		marks:  map[ticketing.ID]int64{}, trimmed: map[ticketing.ID]bool{}, spaces: map[string]*totals{}}
+	return &change{p: p, comments: map[domain.ID]*commentState{}, posts: map[domain.ID]*postState{},
+		users: map[domain.ID]*userState{}, tickets: map[domain.ID]*ticketState{},
+		counts: map[domain.ID]*countsState{},
+		days:   map[ledgerDay]*domain.Figures{},
+		marks:  map[domain.ID]int64{}, trimmed: map[domain.ID]bool{}, spaces: map[string]*totals{}}
 }
 
 func (c *change) reset() {
@@ -85,7 +85,7 @@ func (c *change) reset() {
 // Apply applies a batch of events of one source, in order, and moves its cursor to to, all or nothing. Events up
 // to the cursor are skipped. If the cursor is not from (the zero Cursor for a source never seen), nothing changes
 // and ErrCursor is wrapped.
-func (p *Projection) Apply(s Source, from Cursor, events []ticketing.Event, to Cursor) error {
+func (p *Projection) Apply(s Source, from Cursor, events []domain.Event, to Cursor) error {
 	p.write.Lock()
 	defer p.write.Unlock()
 	if err := p.alive(); err != nil {
@@ -120,7 +120,7 @@ func (p *Projection) Apply(s Source, from Cursor, events []ticketing.Event, to C
 
 // Load takes a part of a consistent view of a producer's state, as events that carry whole items. Items that are not
 // later than what is known change nothing. The cursor stays: Loaded moves it.
-func (p *Projection) Load(s Source, events []ticketing.Event) error {
+func (p *Projection) Load(s Source, events []domain.Event) error {
 	p.write.Lock()
 	defer p.write.Unlock()
 	if err := p.alive(); err != nil {
@@ -161,40 +161,40 @@ func (p *Projection) moved(s Source, to Cursor) {
 var errData = errors.New("the event's data has an unknown format")
 
 // event merges one event.
-func (c *change) event(ev *ticketing.Event) error {
+func (c *change) event(ev *domain.Event) error {
 	switch d := ev.Data.(type) {
-	case *ticketing.CommentCreated:
+	case *domain.CommentCreated:
 		return c.putComment(&d.Comment)
-	case *ticketing.CommentModerated:
+	case *domain.CommentModerated:
 		return c.moderateComment(d)
-	case *ticketing.CommentEdited:
+	case *domain.CommentEdited:
 		return c.putComment(&d.Comment)
-	case *ticketing.CommentDeleted:
+	case *domain.CommentDeleted:
 		return c.putComment(&d.Comment)
-	case *ticketing.PostCreated:
+	case *domain.PostCreated:
 		return c.putPost(&d.Post)
-	case *ticketing.PostModerated:
+	case *domain.PostModerated:
 		return c.moderatePost(d)
-	case *ticketing.PostEdited:
+	case *domain.PostEdited:
 		return c.putPost(&d.Post)
-	case *ticketing.PostDeleted:
+	case *domain.PostDeleted:
 		return c.putPost(&d.Post)
-	case *ticketing.UserSignedUp:
+	case *domain.UserSignedUp:
 		return c.putUser(&d.User)
-	case *ticketing.UserChanged:
+	case *domain.UserChanged:
 		return c.putUser(&d.User)
-	case *ticketing.TicketOpened:
+	case *domain.TicketOpened:
 		return c.putTicket(&d.Ticket)
-	case *ticketing.TicketChanged:
+	case *domain.TicketChanged:
 		return c.putTicket(&d.Ticket)
-	case *ticketing.TicketDecided:
+	case *domain.TicketDecided:
 		return c.putTicket(&d.Ticket)
-	case *ticketing.NoticesRead:
+	case *domain.NoticesRead:
 		return c.putMark(d)
 	}
 	switch ev.Type {
-	case ticketing.EvSessionEnded, ticketing.EvModerated, ticketing.EvWithdrawn, ticketing.EvPostDecided,
-		ticketing.EvPluginUploaded, ticketing.EvRuleSetChanged:
+	case domain.EvSessionEnded, domain.EvModerated, domain.EvWithdrawn, domain.EvPostDecided,
+		domain.EvPluginUploaded, domain.EvRuleSetChanged:
 		return nil // not ours
 	}
 	return errData

@@ -6,7 +6,7 @@ import (
 	"fmt"
 	"time"
 
-	"ticketing"
+	"ticketing/domain"
 )
 
 // A comment's value, in bytes:
@@ -48,7 +48,7 @@ const commentAuthor = 3
 
 var errFormat = errors.New("query: a value has an unknown or damaged format")
 
-func appendComment(b []byte, c *ticketing.Comment) []byte {
+func appendComment(b []byte, c *domain.Comment) []byte {
 	var flags byte
 	if c.Visible() {
 		flags |= flagVisible
@@ -116,7 +116,7 @@ func appendComment(b []byte, c *ticketing.Comment) []byte {
 	return b
 }
 
-func rareFlags(c *ticketing.Comment) (flags byte) {
+func rareFlags(c *domain.Comment) (flags byte) {
 	if c.Removed {
 		flags |= rareRemoved
 	}
@@ -129,10 +129,10 @@ func rareFlags(c *ticketing.Comment) (flags byte) {
 	if !c.PublishedAt.IsZero() {
 		flags |= rarePublished
 	}
-	if c.Format == ticketing.Markdown {
+	if c.Format == domain.Markdown {
 		flags |= rareMarkdown
 	}
-	if c.Space != ticketing.FirstSpace {
+	if c.Space != domain.FirstSpace {
 		flags |= rareSpace
 	}
 	return flags
@@ -147,21 +147,21 @@ func appendText(b []byte, s string) []byte {
 }
 
 // commentHead reads what scans need of a comment's value.
-func commentHead(v []byte) (flags byte, author ticketing.ID, err error) {
+func commentHead(v []byte) (flags byte, author domain.ID, err error) {
 	if len(v) < commentAuthor+16 || v[0] != commentVersion {
-		return 0, ticketing.ID{}, errFormat
+		return 0, domain.ID{}, errFormat
 	}
-	return v[1], ticketing.ID(v[commentAuthor : commentAuthor+16]), nil
+	return v[1], domain.ID(v[commentAuthor : commentAuthor+16]), nil
 }
 
 // decodeComment reads a comment's value; nothing of v is kept.
-func decodeComment(post, id ticketing.ID, v []byte) (ticketing.Comment, error) {
+func decodeComment(post, id domain.ID, v []byte) (domain.Comment, error) {
 	flags, author, err := commentHead(v)
 	if err != nil {
-		return ticketing.Comment{}, err
+		return domain.Comment{}, err
 	}
-	c := ticketing.Comment{ID: id, Post: post}
-	c.Author.ID, c.Status, c.Deleted = author, ticketing.Status(v[2]), flags&flagDeleted != 0
+	c := domain.Comment{ID: id, Post: post}
+	c.Author.ID, c.Status, c.Deleted = author, domain.Status(v[2]), flags&flagDeleted != 0
 	r := reader{b: v[commentAuthor+16:]}
 	c.Rev, c.ShownRev, c.Moved = uint32(r.uvarint()), uint32(r.uvarint()), r.uvarint()
 	c.CreatedAt = r.time()
@@ -186,7 +186,7 @@ func decodeComment(post, id ticketing.ID, v []byte) (ticketing.Comment, error) {
 		r.rare(&c)
 	}
 	if r.bad {
-		return ticketing.Comment{}, errFormat
+		return domain.Comment{}, errFormat
 	}
 	return c, nil
 }
@@ -221,7 +221,7 @@ func (r *reader) time() time.Time {
 	return time.Unix(sec, int64(r.uvarint())).UTC()
 }
 
-func (r *reader) id() (id ticketing.ID) {
+func (r *reader) id() (id domain.ID) {
 	if copy(id[:], r.b) < len(id) {
 		r.bad = true
 		return id
@@ -231,7 +231,7 @@ func (r *reader) id() (id ticketing.ID) {
 }
 
 // rare reads what few comments have.
-func (r *reader) rare(c *ticketing.Comment) {
+func (r *reader) rare(c *domain.Comment) {
 	if len(r.b) == 0 {
 		r.bad = true
 		return
@@ -240,14 +240,14 @@ func (r *reader) rare(c *ticketing.Comment) {
 	r.skip(1)
 	c.Removed, c.ShownAmended = flags&rareRemoved != 0, flags&rareShownAmended != 0
 	if flags&rareAmended != 0 {
-		c.Amendment = &ticketing.Amendment{By: ticketing.Author{ID: r.id(), Name: r.string()}, Reason: r.string(),
+		c.Amendment = &domain.Amendment{By: domain.Author{ID: r.id(), Name: r.string()}, Reason: r.string(),
 			Title: r.string(), Text: r.string()}
 	}
 	if flags&rarePublished != 0 {
 		c.PublishedAt = r.time()
 	}
 	if flags&rareMarkdown != 0 {
-		c.Format = ticketing.Markdown
+		c.Format = domain.Markdown
 	}
 	if flags&rareSpace != 0 {
 		c.Space = r.string()
@@ -294,10 +294,10 @@ func decodeCounts(v []byte) (counts, error) {
 // totals counts items by status or state; deleted ones do not count.
 type totals struct {
 	users           uint64
-	posts, comments [ticketing.Held + 1]uint64
-	tickets         [ticketing.TicketClosed + 1]uint64
-	open            [ticketing.TicketRule + 1]uint64 // by kind
-	escalated       uint64                           // of the open ones
+	posts, comments [domain.Held + 1]uint64
+	tickets         [domain.TicketClosed + 1]uint64
+	open            [domain.TicketRule + 1]uint64 // by kind
+	escalated       uint64                        // of the open ones
 }
 
 func (t *totals) fields(do func(n *uint64)) {
@@ -318,7 +318,7 @@ func (t *totals) append(b []byte) []byte {
 func (t *totals) decode(v []byte) error {
 	r := reader{b: v}
 	t.fields(func(n *uint64) {
-		if last := &t.open[ticketing.TicketRule]; n == last && len(r.b) == 0 { // written before there were such tickets
+		if last := &t.open[domain.TicketRule]; n == last && len(r.b) == 0 { // written before there were such tickets
 			*last = 0
 			return
 		}

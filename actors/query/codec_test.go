@@ -5,9 +5,9 @@ import (
 	"testing"
 	"time"
 
-	"ticketing"
-	"ticketing/internal/fields"
+	"ticketing/domain"
 	"ticketing/runtime/wire"
+	"ticketing/test/testutil/fields"
 )
 
 // Totals from before there were tickets about rules read as having none.
@@ -19,7 +19,7 @@ func TestOldTotals(t *testing.T) {
 	if err := got.decode(whole); err != nil || got != now {
 		t.Errorf("%v: %+v, want %+v", err, got, now)
 	}
-	now.open[ticketing.TicketRule] = 0
+	now.open[domain.TicketRule] = 0
 	if err := got.decode(whole[:len(whole)-1]); err != nil || got != now {
 		t.Errorf("old: %v: %+v, want %+v", err, got, now)
 	}
@@ -30,13 +30,13 @@ func TestOldTotals(t *testing.T) {
 
 // A comment is read as it was written, whatever it has.
 func TestCommentCodec(t *testing.T) {
-	full := theComment("text", "shown", content(3, 4, ticketing.Held, 2))
+	full := theComment("text", "shown", content(3, 4, domain.Held, 2))
 	full.Parent, full.Answers, full.Reason, full.Locale, full.EditedAt, full.ReviewedAt = postID, ann.ID, "why",
 		"pt-BR", began, began
-	bare := theComment("text", "", content(1, 1, ticketing.Pending, 0))
+	bare := theComment("text", "", content(1, 1, domain.Pending, 0))
 	locale := bare
 	locale.Locale = "de"
-	for _, want := range []ticketing.Comment{full, bare, locale} {
+	for _, want := range []domain.Comment{full, bare, locale} {
 		b := appendComment(nil, &want)
 		if got, err := decodeComment(want.Post, want.ID, b); err != nil || got != want {
 			t.Errorf("%v\n%+v, want\n%+v", err, got, want)
@@ -50,7 +50,7 @@ func TestCommentCodec(t *testing.T) {
 // Every field of a post and a comment is in feeds again, also one that the domain gets tomorrow: a
 // comment's are written by hand.
 func TestEveryFieldIsKept(t *testing.T) {
-	comment := fields.Filled[ticketing.Comment]()
+	comment := fields.Filled[domain.Comment]()
 	// the codec says why it leaves them out
 	comment.Told, comment.ShownTold, comment.Roles, comment.Written = time.Time{}, time.Time{}, 0, 0
 	got, err := decodeComment(comment.Post, comment.ID, appendComment(nil, &comment))
@@ -59,8 +59,8 @@ func TestEveryFieldIsKept(t *testing.T) {
 	}
 	compareFields(t, reflect.ValueOf(got), reflect.ValueOf(comment))
 
-	post := fields.Filled[ticketing.Post]()
-	var again ticketing.Post
+	post := fields.Filled[domain.Post]()
+	var again domain.Post
 	if err := wire.Unmarshal(wire.Marshal(&post), &again); err != nil {
 		t.Fatal(err)
 	}

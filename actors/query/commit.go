@@ -7,7 +7,7 @@ import (
 
 	"github.com/cockroachdb/pebble/v2"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/runtime/wire"
 )
 
@@ -86,7 +86,7 @@ func (c *change) writePosts(b *pebble.Batch) error {
 			continue
 		}
 		now := standingOf(&s.now.Content)
-		if err := c.countItem(ticketing.KindPost, &s.now.Content, s.before); err != nil {
+		if err := c.countItem(domain.KindPost, &s.now.Content, s.before); err != nil {
 			return err
 		}
 		c.document(document{at: placeOf(s.now.CreatedAt, id)}, s.before, now)
@@ -133,7 +133,7 @@ func (c *change) writeComments(b *pebble.Batch) error {
 			return err
 		}
 		now := standingOf(&s.now.Content)
-		if err := c.countItem(ticketing.KindComment, &s.now.Content, s.before); err != nil {
+		if err := c.countItem(domain.KindComment, &s.now.Content, s.before); err != nil {
 			return err
 		}
 		if now.visible != s.before.visible {
@@ -221,7 +221,7 @@ func (c *change) publish(published func()) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	for id, s := range c.posts {
-		if s.dirty && s.now.Space == ticketing.FirstSpace {
+		if s.dirty && s.now.Space == domain.FirstSpace {
 			p.window.put(feedEntry{placeOf(s.now.CreatedAt, id), s.now.Author.ID, s.now.Visible()}, s.now.Deleted)
 		}
 	}
@@ -259,6 +259,6 @@ func (c *change) publishDocuments() {
 	}
 }
 
-func costOfPost(p *ticketing.Post) int {
+func costOfPost(p *domain.Post) int {
 	return postCost + len(p.Title) + len(p.Body) + len(p.ShownTitle) + len(p.ShownBody)
 }

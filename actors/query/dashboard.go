@@ -7,18 +7,18 @@ import (
 
 	"github.com/cockroachdb/pebble/v2"
 
-	"ticketing"
+	"ticketing/domain"
 )
 
 // recentItems is how many of an author's items a history shows whole.
 const recentItems = 10
 
-func appendOwnKey(b []byte, author ticketing.ID, item ticketing.ItemKind, at place) []byte {
+func appendOwnKey(b []byte, author domain.ID, item domain.ItemKind, at place) []byte {
 	b = append(append(b, kindOwn), author[:]...)
 	return at.append(append(b, byte(item)))
 }
 
-func appendStoppedKey(b []byte, author ticketing.ID, item ticketing.ItemKind, s ticketing.Status, at place) []byte {
+func appendStoppedKey(b []byte, author domain.ID, item domain.ItemKind, s domain.Status, at place) []byte {
 	b = append(append(b, kindStopped), author[:]...)
 	return at.append(append(b, byte(item), byte(s)))
 }
@@ -26,13 +26,13 @@ func appendStoppedKey(b []byte, author ticketing.ID, item ticketing.ItemKind, s 
 // stopped reports whether an item is one of the rejected or held ones, which have lists of their own:
 // they are few, and looked for.
 func (s standing) stopped() bool {
-	return s.present && (s.status == ticketing.Rejected || s.status == ticketing.Held)
+	return s.present && (s.status == domain.Rejected || s.status == domain.Held)
 }
 
 // An owned is an item on its way into its author's lists.
 type owned struct {
-	author      ticketing.ID
-	item        ticketing.ItemKind
+	author      domain.ID
+	item        domain.ItemKind
 	at          place
 	post        []byte // of a comment
 	before, now standing
@@ -69,15 +69,15 @@ func setOrDelete(b *pebble.Batch, key, value []byte, set bool) error {
 
 func (c *change) listPost(b *pebble.Batch, s *postState, now standing) error {
 	at := placeOf(s.now.CreatedAt, s.now.ID)
-	if err := c.list(b, owned{s.now.Author.ID, ticketing.KindPost, at, nil, s.before, now}); err != nil {
+	if err := c.list(b, owned{s.now.Author.ID, domain.KindPost, at, nil, s.before, now}); err != nil {
 		return err
 	}
-	return c.noticeItem(b, note{s.now.Author.ID, classPost, s.now.ID, ticketing.ID{}}, s.before, now)
+	return c.noticeItem(b, note{s.now.Author.ID, classPost, s.now.ID, domain.ID{}}, s.before, now)
 }
 
 func (c *change) listComment(b *pebble.Batch, s *commentState, now standing) error {
 	m := &s.now
-	if err := c.list(b, owned{m.Author.ID, ticketing.KindComment, s.at, m.Post[:], s.before, now}); err != nil {
+	if err := c.list(b, owned{m.Author.ID, domain.KindComment, s.at, m.Post[:], s.before, now}); err != nil {
 		return err
 	}
 	if err := c.noticeItem(b, note{m.Author.ID, classComment, m.ID, m.Post}, s.before, now); err != nil {
@@ -90,8 +90,8 @@ func (c *change) listComment(b *pebble.Batch, s *commentState, now standing) err
 }
 
 // ownRange is the part of an author's list of items of a kind, or of those of one status among them.
-func ownRange(author ticketing.ID, item ticketing.ItemKind, only ticketing.Status) []byte {
-	if only == ticketing.Rejected || only == ticketing.Held {
+func ownRange(author domain.ID, item domain.ItemKind, only domain.Status) []byte {
+	if only == domain.Rejected || only == domain.Held {
 		k := appendStoppedKey(nil, author, item, only, place{})
 		return k[:len(k)-placeLen]
 	}
@@ -100,13 +100,13 @@ func ownRange(author ticketing.ID, item ticketing.ItemKind, only ticketing.Statu
 }
 
 // readID reads the id in a list's value; the zero ID if there is none.
-func readID(v []byte) (id ticketing.ID) {
+func readID(v []byte) (id domain.ID) {
 	copy(id[:], v)
 	return id
 }
 
 // own calls take with an author's items, newest first, from a page's beginning until it returns false.
-func (p *Projection) own(prefix []byte, list byte, pg ticketing.Page,
+func (p *Projection) own(prefix []byte, list byte, pg domain.Page,
 	take func(at place, post []byte) (bool, error)) error {
 	before, ok, err := parseAfter(list, pg.After)
 	if err != nil {
@@ -131,19 +131,19 @@ func (p *Projection) own(prefix []byte, list byte, pg ticketing.Page,
 }
 
 // OwnPosts lists what somebody posted, newest first.
-func (p *Projection) OwnPosts(ctx context.Context, author ticketing.ID, only ticketing.Status,
-	pg ticketing.Page) (ticketing.FeedPage, error) {
+func (p *Projection) OwnPosts(ctx context.Context, author domain.ID, only domain.Status,
+	pg domain.Page) (domain.FeedPage, error) {
 	pg.Author = author
-	page, err := p.postsOf(ticketing.Viewer{ID: author}, pg, listPosts, only)
-	return page, ticketing.Wrap("query.OwnPosts", err)
+	page, err := p.postsOf(domain.Viewer{ID: author}, pg, listPosts, only)
+	return page, domain.Wrap("query.OwnPosts", err)
 }
 
 // postsOf lists the posts of the page's author as somebody may see them, newest first.
-func (p *Projection) postsOf(v ticketing.Viewer, pg ticketing.Page, list byte,
-	only ticketing.Status) (ticketing.FeedPage, error) {
-	page := ticketing.FeedPage{Posts: []ticketing.FeedPost{}}
+func (p *Projection) postsOf(v domain.Viewer, pg domain.Page, list byte,
+	only domain.Status) (domain.FeedPage, error) {
+	page := domain.FeedPage{Posts: []domain.FeedPost{}}
 	g := p.pager(pg)
-	err := p.own(ownRange(pg.Author, ticketing.KindPost, only), list, pg, func(at place, _ []byte) (bool, error) {
+	err := p.own(ownRange(pg.Author, domain.KindPost, only), list, pg, func(at place, _ []byte) (bool, error) {
 		post, ok, err := p.feedPost(v, at.id)
 		if err != nil {
 			return false, err
@@ -162,11 +162,11 @@ func (p *Projection) postsOf(v ticketing.Viewer, pg ticketing.Page, list byte,
 }
 
 // OwnComments lists what somebody commented, newest first.
-func (p *Projection) OwnComments(ctx context.Context, author ticketing.ID, only ticketing.Status,
-	pg ticketing.Page) (ticketing.CommentPage, error) {
-	page := ticketing.CommentPage{Comments: []ticketing.Comment{}}
+func (p *Projection) OwnComments(ctx context.Context, author domain.ID, only domain.Status,
+	pg domain.Page) (domain.CommentPage, error) {
+	page := domain.CommentPage{Comments: []domain.Comment{}}
 	g := p.pager(pg)
-	err := p.own(ownRange(author, ticketing.KindComment, only), listReplies, pg,
+	err := p.own(ownRange(author, domain.KindComment, only), listReplies, pg,
 		func(at place, post []byte) (bool, error) {
 			m, ok, err := p.commentAt(readID(post), at)
 			if err != nil {
@@ -180,11 +180,11 @@ func (p *Projection) OwnComments(ctx context.Context, author ticketing.ID, only 
 			return !end, nil
 		})
 	page.Next = g.next(listReplies)
-	return page, ticketing.Wrap("query.OwnComments", err)
+	return page, domain.Wrap("query.OwnComments", err)
 }
 
 // comment reads a comment whose time may not be the one in its ID.
-func (p *Projection) comment(post, id ticketing.ID) (ticketing.Comment, bool, error) {
+func (p *Projection) comment(post, id domain.ID) (domain.Comment, bool, error) {
 	m, ok, err := p.commentAt(post, placeOf(id.Time(), id))
 	if ok || err != nil {
 		return m, ok, err
@@ -197,20 +197,20 @@ func (p *Projection) comment(post, id ticketing.ID) (ticketing.Comment, bool, er
 }
 
 // AuthorItems counts the newest items of an author by status, and shows the newest few.
-func (p *Projection) AuthorItems(ctx context.Context, author ticketing.ID) (ticketing.AuthorItems, error) {
+func (p *Projection) AuthorItems(ctx context.Context, author domain.ID) (domain.AuthorItems, error) {
 	return p.AuthorItemsIn(ctx, "", author)
 }
 
 // AuthorItemsIn does so for those that are in a space, of the author's newest; without one, for all.
 func (p *Projection) AuthorItemsIn(_ context.Context, space string,
-	author ticketing.ID) (ticketing.AuthorItems, error) {
+	author domain.ID) (domain.AuthorItems, error) {
 	const op = "query.AuthorItems"
-	a := ticketing.AuthorItems{Posts: map[string]int{}, Comments: map[string]int{}}
+	a := domain.AuthorItems{Posts: map[string]int{}, Comments: map[string]int{}}
 	var recent []recentItem
-	for _, kind := range []ticketing.ItemKind{ticketing.KindPost, ticketing.KindComment} {
+	for _, kind := range []domain.ItemKind{domain.KindPost, domain.KindComment} {
 		n, shown := 0, 0
-		err := p.own(ownRange(author, kind, 0), listPosts, ticketing.Page{}, func(at place, post []byte) (bool, error) {
-			if n == ticketing.MaxHistory {
+		err := p.own(ownRange(author, kind, 0), listPosts, domain.Page{}, func(at place, post []byte) (bool, error) {
+			if n == domain.MaxHistory {
 				a.More = true
 				return false, nil
 			}
@@ -225,14 +225,14 @@ func (p *Projection) AuthorItemsIn(_ context.Context, space string,
 				recent = append(recent, recentItem{at, hit})
 			}
 			counts := a.Posts
-			if kind == ticketing.KindComment {
+			if kind == domain.KindComment {
 				counts = a.Comments
 			}
 			counts[status.String()]++
 			return true, nil
 		})
 		if err != nil {
-			return a, ticketing.Wrap(op, err)
+			return a, domain.Wrap(op, err)
 		}
 	}
 	slices.SortFunc(recent, func(x, y recentItem) int { return y.at.compare(x.at) })
@@ -244,25 +244,25 @@ func (p *Projection) AuthorItemsIn(_ context.Context, space string,
 
 type recentItem struct {
 	at  place
-	hit ticketing.SearchHit
+	hit domain.SearchHit
 }
 
 // ownItem reads an item of an author's list; a status of 0 says that it is gone.
-func (p *Projection) ownItem(author ticketing.ID, at place, post []byte) (ticketing.SearchHit,
-	ticketing.Status, error) {
+func (p *Projection) ownItem(author domain.ID, at place, post []byte) (domain.SearchHit,
+	domain.Status, error) {
 	if len(post) == 0 {
-		f, ok, err := p.feedPost(ticketing.Viewer{ID: author}, at.id)
+		f, ok, err := p.feedPost(domain.Viewer{ID: author}, at.id)
 		if err != nil || !ok {
-			return ticketing.SearchHit{}, 0, err
+			return domain.SearchHit{}, 0, err
 		}
-		return ticketing.SearchHit{Post: &f.Post}, f.Post.Status, nil
+		return domain.SearchHit{Post: &f.Post}, f.Post.Status, nil
 	}
 	m, ok, err := p.commentAt(readID(post), at)
 	if err != nil {
-		return ticketing.SearchHit{}, 0, fmt.Errorf("comment %v: %w", at.id, err)
+		return domain.SearchHit{}, 0, fmt.Errorf("comment %v: %w", at.id, err)
 	}
 	if !ok || m.Deleted {
-		return ticketing.SearchHit{}, 0, nil
+		return domain.SearchHit{}, 0, nil
 	}
-	return ticketing.SearchHit{Comment: &m}, m.Status, p.name(&m.Author)
+	return domain.SearchHit{Comment: &m}, m.Status, p.name(&m.Author)
 }

@@ -8,7 +8,7 @@ import (
 
 	"github.com/cockroachdb/pebble/v2"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/runtime/wire"
 )
 
@@ -16,12 +16,12 @@ import (
 type card struct {
 	at          place
 	name, email string // folded
-	roles       ticketing.Roles
+	roles       domain.Roles
 	suspended   time.Time // until then
 	removed     bool
 }
 
-func cardOf(u *ticketing.User) card {
+func cardOf(u *domain.User) card {
 	return card{placeOf(u.CreatedAt, u.ID), foldName(u.Name), u.Email, u.Roles, u.Suspension.Until, u.Removed}
 }
 
@@ -30,7 +30,7 @@ func cardOf(u *ticketing.User) card {
 type directory struct {
 	loading sync.Mutex // held before mu
 	mu      sync.RWMutex
-	number  map[ticketing.ID]int // of a card; nil: nobody has searched yet
+	number  map[domain.ID]int // of a card; nil: nobody has searched yet
 	cards   []card
 	staff   []int  // numbers of the cards of moderators and operators, in order: every new name is compared with theirs
 	missed  []card // written while the stored ones are read
@@ -38,7 +38,7 @@ type directory struct {
 }
 
 // put files an account that has changed.
-func (d *directory) put(u *ticketing.User) {
+func (d *directory) put(u *domain.User) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	if d.number != nil {
@@ -80,7 +80,7 @@ func (d *directory) open(ctx context.Context, db *pebble.DB) error {
 	defer d.mu.Unlock()
 	if err == nil {
 		slices.SortFunc(stored, func(a, b card) int { return a.at.compare(b.at) })
-		d.number = make(map[ticketing.ID]int, len(stored))
+		d.number = make(map[domain.ID]int, len(stored))
 		for _, c := range append(stored, d.missed...) {
 			d.file(c)
 		}
@@ -97,9 +97,9 @@ func readCards(ctx context.Context, db *pebble.DB) (cards []card, err error) {
 	defer it.Close()
 	for n, ok := 1, it.First(); ok; n, ok = n+1, it.Next() {
 		if n%4096 == 0 && ctx.Err() != nil {
-			return nil, ticketing.Errorf(ticketing.Unavailable, "The accounts are still being read. Try again in a moment.")
+			return nil, domain.Errorf(domain.Unavailable, "The accounts are still being read. Try again in a moment.")
 		}
-		var u ticketing.User
+		var u domain.User
 		if err := wire.Unmarshal(it.Value(), &u); err != nil {
 			return nil, err
 		}
@@ -109,7 +109,7 @@ func readCards(ctx context.Context, db *pebble.DB) (cards []card, err error) {
 }
 
 // find returns the newest cards that a filter selects, behind a place if there is one.
-func (d *directory) find(f *ticketing.PeopleFilter, before *place, most int) []place {
+func (d *directory) find(f *domain.PeopleFilter, before *place, most int) []place {
 	d.mu.RLock()
 	defer d.mu.RUnlock()
 	l := newest{most: most}
@@ -118,7 +118,7 @@ func (d *directory) find(f *ticketing.PeopleFilter, before *place, most int) []p
 			l.add(c.at)
 		}
 	}
-	if f.Role != 0 && f.Role&^(ticketing.RoleModerator|ticketing.RoleOperator) == 0 {
+	if f.Role != 0 && f.Role&^(domain.RoleModerator|domain.RoleOperator) == 0 {
 		for _, i := range slices.Backward(d.staff) {
 			look(&d.cards[i])
 		}

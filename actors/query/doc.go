@@ -1,4 +1,4 @@
-// Package query implements [ticketing.QueryService] as a projection: each node keeps its own copy of what users, posts,
+// Package query implements [domain.QueryService] as a projection: each node keeps its own copy of what users, posts,
 // comments and tickets say in their event logs, shaped for reading. It is not replicated and never the truth; it can be
 // thrown away and built again from the producers' state ([Projection.Load]) and the events that follow
 // ([Projection.Apply]), or be begun with what another node's DB holds ([Projection.View], [Contents]).
@@ -7,7 +7,7 @@
 //
 // The DB has no WAL. A batch of events, everything that follows from it and the moved cursor are one Pebble batch, so a
 // crash leaves a prefix of the batches, and the source is read again from the cursor found. Posts and comments are
-// merged by [ticketing.Content].Moved, tickets by their Moved: later knowledge wins, so loading what is already known,
+// merged by [domain.Content].Moved, tickets by their Moved: later knowledge wins, so loading what is already known,
 // or events that are already part of what was loaded, change nothing. Deleted items stay as tombstones without texts.
 //
 // # Formats
@@ -63,7 +63,7 @@
 //
 // A notice is a function of the item or ticket that it is about, as it is now: what is in the key follows from it,
 // and the text is read from it when the notice is shown. So notices that were built from events and from the
-// producers' state are the same. Of a user's notices the newest [ticketing.MaxNotices] are shown; older ones are
+// producers' state are the same. Of a user's notices the newest [domain.MaxNotices] are shown; older ones are
 // removed from time to time.
 //
 // # Hints
@@ -76,7 +76,7 @@
 // # Search
 //
 // The newest documents are indexed in memory; when there are enough of them they become a segment: its documents newest
-// first, and for each term the numbers of the documents that have it. Terms are words as internal/words has them, and
+// first, and for each term the numbers of the documents that have it. Terms are words as internal/text/words has them, and
 // the author. Texts that were held or rejected are documents, too, whose terms begin with a mark of their own
 // (term.go). A filter for each segment, kept in memory, tells which segments may have a term, or words that begin like
 // it. Kind l names the documents that are only in memory, so that Open indexes them again. Nothing is removed from a

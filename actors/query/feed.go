@@ -8,19 +8,19 @@ import (
 
 	"github.com/cockroachdb/pebble/v2"
 
-	"ticketing"
+	"ticketing/domain"
 )
 
 // feedEntry is what decides whether a post is on a viewer's page.
 type feedEntry struct {
 	at      place
-	author  ticketing.ID
+	author  domain.ID
 	visible bool
 }
 
-func (e *feedEntry) seen(v ticketing.Viewer) bool { return e.visible || v.Sees(e.author) }
+func (e *feedEntry) seen(v domain.Viewer) bool { return e.visible || v.Sees(e.author) }
 
-func feedValue(visible bool, author ticketing.ID) []byte {
+func feedValue(visible bool, author domain.ID) []byte {
 	b := []byte{0}
 	if visible {
 		b[0] = 1
@@ -32,7 +32,7 @@ func readFeedEntry(k, v []byte) (feedEntry, error) {
 	if len(k) < 1+placeLen || len(v) != 17 {
 		return feedEntry{}, errFormat
 	}
-	return feedEntry{lastPlace(k), ticketing.ID(v[1:]), v[0] == 1}, nil
+	return feedEntry{lastPlace(k), domain.ID(v[1:]), v[0] == 1}, nil
 }
 
 // window holds the newest posts of a list, oldest first.
@@ -66,7 +66,7 @@ func (w *window) put(e feedEntry, remove bool) {
 }
 
 // mayShow reports whether the feed may show a post of the author: true if there are posts outside of the window.
-func (w *window) mayShow(author ticketing.ID) bool {
+func (w *window) mayShow(author domain.ID) bool {
 	return !w.whole || slices.ContainsFunc(w.entries, func(e feedEntry) bool { return e.author == author })
 }
 
@@ -114,12 +114,12 @@ type pager struct {
 	more        bool
 }
 
-func (p *Projection) pager(pg ticketing.Page) pager {
+func (p *Projection) pager(pg domain.Page) pager {
 	limit := pg.Limit
 	if limit <= 0 {
-		limit = ticketing.DefaultLimit
+		limit = domain.DefaultLimit
 	}
-	return pager{limit: min(limit, ticketing.MaxLimit), scan: p.limits.scan}
+	return pager{limit: min(limit, domain.MaxLimit), scan: p.limits.scan}
 }
 
 // take says whether the item belongs to the page, and whether the page ends here.
@@ -151,16 +151,16 @@ func (g *pager) next(list byte) string {
 }
 
 // Feed lists posts, newest or latest active first: the public sees shown ones, viewers their own too, moderators all.
-func (p *Projection) Feed(ctx context.Context, v ticketing.Viewer, pg ticketing.Page) (ticketing.FeedPage, error) {
+func (p *Projection) Feed(ctx context.Context, v domain.Viewer, pg domain.Page) (domain.FeedPage, error) {
 	const op = "query.Feed"
 	switch {
 	case len(pg.IDs) > 0:
 		page, err := p.thesePosts(v, pg.IDs)
-		page.Posts = slices.DeleteFunc(page.Posts, func(f ticketing.FeedPost) bool { return f.Post.Space != pg.Space })
-		return page, ticketing.Wrap(op, err)
+		page.Posts = slices.DeleteFunc(page.Posts, func(f domain.FeedPost) bool { return f.Post.Space != pg.Space })
+		return page, domain.Wrap(op, err)
 	case !pg.Author.IsZero():
 		page, err := p.postsOf(v, pg, listFeed, 0)
-		return page, ticketing.Wrap(op, err)
+		return page, domain.Wrap(op, err)
 	}
 	list, w := byte(listFeed), &p.window
 	if pg.Active {
@@ -168,7 +168,7 @@ func (p *Projection) Feed(ctx context.Context, v ticketing.Viewer, pg ticketing.
 	}
 	before, ok, err := parseAfter(list, pg.After)
 	if err != nil {
-		return ticketing.FeedPage{}, ticketing.Wrap(op, err)
+		return domain.FeedPage{}, domain.Wrap(op, err)
 	}
 	var bound *place
 	if ok {
@@ -177,13 +177,13 @@ func (p *Projection) Feed(ctx context.Context, v ticketing.Viewer, pg ticketing.
 	g := p.pager(pg)
 	ids, err := p.feedIDs(v, pg.Space, w, bound, &g)
 	if err != nil {
-		return ticketing.FeedPage{}, ticketing.Wrap(op, err)
+		return domain.FeedPage{}, domain.Wrap(op, err)
 	}
-	page := ticketing.FeedPage{Posts: make([]ticketing.FeedPost, 0, len(ids)), Next: g.next(list)}
+	page := domain.FeedPage{Posts: make([]domain.FeedPost, 0, len(ids)), Next: g.next(list)}
 	for _, id := range ids {
 		post, ok, err := p.feedPost(v, id)
 		if err != nil {
-			return ticketing.FeedPage{}, ticketing.Wrap(op, err)
+			return domain.FeedPage{}, domain.Wrap(op, err)
 		}
 		if ok { // else it was withdrawn just now
 			page.Posts = append(page.Posts, post)
@@ -193,8 +193,8 @@ func (p *Projection) Feed(ctx context.Context, v ticketing.Viewer, pg ticketing.
 }
 
 // thesePosts reads posts by their ids.
-func (p *Projection) thesePosts(v ticketing.Viewer, ids []ticketing.ID) (ticketing.FeedPage, error) {
-	page := ticketing.FeedPage{Posts: make([]ticketing.FeedPost, 0, len(ids))}
+func (p *Projection) thesePosts(v domain.Viewer, ids []domain.ID) (domain.FeedPage, error) {
+	page := domain.FeedPage{Posts: make([]domain.FeedPost, 0, len(ids))}
 	for _, id := range ids {
 		post, ok, err := p.feedPost(v, id)
 		if err != nil {
@@ -208,10 +208,10 @@ func (p *Projection) thesePosts(v ticketing.Viewer, ids []ticketing.ID) (ticketi
 }
 
 // feedIDs finds the posts of a page: those of the window, then those of the DB.
-func (p *Projection) feedIDs(v ticketing.Viewer, space string, w *window, before *place,
-	g *pager) ([]ticketing.ID, error) {
-	ids := make([]ticketing.ID, 0, g.limit)
-	if space != ticketing.FirstSpace {
+func (p *Projection) feedIDs(v domain.Viewer, space string, w *window, before *place,
+	g *pager) ([]domain.ID, error) {
+	ids := make([]domain.ID, 0, g.limit)
+	if space != domain.FirstSpace {
 		return p.olderFeedIDs(v, within(space, []byte{w.list}), before, g, ids)
 	}
 	p.mu.RLock()
@@ -242,8 +242,8 @@ func (p *Projection) feedIDs(v ticketing.Viewer, space string, w *window, before
 	return p.olderFeedIDs(v, []byte{w.list}, before, g, ids)
 }
 
-func (p *Projection) olderFeedIDs(v ticketing.Viewer, list []byte, before *place, g *pager,
-	ids []ticketing.ID) ([]ticketing.ID, error) {
+func (p *Projection) olderFeedIDs(v domain.Viewer, list []byte, before *place, g *pager,
+	ids []domain.ID) ([]domain.ID, error) {
 	upper := after(list)
 	if before != nil {
 		upper = before.append(slices.Clone(list))
@@ -270,32 +270,32 @@ func (p *Projection) olderFeedIDs(v ticketing.Viewer, list []byte, before *place
 }
 
 // feedPost returns a post as the viewer sees it; ok is false if that is not at all.
-func (p *Projection) feedPost(v ticketing.Viewer, id ticketing.ID) (ticketing.FeedPost, bool, error) {
+func (p *Projection) feedPost(v domain.Viewer, id domain.ID) (domain.FeedPost, bool, error) {
 	have, err := p.post(id)
 	if err != nil || have == nil || have.Deleted {
-		return ticketing.FeedPost{}, false, err
+		return domain.FeedPost{}, false, err
 	}
 	post, ok := *have, true
 	if !v.Sees(have.Author.ID) {
 		if post, ok = have.Public(); !ok {
-			return ticketing.FeedPost{}, false, nil
+			return domain.FeedPost{}, false, nil
 		}
 	}
 	n, err := p.countsOf(id)
 	if err != nil {
-		return ticketing.FeedPost{}, false, err
+		return domain.FeedPost{}, false, err
 	}
 	active := time.UnixMilli(activity(standingOf(&have.Content), n.answered)).UTC()
-	return ticketing.FeedPost{Post: post, Comments: n.visible, ActiveAt: active}, true, p.name(&post.Author)
+	return domain.FeedPost{Post: post, Comments: n.visible, ActiveAt: active}, true, p.name(&post.Author)
 }
 
 // post finds a post, deleted ones included; nil if it is unknown. It must not be modified.
-func (p *Projection) post(id ticketing.ID) (*ticketing.Post, error) {
+func (p *Projection) post(id domain.ID) (*domain.Post, error) {
 	have, ok, since := p.posts.get(id)
 	if ok {
 		return have, nil
 	}
-	have = new(ticketing.Post)
+	have = new(domain.Post)
 	ok, err := p.read(idKey(kindPost, id), have)
 	if err != nil || !ok {
 		return nil, err
@@ -304,7 +304,7 @@ func (p *Projection) post(id ticketing.ID) (*ticketing.Post, error) {
 	return have, nil
 }
 
-func (p *Projection) countsOf(post ticketing.ID) (counts, error) {
+func (p *Projection) countsOf(post domain.ID) (counts, error) {
 	n, ok, since := p.counts.get(post)
 	if ok {
 		return n, nil

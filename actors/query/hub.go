@@ -6,7 +6,7 @@ import (
 	"sync"
 	"sync/atomic"
 
-	"ticketing"
+	"ticketing/domain"
 )
 
 // ringHints is how many hints are remembered for watchers who are slow or away.
@@ -15,8 +15,8 @@ const ringHints = 8_192
 // A hint is what watchers are told, with whom it is for: user; or everybody if that is zero, which for
 // a ticket means moderators.
 type hint struct {
-	ticketing.Hint
-	user   ticketing.ID
+	domain.Hint
+	user   domain.ID
 	source int
 	seq    uint64 // end of the batch that it is from
 }
@@ -159,7 +159,7 @@ func (c *change) hints(add func(hint)) {
 	}
 	for id, s := range c.counts {
 		if s.shown {
-			add(hint{Hint: ticketing.Hint{Kind: ticketing.HintFeed, ID: id, Space: s.space}})
+			add(hint{Hint: domain.Hint{Kind: domain.HintFeed, ID: id, Space: s.space}})
 		}
 	}
 	for id, s := range c.tickets {
@@ -172,29 +172,29 @@ func (c *change) hints(add func(hint)) {
 	}
 }
 
-func noticeHint(user ticketing.ID) hint {
-	return hint{Hint: ticketing.Hint{Kind: ticketing.HintNotice}, user: user}
+func noticeHint(user domain.ID) hint {
+	return hint{Hint: domain.Hint{Kind: domain.HintNotice}, user: user}
 }
 
-func (c *change) postHints(id ticketing.ID, s *postState, add func(hint)) {
+func (c *change) postHints(id domain.ID, s *postState, add func(hint)) {
 	now, author := standingOf(&s.now.Content), s.now.Author.ID
 	if now.visible || s.before.visible {
-		add(hint{Hint: ticketing.Hint{Kind: ticketing.HintFeed, ID: id, Space: s.now.Space}})
+		add(hint{Hint: domain.Hint{Kind: domain.HintFeed, ID: id, Space: s.now.Space}})
 	}
-	add(hint{Hint: ticketing.Hint{Kind: ticketing.HintItem, Item: ticketing.KindPost, ID: id, Status: now.status},
+	add(hint{Hint: domain.Hint{Kind: domain.HintItem, Item: domain.KindPost, ID: id, Status: now.status},
 		user: author})
 	if s.before.told() != now.told() {
 		add(noticeHint(author))
 	}
 }
 
-func (c *change) commentHints(id ticketing.ID, s *commentState, add func(hint)) {
+func (c *change) commentHints(id domain.ID, s *commentState, add func(hint)) {
 	m := &s.now
 	now := standingOf(&m.Content)
 	if now.visible || s.before.visible {
-		add(hint{Hint: ticketing.Hint{Kind: ticketing.HintComment, ID: id, Post: m.Post, Space: m.Space}})
+		add(hint{Hint: domain.Hint{Kind: domain.HintComment, ID: id, Post: m.Post, Space: m.Space}})
 	}
-	add(hint{Hint: ticketing.Hint{Kind: ticketing.HintItem, Item: ticketing.KindComment, ID: id, Post: m.Post,
+	add(hint{Hint: domain.Hint{Kind: domain.HintItem, Item: domain.KindComment, ID: id, Post: m.Post,
 		Status: now.status}, user: m.Author.ID})
 	if s.before.told() != now.told() {
 		add(noticeHint(m.Author.ID))
@@ -204,10 +204,10 @@ func (c *change) commentHints(id ticketing.ID, s *commentState, add func(hint)) 
 	}
 }
 
-func ticketHints(id ticketing.ID, s *ticketState, add func(hint)) {
-	h := ticketing.Hint{Kind: ticketing.HintTicket, ID: id, State: s.now.State}
+func ticketHints(id domain.ID, s *ticketState, add func(hint)) {
+	h := domain.Hint{Kind: domain.HintTicket, ID: id, State: s.now.State}
 	staff := h
-	staff.Space, staff.Staff = s.now.Space, s.now.Space != ticketing.FirstSpace
+	staff.Space, staff.Staff = s.now.Space, s.now.Space != domain.FirstSpace
 	add(hint{Hint: staff})
 	for _, user := range owners(s.now) {
 		add(hint{Hint: h, user: user})

@@ -6,14 +6,14 @@ import (
 	"slices"
 	"strings"
 
-	"ticketing"
-	"ticketing/internal/words"
+	"ticketing/domain"
+	"ticketing/internal/text/words"
 )
 
 // A document is an item's revision as search knows it. For a post, post is zero.
 type document struct {
 	at   place
-	post ticketing.ID
+	post domain.ID
 	rev  uint32 // with the bit stoppedRev
 }
 
@@ -30,7 +30,7 @@ func (d document) append(b []byte) []byte {
 }
 
 func readDocument(b []byte) document {
-	return document{readPlace(b), ticketing.ID(b[placeLen : placeLen+16]), binary.BigEndian.Uint32(b[placeLen+16:])}
+	return document{readPlace(b), domain.ID(b[placeLen : placeLen+16]), binary.BigEndian.Uint32(b[placeLen+16:])}
 }
 
 // memIndex is the search segment that is being filled: for each term the numbers of the documents that have it, in
@@ -51,7 +51,7 @@ func newMemIndex(v words.Version) *memIndex {
 }
 
 // add indexes a document by its author and its texts.
-func (m *memIndex) add(d document, space string, author ticketing.ID, texts ...string) {
+func (m *memIndex) add(d document, space string, author domain.ID, texts ...string) {
 	n := uint32(len(m.docs))
 	m.docs = append(m.docs, d)
 	m.key = append(m.key[:0], spaceMark(space)...)
@@ -64,7 +64,7 @@ func (m *memIndex) add(d document, space string, author ticketing.ID, texts ...s
 	for _, t := range texts {
 		m.terms.Reset(t)
 		for w := m.terms.Term(); w != nil; w = m.terms.Term() {
-			if len(w) <= ticketing.MaxSearch { // nobody can ask for a longer one
+			if len(w) <= domain.MaxSearch { // nobody can ask for a longer one
 				m.key = append(m.key[:mark], w...)
 				m.post(n)
 			}

@@ -6,15 +6,15 @@ import (
 
 	"github.com/cockroachdb/pebble/v2"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/runtime/wire"
 )
 
 var errUnknown = errors.New("the item is unknown")
 
 // putComment merges a comment as its owner knows it.
-func (c *change) putComment(in *ticketing.Comment) error {
-	if in.Status > ticketing.Held {
+func (c *change) putComment(in *domain.Comment) error {
+	if in.Status > domain.Held {
 		return errData
 	}
 	s, err := c.comment(in.Post, placeOf(in.CreatedAt, in.ID))
@@ -29,8 +29,8 @@ func (c *change) putComment(in *ticketing.Comment) error {
 }
 
 // moderateComment merges a decision that comments took over.
-func (c *change) moderateComment(d *ticketing.CommentModerated) error {
-	if d.Status > ticketing.Held {
+func (c *change) moderateComment(d *domain.CommentModerated) error {
+	if d.Status > domain.Held {
 		return errData
 	}
 	s, err := c.knownComment(d.Post, d.ID)
@@ -46,7 +46,7 @@ func (c *change) moderateComment(d *ticketing.CommentModerated) error {
 }
 
 // comment finds the state of the comment at a place, or makes an empty one.
-func (c *change) comment(post ticketing.ID, at place) (*commentState, error) {
+func (c *change) comment(post domain.ID, at place) (*commentState, error) {
 	if s := c.comments[at.id]; s != nil {
 		return s, nil
 	}
@@ -66,7 +66,7 @@ func (c *change) comment(post ticketing.ID, at place) (*commentState, error) {
 }
 
 // knownComment finds the state of a comment whose time may not be the one in its ID. An unknown comment is an error.
-func (c *change) knownComment(post, id ticketing.ID) (*commentState, error) {
+func (c *change) knownComment(post, id domain.ID) (*commentState, error) {
 	if s := c.comments[id]; s != nil && s.known {
 		return s, nil
 	}
@@ -88,7 +88,7 @@ func (c *change) knownComment(post, id ticketing.ID) (*commentState, error) {
 	return s, nil
 }
 
-func (c *change) readComment(post ticketing.ID, at place) (*commentState, error) {
+func (c *change) readComment(post domain.ID, at place) (*commentState, error) {
 	s := &commentState{at: at}
 	if have, ok, _ := c.p.recent.get(at.id); ok {
 		s.now, s.known, s.before = *have, true, standingOf(&have.Content)
@@ -109,7 +109,7 @@ func (c *change) readComment(post ticketing.ID, at place) (*commentState, error)
 }
 
 // countsOf finds the counts of a post's comments.
-func (c *change) countsOf(post ticketing.ID) (*countsState, error) {
+func (c *change) countsOf(post domain.ID) (*countsState, error) {
 	s := c.counts[post]
 	if s == nil {
 		n, err := c.p.countsOf(post)
@@ -123,7 +123,7 @@ func (c *change) countsOf(post ticketing.ID) (*countsState, error) {
 }
 
 // post finds the state of a post, or makes an empty one.
-func (c *change) post(id ticketing.ID) (*postState, error) {
+func (c *change) post(id domain.ID) (*postState, error) {
 	s := c.posts[id]
 	if s == nil {
 		have, err := c.p.post(id)
@@ -140,8 +140,8 @@ func (c *change) post(id ticketing.ID) (*postState, error) {
 }
 
 // putPost merges a post as its owner knows it.
-func (c *change) putPost(in *ticketing.Post) error {
-	if in.Status > ticketing.Held {
+func (c *change) putPost(in *domain.Post) error {
+	if in.Status > domain.Held {
 		return errData
 	}
 	s, err := c.post(in.ID)
@@ -157,8 +157,8 @@ func (c *change) putPost(in *ticketing.Post) error {
 }
 
 // moderatePost merges a decision that posts took over.
-func (c *change) moderatePost(d *ticketing.PostModerated) error {
-	if d.Ref.Status > ticketing.Held {
+func (c *change) moderatePost(d *domain.PostModerated) error {
+	if d.Ref.Status > domain.Held {
 		return errData
 	}
 	s, err := c.post(d.Ref.ID)
@@ -187,11 +187,11 @@ func (c *change) moderatePost(d *ticketing.PostModerated) error {
 }
 
 // putUser takes a user as users knows it: its events are in order, and a view is later than what was known before it.
-func (c *change) putUser(in *ticketing.User) error {
+func (c *change) putUser(in *domain.User) error {
 	s := c.users[in.ID]
 	if s == nil {
 		s = &userState{}
-		var have ticketing.User
+		var have domain.User
 		ok, err := c.p.read(idKey(kindUser, in.ID), &have)
 		if err != nil {
 			return err
@@ -206,14 +206,14 @@ func (c *change) putUser(in *ticketing.User) error {
 }
 
 // putTicket merges a ticket as its owner knows it.
-func (c *change) putTicket(in *ticketing.Ticket) error {
-	if in.State > ticketing.TicketClosed || in.Kind > ticketing.TicketRule {
+func (c *change) putTicket(in *domain.Ticket) error {
+	if in.State > domain.TicketClosed || in.Kind > domain.TicketRule {
 		return errData
 	}
 	s := c.tickets[in.ID]
 	if s == nil {
 		s = &ticketState{}
-		var have ticketing.Ticket
+		var have domain.Ticket
 		ok, err := c.p.readToWrite(in.ID, &have)
 		if err != nil {
 			return err

@@ -6,7 +6,7 @@ import (
 	"encoding/binary"
 	"time"
 
-	"ticketing"
+	"ticketing/domain"
 )
 
 // Kinds of keys; see doc.go.
@@ -39,12 +39,12 @@ const (
 // A place is where an item stands in a list: by time, then by ID.
 type place struct {
 	ms int64
-	id ticketing.ID
+	id domain.ID
 }
 
 const placeLen = 24
 
-func placeOf(at time.Time, id ticketing.ID) place { return place{at.UnixMilli(), id} }
+func placeOf(at time.Time, id domain.ID) place { return place{at.UnixMilli(), id} }
 
 func (p place) compare(q place) int {
 	switch {
@@ -69,17 +69,17 @@ func readMS(b []byte) int64 { return int64(binary.BigEndian.Uint64(b) ^ 1<<63) }
 
 // readPlace reads a place from the first 24 bytes of b.
 func readPlace(b []byte) place {
-	return place{readMS(b), ticketing.ID(b[8:placeLen])}
+	return place{readMS(b), domain.ID(b[8:placeLen])}
 }
 
 // lastPlace is the place in the last 24 bytes of a key.
 func lastPlace(key []byte) place { return readPlace(key[len(key)-placeLen:]) }
 
-func idKey(kind byte, id ticketing.ID) []byte {
+func idKey(kind byte, id domain.ID) []byte {
 	return append([]byte{kind}, id[:]...)
 }
 
-func appendCommentKey(b []byte, post ticketing.ID, p place) []byte {
+func appendCommentKey(b []byte, post domain.ID, p place) []byte {
 	b = append(b, kindComment)
 	b = append(b, post[:]...)
 	return p.append(b)
@@ -140,7 +140,7 @@ func parseAfter(list byte, text string) (p place, ok bool, err error) {
 	}
 	b, err := afterText.DecodeString(text)
 	if err != nil || len(b) != 1+placeLen || b[0] != list {
-		return place{}, false, ticketing.InvalidField("after", "This is not the end of a page of this list.")
+		return place{}, false, domain.InvalidField("after", "This is not the end of a page of this list.")
 	}
 	return readPlace(b[1:]), true, nil
 }

@@ -4,15 +4,15 @@ import (
 	"fmt"
 	"time"
 
-	"ticketing"
-	"ticketing/internal/markdown"
+	"ticketing/domain"
+	"ticketing/internal/text/markdown"
 )
 
 // standing is what counts and indexes depend on.
 type standing struct {
 	present bool // known and not deleted
 	visible bool
-	status  ticketing.Status
+	status  domain.Status
 	rev     uint32
 	shown   uint32
 	// when it was held or rejected, or decided after that, in ms; 0: never
@@ -20,7 +20,7 @@ type standing struct {
 	appeared int64 // in ms
 }
 
-func standingOf(c *ticketing.Content) standing {
+func standingOf(c *domain.Content) standing {
 	s := standing{present: !c.Deleted, visible: c.Visible(), status: c.Status, rev: c.Rev, shown: c.ShownRev,
 		appeared: c.AppearedAt().UnixMilli()}
 	if !c.ReviewedAt.IsZero() {
@@ -33,14 +33,14 @@ func standingOf(c *ticketing.Content) standing {
 type decided struct {
 	rev      uint32
 	moved    uint64
-	status   ticketing.Status
+	status   domain.Status
 	reason   string
 	reviewed time.Time
 }
 
 // moderated merges a decision that an item's owner took over. It reports whether the texts of an older shown
 // revision are no longer needed.
-func moderated(c *ticketing.Content, d decided) (clearShown bool, err error) {
+func moderated(c *domain.Content, d decided) (clearShown bool, err error) {
 	if d.rev > c.Rev {
 		return false, fmt.Errorf("a decision about revision %d, but only %d are known", d.rev, c.Rev)
 	}
@@ -50,7 +50,7 @@ func moderated(c *ticketing.Content, d decided) (clearShown bool, err error) {
 	}
 	c.Status, c.Reason, c.ReviewedAt = d.status, d.reason, d.reviewed
 	switch {
-	case d.status == ticketing.Approved:
+	case d.status == domain.Approved:
 		c.Publish()
 		return true, nil
 	case c.ShownRev == d.rev: // a human takes back what was approved
@@ -60,16 +60,16 @@ func moderated(c *ticketing.Content, d decided) (clearShown bool, err error) {
 }
 
 // withdraw leaves of a deleted post what keeps late events from reviving it.
-func withdrawPost(p *ticketing.Post) {
+func withdrawPost(p *domain.Post) {
 	p.Title, p.Body, p.ShownTitle, p.ShownBody, p.Reason, p.ShownRev, p.Amendment = "", "", "", "", "", 0, nil
 }
 
-func withdrawComment(c *ticketing.Comment) {
+func withdrawComment(c *domain.Comment) {
 	c.Text, c.ShownText, c.Reason, c.ShownRev, c.Amendment = "", "", "", 0, nil
 }
 
 // shownPost is the text of a post that everybody sees and search finds.
-func shownPost(p *ticketing.Post) (title, body string) {
+func shownPost(p *domain.Post) (title, body string) {
 	if p.ShownRev != p.Rev {
 		return p.ShownTitle, markdown.Plain(p.Format, p.ShownBody)
 	}
@@ -77,7 +77,7 @@ func shownPost(p *ticketing.Post) (title, body string) {
 }
 
 // shownComment is the text of a comment that everybody sees and search finds.
-func shownComment(c *ticketing.Comment) string {
+func shownComment(c *domain.Comment) string {
 	if c.ShownRev != c.Rev {
 		return markdown.Plain(c.Format, c.ShownText)
 	}

@@ -7,7 +7,7 @@ import (
 
 	"github.com/cockroachdb/pebble/v2"
 
-	"ticketing"
+	"ticketing/domain"
 )
 
 // Classes of notices.
@@ -23,19 +23,19 @@ const trimEvery = 256
 
 // A note is a notice without its time.
 type note struct {
-	user    ticketing.ID
+	user    domain.ID
 	class   byte
-	subject ticketing.ID
-	post    ticketing.ID
+	subject domain.ID
+	post    domain.ID
 }
 
-func appendNoticeKey(b []byte, user ticketing.ID, at place) []byte {
+func appendNoticeKey(b []byte, user domain.ID, at place) []byte {
 	return at.append(append(append(b, kindNotice), user[:]...))
 }
 
 // told is when an item's author is told of its outcome, in ms; 0: never.
 func (s standing) told() int64 {
-	if !s.present || s.status == ticketing.Pending {
+	if !s.present || s.status == domain.Pending {
 		return 0
 	}
 	return s.reviewed
@@ -81,7 +81,7 @@ func (c *change) notice(b *pebble.Batch, n note, before, now int64) error {
 
 // trimNotices removes what is older than a user's newest notices, now and then: before the first one since the
 // projection was opened, and before every 256th.
-func (c *change) trimNotices(b *pebble.Batch, user ticketing.ID) error {
+func (c *change) trimNotices(b *pebble.Batch, user domain.ID) error {
 	n, known, _ := c.p.noticed.get(user)
 	c.p.noticed.put(user, (n+1)%trimEvery, 1)
 	if known && n != 0 || c.trimmed[user] {
@@ -95,7 +95,7 @@ func (c *change) trimNotices(b *pebble.Batch, user ticketing.ID) error {
 	}
 	defer it.Close()
 	ok := it.Last()
-	for i := 1; ok && i < ticketing.MaxNotices; i++ {
+	for i := 1; ok && i < domain.MaxNotices; i++ {
 		ok = it.Prev()
 	}
 	if !ok {
@@ -110,36 +110,36 @@ func (c *change) trimNotices(b *pebble.Batch, user ticketing.ID) error {
 
 // ticketNotice is when the people of a ticket are told of it, in ms; 0: never. An appeal's outcome reaches
 // its author with the item.
-func ticketNotice(t *ticketing.Ticket) int64 {
+func ticketNotice(t *domain.Ticket) int64 {
 	switch {
 	case t == nil:
-	case t.State == ticketing.TicketClosed && (t.Kind == ticketing.TicketReport || t.Kind == ticketing.TicketSupport):
+	case t.State == domain.TicketClosed && (t.Kind == domain.TicketReport || t.Kind == domain.TicketSupport):
 		return t.ClosedAt.UnixMilli()
-	case t.State == ticketing.TicketOpen && !t.AnsweredAt.IsZero():
+	case t.State == domain.TicketOpen && !t.AnsweredAt.IsZero():
 		return t.AnsweredAt.UnixMilli()
 	}
 	return 0
 }
 
 // people are the users whom a ticket's outcome is news to.
-func people(t *ticketing.Ticket) map[ticketing.ID]bool {
-	users := map[ticketing.ID]bool{t.Opener: true}
+func people(t *domain.Ticket) map[domain.ID]bool {
+	users := map[domain.ID]bool{t.Opener: true}
 	for _, r := range t.Reporters {
 		users[r] = true
 	}
-	delete(users, ticketing.ID{})
+	delete(users, domain.ID{})
 	delete(users, t.DecidedBy)
 	return users
 }
 
 // noticeTicket moves the notices of a ticket's people, of whom some may have come or gone.
 func (c *change) noticeTicket(b *pebble.Batch, s *ticketState) error {
-	was, is := map[ticketing.ID]bool{}, people(s.now)
+	was, is := map[domain.ID]bool{}, people(s.now)
 	if s.before != nil {
 		was = people(s.before)
 	}
 	before, now := ticketNotice(s.before), ticketNotice(s.now)
-	move := func(user ticketing.ID) error {
+	move := func(user domain.ID) error {
 		n, from, to := note{user: user, class: classTicket, subject: s.now.ID}, before, now
 		if !was[user] {
 			from = 0
@@ -165,7 +165,7 @@ func (c *change) noticeTicket(b *pebble.Batch, s *ticketState) error {
 }
 
 // putMark merges up to when a user has read.
-func (c *change) putMark(d *ticketing.NoticesRead) error {
+func (c *change) putMark(d *domain.NoticesRead) error {
 	have, known := c.marks[d.User]
 	if !known {
 		var err error
@@ -189,7 +189,7 @@ func (c *change) writeMarks(b *pebble.Batch) error {
 }
 
 // mark returns up to when a user has read their notices, in ms.
-func (p *Projection) mark(user ticketing.ID) (int64, error) {
+func (p *Projection) mark(user domain.ID) (int64, error) {
 	v, ok, err := p.get(idKey(kindRead, user))
 	if err != nil || !ok {
 		return 0, err
@@ -201,33 +201,33 @@ func (p *Projection) mark(user ticketing.ID) (int64, error) {
 }
 
 // Notices lists a user's notices since a time, newest first.
-func (p *Projection) Notices(ctx context.Context, user ticketing.ID, since time.Time,
-	pg ticketing.Page) (ticketing.NoticePage, error) {
+func (p *Projection) Notices(ctx context.Context, user domain.ID, since time.Time,
+	pg domain.Page) (domain.NoticePage, error) {
 	return p.ReadableNotices(ctx, user, since, pg, func(string) bool { return true })
 }
 
-// ReadableNotices implements ticketing.QueryService.
-func (p *Projection) ReadableNotices(ctx context.Context, user ticketing.ID, since time.Time, pg ticketing.Page,
-	canRead func(space string) bool) (ticketing.NoticePage, error) {
+// ReadableNotices implements domain.QueryService.
+func (p *Projection) ReadableNotices(ctx context.Context, user domain.ID, since time.Time, pg domain.Page,
+	canRead func(space string) bool) (domain.NoticePage, error) {
 	const op = "query.Notices"
-	page := ticketing.NoticePage{Notices: []ticketing.Notice{}}
+	page := domain.NoticePage{Notices: []domain.Notice{}}
 	before, ok, err := parseAfter(listNotices, pg.After)
 	if err != nil {
-		return page, ticketing.Wrap(op, err)
+		return page, domain.Wrap(op, err)
 	}
 	read, err := p.mark(user)
 	if err != nil {
-		return page, ticketing.Wrap(op, err)
+		return page, domain.Wrap(op, err)
 	}
 	prefix := appendNoticeKey(nil, user, place{})[:17]
 	it, err := p.db.NewIter(&pebble.IterOptions{LowerBound: place{ms: since.UnixMilli()}.append(prefix),
 		UpperBound: after(prefix)})
 	if err != nil {
-		return page, ticketing.Wrap(op, err)
+		return page, domain.Wrap(op, err)
 	}
 	defer it.Close()
 	g, full := p.pager(pg), false
-	for n, valid := 0, it.Last(); valid && n < ticketing.MaxNotices; n, valid = n+1, it.Prev() {
+	for n, valid := 0, it.Last(); valid && n < domain.MaxNotices; n, valid = n+1, it.Prev() {
 		at := lastPlace(it.Key())
 		unread, wanted := at.ms > read, !full && (!ok || before.newer(at))
 		if !unread && !wanted {
@@ -235,9 +235,9 @@ func (p *Projection) ReadableNotices(ctx context.Context, user ticketing.ID, sin
 		}
 		notice, seen, err := p.resolve(at, it.Value())
 		if err != nil {
-			return page, ticketing.Wrap(op, err)
+			return page, domain.Wrap(op, err)
 		}
-		seen = seen && (notice.Kind != ticketing.NoticeReply || canRead(notice.Comment.Space))
+		seen = seen && (notice.Kind != domain.NoticeReply || canRead(notice.Comment.Space))
 		if seen && unread {
 			page.Unread++
 		}
@@ -249,36 +249,36 @@ func (p *Projection) ReadableNotices(ctx context.Context, user ticketing.ID, sin
 		}
 	}
 	page.Next = g.next(listNotices)
-	return page, ticketing.Wrap(op, it.Error())
+	return page, domain.Wrap(op, it.Error())
 }
 
 // Unread counts the notices since a time that a user has not read: it looks at no others, as every page asks.
-func (p *Projection) Unread(ctx context.Context, user ticketing.ID, since time.Time) (n int, err error) {
+func (p *Projection) Unread(ctx context.Context, user domain.ID, since time.Time) (n int, err error) {
 	const op = "query.Unread"
 	read, err := p.mark(user)
 	if err != nil {
-		return 0, ticketing.Wrap(op, err)
+		return 0, domain.Wrap(op, err)
 	}
 	prefix := appendNoticeKey(nil, user, place{})[:17]
 	first := place{ms: max(read+1, since.UnixMilli())}
 	it, err := p.db.NewIter(&pebble.IterOptions{LowerBound: first.append(slices.Clone(prefix)), UpperBound: after(prefix)})
 	if err != nil {
-		return 0, ticketing.Wrap(op, err)
+		return 0, domain.Wrap(op, err)
 	}
 	defer it.Close()
-	for valid := it.Last(); valid && n < ticketing.MaxNotices; valid = it.Prev() {
+	for valid := it.Last(); valid && n < domain.MaxNotices; valid = it.Prev() {
 		n++
 	}
-	return n, ticketing.Wrap(op, it.Error())
+	return n, domain.Wrap(op, it.Error())
 }
 
 // resolve reads what a notice is about; ok is false if that has changed just now, so that there is nothing to tell.
-func (p *Projection) resolve(at place, v []byte) (n ticketing.Notice, ok bool, err error) {
+func (p *Projection) resolve(at place, v []byte) (n domain.Notice, ok bool, err error) {
 	if len(v) != 17 {
 		return n, false, errFormat
 	}
 	n.At = time.UnixMilli(at.ms).UTC()
-	post := ticketing.ID(v[1:])
+	post := domain.ID(v[1:])
 	switch v[0] {
 	case classPost:
 		have, err := p.post(at.id)
@@ -294,17 +294,17 @@ func (p *Projection) resolve(at place, v []byte) (n ticketing.Notice, ok bool, e
 			return n, false, err
 		}
 		if n.Kind = outcome(&m.Content); v[0] == classReply {
-			n.Kind = ticketing.NoticeReply
+			n.Kind = domain.NoticeReply
 			m, ok = m.Public()
 		}
 		n.Comment = &m
 		return n, ok && n.Kind != 0, p.name(&m.Author)
 	case classTicket:
-		n.Ticket = new(ticketing.Ticket)
+		n.Ticket = new(domain.Ticket)
 		ok, err := p.read(idKey(kindTicket, at.id), n.Ticket)
-		n.Kind = ticketing.NoticeAnswered
-		if n.Ticket.State == ticketing.TicketClosed {
-			n.Kind = ticketing.NoticeDecided
+		n.Kind = domain.NoticeAnswered
+		if n.Ticket.State == domain.TicketClosed {
+			n.Kind = domain.NoticeDecided
 		}
 		return n, ok, err
 	}
@@ -312,17 +312,17 @@ func (p *Projection) resolve(at place, v []byte) (n ticketing.Notice, ok bool, e
 }
 
 // outcome is what an item's author is told; 0: nothing.
-func outcome(c *ticketing.Content) ticketing.NoticeKind {
+func outcome(c *domain.Content) domain.NoticeKind {
 	switch {
 	case c.Deleted || c.ReviewedAt.IsZero():
-	case c.Status == ticketing.Approved && c.Amendment != nil:
-		return ticketing.NoticeEdited
-	case c.Status == ticketing.Approved:
-		return ticketing.NoticeApproved
-	case c.Status == ticketing.Rejected:
-		return ticketing.NoticeRejected
-	case c.Status == ticketing.Held:
-		return ticketing.NoticeHeld
+	case c.Status == domain.Approved && c.Amendment != nil:
+		return domain.NoticeEdited
+	case c.Status == domain.Approved:
+		return domain.NoticeApproved
+	case c.Status == domain.Rejected:
+		return domain.NoticeRejected
+	case c.Status == domain.Held:
+		return domain.NoticeHeld
 	}
 	return 0
 }

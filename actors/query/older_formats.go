@@ -9,8 +9,8 @@ import (
 	"github.com/cockroachdb/pebble/v2"
 	"golang.org/x/text/unicode/norm"
 
-	"ticketing"
-	"ticketing/internal/words"
+	"ticketing/domain"
+	"ticketing/internal/text/words"
 )
 
 // Formats that [OpenOlder] takes.
@@ -60,7 +60,7 @@ func OpenOlder(db *pebble.DB) (*Projection, error) {
 // if it had no older ones.
 func (p *Projection) orderByActivity() error {
 	err := p.scan([]byte{kindCounts}, func(k, v []byte) error {
-		answered, err := p.listLatest(ticketing.ID(k[1:]))
+		answered, err := p.listLatest(domain.ID(k[1:]))
 		if err != nil {
 			return err
 		}
@@ -81,7 +81,7 @@ func (p *Projection) orderByActivity() error {
 }
 
 // listLatest lists the latest visible comment of a post, and returns when it was written.
-func (p *Projection) listLatest(post ticketing.ID) (ms int64, err error) {
+func (p *Projection) listLatest(post domain.ID) (ms int64, err error) {
 	thread := idKey(kindComment, post)
 	it, err := p.db.NewIter(&pebble.IterOptions{LowerBound: thread, UpperBound: after(thread)})
 	if err != nil {
@@ -107,8 +107,8 @@ func (h *hunt) askWholeWords() error {
 	for w := range strings.FieldsFuncSeq(norm.NFC.String(h.Text), between) {
 		terms = append(terms, words.Term{Text: strings.ToLower(w)})
 	}
-	if h.Status > ticketing.Approved || len(terms) == 0 && !h.Author.IsZero() {
-		return ticketing.Errorf(ticketing.Unavailable,
+	if h.Status > domain.Approved || len(terms) == 0 && !h.Author.IsZero() {
+		return domain.Errorf(domain.Unavailable,
 			"The search index is being built anew. Until then, published texts can be found by their words.")
 	}
 	if len(terms) > 0 {

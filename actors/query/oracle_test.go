@@ -10,15 +10,15 @@ import (
 	"testing"
 	"time"
 
-	"ticketing"
-	"ticketing/internal/words"
+	"ticketing/domain"
+	"ticketing/internal/text/words"
 )
 
 // answers is everything that can be asked, in a form that can be compared.
 type answers map[string]any
 
-func viewers(w *world) map[string]ticketing.Viewer {
-	return map[string]ticketing.Viewer{"public": {}, "user": {ID: w.users[1].ID},
+func viewers(w *world) map[string]domain.Viewer {
+	return map[string]domain.Viewer{"public": {}, "user": {ID: w.users[1].ID},
 		"moderator": {ID: w.users[0].ID, Moderates: true}}
 }
 
@@ -31,37 +31,37 @@ func answersOf(t *testing.T, w *world, p *Projection, limit int) answers {
 	a := answers{}
 	ctx := context.Background()
 	for name, v := range viewers(w) {
-		a["feed/"+name] = pages(t, limit, func(pg ticketing.Page) ([]ticketing.FeedPost, string, error) {
+		a["feed/"+name] = pages(t, limit, func(pg domain.Page) ([]domain.FeedPost, string, error) {
 			f, err := p.Feed(ctx, v, pg)
 			return f.Posts, f.Next, err
 		})
-		a["active/"+name] = pages(t, limit, func(pg ticketing.Page) ([]ticketing.FeedPost, string, error) {
+		a["active/"+name] = pages(t, limit, func(pg domain.Page) ([]domain.FeedPost, string, error) {
 			pg.Active = true
 			f, err := p.Feed(ctx, v, pg)
 			return f.Posts, f.Next, err
 		})
 		for _, post := range w.posts {
 			key := fmt.Sprintf("thread/%s/%v", name, post.ID)
-			first, err := p.Thread(ctx, v, post.ID, ticketing.Page{})
-			if ticketing.KindOf(err) == ticketing.NotFound {
+			first, err := p.Thread(ctx, v, post.ID, domain.Page{})
+			if domain.KindOf(err) == domain.NotFound {
 				a[key] = "none"
 				continue
 			}
 			a[key+"/post"] = first.Post
-			a[key] = pages(t, limit, func(pg ticketing.Page) ([]ticketing.Comment, string, error) {
+			a[key] = pages(t, limit, func(pg domain.Page) ([]domain.Comment, string, error) {
 				f, err := p.Thread(ctx, v, post.ID, pg)
 				return f.Comments, f.Next, err
 			})
 		}
 	}
 	for _, f := range finds(w) {
-		a[fmt.Sprintf("search/%+v", f)] = pages(t, limit, func(pg ticketing.Page) ([]ticketing.SearchHit, string, error) {
-			r, err := p.Find(ctx, ticketing.Viewer{Moderates: true}, f, pg)
+		a[fmt.Sprintf("search/%+v", f)] = pages(t, limit, func(pg domain.Page) ([]domain.SearchHit, string, error) {
+			r, err := p.Find(ctx, domain.Viewer{Moderates: true}, f, pg)
 			return r.Hits, r.Next, err
 		})
 	}
 	for _, f := range filters(w) {
-		a[fmt.Sprintf("tickets/%v", f)] = pages(t, limit, func(pg ticketing.Page) ([]listed, string, error) {
+		a[fmt.Sprintf("tickets/%v", f)] = pages(t, limit, func(pg domain.Page) ([]listed, string, error) {
 			r, err := p.Tickets(ctx, f, pg)
 			out := []listed{}
 			for i := range r.Tickets {
@@ -89,53 +89,53 @@ func answersOf(t *testing.T, w *world, p *Projection, limit int) answers {
 
 // listed is a ticket with what it is about.
 type listed struct {
-	Ticket ticketing.Ticket
-	Item   ticketing.SearchHit
+	Ticket domain.Ticket
+	Item   domain.SearchHit
 }
 
 // about finds what a ticket is about.
-func (w *world) about(t *ticketing.Ticket) ticketing.SearchHit {
+func (w *world) about(t *domain.Ticket) domain.SearchHit {
 	for _, p := range w.posts {
 		if p.ID != t.Subject {
 			continue
 		}
-		if fp, ok := w.feedPost(ticketing.Viewer{Moderates: true}, p); ok {
-			return ticketing.SearchHit{Post: &fp.Post}
+		if fp, ok := w.feedPost(domain.Viewer{Moderates: true}, p); ok {
+			return domain.SearchHit{Post: &fp.Post}
 		}
 	}
 	for _, c := range w.comments {
 		if c.ID == t.Subject && !c.Deleted {
 			whole := *c
 			whole.Author = w.named(whole.Author)
-			return ticketing.SearchHit{Comment: &whole}
+			return domain.SearchHit{Comment: &whole}
 		}
 	}
-	return ticketing.SearchHit{}
+	return domain.SearchHit{}
 }
 
-func filters(w *world) []ticketing.TicketFilter {
-	all := []ticketing.TicketFilter{{}, {State: ticketing.TicketOpen}, {State: ticketing.TicketClosed},
-		{Opener: w.users[1].ID}, {Opener: w.users[2].ID, State: ticketing.TicketOpen}, {Oldest: true},
-		{Kind: ticketing.TicketAppeal},
-		{Kind: ticketing.TicketHeld, State: ticketing.TicketOpen, Oldest: true}, {Author: w.users[0].ID},
-		{Author: w.users[1].ID, Kind: ticketing.TicketReport},
+func filters(w *world) []domain.TicketFilter {
+	all := []domain.TicketFilter{{}, {State: domain.TicketOpen}, {State: domain.TicketClosed},
+		{Opener: w.users[1].ID}, {Opener: w.users[2].ID, State: domain.TicketOpen}, {Oldest: true},
+		{Kind: domain.TicketAppeal},
+		{Kind: domain.TicketHeld, State: domain.TicketOpen, Oldest: true}, {Author: w.users[0].ID},
+		{Author: w.users[1].ID, Kind: domain.TicketReport},
 		{Claimant: w.users[1].ID, At: w.now}, {Claimant: w.users[0].ID, At: w.now.Add(-500 * time.Millisecond), Oldest: true},
-		{NoRules: true}, {NoRules: true, State: ticketing.TicketOpen}, {Escalated: true},
-		{Escalated: true, State: ticketing.TicketOpen},
-		{Escalated: true, State: ticketing.TicketClosed, Opener: w.users[0].ID}}
+		{NoRules: true}, {NoRules: true, State: domain.TicketOpen}, {Escalated: true},
+		{Escalated: true, State: domain.TicketOpen},
+		{Escalated: true, State: domain.TicketClosed, Opener: w.users[0].ID}}
 	if n := len(w.tickets); n > 0 {
 		from := w.tickets[n/2].Place()
-		all = append(all, ticketing.TicketFilter{From: from}, ticketing.TicketFilter{From: from, Oldest: true},
-			ticketing.TicketFilter{From: from, State: ticketing.TicketOpen, Oldest: true})
+		all = append(all, domain.TicketFilter{From: from}, domain.TicketFilter{From: from, Oldest: true},
+			domain.TicketFilter{From: from, State: domain.TicketOpen, Oldest: true})
 	}
 	return all
 }
 
-func pages[T any](t *testing.T, limit int, ask func(ticketing.Page) ([]T, string, error)) []T {
+func pages[T any](t *testing.T, limit int, ask func(domain.Page) ([]T, string, error)) []T {
 	t.Helper()
 	all := []T{}
 	for after := ""; ; {
-		items, next, err := ask(ticketing.Page{Limit: limit, After: after})
+		items, next, err := ask(domain.Page{Limit: limit, After: after})
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -154,7 +154,7 @@ func pages[T any](t *testing.T, limit int, ask func(ticketing.Page) ([]T, string
 func (w *world) expected() answers {
 	a := answers{}
 	for name, v := range viewers(w) {
-		feed := []ticketing.FeedPost{}
+		feed := []domain.FeedPost{}
 		for _, p := range w.posts {
 			key := fmt.Sprintf("thread/%s/%v", name, p.ID)
 			fp, ok := w.feedPost(v, p)
@@ -166,12 +166,12 @@ func (w *world) expected() answers {
 			a[key+"/post"] = fp
 			a[key] = w.thread(v, p)
 		}
-		slices.SortFunc(feed, func(a, b ticketing.FeedPost) int {
+		slices.SortFunc(feed, func(a, b domain.FeedPost) int {
 			return older(b.Post.CreatedAt, b.Post.ID, a.Post.CreatedAt, a.Post.ID)
 		})
 		a["feed/"+name] = feed
 		active := slices.Clone(feed)
-		slices.SortFunc(active, func(a, b ticketing.FeedPost) int {
+		slices.SortFunc(active, func(a, b domain.FeedPost) int {
 			return older(b.ActiveAt, b.Post.ID, a.ActiveAt, a.Post.ID)
 		})
 		a["active/"+name] = active
@@ -195,11 +195,11 @@ func (w *world) expected() answers {
 	return a
 }
 
-func older(at time.Time, id ticketing.ID, bt time.Time, b ticketing.ID) int {
+func older(at time.Time, id domain.ID, bt time.Time, b domain.ID) int {
 	return cmp.Or(at.Compare(bt), bytes.Compare(id[:], b[:]))
 }
 
-func (w *world) named(a ticketing.Author) ticketing.Author {
+func (w *world) named(a domain.Author) domain.Author {
 	for _, u := range w.users {
 		if u.ID == a.ID {
 			a.Name = u.Name
@@ -208,15 +208,15 @@ func (w *world) named(a ticketing.Author) ticketing.Author {
 	return a
 }
 
-func (w *world) feedPost(v ticketing.Viewer, p *ticketing.Post) (ticketing.FeedPost, bool) {
+func (w *world) feedPost(v domain.Viewer, p *domain.Post) (domain.FeedPost, bool) {
 	shown, ok := p.Public()
 	if v.Sees(p.Author.ID) {
 		shown, ok = *p, !p.Deleted
 	}
 	if !ok {
-		return ticketing.FeedPost{}, false
+		return domain.FeedPost{}, false
 	}
-	fp := ticketing.FeedPost{Post: shown, ActiveAt: p.AppearedAt()}
+	fp := domain.FeedPost{Post: shown, ActiveAt: p.AppearedAt()}
 	fp.Post.Author = w.named(fp.Post.Author)
 	for _, c := range w.comments {
 		if c.Post == p.ID && c.Visible() {
@@ -229,8 +229,8 @@ func (w *world) feedPost(v ticketing.Viewer, p *ticketing.Post) (ticketing.FeedP
 	return fp, true
 }
 
-func (w *world) thread(v ticketing.Viewer, p *ticketing.Post) []ticketing.Comment {
-	list := []ticketing.Comment{}
+func (w *world) thread(v domain.Viewer, p *domain.Post) []domain.Comment {
+	list := []domain.Comment{}
 	for _, c := range w.comments {
 		shown, ok := c.Public()
 		if v.Sees(c.Author.ID) {
@@ -241,44 +241,44 @@ func (w *world) thread(v ticketing.Viewer, p *ticketing.Post) []ticketing.Commen
 			list = append(list, shown)
 		}
 	}
-	slices.SortFunc(list, func(a, b ticketing.Comment) int { return older(a.CreatedAt, a.ID, b.CreatedAt, b.ID) })
+	slices.SortFunc(list, func(a, b domain.Comment) int { return older(a.CreatedAt, a.ID, b.CreatedAt, b.ID) })
 	return list
 }
 
 // finds are searches of many kinds.
-func finds(w *world) (all []ticketing.SearchFilter) {
+func finds(w *world) (all []domain.SearchFilter) {
 	for _, text := range searches {
-		all = append(all, ticketing.SearchFilter{Text: text})
+		all = append(all, domain.SearchFilter{Text: text})
 	}
 	some, middle := w.users[0], began.Add(w.now.Sub(began)/2)
-	return append(all, ticketing.SearchFilter{Author: some.ID}, ticketing.SearchFilter{Text: "te", Author: some.ID},
-		ticketing.SearchFilter{Text: some.Name}, ticketing.SearchFilter{Text: "milk", Kind: ticketing.KindPost},
-		ticketing.SearchFilter{Text: "milk", Kind: ticketing.KindComment, Until: middle},
-		ticketing.SearchFilter{Text: "tea", Since: middle}, ticketing.SearchFilter{Text: "cof", Status: ticketing.Held},
-		ticketing.SearchFilter{Text: "tea", Status: ticketing.Rejected, Author: some.ID},
-		ticketing.SearchFilter{Text: "mil", Status: ticketing.Rejected})
+	return append(all, domain.SearchFilter{Author: some.ID}, domain.SearchFilter{Text: "te", Author: some.ID},
+		domain.SearchFilter{Text: some.Name}, domain.SearchFilter{Text: "milk", Kind: domain.KindPost},
+		domain.SearchFilter{Text: "milk", Kind: domain.KindComment, Until: middle},
+		domain.SearchFilter{Text: "tea", Since: middle}, domain.SearchFilter{Text: "cof", Status: domain.Held},
+		domain.SearchFilter{Text: "tea", Status: domain.Rejected, Author: some.ID},
+		domain.SearchFilter{Text: "mil", Status: domain.Rejected})
 }
 
 // find looks at everything.
-func (w *world) find(f ticketing.SearchFilter) []ticketing.SearchHit {
+func (w *world) find(f domain.SearchFilter) []domain.SearchHit {
 	q := words.NewQuery(words.Newest, f.Text)
-	matches := func(c *ticketing.Content, kind ticketing.ItemKind, author *ticketing.Author, texts ...string) bool {
+	matches := func(c *domain.Content, kind domain.ItemKind, author *domain.Author, texts ...string) bool {
 		*author = w.named(*author)
 		wanted := q.In(texts...) || f.Author.IsZero() && q.In(author.Name) || f.Text == "" && !f.Author.IsZero()
 		return wanted && (f.Author.IsZero() || author.ID == f.Author) && (f.Kind == 0 || f.Kind == kind) &&
 			(f.Status == 0 || f.Status == c.Status) && !c.CreatedAt.Before(f.Since) &&
 			(f.Until.IsZero() || c.CreatedAt.Before(f.Until))
 	}
-	hits := []ticketing.SearchHit{}
-	open := map[ticketing.ID]bool{}
+	hits := []domain.SearchHit{}
+	open := map[domain.ID]bool{}
 	for _, p := range w.posts {
 		shown, ok := p.Public()
 		open[p.ID] = ok || f.Status != 0 && !p.Deleted
 		if f.Status != 0 {
 			shown = *p
 		}
-		if open[p.ID] && matches(&shown.Content, ticketing.KindPost, &shown.Author, shown.Title, shown.Body) {
-			hits = append(hits, ticketing.SearchHit{Post: &shown})
+		if open[p.ID] && matches(&shown.Content, domain.KindPost, &shown.Author, shown.Title, shown.Body) {
+			hits = append(hits, domain.SearchHit{Post: &shown})
 		}
 	}
 	for _, c := range w.comments {
@@ -286,11 +286,11 @@ func (w *world) find(f ticketing.SearchFilter) []ticketing.SearchHit {
 		if f.Status != 0 {
 			shown, ok = *c, !c.Deleted
 		}
-		if ok && open[c.Post] && matches(&shown.Content, ticketing.KindComment, &shown.Author, shown.Text) {
-			hits = append(hits, ticketing.SearchHit{Comment: &shown})
+		if ok && open[c.Post] && matches(&shown.Content, domain.KindComment, &shown.Author, shown.Text) {
+			hits = append(hits, domain.SearchHit{Comment: &shown})
 		}
 	}
-	slices.SortFunc(hits, func(a, b ticketing.SearchHit) int {
+	slices.SortFunc(hits, func(a, b domain.SearchHit) int {
 		at, aid := hitAt(a)
 		bt, bid := hitAt(b)
 		return older(bt, bid, at, aid)
@@ -298,26 +298,26 @@ func (w *world) find(f ticketing.SearchFilter) []ticketing.SearchHit {
 	return hits
 }
 
-func hitAt(h ticketing.SearchHit) (time.Time, ticketing.ID) {
+func hitAt(h domain.SearchHit) (time.Time, domain.ID) {
 	if h.Post != nil {
 		return h.Post.CreatedAt, h.Post.ID
 	}
 	return h.Comment.CreatedAt, h.Comment.ID
 }
 
-func (w *world) filtered(f ticketing.TicketFilter) []ticketing.Ticket {
-	list := []ticketing.Ticket{}
+func (w *world) filtered(f domain.TicketFilter) []domain.Ticket {
+	list := []domain.Ticket{}
 	for _, t := range w.tickets {
 		mine := f.Opener.IsZero() || t.Opener == f.Opener || slices.Contains(t.Reporters, f.Opener) ||
-			t.Kind == ticketing.TicketHeld && t.Author == f.Opener
+			t.Kind == domain.TicketHeld && t.Author == f.Opener
 		claimed := f.Claimant.IsZero() || t.ClaimedBy.ID == f.Claimant && f.At.Before(t.ClaimedUntil)
 		if mine && claimed && (f.State == 0 || t.State == f.State) && (f.Kind == 0 || t.Kind == f.Kind) &&
 			(f.Author.IsZero() || t.Author == f.Author) && (!f.Escalated || !t.EscalatedAt.IsZero()) &&
-			(!f.NoRules || t.Kind != ticketing.TicketRule) && fromPlace(&f, t) {
+			(!f.NoRules || t.Kind != domain.TicketRule) && fromPlace(&f, t) {
 			list = append(list, *t)
 		}
 	}
-	slices.SortFunc(list, func(a, b ticketing.Ticket) int {
+	slices.SortFunc(list, func(a, b domain.Ticket) int {
 		if f.Oldest {
 			a, b = b, a
 		}
@@ -327,7 +327,7 @@ func (w *world) filtered(f ticketing.TicketFilter) []ticketing.Ticket {
 }
 
 // fromPlace reports whether a ticket is not before the place where a list begins.
-func fromPlace(f *ticketing.TicketFilter, t *ticketing.Ticket) bool {
+func fromPlace(f *domain.TicketFilter, t *domain.Ticket) bool {
 	if f.From.ID.IsZero() {
 		return true
 	}
@@ -335,11 +335,11 @@ func fromPlace(f *ticketing.TicketFilter, t *ticketing.Ticket) bool {
 	return by == 0 || f.Oldest == (by > 0)
 }
 
-func (w *world) totals() ticketing.Totals {
+func (w *world) totals() domain.Totals {
 	zero := func() map[string]uint64 {
 		return map[string]uint64{"pending": 0, "approved": 0, "rejected": 0, "held": 0}
 	}
-	n := ticketing.Totals{Users: uint64(len(w.users)), Posts: zero(), Comments: zero(),
+	n := domain.Totals{Users: uint64(len(w.users)), Posts: zero(), Comments: zero(),
 		Tickets: map[string]uint64{"open": 0, "closed": 0},
 		Open:    map[string]uint64{"held": 0, "report": 0, "support": 0, "appeal": 0, "rule": 0}}
 	for _, p := range w.posts {
@@ -354,7 +354,7 @@ func (w *world) totals() ticketing.Totals {
 	}
 	for _, t := range w.tickets {
 		n.Tickets[t.State.String()]++
-		if t.State == ticketing.TicketOpen {
+		if t.State == domain.TicketOpen {
 			n.Open[t.Kind.String()]++
 			if !t.EscalatedAt.IsZero() {
 				n.Escalated++

@@ -8,7 +8,7 @@ import (
 	"testing"
 	"time"
 
-	"ticketing"
+	"ticketing/domain"
 )
 
 // told is a notice in a form that can be compared.
@@ -19,7 +19,7 @@ type told struct {
 	Read    bool
 }
 
-func tell(n *ticketing.Notice) told {
+func tell(n *domain.Notice) told {
 	out := told{Kind: n.Kind.String(), At: n.At, Read: n.Read}
 	switch {
 	case n.Post != nil:
@@ -32,7 +32,7 @@ func tell(n *ticketing.Notice) told {
 	return out
 }
 
-var statuses = []ticketing.Status{0, ticketing.Pending, ticketing.Approved, ticketing.Rejected, ticketing.Held}
+var statuses = []domain.Status{0, domain.Pending, domain.Approved, domain.Rejected, domain.Held}
 
 // ownAnswers asks for what belongs to each user.
 func ownAnswers(t *testing.T, w *world, p *Projection, limit int, a answers) {
@@ -41,18 +41,18 @@ func ownAnswers(t *testing.T, w *world, p *Projection, limit int, a answers) {
 	for _, u := range w.users {
 		for _, s := range statuses {
 			a[fmt.Sprintf("own/posts/%v/%v", u.ID, s)] = pages(t, limit,
-				func(pg ticketing.Page) ([]ticketing.FeedPost, string, error) {
+				func(pg domain.Page) ([]domain.FeedPost, string, error) {
 					f, err := p.OwnPosts(ctx, u.ID, s, pg)
 					return f.Posts, f.Next, err
 				})
 			a[fmt.Sprintf("own/comments/%v/%v", u.ID, s)] = pages(t, limit,
-				func(pg ticketing.Page) ([]ticketing.Comment, string, error) {
+				func(pg domain.Page) ([]domain.Comment, string, error) {
 					f, err := p.OwnComments(ctx, u.ID, s, pg)
 					return f.Comments, f.Next, err
 				})
 		}
 		since, unread := w.now.Add(-300*time.Millisecond), 0
-		a["notices/"+u.ID.String()] = pages(t, limit, func(pg ticketing.Page) ([]told, string, error) {
+		a["notices/"+u.ID.String()] = pages(t, limit, func(pg domain.Page) ([]told, string, error) {
 			f, err := p.Notices(ctx, u.ID, since, pg)
 			unread = f.Unread
 			out := []told{}
@@ -92,24 +92,24 @@ func (w *world) ownExpected(a answers) {
 	}
 }
 
-func (w *world) ownPosts(author ticketing.ID, s ticketing.Status) []ticketing.FeedPost {
-	list := []ticketing.FeedPost{}
+func (w *world) ownPosts(author domain.ID, s domain.Status) []domain.FeedPost {
+	list := []domain.FeedPost{}
 	for _, p := range w.posts {
 		if p.Author.ID != author || s != 0 && p.Status != s {
 			continue
 		}
-		if fp, ok := w.feedPost(ticketing.Viewer{ID: author}, p); ok {
+		if fp, ok := w.feedPost(domain.Viewer{ID: author}, p); ok {
 			list = append(list, fp)
 		}
 	}
-	slices.SortFunc(list, func(a, b ticketing.FeedPost) int {
+	slices.SortFunc(list, func(a, b domain.FeedPost) int {
 		return older(b.Post.CreatedAt, b.Post.ID, a.Post.CreatedAt, a.Post.ID)
 	})
 	return list
 }
 
-func (w *world) ownComments(author ticketing.ID, s ticketing.Status) []ticketing.Comment {
-	list := []ticketing.Comment{}
+func (w *world) ownComments(author domain.ID, s domain.Status) []domain.Comment {
+	list := []domain.Comment{}
 	for _, c := range w.comments {
 		if c.Author.ID == author && !c.Deleted && (s == 0 || c.Status == s) {
 			own := *c
@@ -117,21 +117,21 @@ func (w *world) ownComments(author ticketing.ID, s ticketing.Status) []ticketing
 			list = append(list, own)
 		}
 	}
-	slices.SortFunc(list, func(a, b ticketing.Comment) int { return older(b.CreatedAt, b.ID, a.CreatedAt, a.ID) })
+	slices.SortFunc(list, func(a, b domain.Comment) int { return older(b.CreatedAt, b.ID, a.CreatedAt, a.ID) })
 	return list
 }
 
-func (w *world) history(author ticketing.ID) ticketing.AuthorItems {
-	a := ticketing.AuthorItems{Posts: map[string]int{}, Comments: map[string]int{}}
+func (w *world) history(author domain.ID) domain.AuthorItems {
+	a := domain.AuthorItems{Posts: map[string]int{}, Comments: map[string]int{}}
 	for _, p := range w.ownPosts(author, 0) {
 		a.Posts[p.Post.Status.String()]++
-		a.Recent = append(a.Recent, ticketing.SearchHit{Post: &p.Post})
+		a.Recent = append(a.Recent, domain.SearchHit{Post: &p.Post})
 	}
 	for _, c := range w.ownComments(author, 0) {
 		a.Comments[c.Status.String()]++
-		a.Recent = append(a.Recent, ticketing.SearchHit{Comment: &c})
+		a.Recent = append(a.Recent, domain.SearchHit{Comment: &c})
 	}
-	slices.SortFunc(a.Recent, func(a, b ticketing.SearchHit) int {
+	slices.SortFunc(a.Recent, func(a, b domain.SearchHit) int {
 		at, aid := hitAt(a)
 		bt, bid := hitAt(b)
 		return older(bt, bid, at, aid)
@@ -140,19 +140,19 @@ func (w *world) history(author ticketing.ID) ticketing.AuthorItems {
 	return a
 }
 
-func (w *world) notices(user ticketing.ID) []told {
+func (w *world) notices(user domain.ID) []told {
 	type placed struct {
 		told
-		id ticketing.ID
+		id domain.ID
 	}
 	var list []placed
-	add := func(id ticketing.ID, kind ticketing.NoticeKind, at time.Time, subject string) {
+	add := func(id domain.ID, kind domain.NoticeKind, at time.Time, subject string) {
 		if at = at.Truncate(time.Millisecond); !at.Before(w.now.Add(-300 * time.Millisecond)) {
 			list = append(list, placed{told{kind.String(), at, id.String() + " " + subject, !at.After(w.read[user])}, id})
 		}
 	}
-	outcomes := map[ticketing.Status]ticketing.NoticeKind{ticketing.Approved: ticketing.NoticeApproved,
-		ticketing.Rejected: ticketing.NoticeRejected, ticketing.Held: ticketing.NoticeHeld}
+	outcomes := map[domain.Status]domain.NoticeKind{domain.Approved: domain.NoticeApproved,
+		domain.Rejected: domain.NoticeRejected, domain.Held: domain.NoticeHeld}
 	for _, p := range w.posts {
 		if kind := outcomes[p.Status]; p.Author.ID == user && !p.Deleted && kind != 0 && !p.ReviewedAt.IsZero() {
 			add(p.ID, kind, p.ReviewedAt, p.Title)
@@ -167,7 +167,7 @@ func (w *world) notices(user ticketing.ID) []told {
 			if c.ReviewedAt.After(at) {
 				at = c.ReviewedAt
 			}
-			add(c.ID, ticketing.NoticeReply, at, shown.Text)
+			add(c.ID, domain.NoticeReply, at, shown.Text)
 		}
 	}
 	for _, t := range w.tickets {
@@ -175,11 +175,11 @@ func (w *world) notices(user ticketing.ID) []told {
 			continue
 		}
 		switch {
-		case t.State == ticketing.TicketOpen && !t.AnsweredAt.IsZero():
-			add(t.ID, ticketing.NoticeAnswered, t.AnsweredAt, t.Outcome)
-		case t.State == ticketing.TicketClosed && t.DecidedBy != user && (t.Kind == ticketing.TicketReport ||
-			t.Kind == ticketing.TicketSupport):
-			add(t.ID, ticketing.NoticeDecided, t.ClosedAt, t.Outcome)
+		case t.State == domain.TicketOpen && !t.AnsweredAt.IsZero():
+			add(t.ID, domain.NoticeAnswered, t.AnsweredAt, t.Outcome)
+		case t.State == domain.TicketClosed && t.DecidedBy != user && (t.Kind == domain.TicketReport ||
+			t.Kind == domain.TicketSupport):
+			add(t.ID, domain.NoticeDecided, t.ClosedAt, t.Outcome)
 		}
 	}
 	slices.SortFunc(list, func(a, b placed) int {

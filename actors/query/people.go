@@ -5,21 +5,21 @@ import (
 	"slices"
 	"strings"
 
-	"ticketing"
-	"ticketing/internal/words"
+	"ticketing/domain"
+	"ticketing/internal/text/words"
 )
 
 // People lists accounts, the newest first. Those that their owners removed are left out.
-func (p *Projection) People(ctx context.Context, f ticketing.PeopleFilter,
-	pg ticketing.Page) (ticketing.PeoplePage, error) {
+func (p *Projection) People(ctx context.Context, f domain.PeopleFilter,
+	pg domain.Page) (domain.PeoplePage, error) {
 	const op = "query.People"
-	page := ticketing.PeoplePage{People: []ticketing.User{}}
+	page := domain.PeoplePage{People: []domain.User{}}
 	after, further, err := parseAfter(listPeople, pg.After)
 	if err != nil {
-		return page, ticketing.Wrap(op, err)
+		return page, domain.Wrap(op, err)
 	}
 	if err := p.people.open(ctx, p.db); err != nil {
-		return page, ticketing.Wrap(op, err)
+		return page, domain.Wrap(op, err)
 	}
 	before := &after
 	if !further {
@@ -33,9 +33,9 @@ func (p *Projection) People(ctx context.Context, f ticketing.PeopleFilter,
 		page.Next = next(listPeople, found[limit-1])
 	}
 	for _, at := range found {
-		var u ticketing.User
+		var u domain.User
 		if _, err := p.read(idKey(kindUser, at.id), &u); err != nil {
-			return page, ticketing.Wrap(op, err)
+			return page, domain.Wrap(op, err)
 		}
 		page.People = append(page.People, u)
 	}
@@ -48,7 +48,7 @@ func foldName(s string) string {
 	return string(f.Append(nil, strings.TrimSpace(s)))
 }
 
-func isWanted(f *ticketing.PeopleFilter, c *card) bool {
+func isWanted(f *domain.PeopleFilter, c *card) bool {
 	switch {
 	case c.removed && f.Suspended.IsZero(): // deleted accounts are listed only so that a suspension can be lifted
 		return false

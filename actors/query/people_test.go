@@ -5,39 +5,39 @@ import (
 	"testing"
 	"time"
 
-	"ticketing"
+	"ticketing/domain"
 )
 
 // People are found by parts of their names, page by page, the newest first; removed accounts are not.
 func TestPeople(t *testing.T) {
 	p := openEmpty(t)
-	for i, u := range []ticketing.User{
+	for i, u := range []domain.User{
 		{Name: "Ann Müller", Email: "ann@example.org"},
-		{Name: "Bob", Email: "mul@example.org", Roles: ticketing.RoleModerator},
-		{Name: "MULLIGAN", Suspension: ticketing.Suspension{Until: began.Add(time.Hour)}}, {Name: "amüller"},
+		{Name: "Bob", Email: "mul@example.org", Roles: domain.RoleModerator},
+		{Name: "MULLIGAN", Suspension: domain.Suspension{Until: began.Add(time.Hour)}}, {Name: "amüller"},
 		{Name: "x", Removed: true}, {Name: "Zoë"}, {Name: "Κόσμος O’Neill"},
 	} {
 		u.CreatedAt = began.Add(time.Duration(i) * time.Second)
-		u.ID = ticketing.NewID(ticketing.Slot(900-100*i), u.CreatedAt, uint64(i))
-		push(t, p, Source{"users", 0}, &ticketing.UserSignedUp{User: u})
+		u.ID = domain.NewID(domain.Slot(900-100*i), u.CreatedAt, uint64(i))
+		push(t, p, Source{"users", 0}, &domain.UserSignedUp{User: u})
 	}
 	for _, tc := range []struct {
 		name   string
-		filter ticketing.PeopleFilter
+		filter domain.PeopleFilter
 		want   []string
 	}{
-		{"all", ticketing.PeopleFilter{},
+		{"all", domain.PeopleFilter{},
 			[]string{"Κόσμος O’Neill", "Zoë", "amüller", "MULLIGAN", "Bob", "Ann Müller"}},
-		{"name", ticketing.PeopleFilter{Text: " MÜL"}, []string{"amüller", "Ann Müller"}},
-		{"other letters", ticketing.PeopleFilter{Text: "ΚΌΣΜΟΣ O'N"}, []string{"Κόσμος O’Neill"}},
-		{"name only", ticketing.PeopleFilter{Text: "mul"}, []string{"MULLIGAN"}},
-		{"address, too", ticketing.PeopleFilter{Text: "mul", Emails: true}, []string{"MULLIGAN", "Bob"}},
-		{"staff", ticketing.PeopleFilter{Role: ticketing.RoleModerator | ticketing.RoleOperator}, []string{"Bob"}},
-		{"suspended", ticketing.PeopleFilter{Suspended: began}, []string{"MULLIGAN"}},
-		{"no longer", ticketing.PeopleFilter{Suspended: began.Add(time.Hour)}, nil},
+		{"name", domain.PeopleFilter{Text: " MÜL"}, []string{"amüller", "Ann Müller"}},
+		{"other letters", domain.PeopleFilter{Text: "ΚΌΣΜΟΣ O'N"}, []string{"Κόσμος O’Neill"}},
+		{"name only", domain.PeopleFilter{Text: "mul"}, []string{"MULLIGAN"}},
+		{"address, too", domain.PeopleFilter{Text: "mul", Emails: true}, []string{"MULLIGAN", "Bob"}},
+		{"staff", domain.PeopleFilter{Role: domain.RoleModerator | domain.RoleOperator}, []string{"Bob"}},
+		{"suspended", domain.PeopleFilter{Suspended: began}, []string{"MULLIGAN"}},
+		{"no longer", domain.PeopleFilter{Suspended: began.Add(time.Hour)}, nil},
 	} {
 		var got []string
-		for pg := (ticketing.Page{Limit: 2}); ; {
+		for pg := (domain.Page{Limit: 2}); ; {
 			found, err := p.People(t.Context(), tc.filter, pg)
 			if err != nil {
 				t.Fatal(err)
@@ -57,13 +57,13 @@ func TestPeople(t *testing.T) {
 
 func TestStaffFollowsRoles(t *testing.T) {
 	p := openEmpty(t)
-	u := ticketing.User{ID: ticketing.NewID(1, began, 1), CreatedAt: began, Name: "Ann"}
-	push(t, p, Source{"users", 0}, &ticketing.UserSignedUp{User: u})
-	const user, moderator = ticketing.RoleUser, ticketing.RoleUser | ticketing.RoleModerator
-	for i, roles := range []ticketing.Roles{user, moderator, moderator, user, moderator} {
+	u := domain.User{ID: domain.NewID(1, began, 1), CreatedAt: began, Name: "Ann"}
+	push(t, p, Source{"users", 0}, &domain.UserSignedUp{User: u})
+	const user, moderator = domain.RoleUser, domain.RoleUser | domain.RoleModerator
+	for i, roles := range []domain.Roles{user, moderator, moderator, user, moderator} {
 		u.Roles = roles
-		push(t, p, Source{"users", 0}, &ticketing.UserChanged{User: u})
-		found, err := p.People(t.Context(), ticketing.PeopleFilter{Role: ticketing.RoleModerator}, ticketing.Page{})
+		push(t, p, Source{"users", 0}, &domain.UserChanged{User: u})
+		found, err := p.People(t.Context(), domain.PeopleFilter{Role: domain.RoleModerator}, domain.Page{})
 		if err != nil || (len(found.People) == 1) != roles.Moderates() {
 			t.Errorf("after change %d: %+v, %v", i, found.People, err)
 		}

@@ -9,7 +9,7 @@ import (
 
 	"github.com/cockroachdb/pebble/v2"
 
-	"ticketing/internal/words"
+	"ticketing/internal/text/words"
 )
 
 // numbers iterates the documents of a segment that have a term: those of one word as they are stored, or the set of

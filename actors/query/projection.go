@@ -9,11 +9,11 @@ import (
 
 	"github.com/cockroachdb/pebble/v2"
 
-	"ticketing"
-	"ticketing/internal/words"
+	"ticketing/domain"
+	"ticketing/internal/text/words"
 )
 
-var _ ticketing.QueryService = (*Projection)(nil)
+var _ domain.QueryService = (*Projection)(nil)
 
 // format is the version of everything in the DB.
 // format 1 had no lists of authors' items and no notices; format 2 searched whole words alone; format 3 had no order of
@@ -57,18 +57,18 @@ type Projection struct {
 
 	write sync.Mutex // one change at a time; held before mu
 	// Only changes use these. held: write
-	recent  *cache[*ticketing.Comment] // comments that wait for a decision
-	change  *change                    // reused
-	logged  uint64                     // number of the next key of kindLog
-	noticed *cache[int]                // notices written to users since they were last trimmed
-	tickets map[ticketing.Slot][]byte  // no ticket of a slot has a key behind this
-	cut     chan struct{}              // closed when no segment is being written
+	recent  *cache[*domain.Comment] // comments that wait for a decision
+	change  *change                 // reused
+	logged  uint64                  // number of the next key of kindLog
+	noticed *cache[int]             // notices written to users since they were last trimmed
+	tickets map[domain.Slot][]byte  // no ticket of a slot has a key behind this
+	cut     chan struct{}           // closed when no segment is being written
 
 	// Only whoever cuts a segment uses these: a goroutine until cut is closed, then the next change.
 	segment   uint32 // id of the next segment
 	cutFailed error
 
-	posts  *cache[*ticketing.Post] // never modified once in there
+	posts  *cache[*domain.Post] // never modified once in there
 	counts *cache[counts]
 	names  *cache[string] // empty: there is no such user
 	people directory
@@ -112,10 +112,10 @@ func WithSegment(n int) Option { return func(l *limits) { l.segmentDocs = min(ma
 func Open(db *pebble.DB, options ...Option) (*Projection, error) {
 	p := &Projection{
 		db: db, limits: limits{windowPosts, segmentDocs, segmentPostings, 1000, words.V3},
-		recent: newCache[*ticketing.Comment](recentBytes), posts: newCache[*ticketing.Post](postBytes),
+		recent: newCache[*domain.Comment](recentBytes), posts: newCache[*domain.Post](postBytes),
 		counts: newCache[counts](countsKept), names: newCache[string](namesKept), noticed: newCache[int](noticedKept),
 		done: make(chan struct{}), cut: make(chan struct{}), feeds: map[Source]*feed{},
-		tickets: map[ticketing.Slot][]byte{},
+		tickets: map[domain.Slot][]byte{},
 	}
 	for _, o := range options {
 		o(&p.limits)
@@ -232,7 +232,7 @@ func (p *Projection) alive() error {
 }
 
 func errClosed() error {
-	return ticketing.Errorf(ticketing.Unavailable, "This node is stopping.")
+	return domain.Errorf(domain.Unavailable, "This node is stopping.")
 }
 
 // get returns a copy of a value.

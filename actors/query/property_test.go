@@ -7,7 +7,7 @@ import (
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 
-	"ticketing/runtime/store/storetest"
+	"ticketing/test/testutil/storetest"
 )
 
 // TestRebuild: whatever happened, the answers are right, and the same after rebuilding from the

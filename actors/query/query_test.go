@@ -11,14 +11,14 @@ import (
 	"github.com/cockroachdb/pebble/v2"
 	"github.com/cockroachdb/pebble/v2/vfs"
 
-	"ticketing"
+	"ticketing/domain"
 )
 
 var (
-	ann    = ticketing.Author{ID: ticketing.NewID(1, began, 1), Name: "Ann"}
-	bob    = ticketing.Author{ID: ticketing.NewID(2, began, 2), Name: "Bob"}
-	postID = ticketing.NewID(3, began, 3)
-	comID  = ticketing.NewID(3, began.Add(time.Second), 4)
+	ann    = domain.Author{ID: domain.NewID(1, began, 1), Name: "Ann"}
+	bob    = domain.Author{ID: domain.NewID(2, began, 2), Name: "Bob"}
+	postID = domain.NewID(3, began, 3)
+	comID  = domain.NewID(3, began.Add(time.Second), 4)
 
 	fromPosts    = Source{"posts", 0}
 	fromComments = Source{"comments", 0}
@@ -27,75 +27,75 @@ var (
 )
 
 // push applies events behind the source's cursor.
-func push(t testing.TB, p *Projection, s Source, data ...ticketing.EventData) {
+func push(t testing.TB, p *Projection, s Source, data ...domain.EventData) {
 	t.Helper()
 	if err := tryPush(p, s, data...); err != nil {
 		t.Fatal(err)
 	}
 }
 
-func tryPush(p *Projection, s Source, data ...ticketing.EventData) error {
+func tryPush(p *Projection, s Source, data ...domain.EventData) error {
 	from, _ := p.Cursor(s)
 	to := Cursor{1, from.Seq}
-	var events []ticketing.Event
+	var events []domain.Event
 	for _, d := range data {
 		typ, subject, author, rev := d.Header()
 		to.Seq++
-		events = append(events, ticketing.Event{Seq: to.Seq, Type: typ, Subject: subject, Author: author, Rev: rev, Data: d})
+		events = append(events, domain.Event{Seq: to.Seq, Type: typ, Subject: subject, Author: author, Rev: rev, Data: d})
 	}
 	return p.Apply(s, from, events, to)
 }
 
-func content(rev uint32, moved uint64, status ticketing.Status, shown uint32) ticketing.Content {
-	return ticketing.Content{Rev: rev, Moved: moved, Status: status, ShownRev: shown, CreatedAt: began}
+func content(rev uint32, moved uint64, status domain.Status, shown uint32) domain.Content {
+	return domain.Content{Rev: rev, Moved: moved, Status: status, ShownRev: shown, CreatedAt: began}
 }
 
-func thePost(title string, c ticketing.Content) ticketing.Post {
-	return ticketing.Post{ID: postID, Author: ann, Title: title, Body: "body", Content: c}
+func thePost(title string, c domain.Content) domain.Post {
+	return domain.Post{ID: postID, Author: ann, Title: title, Body: "body", Content: c}
 }
 
-func theComment(text, shown string, c ticketing.Content) ticketing.Comment {
-	return ticketing.Comment{ID: comID, Post: postID, Author: bob, Text: text, ShownText: shown, Content: c}
+func theComment(text, shown string, c domain.Content) domain.Comment {
+	return domain.Comment{ID: comID, Post: postID, Author: bob, Text: text, ShownText: shown, Content: c}
 }
 
-func created(text string, moved uint64) *ticketing.CommentCreated {
-	return &ticketing.CommentCreated{Comment: theComment(text, "", content(1, moved, ticketing.Pending, 0))}
+func created(text string, moved uint64) *domain.CommentCreated {
+	return &domain.CommentCreated{Comment: theComment(text, "", content(1, moved, domain.Pending, 0))}
 }
 
-func edited(text, shown string, rev uint32, moved uint64, shownRev uint32) *ticketing.CommentEdited {
-	return &ticketing.CommentEdited{Comment: theComment(text, shown, content(rev, moved, ticketing.Pending, shownRev))}
+func edited(text, shown string, rev uint32, moved uint64, shownRev uint32) *domain.CommentEdited {
+	return &domain.CommentEdited{Comment: theComment(text, shown, content(rev, moved, domain.Pending, shownRev))}
 }
 
-func deleted(moved uint64) *ticketing.CommentDeleted {
-	c := theComment("", "", content(1, moved, ticketing.Pending, 0))
+func deleted(moved uint64) *domain.CommentDeleted {
+	c := theComment("", "", content(1, moved, domain.Pending, 0))
 	c.Deleted = true
-	return &ticketing.CommentDeleted{Comment: c}
+	return &domain.CommentDeleted{Comment: c}
 }
 
-func judged(rev uint32, moved uint64, s ticketing.Status) *ticketing.CommentModerated {
-	return &ticketing.CommentModerated{ID: comID, Post: postID, Author: bob.ID, Rev: rev, Moved: moved, Status: s,
+func judged(rev uint32, moved uint64, s domain.Status) *domain.CommentModerated {
+	return &domain.CommentModerated{ID: comID, Post: postID, Author: bob.ID, Rev: rev, Moved: moved, Status: s,
 		Reason: "why"}
 }
 
 func withPost(t testing.TB) *Projection {
 	t.Helper()
 	p := openEmpty(t)
-	ref := thePost("", content(1, 2, ticketing.Approved, 1))
-	push(t, p, fromPosts, &ticketing.PostCreated{Post: thePost("title", content(1, 1, ticketing.Pending, 0))},
-		&ticketing.PostModerated{Ref: ref.Ref()})
+	ref := thePost("", content(1, 2, domain.Approved, 1))
+	push(t, p, fromPosts, &domain.PostCreated{Post: thePost("title", content(1, 1, domain.Pending, 0))},
+		&domain.PostModerated{Ref: ref.Ref()})
 	return p
 }
 
 func TestUnknownItem(t *testing.T) {
 	p := openEmpty(t)
-	if err := tryPush(p, fromComments, created("one", 1), &ticketing.CommentModerated{ID: postID, Post: postID, Moved: 2, Rev: 1}); err == nil {
+	if err := tryPush(p, fromComments, created("one", 1), &domain.CommentModerated{ID: postID, Post: postID, Moved: 2, Rev: 1}); err == nil {
 		t.Error("a decision about an unknown comment was taken")
 	}
-	ref := thePost("", content(1, 2, ticketing.Approved, 1))
-	if err := tryPush(p, fromPosts, &ticketing.PostModerated{Ref: ref.Ref()}); err == nil {
+	ref := thePost("", content(1, 2, domain.Approved, 1))
+	if err := tryPush(p, fromPosts, &domain.PostModerated{Ref: ref.Ref()}); err == nil {
 		t.Error("a decision about an unknown post was taken")
 	}
-	if err := p.Apply(fromPosts, Cursor{}, []ticketing.Event{{Seq: 1, Type: 999, Data: []byte("?")}}, Cursor{1, 1}); err == nil {
+	if err := p.Apply(fromPosts, Cursor{}, []domain.Event{{Seq: 1, Type: 999, Data: []byte("?")}}, Cursor{1, 1}); err == nil {
 		t.Error("an event of an unknown type was taken")
 	}
 	n, _ := p.Totals(t.Context())
@@ -106,7 +106,7 @@ func TestUnknownItem(t *testing.T) {
 
 func TestCursor(t *testing.T) {
 	p := withPost(t)
-	events := []ticketing.Event{{Seq: 1, Data: created("one", 1)}, {Seq: 2, Data: judged(1, 2, ticketing.Approved)}}
+	events := []domain.Event{{Seq: 1, Data: created("one", 1)}, {Seq: 2, Data: judged(1, 2, domain.Approved)}}
 	for _, tc := range []struct {
 		name     string
 		from, to Cursor
@@ -129,33 +129,33 @@ func TestCursor(t *testing.T) {
 			t.Errorf("%s: the cursor is at %v", tc.name, have)
 		}
 	}
-	if got := read(t, p, ticketing.Viewer{}, true); got != "one approved" {
+	if got := read(t, p, domain.Viewer{}, true); got != "one approved" {
 		t.Error(got)
 	}
 }
 
 func TestNames(t *testing.T) {
 	p := withPost(t)
-	push(t, p, fromComments, created("one", 1), judged(1, 2, ticketing.Approved))
+	push(t, p, fromComments, created("one", 1), judged(1, 2, domain.Approved))
 	name := func() string {
-		th, err := p.Thread(t.Context(), ticketing.Viewer{}, postID, ticketing.Page{})
+		th, err := p.Thread(t.Context(), domain.Viewer{}, postID, domain.Page{})
 		if err != nil {
 			t.Fatal(err)
 		}
-		hits, _ := p.Search(t.Context(), "one", ticketing.Page{})
+		hits, _ := p.Search(t.Context(), "one", domain.Page{})
 		if len(hits.Hits) != 1 || hits.Hits[0].Comment.Author != th.Comments[0].Author {
 			t.Fatalf("%+v", hits)
 		}
 		return th.Post.Post.Author.Name + " " + th.Comments[0].Author.Name
 	}
 	for _, step := range []struct {
-		data ticketing.EventData
+		data domain.EventData
 		want string
 	}{
 		{nil, "Ann Bob"},
-		{&ticketing.UserSignedUp{User: ticketing.User{ID: bob.ID, Name: "Bob"}}, "Ann Bob"},
-		{&ticketing.UserChanged{User: ticketing.User{ID: bob.ID, Name: "Bert"}}, "Ann Bert"},
-		{&ticketing.UserChanged{User: ticketing.User{ID: ann.ID, Name: "Anna"}}, "Anna Bert"},
+		{&domain.UserSignedUp{User: domain.User{ID: bob.ID, Name: "Bob"}}, "Ann Bob"},
+		{&domain.UserChanged{User: domain.User{ID: bob.ID, Name: "Bert"}}, "Ann Bert"},
+		{&domain.UserChanged{User: domain.User{ID: ann.ID, Name: "Anna"}}, "Anna Bert"},
 	} {
 		if step.data != nil {
 			push(t, p, fromUsers, step.data)
@@ -171,21 +171,21 @@ func TestFeedVersion(t *testing.T) {
 	for _, step := range []struct {
 		name  string
 		from  Source
-		data  ticketing.EventData
+		data  domain.EventData
 		bumps bool
 	}{
 		{"a pending comment", fromComments, created("one", 1), false},
-		{"a comment is shown", fromComments, judged(1, 2, ticketing.Approved), true},
+		{"a comment is shown", fromComments, judged(1, 2, domain.Approved), true},
 		{"a comment is edited", fromComments, edited("two", "one", 2, 3, 1), false},
 		{"a comment is deleted", fromComments, deleted(9), true},
-		{"a stranger signs up", fromUsers, &ticketing.UserSignedUp{User: ticketing.User{ID: bob.ID, Name: "Bob"}}, false},
-		{"an author gets a name", fromUsers, &ticketing.UserChanged{User: ticketing.User{ID: ann.ID, Name: "Anna"}}, true},
-		{"an author gets roles", fromUsers, &ticketing.UserChanged{User: ticketing.User{ID: ann.ID, Name: "Anna", Roles: 3}},
+		{"a stranger signs up", fromUsers, &domain.UserSignedUp{User: domain.User{ID: bob.ID, Name: "Bob"}}, false},
+		{"an author gets a name", fromUsers, &domain.UserChanged{User: domain.User{ID: ann.ID, Name: "Anna"}}, true},
+		{"an author gets roles", fromUsers, &domain.UserChanged{User: domain.User{ID: ann.ID, Name: "Anna", Roles: 3}},
 			false},
-		{"a ticket", fromTickets, &ticketing.TicketOpened{Ticket: ticketing.Ticket{ID: comID, State: ticketing.TicketOpen}},
+		{"a ticket", fromTickets, &domain.TicketOpened{Ticket: domain.Ticket{ID: comID, State: domain.TicketOpen}},
 			false},
-		{"a post changes", fromPosts, &ticketing.PostEdited{Post: thePost("new", content(2, 9, ticketing.Pending, 0))}, true},
-		{"the same again", fromPosts, &ticketing.PostEdited{Post: thePost("new", content(2, 9, ticketing.Pending, 0))},
+		{"a post changes", fromPosts, &domain.PostEdited{Post: thePost("new", content(2, 9, domain.Pending, 0))}, true},
+		{"the same again", fromPosts, &domain.PostEdited{Post: thePost("new", content(2, 9, domain.Pending, 0))},
 			false},
 	} {
 		before := p.FeedVersion()
@@ -201,21 +201,21 @@ func TestMalformed(t *testing.T) {
 	ctx := t.Context()
 	for _, text := range []string{"x", "!", "AQ", next(listTickets+1, place{}), next(listTickets, place{}) + "A",
 		next(listFeed, place{})[1:]} {
-		pg := ticketing.Page{After: text}
-		_, feed := p.Feed(ctx, ticketing.Viewer{}, pg)
-		_, thread := p.Thread(ctx, ticketing.Viewer{}, postID, pg)
+		pg := domain.Page{After: text}
+		_, feed := p.Feed(ctx, domain.Viewer{}, pg)
+		_, thread := p.Thread(ctx, domain.Viewer{}, postID, pg)
 		_, search := p.Search(ctx, "x", pg)
-		_, tickets := p.Tickets(ctx, ticketing.TicketFilter{}, pg)
+		_, tickets := p.Tickets(ctx, domain.TicketFilter{}, pg)
 		for i, err := range []error{feed, thread, search, tickets} {
-			if ticketing.KindOf(err) != ticketing.Invalid {
+			if domain.KindOf(err) != domain.Invalid {
 				t.Errorf("list %d takes After %q: %v", i, text, err)
 			}
 		}
 	}
-	if _, err := p.Feed(ctx, ticketing.Viewer{}, ticketing.Page{After: next(listThread, place{})}); ticketing.KindOf(err) != ticketing.Invalid {
+	if _, err := p.Feed(ctx, domain.Viewer{}, domain.Page{After: next(listThread, place{})}); domain.KindOf(err) != domain.Invalid {
 		t.Error("the feed takes a thread's After")
 	}
-	if _, err := p.Search(ctx, string(make([]byte, ticketing.MaxSearch+1)), ticketing.Page{}); ticketing.KindOf(err) != ticketing.Invalid {
+	if _, err := p.Search(ctx, string(make([]byte, domain.MaxSearch+1)), domain.Page{}); domain.KindOf(err) != domain.Invalid {
 		t.Error("a long search is taken")
 	}
 }
@@ -234,32 +234,32 @@ func TestWait(t *testing.T) {
 	p := withPost(t)
 	ctx, cancel := context.WithCancel(t.Context())
 	defer cancel()
-	wait := func(ctx context.Context, pos ticketing.Position) <-chan error {
+	wait := func(ctx context.Context, pos domain.Position) <-chan error {
 		done := make(chan error, 1)
 		go func() { done <- p.Wait(ctx, pos) }()
 		return done
 	}
-	here := ticketing.Position{Service: "comments", Epoch: 1, Seq: 2}
+	here := domain.Position{Service: "comments", Epoch: 1, Seq: 2}
 	reached := wait(t.Context(), here)
-	later := wait(ctx, ticketing.Position{Service: "comments", Epoch: 1, Seq: 3})
-	nobody := wait(ctx, ticketing.Position{Service: "nobody", Epoch: 1, Seq: 1})
+	later := wait(ctx, domain.Position{Service: "comments", Epoch: 1, Seq: 3})
+	nobody := wait(ctx, domain.Position{Service: "nobody", Epoch: 1, Seq: 1})
 	push(t, p, fromComments, created("one", 1))
 	select {
 	case err := <-reached:
 		t.Fatalf("returned too early: %v", err)
 	default:
 	}
-	push(t, p, fromComments, judged(1, 2, ticketing.Approved))
+	push(t, p, fromComments, judged(1, 2, domain.Approved))
 	if err := <-reached; err != nil {
 		t.Error(err)
 	}
 	cancel()
 	for _, done := range []<-chan error{later, nobody} {
-		if err := <-done; ticketing.KindOf(err) != ticketing.Unavailable {
+		if err := <-done; domain.KindOf(err) != domain.Unavailable {
 			t.Error(err)
 		}
 	}
-	for _, pos := range []ticketing.Position{here, {}} {
+	for _, pos := range []domain.Position{here, {}} {
 		if err := p.Wait(t.Context(), pos); err != nil {
 			t.Error(err)
 		}
@@ -269,15 +269,15 @@ func TestWait(t *testing.T) {
 	}
 	empty := make(chan error, 1)
 	go func() { empty <- p.WaitFor(ctx, Source{"tickets", 0}, Cursor{Epoch: 1}) }()
-	if err := <-empty; ticketing.KindOf(err) != ticketing.Unavailable {
+	if err := <-empty; domain.KindOf(err) != domain.Unavailable {
 		t.Errorf("a source that has not begun, with an empty log: %v", err)
 	}
 	if err := p.WaitFor(t.Context(), fromComments, Cursor{Epoch: 1}); err != nil {
 		t.Error(err)
 	}
-	next := wait(t.Context(), ticketing.Position{Service: "comments", Epoch: 2, Seq: 1})
+	next := wait(t.Context(), domain.Position{Service: "comments", Epoch: 2, Seq: 1})
 	p.Close()
-	if err := <-next; ticketing.KindOf(err) != ticketing.Unavailable || p.Load(fromPosts, nil) == nil {
+	if err := <-next; domain.KindOf(err) != domain.Unavailable || p.Load(fromPosts, nil) == nil {
 		t.Error("closed, but going on")
 	}
 }
@@ -287,17 +287,17 @@ func TestHiddenThread(t *testing.T) {
 	p := withPost(t)
 	p.limits.scan = 10
 	for i := range 35 {
-		id := ticketing.NewID(3, began.Add(time.Duration(i)*time.Second), uint64(i))
-		c := ticketing.Comment{ID: id, Post: postID, Author: bob, Text: "spam", Content: content(1, 1, ticketing.Rejected, 0)}
+		id := domain.NewID(3, began.Add(time.Duration(i)*time.Second), uint64(i))
+		c := domain.Comment{ID: id, Post: postID, Author: bob, Text: "spam", Content: content(1, 1, domain.Rejected, 0)}
 		c.CreatedAt = id.Time()
 		if i == 34 {
-			c.Status, c.ShownRev, c.Text = ticketing.Approved, 1, "last"
+			c.Status, c.ShownRev, c.Text = domain.Approved, 1, "last"
 		}
-		push(t, p, fromComments, &ticketing.CommentCreated{Comment: c})
+		push(t, p, fromComments, &domain.CommentCreated{Comment: c})
 	}
 	pages, after := 0, ""
 	for {
-		th, err := p.Thread(t.Context(), ticketing.Viewer{}, postID, ticketing.Page{After: after})
+		th, err := p.Thread(t.Context(), domain.Viewer{}, postID, domain.Page{After: after})
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -315,18 +315,18 @@ func TestHiddenThread(t *testing.T) {
 func TestPagesAreStable(t *testing.T) {
 	p := openEmpty(t, WithWindow(4))
 	add := func(i int) {
-		id := ticketing.NewID(0, began.Add(time.Duration(i)*time.Minute), uint64(i))
-		post := ticketing.Post{ID: id, Author: ann, Title: fmt.Sprint(i), Body: "x",
-			Content: content(1, 1, ticketing.Approved, 1)}
+		id := domain.NewID(0, began.Add(time.Duration(i)*time.Minute), uint64(i))
+		post := domain.Post{ID: id, Author: ann, Title: fmt.Sprint(i), Body: "x",
+			Content: content(1, 1, domain.Approved, 1)}
 		post.CreatedAt = id.Time()
-		push(t, p, fromPosts, &ticketing.PostCreated{Post: post})
+		push(t, p, fromPosts, &domain.PostCreated{Post: post})
 	}
 	for i := range 20 {
 		add(i)
 	}
 	var titles []string
 	for after, i := "", 20; ; i++ {
-		page, err := p.Feed(t.Context(), ticketing.Viewer{}, ticketing.Page{Limit: 3, After: after})
+		page, err := p.Feed(t.Context(), domain.Viewer{}, domain.Page{Limit: 3, After: after})
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -339,7 +339,7 @@ func TestPagesAreStable(t *testing.T) {
 		add(i) // newer than all that is being read
 		last := page.Posts[len(page.Posts)-1].Post
 		last.Deleted, last.Moved = true, 2 // the page's end goes away
-		push(t, p, fromPosts, &ticketing.PostDeleted{Post: last})
+		push(t, p, fromPosts, &domain.PostDeleted{Post: last})
 	}
 	if got, want := fmt.Sprint(titles), "[19 18 17 16 15 14 13 12 11 10 9 8 7 6 5 4 3 2 1 0]"; got != want {
 		t.Error(got)

@@ -7,7 +7,7 @@ import (
 	"testing"
 	"time"
 
-	"ticketing"
+	"ticketing/domain"
 )
 
 // TestConcurrent: sources are applied at the same time, and read meanwhile.
@@ -33,7 +33,7 @@ func TestConcurrent(t *testing.T) {
 			}
 		})
 	}
-	for _, v := range []ticketing.Viewer{{}, {ID: w.users[1].ID}, {Moderates: true}} {
+	for _, v := range []domain.Viewer{{}, {ID: w.users[1].ID}, {Moderates: true}} {
 		readers.Go(func() {
 			for i := 0; ; i++ {
 				select {
@@ -41,15 +41,15 @@ func TestConcurrent(t *testing.T) {
 					return
 				default:
 				}
-				_, err1 := p.Feed(t.Context(), v, ticketing.Page{})
-				_, err2 := p.Search(t.Context(), "tea", ticketing.Page{})
-				_, err3 := p.Thread(t.Context(), v, w.posts[i%len(w.posts)].ID, ticketing.Page{})
-				_, err4 := p.Tickets(t.Context(), ticketing.TicketFilter{State: ticketing.TicketOpen}, ticketing.Page{})
-				if ticketing.KindOf(err3) == ticketing.NotFound {
+				_, err1 := p.Feed(t.Context(), v, domain.Page{})
+				_, err2 := p.Search(t.Context(), "tea", domain.Page{})
+				_, err3 := p.Thread(t.Context(), v, w.posts[i%len(w.posts)].ID, domain.Page{})
+				_, err4 := p.Tickets(t.Context(), domain.TicketFilter{State: domain.TicketOpen}, domain.Page{})
+				if domain.KindOf(err3) == domain.NotFound {
 					err3 = nil
 				}
-				_, err5 := p.Notices(t.Context(), v.ID, time.Time{}, ticketing.Page{})
-				_, err6 := p.OwnComments(t.Context(), v.ID, ticketing.Held, ticketing.Page{})
+				_, err5 := p.Notices(t.Context(), v.ID, time.Time{}, domain.Page{})
+				_, err6 := p.OwnComments(t.Context(), v.ID, domain.Held, domain.Page{})
 				err7 := watchOnce(t, p, v)
 				for _, err := range []error{err1, err2, err3, err4, err5, err6, err7} {
 					if err != nil {
@@ -61,7 +61,7 @@ func TestConcurrent(t *testing.T) {
 		})
 	}
 	for s, log := range w.logs {
-		if err := p.Wait(t.Context(), ticketing.Position{Service: s.Service, Shard: s.Shard, Epoch: 1, Seq: uint64(len(log))}); err != nil {
+		if err := p.Wait(t.Context(), domain.Position{Service: s.Service, Shard: s.Shard, Epoch: 1, Seq: uint64(len(log))}); err != nil {
 			t.Error(err)
 		}
 	}
@@ -72,12 +72,12 @@ func TestConcurrent(t *testing.T) {
 }
 
 // watchOnce watches until something happens, and resumes from there.
-func watchOnce(t *testing.T, p *Projection, v ticketing.Viewer) error {
+func watchOnce(t *testing.T, p *Projection, v domain.Viewer) error {
 	ctx, cancel := context.WithTimeout(t.Context(), time.Millisecond)
 	defer cancel()
 	at := ""
 	for range 2 {
-		w, err := p.Watch(ticketing.Interest{Viewer: v}, at)
+		w, err := p.Watch(domain.Interest{Viewer: v}, at)
 		if err != nil {
 			return err
 		}

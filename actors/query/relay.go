@@ -5,10 +5,10 @@ import (
 	"sync"
 	"time"
 
-	"ticketing"
+	"ticketing/domain"
 )
 
-var _ ticketing.QueryService = (*Relay)(nil)
+var _ domain.QueryService = (*Relay)(nil)
 
 // A Relay answers from one projection, and after [Relay.HandOver] from another.
 type Relay struct {
@@ -56,144 +56,144 @@ func (r *Relay) WaitFor(ctx context.Context, s Source, at Cursor) error {
 	return r.wait(func(p *Projection) error { return p.WaitFor(ctx, s, at) })
 }
 
-// Feed implements ticketing.QueryService.
-func (r *Relay) Feed(ctx context.Context, v ticketing.Viewer, p ticketing.Page) (ticketing.FeedPage, error) {
+// Feed implements domain.QueryService.
+func (r *Relay) Feed(ctx context.Context, v domain.Viewer, p domain.Page) (domain.FeedPage, error) {
 	defer r.mu.RUnlock()
 	return r.hold().Feed(ctx, v, p)
 }
 
-// FeedVersion implements ticketing.QueryService.
+// FeedVersion implements domain.QueryService.
 func (r *Relay) FeedVersion() uint64 {
 	defer r.mu.RUnlock()
 	return r.hold().FeedVersion()
 }
 
-// Thread implements ticketing.QueryService.
-func (r *Relay) Thread(ctx context.Context, v ticketing.Viewer, post ticketing.ID,
-	p ticketing.Page) (ticketing.ThreadPage, error) {
+// Thread implements domain.QueryService.
+func (r *Relay) Thread(ctx context.Context, v domain.Viewer, post domain.ID,
+	p domain.Page) (domain.ThreadPage, error) {
 	defer r.mu.RUnlock()
 	return r.hold().Thread(ctx, v, post, p)
 }
 
-// Search implements ticketing.QueryService.
-func (r *Relay) Search(ctx context.Context, text string, p ticketing.Page) (ticketing.SearchPage, error) {
+// Search implements domain.QueryService.
+func (r *Relay) Search(ctx context.Context, text string, p domain.Page) (domain.SearchPage, error) {
 	defer r.mu.RUnlock()
 	return r.hold().Search(ctx, text, p)
 }
 
-// Find implements ticketing.QueryService.
-func (r *Relay) Find(ctx context.Context, v ticketing.Viewer, f ticketing.SearchFilter,
-	p ticketing.Page) (ticketing.SearchPage, error) {
+// Find implements domain.QueryService.
+func (r *Relay) Find(ctx context.Context, v domain.Viewer, f domain.SearchFilter,
+	p domain.Page) (domain.SearchPage, error) {
 	defer r.mu.RUnlock()
 	return r.hold().Find(ctx, v, f, p)
 }
 
-// Tickets implements ticketing.QueryService.
-func (r *Relay) Tickets(ctx context.Context, f ticketing.TicketFilter, p ticketing.Page) (ticketing.TicketPage, error) {
+// Tickets implements domain.QueryService.
+func (r *Relay) Tickets(ctx context.Context, f domain.TicketFilter, p domain.Page) (domain.TicketPage, error) {
 	defer r.mu.RUnlock()
 	return r.hold().Tickets(ctx, f, p)
 }
 
-// User implements ticketing.QueryService.
-func (r *Relay) User(ctx context.Context, id ticketing.ID) (ticketing.User, error) {
+// User implements domain.QueryService.
+func (r *Relay) User(ctx context.Context, id domain.ID) (domain.User, error) {
 	defer r.mu.RUnlock()
 	return r.hold().User(ctx, id)
 }
 
-// People implements ticketing.QueryService.
-func (r *Relay) People(ctx context.Context, f ticketing.PeopleFilter, p ticketing.Page) (ticketing.PeoplePage, error) {
+// People implements domain.QueryService.
+func (r *Relay) People(ctx context.Context, f domain.PeopleFilter, p domain.Page) (domain.PeoplePage, error) {
 	defer r.mu.RUnlock()
 	return r.hold().People(ctx, f, p)
 }
 
-// Totals implements ticketing.QueryService.
-func (r *Relay) Totals(ctx context.Context) (ticketing.Totals, error) {
+// Totals implements domain.QueryService.
+func (r *Relay) Totals(ctx context.Context) (domain.Totals, error) {
 	defer r.mu.RUnlock()
 	return r.hold().Totals(ctx)
 }
 
-// Statistics implements ticketing.QueryService.
-func (r *Relay) Statistics(ctx context.Context, since time.Time) (ticketing.Statistics, error) {
+// Statistics implements domain.QueryService.
+func (r *Relay) Statistics(ctx context.Context, since time.Time) (domain.Statistics, error) {
 	defer r.mu.RUnlock()
 	return r.hold().Statistics(ctx, since)
 }
 
-// Wait implements ticketing.QueryService.
-func (r *Relay) Wait(ctx context.Context, at ticketing.Position) error {
+// Wait implements domain.QueryService.
+func (r *Relay) Wait(ctx context.Context, at domain.Position) error {
 	return r.wait(func(p *Projection) error { return p.Wait(ctx, at) })
 }
 
-// WaitShown implements ticketing.QueryService.
+// WaitShown implements domain.QueryService.
 func (r *Relay) WaitShown(ctx context.Context, at string) error {
 	return r.wait(func(p *Projection) error { return p.WaitShown(ctx, at) })
 }
 
-// OwnPosts implements ticketing.QueryService.
-func (r *Relay) OwnPosts(ctx context.Context, author ticketing.ID, only ticketing.Status,
-	p ticketing.Page) (ticketing.FeedPage, error) {
+// OwnPosts implements domain.QueryService.
+func (r *Relay) OwnPosts(ctx context.Context, author domain.ID, only domain.Status,
+	p domain.Page) (domain.FeedPage, error) {
 	defer r.mu.RUnlock()
 	return r.hold().OwnPosts(ctx, author, only, p)
 }
 
-// OwnComments implements ticketing.QueryService.
-func (r *Relay) OwnComments(ctx context.Context, author ticketing.ID, only ticketing.Status,
-	p ticketing.Page) (ticketing.CommentPage, error) {
+// OwnComments implements domain.QueryService.
+func (r *Relay) OwnComments(ctx context.Context, author domain.ID, only domain.Status,
+	p domain.Page) (domain.CommentPage, error) {
 	defer r.mu.RUnlock()
 	return r.hold().OwnComments(ctx, author, only, p)
 }
 
-// Notices implements ticketing.QueryService.
-func (r *Relay) Notices(ctx context.Context, user ticketing.ID, since time.Time,
-	p ticketing.Page) (ticketing.NoticePage, error) {
+// Notices implements domain.QueryService.
+func (r *Relay) Notices(ctx context.Context, user domain.ID, since time.Time,
+	p domain.Page) (domain.NoticePage, error) {
 	defer r.mu.RUnlock()
 	return r.hold().Notices(ctx, user, since, p)
 }
 
-// ReadableNotices implements ticketing.QueryService.
-func (r *Relay) ReadableNotices(ctx context.Context, user ticketing.ID, since time.Time, p ticketing.Page,
-	canRead func(space string) bool) (ticketing.NoticePage, error) {
+// ReadableNotices implements domain.QueryService.
+func (r *Relay) ReadableNotices(ctx context.Context, user domain.ID, since time.Time, p domain.Page,
+	canRead func(space string) bool) (domain.NoticePage, error) {
 	defer r.mu.RUnlock()
 	return r.hold().ReadableNotices(ctx, user, since, p, canRead)
 }
 
-// Unread implements ticketing.QueryService.
-func (r *Relay) Unread(ctx context.Context, user ticketing.ID, since time.Time) (int, error) {
+// Unread implements domain.QueryService.
+func (r *Relay) Unread(ctx context.Context, user domain.ID, since time.Time) (int, error) {
 	defer r.mu.RUnlock()
 	return r.hold().Unread(ctx, user, since)
 }
 
-// AuthorItems implements ticketing.QueryService.
-func (r *Relay) AuthorItems(ctx context.Context, author ticketing.ID) (ticketing.AuthorItems, error) {
+// AuthorItems implements domain.QueryService.
+func (r *Relay) AuthorItems(ctx context.Context, author domain.ID) (domain.AuthorItems, error) {
 	defer r.mu.RUnlock()
 	return r.hold().AuthorItems(ctx, author)
 }
 
-// Watch implements ticketing.QueryService.
-func (r *Relay) Watch(in ticketing.Interest, after string) (ticketing.Watch, error) {
+// Watch implements domain.QueryService.
+func (r *Relay) Watch(in domain.Interest, after string) (domain.Watch, error) {
 	defer r.mu.RUnlock()
 	return r.hold().Watch(in, after)
 }
 
-// TotalsIn implements ticketing.QueryService.
-func (r *Relay) TotalsIn(ctx context.Context, spaces ...string) (ticketing.Totals, error) {
+// TotalsIn implements domain.QueryService.
+func (r *Relay) TotalsIn(ctx context.Context, spaces ...string) (domain.Totals, error) {
 	defer r.mu.RUnlock()
 	return r.hold().TotalsIn(ctx, spaces...)
 }
 
-// StatisticsIn implements ticketing.QueryService.
-func (r *Relay) StatisticsIn(ctx context.Context, space string, since time.Time) (ticketing.Statistics, error) {
+// StatisticsIn implements domain.QueryService.
+func (r *Relay) StatisticsIn(ctx context.Context, space string, since time.Time) (domain.Statistics, error) {
 	defer r.mu.RUnlock()
 	return r.hold().StatisticsIn(ctx, space, since)
 }
 
-// AuthorItemsIn implements ticketing.QueryService.
-func (r *Relay) AuthorItemsIn(ctx context.Context, space string, author ticketing.ID) (ticketing.AuthorItems, error) {
+// AuthorItemsIn implements domain.QueryService.
+func (r *Relay) AuthorItemsIn(ctx context.Context, space string, author domain.ID) (domain.AuthorItems, error) {
 	defer r.mu.RUnlock()
 	return r.hold().AuthorItemsIn(ctx, space, author)
 }
 
-// SpaceOf implements ticketing.QueryService.
-func (r *Relay) SpaceOf(post ticketing.ID) (space string, known bool, err error) {
+// SpaceOf implements domain.QueryService.
+func (r *Relay) SpaceOf(post domain.ID) (space string, known bool, err error) {
 	defer r.mu.RUnlock()
 	return r.hold().SpaceOf(post)
 }

@@ -8,8 +8,8 @@ import (
 
 	"github.com/cockroachdb/pebble/v2"
 
-	"ticketing"
-	"ticketing/internal/markdown"
+	"ticketing/domain"
+	"ticketing/internal/text/markdown"
 )
 
 // openSearch reads what segments there are, and indexes the documents that are in none.
@@ -39,7 +39,7 @@ func (p *Projection) openSearch() error {
 // document.
 func (p *Projection) indexAgain(d document) error {
 	if d.post.IsZero() {
-		post := new(ticketing.Post)
+		post := new(domain.Post)
 		ok, err := p.read(idKey(kindPost, d.at.id), post)
 		if err == nil && ok {
 			p.indexPost(d, post)
@@ -54,7 +54,7 @@ func (p *Projection) indexAgain(d document) error {
 }
 
 // indexPost indexes a document of a post, unless the post has moved on. held: indexing, but while the index is opened
-func (p *Projection) indexPost(d document, post *ticketing.Post) {
+func (p *Projection) indexPost(d document, post *domain.Post) {
 	switch {
 	case d.rev == post.Rev|stoppedRev && standingOf(&post.Content).stopped():
 		p.index.add(d, post.Space, post.Author.ID, post.Title, markdown.Plain(post.Format, post.Body))
@@ -65,7 +65,7 @@ func (p *Projection) indexPost(d document, post *ticketing.Post) {
 }
 
 // indexComment does the same for a comment.
-func (p *Projection) indexComment(d document, c *ticketing.Comment) {
+func (p *Projection) indexComment(d document, c *domain.Comment) {
 	switch {
 	case d.rev == c.Rev|stoppedRev && standingOf(&c.Content).stopped():
 		p.index.add(d, c.Space, c.Author.ID, markdown.Plain(c.Format, c.Text))
@@ -74,7 +74,7 @@ func (p *Projection) indexComment(d document, c *ticketing.Comment) {
 	}
 }
 
-func (p *Projection) commentAt(post ticketing.ID, at place) (c ticketing.Comment, ok bool, err error) {
+func (p *Projection) commentAt(post domain.ID, at place) (c domain.Comment, ok bool, err error) {
 	v, closer, err := p.db.Get(appendCommentKey(nil, post, at))
 	if errors.Is(err, pebble.ErrNotFound) {
 		return c, false, nil

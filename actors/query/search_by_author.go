@@ -5,8 +5,8 @@ import (
 
 	"github.com/cockroachdb/pebble/v2"
 
-	"ticketing"
-	"ticketing/internal/words"
+	"ticketing/domain"
+	"ticketing/internal/text/words"
 )
 
 // How many people may have the words of a search in their names for it to find what they wrote, and how many one word.
@@ -21,7 +21,7 @@ func namedKey(b []byte, word string) []byte {
 }
 
 // listNames files an account under the words of its name, and no longer under those of the name before.
-func (c *change) listNames(b *pebble.Batch, id ticketing.ID, before, now *ticketing.User) error {
+func (c *change) listNames(b *pebble.Batch, id domain.ID, before, now *domain.User) error {
 	was, is := c.p.termsOfName(before), c.p.termsOfName(now)
 	for _, w := range was {
 		if !slices.Contains(is, w) {
@@ -40,7 +40,7 @@ func (c *change) listNames(b *pebble.Batch, id ticketing.ID, before, now *ticket
 	return nil
 }
 
-func (p *Projection) termsOfName(u *ticketing.User) (terms []string) {
+func (p *Projection) termsOfName(u *domain.User) (terms []string) {
 	if u == nil || u.Removed {
 		return nil
 	}
@@ -53,13 +53,13 @@ func (p *Projection) termsOfName(u *ticketing.User) (terms []string) {
 }
 
 // named lists who has all words of a query in their name, nobody if they are many.
-func (p *Projection) named(q *words.Query) (ids []ticketing.ID, err error) {
+func (p *Projection) named(q *words.Query) (ids []domain.ID, err error) {
 	for i, t := range q.Terms() {
-		var alike []ticketing.ID
+		var alike []domain.ID
 		key := namedKey(nil, t.Text)
 		err := p.scan(key, func(k, _ []byte) error {
 			if len(k) == len(key)+16 && len(alike) <= mostAlike {
-				alike = append(alike, ticketing.ID(k[len(key):]))
+				alike = append(alike, domain.ID(k[len(key):]))
 			}
 			return nil
 		})
@@ -67,12 +67,12 @@ func (p *Projection) named(q *words.Query) (ids []ticketing.ID, err error) {
 			return nil, err
 		}
 		if i > 0 {
-			alike = slices.DeleteFunc(alike, func(id ticketing.ID) bool { return !slices.Contains(ids, id) })
+			alike = slices.DeleteFunc(alike, func(id domain.ID) bool { return !slices.Contains(ids, id) })
 		}
 		ids = alike
 	}
-	ids = slices.DeleteFunc(ids, func(id ticketing.ID) bool {
-		a := ticketing.Author{ID: id}
+	ids = slices.DeleteFunc(ids, func(id domain.ID) bool {
+		a := domain.Author{ID: id}
 		if e := p.name(&a); e != nil {
 			err = e
 		}

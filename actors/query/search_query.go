@@ -8,36 +8,36 @@ import (
 
 	"github.com/cockroachdb/pebble/v2"
 
-	"ticketing"
-	"ticketing/internal/markdown"
-	"ticketing/internal/words"
+	"ticketing/domain"
+	"ticketing/internal/text/markdown"
+	"ticketing/internal/text/words"
 )
 
 // A hunt is one search: what the index is asked for, and what decides about an item that it names.
 type hunt struct {
-	ticketing.SearchFilter
+	domain.SearchFilter
 	query *words.Query
-	named []ticketing.ID // whose names have all the words
+	named []domain.ID    // whose names have all the words
 	asks  [][]words.Term // an item has all terms of one of these
 }
 
 // Search finds what everybody sees, newest first.
-func (p *Projection) Search(ctx context.Context, text string, pg ticketing.Page) (ticketing.SearchPage, error) {
-	return p.Find(ctx, ticketing.Viewer{}, ticketing.SearchFilter{Text: text}, pg)
+func (p *Projection) Search(ctx context.Context, text string, pg domain.Page) (domain.SearchPage, error) {
+	return p.Find(ctx, domain.Viewer{}, domain.SearchFilter{Text: text}, pg)
 }
 
-// Find implements ticketing.QueryService.
-func (p *Projection) Find(ctx context.Context, v ticketing.Viewer, f ticketing.SearchFilter,
-	pg ticketing.Page) (ticketing.SearchPage, error) {
+// Find implements domain.QueryService.
+func (p *Projection) Find(ctx context.Context, v domain.Viewer, f domain.SearchFilter,
+	pg domain.Page) (domain.SearchPage, error) {
 	page, err := p.find(ctx, v, f, pg)
-	return page, ticketing.Wrap("query.Find", err)
+	return page, domain.Wrap("query.Find", err)
 }
 
-func (p *Projection) find(ctx context.Context, v ticketing.Viewer, f ticketing.SearchFilter,
-	pg ticketing.Page) (ticketing.SearchPage, error) {
-	page := ticketing.SearchPage{Hits: []ticketing.SearchHit{}}
+func (p *Projection) find(ctx context.Context, v domain.Viewer, f domain.SearchFilter,
+	pg domain.Page) (domain.SearchPage, error) {
+	page := domain.SearchPage{Hits: []domain.SearchHit{}}
 	h, err := p.hunt(v, f)
-	if err == nil && p.wholeWords && f.Space == ticketing.FirstSpace {
+	if err == nil && p.wholeWords && f.Space == domain.FirstSpace {
 		err = h.askWholeWords()
 	}
 	if err != nil {
@@ -74,7 +74,7 @@ func (p *Projection) find(ctx context.Context, v ticketing.Viewer, f ticketing.S
 			break
 		}
 		if ctx.Err() != nil {
-			return page, &ticketing.Error{Kind: ticketing.Unavailable, Err: ctx.Err()}
+			return page, &domain.Error{Kind: domain.Unavailable, Err: ctx.Err()}
 		}
 		before = &docs[len(docs)-1].at
 	}
@@ -82,19 +82,19 @@ func (p *Projection) find(ctx context.Context, v ticketing.Viewer, f ticketing.S
 }
 
 // hunt checks what is looked for, and says how the index has it.
-func (p *Projection) hunt(v ticketing.Viewer, f ticketing.SearchFilter) (*hunt, error) {
+func (p *Projection) hunt(v domain.Viewer, f domain.SearchFilter) (*hunt, error) {
 	switch {
-	case len(f.Text) > ticketing.MaxSearch:
-		return nil, ticketing.InvalidField("q", "A search can have at most %d bytes.", ticketing.MaxSearch)
-	case f.Status == ticketing.Pending:
-		return nil, ticketing.InvalidField("status", "Search for approved, held or rejected texts.")
-	case f.Status > ticketing.Approved && !v.Sees(f.Author):
-		return nil, ticketing.Errorf(ticketing.Forbidden,
+	case len(f.Text) > domain.MaxSearch:
+		return nil, domain.InvalidField("q", "A search can have at most %d bytes.", domain.MaxSearch)
+	case f.Status == domain.Pending:
+		return nil, domain.InvalidField("status", "Search for approved, held or rejected texts.")
+	case f.Status > domain.Approved && !v.Sees(f.Author):
+		return nil, domain.Errorf(domain.Forbidden,
 			"Only moderators can search what is not published. You can search your own texts: give yourself as the author.")
 	}
 	h := &hunt{SearchFilter: f, query: words.NewQuery(p.limits.words, f.Text)}
 	terms, mark := h.query.Terms(), spaceMark(f.Space)
-	if f.Status > ticketing.Approved {
+	if f.Status > domain.Approved {
 		mark += markStopped
 	}
 	for i := range terms {
@@ -119,7 +119,7 @@ func (p *Projection) hunt(v ticketing.Viewer, f ticketing.SearchFilter) (*hunt, 
 }
 
 // begin returns the place before which the page begins, nil for the newest item.
-func (h *hunt) begin(pg ticketing.Page) (*place, error) {
+func (h *hunt) begin(pg domain.Page) (*place, error) {
 	at, ok, err := parseAfter(listSearch, pg.After)
 	if until := (place{ms: h.Until.UnixMilli()}); !h.Until.IsZero() && (!ok || at.newer(until)) {
 		return &until, err
@@ -165,7 +165,7 @@ func (p *Projection) candidates(asks [][]words.Term, before *place, n int) (docs
 }
 
 // hit checks a document against the item as it is now.
-func (p *Projection) hit(h *hunt, d document) (hit ticketing.SearchHit, ok bool, err error) {
+func (p *Projection) hit(h *hunt, d document) (hit domain.SearchHit, ok bool, err error) {
 	post := d.at.id
 	if !d.post.IsZero() {
 		post = d.post
@@ -176,35 +176,35 @@ func (p *Projection) hit(h *hunt, d document) (hit ticketing.SearchHit, ok bool,
 	}
 	if d.post.IsZero() {
 		shown := *have
-		if h.Status <= ticketing.Approved {
+		if h.Status <= domain.Approved {
 			shown, ok = have.Public()
 		} else {
 			ok = have.Status == h.Status
 		}
 		body := markdown.Plain(shown.Format, shown.Body)
-		if !ok || h.Kind == ticketing.KindComment || !h.wants(shown.Author.ID, shown.Title, body) {
+		if !ok || h.Kind == domain.KindComment || !h.wants(shown.Author.ID, shown.Title, body) {
 			return hit, false, nil
 		}
-		return ticketing.SearchHit{Post: &shown}, true, p.name(&shown.Author)
+		return domain.SearchHit{Post: &shown}, true, p.name(&shown.Author)
 	}
 	c, ok, err := p.commentAt(d.post, d.at)
 	if err != nil || !ok {
 		return hit, false, err
 	}
-	if h.Status <= ticketing.Approved {
+	if h.Status <= domain.Approved {
 		c, ok = c.Public()
 		ok = ok && have.Visible()
 	} else {
 		ok = !c.Deleted && c.Status == h.Status
 	}
-	if !ok || h.Kind == ticketing.KindPost || !h.wants(c.Author.ID, markdown.Plain(c.Format, c.Text)) {
+	if !ok || h.Kind == domain.KindPost || !h.wants(c.Author.ID, markdown.Plain(c.Format, c.Text)) {
 		return hit, false, nil
 	}
-	return ticketing.SearchHit{Comment: &c}, true, p.name(&c.Author)
+	return domain.SearchHit{Comment: &c}, true, p.name(&c.Author)
 }
 
 // wants reports whether an author and what they wrote are what is looked for.
-func (h *hunt) wants(author ticketing.ID, texts ...string) bool {
+func (h *hunt) wants(author domain.ID, texts ...string) bool {
 	if !h.Author.IsZero() {
 		return author == h.Author && (h.query.Empty() || h.query.In(texts...))
 	}

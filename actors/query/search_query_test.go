@@ -3,32 +3,32 @@ package query
 import (
 	"testing"
 
-	"ticketing"
+	"ticketing/domain"
 )
 
 // What is not published is found by moderators and its author, and by nobody else.
 func TestWhoMaySearchWhatIsNotPublished(t *testing.T) {
 	p := openEmpty(t)
-	me, other := ticketing.ID{1}, ticketing.ID{2}
+	me, other := domain.ID{1}, domain.ID{2}
 	for _, tc := range []struct {
-		viewer ticketing.Viewer
-		author ticketing.ID
-		want   ticketing.Kind
+		viewer domain.Viewer
+		author domain.ID
+		want   domain.Kind
 	}{
-		{ticketing.Viewer{}, ticketing.ID{}, ticketing.Forbidden},
-		{ticketing.Viewer{ID: me}, ticketing.ID{}, ticketing.Forbidden},
-		{ticketing.Viewer{ID: me}, other, ticketing.Forbidden},
-		{ticketing.Viewer{ID: me}, me, ticketing.OK},
-		{ticketing.Viewer{ID: me, Moderates: true}, other, ticketing.OK},
+		{domain.Viewer{}, domain.ID{}, domain.Forbidden},
+		{domain.Viewer{ID: me}, domain.ID{}, domain.Forbidden},
+		{domain.Viewer{ID: me}, other, domain.Forbidden},
+		{domain.Viewer{ID: me}, me, domain.OK},
+		{domain.Viewer{ID: me, Moderates: true}, other, domain.OK},
 	} {
-		f := ticketing.SearchFilter{Text: "tea", Author: tc.author, Status: ticketing.Held}
-		if _, err := p.Find(t.Context(), tc.viewer, f, ticketing.Page{}); ticketing.KindOf(err) != tc.want {
+		f := domain.SearchFilter{Text: "tea", Author: tc.author, Status: domain.Held}
+		if _, err := p.Find(t.Context(), tc.viewer, f, domain.Page{}); domain.KindOf(err) != tc.want {
 			t.Errorf("%+v looks for texts of %v: %v", tc.viewer, tc.author, err)
 		}
 	}
-	pending := ticketing.SearchFilter{Text: "tea", Status: ticketing.Pending}
-	_, err := p.Find(t.Context(), ticketing.Viewer{Moderates: true}, pending, ticketing.Page{})
-	if ticketing.KindOf(err) != ticketing.Invalid {
+	pending := domain.SearchFilter{Text: "tea", Status: domain.Pending}
+	_, err := p.Find(t.Context(), domain.Viewer{Moderates: true}, pending, domain.Page{})
+	if domain.KindOf(err) != domain.Invalid {
 		t.Errorf("what is not judged yet: %v", err)
 	}
 }

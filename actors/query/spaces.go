@@ -6,13 +6,13 @@ import (
 
 	"github.com/cockroachdb/pebble/v2"
 
-	"ticketing"
+	"ticketing/domain"
 )
 
 // within returns a key, or the beginning of keys, as a space has it for itself: its kind in upper case, the slug, and
 // the rest. Those of the first space, and of the whole server, stay as they are.
 func within(space string, key []byte) []byte {
-	if space == ticketing.FirstSpace {
+	if space == domain.FirstSpace {
 		return key
 	}
 	return slices.Concat([]byte{ofSpaces(key[0])}, []byte(space), []byte{0}, key[1:])
@@ -23,7 +23,7 @@ func ofSpaces(kind byte) byte { return kind - 'a' + 'A' }
 // ledgers are where something in a space is counted and listed: for the whole server, and for the space.
 func ledgers(space string) []string {
 	both := [...]string{"", space}
-	if space == ticketing.FirstSpace {
+	if space == domain.FirstSpace {
 		return both[:1]
 	}
 	return both[:]
@@ -66,13 +66,13 @@ func (t *totals) add(other totals, by uint64) {
 	t.fields(func(n *uint64) { *n, all = *n+by*all[0], all[1:] })
 }
 
-// TotalsIn implements ticketing.QueryService.
-func (p *Projection) TotalsIn(_ context.Context, spaces ...string) (ticketing.Totals, error) {
+// TotalsIn implements domain.QueryService.
+func (p *Projection) TotalsIn(_ context.Context, spaces ...string) (domain.Totals, error) {
 	p.mu.RLock()
 	defer p.mu.RUnlock()
 	var sum totals
 	for _, space := range spaces {
-		if space != ticketing.FirstSpace {
+		if space != domain.FirstSpace {
 			sum.add(p.spaces[space], 1)
 			continue
 		}
@@ -84,11 +84,11 @@ func (p *Projection) TotalsIn(_ context.Context, spaces ...string) (ticketing.To
 	return sum.named(), nil
 }
 
-// SpaceOf implements ticketing.QueryService.
-func (p *Projection) SpaceOf(post ticketing.ID) (space string, known bool, err error) {
+// SpaceOf implements domain.QueryService.
+func (p *Projection) SpaceOf(post domain.ID) (space string, known bool, err error) {
 	have, err := p.post(post)
 	if err != nil || have == nil {
-		return "", false, ticketing.Wrap("query.SpaceOf", err)
+		return "", false, domain.Wrap("query.SpaceOf", err)
 	}
 	return have.Space, true, nil
 }

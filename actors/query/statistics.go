@@ -10,7 +10,7 @@ import (
 
 	"github.com/cockroachdb/pebble/v2"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/runtime/wire"
 )
 
@@ -38,13 +38,13 @@ type ledgerDay struct {
 func dayKey(d ledgerDay) []byte { return within(d.ledger, appendMS([]byte{kindDay}, d.day)) }
 
 // day finds the figures of a day.
-func (c *change) day(ledger string, at time.Time) (*ticketing.Figures, error) {
+func (c *change) day(ledger string, at time.Time) (*domain.Figures, error) {
 	day := ledgerDay{ledger, dayOf(at)}
 	f := c.days[day]
 	if f != nil {
 		return f, nil
 	}
-	f = &ticketing.Figures{By: map[ticketing.ID]ticketing.Decided{}}
+	f = &domain.Figures{By: map[domain.ID]domain.Decided{}}
 	v, _, err := c.p.get(dayKey(day))
 	if err != nil {
 		return nil, err
@@ -101,27 +101,27 @@ func (p *Projection) countAgain() error {
 
 func (c *change) countPosts() error {
 	return c.p.scan([]byte{kindPost}, func(_, v []byte) error {
-		var post ticketing.Post
+		var post domain.Post
 		if err := wire.Unmarshal(v, &post); err != nil {
 			return err
 		}
-		return c.countItem(ticketing.KindPost, &post.Content, standing{})
+		return c.countItem(domain.KindPost, &post.Content, standing{})
 	})
 }
 
 func (c *change) countComments() error {
 	return c.p.scan([]byte{kindComment}, func(k, v []byte) error {
-		m, err := decodeComment(ticketing.ID{}, lastPlace(k).id, v)
+		m, err := decodeComment(domain.ID{}, lastPlace(k).id, v)
 		if err != nil {
 			return err
 		}
-		return c.countItem(ticketing.KindComment, &m.Content, standing{})
+		return c.countItem(domain.KindComment, &m.Content, standing{})
 	})
 }
 
 func (c *change) countTickets() error {
 	return c.p.scan([]byte{kindTicket}, func(_, v []byte) error {
-		var t ticketing.Ticket
+		var t domain.Ticket
 		if err := wire.Unmarshal(v, &t); err != nil {
 			return err
 		}
@@ -149,7 +149,7 @@ func appendNumbers(b []byte, all ...uint64) []byte {
 }
 
 // countItem counts what has become of a post or a comment.
-func (c *change) countItem(kind ticketing.ItemKind, item *ticketing.Content, before standing) error {
+func (c *change) countItem(kind domain.ItemKind, item *domain.Content, before standing) error {
 	for _, ledger := range ledgers(item.Space) {
 		if err := c.countItemIn(ledger, kind, item.CreatedAt, before, standingOf(item)); err != nil {
 			return err
@@ -159,9 +159,9 @@ func (c *change) countItem(kind ticketing.ItemKind, item *ticketing.Content, bef
 }
 
 // countItemIn counts one that was written at a time, in all and on its day.
-func (c *change) countItemIn(ledger string, kind ticketing.ItemKind, at time.Time, before, now standing) error {
+func (c *change) countItemIn(ledger string, kind domain.ItemKind, at time.Time, before, now standing) error {
 	totals := &c.totalsOf(ledger).comments
-	if kind == ticketing.KindPost {
+	if kind == domain.KindPost {
 		totals = &c.totalsOf(ledger).posts
 	}
 	if before.present {
@@ -170,7 +170,7 @@ func (c *change) countItemIn(ledger string, kind ticketing.ItemKind, at time.Tim
 	if now.present {
 		totals[now.status]++
 	}
-	rejected := func(s standing) bool { return s.present && s.status == ticketing.Rejected }
+	rejected := func(s standing) bool { return s.present && s.status == domain.Rejected }
 	if before.present == now.present && rejected(before) == rejected(now) {
 		return nil
 	}
@@ -179,7 +179,7 @@ func (c *change) countItemIn(ledger string, kind ticketing.ItemKind, at time.Tim
 		return err
 	}
 	n := &f.Comments
-	if kind == ticketing.KindPost {
+	if kind == domain.KindPost {
 		n = &f.Posts
 	}
 	step(n, before.present, now.present)
@@ -198,7 +198,7 @@ func step(n *uint64, before, now bool) {
 }
 
 // countTicket counts a ticket, or with -1 no longer.
-func (c *change) countTicket(t *ticketing.Ticket, by uint64) error {
+func (c *change) countTicket(t *domain.Ticket, by uint64) error {
 	for _, ledger := range ledgers(t.Space) {
 		c.totalsOf(ledger).ticket(t, by)
 		if err := c.countTicketIn(ledger, t, by); err != nil {
@@ -209,8 +209,8 @@ func (c *change) countTicket(t *ticketing.Ticket, by uint64) error {
 }
 
 // countTicketIn counts it on its days.
-func (c *change) countTicketIn(ledger string, t *ticketing.Ticket, by uint64) error {
-	if t.Kind == ticketing.TicketRule {
+func (c *change) countTicketIn(ledger string, t *domain.Ticket, by uint64) error {
+	if t.Kind == domain.TicketRule {
 		return nil
 	}
 	f, err := c.day(ledger, t.CreatedAt)
@@ -219,14 +219,14 @@ func (c *change) countTicketIn(ledger string, t *ticketing.Ticket, by uint64) er
 	}
 	f.Opened += by
 	switch {
-	case t.Kind == ticketing.TicketHeld:
+	case t.Kind == domain.TicketHeld:
 		f.Held += by
-	case t.Kind == ticketing.TicketReport && !t.Removal():
+	case t.Kind == domain.TicketReport && !t.Removal():
 		f.Reports += by
-	case t.Kind == ticketing.TicketAppeal:
+	case t.Kind == domain.TicketAppeal:
 		f.Appeals += by
 	}
-	if t.State != ticketing.TicketClosed {
+	if t.State != domain.TicketClosed {
 		return nil
 	}
 	if f, err = c.day(ledger, t.ClosedAt); err != nil {
@@ -240,16 +240,16 @@ func (c *change) countTicketIn(ledger string, t *ticketing.Ticket, by uint64) er
 }
 
 // countDecision counts what a person decided on a day.
-func (c *change) countDecision(ledger string, f *ticketing.Figures, t *ticketing.Ticket, by uint64) error {
-	if t.Kind == ticketing.TicketAppeal {
+func (c *change) countDecision(ledger string, f *domain.Figures, t *domain.Ticket, by uint64) error {
+	if t.Kind == domain.TicketAppeal {
 		f.Reviewed += by
-		if t.Outcome == ticketing.OutcomeApprove {
+		if t.Outcome == domain.OutcomeApprove {
 			f.Won += by
 		}
 	}
 	if !t.Removal() { // nobody had waited for that
 		i, waited := 0, t.ClosedAt.Sub(t.CreatedAt)
-		for i < len(ticketing.WaitSteps) && waited > ticketing.WaitSteps[i] {
+		for i < len(domain.WaitSteps) && waited > domain.WaitSteps[i] {
 			i++
 		}
 		f.Waits[i] += by
@@ -263,9 +263,9 @@ func (c *change) countDecision(ledger string, f *ticketing.Figures, t *ticketing
 		d = decidedOf(v)
 	}
 	switch t.Outcome {
-	case ticketing.OutcomeApprove:
+	case domain.OutcomeApprove:
 		d.Approved += by
-	case ticketing.OutcomeReject:
+	case domain.OutcomeReject:
 		d.Rejected += by
 	default:
 		d.Answered += by
@@ -274,9 +274,9 @@ func (c *change) countDecision(ledger string, f *ticketing.Figures, t *ticketing
 	return nil
 }
 
-func decidedOf(v []byte) (d ticketing.Decided) {
+func decidedOf(v []byte) (d domain.Decided) {
 	if n := readNumbers(v); len(n) >= 3 {
-		d = ticketing.Decided{Approved: n[0], Rejected: n[1], Answered: n[2]}
+		d = domain.Decided{Approved: n[0], Rejected: n[1], Answered: n[2]}
 	}
 	return d
 }
@@ -298,54 +298,54 @@ func (c *change) writeDays(b *pebble.Batch) error {
 }
 
 // Statistics returns what happened since the day of a time.
-func (p *Projection) Statistics(ctx context.Context, since time.Time) (ticketing.Statistics, error) {
+func (p *Projection) Statistics(ctx context.Context, since time.Time) (domain.Statistics, error) {
 	return p.StatisticsIn(ctx, "", since)
 }
 
 // StatisticsIn returns that of a space; without one, of the whole server.
-func (p *Projection) StatisticsIn(_ context.Context, space string, since time.Time) (ticketing.Statistics, error) {
+func (p *Projection) StatisticsIn(_ context.Context, space string, since time.Time) (domain.Statistics, error) {
 	const op = "query.Statistics"
-	s := ticketing.Statistics{}
+	s := domain.Statistics{}
 	days, first := within(space, []byte{kindDay}), dayKey(ledgerDay{space, dayOf(since)})
 	it, err := p.db.NewIter(&pebble.IterOptions{LowerBound: first, UpperBound: after(days)})
 	if err != nil {
-		return s, ticketing.Wrap(op, err)
+		return s, domain.Wrap(op, err)
 	}
 	defer it.Close()
 	for ok := it.First(); ok; ok = it.Next() {
 		k := it.Key()[len(days):]
 		if len(k) == 8 {
-			f := ticketing.Figures{From: time.UnixMilli(readMS(k) * dayLength).UTC(), By: map[ticketing.ID]ticketing.Decided{}}
+			f := domain.Figures{From: time.UnixMilli(readMS(k) * dayLength).UTC(), By: map[domain.ID]domain.Decided{}}
 			f.SetNumbers(readNumbers(it.Value()))
 			s.Days = append(s.Days, f)
 		} else if d := decidedOf(it.Value()); d.All() > 0 { // behind its day
-			s.Days[len(s.Days)-1].By[ticketing.ID(k[8:])] = d
+			s.Days[len(s.Days)-1].By[domain.ID(k[8:])] = d
 		}
 	}
 	if err := it.Error(); err != nil {
-		return s, ticketing.Wrap(op, err)
+		return s, domain.Wrap(op, err)
 	}
-	s.Days = slices.DeleteFunc(s.Days, func(f ticketing.Figures) bool { // what happened was taken back, or deleted
+	s.Days = slices.DeleteFunc(s.Days, func(f domain.Figures) bool { // what happened was taken back, or deleted
 		return len(f.By) == 0 && !slices.ContainsFunc(f.Numbers(), func(n uint64) bool { return n > 0 })
 	})
 	s.Waiting, err = p.waiting(space)
-	return s, ticketing.Wrap(op, err)
+	return s, domain.Wrap(op, err)
 }
 
 // waiting counts the open tickets, and finds the oldest of each kind.
-func (p *Projection) waiting(ledger string) (all []ticketing.Waiting, err error) {
+func (p *Projection) waiting(ledger string) (all []domain.Waiting, err error) {
 	p.mu.RLock()
 	open := p.totals.open
 	if ledger != "" {
 		open = p.spaces[ledger].open
 	}
 	p.mu.RUnlock()
-	for _, kind := range ticketing.TicketKinds {
-		if kind == ticketing.TicketRule {
+	for _, kind := range domain.TicketKinds {
+		if kind == domain.TicketRule {
 			continue
 		}
-		w := ticketing.Waiting{Kind: kind, Open: open[kind]}
-		prefix := within(ledger, ticketList(ticketsByStateKind, byte(ticketing.TicketOpen), byte(kind)))
+		w := domain.Waiting{Kind: kind, Open: open[kind]}
+		prefix := within(ledger, ticketList(ticketsByStateKind, byte(domain.TicketOpen), byte(kind)))
 		it, err := p.db.NewIter(&pebble.IterOptions{LowerBound: prefix, UpperBound: after(prefix)})
 		if err != nil {
 			return nil, err

@@ -8,17 +8,17 @@ import (
 	"github.com/cockroachdb/pebble/v2"
 	"github.com/cockroachdb/pebble/v2/vfs"
 
-	"ticketing"
+	"ticketing/domain"
 )
 
 // statistics counts a world's days one item after the other.
-func (w *world) statistics() ticketing.Statistics {
-	days := map[int64]*ticketing.Figures{}
+func (w *world) statistics() domain.Statistics {
+	days := map[int64]*domain.Figures{}
 	var first, last int64
-	day := func(at time.Time) *ticketing.Figures {
+	day := func(at time.Time) *domain.Figures {
 		n := at.Unix() / 86_400
 		if days[n] == nil {
-			days[n] = &ticketing.Figures{From: time.Unix(n*86_400, 0).UTC(), By: map[ticketing.ID]ticketing.Decided{}}
+			days[n] = &domain.Figures{From: time.Unix(n*86_400, 0).UTC(), By: map[domain.ID]domain.Decided{}}
 			if len(days) == 1 || n < first {
 				first = n
 			}
@@ -26,39 +26,39 @@ func (w *world) statistics() ticketing.Statistics {
 		}
 		return days[n]
 	}
-	item := func(c *ticketing.Content, n func(*ticketing.Figures) *uint64) {
+	item := func(c *domain.Content, n func(*domain.Figures) *uint64) {
 		if c.Deleted {
 			return
 		}
 		f := day(c.CreatedAt)
 		*n(f)++
-		if c.Status == ticketing.Rejected {
+		if c.Status == domain.Rejected {
 			f.Rejected++
 		}
 	}
 	for _, p := range w.posts {
-		item(&p.Content, func(f *ticketing.Figures) *uint64 { return &f.Posts })
+		item(&p.Content, func(f *domain.Figures) *uint64 { return &f.Posts })
 	}
 	for _, c := range w.comments {
-		item(&c.Content, func(f *ticketing.Figures) *uint64 { return &f.Comments })
+		item(&c.Content, func(f *domain.Figures) *uint64 { return &f.Comments })
 	}
-	s := ticketing.Statistics{Waiting: []ticketing.Waiting{{Kind: ticketing.TicketHeld}, {Kind: ticketing.TicketReport},
-		{Kind: ticketing.TicketSupport}, {Kind: ticketing.TicketAppeal}}}
+	s := domain.Statistics{Waiting: []domain.Waiting{{Kind: domain.TicketHeld}, {Kind: domain.TicketReport},
+		{Kind: domain.TicketSupport}, {Kind: domain.TicketAppeal}}}
 	for _, t := range w.tickets {
-		if t.Kind == ticketing.TicketRule {
+		if t.Kind == domain.TicketRule {
 			continue
 		}
 		f := day(t.CreatedAt)
 		f.Opened++
 		switch t.Kind {
-		case ticketing.TicketHeld:
+		case domain.TicketHeld:
 			f.Held++
-		case ticketing.TicketReport:
+		case domain.TicketReport:
 			f.Reports++
-		case ticketing.TicketAppeal:
+		case domain.TicketAppeal:
 			f.Appeals++
 		}
-		if t.State == ticketing.TicketOpen {
+		if t.State == domain.TicketOpen {
 			for i := range s.Waiting {
 				if at := t.CreatedAt.Truncate(time.Millisecond).UTC(); s.Waiting[i].Kind == t.Kind {
 					if s.Waiting[i].Open++; s.Waiting[i].Open == 1 || at.Before(s.Waiting[i].Oldest) {
@@ -71,7 +71,7 @@ func (w *world) statistics() ticketing.Statistics {
 		f = day(t.ClosedAt)
 		f.Closed++
 		f.Waits[0]++ // a world lasts for some minutes, and its people approve
-		if t.Kind == ticketing.TicketAppeal {
+		if t.Kind == domain.TicketAppeal {
 			f.Reviewed, f.Won = f.Reviewed+1, f.Won+1
 		}
 		d := f.By[t.DecidedBy]
@@ -87,13 +87,13 @@ func (w *world) statistics() ticketing.Statistics {
 }
 
 // figuresOf returns the days that a projection knows, by their dates.
-func figuresOf(t *testing.T, p *Projection, since time.Time) map[string]ticketing.Figures {
+func figuresOf(t *testing.T, p *Projection, since time.Time) map[string]domain.Figures {
 	t.Helper()
 	s, err := p.Statistics(t.Context(), since)
 	if err != nil {
 		t.Fatal(err)
 	}
-	days := map[string]ticketing.Figures{}
+	days := map[string]domain.Figures{}
 	for _, f := range s.Days {
 		days[f.From.Format(time.DateOnly)] = f
 	}
@@ -106,22 +106,22 @@ func TestFiguresOfTickets(t *testing.T) {
 	p := openEmpty(t)
 	monday := time.Date(2026, 11, 30, 23, 0, 0, 0, time.UTC)
 	tuesday := monday.Add(2 * time.Hour)
-	appeal := ticketing.Ticket{ID: ticketing.NewID(1, monday, 1), Kind: ticketing.TicketAppeal,
-		State: ticketing.TicketOpen, CreatedAt: monday, Moved: 1}
+	appeal := domain.Ticket{ID: domain.NewID(1, monday, 1), Kind: domain.TicketAppeal,
+		State: domain.TicketOpen, CreatedAt: monday, Moved: 1}
 	decided := appeal
-	decided.State, decided.Outcome, decided.ClosedAt, decided.DecidedBy, decided.Moved = ticketing.TicketClosed,
-		ticketing.OutcomeApprove, tuesday, bob.ID, 2
+	decided.State, decided.Outcome, decided.ClosedAt, decided.DecidedBy, decided.Moved = domain.TicketClosed,
+		domain.OutcomeApprove, tuesday, bob.ID, 2
 	removal := decided
-	removal.ID, removal.Kind, removal.Outcome, removal.CreatedAt = ticketing.NewID(1, tuesday, 2), ticketing.TicketReport,
-		ticketing.OutcomeReject, tuesday
-	push(t, p, Source{"tickets", 0}, &ticketing.TicketOpened{Ticket: appeal}, &ticketing.TicketDecided{Ticket: decided},
-		&ticketing.TicketChanged{Ticket: removal})
+	removal.ID, removal.Kind, removal.Outcome, removal.CreatedAt = domain.NewID(1, tuesday, 2), domain.TicketReport,
+		domain.OutcomeReject, tuesday
+	push(t, p, Source{"tickets", 0}, &domain.TicketOpened{Ticket: appeal}, &domain.TicketDecided{Ticket: decided},
+		&domain.TicketChanged{Ticket: removal})
 	days := figuresOf(t, p, monday)
 	if f := days["2026-11-30"]; f.Appeals != 1 || f.Opened != 1 || f.Reviewed != 0 || len(f.By) != 0 {
 		t.Errorf("Monday: %+v", f)
 	}
 	f := days["2026-12-01"]
-	if f.Won != 1 || f.Reviewed != 1 || f.Reports != 0 || f.By[bob.ID] != (ticketing.Decided{Approved: 1, Rejected: 1}) {
+	if f.Won != 1 || f.Reviewed != 1 || f.Reports != 0 || f.By[bob.ID] != (domain.Decided{Approved: 1, Rejected: 1}) {
 		t.Errorf("Tuesday: %+v", f)
 	}
 	if half, ok := f.Half(); !ok || half != 4*time.Hour {
@@ -132,8 +132,8 @@ func TestFiguresOfTickets(t *testing.T) {
 	}
 	again := appeal
 	again.Moved = 3
-	push(t, p, Source{"tickets", 0}, &ticketing.TicketDecided{Ticket: again})
-	if f = figuresOf(t, p, monday)["2026-12-01"]; f.Won != 0 || f.By[bob.ID] != (ticketing.Decided{Rejected: 1}) {
+	push(t, p, Source{"tickets", 0}, &domain.TicketDecided{Ticket: again})
+	if f = figuresOf(t, p, monday)["2026-12-01"]; f.Won != 0 || f.By[bob.ID] != (domain.Decided{Rejected: 1}) {
 		t.Errorf("a decision that was taken back counts: %+v", f)
 	}
 }
@@ -141,9 +141,9 @@ func TestFiguresOfTickets(t *testing.T) {
 // Days before 1970 have numbers, too: some exports say that everything was written then.
 func TestFiguresOfOldItems(t *testing.T) {
 	p := openEmpty(t)
-	old := thePost("title", content(1, 1, ticketing.Pending, 0))
+	old := thePost("title", content(1, 1, domain.Pending, 0))
 	old.CreatedAt = time.Date(1969, 12, 31, 12, 0, 0, 0, time.UTC)
-	push(t, p, fromPosts, &ticketing.PostCreated{Post: old})
+	push(t, p, fromPosts, &domain.PostCreated{Post: old})
 	if f := figuresOf(t, p, old.CreatedAt)["1969-12-31"]; f.Posts != 1 {
 		t.Errorf("%+v", f)
 	}

@@ -3,8 +3,8 @@ package query
 import (
 	"strings"
 
-	"ticketing"
-	"ticketing/internal/words"
+	"ticketing/domain"
+	"ticketing/internal/text/words"
 )
 
 // What is in the index beside the words of published texts begins with a byte that no word has.
@@ -20,11 +20,11 @@ const (
 const longer = 5
 
 // authorTerm is what all items of an author are found by.
-func authorTerm(id ticketing.ID) string { return markAuthor + string(id[:]) }
+func authorTerm(id domain.ID) string { return markAuthor + string(id[:]) }
 
 // spaceMark is what the terms of a space begin with.
 func spaceMark(space string) string {
-	if space == ticketing.FirstSpace {
+	if space == domain.FirstSpace {
 		return ""
 	}
 	return markSpace + space + markSpace

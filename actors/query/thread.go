@@ -5,16 +5,16 @@ import (
 
 	"github.com/cockroachdb/pebble/v2"
 
-	"ticketing"
+	"ticketing/domain"
 )
 
 // Thread returns a post and a page of its comments, oldest first unless the page says otherwise. A post that the viewer
 // may not see is NotFound.
-func (p *Projection) Thread(ctx context.Context, v ticketing.Viewer, post ticketing.ID, pg ticketing.Page) (ticketing.ThreadPage, error) {
+func (p *Projection) Thread(ctx context.Context, v domain.Viewer, post domain.ID, pg domain.Page) (domain.ThreadPage, error) {
 	const op = "query.Thread"
 	behind, ok, err := parseAfter(listThread, pg.After)
 	if err != nil {
-		return ticketing.ThreadPage{}, ticketing.Wrap(op, err)
+		return domain.ThreadPage{}, domain.Wrap(op, err)
 	}
 	prefix := append([]byte{kindComment}, post[:]...)
 	part := pebble.IterOptions{LowerBound: prefix, UpperBound: after(prefix)}
@@ -25,18 +25,18 @@ func (p *Projection) Thread(ctx context.Context, v ticketing.Viewer, post ticket
 	}
 	head, ok, err := p.feedPost(v, post)
 	if err != nil {
-		return ticketing.ThreadPage{}, ticketing.Wrap(op, err)
+		return domain.ThreadPage{}, domain.Wrap(op, err)
 	}
 	if !ok {
-		return ticketing.ThreadPage{}, ticketing.Wrap(op, ticketing.Errorf(ticketing.NotFound, "There is no such post."))
+		return domain.ThreadPage{}, domain.Wrap(op, domain.Errorf(domain.NotFound, "There is no such post."))
 	}
-	page := ticketing.ThreadPage{Post: head}
+	page := domain.ThreadPage{Post: head}
 	if len(pg.IDs) > 0 {
 		page.Comments, err = p.theseComments(v, post, pg.IDs)
 		if err == nil {
 			page.Gone, err = p.gone(v, post, page.Comments)
 		}
-		return page, ticketing.Wrap(op, err)
+		return page, domain.Wrap(op, err)
 	}
 	g := threadPager{p.pager(pg), pg, v}
 	page.Comments, err = p.comments(post, &part, &g)
@@ -44,14 +44,14 @@ func (p *Projection) Thread(ctx context.Context, v ticketing.Viewer, post ticket
 	if err == nil {
 		page.Gone, err = p.gone(v, post, page.Comments)
 	}
-	return page, ticketing.Wrap(op, err)
+	return page, domain.Wrap(op, err)
 }
 
 // gone finds the comments that are answered on a page and that the viewer cannot see, and those above them.
-func (p *Projection) gone(v ticketing.Viewer, post ticketing.ID, answers []ticketing.Comment) ([]ticketing.GoneComment,
+func (p *Projection) gone(v domain.Viewer, post domain.ID, answers []domain.Comment) ([]domain.GoneComment,
 	error) {
-	var gone []ticketing.GoneComment
-	looked := make(map[ticketing.ID]bool, len(answers))
+	var gone []domain.GoneComment
+	looked := make(map[domain.ID]bool, len(answers))
 	for i := range answers {
 		looked[answers[i].ID] = true
 	}
@@ -65,7 +65,7 @@ func (p *Projection) gone(v ticketing.Viewer, post ticketing.ID, answers []ticke
 			if ok && !c.Deleted && (c.Visible() || v.Sees(c.Author.ID)) { // it is on another page
 				break
 			}
-			gone = append(gone, ticketing.GoneComment{ID: parent, Parent: c.Parent})
+			gone = append(gone, domain.GoneComment{ID: parent, Parent: c.Parent})
 			parent = c.Parent
 		}
 	}
@@ -73,8 +73,8 @@ func (p *Projection) gone(v ticketing.Viewer, post ticketing.ID, answers []ticke
 }
 
 // theseComments reads comments of a post by their ids.
-func (p *Projection) theseComments(v ticketing.Viewer, post ticketing.ID, ids []ticketing.ID) ([]ticketing.Comment, error) {
-	list := make([]ticketing.Comment, 0, len(ids))
+func (p *Projection) theseComments(v domain.Viewer, post domain.ID, ids []domain.ID) ([]domain.Comment, error) {
+	list := make([]domain.Comment, 0, len(ids))
 	for _, id := range ids {
 		c, ok, err := p.comment(post, id)
 		if err != nil {
@@ -99,22 +99,22 @@ func (p *Projection) theseComments(v ticketing.Viewer, post ticketing.ID, ids []
 // threadPager fills a page of comments for a viewer.
 type threadPager struct {
 	pager
-	page   ticketing.Page
-	viewer ticketing.Viewer
+	page   domain.Page
+	viewer domain.Viewer
 }
 
 // wants reports whether a comment belongs to the list.
-func (g *threadPager) wants(flags byte, author ticketing.ID) bool {
+func (g *threadPager) wants(flags byte, author domain.ID) bool {
 	return (g.page.Author.IsZero() || g.page.Author == author) && (flags&flagVisible != 0 || g.viewer.Sees(author) && flags&flagDeleted == 0)
 }
 
-func (p *Projection) comments(post ticketing.ID, o *pebble.IterOptions, g *threadPager) ([]ticketing.Comment, error) {
+func (p *Projection) comments(post domain.ID, o *pebble.IterOptions, g *threadPager) ([]domain.Comment, error) {
 	it, err := p.db.NewIter(o)
 	if err != nil {
 		return nil, err
 	}
 	defer it.Close()
-	list := make([]ticketing.Comment, 0, g.limit)
+	list := make([]domain.Comment, 0, g.limit)
 	first, next := it.First, it.Next
 	if g.page.Newest {
 		first, next = it.Last, it.Prev

@@ -9,7 +9,7 @@ import (
 
 	"github.com/cockroachdb/pebble/v2"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/runtime/wire"
 )
 
@@ -27,12 +27,12 @@ const (
 func ticketList(list byte, of ...byte) []byte { return append([]byte{kindTickets, list}, of...) }
 
 // ticketLists picks the shortest lists that have all that the filter selects, together.
-func ticketLists(f *ticketing.TicketFilter) (lists [][]byte) {
+func ticketLists(f *domain.TicketFilter) (lists [][]byte) {
 	list := ticketList(allTickets)
 	switch {
 	case !f.Claimant.IsZero():
 		return [][]byte{ticketList(ticketsByClaimant, f.Claimant[:]...)}
-	case f.Escalated && f.State == ticketing.TicketOpen:
+	case f.Escalated && f.State == domain.TicketOpen:
 		list = ticketList(escalatedTickets)
 	case !f.Opener.IsZero():
 		return [][]byte{ticketList(ticketsByUser, f.Opener[:]...)}
@@ -56,30 +56,30 @@ func ticketLists(f *ticketing.TicketFilter) (lists [][]byte) {
 }
 
 // selects reports whether a ticket passes a filter.
-func selects(f *ticketing.TicketFilter, t *ticketing.Ticket) bool {
+func selects(f *domain.TicketFilter, t *domain.Ticket) bool {
 	return (f.State == 0 || t.State == f.State) && (f.Kind == 0 || t.Kind == f.Kind) &&
 		(f.Opener.IsZero() || belongs(t, f.Opener)) && (f.Author.IsZero() || t.Author == f.Author) &&
 		(f.Claimant.IsZero() || t.ClaimedBy.ID == f.Claimant && t.Claimed(f.At)) &&
-		(!f.Escalated || !t.EscalatedAt.IsZero()) && (!f.NoRules || t.Kind != ticketing.TicketRule) &&
+		(!f.Escalated || !t.EscalatedAt.IsZero()) && (!f.NoRules || t.Kind != domain.TicketRule) &&
 		(f.Spaces == nil || slices.Contains(f.Spaces, t.Space) || !f.Own.IsZero() && belongs(t, f.Own))
 }
 
 // belongs reports whether a user finds a ticket among their own.
-func belongs(t *ticketing.Ticket, user ticketing.ID) bool {
-	return t.Opener == user || t.Kind == ticketing.TicketHeld && t.Author == user || slices.Contains(t.Reporters, user)
+func belongs(t *domain.Ticket, user domain.ID) bool {
+	return t.Opener == user || t.Kind == domain.TicketHeld && t.Author == user || slices.Contains(t.Reporters, user)
 }
 
 // owners are the users who find a ticket among their own.
-func owners(t *ticketing.Ticket) []ticketing.ID {
-	users := append([]ticketing.ID{t.Opener}, t.Reporters...)
-	if t.Kind == ticketing.TicketHeld {
+func owners(t *domain.Ticket) []domain.ID {
+	users := append([]domain.ID{t.Opener}, t.Reporters...)
+	if t.Kind == domain.TicketHeld {
 		users = append(users, t.Author)
 	}
-	return slices.DeleteFunc(users, ticketing.ID.IsZero)
+	return slices.DeleteFunc(users, domain.ID.IsZero)
 }
 
 // ticketKeys returns the keys of the lists that a ticket is in.
-func ticketKeys(t *ticketing.Ticket) map[string]bool {
+func ticketKeys(t *domain.Ticket) map[string]bool {
 	at := placeOf(t.CreatedAt, t.ID)
 	keys := map[string]bool{}
 	add := func(prefix []byte) { keys[string(at.append(prefix))] = true }
@@ -103,14 +103,14 @@ func ticketKeys(t *ticketing.Ticket) map[string]bool {
 	return keys
 }
 
-func escalated(t *ticketing.Ticket) bool {
-	return t.State == ticketing.TicketOpen && !t.EscalatedAt.IsZero()
+func escalated(t *domain.Ticket) bool {
+	return t.State == domain.TicketOpen && !t.EscalatedAt.IsZero()
 }
 
 // ticket counts a ticket, or with -1 no longer.
-func (n *totals) ticket(t *ticketing.Ticket, by uint64) {
+func (n *totals) ticket(t *domain.Ticket, by uint64) {
 	n.tickets[t.State] += by
-	if t.State == ticketing.TicketOpen {
+	if t.State == domain.TicketOpen {
 		n.open[t.Kind] += by
 	}
 	if escalated(t) {
@@ -120,7 +120,7 @@ func (n *totals) ticket(t *ticketing.Ticket, by uint64) {
 
 // readToWrite reads a ticket that is about to be written. The ids of a slot grow with time, so a new one is mostly
 // behind all others, and costs no read. held: write
-func (p *Projection) readToWrite(id ticketing.ID, t *ticketing.Ticket) (ok bool, err error) {
+func (p *Projection) readToWrite(id domain.ID, t *domain.Ticket) (ok bool, err error) {
 	key := idKey(kindTicket, id)
 	last, known := p.tickets[id.Slot()]
 	if !known {
@@ -184,8 +184,8 @@ func (c *change) writeTickets(b *pebble.Batch) error {
 }
 
 // Tickets lists tickets, newest or oldest first.
-func (p *Projection) Tickets(ctx context.Context, f ticketing.TicketFilter,
-	pg ticketing.Page) (ticketing.TicketPage, error) {
+func (p *Projection) Tickets(ctx context.Context, f domain.TicketFilter,
+	pg domain.Page) (domain.TicketPage, error) {
 	const op = "query.Tickets"
 	list := byte(listTickets)
 	if f.Oldest {
@@ -193,7 +193,7 @@ func (p *Projection) Tickets(ctx context.Context, f ticketing.TicketFilter,
 	}
 	behind, ok, err := parseAfter(list, pg.After)
 	if err != nil {
-		return ticketing.TicketPage{}, ticketing.Wrap(op, err)
+		return domain.TicketPage{}, domain.Wrap(op, err)
 	}
 	it := &merged{oldest: f.Oldest}
 	defer it.close()
@@ -205,10 +205,10 @@ func (p *Projection) Tickets(ctx context.Context, f ticketing.TicketFilter,
 			part.UpperBound = behind.append(slices.Clone(prefix))
 		}
 		if err := it.add(p.db, part); err != nil {
-			return ticketing.TicketPage{}, ticketing.Wrap(op, err)
+			return domain.TicketPage{}, domain.Wrap(op, err)
 		}
 	}
-	page := ticketing.TicketPage{Tickets: []ticketing.Ticket{}}
+	page := domain.TicketPage{Tickets: []domain.Ticket{}}
 	g := p.pager(pg)
 	for key, value := range it.all {
 		if f.Spaces != nil && f.Own.IsZero() && !slices.Contains(f.Spaces, string(value[1:])) {
@@ -216,7 +216,7 @@ func (p *Projection) Tickets(ctx context.Context, f ticketing.TicketFilter,
 		}
 		t, err := p.listed(&f, key, value)
 		if err != nil {
-			return ticketing.TicketPage{}, ticketing.Wrap(op, err)
+			return domain.TicketPage{}, domain.Wrap(op, err)
 		}
 		taken, end := g.take(lastPlace(key), t != nil)
 		if end {
@@ -225,17 +225,17 @@ func (p *Projection) Tickets(ctx context.Context, f ticketing.TicketFilter,
 		if taken {
 			hit, err := p.subject(t)
 			if err != nil {
-				return ticketing.TicketPage{}, ticketing.Wrap(op, err)
+				return domain.TicketPage{}, domain.Wrap(op, err)
 			}
 			page.Tickets, page.Items = append(page.Tickets, *t), append(page.Items, hit)
 		}
 	}
 	page.Next = g.next(list)
-	return page, ticketing.Wrap(op, it.err())
+	return page, domain.Wrap(op, it.err())
 }
 
 // ticketRange is a list from where the filter has it begin.
-func ticketRange(f *ticketing.TicketFilter, prefix []byte) *pebble.IterOptions {
+func ticketRange(f *domain.TicketFilter, prefix []byte) *pebble.IterOptions {
 	o := &pebble.IterOptions{LowerBound: prefix, UpperBound: after(prefix)}
 	switch from := placeOf(f.From.At, f.From.ID); {
 	case f.From.ID.IsZero():
@@ -248,36 +248,36 @@ func ticketRange(f *ticketing.TicketFilter, prefix []byte) *pebble.IterOptions {
 }
 
 // subject reads what a ticket is about; nothing if it is deleted, or not known yet.
-func (p *Projection) subject(t *ticketing.Ticket) (ticketing.SearchHit, error) {
+func (p *Projection) subject(t *domain.Ticket) (domain.SearchHit, error) {
 	switch t.Item {
-	case ticketing.KindPost:
-		f, ok, err := p.feedPost(ticketing.Viewer{Moderates: true}, t.Subject)
+	case domain.KindPost:
+		f, ok, err := p.feedPost(domain.Viewer{Moderates: true}, t.Subject)
 		if err != nil || !ok {
-			return ticketing.SearchHit{}, err
+			return domain.SearchHit{}, err
 		}
-		return ticketing.SearchHit{Post: &f.Post}, nil
-	case ticketing.KindComment:
+		return domain.SearchHit{Post: &f.Post}, nil
+	case domain.KindComment:
 		m, ok, err := p.comment(t.Post, t.Subject)
 		if err != nil || !ok || m.Deleted {
-			return ticketing.SearchHit{}, err
+			return domain.SearchHit{}, err
 		}
-		return ticketing.SearchHit{Comment: &m}, p.name(&m.Author)
-	case ticketing.KindText:
+		return domain.SearchHit{Comment: &m}, p.name(&m.Author)
+	case domain.KindText:
 		if t.Outside != nil && t.Outside.Text != "" {
 			m := t.Outside.Comment(t)
-			return ticketing.SearchHit{Comment: &m}, nil
+			return domain.SearchHit{Comment: &m}, nil
 		}
 	}
-	return ticketing.SearchHit{}, nil
+	return domain.SearchHit{}, nil
 }
 
 // listed reads a ticket of a list; nil if the filter does not select it.
-func (p *Projection) listed(f *ticketing.TicketFilter, key, value []byte) (*ticketing.Ticket, error) {
-	if f.State != 0 && (len(value) == 0 || ticketing.TicketState(value[0]) != f.State) {
+func (p *Projection) listed(f *domain.TicketFilter, key, value []byte) (*domain.Ticket, error) {
+	if f.State != 0 && (len(value) == 0 || domain.TicketState(value[0]) != f.State) {
 		return nil, nil
 	}
 	at := lastPlace(key)
-	t := new(ticketing.Ticket)
+	t := new(domain.Ticket)
 	if ok, err := p.read(idKey(kindTicket, at.id), t); err != nil || !ok {
 		return nil, fmt.Errorf("ticket %v: there %v: %w", at.id, ok, err)
 	}

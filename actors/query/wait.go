@@ -3,7 +3,7 @@ package query
 import (
 	"context"
 
-	"ticketing"
+	"ticketing/domain"
 )
 
 // feed is what is known of a source.
@@ -39,19 +39,19 @@ func (f *feed) wake() {
 
 // Wait returns when this node has applied the position, or Unavailable when ctx ends or the projection is closed
 // before. Nobody waits for a position without a number: clients have it of what changed nothing.
-func (p *Projection) Wait(ctx context.Context, pos ticketing.Position) error {
+func (p *Projection) Wait(ctx context.Context, pos domain.Position) error {
 	if pos.Seq == 0 {
 		return nil
 	}
 	return p.WaitFor(ctx, Source{pos.Service, pos.Shard}, Cursor{pos.Epoch, pos.Seq})
 }
 
-// WaitShown returns when this node shows all that watchers on any node had been told at a [ticketing.Changes].At, or
+// WaitShown returns when this node shows all that watchers on any node had been told at a [domain.Changes].At, or
 // Unavailable as Wait does; at once if other sources had begun there than here.
 func (p *Projection) WaitShown(ctx context.Context, at string) error {
 	sum, told, err := parseResume(at)
 	if err != nil {
-		return ticketing.Wrap("query.WaitShown", err)
+		return domain.Wrap("query.WaitShown", err)
 	}
 	p.mu.RLock()
 	sources := p.begun(nil)
@@ -68,7 +68,7 @@ func (p *Projection) WaitShown(ctx context.Context, at string) error {
 }
 
 func errNotShown(why error) error {
-	return &ticketing.Error{Kind: ticketing.Unavailable, Msg: "What was written is not to be seen here yet.",
+	return &domain.Error{Kind: domain.Unavailable, Msg: "What was written is not to be seen here yet.",
 		Op: "query.Wait", Err: why}
 }
 

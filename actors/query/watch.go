@@ -5,7 +5,7 @@ import (
 	"encoding/base64"
 	"encoding/binary"
 
-	"ticketing"
+	"ticketing/domain"
 )
 
 // maxChanges bounds the hints of one Changes: above, one hint stands for all of its kind.
@@ -16,7 +16,7 @@ var resumeText = base64.RawURLEncoding.Strict()
 // watch is one watcher's place in the hub's ring.
 type watch struct {
 	p        *Projection
-	in       ticketing.Interest
+	in       domain.Interest
 	next     uint64   // number of the next hint to look at
 	restarts uint64   // of the hub when the watch began or was reset
 	since    []uint64 // hints up to here were seen before; nil: next tells
@@ -24,10 +24,10 @@ type watch struct {
 }
 
 // Watch follows changes from now on, or from where an earlier watch ended, on this node or another.
-func (p *Projection) Watch(in ticketing.Interest, after string) (ticketing.Watch, error) {
+func (p *Projection) Watch(in domain.Interest, after string) (domain.Watch, error) {
 	sum, since, err := parseResume(after)
 	if err != nil {
-		return nil, ticketing.Wrap("query.Watch", err)
+		return nil, domain.Wrap("query.Watch", err)
 	}
 	h := &p.hub
 	h.mu.Lock()
@@ -80,7 +80,7 @@ func (w *watch) Close() {
 }
 
 // Next waits for changes.
-func (w *watch) Next(ctx context.Context) (ticketing.Changes, error) {
+func (w *watch) Next(ctx context.Context) (domain.Changes, error) {
 	for {
 		c, wake, err := w.look()
 		if err != nil || c.Reset || len(c.Hints) > 0 {
@@ -95,14 +95,14 @@ func (w *watch) Next(ctx context.Context) (ticketing.Changes, error) {
 }
 
 // look takes what there is by now.
-func (w *watch) look() (ticketing.Changes, <-chan struct{}, error) {
+func (w *watch) look() (domain.Changes, <-chan struct{}, error) {
 	h := &w.p.hub
 	h.mu.RLock()
 	defer h.mu.RUnlock()
 	if h.closed {
-		return ticketing.Changes{}, nil, errClosed()
+		return domain.Changes{}, nil, errClosed()
 	}
-	c := ticketing.Changes{At: h.resume()}
+	c := domain.Changes{At: h.resume()}
 	if w.reset || w.restarts != h.restarts || w.next < h.oldest() {
 		w.reset, w.restarts, w.next, w.since = false, h.restarts, h.head, nil
 		c.Reset = true
@@ -124,11 +124,11 @@ func (w *watch) look() (ticketing.Changes, <-chan struct{}, error) {
 func (w *watch) wants(n *hint) bool {
 	v := w.in.Viewer
 	switch n.Kind {
-	case ticketing.HintFeed:
+	case domain.HintFeed:
 		return true
-	case ticketing.HintComment:
+	case domain.HintComment:
 		return n.Post == w.in.Post
-	case ticketing.HintTicket:
+	case domain.HintTicket:
 		return (n.user == v.ID || n.Staff) && !v.ID.IsZero() || n.user.IsZero() && v.Moderates
 	}
 	return n.user == v.ID && !v.ID.IsZero()
@@ -136,18 +136,18 @@ func (w *watch) wants(n *hint) bool {
 
 // A collector keeps the last of several hints about one thing, and forgets the things when they are too many.
 type collector struct {
-	list  []ticketing.Hint
+	list  []domain.Hint
 	where map[thing]int
 	many  bool
 }
 
 type thing struct {
-	kind  ticketing.HintKind
-	id    ticketing.ID
+	kind  domain.HintKind
+	id    domain.ID
 	space string
 }
 
-func (l *collector) add(h ticketing.Hint) {
+func (l *collector) add(h domain.Hint) {
 	if l.many {
 		h = general(h)
 	}
@@ -168,9 +168,9 @@ func (l *collector) add(h ticketing.Hint) {
 }
 
 // general is the hint that stands for all of its kind.
-func general(h ticketing.Hint) ticketing.Hint {
-	g := ticketing.Hint{Kind: h.Kind, Space: h.Space, Staff: h.Staff}
-	if h.Kind == ticketing.HintComment {
+func general(h domain.Hint) domain.Hint {
+	g := domain.Hint{Kind: h.Kind, Space: h.Space, Staff: h.Staff}
+	if h.Kind == domain.HintComment {
 		g.Post = h.Post // a watcher watches one post
 	}
 	return g
@@ -190,7 +190,7 @@ func sumOf(sources []Source) uint32 {
 	for _, s := range sources {
 		b = append(b, sourceKey(0, s)...)
 	}
-	return uint32(ticketing.Hash64(b))
+	return uint32(domain.Hash64(b))
 }
 
 // resume writes up to where everything is recorded: the sum of the sources, and for each its epoch and sequence number.
@@ -213,8 +213,8 @@ func parseResume(text string) (sum uint32, at []Cursor, err error) {
 	if text == "" {
 		return 0, nil, nil
 	}
-	fault := ticketing.Errorf(ticketing.BadRequest, "This is not the id of an event of ours.")
-	if len(text) > ticketing.MaxResume {
+	fault := domain.Errorf(domain.BadRequest, "This is not the id of an event of ours.")
+	if len(text) > domain.MaxResume {
 		return 0, nil, fault
 	}
 	b, err := resumeText.DecodeString(text)

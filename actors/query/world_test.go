@@ -10,7 +10,7 @@ import (
 	"github.com/cockroachdb/pebble/v2"
 	"github.com/cockroachdb/pebble/v2/vfs"
 
-	"ticketing"
+	"ticketing/domain"
 )
 
 const worldShards = 2
@@ -24,41 +24,41 @@ type world struct {
 	rng      *rand.Rand
 	now      time.Time
 	n        uint64
-	users    []*ticketing.User
-	posts    []*ticketing.Post
-	comments []*ticketing.Comment
-	tickets  []*ticketing.Ticket
-	read     map[ticketing.ID]time.Time // notices
-	logs     map[Source][]ticketing.Event
+	users    []*domain.User
+	posts    []*domain.Post
+	comments []*domain.Comment
+	tickets  []*domain.Ticket
+	read     map[domain.ID]time.Time // notices
+	logs     map[Source][]domain.Event
 	sources  []Source
 }
 
 func newWorld(seed uint64) *world {
-	w := &world{rng: rand.New(rand.NewPCG(seed, 7)), now: began, logs: map[Source][]ticketing.Event{},
-		read: map[ticketing.ID]time.Time{}}
+	w := &world{rng: rand.New(rand.NewPCG(seed, 7)), now: began, logs: map[Source][]domain.Event{},
+		read: map[domain.ID]time.Time{}}
 	for range 4 {
 		w.signUp()
 	}
 	return w
 }
 
-func sourceOf(service string, id ticketing.ID) Source {
+func sourceOf(service string, id domain.ID) Source {
 	return Source{service, id.Slot().Shard(worldShards)}
 }
 
-func (w *world) emit(service string, d ticketing.EventData) {
+func (w *world) emit(service string, d domain.EventData) {
 	typ, subject, author, rev := d.Header()
 	s := sourceOf(service, subject)
 	if _, ok := w.logs[s]; !ok {
 		w.sources = append(w.sources, s)
 	}
-	w.logs[s] = append(w.logs[s], ticketing.Event{Seq: uint64(len(w.logs[s]) + 1), Type: typ, At: w.now, Subject: subject,
+	w.logs[s] = append(w.logs[s], domain.Event{Seq: uint64(len(w.logs[s]) + 1), Type: typ, At: w.now, Subject: subject,
 		Author: author, Rev: rev, Data: d})
 }
 
-func (w *world) id(slot ticketing.Slot, at time.Time) ticketing.ID {
+func (w *world) id(slot domain.Slot, at time.Time) domain.ID {
 	w.n++
-	return ticketing.NewID(slot, at, w.rng.Uint64()^w.n)
+	return domain.NewID(slot, at, w.rng.Uint64()^w.n)
 }
 
 func pick[T any](w *world, list []T) (v T, ok bool) {
@@ -76,25 +76,25 @@ func (w *world) text() string {
 	return strings.Join(words, []string{" ", ", ", "-"}[w.rng.IntN(3)])
 }
 
-func (w *world) author() ticketing.Author {
+func (w *world) author() domain.Author {
 	u := w.users[w.rng.IntN(len(w.users))]
-	return ticketing.Author{ID: u.ID, Name: u.Name}
+	return domain.Author{ID: u.ID, Name: u.Name}
 }
 
 func (w *world) signUp() {
-	u := &ticketing.User{ID: w.id(ticketing.Slot(w.rng.IntN(ticketing.Slots)), w.now), Roles: ticketing.RoleUser,
+	u := &domain.User{ID: w.id(domain.Slot(w.rng.IntN(domain.Slots)), w.now), Roles: domain.RoleUser,
 		CreatedAt: w.now}
 	u.Name = fmt.Sprintf("user %d", len(w.users))
 	u.Email = fmt.Sprintf("u%d@example.org", len(w.users))
 	w.users = append(w.users, u)
-	e := ticketing.UserSignedUp{User: *u}
+	e := domain.UserSignedUp{User: *u}
 	w.emit("users", &e)
 }
 
 func (w *world) rename() {
 	u := w.users[w.rng.IntN(len(w.users))]
 	u.Name += "!"
-	w.emit("users", &ticketing.UserChanged{User: *u})
+	w.emit("users", &domain.UserChanged{User: *u})
 }
 
 // dated is when something was made, and the time in its ID, which differ for some imports.
@@ -109,16 +109,16 @@ func (w *world) dated() (created, inID time.Time) {
 	return w.now, w.now
 }
 
-func fresh(at time.Time) ticketing.Content {
-	return ticketing.Content{Rev: 1, Status: ticketing.Pending, CreatedAt: at, Moved: 1}
+func fresh(at time.Time) domain.Content {
+	return domain.Content{Rev: 1, Status: domain.Pending, CreatedAt: at, Moved: 1}
 }
 
 func (w *world) createPost() {
 	at, inID := w.dated()
-	p := &ticketing.Post{ID: w.id(ticketing.Slot(w.rng.IntN(ticketing.Slots)), inID), Author: w.author(), Title: w.text(),
+	p := &domain.Post{ID: w.id(domain.Slot(w.rng.IntN(domain.Slots)), inID), Author: w.author(), Title: w.text(),
 		Body: w.text(), Content: fresh(at)}
 	w.posts = append(w.posts, p)
-	w.emit("posts", &ticketing.PostCreated{Post: *p})
+	w.emit("posts", &domain.PostCreated{Post: *p})
 }
 
 func (w *world) createComment() {
@@ -127,37 +127,37 @@ func (w *world) createComment() {
 		return
 	}
 	at, inID := w.dated()
-	c := &ticketing.Comment{ID: w.id(p.ID.Slot(), inID), Post: p.ID, Author: w.author(), Text: w.text(),
+	c := &domain.Comment{ID: w.id(p.ID.Slot(), inID), Post: p.ID, Author: w.author(), Text: w.text(),
 		Content: fresh(at)}
 	c.Answers = p.Author.ID
 	if parent, ok := pick(w, w.comments); ok && parent.Post == p.ID {
 		c.Parent, c.Answers = parent.ID, parent.Author.ID
 	}
 	if c.Answers == c.Author.ID {
-		c.Answers = ticketing.ID{}
+		c.Answers = domain.ID{}
 	}
 	if len(c.Text)%2 == 0 { // not drawn: worlds of before stay what they were
 		c.Locale = "pt-BR"
 	}
 	w.comments = append(w.comments, c)
-	w.emit("comments", &ticketing.CommentCreated{Comment: *c})
+	w.emit("comments", &domain.CommentCreated{Comment: *c})
 }
 
-func (w *world) status() (ticketing.Status, string) {
-	s := []ticketing.Status{ticketing.Approved, ticketing.Approved, ticketing.Approved, ticketing.Rejected,
-		ticketing.Held}[w.rng.IntN(5)]
-	if s == ticketing.Approved {
+func (w *world) status() (domain.Status, string) {
+	s := []domain.Status{domain.Approved, domain.Approved, domain.Approved, domain.Rejected,
+		domain.Held}[w.rng.IntN(5)]
+	if s == domain.Approved {
 		return s, ""
 	}
 	return s, "because " + w.text()
 }
 
 // decide does what posts and comments do with a decision.
-func (w *world) decide(c *ticketing.Content) (approved bool) {
+func (w *world) decide(c *domain.Content) (approved bool) {
 	c.Status, c.Reason = w.status()
 	c.ReviewedAt = c.Reviewed(c.Status, w.now)
 	c.Moved++
-	if c.Status == ticketing.Approved {
+	if c.Status == domain.Approved {
 		c.Publish()
 		return true
 	}
@@ -177,18 +177,18 @@ func (w *world) changePost() {
 		if w.decide(&p.Content) {
 			p.ShownTitle, p.ShownBody = "", ""
 		}
-		w.emit("posts", &ticketing.PostModerated{Ref: p.Ref(), Reason: p.Reason, ReviewedAt: p.ReviewedAt})
+		w.emit("posts", &domain.PostModerated{Ref: p.Ref(), Reason: p.Reason, ReviewedAt: p.ReviewedAt})
 	case n < 9:
 		if p.ShownRev == p.Rev {
 			p.ShownTitle, p.ShownBody = p.Title, p.Body
 		}
 		p.Title, p.Body = w.text(), w.text()
-		p.Rev, p.Moved, p.Status, p.Reason, p.EditedAt = p.Rev+1, p.Moved+1, ticketing.Pending, "", w.now
-		w.emit("posts", &ticketing.PostEdited{Post: *p})
+		p.Rev, p.Moved, p.Status, p.Reason, p.EditedAt = p.Rev+1, p.Moved+1, domain.Pending, "", w.now
+		w.emit("posts", &domain.PostEdited{Post: *p})
 	default:
 		p.Deleted, p.ShownRev, p.Moved = true, 0, p.Moved+1
 		p.Title, p.Body, p.ShownTitle, p.ShownBody = "", "", "", ""
-		w.emit("posts", &ticketing.PostDeleted{Post: *p})
+		w.emit("posts", &domain.PostDeleted{Post: *p})
 	}
 }
 
@@ -202,48 +202,48 @@ func (w *world) changeComment() {
 		if w.decide(&c.Content) {
 			c.ShownText = ""
 		}
-		w.emit("comments", &ticketing.CommentModerated{ID: c.ID, Post: c.Post, Author: c.Author.ID, Rev: c.Rev,
+		w.emit("comments", &domain.CommentModerated{ID: c.ID, Post: c.Post, Author: c.Author.ID, Rev: c.Rev,
 			Moved: c.Moved, Status: c.Status, Reason: c.Reason, ReviewedAt: c.ReviewedAt})
 	case n < 9:
 		if c.ShownRev == c.Rev {
 			c.ShownText = c.Text
 		}
 		c.Text = w.text()
-		c.Rev, c.Moved, c.Status, c.Reason, c.EditedAt = c.Rev+1, c.Moved+1, ticketing.Pending, "", w.now
-		w.emit("comments", &ticketing.CommentEdited{Comment: *c})
+		c.Rev, c.Moved, c.Status, c.Reason, c.EditedAt = c.Rev+1, c.Moved+1, domain.Pending, "", w.now
+		w.emit("comments", &domain.CommentEdited{Comment: *c})
 	default:
 		c.Deleted, c.ShownRev, c.Moved, c.Text, c.ShownText = true, 0, c.Moved+1, "", ""
-		w.emit("comments", &ticketing.CommentDeleted{Comment: *c})
+		w.emit("comments", &domain.CommentDeleted{Comment: *c})
 	}
 }
 
 func (w *world) openTicket() {
-	t := &ticketing.Ticket{ID: w.id(ticketing.Slot(w.rng.IntN(ticketing.Slots)), w.now), Kind: ticketing.TicketReport,
-		State: ticketing.TicketOpen, Opener: w.author().ID, Text: w.text(), CreatedAt: w.now, Moved: 1}
+	t := &domain.Ticket{ID: w.id(domain.Slot(w.rng.IntN(domain.Slots)), w.now), Kind: domain.TicketReport,
+		State: domain.TicketOpen, Opener: w.author().ID, Text: w.text(), CreatedAt: w.now, Moved: 1}
 	switch w.rng.IntN(7) {
 	case 4:
-		t.Kind, t.Opener, t.Rule = ticketing.TicketRule, ticketing.ID{}, "links"
+		t.Kind, t.Opener, t.Rule = domain.TicketRule, domain.ID{}, "links"
 	case 0, 1:
-		t.Kind, t.Opener, t.Author = ticketing.TicketHeld, ticketing.ID{}, w.author().ID
+		t.Kind, t.Opener, t.Author = domain.TicketHeld, domain.ID{}, w.author().ID
 	case 2:
-		t.Kind = ticketing.TicketSupport
+		t.Kind = domain.TicketSupport
 	case 3:
-		t.Kind, t.Author = ticketing.TicketAppeal, t.Opener
+		t.Kind, t.Author = domain.TicketAppeal, t.Opener
 	default:
 		t.Author = w.author().ID
 	}
 	if c, ok := pick(w, w.comments); ok && w.rng.IntN(2) == 0 {
-		t.Item, t.Subject, t.Post = ticketing.KindComment, c.ID, c.Post
+		t.Item, t.Subject, t.Post = domain.KindComment, c.ID, c.Post
 	} else if p, ok := pick(w, w.posts); ok {
-		t.Item, t.Subject = ticketing.KindPost, p.ID
+		t.Item, t.Subject = domain.KindPost, p.ID
 	}
 	w.tickets = append(w.tickets, t)
-	w.emit("tickets", &ticketing.TicketOpened{Ticket: *t})
+	w.emit("tickets", &domain.TicketOpened{Ticket: *t})
 }
 
 func (w *world) changeTicket() {
 	t, ok := pick(w, w.tickets)
-	if !ok || t.State == ticketing.TicketClosed {
+	if !ok || t.State == domain.TicketClosed {
 		return
 	}
 	t.Moved++
@@ -253,24 +253,24 @@ func (w *world) changeTicket() {
 	case 2:
 		t.ClaimedBy, t.ClaimedUntil = w.author(), w.now.Add(time.Duration(w.rng.IntN(1000))*time.Millisecond)
 	case 3:
-		t.ClaimedBy, t.ClaimedUntil = ticketing.Author{}, time.Time{}
+		t.ClaimedBy, t.ClaimedUntil = domain.Author{}, time.Time{}
 	case 4:
 		t.EscalatedAt = w.now
 	case 5:
 		t.AnsweredAt = w.now
 	default:
-		t.State, t.Outcome, t.ClosedAt, t.DecidedBy = ticketing.TicketClosed, "approve", w.now, w.author().ID
-		t.ClaimedBy, t.ClaimedUntil = ticketing.Author{}, time.Time{}
-		w.emit("tickets", &ticketing.TicketDecided{Ticket: *t})
+		t.State, t.Outcome, t.ClosedAt, t.DecidedBy = domain.TicketClosed, "approve", w.now, w.author().ID
+		t.ClaimedBy, t.ClaimedUntil = domain.Author{}, time.Time{}
+		w.emit("tickets", &domain.TicketDecided{Ticket: *t})
 		return
 	}
-	w.emit("tickets", &ticketing.TicketChanged{Ticket: *t})
+	w.emit("tickets", &domain.TicketChanged{Ticket: *t})
 }
 
 func (w *world) readNotices() {
 	user := w.author().ID
 	w.read[user] = w.now
-	w.emit("users", &ticketing.NoticesRead{User: user, UpTo: w.now})
+	w.emit("users", &domain.NoticesRead{User: user, UpTo: w.now})
 }
 
 func (w *world) step() {
@@ -298,27 +298,27 @@ func (w *world) step() {
 }
 
 // state is a consistent view of a source as synthetic events.
-func (w *world) state(s Source) (events []ticketing.Event, to Cursor) {
-	add := func(service string, d ticketing.EventData) {
+func (w *world) state(s Source) (events []domain.Event, to Cursor) {
+	add := func(service string, d domain.EventData) {
 		typ, subject, _, _ := d.Header()
 		if sourceOf(service, subject) == s {
-			events = append(events, ticketing.Event{Type: typ, Subject: subject, Data: d})
+			events = append(events, domain.Event{Type: typ, Subject: subject, Data: d})
 		}
 	}
 	for _, u := range w.users {
-		add("users", &ticketing.UserSignedUp{User: *u})
+		add("users", &domain.UserSignedUp{User: *u})
 	}
 	for user, at := range w.read {
-		add("users", &ticketing.NoticesRead{User: user, UpTo: at})
+		add("users", &domain.NoticesRead{User: user, UpTo: at})
 	}
 	for _, p := range w.posts {
-		add("posts", &ticketing.PostCreated{Post: *p})
+		add("posts", &domain.PostCreated{Post: *p})
 	}
 	for _, c := range w.comments {
-		add("comments", &ticketing.CommentCreated{Comment: *c})
+		add("comments", &domain.CommentCreated{Comment: *c})
 	}
 	for _, t := range w.tickets {
-		add("tickets", &ticketing.TicketOpened{Ticket: *t})
+		add("tickets", &domain.TicketOpened{Ticket: *t})
 	}
 	w.rng.Shuffle(len(events), func(i, j int) { events[i], events[j] = events[j], events[i] })
 	return events, Cursor{1, uint64(len(w.logs[s]))}

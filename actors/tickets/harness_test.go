@@ -13,7 +13,7 @@ import (
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/runtime/replica"
 	"ticketing/runtime/shard"
 	"ticketing/runtime/store"
@@ -22,10 +22,10 @@ import (
 
 // emit makes the test's producer tell of something, in moderation's name.
 type emit struct {
-	ticketing.Meta `cbor:"1,keyasint"`
-	Decision       *ticketing.Decision      `cbor:"2,keyasint,omitempty"`
-	Gone           *ticketing.Withdrawn     `cbor:"3,keyasint,omitempty"`
-	Plugin         *ticketing.PluginChanged `cbor:"4,keyasint,omitempty"`
+	domain.Meta `cbor:"1,keyasint"`
+	Decision    *domain.Decision      `cbor:"2,keyasint,omitempty"`
+	Gone        *domain.Withdrawn     `cbor:"3,keyasint,omitempty"`
+	Plugin      *domain.PluginChanged `cbor:"4,keyasint,omitempty"`
 }
 
 const opEmit = 1
@@ -33,7 +33,7 @@ const opEmit = 1
 func producer() shard.Spec {
 	return shard.Spec{Service: "moderation", Handlers: []shard.Handler{shard.Command(opEmit, func(tx *shard.Tx, c *emit) (int, error) {
 		if c.Decision != nil {
-			tx.Emit(&ticketing.Moderated{Decision: *c.Decision})
+			tx.Emit(&domain.Moderated{Decision: *c.Decision})
 		} else {
 			tx.Emit(c.Gone)
 		}
@@ -43,7 +43,7 @@ func producer() shard.Spec {
 
 // registry makes the test's producer tell of something, in control's name.
 func registry() shard.Spec {
-	return shard.Spec{Service: ticketing.ServiceControl, Handlers: []shard.Handler{shard.Command(opEmit, func(tx *shard.Tx, c *emit) (int, error) {
+	return shard.Spec{Service: domain.ServiceControl, Handlers: []shard.Handler{shard.Command(opEmit, func(tx *shard.Tx, c *emit) (int, error) {
 		tx.Emit(c.Plugin)
 		return 0, nil
 	})}}
@@ -103,7 +103,7 @@ func newDesk(t *testing.T) *desk {
 	d.format.Store(int64(wire.Formats().Newest))
 	quiet := slog.New(slog.NewTextHandler(io.Discard, nil))
 	fatal := func(err error) { t.Error(err) }
-	node, err := store.Open(store.Options{FS: vfs.NewMem(), Dir: "data", Services: []string{"moderation", ticketing.ServiceControl, Name}, Fatal: fatal, Logger: quiet})
+	node, err := store.Open(store.Options{FS: vfs.NewMem(), Dir: "data", Services: []string{"moderation", domain.ServiceControl, Name}, Fatal: fatal, Logger: quiet})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -149,7 +149,7 @@ func newDesk(t *testing.T) *desk {
 // Poll implements shard.Source.
 func (d *desk) Acked(string, int, shard.Consumer, uint64) {} // polls tell
 
-func (d *desk) Poll(ctx context.Context, name string, _ int, c shard.Consumer, after shard.Cursor, durable uint64, wait time.Duration) ([]ticketing.Event, shard.Cursor, error) {
+func (d *desk) Poll(ctx context.Context, name string, _ int, c shard.Consumer, after shard.Cursor, durable uint64, wait time.Duration) ([]domain.Event, shard.Cursor, error) {
 	a := d.actors[name]
 	if a == nil {
 		return nil, after, errors.New("there is no such producer")
@@ -170,33 +170,33 @@ func (d *desk) ask(service string, code uint16, cmd any) (any, error) {
 	}
 }
 
-func (d *desk) meta() ticketing.Meta {
+func (d *desk) meta() domain.Meta {
 	d.n++
-	return ticketing.Meta{ID: ticketing.NewCommandID(d.at, d.n), At: d.at}
+	return domain.Meta{ID: domain.NewCommandID(d.at, d.n), At: d.at}
 }
 
 // do sends a command and fails unless it ends with the kind.
-func (d *desk) do(want ticketing.Kind, code uint16, cmd any) ticketing.Ticket {
+func (d *desk) do(want domain.Kind, code uint16, cmd any) domain.Ticket {
 	d.t.Helper()
 	v, err := d.ask(Name, code, cmd)
-	if ticketing.KindOf(err) != want {
+	if domain.KindOf(err) != want {
 		d.t.Fatalf("%T: %v, want %v", cmd, err, want)
 	}
 	if err != nil {
-		return ticketing.Ticket{}
+		return domain.Ticket{}
 	}
-	return v.(ticketing.TicketChange).Ticket
+	return v.(domain.TicketChange).Ticket
 }
 
 // decided tells of a decision, and gone of a deletion, and both wait until the service has heard.
-func (d *desk) decided(dec ticketing.Decision) { d.tell(&emit{Meta: d.meta(), Decision: &dec}) }
+func (d *desk) decided(dec domain.Decision) { d.tell(&emit{Meta: d.meta(), Decision: &dec}) }
 
-func (d *desk) gone(e ticketing.Withdrawn) { d.tell(&emit{Meta: d.meta(), Gone: &e}) }
+func (d *desk) gone(e domain.Withdrawn) { d.tell(&emit{Meta: d.meta(), Gone: &e}) }
 
 // tell emits an event and another one behind it, whose ticket tells that the first has been applied.
 func (d *desk) tell(e *emit) {
 	d.t.Helper()
-	last := ticketing.Decision{Kind: ticketing.KindPost, Subject: ticketing.NewID(0, d.at, d.n), Rev: 1, Author: ticketing.NewID(0, d.at, 7), Status: ticketing.Held}
+	last := domain.Decision{Kind: domain.KindPost, Subject: domain.NewID(0, d.at, d.n), Rev: 1, Author: domain.NewID(0, d.at, 7), Status: domain.Held}
 	for _, e := range []*emit{e, {Meta: d.meta(), Decision: &last}} {
 		if _, err := d.ask("moderation", opEmit, e); err != nil {
 			d.t.Fatal(err)
@@ -209,18 +209,18 @@ func (d *desk) tell(e *emit) {
 }
 
 // heldTicket is the id of the ticket that a decision opens.
-func (d *desk) heldTicket(dec *ticketing.Decision) ticketing.ID {
-	return ticketing.NewID(dec.Author.Slot(), d.at, ticketing.Hash64([]byte("held"), dec.Subject[:], binary.BigEndian.AppendUint32(nil, dec.Rev)))
+func (d *desk) heldTicket(dec *domain.Decision) domain.ID {
+	return domain.NewID(dec.Author.Slot(), d.at, domain.Hash64([]byte("held"), dec.Subject[:], binary.BigEndian.AppendUint32(nil, dec.Rev)))
 }
 
 // read returns a ticket with its timeline, in short.
-func (d *desk) read(id ticketing.ID) (ticketing.Ticket, []string) {
+func (d *desk) read(id domain.ID) (domain.Ticket, []string) {
 	d.t.Helper()
 	v, err := d.ask(Name, opCase, &byID{id})
 	if err != nil {
 		d.t.Fatal(err)
 	}
-	c := v.(ticketing.TicketCase)
+	c := v.(domain.TicketCase)
 	var lines []string
 	for i, e := range c.Timeline {
 		if int(e.N) != i+1 {

@@ -3,32 +3,32 @@ package tickets
 import (
 	"encoding/binary"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/runtime/shard"
 )
 
-func outsideKey(author, subject ticketing.ID, rev uint32) shard.Key {
+func outsideKey(author, subject domain.ID, rev uint32) shard.Key {
 	return binary.BigEndian.AppendUint32(shard.KeyOf(tableOutside, author, subject[:]), rev)
 }
 
 // expire takes a text of another system out of the tickets about it, with its author's name and words. What moderators
 // did stays. A ticket that is still open has nothing left to decide.
-func expire(tx *shard.Tx, e *ticketing.Withdrawn) {
+func expire(tx *shard.Tx, e *domain.Withdrawn) {
 	tx.Scan(outsideKey(e.Author, e.Subject, e.Rev), func(k shard.Key, decode func(any)) bool {
-		var id ticketing.ID
-		var t ticketing.Ticket
+		var id domain.ID
+		var t domain.Ticket
 		decode(&id)
 		if tx.Delete(k); !tx.Get(key(id), &t) {
 			return true
 		}
-		t.Outside = &ticketing.OutsideText{Space: t.Outside.Space, Key: t.Outside.Key, Writer: t.Outside.Writer}
-		var first ticketing.TicketEntry
-		if t.Kind == ticketing.TicketAppeal && tx.Get(entryKey(id, 1), &first) {
+		t.Outside = &domain.OutsideText{Space: t.Outside.Space, Key: t.Outside.Key, Writer: t.Outside.Writer}
+		var first domain.TicketEntry
+		if t.Kind == domain.TicketAppeal && tx.Get(entryKey(id, 1), &first) {
 			t.Text, first.Text, first.By.Name = "", "", ""
 			tx.Put(entryKey(id, 1), &first)
 		}
-		if t.State == ticketing.TicketOpen {
-			closeOpen(tx, &t, ticketing.OutcomeWithdrawn, "It was deleted.")
+		if t.State == domain.TicketOpen {
+			closeOpen(tx, &t, domain.OutcomeWithdrawn, "It was deleted.")
 		} else {
 			changed(tx, &t)
 		}

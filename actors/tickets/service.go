@@ -5,7 +5,7 @@ package tickets
 import (
 	"encoding/binary"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/runtime/shard"
 )
 
@@ -43,15 +43,15 @@ func New() shard.Spec {
 		},
 		Subscriptions: []shard.Subscription{{
 			Producer: "moderation", Route: shard.ByAuthor,
-			On: map[ticketing.EventType]shard.EventHandler{
-				ticketing.EvModerated:   shard.On(s.moderated),
-				ticketing.EvPostDecided: shard.On(s.moderated),
-				ticketing.EvWithdrawn:   shard.On(s.withdrawn),
+			On: map[domain.EventType]shard.EventHandler{
+				domain.EvModerated:   shard.On(s.moderated),
+				domain.EvPostDecided: shard.On(s.moderated),
+				domain.EvWithdrawn:   shard.On(s.withdrawn),
 			},
 		}, {
-			Producer: ticketing.ServiceControl, Shards: 1, Route: shard.ByAuthor, // nobody's: the first slot
-			On: map[ticketing.EventType]shard.EventHandler{
-				ticketing.EvPluginChanged: shard.On(s.pluginChanged),
+			Producer: domain.ServiceControl, Shards: 1, Route: shard.ByAuthor, // nobody's: the first slot
+			On: map[domain.EventType]shard.EventHandler{
+				domain.EvPluginChanged: shard.On(s.pluginChanged),
 			},
 		}},
 		Export: export,
@@ -67,40 +67,40 @@ const (
 	tableOutside = 'x' // author id, subject id, revision(4), ticket id → id of a ticket that has another system's text
 )
 
-func key(id ticketing.ID) shard.Key { return shard.KeyOf(tableTicket, id) }
+func key(id domain.ID) shard.Key { return shard.KeyOf(tableTicket, id) }
 
-func openKey(author ticketing.ID, kind ticketing.TicketKind, subject ticketing.ID) shard.Key {
+func openKey(author domain.ID, kind domain.TicketKind, subject domain.ID) shard.Key {
 	return shard.KeyAt(tableOpen, author.Slot(), []byte{byte(kind)}, subject[:])
 }
 
 // aboutKey is where an open ticket is found by what it is about; nil for a request for help.
-func aboutKey(t *ticketing.Ticket) shard.Key {
+func aboutKey(t *domain.Ticket) shard.Key {
 	switch t.Kind {
-	case ticketing.TicketSupport:
+	case domain.TicketSupport:
 		return nil
-	case ticketing.TicketRule:
-		return openKey(ticketing.ID{}, t.Kind, aboutRule(t.Rule))
+	case domain.TicketRule:
+		return openKey(domain.ID{}, t.Kind, aboutRule(t.Rule))
 	}
 	return openKey(t.Author, t.Kind, t.Subject)
 }
 
-func entryKey(ticket ticketing.ID, n uint32) shard.Key {
+func entryKey(ticket domain.ID, n uint32) shard.Key {
 	return binary.BigEndian.AppendUint32(shard.KeyOf(tableEntry, ticket), n)
 }
 
-func appealKey(author, subject ticketing.ID, rev uint32) shard.Key {
+func appealKey(author, subject domain.ID, rev uint32) shard.Key {
 	return binary.BigEndian.AppendUint32(shard.KeyOf(tableAppeal, author, subject[:]), rev)
 }
 
 // export emits every ticket as it is, for projections that begin from nothing.
-func export(v *shard.View, emit func(ticketing.EventData) error) (err error) {
+func export(v *shard.View, emit func(domain.EventData) error) (err error) {
 	v.Scan(nil, func(k shard.Key, decode func(any)) bool {
 		if k.Table() != tableTicket {
 			return true
 		}
-		var t ticketing.Ticket
+		var t domain.Ticket
 		decode(&t)
-		err = emit(&ticketing.TicketOpened{Ticket: t})
+		err = emit(&domain.TicketOpened{Ticket: t})
 		return err == nil
 	})
 	return err

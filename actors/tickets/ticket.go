@@ -4,69 +4,69 @@ import (
 	"encoding/binary"
 	"slices"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/runtime/shard"
 )
 
 type service struct{}
 
 type byID struct {
-	ID ticketing.ID `cbor:"1,keyasint"`
+	ID domain.ID `cbor:"1,keyasint"`
 }
 
 // maxReporters bounds how many reporters a ticket names; later reports of the same item join without a name.
 const maxReporters = 100
 
 // open takes a report, an appeal, or a call for help.
-func (s *service) open(tx *shard.Tx, c *ticketing.OpenTicket) (ticketing.TicketChange, error) {
+func (s *service) open(tx *shard.Tx, c *domain.OpenTicket) (domain.TicketChange, error) {
 	const op = "tickets.open"
-	if err := ticketing.CheckTicketText("text", c.Text); err != nil {
-		return ticketing.TicketChange{}, ticketing.Wrap(op, err)
+	if err := domain.CheckTicketText("text", c.Text); err != nil {
+		return domain.TicketChange{}, domain.Wrap(op, err)
 	}
-	t := ticketing.Ticket{ID: c.ID, Kind: c.Kind, State: ticketing.TicketOpen, Opener: c.By.ID, Text: c.Text,
+	t := domain.Ticket{ID: c.ID, Kind: c.Kind, State: domain.TicketOpen, Opener: c.By.ID, Text: c.Text,
 		CreatedAt: tx.At(), Space: c.Space}
 	switch c.Kind {
-	case ticketing.TicketSupport:
-	case ticketing.TicketReport:
+	case domain.TicketSupport:
+	case domain.TicketReport:
 		if joined, ok := join(tx, c); ok {
-			return ticketing.TicketChange{Ticket: joined}, nil
+			return domain.TicketChange{Ticket: joined}, nil
 		}
 		about(tx, &t, c)
-		t.Reporters = []ticketing.ID{c.By.ID}
-	case ticketing.TicketAppeal:
+		t.Reporters = []domain.ID{c.By.ID}
+	case domain.TicketAppeal:
 		if err := appeal(tx, &t, c); err != nil {
-			return ticketing.TicketChange{}, ticketing.Wrap(op, err)
+			return domain.TicketChange{}, domain.Wrap(op, err)
 		}
 	default:
-		return ticketing.TicketChange{}, ticketing.InvalidField("kind", "A ticket that you open is a report, an appeal, or asks for support.")
+		return domain.TicketChange{}, domain.InvalidField("kind", "A ticket that you open is a report, an appeal, or asks for support.")
 	}
-	record(tx, &t, ticketing.TicketEntry{Kind: ticketing.EntryOpened, By: author(c.By), Text: c.Text})
+	record(tx, &t, domain.TicketEntry{Kind: domain.EntryOpened, By: author(c.By), Text: c.Text})
 	put(tx, &t)
-	tx.Emit(&ticketing.TicketOpened{Ticket: t})
-	return ticketing.TicketChange{Ticket: t}, nil
+	tx.Emit(&domain.TicketOpened{Ticket: t})
+	return domain.TicketChange{Ticket: t}, nil
 }
 
 // about sets the item that a ticket is about, and makes the ticket the open one of its kind about it.
-func about(tx *shard.Tx, t *ticketing.Ticket, c *ticketing.OpenTicket) {
+func about(tx *shard.Tx, t *domain.Ticket, c *domain.OpenTicket) {
 	t.Item, t.Subject, t.Rev, t.Author, t.Post, t.Outside = c.Item, c.Subject, c.Rev, c.Author, c.Post, c.Outside
 	tx.Put(openKey(t.Author, t.Kind, t.Subject), t.ID)
 }
 
 // appeal makes the ticket an appeal, once per revision, and only the author's.
-func appeal(tx *shard.Tx, t *ticketing.Ticket, c *ticketing.OpenTicket) error {
+func appeal(tx *shard.Tx, t *domain.Ticket, c *domain.OpenTicket) error {
 	if c.By.ID != c.Author {
-		return ticketing.CodeNotAuthor.Errorf("Only the author may appeal.")
+		return domain.CodeNotAuthor.Errorf("Only the author may appeal.")
 	}
-	var origin ticketing.Ticket
-	if !c.Origin.IsZero() && tx.Get(key(c.Origin), &origin) && origin.State == ticketing.TicketOpen {
-		return ticketing.Errorf(ticketing.Conflict, "The decision was taken back just now. A moderator will look at it again.")
+	var origin domain.Ticket
+	if !c.Origin.IsZero() && tx.Get(key(c.Origin), &origin) && origin.State == domain.TicketOpen {
+		return domain.Errorf(domain.Conflict, "The decision was taken back just now. A moderator will look at it again.")
 	}
 	once := appealKey(c.Author, c.Subject, c.Rev)
 	if tx.Has(once) {
-		return ticketing.CodeAppealed.Errorf("You have already appealed against this decision.")
+		return domain.CodeAppealed.Errorf("You have already appealed against this decision.")
 	}
-	if older, ok := openAbout(tx, c.Author, ticketing.TicketAppeal, c.Subject); ok {
-		closeOpen(tx, &older, ticketing.OutcomeSuperseded, "The author has appealed about a newer version.")
+	if older, ok := openAbout(tx, c.Author, domain.TicketAppeal, c.Subject); ok {
+		closeOpen(tx, &older, domain.OutcomeSuperseded, "The author has appealed about a newer version.")
 	}
 	t.Origin = c.Origin
 	tx.Put(once, t.ID)
@@ -75,90 +75,90 @@ func appeal(tx *shard.Tx, t *ticketing.Ticket, c *ticketing.OpenTicket) error {
 }
 
 // join adds a report to the open ticket about the same item, if there is one.
-func join(tx *shard.Tx, c *ticketing.OpenTicket) (ticketing.Ticket, bool) {
+func join(tx *shard.Tx, c *domain.OpenTicket) (domain.Ticket, bool) {
 	t, ok := openAbout(tx, c.Author, c.Kind, c.Subject)
 	if !ok || slices.Contains(t.Reporters, c.By.ID) {
 		return t, ok
 	}
 	if len(t.Reporters) < maxReporters {
 		t.Reporters = append(t.Reporters, c.By.ID)
-		record(tx, &t, ticketing.TicketEntry{Kind: ticketing.EntryJoined, By: author(c.By), Text: c.Text})
+		record(tx, &t, domain.TicketEntry{Kind: domain.EntryJoined, By: author(c.By), Text: c.Text})
 	}
 	put(tx, &t)
-	tx.Emit(&ticketing.TicketChanged{Ticket: t, Reported: true})
+	tx.Emit(&domain.TicketChanged{Ticket: t, Reported: true})
 	return t, true
 }
 
 // openAbout finds the open ticket of a kind about an item.
-func openAbout(tx *shard.Tx, author ticketing.ID, kind ticketing.TicketKind, subject ticketing.ID) (t ticketing.Ticket, ok bool) {
-	var id ticketing.ID
-	ok = tx.Get(openKey(author, kind, subject), &id) && tx.Get(key(id), &t) && t.State == ticketing.TicketOpen
+func openAbout(tx *shard.Tx, author domain.ID, kind domain.TicketKind, subject domain.ID) (t domain.Ticket, ok bool) {
+	var id domain.ID
+	ok = tx.Get(openKey(author, kind, subject), &id) && tx.Get(key(id), &t) && t.State == domain.TicketOpen
 	return t, ok
 }
 
 // find finds a ticket for a moderator.
-func find(tx *shard.Tx, id ticketing.ID, by ticketing.Principal, what string) (t ticketing.Ticket, err error) {
+func find(tx *shard.Tx, id domain.ID, by domain.Principal, what string) (t domain.Ticket, err error) {
 	if !by.Roles.Moderates() {
-		return t, ticketing.Errorf(ticketing.Forbidden, "Only a moderator may %s a ticket.", what)
+		return t, domain.Errorf(domain.Forbidden, "Only a moderator may %s a ticket.", what)
 	}
 	if !tx.Get(key(id), &t) || !t.VisibleTo(by) || !by.Moderates(t.Space) {
-		return t, ticketing.Errorf(ticketing.NotFound, "There is no such ticket.")
+		return t, domain.Errorf(domain.NotFound, "There is no such ticket.")
 	}
 	return t, nil
 }
 
 // load finds a ticket that a moderator wants to change: open, and not claimed by somebody else.
-func load(tx *shard.Tx, id ticketing.ID, by ticketing.Principal, what string) (ticketing.Ticket, error) {
+func load(tx *shard.Tx, id domain.ID, by domain.Principal, what string) (domain.Ticket, error) {
 	t, err := find(tx, id, by, what)
 	if err != nil {
 		return t, err
 	}
-	if t.State != ticketing.TicketOpen {
-		return t, ticketing.CodeTicketClosed.Errorf("This ticket is already closed.")
+	if t.State != domain.TicketOpen {
+		return t, domain.CodeTicketClosed.Errorf("This ticket is already closed.")
 	}
 	if t.Claimed(tx.At()) && t.ClaimedBy.ID != by.ID {
-		return t, ticketing.CodeTicketClaimed.Errorf("%s is working on this ticket until %s.", ticketing.Isolated(t.ClaimedBy.Name), t.ClaimedUntil.UTC().Format("15:04:05 UTC"))
+		return t, domain.CodeTicketClaimed.Errorf("%s is working on this ticket until %s.", domain.Isolated(t.ClaimedBy.Name), t.ClaimedUntil.UTC().Format("15:04:05 UTC"))
 	}
 	return t, nil
 }
 
 // decide closes a ticket as a moderator says. What it says about an item travels to moderation.
-func (s *service) decide(tx *shard.Tx, c *ticketing.DecideTicket) (ticketing.TicketChange, error) {
+func (s *service) decide(tx *shard.Tx, c *domain.DecideTicket) (domain.TicketChange, error) {
 	t, err := load(tx, c.ID, c.By, "decide")
 	if err != nil {
-		return ticketing.TicketChange{}, err
+		return domain.TicketChange{}, err
 	}
 	if c.Note != "" {
-		if err := ticketing.CheckTicketText("note", c.Note); err != nil {
-			return ticketing.TicketChange{}, ticketing.Wrap("tickets.decide", err)
+		if err := domain.CheckTicketText("note", c.Note); err != nil {
+			return domain.TicketChange{}, domain.Wrap("tickets.decide", err)
 		}
 	}
-	if c.IfMatch != ticketing.AnyMatch && c.IfMatch != t.Moved {
-		return ticketing.TicketChange{}, ticketing.Errorf(ticketing.Precondition, "The ticket has changed since you read it.")
+	if c.IfMatch != domain.AnyMatch && c.IfMatch != t.Moved {
+		return domain.TicketChange{}, domain.Errorf(domain.Precondition, "The ticket has changed since you read it.")
 	}
-	var origin ticketing.Ticket
+	var origin domain.Ticket
 	if !t.Origin.IsZero() {
 		tx.Get(key(t.Origin), &origin)
 	}
 	if err := t.Impartial(c.By, origin); err != nil {
-		return ticketing.TicketChange{}, err
+		return domain.TicketChange{}, err
 	}
 	switch {
-	case c.Outcome == ticketing.OutcomeAnswered && (t.Kind == ticketing.TicketReport || t.Kind == ticketing.TicketSupport || t.Kind == ticketing.TicketRule):
-	case (c.Outcome == ticketing.OutcomeApprove || c.Outcome == ticketing.OutcomeReject) && t.Item != 0:
+	case c.Outcome == domain.OutcomeAnswered && (t.Kind == domain.TicketReport || t.Kind == domain.TicketSupport || t.Kind == domain.TicketRule):
+	case (c.Outcome == domain.OutcomeApprove || c.Outcome == domain.OutcomeReject) && t.Item != 0:
 	default:
-		return ticketing.TicketChange{}, ticketing.InvalidField("outcome", "A %s ticket cannot end with %q.", t.Kind, c.Outcome)
+		return domain.TicketChange{}, domain.InvalidField("outcome", "A %s ticket cannot end with %q.", t.Kind, c.Outcome)
 	}
 	t.Note, t.DecidedBy = c.Note, c.By.ID
-	record(tx, &t, ticketing.TicketEntry{Kind: ticketing.EntryDecided, By: author(c.By), Staff: true, Text: c.Note, Outcome: c.Outcome})
+	record(tx, &t, domain.TicketEntry{Kind: domain.EntryDecided, By: author(c.By), Staff: true, Text: c.Note, Outcome: c.Outcome})
 	end(tx, &t, c.Outcome)
-	tx.Emit(&ticketing.TicketDecided{Ticket: t})
-	return ticketing.TicketChange{Ticket: t}, nil
+	tx.Emit(&domain.TicketDecided{Ticket: t})
+	return domain.TicketChange{Ticket: t}, nil
 }
 
 // end closes a ticket.
-func end(tx *shard.Tx, t *ticketing.Ticket, outcome string) {
-	t.State, t.Outcome, t.ClosedAt = ticketing.TicketClosed, outcome, tx.At()
+func end(tx *shard.Tx, t *domain.Ticket, outcome string) {
+	t.State, t.Outcome, t.ClosedAt = domain.TicketClosed, outcome, tx.At()
 	unclaim(t)
 	put(tx, t)
 	if about := aboutKey(t); about != nil {
@@ -167,14 +167,14 @@ func end(tx *shard.Tx, t *ticketing.Ticket, outcome string) {
 }
 
 // closeOpen closes a ticket that has nothing left to decide.
-func closeOpen(tx *shard.Tx, t *ticketing.Ticket, outcome, why string) {
-	record(tx, t, ticketing.TicketEntry{Kind: ticketing.EntryClosed, Text: why, Outcome: outcome})
+func closeOpen(tx *shard.Tx, t *domain.Ticket, outcome, why string) {
+	record(tx, t, domain.TicketEntry{Kind: domain.EntryClosed, Text: why, Outcome: outcome})
 	end(tx, t, outcome)
-	tx.Emit(&ticketing.TicketChanged{Ticket: *t})
+	tx.Emit(&domain.TicketChanged{Ticket: *t})
 }
 
 // put writes a ticket that has changed.
-func put(tx *shard.Tx, t *ticketing.Ticket) {
+func put(tx *shard.Tx, t *domain.Ticket) {
 	if t.Moved++; t.Moved == 1 && t.Outside != nil {
 		tx.Put(append(outsideKey(t.Author, t.Subject, t.Rev), t.ID[:]...), t.ID)
 	}
@@ -183,14 +183,14 @@ func put(tx *shard.Tx, t *ticketing.Ticket) {
 
 // moderated opens a ticket for what is held, and closes those about what a decision has overtaken. Only then is
 // anything read: nearly all decisions are about a first revision, which no ticket can be about yet.
-func (s *service) moderated(tx *shard.Tx, _ *ticketing.Event, e *ticketing.Moderated) error {
+func (s *service) moderated(tx *shard.Tx, _ *domain.Event, e *domain.Moderated) error {
 	d := &e.Decision
-	waits := d.Status == ticketing.Held && (d.Ticket.IsZero() || d.Late() || restored(tx, d))
+	waits := d.Status == domain.Held && (d.Ticket.IsZero() || d.Late() || restored(tx, d))
 	human := !d.Ticket.IsZero() && !waits // somebody decided, or took that back
 	stays := false
 	// External content may count its revisions from 0.
-	edit := d.Rev > 1 || d.Rev == 1 && d.Kind == ticketing.KindText
-	if human || edit || d.Status == ticketing.Held { // most decisions are none of these, and find nothing to close
+	edit := d.Rev > 1 || d.Rev == 1 && d.Kind == domain.KindText
+	if human || edit || d.Status == domain.Held { // most decisions are none of these, and find nothing to close
 		stays = overtaken(tx, d, human)
 	}
 	if e.Removal != nil {
@@ -199,35 +199,35 @@ func (s *service) moderated(tx *shard.Tx, _ *ticketing.Event, e *ticketing.Moder
 	if stays {
 		return nil
 	}
-	if human || d.Status != ticketing.Held {
+	if human || d.Status != domain.Held {
 		return nil
 	}
 	rev := binary.BigEndian.AppendUint32(nil, d.Rev)
-	t := ticketing.Ticket{ID: ticketing.NewID(d.Author.Slot(), tx.At(), ticketing.Hash64([]byte("held"), d.Subject[:], rev)),
-		Kind: ticketing.TicketHeld, State: ticketing.TicketOpen, Item: d.Kind, Subject: d.Subject, Rev: d.Rev, Author: d.Author,
+	t := domain.Ticket{ID: domain.NewID(d.Author.Slot(), tx.At(), domain.Hash64([]byte("held"), d.Subject[:], rev)),
+		Kind: domain.TicketHeld, State: domain.TicketOpen, Item: d.Kind, Subject: d.Subject, Rev: d.Rev, Author: d.Author,
 		Text: d.Reason, CreatedAt: tx.At(), Post: d.Post, Outside: e.Text, Space: d.Space}
 	tx.Put(openKey(d.Author, t.Kind, t.Subject), t.ID)
-	record(tx, &t, ticketing.TicketEntry{Kind: ticketing.EntryOpened, Text: d.Reason})
+	record(tx, &t, domain.TicketEntry{Kind: domain.EntryOpened, Text: d.Reason})
 	put(tx, &t)
-	tx.Emit(&ticketing.TicketOpened{Ticket: t})
+	tx.Emit(&domain.TicketOpened{Ticket: t})
 	return nil
 }
 
 // overtaken closes the open tickets that a decision leaves without a purpose: about an older revision, or about the
 // same one if a person has decided by another ticket; but an appeal only if that approves the text. It reports whether
 // there is a ticket about this revision or a later one that stays.
-func overtaken(tx *shard.Tx, d *ticketing.Decision, human bool) (stays bool) {
-	for _, kind := range []ticketing.TicketKind{ticketing.TicketHeld, ticketing.TicketAppeal} {
+func overtaken(tx *shard.Tx, d *domain.Decision, human bool) (stays bool) {
+	for _, kind := range []domain.TicketKind{domain.TicketHeld, domain.TicketAppeal} {
 		t, ok := openAbout(tx, d.Author, kind, d.Subject)
 		switch {
 		case !ok || t.ID == d.Ticket:
 		case t.Rev < d.Rev:
-			closeOpen(tx, &t, ticketing.OutcomeSuperseded, "A newer version took its place.")
-		case t.Rev == d.Rev && d.Late() && kind == ticketing.TicketHeld:
-			closeOpen(tx, &t, ticketing.OutcomeSuperseded, "It could be checked automatically after all.")
-		case t.Rev == d.Rev && human && (kind == ticketing.TicketHeld || d.Status == ticketing.Approved):
-			closeOpen(tx, &t, ticketing.OutcomeSuperseded, "This was settled in another ticket.")
-		case kind == ticketing.TicketHeld:
+			closeOpen(tx, &t, domain.OutcomeSuperseded, "A newer version took its place.")
+		case t.Rev == d.Rev && d.Late() && kind == domain.TicketHeld:
+			closeOpen(tx, &t, domain.OutcomeSuperseded, "It could be checked automatically after all.")
+		case t.Rev == d.Rev && human && (kind == domain.TicketHeld || d.Status == domain.Approved):
+			closeOpen(tx, &t, domain.OutcomeSuperseded, "This was settled in another ticket.")
+		case kind == domain.TicketHeld:
 			stays = true
 		}
 	}
@@ -235,14 +235,14 @@ func overtaken(tx *shard.Tx, d *ticketing.Decision, human bool) (stays bool) {
 }
 
 // withdrawn closes the tickets about an item that is gone.
-func (s *service) withdrawn(tx *shard.Tx, _ *ticketing.Event, e *ticketing.Withdrawn) error {
-	if e.Kind == ticketing.KindText {
+func (s *service) withdrawn(tx *shard.Tx, _ *domain.Event, e *domain.Withdrawn) error {
+	if e.Kind == domain.KindText {
 		expire(tx, e)
 		return nil
 	}
-	for _, kind := range []ticketing.TicketKind{ticketing.TicketHeld, ticketing.TicketReport, ticketing.TicketAppeal} {
+	for _, kind := range []domain.TicketKind{domain.TicketHeld, domain.TicketReport, domain.TicketAppeal} {
 		if t, ok := openAbout(tx, e.Author, kind, e.Subject); ok {
-			closeOpen(tx, &t, ticketing.OutcomeWithdrawn, "It was deleted.")
+			closeOpen(tx, &t, domain.OutcomeWithdrawn, "It was deleted.")
 		}
 	}
 	return nil

@@ -3,65 +3,65 @@ package tickets
 import (
 	"time"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/runtime/shard"
 )
 
 // undo takes a decision back: the ticket is open again, and claimed by whoever had decided. What that means for an item
 // is moderation's.
-func (s *service) undo(tx *shard.Tx, c *ticketing.UndoTicket) (ticketing.TicketChange, error) {
-	if err := ticketing.NeedsFormat(tx.Format(), ticketing.UndoFormat); err != nil {
-		return ticketing.TicketChange{}, err
+func (s *service) undo(tx *shard.Tx, c *domain.UndoTicket) (domain.TicketChange, error) {
+	if err := domain.NeedsFormat(tx.Format(), domain.UndoFormat); err != nil {
+		return domain.TicketChange{}, err
 	}
 	t, err := find(tx, c.ID, c.By, "reopen")
 	if err == nil {
 		err = undoable(tx, &t, c.By)
 	}
 	if err != nil {
-		return ticketing.TicketChange{}, err
+		return domain.TicketChange{}, err
 	}
 	if t.Removal() {
 		return restore(tx, &t, c.By), nil
 	}
-	t.State, t.Outcome, t.Note = ticketing.TicketOpen, "", ""
-	t.ClosedAt, t.DecidedBy = time.Time{}, ticketing.ID{}
-	t.ClaimedBy, t.ClaimedUntil = author(c.By), tx.At().Add(ticketing.TicketLease)
+	t.State, t.Outcome, t.Note = domain.TicketOpen, "", ""
+	t.ClosedAt, t.DecidedBy = time.Time{}, domain.ID{}
+	t.ClaimedBy, t.ClaimedUntil = author(c.By), tx.At().Add(domain.TicketLease)
 	if about := aboutKey(&t); about != nil {
 		tx.Put(about, t.ID)
 	}
-	record(tx, &t, ticketing.TicketEntry{Kind: ticketing.EntryReopened, By: author(c.By), Staff: true})
+	record(tx, &t, domain.TicketEntry{Kind: domain.EntryReopened, By: author(c.By), Staff: true})
 	put(tx, &t)
-	tx.Emit(&ticketing.TicketDecided{Ticket: t})
-	return ticketing.TicketChange{Ticket: t}, nil
+	tx.Emit(&domain.TicketDecided{Ticket: t})
+	return domain.TicketChange{Ticket: t}, nil
 }
 
 // undoable returns why somebody may not take the decision of a ticket back, nil if they may.
-func undoable(tx *shard.Tx, t *ticketing.Ticket, by ticketing.Principal) error {
+func undoable(tx *shard.Tx, t *domain.Ticket, by domain.Principal) error {
 	about := aboutKey(t)
 	switch {
-	case t.State == ticketing.TicketOpen:
-		return ticketing.CodeTicketOpen.Errorf("This ticket is open: there is no decision to undo.")
+	case t.State == domain.TicketOpen:
+		return domain.CodeTicketOpen.Errorf("This ticket is open: there is no decision to undo.")
 	case t.DecidedBy != by.ID:
-		return ticketing.Errorf(ticketing.Forbidden, "Only the person who decided a ticket can undo that.")
+		return domain.Errorf(domain.Forbidden, "Only the person who decided a ticket can undo that.")
 	case !t.Undoable(by, tx.At()):
-		return ticketing.CodeUndoTooLate.Errorf("A decision can only be undone for %d minutes.",
-			ticketing.TicketUndo/time.Minute)
+		return domain.CodeUndoTooLate.Errorf("A decision can only be undone for %d minutes.",
+			domain.TicketUndo/time.Minute)
 	case appealed(tx, t):
-		return ticketing.Errorf(ticketing.Conflict, "The author has appealed, so somebody else will decide.")
+		return domain.Errorf(domain.Conflict, "The author has appealed, so somebody else will decide.")
 	case about != nil && tx.Has(about):
-		return ticketing.Errorf(ticketing.Conflict, "There is a newer ticket about this text. Decide that one.")
-	case t.Entries >= ticketing.MaxTicketEntries:
-		return ticketing.Errorf(ticketing.Conflict, "This ticket has too many entries to be opened again.")
+		return domain.Errorf(domain.Conflict, "There is a newer ticket about this text. Decide that one.")
+	case t.Entries >= domain.MaxTicketEntries:
+		return domain.Errorf(domain.Conflict, "This ticket has too many entries to be opened again.")
 	}
 	return nil
 }
 
 // appealed reports whether the author has appealed against what a ticket decided, which may be about newer texts than
 // the ticket.
-func appealed(tx *shard.Tx, t *ticketing.Ticket) (found bool) {
+func appealed(tx *shard.Tx, t *domain.Ticket) (found bool) {
 	tx.Scan(shard.KeyOf(tableAppeal, t.Author, t.Subject[:]), func(_ shard.Key, decode func(any)) bool {
-		var id ticketing.ID
-		var a ticketing.Ticket
+		var id domain.ID
+		var a domain.Ticket
 		decode(&id)
 		found = tx.Get(key(id), &a) && a.Origin == t.ID
 		return !found

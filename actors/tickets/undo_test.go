@@ -5,41 +5,41 @@ import (
 	"testing"
 	"time"
 
-	"ticketing"
+	"ticketing/domain"
 )
 
-func (d *desk) undo(by ticketing.Principal, id ticketing.ID) *ticketing.UndoTicket {
-	return &ticketing.UndoTicket{Meta: d.meta(), By: by, ID: id}
+func (d *desk) undo(by domain.Principal, id domain.ID) *domain.UndoTicket {
+	return &domain.UndoTicket{Meta: d.meta(), By: by, ID: id}
 }
 
 // TestUndo: whoever decided takes that back, and has the ticket again as if nobody had decided it.
 func TestUndo(t *testing.T) {
 	d := newDesk(t)
 	id := d.held(1)
-	d.do(ticketing.Conflict, opUndo, d.undo(mia, id)) // nothing is decided
-	d.do(ticketing.OK, opDecide, d.decide(mia, id, ticketing.OutcomeReject))
-	d.do(ticketing.Forbidden, opUndo, d.undo(ada, id))
-	d.do(ticketing.Forbidden, opUndo, d.undo(op, id))
-	d.at = d.at.Add(ticketing.TicketUndo - time.Millisecond)
+	d.do(domain.Conflict, opUndo, d.undo(mia, id)) // nothing is decided
+	d.do(domain.OK, opDecide, d.decide(mia, id, domain.OutcomeReject))
+	d.do(domain.Forbidden, opUndo, d.undo(ada, id))
+	d.do(domain.Forbidden, opUndo, d.undo(op, id))
+	d.at = d.at.Add(domain.TicketUndo - time.Millisecond)
 	c := d.undo(mia, id)
-	open := d.do(ticketing.OK, opUndo, c)
-	if open.State != ticketing.TicketOpen || open.Outcome != "" || open.Note != "" || !open.DecidedBy.IsZero() || !open.ClosedAt.IsZero() ||
-		open.ClaimedBy.ID != mia.ID || !open.ClaimedUntil.Equal(d.at.Add(ticketing.TicketLease)) {
+	open := d.do(domain.OK, opUndo, c)
+	if open.State != domain.TicketOpen || open.Outcome != "" || open.Note != "" || !open.DecidedBy.IsZero() || !open.ClosedAt.IsZero() ||
+		open.ClaimedBy.ID != mia.ID || !open.ClaimedUntil.Equal(d.at.Add(domain.TicketLease)) {
 		t.Errorf("%+v", open)
 	}
-	if again := d.do(ticketing.OK, opUndo, c); again.Moved != open.Moved {
+	if again := d.do(domain.OK, opUndo, c); again.Moved != open.Moved {
 		t.Errorf("a repeated command changed the ticket: %+v", again)
 	}
 	// What moderation tells of the item then leaves the ticket open, and opens no other.
-	told := ticketing.Decision{Kind: ticketing.KindComment, Subject: text, Rev: 1, Author: ada.ID, Status: ticketing.Held, Reason: "too long", Ticket: id}
+	told := domain.Decision{Kind: domain.KindComment, Subject: text, Rev: 1, Author: ada.ID, Status: domain.Held, Reason: "too long", Ticket: id}
 	d.decided(told)
-	if _, err := d.ask(Name, opTicket, &byID{d.heldTicket(&told)}); ticketing.KindOf(err) != ticketing.NotFound {
+	if _, err := d.ask(Name, opTicket, &byID{d.heldTicket(&told)}); domain.KindOf(err) != domain.NotFound {
 		t.Errorf("another ticket: %v", err)
 	}
-	d.do(ticketing.Conflict, opDecide, d.decide(maxi, id, ticketing.OutcomeApprove)) // it is Mia's
-	d.do(ticketing.OK, opDecide, d.decide(mia, id, ticketing.OutcomeApprove))
-	d.at = d.at.Add(ticketing.TicketUndo)
-	if _, err := d.ask(Name, opUndo, d.undo(mia, id)); ticketing.KindOf(err) != ticketing.Conflict || !strings.Contains(err.Error(), "10 minutes") {
+	d.do(domain.Conflict, opDecide, d.decide(maxi, id, domain.OutcomeApprove)) // it is Mia's
+	d.do(domain.OK, opDecide, d.decide(mia, id, domain.OutcomeApprove))
+	d.at = d.at.Add(domain.TicketUndo)
+	if _, err := d.ask(Name, opUndo, d.undo(mia, id)); domain.KindOf(err) != domain.Conflict || !strings.Contains(err.Error(), "10 minutes") {
 		t.Errorf("too late: %v", err)
 	}
 	_, lines := d.read(id)
@@ -50,29 +50,29 @@ func TestUndo(t *testing.T) {
 func TestUndoMeetsOthers(t *testing.T) {
 	for _, tc := range []struct {
 		name string
-		then func(d *desk, held, report ticketing.ID)
-		want ticketing.Kind
+		then func(d *desk, held, report domain.ID)
+		want domain.Kind
 	}{
-		{"nothing", func(*desk, ticketing.ID, ticketing.ID) {}, ticketing.OK},
-		{"an appeal against it", func(d *desk, _, report ticketing.ID) {
-			d.do(ticketing.OK, opOpen, d.open(ada, ticketing.TicketAppeal, 1, report))
-		}, ticketing.Conflict},
-		{"an appeal for a newer text that it rejected, too", func(d *desk, _, report ticketing.ID) {
-			d.do(ticketing.OK, opOpen, d.open(ada, ticketing.TicketAppeal, 2, report))
-		}, ticketing.Conflict},
-		{"an appeal against another decision", func(d *desk, held, _ ticketing.ID) {
-			d.do(ticketing.OK, opOpen, d.open(ada, ticketing.TicketAppeal, 1, held))
-		}, ticketing.OK},
-		{"another report", func(d *desk, _, _ ticketing.ID) {
-			d.do(ticketing.OK, opOpen, d.open(bob, ticketing.TicketReport, 1, ticketing.ID{}))
-		}, ticketing.Conflict},
+		{"nothing", func(*desk, domain.ID, domain.ID) {}, domain.OK},
+		{"an appeal against it", func(d *desk, _, report domain.ID) {
+			d.do(domain.OK, opOpen, d.open(ada, domain.TicketAppeal, 1, report))
+		}, domain.Conflict},
+		{"an appeal for a newer text that it rejected, too", func(d *desk, _, report domain.ID) {
+			d.do(domain.OK, opOpen, d.open(ada, domain.TicketAppeal, 2, report))
+		}, domain.Conflict},
+		{"an appeal against another decision", func(d *desk, held, _ domain.ID) {
+			d.do(domain.OK, opOpen, d.open(ada, domain.TicketAppeal, 1, held))
+		}, domain.OK},
+		{"another report", func(d *desk, _, _ domain.ID) {
+			d.do(domain.OK, opOpen, d.open(bob, domain.TicketReport, 1, domain.ID{}))
+		}, domain.Conflict},
 	} {
 		t.Run(tc.name, func(t *testing.T) {
 			d := newDesk(t)
 			held := d.held(1)
-			d.do(ticketing.OK, opDecide, d.decide(maxi, held, ticketing.OutcomeApprove))
-			report := d.do(ticketing.OK, opOpen, d.open(bob, ticketing.TicketReport, 1, ticketing.ID{})).ID
-			d.do(ticketing.OK, opDecide, d.decide(mia, report, ticketing.OutcomeReject))
+			d.do(domain.OK, opDecide, d.decide(maxi, held, domain.OutcomeApprove))
+			report := d.do(domain.OK, opOpen, d.open(bob, domain.TicketReport, 1, domain.ID{})).ID
+			d.do(domain.OK, opDecide, d.decide(mia, report, domain.OutcomeReject))
 			tc.then(d, held, report)
 			d.do(tc.want, opUndo, d.undo(mia, report))
 		})
@@ -82,26 +82,26 @@ func TestUndoMeetsOthers(t *testing.T) {
 // TestUndoFindsItsPlace: reports join a reopened ticket, and nobody appeals against a decision that was taken back.
 func TestUndoFindsItsPlace(t *testing.T) {
 	d := newDesk(t)
-	id := d.do(ticketing.OK, opOpen, d.open(bob, ticketing.TicketReport, 1, ticketing.ID{})).ID
-	d.do(ticketing.OK, opDecide, d.decide(mia, id, ticketing.OutcomeReject))
-	d.do(ticketing.OK, opUndo, d.undo(mia, id))
-	if joined := d.do(ticketing.OK, opOpen, d.open(maxi, ticketing.TicketReport, 1, ticketing.ID{})); joined.ID != id {
+	id := d.do(domain.OK, opOpen, d.open(bob, domain.TicketReport, 1, domain.ID{})).ID
+	d.do(domain.OK, opDecide, d.decide(mia, id, domain.OutcomeReject))
+	d.do(domain.OK, opUndo, d.undo(mia, id))
+	if joined := d.do(domain.OK, opOpen, d.open(maxi, domain.TicketReport, 1, domain.ID{})); joined.ID != id {
 		t.Errorf("another ticket: %+v", joined)
 	}
-	d.do(ticketing.Conflict, opOpen, d.open(ada, ticketing.TicketAppeal, 1, id))
+	d.do(domain.Conflict, opOpen, d.open(ada, domain.TicketAppeal, 1, id))
 
-	help := d.do(ticketing.OK, opOpen, d.open(ada, ticketing.TicketSupport, 0, ticketing.ID{})).ID
-	d.do(ticketing.OK, opDecide, d.decide(mia, help, ticketing.OutcomeAnswered))
-	d.do(ticketing.OK, opUndo, d.undo(mia, help))
+	help := d.do(domain.OK, opOpen, d.open(ada, domain.TicketSupport, 0, domain.ID{})).ID
+	d.do(domain.OK, opDecide, d.decide(mia, help, domain.OutcomeAnswered))
+	d.do(domain.OK, opUndo, d.undo(mia, help))
 }
 
 // TestUndoWaitsForTheFormat: a program before it would leave the item as it was decided.
 func TestUndoWaitsForTheFormat(t *testing.T) {
 	d := newDesk(t)
 	id := d.held(1)
-	d.do(ticketing.OK, opDecide, d.decide(mia, id, ticketing.OutcomeReject))
-	d.format.Store(ticketing.UndoFormat - 1)
-	d.do(ticketing.Conflict, opUndo, d.undo(mia, id))
-	d.format.Store(ticketing.UndoFormat)
-	d.do(ticketing.OK, opUndo, d.undo(mia, id))
+	d.do(domain.OK, opDecide, d.decide(mia, id, domain.OutcomeReject))
+	d.format.Store(domain.UndoFormat - 1)
+	d.do(domain.Conflict, opUndo, d.undo(mia, id))
+	d.format.Store(domain.UndoFormat)
+	d.do(domain.OK, opUndo, d.undo(mia, id))
 }

@@ -3,7 +3,7 @@ package users
 import (
 	"strings"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/runtime/shard"
 )
 
@@ -12,12 +12,12 @@ type service struct {
 }
 
 type byEmail struct {
-	Slot  ticketing.Slot `cbor:"1,keyasint"`
-	Email string         `cbor:"2,keyasint"`
+	Slot  domain.Slot `cbor:"1,keyasint"`
+	Email string      `cbor:"2,keyasint"`
 }
 
 type byID struct {
-	ID ticketing.ID `cbor:"1,keyasint"`
+	ID domain.ID `cbor:"1,keyasint"`
 }
 
 func (s *service) signUp(tx *shard.Tx, c *signUpCommand) (r signUpReply, err error) {
@@ -28,15 +28,15 @@ func (s *service) signUp(tx *shard.Tx, c *signUpCommand) (r signUpReply, err err
 }
 
 // createAccount checks that the email address is free, and writes the account.
-func createAccount(tx *shard.Tx, c *signUpCommand) (ticketing.User, error) {
+func createAccount(tx *shard.Tx, c *signUpCommand) (domain.User, error) {
 	const op = "users.signUp"
-	if email, err := ticketing.NormalizeEmail(c.Email); err != nil || email != c.Email {
-		return ticketing.User{}, ticketing.InvalidField("email", "The e-mail address is not in its normal form.")
+	if email, err := domain.NormalizeEmail(c.Email); err != nil || email != c.Email {
+		return domain.User{}, domain.InvalidField("email", "The e-mail address is not in its normal form.")
 	}
-	if err := ticketing.CheckName(c.Name); err != nil {
-		return ticketing.User{}, ticketing.Wrap(op, err)
+	if err := domain.CheckName(c.Name); err != nil {
+		return domain.User{}, domain.Wrap(op, err)
 	}
-	var taken ticketing.ID
+	var taken domain.ID
 	if tx.Get(emailKey(c.ID.Slot(), c.Email), &taken) || held(tx, c.ID.Slot(), c.Email, c.ID) {
 		if c.Existing && taken.Slot() == c.ID.Slot() {
 			a, err := find(&tx.View, taken)
@@ -47,76 +47,76 @@ func createAccount(tx *shard.Tx, c *signUpCommand) (ticketing.User, error) {
 				taken = c.ID
 			}
 			tx.Put(triedKey(taken), tx.At())
-			return ticketing.User{}, nil
+			return domain.User{}, nil
 		}
-		return ticketing.User{}, errTaken
+		return domain.User{}, errTaken
 	}
-	u := ticketing.User{ID: c.ID, Email: c.Email, Name: c.Name, Roles: c.Roles | ticketing.RoleUser, CreatedAt: tx.At(), Verified: c.Verified}
+	u := domain.User{ID: c.ID, Email: c.Email, Name: c.Name, Roles: c.Roles | domain.RoleUser, CreatedAt: tx.At(), Verified: c.Verified}
 	tx.Put(emailKey(c.ID.Slot(), c.Email), c.ID)
 	a := account{User: u, Hash: c.PasswordHash}
 	tx.Put(accountKey(u.ID), a)
-	tx.Emit(&ticketing.UserSignedUp{User: u})
+	tx.Emit(&domain.UserSignedUp{User: u})
 	inherit(tx, &a, c.Inherited)
 	return a.User, nil
 }
 
-func find(v *shard.View, id ticketing.ID) (account, error) {
+func find(v *shard.View, id domain.ID) (account, error) {
 	var a account
 	if !v.Get(accountKey(id), &a) {
-		return account{}, ticketing.Errorf(ticketing.NotFound, "There is no such user.")
+		return account{}, domain.Errorf(domain.NotFound, "There is no such user.")
 	}
 	return a, nil
 }
 
-func (s *service) credentials(v *shard.View, q *byEmail) (ticketing.Credentials, error) {
-	var id ticketing.ID
+func (s *service) credentials(v *shard.View, q *byEmail) (domain.Credentials, error) {
+	var id domain.ID
 	if !v.Get(emailKey(q.Slot, q.Email), &id) {
-		return ticketing.Credentials{}, ticketing.Errorf(ticketing.NotFound, "There is no such user.")
+		return domain.Credentials{}, domain.Errorf(domain.NotFound, "There is no such user.")
 	}
 	if id.Slot() != q.Slot { // the account began with another address, and lives there
-		return ticketing.Credentials{User: ticketing.User{ID: id}}, nil
+		return domain.Credentials{User: domain.User{ID: id}}, nil
 	}
 	a, err := find(v, id)
-	return ticketing.Credentials{User: a.User, PasswordHash: a.Hash}, err
+	return domain.Credentials{User: a.User, PasswordHash: a.Hash}, err
 }
 
-func (s *service) user(v *shard.View, q *byID) (ticketing.User, error) {
+func (s *service) user(v *shard.View, q *byID) (domain.User, error) {
 	a, err := find(v, q.ID)
 	return a.User, err
 }
 
 // setRoles replaces a user's roles. An operator cannot take the role from themselves: somebody must be left who can
 // give it.
-func (s *service) setRoles(tx *shard.Tx, c *ticketing.SetRoles) (ticketing.User, error) {
-	if !c.By.Roles.Has(ticketing.RoleOperator) {
-		return ticketing.User{}, ticketing.Errorf(ticketing.Forbidden, "Only an operator may change roles.")
+func (s *service) setRoles(tx *shard.Tx, c *domain.SetRoles) (domain.User, error) {
+	if !c.By.Roles.Has(domain.RoleOperator) {
+		return domain.User{}, domain.Errorf(domain.Forbidden, "Only an operator may change roles.")
 	}
-	if c.By.ID == c.User && !c.Roles.Has(ticketing.RoleOperator) {
-		return ticketing.User{}, ticketing.Errorf(ticketing.Conflict, "Operators cannot take away their own operator role.")
+	if c.By.ID == c.User && !c.Roles.Has(domain.RoleOperator) {
+		return domain.User{}, domain.Errorf(domain.Conflict, "Operators cannot take away their own operator role.")
 	}
 	a, err := find(&tx.View, c.User)
 	if err == nil && a.User.Removed {
 		err = errRemoved
 	}
 	if err != nil {
-		return ticketing.User{}, err
+		return domain.User{}, err
 	}
-	if a.User.Roles == c.Roles|ticketing.RoleUser {
+	if a.User.Roles == c.Roles|domain.RoleUser {
 		return a.User, nil
 	}
-	a.User.Roles = c.Roles | ticketing.RoleUser
+	a.User.Roles = c.Roles | domain.RoleUser
 	save(tx, &a)
-	note(tx, c.User, c.By, ticketing.AccountEntry{Act: ticketing.ActRoles, Text: strings.Join(a.User.Roles.Names(), ", ")})
+	note(tx, c.User, c.By, domain.AccountEntry{Act: domain.ActRoles, Text: strings.Join(a.User.Roles.Names(), ", ")})
 	return a.User, nil
 }
 
 var (
-	errNoUser  = ticketing.Errorf(ticketing.Unauthorized, "Sign in to do this.")
-	errRemoved = ticketing.Errorf(ticketing.Conflict, "The owner of this account has removed it.")
+	errNoUser  = domain.Errorf(domain.Unauthorized, "Sign in to do this.")
+	errRemoved = domain.Errorf(domain.Conflict, "The owner of this account has removed it.")
 )
 
 // member finds an account that may be signed in to.
-func member(v *shard.View, id ticketing.ID) (account, error) {
+func member(v *shard.View, id domain.ID) (account, error) {
 	a, err := find(v, id)
 	if err != nil || a.User.Disabled || a.User.Removed {
 		return account{}, errNoUser
@@ -125,27 +125,27 @@ func member(v *shard.View, id ticketing.ID) (account, error) {
 }
 
 // setName changes the display name; every item shows it from then on.
-func (s *service) setName(tx *shard.Tx, c *ticketing.SetName) (ticketing.User, error) {
-	if err := ticketing.CheckName(c.Name); err != nil {
-		return ticketing.User{}, err
+func (s *service) setName(tx *shard.Tx, c *domain.SetName) (domain.User, error) {
+	if err := domain.CheckName(c.Name); err != nil {
+		return domain.User{}, err
 	}
 	a, err := member(&tx.View, c.User)
 	if err != nil || a.User.Name == c.Name && a.User.Wish.Name == "" {
 		return a.User, err
 	}
 	a.User.Renamed = a.User.Renamed && a.User.Name == c.Name
-	a.User.Name, a.User.Wish = c.Name, ticketing.NameWish{}
+	a.User.Name, a.User.Wish = c.Name, domain.NameWish{}
 	save(tx, &a)
 	return a.User, nil
 }
 
 // setDisabled closes or opens an account. Operators cannot close their own: somebody must be left who can open it.
-func (s *service) setDisabled(tx *shard.Tx, c *ticketing.SetDisabled) (ticketing.User, error) {
-	if !c.By.Roles.Has(ticketing.RoleOperator) {
-		return ticketing.User{}, ticketing.Errorf(ticketing.Forbidden, "Only an operator may disable or enable an account.")
+func (s *service) setDisabled(tx *shard.Tx, c *domain.SetDisabled) (domain.User, error) {
+	if !c.By.Roles.Has(domain.RoleOperator) {
+		return domain.User{}, domain.Errorf(domain.Forbidden, "Only an operator may disable or enable an account.")
 	}
 	if c.By.ID == c.User && c.Disabled {
-		return ticketing.User{}, ticketing.Errorf(ticketing.Conflict, "Operators cannot disable their own account.")
+		return domain.User{}, domain.Errorf(domain.Conflict, "Operators cannot disable their own account.")
 	}
 	a, err := find(&tx.View, c.User)
 	if err == nil && a.User.Removed {
@@ -156,39 +156,39 @@ func (s *service) setDisabled(tx *shard.Tx, c *ticketing.SetDisabled) (ticketing
 	}
 	a.User.Disabled = c.Disabled
 	save(tx, &a)
-	act := ticketing.ActEnabled
+	act := domain.ActEnabled
 	if c.Disabled {
-		act = ticketing.ActDisabled
-		s.endAll(tx, c.User, ticketing.ID{})
+		act = domain.ActDisabled
+		s.endAll(tx, c.User, domain.ID{})
 		forgetProofs(tx, c.User)
 	}
-	note(tx, c.User, c.By, ticketing.AccountEntry{Act: act})
+	note(tx, c.User, c.By, domain.AccountEntry{Act: act})
 	return a.User, nil
 }
 
 // removeUser takes away what says who somebody is. The account stays as the author of what was written; its e-mail is
 // free. An active suspension stays.
-func (s *service) removeUser(tx *shard.Tx, c *removeCommand) (ticketing.User, error) {
+func (s *service) removeUser(tx *shard.Tx, c *removeCommand) (domain.User, error) {
 	a, err := member(&tx.View, c.User)
 	if err != nil {
-		return ticketing.User{}, err
+		return domain.User{}, err
 	}
 	if proven := c.SSO && a.Foreign != "" || a.Hash != "" && a.Hash == c.PasswordHash; !proven {
-		return ticketing.User{}, errChanged
+		return domain.User{}, errChanged
 	}
-	if a.User.Roles.Has(ticketing.RoleOperator) {
-		return ticketing.User{}, ticketing.Errorf(ticketing.Conflict, "An operator's account cannot be removed; another operator has to take the role away first.")
+	if a.User.Roles.Has(domain.RoleOperator) {
+		return domain.User{}, domain.Errorf(domain.Conflict, "An operator's account cannot be removed; another operator has to take the role away first.")
 	}
 	tx.Delete(emailKey(c.User.Slot(), a.User.Email))
 	tx.Delete(triedKey(c.User))
 	tx.Delete(foreignKey(c.User, a.Foreign))
 	tx.Delete(logKey(c.User))
 	recordOwner(tx, c.User.Slot(), c.Address, c.User)
-	a = account{User: ticketing.User{ID: c.User, Name: ticketing.RemovedName, Roles: ticketing.RoleUser,
+	a = account{User: domain.User{ID: c.User, Name: domain.RemovedName, Roles: domain.RoleUser,
 		CreatedAt: a.User.CreatedAt, Removed: true, Suspension: retainSuspension(tx, &a)}}
 	tx.Put(accountKey(c.User), a)
-	tx.Emit(&ticketing.UserChanged{User: a.User})
-	s.endAll(tx, c.User, ticketing.ID{})
+	tx.Emit(&domain.UserChanged{User: a.User})
+	s.endAll(tx, c.User, domain.ID{})
 	forgetProofs(tx, c.User)
 	return a.User, nil
 }

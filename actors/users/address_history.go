@@ -7,7 +7,7 @@ import (
 	"encoding/binary"
 	"slices"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/runtime/shard"
 	"ticketing/runtime/system"
 )
@@ -33,12 +33,12 @@ func (c Client) hash(email string) addressHash {
 	return h.Sum(nil)
 }
 
-func (h addressHash) slot() ticketing.Slot {
-	return ticketing.Slot(binary.BigEndian.Uint16(h) % ticketing.Slots)
+func (h addressHash) slot() domain.Slot {
+	return domain.Slot(binary.BigEndian.Uint16(h) % domain.Slots)
 }
 
 // previousOwners reads the history of an address. The hash is empty in commands from older releases.
-func previousOwners(tx *shard.Tx, h addressHash) (owners []ticketing.ID) {
+func previousOwners(tx *shard.Tx, h addressHash) (owners []domain.ID) {
 	if len(h) == sha256.Size {
 		tx.Get(shard.KeyAt(tableHistory, h.slot(), h), &owners)
 	}
@@ -46,11 +46,11 @@ func previousOwners(tx *shard.Tx, h addressHash) (owners []ticketing.ID) {
 }
 
 // recordOwner makes a user the latest previous owner of an address, if the address belongs to the given slot.
-func recordOwner(tx *shard.Tx, slot ticketing.Slot, h addressHash, user ticketing.ID) {
+func recordOwner(tx *shard.Tx, slot domain.Slot, h addressHash, user domain.ID) {
 	if len(h) != sha256.Size || h.slot() != slot {
 		return
 	}
-	owners := slices.DeleteFunc(previousOwners(tx, h), func(id ticketing.ID) bool { return id == user })
+	owners := slices.DeleteFunc(previousOwners(tx, h), func(id domain.ID) bool { return id == user })
 	if owners = append(owners, user); len(owners) > maxHistory {
 		owners = slices.Delete(owners, 1, 2)
 	}
@@ -59,29 +59,29 @@ func recordOwner(tx *shard.Tx, slot ticketing.Slot, h addressHash, user ticketin
 
 // signUpCommand extends the public command. Its keys start at 100 so that the embedded struct can grow.
 type signUpCommand struct {
-	ticketing.SignUp
+	domain.SignUp
 	// Address asks for a history check: if the address has previous owners, the reply lists them and nothing is stored.
-	Address   addressHash          `cbor:"100,keyasint,omitempty"`
-	Inherited ticketing.Suspension `cbor:"101,keyasint,omitzero"`
+	Address   addressHash       `cbor:"100,keyasint,omitempty"`
+	Inherited domain.Suspension `cbor:"101,keyasint,omitzero"`
 }
 
 type signUpReply struct {
-	ticketing.User
-	Previous []ticketing.ID `cbor:"100,keyasint,omitempty"`
+	domain.User
+	Previous []domain.ID `cbor:"100,keyasint,omitempty"`
 }
 
 type removeCommand struct {
-	ticketing.RemoveUser
+	domain.RemoveUser
 	Address addressHash `cbor:"100,keyasint,omitempty"` // of the account's current address
 }
 
 type claimReply struct {
-	Previous []ticketing.ID `cbor:"1,keyasint,omitempty"`
+	Previous []domain.ID `cbor:"1,keyasint,omitempty"`
 }
 
-// SignUp implements ticketing.UserService. An address with a history takes a second command, because its previous
+// SignUp implements domain.UserService. An address with a history takes a second command, because its previous
 // owners may live in other shards.
-func (c Client) SignUp(ctx context.Context, cmd ticketing.SignUp) (ticketing.User, error) {
+func (c Client) SignUp(ctx context.Context, cmd domain.SignUp) (domain.User, error) {
 	first := signUpCommand{SignUp: cmd, Address: c.hash(cmd.Email)}
 	r, _, err := system.Command[signUpReply](ctx, c.sys, Name, cmd.ID.Slot(), opSignUp, &first)
 	if err != nil || len(r.Previous) == 0 {
@@ -95,16 +95,16 @@ func (c Client) SignUp(ctx context.Context, cmd ticketing.SignUp) (ticketing.Use
 		}
 	}
 	second := signUpCommand{SignUp: first.SignUp}
-	second.Meta = followUp(first.Meta, ticketing.ID{}, "sign-up")
+	second.Meta = followUp(first.Meta, domain.ID{}, "sign-up")
 	if second.Inherited, err = c.lastSuspension(ctx, r.Previous); err != nil {
-		return ticketing.User{}, err
+		return domain.User{}, err
 	}
 	r, _, err = system.Command[signUpReply](ctx, c.sys, Name, cmd.ID.Slot(), opSignUp, &second)
 	return r.User, err
 }
 
 // followUp derives the command ID of a further step of a request from that of its first step.
-func followUp(m ticketing.Meta, user ticketing.ID, step string) ticketing.Meta {
-	m.ID = ticketing.KeyCommandID(user, step, string(m.ID[:]))
+func followUp(m domain.Meta, user domain.ID, step string) domain.Meta {
+	m.ID = domain.KeyCommandID(user, step, string(m.ID[:]))
 	return m
 }

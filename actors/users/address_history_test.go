@@ -5,17 +5,17 @@ import (
 	"testing"
 	"time"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/runtime/wire"
 )
 
 // Nodes of an older release send and expect the public types, so both encodings must be interchangeable.
 func TestExtendedMessagesAreCompatible(t *testing.T) {
-	meta, id := ticketing.Meta{ID: ticketing.CommandID{1}, At: time.UnixMilli(1_700_000_000_123).UTC()}, ticketing.ID{2}
-	signUp := ticketing.SignUp{Meta: meta, ID: id, Email: "e", Name: "n", Existing: true}
-	remove, user := ticketing.RemoveUser{Meta: meta, User: id, PasswordHash: "h"}, ticketing.User{ID: id, Name: "n"}
-	hash, owners := addressHash{3}, []ticketing.ID{id}
-	full := signUpCommand{signUp, hash, ticketing.Suspension{Until: meta.At}}
+	meta, id := domain.Meta{ID: domain.CommandID{1}, At: time.UnixMilli(1_700_000_000_123).UTC()}, domain.ID{2}
+	signUp := domain.SignUp{Meta: meta, ID: id, Email: "e", Name: "n", Existing: true}
+	remove, user := domain.RemoveUser{Meta: meta, User: id, PasswordHash: "h"}, domain.User{ID: id, Name: "n"}
+	hash, owners := addressHash{3}, []domain.ID{id}
+	full := signUpCommand{signUp, hash, domain.Suspension{Until: meta.At}}
 	for _, tc := range []struct{ sent, want any }{
 		{full, full},
 		{full, signUp},

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"time"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/runtime/shard"
 	"ticketing/runtime/system"
 )
@@ -26,41 +26,41 @@ type former struct {
 
 // claim is an address that is kept for a user.
 type claim struct {
-	User  ticketing.ID `cbor:"1,keyasint"`
-	Until time.Time    `cbor:"2,keyasint"`
+	User  domain.ID `cbor:"1,keyasint"`
+	Until time.Time `cbor:"2,keyasint"`
 }
 
 // atEmail is a command for the slot of an address.
 type atEmail struct {
-	ticketing.Meta `cbor:"1,keyasint"`
-	Slot           ticketing.Slot `cbor:"2,keyasint"`
-	Email          string         `cbor:"3,keyasint"`
-	User           ticketing.ID   `cbor:"4,keyasint"`
-	Until          time.Time      `cbor:"5,keyasint,omitzero"`  // keep it for the user until then
-	Address        addressHash    `cbor:"6,keyasint,omitempty"` // of Email; empty: leave its history alone
+	domain.Meta `cbor:"1,keyasint"`
+	Slot        domain.Slot `cbor:"2,keyasint"`
+	Email       string      `cbor:"3,keyasint"`
+	User        domain.ID   `cbor:"4,keyasint"`
+	Until       time.Time   `cbor:"5,keyasint,omitzero"`  // keep it for the user until then
+	Address     addressHash `cbor:"6,keyasint,omitempty"` // of Email; empty: leave its history alone
 }
 
 // byToken asks for the address that a token is about.
 type byToken struct {
-	User  ticketing.ID `cbor:"1,keyasint"`
-	Token []byte       `cbor:"2,keyasint"`
+	User  domain.ID `cbor:"1,keyasint"`
+	Token []byte    `cbor:"2,keyasint"`
 }
 
-func heldKey(slot ticketing.Slot, email string) shard.Key {
+func heldKey(slot domain.Slot, email string) shard.Key {
 	return shard.KeyAt(tableHeld, slot, []byte(email))
 }
 
-var errTaken = ticketing.Errorf(ticketing.Conflict, "This e-mail address is already in use.")
+var errTaken = domain.Errorf(domain.Conflict, "This e-mail address is already in use.")
 
 // held reports whether an address is kept for somebody else.
-func held(tx *shard.Tx, slot ticketing.Slot, email string, user ticketing.ID) bool {
+func held(tx *shard.Tx, slot domain.Slot, email string, user domain.ID) bool {
 	var c claim
 	return tx.Get(heldKey(slot, email), &c) && c.User != user && tx.At().Before(c.Until)
 }
 
 // claimEmail lets an address lead to a user, unless it is somebody else's.
 func (s *service) claimEmail(tx *shard.Tx, c *atEmail) (claimReply, error) {
-	var owner ticketing.ID
+	var owner domain.ID
 	if tx.Get(emailKey(c.Slot, c.Email), &owner) && owner != c.User || held(tx, c.Slot, c.Email, c.User) {
 		return claimReply{}, errTaken
 	}
@@ -71,7 +71,7 @@ func (s *service) claimEmail(tx *shard.Tx, c *atEmail) (claimReply, error) {
 
 // releaseEmail lets an address lead to a user no longer.
 func (s *service) releaseEmail(tx *shard.Tx, c *atEmail) (claimReply, error) {
-	var owner ticketing.ID
+	var owner domain.ID
 	if tx.Get(emailKey(c.Slot, c.Email), &owner) && owner == c.User {
 		tx.Delete(emailKey(c.Slot, c.Email))
 	}
@@ -85,23 +85,23 @@ func (s *service) releaseEmail(tx *shard.Tx, c *atEmail) (claimReply, error) {
 }
 
 // moveEmail remembers the token that goes to a new address.
-func (s *service) moveEmail(tx *shard.Tx, c *ticketing.MoveEmail) (ticketing.User, error) {
-	if err := ticketing.NeedsFormat(tx.Format(), ticketing.PeopleFormat); err != nil {
-		return ticketing.User{}, err
+func (s *service) moveEmail(tx *shard.Tx, c *domain.MoveEmail) (domain.User, error) {
+	if err := domain.NeedsFormat(tx.Format(), domain.PeopleFormat); err != nil {
+		return domain.User{}, err
 	}
 	a, err := member(&tx.View, c.User)
 	if err != nil {
-		return ticketing.User{}, err
+		return domain.User{}, err
 	}
 	if a.Hash == "" || a.Hash != c.PasswordHash {
-		return ticketing.User{}, errChanged
+		return domain.User{}, errChanged
 	}
-	if len(a.fresh(tx.At())) >= ticketing.MaxFormers {
-		return ticketing.User{}, ticketing.Errorf(ticketing.Conflict,
+	if len(a.fresh(tx.At())) >= domain.MaxFormers {
+		return domain.User{}, domain.Errorf(domain.Conflict,
 			"The address has changed too often lately. Try again in a few days.")
 	}
-	tx.Put(proofKey(c.User, ticketing.ProveAddress), proof{Hash: c.Token,
-		Expires: tx.At().Add(ticketing.VerifyLife), Email: c.Email})
+	tx.Put(proofKey(c.User, domain.ProveAddress), proof{Hash: c.Token,
+		Expires: tx.At().Add(domain.VerifyLife), Email: c.Email})
 	return a.User, nil
 }
 
@@ -117,7 +117,7 @@ func (s *service) nextEmail(v *shard.View, q *byToken) (string, error) {
 		return "", errProof
 	}
 	var p proof
-	if v.Get(proofKey(q.User, ticketing.ProveAddress), &p) && subtle.ConstantTimeCompare(p.Hash, q.Token) == 1 {
+	if v.Get(proofKey(q.User, domain.ProveAddress), &p) && subtle.ConstantTimeCompare(p.Hash, q.Token) == 1 {
 		return p.Email, nil
 	}
 	for _, f := range a.Formers {
@@ -129,15 +129,15 @@ func (s *service) nextEmail(v *shard.View, q *byToken) (string, error) {
 }
 
 // changeEmail makes the address that the token went to the account's.
-func (s *service) changeEmail(tx *shard.Tx, c *ticketing.ChangeEmail) (ticketing.EmailChanged, error) {
+func (s *service) changeEmail(tx *shard.Tx, c *domain.ChangeEmail) (domain.EmailChanged, error) {
 	a, err := member(&tx.View, c.User)
 	var p proof
-	if err != nil || !tx.Get(proofKey(c.User, ticketing.ProveAddress), &p) || subtle.ConstantTimeCompare(p.Hash,
+	if err != nil || !tx.Get(proofKey(c.User, domain.ProveAddress), &p) || subtle.ConstantTimeCompare(p.Hash,
 		c.Token) != 1 || !tx.At().Before(p.Expires) {
-		return ticketing.EmailChanged{}, errProof
+		return domain.EmailChanged{}, errProof
 	}
-	out := ticketing.EmailChanged{Before: a.User.Email, Proved: a.User.Verified}
-	f := former{Email: a.User.Email, Until: tx.At().Add(ticketing.UndoLife)}
+	out := domain.EmailChanged{Before: a.User.Email, Proved: a.User.Verified}
+	f := former{Email: a.User.Email, Until: tx.At().Add(domain.UndoLife)}
 	if out.Proved {
 		f.Undo = c.Undo
 	}
@@ -151,22 +151,22 @@ func (s *service) changeEmail(tx *shard.Tx, c *ticketing.ChangeEmail) (ticketing
 
 // restoreEmail gives the account back to the address that it had, and to nobody who knows the present password. What
 // came after that address can no longer be taken back to.
-func (s *service) restoreEmail(tx *shard.Tx, c *ticketing.RestoreEmail) (ticketing.EmailChanged, error) {
+func (s *service) restoreEmail(tx *shard.Tx, c *domain.RestoreEmail) (domain.EmailChanged, error) {
 	a, err := member(&tx.View, c.User)
 	if err != nil || c.PasswordHash == "" {
-		return ticketing.EmailChanged{}, errProof
+		return domain.EmailChanged{}, errProof
 	}
 	i := slices.IndexFunc(a.Formers, func(f former) bool {
 		return len(f.Undo) > 0 && subtle.ConstantTimeCompare(f.Undo, c.Token) == 1 && tx.At().Before(f.Until)
 	})
 	if i < 0 {
-		return ticketing.EmailChanged{}, errProof
+		return domain.EmailChanged{}, errProof
 	}
-	out := ticketing.EmailChanged{Before: a.User.Email, Proved: a.User.Verified}
+	out := domain.EmailChanged{Before: a.User.Email, Proved: a.User.Verified}
 	a.User.Email, a.User.Verified, a.Hash, a.Formers = a.Formers[i].Email, true, c.PasswordHash, a.Formers[:i]
 	forgetProofs(tx, c.User)
 	save(tx, &a)
-	s.endAll(tx, c.User, ticketing.ID{})
+	s.endAll(tx, c.User, domain.ID{})
 	out.User = a.User
 	return out, nil
 }
@@ -180,21 +180,21 @@ func (s *service) formers(v *shard.View, q *byID) (emails []string, err error) {
 	return emails, err
 }
 
-func (s *service) credentialsOf(v *shard.View, q *byID) (ticketing.Credentials, error) {
+func (s *service) credentialsOf(v *shard.View, q *byID) (domain.Credentials, error) {
 	a, err := find(v, q.ID)
-	return ticketing.Credentials{User: a.User, PasswordHash: a.Hash}, err
+	return domain.Credentials{User: a.User, PasswordHash: a.Hash}, err
 }
 
 // at sends a command to the slot of an address. A second command of a request needs an id of its own, which follows
 // from the first one's.
-func (c Client) at(ctx context.Context, op uint16, m ticketing.Meta, cmd atEmail) (claimReply, error) {
+func (c Client) at(ctx context.Context, op uint16, m domain.Meta, cmd atEmail) (claimReply, error) {
 	cmd.Meta, cmd.Slot = followUp(m, cmd.User, "email\x00"+string(rune(op))+cmd.Email), c.slot(cmd.Email)
 	r, _, err := system.Command[claimReply](ctx, c.sys, Name, cmd.Slot, op, &cmd)
 	return r, err
 }
 
 // claim reserves an address for a user, who inherits the suspension of its previous owner.
-func (c Client) claim(ctx context.Context, m ticketing.Meta, user ticketing.ID, email string) error {
+func (c Client) claim(ctx context.Context, m domain.Meta, user domain.ID, email string) error {
 	r, err := c.at(ctx, opClaimEmail, m, atEmail{Email: email, User: user, Address: c.hash(email)})
 	if err != nil {
 		return err
@@ -207,43 +207,43 @@ func (c Client) claim(ctx context.Context, m ticketing.Meta, user ticketing.ID, 
 }
 
 // release gives up an address that a user had, and records that in its history. Nobody else can take it before until.
-func (c Client) release(ctx context.Context, m ticketing.Meta, user ticketing.ID, email string, until time.Time) error {
+func (c Client) release(ctx context.Context, m domain.Meta, user domain.ID, email string, until time.Time) error {
 	_, err := c.at(ctx, opReleaseEmail, m, atEmail{Email: email, User: user, Until: until, Address: c.hash(email)})
 	return err
 }
 
-// MoveEmail implements ticketing.UserService.
-func (c Client) MoveEmail(ctx context.Context, cmd ticketing.MoveEmail) (ticketing.User, error) {
-	r, _, err := system.Command[ticketing.User](ctx, c.sys, Name, cmd.User.Slot(), opMoveEmail, &cmd)
+// MoveEmail implements domain.UserService.
+func (c Client) MoveEmail(ctx context.Context, cmd domain.MoveEmail) (domain.User, error) {
+	r, _, err := system.Command[domain.User](ctx, c.sys, Name, cmd.User.Slot(), opMoveEmail, &cmd)
 	return r, err
 }
 
-// ChangeEmail implements ticketing.UserService.
-func (c Client) ChangeEmail(ctx context.Context, cmd ticketing.ChangeEmail) (ticketing.EmailChanged, error) {
-	return c.move(ctx, cmd.Meta, cmd.User, cmd.Token, ticketing.UndoLife, func() (ticketing.EmailChanged, error) {
-		r, _, err := system.Command[ticketing.EmailChanged](ctx, c.sys, Name, cmd.User.Slot(), opChangeEmail, &cmd)
+// ChangeEmail implements domain.UserService.
+func (c Client) ChangeEmail(ctx context.Context, cmd domain.ChangeEmail) (domain.EmailChanged, error) {
+	return c.move(ctx, cmd.Meta, cmd.User, cmd.Token, domain.UndoLife, func() (domain.EmailChanged, error) {
+		r, _, err := system.Command[domain.EmailChanged](ctx, c.sys, Name, cmd.User.Slot(), opChangeEmail, &cmd)
 		return r, err
 	})
 }
 
-// RestoreEmail implements ticketing.UserService.
-func (c Client) RestoreEmail(ctx context.Context, cmd ticketing.RestoreEmail) (ticketing.EmailChanged, error) {
-	return c.move(ctx, cmd.Meta, cmd.User, cmd.Token, 0, func() (ticketing.EmailChanged, error) {
-		r, _, err := system.Command[ticketing.EmailChanged](ctx, c.sys, Name, cmd.User.Slot(), opRestoreEmail, &cmd)
+// RestoreEmail implements domain.UserService.
+func (c Client) RestoreEmail(ctx context.Context, cmd domain.RestoreEmail) (domain.EmailChanged, error) {
+	return c.move(ctx, cmd.Meta, cmd.User, cmd.Token, 0, func() (domain.EmailChanged, error) {
+		r, _, err := system.Command[domain.EmailChanged](ctx, c.sys, Name, cmd.User.Slot(), opRestoreEmail, &cmd)
 		return r, err
 	})
 }
 
 // move claims the address that a token is about, lets change make it the account's, and keeps the one before for a
 // while, or lets it go.
-func (c Client) move(ctx context.Context, m ticketing.Meta, user ticketing.ID, token []byte, keep time.Duration,
-	change func() (ticketing.EmailChanged, error)) (ticketing.EmailChanged, error) {
+func (c Client) move(ctx context.Context, m domain.Meta, user domain.ID, token []byte, keep time.Duration,
+	change func() (domain.EmailChanged, error)) (domain.EmailChanged, error) {
 	email, err := system.Query[string](ctx, c.sys, Name, user.Slot(), opNextEmail, &byToken{user, token})
 	if err == nil {
 		err = c.claim(ctx, m, user, email)
 	}
 	if err != nil {
-		return ticketing.EmailChanged{}, err
+		return domain.EmailChanged{}, err
 	}
 	r, err := change()
 	if err != nil || r.Before == "" || r.Before == r.User.Email {

@@ -4,7 +4,7 @@ import (
 	"context"
 	"time"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/runtime/shard"
 	"ticketing/runtime/system"
 )
@@ -19,11 +19,11 @@ const (
 // shard.
 const (
 	tableMail = 'm'
-	mailSlot  = ticketing.Slot(0)
+	mailSlot  = domain.Slot(0)
 	maxMails  = 1000 // in one answer
 )
 
-func mailKey(id ticketing.ID) shard.Key { return shard.KeyAt(tableMail, mailSlot, id[:]) }
+func mailKey(id domain.ID) shard.Key { return shard.KeyAt(tableMail, mailSlot, id[:]) }
 
 // Mailed reports whether a key is that of a mail that waits.
 func Mailed(k shard.Key) bool { return k.Table() == tableMail }
@@ -33,15 +33,15 @@ type byTime struct {
 }
 
 // keepMail stores how it stands with a mail, if nobody else has done so in the meantime.
-func (s *service) keepMail(tx *shard.Tx, c *ticketing.KeepMail) (struct{}, error) {
-	if err := ticketing.NeedsFormat(tx.Format(), ticketing.PeopleFormat); err != nil {
+func (s *service) keepMail(tx *shard.Tx, c *domain.KeepMail) (struct{}, error) {
+	if err := domain.NeedsFormat(tx.Format(), domain.PeopleFormat); err != nil {
 		return struct{}{}, err
 	}
-	var have ticketing.Mail
+	var have domain.Mail
 	tx.Get(mailKey(c.Mail.ID), &have)
 	switch {
 	case c.Mail.Change != have.Change+1:
-		return struct{}{}, ticketing.Errorf(ticketing.Conflict, "Somebody else takes care of this mail.")
+		return struct{}{}, domain.Errorf(domain.Conflict, "Somebody else takes care of this mail.")
 	case c.Done:
 		tx.Delete(mailKey(c.Mail.ID))
 	default:
@@ -50,9 +50,9 @@ func (s *service) keepMail(tx *shard.Tx, c *ticketing.KeepMail) (struct{}, error
 	return struct{}{}, nil
 }
 
-func (s *service) mails(v *shard.View, q *byTime) (all []ticketing.Mail, err error) {
+func (s *service) mails(v *shard.View, q *byTime) (all []domain.Mail, err error) {
 	v.Scan(shard.KeyAt(tableMail, mailSlot), func(_ shard.Key, decode func(any)) bool {
-		var m ticketing.Mail
+		var m domain.Mail
 		decode(&m)
 		if !m.Next.After(q.At) {
 			all = append(all, m)
@@ -62,13 +62,13 @@ func (s *service) mails(v *shard.View, q *byTime) (all []ticketing.Mail, err err
 	return all, nil
 }
 
-// KeepMail implements ticketing.UserService.
-func (c Client) KeepMail(ctx context.Context, cmd ticketing.KeepMail) error {
+// KeepMail implements domain.UserService.
+func (c Client) KeepMail(ctx context.Context, cmd domain.KeepMail) error {
 	_, _, err := system.Command[struct{}](ctx, c.sys, Name, mailSlot, opKeepMail, &cmd)
 	return err
 }
 
-// Mails implements ticketing.UserService.
-func (c Client) Mails(ctx context.Context, by time.Time) ([]ticketing.Mail, error) {
-	return system.Query[[]ticketing.Mail](ctx, c.sys, Name, mailSlot, opMails, &byTime{by})
+// Mails implements domain.UserService.
+func (c Client) Mails(ctx context.Context, by time.Time) ([]domain.Mail, error) {
+	return system.Query[[]domain.Mail](ctx, c.sys, Name, mailSlot, opMails, &byTime{by})
 }

@@ -4,7 +4,7 @@ import (
 	"context"
 	"time"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/runtime/shard"
 	"ticketing/runtime/system"
 )
@@ -23,14 +23,14 @@ const (
 const inheritedReason = "This suspension was carried over from an earlier account."
 
 type inheritCommand struct {
-	ticketing.Meta `cbor:"1,keyasint"`
-	User           ticketing.ID         `cbor:"2,keyasint"`
-	Suspension     ticketing.Suspension `cbor:"3,keyasint"`
+	domain.Meta `cbor:"1,keyasint"`
+	User        domain.ID         `cbor:"2,keyasint"`
+	Suspension  domain.Suspension `cbor:"3,keyasint"`
 }
 
 // inherit applies another account's suspension, unless it would shorten the account's own. Staff are exempt. Each
 // suspension is applied once, so that it stays lifted after a moderator lifts it.
-func inherit(tx *shard.Tx, a *account, from ticketing.Suspension) {
+func inherit(tx *shard.Tx, a *account, from domain.Suspension) {
 	if !from.Active(tx.At()) || !from.Until.After(a.User.Suspension.Until) || a.User.Roles.Moderates() {
 		return
 	}
@@ -40,9 +40,9 @@ func inherit(tx *shard.Tx, a *account, from ticketing.Suspension) {
 		return
 	}
 	tx.Put(key, from.Until)
-	a.User.Suspension = ticketing.Suspension{Until: from.Until, Reason: inheritedReason, By: from.By}
-	note(tx, a.User.ID, ticketing.Principal{ID: from.By.ID, Name: from.By.Name},
-		ticketing.AccountEntry{Act: ticketing.ActSuspended, Text: inheritedReason, Until: from.Until})
+	a.User.Suspension = domain.Suspension{Until: from.Until, Reason: inheritedReason, By: from.By}
+	note(tx, a.User.ID, domain.Principal{ID: from.By.ID, Name: from.By.Name},
+		domain.AccountEntry{Act: domain.ActSuspended, Text: inheritedReason, Until: from.Until})
 	save(tx, a)
 }
 
@@ -56,25 +56,25 @@ func (s *service) inheritSuspension(tx *shard.Tx, c *inheritCommand) (struct{}, 
 
 // retainSuspension returns the part of an account's suspension that outlives its deletion, and remembers a suspended
 // SSO user. The reason is dropped, because it may describe the person.
-func retainSuspension(tx *shard.Tx, a *account) ticketing.Suspension {
+func retainSuspension(tx *shard.Tx, a *account) domain.Suspension {
 	s := a.User.Suspension
 	if !s.Active(tx.At()) {
-		return ticketing.Suspension{}
+		return domain.Suspension{}
 	}
 	if a.Foreign != "" {
 		tx.Put(deletedSSOKey(a.User.ID, a.Foreign), a.User.ID)
 	}
-	return ticketing.Suspension{Until: s.Until, By: s.By}
+	return domain.Suspension{Until: s.Until, By: s.By}
 }
 
 // deletedSSOKey is in the slot that all accounts of one SSO user share.
-func deletedSSOKey(user ticketing.ID, address string) shard.Key {
+func deletedSSOKey(user domain.ID, address string) shard.Key {
 	return shard.KeyAt(tableDeletedSSO, user.Slot(), []byte(address))
 }
 
 // deletedSSOSuspension returns the suspension of the account that a row of tableDeletedSSO points to, if there is one.
-func deletedSSOSuspension(tx *shard.Tx, k shard.Key) ticketing.Suspension {
-	var id ticketing.ID
+func deletedSSOSuspension(tx *shard.Tx, k shard.Key) domain.Suspension {
+	var id domain.ID
 	var a account
 	if tx.Get(k, &id) {
 		tx.Get(accountKey(id), &a)
@@ -83,16 +83,16 @@ func deletedSSOSuspension(tx *shard.Tx, k shard.Key) ticketing.Suspension {
 }
 
 // lastSuspension returns the suspension of the latest owner. Earlier owners have passed theirs on to that one.
-func (c Client) lastSuspension(ctx context.Context, owners []ticketing.ID) (ticketing.Suspension, error) {
+func (c Client) lastSuspension(ctx context.Context, owners []domain.ID) (domain.Suspension, error) {
 	if len(owners) == 0 {
-		return ticketing.Suspension{}, nil
+		return domain.Suspension{}, nil
 	}
 	u, err := c.User(ctx, owners[len(owners)-1])
 	return u.Suspension, err
 }
 
 // passOn makes a user inherit a suspension, if it is active.
-func (c Client) passOn(ctx context.Context, m ticketing.Meta, user ticketing.ID, s ticketing.Suspension) error {
+func (c Client) passOn(ctx context.Context, m domain.Meta, user domain.ID, s domain.Suspension) error {
 	if !s.Active(m.At) {
 		return nil
 	}

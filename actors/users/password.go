@@ -5,7 +5,7 @@ import (
 	"slices"
 	"time"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/runtime/shard"
 )
 
@@ -17,36 +17,36 @@ type proof struct {
 }
 
 var (
-	errChanged = ticketing.CodeSessionEnded.Errorf("The password has changed in the meantime. Sign in again.")
-	errProof   = ticketing.CodeLinkOver.Field("token", "This link has expired, or was used already. Ask for a new one.")
+	errChanged = domain.CodeSessionEnded.Errorf("The password has changed in the meantime. Sign in again.")
+	errProof   = domain.CodeLinkOver.Field("token", "This link has expired, or was used already. Ask for a new one.")
 )
 
 // setPassword replaces a password, and with it every session.
-func (s *service) setPassword(tx *shard.Tx, c *ticketing.SetPassword) (ticketing.UserSession, error) {
+func (s *service) setPassword(tx *shard.Tx, c *domain.SetPassword) (domain.UserSession, error) {
 	a, err := member(&tx.View, c.User)
 	if err != nil {
-		return ticketing.UserSession{}, err
+		return domain.UserSession{}, err
 	}
 	if a.Hash == "" || a.Hash != c.Old || c.New == "" {
-		return ticketing.UserSession{}, errChanged
+		return domain.UserSession{}, errChanged
 	}
 	a.Hash = c.New
 	tx.Put(accountKey(c.User), a)
 	s.revokeAccess(tx, c.User)
 	n := s.open(tx, &c.Session, c.User)
-	return ticketing.UserSession{Session: n, User: a.User}, nil
+	return domain.UserSession{Session: n, User: a.User}, nil
 }
 
 // startProof remembers the token of a link that is about to be mailed.
-func (s *service) startProof(tx *shard.Tx, c *ticketing.StartProof) (ticketing.User, error) {
+func (s *service) startProof(tx *shard.Tx, c *domain.StartProof) (domain.User, error) {
 	a, err := member(&tx.View, c.User)
 	if err != nil {
-		return ticketing.User{}, ticketing.Errorf(ticketing.Forbidden, "Nobody may sign in to this account.")
+		return domain.User{}, domain.Errorf(domain.Forbidden, "Nobody may sign in to this account.")
 	}
-	life := ticketing.ResetLife
-	if c.Kind == ticketing.ProveVerify {
-		if life = ticketing.VerifyLife; a.User.Verified {
-			return ticketing.User{}, ticketing.CodeVerified.Errorf("The e-mail address is already confirmed.")
+	life := domain.ResetLife
+	if c.Kind == domain.ProveVerify {
+		if life = domain.VerifyLife; a.User.Verified {
+			return domain.User{}, domain.CodeVerified.Errorf("The e-mail address is already confirmed.")
 		}
 	}
 	tx.Put(proofKey(c.User, c.Kind), proof{Hash: c.Token, Expires: tx.At().Add(life), Email: a.User.Email})
@@ -54,7 +54,7 @@ func (s *service) startProof(tx *shard.Tx, c *ticketing.StartProof) (ticketing.U
 }
 
 // use takes a proof away if the token fits, and returns the account.
-func use(tx *shard.Tx, user ticketing.ID, k ticketing.ProofKind, token []byte) (account, error) {
+func use(tx *shard.Tx, user domain.ID, k domain.ProofKind, token []byte) (account, error) {
 	a, err := member(&tx.View, user)
 	if err != nil {
 		return account{}, errProof
@@ -68,13 +68,13 @@ func use(tx *shard.Tx, user ticketing.ID, k ticketing.ProofKind, token []byte) (
 }
 
 // proven finds the account whose password a token may set. Whether it is still good, only its use tells.
-func (s *service) proven(v *shard.View, q *byToken) (ticketing.User, error) {
+func (s *service) proven(v *shard.View, q *byToken) (domain.User, error) {
 	a, err := member(v, q.User)
 	if err != nil {
-		return ticketing.User{}, errProof
+		return domain.User{}, errProof
 	}
 	hashes := make([][]byte, 0, 2+len(a.Formers))
-	for _, k := range []ticketing.ProofKind{ticketing.ProveReset, ticketing.ProveHandover} {
+	for _, k := range []domain.ProofKind{domain.ProveReset, domain.ProveHandover} {
 		var p proof
 		v.Get(proofKey(q.User, k), &p)
 		hashes = append(hashes, p.Hash)
@@ -85,61 +85,61 @@ func (s *service) proven(v *shard.View, q *byToken) (ticketing.User, error) {
 	if !slices.ContainsFunc(hashes, func(h []byte) bool {
 		return len(h) > 0 && subtle.ConstantTimeCompare(h, q.Token) == 1
 	}) {
-		return ticketing.User{}, errProof
+		return domain.User{}, errProof
 	}
 	return a.User, nil
 }
 
 // resetPassword sets a password for whoever reads the account's mailbox, or has a link from an operator.
-func (s *service) resetPassword(tx *shard.Tx, c *ticketing.ResetPassword) (ticketing.User, error) {
+func (s *service) resetPassword(tx *shard.Tx, c *domain.ResetPassword) (domain.User, error) {
 	if c.PasswordHash == "" {
-		return ticketing.User{}, errProof
+		return domain.User{}, errProof
 	}
 	mailed := true
-	a, err := use(tx, c.User, ticketing.ProveReset, c.Token)
+	a, err := use(tx, c.User, domain.ProveReset, c.Token)
 	if err != nil {
 		mailed = false
-		a, err = use(tx, c.User, ticketing.ProveHandover, c.Token)
+		a, err = use(tx, c.User, domain.ProveHandover, c.Token)
 	}
 	if err != nil {
-		return ticketing.User{}, err
+		return domain.User{}, err
 	}
 	a.Hash = c.PasswordHash
 	if mailed && !a.User.Verified {
 		a.User.Verified = true
-		tx.Delete(proofKey(c.User, ticketing.ProveVerify))
-		tx.Emit(&ticketing.UserChanged{User: a.User})
+		tx.Delete(proofKey(c.User, domain.ProveVerify))
+		tx.Emit(&domain.UserChanged{User: a.User})
 	}
 	tx.Put(accountKey(c.User), a)
 	s.revokeAccess(tx, c.User)
 	return a.User, nil
 }
 
-func (s *service) verifyEmail(tx *shard.Tx, c *ticketing.VerifyEmail) (ticketing.User, error) {
-	a, err := use(tx, c.User, ticketing.ProveVerify, c.Token)
+func (s *service) verifyEmail(tx *shard.Tx, c *domain.VerifyEmail) (domain.User, error) {
+	a, err := use(tx, c.User, domain.ProveVerify, c.Token)
 	if err != nil {
-		return ticketing.User{}, err
+		return domain.User{}, err
 	}
 	a.User.Verified = true
 	tx.Put(accountKey(c.User), a)
-	tx.Emit(&ticketing.UserChanged{User: a.User})
+	tx.Emit(&domain.UserChanged{User: a.User})
 	return a.User, nil
 }
 
 // revokeAccess ends everything that gives access to an account without its new password: sessions, password links and a
 // pending email change. Links that undo an email change stay, or an intruder could lock the owner out for good.
-func (s *service) revokeAccess(tx *shard.Tx, user ticketing.ID) {
-	s.endAll(tx, user, ticketing.ID{})
+func (s *service) revokeAccess(tx *shard.Tx, user domain.ID) {
+	s.endAll(tx, user, domain.ID{})
 	forgetAccessProofs(tx, user)
 }
 
-func forgetProofs(tx *shard.Tx, user ticketing.ID) {
-	tx.Delete(proofKey(user, ticketing.ProveVerify))
+func forgetProofs(tx *shard.Tx, user domain.ID) {
+	tx.Delete(proofKey(user, domain.ProveVerify))
 	forgetAccessProofs(tx, user)
 }
 
-func forgetAccessProofs(tx *shard.Tx, user ticketing.ID) {
-	tx.Delete(proofKey(user, ticketing.ProveReset))
-	tx.Delete(proofKey(user, ticketing.ProveHandover))
-	tx.Delete(proofKey(user, ticketing.ProveAddress))
+func forgetAccessProofs(tx *shard.Tx, user domain.ID) {
+	tx.Delete(proofKey(user, domain.ProveReset))
+	tx.Delete(proofKey(user, domain.ProveHandover))
+	tx.Delete(proofKey(user, domain.ProveAddress))
 }

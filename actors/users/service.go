@@ -3,7 +3,7 @@
 package users
 
 import (
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/runtime/shard"
 )
 
@@ -107,32 +107,32 @@ const (
 
 // account is what is stored of a user. The hash leaves the service only in Credentials.
 type account struct {
-	User ticketing.User `cbor:"1,keyasint"`
-	Hash string         `cbor:"2,keyasint,omitempty"`
+	User domain.User `cbor:"1,keyasint"`
+	Hash string      `cbor:"2,keyasint,omitempty"`
 	// Formers are the addresses that can be taken back to, oldest first.
 	Formers []former `cbor:"3,keyasint,omitempty"`
 	// Foreign is the address that stands for an app's user.
 	Foreign string `cbor:"4,keyasint,omitempty"`
 }
 
-func accountKey(id ticketing.ID) shard.Key { return shard.KeyOf(tableAccount, id) }
+func accountKey(id domain.ID) shard.Key { return shard.KeyOf(tableAccount, id) }
 
-func emailKey(slot ticketing.Slot, email string) shard.Key {
+func emailKey(slot domain.Slot, email string) shard.Key {
 	return shard.KeyAt(tableEmail, slot, []byte(email))
 }
 
-func proofKey(user ticketing.ID, k ticketing.ProofKind) shard.Key {
+func proofKey(user domain.ID, k domain.ProofKind) shard.Key {
 	return shard.KeyOf(tableProof, user, []byte{byte(k)})
 }
 
-func triedKey(user ticketing.ID) shard.Key { return shard.KeyOf(tableTried, user) }
+func triedKey(user domain.ID) shard.Key { return shard.KeyOf(tableTried, user) }
 
-func sessionKey(user, session ticketing.ID) shard.Key {
+func sessionKey(user, session domain.ID) shard.Key {
 	return shard.KeyOf(tableSession, user, session[:])
 }
 
 // export emits every account and what its user has read, for projections that begin from nothing.
-func export(v *shard.View, emit func(ticketing.EventData) error) (err error) {
+func export(v *shard.View, emit func(domain.EventData) error) (err error) {
 	v.Scan(nil, func(k shard.Key, decode func(any)) bool {
 		if k.Table() == tableNotices {
 			err = exportNotices(k, decode, emit)
@@ -143,7 +143,7 @@ func export(v *shard.View, emit func(ticketing.EventData) error) (err error) {
 		}
 		var a account
 		decode(&a)
-		err = emit(&ticketing.UserSignedUp{User: a.User})
+		err = emit(&domain.UserSignedUp{User: a.User})
 		return err == nil
 	})
 	return err

@@ -5,35 +5,35 @@ import (
 	"crypto/subtle"
 	"slices"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/runtime/shard"
 )
 
 // session is what is stored of a session. The hash of its refresh token never leaves the service.
 type session struct {
-	ticketing.Session
+	domain.Session
 	Refresh []byte `cbor:"100,keyasint,omitempty"` // SHA-256 of the refresh token that is good
 }
 
 type bySession struct {
-	User    ticketing.ID `cbor:"1,keyasint"`
-	Session ticketing.ID `cbor:"2,keyasint"`
+	User    domain.ID `cbor:"1,keyasint"`
+	Session domain.ID `cbor:"2,keyasint"`
 }
 
-var errNoSession = ticketing.CodeSessionEnded.Errorf("Sign in to do this.")
+var errNoSession = domain.CodeSessionEnded.Errorf("Sign in to do this.")
 
 // startSession opens a session, and clears away those that are over.
-func (s *service) startSession(tx *shard.Tx, c *ticketing.StartSession) (ticketing.UserSession, error) {
+func (s *service) startSession(tx *shard.Tx, c *domain.StartSession) (domain.UserSession, error) {
 	a, err := member(&tx.View, c.User)
 	if err != nil {
-		return ticketing.UserSession{}, err
+		return domain.UserSession{}, err
 	}
 	if c.PasswordHash != "" && c.PasswordHash != a.Hash {
-		return ticketing.UserSession{}, errChanged
+		return domain.UserSession{}, errChanged
 	}
 	program := len(c.Refresh) > 0
 	same := slices.DeleteFunc(s.sessions(tx, c.User), func(o session) bool { return (o.Refreshes > 0) != program })
-	if len(same) >= ticketing.MaxSessions {
+	if len(same) >= domain.MaxSessions {
 		s.end(tx, slices.MinFunc(same, func(a, b session) int {
 			if mine := a.Agent == c.Agent; mine != (b.Agent == c.Agent) {
 				return map[bool]int{true: -1, false: 1}[mine]
@@ -45,8 +45,8 @@ func (s *service) startSession(tx *shard.Tx, c *ticketing.StartSession) (ticketi
 }
 
 // open writes a new session.
-func (s *service) open(tx *shard.Tx, c *ticketing.StartSession, user ticketing.ID) ticketing.Session {
-	n := session{Session: ticketing.Session{ID: c.ID, User: user, StartedAt: tx.At(), SeenAt: tx.At(), ProvenAt: tx.At(),
+func (s *service) open(tx *shard.Tx, c *domain.StartSession, user domain.ID) domain.Session {
+	n := session{Session: domain.Session{ID: c.ID, User: user, StartedAt: tx.At(), SeenAt: tx.At(), ProvenAt: tx.At(),
 		Agent: c.Agent, Address: c.Address, App: c.App}}
 	if len(c.Refresh) == sha256.Size {
 		n.Refresh, n.Refreshes, n.Idle = c.Refresh, 1, c.Idle
@@ -56,14 +56,14 @@ func (s *service) open(tx *shard.Tx, c *ticketing.StartSession, user ticketing.I
 }
 
 // end deletes a session, and tells every gateway.
-func (s *service) end(tx *shard.Tx, o ticketing.Session) {
+func (s *service) end(tx *shard.Tx, o domain.Session) {
 	tx.Delete(sessionKey(o.User, o.ID))
-	tx.Emit(&ticketing.SessionEnded{User: o.User, Session: o.ID, At: tx.At()})
+	tx.Emit(&domain.SessionEnded{User: o.User, Session: o.ID, At: tx.At()})
 }
 
 // endAll ends a user's sessions but one. Each is named: an event for all of them that began until now would miss one
 // that began by a faster clock, and hit one that begins with this very command.
-func (s *service) endAll(tx *shard.Tx, user, except ticketing.ID) {
+func (s *service) endAll(tx *shard.Tx, user, except domain.ID) {
 	for _, o := range s.sessions(tx, user) {
 		if o.ID != except {
 			s.end(tx, o.Session)
@@ -72,8 +72,8 @@ func (s *service) endAll(tx *shard.Tx, user, except ticketing.ID) {
 }
 
 // sessions returns a user's live sessions, and deletes the others.
-func (s *service) sessions(tx *shard.Tx, user ticketing.ID) (live []session) {
-	var dead []ticketing.ID
+func (s *service) sessions(tx *shard.Tx, user domain.ID) (live []session) {
+	var dead []domain.ID
 	tx.Scan(shard.KeyOf(tableSession, user), func(_ shard.Key, decode func(any)) bool {
 		var o session
 		decode(&o)
@@ -91,7 +91,7 @@ func (s *service) sessions(tx *shard.Tx, user ticketing.ID) (live []session) {
 }
 
 // living finds a session that may be used, and its account.
-func living(tx *shard.Tx, user, id ticketing.ID) (session, account, error) {
+func living(tx *shard.Tx, user, id domain.ID) (session, account, error) {
 	var o session
 	if !tx.Get(sessionKey(user, id), &o) || !o.Alive(tx.At()) {
 		return session{}, account{}, errNoSession
@@ -109,10 +109,10 @@ func (o *session) seen(tx *shard.Tx) {
 }
 
 // renewSession notes that the session is in use.
-func (s *service) renewSession(tx *shard.Tx, c *ticketing.RenewSession) (ticketing.UserSession, error) {
+func (s *service) renewSession(tx *shard.Tx, c *domain.RenewSession) (domain.UserSession, error) {
 	o, a, err := living(tx, c.User, c.Session)
 	if err != nil {
-		return ticketing.UserSession{}, err
+		return domain.UserSession{}, err
 	}
 	o.seen(tx)
 	return joined(o.Session, a.User), nil
@@ -120,13 +120,13 @@ func (s *service) renewSession(tx *shard.Tx, c *ticketing.RenewSession) (ticketi
 
 // refreshSession trades a refresh token for the next. The wrong one ends the session: the command succeeds then, or the
 // session would go on.
-func (s *service) refreshSession(tx *shard.Tx, c *ticketing.RefreshSession) (ticketing.Refreshed, error) {
+func (s *service) refreshSession(tx *shard.Tx, c *domain.RefreshSession) (domain.Refreshed, error) {
 	o, a, err := living(tx, c.User, c.Session)
 	if err != nil || len(o.Refresh) == 0 || len(c.New) != sha256.Size {
-		return ticketing.Refreshed{}, errNoSession
+		return domain.Refreshed{}, errNoSession
 	}
-	r := ticketing.Refreshed{UserSession: joined(o.Session, a.User)}
-	if subtle.ConstantTimeCompare(o.Refresh, c.New) == 1 && tx.At().Sub(o.SeenAt) <= ticketing.RefreshAgain {
+	r := domain.Refreshed{UserSession: joined(o.Session, a.User)}
+	if subtle.ConstantTimeCompare(o.Refresh, c.New) == 1 && tx.At().Sub(o.SeenAt) <= domain.RefreshAgain {
 		return r, nil // the token is the one before: its trade has been made, moments ago
 	}
 	if subtle.ConstantTimeCompare(o.Refresh, c.Old) != 1 {
@@ -145,12 +145,12 @@ func (s *service) refreshSession(tx *shard.Tx, c *ticketing.RefreshSession) (tic
 }
 
 // endSession ends one session or all of a user.
-func (s *service) endSession(tx *shard.Tx, c *ticketing.EndSession) (struct{}, error) {
+func (s *service) endSession(tx *shard.Tx, c *domain.EndSession) (struct{}, error) {
 	if c.Session.IsZero() {
 		s.endAll(tx, c.User, c.Except)
-		tx.Delete(proofKey(c.User, ticketing.ProveAddress)) // one of the ended sessions may have requested the change
+		tx.Delete(proofKey(c.User, domain.ProveAddress)) // one of the ended sessions may have requested the change
 		if !c.By.ID.IsZero() {
-			note(tx, c.User, c.By, ticketing.AccountEntry{Act: ticketing.ActSignedOut})
+			note(tx, c.User, c.By, domain.AccountEntry{Act: domain.ActSignedOut})
 		}
 		return struct{}{}, nil
 	}
@@ -161,18 +161,18 @@ func (s *service) endSession(tx *shard.Tx, c *ticketing.EndSession) (struct{}, e
 	return struct{}{}, nil
 }
 
-func (s *service) session(v *shard.View, q *bySession) (ticketing.UserSession, error) {
+func (s *service) session(v *shard.View, q *bySession) (domain.UserSession, error) {
 	var o session
 	if !v.Get(sessionKey(q.User, q.Session), &o) {
-		return ticketing.UserSession{}, errNoSession
+		return domain.UserSession{}, errNoSession
 	}
 	a, err := member(v, q.User)
 	return joined(o.Session, a.User), err
 }
 
 // listSessions lists what is stored; the keys sort by the sessions' beginning.
-func (s *service) listSessions(v *shard.View, q *byID) ([]ticketing.Session, error) {
-	all := []ticketing.Session{}
+func (s *service) listSessions(v *shard.View, q *byID) ([]domain.Session, error) {
+	all := []domain.Session{}
 	v.Scan(shard.KeyOf(tableSession, q.ID), func(_ shard.Key, decode func(any)) bool {
 		var o session
 		decode(&o)

@@ -5,7 +5,7 @@ import (
 	"testing"
 	"time"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/runtime/wire"
 )
 
@@ -14,20 +14,20 @@ import (
 func TestStoredSession(t *testing.T) {
 	at := time.UnixMilli(1_700_000_000_123).UTC()
 	type before struct {
-		ID        ticketing.ID `cbor:"1,keyasint"`
-		User      ticketing.ID `cbor:"2,keyasint"`
-		StartedAt time.Time    `cbor:"3,keyasint"`
-		SeenAt    time.Time    `cbor:"4,keyasint"`
+		ID        domain.ID `cbor:"1,keyasint"`
+		User      domain.ID `cbor:"2,keyasint"`
+		StartedAt time.Time `cbor:"3,keyasint"`
+		SeenAt    time.Time `cbor:"4,keyasint"`
 	}
 	var o session
-	if err := wire.Unmarshal(wire.Marshal(before{ticketing.ID{1}, ticketing.ID{2}, at, at}), &o); err != nil {
+	if err := wire.Unmarshal(wire.Marshal(before{domain.ID{1}, domain.ID{2}, at, at}), &o); err != nil {
 		t.Fatal(err)
 	}
-	if want := (session{Session: ticketing.Session{ID: ticketing.ID{1}, User: ticketing.ID{2}, StartedAt: at, SeenAt: at}}); !reflect.DeepEqual(o, want) || !o.Proven().Equal(at) {
+	if want := (session{Session: domain.Session{ID: domain.ID{1}, User: domain.ID{2}, StartedAt: at, SeenAt: at}}); !reflect.DeepEqual(o, want) || !o.Proven().Equal(at) {
 		t.Errorf("%+v, want %+v", o, want)
 	}
 	o.Agent, o.Refreshes, o.Refresh = "curl", 3, []byte{1, 2}
-	var s ticketing.Session
+	var s domain.Session
 	if err := wire.Unmarshal(wire.Marshal(o), &s); err != nil || s != o.Session {
 		t.Errorf("%+v, %v, want %+v", s, err, o.Session)
 	}

@@ -6,7 +6,7 @@ import (
 	"strings"
 	"time"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/runtime/shard"
 	"ticketing/runtime/system"
 )
@@ -26,33 +26,33 @@ const (
 
 // foreign is an app's user.
 type foreign struct {
-	User  ticketing.ID `cbor:"1,keyasint"`
-	Said  string       `cbor:"2,keyasint,omitempty"` // the name that the app said last
-	Email string       `cbor:"3,keyasint,omitempty"` // the address that the app gave the account
+	User  domain.ID `cbor:"1,keyasint"`
+	Said  string    `cbor:"2,keyasint,omitempty"` // the name that the app said last
+	Email string    `cbor:"3,keyasint,omitempty"` // the address that the app gave the account
 }
 
-func foreignKey(user ticketing.ID, address string) shard.Key {
+func foreignKey(user domain.ID, address string) shard.Key {
 	return shard.KeyAt(tableForeign, user.Slot(), []byte(address))
 }
 
-func (s *service) appUser(v *shard.View, q *byEmail) (ticketing.AppUser, error) {
+func (s *service) appUser(v *shard.View, q *byEmail) (domain.AppUser, error) {
 	var f foreign
 	if !v.Get(shard.KeyAt(tableForeign, q.Slot, []byte(q.Email)), &f) {
-		return ticketing.AppUser{}, ticketing.Errorf(ticketing.NotFound, "There is no such user.")
+		return domain.AppUser{}, domain.Errorf(domain.NotFound, "There is no such user.")
 	}
 	a, err := find(v, f.User)
-	return ticketing.AppUser{User: a.User, Said: f.Said}, err
+	return domain.AppUser{User: a.User, Said: f.Said}, err
 }
 
 // enterByApp lets an app's user in once by each assertion. The name of an account changes only when the app says
 // another one than before: what a moderator has called somebody since stays.
-func (s *service) enterByApp(tx *shard.Tx, c *ticketing.EnterByApp) (ticketing.User, error) {
-	if err := ticketing.NeedsFormat(tx.Format(), ticketing.ProgramsFormat); err != nil {
-		return ticketing.User{}, err
+func (s *service) enterByApp(tx *shard.Tx, c *domain.EnterByApp) (domain.User, error) {
+	if err := domain.NeedsFormat(tx.Format(), domain.ProgramsFormat); err != nil {
+		return domain.User{}, err
 	}
 	spent := shard.KeyAt(tableSpent, c.ID.Slot(), c.Assertion)
 	if tx.Has(spent) {
-		return ticketing.User{}, ticketing.CodeAssertionUsed.Errorf(
+		return domain.User{}, domain.CodeAssertionUsed.Errorf(
 			"This assertion was used before. Make a new one, with another jti.")
 	}
 	tx.Put(spent, c.Until)
@@ -65,7 +65,7 @@ func (s *service) enterByApp(tx *shard.Tx, c *ticketing.EnterByApp) (ticketing.U
 	case err != nil:
 		return a.User, err
 	case a.User.Disabled:
-		return a.User, ticketing.CodeAccountDisabled.Errorf(
+		return a.User, domain.CodeAccountDisabled.Errorf(
 			"This account has been disabled. Ask an operator of this site.")
 	}
 	if f.Said == c.Said {
@@ -74,34 +74,34 @@ func (s *service) enterByApp(tx *shard.Tx, c *ticketing.EnterByApp) (ticketing.U
 	f.Said = c.Said
 	tx.Put(foreignKey(c.ID, c.Foreign), f)
 	if c.Name != "" && c.Name != a.User.Name {
-		a.User.Name, a.User.Wish = c.Name, ticketing.NameWish{}
+		a.User.Name, a.User.Wish = c.Name, domain.NameWish{}
 		save(tx, &a)
 	}
 	return a.User, nil
 }
 
-func (s *service) signUpByApp(tx *shard.Tx, c *ticketing.EnterByApp) (ticketing.User, error) {
-	if err := ticketing.CheckName(c.Name); err != nil {
-		return ticketing.User{}, err
+func (s *service) signUpByApp(tx *shard.Tx, c *domain.EnterByApp) (domain.User, error) {
+	if err := domain.CheckName(c.Name); err != nil {
+		return domain.User{}, err
 	}
-	u := ticketing.User{ID: c.ID, Email: c.Foreign, Name: c.Name, Roles: ticketing.RoleUser, CreatedAt: tx.At()}
+	u := domain.User{ID: c.ID, Email: c.Foreign, Name: c.Name, Roles: domain.RoleUser, CreatedAt: tx.At()}
 	tx.Put(foreignKey(c.ID, c.Foreign), foreign{User: c.ID, Said: c.Said})
 	a, deleted := account{User: u, Foreign: c.Foreign}, deletedSSOKey(c.ID, c.Foreign)
 	tx.Put(accountKey(c.ID), a)
-	tx.Emit(&ticketing.UserSignedUp{User: u})
+	tx.Emit(&domain.UserSignedUp{User: u})
 	inherit(tx, &a, deletedSSOSuspension(tx, deleted))
 	tx.Delete(deleted)
 	return a.User, nil
 }
 
 // setAppEmail comes after the address was claimed. Who has chosen another one here keeps it.
-func (s *service) setAppEmail(tx *shard.Tx, c *ticketing.SetAppEmail) (ticketing.EmailChanged, error) {
+func (s *service) setAppEmail(tx *shard.Tx, c *domain.SetAppEmail) (domain.EmailChanged, error) {
 	a, err := member(&tx.View, c.User)
 	var f foreign
 	if err != nil || a.Foreign == "" || !tx.Get(foreignKey(c.User, a.Foreign), &f) {
-		return ticketing.EmailChanged{}, errNoUser
+		return domain.EmailChanged{}, errNoUser
 	}
-	out := ticketing.EmailChanged{User: a.User, Before: a.User.Email}
+	out := domain.EmailChanged{User: a.User, Before: a.User.Email}
 	if a.User.Email != a.Foreign && a.User.Email != f.Email {
 		out.Before = c.Email // let go of what was claimed
 		return out, nil
@@ -116,37 +116,37 @@ func (s *service) setAppEmail(tx *shard.Tx, c *ticketing.SetAppEmail) (ticketing
 
 // joined is a session with its user. Whoever comes by an app is an ordinary member there, whatever they are by a
 // password.
-func joined(o ticketing.Session, u ticketing.User) ticketing.UserSession {
+func joined(o domain.Session, u domain.User) domain.UserSession {
 	if !o.App.IsZero() {
-		u.Roles = ticketing.RoleUser
+		u.Roles = domain.RoleUser
 	}
-	return ticketing.UserSession{Session: o, User: u}
+	return domain.UserSession{Session: o, User: u}
 }
 
-// AppUser implements ticketing.UserService.
-func (c Client) AppUser(ctx context.Context, foreign string) (ticketing.AppUser, error) {
+// AppUser implements domain.UserService.
+func (c Client) AppUser(ctx context.Context, foreign string) (domain.AppUser, error) {
 	slot := c.slot(foreign)
-	return system.Query[ticketing.AppUser](ctx, c.sys, Name, slot, opAppUser, &byEmail{slot, foreign})
+	return system.Query[domain.AppUser](ctx, c.sys, Name, slot, opAppUser, &byEmail{slot, foreign})
 }
 
-// EnterByApp implements ticketing.UserService.
-func (c Client) EnterByApp(ctx context.Context, cmd ticketing.EnterByApp) (ticketing.User, error) {
-	u, _, err := system.Command[ticketing.User](ctx, c.sys, Name, cmd.ID.Slot(), opEnterByApp, &cmd)
+// EnterByApp implements domain.UserService.
+func (c Client) EnterByApp(ctx context.Context, cmd domain.EnterByApp) (domain.User, error) {
+	u, _, err := system.Command[domain.User](ctx, c.sys, Name, cmd.ID.Slot(), opEnterByApp, &cmd)
 	return u, err
 }
 
-// SetAppEmail implements ticketing.UserService.
-func (c Client) SetAppEmail(ctx context.Context, cmd ticketing.SetAppEmail) (ticketing.User, error) {
+// SetAppEmail implements domain.UserService.
+func (c Client) SetAppEmail(ctx context.Context, cmd domain.SetAppEmail) (domain.User, error) {
 	err := c.claim(ctx, cmd.Meta, cmd.User, cmd.Email)
-	if ticketing.KindOf(err) == ticketing.Conflict { // the app vouches that this user is the address's owner
+	if domain.KindOf(err) == domain.Conflict { // the app vouches that this user is the address's owner
 		if owner, ownerErr := c.Credentials(ctx, cmd.Email); ownerErr == nil {
 			err = cmp.Or(c.passOn(ctx, cmd.Meta, cmd.User, owner.User.Suspension), err)
 		}
 	}
 	if err != nil {
-		return ticketing.User{}, err
+		return domain.User{}, err
 	}
-	r, _, err := system.Command[ticketing.EmailChanged](ctx, c.sys, Name, cmd.User.Slot(), opSetAppEmail, &cmd)
+	r, _, err := system.Command[domain.EmailChanged](ctx, c.sys, Name, cmd.User.Slot(), opSetAppEmail, &cmd)
 	if err != nil || r.Before == r.User.Email || strings.HasSuffix(r.Before, "@app.invalid") {
 		return r.User, err
 	}

@@ -3,7 +3,7 @@ package peers
 import (
 	"testing"
 
-	"ticketing/plugins/host/hosttest"
+	"ticketing/test/testutil/hosttest"
 )
 
 // BenchmarkRule is a whole call: a text goes in, a verdict comes out.

@@ -6,7 +6,7 @@ import (
 	"errors"
 	"time"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/plugins/host"
 )
 
@@ -14,8 +14,8 @@ import (
 type hosted struct {
 	words []string
 	host  *host.Host
-	judge ticketing.Judge
-	item  ticketing.Item
+	judge domain.Judge
+	item  domain.Item
 }
 
 // NewHosted returns the rule in our rule host.
@@ -28,10 +28,10 @@ func NewHosted(words []string) (Rule, error) {
 }
 
 func newHosted(module []byte, words []string, config []byte) (Rule, error) {
-	limit := ticketing.RuleLimits{WallMicros: uint32(timeLimit / time.Microsecond)}
+	limit := domain.RuleLimits{WallMicros: uint32(timeLimit / time.Microsecond)}
 	r := &hosted{words: words, host: host.New(source(module), host.Options{Usual: limit, Most: limit})}
-	rules := ticketing.RuleSet{Generation: 1,
-		Rules: []ticketing.Rule{{Name: "words", Active: ticketing.DigestOf(module), Config: config}}}
+	rules := domain.RuleSet{Generation: 1,
+		Rules: []domain.Rule{{Name: "words", Active: domain.DigestOf(module), Config: config}}}
 	ctx := context.Background()
 	err := r.host.Prepare(ctx, rules)
 	if err == nil {
@@ -41,7 +41,7 @@ func newHosted(module []byte, words []string, config []byte) (Rule, error) {
 		r.host.Close()
 		return nil, err
 	}
-	r.item = ticketing.Item{Kind: ticketing.KindComment, ID: ticketing.ID{1}, Post: ticketing.ID{2}, Rev: 1,
+	r.item = domain.Item{Kind: domain.KindComment, ID: domain.ID{1}, Post: domain.ID{2}, Rev: 1,
 		At: time.Unix(1, 0)}
 	return r, nil
 }
@@ -54,7 +54,7 @@ func (r *hosted) Judge(text string) (Verdict, error) {
 	switch {
 	case o.Failure != "":
 		return Verdict{}, errors.New(o.Failure)
-	case o.Action == ticketing.ActionReject:
+	case o.Action == domain.ActionReject:
 		return rejected(r.words, uint64(o.Code)), nil
 	}
 	return Verdict{}, nil
@@ -69,10 +69,10 @@ func (r *hosted) Close() {
 // source is a module source of one module.
 type source []byte
 
-// Module implements ticketing.ModuleSource.
-func (s source) Module(_ context.Context, d ticketing.Digest) ([]byte, error) {
-	if d != ticketing.DigestOf(s) {
-		return nil, ticketing.Errorf(ticketing.NotFound, "There is no module %v.", d)
+// Module implements domain.ModuleSource.
+func (s source) Module(_ context.Context, d domain.Digest) ([]byte, error) {
+	if d != domain.DigestOf(s) {
+		return nil, domain.Errorf(domain.NotFound, "There is no module %v.", d)
 	}
 	return s, nil
 }

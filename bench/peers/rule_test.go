@@ -8,8 +8,8 @@ import (
 	"testing"
 	"time"
 
-	"ticketing/internal/youtube"
-	"ticketing/plugins/host/hosttest"
+	"ticketing/internal/importer/youtube"
+	"ticketing/test/testutil/hosttest"
 )
 
 // An engine is one way to run the rule.

@@ -12,7 +12,7 @@ import (
 	"time"
 
 	"ticketing/config"
-	"ticketing/internal/node"
+	"ticketing/node"
 )
 
 // serveAdmin answers metrics until the listener closes, and on this machine profiles.

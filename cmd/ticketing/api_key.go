@@ -10,8 +10,8 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"ticketing"
 	"ticketing/client"
+	"ticketing/domain"
 )
 
 func (a *app) key() *cobra.Command {
@@ -25,7 +25,7 @@ func (a *app) keyCreate() *cobra.Command {
 	c := a.pluginCommand("create NAME --scope S", "Let a program in, and print its key, shown once", between(1, 1),
 		func(ctx context.Context, api *client.Client, args []string, asJSON bool) error {
 			if len(scopes) == 0 {
-				return errors.New("say what the key is for: --scope " + strings.Join(ticketing.AllScopes(), "|"))
+				return errors.New("say what the key is for: --scope " + strings.Join(domain.AllScopes(), "|"))
 			}
 			n := client.NewKey{Name: args[0], Scopes: scopes}
 			if life != 0 {
@@ -37,7 +37,7 @@ func (a *app) keyCreate() *cobra.Command {
 			}
 			return a.printKey(&k, asJSON)
 		})
-	c.Flags().StringSliceVar(&scopes, "scope", nil, "what the key is for: "+strings.Join(ticketing.AllScopes(), ", "))
+	c.Flags().StringSliceVar(&scopes, "scope", nil, "what the key is for: "+strings.Join(domain.AllScopes(), ", "))
 	c.Flags().DurationVar(&life, "expires", 0, "after which time the key ends, such as 720h; 0: never")
 	return c
 }
@@ -114,8 +114,8 @@ func (a *app) keyDelete() *cobra.Command {
 		})
 }
 
-func keyID(text string) (ticketing.ID, error) {
-	id, err := ticketing.ParseID(text)
+func keyID(text string) (domain.ID, error) {
+	id, err := domain.ParseID(text)
 	if err != nil {
 		return id, fmt.Errorf("%q is not the id of a key; ticketing key list shows them", text)
 	}

@@ -14,8 +14,8 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"ticketing"
 	"ticketing/client"
+	"ticketing/domain"
 )
 
 // backtestFlags are what a backtest is asked for with.
@@ -56,9 +56,9 @@ func (a *app) pluginBacktest() *cobra.Command {
 				return err
 			}
 			switch {
-			case b.State == ticketing.BacktestDone:
+			case b.State == domain.BacktestDone:
 				return nil
-			case interrupted && b.State == ticketing.BacktestCancelled:
+			case interrupted && b.State == domain.BacktestCancelled:
 				return errInterrupted(fmt.Sprintf("the backtest %s is cancelled; ticketing plugin backtests %[1]s shows what "+
 					"it found until then", b.ID))
 			}
@@ -148,7 +148,7 @@ func startBacktest(ctx context.Context, api *client.Client, n client.NewBacktest
 
 // followBacktest shows how far a backtest is, until it has ended. The first interrupt cancels it, and waits until it
 // has ended; the next one leaves it alone.
-func (a *app) followBacktest(ctx context.Context, api *client.Client, id ticketing.ID,
+func (a *app) followBacktest(ctx context.Context, api *client.Client, id domain.ID,
 	interrupts <-chan os.Signal) (interrupted bool, err error) {
 	ctx, leave := context.WithCancel(ctx)
 	defer leave()
@@ -209,7 +209,7 @@ func (a *app) pluginBacktests() *cobra.Command {
 				return errors.New("--cancel needs the id of the backtest")
 			}
 			if len(args) == 1 {
-				id, err := ticketing.ParseID(args[0])
+				id, err := domain.ParseID(args[0])
 				if err != nil {
 					return err
 				}
@@ -224,7 +224,7 @@ func (a *app) pluginBacktests() *cobra.Command {
 				}
 				return a.printBacktest(b, html, asJSON)
 			}
-			if limit < 1 || limit > ticketing.MaxLimit {
+			if limit < 1 || limit > domain.MaxLimit {
 				return errors.New("--limit is a number from 1 to 100")
 			}
 			all, err := api.Backtests(ctx, limit)
@@ -241,7 +241,7 @@ func (a *app) pluginBacktests() *cobra.Command {
 			}
 			return a.table([]string{"ID", "TIME", "NAME", "VERSION", "CONFIG", "STATE", "DONE", ""}, rows)
 		})
-	c.Flags().IntVar(&limit, "limit", ticketing.DefaultLimit, "how many, at most 100")
+	c.Flags().IntVar(&limit, "limit", domain.DefaultLimit, "how many, at most 100")
 	c.Flags().StringVar(&html, "html", "", "write the report of one as a page into this file, too")
 	c.Flags().BoolVar(&cancel, "cancel", false, "end it first, unless it has ended")
 	return c
@@ -306,7 +306,7 @@ func (a *app) printBacktest(b client.Backtest, html string, asJSON bool) error {
 // fewSamples is how many samples the terminal shows; the page has them all.
 const fewSamples = 5
 
-func (a *app) printSamples(title string, n uint64, samples []ticketing.Sample) {
+func (a *app) printSamples(title string, n uint64, samples []domain.Sample) {
 	fmt.Fprintf(a.out, "\n%d %s\n", n, title)
 	for _, s := range samples[:min(len(samples), fewSamples)] {
 		text := []rune(strings.Join(strings.Fields(s.Text), " "))

@@ -9,7 +9,7 @@ import (
 	"strings"
 	"testing"
 
-	"ticketing"
+	"ticketing/domain"
 )
 
 // endless is a server with a backtest that ends when it is cancelled. A deaf one does not answer to that.
@@ -21,19 +21,19 @@ type endless struct {
 
 func newEndless(t *testing.T, deaf bool, interrupt func()) *endless {
 	e := &endless{cancelled: make(chan struct{}), over: make(chan struct{})}
-	id := ticketing.ID{1}
-	show := func(w http.ResponseWriter, state ticketing.BacktestState) {
+	id := domain.ID{1}
+	show := func(w http.ResponseWriter, state domain.BacktestState) {
 		fmt.Fprintf(w, `{"id":%q,"rule":"mine","version":"v1","state":%q,"kinds":[]}`, id, state)
 	}
 	mux := http.NewServeMux()
 	mux.HandleFunc("GET /api/plugins", func(w http.ResponseWriter, _ *http.Request) {
-		fmt.Fprintf(w, `{"items":[{"name":"mine","version":"v1","digest":%q}]}`, ticketing.Digest{1})
+		fmt.Fprintf(w, `{"items":[{"name":"mine","version":"v1","digest":%q}]}`, domain.Digest{1})
 	})
 	mux.HandleFunc("POST /api/backtests", func(w http.ResponseWriter, _ *http.Request) {
-		show(w, ticketing.BacktestQueued)
+		show(w, domain.BacktestQueued)
 	})
 	mux.HandleFunc("GET /api/backtests/{id}", func(w http.ResponseWriter, _ *http.Request) {
-		show(w, ticketing.BacktestCancelled)
+		show(w, domain.BacktestCancelled)
 	})
 	mux.HandleFunc("GET /api/backtests/{id}/events", func(w http.ResponseWriter, r *http.Request) {
 		w.Header().Set("Content-Type", "text/event-stream")
@@ -57,7 +57,7 @@ func newEndless(t *testing.T, deaf bool, interrupt func()) *endless {
 			return
 		}
 		close(e.cancelled)
-		show(w, ticketing.BacktestCancelled)
+		show(w, domain.BacktestCancelled)
 	})
 	e.Server = httptest.NewServer(mux)
 	t.Cleanup(func() {
@@ -78,7 +78,7 @@ func TestInterruptedBacktestSaysWhatBecomesOfIt(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	id := ticketing.ID{1}.String()
+	id := domain.ID{1}.String()
 	for _, tc := range []struct {
 		name string
 		deaf bool

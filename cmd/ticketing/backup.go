@@ -12,8 +12,8 @@ import (
 	"github.com/spf13/pflag"
 
 	"ticketing/config"
-	"ticketing/internal/backup"
-	"ticketing/internal/node"
+	"ticketing/node"
+	"ticketing/node/backup"
 )
 
 func (a *app) backup() *cobra.Command {

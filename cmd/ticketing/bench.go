@@ -13,7 +13,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"ticketing/internal/bench"
+	"ticketing/bench"
 )
 
 // benchOptions are the flags that are not the load's.

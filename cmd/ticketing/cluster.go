@@ -12,8 +12,8 @@ import (
 	"github.com/spf13/pflag"
 
 	"ticketing/config"
-	"ticketing/internal/clusterconfig"
-	"ticketing/internal/node"
+	"ticketing/node"
+	"ticketing/node/clusterconfig"
 )
 
 func (a *app) cluster() *cobra.Command {

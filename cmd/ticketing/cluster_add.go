@@ -8,7 +8,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"ticketing/config"
-	"ticketing/internal/clusterconfig"
+	"ticketing/node/clusterconfig"
 )
 
 func (a *app) clusterAdd() *cobra.Command {

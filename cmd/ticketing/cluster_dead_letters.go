@@ -6,7 +6,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"ticketing"
+	"ticketing/domain"
 )
 
 func (a *app) clusterLetters() *cobra.Command {
@@ -50,7 +50,7 @@ func (a *app) clusterRedeliver() *cobra.Command {
 			"cannot be taken stays among the letters."}
 	r.flags(c)
 	c.RunE = func(c *cobra.Command, args []string) error {
-		ids := make([]ticketing.LetterID, len(args))
+		ids := make([]domain.LetterID, len(args))
 		for i, arg := range args {
 			if err := ids[i].UnmarshalText([]byte(arg)); err != nil {
 				return fmt.Errorf("%q is no letter; cluster letters names them", arg)

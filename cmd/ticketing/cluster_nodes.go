@@ -9,8 +9,8 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"ticketing"
 	"ticketing/client"
+	"ticketing/domain"
 )
 
 func (a *app) clusterDrain() *cobra.Command {
@@ -130,14 +130,14 @@ func (w *waiting) flags(c *cobra.Command, until string) {
 // goal says how far the cluster is: how many are left of something, 0 when all is done.
 type goal struct {
 	what, unit string // for the progress: "n2 leads" and "shards"
-	left       func(ticketing.ClusterStatus) (int, error)
+	left       func(domain.ClusterStatus) (int, error)
 	lasts      time.Duration // how long nothing must be left before it counts
 }
 
 // settled is reached when nothing is wrong and no replica moves, for longer than the cluster believes that a node is alive which has just
 // ended. A certificate that is to be renewed within weeks is one fault of its node, and holds no restart up.
 func settled() goal {
-	return goal{"the cluster has", "faults and moves", func(s ticketing.ClusterStatus) (int, error) {
+	return goal{"the cluster has", "faults and moves", func(s domain.ClusterStatus) (int, error) {
 		left := len(s.Faults) + len(s.Moves)
 		for i := range s.Nodes {
 			if s.Nodes[i].CertificateError != "" {
@@ -150,12 +150,12 @@ func settled() goal {
 
 // drained is reached when the node leads nothing.
 func drained(node string) goal {
-	return goal{node + " leads", "shards", func(s ticketing.ClusterStatus) (int, error) {
+	return goal{node + " leads", "shards", func(s domain.ClusterStatus) (int, error) {
 		n := findNode(s, node)
 		switch {
 		case n == nil:
 			return 0, fmt.Errorf("the cluster has no node %s any more", node)
-		case n.State == ticketing.MemberUp:
+		case n.State == domain.MemberUp:
 			return 0, fmt.Errorf("%s was taken back", node)
 		}
 		return n.Leaders, nil
@@ -164,7 +164,7 @@ func drained(node string) goal {
 
 // gone is reached when the cluster has forgotten the node.
 func gone(node string) goal {
-	return goal{node + " holds", "shards", func(s ticketing.ClusterStatus) (int, error) {
+	return goal{node + " holds", "shards", func(s domain.ClusterStatus) (int, error) {
 		n := findNode(s, node)
 		switch {
 		case n == nil:
@@ -176,7 +176,7 @@ func gone(node string) goal {
 	}, 0}
 }
 
-func findNode(s ticketing.ClusterStatus, node string) *ticketing.NodeStatus {
+func findNode(s domain.ClusterStatus, node string) *domain.NodeStatus {
 	for i := range s.Nodes {
 		if s.Nodes[i].Node == node {
 			return &s.Nodes[i]

@@ -11,9 +11,9 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"ticketing"
 	"ticketing/client"
-	"ticketing/internal/node"
+	"ticketing/domain"
+	"ticketing/node"
 )
 
 // watchEvery is how often a status is asked for again; nodes report once a second.
@@ -21,14 +21,14 @@ const watchEvery = time.Second
 
 // statusSource says how the cluster is.
 type statusSource interface {
-	Cluster(ctx context.Context) (ticketing.ClusterStatus, error)
+	Cluster(ctx context.Context) (domain.ClusterStatus, error)
 }
 
 // dataDirectory is that of a server on this machine, which may be asked without an account by whoever may open it.
 type dataDirectory string
 
 // Cluster implements statusSource.
-func (d dataDirectory) Cluster(ctx context.Context) (ticketing.ClusterStatus, error) {
+func (d dataDirectory) Cluster(ctx context.Context) (domain.ClusterStatus, error) {
 	return node.StatusHere(ctx, string(d))
 }
 
@@ -114,7 +114,7 @@ func (a *app) watchCluster(ctx context.Context, api statusSource) error {
 }
 
 // printCluster prints a status for people: what is wrong first.
-func (a *app) printCluster(s ticketing.ClusterStatus, now time.Time) error {
+func (a *app) printCluster(s domain.ClusterStatus, now time.Time) error {
 	fmt.Fprintf(a.out, "cluster %s: %d nodes, %d shards of every service, up to %d voting replicas of each\n\n", printable(s.Cluster), len(s.Nodes), s.Shards, s.Replication)
 	for _, f := range s.Faults {
 		fmt.Fprintf(a.out, "! %s\n", printable(f))
@@ -148,7 +148,7 @@ func (a *app) printCluster(s ticketing.ClusterStatus, now time.Time) error {
 	return a.table([]string{"MOVE", "NODE", "STAGE", "BEHIND"}, rows)
 }
 
-func nodeRow(n *ticketing.NodeStatus, now time.Time) []string {
+func nodeRow(n *domain.NodeStatus, now time.Time) []string {
 	alive, rules := "yes", strconv.FormatUint(n.Generation, 10)
 	switch {
 	case !n.Alive && n.SeenAt.IsZero():
@@ -173,7 +173,7 @@ func nodeRow(n *ticketing.NodeStatus, now time.Time) []string {
 }
 
 // shardRow has the replicas as "n1, n2, n3 (learner, 300 behind)".
-func shardRow(g *ticketing.ShardStatus) []string {
+func shardRow(g *domain.ShardStatus) []string {
 	leader := g.Leader
 	switch {
 	case leader == "":
@@ -184,7 +184,7 @@ func shardRow(g *ticketing.ShardStatus) []string {
 	replicas := make([]string, len(g.Replicas))
 	for i, r := range g.Replicas {
 		var notes []string
-		if r.Stage != ticketing.StageVoter {
+		if r.Stage != domain.StageVoter {
 			notes = append(notes, r.Stage.String())
 		}
 		if !r.Alive {

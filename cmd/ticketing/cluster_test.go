@@ -12,11 +12,11 @@ import (
 	"testing"
 	"time"
 
-	"ticketing"
 	"ticketing/client"
 	"ticketing/config"
+	"ticketing/domain"
 	"ticketing/internal/freeport"
-	"ticketing/internal/node"
+	"ticketing/node"
 	"ticketing/runtime/peer"
 )
 
@@ -200,7 +200,7 @@ func TestClusterInitExisting(t *testing.T) {
 		return n
 	}
 	n := open(c)
-	if _, err := n.CreateUser(t.Context(), "ada@example.org", "Ada", "a long passphrase", ticketing.RoleUser); err != nil {
+	if _, err := n.CreateUser(t.Context(), "ada@example.org", "Ada", "a long passphrase", domain.RoleUser); err != nil {
 		t.Fatal(err)
 	}
 	if err := n.Close(t.Context()); err != nil {
@@ -224,7 +224,7 @@ func TestClusterInitExisting(t *testing.T) {
 	}
 	c.ClusterAdvertise = ""
 	n = open(c)
-	if _, err := n.CreateUser(t.Context(), "ada@example.org", "Ada", "a long passphrase", ticketing.RoleUser); ticketing.KindOf(err) != ticketing.Conflict {
+	if _, err := n.CreateUser(t.Context(), "ada@example.org", "Ada", "a long passphrase", domain.RoleUser); domain.KindOf(err) != domain.Conflict {
 		t.Errorf("the account is gone: %v", err)
 	}
 	if s, err := n.ClusterStatus(t.Context()); err != nil || len(s.Nodes) != 1 {
@@ -355,7 +355,7 @@ func TestClusterCommandFaults(t *testing.T) {
 
 // statuses is a server that answers what the cluster is like, each time the next, and the last one again and
 // again. It notes the changes.
-func statuses(t *testing.T, all ...ticketing.ClusterStatus) (changes *[]string) {
+func statuses(t *testing.T, all ...domain.ClusterStatus) (changes *[]string) {
 	t.Helper()
 	changes = new([]string)
 	s := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
@@ -375,15 +375,15 @@ func statuses(t *testing.T, all ...ticketing.ClusterStatus) (changes *[]string) 
 	return changes
 }
 
-func twoNodes(change func(n2 *ticketing.NodeStatus)) ticketing.ClusterStatus {
-	s := ticketing.ClusterStatus{Cluster: "abc", Replication: 3, Shards: 4, Nodes: []ticketing.NodeStatus{
-		{Node: "n1", State: ticketing.MemberUp, Alive: true, Ready: true, Replicas: 9, Leaders: 5, Address: "10.0.0.1:7000",
+func twoNodes(change func(n2 *domain.NodeStatus)) domain.ClusterStatus {
+	s := domain.ClusterStatus{Cluster: "abc", Replication: 3, Shards: 4, Nodes: []domain.NodeStatus{
+		{Node: "n1", State: domain.MemberUp, Alive: true, Ready: true, Replicas: 9, Leaders: 5, Address: "10.0.0.1:7000",
 			Version: "1.0.0", DiskUsed: 3 << 20, DiskFree: 50 << 30, Generation: 7},
-		{Node: "n2", State: ticketing.MemberDraining, Alive: true, Ready: true, Replicas: 9, Leaders: 4},
-	}, Groups: []ticketing.ShardStatus{{Service: "posts", Shard: 3, Leader: "n1", Serving: true, Size: 5 << 20,
-		Replicas: []ticketing.ReplicaStatus{
-			{Node: "n1", Stage: ticketing.StageVoter, Alive: true},
-			{Node: "n2", Stage: ticketing.StageLearner, Alive: true, Lag: 300}, {Node: "n3", Stage: ticketing.StageVoter}}}}}
+		{Node: "n2", State: domain.MemberDraining, Alive: true, Ready: true, Replicas: 9, Leaders: 4},
+	}, Groups: []domain.ShardStatus{{Service: "posts", Shard: 3, Leader: "n1", Serving: true, Size: 5 << 20,
+		Replicas: []domain.ReplicaStatus{
+			{Node: "n1", Stage: domain.StageVoter, Alive: true},
+			{Node: "n2", Stage: domain.StageLearner, Alive: true, Lag: 300}, {Node: "n3", Stage: domain.StageVoter}}}}}
 	if change != nil {
 		change(&s.Nodes[1])
 	}
@@ -391,12 +391,12 @@ func twoNodes(change func(n2 *ticketing.NodeStatus)) ticketing.ClusterStatus {
 }
 
 func TestClusterStatusIsPrinted(t *testing.T) {
-	s := twoNodes(func(n *ticketing.NodeStatus) {
+	s := twoNodes(func(n *domain.NodeStatus) {
 		n.Alive, n.SeenAt, n.RuleError = false, time.Now().Add(-time.Hour), "no room"
 	})
 	s.Format, s.Common = 1, 2
 	s.Faults = []string{"The node n2\x1b[2J does not answer."}
-	s.Moves = []ticketing.ReplicaStatus{{Service: "posts", Shard: 3, Node: "n2", Stage: ticketing.StageLearner, Lag: 300}}
+	s.Moves = []domain.ReplicaStatus{{Service: "posts", Shard: 3, Node: "n2", Stage: domain.StageLearner, Lag: 300}}
 	statuses(t, s)
 	out := succeed(t, "", "cluster", "status")
 	for _, part := range []string{"cluster abc: 2 nodes, 4 shards of every service", "! The node n2 [2J does not answer.",
@@ -410,14 +410,14 @@ func TestClusterStatusIsPrinted(t *testing.T) {
 	if strings.Contains(out, " 0 KiB") {
 		t.Errorf("a disk that nobody knows of looks full:\n%s", out)
 	}
-	if got := decode[ticketing.ClusterStatus](t, succeed(t, "", "cluster", "status", "--json")); got.Nodes[1].State != ticketing.MemberDraining || len(got.Groups[0].Replicas) != 3 {
+	if got := decode[domain.ClusterStatus](t, succeed(t, "", "cluster", "status", "--json")); got.Nodes[1].State != domain.MemberDraining || len(got.Groups[0].Replicas) != 3 {
 		t.Errorf("%+v", got)
 	}
 }
 
 // A certificate that is to be renewed holds no rolling restart up; whatever else is wrong does.
 func TestLateCertificateIsNotWaitedFor(t *testing.T) {
-	s := twoNodes(func(n *ticketing.NodeStatus) { n.CertificateError = "that for browsers" })
+	s := twoNodes(func(n *domain.NodeStatus) { n.CertificateError = "that for browsers" })
 	s.Faults = []string{"Renew a certificate of the node n2: that for browsers."}
 	if left, err := settled().left(s); left != 0 || err != nil {
 		t.Errorf("%d left, %v", left, err)
@@ -460,7 +460,7 @@ func TestWithoutMajority(t *testing.T) {
 }
 
 func TestClusterChanges(t *testing.T) {
-	changes := statuses(t, twoNodes(func(n *ticketing.NodeStatus) { n.Leaders = 0 }))
+	changes := statuses(t, twoNodes(func(n *domain.NodeStatus) { n.Leaders = 0 }))
 	for _, tc := range []struct{ args, prints, asks string }{
 		{"drain n2", "n2 hands over what it leads\n", "POST /api/cluster/nodes/n2/drain"},
 		{"drain n2 --wait", "n2 leads nothing\n", "POST /api/cluster/nodes/n2/drain"},
@@ -478,17 +478,17 @@ func TestClusterChanges(t *testing.T) {
 }
 
 func TestClusterWaits(t *testing.T) {
-	leads := func(n int) ticketing.ClusterStatus {
-		return twoNodes(func(s *ticketing.NodeStatus) { s.Leaders = n })
+	leads := func(n int) domain.ClusterStatus {
+		return twoNodes(func(s *domain.NodeStatus) { s.Leaders = n })
 	}
-	holds := func(n int) ticketing.ClusterStatus {
-		return twoNodes(func(s *ticketing.NodeStatus) { s.State, s.Replicas = ticketing.MemberLeaving, n })
+	holds := func(n int) domain.ClusterStatus {
+		return twoNodes(func(s *domain.NodeStatus) { s.State, s.Replicas = domain.MemberLeaving, n })
 	}
 	without := twoNodes(nil)
 	without.Nodes = without.Nodes[:1]
-	back := twoNodes(func(s *ticketing.NodeStatus) { s.State = ticketing.MemberUp })
+	back := twoNodes(func(s *domain.NodeStatus) { s.State = domain.MemberUp })
 	moves := twoNodes(nil)
-	moves.Moves = []ticketing.ReplicaStatus{{Service: "posts", Shard: 3, Node: "n2", Stage: ticketing.StageLearner}}
+	moves.Moves = []domain.ReplicaStatus{{Service: "posts", Shard: 3, Node: "n2", Stage: domain.StageLearner}}
 	wrong := twoNodes(nil)
 	wrong.Faults = []string{"posts/3 has no leader."}
 	w := waiting{limit: 30 * time.Second, every: time.Millisecond}
@@ -499,20 +499,20 @@ func TestClusterWaits(t *testing.T) {
 		name string
 		goal goal
 		w    waiting
-		all  []ticketing.ClusterStatus
+		all  []domain.ClusterStatus
 		want string // part of the fault; empty: none
 	}{
-		{"drained", drained("n2"), w, []ticketing.ClusterStatus{leads(4), leads(2), leads(0)}, ""},
-		{"taken back while it drains", drained("n2"), w, []ticketing.ClusterStatus{leads(4), back}, "taken back"},
-		{"gone while it drains", drained("n2"), w, []ticketing.ClusterStatus{leads(4), without}, "no node n2"},
-		{"removed", gone("n2"), w, []ticketing.ClusterStatus{holds(9), holds(1), holds(0), without}, ""},
-		{"taken back while it leaves", gone("n2"), w, []ticketing.ClusterStatus{holds(9), back}, "taken back"},
-		{"empty, but still a member", gone("n2"), few, []ticketing.ClusterStatus{holds(0)}, "still 1 shards"},
-		{"settled", soon, w, []ticketing.ClusterStatus{wrong, moves, back}, ""},
-		{"settled, but not for long", late, few, []ticketing.ClusterStatus{back}, "the cluster has still 0 faults and moves"},
-		{"never without a fault", soon, few, []ticketing.ClusterStatus{wrong}, "the cluster has still 1 faults and moves"},
-		{"never without a move", soon, few, []ticketing.ClusterStatus{moves}, "the cluster has still 1 faults and moves"},
-		{"never", drained("n2"), few, []ticketing.ClusterStatus{leads(4)}, "n2 leads still 4 shards"},
+		{"drained", drained("n2"), w, []domain.ClusterStatus{leads(4), leads(2), leads(0)}, ""},
+		{"taken back while it drains", drained("n2"), w, []domain.ClusterStatus{leads(4), back}, "taken back"},
+		{"gone while it drains", drained("n2"), w, []domain.ClusterStatus{leads(4), without}, "no node n2"},
+		{"removed", gone("n2"), w, []domain.ClusterStatus{holds(9), holds(1), holds(0), without}, ""},
+		{"taken back while it leaves", gone("n2"), w, []domain.ClusterStatus{holds(9), back}, "taken back"},
+		{"empty, but still a member", gone("n2"), few, []domain.ClusterStatus{holds(0)}, "still 1 shards"},
+		{"settled", soon, w, []domain.ClusterStatus{wrong, moves, back}, ""},
+		{"settled, but not for long", late, few, []domain.ClusterStatus{back}, "the cluster has still 0 faults and moves"},
+		{"never without a fault", soon, few, []domain.ClusterStatus{wrong}, "the cluster has still 1 faults and moves"},
+		{"never without a move", soon, few, []domain.ClusterStatus{moves}, "the cluster has still 1 faults and moves"},
+		{"never", drained("n2"), few, []domain.ClusterStatus{leads(4)}, "n2 leads still 4 shards"},
 	} {
 		t.Run(tc.name, func(t *testing.T) {
 			statuses(t, tc.all...)

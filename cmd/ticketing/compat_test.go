@@ -9,7 +9,7 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
-	"ticketing/internal/promises"
+	"ticketing/test/compat"
 )
 
 // Commands stay, with their flags, and what these are when nobody sets them.
@@ -19,7 +19,7 @@ func TestCommandsStay(t *testing.T) {
 			t.Setenv(name, "")
 		}
 	}
-	promises.Keep(t, "commands.txt", commandLines((&app{}).root()))
+	compat.Keep(t, "commands.txt", commandLines((&app{}).root()))
 }
 
 // commandLines lists a command, its flags, and the commands below it.

@@ -8,7 +8,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"ticketing/config"
-	"ticketing/internal/node"
+	"ticketing/node"
 	"ticketing/plugins/compile"
 )
 

@@ -9,7 +9,7 @@ import (
 	"github.com/spf13/pflag"
 
 	"ticketing/config"
-	"ticketing/internal/doctable"
+	"ticketing/test/testutil/doctable"
 )
 
 var update = flag.Bool("update", false, "rewrite the list of settings in the documentation")

@@ -8,8 +8,8 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"ticketing"
 	"ticketing/client"
+	"ticketing/domain"
 )
 
 func (a *app) pluginDecisions() *cobra.Command {
@@ -36,7 +36,7 @@ func (a *app) pluginDecisions() *cobra.Command {
 	c.Flags().StringVar(&w.rule, "rule", "", "only those in which this rule held or rejected the item")
 	c.Flags().StringVar(&w.before, "before", "",
 		"only those from before this time, such as 2026-01-31 or 2026-01-31T12:00:00Z")
-	c.Flags().IntVar(&w.limit, "limit", ticketing.DefaultLimit, "how many")
+	c.Flags().IntVar(&w.limit, "limit", domain.DefaultLimit, "how many")
 	for _, filter := range []string{"status", "rule", "before"} {
 		c.MarkFlagsMutuallyExclusive("subject", filter)
 	}
@@ -49,14 +49,14 @@ type wantedDecisions struct {
 	limit                         int
 }
 
-func (w *wantedDecisions) find(ctx context.Context, api *client.Client) ([]ticketing.Decision, error) {
+func (w *wantedDecisions) find(ctx context.Context, api *client.Client) ([]domain.Decision, error) {
 	if w.limit < 1 {
 		return nil, errors.New("--limit is a number from 1")
 	}
 	if w.subject == "" {
 		return w.log(ctx, api)
 	}
-	id, err := ticketing.ParseID(w.subject)
+	id, err := domain.ParseID(w.subject)
 	if err != nil {
 		return nil, err
 	}
@@ -65,8 +65,8 @@ func (w *wantedDecisions) find(ctx context.Context, api *client.Client) ([]ticke
 }
 
 // log reads as many pages as it takes.
-func (w *wantedDecisions) log(ctx context.Context, api *client.Client) (found []ticketing.Decision, err error) {
-	f := ticketing.DecisionFilter{Rule: w.rule}
+func (w *wantedDecisions) log(ctx context.Context, api *client.Client) (found []domain.Decision, err error) {
+	f := domain.DecisionFilter{Rule: w.rule}
 	if w.status != "" {
 		if err := f.Status.UnmarshalText([]byte(w.status)); err != nil {
 			return nil, err
@@ -75,9 +75,9 @@ func (w *wantedDecisions) log(ctx context.Context, api *client.Client) (found []
 	if f.Before, err = parseTime("--before", w.before); err != nil {
 		return nil, err
 	}
-	found = []ticketing.Decision{}
+	found = []domain.Decision{}
 	for p := (client.Page{}); ; {
-		p.Limit = min(w.limit-len(found), ticketing.MaxLimit)
+		p.Limit = min(w.limit-len(found), domain.MaxLimit)
 		l, err := api.DecisionLog(ctx, f, p)
 		if err != nil {
 			return nil, err
@@ -90,11 +90,11 @@ func (w *wantedDecisions) log(ctx context.Context, api *client.Client) (found []
 }
 
 // decider names who or what brought a decision about: the human, or the rules with the strongest action.
-func decider(d ticketing.Decision) string {
+func decider(d domain.Decision) string {
 	if !d.By.IsZero() {
 		return "human " + d.By.String()
 	}
-	worst := ticketing.ActionNone
+	worst := domain.ActionNone
 	for _, r := range d.Rules {
 		worst = max(worst, r.Action)
 	}
@@ -103,7 +103,7 @@ func decider(d ticketing.Decision) string {
 		name := r.Rule + "@" + r.Version
 		if r.Failure != "" {
 			names = append(names, name+" failed: "+r.Failure)
-		} else if r.Action == worst && worst != ticketing.ActionNone {
+		} else if r.Action == worst && worst != domain.ActionNone {
 			names = append(names, name)
 		}
 	}

@@ -11,9 +11,10 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"ticketing"
 	"ticketing/client"
+	"ticketing/domain"
 	"ticketing/examples/data"
+	"ticketing/internal/importer/upload"
 )
 
 // decideTimeout bounds how long the demo waits without anything being decided.
@@ -74,21 +75,20 @@ func (a *app) runDemo(ctx context.Context, files commentFiles, dir string, asJSO
 }
 
 // judge imports the videos, waits for the decisions, and compares.
-func (a *app) judge(ctx context.Context, api *client.Client, videos []video) (*scores, error) {
+func (a *app) judge(ctx context.Context, api *client.Client, videos []upload.Video) (*scores, error) {
 	start := time.Now()
-	im, err := a.importVideos(ctx, api, videos)
-	sum, ferr := im.finish(ctx)
-	if err = errors.Join(err, ferr); err != nil {
+	im, sum, err := upload.Videos(ctx, api, videos, a.importProgress)
+	if err != nil {
 		return nil, err
 	}
 	for _, f := range sum.Faults {
 		fmt.Fprintf(a.err, "%s:%d: %s\n", f.File, f.Line, printable(f.Error))
 	}
-	if err := a.decided(ctx, api, uint64(im.items())); err != nil {
+	if err := a.decided(ctx, api, uint64(im.Items())); err != nil {
 		return nil, err
 	}
 	took := time.Since(start).Seconds()
-	s, err := a.compare(ctx, im, videos)
+	s, err := a.compare(ctx, api, im, videos)
 	if err == nil {
 		s.New = sum.Comments.New
 		s.complete(took)
@@ -132,21 +132,21 @@ func (a *app) decided(ctx context.Context, api *client.Client, want uint64) erro
 }
 
 // compare fetches the decisions and counts them.
-func (a *app) compare(ctx context.Context, im *importer, videos []video) (*scores, error) {
+func (a *app) compare(ctx context.Context, api *client.Client, im *upload.Uploader, videos []upload.Video) (*scores, error) {
 	s, total := newScores(), 0
 	for _, v := range videos {
-		total += len(v.rows)
+		total += len(v.Rows)
 	}
 	bar := a.progress(int64(total), "comparing", "comments")
 	defer bar.done()
 	for _, v := range videos {
-		for _, r := range v.rows {
+		for _, r := range v.Rows {
 			bar.add(1)
-			id, ok := im.commentID(r)
+			id, ok := im.CommentID(r)
 			if !ok {
 				continue // a bad row
 			}
-			found, err := im.api.Decisions(ctx, id)
+			found, err := api.Decisions(ctx, id)
 			if err != nil {
 				return nil, err
 			}
@@ -161,11 +161,11 @@ func (a *app) compare(ctx context.Context, im *importer, videos []video) (*score
 }
 
 // automatic returns the rules' decision about the first revision.
-func automatic(all []ticketing.Decision) (ticketing.Decision, bool) {
+func automatic(all []domain.Decision) (domain.Decision, bool) {
 	for _, d := range all {
 		if d.By.IsZero() && d.Rev == 1 {
 			return d, true
 		}
 	}
-	return ticketing.Decision{}, false
+	return domain.Decision{}, false
 }

@@ -7,8 +7,9 @@ import (
 	"testing"
 	"time"
 
-	"ticketing"
 	"ticketing/client"
+	"ticketing/domain"
+	"ticketing/internal/importer/upload"
 )
 
 // Labels may be scores or names, and rows without one are counted.
@@ -35,22 +36,13 @@ func TestLabelsOfDataSets(t *testing.T) {
 	}
 }
 
-func TestTableIsNoJSONLines(t *testing.T) {
-	for first, table := range map[string]bool{"id,text": true, `"id";"text"`: true,
-		`{"a":1,"b":2}`: false, "// a, b": false} {
-		if err := otherKind([]byte(first)); (err != nil) != table {
-			t.Errorf("%s: %v", first, err)
-		}
-	}
-}
-
 // A text that the rules have judged is corrected by a later file, too, and judged anew.
 func TestImportOfCorrectedTexts(t *testing.T) {
 	l := server(t)
 	const rows = `{"type":"post","key":"p","title":"Peas","body":"They WORD."}
 {"type":"comment","key":"c","post":"p","text":"Mine WORD as well."}`
 	for i, word := range []string{"grow", "climb", "climb"} {
-		s := decode[importSummary](t, succeed(t, strings.ReplaceAll(rows, "WORD", word), "import", "jsonl", "-", "--json"))
+		s := decode[upload.Summary](t, succeed(t, strings.ReplaceAll(rows, "WORD", word), "import", "jsonl", "-", "--json"))
 		if s.Posts.Changed != i%2 || s.Comments.Changed != i%2 {
 			t.Fatalf("file %d: %+v", i, s)
 		}
@@ -77,7 +69,7 @@ func TestImportOfMendedFile(t *testing.T) {
 		t.Fatalf("%d, %s", code, said)
 	}
 	mended := file("2015-03-04", "markdown")
-	s := decode[importSummary](t, succeed(t, mended, "import", "jsonl", "-", "--json"))
+	s := decode[upload.Summary](t, succeed(t, mended, "import", "jsonl", "-", "--json"))
 	if s.Posts.Changed != 1 || s.Comments.Changed != 2 {
 		t.Fatalf("mended: %+v", s)
 	}
@@ -88,14 +80,14 @@ func TestImportOfMendedFile(t *testing.T) {
 			if c := hit.Comment; c != nil {
 				by[c.Text[5]-'0'] = *c
 			} else {
-				markdown = hit.Post.Format == ticketing.Markdown
+				markdown = hit.Post.Format == domain.Markdown
 			}
 		}
-		return len(hits) == 4 && by[2].ParentID == by[1].ID && by[3].Format == ticketing.Markdown && markdown
+		return len(hits) == 4 && by[2].ParentID == by[1].ID && by[3].Format == domain.Markdown && markdown
 	})
 	circle := strings.Replace(mended, `"key":"a",`, `"key":"a","parentId":"`+by[2].ID.String()+`",`, 1)
 	for _, again := range []string{mended, circle} {
-		if s := decode[importSummary](t, succeed(t, again, "import", "jsonl", "-", "--json")); s.Comments.Changed > 0 {
+		if s := decode[upload.Summary](t, succeed(t, again, "import", "jsonl", "-", "--json")); s.Comments.Changed > 0 {
 			t.Errorf("again: %+v", s)
 		}
 	}

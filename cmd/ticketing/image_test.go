@@ -131,7 +131,7 @@ func measured(t *testing.T, name, path string, environment map[string]string) {
 			t.Errorf("%s with the token %q has metrics at %q: %v", name, token, c.Admin, err)
 		}
 	}
-	if !strings.Contains(text(t, "examples/prometheus/prometheus.yml"), `"`+name+`:9090"`) {
+	if !strings.Contains(text(t, "deploy/prometheus/prometheus.yml"), `"`+name+`:9090"`) {
 		t.Errorf("Prometheus does not ask %s", name)
 	}
 }

@@ -7,8 +7,9 @@ import (
 	"testing"
 	"time"
 
-	"ticketing"
 	"ticketing/client"
+	"ticketing/domain"
+	"ticketing/internal/importer/upload"
 )
 
 // poll waits until the read model satisfies a condition.
@@ -60,23 +61,23 @@ func wantComments(t *testing.T, l *local, title string, want ...string) []client
 func openTickets(t *testing.T, l *local, n int) []client.Ticket {
 	t.Helper()
 	return poll(t, func() (client.List[client.Ticket], error) {
-		return l.api.Tickets(t.Context(), client.TicketFilter{State: ticketing.TicketOpen}, client.Page{})
+		return l.api.Tickets(t.Context(), client.TicketFilter{State: domain.TicketOpen}, client.Page{})
 	}, func(list client.List[client.Ticket]) bool { return len(list.Items) == n }).Items
 }
 
 // runImport imports standard input and checks the exit code.
-func runImport(t *testing.T, code int, format, file string, flags ...string) importSummary {
+func runImport(t *testing.T, code int, format, file string, flags ...string) upload.Summary {
 	t.Helper()
 	got, out, errs := command(t, file, append([]string{"import", format, "-", "--json"}, flags...)...)
 	if got != code {
 		t.Fatalf("exit code %d, want %d: %.600s %s", got, code, out, errs)
 	}
-	return decode[importSummary](t, out)
+	return decode[upload.Summary](t, out)
 }
 
-func wantNoChange(t *testing.T, s importSummary) {
+func wantNoChange(t *testing.T, s upload.Summary) {
 	t.Helper()
-	if s.fresh()+s.Posts.Changed+s.Comments.Changed > 0 {
+	if s.Fresh()+s.Posts.Changed+s.Comments.Changed > 0 {
 		t.Errorf("the import changed something: %+v", s)
 	}
 }
@@ -98,7 +99,7 @@ func testImportPending(t *testing.T, l *local) {
 	runImport(t, 0, "csv", file)
 	ticket := openTickets(t, l, 1)[0]
 	wantComments(t, l, "Queue", "Ann: one")
-	if _, err := l.api.DecideAll(t.Context(), []ticketing.ID{ticket.ID}, "approve", ""); err != nil {
+	if _, err := l.api.DecideAll(t.Context(), []domain.ID{ticket.ID}, "approve", ""); err != nil {
 		t.Fatal(err)
 	}
 	wantComments(t, l, "Queue", "Ann: one", "Bob: two")
@@ -164,7 +165,7 @@ func testImportTies(t *testing.T, l *local) {
 	} {
 		n := 20
 		if title == "Same day" {
-			n += importRows
+			n += upload.BatchRows
 		}
 		file, want := "id,title,author,date,text\n", []string{}
 		for i := range n {
@@ -181,7 +182,7 @@ func testImportTies(t *testing.T, l *local) {
 }
 
 func testImportLongRows(t *testing.T, l *local) {
-	file := "id,parent,title,text\n1,,Long," + strings.Repeat("é", ticketing.MaxComment+5) + "\n2,1,Long,reply\n" +
+	file := "id,parent,title,text\n1,,Long," + strings.Repeat("é", domain.MaxComment+5) + "\n2,1,Long,reply\n" +
 		"3,,Long," + strings.Repeat("x", 9<<20) + "\n4,3,Long,reply\n"
 	s := runImport(t, exitPartly, "csv", file)
 	if len(s.Faults) != 2 || s.Faults[0].Line != 2 || s.Faults[1].Line != 4 || s.Alone != 0 {
@@ -244,14 +245,14 @@ func testImportErasure(t *testing.T, l *local) {
 	wantNoChange(t, runImport(t, 0, "csv", strings.ReplaceAll(file, "two", "two (edited)")))
 	poll(t, func() ([]client.Comment, error) { return published(t, l, "Erased", 2), nil },
 		func(c []client.Comment) bool {
-			return c[0].Author.Name == ticketing.RemovedName && c[0].Text == "two" && c[1].Text == "redacted"
+			return c[0].Author.Name == domain.RemovedName && c[0].Text == "two" && c[1].Text == "redacted"
 		})
 }
 
 const claimedPassword = "a long walk in the hills"
 
 // claimAccount gives an imported account a password and signs in to it.
-func claimAccount(t *testing.T, l *local, user ticketing.ID) *client.Client {
+func claimAccount(t *testing.T, l *local, user domain.ID) *client.Client {
 	t.Helper()
 	link, err := l.api.PasswordLink(t.Context(), user)
 	if err != nil {
@@ -284,5 +285,5 @@ func TestImportKeepsErasedAuthorErased(t *testing.T) {
 	if s := runImport(t, 0, "csv", head+"2,Gone,Kim,kim@people.example,2020-01-02,two\n"); s.Users.New != 0 {
 		t.Fatalf("%+v", s)
 	}
-	wantComments(t, l, "Gone", ticketing.RemovedName+": one", ticketing.RemovedName+": two")
+	wantComments(t, l, "Gone", domain.RemovedName+": one", domain.RemovedName+": two")
 }

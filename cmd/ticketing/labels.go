@@ -8,7 +8,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"ticketing/client"
-	"ticketing/internal/labels"
+	"ticketing/internal/importer/labels"
 	"ticketing/internal/textfile"
 )
 

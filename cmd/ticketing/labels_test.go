@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"ticketing/client"
-	"ticketing/internal/labels"
+	"ticketing/internal/importer/labels"
 )
 
 // The files go to the server as the API wants them, and flags that do not go together are refused.

@@ -10,8 +10,8 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"ticketing"
 	"ticketing/client"
+	"ticketing/domain"
 )
 
 // errNotActive is for canaries of rules that do not judge.
@@ -22,10 +22,10 @@ func errNotActive(name string) error {
 
 // candidate is a version that shall be a shadow or a canary of a rule.
 func (a *app) candidate(ctx context.Context, api *client.Client, args []string, config string,
-	of *client.RuleChange) (*client.Candidate, ticketing.Preset, error) {
+	of *client.RuleChange) (*client.Candidate, domain.Preset, error) {
 	v, err := versionNamed(ctx, api, args[0], args[1])
 	if err != nil {
-		return nil, ticketing.Preset{}, err
+		return nil, domain.Preset{}, err
 	}
 	c := &client.Candidate{Digest: v.Digest.String()}
 	chosen, err := configFor(&v, config, configsOf(of, c.Digest)...)
@@ -54,7 +54,7 @@ func (a *app) pluginShadow() *cobra.Command {
 				}
 			}
 			return a.changeRule(ctx, api, args[0], asJSON,
-				func(change *client.RuleChange, _ bool) (chosen ticketing.Preset, err error) {
+				func(change *client.RuleChange, _ bool) (chosen domain.Preset, err error) {
 					change.Why = why
 					if off {
 						change.Shadow = nil
@@ -87,7 +87,7 @@ func (a *app) pluginCanary() *cobra.Command {
 				return errors.New("--for is a time of up to 30 days, such as 10m")
 			}
 			return a.changeRule(ctx, api, args[0], asJSON,
-				func(change *client.RuleChange, there bool) (chosen ticketing.Preset, err error) {
+				func(change *client.RuleChange, there bool) (chosen domain.Preset, err error) {
 					change.Why, change.AllowOlder = why, older
 					switch {
 					case !there:
@@ -172,7 +172,7 @@ func (a *app) pluginResume() *cobra.Command {
 			if err != nil {
 				return err
 			}
-			var d ticketing.Digest
+			var d domain.Digest
 			if err := d.UnmarshalText([]byte(text)); err != nil {
 				return err
 			}
@@ -191,7 +191,7 @@ func (a *app) pluginResume() *cobra.Command {
 }
 
 // maxLines bounds --limit.
-const maxLines = ticketing.MaxLimit
+const maxLines = domain.MaxLimit
 
 func checkLimit(limit int) error {
 	if limit < 1 || limit > maxLines {

@@ -7,10 +7,10 @@ import (
 	"net"
 	"os"
 
-	"ticketing"
 	"ticketing/client"
 	"ticketing/config"
-	"ticketing/internal/node"
+	"ticketing/domain"
+	"ticketing/node"
 )
 
 // local is a node in this process, on a free port of loopback, with an operator who is signed in.
@@ -52,7 +52,7 @@ func (a *app) openLocal(ctx context.Context, dir string) (l *local, err error) {
 	}
 	// A new operator each time: an old directory has others, whose passwords nobody knows here.
 	email, password := "local-"+rand.Text()+"@example.org", rand.Text()
-	if _, err = l.node.CreateUser(ctx, email, "Local operator", password, ticketing.RoleOperator); err != nil {
+	if _, err = l.node.CreateUser(ctx, email, "Local operator", password, domain.RoleOperator); err != nil {
 		return nil, err
 	}
 	return l, l.api.SignIn(ctx, email, password)

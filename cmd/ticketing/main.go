@@ -13,8 +13,8 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"ticketing"
-	"ticketing/internal/node"
+	"ticketing/domain"
+	"ticketing/node"
 )
 
 func main() { os.Exit(run(os.Args[1:], os.Stdin, os.Stdout, os.Stderr)) }
@@ -122,7 +122,7 @@ func between(lo, hi int) cobra.PositionalArgs {
 // oneLine is an error for people, on one line.
 func oneLine(err error) string {
 	text := err.Error()
-	var e *ticketing.Error
+	var e *domain.Error
 	if errors.As(err, &e) && e.Msg != "" {
 		text = e.Msg
 		for _, f := range e.Fields {

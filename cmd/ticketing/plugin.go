@@ -14,10 +14,10 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"ticketing"
 	"ticketing/client"
-	"ticketing/internal/authoring"
+	"ticketing/domain"
 	"ticketing/internal/textfile"
+	"ticketing/plugins/authoring"
 	"ticketing/plugins/host"
 	"ticketing/plugins/preset"
 )
@@ -87,7 +87,7 @@ func (a *app) pluginPush() *cobra.Command {
 			if err := a.printGaps(v.Gaps); err != nil {
 				return err
 			}
-			if v.State == ticketing.VersionRejected {
+			if v.State == domain.VersionRejected {
 				return fmt.Errorf("%s %s was rejected: %s", v.Name, v.Version, v.Reason)
 			}
 			if v.Reason != "" {
@@ -103,9 +103,9 @@ func readModule(path string) ([]byte, error) {
 	if err != nil {
 		return nil, fmt.Errorf("%s: %w", path, cause(err))
 	}
-	if !info.Mode().IsRegular() || info.Size() > ticketing.MaxModule {
+	if !info.Mode().IsRegular() || info.Size() > domain.MaxModule {
 		return nil, fmt.Errorf("%s: not a file of at most %d bytes, which is what a server can be set to take", path,
-			ticketing.MaxModule)
+			domain.MaxModule)
 	}
 	return os.ReadFile(path)
 }
@@ -171,7 +171,7 @@ func (a *app) pluginActivate() *cobra.Command {
 			}
 			digest := v.Digest.String()
 			var before, after json.RawMessage // of the version, if it judges already
-			err = a.changeRule(ctx, api, args[0], asJSON, func(change *client.RuleChange, _ bool) (ticketing.Preset, error) {
+			err = a.changeRule(ctx, api, args[0], asJSON, func(change *client.RuleChange, _ bool) (domain.Preset, error) {
 				chosen, err := configFor(&v, config, configsOf(change, digest)...)
 				if err != nil {
 					return chosen, err
@@ -183,7 +183,7 @@ func (a *app) pluginActivate() *cobra.Command {
 					before, after = change.Config, chosen.Config
 				}
 				if len(limits) > 0 {
-					next := ticketing.RuleLimits{}
+					next := domain.RuleLimits{}
 					if change.Limits != nil {
 						next = *change.Limits
 					}
@@ -223,7 +223,7 @@ func (a *app) pluginActivate() *cobra.Command {
 // changeRule changes what is given of a rule, and leaves the rest as it is. Which config was taken where none was given
 // is said when it is done. The change is refused if somebody else changes the rule meanwhile.
 func (a *app) changeRule(ctx context.Context, api *client.Client, name string, asJSON bool,
-	change func(c *client.RuleChange, there bool) (ticketing.Preset, error)) error {
+	change func(c *client.RuleChange, there bool) (domain.Preset, error)) error {
 	rules, err := api.Rules(ctx)
 	if err != nil {
 		return err
@@ -254,39 +254,39 @@ const configUsage = "the config: a JSON file, or an object like {}; default: the
 
 // configsOf are the configs that a version may be meant to go on with: the one that it has as a
 // candidate, then the rule's.
-func configsOf(r *client.RuleChange, digest string) (all []ticketing.Preset) {
+func configsOf(r *client.RuleChange, digest string) (all []domain.Preset) {
 	if c := r.Canary; c != nil && c.Digest == digest {
-		all = append(all, ticketing.Preset{Config: c.Config, From: "the canary's"})
+		all = append(all, domain.Preset{Config: c.Config, From: "the canary's"})
 	}
 	if c := r.Shadow; c != nil && c.Digest == digest {
-		all = append(all, ticketing.Preset{Config: c.Config, From: "the shadow's"})
+		all = append(all, domain.Preset{Config: c.Config, From: "the shadow's"})
 	}
 	if r.Active != "" {
-		all = append(all, ticketing.Preset{Config: r.Config, From: "the rule's present one"})
+		all = append(all, domain.Preset{Config: r.Config, From: "the rule's present one"})
 	}
 	return all
 }
 
 // configFor is the config that somebody gave, or else the one that fits.
-func configFor(v *ticketing.PluginVersion, given string, present ...ticketing.Preset) (ticketing.Preset, error) {
+func configFor(v *domain.PluginVersion, given string, present ...domain.Preset) (domain.Preset, error) {
 	if given != "" {
 		config, err := readConfig(given)
 		if err == nil {
 			err = fits(v, given, config)
 		}
-		return ticketing.Preset{Config: config}, err
+		return domain.Preset{Config: config}, err
 	}
 	return preset.Choose(v, present...)
 }
 
 // fits says where a config that somebody wrote is not one for a version. The server would, too, but what it gets has no
 // lines any more.
-func fits(v *ticketing.PluginVersion, given string, config json.RawMessage) error {
+func fits(v *domain.PluginVersion, given string, config json.RawMessage) error {
 	err := host.Fits(&v.Manifest, config)
 	if strings.HasPrefix(given, "{") {
 		given = "--config"
 	}
-	if e := new(ticketing.Error); errors.As(err, &e) {
+	if e := new(domain.Error); errors.As(err, &e) {
 		return fmt.Errorf("%s: it is %s", given, strings.TrimPrefix(e.Msg, "its configuration is "))
 	}
 	return err
@@ -318,23 +318,23 @@ func findVersion(ctx context.Context, api *client.Client, name, which string) (s
 }
 
 // versionNamed returns the version that findVersion finds.
-func versionNamed(ctx context.Context, api *client.Client, name, which string) (ticketing.PluginVersion, error) {
+func versionNamed(ctx context.Context, api *client.Client, name, which string) (domain.PluginVersion, error) {
 	versions, err := api.Plugins(ctx)
 	if err != nil {
-		return ticketing.PluginVersion{}, err
+		return domain.PluginVersion{}, err
 	}
 	prefix := "sha256:" + strings.TrimPrefix(which, "sha256:")
-	versions = slices.DeleteFunc(versions, func(v ticketing.PluginVersion) bool {
+	versions = slices.DeleteFunc(versions, func(v domain.PluginVersion) bool {
 		return v.Name != name || v.Version != which && (len(prefix) < 7+6 || !strings.HasPrefix(v.Digest.String(), prefix))
 	})
 	switch len(versions) {
 	case 0:
-		return ticketing.PluginVersion{},
+		return domain.PluginVersion{},
 			fmt.Errorf("the server has no version %s of %s; see ticketing plugin list", which, name)
 	case 1:
 		return versions[0], nil
 	}
-	return ticketing.PluginVersion{}, fmt.Errorf("%s names %d versions of %s", which, len(versions), name)
+	return domain.PluginVersion{}, fmt.Errorf("%s names %d versions of %s", which, len(versions), name)
 }
 
 func (a *app) pluginRollback() *cobra.Command {
@@ -380,7 +380,7 @@ func (a *app) printRule(r client.Rule, err error, asJSON bool) error {
 	if _, err = fmt.Fprintf(a.out, "%s %s; generation %d\n", r.Name, state, r.Generation); err != nil {
 		return err
 	}
-	if r.Limits != (ticketing.RuleLimits{}) && r.Active != "" {
+	if r.Limits != (domain.RuleLimits{}) && r.Active != "" {
 		fmt.Fprintf(a.out, "limits: %s\n", limitsText(r.Effective))
 	}
 	if r.Shadow != nil {

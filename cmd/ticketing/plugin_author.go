@@ -12,8 +12,8 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"ticketing"
-	"ticketing/internal/authoring"
+	"ticketing/domain"
+	"ticketing/plugins/authoring"
 )
 
 func (a *app) pluginNew() *cobra.Command {
@@ -256,7 +256,7 @@ func (a *app) printCase(c *authoring.Case, verbose bool) {
 }
 
 // verdict is an outcome in a few words.
-func verdict(o *ticketing.RuleOutcome) string {
+func verdict(o *domain.RuleOutcome) string {
 	switch {
 	case o.Failure != "":
 		return "failed: " + o.Failure

@@ -8,8 +8,8 @@ import (
 	"strings"
 	"testing"
 
-	"ticketing"
-	"ticketing/plugins/host/hosttest"
+	"ticketing/domain"
+	"ticketing/test/testutil/hosttest"
 )
 
 // TestAFailingGoldenTestFailsTheCommand: a script may rely on the exit code.
@@ -114,7 +114,7 @@ func TestAuthorsGetWhatTheyNeed(t *testing.T) {
 // TestLargeModulesAreDescribed: also of a module that most servers do not take, inspect says what is in it.
 func TestLargeModulesAreDescribed(t *testing.T) {
 	large := slices.Concat(hosttest.HoldAll, []byte{0, 0x85, 0x80, 0xc0, 2, 4}, []byte("name"),
-		make([]byte, ticketing.UsualModule+1<<20)) // a section of 5 MiB that no machine reads
+		make([]byte, domain.UsualModule+1<<20)) // a section of 5 MiB that no machine reads
 	module := filepath.Join(t.TempDir(), "large.wasm")
 	if err := os.WriteFile(module, large, 0o644); err != nil {
 		t.Fatal(err)

@@ -10,8 +10,8 @@ import (
 	"github.com/spf13/cobra"
 
 	"ticketing/client"
-	"ticketing/internal/lists"
 	"ticketing/internal/ruleconfig"
+	"ticketing/internal/text/lists"
 )
 
 // configEdit is what somebody changes of a config without writing all of it.

@@ -8,8 +8,8 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"ticketing"
 	"ticketing/client"
+	"ticketing/domain"
 	"ticketing/plugins/rules"
 	"ticketing/plugins/trainer"
 )
@@ -30,7 +30,7 @@ func (a *app) pluginTrain() *cobra.Command {
 			config := base.Config
 			if r, err := api.Rule(ctx, trained); err == nil && r.Active != "" {
 				config = r.Config
-			} else if err != nil && ticketing.KindOf(err) != ticketing.NotFound {
+			} else if err != nil && domain.KindOf(err) != domain.NotFound {
 				return err
 			}
 			decided, err := a.decidedLessons(ctx, api)
@@ -74,13 +74,13 @@ func only(name string) cobra.PositionalArgs {
 func (a *app) decidedLessons(ctx context.Context, api *client.Client) (all []trainer.Lesson, err error) {
 	seen := a.progress(-1, "reading", "decisions")
 	defer seen.done()
-	for page := (client.Page{Limit: ticketing.MaxLimit}); ; {
-		l, err := api.Tickets(ctx, client.TicketFilter{State: ticketing.TicketClosed}, page)
+	for page := (client.Page{Limit: domain.MaxLimit}); ; {
+		l, err := api.Tickets(ctx, client.TicketFilter{State: domain.TicketClosed}, page)
 		if err != nil {
 			return nil, err
 		}
 		for _, t := range l.Items {
-			if t.Outcome != ticketing.OutcomeApprove && t.Outcome != ticketing.OutcomeReject || t.DecidedBy.IsZero() {
+			if t.Outcome != domain.OutcomeApprove && t.Outcome != domain.OutcomeReject || t.DecidedBy.IsZero() {
 				continue
 			}
 			c, err := api.Ticket(ctx, t.ID)
@@ -108,7 +108,7 @@ func suggestedLessons(ctx context.Context, api *client.Client,
 	for _, l := range decided {
 		known[l.Text] = true
 	}
-	for page := (client.Page{Limit: ticketing.MaxLimit}); ; {
+	for page := (client.Page{Limit: domain.MaxLimit}); ; {
 		l, err := api.Suggestions(ctx, page)
 		if err != nil {
 			return nil, err
@@ -128,7 +128,7 @@ func suggestedLessons(ctx context.Context, api *client.Client,
 // lessonOf is what a ticket teaches. A text that was edited since is another one, and what another rule held says
 // nothing about this one when it is rejected.
 func lessonOf(c *client.Case) (l trainer.Lesson, ok bool) {
-	l.Bad = c.Outcome == ticketing.OutcomeReject
+	l.Bad = c.Outcome == domain.OutcomeReject
 	switch item := c.Item; {
 	case item == nil:
 		return l, false
@@ -161,7 +161,7 @@ func (a *app) offer(ctx context.Context, api *client.Client, t *trainer.Taught, 
 		if err != nil {
 			return err
 		}
-		if v.State == ticketing.VersionRejected {
+		if v.State == domain.VersionRejected {
 			return fmt.Errorf("the server refuses what was learnt: %s", v.Reason)
 		}
 		r, err := api.Rule(ctx, trained)
@@ -198,7 +198,7 @@ func (a *app) offer(ctx context.Context, api *client.Client, t *trainer.Taught, 
 	return err
 }
 
-func agreed(name string, c ticketing.Confusion) []string {
+func agreed(name string, c domain.Confusion) []string {
 	return []string{name, fmt.Sprint(c.TruePositive), fmt.Sprint(c.FalseNegative), fmt.Sprint(c.FalsePositive),
 		fmt.Sprint(c.TrueNegative)}
 }

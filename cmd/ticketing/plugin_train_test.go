@@ -11,8 +11,9 @@ import (
 	"strings"
 	"testing"
 
-	"ticketing"
 	"ticketing/client"
+	"ticketing/domain"
+	"ticketing/internal/importer/upload"
 )
 
 // judged imports comments of a game's community, reports all, and lets a moderator reject those that bad selects.
@@ -28,7 +29,7 @@ func judged(t *testing.T, l *local, comments int, bad func(i int) bool) {
 		lines = append(lines, fmt.Sprintf(`{"type":"comment","key":"comment-%d","post":"p","author":"ann","text":%q,`+
 			`"createdAt":"2026-01-%02dT%02d:00:00Z"}`, i, text, 2+i/24, i%24))
 	}
-	s := decode[importSummary](t, succeed(t, strings.Join(lines, "\n"), "import", "jsonl", "-", "--json"))
+	s := decode[upload.Summary](t, succeed(t, strings.Join(lines, "\n"), "import", "jsonl", "-", "--json"))
 	if s.Comments.New != comments {
 		t.Fatalf("%+v", s)
 	}
@@ -39,19 +40,19 @@ func judged(t *testing.T, l *local, comments int, bad func(i int) bool) {
 	if err != nil || len(feed.Items) != 1 {
 		t.Fatalf("%d posts: %v", len(feed.Items), err)
 	}
-	for p := (client.Page{Limit: ticketing.MaxLimit}); ; {
+	for p := (client.Page{Limit: domain.MaxLimit}); ; {
 		list, err := l.api.Comments(t.Context(), feed.Items[0].ID, p)
 		if err != nil {
 			t.Fatal(err)
 		}
 		for _, c := range list.Items {
-			report, err := l.api.Report(t.Context(), ticketing.KindComment, c.ID, "Look at this.")
+			report, err := l.api.Report(t.Context(), domain.KindComment, c.ID, "Look at this.")
 			if err != nil {
 				t.Fatal(err)
 			}
-			outcome := ticketing.OutcomeApprove
+			outcome := domain.OutcomeApprove
 			if strings.Contains(c.Text, "carrot") {
-				outcome = ticketing.OutcomeReject
+				outcome = domain.OutcomeReject
 			}
 			if _, err := l.api.Decide(t.Context(), report.ID, "", outcome, ""); err != nil {
 				t.Fatal(err)
@@ -66,8 +67,8 @@ func judged(t *testing.T, l *local, comments int, bad func(i int) bool) {
 // suggested lets the server keep what somebody elsewhere says of a text.
 func suggested(t *testing.T, l *local, text string, toxicity float64) {
 	t.Helper()
-	s := ticketing.Suggestion{Text: text, Scores: map[string]float64{"TOXICITY": toxicity}}
-	if err := l.node.Services().Suggestions.Suggest(t.Context(), ticketing.Suggest{Suggestion: s}); err != nil {
+	s := domain.Suggestion{Text: text, Scores: map[string]float64{"TOXICITY": toxicity}}
+	if err := l.node.Services().Suggestions.Suggest(t.Context(), domain.Suggest{Suggestion: s}); err != nil {
 		t.Fatal(err)
 	}
 }
@@ -106,7 +107,7 @@ func TestPluginTrain(t *testing.T) {
 	}
 	r, err := l.api.Rule(t.Context(), "toxicity")
 	if err != nil || r.Active != before.Active || r.Canary != nil || r.Shadow == nil ||
-		r.Shadow.Digest != ticketing.DigestOf(module).String() {
+		r.Shadow.Digest != domain.DigestOf(module).String() {
 		t.Errorf("%+v, %v", r, err)
 	}
 }

@@ -11,8 +11,8 @@ import (
 	"github.com/spf13/cobra"
 
 	"ticketing/client"
-	"ticketing/internal/lists"
 	"ticketing/internal/ruleconfig"
+	"ticketing/internal/text/lists"
 	"ticketing/internal/textfile"
 )
 

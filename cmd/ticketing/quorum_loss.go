@@ -8,8 +8,8 @@ import (
 	"strings"
 	"time"
 
-	"ticketing"
 	"ticketing/client"
+	"ticketing/domain"
 )
 
 // An election takes some seconds. A cluster whose control has no leader for longer has lost its majority, and refuses every write until it is back;
@@ -38,7 +38,7 @@ func led(ctx context.Context, api *client.Client) (leaderless int, yes bool) {
 	ctx, cancel := context.WithTimeout(ctx, majorityAnswer)
 	defer cancel()
 	shards, err := api.Leaderless(ctx)
-	none := func(name string) bool { return strings.HasPrefix(name, ticketing.ServiceControl+"/") }
+	none := func(name string) bool { return strings.HasPrefix(name, domain.ServiceControl+"/") }
 	return len(shards), err != nil || !slices.ContainsFunc(shards, none)
 }
 

@@ -11,7 +11,7 @@ import (
 	"syscall"
 	"time"
 
-	"ticketing/internal/node"
+	"ticketing/node"
 )
 
 // serveRedirect answers plain HTTP beside the listener with TLS, until the listener closes.

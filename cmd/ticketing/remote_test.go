@@ -8,8 +8,9 @@ import (
 	"strings"
 	"testing"
 
-	"ticketing"
 	"ticketing/client"
+	"ticketing/domain"
+	"ticketing/internal/importer/upload"
 	"ticketing/plugins/rules"
 )
 
@@ -60,8 +61,8 @@ func TestImportYouTube(t *testing.T) {
 		t.Errorf("faults %q", errs)
 	}
 	_, out, _ = command(t, "", "import", "youtube", path, "--json")
-	again := decode[importSummary](t, out)
-	if again.fresh() != 0 || again.Comments.Existing != 4 || again.Bad != 2 {
+	again := decode[upload.Summary](t, out)
+	if again.Fresh() != 0 || again.Comments.Existing != 4 || again.Bad != 2 {
 		t.Errorf("again: %+v", again)
 	}
 	a := &app{err: os.Stderr}
@@ -72,7 +73,7 @@ func TestImportYouTube(t *testing.T) {
 	if err != nil || totals.Posts["approved"] != 1 || totals.Comments["approved"] != 2 {
 		t.Errorf("%+v, %v", totals, err)
 	}
-	recent := decode[[]ticketing.Decision](t, succeed(t, "", "plugin", "decisions", "--json"))
+	recent := decode[[]domain.Decision](t, succeed(t, "", "plugin", "decisions", "--json"))
 	if len(recent) != 4 {
 		t.Errorf("%d decisions", len(recent))
 	}
@@ -90,19 +91,19 @@ func TestImportJSONL(t *testing.T) {
 	b.WriteString(`{"type":"post","key":"p","author":"ann","title":"T","body":"B","createdAt":"2020-01-01T00:00:00Z"}` +
 		"\n\n")
 	b.WriteString("{\n" + `{"type":"user","key":"x","name":"X","colour":"blue"}` + "\n" + "\"\xff\"\n")
-	for i := range 2 * importRows { // references across requests become ids
+	for i := range 2 * upload.BatchRows { // references across requests become ids
 		b.WriteString(`{"type":"comment","key":"c` + strings.Repeat("i", i%7) + string(rune('a'+i%26)) +
 			`","post":"p","author":"ann","text":"hello"}` + "\n")
 	}
 	b.WriteString(`{"type":"comment","key":"reply","post":"p","parent":"ca","author":"ann","text":"hello"}` + "\n")
 	b.WriteString(`{"type":"comment","key":"lost","post":"none","author":"ann","text":"hello"}`)
 	code, out, errs := command(t, b.String(), "import", "jsonl", "-", "--json")
-	s := decode[importSummary](t, out)
+	s := decode[upload.Summary](t, out)
 	if code != exitPartly || s.Users.New != 1 || s.Posts.New != 1 || s.Comments.New != 7*26+1 || s.Bad != 4 ||
 		errs != "ticketing: 4 rows are not imported\n" {
 		t.Errorf("%d, %+v, %q", code, s, errs)
 	}
-	for i, line := range []int{4, 5, 6, 2*importRows + 8} {
+	for i, line := range []int{4, 5, 6, 2*upload.BatchRows + 8} {
 		if s.Faults[i].Line != line || s.Faults[i].File != "-" {
 			t.Errorf("fault %+v, want line %d", s.Faults[i], line)
 		}
@@ -110,7 +111,7 @@ func TestImportJSONL(t *testing.T) {
 	if err := (&app{err: os.Stderr}).decided(t.Context(), l.api, uint64(s.Posts.New+s.Comments.New)); err != nil {
 		t.Fatal(err)
 	}
-	if ds := decode[[]ticketing.Decision](t, succeed(t, "", "plugin", "decisions", "--json", "--limit", "150")); len(ds) != 150 {
+	if ds := decode[[]domain.Decision](t, succeed(t, "", "plugin", "decisions", "--json", "--limit", "150")); len(ds) != 150 {
 		t.Errorf("%d decisions, which are more than a page", len(ds))
 	}
 	if line := fail(t, "{}\n", "import", "jsonl", "-", "--json"); !strings.Contains(line, "nothing could be imported") {
@@ -121,14 +122,14 @@ func TestImportJSONL(t *testing.T) {
 // An export comes in whole, whatever its order, and once: what was decided there is kept, and no rule is asked.
 func TestImportDisqus(t *testing.T) {
 	l := server(t)
-	path := filepath.Join("..", "..", "internal", "exports", "testdata", "disqus.xml")
+	path := filepath.Join("..", "..", "internal", "importer", "testdata", "disqus.xml")
 	code, out, errs := command(t, "", "import", "disqus", path)
 	if code != 0 || !strings.HasPrefix(out, "9 new: 4 users, 1 posts, 4 comments; 0 were there already; 0 bad rows;") ||
 		errs != "left out: comments on deleted pages (1)\nleft out: pages without comments (1)\n" {
 		t.Fatalf("%d, %q, %q", code, out, errs)
 	}
-	again := decode[importSummary](t, succeed(t, "", "import", "disqus", path, "--json"))
-	if again.fresh() != 0 || again.done() != 9 {
+	again := decode[upload.Summary](t, succeed(t, "", "import", "disqus", path, "--json"))
+	if again.Fresh() != 0 || again.Done() != 9 {
 		t.Errorf("again: %+v", again)
 	}
 	// A later export has what was corrected and deleted there since.
@@ -139,8 +140,8 @@ func TestImportDisqus(t *testing.T) {
 	later := strings.Replace(string(text), "They grow well.", "They grew well.", 1)
 	later = strings.Replace(later, "<isDeleted>false</isDeleted>\n<isSpam>true", "<isDeleted>true</isDeleted>\n<isSpam>true", 1)
 	for _, want := range []int{2, 0} {
-		s := decode[importSummary](t, succeed(t, "", "import", "disqus", write(t, "later.xml", later), "--json"))
-		if s.fresh() != 0 || s.done() != 9 || s.Comments.Changed != want || s.Posts.Changed != 0 {
+		s := decode[upload.Summary](t, succeed(t, "", "import", "disqus", write(t, "later.xml", later), "--json"))
+		if s.Fresh() != 0 || s.Done() != 9 || s.Comments.Changed != want || s.Posts.Changed != 0 {
 			t.Errorf("a later export: %+v", s)
 		}
 	}
@@ -210,7 +211,7 @@ func TestPlugins(t *testing.T) {
 	}
 	succeed(t, "", "plugin", "push", "counts", velocity)
 	var comes bytes.Buffer // with it
-	if err := json.Compact(&comes, rules.ConfigOf(ticketing.DigestOf(counts))); err != nil {
+	if err := json.Compact(&comes, rules.ConfigOf(domain.DigestOf(counts))); err != nil {
 		t.Fatal(err)
 	}
 	const some = `{"author":[{"items":2,"seconds":60}]}`
@@ -260,7 +261,7 @@ func TestLimitsOfARule(t *testing.T) {
 	server(t)
 	module := filepath.Join("..", "..", "plugins", "rules", "velocity", "velocity.wasm")
 	succeed(t, "", "plugin", "push", "counts", module)
-	limits := func(args ...string) ticketing.RuleLimits {
+	limits := func(args ...string) domain.RuleLimits {
 		t.Helper()
 		r := decode[client.Rule](t, succeed(t, "", append([]string{"plugin"}, append(args, "--json")...)...))
 		if r.Effective.CallDepth != 512 || r.Limits.Fuel > 0 && r.Effective.Fuel != r.Limits.Fuel {
@@ -270,14 +271,14 @@ func TestLimitsOfARule(t *testing.T) {
 	}
 	for _, tc := range []struct {
 		args string
-		want ticketing.RuleLimits
+		want domain.RuleLimits
 	}{
-		{"activate counts v1 --limit fuel=20000000", ticketing.RuleLimits{Fuel: 20_000_000}},
-		{"activate counts v1 --limit wallMicroseconds=50000", ticketing.RuleLimits{Fuel: 20_000_000, WallMicros: 50_000}},
-		{"shadow counts v1 --config {}", ticketing.RuleLimits{Fuel: 20_000_000, WallMicros: 50_000}},
+		{"activate counts v1 --limit fuel=20000000", domain.RuleLimits{Fuel: 20_000_000}},
+		{"activate counts v1 --limit wallMicroseconds=50000", domain.RuleLimits{Fuel: 20_000_000, WallMicros: 50_000}},
+		{"shadow counts v1 --config {}", domain.RuleLimits{Fuel: 20_000_000, WallMicros: 50_000}},
 		{"promote counts --to active --limit fuel=0 --limit hostCalls=10000",
-			ticketing.RuleLimits{WallMicros: 50_000, HostCalls: 10_000}},
-		{"rollback counts", ticketing.RuleLimits{WallMicros: 50_000, HostCalls: 10_000}},
+			domain.RuleLimits{WallMicros: 50_000, HostCalls: 10_000}},
+		{"rollback counts", domain.RuleLimits{WallMicros: 50_000, HostCalls: 10_000}},
 	} {
 		if got := limits(strings.Fields(tc.args)...); got != tc.want {
 			t.Errorf("%s: %+v", tc.args, got)

@@ -8,8 +8,8 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"ticketing"
 	"ticketing/client"
+	"ticketing/domain"
 )
 
 func (a *app) decision() *cobra.Command {
@@ -22,7 +22,7 @@ var errNotSame = errors.New("the decision does not come out as it is stored")
 func (a *app) decisionReplay() *cobra.Command {
 	c := a.pluginCommand("replay ID", "Recompute a decision of rules bit for bit", between(1, 1),
 		func(ctx context.Context, api *client.Client, args []string, asJSON bool) error {
-			id, err := ticketing.ParseID(args[0])
+			id, err := domain.ParseID(args[0])
 			if err != nil {
 				return err
 			}
@@ -33,7 +33,7 @@ func (a *app) decisionReplay() *cobra.Command {
 			if err := a.printReplay(&r, asJSON); err != nil {
 				return err
 			}
-			if slices.ContainsFunc(r.Rules, func(o ticketing.RuleReplay) bool { return !o.Same && !o.Outside }) {
+			if slices.ContainsFunc(r.Rules, func(o domain.RuleReplay) bool { return !o.Same && !o.Outside }) {
 				return errNotSame
 			}
 			return nil
@@ -47,7 +47,7 @@ func (a *app) decisionReplay() *cobra.Command {
 	return c
 }
 
-func (a *app) printReplay(r *ticketing.Replay, asJSON bool) error {
+func (a *app) printReplay(r *domain.Replay, asJSON bool) error {
 	if asJSON {
 		return a.json(r)
 	}
@@ -87,7 +87,7 @@ func (a *app) printReplay(r *ticketing.Replay, asJSON bool) error {
 }
 
 // answer is an outcome in short.
-func answer(o *ticketing.RuleOutcome) string {
+func answer(o *domain.RuleOutcome) string {
 	switch {
 	case o.Failure != "":
 		return "failed: " + o.Failure

@@ -5,7 +5,7 @@ import (
 	"math"
 	"strings"
 
-	"ticketing"
+	"ticketing/domain"
 )
 
 // score compares one rule, or all together, with the labels. Caught means rejected or held.
@@ -74,12 +74,12 @@ type scores struct {
 func newScores() *scores { return &scores{All: &score{Rule: "all rules"}, byRule: map[string]*score{}} }
 
 // add counts a comment by the automatic decision about it.
-func (s *scores) add(spam bool, d ticketing.Decision) {
+func (s *scores) add(spam bool, d domain.Decision) {
 	s.Comments++
 	if spam {
 		s.Spam++
 	}
-	worst := ticketing.ActionNone
+	worst := domain.ActionNone
 	for _, r := range d.Rules {
 		if r.Rule == trained {
 			continue // the labels say what is spam, and nothing of what is rude
@@ -94,9 +94,9 @@ func (s *scores) add(spam bool, d ticketing.Decision) {
 		if r.Failure != "" {
 			one.Failed++
 		}
-		one.count(spam, r.Action == ticketing.ActionReject, r.Action == ticketing.ActionHold)
+		one.count(spam, r.Action == domain.ActionReject, r.Action == domain.ActionHold)
 	}
-	s.All.count(spam, worst == ticketing.ActionReject, worst == ticketing.ActionHold)
+	s.All.count(spam, worst == domain.ActionReject, worst == domain.ActionHold)
 }
 
 func (s *scores) complete(seconds float64) {
@@ -141,8 +141,8 @@ func (a *app) printScores(s *scores, videos int) error {
 }
 
 // ratios returns precision, recall and F1 for display.
-func ratios(truePositive, falsePositive, falseNegative int) ticketing.Ratios {
-	return ticketing.Confusion{TruePositive: uint64(truePositive), FalsePositive: uint64(falsePositive),
+func ratios(truePositive, falsePositive, falseNegative int) domain.Ratios {
+	return domain.Confusion{TruePositive: uint64(truePositive), FalsePositive: uint64(falsePositive),
 		FalseNegative: uint64(falseNegative)}.Ratios()
 }
 

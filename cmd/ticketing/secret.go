@@ -9,7 +9,7 @@ import (
 
 	"golang.org/x/term"
 
-	"ticketing"
+	"ticketing/domain"
 )
 
 // secret is a word that nobody may read on the screen.
@@ -19,12 +19,12 @@ type secret struct {
 	check func(string) error
 }
 
-func secretPassword() secret   { return secret{"password", 4*ticketing.MaxPassword + 2, checkPassword} }
+func secretPassword() secret   { return secret{"password", 4*domain.MaxPassword + 2, checkPassword} }
 func secretPassphrase() secret { return secret{"passphrase", 4096, checkPassphrase} }
 
 func checkPassword(p string) error {
-	if n := len([]rune(p)); n < ticketing.MinPassword || n > ticketing.MaxPassword {
-		return fmt.Errorf("password: it must have %d to %d characters", ticketing.MinPassword, ticketing.MaxPassword)
+	if n := len([]rune(p)); n < domain.MinPassword || n > domain.MaxPassword {
+		return fmt.Errorf("password: it must have %d to %d characters", domain.MinPassword, domain.MaxPassword)
 	}
 	return nil
 }

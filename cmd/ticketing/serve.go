@@ -19,7 +19,7 @@ import (
 	"github.com/spf13/pflag"
 
 	"ticketing/config"
-	"ticketing/internal/node"
+	"ticketing/node"
 	"ticketing/plugins/compile"
 )
 

@@ -12,8 +12,8 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"ticketing"
 	"ticketing/client"
+	"ticketing/domain"
 	"ticketing/internal/pemfile"
 )
 
@@ -41,15 +41,15 @@ func (a *app) pluginSign() *cobra.Command {
 					continue
 				}
 				public := key.Public().(ed25519.PublicKey)
-				signed, err := api.Sign(ctx, v.Name, v.Digest, ticketing.KeyID(public),
-					ed25519.Sign(key, ticketing.SignedMessage(v.Digest, v.Name, v.Manifest.Version)))
+				signed, err := api.Sign(ctx, v.Name, v.Digest, domain.KeyID(public),
+					ed25519.Sign(key, domain.SignedMessage(v.Digest, v.Name, v.Manifest.Version)))
 				if err != nil {
 					return err
 				}
 				if asJSON {
 					return a.json(signed)
 				}
-				_, err = fmt.Fprintf(a.out, "signed %s %s with the key %s\n", v.Name, v.Version, ticketing.KeyID(public))
+				_, err = fmt.Fprintf(a.out, "signed %s %s with the key %s\n", v.Name, v.Version, domain.KeyID(public))
 				return err
 			}
 			return fmt.Errorf("the server has no version %s of %s any more", args[1], args[0])
@@ -91,9 +91,9 @@ func (a *app) keysAdd() *cobra.Command {
 				return err
 			}
 			if asJSON {
-				return a.json(map[string]string{"id": ticketing.KeyID(public), "name": args[0]})
+				return a.json(map[string]string{"id": domain.KeyID(public), "name": args[0]})
 			}
-			_, err = fmt.Fprintf(a.out, "signatures of the key %s (%s) count from now on\n", ticketing.KeyID(public), args[0])
+			_, err = fmt.Fprintf(a.out, "signatures of the key %s (%s) count from now on\n", domain.KeyID(public), args[0])
 			return err
 		})
 }
@@ -136,7 +136,7 @@ func (a *app) keysNew() *cobra.Command {
 			return err
 		}
 		_, err = fmt.Fprintf(a.out, "the key %s is in %s; its public half, for the server, in %s.pub\n",
-			ticketing.KeyID(public), args[0], args[0])
+			domain.KeyID(public), args[0], args[0])
 		return err
 	}
 	return c

@@ -10,8 +10,8 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"ticketing"
 	"ticketing/client"
+	"ticketing/domain"
 )
 
 func (a *app) space() *cobra.Command {
@@ -76,14 +76,14 @@ func (a *app) spaceList() *cobra.Command {
 }
 
 func (a *app) spaceSet() (c *cobra.Command) {
-	var s ticketing.Space
+	var s domain.Space
 	c = a.pluginCommand("set SLUG", "Change what the flags name of a space", between(1, 1),
 		func(ctx context.Context, api *client.Client, args []string, asJSON bool) error {
-			to := ticketing.SpaceChange{Name: ifGiven(c, "name", &s.Name), Link: ifGiven(c, "link", &s.Link),
+			to := domain.SpaceChange{Name: ifGiven(c, "name", &s.Name), Link: ifGiven(c, "link", &s.Link),
 				Public: ifGiven(c, "public", &s.Public), RetentionDays: ifGiven(c, "retention-days", &s.RetentionDays),
 				TextsPerMinute: ifGiven(c, "texts-per-minute", &s.TextsPerMinute),
 				FuelPerSecond:  ifGiven(c, "fuel-per-second", &s.FuelPerSecond), Without: ifGiven(c, "without", &s.Without)}
-			if to == (ticketing.SpaceChange{}) {
+			if to == (domain.SpaceChange{}) {
 				return errors.New("say what changes, such as --public or --retention-days 30")
 			}
 			changed, err := api.ChangeSpace(ctx, args[0], to)
@@ -112,7 +112,7 @@ func (a *app) spaceMembers() *cobra.Command {
 	return a.pluginCommand("members SLUG", "List who is in a space", between(1, 1),
 		func(ctx context.Context, api *client.Client, args []string, asJSON bool) error {
 			all := []client.SpaceMember{}
-			for page := (client.Page{Limit: ticketing.MaxLimit}); ; {
+			for page := (client.Page{Limit: domain.MaxLimit}); ; {
 				found, err := api.SpaceMembers(ctx, args[0], page)
 				if err != nil {
 					return err
@@ -139,7 +139,7 @@ func (a *app) spaceAdd() *cobra.Command {
 	var who client.NewSpaceMember
 	c := a.pluginCommand("add SLUG EMAIL|ID", "Let an account into a space, or give it another role there", between(2, 2),
 		func(ctx context.Context, api *client.Client, args []string, asJSON bool) (err error) {
-			if who.ID, err = ticketing.ParseID(args[1]); err != nil {
+			if who.ID, err = domain.ParseID(args[1]); err != nil {
 				who.Email = args[1]
 			}
 			m, err := api.SetSpaceMember(ctx, args[0], who)
@@ -155,7 +155,7 @@ func (a *app) spaceAdd() *cobra.Command {
 func (a *app) spaceRemove() *cobra.Command {
 	return a.pluginCommand("remove SLUG ID", "Take somebody out of a space", between(2, 2),
 		func(ctx context.Context, api *client.Client, args []string, asJSON bool) error {
-			id, err := ticketing.ParseID(args[1])
+			id, err := domain.ParseID(args[1])
 			if err != nil {
 				return fmt.Errorf("%q is not the id of an account; ticketing space members %s shows them", args[1], args[0])
 			}

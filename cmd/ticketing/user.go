@@ -9,10 +9,10 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"ticketing"
 	"ticketing/config"
+	"ticketing/domain"
 	"ticketing/gateway"
-	"ticketing/internal/node"
+	"ticketing/node"
 )
 
 func (a *app) user() *cobra.Command {
@@ -70,7 +70,7 @@ func (a *app) createUser(ctx context.Context, cfg config.Config, o userOptions) 
 		return fmt.Errorf("%w (if a server runs on it, stop it first, or use its API)", err)
 	}
 	u, err := n.CreateUser(ctx, o.email, o.name, password, roles)
-	if err == nil && roles.Has(ticketing.RoleOperator) {
+	if err == nil && roles.Has(domain.RoleOperator) {
 		err = n.OperatorExists(ctx)
 	}
 	if err = errors.Join(err, n.Close(ctx)); err != nil {
@@ -85,15 +85,15 @@ func (a *app) createUser(ctx context.Context, cfg config.Config, o userOptions) 
 }
 
 // check reports what is wrong with the flags, and returns the roles.
-func (o userOptions) check() (ticketing.Roles, error) {
+func (o userOptions) check() (domain.Roles, error) {
 	if _, err := gateway.NormalizeEmail(o.email); err != nil {
 		return 0, err
 	}
-	if err := ticketing.CheckName(o.name); err != nil {
+	if err := domain.CheckName(o.name); err != nil {
 		return 0, err
 	}
 	if o.role == "" {
-		return ticketing.RoleUser, nil
+		return domain.RoleUser, nil
 	}
-	return ticketing.ParseRoles([]string{o.role})
+	return domain.ParseRoles([]string{o.role})
 }

@@ -11,8 +11,8 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"ticketing"
 	"ticketing/client"
+	"ticketing/domain"
 )
 
 func (a *app) webhook() *cobra.Command {
@@ -24,16 +24,16 @@ func (a *app) webhook() *cobra.Command {
 func webhookDo(
 	use, short string,
 	args int,
-	do func(c *cobra.Command, api *client.Client, id ticketing.ID) error,
+	do func(c *cobra.Command, api *client.Client, id domain.ID) error,
 ) *cobra.Command {
 	var r remote
 	c := &cobra.Command{Use: use, Short: short, Args: between(args, args)}
 	r.flags(c)
 	c.RunE = func(c *cobra.Command, args []string) error {
-		var id ticketing.ID
+		var id domain.ID
 		if strings.Contains(use, " ID") {
 			var err error
-			if id, err = ticketing.ParseID(args[0]); err != nil {
+			if id, err = domain.ParseID(args[0]); err != nil {
 				return fmt.Errorf("%q is no webhook; webhook list names them", args[0])
 			}
 		}
@@ -52,7 +52,7 @@ func (a *app) webhookList() *cobra.Command {
 		"list",
 		"List the webhooks, and how they do",
 		0,
-		func(c *cobra.Command, api *client.Client, _ ticketing.ID) error {
+		func(c *cobra.Command, api *client.Client, _ domain.ID) error {
 			all, err := api.Webhooks(c.Context())
 			if err != nil {
 				return err
@@ -82,7 +82,7 @@ func (a *app) webhookList() *cobra.Command {
 
 // eventsHelp explains the flag that names types of events.
 var eventsHelp = "types of events, with commas between them (default all): " + strings.Join(
-	ticketing.WebhookEventTypes(),
+	domain.WebhookEventTypes(),
 	", ",
 )
 
@@ -132,7 +132,7 @@ func (a *app) webhookChange() *cobra.Command {
 		"change ID",
 		"Change a webhook, or switch it on or off",
 		1,
-		func(c *cobra.Command, api *client.Client, id ticketing.ID) error {
+		func(c *cobra.Command, api *client.Client, id domain.ID) error {
 			var n client.NewWebhook
 			f := c.Flags()
 			if f.Changed("to") {
@@ -165,7 +165,7 @@ func (a *app) webhookSecret() *cobra.Command {
 		"secret ID",
 		"Make another secret; the old one is good for another day",
 		1,
-		func(c *cobra.Command, api *client.Client, id ticketing.ID) error {
+		func(c *cobra.Command, api *client.Client, id domain.ID) error {
 			return a.showSecret(api.RotateWebhook(c.Context(), id))
 		},
 	)
@@ -176,7 +176,7 @@ func (a *app) webhookDelete() *cobra.Command {
 		"delete ID",
 		"Delete a webhook, and what waits for it",
 		1,
-		func(c *cobra.Command, api *client.Client, id ticketing.ID) error {
+		func(c *cobra.Command, api *client.Client, id domain.ID) error {
 			if err := api.DeleteWebhook(c.Context(), id); err != nil {
 				return err
 			}
@@ -194,7 +194,7 @@ func (a *app) webhookTest() *cobra.Command {
 		"test ID",
 		"Send a test, and say whether it arrives",
 		1,
-		func(c *cobra.Command, api *client.Client, id ticketing.ID) error {
+		func(c *cobra.Command, api *client.Client, id domain.ID) error {
 			sent, err := api.TestWebhook(c.Context(), id)
 			if err != nil {
 				return err
@@ -209,10 +209,10 @@ func (a *app) webhookTest() *cobra.Command {
 					return err
 				}
 				if len(page.Items) == 1 {
-					if d := page.Items[0].Delivery; d.State == ticketing.DeliveryKept {
+					if d := page.Items[0].Delivery; d.State == domain.DeliveryKept {
 						_, err := fmt.Fprintln(a.out, "it is kept: this webhook has no address")
 						return err
-					} else if d.State == ticketing.DeliveryDelivered {
+					} else if d.State == domain.DeliveryDelivered {
 						_, err := fmt.Fprintln(a.out, "it has arrived")
 						return err
 					} else if n := len(d.Attempts); n > 0 {
@@ -235,7 +235,7 @@ func (a *app) webhookEvents() *cobra.Command {
 		"events ID",
 		"Show the newest events of a webhook, and what became of them",
 		1,
-		func(c *cobra.Command, api *client.Client, id ticketing.ID) error {
+		func(c *cobra.Command, api *client.Client, id domain.ID) error {
 			if err := checkLimit(limit); err != nil {
 				return err
 			}
@@ -272,7 +272,7 @@ func (a *app) webhookReplay() *cobra.Command {
 		"replay ID",
 		"Send events again, since a time or since one of them",
 		1,
-		func(c *cobra.Command, api *client.Client, id ticketing.ID) error {
+		func(c *cobra.Command, api *client.Client, id domain.ID) error {
 			var r client.WebhookReplay
 			var err error
 			if since != "" {

@@ -2,7 +2,7 @@
 # Packages the program of this checkout: build.sh DIR writes ticketing_VERSION_ARCH.deb and ticketing_VERSION_ARCH.tar.gz there.
 set -euo pipefail
 out=$(realpath "${1:?usage: build.sh DIR}")
-cd "$(dirname "${BASH_SOURCE[0]}")/.."
+cd "$(dirname "${BASH_SOURCE[0]}")/../.."
 go=${GO:-go}
 tmp=$(mktemp -d)
 trap 'rm -rf "$tmp"' EXIT
@@ -17,8 +17,8 @@ export VERSION ARCH SOURCE_DATE_EPOCH
 mkdir -p "$tree/completions" "$tree/licences"
 CGO_ENABLED=0 "$go" build -ldflags='-s -w' -o "$tree/ticketing" ./cmd/ticketing
 for shell in bash zsh fish; do "$tree/ticketing" completion "$shell" >"$tree/completions/$shell"; done
-cp packaging/node.yaml "$tree/"
-cp packaging/COPYRIGHT "$tree/"
+cp deploy/packaging/node.yaml "$tree/"
+cp deploy/packaging/COPYRIGHT "$tree/"
 
 # licences copies what a directory says about licences to one below licences/.
 licences() { # from, to
@@ -26,8 +26,8 @@ licences() { # from, to
 		-exec install -D -m 0644 -t "$tree/licences/$2" {} +
 }
 licences . ticketing
-licences gateway/web/vendor pages
-licences internal/words/unicode unicode
+licences gateway/web/static/vendor pages
+licences internal/text/words/unicode unicode
 install -D -m 0644 examples/data/README.md "$tree/licences/comments/README.md"
 licences "$("$go" env GOROOT)" go
 # A library may hold code of others in a package of its own.
@@ -39,10 +39,10 @@ CGO_ENABLED=0 "$go" list -deps -f '{{with .Module}}{{if not .Main}}{{.Path}} {{.
 	done
 
 # By hand the program goes to /usr/local, as the unit says at its top.
-cp examples/systemd/ticketing.service "$tree/"
+cp deploy/systemd/ticketing.service "$tree/"
 tar --create --gzip --file "$out/ticketing_${VERSION}_$ARCH.tar.gz" --directory "$tmp" \
 	--sort=name --owner=0 --group=0 --numeric-owner --mtime="@$SOURCE_DATE_EPOCH" ticketing
-sed -e '1,/^\[Unit\]/{/^#/d}' -e 's|/usr/local/bin/|/usr/bin/|' examples/systemd/ticketing.service >"$tree/ticketing.service"
-nfpm=$("$go" tool -modfile=packaging/nfpm.mod -n nfpm)
-cp packaging/nfpm.yaml packaging/p*.sh "$tmp"
+sed -e '1,/^\[Unit\]/{/^#/d}' -e 's|/usr/local/bin/|/usr/bin/|' deploy/systemd/ticketing.service >"$tree/ticketing.service"
+nfpm=$("$go" tool -modfile=deploy/packaging/nfpm.mod -n nfpm)
+cp deploy/packaging/nfpm.yaml deploy/packaging/p*.sh "$tmp"
 (cd "$tree" && "$nfpm" package --config ../nfpm.yaml --packager deb --target "$out/ticketing_${VERSION}_$ARCH.deb")

@@ -65,11 +65,11 @@ type project struct {
 }
 
 func newProject(t *testing.T, user []string) *project {
-	source, err := filepath.Abs("..")
+	source, err := filepath.Abs("../..")
 	if err != nil {
 		t.Fatal(err)
 	}
-	text, err := os.ReadFile("../compose.yaml")
+	text, err := os.ReadFile("../../compose.yaml")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -77,7 +77,7 @@ func newProject(t *testing.T, user []string) *project {
 	p := &project{t: t, dir: t.TempDir(),
 		env: append(user, "COMPOSE_PROJECT_NAME="+name, "COMPOSE_FILE=compose.yaml", "METRICS_TOKEN=")}
 	p.text = strings.NewReplacer("image: ticketing", "image: "+name, "build: .", "build: "+strconv.Quote(source),
-		"./examples/", source+"/examples/").Replace(string(text))
+		"./deploy/", source+"/deploy/").Replace(string(text))
 	p.text = regexp.MustCompile(`127\.0\.0\.1:\d+:`).ReplaceAllString(p.text, "127.0.0.1::")
 	if err := os.WriteFile(filepath.Join(p.dir, "compose.yaml"), []byte(p.text), 0o600); err != nil {
 		t.Fatal(err)

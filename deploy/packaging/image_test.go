@@ -94,7 +94,7 @@ func image(t *testing.T) (root, user string, command []string) {
 		t.Fatal(err)
 	}
 	out := t.TempDir()
-	text, err := os.ReadFile("../Dockerfile")
+	text, err := os.ReadFile("../../Dockerfile")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -11,7 +11,7 @@ import (
 	"testing"
 
 	"ticketing/client"
-	"ticketing/internal/trial"
+	"ticketing/test/testutil/testserver"
 )
 
 // mastodonTells is an event of Mastodon's, of which the report's id and the post are to be filled in.
@@ -43,7 +43,7 @@ func (a *adminAPI) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	}
 }
 
-func tryMastodon(t *testing.T, s *trial.Site) {
+func tryMastodon(t *testing.T, s *testserver.Site) {
 	admin := &adminAPI{resolved: map[string]bool{}}
 	server := httptest.NewServer(admin)
 	defer server.Close()

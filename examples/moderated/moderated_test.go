@@ -13,16 +13,16 @@ import (
 	"testing"
 	"time"
 
-	"ticketing"
 	"ticketing/client"
-	"ticketing/internal/trial"
+	"ticketing/domain"
+	"ticketing/test/testutil/testserver"
 )
 
 // advertising is a text that a built-in rule holds.
 const advertising = "Subscribe to http://spam.example now!"
 
 func TestExamples(t *testing.T) {
-	s := trial.Start(t)
+	s := testserver.Start(t)
 	first := s.Program(t, "first")
 	wait(t, "the built-in rules judge", func() bool {
 		v, err := first.Judge(t.Context(), "first",
@@ -45,10 +45,10 @@ func wait(t *testing.T, what string, cond func() bool) {
 }
 
 // decide waits for a held text of a space, and decides about it.
-func decide(t *testing.T, s *trial.Site, space, outcome string) {
+func decide(t *testing.T, s *testserver.Site, space, outcome string) {
 	t.Helper()
 	wait(t, "a moderator decides", func() bool {
-		open, err := s.Operator.Tickets(t.Context(), client.TicketFilter{State: ticketing.TicketOpen}, client.Page{})
+		open, err := s.Operator.Tickets(t.Context(), client.TicketFilter{State: domain.TicketOpen}, client.Page{})
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -64,7 +64,7 @@ func decide(t *testing.T, s *trial.Site, space, outcome string) {
 	})
 }
 
-func tryChat(t *testing.T, s *trial.Site) {
+func tryChat(t *testing.T, s *testserver.Site) {
 	ln, err := net.Listen("tcp", "127.0.0.1:0")
 	if err != nil {
 		t.Fatal(err)
@@ -129,7 +129,7 @@ const coralAsks = `{"action":%q,"comment":{"body":%q,"parentID":null},"author":{
 "story":{"id":"245b","url":"http://localhost/a-story/"},"site":{"id":"a4be"},"tenantID":"19ba",
 "tenantDomain":"localhost"}`
 
-func tryCoral(t *testing.T, s *trial.Site) {
+func tryCoral(t *testing.T, s *testserver.Site) {
 	phase := &coral{s.Program(t, "coral"), "coral", "key"}
 	addRule(t, s, "coral", "blocklist", `{"match":[{"action":"reject","words":["patzer"],"detail":"Be kind."}]}`)
 	addRule(t, s, "coral", "repeat", `{"copies":2}`)
@@ -158,7 +158,7 @@ func tryCoral(t *testing.T, s *trial.Site) {
 }
 
 // addRule activates a built-in rule in a space.
-func addRule(t *testing.T, s *trial.Site, space, name, config string) {
+func addRule(t *testing.T, s *testserver.Site, space, name, config string) {
 	t.Helper()
 	versions, err := s.Operator.Versions(t.Context(), name)
 	if err != nil {

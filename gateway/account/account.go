@@ -7,28 +7,28 @@ import (
 	"log/slog"
 	"time"
 
-	"ticketing"
 	"ticketing/api"
+	"ticketing/domain"
 	"ticketing/gateway/edge"
 )
 
 // ownCredentials returns the caller's credentials. The hash is empty if the account cannot sign in with a password.
-func (g *Handlers) ownCredentials(c *edge.Call) (ticketing.Credentials, error) {
+func (g *Handlers) ownCredentials(c *edge.Call) (domain.Credentials, error) {
 	known, err := g.Services.Users.Credentials(c.Context(), c.Who.Email)
-	if ticketing.KindOf(err) == ticketing.NotFound || err == nil && known.User.ID != c.Who.User {
-		return ticketing.Credentials{}, nil
+	if domain.KindOf(err) == domain.NotFound || err == nil && known.User.ID != c.Who.User {
+		return domain.Credentials{}, nil
 	}
-	return known, ticketing.Wrap("gateway.ownCredentials", err)
+	return known, domain.Wrap("gateway.ownCredentials", err)
 }
 
 // confirm checks the password of whoever is signed in, and returns what it was checked against.
-func (g *Handlers) confirm(c *edge.Call, field, password string) (ticketing.Credentials, error) {
+func (g *Handlers) confirm(c *edge.Call, field, password string) (domain.Credentials, error) {
 	known, err := g.ownCredentials(c)
 	if err != nil {
 		return known, err
 	}
 	if known.PasswordHash == "" {
-		return known, ticketing.CodeNotYours.Field(field, "This account has no password. It signs in through an app.")
+		return known, domain.CodeNotYours.Field(field, "This account has no password. It signs in through an app.")
 	}
 	try, err := g.AttemptInSession(c)
 	if err != nil {
@@ -41,14 +41,14 @@ func (g *Handlers) confirm(c *edge.Call, field, password string) (ticketing.Cred
 	try.Ended(ok)
 	if !ok {
 		g.Audit(c, slog.LevelWarn, "password not confirmed", c.Who.User, edge.SessionAttr(c.Who.Session))
-		return known, ticketing.CodeNotYours.Field(field, "This is not your password.")
+		return known, domain.CodeNotYours.Field(field, "This is not your password.")
 	}
 	return known, nil
 }
 
 // bounded cuts a password that is too long for anybody's, so that hashing it costs no more than another.
 func bounded(password string) string {
-	return password[:min(len(password), 4*ticketing.MaxPassword+1)]
+	return password[:min(len(password), 4*domain.MaxPassword+1)]
 }
 
 func (g *Handlers) SetPassword(c *edge.Call) error {
@@ -75,7 +75,7 @@ func (g *Handlers) SetPassword(c *edge.Call) error {
 
 // changePassword replaces the password and every session: the one that asks goes on under a new cookie, or for a program
 // under new tokens, of which refresh is one. Faults are in the fields current and new.
-func (g *Handlers) changePassword(c *edge.Call, current, password string) (us ticketing.UserSession, refresh refreshToken, err error) {
+func (g *Handlers) changePassword(c *edge.Call, current, password string) (us domain.UserSession, refresh refreshToken, err error) {
 	const op = "gateway.changePassword"
 	if err := g.Passwords.check("new", password, c.Who.Email, c.Who.Name, g.Site().Name); err != nil {
 		return us, refresh, err
@@ -92,14 +92,14 @@ func (g *Handlers) changePassword(c *edge.Call, current, password string) (us ti
 	if c.Use == edge.ForAPI {
 		start, refresh = g.startingProgram(c, known)
 	}
-	us, err = g.Services.Users.SetPassword(c.Context(), ticketing.SetPassword{
+	us, err = g.Services.Users.SetPassword(c.Context(), domain.SetPassword{
 		Meta: c.FreshMeta(), User: c.Who.User, Old: known.PasswordHash, New: hash, Session: start,
 	})
 	if err != nil {
-		return us, refresh, ticketing.Wrap(op, err)
+		return us, refresh, domain.Wrap(op, err)
 	}
 	g.Revoke(c.Who.User, c.Who.Session, c.At)
-	g.Revoke(c.Who.User, ticketing.ID{}, c.At.Add(-time.Millisecond)) // here at once; a younger one ends here by its event
+	g.Revoke(c.Who.User, domain.ID{}, c.At.Add(-time.Millisecond)) // here at once; a younger one ends here by its event
 	g.tell(us.User, passwordMail)
 	g.Audit(c, slog.LevelWarn, "password changed", c.Who.User, edge.SessionAttr(us.Session.ID))
 	if c.Use != edge.ForAPI {
@@ -128,11 +128,11 @@ func (g *Handlers) PatchMe(c *edge.Call) error {
 
 // rename changes the display name of whoever is signed in, which everything that they have written shows. If the rules want a person to look at
 // it, the answer has the old name still, and the new one as a wish.
-func (g *Handlers) rename(c *edge.Call, meta ticketing.Meta, name string) (ticketing.User, error) {
+func (g *Handlers) rename(c *edge.Call, meta domain.Meta, name string) (domain.User, error) {
 	const op = "gateway.rename"
 	u, err := g.Services.Users.User(c.Context(), c.Who.User)
 	if err != nil {
-		return u, ticketing.Wrap(op, err)
+		return u, domain.Wrap(op, err)
 	}
 	if u.Name != name {
 		if err := g.checkName(c.Context(), u.ID, u.Roles, name); err != nil {
@@ -146,24 +146,24 @@ func (g *Handlers) rename(c *edge.Call, meta ticketing.Meta, name string) (ticke
 			return g.wish(c, u, name, why)
 		}
 	}
-	u, err = g.Services.Users.SetName(c.Context(), ticketing.SetName{Meta: meta, User: c.Who.User, Name: name})
+	u, err = g.Services.Users.SetName(c.Context(), domain.SetName{Meta: meta, User: c.Who.User, Name: name})
 	if err != nil {
-		return u, ticketing.Wrap(op, err)
+		return u, domain.Wrap(op, err)
 	}
 	g.RoleChanged(u.ID)
 	return u, nil
 }
 
 func (g *Handlers) DisableUser(c *edge.Call) error {
-	return g.setDisabled(c, ticketing.SetDisabled{Disabled: true})
+	return g.setDisabled(c, domain.SetDisabled{Disabled: true})
 }
 
 func (g *Handlers) EnableUser(c *edge.Call) error {
-	return g.setDisabled(c, ticketing.SetDisabled{})
+	return g.setDisabled(c, domain.SetDisabled{})
 }
 
 // setDisabled is two routes' act.
-func (g *Handlers) setDisabled(c *edge.Call, cmd ticketing.SetDisabled) (err error) {
+func (g *Handlers) setDisabled(c *edge.Call, cmd domain.SetDisabled) (err error) {
 	if cmd.User, cmd.Meta, err = c.Command(nil); err != nil {
 		return err
 	}
@@ -178,16 +178,16 @@ func (g *Handlers) setDisabled(c *edge.Call, cmd ticketing.SetDisabled) (err err
 }
 
 // Disable closes or opens somebody's account, in the name of who asks.
-func (g *Handlers) Disable(c *edge.Call, cmd ticketing.SetDisabled) (ticketing.User, error) {
+func (g *Handlers) Disable(c *edge.Call, cmd domain.SetDisabled) (domain.User, error) {
 	cmd.By = c.Who.Principal()
 	u, err := g.Services.Users.SetDisabled(c.Context(), cmd)
 	if err != nil {
-		return u, ticketing.Wrap("gateway.disable", err)
+		return u, domain.Wrap("gateway.disable", err)
 	}
 	event := "account enabled"
 	if u.Disabled {
 		event = "account disabled"
-		g.Revoke(u.ID, ticketing.ID{}, c.At)
+		g.Revoke(u.ID, domain.ID{}, c.At)
 	}
 	g.RoleChanged(u.ID)
 	g.Audit(c, slog.LevelWarn, event, u.ID, slog.String("by", c.Who.User.String()))
@@ -195,25 +195,25 @@ func (g *Handlers) Disable(c *edge.Call, cmd ticketing.SetDisabled) (ticketing.U
 }
 
 // NewPasswordLink makes a link by which somebody sets a new password, for an operator to hand over.
-func (g *Handlers) NewPasswordLink(c *edge.Call, user ticketing.ID) (api.PasswordLink, error) {
-	if err := c.Needs(ticketing.PeopleFormat); err != nil {
+func (g *Handlers) NewPasswordLink(c *edge.Call, user domain.ID) (api.PasswordLink, error) {
+	if err := c.Needs(domain.PeopleFormat); err != nil {
 		return api.PasswordLink{}, err
 	}
 	text, hash := newMailed(user)
-	_, err := g.Services.Users.StartHandover(c.Context(), ticketing.StartHandover{Meta: c.FreshMeta(),
+	_, err := g.Services.Users.StartHandover(c.Context(), domain.StartHandover{Meta: c.FreshMeta(),
 		By: c.Who.Principal(), User: user, Token: hash})
 	if err != nil {
-		return api.PasswordLink{}, ticketing.Wrap("gateway.newPasswordLink", err)
+		return api.PasswordLink{}, domain.Wrap("gateway.newPasswordLink", err)
 	}
 	g.Audit(c, slog.LevelWarn, "password link made", user, slog.String("by", c.Who.User.String()))
-	return api.PasswordLink{Link: g.link(resetPath, text), ExpiresAt: c.At.Add(ticketing.HandoverLife)}, nil
+	return api.PasswordLink{Link: g.link(resetPath, text), ExpiresAt: c.At.Add(domain.HandoverLife)}, nil
 }
 
 // A mailed token is base64url of the user (16 bytes), which finds the shard, and 32 random bytes. The users service keeps
 // its SHA-256.
 const mailedSize = 16 + 32
 
-func newMailed(user ticketing.ID) (text string, hash []byte) {
+func newMailed(user domain.ID) (text string, hash []byte) {
 	raw := make([]byte, mailedSize)
 	copy(raw, user[:])
 	rand.Read(raw[16:]) // never fails
@@ -225,17 +225,17 @@ func mailedText(raw []byte) (text string, hash []byte) {
 	return base64.RawURLEncoding.EncodeToString(raw), sum[:]
 }
 
-var errLinkCut = ticketing.CodeLinkOver.Field("token", "This link is incomplete. Open it from the e-mail again.")
+var errLinkCut = domain.CodeLinkOver.Field("token", "This link is incomplete. Open it from the e-mail again.")
 
 // openMailed reads a token's text. Whether it is good is for users to say; what cannot be one is Invalid here already.
-func openMailed(text string) (user ticketing.ID, hash []byte, err error) {
+func openMailed(text string) (user domain.ID, hash []byte, err error) {
 	raw, err := base64.RawURLEncoding.Strict().DecodeString(text[:min(len(text), 2*mailedSize)])
 	if err != nil || len(raw) != mailedSize {
 		return user, nil, errLinkCut
 	}
 	copy(user[:], raw)
-	if user.Slot() >= ticketing.Slots {
-		return ticketing.ID{}, nil, errLinkCut
+	if user.Slot() >= domain.Slots {
+		return domain.ID{}, nil, errLinkCut
 	}
 	sum := sha256.Sum256(raw)
 	return user, sum[:], nil

@@ -5,10 +5,10 @@ import (
 
 	"golang.org/x/net/idna"
 
-	"ticketing"
+	"ticketing/domain"
 )
 
-// NormalizeEmail is [ticketing.NormalizeEmail] for what people type: a domain in letters of any language becomes the
+// NormalizeEmail is [domain.NormalizeEmail] for what people type: a domain in letters of any language becomes the
 // one that mail servers know.
 func NormalizeEmail(address string) (string, error) {
 	address = strings.TrimSpace(address)
@@ -17,14 +17,14 @@ func NormalizeEmail(address string) (string, error) {
 			address = address[:at+1] + domain
 		}
 	}
-	return ticketing.NormalizeEmail(address)
+	return domain.NormalizeEmail(address)
 }
 
 // newAddress normalizes one that somebody wants for their account, unless the site refuses it.
 func (g *Handlers) newAddress(address string) (string, error) {
 	email, err := NormalizeEmail(address)
 	if err == nil && g.Site().Refuses(email) {
-		err = ticketing.InvalidField("email", "This site does not accept addresses from this provider. Use another one.")
+		err = domain.InvalidField("email", "This site does not accept addresses from this provider. Use another one.")
 	}
 	return email, err
 }

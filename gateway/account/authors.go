@@ -1,8 +1,8 @@
 package account
 
 import (
-	"ticketing"
 	"ticketing/api"
+	"ticketing/domain"
 	"ticketing/gateway/edge"
 )
 
@@ -13,17 +13,17 @@ func (g *Handlers) Authors(c *edge.Call) error {
 		return err
 	}
 	if len(ids) == 0 {
-		return ticketing.CodeRequired.Field("ids", "Give 1 to %d ids, separated by commas.", ticketing.MaxLimit)
+		return domain.CodeRequired.Field("ids", "Give 1 to %d ids, separated by commas.", domain.MaxLimit)
 	}
-	out := api.List[ticketing.Author]{Items: []ticketing.Author{}}
+	out := api.List[domain.Author]{Items: []domain.Author{}}
 	for _, id := range ids {
 		u, err := g.Services.Query.User(c.Context(), id)
-		switch ticketing.KindOf(err) {
-		case ticketing.OK:
-			out.Items = append(out.Items, ticketing.Author{ID: u.ID, Name: u.Name})
-		case ticketing.NotFound:
+		switch domain.KindOf(err) {
+		case domain.OK:
+			out.Items = append(out.Items, domain.Author{ID: u.ID, Name: u.Name})
+		case domain.NotFound:
 		default:
-			return ticketing.Wrap("gateway.authors", err)
+			return domain.Wrap("gateway.authors", err)
 		}
 	}
 	return c.Reply(200, &out)

@@ -10,7 +10,7 @@ import (
 	"unicode"
 	"unicode/utf8"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/gateway/web"
 )
 
@@ -51,17 +51,17 @@ func (p *Passwords) check(field, password string, about ...string) error {
 	low := strings.ToLower(normal(password))
 	n := utf8.RuneCountInString(low)
 	switch {
-	case n < p.least || utf8.RuneCountInString(password) > ticketing.MaxPassword || !utf8.ValidString(password):
-		code := ticketing.CodeTooLong
+	case n < p.least || utf8.RuneCountInString(password) > domain.MaxPassword || !utf8.ValidString(password):
+		code := domain.CodeTooLong
 		if n < p.least {
-			code = ticketing.CodeTooShort
+			code = domain.CodeTooShort
 		}
-		return code.Field(field, "A password must have %d to %d characters.", p.least, ticketing.MaxPassword)
+		return code.Field(field, "A password must have %d to %d characters.", p.least, domain.MaxPassword)
 	case isFirst(low):
-		return ticketing.CodeWeak.Field(field,
+		return domain.CodeWeak.Field(field,
 			"This password is too easy to guess. Choose another.")
 	case saysLittleBut(low, append(append(about, p.site...), web.Product)):
-		return ticketing.CodeWeak.Field(field,
+		return domain.CodeWeak.Field(field,
 			"This password is too close to your name, your address or the name of this site. Choose another.")
 	}
 	return nil

@@ -3,7 +3,7 @@ package account
 import (
 	"testing"
 
-	"ticketing"
+	"ticketing/domain"
 )
 
 // What anybody would try first is refused: the most used passwords, and what everybody knows of the account and the site.
@@ -11,7 +11,7 @@ func TestWeakPasswords(t *testing.T) {
 	if n := len(common()); n < 10_000 {
 		t.Fatalf("the list has %d", n)
 	}
-	p := newPasswords(ticketing.MinPassword, siteWords([]string{"talk.bakers.example"})...)
+	p := newPasswords(domain.MinPassword, siteWords([]string{"talk.bakers.example"})...)
 	for password, ok := range map[string]bool{
 		"dolphins": false, "swordfish": false, "creative": false, "redskins": false, "Cheyenne7": false, "12345678": false, "zzzzzzzz": false,
 		"ticketing": false, "Ticketing2026!": false, "bakers-bakers": false, "carolxyz": false, "CarolXYZ#1": false, "Carol Smith": false, "smithcarol99": false,
@@ -26,7 +26,7 @@ func TestWeakPasswords(t *testing.T) {
 // The same letters are the same password in whichever form a system sends them, also for accounts of before that was so.
 func TestPasswordForms(t *testing.T) {
 	const composed, decomposed = "contrase\u00f1a larga \u00e9", "contrasen\u0303a larga e\u0301"
-	p := newPasswords(ticketing.MinPassword)
+	p := newPasswords(domain.MinPassword)
 	old := hashRaw(decomposed)
 	for _, tc := range []struct {
 		hash, password string

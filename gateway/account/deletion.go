@@ -4,7 +4,7 @@ import (
 	"log/slog"
 	"time"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/gateway/edge"
 	"ticketing/gateway/web"
 )
@@ -45,7 +45,7 @@ func (g *Handlers) DeleteAppUser(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	if err := g.removeAccount(c, ticketing.RemoveUser{User: u.ID, SSO: true}); err != nil {
+	if err := g.removeAccount(c, domain.RemoveUser{User: u.ID, SSO: true}); err != nil {
 		return err
 	}
 	return replyRemoved(c)
@@ -70,14 +70,14 @@ func (g *Handlers) removeOwnAccount(c *edge.Call, proof ownerProof) error {
 }
 
 // proveOwner checks the proof, and returns the command that deletes the caller's account.
-func (g *Handlers) proveOwner(c *edge.Call, proof ownerProof) (ticketing.RemoveUser, error) {
-	bySSO := ticketing.RemoveUser{User: c.Who.User, SSO: true}
+func (g *Handlers) proveOwner(c *edge.Call, proof ownerProof) (domain.RemoveUser, error) {
+	bySSO := domain.RemoveUser{User: c.Who.User, SSO: true}
 	switch {
 	case proof.Assertion != "" && proof.Password != "":
 		return bySSO, errAssertionAlone
 	case proof.Assertion != "":
 		u, err := g.assertedUser(c, proof.Assertion)
-		if ticketing.KindOf(err) == ticketing.NotFound || err == nil && u.ID != c.Who.User {
+		if domain.KindOf(err) == domain.NotFound || err == nil && u.ID != c.Who.User {
 			err = errOtherSubject
 		}
 		return bySSO, err
@@ -85,27 +85,27 @@ func (g *Handlers) proveOwner(c *edge.Call, proof ownerProof) (ticketing.RemoveU
 		us, err := g.Services.Users.Session(c.Context(), c.Who.User, c.Who.Session)
 		switch {
 		case err != nil:
-			return bySSO, ticketing.Wrap("gateway.proveOwner", err)
+			return bySSO, domain.Wrap("gateway.proveOwner", err)
 		case us.Session.App.IsZero(): // signed in with a password, which is now missing
 		case c.At.Sub(us.Session.Proven()) <= recentSignIn:
 			return bySSO, nil
 		default:
-			return bySSO, ticketing.CodeNotYours.Field("password",
+			return bySSO, domain.CodeNotYours.Field("password",
 				"Sign in through your app again, then delete the account within 15 minutes.")
 		}
 	}
 	known, err := g.confirm(c, "password", proof.Password)
-	return ticketing.RemoveUser{User: c.Who.User, PasswordHash: known.PasswordHash}, err
+	return domain.RemoveUser{User: c.Who.User, PasswordHash: known.PasswordHash}, err
 }
 
 // removeAccount deletes an account whose owner has been authenticated.
-func (g *Handlers) removeAccount(c *edge.Call, cmd ticketing.RemoveUser) error {
+func (g *Handlers) removeAccount(c *edge.Call, cmd domain.RemoveUser) error {
 	cmd.Meta = c.FreshMeta()
 	u, err := g.Services.Users.RemoveUser(c.Context(), cmd)
 	if err != nil {
-		return ticketing.Wrap("gateway.removeAccount", err)
+		return domain.Wrap("gateway.removeAccount", err)
 	}
-	g.Revoke(u.ID, ticketing.ID{}, c.At)
+	g.Revoke(u.ID, domain.ID{}, c.At)
 	g.RoleChanged(u.ID)
 	g.Audit(c, slog.LevelWarn, "account removed", u.ID)
 	if err := g.leaveSpaces(c, u); err != nil { // the account is deleted regardless, so the request succeeds
@@ -116,17 +116,17 @@ func (g *Handlers) removeAccount(c *edge.Call, cmd ticketing.RemoveUser) error {
 }
 
 // leaveSpaces removes a user from every space.
-func (g *Handlers) leaveSpaces(c *edge.Call, u ticketing.User) error {
-	if g.Services.Spaces == nil || !g.Knows(ticketing.SpaceFormat) {
+func (g *Handlers) leaveSpaces(c *edge.Call, u domain.User) error {
+	if g.Services.Spaces == nil || !g.Knows(domain.SpaceFormat) {
 		return nil
 	}
 	spaces, err := g.Services.Spaces.RolesOf(c.Context(), u.ID)
 	if err != nil {
 		return err
 	}
-	by := ticketing.Principal{ID: u.ID, Name: u.Name, Roles: u.Roles}
+	by := domain.Principal{ID: u.ID, Name: u.Name, Roles: u.Roles}
 	for space := range spaces {
-		leave := ticketing.SetMembership{Meta: c.FreshMeta(), By: by, Space: space, User: u.ID}
+		leave := domain.SetMembership{Meta: c.FreshMeta(), By: by, Space: space, User: u.ID}
 		if _, err := g.Services.Spaces.SetMembership(c.Context(), leave); err != nil {
 			return err
 		}

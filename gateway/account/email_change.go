@@ -3,7 +3,7 @@ package account
 import (
 	"log/slog"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/gateway/edge"
 	"ticketing/gateway/web"
 )
@@ -40,11 +40,11 @@ func (g *Handlers) askMove(c *edge.Call, in credentials, field string) error {
 	case err != nil:
 		return err
 	case email == c.Who.Email:
-		return ticketing.InvalidField("email", "This is your address already.")
+		return domain.InvalidField("email", "This is your address already.")
 	case !g.CanMail():
-		return ticketing.Errorf(ticketing.Unavailable, "This site cannot send mail at the moment.")
+		return domain.Errorf(domain.Unavailable, "This site cannot send mail at the moment.")
 	}
-	if err := c.Needs(ticketing.PeopleFormat); err != nil {
+	if err := c.Needs(domain.PeopleFormat); err != nil {
 		return err
 	}
 	known, err := g.confirm(c, field, in.Password)
@@ -53,22 +53,22 @@ func (g *Handlers) askMove(c *edge.Call, in credentials, field string) error {
 	}
 	other, err := g.Services.Users.Credentials(c.Context(), email)
 	switch {
-	case ticketing.KindOf(err) == ticketing.NotFound:
+	case domain.KindOf(err) == domain.NotFound:
 	case err != nil:
-		return ticketing.Wrap(op, err)
+		return domain.Wrap(op, err)
 	case !g.Config.SignUpStrict:
-		return ticketing.CodeTaken.Field("email", "This e-mail address is already in use.")
+		return domain.CodeTaken.Field("email", "This e-mail address is already in use.")
 	default: // nobody learns here whether there is such an account; its owner does
-		g.greet(c, other.User.Email, ticketing.User{})
+		g.greet(c, other.User.Email, domain.User{})
 		return nil
 	}
-	m := ticketing.Mail{ID: g.Outbox.newID(), Kind: moveMail, To: email, User: c.Who.User,
-		Until: c.At.Add(ticketing.VerifyLife), Language: g.LanguageOf(c)}
+	m := domain.Mail{ID: g.Outbox.newID(), Kind: moveMail, To: email, User: c.Who.User,
+		Until: c.At.Add(domain.VerifyLife), Language: g.LanguageOf(c)}
 	_, hash := g.mailed(m.User, m.ID)
-	_, err = g.Services.Users.MoveEmail(c.Context(), ticketing.MoveEmail{Meta: c.FreshMeta(), User: c.Who.User,
+	_, err = g.Services.Users.MoveEmail(c.Context(), domain.MoveEmail{Meta: c.FreshMeta(), User: c.Who.User,
 		PasswordHash: known.PasswordHash, Email: email, Token: hash})
 	if err != nil {
-		return ticketing.Wrap(op, err)
+		return domain.Wrap(op, err)
 	}
 	g.Audit(c, slog.LevelInfo, "new address asked", c.Who.User)
 	g.Outbox.add(m)
@@ -90,17 +90,17 @@ func (g *Handlers) ConfirmEmail(c *edge.Call) error {
 }
 
 // moveEmail gives an account the address that a token was mailed to. The one before hears of it, and can undo it.
-func (g *Handlers) moveEmail(c *edge.Call, token string) (ticketing.User, error) {
+func (g *Handlers) moveEmail(c *edge.Call, token string) (domain.User, error) {
 	user, proof, err := openMailed(token)
 	if err != nil {
-		return ticketing.User{}, err
+		return domain.User{}, err
 	}
-	m := ticketing.Mail{ID: g.Outbox.newID(), Kind: movedMail, User: user, Until: c.At.Add(ticketing.UndoLife)}
+	m := domain.Mail{ID: g.Outbox.newID(), Kind: movedMail, User: user, Until: c.At.Add(domain.UndoLife)}
 	_, hash := g.mailed(m.User, m.ID)
-	r, err := g.Services.Users.ChangeEmail(c.Context(), ticketing.ChangeEmail{Meta: c.FreshMeta(), User: user,
+	r, err := g.Services.Users.ChangeEmail(c.Context(), domain.ChangeEmail{Meta: c.FreshMeta(), User: user,
 		Token: proof, Undo: hash})
 	if err != nil {
-		return r.User, ticketing.Wrap("gateway.moveEmail", err)
+		return r.User, domain.Wrap("gateway.moveEmail", err)
 	}
 	g.RoleChanged(user)
 	g.Audit(c, slog.LevelWarn, "address changed", user)
@@ -127,24 +127,24 @@ func (g *Handlers) RestoreEmail(c *edge.Call) error {
 }
 
 // restoreEmail gives an account back to the owner of the address that it had, with a new password.
-func (g *Handlers) restoreEmail(c *edge.Call, token, password string) (ticketing.User, error) {
+func (g *Handlers) restoreEmail(c *edge.Call, token, password string) (domain.User, error) {
 	user, proof, err := openMailed(token)
 	if err != nil {
-		return ticketing.User{}, err
+		return domain.User{}, err
 	}
 	if err := g.checkReset(c, user, proof, password); err != nil {
-		return ticketing.User{}, err
+		return domain.User{}, err
 	}
 	hash, err := g.Passwords.hash(c.Context(), password)
 	if err != nil {
-		return ticketing.User{}, err
+		return domain.User{}, err
 	}
-	r, err := g.Services.Users.RestoreEmail(c.Context(), ticketing.RestoreEmail{Meta: c.FreshMeta(), User: user,
+	r, err := g.Services.Users.RestoreEmail(c.Context(), domain.RestoreEmail{Meta: c.FreshMeta(), User: user,
 		Token: proof, PasswordHash: hash})
 	if err != nil {
-		return r.User, ticketing.Wrap("gateway.restoreEmail", err)
+		return r.User, domain.Wrap("gateway.restoreEmail", err)
 	}
-	g.Revoke(user, ticketing.ID{}, c.At)
+	g.Revoke(user, domain.ID{}, c.At)
 	g.RoleChanged(user)
 	g.Audit(c, slog.LevelWarn, "address taken back", user)
 	return r.User, nil

@@ -8,7 +8,7 @@ import (
 	"strings"
 	"time"
 
-	"ticketing"
+	"ticketing/domain"
 )
 
 // Kinds of mails. They wait under these names: never use one for something else.
@@ -32,18 +32,18 @@ const noticeLife = 24 * time.Hour
 type mailText struct {
 	subject, path string // path is of the page that the link leads to
 	before, after string
-	secret        bool                // the link has a token
-	proof         ticketing.ProofKind // the token is made known when the mail is sent; 0: it is known already
+	secret        bool             // the link has a token
+	proof         domain.ProofKind // the token is made known when the mail is sent; 0: it is known already
 }
 
 var mailTexts = map[string]mailText{
 	resetMail: {"Set a new password", resetPath,
 		"Somebody, probably you, asked to reset the password of your account.\n\n" +
 			"To choose a new one, open this link within LIFE:\n\n",
-		"\n\nIf it was not you, you can ignore this e-mail. Your password stays as it is.\n", true, ticketing.ProveReset},
+		"\n\nIf it was not you, you can ignore this e-mail. Your password stays as it is.\n", true, domain.ProveReset},
 	verifyMail: {"Confirm your e-mail address", verifyPath,
 		"Welcome!\n\nPlease confirm that this address is yours. Open this link within LIFE:\n\n",
-		"\n\nIf you did not sign up, you can ignore this e-mail.\n", true, ticketing.ProveVerify},
+		"\n\nIf you did not sign up, you can ignore this e-mail.\n", true, domain.ProveVerify},
 	takenMail: {"You already have an account", resetPath,
 		"Somebody, probably you, tried to sign up with this address, but you already have an account.\n\n" +
 			"If you have forgotten your password, you can set a new one here:\n\n",
@@ -80,14 +80,14 @@ const leastLife = 5 * time.Minute
 
 // send makes a mail's text and link, and sends it, or with Dev and without a mail system shows the link. Every try has
 // the same link.
-func (g *Handlers) send(ctx context.Context, m *ticketing.Mail, begin func() error) error {
+func (g *Handlers) send(ctx context.Context, m *domain.Mail, begin func() error) error {
 	text, ok := mailTexts[m.Kind]
 	if !ok { // of a newer program, which some node runs
-		return ticketing.Errorf(ticketing.Unavailable, "This program does not know such mails.")
+		return domain.Errorf(domain.Unavailable, "This program does not know such mails.")
 	}
 	left := m.Until.Sub(g.Now())
 	if text.secret && left < leastLife {
-		return ticketing.Errorf(ticketing.Conflict, "The link would end before anybody opens it.")
+		return domain.Errorf(domain.Conflict, "The link would end before anybody opens it.")
 	}
 	to, link := m.To, g.link(strings.NewReplacer(m.Words...).Replace(text.path), "")
 	if text.secret {
@@ -116,8 +116,8 @@ func (g *Handlers) send(ctx context.Context, m *ticketing.Mail, begin func() err
 
 // proveMail returns the token of a mail's link, and makes it known to the users service if that is still to be done.
 // There is none if there is nobody to write to, or nothing to prove.
-func (g *Handlers) proveMail(ctx context.Context, m *ticketing.Mail, k ticketing.ProofKind) (
-	u ticketing.User, token string, err error) {
+func (g *Handlers) proveMail(ctx context.Context, m *domain.Mail, k domain.ProofKind) (
+	u domain.User, token string, err error) {
 	user := m.User
 	if user.IsZero() {
 		known, err := g.Services.Users.Credentials(ctx, m.To)
@@ -131,8 +131,8 @@ func (g *Handlers) proveMail(ctx context.Context, m *ticketing.Mail, k ticketing
 		return u, token, nil
 	}
 	// The mail names the command, so that a later try does not put the token in the place of one that was asked for since.
-	start := ticketing.StartProof{User: user, Kind: k, Token: hash}
-	start.ID, start.At = ticketing.KeyCommandID(user, "mail", m.ID.String()), g.Now().UTC().Truncate(time.Millisecond)
+	start := domain.StartProof{User: user, Kind: k, Token: hash}
+	start.ID, start.At = domain.KeyCommandID(user, "mail", m.ID.String()), g.Now().UTC().Truncate(time.Millisecond)
 	if u, err = g.Services.Users.StartProof(ctx, start); err != nil {
 		return u, "", quietly(err)
 	}
@@ -140,7 +140,7 @@ func (g *Handlers) proveMail(ctx context.Context, m *ticketing.Mail, k ticketing
 }
 
 // mailed makes the token of a mail's link from the cluster's secret: nobody has to store it.
-func (g *Handlers) mailed(user, mail ticketing.ID) (text string, hash []byte) {
+func (g *Handlers) mailed(user, mail domain.ID) (text string, hash []byte) {
 	mac := hmac.New(sha256.New, g.Keys.Secret())
 	mac.Write([]byte("mailed link\x00"))
 	mac.Write(mail[:])
@@ -166,8 +166,8 @@ func lifeText(left time.Duration) string {
 
 // quietly drops the errors that say that there is nobody to write to, or nothing to prove.
 func quietly(err error) error {
-	switch ticketing.KindOf(err) {
-	case ticketing.NotFound, ticketing.Forbidden, ticketing.Conflict:
+	switch domain.KindOf(err) {
+	case domain.NotFound, domain.Forbidden, domain.Conflict:
 		return nil
 	}
 	return err

@@ -4,7 +4,7 @@ import (
 	"encoding/base64"
 	"log/slog"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/gateway/edge"
 )
 
@@ -41,7 +41,7 @@ func (g *Handlers) RotateKeys(c *edge.Call) error {
 	}
 	kid, err := g.Keys.Rotate(c.Context(), c.Who.Principal(), meta)
 	if err != nil {
-		return ticketing.Wrap("gateway.rotateKeys", err)
+		return domain.Wrap("gateway.rotateKeys", err)
 	}
 	g.Audit(c, slog.LevelWarn, "keys rotated", c.Who.User, slog.String("kid", kid))
 	return c.Reply(200, struct {

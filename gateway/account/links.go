@@ -3,7 +3,7 @@ package account
 import (
 	"log/slog"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/gateway/edge"
 )
 
@@ -61,14 +61,14 @@ func (g *Handlers) askReset(c *edge.Call, address string) error {
 	if err := g.LimitReset(c, email); err != nil {
 		return err
 	}
-	g.Audit(c, slog.LevelInfo, "password reset asked", ticketing.ID{}, slog.String("account", g.Names.Of(email)))
+	g.Audit(c, slog.LevelInfo, "password reset asked", domain.ID{}, slog.String("account", g.Names.Of(email)))
 	if !g.CanMail() {
 		g.warnNoMail.Do(func() {
 			g.Log.Warn("passwords cannot be reset: smtp.url is not set, so that nobody gets the link")
 		})
 		return nil
 	}
-	g.Outbox.add(ticketing.Mail{Kind: resetMail, To: email, Until: c.At.Add(ticketing.ResetLife),
+	g.Outbox.add(domain.Mail{Kind: resetMail, To: email, Until: c.At.Add(domain.ResetLife),
 		Language: g.LanguageOf(c)})
 	return nil
 }
@@ -90,25 +90,25 @@ func (g *Handlers) ConfirmReset(c *edge.Call) error {
 
 // resetPassword sets a password by a mailed token. All sessions of the account end; nobody is signed in by it. Faults are
 // in the fields token and password.
-func (g *Handlers) resetPassword(c *edge.Call, token, password string) (ticketing.User, error) {
+func (g *Handlers) resetPassword(c *edge.Call, token, password string) (domain.User, error) {
 	const op = "gateway.resetPassword"
 	user, proof, err := openMailed(token)
 	if err != nil {
-		return ticketing.User{}, err
+		return domain.User{}, err
 	}
 	if err := g.checkReset(c, user, proof, password); err != nil {
-		return ticketing.User{}, err
+		return domain.User{}, err
 	}
 	hash, err := g.Passwords.hash(c.Context(), password)
 	if err != nil {
-		return ticketing.User{}, err
+		return domain.User{}, err
 	}
-	u, err := g.Services.Users.ResetPassword(c.Context(), ticketing.ResetPassword{Meta: c.FreshMeta(), User: user, Token: proof, PasswordHash: hash})
+	u, err := g.Services.Users.ResetPassword(c.Context(), domain.ResetPassword{Meta: c.FreshMeta(), User: user, Token: proof, PasswordHash: hash})
 	if err != nil {
 		g.Audit(c, slog.LevelWarn, "password reset refused", user)
-		return u, ticketing.Wrap(op, err)
+		return u, domain.Wrap(op, err)
 	}
-	g.Revoke(user, ticketing.ID{}, c.At)
+	g.Revoke(user, domain.ID{}, c.At)
 	g.RoleChanged(user)
 	g.tell(u, passwordMail)
 	g.Audit(c, slog.LevelWarn, "password reset", user)
@@ -117,16 +117,16 @@ func (g *Handlers) resetPassword(c *edge.Call, token, password string) (ticketin
 
 // checkReset checks a password that somebody sets by a mailed token. It is compared with what is known of the account
 // only for who has that token: to anybody else the answers would tell its address, letter by letter.
-func (g *Handlers) checkReset(c *edge.Call, user ticketing.ID, proof []byte, password string) error {
+func (g *Handlers) checkReset(c *edge.Call, user domain.ID, proof []byte, password string) error {
 	if err := g.Passwords.check("password", password); err != nil {
 		return err
 	}
 	u, err := g.Services.Users.Proven(c.Context(), user, proof)
-	if ticketing.KindOf(err) == ticketing.Unavailable { // a leader of an older program does not know the question
+	if domain.KindOf(err) == domain.Unavailable { // a leader of an older program does not know the question
 		return nil
 	} else if err != nil {
 		g.Audit(c, slog.LevelWarn, "password reset refused", user)
-		return ticketing.Wrap("gateway.checkReset", err)
+		return domain.Wrap("gateway.checkReset", err)
 	}
 	return g.Passwords.check("password", password, u.Email, u.Name, g.Site().Name)
 }
@@ -141,14 +141,14 @@ func (g *Handlers) Verify(c *edge.Call) error {
 }
 
 // sendVerification has the link mailed by which a user confirms the address. Without a mail system it is Unavailable.
-func (g *Handlers) sendVerification(c *edge.Call, user ticketing.ID, email string) error {
+func (g *Handlers) sendVerification(c *edge.Call, user domain.ID, email string) error {
 	if !g.CanMail() {
-		return ticketing.Errorf(ticketing.Unavailable, "This site cannot send mail at the moment.")
+		return domain.Errorf(domain.Unavailable, "This site cannot send mail at the moment.")
 	}
 	if !HasMailbox(email) {
 		return nil
 	}
-	g.Outbox.add(ticketing.Mail{Kind: verifyMail, To: email, User: user, Until: g.Now().Add(ticketing.VerifyLife),
+	g.Outbox.add(domain.Mail{Kind: verifyMail, To: email, User: user, Until: g.Now().Add(domain.VerifyLife),
 		Language: g.LanguageOf(c)})
 	return nil
 }
@@ -168,14 +168,14 @@ func (g *Handlers) ConfirmVerify(c *edge.Call) error {
 }
 
 // verifyEmail confirms an address by a mailed token. The fault of a bad one is in the field token.
-func (g *Handlers) verifyEmail(c *edge.Call, token string) (ticketing.User, error) {
+func (g *Handlers) verifyEmail(c *edge.Call, token string) (domain.User, error) {
 	user, proof, err := openMailed(token)
 	if err != nil {
-		return ticketing.User{}, err
+		return domain.User{}, err
 	}
-	u, err := g.Services.Users.VerifyEmail(c.Context(), ticketing.VerifyEmail{Meta: c.FreshMeta(), User: user, Token: proof})
+	u, err := g.Services.Users.VerifyEmail(c.Context(), domain.VerifyEmail{Meta: c.FreshMeta(), User: user, Token: proof})
 	if err != nil {
-		return u, ticketing.Wrap("gateway.verifyEmail", err)
+		return u, domain.Wrap("gateway.verifyEmail", err)
 	}
 	g.RoleChanged(user)
 	g.Audit(c, slog.LevelInfo, "e-mail verified", user)

@@ -9,9 +9,9 @@ import (
 
 	"golang.org/x/text/unicode/norm"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/gateway/edge"
-	"ticketing/internal/words"
+	"ticketing/internal/text/words"
 )
 
 // speaking are words that only the staff's names may have: who is called so seems to speak for the site.
@@ -87,13 +87,13 @@ func siteWords(hosts []string) (words []string) {
 }
 
 // isStaffs reports whether a name looks like that of a moderator or an operator other than a user.
-func (g *Handlers) isStaffs(ctx context.Context, name string, user ticketing.ID) (bool, error) {
-	staff := ticketing.PeopleFilter{Role: ticketing.RoleModerator | ticketing.RoleOperator}
+func (g *Handlers) isStaffs(ctx context.Context, name string, user domain.ID) (bool, error) {
+	staff := domain.PeopleFilter{Role: domain.RoleModerator | domain.RoleOperator}
 	var names []string
-	for p := (ticketing.Page{Limit: ticketing.MaxLimit}); ; {
+	for p := (domain.Page{Limit: domain.MaxLimit}); ; {
 		found, err := g.Services.Query.People(ctx, staff, p)
 		if err != nil {
-			return false, ticketing.Wrap("gateway.isStaffs", err)
+			return false, domain.Wrap("gateway.isStaffs", err)
 		}
 		for _, u := range found.People {
 			if u.ID != user {
@@ -106,13 +106,13 @@ func (g *Handlers) isStaffs(ctx context.Context, name string, user ticketing.ID)
 	}
 }
 
-var errReserved = ticketing.CodeReserved.Field("name",
+var errReserved = domain.CodeReserved.Field("name",
 	"This name could be mistaken for the site's or a moderator's. Choose another.")
 
 // checkName reports what is wrong with a name that somebody wants. Whoever is staff may have names that speak for the
 // site.
-func (g *Handlers) checkName(ctx context.Context, user ticketing.ID, roles ticketing.Roles, name string) error {
-	if err := ticketing.CheckName(name); err != nil || roles.Moderates() {
+func (g *Handlers) checkName(ctx context.Context, user domain.ID, roles domain.Roles, name string) error {
+	if err := domain.CheckName(name); err != nil || roles.Moderates() {
 		return err
 	}
 	if g.reserved(name) {
@@ -134,18 +134,18 @@ func (g *Handlers) CheckProgramName(c *edge.Call, name string) error {
 // judgeName asks the rules about a name, as they are asked about a comment, but without any effect on what they
 // remember. A name that one rejects is refused. why is set if a person has to approve it, as one always has after
 // taking the name before away.
-func (g *Handlers) judgeName(c *edge.Call, u ticketing.User, name string) (why string, err error) {
+func (g *Handlers) judgeName(c *edge.Call, u domain.User, name string) (why string, err error) {
 	const op = "gateway.judgeName"
 	set, err := g.Services.Plugins.RuleSet(c.Context())
 	if err != nil {
-		return "", ticketing.Wrap(op, err)
+		return "", domain.Wrap(op, err)
 	}
 	if u.Renamed && !u.Roles.Moderates() {
 		why = "A moderator removed the previous name, so a person has to check this one first."
 	}
-	item := &ticketing.Item{Kind: ticketing.KindComment, ID: ticketing.NewID(u.ID.Slot(), c.At, edge.Entropy()),
+	item := &domain.Item{Kind: domain.KindComment, ID: domain.NewID(u.ID.Slot(), c.At, edge.Entropy()),
 		Rev: 1, Text: name,
-		Author: ticketing.Author{ID: u.ID, Name: name}, AuthorAge: max(0,
+		Author: domain.Author{ID: u.ID, Name: name}, AuthorAge: max(0,
 			c.At.Sub(u.ID.Time()).Milliseconds()), At: c.At, Roles: u.Roles}
 	for i := range set.Rules {
 		r := set.Rules[i]
@@ -156,12 +156,12 @@ func (g *Handlers) judgeName(c *edge.Call, u ticketing.User, name string) (why s
 		out, err := g.tryName(c.Context(), r, item)
 		switch {
 		case err != nil:
-			return "", ticketing.Wrap(op, err)
+			return "", domain.Wrap(op, err)
 		case out.Abstain:
-		case out.Action == ticketing.ActionReject:
+		case out.Action == domain.ActionReject:
 			g.Audit(c, slog.LevelInfo, "name refused", u.ID, slog.String("rule", r.Name))
-			return "", ticketing.InvalidField("name", "This name cannot be used here. %s", out.Detail)
-		case out.Action == ticketing.ActionHold && why == "":
+			return "", domain.InvalidField("name", "This name cannot be used here. %s", out.Detail)
+		case out.Action == domain.ActionHold && why == "":
 			if why = out.Detail; why == "" {
 				why = "The rule " + r.Name + " asks for a moderator to check it."
 			}
@@ -172,9 +172,9 @@ func (g *Handlers) judgeName(c *edge.Call, u ticketing.User, name string) (why s
 
 // tryName asks one rule. What that says without the name, too, is about the account, such as that it is new: there the
 // rule abstains, or nobody could sign up.
-func (g *Handlers) tryName(ctx context.Context, r ticketing.Rule, item *ticketing.Item) (ticketing.RuleOutcome, error) {
+func (g *Handlers) tryName(ctx context.Context, r domain.Rule, item *domain.Item) (domain.RuleOutcome, error) {
 	out, _, err := g.Services.Plugins.Try(ctx, r, item)
-	if err != nil || out.Action < ticketing.ActionHold || out.Failure != "" {
+	if err != nil || out.Action < domain.ActionHold || out.Failure != "" {
 		return out, err
 	}
 	nameless := *item
@@ -185,20 +185,20 @@ func (g *Handlers) tryName(ctx context.Context, r ticketing.Rule, item *ticketin
 }
 
 // errNoWish keeps the words of the cluster's own errors from people who can do nothing about them.
-var errNoWish = ticketing.Errorf(ticketing.Unavailable, "A moderator has to check this name first, and cannot be "+
+var errNoWish = domain.Errorf(domain.Unavailable, "A moderator has to check this name first, and cannot be "+
 	"asked "+
 	"at the moment. You keep your current name. Try again later: if this site is being updated, that can take a few "+
 	"hours.")
 
 // wish lets a name wait for a moderator, who hears of it by a ticket of the user's.
-func (g *Handlers) wish(c *edge.Call, u ticketing.User, name, why string) (ticketing.User, error) {
+func (g *Handlers) wish(c *edge.Call, u domain.User, name, why string) (domain.User, error) {
 	const op = "gateway.wish"
-	by := ticketing.Principal{ID: u.ID, Name: u.Name, Roles: u.Roles}
+	by := domain.Principal{ID: u.ID, Name: u.Name, Roles: u.Roles}
 	text := "I would like to be called “" + name + "”.\n\n" + why
 	meta, id, open := c.FreshMeta(), u.Wish.Ticket, false
 	if !id.IsZero() {
 		t, err := g.Services.Tickets.Ticket(c.Context(), id)
-		open = err == nil && t.State == ticketing.TicketOpen
+		open = err == nil && t.State == domain.TicketOpen
 	}
 	if open && u.Wish.Name == name {
 		return u, nil
@@ -206,25 +206,25 @@ func (g *Handlers) wish(c *edge.Call, u ticketing.User, name, why string) (ticke
 	if !open {
 		id = c.NewID(u.ID.Slot(), meta)
 	}
-	u, err := g.Services.Users.WishName(c.Context(), ticketing.WishName{Meta: c.FreshMeta(), User: u.ID,
-		Wish: ticketing.NameWish{Name: name, Ticket: id}})
-	switch ticketing.KindOf(err) {
-	case ticketing.OK:
-	case ticketing.Unavailable, ticketing.Conflict: // a part of the cluster runs an older program, or did until lately
+	u, err := g.Services.Users.WishName(c.Context(), domain.WishName{Meta: c.FreshMeta(), User: u.ID,
+		Wish: domain.NameWish{Name: name, Ticket: id}})
+	switch domain.KindOf(err) {
+	case domain.OK:
+	case domain.Unavailable, domain.Conflict: // a part of the cluster runs an older program, or did until lately
 		return u, errNoWish
 	default:
-		return u, ticketing.Wrap(op, err)
+		return u, domain.Wrap(op, err)
 	}
-	var told ticketing.TicketChange
+	var told domain.TicketChange
 	if open {
-		told, err = g.Services.Tickets.NoteTicket(c.Context(), ticketing.NoteTicket{Meta: meta, By: by, ID: id,
+		told, err = g.Services.Tickets.NoteTicket(c.Context(), domain.NoteTicket{Meta: meta, By: by, ID: id,
 			Text: text, Visible: true})
 	} else {
-		told, err = g.Services.Tickets.OpenTicket(c.Context(), ticketing.OpenTicket{Meta: meta, By: by, ID: id,
-			Kind: ticketing.TicketSupport, Text: text})
+		told, err = g.Services.Tickets.OpenTicket(c.Context(), domain.OpenTicket{Meta: meta, By: by, ID: id,
+			Kind: domain.TicketSupport, Text: text})
 	}
 	if err != nil {
-		return u, ticketing.Wrap(op, err)
+		return u, domain.Wrap(op, err)
 	}
 	if c.Route.Page {
 		c.SetPosition(told.Position)

@@ -1,8 +1,8 @@
 package account
 
 import (
-	"ticketing"
 	"ticketing/api"
+	"ticketing/domain"
 	"ticketing/gateway/edge"
 )
 
@@ -29,15 +29,15 @@ func (g *Handlers) oauthToken(c *edge.Call) error {
 		return oauthError(c, "invalid_request", "The parameter "+parameter+" is missing.")
 	}
 	t, err := exchange(c, f.Get(parameter))
-	switch ticketing.KindOf(err) {
-	case ticketing.OK:
+	switch domain.KindOf(err) {
+	case domain.OK:
 		return c.Reply(200, struct {
 			Access  string `json:"access_token"`
 			Type    string `json:"token_type"`
 			Expires int    `json:"expires_in"`
 			Refresh string `json:"refresh_token"`
 		}{t.AccessToken, "Bearer", t.ExpiresIn, t.RefreshToken})
-	case ticketing.Unauthorized, ticketing.Forbidden:
+	case domain.Unauthorized, domain.Forbidden:
 		return oauthError(c, "invalid_grant", edge.Sentence(err))
 	}
 	return err

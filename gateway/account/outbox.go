@@ -7,7 +7,7 @@ import (
 	"sync"
 	"time"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/gateway/edge"
 )
 
@@ -29,8 +29,8 @@ var mailDelays = []time.Duration{10 * time.Second, time.Minute, 5 * time.Minute,
 
 // mailKeeper keeps mails that wait, for all nodes.
 type mailKeeper interface {
-	KeepMail(ctx context.Context, c ticketing.KeepMail) error
-	Mails(ctx context.Context, by time.Time) ([]ticketing.Mail, error)
+	KeepMail(ctx context.Context, c domain.KeepMail) error
+	Mails(ctx context.Context, by time.Time) ([]domain.Mail, error)
 }
 
 // Outbox sends mail off the requests' path. The cluster keeps what is not sent yet: when this node ends, it or another
@@ -41,10 +41,10 @@ type Outbox struct {
 	kept mailKeeper // nil: nothing is kept
 	// send sends a mail. It calls begin when the mail system is there, and goes no further if that fails. Unavailable
 	// is worth another try.
-	send   func(ctx context.Context, m *ticketing.Mail, begin func() error) error
+	send   func(ctx context.Context, m *domain.Mail, begin func() error) error
 	name   func(address string) string // for the log
 	Delays []time.Duration             // nobody changes it after start
-	queue  chan *ticketing.Mail
+	queue  chan *domain.Mail
 	look   chan struct{} // has room for one
 	cancel context.CancelFunc
 	done   sync.WaitGroup
@@ -57,7 +57,7 @@ type Outbox struct {
 }
 
 func newOutbox(log *slog.Logger, now func() time.Time) *Outbox {
-	return &Outbox{log: log, now: now, Delays: mailDelays, queue: make(chan *ticketing.Mail, maxMails),
+	return &Outbox{log: log, now: now, Delays: mailDelays, queue: make(chan *domain.Mail, maxMails),
 		look: make(chan struct{}, 1), idle: make(chan struct{})}
 }
 
@@ -85,7 +85,7 @@ func (o *Outbox) start() {
 }
 
 // add sends a mail as soon as there is time. When it returns, the mail outlives this node, if the cluster can keep it.
-func (o *Outbox) add(m ticketing.Mail) {
+func (o *Outbox) add(m domain.Mail) {
 	if m.ID.IsZero() {
 		m.ID = o.newID()
 	}
@@ -102,10 +102,10 @@ func (o *Outbox) add(m ticketing.Mail) {
 	o.queue <- &m
 }
 
-func (o *Outbox) newID() ticketing.ID { return ticketing.NewID(0, o.now(), edge.Entropy()) }
+func (o *Outbox) newID() domain.ID { return domain.NewID(0, o.now(), edge.Entropy()) }
 
 // keep has the cluster keep a mail that it does not know.
-func (o *Outbox) keep(m *ticketing.Mail) {
+func (o *Outbox) keep(m *domain.Mail) {
 	if o.kept == nil || m.Change > 0 {
 		return
 	}
@@ -117,15 +117,15 @@ func (o *Outbox) keep(m *ticketing.Mail) {
 }
 
 // change tells the cluster how it stands with a mail. An error says that this node has nothing to do with it any more.
-func (o *Outbox) change(m *ticketing.Mail, done bool) error {
+func (o *Outbox) change(m *domain.Mail, done bool) error {
 	ctx, cancel := context.WithTimeout(context.Background(), keepTimeout)
 	defer cancel()
 	m.Change++
-	return o.kept.KeepMail(ctx, ticketing.KeepMail{Mail: *m, Done: done})
+	return o.kept.KeepMail(ctx, domain.KeepMail{Mail: *m, Done: done})
 }
 
 // lost says that somebody does not get a mail.
-func (o *Outbox) lost(m *ticketing.Mail, why string) {
+func (o *Outbox) lost(m *domain.Mail, why string) {
 	o.log.Warn("a mail is lost", "mail", m.Kind, "account", o.name(m.To), "asked", m.ID.Time(), "tries", m.Tries,
 		"error", why)
 }
@@ -134,7 +134,7 @@ func (o *Outbox) lost(m *ticketing.Mail, why string) {
 var errLeft = errors.New("the mail is left to others")
 
 // run tries to send a mail, and sees to what comes after.
-func (o *Outbox) run(ctx context.Context, m *ticketing.Mail) {
+func (o *Outbox) run(ctx context.Context, m *domain.Mail) {
 	wait := o.settle(m, o.try(ctx, m))
 	o.mu.Lock()
 	defer o.mu.Unlock()
@@ -153,12 +153,12 @@ func (o *Outbox) run(ctx context.Context, m *ticketing.Mail) {
 
 // try sends a mail. Before the mail system gets it, the cluster knows, so that nobody gets it twice. A panic does not
 // end the process.
-func (o *Outbox) try(ctx context.Context, m *ticketing.Mail) (err error) {
+func (o *Outbox) try(ctx context.Context, m *domain.Mail) (err error) {
 	ctx, cancel := context.WithTimeout(ctx, mailTimeout)
 	defer cancel()
 	defer func() {
 		if p := recover(); p != nil {
-			err = ticketing.Errorf(ticketing.Internal, "panic: %v", p)
+			err = domain.Errorf(domain.Internal, "panic: %v", p)
 		}
 	}()
 	return o.send(ctx, m, func() error {
@@ -175,11 +175,11 @@ func (o *Outbox) try(ctx context.Context, m *ticketing.Mail) (err error) {
 
 // settle sees to what follows a try. A mail that waits on this node only is tried again after the time that is
 // returned.
-func (o *Outbox) settle(m *ticketing.Mail, err error) (wait time.Duration) {
+func (o *Outbox) settle(m *domain.Mail, err error) (wait time.Duration) {
 	if errors.Is(err, errLeft) {
 		return 0
 	}
-	passing := ticketing.KindOf(err) == ticketing.Unavailable && m.Tries < len(o.Delays)
+	passing := domain.KindOf(err) == domain.Unavailable && m.Tries < len(o.Delays)
 	if passing {
 		wait = o.Delays[m.Tries]
 		m.Next, m.Handed = o.now().Add(wait), false
@@ -206,7 +206,7 @@ func (o *Outbox) settle(m *ticketing.Mail, err error) (wait time.Duration) {
 }
 
 // again queues a mail that has waited here.
-func (o *Outbox) again(m *ticketing.Mail) {
+func (o *Outbox) again(m *domain.Mail) {
 	o.keep(m)
 	o.mu.Lock()
 	defer o.mu.Unlock()

@@ -8,7 +8,7 @@ import (
 	"testing"
 	"time"
 
-	"ticketing"
+	"ticketing/domain"
 )
 
 // newTestOutbox is one whose mails are sent by a function, and of which the cluster keeps nothing.
@@ -16,13 +16,13 @@ func newTestOutbox(send func(context.Context) error) (*Outbox, *logBuffer) {
 	logs := &logBuffer{}
 	o := newOutbox(slog.New(slog.NewJSONHandler(logs, nil)), time.Now)
 	o.name = func(string) string { return "somebody" }
-	o.send = func(ctx context.Context, _ *ticketing.Mail, _ func() error) error { return send(ctx) }
+	o.send = func(ctx context.Context, _ *domain.Mail, _ func() error) error { return send(ctx) }
 	o.start()
 	return o, logs
 }
 
-func testMail() ticketing.Mail {
-	return ticketing.Mail{Kind: "test", To: "ann@example.org", Until: time.Now().Add(time.Hour)}
+func testMail() domain.Mail {
+	return domain.Mail{Kind: "test", To: "ann@example.org", Until: time.Now().Add(time.Hour)}
 }
 
 // The outbox never holds a request up, whatever the mail server does.
@@ -58,7 +58,7 @@ func TestOutboxStops(t *testing.T) {
 			panic("x")
 		case 2:
 			tried <- struct{}{}
-			return ticketing.Errorf(ticketing.Unavailable, "away")
+			return domain.Errorf(domain.Unavailable, "away")
 		}
 		cancel()
 		<-sending.Done()

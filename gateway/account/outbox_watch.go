@@ -4,7 +4,7 @@ import (
 	"context"
 	"time"
 
-	"ticketing"
+	"ticketing/domain"
 )
 
 // watch takes up what waits in the cluster, until ctx ends: mails whose next try has come, and those that another node
@@ -56,7 +56,7 @@ func (o *Outbox) takeUp(ctx context.Context) {
 }
 
 // giveUp ends a mail that must not be sent any more.
-func (o *Outbox) giveUp(m *ticketing.Mail) {
+func (o *Outbox) giveUp(m *domain.Mail) {
 	why := "it has come too late"
 	if m.Handed {
 		why = "the node that was sending it ended; the mail may have gone out, and is not sent twice"

@@ -5,8 +5,8 @@ import (
 	"net/url"
 	"time"
 
-	"ticketing"
 	"ticketing/api"
+	"ticketing/domain"
 	"ticketing/gateway/edge"
 	"ticketing/gateway/web"
 )
@@ -270,7 +270,7 @@ func (g *Handlers) showAccount(c *edge.Call, status int, name string, f *web.Fau
 	out := accountView{Email: c.Who.Email, Name: name, Verified: c.Who.Verified, CanMail: g.CanMail(), Since: c.Who.User.Time(), Sessions: sessions}
 	u, err := g.Services.Users.User(c.Context(), c.Who.User)
 	if err != nil {
-		return ticketing.Wrap("gateway.showAccount", err)
+		return domain.Wrap("gateway.showAccount", err)
 	}
 	known, err := g.ownCredentials(c)
 	if err != nil {
@@ -334,8 +334,8 @@ func (g *Handlers) EndSessionForm(c *edge.Call) error {
 			return web.SeeNotice(c, "/login", "ended-all")
 		}
 	default:
-		var id ticketing.ID
-		if id, err = ticketing.ParseID(which); err != nil {
+		var id domain.ID
+		if id, err = domain.ParseID(which); err != nil {
 			return edge.NotFound()
 		}
 		err = g.revokeOne(c, id)

@@ -14,7 +14,7 @@ import (
 	"golang.org/x/crypto/argon2"
 	"golang.org/x/text/unicode/norm"
 
-	"ticketing"
+	"ticketing/domain"
 )
 
 // argon2id's parameters, OWASP's minimum: 19 MiB, two passes, one lane; about 29 ms of a core.
@@ -46,7 +46,7 @@ func newPasswords(least int, site ...string) *Passwords {
 
 // acquire waits for a slot. When too many wait already, it is Unavailable at once.
 func (p *Passwords) acquire(ctx context.Context) error {
-	busy := &ticketing.Error{Kind: ticketing.Unavailable, Code: ticketing.CodeBusy, Msg: "Too many people are signing in. Try again.", RetryAfter: time.Second}
+	busy := &domain.Error{Kind: domain.Unavailable, Code: domain.CodeBusy, Msg: "Too many people are signing in. Try again.", RetryAfter: time.Second}
 	if p.waiting.Add(1) > p.queue {
 		p.waiting.Add(-1)
 		return busy

@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	"ticketing"
+	"ticketing/domain"
 )
 
 func FuzzPHC(f *testing.F) {
@@ -17,16 +17,16 @@ func FuzzPHC(f *testing.F) {
 }
 
 func TestPasswordsInParallelAreBounded(t *testing.T) {
-	p := newPasswords(ticketing.MinPassword)
+	p := newPasswords(domain.MinPassword)
 	p.queue = 0
 	_, err := p.hash(t.Context(), "x")
-	if ticketing.KindOf(err) != ticketing.Unavailable {
+	if domain.KindOf(err) != domain.Unavailable {
 		t.Errorf("%v", err)
 	}
 }
 
 func TestPasswordHash(t *testing.T) {
-	p := newPasswords(ticketing.MinPassword)
+	p := newPasswords(domain.MinPassword)
 	h := HashPassword("a password")
 	for _, tc := range []struct {
 		hash, password string

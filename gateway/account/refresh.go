@@ -9,8 +9,8 @@ import (
 	"log/slog"
 	"time"
 
-	"ticketing"
 	"ticketing/api"
+	"ticketing/domain"
 	"ticketing/gateway/edge"
 )
 
@@ -31,7 +31,7 @@ func newRefreshKey(secret []byte) *refreshKey {
 
 // refreshToken is a genuine token; whether it is still good is the session's record to say.
 type refreshToken struct {
-	user, session ticketing.ID
+	user, session domain.ID
 	number        uint64
 }
 
@@ -71,7 +71,7 @@ func (k *refreshKey) open(text string) (t refreshToken, ok bool) {
 
 func (t refreshToken) next() refreshToken { t.number++; return t }
 
-var errRefresh = ticketing.CodeRefreshInvalid.Errorf("This refresh token is no longer valid. Sign in again.")
+var errRefresh = domain.CodeRefreshInvalid.Errorf("This refresh token is no longer valid. Sign in again.")
 
 // Token gives a program its credentials, for a password or for the refresh token that it got last.
 func (g *Handlers) Token(c *edge.Call) error {
@@ -96,7 +96,7 @@ func (g *Handlers) Token(c *edge.Call) error {
 	case in.RefreshToken == "":
 		view, err = g.admitProgram(c, in.credentials)
 	case in.Email != "" || in.Password != "":
-		err = ticketing.InvalidField("refreshToken", "Send a refresh token, or an e-mail address and a password.")
+		err = domain.InvalidField("refreshToken", "Send a refresh token, or an e-mail address and a password.")
 	default:
 		view, err = g.continueProgram(c, in.RefreshToken)
 	}
@@ -112,13 +112,13 @@ func (g *Handlers) admitProgram(c *edge.Call, in credentials) (api.Token, error)
 	if err != nil {
 		return api.Token{}, err
 	}
-	return g.enterProgram(c, known, ticketing.ID{})
+	return g.enterProgram(c, known, domain.ID{})
 }
 
 // welcomeProgram answers a sign-up that asked for tokens. If there are none to be had, the account is there all the same.
-func (g *Handlers) welcomeProgram(c *edge.Call, u ticketing.User) error {
+func (g *Handlers) welcomeProgram(c *edge.Call, u domain.User) error {
 	out := UserOf(u, c.At)
-	if t, err := g.enterProgram(c, ticketing.Credentials{User: u}, ticketing.ID{}); err == nil {
+	if t, err := g.enterProgram(c, domain.Credentials{User: u}, domain.ID{}); err == nil {
 		out.Tokens = &t
 	} else {
 		g.Log.Warn("no tokens after sign-up", "request", edge.RequestID(c.RequestCtx), "error", err.Error())
@@ -127,45 +127,45 @@ func (g *Handlers) welcomeProgram(c *edge.Call, u ticketing.User) error {
 }
 
 // enterProgram opens a session for a program. app has signed the user in, if it is not zero.
-func (g *Handlers) enterProgram(c *edge.Call, known ticketing.Credentials, app ticketing.ID) (api.Token, error) {
+func (g *Handlers) enterProgram(c *edge.Call, known domain.Credentials, app domain.ID) (api.Token, error) {
 	start, first := g.startingProgram(c, known)
 	start.App = app
 	us, err := g.Services.Users.StartSession(c.Context(), start)
 	if err != nil {
-		return api.Token{}, ticketing.Wrap("gateway.enterProgram", err)
+		return api.Token{}, domain.Wrap("gateway.enterProgram", err)
 	}
 	g.Audit(c, slog.LevelInfo, "signed in", us.User.ID, edge.SessionAttr(us.Session.ID))
 	return g.programView(us, first)
 }
 
 // startingProgram describes a program's session, and returns its first refresh token.
-func (g *Handlers) startingProgram(c *edge.Call, known ticketing.Credentials) (ticketing.StartSession, refreshToken) {
+func (g *Handlers) startingProgram(c *edge.Call, known domain.Credentials) (domain.StartSession, refreshToken) {
 	start := g.Starting(c, known)
 	first := refreshToken{start.User, start.ID, 1}
 	start.Refresh, start.Idle = g.refresh.hash(first), g.Config.ProgramIdle
 	return start, first
 }
 
-func (g *Handlers) programView(us ticketing.UserSession, t refreshToken) (api.Token, error) {
+func (g *Handlers) programView(us domain.UserSession, t refreshToken) (api.Token, error) {
 	access, err := g.Tokens.Issue(edge.ForAPI, us)
 	return api.Token{AccessToken: access, RefreshToken: g.refresh.text(t), ExpiresIn: int(edge.TokenLife / time.Second)}, err
 }
 
 // continueProgram trades a refresh token for the next one. A genuine token that is not the present one has been used
 // before: then two hold a copy, and the session ends for both. But the one before the present token gets the same answer
-// again for [ticketing.RefreshAgain], and under its Idempotency-Key for as long as nobody has used what it got.
+// again for [domain.RefreshAgain], and under its Idempotency-Key for as long as nobody has used what it got.
 func (g *Handlers) continueProgram(c *edge.Call, text string) (api.Token, error) {
 	const op = "gateway.continueProgram"
 	t, ok := g.refresh.open(text)
 	if !ok {
-		g.Audit(c, slog.LevelWarn, "refresh token unknown", ticketing.ID{})
+		g.Audit(c, slog.LevelWarn, "refresh token unknown", domain.ID{})
 		return api.Token{}, errRefresh
 	}
 	meta, err := g.secretMeta(c, t.session.String())
 	if err != nil {
 		return api.Token{}, err
 	}
-	r, err := g.Services.Users.RefreshSession(c.Context(), ticketing.RefreshSession{
+	r, err := g.Services.Users.RefreshSession(c.Context(), domain.RefreshSession{
 		Meta: meta, User: t.user, Session: t.session, Old: g.refresh.hash(t), New: g.refresh.hash(t.next()), Idle: g.Config.ProgramIdle,
 	})
 	us := r.UserSession
@@ -173,10 +173,10 @@ func (g *Handlers) continueProgram(c *edge.Call, text string) (api.Token, error)
 		us, err = g.Services.Users.Session(c.Context(), t.user, t.session)
 	}
 	switch {
-	case ticketing.KindOf(err) == ticketing.Unauthorized:
+	case domain.KindOf(err) == domain.Unauthorized:
 		return api.Token{}, errRefresh
 	case err != nil:
-		return api.Token{}, ticketing.Wrap(op, err)
+		return api.Token{}, domain.Wrap(op, err)
 	case !us.Session.App.IsZero() && g.appEnded(c, us.Session.App):
 		return api.Token{}, cmp.Or(g.End(c, &edge.Identity{User: t.user, Session: t.session}), errRefresh)
 	case !r.Reused && us.Session.Refreshes == t.number+1:

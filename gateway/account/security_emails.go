@@ -5,7 +5,7 @@ import (
 	"context"
 	"time"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/gateway/edge"
 	"ticketing/gateway/web"
 )
@@ -18,21 +18,21 @@ const (
 
 // tell mails somebody what happened to their account. words are those of the text that stand for something, each with
 // what it is. An address that nobody has confirmed may be a stranger's, who is left alone.
-func (g *Handlers) tell(u ticketing.User, kind string, words ...string) {
+func (g *Handlers) tell(u domain.User, kind string, words ...string) {
 	if u.Verified && u.Email != "" && g.CanMail() {
-		g.Outbox.add(ticketing.Mail{Kind: kind, To: u.Email, User: u.ID, Words: words, Until: g.Now().Add(noticeLife)})
+		g.Outbox.add(domain.Mail{Kind: kind, To: u.Email, User: u.ID, Words: words, Until: g.Now().Add(noticeLife)})
 	}
 }
 
 // TellSuspended mails somebody that they cannot write for a while.
-func (g *Handlers) TellSuspended(u ticketing.User) {
+func (g *Handlers) TellSuspended(u domain.User) {
 	g.tell(u, suspendedMail, "UNTIL", web.WhenText(u.Suspension.Until), "REASON", u.Suspension.Reason)
 }
 
 // TellWebhookOff mails the operators of the server, and those of its space, that a webhook is off.
-func (g *Handlers) TellWebhookOff(ctx context.Context, w *ticketing.Webhook) {
-	page := ticketing.Page{Limit: ticketing.MaxLimit}
-	found, err := g.Services.Query.People(ctx, ticketing.PeopleFilter{Role: ticketing.RoleOperator}, page)
+func (g *Handlers) TellWebhookOff(ctx context.Context, w *domain.Webhook) {
+	page := domain.Page{Limit: domain.MaxLimit}
+	found, err := g.Services.Query.People(ctx, domain.PeopleFilter{Role: domain.RoleOperator}, page)
 	near, nearErr := g.operatorsIn(ctx, w.Space)
 	if err := cmp.Or(err, nearErr); err != nil {
 		g.Log.Warn("operators are not told of a webhook that is off", "webhook", w.ID, "error", err)
@@ -43,25 +43,25 @@ func (g *Handlers) TellWebhookOff(ctx context.Context, w *ticketing.Webhook) {
 }
 
 // operatorsIn lists the operators of a space who are not the server's.
-func (g *Handlers) operatorsIn(ctx context.Context, space string) (all []ticketing.User, err error) {
-	for after, more := (ticketing.ID{}), space != ticketing.FirstSpace; more; {
-		members, err := g.Services.Spaces.Members(ctx, space, after, ticketing.MaxLimit)
+func (g *Handlers) operatorsIn(ctx context.Context, space string) (all []domain.User, err error) {
+	for after, more := (domain.ID{}), space != domain.FirstSpace; more; {
+		members, err := g.Services.Spaces.Members(ctx, space, after, domain.MaxLimit)
 		if err != nil {
 			return all, err
 		}
 		for _, m := range members {
-			if after = m.User; !m.Roles.Has(ticketing.RoleOperator) {
+			if after = m.User; !m.Roles.Has(domain.RoleOperator) {
 				continue
 			}
 			u, err := g.Services.Users.User(ctx, m.User)
 			if err != nil {
 				return all, err
 			}
-			if !u.Roles.Has(ticketing.RoleOperator) {
+			if !u.Roles.Has(domain.RoleOperator) {
 				all = append(all, u)
 			}
 		}
-		more = len(members) == ticketing.MaxLimit
+		more = len(members) == domain.MaxLimit
 	}
 	return all, nil
 }
@@ -70,9 +70,9 @@ func (g *Handlers) operatorsIn(ctx context.Context, space string) (all []ticketi
 const settling = time.Hour
 
 // tellSignIn mails somebody that a browser signed in which has not done so before.
-func (g *Handlers) tellSignIn(c *edge.Call, u ticketing.User) {
+func (g *Handlers) tellSignIn(c *edge.Call, u domain.User) {
 	if c.At.Sub(u.CreatedAt) < settling {
 		return
 	}
-	g.tell(u, signInMail, "AGENT", web.AgentText(ticketing.CleanAgent(string(c.Request.Header.UserAgent()))))
+	g.tell(u, signInMail, "AGENT", web.AgentText(domain.CleanAgent(string(c.Request.Header.UserAgent()))))
 }

@@ -13,18 +13,18 @@ import (
 
 	"github.com/golang-jwt/jwt/v5"
 
-	"ticketing"
 	"ticketing/client"
 	"ticketing/config"
-	"ticketing/internal/mail/mailtest"
-	"ticketing/internal/trial"
+	"ticketing/domain"
+	"ticketing/test/testutil/mailtest"
+	"ticketing/test/testutil/testserver"
 )
 
 const password, newPassword = "a long passphrase", "another long passphrase"
 
 // server is a real node with a mail server and an SSO app.
 type server struct {
-	*trial.Site
+	*testserver.Site
 	t      *testing.T
 	smtp   *mailtest.Server
 	unread []mailtest.Mail
@@ -34,7 +34,7 @@ type server struct {
 func newServer(t *testing.T) *server {
 	t.Parallel()
 	s := &server{t: t, smtp: mailtest.New(t, mailtest.Plain)}
-	s.Site = trial.Start(t, func(c *config.Config) {
+	s.Site = testserver.Start(t, func(c *config.Config) {
 		c.Shards, c.Limits, c.SMTPURL, c.SMTPFrom = 2, 0, "smtp://"+s.smtp.Addr, "noreply@example.org"
 	})
 	s.app = must(s.Operator.CreateApp(t.Context(), client.NewApp{Name: "Garden Club"}))
@@ -163,7 +163,7 @@ func (s *server) changeEmail(u user, to string) user {
 }
 
 func (s *server) suspend(u user) {
-	must(s.Operator.Suspend(s.t.Context(), must(ticketing.ParseID(u.id)), time.Now().Add(720*time.Hour),
+	must(s.Operator.Suspend(s.t.Context(), must(domain.ParseID(u.id)), time.Now().Add(720*time.Hour),
 		"Private detail."))
 }
 

@@ -4,8 +4,8 @@ import (
 	"log/slog"
 	"slices"
 
-	"ticketing"
 	"ticketing/api"
+	"ticketing/domain"
 	"ticketing/gateway/edge"
 )
 
@@ -13,7 +13,7 @@ import (
 func (g *Handlers) SessionsOf(c *edge.Call) ([]api.Session, error) {
 	all, err := g.Services.Users.Sessions(c.Context(), c.Who.User)
 	if err != nil {
-		return nil, ticketing.Wrap("gateway.sessionsOf", err)
+		return nil, domain.Wrap("gateway.sessionsOf", err)
 	}
 	views := make([]api.Session, len(all))
 	for i, s := range all {
@@ -44,14 +44,14 @@ func (g *Handlers) EndSession(c *edge.Call) error {
 }
 
 // revokeOne ends one of the user's own sessions; anything else is NotFound.
-func (g *Handlers) revokeOne(c *edge.Call, id ticketing.ID) error {
+func (g *Handlers) revokeOne(c *edge.Call, id domain.ID) error {
 	if id == c.Who.Session {
 		return g.leave(c)
 	}
-	if _, err := g.Services.Users.Session(c.Context(), c.Who.User, id); ticketing.KindOf(err) == ticketing.Unauthorized {
+	if _, err := g.Services.Users.Session(c.Context(), c.Who.User, id); domain.KindOf(err) == domain.Unauthorized {
 		return edge.NotFound()
 	} else if err != nil {
-		return ticketing.Wrap("gateway.revokeOne", err)
+		return domain.Wrap("gateway.revokeOne", err)
 	}
 	if err := g.End(c, &edge.Identity{User: c.Who.User, Session: id}); err != nil {
 		return err
@@ -71,7 +71,7 @@ func (g *Handlers) EndSessions(c *edge.Call) error {
 	case "", "false":
 		err = g.revokeAll(c)
 	default:
-		err = ticketing.InvalidField("others", "Give others=true, or leave it out.")
+		err = domain.InvalidField("others", "Give others=true, or leave it out.")
 	}
 	if err == nil {
 		c.SetStatusCode(204)
@@ -83,10 +83,10 @@ func (g *Handlers) EndSessions(c *edge.Call) error {
 func (g *Handlers) revokeOthers(c *edge.Call) error {
 	all, err := g.Services.Users.Sessions(c.Context(), c.Who.User)
 	if err == nil {
-		err = g.Services.Users.EndSession(c.Context(), ticketing.EndSession{Meta: c.FreshMeta(), User: c.Who.User, Except: c.Who.Session})
+		err = g.Services.Users.EndSession(c.Context(), domain.EndSession{Meta: c.FreshMeta(), User: c.Who.User, Except: c.Who.Session})
 	}
 	if err != nil {
-		return ticketing.Wrap("gateway.revokeOthers", err)
+		return domain.Wrap("gateway.revokeOthers", err)
 	}
 	g.Audit(c, slog.LevelInfo, "sessions ended", c.Who.User)
 	for _, s := range all { // here at once; one that began in between ends here by its event
@@ -99,10 +99,10 @@ func (g *Handlers) revokeOthers(c *edge.Call) error {
 
 // revokeAll ends all of the user's sessions, this one too.
 func (g *Handlers) revokeAll(c *edge.Call) error {
-	if err := g.Services.Users.EndSession(c.Context(), ticketing.EndSession{Meta: c.FreshMeta(), User: c.Who.User}); err != nil {
-		return ticketing.Wrap("gateway.revokeAll", err)
+	if err := g.Services.Users.EndSession(c.Context(), domain.EndSession{Meta: c.FreshMeta(), User: c.Who.User}); err != nil {
+		return domain.Wrap("gateway.revokeAll", err)
 	}
-	g.Revoke(c.Who.User, ticketing.ID{}, c.At)
+	g.Revoke(c.Who.User, domain.ID{}, c.At)
 	g.Audit(c, slog.LevelInfo, "sessions ended", c.Who.User)
 	g.forgetBrowser(c)
 	return nil

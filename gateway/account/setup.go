@@ -3,7 +3,7 @@ package account
 import (
 	"log/slog"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/gateway/edge"
 )
 
@@ -22,7 +22,7 @@ func (g *Handlers) Setup(c *edge.Call) error {
 	return c.Reply(201, UserOf(u, c.At))
 }
 
-var errSetup = ticketing.Errorf(ticketing.Forbidden, "This link is no longer valid. Until there is an operator, "+
+var errSetup = domain.Errorf(domain.Forbidden, "This link is no longer valid. Until there is an operator, "+
 	"the server prints a new one whenever it starts.")
 
 // setupOpen reports whether the page of the one-time link has something to offer.
@@ -31,39 +31,39 @@ func (g *Handlers) setupOpen(token string) bool {
 }
 
 // claimSetup makes the first operator and signs them in. Faults are in the fields of a sign-up.
-func (g *Handlers) claimSetup(c *edge.Call, token string, in newAccount) (ticketing.User, error) {
+func (g *Handlers) claimSetup(c *edge.Call, token string, in newAccount) (domain.User, error) {
 	if !g.setupOpen(token) {
-		g.Audit(c, slog.LevelWarn, "setup refused", ticketing.ID{})
-		return ticketing.User{}, errSetup
+		g.Audit(c, slog.LevelWarn, "setup refused", domain.ID{})
+		return domain.User{}, errSetup
 	}
-	email, err := g.checkSignUp(c, in, ticketing.RoleOperator)
+	email, err := g.checkSignUp(c, in, domain.RoleOperator)
 	if err != nil {
-		return ticketing.User{}, err
+		return domain.User{}, err
 	}
 	if in.Name == "" {
 		in.Name = "Operator"
 	}
 	id, err := g.Services.Users.UserID(c.Context(), email, c.At)
 	if err != nil {
-		return ticketing.User{}, ticketing.Wrap("gateway.claimSetup", err)
+		return domain.User{}, domain.Wrap("gateway.claimSetup", err)
 	}
 	hash, err := g.Passwords.hash(c.Context(), in.Password)
 	if err != nil {
-		return ticketing.User{}, err
+		return domain.User{}, err
 	}
-	u, err := g.Services.Setup.Claim(c.Context(), token, ticketing.SignUp{
+	u, err := g.Services.Setup.Claim(c.Context(), token, domain.SignUp{
 		Meta: c.FreshMeta(), ID: id, Email: email, Name: in.Name, PasswordHash: hash,
-		Roles: ticketing.RoleUser | ticketing.RoleOperator, Verified: true,
+		Roles: domain.RoleUser | domain.RoleOperator, Verified: true,
 	})
-	switch ticketing.KindOf(err) {
-	case ticketing.OK:
-	case ticketing.Conflict:
-		return u, ticketing.CodeTaken.Field("email", "This e-mail address is already in use.")
+	switch domain.KindOf(err) {
+	case domain.OK:
+	case domain.Conflict:
+		return u, domain.CodeTaken.Field("email", "This e-mail address is already in use.")
 	default:
-		return u, ticketing.Wrap("gateway.claimSetup", err)
+		return u, domain.Wrap("gateway.claimSetup", err)
 	}
 	g.Audit(c, slog.LevelWarn, "first operator made", u.ID)
-	if _, err := g.Enter(c, ticketing.Credentials{User: u}); err != nil { // the account is there: the operator signs in instead
+	if _, err := g.Enter(c, domain.Credentials{User: u}); err != nil { // the account is there: the operator signs in instead
 		g.Log.Warn("no session after setup", "request", edge.RequestID(c.RequestCtx), "error", err.Error())
 	}
 	return u, nil

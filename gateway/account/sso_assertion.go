@@ -14,8 +14,8 @@ import (
 
 	"github.com/golang-jwt/jwt/v5"
 
-	"ticketing"
 	"ticketing/api"
+	"ticketing/domain"
 	"ticketing/gateway/edge"
 )
 
@@ -44,19 +44,19 @@ func signatures(public any) []string {
 // CheckAppKey reports whether a public key, as PKIX has it, can sign assertions.
 func CheckAppKey(der []byte) error {
 	if public, err := x509.ParsePKIXPublicKey(der); err != nil || signatures(public) == nil {
-		return ticketing.InvalidField("publicKey", "Give the public key as PEM, or leave it out for a shared secret. "+
+		return domain.InvalidField("publicKey", "Give the public key as PEM, or leave it out for a shared secret. "+
 			"Ed25519, RSA of %d bits or more, and ECDSA with P-256, P-384 or P-521 are taken.", minRSA)
 	}
 	return nil
 }
 
 // AppSecret is what an app without a public key signs with. It follows from the app's id, and is stored nowhere.
-func (g *Handlers) AppSecret(id ticketing.ID) string {
+func (g *Handlers) AppSecret(id domain.ID) string {
 	return base64.RawURLEncoding.EncodeToString(edge.Derive(g.Keys.Secret(), "ticketing app 1\x00"+id.String()))
 }
 
 // appKey returns the key that an app's assertions are verified with.
-func (g *Handlers) appKey(a *ticketing.App) (any, error) {
+func (g *Handlers) appKey(a *domain.App) (any, error) {
 	if len(a.PublicKey) == 0 {
 		return []byte(g.AppSecret(a.ID)), nil
 	}
@@ -64,25 +64,25 @@ func (g *Handlers) appKey(a *ticketing.App) (any, error) {
 }
 
 var (
-	errAssertionAlone = ticketing.InvalidField("assertion", "Send an assertion alone.")
-	errNoAssertion    = ticketing.CodeRequired.Field("assertion", "Send a JWT that your app has signed for the user.")
+	errAssertionAlone = domain.InvalidField("assertion", "Send an assertion alone.")
+	errNoAssertion    = domain.CodeRequired.Field("assertion", "Send a JWT that your app has signed for the user.")
 	errOtherSubject   = badAssertion("The assertion is not for the user who is signed in.")
 )
 
 func badAssertion(format string, args ...any) error {
-	return ticketing.CodeAssertionInvalid.Errorf(format, args...)
+	return domain.CodeAssertionInvalid.Errorf(format, args...)
 }
 
 // openAssertion verifies an assertion, and returns the app that made it.
-func (g *Handlers) openAssertion(c *edge.Call, text string) (app ticketing.App, said asserted, err error) {
-	parser := jwt.NewParser(jwt.WithExpirationRequired(), jwt.WithIssuedAt(), jwt.WithLeeway(ticketing.AssertionDrift),
+func (g *Handlers) openAssertion(c *edge.Call, text string) (app domain.App, said asserted, err error) {
+	parser := jwt.NewParser(jwt.WithExpirationRequired(), jwt.WithIssuedAt(), jwt.WithLeeway(domain.AssertionDrift),
 		jwt.WithStrictDecoding(), jwt.WithPaddingAllowed(), jwt.WithTimeFunc(g.Now))
 	token, err := parser.ParseWithClaims(strings.TrimSpace(text), &said, func(t *jwt.Token) (any, error) {
-		id, err := ticketing.ParseID(said.Issuer)
+		id, err := domain.ParseID(said.Issuer)
 		if err != nil {
 			return nil, badAssertion("iss must be the id of the app.")
 		}
-		if app, err = g.Services.Apps.App(c.Context(), id); ticketing.KindOf(err) == ticketing.NotFound {
+		if app, err = g.Services.Apps.App(c.Context(), id); domain.KindOf(err) == domain.NotFound {
 			return nil, badAssertion("There is no app %s here. An operator may have ended it.", id)
 		} else if err != nil {
 			return nil, err
@@ -101,14 +101,14 @@ func (g *Handlers) openAssertion(c *edge.Call, text string) (app ticketing.App, 
 		err = badAssertion("The algorithm %.20q in the header alg is not supported.", alg)
 	}
 	if err = assertionFault(err); err != nil {
-		g.Audit(c, slog.LevelWarn, "assertion refused", ticketing.ID{}, slog.String("why", edge.Sentence(err)))
+		g.Audit(c, slog.LevelWarn, "assertion refused", domain.ID{}, slog.String("why", edge.Sentence(err)))
 	}
 	return app, said, err
 }
 
 // assertionFault says what is wrong in words that help whoever writes the app.
 func assertionFault(err error) error {
-	var known *ticketing.Error
+	var known *domain.Error
 	switch {
 	case err == nil:
 		return nil
@@ -133,8 +133,8 @@ func (g *Handlers) checkAsserted(c *edge.Call, said *asserted) error {
 		return badAssertion("sub must be your own id of the user, of 1 to 255 bytes.")
 	case said.ID == "" || len(said.ID) > 255:
 		return badAssertion("jti must be a text that is never used twice, of 1 to 255 bytes.")
-	case said.ExpiresAt.Sub(c.At) > ticketing.AssertionLife+ticketing.AssertionDrift:
-		return badAssertion("exp must be within %d minutes.", int(ticketing.AssertionLife.Minutes()))
+	case said.ExpiresAt.Sub(c.At) > domain.AssertionLife+domain.AssertionDrift:
+		return badAssertion("exp must be within %d minutes.", int(domain.AssertionLife.Minutes()))
 	case !slices.ContainsFunc(said.Audience, func(aud string) bool { return g.isHere(c, aud) }):
 		return badAssertion("aud must be the address of this server, such as %s.", g.Origin(c))
 	}
@@ -157,53 +157,53 @@ func (g *Handlers) admitByApp(c *edge.Call, text string) (api.Token, error) {
 	if err != nil {
 		return api.Token{}, err
 	}
-	return g.enterProgram(c, ticketing.Credentials{User: u}, app.ID)
+	return g.enterProgram(c, domain.Credentials{User: u}, app.ID)
 }
 
 // redemption returns the command that uses an assertion up. id is the user's, or that of a new account.
-func redemption(c *edge.Call, app ticketing.ID, said *asserted, id ticketing.ID) ticketing.EnterByApp {
+func redemption(c *edge.Call, app domain.ID, said *asserted, id domain.ID) domain.EnterByApp {
 	hash := sha256.Sum256([]byte(app.String() + said.ID))
-	return ticketing.EnterByApp{Meta: c.FreshMeta(), ID: id, Foreign: ticketing.ForeignUser(app, said.Subject),
-		Assertion: hash[:16], Until: said.ExpiresAt.Add(2 * ticketing.AssertionDrift)}
+	return domain.EnterByApp{Meta: c.FreshMeta(), ID: id, Foreign: domain.ForeignUser(app, said.Subject),
+		Assertion: hash[:16], Until: said.ExpiresAt.Add(2 * domain.AssertionDrift)}
 }
 
 // assertedUser uses an assertion up and returns its user, without creating or changing an account. It returns NotFound
 // if the user has no account.
-func (g *Handlers) assertedUser(c *edge.Call, text string) (ticketing.User, error) {
+func (g *Handlers) assertedUser(c *edge.Call, text string) (domain.User, error) {
 	const op = "gateway.assertedUser"
 	app, said, err := g.openAssertion(c, text)
 	if err != nil {
-		return ticketing.User{}, err
+		return domain.User{}, err
 	}
-	known, err := g.Services.Users.AppUser(c.Context(), ticketing.ForeignUser(app.ID, said.Subject))
+	known, err := g.Services.Users.AppUser(c.Context(), domain.ForeignUser(app.ID, said.Subject))
 	if err != nil {
-		return ticketing.User{}, ticketing.Wrap(op, err)
+		return domain.User{}, domain.Wrap(op, err)
 	}
 	cmd := redemption(c, app.ID, &said, known.User.ID)
 	cmd.Said = known.Said
 	u, err := g.Services.Users.EnterByApp(c.Context(), cmd)
-	return u, ticketing.Wrap(op, err)
+	return u, domain.Wrap(op, err)
 }
 
 // userOfApp finds or makes the account of an app's user, and brings what it says of itself up to date.
-func (g *Handlers) userOfApp(c *edge.Call, app *ticketing.App, said *asserted) (ticketing.User, error) {
+func (g *Handlers) userOfApp(c *edge.Call, app *domain.App, said *asserted) (domain.User, error) {
 	const op = "gateway.userOfApp"
-	foreign := ticketing.ForeignUser(app.ID, said.Subject)
+	foreign := domain.ForeignUser(app.ID, said.Subject)
 	known, err := g.Services.Users.AppUser(c.Context(), foreign)
-	isNew := ticketing.KindOf(err) == ticketing.NotFound
+	isNew := domain.KindOf(err) == domain.NotFound
 	if err != nil && !isNew {
-		return known.User, ticketing.Wrap(op, err)
+		return known.User, domain.Wrap(op, err)
 	}
 	id, err := g.Services.Users.UserID(c.Context(), foreign, c.At)
 	if err != nil {
-		return known.User, ticketing.Wrap(op, err)
+		return known.User, domain.Wrap(op, err)
 	}
 	if isNew {
-		known.User = ticketing.User{ID: id, Roles: ticketing.RoleUser}
+		known.User = domain.User{ID: id, Roles: domain.RoleUser}
 	}
 	cmd, why := redemption(c, app.ID, said, id), ""
-	if slices.Contains(app.Claims, ticketing.ClaimName) && ticketing.Shows(said.Name) {
-		cmd.Said = ticketing.ImportedName(said.Name)
+	if slices.Contains(app.Claims, domain.ClaimName) && domain.Shows(said.Name) {
+		cmd.Said = domain.ImportedName(said.Name)
 	}
 	if isNew || cmd.Said != known.Said {
 		if cmd.Name, why, err = g.nameByApp(c, known.User, cmd.Said); err != nil {
@@ -212,7 +212,7 @@ func (g *Handlers) userOfApp(c *edge.Call, app *ticketing.App, said *asserted) (
 	}
 	u, err := g.Services.Users.EnterByApp(c.Context(), cmd)
 	if err != nil {
-		return u, ticketing.Wrap(op, err)
+		return u, domain.Wrap(op, err)
 	}
 	if isNew {
 		g.Audit(c, slog.LevelInfo, "signed up", u.ID, slog.String("app", app.ID.String()))
@@ -222,12 +222,12 @@ func (g *Handlers) userOfApp(c *edge.Call, app *ticketing.App, said *asserted) (
 
 // nameByApp returns what an app's user is called here: as the app says, if the rules for names let that pass. Nobody is
 // kept out for a name.
-func (g *Handlers) nameByApp(c *edge.Call, u ticketing.User, said string) (name, why string, err error) {
+func (g *Handlers) nameByApp(c *edge.Call, u domain.User, said string) (name, why string, err error) {
 	if said != "" {
 		if err = g.checkName(c.Context(), u.ID, u.Roles, said); err == nil {
 			why, err = g.judgeName(c, u, said)
 		}
-		if err != nil && ticketing.KindOf(err) != ticketing.Invalid {
+		if err != nil && domain.KindOf(err) != domain.Invalid {
 			return "", "", err
 		}
 	}
@@ -237,24 +237,24 @@ func (g *Handlers) nameByApp(c *edge.Call, u ticketing.User, said string) (name,
 	case u.Name != "":
 		return "", why, nil // as before
 	}
-	return ticketing.PlainName(u.ID), why, nil
+	return domain.PlainName(u.ID), why, nil
 }
 
 // completeByApp does what can wait for the next sign-in if it fails: a name that a moderator has to see, and the
 // address.
-func (g *Handlers) completeByApp(c *edge.Call, app *ticketing.App, said *asserted, u ticketing.User,
-	why string) ticketing.User {
+func (g *Handlers) completeByApp(c *edge.Call, app *domain.App, said *asserted, u domain.User,
+	why string) domain.User {
 	if why != "" {
-		if wished, err := g.wish(c, u, ticketing.ImportedName(said.Name), why); err == nil {
+		if wished, err := g.wish(c, u, domain.ImportedName(said.Name), why); err == nil {
 			u = wished
 		}
 	}
 	email, err := NormalizeEmail(said.Email)
-	if err != nil || !said.Verified || email == u.Email || !slices.Contains(app.Claims, ticketing.ClaimEmail) {
+	if err != nil || !said.Verified || email == u.Email || !slices.Contains(app.Claims, domain.ClaimEmail) {
 		return u
 	}
 	changed, err := g.Services.Users.SetAppEmail(c.Context(),
-		ticketing.SetAppEmail{Meta: c.FreshMeta(), User: u.ID, Email: email})
+		domain.SetAppEmail{Meta: c.FreshMeta(), User: u.ID, Email: email})
 	if err != nil { // somebody else's, most likely: it stays theirs, and this account is without
 		g.Log.Info("an app's user stays without their address", "request", edge.RequestID(c.RequestCtx),
 			"error", err.Error())
@@ -265,7 +265,7 @@ func (g *Handlers) completeByApp(c *edge.Call, app *ticketing.App, said *asserte
 
 // appEnded reports whether an app signs nobody in any more, so that its users' sessions end. One that cannot be asked
 // about goes on.
-func (g *Handlers) appEnded(c *edge.Call, app ticketing.ID) bool {
+func (g *Handlers) appEnded(c *edge.Call, app domain.ID) bool {
 	_, err := g.Services.Apps.App(c.Context(), app)
-	return ticketing.KindOf(err) == ticketing.NotFound
+	return domain.KindOf(err) == domain.NotFound
 }

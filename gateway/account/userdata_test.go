@@ -6,15 +6,15 @@ import (
 	"testing"
 	"time"
 
-	"ticketing"
 	"ticketing/client"
+	"ticketing/domain"
 )
 
 func TestImportDoesNotUndoErasure(t *testing.T) {
 	s := newServer(t)
 	users := s.Node.Services().Users
-	imported := func(email string) ticketing.User {
-		return must(users.SignUp(t.Context(), ticketing.SignUp{ID: must(users.UserID(t.Context(), email, time.Now())),
+	imported := func(email string) domain.User {
+		return must(users.SignUp(t.Context(), domain.SignUp{ID: must(users.UserID(t.Context(), email, time.Now())),
 			Email: email, Name: "Ann", Existing: true}))
 	}
 	for _, addresses := range [][]string{{"ann@example.org"}, {"0123@import.invalid", "b@example.org",

@@ -8,19 +8,19 @@ import (
 	"strings"
 	"time"
 
-	"ticketing"
 	"ticketing/api"
+	"ticketing/domain"
 	"ticketing/gateway/edge"
 )
 
 // UserOf is an account as its owner and operators see it.
-func UserOf(u ticketing.User, now time.Time) api.User {
+func UserOf(u domain.User, now time.Time) api.User {
 	return api.User{ID: u.ID, Email: u.Email, Name: u.Name, Roles: u.Roles.Names(), CreatedAt: u.CreatedAt.UTC(),
 		Verified: u.Verified, Suspension: SuspensionOf(&u, now), WantedName: u.Wish.Name}
 }
 
 // SuspensionOf is what keeps a user from writing; nil if nothing does.
-func SuspensionOf(u *ticketing.User, now time.Time) *api.Suspension {
+func SuspensionOf(u *domain.User, now time.Time) *api.Suspension {
 	if !u.Suspension.Active(now) {
 		return nil
 	}
@@ -74,41 +74,41 @@ const checkMailText = "Check your e-mail: we have sent a link to this address."
 
 // register makes an account and opens a session for it in the browser, if there is one. In strict mode nobody learns here whether the
 // address was free: the user is zero, and the mailbox's owner gets a mail in both cases.
-func (g *Handlers) register(c *edge.Call, in newAccount) (ticketing.User, error) {
+func (g *Handlers) register(c *edge.Call, in newAccount) (domain.User, error) {
 	const op = "gateway.register"
-	email, err := g.checkSignUp(c, in, ticketing.RoleUser)
+	email, err := g.checkSignUp(c, in, domain.RoleUser)
 	if err != nil {
-		return ticketing.User{}, err
+		return domain.User{}, err
 	}
 	id, err := g.Services.Users.UserID(c.Context(), email, c.At)
 	if err != nil {
-		return ticketing.User{}, ticketing.Wrap(op, err)
+		return domain.User{}, domain.Wrap(op, err)
 	}
 	name, why := in.Name, ""
 	if name != "" {
-		if why, err = g.judgeName(c, ticketing.User{ID: id, Roles: ticketing.RoleUser}, name); err != nil {
-			return ticketing.User{}, err
+		if why, err = g.judgeName(c, domain.User{ID: id, Roles: domain.RoleUser}, name); err != nil {
+			return domain.User{}, err
 		}
 	}
 	if name == "" || why != "" {
-		name = ticketing.PlainName(id)
+		name = domain.PlainName(id)
 	}
 	meta, err := g.secretMeta(c, email)
 	if err != nil {
-		return ticketing.User{}, err
+		return domain.User{}, err
 	}
 	// Hashed before anybody looks whether the address is taken, so that the answer takes the same time.
 	hash, err := g.Passwords.hash(c.Context(), in.Password)
 	if err != nil {
-		return ticketing.User{}, err
+		return domain.User{}, err
 	}
-	u, err := g.Services.Users.SignUp(c.Context(), ticketing.SignUp{
-		Meta: meta, ID: id, Email: email, Name: name, PasswordHash: hash, Roles: ticketing.RoleUser, Discreet: g.Config.SignUpStrict,
+	u, err := g.Services.Users.SignUp(c.Context(), domain.SignUp{
+		Meta: meta, ID: id, Email: email, Name: name, PasswordHash: hash, Roles: domain.RoleUser, Discreet: g.Config.SignUpStrict,
 	})
-	if ticketing.KindOf(err) == ticketing.Conflict {
-		return ticketing.User{}, ticketing.CodeTaken.Field("email", "This e-mail address is already in use.")
+	if domain.KindOf(err) == domain.Conflict {
+		return domain.User{}, domain.CodeTaken.Field("email", "This e-mail address is already in use.")
 	} else if err != nil {
-		return ticketing.User{}, ticketing.Wrap(op, err)
+		return domain.User{}, domain.Wrap(op, err)
 	}
 	g.greet(c, email, u)
 	if why != "" && !u.ID.IsZero() {
@@ -119,23 +119,23 @@ func (g *Handlers) register(c *edge.Call, in newAccount) (ticketing.User, error)
 		}
 	}
 	if g.Config.SignUpStrict {
-		return ticketing.User{}, nil
+		return domain.User{}, nil
 	}
 	if in.Tokens {
 		return u, nil
 	}
-	if _, err := g.Enter(c, ticketing.Credentials{User: u}); err != nil { // the account is there: the user signs in instead
+	if _, err := g.Enter(c, domain.Credentials{User: u}); err != nil { // the account is there: the user signs in instead
 		g.Log.Warn("no session after sign-up", "request", edge.RequestID(c.RequestCtx), "error", err.Error())
 	}
 	return u, nil
 }
 
 // greet mails a new user the link that confirms the address, and the owner of a taken address that somebody tried.
-func (g *Handlers) greet(c *edge.Call, email string, u ticketing.User) {
+func (g *Handlers) greet(c *edge.Call, email string, u domain.User) {
 	if u.ID.IsZero() {
-		g.Audit(c, slog.LevelInfo, "sign-up with a taken address", ticketing.ID{}, slog.String("account", g.Names.Of(email)))
+		g.Audit(c, slog.LevelInfo, "sign-up with a taken address", domain.ID{}, slog.String("account", g.Names.Of(email)))
 		if g.CanMail() {
-			g.Outbox.add(ticketing.Mail{Kind: takenMail, To: email, Until: c.At.Add(noticeLife),
+			g.Outbox.add(domain.Mail{Kind: takenMail, To: email, Until: c.At.Add(noticeLife),
 				Language: g.LanguageOf(c)})
 		}
 		return
@@ -147,10 +147,10 @@ func (g *Handlers) greet(c *edge.Call, email string, u ticketing.User) {
 }
 
 // checkSignUp reports all faults of a sign-up at once and returns the normalized address.
-func (g *Handlers) checkSignUp(c *edge.Call, in newAccount, roles ticketing.Roles) (string, error) {
-	var f ticketing.Fields
+func (g *Handlers) checkSignUp(c *edge.Call, in newAccount, roles domain.Roles) (string, error) {
+	var f domain.Fields
 	add := func(err error) {
-		if e, ok := err.(*ticketing.Error); ok {
+		if e, ok := err.(*domain.Error); ok {
 			f = append(f, e.Fields...)
 		}
 	}
@@ -158,7 +158,7 @@ func (g *Handlers) checkSignUp(c *edge.Call, in newAccount, roles ticketing.Role
 	add(err)
 	add(g.Passwords.check("password", in.Password, normal, in.Name, g.Site().Name))
 	if in.Name != "" {
-		if err := g.checkName(c.Context(), ticketing.ID{}, roles, in.Name); ticketing.KindOf(err) == ticketing.Invalid {
+		if err := g.checkName(c.Context(), domain.ID{}, roles, in.Name); domain.KindOf(err) == domain.Invalid {
 			add(err)
 		} else if err != nil {
 			return "", err
@@ -169,7 +169,7 @@ func (g *Handlers) checkSignUp(c *edge.Call, in newAccount, roles ticketing.Role
 
 // secretMeta is meta for a body with a password: it is bound to a keyed hash, so that what is stored says nothing about
 // the password, and its key belongs to the address.
-func (g *Handlers) secretMeta(c *edge.Call, email string) (ticketing.Meta, error) {
+func (g *Handlers) secretMeta(c *edge.Call, email string) (domain.Meta, error) {
 	key, err := c.IdempotencyKey()
 	if err != nil || key == "" {
 		return c.FreshMeta(), err
@@ -177,33 +177,33 @@ func (g *Handlers) secretMeta(c *edge.Call, email string) (ticketing.Meta, error
 	mac := hmac.New(sha256.New, g.Cursors.Key)
 	mac.Write([]byte("idempotency\x00"))
 	mac.Write(c.Asked())
-	return ticketing.Meta{
-		ID:   ticketing.KeyCommandID(ticketing.ID{}, "POST "+c.Route.Pattern+"\x00"+email, key),
+	return domain.Meta{
+		ID:   domain.KeyCommandID(domain.ID{}, "POST "+c.Route.Pattern+"\x00"+email, key),
 		Body: binary.BigEndian.Uint64(mac.Sum(nil)), At: c.At,
 	}, nil
 }
 
 // errWrong says nothing about which of the two is wrong.
-var errWrong = ticketing.CodeWrongPassword.Errorf("The e-mail address or the password is wrong.")
+var errWrong = domain.CodeWrongPassword.Errorf("The e-mail address or the password is wrong.")
 
 // prove checks an address and a password. Every path computes one hash, and every failure looks the same.
-func (g *Handlers) prove(c *edge.Call, in credentials) (ticketing.Credentials, error) {
+func (g *Handlers) prove(c *edge.Call, in credentials) (domain.Credentials, error) {
 	const op = "gateway.prove"
-	var known ticketing.Credentials
+	var known domain.Credentials
 	email, err := NormalizeEmail(in.Email)
 	if err == nil {
 		known, err = g.Services.Users.Credentials(c.Context(), email)
-		if err != nil && ticketing.KindOf(err) != ticketing.NotFound {
-			return known, ticketing.Wrap(op, err)
+		if err != nil && domain.KindOf(err) != domain.NotFound {
+			return known, domain.Wrap(op, err)
 		}
 	}
 	try, err := g.Attempt(c, email)
 	if err != nil {
-		return ticketing.Credentials{}, err
+		return domain.Credentials{}, err
 	}
 	ok, err := g.Passwords.verify(c.Context(), known.PasswordHash, bounded(in.Password))
 	if err != nil {
-		return ticketing.Credentials{}, err
+		return domain.Credentials{}, err
 	}
 	// In strict mode an account that nobody has confirmed must not be told from one that is not there: anybody may have
 	// made it, to find out whether the address was free.
@@ -211,11 +211,11 @@ func (g *Handlers) prove(c *edge.Call, in credentials) (ticketing.Credentials, e
 	try.Ended(ok)
 	if !ok {
 		g.Audit(c, slog.LevelWarn, "sign-in failed", known.User.ID, slog.String("account", g.Names.Of(email)))
-		return ticketing.Credentials{}, errWrong
+		return domain.Credentials{}, errWrong
 	}
 	if known.User.Disabled {
 		g.Audit(c, slog.LevelWarn, "sign-in to a disabled account", known.User.ID)
-		return ticketing.Credentials{}, ticketing.CodeAccountDisabled.Errorf("This account has been disabled. Ask an operator of this site.")
+		return domain.Credentials{}, domain.CodeAccountDisabled.Errorf("This account has been disabled. Ask an operator of this site.")
 	}
 	return known, nil
 }
@@ -233,10 +233,10 @@ func (g *Handlers) SignIn(c *edge.Call) error {
 }
 
 // admit opens a session in the browser of somebody who proves who they are.
-func (g *Handlers) admit(c *edge.Call, in credentials) (ticketing.UserSession, error) {
+func (g *Handlers) admit(c *edge.Call, in credentials) (domain.UserSession, error) {
 	known, err := g.prove(c, in)
 	if err != nil {
-		return ticketing.UserSession{}, err
+		return domain.UserSession{}, err
 	}
 	fresh := !g.KnowsBrowser(c, known.User.Email)
 	us, err := g.Enter(c, known)
@@ -293,9 +293,9 @@ func (g *Handlers) SetRoles(c *edge.Call) error {
 		return err
 	}
 	if in.Roles == nil { // forgotten: nobody loses their roles for that
-		return ticketing.InvalidField("roles", "Name all roles that the user shall have; an empty list leaves none but user.")
+		return domain.InvalidField("roles", "Name all roles that the user shall have; an empty list leaves none but user.")
 	}
-	roles, err := ticketing.ParseRoles(in.Roles)
+	roles, err := domain.ParseRoles(in.Roles)
 	if err != nil {
 		return err
 	}
@@ -303,7 +303,7 @@ func (g *Handlers) SetRoles(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	u, err := g.GiveRoles(c, ticketing.SetRoles{Meta: meta, User: id, Roles: roles})
+	u, err := g.GiveRoles(c, domain.SetRoles{Meta: meta, User: id, Roles: roles})
 	if err != nil {
 		return err
 	}
@@ -311,16 +311,16 @@ func (g *Handlers) SetRoles(c *edge.Call) error {
 }
 
 // GiveRoles gives somebody exactly these roles, in the name of who asks.
-func (g *Handlers) GiveRoles(c *edge.Call, cmd ticketing.SetRoles) (ticketing.User, error) {
+func (g *Handlers) GiveRoles(c *edge.Call, cmd domain.SetRoles) (domain.User, error) {
 	const op = "gateway.giveRoles"
 	cmd.By = c.Who.Principal()
 	before, err := g.Services.Users.User(c.Context(), cmd.User)
 	if err != nil {
-		return before, ticketing.Wrap(op, err)
+		return before, domain.Wrap(op, err)
 	}
 	u, err := g.Services.Users.SetRoles(c.Context(), cmd)
 	if err != nil {
-		return u, ticketing.Wrap(op, err)
+		return u, domain.Wrap(op, err)
 	}
 	if u.Roles != before.Roles {
 		g.tell(u, rolesMail, "ROLES", strings.Join(u.Roles.Names(), ", "))

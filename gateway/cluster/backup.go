@@ -9,7 +9,7 @@ import (
 	"runtime/debug"
 	"time"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/gateway/edge"
 )
 
@@ -28,7 +28,7 @@ func (g *Handlers) Backup(c *edge.Call) error {
 		return err
 	}
 	if g.Services.Backups == nil {
-		return ticketing.Errorf(ticketing.Unavailable, "This node makes no backups.")
+		return domain.Errorf(domain.Unavailable, "This node makes no backups.")
 	}
 	if c.IsHead() {
 		c.SetContentTypeBytes(typeTar)
@@ -41,13 +41,13 @@ func (g *Handlers) Backup(c *edge.Call) error {
 	b, err := g.Services.Backups.BeginBackup(c.Context(), recipient)
 	if err != nil {
 		done()
-		return ticketing.Wrap(op, err)
+		return domain.Wrap(op, err)
 	}
 	// The server's one deadline per reply would cut the backup: there is one per write instead.
 	if err := c.SetWriteDeadline(time.Time{}); err != nil {
 		done()
 		b.Close()
-		return ticketing.Wrap(op, err)
+		return domain.Wrap(op, err)
 	}
 	g.Audit(c, slog.LevelWarn, "backup made", c.Who.User, slog.Bool("keys", recipient != ""))
 	c.SetContentTypeBytes(typeTar)

@@ -5,34 +5,34 @@ import (
 	"strconv"
 	"time"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/gateway/edge"
 )
 
 // memberView answers a change of a member.
 type memberView struct {
-	Node  string                `json:"node"`
-	State ticketing.MemberState `json:"state"`
+	Node  string             `json:"node"`
+	State domain.MemberState `json:"state"`
 }
 
 // memberEvents are what changes of members are called in the log.
-var memberEvents = map[ticketing.MemberState]string{
-	ticketing.MemberUp:       "node taken back",
-	ticketing.MemberDraining: "node drained",
-	ticketing.MemberLeaving:  "node told to leave",
-	ticketing.MemberRemoved:  "dead node removed",
+var memberEvents = map[domain.MemberState]string{
+	domain.MemberUp:       "node taken back",
+	domain.MemberDraining: "node drained",
+	domain.MemberLeaving:  "node told to leave",
+	domain.MemberRemoved:  "dead node removed",
 }
 
 // ClusterStatus reads how the cluster is. Times are cut to the milliseconds that the API has everywhere.
-func (g *Handlers) ClusterStatus(c *edge.Call) (ticketing.ClusterStatus, error) {
+func (g *Handlers) ClusterStatus(c *edge.Call) (domain.ClusterStatus, error) {
 	if g.Services.Cluster == nil {
-		return ticketing.ClusterStatus{}, edge.NotFound()
+		return domain.ClusterStatus{}, edge.NotFound()
 	}
 	s, err := g.Services.Cluster.ClusterStatus(c.Context())
 	if err != nil {
-		return s, ticketing.Wrap("gateway.clusterStatus", err)
+		return s, domain.Wrap("gateway.clusterStatus", err)
 	}
-	nodes := make([]ticketing.NodeStatus, len(s.Nodes)) // ours: the caller's may be shared
+	nodes := make([]domain.NodeStatus, len(s.Nodes)) // ours: the caller's may be shared
 	for i, n := range s.Nodes {
 		n.SeenAt, n.StartedAt = n.SeenAt.UTC().Truncate(time.Millisecond), n.StartedAt.UTC().Truncate(time.Millisecond)
 		nodes[i] = n
@@ -49,9 +49,9 @@ func (g *Handlers) GetCluster(c *edge.Call) error {
 	return c.Reply(200, &s)
 }
 
-func (g *Handlers) DrainNode(c *edge.Call) error { return g.changeMember(c, ticketing.MemberDraining) }
+func (g *Handlers) DrainNode(c *edge.Call) error { return g.changeMember(c, domain.MemberDraining) }
 
-func (g *Handlers) UndrainNode(c *edge.Call) error { return g.changeMember(c, ticketing.MemberUp) }
+func (g *Handlers) UndrainNode(c *edge.Call) error { return g.changeMember(c, domain.MemberUp) }
 
 // RemoveNode lets a node leave, or with ?dead=true removes one that will not come back.
 func (g *Handlers) RemoveNode(c *edge.Call) error {
@@ -59,13 +59,13 @@ func (g *Handlers) RemoveNode(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	becomes := ticketing.MemberLeaving
+	becomes := domain.MemberLeaving
 	switch s {
 	case "", strconv.FormatBool(false):
 	case strconv.FormatBool(true):
-		becomes = ticketing.MemberRemoved
+		becomes = domain.MemberRemoved
 	default:
-		return ticketing.InvalidField("dead", "This is true or false.")
+		return domain.InvalidField("dead", "This is true or false.")
 	}
 	return g.changeMember(c, becomes)
 }
@@ -84,9 +84,9 @@ func (g *Handlers) RaiseFormat(c *edge.Call) error {
 		return err
 	}
 	before := g.Format()
-	format, err := g.Services.Cluster.RaiseFormat(c.Context(), ticketing.RaiseFormat{Meta: meta, By: c.Who.Principal()})
+	format, err := g.Services.Cluster.RaiseFormat(c.Context(), domain.RaiseFormat{Meta: meta, By: c.Who.Principal()})
 	if err != nil {
-		return ticketing.Wrap("gateway.raiseFormat", err)
+		return domain.Wrap("gateway.raiseFormat", err)
 	}
 	if format != before {
 		g.Audit(c, slog.LevelWarn, "format raised", c.Who.User, slog.Int("format", format))
@@ -94,7 +94,7 @@ func (g *Handlers) RaiseFormat(c *edge.Call) error {
 	return c.Reply(200, formatView{format})
 }
 
-func (g *Handlers) changeMember(c *edge.Call, becomes ticketing.MemberState) error {
+func (g *Handlers) changeMember(c *edge.Call, becomes domain.MemberState) error {
 	node, err := g.setMember(c, becomes)
 	if err != nil {
 		return err
@@ -103,9 +103,9 @@ func (g *Handlers) changeMember(c *edge.Call, becomes ticketing.MemberState) err
 }
 
 // setMember changes what is intended with the node that the path names.
-func (g *Handlers) setMember(c *edge.Call, becomes ticketing.MemberState) (node string, err error) {
+func (g *Handlers) setMember(c *edge.Call, becomes domain.MemberState) (node string, err error) {
 	node, _ = c.UserValue("node").(string)
-	if g.Services.Cluster == nil || !ticketing.ValidNode(node) {
+	if g.Services.Cluster == nil || !domain.ValidNode(node) {
 		return "", edge.NotFound()
 	}
 	node = string([]byte(node)) // it dies with the request
@@ -114,11 +114,11 @@ func (g *Handlers) setMember(c *edge.Call, becomes ticketing.MemberState) (node 
 		return "", err
 	}
 	if !meta.Fresh { // one path has two meanings: the key is bound to the one that was asked for
-		meta.Body = ticketing.Hash64(c.Asked(), []byte(becomes.String()))
+		meta.Body = domain.Hash64(c.Asked(), []byte(becomes.String()))
 	}
-	err = g.Services.Cluster.SetMember(c.Context(), ticketing.SetMember{Meta: meta, By: c.Who.Principal(), Node: node, State: becomes})
+	err = g.Services.Cluster.SetMember(c.Context(), domain.SetMember{Meta: meta, By: c.Who.Principal(), Node: node, State: becomes})
 	if err != nil {
-		return "", ticketing.Wrap("gateway.setMember", err)
+		return "", domain.Wrap("gateway.setMember", err)
 	}
 	g.Audit(c, slog.LevelWarn, memberEvents[becomes], c.Who.User, slog.String("node", node))
 	return node, nil

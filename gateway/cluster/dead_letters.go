@@ -3,8 +3,8 @@ package cluster
 import (
 	"log/slog"
 
-	"ticketing"
 	"ticketing/api"
+	"ticketing/domain"
 	"ticketing/gateway/edge"
 )
 
@@ -19,15 +19,15 @@ func (g *Handlers) DeadLetters(c *edge.Call) error {
 	}
 	letters, err := g.Services.Cluster.DeadLetters(c.Context(), limit)
 	if err != nil {
-		return ticketing.Wrap("gateway.deadLetters", err)
+		return domain.Wrap("gateway.deadLetters", err)
 	}
-	return c.Reply(200, api.List[ticketing.DeadLetter]{Items: edge.OrEmpty(letters)})
+	return c.Reply(200, api.List[domain.DeadLetter]{Items: edge.OrEmpty(letters)})
 }
 
 // Redeliver lets a service take an event once more.
 func (g *Handlers) Redeliver(c *edge.Call) error {
 	s, _ := c.UserValue("letter").(string)
-	id, err := ticketing.ParseLetterID(s)
+	id, err := domain.ParseLetterID(s)
 	if g.Services.Cluster == nil || err != nil {
 		return edge.NotFound()
 	}
@@ -35,8 +35,8 @@ func (g *Handlers) Redeliver(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	if err := g.Services.Cluster.Redeliver(c.Context(), ticketing.Redeliver{Meta: meta, By: c.Who.Principal(), Letter: id}); err != nil {
-		return ticketing.Wrap("gateway.redeliver", err)
+	if err := g.Services.Cluster.Redeliver(c.Context(), domain.Redeliver{Meta: meta, By: c.Who.Principal(), Letter: id}); err != nil {
+		return domain.Wrap("gateway.redeliver", err)
 	}
 	g.Audit(c, slog.LevelWarn, "event delivered again", c.Who.User, slog.String("letter", id.String()))
 	c.SetStatusCode(204)

@@ -6,14 +6,14 @@ import (
 	"strings"
 	"time"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/gateway/edge"
 	"ticketing/gateway/web"
 )
 
 // clusterView is what the page of the cluster shows.
 type clusterView struct {
-	ticketing.ClusterStatus
+	domain.ClusterStatus
 	Cards    []*nodeCard
 	Services []serviceGrid
 	Proven   bool
@@ -22,7 +22,7 @@ type clusterView struct {
 
 // nodeCard is a node.
 type nodeCard struct {
-	ticketing.NodeStatus
+	domain.NodeStatus
 	Silent string // how long it has said nothing, for people; empty if it is alive, or was never heard of
 }
 
@@ -35,18 +35,18 @@ func (n *nodeCard) Full() int {
 }
 
 // CanDrain and the others say which changes the page offers: those that the cluster would not refuse for the node's state alone.
-func (n *nodeCard) CanDrain() bool { return n.State == ticketing.MemberUp && n.Alive }
+func (n *nodeCard) CanDrain() bool { return n.State == domain.MemberUp && n.Alive }
 
 // CanReturn is about draining and leaving nodes.
 func (n *nodeCard) CanReturn() bool {
-	return n.State == ticketing.MemberDraining || n.State == ticketing.MemberLeaving
+	return n.State == domain.MemberDraining || n.State == domain.MemberLeaving
 }
 
 // CanLeave is about nodes that can hand their replicas over.
 func (n *nodeCard) CanLeave() bool { return n.State.Stays() && n.Alive }
 
 // CanGiveUp is about dead nodes.
-func (n *nodeCard) CanGiveUp() bool { return n.State != ticketing.MemberRemoved && !n.Alive }
+func (n *nodeCard) CanGiveUp() bool { return n.State != domain.MemberRemoved && !n.Alive }
 
 // serviceGrid is a service's shards and nodes, with a cell for each pair.
 type serviceGrid struct {
@@ -80,7 +80,7 @@ func (g *Handlers) ClusterPage(c *edge.Call) error {
 	return g.Render(c, http.StatusOK, "cluster.html", web.View{Title: "Cluster", Tab: "cluster", Data: &out})
 }
 
-func silence(n *ticketing.NodeStatus, now time.Time) string {
+func silence(n *domain.NodeStatus, now time.Time) string {
 	if n.Alive || n.SeenAt.IsZero() {
 		return ""
 	}
@@ -95,7 +95,7 @@ func silence(n *ticketing.NodeStatus, now time.Time) string {
 }
 
 // grids sorts the shards by service, in the order in which they come.
-func grids(s *ticketing.ClusterStatus) []serviceGrid {
+func grids(s *domain.ClusterStatus) []serviceGrid {
 	var all []serviceGrid
 	for i := range s.Groups {
 		group := &s.Groups[i]
@@ -109,7 +109,7 @@ func grids(s *ticketing.ClusterStatus) []serviceGrid {
 	return all
 }
 
-func newGrid(service string, nodes []ticketing.NodeStatus) serviceGrid {
+func newGrid(service string, nodes []domain.NodeStatus) serviceGrid {
 	g := serviceGrid{Service: service}
 	for i := range nodes {
 		g.Nodes = append(g.Nodes, gridRow{Node: nodes[i].Node})
@@ -118,7 +118,7 @@ func newGrid(service string, nodes []ticketing.NodeStatus) serviceGrid {
 }
 
 // add appends a shard's column.
-func (g *serviceGrid) add(s *ticketing.ShardStatus) {
+func (g *serviceGrid) add(s *domain.ShardStatus) {
 	h := shardHead{Shard: s.Shard}
 	switch {
 	case s.Leader == "":
@@ -129,7 +129,7 @@ func (g *serviceGrid) add(s *ticketing.ShardStatus) {
 	g.Shards = append(g.Shards, h)
 	for i := range g.Nodes {
 		row := &g.Nodes[i]
-		at := slices.IndexFunc(s.Replicas, func(r ticketing.ReplicaStatus) bool { return r.Node == row.Node })
+		at := slices.IndexFunc(s.Replicas, func(r domain.ReplicaStatus) bool { return r.Node == row.Node })
 		cell := gridCell{Words: "no replica"}
 		if at >= 0 {
 			cell = cellOf(&s.Replicas[at], s.Leader == row.Node)
@@ -138,18 +138,18 @@ func (g *serviceGrid) add(s *ticketing.ShardStatus) {
 	}
 }
 
-func cellOf(r *ticketing.ReplicaStatus, leads bool) gridCell {
+func cellOf(r *domain.ReplicaStatus, leads bool) gridCell {
 	var c gridCell
 	switch {
 	case leads:
 		c = gridCell{"L", "leader", "leader"}
-	case !r.Alive && r.Stage != ticketing.StageAdding && r.Stage != ticketing.StageLeaving:
+	case !r.Alive && r.Stage != domain.StageAdding && r.Stage != domain.StageLeaving:
 		c = gridCell{"!", "missing", r.Stage.String() + ", missing"}
-	case r.Stage == ticketing.StageVoter:
+	case r.Stage == domain.StageVoter:
 		c = gridCell{"V", "voter", "voter"}
-	case r.Stage == ticketing.StageLearner:
+	case r.Stage == domain.StageLearner:
 		c = gridCell{"N", "learner", "learner, without a vote"}
-	case r.Stage == ticketing.StageAdding:
+	case r.Stage == domain.StageAdding:
 		c = gridCell{"+", "moving", "moving in"}
 	default:
 		c = gridCell{"−", "moving", "moving out"}
@@ -164,22 +164,22 @@ func cellOf(r *ticketing.ReplicaStatus, leads bool) gridCell {
 type memberChange struct {
 	Name, Title, Button string
 	Danger              bool
-	State               ticketing.MemberState
+	State               domain.MemberState
 	Says                []string // what happens then
 	notice              string
 }
 
 var memberChanges = []memberChange{
-	{Name: "drain", Title: "Drain", Button: "Drain", State: ticketing.MemberDraining, notice: "draining",
+	{Name: "drain", Title: "Drain", Button: "Drain", State: domain.MemberDraining, notice: "draining",
 		Says: []string{"The node hands over everything it leads, and leads nothing until it is restarted or returned to " +
 			"service.", "It keeps its replicas, and nobody will notice."}},
-	{Name: "undrain", Title: "Return to service", Button: "Return to service", State: ticketing.MemberUp,
+	{Name: "undrain", Title: "Return to service", Button: "Return to service", State: domain.MemberUp,
 		notice: "undrained",
 		Says:   []string{"The node can lead and get new replicas again."}},
-	{Name: "remove", Title: "Remove", Button: "Remove", Danger: true, State: ticketing.MemberLeaving, notice: "leaving",
+	{Name: "remove", Title: "Remove", Button: "Remove", Danger: true, State: domain.MemberLeaving, notice: "leaving",
 		Says: []string{"The node's replicas are moved to other nodes, one by one. After that it no longer belongs to the " +
 			"cluster, and can be stopped.", "Until then you can change your mind."}},
-	{Name: "give-up", Title: "Give up", Button: "It will not come back", Danger: true, State: ticketing.MemberRemoved, notice: "given-up",
+	{Name: "give-up", Title: "Give up", Button: "It will not come back", Danger: true, State: domain.MemberRemoved, notice: "given-up",
 		Says: []string{"This is for a node that will never come back, because its disk or machine is lost. Its data will " +
 			"be copied from the other nodes.",
 			"This is not possible while the node still answers, and cannot be undone: if the node does come back, it has to " +
@@ -219,7 +219,7 @@ func (g *Handlers) askMember(c *edge.Call, status int, m memberChange, f *web.Fa
 	if err != nil {
 		return err
 	}
-	if !slices.ContainsFunc(s.Nodes, func(n ticketing.NodeStatus) bool { return n.Node == node }) {
+	if !slices.ContainsFunc(s.Nodes, func(n domain.NodeStatus) bool { return n.Node == node }) {
 		return edge.NotFound()
 	}
 	node = strings.Clone(node)

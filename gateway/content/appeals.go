@@ -1,24 +1,24 @@
 package content
 
 import (
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/gateway/edge"
 )
 
 // revision is one text of an item.
 type revision struct {
-	item ticketing.ID
+	item domain.ID
 	rev  uint32
 }
 
 // appeals finds the reader's own appeals, of the newest hundred: there is one for each text at most.
-func (g *Handlers) appeals(c *edge.Call) (map[revision]ticketing.ID, error) {
-	filter := ticketing.TicketFilter{Opener: c.Who.User, Kind: ticketing.TicketAppeal}
-	found, err := g.Services.Query.Tickets(c.Context(), filter, ticketing.Page{Limit: ticketing.MaxLimit})
+func (g *Handlers) appeals(c *edge.Call) (map[revision]domain.ID, error) {
+	filter := domain.TicketFilter{Opener: c.Who.User, Kind: domain.TicketAppeal}
+	found, err := g.Services.Query.Tickets(c.Context(), filter, domain.Page{Limit: domain.MaxLimit})
 	if err != nil {
-		return nil, ticketing.Wrap("gateway.appeals", err)
+		return nil, domain.Wrap("gateway.appeals", err)
 	}
-	all := make(map[revision]ticketing.ID, len(found.Tickets))
+	all := make(map[revision]domain.ID, len(found.Tickets))
 	for _, t := range found.Tickets {
 		all[revision{t.Subject, t.Rev}] = t.ID
 	}
@@ -26,16 +26,16 @@ func (g *Handlers) appeals(c *edge.Call) (map[revision]ticketing.ID, error) {
 }
 
 // AppealFor returns the reader's appeal for a text of an item, the zero ID if there is none.
-func (g *Handlers) AppealFor(c *edge.Call, item ticketing.ID, rev uint32) (ticketing.ID, error) {
+func (g *Handlers) AppealFor(c *edge.Call, item domain.ID, rev uint32) (domain.ID, error) {
 	all, err := g.appeals(c)
 	return all[revision{item, rev}], err
 }
 
 // appealed says of the reader's own rejected items in a thread where they have appealed.
 func (g *Handlers) appealed(c *edge.Call, t *threadView) error {
-	var all map[revision]ticketing.ID
-	find := func(mine bool, item ticketing.ID, content *ticketing.Content) (id ticketing.ID, err error) {
-		if !mine || content.Status != ticketing.Rejected {
+	var all map[revision]domain.ID
+	find := func(mine bool, item domain.ID, content *domain.Content) (id domain.ID, err error) {
+		if !mine || content.Status != domain.Rejected {
 			return id, nil
 		}
 		if all == nil {

@@ -3,17 +3,17 @@ package content
 import (
 	"context"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/gateway/edge"
 	"ticketing/gateway/web"
 )
 
 // commentInput is what a comment says, in JSON or in a form.
 type commentInput struct {
-	Text   string               `json:"text"`
-	Parent ticketing.ID         `json:"parentId"`
-	Locale string               `json:"locale"`
-	Format ticketing.TextFormat `json:"format"`
+	Text   string            `json:"text"`
+	Parent domain.ID         `json:"parentId"`
+	Locale string            `json:"locale"`
+	Format domain.TextFormat `json:"format"`
 	// Preview is how the page shows the text before it is sent, nil if nobody has asked for that.
 	Preview *web.Written `json:"-"`
 }
@@ -31,9 +31,9 @@ func (g *Handlers) CreateComment(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	out := ticketing.Comment{
+	out := domain.Comment{
 		ID: made.ID, Post: post, Parent: in.Parent, Author: c.Author(), Text: in.Text,
-		Content: ticketing.Content{Rev: 1, Moved: 1, Status: made.Status, CreatedAt: made.CreatedAt, Locale: in.Locale,
+		Content: domain.Content{Rev: 1, Moved: 1, Status: made.Status, CreatedAt: made.CreatedAt, Locale: in.Locale,
 			Format: in.Format, Space: c.Slug()},
 	}
 	c.SetPosition(made.Position)
@@ -44,41 +44,41 @@ func (g *Handlers) CreateComment(c *edge.Call) error {
 }
 
 // reply makes a comment of who asks, and fills in its locale.
-func (g *Handlers) reply(c *edge.Call, post ticketing.ID, in *commentInput) (ticketing.Created, error) {
-	if err := ticketing.CheckComment(in.Text); err != nil {
-		return ticketing.Created{}, err
+func (g *Handlers) reply(c *edge.Call, post domain.ID, in *commentInput) (domain.Created, error) {
+	if err := domain.CheckComment(in.Text); err != nil {
+		return domain.Created{}, err
 	}
 	err := c.Takes(in.Format)
 	if err != nil {
-		return ticketing.Created{}, err
+		return domain.Created{}, err
 	}
 	if in.Locale, err = c.Locale(in.Locale); err != nil {
-		return ticketing.Created{}, err
+		return domain.Created{}, err
 	}
 	meta, err := c.Meta()
 	if err != nil {
-		return ticketing.Created{}, err
+		return domain.Created{}, err
 	}
 	if err := c.ChargeSpace(1); err != nil {
-		return ticketing.Created{}, err
+		return domain.Created{}, err
 	}
-	cmd := ticketing.CreateComment{
+	cmd := domain.CreateComment{
 		Meta: meta, ID: c.NewID(post.Slot(), meta), Post: post, Parent: in.Parent, Author: c.Author(), Text: in.Text, Locale: in.Locale,
 		Roles: c.Who.Principal().Roles, Format: in.Format,
 	}
 	made, err := g.sendComment(c.Context(), cmd)
-	return made, ticketing.Wrap("gateway.reply", err)
+	return made, domain.Wrap("gateway.reply", err)
 }
 
 // sendComment sends the command. A shard that has not heard of the post yet says NotFound: then posts is asked, and the
 // same command sent once more with what posts knows.
-func (g *Handlers) sendComment(ctx context.Context, cmd ticketing.CreateComment) (ticketing.Created, error) {
+func (g *Handlers) sendComment(ctx context.Context, cmd domain.CreateComment) (domain.Created, error) {
 	made, err := g.Services.Comments.CreateComment(ctx, cmd)
-	if ticketing.KindOf(err) != ticketing.NotFound {
+	if domain.KindOf(err) != domain.NotFound {
 		return made, err
 	}
 	p, perr := g.Services.Posts.Post(ctx, cmd.Post)
-	if ticketing.KindOf(perr) == ticketing.NotFound {
+	if domain.KindOf(perr) == domain.NotFound {
 		return made, err
 	} else if perr != nil {
 		return made, perr
@@ -92,34 +92,34 @@ func (g *Handlers) sendComment(ctx context.Context, cmd ticketing.CreateComment)
 }
 
 // comment reads a path's comment as the viewer may see it. One of another post is none.
-func (g *Handlers) comment(c *edge.Call) (ticketing.Comment, error) {
+func (g *Handlers) comment(c *edge.Call) (domain.Comment, error) {
 	post, err := c.ID("post")
 	if err != nil {
-		return ticketing.Comment{}, err
+		return domain.Comment{}, err
 	}
 	id, err := c.ID("comment")
 	if err != nil {
-		return ticketing.Comment{}, err
+		return domain.Comment{}, err
 	}
 	return g.commentOf(c, post, id)
 }
 
 // commentOf reads a comment of a post as the viewer may see it.
-func (g *Handlers) commentOf(c *edge.Call, post, id ticketing.ID) (ticketing.Comment, error) {
+func (g *Handlers) commentOf(c *edge.Call, post, id domain.ID) (domain.Comment, error) {
 	m, err := g.Comment(c, id)
-	if m.Post != post && ticketing.KindOf(err) != ticketing.Unavailable {
-		return ticketing.Comment{}, edge.NotFound()
+	if m.Post != post && domain.KindOf(err) != domain.Unavailable {
+		return domain.Comment{}, edge.NotFound()
 	}
 	return m, err
 }
 
 // Comment reads a comment as the viewer may see it. It is gone with its post, and hidden with it from all but its author and moderators. With
 // NotFound it may come whole, for those who delete it.
-func (g *Handlers) Comment(c *edge.Call, id ticketing.ID) (ticketing.Comment, error) {
+func (g *Handlers) Comment(c *edge.Call, id domain.ID) (domain.Comment, error) {
 	const op = "gateway.comment"
 	m, err := g.Services.Comments.Comment(c.Context(), id)
 	if err != nil {
-		return m, ticketing.Wrap(op, err)
+		return m, domain.Wrap(op, err)
 	}
 	who, err := c.In(m.Space)
 	if err != nil {
@@ -127,12 +127,12 @@ func (g *Handlers) Comment(c *edge.Call, id ticketing.ID) (ticketing.Comment, er
 	}
 	v := who.Viewer()
 	switch post, err := g.Services.Posts.Post(c.Context(), m.Post); {
-	case ticketing.KindOf(err) == ticketing.NotFound: // lost with a part of the cluster: what is left of the thread is its authors' and the staff's
+	case domain.KindOf(err) == domain.NotFound: // lost with a part of the cluster: what is left of the thread is its authors' and the staff's
 		if !v.Sees(m.Author.ID) {
 			return m, edge.NotFound()
 		}
 	case err != nil:
-		return m, ticketing.Wrap(op, err)
+		return m, domain.Wrap(op, err)
 	case post.Deleted || !post.Visible() && !v.Sees(post.Author.ID) && !v.Sees(m.Author.ID):
 		return m, edge.NotFound()
 	}
@@ -141,7 +141,7 @@ func (g *Handlers) Comment(c *edge.Call, id ticketing.ID) (ticketing.Comment, er
 }
 
 // ShowComment returns a comment as the viewer may see it, or NotFound.
-func ShowComment(m ticketing.Comment, v ticketing.Viewer) (ticketing.Comment, error) {
+func ShowComment(m domain.Comment, v domain.Viewer) (domain.Comment, error) {
 	if m.Deleted {
 		return m, edge.NotFound()
 	}
@@ -174,7 +174,7 @@ func (g *Handlers) EditComment(c *edge.Call) error {
 	if err := c.JSON(&in); err != nil {
 		return err
 	}
-	if err := ticketing.CheckComment(in.Text); err != nil {
+	if err := domain.CheckComment(in.Text); err != nil {
 		return err
 	}
 	match, err := c.IfMatch()
@@ -189,11 +189,11 @@ func (g *Handlers) EditComment(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	changed, err := g.Services.Comments.EditComment(c.Context(), ticketing.EditComment{
+	changed, err := g.Services.Comments.EditComment(c.Context(), domain.EditComment{
 		Meta: meta, By: c.Who.Principal(), ID: m.ID, Text: in.Text, IfMatch: match, Reason: in.Reason,
 	})
 	if err != nil {
-		return ticketing.Wrap("gateway.editComment", err)
+		return domain.Wrap("gateway.editComment", err)
 	}
 	c.SetPosition(changed.Position)
 	c.SetETag(changed.Comment.Moved)
@@ -213,17 +213,17 @@ func (g *Handlers) DeleteComment(c *edge.Call) error {
 	}
 	m, err := g.comment(c)
 	// Authors may delete what they said in a thread that is gone, and a repeated command gets its answer again.
-	if err != nil && (m.Author.ID != c.Who.User || ticketing.KindOf(err) != ticketing.NotFound) {
+	if err != nil && (m.Author.ID != c.Who.User || domain.KindOf(err) != domain.NotFound) {
 		return err
 	}
 	why, err := c.Query("reason")
 	if err != nil {
 		return err
 	}
-	changed, err := g.deleteComment(c, ticketing.DeleteItem{Meta: meta, By: c.Who.Principal(), ID: m.ID, IfMatch: match,
+	changed, err := g.deleteComment(c, domain.DeleteItem{Meta: meta, By: c.Who.Principal(), ID: m.ID, IfMatch: match,
 		Reason: why})
 	if err != nil {
-		return ticketing.Wrap("gateway.deleteComment", err)
+		return domain.Wrap("gateway.deleteComment", err)
 	}
 	c.SetPosition(changed.Position)
 	c.SetStatusCode(204)

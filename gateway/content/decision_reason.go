@@ -1,7 +1,7 @@
 package content
 
 import (
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/gateway/edge"
 )
 
@@ -17,13 +17,13 @@ type judgedBy struct {
 const maxWhys = 20
 
 // whyNot finds who held or rejected an item, nil if nobody did or it is not known any more.
-func (g *Handlers) whyNot(c *edge.Call, author, subject ticketing.ID, content *ticketing.Content) (*judgedBy, error) {
-	if content.Status != ticketing.Held && content.Status != ticketing.Rejected {
+func (g *Handlers) whyNot(c *edge.Call, author, subject domain.ID, content *domain.Content) (*judgedBy, error) {
+	if content.Status != domain.Held && content.Status != domain.Rejected {
 		return nil, nil
 	}
 	all, err := g.Services.Moderation.Decisions(c.Context(), author, subject)
 	if err != nil {
-		return nil, ticketing.Wrap("gateway.whyNot", err)
+		return nil, domain.Wrap("gateway.whyNot", err)
 	}
 	for i := len(all) - 1; i >= 0; i-- {
 		if d := &all[i]; d.Status == content.Status && d.Rev == content.Rev {
@@ -34,11 +34,11 @@ func (g *Handlers) whyNot(c *edge.Call, author, subject ticketing.ID, content *t
 }
 
 // judgeOf finds whose answer counted: the first of the strictest.
-func judgeOf(d *ticketing.Decision) *judgedBy {
+func judgeOf(d *domain.Decision) *judgedBy {
 	if !d.By.IsZero() {
 		return &judgedBy{Person: true}
 	}
-	var worst *ticketing.RuleOutcome
+	var worst *domain.RuleOutcome
 	for i := range d.Rules {
 		if o := &d.Rules[i]; !o.Abstain && (worst == nil || o.Action > worst.Action) {
 			worst = o
@@ -62,7 +62,7 @@ func (g *Handlers) whys(c *edge.Call, t *threadView) (err error) {
 	}
 	left := maxWhys
 	explain := func(m *threadComment) error {
-		if !m.Mine || left == 0 || m.Status != ticketing.Held && m.Status != ticketing.Rejected {
+		if !m.Mine || left == 0 || m.Status != domain.Held && m.Status != domain.Rejected {
 			return nil
 		}
 		left--

@@ -6,7 +6,7 @@ import (
 	"strings"
 	"sync"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/gateway/edge"
 )
 
@@ -33,7 +33,7 @@ func (p *feedPage) compressed() []byte {
 }
 
 type feedKey struct {
-	viewer ticketing.Viewer
+	viewer domain.Viewer
 	space  string
 	active bool
 	cursor string
@@ -117,10 +117,10 @@ func (g *Handlers) ListFeed(c *edge.Call) error {
 }
 
 // feedTag names the feed as somebody sees it now. The version is good while the process runs, and so is the seed.
-func (g *Handlers) feedTag(version uint64, v ticketing.Viewer) []byte {
+func (g *Handlers) feedTag(version uint64, v domain.Viewer) []byte {
 	sum := maphash.Comparable(g.seed, struct {
 		version uint64
-		viewer  ticketing.Viewer
+		viewer  domain.Viewer
 	}{version, v})
 	return append(strconv.AppendUint(append(make([]byte, 0, 24), `W/"`...), sum, 36), '"')
 }
@@ -135,7 +135,7 @@ func feedScope(active bool) string {
 	return scopeFeed
 }
 
-func (g *Handlers) renderFeed(c *edge.Call, choice ticketing.Page, scope string) ([]byte, error) {
+func (g *Handlers) renderFeed(c *edge.Call, choice domain.Page, scope string) ([]byte, error) {
 	page, err := c.Page(scope)
 	if err != nil {
 		return nil, err
@@ -144,7 +144,7 @@ func (g *Handlers) renderFeed(c *edge.Call, choice ticketing.Page, scope string)
 	page.Space = c.Slug()
 	f, err := g.Services.Query.Feed(c.Context(), c.Viewer(), page)
 	if err != nil {
-		return nil, ticketing.Wrap("gateway.renderFeed", err)
+		return nil, domain.Wrap("gateway.renderFeed", err)
 	}
 	size := 128
 	for i := range f.Posts {
@@ -155,11 +155,11 @@ func (g *Handlers) renderFeed(c *edge.Call, choice ticketing.Page, scope string)
 
 // thread reads a post with a page of its comments. When query has not heard of the post yet, or not of what the caller wrote last, its
 // owner has. An owner that cannot be reached takes nothing away from what query knows.
-func (g *Handlers) thread(c *edge.Call, id ticketing.ID) (t ticketing.ThreadPage, next string, err error) {
+func (g *Handlers) thread(c *edge.Call, id domain.ID) (t domain.ThreadPage, next string, err error) {
 	if err := c.AwaitPosition(); err != nil {
 		return t, "", err
 	}
-	choice, scope := ticketing.Page{}, ""
+	choice, scope := domain.Page{}, ""
 	if !c.Route.Page {
 		if choice, scope, err = c.SortedChoice(); err != nil {
 			return t, "", err
@@ -172,14 +172,14 @@ func (g *Handlers) thread(c *edge.Call, id ticketing.ID) (t ticketing.ThreadPage
 	}
 	page.Newest, page.Author, page.IDs = choice.Newest, choice.Author, choice.IDs
 	t, err = g.Services.Query.Thread(c.Context(), c.Viewer(), id, page)
-	switch kind := ticketing.KindOf(err); {
-	case kind == ticketing.NotFound:
+	switch kind := domain.KindOf(err); {
+	case kind == domain.NotFound:
 		t.Post.Post, err = g.Post(c, id)
-	case kind != ticketing.OK:
-		err = ticketing.Wrap("gateway.thread", err)
+	case kind != domain.OK:
+		err = domain.Wrap("gateway.thread", err)
 	case c.Late && !g.Behind():
 		p, failed := g.Post(c, id)
-		if ticketing.KindOf(failed) != ticketing.Unavailable {
+		if domain.KindOf(failed) != domain.Unavailable {
 			p.Author = t.Post.Post.Author // as the rest of the thread has it
 			t.Post.Post, err = p, failed
 		}
@@ -187,7 +187,7 @@ func (g *Handlers) thread(c *edge.Call, id ticketing.ID) (t ticketing.ThreadPage
 	return t, c.Next(scope, t.Next), err
 }
 
-func threadSize(t *ticketing.ThreadPage) int {
+func threadSize(t *domain.ThreadPage) int {
 	size := 640 + len(t.Post.Post.Title) + len(t.Post.Post.Body)
 	for i := range t.Comments {
 		size += 384 + len(t.Comments[i].Text)
@@ -225,7 +225,7 @@ func (g *Handlers) ListComments(c *edge.Call) error {
 func (g *Handlers) Stats(c *edge.Call) error {
 	t, err := c.TotalsIn(edge.Reach{All: c.Space == nil, Spaces: []string{c.Slug()}})
 	if err != nil {
-		return ticketing.Wrap("gateway.stats", err)
+		return domain.Wrap("gateway.stats", err)
 	}
 	return c.Reply(200, &t)
 }

@@ -10,8 +10,8 @@ import (
 	"sync"
 	"time"
 
-	"ticketing"
 	"ticketing/api"
+	"ticketing/domain"
 	"ticketing/gateway/edge"
 )
 
@@ -26,13 +26,13 @@ type importer struct {
 	g        *Handlers
 	ctx      context.Context
 	at       time.Time
-	by       ticketing.ID
+	by       domain.ID
 	rows     []api.Row
 	results  []api.RowResult
-	ids      sync.Map // string → ticketing.ID: by type, a NUL, and key
-	accounts sync.Map // ticketing.ID → importAccount
-	times    sync.Map // ticketing.ID → time.Time: of posts
-	changed  sync.Map // ticketing.ID → true: what was there, and is newer now
+	ids      sync.Map // string → domain.ID: by type, a NUL, and key
+	accounts sync.Map // domain.ID → importAccount
+	times    sync.Map // domain.ID → time.Time: of posts
+	changed  sync.Map // domain.ID → true: what was there, and is newer now
 
 	// These are filled before the first write, and only read afterwards.
 	fromHTML  []bool                   // by row
@@ -42,7 +42,7 @@ type importer struct {
 
 	unsigned struct { // who wrote rows without an author
 		sync.Mutex
-		ticketing.Author
+		domain.Author
 	}
 }
 
@@ -54,13 +54,13 @@ func (g *Handlers) ImportRows(c *edge.Call) error {
 		return err
 	}
 	if len(body) == 0 {
-		return ticketing.Errorf(ticketing.BadRequest, "The body is empty: send one JSON object a line.")
+		return domain.Errorf(domain.BadRequest, "The body is empty: send one JSON object a line.")
 	}
 	if space, err := c.Query("space"); err != nil || space != "" && space != edge.FirstSpaceName {
-		return cmp.Or[error](err, ticketing.InvalidField("space", "Imports can only go into the default space."))
+		return cmp.Or[error](err, domain.InvalidField("space", "Imports can only go into the default space."))
 	}
 	im := &importer{g: g, ctx: c.Context(), at: c.At, by: c.Who.User, stored: map[*api.Row]*storedItem{}}
-	if err := im.parse(body, c.Needs(ticketing.Format6)); err != nil {
+	if err := im.parse(body, c.Needs(domain.Format6)); err != nil {
 		return err
 	}
 	im.index()
@@ -95,7 +95,7 @@ func (im *importer) parse(body []byte, cannotHold error) error {
 			continue
 		}
 		if len(im.rows) == maxImportRows {
-			return ticketing.Errorf(ticketing.Invalid, "An import has at most %d rows. Send the rest with another request.", maxImportRows)
+			return domain.Errorf(domain.Invalid, "An import has at most %d rows. Send the rest with another request.", maxImportRows)
 		}
 		var r api.Row
 		res := api.RowResult{Line: line}
@@ -104,7 +104,7 @@ func (im *importer) parse(body []byte, cannotHold error) error {
 		if err == nil {
 			res.Truncated, err = checkRow(&r, im.at)
 		}
-		if err == nil && r.Status == ticketing.Held.String() {
+		if err == nil && r.Status == domain.Held.String() {
 			err = cannotHold
 		}
 		if err != nil {
@@ -120,7 +120,7 @@ func (im *importer) index() {
 	im.byKey, im.referrers = map[string]*api.Row{}, map[string][]int{}
 	type scopedKey struct {
 		name, post string
-		postID     ticketing.ID
+		postID     domain.ID
 	}
 	first := map[scopedKey]int{}
 	for i := range im.rows {
@@ -145,7 +145,7 @@ func (im *importer) index() {
 func (im *importer) orderTies() {
 	type tie struct {
 		post   string
-		postID ticketing.ID
+		postID domain.ID
 		at     time.Time
 	}
 	next := map[tie]int64{}
@@ -184,7 +184,7 @@ func (t *turn) wait(before *turn) {
 }
 
 // step runs the rows of a type side by side, as far as they do not wait for each other.
-func (im *importer) step(typ string, do func(r *api.Row) (ticketing.ID, bool, error)) {
+func (im *importer) step(typ string, do func(r *api.Row) (domain.ID, bool, error)) {
 	turns := im.turns(im.answersLast(im.of(typ)))
 	errs := im.g.SideBySide(len(turns), func(n int) error {
 		t := turns[n]
@@ -212,7 +212,7 @@ func (im *importer) step(typ string, do func(r *api.Row) (ticketing.ID, bool, er
 // comes.
 func (im *importer) turns(rows []int) []*turn {
 	turns := make([]*turn, len(rows))
-	byKey, last := make(map[string]*turn), make(map[ticketing.ID]*turn)
+	byKey, last := make(map[string]*turn), make(map[domain.ID]*turn)
 	for n, i := range rows {
 		r, t := &im.rows[i], &turn{row: i, over: make(chan struct{})}
 		t.wait(byKey[r.Parent])
@@ -254,44 +254,44 @@ func (im *importer) answersLast(rows []int) (order []int) {
 	return order
 }
 
-func (im *importer) meta() ticketing.Meta {
-	return ticketing.Meta{ID: ticketing.NewCommandID(im.at, edge.Entropy()), At: im.at, Fresh: true}
+func (im *importer) meta() domain.Meta {
+	return domain.Meta{ID: domain.NewCommandID(im.at, edge.Entropy()), At: im.at, Fresh: true}
 }
 
 // ref resolves a reference: an id as it is, a key among the rows of this request.
-func (im *importer) ref(typ, field, key string, id ticketing.ID) (ticketing.ID, error) {
+func (im *importer) ref(typ, field, key string, id domain.ID) (domain.ID, error) {
 	if !id.IsZero() {
 		return id, nil
 	}
 	known, ok := im.ids.Load(typ + "\x00" + key)
 	if !ok {
-		return id, ticketing.InvalidField(field, "No %s of this request has that key; name earlier ones by id.", typ)
+		return id, domain.InvalidField(field, "No %s of this request has that key; name earlier ones by id.", typ)
 	}
-	return known.(ticketing.ID), nil
+	return known.(domain.ID), nil
 }
 
-func (im *importer) post(r *api.Row) (ticketing.ID, bool, error) {
+func (im *importer) post(r *api.Row) (domain.ID, bool, error) {
 	id, s := importedPostID(r.Key), im.stored[r]
 	if s != nil {
 		id = s.id
 	} else if !im.postNeeded(r) {
-		return ticketing.ID{}, false, nil
+		return domain.ID{}, false, nil
 	}
 	if frozen, err := im.frozen(r, s); frozen || err != nil {
 		return id, false, err
 	}
 	author, err := im.author(r)
 	if err != nil {
-		return ticketing.ID{}, false, err
+		return domain.ID{}, false, err
 	}
 	if s == nil && !r.CreatedAt.IsZero() { // earlier programs made the id of author and time, too
-		slot := ticketing.PostSlot(author.ID, r.Key, nil)
-		before := ticketing.NewID(slot, r.CreatedAt, ticketing.ImportEntropy(r.Key))
-		if _, err := im.g.Services.Posts.Post(im.ctx, before); ticketing.KindOf(err) != ticketing.NotFound {
+		slot := domain.PostSlot(author.ID, r.Key, nil)
+		before := domain.NewID(slot, r.CreatedAt, domain.ImportEntropy(r.Key))
+		if _, err := im.g.Services.Posts.Post(im.ctx, before); domain.KindOf(err) != domain.NotFound {
 			return before, false, err
 		}
 	}
-	made, err := im.g.Services.Posts.CreatePost(im.ctx, ticketing.CreatePost{
+	made, err := im.g.Services.Posts.CreatePost(im.ctx, domain.CreatePost{
 		Meta: im.meta(), ID: id, Author: author, Title: r.Title, Body: r.Body, Dated: r.CreatedAt, Import: true,
 		Locale: r.Locale, Standing: im.standing(r), Format: formatOf(r),
 	})
@@ -302,19 +302,19 @@ func (im *importer) post(r *api.Row) (ticketing.ID, bool, error) {
 	return made.ID, !made.Existed, err
 }
 
-func (im *importer) comment(r *api.Row) (_ ticketing.ID, created bool, err error) {
+func (im *importer) comment(r *api.Row) (_ domain.ID, created bool, err error) {
 	s := im.stored[r]
 	if frozen, err := im.frozen(r, s); frozen || err != nil {
 		return s.id, false, err
 	}
-	cmd := ticketing.CreateComment{Meta: im.meta(), Text: r.Text, Import: true, Locale: r.Locale,
+	cmd := domain.CreateComment{Meta: im.meta(), Text: r.Text, Import: true, Locale: r.Locale,
 		Standing: im.standing(r), Format: formatOf(r)}
 	if cmd.Author, err = im.author(r); err != nil {
-		return ticketing.ID{}, false, err
+		return domain.ID{}, false, err
 	}
 	if r.Parent != "" || !r.ParentID.IsZero() {
 		if cmd.Parent, err = im.ref("comment", "parent", r.Parent, r.ParentID); err != nil {
-			return ticketing.ID{}, false, err
+			return domain.ID{}, false, err
 		}
 	}
 	if s != nil {
@@ -330,7 +330,7 @@ func (im *importer) comment(r *api.Row) (_ ticketing.ID, created bool, err error
 }
 
 // place sets the post, id and time of a new comment. If release c03cc67 has imported the comment, it returns that id.
-func (im *importer) place(r *api.Row, cmd *ticketing.CreateComment) (existing ticketing.ID, err error) {
+func (im *importer) place(r *api.Row, cmd *domain.CreateComment) (existing domain.ID, err error) {
 	if cmd.Post, err = im.ref("post", "post", r.Post, r.PostID); err != nil {
 		return existing, err
 	}
@@ -341,19 +341,19 @@ func (im *importer) place(r *api.Row, cmd *ticketing.CreateComment) (existing ti
 		}
 	}
 	if !cmd.Post.Timeless() { // it may have comments from earlier programs, whose ids have their times
-		before := ticketing.NewID(cmd.Post.Slot(), at, ticketing.ImportEntropy(r.Key))
-		if _, err := im.g.Services.Comments.Comment(im.ctx, before); ticketing.KindOf(err) != ticketing.NotFound {
+		before := domain.NewID(cmd.Post.Slot(), at, domain.ImportEntropy(r.Key))
+		if _, err := im.g.Services.Comments.Comment(im.ctx, before); domain.KindOf(err) != domain.NotFound {
 			return before, err
 		}
 	}
 	offset := min(r.OffsetMs, (im.at.Sub(at) + maxFutureOffset).Milliseconds())
-	cmd.ID = ticketing.ImportedID(ticketing.KindComment, cmd.Post.Slot(), r.Key)
+	cmd.ID = domain.ImportedID(domain.KindComment, cmd.Post.Slot(), r.Key)
 	cmd.Dated = at.Add(time.Duration(offset) * time.Millisecond)
 	return existing, nil
 }
 
 // timeOf returns when a post was written, which is the time of the comments below it that have none.
-func (im *importer) timeOf(post ticketing.ID) (time.Time, error) {
+func (im *importer) timeOf(post domain.ID) (time.Time, error) {
 	if !post.Timeless() {
 		return post.Time(), nil
 	}
@@ -368,14 +368,14 @@ func (im *importer) timeOf(post ticketing.ID) (time.Time, error) {
 }
 
 // standing is what a row says was decided about its item; nil: nothing.
-func (im *importer) standing(r *api.Row) *ticketing.Standing {
+func (im *importer) standing(r *api.Row) *domain.Standing {
 	switch r.Status {
 	case "":
 		return nil
-	case ticketing.Rejected.String():
-		return &ticketing.Standing{By: im.by, Status: ticketing.Rejected}
-	case ticketing.Held.String():
-		return &ticketing.Standing{By: im.by, Status: ticketing.Held}
+	case domain.Rejected.String():
+		return &domain.Standing{By: im.by, Status: domain.Rejected}
+	case domain.Held.String():
+		return &domain.Standing{By: im.by, Status: domain.Held}
 	}
-	return &ticketing.Standing{By: im.by, Status: ticketing.Approved, Deleted: r.Status == deleted}
+	return &domain.Standing{By: im.by, Status: domain.Approved, Deleted: r.Status == deleted}
 }

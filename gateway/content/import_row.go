@@ -5,10 +5,10 @@ import (
 	"time"
 	"unicode/utf8"
 
-	"ticketing"
 	"ticketing/api"
-	"ticketing/internal/hypertext"
-	"ticketing/internal/locale"
+	"ticketing/domain"
+	"ticketing/internal/text/hypertext"
+	"ticketing/internal/text/locale"
 )
 
 // deleted is the status of a comment of which only the place is left.
@@ -17,16 +17,16 @@ const deleted = "deleted"
 // checkRow reports what is wrong with a row, as Invalid. It brings everything else into the form that it has here.
 func checkRow(r *api.Row, now time.Time) (truncated bool, err error) {
 	switch {
-	case r.Key == "" || len(r.Key) > ticketing.MaxImportKey:
-		return false, ticketing.InvalidField("key", "A key has 1 to %d bytes.", ticketing.MaxImportKey)
+	case r.Key == "" || len(r.Key) > domain.MaxImportKey:
+		return false, domain.InvalidField("key", "A key has 1 to %d bytes.", domain.MaxImportKey)
 	case !r.CreatedAt.IsZero() && (r.CreatedAt.Year() < 1970 || r.CreatedAt.After(now)):
-		return false, ticketing.InvalidField("createdAt", "The time is before 1970 or has not come yet.")
+		return false, domain.InvalidField("createdAt", "The time is before 1970 or has not come yet.")
 	case r.OffsetMs < 0 || r.OffsetMs > now.UnixMilli():
-		return false, ticketing.InvalidField("offsetMs", "The offset is negative or too large.")
+		return false, domain.InvalidField("offsetMs", "The offset is negative or too large.")
 	}
 	r.CreatedAt = r.CreatedAt.UTC().Truncate(time.Millisecond)
-	if r.Status == ticketing.Pending.String() {
-		r.Status = ticketing.Held.String()
+	if r.Status == domain.Pending.String() {
+		r.Status = domain.Held.String()
 	}
 	if r.Locale, err = locale.Parse(r.Locale); err != nil {
 		return false, err
@@ -38,13 +38,13 @@ func checkRow(r *api.Row, now time.Time) (truncated bool, err error) {
 	case "user":
 		return false, checkUser(r)
 	case "post":
-		truncated = r.Truncate && truncate(&r.Body, ticketing.MaxBody-len("\n\n"+r.Link))
+		truncated = r.Truncate && truncate(&r.Body, domain.MaxBody-len("\n\n"+r.Link))
 		return truncated, checkPost(r)
 	case "comment":
-		truncated = r.Truncate && r.Status != deleted && truncate(&r.Text, ticketing.MaxComment)
+		truncated = r.Truncate && r.Status != deleted && truncate(&r.Text, domain.MaxComment)
 		return truncated, checkComment(r)
 	}
-	return false, ticketing.InvalidField("type", "The types are user, post and comment.")
+	return false, domain.InvalidField("type", "The types are user, post and comment.")
 }
 
 // truncate cuts a text to a number of characters, marks the cut, and reports whether the text was too long.
@@ -60,59 +60,59 @@ func truncate(text *string, limit int) bool {
 // convertTexts removes control characters, and converts HTML to Markdown or, if it has no markup, to plain text.
 func convertTexts(r *api.Row) error {
 	switch r.Format {
-	case "", "text", ticketing.Markdown.String():
+	case "", "text", domain.Markdown.String():
 	case "html":
 		content := &r.Text
 		if r.Type == "post" {
 			content = &r.Body
 		}
 		var isMarkdown bool
-		if *content, isMarkdown = hypertext.Convert(ticketing.ImportedText(*content)); isMarkdown {
-			r.Format = ticketing.Markdown.String()
+		if *content, isMarkdown = hypertext.Convert(domain.ImportedText(*content)); isMarkdown {
+			r.Format = domain.Markdown.String()
 		}
 		r.Name, r.Title = hypertext.Text(r.Name), hypertext.Text(r.Title)
 	default:
-		return ticketing.InvalidField("format", "The formats are text, html and markdown.")
+		return domain.InvalidField("format", "The formats are text, html and markdown.")
 	}
 	for _, s := range []*string{&r.Name, &r.Title, &r.Body, &r.Text} {
-		*s = ticketing.ImportedText(*s)
+		*s = domain.ImportedText(*s)
 	}
 	return nil
 }
 
 // formatOf is how the text of a row is to be read from now on.
-func formatOf(r *api.Row) ticketing.TextFormat {
-	if r.Format == ticketing.Markdown.String() {
-		return ticketing.Markdown
+func formatOf(r *api.Row) domain.TextFormat {
+	if r.Format == domain.Markdown.String() {
+		return domain.Markdown
 	}
-	return ticketing.PlainText
+	return domain.PlainText
 }
 
 func checkUser(r *api.Row) (err error) {
-	r.Name = ticketing.ImportedName(r.Name)
+	r.Name = domain.ImportedName(r.Name)
 	if r.Email != "" {
-		if r.Email, err = ticketing.NormalizeEmail(r.Email); err != nil {
+		if r.Email, err = domain.NormalizeEmail(r.Email); err != nil {
 			return err
 		}
 	}
-	return ticketing.CheckName(r.Name)
+	return domain.CheckName(r.Name)
 }
 
 // checkPost lets a thread have no body: those of most comment platforms are a title and a page.
 func checkPost(r *api.Row) error {
 	switch r.Status {
-	case "", ticketing.Approved.String(), ticketing.Rejected.String(), ticketing.Held.String():
+	case "", domain.Approved.String(), domain.Rejected.String(), domain.Held.String():
 	default:
-		return ticketing.InvalidField("status", "The status of a post is approved, rejected or held, or there is none.")
+		return domain.InvalidField("status", "The status of a post is approved, rejected or held, or there is none.")
 	}
 	r.Link = strings.TrimSpace(r.Link)
-	if r.Title = ticketing.ImportedTitle(r.Title); r.Title == "" {
-		r.Title = ticketing.ImportedTitle(r.Link)
+	if r.Title = domain.ImportedTitle(r.Title); r.Title == "" {
+		r.Title = domain.ImportedTitle(r.Link)
 	}
 	if !strings.Contains(r.Body, r.Link) {
 		r.Body = strings.TrimSpace(r.Body + "\n\n" + r.Link)
 	}
-	c := ticketing.CreatePost{Title: r.Title, Body: r.Body, Import: true}
+	c := domain.CreatePost{Title: r.Title, Body: r.Body, Import: true}
 	return c.Check()
 }
 
@@ -125,9 +125,9 @@ func checkComment(r *api.Row) error {
 	case deleted:
 		r.Text = ""
 		return nil
-	case "", ticketing.Approved.String(), ticketing.Rejected.String(), ticketing.Held.String():
-		return ticketing.CheckComment(r.Text)
+	case "", domain.Approved.String(), domain.Rejected.String(), domain.Held.String():
+		return domain.CheckComment(r.Text)
 	}
-	return ticketing.InvalidField("status",
+	return domain.InvalidField("status",
 		"The status of a comment is approved, rejected, held or deleted, or there is none.")
 }

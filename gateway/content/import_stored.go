@@ -5,24 +5,24 @@ import (
 	"strings"
 	"time"
 
-	"ticketing"
 	"ticketing/api"
+	"ticketing/domain"
 	"ticketing/gateway/edge"
 )
 
 // storedItem is a post or comment that an earlier import created.
 type storedItem struct {
-	ticketing.Content
-	id, post    ticketing.ID
-	author      ticketing.Author
+	domain.Content
+	id, post    domain.ID
+	author      domain.Author
 	title, text string
 }
 
 const keyInUse = "key: The key belongs to a different item from an earlier import. If this file is from another " +
 	"site, give it keys of its own, for example with --source NAME."
 
-func importedPostID(key string) ticketing.ID {
-	return ticketing.ImportedID(ticketing.KindPost, ticketing.PostSlot(ticketing.ID{}, key, nil), key)
+func importedPostID(key string) domain.ID {
+	return domain.ImportedID(domain.KindPost, domain.PostSlot(domain.ID{}, key, nil), key)
 }
 
 // findStored looks up the items that the rows already have, and refuses rows whose key belongs to another item. It runs
@@ -86,7 +86,7 @@ func (im *importer) findComment(row int) (s *storedItem, err error) {
 		s, err = im.readComment(post, r.Key)
 	}
 	if s != nil && s.post != post { // two posts in one slot
-		return nil, ticketing.InvalidField("key", "The key belongs to a comment on another post.")
+		return nil, domain.InvalidField("key", "The key belongs to a comment on another post.")
 	}
 	if s != nil || err != nil || r.FormerKey == "" || r.FormerPost == "" {
 		return s, err
@@ -103,8 +103,8 @@ func (im *importer) readPost(key string) (*storedItem, error) {
 	return storedOrNil(&storedItem{Content: p.Content, id: p.ID, author: p.Author, title: p.Title, text: p.Body}, err)
 }
 
-func (im *importer) readComment(post ticketing.ID, key string) (*storedItem, error) {
-	c, err := im.g.Services.Comments.Comment(im.ctx, ticketing.ImportedID(ticketing.KindComment, post.Slot(), key))
+func (im *importer) readComment(post domain.ID, key string) (*storedItem, error) {
+	c, err := im.g.Services.Comments.Comment(im.ctx, domain.ImportedID(domain.KindComment, post.Slot(), key))
 	return storedOrNil(&storedItem{Content: c.Content, id: c.ID, post: c.Post, author: c.Author, text: c.Text}, err)
 }
 
@@ -112,7 +112,7 @@ func storedOrNil(s *storedItem, err error) (*storedItem, error) {
 	switch {
 	case err == nil:
 		return s, nil
-	case ticketing.KindOf(err) == ticketing.NotFound:
+	case domain.KindOf(err) == domain.NotFound:
 		return nil, nil
 	}
 	return nil, err
@@ -127,7 +127,7 @@ func (im *importer) differences(r *api.Row, s *storedItem, sameText bool) (n int
 	if timeDiffers(r, s) {
 		n++
 	}
-	name := ticketing.ImportedName("")
+	name := domain.ImportedName("")
 	if user := im.byKey["user\x00"+r.Author]; user != nil {
 		name = user.Name
 	}
@@ -149,7 +149,7 @@ func timeDiffers(r *api.Row, s *storedItem) bool {
 func (im *importer) isOtherComment(row int, s *storedItem) bool {
 	r := &im.rows[row]
 	// Release 916abab converted HTML differently and stored guests under other guests' names, so only the time counts.
-	if im.fromHTML[row] && s.Format == ticketing.PlainText && !r.CreatedAt.IsZero() && !timeDiffers(r, s) {
+	if im.fromHTML[row] && s.Format == domain.PlainText && !r.CreatedAt.IsZero() && !timeDiffers(r, s) {
 		return false
 	}
 	return im.differences(r, s, r.Text == s.text) >= 2

@@ -9,30 +9,30 @@ import (
 	"testing/synctest"
 	"time"
 
-	"ticketing"
 	"ticketing/api"
+	"ticketing/domain"
 	"ticketing/gateway/edge"
 	"ticketing/gateway/web"
 )
 
 // slowComments takes a millisecond for each comment, and keeps the texts by author, in the order in which the comments were there.
 type slowComments struct {
-	ticketing.CommentService
+	domain.CommentService
 	mu   sync.Mutex
-	made map[ticketing.ID][]string
+	made map[domain.ID][]string
 }
 
-func (s *slowComments) CreateComment(_ context.Context, c ticketing.CreateComment) (ticketing.Created, error) {
+func (s *slowComments) CreateComment(_ context.Context, c domain.CreateComment) (domain.Created, error) {
 	time.Sleep(time.Millisecond)
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.made[c.Author.ID] = append(s.made[c.Author.ID], c.Text)
-	return ticketing.Created{ID: c.ID}, nil
+	return domain.Created{ID: c.ID}, nil
 }
 
-// Comment implements ticketing.CommentService: there is none from before.
-func (s *slowComments) Comment(context.Context, ticketing.ID) (ticketing.Comment, error) {
-	return ticketing.Comment{}, edge.NotFound()
+// Comment implements domain.CommentService: there is none from before.
+func (s *slowComments) Comment(context.Context, domain.ID) (domain.Comment, error) {
+	return domain.Comment{}, edge.NotFound()
 }
 
 // Rules count an author's comments as they come, so each is made when the one before is there, also if that has to wait for what it answers. Those of
@@ -40,12 +40,12 @@ func (s *slowComments) Comment(context.Context, ticketing.ID) (ticketing.Comment
 func TestImportKeepsAuthorsInOrder(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		const authors, each, sideBySide = 100, 3, 64
-		s := &slowComments{made: map[ticketing.ID][]string{}}
+		s := &slowComments{made: map[domain.ID][]string{}}
 		im := &importer{g: &Handlers{Web: &web.Web{Edge: &edge.Edge{Services: edge.Services{Comments: s}}}}, ctx: t.Context(), at: time.Now(), results: make([]api.RowResult, authors*each)}
 		for n := range authors * each {
-			author := ticketing.NewID(0, im.at, uint64(n%authors))
-			im.remember(ticketing.User{ID: author, Name: "Ann"})
-			r := api.Row{Type: "comment", Key: strconv.Itoa(n), AuthorID: author, PostID: ticketing.NewID(0, im.at, 1), Text: strconv.Itoa(n / authors)}
+			author := domain.NewID(0, im.at, uint64(n%authors))
+			im.remember(domain.User{ID: author, Name: "Ann"})
+			r := api.Row{Type: "comment", Key: strconv.Itoa(n), AuthorID: author, PostID: domain.NewID(0, im.at, 1), Text: strconv.Itoa(n / authors)}
 			if n/authors == 1 {
 				r.Parent = strconv.Itoa(authors - 1) // somebody's first
 			}
@@ -78,7 +78,7 @@ func FuzzImportRow(f *testing.F) {
 		if err == nil {
 			_, err = checkRow(&row, time.Now())
 		}
-		if status := edge.StatusFor(ticketing.KindOf(err)); status >= 500 {
+		if status := edge.StatusFor(domain.KindOf(err)); status >= 500 {
 			t.Errorf("status %d for %v", status, err)
 		}
 	})

@@ -4,8 +4,8 @@ import (
 	"crypto/sha256"
 	"encoding/hex"
 
-	"ticketing"
 	"ticketing/api"
+	"ticketing/domain"
 )
 
 // importAccount is what an import needs to know about an account.
@@ -14,13 +14,13 @@ type importAccount struct {
 	removed bool
 }
 
-func (im *importer) remember(u ticketing.User) importAccount {
+func (im *importer) remember(u domain.User) importAccount {
 	a := importAccount{u.Name, u.Removed}
 	im.accounts.Store(u.ID, a)
 	return a
 }
 
-func (im *importer) account(id ticketing.ID) (importAccount, error) {
+func (im *importer) account(id domain.ID) (importAccount, error) {
 	if a, ok := im.accounts.Load(id); ok {
 		return a.(importAccount), nil
 	}
@@ -32,7 +32,7 @@ func (im *importer) account(id ticketing.ID) (importAccount, error) {
 }
 
 // author resolves a row's author, with the name that the account has. Rows without an author share an account.
-func (im *importer) author(r *api.Row) (ticketing.Author, error) {
+func (im *importer) author(r *api.Row) (domain.Author, error) {
 	if s := im.stored[r]; s != nil { // an import never changes it
 		return s.author, nil
 	}
@@ -41,46 +41,46 @@ func (im *importer) author(r *api.Row) (ticketing.Author, error) {
 	}
 	id, err := im.ref("user", "author", r.Author, r.AuthorID)
 	if err != nil {
-		return ticketing.Author{}, err
+		return domain.Author{}, err
 	}
 	a, err := im.account(id)
-	return ticketing.Author{ID: id, Name: a.name}, err
+	return domain.Author{ID: id, Name: a.name}, err
 }
 
 // nobody is the author of what nobody has signed.
-func (im *importer) nobody() (ticketing.Author, error) {
+func (im *importer) nobody() (domain.Author, error) {
 	im.unsigned.Lock()
 	defer im.unsigned.Unlock()
 	if im.unsigned.Author.ID.IsZero() {
-		name := ticketing.ImportedName("")
+		name := domain.ImportedName("")
 		id, _, err := im.user(&api.Row{Name: name})
 		if err != nil {
-			return ticketing.Author{}, err
+			return domain.Author{}, err
 		}
-		im.unsigned.Author = ticketing.Author{ID: id, Name: name}
+		im.unsigned.Author = domain.Author{ID: id, Name: name}
 	}
 	return im.unsigned.Author, nil
 }
 
 // owner finds the account of an address, and whether there is none. An account that somebody has opened with it and not
 // proved it is nobody's: other people's texts are not for them.
-func (im *importer) owner(email string) (u ticketing.User, free bool, err error) {
+func (im *importer) owner(email string) (u domain.User, free bool, err error) {
 	found, err := im.g.Services.Users.Credentials(im.ctx, email)
-	if ticketing.KindOf(err) == ticketing.NotFound {
+	if domain.KindOf(err) == domain.NotFound {
 		return u, true, nil
 	}
 	if u = found.User; err == nil && u.Email == "" { // it began with another address, and lives elsewhere
 		u, err = im.g.Services.Users.User(im.ctx, u.ID)
 	}
 	if err != nil || !u.Verified && found.PasswordHash != "" {
-		return ticketing.User{}, false, err
+		return domain.User{}, false, err
 	}
 	return u, false, nil
 }
 
 // previousAccount finds the account that holds a user's stored items. That still works after the account has changed
 // its address or was deleted, so a repeated import does not store the name and address again.
-func (im *importer) previousAccount(r *api.Row) (ticketing.ID, error) {
+func (im *importer) previousAccount(r *api.Row) (domain.ID, error) {
 	for _, i := range im.referrers["user\x00"+r.Key] {
 		s := im.stored[&im.rows[i]]
 		if s == nil || im.results[i].Error != "" {
@@ -92,12 +92,12 @@ func (im *importer) previousAccount(r *api.Row) (ticketing.ID, error) {
 			return s.author.ID, err
 		}
 	}
-	return ticketing.ID{}, nil
+	return domain.ID{}, nil
 }
 
 // user makes an account without a password. Under the person's own address they get it by proving that; else nobody can
 // sign in to it. The ID is zero for a guest who needs no account.
-func (im *importer) user(r *api.Row) (ticketing.ID, bool, error) {
+func (im *importer) user(r *api.Row) (domain.ID, bool, error) {
 	if id, err := im.previousAccount(r); err != nil || !id.IsZero() || r.Guest && !im.userNeeded(r) {
 		return id, false, err
 	}
@@ -108,7 +108,7 @@ func (im *importer) user(r *api.Row) (ticketing.ID, bool, error) {
 			u, created, err = im.signUp(r.Email, r.Name)
 		}
 		if err != nil {
-			return ticketing.ID{}, false, err
+			return domain.ID{}, false, err
 		}
 		// A guest may have typed somebody else's address.
 		if !u.ID.IsZero() && (!r.Guest || u.Removed || u.Name == r.Name) {
@@ -125,13 +125,13 @@ func (im *importer) user(r *api.Row) (ticketing.ID, bool, error) {
 }
 
 // signUp creates the account of an address, or returns the one that has or had the address.
-func (im *importer) signUp(email, name string) (u ticketing.User, created bool, err error) {
+func (im *importer) signUp(email, name string) (u domain.User, created bool, err error) {
 	id, err := im.g.Services.Users.UserID(im.ctx, email, im.at)
 	if err != nil {
 		return u, false, err
 	}
-	u, err = im.g.Services.Users.SignUp(im.ctx, ticketing.SignUp{
-		Meta: im.meta(), ID: id, Email: email, Name: name, Roles: ticketing.RoleUser, Existing: true,
+	u, err = im.g.Services.Users.SignUp(im.ctx, domain.SignUp{
+		Meta: im.meta(), ID: id, Email: email, Name: name, Roles: domain.RoleUser, Existing: true,
 	})
 	return u, u.ID == id && !u.Removed, err
 }

@@ -3,10 +3,10 @@ package content
 import (
 	"net/http"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/gateway/edge"
 	"ticketing/gateway/web"
-	"ticketing/internal/markdown"
+	"ticketing/internal/text/markdown"
 )
 
 // threadLength is how many comments a page of a thread shows.
@@ -14,7 +14,7 @@ const threadLength = 50
 
 // feedView is what the page of all discussions shows.
 type feedView struct {
-	Posts  []ticketing.FeedPost
+	Posts  []domain.FeedPost
 	Active bool // by their activity; else the newest first
 }
 
@@ -37,7 +37,7 @@ func (g *Handlers) FeedPage(c *edge.Call) error {
 	page.Active, page.Space = active, c.Slug()
 	f, err := g.Services.Query.Feed(c.Context(), c.Viewer(), page)
 	if err != nil {
-		return ticketing.Wrap("gateway.feedPage", err)
+		return domain.Wrap("gateway.feedPage", err)
 	}
 	v := web.View{Title: "Discussions", Tab: "feed", Data: &feedView{f.Posts, active}}
 	web.Links(c, &v, path, page, c.Next(scope, f.Next))
@@ -72,25 +72,25 @@ func (g *Handlers) orderOf(c *edge.Call) (active bool, err error) {
 
 // threadComment is a comment at its place in the tree.
 type threadComment struct {
-	ticketing.Comment
+	domain.Comment
 	Level int
 	Mine  bool      // its author looks at it
 	Ours  bool      // who looks at it may change it
 	Why   *judgedBy // who held or rejected it; nil: nobody, or the reader is not its author
 	// Appeal is the reader's appeal for it, if there is one.
-	Appeal ticketing.ID
+	Appeal domain.ID
 	// ReadOnly hides the controls for writing from a suspended reader.
 	ReadOnly bool
 }
 
 // amended is what an item's author and moderators read of a moderator's edit.
 type amended struct {
-	ticketing.Amendment
+	domain.Amendment
 	Editor string // for moderators
 }
 
 // amendedOf returns that, nil if its author wrote the item as it is, or the reader is somebody else.
-func amendedOf(c *ticketing.Content, mine, ours bool) *amended {
+func amendedOf(c *domain.Content, mine, ours bool) *amended {
 	if !ours || c.Amendment == nil {
 		return nil
 	}
@@ -110,16 +110,16 @@ const maxLevel = 4
 
 // threadView is what the page of a post shows.
 type threadView struct {
-	ticketing.FeedPost
+	domain.FeedPost
 	Mine, Ours bool
 	Why        *judgedBy // as of a comment
-	Appeal     ticketing.ID
+	Appeal     domain.ID
 	Thread     []threadComment
-	Linked     *threadComment       // the comment that the address names, if this page of the thread does not hold it
-	Parent     *ticketing.Comment   // whom the form answers
-	Text       string               // what the form holds
-	Format     ticketing.TextFormat // of what is written into it
-	Preview    *web.Written         // of it, if it was asked for
+	Linked     *threadComment    // the comment that the address names, if this page of the thread does not hold it
+	Parent     *domain.Comment   // whom the form answers
+	Text       string            // what the form holds
+	Format     domain.TextFormat // of what is written into it
+	Preview    *web.Written      // of it, if it was asked for
 }
 
 // Amended is for the template.
@@ -157,13 +157,13 @@ func (g *Handlers) showPost(c *edge.Call, status int, sent *commentInput, f *web
 	}
 	v := web.View{Title: t.Post.Post.Title, Quoted: true, Tab: "feed", Faults: f, Data: &out}
 	after, _ := c.Query("cursor")
-	web.Links(c, &v, "/posts/"+id.String(), ticketing.Page{After: after}, next)
+	web.Links(c, &v, "/posts/"+id.String(), domain.Page{After: after}, next)
 	return g.Render(c, status, "post.html", v)
 }
 
 // aim finds the comments that a page's address names: the one that the form answers, and the one that it points to.
 func (g *Handlers) aim(c *edge.Call, t *threadView, sent *commentInput) error {
-	parent := ticketing.ID{}
+	parent := domain.ID{}
 	if sent != nil {
 		t.Text, t.Preview, parent = sent.Text, sent.Preview, sent.Parent
 	} else if s, err := c.Query("reply"); err != nil {
@@ -173,9 +173,9 @@ func (g *Handlers) aim(c *edge.Call, t *threadView, sent *commentInput) error {
 	}
 	if !parent.IsZero() {
 		m, err := g.commentOf(c, t.Post.ID, parent)
-		if ticketing.KindOf(err) == ticketing.OK {
+		if domain.KindOf(err) == domain.OK {
 			t.Parent = &m
-		} else if ticketing.KindOf(err) != ticketing.NotFound {
+		} else if domain.KindOf(err) != domain.NotFound {
 			return err
 		}
 	}
@@ -193,33 +193,33 @@ func (g *Handlers) aim(c *edge.Call, t *threadView, sent *commentInput) error {
 		}
 	}
 	m, err := g.commentOf(c, t.Post.ID, linked)
-	if ticketing.KindOf(err) == ticketing.NotFound {
+	if domain.KindOf(err) == domain.NotFound {
 		return nil
 	} else if err != nil {
 		return err
 	}
-	one := tree([]ticketing.Comment{m}, c.Viewer())
+	one := tree([]domain.Comment{m}, c.Viewer())
 	t.Linked, one[0].ReadOnly = &one[0], c.Suspended()
 	return nil
 }
 
-func isMine(v ticketing.Viewer, author ticketing.ID) bool { return !v.ID.IsZero() && v.ID == author }
+func isMine(v domain.Viewer, author domain.ID) bool { return !v.ID.IsZero() && v.ID == author }
 
 // tree puts replies behind their parents, as far as both are on the page. Parents come before their replies.
-func tree(comments []ticketing.Comment, v ticketing.Viewer) []threadComment {
-	here := make(map[ticketing.ID]bool, len(comments))
-	replies := make(map[ticketing.ID][]int)
+func tree(comments []domain.Comment, v domain.Viewer) []threadComment {
+	here := make(map[domain.ID]bool, len(comments))
+	replies := make(map[domain.ID][]int)
 	for i := range comments {
 		parent := comments[i].Parent
 		if !here[parent] {
-			parent = ticketing.ID{}
+			parent = domain.ID{}
 		}
 		replies[parent] = append(replies[parent], i)
 		here[comments[i].ID] = true
 	}
 	out := make([]threadComment, 0, len(comments))
-	var walk func(parent ticketing.ID, level int)
-	walk = func(parent ticketing.ID, level int) {
+	var walk func(parent domain.ID, level int)
+	walk = func(parent domain.ID, level int) {
 		for _, i := range replies[parent] {
 			author := comments[i].Author.ID
 			out = append(out, threadComment{Comment: comments[i], Level: min(level, maxLevel),
@@ -227,6 +227,6 @@ func tree(comments []ticketing.Comment, v ticketing.Viewer) []threadComment {
 			walk(comments[i].ID, level+1)
 		}
 	}
-	walk(ticketing.ID{}, 0)
+	walk(domain.ID{}, 0)
 	return out
 }

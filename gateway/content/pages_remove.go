@@ -3,10 +3,10 @@ package content
 import (
 	"net/http"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/gateway/edge"
 	"ticketing/gateway/web"
-	"ticketing/internal/markdown"
+	"ticketing/internal/text/markdown"
 )
 
 // removal is what the page before an item disappears shows: authors delete what they wrote, moderators remove what others did.
@@ -20,12 +20,12 @@ type removal struct {
 	Reason  string // what the form holds
 }
 
-func (g *Handlers) postRemoval(c *edge.Call) (ticketing.Post, *removal, error) {
+func (g *Handlers) postRemoval(c *edge.Call) (domain.Post, *removal, error) {
 	p, err := g.ownPost(c)
 	return p, &removal{"post", isMine(c.Viewer(), p.Author.ID), p.Author.Name, p.Title, "/posts/" + p.ID.String(), p.Moved, ""}, err
 }
 
-func (g *Handlers) commentRemoval(c *edge.Call) (ticketing.Comment, *removal, error) {
+func (g *Handlers) commentRemoval(c *edge.Call) (domain.Comment, *removal, error) {
 	m, err := g.ownComment(c)
 	return m, &removal{"comment", isMine(c.Viewer(), m.Author.ID), m.Author.Name, markdown.Plain(m.Format, m.Text),
 		web.LinkToComment(m.Post, m.ID), m.Moved, ""}, err
@@ -64,18 +64,18 @@ func (g *Handlers) showRemoval(c *edge.Call, status int, r *removal, f *web.Faul
 }
 
 // removing reads the form of that page. Its author needs to know why something was removed.
-func removing(c *edge.Call, r *removal, id ticketing.ID) (cmd ticketing.DeleteItem, err error) {
+func removing(c *edge.Call, r *removal, id domain.ID) (cmd domain.DeleteItem, err error) {
 	f, err := c.Form()
 	if err != nil {
 		return cmd, err
 	}
-	cmd = ticketing.DeleteItem{By: c.Who.Principal(), ID: id}
+	cmd = domain.DeleteItem{By: c.Who.Principal(), ID: id}
 	if cmd.Meta, cmd.IfMatch, err = change(c, f); err != nil || r.Mine {
 		return cmd, err
 	}
 	r.Reason, r.Version = web.Reason(f, "reason"), cmd.IfMatch
 	cmd.Reason = r.Reason
-	return cmd, ticketing.CheckTicketText("reason", r.Reason)
+	return cmd, domain.CheckTicketText("reason", r.Reason)
 }
 
 func (g *Handlers) RemovePost(c *edge.Call) error {
@@ -84,12 +84,12 @@ func (g *Handlers) RemovePost(c *edge.Call) error {
 		return err
 	}
 	cmd, err := removing(c, r, p.ID)
-	var done ticketing.PostChange
+	var done domain.PostChange
 	if err == nil {
 		done, err = g.deletePost(c, cmd)
 	}
 	if err != nil {
-		err = ticketing.Wrap("gateway.removePost", err)
+		err = domain.Wrap("gateway.removePost", err)
 		return g.ShowAgain(c, err, func(status int, f *web.Faults) error { return g.showRemoval(c, status, r, f) })
 	}
 	c.SetPosition(done.Position)
@@ -105,12 +105,12 @@ func (g *Handlers) RemoveComment(c *edge.Call) error {
 		return err
 	}
 	cmd, err := removing(c, r, m.ID)
-	var done ticketing.CommentChange
+	var done domain.CommentChange
 	if err == nil {
 		done, err = g.deleteComment(c, cmd)
 	}
 	if err != nil {
-		err = ticketing.Wrap("gateway.removeComment", err)
+		err = domain.Wrap("gateway.removeComment", err)
 		return g.ShowAgain(c, err, func(status int, f *web.Faults) error { return g.showRemoval(c, status, r, f) })
 	}
 	c.SetPosition(done.Position)
@@ -121,7 +121,7 @@ func (g *Handlers) RemoveComment(c *edge.Call) error {
 }
 
 // removedNotice names the notice, and the ticket by which the removal can be taken back.
-func removedNotice(name string, r *ticketing.Removal) string {
+func removedNotice(name string, r *domain.Removal) string {
 	if r == nil {
 		return name
 	}

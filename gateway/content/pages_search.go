@@ -6,7 +6,7 @@ import (
 	"net/url"
 	"time"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/gateway/edge"
 	"ticketing/gateway/web"
 )
@@ -17,7 +17,7 @@ type searchView struct {
 	Asked bool
 	Whole bool   // the reader may see what is not published
 	By    string // the author's name, if the search is for theirs
-	Hits  []ticketing.SearchHit
+	Hits  []domain.SearchHit
 }
 
 // A choice is a row of links that narrow a search.
@@ -93,8 +93,8 @@ func (g *Handlers) SearchPage(c *edge.Call) error {
 		out.Set("within", within)
 	}
 	v := web.View{Title: "Search", Tab: "search", Data: &out}
-	if len(s.Text) > ticketing.MaxSearch {
-		v.Faults = &web.Faults{Fields: []ticketing.FieldError{{Field: "q", Message: "Search for at most 200 characters."}}}
+	if len(s.Text) > domain.MaxSearch {
+		v.Faults = &web.Faults{Fields: []domain.FieldError{{Field: "q", Message: "Search for at most 200 characters."}}}
 		return g.Render(c, http.StatusBadRequest, "search.html", v)
 	}
 	if !s.Author.IsZero() {
@@ -110,7 +110,7 @@ func (g *Handlers) SearchPage(c *edge.Call) error {
 		}
 		found, err := g.Services.Query.Find(c.Context(), c.Viewer(), out.SearchFilter, page)
 		if err != nil {
-			return ticketing.Wrap("gateway.searchPage", err)
+			return domain.Wrap("gateway.searchPage", err)
 		}
 		out.Hits = found.Hits
 		web.Links(c, &v, "/search?"+out.Encode(), page, c.Next(scope, found.Next))

@@ -3,7 +3,7 @@ package content
 import (
 	"net/http"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/gateway/edge"
 	"ticketing/gateway/web"
 )
@@ -19,13 +19,13 @@ type writing struct {
 	Version uint64 // of the item that is changed
 	Author  string // of it, if a moderator changes what somebody else wrote
 	Reason  string // for that
-	Format  ticketing.TextFormat
+	Format  domain.TextFormat
 	Preview *web.Written // of the text; nil: nobody has asked for it
 }
 
 // preview returns how a text will look if its form asks for that instead of sending it. What the browser keeps of the
 // text stays there.
-func preview(c *edge.Call, f *edge.Form, format ticketing.TextFormat, text string) *web.Written {
+func preview(c *edge.Call, f *edge.Form, format domain.TextFormat, text string) *web.Written {
 	if f.Get("preview") == "" {
 		return nil
 	}
@@ -39,11 +39,11 @@ func (w *writing) checkReason() error {
 	if w.Author == "" {
 		return nil
 	}
-	return ticketing.CheckTicketText("reason", w.Reason)
+	return domain.CheckTicketText("reason", w.Reason)
 }
 
 // otherAuthor is the name of an item's author, "" if that is who looks at it.
-func otherAuthor(c *edge.Call, a ticketing.Author) string {
+func otherAuthor(c *edge.Call, a domain.Author) string {
 	if isMine(c.Viewer(), a.ID) {
 		return ""
 	}
@@ -104,23 +104,23 @@ func (g *Handlers) NewComment(c *edge.Call) error {
 }
 
 // ownPost reads the post that somebody is about to change.
-func (g *Handlers) ownPost(c *edge.Call) (ticketing.Post, error) {
+func (g *Handlers) ownPost(c *edge.Call) (domain.Post, error) {
 	id, err := c.ID("post")
 	if err != nil {
-		return ticketing.Post{}, err
+		return domain.Post{}, err
 	}
 	p, err := g.Post(c, id)
 	if err == nil && !c.Viewer().Sees(p.Author.ID) {
-		err = ticketing.Errorf(ticketing.Forbidden, "Only the author may change this post.")
+		err = domain.Errorf(domain.Forbidden, "Only the author may change this post.")
 	}
 	return p, err
 }
 
 // ownComment reads the comment that somebody is about to change.
-func (g *Handlers) ownComment(c *edge.Call) (ticketing.Comment, error) {
+func (g *Handlers) ownComment(c *edge.Call) (domain.Comment, error) {
 	m, err := g.comment(c)
 	if err == nil && !c.Viewer().Sees(m.Author.ID) {
-		err = ticketing.Errorf(ticketing.Forbidden, "Only the author may change this comment.")
+		err = domain.Errorf(domain.Forbidden, "Only the author may change this comment.")
 	}
 	return m, err
 }
@@ -171,17 +171,17 @@ func (g *Handlers) ChangePost(c *edge.Call) error {
 		return g.showEditPost(c, http.StatusOK, &w, nil)
 	}
 	if err == nil {
-		err = ticketing.CheckPost(w.Title, w.Text)
+		err = domain.CheckPost(w.Title, w.Text)
 	}
 	if err == nil {
 		err = w.checkReason()
 	}
-	var changed ticketing.PostChange
+	var changed domain.PostChange
 	if err == nil {
-		changed, err = g.Services.Posts.EditPost(c.Context(), ticketing.EditPost{
+		changed, err = g.Services.Posts.EditPost(c.Context(), domain.EditPost{
 			Meta: meta, By: c.Who.Principal(), ID: p.ID, Title: w.Title, Body: w.Text, IfMatch: match, Reason: w.Reason,
 		})
-		err = ticketing.Wrap(op, err)
+		err = domain.Wrap(op, err)
 	}
 	if err != nil {
 		return g.ShowAgain(c, err, func(status int, f *web.Faults) error { return g.showEditPost(c, status, &w, f) })
@@ -191,10 +191,10 @@ func (g *Handlers) ChangePost(c *edge.Call) error {
 }
 
 // change reads what every form that changes an item carries: the version that was seen, and the key.
-func change(c *edge.Call, f *edge.Form) (ticketing.Meta, uint64, error) {
+func change(c *edge.Call, f *edge.Form) (domain.Meta, uint64, error) {
 	match, err := edge.FormVersion(f)
 	if err != nil {
-		return ticketing.Meta{}, 0, err
+		return domain.Meta{}, 0, err
 	}
 	meta, err := c.Meta()
 	return meta, match, err
@@ -241,17 +241,17 @@ func (g *Handlers) ChangeComment(c *edge.Call) error {
 		return g.showEditComment(c, http.StatusOK, &w, nil)
 	}
 	if err == nil {
-		err = ticketing.CheckComment(w.Text)
+		err = domain.CheckComment(w.Text)
 	}
 	if err == nil {
 		err = w.checkReason()
 	}
-	var changed ticketing.CommentChange
+	var changed domain.CommentChange
 	if err == nil {
-		changed, err = g.Services.Comments.EditComment(c.Context(), ticketing.EditComment{
+		changed, err = g.Services.Comments.EditComment(c.Context(), domain.EditComment{
 			Meta: meta, By: c.Who.Principal(), ID: m.ID, Text: w.Text, IfMatch: match, Reason: w.Reason,
 		})
-		err = ticketing.Wrap("gateway.changeComment", err)
+		err = domain.Wrap("gateway.changeComment", err)
 	}
 	if err != nil {
 		return g.ShowAgain(c, err, func(status int, f *web.Faults) error { return g.showEditComment(c, status, &w, f) })

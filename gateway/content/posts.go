@@ -4,17 +4,17 @@ import (
 	"cmp"
 	"encoding/binary"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/gateway/edge"
 )
 
 // postInput is what a post says, in JSON or in a form.
 type postInput struct {
-	Title  string               `json:"title"`
-	Body   string               `json:"body"`
-	Locale string               `json:"locale"`
-	Format ticketing.TextFormat `json:"format"`
-	Space  string               `json:"space"`
+	Title  string            `json:"title"`
+	Body   string            `json:"body"`
+	Locale string            `json:"locale"`
+	Format domain.TextFormat `json:"format"`
+	Space  string            `json:"space"`
 }
 
 func (g *Handlers) CreatePost(c *edge.Call) error {
@@ -29,9 +29,9 @@ func (g *Handlers) CreatePost(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	p := ticketing.Post{
+	p := domain.Post{
 		ID: made.ID, Author: c.Author(), Title: in.Title, Body: in.Body,
-		Content: ticketing.Content{Rev: 1, Moved: 1, Status: made.Status, CreatedAt: made.CreatedAt, Locale: in.Locale,
+		Content: domain.Content{Rev: 1, Moved: 1, Status: made.Status, CreatedAt: made.CreatedAt, Locale: in.Locale,
 			Format: in.Format, Space: c.Slug()},
 	}
 	c.SetPosition(made.Position)
@@ -42,38 +42,38 @@ func (g *Handlers) CreatePost(c *edge.Call) error {
 }
 
 // publish makes a post of who asks, and fills in its locale.
-func (g *Handlers) publish(c *edge.Call, in *postInput) (ticketing.Created, error) {
-	if err := ticketing.CheckPost(in.Title, in.Body); err != nil {
-		return ticketing.Created{}, err
+func (g *Handlers) publish(c *edge.Call, in *postInput) (domain.Created, error) {
+	if err := domain.CheckPost(in.Title, in.Body); err != nil {
+		return domain.Created{}, err
 	}
 	err := c.Takes(in.Format)
 	if err != nil {
-		return ticketing.Created{}, err
+		return domain.Created{}, err
 	}
 	if in.Locale, err = c.Locale(in.Locale); err != nil {
-		return ticketing.Created{}, err
+		return domain.Created{}, err
 	}
 	meta, err := c.Meta()
 	if err != nil {
-		return ticketing.Created{}, err
+		return domain.Created{}, err
 	}
 	if err := c.ChargeSpace(1); err != nil {
-		return ticketing.Created{}, err
+		return domain.Created{}, err
 	}
 	author := c.Author()
 	key, _ := c.IdempotencyKey() // meta has checked it
-	slot := ticketing.PostSlot(author.ID, key, binary.BigEndian.AppendUint64(nil, edge.Entropy()))
-	cmd := ticketing.CreatePost{Meta: meta, ID: c.NewID(slot, meta), Author: author, Title: in.Title, Body: in.Body,
+	slot := domain.PostSlot(author.ID, key, binary.BigEndian.AppendUint64(nil, edge.Entropy()))
+	cmd := domain.CreatePost{Meta: meta, ID: c.NewID(slot, meta), Author: author, Title: in.Title, Body: in.Body,
 		Locale: in.Locale, Roles: c.Who.Principal().Roles, Format: in.Format, Space: c.Slug()}
 	made, err := g.Services.Posts.CreatePost(c.Context(), cmd)
-	return made, ticketing.Wrap("gateway.publish", err)
+	return made, domain.Wrap("gateway.publish", err)
 }
 
 // Post reads a path's post as the viewer may see it: their own and moderators' whole, others' as everybody sees it.
-func (g *Handlers) Post(c *edge.Call, id ticketing.ID) (ticketing.Post, error) {
+func (g *Handlers) Post(c *edge.Call, id domain.ID) (domain.Post, error) {
 	p, err := g.Services.Posts.Post(c.Context(), id)
 	if err != nil {
-		return p, ticketing.Wrap("gateway.post", err)
+		return p, domain.Wrap("gateway.post", err)
 	}
 	who, err := c.In(p.Space)
 	if err != nil {
@@ -84,7 +84,7 @@ func (g *Handlers) Post(c *edge.Call, id ticketing.ID) (ticketing.Post, error) {
 }
 
 // showPost returns a post as the viewer may see it, or NotFound.
-func showPost(p ticketing.Post, v ticketing.Viewer) (ticketing.Post, error) {
+func showPost(p domain.Post, v domain.Viewer) (domain.Post, error) {
 	if p.Deleted {
 		return p, edge.NotFound()
 	}
@@ -110,9 +110,9 @@ func (g *Handlers) GetPost(c *edge.Call) error {
 	return g.sendPost(c, &p)
 }
 
-func (g *Handlers) sendPost(c *edge.Call, p *ticketing.Post) error {
+func (g *Handlers) sendPost(c *edge.Call, p *domain.Post) error {
 	var comments uint32
-	if t, err := g.Services.Query.Thread(c.Context(), c.Viewer(), p.ID, ticketing.Page{Limit: 1}); err == nil {
+	if t, err := g.Services.Query.Thread(c.Context(), c.Viewer(), p.ID, domain.Page{Limit: 1}); err == nil {
 		comments = t.Post.Comments
 	}
 	if c.Item(p.Moved) && c.IsGet() {
@@ -136,7 +136,7 @@ func (g *Handlers) EditPost(c *edge.Call) error {
 		return err
 	}
 	if in.Title == nil && in.Body == nil {
-		return ticketing.Errorf(ticketing.BadRequest, "Send a title, a body, or both.")
+		return domain.Errorf(domain.BadRequest, "Send a title, a body, or both.")
 	}
 	match, err := c.IfMatch()
 	if err != nil {
@@ -146,13 +146,13 @@ func (g *Handlers) EditPost(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	cmd := ticketing.EditPost{Meta: meta, By: c.Who.Principal(), ID: id, IfMatch: match, Reason: in.Reason}
+	cmd := domain.EditPost{Meta: meta, By: c.Who.Principal(), ID: id, IfMatch: match, Reason: in.Reason}
 	if cmd.Title, cmd.Body, err = g.merge(c, id, in.Title, in.Body); err != nil {
 		return err
 	}
 	changed, err := g.Services.Posts.EditPost(c.Context(), cmd)
 	if err != nil {
-		return ticketing.Wrap("gateway.editPost", err)
+		return domain.Wrap("gateway.editPost", err)
 	}
 	c.SetPosition(changed.Position)
 	g.NewestName(c, &changed.Post.Author)
@@ -160,7 +160,7 @@ func (g *Handlers) EditPost(c *edge.Call) error {
 }
 
 // merge takes what an edit leaves out from the post as it is, and checks the result.
-func (g *Handlers) merge(c *edge.Call, id ticketing.ID, title, body *string) (string, string, error) {
+func (g *Handlers) merge(c *edge.Call, id domain.ID, title, body *string) (string, string, error) {
 	if title == nil || body == nil {
 		p, err := g.Post(c, id)
 		if err != nil {
@@ -172,7 +172,7 @@ func (g *Handlers) merge(c *edge.Call, id ticketing.ID, title, body *string) (st
 			body = &p.Body
 		}
 	}
-	return *title, *body, ticketing.CheckPost(*title, *body)
+	return *title, *body, domain.CheckPost(*title, *body)
 }
 
 func (g *Handlers) DeletePost(c *edge.Call) error {
@@ -197,10 +197,10 @@ func (g *Handlers) DeletePost(c *edge.Call) error {
 			return cmp.Or(err, edge.NotFound())
 		}
 	}
-	changed, err := g.deletePost(c, ticketing.DeleteItem{Meta: meta, By: c.Who.Principal(), ID: id, IfMatch: match,
+	changed, err := g.deletePost(c, domain.DeleteItem{Meta: meta, By: c.Who.Principal(), ID: id, IfMatch: match,
 		Reason: why})
 	if err != nil {
-		return ticketing.Wrap("gateway.deletePost", err)
+		return domain.Wrap("gateway.deletePost", err)
 	}
 	c.SetPosition(changed.Position)
 	c.SetStatusCode(204)

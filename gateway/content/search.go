@@ -5,20 +5,20 @@ import (
 	"strings"
 	"time"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/gateway/edge"
 )
 
 // A search is what somebody looks for, as the address has it.
 type search struct {
-	ticketing.SearchFilter
+	domain.SearchFilter
 	url.Values // of the address, without the page
 }
 
 // searchOf reads ?q=, author=, kind= and status=.
 func searchOf(c *edge.Call) (s search, err error) {
 	s.Values = url.Values{}
-	if s.Space = c.Slug(); s.Space != ticketing.FirstSpace {
+	if s.Space = c.Slug(); s.Space != domain.FirstSpace {
 		s.Set("space", s.Space)
 	}
 	for _, name := range []string{"q", "author", "kind", "status"} {
@@ -34,20 +34,20 @@ func searchOf(c *edge.Call) (s search, err error) {
 		case "q":
 			s.Text = value
 		case "author":
-			if s.Author, err = ticketing.ParseID(value); err != nil {
-				return s, ticketing.InvalidField("author", "This is not an id.")
+			if s.Author, err = domain.ParseID(value); err != nil {
+				return s, domain.InvalidField("author", "This is not an id.")
 			}
 		case "kind":
 			if value != "post" && value != "comment" {
-				return s, ticketing.InvalidField("kind", "Search for a post or a comment.")
+				return s, domain.InvalidField("kind", "Search for a post or a comment.")
 			}
-			s.Kind = ticketing.KindPost
+			s.Kind = domain.KindPost
 			if value == "comment" {
-				s.Kind = ticketing.KindComment
+				s.Kind = domain.KindComment
 			}
 		case "status":
-			if s.Status.UnmarshalText([]byte(value)) != nil || s.Status == ticketing.Pending {
-				return s, ticketing.InvalidField("status", "Search for approved, held or rejected texts.")
+			if s.Status.UnmarshalText([]byte(value)) != nil || s.Status == domain.Pending {
+				return s, domain.InvalidField("status", "Search for approved, held or rejected texts.")
 			}
 		}
 	}
@@ -72,7 +72,7 @@ func (s *search) times(c *edge.Call) error {
 			*to, err = time.Parse(time.RFC3339, value)
 		}
 		if err != nil {
-			return ticketing.InvalidField(name, "Give a day such as 2026-12-31, or a time such as 2026-12-31T18:00:00Z.")
+			return domain.InvalidField(name, "Give a day such as 2026-12-31, or a time such as 2026-12-31T18:00:00Z.")
 		}
 	}
 	return nil
@@ -90,8 +90,8 @@ func (g *Handlers) Search(c *edge.Call) error {
 	if err := s.times(c); err != nil {
 		return err
 	}
-	if strings.TrimSpace(s.Text) == "" || len(s.Text) > ticketing.MaxSearch {
-		return ticketing.InvalidField("q", "Enter 1 to %d bytes to search for.", ticketing.MaxSearch)
+	if strings.TrimSpace(s.Text) == "" || len(s.Text) > domain.MaxSearch {
+		return domain.InvalidField("q", "Enter 1 to %d bytes to search for.", domain.MaxSearch)
 	}
 	scope := "search/" + s.Encode()
 	page, err := c.Page(scope)
@@ -100,7 +100,7 @@ func (g *Handlers) Search(c *edge.Call) error {
 	}
 	found, err := g.Services.Query.Find(c.Context(), c.Viewer(), s.SearchFilter, page)
 	if err != nil {
-		return ticketing.Wrap("gateway.search", err)
+		return domain.Wrap("gateway.search", err)
 	}
 	c.SendLine(200, edge.AppendHits(make([]byte, 0, 1024), found.Hits, c.Next(scope, found.Next)))
 	return nil

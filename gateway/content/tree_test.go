@@ -3,16 +3,16 @@ package content
 import (
 	"testing"
 
-	"ticketing"
+	"ticketing/domain"
 )
 
 func TestTreeKeepsEveryComment(t *testing.T) {
-	id := func(n uint64) ticketing.ID {
-		return ticketing.NewID(1, ticketing.NewID(0, ticketing.ID{}.Time(), 0).Time(), n)
+	id := func(n uint64) domain.ID {
+		return domain.NewID(1, domain.NewID(0, domain.ID{}.Time(), 0).Time(), n)
 	}
-	got := tree([]ticketing.Comment{
+	got := tree([]domain.Comment{
 		{ID: id(1)}, {ID: id(2)}, {ID: id(3), Parent: id(1)}, {ID: id(4), Parent: id(9)}, {ID: id(5), Parent: id(3)}, {ID: id(6), Parent: id(6)},
-	}, ticketing.Viewer{})
+	}, domain.Viewer{})
 	var order []byte
 	for _, c := range got {
 		order = append(order, '0'+c.ID[15], ':', '0'+byte(c.Level), ' ')

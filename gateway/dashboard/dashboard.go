@@ -1,13 +1,13 @@
-package own
+package dashboard
 
 import (
 	"time"
 
-	"ticketing"
 	"ticketing/api"
+	"ticketing/domain"
 	"ticketing/gateway/edge"
 	"ticketing/gateway/web"
-	"ticketing/internal/markdown"
+	"ticketing/internal/text/markdown"
 )
 
 // OwnPosts lists the caller's posts, each with its status and the reason.
@@ -26,7 +26,7 @@ func (g *Handlers) OwnPosts(c *edge.Call) error {
 	}
 	f, err := g.Services.Query.OwnPosts(c.Context(), c.Who.User, only, page)
 	if err != nil {
-		return ticketing.Wrap("gateway.ownPosts", err)
+		return domain.Wrap("gateway.ownPosts", err)
 	}
 	c.SendLine(200, edge.AppendFeed(make([]byte, 0, 1024), f.Posts, c.Next(scope, f.Next)))
 	return nil
@@ -48,32 +48,32 @@ func (g *Handlers) OwnComments(c *edge.Call) error {
 	}
 	f, err := g.Services.Query.OwnComments(c.Context(), c.Who.User, only, page)
 	if err != nil {
-		return ticketing.Wrap("gateway.ownComments", err)
+		return domain.Wrap("gateway.ownComments", err)
 	}
 	c.SendLine(200, edge.AppendComments(make([]byte, 0, 1024), f.Comments, nil, c.Next(scope, f.Next)))
 	return nil
 }
 
 // noticeOf is a notice as the API shows it.
-func noticeOf(n *ticketing.Notice) api.Notice {
+func noticeOf(n *domain.Notice) api.Notice {
 	v := api.Notice{Kind: n.Kind.String(), At: n.At.UTC(), Read: n.Read}
 	switch {
 	case n.Post != nil:
-		v.SubjectKind, v.Subject, v.Excerpt, v.Reason = ticketing.KindPost.String(), n.Post.ID, web.Excerpt(n.Post.Title), n.Post.Reason
-		if a := n.Post.Amendment; a != nil && n.Kind == ticketing.NoticeEdited {
+		v.SubjectKind, v.Subject, v.Excerpt, v.Reason = domain.KindPost.String(), n.Post.ID, web.Excerpt(n.Post.Title), n.Post.Reason
+		if a := n.Post.Amendment; a != nil && n.Kind == domain.NoticeEdited {
 			v.Reason, v.Before = a.Reason, &api.Words{Title: a.Title, Text: markdown.Plain(n.Post.Format, a.Text)}
 		}
 	case n.Comment != nil:
-		v.SubjectKind, v.Subject, v.PostID = ticketing.KindComment.String(), n.Comment.ID, n.Comment.Post
+		v.SubjectKind, v.Subject, v.PostID = domain.KindComment.String(), n.Comment.ID, n.Comment.Post
 		v.Excerpt, v.Reason = web.Excerpt(markdown.Plain(n.Comment.Format, n.Comment.Text)), n.Comment.Reason
-		if n.Kind == ticketing.NoticeReply {
+		if n.Kind == domain.NoticeReply {
 			v.By = &n.Comment.Author
 		}
-		if a := n.Comment.Amendment; a != nil && n.Kind == ticketing.NoticeEdited {
+		if a := n.Comment.Amendment; a != nil && n.Kind == domain.NoticeEdited {
 			v.Reason, v.Before = a.Reason, &api.Words{Text: markdown.Plain(n.Comment.Format, a.Text)}
 		}
 	case n.Ticket != nil:
-		v.SubjectKind, v.Subject, v.Outcome, v.Reason = ticketing.KindTicket.String(), n.Ticket.ID, n.Ticket.Outcome, n.Ticket.Note
+		v.SubjectKind, v.Subject, v.Outcome, v.Reason = domain.KindTicket.String(), n.Ticket.ID, n.Ticket.Outcome, n.Ticket.Note
 	}
 	return v
 }
@@ -90,7 +90,7 @@ func (g *Handlers) Notices(c *edge.Call) error {
 	}
 	f, err := g.NoticesOf(c, page)
 	if err != nil {
-		return ticketing.Wrap("gateway.notices", err)
+		return domain.Wrap("gateway.notices", err)
 	}
 	out := api.Notices{List: api.List[api.Notice]{Items: make([]api.Notice, len(f.Notices)), Next: c.Next(scope, f.Next)}, Unread: f.Unread}
 	for i := range f.Notices {
@@ -108,15 +108,15 @@ func (g *Handlers) ReadNotices(c *edge.Call) error {
 		return err
 	}
 	if in.UpTo.IsZero() {
-		return ticketing.InvalidField("upTo", "Give the time of the newest notice that was read.")
+		return domain.InvalidField("upTo", "Give the time of the newest notice that was read.")
 	}
 	meta, err := c.Meta()
 	if err != nil {
 		return err
 	}
-	pos, err := g.Services.Users.ReadNotices(c.Context(), ticketing.ReadNotices{Meta: meta, User: c.Who.User, UpTo: in.UpTo.UTC().Truncate(time.Millisecond)})
+	pos, err := g.Services.Users.ReadNotices(c.Context(), domain.ReadNotices{Meta: meta, User: c.Who.User, UpTo: in.UpTo.UTC().Truncate(time.Millisecond)})
 	if err != nil {
-		return ticketing.Wrap("gateway.readNotices", err)
+		return domain.Wrap("gateway.readNotices", err)
 	}
 	c.SetPosition(pos)
 	c.SetStatusCode(204)

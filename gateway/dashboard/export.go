@@ -1,14 +1,14 @@
-package own
+package dashboard
 
 import (
 	"time"
 
-	"ticketing"
 	"ticketing/api"
+	"ticketing/domain"
 	"ticketing/gateway/account"
 	"ticketing/gateway/edge"
 	"ticketing/gateway/tickets"
-	"ticketing/internal/markdown"
+	"ticketing/internal/text/markdown"
 )
 
 // exported is everything that is kept about whoever is signed in.
@@ -27,9 +27,9 @@ type exported struct {
 
 // exportedMessage is a message that the user wrote in a ticket.
 type exportedMessage struct {
-	Ticket ticketing.ID `json:"ticket"`
-	At     time.Time    `json:"at"`
-	Text   string       `json:"text"`
+	Ticket domain.ID `json:"ticket"`
+	At     time.Time `json:"at"`
+	Text   string    `json:"text"`
 }
 
 // ExportMe answers with the user's data as a file.
@@ -49,7 +49,7 @@ func (g *Handlers) export(c *edge.Call) (*exported, error) {
 	const op = "gateway.export"
 	u, err := g.Services.Users.User(c.Context(), c.Who.User)
 	if err != nil {
-		return nil, ticketing.Wrap(op, err)
+		return nil, domain.Wrap(op, err)
 	}
 	out := &exported{ExportedAt: c.At, Account: account.UserOf(u, c.At), Spaces: map[string]string{}}
 	if out.Sessions, err = g.account.SessionsOf(c); err != nil {
@@ -62,8 +62,8 @@ func (g *Handlers) export(c *edge.Call) (*exported, error) {
 	for slug, roles := range memberships {
 		out.Spaces[slug] = roles.SpaceRole()
 	}
-	err = eachPage(func(p ticketing.Page) (string, error) {
-		found, err := g.Services.Query.Tickets(c.Context(), ticketing.TicketFilter{Opener: c.Who.User}, p)
+	err = eachPage(func(p domain.Page) (string, error) {
+		found, err := g.Services.Query.Tickets(c.Context(), domain.TicketFilter{Opener: c.Who.User}, p)
 		for i := range found.Tickets {
 			if err := g.exportTicket(c, &found.Tickets[i], out); err != nil {
 				return "", err
@@ -74,23 +74,23 @@ func (g *Handlers) export(c *edge.Call) (*exported, error) {
 	if err == nil {
 		err = g.exportItems(c, out)
 	}
-	return out, ticketing.Wrap(op, err)
+	return out, domain.Wrap(op, err)
 }
 
 // exportTicket adds a ticket and the user's messages in it. The text of a report is the user's own, even if another
 // user reported first.
-func (g *Handlers) exportTicket(c *edge.Call, t *ticketing.Ticket, out *exported) error {
+func (g *Handlers) exportTicket(c *edge.Call, t *domain.Ticket, out *exported) error {
 	found, err := g.Services.Tickets.Case(c.Context(), t.ID)
-	if err != nil && ticketing.KindOf(err) != ticketing.NotFound { // NotFound: purged since it was listed
+	if err != nil && domain.KindOf(err) != domain.NotFound { // NotFound: purged since it was listed
 		return err
 	}
 	view := tickets.TicketOf(t, c.Viewer(), c.At)
 	for _, e := range found.Timeline {
 		switch {
 		case e.By.ID != c.Who.User:
-		case e.Kind == ticketing.EntryJoined:
+		case e.Kind == domain.EntryJoined:
 			view.Text = e.Text
-		case e.Kind == ticketing.EntryMessage:
+		case e.Kind == domain.EntryMessage:
 			out.Messages = append(out.Messages, exportedMessage{t.ID, e.At.UTC(), e.Text})
 		}
 	}
@@ -100,11 +100,11 @@ func (g *Handlers) exportTicket(c *edge.Call, t *ticketing.Ticket, out *exported
 
 // exportItems adds what the user wrote.
 func (g *Handlers) exportItems(c *edge.Call, out *exported) error {
-	err := eachPage(func(p ticketing.Page) (string, error) {
+	err := eachPage(func(p domain.Page) (string, error) {
 		found, err := g.Services.Query.OwnPosts(c.Context(), c.Who.User, 0, p)
 		for i := range found.Posts {
 			p := edge.FeedPostOf(&found.Posts[i])
-			p.Body, p.Format = markdown.Plain(p.Format, p.Body), ticketing.PlainText
+			p.Body, p.Format = markdown.Plain(p.Format, p.Body), domain.PlainText
 			out.Posts = append(out.Posts, p)
 		}
 		return found.Next, err
@@ -112,11 +112,11 @@ func (g *Handlers) exportItems(c *edge.Call, out *exported) error {
 	if err != nil {
 		return err
 	}
-	return eachPage(func(p ticketing.Page) (string, error) {
+	return eachPage(func(p domain.Page) (string, error) {
 		found, err := g.Services.Query.OwnComments(c.Context(), c.Who.User, 0, p)
 		for i := range found.Comments {
 			m := edge.CommentOf(&found.Comments[i])
-			m.Text, m.Format = markdown.Plain(m.Format, m.Text), ticketing.PlainText
+			m.Text, m.Format = markdown.Plain(m.Format, m.Text), domain.PlainText
 			out.Comments = append(out.Comments, m)
 		}
 		return found.Next, err
@@ -124,8 +124,8 @@ func (g *Handlers) exportItems(c *edge.Call, out *exported) error {
 }
 
 // eachPage reads a list to its end. read returns where the next page begins, or "".
-func eachPage(read func(ticketing.Page) (string, error)) error {
-	p := ticketing.Page{Limit: ticketing.MaxLimit}
+func eachPage(read func(domain.Page) (string, error)) error {
+	p := domain.Page{Limit: domain.MaxLimit}
 	for {
 		next, err := read(p)
 		if err != nil || next == "" {

@@ -1,5 +1,5 @@
-// Package own serves what is the caller's own: posts, comments, notices, the dashboard, the export.
-package own
+// Package dashboard serves what is the caller's own: posts, comments, notices, the dashboard, the export.
+package dashboard
 
 import (
 	"ticketing/gateway/account"

@@ -1,4 +1,4 @@
-package own
+package dashboard
 
 import (
 	"context"
@@ -6,7 +6,7 @@ import (
 	"slices"
 	"time"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/gateway/account"
 	"ticketing/gateway/edge"
 	"ticketing/gateway/web"
@@ -17,10 +17,10 @@ const dashboardLength = 5
 
 // dashboard is what the page of one's own things shows.
 type dashboard struct {
-	Posts    []ticketing.FeedPost
-	Comments []ticketing.Comment
+	Posts    []domain.FeedPost
+	Comments []domain.Comment
 	Tickets  []web.OwnTicket
-	Notices  []ticketing.Notice
+	Notices  []domain.Notice
 	Unread   int
 	Verified bool
 	CanMail  bool
@@ -41,11 +41,11 @@ func (g *Handlers) waiting(c *edge.Call) ([]waits, error) {
 	}
 	totals, err := c.TotalsIn(moderated)
 	if err != nil {
-		return nil, ticketing.Wrap("gateway.waiting", err)
+		return nil, domain.Wrap("gateway.waiting", err)
 	}
 	var all []waits
-	for _, kind := range ticketing.TicketKinds {
-		if n := totals.Open[kind.String()]; n > 0 && (kind != ticketing.TicketRule || c.Operates()) {
+	for _, kind := range domain.TicketKinds {
+		if n := totals.Open[kind.String()]; n > 0 && (kind != domain.TicketRule || c.Operates()) {
 			all = append(all, waits{kind.String(), n})
 		}
 	}
@@ -57,18 +57,18 @@ func (g *Handlers) DashboardPage(c *edge.Call) error {
 	if err := c.AwaitPosition(); err != nil {
 		return err
 	}
-	first := ticketing.Page{Limit: dashboardLength}
+	first := domain.Page{Limit: dashboardLength}
 	posts, err := g.Services.Query.OwnPosts(c.Context(), c.Who.User, 0, first)
 	if err != nil {
-		return ticketing.Wrap(op, err)
+		return domain.Wrap(op, err)
 	}
 	comments, err := g.Services.Query.OwnComments(c.Context(), c.Who.User, 0, first)
 	if err != nil {
-		return ticketing.Wrap(op, err)
+		return domain.Wrap(op, err)
 	}
-	tickets, err := g.Services.Query.Tickets(c.Context(), ticketing.TicketFilter{Opener: c.Who.User, State: ticketing.TicketOpen}, first)
+	tickets, err := g.Services.Query.Tickets(c.Context(), domain.TicketFilter{Opener: c.Who.User, State: domain.TicketOpen}, first)
 	if err != nil {
-		return ticketing.Wrap(op, err)
+		return domain.Wrap(op, err)
 	}
 	notices, err := g.NoticesOf(c, first)
 	if err != nil {
@@ -108,7 +108,7 @@ func (g *Handlers) ReadNoticesForm(c *edge.Call) error {
 	}
 	upTo, err := time.Parse(time.RFC3339Nano, f.Get("upTo"))
 	if err != nil {
-		return ticketing.Errorf(ticketing.BadRequest, "The form does not say up to when.")
+		return domain.Errorf(domain.BadRequest, "The form does not say up to when.")
 	}
 	if upTo.After(c.At) {
 		upTo = c.At
@@ -117,9 +117,9 @@ func (g *Handlers) ReadNoticesForm(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	pos, err := g.Services.Users.ReadNotices(c.Context(), ticketing.ReadNotices{Meta: meta, User: c.Who.User, UpTo: upTo.UTC()})
+	pos, err := g.Services.Users.ReadNotices(c.Context(), domain.ReadNotices{Meta: meta, User: c.Who.User, UpTo: upTo.UTC()})
 	if err != nil {
-		return ticketing.Wrap("gateway.readNoticesForm", err)
+		return domain.Wrap("gateway.readNoticesForm", err)
 	}
 	c.SetPosition(pos)
 	return web.SeeNotice(c, "/dashboard", "read")
@@ -130,19 +130,19 @@ type ownList struct {
 	Path     string
 	Status   string // which are shown, "" for all
 	Statuses []string
-	Posts    []ticketing.FeedPost
-	Comments []ticketing.Comment
+	Posts    []domain.FeedPost
+	Comments []domain.Comment
 }
 
 var ownStatuses = []string{"pending", "approved", "held", "rejected"}
 
 // only reads ?status=.
-func only(c *edge.Call) (ticketing.Status, string, error) {
+func only(c *edge.Call) (domain.Status, string, error) {
 	text, err := c.Query("status")
 	if err != nil || text == "" {
 		return 0, "", err
 	}
-	var s ticketing.Status
+	var s domain.Status
 	if !slices.Contains(ownStatuses, text) {
 		return 0, "", edge.NotFound()
 	}
@@ -150,7 +150,7 @@ func only(c *edge.Call) (ticketing.Status, string, error) {
 }
 
 // ownPage shows a list of one's own things; read fills it in.
-func (g *Handlers) ownPage(c *edge.Call, path, title string, read func(context.Context, ticketing.Status, ticketing.Page, *ownList) (string, error)) error {
+func (g *Handlers) ownPage(c *edge.Call, path, title string, read func(context.Context, domain.Status, domain.Page, *ownList) (string, error)) error {
 	if err := c.AwaitPosition(); err != nil {
 		return err
 	}
@@ -166,7 +166,7 @@ func (g *Handlers) ownPage(c *edge.Call, path, title string, read func(context.C
 	out := ownList{Path: path, Status: text, Statuses: ownStatuses}
 	next, err := read(c.Context(), status, page, &out)
 	if err != nil {
-		return ticketing.Wrap("gateway.ownPage", err)
+		return domain.Wrap("gateway.ownPage", err)
 	}
 	v := web.View{Title: title, Tab: "dashboard", Data: &out}
 	if text != "" {
@@ -177,7 +177,7 @@ func (g *Handlers) ownPage(c *edge.Call, path, title string, read func(context.C
 }
 
 func (g *Handlers) OwnPostsPage(c *edge.Call) error {
-	return g.ownPage(c, "/dashboard/posts", "Your posts", func(ctx context.Context, s ticketing.Status, p ticketing.Page, out *ownList) (string, error) {
+	return g.ownPage(c, "/dashboard/posts", "Your posts", func(ctx context.Context, s domain.Status, p domain.Page, out *ownList) (string, error) {
 		found, err := g.Services.Query.OwnPosts(ctx, c.Who.User, s, p)
 		out.Posts = found.Posts
 		return found.Next, err
@@ -185,7 +185,7 @@ func (g *Handlers) OwnPostsPage(c *edge.Call) error {
 }
 
 func (g *Handlers) OwnCommentsPage(c *edge.Call) error {
-	return g.ownPage(c, "/dashboard/comments", "Your comments", func(ctx context.Context, s ticketing.Status, p ticketing.Page, out *ownList) (string, error) {
+	return g.ownPage(c, "/dashboard/comments", "Your comments", func(ctx context.Context, s domain.Status, p domain.Page, out *ownList) (string, error) {
 		found, err := g.Services.Query.OwnComments(ctx, c.Who.User, s, p)
 		out.Comments = found.Comments
 		return found.Next, err

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"ticketing"
+	"ticketing/domain"
 )
 
 // admit finds the space of a request, and refuses whoever does not have the route's Access there.
@@ -15,12 +15,12 @@ func (g *Edge) admit(c *Call) error {
 	if c.Route.Where == Anywhere && a > User {
 		r, err := c.Reach(a)
 		if err == nil && !r.Any() {
-			err = ticketing.Errorf(ticketing.Forbidden, "")
+			err = domain.Errorf(domain.Forbidden, "")
 		}
 		return err
 	}
 	err := g.locate(c)
-	switch closed := ticketing.KindOf(err) == ticketing.NotFound; {
+	switch closed := domain.KindOf(err) == domain.NotFound; {
 	case err != nil && !closed:
 		return err
 	case closed && c.Who == nil && c.Route.Page: // they may be a member
@@ -28,7 +28,7 @@ func (g *Edge) admit(c *Call) error {
 	case closed && c.Who != nil && c.Who.home != "":
 		return err
 	case a > User && !a.grants(c.Who.Roles):
-		return ticketing.Errorf(ticketing.Forbidden, "")
+		return domain.Errorf(domain.Forbidden, "")
 	case closed && c.Route.Where == OfTicket, closed && c.Route.Where == OfPost && c.IsDelete():
 		c.Outsider = true
 		return nil
@@ -40,7 +40,7 @@ func (g *Edge) admit(c *Call) error {
 
 // locate makes a space the request's, as its route says.
 func (g *Edge) locate(c *Call) (err error) {
-	slug := ticketing.FirstSpace
+	slug := domain.FirstSpace
 	switch c.Route.Where {
 	case Anywhere:
 		return nil
@@ -54,11 +54,11 @@ func (g *Edge) locate(c *Call) (err error) {
 	case OfTicket, OfKey, OfWebhook:
 		slug, err = g.spaceOfThing(c)
 	}
-	if ticketing.KindOf(err) == ticketing.NotFound && (c.Who == nil || c.Who.home == "") {
+	if domain.KindOf(err) == domain.NotFound && (c.Who == nil || c.Who.home == "") {
 		return nil // the handler says what it is that there is not
 	}
 	if err != nil {
-		return ticketing.Wrap("gateway.locate", err)
+		return domain.Wrap("gateway.locate", err)
 	}
 	return c.enter(slug)
 }
@@ -79,10 +79,10 @@ func (g *Edge) spaceOfPost(c *Call) (string, error) {
 // spaceOfThing finds the space of a ticket, a key or a webhook, if the caller could be more there than on the server.
 func (g *Edge) spaceOfThing(c *Call) (string, error) {
 	if c.Operates() {
-		return ticketing.FirstSpace, nil
+		return domain.FirstSpace, nil
 	}
 	if roles, err := c.Memberships(); err != nil || len(roles) == 0 {
-		return ticketing.FirstSpace, err
+		return domain.FirstSpace, err
 	}
 	id, err := c.ID("id")
 	if err != nil {
@@ -91,13 +91,13 @@ func (g *Edge) spaceOfThing(c *Call) (string, error) {
 	switch c.Route.Where {
 	case OfKey:
 		all, err := g.Services.Programs.APIKeys(c.Context())
-		if i := slices.IndexFunc(all, func(k ticketing.APIKey) bool { return k.ID == id }); i >= 0 {
+		if i := slices.IndexFunc(all, func(k domain.APIKey) bool { return k.ID == id }); i >= 0 {
 			return all[i].Space, nil
 		}
 		return "", cmp.Or(err, NotFound())
 	case OfWebhook:
 		all, err := g.Services.Webhooks.Webhooks(c.Context())
-		if i := slices.IndexFunc(all, func(w ticketing.Webhook) bool { return w.ID == id }); i >= 0 {
+		if i := slices.IndexFunc(all, func(w domain.Webhook) bool { return w.ID == id }); i >= 0 {
 			return all[i].Space, nil
 		}
 		return "", cmp.Or(err, NotFound())
@@ -107,14 +107,14 @@ func (g *Edge) spaceOfThing(c *Call) (string, error) {
 }
 
 // audible leaves the hints that a stream's listener may hear, as they stand in each space now.
-func (g *Edge) audible(s *Stream, hints []ticketing.Hint) []ticketing.Hint {
+func (g *Edge) audible(s *Stream, hints []domain.Hint) []domain.Hint {
 	who := s.Who
 	if who.User.IsZero() {
 		who = nil
 	}
 	type standing struct{ admitted, moderates bool }
-	known := map[string]standing{ticketing.FirstSpace: {admitted: s.Who.home == ""}}
-	return slices.DeleteFunc(hints, func(h ticketing.Hint) bool {
+	known := map[string]standing{domain.FirstSpace: {admitted: s.Who.home == ""}}
+	return slices.DeleteFunc(hints, func(h domain.Hint) bool {
 		in, ok := known[h.Space]
 		if !ok {
 			ctx, cancel := context.WithTimeout(s.Ctx, g.Config.RequestTimeout)
@@ -135,7 +135,7 @@ func (g *Edge) stillThere(s *Stream) error {
 	ctx, cancel := context.WithTimeout(s.Ctx, g.Config.RequestTimeout)
 	defer cancel()
 	switch _, now, err := g.visit(ctx, s.Who, s.there.Space); {
-	case ticketing.KindOf(err) == ticketing.Unavailable:
+	case domain.KindOf(err) == domain.Unavailable:
 		return errStopping
 	case err != nil || now.Roles != s.there.Roles:
 		return errRolesChanged

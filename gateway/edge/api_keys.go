@@ -4,21 +4,21 @@ import (
 	"context"
 	"time"
 
-	"ticketing"
+	"ticketing/domain"
 )
 
 // Programs are the keys by which programs come in.
 type Programs interface {
 	// APIKeys lists all keys.
-	APIKeys(ctx context.Context) ([]ticketing.APIKey, error)
+	APIKeys(ctx context.Context) ([]domain.APIKey, error)
 	// CreateKey, RotateKey and EndKey are Forbidden for whoever is no operator. What they change is known here at once,
 	// and to every node within five seconds.
-	CreateKey(ctx context.Context, c ticketing.CreateKey) (ticketing.APIKey, error)
-	RotateKey(ctx context.Context, c ticketing.RotateKey) (ticketing.APIKey, error)
-	EndKey(ctx context.Context, c ticketing.EndKey) error
+	CreateKey(ctx context.Context, c domain.CreateKey) (domain.APIKey, error)
+	RotateKey(ctx context.Context, c domain.RotateKey) (domain.APIKey, error)
+	EndKey(ctx context.Context, c domain.EndKey) error
 	// KeyOf finds the key whose text has a digest, and notes that it is used; NotFound if there is none. It is asked with
 	// every request of a program, and looks no further than here unless it must.
-	KeyOf(ctx context.Context, text ticketing.Digest) (ticketing.APIKey, error)
+	KeyOf(ctx context.Context, text domain.Digest) (domain.APIKey, error)
 }
 
 // ForKey is the use of programs' keys, which are no tokens of ours.
@@ -42,41 +42,41 @@ func (g *Edge) program(c *Call, text []byte) (*Identity, error) {
 		return nil, err
 	}
 	who := *account
-	who.Roles, who.key, who.Expires = k.Scopes.Roles(c.Route.Scope), ticketing.DigestOf(text), k.ExpiresAt
+	who.Roles, who.key, who.Expires = k.Scopes.Roles(c.Route.Scope), domain.DigestOf(text), k.ExpiresAt
 	if c.Route.Access == Operator { // an operator gave it the scope that opens the route
-		who.Roles |= ticketing.RoleOperator
+		who.Roles |= domain.RoleOperator
 	}
 	if k.Space != "" {
-		who.home, who.atHome, who.Roles = k.Space, who.Roles, ticketing.RoleUser
+		who.home, who.atHome, who.Roles = k.Space, who.Roles, domain.RoleUser
 	}
 	return &who, nil
 }
 
 // keyOf finds the key of a text.
-func (g *Edge) keyOf(ctx context.Context, text []byte) (ticketing.APIKey, error) {
-	hash, whole := ticketing.HashKey(string(text))
+func (g *Edge) keyOf(ctx context.Context, text []byte) (domain.APIKey, error) {
+	hash, whole := domain.HashKey(string(text))
 	if !whole {
-		return ticketing.APIKey{}, ticketing.CodeKeyMistyped.Errorf(
+		return domain.APIKey{}, domain.CodeKeyMistyped.Errorf(
 			"This is not a whole key: a character is wrong or missing.")
 	}
 	return g.livingKey(ctx, hash)
 }
 
-func (g *Edge) livingKey(ctx context.Context, hash ticketing.Digest) (ticketing.APIKey, error) {
+func (g *Edge) livingKey(ctx context.Context, hash domain.Digest) (domain.APIKey, error) {
 	k, err := g.Services.Programs.KeyOf(ctx, hash)
 	switch {
-	case ticketing.KindOf(err) == ticketing.NotFound:
-		return k, ticketing.CodeKeyUnknown.Errorf("There is no such key here. An operator may have ended it.")
+	case domain.KindOf(err) == domain.NotFound:
+		return k, domain.CodeKeyUnknown.Errorf("There is no such key here. An operator may have ended it.")
 	case err != nil:
-		return k, ticketing.Wrap("gateway.key", err)
+		return k, domain.Wrap("gateway.key", err)
 	case k.Over(g.Now()):
-		return k, ticketing.CodeKeyExpired.Errorf("This key expired on %s.", k.ExpiresAt.UTC().Format("2 January 2006"))
+		return k, domain.CodeKeyExpired.Errorf("This key expired on %s.", k.ExpiresAt.UTC().Format("2 January 2006"))
 	}
 	return k, nil
 }
 
 // accountOf returns the account of a key, as it is now.
-func (g *Edge) accountOf(c *Call, id ticketing.ID) (*Identity, error) {
+func (g *Edge) accountOf(c *Call, id domain.ID) (*Identity, error) {
 	sum := g.Tokens.sum(ForKey, id[:])
 	if known := g.Tokens.recall(sum); known != nil && g.Now().Before(known.Expires) && c.hears(id) {
 		if _, changed := g.marks.standing(known); !changed {
@@ -86,10 +86,10 @@ func (g *Edge) accountOf(c *Call, id ticketing.ID) (*Identity, error) {
 	asked := g.Now()
 	u, err := g.Services.Users.User(c.Context(), id)
 	if err != nil {
-		return nil, ticketing.Wrap("gateway.accountOf", err)
+		return nil, domain.Wrap("gateway.accountOf", err)
 	}
 	if u.Disabled || u.Removed {
-		return nil, ticketing.CodeAccountDisabled.Errorf("An operator has disabled the account of this key.")
+		return nil, domain.CodeAccountDisabled.Errorf("An operator has disabled the account of this key.")
 	}
 	fresh := &Identity{User: id, Session: id, Email: u.Email, Name: u.Name, Suspended: u.Suspension.Until, known: asked,
 		Expires: asked.Add(TokenLife)}
@@ -106,11 +106,11 @@ func (g *Edge) standing(u Use, id *Identity) (ended, changed bool) {
 }
 
 // stillOpen reports why a program that came with a key hears no more, nil if it does.
-func (g *Edge) stillOpen(ctx context.Context, key ticketing.Digest) error {
-	switch _, err := g.livingKey(ctx, key); ticketing.KindOf(err) {
-	case ticketing.OK:
+func (g *Edge) stillOpen(ctx context.Context, key domain.Digest) error {
+	switch _, err := g.livingKey(ctx, key); domain.KindOf(err) {
+	case domain.OK:
 		return nil
-	case ticketing.Unavailable:
+	case domain.Unavailable:
 		return errStopping // nobody knows: the client comes back and is asked again
 	}
 	return errSessionOver
@@ -118,15 +118,15 @@ func (g *Edge) stillOpen(ctx context.Context, key ticketing.Digest) error {
 
 // A keyCache knows the API keys as this node last read them, without waiting for a leader.
 type keyCache interface {
-	CachedKey(text ticketing.Digest) (ticketing.APIKey, bool)
+	CachedKey(text domain.Digest) (domain.APIKey, bool)
 }
 
 // presentsKey reports whether a header alone shows a key for which requests may be large: an early hint for limits, not
 // a permission. It prefers the cache, because it runs before the request's own timeout is known.
 func (g *Edge) presentsKey(text []byte) bool {
-	const large = ticketing.ScopeRules | ticketing.ScopeJudge
+	const large = domain.ScopeRules | domain.ScopeJudge
 	if cache, ok := g.Services.Programs.(keyCache); ok {
-		hash, _ := ticketing.HashKey(string(text))
+		hash, _ := domain.HashKey(string(text))
 		if k, found := cache.CachedKey(hash); found {
 			return k.Scopes&large != 0 && !k.Over(g.Now())
 		}

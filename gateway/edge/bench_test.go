@@ -8,15 +8,15 @@ import (
 
 	"github.com/valyala/fasthttp"
 
-	"ticketing"
+	"ticketing/domain"
 )
 
 // token signs somebody in.
 func token(b *testing.B, g *Edge, u Use) string {
 	b.Helper()
 	now := g.Now()
-	user := ticketing.User{ID: ticketing.NewID(1, now, 1), Email: "bench@example.org", Name: "Bench", Roles: ticketing.RoleUser}
-	token, err := g.Tokens.Issue(u, ticketing.UserSession{User: user, Session: ticketing.Session{ID: ticketing.NewID(1, now, 2)}})
+	user := domain.User{ID: domain.NewID(1, now, 1), Email: "bench@example.org", Name: "Bench", Roles: domain.RoleUser}
+	token, err := g.Tokens.Issue(u, domain.UserSession{User: user, Session: domain.Session{ID: domain.NewID(1, now, 2)}})
 	if err != nil {
 		b.Fatal(err)
 	}

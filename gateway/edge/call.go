@@ -16,9 +16,9 @@ import (
 	"github.com/valyala/fasthttp"
 	"go.opentelemetry.io/otel/trace"
 
-	"ticketing"
 	"ticketing/api"
-	"ticketing/internal/locale"
+	"ticketing/domain"
+	"ticketing/internal/text/locale"
 )
 
 // Call is one request on its way through its handler. It dies with the request.
@@ -26,9 +26,9 @@ type Call struct {
 	*fasthttp.RequestCtx
 	Edge  *Edge
 	Route *Route
-	Who   *Identity        // with their roles in Space; nil: nobody
-	self  *Identity        // with those on the server; nil: Who
-	Space *ticketing.Space // that the request is in; nil: the first
+	Who   *Identity     // with their roles in Space; nil: nobody
+	self  *Identity     // with those on the server; nil: Who
+	Space *domain.Space // that the request is in; nil: the first
 	// Outsider says that the path names something in a space that is closed to the caller. The request is not in it: but
 	// who has left a space can still read their tickets, and delete what they wrote.
 	Outsider bool
@@ -73,14 +73,14 @@ func (g *Edge) Within(c *Call, in *fasthttp.Request, handle func(*Call) error) *
 }
 
 // Viewer is who asks, as what they may see goes by; nobody is the zero Viewer.
-func (c *Call) Viewer() ticketing.Viewer { return c.Who.Viewer() }
+func (c *Call) Viewer() domain.Viewer { return c.Who.Viewer() }
 
 // Author is who asks, as what they write names them.
-func (c *Call) Author() ticketing.Author { return ticketing.Author{ID: c.Who.User, Name: c.Who.Name} }
+func (c *Call) Author() domain.Author { return domain.Author{ID: c.Who.User, Name: c.Who.Name} }
 
 // FreshMeta is for commands that no client repeats under a key.
-func (c *Call) FreshMeta() ticketing.Meta {
-	return ticketing.Meta{ID: ticketing.NewCommandID(c.At, Entropy()), At: c.At, Fresh: true}
+func (c *Call) FreshMeta() domain.Meta {
+	return domain.Meta{ID: domain.NewCommandID(c.At, Entropy()), At: c.At, Fresh: true}
 }
 
 // Entropy is for ids, which are no secrets.
@@ -88,21 +88,21 @@ func Entropy() uint64 { return rand.Uint64() }
 
 // Meta builds the command's meta data: the client's Idempotency-Key names the command, bound to the body. The path is
 // part of the name, so that one key on two items is two commands.
-func (c *Call) Meta() (ticketing.Meta, error) {
+func (c *Call) Meta() (domain.Meta, error) {
 	if c.Resumed() {
-		return ticketing.Meta{}, errResumed()
+		return domain.Meta{}, errResumed()
 	}
 	key, err := c.IdempotencyKey()
 	if err != nil || key == "" {
 		return c.FreshMeta(), err
 	}
-	var user ticketing.ID
+	var user domain.ID
 	if c.Who != nil {
 		user = c.Who.User
 	}
-	return ticketing.Meta{
-		ID:   ticketing.KeyCommandID(user, c.Route.Method+" "+string(c.URI().PathOriginal()), key),
-		Body: ticketing.Hash64(c.Asked()), At: c.At,
+	return domain.Meta{
+		ID:   domain.KeyCommandID(user, c.Route.Method+" "+string(c.URI().PathOriginal()), key),
+		Body: domain.Hash64(c.Asked()), At: c.At,
 	}, nil
 }
 
@@ -116,17 +116,17 @@ func (c *Call) Locale(named string) (string, error) {
 
 // NewID makes the ID of an item of a command: the same entropy for the same key, so that a repeated creation means the
 // same item.
-func (c *Call) NewID(slot ticketing.Slot, m ticketing.Meta) ticketing.ID {
+func (c *Call) NewID(slot domain.Slot, m domain.Meta) domain.ID {
 	e := binary.BigEndian.Uint64(m.ID[8:])
-	return ticketing.NewID(slot, c.At, e)
+	return domain.NewID(slot, c.At, e)
 }
 
 // ID reads a path parameter. What is no id names nothing.
-func (c *Call) ID(param string) (ticketing.ID, error) {
+func (c *Call) ID(param string) (domain.ID, error) {
 	s, _ := c.UserValue(param).(string)
-	id, err := ticketing.ParseID(s)
+	id, err := domain.ParseID(s)
 	if err != nil {
-		return ticketing.ID{}, NotFound()
+		return domain.ID{}, NotFound()
 	}
 	return id, nil
 }
@@ -143,7 +143,7 @@ func (c *Call) PathName() (string, error) {
 // NewName returns the path's name of a plugin that there may not be yet; Invalid if there never can be.
 func (c *Call) NewName() (string, error) {
 	s, _ := c.UserValue("name").(string)
-	return strings.Clone(s), ticketing.CheckPluginName(s) // s dies with the request
+	return strings.Clone(s), domain.CheckPluginName(s) // s dies with the request
 }
 
 // Query returns a parameter of the query string, which may be given once; "" if it is not.
@@ -164,12 +164,12 @@ func (c *Call) Query(name string) (string, error) {
 			continue
 		}
 		if found {
-			return "", ticketing.InvalidField(name, "Give %s once.", name)
+			return "", domain.InvalidField(name, "Give %s once.", name)
 		}
 		value, found = v, true
 	}
 	if !utf8.Valid(value) {
-		return "", ticketing.InvalidField(name, "This is not valid UTF-8.")
+		return "", domain.InvalidField(name, "This is not valid UTF-8.")
 	}
 	return string(value), nil
 }
@@ -188,27 +188,27 @@ func (c *Call) Limit() (int, error) {
 
 func parseLimit(s string) (int, error) {
 	if s == "" {
-		return ticketing.DefaultLimit, nil
+		return domain.DefaultLimit, nil
 	}
 	n, err := strconv.Atoi(s)
-	if err != nil || n < 1 || n > ticketing.MaxLimit || s[0] == '+' || s[0] == '0' {
-		return 0, ticketing.InvalidField("limit", "The limit must be a number from 1 to %d.", ticketing.MaxLimit)
+	if err != nil || n < 1 || n > domain.MaxLimit || s[0] == '+' || s[0] == '0' {
+		return 0, domain.InvalidField("limit", "The limit must be a number from 1 to %d.", domain.MaxLimit)
 	}
 	return n, nil
 }
 
 // Page reads ?limit= and ?cursor=. The scope names the list and its filter: a cursor fits no other.
-func (c *Call) Page(scope string) (ticketing.Page, error) {
+func (c *Call) Page(scope string) (domain.Page, error) {
 	limit, err := c.Limit()
 	if err != nil {
-		return ticketing.Page{}, err
+		return domain.Page{}, err
 	}
 	cursor, err := c.Query("cursor")
 	if err != nil || cursor == "" {
-		return ticketing.Page{Limit: limit}, err
+		return domain.Page{Limit: limit}, err
 	}
 	after, err := c.Edge.Cursors.open(scope, c.Viewer(), cursor)
-	return ticketing.Page{Limit: limit, After: after}, err
+	return domain.Page{Limit: limit, After: after}, err
 }
 
 // Next seals the place where the next page begins; "" stays "".
@@ -223,7 +223,7 @@ func (c *Call) Next(scope, after string) string {
 func (c *Call) Reply(status int, v any) error {
 	b, err := json.Marshal(v, replies)
 	if err != nil {
-		return ticketing.Wrap("gateway.reply", err)
+		return domain.Wrap("gateway.reply", err)
 	}
 	c.SendLine(status, b)
 	return nil
@@ -234,8 +234,8 @@ var replies = json.JoinOptions(json.Deterministic(true), json.WithMarshalers(jso
 	json.MarshalToFunc(func(e *jsontext.Encoder, h api.Hit) error { return e.WriteValue(appendHit(nil, &h)) }),
 	json.MarshalToFunc(func(e *jsontext.Encoder, p api.Past) error {
 		return json.MarshalEncode(e, struct {
-			Item     api.Hit             `json:"item"`
-			Decision *ticketing.Decision `json:"decision,omitzero"`
+			Item     api.Hit          `json:"item"`
+			Decision *domain.Decision `json:"decision,omitzero"`
 		}(p))
 	}),
 )))
@@ -259,7 +259,7 @@ var (
 
 // SetPosition says how far query must be to show what was just written: a page's answer is a redirect, and the browser
 // brings the position along to where it leads.
-func (c *Call) SetPosition(p ticketing.Position) {
+func (c *Call) SetPosition(p domain.Position) {
 	if p.Service == "" {
 		return
 	}
@@ -281,7 +281,7 @@ func (c *Call) SetETag(version uint64) {
 }
 
 // SetLocation points to an item that was made; path is ours and local.
-func (c *Call) SetLocation(path string, id ticketing.ID) {
+func (c *Call) SetLocation(path string, id domain.ID) {
 	var buf [128]byte
 	c.Response.Header.SetCanonical(hdrLocation, id.Append(append(buf[:0], path...)))
 }
@@ -293,23 +293,23 @@ func (c *Call) mediaType() []byte {
 }
 
 // Status reads ?status=; 0 stands for all.
-func (c *Call) Status() (s ticketing.Status, err error) {
+func (c *Call) Status() (s domain.Status, err error) {
 	text, err := c.Query("status")
 	if err != nil || text == "" {
 		return 0, err
 	}
 	if s.UnmarshalText([]byte(text)) != nil {
-		return 0, ticketing.InvalidField("status", "The statuses are pending, approved, rejected and held.")
+		return 0, domain.InvalidField("status", "The statuses are pending, approved, rejected and held.")
 	}
 	return s, nil
 }
 
 // OptionalID reads an id that may be left out: "" is the zero ID. What is no id names nothing.
-func OptionalID(s string) (ticketing.ID, error) {
+func OptionalID(s string) (domain.ID, error) {
 	if s == "" {
-		return ticketing.ID{}, nil
+		return domain.ID{}, nil
 	}
-	id, err := ticketing.ParseID(s)
+	id, err := domain.ParseID(s)
 	if err != nil {
 		return id, NotFound()
 	}
@@ -317,4 +317,4 @@ func OptionalID(s string) (ticketing.ID, error) {
 }
 
 // Operates reports whether who asks is an operator: the tickets about rules are theirs.
-func (c *Call) Operates() bool { return c.Who != nil && c.Who.Roles.Has(ticketing.RoleOperator) }
+func (c *Call) Operates() bool { return c.Who != nil && c.Who.Roles.Has(domain.RoleOperator) }

@@ -1,10 +1,10 @@
 package edge
 
-import "ticketing"
+import "ticketing/domain"
 
 // Command reads a request that changes the item which its path names by id: the id, and the meta data of the command.
 // The body goes to in; nil stands for a request that has none.
-func (c *Call) Command(in any) (id ticketing.ID, meta ticketing.Meta, err error) {
+func (c *Call) Command(in any) (id domain.ID, meta domain.Meta, err error) {
 	if id, err = c.ID("id"); err != nil {
 		return id, meta, err
 	}
@@ -19,7 +19,7 @@ func (c *Call) Command(in any) (id ticketing.ID, meta ticketing.Meta, err error)
 
 // ItemForm reads a page's form about the item which its path names by id. Meta comes after it: some pages show beside
 // the form what is wrong with its key.
-func (c *Call) ItemForm() (id ticketing.ID, f *Form, err error) {
+func (c *Call) ItemForm() (id domain.ID, f *Form, err error) {
 	if id, err = c.ID("id"); err == nil {
 		f, err = c.Form()
 	}

@@ -11,7 +11,7 @@ import (
 
 	"go.opentelemetry.io/otel/trace"
 
-	"ticketing"
+	"ticketing/domain"
 )
 
 // Backups makes backups of the whole cluster.
@@ -35,50 +35,50 @@ type Backup interface {
 type Cluster interface {
 	// ClusterStatus says how the nodes and shards are. If the cluster's leader cannot be reached it is what this node knows by itself, and a
 	// fault says so.
-	ClusterStatus(ctx context.Context) (ticketing.ClusterStatus, error)
+	ClusterStatus(ctx context.Context) (domain.ClusterStatus, error)
 	// SetMember changes what is intended with a node: drain, take back, let leave, or remove one that is dead. Refusals are Conflict,
 	// NotFound and Forbidden.
-	SetMember(ctx context.Context, c ticketing.SetMember) error
+	SetMember(ctx context.Context, c domain.SetMember) error
 	// RaiseFormat lets the cluster use the newest format that all its members know, and returns it. Refusals are Conflict and Forbidden.
-	RaiseFormat(ctx context.Context, c ticketing.RaiseFormat) (int, error)
+	RaiseFormat(ctx context.Context, c domain.RaiseFormat) (int, error)
 	// DeadLetters returns events that services could not take, the oldest first.
-	DeadLetters(ctx context.Context, limit int) ([]ticketing.DeadLetter, error)
+	DeadLetters(ctx context.Context, limit int) ([]domain.DeadLetter, error)
 	// Redeliver lets a service take one of them once more. Refusals are Conflict, if it still cannot, NotFound and Forbidden.
-	Redeliver(ctx context.Context, c ticketing.Redeliver) error
+	Redeliver(ctx context.Context, c domain.Redeliver) error
 }
 
 // Services are what the gateway serves.
 type Services struct {
-	Users      ticketing.UserService
-	Posts      ticketing.PostService
-	Comments   ticketing.CommentService
-	Moderation ticketing.ModerationService
-	Tickets    ticketing.TicketService
-	Plugins    ticketing.PluginService
-	Query      ticketing.QueryService
+	Users      domain.UserService
+	Posts      domain.PostService
+	Comments   domain.CommentService
+	Moderation domain.ModerationService
+	Tickets    domain.TicketService
+	Plugins    domain.PluginService
+	Query      domain.QueryService
 	Mail       Mailer  // nil: there is no mail system
 	Setup      Setup   // nil: operators are made elsewhere
 	Cluster    Cluster // nil: this node is not one of a cluster's
 	Backups    Backups // nil: this node makes none
-	Backtests  ticketing.BacktestService
+	Backtests  domain.BacktestService
 	Scorer     Scorer // nil: texts cannot be scored here
 
 	Suggestions Suggestions
-	Spaces      ticketing.SpaceService
-	Site        ticketing.SiteService // nil: nobody says anything about the site
+	Spaces      domain.SpaceService
+	Site        domain.SiteService // nil: nobody says anything about the site
 	Programs    Programs
 	Apps        Apps
-	Webhooks    ticketing.WebhookService
+	Webhooks    domain.WebhookService
 }
 
 // Suggestions are what people elsewhere say of texts.
 type Suggestions interface {
 	// Suggest keeps one.
-	Suggest(ctx context.Context, c ticketing.Suggest) error
+	Suggest(ctx context.Context, c domain.Suggest) error
 	// Suggestions returns the oldest after one, or of all if it is zero.
-	Suggestions(ctx context.Context, after ticketing.ID, limit int) ([]ticketing.Suggestion, error)
+	Suggestions(ctx context.Context, after domain.ID, limit int) ([]domain.Suggestion, error)
 	// ForgetSuggestions takes all away. Whoever is no operator is Forbidden.
-	ForgetSuggestions(ctx context.Context, c ticketing.ForgetSuggestions) error
+	ForgetSuggestions(ctx context.Context, c domain.ForgetSuggestions) error
 }
 
 // Scorer is the rule that scores texts for programs elsewhere.
@@ -86,7 +86,7 @@ type Scorer interface {
 	// Languages returns the languages that it reads, such as "en"; Unavailable says that no version of it judges.
 	Languages() ([]string, error)
 	// Score judges texts of a language, each as if it were the only one ever, and nothing of them stays. Limited says that too many ask at once.
-	Score(ctx context.Context, language string, texts []string) ([]ticketing.RuleOutcome, error)
+	Score(ctx context.Context, language string, texts []string) ([]domain.RuleOutcome, error)
 }
 
 // Keys are the cluster's secrets, the same on every node. All methods are called often and from many goroutines.
@@ -99,7 +99,7 @@ type Keys interface {
 	Published() []PublicKey
 	// Rotate makes a new signing key and returns its name; those before are accepted while tokens signed by them can live.
 	// Whoever is no operator is Forbidden.
-	Rotate(ctx context.Context, by ticketing.Principal, m ticketing.Meta) (kid string, err error)
+	Rotate(ctx context.Context, by domain.Principal, m domain.Meta) (kid string, err error)
 	// Secret returns 32 bytes, from which the keys for page cursors and the like are derived.
 	Secret() []byte
 }
@@ -113,7 +113,7 @@ type Health interface {
 	Behind() bool
 	// HearsOf reports whether this node would have heard by now if a session of the user had ended, or the roles had changed, some seconds
 	// ago. If not, users is asked with each of the user's requests, so it must not do more than look.
-	HearsOf(user ticketing.ID) bool
+	HearsOf(user domain.ID) bool
 	// Format is the cluster's format as far as this node knows it.
 	Format() int
 }
@@ -165,12 +165,12 @@ func (c *Config) Complete() error {
 	set(&c.IdleTimeout, 75*time.Second)
 	set(&c.HSTSAge, 7*24*time.Hour)
 	set(&c.RequestTimeout, 10*time.Second)
-	set(&c.ProgramIdle, ticketing.ProgramIdle)
+	set(&c.ProgramIdle, domain.ProgramIdle)
 	if c.PasswordMin == 0 {
-		c.PasswordMin = ticketing.MinPassword
+		c.PasswordMin = domain.MinPassword
 	}
 	if c.ModuleSize == 0 {
-		c.ModuleSize = ticketing.UsualModule
+		c.ModuleSize = domain.UsualModule
 	}
 	if c.Limits == 0 {
 		if c.Limits = 1; c.Dev {
@@ -203,7 +203,7 @@ type PublicKey struct {
 // Mailer sends mail.
 type Mailer interface {
 	// Send hands a text over to the mail system, and returns when that has taken responsibility. Unavailable is worth
-	// another try; any other error is not. to is an address that [ticketing.NormalizeEmail] returned.
+	// another try; any other error is not. to is an address that [domain.NormalizeEmail] returned.
 	Send(ctx context.Context, to, subject, text string) error
 	// SendOnce is Send for what nobody may get twice. It calls begin when the mail system is there, and sends nothing if
 	// that fails, but returns its error. Whoever is Unavailable has not taken the text.
@@ -216,5 +216,5 @@ type Setup interface {
 	Open(token string) bool
 	// Claim makes the operator that c describes, with the roles of one. A token that is not open is Forbidden, a taken
 	// e-mail Conflict. It succeeds once in a cluster's life.
-	Claim(ctx context.Context, token string, c ticketing.SignUp) (ticketing.User, error)
+	Claim(ctx context.Context, token string, c domain.SignUp) (domain.User, error)
 }

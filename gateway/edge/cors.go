@@ -5,7 +5,7 @@ import (
 
 	"github.com/valyala/fasthttp"
 
-	"ticketing"
+	"ticketing/domain"
 )
 
 // Pages of other origins may use the API if the setting cors.origins names them: as nobody, or with a bearer token, which only their own scripts can
@@ -124,9 +124,9 @@ func welcome(ctx *fasthttp.RequestCtx) bool {
 func refuseOrigin(c *Call) error {
 	origin := c.Request.Header.PeekBytes(hdrOrigin)
 	if c.Route.Page || len(origin) == 0 || len(origin) > 300 {
-		return ticketing.CodeOtherOrigin.Errorf("Requests from other sites are refused.")
+		return domain.CodeOtherOrigin.Errorf("Requests from other sites are refused.")
 	}
-	return ticketing.CodeOtherOrigin.Errorf("Requests from other sites are refused, and this one comes from %s to %s. To let its pages use the API with bearer "+
+	return domain.CodeOtherOrigin.Errorf("Requests from other sites are refused, and this one comes from %s to %s. To let its pages use the API with bearer "+
 		"tokens, name it in the setting cors.origins. Behind a proxy for development, keep the Host header as it is, and name the host in the setting hosts.",
 		origin, c.Host())
 }

@@ -10,7 +10,7 @@ import (
 
 	"github.com/valyala/fasthttp"
 
-	"ticketing"
+	"ticketing/domain"
 )
 
 // Another site's page can make a browser send requests with our cookies. Three layers refuse them: what the browser says
@@ -116,10 +116,10 @@ func (g *Edge) CheckToken(c *Call) error {
 		token = f.Get(csrfField)
 	}
 	if token == "" && !c.Route.Page {
-		return ticketing.CodeCSRFNeeded.Errorf("The session cookie needs a header X-CSRF-Token beside it; GET /api/csrf answers one. Bearer tokens need none.")
+		return domain.CodeCSRFNeeded.Errorf("The session cookie needs a header X-CSRF-Token beside it; GET /api/csrf answers one. Bearer tokens need none.")
 	}
 	if to == nil || !g.CSRF.good(to, token) {
-		return ticketing.CodeCSRFInvalid.Errorf("This page has been open for too long, or the request did not come from " +
+		return domain.CodeCSRFInvalid.Errorf("This page has been open for too long, or the request did not come from " +
 			"it. Reload the page and try again.")
 	}
 	return nil

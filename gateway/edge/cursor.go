@@ -5,7 +5,7 @@ import (
 	"crypto/sha256"
 	"encoding/base64"
 
-	"ticketing"
+	"ticketing/domain"
 )
 
 const (
@@ -23,7 +23,7 @@ func newCursors(secret []byte) *Cursors {
 	return &Cursors{mac.Sum(nil)}
 }
 
-func (k *Cursors) mac(scope string, v ticketing.Viewer, after []byte) []byte {
+func (k *Cursors) mac(scope string, v domain.Viewer, after []byte) []byte {
 	mac := hmac.New(sha256.New, k.Key)
 	mac.Write([]byte(scope))
 	mac.Write([]byte{0})
@@ -37,13 +37,13 @@ func (k *Cursors) mac(scope string, v ticketing.Viewer, after []byte) []byte {
 	return mac.Sum(nil)[:cursorMAC]
 }
 
-func (k *Cursors) seal(scope string, v ticketing.Viewer, after string) string {
+func (k *Cursors) seal(scope string, v domain.Viewer, after string) string {
 	return base64.RawURLEncoding.EncodeToString(append(k.mac(scope, v, []byte(after)), after...))
 }
 
 // open returns the place that seal was given, or Invalid.
-func (k *Cursors) open(scope string, v ticketing.Viewer, cursor string) (string, error) {
-	fault := ticketing.CodeCursorInvalid.Field("cursor", "This cursor does not belong to this list.")
+func (k *Cursors) open(scope string, v domain.Viewer, cursor string) (string, error) {
+	fault := domain.CodeCursorInvalid.Field("cursor", "This cursor does not belong to this list.")
 	if len(cursor) > maxCursor {
 		return "", fault
 	}

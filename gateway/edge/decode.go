@@ -9,7 +9,7 @@ import (
 	"github.com/go-json-experiment/json"
 	"github.com/go-json-experiment/json/jsontext"
 
-	"ticketing"
+	"ticketing/domain"
 )
 
 // maxDepth bounds how deep JSON from outside nests.
@@ -18,7 +18,7 @@ const maxDepth = 32
 // Body returns the request's body if its media type is one of those accepted, it is not compressed, and it fits.
 func (c *Call) Body(types ...string) ([]byte, error) {
 	if enc := c.Request.Header.ContentEncoding(); len(enc) > 0 && string(enc) != "identity" {
-		return nil, ticketing.Errorf(ticketing.Unsupported, "Send the body without Content-Encoding.")
+		return nil, domain.Errorf(domain.Unsupported, "Send the body without Content-Encoding.")
 	}
 	accepted := false
 	media := c.mediaType()
@@ -26,12 +26,12 @@ func (c *Call) Body(types ...string) ([]byte, error) {
 		accepted = accepted || bytes.EqualFold(media, []byte(t))
 	}
 	if !accepted {
-		return nil, ticketing.Errorf(ticketing.Unsupported, "Send the body as %s.", types[0])
+		return nil, domain.Errorf(domain.Unsupported, "Send the body as %s.", types[0])
 	}
 	b := c.PostBody()
 	if len(b) > c.Route.Limit {
 		c.SetConnectionClose()
-		return nil, ticketing.Errorf(ticketing.TooLarge, "The body can have at most %d bytes here.", c.Route.Limit)
+		return nil, domain.Errorf(domain.TooLarge, "The body can have at most %d bytes here.", c.Route.Limit)
 	}
 	return b, nil
 }
@@ -57,7 +57,7 @@ func (c *Call) OptionalJSON(v any) error {
 // and not nested too deep.
 func DecodeJSON(b []byte, v any) error {
 	if tooDeep(b) {
-		return ticketing.CodeInvalidJSON.Errorf("The JSON is nested more than %d levels deep.", maxDepth)
+		return domain.CodeInvalidJSON.Errorf("The JSON is nested more than %d levels deep.", maxDepth)
 	}
 	err := json.Unmarshal(b, v, strict)
 	if err == nil {
@@ -70,26 +70,26 @@ var strict = json.RejectUnknownMembers(true)
 
 // jsonFault says what is wrong with a client's JSON, without the words of our types.
 func jsonFault(err error) error {
-	var domain *ticketing.Error
+	var known *domain.Error
 	if errors.Is(err, jsontext.ErrDuplicateName) {
-		return ticketing.CodeInvalidJSON.Errorf("The JSON has the same field twice.")
+		return domain.CodeInvalidJSON.Errorf("The JSON has the same field twice.")
 	}
 	var syntax *jsontext.SyntacticError
 	if errors.As(err, &syntax) {
-		return ticketing.CodeInvalidJSON.Errorf("The body is not valid JSON at byte %d.", syntax.ByteOffset)
+		return domain.CodeInvalidJSON.Errorf("The body is not valid JSON at byte %d.", syntax.ByteOffset)
 	}
 	var semantic *json.SemanticError
 	if !errors.As(err, &semantic) {
-		return ticketing.CodeInvalidJSON.Errorf("The body is not valid JSON.")
+		return domain.CodeInvalidJSON.Errorf("The body is not valid JSON.")
 	}
 	field := fieldName(string(semantic.JSONPointer))
 	switch {
-	case errors.As(err, &domain):
-		return ticketing.InvalidField(field, "%s", domain.Msg)
+	case errors.As(err, &known):
+		return domain.InvalidField(field, "%s", known.Msg)
 	case errors.Is(err, json.ErrUnknownName):
-		return ticketing.CodeUnknown.Field(field, "There is no such field here.")
+		return domain.CodeUnknown.Field(field, "There is no such field here.")
 	}
-	return ticketing.CodeWrongType.Field(field, "This value has the wrong type.")
+	return domain.CodeWrongType.Field(field, "This value has the wrong type.")
 }
 
 // fieldName shortens a JSON pointer to the name that a form would have: "/rows/3/title" is "rows.3.title".
@@ -129,7 +129,7 @@ func tooDeep(b []byte) bool {
 func (c *Call) IfMatch() (uint64, error) {
 	v, given, err := c.OptionalIfMatch()
 	if err == nil && !given {
-		return 0, ticketing.Errorf(ticketing.Required, "Send If-Match with the ETag of the version that you changed.")
+		return 0, domain.Errorf(domain.Required, "Send If-Match with the ETag of the version that you changed.")
 	}
 	return v, err
 }
@@ -138,7 +138,7 @@ func (c *Call) IfMatch() (uint64, error) {
 func (c *Call) IfMatchOrAny() (uint64, error) {
 	v, given, err := c.OptionalIfMatch()
 	if err == nil && !given {
-		v = ticketing.AnyMatch
+		v = domain.AnyMatch
 	}
 	return v, err
 }
@@ -153,21 +153,21 @@ func (c *Call) OptionalIfMatch() (version uint64, given bool, err error) {
 		version, err = parseIfMatch(string(all[0]))
 		return version, true, err
 	}
-	return 0, true, ticketing.Errorf(ticketing.BadRequest, "Send one If-Match.")
+	return 0, true, domain.Errorf(domain.BadRequest, "Send one If-Match.")
 }
 
 // parseIfMatch reads "*" or one entity tag of ours. Somebody else's tag is well formed and never matches: that is Precondition.
 func parseIfMatch(s string) (uint64, error) {
 	if s == "*" {
-		return ticketing.AnyMatch, nil
+		return domain.AnyMatch, nil
 	}
 	tag := strings.TrimPrefix(s, "W/")
 	if len(tag) < 2 || tag[0] != '"' || tag[len(tag)-1] != '"' || strings.ContainsAny(tag[1:len(tag)-1], "\" ,") {
-		return 0, ticketing.Errorf(ticketing.BadRequest, "If-Match takes one entity tag in quotes, or *.")
+		return 0, domain.Errorf(domain.BadRequest, "If-Match takes one entity tag in quotes, or *.")
 	}
 	n, ok := tagVersion(tag[1 : len(tag)-1])
 	if !ok {
-		return 0, ticketing.Errorf(ticketing.Precondition, "The item has changed in the meantime.")
+		return 0, domain.Errorf(domain.Precondition, "The item has changed in the meantime.")
 	}
 	return n, nil
 }
@@ -180,7 +180,7 @@ func tagVersion(tag string) (uint64, bool) {
 		digits = tag[:i]
 	}
 	n, err := strconv.ParseUint(digits, 10, 64)
-	return n, err == nil && n != ticketing.AnyMatch && strconv.FormatUint(n, 10) == digits
+	return n, err == nil && n != domain.AnyMatch && strconv.FormatUint(n, 10) == digits
 }
 
 // IdempotencyKey reads the header, or the hidden field that makes a form count once, however often it is sent.
@@ -198,7 +198,7 @@ func (c *Call) IdempotencyKey() (string, error) {
 	case 1:
 		return parseIdempotencyKey(string(all[0]))
 	}
-	return "", ticketing.Errorf(ticketing.BadRequest, "Send one Idempotency-Key.")
+	return "", domain.Errorf(domain.BadRequest, "Send one Idempotency-Key.")
 }
 
 // parseIdempotencyKey accepts 8 to 128 visible ASCII characters, bare or as a quoted string.
@@ -211,7 +211,7 @@ func parseIdempotencyKey(s string) (string, error) {
 		ok = s[i] >= 0x21 && s[i] <= 0x7e && s[i] != '"'
 	}
 	if !ok {
-		return "", ticketing.Errorf(ticketing.BadRequest, "An Idempotency-Key must have 8 to 128 visible ASCII characters.")
+		return "", domain.Errorf(domain.BadRequest, "An Idempotency-Key must have 8 to 128 visible ASCII characters.")
 	}
 	return s, nil
 }

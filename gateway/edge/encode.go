@@ -6,12 +6,12 @@ import (
 
 	"github.com/go-json-experiment/json/jsontext"
 
-	"ticketing"
 	"ticketing/api"
+	"ticketing/domain"
 )
 
 // PostOf is a post with the number of its comments as the API shows it.
-func PostOf(p *ticketing.Post, comments uint32) api.Post {
+func PostOf(p *domain.Post, comments uint32) api.Post {
 	return api.Post{
 		ID: p.ID, Author: p.Author, Title: p.Title, Body: p.Body, Status: p.Status, Reason: p.Reason, Locale: p.Locale,
 		CreatedAt: p.CreatedAt.UTC(), EditedAt: p.EditedAt.UTC(), Version: p.Moved, EditedByModerator: p.Amendment != nil, CommentCount: int(comments),
@@ -20,14 +20,14 @@ func PostOf(p *ticketing.Post, comments uint32) api.Post {
 }
 
 // FeedPostOf is a post of a list or a thread as the API shows it.
-func FeedPostOf(p *ticketing.FeedPost) api.Post {
+func FeedPostOf(p *domain.FeedPost) api.Post {
 	v := PostOf(&p.Post, p.Comments)
 	v.ActiveAt = p.ActiveAt.UTC()
 	return v
 }
 
 // CommentOf is a comment as the API shows it.
-func CommentOf(c *ticketing.Comment) api.Comment {
+func CommentOf(c *domain.Comment) api.Comment {
 	return api.Comment{
 		ID: c.ID, PostID: c.Post, ParentID: c.Parent, Author: c.Author, Text: c.Text, Status: c.Status, Reason: c.Reason, Locale: c.Locale,
 		CreatedAt: c.CreatedAt.UTC(), EditedAt: c.EditedAt.UTC(), Version: c.Moved, EditedByModerator: c.Amendment != nil,
@@ -36,7 +36,7 @@ func CommentOf(c *ticketing.Comment) api.Comment {
 }
 
 // HitOf is a post or a comment as the API shows it.
-func HitOf(h ticketing.SearchHit) (out api.Hit) {
+func HitOf(h domain.SearchHit) (out api.Hit) {
 	if h.Post != nil {
 		p := PostOf(h.Post, 0)
 		out.Post = &p
@@ -50,13 +50,13 @@ func HitOf(h ticketing.SearchHit) (out api.Hit) {
 // The encoders of the hot routes append to a buffer what json.Marshal would write: no reflection, one allocation a reply.
 
 // AppendPost writes a post with the number of its comments.
-func AppendPost(b []byte, p *ticketing.Post, comments uint32) []byte {
+func AppendPost(b []byte, p *domain.Post, comments uint32) []byte {
 	v := PostOf(p, comments)
 	return appendPost(b, &v)
 }
 
 // AppendFeed writes a page of posts.
-func AppendFeed(b []byte, posts []ticketing.FeedPost, next string) []byte {
+func AppendFeed(b []byte, posts []domain.FeedPost, next string) []byte {
 	b = append(b, `{"items":[`...)
 	for i := range posts {
 		if i > 0 {
@@ -69,18 +69,18 @@ func AppendFeed(b []byte, posts []ticketing.FeedPost, next string) []byte {
 }
 
 // AppendComment writes a comment.
-func AppendComment(b []byte, c *ticketing.Comment) []byte {
+func AppendComment(b []byte, c *domain.Comment) []byte {
 	v := CommentOf(c)
 	return appendComment(b, &v)
 }
 
 // AppendComments writes a page of comments.
-func AppendComments(b []byte, comments []ticketing.Comment, gone []ticketing.GoneComment, next string) []byte {
+func AppendComments(b []byte, comments []domain.Comment, gone []domain.GoneComment, next string) []byte {
 	return appendNext(appendGone(appendList(append(b, `{"items":`...), comments, AppendComment), gone), next)
 }
 
 // AppendThread writes a post with a page of its comments.
-func AppendThread(b []byte, t *ticketing.ThreadPage, next string) []byte {
+func AppendThread(b []byte, t *domain.ThreadPage, next string) []byte {
 	b = append(b, `{"post":`...)
 	p := FeedPostOf(&t.Post)
 	b = appendPost(b, &p)
@@ -88,7 +88,7 @@ func AppendThread(b []byte, t *ticketing.ThreadPage, next string) []byte {
 	return appendNext(appendGone(appendList(b, t.Comments, AppendComment), t.Gone), next)
 }
 
-func appendGone(b []byte, gone []ticketing.GoneComment) []byte {
+func appendGone(b []byte, gone []domain.GoneComment) []byte {
 	for i, m := range gone {
 		if i == 0 {
 			b = append(b, `,"gone":[`...)
@@ -108,7 +108,7 @@ func appendGone(b []byte, gone []ticketing.GoneComment) []byte {
 }
 
 // AppendHits writes a page of what a search has found.
-func AppendHits(b []byte, hits []ticketing.SearchHit, next string) []byte {
+func AppendHits(b []byte, hits []domain.SearchHit, next string) []byte {
 	b = append(b, `{"items":[`...)
 	for i := range hits {
 		if i > 0 {
@@ -202,13 +202,13 @@ func appendTime(b []byte, t time.Time) []byte {
 	return append(b, '"')
 }
 
-func appendID(b []byte, id ticketing.ID) []byte {
+func appendID(b []byte, id domain.ID) []byte {
 	b = append(b, '"')
 	b = id.Append(b)
 	return append(b, '"')
 }
 
-func appendAuthor(b []byte, a ticketing.Author) []byte {
+func appendAuthor(b []byte, a domain.Author) []byte {
 	b = append(b, `"author":{"id":`...)
 	b = appendID(b, a.ID)
 	b = append(b, `,"name":`...)
@@ -216,7 +216,7 @@ func appendAuthor(b []byte, a ticketing.Author) []byte {
 	return append(b, '}')
 }
 
-func appendState(b []byte, status ticketing.Status, reason, locale string) []byte {
+func appendState(b []byte, status domain.Status, reason, locale string) []byte {
 	b = append(b, `,"status":"`...)
 	b = append(b, status.String()...)
 	b = append(b, '"')
@@ -232,14 +232,14 @@ func appendState(b []byte, status ticketing.Status, reason, locale string) []byt
 }
 
 func appendSpace(b []byte, slug string) []byte {
-	if slug == ticketing.FirstSpace {
+	if slug == domain.FirstSpace {
 		return b
 	}
 	return appendString(append(b, `,"space":`...), slug)
 }
 
-func appendFormat(b []byte, f ticketing.TextFormat) []byte {
-	if f == ticketing.PlainText {
+func appendFormat(b []byte, f domain.TextFormat) []byte {
+	if f == domain.PlainText {
 		return b
 	}
 	return append(append(append(b, `,"format":"`...), f.String()...), '"')

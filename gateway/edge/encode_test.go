@@ -7,9 +7,9 @@ import (
 
 	"github.com/go-json-experiment/json"
 
-	"ticketing"
 	"ticketing/api"
-	"ticketing/internal/fields"
+	"ticketing/domain"
+	"ticketing/test/testutil/fields"
 )
 
 func marshal(t *testing.T, v any) string {
@@ -24,14 +24,14 @@ func marshal(t *testing.T, v any) string {
 // The encoders by hand write what json.Marshal writes: of everything, and of as little as there can be.
 func TestEncodersWriteAllFields(t *testing.T) {
 	full := fields.Filled[api.Post]()
-	bare := api.Post{ID: full.ID, Author: full.Author, Status: ticketing.Pending}
+	bare := api.Post{ID: full.ID, Author: full.Author, Status: domain.Pending}
 	for _, p := range []api.Post{full, bare} {
 		if got, want := string(appendPost(nil, &p)), marshal(t, p); got != want {
 			t.Errorf("a post is\n%s, want\n%s", got, want)
 		}
 	}
 	comment := fields.Filled[api.Comment]()
-	few := api.Comment{ID: full.ID, PostID: full.ID, Author: full.Author, Status: ticketing.Pending}
+	few := api.Comment{ID: full.ID, PostID: full.ID, Author: full.Author, Status: domain.Pending}
 	for _, c := range []api.Comment{comment, few} {
 		if got, want := string(appendComment(nil, &c)), marshal(t, c); got != want {
 			t.Errorf("a comment is\n%s, want\n%s", got, want)
@@ -57,9 +57,9 @@ func TestReplyWritesHits(t *testing.T) {
 
 // Pages are what the API's types say, and every field in them comes from the domain.
 func TestEncodersWritePages(t *testing.T) {
-	post, comment := fields.Filled[ticketing.Post](), fields.Filled[ticketing.Comment]()
-	thread := ticketing.ThreadPage{Post: ticketing.FeedPost{Post: post, Comments: 7, ActiveAt: post.CreatedAt},
-		Comments: []ticketing.Comment{comment, comment}}
+	post, comment := fields.Filled[domain.Post](), fields.Filled[domain.Comment]()
+	thread := domain.ThreadPage{Post: domain.FeedPost{Post: post, Comments: 7, ActiveAt: post.CreatedAt},
+		Comments: []domain.Comment{comment, comment}}
 	p, c := FeedPostOf(&thread.Post), CommentOf(&comment)
 	for _, v := range []reflect.Value{reflect.ValueOf(p), reflect.ValueOf(c)} {
 		for i := range v.NumField() {
@@ -68,19 +68,19 @@ func TestEncodersWritePages(t *testing.T) {
 			}
 		}
 	}
-	gone := []ticketing.GoneComment{{ID: comment.ID, Parent: post.ID}, {ID: post.ID}}
+	gone := []domain.GoneComment{{ID: comment.ID, Parent: post.ID}, {ID: post.ID}}
 	thread.Gone = gone
 	for _, tc := range []struct {
 		got  []byte
 		want any
 	}{
-		{AppendFeed(nil, []ticketing.FeedPost{thread.Post, thread.Post}, "n"), api.List[api.Post]{Items: []api.Post{p, p}, Next: "n"}},
+		{AppendFeed(nil, []domain.FeedPost{thread.Post, thread.Post}, "n"), api.List[api.Post]{Items: []api.Post{p, p}, Next: "n"}},
 		{AppendFeed(nil, nil, ""), api.List[api.Post]{}},
 		{AppendComments(nil, thread.Comments, nil, ""), api.List[api.Comment]{Items: []api.Comment{c, c}}},
 		{AppendComments(nil, thread.Comments, gone, "n"),
 			api.CommentList{Items: []api.Comment{c, c}, Gone: gone, Next: "n"}},
 		{AppendThread(nil, &thread, "n"), api.Thread{Post: p, Comments: []api.Comment{c, c}, Gone: gone, Next: "n"}},
-		{AppendHits(nil, []ticketing.SearchHit{{Comment: &comment}}, "n"), api.List[api.Hit]{Items: []api.Hit{{Comment: &c}}, Next: "n"}},
+		{AppendHits(nil, []domain.SearchHit{{Comment: &comment}}, "n"), api.List[api.Hit]{Items: []api.Hit{{Comment: &c}}, Next: "n"}},
 	} {
 		if want := marshal(t, tc.want); string(tc.got) != want {
 			t.Errorf("%T is\n%s, want\n%s", tc.want, tc.got, want)

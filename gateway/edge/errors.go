@@ -9,30 +9,30 @@ import (
 
 	"github.com/valyala/fasthttp"
 
-	"ticketing"
+	"ticketing/domain"
 )
 
 // statusOf is where the kinds of errors meet HTTP, and nowhere else. Its index is the kind.
 var statusOf = [...]int{
-	ticketing.OK:           http.StatusOK,
-	ticketing.Internal:     http.StatusInternalServerError,
-	ticketing.BadRequest:   http.StatusBadRequest,
-	ticketing.Invalid:      http.StatusBadRequest,
-	ticketing.NotFound:     http.StatusNotFound,
-	ticketing.Unauthorized: http.StatusUnauthorized,
-	ticketing.Forbidden:    http.StatusForbidden,
-	ticketing.Conflict:     http.StatusConflict,
-	ticketing.Precondition: http.StatusPreconditionFailed,
-	ticketing.TooLarge:     http.StatusRequestEntityTooLarge,
-	ticketing.Unavailable:  http.StatusServiceUnavailable,
-	ticketing.Reused:       http.StatusUnprocessableEntity,
-	ticketing.Limited:      http.StatusTooManyRequests,
-	ticketing.Unsupported:  http.StatusUnsupportedMediaType,
-	ticketing.Required:     http.StatusPreconditionRequired,
+	domain.OK:           http.StatusOK,
+	domain.Internal:     http.StatusInternalServerError,
+	domain.BadRequest:   http.StatusBadRequest,
+	domain.Invalid:      http.StatusBadRequest,
+	domain.NotFound:     http.StatusNotFound,
+	domain.Unauthorized: http.StatusUnauthorized,
+	domain.Forbidden:    http.StatusForbidden,
+	domain.Conflict:     http.StatusConflict,
+	domain.Precondition: http.StatusPreconditionFailed,
+	domain.TooLarge:     http.StatusRequestEntityTooLarge,
+	domain.Unavailable:  http.StatusServiceUnavailable,
+	domain.Reused:       http.StatusUnprocessableEntity,
+	domain.Limited:      http.StatusTooManyRequests,
+	domain.Unsupported:  http.StatusUnsupportedMediaType,
+	domain.Required:     http.StatusPreconditionRequired,
 }
 
 // StatusFor returns the status of a kind of error.
-func StatusFor(k ticketing.Kind) int {
+func StatusFor(k domain.Kind) int {
 	if int(k) < len(statusOf) {
 		return statusOf[k]
 	}
@@ -59,7 +59,7 @@ var Details = map[int]string{
 }
 
 // ProtocolCodes are those of the errors of the protocol itself; [Details] say what they mean.
-var ProtocolCodes = map[int]ticketing.Code{
+var ProtocolCodes = map[int]domain.Code{
 	http.StatusMethodNotAllowed:            "method_not_allowed",
 	http.StatusRequestTimeout:              "request_timeout",
 	http.StatusExpectationFailed:           "expectation_failed",
@@ -70,21 +70,21 @@ var ProtocolCodes = map[int]ticketing.Code{
 }
 
 // codeOf returns the code of a status that needs no other.
-func codeOf(status int) ticketing.Code {
+func codeOf(status int) domain.Code {
 	if code, ok := ProtocolCodes[status]; ok {
 		return code
 	}
 	for kind, s := range statusOf {
-		if s == status && kind != int(ticketing.Invalid) {
-			return ticketing.Kind(kind).Code()
+		if s == status && kind != int(domain.Invalid) {
+			return domain.Kind(kind).Code()
 		}
 	}
-	return ticketing.CodeInternal
+	return domain.CodeInternal
 }
 
 // Problem answers with a status of the protocol's own. An empty detail stands for the usual sentence.
 func Problem(ctx *fasthttp.RequestCtx, status int, detail string) {
-	writeProblem(ctx, status, &ticketing.Error{Msg: detail, Code: codeOf(status)})
+	writeProblem(ctx, status, &domain.Error{Msg: detail, Code: codeOf(status)})
 }
 
 // fail answers with an error of a service or a handler. What is our fault goes to the log; its text goes nowhere else.
@@ -93,9 +93,9 @@ func (g *Edge) fail(c *Call, err error) {
 		c.SetStatusCode(http.StatusNoContent)
 		return
 	}
-	var e *ticketing.Error
+	var e *domain.Error
 	if !errors.As(err, &e) {
-		e = &ticketing.Error{Kind: ticketing.Internal, Err: err}
+		e = &domain.Error{Kind: domain.Internal, Err: err}
 	}
 	status := StatusFor(e.Kind)
 	if status >= 500 {
@@ -111,7 +111,7 @@ func (g *Edge) fail(c *Call, err error) {
 		g.auditRefusal(c, e.Code)
 	}
 	if status == http.StatusInternalServerError {
-		e = &ticketing.Error{Kind: ticketing.Internal, Code: ticketing.CodeInternal}
+		e = &domain.Error{Kind: domain.Internal, Code: domain.CodeInternal}
 	}
 	RetryAfter(c, status, e)
 	if status == http.StatusUnauthorized {
@@ -129,19 +129,19 @@ func (g *Edge) fail(c *Call, err error) {
 }
 
 // challenge says how to say who asks, and of a token that is no good why, as RFC 6750 has it.
-func challenge(code ticketing.Code) string {
+func challenge(code domain.Code) string {
 	const realm = `Bearer realm="ticketing"`
 	switch code {
-	case ticketing.CodeTokenExpired:
+	case domain.CodeTokenExpired:
 		return realm + `, error="invalid_token", error_description="The access token expired"`
-	case ticketing.CodeTokenInvalid, ticketing.CodeSessionEnded:
+	case domain.CodeTokenInvalid, domain.CodeSessionEnded:
 		return realm + `, error="invalid_token"`
 	}
 	return realm
 }
 
 // RetryAfter tells when to come back.
-func RetryAfter(c *Call, status int, e *ticketing.Error) {
+func RetryAfter(c *Call, status int, e *domain.Error) {
 	if status == http.StatusServiceUnavailable || status == http.StatusTooManyRequests {
 		wait := max(time.Second, e.RetryAfter+time.Second-1) // whole seconds, rounded up
 		c.Response.Header.Set("Retry-After", strconv.Itoa(int(wait/time.Second)))
@@ -149,7 +149,7 @@ func RetryAfter(c *Call, status int, e *ticketing.Error) {
 }
 
 // writeProblem writes the one body of every error: RFC 9457 with the members code and errors.
-func writeProblem(ctx *fasthttp.RequestCtx, status int, e *ticketing.Error) {
+func writeProblem(ctx *fasthttp.RequestCtx, status int, e *domain.Error) {
 	if isGooglePath(ctx.Path()) {
 		GoogleError(ctx, status, orDefault(e.Msg, status), googleDetail(status))
 		return
@@ -174,7 +174,7 @@ func orDefault(detail string, status int) string {
 	return detail
 }
 
-func problemBody(status int, e *ticketing.Error, path, request string) []byte {
+func problemBody(status int, e *domain.Error, path, request string) []byte {
 	detail, fields := orDefault(e.Msg, status), e.Fields
 	b := append(make([]byte, 0, 512), `{"type":"about:blank","title":`...)
 	b = appendString(b, http.StatusText(status))
@@ -192,7 +192,7 @@ func problemBody(status int, e *ticketing.Error, path, request string) []byte {
 	b = appendString(b, request)
 	b = append(b, `,"errors":[`...)
 	if len(fields) == 0 {
-		fields = []ticketing.FieldError{{Message: detail, Code: e.Code}}
+		fields = []domain.FieldError{{Message: detail, Code: e.Code}}
 	}
 	for i, f := range fields {
 		if i > 0 {
@@ -205,7 +205,7 @@ func problemBody(status int, e *ticketing.Error, path, request string) []byte {
 			b = appendString(b, f.Field)
 		}
 		if f.Code == "" {
-			f.Code = ticketing.CodeInvalid
+			f.Code = domain.CodeInvalid
 		}
 		b = append(b, `,"code":`...)
 		b = append(appendString(b, string(f.Code)), '}')
@@ -214,15 +214,15 @@ func problemBody(status int, e *ticketing.Error, path, request string) []byte {
 }
 
 // unauthorized is the one error for every missing or refused proof of who asks.
-func unauthorized() error { return ticketing.Errorf(ticketing.Unauthorized, "") }
+func unauthorized() error { return domain.Errorf(domain.Unauthorized, "") }
 
 // NotFound is the one error for what is not there or not for the caller's eyes.
-func NotFound() error { return ticketing.Errorf(ticketing.NotFound, "") }
+func NotFound() error { return domain.Errorf(domain.NotFound, "") }
 
 // Sentence is an error for people, with its fields.
 func Sentence(err error) string {
-	var e *ticketing.Error
-	if !errors.As(err, &e) || e.Kind == ticketing.Internal {
+	var e *domain.Error
+	if !errors.As(err, &e) || e.Kind == domain.Internal {
 		return "Something went wrong on our side."
 	}
 	var parts []string

@@ -9,8 +9,8 @@ import (
 	"runtime/debug"
 	"time"
 
-	"ticketing"
 	"ticketing/api"
+	"ticketing/domain"
 )
 
 // Why a stream ends; the client is told.
@@ -23,16 +23,16 @@ var (
 // Events streams changes to the caller as server-sent events, until the session ends, the client is gone, or the gateway stops.
 func (g *Edge) Events(c *Call) error {
 	if c.Who == nil && c.hasCookie() {
-		return ticketing.CodeSessionEnded.Errorf("") // whoever had a session wants to know that it is over
+		return domain.CodeSessionEnded.Errorf("") // whoever had a session wants to know that it is over
 	}
-	in := ticketing.Interest{Viewer: c.Viewer()}
+	in := domain.Interest{Viewer: c.Viewer()}
 	post, err := c.Query("post")
 	if err != nil {
 		return err
 	}
 	if post != "" {
-		if in.Post, err = ticketing.ParseID(post); err != nil {
-			return ticketing.InvalidField("post", "This is not an id.")
+		if in.Post, err = domain.ParseID(post); err != nil {
+			return domain.InvalidField("post", "This is not an id.")
 		}
 	}
 	after, err := c.LastEventID()
@@ -50,7 +50,7 @@ func (g *Edge) Events(c *Call) error {
 	watch, err := g.Services.Query.Watch(in, after)
 	if err != nil {
 		g.streams.close(s)
-		return ticketing.Wrap("gateway.events", err)
+		return domain.Wrap("gateway.events", err)
 	}
 	g.streams.hear(s, watch)
 	return g.StartStream(c, s, func(w *bufio.Writer) { g.stream(s, w) })
@@ -108,7 +108,7 @@ func (g *Edge) StartStream(c *Call, s *Stream, write func(w *bufio.Writer)) erro
 	// The server's one deadline per reply would cut the stream: the stream sets one per event instead.
 	if err := c.SetWriteDeadline(time.Time{}); err != nil {
 		g.endStream(s)
-		return ticketing.Wrap("gateway.startStream", err)
+		return domain.Wrap("gateway.startStream", err)
 	}
 	c.SetContentTypeBytes(TypeEvents)
 	c.Response.Header.SetCanonical([]byte("X-Accel-Buffering"), []byte("no"))
@@ -143,8 +143,8 @@ func (c *Call) LastEventID() (string, error) {
 	switch {
 	case len(all) == 0:
 		return "", nil
-	case len(all) > 1 || len(all[0]) > ticketing.MaxResume:
-		return "", ticketing.Errorf(ticketing.BadRequest, "Send one Last-Event-ID as it was received.")
+	case len(all) > 1 || len(all[0]) > domain.MaxResume:
+		return "", domain.Errorf(domain.BadRequest, "Send one Last-Event-ID as it was received.")
 	}
 	return string(all[0]), nil
 }
@@ -190,7 +190,7 @@ func (g *Edge) StillIn(s *Stream) error {
 	}
 	us, err := g.Services.Users.Session(ctx, s.Who.User, s.Who.Session)
 	switch {
-	case ticketing.KindOf(err) == ticketing.Unavailable:
+	case domain.KindOf(err) == domain.Unavailable:
 		return errStopping // nobody knows: the client comes back and is asked again
 	case err != nil || !us.Session.Alive(g.Now()):
 		return errSessionOver
@@ -225,7 +225,7 @@ func (s *Stream) expired(now time.Time) bool {
 }
 
 // next waits for changes, but not longer than until the next heartbeat.
-func (s *Stream) next() (ticketing.Changes, error) {
+func (s *Stream) next() (domain.Changes, error) {
 	ctx, cancel := context.WithTimeout(s.Ctx, s.Timing.Heartbeat)
 	defer cancel()
 	return s.watch.Next(ctx)
@@ -255,7 +255,7 @@ func (g *Edge) hello(s *Stream, w *bufio.Writer) error {
 }
 
 // write sends changes, or a heartbeat. The id comes with the last event: whoever loses the connection in between hears all again.
-func (g *Edge) write(s *Stream, w *bufio.Writer, c *ticketing.Changes) error {
+func (g *Edge) write(s *Stream, w *bufio.Writer, c *domain.Changes) error {
 	c.Hints = g.audible(s, c.Hints)
 	if err := s.Deadline(s.Timing.Write); err != nil {
 		return err
@@ -296,7 +296,7 @@ func (s *Stream) Goodbye(w *bufio.Writer) {
 func (s *Stream) Deadline(d time.Duration) error { return s.conn.SetWriteDeadline(time.Now().Add(d)) }
 
 // eventOf is a change as the data of an event.
-func eventOf(h *ticketing.Hint) api.Event {
+func eventOf(h *domain.Hint) api.Event {
 	return api.Event{Type: h.Kind.String(), ID: h.ID, Kind: h.Item.String(), PostID: h.Post, Status: h.Status.String(), State: h.State.String()}
 }
 

@@ -11,7 +11,7 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"ticketing"
+	"ticketing/domain"
 )
 
 // Form is what a page's form sent. It is a copy: it outlives the request.
@@ -25,10 +25,10 @@ type Form struct {
 func (f *Form) Get(name string) string { return f.Values.Get(name) }
 
 // ID reads a field that names an item; no item is the zero ID.
-func (f *Form) ID(name string) (ticketing.ID, error) {
-	var id ticketing.ID
+func (f *Form) ID(name string) (domain.ID, error) {
+	var id domain.ID
 	if err := id.UnmarshalText([]byte(f.Get(name))); err != nil {
-		return id, ticketing.InvalidField(name, "This is not an id.")
+		return id, domain.InvalidField(name, "This is not an id.")
 	}
 	return id, nil
 }
@@ -46,7 +46,7 @@ func (c *Call) Form() (*Form, error) {
 	if bytes.EqualFold(c.mediaType(), []byte("multipart/form-data")) {
 		err = f.readParts(body, string(c.Request.Header.ContentType()))
 	} else if f.Values, err = url.ParseQuery(string(body)); err != nil {
-		err = ticketing.Errorf(ticketing.BadRequest, "The form could not be read.")
+		err = domain.Errorf(domain.BadRequest, "The form could not be read.")
 	}
 	if err == nil {
 		err = f.normalize()
@@ -74,7 +74,7 @@ const maxParts = 40
 
 // readParts reads a form with a file. Its body is in memory already, and so bounded.
 func (f *Form) readParts(body []byte, contentType string) error {
-	fault := ticketing.Errorf(ticketing.BadRequest, "The form could not be read.")
+	fault := domain.Errorf(domain.BadRequest, "The form could not be read.")
 	_, params, err := mime.ParseMediaType(contentType)
 	if err != nil || params["boundary"] == "" {
 		return fault
@@ -106,7 +106,7 @@ func (f *Form) normalize() error {
 	for name, all := range f.Values {
 		for i, v := range all {
 			if !utf8.ValidString(v) {
-				return ticketing.InvalidField(name, "This is not valid UTF-8.")
+				return domain.InvalidField(name, "This is not valid UTF-8.")
 			}
 			all[i] = strings.ReplaceAll(v, "\r\n", "\n")
 		}
@@ -117,8 +117,8 @@ func (f *Form) normalize() error {
 // FormVersion reads the version that whoever sent the form has seen. A form was made from one, so that unlike If-Match it never stands for any.
 func FormVersion(f *Form) (uint64, error) {
 	n, err := strconv.ParseUint(f.Get("version"), 10, 64)
-	if err != nil || n == ticketing.AnyMatch {
-		return 0, ticketing.Errorf(ticketing.BadRequest, "The form does not say which version it changes.")
+	if err != nil || n == domain.AnyMatch {
+		return 0, domain.Errorf(domain.BadRequest, "The form does not say which version it changes.")
 	}
 	return n, nil
 }

@@ -11,7 +11,7 @@ import (
 
 	"github.com/valyala/fasthttp"
 
-	"ticketing"
+	"ticketing/domain"
 )
 
 // The parsers of bytes that clients choose: none panics, every fault is the client's, and what is accepted has one spelling.
@@ -66,7 +66,7 @@ func FuzzToken(f *testing.F) {
 	f.Add([]byte("a.b.c"))
 	f.Add([]byte("eyJhbGciOiJub25lIn0.e30."))
 	f.Fuzz(func(t *testing.T, b []byte) {
-		if _, err := tok.verify(ForAPI, b); ticketing.KindOf(err) != ticketing.Unauthorized {
+		if _, err := tok.verify(ForAPI, b); domain.KindOf(err) != domain.Unauthorized {
 			t.Errorf("%q: %v", b, err)
 		}
 	})
@@ -79,7 +79,7 @@ func FuzzJSON(f *testing.F) {
 	f.Fuzz(func(t *testing.T, b []byte) {
 		var v struct {
 			Text string
-			ID   ticketing.ID
+			ID   domain.ID
 		}
 		if err := DecodeJSON(b, &v); err != nil {
 			clientsFault(t, err)
@@ -157,10 +157,10 @@ func FuzzBearer(f *testing.F) {
 
 func FuzzCursor(f *testing.F) {
 	k := newCursors(make([]byte, 32))
-	v := ticketing.Viewer{ID: ticketing.NewID(1, time.UnixMilli(1), 1)}
+	v := domain.Viewer{ID: domain.NewID(1, time.UnixMilli(1), 1)}
 	f.Add("")
 	f.Add(k.seal("feed", v, "abc"))
-	f.Add(k.seal("feed", ticketing.Viewer{}, "abc"))
+	f.Add(k.seal("feed", domain.Viewer{}, "abc"))
 	f.Fuzz(func(t *testing.T, s string) {
 		after, err := k.open("feed", v, s)
 		if err != nil {
@@ -212,7 +212,7 @@ func FuzzIfMatch(f *testing.F) {
 		v, err := parseIfMatch(s)
 		if err != nil {
 			clientsFault(t, err)
-		} else if v == ticketing.AnyMatch && s != "*" {
+		} else if v == domain.AnyMatch && s != "*" {
 			t.Errorf("%q matches everything", s)
 		}
 	})
@@ -225,7 +225,7 @@ func FuzzLimit(f *testing.F) {
 		n, err := parseLimit(s)
 		if err != nil {
 			clientsFault(t, err)
-		} else if n < 1 || n > ticketing.MaxLimit {
+		} else if n < 1 || n > domain.MaxLimit {
 			t.Errorf("%q is %d", s, n)
 		}
 	})

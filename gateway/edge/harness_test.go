@@ -9,7 +9,7 @@ import (
 	"testing"
 	"time"
 
-	"ticketing"
+	"ticketing/domain"
 )
 
 // clock is a clock that stands still until it is moved.
@@ -43,7 +43,7 @@ func (oneKey) Verifying(kid string) (ed25519.PublicKey, bool) {
 
 func (oneKey) Published() []PublicKey { return nil }
 
-func (oneKey) Rotate(context.Context, ticketing.Principal, ticketing.Meta) (string, error) {
+func (oneKey) Rotate(context.Context, domain.Principal, domain.Meta) (string, error) {
 	return "k", nil
 }
 
@@ -60,7 +60,7 @@ func newEdge(c Config) *Edge {
 // clientsFault fails if what a client sent is taken for a fault of ours.
 func clientsFault(t *testing.T, err error) {
 	t.Helper()
-	if status := StatusFor(ticketing.KindOf(err)); status >= 500 {
+	if status := StatusFor(domain.KindOf(err)); status >= 500 {
 		t.Errorf("status %d for %v", status, err)
 	}
 }

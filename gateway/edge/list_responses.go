@@ -10,7 +10,7 @@ import (
 
 	"github.com/valyala/fasthttp"
 
-	"ticketing"
+	"ticketing/domain"
 )
 
 // compressFrom is how many bytes a list has at least that is worth being compressed.
@@ -23,14 +23,14 @@ var (
 )
 
 // Choice reads what a list of posts or comments shall have: ?author= and ?ids=. The scope names the choice in cursors.
-func (c *Call) Choice() (p ticketing.Page, scope string, err error) {
+func (c *Call) Choice() (p domain.Page, scope string, err error) {
 	author, err := c.Query("author")
 	if err != nil {
 		return p, "", err
 	}
 	if author != "" {
-		if p.Author, err = ticketing.ParseID(author); err != nil {
-			return p, "", ticketing.InvalidField("author", "This is not an id.")
+		if p.Author, err = domain.ParseID(author); err != nil {
+			return p, "", domain.InvalidField("author", "This is not an id.")
 		}
 	}
 	p.IDs, err = c.IDs()
@@ -38,13 +38,13 @@ func (c *Call) Choice() (p ticketing.Page, scope string, err error) {
 }
 
 // SortedChoice is the Choice for a list that also has its order by the caller's wish: ?sort=.
-func (c *Call) SortedChoice() (p ticketing.Page, scope string, err error) {
+func (c *Call) SortedChoice() (p domain.Page, scope string, err error) {
 	sort, err := c.Query("sort")
 	if err != nil {
 		return p, "", err
 	}
 	if sort != "" && sort != "newest" && sort != "oldest" {
-		return p, "", ticketing.InvalidField("sort", "Sort by newest or oldest.")
+		return p, "", domain.InvalidField("sort", "Sort by newest or oldest.")
 	}
 	p, scope, err = c.Choice()
 	p.Newest = sort == "newest"
@@ -63,15 +63,15 @@ func (c *Call) ByActivity() (bool, error) {
 }
 
 // IDs reads ?ids=, at most as many as a page has.
-func (c *Call) IDs() (ids []ticketing.ID, err error) {
+func (c *Call) IDs() (ids []domain.ID, err error) {
 	text, err := c.Query("ids")
 	if err != nil || text == "" {
 		return nil, err
 	}
 	for one := range strings.SplitSeq(text, ",") {
-		id, err := ticketing.ParseID(one)
-		if err != nil || len(ids) == ticketing.MaxLimit {
-			return nil, ticketing.InvalidField("ids", "Give 1 to %d ids, separated by commas.", ticketing.MaxLimit)
+		id, err := domain.ParseID(one)
+		if err != nil || len(ids) == domain.MaxLimit {
+			return nil, domain.InvalidField("ids", "Give 1 to %d ids, separated by commas.", domain.MaxLimit)
 		}
 		ids = append(ids, id)
 	}

@@ -4,21 +4,21 @@ import (
 	"context"
 	"time"
 
-	"ticketing"
+	"ticketing/domain"
 )
 
 // NewestName replaces the name that an item was written under by the author's present one, as far as query knows it. The
 // owners of items keep the old one.
-func (g *Edge) NewestName(c *Call, a *ticketing.Author) {
+func (g *Edge) NewestName(c *Call, a *domain.Author) {
 	if u, err := g.Services.Query.User(c.Context(), a.ID); err == nil {
 		a.Name = u.Name
 	}
 }
 
 // Called tells what people are called now, as far as query knows them; "" who is not known.
-func (g *Edge) Called(c *Call) func(ticketing.ID) string {
-	known := map[ticketing.ID]string{{}: ""}
-	return func(id ticketing.ID) string {
+func (g *Edge) Called(c *Call) func(domain.ID) string {
+	known := map[domain.ID]string{{}: ""}
+	return func(id domain.ID) string {
 		name, asked := known[id]
 		if !asked {
 			if u, err := g.Services.Query.User(c.Context(), id); err == nil {
@@ -31,7 +31,7 @@ func (g *Edge) Called(c *Call) func(ticketing.ID) string {
 }
 
 // NameDecision puts names beside the ids of a decision.
-func NameDecision(d *ticketing.Decision, called func(ticketing.ID) string) {
+func NameDecision(d *domain.Decision, called func(domain.ID) string) {
 	d.AuthorName, d.ByName = called(d.Author), called(d.By)
 }
 
@@ -39,7 +39,7 @@ func NameDecision(d *ticketing.Decision, called func(ticketing.ID) string) {
 const nameWait = time.Second
 
 // FillNames gives users the names that they have now. Who is removed, or cannot be read in time, stays without.
-func (g *Edge) FillNames(c *Call, names map[ticketing.ID]string) {
+func (g *Edge) FillNames(c *Call, names map[domain.ID]string) {
 	ctx, cancel := context.WithTimeout(c.Context(), nameWait)
 	defer cancel()
 	for id := range names {

@@ -7,7 +7,7 @@ import (
 	"strconv"
 	"time"
 
-	"ticketing"
+	"ticketing/domain"
 )
 
 const (
@@ -17,7 +17,7 @@ const (
 )
 
 // Show waits, bounded, until this node shows what was written at a position. In vain is no fault: the page is then a little old.
-func (c *Call) Show(p ticketing.Position) {
+func (c *Call) Show(p domain.Position) {
 	ctx, cancel := context.WithTimeout(c.Context(), positionWait)
 	defer cancel()
 	_ = c.Edge.Services.Query.Wait(ctx, p)
@@ -56,9 +56,9 @@ func (c *Call) await(h []byte) error {
 	ctx, cancel := context.WithTimeout(c.Context(), wait)
 	defer cancel()
 	err := c.Edge.shown(ctx, h)
-	switch ticketing.KindOf(err) {
-	case ticketing.OK:
-	case ticketing.Invalid, ticketing.BadRequest:
+	switch domain.KindOf(err) {
+	case domain.OK:
+	case domain.Invalid, domain.BadRequest:
 		return err
 	default:
 		c.Late = true
@@ -70,7 +70,7 @@ func (c *Call) await(h []byte) error {
 func (g *Edge) shown(ctx context.Context, h []byte) error {
 	if bytes.IndexByte(h, '/') < 0 {
 		err := g.Services.Query.WaitShown(ctx, string(h))
-		if ticketing.KindOf(err) == ticketing.BadRequest {
+		if domain.KindOf(err) == domain.BadRequest {
 			return errPosition
 		}
 		return err
@@ -82,11 +82,11 @@ func (g *Edge) shown(ctx context.Context, h []byte) error {
 	return g.Services.Query.Wait(ctx, p)
 }
 
-var errPosition = ticketing.Errorf(ticketing.BadRequest,
+var errPosition = domain.Errorf(domain.BadRequest,
 	"A Position reads service/shard@epoch:seq, or is an event's id.")
 
 // appendPosition writes the header's form: service/shard@epoch:seq, such as "comments/3@7:1042".
-func appendPosition(b []byte, p ticketing.Position) []byte {
+func appendPosition(b []byte, p domain.Position) []byte {
 	b = append(b, p.Service...)
 	b = append(b, '/')
 	b = strconv.AppendInt(b, int64(p.Shard), 10)
@@ -97,26 +97,26 @@ func appendPosition(b []byte, p ticketing.Position) []byte {
 }
 
 // parsePosition reads what appendPosition writes, in its one spelling.
-func parsePosition(h []byte) (ticketing.Position, error) {
+func parsePosition(h []byte) (domain.Position, error) {
 	service, rest, ok1 := bytes.Cut(h, []byte{'/'})
 	shard, rest, ok2 := bytes.Cut(rest, []byte{'@'})
 	epoch, seq, ok3 := bytes.Cut(rest, []byte{':'})
 	if !ok1 || !ok2 || !ok3 || len(service) == 0 || len(service) > 16 || len(h) > 80 {
-		return ticketing.Position{}, errPosition
+		return domain.Position{}, errPosition
 	}
 	for _, c := range service {
 		if c < 'a' || c > 'z' {
-			return ticketing.Position{}, errPosition
+			return domain.Position{}, errPosition
 		}
 	}
-	p := ticketing.Position{Service: string(service)}
+	p := domain.Position{Service: string(service)}
 	n, err1 := strconv.ParseUint(string(shard), 10, 16)
 	p.Shard = int(n)
 	var err2, err3 error
 	p.Epoch, err2 = strconv.ParseUint(string(epoch), 10, 64)
 	p.Seq, err3 = strconv.ParseUint(string(seq), 10, 64)
-	if err1 != nil || err2 != nil || err3 != nil || p.Shard >= ticketing.Slots || string(appendPosition(nil, p)) != string(h) {
-		return ticketing.Position{}, errPosition
+	if err1 != nil || err2 != nil || err3 != nil || p.Shard >= domain.Slots || string(appendPosition(nil, p)) != string(h) {
+		return domain.Position{}, errPosition
 	}
 	return p, nil
 }

@@ -7,7 +7,7 @@ import (
 
 	"github.com/valyala/fasthttp"
 
-	"ticketing"
+	"ticketing/domain"
 )
 
 // What somebody has typed outlives their session, without scripts: the page for signing in that answers their form holds what it said, and brings
@@ -71,7 +71,7 @@ func (c *Call) keep() (all []Kept) {
 const resumed = "resumed"
 
 // Resume gives a kept form to its own route, in the session that a request has just opened. It does what the form asks for only if act is set.
-func (g *Edge) Resume(c *Call, us ticketing.UserSession, signIn *Form, act bool) error {
+func (g *Edge) Resume(c *Call, us domain.UserSession, signIn *Form, act bool) error {
 	token, err := g.Tokens.Issue(ForBrowser, us)
 	if err != nil {
 		return err
@@ -102,7 +102,7 @@ func (c *Call) Resumed() bool { return c.UserValue(resumed) != nil }
 
 // errResumed is why nothing is done.
 func errResumed() error {
-	return ticketing.Errorf(ticketing.Conflict, "You are signed in. Nothing has been sent yet: here is what you had written.")
+	return domain.Errorf(domain.Conflict, "You are signed in. Nothing has been sent yet: here is what you had written.")
 }
 
 const (

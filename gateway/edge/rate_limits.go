@@ -9,7 +9,7 @@ import (
 	"sync"
 	"time"
 
-	"ticketing"
+	"ticketing/domain"
 )
 
 // Class is what a route's requests count as. The zero class goes by the method.
@@ -239,8 +239,8 @@ func (c *Call) limited(q quota, wait time.Duration) error {
 	if seconds > 1 {
 		when = "in " + strconv.FormatInt(seconds, 10) + " seconds"
 	}
-	err := ticketing.Errorf(ticketing.Limited, "Too many requests. Try again %s.", when)
-	if e, ok := err.(*ticketing.Error); ok {
+	err := domain.Errorf(domain.Limited, "Too many requests. Try again %s.", when)
+	if e, ok := err.(*domain.Error); ok {
 		e.RetryAfter = wait
 	}
 	return err

@@ -5,7 +5,7 @@ import (
 	"net/http"
 	"strings"
 
-	"ticketing"
+	"ticketing/domain"
 )
 
 // Redirect answers plain HTTP beside a listener with TLS: a browser that wants a page is sent to HTTPS. Nothing else is: a program that
@@ -15,7 +15,7 @@ func (g *Edge) Redirect() http.Handler {
 		for i := range protection {
 			w.Header()[string(protection[i].Name)] = []string{string(protection[i].value)}
 		}
-		w.Header().Set("X-Request-Id", ticketing.NewID(0, g.Now(), Entropy()).String())
+		w.Header().Set("X-Request-Id", domain.NewID(0, g.Now(), Entropy()).String())
 		target := g.secureURL(r.Host)
 		switch {
 		case target == "":
@@ -59,5 +59,5 @@ func (g *Edge) secureURL(host string) string {
 func plainProblem(w http.ResponseWriter, status int, detail string) {
 	w.Header().Set("Content-Type", "application/problem+json")
 	w.WriteHeader(status)
-	_, _ = w.Write(problemBody(status, &ticketing.Error{Msg: detail, Code: codeOf(status)}, "", w.Header().Get("X-Request-Id")))
+	_, _ = w.Write(problemBody(status, &domain.Error{Msg: detail, Code: codeOf(status)}, "", w.Header().Get("X-Request-Id")))
 }

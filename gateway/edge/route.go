@@ -8,7 +8,7 @@ import (
 
 	"github.com/valyala/fasthttp"
 
-	"ticketing"
+	"ticketing/domain"
 )
 
 const (
@@ -43,7 +43,7 @@ type Route struct {
 	Weaker  time.Time     // since when another route takes its place, if one does: the answers say that it is deprecated
 	series  *series       // of the metrics
 
-	Scope ticketing.Scopes // what a program's key must be good for; 0: none will do
+	Scope domain.Scopes // what a program's key must be good for; 0: none will do
 
 	// Around, if set, gets the request before authentication. It calls serve, which authenticates and runs Handler.
 	Around func(c *Call, serve func(*Call) error) error

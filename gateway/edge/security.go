@@ -7,12 +7,12 @@ import (
 	"encoding/hex"
 	"log/slog"
 
-	"ticketing"
+	"ticketing/domain"
 )
 
 // Audit writes an event that somebody who guards the site wants to know. No secret goes in, and no e-mail address of
 // somebody who did not prove that it is theirs: that one is named by [LogNames]. The user is who it is about.
-func (g *Edge) Audit(c *Call, level slog.Level, event string, user ticketing.ID, attrs ...slog.Attr) {
+func (g *Edge) Audit(c *Call, level slog.Level, event string, user domain.ID, attrs ...slog.Attr) {
 	all := make([]slog.Attr, 0, 4+len(attrs))
 	all = append(all, slog.String("event", event))
 	if !user.IsZero() {
@@ -26,8 +26,8 @@ func (g *Edge) Audit(c *Call, level slog.Level, event string, user ticketing.ID,
 }
 
 // auditRefusal writes that somebody may not do what they asked for, and who if that is known.
-func (g *Edge) auditRefusal(c *Call, why ticketing.Code) {
-	var user ticketing.ID
+func (g *Edge) auditRefusal(c *Call, why domain.Code) {
+	var user domain.ID
 	if c.Who != nil {
 		user = c.Who.User
 	}
@@ -35,7 +35,7 @@ func (g *Edge) auditRefusal(c *Call, why ticketing.Code) {
 }
 
 // SessionAttr names a session in an event of Audit.
-func SessionAttr(id ticketing.ID) slog.Attr { return slog.String("session", id.String()) }
+func SessionAttr(id domain.ID) slog.Attr { return slog.String("session", id.String()) }
 
 // LogNames names e-mail addresses in the log: the same address has the same name, from which nobody without the cluster's
 // secret finds the address.

@@ -14,7 +14,7 @@ import (
 
 	"github.com/valyala/fasthttp"
 
-	"ticketing"
+	"ticketing/domain"
 )
 
 const (
@@ -118,8 +118,8 @@ func stamp(ctx *fasthttp.RequestCtx, now func() time.Time) {
 	if id := ctx.Request.Header.PeekBytes(hdrRequestID); validRequestID(id) {
 		h.SetCanonical(hdrRequestID, id)
 	} else {
-		var buf [ticketing.IDLen]byte
-		h.SetCanonical(hdrRequestID, ticketing.NewID(0, now(), Entropy()).Append(buf[:0]))
+		var buf [domain.IDLen]byte
+		h.SetCanonical(hdrRequestID, domain.NewID(0, now(), Entropy()).Append(buf[:0]))
 	}
 	for i := range protection {
 		h.SetCanonical(protection[i].Name, protection[i].value)

@@ -9,7 +9,7 @@ import (
 
 	"github.com/valyala/fasthttp"
 
-	"ticketing"
+	"ticketing/domain"
 )
 
 // Access is who a route is for.
@@ -23,12 +23,12 @@ const (
 	Operator
 )
 
-func (a Access) grants(r ticketing.Roles) bool {
+func (a Access) grants(r domain.Roles) bool {
 	switch a {
 	case Moderator:
 		return r.Moderates()
 	case Operator:
-		return r.Has(ticketing.RoleOperator)
+		return r.Has(domain.RoleOperator)
 	}
 	return true
 }
@@ -51,9 +51,9 @@ func (g *Edge) presented(h *fasthttp.RequestHeader) (Use, []byte, error) {
 	if all := h.PeekAll(fasthttp.HeaderAuthorization); len(all) > 0 {
 		token, ok := bearer(all[0])
 		if !ok || len(all) > 1 {
-			return ForAPI, nil, ticketing.CodeTokenInvalid.Errorf("Send one header: Authorization: Bearer, and the access token.")
+			return ForAPI, nil, domain.CodeTokenInvalid.Errorf("Send one header: Authorization: Bearer, and the access token.")
 		}
-		if ticketing.IsKeyText(string(token)) {
+		if domain.IsKeyText(string(token)) {
 			return ForKey, token, nil
 		}
 		return ForAPI, token, nil
@@ -96,7 +96,7 @@ func (g *Edge) authenticate(c *Call) error {
 		id, err := g.identify(c, u, token)
 		if err == nil {
 			c.Who, c.Use = id, u
-		} else if a > Anyone || u != ForBrowser || c.Route.Certain && ticketing.KindOf(err) != ticketing.Unauthorized {
+		} else if a > Anyone || u != ForBrowser || c.Route.Certain && domain.KindOf(err) != domain.Unauthorized {
 			return err
 		}
 	}
@@ -109,7 +109,7 @@ func (g *Edge) authenticate(c *Call) error {
 	case c.Route.Speaks && c.Suspended():
 		return g.suspended(c)
 	case c.Route.Proven && c.Use == ForBrowser && c.At.Sub(c.Who.proven) > provenLife:
-		return ticketing.CodeProofNeeded.Errorf("Sign in again to do this: your password was last checked more than %d minutes ago.", provenLife/time.Minute)
+		return domain.CodeProofNeeded.Errorf("Sign in again to do this: your password was last checked more than %d minutes ago.", provenLife/time.Minute)
 	}
 	return nil
 }
@@ -125,22 +125,22 @@ func (g *Edge) identify(c *Call, u Use, token []byte) (*Identity, error) {
 	switch {
 	case err == nil, expired && (u == ForBrowser || c.stale):
 	case expired:
-		return nil, ticketing.CodeTokenExpired.Errorf("")
+		return nil, domain.CodeTokenExpired.Errorf("")
 	case u == ForAPI:
-		return nil, ticketing.CodeTokenInvalid.Errorf("")
+		return nil, domain.CodeTokenInvalid.Errorf("")
 	default:
 		return nil, unauthorized()
 	}
 	ended, changed := g.marks.standing(id)
 	switch {
 	case ended:
-		return nil, ticketing.CodeSessionEnded.Errorf("")
+		return nil, domain.CodeSessionEnded.Errorf("")
 	case expired:
 		return g.outlived(c, u, id)
 	case changed || !c.hears(id.User):
 		us, err := g.Services.Users.Session(c.Context(), id.User, id.Session)
 		if err != nil {
-			return nil, ticketing.Wrap("gateway.identify", err)
+			return nil, domain.Wrap("gateway.identify", err)
 		}
 		if c.IsStale() { // good for this request, and not to be remembered
 			return identityOf(us, g.Now()), nil
@@ -152,9 +152,9 @@ func (g *Edge) identify(c *Call, u Use, token []byte) (*Identity, error) {
 
 // renew asks users for the session's record and re-issues the cookie from it.
 func (g *Edge) renew(c *Call, id *Identity) (*Identity, error) {
-	us, err := g.Services.Users.RenewSession(c.Context(), ticketing.RenewSession{Meta: c.FreshMeta(), User: id.User, Session: id.Session})
+	us, err := g.Services.Users.RenewSession(c.Context(), domain.RenewSession{Meta: c.FreshMeta(), User: id.User, Session: id.Session})
 	if err != nil {
-		return nil, ticketing.Wrap("gateway.renew", err)
+		return nil, domain.Wrap("gateway.renew", err)
 	}
 	if err := g.SetCookie(c, us); err != nil {
 		return nil, err
@@ -162,7 +162,7 @@ func (g *Edge) renew(c *Call, id *Identity) (*Identity, error) {
 	return identityOf(us, g.Now()), nil
 }
 
-func identityOf(us ticketing.UserSession, now time.Time) *Identity {
+func identityOf(us domain.UserSession, now time.Time) *Identity {
 	return &Identity{
 		User: us.User.ID, Session: us.Session.ID, Email: us.User.Email, Name: us.User.Name, Roles: us.User.Roles,
 		Verified: us.User.Verified, Suspended: us.User.Suspension.Until, proven: us.Session.Proven(), known: now, Expires: now.Add(TokenLife),
@@ -184,17 +184,17 @@ func (g *Edge) presentsOperator(h *fasthttp.RequestHeader) bool {
 		return false
 	}
 	ended, _ := g.marks.standing(id)
-	return !ended && id.Roles.Has(ticketing.RoleOperator)
+	return !ended && id.Roles.Has(domain.RoleOperator)
 }
 
 // Starting describes the session that a request opens for somebody who has just proved who they are.
-func (g *Edge) Starting(c *Call, known ticketing.Credentials) ticketing.StartSession {
+func (g *Edge) Starting(c *Call, known domain.Credentials) domain.StartSession {
 	var secret [8]byte
 	rand.Read(secret[:]) // never fails
-	return ticketing.StartSession{
+	return domain.StartSession{
 		Meta: c.FreshMeta(), User: known.User.ID, PasswordHash: known.PasswordHash,
-		ID:    ticketing.NewID(known.User.ID.Slot(), c.At, binary.BigEndian.Uint64(secret[:])),
-		Agent: ticketing.CleanAgent(string(c.Request.Header.UserAgent())), Address: g.addressOf(c),
+		ID:    domain.NewID(known.User.ID.Slot(), c.At, binary.BigEndian.Uint64(secret[:])),
+		Agent: domain.CleanAgent(string(c.Request.Header.UserAgent())), Address: g.addressOf(c),
 	}
 }
 
@@ -202,10 +202,10 @@ func (g *Edge) Starting(c *Call, known ticketing.Credentials) ticketing.StartSes
 func (g *Edge) addressOf(c *Call) string { return g.clientAddr(c.RequestCtx).String() }
 
 // Enter opens a session in the browser, and ends the one that the browser came with.
-func (g *Edge) Enter(c *Call, known ticketing.Credentials) (ticketing.UserSession, error) {
+func (g *Edge) Enter(c *Call, known domain.Credentials) (domain.UserSession, error) {
 	us, err := g.Services.Users.StartSession(c.Context(), g.Starting(c, known))
 	if err != nil {
-		return us, ticketing.Wrap("gateway.enter", err)
+		return us, domain.Wrap("gateway.enter", err)
 	}
 	if u, token, err := g.presented(&c.Request.Header); err == nil && u == ForBrowser && len(token) > 0 {
 		if old, err := g.Tokens.verify(u, token); err == nil || errors.Is(err, errExpired) {
@@ -221,21 +221,21 @@ func (g *Edge) Enter(c *Call, known ticketing.Credentials) (ticketing.UserSessio
 
 // End ends a session everywhere, and here at once.
 func (g *Edge) End(c *Call, id *Identity) error {
-	err := g.Services.Users.EndSession(c.Context(), ticketing.EndSession{Meta: c.FreshMeta(), User: id.User, Session: id.Session})
+	err := g.Services.Users.EndSession(c.Context(), domain.EndSession{Meta: c.FreshMeta(), User: id.User, Session: id.Session})
 	if err != nil {
-		return ticketing.Wrap("gateway.end", err)
+		return domain.Wrap("gateway.end", err)
 	}
 	g.Revoke(id.User, id.Session, c.At)
 	return nil
 }
 
 // SetCookie gives the browser a token. The cookie outlives the token, which is renewed as long as the session lives.
-func (g *Edge) SetCookie(c *Call, us ticketing.UserSession) error {
+func (g *Edge) SetCookie(c *Call, us domain.UserSession) error {
 	token, err := g.Tokens.Issue(ForBrowser, us)
 	if err != nil {
 		return err
 	}
-	g.WriteCookie(c, g.cookieName(), token, int((ticketing.SessionIdle+TokenLife)/time.Second))
+	g.WriteCookie(c, g.cookieName(), token, int((domain.SessionIdle+TokenLife)/time.Second))
 	return nil
 }
 
@@ -294,7 +294,7 @@ func (g *Edge) suspended(c *Call) error {
 	if u, err := g.Services.Users.User(c.Context(), c.Who.User); err == nil && u.Suspension.Reason != "" {
 		why = " The reason: " + u.Suspension.Reason
 	}
-	return ticketing.CodeSuspended.Errorf("You cannot post here until %s. You can still read, and ask the moderators "+
+	return domain.CodeSuspended.Errorf("You cannot post here until %s. You can still read, and ask the moderators "+
 		"for help.%s",
 		c.Who.Suspended.UTC().Format("2 January 2006, 15:04 UTC"), why)
 }

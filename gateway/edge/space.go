@@ -6,7 +6,7 @@ import (
 	"slices"
 	"time"
 
-	"ticketing"
+	"ticketing/domain"
 )
 
 // Where says in which space the requests of a route are. There the caller's roles in that space count beside those on
@@ -33,7 +33,7 @@ const FirstSpaceName = "-"
 func (c *Call) Self() *Identity { return cmp.Or(c.self, c.Who) }
 
 // Rules are the plugins, with the rule set of the request's space.
-func (c *Call) Rules() ticketing.PluginService {
+func (c *Call) Rules() domain.PluginService {
 	if c.Space == nil {
 		return c.Edge.Services.Plugins
 	}
@@ -43,70 +43,70 @@ func (c *Call) Rules() ticketing.PluginService {
 // Slug is that of the request's space.
 func (c *Call) Slug() string {
 	if c.Space == nil {
-		return ticketing.FirstSpace
+		return domain.FirstSpace
 	}
 	return c.Space.Slug
 }
 
 // hasSpaces reports whether there can be spaces beside the first.
-func (g *Edge) hasSpaces() bool { return g.Services.Spaces != nil && g.Knows(ticketing.SpaceFormat) }
+func (g *Edge) hasSpaces() bool { return g.Services.Spaces != nil && g.Knows(domain.SpaceFormat) }
 
 // AnySpace reports whether this node knows of a space beside the first.
 func (g *Edge) AnySpace() bool { return g.hasSpaces() && g.Services.Spaces.Any() }
 
 // membershipsOf returns somebody's roles by space. A key has those of its scopes, and who comes by an app is an
 // ordinary member, whatever their accounts are.
-func (g *Edge) membershipsOf(ctx context.Context, who *Identity) (map[string]ticketing.Roles, error) {
+func (g *Edge) membershipsOf(ctx context.Context, who *Identity) (map[string]domain.Roles, error) {
 	switch {
 	case who == nil || !g.hasSpaces():
 		return nil, nil
 	case who.home != "":
-		return map[string]ticketing.Roles{who.home: who.atHome}, nil
+		return map[string]domain.Roles{who.home: who.atHome}, nil
 	}
 	roles, err := g.Services.Spaces.RolesOf(ctx, who.User)
 	if who.byApp || !who.key.IsZero() {
 		for space := range roles {
-			roles[space] = ticketing.RoleUser
+			roles[space] = domain.RoleUser
 		}
 	}
-	return roles, ticketing.Wrap("gateway.membershipsOf", err)
+	return roles, domain.Wrap("gateway.membershipsOf", err)
 }
 
 // Memberships returns the caller's roles in the spaces that they are a member of.
-func (c *Call) Memberships() (map[string]ticketing.Roles, error) {
+func (c *Call) Memberships() (map[string]domain.Roles, error) {
 	return c.Edge.membershipsOf(c.Context(), c.Self())
 }
 
 // Spaces lists those that are there for the caller, by slug.
-func (c *Call) Spaces() ([]ticketing.Space, error) {
+func (c *Call) Spaces() ([]domain.Space, error) {
 	roles, err := c.Memberships()
 	if err != nil || !c.Edge.hasSpaces() {
 		return nil, err
 	}
 	all, err := c.Edge.Services.Spaces.Spaces(c.Context())
-	all = slices.DeleteFunc(all, func(s ticketing.Space) bool { return !c.Self().admitted(&s, roles[s.Slug]) })
-	return all, ticketing.Wrap("gateway.Spaces", err)
+	all = slices.DeleteFunc(all, func(s domain.Space) bool { return !c.Self().admitted(&s, roles[s.Slug]) })
+	return all, domain.Wrap("gateway.Spaces", err)
 }
 
 // admitted reports whether a space is there for somebody, or for nobody (nil), who has these roles in it.
-func (id *Identity) admitted(s *ticketing.Space, roles ticketing.Roles) bool {
+func (id *Identity) admitted(s *domain.Space, roles domain.Roles) bool {
 	return roles != 0 || id == nil && s.Public || id != nil && id.home == "" && (s.Public || id.Roles.Moderates())
 }
 
 // visit returns a space, nil for the first, and who somebody is there. One that is closed to them is NotFound, like one
 // that there is not.
-func (g *Edge) visit(ctx context.Context, who *Identity, slug string) (*ticketing.Space, *Identity, error) {
+func (g *Edge) visit(ctx context.Context, who *Identity, slug string) (*domain.Space, *Identity, error) {
 	switch {
 	case who != nil && who.home != "" && who.home != slug:
 		return nil, nil, who.errOtherSpace()
-	case slug == ticketing.FirstSpace:
+	case slug == domain.FirstSpace:
 		return nil, who, nil
 	case !g.hasSpaces():
 		return nil, nil, errNoSpace()
 	}
 	space, err := g.Services.Spaces.Space(ctx, slug)
 	if err != nil {
-		return nil, nil, ticketing.Wrap("gateway.visit", err)
+		return nil, nil, domain.Wrap("gateway.visit", err)
 	}
 	roles, err := g.membershipsOf(ctx, who)
 	switch {
@@ -114,7 +114,7 @@ func (g *Edge) visit(ctx context.Context, who *Identity, slug string) (*ticketin
 		return nil, nil, err
 	case !who.admitted(&space, roles[slug]):
 		return nil, nil, errNoSpace()
-	case roles[slug] == 0 || who.Roles.Has(ticketing.RoleOperator):
+	case roles[slug] == 0 || who.Roles.Has(domain.RoleOperator):
 		return &space, who, nil
 	}
 	there := *who
@@ -122,10 +122,10 @@ func (g *Edge) visit(ctx context.Context, who *Identity, slug string) (*ticketin
 	return &space, &there, nil
 }
 
-func errNoSpace() error { return ticketing.Errorf(ticketing.NotFound, "There is no such space.") }
+func errNoSpace() error { return domain.Errorf(domain.NotFound, "There is no such space.") }
 
 func (id *Identity) errOtherSpace() error {
-	return ticketing.CodeOtherSpace.Errorf("The key %s is for the space %s alone.", id.Name, id.home)
+	return domain.CodeOtherSpace.Errorf("The key %s is for the space %s alone.", id.Name, id.home)
 }
 
 // In returns who the caller is in a space, nil for nobody; NotFound if it is closed to them. It changes nothing, and
@@ -135,7 +135,7 @@ func (c *Call) In(slug string) (*Identity, error) {
 		return c.Who, nil
 	}
 	_, who, err := c.Edge.visit(c.Context(), c.Self(), slug)
-	if ticketing.KindOf(err) == ticketing.NotFound {
+	if domain.KindOf(err) == domain.NotFound {
 		err = NotFound()
 	}
 	return who, err
@@ -144,7 +144,7 @@ func (c *Call) In(slug string) (*Identity, error) {
 // enter makes a space the request's.
 func (c *Call) enter(slug string) error {
 	self := c.Self()
-	if slug == ticketing.FirstSpace && (self == nil || self.home == "") {
+	if slug == domain.FirstSpace && (self == nil || self.home == "") {
 		return nil
 	}
 	space, who, err := c.Edge.visit(c.Context(), self, slug)
@@ -159,7 +159,7 @@ func (c *Call) named() (string, error) {
 	slug, err := c.Query("space")
 	switch {
 	case slug == FirstSpaceName:
-		slug = ticketing.FirstSpace
+		slug = domain.FirstSpace
 	case slug == "" && c.Who != nil:
 		slug = c.Self().home
 	}
@@ -168,12 +168,12 @@ func (c *Call) named() (string, error) {
 
 // slugOf returns the slug of the caller's space that has an id. Any other name stays as it is.
 func (c *Call) slugOf(name string) (string, error) {
-	id, err := ticketing.ParseID(name)
+	id, err := domain.ParseID(name)
 	if err != nil {
 		return name, nil
 	}
 	all, err := c.Spaces()
-	if i := slices.IndexFunc(all, func(s ticketing.Space) bool { return s.ID == id }); i >= 0 {
+	if i := slices.IndexFunc(all, func(s domain.Space) bool { return s.ID == id }); i >= 0 {
 		name = all[i].Slug
 	}
 	return name, err
@@ -188,10 +188,10 @@ func (c *Call) Choose(name string) error {
 		err = c.enter(slug)
 	}
 	switch {
-	case ticketing.KindOf(err) == ticketing.NotFound:
-		return ticketing.InvalidField("space", "There is no such space.")
+	case domain.KindOf(err) == domain.NotFound:
+		return domain.InvalidField("space", "There is no such space.")
 	case err == nil && !c.Route.Access.grants(c.Who.Roles):
-		return ticketing.Errorf(ticketing.Forbidden, "")
+		return domain.Errorf(domain.Forbidden, "")
 	}
 	return err
 }
@@ -241,7 +241,7 @@ func (c *Call) Narrowed(a Access) (Reach, error) {
 }
 
 // TotalsIn counts what is in some spaces.
-func (c *Call) TotalsIn(r Reach) (ticketing.Totals, error) {
+func (c *Call) TotalsIn(r Reach) (domain.Totals, error) {
 	if r.All {
 		return c.Edge.Services.Query.Totals(c.Context())
 	}
@@ -254,7 +254,7 @@ func (c *Call) ChargeSpace(texts int) error {
 		return nil
 	}
 	if most := c.Space.TextsPerMinute; texts > most {
-		return ticketing.InvalidField("items", "This space takes %d texts a minute. Send fewer at once.", most)
+		return domain.InvalidField("items", "This space takes %d texts a minute. Send fewer at once.", most)
 	}
 	q := quota{"space", float64(c.Space.TextsPerMinute), time.Minute}
 	each := quota{burst: q.burst / float64(texts), period: q.period}

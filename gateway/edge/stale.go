@@ -4,7 +4,7 @@ import (
 	"context"
 	"time"
 
-	"ticketing"
+	"ticketing/domain"
 )
 
 const (
@@ -38,7 +38,7 @@ func (c *Call) askStale() error {
 	case len(h) == 1 && string(h[0]) == string(valStale):
 		c.stale = true
 	default:
-		return ticketing.Errorf(ticketing.BadRequest, "Allow-Stale is 1, or is left out.")
+		return domain.Errorf(domain.BadRequest, "Allow-Stale is 1, or is left out.")
 	}
 	return nil
 }
@@ -46,7 +46,7 @@ func (c *Call) askStale() error {
 // allowStale lets what is asked under the context be answered by this node's own copy, if the caller takes that.
 func (c *Call) allowStale(ctx context.Context) context.Context {
 	if c.stale {
-		ctx, c.staleUsed = ticketing.AllowStale(ctx)
+		ctx, c.staleUsed = domain.AllowStale(ctx)
 	}
 	return ctx
 }
@@ -85,31 +85,31 @@ func (c *Call) Needs(format int) error {
 	case c.Edge.Knows(format):
 		return nil
 	case c.Operates():
-		return ticketing.NeedsFormat(c.Edge.health.Format(), format)
+		return domain.NeedsFormat(c.Edge.health.Format(), format)
 	}
-	return ticketing.Errorf(ticketing.Conflict,
+	return domain.Errorf(domain.Conflict,
 		"This site is being updated, and this will only work afterwards. Try again in a few hours.")
 }
 
 // Takes returns why a text of a format has to wait while the programs of the cluster are exchanged, nil if all know it.
-func (c *Call) Takes(f ticketing.TextFormat) error {
-	if f == ticketing.PlainText {
+func (c *Call) Takes(f domain.TextFormat) error {
+	if f == domain.PlainText {
 		return nil
 	}
-	return c.Needs(ticketing.MarkdownFormat)
+	return c.Needs(domain.MarkdownFormat)
 }
 
 // Writes is the format of what people write into the pages.
-func (c *Call) Writes() ticketing.TextFormat {
-	if c.Edge.Knows(ticketing.MarkdownFormat) {
-		return ticketing.Markdown
+func (c *Call) Writes() domain.TextFormat {
+	if c.Edge.Knows(domain.MarkdownFormat) {
+		return domain.Markdown
 	}
-	return ticketing.PlainText
+	return domain.PlainText
 }
 
 // hears reports whether this gateway knows enough of a user's sessions and roles to answer: what happened until some seconds ago, or what is as old
 // as the answer may be.
-func (c *Call) hears(user ticketing.ID) bool {
+func (c *Call) hears(user domain.ID) bool {
 	h := c.Edge.health
 	return h == nil || h.HearsOf(user) || (c.stale || c.Route.Copy) && h.Behind()
 }
@@ -119,14 +119,14 @@ func (c *Call) hears(user ticketing.ID) bool {
 func (g *Edge) standIn(c *Call, u Use, id *Identity) (*Identity, error) {
 	us, err := g.Services.Users.Session(c.Context(), id.User, id.Session)
 	if err != nil {
-		return nil, ticketing.Wrap("gateway.standIn", err)
+		return nil, domain.Wrap("gateway.standIn", err)
 	}
 	old := c.staleUsed()
 	switch {
 	case !us.Session.Alive(c.At),
 		old && c.At.Sub(id.Expires) > staleLife,
 		!old && u != ForBrowser: // whoever answered that would also have answered its program's request for a new token
-		return nil, ticketing.CodeTokenExpired.Errorf("")
+		return nil, domain.CodeTokenExpired.Errorf("")
 	}
 	return identityOf(us, g.Now()), nil
 }
@@ -138,7 +138,7 @@ func (g *Edge) outlived(c *Call, u Use, id *Identity) (*Identity, error) {
 		return g.standIn(c, u, id)
 	}
 	fresh, err := g.renew(c, id)
-	if c.stale && ticketing.KindOf(err) == ticketing.Unavailable {
+	if c.stale && domain.KindOf(err) == domain.Unavailable {
 		if old, err := g.standIn(c, u, id); err == nil {
 			return old, nil
 		}

@@ -19,10 +19,9 @@ const (
 	starting   = "This server is starting. Try again in a moment."
 )
 
-// A Porch is a listener that answers for a server which is not there yet: health checks at once, and other requests
-// with 503 when they have waited in vain. From the first Accept on all connections are the server's, with the requests
-// that wait.
-type Porch struct {
+// StartupListener answers health checks while the server starts. Other requests wait, and get 503 if the server is not
+// ready in time. From the first Accept on, the server gets all connections, including those that wait.
+type StartupListener struct {
 	net.Listener
 	patience time.Duration
 	seats    chan struct{}
@@ -33,17 +32,17 @@ type Porch struct {
 	err      error // why it is closed
 }
 
-// NewPorch answers on a listener until that is closed; secure is nil for plain HTTP, and the same as the server's.
+// NewStartupListener answers on a listener until that is closed; secure is nil for plain HTTP, and the same as the server's.
 // Requests wait for the server as long as patience says.
-func NewPorch(ln net.Listener, secure *tls.Config, patience time.Duration) *Porch {
-	p := &Porch{Listener: &listener{Listener: ln, tls: secure}, patience: patience, inside: make(chan net.Conn),
+func NewStartupListener(ln net.Listener, secure *tls.Config, patience time.Duration) *StartupListener {
+	p := &StartupListener{Listener: &listener{Listener: ln, tls: secure}, patience: patience, inside: make(chan net.Conn),
 		seats: make(chan struct{}, min(porchSeats, fileLimit())), open: make(chan struct{}), closed: make(chan struct{})}
 	go p.receive()
 	return p
 }
 
 // Accept implements net.Listener.
-func (p *Porch) Accept() (net.Conn, error) {
+func (p *StartupListener) Accept() (net.Conn, error) {
 	p.opening.Do(func() { close(p.open) })
 	select {
 	case c := <-p.inside:
@@ -53,7 +52,7 @@ func (p *Porch) Accept() (net.Conn, error) {
 	}
 }
 
-func (p *Porch) receive() {
+func (p *StartupListener) receive() {
 	defer close(p.closed)
 	for {
 		var c net.Conn
@@ -74,7 +73,7 @@ func (p *Porch) receive() {
 	}
 }
 
-func (p *Porch) isOpen() bool {
+func (p *StartupListener) isOpen() bool {
 	select {
 	case <-p.open:
 		return true
@@ -84,7 +83,7 @@ func (p *Porch) isOpen() bool {
 }
 
 // attend answers a connection's first request, or reports that the server has taken it.
-func (p *Porch) attend(c net.Conn) (taken bool) {
+func (p *StartupListener) attend(c net.Conn) (taken bool) {
 	var ctx fasthttp.RequestCtx
 	var seen bytes.Buffer
 	_ = c.SetDeadline(time.Now().Add(porchRead))

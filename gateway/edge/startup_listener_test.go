@@ -14,7 +14,7 @@ import (
 )
 
 // porchOn opens a porch, and returns how to ask it: the answer is status and body.
-func porchOn(t *testing.T, scheme string, patience time.Duration) (p *Porch, ask func(path, body string) string) {
+func porchOn(t *testing.T, scheme string, patience time.Duration) (p *StartupListener, ask func(path, body string) string) {
 	t.Helper()
 	trusted := httptest.NewTLSServer(nil)
 	trusted.Close()
@@ -22,7 +22,7 @@ func porchOn(t *testing.T, scheme string, patience time.Duration) (p *Porch, ask
 	if err != nil {
 		t.Fatal(err)
 	}
-	p = NewPorch(ln, map[string]*tls.Config{"https": trusted.TLS}[scheme], patience)
+	p = NewStartupListener(ln, map[string]*tls.Config{"https": trusted.TLS}[scheme], patience)
 	t.Cleanup(func() { p.Close() })
 	return p, func(path, body string) string {
 		r, _ := http.NewRequest(http.MethodGet, scheme+"://"+ln.Addr().String()+path, strings.NewReader(body))

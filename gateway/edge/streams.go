@@ -7,7 +7,7 @@ import (
 	"syscall"
 	"time"
 
-	"ticketing"
+	"ticketing/domain"
 )
 
 // How many streams one session may have open, and all together who are not signed in and have one address.
@@ -34,8 +34,8 @@ type Stream struct {
 	Ctx     context.Context
 	Cancel  context.CancelCauseFunc
 	request string
-	checked time.Time       // when somebody last asked whether the session lives; the writer's alone
-	watch   ticketing.Watch // nil: it follows something else
+	checked time.Time    // when somebody last asked whether the session lives; the writer's alone
+	watch   domain.Watch // nil: it follows something else
 }
 
 // streams knows all streams of this gateway.
@@ -45,11 +45,11 @@ type streams struct {
 	mu      sync.Mutex
 	stopped bool
 	count   int
-	of      map[ticketing.ID]map[*Stream]struct{} // by session, or address
+	of      map[domain.ID]map[*Stream]struct{} // by session, or address
 }
 
 func newStreams(most int) *streams {
-	return &streams{max: most, of: map[ticketing.ID]map[*Stream]struct{}{}}
+	return &streams{max: most, of: map[domain.ID]map[*Stream]struct{}{}}
 }
 
 // open makes a stream, unless there are too many.
@@ -57,10 +57,10 @@ func (g *streams) open(who *Identity, u Use, conn net.Conn) (*Stream, error) {
 	g.mu.Lock()
 	defer g.mu.Unlock()
 	if g.stopped {
-		return nil, ticketing.Errorf(ticketing.Unavailable, "This node is stopping.")
+		return nil, domain.Errorf(domain.Unavailable, "This node is stopping.")
 	}
 	if g.count >= g.max {
-		return nil, &ticketing.Error{Kind: ticketing.Unavailable, Code: ticketing.CodeBusy,
+		return nil, &domain.Error{Kind: domain.Unavailable, Code: domain.CodeBusy,
 			Msg: "Too many clients are listening at the moment.", RetryAfter: 10 * time.Second}
 	}
 	most, msg := maxStreams, "A session can have at most four streams at once."
@@ -78,7 +78,7 @@ func (g *streams) open(who *Identity, u Use, conn net.Conn) (*Stream, error) {
 			}
 		}
 		if living >= most {
-			return nil, &ticketing.Error{Kind: ticketing.Limited, Code: ticketing.CodeManyStreams, Msg: msg, RetryAfter: 15 * time.Second}
+			return nil, &domain.Error{Kind: domain.Limited, Code: domain.CodeManyStreams, Msg: msg, RetryAfter: 15 * time.Second}
 		}
 	}
 	s := &Stream{Who: who, Use: u, conn: conn}
@@ -129,7 +129,7 @@ func (g *streams) stop() {
 }
 
 // hear gives a stream what it is to tell.
-func (g *streams) hear(s *Stream, w ticketing.Watch) {
+func (g *streams) hear(s *Stream, w domain.Watch) {
 	g.mu.Lock()
 	defer g.mu.Unlock()
 	s.watch = w
@@ -143,7 +143,7 @@ func (g *streams) number() int {
 }
 
 // endSession ends the streams of a session, or with a zero session those of all sessions of the user that began until a time.
-func (g *streams) endSession(user, session ticketing.ID, at time.Time) {
+func (g *streams) endSession(user, session domain.ID, at time.Time) {
 	g.end(errSessionOver, func(s *Stream) bool {
 		if session.IsZero() {
 			return s.Who.User == user && !s.Who.Session.Time().After(at)
@@ -153,7 +153,7 @@ func (g *streams) endSession(user, session ticketing.ID, at time.Time) {
 }
 
 // endUser ends the streams of a user whose roles have changed: the client comes back as who the user is now.
-func (g *streams) endUser(user ticketing.ID) {
+func (g *streams) endUser(user domain.ID) {
 	g.end(errRolesChanged, func(s *Stream) bool { return s.Who.User == user })
 }
 

@@ -10,7 +10,7 @@ import (
 
 	"github.com/golang-jwt/jwt/v5"
 
-	"ticketing"
+	"ticketing/domain"
 )
 
 const (
@@ -47,33 +47,33 @@ type claims struct {
 
 // Identity is who asks, by a verified token. It is shared between requests: nobody changes one.
 type Identity struct {
-	User, Session ticketing.ID
+	User, Session domain.ID
 	Email, Name   string
-	Roles         ticketing.Roles
+	Roles         domain.Roles
 	Verified      bool
 	Suspended     time.Time // until when the user may not write; zero or past: they may
 	proven        time.Time // when the password was last given; zero: unknown
 	known         time.Time // since when the roles are known to hold
 	Expires       time.Time
 
-	key    ticketing.Digest // of the text of the program's key; zero: it is a person's token
-	Space  string           // the one in which Roles count; empty: all
-	home   string           // the space that the key is for; empty: all
-	atHome ticketing.Roles  // what its scopes make it there; elsewhere it is nobody
-	byApp  bool             // an app has signed them in
+	key    domain.Digest // of the text of the program's key; zero: it is a person's token
+	Space  string        // the one in which Roles count; empty: all
+	home   string        // the space that the key is for; empty: all
+	atHome domain.Roles  // what its scopes make it there; elsewhere it is nobody
+	byApp  bool          // an app has signed them in
 }
 
 // Viewer is who asks, as what they may see goes by; nobody (nil) is the zero Viewer.
-func (id *Identity) Viewer() ticketing.Viewer {
+func (id *Identity) Viewer() domain.Viewer {
 	if id == nil {
-		return ticketing.Viewer{}
+		return domain.Viewer{}
 	}
-	return ticketing.Viewer{ID: id.User, Moderates: id.Roles.Moderates()}
+	return domain.Viewer{ID: id.User, Moderates: id.Roles.Moderates()}
 }
 
 // Principal is who asks, as services judge them.
-func (id *Identity) Principal() ticketing.Principal {
-	return ticketing.Principal{ID: id.User, Name: id.Name, Roles: id.Roles, Space: id.Space}
+func (id *Identity) Principal() domain.Principal {
+	return domain.Principal{ID: id.User, Name: id.Name, Roles: id.Roles, Space: id.Space}
 }
 
 // errExpired says that a token is good but for its age; the identity comes with it.
@@ -112,7 +112,7 @@ func newParser(u Use, now func() time.Time) *jwt.Parser {
 }
 
 // Issue signs a token for a user's session.
-func (t *Tokens) Issue(u Use, us ticketing.UserSession) (string, error) {
+func (t *Tokens) Issue(u Use, us domain.UserSession) (string, error) {
 	kid, key := t.keys.Signing()
 	now := t.now()
 	said := claims{
@@ -131,7 +131,7 @@ func (t *Tokens) Issue(u Use, us ticketing.UserSession) (string, error) {
 	tok := jwt.NewWithClaims(jwt.SigningMethodEdDSA, said)
 	tok.Header["kid"], tok.Header["typ"] = kid, tokenType
 	s, err := tok.SignedString(key)
-	return s, ticketing.Wrap("gateway.issue", err)
+	return s, domain.Wrap("gateway.issue", err)
 }
 
 // verify returns who a token names. A good token that is only too old returns its identity and errExpired.
@@ -195,15 +195,15 @@ func (t *Tokens) key(tok *jwt.Token) (any, error) {
 }
 
 func (c *claims) identity() (*Identity, error) {
-	user, err := ticketing.ParseID(c.ID)
+	user, err := domain.ParseID(c.ID)
 	if err != nil || c.Subject != c.ID {
 		return nil, fmt.Errorf("bad subject: %w", err)
 	}
-	session, err := ticketing.ParseID(c.Session)
+	session, err := domain.ParseID(c.Session)
 	if err != nil {
 		return nil, err
 	}
-	roles, err := ticketing.ParseRoles(c.Roles)
+	roles, err := domain.ParseRoles(c.Roles)
 	if err != nil {
 		return nil, err
 	}
@@ -239,7 +239,7 @@ func (t *Tokens) remember(sum [sha256.Size]byte, id *Identity) {
 }
 
 // refresh replaces what is remembered about a token after its user changed.
-func (t *Tokens) refresh(u Use, token []byte, old *Identity, us ticketing.UserSession) *Identity {
+func (t *Tokens) refresh(u Use, token []byte, old *Identity, us domain.UserSession) *Identity {
 	id := *old
 	id.Email, id.Name, id.Roles, id.known = us.User.Email, us.User.Name, us.User.Roles, t.now()
 	id.Verified, id.proven, id.Suspended = us.User.Verified, us.Session.Proven(), us.User.Suspension.Until
@@ -252,8 +252,8 @@ func (t *Tokens) refresh(u Use, token []byte, old *Identity, us ticketing.UserSe
 type marks struct {
 	now      func() time.Time
 	mu       sync.RWMutex
-	sessions map[ticketing.ID]time.Time // when we heard of the end
-	users    map[ticketing.ID]userMark
+	sessions map[domain.ID]time.Time // when we heard of the end
+	users    map[domain.ID]userMark
 	pruneAt  int
 }
 
@@ -264,12 +264,12 @@ type userMark struct {
 }
 
 func newMarks(now func() time.Time) *marks {
-	return &marks{now: now, sessions: make(map[ticketing.ID]time.Time), users: make(map[ticketing.ID]userMark), pruneAt: 1024}
+	return &marks{now: now, sessions: make(map[domain.ID]time.Time), users: make(map[domain.ID]userMark), pruneAt: 1024}
 }
 
 // Revoke ends a session here, or with a zero session all sessions of the user that began until the given time. The
 // node calls it for every SessionEnded event.
-func (g *Edge) Revoke(user, session ticketing.ID, at time.Time) {
+func (g *Edge) Revoke(user, session domain.ID, at time.Time) {
 	defer g.streams.endSession(user, session, at) // after the mark is set: a stream that opens now sees it
 	m := g.marks
 	m.mu.Lock()
@@ -289,7 +289,7 @@ func (g *Edge) Revoke(user, session ticketing.ID, at time.Time) {
 
 // RoleChanged makes the gateway ask users about this user at the next request. The node calls it for every UserChanged
 // event.
-func (g *Edge) RoleChanged(user ticketing.ID) {
+func (g *Edge) RoleChanged(user domain.ID) {
 	defer g.streams.endUser(user) // after the mark is set
 	m := g.marks
 	m.mu.Lock()

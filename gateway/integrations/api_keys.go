@@ -1,4 +1,4 @@
-package programs
+package integrations
 
 import (
 	"encoding/hex"
@@ -7,15 +7,15 @@ import (
 	"slices"
 	"time"
 
-	"ticketing"
 	"ticketing/api"
+	"ticketing/domain"
 	"ticketing/gateway/edge"
 )
 
 // usualOverlap is how long a key's text is good after another one took its place, if nobody says.
 const usualOverlap = 24 * time.Hour
 
-func keyOf(k *ticketing.APIKey, text string, now time.Time) *api.Key {
+func keyOf(k *domain.APIKey, text string, now time.Time) *api.Key {
 	out := &api.Key{ID: k.ID, Name: k.Name, Scopes: k.Scopes.Names(), Space: k.Space, Start: k.Start, Key: text,
 		CreatedAt: k.CreatedAt.UTC(), CreatedBy: k.CreatedBy, ExpiresAt: k.ExpiresAt.UTC(), UsedAt: k.UsedAt.UTC()}
 	if now.Before(k.FormerEnd) {
@@ -25,20 +25,20 @@ func keyOf(k *ticketing.APIKey, text string, now time.Time) *api.Key {
 }
 
 // keys lists those of the spaces that the caller operates, the oldest first.
-func (g *Handlers) keys(c *edge.Call) ([]ticketing.APIKey, error) {
+func (g *Handlers) keys(c *edge.Call) ([]domain.APIKey, error) {
 	operated, err := c.Narrowed(edge.Operator)
-	if err != nil || !g.Knows(ticketing.ProgramsFormat) { // there are none before, and older programs cannot be asked
+	if err != nil || !g.Knows(domain.ProgramsFormat) { // there are none before, and older programs cannot be asked
 		return nil, err
 	}
 	all, err := g.Services.Programs.APIKeys(c.Context())
-	return slices.DeleteFunc(all, func(k ticketing.APIKey) bool { return !operated.Has(k.Space) }), err
+	return slices.DeleteFunc(all, func(k domain.APIKey) bool { return !operated.Has(k.Space) }), err
 }
 
 // ListKeys answers with them.
 func (g *Handlers) ListKeys(c *edge.Call) error {
 	keys, err := g.keys(c)
 	if err != nil {
-		return ticketing.Wrap("gateway.listKeys", err)
+		return domain.Wrap("gateway.listKeys", err)
 	}
 	out := api.List[*api.Key]{Items: make([]*api.Key, len(keys))}
 	for i := range keys {
@@ -65,10 +65,10 @@ func (g *Handlers) CreateKey(c *edge.Call) error {
 }
 
 // createKey makes a key and the account that what its program writes belongs to.
-func (g *Handlers) createKey(c *edge.Call, meta ticketing.Meta, in api.NewKey) (k ticketing.APIKey, text string,
+func (g *Handlers) createKey(c *edge.Call, meta domain.Meta, in api.NewKey) (k domain.APIKey, text string,
 	err error) {
 	const op = "gateway.createKey"
-	if err := c.Needs(ticketing.ProgramsFormat); err != nil {
+	if err := c.Needs(domain.ProgramsFormat); err != nil {
 		return k, "", err
 	}
 	if k, err = g.keyFrom(c, &in); err != nil {
@@ -77,19 +77,19 @@ func (g *Handlers) createKey(c *edge.Call, meta ticketing.Meta, in api.NewKey) (
 	email := hex.EncodeToString(meta.ID[:]) + "@key.invalid"
 	id, err := g.Services.Users.UserID(c.Context(), email, c.At)
 	if err != nil {
-		return k, "", ticketing.Wrap(op, err)
+		return k, "", domain.Wrap(op, err)
 	}
-	u, err := g.Services.Users.SignUp(c.Context(), ticketing.SignUp{Meta: meta, ID: id, Email: email, Name: in.Name,
-		Roles: ticketing.RoleUser})
+	u, err := g.Services.Users.SignUp(c.Context(), domain.SignUp{Meta: meta, ID: id, Email: email, Name: in.Name,
+		Roles: domain.RoleUser})
 	if err != nil {
-		return k, "", ticketing.Wrap(op, err)
+		return k, "", domain.Wrap(op, err)
 	}
 	text = g.keyText(meta)
-	k.ID, k.Start = u.ID, ticketing.KeyStart(text)
-	k.Hash, _ = ticketing.HashKey(text)
-	k, err = g.Services.Programs.CreateKey(c.Context(), ticketing.CreateKey{Meta: meta, By: c.Who.Principal(), Key: k})
+	k.ID, k.Start = u.ID, domain.KeyStart(text)
+	k.Hash, _ = domain.HashKey(text)
+	k, err = g.Services.Programs.CreateKey(c.Context(), domain.CreateKey{Meta: meta, By: c.Who.Principal(), Key: k})
 	if err != nil {
-		return k, "", ticketing.Wrap(op, err)
+		return k, "", domain.Wrap(op, err)
 	}
 	g.Audit(c, slog.LevelWarn, "key created", k.ID, slog.String("by", c.Who.User.String()),
 		slog.Any("scopes", k.Scopes.Names()))
@@ -97,15 +97,15 @@ func (g *Handlers) createKey(c *edge.Call, meta ticketing.Meta, in api.NewKey) (
 }
 
 // keyFrom reports all faults of a new key at once.
-func (g *Handlers) keyFrom(c *edge.Call, in *api.NewKey) (ticketing.APIKey, error) {
+func (g *Handlers) keyFrom(c *edge.Call, in *api.NewKey) (domain.APIKey, error) {
 	elsewhere := c.Choose(in.Space)
-	k := ticketing.APIKey{Name: in.Name, Space: c.Slug(), ExpiresAt: in.ExpiresAt}
-	scopes, wrong := ticketing.ParseScopes(in.Scopes)
+	k := domain.APIKey{Name: in.Name, Space: c.Slug(), ExpiresAt: in.ExpiresAt}
+	scopes, wrong := domain.ParseScopes(in.Scopes)
 	k.Scopes = scopes
-	var f ticketing.Fields
+	var f domain.Fields
 	for _, err := range []error{g.account.CheckProgramName(c, in.Name), wrong, elsewhere} {
-		var e *ticketing.Error
-		if errors.As(err, &e) && e.Kind == ticketing.Invalid {
+		var e *domain.Error
+		if errors.As(err, &e) && e.Kind == domain.Invalid {
 			f = append(f, e.Fields...)
 		} else if err != nil {
 			return k, err
@@ -138,14 +138,14 @@ func (g *Handlers) RotateKey(c *edge.Call) error {
 	return c.Reply(200, keyOf(&k, text, c.At))
 }
 
-func (g *Handlers) rotateKey(c *edge.Call, meta ticketing.Meta, id ticketing.ID,
-	overlap time.Duration) (ticketing.APIKey, string, error) {
+func (g *Handlers) rotateKey(c *edge.Call, meta domain.Meta, id domain.ID,
+	overlap time.Duration) (domain.APIKey, string, error) {
 	text := g.keyText(meta)
-	hash, _ := ticketing.HashKey(text)
-	k, err := g.Services.Programs.RotateKey(c.Context(), ticketing.RotateKey{Meta: meta, By: c.Who.Principal(), ID: id,
-		Hash: hash, Start: ticketing.KeyStart(text), Overlap: overlap})
+	hash, _ := domain.HashKey(text)
+	k, err := g.Services.Programs.RotateKey(c.Context(), domain.RotateKey{Meta: meta, By: c.Who.Principal(), ID: id,
+		Hash: hash, Start: domain.KeyStart(text), Overlap: overlap})
 	if err != nil {
-		return k, "", ticketing.Wrap("gateway.rotateKey", err)
+		return k, "", domain.Wrap("gateway.rotateKey", err)
 	}
 	g.Audit(c, slog.LevelWarn, "key rotated", id, slog.String("by", c.Who.User.String()))
 	return k, text, nil
@@ -164,10 +164,10 @@ func (g *Handlers) EndKey(c *edge.Call) error {
 	return nil
 }
 
-func (g *Handlers) endKey(c *edge.Call, meta ticketing.Meta, id ticketing.ID) error {
-	err := g.Services.Programs.EndKey(c.Context(), ticketing.EndKey{Meta: meta, By: c.Who.Principal(), ID: id})
+func (g *Handlers) endKey(c *edge.Call, meta domain.Meta, id domain.ID) error {
+	err := g.Services.Programs.EndKey(c.Context(), domain.EndKey{Meta: meta, By: c.Who.Principal(), ID: id})
 	if err != nil {
-		return ticketing.Wrap("gateway.endKey", err)
+		return domain.Wrap("gateway.endKey", err)
 	}
 	g.RoleChanged(id) // ends what it listens to
 	g.Audit(c, slog.LevelWarn, "key ended", id, slog.String("by", c.Who.User.String()))

@@ -1,16 +1,16 @@
-package programs
+package integrations
 
 import (
 	"encoding/pem"
 	"log/slog"
 
-	"ticketing"
 	"ticketing/api"
+	"ticketing/domain"
 	"ticketing/gateway/account"
 	"ticketing/gateway/edge"
 )
 
-func appOf(a *ticketing.App) *api.App {
+func appOf(a *domain.App) *api.App {
 	out := &api.App{ID: a.ID, Name: a.Name, Claims: edge.OrEmpty(a.Claims), CreatedAt: a.CreatedAt.UTC(),
 		CreatedBy: a.CreatedBy}
 	if len(a.PublicKey) > 0 {
@@ -20,8 +20,8 @@ func appOf(a *ticketing.App) *api.App {
 }
 
 // apps lists them. While older programs run there are none, and these cannot be asked.
-func (g *Handlers) apps(c *edge.Call) ([]ticketing.App, error) {
-	if !g.Knows(ticketing.ProgramsFormat) {
+func (g *Handlers) apps(c *edge.Call) ([]domain.App, error) {
+	if !g.Knows(domain.ProgramsFormat) {
 		return nil, nil
 	}
 	return g.Services.Apps.Apps(c.Context())
@@ -31,7 +31,7 @@ func (g *Handlers) apps(c *edge.Call) ([]ticketing.App, error) {
 func (g *Handlers) ListApps(c *edge.Call) error {
 	apps, err := g.apps(c)
 	if err != nil {
-		return ticketing.Wrap("gateway.listApps", err)
+		return domain.Wrap("gateway.listApps", err)
 	}
 	out := api.List[*api.App]{Items: make([]*api.App, len(apps))}
 	for i := range apps {
@@ -57,13 +57,13 @@ func (g *Handlers) CreateApp(c *edge.Call) error {
 	return c.Reply(201, out)
 }
 
-func (g *Handlers) createApp(c *edge.Call, meta ticketing.Meta, in api.NewApp) (*api.App, error) {
-	if err := c.Needs(ticketing.ProgramsFormat); err != nil {
+func (g *Handlers) createApp(c *edge.Call, meta domain.Meta, in api.NewApp) (*api.App, error) {
+	if err := c.Needs(domain.ProgramsFormat); err != nil {
 		return nil, err
 	}
-	a := ticketing.App{ID: c.NewID(0, meta), Name: in.Name, Claims: in.Claims}
+	a := domain.App{ID: c.NewID(0, meta), Name: in.Name, Claims: in.Claims}
 	if in.Claims == nil {
-		a.Claims = []string{ticketing.ClaimName, ticketing.ClaimEmail}
+		a.Claims = []string{domain.ClaimName, domain.ClaimEmail}
 	}
 	if in.PublicKey != "" {
 		if b, _ := pem.Decode([]byte(in.PublicKey)); b != nil {
@@ -73,9 +73,9 @@ func (g *Handlers) createApp(c *edge.Call, meta ticketing.Meta, in api.NewApp) (
 			return nil, err
 		}
 	}
-	a, err := g.Services.Apps.CreateApp(c.Context(), ticketing.CreateApp{Meta: meta, By: c.Who.Principal(), App: a})
+	a, err := g.Services.Apps.CreateApp(c.Context(), domain.CreateApp{Meta: meta, By: c.Who.Principal(), App: a})
 	if err != nil {
-		return nil, ticketing.Wrap("gateway.createApp", err)
+		return nil, domain.Wrap("gateway.createApp", err)
 	}
 	g.Audit(c, slog.LevelWarn, "app created", c.Who.User, slog.String("app", a.ID.String()))
 	out := appOf(&a)
@@ -98,10 +98,10 @@ func (g *Handlers) EndApp(c *edge.Call) error {
 	return nil
 }
 
-func (g *Handlers) endApp(c *edge.Call, meta ticketing.Meta, id ticketing.ID) error {
-	err := g.Services.Apps.EndApp(c.Context(), ticketing.EndApp{Meta: meta, By: c.Who.Principal(), ID: id})
+func (g *Handlers) endApp(c *edge.Call, meta domain.Meta, id domain.ID) error {
+	err := g.Services.Apps.EndApp(c.Context(), domain.EndApp{Meta: meta, By: c.Who.Principal(), ID: id})
 	if err != nil {
-		return ticketing.Wrap("gateway.endApp", err)
+		return domain.Wrap("gateway.endApp", err)
 	}
 	g.Audit(c, slog.LevelWarn, "app ended", c.Who.User, slog.String("app", id.String()))
 	return nil

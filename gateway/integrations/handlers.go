@@ -1,12 +1,12 @@
-// Package programs serves what operators say about what runs beside the server: keys that let programs in, and apps
+// Package integrations serves what operators say about what runs beside the server: keys that let programs in, and apps
 // that sign their users in.
-package programs
+package integrations
 
 import (
 	"crypto/hmac"
 	"crypto/sha256"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/gateway/account"
 	"ticketing/gateway/edge"
 	"ticketing/gateway/web"
@@ -27,8 +27,8 @@ func New(w *web.Web, account *account.Handlers) *Handlers {
 
 // keyText makes the text of a key. It follows from the command, so that a repeated request gets the same text again
 // although it is stored nowhere.
-func (g *Handlers) keyText(m ticketing.Meta) string {
+func (g *Handlers) keyText(m domain.Meta) string {
 	mac := hmac.New(sha256.New, g.secret)
 	mac.Write(m.ID[:])
-	return ticketing.NewKeyText(mac.Sum(nil))
+	return domain.NewKeyText(mac.Sum(nil))
 }

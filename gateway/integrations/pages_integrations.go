@@ -1,4 +1,4 @@
-package programs
+package integrations
 
 import (
 	"net/http"
@@ -6,17 +6,17 @@ import (
 	"strconv"
 	"time"
 
-	"ticketing"
 	"ticketing/api"
+	"ticketing/domain"
 	"ticketing/gateway/edge"
 	"ticketing/gateway/web"
 )
 
 // programsView is what the page of programs shows.
 type programsView struct {
-	Keys   []ticketing.APIKey
-	Apps   []ticketing.App
-	Spaces []ticketing.Space
+	Keys   []domain.APIKey
+	Apps   []domain.App
+	Spaces []domain.Space
 	Scopes []scopeBox
 	Name   string // of the new key, as it was entered
 	For    string // the space of the new key
@@ -52,15 +52,15 @@ func (g *Handlers) ProgramsPage(c *edge.Call) error {
 
 func (g *Handlers) showPrograms(c *edge.Call, status int, v programsView, f *web.Faults) (err error) {
 	if v.Keys, err = g.keys(c); err != nil {
-		return ticketing.Wrap("gateway.showPrograms", err)
+		return domain.Wrap("gateway.showPrograms", err)
 	}
 	if c.Space != nil {
-		v.Keys = slices.DeleteFunc(v.Keys, func(k ticketing.APIKey) bool { return k.Space != c.Slug() })
+		v.Keys = slices.DeleteFunc(v.Keys, func(k domain.APIKey) bool { return k.Space != c.Slug() })
 	} else if v.Apps, err = g.apps(c); err == nil {
 		v.Spaces, err = c.Spaces()
 	}
 	if err != nil {
-		return ticketing.Wrap("gateway.showPrograms", err)
+		return domain.Wrap("gateway.showPrograms", err)
 	}
 	v.Now, v.Proven, v.Here = c.At, c.Proven(), "/programs"+web.InSpace(c.Slug())
 	if v.Scopes == nil {
@@ -104,7 +104,7 @@ func (g *Handlers) KeyForm(c *edge.Call) error {
 
 // RotateKeyForm gives a key another text.
 func (g *Handlers) RotateKeyForm(c *edge.Call) error {
-	return g.act(c, func(meta ticketing.Meta, id ticketing.ID) error {
+	return g.act(c, func(meta domain.Meta, id domain.ID) error {
 		k, text, err := g.rotateKey(c, meta, id, usualOverlap)
 		if err != nil {
 			return err
@@ -116,7 +116,7 @@ func (g *Handlers) RotateKeyForm(c *edge.Call) error {
 
 // EndKeyForm takes a key away.
 func (g *Handlers) EndKeyForm(c *edge.Call) error {
-	return g.act(c, func(meta ticketing.Meta, id ticketing.ID) error {
+	return g.act(c, func(meta domain.Meta, id domain.ID) error {
 		if err := g.endKey(c, meta, id); err != nil {
 			return err
 		}
@@ -136,8 +136,8 @@ func (g *Handlers) AppForm(c *edge.Call) error {
 	}
 	in := api.NewApp{Name: f.Get("app"), PublicKey: f.Get("publicKey")}
 	a, err := g.createApp(c, meta, in)
-	if ticketing.CheckName(in.Name) != nil { // the page has another field of that name
-		err = ticketing.InvalidField("app", "A name must have 1 to %d visible characters.", ticketing.MaxUserName)
+	if domain.CheckName(in.Name) != nil { // the page has another field of that name
+		err = domain.InvalidField("app", "A name must have 1 to %d visible characters.", domain.MaxUserName)
 	}
 	if err != nil {
 		return g.ShowAgain(c, err, func(status int, fs *web.Faults) error {
@@ -153,7 +153,7 @@ func (g *Handlers) AppForm(c *edge.Call) error {
 
 // EndAppForm lets an app sign in nobody any more.
 func (g *Handlers) EndAppForm(c *edge.Call) error {
-	return g.act(c, func(meta ticketing.Meta, id ticketing.ID) error {
+	return g.act(c, func(meta domain.Meta, id domain.ID) error {
 		if err := g.endApp(c, meta, id); err != nil {
 			return err
 		}
@@ -162,7 +162,7 @@ func (g *Handlers) EndAppForm(c *edge.Call) error {
 }
 
 // act does what a button asks for, and answers.
-func (g *Handlers) act(c *edge.Call, do func(meta ticketing.Meta, id ticketing.ID) error) error {
+func (g *Handlers) act(c *edge.Call, do func(meta domain.Meta, id domain.ID) error) error {
 	id, _, err := c.ItemForm()
 	if err != nil {
 		return err

@@ -3,24 +3,24 @@ package people
 import (
 	"net/http"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/gateway/edge"
 	"ticketing/gateway/web"
 )
 
 // itemsView is a list of what somebody wrote, or of the tickets about it.
 type itemsView struct {
-	Person   ticketing.User
+	Person   domain.User
 	List     string // posts, comments or tickets
 	Status   string // which items are shown, "" for all
-	Posts    []ticketing.FeedPost
-	Comments []ticketing.Comment
-	Tickets  []ticketing.Ticket
-	cases    map[ticketing.ID]ticketing.ID
+	Posts    []domain.FeedPost
+	Comments []domain.Comment
+	Tickets  []domain.Ticket
+	cases    map[domain.ID]domain.ID
 }
 
 // Case is the newest ticket about an item, the zero ID if there is none.
-func (v *itemsView) Case(subject ticketing.ID) ticketing.ID { return v.cases[subject] }
+func (v *itemsView) Case(subject domain.ID) domain.ID { return v.cases[subject] }
 
 // ItemsPage lists somebody's posts, their comments, or the tickets about them.
 func (g *Handlers) ItemsPage(c *edge.Call) error {
@@ -39,7 +39,7 @@ func (g *Handlers) ItemsPage(c *edge.Call) error {
 	list, _ := c.UserValue("list").(string)
 	out := itemsView{List: string([]byte(list)), Status: only.String()}
 	if out.Person, err = g.Services.Users.User(c.Context(), id); err != nil {
-		return ticketing.Wrap(op, err)
+		return domain.Wrap(op, err)
 	}
 	path := "/people/" + id.String() + "/" + out.List
 	if only != 0 {
@@ -51,7 +51,7 @@ func (g *Handlers) ItemsPage(c *edge.Call) error {
 	}
 	next, err := g.readItems(c, &out, only, page)
 	if err != nil {
-		return ticketing.Wrap(op, err)
+		return domain.Wrap(op, err)
 	}
 	v := web.View{Title: out.Person.Name, Quoted: !out.Person.Removed, Tab: "people", Data: &out}
 	web.Links(c, &v, path, page, c.Next(path, next))
@@ -59,7 +59,7 @@ func (g *Handlers) ItemsPage(c *edge.Call) error {
 }
 
 // readItems fills in the list that the path names.
-func (g *Handlers) readItems(c *edge.Call, out *itemsView, only ticketing.Status, p ticketing.Page) (next string,
+func (g *Handlers) readItems(c *edge.Call, out *itemsView, only domain.Status, p domain.Page) (next string,
 	err error) {
 	switch out.List {
 	case "posts":
@@ -75,15 +75,15 @@ func (g *Handlers) readItems(c *edge.Call, out *itemsView, only ticketing.Status
 		}
 		out.Comments, next = found.Comments, found.Next
 	case "tickets":
-		found, err := g.Services.Query.Tickets(c.Context(), ticketing.TicketFilter{Author: out.Person.ID}, p)
+		found, err := g.Services.Query.Tickets(c.Context(), domain.TicketFilter{Author: out.Person.ID}, p)
 		out.Tickets = found.Tickets
 		return found.Next, err
 	default:
 		return "", edge.NotFound()
 	}
-	about, err := g.Services.Query.Tickets(c.Context(), ticketing.TicketFilter{Author: out.Person.ID},
-		ticketing.Page{Limit: ticketing.MaxLimit})
-	out.cases = make(map[ticketing.ID]ticketing.ID, len(about.Tickets))
+	about, err := g.Services.Query.Tickets(c.Context(), domain.TicketFilter{Author: out.Person.ID},
+		domain.Page{Limit: domain.MaxLimit})
+	out.cases = make(map[domain.ID]domain.ID, len(about.Tickets))
 	for i := len(about.Tickets) - 1; i >= 0; i-- { // newest first: the newest stays
 		out.cases[about.Tickets[i].Subject] = about.Tickets[i].ID
 	}

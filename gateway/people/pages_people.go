@@ -6,8 +6,8 @@ import (
 	"strconv"
 	"time"
 
-	"ticketing"
 	"ticketing/api"
+	"ticketing/domain"
 	"ticketing/gateway/edge"
 	"ticketing/gateway/web"
 )
@@ -58,9 +58,9 @@ const aboutLength = 10
 // personView is what the page of an account shows.
 type personView struct {
 	api.Person
-	Items     ticketing.AuthorItems
-	Record    ticketing.AuthorRecord
-	Tickets   []ticketing.Ticket
+	Items     domain.AuthorItems
+	Record    domain.AuthorRecord
+	Tickets   []domain.Ticket
 	MoreAbout bool // there are more of them
 	Sessions  int
 	Operates  bool // whoever looks
@@ -84,7 +84,7 @@ type length struct {
 var lengths = []length{{1, "1 day"}, {3, "3 days"}, {7, "1 week"}, {30, "30 days"}, {90, "90 days"}, {365, "1 year"}}
 
 // Decided is the last decision about an item, nil if there is none.
-func (p *personView) Decided(subject ticketing.ID) *ticketing.Decision {
+func (p *personView) Decided(subject domain.ID) *domain.Decision {
 	for i := range p.Record.Decisions {
 		if p.Record.Decisions[i].Subject == subject {
 			return &p.Record.Decisions[i]
@@ -122,13 +122,13 @@ func (g *Handlers) showPerson(c *edge.Call, status int, out personView, f *web.F
 	}
 	u, err := g.Services.Users.User(c.Context(), id)
 	if err != nil {
-		return ticketing.Wrap(op, err)
+		return domain.Wrap(op, err)
 	}
 	out.Person, out.Lengths, out.Here = personOf(c, &u), lengths, "/people/"+id.String()
 	out.Operates, out.Self, out.Proven, out.CanMail = c.Operates(), id == c.Who.User, c.Proven(), g.account.CanMail()
 	out.Manages = !u.Removed && (out.Operates || !u.Roles.Moderates())
 	if err := g.addWork(c, &out); err != nil {
-		return ticketing.Wrap(op, err)
+		return domain.Wrap(op, err)
 	}
 	return g.Render(c, status, "person.html", web.View{Title: u.Name, Quoted: !u.Removed, Tab: "people", Faults: f,
 		Data: &out})
@@ -150,7 +150,7 @@ func (g *Handlers) addWork(c *edge.Call, out *personView) (err error) {
 	if out.Items, err = g.Services.Query.AuthorItems(c.Context(), out.ID); err != nil {
 		return err
 	}
-	var subjects []ticketing.ID
+	var subjects []domain.ID
 	for _, h := range out.Items.Recent {
 		subjects = append(subjects, subjectOf(h))
 	}
@@ -158,8 +158,8 @@ func (g *Handlers) addWork(c *edge.Call, out *personView) (err error) {
 	if err = out.read(err); err != nil {
 		return err
 	}
-	about, err := g.Services.Query.Tickets(c.Context(), ticketing.TicketFilter{Author: out.ID},
-		ticketing.Page{Limit: aboutLength})
+	about, err := g.Services.Query.Tickets(c.Context(), domain.TicketFilter{Author: out.ID},
+		domain.Page{Limit: aboutLength})
 	if err != nil {
 		return err
 	}
@@ -172,7 +172,7 @@ func (g *Handlers) addWork(c *edge.Call, out *personView) (err error) {
 	return out.read(err)
 }
 
-func subjectOf(h ticketing.SearchHit) ticketing.ID {
+func subjectOf(h domain.SearchHit) domain.ID {
 	if h.Post != nil {
 		return h.Post.ID
 	}
@@ -180,8 +180,8 @@ func subjectOf(h ticketing.SearchHit) ticketing.ID {
 }
 
 // act does what a form of a person's page asks for, and shows the page again.
-func (g *Handlers) act(c *edge.Call, done string, do func(f *edge.Form, m ticketing.Meta,
-	id ticketing.ID) error) error {
+func (g *Handlers) act(c *edge.Call, done string, do func(f *edge.Form, m domain.Meta,
+	id domain.ID) error) error {
 	id, f, err := c.ItemForm()
 	if err != nil {
 		return err
@@ -208,15 +208,15 @@ func (g *Handlers) SuspendForm(c *edge.Call) error {
 	if f.Get("days") == "" {
 		done = "unsuspended"
 	}
-	return g.act(c, done, func(f *edge.Form, m ticketing.Meta, id ticketing.ID) error {
-		cmd := ticketing.Suspend{Meta: m, User: id}
+	return g.act(c, done, func(f *edge.Form, m domain.Meta, id domain.ID) error {
+		cmd := domain.Suspend{Meta: m, User: id}
 		if text := f.Get("days"); text != "" {
 			days, err := strconv.Atoi(text)
-			if err != nil || days < 1 || days > int(ticketing.MaxSuspension/(24*time.Hour)) {
-				return ticketing.InvalidField("days", "Choose for how long.")
+			if err != nil || days < 1 || days > int(domain.MaxSuspension/(24*time.Hour)) {
+				return domain.InvalidField("days", "Choose for how long.")
 			}
 			cmd.Until, cmd.Reason = c.At.Add(time.Duration(days)*24*time.Hour), web.Reason(f, "reason")
-			if err := ticketing.CheckSuspension(cmd.Until, c.At, cmd.Reason); err != nil {
+			if err := domain.CheckSuspension(cmd.Until, c.At, cmd.Reason); err != nil {
 				return err
 			}
 		}
@@ -227,19 +227,19 @@ func (g *Handlers) SuspendForm(c *edge.Call) error {
 
 // NameForm gives somebody the name that they wish, or keeps theirs, or takes it away.
 func (g *Handlers) NameForm(c *edge.Call) error {
-	return g.act(c, "renamed", func(f *edge.Form, m ticketing.Meta, id ticketing.ID) error {
-		_, err := g.rename(c, ticketing.GiveName{Meta: m, User: id, Name: f.Get("name")})
+	return g.act(c, "renamed", func(f *edge.Form, m domain.Meta, id domain.ID) error {
+		_, err := g.rename(c, domain.GiveName{Meta: m, User: id, Name: f.Get("name")})
 		return err
 	})
 }
 
 func (g *Handlers) RolesForm(c *edge.Call) error {
-	return g.act(c, "roles", func(f *edge.Form, m ticketing.Meta, id ticketing.ID) error {
-		roles, err := ticketing.ParseRoles(f.Values["role"])
+	return g.act(c, "roles", func(f *edge.Form, m domain.Meta, id domain.ID) error {
+		roles, err := domain.ParseRoles(f.Values["role"])
 		if err != nil {
 			return err
 		}
-		_, err = g.account.GiveRoles(c, ticketing.SetRoles{Meta: m, User: id, Roles: roles})
+		_, err = g.account.GiveRoles(c, domain.SetRoles{Meta: m, User: id, Roles: roles})
 		return err
 	})
 }
@@ -261,8 +261,8 @@ func (g *Handlers) LinkForm(c *edge.Call) error {
 }
 
 func (g *Handlers) SessionsForm(c *edge.Call) error {
-	return g.act(c, "signed-out-all", func(_ *edge.Form, _ ticketing.Meta,
-		id ticketing.ID) error {
+	return g.act(c, "signed-out-all", func(_ *edge.Form, _ domain.Meta,
+		id domain.ID) error {
 		return g.endSessions(c, id)
 	})
 }
@@ -277,8 +277,8 @@ func (g *Handlers) DisableForm(c *edge.Call) error {
 	if !disabled {
 		done = "enabled"
 	}
-	return g.act(c, done, func(_ *edge.Form, m ticketing.Meta, id ticketing.ID) error {
-		_, err := g.account.Disable(c, ticketing.SetDisabled{Meta: m, User: id, Disabled: disabled})
+	return g.act(c, done, func(_ *edge.Form, m domain.Meta, id domain.ID) error {
+		_, err := g.account.Disable(c, domain.SetDisabled{Meta: m, User: id, Disabled: disabled})
 		return err
 	})
 }

@@ -5,14 +5,14 @@ import (
 	"strings"
 	"time"
 
-	"ticketing"
 	"ticketing/api"
+	"ticketing/domain"
 	"ticketing/gateway/account"
 	"ticketing/gateway/edge"
 )
 
 // personOf is an account as the caller may see it: addresses are for operators.
-func personOf(c *edge.Call, u *ticketing.User) api.Person {
+func personOf(c *edge.Call, u *domain.User) api.Person {
 	p := api.Person{ID: u.ID, Name: u.Name, Roles: u.Roles.Names(), CreatedAt: u.CreatedAt.UTC(), Verified: u.Verified,
 		Disabled: u.Disabled, Removed: u.Removed, WantedName: u.Wish.Name, Suspension: account.SuspensionOf(u, c.At)}
 	if c.Operates() {
@@ -22,12 +22,12 @@ func personOf(c *edge.Call, u *ticketing.User) api.Person {
 }
 
 // filter reads whom a list is about. who is staff, suspended, or empty for everybody.
-func filter(c *edge.Call) (f ticketing.PeopleFilter, who string, err error) {
+func filter(c *edge.Call) (f domain.PeopleFilter, who string, err error) {
 	if f.Text, err = c.Query("q"); err != nil {
 		return f, "", err
 	}
-	if f.Text = strings.TrimSpace(f.Text); len(f.Text) > ticketing.MaxSearch {
-		return f, "", ticketing.InvalidField("q", "A search can have at most %d bytes.", ticketing.MaxSearch)
+	if f.Text = strings.TrimSpace(f.Text); len(f.Text) > domain.MaxSearch {
+		return f, "", domain.InvalidField("q", "A search can have at most %d bytes.", domain.MaxSearch)
 	}
 	f.Emails = c.Operates()
 	if email, err := account.NormalizeEmail(f.Text); err == nil && f.Emails { // as it is stored, whatever its domain
@@ -39,17 +39,17 @@ func filter(c *edge.Call) (f ticketing.PeopleFilter, who string, err error) {
 	switch who {
 	case "":
 	case "staff":
-		f.Role = ticketing.RoleModerator | ticketing.RoleOperator
+		f.Role = domain.RoleModerator | domain.RoleOperator
 	case "suspended":
 		f.Suspended = c.At
 	default:
-		return f, "", ticketing.InvalidField("who", "Give who=staff or who=suspended, or leave it out.")
+		return f, "", domain.InvalidField("who", "Give who=staff or who=suspended, or leave it out.")
 	}
 	return f, who, nil
 }
 
 // find lists people as the request asks.
-func (g *Handlers) find(c *edge.Call) (found ticketing.PeoplePage, p ticketing.Page, who string, err error) {
+func (g *Handlers) find(c *edge.Call) (found domain.PeoplePage, p domain.Page, who string, err error) {
 	if err = c.AwaitPosition(); err != nil {
 		return found, p, who, err
 	}
@@ -63,7 +63,7 @@ func (g *Handlers) find(c *edge.Call) (found ticketing.PeoplePage, p ticketing.P
 	}
 	found, err = g.Services.Query.People(c.Context(), f, p)
 	found.Next = c.Next(scope, found.Next)
-	return found, p, who, ticketing.Wrap("gateway.people", err)
+	return found, p, who, domain.Wrap("gateway.people", err)
 }
 
 // List finds people by a part of their name, and for operators of their address.
@@ -87,12 +87,12 @@ func (g *Handlers) Get(c *edge.Call) error {
 	}
 	u, err := g.Services.Users.User(c.Context(), id)
 	if err != nil {
-		return ticketing.Wrap("gateway.person", err)
+		return domain.Wrap("gateway.person", err)
 	}
 	out := personOf(c, &u)
 	out.Log, err = g.Services.Users.AccountLog(c.Context(), id)
 	if _, err = known(err); err != nil {
-		return ticketing.Wrap("gateway.person", err)
+		return domain.Wrap("gateway.person", err)
 	}
 	return c.Reply(200, &out)
 }
@@ -100,21 +100,21 @@ func (g *Handlers) Get(c *edge.Call) error {
 // known reports whether a part of what there is about somebody could be read. One that cannot be reached, or that an
 // older program has which does not know of it, takes nothing away from the rest.
 func known(err error) (bool, error) {
-	if ticketing.KindOf(err) == ticketing.Unavailable {
+	if domain.KindOf(err) == domain.Unavailable {
 		return false, nil
 	}
 	return err == nil, err
 }
 
 // suspend keeps somebody from writing, or with a zero time lets them write again.
-func (g *Handlers) suspend(c *edge.Call, cmd ticketing.Suspend) (ticketing.User, error) {
+func (g *Handlers) suspend(c *edge.Call, cmd domain.Suspend) (domain.User, error) {
 	cmd.By = c.Who.Principal()
-	if err := c.Needs(ticketing.PeopleFormat); err != nil {
-		return ticketing.User{}, err
+	if err := c.Needs(domain.PeopleFormat); err != nil {
+		return domain.User{}, err
 	}
 	u, err := g.Services.Users.Suspend(c.Context(), cmd)
 	if err != nil {
-		return u, ticketing.Wrap("gateway.suspend", err)
+		return u, domain.Wrap("gateway.suspend", err)
 	}
 	g.RoleChanged(u.ID)
 	event, until := "suspension ended", ""
@@ -137,10 +137,10 @@ func (g *Handlers) Suspend(c *edge.Call) error {
 		return err
 	}
 	in.Until = in.Until.UTC().Truncate(time.Millisecond)
-	if err := ticketing.CheckSuspension(in.Until, c.At, in.Reason); err != nil {
+	if err := domain.CheckSuspension(in.Until, c.At, in.Reason); err != nil {
 		return err
 	}
-	return g.answer(c)(g.suspend(c, ticketing.Suspend{Meta: meta, User: id, Until: in.Until, Reason: in.Reason}))
+	return g.answer(c)(g.suspend(c, domain.Suspend{Meta: meta, User: id, Until: in.Until, Reason: in.Reason}))
 }
 
 // Unsuspend lets a user write again.
@@ -149,12 +149,12 @@ func (g *Handlers) Unsuspend(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	return g.answer(c)(g.suspend(c, ticketing.Suspend{Meta: meta, User: id}))
+	return g.answer(c)(g.suspend(c, domain.Suspend{Meta: meta, User: id}))
 }
 
 // answer answers with a person after a change.
-func (g *Handlers) answer(c *edge.Call) func(ticketing.User, error) error {
-	return func(u ticketing.User, err error) error {
+func (g *Handlers) answer(c *edge.Call) func(domain.User, error) error {
+	return func(u domain.User, err error) error {
 		if err != nil {
 			return err
 		}
@@ -171,24 +171,24 @@ func (g *Handlers) Name(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	return g.answer(c)(g.rename(c, ticketing.GiveName{Meta: meta, User: id, Name: in.Name}))
+	return g.answer(c)(g.rename(c, domain.GiveName{Meta: meta, User: id, Name: in.Name}))
 }
 
 // rename gives somebody a name, or a plain one if none is given.
-func (g *Handlers) rename(c *edge.Call, cmd ticketing.GiveName) (ticketing.User, error) {
+func (g *Handlers) rename(c *edge.Call, cmd domain.GiveName) (domain.User, error) {
 	if cmd.By = c.Who.Principal(); cmd.Name == "" {
-		cmd.Name = ticketing.PlainName(cmd.User)
+		cmd.Name = domain.PlainName(cmd.User)
 	}
-	if err := c.Needs(ticketing.PeopleFormat); err != nil {
-		return ticketing.User{}, err
+	if err := c.Needs(domain.PeopleFormat); err != nil {
+		return domain.User{}, err
 	}
 	before, err := g.Services.Users.User(c.Context(), cmd.User)
 	if err != nil {
-		return before, ticketing.Wrap("gateway.giveName", err)
+		return before, domain.Wrap("gateway.giveName", err)
 	}
 	u, err := g.Services.Users.GiveName(c.Context(), cmd)
 	if err != nil {
-		return u, ticketing.Wrap("gateway.giveName", err)
+		return u, domain.Wrap("gateway.giveName", err)
 	}
 	g.answerWish(c, before.Wish, u.Name)
 	g.RoleChanged(u.ID)
@@ -197,7 +197,7 @@ func (g *Handlers) rename(c *edge.Call, cmd ticketing.GiveName) (ticketing.User,
 }
 
 // answerWish closes the ticket of somebody who wanted a name. If somebody else has it in hand, it is theirs to close.
-func (g *Handlers) answerWish(c *edge.Call, wish ticketing.NameWish, name string) {
+func (g *Handlers) answerWish(c *edge.Call, wish domain.NameWish, name string) {
 	if wish.Ticket.IsZero() {
 		return
 	}
@@ -205,9 +205,9 @@ func (g *Handlers) answerWish(c *edge.Call, wish ticketing.NameWish, name string
 	if name != wish.Name {
 		note = "You cannot use the name “" + wish.Name + "” here. You can choose another one."
 	}
-	done, err := g.Services.Tickets.DecideTicket(c.Context(), ticketing.DecideTicket{Meta: c.FreshMeta(),
+	done, err := g.Services.Tickets.DecideTicket(c.Context(), domain.DecideTicket{Meta: c.FreshMeta(),
 		By: c.Who.Principal(), ID: wish.Ticket,
-		Outcome: ticketing.OutcomeAnswered, Note: note, IfMatch: ticketing.AnyMatch})
+		Outcome: domain.OutcomeAnswered, Note: note, IfMatch: domain.AnyMatch})
 	if err != nil {
 		g.Log.Info("the ticket about a name stays open", "ticket", wish.Ticket.String(), "error", err.Error())
 		return
@@ -242,17 +242,17 @@ func (g *Handlers) EndSessions(c *edge.Call) error {
 	return err
 }
 
-func (g *Handlers) endSessions(c *edge.Call, id ticketing.ID) error {
+func (g *Handlers) endSessions(c *edge.Call, id domain.ID) error {
 	const op = "gateway.endSessions"
 	if _, err := g.Services.Users.User(c.Context(), id); err != nil {
-		return ticketing.Wrap(op, err)
+		return domain.Wrap(op, err)
 	}
-	err := g.Services.Users.EndSession(c.Context(), ticketing.EndSession{Meta: c.FreshMeta(), User: id,
+	err := g.Services.Users.EndSession(c.Context(), domain.EndSession{Meta: c.FreshMeta(), User: id,
 		By: c.Who.Principal()})
 	if err != nil {
-		return ticketing.Wrap(op, err)
+		return domain.Wrap(op, err)
 	}
-	g.Revoke(id, ticketing.ID{}, c.At)
+	g.Revoke(id, domain.ID{}, c.At)
 	g.Audit(c, slog.LevelWarn, "sessions ended", id, slog.String("by", c.Who.User.String()))
 	return nil
 }

@@ -3,32 +3,32 @@ package people
 import (
 	"net/http"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/gateway/edge"
 	"ticketing/gateway/web"
 )
 
 // report tells moderators about a person, such as about their name. Further reports join the open one.
-func (g *Handlers) report(c *edge.Call, m ticketing.Meta, id ticketing.ID, text string) (ticketing.TicketChange,
+func (g *Handlers) report(c *edge.Call, m domain.Meta, id domain.ID, text string) (domain.TicketChange,
 	error) {
 	const op = "gateway.reportPerson"
-	if err := ticketing.CheckTicketText("text", text); err != nil {
-		return ticketing.TicketChange{}, err
+	if err := domain.CheckTicketText("text", text); err != nil {
+		return domain.TicketChange{}, err
 	}
 	u, err := g.Services.Users.User(c.Context(), id)
 	switch {
 	case err != nil:
-		return ticketing.TicketChange{}, ticketing.Wrap(op, err)
+		return domain.TicketChange{}, domain.Wrap(op, err)
 	case u.Removed:
-		return ticketing.TicketChange{}, edge.NotFound()
+		return domain.TicketChange{}, edge.NotFound()
 	}
-	t, err := g.Services.Tickets.OpenTicket(c.Context(), ticketing.OpenTicket{Meta: m, By: c.Who.Principal(),
+	t, err := g.Services.Tickets.OpenTicket(c.Context(), domain.OpenTicket{Meta: m, By: c.Who.Principal(),
 		ID:   c.NewID(id.Slot(), m),
-		Kind: ticketing.TicketReport, Author: id, Text: text})
+		Kind: domain.TicketReport, Author: id, Text: text})
 	if err == nil {
 		c.SetPosition(t.Position)
 	}
-	return t, ticketing.Wrap(op, err)
+	return t, domain.Wrap(op, err)
 }
 
 // Report takes a report of a person.
@@ -46,7 +46,7 @@ func (g *Handlers) Report(c *edge.Call) error {
 	}
 	c.SetLocation("/api/tickets/", t.Ticket.ID)
 	return c.Reply(201, struct {
-		Ticket ticketing.ID `json:"ticket"`
+		Ticket domain.ID `json:"ticket"`
 	}{t.Ticket.ID})
 }
 
@@ -67,7 +67,7 @@ func (g *Handlers) showReport(c *edge.Call, status int, text string, f *web.Faul
 		err = edge.NotFound()
 	}
 	if err != nil {
-		return ticketing.Wrap("gateway.showReport", err)
+		return domain.Wrap("gateway.showReport", err)
 	}
 	return g.Render(c, status, "person_report.html", web.View{Title: "Report to the moderators", Tab: "tickets",
 		Faults: f, Data: reportView{u.Name, text}})

@@ -1,4 +1,4 @@
-package analyze
+package perspective
 
 import (
 	"bytes"
@@ -6,7 +6,7 @@ import (
 	"io"
 	"strings"
 
-	"ticketing"
+	"ticketing/domain"
 )
 
 // An inflater decompresses the bodies of one request. Its value is the number of bytes that it may still produce.
@@ -19,7 +19,7 @@ func (left *inflater) inflate(body []byte, encoding string) ([]byte, error) {
 		return body, nil
 	case "gzip", "x-gzip":
 	default:
-		return nil, ticketing.Errorf(ticketing.BadRequest, "The only supported Content-Encoding is gzip.")
+		return nil, domain.Errorf(domain.BadRequest, "The only supported Content-Encoding is gzip.")
 	}
 	var plain []byte
 	r, err := gzip.NewReader(bytes.NewReader(body))
@@ -27,10 +27,10 @@ func (left *inflater) inflate(body []byte, encoding string) ([]byte, error) {
 		plain, err = io.ReadAll(io.LimitReader(r, int64(*left)+1))
 	}
 	if *left -= inflater(len(plain)); *left < 0 {
-		return nil, ticketing.Errorf(ticketing.TooLarge, "The request is too large when it is decompressed.")
+		return nil, domain.Errorf(domain.TooLarge, "The request is too large when it is decompressed.")
 	}
 	if err != nil {
-		return nil, ticketing.Errorf(ticketing.BadRequest, "The body is not valid gzip data.")
+		return nil, domain.Errorf(domain.BadRequest, "The body is not valid gzip data.")
 	}
 	return plain, nil
 }

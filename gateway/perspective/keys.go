@@ -1,11 +1,11 @@
-package analyze
+package perspective
 
 import (
 	"crypto/sha256"
 	"net"
 	"net/netip"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/gateway/edge"
 )
 
@@ -26,14 +26,14 @@ func (g *Handlers) admit(c *edge.Call) error {
 		if g.Config.Dev && alone(c) {
 			return nil
 		}
-		return ticketing.Errorf(ticketing.Forbidden, "This server has no keys for this: its operator sets analyze.keys.")
+		return domain.Errorf(domain.Forbidden, "This server has no keys for this: its operator sets analyze.keys.")
 	}
 	key := c.QueryArgs().Peek("key")
 	if len(key) == 0 {
 		key = c.Request.Header.Peek("X-Goog-Api-Key")
 	}
 	if len(key) == 0 {
-		return ticketing.Errorf(ticketing.Forbidden, "The request has no API key: send it as the parameter key, or as x-goog-api-key.")
+		return domain.Errorf(domain.Forbidden, "The request has no API key: send it as the parameter key, or as x-goog-api-key.")
 	}
 	hash := sha256.Sum256(key)
 	rate, ok := g.keys[hash]

@@ -1,11 +1,11 @@
-package analyze
+package perspective
 
 import (
 	"slices"
 	"strings"
 
 	"ticketing/gateway/edge"
-	"ticketing/internal/langdetect"
+	"ticketing/internal/text/langdetect"
 )
 
 // languages returns the languages of a request and the one that is detected in its text. The client's word counts

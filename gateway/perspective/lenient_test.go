@@ -1,4 +1,4 @@
-package analyze
+package perspective
 
 import (
 	"encoding/json"

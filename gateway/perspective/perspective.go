@@ -1,15 +1,15 @@
-// Package analyze answers the requests that programs make of Google's Perspective API: whoever asked that goes on by changing one address. The
+// Package perspective answers the requests that programs make of Google's Perspective API: whoever asked that goes on by changing one address. The
 // scores are the labels of the rule toxicity, whatever version of it judges: an attribute is a label in capitals.
 //
 // Nothing of the texts stays, and nothing is logged of them.
-package analyze
+package perspective
 
 import (
 	"errors"
 	"net/http"
 	"strings"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/gateway/edge"
 )
 
@@ -81,7 +81,7 @@ func (g *Handlers) analyze(c *edge.Call, r *request) (any, error) {
 	}
 	known, err := g.Services.Scorer.Languages()
 	if err != nil {
-		return nil, ticketing.Wrap(op, err)
+		return nil, domain.Wrap(op, err)
 	}
 	languages, detected := r.languages(known)
 	a := &answer{Languages: languages, Detected: []string{detected}, Token: r.Token}
@@ -103,14 +103,14 @@ func (g *Handlers) analyze(c *edge.Call, r *request) (any, error) {
 	}
 	outcomes, err := g.Services.Scorer.Score(c.Context(), baseLanguage(languages[0]), texts)
 	if err != nil {
-		return nil, ticketing.Wrap(op, err)
+		return nil, domain.Wrap(op, err)
 	}
 	a.Scores, err = r.scores(names, outcomes, spans)
 	return a, err
 }
 
 // scores returns the scores of the requested attributes that reach their thresholds.
-func (r *request) scores(names []string, outcomes []ticketing.RuleOutcome, spans []span) (attributeScores, error) {
+func (r *request) scores(names []string, outcomes []domain.RuleOutcome, spans []span) (attributeScores, error) {
 	all := make(attributeScores, len(names))
 	for _, name := range names {
 		s, err := scoreOf(name, outcomes, spans)
@@ -129,7 +129,7 @@ func (r *request) scores(names []string, outcomes []ticketing.RuleOutcome, spans
 
 // scoreOf gathers the scores of an attribute. The first outcome is the whole text's, and the others are those of the spans, unless the one
 // span is the text.
-func scoreOf(name string, outcomes []ticketing.RuleOutcome, spans []span) (a attributeScore, err error) {
+func scoreOf(name string, outcomes []domain.RuleOutcome, spans []span) (a attributeScore, err error) {
 	if a.Summary, err = labelled(name, &outcomes[0]); err != nil {
 		return a, err
 	}
@@ -149,20 +149,20 @@ func scoreOf(name string, outcomes []ticketing.RuleOutcome, spans []span) (a att
 
 // labelled finds the label that stands for an attribute, which may name a version of the original's: TOXICITY@6. What there is no label for
 // is an error, and so is a rule that failed: a program would take a zero for an answer.
-func labelled(name string, o *ticketing.RuleOutcome) (score, error) {
+func labelled(name string, o *domain.RuleOutcome) (score, error) {
 	if o.Failure != "" {
-		return score{}, ticketing.Errorf(ticketing.Internal, "The rule %s failed on a text: %s.", o.Rule, o.Failure)
+		return score{}, domain.Errorf(domain.Internal, "The rule %s failed on a text: %s.", o.Rule, o.Failure)
 	}
 	attribute, _, _ := strings.Cut(name, "@")
 	for i, label := range o.Labels {
 		if strings.ToUpper(label) != attribute {
 			continue
 		}
-		sure := uint16(ticketing.FullScore)
+		sure := uint16(domain.FullScore)
 		if o.LabelScores != nil {
 			sure = o.LabelScores[i]
 		}
-		return score{float64(sure) / ticketing.FullScore, scoreType}, nil
+		return score{float64(sure) / domain.FullScore, scoreType}, nil
 	}
 	return score{}, refuse("INVALID_REQUEST", "Unknown requested attribute: "+short(name))
 }

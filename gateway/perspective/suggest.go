@@ -1,11 +1,11 @@
-package analyze
+package perspective
 
 import (
 	"log/slog"
 	"net/http"
 
-	"ticketing"
 	"ticketing/api"
+	"ticketing/domain"
 	"ticketing/gateway/edge"
 )
 
@@ -22,7 +22,7 @@ func (g *Handlers) suggest(c *edge.Call, r *request) (any, error) {
 	case n > maxSuggested:
 		return nil, refuse("INVALID_REQUEST", "Too many attribute scores.")
 	}
-	s := ticketing.Suggestion{Text: r.Comment.Text, Scores: make(map[string]float64, len(r.Suggested)), Community: short(r.Community)}
+	s := domain.Suggestion{Text: r.Comment.Text, Scores: make(map[string]float64, len(r.Suggested)), Community: short(r.Community)}
 	for name, score := range r.Suggested {
 		value, err := score.value()
 		if err != nil {
@@ -34,8 +34,8 @@ func (g *Handlers) suggest(c *edge.Call, r *request) (any, error) {
 		s.Language = short(r.Languages[0])
 	}
 	if g.Config.AnalyzeKeep {
-		if err := g.Services.Suggestions.Suggest(c.Context(), ticketing.Suggest{Meta: c.FreshMeta(), Suggestion: s}); err != nil {
-			return nil, ticketing.Wrap("analyze.Suggest", err)
+		if err := g.Services.Suggestions.Suggest(c.Context(), domain.Suggest{Meta: c.FreshMeta(), Suggestion: s}); err != nil {
+			return nil, domain.Wrap("analyze.Suggest", err)
 		}
 	}
 	return struct {
@@ -74,23 +74,23 @@ func (g *Handlers) ListSuggestions(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	after, _ := ticketing.ParseID(page.After) // the first page is after none
+	after, _ := domain.ParseID(page.After) // the first page is after none
 	found, err := g.Services.Suggestions.Suggestions(c.Context(), after, page.Limit+1)
 	if err != nil {
-		return ticketing.Wrap("analyze.ListSuggestions", err)
+		return domain.Wrap("analyze.ListSuggestions", err)
 	}
 	next := ""
 	if len(found) > page.Limit {
 		found = found[:page.Limit]
 		next = found[page.Limit-1].ID.String()
 	}
-	return c.Reply(http.StatusOK, api.List[ticketing.Suggestion]{Items: edge.OrEmpty(found), Next: c.Next(scope, next)})
+	return c.Reply(http.StatusOK, api.List[domain.Suggestion]{Items: edge.OrEmpty(found), Next: c.Next(scope, next)})
 }
 
 // ForgetSuggestions takes all of them away.
 func (g *Handlers) ForgetSuggestions(c *edge.Call) error {
-	if err := g.Services.Suggestions.ForgetSuggestions(c.Context(), ticketing.ForgetSuggestions{Meta: c.FreshMeta(), By: c.Who.Principal()}); err != nil {
-		return ticketing.Wrap("analyze.ForgetSuggestions", err)
+	if err := g.Services.Suggestions.ForgetSuggestions(c.Context(), domain.ForgetSuggestions{Meta: c.FreshMeta(), By: c.Who.Principal()}); err != nil {
+		return domain.Wrap("analyze.ForgetSuggestions", err)
 	}
 	g.Audit(c, slog.LevelWarn, "suggestions forgotten", c.Who.User)
 	c.SetStatusCode(http.StatusNoContent)

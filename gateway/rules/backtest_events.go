@@ -5,8 +5,8 @@ import (
 	"context"
 	"time"
 
-	"ticketing"
 	"ticketing/api"
+	"ticketing/domain"
 	"ticketing/gateway/edge"
 )
 
@@ -20,7 +20,7 @@ func (g *Handlers) BacktestEvents(c *edge.Call) error {
 }
 
 // followBacktest writes whenever the backtest has changed, and a heartbeat now and then. How often it looks is the stream's pause.
-func (g *Handlers) followBacktest(s *edge.Stream, w *bufio.Writer, b ticketing.Backtest) {
+func (g *Handlers) followBacktest(s *edge.Stream, w *bufio.Writer, b domain.Backtest) {
 	var said api.BacktestProgress
 	wrote := time.Now()
 	for {

@@ -7,13 +7,13 @@ import (
 
 	"github.com/go-json-experiment/json/jsontext"
 
-	"ticketing"
 	"ticketing/api"
+	"ticketing/domain"
 	"ticketing/gateway/edge"
 )
 
 // backtestOf is a backtest as the API shows it where it stands alone. called names people.
-func backtestOf(b *ticketing.Backtest, called func(ticketing.ID) string) api.Backtest {
+func backtestOf(b *domain.Backtest, called func(domain.ID) string) api.Backtest {
 	v := api.Backtest{ID: b.ID, Rule: b.Rule, Version: b.Version, Digest: b.Digest.String(), State: b.State, Kinds: kindNames(b.Kinds), From: b.From, To: b.To,
 		CPU: b.CPU, Labels: b.Labels, Done: b.Done, Total: b.Total, Why: b.Why, By: b.By, ByName: called(b.By),
 		At: b.At, EndedAt: b.EndedAt, ConfigFrom: b.ConfigFrom}
@@ -26,7 +26,7 @@ func backtestOf(b *ticketing.Backtest, called func(ticketing.ID) string) api.Bac
 	return v
 }
 
-func reportOf(r *ticketing.BacktestReport) *api.BacktestReport {
+func reportOf(r *domain.BacktestReport) *api.BacktestReport {
 	v := &api.BacktestReport{Judged: r.Judged, Failed: r.Failed, Missing: r.Missing, Unseen: r.Unseen, Automatic: confusionOf(r.Automatic), Human: confusionOf(r.Human),
 		NewCaught: r.NewCaught, NewFree: r.NewFree, Caught: edge.OrEmpty(r.Caught), Released: edge.OrEmpty(r.Released), Fuel: r.Fuel, MaxFuel: r.MaxFuel, Micros: r.Micros}
 	if r.Labels.Total() > 0 {
@@ -34,7 +34,7 @@ func reportOf(r *ticketing.BacktestReport) *api.BacktestReport {
 		v.Labels = &labels
 	}
 	for action, row := range r.Matrix {
-		v.Matrix = append(v.Matrix, api.BacktestRow{Action: ticketing.Action(action), Pending: row[0], Approved: row[1], Rejected: row[2], Held: row[3]})
+		v.Matrix = append(v.Matrix, api.BacktestRow{Action: domain.Action(action), Pending: row[0], Approved: row[1], Rejected: row[2], Held: row[3]})
 	}
 	if r.Judged > 0 {
 		v.MeanFuel, v.MeanMicros = r.Fuel/r.Judged, float64(r.Micros)/float64(r.Judged)
@@ -42,39 +42,39 @@ func reportOf(r *ticketing.BacktestReport) *api.BacktestReport {
 	return v
 }
 
-func confusionOf(c ticketing.Confusion) api.Confusion {
+func confusionOf(c domain.Confusion) api.Confusion {
 	return api.Confusion{Confusion: c, Precision: c.Precision(), Recall: c.Recall(), F1: c.F1()}
 }
 
 // backtestInput is the body of POST /api/backtests. Without a config the candidate has the rule's present one, or else the one that a built-in rule comes with.
 type backtestInput struct {
-	Rule   string               `json:"rule"`
-	Digest ticketing.Digest     `json:"digest"`
-	Config jsontext.Value       `json:"config"`
-	Kinds  []ticketing.ItemKind `json:"kinds"`
-	From   time.Time            `json:"from"`
-	To     time.Time            `json:"to"`
-	CPU    float64              `json:"cpu"`
-	Labels []api.Label          `json:"labels"`
+	Rule   string            `json:"rule"`
+	Digest domain.Digest     `json:"digest"`
+	Config jsontext.Value    `json:"config"`
+	Kinds  []domain.ItemKind `json:"kinds"`
+	From   time.Time         `json:"from"`
+	To     time.Time         `json:"to"`
+	CPU    float64           `json:"cpu"`
+	Labels []api.Label       `json:"labels"`
 }
 
 // labels gathers what the items are said to be.
-func (in *backtestInput) labels() (l ticketing.Labels, err error) {
+func (in *backtestInput) labels() (l domain.Labels, err error) {
 	for i := range in.Labels {
 		one := &in.Labels[i]
 		id := one.ID
 		if one.Key != "" {
-			id = ticketing.ImportedAs(one.Key)
+			id = domain.ImportedAs(one.Key)
 		}
 		switch {
-		case one.ID.IsZero() == (one.Key == "") || len(one.Key) > ticketing.MaxImportKey:
-			return l, ticketing.InvalidField("labels", "Label %d: name the item by its id, or by the key of its import, of up to %d bytes.", i+1, ticketing.MaxImportKey)
+		case one.ID.IsZero() == (one.Key == "") || len(one.Key) > domain.MaxImportKey:
+			return l, domain.InvalidField("labels", "Label %d: name the item by its id, or by the key of its import, of up to %d bytes.", i+1, domain.MaxImportKey)
 		case one.Label == "good":
 			l.Good = append(l.Good, id)
 		case one.Label == "bad":
 			l.Bad = append(l.Bad, id)
 		default:
-			return l, ticketing.InvalidField("labels", "Label %d: a label is good or bad.", i+1)
+			return l, domain.InvalidField("labels", "Label %d: a label is good or bad.", i+1)
 		}
 	}
 	return l, l.Validate()
@@ -82,15 +82,15 @@ func (in *backtestInput) labels() (l ticketing.Labels, err error) {
 
 func (in *backtestInput) check() error {
 	switch {
-	case !ticketing.ValidPluginName(in.Rule):
-		return ticketing.InvalidField("rule", "Name the plugin.")
+	case !domain.ValidPluginName(in.Rule):
+		return domain.InvalidField("rule", "Name the plugin.")
 	case in.Digest.IsZero():
-		return ticketing.InvalidField("digest", "Name the version by its digest.")
-	case len(in.Config) > ticketing.MaxRuleConfig:
-		return ticketing.InvalidField("config", "A config can have at most %d bytes.", ticketing.MaxRuleConfig)
+		return domain.InvalidField("digest", "Name the version by its digest.")
+	case len(in.Config) > domain.MaxRuleConfig:
+		return domain.InvalidField("config", "A config can have at most %d bytes.", domain.MaxRuleConfig)
 	}
 	if k := in.Config.Kind(); len(in.Config) > 0 && k != '{' && k != 'n' {
-		return ticketing.InvalidField("config", "A config must be a JSON object.")
+		return domain.InvalidField("config", "A config must be a JSON object.")
 	} else if k == 'n' {
 		in.Config = nil
 	}
@@ -112,11 +112,11 @@ func (g *Handlers) StartBacktest(c *edge.Call) error {
 }
 
 // queueBacktest queues what a program or a page asks for.
-func (g *Handlers) queueBacktest(c *edge.Call, in *backtestInput) (b ticketing.Backtest, err error) {
+func (g *Handlers) queueBacktest(c *edge.Call, in *backtestInput) (b domain.Backtest, err error) {
 	if err := in.check(); err != nil {
 		return b, err
 	}
-	cmd := ticketing.StartBacktest{By: c.Who.Principal(), Rule: in.Rule, Digest: in.Digest, Config: bytes.Clone(in.Config), Kinds: in.Kinds, From: in.From, To: in.To, CPU: in.CPU}
+	cmd := domain.StartBacktest{By: c.Who.Principal(), Rule: in.Rule, Digest: in.Digest, Config: bytes.Clone(in.Config), Kinds: in.Kinds, From: in.From, To: in.To, CPU: in.CPU}
 	if cmd.Labels, err = in.labels(); err != nil {
 		return b, err
 	}
@@ -124,7 +124,7 @@ func (g *Handlers) queueBacktest(c *edge.Call, in *backtestInput) (b ticketing.B
 		return b, err
 	}
 	b, err = g.Services.Backtests.StartBacktest(c.Context(), cmd)
-	return b, ticketing.Wrap("gateway.queueBacktest", err)
+	return b, domain.Wrap("gateway.queueBacktest", err)
 }
 
 func (g *Handlers) ListBacktests(c *edge.Call) error {
@@ -134,7 +134,7 @@ func (g *Handlers) ListBacktests(c *edge.Call) error {
 	}
 	all, err := g.Services.Backtests.Backtests(c.Context(), limit)
 	if err != nil {
-		return ticketing.Wrap("gateway.listBacktests", err)
+		return domain.Wrap("gateway.listBacktests", err)
 	}
 	views, called := make([]api.Backtest, len(all)), g.Called(c)
 	for i := range all {
@@ -152,13 +152,13 @@ func (g *Handlers) GetBacktest(c *edge.Call) error {
 	return c.Reply(http.StatusOK, &v)
 }
 
-func (g *Handlers) findBacktest(c *edge.Call) (ticketing.Backtest, error) {
+func (g *Handlers) findBacktest(c *edge.Call) (domain.Backtest, error) {
 	id, err := c.ID("id")
 	if err != nil {
-		return ticketing.Backtest{}, err
+		return domain.Backtest{}, err
 	}
 	b, err := g.Services.Backtests.Backtest(c.Context(), id)
-	return b, ticketing.Wrap("gateway.findBacktest", err)
+	return b, domain.Wrap("gateway.findBacktest", err)
 }
 
 func (g *Handlers) CancelBacktest(c *edge.Call) error {
@@ -170,13 +170,13 @@ func (g *Handlers) CancelBacktest(c *edge.Call) error {
 	return c.Reply(http.StatusOK, &v)
 }
 
-func (g *Handlers) stopBacktest(c *edge.Call) (ticketing.Backtest, error) {
+func (g *Handlers) stopBacktest(c *edge.Call) (domain.Backtest, error) {
 	id, err := c.ID("id")
 	if err != nil {
-		return ticketing.Backtest{}, err
+		return domain.Backtest{}, err
 	}
 	b, err := g.Services.Backtests.CancelBacktest(c.Context(), c.Who.Principal(), id)
-	return b, ticketing.Wrap("gateway.stopBacktest", err)
+	return b, domain.Wrap("gateway.stopBacktest", err)
 }
 
 // ReplayDecision recomputes a decision of rules.
@@ -189,11 +189,11 @@ func (g *Handlers) ReplayDecision(c *edge.Call) error {
 	return c.Reply(http.StatusOK, &r)
 }
 
-func (g *Handlers) replay(c *edge.Call) (ticketing.Replay, error) {
+func (g *Handlers) replay(c *edge.Call) (domain.Replay, error) {
 	id, err := c.ID("id")
 	if err != nil {
-		return ticketing.Replay{}, err
+		return domain.Replay{}, err
 	}
 	r, err := g.Services.Moderation.Replay(c.Context(), id)
-	return r, ticketing.Wrap("gateway.replay", err)
+	return r, domain.Wrap("gateway.replay", err)
 }

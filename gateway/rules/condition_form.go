@@ -7,10 +7,10 @@ import (
 	"strconv"
 	"strings"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/gateway/edge"
-	"ticketing/internal/lists"
 	"ticketing/internal/ruleconfig"
+	"ticketing/internal/text/lists"
 )
 
 // conditionForm fills a form with a condition.
@@ -45,7 +45,7 @@ func formCondition(f *edge.Form, before *ruleconfig.Condition) (ruleconfig.Condi
 	case c.Patterns != nil:
 		c.In = ruleconfig.ByPatterns
 	case c.Kind == "" && c.Links+c.YoungerHours+c.ApprovedBelow == 0 && r.faults.Err() == nil:
-		return c, ticketing.Errorf(ticketing.Invalid, "Every text would meet this condition. Fill in something under “If”.")
+		return c, domain.Errorf(domain.Invalid, "Every text would meet this condition. Fill in something under “If”.")
 	}
 	return c, r.faults.Err()
 }
@@ -53,7 +53,7 @@ func formCondition(f *edge.Form, before *ruleconfig.Condition) (ruleconfig.Condi
 // conditionReader reads the fields of the form, and collects what is wrong with them.
 type conditionReader struct {
 	form   *edge.Form
-	faults ticketing.Fields
+	faults domain.Fields
 }
 
 func (r *conditionReader) text(name string, most int) string {

@@ -4,8 +4,8 @@ import (
 	"fmt"
 	"time"
 
-	"ticketing"
 	"ticketing/api"
+	"ticketing/domain"
 	"ticketing/gateway/edge"
 	"ticketing/gateway/web"
 )
@@ -28,9 +28,9 @@ func (g *Handlers) ListDecisions(c *edge.Call) error {
 	if text == "" {
 		return g.allDecisions(c, &log)
 	}
-	subject, err := ticketing.ParseID(text)
+	subject, err := domain.ParseID(text)
 	if err != nil {
-		return ticketing.InvalidField("subject", "This is not an id.")
+		return domain.InvalidField("subject", "This is not an id.")
 	}
 	author, space, err := g.authorOf(c, kind, subject)
 	if err != nil {
@@ -45,7 +45,7 @@ func (g *Handlers) ListDecisions(c *edge.Call) error {
 	}
 	found, err := g.Services.Moderation.Decisions(c.Context(), author, subject)
 	if err != nil {
-		return ticketing.Wrap("gateway.listDecisions", err)
+		return domain.Wrap("gateway.listDecisions", err)
 	}
 	if !who.Roles.Moderates() {
 		for i := range found {
@@ -57,23 +57,23 @@ func (g *Handlers) ListDecisions(c *edge.Call) error {
 
 func (g *Handlers) allDecisions(c *edge.Call, log *decisionLog) error {
 	if !c.Who.Roles.Moderates() {
-		return ticketing.Errorf(ticketing.Forbidden, "Name a subject of your own.")
+		return domain.Errorf(domain.Forbidden, "Name a subject of your own.")
 	}
 	found, err := g.Services.Moderation.DecisionLog(c.Context(), log.Filter, log.page)
 	if err != nil {
-		return ticketing.Wrap("gateway.allDecisions", err)
+		return domain.Wrap("gateway.allDecisions", err)
 	}
 	return g.sendDecisions(c, found.Decisions, c.Next(log.scope, found.Next))
 }
 
 // sendDecisions answers with decisions, and the names of those who are in them.
-func (g *Handlers) sendDecisions(c *edge.Call, decisions []ticketing.Decision, next string) error {
+func (g *Handlers) sendDecisions(c *edge.Call, decisions []domain.Decision, next string) error {
 	g.nameDecisions(c, decisions)
-	return c.Reply(200, api.List[ticketing.Decision]{Items: edge.OrEmpty(decisions), Next: next})
+	return c.Reply(200, api.List[domain.Decision]{Items: edge.OrEmpty(decisions), Next: next})
 }
 
 // nameDecisions puts names beside who wrote an item and who decided about it.
-func (g *Handlers) nameDecisions(c *edge.Call, all []ticketing.Decision) {
+func (g *Handlers) nameDecisions(c *edge.Call, all []domain.Decision) {
 	called := g.Called(c)
 	for i := range all {
 		edge.NameDecision(&all[i], called)
@@ -82,9 +82,9 @@ func (g *Handlers) nameDecisions(c *edge.Call, all []ticketing.Decision) {
 
 // decisionLog is which part of the log of decisions is asked for.
 type decisionLog struct {
-	Filter ticketing.DecisionFilter
+	Filter domain.DecisionFilter
 	scope  string
-	page   ticketing.Page
+	page   domain.Page
 }
 
 // decisionLogOf reads ?status=, rule and before, and the page.
@@ -115,27 +115,27 @@ func before(c *edge.Call) (time.Time, error) {
 			return t, nil
 		}
 	}
-	return time.Time{}, ticketing.InvalidField("before", "Write times like 2026-01-31T12:00:00Z.")
+	return time.Time{}, domain.InvalidField("before", "Write times like 2026-01-31T12:00:00Z.")
 }
 
 // decisionKind reads ?kind=; "" if it is not given.
 func decisionKind(c *edge.Call) (string, error) {
 	kind, err := c.Query("kind")
 	if err == nil && kind != "" && kind != "post" && kind != "comment" {
-		err = ticketing.InvalidField("kind", "The kinds are post and comment.")
+		err = domain.InvalidField("kind", "The kinds are post and comment.")
 	}
 	return kind, err
 }
 
 // authorOf finds the author and the space of a post or a comment, deleted ones included.
 // A kind spares the second question.
-func (g *Handlers) authorOf(c *edge.Call, kind string, id ticketing.ID) (ticketing.ID, string, error) {
+func (g *Handlers) authorOf(c *edge.Call, kind string, id domain.ID) (domain.ID, string, error) {
 	if kind != "comment" {
 		p, err := g.Services.Posts.Post(c.Context(), id)
-		if ticketing.KindOf(err) != ticketing.NotFound || kind == "post" {
-			return p.Author.ID, p.Space, ticketing.Wrap("gateway.authorOf", err)
+		if domain.KindOf(err) != domain.NotFound || kind == "post" {
+			return p.Author.ID, p.Space, domain.Wrap("gateway.authorOf", err)
 		}
 	}
 	m, err := g.Services.Comments.Comment(c.Context(), id)
-	return m.Author.ID, m.Space, ticketing.Wrap("gateway.authorOf", err)
+	return m.Author.ID, m.Space, domain.Wrap("gateway.authorOf", err)
 }

@@ -3,17 +3,17 @@ package rules
 import (
 	"bytes"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/internal/ruleconfig"
 )
 
 // understand brings the domains of a rule's configs to one form, whatever people have pasted. What the rule has already
 // stays as it is.
-func understand(cmd *ticketing.SetRule, r *ticketing.Rule) error {
+func understand(cmd *domain.SetRule, r *domain.Rule) error {
 	var before [][]byte
 	if r != nil {
 		before = append(before, r.Config, r.PrevConf)
-		for _, c := range []*ticketing.Candidate{r.Shadow, r.Canary} {
+		for _, c := range []*domain.Candidate{r.Shadow, r.Canary} {
 			if c != nil {
 				before = append(before, c.Config)
 			}
@@ -24,7 +24,7 @@ func understand(cmd *ticketing.SetRule, r *ticketing.Rule) error {
 	}
 	for _, c := range []struct {
 		field string
-		of    **ticketing.Candidate
+		of    **domain.Candidate
 	}{{"shadow", &cmd.Shadow}, {"canary", &cmd.Canary}} {
 		if *c.of == nil {
 			continue
@@ -45,7 +45,7 @@ func understood(field string, config *[]byte, before ...[]byte) error {
 	}
 	next, err := ruleconfig.Understood(*config, before...)
 	if err != nil {
-		return ticketing.InvalidField(field, "This is no domain: %v.", err)
+		return domain.InvalidField(field, "This is no domain: %v.", err)
 	}
 	*config = next
 	return nil

@@ -10,11 +10,11 @@ import (
 
 	"github.com/go-json-experiment/json/jsontext"
 
-	"ticketing"
 	"ticketing/api"
+	"ticketing/domain"
 	"ticketing/gateway/edge"
 	"ticketing/gateway/web"
-	"ticketing/internal/locale"
+	"ticketing/internal/text/locale"
 )
 
 // PluginHistory lists the newest steps in the lives of a plugin's versions.
@@ -29,7 +29,7 @@ func (g *Handlers) PluginHistory(c *edge.Call) error {
 	}
 	steps, err := g.versionSteps(c, name, limit)
 	if err != nil {
-		return ticketing.Wrap("gateway.pluginHistory", err)
+		return domain.Wrap("gateway.pluginHistory", err)
 	}
 	return c.Reply(200, api.List[api.VersionChange]{Items: steps})
 }
@@ -37,7 +37,7 @@ func (g *Handlers) PluginHistory(c *edge.Call) error {
 // versionSteps returns the newest steps in the lives of a plugin's versions, newest first.
 func (g *Handlers) versionSteps(c *edge.Call, name string, limit int) ([]api.VersionChange, error) {
 	all, err := g.Services.Plugins.History(c.Context(), name, limit)
-	steps, names := make([]api.VersionChange, len(all)), map[ticketing.ID]string{}
+	steps, names := make([]api.VersionChange, len(all)), map[domain.ID]string{}
 	for i := range all {
 		names[all[i].By] = ""
 	}
@@ -51,9 +51,9 @@ func (g *Handlers) versionSteps(c *edge.Call, name string, limit int) ([]api.Ver
 // SignVersion attaches a signature that somebody made elsewhere.
 func (g *Handlers) SignVersion(c *edge.Call) error {
 	var in struct {
-		Digest    ticketing.Digest `json:"digest"`
-		Key       string           `json:"key"`
-		Signature []byte           `json:"signature"`
+		Digest    domain.Digest `json:"digest"`
+		Key       string        `json:"key"`
+		Signature []byte        `json:"signature"`
 	}
 	name, err := c.NamedJSON(&in)
 	if err != nil {
@@ -63,10 +63,10 @@ func (g *Handlers) SignVersion(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	v, err := g.Services.Plugins.Sign(c.Context(), ticketing.SignVersion{Meta: meta, By: c.Who.Principal(), Name: name, Digest: in.Digest,
-		Signature: ticketing.Signature{Key: in.Key, Sig: in.Signature}})
+	v, err := g.Services.Plugins.Sign(c.Context(), domain.SignVersion{Meta: meta, By: c.Who.Principal(), Name: name, Digest: in.Digest,
+		Signature: domain.Signature{Key: in.Key, Sig: in.Signature}})
 	if err != nil {
-		return ticketing.Wrap("gateway.signVersion", err)
+		return domain.Wrap("gateway.signVersion", err)
 	}
 	return c.Reply(200, &v)
 }
@@ -75,8 +75,8 @@ func (g *Handlers) SignVersion(c *edge.Call) error {
 func (g *Handlers) ResumeVersion(c *edge.Call) error {
 	const op = "gateway.resumeVersion"
 	var in struct {
-		Digest ticketing.Digest `json:"digest"`
-		Why    string           `json:"why"`
+		Digest domain.Digest `json:"digest"`
+		Why    string        `json:"why"`
 	}
 	name, err := c.NamedJSON(&in)
 	if err != nil {
@@ -87,7 +87,7 @@ func (g *Handlers) ResumeVersion(c *edge.Call) error {
 	}
 	all, err := g.Services.Plugins.Plugins(c.Context())
 	if err != nil {
-		return ticketing.Wrap(op, err)
+		return domain.Wrap(op, err)
 	}
 	if v := findVersion(all, name, in.Digest); v != nil {
 		return c.Reply(200, v)
@@ -96,16 +96,16 @@ func (g *Handlers) ResumeVersion(c *edge.Call) error {
 }
 
 // resume ends a version's quarantine.
-func (g *Handlers) resume(c *edge.Call, name string, d ticketing.Digest, why string) error {
+func (g *Handlers) resume(c *edge.Call, name string, d domain.Digest, why string) error {
 	meta, err := c.Meta()
 	if err != nil {
 		return err
 	}
-	_, err = g.Services.Plugins.Resume(c.Context(), ticketing.ResumeVersion{Meta: meta, By: c.Who.Principal(), Name: name, Digest: d, Why: why})
-	return ticketing.Wrap("gateway.resume", err)
+	_, err = g.Services.Plugins.Resume(c.Context(), domain.ResumeVersion{Meta: meta, By: c.Who.Principal(), Name: name, Digest: d, Why: why})
+	return domain.Wrap("gateway.resume", err)
 }
 
-func (g *Handlers) sendSigners(c *edge.Call, keys []ticketing.SignerKey) error {
+func (g *Handlers) sendSigners(c *edge.Call, keys []domain.SignerKey) error {
 	out := api.List[api.Signer]{Items: make([]api.Signer, len(keys))}
 	for i, k := range keys {
 		out.Items[i] = api.Signer{ID: k.ID(), SignerKey: k}
@@ -117,7 +117,7 @@ func (g *Handlers) sendSigners(c *edge.Call, keys []ticketing.SignerKey) error {
 func (g *Handlers) ListSigners(c *edge.Call) error {
 	keys, err := g.Services.Plugins.Signers(c.Context())
 	if err != nil {
-		return ticketing.Wrap("gateway.listSigners", err)
+		return domain.Wrap("gateway.listSigners", err)
 	}
 	return g.sendSigners(c, keys)
 }
@@ -131,7 +131,7 @@ func (g *Handlers) AddSigner(c *edge.Call) error {
 	if err := c.JSON(&in); err != nil {
 		return err
 	}
-	return g.setSigner(c, ticketing.SetSigner{Key: ticketing.SignerKey{Name: in.Name, Public: in.Public}})
+	return g.setSigner(c, domain.SetSigner{Key: domain.SignerKey{Name: in.Name, Public: in.Public}})
 }
 
 // RemoveSigner lets them count no longer.
@@ -139,17 +139,17 @@ func (g *Handlers) RemoveSigner(c *edge.Call) error {
 	id, _ := c.UserValue("key").(string)
 	keys, err := g.Services.Plugins.Signers(c.Context())
 	if err != nil {
-		return ticketing.Wrap("gateway.removeSigner", err)
+		return domain.Wrap("gateway.removeSigner", err)
 	}
 	for _, k := range keys {
 		if k.ID() == id {
-			return g.setSigner(c, ticketing.SetSigner{Key: k, Remove: true})
+			return g.setSigner(c, domain.SetSigner{Key: k, Remove: true})
 		}
 	}
 	return edge.NotFound()
 }
 
-func (g *Handlers) setSigner(c *edge.Call, cmd ticketing.SetSigner) error {
+func (g *Handlers) setSigner(c *edge.Call, cmd domain.SetSigner) error {
 	var err error
 	if cmd.Meta, err = c.Meta(); err != nil {
 		return err
@@ -157,7 +157,7 @@ func (g *Handlers) setSigner(c *edge.Call, cmd ticketing.SetSigner) error {
 	cmd.By = c.Who.Principal()
 	keys, err := g.Services.Plugins.SetSigner(c.Context(), cmd)
 	if err != nil {
-		return ticketing.Wrap("gateway.setSigner", err)
+		return domain.Wrap("gateway.setSigner", err)
 	}
 	event := "signer added"
 	if cmd.Remove {
@@ -171,20 +171,20 @@ func (g *Handlers) setSigner(c *edge.Call, cmd ticketing.SetSigner) error {
 func (g *Handlers) RuleUsage(c *edge.Call) error {
 	all, err := g.Services.Plugins.Usage(c.Context())
 	if err != nil {
-		return ticketing.Wrap("gateway.ruleUsage", err)
+		return domain.Wrap("gateway.ruleUsage", err)
 	}
-	return c.Reply(200, api.List[ticketing.RuleUsage]{Items: edge.OrEmpty(all)})
+	return c.Reply(200, api.List[domain.RuleUsage]{Items: edge.OrEmpty(all)})
 }
 
 // rule finds the rule that the path names.
-func (g *Handlers) rule(c *edge.Call) (*ticketing.Rule, error) {
+func (g *Handlers) rule(c *edge.Call) (*domain.Rule, error) {
 	name, err := c.PathName()
 	if err != nil {
 		return nil, err
 	}
 	set, err := c.Rules().RuleSet(c.Context())
 	if err != nil {
-		return nil, ticketing.Wrap("gateway.rule", err)
+		return nil, domain.Wrap("gateway.rule", err)
 	}
 	if r := web.FindRule(&set, name); r != nil {
 		return r, nil
@@ -195,13 +195,13 @@ func (g *Handlers) rule(c *edge.Call) (*ticketing.Rule, error) {
 func byAction(counts [5]uint64) map[string]uint64 {
 	m := map[string]uint64{}
 	for a, n := range counts {
-		m[ticketing.Action(a).String()] = n
+		m[domain.Action(a).String()] = n
 	}
 	return m
 }
 
 // statsOf is what a version has answered, with its name, if it is among the versions.
-func statsOf(s *ticketing.VersionStats, versions []ticketing.PluginVersion) api.RuleStats {
+func statsOf(s *domain.VersionStats, versions []domain.PluginVersion) api.RuleStats {
 	out := api.RuleStats{
 		Rule: s.Rule, Digest: s.Digest, Role: s.Role, Judged: s.Judged, Abstained: s.Abstain, Failed: s.Failed, Fuel: s.Fuel, Micros: s.Micros,
 		MaxFuel: s.MaxFuel, Samples: s.Samples, Since: s.Since, Actions: byAction(s.Actions),
@@ -212,11 +212,11 @@ func statsOf(s *ticketing.VersionStats, versions []ticketing.PluginVersion) api.
 	for _, cause := range slices.Sorted(maps.Keys(s.Failures)) {
 		out.Failures = append(out.Failures, api.Cause{Cause: cause, Count: s.Failures[cause]})
 	}
-	if s.Role != string(ticketing.VersionShadow) {
+	if s.Role != string(domain.VersionShadow) {
 		return out
 	}
 	for a := range s.Matrix {
-		out.Matrix = append(out.Matrix, api.AgreementRow{Actual: ticketing.Action(a), Shadow: byAction(s.Matrix[a])})
+		out.Matrix = append(out.Matrix, api.AgreementRow{Actual: domain.Action(a), Shadow: byAction(s.Matrix[a])})
 	}
 	same := s.Agreement()
 	out.Agreement = &same
@@ -232,11 +232,11 @@ func (g *Handlers) RuleStats(c *edge.Call) error {
 	}
 	all, err := c.Rules().Stats(c.Context(), r.Name)
 	if err != nil {
-		return ticketing.Wrap(op, err)
+		return domain.Wrap(op, err)
 	}
 	versions, err := g.Services.Plugins.Plugins(c.Context())
 	if err != nil {
-		return ticketing.Wrap(op, err)
+		return domain.Wrap(op, err)
 	}
 	out := api.List[api.RuleStats]{Items: make([]api.RuleStats, len(all))}
 	for i := range all {
@@ -257,23 +257,23 @@ func (g *Handlers) RuleLogs(c *edge.Call) error {
 	}
 	lines, err := c.Rules().Logs(c.Context(), r.Name, limit)
 	if err != nil {
-		return ticketing.Wrap("gateway.ruleLogs", err)
+		return domain.Wrap("gateway.ruleLogs", err)
 	}
-	return c.Reply(200, api.List[ticketing.RuleLog]{Items: edge.OrEmpty(lines)})
+	return c.Reply(200, api.List[domain.RuleLog]{Items: edge.OrEmpty(lines)})
 }
 
 // tryInput is an item to be judged without any effect, and by what instead of the rule as it stands.
 type tryInput struct {
-	Kind   ticketing.ItemKind `json:"kind"`
-	Title  string             `json:"title"`
-	Text   string             `json:"text"`
-	Digest ticketing.Digest   `json:"digest"`
-	Config jsontext.Value     `json:"config"`
+	Kind   domain.ItemKind `json:"kind"`
+	Title  string          `json:"title"`
+	Text   string          `json:"text"`
+	Digest domain.Digest   `json:"digest"`
+	Config jsontext.Value  `json:"config"`
 
-	Author    string           `json:"author"`    // the author's name
-	AuthorAge int64            `json:"authorAge"` // ms
-	Counts    ticketing.Counts `json:"counts"`
-	Locale    string           `json:"locale"`
+	Author    string        `json:"author"`    // the author's name
+	AuthorAge int64         `json:"authorAge"` // ms
+	Counts    domain.Counts `json:"counts"`
+	Locale    string        `json:"locale"`
 }
 
 // maxAuthorName bounds the author of a trial, in characters.
@@ -285,11 +285,11 @@ func (in *tryInput) check() (err error) {
 	}
 	switch {
 	case len(in.Title)+len(in.Text) > edge.TextLimit:
-		return ticketing.InvalidField("text", "A text can have at most %d bytes.", edge.TextLimit)
+		return domain.InvalidField("text", "A text can have at most %d bytes.", edge.TextLimit)
 	case utf8.RuneCountInString(in.Author) > maxAuthorName:
-		return ticketing.InvalidField("author", "A name can have at most %d characters.", maxAuthorName)
+		return domain.InvalidField("author", "A name can have at most %d characters.", maxAuthorName)
 	case in.AuthorAge < 0:
-		return ticketing.InvalidField("authorAge", "An age is 0 or more.")
+		return domain.InvalidField("authorAge", "An age is 0 or more.")
 	}
 	return checkConfig("config", &in.Config)
 }
@@ -316,13 +316,13 @@ func (g *Handlers) try(c *edge.Call, name string, in *tryInput) (*api.Tried, err
 	}
 	set, err := c.Rules().RuleSet(c.Context())
 	if err != nil {
-		return nil, ticketing.Wrap(op, err)
+		return nil, domain.Wrap(op, err)
 	}
 	versions, err := g.Services.Plugins.Plugins(c.Context())
 	if err != nil {
-		return nil, ticketing.Wrap(op, err)
+		return nil, domain.Wrap(op, err)
 	}
-	rule := ticketing.Rule{Name: name}
+	rule := domain.Rule{Name: name}
 	if r := web.FindRule(&set, name); r != nil {
 		rule = *r
 	}
@@ -333,8 +333,8 @@ func (g *Handlers) try(c *edge.Call, name string, in *tryInput) (*api.Tried, err
 	if v == nil {
 		return nil, edge.NotFound()
 	}
-	if !v.State.Runnable() && v.State != ticketing.VersionQuarantined {
-		return nil, ticketing.Errorf(ticketing.Conflict, "%s of %s is %s and does not run.", v.Version, name, v.State)
+	if !v.State.Runnable() && v.State != domain.VersionQuarantined {
+		return nil, domain.Errorf(domain.Conflict, "%s of %s is %s and does not run.", v.Version, name, v.State)
 	}
 	rule.Version, rule.Trusted, rule.Shadow, rule.Canary, rule.SuspendedUntil, rule.Scope = v.Version, v.Builtin, nil, nil, time.Time{}, nil
 	if len(in.Config) > 0 {
@@ -346,17 +346,17 @@ func (g *Handlers) try(c *edge.Call, name string, in *tryInput) (*api.Tried, err
 	}
 	outcome, logs, err := c.Rules().Try(c.Context(), rule, in.item(c))
 	if err != nil {
-		return nil, ticketing.Wrap(op, err)
+		return nil, domain.Wrap(op, err)
 	}
 	return &api.Tried{Outcome: outcome, Logs: edge.OrEmpty(logs)}, nil
 }
 
 // item is the made-up item. Who tries is its author, unless another one is described.
-func (in *tryInput) item(c *edge.Call) *ticketing.Item {
-	item := &ticketing.Item{Kind: in.Kind, ID: ticketing.NewID(c.Who.User.Slot(), c.At, edge.Entropy()), Rev: 1, Title: in.Title, Text: in.Text,
+func (in *tryInput) item(c *edge.Call) *domain.Item {
+	item := &domain.Item{Kind: in.Kind, ID: domain.NewID(c.Who.User.Slot(), c.At, edge.Entropy()), Rev: 1, Title: in.Title, Text: in.Text,
 		Author: c.Author(), AuthorAge: in.AuthorAge, Counts: in.Counts, At: c.At, Locale: in.Locale}
 	if item.Kind == 0 {
-		item.Kind = ticketing.KindComment
+		item.Kind = domain.KindComment
 	}
 	if in.Author != "" {
 		item.Author.Name = in.Author

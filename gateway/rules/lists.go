@@ -7,12 +7,12 @@ import (
 	"strconv"
 	"strings"
 
-	"ticketing"
 	"ticketing/api"
+	"ticketing/domain"
 	"ticketing/gateway/edge"
 	"ticketing/gateway/web"
-	"ticketing/internal/lists"
 	"ticketing/internal/ruleconfig"
+	"ticketing/internal/text/lists"
 )
 
 // longList is from how many bytes on a list is stored beside the rules, and not in the config, which every node and
@@ -67,18 +67,18 @@ func listOf(l *ruleconfig.List, count int) api.RuleList {
 }
 
 // listedRule is the rule that the path names.
-func (g *Handlers) listedRule(c *edge.Call) (*ticketing.Rule, error) {
+func (g *Handlers) listedRule(c *edge.Call) (*domain.Rule, error) {
 	name, err := c.PathName()
 	if err != nil {
 		return nil, err
 	}
 	set, err := c.Rules().RuleSet(c.Context())
 	if err != nil {
-		return nil, ticketing.Wrap("gateway.listedRule", err)
+		return nil, domain.Wrap("gateway.listedRule", err)
 	}
 	r := web.FindRule(&set, name)
 	if r == nil {
-		return nil, ticketing.Errorf(ticketing.NotFound, "No version of %.64s judges, so it has no lists.", name)
+		return nil, domain.Errorf(domain.NotFound, "No version of %.64s judges, so it has no lists.", name)
 	}
 	return r, nil
 }
@@ -90,11 +90,11 @@ func findList(config []byte, name, kind string) (*ruleconfig.List, error) {
 		kind = ruleconfig.Words
 	case ruleconfig.Words, ruleconfig.Domains:
 	default:
-		return nil, ticketing.InvalidField("kind", "The kinds are words and domains.")
+		return nil, domain.InvalidField("kind", "The kinds are words and domains.")
 	}
 	l, err := ruleconfig.Find(config, name, kind)
 	if err != nil {
-		return nil, ticketing.InvalidField("list", "The rule has no such list of %s; new begins one.", kind)
+		return nil, domain.InvalidField("list", "The rule has no such list of %s; new begins one.", kind)
 	}
 	return l, nil
 }
@@ -104,12 +104,12 @@ func (g *Handlers) entriesOf(c *edge.Call, l *ruleconfig.List) ([]string, error)
 	if l.Stored == "" {
 		return l.Entries, nil
 	}
-	var d ticketing.Digest
+	var d domain.Digest
 	if err := d.UnmarshalText([]byte(l.Stored)); err != nil {
 		return nil, err
 	}
 	text, err := g.Services.Plugins.List(c.Context(), d)
-	return ticketing.ListEntries(text), ticketing.Wrap("gateway.entriesOf", err)
+	return domain.ListEntries(text), domain.Wrap("gateway.entriesOf", err)
 }
 
 // ChangeRuleList changes a list of a rule. It needs no If-Match, but heeds one.
@@ -135,8 +135,8 @@ func (g *Handlers) changeList(c *edge.Call, in *api.RuleListChange, match uint64
 	if err != nil {
 		return nil, err
 	}
-	if match != ticketing.AnyMatch && match != r.Changed {
-		return nil, ticketing.Errorf(ticketing.Precondition, "The rule has changed since you read it.")
+	if match != domain.AnyMatch && match != r.Changed {
+		return nil, domain.Errorf(domain.Precondition, "The rule has changed since you read it.")
 	}
 	config, l, err := listFor(r.Config, in)
 	if err != nil {
@@ -144,7 +144,7 @@ func (g *Handlers) changeList(c *edge.Call, in *api.RuleListChange, match uint64
 	}
 	if in.Disguised != nil {
 		if config, err = ruleconfig.Disguise(config, l, *in.Disguised); err != nil {
-			return nil, ticketing.InvalidField("disguised", "The rule does not take that: %v.", err)
+			return nil, domain.InvalidField("disguised", "The rule does not take that: %v.", err)
 		}
 		l.Disguised = *in.Disguised
 	}
@@ -180,11 +180,11 @@ func listFor(config []byte, in *api.RuleListChange) ([]byte, *ruleconfig.List, e
 		return config, l, err
 	}
 	if in.Mode == "remove" || len(in.Entries) == 0 {
-		return nil, nil, ticketing.InvalidField("entries", "A new list needs an entry.")
+		return nil, nil, domain.InvalidField("entries", "A new list needs an entry.")
 	}
 	config, l, err = ruleconfig.Begin(config, strings.TrimSpace(in.List), cmp.Or(in.Kind, ruleconfig.Words), in.Action)
 	if err != nil {
-		return nil, nil, ticketing.InvalidField("list", "The rule takes no such list: %v.", err)
+		return nil, nil, domain.InvalidField("list", "The rule takes no such list: %v.", err)
 	}
 	return config, l, nil
 }
@@ -196,7 +196,7 @@ func edited(in *api.RuleListChange, kind string, before []string) (next []string
 		read = lists.Domains(text)
 	}
 	if len(read.Refused) > 0 && !in.Skip {
-		return nil, nil, ticketing.InvalidField("entries", "Nothing was saved: %s.", firstNotes(read.Refused))
+		return nil, nil, domain.InvalidField("entries", "Nothing was saved: %s.", firstNotes(read.Refused))
 	}
 	has := setOf(read.Entries)
 	switch in.Mode {
@@ -215,12 +215,12 @@ func edited(in *api.RuleListChange, kind string, before []string) (next []string
 		next = slices.DeleteFunc(slices.Clone(before), func(e string) bool { return has[e] })
 	case "replace":
 		if len(read.Entries) == 0 && strings.TrimSpace(text) != "" {
-			return nil, nil, ticketing.InvalidField("entries", "Nothing was saved: %s.",
+			return nil, nil, domain.InvalidField("entries", "Nothing was saved: %s.",
 				cmp.Or(firstNotes(read.Refused), "no line contains an entry"))
 		}
 		next = read.Entries
 	default:
-		return nil, nil, ticketing.InvalidField("mode", "The modes are add, remove and replace.")
+		return nil, nil, domain.InvalidField("mode", "The modes are add, remove and replace.")
 	}
 	return edge.OrEmpty(next), read, nil
 }
@@ -282,30 +282,30 @@ func (g *Handlers) store(c *edge.Call, l *ruleconfig.List) error {
 	for i, e := range l.Entries {
 		entries[i] = strings.Join(strings.Fields(e), " ") // a line end is white space like any other
 	}
-	text := ticketing.ListText(entries)
+	text := domain.ListText(entries)
 	if l.Stored != "" || len(text) <= longList {
 		return nil
 	}
 	// the request's own id is for the change of the rule
-	keep := ticketing.KeepList{Meta: c.FreshMeta(), By: c.Who.Principal(), Text: text}
+	keep := domain.KeepList{Meta: c.FreshMeta(), By: c.Who.Principal(), Text: text}
 	d, err := c.Rules().KeepList(c.Context(), keep)
 	if err != nil {
-		return ticketing.Wrap("gateway.store", err)
+		return domain.Wrap("gateway.store", err)
 	}
 	l.Entries, l.Stored = nil, d.String()
 	return nil
 }
 
 // shorten stores the long lists of configs that are too large with them.
-func (g *Handlers) shorten(c *edge.Call, cmd *ticketing.SetRule) (err error) {
+func (g *Handlers) shorten(c *edge.Call, cmd *domain.SetRule) (err error) {
 	configs := []*[]byte{&cmd.Config}
-	for _, of := range []*ticketing.Candidate{cmd.Shadow, cmd.Canary} { // copies: see understand
+	for _, of := range []*domain.Candidate{cmd.Shadow, cmd.Canary} { // copies: see understand
 		if of != nil {
 			configs = append(configs, &of.Config)
 		}
 	}
 	for _, config := range configs {
-		if len(*config) <= ticketing.MaxRuleConfig {
+		if len(*config) <= domain.MaxRuleConfig {
 			continue
 		}
 		*config, err = ruleconfig.Each(*config, func(l *ruleconfig.List) error { return g.store(c, l) })

@@ -5,16 +5,16 @@ import (
 	"net/http"
 	"slices"
 
-	"ticketing"
 	"ticketing/api"
+	"ticketing/domain"
 	"ticketing/gateway/edge"
 	"ticketing/gateway/web"
-	"ticketing/internal/labels"
+	"ticketing/internal/importer/labels"
 )
 
 // backtestPage is what the page of a backtest shows.
 type backtestPage struct {
-	ticketing.Backtest
+	domain.Backtest
 	View   api.Backtest
 	Config string
 	Sides  []comparison
@@ -31,7 +31,7 @@ type comparison struct {
 type sampleList struct {
 	Title, None string
 	Count       uint64
-	Samples     []ticketing.Sample
+	Samples     []domain.Sample
 }
 
 // Percent is how much of the stored decisions has been looked at.
@@ -79,7 +79,7 @@ func (g *Handlers) BacktestForm(c *edge.Call) error {
 	return c.SeeOther("/plugins/backtests/" + b.ID.String())
 }
 
-func (g *Handlers) backtestFrom(c *edge.Call, name string, f *edge.Form) (b ticketing.Backtest, err error) {
+func (g *Handlers) backtestFrom(c *edge.Call, name string, f *edge.Form) (b domain.Backtest, err error) {
 	in := backtestInput{Rule: name}
 	if in.Digest, err = formDigest(f, "active"); err != nil {
 		return b, err
@@ -102,15 +102,15 @@ func formLabels(f *edge.Form) ([]api.Label, error) {
 		return nil, nil
 	}
 	if len(f.File) > MaxLabelsFile {
-		return nil, ticketing.InvalidField("labels", "A file of labels has at most %d MiB. It only needs two columns: "+
+		return nil, domain.InvalidField("labels", "A file of labels has at most %d MiB. It only needs two columns: "+
 			"one that names the item, and its label.", MaxLabelsFile>>20)
 	}
 	var set labels.Set
 	if err := set.Read("", bytes.NewReader(f.File), labels.Columns{}); err != nil {
-		return nil, ticketing.InvalidField("labels", "The labels cannot be read: %v.", err)
+		return nil, domain.InvalidField("labels", "The labels cannot be read: %v.", err)
 	}
 	if len(set.Labels) == 0 {
-		return nil, ticketing.InvalidField("labels", "There are no labels in this file.")
+		return nil, domain.InvalidField("labels", "There are no labels in this file.")
 	}
 	all := make([]api.Label, len(set.Labels))
 	for i, l := range set.Labels {
@@ -135,7 +135,7 @@ const recentBacktests = 10
 
 // replayView is a replay for its page. Differs leaves out what cannot be compared.
 type replayView struct {
-	ticketing.Replay
+	domain.Replay
 	Differs bool
 }
 
@@ -145,6 +145,6 @@ func (g *Handlers) ReplayPage(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	differs := slices.ContainsFunc(r.Rules, func(o ticketing.RuleReplay) bool { return !o.Same && !o.Outside })
+	differs := slices.ContainsFunc(r.Rules, func(o domain.RuleReplay) bool { return !o.Same && !o.Outside })
 	return g.Render(c, http.StatusOK, "replay.html", web.View{Title: "Replay of a decision", Tab: "plugins", Wide: true, Data: &replayView{r, differs}})
 }

@@ -4,7 +4,7 @@ import (
 	"net/http"
 	"net/url"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/gateway/edge"
 	"ticketing/gateway/web"
 )
@@ -14,9 +14,9 @@ const decisionsLength = 50
 
 // decisionsView is what the log of decisions shows.
 type decisionsView struct {
-	Filter    ticketing.DecisionFilter
-	Statuses  []ticketing.Status
-	Decisions []ticketing.Decision
+	Filter    domain.DecisionFilter
+	Statuses  []domain.Status
+	Decisions []domain.Decision
 }
 
 func (g *Handlers) DecisionsPage(c *edge.Call) error {
@@ -27,10 +27,10 @@ func (g *Handlers) DecisionsPage(c *edge.Call) error {
 	}
 	found, err := g.Services.Moderation.DecisionLog(c.Context(), log.Filter, log.page)
 	if err != nil {
-		return ticketing.Wrap("gateway.decisionsPage", err)
+		return domain.Wrap("gateway.decisionsPage", err)
 	}
 	g.nameDecisions(c, found.Decisions)
-	v := web.View{Title: "Decisions", Tab: "plugins", Wide: true, Data: &decisionsView{log.Filter, []ticketing.Status{ticketing.Approved, ticketing.Held, ticketing.Rejected}, found.Decisions}}
+	v := web.View{Title: "Decisions", Tab: "plugins", Wide: true, Data: &decisionsView{log.Filter, []domain.Status{domain.Approved, domain.Held, domain.Rejected}, found.Decisions}}
 	web.Links(c, &v, "/decisions"+log.query(), log.page, c.Next(log.scope, found.Next))
 	return g.Render(c, http.StatusOK, "decisions.html", v)
 }

@@ -11,8 +11,8 @@ import (
 
 	"github.com/go-json-experiment/json/jsontext"
 
-	"ticketing"
 	"ticketing/api"
+	"ticketing/domain"
 	"ticketing/gateway/edge"
 	"ticketing/gateway/web"
 	"ticketing/internal/ruleconfig"
@@ -24,7 +24,7 @@ type pluginTop struct {
 	Tab    string // which of the pages this is
 	Proven bool
 	Here   string
-	set    ticketing.RuleSet
+	set    domain.RuleSet
 }
 
 // pluginTop reads the plugin that the path names, for one of its pages.
@@ -49,13 +49,13 @@ func (g *Handlers) pluginTop(c *edge.Call, tab string) (pluginTop, error) {
 }
 
 // Version finds a version of the plugin by its digest, nil if it has none such.
-func (p *pluginCard) Version(d ticketing.Digest) *ticketing.PluginVersion {
+func (p *pluginCard) Version(d domain.Digest) *domain.PluginVersion {
 	return findVersion(p.Versions, p.Name, d)
 }
 
 // Named finds the version that an address or a form names by the text of its digest; nil if it has none such.
-func (p *pluginCard) Named(digest string) *ticketing.PluginVersion {
-	var d ticketing.Digest
+func (p *pluginCard) Named(digest string) *domain.PluginVersion {
+	var d domain.Digest
 	if d.UnmarshalText([]byte(digest)) != nil {
 		return nil
 	}
@@ -63,7 +63,7 @@ func (p *pluginCard) Named(digest string) *ticketing.PluginVersion {
 }
 
 // First is the version with which a form begins: the one that judges, or else the newest that may run; nil if none may.
-func (p *pluginCard) First() *ticketing.PluginVersion {
+func (p *pluginCard) First() *domain.PluginVersion {
 	if p.Judges() {
 		return p.Version(p.Rule.Active)
 	}
@@ -76,7 +76,7 @@ func (p *pluginCard) First() *ticketing.PluginVersion {
 }
 
 // asked is the version that the address names, or else the one with which a form begins; nil if there is none.
-func (p *pluginCard) asked(c *edge.Call) (*ticketing.PluginVersion, error) {
+func (p *pluginCard) asked(c *edge.Call) (*domain.PluginVersion, error) {
 	digest, err := c.Query("version")
 	if v := p.Named(digest); v != nil || err != nil {
 		return v, err
@@ -85,18 +85,18 @@ func (p *pluginCard) asked(c *edge.Call) (*ticketing.PluginVersion, error) {
 }
 
 // preset is the config that a form begins with for a version, and which one that is if the version does not judge with it.
-func (g *Handlers) preset(p *pluginCard, v *ticketing.PluginVersion) (config, from string) {
+func (g *Handlers) preset(p *pluginCard, v *domain.PluginVersion) (config, from string) {
 	if v == nil || p.Active(v.Digest) {
 		return p.Config, ""
 	}
-	var present []ticketing.Preset
+	var present []domain.Preset
 	if r := p.Rule; r != nil {
-		for _, c := range []*ticketing.Candidate{r.Canary, r.Shadow} {
+		for _, c := range []*domain.Candidate{r.Canary, r.Shadow} {
 			if c != nil && c.Digest == v.Digest {
-				present = append(present, ticketing.Preset{Config: c.Config, From: "the candidate's"})
+				present = append(present, domain.Preset{Config: c.Config, From: "the candidate's"})
 			}
 		}
-		present = append(present, ticketing.Preset{Config: r.Config, From: "the rule's present one"})
+		present = append(present, domain.Preset{Config: r.Config, From: "the rule's present one"})
 	}
 	chosen, err := g.Services.Plugins.Preset(*v, present...)
 	if err != nil { // it needs one that only its operator can know
@@ -141,15 +141,15 @@ const historyLength = 30
 // lives reads what became of a plugin's versions, what they answered, and which nodes have them.
 func (g *Handlers) lives(c *edge.Call, out *pluginView) (err error) {
 	const op = "gateway.lives"
-	if out.History, err = g.versionSteps(c, out.Name, historyLength); err != nil && ticketing.KindOf(err) != ticketing.NotFound {
-		return ticketing.Wrap(op, err)
+	if out.History, err = g.versionSteps(c, out.Name, historyLength); err != nil && domain.KindOf(err) != domain.NotFound {
+		return domain.Wrap(op, err)
 	}
 	if out.Rule == nil {
 		return nil
 	}
 	all, err := g.Services.Plugins.Stats(c.Context(), out.Name)
 	if err != nil {
-		return ticketing.Wrap(op, err)
+		return domain.Wrap(op, err)
 	}
 	for i := range all {
 		out.Stats = append(out.Stats, statsOf(&all[i], out.Versions))
@@ -212,11 +212,11 @@ func (g *Handlers) showPlugin(c *edge.Call, status int, sent *edge.Form, f *web.
 }
 
 // staleRule says in words what a change came too late for.
-func staleRule(err error, set *ticketing.RuleSet) error {
-	if ticketing.KindOf(err) != ticketing.Precondition {
+func staleRule(err error, set *domain.RuleSet) error {
+	if domain.KindOf(err) != domain.Precondition {
 		return err
 	}
-	return ticketing.Errorf(ticketing.Precondition, "Somebody else has changed this rule since you opened the page, "+
+	return domain.Errorf(domain.Precondition, "Somebody else has changed this rule since you opened the page, "+
 		"so nothing was saved. "+
 		"Below is the rule as it is now (rule set %d, %s). Check it, and save again if you still want your changes.",
 		set.Generation, web.WhenText(set.At))
@@ -226,7 +226,7 @@ func staleRule(err error, set *ticketing.RuleSet) error {
 func formConfig(f *edge.Form) (jsontext.Value, error) {
 	config := jsontext.Value(strings.TrimSpace(f.Get("config")))
 	if len(config) > 0 && !config.IsValid() {
-		return nil, ticketing.InvalidField("config", "This is not valid JSON%s.", whereBroken(config))
+		return nil, domain.InvalidField("config", "This is not valid JSON%s.", whereBroken(config))
 	}
 	return config, nil
 }
@@ -246,9 +246,9 @@ func whereBroken(text []byte) string {
 }
 
 // formDigest reads a version from a form.
-func formDigest(f *edge.Form, name string) (d ticketing.Digest, err error) {
+func formDigest(f *edge.Form, name string) (d domain.Digest, err error) {
 	if d.UnmarshalText([]byte(f.Get(name))) != nil {
-		err = ticketing.InvalidField(name, "Choose a version.")
+		err = domain.InvalidField(name, "Choose a version.")
 	}
 	return d, err
 }
@@ -268,9 +268,9 @@ func (g *Handlers) ActivateForm(c *edge.Call) error {
 func (g *Handlers) activate(c *edge.Call, name string, f *edge.Form) error {
 	set, err := g.Services.Plugins.RuleSet(c.Context())
 	if err != nil {
-		return ticketing.Wrap("gateway.activate", err)
+		return domain.Wrap("gateway.activate", err)
 	}
-	cmd := ticketing.SetRule{Name: name}
+	cmd := domain.SetRule{Name: name}
 	if err := fillRule(f, &cmd); err != nil {
 		return err
 	}
@@ -286,20 +286,20 @@ func (g *Handlers) activate(c *edge.Call, name string, f *edge.Form) error {
 }
 
 // sendChange changes a rule as a form asks for it.
-func (g *Handlers) sendChange(c *edge.Call, cmd ticketing.SetRule) error {
+func (g *Handlers) sendChange(c *edge.Call, cmd domain.SetRule) error {
 	_, err := g.change(c, cmd)
-	if ticketing.KindOf(err) != ticketing.Precondition {
+	if domain.KindOf(err) != domain.Precondition {
 		return err
 	}
 	set, e := g.Services.Plugins.RuleSet(c.Context())
 	if e != nil {
-		return ticketing.Wrap("gateway.sendChange", e)
+		return domain.Wrap("gateway.sendChange", e)
 	}
 	return staleRule(err, &set)
 }
 
 // fillRule reads the form of a rule.
-func fillRule(f *edge.Form, cmd *ticketing.SetRule) (err error) {
+func fillRule(f *edge.Form, cmd *domain.SetRule) (err error) {
 	var in ruleInput
 	if in.Active, err = formDigest(f, "active"); err != nil {
 		return err
@@ -311,17 +311,17 @@ func fillRule(f *edge.Form, cmd *ticketing.SetRule) (err error) {
 		return err
 	}
 	if err := in.OnFailure.UnmarshalText([]byte(f.Get("onFailure"))); err != nil {
-		return ticketing.InvalidField("onFailure", "Choose what happens when the rule fails.")
+		return domain.InvalidField("onFailure", "Choose what happens when the rule fails.")
 	}
 	for _, s := range f.Values["scope"] {
-		var k ticketing.ItemKind
+		var k domain.ItemKind
 		if !slices.Contains(ruleKinds, s) || k.UnmarshalText([]byte(s)) != nil {
-			return ticketing.InvalidField("scope", "The kinds are post and comment.")
+			return domain.InvalidField("scope", "The kinds are post and comment.")
 		}
 		in.Scope = append(in.Scope, k)
 	}
 	if len(in.Scope) == 0 {
-		return ticketing.InvalidField("scope", "Choose what the rule looks at.")
+		return domain.InvalidField("scope", "Choose what the rule looks at.")
 	}
 	if len(in.Scope) == len(ruleKinds) {
 		in.Scope = nil // every kind
@@ -332,7 +332,7 @@ func fillRule(f *edge.Form, cmd *ticketing.SetRule) (err error) {
 }
 
 // keepRest leaves what the form does not name as it is.
-func keepRest(r *ticketing.Rule, cmd *ticketing.SetRule) {
+func keepRest(r *domain.Rule, cmd *domain.SetRule) {
 	if r == nil {
 		return
 	}
@@ -342,7 +342,7 @@ func keepRest(r *ticketing.Rule, cmd *ticketing.SetRule) {
 
 // stays returns a candidate that goes on beside what judges from now on. One that is what judges is none any more; another config of the version that
 // judges anyway is no reason to end it.
-func stays(c *ticketing.Candidate, r *ticketing.Rule, cmd *ticketing.SetRule) *ticketing.Candidate {
+func stays(c *domain.Candidate, r *domain.Rule, cmd *domain.SetRule) *domain.Candidate {
 	if c != nil && c.Digest == cmd.Active && (r.Active != cmd.Active || readable(c.Config) == readable(cmd.Config)) {
 		return nil
 	}
@@ -350,17 +350,17 @@ func stays(c *ticketing.Candidate, r *ticketing.Rule, cmd *ticketing.SetRule) *t
 }
 
 // askLosses refuses a config without lists that the present one has, until whoever sends it says that they are meant to go.
-func askLosses(r *ticketing.Rule, cmd *ticketing.SetRule, f *edge.Form) error {
-	return askLoss(r, &ticketing.Candidate{Digest: cmd.Active, Config: cmd.Config}, f)
+func askLosses(r *domain.Rule, cmd *domain.SetRule, f *edge.Form) error {
+	return askLoss(r, &domain.Candidate{Digest: cmd.Active, Config: cmd.Config}, f)
 }
 
 // askLoss does so for a version with a config; another version may have another idea of its config.
-func askLoss(r *ticketing.Rule, next *ticketing.Candidate, f *edge.Form) error {
+func askLoss(r *domain.Rule, next *domain.Candidate, f *edge.Form) error {
 	if r == nil || next == nil || next == r.Canary || r.Active != next.Digest || f.Get("drop") != "" {
 		return nil
 	}
 	if lost := ruleconfig.Lost(r.Config, next.Config); len(lost) > 0 {
-		return ticketing.InvalidField("drop", "Not saved yet: this config removes %s. Tick the box below it if you mean that.", strings.Join(lost, ", "))
+		return domain.InvalidField("drop", "Not saved yet: this config removes %s. Tick the box below it if you mean that.", strings.Join(lost, ", "))
 	}
 	return nil
 }

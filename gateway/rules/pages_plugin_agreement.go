@@ -4,8 +4,8 @@ import (
 	"net/http"
 	"slices"
 
-	"ticketing"
 	"ticketing/api"
+	"ticketing/domain"
 	"ticketing/gateway/edge"
 	"ticketing/gateway/web"
 )
@@ -28,11 +28,11 @@ type agreement struct {
 var verdicts = [...]string{"approve", "hold", "reject"}
 
 // verdictOf is what becomes of an item by an action.
-func verdictOf(a ticketing.Action) int {
+func verdictOf(a domain.Action) int {
 	switch a {
-	case ticketing.ActionHold:
+	case domain.ActionHold:
 		return 1
-	case ticketing.ActionReject:
+	case domain.ActionReject:
 		return 2
 	}
 	return 0
@@ -52,13 +52,13 @@ type agreementCell struct {
 
 // exactRow counts by exact action.
 type exactRow struct {
-	Actual ticketing.Action
+	Actual domain.Action
 	Counts [5]uint64
 }
 
 // sampleView is an item on which a shadow and the rule disagree.
 type sampleView struct {
-	ticketing.StatsSample
+	domain.StatsSample
 	Link string // to the item, if it can be found
 }
 
@@ -77,7 +77,7 @@ func (g *Handlers) AgreementPage(c *edge.Call) error {
 	if top.Rule != nil {
 		all, err := g.Services.Plugins.Stats(c.Context(), top.Name)
 		if err != nil {
-			return ticketing.Wrap("gateway.agreementPage", err)
+			return domain.Wrap("gateway.agreementPage", err)
 		}
 		out.compare(all)
 	}
@@ -93,9 +93,9 @@ func (g *Handlers) AgreementPage(c *edge.Call) error {
 const shownSamples = 15
 
 // compare fills in the comparisons: of the present shadow, or else of the last one, and of the canary.
-func (a *agreement) compare(all []ticketing.VersionStats) {
-	i := slices.IndexFunc(all, func(s ticketing.VersionStats) bool {
-		return s.Role == string(ticketing.VersionShadow) && (a.Rule.Shadow == nil || a.Rule.Shadow.Digest == s.Digest)
+func (a *agreement) compare(all []domain.VersionStats) {
+	i := slices.IndexFunc(all, func(s domain.VersionStats) bool {
+		return s.Role == string(domain.VersionShadow) && (a.Rule.Shadow == nil || a.Rule.Shadow.Digest == s.Digest)
 	})
 	if i >= 0 {
 		s := &all[i]
@@ -109,7 +109,7 @@ func (a *agreement) compare(all []ticketing.VersionStats) {
 	}
 }
 
-func (a *agreement) matrix(s *ticketing.VersionStats) {
+func (a *agreement) matrix(s *domain.VersionStats) {
 	for k, name := range verdicts {
 		row := agreementRow{Actual: name}
 		for l, wanted := range verdicts {
@@ -119,9 +119,9 @@ func (a *agreement) matrix(s *ticketing.VersionStats) {
 	}
 	var same, total uint64
 	for i := range s.Matrix {
-		a.Exact = append(a.Exact, exactRow{ticketing.Action(i), s.Matrix[i]})
+		a.Exact = append(a.Exact, exactRow{domain.Action(i), s.Matrix[i]})
 		for j, n := range s.Matrix[i] {
-			k, l := verdictOf(ticketing.Action(i)), verdictOf(ticketing.Action(j))
+			k, l := verdictOf(domain.Action(i)), verdictOf(domain.Action(j))
 			a.Rows[k].Cells[l].Count += n
 			if total += n; k == l {
 				same += n
@@ -134,14 +134,14 @@ func (a *agreement) matrix(s *ticketing.VersionStats) {
 }
 
 // samples lists the newest disagreements, newest first, of the cell that the address names if it names one.
-func (a *agreement) samples(s *ticketing.VersionStats) {
+func (a *agreement) samples(s *domain.VersionStats) {
 	for _, d := range slices.Backward(s.Samples) {
 		if a.Actual != "" && verdicts[verdictOf(d.Actual)] != a.Actual || a.Wanted != "" && verdicts[verdictOf(d.Shadow)] != a.Wanted {
 			continue
 		}
 		v := sampleView{StatsSample: d}
 		switch {
-		case d.Kind == ticketing.KindPost:
+		case d.Kind == domain.KindPost:
 			v.Link = "/posts/" + d.Subject.String()
 		case !d.Post.IsZero():
 			v.Link = web.LinkToComment(d.Post, d.Subject)
@@ -158,12 +158,12 @@ type duel struct {
 
 type duelRow struct{ Name, Canary, Active string }
 
-func newDuel(all []ticketing.VersionStats, r *ticketing.Rule) *duel {
+func newDuel(all []domain.VersionStats, r *domain.Rule) *duel {
 	var views []api.RuleStats
 	for i := range all {
 		views = append(views, statsOf(&all[i], nil))
 	}
-	d := &duel{Canary: *statsIn(views, r.Canary.Digest, ticketing.VersionCanary), Active: *statsIn(views, r.Active, ticketing.VersionActive)}
+	d := &duel{Canary: *statsIn(views, r.Canary.Digest, domain.VersionCanary), Active: *statsIn(views, r.Active, domain.VersionActive)}
 	row := func(name string, value func(s *api.RuleStats) string) {
 		d.Rows = append(d.Rows, duelRow{name, value(&d.Canary), value(&d.Active)})
 	}

@@ -7,8 +7,8 @@ import (
 	"slices"
 	"strconv"
 
-	"ticketing"
 	"ticketing/api"
+	"ticketing/domain"
 	"ticketing/gateway/edge"
 	"ticketing/gateway/web"
 )
@@ -21,8 +21,8 @@ type ruleChange struct {
 	Shares              bool // the authors, as a canary does
 	notice              string
 	says                func(q *ruleQuestion) []string // what will happen
-	refuses             func(r *ticketing.Rule) string // why it makes no sense as the rule is; empty: it does
-	fill                func(f *edge.Form, r *ticketing.Rule, cmd *ticketing.SetRule) error
+	refuses             func(r *domain.Rule) string    // why it makes no sense as the rule is; empty: it does
+	fill                func(f *edge.Form, r *domain.Rule, cmd *domain.SetRule) error
 }
 
 // ruleChanges are the changes that have a page of their own. To resume a version is no change of its rule: see resumeForm.
@@ -33,27 +33,27 @@ var ruleChanges = []ruleChange{
 			return []string{q.Rule.Shadow.Version + " will stop. You can still read what it has answered so far.",
 				"Nothing changes for your members."}
 		},
-		fill: func(_ *edge.Form, _ *ticketing.Rule, cmd *ticketing.SetRule) error { cmd.Shadow = nil; return nil }},
+		fill: func(_ *edge.Form, _ *domain.Rule, cmd *domain.SetRule) error { cmd.Shadow = nil; return nil }},
 	{Path: "canary", Title: "Start a canary", Button: "Start the canary", Chooses: true, Shares: true, notice: "canaried", says: canarySays, refuses: notJudging, fill: fillCanary},
 	{Path: "stop-canary", Title: "Stop the canary", Button: "Stop the canary", notice: "uncanaried", refuses: noCanary,
 		says: func(q *ruleQuestion) []string {
 			return []string{q.Rule.Version + " will judge all authors again, from the next item on.",
 				"What " + q.Rule.Canary.Version + " has decided will stand."}
 		},
-		fill: func(_ *edge.Form, _ *ticketing.Rule, cmd *ticketing.SetRule) error { cmd.Canary = nil; return nil }},
+		fill: func(_ *edge.Form, _ *domain.Rule, cmd *domain.SetRule) error { cmd.Canary = nil; return nil }},
 	{Path: "promote", Title: "Promote the candidate", Button: "Promote", notice: "promoted", refuses: noCandidate,
 		says: promoteSays, fill: fillPromotion},
 	{Path: "rollback", Title: "Roll back", Button: "Roll back", notice: "rolled-back", refuses: noPrevious, says: rollbackSays,
-		fill: func(_ *edge.Form, _ *ticketing.Rule, cmd *ticketing.SetRule) error { cmd.Rollback = true; return nil }},
+		fill: func(_ *edge.Form, _ *domain.Rule, cmd *domain.SetRule) error { cmd.Rollback = true; return nil }},
 	{Path: "retire", Title: "Retire the rule", Button: "Retire", Danger: true, notice: "retired", refuses: notJudging,
 		says: retireSays,
-		fill: func(_ *edge.Form, _ *ticketing.Rule, cmd *ticketing.SetRule) error {
-			cmd.Active, cmd.Shadow, cmd.Canary = ticketing.Digest{}, nil, nil
+		fill: func(_ *edge.Form, _ *domain.Rule, cmd *domain.SetRule) error {
+			cmd.Active, cmd.Shadow, cmd.Canary = domain.Digest{}, nil, nil
 			return nil
 		}},
 }
 
-func notJudging(r *ticketing.Rule) string {
+func notJudging(r *domain.Rule) string {
 	if r == nil || r.Active.IsZero() {
 		return "No version of this plugin is active. Activate one first."
 	}
@@ -61,30 +61,30 @@ func notJudging(r *ticketing.Rule) string {
 }
 
 // needsNothing: a shadow needs no version that judges. It is how a careful operator begins with a new rule.
-func needsNothing(*ticketing.Rule) string { return "" }
+func needsNothing(*domain.Rule) string { return "" }
 
-func noShadow(r *ticketing.Rule) string {
+func noShadow(r *domain.Rule) string {
 	if r == nil || r.Shadow == nil {
 		return "The rule has no shadow."
 	}
 	return ""
 }
 
-func noCanary(r *ticketing.Rule) string {
+func noCanary(r *domain.Rule) string {
 	if r == nil || r.Canary == nil {
 		return "The rule has no canary."
 	}
 	return ""
 }
 
-func noCandidate(r *ticketing.Rule) string {
+func noCandidate(r *domain.Rule) string {
 	if noShadow(r) != "" && noCanary(r) != "" {
 		return "The rule has no canary or shadow to promote."
 	}
 	return ""
 }
 
-func noPrevious(r *ticketing.Rule) string {
+func noPrevious(r *domain.Rule) string {
 	if r == nil || r.Previous.IsZero() && r.Canary == nil {
 		return "The rule has no version to go back to."
 	}
@@ -120,7 +120,7 @@ func (q *ruleQuestion) Promises() string {
 		"as soon as it fails on more than %g%% of its items (and at least %d), "+
 		"costs more than %g times as much as the active version, or catches a share of items that differs by more than "+
 		"%g points.",
-		100*ticketing.CanaryMaxFailures, ticketing.CanaryMinFailures, ticketing.CanaryMaxCost, 100*ticketing.CanaryMaxShift)
+		100*domain.CanaryMaxFailures, domain.CanaryMinFailures, domain.CanaryMaxCost, 100*domain.CanaryMaxShift)
 }
 
 func promoteSays(q *ruleQuestion) []string {
@@ -171,13 +171,13 @@ func retireSays(q *ruleQuestion) []string {
 	return append(says, "You can bring it back by rolling back.")
 }
 
-func fillShadow(f *edge.Form, r *ticketing.Rule, cmd *ticketing.SetRule) (err error) {
+func fillShadow(f *edge.Form, r *domain.Rule, cmd *domain.SetRule) (err error) {
 	cmd.Shadow, err = formCandidate(f, r)
 	return err
 }
 
 // formCandidate reads a version and a config; without one it has the rule's.
-func formCandidate(f *edge.Form, r *ticketing.Rule) (*ticketing.Candidate, error) {
+func formCandidate(f *edge.Form, r *domain.Rule) (*domain.Candidate, error) {
 	d, err := formDigest(f, "digest")
 	if err != nil {
 		return nil, err
@@ -189,24 +189,24 @@ func formCandidate(f *edge.Form, r *ticketing.Rule) (*ticketing.Candidate, error
 	if err := checkConfig("config", &config); err != nil {
 		return nil, err
 	}
-	c := &ticketing.Candidate{Digest: d, Config: config}
+	c := &domain.Candidate{Digest: d, Config: config}
 	if r != nil && len(c.Config) == 0 || r != nil && readable(c.Config) == readable(r.Config) {
 		c.Config = bytes.Clone(r.Config)
 	}
 	return c, nil
 }
 
-func fillCanary(f *edge.Form, r *ticketing.Rule, cmd *ticketing.SetRule) error {
+func fillCanary(f *edge.Form, r *domain.Rule, cmd *domain.SetRule) error {
 	c, err := formCandidate(f, r)
 	if err != nil {
 		return err
 	}
-	var faults ticketing.Fields
+	var faults domain.Fields
 	percent, err := strconv.ParseFloat(f.Get("percent"), 64)
 	if err != nil || !(percent >= 0.01 && percent <= 100) {
 		faults.Add("percent", "The share must be a number from 0.01 to 100.")
 	} else {
-		c.Share = uint32(percent*ticketing.CanaryShares/100 + 0.5)
+		c.Share = uint32(percent*domain.CanaryShares/100 + 0.5)
 	}
 	c.MinJudged = formNumber(&faults, f, "items", 1_000_000_000)
 	c.MinSeconds = 60 * formNumber(&faults, f, "minutes", 60*24*30)
@@ -224,7 +224,7 @@ func fillCanary(f *edge.Form, r *ticketing.Rule, cmd *ticketing.SetRule) error {
 }
 
 // formNumber reads a whole number; nothing stands for 0, the default.
-func formNumber(faults *ticketing.Fields, f *edge.Form, name string, most uint64) uint32 {
+func formNumber(faults *domain.Fields, f *edge.Form, name string, most uint64) uint32 {
 	text := f.Get(name)
 	if text == "" {
 		return 0
@@ -236,8 +236,8 @@ func formNumber(faults *ticketing.Fields, f *edge.Form, name string, most uint64
 	return uint32(n)
 }
 
-func fillPromotion(_ *edge.Form, r *ticketing.Rule, cmd *ticketing.SetRule) error {
-	next, err := promoted(r, &api.Promotion{To: string(ticketing.VersionActive)})
+func fillPromotion(_ *edge.Form, r *domain.Rule, cmd *domain.SetRule) error {
+	next, err := promoted(r, &api.Promotion{To: string(domain.VersionActive)})
 	if err == nil {
 		*cmd = next
 	}
@@ -263,7 +263,7 @@ type ruleQuestion struct {
 }
 
 // Shown are the versions that the form offers: those that may run.
-func (q *ruleQuestion) Shown() (all []ticketing.PluginVersion) {
+func (q *ruleQuestion) Shown() (all []domain.PluginVersion) {
 	for _, v := range q.Versions {
 		if v.State.Runnable() {
 			all = append(all, v)
@@ -327,7 +327,7 @@ func (q *ruleQuestion) prefill(g *Handlers, c *edge.Call) error {
 			q.Digest = v.Digest.String()
 		}
 	}
-	var old *ticketing.Candidate
+	var old *domain.Candidate
 	if q.Rule != nil {
 		if old = q.Rule.Canary; old == nil {
 			old = q.Rule.Shadow
@@ -335,7 +335,7 @@ func (q *ruleQuestion) prefill(g *Handlers, c *edge.Call) error {
 	}
 	if old != nil && (asked == "" || old.Digest.String() == asked) {
 		if q.Digest = old.Digest.String(); old.Share > 0 {
-			q.Share, q.Auto = strconv.FormatFloat(float64(old.Share)*100/ticketing.CanaryShares, 'g', -1, 64), old.Auto
+			q.Share, q.Auto = strconv.FormatFloat(float64(old.Share)*100/domain.CanaryShares, 'g', -1, 64), old.Auto
 			q.Items, q.Wait = orNothing(old.MinJudged), orNothing(old.MinSeconds/60)
 		}
 	}
@@ -377,16 +377,16 @@ func (g *Handlers) makeChange(c *edge.Call, change *ruleChange, name string, f *
 	}
 	set, err := g.Services.Plugins.RuleSet(c.Context())
 	if err != nil {
-		return "", ticketing.Wrap("gateway.makeChange", err)
+		return "", domain.Wrap("gateway.makeChange", err)
 	}
 	r := web.FindRule(&set, name)
 	if r != nil && r.Changed != match {
-		return "", staleRule(ticketing.Errorf(ticketing.Precondition, ""), &set) // before it is said that the change makes no sense any more
+		return "", staleRule(domain.Errorf(domain.Precondition, ""), &set) // before it is said that the change makes no sense any more
 	}
 	if why := change.refuses(r); why != "" {
-		return "", ticketing.Errorf(ticketing.Conflict, "%s", why)
+		return "", domain.Errorf(domain.Conflict, "%s", why)
 	}
-	cmd := ticketing.SetRule{Name: name}
+	cmd := domain.SetRule{Name: name}
 	if r != nil {
 		cmd = unchanged(r)
 	}

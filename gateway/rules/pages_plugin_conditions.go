@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strconv"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/gateway/edge"
 	"ticketing/gateway/web"
 	"ticketing/internal/ruleconfig"
@@ -41,7 +41,7 @@ func (g *Handlers) conditionsPage(c *edge.Call) (*conditionsPage, error) {
 	if p.Rule != nil {
 		p.Read = p.Rule.Changed
 		if p.All, err = ruleconfig.Conditions(p.Rule.Config); err != nil {
-			return nil, ticketing.Errorf(ticketing.Conflict, "The form cannot show this config. Change it as JSON.")
+			return nil, domain.Errorf(domain.Conflict, "The form cannot show this config. Change it as JSON.")
 		}
 	}
 	asked, err := c.Query("edit")
@@ -90,7 +90,7 @@ func (g *Handlers) ConditionsForm(c *edge.Call) error {
 }
 
 // change is what a form asks of the rule.
-func (p *conditionsPage) change(f *edge.Form) (cmd ticketing.SetRule, err error) {
+func (p *conditionsPage) change(f *edge.Form) (cmd domain.SetRule, err error) {
 	if p.Rule != nil {
 		cmd = unchanged(p.Rule)
 	}

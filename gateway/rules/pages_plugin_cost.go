@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strconv"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/gateway/edge"
 	"ticketing/gateway/web"
 )
@@ -14,7 +14,7 @@ import (
 // ruleCost is what the page of a rule's cost shows.
 type ruleCost struct {
 	pluginTop
-	Usage  []ticketing.RuleUsage // of the rule, by version, role and node
+	Usage  []domain.RuleUsage // of the rule, by version, role and node
 	Charts []costChart
 	Bounds []ruleBound
 	Of     string // the version that the limits are of
@@ -50,7 +50,7 @@ func (g *Handlers) CostPage(c *edge.Call) error {
 	}
 	all, err := g.Services.Plugins.Usage(c.Context())
 	if err != nil {
-		return ticketing.Wrap("gateway.costPage", err)
+		return domain.Wrap("gateway.costPage", err)
 	}
 	out := ruleCost{pluginTop: top, Charts: costCharts(all, top.Name)}
 	for _, u := range all {
@@ -70,8 +70,8 @@ type costSum struct {
 }
 
 // costSums sums over nodes; own are those of one rule, and rules has one sum for each rule.
-func costSums(all []ticketing.RuleUsage, name string) (own, rules []costSum) {
-	add := func(to []costSum, u *ticketing.RuleUsage, key costSum) []costSum {
+func costSums(all []domain.RuleUsage, name string) (own, rules []costSum) {
+	add := func(to []costSum, u *domain.RuleUsage, key costSum) []costSum {
 		i := slices.IndexFunc(to, func(s costSum) bool { return s.rule == key.rule && s.version == key.version && s.role == key.role })
 		if i < 0 {
 			i = len(to)
@@ -92,7 +92,7 @@ func costSums(all []ticketing.RuleUsage, name string) (own, rules []costSum) {
 }
 
 // costCharts draws what each version of a rule costs for an item, and what all rules take of a core.
-func costCharts(all []ticketing.RuleUsage, name string) []costChart {
+func costCharts(all []domain.RuleUsage, name string) []costChart {
 	own, rules := costSums(all, name)
 	if len(own) == 0 {
 		return nil
@@ -102,10 +102,10 @@ func costCharts(all []ticketing.RuleUsage, name string) []costChart {
 		costChart{ID: "cores", Title: "Share of one core, by rule"}
 	for _, s := range own {
 		label := s.version + ", " + s.role
-		fuel.bar(costBar{Label: label, Mine: s.role == string(ticketing.VersionActive),
+		fuel.bar(costBar{Label: label, Mine: s.role == string(domain.VersionActive),
 			amount: web.PerCall(s.fuel, s.calls),
 			Value:  averageOf(s.calls, web.Number(web.Each(s.fuel, s.calls))+" units")})
-		micros.bar(costBar{Label: label, Mine: s.role == string(ticketing.VersionActive),
+		micros.bar(costBar{Label: label, Mine: s.role == string(domain.VersionActive),
 			amount: web.PerCall(s.micros, s.calls),
 			Value:  averageOf(s.calls, web.Decimal(web.PerCall(s.micros, s.calls))+" µs")})
 	}

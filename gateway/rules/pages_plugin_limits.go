@@ -4,7 +4,7 @@ import (
 	"strconv"
 	"strings"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/gateway/edge"
 	"ticketing/gateway/web"
 )
@@ -51,7 +51,7 @@ type ruleBound struct {
 
 // boundsOf lists the limits of the version that judges, or else of the newest one.
 func (g *Handlers) boundsOf(p *pluginCard) (version string, bounds []ruleBound) {
-	rule, v := ticketing.Rule{Name: p.Name}, &p.Versions[0]
+	rule, v := domain.Rule{Name: p.Name}, &p.Versions[0]
 	if p.Rule != nil {
 		rule = *p.Rule
 		if active := p.Version(rule.Active); active != nil {
@@ -61,7 +61,7 @@ func (g *Handlers) boundsOf(p *pluginCard) (version string, bounds []ruleBound) 
 	usual, most := g.Services.Plugins.Limits()
 	holds := g.Services.Plugins.Effective(rule, v.Manifest)
 	for _, w := range limitTable {
-		say := func(l ticketing.RuleLimits) string {
+		say := func(l domain.RuleLimits) string {
 			if n := l.Get(w.name); n > 0 {
 				return w.text(n)
 			}
@@ -96,9 +96,9 @@ func (p *pluginView) Limited() bool {
 }
 
 // formLimits changes the limits that a form has fields for.
-func formLimits(f *edge.Form, l *ticketing.RuleLimits) error {
-	var faults ticketing.Fields
-	for _, name := range ticketing.LimitNames() {
+func formLimits(f *edge.Form, l *domain.RuleLimits) error {
+	var faults domain.Fields
+	for _, name := range domain.LimitNames() {
 		text, sent := f.Values[limitField+name]
 		if !sent {
 			continue

@@ -8,12 +8,12 @@ import (
 	"slices"
 	"strings"
 
-	"ticketing"
 	"ticketing/api"
+	"ticketing/domain"
 	"ticketing/gateway/edge"
 	"ticketing/gateway/web"
-	"ticketing/internal/lists"
 	"ticketing/internal/ruleconfig"
+	"ticketing/internal/text/lists"
 	"ticketing/internal/textfile"
 )
 
@@ -65,7 +65,7 @@ func (g *Handlers) ListsPage(c *edge.Call) error {
 		return err
 	}
 	if p.Trial != "" && p.Judges() {
-		in := &tryInput{Kind: ticketing.KindComment, Text: p.Trial}
+		in := &tryInput{Kind: domain.KindComment, Text: p.Trial}
 		if p.Result, err = g.try(c, p.Name, in); err != nil {
 			return err
 		}
@@ -219,14 +219,14 @@ func listChange(f *edge.Form) (in *api.RuleListChange, field string, err error) 
 		}
 		file, err := textfile.All(bytes.NewReader(f.File))
 		if err != nil {
-			return nil, "", ticketing.InvalidField("file", "The file cannot be read: %v.", err)
+			return nil, "", domain.InvalidField("file", "The file cannot be read: %v.", err)
 		}
 		if field, text = "file", string(file)+"\n"+text; f.Get("whole") != "" {
 			in.Mode = "replace"
 		}
 	}
 	if field != "entries" && strings.TrimSpace(text) == "" {
-		return nil, "", ticketing.InvalidField(field, "Write one entry per line, or choose a file.")
+		return nil, "", domain.InvalidField(field, "Write one entry per line, or choose a file.")
 	}
 	in.Entries = strings.Split(strings.TrimSuffix(text, "\n"), "\n")
 	return in, field, nil

@@ -4,7 +4,7 @@ import (
 	"net/http"
 	"slices"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/gateway/edge"
 	"ticketing/gateway/web"
 )
@@ -14,9 +14,9 @@ type ruleLines struct {
 	pluginTop
 	Level  string // the mildest that is shown; empty: all
 	Levels []string
-	Lines  []ticketing.RuleLog // newest first
-	Kept   int                 // before they were narrowed
-	Hidden int                 // lines that are left out until they are asked for
+	Lines  []domain.RuleLog // newest first
+	Kept   int              // before they were narrowed
+	Hidden int              // lines that are left out until they are asked for
 }
 
 // logLevels are the levels of lines, mildest first.
@@ -40,7 +40,7 @@ func (g *Handlers) LogsPage(c *edge.Call) error {
 	from := max(slices.Index(logLevels, out.Level), 0)
 	lines, err := g.Services.Plugins.Logs(c.Context(), top.Name, logLength)
 	if err != nil {
-		return ticketing.Wrap("gateway.logsPage", err)
+		return domain.Wrap("gateway.logsPage", err)
 	}
 	out.Kept = len(lines)
 	for _, l := range slices.Backward(lines) {

@@ -1,7 +1,7 @@
 package rules
 
 import (
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/gateway/edge"
 	"ticketing/gateway/web"
 )
@@ -9,7 +9,7 @@ import (
 // resumption is what the page shows that asks before a version is let out of quarantine.
 type resumption struct {
 	pluginTop
-	Chosen *ticketing.PluginVersion // nil: the version that was named is not in quarantine
+	Chosen *domain.PluginVersion // nil: the version that was named is not in quarantine
 	Why    string
 	Alone  bool // the rule is suspended because of it
 }
@@ -29,7 +29,7 @@ func (g *Handlers) askResume(c *edge.Call, status int, f *web.Faults) error {
 		asked, out.Why = c.Sent.Get("digest"), c.Sent.Get("why")
 	}
 	for i := range top.Versions {
-		if v := &top.Versions[i]; v.State == ticketing.VersionQuarantined && (asked == "" || v.Digest.String() == asked) {
+		if v := &top.Versions[i]; v.State == domain.VersionQuarantined && (asked == "" || v.Digest.String() == asked) {
 			out.Chosen = v
 			out.Alone = top.Rule != nil && top.Rule.Active == v.Digest && !top.Rule.SuspendedUntil.IsZero()
 			break

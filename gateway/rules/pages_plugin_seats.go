@@ -4,8 +4,8 @@ import (
 	"fmt"
 	"time"
 
-	"ticketing"
 	"ticketing/api"
+	"ticketing/domain"
 	"ticketing/gateway/edge"
 	"ticketing/gateway/web"
 )
@@ -13,7 +13,7 @@ import (
 // ruleSeat is a version in its role, with what it answered in it.
 type ruleSeat struct {
 	Role, Version string
-	Digest        ticketing.Digest
+	Digest        domain.Digest
 	Share         string // of the authors; empty: of all
 	Since         time.Time
 	Suspended     bool // it is in quarantine, and nothing has taken its place
@@ -31,13 +31,13 @@ type canaryProgress struct {
 func (p canaryProgress) Percent() int { return percent(p.Judged, p.Items) }
 
 // seatsOf lists who judges by a rule: the active version, its canary, its shadow.
-func seatsOf(r *ticketing.Rule, stats []api.RuleStats, now time.Time) (seats []ruleSeat) {
-	add := func(role ticketing.VersionState, version string, d ticketing.Digest, c *ticketing.Candidate) {
+func seatsOf(r *domain.Rule, stats []api.RuleStats, now time.Time) (seats []ruleSeat) {
+	add := func(role domain.VersionState, version string, d domain.Digest, c *domain.Candidate) {
 		s := ruleSeat{Role: string(role), Version: version, Digest: d, Stats: *statsIn(stats, d, role)}
-		if s.Suspended = role == ticketing.VersionActive && !r.SuspendedUntil.IsZero(); c != nil {
+		if s.Suspended = role == domain.VersionActive && !r.SuspendedUntil.IsZero(); c != nil {
 			s.Since = c.Since
 		}
-		if role == ticketing.VersionCanary {
+		if role == domain.VersionCanary {
 			s.Share = shareText(c.Share)
 			if c.Auto {
 				s.Auto = progressOf(c, s.Stats.Judged, now)
@@ -46,19 +46,19 @@ func seatsOf(r *ticketing.Rule, stats []api.RuleStats, now time.Time) (seats []r
 		seats = append(seats, s)
 	}
 	if !r.Active.IsZero() {
-		add(ticketing.VersionActive, r.Version, r.Active, nil)
+		add(domain.VersionActive, r.Version, r.Active, nil)
 	}
 	if c := r.Canary; c != nil {
-		add(ticketing.VersionCanary, c.Version, c.Digest, c)
+		add(domain.VersionCanary, c.Version, c.Digest, c)
 	}
 	if c := r.Shadow; c != nil {
-		add(ticketing.VersionShadow, c.Version, c.Digest, c)
+		add(domain.VersionShadow, c.Version, c.Digest, c)
 	}
 	return seats
 }
 
 // statsIn finds what a version answered in a role; nothing if it did not.
-func statsIn(stats []api.RuleStats, d ticketing.Digest, role ticketing.VersionState) *api.RuleStats {
+func statsIn(stats []api.RuleStats, d domain.Digest, role domain.VersionState) *api.RuleStats {
 	for i := range stats {
 		if stats[i].Digest == d && stats[i].Role == string(role) {
 			return &stats[i]
@@ -68,18 +68,18 @@ func statsIn(stats []api.RuleStats, d ticketing.Digest, role ticketing.VersionSt
 }
 
 // canaryNeeds is what a canary must have judged, and for how long, before it is promoted.
-func canaryNeeds(c *ticketing.Candidate) (items uint64, wait time.Duration) {
+func canaryNeeds(c *domain.Candidate) (items uint64, wait time.Duration) {
 	items, wait = uint64(c.MinJudged), time.Duration(c.MinSeconds)*time.Second
 	if items == 0 {
-		items = ticketing.CanaryJudged
+		items = domain.CanaryJudged
 	}
 	if wait == 0 {
-		wait = ticketing.CanaryTime
+		wait = domain.CanaryTime
 	}
 	return items, wait
 }
 
-func progressOf(c *ticketing.Candidate, judged uint64, now time.Time) *canaryProgress {
+func progressOf(c *domain.Candidate, judged uint64, now time.Time) *canaryProgress {
 	items, wait := canaryNeeds(c)
 	passed := min(max(now.Sub(c.Since), 0), wait)
 	return &canaryProgress{min(judged, items), items, durationText(passed), durationText(wait)}
@@ -87,7 +87,7 @@ func progressOf(c *ticketing.Candidate, judged uint64, now time.Time) *canaryPro
 
 // shareText is a share per ten thousand for people.
 func shareText(perTenThousand uint32) string {
-	return fmt.Sprintf("%g%%", float64(perTenThousand)*100/ticketing.CanaryShares)
+	return fmt.Sprintf("%g%%", float64(perTenThousand)*100/domain.CanaryShares)
 }
 
 // durationText is a time in words, in its largest whole unit.
@@ -129,7 +129,7 @@ func (g *Handlers) nodeRules(c *edge.Call, p *pluginTop) ([]nodeRules, error) {
 	var out []nodeRules
 	for i := range status.Nodes {
 		n := &status.Nodes[i]
-		if n.State == ticketing.MemberRemoved {
+		if n.State == domain.MemberRemoved {
 			continue
 		}
 		row := nodeRules{Node: n.Node, Why: n.RuleError}
@@ -151,7 +151,7 @@ func (g *Handlers) nodeRules(c *edge.Call, p *pluginTop) ([]nodeRules, error) {
 }
 
 // nodeCells says what a node has of each version that the rule uses.
-func nodeCells(p *pluginTop, n *ticketing.NodeStatus, current bool) (cells []nodeCell) {
+func nodeCells(p *pluginTop, n *domain.NodeStatus, current bool) (cells []nodeCell) {
 	add := func(role, version, does string, used bool) {
 		if !used {
 			return

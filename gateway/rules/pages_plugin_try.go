@@ -4,8 +4,8 @@ import (
 	"net/http"
 	"time"
 
-	"ticketing"
 	"ticketing/api"
+	"ticketing/domain"
 	"ticketing/gateway/edge"
 	"ticketing/gateway/web"
 )
@@ -19,15 +19,15 @@ type playground struct {
 	Approved, Rejected, Held, Reports    string
 	Kinds                                []string
 	Result                               *api.Tried
-	Tried                                *ticketing.PluginVersion
+	Tried                                *domain.PluginVersion
 	HeadlineMarks, TextMarks             []web.Piece // with the words that the config names
 	Marked                               bool
 }
 
 // Shown are the versions that can be tried.
-func (p *playground) Shown() (all []ticketing.PluginVersion) {
+func (p *playground) Shown() (all []domain.PluginVersion) {
 	for _, v := range p.Versions {
-		if v.State.Runnable() || v.State == ticketing.VersionQuarantined {
+		if v.State.Runnable() || v.State == domain.VersionQuarantined {
 			all = append(all, v)
 		}
 	}
@@ -122,13 +122,13 @@ func trialOf(f *edge.Form) (*tryInput, error) {
 	if in.Config, err = formConfig(f); err != nil {
 		return nil, err
 	}
-	var faults ticketing.Fields
+	var faults domain.Fields
 	if in.Kind.UnmarshalText([]byte(f.Get("kind"))) != nil {
 		faults.Add("kind", "The kinds are post and comment.")
 	}
 	in.AuthorAge = int64(formNumber(&faults, f, "days", 36_500)) * (24 * time.Hour).Milliseconds()
 	const most = 1_000_000
-	in.Counts = ticketing.Counts{Approved: formNumber(&faults, f, "approved", most), Rejected: formNumber(&faults, f, "rejected", most),
+	in.Counts = domain.Counts{Approved: formNumber(&faults, f, "approved", most), Rejected: formNumber(&faults, f, "rejected", most),
 		Held: formNumber(&faults, f, "held", most), Reports: formNumber(&faults, f, "reports", most)}
 	return in, faults.Err()
 }

@@ -8,7 +8,7 @@ import (
 	"github.com/go-json-experiment/json"
 	"github.com/go-json-experiment/json/jsontext"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/gateway/edge"
 	"ticketing/gateway/web"
 )
@@ -19,8 +19,8 @@ const recentLength = 50
 // pluginCard is a plugin: its versions, and the rule by which it judges, if there is one.
 type pluginCard struct {
 	Name     string
-	Versions []ticketing.PluginVersion // newest first
-	Rule     *ticketing.Rule
+	Versions []domain.PluginVersion // newest first
+	Rule     *domain.Rule
 	Config   string // the rule's, as people read it
 }
 
@@ -29,13 +29,13 @@ type pluginsView struct {
 	Generation uint64
 	At         time.Time
 	Plugins    []pluginCard
-	Recent     []ticketing.Decision
+	Recent     []domain.Decision
 	Unread     bool   // the recent decisions could not be read
 	Chart      string // counts of the recent decisions, for the script
 	Name       string // what the form for uploads holds
 	Proven     bool   // the password was given lately enough to change the rules
 	Here       string
-	Backtests  []ticketing.Backtest
+	Backtests  []domain.Backtest
 }
 
 func (g *Handlers) PluginsPage(c *edge.Call) error { return g.showPlugins(c, http.StatusOK, "", nil) }
@@ -45,10 +45,10 @@ func (g *Handlers) showPlugins(c *edge.Call, status int, name string, f *web.Fau
 	if err != nil {
 		return err
 	}
-	recent, err := g.Services.Moderation.DecisionLog(c.Context(), ticketing.DecisionFilter{}, ticketing.Page{Limit: recentLength})
-	unread := ticketing.KindOf(err) == ticketing.Unavailable // an older program may lead a shard, and it has no log
+	recent, err := g.Services.Moderation.DecisionLog(c.Context(), domain.DecisionFilter{}, domain.Page{Limit: recentLength})
+	unread := domain.KindOf(err) == domain.Unavailable // an older program may lead a shard, and it has no log
 	if err != nil && !unread {
-		return ticketing.Wrap("gateway.showPlugins", err)
+		return domain.Wrap("gateway.showPlugins", err)
 	}
 	g.nameDecisions(c, recent.Decisions)
 	chart, err := chartOf(recent.Decisions)
@@ -57,22 +57,22 @@ func (g *Handlers) showPlugins(c *edge.Call, status int, name string, f *web.Fau
 	}
 	tests, err := g.Services.Backtests.Backtests(c.Context(), recentBacktests)
 	if err != nil {
-		return ticketing.Wrap("gateway.showPlugins", err)
+		return domain.Wrap("gateway.showPlugins", err)
 	}
 	out := pluginsView{set.Generation, set.At, cards, recent.Decisions, unread, chart, name, c.Proven(), "/plugins", tests}
 	return g.Render(c, status, "plugins.html", web.View{Title: "Plugins", Tab: "plugins", Wide: true, Faults: f, Charts: chart != "", Data: &out})
 }
 
 // pluginCards lists the plugins, the active ones first.
-func (g *Handlers) pluginCards(c *edge.Call) ([]pluginCard, ticketing.RuleSet, error) {
+func (g *Handlers) pluginCards(c *edge.Call) ([]pluginCard, domain.RuleSet, error) {
 	const op = "gateway.pluginCards"
 	set, err := c.Rules().RuleSet(c.Context())
 	if err != nil {
-		return nil, set, ticketing.Wrap(op, err)
+		return nil, set, domain.Wrap(op, err)
 	}
 	all, err := g.Services.Plugins.Plugins(c.Context())
 	if err != nil {
-		return nil, set, ticketing.Wrap(op, err)
+		return nil, set, domain.Wrap(op, err)
 	}
 	var cards []pluginCard
 	for _, v := range all {
@@ -101,14 +101,14 @@ func (p *pluginCard) rank() int {
 }
 
 // Active reports whether a version judges.
-func (p *pluginCard) Active(d ticketing.Digest) bool { return p.Rule != nil && p.Rule.Active == d }
+func (p *pluginCard) Active(d domain.Digest) bool { return p.Rule != nil && p.Rule.Active == d }
 
 // Applies reports whether the rule judges items of a kind, for the boxes of its form.
 func (p *pluginCard) Applies(kind string) bool {
 	if p.Rule == nil || len(p.Rule.Scope) == 0 {
 		return true
 	}
-	return slices.ContainsFunc(p.Rule.Scope, func(k ticketing.ItemKind) bool { return k.String() == kind })
+	return slices.ContainsFunc(p.Rule.Scope, func(k domain.ItemKind) bool { return k.String() == kind })
 }
 
 // readable indents a config.
@@ -127,7 +127,7 @@ const maxSteps = 60
 
 // chartOf counts decisions by steps of time: the steps' beginnings in seconds, how many were approved, held and rejected, and how often a
 // rule failed. Empty if all of them are within one second: a point is no chart. The last step's counts stand twice, at its beginning and its end.
-func chartOf(recent []ticketing.Decision) (string, error) {
+func chartOf(recent []domain.Decision) (string, error) {
 	if len(recent) == 0 {
 		return "", nil
 	}
@@ -153,11 +153,11 @@ func chartOf(recent []ticketing.Decision) (string, error) {
 	for i := range recent {
 		if at := int(recent[i].At.Unix()/step - from); at >= 0 {
 			switch recent[i].Status {
-			case ticketing.Approved:
+			case domain.Approved:
 				data[1][at]++
-			case ticketing.Held:
+			case domain.Held:
 				data[2][at]++
-			case ticketing.Rejected:
+			case domain.Rejected:
 				data[3][at]++
 			}
 			for _, o := range recent[i].Rules {
@@ -174,7 +174,7 @@ func chartOf(recent []ticketing.Decision) (string, error) {
 		data[k][steps] = data[k][steps-1]
 	}
 	b, err := json.Marshal(data)
-	return string(b), ticketing.Wrap("gateway.chartOf", err)
+	return string(b), domain.Wrap("gateway.chartOf", err)
 }
 
 func (g *Handlers) UploadForm(c *edge.Call) error {
@@ -195,8 +195,8 @@ func (g *Handlers) UploadForm(c *edge.Call) error {
 
 // inField says beside which field a fault stands that names none.
 func inField(name string, err error) error {
-	var f ticketing.Fields
-	if e, ok := web.AsError(err); ok && (e.Kind == ticketing.Invalid || e.Kind == ticketing.TooLarge) && len(e.Fields) == 0 {
+	var f domain.Fields
+	if e, ok := web.AsError(err); ok && (e.Kind == domain.Invalid || e.Kind == domain.TooLarge) && len(e.Fields) == 0 {
 		f.Add(name, "%s", e.Msg)
 		return f.Err()
 	}
@@ -205,11 +205,11 @@ func inField(name string, err error) error {
 
 // takeModule registers a module that a form has sent.
 func (g *Handlers) takeModule(c *edge.Call, name string, module []byte) (existed bool, err error) {
-	if err := ticketing.CheckPluginName(name); err != nil {
+	if err := domain.CheckPluginName(name); err != nil {
 		return false, err
 	}
 	if len(module) == 0 {
-		return false, ticketing.InvalidField("file", "Choose a Wasm module.")
+		return false, domain.InvalidField("file", "Choose a Wasm module.")
 	}
 	_, existed, err = g.upload(c, name, module)
 	return existed, err

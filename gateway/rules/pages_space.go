@@ -8,7 +8,7 @@ import (
 
 	"github.com/go-json-experiment/json/jsontext"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/gateway/edge"
 	"ticketing/gateway/web"
 )
@@ -16,8 +16,8 @@ import (
 // spacePage shows which rules judge in a space.
 type spacePage struct {
 	Own     []spaceRule
-	Server  []string                  // the names of the server's that judge here
-	Offered []ticketing.PluginVersion // one of each plugin that the space does not use
+	Server  []string               // the names of the server's that judge here
+	Offered []domain.PluginVersion // one of each plugin that the space does not use
 	Trial   string
 	Proven  bool
 	Here    string
@@ -25,9 +25,9 @@ type spacePage struct {
 
 // spaceRule is one of a space's own.
 type spaceRule struct {
-	ticketing.Rule
+	domain.Rule
 	Text                   string // its config, or what somebody wants that to be
-	Versions               []ticketing.PluginVersion
+	Versions               []domain.PluginVersion
 	Lists                  bool
 	Judged, Caught, Failed uint64
 	Tried                  *playground
@@ -44,7 +44,7 @@ func (g *Handlers) showSpace(c *edge.Call, status int, sent *edge.Form, f *web.F
 	versions, versionsErr := g.runnable(c)
 	trial, err := c.Query("text")
 	if err := cmp.Or(ownErr, serverErr, versionsErr, err); err != nil {
-		return ticketing.Wrap("gateway.showSpace", err)
+		return domain.Wrap("gateway.showSpace", err)
 	}
 	p := spacePage{Trial: trial, Offered: offered(versions, &server, &own), Proven: c.Proven(),
 		Here: web.LinkToSpace(c.Slug()) + "/rules"}
@@ -70,7 +70,7 @@ func (g *Handlers) showSpace(c *edge.Call, status int, sent *edge.Form, f *web.F
 }
 
 // runnable lists the versions that a rule may use.
-func (g *Handlers) runnable(c *edge.Call) (all []ticketing.PluginVersion, err error) {
+func (g *Handlers) runnable(c *edge.Call) (all []domain.PluginVersion, err error) {
 	versions, err := g.Services.Plugins.Plugins(c.Context())
 	for _, v := range versions {
 		if v.State.Runnable() {
@@ -81,7 +81,7 @@ func (g *Handlers) runnable(c *edge.Call) (all []ticketing.PluginVersion, err er
 }
 
 // offered picks a version of each plugin that a space does not use: the one that the server judges by, or the newest.
-func offered(versions []ticketing.PluginVersion, server, own *ticketing.RuleSet) (all []ticketing.PluginVersion) {
+func offered(versions []domain.PluginVersion, server, own *domain.RuleSet) (all []domain.PluginVersion) {
 	for i, v := range versions {
 		if r := web.FindRule(own, v.Name); r != nil && !r.Idle() || i+1 < len(versions) && versions[i+1].Name == v.Name {
 			continue
@@ -94,7 +94,7 @@ func offered(versions []ticketing.PluginVersion, server, own *ticketing.RuleSet)
 	return all
 }
 
-func (g *Handlers) spaceRule(c *edge.Call, r *ticketing.Rule, versions []ticketing.PluginVersion,
+func (g *Handlers) spaceRule(c *edge.Call, r *domain.Rule, versions []domain.PluginVersion,
 	trial string) (spaceRule, error) {
 	config := jsontext.Value(bytes.Clone(configOf(r.Config)))
 	_ = config.Indent(jsontext.WithIndent("  ")) // what cannot be is shown as it is
@@ -108,13 +108,13 @@ func (g *Handlers) spaceRule(c *edge.Call, r *ticketing.Rule, versions []ticketi
 	stats, err := c.Rules().Stats(c.Context(), r.Name)
 	for _, s := range stats {
 		out.Judged, out.Failed = out.Judged+s.Judged, out.Failed+s.Failed
-		out.Caught += s.Actions[ticketing.ActionHold] + s.Actions[ticketing.ActionReject]
+		out.Caught += s.Actions[domain.ActionHold] + s.Actions[domain.ActionReject]
 	}
 	if err == nil && trial != "" {
 		out.Tried = &playground{}
-		out.Tried.Result, err = g.try(c, r.Name, &tryInput{Kind: ticketing.KindComment, Text: trial})
+		out.Tried.Result, err = g.try(c, r.Name, &tryInput{Kind: domain.KindComment, Text: trial})
 	}
-	return out, ticketing.Wrap("gateway.spaceRule", err)
+	return out, domain.Wrap("gateway.spaceRule", err)
 }
 
 // SpaceForm adds a rule to a space, changes it, or takes it away.
@@ -134,26 +134,26 @@ func (g *Handlers) SpaceForm(c *edge.Call) error {
 }
 
 // spaceChange is what a form of that page asks for. A rule that comes back has the config that it had.
-func (g *Handlers) spaceChange(c *edge.Call, f *edge.Form) (cmd ticketing.SetRule, err error) {
+func (g *Handlers) spaceChange(c *edge.Call, f *edge.Form) (cmd domain.SetRule, err error) {
 	set, err := c.Rules().RuleSet(c.Context())
 	if err != nil {
-		return cmd, ticketing.Wrap("gateway.spaceChange", err)
+		return cmd, domain.Wrap("gateway.spaceChange", err)
 	}
-	cmd = unchanged(cmp.Or(web.FindRule(&set, f.Get("rule")), &ticketing.Rule{Name: f.Get("rule")}))
+	cmd = unchanged(cmp.Or(web.FindRule(&set, f.Get("rule")), &domain.Rule{Name: f.Get("rule")}))
 	if f.Get("do") == "retire" {
-		cmd.Active = ticketing.Digest{}
+		cmd.Active = domain.Digest{}
 		return cmd, nil
 	}
 	versions, err := g.runnable(c)
 	if err != nil {
-		return cmd, ticketing.Wrap("gateway.spaceChange", err)
+		return cmd, domain.Wrap("gateway.spaceChange", err)
 	}
 	v := (&pluginCard{Name: cmd.Name, Versions: versions}).Named(f.Get("digest"))
 	if v == nil {
-		return cmd, ticketing.Errorf(ticketing.Conflict, "This version cannot be used at the moment.")
+		return cmd, domain.Errorf(domain.Conflict, "This version cannot be used at the moment.")
 	}
 	if cmd.Active = v.Digest; f.Get("do") == "add" {
-		preset, err := g.Services.Plugins.Preset(*v, ticketing.Preset{Config: cmd.Config})
+		preset, err := g.Services.Plugins.Preset(*v, domain.Preset{Config: cmd.Config})
 		cmd.Config = preset.Config
 		return cmd, err
 	}

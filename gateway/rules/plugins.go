@@ -4,17 +4,17 @@ import (
 	"bytes"
 	"log/slog"
 
-	"ticketing"
 	"ticketing/api"
+	"ticketing/domain"
 	"ticketing/gateway/edge"
 )
 
 func (g *Handlers) ListPlugins(c *edge.Call) error {
 	all, err := c.Rules().Plugins(c.Context())
 	if err != nil {
-		return ticketing.Wrap("gateway.listPlugins", err)
+		return domain.Wrap("gateway.listPlugins", err)
 	}
-	return c.Reply(200, api.List[ticketing.PluginVersion]{Items: edge.OrEmpty(all)})
+	return c.Reply(200, api.List[domain.PluginVersion]{Items: edge.OrEmpty(all)})
 }
 
 func (g *Handlers) ListVersions(c *edge.Call) error {
@@ -24,9 +24,9 @@ func (g *Handlers) ListVersions(c *edge.Call) error {
 	}
 	all, err := c.Rules().Plugins(c.Context())
 	if err != nil {
-		return ticketing.Wrap("gateway.listVersions", err)
+		return domain.Wrap("gateway.listVersions", err)
 	}
-	var versions []ticketing.PluginVersion
+	var versions []domain.PluginVersion
 	for _, v := range all {
 		if v.Name == name {
 			versions = append(versions, v)
@@ -35,7 +35,7 @@ func (g *Handlers) ListVersions(c *edge.Call) error {
 	if len(versions) == 0 {
 		return edge.NotFound()
 	}
-	return c.Reply(200, api.List[ticketing.PluginVersion]{Items: versions})
+	return c.Reply(200, api.List[domain.PluginVersion]{Items: versions})
 }
 
 // UploadPlugin answers 201, or 200 for bytes that are registered already.
@@ -49,7 +49,7 @@ func (g *Handlers) UploadPlugin(c *edge.Call) error {
 		return err
 	}
 	if len(module) == 0 {
-		return ticketing.Errorf(ticketing.BadRequest, "The body is empty: send the module's bytes.")
+		return domain.Errorf(domain.BadRequest, "The body is empty: send the module's bytes.")
 	}
 	v, existed, err := g.upload(c, name, bytes.Clone(module))
 	if err != nil {
@@ -63,15 +63,15 @@ func (g *Handlers) UploadPlugin(c *edge.Call) error {
 }
 
 // upload registers a module. One that is refused is not stored, so that only the log can tell who sent what.
-func (g *Handlers) upload(c *edge.Call, name string, module []byte) (v ticketing.PluginVersion, existed bool, err error) {
+func (g *Handlers) upload(c *edge.Call, name string, module []byte) (v domain.PluginVersion, existed bool, err error) {
 	meta, err := c.Meta()
 	if err != nil {
 		return v, false, err
 	}
-	v, existed, err = g.Services.Plugins.Upload(c.Context(), ticketing.UploadPlugin{Meta: meta, By: c.Who.Principal(), Name: name, Module: module})
-	if kind := ticketing.KindOf(err); kind == ticketing.Invalid || kind == ticketing.TooLarge {
-		g.Audit(c, slog.LevelWarn, "module refused", c.Who.User, slog.String("plugin", name), slog.String("digest", ticketing.DigestOf(module).String()),
+	v, existed, err = g.Services.Plugins.Upload(c.Context(), domain.UploadPlugin{Meta: meta, By: c.Who.Principal(), Name: name, Module: module})
+	if kind := domain.KindOf(err); kind == domain.Invalid || kind == domain.TooLarge {
+		g.Audit(c, slog.LevelWarn, "module refused", c.Who.User, slog.String("plugin", name), slog.String("digest", domain.DigestOf(module).String()),
 			slog.Int("bytes", len(module)), slog.String("reason", err.Error()))
 	}
-	return v, existed, ticketing.Wrap("gateway.upload", err)
+	return v, existed, domain.Wrap("gateway.upload", err)
 }

@@ -1,14 +1,14 @@
 package rules
 
 import (
-	"ticketing"
 	"ticketing/api"
+	"ticketing/domain"
 	"ticketing/gateway/edge"
 	"ticketing/gateway/web"
 )
 
 // usualShare is the share of the authors of a canary for which nobody names one: a tenth.
-const usualShare = ticketing.CanaryShares / 10
+const usualShare = domain.CanaryShares / 10
 
 // PromoteRule takes a rule's candidate a step on: a shadow becomes the canary, the canary judges.
 func (g *Handlers) PromoteRule(c *edge.Call) error {
@@ -23,7 +23,7 @@ func (g *Handlers) PromoteRule(c *edge.Call) error {
 	}
 	set, err := g.Services.Plugins.RuleSet(c.Context())
 	if err != nil {
-		return ticketing.Wrap("gateway.promoteRule", err)
+		return domain.Wrap("gateway.promoteRule", err)
 	}
 	r := web.FindRule(&set, name)
 	if r == nil {
@@ -40,7 +40,7 @@ func (g *Handlers) PromoteRule(c *edge.Call) error {
 }
 
 // promoted is the change that a promotion is.
-func promoted(r *ticketing.Rule, in *api.Promotion) (ticketing.SetRule, error) {
+func promoted(r *domain.Rule, in *api.Promotion) (domain.SetRule, error) {
 	cmd := unchanged(r)
 	if cmd.Why, cmd.Older = in.Why, in.AllowOlder; in.Limits != nil {
 		cmd.Limits = *in.Limits
@@ -58,7 +58,7 @@ func promoted(r *ticketing.Rule, in *api.Promotion) (ticketing.SetRule, error) {
 	}
 	switch {
 	case from == nil:
-		return cmd, ticketing.Errorf(ticketing.Conflict, "The rule %s has no shadow or canary to promote.", r.Name)
+		return cmd, domain.Errorf(domain.Conflict, "The rule %s has no shadow or canary to promote.", r.Name)
 	case to == "active":
 		cmd.Active, cmd.Config, cmd.Canary = from.Digest, from.Config, nil
 	case to == "canary" && r.Shadow != nil:
@@ -69,9 +69,9 @@ func promoted(r *ticketing.Rule, in *api.Promotion) (ticketing.SetRule, error) {
 		next.Auto, next.MinJudged, next.MinSeconds = in.Auto, in.MinJudged, in.MinSeconds
 		cmd.Canary = &next
 	case to == "canary":
-		return cmd, ticketing.Errorf(ticketing.Conflict, "The rule %s has no shadow that could become its canary.", r.Name)
+		return cmd, domain.Errorf(domain.Conflict, "The rule %s has no shadow that could become its canary.", r.Name)
 	default:
-		return cmd, ticketing.InvalidField("to", "A candidate is promoted to canary or active.")
+		return cmd, domain.InvalidField("to", "A candidate is promoted to canary or active.")
 	}
 	if r.Shadow == from || to == "canary" {
 		cmd.Shadow = nil

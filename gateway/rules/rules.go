@@ -9,13 +9,13 @@ import (
 
 	"github.com/go-json-experiment/json/jsontext"
 
-	"ticketing"
 	"ticketing/api"
+	"ticketing/domain"
 	"ticketing/gateway/edge"
 	"ticketing/gateway/web"
 )
 
-func candidateOf(c *ticketing.Candidate) *api.Candidate {
+func candidateOf(c *domain.Candidate) *api.Candidate {
 	if c == nil {
 		return nil
 	}
@@ -36,7 +36,7 @@ func configOf(b []byte) json.RawMessage {
 }
 
 // kindNames are the names of kinds.
-func kindNames(kinds []ticketing.ItemKind) []string {
+func kindNames(kinds []domain.ItemKind) []string {
 	names := make([]string, len(kinds))
 	for i, k := range kinds {
 		names[i] = k.String()
@@ -45,7 +45,7 @@ func kindNames(kinds []ticketing.ItemKind) []string {
 }
 
 // ruleOf is a rule as operators read it. versions has its active one, whose manifest bounds it, too.
-func (g *Handlers) ruleOf(r *ticketing.Rule, versions []ticketing.PluginVersion) api.Rule {
+func (g *Handlers) ruleOf(r *domain.Rule, versions []domain.PluginVersion) api.Rule {
 	v := api.Rule{
 		Name: r.Name, Version: r.Version, Trusted: r.Trusted, Config: configOf(r.Config), OnFailure: r.OnFailure.String(),
 		Scope: kindNames(r.Scope), ETag: strconv.Quote(strconv.FormatUint(r.Changed, 10)), PreviousVersion: r.PrevVersion,
@@ -56,7 +56,7 @@ func (g *Handlers) ruleOf(r *ticketing.Rule, versions []ticketing.PluginVersion)
 	}
 	if !r.Active.IsZero() {
 		v.Active = r.Active.String()
-		var m ticketing.Manifest
+		var m domain.Manifest
 		if active := findVersion(versions, r.Name, r.Active); active != nil {
 			m = active.Manifest
 		}
@@ -68,7 +68,7 @@ func (g *Handlers) ruleOf(r *ticketing.Rule, versions []ticketing.PluginVersion)
 	return v
 }
 
-func findVersion(all []ticketing.PluginVersion, name string, d ticketing.Digest) *ticketing.PluginVersion {
+func findVersion(all []domain.PluginVersion, name string, d domain.Digest) *domain.PluginVersion {
 	for i := range all {
 		if all[i].Name == name && all[i].Digest == d {
 			return &all[i]
@@ -80,11 +80,11 @@ func findVersion(all []ticketing.PluginVersion, name string, d ticketing.Digest)
 func (g *Handlers) ListRules(c *edge.Call) error {
 	set, err := c.Rules().RuleSet(c.Context())
 	if err != nil {
-		return ticketing.Wrap("gateway.listRules", err)
+		return domain.Wrap("gateway.listRules", err)
 	}
 	versions, err := g.Services.Plugins.Plugins(c.Context())
 	if err != nil {
-		return ticketing.Wrap("gateway.listRules", err)
+		return domain.Wrap("gateway.listRules", err)
 	}
 	out := struct {
 		Generation uint64     `json:"generation"`
@@ -97,14 +97,14 @@ func (g *Handlers) ListRules(c *edge.Call) error {
 	return c.Reply(200, &out)
 }
 
-func (g *Handlers) sendRule(c *edge.Call, status int, set *ticketing.RuleSet, name string) error {
+func (g *Handlers) sendRule(c *edge.Call, status int, set *domain.RuleSet, name string) error {
 	r := web.FindRule(set, name)
 	if r == nil {
 		return edge.NotFound()
 	}
 	versions, err := g.Services.Plugins.Plugins(c.Context())
 	if err != nil {
-		return ticketing.Wrap("gateway.sendRule", err)
+		return domain.Wrap("gateway.sendRule", err)
 	}
 	v := g.ruleOf(r, versions)
 	v.Generation = set.Generation
@@ -119,41 +119,41 @@ func (g *Handlers) GetRule(c *edge.Call) error {
 	}
 	set, err := c.Rules().RuleSet(c.Context())
 	if err != nil {
-		return ticketing.Wrap("gateway.getRule", err)
+		return domain.Wrap("gateway.getRule", err)
 	}
 	return g.sendRule(c, 200, &set, name)
 }
 
 // ruleInput is the body of PUT /api/rules/{name}. It replaces the rule whole.
 type ruleInput struct {
-	Active    ticketing.Digest        `json:"active"`
-	Config    jsontext.Value          `json:"config"`
-	OnFailure ticketing.FailurePolicy `json:"onFailure"`
-	Scope     []ticketing.ItemKind    `json:"scope"`
-	Shadow    *candidateInput         `json:"shadow"`
-	Canary    *candidateInput         `json:"canary"`
-	Limits    ticketing.RuleLimits    `json:"limits"`
-	Signed    *bool                   `json:"signed"` // nil: as it is
-	Why       string                  `json:"why"`
-	Older     bool                    `json:"allowOlder"`
+	Active    domain.Digest        `json:"active"`
+	Config    jsontext.Value       `json:"config"`
+	OnFailure domain.FailurePolicy `json:"onFailure"`
+	Scope     []domain.ItemKind    `json:"scope"`
+	Shadow    *candidateInput      `json:"shadow"`
+	Canary    *candidateInput      `json:"canary"`
+	Limits    domain.RuleLimits    `json:"limits"`
+	Signed    *bool                `json:"signed"` // nil: as it is
+	Why       string               `json:"why"`
+	Older     bool                 `json:"allowOlder"`
 }
 
 // candidateInput is a shadow or a canary that somebody asks for.
 type candidateInput struct {
-	Digest     ticketing.Digest `json:"digest"`
-	Config     jsontext.Value   `json:"config"`
-	Share      uint32           `json:"share"`
-	Auto       bool             `json:"auto"`
-	MinJudged  uint32           `json:"minJudged"`
-	MinSeconds uint32           `json:"minSeconds"`
+	Digest     domain.Digest  `json:"digest"`
+	Config     jsontext.Value `json:"config"`
+	Share      uint32         `json:"share"`
+	Auto       bool           `json:"auto"`
+	MinJudged  uint32         `json:"minJudged"`
+	MinSeconds uint32         `json:"minSeconds"`
 }
 
 // candidate is what is asked for, its config the rule's own if none is given.
-func (in *candidateInput) candidate(config []byte) *ticketing.Candidate {
+func (in *candidateInput) candidate(config []byte) *domain.Candidate {
 	if in == nil {
 		return nil
 	}
-	c := &ticketing.Candidate{Digest: in.Digest, Config: bytes.Clone(in.Config), Share: in.Share, Auto: in.Auto, MinJudged: in.MinJudged, MinSeconds: in.MinSeconds}
+	c := &domain.Candidate{Digest: in.Digest, Config: bytes.Clone(in.Config), Share: in.Share, Auto: in.Auto, MinJudged: in.MinJudged, MinSeconds: in.MinSeconds}
 	if len(c.Config) == 0 {
 		c.Config = bytes.Clone(config)
 	}
@@ -172,7 +172,7 @@ func (g *Handlers) PutRule(c *edge.Call) error {
 	}
 	set, err := c.Rules().RuleSet(c.Context())
 	if err != nil {
-		return ticketing.Wrap("gateway.putRule", err)
+		return domain.Wrap("gateway.putRule", err)
 	}
 	match, given, err := c.OptionalIfMatch()
 	if err != nil {
@@ -180,33 +180,33 @@ func (g *Handlers) PutRule(c *edge.Call) error {
 	}
 	status, r := 200, web.FindRule(&set, name)
 	if r == nil {
-		status, r = 201, &ticketing.Rule{}
+		status, r = 201, &domain.Rule{}
 	} else if !given {
-		return ticketing.Errorf(ticketing.Required, "The rule exists: send If-Match with its ETag.")
+		return domain.Errorf(domain.Required, "The rule exists: send If-Match with its ETag.")
 	}
 	signed := r.Signed
 	if in.Signed != nil {
 		signed = *in.Signed
-	} else if match == ticketing.AnyMatch {
+	} else if match == domain.AnyMatch {
 		match = r.Changed // somebody may ask for signatures at this moment
 	}
-	return g.setRule(c, status, ticketing.SetRule{
+	return g.setRule(c, status, domain.SetRule{
 		Name: name, Active: in.Active, Config: bytes.Clone(in.Config), OnFailure: in.OnFailure, Scope: in.Scope, IfMatch: match,
 		Shadow: in.Shadow.candidate(in.Config), Canary: in.Canary.candidate(in.Config), Limits: in.Limits, Signed: signed, Why: in.Why, Older: in.Older,
 	})
 }
 
 // checkKinds refuses kinds that no rule judges. null is no kind at all.
-func checkKinds(field string, kinds []ticketing.ItemKind) error {
-	if slices.ContainsFunc(kinds, func(k ticketing.ItemKind) bool { return !k.Judged() }) {
-		return ticketing.InvalidField(field, "Rules judge posts and comments, not tickets: the kinds are post and comment.")
+func checkKinds(field string, kinds []domain.ItemKind) error {
+	if slices.ContainsFunc(kinds, func(k domain.ItemKind) bool { return !k.Judged() }) {
+		return domain.InvalidField(field, "Rules judge posts and comments, not tickets: the kinds are post and comment.")
 	}
 	return nil
 }
 
 func (in *ruleInput) check() error {
 	if in.Active.IsZero() && in.Shadow == nil {
-		return ticketing.InvalidField("active", "Name the version by its digest, or a shadow for a new rule. DELETE retires a rule.")
+		return domain.InvalidField("active", "Name the version by its digest, or a shadow for a new rule. DELETE retires a rule.")
 	}
 	if err := checkKinds("scope", in.Scope); err != nil {
 		return err
@@ -216,7 +216,7 @@ func (in *ruleInput) check() error {
 			continue
 		}
 		if c.Digest.IsZero() {
-			return ticketing.InvalidField(field, "Name the version by its digest.")
+			return domain.InvalidField(field, "Name the version by its digest.")
 		}
 		if err := checkConfig(field, &c.Config); err != nil {
 			return err
@@ -232,12 +232,12 @@ func checkConfig(field string, config *jsontext.Value) error {
 	case k == 'n':
 		*config = nil
 	default:
-		return ticketing.InvalidField(field, "A config must be a JSON object.")
+		return domain.InvalidField(field, "A config must be a JSON object.")
 	}
 	return nil
 }
 
-func (g *Handlers) setRule(c *edge.Call, status int, cmd ticketing.SetRule) error {
+func (g *Handlers) setRule(c *edge.Call, status int, cmd domain.SetRule) error {
 	set, err := g.change(c, cmd)
 	if err != nil {
 		return err
@@ -246,14 +246,14 @@ func (g *Handlers) setRule(c *edge.Call, status int, cmd ticketing.SetRule) erro
 }
 
 // change changes a rule as a program or a page asks for it. The domains of new configs are brought to one form.
-func (g *Handlers) change(c *edge.Call, cmd ticketing.SetRule) (set ticketing.RuleSet, err error) {
+func (g *Handlers) change(c *edge.Call, cmd domain.SetRule) (set domain.RuleSet, err error) {
 	const op = "gateway.change"
 	if cmd.Meta, err = c.Meta(); err != nil {
 		return set, err
 	}
 	cmd.By = c.Who.Principal()
 	if set, err = c.Rules().RuleSet(c.Context()); err != nil {
-		return set, ticketing.Wrap(op, err)
+		return set, domain.Wrap(op, err)
 	}
 	if err := understand(&cmd, web.FindRule(&set, cmd.Name)); err != nil {
 		return set, err
@@ -262,7 +262,7 @@ func (g *Handlers) change(c *edge.Call, cmd ticketing.SetRule) (set ticketing.Ru
 		return set, err
 	}
 	set, err = c.Rules().SetRule(c.Context(), cmd)
-	return set, ticketing.Wrap(op, err)
+	return set, domain.Wrap(op, err)
 }
 
 // reasonInput is the body of a change that may say why it is made, and nothing else.
@@ -278,7 +278,7 @@ func (g *Handlers) RetireRule(c *edge.Call) error {
 	}
 	set, err := c.Rules().RuleSet(c.Context())
 	if err != nil {
-		return ticketing.Wrap("gateway.retireRule", err)
+		return domain.Wrap("gateway.retireRule", err)
 	}
 	r := web.FindRule(&set, name)
 	if r == nil {
@@ -293,7 +293,7 @@ func (g *Handlers) RetireRule(c *edge.Call) error {
 		return err
 	}
 	cmd := unchanged(r)
-	cmd.Active, cmd.Shadow, cmd.Canary, cmd.IfMatch, cmd.Why = ticketing.Digest{}, nil, nil, match, in.Why
+	cmd.Active, cmd.Shadow, cmd.Canary, cmd.IfMatch, cmd.Why = domain.Digest{}, nil, nil, match, in.Why
 	return g.setRule(c, 200, cmd)
 }
 
@@ -311,11 +311,11 @@ func (g *Handlers) RollbackRule(c *edge.Call) error {
 	if err := c.OptionalJSON(&in); err != nil {
 		return err
 	}
-	return g.setRule(c, 200, ticketing.SetRule{Name: name, Rollback: true, IfMatch: match, Why: in.Why})
+	return g.setRule(c, 200, domain.SetRule{Name: name, Rollback: true, IfMatch: match, Why: in.Why})
 }
 
 // unchanged is the change of a rule into what it is.
-func unchanged(r *ticketing.Rule) ticketing.SetRule {
-	return ticketing.SetRule{Name: r.Name, Active: r.Active, Config: r.Config, OnFailure: r.OnFailure, Scope: r.Scope, IfMatch: r.Changed,
+func unchanged(r *domain.Rule) domain.SetRule {
+	return domain.SetRule{Name: r.Name, Active: r.Active, Config: r.Config, OnFailure: r.OnFailure, Scope: r.Scope, IfMatch: r.Changed,
 		Shadow: r.Shadow, Canary: r.Canary, Limits: r.Limits, Signed: r.Signed, Older: true}
 }

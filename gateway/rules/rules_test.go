@@ -5,10 +5,10 @@ import (
 	"slices"
 	"testing"
 
-	"ticketing"
 	"ticketing/api"
+	"ticketing/domain"
 	"ticketing/gateway/edge"
-	"ticketing/internal/fields"
+	"ticketing/test/testutil/fields"
 )
 
 // What clients can ask for is what is read here, into the domain's types, which check it.
@@ -42,7 +42,7 @@ func FuzzRule(f *testing.F) {
 		if err == nil {
 			err = rule.check()
 		}
-		if status := edge.StatusFor(ticketing.KindOf(err)); status >= 500 {
+		if status := edge.StatusFor(domain.KindOf(err)); status >= 500 {
 			t.Errorf("status %d for %v", status, err)
 		}
 	})

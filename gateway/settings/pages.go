@@ -7,14 +7,14 @@ import (
 	"strings"
 	"time"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/gateway/edge"
 	"ticketing/gateway/web"
 )
 
 // page is what the form about the site holds.
 type page struct {
-	ticketing.Site
+	domain.Site
 	Reasons string   // one a line
 	Domains string   // the same
 	Days    string   // for how long the announcement is to be shown
@@ -58,10 +58,10 @@ func (g *Handlers) SettingsForm(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	form := page{Reasons: f.Get("reasons"), Days: f.Get("days"), Site: ticketing.Site{Name: f.Get("name"),
+	form := page{Reasons: f.Get("reasons"), Days: f.Get("days"), Site: domain.Site{Name: f.Get("name"),
 		Rules: f.Get("rules"), Privacy: f.Get("privacy"), Moved: version}}
 	form.Announcement.Text, form.Domains = f.Get("announcement"), f.Get("refusedDomains")
-	cmd := ticketing.ChangeSite{Name: &form.Name, Rules: &form.Rules, Privacy: &form.Privacy,
+	cmd := domain.ChangeSite{Name: &form.Name, Rules: &form.Rules, Privacy: &form.Privacy,
 		Announcement: &form.Announcement, IfMatch: version}
 	cmd.Reasons = new(edge.OrEmpty(linesOf(form.Reasons))) // another node would read a nil list as no change
 	form.Announcement.Until, err = g.ending(c, form.Days)
@@ -74,9 +74,9 @@ func (g *Handlers) SettingsForm(c *edge.Call) error {
 	if err == nil {
 		_, err = g.change(c, cmd)
 	}
-	if ticketing.KindOf(err) == ticketing.Precondition {
+	if domain.KindOf(err) == domain.Precondition {
 		form.Moved = g.Site().Moved
-		err = ticketing.Errorf(ticketing.Precondition, "Somebody else has changed the site since you opened this page. "+
+		err = domain.Errorf(domain.Precondition, "Somebody else has changed the site since you opened this page. "+
 			"Save again to put your texts in the place of theirs.")
 	}
 	if err != nil {
@@ -97,7 +97,7 @@ func (g *Handlers) ending(c *edge.Call, days string) (time.Time, error) {
 	}
 	n, err := strconv.Atoi(days)
 	if err != nil || n < 1 || n > 365 {
-		return time.Time{}, ticketing.InvalidField("until", "Choose for how long it is to be shown.")
+		return time.Time{}, domain.InvalidField("until", "Choose for how long it is to be shown.")
 	}
 	return c.At.AddDate(0, 0, n), nil
 }

@@ -7,19 +7,19 @@ import (
 	"slices"
 	"strings"
 
-	"ticketing"
 	"ticketing/api"
+	"ticketing/domain"
 	"ticketing/gateway/edge"
-	"ticketing/internal/lists"
+	"ticketing/internal/text/lists"
 )
 
 // siteOf is the site for programs.
-func siteOf(c *edge.Call, s *ticketing.Site) api.Site {
+func siteOf(c *edge.Call, s *domain.Site) api.Site {
 	out := api.Site{Name: s.Name, Rules: s.Rules, Privacy: s.Privacy, Reasons: s.Choices(), Version: s.Moved}
 	if a := &s.Announcement; a.Shown(c.At) {
 		out.Announcement = &api.Announcement{Text: a.Text, Until: a.Until, Since: a.Since}
 	}
-	if c.Who != nil && c.Who.Roles.Has(ticketing.RoleOperator) {
+	if c.Who != nil && c.Who.Roles.Has(domain.RoleOperator) {
 		out.RefusedDomains = s.RefusedDomains
 	}
 	return out
@@ -39,14 +39,14 @@ func domainsOf(text string) (*[]string, error) {
 }
 
 func notADomain(line string) error {
-	return ticketing.InvalidField("refusedDomains", "%s is not a domain. Write what follows the @, one per line.",
+	return domain.InvalidField("refusedDomains", "%s is not a domain. Write what follows the @, one per line.",
 		fmt.Sprintf("%.80q", line))
 }
 
 // Get answers what operators say about the site.
 func (g *Handlers) Get(c *edge.Call) error { return g.answer(c, g.Site()) }
 
-func (g *Handlers) answer(c *edge.Call, s *ticketing.Site) error {
+func (g *Handlers) answer(c *edge.Call, s *domain.Site) error {
 	c.SetETag(s.Moved)
 	return c.Reply(http.StatusOK, siteOf(c, s))
 }
@@ -72,10 +72,10 @@ func (g *Handlers) Change(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	cmd := ticketing.ChangeSite{Meta: meta, Name: in.Name, Rules: in.Rules, Privacy: in.Privacy, Reasons: in.Reasons,
+	cmd := domain.ChangeSite{Meta: meta, Name: in.Name, Rules: in.Rules, Privacy: in.Privacy, Reasons: in.Reasons,
 		IfMatch: match}
 	if a := in.Announcement; a != nil {
-		cmd.Announcement = &ticketing.Announcement{Text: a.Text, Until: a.Until.UTC()}
+		cmd.Announcement = &domain.Announcement{Text: a.Text, Until: a.Until.UTC()}
 	}
 	if in.Domains != nil {
 		if cmd.RefusedDomains, err = domainsOf(strings.Join(*in.Domains, "\n")); err != nil {
@@ -90,17 +90,17 @@ func (g *Handlers) Change(c *edge.Call) error {
 }
 
 // change changes the site for an operator.
-func (g *Handlers) change(c *edge.Call, cmd ticketing.ChangeSite) (s ticketing.Site, err error) {
+func (g *Handlers) change(c *edge.Call, cmd domain.ChangeSite) (s domain.Site, err error) {
 	const op = "gateway.changeSite"
 	if g.Services.Site == nil {
 		return s, edge.NotFound()
 	}
-	if err := c.Needs(ticketing.SiteFormat); err != nil {
+	if err := c.Needs(domain.SiteFormat); err != nil {
 		return s, err
 	}
 	cmd.By = c.Who.Principal()
 	if s, err = g.Services.Site.ChangeSite(c.Context(), cmd); err != nil {
-		return s, ticketing.Wrap(op, err)
+		return s, domain.Wrap(op, err)
 	}
 	g.Audit(c, slog.LevelInfo, "site changed", c.Who.User)
 	return s, nil

@@ -16,7 +16,7 @@ import (
 
 	"ticketing/client"
 
-	"ticketing"
+	"ticketing/domain"
 )
 
 var update = flag.Bool("update", false, "rewrite the golden file")
@@ -46,9 +46,9 @@ type caller struct {
 func newStage(t *testing.T) *stage {
 	s := &stage{site: newSite(t)}
 	s.author = s.person("ada", "member", "chess")
-	all := ticketing.AllScopes()
+	all := domain.AllScopes()
 	with, without, other := map[string]string{}, map[string]string{}, map[string]string{}
-	for _, scope := range append(ticketing.AllScopes(), "closed") {
+	for _, scope := range append(domain.AllScopes(), "closed") {
 		with[scope], other[scope] = s.key("chess", all...).Key, s.key("golf", all...).Key
 		without[scope] = s.key("chess", slices.DeleteFunc(slices.Clone(all),
 			func(n string) bool { return n == scope })...).Key
@@ -66,14 +66,14 @@ func newStage(t *testing.T) *stage {
 		{name: "key", keys: with},
 		{name: "server-op", person: person{Client: s.Operator}},
 	}
-	must(s.Operator.ChangeSpace(s.ctx, "chess", ticketing.SpaceChange{Name: new(secret)}))
+	must(s.Operator.ChangeSpace(s.ctx, "chess", domain.SpaceChange{Name: new(secret)}))
 	s.ownRule("chess", "blocklist", `{"match":[{"words":["`+secret+`ed"]}]}`)
 	post := s.post(s.author, "chess", "About "+secret)
-	comment := must(s.author.CreateComment(s.ctx, "", post.ID, ticketing.ID{}, "More on "+secret))
+	comment := must(s.author.CreateComment(s.ctx, "", post.ID, domain.ID{}, "More on "+secret))
 	s.until("the comment is shown", func() bool {
 		return must(s.author.Thread(s.ctx, post.ID, client.Page{})).Post.CommentCount == 1
 	})
-	ticket := must(s.author.Report(s.ctx, ticketing.KindPost, post.ID, secret))
+	ticket := must(s.author.Report(s.ctx, domain.KindPost, post.ID, secret))
 	s.ticket(func(t client.Ticket) bool { return t.ID == ticket.ID })
 	s.things = map[string]string{"{space}": "chess", "{post}": post.ID.String(), "{comment}": comment.ID.String(),
 		"{name}": "blocklist", "tickets/{id}": "tickets/" + ticket.ID.String(), "queue/{id}": "queue/" + ticket.ID.String()}
@@ -110,7 +110,7 @@ func (s *stage) try(c *caller, method, pattern, scope string) string {
 	for name, thing := range s.things {
 		path = strings.Replace(path, name, thing, 1)
 	}
-	path = variables.ReplaceAllString(path, ticketing.ID{0, 1}.String())
+	path = variables.ReplaceAllString(path, domain.ID{0, 1}.String())
 	if c.keys == nil {
 		token = c.Token()
 	}

@@ -13,14 +13,14 @@ import (
 	"testing"
 	"time"
 
-	"ticketing"
+	"ticketing/domain"
 
 	"github.com/valyala/fasthttp"
 
 	"ticketing/actors/moderation"
 	"ticketing/config"
 	"ticketing/examples/data"
-	"ticketing/plugins/host/hosttest"
+	"ticketing/test/testutil/hosttest"
 )
 
 // The processor time of all benchmarks is that of server and generator together.
@@ -47,7 +47,7 @@ func newLoad(b *testing.B) *load {
 	l.token = l.key("chess", "judge").Key
 	for _, name := range must(fs.Glob(data.Files, "*.csv")) {
 		for _, row := range must(csv.NewReader(must(data.Files.Open(name))).ReadAll())[1:] {
-			if text := row[3]; ticketing.CheckComment(text) == nil {
+			if text := row[3]; domain.CheckComment(text) == nil {
 				l.texts = append(l.texts, must(json.Marshal(text)))
 			}
 		}
@@ -93,7 +93,7 @@ func (l *load) cost(n, connections int, do func(i int)) time.Duration {
 // BenchmarkIdleSpaces fills the server with spaces, each of which has a list of its own and judges a text. It runs
 // once, and before the others: their servers leave the heap late, which would be taken off its figures.
 func BenchmarkIdleSpaces(b *testing.B) {
-	const spaces = ticketing.MaxSpaces - 2
+	const spaces = domain.MaxSpaces - 2
 	l := newLoad(b)
 	heap := func() float64 {
 		var m runtime.MemStats

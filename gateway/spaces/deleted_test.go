@@ -3,17 +3,17 @@ package spaces_test
 import (
 	"testing"
 
-	"ticketing"
 	"ticketing/client"
+	"ticketing/domain"
 )
 
 func TestDeletionEvents(t *testing.T) {
 	s := newSite(t)
-	ada, deletions := s.person("ada", "member", "chess"), &[]string{ticketing.HookItemDeleted}
+	ada, deletions := s.person("ada", "member", "chess"), &[]string{domain.HookItemDeleted}
 	hook := must(s.Operator.CreateWebhook(s.ctx, client.NewWebhook{Space: "chess", Events: deletions}))
 	other := must(s.Operator.CreateWebhook(s.ctx, client.NewWebhook{Space: "golf"}))
 	post := s.post(ada, "chess", "A quiet opening")
-	comment := must(ada.CreateComment(s.ctx, "", post.ID, ticketing.ID{}, "A quiet reply"))
+	comment := must(ada.CreateComment(s.ctx, "", post.ID, domain.ID{}, "A quiet reply"))
 	deleted := func(n int) *client.CloudEvent {
 		var all []client.WebhookEntry
 		s.until("the deletion is announced", func() bool {

@@ -9,7 +9,7 @@ import (
 
 	"ticketing/client"
 
-	"ticketing"
+	"ticketing/domain"
 )
 
 func titles(l client.List[client.Post], err error) (all []string) {
@@ -26,7 +26,7 @@ func TestDiscussions(t *testing.T) {
 	first, golf := s.post(ada, "", "Opening hours"), s.post(ada, "golf", "Opening shots")
 	old, _ := s.post(ada, "chess", "Opening moves"), s.post(bob, "chess", "Endgames")
 	chess, nobody := s.as(bob.Token(), "chess"), s.as("", "")
-	reply := must(bob.CreateComment(s.ctx, "", old.ID, ticketing.ID{}, "Try the Sicilian."))
+	reply := must(bob.CreateComment(s.ctx, "", old.ID, domain.ID{}, "Try the Sicilian."))
 	s.until("Ada hears of it", func() bool { return len(must(ada.Notices(s.ctx, client.Page{})).Items) == 1 })
 
 	s.equal("spaces", []string{first.Space, golf.Space, reply.Space}, []string{"", "golf", "chess"})
@@ -36,7 +36,7 @@ func TestDiscussions(t *testing.T) {
 	s.equal("second page", titles(chess.Feed(s.ctx, client.Page{Cursor: next})), []string{"Opening moves"})
 	for c, want := range map[*client.Client]string{nobody: "Opening hours", chess: "Opening moves"} {
 		s.equal("by author", titles(c.Feed(s.ctx, client.Page{Author: ada.id})), []string{want})
-		s.equal("by ids", titles(c.Feed(s.ctx, client.Page{IDs: []ticketing.ID{first.ID, golf.ID, old.ID}})), []string{want})
+		s.equal("by ids", titles(c.Feed(s.ctx, client.Page{IDs: []domain.ID{first.ID, golf.ID, old.ID}})), []string{want})
 		for _, text := range []string{"open", "ada"} {
 			if hits := must(c.Search(s.ctx, text, client.Page{})).Items; len(hits) != 1 || hits[0].Post.Title != want {
 				t.Errorf("%s finds %+v, want %s", text, hits, want)
@@ -45,7 +45,7 @@ func TestDiscussions(t *testing.T) {
 	}
 	s.equal("the first feed", titles(bob.Feed(s.ctx, client.Page{})), []string{"Opening hours"})
 	s.equal("a comment by another post", statusOf(nobody.Comment(s.ctx, first.ID, reply.ID)), 404)
-	s.equal("a report from outside", statusOf(bob.Report(s.ctx, ticketing.KindPost, golf.ID, "Why?")), 404)
+	s.equal("a report from outside", statusOf(bob.Report(s.ctx, domain.KindPost, golf.ID, "Why?")), 404)
 	for space, want := range map[string]int{"": 4, "chess": 2, "golf": 1} {
 		posts := 0
 		for _, p := range must(s.as(s.Operator.Token(), space).Statistics(s.ctx, "day")).Periods {
@@ -62,10 +62,10 @@ func TestDiscussions(t *testing.T) {
 	s.equal("an outsider deletes", statusOf(bob.DeletePost(s.ctx, golf.ID, "*")), 404)
 	s.equal("they delete their own", statusOf(ada.DeletePost(s.ctx, old.ID, "*")), 0)
 
-	must(s.Operator.ChangeSpace(s.ctx, "golf", ticketing.SpaceChange{Public: new(true)}))
+	must(s.Operator.ChangeSpace(s.ctx, "golf", domain.SpaceChange{Public: new(true)}))
 	s.equal("a public feed", titles(s.as("", "golf").Feed(s.ctx, client.Page{})), []string{"Opening shots"})
 	s.equal("public spaces", len(must(nobody.Spaces(s.ctx))), 1)
-	s.equal("a guest comments", statusOf(bob.CreateComment(s.ctx, "", golf.ID, ticketing.ID{}, "Fore!")), 0)
+	s.equal("a guest comments", statusOf(bob.CreateComment(s.ctx, "", golf.ID, domain.ID{}, "Fore!")), 0)
 }
 
 // A moderator of two spaces works through both or one, and through nothing else.
@@ -74,13 +74,13 @@ func TestQueue(t *testing.T) {
 	must(s.Operator.CreateSpace(s.ctx, "polo", "Polo"))
 	ada, moe := s.person("ada", "member", "chess", "golf", "polo"), s.person("moe", "moderator", "chess", "golf")
 	must(s.Operator.SetSpaceMember(s.ctx, "polo", client.NewSpaceMember{ID: moe.id}))
-	var ids []ticketing.ID
+	var ids []domain.ID
 	for _, space := range []string{"golf", "", "chess", "polo"} {
 		ids = append(ids, s.held(ada, space).ID)
 	}
 	own := must(moe.Ask(s.ctx, "Where is the manual?")).ID
 	s.ticket(func(t client.Ticket) bool { return t.ID == own })
-	listed := func(c *client.Client) (all []ticketing.ID) {
+	listed := func(c *client.Client) (all []domain.ID) {
 		for page := (client.Page{Limit: 1}); ; {
 			found := must(c.Tickets(s.ctx, client.TicketFilter{Oldest: true}, page))
 			if all, page.Cursor = append(all, found.Items[0].ID), found.Next; found.Next == "" {
@@ -88,9 +88,9 @@ func TestQueue(t *testing.T) {
 			}
 		}
 	}
-	s.equal("both, and their own", listed(moe.Client), []ticketing.ID{ids[0], ids[2], own})
+	s.equal("both, and their own", listed(moe.Client), []domain.ID{ids[0], ids[2], own})
 	s.equal("one", listed(s.as(moe.Token(), "chess")), ids[2:3])
-	s.equal("the first alone", listed(s.as(s.Operator.Token(), "-")), []ticketing.ID{ids[1], own})
+	s.equal("the first alone", listed(s.as(s.Operator.Token(), "-")), []domain.ID{ids[1], own})
 	s.equal("counted", must(moe.CountTickets(s.ctx)).Open["held"], 2)
 	s.equal("counted in the first", must(s.as(s.Operator.Token(), "-").CountTickets(s.ctx)).Open["held"], 1)
 	history := must(moe.Ticket(s.ctx, ids[2])).History
@@ -102,12 +102,12 @@ func TestQueue(t *testing.T) {
 	}
 	s.equal("decided together", decided, []bool{true, false, true, false})
 	post := must(moe.Ticket(s.ctx, ids[2])).Subject
-	s.until("it is rejected", func() bool { return must(ada.Post(s.ctx, post)).Status == ticketing.Rejected })
-	s.equal("the appeal's space", must(ada.Appeal(s.ctx, ticketing.KindPost, post, "Please.")).Space, "chess")
-	log := must(s.as(moe.Token(), "chess").DecisionLog(s.ctx, ticketing.DecisionFilter{}, client.Page{}))
+	s.until("it is rejected", func() bool { return must(ada.Post(s.ctx, post)).Status == domain.Rejected })
+	s.equal("the appeal's space", must(ada.Appeal(s.ctx, domain.KindPost, post, "Please.")).Space, "chess")
+	log := must(s.as(moe.Token(), "chess").DecisionLog(s.ctx, domain.DecisionFilter{}, client.Page{}))
 	s.equal("decisions of the space", len(log.Items), 2)
-	s.equal("staff pass at home", s.post(moe, "chess", shortened).Status, ticketing.Approved)
-	s.equal("and nowhere else", s.post(moe, "polo", shortened).Status, ticketing.Held)
+	s.equal("staff pass at home", s.post(moe, "chess", shortened).Status, domain.Approved)
+	s.equal("and nowhere else", s.post(moe, "polo", shortened).Status, domain.Held)
 
 	must(0, s.Operator.RemoveSpaceMember(s.ctx, "golf", moe.id))
 	s.equal("who was removed undoes", statusOf(moe.Undo(s.ctx, ids[0])), 403)
@@ -126,7 +126,7 @@ func TestEvents(t *testing.T) {
 	stream := must(http.DefaultClient.Do(req))
 	defer stream.Body.Close()
 
-	hidden := []ticketing.ID{s.post(ada, "golf", "Putting").ID, s.held(ada, "golf").ID, s.held(ada, "").ID}
+	hidden := []domain.ID{s.post(ada, "golf", "Putting").ID, s.held(ada, "golf").ID, s.held(ada, "").ID}
 	post, ticket := s.post(ada, "chess", "Castling"), s.held(ada, "chess")
 	heard := ""
 	for lines := bufio.NewReader(stream.Body); !strings.Contains(heard, ticket.ID.String()); {

@@ -5,24 +5,24 @@ import (
 	"strings"
 	"testing"
 
-	"ticketing"
 	"ticketing/client"
+	"ticketing/domain"
 )
 
 // Where revisions count from 0, revision 1 is an edit like any other.
 func TestRevisionOneAfterZeroIsAnEdit(t *testing.T) {
 	s := moderatedSite(t)
 	s.judge("judge", stored("a", `"revision":0,"text":"A gambit."`))
-	s.ticketFor(ticketing.TicketHeld, "a")
+	s.ticketFor(domain.TicketHeld, "a")
 	s.judge("judge", stored("a", `"revision":1,"text":"Hello."`))
 	s.until("the ticket is superseded", func() bool {
-		open := must(s.Operator.Tickets(s.ctx, client.TicketFilter{State: ticketing.TicketOpen}, client.Page{}))
+		open := must(s.Operator.Tickets(s.ctx, client.TicketFilter{State: domain.TicketOpen}, client.Page{}))
 		return len(open.Items) == 0
 	})
 
 	item := stored("b", `"revision":0,"text":"A gambit."`)
 	s.judge("judge", item)
-	ticket := s.ticketFor(ticketing.TicketHeld, "b")
+	ticket := s.ticketFor(domain.TicketHeld, "b")
 	must(s.Operator.Decide(s.ctx, ticket.ID, "", "reject", ""))
 	s.until("it is rejected", func() bool { return s.judge("judge", item).Action == "reject" })
 	s.equal("after a rejection", s.judge("judge", stored("b", `"revision":1,"text":"Hello."`)).Action, "hold")
@@ -40,6 +40,6 @@ func TestRevisionOneAfterZeroIsAnEdit(t *testing.T) {
 func TestAppLinkIsShownAsText(t *testing.T) {
 	s := moderatedSite(t)
 	s.judge("judge", stored("a", `"text":"A gambit.","link":"mygame://match/7"`))
-	_, page := s.request(s.Operator.Token(), "GET", "/queue/"+s.ticketFor(ticketing.TicketHeld, "a").ID.String(), "")
+	_, page := s.request(s.Operator.Token(), "GET", "/queue/"+s.ticketFor(domain.TicketHeld, "a").ID.String(), "")
 	s.equal("as text", strings.Contains(page, "<code>mygame://match/7</code>"), true)
 }

@@ -14,13 +14,13 @@ import (
 	"ticketing/client"
 	"ticketing/config"
 
-	"ticketing"
-	"ticketing/internal/trial"
+	"ticketing/domain"
+	"ticketing/test/testutil/testserver"
 )
 
 // site is a real server with two private spaces, chess and golf.
 type site struct {
-	*trial.Site
+	*testserver.Site
 	t   testing.TB
 	ctx context.Context
 }
@@ -28,12 +28,12 @@ type site struct {
 // person is an account that is signed in.
 type person struct {
 	*client.Client
-	id ticketing.ID
+	id domain.ID
 }
 
 func newSite(t testing.TB, changes ...func(*config.Config)) *site {
 	changes = append(changes, func(c *config.Config) { c.Limits = 0 }) // all come from one address
-	s := &site{trial.Start(t, changes...), t, t.Context()}
+	s := &site{testserver.Start(t, changes...), t, t.Context()}
 	for _, slug := range []string{"chess", "golf"} {
 		must(s.Operator.CreateSpace(s.ctx, slug, "The "+slug+" club"))
 	}
@@ -89,11 +89,11 @@ func (s *site) post(by person, space, text string) (p client.Post) {
 	c := s.as(by.Token(), space)
 	id := must(c.CreatePost(s.ctx, "", text, text)).ID
 	s.until("the post is decided", func() bool {
-		found := must(c.Feed(s.ctx, client.Page{IDs: []ticketing.ID{id}})).Items
+		found := must(c.Feed(s.ctx, client.Page{IDs: []domain.ID{id}})).Items
 		if len(found) == 1 {
 			p = found[0]
 		}
-		return p.Status > ticketing.Pending
+		return p.Status > domain.Pending
 	})
 	return p
 }
@@ -105,7 +105,7 @@ const shortened = "There is more about it at bit.ly/abc"
 func (s *site) ticket(about func(client.Ticket) bool) (t client.Ticket) {
 	s.t.Helper()
 	s.until("there is a ticket", func() bool {
-		all := must(s.Operator.Tickets(s.ctx, client.TicketFilter{State: ticketing.TicketOpen},
+		all := must(s.Operator.Tickets(s.ctx, client.TicketFilter{State: domain.TicketOpen},
 			client.Page{Limit: 100})).Items
 		i := slices.IndexFunc(all, about)
 		if i >= 0 {

@@ -3,8 +3,8 @@ package spaces
 import (
 	"errors"
 
-	"ticketing"
 	"ticketing/api"
+	"ticketing/domain"
 	"ticketing/gateway/edge"
 )
 
@@ -34,7 +34,7 @@ func (g *Handlers) Judge(c *edge.Call) error {
 func (g *Handlers) JudgeMany(c *edge.Call) error { return g.judge(c, c.FreshMeta()) }
 
 // judge asks for verdicts. Past the caller's time they are what the caller chose, if they did.
-func (g *Handlers) judge(c *edge.Call, meta ticketing.Meta) error {
+func (g *Handlers) judge(c *edge.Call, meta domain.Meta) error {
 	r := c.UserValue(requestKey{}).(*request)
 	if r.admitted = true; r.err != nil {
 		return r.err
@@ -51,7 +51,7 @@ func (g *Handlers) judge(c *edge.Call, meta ticketing.Meta) error {
 	case errors.Is(err, errTimeUp):
 		return r.timedOut(c)
 	case err != nil:
-		return ticketing.Wrap("spaces.judge", err)
+		return domain.Wrap("spaces.judge", err)
 	case !r.batch && decided[0].Conflict:
 		return revisionReused(&decided[0])
 	}

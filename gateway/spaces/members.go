@@ -4,18 +4,18 @@ import (
 	"cmp"
 	"log/slog"
 
-	"ticketing"
 	"ticketing/api"
+	"ticketing/domain"
 	"ticketing/gateway/account"
 	"ticketing/gateway/edge"
 )
 
-func memberOf(m ticketing.Membership, name string) api.SpaceMember {
+func memberOf(m domain.Membership, name string) api.SpaceMember {
 	return api.SpaceMember{ID: m.User, Name: name, Role: m.Roles.SpaceRole(), Since: m.Since.UTC()}
 }
 
 // members reads a page of the members of the request's space.
-func (g *Handlers) members(c *edge.Call) (out api.List[api.SpaceMember], page ticketing.Page, err error) {
+func (g *Handlers) members(c *edge.Call) (out api.List[api.SpaceMember], page domain.Page, err error) {
 	scope := "members/" + c.Slug()
 	if page, err = c.Page(scope); err != nil {
 		return out, page, err
@@ -33,7 +33,7 @@ func (g *Handlers) members(c *edge.Call) (out api.List[api.SpaceMember], page ti
 	for _, m := range all {
 		out.Items = append(out.Items, memberOf(m, called(m.User)))
 	}
-	return out, page, ticketing.Wrap("spaces.members", err)
+	return out, page, domain.Wrap("spaces.members", err)
 }
 
 // ListMembers answers a page of them.
@@ -59,7 +59,7 @@ func (g *Handlers) SetMember(c *edge.Call) error {
 }
 
 func (g *Handlers) setMember(c *edge.Call, in *api.NewSpaceMember) (api.SpaceMember, error) {
-	roles, err := ticketing.ParseSpaceRole(cmp.Or(in.Role, "member"))
+	roles, err := domain.ParseSpaceRole(cmp.Or(in.Role, "member"))
 	if err != nil {
 		return api.SpaceMember{}, err
 	}
@@ -72,36 +72,36 @@ func (g *Handlers) setMember(c *edge.Call, in *api.NewSpaceMember) (api.SpaceMem
 }
 
 // accountOf finds who is meant.
-func (g *Handlers) accountOf(c *edge.Call, in *api.NewSpaceMember) (u ticketing.User, err error) {
+func (g *Handlers) accountOf(c *edge.Call, in *api.NewSpaceMember) (u domain.User, err error) {
 	field := "id"
 	if !in.ID.IsZero() {
 		if in.Email != "" {
-			return u, ticketing.InvalidField("email", "Give the id or the e-mail address, not both.")
+			return u, domain.InvalidField("email", "Give the id or the e-mail address, not both.")
 		}
 		u, err = g.Services.Users.User(c.Context(), in.ID)
 	} else if u.Email, err = account.NormalizeEmail(in.Email); err == nil {
-		var known ticketing.Credentials
+		var known domain.Credentials
 		known, err = g.Services.Users.Credentials(c.Context(), u.Email)
 		field, u = "email", known.User
 	}
 	switch {
-	case ticketing.KindOf(err) == ticketing.NotFound || u.Removed:
-		return u, ticketing.InvalidField(field, "There is no such account. Ask them to sign up first.")
+	case domain.KindOf(err) == domain.NotFound || u.Removed:
+		return u, domain.InvalidField(field, "There is no such account. Ask them to sign up first.")
 	case err == nil && field == "email" && !u.Verified && g.Services.Mail != nil: // anybody can sign up with any address
-		return u, ticketing.InvalidField(field, "This address is not confirmed yet. Ask them to do that first.")
+		return u, domain.InvalidField(field, "This address is not confirmed yet. Ask them to do that first.")
 	}
-	return u, ticketing.Wrap("spaces.accountOf", err)
+	return u, domain.Wrap("spaces.accountOf", err)
 }
 
 // setRoles gives somebody roles in the request's space; without any they are no member.
-func (g *Handlers) setRoles(c *edge.Call, user ticketing.ID,
-	roles ticketing.Roles) (m ticketing.Membership, err error) {
-	cmd := ticketing.SetMembership{By: c.Who.Principal(), Space: c.Slug(), User: user, Roles: roles}
+func (g *Handlers) setRoles(c *edge.Call, user domain.ID,
+	roles domain.Roles) (m domain.Membership, err error) {
+	cmd := domain.SetMembership{By: c.Who.Principal(), Space: c.Slug(), User: user, Roles: roles}
 	if cmd.Meta, err = c.Meta(); err != nil {
 		return m, err
 	}
 	if m, err = g.Services.Spaces.SetMembership(c.Context(), cmd); err != nil {
-		return m, ticketing.Wrap("spaces.setRoles", err)
+		return m, domain.Wrap("spaces.setRoles", err)
 	}
 	g.Audit(c, slog.LevelInfo, "membership changed", user, slog.String("by", c.Who.User.String()),
 		slog.String("space", c.Slug()), slog.String("role", roles.SpaceRole()))
@@ -120,7 +120,7 @@ func (g *Handlers) RemoveMember(c *edge.Call) error {
 // Leave takes the caller out.
 func (g *Handlers) Leave(c *edge.Call) error { return g.remove(c, c.Who.User) }
 
-func (g *Handlers) remove(c *edge.Call, user ticketing.ID) error {
+func (g *Handlers) remove(c *edge.Call, user domain.ID) error {
 	_, err := g.setRoles(c, user, 0)
 	if err == nil {
 		c.SetStatusCode(204)

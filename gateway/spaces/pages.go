@@ -6,8 +6,8 @@ import (
 	"slices"
 	"strings"
 
-	"ticketing"
 	"ticketing/api"
+	"ticketing/domain"
 	"ticketing/gateway/edge"
 	"ticketing/gateway/web"
 )
@@ -66,7 +66,7 @@ func (g *Handlers) MembersPage(c *edge.Call) error {
 }
 
 func (g *Handlers) showMembers(c *edge.Call, status int, in api.NewSpaceMember, f *web.Faults) error {
-	c.Many = ticketing.MaxLimit
+	c.Many = domain.MaxLimit
 	found, page, err := g.members(c)
 	if err != nil {
 		return err

@@ -8,7 +8,7 @@ import (
 	"strconv"
 	"strings"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/gateway/edge"
 	"ticketing/gateway/web"
 )
@@ -43,7 +43,7 @@ func (g *Handlers) SettingsPage(c *edge.Call) error {
 func (g *Handlers) showSettings(c *edge.Call, status int, form url.Values, f *web.Faults) error {
 	set, err := g.Services.Plugins.RuleSet(c.Context())
 	if err != nil {
-		return ticketing.Wrap("spaces.showSettings", err)
+		return domain.Wrap("spaces.showSettings", err)
 	}
 	v := settingsView{Form: form, Proven: c.Proven(), Here: web.LinkToSpace(c.Slug()) + "/settings"}
 	for _, r := range set.Rules {
@@ -60,7 +60,7 @@ func (g *Handlers) SettingsForm(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	var faults ticketing.Fields
+	var faults domain.Fields
 	number := func(name string) int {
 		n, err := strconv.Atoi(cmp.Or(strings.TrimSpace(f.Get(name)), "0"))
 		if err != nil {
@@ -68,9 +68,9 @@ func (g *Handlers) SettingsForm(c *edge.Call) error {
 		}
 		return n
 	}
-	to := ticketing.SpaceChange{Name: new(f.Get("name")), Link: new(strings.TrimSpace(f.Get("link"))),
+	to := domain.SpaceChange{Name: new(f.Get("name")), Link: new(strings.TrimSpace(f.Get("link"))),
 		Public: new(f.Get("public") != ""), RetentionDays: new(number("retentionDays"))}
-	if c.Who.Principal().Operates(ticketing.FirstSpace) {
+	if c.Who.Principal().Operates(domain.FirstSpace) {
 		to.TextsPerMinute, to.FuelPerSecond = new(number("textsPerMinute")), new(int64(number("fuelPerSecond")))
 		to.Without = new(edge.OrEmpty(f.Values["without"]))
 	}

@@ -9,10 +9,10 @@ import (
 	"time"
 	"unicode"
 
-	"ticketing"
 	"ticketing/api"
+	"ticketing/domain"
 	"ticketing/gateway/edge"
-	"ticketing/internal/locale"
+	"ticketing/internal/text/locale"
 )
 
 // MaxBatch is how many texts one request can have.
@@ -34,8 +34,8 @@ type request struct {
 	batch bool
 	items []item
 	valid []*item
-	texts []ticketing.JudgeText // one for each valid item
-	err   error                 // why the whole request is invalid
+	texts []domain.JudgeText // one for each valid item
+	err   error              // why the whole request is invalid
 
 	deadline time.Time // zero: the caller set none
 	admitted bool      // the caller is authorized, and the handler has run
@@ -63,7 +63,7 @@ func readBatch(c *edge.Call) *request {
 		return &request{err: err}
 	}
 	if n := len(in.Items); n == 0 || n > MaxBatch {
-		return &request{err: ticketing.InvalidField("items", "Send 1 to %d texts.", MaxBatch)}
+		return &request{err: domain.InvalidField("items", "Send 1 to %d texts.", MaxBatch)}
 	}
 	r := &request{batch: true, items: in.Items}
 	r.validate(c)
@@ -76,7 +76,7 @@ func readBatch(c *edge.Call) *request {
 func (r *request) validate(c *edge.Call) {
 	space, _ := c.UserValue("space").(string)
 	space = strings.Clone(space) // the path's text is reused after the request
-	r.valid, r.texts = make([]*item, 0, len(r.items)), make([]ticketing.JudgeText, 0, len(r.items))
+	r.valid, r.texts = make([]*item, 0, len(r.items)), make([]domain.JudgeText, 0, len(r.items))
 	for i := range r.items {
 		text, err := textOf(space, &r.items[i])
 		if r.items[i].err = err; err == nil {
@@ -92,11 +92,11 @@ func (r *request) keeps() bool {
 
 // numbered says in which of many texts the faults are.
 func numbered(err error, i int) error {
-	e := (*ticketing.Error)(nil)
+	e := (*domain.Error)(nil)
 	if !errors.As(err, &e) {
 		return err
 	}
-	var f ticketing.Fields
+	var f domain.Fields
 	for _, one := range e.Fields {
 		f.Say(one.Code, "items."+strconv.Itoa(i)+"."+one.Field, "%s", one.Message)
 	}
@@ -104,19 +104,19 @@ func numbered(err error, i int) error {
 }
 
 // textOf returns what moderation is asked, or what is wrong with a text, as Invalid.
-func textOf(space string, in *item) (t ticketing.JudgeText, err error) {
-	t = ticketing.JudgeText{Rev: 1, Since: in.Author.CreatedAt, Keep: in.Keep, Kind: in.Kind,
-		Text: ticketing.OutsideText{Space: space, Key: in.ID, Link: in.Link, Writer: in.Author.ID, ParentKey: in.Parent.ID,
+func textOf(space string, in *item) (t domain.JudgeText, err error) {
+	t = domain.JudgeText{Rev: 1, Since: in.Author.CreatedAt, Keep: in.Keep, Kind: in.Kind,
+		Text: domain.OutsideText{Space: space, Key: in.ID, Link: in.Link, Writer: in.Author.ID, ParentKey: in.Parent.ID,
 			Title: withoutControls(in.Title), Text: withoutControls(in.Text), Name: withoutControls(in.Author.Name),
 			ParentText: withoutControls(in.Parent.Text)}}
 	if in.Revision != nil {
 		t.Rev = *in.Revision
 	}
 	for _, name := range in.Author.Roles {
-		roles, _ := ticketing.ParseSpaceRole(name) // other systems have roles that mean nothing to rules
+		roles, _ := domain.ParseSpaceRole(name) // other systems have roles that mean nothing to rules
 		t.Roles |= roles
 	}
-	var f ticketing.Fields
+	var f domain.Fields
 	if t.Locale, err = locale.Parse(in.Language); err != nil {
 		f.Add("language", "Name the language by its tag, such as en or pt-BR.")
 	}

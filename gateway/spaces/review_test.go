@@ -8,8 +8,8 @@ import (
 	"strings"
 	"testing"
 
-	"ticketing"
 	"ticketing/client"
+	"ticketing/domain"
 )
 
 // blatantSpam is a text that the server's rules reject.
@@ -37,7 +37,7 @@ func (s *site) pageShows(token, language, path string, texts ...string) (page st
 }
 
 // commentBecomes waits until a comment has a status, and returns it.
-func (s *site) commentBecomes(by person, m client.Comment, want ticketing.Status) client.Comment {
+func (s *site) commentBecomes(by person, m client.Comment, want domain.Status) client.Comment {
 	s.t.Helper()
 	s.until("the comment is "+want.String(), func() bool {
 		m = must(by.Comment(s.ctx, m.PostID, m.ID))
@@ -50,14 +50,14 @@ func TestHumanReview(t *testing.T) {
 	s := newSite(t)
 	ada := s.person("ada", "")
 	thread := s.post(ada, "", "Sunday ride")
-	say := func(text string, want ticketing.Status) client.Comment {
-		return s.commentBecomes(ada, must(ada.CreateComment(s.ctx, "", thread.ID, ticketing.ID{}, text)), want)
+	say := func(text string, want domain.Status) client.Comment {
+		return s.commentBecomes(ada, must(ada.CreateComment(s.ctx, "", thread.ID, domain.ID{}, text)), want)
 	}
 	for name, check := range map[string]func(*site){
-		"unchanged text":    func(s *site) { savesUnchangedText(s, ada, thread, say("See you.", ticketing.Approved)) },
-		"denied appeal":     func(s *site) { deniesAppeal(s, ada, say("Buy my hats.", ticketing.Approved)) },
-		"removed copy":      func(s *site) { holdsRemovedCopy(s, ada, say("She lives in Bern.", ticketing.Approved)) },
-		"explained ticket":  func(s *site) { explainsTicket(s, say("What an Id1ot you are!", ticketing.Held)) },
+		"unchanged text":    func(s *site) { savesUnchangedText(s, ada, thread, say("See you.", domain.Approved)) },
+		"denied appeal":     func(s *site) { deniesAppeal(s, ada, say("Buy my hats.", domain.Approved)) },
+		"removed copy":      func(s *site) { holdsRemovedCopy(s, ada, say("She lives in Bern.", domain.Approved)) },
+		"explained ticket":  func(s *site) { explainsTicket(s, say("What an Id1ot you are!", domain.Held)) },
 		"external appeal":   deniesExternalAppeal,
 		"listed name":       holdsListedName,
 		"operator controls": explainsControls,
@@ -80,7 +80,7 @@ func savesUnchangedText(s *site, ada person, thread client.Post, m client.Commen
 
 func deniesAppeal(s *site, ada person, m client.Comment) {
 	must(s.Operator.RemoveComment(s.ctx, m.PostID, m.ID, m.ETag, "This is advertising."))
-	appeal := func(post ticketing.ID) int {
+	appeal := func(post domain.ID) int {
 		status, _ := s.request(ada.Token(), "POST", "/api/tickets", fmt.Sprintf(
 			`{"kind":"appeal","subjectKind":"comment","subject":"%s","postId":"%s","text":"Why?"}`, m.ID, post))
 		return status
@@ -108,9 +108,9 @@ func deniesExternalAppeal(s *site) {
 	path := strings.TrimPrefix(v.Appeal, s.URL)
 	kept := must(s.Node.Services().Moderation.Kept(s.ctx, v.Decision))
 	d := &kept.Decision
-	ticket := must(s.Node.Services().Tickets.OpenTicket(s.ctx, ticketing.OpenTicket{
-		ID: ticketing.NewID(d.Author.Slot(), d.At, 1), By: ticketing.Principal{ID: d.Author}, Text: "Why?",
-		Kind: ticketing.TicketAppeal, Item: d.Kind, Subject: d.Subject, Rev: d.Rev, Author: d.Author,
+	ticket := must(s.Node.Services().Tickets.OpenTicket(s.ctx, domain.OpenTicket{
+		ID: domain.NewID(d.Author.Slot(), d.At, 1), By: domain.Principal{ID: d.Author}, Text: "Why?",
+		Kind: domain.TicketAppeal, Item: d.Kind, Subject: d.Subject, Rev: d.Rev, Author: d.Author,
 		Outside: kept.Text.Brief(), Space: d.Space})).Ticket
 	must(s.Operator.Decide(s.ctx, ticket.ID, "", "reject", ""))
 	if page := s.pageShows("", "en", path, "Your appeal was denied.", v.Reason); strings.Contains(page, "<textarea") {
@@ -121,7 +121,7 @@ func deniesExternalAppeal(s *site) {
 func holdsRemovedCopy(s *site, ada person, m client.Comment) {
 	must(s.Operator.RemoveComment(s.ctx, m.PostID, m.ID, m.ETag, "Private."))
 	again := s.post(ada, "", "she lives in BERN")
-	if again.Status != ticketing.Held {
+	if again.Status != domain.Held {
 		s.t.Fatalf("the copy is %v", again.Status)
 	}
 	ticket := s.ticket(func(t client.Ticket) bool { return t.Subject == again.ID })

@@ -6,8 +6,8 @@ import (
 	"strings"
 	"testing"
 
-	"ticketing"
 	"ticketing/client"
+	"ticketing/domain"
 )
 
 // result is a verdict or an error of the Moderation API, read from its JSON.
@@ -50,7 +50,7 @@ func moderatedSite(t *testing.T) *site {
 }
 
 // ticketFor waits for the open ticket of a kind about an external item.
-func (s *site) ticketFor(kind ticketing.TicketKind, id string) client.Ticket {
+func (s *site) ticketFor(kind domain.TicketKind, id string) client.Ticket {
 	s.t.Helper()
 	return s.ticket(func(t client.Ticket) bool { return t.Kind == kind && t.Outside != nil && t.Outside.ID == id })
 }
@@ -98,7 +98,7 @@ func TestLateRevisionIsSuperseded(t *testing.T) {
 
 	// Events of one author are in order, so this item's ticket and event come after any for the late revisions.
 	s.judge("judge", `{"id":"last","keep":true,"author":{"id":"by-a"},"text":"Another gambit."}`)
-	s.ticketFor(ticketing.TicketHeld, "last")
+	s.ticketFor(domain.TicketHeld, "last")
 	s.equal("tickets", len(must(s.Operator.Tickets(s.ctx, client.TicketFilter{}, client.Page{})).Items), 1)
 	var events string
 	s.until("the last event arrives", func() bool {
@@ -115,17 +115,17 @@ func TestRepeatAfterHumanReview(t *testing.T) {
 	s := moderatedSite(t)
 	item := stored("a", `"text":"A gambit."`)
 	automatic := s.judge("judge", item)
-	ticket := s.ticketFor(ticketing.TicketHeld, "a")
+	ticket := s.ticketFor(domain.TicketHeld, "a")
 	must(s.Operator.Decide(s.ctx, ticket.ID, "", "reject", "Not here."))
 	var r result
 	s.until("the rejection is returned", func() bool { r = s.judge("judge", item); return r.Action == "reject" })
 	s.equal("rejected", []any{r.Reason, r.By, r.Decision != automatic.Decision}, "[Not here. moderator true]")
 
-	page := r.Appeal[strings.Index(r.Appeal, ticketing.AppealsPath):]
+	page := r.Appeal[strings.Index(r.Appeal, domain.AppealsPath):]
 	if status, text := s.request(s.Operator.Token(), "POST", page, "text=Please"); status != 200 {
 		t.Fatal(status, text)
 	}
-	appeal := s.ticketFor(ticketing.TicketAppeal, "a")
+	appeal := s.ticketFor(domain.TicketAppeal, "a")
 	for _, note := range []string{`{"text":"Which <game> was it?","visible":true}`, `{"text":"An internal note."}`} {
 		status, _ := s.request(s.Operator.Token(), "POST", "/api/tickets/"+appeal.ID.String()+"/notes", note)
 		s.equal(note, status, 200)

@@ -8,8 +8,8 @@ import (
 
 	"ticketing/client"
 
-	"ticketing"
 	"ticketing/actors/moderation"
+	"ticketing/domain"
 )
 
 // ownRule lets the server's version of a plugin judge in a space, with a config of the space's.
@@ -30,7 +30,7 @@ func TestRulesOfASpace(t *testing.T) {
 	change := client.RuleChange{Active: server.Active, Config: []byte(`{"mach":[]}`)}
 	s.equal("a bad config", statusOf(ola.SetRule(s.ctx, "blocklist", "", change)), 400)
 	change.Config = []byte(`{"match":[{"label":"rude","action":"reject","words":["patzer"]}]}`)
-	change.Limits = &ticketing.RuleLimits{Fuel: 200_000_000}
+	change.Limits = &domain.RuleLimits{Fuel: 200_000_000}
 	s.equal("more fuel", statusOf(ola.SetRule(s.ctx, "blocklist", "", change)), 400)
 	change.Limits = nil
 	must(ola.SetRule(s.ctx, "blocklist", "", change))
@@ -42,7 +42,7 @@ func TestRulesOfASpace(t *testing.T) {
 	v := must(ola.Judge(s.ctx, "chess", line("a", "Él is a Patzer, 😀 patzer")))
 	s.equal("verdict", []any{v.Action, v.Hits, v.Places}, "[reject [Patzer patzer] [{text 8 14} {text 18 24}]]")
 	s.equal("elsewhere", action("golf", "A patzer moves."), "allow")
-	s.equal("a post", s.post(ada, "chess", "A patzer moves").Status, ticketing.Rejected)
+	s.equal("a post", s.post(ada, "chess", "A patzer moves").Status, domain.Rejected)
 	s.equal("the server's rule", must(s.Operator.Rule(s.ctx, "blocklist")).ETag, server.ETag)
 
 	long := make([]string, 10_000)
@@ -52,7 +52,7 @@ func TestRulesOfASpace(t *testing.T) {
 	must(s.as(s.key("chess", "rules").Key, "").ChangeRuleList(s.ctx, "blocklist",
 		client.RuleListChange{Mode: "add", Entries: long}))
 	s.equal("a long list", action("chess", "What a blunder9999."), "reject")
-	stored := `{"words":"` + ticketing.DigestOf(ticketing.ListText(append([]string{"patzer"}, long...))).String() + `"}`
+	stored := `{"words":"` + domain.DigestOf(domain.ListText(append([]string{"patzer"}, long...))).String() + `"}`
 	change.Config = []byte(`{"match":[` + strings.Repeat(stored+",", 9) + stored + `]}`)
 	s.equal("ten times that", statusOf(ola.SetRule(s.ctx, "blocklist", "*", change)), 400)
 	_, tried := s.request(ola.Token(), "POST", "/api/rules/blocklist/try?space=chess",
@@ -61,18 +61,18 @@ func TestRulesOfASpace(t *testing.T) {
 	must(ola.Rollback(s.ctx, "blocklist", ""))
 	s.equal("rolled back", action("chess", "What a blunder9999."), "allow")
 
-	off := ticketing.SpaceChange{Without: &[]string{"blocklist", "spam"}}
+	off := domain.SpaceChange{Without: &[]string{"blocklist", "spam"}}
 	s.equal("the server's rules judge", action("chess", shortened), "hold")
 	s.equal("the space switches them off", statusOf(ola.ChangeSpace(s.ctx, "chess", off)), 403)
 	must(s.Operator.ChangeSpace(s.ctx, "chess", off))
 	s.equal("without them", []string{action("chess", shortened), action("golf", shortened)}, "[allow hold]")
-	must(s.Operator.ChangeSpace(s.ctx, "chess", ticketing.SpaceChange{Without: &[]string{}}))
+	must(s.Operator.ChangeSpace(s.ctx, "chess", domain.SpaceChange{Without: &[]string{}}))
 	s.equal("with them again", action("chess", shortened), "hold")
 
 	const again = "Who is coming to the summer party on Saturday, and who brings the salad?"
-	s.until("the rules remember it", func() bool { return s.post(ada, "chess", again).Status != ticketing.Approved })
+	s.until("the rules remember it", func() bool { return s.post(ada, "chess", again).Status != domain.Approved })
 	for _, space := range []string{"golf", ""} {
-		s.equal("their memory in "+space, s.post(ada, space, again).Status, ticketing.Approved)
+		s.equal("their memory in "+space, s.post(ada, space, again).Status, domain.Approved)
 	}
 }
 
@@ -108,7 +108,7 @@ func TestTextsOfOtherSystems(t *testing.T) {
 	must(game.JudgeMany(s.ctx, "chess", texts))
 	s.until("all that are held wait", func() bool { return must(game.CountTickets(s.ctx)).Open["held"] == 101 })
 
-	must(s.Operator.ChangeSpace(s.ctx, "chess", ticketing.SpaceChange{TextsPerMinute: new(2)}))
+	must(s.Operator.ChangeSpace(s.ctx, "chess", domain.SpaceChange{TextsPerMinute: new(2)}))
 	s.equal("more than a minute's", statusOf(game.JudgeMany(s.ctx, "chess", texts[:3])), 400)
 	must(game.JudgeMany(s.ctx, "chess", texts[:2]))
 	for space, want := range map[string]int{"chess": 429, "golf": 201} {
@@ -122,7 +122,7 @@ func TestRetention(t *testing.T) {
 	s := newSite(t)
 	text := line("1", shortened)
 	text.Keep, text.Author.Name, text.Parent = true, "Kim Lee", client.Answered{ID: "0", Text: "Where is it?"}
-	tickets := map[string]ticketing.ID{}
+	tickets := map[string]domain.ID{}
 	for _, one := range []string{"chess open", "chess closed", "golf open"} {
 		text.ID, text.Author.ID = one, one
 		must(s.Operator.Judge(s.ctx, strings.Fields(one)[0], text))
@@ -131,7 +131,7 @@ func TestRetention(t *testing.T) {
 	must(s.Operator.Decide(s.ctx, tickets["chess closed"], "", "approve", ""))
 	text.ID, text.Text = "rejected", blatantSpam
 	appeal := strings.TrimPrefix(must(s.Operator.Judge(s.ctx, "chess", text)).Appeal, s.URL)
-	must(s.Operator.ChangeSpace(s.ctx, "chess", ticketing.SpaceChange{RetentionDays: new(30)}))
+	must(s.Operator.ChangeSpace(s.ctx, "chess", domain.SpaceChange{RetentionDays: new(30)}))
 	for _, after := range []struct{ days, status int }{{29, 200}, {31, 404}} {
 		must(0, s.Node.Services().Moderation.(moderation.Client).Expire(s.ctx, time.Now().AddDate(0, 0, after.days)))
 		status, _ := s.request("", "GET", appeal, "")

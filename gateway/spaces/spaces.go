@@ -4,25 +4,25 @@ import (
 	"cmp"
 	"log/slog"
 
-	"ticketing"
 	"ticketing/api"
+	"ticketing/domain"
 	"ticketing/gateway/edge"
 )
 
 // shown returns spaces as the caller may know them.
-func shown(c *edge.Call, all ...ticketing.Space) ([]api.Space, error) {
+func shown(c *edge.Call, all ...domain.Space) ([]api.Space, error) {
 	roles, err := c.Memberships()
 	out := make([]api.Space, len(all))
 	for i, s := range all {
 		if !roles[s.Slug].Moderates() && !c.Self().Viewer().Moderates {
-			s.CreatedBy, s.TextsPerMinute, s.FuelPerSecond, s.Without = ticketing.ID{}, 0, 0, nil
+			s.CreatedBy, s.TextsPerMinute, s.FuelPerSecond, s.Without = domain.ID{}, 0, 0, nil
 		}
 		out[i] = api.Space{Space: s, Role: roles[s.Slug].SpaceRole()}
 	}
 	return out, err
 }
 
-func send(c *edge.Call, status int, s ticketing.Space) error {
+func send(c *edge.Call, status int, s domain.Space) error {
 	out, err := shown(c, s)
 	if err != nil {
 		return err
@@ -63,19 +63,19 @@ func (g *Handlers) Create(c *edge.Call) error {
 	return send(c, 201, s)
 }
 
-func (g *Handlers) create(c *edge.Call, in *api.NewSpace) (ticketing.Space, error) {
-	s := ticketing.Space{Slug: in.Slug, Name: in.Name, Link: in.Link, Public: in.Public}
+func (g *Handlers) create(c *edge.Call, in *api.NewSpace) (domain.Space, error) {
+	s := domain.Space{Slug: in.Slug, Name: in.Name, Link: in.Link, Public: in.Public}
 	meta, err := c.Meta()
-	if err := cmp.Or(c.Needs(ticketing.SpaceFormat), err); err != nil {
+	if err := cmp.Or(c.Needs(domain.SpaceFormat), err); err != nil {
 		return s, err
 	}
-	s, err = g.Services.Spaces.CreateSpace(c.Context(), ticketing.CreateSpace{Meta: meta, By: c.Who.Principal(), Space: s})
-	return s, ticketing.Wrap("spaces.create", err)
+	s, err = g.Services.Spaces.CreateSpace(c.Context(), domain.CreateSpace{Meta: meta, By: c.Who.Principal(), Space: s})
+	return s, domain.Wrap("spaces.create", err)
 }
 
 // Change changes what the request names of a space.
 func (g *Handlers) Change(c *edge.Call) error {
-	var in ticketing.SpaceChange
+	var in domain.SpaceChange
 	if err := c.JSON(&in); err != nil {
 		return err
 	}
@@ -86,13 +86,13 @@ func (g *Handlers) Change(c *edge.Call) error {
 	return send(c, 200, s)
 }
 
-func (g *Handlers) change(c *edge.Call, to ticketing.SpaceChange) (s ticketing.Space, err error) {
-	cmd := ticketing.ChangeSpace{By: c.Who.Principal(), Slug: c.Slug(), To: to}
+func (g *Handlers) change(c *edge.Call, to domain.SpaceChange) (s domain.Space, err error) {
+	cmd := domain.ChangeSpace{By: c.Who.Principal(), Slug: c.Slug(), To: to}
 	if cmd.Meta, err = c.Meta(); err != nil {
 		return s, err
 	}
 	if s, err = g.Services.Spaces.ChangeSpace(c.Context(), cmd); err != nil {
-		return s, ticketing.Wrap("spaces.change", err)
+		return s, domain.Wrap("spaces.change", err)
 	}
 	g.Audit(c, slog.LevelWarn, "space changed", c.Who.User, slog.String("space", s.Slug), slog.Bool("public", s.Public),
 		slog.Int("retentionDays", s.RetentionDays), slog.Any("without", s.Without))

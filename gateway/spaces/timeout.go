@@ -4,8 +4,8 @@ import (
 	"context"
 	"time"
 
-	"ticketing"
 	"ticketing/api"
+	"ticketing/domain"
 	"ticketing/gateway/edge"
 )
 
@@ -23,8 +23,8 @@ const (
 )
 
 var (
-	errTimeUp = ticketing.Errorf(ticketing.Unavailable, "The rules have not answered within timeoutMs.")
-	errOwed   = ticketing.Errorf(ticketing.Unavailable,
+	errTimeUp = domain.Errorf(domain.Unavailable, "The rules have not answered within timeoutMs.")
+	errOwed   = domain.Errorf(domain.Unavailable,
 		"The time is up, and too many texts wait already to be judged later. Send this again.")
 )
 
@@ -56,7 +56,7 @@ func (g *Handlers) admitInTime(c *edge.Call, r *request, serve func(*edge.Call) 
 	c.SetDeadline(r.deadline)
 	err := serve(c)
 	switch {
-	case r.admitted || ticketing.KindOf(err) != ticketing.Unavailable:
+	case r.admitted || domain.KindOf(err) != domain.Unavailable:
 		return err
 	case r.err != nil:
 		return r.err
@@ -86,12 +86,12 @@ func (r *request) timedOut(c *edge.Call) error {
 
 // decide waits for the decisions, but no longer than the caller does, whose time began with the request. After
 // errTimeUp what is to be kept is judged all the same, and its decision follows as an event.
-func (g *Handlers) decide(c *edge.Call, meta ticketing.Meta, r *request) ([]ticketing.Verdict, error) {
+func (g *Handlers) decide(c *edge.Call, meta domain.Meta, r *request) ([]domain.Verdict, error) {
 	if r.deadline.IsZero() {
 		return g.Services.Moderation.Judge(c.Context(), meta, r.texts)
 	}
 	ctx, cancel := context.WithDeadline(context.WithoutCancel(c.Context()), r.deadline.Add(afterwards))
-	var all []ticketing.Verdict
+	var all []domain.Verdict
 	done := make(chan error, 1)
 	go func() {
 		defer cancel()
@@ -128,7 +128,7 @@ func (g *Handlers) owe(r *request, extra int, finish func() error) bool {
 	go func() {
 		defer g.owed.Add(-size)
 		// A caller without valid credentials must not be able to fill the log.
-		if err := finish(); err != nil && ticketing.KindOf(err) != ticketing.Unauthorized {
+		if err := finish(); err != nil && domain.KindOf(err) != domain.Unauthorized {
 			first := &r.texts[0].Text
 			g.Log.Warn("texts whose time was up may not be judged; their program has to send them again",
 				"space", first.Space, "texts", len(r.texts), "first", first.Key, "error", err)

@@ -6,42 +6,42 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"ticketing"
 	"ticketing/api"
+	"ticketing/domain"
 	"ticketing/gateway/edge"
 	"ticketing/gateway/web"
 )
 
 // verdict tells a decision in the words of the caller.
-func (g *Handlers) verdict(d *ticketing.Verdict, in *ticketing.JudgeText) api.Verdict {
+func (g *Handlers) verdict(d *domain.Verdict, in *domain.JudgeText) api.Verdict {
 	if d.Conflict {
 		return failed(revisionReused(d))
 	}
 	v := api.Verdict{Action: d.Action.String(), Reason: g.translate(d.Reason, in.Locale), Decision: d.Decision,
 		Labels: make([]api.VerdictLabel, 0, len(d.Labels)), Superseded: d.Superseded}
 	for _, l := range d.Labels {
-		v.Labels = append(v.Labels, api.VerdictLabel{Name: l.Name, Score: float64(l.Score) / ticketing.FullScore})
+		v.Labels = append(v.Labels, api.VerdictLabel{Name: l.Name, Score: float64(l.Score) / domain.FullScore})
 	}
 	if d.Human {
 		v.By = "moderator"
 	}
-	if in.Keep && d.Action == ticketing.ActionReject && !d.Superseded {
-		v.Appeal = g.Home() + ticketing.AppealPath(g.Keys.Secret(), d.Decision)
+	if in.Keep && d.Action == domain.ActionReject && !d.Superseded {
+		v.Appeal = g.Home() + domain.AppealPath(g.Keys.Secret(), d.Decision)
 	}
 	return v
 }
 
-func revisionReused(d *ticketing.Verdict) error {
-	return ticketing.CodeRevisionReused.Errorf("%s", d.Reason)
+func revisionReused(d *domain.Verdict) error {
+	return domain.CodeRevisionReused.Errorf("%s", d.Reason)
 }
 
 // failed stands for an item of a batch that has no verdict. Clients that do not know the error field hold the item.
 func failed(err error) api.Verdict {
-	kind, code := ticketing.KindOf(err), ticketing.CodeInvalidRequest
-	if kind == ticketing.Reused {
-		code = ticketing.CodeRevisionReused
+	kind, code := domain.KindOf(err), domain.CodeInvalidRequest
+	if kind == domain.Reused {
+		code = domain.CodeRevisionReused
 	}
-	return api.Verdict{Action: ticketing.ActionHold.String(),
+	return api.Verdict{Action: domain.ActionHold.String(),
 		Error: &api.ItemError{Status: edge.StatusFor(kind), Code: code, Detail: edge.Sentence(err)}}
 }
 
@@ -56,7 +56,7 @@ func (g *Handlers) translate(reason, tag string) string {
 
 // withHits adds hits and places to the verdicts. That can mean loading a word list, so the verdicts are returned
 // without them if the request's deadline comes first. The list is then ready for a later request.
-func (g *Handlers) withHits(c *edge.Call, r *request, decided []ticketing.Verdict, out []api.Verdict) []api.Verdict {
+func (g *Handlers) withHits(c *edge.Call, r *request, decided []domain.Verdict, out []api.Verdict) []api.Verdict {
 	mark := func(ctx context.Context, out []api.Verdict) []api.Verdict {
 		for i := range out {
 			if listed, _ := g.Looked(ctx, decided[i].Objectors); len(listed) > 0 { // better no places than no verdict
@@ -66,7 +66,7 @@ func (g *Handlers) withHits(c *edge.Call, r *request, decided []ticketing.Verdic
 		}
 		return out
 	}
-	objected := slices.ContainsFunc(decided, func(d ticketing.Verdict) bool { return len(d.Objectors) > 0 })
+	objected := slices.ContainsFunc(decided, func(d domain.Verdict) bool { return len(d.Objectors) > 0 })
 	if r.deadline.IsZero() || !objected {
 		return mark(c.Context(), out)
 	}

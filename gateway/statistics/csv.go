@@ -7,8 +7,8 @@ import (
 	"strconv"
 	"time"
 
-	"ticketing"
 	"ticketing/api"
+	"ticketing/domain"
 	"ticketing/gateway/edge"
 	"ticketing/internal/textfile"
 )
@@ -51,7 +51,7 @@ var typeCSV = []byte("text/csv; charset=utf-8")
 func sendCSV(c *edge.Call, name string, rows [][]string) error {
 	var b bytes.Buffer
 	if err := csv.NewWriter(&b).WriteAll(rows); err != nil {
-		return ticketing.Wrap("gateway.sendCSV", err)
+		return domain.Wrap("gateway.sendCSV", err)
 	}
 	c.Send(http.StatusOK, b.Bytes())
 	c.SetContentTypeBytes(typeCSV)

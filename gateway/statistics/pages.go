@@ -5,8 +5,8 @@ import (
 	"strconv"
 	"time"
 
-	"ticketing"
 	"ticketing/api"
+	"ticketing/domain"
 	"ticketing/gateway/edge"
 	"ticketing/gateway/web"
 )
@@ -67,7 +67,7 @@ func (g *Handlers) Page(c *edge.Call) error {
 		return err
 	}
 	v := view{Statistics: s, Charts: charts(&s)}
-	sums := map[ticketing.ID]api.Moderator{}
+	sums := map[domain.ID]api.Moderator{}
 	for i := len(s.Periods) - 1; i >= 0; i-- {
 		p := &s.Periods[i]
 		v.Rows = append(v.Rows, row{p, lengthText(p.HalfWithin)})

@@ -6,8 +6,8 @@ import (
 	"slices"
 	"time"
 
-	"ticketing"
 	"ticketing/api"
+	"ticketing/domain"
 	"ticketing/gateway/edge"
 )
 
@@ -38,8 +38,8 @@ func begins(by string, now time.Time) (at []time.Time) {
 }
 
 // summed adds the days of each period up.
-func summed(found []ticketing.Figures, at []time.Time) []ticketing.Figures {
-	out := make([]ticketing.Figures, len(at)-1)
+func summed(found []domain.Figures, at []time.Time) []domain.Figures {
+	out := make([]domain.Figures, len(at)-1)
 	for i := range out {
 		out[i].From = at[i]
 		for len(found) > 0 && found[0].From.Before(at[i+1]) {
@@ -59,7 +59,7 @@ func (g *Handlers) read(c *edge.Call) (out api.Statistics, err error) {
 		return out, err
 	}
 	if out.By = cmp.Or(out.By, byDay); out.By != byDay && out.By != byWeek {
-		return out, ticketing.InvalidField("by", "Give by=day or by=week.")
+		return out, domain.InvalidField("by", "Give by=day or by=week.")
 	}
 	if err := c.AwaitPosition(); err != nil {
 		return out, err
@@ -67,7 +67,7 @@ func (g *Handlers) read(c *edge.Call) (out api.Statistics, err error) {
 	at := begins(out.By, c.At)
 	found, err := g.Services.Query.StatisticsIn(c.Context(), c.Slug(), at[0])
 	if err != nil {
-		return out, ticketing.Wrap(op, err)
+		return out, domain.Wrap(op, err)
 	}
 	out.Waiting = found.Waiting
 	var waiting uint64
@@ -85,7 +85,7 @@ func (g *Handlers) read(c *edge.Call) (out api.Statistics, err error) {
 	return out, nil
 }
 
-func (g *Handlers) periodOf(c *edge.Call, f *ticketing.Figures) api.Period {
+func (g *Handlers) periodOf(c *edge.Call, f *domain.Figures) api.Period {
 	p := api.Period{From: f.From, Posts: f.Posts, Comments: f.Comments, Rejected: f.Rejected, Held: f.Held,
 		Reports: f.Reports, Appeals: f.Appeals, AppealsDecided: f.Reviewed, AppealsWon: f.Won, Moderators: []api.Moderator{}}
 	if step, ok := f.Half(); ok {
@@ -108,10 +108,10 @@ func sortModerators(all []api.Moderator) {
 }
 
 // nameOf is what somebody is called who may have no account any more.
-func (g *Handlers) nameOf(c *edge.Call, id ticketing.ID) string {
+func (g *Handlers) nameOf(c *edge.Call, id domain.ID) string {
 	u, err := g.Services.Query.User(c.Context(), id)
 	if err != nil {
-		return ticketing.RemovedName
+		return domain.RemovedName
 	}
 	return u.Name
 }
@@ -134,5 +134,5 @@ func (g *Handlers) Get(c *edge.Call) error {
 	case "moderators.csv":
 		return sendCSV(c, "moderators", moderatorRows(&s))
 	}
-	return ticketing.InvalidField("format", "The formats are json, csv and moderators.csv.")
+	return domain.InvalidField("format", "The formats are json, csv and moderators.csv.")
 }

@@ -4,7 +4,7 @@ import (
 	"testing"
 	"time"
 
-	"ticketing"
+	"ticketing/domain"
 )
 
 // Weeks begin on Monday, and the last period is the one in which now is.
@@ -29,9 +29,9 @@ func TestPeriods(t *testing.T) {
 // Each day is in one period, also the first and the last of it; what was before is in none.
 func TestSums(t *testing.T) {
 	at := begins(byWeek, time.Date(2026, 12, 23, 0, 0, 0, 0, time.UTC))
-	var found []ticketing.Figures
+	var found []domain.Figures
 	for d := at[0].Add(-3 * day); d.Before(at[len(at)-1]); d = d.Add(day) {
-		found = append(found, ticketing.Figures{From: d, Posts: 1})
+		found = append(found, domain.Figures{From: d, Posts: 1})
 	}
 	for _, f := range summed(found, at) {
 		if f.Posts != 7 {

@@ -4,8 +4,8 @@ import (
 	"net/http"
 	"slices"
 
-	"ticketing"
 	"ticketing/api"
+	"ticketing/domain"
 	"ticketing/gateway/edge"
 	"ticketing/gateway/web"
 )
@@ -15,9 +15,9 @@ const maxBulk = 100
 
 // each changes many tickets side by side, and returns what went wrong with each. Every change is a command of its own, whose id follows from the
 // request's: a request that is sent again means the same changes.
-func (g *Handlers) each(c *edge.Call, ids []ticketing.ID, change func(ticketing.Meta, ticketing.ID) (ticketing.TicketChange, error)) ([]error, error) {
+func (g *Handlers) each(c *edge.Call, ids []domain.ID, change func(domain.Meta, domain.ID) (domain.TicketChange, error)) ([]error, error) {
 	if len(ids) == 0 || len(ids) > maxBulk {
-		return nil, ticketing.InvalidField("ids", "Name 1 to %d tickets.", maxBulk)
+		return nil, domain.InvalidField("ids", "Name 1 to %d tickets.", maxBulk)
 	}
 	meta, err := c.Meta()
 	if err != nil {
@@ -25,7 +25,7 @@ func (g *Handlers) each(c *edge.Call, ids []ticketing.ID, change func(ticketing.
 	}
 	c.Context() // made once, before all use it
 	errs := g.SideBySide(len(ids), func(i int) error {
-		one := ticketing.Meta{ID: ticketing.DerivedCommandID("bulk", meta.ID[:], ids[i][:]), Body: meta.Body, At: meta.At}
+		one := domain.Meta{ID: domain.DerivedCommandID("bulk", meta.ID[:], ids[i][:]), Body: meta.Body, At: meta.At}
 		changed, err := change(one, ids[i])
 		if err == nil && c.Route.Page {
 			c.Show(changed.Position)
@@ -33,7 +33,7 @@ func (g *Handlers) each(c *edge.Call, ids []ticketing.ID, change func(ticketing.
 		return err
 	})
 	for _, err := range errs {
-		if ticketing.KindOf(err) == ticketing.Reused { // the key was another request's: that is no matter of one ticket
+		if domain.KindOf(err) == domain.Reused { // the key was another request's: that is no matter of one ticket
 			return nil, err
 		}
 	}
@@ -41,51 +41,51 @@ func (g *Handlers) each(c *edge.Call, ids []ticketing.ID, change func(ticketing.
 }
 
 // moderated reads a ticket of a space that the caller moderates, and who they are there. Any other is NotFound.
-func (g *Handlers) moderated(c *edge.Call, id ticketing.ID) (t ticketing.Ticket, by ticketing.Principal, err error) {
+func (g *Handlers) moderated(c *edge.Call, id domain.ID) (t domain.Ticket, by domain.Principal, err error) {
 	if t, err = g.Services.Tickets.Ticket(c.Context(), id); err != nil {
 		return t, by, err
 	}
 	who, err := c.In(t.Space)
-	if ticketing.KindOf(err) == ticketing.Unavailable {
+	if domain.KindOf(err) == domain.Unavailable {
 		return t, by, err
 	}
 	if err != nil || !who.Roles.Moderates() || !t.VisibleTo(who.Principal()) {
-		return t, by, ticketing.Errorf(ticketing.NotFound, "There is no such ticket.")
+		return t, by, domain.Errorf(domain.NotFound, "There is no such ticket.")
 	}
 	return t, who.Principal(), nil
 }
 
 // decideEach decides many tickets alike. shown is the form under what was decided about, if it was a page that showed it.
-func (g *Handlers) decideEach(c *edge.Call, shown *edge.Form, ids []ticketing.ID, outcome, note string) ([]error, error) {
+func (g *Handlers) decideEach(c *edge.Call, shown *edge.Form, ids []domain.ID, outcome, note string) ([]error, error) {
 	if err := checkDecision(outcome, note); err != nil {
 		return nil, err
 	}
-	return g.each(c, ids, func(m ticketing.Meta, id ticketing.ID) (ticketing.TicketChange, error) {
+	return g.each(c, ids, func(m domain.Meta, id domain.ID) (domain.TicketChange, error) {
 		_, by, err := g.moderated(c, id)
 		if err != nil {
-			return ticketing.TicketChange{}, err
+			return domain.TicketChange{}, err
 		}
 		if err := g.unread(c, shown.Get("revision."+id.String()), id); err != nil {
-			return ticketing.TicketChange{}, err
+			return domain.TicketChange{}, err
 		}
-		return g.Services.Tickets.DecideTicket(c.Context(), ticketing.DecideTicket{
-			Meta: m, By: by, ID: id, Outcome: outcome, Note: note, IfMatch: ticketing.AnyMatch,
+		return g.Services.Tickets.DecideTicket(c.Context(), domain.DecideTicket{
+			Meta: m, By: by, ID: id, Outcome: outcome, Note: note, IfMatch: domain.AnyMatch,
 		})
 	})
 }
 
 func (g *Handlers) DecideTickets(c *edge.Call) error {
 	var in struct {
-		IDs     []ticketing.ID `json:"ids"`
-		Outcome string         `json:"outcome"`
-		Note    string         `json:"note"`
+		IDs     []domain.ID `json:"ids"`
+		Outcome string      `json:"outcome"`
+		Note    string      `json:"note"`
 	}
 	if err := c.JSON(&in); err != nil {
 		return err
 	}
 	errs, err := g.decideEach(c, &edge.Form{}, in.IDs, in.Outcome, in.Note)
 	if err != nil {
-		return ticketing.Wrap("gateway.decideTickets", err)
+		return domain.Wrap("gateway.decideTickets", err)
 	}
 	out := struct {
 		Items   []api.Decided `json:"items"`
@@ -118,14 +118,14 @@ type bulkView struct {
 	Note    string         // what the form holds
 	Tickets []chosenTicket // to decide
 	Left    []chosenTicket // left out, or not changed
-	Done    []ticketing.ID // changed now
+	Done    []domain.ID    // changed now
 }
 
 // chosen reads a ticket with what it is about, and says why it cannot be decided with others.
-func (g *Handlers) chosen(c *edge.Call, id ticketing.ID) chosenTicket {
+func (g *Handlers) chosen(c *edge.Call, id domain.ID) chosenTicket {
 	t, _, err := g.moderated(c, id)
 	if err != nil {
-		return chosenTicket{queueTicket: queueTicket{Ticket: ticketing.Ticket{ID: id}, Title: "Ticket"}, Why: edge.Sentence(err)}
+		return chosenTicket{queueTicket: queueTicket{Ticket: domain.Ticket{ID: id}, Title: "Ticket"}, Why: edge.Sentence(err)}
 	}
 	out := chosenTicket{queueTicket: g.inQueue(c, &t)}
 	if !t.Subject.IsZero() {
@@ -134,10 +134,10 @@ func (g *Handlers) chosen(c *edge.Call, id ticketing.ID) chosenTicket {
 	switch {
 	case err != nil:
 		out.Why = edge.Sentence(err)
-	case t.State != ticketing.TicketOpen:
+	case t.State != domain.TicketOpen:
 		out.Why = "It is already closed."
 	case out.Busy && !out.Mine:
-		out.Why = ticketing.Isolated(t.ClaimedBy.Name) + " is working on it."
+		out.Why = domain.Isolated(t.ClaimedBy.Name) + " is working on it."
 	case t.Subject.IsZero():
 		out.Why = "It is not about a post or comment. Open it to answer it."
 	case out.Item == nil:
@@ -147,7 +147,7 @@ func (g *Handlers) chosen(c *edge.Call, id ticketing.ID) chosenTicket {
 }
 
 // choose reads the tickets that a page's form names.
-func (g *Handlers) choose(c *edge.Call, ids []ticketing.ID) []chosenTicket {
+func (g *Handlers) choose(c *edge.Call, ids []domain.ID) []chosenTicket {
 	all := make([]chosenTicket, len(ids))
 	c.Context() // made once, before all use it
 	g.SideBySide(len(ids), func(i int) error {
@@ -157,14 +157,14 @@ func (g *Handlers) choose(c *edge.Call, ids []ticketing.ID) []chosenTicket {
 	return all
 }
 
-func parseIDs[T string | []byte](values []T) ([]ticketing.ID, error) {
+func parseIDs[T string | []byte](values []T) ([]domain.ID, error) {
 	if len(values) > maxBulk {
-		return nil, ticketing.Errorf(ticketing.Invalid, "Choose at most %d tickets at once.", maxBulk)
+		return nil, domain.Errorf(domain.Invalid, "Choose at most %d tickets at once.", maxBulk)
 	}
-	ids := make([]ticketing.ID, len(values))
+	ids := make([]domain.ID, len(values))
 	for i, v := range values {
 		var err error
-		if ids[i], err = ticketing.ParseID(string(v)); err != nil {
+		if ids[i], err = domain.ParseID(string(v)); err != nil {
 			return nil, edge.NotFound()
 		}
 	}
@@ -184,8 +184,8 @@ func (g *Handlers) BulkPage(c *edge.Call) error {
 	return g.showBulk(c, http.StatusOK, &bulkView{Outcome: outcome}, ids, nil)
 }
 
-func (g *Handlers) showBulk(c *edge.Call, status int, out *bulkView, ids []ticketing.ID, f *web.Faults) error {
-	if out.Outcome != ticketing.OutcomeApprove && out.Outcome != ticketing.OutcomeReject {
+func (g *Handlers) showBulk(c *edge.Call, status int, out *bulkView, ids []domain.ID, f *web.Faults) error {
+	if out.Outcome != domain.OutcomeApprove && out.Outcome != domain.OutcomeReject {
 		return edge.NotFound()
 	}
 	for _, t := range g.choose(c, ids) {
@@ -206,7 +206,7 @@ func (g *Handlers) renderBulk(c *edge.Call, status int, out *bulkView, f *web.Fa
 }
 
 // ticked reads a form with the ids of tickets.
-func ticked(c *edge.Call) (f *edge.Form, ids []ticketing.ID, err error) {
+func ticked(c *edge.Call) (f *edge.Form, ids []domain.ID, err error) {
 	if f, err = c.Form(); err == nil {
 		ids, err = parseIDs(f.Values["id"])
 	}
@@ -233,7 +233,7 @@ func (g *Handlers) UndoAllForm(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	errs, err := g.each(c, ids, func(m ticketing.Meta, id ticketing.ID) (ticketing.TicketChange, error) { return g.undo(c, m, id) })
+	errs, err := g.each(c, ids, func(m domain.Meta, id domain.ID) (domain.TicketChange, error) { return g.undo(c, m, id) })
 	if err != nil {
 		return err
 	}
@@ -241,7 +241,7 @@ func (g *Handlers) UndoAllForm(c *edge.Call) error {
 }
 
 // showChanged leads back to the queue, which says what was done. If some tickets were not changed, it shows them with the reason.
-func (g *Handlers) showChanged(c *edge.Call, out *bulkView, ids []ticketing.ID, errs []error) error {
+func (g *Handlers) showChanged(c *edge.Call, out *bulkView, ids []domain.ID, errs []error) error {
 	if !slices.ContainsFunc(errs, func(err error) bool { return err != nil }) {
 		if out.Outcome == "" {
 			return web.SeeNotice(c, "/queue?mine=1", "undone-all")
@@ -252,7 +252,7 @@ func (g *Handlers) showChanged(c *edge.Call, out *bulkView, ids []ticketing.ID, 
 		}
 		return web.SeeNotice(c, "/queue"+f.Query(), web.Decided(out.Outcome, ids))
 	}
-	var failed []ticketing.ID
+	var failed []domain.ID
 	var whys []string
 	for i, err := range errs {
 		if err == nil {

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"ticketing"
+	"ticketing/domain"
 )
 
 // sayOnce blanks the reasons that the review page would repeat. A hold's reason is in the ticket, its timeline, the
@@ -19,7 +19,7 @@ func (v *reviewView) sayOnce() {
 		said[*reason] = true
 	}
 	for i := range v.Timeline {
-		if e := &v.Timeline[i]; e.Kind == ticketing.EntryOpened && v.Kind == ticketing.TicketHeld {
+		if e := &v.Timeline[i]; e.Kind == domain.EntryOpened && v.Kind == domain.TicketHeld {
 			said[e.Text], e.Text = true, "" // Reasons shows it above the item
 		}
 	}
@@ -47,13 +47,13 @@ var labelNames = map[string]string{
 }
 
 // Labels returns the labels that a rule was sure of or acted on, the highest score first.
-func (*reviewView) Labels(o ticketing.RuleOutcome) (all []labelView) {
+func (*reviewView) Labels(o domain.RuleOutcome) (all []labelView) {
 	sure := o.Sure()
 	for i, label := range o.Labels {
 		view, decisive := labelView{Name: cmp.Or(labelNames[label], strings.ReplaceAll(label, "_", " "))}, false
 		if len(o.LabelScores) == len(o.Labels) {
-			view.Percent = int(o.LabelScores[i]) * 100 / ticketing.FullScore
-			decisive = o.Action >= ticketing.ActionFlag && o.LabelScores[i] >= o.Score
+			view.Percent = int(o.LabelScores[i]) * 100 / domain.FullScore
+			decisive = o.Action >= domain.ActionFlag && o.LabelScores[i] >= o.Score
 		}
 		if decisive || slices.Contains(sure, label) {
 			all = append(all, view)

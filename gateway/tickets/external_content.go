@@ -3,12 +3,12 @@ package tickets
 import (
 	"slices"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/gateway/edge"
 )
 
 // outside shows a text of another system: whole, as the rules saw it, or its beginning if that is no longer kept.
-func (g *Handlers) outside(c *edge.Call, t *ticketing.Ticket) (*subjectView, error) {
+func (g *Handlers) outside(c *edge.Call, t *domain.Ticket) (*subjectView, error) {
 	m := t.Outside.Comment(t)
 	if m.Deleted {
 		return nil, nil
@@ -17,7 +17,7 @@ func (g *Handlers) outside(c *edge.Call, t *ticketing.Ticket) (*subjectView, err
 		Content: m.Content, Outside: true}
 	decided, err := g.Services.Moderation.Decisions(c.Context(), t.Author, t.Subject)
 	if err != nil {
-		return nil, ticketing.Wrap("gateway.outside", err)
+		return nil, domain.Wrap("gateway.outside", err)
 	}
 	seen, err := g.revision(c, t.Rev, decided)
 	if err != nil {
@@ -33,10 +33,10 @@ func (g *Handlers) outside(c *edge.Call, t *ticketing.Ticket) (*subjectView, err
 const earlierMost = 10
 
 // earlier returns the newest texts of the same author that people had to look at.
-func (g *Handlers) earlier(c *edge.Call, t *ticketing.Ticket) ([]ticketing.Ticket, error) {
-	filter := ticketing.TicketFilter{Author: t.Author, Spaces: []string{t.Space}}
-	found, err := g.Services.Query.Tickets(c.Context(), filter, ticketing.Page{Limit: earlierMost})
-	return slices.DeleteFunc(found.Tickets, func(other ticketing.Ticket) bool {
+func (g *Handlers) earlier(c *edge.Call, t *domain.Ticket) ([]domain.Ticket, error) {
+	filter := domain.TicketFilter{Author: t.Author, Spaces: []string{t.Space}}
+	found, err := g.Services.Query.Tickets(c.Context(), filter, domain.Page{Limit: earlierMost})
+	return slices.DeleteFunc(found.Tickets, func(other domain.Ticket) bool {
 		return other.ID == t.ID || other.Outside == nil || other.Outside.Text == ""
-	}), ticketing.Wrap("gateway.earlier", err)
+	}), domain.Wrap("gateway.earlier", err)
 }

@@ -1,13 +1,13 @@
 package tickets
 
 import (
-	"ticketing"
 	"ticketing/api"
+	"ticketing/domain"
 	"ticketing/gateway/edge"
 )
 
 // nameTicket puts names beside the ids that a ticket shows.
-func nameTicket(t *api.Ticket, called func(ticketing.ID) string) {
+func nameTicket(t *api.Ticket, called func(domain.ID) string) {
 	t.AuthorName, t.OpenerName, t.DecidedByName = called(t.Author), called(t.Opener), called(t.DecidedBy)
 	for _, id := range t.Reporters {
 		t.ReporterNames = append(t.ReporterNames, called(id))
@@ -15,7 +15,7 @@ func nameTicket(t *api.Ticket, called func(ticketing.ID) string) {
 }
 
 // nameCase does the same for all that belongs to a ticket.
-func nameCase(out *api.Case, called func(ticketing.ID) string) {
+func nameCase(out *api.Case, called func(domain.ID) string) {
 	nameTicket(&out.Ticket, called)
 	for i := range out.Decisions {
 		edge.NameDecision(&out.Decisions[i], called)
@@ -25,7 +25,7 @@ func nameCase(out *api.Case, called func(ticketing.ID) string) {
 	}
 }
 
-func nameHistory(h *api.History, called func(ticketing.ID) string) {
+func nameHistory(h *api.History, called func(domain.ID) string) {
 	h.Name = called(h.Author)
 	for _, p := range h.Recent {
 		if p.Decision != nil {

@@ -6,8 +6,8 @@ import (
 	"net/url"
 	"time"
 
-	"ticketing"
 	"ticketing/api"
+	"ticketing/domain"
 	"ticketing/gateway/edge"
 	"ticketing/gateway/web"
 )
@@ -19,7 +19,7 @@ const (
 
 // queueTicket is a ticket in the list.
 type queueTicket struct {
-	ticketing.Ticket
+	domain.Ticket
 	Title  string
 	Here   bool   // the one that is shown beside the list
 	Busy   bool   // somebody has claimed it
@@ -32,7 +32,7 @@ type queueTicket struct {
 type queueView struct {
 	Filter  web.QueueFilter
 	Tickets []queueTicket
-	Totals  ticketing.Totals
+	Totals  domain.Totals
 	Spaces  []queueSpace // to switch between; nil if there is only one
 	One     *reviewView
 	Wisher  *api.Person     // who asks for another name by that ticket
@@ -42,19 +42,19 @@ type queueView struct {
 // reviewView is one ticket with everything that helps to decide it.
 type reviewView struct {
 	queueTicket
-	Timeline  []ticketing.TicketEntry
-	Reasons   []ticketing.TicketEntry // what those say who opened it or joined in
+	Timeline  []domain.TicketEntry
+	Reasons   []domain.TicketEntry // what those say who opened it or joined in
 	Item      *subjectView
-	Thread    *ticketing.Post    // where a comment stands
-	Parent    *ticketing.Comment // what it answers
-	Reported  *ticketing.Item    // what was reported, if its author has changed it since
-	Taken     *takenView         // what a person took down before this
+	Thread    *domain.Post    // where a comment stands
+	Parent    *domain.Comment // what it answers
+	Reported  *domain.Item    // what was reported, if its author has changed it since
+	Taken     *takenView      // what a person took down before this
 	ItemTitle []web.Piece
 	ItemText  []web.Piece
-	Decisions []ticketing.Decision
-	History   *ticketing.AuthorItems
-	Earlier   []ticketing.Ticket // about other texts of an author who has no account here
-	Record    ticketing.AuthorRecord
+	Decisions []domain.Decision
+	History   *domain.AuthorItems
+	Earlier   []domain.Ticket // about other texts of an author who has no account here
+	Record    domain.AuthorRecord
 	Next      string // where a decision leads
 	Note      string // what the form of the decision holds
 	Said      string // and that of a note or an answer
@@ -67,7 +67,7 @@ type reviewView struct {
 func (g *Handlers) queue(c *edge.Call, open *reviewView) (out queueView, err error) {
 	const op = "gateway.queue"
 	out.One = open
-	var filter ticketing.TicketFilter
+	var filter domain.TicketFilter
 	if out.Filter, filter, err = g.queueFilter(c); err != nil {
 		return out, err
 	}
@@ -84,7 +84,7 @@ func (g *Handlers) queue(c *edge.Call, open *reviewView) (out queueView, err err
 	}
 	found, err := g.Services.Query.Tickets(c.Context(), filter, page)
 	if err != nil {
-		return out, ticketing.Wrap(op, err)
+		return out, domain.Wrap(op, err)
 	}
 	for i := range found.Tickets {
 		t := g.inQueue(c, &found.Tickets[i])
@@ -107,13 +107,13 @@ func (g *Handlers) queue(c *edge.Call, open *reviewView) (out queueView, err err
 		return out, err
 	}
 	out.Totals, err = c.TotalsIn(edge.Reach{All: filter.Spaces == nil, Spaces: filter.Spaces})
-	return out, ticketing.Wrap(op, err)
+	return out, domain.Wrap(op, err)
 }
 
 // queueFilter reads which tickets a page of the queue is about.
-func (g *Handlers) queueFilter(c *edge.Call) (web.QueueFilter, ticketing.TicketFilter, error) {
+func (g *Handlers) queueFilter(c *edge.Call) (web.QueueFilter, domain.TicketFilter, error) {
 	if err := c.AwaitPosition(); err != nil {
-		return web.QueueFilter{}, ticketing.TicketFilter{}, err
+		return web.QueueFilter{}, domain.TicketFilter{}, err
 	}
 	f, filter, err := g.FilterOf(c)
 	if err != nil {
@@ -121,7 +121,7 @@ func (g *Handlers) queueFilter(c *edge.Call) (web.QueueFilter, ticketing.TicketF
 	}
 	moderated, err := c.Narrowed(edge.Moderator)
 	if filter.Spaces = moderated.Spaces; err == nil && !moderated.Any() {
-		err = ticketing.Errorf(ticketing.Forbidden, "")
+		err = domain.Errorf(domain.Forbidden, "")
 	}
 	if f.Mine {
 		filter.Claimant, filter.At = c.Who.User, c.At
@@ -130,17 +130,17 @@ func (g *Handlers) queueFilter(c *edge.Call) (web.QueueFilter, ticketing.TicketF
 }
 
 // above returns the place some tickets before another one; the zero place if the list begins there.
-func (g *Handlers) above(c *edge.Call, f ticketing.TicketFilter, at ticketing.TicketPlace) (ticketing.TicketPlace, error) {
+func (g *Handlers) above(c *edge.Call, f domain.TicketFilter, at domain.TicketPlace) (domain.TicketPlace, error) {
 	f.From, f.Oldest = at, false
-	before, err := g.Services.Query.Tickets(c.Context(), f, ticketing.Page{Limit: queueBefore + 1})
+	before, err := g.Services.Query.Tickets(c.Context(), f, domain.Page{Limit: queueBefore + 1})
 	if err != nil || before.Next == "" {
-		return ticketing.TicketPlace{}, ticketing.Wrap("gateway.above", err)
+		return domain.TicketPlace{}, domain.Wrap("gateway.above", err)
 	}
 	return before.Tickets[len(before.Tickets)-1].Place(), nil
 }
 
 // nameOf returns the name of an account as this node knows it, "" for nobody's.
-func (g *Handlers) nameOf(c *edge.Call, id ticketing.ID) string {
+func (g *Handlers) nameOf(c *edge.Call, id domain.ID) string {
 	if id.IsZero() {
 		return ""
 	}
@@ -151,7 +151,7 @@ func (g *Handlers) nameOf(c *edge.Call, id ticketing.ID) string {
 	return u.Name
 }
 
-func (g *Handlers) inQueue(c *edge.Call, t *ticketing.Ticket) queueTicket {
+func (g *Handlers) inQueue(c *edge.Call, t *domain.Ticket) queueTicket {
 	busy := t.Claimed(c.At)
 	return queueTicket{Ticket: *t, Title: web.TicketTitle(t), Busy: busy, Mine: busy && t.ClaimedBy.ID == c.Who.User}
 }
@@ -181,18 +181,18 @@ func (g *Handlers) NextTicket(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	var behind ticketing.TicketPlace
+	var behind domain.TicketPlace
 	if !after.IsZero() {
 		t, err := g.Services.Tickets.Ticket(c.Context(), after)
-		if err != nil && ticketing.KindOf(err) != ticketing.NotFound {
-			return ticketing.Wrap("gateway.nextTicket", err)
+		if err != nil && domain.KindOf(err) != domain.NotFound {
+			return domain.Wrap("gateway.nextTicket", err)
 		}
 		behind = t.Place()
 	}
-	for _, filter.From = range []ticketing.TicketPlace{behind, {}} {
-		found, err := g.Services.Query.Tickets(c.Context(), filter, ticketing.Page{Limit: queueLength})
+	for _, filter.From = range []domain.TicketPlace{behind, {}} {
+		found, err := g.Services.Query.Tickets(c.Context(), filter, domain.Page{Limit: queueLength})
 		if err != nil {
-			return ticketing.Wrap("gateway.nextTicket", err)
+			return domain.Wrap("gateway.nextTicket", err)
 		}
 		for i := range found.Tickets {
 			if t := g.inQueue(c, &found.Tickets[i]); t.ID != after && (t.Mine || !t.Busy) {
@@ -226,8 +226,8 @@ func (g *Handlers) showReview(c *edge.Call, status int, sent *edge.Form, f *web.
 }
 
 // wisher returns who asks for another name by a ticket, if whoever looks can settle that.
-func (g *Handlers) wisher(c *edge.Call, t *ticketing.Ticket) *api.Person {
-	if t.Kind != ticketing.TicketSupport || !c.Self().Roles.Moderates() {
+func (g *Handlers) wisher(c *edge.Call, t *domain.Ticket) *api.Person {
+	if t.Kind != domain.TicketSupport || !c.Self().Roles.Moderates() {
 		return nil
 	}
 	u, err := g.Services.Query.User(c.Context(), t.Opener)
@@ -247,9 +247,9 @@ func (g *Handlers) review(c *edge.Call) (*reviewView, error) {
 	t := &tc.Ticket
 	out := &reviewView{queueTicket: g.inQueue(c, t), Timeline: tc.Timeline}
 	out.Undo = t.Undoable(c.Who.Principal(), c.At)
-	out.Talks = t.Kind == ticketing.TicketSupport || t.Kind == ticketing.TicketAppeal && t.Outside == nil
+	out.Talks = t.Kind == domain.TicketSupport || t.Kind == domain.TicketAppeal && t.Outside == nil
 	for _, e := range tc.Timeline {
-		if (e.Kind == ticketing.EntryOpened || e.Kind == ticketing.EntryJoined) && e.Text != "" {
+		if (e.Kind == domain.EntryOpened || e.Kind == domain.EntryJoined) && e.Text != "" {
 			out.Reasons = append(out.Reasons, e)
 		}
 	}
@@ -264,10 +264,10 @@ func (g *Handlers) review(c *edge.Call) (*reviewView, error) {
 		return nil, err
 	}
 	if out.Decisions, err = g.Services.Moderation.Decisions(c.Context(), t.Author, t.Subject); err != nil {
-		return nil, ticketing.Wrap(op, err)
+		return nil, domain.Wrap(op, err)
 	}
 	if err := g.aboutAuthor(c, t, out); err != nil {
-		return nil, ticketing.Wrap(op, err)
+		return nil, domain.Wrap(op, err)
 	}
 	if out.Item == nil {
 		return out, nil
@@ -281,13 +281,13 @@ func (g *Handlers) review(c *edge.Call) (*reviewView, error) {
 	if err := g.surroundings(c, t, out); err != nil {
 		return nil, err
 	}
-	var said []ticketing.Objector
+	var said []domain.Objector
 	for i := range out.Decisions {
 		said = append(said, out.Decisions[i].Verdict().Objectors...)
 	}
 	listed, err := g.Looked(c.Context(), said)
 	if err != nil {
-		return nil, ticketing.Wrap(op, err)
+		return nil, domain.Wrap(op, err)
 	}
 	listed = append(listed, web.QuotedWords(out.Decisions))
 	out.ItemTitle, out.ItemText = web.Marked(out.Item.Title, listed...), web.Marked(out.Item.Text, listed...)
@@ -295,7 +295,7 @@ func (g *Handlers) review(c *edge.Call) (*reviewView, error) {
 }
 
 // aboutAuthor reads what is known of an item's author in its space.
-func (g *Handlers) aboutAuthor(c *edge.Call, t *ticketing.Ticket, out *reviewView) (err error) {
+func (g *Handlers) aboutAuthor(c *edge.Call, t *domain.Ticket, out *reviewView) (err error) {
 	if out.Record, err = g.Services.Moderation.RecordIn(c.Context(), t.Space, t.Author, nil); err != nil {
 		return err
 	}
@@ -309,12 +309,12 @@ func (g *Handlers) aboutAuthor(c *edge.Call, t *ticketing.Ticket, out *reviewVie
 }
 
 // barred says why whoever looks may not decide about a ticket, so that they do not write a message in vain.
-func (g *Handlers) barred(c *edge.Call, t *ticketing.Ticket) (why string, err error) {
-	var origin ticketing.Ticket
+func (g *Handlers) barred(c *edge.Call, t *domain.Ticket) (why string, err error) {
+	var origin domain.Ticket
 	if !t.Origin.IsZero() {
 		if origin, err = g.Services.Tickets.Ticket(c.Context(), t.Origin); err != nil &&
-			ticketing.KindOf(err) != ticketing.NotFound {
-			return "", ticketing.Wrap("gateway.barred", err)
+			domain.KindOf(err) != domain.NotFound {
+			return "", domain.Wrap("gateway.barred", err)
 		}
 	}
 	if err := t.Impartial(c.Who.Principal(), origin); err != nil {
@@ -324,15 +324,15 @@ func (g *Handlers) barred(c *edge.Call, t *ticketing.Ticket) (why string, err er
 }
 
 // surroundings reads the thread of a comment and what it answers: many a sentence can only be judged beside them. What is gone is left out.
-func (g *Handlers) surroundings(c *edge.Call, t *ticketing.Ticket, out *reviewView) error {
-	if t.Item != ticketing.KindComment {
+func (g *Handlers) surroundings(c *edge.Call, t *domain.Ticket, out *reviewView) error {
+	if t.Item != domain.KindComment {
 		return nil
 	}
 	post, err := g.content.Post(c, out.Item.Post)
 	if err == nil {
 		out.Thread = &post
-	} else if ticketing.KindOf(err) != ticketing.NotFound {
-		return ticketing.Wrap("gateway.surroundings", err)
+	} else if domain.KindOf(err) != domain.NotFound {
+		return domain.Wrap("gateway.surroundings", err)
 	}
 	if out.Item.Parent.IsZero() {
 		return nil
@@ -341,25 +341,25 @@ func (g *Handlers) surroundings(c *edge.Call, t *ticketing.Ticket, out *reviewVi
 	if err == nil && !parent.Deleted {
 		g.NewestName(c, &parent.Author)
 		out.Parent = &parent
-	} else if err != nil && ticketing.KindOf(err) != ticketing.NotFound {
-		return ticketing.Wrap("gateway.surroundings", err)
+	} else if err != nil && domain.KindOf(err) != domain.NotFound {
+		return domain.Wrap("gateway.surroundings", err)
 	}
 	return nil
 }
 
 // act changes a ticket by a form of the queue, and leads on.
-func (g *Handlers) act(c *edge.Call, do func(ticketing.Meta, *edge.Form, ticketing.ID) (ticketing.TicketChange, error), done string, onward bool) error {
+func (g *Handlers) act(c *edge.Call, do func(domain.Meta, *edge.Form, domain.ID) (domain.TicketChange, error), done string, onward bool) error {
 	id, f, err := c.ItemForm()
 	if err != nil {
 		return err
 	}
 	meta, err := c.Meta()
-	var changed ticketing.TicketChange
+	var changed domain.TicketChange
 	if err == nil {
 		changed, err = do(meta, f, id)
 	}
 	if err != nil {
-		err = ticketing.Wrap("gateway.act", err)
+		err = domain.Wrap("gateway.act", err)
 		return g.ShowAgain(c, err, func(status int, fs *web.Faults) error { return g.showReview(c, status, f, fs) })
 	}
 	c.SetPosition(changed.Position)
@@ -368,7 +368,7 @@ func (g *Handlers) act(c *edge.Call, do func(ticketing.Meta, *edge.Form, ticketi
 		return err
 	}
 	if changed.Ticket.Undoable(c.Who.Principal(), c.At) {
-		done = web.Decided(web.Verdict(&changed.Ticket), []ticketing.ID{id}) // the notice offers to take it back
+		done = web.Decided(web.Verdict(&changed.Ticket), []domain.ID{id}) // the notice offers to take it back
 	}
 	if changed.Ticket.Removal() { // taken back in the thread, where it was made
 		return web.SeeNotice(c, itemLink(&changed.Ticket), "restored")
@@ -379,7 +379,7 @@ func (g *Handlers) act(c *edge.Call, do func(ticketing.Meta, *edge.Form, ticketi
 	return web.SeeNotice(c, "/queue/"+id.String()+filter.Query(), done)
 }
 
-func withAfter(path string, id ticketing.ID) string {
+func withAfter(path string, id domain.ID) string {
 	u, err := url.Parse(path)
 	if err != nil {
 		return path
@@ -391,47 +391,47 @@ func withAfter(path string, id ticketing.ID) string {
 }
 
 func (g *Handlers) ClaimForm(c *edge.Call) error {
-	return g.act(c, func(m ticketing.Meta, _ *edge.Form, id ticketing.ID) (ticketing.TicketChange, error) {
-		return g.Services.Tickets.ClaimTicket(c.Context(), ticketing.ClaimTicket{Meta: m, By: c.Who.Principal(), ID: id})
+	return g.act(c, func(m domain.Meta, _ *edge.Form, id domain.ID) (domain.TicketChange, error) {
+		return g.Services.Tickets.ClaimTicket(c.Context(), domain.ClaimTicket{Meta: m, By: c.Who.Principal(), ID: id})
 	}, "claimed", false)
 }
 
 func (g *Handlers) ReleaseForm(c *edge.Call) error {
-	return g.act(c, func(m ticketing.Meta, _ *edge.Form, id ticketing.ID) (ticketing.TicketChange, error) {
-		return g.Services.Tickets.ReleaseTicket(c.Context(), ticketing.ReleaseTicket{Meta: m, By: c.Who.Principal(), ID: id})
+	return g.act(c, func(m domain.Meta, _ *edge.Form, id domain.ID) (domain.TicketChange, error) {
+		return g.Services.Tickets.ReleaseTicket(c.Context(), domain.ReleaseTicket{Meta: m, By: c.Who.Principal(), ID: id})
 	}, "released", true)
 }
 
 func (g *Handlers) DecideForm(c *edge.Call) error {
-	return g.act(c, func(m ticketing.Meta, f *edge.Form, id ticketing.ID) (ticketing.TicketChange, error) {
+	return g.act(c, func(m domain.Meta, f *edge.Form, id domain.ID) (domain.TicketChange, error) {
 		note := cmp.Or(web.Reason(f, "note"), f.Get("text")) // the last word of a conversation
 		if err := checkDecision(f.Get("outcome"), note); err != nil {
-			return ticketing.TicketChange{}, err
+			return domain.TicketChange{}, err
 		}
 		if err := g.unread(c, f.Get("revision"), id); err != nil {
-			return ticketing.TicketChange{}, err
+			return domain.TicketChange{}, err
 		}
-		return g.Services.Tickets.DecideTicket(c.Context(), ticketing.DecideTicket{
-			Meta: m, By: c.Who.Principal(), ID: id, Outcome: f.Get("outcome"), Note: note, IfMatch: ticketing.AnyMatch,
+		return g.Services.Tickets.DecideTicket(c.Context(), domain.DecideTicket{
+			Meta: m, By: c.Who.Principal(), ID: id, Outcome: f.Get("outcome"), Note: note, IfMatch: domain.AnyMatch,
 		})
 	}, "decided", true)
 }
 
 func (g *Handlers) UndoForm(c *edge.Call) error {
-	return g.act(c, func(m ticketing.Meta, _ *edge.Form, id ticketing.ID) (ticketing.TicketChange, error) {
+	return g.act(c, func(m domain.Meta, _ *edge.Form, id domain.ID) (domain.TicketChange, error) {
 		return g.undo(c, m, id)
 	}, "undone", false)
 }
 
 func (g *Handlers) EscalateForm(c *edge.Call) error {
-	return g.act(c, func(m ticketing.Meta, f *edge.Form, id ticketing.ID) (ticketing.TicketChange, error) {
-		return g.Services.Tickets.EscalateTicket(c.Context(), ticketing.EscalateTicket{Meta: m, By: c.Who.Principal(), ID: id, Text: f.Get("text")})
+	return g.act(c, func(m domain.Meta, f *edge.Form, id domain.ID) (domain.TicketChange, error) {
+		return g.Services.Tickets.EscalateTicket(c.Context(), domain.EscalateTicket{Meta: m, By: c.Who.Principal(), ID: id, Text: f.Get("text")})
 	}, "escalated", true)
 }
 
 func (g *Handlers) NoteForm(c *edge.Call) error {
-	return g.act(c, func(m ticketing.Meta, f *edge.Form, id ticketing.ID) (ticketing.TicketChange, error) {
-		return g.Services.Tickets.NoteTicket(c.Context(), ticketing.NoteTicket{
+	return g.act(c, func(m domain.Meta, f *edge.Form, id domain.ID) (domain.TicketChange, error) {
+		return g.Services.Tickets.NoteTicket(c.Context(), domain.NoteTicket{
 			Meta: m, By: c.Who.Principal(), ID: id, Text: f.Get("text"), Visible: f.Get("visible") != "",
 		})
 	}, "noted", false)

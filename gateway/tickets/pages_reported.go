@@ -4,13 +4,13 @@ import (
 	"slices"
 	"strconv"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/gateway/edge"
 )
 
 // reportedText returns what somebody reported if everybody sees another text by now; nil if not, or if the old one is no longer kept.
-func (g *Handlers) reportedText(c *edge.Call, t *ticketing.Ticket, now *subjectView, decisions []ticketing.Decision) (*ticketing.Item, error) {
-	if t.Kind != ticketing.TicketReport || now.Content.Rev <= t.Rev {
+func (g *Handlers) reportedText(c *edge.Call, t *domain.Ticket, now *subjectView, decisions []domain.Decision) (*domain.Item, error) {
+	if t.Kind != domain.TicketReport || now.Content.Rev <= t.Rev {
 		return nil, nil
 	}
 	return g.revision(c, t.Rev, decisions)
@@ -18,13 +18,13 @@ func (g *Handlers) reportedText(c *edge.Call, t *ticketing.Ticket, now *subjectV
 
 // takenText returns the text that a person took down or edited before the one that waits; nil if nobody did, or it is
 // no longer kept.
-func (g *Handlers) takenText(c *edge.Call, t *ticketing.Ticket, decisions []ticketing.Decision) (*takenView, error) {
-	d := ticketing.TakenDown(decisions, t.Rev)
-	if t.Kind != ticketing.TicketHeld || d == nil {
+func (g *Handlers) takenText(c *edge.Call, t *domain.Ticket, decisions []domain.Decision) (*takenView, error) {
+	d := domain.TakenDown(decisions, t.Rev)
+	if t.Kind != domain.TicketHeld || d == nil {
 		return nil, nil
 	}
 	rev, edited := d.Rev, d.Editor != nil
-	amended := func(o ticketing.Decision) bool { return o.Rev == rev && o.Editor != nil }
+	amended := func(o domain.Decision) bool { return o.Rev == rev && o.Editor != nil }
 	for edited && slices.ContainsFunc(decisions, amended) {
 		rev-- // to the author's own words
 	}
@@ -37,38 +37,38 @@ func (g *Handlers) takenText(c *edge.Call, t *ticketing.Ticket, decisions []tick
 
 // takenView is a text that a person has objected to.
 type takenView struct {
-	*ticketing.Item
+	*domain.Item
 	Edited bool // and not taken down
 }
 
 // revision returns an item's revision as the rules saw it, nil if that is no longer kept.
-func (g *Handlers) revision(c *edge.Call, rev uint32, decisions []ticketing.Decision) (*ticketing.Item, error) {
+func (g *Handlers) revision(c *edge.Call, rev uint32, decisions []domain.Decision) (*domain.Item, error) {
 	for i := range decisions {
 		if d := &decisions[i]; d.Rev == rev && d.By.IsZero() {
 			seen, err := g.Services.Moderation.Seen(c.Context(), d.ID)
-			if ticketing.KindOf(err) == ticketing.NotFound {
+			if domain.KindOf(err) == domain.NotFound {
 				break
 			}
-			return &seen, ticketing.Wrap("gateway.revision", err)
+			return &seen, domain.Wrap("gateway.revision", err)
 		}
 	}
 	return nil, nil
 }
 
 // unread refuses a decision about a text that took the place of the one that was read. read is its revision, as a form sends it; "" if none did.
-func (g *Handlers) unread(c *edge.Call, read string, id ticketing.ID) error {
+func (g *Handlers) unread(c *edge.Call, read string, id domain.ID) error {
 	const op = "gateway.unread"
 	if read == "" {
 		return nil
 	}
 	t, err := g.Services.Tickets.Ticket(c.Context(), id)
-	if err != nil || t.State != ticketing.TicketOpen { // a form that is sent again has the answer that it had
-		return ticketing.Wrap(op, err)
+	if err != nil || t.State != domain.TicketOpen { // a form that is sent again has the answer that it had
+		return domain.Wrap(op, err)
 	}
 	now, err := g.subject(c, &t)
 	if err == nil && now != nil && strconv.FormatUint(uint64(now.Content.Rev), 10) != read {
-		err = ticketing.Errorf(ticketing.Precondition, "Nothing was decided, because the author has changed the text "+
+		err = domain.Errorf(domain.Precondition, "Nothing was decided, because the author has changed the text "+
 			"since you opened it.")
 	}
-	return ticketing.Wrap(op, err)
+	return domain.Wrap(op, err)
 }

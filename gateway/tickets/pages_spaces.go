@@ -5,7 +5,7 @@ import (
 	"math"
 	"slices"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/gateway/edge"
 	"ticketing/gateway/web"
 )
@@ -30,17 +30,17 @@ func (g *Handlers) queueSpaces(c *edge.Call, chosen string) (out []queueSpace, e
 	}
 	all, err := g.Services.Spaces.Spaces(c.Context())
 	if err != nil {
-		return nil, ticketing.Wrap(op, err)
+		return nil, domain.Wrap(op, err)
 	}
-	for _, s := range append(all, ticketing.Space{}) {
+	for _, s := range append(all, domain.Space{}) {
 		if !moderated.Has(s.Slug) {
 			continue
 		}
 		totals, err := g.Services.Query.TotalsIn(c.Context(), s.Slug)
 		if err != nil {
-			return nil, ticketing.Wrap(op, err)
+			return nil, domain.Wrap(op, err)
 		}
-		waiting := web.Waiting(totals, c.Self().Roles.Has(ticketing.RoleOperator))
+		waiting := web.Waiting(totals, c.Self().Roles.Has(domain.RoleOperator))
 		out = append(out, queueSpace{cmp.Or(s.Slug, edge.FirstSpaceName), s.Name, waiting})
 	}
 	rank := func(s queueSpace) int {

@@ -4,10 +4,10 @@ import (
 	"net/http"
 	"net/url"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/gateway/edge"
 	"ticketing/gateway/web"
-	"ticketing/internal/markdown"
+	"ticketing/internal/text/markdown"
 )
 
 // ticketList is what a list of tickets shows.
@@ -20,7 +20,7 @@ func (g *Handlers) TicketsPage(c *edge.Call) error {
 	if err := c.AwaitPosition(); err != nil {
 		return err
 	}
-	filter := ticketing.TicketFilter{Opener: c.Who.User}
+	filter := domain.TicketFilter{Opener: c.Who.User}
 	state, err := c.Query("state")
 	if err != nil {
 		return err
@@ -35,7 +35,7 @@ func (g *Handlers) TicketsPage(c *edge.Call) error {
 	}
 	found, err := g.Services.Query.Tickets(c.Context(), filter, page)
 	if err != nil {
-		return ticketing.Wrap("gateway.ticketsPage", err)
+		return domain.Wrap("gateway.ticketsPage", err)
 	}
 	v := web.View{Title: "Your tickets", Tab: "tickets", Data: ticketList{state, web.OwnTickets(c, &found)}}
 	path := "/tickets"
@@ -48,8 +48,8 @@ func (g *Handlers) TicketsPage(c *edge.Call) error {
 
 // ticketPageView is a ticket as its opener sees it, or the author of what it is about.
 type ticketPageView struct {
-	ticketing.Ticket
-	Timeline []ticketing.TicketEntry
+	domain.Ticket
+	Timeline []domain.TicketEntry
 	Item     *subjectView
 	Text     string // what the form holds
 	Writes   bool   // the viewer may write to the moderators
@@ -57,27 +57,27 @@ type ticketPageView struct {
 
 // WriteLabel is for the form with which they do. A closed question opens again.
 func (t *ticketPageView) WriteLabel() string {
-	if t.State == ticketing.TicketClosed {
+	if t.State == domain.TicketClosed {
 		return "Not solved? Write again"
 	}
 	return "Write to the moderators"
 }
 
 // caseFor reads a ticket with what of its timeline the viewer may see.
-func (g *Handlers) caseFor(c *edge.Call) (ticketing.TicketCase, error) {
+func (g *Handlers) caseFor(c *edge.Call) (domain.TicketCase, error) {
 	id, err := c.ID("id")
 	if err != nil {
-		return ticketing.TicketCase{}, err
+		return domain.TicketCase{}, err
 	}
 	tc, err := g.readCase(c, id)
 	if err != nil {
-		return tc, ticketing.Wrap("gateway.caseFor", err)
+		return tc, domain.Wrap("gateway.caseFor", err)
 	}
 	me := c.Who.Principal()
 	if !tc.Ticket.VisibleTo(me) {
 		return tc, edge.NotFound()
 	}
-	seen := make([]ticketing.TicketEntry, 0, len(tc.Timeline))
+	seen := make([]domain.TicketEntry, 0, len(tc.Timeline))
 	for _, e := range tc.Timeline {
 		if e, ok := e.VisibleTo(me); ok {
 			e.Outcome = web.OutcomeWords(&tc.Ticket, e.Outcome)
@@ -97,7 +97,7 @@ func (g *Handlers) showTicket(c *edge.Call, status int, text string, f *web.Faul
 	}
 	out := ticketPageView{Ticket: tc.Ticket, Timeline: tc.Timeline, Text: text}
 	out.Writes = tc.Ticket.Opener == c.Who.User &&
-		(tc.Ticket.Kind == ticketing.TicketSupport || tc.Ticket.Kind == ticketing.TicketAppeal && tc.Ticket.State == ticketing.TicketOpen)
+		(tc.Ticket.Kind == domain.TicketSupport || tc.Ticket.Kind == domain.TicketAppeal && tc.Ticket.State == domain.TicketOpen)
 	if !tc.Ticket.Subject.IsZero() {
 		if out.Item, err = g.subject(c, &tc.Ticket); err != nil {
 			return err
@@ -107,8 +107,8 @@ func (g *Handlers) showTicket(c *edge.Call, status int, text string, f *web.Faul
 }
 
 // itemLink is where a ticket's item stands.
-func itemLink(t *ticketing.Ticket) string {
-	if t.Item == ticketing.KindComment {
+func itemLink(t *domain.Ticket) string {
+	if t.Item == domain.KindComment {
 		return web.LinkToComment(t.Post, t.Subject)
 	}
 	return "/posts/" + t.Subject.String()
@@ -117,22 +117,22 @@ func itemLink(t *ticketing.Ticket) string {
 // subjectView is the item that a ticket is about, as far as the viewer may see it.
 type subjectView struct {
 	Link    string
-	Post    ticketing.ID // of a comment
-	Parent  ticketing.ID // which a comment answers
+	Post    domain.ID // of a comment
+	Parent  domain.ID // which a comment answers
 	Title   string
 	Text    string
-	Author  ticketing.Author
-	Content ticketing.Content
+	Author  domain.Author
+	Content domain.Content
 	Outside bool // it lives in another system, and Link is where
 }
 
 // subject reads the item of a ticket, nil if it is gone or not for the viewer.
-func (g *Handlers) subject(c *edge.Call, t *ticketing.Ticket) (*subjectView, error) {
+func (g *Handlers) subject(c *edge.Call, t *domain.Ticket) (*subjectView, error) {
 	if t.Outside != nil {
 		return g.outside(c, t)
 	}
 	v, err := g.about(c, t.Kind, t.Item, t.Subject)
-	if ticketing.KindOf(err) == ticketing.NotFound {
+	if domain.KindOf(err) == domain.NotFound {
 		return nil, nil
 	}
 	return v, err
@@ -140,13 +140,13 @@ func (g *Handlers) subject(c *edge.Call, t *ticketing.Ticket) (*subjectView, err
 
 // about reads what a ticket of a kind is about, or would be. A report is about what everybody sees, as long as they see something, also if the
 // viewer may see a newer text.
-func (g *Handlers) about(c *edge.Call, kind ticketing.TicketKind, item ticketing.ItemKind, id ticketing.ID) (*subjectView, error) {
-	if item == ticketing.KindPost {
+func (g *Handlers) about(c *edge.Call, kind domain.TicketKind, item domain.ItemKind, id domain.ID) (*subjectView, error) {
+	if item == domain.KindPost {
 		p, err := g.content.Post(c, id)
 		if err != nil {
 			return nil, err
 		}
-		if shown, ok := p.Public(); ok && kind == ticketing.TicketReport {
+		if shown, ok := p.Public(); ok && kind == domain.TicketReport {
 			p = shown
 		}
 		return &subjectView{Link: "/posts/" + p.ID.String(), Title: p.Title, Text: markdown.Plain(p.Format, p.Body),
@@ -154,9 +154,9 @@ func (g *Handlers) about(c *edge.Call, kind ticketing.TicketKind, item ticketing
 	}
 	m, err := g.content.Comment(c, id)
 	if err != nil {
-		return nil, ticketing.Wrap("gateway.about", err)
+		return nil, domain.Wrap("gateway.about", err)
 	}
-	if shown, ok := m.Public(); ok && kind == ticketing.TicketReport {
+	if shown, ok := m.Public(); ok && kind == domain.TicketReport {
 		m = shown
 	}
 	return &subjectView{web.LinkToComment(m.Post, m.ID), m.Post, m.Parent, "", markdown.Plain(m.Format, m.Text),
@@ -175,23 +175,23 @@ func (g *Handlers) MessageForm(c *edge.Call) error {
 }
 
 // note adds what a form says to a ticket's timeline.
-func (g *Handlers) note(c *edge.Call, id ticketing.ID) error {
+func (g *Handlers) note(c *edge.Call, id domain.ID) error {
 	f, err := c.Form()
 	if err != nil {
 		return err
 	}
-	if err := ticketing.CheckTicketText("text", f.Get("text")); err != nil {
+	if err := domain.CheckTicketText("text", f.Get("text")); err != nil {
 		return err
 	}
 	meta, err := c.Meta()
 	if err != nil {
 		return err
 	}
-	changed, err := g.Services.Tickets.NoteTicket(c.Context(), ticketing.NoteTicket{
+	changed, err := g.Services.Tickets.NoteTicket(c.Context(), domain.NoteTicket{
 		Meta: meta, By: c.Who.Principal(), ID: id, Text: f.Get("text"), Visible: f.Get("visible") != "",
 	})
 	if err != nil {
-		return ticketing.Wrap("gateway.note", err)
+		return domain.Wrap("gateway.note", err)
 	}
 	c.SetPosition(changed.Position)
 	return nil
@@ -199,10 +199,10 @@ func (g *Handlers) note(c *edge.Call, id ticketing.ID) error {
 
 // raising is what the pages for opening a ticket show.
 type raising struct {
-	Kind    ticketing.TicketKind
+	Kind    domain.TicketKind
 	Item    *subjectView // nil for a request for help
-	Post    ticketing.ID
-	Comment ticketing.ID
+	Post    domain.ID
+	Comment domain.ID
 	Text    string
 	Back    string
 }
@@ -210,50 +210,50 @@ type raising struct {
 // AuthorIsThere reports whether the item's author still has an account, and so can be reported. Nobody else can have
 // the name of a removed one.
 func (r *raising) AuthorIsThere() bool {
-	return r.Item != nil && r.Item.Author.Name != ticketing.RemovedName
+	return r.Item != nil && r.Item.Author.Name != domain.RemovedName
 }
 
 // raisedBy reads what a ticket would be about: ?post= and for a comment ?comment=.
-func (g *Handlers) raisedBy(c *edge.Call, kind ticketing.TicketKind, get func(string) string) (raising, error) {
+func (g *Handlers) raisedBy(c *edge.Call, kind domain.TicketKind, get func(string) string) (raising, error) {
 	out := raising{Kind: kind, Back: "/tickets"}
-	if kind == ticketing.TicketSupport {
+	if kind == domain.TicketSupport {
 		return out, nil
 	}
 	var err error
-	if out.Post, err = ticketing.ParseID(get("post")); err != nil {
+	if out.Post, err = domain.ParseID(get("post")); err != nil {
 		return out, edge.NotFound()
 	}
 	if out.Comment, err = edge.OptionalID(get("comment")); err != nil {
 		return out, err
 	}
-	item, id := ticketing.KindPost, out.Post
+	item, id := domain.KindPost, out.Post
 	if !out.Comment.IsZero() {
-		item, id = ticketing.KindComment, out.Comment
+		item, id = domain.KindComment, out.Comment
 	}
 	if out.Item, err = g.about(c, kind, item, id); err != nil {
 		return out, err
 	}
-	if item == ticketing.KindComment && out.Item.Post != out.Post {
+	if item == domain.KindComment && out.Item.Post != out.Post {
 		return out, edge.NotFound()
 	}
 	out.Back = out.Item.Link
 	return out, nil
 }
 
-func (g *Handlers) ReportPage(c *edge.Call) error  { return g.raisePage(c, ticketing.TicketReport) }
-func (g *Handlers) AppealPage(c *edge.Call) error  { return g.raisePage(c, ticketing.TicketAppeal) }
-func (g *Handlers) SupportPage(c *edge.Call) error { return g.raisePage(c, ticketing.TicketSupport) }
+func (g *Handlers) ReportPage(c *edge.Call) error  { return g.raisePage(c, domain.TicketReport) }
+func (g *Handlers) AppealPage(c *edge.Call) error  { return g.raisePage(c, domain.TicketAppeal) }
+func (g *Handlers) SupportPage(c *edge.Call) error { return g.raisePage(c, domain.TicketSupport) }
 func (g *Handlers) ReportForm(c *edge.Call) error {
-	return g.raiseForm(c, ticketing.TicketReport, "reported")
+	return g.raiseForm(c, domain.TicketReport, "reported")
 }
 func (g *Handlers) AppealForm(c *edge.Call) error {
-	return g.raiseForm(c, ticketing.TicketAppeal, "appealed")
+	return g.raiseForm(c, domain.TicketAppeal, "appealed")
 }
 func (g *Handlers) SupportForm(c *edge.Call) error {
-	return g.raiseForm(c, ticketing.TicketSupport, "asked")
+	return g.raiseForm(c, domain.TicketSupport, "asked")
 }
 
-func (g *Handlers) raisePage(c *edge.Call, kind ticketing.TicketKind) error {
+func (g *Handlers) raisePage(c *edge.Call, kind domain.TicketKind) error {
 	var fault error
 	r, err := g.raisedBy(c, kind, func(name string) string {
 		s, err := c.Query(name)
@@ -268,7 +268,7 @@ func (g *Handlers) raisePage(c *edge.Call, kind ticketing.TicketKind) error {
 	if err != nil {
 		return err
 	}
-	if kind == ticketing.TicketAppeal { // one that would only be refused when it is written
+	if kind == domain.TicketAppeal { // one that would only be refused when it is written
 		id := r.Comment
 		if id.IsZero() {
 			id = r.Post
@@ -282,17 +282,17 @@ func (g *Handlers) raisePage(c *edge.Call, kind ticketing.TicketKind) error {
 	return g.showRaise(c, http.StatusOK, &r, nil)
 }
 
-var raiseTitles = map[ticketing.TicketKind]string{
-	ticketing.TicketReport:  "Report to the moderators",
-	ticketing.TicketAppeal:  "Appeal",
-	ticketing.TicketSupport: "Ask the moderators",
+var raiseTitles = map[domain.TicketKind]string{
+	domain.TicketReport:  "Report to the moderators",
+	domain.TicketAppeal:  "Appeal",
+	domain.TicketSupport: "Ask the moderators",
 }
 
 func (g *Handlers) showRaise(c *edge.Call, status int, r *raising, f *web.Faults) error {
 	return g.Render(c, status, "raise.html", web.View{Title: raiseTitles[r.Kind], Tab: "tickets", Faults: f, Data: r})
 }
 
-func (g *Handlers) raiseForm(c *edge.Call, kind ticketing.TicketKind, done string) error {
+func (g *Handlers) raiseForm(c *edge.Call, kind domain.TicketKind, done string) error {
 	f, err := c.Form()
 	if err != nil {
 		return err
@@ -311,27 +311,27 @@ func (g *Handlers) raiseForm(c *edge.Call, kind ticketing.TicketKind, done strin
 }
 
 // raise opens the ticket.
-func (g *Handlers) raise(c *edge.Call, r *raising) (ticketing.TicketChange, error) {
-	if err := ticketing.CheckTicketText("text", r.Text); err != nil {
-		return ticketing.TicketChange{}, err
+func (g *Handlers) raise(c *edge.Call, r *raising) (domain.TicketChange, error) {
+	if err := domain.CheckTicketText("text", r.Text); err != nil {
+		return domain.TicketChange{}, err
 	}
 	meta, err := c.Meta()
 	if err != nil {
-		return ticketing.TicketChange{}, err
+		return domain.TicketChange{}, err
 	}
-	cmd := ticketing.OpenTicket{Meta: meta, By: c.Who.Principal(), Kind: r.Kind, Text: r.Text, Space: c.Slug()}
+	cmd := domain.OpenTicket{Meta: meta, By: c.Who.Principal(), Kind: r.Kind, Text: r.Text, Space: c.Slug()}
 	slot := c.Who.User.Slot()
 	if r.Item != nil {
-		cmd.Item, cmd.Subject, cmd.Rev, cmd.Author = ticketing.KindPost, r.Post, r.Item.Content.Rev, r.Item.Author.ID
+		cmd.Item, cmd.Subject, cmd.Rev, cmd.Author = domain.KindPost, r.Post, r.Item.Content.Rev, r.Item.Author.ID
 		if !r.Comment.IsZero() {
-			cmd.Item, cmd.Subject, cmd.Post = ticketing.KindComment, r.Comment, r.Post
+			cmd.Item, cmd.Subject, cmd.Post = domain.KindComment, r.Comment, r.Post
 		}
 		slot, cmd.Space = cmd.Author.Slot(), r.Item.Content.Space
 	}
-	if r.Kind == ticketing.TicketAppeal {
+	if r.Kind == domain.TicketAppeal {
 		return g.lodge(c, cmd)
 	}
 	cmd.ID = c.NewID(slot, meta)
 	made, err := g.Services.Tickets.OpenTicket(c.Context(), cmd)
-	return made, ticketing.Wrap("gateway.raise", err)
+	return made, domain.Wrap("gateway.raise", err)
 }

@@ -4,11 +4,11 @@ import (
 	"fmt"
 	"strings"
 
-	"ticketing"
 	"ticketing/api"
+	"ticketing/domain"
 	"ticketing/gateway/edge"
 	"ticketing/gateway/web"
-	"ticketing/internal/markdown"
+	"ticketing/internal/text/markdown"
 )
 
 // ListTickets shows people the tickets of the spaces that they moderate, those that they opened or joined, and those
@@ -32,12 +32,12 @@ func (g *Handlers) ListTickets(c *edge.Call) error {
 	}
 	found, err := g.Services.Query.Tickets(c.Context(), f, page)
 	if err != nil {
-		return ticketing.Wrap("gateway.listTickets", err)
+		return domain.Wrap("gateway.listTickets", err)
 	}
 	items, called := make([]api.Ticket, len(found.Tickets)), g.Called(c)
 	for i := range found.Tickets {
 		t := &found.Tickets[i]
-		v := ticketing.Viewer{ID: c.Who.User, Moderates: moderated.Has(t.Space)}
+		v := domain.Viewer{ID: c.Who.User, Moderates: moderated.Has(t.Space)}
 		items[i] = TicketOf(t, v, c.At)
 		nameTicket(&items[i], called)
 		if i < len(found.Items) && !t.Author.IsZero() && v.Sees(t.Author) {
@@ -48,8 +48,8 @@ func (g *Handlers) ListTickets(c *edge.Call) error {
 }
 
 // ticketFilter reads ?state=, kind, author, sort, and the switches mine (claimed by the caller) and escalated.
-func ticketFilter(c *edge.Call, moderated edge.Reach) (ticketing.TicketFilter, error) {
-	f := ticketing.TicketFilter{At: c.At, NoRules: !c.Operates()}
+func ticketFilter(c *edge.Call, moderated edge.Reach) (domain.TicketFilter, error) {
+	f := domain.TicketFilter{At: c.At, NoRules: !c.Operates()}
 	v := c.Viewer()
 	switch named := string(c.QueryArgs().Peek("space")); {
 	case named != "":
@@ -77,7 +77,7 @@ func ticketFilter(c *edge.Call, moderated edge.Reach) (ticketing.TicketFilter, e
 			continue
 		}
 		if err := take(s); err != nil {
-			return f, ticketing.InvalidField(name, "%s", messageOf(err))
+			return f, domain.InvalidField(name, "%s", messageOf(err))
 		}
 	}
 	if mine {
@@ -88,7 +88,7 @@ func ticketFilter(c *edge.Call, moderated edge.Reach) (ticketing.TicketFilter, e
 
 // messageOf is the sentence of an error of ours.
 func messageOf(err error) string {
-	if e, ok := err.(*ticketing.Error); ok {
+	if e, ok := err.(*domain.Error); ok {
 		return e.Msg
 	}
 	return "This value is not known here."
@@ -100,7 +100,7 @@ func parseSwitch(s string, on *bool) error {
 		*on = true
 	case "false":
 	default:
-		return ticketing.Errorf(ticketing.Invalid, "Say true or false.")
+		return domain.Errorf(domain.Invalid, "Say true or false.")
 	}
 	return nil
 }
@@ -111,13 +111,13 @@ func parseSort(s string, oldest *bool) error {
 		*oldest = true
 	case "newest":
 	default:
-		return ticketing.Errorf(ticketing.Invalid, "Sort by oldest or newest.")
+		return domain.Errorf(domain.Invalid, "Sort by oldest or newest.")
 	}
 	return nil
 }
 
 // beginning is how an item begins, and who wrote it.
-func beginning(h ticketing.SearchHit) (text, author string) {
+func beginning(h domain.SearchHit) (text, author string) {
 	switch {
 	case h.Post != nil:
 		return web.Excerpt(h.Post.Title), h.Post.Author.Name
@@ -138,7 +138,7 @@ func (g *Handlers) CountTickets(c *edge.Call) error {
 	}
 	t, err := c.TotalsIn(moderated)
 	if err != nil {
-		return ticketing.Wrap("gateway.countTickets", err)
+		return domain.Wrap("gateway.countTickets", err)
 	}
 	out := api.Queue{Open: map[string]int{}, Escalated: int(t.Escalated)}
 	for kind, n := range t.Open {

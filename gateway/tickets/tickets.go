@@ -3,13 +3,13 @@ package tickets
 import (
 	"time"
 
-	"ticketing"
 	"ticketing/api"
+	"ticketing/domain"
 	"ticketing/gateway/edge"
 )
 
 // TicketOf is the ticket as a viewer sees it at a time.
-func TicketOf(t *ticketing.Ticket, v ticketing.Viewer, at time.Time) api.Ticket {
+func TicketOf(t *domain.Ticket, v domain.Viewer, at time.Time) api.Ticket {
 	out := api.Ticket{
 		ID: t.ID, Kind: t.Kind, State: t.State, SubjectKind: t.Item.String(), Subject: t.Subject, Revision: int(t.Rev),
 		Author: t.Author, CreatedAt: t.CreatedAt.UTC(), Outcome: t.Outcome, Note: t.Note, PostID: t.Post,
@@ -23,7 +23,7 @@ func TicketOf(t *ticketing.Ticket, v ticketing.Viewer, at time.Time) api.Ticket 
 			Author: api.Writer{ID: o.Writer, Name: o.Name}, Parent: api.Answered{ID: o.ParentKey, Text: o.ParentText}}
 	}
 	// A held item's text is the rule's reason, which its author may know.
-	if v.Moderates || t.Opener == v.ID || t.Kind == ticketing.TicketHeld {
+	if v.Moderates || t.Opener == v.ID || t.Kind == domain.TicketHeld {
 		out.Text = t.Text
 	}
 	if v.Moderates || t.Opener == v.ID {
@@ -42,13 +42,13 @@ func TicketOf(t *ticketing.Ticket, v ticketing.Viewer, at time.Time) api.Ticket 
 }
 
 type ticketInput struct {
-	Kind        string             `json:"kind"`
-	SubjectKind ticketing.ItemKind `json:"subjectKind"`
-	Subject     ticketing.ID       `json:"subject"`
-	PostID      ticketing.ID       `json:"postId"`    // the item, or the post of a comment, which may be left out
-	CommentID   ticketing.ID       `json:"commentId"` // the item
-	Text        string             `json:"text"`
-	Space       string             `json:"space"` // whose moderators are asked for help
+	Kind        string          `json:"kind"`
+	SubjectKind domain.ItemKind `json:"subjectKind"`
+	Subject     domain.ID       `json:"subject"`
+	PostID      domain.ID       `json:"postId"`    // the item, or the post of a comment, which may be left out
+	CommentID   domain.ID       `json:"commentId"` // the item
+	Text        string          `json:"text"`
+	Space       string          `json:"space"` // whose moderators are asked for help
 }
 
 // settle lets reports and appeals name their item in the same ways: by subjectKind and subject, by commentId, or by
@@ -57,12 +57,12 @@ func (in *ticketInput) settle() {
 	switch {
 	case in.Kind == "support" || !in.Subject.IsZero():
 	case !in.CommentID.IsZero():
-		in.SubjectKind, in.Subject = ticketing.KindComment, in.CommentID
+		in.SubjectKind, in.Subject = domain.KindComment, in.CommentID
 		if in.Kind == "appeal" { // released clients may send any postId with it
-			in.PostID = ticketing.ID{}
+			in.PostID = domain.ID{}
 		}
 	case in.SubjectKind == 0:
-		in.SubjectKind, in.Subject = ticketing.KindPost, in.PostID
+		in.SubjectKind, in.Subject = domain.KindPost, in.PostID
 	}
 }
 
@@ -72,64 +72,64 @@ func (g *Handlers) OpenTicket(c *edge.Call) error {
 		return err
 	}
 	in.settle()
-	if err := ticketing.CheckTicketText("text", in.Text); err != nil {
+	if err := domain.CheckTicketText("text", in.Text); err != nil {
 		return err
 	}
 	meta, err := c.Meta()
 	if err != nil {
 		return err
 	}
-	cmd := ticketing.OpenTicket{Meta: meta, By: c.Who.Principal(), Text: in.Text}
+	cmd := domain.OpenTicket{Meta: meta, By: c.Who.Principal(), Text: in.Text}
 	slot := c.Who.User.Slot()
 	switch in.Kind {
 	case "appeal":
 		return g.appealItem(c, &in, meta)
 	case "support":
 		if !in.Subject.IsZero() || in.SubjectKind != 0 {
-			return ticketing.InvalidField("subject", "A support ticket has no subject.")
+			return domain.InvalidField("subject", "A support ticket has no subject.")
 		}
 		if err := c.Choose(in.Space); err != nil {
 			return err
 		}
-		cmd.Kind, cmd.Space = ticketing.TicketSupport, c.Slug()
+		cmd.Kind, cmd.Space = domain.TicketSupport, c.Slug()
 	case "report":
-		cmd.Kind, cmd.Item, cmd.Subject = ticketing.TicketReport, in.SubjectKind, in.Subject
+		cmd.Kind, cmd.Item, cmd.Subject = domain.TicketReport, in.SubjectKind, in.Subject
 		if err = g.reported(c, &cmd, in.PostID); err != nil {
 			return err
 		}
 		slot = cmd.Author.Slot()
 	default:
-		return ticketing.InvalidField("kind", "The kinds are report, appeal and support.")
+		return domain.InvalidField("kind", "The kinds are report, appeal and support.")
 	}
 	cmd.ID = c.NewID(slot, meta)
 	made, err := g.Services.Tickets.OpenTicket(c.Context(), cmd)
 	if err != nil {
-		return ticketing.Wrap("gateway.openTicket", err)
+		return domain.Wrap("gateway.openTicket", err)
 	}
 	c.SetLocation("/api/tickets/", made.Ticket.ID)
 	return g.sendTicket(c, 201, made)
 }
 
 // reported finds the author and the revision of an item that somebody reports, if they can see it.
-func (g *Handlers) reported(c *edge.Call, cmd *ticketing.OpenTicket, post ticketing.ID) error {
+func (g *Handlers) reported(c *edge.Call, cmd *domain.OpenTicket, post domain.ID) error {
 	if cmd.Subject.IsZero() {
-		return ticketing.InvalidField("subject", "Name the post or comment.")
+		return domain.InvalidField("subject", "Name the post or comment.")
 	}
 	if !cmd.Item.Judged() {
-		return ticketing.InvalidField("subjectKind", "The kinds are post and comment.")
+		return domain.InvalidField("subjectKind", "The kinds are post and comment.")
 	}
 	item, err := g.about(c, cmd.Kind, cmd.Item, cmd.Subject)
 	if err != nil {
 		return err
 	}
-	if cmd.Item == ticketing.KindComment && !post.IsZero() && item.Post != post {
+	if cmd.Item == domain.KindComment && !post.IsZero() && item.Post != post {
 		return edge.NotFound()
 	}
 	cmd.Author, cmd.Rev, cmd.Post, cmd.Space = item.Author.ID, item.Content.Rev, item.Post, item.Content.Space
 	return nil
 }
 
-func (g *Handlers) sendTicket(c *edge.Call, status int, t ticketing.TicketChange) error {
+func (g *Handlers) sendTicket(c *edge.Call, status int, t domain.TicketChange) error {
 	c.SetPosition(t.Position)
 	c.SetETag(t.Ticket.Moved)
 	out := TicketOf(&t.Ticket, c.Viewer(), c.At)
@@ -140,14 +140,14 @@ func (g *Handlers) sendTicket(c *edge.Call, status int, t ticketing.TicketChange
 // checkDecision reports what is wrong with a decision, as Invalid.
 func checkDecision(outcome, note string) error {
 	switch outcome {
-	case ticketing.OutcomeApprove, ticketing.OutcomeReject, ticketing.OutcomeAnswered:
+	case domain.OutcomeApprove, domain.OutcomeReject, domain.OutcomeAnswered:
 	default:
-		return ticketing.InvalidField("outcome", "The outcomes are approve, reject and answered.")
+		return domain.InvalidField("outcome", "The outcomes are approve, reject and answered.")
 	}
 	if note == "" {
 		return nil
 	}
-	return ticketing.CheckTicketText("note", note)
+	return domain.CheckTicketText("note", note)
 }
 
 // DecideTicket needs no If-Match: deciding a ticket twice is a conflict anyway.
@@ -174,11 +174,11 @@ func (g *Handlers) DecideTicket(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	changed, err := g.Services.Tickets.DecideTicket(c.Context(), ticketing.DecideTicket{
+	changed, err := g.Services.Tickets.DecideTicket(c.Context(), domain.DecideTicket{
 		Meta: meta, By: c.Who.Principal(), ID: id, Outcome: in.Outcome, Note: in.Note, IfMatch: match,
 	})
 	if err != nil {
-		return ticketing.Wrap("gateway.decideTicket", err)
+		return domain.Wrap("gateway.decideTicket", err)
 	}
 	return g.sendTicket(c, 200, changed)
 }

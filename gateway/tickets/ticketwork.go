@@ -3,14 +3,14 @@ package tickets
 import (
 	"slices"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/gateway/edge"
 )
 
 // answerTicket answers with the ticket after a change.
-func (g *Handlers) answerTicket(c *edge.Call, op string, t ticketing.TicketChange, err error) error {
+func (g *Handlers) answerTicket(c *edge.Call, op string, t domain.TicketChange, err error) error {
 	if err != nil {
-		return ticketing.Wrap(op, err)
+		return domain.Wrap(op, err)
 	}
 	return g.sendTicket(c, 200, t)
 }
@@ -20,7 +20,7 @@ func (g *Handlers) ClaimTicket(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	t, err := g.Services.Tickets.ClaimTicket(c.Context(), ticketing.ClaimTicket{Meta: meta, By: c.Who.Principal(), ID: id})
+	t, err := g.Services.Tickets.ClaimTicket(c.Context(), domain.ClaimTicket{Meta: meta, By: c.Who.Principal(), ID: id})
 	return g.answerTicket(c, "gateway.claimTicket", t, err)
 }
 
@@ -29,7 +29,7 @@ func (g *Handlers) ReleaseTicket(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	t, err := g.Services.Tickets.ReleaseTicket(c.Context(), ticketing.ReleaseTicket{Meta: meta, By: c.Who.Principal(), ID: id})
+	t, err := g.Services.Tickets.ReleaseTicket(c.Context(), domain.ReleaseTicket{Meta: meta, By: c.Who.Principal(), ID: id})
 	return g.answerTicket(c, "gateway.releaseTicket", t, err)
 }
 
@@ -43,7 +43,7 @@ func (g *Handlers) UndoTicket(c *edge.Call) error {
 }
 
 // undo takes the caller's decision about a ticket back. If it is not about the item as it stands, there is nothing to go back to.
-func (g *Handlers) undo(c *edge.Call, meta ticketing.Meta, id ticketing.ID) (none ticketing.TicketChange, err error) {
+func (g *Handlers) undo(c *edge.Call, meta domain.Meta, id domain.ID) (none domain.TicketChange, err error) {
 	t, err := g.Services.Tickets.Ticket(c.Context(), id)
 	if err != nil {
 		return none, err
@@ -58,24 +58,24 @@ func (g *Handlers) undo(c *edge.Call, meta ticketing.Meta, id ticketing.ID) (non
 			return none, err
 		}
 		if !stands {
-			return none, ticketing.Errorf(ticketing.Conflict, "The %s has been changed or deleted since, so this decision cannot be taken back.", t.Item)
+			return none, domain.Errorf(domain.Conflict, "The %s has been changed or deleted since, so this decision cannot be taken back.", t.Item)
 		}
 	}
-	return g.Services.Tickets.UndoTicket(c.Context(), ticketing.UndoTicket{Meta: meta, By: who.Principal(), ID: id})
+	return g.Services.Tickets.UndoTicket(c.Context(), domain.UndoTicket{Meta: meta, By: who.Principal(), ID: id})
 }
 
 // stands reports whether what a closed ticket decided is about the text that its item has now. A report that was not rejected left the item as it was.
-func (g *Handlers) stands(c *edge.Call, t *ticketing.Ticket) (bool, error) {
+func (g *Handlers) stands(c *edge.Call, t *domain.Ticket) (bool, error) {
 	_, content, err := g.itemOf(c, t)
 	switch {
 	case err != nil, content.Deleted:
 		return false, err
-	case content.Rev == t.Rev, t.Kind == ticketing.TicketReport && t.Outcome != ticketing.OutcomeReject,
-		t.Kind == ticketing.TicketReport && !content.Visible(): // what everybody could see comes back
+	case content.Rev == t.Rev, t.Kind == domain.TicketReport && t.Outcome != domain.OutcomeReject,
+		t.Kind == domain.TicketReport && !content.Visible(): // what everybody could see comes back
 		return true, nil
 	}
 	decided, err := g.Services.Moderation.Decisions(c.Context(), t.Author, t.Subject)
-	return slices.ContainsFunc(decided, func(d ticketing.Decision) bool { return d.Ticket == t.ID && d.Rev == content.Rev }), err
+	return slices.ContainsFunc(decided, func(d domain.Decision) bool { return d.Ticket == t.ID && d.Rev == content.Rev }), err
 }
 
 // NoteTicket adds a moderator's note; with visible, or from the opener, a message.
@@ -88,20 +88,20 @@ func (g *Handlers) NoteTicket(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	if err := ticketing.CheckTicketText("text", in.Text); err != nil {
+	if err := domain.CheckTicketText("text", in.Text); err != nil {
 		return err
 	}
-	t, err := g.Services.Tickets.NoteTicket(c.Context(), ticketing.NoteTicket{Meta: meta, By: c.Who.Principal(), ID: id, Text: in.Text, Visible: in.Visible})
+	t, err := g.Services.Tickets.NoteTicket(c.Context(), domain.NoteTicket{Meta: meta, By: c.Who.Principal(), ID: id, Text: in.Text, Visible: in.Visible})
 	return g.answerTicket(c, "gateway.noteTicket", t, err)
 }
 
 // wordsOnTicket reads a request that says something about a ticket, and nothing else.
-func wordsOnTicket(c *edge.Call) (id ticketing.ID, meta ticketing.Meta, text string, err error) {
+func wordsOnTicket(c *edge.Call) (id domain.ID, meta domain.Meta, text string, err error) {
 	var in struct {
 		Text string `json:"text"`
 	}
 	if id, meta, err = c.Command(&in); err == nil {
-		err = ticketing.CheckTicketText("text", in.Text)
+		err = domain.CheckTicketText("text", in.Text)
 	}
 	return id, meta, in.Text, err
 }
@@ -111,7 +111,7 @@ func (g *Handlers) EscalateTicket(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	t, err := g.Services.Tickets.EscalateTicket(c.Context(), ticketing.EscalateTicket{Meta: meta, By: c.Who.Principal(), ID: id, Text: text})
+	t, err := g.Services.Tickets.EscalateTicket(c.Context(), domain.EscalateTicket{Meta: meta, By: c.Who.Principal(), ID: id, Text: text})
 	return g.answerTicket(c, "gateway.escalateTicket", t, err)
 }
 
@@ -124,32 +124,32 @@ func (g *Handlers) AppealTicket(c *edge.Call) error {
 	t, err := g.Services.Tickets.Ticket(c.Context(), id)
 	switch {
 	case err != nil:
-		return ticketing.Wrap("gateway.appealTicket", err)
+		return domain.Wrap("gateway.appealTicket", err)
 	case !t.VisibleTo(c.Who.Principal()):
 		return edge.NotFound()
 	case t.Subject.IsZero():
-		return ticketing.CodeNothingToAppeal.Errorf("There is nothing to appeal against: this ticket is not about a post or comment.")
+		return domain.CodeNothingToAppeal.Errorf("There is nothing to appeal against: this ticket is not about a post or comment.")
 	}
-	return g.appeal(c, ticketing.OpenTicket{Meta: meta, Item: t.Item, Subject: t.Subject, Text: text})
+	return g.appeal(c, domain.OpenTicket{Meta: meta, Item: t.Item, Subject: t.Subject, Text: text})
 }
 
 // appealItem appeals for an item that a ticket may never have been about.
-func (g *Handlers) appealItem(c *edge.Call, in *ticketInput, meta ticketing.Meta) error {
+func (g *Handlers) appealItem(c *edge.Call, in *ticketInput, meta domain.Meta) error {
 	if in.Subject.IsZero() {
-		return ticketing.InvalidField("postId", "Name the post, or the comment by commentId.")
+		return domain.InvalidField("postId", "Name the post, or the comment by commentId.")
 	}
 	if !in.SubjectKind.Judged() {
-		return ticketing.InvalidField("subjectKind", "The kinds are post and comment.")
+		return domain.InvalidField("subjectKind", "The kinds are post and comment.")
 	}
-	cmd := ticketing.OpenTicket{Meta: meta, Item: in.SubjectKind, Subject: in.Subject, Text: in.Text}
-	if cmd.Item == ticketing.KindComment {
+	cmd := domain.OpenTicket{Meta: meta, Item: in.SubjectKind, Subject: in.Subject, Text: in.Text}
+	if cmd.Item == domain.KindComment {
 		cmd.Post = in.PostID
 	}
 	return g.appeal(c, cmd)
 }
 
 // appeal answers with the appeal that was lodged.
-func (g *Handlers) appeal(c *edge.Call, cmd ticketing.OpenTicket) error {
+func (g *Handlers) appeal(c *edge.Call, cmd domain.OpenTicket) error {
 	made, err := g.lodge(c, cmd)
 	if err != nil {
 		return err
@@ -159,11 +159,11 @@ func (g *Handlers) appeal(c *edge.Call, cmd ticketing.OpenTicket) error {
 }
 
 // lodge opens an appeal against the last decision about an item of the caller's own.
-func (g *Handlers) lodge(c *edge.Call, cmd ticketing.OpenTicket) (none ticketing.TicketChange, err error) {
+func (g *Handlers) lodge(c *edge.Call, cmd domain.OpenTicket) (none domain.TicketChange, err error) {
 	const op = "gateway.lodge"
 	hit, content, err := g.item(c, cmd.Item, cmd.Subject)
 	if err != nil {
-		return none, ticketing.Wrap(op, err)
+		return none, domain.Wrap(op, err)
 	}
 	switch {
 	case hit.Post != nil:
@@ -180,19 +180,19 @@ func (g *Handlers) lodge(c *edge.Call, cmd ticketing.OpenTicket) (none ticketing
 	case content.Deleted || !who.Viewer().Sees(cmd.Author) && !content.Visible():
 		return none, edge.NotFound()
 	case cmd.Author != c.Who.User:
-		return none, ticketing.CodeNotAuthor.Errorf("Only the author may appeal.")
-	case content.Status != ticketing.Rejected:
-		return none, ticketing.CodeNothingToAppeal.Errorf("You can only appeal when something was not published, or was " +
+		return none, domain.CodeNotAuthor.Errorf("Only the author may appeal.")
+	case content.Status != domain.Rejected:
+		return none, domain.CodeNothingToAppeal.Errorf("You can only appeal when something was not published, or was " +
 			"removed.")
 	}
 	decided, err := g.Services.Moderation.Decisions(c.Context(), cmd.Author, cmd.Subject)
 	if err != nil {
-		return none, ticketing.Wrap(op, err)
+		return none, domain.Wrap(op, err)
 	}
 	if n := len(decided); n > 0 {
 		cmd.Origin = decided[n-1].Ticket
 	}
-	cmd.Kind, cmd.Rev, cmd.By, cmd.ID = ticketing.TicketAppeal, content.Rev, c.Who.Principal(), c.NewID(cmd.Author.Slot(), cmd.Meta)
+	cmd.Kind, cmd.Rev, cmd.By, cmd.ID = domain.TicketAppeal, content.Rev, c.Who.Principal(), c.NewID(cmd.Author.Slot(), cmd.Meta)
 	made, err := g.Services.Tickets.OpenTicket(c.Context(), cmd)
-	return made, ticketing.Wrap(op, err)
+	return made, domain.Wrap(op, err)
 }

@@ -3,13 +3,13 @@ package tickets
 import (
 	"cmp"
 
-	"ticketing"
 	"ticketing/api"
+	"ticketing/domain"
 	"ticketing/gateway/edge"
 )
 
 // timelineOf is what somebody may read of a timeline.
-func timelineOf(entries []ticketing.TicketEntry, p ticketing.Principal) []api.Entry {
+func timelineOf(entries []domain.TicketEntry, p domain.Principal) []api.Entry {
 	out := []api.Entry{}
 	for _, e := range entries {
 		e, ok := e.VisibleTo(p)
@@ -26,7 +26,7 @@ func timelineOf(entries []ticketing.TicketEntry, p ticketing.Principal) []api.En
 }
 
 // readCase reads a ticket and its timeline, in which people have the names of now.
-func (g *Handlers) readCase(c *edge.Call, id ticketing.ID) (ticketing.TicketCase, error) {
+func (g *Handlers) readCase(c *edge.Call, id domain.ID) (domain.TicketCase, error) {
 	found, err := g.Services.Tickets.Case(c.Context(), id)
 	called := g.Called(c)
 	for i := range found.Timeline {
@@ -43,7 +43,7 @@ func (g *Handlers) GetTicket(c *edge.Call) error {
 	}
 	found, err := g.readCase(c, id)
 	if err != nil {
-		return ticketing.Wrap("gateway.getTicket", err)
+		return domain.Wrap("gateway.getTicket", err)
 	}
 	t, v := &found.Ticket, c.Viewer()
 	if !t.VisibleTo(c.Who.Principal()) {
@@ -52,12 +52,12 @@ func (g *Handlers) GetTicket(c *edge.Call) error {
 	out := api.Case{Ticket: TicketOf(t, v, c.At), Timeline: timelineOf(found.Timeline, c.Who.Principal())}
 	if !t.Subject.IsZero() && v.Sees(t.Author) {
 		if err := g.addItem(c, &out, t); err != nil {
-			return ticketing.Wrap("gateway.getTicket", err)
+			return domain.Wrap("gateway.getTicket", err)
 		}
 	}
 	if !t.Author.IsZero() && v.Moderates {
 		if out.History, err = g.history(c, t.Space, t.Author); err != nil {
-			return ticketing.Wrap("gateway.getTicket", err)
+			return domain.Wrap("gateway.getTicket", err)
 		}
 	}
 	nameCase(&out, g.Called(c))
@@ -66,7 +66,7 @@ func (g *Handlers) GetTicket(c *edge.Call) error {
 }
 
 // addItem adds the item that a ticket is about, as it is now, and what was decided about it. A deleted item is left out.
-func (g *Handlers) addItem(c *edge.Call, out *api.Case, t *ticketing.Ticket) error {
+func (g *Handlers) addItem(c *edge.Call, out *api.Case, t *domain.Ticket) error {
 	hit, content, err := g.itemOf(c, t)
 	if err != nil {
 		return err
@@ -90,24 +90,24 @@ func (g *Handlers) addItem(c *edge.Call, out *api.Case, t *ticketing.Ticket) err
 }
 
 // itemOf reads what a ticket is about, deleted or not.
-func (g *Handlers) itemOf(c *edge.Call, t *ticketing.Ticket) (ticketing.SearchHit, ticketing.Content, error) {
+func (g *Handlers) itemOf(c *edge.Call, t *domain.Ticket) (domain.SearchHit, domain.Content, error) {
 	if t.Outside != nil {
 		m := t.Outside.Comment(t)
-		return ticketing.SearchHit{Comment: &m}, m.Content, nil
+		return domain.SearchHit{Comment: &m}, m.Content, nil
 	}
 	return g.item(c, t.Item, t.Subject)
 }
 
 // item reads a post or comment from its owner, deleted ones included.
-func (g *Handlers) item(c *edge.Call, kind ticketing.ItemKind, id ticketing.ID) (ticketing.SearchHit, ticketing.Content, error) {
-	if kind == ticketing.KindPost {
+func (g *Handlers) item(c *edge.Call, kind domain.ItemKind, id domain.ID) (domain.SearchHit, domain.Content, error) {
+	if kind == domain.KindPost {
 		p, err := g.Services.Posts.Post(c.Context(), id)
 		g.NewestName(c, &p.Author)
-		return ticketing.SearchHit{Post: &p}, p.Content, err
+		return domain.SearchHit{Post: &p}, p.Content, err
 	}
 	m, err := g.Services.Comments.Comment(c.Context(), id)
 	g.NewestName(c, &m.Author)
-	return ticketing.SearchHit{Comment: &m}, m.Content, err
+	return domain.SearchHit{Comment: &m}, m.Content, err
 }
 
 func (g *Handlers) AuthorHistory(c *edge.Call) error {
@@ -119,23 +119,23 @@ func (g *Handlers) AuthorHistory(c *edge.Call) error {
 		return err
 	}
 	if _, err := g.Services.Users.User(c.Context(), id); err != nil {
-		return ticketing.Wrap("gateway.authorHistory", err)
+		return domain.Wrap("gateway.authorHistory", err)
 	}
 	h, err := g.history(c, "", id)
 	if err != nil {
-		return ticketing.Wrap("gateway.authorHistory", err)
+		return domain.Wrap("gateway.authorHistory", err)
 	}
 	nameHistory(h, g.Called(c))
 	return c.Reply(200, h)
 }
 
 // history is what an author wrote in a space; without one, on the whole server.
-func (g *Handlers) history(c *edge.Call, space string, author ticketing.ID) (*api.History, error) {
+func (g *Handlers) history(c *edge.Call, space string, author domain.ID) (*api.History, error) {
 	items, err := g.Services.Query.AuthorItemsIn(c.Context(), space, author)
 	if err != nil {
 		return nil, err
 	}
-	var subjects []ticketing.ID
+	var subjects []domain.ID
 	for _, h := range items.Recent {
 		subjects = append(subjects, subjectOf(h))
 	}
@@ -156,7 +156,7 @@ func (g *Handlers) history(c *edge.Call, space string, author ticketing.ID) (*ap
 	return out, nil
 }
 
-func subjectOf(h ticketing.SearchHit) ticketing.ID {
+func subjectOf(h domain.SearchHit) domain.ID {
 	if h.Post != nil {
 		return h.Post.ID
 	}

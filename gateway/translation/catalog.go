@@ -15,7 +15,7 @@ import (
 	"golang.org/x/text/feature/plural"
 	"golang.org/x/text/language"
 
-	"ticketing"
+	"ticketing/domain"
 )
 
 //go:embed languages/*.json
@@ -62,17 +62,17 @@ var Languages = sync.OnceValues(func() ([]*Language, error) {
 	const op = "translation.Languages"
 	entries, err := files.ReadDir("languages")
 	if err != nil {
-		return nil, ticketing.Wrap(op, err)
+		return nil, domain.Wrap(op, err)
 	}
 	var all []*Language
 	for _, e := range entries {
 		text, err := files.ReadFile(path.Join("languages", e.Name()))
 		if err != nil {
-			return nil, ticketing.Wrap(op, err)
+			return nil, domain.Wrap(op, err)
 		}
 		l, err := read(strings.TrimSuffix(e.Name(), ".json"), text)
 		if err != nil {
-			return nil, ticketing.Wrap(op, fmt.Errorf("%s: %w", e.Name(), err))
+			return nil, domain.Wrap(op, fmt.Errorf("%s: %w", e.Name(), err))
 		}
 		all = append(all, l)
 	}
@@ -168,8 +168,8 @@ func (l *Language) Reason(text string) string {
 	if l == nil || text == "" {
 		return text
 	}
-	if original, note, denied := strings.Cut(text, ticketing.AppealDenied); denied {
-		sentence, _ := l.find(&l.reasons, ticketing.AppealDenied)
+	if original, note, denied := strings.Cut(text, domain.AppealDenied); denied {
+		sentence, _ := l.find(&l.reasons, domain.AppealDenied)
 		return strings.TrimSpace(l.Reason(strings.TrimSpace(original)) + " " + sentence + " " +
 			l.Reason(strings.TrimSpace(note)))
 	}

@@ -11,15 +11,15 @@ import (
 
 	"github.com/valyala/fasthttp"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/gateway/edge"
 	"ticketing/gateway/translation"
 )
 
-//go:embed *.html *.css *.js *.svg vendor
+//go:embed templates static
 var embedded embed.FS
 
-// files are what pages link to: our own, and what others wrote, whose versions and sums web/vendor/README.md records.
+// files are what pages link to: our own, and what others wrote, whose versions and sums static/vendor/README.md records.
 var files = [...]string{
 	"app.css", "docs.css", "app.js", "docs.js", "drafts.js", "times.js", "icon.svg",
 	"vendor/pico.min.css", "vendor/htmx.min.js", "vendor/uplot.min.css", "vendor/uplot.min.js",
@@ -43,12 +43,12 @@ var loadAssets = sync.OnceValues(func() (*assets, error) {
 	a := &assets{links: make(map[string]string), served: make(map[string]asset)}
 	languages, err := translation.Languages()
 	if err != nil {
-		return nil, ticketing.Wrap("gateway.loadAssets", err)
+		return nil, domain.Wrap("gateway.loadAssets", err)
 	}
 	for _, f := range files {
-		body, err := embedded.ReadFile(f)
+		body, err := embedded.ReadFile("static/" + f)
 		if err != nil {
-			return nil, ticketing.Wrap("gateway.loadAssets", err)
+			return nil, domain.Wrap("gateway.loadAssets", err)
 		}
 		a.links[path.Base(f)] = a.add(path.Base(f), body)
 		for _, l := range languages {

@@ -9,11 +9,11 @@ import (
 
 // What others wrote is what the record says, and everything on record is there.
 func TestVendoredFiles(t *testing.T) {
-	record, err := embedded.ReadFile("vendor/README.md")
+	record, err := embedded.ReadFile("static/vendor/README.md")
 	if err != nil {
 		t.Fatal(err)
 	}
-	files, err := embedded.ReadDir("vendor")
+	files, err := embedded.ReadDir("static/vendor")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -22,7 +22,7 @@ func TestVendoredFiles(t *testing.T) {
 		if !strings.HasSuffix(f.Name(), ".js") && !strings.HasSuffix(f.Name(), ".css") {
 			continue
 		}
-		body, err := embedded.ReadFile("vendor/" + f.Name())
+		body, err := embedded.ReadFile("static/vendor/" + f.Name())
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -4,7 +4,7 @@ import (
 	"net/http"
 	"strconv"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/gateway/edge"
 )
 
@@ -24,7 +24,7 @@ func (g *Web) tallyOf(c *edge.Call) (t Tally) {
 		return t
 	}
 	if totals, err := c.TotalsIn(moderated); err == nil {
-		t.Waiting = Waiting(totals, c.Self().Roles.Has(ticketing.RoleOperator))
+		t.Waiting = Waiting(totals, c.Self().Roles.Has(domain.RoleOperator))
 	}
 	return t
 }
@@ -32,18 +32,18 @@ func (g *Web) tallyOf(c *edge.Call) (t Tally) {
 // unread counts the unread notifications that [Web.NoticesOf] lists; 0 if they cannot be read. Every page calls it, so
 // it counts keys first and loads notifications only if a space could hide some of them.
 func (g *Web) unread(c *edge.Call) int {
-	n, _ := g.Services.Query.Unread(c.Context(), c.Who.User, c.At.Add(-ticketing.NoticeAge))
+	n, _ := g.Services.Query.Unread(c.Context(), c.Who.User, c.At.Add(-domain.NoticeAge))
 	if n == 0 || !g.AnySpace() {
 		return n
 	}
-	found, _ := g.NoticesOf(c, ticketing.Page{Limit: 1})
+	found, _ := g.NoticesOf(c, domain.Page{Limit: 1})
 	return found.Unread
 }
 
 // NoticesOf lists the caller's notifications, without replies in spaces that the caller can no longer read.
-func (g *Web) NoticesOf(c *edge.Call, p ticketing.Page) (ticketing.NoticePage, error) {
+func (g *Web) NoticesOf(c *edge.Call, p domain.Page) (domain.NoticePage, error) {
 	readable := map[string]bool{}
-	found, err := g.Services.Query.ReadableNotices(c.Context(), c.Who.User, c.At.Add(-ticketing.NoticeAge), p,
+	found, err := g.Services.Query.ReadableNotices(c.Context(), c.Who.User, c.At.Add(-domain.NoticeAge), p,
 		func(space string) bool {
 			if _, known := readable[space]; !known {
 				_, closed := c.In(space)
@@ -51,13 +51,13 @@ func (g *Web) NoticesOf(c *edge.Call, p ticketing.Page) (ticketing.NoticePage, e
 			}
 			return readable[space]
 		})
-	return found, ticketing.Wrap("gateway.NoticesOf", err)
+	return found, domain.Wrap("gateway.NoticesOf", err)
 }
 
 // Waiting counts the open tickets that a moderator sees, or an operator.
-func Waiting(t ticketing.Totals, operator bool) (n int) {
+func Waiting(t domain.Totals, operator bool) (n int) {
 	for kind, open := range t.Open {
-		if operator || kind != ticketing.TicketRule.String() {
+		if operator || kind != domain.TicketRule.String() {
 			n += int(open)
 		}
 	}

@@ -10,7 +10,7 @@ import (
 
 	"github.com/valyala/fasthttp"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/gateway/edge"
 	"ticketing/gateway/openapi"
 )
@@ -26,11 +26,11 @@ type description struct {
 var loadDescription = sync.OnceValues(func() (*description, error) {
 	doc, err := openapi.Load()
 	if err != nil {
-		return nil, ticketing.Wrap("gateway.description", err)
+		return nil, domain.Wrap("gateway.description", err)
 	}
 	model, err := doc.Model()
 	if err != nil {
-		return nil, ticketing.Wrap("gateway.description", err)
+		return nil, domain.Wrap("gateway.description", err)
 	}
 	line := append(slices.Clip(doc.JSON()), '\n')
 	h := fnv.New64a()

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/gateway/edge"
 	"ticketing/gateway/openapi"
 )
@@ -58,7 +58,7 @@ func find(r *openapi.Reference, text string) (all []found) {
 
 // errorCode is a code as the reference shows it. Codes of fields have no status.
 type errorCode struct {
-	Code    ticketing.Code
+	Code    domain.Code
 	Status  int
 	Meaning string
 }
@@ -66,8 +66,8 @@ type errorCode struct {
 // errorCodes are those of services, of the protocol, and of fields.
 func errorCodes() (all []errorCode) {
 	var fields []errorCode
-	for _, c := range ticketing.Codes() {
-		if c.Kind == ticketing.OK {
+	for _, c := range domain.Codes() {
+		if c.Kind == domain.OK {
 			fields = append(fields, errorCode{Code: c.Code, Meaning: c.Meaning})
 		} else {
 			all = append(all, errorCode{c.Code, edge.StatusFor(c.Kind), c.Meaning})
@@ -100,7 +100,7 @@ func (g *Web) docs(c *edge.Call, slug string) error {
 		if p.Query, err = c.Query("q"); err != nil {
 			return err
 		}
-		if p.Query = strings.TrimSpace(p.Query); p.Query != "" && len(p.Query) <= ticketing.MaxSearch {
+		if p.Query = strings.TrimSpace(p.Query); p.Query != "" && len(p.Query) <= domain.MaxSearch {
 			p.Found = find(d.reference, p.Query)
 		}
 	case startSlug:

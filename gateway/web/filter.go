@@ -3,7 +3,7 @@ package web
 import (
 	"net/url"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/gateway/edge"
 )
 
@@ -38,13 +38,13 @@ func (f QueueFilter) Query() string {
 }
 
 // FilterOf reads which tickets a page of the queue lists, but for the spaces that the caller may see.
-func (g *Web) FilterOf(c *edge.Call) (f QueueFilter, t ticketing.TicketFilter, err error) {
-	operator := c.Who != nil && c.Self().Roles.Has(ticketing.RoleOperator)
+func (g *Web) FilterOf(c *edge.Call) (f QueueFilter, t domain.TicketFilter, err error) {
+	operator := c.Who != nil && c.Self().Roles.Has(domain.RoleOperator)
 	if f.Space, err = c.Query("space"); err != nil {
 		return f, t, err
 	}
-	for _, k := range ticketing.TicketKinds {
-		if k == ticketing.TicketRule && !operator {
+	for _, k := range domain.TicketKinds {
+		if k == domain.TicketRule && !operator {
 			continue
 		}
 		f.Kinds = append(f.Kinds, k.String())
@@ -60,7 +60,7 @@ func (g *Web) FilterOf(c *edge.Call) (f QueueFilter, t ticketing.TicketFilter, e
 		return f, t, err
 	}
 	f.Mine, f.Escalated = mine != "", escalated != ""
-	t = ticketing.TicketFilter{State: ticketing.TicketOpen, Escalated: f.Escalated, NoRules: !operator, Oldest: true}
+	t = domain.TicketFilter{State: domain.TicketOpen, Escalated: f.Escalated, NoRules: !operator, Oldest: true}
 	if f.Kind != "" && t.Kind.UnmarshalText([]byte(f.Kind)) != nil {
 		return f, t, edge.NotFound()
 	}

@@ -3,7 +3,7 @@ package web
 import (
 	"strings"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/gateway/edge"
 )
 
@@ -87,7 +87,7 @@ func SeeNotice(c *edge.Call, local, notice string) error {
 }
 
 // Decided names the notice about tickets that were decided, which offers to take that back.
-func Decided(outcome string, ids []ticketing.ID) string {
+func Decided(outcome string, ids []domain.ID) string {
 	for _, id := range ids {
 		outcome += "." + id.String()
 	}
@@ -104,7 +104,7 @@ func (g *Web) takeNotice(c *edge.Call, v *View) {
 	parts := strings.Split(string(name), ".")
 	v.Notice = notices[parts[0]]
 	for _, text := range parts[1:] {
-		if id, err := ticketing.ParseID(text); err == nil {
+		if id, err := domain.ParseID(text); err == nil {
 			v.Undone = append(v.Undone, id)
 		}
 	}

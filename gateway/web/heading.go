@@ -5,21 +5,21 @@ import (
 
 	"ticketing/gateway/edge"
 
-	"ticketing"
+	"ticketing/domain"
 )
 
 // OwnTicket is a ticket in a list of one's own.
 type OwnTicket struct {
-	ticketing.Ticket
+	domain.Ticket
 	Heading string // how what it is about begins
 }
 
 // OwnTickets names each ticket of a page by the first words of its item, as far as the viewer may read them, or of the question.
-func OwnTickets(c *edge.Call, found *ticketing.TicketPage) []OwnTicket {
+func OwnTickets(c *edge.Call, found *domain.TicketPage) []OwnTicket {
 	out := make([]OwnTicket, len(found.Tickets))
 	for i, t := range found.Tickets {
 		out[i].Ticket = t
-		if t.Kind == ticketing.TicketSupport {
+		if t.Kind == domain.TicketSupport {
 			out[i].Heading = t.Text
 		} else if who, err := c.In(t.Space); err == nil && i < len(found.Items) {
 			out[i].Heading = heading(found.Items[i], who.Viewer())
@@ -32,7 +32,7 @@ func OwnTickets(c *edge.Call, found *ticketing.TicketPage) []OwnTicket {
 }
 
 // heading is an item's title or text, "" if the viewer may not see it.
-func heading(h ticketing.SearchHit, v ticketing.Viewer) string {
+func heading(h domain.SearchHit, v domain.Viewer) string {
 	switch {
 	case h.Post != nil && v.Sees(h.Post.Author.ID):
 		return h.Post.Title

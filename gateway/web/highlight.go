@@ -10,9 +10,9 @@ import (
 
 	"github.com/go-json-experiment/json"
 
-	"ticketing"
-	"ticketing/internal/lists"
-	"ticketing/internal/words"
+	"ticketing/domain"
+	"ticketing/internal/text/lists"
+	"ticketing/internal/text/words"
 )
 
 // Piece is a part of a text; Mark says that a rule looks for it.
@@ -33,7 +33,7 @@ type Marks struct {
 
 // longLists reads lists that are stored beside the rules: configs have their digests.
 type longLists interface {
-	List(ctx context.Context, d ticketing.Digest) ([]byte, error)
+	List(ctx context.Context, d domain.Digest) ([]byte, error)
 }
 
 // mostReady is how many entries are kept ready, in all lists together. Each counts for leastReady at least: short ones
@@ -47,12 +47,12 @@ const (
 func NewMarks(l longLists) *Marks { return &Marks{lists: l} }
 
 // Looked returns what the configs of rules look for.
-func (g *Web) Looked(ctx context.Context, rules []ticketing.Objector) (all []*words.Marker, err error) {
+func (g *Web) Looked(ctx context.Context, rules []domain.Objector) (all []*words.Marker, err error) {
 	for _, o := range rules {
 		one := g.Marks.known(o.Config)
 		if one == nil {
 			if one, err = g.markerOf(ctx, o.Rule); err != nil {
-				return nil, ticketing.Wrap("gateway.Looked", err)
+				return nil, domain.Wrap("gateway.Looked", err)
 			}
 		}
 		if one != nil && !slices.Contains(all, one) {
@@ -76,7 +76,7 @@ func (g *Web) markerOf(ctx context.Context, rule string) (*words.Marker, error) 
 }
 
 // known returns what the config of a digest names, nil if that is not ready.
-func (m *Marks) known(config ticketing.Digest) *words.Marker {
+func (m *Marks) known(config domain.Digest) *words.Marker {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	return m.ready[config]
@@ -135,7 +135,7 @@ func (m *Marks) entriesOf(ctx context.Context, config []byte) (all []words.Entry
 // texts are the entries of a list, wherever it is stored.
 func (m *Marks) texts(ctx context.Context, list any) (all []string, err error) {
 	if name, ok := list.(string); ok {
-		var d ticketing.Digest
+		var d domain.Digest
 		if d.UnmarshalText([]byte(name)) != nil {
 			return nil, nil
 		}
@@ -143,7 +143,7 @@ func (m *Marks) texts(ctx context.Context, list any) (all []string, err error) {
 		if err != nil {
 			return nil, err
 		}
-		return ticketing.ListEntries(text), nil
+		return domain.ListEntries(text), nil
 	}
 	entries, _ := list.([]any)
 	for _, e := range entries {

@@ -5,8 +5,8 @@ import (
 	"strings"
 	"testing"
 
-	"ticketing"
-	"ticketing/internal/words"
+	"ticketing/domain"
+	"ticketing/internal/text/words"
 )
 
 func TestMarked(t *testing.T) {
@@ -47,19 +47,19 @@ func TestMarked(t *testing.T) {
 }
 
 // store is where long lists are.
-type store map[ticketing.Digest]string
+type store map[domain.Digest]string
 
-func (s store) List(_ context.Context, d ticketing.Digest) ([]byte, error) {
+func (s store) List(_ context.Context, d domain.Digest) ([]byte, error) {
 	text, ok := s[d]
 	if !ok {
-		return nil, ticketing.Errorf(ticketing.Unavailable, "Nobody answers.")
+		return nil, domain.Errorf(domain.Unavailable, "Nobody answers.")
 	}
 	return []byte(text), nil
 }
 
 // Words are marked wherever their list is stored, and also if it could not be read the first time.
 func TestMarksOfLongLists(t *testing.T) {
-	d := ticketing.DigestOf([]byte("gamma\ndelta"))
+	d := domain.DigestOf([]byte("gamma\ndelta"))
 	config := []byte(`{"match": [{"words": ["alpha"]}, {"words": "` + d.String() + `"}, {"domains": ["b.example"]}]}`)
 	s := store{}
 	m := NewMarks(s)

@@ -10,7 +10,7 @@ import (
 
 	"golang.org/x/text/language"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/gateway/edge"
 	"ticketing/gateway/translation"
 )
@@ -36,17 +36,17 @@ var loadEditions = sync.OnceValues(func() (*editions, error) {
 	const op = "gateway.loadEditions"
 	pages, err := translatedPages(nil)
 	if err != nil {
-		return nil, ticketing.Wrap(op, err)
+		return nil, domain.Wrap(op, err)
 	}
 	out := &editions{all: []*edition{{Tag: "en", Name: "English", pages: pages}}}
 	tags := []language.Tag{language.English}
 	languages, err := translation.Languages()
 	if err != nil {
-		return nil, ticketing.Wrap(op, err)
+		return nil, domain.Wrap(op, err)
 	}
 	for _, l := range languages {
 		if pages, err = translatedPages(l); err != nil {
-			return nil, ticketing.Wrap(op, err)
+			return nil, domain.Wrap(op, err)
 		}
 		out.all = append(out.all, &edition{Language: l, Tag: l.Tag, Name: l.Name(), pages: pages})
 		tags = append(tags, language.Make(l.Tag))

@@ -13,7 +13,7 @@ import (
 
 	"github.com/valyala/fasthttp"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/gateway/edge"
 )
 
@@ -43,7 +43,7 @@ func Excerpt(s string) string {
 
 // visitor is who looks at a page.
 type visitor struct {
-	ID                  ticketing.ID
+	ID                  domain.ID
 	Name                string
 	Moderates, Operates bool
 	Suspended           time.Time // until when they may not write; zero: they may
@@ -55,16 +55,16 @@ type View struct {
 	Quoted bool   // the title is what a person wrote, and has no other language
 	Tab    string // which link of the navigation this page belongs to
 	Who    *visitor
-	Here   string         // this page's path and query, for the link to sign in
-	Token  string         // for the forms
-	Leave  string         // for the form that signs out
-	Key    string         // makes a form count once
-	Notice string         // what the step before did
-	Undo   string         // where a form takes that back; "": it cannot be
-	Undone []ticketing.ID // the tickets that it is about
-	Stale  bool           // what is on it may be old
-	Wide   bool           // uses the whole width
-	Charts bool           // loads the script for charts
+	Here   string      // this page's path and query, for the link to sign in
+	Token  string      // for the forms
+	Leave  string      // for the form that signs out
+	Key    string      // makes a form count once
+	Notice string      // what the step before did
+	Undo   string      // where a form takes that back; "": it cannot be
+	Undone []domain.ID // the tickets that it is about
+	Stale  bool        // what is on it may be old
+	Wide   bool        // uses the whole width
+	Charts bool        // loads the script for charts
 	Faults *Faults
 	Next   string // link to the next page
 	First  string // link to the first page, on the others
@@ -85,7 +85,7 @@ func (v *View) CanPost() bool { return v.Who == nil || v.Who.Suspended.IsZero() 
 type Faults struct {
 	General string
 	Calm    bool // nothing is wrong: the form only waits to be sent again
-	Fields  []ticketing.FieldError
+	Fields  []domain.FieldError
 }
 
 // Of returns what is wrong with a field, "" for nothing.
@@ -154,7 +154,7 @@ func (g *Web) Render(c *edge.Call, status int, name string, v View) error {
 	if c.Who != nil {
 		roles := c.Self().Roles
 		v.Who = &visitor{ID: c.Who.User, Name: c.Who.Name, Moderates: roles.Moderates(),
-			Operates: roles.Has(ticketing.RoleOperator)}
+			Operates: roles.Has(domain.RoleOperator)}
 		if c.Suspended() {
 			v.Who.Suspended = c.Who.Suspended
 		}
@@ -183,7 +183,7 @@ func (g *Web) Render(c *edge.Call, status int, name string, v View) error {
 	}
 	b := bytes.NewBuffer(make([]byte, 0, 16<<10))
 	if err := g.execute(b, in, name, &v); err != nil {
-		return ticketing.Wrap("gateway.render", err)
+		return domain.Wrap("gateway.render", err)
 	}
 	c.Response.Header.SetCanonical(edge.HdrCSP, valPageCSP)
 	c.SetStatusCode(status)
@@ -251,7 +251,7 @@ func (g *Web) again(c *edge.Call, err error) (status int, f *Faults, ok bool) {
 		return 0, nil, false
 	}
 	switch e.Kind {
-	case ticketing.Invalid:
+	case domain.Invalid:
 		f = &Faults{Fields: e.Fields}
 		for _, fe := range e.Fields {
 			if fe.Field == "" {
@@ -261,11 +261,11 @@ func (g *Web) again(c *edge.Call, err error) (status int, f *Faults, ok bool) {
 		if len(e.Fields) == 0 {
 			f.General = e.Msg
 		}
-	case ticketing.BadRequest, ticketing.Conflict, ticketing.Precondition, ticketing.TooLarge, ticketing.Limited, ticketing.Unavailable:
+	case domain.BadRequest, domain.Conflict, domain.Precondition, domain.TooLarge, domain.Limited, domain.Unavailable:
 		f = &Faults{General: e.Msg}
-	case ticketing.Reused:
+	case domain.Reused:
 		f = &Faults{General: "You have already sent this form, with something else in it. Send it again if you want both."}
-	case ticketing.Unauthorized:
+	case domain.Unauthorized:
 		if !c.Route.Pre {
 			return 0, nil, false
 		}
@@ -283,7 +283,7 @@ func (g *Web) again(c *edge.Call, err error) (status int, f *Faults, ok bool) {
 }
 
 // AsError finds the error of ours in a chain.
-func AsError(err error) (e *ticketing.Error, ok bool) {
+func AsError(err error) (e *domain.Error, ok bool) {
 	ok = errors.As(err, &e)
 	return e, ok
 }
@@ -297,7 +297,7 @@ func (g *Web) ShowAgain(c *edge.Call, err error, show func(status int, f *Faults
 }
 
 // Links sets the links of a list's page.
-func Links(c *edge.Call, v *View, path string, p ticketing.Page, next string) {
+func Links(c *edge.Call, v *View, path string, p domain.Page, next string) {
 	join := "?"
 	if strings.Contains(path, "?") {
 		join = "&"

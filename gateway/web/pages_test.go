@@ -1,6 +1,7 @@
 package web
 
 import (
+	"io/fs"
 	"regexp"
 	"testing"
 )
@@ -11,22 +12,19 @@ func TestTemplatesAreThere(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	files, err := embedded.ReadDir(".")
-	if err != nil {
+	files, err := fs.Glob(embedded, "*/*/*.html")
+	if err != nil || len(files) == 0 {
 		t.Fatal(err)
 	}
 	named := regexp.MustCompile(`\{\{-?\s*template "([^"]+)"`)
 	for _, f := range files {
-		if f.IsDir() {
-			continue
-		}
-		text, err := embedded.ReadFile(f.Name())
+		text, err := embedded.ReadFile(f)
 		if err != nil {
 			t.Fatal(err)
 		}
 		for _, m := range named.FindAllStringSubmatch(string(text), -1) {
 			if pages.Lookup(m[1]) == nil {
-				t.Errorf("%s uses the template %q, which is not there", f.Name(), m[1])
+				t.Errorf("%s uses the template %q, which is not there", f, m[1])
 			}
 		}
 	}

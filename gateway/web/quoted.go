@@ -4,8 +4,8 @@ import (
 	"regexp"
 	"strings"
 
-	"ticketing"
-	"ticketing/internal/words"
+	"ticketing/domain"
+	"ticketing/internal/text/words"
 )
 
 var quotation = regexp.MustCompile(`"([^"]+)"`)
@@ -13,7 +13,7 @@ var quotation = regexp.MustCompile(`"([^"]+)"`)
 // QuotedWords returns a marker for the words that rules quote in their reasons, as toxicity does instead of having
 // a word list. Neighboring words are quoted as one phrase even if the text has punctuation between them, so each word
 // is also looked for alone.
-func QuotedWords(decisions []ticketing.Decision) *words.Marker {
+func QuotedWords(decisions []domain.Decision) *words.Marker {
 	var list []words.Entry
 	for i := range decisions {
 		for _, o := range decisions[i].Rules {

@@ -3,11 +3,11 @@ package web
 import (
 	"testing"
 
-	"ticketing"
+	"ticketing/domain"
 )
 
 func TestUndefinedRatiosAreNotZero(t *testing.T) {
-	for c, want := range map[ticketing.Confusion][3]string{
+	for c, want := range map[domain.Confusion][3]string{
 		{TrueNegative: 5}:                   {Undefined, Undefined, Undefined},
 		{FalseNegative: 1}:                  {Undefined, "0.0%", "0.0%"},
 		{FalsePositive: 1}:                  {"0.0%", Undefined, "0.0%"},

@@ -30,7 +30,7 @@ func (s sentence) group() string {
 		return translation.Reasons
 	case ext == "": // what templates count
 		return "everywhere"
-	case s.where == "gateway/account/mails.go":
+	case s.where == "gateway/account/emails.go":
 		return "mails"
 	case strings.HasPrefix(s.where, "gateway/web/"):
 		return "words"
@@ -52,7 +52,7 @@ func sentences(t *testing.T) (all heard) {
 	all.addTemplates(t)
 	all.addScripts(t)
 	all.add("gateway/web/words.go", wordsOf()...)
-	for _, dir := range []string{".", "gateway/account", "gateway/content", "gateway/edge", "gateway/own",
+	for _, dir := range []string{"domain", "gateway/account", "gateway/content", "gateway/edge", "gateway/dashboard",
 		"gateway/people", "gateway/settings", "gateway/statistics", "gateway/tickets", "gateway/web",
 		"actors/comments", "actors/moderation", "actors/posts", "actors/query", "actors/tickets", "actors/users"} {
 		all.addSources(t, dir)
@@ -82,7 +82,7 @@ func (all *heard) addTemplates(t *testing.T) {
 			translation.Template(p.Tree.Copy(), func(s string) string { all.add(p.Tree.ParseName, s); return s })
 		}
 	}
-	for _, f := range sourceFiles(t, "gateway/web/*.html") {
+	for _, f := range sourceFiles(t, "gateway/web/templates/*/*.html") {
 		if onlyEnglish[filepath.Base(f)] {
 			continue
 		}
@@ -101,7 +101,7 @@ var unspoken = []string{"use strict", "notice bad", "Approved", "Rule failed", "
 func (all *heard) addScripts(t *testing.T) {
 	t.Helper()
 	for _, f := range []string{"app.js", "drafts.js", "times.js"} {
-		translation.Script(source(t, "gateway/web/"+f), func(s string) string {
+		translation.Script(source(t, "gateway/web/static/"+f), func(s string) string {
 			if readable.MatchString(s) && !slices.Contains(unspoken, s) {
 				all.add(f, s)
 			}
@@ -174,7 +174,7 @@ func shaped(where, format string) sentence {
 func allSources(t *testing.T) string {
 	t.Helper()
 	var all strings.Builder
-	for _, pattern := range []string{"*.go", "actors/*/*.go", "gateway/*/*.go", "gateway/web/*.js",
+	for _, pattern := range []string{"domain/*.go", "actors/*/*.go", "gateway/*/*.go", "gateway/web/static/*.js",
 		"plugins/rules/*/*.c", "plugins/rules/*/config.json"} {
 		for _, f := range sourceFiles(t, pattern) {
 			all.WriteString(source(t, f))

@@ -5,7 +5,7 @@ import (
 	"strconv"
 	"time"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/gateway/edge"
 )
 
@@ -14,17 +14,17 @@ const Product = "ticketing"
 
 // siteView is what every page shows of the site.
 type siteView struct {
-	*ticketing.Site
-	News *ticketing.Announcement // nil: there is none, or it was put away here
+	*domain.Site
+	News *domain.Announcement // nil: there is none, or it was put away here
 }
 
 // Called is the site's name, or the program's.
 func (v siteView) Called() string { return cmp.Or(v.Name, Product) }
 
 // Site is what operators say about the site, as this node knows it. Nobody changes it.
-func (g *Web) Site() *ticketing.Site {
+func (g *Web) Site() *domain.Site {
 	if g.Services.Site == nil {
-		return &ticketing.Site{}
+		return &domain.Site{}
 	}
 	return g.Services.Site.Site()
 }

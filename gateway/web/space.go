@@ -1,7 +1,7 @@
 package web
 
 import (
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/gateway/edge"
 )
 
@@ -22,7 +22,7 @@ func (s spaceView) Query() string { return InSpace(s.Slug) }
 
 // LinkToSpace is the page of a space's discussions.
 func LinkToSpace(slug string) string {
-	if slug == ticketing.FirstSpace {
+	if slug == domain.FirstSpace {
 		return "/"
 	}
 	return "/spaces/" + slug
@@ -30,7 +30,7 @@ func LinkToSpace(slug string) string {
 
 // InSpace is the query of a page in a space, with its question mark; "" in the first.
 func InSpace(slug string) string {
-	if slug == ticketing.FirstSpace {
+	if slug == domain.FirstSpace {
 		return ""
 	}
 	return "?space=" + slug

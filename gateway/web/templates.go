@@ -6,9 +6,9 @@ import (
 	"strings"
 	"time"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/gateway/translation"
-	"ticketing/internal/markdown"
+	"ticketing/internal/text/markdown"
 )
 
 // loadPages parses the templates, whose functions speak a language; nil is English.
@@ -42,13 +42,13 @@ func loadPages(l *translation.Language) (*template.Template, error) {
 		"passed":    passed,
 		"average":   func(sum, n uint64) string { return Decimal(PerCall(sum, n)) },
 		"stateword": stateWord,
-		"size":      func(s []ticketing.Sample) uint64 { return uint64(len(s)) },
+		"size":      func(s []domain.Sample) uint64 { return uint64(len(s)) },
 	}
 	for name, f := range spoken(l) {
 		all[name] = f
 	}
-	t, err := template.New("").Funcs(all).ParseFS(embedded, "*.html")
-	return t, ticketing.Wrap("gateway.loadPages", err)
+	t, err := template.New("").Funcs(all).ParseFS(embedded, "templates/*/*.html")
+	return t, domain.Wrap("gateway.loadPages", err)
 }
 
 // spoken are the functions whose words differ from language to language.
@@ -59,16 +59,16 @@ func spoken(l *translation.Language) template.FuncMap {
 		"when":     func(t time.Time) string { return l.Time(t, translation.InFull) },
 		"ago":      func(t time.Time) string { return agoText(l, t, time.Now()) },
 		"count":    func(n any, one, many string) string { return countText(l, n, one, many) },
-		"markhelp": func(f ticketing.TextFormat) string { return l.Say(markHelp(f)) },
-		"title":    func(t ticketing.Ticket) string { return l.Say(TicketTitle(&t)) },
-		"button":   func(t ticketing.Ticket, outcome string) string { return l.Say(buttonWord(t, outcome)) },
-		"badge":    func(t ticketing.Ticket) string { return l.Say(ticketBadge(t)) },
-		"gone":     func(t ticketing.Ticket) string { return l.Say(goneText(t)) },
-		"result":   func(t ticketing.Ticket) string { return l.Say(TicketResult(t)) },
+		"markhelp": func(f domain.TextFormat) string { return l.Say(markHelp(f)) },
+		"title":    func(t domain.Ticket) string { return l.Say(TicketTitle(&t)) },
+		"button":   func(t domain.Ticket, outcome string) string { return l.Say(buttonWord(t, outcome)) },
+		"badge":    func(t domain.Ticket) string { return l.Say(ticketBadge(t)) },
+		"gone":     func(t domain.Ticket) string { return l.Say(goneText(t)) },
+		"result":   func(t domain.Ticket) string { return l.Say(TicketResult(t)) },
 		"kind":     func(kind string) string { return l.Say(kindWord(kind)) },
-		"entry":    func(e ticketing.TicketEntry) string { return sayAbout(l, entryWord(e)) },
-		"did":      func(e ticketing.AccountEntry) string { return l.Say(actWord(e)) },
-		"notice":   func(n ticketing.Notice) string { return sayAbout(l, noticeWord(n)) },
+		"entry":    func(e domain.TicketEntry) string { return sayAbout(l, entryWord(e)) },
+		"did":      func(e domain.AccountEntry) string { return l.Say(actWord(e)) },
+		"notice":   func(n domain.Notice) string { return sayAbout(l, noticeWord(n)) },
 		"status":   func(status any) string { return l.Say(statusWord(status)) },
 		"person":   func(name string) string { return personName(l, name) },
 		"agent":    func(agent string) string { return agentText(l, agent) },
@@ -77,7 +77,7 @@ func spoken(l *translation.Language) template.FuncMap {
 
 // personName translates the name of deleted accounts. Other names stay as they are.
 func personName(l *translation.Language, name string) string {
-	if name == ticketing.RemovedName {
+	if name == domain.RemovedName {
 		return l.Say(name)
 	}
 	return name
@@ -86,7 +86,7 @@ func personName(l *translation.Language, name string) string {
 // sayAbout translates a sentence that names a person. Isolated names are never translated, so the name of deleted
 // accounts loses its isolation first.
 func sayAbout(l *translation.Language, sentence string) string {
-	return l.Say(strings.ReplaceAll(sentence, ticketing.Isolated(ticketing.RemovedName), ticketing.RemovedName))
+	return l.Say(strings.ReplaceAll(sentence, domain.Isolated(domain.RemovedName), domain.RemovedName))
 }
 
 // Count says how many there are of something.

@@ -13,7 +13,7 @@ import (
 
 	"github.com/chromedp/chromedp"
 
-	"ticketing/internal/chromium"
+	"ticketing/test/testutil/chromium"
 )
 
 // Times are seen on a Thursday at noon UTC, which is 21:00 in Tokyo.
@@ -49,7 +49,7 @@ func TestAgoText(t *testing.T) {
 
 // Scripts say the same as the server, in the reader's zone, and go on saying it while the page stays open.
 func TestTimesInTheBrowser(t *testing.T) {
-	script, err := embedded.ReadFile("times.js")
+	script, err := embedded.ReadFile("static/times.js")
 	if err != nil {
 		t.Fatal(err)
 	}

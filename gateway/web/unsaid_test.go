@@ -2,21 +2,23 @@ package web
 
 // forPrograms are files whose sentences are for programs or operators alone, or are found another way.
 var forPrograms = []string{
-	"app.go", "backtest.go", "cluster.go", "code.go", "error.go", "event.go", "format.go", "id.go", "label.go",
-	"manifest.go", "moderation.go", "plugin.go", "rule.go", "scope.go", "space.go", "outside.go", "ticket.go",
-	"webhook.go",
-	"actors/moderation/again.go", "actors/moderation/configs.go", "actors/moderation/evidence.go",
+	"domain/sso_app.go", "domain/backtest.go", "domain/cluster.go", "domain/error_code.go", "domain/error.go",
+	"domain/event.go", "domain/text_format.go", "domain/id.go", "domain/backtest_label.go",
+	"domain/plugin_manifest.go", "domain/moderation.go", "domain/plugin.go", "domain/rule.go",
+	"domain/api_key_scope.go", "domain/space.go", "domain/external_content.go", "domain/ticket.go",
+	"domain/webhook.go",
+	"actors/moderation/reevaluate_quarantined.go", "actors/moderation/configs.go", "actors/moderation/evidence.go",
 	"actors/moderation/revisions.go",
 	"actors/moderation/replay.go", "actors/query/watch.go", "actors/tickets/rule.go",
-	"gateway/account/assertion.go", "gateway/account/authors.go", "gateway/account/keys.go",
+	"gateway/account/sso_assertion.go", "gateway/account/authors.go", "gateway/account/jwks.go",
 	"gateway/account/claims.go", "gateway/account/oauth.go",
 	"gateway/account/outbox.go", "gateway/account/refresh.go", "gateway/account/sessions.go",
 	"gateway/content/import.go", "gateway/content/import_row.go", "gateway/content/import_stored.go",
 	"gateway/content/search.go", "gateway/edge/config.go",
-	"gateway/edge/cors.go", "gateway/edge/decode.go", "gateway/edge/events.go", "gateway/edge/keys.go",
-	"gateway/edge/metrics.go", "gateway/edge/position.go", "gateway/edge/reading.go", "gateway/edge/redirect.go",
-	"gateway/edge/streams.go", "gateway/tickets/ticketlist.go", "gateway/web/agent.go", "gateway/web/assets.go",
-	"gateway/web/docs.go", "gateway/web/notice.go", "gateway/web/verdict.go",
+	"gateway/edge/cors.go", "gateway/edge/decode.go", "gateway/edge/events.go", "gateway/edge/api_keys.go",
+	"gateway/edge/metrics.go", "gateway/edge/position.go", "gateway/edge/list_responses.go", "gateway/edge/redirect.go",
+	"gateway/edge/streams.go", "gateway/tickets/ticketlist.go", "gateway/web/user_agent.go", "gateway/web/assets.go",
+	"gateway/web/docs.go", "gateway/web/flash.go", "gateway/web/verdict.go",
 }
 
 // unsaid are sentences for programs in files that have others for people.

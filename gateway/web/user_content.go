@@ -3,8 +3,8 @@ package web
 import (
 	"html/template"
 
-	"ticketing"
-	"ticketing/internal/markdown"
+	"ticketing/domain"
+	"ticketing/internal/text/markdown"
 )
 
 // Written is a text that somebody wrote, as its own page shows it: in one of the two forms.
@@ -14,8 +14,8 @@ type Written struct {
 }
 
 // NewWritten reads a text in its format.
-func NewWritten(f ticketing.TextFormat, text string) Written {
-	if f == ticketing.Markdown {
+func NewWritten(f domain.TextFormat, text string) Written {
+	if f == domain.Markdown {
 		return Written{HTML: template.HTML(markdown.HTML(text))}
 	}
 	return Written{Text: text}
@@ -25,14 +25,14 @@ func NewWritten(f ticketing.TextFormat, text string) Written {
 // the text that an earlier release did not evaluate. A moderator's ticket does not use them, and shows everything.
 func legacyFuncs() template.FuncMap {
 	return template.FuncMap{
-		"written": func(f ticketing.TextFormat, text string) Written {
-			if f == ticketing.Markdown {
+		"written": func(f domain.TextFormat, text string) Written {
+			if f == domain.Markdown {
 				return Written{HTML: template.HTML(markdown.LegacyHTML(text))}
 			}
 			return Written{Text: text}
 		},
-		"plain": func(f ticketing.TextFormat, text string) string {
-			if f == ticketing.Markdown {
+		"plain": func(f domain.TextFormat, text string) string {
+			if f == domain.Markdown {
 				return markdown.LegacyText(text)
 			}
 			return text
@@ -41,8 +41,8 @@ func legacyFuncs() template.FuncMap {
 }
 
 // markHelp says below a field which marks its text may have.
-func markHelp(f ticketing.TextFormat) string {
-	if f != ticketing.Markdown {
+func markHelp(f domain.TextFormat) string {
+	if f != domain.Markdown {
 		return ""
 	}
 	return "Formatting: **bold**, *italic*, `code`, [link](https://…); lines that begin with > are quotes, with - lists."

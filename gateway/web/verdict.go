@@ -3,7 +3,7 @@ package web
 import (
 	"strings"
 
-	"ticketing"
+	"ticketing/domain"
 )
 
 // verdict is what an outcome of a ticket means for the item that the ticket is about, whose kind stands for "it". The API calls outcomes by other names.
@@ -15,38 +15,38 @@ type verdict struct {
 }
 
 type verdictKey struct {
-	kind    ticketing.TicketKind
+	kind    domain.TicketKind
 	outcome string
 }
 
 var verdicts = map[verdictKey]verdict{
-	{ticketing.TicketHeld, ticketing.OutcomeApprove}: {"Publish the it", "published the it",
+	{domain.TicketHeld, domain.OutcomeApprove}: {"Publish the it", "published the it",
 		"The it was published.", "published"},
-	{ticketing.TicketHeld, ticketing.OutcomeReject}: {"Reject the it", "rejected the it", "The it was rejected.",
+	{domain.TicketHeld, domain.OutcomeReject}: {"Reject the it", "rejected the it", "The it was rejected.",
 		"rejected"},
-	{ticketing.TicketReport, ticketing.OutcomeApprove}: {"Keep the it", "kept the it", "The it was kept.", "kept"},
-	{ticketing.TicketReport, ticketing.OutcomeReject}: {"Remove the it", "removed the it", "The it was removed.",
+	{domain.TicketReport, domain.OutcomeApprove}: {"Keep the it", "kept the it", "The it was kept.", "kept"},
+	{domain.TicketReport, domain.OutcomeReject}: {"Remove the it", "removed the it", "The it was removed.",
 		"removed"},
-	{ticketing.TicketReport, ticketing.OutcomeAnswered}: {"Close the report", "closed the report",
+	{domain.TicketReport, domain.OutcomeAnswered}: {"Close the report", "closed the report",
 		"The report was closed.", "closed"},
-	{ticketing.TicketAppeal, ticketing.OutcomeApprove}: {"Publish the it", "published the it",
+	{domain.TicketAppeal, domain.OutcomeApprove}: {"Publish the it", "published the it",
 		"The it was published.", "published"},
-	{ticketing.TicketAppeal, ticketing.OutcomeReject}: {"Turn down the appeal", "turned down the appeal",
+	{domain.TicketAppeal, domain.OutcomeReject}: {"Turn down the appeal", "turned down the appeal",
 		"The appeal was turned down.", "turned down"},
-	{ticketing.TicketSupport, ticketing.OutcomeAnswered}: {"Close as answered", "closed the ticket",
+	{domain.TicketSupport, domain.OutcomeAnswered}: {"Close as answered", "closed the ticket",
 		"The ticket was closed.", "answered"},
-	{ticketing.TicketRule, ticketing.OutcomeAnswered}: {"Close", "closed the ticket", "The ticket was closed.",
+	{domain.TicketRule, domain.OutcomeAnswered}: {"Close", "closed the ticket", "The ticket was closed.",
 		"closed"},
 }
 
 // verdictOf finds the words for an outcome. What ends without anybody's decision has a badge only.
-func verdictOf(kind ticketing.TicketKind, item ticketing.ItemKind, outcome string) verdict {
+func verdictOf(kind domain.TicketKind, item domain.ItemKind, outcome string) verdict {
 	v, ok := verdicts[verdictKey{kind, outcome}]
 	switch {
 	case ok:
-	case outcome == ticketing.OutcomeSuperseded:
+	case outcome == domain.OutcomeSuperseded:
 		v.badge = "settled"
-	case outcome == ticketing.OutcomeWithdrawn:
+	case outcome == domain.OutcomeWithdrawn:
 		v.badge = "closed"
 	default:
 		v.badge = outcome
@@ -59,28 +59,28 @@ func verdictOf(kind ticketing.TicketKind, item ticketing.ItemKind, outcome strin
 }
 
 // buttonWord says what a decision about a ticket would do.
-func buttonWord(t ticketing.Ticket, outcome string) string {
+func buttonWord(t domain.Ticket, outcome string) string {
 	return verdictOf(t.Kind, t.Item, outcome).button
 }
 
 // ticketBadge says how a ticket has ended.
-func ticketBadge(t ticketing.Ticket) string { return verdictOf(t.Kind, t.Item, t.Outcome).badge }
+func ticketBadge(t domain.Ticket) string { return verdictOf(t.Kind, t.Item, t.Outcome).badge }
 
 // Verdict names what was decided about a ticket, for [Decided].
-func Verdict(t *ticketing.Ticket) string {
+func Verdict(t *domain.Ticket) string {
 	return t.Kind.String() + "-" + t.Item.String() + "-" + t.Outcome
 }
 
 // decidedNotice says what was decided, by the name that Verdict has given, or about n tickets at once by their outcome.
 func decidedNotice(name string, n int) string {
 	switch name {
-	case ticketing.OutcomeApprove:
+	case domain.OutcomeApprove:
 		return Count(n, "item was", "items were") + " published."
-	case ticketing.OutcomeReject:
+	case domain.OutcomeReject:
 		return Count(n, "item was", "items were") + " removed."
 	}
-	var kind ticketing.TicketKind
-	var item ticketing.ItemKind
+	var kind domain.TicketKind
+	var item domain.ItemKind
 	parts := strings.Split(name, "-")
 	if len(parts) != 3 || kind.UnmarshalText([]byte(parts[0])) != nil || parts[1] != "" && item.UnmarshalText([]byte(parts[1])) != nil {
 		return ""
@@ -89,36 +89,36 @@ func decidedNotice(name string, n int) string {
 }
 
 // OutcomeWords say what somebody did who decided a ticket: published the comment.
-func OutcomeWords(t *ticketing.Ticket, outcome string) string {
+func OutcomeWords(t *domain.Ticket, outcome string) string {
 	return verdictOf(t.Kind, t.Item, outcome).done
 }
 
 // goneText says that there is nothing any more that a ticket would be about.
-func goneText(t ticketing.Ticket) string { return "The " + t.Item.String() + " no longer exists." }
+func goneText(t domain.Ticket) string { return "The " + t.Item.String() + " no longer exists." }
 
 // TicketResult tells those who opened a ticket, or joined it, how it ended; "" while it is open.
-func TicketResult(t ticketing.Ticket) string {
+func TicketResult(t domain.Ticket) string {
 	what := t.Item.String()
 	switch {
-	case t.State != ticketing.TicketClosed:
+	case t.State != domain.TicketClosed:
 		return ""
-	case t.Kind == ticketing.TicketReport && t.Outcome == ticketing.OutcomeReject:
+	case t.Kind == domain.TicketReport && t.Outcome == domain.OutcomeReject:
 		return "The " + what + " was removed. Thank you."
-	case t.Kind == ticketing.TicketReport && t.Outcome == ticketing.OutcomeApprove:
+	case t.Kind == domain.TicketReport && t.Outcome == domain.OutcomeApprove:
 		return "A moderator looked at the " + what + " and decided to keep it. Thank you for telling us."
-	case t.Kind == ticketing.TicketReport && t.Outcome == ticketing.OutcomeAnswered:
+	case t.Kind == domain.TicketReport && t.Outcome == domain.OutcomeAnswered:
 		return "A moderator has dealt with your report. Thank you."
-	case t.Outcome == ticketing.OutcomeWithdrawn:
+	case t.Outcome == domain.OutcomeWithdrawn:
 		return "The " + what + " was deleted, so there is nothing left to decide."
-	case t.Kind == ticketing.TicketSupport && t.Note != "":
+	case t.Kind == domain.TicketSupport && t.Note != "":
 		return "A moderator has answered you."
-	case t.Kind == ticketing.TicketSupport:
+	case t.Kind == domain.TicketSupport:
 		return "A moderator has closed your question."
-	case t.Outcome == ticketing.OutcomeApprove:
+	case t.Outcome == domain.OutcomeApprove:
 		return "The " + what + " was published."
-	case t.Outcome == ticketing.OutcomeReject && t.Kind == ticketing.TicketAppeal:
+	case t.Outcome == domain.OutcomeReject && t.Kind == domain.TicketAppeal:
 		return "A moderator looked at the " + what + " again and decided not to publish it."
-	case t.Outcome == ticketing.OutcomeReject:
+	case t.Outcome == domain.OutcomeReject:
 		return "The " + what + " was not published."
 	}
 	return "This has been settled."

@@ -8,7 +8,7 @@ import (
 
 	"golang.org/x/net/idna"
 
-	"ticketing"
+	"ticketing/domain"
 )
 
 // What pages call things. JSON has names of its own.
@@ -54,51 +54,51 @@ func statusWord(status any) string {
 }
 
 // stateWord says what a state of a version means.
-func stateWord(s ticketing.VersionState) string {
+func stateWord(s domain.VersionState) string {
 	switch s {
-	case ticketing.VersionUploaded, ticketing.VersionAdmitted, ticketing.VersionCompiled:
+	case domain.VersionUploaded, domain.VersionAdmitted, domain.VersionCompiled:
 		return "being checked"
-	case ticketing.VersionProbed:
+	case domain.VersionProbed:
 		return "ready"
-	case ticketing.VersionStandby:
+	case domain.VersionStandby:
 		return "ready for rollback"
-	case ticketing.VersionQuarantined:
+	case domain.VersionQuarantined:
 		return "in quarantine"
 	}
 	return string(s)
 }
 
 // entryWord says what an entry of a timeline is, and who made it as far as the reader may know. Its outcome is [OutcomeWords].
-func entryWord(e ticketing.TicketEntry) string {
+func entryWord(e domain.TicketEntry) string {
 	who := "The system"
 	if e.By.Name != "" {
-		who = ticketing.Isolated(e.By.Name)
+		who = domain.Isolated(e.By.Name)
 	} else if e.Staff {
 		who = "A moderator"
 	}
 	switch e.Kind {
-	case ticketing.EntryOpened:
+	case domain.EntryOpened:
 		if e.By.ID.IsZero() {
 			return "Opened"
 		}
 		return who + " wrote"
-	case ticketing.EntryJoined:
+	case domain.EntryJoined:
 		return who + " also reported it"
-	case ticketing.EntryClaimed:
+	case domain.EntryClaimed:
 		return who + " claimed this"
-	case ticketing.EntryReleased:
+	case domain.EntryReleased:
 		return who + " released this"
-	case ticketing.EntryNote:
+	case domain.EntryNote:
 		return who + " added a note"
-	case ticketing.EntryMessage:
+	case domain.EntryMessage:
 		return who + " wrote"
-	case ticketing.EntryEscalated:
+	case domain.EntryEscalated:
 		return who + " escalated this to the operators"
-	case ticketing.EntryDecided:
+	case domain.EntryDecided:
 		return who + " " + e.Outcome
-	case ticketing.EntryClosed:
+	case domain.EntryClosed:
 		return "Closed"
-	case ticketing.EntryReopened:
+	case domain.EntryReopened:
 		if e.Staff {
 			return who + " undid the decision"
 		}
@@ -108,40 +108,40 @@ func entryWord(e ticketing.TicketEntry) string {
 }
 
 // actWord says what somebody did to an account, after their name.
-func actWord(e ticketing.AccountEntry) string {
+func actWord(e domain.AccountEntry) string {
 	switch e.Act {
-	case ticketing.ActSuspended:
+	case domain.ActSuspended:
 		return "suspended them until " + WhenText(e.Until)
-	case ticketing.ActRestored:
+	case domain.ActRestored:
 		return "ended the suspension"
-	case ticketing.ActDisabled:
+	case domain.ActDisabled:
 		return "disabled the account"
-	case ticketing.ActEnabled:
+	case domain.ActEnabled:
 		return "enabled the account"
-	case ticketing.ActRoles:
+	case domain.ActRoles:
 		return "changed the roles to: " + e.Text
-	case ticketing.ActNamed:
+	case domain.ActNamed:
 		return "changed the name, which was “" + e.Text + "”"
-	case ticketing.ActHandover:
+	case domain.ActHandover:
 		return "created a link to reset the password"
-	case ticketing.ActSignedOut:
+	case domain.ActSignedOut:
 		return "signed them out everywhere"
 	}
 	return e.Act
 }
 
 // noticeWord says what a notice tells.
-func noticeWord(n ticketing.Notice) string {
-	what, c := "post", new(ticketing.Content)
+func noticeWord(n domain.Notice) string {
+	what, c := "post", new(domain.Content)
 	if n.Post != nil {
 		c = &n.Post.Content
 	} else if n.Comment != nil {
 		what, c = "comment", &n.Comment.Content
 	}
 	switch n.Kind {
-	case ticketing.NoticeHeld:
+	case domain.NoticeHeld:
 		return "Your " + what + " is waiting for a moderator"
-	case ticketing.NoticeRejected:
+	case domain.NoticeRejected:
 		if c.AppealDenied() {
 			return "Your appeal was denied"
 		}
@@ -149,18 +149,18 @@ func noticeWord(n ticketing.Notice) string {
 			return "A moderator removed your " + what
 		}
 		return "Your " + what + " was not published"
-	case ticketing.NoticeApproved:
+	case domain.NoticeApproved:
 		return "Your " + what + " was published"
-	case ticketing.NoticeEdited:
+	case domain.NoticeEdited:
 		return "A moderator edited your " + what
-	case ticketing.NoticeReply:
+	case domain.NoticeReply:
 		if n.Comment != nil {
-			return ticketing.Isolated(n.Comment.Author.Name) + " replied to you"
+			return domain.Isolated(n.Comment.Author.Name) + " replied to you"
 		}
 		return "Somebody replied to you"
-	case ticketing.NoticeAnswered:
+	case domain.NoticeAnswered:
 		return "A moderator answered you"
-	case ticketing.NoticeDecided:
+	case domain.NoticeDecided:
 		return TicketResult(*n.Ticket)
 	}
 	return "Something new"
@@ -180,7 +180,7 @@ func AddressText(email string) string {
 
 // RemovedText is what the owner of an account reads when it is gone.
 const RemovedText = "Your account was deleted. Your posts and comments stay, under the name “" +
-	ticketing.RemovedName + "”."
+	domain.RemovedName + "”."
 
 // FormTime is how forms send a time; ours ask for UTC.
 const FormTime = "2006-01-02T15:04"
@@ -241,11 +241,11 @@ func Number(n uint64) string {
 }
 
 // TicketTitle says in a few words what a ticket is about.
-func TicketTitle(t *ticketing.Ticket) string {
+func TicketTitle(t *domain.Ticket) string {
 	switch t.Kind {
-	case ticketing.TicketHeld:
+	case domain.TicketHeld:
 		return "Held " + t.Item.String()
-	case ticketing.TicketReport:
+	case domain.TicketReport:
 		if t.Item == 0 {
 			return "Reported person"
 		}
@@ -253,21 +253,21 @@ func TicketTitle(t *ticketing.Ticket) string {
 			return "Removed " + t.Item.String()
 		}
 		return "Reported " + t.Item.String()
-	case ticketing.TicketAppeal:
+	case domain.TicketAppeal:
 		return "Appeal about a " + t.Item.String()
-	case ticketing.TicketRule:
+	case domain.TicketRule:
 		return "The rule " + t.Rule + " fails"
 	}
 	return "Question"
 }
 
 // LinkToComment is the local address of a comment on the page of its post.
-func LinkToComment(post, comment ticketing.ID) string {
-	return ticketing.ItemPath(ticketing.KindComment, comment, post)
+func LinkToComment(post, comment domain.ID) string {
+	return domain.ItemPath(domain.KindComment, comment, post)
 }
 
 // FindRule returns a rule of the set by its name, nil if there is none.
-func FindRule(set *ticketing.RuleSet, name string) *ticketing.Rule {
+func FindRule(set *domain.RuleSet, name string) *domain.Rule {
 	for i := range set.Rules {
 		if set.Rules[i].Name == name {
 			return &set.Rules[i]

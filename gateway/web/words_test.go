@@ -5,13 +5,13 @@ import (
 	"strings"
 	"time"
 
-	"ticketing"
+	"ticketing/domain"
 )
 
 // wordsOf are the sentences that Go puts together, for everything that they can be about. {1} stands for names.
 func wordsOf() (all []string) {
 	all = slices.Concat(wordsOfTickets(), wordsOfTimelines(), wordsOfNotices())
-	for _, s := range []ticketing.Status{ticketing.Pending, ticketing.Approved, ticketing.Held, ticketing.Rejected} {
+	for _, s := range []domain.Status{domain.Pending, domain.Approved, domain.Held, domain.Rejected} {
 		all = append(all, statusWord(s))
 	}
 	for i := range 12 { // all months, and all days of the week
@@ -42,16 +42,16 @@ var operatorsNotices = []string{
 }
 
 func wordsOfTickets() (all []string) {
-	outcomes := []string{ticketing.OutcomeApprove, ticketing.OutcomeReject, ticketing.OutcomeAnswered,
-		ticketing.OutcomeSuperseded, ticketing.OutcomeWithdrawn}
-	for _, kind := range ticketing.TicketKinds {
+	outcomes := []string{domain.OutcomeApprove, domain.OutcomeReject, domain.OutcomeAnswered,
+		domain.OutcomeSuperseded, domain.OutcomeWithdrawn}
+	for _, kind := range domain.TicketKinds {
 		all = append(all, kindWord(kind.String()))
-		for _, item := range []ticketing.ItemKind{ticketing.KindPost, ticketing.KindComment, ticketing.KindText} {
-			t := ticketing.Ticket{Kind: kind, Item: item, Rule: "{1}"}
+		for _, item := range []domain.ItemKind{domain.KindPost, domain.KindComment, domain.KindText} {
+			t := domain.Ticket{Kind: kind, Item: item, Rule: "{1}"}
 			all = append(all, TicketTitle(&t), goneText(t))
-			t.Opener = ticketing.ID{1}
+			t.Opener = domain.ID{1}
 			all = append(all, TicketTitle(&t))
-			t.State = ticketing.TicketClosed
+			t.State = domain.TicketClosed
 			for _, t.Outcome = range outcomes {
 				v := verdictOf(kind, item, t.Outcome)
 				all = append(all, v.button, v.notice, TicketResult(t))
@@ -64,38 +64,38 @@ func wordsOfTickets() (all []string) {
 			}
 		}
 	}
-	for _, outcome := range []string{ticketing.OutcomeApprove, ticketing.OutcomeReject} {
+	for _, outcome := range []string{domain.OutcomeApprove, domain.OutcomeReject} {
 		all = append(all, decidedNotice(outcome, 1), strings.Replace(decidedNotice(outcome, 2), "2", "{1}", 1))
 	}
-	return append(all, TicketTitle(&ticketing.Ticket{Kind: ticketing.TicketReport}))
+	return append(all, TicketTitle(&domain.Ticket{Kind: domain.TicketReport}))
 }
 
 func wordsOfTimelines() (all []string) {
-	for kind := ticketing.EntryOpened; kind.String() != ""; kind++ {
-		if kind == ticketing.EntryDecided {
+	for kind := domain.EntryOpened; kind.String() != ""; kind++ {
+		if kind == domain.EntryDecided {
 			continue // by its outcome
 		}
 		for _, staff := range []bool{false, true} {
-			by := ticketing.Author{ID: ticketing.ID{1}, Name: "{1}"}
-			all = append(all, entryWord(ticketing.TicketEntry{Kind: kind, By: by, Staff: staff}))
+			by := domain.Author{ID: domain.ID{1}, Name: "{1}"}
+			all = append(all, entryWord(domain.TicketEntry{Kind: kind, By: by, Staff: staff}))
 		}
 	}
-	for _, act := range []string{ticketing.ActSuspended, ticketing.ActRestored, ticketing.ActDisabled,
-		ticketing.ActEnabled, ticketing.ActRoles, ticketing.ActNamed, ticketing.ActHandover, ticketing.ActSignedOut} {
-		did := actWord(ticketing.AccountEntry{Act: act, Text: "{1}"})
+	for _, act := range []string{domain.ActSuspended, domain.ActRestored, domain.ActDisabled,
+		domain.ActEnabled, domain.ActRoles, domain.ActNamed, domain.ActHandover, domain.ActSignedOut} {
+		did := actWord(domain.AccountEntry{Act: act, Text: "{1}"})
 		all = append(all, strings.Replace(did, WhenText(time.Time{}), "{1}", 1))
 	}
 	return all
 }
 
 func wordsOfNotices() (all []string) {
-	for kind := ticketing.NoticeHeld; kind <= ticketing.NoticeEdited; kind++ {
+	for kind := domain.NoticeHeld; kind <= domain.NoticeEdited; kind++ {
 		for _, removed := range []bool{false, true} {
-			c, by := ticketing.Content{Removed: removed}, ticketing.Author{Name: "{1}"}
-			about := ticketing.Ticket{Kind: ticketing.TicketSupport, State: ticketing.TicketClosed}
-			n := ticketing.Notice{Kind: kind, Post: &ticketing.Post{Content: c}, Ticket: &about}
+			c, by := domain.Content{Removed: removed}, domain.Author{Name: "{1}"}
+			about := domain.Ticket{Kind: domain.TicketSupport, State: domain.TicketClosed}
+			n := domain.Notice{Kind: kind, Post: &domain.Post{Content: c}, Ticket: &about}
 			all = append(all, noticeWord(n))
-			n.Post, n.Comment = nil, &ticketing.Comment{Content: c, Author: by}
+			n.Post, n.Comment = nil, &domain.Comment{Content: c, Author: by}
 			all = append(all, noticeWord(n))
 		}
 	}

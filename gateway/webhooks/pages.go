@@ -6,8 +6,8 @@ import (
 	"strconv"
 	"strings"
 
-	"ticketing"
 	"ticketing/api"
+	"ticketing/domain"
 	"ticketing/gateway/edge"
 	"ticketing/gateway/web"
 )
@@ -24,7 +24,7 @@ type form struct {
 	Events     []choice
 }
 
-// eventWords say what each of [ticketing.WebhookEventTypes] is, in the same order.
+// eventWords say what each of [domain.WebhookEventTypes] is, in the same order.
 var eventWords = [...]string{
 	"A text was published or rejected",
 	"A text waits for a moderator",
@@ -40,7 +40,7 @@ var eventWords = [...]string{
 
 func formOf(url string, events []string) form {
 	f := form{URL: url}
-	for i, e := range ticketing.WebhookEventTypes() {
+	for i, e := range domain.WebhookEventTypes() {
 		f.Events = append(f.Events, choice{e, eventWords[i], slices.Contains(events, e)})
 	}
 	return f
@@ -54,7 +54,7 @@ func (f *form) ofSpace() {
 // listView is the page with all webhooks.
 type listView struct {
 	Webhooks []api.Webhook
-	Spaces   []ticketing.Space
+	Spaces   []domain.Space
 	Form     form
 	Proven   bool
 	Here     string
@@ -74,7 +74,7 @@ func (g *Handlers) showAll(c *edge.Call, status int, f form, faults *web.Faults)
 	if c.Space != nil {
 		out.Form.ofSpace()
 	} else if out.Spaces, err = c.Spaces(); err != nil {
-		return ticketing.Wrap("gateway.webhooks", err)
+		return domain.Wrap("gateway.webhooks", err)
 	}
 	for i := range all {
 		out.Webhooks = append(out.Webhooks, view(&all[i]))
@@ -132,7 +132,7 @@ func (g *Handlers) show(c *edge.Call, status int, secret string, f *form, faults
 	if err != nil {
 		return err
 	}
-	q := ticketing.ListWebhookEvents{ID: w.ID, Newest: true, Limit: page.Limit}
+	q := domain.ListWebhookEvents{ID: w.ID, Newest: true, Limit: page.Limit}
 	if page.After != "" {
 		if q.From, err = strconv.ParseUint(page.After, 10, 64); err != nil {
 			return edge.NotFound()
@@ -140,7 +140,7 @@ func (g *Handlers) show(c *edge.Call, status int, secret string, f *form, faults
 	}
 	entries, err := g.Services.Webhooks.WebhookEvents(c.Context(), q)
 	if err != nil {
-		return ticketing.Wrap("gateway.webhookPage", err)
+		return domain.Wrap("gateway.webhookPage", err)
 	}
 	out := hookView{Webhook: view(&w), Form: formOf(w.URL, w.Events), Proven: c.Proven(), Here: here}
 	out.Secret = secret
@@ -192,7 +192,7 @@ func (g *Handlers) CreateForm(c *edge.Call) error {
 func (g *Handlers) act(
 	c *edge.Call,
 	done string,
-	do func(f *edge.Form, m ticketing.Meta, id ticketing.ID) error,
+	do func(f *edge.Form, m domain.Meta, id domain.ID) error,
 ) error {
 	id, f, err := c.ItemForm()
 	if err != nil {
@@ -241,7 +241,7 @@ func (g *Handlers) SwitchForm(c *edge.Call) error {
 	if on {
 		done = "hook-on"
 	}
-	return g.act(c, done, func(_ *edge.Form, m ticketing.Meta, id ticketing.ID) error {
+	return g.act(c, done, func(_ *edge.Form, m domain.Meta, id domain.ID) error {
 		_, err := g.change(c, id, &api.NewWebhook{Enabled: &on}, m)
 		return err
 	})
@@ -266,7 +266,7 @@ func (g *Handlers) RotateForm(c *edge.Call) error {
 
 // TestForm has a test sent.
 func (g *Handlers) TestForm(c *edge.Call) error {
-	return g.act(c, "hook-tested", func(_ *edge.Form, m ticketing.Meta, id ticketing.ID) error {
+	return g.act(c, "hook-tested", func(_ *edge.Form, m domain.Meta, id domain.ID) error {
 		_, err := g.test(c, id, m)
 		return err
 	})
@@ -274,7 +274,7 @@ func (g *Handlers) TestForm(c *edge.Call) error {
 
 // ReplayForm sends everything again since an event.
 func (g *Handlers) ReplayForm(c *edge.Call) error {
-	return g.act(c, "hook-again", func(f *edge.Form, m ticketing.Meta, id ticketing.ID) error {
+	return g.act(c, "hook-again", func(f *edge.Form, m domain.Meta, id domain.ID) error {
 		event, err := f.ID("since")
 		if err == nil {
 			_, err = g.replay(c, id, &api.WebhookReplay{Event: event}, m)
@@ -285,9 +285,9 @@ func (g *Handlers) ReplayForm(c *edge.Call) error {
 
 // DeleteForm removes a webhook.
 func (g *Handlers) DeleteForm(c *edge.Call) error {
-	return g.act(c, "hook-deleted", func(f *edge.Form, m ticketing.Meta, id ticketing.ID) error {
+	return g.act(c, "hook-deleted", func(f *edge.Form, m domain.Meta, id domain.ID) error {
 		if f.Get("sure") == "" {
-			return ticketing.InvalidField("sure", "Say that you are sure.")
+			return domain.InvalidField("sure", "Say that you are sure.")
 		}
 		return g.delete(c, id, m)
 	})

@@ -6,8 +6,8 @@ import (
 	"strconv"
 	"time"
 
-	"ticketing"
 	"ticketing/api"
+	"ticketing/domain"
 	"ticketing/gateway/edge"
 )
 
@@ -49,13 +49,13 @@ func streamFrom(c *edge.Call, now uint64) (uint64, error) {
 
 // follow writes what comes, and a heartbeat now and then. The first thing that it says is where it begins, so that
 // nothing is missed by whoever loses the connection before the first event.
-func (g *Handlers) follow(s *edge.Stream, w *bufio.Writer, hook ticketing.ID, last uint64) {
+func (g *Handlers) follow(s *edge.Stream, w *bufio.Writer, hook domain.ID, last uint64) {
 	_, _ = w.WriteString("retry: 3000\n") // Flush reports a failure
 	edge.WriteEvent(w, strconv.FormatUint(last, 10), "ready", api.Event{Type: "ready"})
 	for wrote := (time.Time{}); ; {
 		ctx, cancel := context.WithTimeout(s.Ctx, g.Config.RequestTimeout)
 		entries, err := g.Services.Webhooks.WebhookEvents(ctx,
-			ticketing.ListWebhookEvents{ID: hook, From: last, Limit: streamStep})
+			domain.ListWebhookEvents{ID: hook, From: last, Limit: streamStep})
 		cancel()
 		if err != nil {
 			s.Goodbye(w) // the client comes back

@@ -7,8 +7,8 @@ import (
 	"slices"
 	"strconv"
 
-	"ticketing"
 	"ticketing/api"
+	"ticketing/domain"
 	"ticketing/gateway/edge"
 	"ticketing/gateway/web"
 )
@@ -23,12 +23,12 @@ type Handlers struct {
 func New(w *web.Web) *Handlers { return &Handlers{Web: w} }
 
 // view is a webhook as operators see it.
-func view(w *ticketing.Webhook) api.Webhook {
+func view(w *domain.Webhook) api.Webhook {
 	return api.Webhook{Webhook: *w, Enabled: w.OffSince.IsZero(), Waiting: w.Waiting()}
 }
 
 // secret is the text of a webhook's present key, as the libraries of Standard Webhooks take it.
-func (g *Handlers) secret(w *ticketing.Webhook) string {
+func (g *Handlers) secret(w *domain.Webhook) string {
 	return "whsec_" + base64.StdEncoding.EncodeToString(w.Secret(g.Keys.Secret(), w.Key))
 }
 
@@ -54,22 +54,22 @@ func (g *Handlers) Create(c *edge.Call) error {
 	return c.Reply(201, out)
 }
 
-func (g *Handlers) create(c *edge.Call, in *api.NewWebhook, m ticketing.Meta) (ticketing.Webhook, error) {
-	if err := c.Needs(ticketing.WebhookFormat); err != nil {
-		return ticketing.Webhook{}, err
+func (g *Handlers) create(c *edge.Call, in *api.NewWebhook, m domain.Meta) (domain.Webhook, error) {
+	if err := c.Needs(domain.WebhookFormat); err != nil {
+		return domain.Webhook{}, err
 	}
 	if err := c.Choose(in.Space); err != nil {
-		return ticketing.Webhook{}, err
+		return domain.Webhook{}, err
 	}
-	w, err := g.Services.Webhooks.SetWebhook(c.Context(), ticketing.SetWebhook{Meta: m, By: c.Who.Principal(),
+	w, err := g.Services.Webhooks.SetWebhook(c.Context(), domain.SetWebhook{Meta: m, By: c.Who.Principal(),
 		ID: c.NewID(0, m), New: true, URL: in.URL, Events: in.Events, On: in.Enabled, Space: c.Slug()})
 	if err == nil {
 		g.audit(c, "webhook made", &w)
 	}
-	return w, ticketing.Wrap("gateway.createWebhook", err)
+	return w, domain.Wrap("gateway.createWebhook", err)
 }
 
-func (g *Handlers) audit(c *edge.Call, what string, w *ticketing.Webhook) {
+func (g *Handlers) audit(c *edge.Call, what string, w *domain.Webhook) {
 	g.Audit(c, slog.LevelWarn, what, c.Who.User, slog.String("webhook", w.ID.String()), slog.String("url", w.URL))
 }
 
@@ -86,8 +86,8 @@ func (g *Handlers) List(c *edge.Call) error {
 	return c.Reply(200, out)
 }
 
-func (g *Handlers) all(c *edge.Call) ([]ticketing.Webhook, error) {
-	if err := c.Needs(ticketing.WebhookFormat); err != nil {
+func (g *Handlers) all(c *edge.Call) ([]domain.Webhook, error) {
+	if err := c.Needs(domain.WebhookFormat); err != nil {
 		return nil, err
 	}
 	operated, err := c.Narrowed(edge.Operator)
@@ -95,12 +95,12 @@ func (g *Handlers) all(c *edge.Call) ([]ticketing.Webhook, error) {
 		return nil, err
 	}
 	all, err := g.Services.Webhooks.Webhooks(c.Context())
-	all = slices.DeleteFunc(all, func(w ticketing.Webhook) bool { return !operated.Has(w.Space) })
-	return all, ticketing.Wrap("gateway.webhooks", err)
+	all = slices.DeleteFunc(all, func(w domain.Webhook) bool { return !operated.Has(w.Space) })
+	return all, domain.Wrap("gateway.webhooks", err)
 }
 
 // find returns the webhook that the path names.
-func (g *Handlers) find(c *edge.Call) (w ticketing.Webhook, err error) {
+func (g *Handlers) find(c *edge.Call) (w domain.Webhook, err error) {
 	id, err := c.ID("id")
 	if err != nil {
 		return w, err
@@ -134,7 +134,7 @@ func (g *Handlers) Change(c *edge.Call) error {
 		return err
 	}
 	if in.Space != "" {
-		return ticketing.InvalidField("space", "A webhook cannot change its space. Make another one.")
+		return domain.InvalidField("space", "A webhook cannot change its space. Make another one.")
 	}
 	w, err := g.change(c, id, &in, meta)
 	if err != nil {
@@ -144,8 +144,8 @@ func (g *Handlers) Change(c *edge.Call) error {
 }
 
 // command reads a request about the webhook that the path names.
-func (g *Handlers) command(c *edge.Call, in any) (id ticketing.ID, m ticketing.Meta, err error) {
-	if err := c.Needs(ticketing.WebhookFormat); err != nil {
+func (g *Handlers) command(c *edge.Call, in any) (id domain.ID, m domain.Meta, err error) {
+	if err := c.Needs(domain.WebhookFormat); err != nil {
 		return id, m, err
 	}
 	return c.Command(in)
@@ -153,16 +153,16 @@ func (g *Handlers) command(c *edge.Call, in any) (id ticketing.ID, m ticketing.M
 
 func (g *Handlers) change(
 	c *edge.Call,
-	id ticketing.ID,
+	id domain.ID,
 	in *api.NewWebhook,
-	m ticketing.Meta,
-) (ticketing.Webhook, error) {
-	w, err := g.Services.Webhooks.SetWebhook(c.Context(), ticketing.SetWebhook{Meta: m, By: c.Who.Principal(), ID: id,
+	m domain.Meta,
+) (domain.Webhook, error) {
+	w, err := g.Services.Webhooks.SetWebhook(c.Context(), domain.SetWebhook{Meta: m, By: c.Who.Principal(), ID: id,
 		URL: in.URL, Events: in.Events, On: in.Enabled})
 	if err == nil {
 		g.audit(c, "webhook changed", &w)
 	}
-	return w, ticketing.Wrap("gateway.changeWebhook", err)
+	return w, domain.Wrap("gateway.changeWebhook", err)
 }
 
 // Delete removes a webhook.
@@ -177,12 +177,12 @@ func (g *Handlers) Delete(c *edge.Call) error {
 	return err
 }
 
-func (g *Handlers) delete(c *edge.Call, id ticketing.ID, m ticketing.Meta) error {
-	err := g.Services.Webhooks.DeleteWebhook(c.Context(), ticketing.WebhookCommand{Meta: m, By: c.Who.Principal(), ID: id})
+func (g *Handlers) delete(c *edge.Call, id domain.ID, m domain.Meta) error {
+	err := g.Services.Webhooks.DeleteWebhook(c.Context(), domain.WebhookCommand{Meta: m, By: c.Who.Principal(), ID: id})
 	if err == nil {
-		g.audit(c, "webhook deleted", &ticketing.Webhook{ID: id})
+		g.audit(c, "webhook deleted", &domain.Webhook{ID: id})
 	}
-	return ticketing.Wrap("gateway.deleteWebhook", err)
+	return domain.Wrap("gateway.deleteWebhook", err)
 }
 
 // Rotate gives a webhook another secret.
@@ -200,15 +200,15 @@ func (g *Handlers) Rotate(c *edge.Call) error {
 	return c.Reply(200, out)
 }
 
-func (g *Handlers) rotate(c *edge.Call, id ticketing.ID, m ticketing.Meta) (ticketing.Webhook, error) {
+func (g *Handlers) rotate(c *edge.Call, id domain.ID, m domain.Meta) (domain.Webhook, error) {
 	w, err := g.Services.Webhooks.RotateWebhook(
 		c.Context(),
-		ticketing.WebhookCommand{Meta: m, By: c.Who.Principal(), ID: id},
+		domain.WebhookCommand{Meta: m, By: c.Who.Principal(), ID: id},
 	)
 	if err == nil {
 		g.audit(c, "webhook secret rotated", &w)
 	}
-	return w, ticketing.Wrap("gateway.rotateWebhook", err)
+	return w, domain.Wrap("gateway.rotateWebhook", err)
 }
 
 // Test has an event sent that says nothing. It goes the way of all others.
@@ -224,12 +224,12 @@ func (g *Handlers) Test(c *edge.Call) error {
 	return c.Reply(200, g.entry(&e))
 }
 
-func (g *Handlers) test(c *edge.Call, id ticketing.ID, m ticketing.Meta) (ticketing.WebhookEntry, error) {
+func (g *Handlers) test(c *edge.Call, id domain.ID, m domain.Meta) (domain.WebhookEntry, error) {
 	e, err := g.Services.Webhooks.TestWebhook(
 		c.Context(),
-		ticketing.WebhookCommand{Meta: m, By: c.Who.Principal(), ID: id},
+		domain.WebhookCommand{Meta: m, By: c.Who.Principal(), ID: id},
 	)
-	return e, ticketing.Wrap("gateway.testWebhook", err)
+	return e, domain.Wrap("gateway.testWebhook", err)
 }
 
 // Replay has events sent again.
@@ -248,26 +248,26 @@ func (g *Handlers) Replay(c *edge.Call) error {
 
 func (g *Handlers) replay(
 	c *edge.Call,
-	id ticketing.ID,
+	id domain.ID,
 	in *api.WebhookReplay,
-	m ticketing.Meta,
-) (ticketing.Webhook, error) {
+	m domain.Meta,
+) (domain.Webhook, error) {
 	if in.Since.IsZero() == in.Event.IsZero() {
-		return ticketing.Webhook{}, ticketing.InvalidField(
+		return domain.Webhook{}, domain.InvalidField(
 			"since",
 			"Say since when events are sent again: give a time as since, "+
 				"or the id of an event as event.",
 		)
 	}
-	w, err := g.Services.Webhooks.ReplayWebhook(c.Context(), ticketing.ReplayWebhook{Since: in.Since, Event: in.Event,
-		WebhookCommand: ticketing.WebhookCommand{Meta: m, By: c.Who.Principal(), ID: id}})
+	w, err := g.Services.Webhooks.ReplayWebhook(c.Context(), domain.ReplayWebhook{Since: in.Since, Event: in.Event,
+		WebhookCommand: domain.WebhookCommand{Meta: m, By: c.Who.Principal(), ID: id}})
 	if err == nil {
 		g.audit(c, "webhook sends again", &w)
 	}
-	return w, ticketing.Wrap("gateway.replayWebhook", err)
+	return w, domain.Wrap("gateway.replayWebhook", err)
 }
 
-func (g *Handlers) entry(e *ticketing.WebhookEntry) api.WebhookEntry {
+func (g *Handlers) entry(e *domain.WebhookEntry) api.WebhookEntry {
 	return api.WebhookEntry{Number: e.Number, Event: api.NewCloudEvent(&e.Event, g.Home(), g.Keys.Secret()),
 		Delivery: e.Delivery}
 }
@@ -285,7 +285,7 @@ func (g *Handlers) Events(c *edge.Call) error {
 	}
 	entries, err := g.Services.Webhooks.WebhookEvents(c.Context(), q)
 	if err != nil {
-		return ticketing.Wrap("gateway.webhookEvents", err)
+		return domain.Wrap("gateway.webhookEvents", err)
 	}
 	out := api.List[api.WebhookEntry]{Items: make([]api.WebhookEntry, len(entries))}
 	for i := range entries {
@@ -298,13 +298,13 @@ func (g *Handlers) Events(c *edge.Call) error {
 }
 
 // listed reads which events are asked for, and names the list for cursors.
-func listed(c *edge.Call, id ticketing.ID) (q ticketing.ListWebhookEvents, scope string, err error) {
+func listed(c *edge.Call, id domain.ID) (q domain.ListWebhookEvents, scope string, err error) {
 	order, err := c.Query("order")
 	if err != nil {
 		return q, "", err
 	}
 	if order != "" && order != "newest" {
-		return q, "", ticketing.InvalidField("order", "The order is newest, or the oldest come first.")
+		return q, "", domain.InvalidField("order", "The order is newest, or the oldest come first.")
 	}
 	scope = "webhook " + id.String() + order
 	page, err := c.Page(scope)
@@ -318,7 +318,7 @@ func listed(c *edge.Call, id ticketing.ID) (q ticketing.ListWebhookEvents, scope
 	if page.After != "" {
 		after = page.After
 	}
-	q = ticketing.ListWebhookEvents{ID: id, Newest: order != "", Limit: page.Limit}
+	q = domain.ListWebhookEvents{ID: id, Newest: order != "", Limit: page.Limit}
 	if after != "" {
 		q.From, err = number(after)
 	}
@@ -329,7 +329,7 @@ func listed(c *edge.Call, id ticketing.ID) (q ticketing.ListWebhookEvents, scope
 func number(text string) (uint64, error) {
 	n, err := strconv.ParseUint(text, 10, 63)
 	if err != nil {
-		return 0, ticketing.InvalidField("after", "Give the number of an event.")
+		return 0, domain.InvalidField("after", "Give the number of an event.")
 	}
 	return n, nil
 }

@@ -1,10 +1,10 @@
-// Package exports reads what other comment platforms export, as rows for the import: the XML of Disqus, the WXR of
+// Package importer reads what other comment platforms export, as rows for the import: the XML of Disqus, the WXR of
 // WordPress, and CSV with named columns. A file is read as a stream, so its size does not matter.
 //
 // Every comment gets an explicit status, and only content that is known to have been public is approved: types and
 // statuses are checked against allow lists. Keys are made of the platform's own ids, so that a later export of the same
 // site meets the rows of an earlier one.
-package exports
+package importer
 
 import (
 	"crypto/sha256"
@@ -13,8 +13,8 @@ import (
 	"slices"
 	"strings"
 
-	"ticketing"
 	"ticketing/api"
+	"ticketing/domain"
 )
 
 // Target takes what is in a file.
@@ -84,7 +84,7 @@ func (to Target) withoutTime(e *element, err error) {
 // key makes a row's key of what names it elsewhere. What is too long for one is hashed.
 func key(parts ...string) string {
 	k := strings.Join(parts, "/")
-	if len(k) <= ticketing.MaxImportKey {
+	if len(k) <= domain.MaxImportKey {
 		return k
 	}
 	sum := sha256.Sum256([]byte(k))
@@ -156,7 +156,7 @@ var placeholderMailboxes = []string{"none", "no", "na", "nobody", "noone", "nore
 
 // personalEmail normalizes an address. It returns "" for one that is malformed or a placeholder.
 func personalEmail(text string) string {
-	email, err := ticketing.NormalizeEmail(text)
+	email, err := domain.NormalizeEmail(text)
 	mailbox, _, _ := strings.Cut(email, "@")
 	if err != nil || slices.Contains(placeholderMailboxes, mailbox) ||
 		strings.HasSuffix(email, ".invalid") || strings.HasSuffix(email, ".disqus.net") {

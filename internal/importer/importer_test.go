@@ -1,4 +1,4 @@
-package exports
+package importer
 
 import (
 	"fmt"

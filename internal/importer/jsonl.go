@@ -1,4 +1,4 @@
-package main
+package importer
 
 import (
 	"bufio"
@@ -10,16 +10,15 @@ import (
 	"regexp"
 	"time"
 
-	"ticketing/client"
-	"ticketing/internal/exports"
+	"ticketing/api"
 	"ticketing/internal/textfile"
 )
 
 // maxLine bounds a line of JSON. It is far above the longest post, so that a longer text is truncated and not lost.
 const maxLine = 16 << 20
 
-// jsonLines reads a row from each line.
-func jsonLines(r io.Reader, to exports.Target) error {
+// JSONLines reads a row from each line.
+func JSONLines(r io.Reader, to Target) error {
 	in := bufio.NewReaderSize(r, maxLine)
 	for line, first := 1, true; ; line++ {
 		b, err := in.ReadSlice('\n')
@@ -68,7 +67,7 @@ func otherKind(first []byte) error {
 
 // looseRow is a row as other programs write it: with numbers as keys, and times of any form.
 type looseRow struct {
-	client.Row
+	api.Row
 	Key       looseText `json:"key"`
 	Author    looseText `json:"author"`
 	Post      looseText `json:"post"`
@@ -103,12 +102,12 @@ func (t *looseTime) UnmarshalJSON(b []byte) (err error) {
 
 // parseRow reads a line strictly, as the server would; a line that the server refuses as a whole must
 // not take its batch along.
-func parseRow(b []byte, long bool) (client.Row, error) {
+func parseRow(b []byte, long bool) (api.Row, error) {
 	if long {
-		return client.Row{}, fmt.Errorf("a line has at most %d bytes", maxLine)
+		return api.Row{}, fmt.Errorf("a line has at most %d bytes", maxLine)
 	}
 	if err := textfile.NotUTF8(b); err != nil {
-		return client.Row{}, err
+		return api.Row{}, err
 	}
 	var in looseRow
 	err := json.Unmarshal(b, &in)
@@ -116,10 +115,10 @@ func parseRow(b []byte, long bool) (client.Row, error) {
 	if errors.As(err, &kind) {
 		err = errors.New(textfile.Mismatch(kind))
 	} else if err == nil {
-		err = textfile.Unknown(b, "a row", textfile.Members[client.Row]())
+		err = textfile.Unknown(b, "a row", textfile.Members[api.Row]())
 	}
 	if err != nil {
-		return client.Row{}, fmt.Errorf("it is not a row: %w", err)
+		return api.Row{}, fmt.Errorf("it is not a row: %w", err)
 	}
 	row := in.Row
 	row.Key, row.Author, row.Post, row.Parent = string(in.Key), string(in.Author), string(in.Post), string(in.Parent)

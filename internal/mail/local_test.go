@@ -7,7 +7,7 @@ import (
 
 	smtp "github.com/wneessen/go-mail"
 
-	"ticketing/internal/mail/mailtest"
+	"ticketing/test/testutil/mailtest"
 )
 
 // A stock local mail server has a self-signed certificate or no TLS at all.

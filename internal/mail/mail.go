@@ -21,7 +21,7 @@ import (
 
 	smtp "github.com/wneessen/go-mail"
 
-	"ticketing"
+	"ticketing/domain"
 )
 
 // timeout bounds one step of the conversation with the server.
@@ -117,7 +117,7 @@ func (m *Mailer) SendOnce(ctx context.Context, to, subject, text string, begin f
 	const op = "mail.Send"
 	msg, err := m.message(to, subject, text)
 	if err != nil {
-		return ticketing.Wrap(op, err)
+		return domain.Wrap(op, err)
 	}
 	host := m.host
 	if strings.Contains(host, ":") { // the library puts it before the port as it is
@@ -125,7 +125,7 @@ func (m *Mailer) SendOnce(ctx context.Context, to, subject, text string, begin f
 	}
 	client, err := smtp.NewClient(host, m.options...)
 	if err != nil {
-		return ticketing.Wrap(op, err)
+		return domain.Wrap(op, err)
 	}
 	if err = client.DialWithContext(ctx); err == nil {
 		defer client.Close() // what goes wrong then does not concern the mail
@@ -139,13 +139,13 @@ func (m *Mailer) SendOnce(ctx context.Context, to, subject, text string, begin f
 		return nil
 	}
 	m.failed.Add(1)
-	fault := &ticketing.Error{Kind: ticketing.Unavailable, Op: op, Msg: "The mail server does not take the mail.",
+	fault := &domain.Error{Kind: domain.Unavailable, Op: op, Msg: "The mail server does not take the mail.",
 		Err: cause(err, to)}
 	switch {
 	case refused(err):
-		fault.Kind, fault.Msg = ticketing.BadRequest, "The mail server refuses the mail."
+		fault.Kind, fault.Msg = domain.BadRequest, "The mail server refuses the mail."
 	case uncertain(err):
-		fault.Kind, fault.Msg = ticketing.Internal, "The mail server has the mail, and does not say whether it takes it."
+		fault.Kind, fault.Msg = domain.Internal, "The mail server has the mail, and does not say whether it takes it."
 	}
 	return fault
 }

@@ -10,8 +10,8 @@ import (
 	"strings"
 	"testing"
 
-	"ticketing"
-	"ticketing/internal/mail/mailtest"
+	"ticketing/domain"
+	"ticketing/test/testutil/mailtest"
 )
 
 func address(scheme, user, password, addr string) string {
@@ -75,13 +75,13 @@ func TestKindsOfFailure(t *testing.T) {
 		name string
 		fail int
 		set  func(*Config)
-		want ticketing.Kind
+		want domain.Kind
 	}{
-		{"later", 450, nil, ticketing.Unavailable},
-		{"never", 550, nil, ticketing.BadRequest},
-		{"nobody listens", 0, func(c *Config) { c.URL = "smtp://127.0.0.1:1" }, ticketing.Unavailable},
-		{"unknown certificate", 0, func(c *Config) { c.TLS = &tls.Config{} }, ticketing.Unavailable},
-		{"wrong password", 0, func(c *Config) { c.URL = address("smtp", mailtest.User, "wrong", s.Addr) }, ticketing.BadRequest},
+		{"later", 450, nil, domain.Unavailable},
+		{"never", 550, nil, domain.BadRequest},
+		{"nobody listens", 0, func(c *Config) { c.URL = "smtp://127.0.0.1:1" }, domain.Unavailable},
+		{"unknown certificate", 0, func(c *Config) { c.TLS = &tls.Config{} }, domain.Unavailable},
+		{"wrong password", 0, func(c *Config) { c.URL = address("smtp", mailtest.User, "wrong", s.Addr) }, domain.BadRequest},
 	} {
 		t.Run(tc.name, func(t *testing.T) {
 			c := good
@@ -96,8 +96,8 @@ func TestKindsOfFailure(t *testing.T) {
 				t.Fatal(err)
 			}
 			err = m.Send(t.Context(), "ann@example.org", "s", "t")
-			if ticketing.KindOf(err) != tc.want {
-				t.Errorf("%v: %v", ticketing.KindOf(err), err)
+			if domain.KindOf(err) != tc.want {
+				t.Errorf("%v: %v", domain.KindOf(err), err)
 			}
 			if strings.Contains(err.Error(), "ann@") || strings.Contains(err.Error(), mailtest.Password) {
 				t.Errorf("the log would tell too much: %v", err)
@@ -142,11 +142,11 @@ func TestBadConfig(t *testing.T) {
 func TestEndsBehindTheText(t *testing.T) {
 	for _, tc := range []struct {
 		name, reply string // to the whole text; then the server hangs up
-		want        ticketing.Kind
+		want        domain.Kind
 	}{
-		{"taken", "250 ok\r\n", ticketing.OK},
-		{"silent", "", ticketing.Internal},
-		{"later", "451 busy\r\n", ticketing.Unavailable},
+		{"taken", "250 ok\r\n", domain.OK},
+		{"silent", "", domain.Internal},
+		{"later", "451 busy\r\n", domain.Unavailable},
 	} {
 		t.Run(tc.name, func(t *testing.T) {
 			ln, err := net.Listen("tcp", "127.0.0.1:0")
@@ -157,8 +157,8 @@ func TestEndsBehindTheText(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			if err := m.Send(t.Context(), "ann@example.org", "s", "t"); ticketing.KindOf(err) != tc.want {
-				t.Errorf("%v: %v", ticketing.KindOf(err), err)
+			if err := m.Send(t.Context(), "ann@example.org", "s", "t"); domain.KindOf(err) != tc.want {
+				t.Errorf("%v: %v", domain.KindOf(err), err)
 			}
 		})
 	}

@@ -13,7 +13,7 @@ import (
 
 	"github.com/go-json-experiment/json/jsontext"
 
-	"ticketing/internal/lists"
+	"ticketing/internal/text/lists"
 )
 
 // Kinds of lists.

@@ -20,7 +20,7 @@ import (
 	sdk "go.opentelemetry.io/otel/sdk/trace"
 	"go.opentelemetry.io/otel/trace"
 
-	"ticketing"
+	"ticketing/domain"
 )
 
 // remembered is how many items are known at a time.
@@ -38,12 +38,12 @@ type Tracer struct {
 
 // memory keeps the last contexts of items.
 type memory struct {
-	at   map[ticketing.ID]trace.SpanContext
-	ring [remembered]ticketing.ID
+	at   map[domain.ID]trace.SpanContext
+	ring [remembered]domain.ID
 	next int
 }
 
-func (m *memory) put(k ticketing.ID, c trace.SpanContext) {
+func (m *memory) put(k domain.ID, c trace.SpanContext) {
 	if _, known := m.at[k]; !known {
 		delete(m.at, m.ring[m.next])
 		m.ring[m.next] = k
@@ -95,8 +95,8 @@ func With(p sdk.SpanProcessor, ratio float64) *Tracer {
 		sdk.WithResource(resource.NewSchemaless(attribute.String("service.name", "ticketing"))),
 		sdk.WithSampler(sdk.ParentBased(some, sdk.WithRemoteParentSampled(some))))}
 	t.tracer = t.provider.Tracer("ticketing")
-	t.asked.at = make(map[ticketing.ID]trace.SpanContext)
-	t.delivered.at = make(map[ticketing.ID]trace.SpanContext)
+	t.asked.at = make(map[domain.ID]trace.SpanContext)
+	t.delivered.at = make(map[domain.ID]trace.SpanContext)
 	return t
 }
 
@@ -130,30 +130,30 @@ func (t *Tracer) Ask(ctx context.Context, service string, shard int, cmd any) (d
 	}
 	return func(err error) {
 		if err != nil {
-			span.SetAttributes(attribute.String("ticketing.error", ticketing.KindOf(err).String()))
+			span.SetAttributes(attribute.String("ticketing.error", domain.KindOf(err).String()))
 		}
 		span.End()
 	}
 }
 
 // subject is the item that a command's events are about.
-func subject(cmd any) ticketing.ID {
+func subject(cmd any) domain.ID {
 	switch c := cmd.(type) {
-	case *ticketing.CreatePost:
+	case *domain.CreatePost:
 		return c.ID
-	case *ticketing.CreateComment:
+	case *domain.CreateComment:
 		return c.ID
-	case *ticketing.EditPost:
+	case *domain.EditPost:
 		return c.ID
-	case *ticketing.EditComment:
+	case *domain.EditComment:
 		return c.ID
 	}
-	return ticketing.ID{}
+	return domain.ID{}
 }
 
 // Delivered begins spans for the events that a consumer has pulled, as far as their requests are traced, and returns
 // what ends them: the consumer has committed their effects when it asks for more. Nil if there are none.
-func (t *Tracer) Delivered(producer, consumer string, judges bool, evs []ticketing.Event) (done func()) {
+func (t *Tracer) Delivered(producer, consumer string, judges bool, evs []domain.Event) (done func()) {
 	if t == nil || len(evs) == 0 {
 		return nil
 	}
@@ -185,12 +185,12 @@ func (t *Tracer) Delivered(producer, consumer string, judges bool, evs []ticketi
 
 // Commits returns what makes spans for a service's entries: from the proposal until they are committed and applied, in
 // the trace of each event's cause. Nil if there are no traces.
-func (t *Tracer) Commits(service string) func(proposed time.Time, evs []ticketing.Event) {
+func (t *Tracer) Commits(service string) func(proposed time.Time, evs []domain.Event) {
 	if t == nil {
 		return nil
 	}
 	name := "commit " + service
-	return func(proposed time.Time, evs []ticketing.Event) {
+	return func(proposed time.Time, evs []domain.Event) {
 		t.mu.Lock()
 		defer t.mu.Unlock()
 		for i := range evs {
@@ -204,7 +204,7 @@ func (t *Tracer) Commits(service string) func(proposed time.Time, evs []ticketin
 }
 
 // Engine makes spans for the rules' judgements of items that came by a traced event.
-func (t *Tracer) Engine(e ticketing.RuleEngine) ticketing.RuleEngine {
+func (t *Tracer) Engine(e domain.RuleEngine) domain.RuleEngine {
 	if t == nil {
 		return e
 	}
@@ -212,17 +212,17 @@ func (t *Tracer) Engine(e ticketing.RuleEngine) ticketing.RuleEngine {
 }
 
 type engine struct {
-	ticketing.RuleEngine
+	domain.RuleEngine
 	t *Tracer
 }
 
-// Open implements ticketing.RuleEngine.
-func (e engine) Open(ctx context.Context, set ticketing.RuleSet) (ticketing.Judge, error) {
+// Open implements domain.RuleEngine.
+func (e engine) Open(ctx context.Context, set domain.RuleSet) (domain.Judge, error) {
 	return e.t.judge(e.RuleEngine.Open(ctx, set))
 }
 
 // judge makes spans of what a judge does.
-func (t *Tracer) judge(j ticketing.Judge, err error) (ticketing.Judge, error) {
+func (t *Tracer) judge(j domain.Judge, err error) (domain.Judge, error) {
 	if err != nil {
 		return nil, err
 	}
@@ -230,20 +230,20 @@ func (t *Tracer) judge(j ticketing.Judge, err error) (ticketing.Judge, error) {
 }
 
 type judge struct {
-	inner ticketing.Judge
+	inner domain.Judge
 	t     *Tracer
 }
 
-// Next implements ticketing.Judge.
-func (j judge) Next(ctx context.Context, set ticketing.RuleSet) (ticketing.Judge, error) {
+// Next implements domain.Judge.
+func (j judge) Next(ctx context.Context, set domain.RuleSet) (domain.Judge, error) {
 	return j.t.judge(j.inner.Next(ctx, set))
 }
 
-// Close implements ticketing.Judge.
+// Close implements domain.Judge.
 func (j judge) Close() { j.inner.Close() }
 
-// Judge implements ticketing.Judge.
-func (j judge) Judge(item *ticketing.Item, state ticketing.RuleState) ticketing.Judgement {
+// Judge implements domain.Judge.
+func (j judge) Judge(item *domain.Item, state domain.RuleState) domain.Judgement {
 	j.t.mu.Lock()
 	parent, ok := j.t.delivered.at[item.ID]
 	j.t.mu.Unlock()

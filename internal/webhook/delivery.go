@@ -18,8 +18,8 @@ import (
 	"strings"
 	"time"
 
-	"ticketing"
 	"ticketing/api"
+	"ticketing/domain"
 )
 
 // What a receiver may take.
@@ -128,5 +128,5 @@ func reached(err error) error {
 
 // fault is why a try failed, as a sentence for operators.
 func fault(format string, args ...any) error {
-	return ticketing.Errorf(ticketing.Unavailable, format, args...)
+	return domain.Errorf(domain.Unavailable, format, args...)
 }

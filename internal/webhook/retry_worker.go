@@ -6,8 +6,8 @@ import (
 	"slices"
 	"time"
 
-	"ticketing"
 	"ticketing/api"
+	"ticketing/domain"
 )
 
 const (
@@ -22,7 +22,7 @@ const (
 // worker sends the events of one webhook. It is one goroutine's.
 type worker struct {
 	*Sender
-	hook   ticketing.Webhook
+	hook   domain.Webhook
 	jobs   []*job // not settled, by their numbers
 	read   uint64 // events up to this one were looked at
 	landed chan landing
@@ -31,12 +31,12 @@ type worker struct {
 	failures int       // in a row, where those that were in flight together are one
 	failed   time.Time // when the last of them was counted
 	rest     time.Time // nothing is tried before
-	results  []ticketing.Delivered
+	results  []domain.Delivered
 }
 
 // job is an event that waits or is being sent.
 type job struct {
-	ticketing.WebhookEntry
+	domain.WebhookEntry
 	flying bool
 	next   time.Time // not before
 	tried  time.Time // the last time
@@ -45,15 +45,15 @@ type job struct {
 // landing is what became of a try.
 type landing struct {
 	job     *job
-	attempt ticketing.Attempt
+	attempt domain.Attempt
 	after   time.Duration
 }
 
-func newWorker(s *Sender, h ticketing.Webhook) *worker {
+func newWorker(s *Sender, h domain.Webhook) *worker {
 	return &worker{Sender: s, hook: h, read: h.Done, landed: make(chan landing, atOnce)}
 }
 
-func (w *worker) run(ctx context.Context, news <-chan ticketing.Webhook) {
+func (w *worker) run(ctx context.Context, news <-chan domain.Webhook) {
 	defer func() { // nobody else may hear of them
 		for ; w.flying > 0; w.flying-- {
 			<-w.landed
@@ -79,7 +79,7 @@ func (w *worker) run(ctx context.Context, news <-chan ticketing.Webhook) {
 }
 
 // heard takes the webhook's newest state over. Who has changed it wants to see at once whether that helps.
-func (w *worker) heard(h ticketing.Webhook) {
+func (w *worker) heard(h domain.Webhook) {
 	if h.Changed != w.hook.Changed {
 		w.failures, w.rest = 0, time.Time{}
 		for _, j := range w.jobs {
@@ -96,7 +96,7 @@ func (w *worker) fill(ctx context.Context) {
 	for len(w.jobs) <= window/2 && w.read < w.hook.Last && ctx.Err() == nil {
 		asking, cancel := context.WithTimeout(ctx, askLimit)
 		entries, err := w.Spool.WebhookEvents(asking,
-			ticketing.ListWebhookEvents{ID: w.hook.ID, From: w.read, Limit: window - len(w.jobs)})
+			domain.ListWebhookEvents{ID: w.hook.ID, From: w.read, Limit: window - len(w.jobs)})
 		cancel()
 		if err != nil || len(entries) == 0 {
 			return // the next news, or the next look
@@ -104,7 +104,7 @@ func (w *worker) fill(ctx context.Context) {
 		for i := range entries {
 			e := &entries[i]
 			w.read = e.Number
-			if e.Delivery.State == ticketing.DeliveryWaiting {
+			if e.Delivery.State == domain.DeliveryWaiting {
 				w.jobs = append(w.jobs, &job{WebhookEntry: *e, next: w.notBefore(&e.Delivery)})
 			}
 		}
@@ -113,7 +113,7 @@ func (w *worker) fill(ctx context.Context) {
 
 // notBefore is when an event is tried that another worker tried before: as that one planned, unless somebody has
 // changed the webhook since.
-func (w *worker) notBefore(d *ticketing.Delivery) time.Time {
+func (w *worker) notBefore(d *domain.Delivery) time.Time {
 	if n := len(d.Attempts); n > 0 && d.Attempts[n-1].At.Before(w.hook.ChangedAt) {
 		return time.Time{}
 	}
@@ -164,7 +164,7 @@ func (w *worker) fly(ctx context.Context, j *job) {
 	cluster := w.Secret()
 	e, to, keys := api.NewCloudEvent(&j.Event, w.Site(), cluster), w.hook.URL, w.hook.Secrets(cluster, now)
 	go func() {
-		l := landing{job: j, attempt: ticketing.Attempt{At: now.UTC().Truncate(time.Millisecond)}}
+		l := landing{job: j, attempt: domain.Attempt{At: now.UTC().Truncate(time.Millisecond)}}
 		began := time.Now()
 		req, err := request(ctx, to, &e, keys, now)
 		if err == nil {
@@ -183,7 +183,7 @@ func (w *worker) land(l landing) {
 	j, now := l.job, w.Now()
 	j.flying = false
 	w.flying--
-	r := ticketing.Delivered{Number: j.Number, Attempt: l.attempt}
+	r := domain.Delivered{Number: j.Number, Attempt: l.attempt}
 	if l.attempt.Error == "" {
 		w.failures, w.rest = 0, time.Time{}
 		w.remove(j.Number)
@@ -224,7 +224,7 @@ func (w *worker) report(ctx context.Context) {
 	for ctx.Err() == nil {
 		asking, cancel := context.WithTimeout(ctx, askLimit)
 		taken, err := w.Spool.Report(asking,
-			ticketing.DeliveryReport{ID: w.hook.ID, Round: w.hook.Round, Results: w.results})
+			domain.DeliveryReport{ID: w.hook.ID, Round: w.hook.Round, Results: w.results})
 		cancel()
 		if err == nil {
 			w.results = nil

@@ -5,19 +5,19 @@ import (
 	"testing"
 	"time"
 
-	"ticketing"
+	"ticketing/domain"
 )
 
 // shelf is a spool with one event.
-type shelf struct{ ticketing.WebhookEntry }
+type shelf struct{ domain.WebhookEntry }
 
-func (s shelf) Webhooks(context.Context) ([]ticketing.Webhook, error) { return nil, nil }
+func (s shelf) Webhooks(context.Context) ([]domain.Webhook, error) { return nil, nil }
 
-func (s shelf) WebhookEvents(context.Context, ticketing.ListWebhookEvents) ([]ticketing.WebhookEntry, error) {
-	return []ticketing.WebhookEntry{s.WebhookEntry}, nil
+func (s shelf) WebhookEvents(context.Context, domain.ListWebhookEvents) ([]domain.WebhookEntry, error) {
+	return []domain.WebhookEntry{s.WebhookEntry}, nil
 }
 
-func (s shelf) Report(context.Context, ticketing.DeliveryReport) (r ticketing.ReportTaken, err error) {
+func (s shelf) Report(context.Context, domain.DeliveryReport) (r domain.ReportTaken, err error) {
 	return r, nil
 }
 
@@ -25,13 +25,13 @@ func (s shelf) Report(context.Context, ticketing.DeliveryReport) (r ticketing.Re
 // meanwhile, or asked for a test, it tries at once.
 func TestNextTryIsInherited(t *testing.T) {
 	failed := time.Date(2026, 12, 1, 12, 0, 0, 0, time.UTC)
-	e := ticketing.WebhookEntry{Number: 1, Delivery: ticketing.Delivery{State: ticketing.DeliveryWaiting,
-		Next: failed.Add(time.Hour), Attempts: []ticketing.Attempt{{At: failed, Error: "no"}}}}
+	e := domain.WebhookEntry{Number: 1, Delivery: domain.Delivery{State: domain.DeliveryWaiting,
+		Next: failed.Add(time.Hour), Attempts: []domain.Attempt{{At: failed, Error: "no"}}}}
 	for changed, want := range map[time.Time]time.Time{
 		failed.Add(-time.Minute): e.Delivery.Next,
 		failed.Add(time.Minute):  {},
 	} {
-		hook := ticketing.Webhook{ChangedAt: changed, WebhookSpool: ticketing.WebhookSpool{First: 1, Last: 1}}
+		hook := domain.Webhook{ChangedAt: changed, WebhookSpool: domain.WebhookSpool{First: 1, Last: 1}}
 		w := newWorker(&Sender{Options: Options{Spool: shelf{e}}}, hook)
 		if w.fill(t.Context()); len(w.jobs) != 1 || !w.jobs[0].next.Equal(want) {
 			t.Errorf("changed at %v: the next try is at %v", changed, w.jobs[0].next)

@@ -11,7 +11,7 @@ import (
 	"sync/atomic"
 	"time"
 
-	"ticketing"
+	"ticketing/domain"
 )
 
 const (
@@ -23,10 +23,10 @@ const (
 
 // A Spool holds what is to be sent.
 type Spool interface {
-	Webhooks(ctx context.Context) ([]ticketing.Webhook, error)
-	WebhookEvents(ctx context.Context, q ticketing.ListWebhookEvents) ([]ticketing.WebhookEntry, error)
+	Webhooks(ctx context.Context) ([]domain.Webhook, error)
+	WebhookEvents(ctx context.Context, q domain.ListWebhookEvents) ([]domain.WebhookEntry, error)
 	// Report takes down what became of tries.
-	Report(ctx context.Context, r ticketing.DeliveryReport) (ticketing.ReportTaken, error)
+	Report(ctx context.Context, r domain.DeliveryReport) (domain.ReportTaken, error)
 }
 
 // Options are what a sender needs.
@@ -39,7 +39,7 @@ type Options struct {
 	Now    func() time.Time
 	Log    *slog.Logger
 	// Off tells operators that nothing arrived for so long that a webhook is off.
-	Off func(ctx context.Context, w *ticketing.Webhook)
+	Off func(ctx context.Context, w *domain.Webhook)
 }
 
 // Sender sends while it is this node's turn.
@@ -47,11 +47,11 @@ type Sender struct {
 	Options
 	client *http.Client
 	news   chan struct{} // has room for one
-	known  atomic.Pointer[[]ticketing.Webhook]
+	known  atomic.Pointer[[]domain.Webhook]
 }
 
 // Known are the webhooks as this node saw them last; none while it is another's turn.
-func (s *Sender) Known() []ticketing.Webhook {
+func (s *Sender) Known() []domain.Webhook {
 	if k := s.known.Load(); k != nil {
 		return *k
 	}
@@ -112,7 +112,7 @@ func (s *Sender) look(ctx context.Context, workers crew) {
 	}
 	s.complain(hooks)
 	s.known.Store(&hooks)
-	on := map[ticketing.ID]bool{}
+	on := map[domain.ID]bool{}
 	for i := range hooks {
 		h := &hooks[i]
 		if !h.OffSince.IsZero() || h.URL == "" {
@@ -134,8 +134,8 @@ func (s *Sender) look(ctx context.Context, workers crew) {
 }
 
 // complain logs what operators should know: a receiver that takes nothing, and events that are not sent.
-func (s *Sender) complain(hooks []ticketing.Webhook) {
-	before := map[ticketing.ID]*ticketing.Webhook{}
+func (s *Sender) complain(hooks []domain.Webhook) {
+	before := map[domain.ID]*domain.Webhook{}
 	for i, known := 0, s.Known(); i < len(known); i++ {
 		before[known[i].ID] = &known[i]
 	}
@@ -159,25 +159,25 @@ func (s *Sender) complain(hooks []ticketing.Webhook) {
 }
 
 // crew are the workers, by their webhooks.
-type crew map[ticketing.ID]*handle
+type crew map[domain.ID]*handle
 
 // handle is how the sender speaks with a worker.
 type handle struct {
 	round  uint32 // of the webhook: what is sent again is another worker's
-	news   chan ticketing.Webhook
+	news   chan domain.Webhook
 	cancel context.CancelFunc
 	done   sync.WaitGroup
 }
 
-func (s *Sender) start(ctx context.Context, h ticketing.Webhook) *handle {
+func (s *Sender) start(ctx context.Context, h domain.Webhook) *handle {
 	ctx, cancel := context.WithCancel(ctx)
-	w := &handle{round: h.Round, news: make(chan ticketing.Webhook, 1), cancel: cancel}
+	w := &handle{round: h.Round, news: make(chan domain.Webhook, 1), cancel: cancel}
 	w.done.Go(func() { newWorker(s, h).run(ctx, w.news) })
 	return w
 }
 
 // tell hands the worker the newest state, in the place of one that it has not looked at.
-func (w *handle) tell(h ticketing.Webhook) {
+func (w *handle) tell(h domain.Webhook) {
 	select {
 	case <-w.news:
 	default:
@@ -186,7 +186,7 @@ func (w *handle) tell(h ticketing.Webhook) {
 }
 
 // end stops a worker and waits for it: what it had begun to send is broken off, and sent again.
-func (c crew) end(id ticketing.ID) {
+func (c crew) end(id domain.ID) {
 	if w := c[id]; w != nil {
 		w.cancel()
 		w.done.Wait()

@@ -18,10 +18,10 @@ import (
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 
-	"ticketing"
 	"ticketing/config"
-	"ticketing/internal/backup"
-	"ticketing/internal/node"
+	"ticketing/domain"
+	"ticketing/node"
+	"ticketing/node/backup"
 )
 
 // tarOf is a backup of a small cluster as the tar that a node sends, with its keys if there is a courier.
@@ -39,14 +39,14 @@ func tarOf(t *testing.T, courier *backup.Courier) []byte {
 			t.Error(err)
 		}
 	}()
-	u, err := n.CreateUser(t.Context(), "ann@example.org", "Ann", "correct horse battery", ticketing.RoleUser)
+	u, err := n.CreateUser(t.Context(), "ann@example.org", "Ann", "correct horse battery", domain.RoleUser)
 	if err != nil {
 		t.Fatal(err)
 	}
 	for i := range uint64(40) {
 		at := time.Now().UTC().Truncate(time.Millisecond)
-		c := ticketing.CreatePost{Meta: ticketing.Meta{ID: ticketing.NewCommandID(at, i), At: at, Fresh: true},
-			ID: ticketing.NewID(ticketing.Slot(i*25), at, i), Author: ticketing.Author{ID: u.ID, Name: "Ann"}, Title: "A title",
+		c := domain.CreatePost{Meta: domain.Meta{ID: domain.NewCommandID(at, i), At: at, Fresh: true},
+			ID: domain.NewID(domain.Slot(i*25), at, i), Author: domain.Author{ID: u.ID, Name: "Ann"}, Title: "A title",
 			Body: fmt.Sprint("Body ", i)}
 		if _, err := n.Services().Posts.CreatePost(t.Context(), c); err != nil {
 			t.Fatal(err)

@@ -9,7 +9,7 @@ import (
 
 	"filippo.io/age"
 
-	"ticketing"
+	"ticketing/domain"
 )
 
 // sealedKeys returns the cluster's keys, encrypted for a recipient; nil without one.
@@ -19,7 +19,7 @@ func sealedKeys(ctx context.Context, src Source, recipient string) ([]byte, erro
 	}
 	to, err := age.ParseX25519Recipient(recipient)
 	if err != nil {
-		return nil, ticketing.InvalidField("keys", "This is no recipient of age (age1…).")
+		return nil, domain.InvalidField("keys", "This is no recipient of age (age1…).")
 	}
 	secrets, err := src.Secrets(ctx)
 	if err != nil {

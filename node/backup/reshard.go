@@ -8,8 +8,8 @@ import (
 
 	"github.com/cockroachdb/pebble/v2"
 
-	"ticketing"
 	"ticketing/actors/control"
+	"ticketing/domain"
 	"ticketing/runtime/replica"
 	"ticketing/runtime/shard"
 	"ticketing/runtime/store"
@@ -155,8 +155,8 @@ func (n *newShard) takesValue(old int, key, value []byte) (bool, error) {
 		n.own[string(key)] = bytes.Clone(value)
 		return !again, nil
 	}
-	slot := ticketing.Slot(binary.BigEndian.Uint16(key))
-	if slot >= ticketing.Slots || slot.Shard(n.service.From) != old {
+	slot := domain.Slot(binary.BigEndian.Uint16(key))
+	if slot >= domain.Slots || slot.Shard(n.service.From) != old {
 		return false, fmt.Errorf("the key %x is of slot %d, which is not the shard's", key, slot)
 	}
 	return slot.Shard(n.service.To) == n.index, nil

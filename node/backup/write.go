@@ -10,8 +10,8 @@ import (
 	"sync"
 	"time"
 
-	"ticketing"
 	"ticketing/actors/control"
+	"ticketing/domain"
 	"ticketing/runtime/shard"
 )
 
@@ -69,7 +69,7 @@ func Begin(ctx context.Context, src Source, o Options) (r *Running, err error) {
 	r.manifest = Manifest{Format: Format, Version: o.Version, Cluster: o.Cluster,
 		Created: o.Now().UTC().Truncate(time.Millisecond), Shards: o.Shards}
 	if r.keys, err = sealedKeys(ctx, src, o.Recipient); err != nil {
-		return r, ticketing.Wrap(op, err)
+		return r, domain.Wrap(op, err)
 	}
 	// From the last service to control; see the package's comment.
 	slices.SortFunc(r.shards, func(a, b Shard) int { return int(b.ID()) - int(a.ID()) })
@@ -78,12 +78,12 @@ func Begin(ctx context.Context, src Source, o Options) (r *Running, err error) {
 	until := o.Now().Add(freezeFor)
 	err = each(r.shards, func(s Shard) error { return src.Freeze(ctx, s, id, until) })
 	if err != nil {
-		return r, ticketing.Wrap(op, err)
+		return r, domain.Wrap(op, err)
 	}
 	for _, s := range r.shards {
 		c, err := src.Cut(ctx, s, id)
 		if err != nil {
-			return r, ticketing.Wrap(op, err)
+			return r, domain.Wrap(op, err)
 		}
 		r.cuts = append(r.cuts, c)
 	}

@@ -1,4 +1,4 @@
-package node
+package credentials
 
 import (
 	"context"
@@ -7,8 +7,8 @@ import (
 	"sync/atomic"
 	"time"
 
-	"ticketing"
 	"ticketing/actors/control"
+	"ticketing/domain"
 	"ticketing/gateway"
 )
 
@@ -21,39 +21,40 @@ const (
 	useNoted = time.Minute
 )
 
-// programs are the keys of programs, as this node's gateway looks them up.
-type programs struct {
+// APIKeys is a node's cache of the cluster's API keys.
+type APIKeys struct {
 	control.Client
 	now    func() time.Time
 	log    *slog.Logger
 	format func() int
-	ended  func(key ticketing.ID) // hears of each that is gone
+	ended  func(key domain.ID) // hears of each that is gone
 	known  atomic.Pointer[keyList]
 	asking chan struct{} // has room for who asks
 
 	usedMu sync.Mutex
-	used   map[ticketing.ID]time.Time // held: usedMu; since it was last said
+	used   map[domain.ID]time.Time // held: usedMu; since it was last said
 }
 
 // keyList is what was known at a moment. Nobody changes one.
 type keyList struct {
 	asked time.Time
-	of    map[ticketing.Digest]*ticketing.APIKey // by text, and by the text before
-	ids   map[ticketing.ID]*ticketing.APIKey
+	of    map[domain.Digest]*domain.APIKey // by text, and by the text before
+	ids   map[domain.ID]*domain.APIKey
 }
 
-var _ gateway.Programs = (*programs)(nil)
+var _ gateway.Programs = (*APIKeys)(nil)
 
-func newPrograms(n *Node) *programs {
-	p := &programs{Client: n.control, now: n.opts.Now, log: n.log, format: n.members.format,
-		asking: make(chan struct{}, 1), ended: func(key ticketing.ID) { n.gateway.RoleChanged(key) },
-		used: map[ticketing.ID]time.Time{}}
+// NewAPIKeys returns an empty cache. format returns the cluster format, and revoked is called for each key that is gone.
+func NewAPIKeys(c control.Client, format func() int, now func() time.Time, log *slog.Logger,
+	revoked func(key domain.ID)) *APIKeys {
+	p := &APIKeys{Client: c, now: now, log: log, format: format, ended: revoked, asking: make(chan struct{}, 1),
+		used: map[domain.ID]time.Time{}}
 	p.known.Store(&keyList{})
 	return p
 }
 
-// follow keeps the list fresh until ctx ends.
-func (p *programs) follow(ctx context.Context) {
+// Run keeps the list fresh until ctx ends.
+func (p *APIKeys) Run(ctx context.Context) {
 	t := time.NewTicker(programsEvery)
 	defer t.Stop()
 	for {
@@ -70,20 +71,20 @@ func (p *programs) follow(ctx context.Context) {
 }
 
 // since returns a list that was asked for at a time or later. One asks at a time; the others wait for the answer.
-func (p *programs) since(ctx context.Context, at time.Time) (*keyList, error) {
+func (p *APIKeys) since(ctx context.Context, at time.Time) (*keyList, error) {
 	select {
 	case p.asking <- struct{}{}:
 		defer func() { <-p.asking }()
 	case <-ctx.Done():
-		return nil, ticketing.Errorf(ticketing.Unavailable, "The keys of programs cannot be read at the moment.")
+		return nil, domain.Errorf(domain.Unavailable, "The keys of programs cannot be read at the moment.")
 	}
 	before := p.known.Load()
 	if !before.asked.Before(at) {
 		return before, nil
 	}
-	next := &keyList{asked: time.Now(), of: map[ticketing.Digest]*ticketing.APIKey{},
-		ids: map[ticketing.ID]*ticketing.APIKey{}}
-	if p.format() >= ticketing.ProgramsFormat { // there are none before
+	next := &keyList{asked: time.Now(), of: map[domain.Digest]*domain.APIKey{},
+		ids: map[domain.ID]*domain.APIKey{}}
+	if p.format() >= domain.ProgramsFormat { // there are none before
 		keys, err := p.Client.APIKeys(ctx)
 		if err != nil {
 			return nil, err
@@ -96,7 +97,7 @@ func (p *programs) since(ctx context.Context, at time.Time) (*keyList, error) {
 			}
 		}
 	}
-	if use := ticketing.StaleAllowed(ctx); use != nil {
+	if use := domain.StaleAllowed(ctx); use != nil {
 		return next, nil // it may be an old one: good for this request alone
 	}
 	p.known.Store(next)
@@ -109,19 +110,19 @@ func (p *programs) since(ctx context.Context, at time.Time) (*keyList, error) {
 }
 
 // KeyOf implements gateway.Programs.
-func (p *programs) KeyOf(ctx context.Context, text ticketing.Digest) (ticketing.APIKey, error) {
+func (p *APIKeys) KeyOf(ctx context.Context, text domain.Digest) (domain.APIKey, error) {
 	list, arrived := p.known.Load(), time.Now()
 	k := list.of[text]
 	if k == nil || arrived.Sub(list.asked) > programsAge {
 		var err error
 		if list, err = p.since(ctx, arrived); err != nil {
-			return ticketing.APIKey{}, err
+			return domain.APIKey{}, err
 		}
 		k = list.of[text]
 	}
 	now := p.now()
 	if k == nil || !k.Opens(text, now) {
-		return ticketing.APIKey{}, ticketing.Errorf(ticketing.NotFound, "There is no such key.")
+		return domain.APIKey{}, domain.Errorf(domain.NotFound, "There is no such key.")
 	}
 	if now.Sub(k.UsedAt) >= useNoted {
 		p.usedMu.Lock()
@@ -132,23 +133,23 @@ func (p *programs) KeyOf(ctx context.Context, text ticketing.Digest) (ticketing.
 }
 
 // CachedKey looks a key up in the list that was read last, however old that is. The key may have been revoked since.
-func (p *programs) CachedKey(text ticketing.Digest) (ticketing.APIKey, bool) {
+func (p *APIKeys) CachedKey(text domain.Digest) (domain.APIKey, bool) {
 	if k := p.known.Load().of[text]; k != nil && k.Opens(text, p.now()) {
 		return *k, true
 	}
-	return ticketing.APIKey{}, false
+	return domain.APIKey{}, false
 }
 
 // sayUsed tells the cluster which keys were used. What it does not hear is said again.
-func (p *programs) sayUsed(ctx context.Context) {
+func (p *APIKeys) sayUsed(ctx context.Context) {
 	p.usedMu.Lock()
 	used := p.used
-	p.used = map[ticketing.ID]time.Time{}
+	p.used = map[domain.ID]time.Time{}
 	p.usedMu.Unlock()
-	var uses []ticketing.KeyUse
+	var uses []domain.KeyUse
 	for id, at := range used {
 		if k := p.known.Load().ids[id]; k != nil && at.Sub(k.UsedAt) >= useNoted {
-			uses = append(uses, ticketing.KeyUse{ID: id, At: at.UTC()})
+			uses = append(uses, domain.KeyUse{ID: id, At: at.UTC()})
 		}
 	}
 	if len(uses) == 0 {
@@ -160,7 +161,7 @@ func (p *programs) sayUsed(ctx context.Context) {
 }
 
 // changed makes this node know what it has just changed.
-func (p *programs) changed(ctx context.Context, err error) error {
+func (p *APIKeys) changed(ctx context.Context, err error) error {
 	if err == nil {
 		_, err = p.since(ctx, time.Now())
 	}
@@ -168,18 +169,18 @@ func (p *programs) changed(ctx context.Context, err error) error {
 }
 
 // CreateKey implements gateway.Programs.
-func (p *programs) CreateKey(ctx context.Context, c ticketing.CreateKey) (ticketing.APIKey, error) {
+func (p *APIKeys) CreateKey(ctx context.Context, c domain.CreateKey) (domain.APIKey, error) {
 	k, err := p.Client.CreateKey(ctx, c)
 	return k, p.changed(ctx, err)
 }
 
 // RotateKey implements gateway.Programs.
-func (p *programs) RotateKey(ctx context.Context, c ticketing.RotateKey) (ticketing.APIKey, error) {
+func (p *APIKeys) RotateKey(ctx context.Context, c domain.RotateKey) (domain.APIKey, error) {
 	k, err := p.Client.RotateKey(ctx, c)
 	return k, p.changed(ctx, err)
 }
 
 // EndKey implements gateway.Programs.
-func (p *programs) EndKey(ctx context.Context, c ticketing.EndKey) error {
+func (p *APIKeys) EndKey(ctx context.Context, c domain.EndKey) error {
 	return p.changed(ctx, p.Client.EndKey(ctx, c))
 }

@@ -1,4 +1,6 @@
-package node
+// Package credentials keeps what a node needs to authenticate a request without asking another node: the keys that sign
+// tokens, the API keys, and the sessions that were revoked. Each cache follows the cluster within a few seconds.
+package credentials
 
 import (
 	"context"
@@ -8,20 +10,20 @@ import (
 	"sync/atomic"
 	"time"
 
-	"ticketing"
 	"ticketing/actors/control"
+	"ticketing/domain"
 	"ticketing/gateway"
 )
 
 const (
 	// keysEvery is how often a node looks whether another one has rotated the keys.
 	keysEvery = 2 * time.Second
-	// keyDelay is how long after a rotation the new key signs nothing yet, so that every node knows it when it sees it.
-	keyDelay = 5 * time.Second
+	// RotationDelay is how long after a rotation the new key signs nothing yet, so that every node knows it when it sees it.
+	RotationDelay = 5 * time.Second
 )
 
-// keys are the cluster's keys, as the gateway uses them.
-type keys struct {
+// SigningKeys are the keys with which the cluster signs and verifies tokens.
+type SigningKeys struct {
 	control control.Client
 	now     func() time.Time
 	log     *slog.Logger
@@ -38,15 +40,16 @@ type keySet struct {
 	mac     []byte
 }
 
-var _ gateway.Keys = (*keys)(nil)
+var _ gateway.Keys = (*SigningKeys)(nil)
 
-func newKeys(c control.Client, k control.Keys, now func() time.Time, log *slog.Logger) (*keys, error) {
-	ks := &keys{control: c, now: now, log: log}
+// NewSigningKeys returns a cache that starts with the keys k.
+func NewSigningKeys(c control.Client, k control.Keys, now func() time.Time, log *slog.Logger) (*SigningKeys, error) {
+	ks := &SigningKeys{control: c, now: now, log: log}
 	return ks, ks.take(k)
 }
 
 // take makes the cluster's keys this node's.
-func (ks *keys) take(k control.Keys) error {
+func (ks *SigningKeys) take(k control.Keys) error {
 	if len(k.Seed) != ed25519.SeedSize || k.Kid == "" || len(k.Mac) < 32 {
 		return fmt.Errorf("node: the cluster's keys are incomplete")
 	}
@@ -57,10 +60,10 @@ func (ks *keys) take(k control.Keys) error {
 		}
 		next := &keySet{kid: k.Kid, private: ed25519.NewKeyFromSeed(k.Seed), past: k.Past, mac: k.Mac}
 		if old != nil {
-			if k.Made.Before(old.signs.Add(-keyDelay)) {
+			if k.Made.Before(old.signs.Add(-RotationDelay)) {
 				return nil // read before another goroutine read what came after it
 			}
-			next.signs = k.Made.Add(keyDelay)
+			next.signs = k.Made.Add(RotationDelay)
 			signing := old.signing(ks.now()) // not always old: the rotation before may be as young
 			next.before = &keySet{kid: signing.kid, private: signing.private}
 		}
@@ -70,8 +73,8 @@ func (ks *keys) take(k control.Keys) error {
 	}
 }
 
-// follow takes rotations over until ctx ends.
-func (ks *keys) follow(ctx context.Context) {
+// Run takes rotations over until ctx ends.
+func (ks *SigningKeys) Run(ctx context.Context) {
 	t := time.NewTicker(keysEvery)
 	defer t.Stop()
 	for {
@@ -91,7 +94,7 @@ func (ks *keys) follow(ctx context.Context) {
 }
 
 // Signing implements gateway.Keys.
-func (ks *keys) Signing() (string, ed25519.PrivateKey) {
+func (ks *SigningKeys) Signing() (string, ed25519.PrivateKey) {
 	s := ks.set.Load().signing(ks.now())
 	return s.kid, s.private
 }
@@ -105,7 +108,7 @@ func (s *keySet) signing(now time.Time) *keySet {
 }
 
 // Verifying implements gateway.Keys.
-func (ks *keys) Verifying(kid string) (ed25519.PublicKey, bool) {
+func (ks *SigningKeys) Verifying(kid string) (ed25519.PublicKey, bool) {
 	s := ks.set.Load()
 	if kid == s.kid {
 		return s.private.Public().(ed25519.PublicKey), true
@@ -119,7 +122,7 @@ func (ks *keys) Verifying(kid string) (ed25519.PublicKey, bool) {
 }
 
 // Published implements gateway.Keys.
-func (ks *keys) Published() []gateway.PublicKey {
+func (ks *SigningKeys) Published() []gateway.PublicKey {
 	s := ks.set.Load()
 	all := []gateway.PublicKey{{Kid: s.kid, Key: s.private.Public().(ed25519.PublicKey)}}
 	for _, p := range s.past {
@@ -131,18 +134,18 @@ func (ks *keys) Published() []gateway.PublicKey {
 }
 
 // Rotate implements gateway.Keys.
-func (ks *keys) Rotate(ctx context.Context, by ticketing.Principal, m ticketing.Meta) (string, error) {
+func (ks *SigningKeys) Rotate(ctx context.Context, by domain.Principal, m domain.Meta) (string, error) {
 	const op = "node.Rotate"
 	kid, err := ks.control.RotateKeys(ctx, by, m)
 	if err != nil {
-		return "", ticketing.Wrap(op, err)
+		return "", domain.Wrap(op, err)
 	}
 	k, err := ks.control.Keys(ctx)
 	if err == nil {
 		err = ks.take(k)
 	}
-	return kid, ticketing.Wrap(op, err)
+	return kid, domain.Wrap(op, err)
 }
 
 // Secret implements gateway.Keys.
-func (ks *keys) Secret() []byte { return ks.set.Load().mac }
+func (ks *SigningKeys) Secret() []byte { return ks.set.Load().mac }

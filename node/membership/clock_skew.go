@@ -1,23 +1,22 @@
-package node
+package membership
 
 import (
-	"context"
 	"log/slog"
 	"time"
 
 	"ticketing/actors/control/placement"
 )
 
-// wrongClocks tells the log once whose clocks are wrong, by node.
-type wrongClocks map[string]wrongClock
+// ClockMonitor logs once when a node's clock is skewed, and again when it is corrected.
+type ClockMonitor map[string]wrongClock
 
 type wrongClock struct {
 	since time.Time
 	told  bool
 }
 
-// look takes how far clocks are ahead. A report that was late looks like a clock that is behind, until the next one.
-func (w wrongClocks) look(log *slog.Logger, clocks map[string]time.Duration, now time.Time) {
+// Check takes how far clocks are ahead. A report that was late looks like a clock that is behind, until the next one.
+func (w ClockMonitor) Check(log *slog.Logger, clocks map[string]time.Duration, now time.Time) {
 	for node, ahead := range clocks {
 		switch was, known := w[node]; {
 		case ahead.Abs() < placement.ClockTolerance:
@@ -30,18 +29,5 @@ func (w wrongClocks) look(log *slog.Logger, clocks map[string]time.Duration, now
 			w[node] = wrongClock{told: true}
 			log.Warn("a node's clock is wrong: set it right", "node", node, "ahead", ahead.String())
 		}
-	}
-}
-
-// watchDisk tells the log when the disk hangs, and when it answers again, until running ends.
-func (n *Node) watchDisk(running context.Context) {
-	for hung := false; running.Err() == nil; n.pause(running, time.Second) {
-		why := n.store.Hanging()
-		if why != "" && !hung {
-			n.log.Warn("the disk hangs: if it goes on, the node ends", "error", why, "after", n.cfg.DiskTimeout.String())
-		} else if why == "" && hung {
-			n.log.Info("the disk answers again")
-		}
-		hung = why != ""
 	}
 }

@@ -1,4 +1,4 @@
-package node
+package membership
 
 import (
 	"log/slog"
@@ -10,11 +10,11 @@ import (
 // One late report is no wrong clock; a wrong clock is told of once.
 func TestWrongClocksInTheLog(t *testing.T) {
 	var said strings.Builder
-	log, w, now := slog.New(slog.NewTextHandler(&said, nil)), wrongClocks{}, time.Now()
+	log, w, now := slog.New(slog.NewTextHandler(&said, nil)), ClockMonitor{}, time.Now()
 	reports := func(count int, ahead time.Duration) {
 		for range count {
-			now = now.Add(reportEvery)
-			w.look(log, map[string]time.Duration{"n1": 0, "n2": 0, "n3": ahead}, now)
+			now = now.Add(time.Second)
+			w.Check(log, map[string]time.Duration{"n1": 0, "n2": 0, "n3": ahead}, now)
 		}
 	}
 	for range 10 {

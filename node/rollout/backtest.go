@@ -1,4 +1,4 @@
-package node
+package rollout
 
 import (
 	"context"
@@ -9,9 +9,9 @@ import (
 	"slices"
 	"time"
 
-	"ticketing"
 	"ticketing/actors/control"
 	"ticketing/actors/moderation"
+	"ticketing/domain"
 	"ticketing/plugins/rules"
 )
 
@@ -21,13 +21,13 @@ const (
 	sayEvery   = time.Second // between two words on how far it is, to which the answer is whether it is over
 )
 
-// backtests runs candidates over what is stored: the node that leads control runs one at a time. Where to go on is saved at the end of
+// Backtests runs candidates over what is stored: the node that leads control runs one at a time. Where to go on is saved at the end of
 // slots; after a restart, or on another leader, it goes on there, with the memories of rules that begin anew in each slot.
-type backtests struct {
+type Backtests struct {
 	control    control.Client
 	moderation moderation.Client
-	engine     ticketing.RuleEngine
-	rules      ticketing.PluginService
+	engine     domain.RuleEngine
+	rules      domain.PluginService
 	policy     control.Policy
 	leads      func() bool // whether this node leads control
 	format     func() int  // the cluster's
@@ -38,40 +38,42 @@ type backtests struct {
 	asked      chan struct{} // somebody has asked for a backtest; has room for one
 }
 
-var _ ticketing.BacktestService = (*backtests)(nil)
+var _ domain.BacktestService = (*Backtests)(nil)
 
-func newBacktests(n *Node) *backtests {
-	return &backtests{control: n.control, moderation: n.rules.moderation, engine: n.host, rules: n.rules, policy: n.rules.policy, leads: n.leadsControl, format: n.members.format, log: n.log,
-		now: n.opts.Now, pause: n.opts.rest, name: n.name + " " + rand.Text(), asked: make(chan struct{}, 1)}
+// NewBacktests returns the backtest runner of a node. A run calls pause to stay within its share of the CPU.
+func NewBacktests(c *Controller, node string, pause func(context.Context, time.Duration)) *Backtests {
+	return &Backtests{control: c.control, moderation: c.moderation, engine: c.engine, rules: c, policy: c.policy,
+		leads: c.leads, format: c.format, log: c.log, now: c.now, pause: pause, name: node + " " + rand.Text(),
+		asked: make(chan struct{}, 1)}
 }
 
-// StartBacktest implements ticketing.BacktestService. Without a configuration the candidate has the rule's present one, or else the one that
+// StartBacktest implements domain.BacktestService. Without a configuration the candidate has the rule's present one, or else the one that
 // a built-in rule comes with, and without kinds the rule's.
-func (b *backtests) StartBacktest(ctx context.Context, c ticketing.StartBacktest) (ticketing.Backtest, error) {
+func (b *Backtests) StartBacktest(ctx context.Context, c domain.StartBacktest) (domain.Backtest, error) {
 	const op = "node.StartBacktest"
-	if !c.By.Roles.Has(ticketing.RoleOperator) {
-		return ticketing.Backtest{}, ticketing.Errorf(ticketing.Forbidden, "Only an operator may backtest a rule.")
+	if !c.By.Roles.Has(domain.RoleOperator) {
+		return domain.Backtest{}, domain.Errorf(domain.Forbidden, "Only an operator may backtest a rule.")
 	}
-	if err := ticketing.NeedsFormat(b.format(), ticketing.PlatformFormat); err != nil {
-		return ticketing.Backtest{}, ticketing.Wrap(op, err)
+	if err := domain.NeedsFormat(b.format(), domain.PlatformFormat); err != nil {
+		return domain.Backtest{}, domain.Wrap(op, err)
 	}
 	set, err := b.rules.RuleSet(ctx)
 	if err != nil {
-		return ticketing.Backtest{}, ticketing.Wrap(op, err)
+		return domain.Backtest{}, domain.Wrap(op, err)
 	}
-	var rule ticketing.Rule
-	if i := slices.IndexFunc(set.Rules, func(r ticketing.Rule) bool { return r.Name == c.Rule }); i >= 0 {
+	var rule domain.Rule
+	if i := slices.IndexFunc(set.Rules, func(r domain.Rule) bool { return r.Name == c.Rule }); i >= 0 {
 		rule = set.Rules[i]
 	}
 	complete(&c, rule)
-	j, err := b.open(ctx, &ticketing.Backtest{Rule: c.Rule, Digest: c.Digest, Config: c.Config})
+	j, err := b.OpenCandidate(ctx, &domain.Backtest{Rule: c.Rule, Digest: c.Digest, Config: c.Config})
 	if err != nil {
-		return ticketing.Backtest{}, ticketing.Wrap(op, err)
+		return domain.Backtest{}, domain.Wrap(op, err)
 	}
 	j.Close()
 	t, err := b.control.StartBacktest(ctx, c)
 	if err != nil {
-		return t, ticketing.Wrap(op, err)
+		return t, domain.Wrap(op, err)
 	}
 	b.look()
 	return t, nil
@@ -79,43 +81,43 @@ func (b *backtests) StartBacktest(ctx context.Context, c ticketing.StartBacktest
 
 // complete gives a backtest the configuration and the kinds that nobody named, and says where the configuration comes from. The rule may not be
 // there yet.
-func complete(c *ticketing.StartBacktest, r ticketing.Rule) {
+func complete(c *domain.StartBacktest, r domain.Rule) {
 	switch own := rules.ConfigOf(c.Digest); {
 	case c.Config != nil:
-		c.ConfigFrom = ticketing.ConfigGiven
+		c.ConfigFrom = domain.ConfigGiven
 	case !r.Active.IsZero() || len(r.Config) > 0:
-		c.Config, c.ConfigFrom = r.Config, ticketing.ConfigOfRule
+		c.Config, c.ConfigFrom = r.Config, domain.ConfigOfRule
 	case own != nil:
-		c.Config, c.ConfigFrom = own, ticketing.ConfigBuiltin
+		c.Config, c.ConfigFrom = own, domain.ConfigBuiltin
 	default:
-		c.ConfigFrom = ticketing.ConfigNone
+		c.ConfigFrom = domain.ConfigNone
 	}
 	if c.Kinds == nil {
 		c.Kinds = r.Scope
 	}
 }
 
-// Backtests implements ticketing.BacktestService.
-func (b *backtests) Backtests(ctx context.Context, limit int) ([]ticketing.Backtest, error) {
-	if b.format() < ticketing.PlatformFormat {
+// Backtests implements domain.BacktestService.
+func (b *Backtests) Backtests(ctx context.Context, limit int) ([]domain.Backtest, error) {
+	if b.format() < domain.PlatformFormat {
 		return nil, nil
 	}
 	return b.control.Backtests(ctx, limit)
 }
 
-// Backtest implements ticketing.BacktestService.
-func (b *backtests) Backtest(ctx context.Context, id ticketing.ID) (ticketing.Backtest, error) {
+// Backtest implements domain.BacktestService.
+func (b *Backtests) Backtest(ctx context.Context, id domain.ID) (domain.Backtest, error) {
 	return b.control.Backtest(ctx, id)
 }
 
-// CancelBacktest implements ticketing.BacktestService.
-func (b *backtests) CancelBacktest(ctx context.Context, by ticketing.Principal, id ticketing.ID) (ticketing.Backtest, error) {
+// CancelBacktest implements domain.BacktestService.
+func (b *Backtests) CancelBacktest(ctx context.Context, by domain.Principal, id domain.ID) (domain.Backtest, error) {
 	return b.control.CancelBacktest(ctx, by, id)
 }
 
-// open opens the candidate: one rule, which judges what it is given, under the rule's limits, and fails as the default policy says.
-func (b *backtests) open(ctx context.Context, t *ticketing.Backtest) (ticketing.Judge, error) {
-	rule := ticketing.Rule{Name: t.Rule, Active: t.Digest, Version: t.Version, Config: t.Config}
+// OpenCandidate opens the candidate: one rule, which judges what it is given, under the rule's limits, and fails as the default policy says.
+func (b *Backtests) OpenCandidate(ctx context.Context, t *domain.Backtest) (domain.Judge, error) {
+	rule := domain.Rule{Name: t.Rule, Active: t.Digest, Version: t.Version, Config: t.Config}
 	versions, err := b.rules.Plugins(ctx)
 	if err != nil {
 		return nil, err
@@ -137,11 +139,11 @@ func (b *backtests) open(ctx context.Context, t *ticketing.Backtest) (ticketing.
 			rule.Limits = r.Limits
 		}
 	}
-	return b.engine.Open(ctx, ticketing.RuleSet{Rules: []ticketing.Rule{rule}})
+	return b.engine.Open(ctx, domain.RuleSet{Rules: []domain.Rule{rule}})
 }
 
-// run runs what is queued while this node leads control, until ctx ends.
-func (b *backtests) run(ctx context.Context) {
+// Run runs what is queued while this node leads control, until ctx ends.
+func (b *Backtests) Run(ctx context.Context) {
 	look := time.NewTicker(claimEvery)
 	defer look.Stop()
 	for {
@@ -167,7 +169,7 @@ func (b *backtests) run(ctx context.Context) {
 }
 
 // look makes the run look for a backtest at once.
-func (b *backtests) look() {
+func (b *Backtests) look() {
 	select {
 	case b.asked <- struct{}{}:
 	default:
@@ -179,17 +181,17 @@ var errOver = errors.New("the backtest is over here")
 
 // work runs one backtest to its end. What may pass (a shard without a leader, a lost leadership) leaves it as it is saved, to be claimed
 // again; a fault of the candidate or of what is stored ends it as failed.
-func (b *backtests) work(ctx context.Context, t *ticketing.Backtest) (err error) {
+func (b *Backtests) work(ctx context.Context, t *domain.Backtest) (err error) {
 	defer func() {
 		if p := recover(); p != nil { // of ours: the node lives
 			b.log.Error("a backtest panicked", "backtest", t.ID, "panic", p, "stack", string(debug.Stack()))
 			err = b.fail(ctx, t, "It hit a fault of the server.")
 		}
 	}()
-	judge, err := b.open(ctx, t)
-	switch ticketing.KindOf(err) {
-	case ticketing.OK:
-	case ticketing.Unavailable:
+	judge, err := b.OpenCandidate(ctx, t)
+	switch domain.KindOf(err) {
+	case domain.OK:
+	case domain.Unavailable:
 		return err
 	default:
 		return b.fail(ctx, t, message(err))
@@ -200,7 +202,7 @@ func (b *backtests) work(ctx context.Context, t *ticketing.Backtest) (err error)
 		return err
 	}
 	err = r.all(ctx)
-	if errors.Is(err, errOver) || ticketing.KindOf(err) == ticketing.Conflict {
+	if errors.Is(err, errOver) || domain.KindOf(err) == domain.Conflict {
 		return nil
 	}
 	return err
@@ -208,14 +210,14 @@ func (b *backtests) work(ctx context.Context, t *ticketing.Backtest) (err error)
 
 // message is an error for people.
 func message(err error) string {
-	if e := new(ticketing.Error); errors.As(err, &e) && e.Msg != "" {
+	if e := new(domain.Error); errors.As(err, &e) && e.Msg != "" {
 		return e.Msg
 	}
 	return "It hit a fault of the server."
 }
 
-func (b *backtests) fail(ctx context.Context, t *ticketing.Backtest, why string) error {
-	_, err := b.control.SaveBacktest(ctx, control.BacktestSave{Backtest: t.ID, Runner: b.name, State: ticketing.BacktestFailed, Done: t.Done, Total: t.Total,
+func (b *Backtests) fail(ctx context.Context, t *domain.Backtest, why string) error {
+	_, err := b.control.SaveBacktest(ctx, control.BacktestSave{Backtest: t.ID, Runner: b.name, State: domain.BacktestFailed, Done: t.Done, Total: t.Total,
 		Report: t.Report, Why: why})
 	return err
 }

@@ -1,4 +1,4 @@
-package node
+package rollout
 
 import (
 	"context"
@@ -6,19 +6,19 @@ import (
 	"fmt"
 	"time"
 
-	"ticketing"
 	"ticketing/actors/control"
 	"ticketing/actors/moderation"
+	"ticketing/domain"
 	"ticketing/plugins/backtest"
 )
 
 // backtestRun is a backtest that this node runs.
 type backtestRun struct {
-	*backtests
-	t     *ticketing.Backtest // Done counts what was looked at in the slot in hand as well
+	*Backtests
+	t     *domain.Backtest // Done counts what was looked at in the slot in hand as well
 	run   *backtest.Run
 	truth backtest.Truth
-	slot  ticketing.Slot // in hand
+	slot  domain.Slot // in hand
 	pace  pace
 	since time.Time // what was done since then is not in pace yet
 	saved time.Time
@@ -26,9 +26,9 @@ type backtestRun struct {
 }
 
 // resume prepares a run, which goes on where the one before was saved.
-func (b *backtests) resume(ctx context.Context, t *ticketing.Backtest, judge ticketing.Judge) (*backtestRun, error) {
+func (b *Backtests) resume(ctx context.Context, t *domain.Backtest, judge domain.Judge) (*backtestRun, error) {
 	now := b.now()
-	r := &backtestRun{backtests: b, t: t, pace: pace{share: t.CPU}, since: now, saved: now, said: now}
+	r := &backtestRun{Backtests: b, t: t, pace: pace{share: t.CPU}, since: now, saved: now, said: now}
 	var ok bool
 	if r.slot, t.Done, ok = parseProgress(t.Progress); !ok {
 		t.Report = nil // nothing was saved, or in another form
@@ -45,15 +45,15 @@ func (b *backtests) resume(ctx context.Context, t *ticketing.Backtest, judge tic
 }
 
 // progress is where a run goes on: at the beginning of a slot, with what was looked at before it.
-func progress(slot ticketing.Slot, done uint64) []byte {
+func progress(slot domain.Slot, done uint64) []byte {
 	return binary.BigEndian.AppendUint64(binary.BigEndian.AppendUint16(nil, uint16(slot)), done)
 }
 
-func parseProgress(b []byte) (slot ticketing.Slot, done uint64, ok bool) {
+func parseProgress(b []byte) (slot domain.Slot, done uint64, ok bool) {
 	if len(b) != 10 {
 		return 0, 0, false
 	}
-	return ticketing.Slot(binary.BigEndian.Uint16(b)), binary.BigEndian.Uint64(b[2:]), true
+	return domain.Slot(binary.BigEndian.Uint16(b)), binary.BigEndian.Uint64(b[2:]), true
 }
 
 // all judges the slots that are left.
@@ -64,17 +64,17 @@ func (r *backtestRun) all(ctx context.Context) error {
 			return err
 		}
 		r.t.Total = n
-		if err := r.save(ctx, ticketing.BacktestRunning); err != nil {
+		if err := r.save(ctx, domain.BacktestRunning); err != nil {
 			return err
 		}
 	}
-	for r.slot < ticketing.Slots {
+	for r.slot < domain.Slots {
 		if err := r.oneSlot(ctx); err != nil {
 			return err
 		}
 		r.slot++
 		if r.now().Sub(r.saved) >= saveEvery {
-			if err := r.save(ctx, ticketing.BacktestRunning); err != nil {
+			if err := r.save(ctx, domain.BacktestRunning); err != nil {
 				return err
 			}
 		}
@@ -83,7 +83,7 @@ func (r *backtestRun) all(ctx context.Context) error {
 		return err
 	}
 	r.t.Total = r.t.Done
-	return r.save(ctx, ticketing.BacktestDone)
+	return r.save(ctx, domain.BacktestDone)
 }
 
 // oneSlot judges a slot, page by page.
@@ -147,11 +147,11 @@ func (r *backtestRun) say(ctx context.Context) error {
 	if !r.leads() {
 		return errOver
 	}
-	return r.put(ctx, control.BacktestSave{State: ticketing.BacktestRunning})
+	return r.put(ctx, control.BacktestSave{State: domain.BacktestRunning})
 }
 
 // save keeps what the slots so far came to.
-func (r *backtestRun) save(ctx context.Context, state ticketing.BacktestState) error {
+func (r *backtestRun) save(ctx context.Context, state domain.BacktestState) error {
 	report := r.run.Report()
 	err := r.put(ctx, control.BacktestSave{State: state, Report: &report, Progress: progress(r.slot, r.t.Done)})
 	r.saved = r.said

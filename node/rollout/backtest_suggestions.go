@@ -1,12 +1,15 @@
-package node
+package rollout
 
 import (
 	"context"
 	"slices"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/plugins/backtest"
 )
+
+// ScoringRule is the rule that scores Perspective API requests, and that suggested scores are about.
+const ScoringRule = "toxicity"
 
 // suggestionPage is how many suggestions are read at a time.
 const suggestionPage = 100
@@ -14,10 +17,10 @@ const suggestionPage = 100
 // suggested judges the texts that people elsewhere have labelled, when the candidate is one for the rule that scores such texts: nothing was
 // decided about them here, so they are compared with their labels alone.
 func (r *backtestRun) suggested(ctx context.Context) error {
-	if r.t.Rule != scoringRule || len(r.t.Kinds) > 0 && !slices.Contains(r.t.Kinds, ticketing.KindComment) {
+	if r.t.Rule != ScoringRule || len(r.t.Kinds) > 0 && !slices.Contains(r.t.Kinds, domain.KindComment) {
 		return nil
 	}
-	var after ticketing.ID
+	var after domain.ID
 	for {
 		page, err := r.control.Suggestions(ctx, after, suggestionPage)
 		if err != nil || len(page) == 0 {
@@ -32,7 +35,7 @@ func (r *backtestRun) suggested(ctx context.Context) error {
 			if s.Bad() {
 				label = backtest.Bad
 			}
-			r.run.Judge(&backtest.Case{Item: &ticketing.Item{Kind: ticketing.KindComment, ID: s.ID, Rev: 1, Text: s.Text, Locale: s.Language, At: s.At}, Label: label})
+			r.run.Judge(&backtest.Case{Item: &domain.Item{Kind: domain.KindComment, ID: s.ID, Rev: 1, Text: s.Text, Locale: s.Language, At: s.At}, Label: label})
 			r.t.Done++
 			if err := r.breathe(ctx); err != nil {
 				return err

@@ -1,23 +1,23 @@
-package node
+package rollout
 
 import (
 	"context"
 	"fmt"
 	"slices"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/plugins/rules"
 )
 
 // seed registers the built-in rules, and activates those that judge from the start in a cluster that never had rules. In a cluster that is being upgraded
 // it waits, until the format is raised.
-func (m *ruleManager) seed(ctx context.Context) error {
+func (m *Controller) seed(ctx context.Context) error {
 	if m.seeded.Load() || m.platform() != nil {
 		return nil
 	}
 	builtin := rules.Builtin()
 	for _, b := range builtin {
-		if err := m.register(ctx, b); err != nil {
+		if err := m.RegisterBuiltin(ctx, b); err != nil {
 			return fmt.Errorf("the built-in rule %s: %w", b.Name, err)
 		}
 	}
@@ -28,7 +28,7 @@ func (m *ruleManager) seed(ctx context.Context) error {
 			return err
 		}
 		for _, b := range builtin[min(int(set.Generation), len(builtin)):] { // a crash may have left a part done
-			c := ticketing.SetRule{By: nobody, Name: b.Name, Active: ticketing.DigestOf(b.Module), Config: b.Config, IfMatch: ticketing.AnyMatch}
+			c := domain.SetRule{By: System, Name: b.Name, Active: domain.DigestOf(b.Module), Config: b.Config, IfMatch: domain.AnyMatch}
 			if _, err := m.SetRule(ctx, c); err != nil {
 				return fmt.Errorf("the built-in rule %s: %w", b.Name, err)
 			}
@@ -41,11 +41,11 @@ func (m *ruleManager) seed(ctx context.Context) error {
 	return err
 }
 
-// register uploads a built-in rule, and once in a cluster's life lets its module take the place of the one that an earlier program came with: what was
+// RegisterBuiltin uploads a built-in rule, and once in a cluster's life lets its module take the place of the one that an earlier program came with: what was
 // mended in it is mended for everybody. What operators have chosen stays: another module, a configuration of their own, that the rule is retired, and
 // whatever they do about the new version, such as going back to the one before.
-func (m *ruleManager) register(ctx context.Context, b rules.Rule) error {
-	v, _, err := m.Upload(ctx, ticketing.UploadPlugin{By: nobody, Name: b.Name, Module: b.Module, Builtin: true})
+func (m *Controller) RegisterBuiltin(ctx context.Context, b rules.Rule) error {
+	v, _, err := m.Upload(ctx, domain.UploadPlugin{By: System, Name: b.Name, Module: b.Module, Builtin: true})
 	if err != nil {
 		return err
 	}
@@ -54,7 +54,7 @@ func (m *ruleManager) register(ctx context.Context, b rules.Rule) error {
 		if err != nil {
 			return err
 		}
-		i := slices.IndexFunc(set.Rules, func(r ticketing.Rule) bool { return r.Name == b.Name })
+		i := slices.IndexFunc(set.Rules, func(r domain.Rule) bool { return r.Name == b.Name })
 		if i < 0 || !set.Rules[i].Trusted || set.Rules[i].Active == v.Digest {
 			return nil
 		}
@@ -63,17 +63,17 @@ func (m *ruleManager) register(ctx context.Context, b rules.Rule) error {
 }
 
 // renew makes a rule judge by a built-in version.
-func (m *ruleManager) renew(ctx context.Context, r *ticketing.Rule, b rules.Rule, v ticketing.PluginVersion) error {
-	c := ticketing.SetRule{By: nobody, Name: r.Name, Active: v.Digest, Config: r.Config, OnFailure: r.OnFailure, Scope: r.Scope, IfMatch: r.Changed,
+func (m *Controller) renew(ctx context.Context, r *domain.Rule, b rules.Rule, v domain.PluginVersion) error {
+	c := domain.SetRule{By: System, Name: r.Name, Active: v.Digest, Config: r.Config, OnFailure: r.OnFailure, Scope: r.Scope, IfMatch: r.Changed,
 		Shadow: r.Shadow, Canary: r.Canary, Limits: r.Limits, Signed: r.Signed, Older: true, Why: "the server's program came with it"}
 	if b.CameWith(r.Config) {
 		c.Config = b.Config
 	}
 	_, err := m.SetRule(ctx, c)
-	switch ticketing.KindOf(err) {
-	case ticketing.OK:
+	switch domain.KindOf(err) {
+	case domain.OK:
 		m.log.Info("a built-in rule judges by the version that this program came with", "rule", r.Name, "version", v.Version, "before", r.Version)
-	case ticketing.Invalid: // its operators have to look at their configuration
+	case domain.Invalid: // its operators have to look at their configuration
 		m.log.Warn("a built-in rule stays with its version: the one that this program came with cannot be used", "rule", r.Name, "version", v.Version, "error", err)
 		return nil
 	}
@@ -81,9 +81,9 @@ func (m *ruleManager) renew(ctx context.Context, r *ticketing.Rule, b rules.Rule
 }
 
 // presetLimits lets a built-in rule begin to judge with the limits that it comes with, unless somebody has set others.
-func presetLimits(set *ticketing.RuleSet, c *ticketing.SetRule) {
-	judges := func(r ticketing.Rule) bool { return r.Name == c.Name && !r.Active.IsZero() }
-	if c.Limits == (ticketing.RuleLimits{}) && !slices.ContainsFunc(set.Rules, judges) {
+func presetLimits(set *domain.RuleSet, c *domain.SetRule) {
+	judges := func(r domain.Rule) bool { return r.Name == c.Name && !r.Active.IsZero() }
+	if c.Limits == (domain.RuleLimits{}) && !slices.ContainsFunc(set.Rules, judges) {
 		c.Limits = rules.LimitsOf(c.Active)
 	}
 }

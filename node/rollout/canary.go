@@ -1,4 +1,4 @@
-package node
+package rollout
 
 import (
 	"context"
@@ -6,8 +6,8 @@ import (
 	"fmt"
 	"time"
 
-	"ticketing"
 	"ticketing/actors/control"
+	"ticketing/domain"
 )
 
 // canaries are the statistics as they were when this node began to watch each canary. Those of the active version go on from before, and a new
@@ -17,16 +17,16 @@ type canaries struct {
 }
 
 type baseline struct {
-	candidate      ticketing.Candidate
-	active         ticketing.Digest
+	candidate      domain.Candidate
+	active         domain.Digest
 	since          time.Time
-	canary, actual ticketing.VersionStats
+	canary, actual domain.VersionStats
 }
 
 func (c *canaries) forget() { clear(c.base) }
 
 // watchCanaries promotes the canaries that did well, and rolls back those that did not.
-func (m *ruleManager) watchCanaries(ctx context.Context) error {
+func (m *Controller) watchCanaries(ctx context.Context) error {
 	set, err := m.control.RuleSet(ctx)
 	if err != nil {
 		return err
@@ -43,7 +43,7 @@ func (m *ruleManager) watchCanaries(ctx context.Context) error {
 			err = errors.Join(err, e)
 			continue
 		}
-		now := baseline{*r.Canary, r.Active, r.Canary.Since, statsOf(stats, r.Canary.Digest, ticketing.VersionCanary), statsOf(stats, r.Active, ticketing.VersionActive)}
+		now := baseline{*r.Canary, r.Active, r.Canary.Since, statsOf(stats, r.Canary.Digest, domain.VersionCanary), statsOf(stats, r.Active, domain.VersionActive)}
 		base, ok := m.canaries.base[r.Name]
 		if !ok || !base.stands(r, &now.canary) {
 			base = now.begin(m.now())
@@ -63,28 +63,28 @@ func (b baseline) begin(now time.Time) baseline {
 	if b.canary.Since.Before(b.candidate.Since) && b.canary.Judged > 0 {
 		b.since = now
 	} else {
-		b.canary = ticketing.VersionStats{}
+		b.canary = domain.VersionStats{}
 	}
 	return b
 }
 
 // stands reports whether a baseline is still the one of a rule. Shards forget what a version was counted for before it became a candidate when
 // they take the rule: what was left of it until then is no baseline any more.
-func (b *baseline) stands(r *ticketing.Rule, canary *ticketing.VersionStats) bool {
+func (b *baseline) stands(r *domain.Rule, canary *domain.VersionStats) bool {
 	return b.active == r.Active && r.Canary.Same(&b.candidate) && (b.canary.Judged == 0 || !canary.Since.After(b.canary.Since))
 }
 
-func statsOf(all []ticketing.VersionStats, d ticketing.Digest, role ticketing.VersionState) ticketing.VersionStats {
+func statsOf(all []domain.VersionStats, d domain.Digest, role domain.VersionState) domain.VersionStats {
 	for i := range all {
 		if all[i].Digest == d && all[i].Role == string(role) {
 			return all[i]
 		}
 	}
-	return ticketing.VersionStats{}
+	return domain.VersionStats{}
 }
 
 // minus returns what was counted since. Statistics that were lost with a leader's last second count as none.
-func minus(a, b ticketing.VersionStats) ticketing.VersionStats {
+func minus(a, b domain.VersionStats) domain.VersionStats {
 	less := func(x, y uint64) uint64 { return x - min(x, y) }
 	a.Judged, a.Failed, a.Fuel, a.Micros = less(a.Judged, b.Judged), less(a.Failed, b.Failed), less(a.Fuel, b.Fuel), less(a.Micros, b.Micros)
 	for i := range a.Actions {
@@ -105,16 +105,16 @@ const (
 
 // weigh decides about a canary by what it and the active version answered in the same time. Failures count at once; what it costs and what
 // it catches are compared when both have judged enough to tell.
-func weigh(c *ticketing.Candidate, age time.Duration, canary, active ticketing.VersionStats) (canaryVerdict, string) {
+func weigh(c *domain.Candidate, age time.Duration, canary, active domain.VersionStats) (canaryVerdict, string) {
 	items, wait := uint64(c.MinJudged), time.Duration(c.MinSeconds)*time.Second
 	if items == 0 {
-		items = ticketing.CanaryJudged
+		items = domain.CanaryJudged
 	}
 	if wait == 0 {
-		wait = ticketing.CanaryTime
+		wait = domain.CanaryTime
 	}
 	failed := share(canary.Failed, canary.Judged)
-	if canary.Failed >= ticketing.CanaryMinFailures && failed > ticketing.CanaryMaxFailures {
+	if canary.Failed >= domain.CanaryMinFailures && failed > domain.CanaryMaxFailures {
 		return canaryGivenUp, fmt.Sprintf("it failed on %d of %d items", canary.Failed, canary.Judged)
 	}
 	if canary.Judged < items || active.Judged < enough(items, c.Share) {
@@ -126,11 +126,11 @@ func weigh(c *ticketing.Candidate, age time.Duration, canary, active ticketing.V
 	}
 	told := fmt.Sprintf("%d items, %.1f %% failed, %.1f times the cost, %+.1f points caught", canary.Judged, 100*failed, cost, 100*shift)
 	switch {
-	case failed > ticketing.CanaryMaxFailures:
+	case failed > domain.CanaryMaxFailures:
 		return canaryRolledBack, "it fails too often: " + told
-	case cost > ticketing.CanaryMaxCost:
+	case cost > domain.CanaryMaxCost:
 		return canaryRolledBack, "it costs too much: " + told
-	case max(shift, -shift) > ticketing.CanaryMaxShift:
+	case max(shift, -shift) > domain.CanaryMaxShift:
 		return canaryRolledBack, "it decides too differently: " + told
 	case age < wait:
 		return canaryWaits, ""
@@ -144,7 +144,7 @@ func enough(items uint64, canary uint32) uint64 {
 	if canary == 0 {
 		return items
 	}
-	left := ticketing.CanaryShares - min(uint64(canary), ticketing.CanaryShares)
+	left := domain.CanaryShares - min(uint64(canary), domain.CanaryShares)
 	return min(items, items*left/uint64(canary))
 }
 
@@ -156,12 +156,12 @@ func share(part, all uint64) float64 {
 }
 
 // caught is the share of items that a version holds or rejects.
-func caught(s *ticketing.VersionStats) float64 {
-	return share(s.Actions[ticketing.ActionHold]+s.Actions[ticketing.ActionReject], s.Judged)
+func caught(s *domain.VersionStats) float64 {
+	return share(s.Actions[domain.ActionHold]+s.Actions[domain.ActionReject], s.Judged)
 }
 
 // costRatio compares the cost of a call: by fuel, which is the same everywhere, or by time if one of them is not metered.
-func costRatio(canary, active *ticketing.VersionStats) float64 {
+func costRatio(canary, active *domain.VersionStats) float64 {
 	a, b := share(canary.Fuel, canary.Judged), share(active.Fuel, active.Judged)
 	if a == 0 || b == 0 {
 		a, b = share(canary.Micros, canary.Judged), share(active.Micros, active.Judged)
@@ -175,19 +175,19 @@ func costRatio(canary, active *ticketing.VersionStats) float64 {
 // endCanary promotes a canary, takes it away or gives it up, as the server. A rule that somebody has changed meanwhile is looked at anew. A canary that is older
 // than what judges is one because an operator said that it is meant: no change of a rule makes it so otherwise. So its promotion does not need to
 // be told again.
-func (m *ruleManager) endCanary(ctx context.Context, r *ticketing.Rule, v canaryVerdict, why string) error {
+func (m *Controller) endCanary(ctx context.Context, r *domain.Rule, v canaryVerdict, why string) error {
 	if v == canaryGivenUp {
-		trip := ticketing.RuleTrip{Rule: r.Name, Digest: r.Canary.Digest, Role: string(ticketing.VersionCanary), Cause: why,
-			Config: ticketing.DigestOf(r.Canary.Config)}
-		return m.giveUp(ctx, control.Quarantine{Meta: ticketing.Meta{At: m.now().UTC().Truncate(time.Millisecond)}, Trip: trip})
+		trip := domain.RuleTrip{Rule: r.Name, Digest: r.Canary.Digest, Role: string(domain.VersionCanary), Cause: why,
+			Config: domain.DigestOf(r.Canary.Config)}
+		return m.Quarantine(ctx, control.Quarantine{Meta: domain.Meta{At: m.now().UTC().Truncate(time.Millisecond)}, Trip: trip})
 	}
-	c := ticketing.SetRule{By: nobody, Name: r.Name, Active: r.Active, Config: r.Config, OnFailure: r.OnFailure, Scope: r.Scope, IfMatch: r.Changed,
+	c := domain.SetRule{By: System, Name: r.Name, Active: r.Active, Config: r.Config, OnFailure: r.OnFailure, Scope: r.Scope, IfMatch: r.Changed,
 		Shadow: r.Shadow, Limits: r.Limits, Signed: r.Signed, Why: "canary rolled back: " + why}
 	if v == canaryPromoted {
 		c.Active, c.Config, c.Older, c.Why = r.Canary.Digest, r.Canary.Config, true, "canary promoted: "+why
 	}
 	_, err := m.SetRule(ctx, c)
-	if ticketing.KindOf(err) == ticketing.Precondition {
+	if domain.KindOf(err) == domain.Precondition {
 		return nil
 	}
 	if err == nil {

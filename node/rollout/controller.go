@@ -1,4 +1,7 @@
-package node
+// Package rollout takes a plugin version from upload to production: it validates and compiles the module, prepares it on
+// every node, activates it on the moderation shards, watches canaries, quarantines versions that fail, upgrades the
+// built-in rules and runs backtests. The control service stores the state; this package drives the changes.
+package rollout
 
 import (
 	"context"
@@ -9,32 +12,31 @@ import (
 	"sync/atomic"
 	"time"
 
-	"ticketing"
 	"ticketing/actors/control"
 	"ticketing/actors/moderation"
+	"ticketing/domain"
 )
 
 // reconcileEvery is how often the moderation shards' generations are compared with control's.
 const reconcileEvery = 2 * time.Second
 
-// ruleManager brings rule sets from control to the moderation shards: it checks and prepares before anything is committed, and moves
-// every shard to the present generation. It implements the operators' side of the rules. Uploads are in upload.go, what operators ask and
-// change in operate.go, failures in trip.go, what lacks a signature in unsigned.go, canaries in canary.go, the rules that the program comes with in builtin.go.
-type ruleManager struct {
+// Controller brings rule sets from the control service to the moderation shards. It validates and prepares a rule set
+// before it is committed, and then moves every shard to the new generation.
+type Controller struct {
 	control    control.Client
 	moderation moderation.Client
-	engine     ticketing.RuleEngine
+	engine     domain.RuleEngine
 	policy     control.Policy
 	moduleSize int // bytes of an uploaded module
 	shards     int
 	log        *slog.Logger
-	others     func(ctx context.Context, set ticketing.RuleSet) // lets the other nodes prepare a set; returns when they have, or after a while
-	leads      func() bool                                      // whether this node leads control
-	format     func() int                                       // the cluster's, as far as this node knows
+	others     func(ctx context.Context, set domain.RuleSet) // lets the other nodes prepare a set; returns when they have, or after a while
+	leads      func() bool                                   // whether this node leads control
+	format     func() int                                    // the cluster's, as far as this node knows
 	now        func() time.Time
-	console    ticketing.RuleConsole // of this node
-	usage      func(ctx context.Context) []ticketing.RuleUsage
-	logs       func(ctx context.Context, rule string, limit int) []ticketing.RuleLog
+	console    domain.RuleConsole // of this node
+	usage      func(ctx context.Context) []domain.RuleUsage
+	logs       func(ctx context.Context, rule string, limit int) []domain.RuleLog
 	mu         sync.Mutex // one change at a time on this node; between nodes control decides
 	uploads    uploads
 	trips      trips
@@ -42,21 +44,47 @@ type ruleManager struct {
 	seeded     atomic.Bool // the built-in rules are there
 	late       uint64      // the generation in which what waited for rules in quarantine was judged
 
-	reevaluation reevaluation
-
 	readyMu    sync.Mutex
 	generation uint64 // of the newest committed set that is prepared here
 	failed     uint64 // a newer one that could not be; 0: none
 	failure    string // why
 }
 
-var _ ticketing.PluginService = (*ruleManager)(nil)
+var _ domain.PluginService = (*Controller)(nil)
 
-// nobody is who acts when nobody does.
-var nobody = ticketing.Principal{Name: "system", Roles: ticketing.RoleUser | ticketing.RoleOperator}
+// Options are what a [Controller] needs from its node.
+type Options struct {
+	Control    control.Client
+	Moderation moderation.Client
+	Engine     domain.RuleEngine
+	Console    domain.RuleConsole
+	Policy     control.Policy
+	ModuleSize int // limit for an uploaded module, in bytes
+	Shards     int
+	Log        *slog.Logger
+	Now        func() time.Time
+	Leads      func() bool // reports whether this node leads the control service
+	Format     func() int  // returns the cluster format, as far as this node knows it
+
+	// PrepareOthers asks the other nodes to prepare a rule set, and returns when they have or after a timeout.
+	PrepareOthers func(ctx context.Context, set domain.RuleSet)
+	// Usage and Logs collect from all nodes.
+	Usage func(ctx context.Context) []domain.RuleUsage
+	Logs  func(ctx context.Context, rule string, limit int) []domain.RuleLog
+}
+
+// New returns a controller. Its background work starts with [Controller.Run] and [Controller.RunQuarantine].
+func New(o Options) *Controller {
+	return &Controller{control: o.Control, moderation: o.Moderation, engine: o.Engine, console: o.Console,
+		policy: o.Policy, moduleSize: o.ModuleSize, shards: o.Shards, log: o.Log, now: o.Now, leads: o.Leads,
+		format: o.Format, others: o.PrepareOthers, usage: o.Usage, logs: o.Logs}
+}
+
+// System is the principal of changes that the server makes on its own.
+var System = domain.Principal{Name: "system", Roles: domain.RoleUser | domain.RoleOperator}
 
 // distribute moves every moderation shard to a set that is committed.
-func (m *ruleManager) distribute(ctx context.Context, set ticketing.RuleSet) error {
+func (m *Controller) distribute(ctx context.Context, set domain.RuleSet) error {
 	var wg sync.WaitGroup
 	errs := make([]error, m.shards)
 	for i := range m.shards {
@@ -71,9 +99,9 @@ func (m *ruleManager) distribute(ctx context.Context, set ticketing.RuleSet) err
 	return nil
 }
 
-// reconcile moves shards that lag behind control, such as after a crash between a change's commit and its distribution, and ends what only
+// Reconcile moves shards that lag behind control, such as after a crash between a change's commit and its distribution, and ends what only
 // waited for that, or for a time.
-func (m *ruleManager) reconcile(ctx context.Context) error {
+func (m *Controller) Reconcile(ctx context.Context) error {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	set, err := m.control.RuleSet(ctx)
@@ -99,7 +127,7 @@ func (m *ruleManager) reconcile(ctx context.Context) error {
 		m.log.Warn("a suspended rule cannot be prepared, and stays suspended", "error", err)
 		return nil
 	}
-	settled, err := m.control.Settle(ctx, control.Settle{Meta: ticketing.Meta{At: now}, Generation: set.Generation})
+	settled, err := m.control.Settle(ctx, control.Settle{Meta: domain.Meta{At: now}, Generation: set.Generation})
 	if err != nil || settled.Generation == set.Generation {
 		return err
 	}
@@ -107,7 +135,7 @@ func (m *ruleManager) reconcile(ctx context.Context) error {
 }
 
 // prepareChanged prepares the set that is going to replace another one here and on all nodes that are alive, unless it is the same.
-func (m *ruleManager) prepareChanged(ctx context.Context, set, next ticketing.RuleSet) error {
+func (m *Controller) prepareChanged(ctx context.Context, set, next domain.RuleSet) error {
 	if next.Generation == set.Generation {
 		return nil
 	}
@@ -119,7 +147,7 @@ func (m *ruleManager) prepareChanged(ctx context.Context, set, next ticketing.Ru
 }
 
 // spread moves all shards to a committed set, if one is behind it.
-func (m *ruleManager) spread(ctx context.Context, set ticketing.RuleSet) error {
+func (m *Controller) spread(ctx context.Context, set domain.RuleSet) error {
 	behind := false
 	for i := range m.shards {
 		g, err := m.moderation.Generation(ctx, i, m.shards)
@@ -134,22 +162,22 @@ func (m *ruleManager) spread(ctx context.Context, set ticketing.RuleSet) error {
 	return errors.Join(m.engine.Prepare(ctx, set), m.distribute(ctx, set)) // this node may lead control, and no shard that judges
 }
 
-// establish registers the built-in rules, and brings every shard to the present set.
-func (m *ruleManager) establish(ctx context.Context) error {
+// Establish registers the built-in rules, and brings every shard to the present set.
+func (m *Controller) Establish(ctx context.Context) error {
 	if err := m.seed(ctx); err != nil {
 		return err
 	}
 	if err := m.withdraw(ctx); err != nil {
 		return fmt.Errorf("versions without a signature: %w", err)
 	}
-	if err := m.reconcile(ctx); err != nil {
+	if err := m.Reconcile(ctx); err != nil {
 		return fmt.Errorf("the rule set: %w", err)
 	}
 	return nil
 }
 
-// run prepares what control has committed, and reconciles, until ctx ends.
-func (m *ruleManager) run(ctx context.Context) {
+// Run prepares what control has committed, and reconciles, until ctx ends.
+func (m *Controller) Run(ctx context.Context) {
 	t := time.NewTicker(reconcileEvery)
 	defer t.Stop()
 	led, all := false, false
@@ -161,7 +189,7 @@ func (m *ruleManager) run(ctx context.Context) {
 		case <-ctx.Done():
 			return
 		case <-t.C:
-			m.prepareKnown(ctx)
+			m.PrepareKnown(ctx)
 			if !m.leads() {
 				led = false
 				m.canaries.forget()
@@ -175,7 +203,7 @@ func (m *ruleManager) run(ctx context.Context) {
 			every := all
 			side.Go(func() {
 				defer busy.Store(false)
-				if err := m.takeUp(ctx, every); err != nil && ctx.Err() == nil {
+				if err := m.ResumeUploads(ctx, every); err != nil && ctx.Err() == nil {
 					m.log.Error("interrupted uploads could not be brought to their end", "error", err)
 				}
 			})
@@ -185,12 +213,12 @@ func (m *ruleManager) run(ctx context.Context) {
 }
 
 // lead does what control's leader does about the rules, now and then. What fails is tried again.
-func (m *ruleManager) lead(ctx context.Context) {
+func (m *Controller) lead(ctx context.Context) {
 	for _, job := range []struct {
 		what string
 		do   func(context.Context) error
 	}{
-		{"the rule set could not be brought to every shard", m.reconcile},
+		{"the rule set could not be brought to every shard", m.Reconcile},
 		{"the built-in rules could not be registered", m.seed},
 		{"versions without a signature could not be taken from the rules", m.withdraw},
 		{"canaries could not be watched", m.watchCanaries},
@@ -200,7 +228,7 @@ func (m *ruleManager) lead(ctx context.Context) {
 		err := job.do(ctx)
 		switch {
 		case err == nil || ctx.Err() != nil:
-		case ticketing.KindOf(err) == ticketing.Unavailable: // a shard has no leader, which others say
+		case domain.KindOf(err) == domain.Unavailable: // a shard has no leader, which others say
 			m.log.Debug(job.what, "error", err)
 		default:
 			m.log.Error(job.what, "error", err)
@@ -208,11 +236,11 @@ func (m *ruleManager) lead(ctx context.Context) {
 	}
 }
 
-// prepareKnown prepares the rule set that this node knows of, if it has not. What fails is tried again, and reported.
-func (m *ruleManager) prepareKnown(ctx context.Context) {
+// PrepareKnown prepares the rule set that this node knows of, if it has not. What fails is tried again, and reported.
+func (m *Controller) PrepareKnown(ctx context.Context) {
 	set, err := m.control.Known()
 	news := true
-	if have, _ := m.prepared(); err == nil && have < set.Generation {
+	if have, _ := m.Prepared(); err == nil && have < set.Generation {
 		err = m.engine.Prepare(ctx, set)
 		news = m.note(set.Generation, err)
 	}
@@ -222,7 +250,7 @@ func (m *ruleManager) prepareKnown(ctx context.Context) {
 }
 
 // note keeps what became of preparing a generation, and reports whether it is not the failure that was noted before.
-func (m *ruleManager) note(generation uint64, err error) (news bool) {
+func (m *Controller) note(generation uint64, err error) (news bool) {
 	m.readyMu.Lock()
 	defer m.readyMu.Unlock()
 	switch {
@@ -236,51 +264,14 @@ func (m *ruleManager) note(generation uint64, err error) (news bool) {
 	return news
 }
 
-// prepared returns the generation that this node has prepared, and why it could not prepare a newer one.
-func (m *ruleManager) prepared() (generation uint64, failure string) {
+// Prepared returns the generation that this node has prepared, and why it could not prepare a newer one.
+func (m *Controller) Prepared() (generation uint64, failure string) {
 	m.readyMu.Lock()
 	defer m.readyMu.Unlock()
 	return m.generation, m.failure
 }
 
-const (
-	// prepareTimeout bounds how long the other nodes may take to prepare a set.
-	prepareTimeout = 15 * time.Second
-	// livePatience is how long a node may take to say that it is there. Nobody waits for the others to prepare anything.
-	livePatience = time.Second
-)
-
-// prepareOthers lets all nodes that are alive prepare a set before it is committed. One that cannot does not hold the change up: it says so
-// in its reports, and leads no shard of moderation until it can.
-func (n *Node) prepareOthers(ctx context.Context, set ticketing.RuleSet) {
-	m, ok := n.members.current()
-	if !ok {
-		return
-	}
-	ctx, cancel := context.WithTimeout(ctx, prepareTimeout)
-	defer cancel()
-	var wg sync.WaitGroup
-	for _, member := range m.Members {
-		if member.Node == n.name || member.State == ticketing.MemberRemoved {
-			continue
-		}
-		wg.Go(func() {
-			if !n.answers(ctx, member.Node, livePatience) {
-				n.log.Info("a node that does not answer was not asked to prepare the new rules; it does when it is back", "node", member.Node)
-			} else if _, err := call[nothing](ctx, n, member.Node, callPrepare, set); err != nil {
-				n.log.Warn("a node could not prepare the new rules", "node", member.Node, "error", err)
-			}
-		})
-	}
-	wg.Wait()
-}
-
-// prepare loads a rule set that another node is going to commit.
-func (n *Node) prepare(ctx context.Context, _ string, set ticketing.RuleSet) (nothing, error) {
-	return nothing{}, n.host.Prepare(ctx, set)
-}
-
 // platform returns why nothing can be done yet that programs of the first format do not know, nil if it can.
-func (m *ruleManager) platform() error {
-	return ticketing.NeedsFormat(m.format(), ticketing.PlatformFormat)
+func (m *Controller) platform() error {
+	return domain.NeedsFormat(m.format(), domain.PlatformFormat)
 }

@@ -1,12 +1,12 @@
-package node
+package rollout
 
 import (
 	"context"
 	"sync"
 	"time"
 
-	"ticketing"
 	"ticketing/actors/control"
+	"ticketing/domain"
 )
 
 // tripPatience is how long a node tries to tell control of a version that failed too often; after that the breaker counts anew.
@@ -16,13 +16,16 @@ const tripPatience = time.Minute
 // what the rules use.
 type trips struct {
 	mu   sync.Mutex
-	open map[ticketing.RuleTrip]time.Time // by the trip without its cause; held: mu
-	why  map[ticketing.RuleTrip]string    // held: mu
-	wake chan struct{}                    // has room for one; held: mu
+	open map[domain.RuleTrip]time.Time // by the trip without its cause; held: mu
+	why  map[domain.RuleTrip]string    // held: mu
+	wake chan struct{}                 // has room for one; held: mu
 }
 
+// Trip reports that a circuit breaker on this node has opened for a version. It does not block.
+func (m *Controller) Trip(trip domain.RuleTrip) { m.trips.add(trip) }
+
 // add takes a trip. It does not block: whoever calls it is judging.
-func (t *trips) add(trip ticketing.RuleTrip) {
+func (t *trips) add(trip domain.RuleTrip) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	t.make()
@@ -40,7 +43,7 @@ func (t *trips) add(trip ticketing.RuleTrip) {
 // held: mu
 func (t *trips) make() {
 	if t.wake == nil {
-		t.open, t.why, t.wake = map[ticketing.RuleTrip]time.Time{}, map[ticketing.RuleTrip]string{}, make(chan struct{}, 1)
+		t.open, t.why, t.wake = map[domain.RuleTrip]time.Time{}, map[domain.RuleTrip]string{}, make(chan struct{}, 1)
 	}
 }
 
@@ -56,14 +59,14 @@ func (t *trips) pending() (all []control.Quarantine) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	for key, at := range t.open {
-		q := control.Quarantine{Meta: ticketing.Meta{At: at.UTC().Truncate(time.Millisecond)}, Trip: key}
+		q := control.Quarantine{Meta: domain.Meta{At: at.UTC().Truncate(time.Millisecond)}, Trip: key}
 		q.Trip.Cause = t.why[key]
 		all = append(all, q)
 	}
 	return all
 }
 
-func (t *trips) done(trip ticketing.RuleTrip) {
+func (t *trips) done(trip domain.RuleTrip) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	trip.Cause = ""
@@ -74,8 +77,8 @@ func (t *trips) done(trip ticketing.RuleTrip) {
 // tripRetry is how long a node waits before it tells control again.
 const tripRetry = 500 * time.Millisecond
 
-// runTrips brings failures to control until ctx ends, and the rules without the version to the shards. Control decides whether it is new.
-func (m *ruleManager) runTrips(ctx context.Context) {
+// RunQuarantine brings failures to control until ctx ends, and the rules without the version to the shards. Control decides whether it is new.
+func (m *Controller) RunQuarantine(ctx context.Context) {
 	woken := m.trips.woken()
 	retry := time.NewTicker(tripRetry)
 	defer retry.Stop()
@@ -87,7 +90,7 @@ func (m *ruleManager) runTrips(ctx context.Context) {
 		case <-retry.C:
 		}
 		for _, q := range m.trips.pending() {
-			err := m.giveUp(ctx, q)
+			err := m.Quarantine(ctx, q)
 			if err == nil || m.now().Sub(q.At) > tripPatience {
 				m.trips.done(q.Trip)
 			}
@@ -100,7 +103,7 @@ func (m *ruleManager) runTrips(ctx context.Context) {
 
 // judgeLate has every shard judge what was held or rejected only because rules were in quarantine, once for each generation: in it some may judge
 // again. While a cluster is upgraded an older program may lead a shard, which cannot: then it is tried until another one does.
-func (m *ruleManager) judgeLate(ctx context.Context) error {
+func (m *Controller) judgeLate(ctx context.Context) error {
 	set, err := m.control.RuleSet(ctx)
 	if err != nil || set.Generation == m.late {
 		return err
@@ -115,9 +118,9 @@ func (m *ruleManager) judgeLate(ctx context.Context) error {
 	return nil
 }
 
-// giveUp puts a version into quarantine. It does not wait for a change that an operator is about: that one is prepared again upon this. What
+// Quarantine puts a version into quarantine. It does not wait for a change that an operator is about: that one is prepared again upon this. What
 // does not reach a shard now is brought to it by the leader.
-func (m *ruleManager) giveUp(ctx context.Context, q control.Quarantine) error {
+func (m *Controller) Quarantine(ctx context.Context, q control.Quarantine) error {
 	if m.platform() != nil { // items still get the last good version's verdict, or the failure policy's
 		m.log.Warn("a version of a rule is to be given up, and cannot be put into quarantine before the cluster's format is raised", "rule", q.Trip.Rule,
 			"digest", q.Trip.Digest, "cause", q.Trip.Cause)

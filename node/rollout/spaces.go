@@ -1,4 +1,4 @@
-package node
+package rollout
 
 import (
 	"cmp"
@@ -7,9 +7,9 @@ import (
 	"sync"
 	"time"
 
-	"ticketing"
 	"ticketing/actors/control"
 	"ticketing/actors/moderation"
+	"ticketing/domain"
 	"ticketing/plugins/rules"
 )
 
@@ -19,16 +19,19 @@ const (
 	expireEvery = time.Hour
 )
 
-// spaces brings what control knows of spaces to the gateway, and to the shards of moderation.
-type spaces struct {
+// Spaces brings what control knows of spaces to the gateway, and to the shards of moderation.
+type Spaces struct {
 	*control.Directory
-	rules *ruleManager
+	rules *Controller
 }
 
-var _ ticketing.SpaceService = spaces{}
+var _ domain.SpaceService = Spaces{}
 
-// ChangeSpace implements ticketing.SpaceService.
-func (s spaces) ChangeSpace(ctx context.Context, c ticketing.ChangeSpace) (ticketing.Space, error) {
+// NewSpaces returns the space service of a node.
+func NewSpaces(c *Controller) Spaces { return Spaces{control.NewDirectory(c.control), c} }
+
+// ChangeSpace implements domain.SpaceService.
+func (s Spaces) ChangeSpace(ctx context.Context, c domain.ChangeSpace) (domain.Space, error) {
 	space, err := s.Directory.ChangeSpace(ctx, c)
 	if err == nil {
 		s.spreadNow(ctx)
@@ -36,26 +39,26 @@ func (s spaces) ChangeSpace(ctx context.Context, c ticketing.ChangeSpace) (ticke
 	return space, err
 }
 
-// Rules implements ticketing.SpaceService.
-func (s spaces) Rules(slug string) ticketing.PluginService { return spaceRules{s.rules, s, slug} }
+// Rules implements domain.SpaceService.
+func (s Spaces) Rules(slug string) domain.PluginService { return spaceRules{s.rules, s, slug} }
 
 // spreadNow has a change count for the next text. It is committed: run brings it to a shard that does not answer now.
-func (s spaces) spreadNow(ctx context.Context) {
-	if err := s.spread(ctx); err != nil {
+func (s Spaces) spreadNow(ctx context.Context) {
+	if err := s.Distribute(ctx); err != nil {
 		s.rules.log.Warn("a change of a space is committed, and not on every shard yet", "error", err)
 	}
 }
 
-// spread brings every shard of moderation the spaces that it lacks, and which versions may not judge.
-func (s spaces) spread(ctx context.Context) error {
+// Distribute brings every shard of moderation the spaces that it lacks, and which versions may not judge.
+func (s Spaces) Distribute(ctx context.Context) error {
 	m := s.rules
 	versions, err := m.control.Versions(ctx)
 	if err != nil {
 		return err
 	}
-	var barred []ticketing.Digest
+	var barred []domain.Digest
 	for i := range versions {
-		if v := &versions[i]; v.State == ticketing.VersionQuarantined || v.State.Runnable() && m.policy.Lacks(v) {
+		if v := &versions[i]; v.State == domain.VersionQuarantined || v.State.Runnable() && m.policy.Lacks(v) {
 			barred = append(barred, v.Digest)
 		}
 	}
@@ -78,7 +81,7 @@ func (s spaces) spread(ctx context.Context) error {
 	})
 }
 
-func (s spaces) eachShard(do func(index int) error) error {
+func (s Spaces) eachShard(do func(index int) error) error {
 	errs := make([]error, s.rules.shards)
 	var wg sync.WaitGroup
 	for i := range errs {
@@ -88,29 +91,29 @@ func (s spaces) eachShard(do func(index int) error) error {
 	return cmp.Or(errs...)
 }
 
-func (s spaces) rest(ctx context.Context) error {
+func (s Spaces) rest(ctx context.Context) error {
 	return s.eachShard(func(i int) error { return s.rules.moderation.Rest(ctx, i) })
 }
 
-func (s spaces) expire(ctx context.Context) error {
-	if err := s.spread(ctx); err != nil { // nothing goes by a time of retention that was made longer since
+func (s Spaces) expire(ctx context.Context) error {
+	if err := s.Distribute(ctx); err != nil { // nothing goes by a time of retention that was made longer since
 		return err
 	}
 	return s.rules.moderation.Expire(ctx, s.rules.now())
 }
 
-// run follows the spaces, and looks after them while this node leads control, until ctx ends.
-func (s spaces) run(ctx context.Context) {
+// Run follows the spaces, and looks after them while this node leads control, until ctx ends.
+func (s Spaces) Run(ctx context.Context) {
 	var wg sync.WaitGroup
 	wg.Go(func() { s.Follow(ctx) })
-	wg.Go(func() { s.repeat(ctx, reconcileEvery, "spaces could not be brought to every shard", s.spread) })
+	wg.Go(func() { s.repeat(ctx, reconcileEvery, "spaces could not be brought to every shard", s.Distribute) })
 	wg.Go(func() { s.repeat(ctx, restEvery, "idle rules of spaces could not be freed", s.rest) })
 	wg.Go(func() { s.repeat(ctx, expireEvery, "texts beyond their retention could not be deleted", s.expire) })
 	wg.Wait()
 }
 
 // repeat does a job as soon as this node leads, and from then on every so often; one that fails, soon again.
-func (s spaces) repeat(ctx context.Context, every time.Duration, failure string, do func(context.Context) error) {
+func (s Spaces) repeat(ctx context.Context, every time.Duration, failure string, do func(context.Context) error) {
 	for wait := reconcileEvery; ; {
 		select {
 		case <-ctx.Done():
@@ -123,7 +126,7 @@ func (s spaces) repeat(ctx context.Context, every time.Duration, failure string,
 		switch err := do(ctx); {
 		case err == nil:
 			wait = every
-		case ctx.Err() == nil && ticketing.KindOf(err) != ticketing.Unavailable: // others say that a shard has no leader
+		case ctx.Err() == nil && domain.KindOf(err) != domain.Unavailable: // others say that a shard has no leader
 			s.rules.log.Error(failure, "error", err)
 		}
 	}

@@ -58,7 +58,7 @@ const (
 	MaxHostCalls = 1_000   // calls of imports per tk_eval
 	MaxKey       = 64      // bytes of the key of a counter or value; a longer one is hashed
 	MaxValue     = 4 << 10 // bytes of a value
-	// bytes of counters and values that one tk_eval writes, as ticketing.CounterSize and ValueSize count
+	// bytes of counters and values that one tk_eval writes, as domain.CounterSize and ValueSize count
 	MaxKept   = 64 << 10
 	MaxHits   = 1_000             // that match_all returns
 	MaxWindow = 31 * 24 * 60 * 60 // seconds

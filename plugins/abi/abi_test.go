@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/plugins/abi"
 )
 
@@ -94,7 +94,7 @@ func TestAppendFrameDoesNotAllocate(t *testing.T) {
 }
 
 func TestVerdicts(t *testing.T) {
-	v := abi.Verdict{Action: ticketing.ActionReject, Score: 10_000, Severity: 200, Code: 0xdeadbeef}
+	v := abi.Verdict{Action: domain.ActionReject, Score: 10_000, Severity: 200, Code: 0xdeadbeef}
 	if bits := v.Pack(); bits != 0x042710c8deadbeef {
 		t.Errorf("packed %#x", bits)
 	}

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"ticketing"
+	"ticketing/domain"
 )
 
 // Capabilities is a set of the host's abilities that a module may use.
@@ -38,10 +38,10 @@ func CapabilitiesOf(words []string) (Capabilities, error) {
 		i := slices.Index(capabilityWords[:], w)
 		switch {
 		case i < 0:
-			return 0, ticketing.Errorf(ticketing.Invalid, "There is no capability %q; there are %s.", short(w),
+			return 0, domain.Errorf(domain.Invalid, "There is no capability %q; there are %s.", short(w),
 				strings.Join(capabilityWords[:], ", "))
 		case set.Has(1 << i):
-			return 0, ticketing.Errorf(ticketing.Invalid, "The capability %q is named twice.", w)
+			return 0, domain.Errorf(domain.Invalid, "The capability %q is named twice.", w)
 		}
 		set |= 1 << i
 	}

@@ -166,9 +166,9 @@
 //	              when it does
 //	limits        what the module needs at most, if less than is usual; of memory it may be more. What else exceeds the
 //	              usual (10 million units of fuel, 20 ms, 1,000 calls of imports) an operator has to allow in the rule's
-//	              limits; see ticketing.RuleLimits
+//	              limits; see domain.RuleLimits
 //	golden        tests that must pass on a server before the version may judge there, on a fresh instance and, with the
-//	              same verdict, on one that has judged others of them; see ticketing.GoldenCase
+//	              same verdict, on one that has judged others of them; see domain.GoldenCase
 //
 // name and abi must be there. A module without the section (the contract's first form) has all fields
 // and what its imports need.

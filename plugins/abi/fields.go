@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"ticketing"
+	"ticketing/domain"
 )
 
 // Fields is a set of fields: bit n stands for the field of that number.
@@ -38,10 +38,10 @@ func FieldsOf(words []string) (Fields, error) {
 		id := slices.Index(fieldWords[:], w)
 		switch {
 		case id <= 0:
-			return 0, ticketing.Errorf(ticketing.Invalid, "There is no field %q; there are %s.", short(w),
+			return 0, domain.Errorf(domain.Invalid, "There is no field %q; there are %s.", short(w),
 				strings.Join(fieldWords[1:], ", "))
 		case set.Has(FieldID(id)):
-			return 0, ticketing.Errorf(ticketing.Invalid, "The field %q is named twice.", w)
+			return 0, domain.Errorf(domain.Invalid, "The field %q is named twice.", w)
 		}
 		set |= 1 << id
 	}

@@ -9,8 +9,8 @@ import (
 	"io"
 	"strings"
 
-	"ticketing"
-	"ticketing/internal/locale"
+	"ticketing/domain"
+	"ticketing/internal/text/locale"
 	"ticketing/internal/textfile"
 )
 
@@ -22,14 +22,14 @@ const maxRepeat = 1_000
 
 // ParseManifest reads the contents of a manifest's section. It is strict: a member, field or capability that this
 // version does not know is a fault, as is anything after the object. Faults are Invalid and say where they are.
-func ParseManifest(section []byte) (ticketing.Manifest, []ticketing.GoldenCase, error) {
+func ParseManifest(section []byte) (domain.Manifest, []domain.GoldenCase, error) {
 	var m struct {
-		ticketing.Manifest
-		Golden []ticketing.GoldenCase `json:"golden"`
+		domain.Manifest
+		Golden []domain.GoldenCase `json:"golden"`
 	}
-	if len(section) > ticketing.MaxManifest {
-		return ticketing.Manifest{}, nil, fault("it has %d bytes; at most %d are allowed", len(section),
-			ticketing.MaxManifest)
+	if len(section) > domain.MaxManifest {
+		return domain.Manifest{}, nil, fault("it has %d bytes; at most %d are allowed", len(section),
+			domain.MaxManifest)
 	}
 	d := json.NewDecoder(bytes.NewReader(section))
 	d.DisallowUnknownFields()
@@ -40,26 +40,26 @@ func ParseManifest(section []byte) (ticketing.Manifest, []ticketing.GoldenCase, 
 		} else if errors.As(err, &kind) {
 			err = errors.New(textfile.Mismatch(kind))
 		}
-		return ticketing.Manifest{}, nil, fault("%s", strings.TrimSuffix(err.Error(), "."))
+		return domain.Manifest{}, nil, fault("%s", strings.TrimSuffix(err.Error(), "."))
 	}
 	if _, err := d.Token(); !errors.Is(err, io.EOF) {
-		return ticketing.Manifest{}, nil, fault("something follows the object")
+		return domain.Manifest{}, nil, fault("something follows the object")
 	}
 	m.Manifest.Golden = len(m.Golden)
 	if err := checkManifest(&m.Manifest); err != nil {
-		return ticketing.Manifest{}, nil, err
+		return domain.Manifest{}, nil, err
 	}
 	if err := checkGolden(m.Golden); err != nil {
-		return ticketing.Manifest{}, nil, err
+		return domain.Manifest{}, nil, err
 	}
 	return m.Manifest, m.Golden, nil
 }
 
 func fault(format string, args ...any) error {
-	return ticketing.Errorf(ticketing.Invalid, "The module's manifest is wrong: %s.", fmt.Sprintf(format, args...))
+	return domain.Errorf(domain.Invalid, "The module's manifest is wrong: %s.", fmt.Sprintf(format, args...))
 }
 
-func checkManifest(m *ticketing.Manifest) error {
+func checkManifest(m *domain.Manifest) error {
 	switch {
 	case m.Name == "" || len(m.Name) > 64:
 		return fault("name must have 1 to 64 bytes")
@@ -67,8 +67,8 @@ func checkManifest(m *ticketing.Manifest) error {
 		return fault("abi is %q; this server speaks %q", short(m.ABI), Name)
 	case len(m.Version) > 64:
 		return fault("version has more than 64 bytes")
-	case len(m.Description) > ticketing.MaxDescription:
-		return fault("description has more than %d bytes", ticketing.MaxDescription)
+	case len(m.Description) > domain.MaxDescription:
+		return fault("description has more than %d bytes", domain.MaxDescription)
 	case len(m.Config) > 0 && !isObject(m.Config):
 		return fault("config is not a JSON Schema, which is an object")
 	}
@@ -93,9 +93,9 @@ func checkManifest(m *ticketing.Manifest) error {
 	return nil
 }
 
-func checkGolden(cases []ticketing.GoldenCase) error {
-	if len(cases) > ticketing.MaxGoldenCases {
-		return fault("it has %d golden tests; at most %d are allowed", len(cases), ticketing.MaxGoldenCases)
+func checkGolden(cases []domain.GoldenCase) error {
+	if len(cases) > domain.MaxGoldenCases {
+		return fault("it has %d golden tests; at most %d are allowed", len(cases), domain.MaxGoldenCases)
 	}
 	names := map[string]bool{}
 	for i := range cases {
@@ -132,7 +132,7 @@ func FindManifest(module []byte) ([]byte, error) {
 			return nil
 		}
 		if found != nil {
-			return ticketing.Errorf(ticketing.Invalid, "The module has two manifests.")
+			return domain.Errorf(domain.Invalid, "The module has two manifests.")
 		}
 		found = contents[:len(contents):len(contents)]
 		if found == nil {
@@ -169,7 +169,7 @@ func AppendManifest(module, manifest []byte) ([]byte, error) {
 // eachSection calls f for every section of a module: its bytes as a whole, and for custom ones
 // the name and the contents.
 func eachSection(module []byte, f func(whole []byte, custom string, contents []byte) error) error {
-	broken := ticketing.Errorf(ticketing.Invalid, "This is not a WebAssembly module, or it is cut off.")
+	broken := domain.Errorf(domain.Invalid, "This is not a WebAssembly module, or it is cut off.")
 	if len(module) < 8 || string(module[:8]) != "\x00asm\x01\x00\x00\x00" {
 		return broken
 	}

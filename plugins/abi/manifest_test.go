@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/plugins/abi"
 )
 
@@ -28,7 +28,7 @@ func TestParseManifest(t *testing.T) {
 		string(m.Config) != `{"type": "object"}` {
 		t.Errorf("%+v", m)
 	}
-	if g := golden[1]; g.Item.Repeat != 3 || g.Item.Kind != ticketing.KindPost || *g.Want.Action != ticketing.ActionHold {
+	if g := golden[1]; g.Item.Repeat != 3 || g.Item.Kind != domain.KindPost || *g.Want.Action != domain.ActionHold {
 		t.Errorf("%+v", g)
 	}
 }
@@ -51,13 +51,13 @@ func TestParseManifestRefuses(t *testing.T) {
 		{`"repeat": 3`, `"locale": "Klingon"`, "golden[1].item.locale"},
 		{`"repeat": 3`, `"repeat": 1001`, "golden[1].item.repeat"},
 		{`Holds links.`, strings.Repeat("x", 1001), "description has more"},
-		{`Holds links.`, strings.Repeat("x", ticketing.MaxManifest), "at most 262144 are allowed"},
+		{`Holds links.`, strings.Repeat("x", domain.MaxManifest), "at most 262144 are allowed"},
 		{"\t]\n}", "\t]\n}{}", "something follows"},
 		{"\t]\n}", "\t]", "EOF"},
 	} {
 		text := strings.Replace(manifest, tc.old, tc.new, 1)
 		_, _, err := abi.ParseManifest([]byte(text))
-		if ticketing.KindOf(err) != ticketing.Invalid || !strings.Contains(err.Error(), tc.says) {
+		if domain.KindOf(err) != domain.Invalid || !strings.Contains(err.Error(), tc.says) {
 			t.Errorf("%q in the place of %q: %v, want %q", tc.new, tc.old, err, tc.says)
 		}
 	}
@@ -95,14 +95,14 @@ func TestManifestsThatCannotBeFound(t *testing.T) {
 	twice := append(bytes.Clone(with), with[8:]...)
 	for name, m := range map[string][]byte{"no module": []byte("hello"), "twice": twice, "cut off": with[:len(with)-1],
 		"size": append(bytes.Clone(module), 0, 0xff)} {
-		if _, err := abi.FindManifest(m); ticketing.KindOf(err) != ticketing.Invalid {
+		if _, err := abi.FindManifest(m); domain.KindOf(err) != domain.Invalid {
 			t.Errorf("%s: %v", name, err)
 		}
 	}
-	if _, err := abi.AppendManifest(module, []byte("{}")); ticketing.KindOf(err) != ticketing.Invalid {
+	if _, err := abi.AppendManifest(module, []byte("{}")); domain.KindOf(err) != domain.Invalid {
 		t.Errorf("an empty manifest: %v", err)
 	}
-	if _, err := abi.AppendManifest([]byte("hello"), []byte(manifest)); ticketing.KindOf(err) != ticketing.Invalid {
+	if _, err := abi.AppendManifest([]byte("hello"), []byte(manifest)); domain.KindOf(err) != domain.Invalid {
 		t.Errorf("no module: %v", err)
 	}
 }
@@ -140,7 +140,7 @@ func FuzzManifest(f *testing.F) {
 	f.Fuzz(func(t *testing.T, section []byte) {
 		m, golden, err := abi.ParseManifest(section)
 		if err != nil {
-			if ticketing.KindOf(err) != ticketing.Invalid {
+			if domain.KindOf(err) != domain.Invalid {
 				t.Errorf("%v", err)
 			}
 			return

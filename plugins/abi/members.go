@@ -4,14 +4,14 @@ import (
 	"encoding/json"
 	"fmt"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/internal/textfile"
 )
 
 // unknownMember says which member of a manifest there is not, and which there are; nil if all are known. What is wrong
 // besides is for others to say.
 func unknownMember(manifest []byte) error {
-	if err := textfile.Unknown(manifest, "it", textfile.Members[ticketing.Manifest]()); err != nil {
+	if err := textfile.Unknown(manifest, "it", textfile.Members[domain.Manifest]()); err != nil {
 		return err
 	}
 	var m struct {
@@ -21,22 +21,22 @@ func unknownMember(manifest []byte) error {
 	if json.Unmarshal(manifest, &m) != nil {
 		return nil
 	}
-	if err := textfile.Unknown(m.Limits, "limits", textfile.Members[ticketing.RuleLimits]()); err != nil {
+	if err := textfile.Unknown(m.Limits, "limits", textfile.Members[domain.RuleLimits]()); err != nil {
 		return err
 	}
 	for i, test := range m.Golden {
 		at := fmt.Sprintf("golden[%d]", i)
-		if err := textfile.Unknown(test, at, textfile.Members[ticketing.GoldenCase]()); err != nil {
+		if err := textfile.Unknown(test, at, textfile.Members[domain.GoldenCase]()); err != nil {
 			return err
 		}
 		var c struct{ Item, Want json.RawMessage }
 		if json.Unmarshal(test, &c) != nil {
 			continue
 		}
-		if err := textfile.Unknown(c.Item, at+".item", textfile.Members[ticketing.GoldenItem]()); err != nil {
+		if err := textfile.Unknown(c.Item, at+".item", textfile.Members[domain.GoldenItem]()); err != nil {
 			return err
 		}
-		if err := textfile.Unknown(c.Want, at+".want", textfile.Members[ticketing.GoldenWant]()); err != nil {
+		if err := textfile.Unknown(c.Want, at+".want", textfile.Members[domain.GoldenWant]()); err != nil {
 			return err
 		}
 	}

@@ -6,7 +6,7 @@ import (
 	"fmt"
 	"io/fs"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/internal/textfile"
 )
 
@@ -28,7 +28,7 @@ func ReadManifest(dir fs.FS) ([]byte, error) {
 	var golden []map[string]json.RawMessage
 	if raw, ok := manifest["golden"]; ok {
 		if err := json.Unmarshal(raw, &golden); err != nil {
-			return nil, ticketing.Errorf(ticketing.Invalid, "%s: golden: %v", ManifestFile, err)
+			return nil, domain.Errorf(domain.Invalid, "%s: golden: %v", ManifestFile, err)
 		}
 	}
 	var more []map[string]json.RawMessage
@@ -56,8 +56,8 @@ func ReadManifest(dir fs.FS) ([]byte, error) {
 
 // in says in which file something is wrong.
 func in(file string, err error) error {
-	if e := new(ticketing.Error); errors.As(err, &e) {
-		return ticketing.Errorf(e.Kind, "%s: %s", file, e.Msg)
+	if e := new(domain.Error); errors.As(err, &e) {
+		return domain.Errorf(e.Kind, "%s: %s", file, e.Msg)
 	}
 	return fmt.Errorf("%s: %w", file, err)
 }
@@ -111,7 +111,7 @@ func readJSON(dir fs.FS, name string, v any) error {
 		err = textfile.JSON(text, v)
 	}
 	if err != nil {
-		return ticketing.Errorf(ticketing.Invalid, "%s: %v", name, err)
+		return domain.Errorf(domain.Invalid, "%s: %v", name, err)
 	}
 	return nil
 }

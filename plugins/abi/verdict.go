@@ -3,7 +3,7 @@ package abi
 import (
 	"errors"
 
-	"ticketing"
+	"ticketing/domain"
 )
 
 // Status says how a call of tk_eval ended.
@@ -22,7 +22,7 @@ const MaxScore = 10_000
 // A Verdict is what a rule answers.
 type Verdict struct {
 	Status   Status
-	Action   ticketing.Action
+	Action   domain.Action
 	Score    uint16 // 0…MaxScore
 	Severity uint8
 	Code     uint32 // the rule's own
@@ -45,7 +45,7 @@ var (
 func UnpackVerdict(bits uint64) (Verdict, error) {
 	v := Verdict{
 		Status:   Status(bits >> 60),
-		Action:   ticketing.Action(bits >> 56 & 15),
+		Action:   domain.Action(bits >> 56 & 15),
 		Score:    uint16(bits >> 40),
 		Severity: uint8(bits >> 32),
 		Code:     uint32(bits),
@@ -53,11 +53,11 @@ func UnpackVerdict(bits uint64) (Verdict, error) {
 	switch {
 	case v.Status > StatusError:
 		return Verdict{}, errStatus
-	case v.Action > ticketing.ActionReject:
+	case v.Action > domain.ActionReject:
 		return Verdict{}, errAction
 	case v.Score > MaxScore:
 		return Verdict{}, errScore
-	case v.Status != StatusOK && v.Action != ticketing.ActionNone:
+	case v.Status != StatusOK && v.Action != domain.ActionNone:
 		return Verdict{}, errSilent
 	}
 	return v, nil

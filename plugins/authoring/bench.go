@@ -4,7 +4,7 @@ import (
 	"context"
 	"time"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/plugins/host"
 )
 
@@ -15,24 +15,24 @@ const patience = 500_000 // µs
 type bench struct {
 	host     *host.Host
 	module   []byte
-	digest   ticketing.Digest
-	manifest ticketing.Manifest
+	digest   domain.Digest
+	manifest domain.Manifest
 }
 
 // source is a module source of one module.
 type source []byte
 
-func (s source) Module(_ context.Context, d ticketing.Digest) ([]byte, error) {
-	if d != ticketing.DigestOf(s) {
-		return nil, ticketing.Errorf(ticketing.NotFound, "There is no module %v.", d)
+func (s source) Module(_ context.Context, d domain.Digest) ([]byte, error) {
+	if d != domain.DigestOf(s) {
+		return nil, domain.Errorf(domain.NotFound, "There is no module %v.", d)
 	}
 	return s, nil
 }
 
 // open admits a module and readies a host for it; a module that is refused is Invalid.
 func open(module []byte) (*bench, error) {
-	b := &bench{module: module, digest: ticketing.DigestOf(module)}
-	b.host = host.New(source(module), host.Options{Usual: ticketing.RuleLimits{WallMicros: patience}})
+	b := &bench{module: module, digest: domain.DigestOf(module)}
+	b.host = host.New(source(module), host.Options{Usual: domain.RuleLimits{WallMicros: patience}})
 	var err error
 	if b.manifest, err = b.host.Check(module); err != nil {
 		b.host.Close()
@@ -44,28 +44,28 @@ func open(module []byte) (*bench, error) {
 func (b *bench) close() { b.host.Close() }
 
 // judge returns a judge with the module as its only rule.
-func (b *bench) judge(ctx context.Context, config []byte) (ticketing.Judge, error) {
+func (b *bench) judge(ctx context.Context, config []byte) (domain.Judge, error) {
 	name := b.manifest.Name
 	if name == "" {
 		name = "rule"
 	}
-	return b.host.Open(ctx, ticketing.RuleSet{Rules: []ticketing.Rule{
+	return b.host.Open(ctx, domain.RuleSet{Rules: []domain.Rule{
 		{Name: name, Version: b.manifest.Version, Active: b.digest, Config: config},
 	}})
 }
 
 // Case is what a golden test gave.
 type Case struct {
-	Name    string                `json:"name"`
-	Passed  bool                  `json:"passed"`
-	Want    string                `json:"want,omitzero"` // what differs, if it did not pass
-	Got     string                `json:"got,omitzero"`
-	Outcome ticketing.RuleOutcome `json:"outcome"` // about the last item on a fresh instance, with its fuel
+	Name    string             `json:"name"`
+	Passed  bool               `json:"passed"`
+	Want    string             `json:"want,omitzero"` // what differs, if it did not pass
+	Got     string             `json:"got,omitzero"`
+	Outcome domain.RuleOutcome `json:"outcome"` // about the last item on a fresh instance, with its fuel
 	// of the last item on an instance that has judged the others; 0 if it was not asked there
-	Used   uint64              `json:"usedFuel,omitzero"`
-	Took   time.Duration       `json:"nanoseconds"`
-	Log    []ticketing.RuleLog `json:"log,omitzero"`    // the first lines, up to 20
-	Denied []string            `json:"denied,omitzero"` // fields that the rule asked for, and its manifest does not name
+	Used   uint64           `json:"usedFuel,omitzero"`
+	Took   time.Duration    `json:"nanoseconds"`
+	Log    []domain.RuleLog `json:"log,omitzero"`    // the first lines, up to 20
+	Denied []string         `json:"denied,omitzero"` // fields that the rule asked for, and its manifest does not name
 
 	Remembers bool `json:"remembers,omitzero"` // it answers otherwise on an instance that has judged other items
 }
@@ -90,7 +90,7 @@ func (b *bench) run(ctx context.Context) ([]Case, error) {
 
 // message is an error for people.
 func message(err error) string {
-	if e, ok := err.(*ticketing.Error); ok && e.Msg != "" {
+	if e, ok := err.(*domain.Error); ok && e.Msg != "" {
 		return e.Msg
 	}
 	return err.Error()

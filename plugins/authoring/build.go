@@ -11,7 +11,7 @@ import (
 	"path/filepath"
 	"strings"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/internal/textfile"
 	"ticketing/plugins/abi"
 	"ticketing/plugins/host"
@@ -20,10 +20,10 @@ import (
 
 // Built is a module that was built.
 type Built struct {
-	Path     string             `json:"path"`
-	Bytes    int                `json:"bytes"`
-	Digest   ticketing.Digest   `json:"digest"`
-	Manifest ticketing.Manifest `json:"manifest"`
+	Path     string          `json:"path"`
+	Bytes    int             `json:"bytes"`
+	Digest   domain.Digest   `json:"digest"`
+	Manifest domain.Manifest `json:"manifest"`
 }
 
 // Build builds the rule in a directory with the tools of its language, appends the manifest, and writes NAME.wasm
@@ -64,7 +64,7 @@ func Pack(dir, built, out string) (Built, error) {
 // A description is the manifest of a directory, as it is in a module, and as it reads.
 type description struct {
 	raw      []byte
-	manifest ticketing.Manifest
+	manifest domain.Manifest
 }
 
 func described(dir string) (d description, err error) {
@@ -110,7 +110,7 @@ func (d *description) pack(module []byte, out string) (Built, error) {
 	if err != nil {
 		return Built{}, err
 	}
-	return Built{out, len(module), ticketing.DigestOf(module), d.manifest}, replace(out, module)
+	return Built{out, len(module), domain.DigestOf(module), d.manifest}, replace(out, module)
 }
 
 // withConfig lets the module bring the configuration of config.json along, as the default of its schema: whoever
@@ -136,7 +136,7 @@ func withConfig(manifest, config []byte) (with []byte, err error) {
 	if all["config"], err = json.Marshal(schema); err != nil {
 		return nil, err
 	}
-	if len(all["config"]) > ticketing.MaxRuleConfig/4 { // it would be too much for a manifest
+	if len(all["config"]) > domain.MaxRuleConfig/4 { // it would be too much for a manifest
 		return manifest, nil
 	}
 	return json.Marshal(all)

@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"ticketing/plugins/host/hosttest"
+	"ticketing/test/testutil/hosttest"
 )
 
 // What a server would refuse of a rule's files is told when the module is made, with the file and the place.

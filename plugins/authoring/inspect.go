@@ -4,7 +4,7 @@ import (
 	"context"
 	"fmt"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/plugins/abi"
 	"ticketing/plugins/host"
 	"ticketing/plugins/meter"
@@ -12,23 +12,23 @@ import (
 
 // Inspection is what can be said about a module without a server.
 type Inspection struct {
-	Path      string                `json:"path"`
-	Bytes     int                   `json:"bytes"`
-	Digest    ticketing.Digest      `json:"digest"`
-	Admitted  bool                  `json:"admitted"`
-	Refusal   string                `json:"refusal,omitzero"` // why it is not
-	Manifest  *ticketing.Manifest   `json:"manifest,omitzero"`
-	Imports   []Import              `json:"imports"`
-	Exports   []string              `json:"exports"`
-	Functions int                   `json:"functions"`
-	Memory    uint32                `json:"memoryPages"`        // least, of 64 KiB
-	Needs     []string              `json:"needs"`              // capabilities that its imports need
-	Limits    *ticketing.RuleLimits `json:"limits,omitzero"`    // under which it runs if its operator sets none
-	Gaps      []ticketing.LimitGap  `json:"limitGaps,omitzero"` // of which it asks for more
-	Large     string                `json:"large,omitzero"`     // what to do if most servers do not take so many bytes
-	Golden    []Case                `json:"golden,omitzero"`
-	Failed    int                   `json:"failed"`
-	Meter     int                   `json:"meter"` // the meter's version by which fuel is counted
+	Path      string             `json:"path"`
+	Bytes     int                `json:"bytes"`
+	Digest    domain.Digest      `json:"digest"`
+	Admitted  bool               `json:"admitted"`
+	Refusal   string             `json:"refusal,omitzero"` // why it is not
+	Manifest  *domain.Manifest   `json:"manifest,omitzero"`
+	Imports   []Import           `json:"imports"`
+	Exports   []string           `json:"exports"`
+	Functions int                `json:"functions"`
+	Memory    uint32             `json:"memoryPages"`        // least, of 64 KiB
+	Needs     []string           `json:"needs"`              // capabilities that its imports need
+	Limits    *domain.RuleLimits `json:"limits,omitzero"`    // under which it runs if its operator sets none
+	Gaps      []domain.LimitGap  `json:"limitGaps,omitzero"` // of which it asks for more
+	Large     string             `json:"large,omitzero"`     // what to do if most servers do not take so many bytes
+	Golden    []Case             `json:"golden,omitzero"`
+	Failed    int                `json:"failed"`
+	Meter     int                `json:"meter"` // the meter's version by which fuel is counted
 }
 
 // Import is a function that a module wants from its host.
@@ -45,9 +45,9 @@ func Inspect(ctx context.Context, path string) (Inspection, error) {
 	if err != nil {
 		return Inspection{}, err
 	}
-	in := Inspection{Path: path, Bytes: len(module), Digest: ticketing.DigestOf(module), Meter: meter.Version,
+	in := Inspection{Path: path, Bytes: len(module), Digest: domain.DigestOf(module), Meter: meter.Version,
 		Imports: []Import{}, Exports: []string{}, Needs: []string{}}
-	if len(module) > ticketing.UsualModule {
+	if len(module) > domain.UsualModule {
 		in.Large = TooLarge(len(module))
 	}
 	if m, err := meter.Inspect(module, meter.Limits{CallDepth: 4096, ModuleBytes: len(module)}); err == nil {
@@ -61,9 +61,9 @@ func Inspect(ctx context.Context, path string) (Inspection, error) {
 	defer b.close()
 	server := host.New(source(module), host.Options{}) // without the patience of tests
 	defer server.Close()
-	limits := server.Effective(ticketing.Rule{}, b.manifest)
+	limits := server.Effective(domain.Rule{}, b.manifest)
 	in.Admitted, in.Manifest, in.Limits, in.Gaps = true, &b.manifest, &limits, b.manifest.Limits.Beyond(limits)
-	if in.Golden, err = b.run(ctx); ticketing.KindOf(err) == ticketing.Invalid {
+	if in.Golden, err = b.run(ctx); domain.KindOf(err) == domain.Invalid {
 		in.Admitted, in.Refusal = false, message(err)
 	} else if err != nil {
 		return in, err
@@ -80,7 +80,7 @@ func Inspect(ctx context.Context, path string) (Inspection, error) {
 func TooLarge(size int) string {
 	return fmt.Sprintf("the module has %.1f MiB, and a server takes %d unless its setting rules.module_size says "+
 		"otherwise: strip debug information, "+
-		"as with -ldflags=-s in Go or strip = true in Cargo.toml", float64(size)/(1<<20), ticketing.UsualModule>>20)
+		"as with -ldflags=-s in Go or strip = true in Cargo.toml", float64(size)/(1<<20), domain.UsualModule>>20)
 }
 
 func (in *Inspection) describe(m *meter.Module) {

@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"ticketing"
+	"ticketing/domain"
 )
 
 func TestMistakesContainNoFormulas(t *testing.T) {
@@ -15,7 +15,7 @@ func TestMistakesContainNoFormulas(t *testing.T) {
 		"1+1=2": "1+1=2", "": "",
 	} {
 		var out strings.Builder
-		outcome := ticketing.RuleOutcome{Labels: []string{text}, Detail: text, Failure: text}
+		outcome := domain.RuleOutcome{Labels: []string{text}, Detail: text, Failure: text}
 		if err := WriteMistakes(&out, []Mistake{{Text: text, Outcome: outcome}}); err != nil {
 			t.Fatal(err)
 		}

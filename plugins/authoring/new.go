@@ -11,7 +11,7 @@ import (
 	"slices"
 	"strings"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/plugins/sdk"
 )
 
@@ -23,7 +23,7 @@ func Languages() []string { return []string{"go", "c"} }
 
 // CheckName says why a rule may not have a name.
 func CheckName(name string) error {
-	if !ticketing.ValidPluginName(name) {
+	if !domain.ValidPluginName(name) {
 		return fmt.Errorf("%q is no name for a rule: lower-case letters, digits and dashes, beginning with a letter, "+
 			"up to 40", name)
 	}

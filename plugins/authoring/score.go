@@ -14,7 +14,7 @@ import (
 	"strings"
 	"time"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/internal/textfile"
 	"ticketing/plugins/memstate"
 )
@@ -48,7 +48,7 @@ type Score struct {
 type Mistake struct {
 	Text    string
 	Missed  bool // it should have been stopped; else it was, and is fine
-	Outcome ticketing.RuleOutcome
+	Outcome domain.RuleOutcome
 }
 
 // WriteMistakes writes mistakes as CSV with a header.
@@ -128,17 +128,17 @@ func (b *bench) score(ctx context.Context, dir string, data *Data) (*Score, erro
 }
 
 // labelled is the item of a row.
-func labelled(i int, r row) *ticketing.Item {
+func labelled(i int, r row) *domain.Item {
 	at := time.Date(2026, 1, 1, 12, 0, 0, 0, time.UTC).Add(time.Duration(i) * time.Minute)
-	author := ticketing.NewID(1, time.UnixMilli(0), ticketing.Hash64([]byte(r.author)))
-	return &ticketing.Item{
-		Kind: ticketing.KindComment, ID: ticketing.NewID(1, at, uint64(i)),
-		Post: ticketing.NewID(1, at, math.MaxUint64), Rev: 1, Text: r.text,
-		Author: ticketing.Author{ID: author, Name: r.author}, At: at,
+	author := domain.NewID(1, time.UnixMilli(0), domain.Hash64([]byte(r.author)))
+	return &domain.Item{
+		Kind: domain.KindComment, ID: domain.NewID(1, at, uint64(i)),
+		Post: domain.NewID(1, at, math.MaxUint64), Rev: 1, Text: r.text,
+		Author: domain.Author{ID: author, Name: r.author}, At: at,
 	}
 }
 
-func (s *Score) count(r row, o *ticketing.RuleOutcome) {
+func (s *Score) count(r row, o *domain.RuleOutcome) {
 	s.MaxFuel = max(s.MaxFuel, o.Fuel)
 	if o.Failure != "" {
 		s.Failed++
@@ -146,7 +146,7 @@ func (s *Score) count(r row, o *ticketing.RuleOutcome) {
 			s.Failures = append(s.Failures, o.Failure)
 		}
 	}
-	switch stopped := o.Action >= ticketing.ActionHold; {
+	switch stopped := o.Action >= domain.ActionHold; {
 	case r.bad && stopped:
 		s.Caught++
 	case r.bad:

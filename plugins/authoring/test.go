@@ -8,8 +8,8 @@ import (
 	"os"
 	"path/filepath"
 
-	"ticketing"
-	"ticketing/internal/labels"
+	"ticketing/domain"
+	"ticketing/internal/importer/labels"
 	"ticketing/internal/ruleconfig"
 	"ticketing/internal/textfile"
 	"ticketing/plugins/abi"
@@ -17,12 +17,12 @@ import (
 
 // Report is what testing a rule gave.
 type Report struct {
-	Path     string             `json:"path"`
-	Digest   ticketing.Digest   `json:"digest"`
-	Manifest ticketing.Manifest `json:"manifest"`
-	Golden   []Case             `json:"golden"`
-	Failed   int                `json:"failed"` // golden tests that did not pass
-	Data     *Score             `json:"data,omitzero"`
+	Path     string          `json:"path"`
+	Digest   domain.Digest   `json:"digest"`
+	Manifest domain.Manifest `json:"manifest"`
+	Golden   []Case          `json:"golden"`
+	Failed   int             `json:"failed"` // golden tests that did not pass
+	Data     *Score          `json:"data,omitzero"`
 }
 
 // Data says which labelled texts a rule is tried on.
@@ -81,9 +81,9 @@ func ReadModule(path string) ([]byte, error) {
 		return nil, fmt.Errorf("%s: there is no such file", path)
 	case err != nil:
 		return nil, err
-	case !info.Mode().IsRegular() || info.Size() > ticketing.MaxModule:
+	case !info.Mode().IsRegular() || info.Size() > domain.MaxModule:
 		return nil, fmt.Errorf("%s: not a file of at most %d bytes, which is what a server can be set to take", path,
-			ticketing.MaxModule)
+			domain.MaxModule)
 	}
 	return os.ReadFile(path)
 }

@@ -7,7 +7,7 @@ import (
 	"bytes"
 	"slices"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/plugins/memstate"
 )
 
@@ -28,10 +28,10 @@ const (
 )
 
 // A Truth is what labels say, by what names their items.
-type Truth map[ticketing.ID]Label
+type Truth map[domain.ID]Label
 
 // NewTruth prepares labels for looking items up.
-func NewTruth(l *ticketing.Labels) Truth {
+func NewTruth(l *domain.Labels) Truth {
 	t := make(Truth, l.Len())
 	for _, id := range l.Good {
 		t[id] = Good
@@ -43,7 +43,7 @@ func NewTruth(l *ticketing.Labels) Truth {
 }
 
 // Of returns the label of an item, by its id or else by its importer's key.
-func (t Truth) Of(id ticketing.ID) Label {
+func (t Truth) Of(id domain.ID) Label {
 	if l := t[id]; l != Unlabelled {
 		return l
 	}
@@ -52,30 +52,30 @@ func (t Truth) Of(id ticketing.ID) Label {
 
 // A Case is an item and what was decided about it.
 type Case struct {
-	Item   *ticketing.Item
-	Was    ticketing.Status        // what rules decided; Pending or 0: nothing
-	Rules  []ticketing.RuleOutcome // those that caught the item; others may be among them
-	Status ticketing.Status        // that counts now
-	Human  bool                    // because a person decided
+	Item   *domain.Item
+	Was    domain.Status        // what rules decided; Pending or 0: nothing
+	Rules  []domain.RuleOutcome // those that caught the item; others may be among them
+	Status domain.Status        // that counts now
+	Human  bool                 // because a person decided
 	Label  Label
 }
 
 // caught is whether something keeps an item from being published at once.
-func caught(s ticketing.Status) bool { return s == ticketing.Held || s == ticketing.Rejected }
+func caught(s domain.Status) bool { return s == domain.Held || s == domain.Rejected }
 
 // A Run judges cases by a candidate. It is for one goroutine. Cases come by slot of their author, and within a slot by
 // time: the memory of the rule begins empty in every slot, as it does where decisions are made.
 type Run struct {
-	judge  ticketing.Judge
+	judge  domain.Judge
 	rule   string
 	states map[string]*memstate.State // of the slot, by space
-	slot   ticketing.Slot
-	report ticketing.BacktestReport
+	slot   domain.Slot
+	report domain.BacktestReport
 }
 
 // New begins a run of a judge that has one rule. report is that of the cases so far, if it goes on after them; the next
 // case is then of another slot.
-func New(judge ticketing.Judge, rule string, report *ticketing.BacktestReport) *Run {
+func New(judge domain.Judge, rule string, report *domain.BacktestReport) *Run {
 	r := &Run{judge: judge, rule: rule, states: map[string]*memstate.State{}}
 	if report != nil {
 		r.report = Clone(report)
@@ -84,14 +84,14 @@ func New(judge ticketing.Judge, rule string, report *ticketing.BacktestReport) *
 }
 
 // Clone copies a report, so that the one may change without the other.
-func Clone(report *ticketing.BacktestReport) ticketing.BacktestReport {
+func Clone(report *domain.BacktestReport) domain.BacktestReport {
 	c := *report
 	c.Caught, c.Released = slices.Clone(c.Caught), slices.Clone(c.Released)
 	return c
 }
 
 // Report returns what the cases so far came to. It is a copy.
-func (r *Run) Report() ticketing.BacktestReport { return Clone(&r.report) }
+func (r *Run) Report() domain.BacktestReport { return Clone(&r.report) }
 
 // Miss counts decisions whose evidence is gone.
 func (r *Run) Miss(n uint64) { r.report.Missing += n }
@@ -128,19 +128,19 @@ func (r *Run) Judge(c *Case) {
 }
 
 // compare counts an answer against everything that is known of the item.
-func (r *Run) compare(c *Case, o *ticketing.RuleOutcome) {
+func (r *Run) compare(c *Case, o *domain.RuleOutcome) {
 	p, now := &r.report, o.Catches()
-	if column := int(c.Status) - int(ticketing.Pending); int(o.Action) < len(p.Matrix) && column >= 0 &&
+	if column := int(c.Status) - int(domain.Pending); int(o.Action) < len(p.Matrix) && column >= 0 &&
 		column < len(p.Matrix[0]) {
 		p.Matrix[o.Action][column]++
 	}
 	if c.Human {
-		p.Human.Add(now, c.Status == ticketing.Rejected)
+		p.Human.Add(now, c.Status == domain.Rejected)
 	}
 	if c.Label != Unlabelled {
 		p.Labels.Add(now, c.Label == Bad)
 	}
-	if c.Was <= ticketing.Pending {
+	if c.Was <= domain.Pending {
 		return
 	}
 	p.Automatic.Add(now, caught(c.Was))
@@ -171,8 +171,8 @@ func (r *Run) alone(c *Case) bool {
 
 // sample keeps the cases whose items have the lowest hashes: a choice that is random but always the same, whatever the
 // order and wherever a run was interrupted.
-func sample(have []ticketing.Sample, c *Case, o *ticketing.RuleOutcome) []ticketing.Sample {
-	less := func(a, b *ticketing.Sample) int {
+func sample(have []domain.Sample, c *Case, o *domain.RuleOutcome) []domain.Sample {
+	less := func(a, b *domain.Sample) int {
 		if x, y := rank(a), rank(b); x != y {
 			if x < y {
 				return -1
@@ -181,15 +181,15 @@ func sample(have []ticketing.Sample, c *Case, o *ticketing.RuleOutcome) []ticket
 		}
 		return bytes.Compare(a.Subject[:], b.Subject[:])
 	}
-	s := ticketing.Sample{Kind: c.Item.Kind, Subject: c.Item.ID, Author: c.Item.Author.ID, Was: c.Status, Now: o.Action,
+	s := domain.Sample{Kind: c.Item.Kind, Subject: c.Item.ID, Author: c.Item.Author.ID, Was: c.Status, Now: o.Action,
 		Human: c.Human}
 	if len(have) == maxSamples && less(&s, &have[maxSamples-1]) >= 0 {
 		return have
 	}
 	s.Text, s.Detail = c.Item.Excerpt(sampleBytes), o.Detail
-	i, _ := slices.BinarySearchFunc(have, s, func(a, b ticketing.Sample) int { return less(&a, &b) })
+	i, _ := slices.BinarySearchFunc(have, s, func(a, b domain.Sample) int { return less(&a, &b) })
 	have = slices.Insert(have, i, s)
 	return have[:min(len(have), maxSamples)]
 }
 
-func rank(s *ticketing.Sample) uint64 { return ticketing.Hash64([]byte("backtest"), s.Subject[:]) }
+func rank(s *domain.Sample) uint64 { return domain.Hash64([]byte("backtest"), s.Subject[:]) }

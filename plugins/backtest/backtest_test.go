@@ -7,21 +7,21 @@ import (
 	"testing"
 	"time"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/plugins/backtest"
 	"ticketing/plugins/host"
-	"ticketing/plugins/host/hosttest"
 	"ticketing/plugins/rules"
+	"ticketing/test/testutil/hosttest"
 )
 
 var noon = time.UnixMilli(1_700_000_000_000).UTC()
 
 // open returns a judge of one rule.
-func open(t testing.TB, name string, module []byte, config string) ticketing.Judge {
+func open(t testing.TB, name string, module []byte, config string) domain.Judge {
 	t.Helper()
 	h := host.New(hosttest.NewSource(module), host.Options{})
-	rule := ticketing.Rule{Name: name, Active: ticketing.DigestOf(module), Config: []byte(config), Trusted: true}
-	j, err := h.Open(t.Context(), ticketing.RuleSet{Rules: []ticketing.Rule{rule}})
+	rule := domain.Rule{Name: name, Active: domain.DigestOf(module), Config: []byte(config), Trusted: true}
+	j, err := h.Open(t.Context(), domain.RuleSet{Rules: []domain.Rule{rule}})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -36,24 +36,24 @@ func cases(n int) []backtest.Case {
 		"what a day"}
 	all := make([]backtest.Case, n)
 	for i := range all {
-		slot := ticketing.Slot(i * 8 / n)
-		item := &ticketing.Item{Kind: ticketing.KindComment, ID: ticketing.NewID(slot, noon, uint64(i)), Rev: 1,
+		slot := domain.Slot(i * 8 / n)
+		item := &domain.Item{Kind: domain.KindComment, ID: domain.NewID(slot, noon, uint64(i)), Rev: 1,
 			Text:   fmt.Sprint(texts[r.IntN(len(texts))], " ", i),
-			Author: ticketing.Author{ID: ticketing.NewID(slot, noon, uint64(r.IntN(3)))},
+			Author: domain.Author{ID: domain.NewID(slot, noon, uint64(r.IntN(3)))},
 			At:     noon.Add(time.Duration(i) * time.Second)}
-		c := backtest.Case{Item: item, Was: ticketing.Approved + ticketing.Status(r.IntN(3)),
+		c := backtest.Case{Item: item, Was: domain.Approved + domain.Status(r.IntN(3)),
 			Label: backtest.Label(r.IntN(3))}
 		c.Status = c.Was
-		if c.Was != ticketing.Approved {
-			action := map[ticketing.Status]ticketing.Action{ticketing.Held: ticketing.ActionHold,
-				ticketing.Rejected: ticketing.ActionReject}[c.Was]
-			c.Rules = append(c.Rules, ticketing.RuleOutcome{Rule: []string{"r", "other"}[r.IntN(2)], Action: action})
+		if c.Was != domain.Approved {
+			action := map[domain.Status]domain.Action{domain.Held: domain.ActionHold,
+				domain.Rejected: domain.ActionReject}[c.Was]
+			c.Rules = append(c.Rules, domain.RuleOutcome{Rule: []string{"r", "other"}[r.IntN(2)], Action: action})
 			if r.IntN(4) == 0 {
-				c.Rules = append(c.Rules, ticketing.RuleOutcome{Rule: "third", Action: ticketing.ActionHold})
+				c.Rules = append(c.Rules, domain.RuleOutcome{Rule: "third", Action: domain.ActionHold})
 			}
 		}
 		if r.IntN(3) == 0 {
-			c.Human, c.Status = true, []ticketing.Status{ticketing.Approved, ticketing.Rejected}[r.IntN(2)]
+			c.Human, c.Status = true, []domain.Status{domain.Approved, domain.Rejected}[r.IntN(2)]
 		}
 		all[i] = c
 	}
@@ -67,17 +67,17 @@ func TestReportIsExact(t *testing.T) {
 	all := cases(2_000)
 	run := backtest.New(open(t, "r", spam.Module, config), "r", nil)
 	again := open(t, "r", spam.Module, config)
-	var want ticketing.BacktestReport
+	var want domain.BacktestReport
 	var state = newMemory()
 	for i := range all {
 		c := &all[i]
 		run.Judge(c)
 		o := again.Judge(c.Item, state.of(c.Item)).Outcomes[0]
-		now := o.Action == ticketing.ActionHold || o.Action == ticketing.ActionReject
+		now := o.Action == domain.ActionHold || o.Action == domain.ActionReject
 		want.Judged++
 		want.Fuel, want.MaxFuel = want.Fuel+o.Fuel, max(want.MaxFuel, o.Fuel)
 		want.Matrix[o.Action][c.Status-1]++
-		count := func(m *ticketing.Confusion, bad bool) {
+		count := func(m *domain.Confusion, bad bool) {
 			switch {
 			case now && bad:
 				m.TruePositive++
@@ -90,13 +90,13 @@ func TestReportIsExact(t *testing.T) {
 			}
 		}
 		if c.Human {
-			count(&want.Human, c.Status == ticketing.Rejected)
+			count(&want.Human, c.Status == domain.Rejected)
 		}
 		if c.Label != backtest.Unlabelled {
 			count(&want.Labels, c.Label == backtest.Bad)
 		}
-		count(&want.Automatic, c.Was != ticketing.Approved)
-		if now && c.Was == ticketing.Approved {
+		count(&want.Automatic, c.Was != domain.Approved)
+		if now && c.Was == domain.Approved {
 			want.NewCaught++
 		}
 		if !now && len(c.Rules) == 1 && c.Rules[0].Rule == "r" {
@@ -110,7 +110,7 @@ func TestReportIsExact(t *testing.T) {
 		t.Errorf("%d and %d samples", len(got.Caught), len(got.Released))
 	}
 	for _, s := range got.Caught {
-		if s.Text == "" || s.Now < ticketing.ActionHold || s.Detail == "" {
+		if s.Text == "" || s.Now < domain.ActionHold || s.Detail == "" {
 			t.Errorf("%+v", s)
 		}
 	}
@@ -132,8 +132,8 @@ func TestResume(t *testing.T) {
 	for i := range all {
 		whole.Judge(&all[i])
 	}
-	report := ticketing.BacktestReport{}
-	for slot := range ticketing.Slot(8) {
+	report := domain.BacktestReport{}
+	for slot := range domain.Slot(8) {
 		run := backtest.New(j, "r", &report)
 		for i := range all {
 			if all[i].Item.Author.ID.Slot() == slot {
@@ -154,15 +154,15 @@ func TestResume(t *testing.T) {
 
 // An item has the label of its id, else that of the key under which it was imported, wherever and whenever that was.
 func TestTruth(t *testing.T) {
-	imported := func(slot ticketing.Slot) ticketing.ID {
-		return ticketing.NewID(slot, noon, ticketing.ImportEntropy("k"))
+	imported := func(slot domain.Slot) domain.ID {
+		return domain.NewID(slot, noon, domain.ImportEntropy("k"))
 	}
-	own := ticketing.NewID(3, noon, 4)
-	truth := backtest.NewTruth(&ticketing.Labels{Good: []ticketing.ID{own, imported(9)},
-		Bad: []ticketing.ID{ticketing.ImportedAs("k")}})
-	for id, want := range map[ticketing.ID]backtest.Label{own: backtest.Good, imported(9): backtest.Good,
-		imported(8):                 backtest.Bad,
-		ticketing.NewID(3, noon, 5): backtest.Unlabelled, ticketing.NewID(4, noon, 4): backtest.Unlabelled} {
+	own := domain.NewID(3, noon, 4)
+	truth := backtest.NewTruth(&domain.Labels{Good: []domain.ID{own, imported(9)},
+		Bad: []domain.ID{domain.ImportedAs("k")}})
+	for id, want := range map[domain.ID]backtest.Label{own: backtest.Good, imported(9): backtest.Good,
+		imported(8):              backtest.Bad,
+		domain.NewID(3, noon, 5): backtest.Unlabelled, domain.NewID(4, noon, 4): backtest.Unlabelled} {
 		if got := truth.Of(id); got != want {
 			t.Errorf("%s is %d, want %d", id, got, want)
 		}

@@ -1,16 +1,16 @@
 package backtest_test
 
 import (
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/plugins/memstate"
 )
 
 // memories are the memories of slots, all at once.
-type memories map[ticketing.Slot]*memstate.State
+type memories map[domain.Slot]*memstate.State
 
 func newMemory() memories { return memories{} }
 
-func (m memories) of(item *ticketing.Item) *memstate.State {
+func (m memories) of(item *domain.Item) *memstate.State {
 	slot := item.Author.ID.Slot()
 	if m[slot] == nil {
 		m[slot] = memstate.New()

@@ -17,8 +17,8 @@ import (
 	"path/filepath"
 	"strings"
 
-	"ticketing/internal/authoring"
 	"ticketing/plugins/abi"
+	"ticketing/plugins/authoring"
 )
 
 // madeBy is the release of clang and lld that the committed modules are of.
@@ -75,7 +75,7 @@ func ofRelease(ctx context.Context) (bool, error) {
 // sources returns the sources below the root of the repository.
 func sources(root string) (found []string, err error) {
 	for _, pattern := range []string{
-		"plugins/rules/*/*.c", "plugins/host/hosttest/testdata/*.c", "plugins/conformance/c/*.c", "plugins/trainer/c/*.c",
+		"plugins/rules/*/*.c", "test/testutil/hosttest/testdata/*.c", "test/conformance/c/*.c", "plugins/trainer/c/*.c",
 		"plugins/meter/testdata/*.c", "bench/peers/guests/*.c",
 	} {
 		files, err := filepath.Glob(filepath.Join(root, pattern))

@@ -7,9 +7,9 @@ import (
 	"path/filepath"
 	"testing"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/plugins/host"
-	"ticketing/plugins/host/hosttest"
+	"ticketing/test/testutil/hosttest"
 )
 
 const root = "../.."
@@ -59,14 +59,14 @@ func holds(t *testing.T, built, want []byte) {
 	h := host.New(hosttest.NewSource(built), host.Options{})
 	defer h.Close()
 	m, err := h.Check(built)
-	if committed, wantErr := h.Check(want); ticketing.KindOf(err) != ticketing.KindOf(wantErr) ||
+	if committed, wantErr := h.Check(want); domain.KindOf(err) != domain.KindOf(wantErr) ||
 		m.Golden != committed.Golden {
 		t.Errorf("%d golden tests, %v; the committed module has %d, %v", m.Golden, err, committed.Golden, wantErr)
 	}
 	if err != nil || m.Golden == 0 {
 		return
 	}
-	faults, err := h.Probe(t.Context(), ticketing.DigestOf(built))
+	faults, err := h.Probe(t.Context(), domain.DigestOf(built))
 	for _, f := range faults {
 		err = errors.Join(err, errors.New(f.Case+": want "+f.Want+", got "+f.Got))
 	}

@@ -13,7 +13,7 @@ import (
 	"github.com/tetratelabs/wazero"
 	"github.com/tetratelabs/wazero/experimental"
 
-	"ticketing"
+	"ticketing/domain"
 )
 
 // How a child ends. Another code means that the engine or Go's runtime gave up, which a child out of memory does; a
@@ -41,7 +41,7 @@ func Child(args []string, in io.Reader, out, trouble io.Writer) int {
 	}
 	go endWhenTired()
 	go endWhenCrowded(os.DirFS(ownGroup))
-	wasm, err := io.ReadAll(io.LimitReader(in, 4*ticketing.MaxModule)) // it has a meter in it by now
+	wasm, err := io.ReadAll(io.LimitReader(in, 4*domain.MaxModule)) // it has a meter in it by now
 	if err != nil {
 		fmt.Fprintln(trouble, "the module cannot be read:", err)
 		return exitTrouble

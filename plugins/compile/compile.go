@@ -18,7 +18,7 @@ import (
 
 	"github.com/tetratelabs/wazero"
 
-	"ticketing"
+	"ticketing/domain"
 )
 
 const (
@@ -35,7 +35,7 @@ const (
 	MostKilled = 5
 )
 
-var errKilled = ticketing.Errorf(ticketing.Invalid, "The process that compiles the module was killed %d times: "+
+var errKilled = domain.Errorf(domain.Invalid, "The process that compiles the module was killed %d times: "+
 	"the machine has too little memory for it.", MostKilled)
 
 // Config returns the configuration under which modules are compiled and run. The engine finds what a child has compiled
@@ -64,24 +64,24 @@ func New(dir string, command ...string) (*Compiler, error) {
 	const op = "compile.New"
 	root, err := filepath.Abs(dir)
 	if err != nil {
-		return nil, ticketing.Wrap(op, err)
+		return nil, domain.Wrap(op, err)
 	}
 	if err := os.MkdirAll(root, 0o700); err != nil {
-		return nil, ticketing.Wrap(op, err)
+		return nil, domain.Wrap(op, err)
 	}
 	if err := os.Chmod(root, 0o700); err != nil { // it may be older than this rule
-		return nil, ticketing.Wrap(op, err)
+		return nil, domain.Wrap(op, err)
 	}
 	engine, err := engineName(root)
 	if err != nil {
-		return nil, ticketing.Wrap(op, err)
+		return nil, domain.Wrap(op, err)
 	}
 	c := &Compiler{root: root, dir: filepath.Join(root, engine), command: command, patience: Patience,
 		children: make(chan struct{}, maxChildren), busy: map[string]*sync.Mutex{}, died: map[string]int{}}
 	if err := os.MkdirAll(c.dir, 0o700); err != nil {
-		return nil, ticketing.Wrap(op, err)
+		return nil, domain.Wrap(op, err)
 	}
-	return c, ticketing.Wrap(op, c.prune())
+	return c, domain.Wrap(op, c.prune())
 }
 
 // emptyModule has nothing in it.
@@ -125,24 +125,24 @@ func (c *Compiler) Ensure(ctx context.Context, wasm []byte) (string, error) {
 	entry := filepath.Join(c.dir, key)
 	if ok, err := intact(entry); ok || err != nil {
 		now := time.Now()
-		return entry, ticketing.Wrap(op, errors.Join(err, os.Chtimes(entry, now, now)))
+		return entry, domain.Wrap(op, errors.Join(err, os.Chtimes(entry, now, now)))
 	}
 	if err := os.RemoveAll(entry); err != nil { // it is damaged
-		return "", ticketing.Wrap(op, err)
+		return "", domain.Wrap(op, err)
 	}
 	if c.killed(key, 0) {
-		return "", ticketing.Wrap(op, errKilled)
+		return "", domain.Wrap(op, errKilled)
 	}
 	select {
 	case c.children <- struct{}{}:
 		defer func() { <-c.children }()
 	case <-ctx.Done():
-		return "", &ticketing.Error{Kind: ticketing.Unavailable, Op: op,
+		return "", &domain.Error{Kind: domain.Unavailable, Op: op,
 			Msg: "Other modules are compiled at the moment; try again later.", Err: ctx.Err()}
 	}
 	tmp, err := os.MkdirTemp(c.root, "tmp-")
 	if err != nil {
-		return "", ticketing.Wrap(op, err)
+		return "", domain.Wrap(op, err)
 	}
 	defer os.RemoveAll(tmp)
 	err = c.run(ctx, tmp, wasm)
@@ -150,16 +150,16 @@ func (c *Compiler) Ensure(ctx context.Context, wasm []byte) (string, error) {
 		err = errKilled
 	}
 	if err != nil {
-		return "", ticketing.Wrap(op, err)
+		return "", domain.Wrap(op, err)
 	}
 	if err := seal(tmp); err != nil {
-		return "", ticketing.Wrap(op, err)
+		return "", domain.Wrap(op, err)
 	}
 	err = os.Rename(tmp, entry)
 	if err != nil && !errors.Is(err, fs.ErrExist) { // another process may have been as quick
-		return "", ticketing.Wrap(op, err)
+		return "", domain.Wrap(op, err)
 	}
-	return entry, ticketing.Wrap(op, c.prune())
+	return entry, domain.Wrap(op, c.prune())
 }
 
 // killed counts children that the system has killed, and reports whether there were too many for the module.
@@ -204,25 +204,25 @@ func (c *Compiler) run(ctx context.Context, dir string, wasm []byte) error {
 	case err == nil:
 		return nil
 	case bounded.Err() != nil:
-		return &ticketing.Error{Kind: ticketing.Unavailable,
+		return &domain.Error{Kind: domain.Unavailable,
 			Msg: "The module could not be compiled in time; try again later.", Err: bounded.Err()}
 	case !errors.As(err, &exit):
 		return err
 	case exit.ExitCode() == exitRefused:
-		return ticketing.Errorf(ticketing.Invalid, "The module is malformed: %s.", out.line())
+		return domain.Errorf(domain.Invalid, "The module is malformed: %s.", out.line())
 	case exit.ExitCode() == exitTrouble:
 		return fmt.Errorf("the child that compiles: %s", trouble.line())
 	case exit.ExitCode() == exitTired || exit.UserTime()+exit.SystemTime() >= Timeout:
-		return ticketing.Errorf(ticketing.Invalid,
+		return domain.Errorf(domain.Invalid,
 			"The module needs more processor time to compile than the %v that are allowed.", Timeout)
 	case !exit.Exited():
 		if exit.Sys().(syscall.WaitStatus).Signal() == syscall.SIGKILL {
 			err = errStopped
 		}
-		return &ticketing.Error{Kind: ticketing.Unavailable, Err: err,
+		return &domain.Error{Kind: domain.Unavailable, Err: err,
 			Msg: "The process that compiled the module was stopped; try again later."}
 	}
-	return &ticketing.Error{Kind: ticketing.Invalid, Msg: "The module needs more memory to compile than is allowed.",
+	return &domain.Error{Kind: domain.Invalid, Msg: "The module needs more memory to compile than is allowed.",
 		Err: fmt.Errorf("%w: %s", err, trouble.line())}
 }
 

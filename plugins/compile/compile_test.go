@@ -14,9 +14,9 @@ import (
 
 	"github.com/tetratelabs/wazero"
 
-	"ticketing"
-	"ticketing/internal/doctable"
+	"ticketing/domain"
 	"ticketing/plugins/compile"
+	"ticketing/test/testutil/doctable"
 )
 
 var update = flag.Bool("update", false, "rewrite the tables of the documentation")
@@ -128,7 +128,7 @@ func TestRefusedModules(t *testing.T) {
 	c := compiler(t, t.TempDir(), "compile")
 	wrong := bytes.Replace(module("a"), []byte("\x02\x00\x0b"), []byte("\x02\x00\x1a"), 1) // drops what is not there
 	for name, m := range map[string][]byte{"text": []byte("hello"), "types": wrong} {
-		if _, err := c.Ensure(t.Context(), m); ticketing.KindOf(err) != ticketing.Invalid ||
+		if _, err := c.Ensure(t.Context(), m); domain.KindOf(err) != domain.Invalid ||
 			!strings.Contains(err.Error(), "malformed") {
 			t.Errorf("%s: %v", name, err)
 		}
@@ -165,26 +165,26 @@ func TestChildrenThatDie(t *testing.T) {
 		Head: []string{"a child that…", "is ended by", "the module is", "and the operator reads"}}
 	for _, tc := range []struct {
 		word, does, end string
-		kind            ticketing.Kind
+		kind            domain.Kind
 		says            string
 	}{
-		{"greedy", "takes all the memory there is", "its limit of 2 GiB", ticketing.Invalid, "more memory"},
-		{"tired", "computes without end", "its limit of processor time", ticketing.Invalid, "more processor time"},
-		{"killed", "is killed by the system", "the system", ticketing.Unavailable, "was stopped"},
+		{"greedy", "takes all the memory there is", "its limit of 2 GiB", domain.Invalid, "more memory"},
+		{"tired", "computes without end", "its limit of processor time", domain.Invalid, "more processor time"},
+		{"killed", "is killed by the system", "the system", domain.Unavailable, "was stopped"},
 	} {
 		dir := t.TempDir()
 		_, err := compiler(t, dir, tc.word).Ensure(t.Context(), module("a"))
-		if ticketing.KindOf(err) != tc.kind || err != nil && !strings.Contains(err.Error(), tc.says) {
+		if domain.KindOf(err) != tc.kind || err != nil && !strings.Contains(err.Error(), tc.says) {
 			t.Errorf("%s: %v", tc.word, err)
 		}
 		if left, _ := filepath.Glob(filepath.Join(dir, "tmp-*")); len(left) != 0 || len(files(t, dir)) != 0 {
 			t.Errorf("%s left %q", tc.word, left)
 		}
 		becomes := "tried again"
-		if ticketing.KindOf(err) == ticketing.Invalid {
+		if domain.KindOf(err) == domain.Invalid {
 			becomes = "rejected"
 		}
-		e := new(ticketing.Error)
+		e := new(domain.Error)
 		errors.As(err, &e)
 		table.Add(tc.does, tc.end, becomes, e.Msg)
 	}
@@ -199,7 +199,7 @@ func TestKilledTooOften(t *testing.T) {
 	c := compiler(t, t.TempDir(), "killed")
 	for try := range compile.MostKilled {
 		_, err := c.Ensure(t.Context(), module("a"))
-		if given := ticketing.KindOf(err) == ticketing.Invalid; given != (try == compile.MostKilled-1) {
+		if given := domain.KindOf(err) == domain.Invalid; given != (try == compile.MostKilled-1) {
 			t.Errorf("try %d: %v", try+1, err)
 		}
 	}
@@ -213,14 +213,14 @@ func TestKilledTooOften(t *testing.T) {
 func TestTimeIsBounded(t *testing.T) {
 	c := compiler(t, t.TempDir(), "compile")
 	c.SetPatience(time.Nanosecond)
-	if _, err := c.Ensure(t.Context(), module("a")); ticketing.KindOf(err) != ticketing.Unavailable ||
+	if _, err := c.Ensure(t.Context(), module("a")); domain.KindOf(err) != domain.Unavailable ||
 		!strings.Contains(err.Error(), "in time") {
 		t.Errorf("%v", err)
 	}
 	ctx, cancel := context.WithCancel(t.Context())
 	cancel()
 	c.SetPatience(compile.Patience)
-	if _, err := c.Ensure(ctx, module("a")); ticketing.KindOf(err) != ticketing.Unavailable {
+	if _, err := c.Ensure(ctx, module("a")); domain.KindOf(err) != domain.Unavailable {
 		t.Errorf("a caller that is gone: %v", err)
 	}
 	if _, err := c.Ensure(t.Context(), module("a")); err != nil {
@@ -234,7 +234,7 @@ func TestChildrenAreBounded(t *testing.T) {
 	free := c.Occupy()
 	ctx, cancel := context.WithTimeout(t.Context(), 10*time.Millisecond)
 	defer cancel()
-	if _, err := c.Ensure(ctx, module("a")); ticketing.KindOf(err) != ticketing.Unavailable ||
+	if _, err := c.Ensure(ctx, module("a")); domain.KindOf(err) != domain.Unavailable ||
 		!strings.Contains(err.Error(), "Other modules") {
 		t.Errorf("%v", err)
 	}

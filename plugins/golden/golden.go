@@ -8,43 +8,43 @@ import (
 	"strings"
 	"time"
 
-	"ticketing"
+	"ticketing/domain"
 )
 
 // start is when the first item of a golden test was written.
 var start = time.Date(2026, 1, 1, 12, 0, 0, 0, time.UTC)
 
 // Times is how often a golden test judges its item.
-func Times(g *ticketing.GoldenItem) int { return max(g.Repeat, 1) }
+func Times(g *domain.GoldenItem) int { return max(g.Repeat, 1) }
 
 // Item returns the n-th item that a golden test judges, from 0: a second after the one before, by the same author.
-func Item(g *ticketing.GoldenItem, n int) *ticketing.Item {
-	item := &ticketing.Item{
+func Item(g *domain.GoldenItem, n int) *domain.Item {
+	item := &domain.Item{
 		Kind: g.Kind, Rev: max(g.Rev, 1), Title: g.Title, Text: g.Text, AuthorAge: g.AuthorAge, Counts: g.Counts,
-		Locale: g.Locale, Author: ticketing.Author{ID: ticketing.NewID(1, start, 1), Name: g.Author},
+		Locale: g.Locale, Author: domain.Author{ID: domain.NewID(1, start, 1), Name: g.Author},
 		At: start.Add(time.Duration(n) * time.Second),
 	}
 	if g.Moderator {
-		item.Roles |= ticketing.RoleModerator
+		item.Roles |= domain.RoleModerator
 	}
 	if g.Operator {
-		item.Roles |= ticketing.RoleOperator
+		item.Roles |= domain.RoleOperator
 	}
-	item.ID = ticketing.NewID(1, item.At, uint64(2+n))
+	item.ID = domain.NewID(1, item.At, uint64(2+n))
 	if item.Kind == 0 {
-		item.Kind = ticketing.KindComment
+		item.Kind = domain.KindComment
 	}
-	if item.Kind == ticketing.KindComment {
-		item.Post = ticketing.NewID(1, start, 0)
+	if item.Kind == domain.KindComment {
+		item.Post = domain.NewID(1, start, 0)
 	}
 	return item
 }
 
 // Compare returns what is wrong with the outcome about the last item, as far as the test says what it
 // wants; nil if nothing is.
-func Compare(o *ticketing.RuleOutcome, w *ticketing.GoldenWant) *ticketing.GoldenFault {
+func Compare(o *domain.RuleOutcome, w *domain.GoldenWant) *domain.GoldenFault {
 	if o.Failure != "" {
-		return &ticketing.GoldenFault{Want: "a verdict", Got: "failure: " + o.Failure}
+		return &domain.GoldenFault{Want: "a verdict", Got: "failure: " + o.Failure}
 	}
 	var d difference
 	if w.Action != nil {
@@ -70,7 +70,7 @@ func Compare(o *ticketing.RuleOutcome, w *ticketing.GoldenWant) *ticketing.Golde
 
 // Differ returns how an outcome on an instance that has judged other items differs from the one about the same item on
 // a fresh instance; nil if it does not. What was spent is no difference.
-func Differ(fresh, used *ticketing.RuleOutcome) *ticketing.GoldenFault {
+func Differ(fresh, used *domain.RuleOutcome) *domain.GoldenFault {
 	var d difference
 	d.compare("failure", fresh.Failure, used.Failure)
 	d.compare("action", fresh.Action, used.Action)
@@ -99,11 +99,11 @@ func (d *difference) compare(name string, want, got any) {
 	}
 }
 
-func (d *difference) fault() *ticketing.GoldenFault {
+func (d *difference) fault() *domain.GoldenFault {
 	if len(d.want) == 0 {
 		return nil
 	}
-	return &ticketing.GoldenFault{Want: strings.Join(d.want, ", "), Got: strings.Join(d.got, ", ")}
+	return &domain.GoldenFault{Want: strings.Join(d.want, ", "), Got: strings.Join(d.got, ", ")}
 }
 
 func describe(name string, v any) string {
@@ -115,11 +115,11 @@ func describe(name string, v any) string {
 }
 
 // Err returns the faults of a module as the reason, Invalid, for which it may not judge; nil if there are none.
-func Err(faults []ticketing.GoldenFault) error {
+func Err(faults []domain.GoldenFault) error {
 	if len(faults) == 0 {
 		return nil
 	}
 	f := faults[0]
-	return ticketing.Errorf(ticketing.Invalid, "%d of its golden tests do not pass; %s: want %s, got %s", len(faults),
+	return domain.Errorf(domain.Invalid, "%d of its golden tests do not pass; %s: want %s, got %s", len(faults),
 		f.Case, f.Want, f.Got)
 }

@@ -3,7 +3,7 @@ package host
 import (
 	"slices"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/plugins/abi"
 	"ticketing/plugins/meter"
 )
@@ -12,8 +12,8 @@ import (
 type admitted struct {
 	wasm     []byte // as uploaded
 	module   *meter.Module
-	manifest ticketing.Manifest
-	golden   []ticketing.GoldenCase
+	manifest domain.Manifest
+	golden   []domain.GoldenCase
 	fields   abi.Fields
 	can      abi.Capabilities
 	wakes    abi.Fields // a hit in one of them is needed for the rule to be asked; none: it always is
@@ -21,25 +21,25 @@ type admitted struct {
 }
 
 func invalid(format string, args ...any) error {
-	return ticketing.Errorf(ticketing.Invalid, format, args...)
+	return domain.Errorf(domain.Invalid, format, args...)
 }
 
-// Check implements ticketing.RuleEngine. Nothing is compiled or run; the time is linear in the module's size.
-func (h *Host) Check(wasm []byte) (ticketing.Manifest, error) {
+// Check implements domain.RuleEngine. Nothing is compiled or run; the time is linear in the module's size.
+func (h *Host) Check(wasm []byte) (domain.Manifest, error) {
 	const op = "host.Check"
 	m, err := meter.Inspect(wasm, admission())
 	if err != nil {
-		return ticketing.Manifest{}, ticketing.Wrap(op, err)
+		return domain.Manifest{}, domain.Wrap(op, err)
 	}
 	a, err := admit(wasm, m)
 	if err != nil {
-		return ticketing.Manifest{}, ticketing.Wrap(op, err)
+		return domain.Manifest{}, domain.Wrap(op, err)
 	}
 	if err := a.judged(); err != nil {
-		return ticketing.Manifest{}, ticketing.Wrap(op, err)
+		return domain.Manifest{}, domain.Wrap(op, err)
 	}
 	_, err = h.memory(a, 0)
-	return a.manifest, ticketing.Wrap(op, err)
+	return a.manifest, domain.Wrap(op, err)
 }
 
 // admit checks a module that was inspected against the contract and its own manifest. Faults are
@@ -56,7 +56,7 @@ func admit(wasm []byte, m *meter.Module) (*admitted, error) {
 	switch len(sections) {
 	case 0:
 		a.fields, a.can = abi.AllFields, needs(m)|abi.CanTellTime
-		a.manifest = ticketing.Manifest{ABI: abi.Name, Fields: a.fields.Words(), Capabilities: a.can.Words()}
+		a.manifest = domain.Manifest{ABI: abi.Name, Fields: a.fields.Words(), Capabilities: a.can.Words()}
 		return a, nil
 	case 1:
 		return a, a.read(sections[0])

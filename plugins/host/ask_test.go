@@ -7,15 +7,15 @@ import (
 	"testing"
 	"time"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/plugins/abi"
-	"ticketing/plugins/host/hosttest"
 	"ticketing/plugins/memstate"
+	"ticketing/test/testutil/hosttest"
 )
 
-func ask(t testing.TB, config string) ticketing.Judge {
+func ask(t testing.TB, config string) domain.Judge {
 	t.Helper()
-	return open(t, []ticketing.Rule{uploaded("ask", hosttest.Ask, config)}, hosttest.Ask)
+	return open(t, []domain.Rule{uploaded("ask", hosttest.Ask, config)}, hosttest.Ask)
 }
 
 // A label is a hit: the pattern as a, b, c…, and the offset as A, B, C…
@@ -125,7 +125,7 @@ func TestListHas(t *testing.T) {
 
 func TestValues(t *testing.T) {
 	j, state := ask(t, ""), memstate.New()
-	at := func(title, text string, when time.Time) ticketing.RuleOutcome {
+	at := func(title, text string, when time.Time) domain.RuleOutcome {
 		item := titled(title, text)
 		item.At = when
 		return one(t, j, item, state)
@@ -187,7 +187,7 @@ func TestReadsHaveABound(t *testing.T) {
 	state.SetValue("ask", []byte("k"), make([]byte, abi.MaxValue), 0, noon)
 	item := titled("get a hundred times", "x")
 	got := j.Judge(item, state)
-	if o := got.Outcomes[0]; o.Failure != "reads too much from its memory" || o.Action != ticketing.ActionHold {
+	if o := got.Outcomes[0]; o.Failure != "reads too much from its memory" || o.Action != domain.ActionHold {
 		t.Errorf("much: %+v", o)
 	}
 	if n := len(got.Reads[0]); n > 64<<10+abi.MaxValue+8 {
@@ -201,7 +201,7 @@ func TestReadsHaveABound(t *testing.T) {
 
 // Two rules of the same module do not see each other's values and counters.
 func TestRulesDoNotShareTheirState(t *testing.T) {
-	j := open(t, []ticketing.Rule{uploaded("one", hosttest.Ask, ""), uploaded("two", hosttest.Ask, "{}")}, hosttest.Ask)
+	j := open(t, []domain.Rule{uploaded("one", hosttest.Ask, ""), uploaded("two", hosttest.Ask, "{}")}, hosttest.Ask)
 	state := memstate.New()
 	state.SetValue("one", []byte("k"), []byte("of one"), 0, noon)
 	o := j.Judge(titled("get", ""), state).Outcomes
@@ -215,7 +215,7 @@ func TestRulesDoNotShareTheirState(t *testing.T) {
 }
 
 func TestRandomFollowsFromTheItem(t *testing.T) {
-	j := open(t, []ticketing.Rule{uploaded("one", hosttest.Ask, ""), uploaded("two", hosttest.Ask, "")}, hosttest.Ask)
+	j := open(t, []domain.Rule{uploaded("one", hosttest.Ask, ""), uploaded("two", hosttest.Ask, "")}, hosttest.Ask)
 	first := j.Judge(titled("random", "x"), nil).Outcomes
 	again := j.Judge(titled("random", "x"), nil).Outcomes
 	second := j.Judge(titled("second random", "x"), nil).Outcomes

@@ -7,10 +7,10 @@ import (
 	"sync/atomic"
 	"testing"
 
-	"ticketing"
-	"ticketing/internal/words"
+	"ticketing/domain"
+	"ticketing/internal/text/words"
 	"ticketing/plugins/abi"
-	"ticketing/plugins/host/hosttest"
+	"ticketing/test/testutil/hosttest"
 )
 
 // BenchmarkCall is a call of a rule with nothing to say, with fuel and deadline armed, and the frame in place: what
@@ -18,8 +18,8 @@ import (
 func BenchmarkCall(b *testing.B) {
 	h := New(hosttest.NewSource(hosttest.Empty), Options{})
 	defer h.Close()
-	j, err := h.open(b.Context(), ticketing.RuleSet{Generation: 1,
-		Rules: []ticketing.Rule{{Name: "empty", Active: ticketing.DigestOf(hosttest.Empty)}}}, words.Newest, nil)
+	j, err := h.open(b.Context(), domain.RuleSet{Generation: 1,
+		Rules: []domain.Rule{{Name: "empty", Active: domain.DigestOf(hosttest.Empty)}}}, words.Newest, nil)
 	if err != nil {
 		b.Fatal(err)
 	}
@@ -42,14 +42,14 @@ func BenchmarkCall(b *testing.B) {
 func BenchmarkJudgeInto(b *testing.B) {
 	h := New(hosttest.NewSource(hosttest.Empty), Options{})
 	defer h.Close()
-	j, err := h.open(b.Context(), ticketing.RuleSet{Generation: 1,
-		Rules: []ticketing.Rule{{Name: "empty", Active: ticketing.DigestOf(hosttest.Empty)}}}, words.Newest, nil)
+	j, err := h.open(b.Context(), domain.RuleSet{Generation: 1,
+		Rules: []domain.Rule{{Name: "empty", Active: domain.DigestOf(hosttest.Empty)}}}, words.Newest, nil)
 	if err != nil {
 		b.Fatal(err)
 	}
 	defer j.Close()
 	item := newTestItem("hello")
-	var out ticketing.Judgement
+	var out domain.Judgement
 	b.ReportAllocs()
 	began := hosttest.CPU()
 	for b.Loop() {
@@ -83,8 +83,8 @@ func BenchmarkWordsNative(b *testing.B) {
 func BenchmarkWordsCall(b *testing.B) {
 	h := New(hosttest.NewSource(hosttest.Words), Options{})
 	defer h.Close()
-	rule := ticketing.Rule{Name: "words", Active: ticketing.DigestOf(hosttest.Words), Config: twenty(b)}
-	j, err := h.open(b.Context(), ticketing.RuleSet{Generation: 1, Rules: []ticketing.Rule{rule}}, words.Newest, nil)
+	rule := domain.Rule{Name: "words", Active: domain.DigestOf(hosttest.Words), Config: twenty(b)}
+	j, err := h.open(b.Context(), domain.RuleSet{Generation: 1, Rules: []domain.Rule{rule}}, words.Newest, nil)
 	if err != nil {
 		b.Fatal(err)
 	}
@@ -116,13 +116,13 @@ func twenty(b *testing.B) []byte {
 // BenchmarkCollector is how long the garbage collector has to wait for rules that never end, one on each of two
 // processors: the worst pause, in which everything stands still.
 func BenchmarkCollector(b *testing.B) {
-	most := ticketing.RuleLimits{Fuel: 1e12, WallMicros: 1e9}
+	most := domain.RuleLimits{Fuel: 1e12, WallMicros: 1e9}
 	h := New(hosttest.NewSource(hosttest.Loop, hosttest.Bomb), Options{Usual: most, Most: most})
 	defer h.Close()
 	var stop atomic.Bool
 	var running sync.WaitGroup
 	for _, m := range [][]byte{hosttest.Loop, hosttest.Bomb} {
-		j, err := h.open(b.Context(), ticketing.RuleSet{Rules: []ticketing.Rule{{Name: "r", Active: ticketing.DigestOf(m)}}},
+		j, err := h.open(b.Context(), domain.RuleSet{Rules: []domain.Rule{{Name: "r", Active: domain.DigestOf(m)}}},
 			words.Newest, nil)
 		if err != nil {
 			b.Fatal(err)

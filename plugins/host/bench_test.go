@@ -9,16 +9,16 @@ import (
 	"testing"
 	"time"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/plugins/host"
-	"ticketing/plugins/host/hosttest"
 	"ticketing/plugins/memstate"
 	"ticketing/plugins/rules"
+	"ticketing/test/testutil/hosttest"
 )
 
 // benchmark judges one item over and over. The heap has the size of a server's, so that outcomes, which are new for
 // each judgement, are collected as seldom as there.
-func benchmark(b *testing.B, rules []ticketing.Rule, modules ...[]byte) {
+func benchmark(b *testing.B, rules []domain.Rule, modules ...[]byte) {
 	heap := make([]byte, 64<<20)
 	defer runtime.KeepAlive(heap)
 	j := open(b, rules, modules...)
@@ -38,13 +38,13 @@ func benchmark(b *testing.B, rules []ticketing.Rule, modules ...[]byte) {
 }
 
 func BenchmarkEmptyRule(b *testing.B) {
-	benchmark(b, []ticketing.Rule{uploaded("empty", hosttest.Empty, "")}, hosttest.Empty)
+	benchmark(b, []domain.Rule{uploaded("empty", hosttest.Empty, "")}, hosttest.Empty)
 }
 
 func BenchmarkBuiltin(b *testing.B) {
 	for _, r := range rules.Builtin() {
 		b.Run(r.Name, func(b *testing.B) {
-			benchmark(b, []ticketing.Rule{trusted(r.Name, r.Module, string(r.Config))}, r.Module)
+			benchmark(b, []domain.Rule{trusted(r.Name, r.Module, string(r.Config))}, r.Module)
 		})
 	}
 }
@@ -73,7 +73,7 @@ func BenchmarkWords(b *testing.B) {
 	}{{"asked", hosttest.Words}, {"waking", waking(b, hosttest.Words, "text")}} {
 		for _, n := range []int{1, 10} {
 			b.Run(fmt.Sprintf("%s/rules=%d", kind.name, n), func(b *testing.B) {
-				var all []ticketing.Rule
+				var all []domain.Rule
 				for i := range n {
 					all = append(all, uploaded(fmt.Sprint("words", i), kind.module, twentyWords(uint64(i))))
 				}
@@ -106,18 +106,18 @@ func BenchmarkSwap(b *testing.B) {
 	module := hosttest.GoGuest(b)
 	inGo := uploaded("go", module, "{}")
 	h := newHost(b, hosttest.Words, module)
-	words := func(name string, seed uint64) ticketing.Rule {
+	words := func(name string, seed uint64) domain.Rule {
 		return uploaded(name, hosttest.Words, twentyWords(seed))
 	}
-	stay := []ticketing.Rule{inGo, words("a", 1), words("b", 2), words("c", 3)}
+	stay := []domain.Rule{inGo, words("a", 1), words("b", 2), words("c", 3)}
 	for _, changed := range []struct {
 		name  string
-		rules [2]ticketing.Rule
+		rules [2]domain.Rule
 	}{
-		{"C", [2]ticketing.Rule{words("changed", 4), words("changed", 5)}},
-		{"Go", [2]ticketing.Rule{uploaded("changed", module, `{"n": 1}`), uploaded("changed", module, `{"n": 2}`)}},
+		{"C", [2]domain.Rule{words("changed", 4), words("changed", 5)}},
+		{"Go", [2]domain.Rule{uploaded("changed", module, `{"n": 1}`), uploaded("changed", module, `{"n": 2}`)}},
 	} {
-		set := func(n int) ticketing.RuleSet {
+		set := func(n int) domain.RuleSet {
 			return ruleSet(uint64(n+1), append(stay[:len(stay):len(stay)], changed.rules[n%2])...)
 		}
 		b.Run(changed.name+"/next", func(b *testing.B) {
@@ -168,7 +168,7 @@ func BenchmarkCheck(b *testing.B) {
 // BenchmarkCompileGo compiles a guest in stock Go: in a child, and from what the child has left.
 func BenchmarkCompileGo(b *testing.B) {
 	module := hosttest.GoGuest(b)
-	d := ticketing.DigestOf(module)
+	d := domain.DigestOf(module)
 	source := hosttest.NewSource(module)
 	b.Run("child", func(b *testing.B) {
 		own, child := hosttest.CPU(), hosttest.ChildCPU()

@@ -5,9 +5,9 @@ import (
 	"testing"
 	"time"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/plugins/host"
-	"ticketing/plugins/host/hosttest"
+	"ticketing/test/testutil/hosttest"
 )
 
 // polling is a rule that waits for so many events at once.
@@ -29,7 +29,7 @@ func sleb(n int) []byte { return []byte{byte(n&0x7f) | 0x80, byte(n >> 7)} }
 func TestBulkIsPaidByLength(t *testing.T) {
 	fuel := func(events int) uint64 {
 		module := polling(events)
-		o := one(t, open(t, []ticketing.Rule{uploaded("poll", module, "")}, module), comment("x"), nil)
+		o := one(t, open(t, []domain.Rule{uploaded("poll", module, "")}, module), comment("x"), nil)
 		if o.Failure != "" {
 			t.Fatalf("%d events: %+v", events, o)
 		}

@@ -7,7 +7,7 @@ import (
 
 	"github.com/tetratelabs/wazero/sys"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/plugins/abi"
 )
 
@@ -36,11 +36,11 @@ type call struct {
 	rule    string
 	version string
 	loaded  *loadedRule
-	limits  ticketing.RuleLimits
-	log     func(ticketing.RuleLog) // where lines go
+	limits  domain.RuleLimits
+	log     func(domain.RuleLog) // where lines go
 
 	view    *view // nil while the instance starts
-	state   ticketing.RuleState
+	state   domain.RuleState
 	mark    int    // of the state when the call began
 	imports uint32 // calls of imports so far
 	owed    int64  // units for the import that runs, until the next charge
@@ -68,14 +68,14 @@ type call struct {
 	rate    rate                // of lines
 }
 
-func newCall(h *Host, rule, version string, l *loadedRule, limits ticketing.RuleLimits) *call {
+func newCall(h *Host, rule, version string, l *loadedRule, limits domain.RuleLimits) *call {
 	c := &call{host: h, rule: rule, version: version, loaded: l, limits: limits, log: h.logs.add}
 	c.clock = h.clock
 	return c
 }
 
 // begin readies the call for an item; a nil view is for starting an instance.
-func (c *call) begin(v *view, state ticketing.RuleState) {
+func (c *call) begin(v *view, state domain.RuleState) {
 	c.view, c.state = v, state
 	c.imports, c.written, c.logged, c.labels, c.scores, c.detail, c.failure = 0, 0, 0, nil, nil, "", ""
 	c.keys, c.reads, c.puts, c.kept = c.keys[:0], c.reads[:0], 0, 0

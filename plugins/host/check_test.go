@@ -7,10 +7,10 @@ import (
 	"testing"
 	"time"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/plugins/host"
-	"ticketing/plugins/host/hosttest"
 	"ticketing/plugins/rules"
+	"ticketing/test/testutil/hosttest"
 )
 
 // A build is a module under construction: the sections of a valid small rule, of which a test changes one.
@@ -112,7 +112,7 @@ func TestCheckRefuses(t *testing.T) {
 		{"empty", nil, "not WebAssembly"},
 		{"text", []byte("(module)"), "not WebAssembly"},
 		{"component", []byte("\x00asm\x0d\x00\x01\x00"), "components are not supported"},
-		{"size", make([]byte, ticketing.MaxModule+1), "at most 16777216 are allowed"},
+		{"size", make([]byte, domain.MaxModule+1), "at most 16777216 are allowed"},
 		{"nothing in it", []byte("\x00asm\x01\x00\x00\x00"), "no memory"},
 		{"cut off", small().module()[:40], "have no code"},
 		{"order", with(func(b *build) { b.extra = append([]byte{1}, sized(smallTypes)...) }), "out of order"},
@@ -195,11 +195,11 @@ func TestCompileRefusesWrongTypes(t *testing.T) {
 	if _, err := h.Check(wrong); err != nil {
 		t.Errorf("Check: %v", err)
 	}
-	refused(t, h.Compile(t.Context(), ticketing.DigestOf(wrong)), "malformed")
-	if err := h.Compile(t.Context(), ticketing.DigestOf(hosttest.Empty)); err != nil {
+	refused(t, h.Compile(t.Context(), domain.DigestOf(wrong)), "malformed")
+	if err := h.Compile(t.Context(), domain.DigestOf(hosttest.Empty)); err != nil {
 		t.Error(err)
 	}
-	if err := h.Compile(t.Context(), ticketing.DigestOf(hosttest.Trap)); ticketing.KindOf(err) != ticketing.NotFound {
+	if err := h.Compile(t.Context(), domain.DigestOf(hosttest.Trap)); domain.KindOf(err) != domain.NotFound {
 		t.Errorf("a module that is not there: %v", err)
 	}
 }
@@ -235,7 +235,7 @@ func TestSmallBuffer(t *testing.T) {
 	module := with(func(b *build) {
 		b.code = vec(sized([]byte{0, 0x42, 0x80, 0x20, 0x0b}), sized([]byte{0, 0x20, 1, 0xac, 0x0b}))
 	})
-	j := open(t, []ticketing.Rule{uploaded("r", module, "")}, module) // its code is the length of the frame
+	j := open(t, []domain.Rule{uploaded("r", module, "")}, module) // its code is the length of the frame
 	if o := one(t, j, comment(strings.Repeat("x", 10_000)), nil); o.Failure != "" || o.Code != 4096 {
 		t.Errorf("%+v", o)
 	}
@@ -260,7 +260,7 @@ func FuzzCheck(f *testing.F) {
 	f.Cleanup(h.Close)
 	f.Fuzz(func(t *testing.T, module []byte) {
 		start := time.Now()
-		if _, err := h.Check(module); err != nil && ticketing.KindOf(err) != ticketing.Invalid {
+		if _, err := h.Check(module); err != nil && domain.KindOf(err) != domain.Invalid {
 			t.Errorf("%v", err)
 		}
 		if took := time.Since(start); took > 12*time.Second {

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"time"
 
-	"ticketing"
+	"ticketing/domain"
 )
 
 // When a version has failed too often: for so many authors within so short a time, or for more than so many within so
@@ -22,7 +22,7 @@ type breaker struct {
 }
 
 type failure struct {
-	author ticketing.ID
+	author domain.ID
 	at     time.Time
 	call   uint64 // how many calls the version had had
 }

@@ -7,10 +7,10 @@ import (
 	"strings"
 	"testing"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/plugins/compile"
 	"ticketing/plugins/host"
-	"ticketing/plugins/host/hosttest"
+	"ticketing/test/testutil/hosttest"
 )
 
 // TestMain lets the test binary be the child that compiles.
@@ -50,7 +50,7 @@ func TestRulesThatAChildCompiled(t *testing.T) {
 	small.Limits.MemoryPages = 20
 	j := openIn(t, h, ruleSet(1, uploaded("r", hosttest.Probe, searching), small, uploaded("hold", hosttest.HoldAll, "")))
 	o := j.Judge(titled("match 0", "free"), nil).Outcomes
-	if o[0].Score != 0 || o[0].Action != ticketing.ActionFlag || o[2].Code != 8 {
+	if o[0].Score != 0 || o[0].Action != domain.ActionFlag || o[2].Code != 8 {
 		t.Errorf("%+v", o)
 	}
 	made, err := filepath.Glob(filepath.Join(dir, "wazero-*", "*", "wazero-*", "*"))
@@ -63,7 +63,7 @@ func TestRulesThatAChildCompiled(t *testing.T) {
 func TestTheChildRefuses(t *testing.T) {
 	wrong := evalBody([]byte{0}, 0x1a).module()
 	h := hostWith(t, host.Options{Compiler: compiler(t, t.TempDir())}, wrong)
-	err := h.Compile(t.Context(), ticketing.DigestOf(wrong))
+	err := h.Compile(t.Context(), domain.DigestOf(wrong))
 	refused(t, err, "malformed")
 	if strings.Contains(err.Error(), "/") {
 		t.Errorf("%q names a path", err)

@@ -9,7 +9,7 @@ import (
 	"regexp/syntax"
 	"strings"
 
-	"ticketing/internal/words"
+	"ticketing/internal/text/words"
 )
 
 // Bounds of what a configuration may ask of the host.

@@ -4,7 +4,7 @@ import (
 	"strconv"
 	"time"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/plugins/abi"
 	"ticketing/plugins/meter"
 )
@@ -13,8 +13,8 @@ import (
 type contender struct {
 	host    *Host
 	loaded  *loadedRule
-	outcome ticketing.RuleOutcome // what every outcome begins as
-	policy  ticketing.FailurePolicy
+	outcome domain.RuleOutcome // what every outcome begins as
+	policy  domain.FailurePolicy
 	call    *call
 	in      *instance     // nil after a failure, until the next call
 	shape   int           // of the view's frames
@@ -42,12 +42,12 @@ const (
 )
 
 // contender returns one that looks at the items of a view, nil for an empty seat. Whoever gets one closes it.
-func (h *Host) contender(v *view, rule *ticketing.Rule, s seat, t *tally) *contender {
+func (h *Host) contender(v *view, rule *domain.Rule, s seat, t *tally) *contender {
 	if s.loaded == nil {
 		return nil
 	}
 	c := &contender{host: h, loaded: s.loaded, policy: rule.OnFailure, tally: t}
-	c.outcome = ticketing.RuleOutcome{
+	c.outcome = domain.RuleOutcome{
 		Rule: rule.Name, Version: s.version, Digest: s.loaded.key.digest, Config: s.loaded.key.config,
 		Canary: s.role == roleCanary, Meter: meter.Version, Limits: set(rule.Limits),
 		Words: uint8(v.version),
@@ -82,7 +82,7 @@ func (c *contender) fit(v *view) {
 
 // judge asks the version about the view's item, if the item wakes it. j is where the time comes from and where what was
 // read goes. The outcome has the action of the failure policy if the version failed.
-func (c *contender) judge(j *judge, state ticketing.RuleState, o *ticketing.RuleOutcome) (reads []byte) {
+func (c *contender) judge(j *judge, state domain.RuleState, o *domain.RuleOutcome) (reads []byte) {
 	awake, units := c.wakes(&j.view)
 	if !awake {
 		c.rest(j, units, o)
@@ -119,7 +119,7 @@ func micros(ns int64) uint32 { return uint32(min(max(ns+500, 0)/1_000, 1<<32-1))
 // ask runs the rule on an item. failure says in a few words what went wrong. The time of a call is that of the clock,
 // of which a busy machine may take most: a version that ends within its fuel on a second try, with as much time as any
 // rule can be allowed, has not failed. After an item that took long the next has that time at once.
-func (c *contender) ask(j *judge, state ticketing.RuleState, prepaid int) (verdict abi.Verdict, failure string) {
+func (c *contender) ask(j *judge, state domain.RuleState, prepaid int) (verdict abi.Verdict, failure string) {
 	usual, most := wall(&c.call.limits), wall(&c.host.opts.Most)
 	if c.time = usual; c.late {
 		c.time = max(usual, most)
@@ -134,7 +134,7 @@ func (c *contender) ask(j *judge, state ticketing.RuleState, prepaid int) (verdi
 }
 
 // attempt runs one call, with a fresh instance if the last one failed. What a failed call wrote is taken back.
-func (c *contender) attempt(j *judge, state ticketing.RuleState, prepaid int) (verdict abi.Verdict, failure string) {
+func (c *contender) attempt(j *judge, state domain.RuleState, prepaid int) (verdict abi.Verdict, failure string) {
 	defer func() {
 		if p := recover(); p != nil { // a fault of ours or of the state: the item is decided, the node lives
 			c.host.opts.Log.Error("a rule's call failed in the host", "rule", c.outcome.Rule, "panic", p)

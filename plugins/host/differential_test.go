@@ -13,21 +13,21 @@ import (
 	"testing"
 	"time"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/plugins/abi"
-	"ticketing/plugins/conformance"
 	"ticketing/plugins/golden"
 	"ticketing/plugins/host"
-	"ticketing/plugins/host/hosttest"
 	"ticketing/plugins/memstate"
 	"ticketing/plugins/meter"
 	"ticketing/plugins/rules"
+	"ticketing/test/conformance"
+	"ticketing/test/testutil/hosttest"
 )
 
 // A session is a guest with one configuration, and the items that it judges one after the other, with one memory.
 type session struct {
 	config string
-	items  []*ticketing.Item
+	items  []*domain.Item
 }
 
 // A subject is a guest of the differential test.
@@ -54,14 +54,14 @@ func subjects(t *testing.T) []subject {
 		name    string
 		module  []byte
 		configs []string
-		items   []*ticketing.Item
+		items   []*domain.Item
 	}{
 		{"approve all", hosttest.ApproveAll, nil, fixedItems()}, {"reject all", hosttest.RejectAll, nil, fixedItems()},
 		{"hold all", hosttest.HoldAll, nil, fixedItems()}, {"empty", hosttest.Empty, nil, fixedItems()},
 		{"trap", hosttest.Trap, nil, fixedItems()},
-		{"boom", hosttest.Boom, nil, []*ticketing.Item{comment("a"), comment("boom"), comment("b"), comment("c")}},
+		{"boom", hosttest.Boom, nil, []*domain.Item{comment("a"), comment("boom"), comment("b"), comment("c")}},
 		{"grow", hosttest.Grow, nil, fixedItems()}, {"hog", hosttest.Hog, nil, fixedItems()},
-		{"bad verdict", hosttest.BadVerdict, nil, []*ticketing.Item{comment("f000000000000000"), comment("0327107f00000001"),
+		{"bad verdict", hosttest.BadVerdict, nil, []*domain.Item{comment("f000000000000000"), comment("0327107f00000001"),
 			comment("0500000000000000"), comment("0")}},
 		{"picky", hosttest.Picky, []string{`{"accept": 1}`, `{"accept": 2}`, `{"accept": 4}`}, fixedItems()},
 		{"probe", hosttest.Probe, []string{"", searching}, orders("free 1234 boom", ordersIn(t, "probe.c")...)},
@@ -79,8 +79,8 @@ func subjects(t *testing.T) []subject {
 }
 
 // fixedItems are posts and comments of all sorts: short, long, with links, twice the same, in several scripts.
-func fixedItems() []*ticketing.Item {
-	var items []*ticketing.Item
+func fixedItems() []*domain.Item {
+	var items []*domain.Item
 	for _, text := range []string{
 		hosttest.Clean, hosttest.Spam, "", "x", "Check out my channel!!! http://a.example/win and http://b.example/win",
 		"FREE $$$ subscribe for a giveaway",
@@ -89,7 +89,7 @@ func fixedItems() []*ticketing.Item {
 	} {
 		item := comment(text)
 		if item.At = noon.Add(time.Duration(len(items)) * time.Second); len(items)%3 == 2 {
-			item.Kind, item.Title, item.Post = ticketing.KindPost, "About "+text[:min(len(text), 8)], ticketing.ID{}
+			item.Kind, item.Title, item.Post = domain.KindPost, "About "+text[:min(len(text), 8)], domain.ID{}
 		}
 		items = append(items, item)
 	}
@@ -97,7 +97,7 @@ func fixedItems() []*ticketing.Item {
 }
 
 // orders are items that tell a guest what to do.
-func orders(text string, titles ...string) (items []*ticketing.Item) {
+func orders(text string, titles ...string) (items []*domain.Item) {
 	for _, title := range titles {
 		items = append(items, titled(title, text))
 	}
@@ -121,7 +121,7 @@ func ordersIn(t *testing.T, file string) (titles []string) {
 }
 
 // conformanceItems are the cases of the conformance suite, in their order, but for the one that only the meter ends.
-func conformanceItems() (items []*ticketing.Item) {
+func conformanceItems() (items []*domain.Item) {
 	for _, c := range conformance.Cases() {
 		if strings.Contains(c.Failure, "fuel") {
 			continue
@@ -199,9 +199,9 @@ func extended(list []byte, more [][]byte) []byte {
 // A trace is everything that can be seen of a session.
 type trace struct {
 	refused string // why the guest did not start
-	said    []ticketing.Judgement
+	said    []domain.Judgement
 	fuel    []uint64 // of each judgement
-	logged  []ticketing.RuleLog
+	logged  []domain.RuleLog
 	state   *memstate.State
 }
 

@@ -1,6 +1,6 @@
-// Package host runs rule sets: it implements ticketing.RuleEngine over wazero, for modules that speak the contract of
-// package abi. It knows nothing of storage, actors or HTTP; modules come from a ticketing.ModuleSource, and what rules
-// remember goes through ticketing.RuleState.
+// Package host runs rule sets: it implements domain.RuleEngine over wazero, for modules that speak the contract of
+// package abi. It knows nothing of storage, actors or HTTP; modules come from a domain.ModuleSource, and what rules
+// remember goes through domain.RuleState.
 //
 // # How a rule set is held
 //

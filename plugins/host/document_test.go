@@ -5,8 +5,8 @@ import (
 	"flag"
 	"testing"
 
-	"ticketing"
-	"ticketing/internal/doctable"
+	"ticketing/domain"
+	"ticketing/test/testutil/doctable"
 )
 
 var update = flag.Bool("update", false, "rewrite the tables of the documentation")
@@ -27,7 +27,7 @@ func hold(t *testing.T, b *doctable.Table) {
 
 // told is what an operator reads of an error.
 func told(err error) string {
-	e := new(ticketing.Error)
+	e := new(domain.Error)
 	if !errors.As(err, &e) || e.Msg == "" {
 		return err.Error()
 	}

@@ -1,8 +1,8 @@
 package host
 
 import (
-	"ticketing/internal/lists"
-	"ticketing/internal/words"
+	"ticketing/internal/text/lists"
+	"ticketing/internal/text/words"
 )
 
 // addDomain looks for the domain of an entry by all the spellings that links have for it. Stored entries go on to mean

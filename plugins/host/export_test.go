@@ -4,7 +4,7 @@ import (
 	"context"
 	"time"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/plugins/meter"
 )
 
@@ -14,8 +14,8 @@ func (h *Host) Loaded() int {
 	return versions
 }
 
-func newTestItem(text string) *ticketing.Item {
-	return &ticketing.Item{Kind: ticketing.KindPost, ID: ticketing.ID{1}, Rev: 1, Text: text, At: time.Unix(1, 0)}
+func newTestItem(text string) *domain.Item {
+	return &domain.Item{Kind: domain.KindPost, ID: domain.ID{1}, Rev: 1, Text: text, At: time.Unix(1, 0)}
 }
 
 // Place makes code stand for a module: whatever rule uses the module, runs it, until it is freed. The code has the
@@ -29,7 +29,7 @@ func (h *Host) Place(ctx context.Context, wasm, code []byte) (free func(), err e
 	if err != nil {
 		return nil, err
 	}
-	v := &version{admitted: a, key: versionKey{digest: ticketing.DigestOf(wasm)}, refs: 1}
+	v := &version{admitted: a, key: versionKey{digest: domain.DigestOf(wasm)}, refs: 1}
 	if v.pages, err = h.memory(a, 0); err != nil {
 		return nil, err
 	}

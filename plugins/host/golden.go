@@ -7,8 +7,8 @@ import (
 	"slices"
 	"time"
 
-	"ticketing"
-	"ticketing/internal/words"
+	"ticketing/domain"
+	"ticketing/internal/text/words"
 	"ticketing/plugins/abi"
 	"ticketing/plugins/golden"
 	"ticketing/plugins/memstate"
@@ -24,13 +24,13 @@ const probeFuel = 2_000_000_000
 // A Trial is what a golden test gave. Outcome, time and lines are those on a fresh instance.
 type Trial struct {
 	Case    string
-	Fault   *ticketing.GoldenFault // nil: it passed
-	Outcome ticketing.RuleOutcome  // about the last item
-	Took    time.Duration          // for the last item
+	Fault   *domain.GoldenFault // nil: it passed
+	Outcome domain.RuleOutcome  // about the last item
+	Took    time.Duration       // for the last item
 	// units for the last item on the instance that had judged the most others; 0 if it was not asked there
 	Used   uint64
-	Log    []ticketing.RuleLog // the first lines, up to 20
-	Denied []string            // fields that the rule asked the host for, and its manifest does not name
+	Log    []domain.RuleLog // the first lines, up to 20
+	Denied []string         // fields that the rule asked the host for, and its manifest does not name
 
 	Remembers bool // Fault is that it answers otherwise on an instance that has judged other items
 }
@@ -39,17 +39,17 @@ type Trial struct {
 // more on an instance that they share, each time with an empty memory. A rule that answers otherwise there does not
 // pass, whatever the test says: no decision of it could be recomputed. Its fuel may differ. A module without any is
 // started once, and may refuse the empty configuration.
-func (h *Host) Golden(ctx context.Context, d ticketing.Digest) ([]Trial, error) {
+func (h *Host) Golden(ctx context.Context, d domain.Digest) ([]Trial, error) {
 	const op = "host.Golden"
 	wasm, err := h.fetch(ctx, d)
 	if err != nil {
-		return nil, ticketing.Wrap(op, err)
+		return nil, domain.Wrap(op, err)
 	}
 	trials, err := h.golden(ctx, d, wasm, h.wordsVersion())
-	return trials, ticketing.Wrap(op, err)
+	return trials, domain.Wrap(op, err)
 }
 
-func (h *Host) golden(ctx context.Context, d ticketing.Digest, wasm []byte, by words.Version) ([]Trial, error) {
+func (h *Host) golden(ctx context.Context, d domain.Digest, wasm []byte, by words.Version) ([]Trial, error) {
 	v, err := h.build(ctx, versionKey{digest: d}, wasm)
 	if err != nil {
 		return nil, err
@@ -72,7 +72,7 @@ func (h *Host) trials(ctx context.Context, of *version, by words.Version, left u
 	}
 	for i := range v.golden {
 		config := v.golden[i].Config
-		if slices.ContainsFunc(v.golden[:i], func(g ticketing.GoldenCase) bool { return bytes.Equal(g.Config, config) }) {
+		if slices.ContainsFunc(v.golden[:i], func(g domain.GoldenCase) bool { return bytes.Equal(g.Config, config) }) {
 			continue
 		}
 		if err := h.again(ctx, v, config, trials, &left); err != nil {
@@ -83,16 +83,16 @@ func (h *Host) trials(ctx context.Context, of *version, by words.Version, left u
 }
 
 // afresh runs a golden test on an instance of its own.
-func (h *Host) afresh(ctx context.Context, v *tried, g *ticketing.GoldenCase, t *Trial, left *uint64) error {
+func (h *Host) afresh(ctx context.Context, v *tried, g *domain.GoldenCase, t *Trial, left *uint64) error {
 	t.Case = g.Name
 	s, err := h.stand(v, g.Config)
 	if err != nil {
-		t.fails(&ticketing.GoldenFault{Want: "a configuration that is accepted", Got: forPeople(err)})
+		t.fails(&domain.GoldenFault{Want: "a configuration that is accepted", Got: forPeople(err)})
 		return nil
 	}
 	defer s.contender.close()
 	shown := s.contender.call.log
-	s.contender.call.log = func(l ticketing.RuleLog) {
+	s.contender.call.log = func(l domain.RuleLog) {
 		if shown(l); len(t.Log) < keepTrial {
 			t.Log = append(t.Log, l)
 		}
@@ -134,7 +134,7 @@ func (h *Host) again(ctx context.Context, v *tried, config []byte, trials []Tria
 }
 
 // fails notes why the test did not pass, if there is a reason.
-func (t *Trial) fails(f *ticketing.GoldenFault) {
+func (t *Trial) fails(f *domain.GoldenFault) {
 	if f != nil {
 		f.Case, t.Fault = t.Case, f
 	}
@@ -154,8 +154,8 @@ type stand struct {
 	judge     *judge
 	contender *contender
 
-	outcome ticketing.RuleOutcome // about the last item
-	took    time.Duration         // for it
+	outcome domain.RuleOutcome // about the last item
+	took    time.Duration      // for it
 	denied  abi.Fields
 }
 
@@ -172,8 +172,8 @@ func (h *Host) stand(v *tried, config []byte) (*stand, error) {
 		}
 		v.config, v.sets = config, sets
 	}
-	rule := ticketing.Rule{Name: v.manifest.Name, Version: v.manifest.Version, Active: v.key.digest, Config: config}
-	l := &loadedRule{key: ruleKey{v.key, ticketing.DigestOf(config), v.words}, version: v.version, sets: v.sets}
+	rule := domain.Rule{Name: v.manifest.Name, Version: v.manifest.Version, Active: v.key.digest, Config: config}
+	l := &loadedRule{key: ruleKey{v.key, domain.DigestOf(config), v.words}, version: v.version, sets: v.sets}
 	s := &stand{host: h, judge: &judge{host: h}}
 	s.judge.view.setVersion(v.words)
 	s.contender = h.contender(&s.judge.view, &rule, seat{roleActive, rule.Version, l}, &tally{})
@@ -183,11 +183,11 @@ func (h *Host) stand(v *tried, config []byte) (*stand, error) {
 
 // run judges the items of a golden test with an empty memory. It ends with the first failure, with the context, and
 // when nothing is left of the fuel for all tests.
-func (s *stand) run(ctx context.Context, g *ticketing.GoldenCase, left *uint64) (*ticketing.GoldenFault, error) {
+func (s *stand) run(ctx context.Context, g *domain.GoldenCase, left *uint64) (*domain.GoldenFault, error) {
 	state, call := memstate.New(), s.contender.call
 	for i := range golden.Times(&g.Item) {
 		if err := ctx.Err(); err != nil {
-			return nil, &ticketing.Error{Kind: ticketing.Unavailable, Msg: "The golden tests did not end in time.", Err: err}
+			return nil, &domain.Error{Kind: domain.Unavailable, Msg: "The golden tests did not end in time.", Err: err}
 		}
 		if s.contender.in == nil {
 			err := s.contender.start(&s.judge.view)
@@ -195,7 +195,7 @@ func (s *stand) run(ctx context.Context, g *ticketing.GoldenCase, left *uint64) 
 				return nil, e
 			}
 			if err != nil {
-				return &ticketing.GoldenFault{Want: "a module that starts", Got: forPeople(err)}, nil
+				return &domain.GoldenFault{Want: "a module that starts", Got: forPeople(err)}, nil
 			}
 		}
 		s.judge.view.show(golden.Item(&g.Item, i))
@@ -227,7 +227,7 @@ func takes(left *uint64, used uint64) error {
 
 // forPeople is a fault of a module or a configuration, for people.
 func forPeople(err error) string {
-	if e := new(ticketing.Error); errors.As(err, &e) && e.Msg != "" {
+	if e := new(domain.Error); errors.As(err, &e) && e.Msg != "" {
 		return e.Msg
 	}
 	return err.Error()

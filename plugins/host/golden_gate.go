@@ -5,8 +5,8 @@ import (
 	"sync"
 	"time"
 
-	"ticketing"
-	"ticketing/internal/words"
+	"ticketing/domain"
+	"ticketing/internal/text/words"
 	"ticketing/plugins/golden"
 )
 
@@ -20,7 +20,7 @@ const probeAgain = 15 * time.Second
 type proofs struct {
 	running sync.Mutex // held while golden tests run, so that no module's run twice at a time
 	mu      sync.Mutex
-	done    map[ticketing.Digest]proof // held: mu
+	done    map[domain.Digest]proof // held: mu
 }
 
 // A proof is how the golden tests of a module ended.
@@ -30,31 +30,31 @@ type proof struct {
 }
 
 // of returns how a module's golden tests ended; ok is false if they have to run.
-func (p *proofs) of(d ticketing.Digest, now time.Time) (err error, ok bool) {
+func (p *proofs) of(d domain.Digest, now time.Time) (err error, ok bool) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	last, ok := p.done[d]
 	return last.err, ok && (last.err == nil || now.Sub(last.at) < probeAgain)
 }
 
-func (p *proofs) note(d ticketing.Digest, now time.Time, err error) {
+func (p *proofs) note(d domain.Digest, now time.Time, err error) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	p.done[d] = proof{now, err}
 }
 
-// Prove implements ticketing.RuleEngine. Versions that judge come first, then candidates.
-func (h *Host) Prove(ctx context.Context, set ticketing.RuleSet) error {
-	for _, used := range [...]func(*ticketing.Rule) ticketing.Digest{
-		func(r *ticketing.Rule) ticketing.Digest { return r.Active },
-		func(r *ticketing.Rule) ticketing.Digest { return digestOf(r.Canary) },
-		func(r *ticketing.Rule) ticketing.Digest { return digestOf(r.Shadow) },
+// Prove implements domain.RuleEngine. Versions that judge come first, then candidates.
+func (h *Host) Prove(ctx context.Context, set domain.RuleSet) error {
+	for _, used := range [...]func(*domain.Rule) domain.Digest{
+		func(r *domain.Rule) domain.Digest { return r.Active },
+		func(r *domain.Rule) domain.Digest { return digestOf(r.Canary) },
+		func(r *domain.Rule) domain.Digest { return digestOf(r.Shadow) },
 	} {
 		for i := range set.Rules {
 			rule := &set.Rules[i]
 			if d := used(rule); !d.IsZero() && rule.SuspendedUntil.IsZero() {
 				if err := h.prove(ctx, d); err != nil {
-					return ticketing.Wrap("host.Prove", named(rule, err))
+					return domain.Wrap("host.Prove", named(rule, err))
 				}
 			}
 		}
@@ -67,7 +67,7 @@ func (h *Host) Prove(ctx context.Context, set ticketing.RuleSet) error {
 	return nil
 }
 
-func digestOf(c *ticketing.Candidate) (d ticketing.Digest) {
+func digestOf(c *domain.Candidate) (d domain.Digest) {
 	if c != nil {
 		d = c.Digest
 	}
@@ -75,7 +75,7 @@ func digestOf(c *ticketing.Candidate) (d ticketing.Digest) {
 }
 
 // prove runs the golden tests of a module, unless it is known how they end.
-func (h *Host) prove(ctx context.Context, d ticketing.Digest) error {
+func (h *Host) prove(ctx context.Context, d domain.Digest) error {
 	if err, ok := h.proofs.of(d, h.opts.Now()); ok {
 		return err
 	}
@@ -92,7 +92,7 @@ func (h *Host) prove(ctx context.Context, d ticketing.Digest) error {
 	if err == nil && m.Golden > 0 { // that it starts, with its configuration, is seen when it is prepared
 		err = h.passes(ctx, d, wasm)
 	}
-	if err == nil || ticketing.KindOf(err) == ticketing.Invalid {
+	if err == nil || domain.KindOf(err) == domain.Invalid {
 		h.proofs.note(d, h.opts.Now(), err)
 	}
 	return err
@@ -100,7 +100,7 @@ func (h *Host) prove(ctx context.Context, d ticketing.Digest) error {
 
 // passes runs the golden tests of an uploaded module. A module from before the cluster upgrade may expect a result of
 // words.V2 that V3 corrects. That must not stop it, because a node that cannot prepare a rule moderates nothing.
-func (h *Host) passes(ctx context.Context, d ticketing.Digest, wasm []byte) error {
+func (h *Host) passes(ctx context.Context, d domain.Digest, wasm []byte) error {
 	by := h.wordsVersion()
 	faults, err := h.probe(ctx, d, wasm, by)
 	if err != nil || len(faults) == 0 {

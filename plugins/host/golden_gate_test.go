@@ -6,9 +6,9 @@ import (
 	"testing"
 	"time"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/plugins/host"
-	"ticketing/plugins/host/hosttest"
+	"ticketing/test/testutil/hosttest"
 )
 
 // tested returns a module whose golden test takes some fuel.
@@ -27,7 +27,7 @@ type readSource struct {
 	reads atomic.Int32
 }
 
-func (s *readSource) Module(ctx context.Context, d ticketing.Digest) ([]byte, error) {
+func (s *readSource) Module(ctx context.Context, d domain.Digest) ([]byte, error) {
 	s.reads.Add(1)
 	return s.Source.Module(ctx, d)
 }
@@ -36,7 +36,7 @@ func (s *readSource) Module(ctx context.Context, d ticketing.Digest) ([]byte, er
 func starved(t testing.TB, now *time.Time, modules ...[]byte) (*host.Host, *readSource) {
 	t.Helper()
 	s := &readSource{Source: hosttest.NewSource(modules...)}
-	h := host.New(s, host.Options{Usual: ticketing.RuleLimits{Fuel: 1}, Now: func() time.Time { return *now }})
+	h := host.New(s, host.Options{Usual: domain.RuleLimits{Fuel: 1}, Now: func() time.Time { return *now }})
 	t.Cleanup(h.Close)
 	return h, s
 }
@@ -50,13 +50,13 @@ func TestGoldenTestsRunWhereARuleIsPrepared(t *testing.T) {
 		t.Fatal(err)
 	}
 	h, source := starved(t, &now, module, hosttest.Ask)
-	for _, role := range []func(*ticketing.Rule){
-		func(*ticketing.Rule) {},
-		func(r *ticketing.Rule) {
-			r.Active, r.Shadow = ticketing.Digest{}, &ticketing.Candidate{Digest: r.Active}
+	for _, role := range []func(*domain.Rule){
+		func(*domain.Rule) {},
+		func(r *domain.Rule) {
+			r.Active, r.Shadow = domain.Digest{}, &domain.Candidate{Digest: r.Active}
 		},
-		func(r *ticketing.Rule) {
-			r.Active, r.Canary = ticketing.DigestOf(hosttest.Ask), &ticketing.Candidate{Digest: r.Active}
+		func(r *domain.Rule) {
+			r.Active, r.Canary = domain.DigestOf(hosttest.Ask), &domain.Candidate{Digest: r.Active}
 		},
 	} {
 		bad := ruleSet(1, uploaded("r", module, ""))
@@ -94,7 +94,7 @@ func TestGoldenTestsRunOnce(t *testing.T) {
 	s := &readSource{Source: hosttest.NewSource(module)}
 	h := host.New(s, host.Options{})
 	t.Cleanup(h.Close)
-	if faults, err := h.Probe(t.Context(), ticketing.DigestOf(module)); err != nil || len(faults) > 0 {
+	if faults, err := h.Probe(t.Context(), domain.DigestOf(module)); err != nil || len(faults) > 0 {
 		t.Fatalf("%+v, %v", faults, err)
 	}
 	for generation := range uint64(3) {
@@ -112,7 +112,7 @@ func TestVersionBeforeFailsItsGoldenTests(t *testing.T) {
 	module, now := tested(t, "before"), noon
 	h, _ := starved(t, &now, module, hosttest.Trap)
 	set := ruleSet(1, uploaded("r", hosttest.Trap, ""))
-	set.Rules[0].Previous = ticketing.DigestOf(module)
+	set.Rules[0].Previous = domain.DigestOf(module)
 	openIn(t, h, set)
 	if n, _ := h.Holds(); n != 1 {
 		t.Errorf("%d versions are loaded", n)

@@ -5,10 +5,10 @@ import (
 	"strings"
 	"testing"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/plugins/abi"
 	"ticketing/plugins/host"
-	"ticketing/plugins/host/hosttest"
+	"ticketing/test/testutil/hosttest"
 )
 
 // trials runs the golden tests of a module with a manifest.
@@ -18,7 +18,7 @@ func trials(t *testing.T, module []byte, manifest string) []host.Trial {
 	if err != nil {
 		t.Fatal(err)
 	}
-	got, err := newHost(t, module).Golden(t.Context(), ticketing.DigestOf(module))
+	got, err := newHost(t, module).Golden(t.Context(), domain.DigestOf(module))
 	if err != nil {
 		t.Fatal(err)
 	}

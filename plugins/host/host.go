@@ -7,21 +7,21 @@ import (
 	"sync/atomic"
 	"time"
 
-	"ticketing"
-	"ticketing/internal/words"
+	"ticketing/domain"
+	"ticketing/internal/text/words"
 	"ticketing/plugins/compile"
 )
 
 // Options are the settings of a host. The zero value of a field means its default.
 type Options struct {
-	Log      *slog.Logger         // for what rules log (debug) and for failures; nil: nothing is logged
-	Now      func() time.Time     // for logs and breakers, never for rules; nil: the system's clock
-	Node     string               // the name of this node, in usage and logs
-	Usual    ticketing.RuleLimits // of a rule for which nobody sets any; zero fields: the server's own, see docs
-	Most     ticketing.RuleLimits // that a rule can be allowed
-	Compiler *compile.Compiler    // compiles apart from this process; nil: modules are compiled here
+	Log      *slog.Logger      // for what rules log (debug) and for failures; nil: nothing is logged
+	Now      func() time.Time  // for logs and breakers, never for rules; nil: the system's clock
+	Node     string            // the name of this node, in usage and logs
+	Usual    domain.RuleLimits // of a rule for which nobody sets any; zero fields: the server's own, see docs
+	Most     domain.RuleLimits // that a rule can be allowed
+	Compiler *compile.Compiler // compiles apart from this process; nil: modules are compiled here
 	// told when a version fails too often, on the judge's goroutine: it must not wait; nil: nobody
-	Tripped func(ticketing.RuleTrip)
+	Tripped func(domain.RuleTrip)
 	// Format returns the cluster format, which selects the version of text matching; nil: the newest
 	Format func() int
 }
@@ -34,7 +34,7 @@ func (o Options) withDefaults() Options {
 		o.Now = time.Now
 	}
 	if o.Tripped == nil {
-		o.Tripped = func(ticketing.RuleTrip) {}
+		o.Tripped = func(domain.RuleTrip) {}
 	}
 	o.Usual, o.Most = or(o.Usual, usual()), or(o.Most, most())
 	return o
@@ -42,11 +42,11 @@ func (o Options) withDefaults() Options {
 
 // Host is the rule engine of a node. It is safe for concurrent use.
 type Host struct {
-	source ticketing.ModuleSource
+	source domain.ModuleSource
 	opts   Options
 	began  time.Time
 	logs   *logs
-	books  *books
+	books  *usageTracker
 	code   string // where hosts without a compiler share machine code, as those of tests do; empty: nowhere
 
 	live    atomic.Int64 // instances that run
@@ -58,20 +58,20 @@ type Host struct {
 	versions map[versionKey]*version     // held: mu
 	rules    map[ruleKey]*loadedRule     // held: mu
 	kept     [2]map[*loadedRule]struct{} // held: mu; what the latest and the previous prepared set use
-	joints   [2]*joint                   // held: mu; of the kept sets
+	joints   [2]*sharedMatcher           // held: mu; of the kept sets
 	latest   uint64                      // held: mu; the generation of kept[0]
 	leading  map[*judge]struct{}         // held: mu; the newest judge of each shard
-	spares   spares                      // held: mu; of kept[0]
+	spares   instancePool                // held: mu; of kept[0]
 }
 
 var (
-	_ ticketing.RuleEngine  = (*Host)(nil)
-	_ ticketing.RuleConsole = (*Host)(nil)
-	_ ticketing.Replayer    = (*Host)(nil)
+	_ domain.RuleEngine  = (*Host)(nil)
+	_ domain.RuleConsole = (*Host)(nil)
+	_ domain.Replayer    = (*Host)(nil)
 )
 
 // New returns a host that takes modules from source.
-func New(source ticketing.ModuleSource, opts Options) *Host {
+func New(source domain.ModuleSource, opts Options) *Host {
 	h := &Host{
 		source:   source,
 		opts:     opts.withDefaults(),
@@ -79,38 +79,38 @@ func New(source ticketing.ModuleSource, opts Options) *Host {
 		versions: map[versionKey]*version{},
 		rules:    map[ruleKey]*loadedRule{},
 		leading:  map[*judge]struct{}{},
-		proofs:   proofs{done: map[ticketing.Digest]proof{}},
+		proofs:   proofs{done: map[domain.Digest]proof{}},
 	}
 	h.logs = newLogs(h.opts.Log)
-	h.books = &books{host: h, accounts: map[accountKey]*account{}}
+	h.books = &usageTracker{host: h, accounts: map[accountKey]*account{}}
 	return h
 }
 
 // clock is the time since the host was made, in ns, which never goes back. It is half as dear as [time.Now].
 func (h *Host) clock() int64 { return int64(time.Since(h.began)) }
 
-// Prepare implements ticketing.RuleEngine. The set becomes the latest one; the one before stays loaded as standby, and
+// Prepare implements domain.RuleEngine. The set becomes the latest one; the one before stays loaded as standby, and
 // what only older ones and no judge uses is closed. Judges that lack an instance of it find one that has been started.
 // A set that cannot be prepared changes nothing.
-func (h *Host) Prepare(ctx context.Context, set ticketing.RuleSet) error {
+func (h *Host) Prepare(ctx context.Context, set domain.RuleSet) error {
 	const op = "host.Prepare"
-	if len(set.Rules) > ticketing.MaxRules {
-		return ticketing.Wrap(op, invalid("A rule set has at most %d rules.", ticketing.MaxRules))
+	if len(set.Rules) > domain.MaxRules {
+		return domain.Wrap(op, invalid("A rule set has at most %d rules.", domain.MaxRules))
 	}
 	if err := h.Prove(ctx, set); err != nil {
-		return ticketing.Wrap(op, err)
+		return domain.Wrap(op, err)
 	}
 	v := h.wordsVersion()
 	casts, err := h.acquire(ctx, set, v)
 	if err != nil {
-		return ticketing.Wrap(op, err)
+		return domain.Wrap(op, err)
 	}
 	trial := set
 	trial.Generation = 0
 	j, err := newJudge(h, trial, casts, v, nil) // to see that every configuration is accepted
 	if err != nil {
 		h.release(casts)
-		return ticketing.Wrap(op, err)
+		return domain.Wrap(op, err)
 	}
 	made := h.makeSpares(ctx, j)
 	j.stop()
@@ -119,29 +119,29 @@ func (h *Host) Prepare(ctx context.Context, set ticketing.RuleSet) error {
 }
 
 // named makes the error of one rule of a set say which.
-func named(rule *ticketing.Rule, err error) error {
+func named(rule *domain.Rule, err error) error {
 	msg := err.Error()
-	if e, ok := err.(*ticketing.Error); ok {
-		if e.Kind != ticketing.Invalid && e.Kind != ticketing.NotFound {
+	if e, ok := err.(*domain.Error); ok {
+		if e.Kind != domain.Invalid && e.Kind != domain.NotFound {
 			return err
 		}
 		msg = e.Msg
 	}
-	return &ticketing.Error{Kind: ticketing.Invalid, Msg: "The rule " + rule.Name + " cannot be used: " + msg, Err: err}
+	return &domain.Error{Kind: domain.Invalid, Msg: "The rule " + rule.Name + " cannot be used: " + msg, Err: err}
 }
 
-// Open implements ticketing.RuleEngine. A set that was not prepared is loaded first. One of generation 0 is a trial:
+// Open implements domain.RuleEngine. A set that was not prepared is loaded first. One of generation 0 is a trial:
 // what its judge does is not counted in the usage and trips no breaker.
-func (h *Host) Open(ctx context.Context, set ticketing.RuleSet) (ticketing.Judge, error) {
+func (h *Host) Open(ctx context.Context, set domain.RuleSet) (domain.Judge, error) {
 	j, err := h.open(ctx, set, h.wordsVersion(), nil)
 	if err != nil {
-		return nil, ticketing.Wrap("host.Open", err)
+		return nil, domain.Wrap("host.Open", err)
 	}
 	return upgrading(j, set), nil
 }
 
 // open opens a judge, which follows another unless that is nil.
-func (h *Host) open(ctx context.Context, set ticketing.RuleSet, v words.Version, before *judge) (*judge, error) {
+func (h *Host) open(ctx context.Context, set domain.RuleSet, v words.Version, before *judge) (*judge, error) {
 	casts, err := h.acquire(ctx, set, v)
 	if err != nil {
 		return nil, err

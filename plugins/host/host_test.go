@@ -4,26 +4,26 @@ import (
 	"testing"
 	"time"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/plugins/host"
-	"ticketing/plugins/host/hosttest"
+	"ticketing/test/testutil/hosttest"
 )
 
 var noon = time.Date(2026, 3, 1, 12, 0, 0, 0, time.UTC)
 
-func trusted(name string, module []byte, config string) ticketing.Rule {
-	return ticketing.Rule{Name: name, Active: ticketing.DigestOf(module), Version: "v1", Trusted: true,
+func trusted(name string, module []byte, config string) domain.Rule {
+	return domain.Rule{Name: name, Active: domain.DigestOf(module), Version: "v1", Trusted: true,
 		Config: []byte(config)}
 }
 
-func uploaded(name string, module []byte, config string) ticketing.Rule {
+func uploaded(name string, module []byte, config string) domain.Rule {
 	r := trusted(name, module, config)
 	r.Trusted = false
 	return r
 }
 
-func ruleSet(generation uint64, rules ...ticketing.Rule) ticketing.RuleSet {
-	return ticketing.RuleSet{Generation: generation, Rules: rules}
+func ruleSet(generation uint64, rules ...domain.Rule) domain.RuleSet {
+	return domain.RuleSet{Generation: generation, Rules: rules}
 }
 
 // newHost returns a host whose rules have plenty of time: the machine may be busy, and most tests are not about time.
@@ -49,17 +49,17 @@ func hostWith(t testing.TB, opts host.Options, modules ...[]byte) *host.Host {
 }
 
 // limitsOf bounds the time of a call and of a start.
-func limitsOf(eval, start time.Duration) ticketing.RuleLimits {
-	return ticketing.RuleLimits{WallMicros: uint32(eval.Microseconds()), InitMicros: uint32(start.Microseconds())}
+func limitsOf(eval, start time.Duration) domain.RuleLimits {
+	return domain.RuleLimits{WallMicros: uint32(eval.Microseconds()), InitMicros: uint32(start.Microseconds())}
 }
 
 // open returns a judge over rules with the given modules.
-func open(t testing.TB, rules []ticketing.Rule, modules ...[]byte) ticketing.Judge {
+func open(t testing.TB, rules []domain.Rule, modules ...[]byte) domain.Judge {
 	t.Helper()
 	return openIn(t, newHost(t, modules...), ruleSet(1, rules...))
 }
 
-func openIn(t testing.TB, h *host.Host, set ticketing.RuleSet) ticketing.Judge {
+func openIn(t testing.TB, h *host.Host, set domain.RuleSet) domain.Judge {
 	t.Helper()
 	if err := h.Prepare(t.Context(), set); err != nil {
 		t.Fatal(err)
@@ -72,29 +72,29 @@ func openIn(t testing.TB, h *host.Host, set ticketing.RuleSet) ticketing.Judge {
 	return j
 }
 
-func comment(text string) *ticketing.Item {
-	return &ticketing.Item{
-		Kind: ticketing.KindComment, ID: ticketing.NewID(3, noon, 7), Rev: 1, Post: ticketing.NewID(3, noon, 8), Text: text,
-		Author: ticketing.Author{ID: ticketing.NewID(1, noon, 9), Name: "Ann"}, AuthorAge: 1000, At: noon,
+func comment(text string) *domain.Item {
+	return &domain.Item{
+		Kind: domain.KindComment, ID: domain.NewID(3, noon, 7), Rev: 1, Post: domain.NewID(3, noon, 8), Text: text,
+		Author: domain.Author{ID: domain.NewID(1, noon, 9), Name: "Ann"}, AuthorAge: 1000, At: noon,
 	}
 }
 
 // by is a comment of an author, of whom there are as many as numbers.
-func by(author int, text string) *ticketing.Item {
+func by(author int, text string) *domain.Item {
 	item := comment(text)
-	item.Author.ID = ticketing.NewID(1, noon, uint64(author))
+	item.Author.ID = domain.NewID(1, noon, uint64(author))
 	return item
 }
 
 // titled is a comment with a title, for the guests that take orders from there.
-func titled(title, text string) *ticketing.Item {
+func titled(title, text string) *domain.Item {
 	item := comment(text)
 	item.Title = title
 	return item
 }
 
 // one judges an item by the only rule there is.
-func one(t testing.TB, j ticketing.Judge, item *ticketing.Item, state ticketing.RuleState) ticketing.RuleOutcome {
+func one(t testing.TB, j domain.Judge, item *domain.Item, state domain.RuleState) domain.RuleOutcome {
 	t.Helper()
 	o := j.Judge(item, state).Outcomes
 	if len(o) != 1 {

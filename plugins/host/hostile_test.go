@@ -8,9 +8,9 @@ import (
 	"testing"
 	"time"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/plugins/host"
-	"ticketing/plugins/host/hosttest"
+	"ticketing/test/testutil/hosttest"
 )
 
 // What ends a hostile module.
@@ -46,7 +46,7 @@ func endOf(failure string) string {
 type hostile struct {
 	does   string
 	wasm   []byte
-	item   *ticketing.Item // that it does it with; nil: any
+	item   *domain.Item // that it does it with; nil: any
 	config string
 	late   bool // it has more fuel than time
 	end    string
@@ -132,13 +132,13 @@ func (m hostile) meets(t *testing.T) (end, reads string) {
 	if !m.late {
 		opts = host.Options{Usual: limitsOf(10*time.Second, 10*time.Second), Most: limitsOf(10*time.Second, 10*time.Second)}
 	}
-	var trips []ticketing.RuleTrip
-	opts.Tripped = func(trip ticketing.RuleTrip) { trips = append(trips, trip) }
+	var trips []domain.RuleTrip
+	opts.Tripped = func(trip domain.RuleTrip) { trips = append(trips, trip) }
 	h := hostWith(t, opts, m.wasm, hosttest.HoldAll)
 	if _, err := h.Check(m.wasm); err != nil {
 		t.Fatalf("it is not admitted: %v", err)
 	}
-	if err := h.Compile(t.Context(), ticketing.DigestOf(m.wasm)); err != nil {
+	if err := h.Compile(t.Context(), domain.DigestOf(m.wasm)); err != nil {
 		return byCompiler, told(err)
 	}
 	set := ruleSet(1, uploaded("hostile", m.wasm, m.config), uploaded("other", hosttest.HoldAll, ""))
@@ -164,7 +164,7 @@ func (m hostile) meets(t *testing.T) (end, reads string) {
 		if o[0].Failure != "" {
 			failed, reads = failed+1, o[0].Failure
 		}
-		if failed != 0 && failed != n+1 || o[0].Action == ticketing.ActionHold != (failed > 0) || o[1].Failure != "" ||
+		if failed != 0 && failed != n+1 || o[0].Action == domain.ActionHold != (failed > 0) || o[1].Failure != "" ||
 			o[1].Code != 8 {
 			t.Fatalf("item %d: %+v", n, o)
 		}

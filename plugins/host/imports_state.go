@@ -6,7 +6,7 @@ import (
 
 	"github.com/tetratelabs/wazero/api"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/plugins/abi"
 )
 
@@ -27,7 +27,7 @@ func importCounterAdd(c *call, _ api.Memory, stack []uint64) {
 	start := len(c.keys)
 	c.keys = f.AppendValue(c.keys)
 	key := c.shorten(start)
-	if !c.keep(ticketing.CounterSize(key)) {
+	if !c.keep(domain.CounterSize(key)) {
 		stack[0] = code64(abi.Limit)
 		return
 	}
@@ -129,7 +129,7 @@ func importKVPut(c *call, memory api.Memory, stack []uint64) {
 	}
 	c.charge(int(n) / 16)
 	switch {
-	case !c.keep(ticketing.ValueSize(key, value)):
+	case !c.keep(domain.ValueSize(key, value)):
 		stack[0] = code(abi.Limit)
 	case !c.state.SetValue(c.rule, key, value, time.Duration(ttl)*time.Second, c.view.item.At):
 		c.readFull()

@@ -8,15 +8,15 @@ import (
 	"testing"
 	"time"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/plugins/abi"
 	"ticketing/plugins/host"
-	"ticketing/plugins/host/hosttest"
 	"ticketing/plugins/memstate"
+	"ticketing/test/testutil/hosttest"
 )
 
-func probe(t *testing.T, config string) ticketing.Judge {
-	return open(t, []ticketing.Rule{uploaded("probe", hosttest.Probe, config)}, hosttest.Probe)
+func probe(t *testing.T, config string) domain.Judge {
+	return open(t, []domain.Rule{uploaded("probe", hosttest.Probe, config)}, hosttest.Probe)
 }
 
 func TestFields(t *testing.T) {
@@ -54,7 +54,7 @@ func TestCounters(t *testing.T) {
 	if o := one(t, j, titled("add text", "some text"), state); o.Code != 3 {
 		t.Errorf("add text: %+v", o)
 	}
-	id := ticketing.NewID(1, noon, 9)
+	id := domain.NewID(1, noon, 9)
 	byAuthor, _ := state.AddCounter("probe", 1, id[:], 0, time.Minute, noon)
 	byText, _ := state.AddCounter("probe", 2, []byte("some text"), 0, time.Hour, noon)
 	if byAuthor != 3 || byText != 3 || state.Len() != 2 {

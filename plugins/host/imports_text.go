@@ -7,7 +7,7 @@ import (
 
 	"github.com/tetratelabs/wazero/api"
 
-	"ticketing/internal/words"
+	"ticketing/internal/text/words"
 	"ticketing/plugins/abi"
 )
 

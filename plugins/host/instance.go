@@ -8,7 +8,7 @@ import (
 	"github.com/tetratelabs/wazero"
 	"github.com/tetratelabs/wazero/api"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/plugins/abi"
 	"ticketing/plugins/meter"
 )
@@ -49,7 +49,7 @@ func (l *loadedRule) start(c *call) (*instance, error) {
 		defer in.close()
 	}
 	if r, ok := err.(*refusal); ok {
-		return nil, &ticketing.Error{Kind: ticketing.Invalid, Msg: r.text + ".", Err: r}
+		return nil, &domain.Error{Kind: domain.Invalid, Msg: r.text + ".", Err: r}
 	}
 	return nil, invalid("its module failed to start (%s).%s", c.reason(err, in.full(l)), l.version.command())
 }

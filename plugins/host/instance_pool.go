@@ -4,23 +4,23 @@ import (
 	"context"
 	"slices"
 
-	"ticketing"
+	"ticketing/domain"
 )
 
 // An instanceKey says which instances are alike. Between two items one may stand for another: what it keeps from items
 // before is no part of what it answers, or its version would not pass its golden tests.
 type instanceKey struct {
 	loaded *loadedRule
-	rule   string               // its name seeds what an instance draws while it starts
-	limits ticketing.RuleLimits // under which it has started
+	rule   string            // its name seeds what an instance draws while it starts
+	limits domain.RuleLimits // under which it has started
 }
 
 // key is that of the contender's instance, if it has one.
 func (c *contender) key() instanceKey { return instanceKey{c.loaded, c.call.rule, c.call.limits} }
 
-// spares are instances that have started and wait for a judge, which then starts none between two items. There are
-// never more of a key than judges that lead and lack it.
-type spares map[instanceKey][]*instance
+// instancePool holds started instances, so that a judge does not have to start one between two items. It never holds
+// more for a key than there are leading judges that lack one.
+type instancePool map[instanceKey][]*instance
 
 // inherit gives the contender of a new judge an instance of the judge before, or a spare, if there is one.
 func (c *contender) inherit(v *view, before *judge) {
@@ -66,8 +66,8 @@ func (h *Host) takeSpare(k instanceKey) *instance {
 
 // makeSpares starts what judges that lead lack of a trial's set; the trial's own instances come first. What does not
 // start now is left to the judges.
-func (h *Host) makeSpares(ctx context.Context, trial *judge) spares {
-	made := spares{}
+func (h *Host) makeSpares(ctx context.Context, trial *judge) instancePool {
+	made := instancePool{}
 	for c := range trial.contenders() {
 		if c.in == nil { // a version before starts when it is first needed
 			continue
@@ -114,10 +114,10 @@ func (h *Host) replace(before, next *judge) {
 }
 
 // stock adds what was made to the spares, and keeps those of the given keys. It returns the others. held: mu
-func (h *Host) stock(keys []instanceKey, made spares) (surplus []*instance) {
+func (h *Host) stock(keys []instanceKey, made instancePool) (surplus []*instance) {
 	before := h.spares
-	h.spares = spares{}
-	for _, from := range [...]spares{before, made} {
+	h.spares = instancePool{}
+	for _, from := range [...]instancePool{before, made} {
 		for k, list := range from {
 			if slices.Contains(keys, k) {
 				h.spares[k] = append(h.spares[k], list...)

@@ -5,19 +5,19 @@ import (
 	"sync"
 	"testing"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/plugins/host"
-	"ticketing/plugins/host/hosttest"
 	"ticketing/plugins/memstate"
+	"ticketing/test/testutil/hosttest"
 )
 
 // picky is a rule that logs a line whenever an instance of it starts.
-func picky(name string, n int) ticketing.Rule {
+func picky(name string, n int) domain.Rule {
 	return uploaded(name, hosttest.Picky, fmt.Sprintf(`{"accept": 1, "n": %d}`, n))
 }
 
 // follow opens the judge of the next set, as a shard does between two items.
-func follow(t testing.TB, j ticketing.Judge, set ticketing.RuleSet) ticketing.Judge {
+func follow(t testing.TB, j domain.Judge, set domain.RuleSet) domain.Judge {
 	t.Helper()
 	next, err := j.Next(t.Context(), set)
 	if err != nil {
@@ -27,7 +27,7 @@ func follow(t testing.TB, j ticketing.Judge, set ticketing.RuleSet) ticketing.Ju
 	return next
 }
 
-func prepare(t testing.TB, h *host.Host, set ticketing.RuleSet) {
+func prepare(t testing.TB, h *host.Host, set domain.RuleSet) {
 	t.Helper()
 	if err := h.Prepare(t.Context(), set); err != nil {
 		t.Fatal(err)
@@ -35,7 +35,7 @@ func prepare(t testing.TB, h *host.Host, set ticketing.RuleSet) {
 }
 
 // failure is the first there is in a judgement.
-func failure(j ticketing.Judgement) string {
+func failure(j domain.Judgement) string {
 	for _, o := range j.Outcomes {
 		if o.Failure != "" {
 			return o.Failure
@@ -50,7 +50,7 @@ func failure(j ticketing.Judgement) string {
 }
 
 // late opens a judge of a set that is prepared.
-func late(t testing.TB, h *host.Host, set ticketing.RuleSet) ticketing.Judge {
+func late(t testing.TB, h *host.Host, set domain.RuleSet) domain.Judge {
 	t.Helper()
 	j, err := h.Open(t.Context(), set)
 	if err != nil {
@@ -85,7 +85,7 @@ func TestASwapStartsNothing(t *testing.T) {
 	same.Canary, same.Shadow = candidate(hosttest.Picky, 5_000), candidate(hosttest.Picky, 0)
 	same.Canary.Config, same.Shadow.Config = picky("same", 2).Config, picky("same", 3).Config
 	first, second := ruleSet(1, same, picky("changed", 1)), ruleSet(2, same, picky("changed", 2))
-	shards := []ticketing.Judge{openIn(t, h, first), openIn(t, h, first)}
+	shards := []domain.Judge{openIn(t, h, first), openIn(t, h, first)}
 	starts("preparing", 3, 2, func() { prepare(t, h, second) })
 	starts("preparing it again", 3, 1, func() { prepare(t, h, second) })
 	runs(t, h, "prepared", 2*4+2)
@@ -107,17 +107,17 @@ func TestWhatIsTakenOver(t *testing.T) {
 	rule := uploaded("r", hosttest.Boom, "")
 	for _, tc := range []struct {
 		name   string
-		change func(*ticketing.Rule)
+		change func(*domain.Rule)
 		before string // the text of the item before the swap
 		seen   uint32 // after it
 	}{
-		{"another version's name", func(r *ticketing.Rule) { r.Version = "v9" }, "fine", 3},
-		{"another policy", func(r *ticketing.Rule) { r.OnFailure = ticketing.FailReject }, "fine", 3},
-		{"another configuration", func(r *ticketing.Rule) { r.Config = []byte(`{"n": 1}`) }, "fine", 1},
-		{"another name", func(r *ticketing.Rule) { r.Name = "s" }, "fine", 1},
-		{"other limits", func(r *ticketing.Rule) { r.Limits.CallDepth = 100 }, "fine", 1},
-		{"more memory", func(r *ticketing.Rule) { r.Limits.MemoryPages = 32 }, "fine", 1},
-		{"an instance that failed", func(*ticketing.Rule) {}, "boom", 1},
+		{"another version's name", func(r *domain.Rule) { r.Version = "v9" }, "fine", 3},
+		{"another policy", func(r *domain.Rule) { r.OnFailure = domain.FailReject }, "fine", 3},
+		{"another configuration", func(r *domain.Rule) { r.Config = []byte(`{"n": 1}`) }, "fine", 1},
+		{"another name", func(r *domain.Rule) { r.Name = "s" }, "fine", 1},
+		{"other limits", func(r *domain.Rule) { r.Limits.CallDepth = 100 }, "fine", 1},
+		{"more memory", func(r *domain.Rule) { r.Limits.MemoryPages = 32 }, "fine", 1},
+		{"an instance that failed", func(*domain.Rule) {}, "boom", 1},
 	} {
 		t.Run(tc.name, func(t *testing.T) {
 			h := newHost(t, hosttest.Boom)
@@ -151,8 +151,8 @@ func TestWhatIsTakenOverServesItsNewJudge(t *testing.T) {
 	state := memstate.New()
 	for n := uint32(1); n <= 2; n++ {
 		o := next.Judge(titled("count", "much spam"), state).Outcomes
-		if o[0].Failure != "" || o[0].Code != n || o[1].Action != ticketing.ActionNone ||
-			o[2].Action != ticketing.ActionHold {
+		if o[0].Failure != "" || o[0].Code != n || o[1].Action != domain.ActionNone ||
+			o[2].Action != domain.ActionHold {
 			t.Errorf("item %d: %+v", n, o)
 		}
 	}
@@ -180,23 +180,23 @@ func TestTrialsTakeNoSpares(t *testing.T) {
 func TestSparesAreFreed(t *testing.T) {
 	for _, tc := range []struct {
 		name string
-		end  func(t *testing.T, h *host.Host, shards [2]ticketing.Judge)
+		end  func(t *testing.T, h *host.Host, shards [2]domain.Judge)
 		want int // instances
 	}{
-		{"another set", func(t *testing.T, h *host.Host, _ [2]ticketing.Judge) { prepare(t, h, ruleSet(3, picky("r", 3))) },
+		{"another set", func(t *testing.T, h *host.Host, _ [2]domain.Judge) { prepare(t, h, ruleSet(3, picky("r", 3))) },
 			2 + 2},
 		{"the old set again", func(t *testing.T, h *host.Host,
-			_ [2]ticketing.Judge) {
+			_ [2]domain.Judge) {
 			prepare(t, h, ruleSet(3, picky("r", 1)))
 		}, 2},
-		{"one shard is gone", func(_ *testing.T, _ *host.Host, s [2]ticketing.Judge) { s[0].Close() }, 1 + 1},
-		{"all shards are gone", func(_ *testing.T, _ *host.Host, s [2]ticketing.Judge) { s[0].Close(); s[1].Close() }, 0},
-		{"the host is closed", func(_ *testing.T, h *host.Host, _ [2]ticketing.Judge) { h.Close() }, 2},
+		{"one shard is gone", func(_ *testing.T, _ *host.Host, s [2]domain.Judge) { s[0].Close() }, 1 + 1},
+		{"all shards are gone", func(_ *testing.T, _ *host.Host, s [2]domain.Judge) { s[0].Close(); s[1].Close() }, 0},
+		{"the host is closed", func(_ *testing.T, h *host.Host, _ [2]domain.Judge) { h.Close() }, 2},
 	} {
 		t.Run(tc.name, func(t *testing.T) {
 			h := newHost(t, hosttest.Picky)
 			first := ruleSet(1, picky("r", 1))
-			shards := [2]ticketing.Judge{openIn(t, h, first), openIn(t, h, first)}
+			shards := [2]domain.Judge{openIn(t, h, first), openIn(t, h, first)}
 			prepare(t, h, ruleSet(2, picky("r", 2)))
 			runs(t, h, "prepared", 4)
 			tc.end(t, h, shards)
@@ -209,7 +209,7 @@ func TestSparesAreFreed(t *testing.T) {
 func TestConcurrentSwaps(t *testing.T) {
 	h := newHost(t, hosttest.HoldAll, hosttest.RejectAll, hosttest.Empty)
 	modules := [][]byte{hosttest.HoldAll, hosttest.RejectAll, hosttest.Empty}
-	setOf := func(g int) ticketing.RuleSet {
+	setOf := func(g int) domain.RuleSet {
 		return ruleSet(uint64(g), uploaded("same", hosttest.HoldAll, ""), uploaded("r", modules[g%3], ""))
 	}
 	var all sync.WaitGroup

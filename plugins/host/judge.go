@@ -5,8 +5,8 @@ import (
 	"iter"
 	"slices"
 
-	"ticketing"
-	"ticketing/internal/words"
+	"ticketing/domain"
+	"ticketing/internal/text/words"
 )
 
 // A judge is one goroutine's instances of a rule set.
@@ -24,7 +24,7 @@ type judge struct {
 
 // A judgeRule is one rule of a judge. What it does not have is nil.
 type judgeRule struct {
-	rule           ticketing.Rule
+	rule           domain.Rule
 	kinds          [kinds]bool // of items that it judges
 	active, canary *contender  // one of them judges
 	previous       *contender  // judges what active failed on; started when it is first needed
@@ -32,11 +32,11 @@ type judgeRule struct {
 }
 
 // kinds is one more than the last kind of item.
-const kinds = ticketing.KindTicket + 1
+const kinds = domain.KindTicket + 1
 
 // newJudge gives every rule an instance: that of the judge before, if there is one, or a spare, or else a new one. A
 // trial has new ones alone. The judge takes over the references of acquire, unless there is an error.
-func newJudge(h *Host, set ticketing.RuleSet, casts []cast, v words.Version, before *judge) (*judge, error) {
+func newJudge(h *Host, set domain.RuleSet, casts []cast, v words.Version, before *judge) (*judge, error) {
 	j := &judge{host: h, casts: casts}
 	j.view.setVersion(v)
 	j.view.joint = h.joint(casts)
@@ -75,32 +75,32 @@ func newJudge(h *Host, set ticketing.RuleSet, casts []cast, v words.Version, bef
 	return j, nil
 }
 
-func candidateVersion(c *ticketing.Candidate) string {
+func candidateVersion(c *domain.Candidate) string {
 	if c == nil {
 		return ""
 	}
 	return c.Version
 }
 
-// Judge implements ticketing.Judge.
-func (j *judge) Judge(item *ticketing.Item, state ticketing.RuleState) ticketing.Judgement {
-	out := ticketing.Judgement{Outcomes: make([]ticketing.RuleOutcome, 0, len(j.rules))}
+// Judge implements domain.Judge.
+func (j *judge) Judge(item *domain.Item, state domain.RuleState) domain.Judgement {
+	out := domain.Judgement{Outcomes: make([]domain.RuleOutcome, 0, len(j.rules))}
 	j.judge(item, state, &out)
 	return out
 }
 
 // judge appends to the outcomes of a judgement.
-func (j *judge) judge(item *ticketing.Item, state ticketing.RuleState, out *ticketing.Judgement) {
+func (j *judge) judge(item *domain.Item, state domain.RuleState, out *domain.Judgement) {
 	j.view.show(item)
 	j.now = j.host.clock()
-	scope, _ := state.(ticketing.RuleScope)
+	scope, _ := state.(domain.RuleScope)
 	for i := range j.rules {
 		switch r := &j.rules[i]; {
 		case scope != nil && !scope.Asks(r.rule.Name):
 		case item.Kind < kinds && r.kinds[item.Kind]:
 			j.apply(r, state, out)
 		case r.rule.Watches(item.Kind):
-			out.Shadows = append(out.Shadows, ticketing.ShadowOutcome{Alone: true})
+			out.Shadows = append(out.Shadows, domain.ShadowOutcome{Alone: true})
 			// Nothing of the rule judges, so its memory is the shadow's: without one, a rule that counts would find nothing.
 			r.shadow.judge(j, state, &out.Shadows[len(out.Shadows)-1].RuleOutcome)
 		}
@@ -117,7 +117,7 @@ func (j *judge) judge(item *ticketing.Item, state ticketing.RuleState, out *tick
 }
 
 // strictest is the action of all rules together.
-func strictest(outcomes []ticketing.RuleOutcome) (a ticketing.Action) {
+func strictest(outcomes []domain.RuleOutcome) (a domain.Action) {
 	for i := range outcomes {
 		a = max(a, outcomes[i].Action)
 	}
@@ -126,13 +126,13 @@ func strictest(outcomes []ticketing.RuleOutcome) (a ticketing.Action) {
 
 // apply judges by a rule. Its shadow comes first, on a state that is then put back: so neither
 // sees what the other writes.
-func (j *judge) apply(r *judgeRule, state ticketing.RuleState, out *ticketing.Judgement) {
+func (j *judge) apply(r *judgeRule, state domain.RuleState, out *domain.Judgement) {
 	n := len(out.Outcomes)
 	out.Outcomes = slices.Grow(out.Outcomes, 1)[:n+1]
 	o := &out.Outcomes[n] // which is written as a whole
 	shadows := len(out.Shadows)
 	if r.shadow != nil {
-		out.Shadows = append(out.Shadows, ticketing.ShadowOutcome{})
+		out.Shadows = append(out.Shadows, domain.ShadowOutcome{})
 		r.shadow.rehearse(j, state, &out.Shadows[shadows].RuleOutcome)
 	}
 	if reads := r.judge(j, state, o, &out.Failed); reads != nil {
@@ -147,7 +147,7 @@ func (j *judge) apply(r *judgeRule, state ticketing.RuleState, out *ticketing.Ju
 }
 
 // rehearse judges on a state that is put back as it was.
-func (c *contender) rehearse(j *judge, state ticketing.RuleState, o *ticketing.RuleOutcome) {
+func (c *contender) rehearse(j *judge, state domain.RuleState, o *domain.RuleOutcome) {
 	if state != nil {
 		defer state.Rewind(state.Mark())
 	}
@@ -156,16 +156,16 @@ func (c *contender) rehearse(j *judge, state ticketing.RuleState, o *ticketing.R
 
 // judge asks the version whose turn it is, and if that fails, the last good one. What the first one
 // came to is then in failed.
-func (r *judgeRule) judge(j *judge, state ticketing.RuleState, o *ticketing.RuleOutcome,
-	failed *[]ticketing.RuleOutcome) (reads []byte) {
+func (r *judgeRule) judge(j *judge, state domain.RuleState, o *domain.RuleOutcome,
+	failed *[]domain.RuleOutcome) (reads []byte) {
 	first, second := r.active, r.previous
 	if r.canary != nil && r.rule.Canary.Chosen(r.rule.Name, j.view.item.Author.ID) {
 		first, second = r.canary, r.active
 	}
 	if first == nil {
-		*o = ticketing.RuleOutcome{
-			Rule: r.rule.Name, Version: r.rule.Version, Digest: r.rule.Active, Config: ticketing.DigestOf(r.rule.Config),
-			Failure: ticketing.FailedQuarantined, Action: r.rule.OnFailure.Action(), Limits: set(r.rule.Limits),
+		*o = domain.RuleOutcome{
+			Rule: r.rule.Name, Version: r.rule.Version, Digest: r.rule.Active, Config: domain.DigestOf(r.rule.Config),
+			Failure: domain.FailedQuarantined, Action: r.rule.OnFailure.Action(), Limits: set(r.rule.Limits),
 		}
 		return nil
 	}
@@ -182,16 +182,16 @@ func (r *judgeRule) judge(j *judge, state ticketing.RuleState, o *ticketing.Rule
 	return reads
 }
 
-// Next implements ticketing.Judge.
-func (j *judge) Next(ctx context.Context, set ticketing.RuleSet) (ticketing.Judge, error) {
+// Next implements domain.Judge.
+func (j *judge) Next(ctx context.Context, set domain.RuleSet) (domain.Judge, error) {
 	next, err := j.host.open(ctx, set, j.host.wordsVersion(), j)
 	if err != nil {
-		return nil, ticketing.Wrap("host.Next", err)
+		return nil, domain.Wrap("host.Next", err)
 	}
 	return upgrading(next, set), nil
 }
 
-// Close implements ticketing.Judge.
+// Close implements domain.Judge.
 func (j *judge) Close() {
 	j.host.replace(j, nil)
 	j.stop()

@@ -6,29 +6,29 @@ import (
 	"testing"
 	"time"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/plugins/abi"
 	"ticketing/plugins/host"
-	"ticketing/plugins/host/hosttest"
 	"ticketing/plugins/memstate"
+	"ticketing/test/testutil/hosttest"
 )
 
 func TestVerdicts(t *testing.T) {
 	for _, tc := range []struct {
 		name   string
 		module []byte
-		want   ticketing.RuleOutcome
+		want   domain.RuleOutcome
 	}{
-		{"empty", hosttest.Empty, ticketing.RuleOutcome{}},
-		{"approve all", hosttest.ApproveAll, ticketing.RuleOutcome{Action: ticketing.ActionAllow}},
-		{"reject all", hosttest.RejectAll, ticketing.RuleOutcome{
-			Action: ticketing.ActionReject, Score: 10000, Severe: 255, Code: 7, Detail: "Everything is rejected."}},
-		{"hold all", hosttest.HoldAll, ticketing.RuleOutcome{
-			Action: ticketing.ActionHold, Score: 5000, Severe: 100, Code: 8, Detail: "Everything is held."}},
+		{"empty", hosttest.Empty, domain.RuleOutcome{}},
+		{"approve all", hosttest.ApproveAll, domain.RuleOutcome{Action: domain.ActionAllow}},
+		{"reject all", hosttest.RejectAll, domain.RuleOutcome{
+			Action: domain.ActionReject, Score: 10000, Severe: 255, Code: 7, Detail: "Everything is rejected."}},
+		{"hold all", hosttest.HoldAll, domain.RuleOutcome{
+			Action: domain.ActionHold, Score: 5000, Severe: 100, Code: 8, Detail: "Everything is held."}},
 	} {
-		for _, rule := range []ticketing.Rule{trusted("r", tc.module, ""), uploaded("r", tc.module, "")} {
+		for _, rule := range []domain.Rule{trusted("r", tc.module, ""), uploaded("r", tc.module, "")} {
 			t.Run(tc.name, func(t *testing.T) {
-				o := one(t, open(t, []ticketing.Rule{rule}, tc.module), comment("hello"), nil)
+				o := one(t, open(t, []domain.Rule{rule}, tc.module), comment("hello"), nil)
 				want := tc.want
 				want.Rule, want.Version, want.Digest = "r", "v1", rule.Active
 				sameOutcome(t, o, want)
@@ -37,7 +37,7 @@ func TestVerdicts(t *testing.T) {
 	}
 }
 
-func sameOutcome(t *testing.T, got, want ticketing.RuleOutcome) {
+func sameOutcome(t *testing.T, got, want domain.RuleOutcome) {
 	t.Helper()
 	if len(got.Labels) != len(want.Labels) || strings.Join(got.Labels, ",") != strings.Join(want.Labels, ",") {
 		t.Errorf("labels %q, want %q", got.Labels, want.Labels)
@@ -51,25 +51,25 @@ func sameOutcome(t *testing.T, got, want ticketing.RuleOutcome) {
 }
 
 func TestAbstainAndGuestError(t *testing.T) {
-	j := open(t, []ticketing.Rule{trusted("r", hosttest.Probe, "")}, hosttest.Probe)
-	if o := one(t, j, titled("abstain", "x"), nil); !o.Abstain || o.Failure != "" || o.Action != ticketing.ActionNone {
+	j := open(t, []domain.Rule{trusted("r", hosttest.Probe, "")}, hosttest.Probe)
+	if o := one(t, j, titled("abstain", "x"), nil); !o.Abstain || o.Failure != "" || o.Action != domain.ActionNone {
 		t.Errorf("abstain: %+v", o)
 	}
 	if o := one(t, j, titled("error", "x"), nil); o.Abstain || o.Failure != "guest error 42" ||
-		o.Action != ticketing.ActionHold {
+		o.Action != domain.ActionHold {
 		t.Errorf("error: %+v", o)
 	}
 }
 
 func TestFailurePolicy(t *testing.T) {
-	for policy, want := range map[ticketing.FailurePolicy]ticketing.Action{
-		ticketing.FailHold:   ticketing.ActionHold,
-		ticketing.FailAllow:  ticketing.ActionNone,
-		ticketing.FailReject: ticketing.ActionReject,
+	for policy, want := range map[domain.FailurePolicy]domain.Action{
+		domain.FailHold:   domain.ActionHold,
+		domain.FailAllow:  domain.ActionNone,
+		domain.FailReject: domain.ActionReject,
 	} {
 		rule := uploaded("r", hosttest.Trap, "")
 		rule.OnFailure = policy
-		o := one(t, open(t, []ticketing.Rule{rule}, hosttest.Trap), comment("hello"), nil)
+		o := one(t, open(t, []domain.Rule{rule}, hosttest.Trap), comment("hello"), nil)
 		if o.Action != want || o.Failure != "trap: unreachable" || o.Rule != "r" || o.Digest != rule.Active {
 			t.Errorf("%v: %+v", policy, o)
 		}
@@ -78,15 +78,15 @@ func TestFailurePolicy(t *testing.T) {
 
 // The code of boom counts what its instance has seen, so it tells a fresh instance from an old one.
 func TestInstanceIsDiscardedAfterFailure(t *testing.T) {
-	for _, rule := range []ticketing.Rule{trusted("boom", hosttest.Boom, ""), uploaded("boom", hosttest.Boom, "")} {
-		j := open(t, []ticketing.Rule{rule}, hosttest.Boom)
+	for _, rule := range []domain.Rule{trusted("boom", hosttest.Boom, ""), uploaded("boom", hosttest.Boom, "")} {
+		j := open(t, []domain.Rule{rule}, hosttest.Boom)
 		for i, want := range []uint32{1, 2, 3} {
 			if o := one(t, j, comment("fine"), nil); o.Code != want || o.Failure != "" {
 				t.Fatalf("item %d: %+v", i, o)
 			}
 		}
 		if o := one(t, j, comment("it goes boom"), nil); o.Failure != "trap: unreachable" ||
-			o.Action != ticketing.ActionHold || o.Code != 0 {
+			o.Action != domain.ActionHold || o.Code != 0 {
 			t.Fatalf("boom: %+v", o)
 		}
 		if o := one(t, j, comment("fine"), nil); o.Code != 1 || o.Failure != "" {
@@ -96,15 +96,15 @@ func TestInstanceIsDiscardedAfterFailure(t *testing.T) {
 }
 
 func TestFailureOfOneRuleLeavesTheOthers(t *testing.T) {
-	rules := []ticketing.Rule{
+	rules := []domain.Rule{
 		uploaded("approve", hosttest.ApproveAll, ""), uploaded("trap", hosttest.Trap, ""),
 		trusted("reject", hosttest.RejectAll, ""),
 	}
 	j := open(t, rules, hosttest.ApproveAll, hosttest.Trap, hosttest.RejectAll)
 	for range 3 {
 		o := j.Judge(comment("x"), nil).Outcomes
-		if len(o) != 3 || o[0].Action != ticketing.ActionAllow || o[1].Failure == "" ||
-			o[2].Action != ticketing.ActionReject {
+		if len(o) != 3 || o[0].Action != domain.ActionAllow || o[1].Failure == "" ||
+			o[2].Action != domain.ActionReject {
 			t.Fatalf("%+v", o)
 		}
 	}
@@ -112,21 +112,21 @@ func TestFailureOfOneRuleLeavesTheOthers(t *testing.T) {
 
 func TestScopeAndRetiredRules(t *testing.T) {
 	posts := trusted("posts", hosttest.HoldAll, "")
-	posts.Scope = []ticketing.ItemKind{ticketing.KindPost}
-	j := open(t, []ticketing.Rule{posts, {Name: "retired"}, trusted("all", hosttest.ApproveAll, "")}, hosttest.HoldAll,
+	posts.Scope = []domain.ItemKind{domain.KindPost}
+	j := open(t, []domain.Rule{posts, {Name: "retired"}, trusted("all", hosttest.ApproveAll, "")}, hosttest.HoldAll,
 		hosttest.ApproveAll)
 	if o := j.Judge(comment("x"), nil).Outcomes; len(o) != 1 || o[0].Rule != "all" {
 		t.Errorf("comment: %+v", o)
 	}
 	post := comment("x")
-	post.Kind = ticketing.KindPost
+	post.Kind = domain.KindPost
 	if o := j.Judge(post, nil).Outcomes; len(o) != 2 || o[0].Rule != "posts" {
 		t.Errorf("post: %+v", o)
 	}
 }
 
 func TestOutcomesAreTheCallers(t *testing.T) {
-	j := open(t, []ticketing.Rule{trusted("r", hosttest.Probe, "")}, hosttest.Probe)
+	j := open(t, []domain.Rule{trusted("r", hosttest.Probe, "")}, hosttest.Probe)
 	first := one(t, j, titled("most labels", "x"), nil)
 	one(t, j, titled("detail", "x"), nil)
 	if len(first.Labels) != abi.MaxLabels || len(first.Labels[0]) != abi.MaxLabel || first.Detail != "" {
@@ -136,12 +136,12 @@ func TestOutcomesAreTheCallers(t *testing.T) {
 
 // How sure a rule is of its labels is part of what it says, unless it is sure of all.
 func TestLabelScores(t *testing.T) {
-	j := open(t, []ticketing.Rule{trusted("s", hosttest.Scores, "")}, hosttest.Scores)
+	j := open(t, []domain.Rule{trusted("s", hosttest.Scores, "")}, hosttest.Scores)
 	if o := one(t, j, comment("You idiot."), nil); len(o.Labels) != 7 || o.Labels[0] != "toxicity" ||
 		!slices.Equal(o.LabelScores, []uint16{9123, 10, 8700, 300, 50, 0, 0}) {
 		t.Errorf("%+v", o)
 	}
-	sure := open(t, []ticketing.Rule{trusted("p", hosttest.Probe, "")}, hosttest.Probe)
+	sure := open(t, []domain.Rule{trusted("p", hosttest.Probe, "")}, hosttest.Probe)
 	if o := one(t, sure, titled("most labels", "x"), nil); len(o.Labels) == 0 || o.LabelScores != nil {
 		t.Errorf("%+v", o)
 	}
@@ -162,7 +162,7 @@ func TestDeadline(t *testing.T) {
 		j := openIn(t, hostWith(t, endless(20*time.Millisecond), module, hosttest.HoldAll), set)
 		for range 3 {
 			o := j.Judge(comment("x"), nil).Outcomes
-			if o[0].Failure != "deadline" || o[0].Action != ticketing.ActionHold || o[1].Code != 8 {
+			if o[0].Failure != "deadline" || o[0].Action != domain.ActionHold || o[1].Code != 8 {
 				t.Fatalf("%+v", o)
 			}
 		}
@@ -186,10 +186,10 @@ func TestTimeIsNoFailure(t *testing.T) {
 // Without the time the fuel ends them, at the same unit every time.
 func TestFuelRunsOut(t *testing.T) {
 	for _, module := range [][]byte{hosttest.Loop, hosttest.Bomb} {
-		j := open(t, []ticketing.Rule{uploaded("slow", module, "")}, module)
+		j := open(t, []domain.Rule{uploaded("slow", module, "")}, module)
 		for range 2 {
 			if o := one(t, j, comment("x"), nil); o.Failure != "fuel" || o.Fuel != 10_000_000 ||
-				o.Action != ticketing.ActionHold {
+				o.Action != domain.ActionHold {
 				t.Errorf("%+v", o)
 			}
 		}
@@ -197,8 +197,8 @@ func TestFuelRunsOut(t *testing.T) {
 }
 
 func TestEndlessHostCallsEnd(t *testing.T) {
-	for _, rule := range []ticketing.Rule{trusted("r", hosttest.Probe, ""), uploaded("r", hosttest.Probe, "")} {
-		j := open(t, []ticketing.Rule{rule}, hosttest.Probe)
+	for _, rule := range []domain.Rule{trusted("r", hosttest.Probe, ""), uploaded("r", hosttest.Probe, "")} {
+		j := open(t, []domain.Rule{rule}, hosttest.Probe)
 		if o := one(t, j, titled("many calls", "x"), nil); o.Failure != "too many host calls" {
 			t.Errorf("%+v", o)
 		}
@@ -210,7 +210,7 @@ func TestEndlessHostCallsEnd(t *testing.T) {
 
 // recurse calls itself without an end.
 func TestCallDepth(t *testing.T) {
-	j := open(t, []ticketing.Rule{uploaded("r", hosttest.Recurse, "")}, hosttest.Recurse)
+	j := open(t, []domain.Rule{uploaded("r", hosttest.Recurse, "")}, hosttest.Recurse)
 	for range 2 {
 		if o := one(t, j, comment("x"), nil); o.Failure != "call depth" {
 			t.Errorf("%+v", o)
@@ -221,7 +221,7 @@ func TestCallDepth(t *testing.T) {
 // grow has 2 pages at first and takes 64 more with every item. Over three quarters of the 256 that it may have, it is
 // replaced, so it never comes to the end.
 func TestMemoryIsBounded(t *testing.T) {
-	j := open(t, []ticketing.Rule{uploaded("grow", hosttest.Grow, "")}, hosttest.Grow)
+	j := open(t, []domain.Rule{uploaded("grow", hosttest.Grow, "")}, hosttest.Grow)
 	for i := range 10 {
 		want := uint32(2 + 64*(i%3+1))
 		if o := one(t, j, comment("x"), nil); o.Failure != "" || o.Code != want {
@@ -231,7 +231,7 @@ func TestMemoryIsBounded(t *testing.T) {
 }
 
 func TestBadVerdicts(t *testing.T) {
-	j := open(t, []ticketing.Rule{uploaded("bad", hosttest.BadVerdict, "")}, hosttest.BadVerdict)
+	j := open(t, []domain.Rule{uploaded("bad", hosttest.BadVerdict, "")}, hosttest.BadVerdict)
 	for bits, want := range map[string]string{
 		"f000000000000000": "bad output: unknown status",
 		"3000000000000000": "bad output: unknown status",
@@ -248,7 +248,7 @@ func TestBadVerdicts(t *testing.T) {
 }
 
 func TestOutputLimits(t *testing.T) {
-	j := open(t, []ticketing.Rule{uploaded("r", hosttest.Probe, "")}, hosttest.Probe)
+	j := open(t, []domain.Rule{uploaded("r", hosttest.Probe, "")}, hosttest.Probe)
 	for title, want := range map[string]string{
 		"labels":       "bad output: too many labels",
 		"long label":   "bad output: label",
@@ -279,9 +279,9 @@ func (brokenState) AddCounter(string, uint32, []byte, int64, time.Duration, time
 }
 
 func TestFaultOfTheStateIsAFailure(t *testing.T) {
-	j := open(t, []ticketing.Rule{trusted("r", hosttest.Probe, "")}, hosttest.Probe)
+	j := open(t, []domain.Rule{trusted("r", hosttest.Probe, "")}, hosttest.Probe)
 	if o := one(t, j, titled("add", "x"), brokenState{memstate.New()}); o.Failure != "host error" ||
-		o.Action != ticketing.ActionHold {
+		o.Action != domain.ActionHold {
 		t.Errorf("%+v", o)
 	}
 	if o := one(t, j, titled("add", "x"), memstate.New()); o.Failure != "" || o.Code != 1 {
@@ -290,7 +290,7 @@ func TestFaultOfTheStateIsAFailure(t *testing.T) {
 }
 
 func TestJudgeAllocatesOnlyItsOutcomes(t *testing.T) {
-	j := open(t, []ticketing.Rule{trusted("r", hosttest.Empty, "")}, hosttest.Empty)
+	j := open(t, []domain.Rule{trusted("r", hosttest.Empty, "")}, hosttest.Empty)
 	item := comment("hello")
 	if n := testing.AllocsPerRun(100, func() { j.Judge(item, nil) }); n > 1 {
 		t.Errorf("%v allocations", n)

@@ -5,21 +5,21 @@ import (
 	"testing"
 	"time"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/plugins/host"
-	"ticketing/plugins/host/hosttest"
 	"ticketing/plugins/memstate"
+	"ticketing/test/testutil/hosttest"
 )
 
-func candidate(module []byte, share uint32) *ticketing.Candidate {
-	return &ticketing.Candidate{Digest: ticketing.DigestOf(module), Version: "v2", Share: share}
+func candidate(module []byte, share uint32) *domain.Candidate {
+	return &domain.Candidate{Digest: domain.DigestOf(module), Version: "v2", Share: share}
 }
 
 // What the active version fails on, the last good one judges, whose verdict then counts.
 func TestTheLastGoodVersionJudgesTheSameItem(t *testing.T) {
 	rule := uploaded("r", hosttest.Boom, "")
-	rule.Version, rule.Previous, rule.PrevVersion = "v2", ticketing.DigestOf(hosttest.HoldAll), "v1"
-	j := open(t, []ticketing.Rule{rule}, hosttest.Boom, hosttest.HoldAll)
+	rule.Version, rule.Previous, rule.PrevVersion = "v2", domain.DigestOf(hosttest.HoldAll), "v1"
+	j := open(t, []domain.Rule{rule}, hosttest.Boom, hosttest.HoldAll)
 	for range 3 {
 		if o := one(t, j, comment("fine"), nil); o.Version != "v2" || o.FellBack != "" || o.Failure != "" {
 			t.Fatalf("fine: %+v", o)
@@ -34,11 +34,11 @@ func TestTheLastGoodVersionJudgesTheSameItem(t *testing.T) {
 
 func TestBothVersionsFail(t *testing.T) {
 	rule := uploaded("r", hosttest.Boom, "")
-	rule.Previous, rule.PrevVersion, rule.OnFailure = ticketing.DigestOf(hosttest.BadVerdict), "v0", ticketing.FailReject
-	j := open(t, []ticketing.Rule{rule}, hosttest.Boom, hosttest.BadVerdict)
+	rule.Previous, rule.PrevVersion, rule.OnFailure = domain.DigestOf(hosttest.BadVerdict), "v0", domain.FailReject
+	j := open(t, []domain.Rule{rule}, hosttest.Boom, hosttest.BadVerdict)
 	o := one(t, j, comment("f000000000000000 boom"), nil)
 	if o.Version != "v0" || o.Failure != "bad output: unknown status" || o.FellBack != "trap: unreachable" ||
-		o.Action != ticketing.ActionReject {
+		o.Action != domain.ActionReject {
 		t.Errorf("%+v", o)
 	}
 }
@@ -46,8 +46,8 @@ func TestBothVersionsFail(t *testing.T) {
 // What the failed version wrote is gone before the last good one runs.
 func TestTheLastGoodVersionSeesNoWritesOfTheFailedOne(t *testing.T) {
 	rule := uploaded("r", hosttest.Ask, "")
-	rule.Previous = ticketing.DigestOf(hosttest.Probe)
-	j := open(t, []ticketing.Rule{rule}, hosttest.Ask, hosttest.Probe)
+	rule.Previous = domain.DigestOf(hosttest.Probe)
+	j := open(t, []domain.Rule{rule}, hosttest.Ask, hosttest.Probe)
 	state := memstate.New()
 	if o := one(t, j, titled("put then trap", "x"), state); o.FellBack == "" || o.Failure != "" || state.Len() != 0 {
 		t.Errorf("%+v, %d values", o, state.Len())
@@ -57,8 +57,8 @@ func TestTheLastGoodVersionSeesNoWritesOfTheFailedOne(t *testing.T) {
 // A version before that may not judge is not asked, whatever the active one fails on.
 func TestABarredVersionIsNoFallback(t *testing.T) {
 	rule := uploaded("r", hosttest.Trap, "")
-	rule.Previous, rule.Barred = ticketing.DigestOf(hosttest.HoldAll), true
-	if o := one(t, open(t, []ticketing.Rule{rule}, hosttest.Trap, hosttest.HoldAll), comment("x"), nil); o.Failure != "trap: unreachable" || o.FellBack != "" {
+	rule.Previous, rule.Barred = domain.DigestOf(hosttest.HoldAll), true
+	if o := one(t, open(t, []domain.Rule{rule}, hosttest.Trap, hosttest.HoldAll), comment("x"), nil); o.Failure != "trap: unreachable" || o.FellBack != "" {
 		t.Errorf("%+v", o)
 	}
 }
@@ -66,8 +66,8 @@ func TestABarredVersionIsNoFallback(t *testing.T) {
 // A last good version that cannot be loaded any more is no reason not to judge.
 func TestTheLastGoodVersionIsGone(t *testing.T) {
 	rule := uploaded("r", hosttest.Trap, "")
-	rule.Previous = ticketing.Digest{1}
-	if o := one(t, open(t, []ticketing.Rule{rule}, hosttest.Trap), comment("x"), nil); o.Failure != "trap: unreachable" ||
+	rule.Previous = domain.Digest{1}
+	if o := one(t, open(t, []domain.Rule{rule}, hosttest.Trap), comment("x"), nil); o.Failure != "trap: unreachable" ||
 		o.FellBack != "" {
 		t.Errorf("%+v", o)
 	}
@@ -77,11 +77,11 @@ func TestTheLastGoodVersionIsGone(t *testing.T) {
 func TestCanary(t *testing.T) {
 	rule := uploaded("r", hosttest.ApproveAll, "")
 	rule.Canary = candidate(hosttest.Boom, 3_000)
-	j := open(t, []ticketing.Rule{rule}, hosttest.ApproveAll, hosttest.Boom)
+	j := open(t, []domain.Rule{rule}, hosttest.ApproveAll, hosttest.Boom)
 	chosen := 0
 	for n := range 1_000 {
 		item := comment("fine")
-		item.Author.ID = ticketing.NewID(ticketing.Slot(n), noon, uint64(n))
+		item.Author.ID = domain.NewID(domain.Slot(n), noon, uint64(n))
 		for range 2 {
 			o := one(t, j, item, nil)
 			if want := rule.Canary.Chosen("r", item.Author.ID); o.Canary != want || want && o.Version != "v2" ||
@@ -92,7 +92,7 @@ func TestCanary(t *testing.T) {
 				chosen++
 				item.Text = "boom"
 				if o := one(t, j, item, nil); o.Canary || o.Version != "v1" || o.FellBack == "" ||
-					o.Action != ticketing.ActionAllow {
+					o.Action != domain.ActionAllow {
 					t.Fatalf("a canary fails: %+v", o)
 				}
 				item.Text = "fine"
@@ -109,7 +109,7 @@ func TestShadow(t *testing.T) {
 	rule := uploaded("r", hosttest.Ask, "")
 	rule.Shadow = candidate(hosttest.Ask, 0)
 	rule.Shadow.Config = []byte(`{"x": 1}`)
-	j := open(t, []ticketing.Rule{uploaded("first", hosttest.HoldAll, ""), rule}, hosttest.Ask, hosttest.HoldAll)
+	j := open(t, []domain.Rule{uploaded("first", hosttest.HoldAll, ""), rule}, hosttest.Ask, hosttest.HoldAll)
 	state := memstate.New()
 	for n := uint32(1); n <= 3; n++ {
 		got := j.Judge(titled("count", "x"), state)
@@ -122,9 +122,9 @@ func TestShadow(t *testing.T) {
 		t.Errorf("%d counters", state.Len())
 	}
 	rule.Shadow = candidate(hosttest.Trap, 0)
-	got := open(t, []ticketing.Rule{rule}, hosttest.Ask, hosttest.Trap).Judge(titled("count", "x"), state)
+	got := open(t, []domain.Rule{rule}, hosttest.Ask, hosttest.Trap).Judge(titled("count", "x"), state)
 	if got.Outcomes[0].Failure != "" || got.Shadows[0].Failure != "trap: unreachable" ||
-		got.Shadows[0].Actual != ticketing.ActionNone {
+		got.Shadows[0].Actual != domain.ActionNone {
 		t.Errorf("%+v", got)
 	}
 }
@@ -132,11 +132,11 @@ func TestShadow(t *testing.T) {
 // A new rule's shadow is compared with what all other rules came to, wherever it stands among them, and its memory
 // stays: a rule that counts would find nothing otherwise. Nothing of it decides.
 func TestShadowOfANewRule(t *testing.T) {
-	fresh := ticketing.Rule{Name: "new", Shadow: candidate(hosttest.Ask, 0),
-		Previous: ticketing.DigestOf(hosttest.RejectAll)}
-	posts := ticketing.Rule{Name: "posts", Shadow: candidate(hosttest.RejectAll, 0),
-		Scope: []ticketing.ItemKind{ticketing.KindPost}}
-	j := open(t, []ticketing.Rule{fresh, posts, uploaded("first", hosttest.HoldAll, "")}, hosttest.Ask, hosttest.HoldAll,
+	fresh := domain.Rule{Name: "new", Shadow: candidate(hosttest.Ask, 0),
+		Previous: domain.DigestOf(hosttest.RejectAll)}
+	posts := domain.Rule{Name: "posts", Shadow: candidate(hosttest.RejectAll, 0),
+		Scope: []domain.ItemKind{domain.KindPost}}
+	j := open(t, []domain.Rule{fresh, posts, uploaded("first", hosttest.HoldAll, "")}, hosttest.Ask, hosttest.HoldAll,
 		hosttest.RejectAll)
 	state := memstate.New()
 	for n := uint32(1); n <= 3; n++ {
@@ -145,8 +145,8 @@ func TestShadowOfANewRule(t *testing.T) {
 			t.Fatalf("item %d: %+v", n, got)
 		}
 		s := got.Shadows[0]
-		if s.Rule != "new" || s.Version != "v2" || s.Code != n || !s.Alone || s.Actual != ticketing.ActionHold ||
-			s.Would() != ticketing.ActionHold {
+		if s.Rule != "new" || s.Version != "v2" || s.Code != n || !s.Alone || s.Actual != domain.ActionHold ||
+			s.Would() != domain.ActionHold {
 			t.Errorf("item %d: %+v", n, s)
 		}
 	}
@@ -154,10 +154,10 @@ func TestShadowOfANewRule(t *testing.T) {
 		t.Errorf("%d counters", state.Len())
 	}
 	post := comment("x")
-	post.Kind = ticketing.KindPost
-	got := open(t, []ticketing.Rule{posts}, hosttest.RejectAll).Judge(post, state)
-	if len(got.Outcomes) != 0 || len(got.Shadows) != 1 || got.Shadows[0].Actual != ticketing.ActionNone ||
-		got.Shadows[0].Would() != ticketing.ActionReject {
+	post.Kind = domain.KindPost
+	got := open(t, []domain.Rule{posts}, hosttest.RejectAll).Judge(post, state)
+	if len(got.Outcomes) != 0 || len(got.Shadows) != 1 || got.Shadows[0].Actual != domain.ActionNone ||
+		got.Shadows[0].Would() != domain.ActionReject {
 		t.Errorf("%+v", got)
 	}
 }
@@ -165,10 +165,10 @@ func TestShadowOfANewRule(t *testing.T) {
 // A rule in quarantine without a good version decides by its policy. Its module is not even loaded.
 func TestSuspendedRule(t *testing.T) {
 	rule := uploaded("r", hosttest.ApproveAll, "")
-	rule.SuspendedUntil, rule.OnFailure = noon, ticketing.FailReject
+	rule.SuspendedUntil, rule.OnFailure = noon, domain.FailReject
 	h := newHost(t)
 	o := one(t, openIn(t, h, ruleSet(1, rule)), comment("x"), nil)
-	if o.Failure != "quarantined" || o.Action != ticketing.ActionReject || o.Digest != rule.Active || h.Loaded() != 0 {
+	if o.Failure != "quarantined" || o.Action != domain.ActionReject || o.Digest != rule.Active || h.Loaded() != 0 {
 		t.Errorf("%+v, %d versions loaded", o, h.Loaded())
 	}
 }
@@ -176,13 +176,13 @@ func TestSuspendedRule(t *testing.T) {
 // A tripped collects what breakers say, on a clock that the test moves.
 type tripped struct {
 	mu    sync.Mutex
-	trips []ticketing.RuleTrip
+	trips []domain.RuleTrip
 	now   time.Time
 }
 
 func (r *tripped) options() host.Options {
 	r.now = noon
-	return host.Options{Now: func() time.Time { return r.now }, Tripped: func(trip ticketing.RuleTrip) {
+	return host.Options{Now: func() time.Time { return r.now }, Tripped: func(trip domain.RuleTrip) {
 		r.mu.Lock()
 		defer r.mu.Unlock()
 		r.trips = append(r.trips, trip)
@@ -204,8 +204,8 @@ func TestBreaker(t *testing.T) {
 	}
 	r.now = noon.Add(62 * time.Second)
 	one(t, j, by(4, "boom"), nil)
-	want := ticketing.RuleTrip{Rule: "r", Digest: ticketing.DigestOf(hosttest.Boom), Cause: "trap: unreachable",
-		Role: "active", Config: ticketing.DigestOf(nil)}
+	want := domain.RuleTrip{Rule: "r", Digest: domain.DigestOf(hosttest.Boom), Cause: "trap: unreachable",
+		Role: "active", Config: domain.DigestOf(nil)}
 	if len(r.trips) != 1 || r.trips[0] != want {
 		t.Fatalf("%+v", r.trips)
 	}
@@ -293,7 +293,7 @@ func TestBreakerCountsShares(t *testing.T) {
 func TestBreakersByRole(t *testing.T) {
 	var r tripped
 	rule := uploaded("r", hosttest.ApproveAll, "")
-	rule.Shadow, rule.Canary = candidate(hosttest.Trap, 0), candidate(hosttest.Boom, ticketing.CanaryShares)
+	rule.Shadow, rule.Canary = candidate(hosttest.Trap, 0), candidate(hosttest.Boom, domain.CanaryShares)
 	h := hostWith(t, r.options(), hosttest.ApproveAll, hosttest.Trap, hosttest.Boom, hosttest.Probe)
 	j := openIn(t, h, ruleSet(1, rule))
 	for n := range 5 {
@@ -362,7 +362,7 @@ func TestTry(t *testing.T) {
 	if kept := h.Logs("probe", 10); len(kept) != 0 {
 		t.Errorf("%d lines of a trial are kept", len(kept))
 	}
-	if _, _, err = h.Try(t.Context(), uploaded("gone", hosttest.Trap, ""), comment("x")); ticketing.KindOf(err) != ticketing.Invalid {
+	if _, _, err = h.Try(t.Context(), uploaded("gone", hosttest.Trap, ""), comment("x")); domain.KindOf(err) != domain.Invalid {
 		t.Error(err)
 	}
 	if len(h.Usage()) != 0 || h.Loaded() != 0 {

@@ -3,7 +3,7 @@ package host
 import (
 	"time"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/plugins/abi"
 	"ticketing/plugins/meter"
 )
@@ -14,16 +14,16 @@ const (
 )
 
 // usual returns the limits of a rule that nobody sets any for, and most what can be asked for.
-func usual() ticketing.RuleLimits {
-	return ticketing.RuleLimits{
+func usual() domain.RuleLimits {
+	return domain.RuleLimits{
 		Fuel: 10_000_000, MemoryPages: 16 << 20 / pageSize, WallMicros: 20_000, HostCalls: abi.MaxHostCalls, CallDepth: 512,
 		KVBytes: abi.MaxKey + abi.MaxValue, InitFuel: 100_000_000, InitMicros: 2_000_000, LogBytes: abi.MaxLog,
 		OutputBytes: 64 << 10,
 	}
 }
 
-func most() ticketing.RuleLimits {
-	return ticketing.RuleLimits{
+func most() domain.RuleLimits {
+	return domain.RuleLimits{
 		Fuel: 200_000_000, MemoryPages: 64 << 20 / pageSize, WallMicros: 500_000, HostCalls: 10 * abi.MaxHostCalls,
 		CallDepth: callDepth, KVBytes: abi.MaxKey + abi.MaxValue, InitFuel: 1_000_000_000, InitMicros: 10_000_000,
 		LogBytes: 64 << 10, OutputBytes: 1 << 20,
@@ -31,7 +31,7 @@ func most() ticketing.RuleLimits {
 }
 
 // or fills what is zero in a with what b says.
-func or(a, b ticketing.RuleLimits) ticketing.RuleLimits {
+func or(a, b domain.RuleLimits) domain.RuleLimits {
 	fill(&a.Fuel, b.Fuel)
 	fill(&a.MemoryPages, b.MemoryPages)
 	fill(&a.WallMicros, b.WallMicros)
@@ -51,13 +51,13 @@ func fill[N uint32 | uint64](n *N, with N) {
 	}
 }
 
-// Limits implements ticketing.RuleConsole.
-func (h *Host) Limits() (usual, most ticketing.RuleLimits) { return h.opts.Usual, h.opts.Most }
+// Limits implements domain.RuleConsole.
+func (h *Host) Limits() (usual, most domain.RuleLimits) { return h.opts.Usual, h.opts.Most }
 
-// Effective implements ticketing.RuleConsole. It is the least of what the rule allows, which for what its operator does
+// Effective implements domain.RuleConsole. It is the least of what the rule allows, which for what its operator does
 // not name is the server's usual limit, what the manifest names, and the server's most. A manifest alone gets more than
 // usual of nothing but memory, without which the runtimes of some languages do not start.
-func (h *Host) Effective(rule ticketing.Rule, m ticketing.Manifest) ticketing.RuleLimits {
+func (h *Host) Effective(rule domain.Rule, m domain.Manifest) domain.RuleLimits {
 	allowed := or(rule.Limits, h.opts.Usual)
 	if rule.Limits.MemoryPages == 0 && m.Limits.MemoryPages > 0 {
 		allowed.MemoryPages = h.opts.Most.MemoryPages
@@ -68,18 +68,18 @@ func (h *Host) Effective(rule ticketing.Rule, m ticketing.Manifest) ticketing.Ru
 }
 
 // set is what an operator has set of a rule's limits, nil if nothing.
-func set(l ticketing.RuleLimits) *ticketing.RuleLimits {
-	if l == (ticketing.RuleLimits{}) {
+func set(l domain.RuleLimits) *domain.RuleLimits {
+	if l == (domain.RuleLimits{}) {
 		return nil
 	}
 	return &l
 }
 
-func wall(l *ticketing.RuleLimits) time.Duration {
+func wall(l *domain.RuleLimits) time.Duration {
 	return time.Duration(l.WallMicros) * time.Microsecond
 }
 
-func initTime(l *ticketing.RuleLimits) time.Duration {
+func initTime(l *domain.RuleLimits) time.Duration {
 	return time.Duration(l.InitMicros) * time.Microsecond
 }
 
@@ -87,7 +87,7 @@ func initTime(l *ticketing.RuleLimits) time.Duration {
 // cluster use the same modules, also where one of them takes only smaller ones as uploads.
 func admission() meter.Limits {
 	l := meter.DefaultLimits()
-	l.ModuleBytes, l.CallDepth = ticketing.MaxModule, callDepth
+	l.ModuleBytes, l.CallDepth = domain.MaxModule, callDepth
 	l.MemoryPages = int(most().MemoryPages)
 	return l
 }

@@ -8,14 +8,14 @@ import (
 	"sync"
 	"time"
 
-	"ticketing"
+	"ticketing/domain"
 )
 
 // Bounds of what is kept of the lines that rules log.
 const (
 	keepLines   = 200     // of each rule
 	keepText    = 1 << 10 // bytes of a line
-	keepRules   = 2 * ticketing.MaxRules
+	keepRules   = 2 * domain.MaxRules
 	linesSecond = 100 // of one judge's rule
 )
 
@@ -30,13 +30,13 @@ type logs struct {
 
 // A ring holds the newest lines of one rule.
 type ring struct {
-	lines []ticketing.RuleLog
+	lines []domain.RuleLog
 	next  int // where the next line goes, once there are keepLines
 }
 
 func newLogs(log *slog.Logger) *logs { return &logs{log: log, rules: map[string]*ring{}} }
 
-func (l *logs) add(line ticketing.RuleLog) {
+func (l *logs) add(line domain.RuleLog) {
 	if l.log.Enabled(context.Background(), slog.LevelDebug) {
 		l.log.Debug("rule", "rule", line.Rule, "version", line.Version, "level", line.Level, "item", line.Item,
 			"line", line.Text)
@@ -72,19 +72,19 @@ func (l *logs) dropOldest() {
 }
 
 // last returns the newest lines of a rule, oldest first.
-func (l *logs) last(rule string, limit int) []ticketing.RuleLog {
+func (l *logs) last(rule string, limit int) []domain.RuleLog {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	r := l.rules[rule]
 	if r == nil {
 		return nil
 	}
-	all := append(append([]ticketing.RuleLog{}, r.lines[r.next:]...), r.lines[:r.next]...)
+	all := append(append([]domain.RuleLog{}, r.lines[r.next:]...), r.lines[:r.next]...)
 	return all[max(0, len(all)-max(limit, 0)):]
 }
 
-// Logs implements ticketing.RuleConsole.
-func (h *Host) Logs(rule string, limit int) []ticketing.RuleLog { return h.logs.last(rule, limit) }
+// Logs implements domain.RuleConsole.
+func (h *Host) Logs(rule string, limit int) []domain.RuleLog { return h.logs.last(rule, limit) }
 
 // A rate bounds how many lines an instance logs per second.
 type rate struct {
@@ -130,7 +130,7 @@ func (c *call) say(level uint32, text []byte) {
 	if c.logged += uint32(len(text)); c.logged > c.limits.LogBytes || !c.rate.allows(c.clock()) {
 		return
 	}
-	l := ticketing.RuleLog{
+	l := domain.RuleLog{
 		At: c.host.opts.Now().UTC().Truncate(time.Millisecond), Node: c.host.opts.Node,
 		Rule: c.rule, Version: c.version, Level: levelNames[min(level, 3)],
 		Text: strings.ToValidUTF8(string(text[:min(len(text), keepText)]), "\uFFFD"),

@@ -5,7 +5,7 @@ import (
 	"context"
 	"encoding/json"
 
-	"ticketing"
+	"ticketing/domain"
 )
 
 // longName begins what a configuration has in the place of a long list: its digest, by which it is stored beside the
@@ -14,18 +14,18 @@ const longName = `"sha256:`
 
 // withLists returns a configuration with the entries of the long lists that it names.
 func (h *Host) withLists(ctx context.Context, config []byte) ([]byte, error) {
-	return replaceLists(config, func(d ticketing.Digest) (any, error) {
+	return replaceLists(config, func(d domain.Digest) (any, error) {
 		text, err := h.fetch(ctx, d)
 		if err != nil {
 			return nil, err
 		}
-		return ticketing.ListEntries(text), nil
+		return domain.ListEntries(text), nil
 	})
 }
 
 // LongLists returns the long lists that a configuration names, each as often as it does.
-func LongLists(config []byte) (all []ticketing.Digest) {
-	_, _ = replaceLists(config, func(d ticketing.Digest) (any, error) { // what is wrong is said when it is loaded
+func LongLists(config []byte) (all []domain.Digest) {
+	_, _ = replaceLists(config, func(d domain.Digest) (any, error) { // what is wrong is said when it is loaded
 		all = append(all, d)
 		return nil, nil
 	})
@@ -34,7 +34,7 @@ func LongLists(config []byte) (all []ticketing.Digest) {
 
 // withoutLists returns a configuration with empty lists where it names long ones, which is what a schema has to know.
 func withoutLists(config []byte) []byte {
-	short, err := replaceLists(config, func(ticketing.Digest) (any, error) { return []string{}, nil })
+	short, err := replaceLists(config, func(domain.Digest) (any, error) { return []string{}, nil })
 	if err != nil {
 		return config
 	}
@@ -42,7 +42,7 @@ func withoutLists(config []byte) []byte {
 }
 
 // replaceLists replaces the names of long lists in the member match. A configuration that is wrong stays as it is.
-func replaceLists(config []byte, entries func(ticketing.Digest) (any, error)) ([]byte, error) {
+func replaceLists(config []byte, entries func(domain.Digest) (any, error)) ([]byte, error) {
 	var members map[string]json.RawMessage
 	var match []json.RawMessage
 	if !bytes.Contains(config, []byte(longName)) || json.Unmarshal(config, &members) != nil ||
@@ -55,7 +55,7 @@ func replaceLists(config []byte, entries func(ticketing.Digest) (any, error)) ([
 			continue
 		}
 		for _, kind := range []string{"words", "domains"} {
-			var d ticketing.Digest
+			var d domain.Digest
 			if !bytes.HasPrefix(set[kind], []byte(longName)) || json.Unmarshal(set[kind], &d) != nil {
 				continue
 			}

@@ -5,10 +5,10 @@ import (
 	"strings"
 	"testing"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/plugins/abi"
-	"ticketing/plugins/host/hosttest"
 	"ticketing/plugins/memstate"
+	"ticketing/test/testutil/hosttest"
 )
 
 // manifested returns the guest "ask" with a manifest that has all fields and capabilities but what the test changes.
@@ -76,7 +76,7 @@ func TestCheckRefusesWhatTheManifestDoesNotName(t *testing.T) {
 // A rule sees the fields that its manifest names, and no other way leads to the rest.
 func TestFieldsAreGranted(t *testing.T) {
 	module := manifested(t, func(m map[string]any) { m["fields"] = []string{"title", "text", "author"} })
-	j := open(t, []ticketing.Rule{uploaded("ask", module, `{"match": [["ann"]]}`)}, module)
+	j := open(t, []domain.Rule{uploaded("ask", module, `{"match": [["ann"]]}`)}, module)
 	for title, want := range map[string]int32{
 		"name": int32(abi.Denied), "name in the frame": 0, "match the name": int32(abi.Denied),
 		"hash the name":  int32(abi.Denied),
@@ -89,7 +89,7 @@ func TestFieldsAreGranted(t *testing.T) {
 		}
 	}
 	all := manifested(t, func(map[string]any) {})
-	j = open(t, []ticketing.Rule{uploaded("ask", all, "")}, all)
+	j = open(t, []domain.Rule{uploaded("ask", all, "")}, all)
 	for title, want := range map[string]uint32{"name": 3, "name in the frame": 3} {
 		if o := one(t, j, titled(title, "x"), nil); o.Code != want {
 			t.Errorf("%s: %+v, want code %d", title, o, want)
@@ -107,7 +107,7 @@ func TestTimeIsGranted(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		j := open(t, []ticketing.Rule{uploaded("r", module, "")}, module)
+		j := open(t, []domain.Rule{uploaded("r", module, "")}, module)
 		o := one(t, j, item, nil)
 		if zero := o.Code == 0; o.Failure != "" || zero != (want == 1) || !zero && o.Code != uint32(item.At.UnixMilli()) {
 			t.Errorf("%s: %+v", name, o)
@@ -147,24 +147,24 @@ func TestConfigSchema(t *testing.T) {
 
 func TestEffectiveLimits(t *testing.T) {
 	h := newHost(t)
-	rule := ticketing.Rule{Limits: ticketing.RuleLimits{Fuel: 5_000, HostCalls: 7}}
-	m := ticketing.Manifest{Limits: ticketing.RuleLimits{Fuel: 9_000, MemoryPages: 512, HostCalls: 3, LogBytes: 1 << 30,
+	rule := domain.Rule{Limits: domain.RuleLimits{Fuel: 5_000, HostCalls: 7}}
+	m := domain.Manifest{Limits: domain.RuleLimits{Fuel: 9_000, MemoryPages: 512, HostCalls: 3, LogBytes: 1 << 30,
 		CallDepth: 1 << 30}}
 	l := h.Effective(rule, m)
 	if l.Fuel != 5_000 || l.HostCalls != 3 || l.MemoryPages != 512 || l.LogBytes != 4<<10 || l.CallDepth != 512 ||
 		l.InitFuel != 100_000_000 {
 		t.Errorf("%+v", l)
 	}
-	greedy := ticketing.Manifest{Limits: ticketing.RuleLimits{Fuel: 1 << 40, WallMicros: 1 << 30, HostCalls: 1 << 20,
+	greedy := domain.Manifest{Limits: domain.RuleLimits{Fuel: 1 << 40, WallMicros: 1 << 30, HostCalls: 1 << 20,
 		InitFuel: 1 << 40}}
-	if l, usual := h.Effective(ticketing.Rule{}, greedy), h.Effective(ticketing.Rule{}, ticketing.Manifest{}); l != usual {
+	if l, usual := h.Effective(domain.Rule{}, greedy), h.Effective(domain.Rule{}, domain.Manifest{}); l != usual {
 		t.Errorf("a manifest alone gets %+v", l)
 	}
-	rule.Limits = ticketing.RuleLimits{Fuel: 100_000_000}
+	rule.Limits = domain.RuleLimits{Fuel: 100_000_000}
 	if l := h.Effective(rule, greedy); l.Fuel != 100_000_000 {
 		t.Errorf("an operator gives %+v", l)
 	}
-	if l := h.Effective(ticketing.Rule{}, ticketing.Manifest{}); l.Fuel != 10_000_000 || l.MemoryPages != 256 ||
+	if l := h.Effective(domain.Rule{}, domain.Manifest{}); l.Fuel != 10_000_000 || l.MemoryPages != 256 ||
 		l.CallDepth != 512 || l.KVBytes != 4_160 {
 		t.Errorf("%+v", l)
 	}
@@ -175,38 +175,38 @@ func TestLimitsHold(t *testing.T) {
 	for _, tc := range []struct {
 		title   string
 		module  []byte
-		limits  ticketing.RuleLimits
+		limits  domain.RuleLimits
 		failure string
 	}{
-		{"now", hosttest.Ask, ticketing.RuleLimits{Fuel: 100}, "fuel"},
-		{"calls", hosttest.Probe, ticketing.RuleLimits{HostCalls: 999}, "too many host calls"},
-		{"calls", hosttest.Probe, ticketing.RuleLimits{HostCalls: 1000}, ""},
-		{"most labels", hosttest.Probe, ticketing.RuleLimits{OutputBytes: 2_000}, "bad output: too much"},
-		{"most labels", hosttest.Probe, ticketing.RuleLimits{OutputBytes: 2_048}, ""},
-		{"x", hosttest.Recurse, ticketing.RuleLimits{CallDepth: 5}, "call depth"},
-		{"x", hosttest.Hog, ticketing.RuleLimits{MemoryPages: 20}, "memory"},
-		{"x", hosttest.Hog, ticketing.RuleLimits{}, "memory"},
-		{"put most", hosttest.Ask, ticketing.RuleLimits{}, ""},
+		{"now", hosttest.Ask, domain.RuleLimits{Fuel: 100}, "fuel"},
+		{"calls", hosttest.Probe, domain.RuleLimits{HostCalls: 999}, "too many host calls"},
+		{"calls", hosttest.Probe, domain.RuleLimits{HostCalls: 1000}, ""},
+		{"most labels", hosttest.Probe, domain.RuleLimits{OutputBytes: 2_000}, "bad output: too much"},
+		{"most labels", hosttest.Probe, domain.RuleLimits{OutputBytes: 2_048}, ""},
+		{"x", hosttest.Recurse, domain.RuleLimits{CallDepth: 5}, "call depth"},
+		{"x", hosttest.Hog, domain.RuleLimits{MemoryPages: 20}, "memory"},
+		{"x", hosttest.Hog, domain.RuleLimits{}, "memory"},
+		{"put most", hosttest.Ask, domain.RuleLimits{}, ""},
 	} {
 		rule := uploaded("r", tc.module, "")
 		rule.Limits = tc.limits
-		j := open(t, []ticketing.Rule{rule}, tc.module)
+		j := open(t, []domain.Rule{rule}, tc.module)
 		for range 2 {
 			if o := one(t, j, titled(tc.title, "x"), memstate.New()); o.Failure != tc.failure ||
-				tc.failure != "" && o.Action != ticketing.ActionHold {
+				tc.failure != "" && o.Action != domain.ActionHold {
 				t.Errorf("%s under %+v: %+v, want %q", tc.title, tc.limits, o, tc.failure)
 			}
 		}
 	}
 	rule := uploaded("r", hosttest.Ask, "")
 	rule.Limits.KVBytes = 10
-	j := open(t, []ticketing.Rule{rule}, hosttest.Ask)
+	j := open(t, []domain.Rule{rule}, hosttest.Ask)
 	for text, want := range map[string]int32{"123456789": 0, "1234567890": int32(abi.TooBig)} {
 		if o := one(t, j, titled("put", text), memstate.New()); int32(o.Code) != want {
 			t.Errorf("%s: %+v", text, o)
 		}
 	}
-	rule.Limits = ticketing.RuleLimits{MemoryPages: 1}
+	rule.Limits = domain.RuleLimits{MemoryPages: 1}
 	refused(t, newHost(t, hosttest.Ask).Prepare(t.Context(), ruleSet(1, rule)), "KiB of memory")
 }
 
@@ -214,7 +214,7 @@ func TestLimitsHold(t *testing.T) {
 func TestDepthStartsAnew(t *testing.T) {
 	rule := uploaded("boom", hosttest.Boom, "")
 	rule.Limits.CallDepth = 8
-	j := open(t, []ticketing.Rule{rule}, hosttest.Boom)
+	j := open(t, []domain.Rule{rule}, hosttest.Boom)
 	for range 20 {
 		if o := one(t, j, comment("fine"), nil); o.Failure != "" {
 			t.Fatalf("%+v", o)
@@ -227,7 +227,7 @@ func TestDepthStartsAnew(t *testing.T) {
 func TestFuelIsEqual(t *testing.T) {
 	var fuel []uint64
 	for range 2 {
-		j := open(t, []ticketing.Rule{uploaded("probe", hosttest.Probe, searching)}, hosttest.Probe)
+		j := open(t, []domain.Rule{uploaded("probe", hosttest.Probe, searching)}, hosttest.Probe)
 		for range 3 {
 			fuel = append(fuel, one(t, j, titled("match 0", strings.Repeat("some text ", 50)), memstate.New()).Fuel)
 		}

@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"slices"
 
-	"ticketing/internal/words"
+	"ticketing/internal/text/words"
 	"ticketing/plugins/abi"
 )
 

@@ -1,8 +1,8 @@
 package host
 
 import (
-	"ticketing"
-	"ticketing/internal/words"
+	"ticketing/domain"
+	"ticketing/internal/text/words"
 	"ticketing/plugins/abi"
 )
 
@@ -48,7 +48,7 @@ func (v *view) hitsAny(scanner, i int, f *abi.Field, base, n int32) bool {
 }
 
 // rest is the outcome of a rule that has not been asked. Only the rule for which the search was made reads the clock.
-func (c *contender) rest(j *judge, units int, o *ticketing.RuleOutcome) {
+func (c *contender) rest(j *judge, units int, o *domain.RuleOutcome) {
 	*o = c.outcome
 	o.Fuel = min(uint64(units), c.call.limits.Fuel)
 	began := j.now

@@ -5,10 +5,10 @@ import (
 	"fmt"
 	"testing"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/plugins/abi"
 	"ticketing/plugins/host"
-	"ticketing/plugins/host/hosttest"
+	"ticketing/test/testutil/hosttest"
 )
 
 // waking returns a guest with a manifest by which it is asked only about items with one of its
@@ -32,7 +32,7 @@ func waking(t testing.TB, module []byte, fields ...string) []byte {
 // those, whatever words the rules beside it have.
 func TestWakesByItsWords(t *testing.T) {
 	trap := waking(t, hosttest.Trap, "text")
-	var rules []ticketing.Rule
+	var rules []domain.Rule
 	for n := range 5 {
 		rules = append(rules, uploaded(fmt.Sprint("r", n), trap,
 			fmt.Sprintf(`{"match": [["one%d", "both"], ["two%d"]]}`, n, n)))
@@ -56,7 +56,7 @@ func TestWakesByItsWords(t *testing.T) {
 				t.Errorf("%q %q: rule %d asked: %v", tc.title, tc.text, i, asked)
 			}
 			if o.Failure == "" && (o.Abstain || o.Action != 0 || o.Fuel != uint64(2*len(tc.text)) ||
-				o.Digest != ticketing.DigestOf(trap)) {
+				o.Digest != domain.DigestOf(trap)) {
 				t.Errorf("%q: rule %d was not asked: %+v", tc.text, i, o)
 			}
 			if r, err := h.Replay(t.Context(), item, o, rules[i].Config, nil); err != nil || !r.Same || r.Note != "" {
@@ -70,7 +70,7 @@ func TestWakesByItsWords(t *testing.T) {
 // about items that have one.
 func TestWakingChangesNothing(t *testing.T) {
 	module := waking(t, hosttest.Words, "text")
-	j := open(t, []ticketing.Rule{uploaded("all", hosttest.Words, `{"match": [["word"]]}`),
+	j := open(t, []domain.Rule{uploaded("all", hosttest.Words, `{"match": [["word"]]}`),
 		uploaded("some", module, `{"match": [["word"]]}`)}, hosttest.Words, module)
 	for _, text := range []string{"no such thing", "a word", "ä wörd, ä word"} {
 		o := j.Judge(comment(text), nil).Outcomes
@@ -78,11 +78,11 @@ func TestWakingChangesNothing(t *testing.T) {
 		if a.Action != b.Action || a.Score != b.Score || a.Code != b.Code || a.Failure != "" || b.Failure != "" {
 			t.Errorf("%q: %+v and %+v", text, a, b)
 		}
-		if a.Action != ticketing.ActionNone && a.Fuel != b.Fuel {
+		if a.Action != domain.ActionNone && a.Fuel != b.Fuel {
 			t.Errorf("%q: %d and %d units", text, a.Fuel, b.Fuel)
 		}
 	}
-	u := ticketing.RuleLimits{Fuel: 10}
+	u := domain.RuleLimits{Fuel: 10}
 	h := host.New(hosttest.NewSource(module), host.Options{Usual: u})
 	defer h.Close()
 	j = openIn(t, h, ruleSet(1, uploaded("some", module, `{"match": [["word"]]}`)))

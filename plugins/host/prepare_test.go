@@ -5,15 +5,15 @@ import (
 	"sync"
 	"testing"
 
-	"ticketing"
-	"ticketing/plugins/host/hosttest"
+	"ticketing/domain"
 	"ticketing/plugins/memstate"
+	"ticketing/test/testutil/hosttest"
 )
 
 // refused fails the test unless err is Invalid and says everything that it should.
 func refused(t *testing.T, err error, says ...string) {
 	t.Helper()
-	if ticketing.KindOf(err) != ticketing.Invalid {
+	if domain.KindOf(err) != domain.Invalid {
 		t.Errorf("got %v, want an Invalid error", err)
 		return
 	}
@@ -28,7 +28,7 @@ func TestPrepareRefuses(t *testing.T) {
 	h := newHost(t, hosttest.Picky, hosttest.Empty, hosttest.Probe, []byte("no module"))
 	for _, tc := range []struct {
 		name string
-		rule ticketing.Rule
+		rule domain.Rule
 		says string
 	}{
 		{"refused config", uploaded("picky", hosttest.Picky, `{"accept": 0}`),
@@ -49,7 +49,7 @@ func TestPrepareRefuses(t *testing.T) {
 		{"large expressions", uploaded("r", hosttest.Empty, `{"regex": [["((a{30}){30}){30}"]]}`), "regex"},
 		{"large config", uploaded("r", hosttest.Empty, `{"x": "`+strings.Repeat("x", 70_000)+`"}`),
 			"larger than the module's input buffer"},
-		{"too large config", uploaded("r", hosttest.Empty, `{"x": "`+strings.Repeat("x", ticketing.MaxRuleConfig)+`"}`),
+		{"too large config", uploaded("r", hosttest.Empty, `{"x": "`+strings.Repeat("x", domain.MaxRuleConfig)+`"}`),
 			"more than"},
 	} {
 		t.Run(tc.name, func(t *testing.T) {
@@ -62,7 +62,7 @@ func TestPrepareRefuses(t *testing.T) {
 	if err := h.Prepare(t.Context(), ruleSet(1, uploaded("picky", hosttest.Picky, `{"accept": 1}`))); err != nil {
 		t.Error(err)
 	}
-	refused(t, h.Prepare(t.Context(), ruleSet(1, make([]ticketing.Rule, ticketing.MaxRules+1)...)), "at most 32 rules")
+	refused(t, h.Prepare(t.Context(), ruleSet(1, make([]domain.Rule, domain.MaxRules+1)...)), "at most 32 rules")
 }
 
 func TestGenerationsSideBySide(t *testing.T) {
@@ -70,15 +70,15 @@ func TestGenerationsSideBySide(t *testing.T) {
 	old := openIn(t, h, ruleSet(1, uploaded("r", hosttest.HoldAll, "")))
 	young := openIn(t, h, ruleSet(2, uploaded("r", hosttest.RejectAll, "")))
 	for range 3 {
-		if o := one(t, old, comment("x"), nil); o.Action != ticketing.ActionHold {
+		if o := one(t, old, comment("x"), nil); o.Action != domain.ActionHold {
 			t.Errorf("old: %+v", o)
 		}
-		if o := one(t, young, comment("x"), nil); o.Action != ticketing.ActionReject {
+		if o := one(t, young, comment("x"), nil); o.Action != domain.ActionReject {
 			t.Errorf("young: %+v", o)
 		}
 	}
 	old.Close()
-	if o := one(t, young, comment("x"), nil); o.Action != ticketing.ActionReject {
+	if o := one(t, young, comment("x"), nil); o.Action != domain.ActionReject {
 		t.Errorf("after the old one was closed: %+v", o)
 	}
 }
@@ -119,7 +119,7 @@ func TestVersionsAreFreed(t *testing.T) {
 	loaded(1)
 	h.Close()
 	loaded(0)
-	if err := h.Prepare(t.Context(), first); ticketing.KindOf(err) != ticketing.Unavailable {
+	if err := h.Prepare(t.Context(), first); domain.KindOf(err) != domain.Unavailable {
 		t.Errorf("after Close: %v", err)
 	}
 }

@@ -4,27 +4,27 @@ import (
 	"context"
 	"errors"
 
-	"ticketing"
-	"ticketing/internal/words"
+	"ticketing/domain"
+	"ticketing/internal/text/words"
 )
 
-// Probe implements ticketing.RuleEngine: it is Golden, for those who only want to know what is wrong.
-func (h *Host) Probe(ctx context.Context, d ticketing.Digest) ([]ticketing.GoldenFault, error) {
+// Probe implements domain.RuleEngine: it is Golden, for those who only want to know what is wrong.
+func (h *Host) Probe(ctx context.Context, d domain.Digest) ([]domain.GoldenFault, error) {
 	const op = "host.Probe"
 	wasm, err := h.fetch(ctx, d)
 	if err != nil {
-		return nil, ticketing.Wrap(op, err)
+		return nil, domain.Wrap(op, err)
 	}
 	faults, err := h.probe(ctx, d, wasm, h.wordsVersion())
 	if err == nil && len(faults) == 0 {
 		h.proofs.note(d, h.opts.Now(), nil)
 	}
-	return faults, ticketing.Wrap(op, err)
+	return faults, domain.Wrap(op, err)
 }
 
 // probe returns which golden tests of a module do not pass.
-func (h *Host) probe(ctx context.Context, d ticketing.Digest, wasm []byte,
-	by words.Version) (faults []ticketing.GoldenFault, err error) {
+func (h *Host) probe(ctx context.Context, d domain.Digest, wasm []byte,
+	by words.Version) (faults []domain.GoldenFault, err error) {
 	trials, err := h.golden(ctx, d, wasm, by)
 	if err != nil {
 		return nil, err
@@ -40,7 +40,7 @@ func (h *Host) probe(ctx context.Context, d ticketing.Digest, wasm []byte,
 // starts reports whether an instance starts, apart from its configuration.
 func (h *Host) starts(v *version) error {
 	l := &loadedRule{key: ruleKey{versionKey: v.key}, version: v, sets: &sets{guest: []byte("{}")}}
-	c := newCall(h, v.manifest.Name, v.manifest.Version, l, h.Effective(ticketing.Rule{}, v.manifest))
+	c := newCall(h, v.manifest.Name, v.manifest.Version, l, h.Effective(domain.Rule{}, v.manifest))
 	in, err := l.start(c)
 	if err == nil {
 		in.close()

@@ -6,8 +6,8 @@ import (
 	"strings"
 	"testing"
 
-	"ticketing"
-	"ticketing/plugins/host/hosttest"
+	"ticketing/domain"
+	"ticketing/test/testutil/hosttest"
 )
 
 // A shortContext ends after it was asked so often whether it has.
@@ -28,13 +28,13 @@ func (c *shortContext) Err() error {
 func TestGoldenTestsEnd(t *testing.T) {
 	h := New(hosttest.NewSource(), Options{})
 	t.Cleanup(h.Close)
-	run := func(module []byte, ends int, left uint64) (f *ticketing.GoldenFault, ctx *shortContext, err error) {
-		v, err := h.build(t.Context(), versionKey{digest: ticketing.DigestOf(module)}, module)
+	run := func(module []byte, ends int, left uint64) (f *domain.GoldenFault, ctx *shortContext, err error) {
+		v, err := h.build(t.Context(), versionKey{digest: domain.DigestOf(module)}, module)
 		if err != nil {
 			t.Fatal(err)
 		}
 		defer v.close()
-		v.golden = []ticketing.GoldenCase{{Name: "often", Item: ticketing.GoldenItem{Text: "x", Repeat: 1_000}}}
+		v.golden = []domain.GoldenCase{{Name: "often", Item: domain.GoldenItem{Text: "x", Repeat: 1_000}}}
 		ctx = &shortContext{t.Context(), 0, ends}
 		trials, err := h.trials(ctx, v, h.wordsVersion(), left)
 		if len(trials) > 0 {
@@ -42,14 +42,14 @@ func TestGoldenTestsEnd(t *testing.T) {
 		}
 		return f, ctx, err
 	}
-	if _, ctx, err := run(hosttest.Empty, 10, probeFuel); ticketing.KindOf(err) != ticketing.Unavailable ||
+	if _, ctx, err := run(hosttest.Empty, 10, probeFuel); domain.KindOf(err) != domain.Unavailable ||
 		!errors.Is(err, context.DeadlineExceeded) || ctx.asked != 11 {
 		t.Errorf("out of time: asked %d times, %v", ctx.asked, err)
 	}
 	if f, ctx, err := run(hosttest.Trap, 1_000, probeFuel); err != nil || f == nil || ctx.asked != 1 {
 		t.Errorf("a failure: asked %d times, %+v, %v", ctx.asked, f, err)
 	}
-	if _, ctx, err := run(hosttest.Empty, 1_000, 500); ticketing.KindOf(err) != ticketing.Invalid ||
+	if _, ctx, err := run(hosttest.Empty, 1_000, 500); domain.KindOf(err) != domain.Invalid ||
 		!strings.Contains(err.Error(), "units of fuel together") || ctx.asked > 500 {
 		t.Errorf("out of fuel: asked %d times, %v", ctx.asked, err)
 	}

@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	"ticketing/plugins/host/hosttest"
+	"ticketing/test/testutil/hosttest"
 )
 
 // What is an expression alone is one beside others, and means the same.

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"ticketing/internal/words"
+	"ticketing/internal/text/words"
 )
 
 // Package regexp defines \b and \w for ASCII only, so `\bслово\b` never matches. From words.V3 on, patterns that use

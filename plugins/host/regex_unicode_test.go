@@ -9,7 +9,7 @@ import (
 	"testing"
 	"unicode"
 
-	"ticketing/internal/words"
+	"ticketing/internal/text/words"
 )
 
 func exprsBy(t testing.TB, v words.Version, patterns ...string) (*exprs, error) {

@@ -5,21 +5,21 @@ import (
 	"fmt"
 	"slices"
 
-	"ticketing"
-	"ticketing/internal/words"
+	"ticketing/domain"
+	"ticketing/internal/text/words"
 	"ticketing/plugins/meter"
 )
 
-// Replay implements ticketing.Replayer. The version is asked on a fresh instance, under the limits that its
+// Replay implements domain.Replayer. The version is asked on a fresh instance, under the limits that its
 // operator had set then, and gets from its memory what it got then. Same means the same verdict or failure; the
 // fuel may be another for a guest that keeps something between items, and the note says so then. What depends on
 // the machine (a deadline) or on the operators (a quarantine) does not follow from the item: then the rule is asked
 // as well, and nothing is compared.
-func (h *Host) Replay(ctx context.Context, item *ticketing.Item, stored ticketing.RuleOutcome, config,
-	reads []byte) (ticketing.RuleReplay, error) {
+func (h *Host) Replay(ctx context.Context, item *domain.Item, stored domain.RuleOutcome, config,
+	reads []byte) (domain.RuleReplay, error) {
 	const op = "host.Replay"
-	r := ticketing.RuleReplay{Rule: stored.Rule, Stored: stored, Outside: outside[stored.Failure] != ""}
-	if !stored.Config.IsZero() && stored.Config != ticketing.DigestOf(config) {
+	r := domain.RuleReplay{Rule: stored.Rule, Stored: stored, Outside: outside[stored.Failure] != ""}
+	if !stored.Config.IsZero() && stored.Config != domain.DigestOf(config) {
 		r.Note = "The configuration is not the one by which the decision was made."
 		return r, nil
 	}
@@ -28,26 +28,26 @@ func (h *Host) Replay(ctx context.Context, item *ticketing.Item, stored ticketin
 		r.Note = "A newer release made this decision. Replay it on a node that runs that release."
 		return r, nil
 	}
-	rule := ticketing.Rule{Name: stored.Rule, Version: stored.Version, Active: stored.Digest, Config: config}
+	rule := domain.Rule{Name: stored.Rule, Version: stored.Version, Active: stored.Digest, Config: config}
 	if stored.Limits != nil {
 		rule.Limits = *stored.Limits
 	}
 	j, err := h.alone(ctx, rule, v)
-	if ticketing.KindOf(err) == ticketing.Invalid {
+	if domain.KindOf(err) == domain.Invalid {
 		switch {
 		case h.gone(ctx, stored.Digest):
-			err = ticketing.Errorf(ticketing.NotFound, "The module %v is gone.", stored.Digest)
+			err = domain.Errorf(domain.NotFound, "The module %v is gone.", stored.Digest)
 		case r.Outside:
 			r.Note = outside[stored.Failure] + " Now it does not start either: " + err.Error()
 			return r, nil
 		}
 	}
 	if err != nil {
-		return r, ticketing.Wrap(op, err)
+		return r, domain.Wrap(op, err)
 	}
 	defer j.Close()
 	j.rules[0].active.call.limits.WallMicros = h.opts.Most.WallMicros
-	j.rules[0].active.call.log = func(ticketing.RuleLog) {} // it has been logged
+	j.rules[0].active.call.log = func(domain.RuleLog) {} // it has been logged
 	state := &recorded{rest: reads}
 	r.Now = j.Judge(item, state).Outcomes[0]
 	r.Now.Canary, r.Now.FellBack = stored.Canary, stored.FellBack
@@ -73,21 +73,21 @@ func (h *Host) Replay(ctx context.Context, item *ticketing.Item, stored ticketin
 var outside = map[string]string{
 	failedLate: "It took too long then, which depends on the machine and what else it did. This is " +
 		"what it says when it has time.",
-	ticketing.FailedQuarantined: "The version was in quarantine then and not asked. This is what it would have said.",
-	ticketing.FailedShare:       "Its space had used up its share of fuel then. This is what it would have said.",
-	ticketing.FailedLoading:     "It could not be loaded then. This is what it would have said.",
-	failedHost:                  "The server failed then, and not the rule. This is what it says.",
-	failedStart:                 "It did not start then, which depends on the machine as well. This is what it says.",
+	domain.FailedQuarantined: "The version was in quarantine then and not asked. This is what it would have said.",
+	domain.FailedShare:       "Its space had used up its share of fuel then. This is what it would have said.",
+	domain.FailedLoading:     "It could not be loaded then. This is what it would have said.",
+	failedHost:               "The server failed then, and not the rule. This is what it says.",
+	failedStart:              "It did not start then, which depends on the machine as well. This is what it says.",
 }
 
 // gone reports whether there is no module of a digest.
-func (h *Host) gone(ctx context.Context, d ticketing.Digest) bool {
+func (h *Host) gone(ctx context.Context, d domain.Digest) bool {
 	_, err := h.source.Module(ctx, d)
-	return ticketing.KindOf(err) == ticketing.NotFound
+	return domain.KindOf(err) == domain.NotFound
 }
 
 // sameOutcome compares what a rule said, and says what differs.
-func sameOutcome(a, b *ticketing.RuleOutcome) (same bool, note string) {
+func sameOutcome(a, b *domain.RuleOutcome) (same bool, note string) {
 	switch {
 	case a.Failure != b.Failure:
 		return false, fmt.Sprintf("It failed by %q then and by %q now.", a.Failure, b.Failure)

@@ -6,17 +6,17 @@ import (
 	"testing"
 	"time"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/plugins/abi"
-	"ticketing/plugins/host/hosttest"
 	"ticketing/plugins/memstate"
+	"ticketing/test/testutil/hosttest"
 )
 
 // Whatever a rule did, by its memory or by chance, comes out again from the item and what was
 // read, with no memory at all.
 func TestReplay(t *testing.T) {
 	h := newHost(t, hosttest.Ask, hosttest.Probe)
-	rules := []ticketing.Rule{uploaded("probe", hosttest.Probe, ""), uploaded("ask", hosttest.Ask, `{"x": 1}`)}
+	rules := []domain.Rule{uploaded("probe", hosttest.Probe, ""), uploaded("ask", hosttest.Ask, `{"x": 1}`)}
 	j := openIn(t, h, ruleSet(7, rules...))
 	state := memstate.New()
 	for n, title := range []string{"count and put", "count and put", "random", "get", "third fails", "third fails",
@@ -90,17 +90,17 @@ func TestReplayOfFullMemory(t *testing.T) {
 func TestReplayHasItsLimits(t *testing.T) {
 	h := newHost(t, hosttest.Ask)
 	item := titled("count", "x")
-	judged := func(l ticketing.RuleLimits) ticketing.Judgement {
+	judged := func(l domain.RuleLimits) domain.Judgement {
 		rule := uploaded("ask", hosttest.Ask, "")
 		rule.Limits = l
 		return openIn(t, h, ruleSet(7, rule)).Judge(item, memstate.New())
 	}
-	needs := judged(ticketing.RuleLimits{}).Outcomes[0]
+	needs := judged(domain.RuleLimits{}).Outcomes[0]
 	if needs.Failure != "" || needs.Fuel < 2 || needs.Limits != nil {
 		t.Fatalf("%+v", needs)
 	}
 	for _, fuel := range []uint64{needs.Fuel - 1, needs.Fuel} {
-		j := judged(ticketing.RuleLimits{Fuel: fuel})
+		j := judged(domain.RuleLimits{Fuel: fuel})
 		o := j.Outcomes[0]
 		if (o.Failure == "fuel") != (fuel < needs.Fuel) {
 			t.Fatalf("with %d units it needs %d: %+v", fuel, needs.Fuel, o)
@@ -114,7 +114,7 @@ func TestReplayHasItsLimits(t *testing.T) {
 		}
 	}
 	// Under usual limits this would be a verdict: the limits are those of the outcome and not those of today.
-	starved := judged(ticketing.RuleLimits{Fuel: needs.Fuel - 1}).Outcomes[0]
+	starved := judged(domain.RuleLimits{Fuel: needs.Fuel - 1}).Outcomes[0]
 	starved.Limits = nil
 	if r, err := h.Replay(t.Context(), item, starved, nil, nil); err != nil || r.Same {
 		t.Errorf("without its limits: %+v, %v", r, err)
@@ -127,7 +127,7 @@ func TestReplayNotices(t *testing.T) {
 	item, state := titled("count", "x"), memstate.New()
 	got := openIn(t, h, ruleSet(7, rule)).Judge(item, state)
 	stored, reads := got.Outcomes[0], got.Reads[0]
-	changed := func(change func(o *ticketing.RuleOutcome)) ticketing.RuleOutcome {
+	changed := func(change func(o *domain.RuleOutcome)) domain.RuleOutcome {
 		o := stored
 		change(&o)
 		return o
@@ -136,16 +136,16 @@ func TestReplayNotices(t *testing.T) {
 	edited.Title = "get"
 	for _, tc := range []struct {
 		name   string
-		item   *ticketing.Item
-		stored ticketing.RuleOutcome
+		item   *domain.Item
+		stored domain.RuleOutcome
 		config string
 		reads  []byte
 		note   string
 	}{
-		{"verdict", item, changed(func(o *ticketing.RuleOutcome) { o.Code++ }), "", reads, "verdicts differ"},
-		{"labels", item, changed(func(o *ticketing.RuleOutcome) { o.Labels = []string{"x"} }), "", reads, "labels"},
-		{"scores", item, changed(func(o *ticketing.RuleOutcome) { o.LabelScores = []uint16{1} }), "", reads, "labels"},
-		{"failure", item, changed(func(o *ticketing.RuleOutcome) { o.Failure = "fuel" }), "", reads, "failed by"},
+		{"verdict", item, changed(func(o *domain.RuleOutcome) { o.Code++ }), "", reads, "verdicts differ"},
+		{"labels", item, changed(func(o *domain.RuleOutcome) { o.Labels = []string{"x"} }), "", reads, "labels"},
+		{"scores", item, changed(func(o *domain.RuleOutcome) { o.LabelScores = []uint16{1} }), "", reads, "labels"},
+		{"failure", item, changed(func(o *domain.RuleOutcome) { o.Failure = "fuel" }), "", reads, "failed by"},
 		{"config", item, stored, "{}", reads, "configuration"},
 		{"another call", &edited, stored, "", reads, "asks its memory otherwise"},
 		{"no reads", item, stored, "", nil, "asks its memory otherwise"},
@@ -157,16 +157,16 @@ func TestReplayNotices(t *testing.T) {
 			t.Errorf("%s: %+v, %v", tc.name, r, err)
 		}
 	}
-	gone := changed(func(o *ticketing.RuleOutcome) { o.Digest = ticketing.Digest{1} })
-	if _, err := h.Replay(t.Context(), item, gone, nil, reads); ticketing.KindOf(err) != ticketing.NotFound {
+	gone := changed(func(o *domain.RuleOutcome) { o.Digest = domain.Digest{1} })
+	if _, err := h.Replay(t.Context(), item, gone, nil, reads); domain.KindOf(err) != domain.NotFound {
 		t.Errorf("a module that is gone: %v", err)
 	}
-	other := changed(func(o *ticketing.RuleOutcome) { o.Fuel++ })
+	other := changed(func(o *domain.RuleOutcome) { o.Fuel++ })
 	if r, err := h.Replay(t.Context(), item, other, nil, reads); err != nil || !r.Same || r.SameFuel ||
 		!strings.Contains(r.Note, "fuel") {
 		t.Errorf("other fuel: %+v, %v", r, err)
 	}
-	older := changed(func(o *ticketing.RuleOutcome) { o.Meter = 0 })
+	older := changed(func(o *domain.RuleOutcome) { o.Meter = 0 })
 	if r, err := h.Replay(t.Context(), item, older, nil, reads); err != nil || !r.Same || r.SameFuel ||
 		!strings.Contains(r.Note, "another meter") {
 		t.Errorf("another meter: %+v, %v", r, err)
@@ -185,7 +185,7 @@ func TestReplayOfWhatDoesNotFollow(t *testing.T) {
 	for failure, note := range map[string]string{"deadline": "too long", "quarantined": "quarantine",
 		"host error": "server failed", "cannot start": "did not start"} {
 		stored := got.Outcomes[0]
-		stored.Failure, stored.Action = failure, ticketing.ActionHold
+		stored.Failure, stored.Action = failure, domain.ActionHold
 		r, err := h.Replay(t.Context(), item, stored, nil, got.Reads[0])
 		if err != nil || r.Same || !r.Outside || r.Now.Failure != "" || r.Now.Code != 2 || !strings.Contains(r.Note, note) ||
 			strings.Contains(r.Note, "not known") {
@@ -195,7 +195,7 @@ func TestReplayOfWhatDoesNotFollow(t *testing.T) {
 		if err != nil || r.Now.Failure != "" || r.Now.Code != 0 || !strings.Contains(r.Note, "not known") {
 			t.Errorf("%s without a memory: %+v, %v", failure, r, err)
 		}
-		stored.Digest = ticketing.DigestOf(hosttest.Picky) // refuses the empty configuration
+		stored.Digest = domain.DigestOf(hosttest.Picky) // refuses the empty configuration
 		if r, err := h.Replay(t.Context(), item, stored, nil, nil); err != nil || !r.Outside ||
 			!strings.Contains(r.Note, "does not start either") {
 			t.Errorf("%s, and it does not start: %+v, %v", failure, r, err)
@@ -211,7 +211,7 @@ const goldenTests = `{"name": "ask", "abi": "ticketing/1", "fields": ["title", "
 ]}`
 
 func TestProbe(t *testing.T) {
-	probe := func(manifest string) ([]ticketing.GoldenFault, error) {
+	probe := func(manifest string) ([]domain.GoldenFault, error) {
 		module, err := abi.AppendManifest(hosttest.Ask, []byte(manifest))
 		if err != nil {
 			t.Fatal(err)
@@ -222,7 +222,7 @@ func TestProbe(t *testing.T) {
 				t.Errorf("%d versions are loaded", h.Loaded())
 			}
 		}()
-		return h.Probe(t.Context(), ticketing.DigestOf(module))
+		return h.Probe(t.Context(), domain.DigestOf(module))
 	}
 	if faults, err := probe(goldenTests); err != nil || len(faults) != 0 {
 		t.Errorf("%+v, %v", faults, err)
@@ -250,11 +250,11 @@ func TestProbeWithoutTests(t *testing.T) {
 	})
 	h := newHost(t, hosttest.Picky, hosttest.Empty, start)
 	for _, m := range [][]byte{hosttest.Picky, hosttest.Empty} { // picky refuses the empty configuration, but it starts
-		if faults, err := h.Probe(t.Context(), ticketing.DigestOf(m)); err != nil || len(faults) != 0 {
+		if faults, err := h.Probe(t.Context(), domain.DigestOf(m)); err != nil || len(faults) != 0 {
 			t.Errorf("%+v, %v", faults, err)
 		}
 	}
-	_, err := h.Probe(t.Context(), ticketing.DigestOf(start))
+	_, err := h.Probe(t.Context(), domain.DigestOf(start))
 	refused(t, err, "failed to start (trap: unreachable)")
 }
 
@@ -271,7 +271,7 @@ func TestReplayByTheWordsOfThen(t *testing.T) {
 		}
 		then := now
 		then.Words, then.Score, then.Code = 0, 9999, 0xffffffff // as a released program answered
-		for _, stored := range []ticketing.RuleOutcome{now, then} {
+		for _, stored := range []domain.RuleOutcome{now, then} {
 			if r, err := h.Replay(t.Context(), item, stored, rule.Config, nil); err != nil || !r.Same {
 				t.Errorf("%s, words %d: %+v, %v", text, stored.Words, r, err)
 			}

@@ -3,14 +3,14 @@ package host
 import (
 	"context"
 
-	"ticketing"
-	"ticketing/internal/words"
+	"ticketing/domain"
+	"ticketing/internal/text/words"
 )
 
 // A ruleKey names a version with a configuration.
 type ruleKey struct {
 	versionKey
-	config ticketing.Digest
+	config domain.Digest
 	words  words.Version // that the configuration is compiled for
 }
 
@@ -20,8 +20,8 @@ type want struct {
 	config []byte
 }
 
-func wanted(rule *ticketing.Rule, d ticketing.Digest, config []byte, v words.Version) want {
-	return want{ruleKey{versionKey{d, rule.Limits.MemoryPages}, ticketing.DigestOf(config), v}, config}
+func wanted(rule *domain.Rule, d domain.Digest, config []byte, v words.Version) want {
+	return want{ruleKey{versionKey{d, rule.Limits.MemoryPages}, domain.DigestOf(config), v}, config}
 }
 
 // A loadedRule is a version with one configuration. It is immutable but for the count.
@@ -45,7 +45,7 @@ func (c *cast) all() []*loadedRule {
 // acquire loads what the rules of a set need, in its order, and holds it. An error holds nothing. A rule that is
 // retired or in quarantine needs nothing, and a new one that only watches needs its shadow. That the version before
 // cannot be loaded any more, or fails its golden tests here, is no error: there is nothing to fall back on then.
-func (h *Host) acquire(ctx context.Context, set ticketing.RuleSet, v words.Version) ([]cast, error) {
+func (h *Host) acquire(ctx context.Context, set domain.RuleSet, v words.Version) ([]cast, error) {
 	casts := make([]cast, len(set.Rules))
 	for i := range set.Rules {
 		rule, c := &set.Rules[i], &casts[i]
@@ -61,14 +61,14 @@ func (h *Host) acquire(ctx context.Context, set ticketing.RuleSet, v words.Versi
 	return casts, nil
 }
 
-func (h *Host) fillCast(ctx context.Context, rule *ticketing.Rule, v words.Version, c *cast) (err error) {
+func (h *Host) fillCast(ctx context.Context, rule *domain.Rule, v words.Version, c *cast) (err error) {
 	if !rule.Active.IsZero() {
 		if c.active, err = h.rule(ctx, wanted(rule, rule.Active, rule.Config, v)); err != nil {
 			return err
 		}
 	}
 	for _, candidate := range []struct {
-		of *ticketing.Candidate
+		of *domain.Candidate
 		to **loadedRule
 	}{{rule.Shadow, &c.shadow}, {rule.Canary, &c.canary}} {
 		if candidate.of == nil {
@@ -92,7 +92,7 @@ func (h *Host) fillCast(ctx context.Context, rule *ticketing.Rule, v words.Versi
 }
 
 // fallsBack reports whether a rule has a version that may judge what its active one fails on.
-func fallsBack(rule *ticketing.Rule) bool {
+func fallsBack(rule *domain.Rule) bool {
 	return !rule.Active.IsZero() && !rule.Previous.IsZero() && !rule.Barred && rule.SuspendedUntil.IsZero()
 }
 
@@ -124,13 +124,13 @@ func (h *Host) hold(key ruleKey) (*loadedRule, error) {
 }
 
 func errClosed() error {
-	return ticketing.Errorf(ticketing.Unavailable, "The rule engine is shutting down.")
+	return domain.Errorf(domain.Unavailable, "The rule engine is shutting down.")
 }
 
 // load loads a rule and holds it. held: loading
 func (h *Host) load(ctx context.Context, w want) (*loadedRule, error) {
-	if len(w.config) > ticketing.MaxRuleConfig {
-		return nil, invalid("its configuration has more than %d bytes.", ticketing.MaxRuleConfig)
+	if len(w.config) > domain.MaxRuleConfig {
+		return nil, invalid("its configuration has more than %d bytes.", domain.MaxRuleConfig)
 	}
 	config, err := h.withLists(ctx, w.config)
 	if err != nil {
@@ -227,7 +227,7 @@ func (h *Host) drop(rules map[*loadedRule]struct{}) (unused []*version) {
 // keep makes a set the latest prepared one, which takes over the references of acquire and the spares that were
 // made; trial is a judge of it. The same generation again replaces what was prepared for it: a set that was
 // never committed is no standby.
-func (h *Host) keep(generation uint64, casts []cast, trial *judge, made spares) {
+func (h *Host) keep(generation uint64, casts []cast, trial *judge, made instancePool) {
 	h.mu.Lock()
 	held := map[*loadedRule]struct{}{}
 	var unused []*version

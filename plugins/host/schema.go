@@ -9,7 +9,7 @@ import (
 
 	"github.com/santhosh-tekuri/jsonschema/v6"
 
-	"ticketing"
+	"ticketing/domain"
 )
 
 // schemaURL names a manifest's schema to the library; nothing is ever loaded.
@@ -80,7 +80,7 @@ func checkSchema(s *schema, config []byte) error {
 	err = s.Validate(doc)
 	var fault *jsonschema.ValidationError
 	if !errors.As(err, &fault) {
-		return ticketing.Wrap("host.checkSchema", err)
+		return domain.Wrap("host.checkSchema", err)
 	}
 	fault = faultOf(fault)
 	said := sayFault(s.Schema, fault)
@@ -91,23 +91,23 @@ func checkSchema(s *schema, config []byte) error {
 }
 
 // Fits reports, as Invalid, why a configuration is not one of a module with a manifest.
-func Fits(m *ticketing.Manifest, config []byte) error {
+func Fits(m *domain.Manifest, config []byte) error {
 	const op = "host.Fits"
 	s, err := compileSchema(m.Config)
 	if err != nil {
-		return ticketing.Wrap(op, err)
+		return domain.Wrap(op, err)
 	}
-	return ticketing.Wrap(op, checkSchema(s, config))
+	return domain.Wrap(op, checkSchema(s, config))
 }
 
 // Sound reports, as Invalid, what is wrong with the schema of a manifest.
-func Sound(m *ticketing.Manifest) error {
+func Sound(m *domain.Manifest) error {
 	_, err := compileSchema(m.Config)
-	return ticketing.Wrap("host.Sound", err)
+	return domain.Wrap("host.Sound", err)
 }
 
 // Defaults returns the configuration of the defaults that a manifest's schema names: its own, or those of its members.
-func Defaults(m *ticketing.Manifest) ([]byte, error) {
+func Defaults(m *domain.Manifest) ([]byte, error) {
 	config, err := json.Marshal(defaults(m.Config))
 	if err != nil || string(config) == "null" {
 		config = []byte("{}")

@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"ticketing"
+	"ticketing/domain"
 )
 
 // doubling is a schema in which every level asks for the one below twice.
@@ -39,7 +39,7 @@ func TestSchemasThatTakeForEver(t *testing.T) {
 		{"long number", `{"maximum": 1e1000000}`, "too large or too small"},
 	} {
 		_, err := compileSchema(json.RawMessage(tc.schema))
-		if ticketing.KindOf(err) != ticketing.Invalid || !strings.Contains(err.Error(), tc.says) {
+		if domain.KindOf(err) != domain.Invalid || !strings.Contains(err.Error(), tc.says) {
 			t.Errorf("%s: %v, want Invalid with %q", tc.name, err, tc.says)
 		}
 	}
@@ -72,7 +72,7 @@ func TestConfigsThatTakeForEver(t *testing.T) {
 			t.Fatalf("%s: %v", tc.name, err)
 		}
 		err = checkSchema(s, []byte(tc.config))
-		if (err == nil) != tc.ok || err != nil && ticketing.KindOf(err) != ticketing.Invalid {
+		if (err == nil) != tc.ok || err != nil && domain.KindOf(err) != domain.Invalid {
 			t.Errorf("%s: %v", tc.name, err)
 		}
 	}
@@ -94,7 +94,7 @@ func TestFaultsOfConfigs(t *testing.T) {
 		`{"hold": "fifty"}`:                    `wrong at /hold: got string, want integer`,
 		"{\n \"match\": [\n  {\"word\": []}]}": `wrong at /match/0 (line 3, column 4): "word" is not known`,
 	} {
-		if err := checkSchema(s, []byte(config)); ticketing.KindOf(err) != ticketing.Invalid ||
+		if err := checkSchema(s, []byte(config)); domain.KindOf(err) != domain.Invalid ||
 			!strings.Contains(err.Error(), says) || strings.HasSuffix(err.Error(), "?.") {
 			t.Errorf("%s: %v, want %s", config, err, says)
 		}

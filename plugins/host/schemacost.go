@@ -10,7 +10,7 @@ import (
 
 	"github.com/santhosh-tekuri/jsonschema/v6"
 
-	"ticketing"
+	"ticketing/domain"
 )
 
 // Bounds of what a schema may have a server do. Schemas come from the authors of modules and are checked on every node.
@@ -34,7 +34,7 @@ type schemaCost struct {
 func costOf(s *jsonschema.Schema) (schemaCost, error) {
 	w := schemaWalk{on: map[*jsonschema.Schema]bool{}}
 	err := w.schema(s)
-	return w.cost, ticketing.Wrap("host.costOf", err)
+	return w.cost, domain.Wrap("host.costOf", err)
 }
 
 // A schemaWalk is on its way through a schema.

@@ -12,7 +12,7 @@ import (
 	"golang.org/x/text/language"
 	"golang.org/x/text/message"
 
-	"ticketing/internal/nearest"
+	"ticketing/internal/text/nearest"
 	"ticketing/internal/textfile"
 )
 

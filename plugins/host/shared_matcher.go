@@ -3,13 +3,13 @@ package host
 import (
 	"slices"
 
-	"ticketing/internal/words"
+	"ticketing/internal/text/words"
 	"ticketing/plugins/abi"
 )
 
-// A joint is the words of several rules in one automaton, so that one pass over a field answers for all of them. It is
-// immutable, and shared by all judges of a rule set.
-type joint struct {
+// sharedMatcher combines the word lists of several rules in one automaton, so that one pass over a field serves them
+// all. It is immutable, and shared by all judges of a rule set.
+type sharedMatcher struct {
 	rules []*loadedRule // those that have words, in order, each once
 	base  []int32       // the number that a rule's first set has here
 	words *words.Finder // nil: they are too many for one automaton
@@ -27,8 +27,8 @@ func withWords(casts []cast) (rules []*loadedRule) {
 	return rules
 }
 
-func join(rules []*loadedRule) *joint {
-	j := &joint{rules: rules}
+func join(rules []*loadedRule) *sharedMatcher {
+	j := &sharedMatcher{rules: rules}
 	finders, sets := make([]*words.Finder, len(rules)), 0
 	for i, l := range rules {
 		finders[i] = l.sets.words
@@ -45,7 +45,7 @@ func join(rules []*loadedRule) *joint {
 }
 
 // joint returns the joint of a rule set, which was made when the set was prepared, or is made now.
-func (h *Host) joint(casts []cast) *joint {
+func (h *Host) joint(casts []cast) *sharedMatcher {
 	rules := withWords(casts)
 	h.mu.Lock()
 	for _, j := range h.joints {

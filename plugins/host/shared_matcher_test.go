@@ -5,14 +5,14 @@ import (
 	"strings"
 	"testing"
 
-	"ticketing"
-	"ticketing/plugins/host/hosttest"
+	"ticketing/domain"
+	"ticketing/test/testutil/hosttest"
 )
 
 // What a rule finds does not depend on the rules beside it, nor does what it pays: words are looked for once for all
 // rules, but every rule has its own sets.
 func TestRulesFindTheirOwnWords(t *testing.T) {
-	var rules []ticketing.Rule
+	var rules []domain.Rule
 	for n := range 10 {
 		config := fmt.Sprintf(`{"match": [["word%d", "both", "só%d"], ["word%d"]]}`, n, n, (n+1)%10)
 		rules = append(rules, uploaded(fmt.Sprint("r", n), hosttest.Probe, config))

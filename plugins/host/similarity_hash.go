@@ -3,13 +3,13 @@ package host
 import (
 	"unicode/utf8"
 
-	"ticketing"
-	"ticketing/internal/words"
+	"ticketing/domain"
+	"ticketing/internal/text/words"
 	"ticketing/plugins/abi"
 )
 
 // hashText is the import hash's kind 1. Rules keep what it gives, so it is the same everywhere and for ever.
-func hashText(folded []byte) uint64 { return plain(ticketing.Hash64(folded)) }
+func hashText(folded []byte) uint64 { return plain(domain.Hash64(folded)) }
 
 // plain moves a hash out of the way of the error codes.
 func plain(h uint64) uint64 {
@@ -36,11 +36,11 @@ func similar(folded []byte) uint64 {
 		}
 		last[0], last[1], last[2] = last[1], last[2], word
 		if count++; count >= shingle {
-			vote(&votes, ticketing.Hash64(last[:]...))
+			vote(&votes, domain.Hash64(last[:]...))
 		}
 	}
 	if count > 0 && count < shingle {
-		vote(&votes, ticketing.Hash64(last[shingle-count:]...))
+		vote(&votes, domain.Hash64(last[shingle-count:]...))
 	}
 	var h uint64
 	for i, v := range votes {

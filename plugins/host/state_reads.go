@@ -5,7 +5,7 @@ import (
 	"errors"
 	"time"
 
-	"ticketing"
+	"ticketing/domain"
 )
 
 // What a rule gets from its state is kept with the decision, so that the decision can be recomputed: one entry for each
@@ -56,7 +56,7 @@ type recorded struct {
 	wrong bool // it was asked otherwise
 }
 
-var _ ticketing.RuleState = (*recorded)(nil)
+var _ domain.RuleState = (*recorded)(nil)
 
 // next checks the kind of the next entry.
 func (r *recorded) next(kind byte) bool {
@@ -68,7 +68,7 @@ func (r *recorded) next(kind byte) bool {
 	return true
 }
 
-// AddCounter implements ticketing.RuleState.
+// AddCounter implements domain.RuleState.
 func (r *recorded) AddCounter(string, uint32, []byte, int64, time.Duration, time.Time) (int64, bool) {
 	if r.had(readFull) {
 		return 0, false
@@ -90,7 +90,7 @@ func (r *recorded) had(kind byte) bool {
 	return !r.wrong && len(r.rest) > 0 && r.rest[0] == kind && r.next(kind)
 }
 
-// Value implements ticketing.RuleState.
+// Value implements domain.RuleState.
 func (r *recorded) Value(string, []byte, time.Time) ([]byte, bool) {
 	if !r.next(readValue) {
 		return nil, false
@@ -109,15 +109,15 @@ func (r *recorded) Value(string, []byte, time.Time) ([]byte, bool) {
 	return value, true
 }
 
-// SetValue implements ticketing.RuleState.
+// SetValue implements domain.RuleState.
 func (r *recorded) SetValue(string, []byte, []byte, time.Duration, time.Time) bool {
 	return r.had(readPut) || !r.had(readFull)
 }
 
-// Mark implements ticketing.RuleState: it is how much is left.
+// Mark implements domain.RuleState: it is how much is left.
 func (r *recorded) Mark() int { return len(r.rest) }
 
-// Rewind implements ticketing.RuleState.
+// Rewind implements domain.RuleState.
 func (*recorded) Rewind(int) {}
 
 // fault returns an error unless exactly what was kept has been asked for.

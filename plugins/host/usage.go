@@ -6,14 +6,14 @@ import (
 	"sync"
 	"time"
 
-	"ticketing"
+	"ticketing/domain"
 )
 
 // maxAccounts bounds how many versions the books remember.
 const maxAccounts = 1_024
 
-// The books keep what each version costs and how often it fails on this node. They are safe for concurrent use.
-type books struct {
+// usageTracker records the cost and the failures of each plugin version on this node. It is safe for concurrent use.
+type usageTracker struct {
 	host     *Host
 	mu       sync.Mutex
 	accounts map[accountKey]*account // held: mu
@@ -23,8 +23,8 @@ type books struct {
 type accountKey struct {
 	rule   string
 	role   string
-	digest ticketing.Digest
-	config ticketing.Digest
+	digest domain.Digest
+	config domain.Digest
 }
 
 // An account is what is known of a version in a role.
@@ -41,7 +41,7 @@ type account struct {
 // is in the judge's ledger.
 type tally struct {
 	account *account // nil: nobody wants to know
-	books   *books
+	books   *usageTracker
 	ledger  *ledger
 	sums    sums
 	shown   sums // held: ledger.mu
@@ -92,7 +92,7 @@ func (a *account) sums() sums {
 
 // open opens a tally for a seat of a rule set. Generation 0 is nobody's: what its judges do is
 // a trial, and not counted.
-func (b *books) open(rule *ticketing.Rule, s seat, generation uint64, l *ledger) *tally {
+func (b *usageTracker) open(rule *domain.Rule, s seat, generation uint64, l *ledger) *tally {
 	t := &tally{books: b, ledger: l}
 	if s.loaded == nil || generation == 0 {
 		return t
@@ -112,7 +112,7 @@ func (b *books) open(rule *ticketing.Rule, s seat, generation uint64, l *ledger)
 }
 
 // makeRoom forgets the oldest account that no judge uses, if there are too many. held: mu
-func (b *books) makeRoom() {
+func (b *usageTracker) makeRoom() {
 	if len(b.accounts) < maxAccounts {
 		return
 	}
@@ -128,7 +128,7 @@ func (b *books) makeRoom() {
 }
 
 // close closes a tally; what it counted stays.
-func (b *books) close(t *tally) {
+func (b *usageTracker) close(t *tally) {
 	if t.account == nil {
 		return
 	}
@@ -142,7 +142,7 @@ func (b *books) close(t *tally) {
 
 // count counts one judgement of what an author wrote, which the ledger shows when the item is done. A
 // failure may trip the breaker.
-func (t *tally) count(o *ticketing.RuleOutcome, nanos int64, author ticketing.ID) {
+func (t *tally) count(o *domain.RuleOutcome, nanos int64, author domain.ID) {
 	if t.account == nil {
 		return
 	}
@@ -169,7 +169,7 @@ func (t *tally) started(fuel uint64) {
 
 // wore notes that an instance was full of memory after few calls. Their verdicts stand, but the
 // breaker takes it for a failure.
-func (t *tally) wore(author ticketing.ID) {
+func (t *tally) wore(author domain.ID) {
 	if t.account != nil {
 		t.ledger.show()
 		t.books.failed(t.account, failedMemory, author)
@@ -177,20 +177,20 @@ func (t *tally) wore(author ticketing.ID) {
 }
 
 // failed notes a failure that is the rule's own, and calls Options.Tripped if it is one too many.
-func (b *books) failed(a *account, cause string, author ticketing.ID) {
+func (b *usageTracker) failed(a *account, cause string, author domain.ID) {
 	b.mu.Lock()
 	trips := a.breaker.failed(failure{author, b.host.opts.Now(), a.sums().calls})
 	b.mu.Unlock()
 	if trips {
 		b.host.opts.Log.Warn("a rule fails too often", "rule", a.key.rule, "digest", a.key.digest, "role", a.key.role,
 			"cause", cause)
-		b.host.opts.Tripped(ticketing.RuleTrip{Rule: a.key.rule, Digest: a.key.digest, Cause: cause, Role: a.key.role,
+		b.host.opts.Tripped(domain.RuleTrip{Rule: a.key.rule, Digest: a.key.digest, Cause: cause, Role: a.key.role,
 			Config: a.key.config})
 	}
 }
 
-// Usage implements ticketing.RuleConsole.
-func (h *Host) Usage() []ticketing.RuleUsage {
+// Usage implements domain.RuleConsole.
+func (h *Host) Usage() []domain.RuleUsage {
 	b := h.books
 	now := h.opts.Now()
 	b.mu.Lock()
@@ -202,7 +202,7 @@ func (h *Host) Usage() []ticketing.RuleUsage {
 	}
 	costs := map[accountKey]cost{} // of versions, whatever their configuration
 	for key, a := range b.accounts {
-		key.config = ticketing.Digest{}
+		key.config = domain.Digest{}
 		c, ok := costs[key]
 		if !ok || a.since.Before(c.since) {
 			c.version, c.since = a.version, a.since
@@ -210,9 +210,9 @@ func (h *Host) Usage() []ticketing.RuleUsage {
 		c.add(a.sums())
 		costs[key] = c
 	}
-	all := make([]ticketing.RuleUsage, 0, len(costs))
+	all := make([]domain.RuleUsage, 0, len(costs))
 	for key, c := range costs {
-		u := ticketing.RuleUsage{
+		u := domain.RuleUsage{
 			Node: h.opts.Node, Rule: key.rule, Version: c.version, Digest: key.digest, Role: key.role,
 			Calls: c.calls, Failed: c.failed, Fuel: c.fuel, Micros: c.nanos / 1_000,
 			Since: c.since.UTC().Truncate(time.Millisecond),
@@ -222,7 +222,7 @@ func (h *Host) Usage() []ticketing.RuleUsage {
 		}
 		all = append(all, u)
 	}
-	slices.SortFunc(all, func(a, b ticketing.RuleUsage) int {
+	slices.SortFunc(all, func(a, b domain.RuleUsage) int {
 		return cmp.Or(cmp.Compare(a.Rule, b.Rule), cmp.Compare(a.Role, b.Role), a.Since.Compare(b.Since),
 			cmp.Compare(a.Version, b.Version))
 	})

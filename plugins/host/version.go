@@ -6,7 +6,7 @@ import (
 
 	"github.com/tetratelabs/wazero"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/plugins/compile"
 	"ticketing/plugins/meter"
 )
@@ -14,7 +14,7 @@ import (
 // A versionKey names a compiled module. The memory that a rule's operator allows is part of it, because the engine
 // knows one limit per runtime; 0 means that he sets none.
 type versionKey struct {
-	digest ticketing.Digest
+	digest domain.Digest
 	pages  uint32
 }
 
@@ -42,34 +42,34 @@ func closeAll(versions []*version) {
 	}
 }
 
-// Compile implements ticketing.RuleEngine. Without [Options.Compiler] it only says whether the
+// Compile implements domain.RuleEngine. Without [Options.Compiler] it only says whether the
 // module could be compiled.
-func (h *Host) Compile(ctx context.Context, d ticketing.Digest) error {
+func (h *Host) Compile(ctx context.Context, d domain.Digest) error {
 	const op = "host.Compile"
 	wasm, err := h.fetch(ctx, d)
 	if err != nil {
-		return ticketing.Wrap(op, err)
+		return domain.Wrap(op, err)
 	}
 	v, err := h.build(ctx, versionKey{digest: d}, wasm)
 	if err != nil {
-		return ticketing.Wrap(op, err)
+		return domain.Wrap(op, err)
 	}
 	v.close()
 	return nil
 }
 
 // fetch reads a module.
-func (h *Host) fetch(ctx context.Context, d ticketing.Digest) ([]byte, error) {
+func (h *Host) fetch(ctx context.Context, d domain.Digest) ([]byte, error) {
 	wasm, err := h.source.Module(ctx, d)
 	switch {
-	case ticketing.KindOf(err) == ticketing.NotFound:
-		return nil, ticketing.Errorf(ticketing.NotFound, "there is no module %v.", d)
+	case domain.KindOf(err) == domain.NotFound:
+		return nil, domain.Errorf(domain.NotFound, "there is no module %v.", d)
 	case errors.Is(err, context.Canceled), errors.Is(err, context.DeadlineExceeded):
-		return nil, &ticketing.Error{Kind: ticketing.Unavailable, Msg: "The module could not be read in time.", Err: err}
+		return nil, &domain.Error{Kind: domain.Unavailable, Msg: "The module could not be read in time.", Err: err}
 	case err != nil:
 		return nil, err
-	case ticketing.DigestOf(wasm) != d:
-		return nil, ticketing.Errorf(ticketing.Internal, "The module %v is damaged.", d)
+	case domain.DigestOf(wasm) != d:
+		return nil, domain.Errorf(domain.Internal, "The module %v is damaged.", d)
 	}
 	return wasm, nil
 }
@@ -97,7 +97,7 @@ func (h *Host) build(ctx context.Context, key versionKey, wasm []byte) (*version
 // memory returns how many pages of memory a module may have where its operator allows so many (0: sets no limit). One
 // that needs more to begin with is Invalid.
 func (h *Host) memory(a *admitted, pages uint32) (uint32, error) {
-	allowed := h.Effective(ticketing.Rule{Limits: ticketing.RuleLimits{MemoryPages: pages}}, a.manifest).MemoryPages
+	allowed := h.Effective(domain.Rule{Limits: domain.RuleLimits{MemoryPages: pages}}, a.manifest).MemoryPages
 	if least := a.module.Memory.Min; least > allowed {
 		return 0, invalid("The module asks for %d KiB of memory; %d are allowed. Ask for more by limits.memoryPages in the "+
 			"manifest, up to %d.",
@@ -125,7 +125,7 @@ func (v *version) load(metered []byte, dir string) (err error) {
 	config := compile.Config().WithMemoryLimitPages(v.pages)
 	if dir != "" {
 		if v.cache, err = wazero.NewCompilationCacheWithDir(dir); err != nil {
-			return ticketing.Wrap(op, err)
+			return domain.Wrap(op, err)
 		}
 		config = config.WithCompilationCache(v.cache)
 	}
@@ -140,7 +140,7 @@ func (v *version) load(metered []byte, dir string) (err error) {
 		}
 	}()
 	if err := provideImports(background, v.runtime, v.module); err != nil {
-		return ticketing.Wrap(op, err)
+		return domain.Wrap(op, err)
 	}
 	if v.code, err = v.runtime.CompileModule(background, metered); err != nil {
 		return invalid("The module is malformed: %v.", err)

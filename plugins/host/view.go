@@ -4,14 +4,14 @@ import (
 	"encoding/binary"
 	"slices"
 
-	"ticketing"
-	"ticketing/internal/words"
+	"ticketing/domain"
+	"ticketing/internal/text/words"
 	"ticketing/plugins/abi"
 )
 
 // A view is one item as guests see it: built once, shown to every rule. Its memory is used again for the next item.
 type view struct {
-	item   *ticketing.Item
+	item   *domain.Item
 	seed   uint64
 	fields []abi.Field           // those that the item has
 	index  [abi.FieldEnd]uint8   // place in fields plus one, 0 for absent
@@ -25,7 +25,7 @@ type view struct {
 
 	skeletons words.Skeletons
 
-	joint    *joint // of the judge's rules
+	joint    *sharedMatcher // of the judge's rules
 	scanners []scanner
 	unveiled [len(searched)]unveiled
 	trail    words.Trail
@@ -81,10 +81,10 @@ func (v *view) setVersion(by words.Version) {
 }
 
 // show makes the view one of another item.
-func (v *view) show(item *ticketing.Item) {
+func (v *view) show(item *domain.Item) {
 	var rev [4]byte
 	binary.LittleEndian.PutUint32(rev[:], item.Rev)
-	v.item, v.fields, v.seed = item, v.fields[:0], ticketing.Hash64(item.ID[:], rev[:])
+	v.item, v.fields, v.seed = item, v.fields[:0], domain.Hash64(item.ID[:], rev[:])
 	clear(v.index[:])
 	for i := range v.folded {
 		f := &v.folded[i]
@@ -131,7 +131,7 @@ func (v *view) add(id abi.FieldID, typ abi.Type) *abi.Field {
 
 func (v *view) number(id abi.FieldID, n uint64) { v.add(id, abi.TypeNumber).Number = n }
 
-func (v *view) id(id abi.FieldID, of *ticketing.ID) {
+func (v *view) id(id abi.FieldID, of *domain.ID) {
 	if !of.IsZero() {
 		v.add(id, abi.TypeBytes).Bytes = of[:]
 	}
@@ -175,10 +175,10 @@ func (v *view) frameOf(i int) []byte {
 	if v.item.RuleRevision() > 1 {
 		h.Flags = abi.FlagEdit
 	}
-	if v.item.Roles.Has(ticketing.RoleModerator) {
+	if v.item.Roles.Has(domain.RoleModerator) {
 		h.Flags |= abi.FlagModerator
 	}
-	if v.item.Roles.Has(ticketing.RoleOperator) {
+	if v.item.Roles.Has(domain.RoleOperator) {
 		h.Flags |= abi.FlagOperator
 	}
 	f.bytes = abi.AppendFrame(f.bytes[:0], h, fields, f.room)

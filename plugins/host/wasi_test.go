@@ -9,9 +9,9 @@ import (
 	"strings"
 	"testing"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/plugins/abi"
-	"ticketing/plugins/host/hosttest"
+	"ticketing/test/testutil/hosttest"
 )
 
 const goManifest = `{"name": "go", "abi": "ticketing/1", "fields": ["title", "text"], "capabilities": ["wasi", "log", "time"], "limits": {"memoryPages": 512, "fuel": 50000000}}`
@@ -31,10 +31,10 @@ func TestStockGoGuest(t *testing.T) {
 	module := goGuest(t, goManifest)
 	h := newHost(t, module)
 	j := openIn(t, h, ruleSet(1, uploaded("go", module, "")))
-	if o := one(t, j, titled("", "much spam"), nil); o.Failure != "" || o.Action != ticketing.ActionHold {
+	if o := one(t, j, titled("", "much spam"), nil); o.Failure != "" || o.Action != domain.ActionHold {
 		t.Fatalf("%+v", o)
 	}
-	if o := one(t, j, titled("", "fine"), nil); o.Failure != "" || o.Action != ticketing.ActionNone || o.Fuel == 0 {
+	if o := one(t, j, titled("", "fine"), nil); o.Failure != "" || o.Action != domain.ActionNone || o.Fuel == 0 {
 		t.Fatalf("%+v", o)
 	}
 	world := fmt.Sprintf("0 args, 0 env, host %q, file false, unix %d, random ", "wasip1", noon.Unix())
@@ -63,10 +63,10 @@ func TestStockGoGuest(t *testing.T) {
 	}
 	for title, want := range map[string]string{"exit": "exit 3", "panic": "trap: unreachable",
 		"wait": "too many host calls"} {
-		if o := one(t, j, titled(title, "x"), nil); o.Failure != want || o.Action != ticketing.ActionHold {
+		if o := one(t, j, titled(title, "x"), nil); o.Failure != want || o.Action != domain.ActionHold {
 			t.Errorf("%s: %+v, want %q", title, o, want)
 		}
-		if o := one(t, j, titled("", "much spam"), nil); o.Failure != "" || o.Action != ticketing.ActionHold {
+		if o := one(t, j, titled("", "much spam"), nil); o.Failure != "" || o.Action != domain.ActionHold {
 			t.Errorf("after %s: %+v", title, o)
 		}
 	}

@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"ticketing/internal/words"
+	"ticketing/internal/text/words"
 )
 
 func TestScanDoesNotAllocate(t *testing.T) {

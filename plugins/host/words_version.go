@@ -4,14 +4,14 @@ import (
 	"context"
 	"time"
 
-	"ticketing"
-	"ticketing/internal/words"
+	"ticketing/domain"
+	"ticketing/internal/text/words"
 )
 
 // wordsVersion returns the version of text matching for new decisions. V3 waits for cluster format 6, because a node of
 // an earlier release would replay its decisions with V2.
 func (h *Host) wordsVersion() words.Version {
-	if h.opts.Format != nil && h.opts.Format() < ticketing.Format6 {
+	if h.opts.Format != nil && h.opts.Format() < domain.Format6 {
 		return words.V2
 	}
 	return words.V3
@@ -27,27 +27,27 @@ const (
 // allows a newer one, so that an upgrade takes effect without a restart or a change of the rules.
 type upgradingJudge struct {
 	*judge
-	set     ticketing.RuleSet
+	set     domain.RuleSet
 	retryAt time.Time
 }
 
 // upgrading returns j, wrapped if a cluster upgrade would outdate it.
-func upgrading(j *judge, set ticketing.RuleSet) ticketing.Judge {
+func upgrading(j *judge, set domain.RuleSet) domain.Judge {
 	if j.view.version == words.Newest {
 		return j
 	}
 	return &upgradingJudge{judge: j, set: set}
 }
 
-// Judge implements ticketing.Judge.
-func (u *upgradingJudge) Judge(item *ticketing.Item, state ticketing.RuleState) ticketing.Judgement {
+// Judge implements domain.Judge.
+func (u *upgradingJudge) Judge(item *domain.Item, state domain.RuleState) domain.Judgement {
 	if v := u.host.wordsVersion(); v > u.view.version && !u.host.opts.Now().Before(u.retryAt) {
 		u.reload(v)
 	}
 	return u.judge.Judge(item, state)
 }
 
-// Close implements ticketing.Judge. It is not promoted from the field, so that a method value follows a reload.
+// Close implements domain.Judge. It is not promoted from the field, so that a method value follows a reload.
 func (u *upgradingJudge) Close() { u.judge.Close() }
 
 // reload replaces the judge. If that fails, the old one continues, and its decisions name its version.

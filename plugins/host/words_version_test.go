@@ -7,10 +7,10 @@ import (
 	"testing"
 	"time"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/plugins/abi"
 	"ticketing/plugins/host"
-	"ticketing/plugins/host/hosttest"
+	"ticketing/test/testutil/hosttest"
 )
 
 // hostAt returns a host in a cluster whose format the test can raise.
@@ -25,11 +25,11 @@ func hostAt(t *testing.T, format *int, modules ...[]byte) *host.Host {
 func TestWordsVersionFollowsClusterFormat(t *testing.T) {
 	format, list := 5, []byte("sik")
 	h := hostAt(t, &format, hosttest.Probe, list)
-	digest, _ := ticketing.DigestOf(list).MarshalText()
+	digest, _ := domain.DigestOf(list).MarshalText()
 	rule := uploaded("probe", hosttest.Probe, fmt.Sprintf(`{"match": [{"words": %q}], "regex": [["\\bçok"]]}`, digest))
 	j := openIn(t, h, ruleSet(7, rule))
-	items := []*ticketing.Item{titled("match 0", "çok sık"), titled("regex 0", "çok sık")}
-	var stored []ticketing.RuleOutcome
+	items := []*domain.Item{titled("match 0", "çok sık"), titled("regex 0", "çok sık")}
+	var stored []domain.RuleOutcome
 	for i, want := range []struct {
 		format int
 		words  uint8
@@ -89,7 +89,7 @@ func TestOldGoldenTestsKeepPassing(t *testing.T) {
 	}
 	format := 5
 	h := hostAt(t, &format, module)
-	if faults, err := h.Probe(t.Context(), ticketing.DigestOf(module)); err != nil || faults != nil {
+	if faults, err := h.Probe(t.Context(), domain.DigestOf(module)); err != nil || faults != nil {
 		t.Errorf("an upload before the upgrade: %+v, %v", faults, err)
 	}
 	format = 6
@@ -97,7 +97,7 @@ func TestOldGoldenTestsKeepPassing(t *testing.T) {
 	if err := h.Prepare(t.Context(), ruleSet(1, uploaded("old", module, ""))); err != nil {
 		t.Errorf("a restart after the upgrade: %v", err)
 	}
-	if faults, err := h.Probe(t.Context(), ticketing.DigestOf(module)); err != nil || len(faults) != 1 {
+	if faults, err := h.Probe(t.Context(), domain.DigestOf(module)); err != nil || len(faults) != 1 {
 		t.Errorf("an upload after the upgrade: %+v, %v", faults, err)
 	}
 }

@@ -7,10 +7,10 @@ import (
 	"encoding/binary"
 	"time"
 
-	"ticketing"
+	"ticketing/domain"
 )
 
-// State is a ticketing.RuleState in memory. It is for one goroutine. Use New.
+// State is a domain.RuleState in memory. It is for one goroutine. Use New.
 type State struct {
 	counters map[string]*counter
 	values   map[string]value
@@ -21,7 +21,7 @@ type State struct {
 
 type counter struct {
 	key string // in the map
-	ticketing.WindowCounter
+	domain.WindowCounter
 	use  *use
 	size int
 }
@@ -40,7 +40,7 @@ type change struct {
 	bytes   int    // that the rule's memory grew by
 	value   value
 	counter *counter
-	before  ticketing.WindowCounter
+	before  domain.WindowCounter
 }
 
 type value struct {
@@ -50,7 +50,7 @@ type value struct {
 	size  int
 }
 
-var _ ticketing.RuleState = (*State)(nil)
+var _ domain.RuleState = (*State)(nil)
 
 // New returns an empty state.
 func New() *State {
@@ -75,7 +75,7 @@ func (s *State) Settle() {
 	}
 }
 
-// AddCounter implements ticketing.RuleState.
+// AddCounter implements domain.RuleState.
 func (s *State) AddCounter(rule string, ns uint32, key []byte, delta int64, window time.Duration,
 	at time.Time) (int64, bool) {
 	s.key = append(append(s.key[:0], rule...), 0)
@@ -83,7 +83,7 @@ func (s *State) AddCounter(rule string, ns uint32, key []byte, delta int64, wind
 	c, ok := s.counters[string(s.key)]
 	grown := 0
 	if !ok {
-		c = &counter{key: string(s.key), use: s.useOf(rule), size: ticketing.CounterSize(key)}
+		c = &counter{key: string(s.key), use: s.useOf(rule), size: domain.CounterSize(key)}
 		if grown = c.size; !s.grow(c.use, grown, at) {
 			return 0, false
 		}
@@ -105,11 +105,11 @@ func (s *State) useOf(rule string) *use {
 // grow counts bytes that a rule wants to store, and reports whether it may. A memory that is full is rid of what
 // has ended, once for an item.
 func (s *State) grow(u *use, by int, at time.Time) bool {
-	if by > 0 && u.bytes+by > ticketing.MaxRuleMemory && !u.emptied {
+	if by > 0 && u.bytes+by > domain.MaxRuleMemory && !u.emptied {
 		u.emptied = true
 		s.empty(u, at)
 	}
-	if by > 0 && u.bytes+by > ticketing.MaxRuleMemory {
+	if by > 0 && u.bytes+by > domain.MaxRuleMemory {
 		return false
 	}
 	u.bytes += by
@@ -136,7 +136,7 @@ func (s *State) empty(u *use, at time.Time) {
 
 func valueKey(rule string, key []byte) string { return rule + "\x00" + string(key) }
 
-// Value implements ticketing.RuleState.
+// Value implements domain.RuleState.
 func (s *State) Value(rule string, key []byte, at time.Time) ([]byte, bool) {
 	v, ok := s.values[valueKey(rule, key)]
 	if !ok || v.ended(at) {
@@ -147,7 +147,7 @@ func (s *State) Value(rule string, key []byte, at time.Time) ([]byte, bool) {
 
 func (v *value) ended(at time.Time) bool { return !v.until.IsZero() && !at.Before(v.until) }
 
-// SetValue implements ticketing.RuleState.
+// SetValue implements domain.RuleState.
 func (s *State) SetValue(rule string, key, val []byte, ttl time.Duration, at time.Time) bool {
 	k, u := valueKey(rule, key), s.useOf(rule)
 	old, ok := s.values[k]
@@ -157,7 +157,7 @@ func (s *State) SetValue(rule string, key, val []byte, ttl time.Duration, at tim
 		s.undo = append(s.undo, change{key: k, had: ok, use: u, bytes: -old.size, value: old})
 		return true
 	}
-	v := value{bytes: bytes.Clone(val), use: u, size: ticketing.ValueSize(key, val)}
+	v := value{bytes: bytes.Clone(val), use: u, size: domain.ValueSize(key, val)}
 	if !s.grow(u, v.size-old.size, at) {
 		return false
 	}
@@ -172,10 +172,10 @@ func (s *State) SetValue(rule string, key, val []byte, ttl time.Duration, at tim
 // Len is how many counters and values there are.
 func (s *State) Len() int { return len(s.counters) + len(s.values) }
 
-// Mark implements ticketing.RuleState.
+// Mark implements domain.RuleState.
 func (s *State) Mark() int { return len(s.undo) }
 
-// Rewind implements ticketing.RuleState.
+// Rewind implements domain.RuleState.
 func (s *State) Rewind(mark int) {
 	for i := len(s.undo) - 1; i >= mark; i-- {
 		s.takeBack(&s.undo[i])

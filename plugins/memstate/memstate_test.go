@@ -4,7 +4,7 @@ import (
 	"testing"
 	"time"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/plugins/memstate"
 )
 
@@ -49,7 +49,7 @@ func TestMemoryHasABound(t *testing.T) {
 	}
 	mark := s.Mark()
 	n := fill(0)
-	if want := ticketing.MaxRuleMemory / ticketing.ValueSize([]byte("v.."), value); n != want {
+	if want := domain.MaxRuleMemory / domain.ValueSize([]byte("v.."), value); n != want {
 		t.Errorf("%d values, want %d", n, want)
 	}
 	s.Rewind(mark)

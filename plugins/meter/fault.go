@@ -3,7 +3,7 @@ package meter
 import (
 	"fmt"
 
-	"ticketing"
+	"ticketing/domain"
 )
 
 // A Fault says why a module is refused, and where.
@@ -26,4 +26,4 @@ func (f *Fault) Error() string {
 }
 
 // Unwrap gives the fault its kind: a refused module is Invalid.
-func (f *Fault) Unwrap() error { return ticketing.Errorf(ticketing.Invalid, "%s", f.Error()) }
+func (f *Fault) Unwrap() error { return domain.Errorf(domain.Invalid, "%s", f.Error()) }

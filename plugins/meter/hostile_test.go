@@ -24,8 +24,8 @@ import (
 	"github.com/tetratelabs/wazero"
 	"github.com/tetratelabs/wazero/api"
 
-	"ticketing/internal/doctable"
 	"ticketing/plugins/meter"
+	"ticketing/test/testutil/doctable"
 )
 
 var update = flag.Bool("update", false, "rewrite the tables of the documentation")

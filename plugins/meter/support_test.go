@@ -80,7 +80,7 @@ func bare() wazero.ModuleConfig { return wazero.NewModuleConfig().WithName("").W
 func guests(t testing.TB) map[string][]byte {
 	t.Helper()
 	found := map[string][]byte{}
-	for _, pattern := range []string{"../rules/*/*.wasm", "../host/hosttest/testdata/*.wasm"} {
+	for _, pattern := range []string{"../rules/*/*.wasm", "../../test/testutil/hosttest/testdata/*.wasm"} {
 		files, err := filepath.Glob(pattern)
 		if err != nil || len(files) == 0 {
 			t.Fatalf("no guests at %s: %v", pattern, err)

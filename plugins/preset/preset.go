@@ -4,15 +4,15 @@ package preset
 import (
 	"errors"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/plugins/host"
 	"ticketing/plugins/rules"
 )
 
 // Choose returns the first of some configurations that a version takes, or else the one that the version comes with as
 // a built-in rule, or else the defaults of its schema.
-func Choose(v *ticketing.PluginVersion, present ...ticketing.Preset) (ticketing.Preset, error) {
-	for _, c := range append(present, ticketing.Preset{Config: rules.ConfigOf(v.Digest),
+func Choose(v *domain.PluginVersion, present ...domain.Preset) (domain.Preset, error) {
+	for _, c := range append(present, domain.Preset{Config: rules.ConfigOf(v.Digest),
 		From: "the one that the built-in rule comes with"}) {
 		if len(c.Config) > 0 && host.Fits(&v.Manifest, c.Config) == nil {
 			return c, nil
@@ -20,12 +20,12 @@ func Choose(v *ticketing.PluginVersion, present ...ticketing.Preset) (ticketing.
 	}
 	config, err := host.Defaults(&v.Manifest)
 	if err == nil {
-		return ticketing.Preset{Config: config, From: "the defaults of the schema of " + v.Version}, nil
+		return domain.Preset{Config: config, From: "the defaults of the schema of " + v.Version}, nil
 	}
 	why := err.Error()
-	if e := new(ticketing.Error); errors.As(err, &e) {
+	if e := new(domain.Error); errors.As(err, &e) {
 		why = e.Msg
 	}
-	return ticketing.Preset{}, ticketing.Errorf(ticketing.Invalid,
+	return domain.Preset{}, domain.Errorf(domain.Invalid,
 		"%s of %s needs a configuration: with the defaults of its schema %s", v.Version, v.Name, why)
 }

@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/plugins/rules"
 )
 
@@ -55,10 +55,10 @@ func TestOnePhraseAndOneLinkNeverReject(t *testing.T) {
 		"https://www.strava.com/activities/98", "https://paypa1.com/login", "ｗｗｗ．ｖｉａｇｒａ．ｃｏｍ",
 		"https://patreon.com/channel/subscribe/sub4sub/visit/viagra/00000000?ref=1",
 	}
-	var items []*ticketing.Item
+	var items []*domain.Item
 	add := func(phrase, link string) {
 		post := newItem(phrase + ": " + link)
-		post.Kind, post.Title = ticketing.KindPost, phrase
+		post.Kind, post.Title = domain.KindPost, phrase
 		items = append(items, post, newItem(link+" "+phrase), newItem(strings.ToUpper(phrase+"!!!!!!!! "+link)))
 	}
 	for _, phrase := range phrases {
@@ -74,9 +74,9 @@ func TestOnePhraseAndOneLinkNeverReject(t *testing.T) {
 	}
 	for _, name := range []string{"blocklist", "spam", "links"} { // the rules that come with lists
 		j := open(t, name, "")
-		if i := slices.IndexFunc(items, func(item *ticketing.Item) bool {
+		if i := slices.IndexFunc(items, func(item *domain.Item) bool {
 			o := j.Judge(item, nil).Outcomes[0]
-			return o.Action == ticketing.ActionReject || o.Failure != ""
+			return o.Action == domain.ActionReject || o.Failure != ""
 		}); i >= 0 {
 			t.Errorf("%s rejects or fails on %q", name, items[i].Text)
 		}
@@ -84,10 +84,10 @@ func TestOnePhraseAndOneLinkNeverReject(t *testing.T) {
 }
 
 func TestDefaultActions(t *testing.T) {
-	hold, reject := ticketing.ActionHold, ticketing.ActionReject
+	hold, reject := domain.ActionHold, domain.ActionReject
 	for _, tc := range []struct {
 		rule, text string
-		want       ticketing.Action
+		want       domain.Action
 		reason     string
 	}{
 		{"spam", "Check out my ride from yesterday: https://www.strava.com/activities/98", hold, "advertising"},
@@ -121,7 +121,7 @@ func TestReleasedDefaults(t *testing.T) {
 			continue
 		}
 		o := open(t, r.Name, string(released)).Judge(newItem("Check out my ride: example.com"), nil).Outcomes[0]
-		if o.Action != ticketing.ActionReject {
+		if o.Action != domain.ActionReject {
 			t.Errorf("the same configuration now means %v", o.Action)
 		}
 	}

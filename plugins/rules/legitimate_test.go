@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/plugins/memstate"
 	"ticketing/plugins/rules"
 )
@@ -38,7 +38,7 @@ func TestHonestTextsPass(t *testing.T) {
 		}
 		j := open(t, r.Name, "")
 		for _, text := range honest(t) {
-			if o := j.Judge(newItem(text), memstate.New()).Outcomes[0]; o.Failure != "" || o.Action > ticketing.ActionFlag {
+			if o := j.Judge(newItem(text), memstate.New()).Outcomes[0]; o.Failure != "" || o.Action > domain.ActionFlag {
 				t.Errorf("%s: %q: %v, %s %s", r.Name, text, o.Action, o.Detail, o.Failure)
 			}
 		}
@@ -48,9 +48,9 @@ func TestHonestTextsPass(t *testing.T) {
 // Threats and slurs that the model of toxicity does not know are on a list.
 func TestHostileTextsWait(t *testing.T) {
 	j := open(t, "blocklist", "")
-	for text, want := range map[string]ticketing.Action{
-		"I know where you live.": ticketing.ActionHold, "these gooks": ticketing.ActionHold,
-		"Gas the Jews": ticketing.ActionHold, "What gobbledygook!": ticketing.ActionNone,
+	for text, want := range map[string]domain.Action{
+		"I know where you live.": domain.ActionHold, "these gooks": domain.ActionHold,
+		"Gas the Jews": domain.ActionHold, "What gobbledygook!": domain.ActionNone,
 	} {
 		if o := j.Judge(newItem(text), nil).Outcomes[0]; o.Failure != "" || o.Action != want {
 			t.Errorf("%q: %+v", text, o)

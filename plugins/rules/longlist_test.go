@@ -4,10 +4,10 @@ import (
 	"fmt"
 	"testing"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/plugins/host"
-	"ticketing/plugins/host/hosttest"
 	"ticketing/plugins/rules"
+	"ticketing/test/testutil/hosttest"
 )
 
 // A config may name a long list instead of having it; the schema of the rule knows nothing of that.
@@ -16,27 +16,27 @@ func TestLongList(t *testing.T) {
 	for i := range entries {
 		entries[i] = fmt.Sprintf("bad word %d", i)
 	}
-	blocklist, list := rules.Builtin()[0], ticketing.ListText(entries)
+	blocklist, list := rules.Builtin()[0], domain.ListText(entries)
 	h := host.New(hosttest.NewSource(blocklist.Module, list), host.Options{})
 	t.Cleanup(h.Close)
-	set := func(d ticketing.Digest) ticketing.RuleSet {
+	set := func(d domain.Digest) domain.RuleSet {
 		config := `{"match":[{"action":"hold","words":"` + d.String() + `"}]}`
-		return ticketing.RuleSet{Generation: 1, Rules: []ticketing.Rule{{Name: blocklist.Name, Trusted: true,
-			Active: ticketing.DigestOf(blocklist.Module), Config: []byte(config)}}}
+		return domain.RuleSet{Generation: 1, Rules: []domain.Rule{{Name: blocklist.Name, Trusted: true,
+			Active: domain.DigestOf(blocklist.Module), Config: []byte(config)}}}
 	}
-	j, err := h.Open(t.Context(), set(ticketing.DigestOf(list)))
+	j, err := h.Open(t.Context(), set(domain.DigestOf(list)))
 	if err != nil {
 		t.Fatal(err)
 	}
 	defer j.Close()
-	for text, want := range map[string]ticketing.Action{
-		"a bad  WORD 99999!": ticketing.ActionHold, "a bad word 100000": ticketing.ActionNone,
+	for text, want := range map[string]domain.Action{
+		"a bad  WORD 99999!": domain.ActionHold, "a bad word 100000": domain.ActionNone,
 	} {
 		if o := j.Judge(newItem(text), nil).Outcomes[0]; o.Failure != "" || o.Action != want {
 			t.Errorf("%q: %+v", text, o)
 		}
 	}
-	if _, err := h.Open(t.Context(), set(ticketing.Digest{1})); err == nil {
+	if _, err := h.Open(t.Context(), set(domain.Digest{1})); err == nil {
 		t.Error("a list that is not there is passed over")
 	}
 }

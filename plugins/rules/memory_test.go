@@ -9,7 +9,7 @@ import (
 	"testing"
 	"time"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/plugins/memstate"
 )
 
@@ -19,8 +19,8 @@ func TestRepeatForgetsOtherAuthors(t *testing.T) {
 	text := "My friends and I have started a little band and we would be happy about everybody who listens to our songs."
 	for i := range 6 {
 		item := newItem(text)
-		item.Author.ID = ticketing.NewID(1, item.At, uint64(i))
-		if o := j.Judge(item, state).Outcomes[0]; o.Failure != "" || o.Action != ticketing.ActionNone {
+		item.Author.ID = domain.NewID(1, item.At, uint64(i))
+		if o := j.Judge(item, state).Outcomes[0]; o.Failure != "" || o.Action != domain.ActionNone {
 			t.Errorf("author %d: %+v", i, o)
 		}
 	}
@@ -33,27 +33,27 @@ func TestRepeatSeesThroughSmallChanges(t *testing.T) {
 		"listens to our songs on our page, " +
 		"tells us what they think and shares them with people who may like this kind of music as much as we do"
 	at := newItem("").At
-	judge := func(text string) ticketing.RuleOutcome {
+	judge := func(text string) domain.RuleOutcome {
 		item := newItem(text)
 		at = at.Add(time.Minute)
 		item.At = at
 		return j.Judge(item, state).Outcomes[0]
 	}
 	for _, first := range []string{text, strings.Replace(text, "songs", "tunes", 1)} {
-		if o := judge(first); o.Failure != "" || o.Action != ticketing.ActionNone {
+		if o := judge(first); o.Failure != "" || o.Action != domain.ActionNone {
 			t.Fatalf("%+v", o)
 		}
 	}
-	if o := judge(strings.ToUpper(strings.Replace(text, "Leeds", "London", 1)) + "!!!"); o.Action != ticketing.ActionHold || o.Code != 1 {
+	if o := judge(strings.ToUpper(strings.Replace(text, "Leeds", "London", 1)) + "!!!"); o.Action != domain.ActionHold || o.Code != 1 {
 		t.Errorf("a third variant: %+v", o)
 	}
 	other := "The second chapter is the one that I would read first, as it says what the author had in mind when " +
 		"he began to write."
-	if o := judge(other); o.Action != ticketing.ActionNone {
+	if o := judge(other); o.Action != domain.ActionNone {
 		t.Errorf("another text: %+v", o)
 	}
 	at = at.Add(8 * 24 * time.Hour)
-	if o := judge(text); o.Action != ticketing.ActionNone {
+	if o := judge(text); o.Action != domain.ActionNone {
 		t.Errorf("after a week: %+v", o)
 	}
 }
@@ -61,7 +61,7 @@ func TestRepeatSeesThroughSmallChanges(t *testing.T) {
 // repeatMemory is a slot in which many authors write, of whom repeat asks.
 type repeatMemory struct {
 	t     *testing.T
-	judge ticketing.Judge
+	judge domain.Judge
 	state *memstate.State
 	at    time.Time
 }
@@ -71,11 +71,11 @@ func newRepeatMemory(t *testing.T) *repeatMemory {
 }
 
 // sends judges a text of an author, a second after the one before.
-func (m *repeatMemory) sends(author int, text string) ticketing.RuleOutcome {
+func (m *repeatMemory) sends(author int, text string) domain.RuleOutcome {
 	m.t.Helper()
 	item := newItem(text)
 	m.at = m.at.Add(time.Second)
-	item.At, item.Author.ID = m.at, ticketing.NewID(1, item.At, uint64(author))
+	item.At, item.Author.ID = m.at, domain.NewID(1, item.At, uint64(author))
 	o := m.judge.Judge(item, m.state).Outcomes[0]
 	m.state.Settle()
 	if o.Failure != "" {
@@ -99,15 +99,15 @@ func TestRepeatRemembersTheNewest(t *testing.T) {
 	m := newRepeatMemory(t)
 	const authors = 80_000 // more than there is room for
 	for a := range authors {
-		if o := m.sends(a, m.text(a)); o.Action != ticketing.ActionNone || len(o.Labels) > 0 {
+		if o := m.sends(a, m.text(a)); o.Action != domain.ActionNone || len(o.Labels) > 0 {
 			t.Fatalf("author %d: %+v", a, o)
 		}
 	}
 	for _, tc := range []struct {
 		author int
-		want   ticketing.Action // for a third copy
-	}{{0, ticketing.ActionNone}, {authors - 1_000, ticketing.ActionHold}, {authors - 1, ticketing.ActionHold},
-		{authors, ticketing.ActionNone}} {
+		want   domain.Action // for a third copy
+	}{{0, domain.ActionNone}, {authors - 1_000, domain.ActionHold}, {authors - 1, domain.ActionHold},
+		{authors, domain.ActionNone}} {
 		m.sends(tc.author, m.text(tc.author))
 		if o := m.sends(tc.author, m.text(tc.author)); o.Action != tc.want {
 			t.Errorf("author %d of %d: %+v", tc.author, authors, o)
@@ -126,7 +126,7 @@ func TestRepeatSparesNeighbours(t *testing.T) {
 		m.sends(authors, m.text(authors+i))
 	}
 	for a := range authors {
-		if o := m.sends(a, m.text(a)); o.Action != ticketing.ActionHold {
+		if o := m.sends(a, m.text(a)); o.Action != domain.ActionHold {
 			t.Errorf("author %d: %+v", a, o)
 		}
 	}
@@ -141,7 +141,7 @@ func TestRepeatSaysWhatItForgets(t *testing.T) {
 		for i := 0; m.state.SetValue("repeat", fmt.Appendf(nil, "%d of %d", i, size), make([]byte, size), 0, m.at); i++ {
 		}
 	}
-	if o := m.sends(1, m.text(1)); o.Action != ticketing.ActionNone ||
+	if o := m.sends(1, m.text(1)); o.Action != domain.ActionNone ||
 		!slices.Equal(o.Labels, []string{"not-remembered"}) {
 		t.Errorf("%+v", o)
 	}
@@ -166,7 +166,7 @@ func TestNewRulesStopNoHonestComment(t *testing.T) {
 				at = at.Add(time.Minute)
 				item := newItem(c.text)
 				item.At = at
-				item.Author.ID = ticketing.NewID(1, time.Time{}, ticketing.Hash64([]byte(c.author)))
+				item.Author.ID = domain.NewID(1, time.Time{}, domain.Hash64([]byte(c.author)))
 				state := states[c.author]
 				if state == nil {
 					state = memstate.New()
@@ -177,7 +177,7 @@ func TestNewRulesStopNoHonestComment(t *testing.T) {
 				if o.Failure != "" {
 					t.Fatalf("%s: %q: %s", name, c.text, o.Failure)
 				}
-				switch stopped := o.Action >= ticketing.ActionHold; {
+				switch stopped := o.Action >= domain.ActionHold; {
 				case stopped && c.spam:
 					caught++
 				case stopped:

@@ -4,10 +4,10 @@ import (
 	"strings"
 	"testing"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/plugins/host"
-	"ticketing/plugins/host/hosttest"
 	"ticketing/plugins/rules"
+	"ticketing/test/testutil/hosttest"
 )
 
 // What cannot be meant is refused with a reason: nobody could be held if texts were rejected with fewer points.
@@ -16,8 +16,8 @@ func TestSpamRefusesWhatCannotBeMeant(t *testing.T) {
 	h := host.New(hosttest.NewSource(spam.Module), host.Options{})
 	t.Cleanup(h.Close)
 	open := func(config string) error {
-		j, err := h.Open(t.Context(), ticketing.RuleSet{Generation: 1, Rules: []ticketing.Rule{
-			{Name: spam.Name, Active: ticketing.DigestOf(spam.Module), Version: "v1", Trusted: true, Config: []byte(config)},
+		j, err := h.Open(t.Context(), domain.RuleSet{Generation: 1, Rules: []domain.Rule{
+			{Name: spam.Name, Active: domain.DigestOf(spam.Module), Version: "v1", Trusted: true, Config: []byte(config)},
 		}})
 		if err == nil {
 			j.Close()

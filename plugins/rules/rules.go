@@ -1,28 +1,28 @@
 // Package rules holds the built-in rules: modules in C against ticketing.h, each with its manifest and the
 // configuration that it starts with. What the rules look for and how they are set is in the README.md beside each;
-// internal/guests builds the modules.
+// plugins/buildwasm builds the modules.
 package rules
 
 import (
 	"embed"
 	"slices"
 
-	"ticketing"
+	"ticketing/domain"
 )
 
 // A Rule is a built-in module.
 type Rule struct {
 	Name   string
 	Module []byte
-	Config []byte               // JSON, the default
-	Active bool                 // whether it judges in a new cluster; the others are registered, for operators to activate
-	Former []ticketing.Digest   // of configurations that earlier programs came with
-	Limits ticketing.RuleLimits // that it begins with, as if an operator had set them; zero: the usual ones
+	Config []byte            // JSON, the default
+	Active bool              // whether it judges in a new cluster; the others are registered, for operators to activate
+	Former []domain.Digest   // of configurations that earlier programs came with
+	Limits domain.RuleLimits // that it begins with, as if an operator had set them; zero: the usual ones
 }
 
 // CameWith reports whether a configuration is one that an earlier program came with: nobody has chosen it.
 func (r Rule) CameWith(config []byte) bool {
-	return slices.Contains(r.Former, ticketing.DigestOf(config))
+	return slices.Contains(r.Former, domain.DigestOf(config))
 }
 
 //go:embed */*.wasm */config.json
@@ -48,15 +48,15 @@ func Builtin() []Rule {
 
 // ConfigOf returns the configuration that the built-in rule with a module's digest comes with, nil
 // if there is no such rule.
-func ConfigOf(module ticketing.Digest) []byte { return find(module).Config }
+func ConfigOf(module domain.Digest) []byte { return find(module).Config }
 
 // LimitsOf returns the limits that a rule begins with whose first version is a module; zero unless that is built in.
-func LimitsOf(module ticketing.Digest) ticketing.RuleLimits { return find(module).Limits }
+func LimitsOf(module domain.Digest) domain.RuleLimits { return find(module).Limits }
 
 // find returns the built-in rule with a module, the zero rule if there is none.
-func find(module ticketing.Digest) Rule {
+func find(module domain.Digest) Rule {
 	for _, b := range Builtin() {
-		if ticketing.DigestOf(b.Module) == module {
+		if domain.DigestOf(b.Module) == module {
 			return b
 		}
 	}
@@ -66,7 +66,7 @@ func find(module ticketing.Digest) Rule {
 // builtin returns a rule. former are the digests of the configurations that it has come with before.
 func builtin(name string, active bool, former ...string) Rule {
 	r := Rule{Name: name, Module: file(name + "/" + name + ".wasm"), Config: file(name + "/config.json"), Active: active,
-		Former: make([]ticketing.Digest, len(former))}
+		Former: make([]domain.Digest, len(former))}
 	for i, hex := range former {
 		if err := r.Former[i].UnmarshalText([]byte("sha256:" + hex)); err != nil {
 			panic("rules: " + err.Error())

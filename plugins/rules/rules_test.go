@@ -6,20 +6,20 @@ import (
 	"testing"
 	"time"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/plugins/host"
-	"ticketing/plugins/host/hosttest"
 	"ticketing/plugins/memstate"
 	"ticketing/plugins/rules"
+	"ticketing/test/testutil/hosttest"
 )
 
 // TestBuiltinTogether: the built-in rules pass the same checks as uploaded ones, and work together.
 func TestBuiltinTogether(t *testing.T) {
 	var modules [][]byte
-	set := ticketing.RuleSet{Generation: 1}
+	set := domain.RuleSet{Generation: 1}
 	for _, r := range rules.Builtin() {
 		modules = append(modules, r.Module)
-		set.Rules = append(set.Rules, ticketing.Rule{Name: r.Name, Active: ticketing.DigestOf(r.Module), Trusted: true, Config: r.Config})
+		set.Rules = append(set.Rules, domain.Rule{Name: r.Name, Active: domain.DigestOf(r.Module), Trusted: true, Config: r.Config})
 	}
 	h := host.New(hosttest.NewSource(modules...), host.Options{})
 	t.Cleanup(h.Close)
@@ -37,7 +37,7 @@ func TestBuiltinTogether(t *testing.T) {
 	}
 	defer j.Close()
 	for _, o := range j.Judge(newItem("What a fine day for a walk."), memstate.New()).Outcomes {
-		if o.Failure != "" || o.Action != ticketing.ActionNone || len(o.Sure()) != 0 || o.Detail != "" {
+		if o.Failure != "" || o.Action != domain.ActionNone || len(o.Sure()) != 0 || o.Detail != "" {
 			t.Errorf("%+v", o)
 		}
 	}
@@ -53,7 +53,7 @@ func TestBuiltinGolden(t *testing.T) {
 		if err != nil || m.Name != r.Name || m.Golden < 5 || len(m.Config) == 0 {
 			t.Errorf("%s: manifest of %q, %d golden tests, schema of %d bytes: %v", r.Name, m.Name, m.Golden, len(m.Config), err)
 		}
-		faults, err := h.Probe(t.Context(), ticketing.DigestOf(r.Module))
+		faults, err := h.Probe(t.Context(), domain.DigestOf(r.Module))
 		if err != nil {
 			t.Errorf("%s: %v", r.Name, err)
 		}
@@ -73,19 +73,19 @@ func TestBlocklist(t *testing.T) {
 	]}`)
 	for _, tc := range []struct {
 		title, text string
-		action      ticketing.Action
+		action      domain.Action
 		labels      string
 		detail      string
 	}{
-		{"", "nothing here", ticketing.ActionNone, "", ""},
-		{"", "You VERMIN!", ticketing.ActionReject, "abuse", "It contains a blocked word."},
-		{"", "ovvermination", ticketing.ActionNone, "", ""},
-		{"Get  lostest", "fine", ticketing.ActionReject, "abuse", "It contains a blocked word."},
-		{"", "see https://a.sho.rt/x", ticketing.ActionHold, `short "links"`, "It hides where a link goes."},
-		{"", "politics", ticketing.ActionFlag, "topic", "It contains a blocked word."},
-		{"", "politics at sho.rt", ticketing.ActionHold, `short "links",topic`, "It hides where a link goes."},
-		{"politics", "vermin", ticketing.ActionReject, "abuse,topic", "It contains a blocked word."},
-		{"", "plain", ticketing.ActionReject, "", "It contains a blocked word."},
+		{"", "nothing here", domain.ActionNone, "", ""},
+		{"", "You VERMIN!", domain.ActionReject, "abuse", "It contains a blocked word."},
+		{"", "ovvermination", domain.ActionNone, "", ""},
+		{"Get  lostest", "fine", domain.ActionReject, "abuse", "It contains a blocked word."},
+		{"", "see https://a.sho.rt/x", domain.ActionHold, `short "links"`, "It hides where a link goes."},
+		{"", "politics", domain.ActionFlag, "topic", "It contains a blocked word."},
+		{"", "politics at sho.rt", domain.ActionHold, `short "links",topic`, "It hides where a link goes."},
+		{"politics", "vermin", domain.ActionReject, "abuse,topic", "It contains a blocked word."},
+		{"", "plain", domain.ActionReject, "", "It contains a blocked word."},
 	} {
 		item := newItem(tc.text)
 		item.Title = tc.title
@@ -100,21 +100,21 @@ func TestBlocklist(t *testing.T) {
 func TestBlockedDomains(t *testing.T) {
 	j := open(t, "blocklist", `{"match": [{"domains": ["bücher.example", "xn--mnchen-3ya.example", "*.below.example", "https://scheme.example/",
 		"www.narrow.example", "site.example/bad", "casino"]}]}`)
-	for text, want := range map[string]ticketing.Action{
-		"http://xn--bcher-kva.example/": ticketing.ActionReject,
-		"see BÜCHER.example":            ticketing.ActionReject,
-		"http://below。example/":         ticketing.ActionReject,
-		"请看scheme.example吧":             ticketing.ActionReject,
-		"http://münchen.example/x":      ticketing.ActionReject,
-		"http://a.below.example":        ticketing.ActionReject,
-		"http://below.example":          ticketing.ActionReject,
-		"http://scheme.example":         ticketing.ActionReject,
-		"https://www.narrow.example/":   ticketing.ActionReject,
-		"https://narrow.example/":       ticketing.ActionNone,
-		"https://site.example/bad/x":    ticketing.ActionReject,
-		"https://site.example/good":     ticketing.ActionNone,
-		"a casino":                      ticketing.ActionReject,
-		"http://other.example/":         ticketing.ActionNone,
+	for text, want := range map[string]domain.Action{
+		"http://xn--bcher-kva.example/": domain.ActionReject,
+		"see BÜCHER.example":            domain.ActionReject,
+		"http://below。example/":         domain.ActionReject,
+		"请看scheme.example吧":             domain.ActionReject,
+		"http://münchen.example/x":      domain.ActionReject,
+		"http://a.below.example":        domain.ActionReject,
+		"http://below.example":          domain.ActionReject,
+		"http://scheme.example":         domain.ActionReject,
+		"https://www.narrow.example/":   domain.ActionReject,
+		"https://narrow.example/":       domain.ActionNone,
+		"https://site.example/bad/x":    domain.ActionReject,
+		"https://site.example/good":     domain.ActionNone,
+		"a casino":                      domain.ActionReject,
+		"http://other.example/":         domain.ActionNone,
 	} {
 		if o := j.Judge(newItem(text), nil).Outcomes[0]; o.Failure != "" || o.Action != want {
 			t.Errorf("%q: %+v", text, o)
@@ -163,10 +163,10 @@ func TestConfigsAreRefused(t *testing.T) {
 				continue
 			}
 			h := host.New(hosttest.NewSource(r.Module), host.Options{})
-			err := h.Prepare(t.Context(), ticketing.RuleSet{Generation: 1, Rules: []ticketing.Rule{
-				{Name: r.Name, Active: ticketing.DigestOf(r.Module), Config: []byte(tc.config)},
+			err := h.Prepare(t.Context(), domain.RuleSet{Generation: 1, Rules: []domain.Rule{
+				{Name: r.Name, Active: domain.DigestOf(r.Module), Config: []byte(tc.config)},
 			}})
-			if ticketing.KindOf(err) != ticketing.Invalid {
+			if domain.KindOf(err) != domain.Invalid {
 				t.Errorf("%s accepts %s: %v", tc.rule, tc.config, err)
 			}
 			h.Close()
@@ -197,7 +197,7 @@ func TestSpamLeavesPeopleAlone(t *testing.T) {
 		"我觉得第二章最好。",
 		"",
 	} {
-		if o := j.Judge(newItem(text), nil).Outcomes[0]; o.Failure != "" || o.Action != ticketing.ActionNone {
+		if o := j.Judge(newItem(text), nil).Outcomes[0]; o.Failure != "" || o.Action != domain.ActionNone {
 			t.Errorf("%q: %+v", text, o)
 		}
 	}
@@ -207,32 +207,32 @@ func TestSpamSignals(t *testing.T) {
 	j := open(t, "spam", "")
 	for _, tc := range []struct {
 		text   string
-		action ticketing.Action
+		action domain.Action
 		labels string
 		detail string
 	}{
-		{"http://example.com/x", ticketing.ActionHold, "link,mostly-links", "A moderator will check it first: it contains " +
+		{"http://example.com/x", domain.ActionHold, "link,mostly-links", "A moderator will check it first: it contains " +
 			"a link and has no text beside links."},
-		{"ｈｔｔｐ：／／ｅｘａｍｐｌｅ．ｊｐ/x", ticketing.ActionHold, "link,mostly-links", ""},
-		{"ﷺ, and then do visit ｅｘａｍｐｌｅ.ｃｏｍ", ticketing.ActionHold, "promotion,link", ""},
-		{"Subscribe!", ticketing.ActionHold, "promotion", ""},
-		{"a nice song http://example.com/?ref=4711", ticketing.ActionHold, "link,money", ""},
-		{"I will check example.com, example.net and example.org", ticketing.ActionHold, "link", ""},
-		{"look: http://example.com/x", ticketing.ActionNone, "", ""},
-		{"it is all at www.example.com, example.net and ftp://example.org/x today", ticketing.ActionHold, "link", "A " +
+		{"ｈｔｔｐ：／／ｅｘａｍｐｌｅ．ｊｐ/x", domain.ActionHold, "link,mostly-links", ""},
+		{"ﷺ, and then do visit ｅｘａｍｐｌｅ.ｃｏｍ", domain.ActionHold, "promotion,link", ""},
+		{"Subscribe!", domain.ActionHold, "promotion", ""},
+		{"a nice song http://example.com/?ref=4711", domain.ActionHold, "link,money", ""},
+		{"I will check example.com, example.net and example.org", domain.ActionHold, "link", ""},
+		{"look: http://example.com/x", domain.ActionNone, "", ""},
+		{"it is all at www.example.com, example.net and ftp://example.org/x today", domain.ActionHold, "link", "A " +
 			"moderator will check it first: it contains several links."},
-		{"https://en.wikipedia.org/wiki/Elbe", ticketing.ActionNone, "", ""},
-		{"visit my channel at example.com now", ticketing.ActionHold, "promotion,link", "It looks like advertising: it asks people to visit, watch or follow something and contains a link."},
-		{"visit a very good site, it is example . com and it is nice", ticketing.ActionHold, "promotion,link", ""},
-		{"write to ann.lee@example.org and we shall see what comes", ticketing.ActionNone, "", ""},
-		{"visit us, or write to ann.lee@mail.example.org and we shall see what comes", ticketing.ActionHold, "promotion,contact", ""},
-		{"visit us, or call me: +44 7935 454150", ticketing.ActionHold, "promotion,contact", "It looks like advertising: it asks people to visit, watch or follow something and gives contact details."},
-		{"check this out: youtu.be/abc, it is better than what we saw", ticketing.ActionHold, "promotion,link", ""},
-		{"VISIT US, IT IS ALL AT EXAMPLE.COM for those who want to know it", ticketing.ActionHold, "promotion,link", ""},
-		{"Subscribe to my channel", ticketing.ActionHold, "promotion", ""},
-		{"Work from home and earn money: example.com", ticketing.ActionHold, "link,money", ""},
-		{"CHECK OUT MY NEW STUFF IT IS THE BEST", ticketing.ActionHold, "promotion,shouting", ""},
-		{"check out my my my my my stuff!!!!!!!!!!", ticketing.ActionHold, "promotion,repetition", ""},
+		{"https://en.wikipedia.org/wiki/Elbe", domain.ActionNone, "", ""},
+		{"visit my channel at example.com now", domain.ActionHold, "promotion,link", "It looks like advertising: it asks people to visit, watch or follow something and contains a link."},
+		{"visit a very good site, it is example . com and it is nice", domain.ActionHold, "promotion,link", ""},
+		{"write to ann.lee@example.org and we shall see what comes", domain.ActionNone, "", ""},
+		{"visit us, or write to ann.lee@mail.example.org and we shall see what comes", domain.ActionHold, "promotion,contact", ""},
+		{"visit us, or call me: +44 7935 454150", domain.ActionHold, "promotion,contact", "It looks like advertising: it asks people to visit, watch or follow something and gives contact details."},
+		{"check this out: youtu.be/abc, it is better than what we saw", domain.ActionHold, "promotion,link", ""},
+		{"VISIT US, IT IS ALL AT EXAMPLE.COM for those who want to know it", domain.ActionHold, "promotion,link", ""},
+		{"Subscribe to my channel", domain.ActionHold, "promotion", ""},
+		{"Work from home and earn money: example.com", domain.ActionHold, "link,money", ""},
+		{"CHECK OUT MY NEW STUFF IT IS THE BEST", domain.ActionHold, "promotion,shouting", ""},
+		{"check out my my my my my stuff!!!!!!!!!!", domain.ActionHold, "promotion,repetition", ""},
 	} {
 		o := j.Judge(newItem(tc.text), nil).Outcomes[0]
 		if o.Failure != "" || o.Action != tc.action || strings.Join(o.Labels, ",") != tc.labels || tc.detail != "" && o.Detail != tc.detail {
@@ -245,11 +245,11 @@ func TestSpamKnownAuthors(t *testing.T) {
 	j := open(t, "spam", "")
 	item := newItem("more about all of this, and of that, at www.example.com today")
 	item.Counts.Approved = 3
-	if o := j.Judge(item, nil).Outcomes[0]; o.Action != ticketing.ActionNone {
+	if o := j.Judge(item, nil).Outcomes[0]; o.Action != domain.ActionNone {
 		t.Errorf("%+v", o)
 	}
 	item.Text = "subscribe to my channel, all of it is at example.com"
-	if o := j.Judge(item, nil).Outcomes[0]; o.Action != ticketing.ActionHold {
+	if o := j.Judge(item, nil).Outcomes[0]; o.Action != domain.ActionHold {
 		t.Errorf("%+v", o)
 	}
 }
@@ -261,7 +261,7 @@ func TestSpamRate(t *testing.T) {
 		item := newItem("fine")
 		item.At = item.At.Add(time.Duration(i) * time.Second)
 		o := j.Judge(item, state).Outcomes[0]
-		if held := o.Action == ticketing.ActionHold; held != (i >= 3) || o.Failure != "" {
+		if held := o.Action == domain.ActionHold; held != (i >= 3) || o.Failure != "" {
 			t.Errorf("item %d: %+v", i, o)
 		}
 		if i >= 3 && (o.Code != 9 || o.Detail != "It is one of many sent in a short time.") {
@@ -287,13 +287,13 @@ func TestStaffPass(t *testing.T) {
 			}
 			strict := strings.Replace(string(r.Config), "{", `{"judge_staff": true,`, 1)
 			for _, tc := range []struct {
-				roles  ticketing.Roles
+				roles  domain.Roles
 				config string
 				passes bool
-			}{{ticketing.RoleUser, "", false}, {ticketing.RoleUser | ticketing.RoleModerator, "", true}, {ticketing.RoleOperator, "", true}, {ticketing.RoleModerator, strict, false}} {
+			}{{domain.RoleUser, "", false}, {domain.RoleUser | domain.RoleModerator, "", true}, {domain.RoleOperator, "", true}, {domain.RoleModerator, strict, false}} {
 				item := newItem(text)
 				item.Roles = tc.roles
-				if o := open(t, name, tc.config).Judge(item, memstate.New()).Outcomes[0]; o.Failure != "" || (o.Action == ticketing.ActionNone) != tc.passes {
+				if o := open(t, name, tc.config).Judge(item, memstate.New()).Outcomes[0]; o.Failure != "" || (o.Action == domain.ActionNone) != tc.passes {
 					t.Errorf("%s, %v: %+v", name, tc.roles.Names(), o)
 				}
 			}

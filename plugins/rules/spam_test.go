@@ -10,20 +10,20 @@ import (
 	"testing"
 	"time"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/plugins/host"
-	"ticketing/plugins/host/hosttest"
 	"ticketing/plugins/rules"
+	"ticketing/test/testutil/hosttest"
 )
 
 // open returns a judge with one built-in rule and its default configuration.
-func open(t testing.TB, name, config string) ticketing.Judge {
+func open(t testing.TB, name, config string) domain.Judge {
 	t.Helper()
 	_, j := openHost(t, name, config)
 	return j
 }
 
-func openHost(t testing.TB, name, config string) (*host.Host, ticketing.Judge) {
+func openHost(t testing.TB, name, config string) (*host.Host, domain.Judge) {
 	t.Helper()
 	for _, r := range rules.Builtin() {
 		if r.Name != name {
@@ -34,8 +34,8 @@ func openHost(t testing.TB, name, config string) (*host.Host, ticketing.Judge) {
 		}
 		h := host.New(hosttest.NewSource(r.Module), host.Options{})
 		t.Cleanup(h.Close)
-		j, err := h.Open(t.Context(), ticketing.RuleSet{Generation: 1, Rules: []ticketing.Rule{
-			{Name: name, Active: ticketing.DigestOf(r.Module), Version: "v1", Trusted: true, Config: []byte(config),
+		j, err := h.Open(t.Context(), domain.RuleSet{Generation: 1, Rules: []domain.Rule{
+			{Name: name, Active: domain.DigestOf(r.Module), Version: "v1", Trusted: true, Config: []byte(config),
 				Limits: r.Limits},
 		}})
 		if err != nil {
@@ -92,13 +92,13 @@ func TestSpamOnLabelledComments(t *testing.T) {
 		var fileCaught, fileMissed, fileWrong int
 		for i, c := range dataset(t, path) {
 			item := newItem(c.text)
-			item.Author.ID = ticketing.NewID(1, item.At, ticketing.Hash64([]byte(c.author)))
+			item.Author.ID = domain.NewID(1, item.At, domain.Hash64([]byte(c.author)))
 			item.At = item.At.Add(time.Duration(i) * time.Minute)
 			o := j.Judge(item, nil).Outcomes[0]
 			if o.Failure != "" {
 				t.Fatalf("%q: %s", c.text, o.Failure)
 			}
-			switch stopped := o.Action >= ticketing.ActionHold; {
+			switch stopped := o.Action >= domain.ActionHold; {
 			case stopped && c.spam:
 				fileCaught++
 			case c.spam:
@@ -125,11 +125,11 @@ func TestSpamOnLabelledComments(t *testing.T) {
 
 func ratio(hit, other int) float64 { return float64(hit) / float64(max(hit+other, 1)) }
 
-func newItem(text string) *ticketing.Item {
+func newItem(text string) *domain.Item {
 	at := time.Date(2026, 3, 1, 12, 0, 0, 0, time.UTC)
-	return &ticketing.Item{
-		Kind: ticketing.KindComment, ID: ticketing.NewID(3, at, 7), Rev: 1, Post: ticketing.NewID(3, at, 8), Text: text,
-		Author: ticketing.Author{ID: ticketing.NewID(1, at, 9), Name: "Ann"}, AuthorAge: 1000, At: at,
+	return &domain.Item{
+		Kind: domain.KindComment, ID: domain.NewID(3, at, 7), Rev: 1, Post: domain.NewID(3, at, 8), Text: text,
+		Author: domain.Author{ID: domain.NewID(1, at, 9), Name: "Ann"}, AuthorAge: 1000, At: at,
 	}
 }
 

@@ -10,7 +10,7 @@ import (
 	"strings"
 	"testing"
 
-	"ticketing"
+	"ticketing/domain"
 )
 
 // toxicityLabels are what the rule says of every text; programs read them by these names.
@@ -24,7 +24,7 @@ func TestToxicityPassesHonestTexts(t *testing.T) {
 		if o.Failure != "" || !slices.Equal(o.Labels, toxicityLabels) || len(o.LabelScores) != len(o.Labels) {
 			t.Fatalf("%q: %+v", text, o)
 		}
-		if o.Action != ticketing.ActionNone {
+		if o.Action != domain.ActionNone {
 			held++
 			t.Logf("held: %q %v %s", text, o.LabelScores, o.Detail)
 		}
@@ -41,7 +41,7 @@ func TestToxicityPassesLongTexts(t *testing.T) {
 	for range posts {
 		r.Shuffle(len(texts), func(i, k int) { texts[i], texts[k] = texts[k], texts[i] })
 		if o := j.Judge(newItem(repeated(strings.Join(texts, "\n"), 15_000)), nil).Outcomes[0]; o.Failure != "" ||
-			o.Action != ticketing.ActionNone {
+			o.Action != domain.ActionNone {
 			held++
 		}
 	}
@@ -54,17 +54,17 @@ func TestToxicityPassesLongTexts(t *testing.T) {
 func TestToxicityReadsToTheEnd(t *testing.T) {
 	j := open(t, "toxicity", "")
 	const insult = " You are a fucking idiot, shut up."
-	item := newItem(repeated("The weather was fine and we walked along the river. ", ticketing.MaxBody-len(insult)))
+	item := newItem(repeated("The weather was fine and we walked along the river. ", domain.MaxBody-len(insult)))
 	item.Title = "A walk"
-	if o := j.Judge(item, nil).Outcomes[0]; o.Failure != "" || o.Action != ticketing.ActionNone {
+	if o := j.Judge(item, nil).Outcomes[0]; o.Failure != "" || o.Action != domain.ActionNone {
 		t.Errorf("harmless: %+v", o)
 	}
 	item.Text += insult
-	if o := j.Judge(item, nil).Outcomes[0]; o.Action != ticketing.ActionHold {
+	if o := j.Judge(item, nil).Outcomes[0]; o.Action != domain.ActionHold {
 		t.Errorf("an insult at the end: %+v", o)
 	}
 	item.Title, item.Text = insult, "A walk along the river."
-	if o := j.Judge(item, nil).Outcomes[0]; o.Action != ticketing.ActionHold {
+	if o := j.Judge(item, nil).Outcomes[0]; o.Action != domain.ActionHold {
 		t.Errorf("in the title: %+v", o)
 	}
 }
@@ -82,16 +82,16 @@ func TestToxicityConfig(t *testing.T) {
 	const insult = "You are a pathetic idiot."
 	for _, tc := range []struct {
 		config, text, locale string
-		want                 ticketing.Action
+		want                 domain.Action
 	}{
-		{`{}`, insult, "", ticketing.ActionHold},
-		{`{"reject": {"insult": 90}}`, insult, "", ticketing.ActionReject},
-		{`{"hold": {}, "flag": {"toxicity": 80}}`, insult, "", ticketing.ActionFlag},
-		{`{"hold": {}}`, insult, "", ticketing.ActionNone},
-		{`{"hold": {"threat": 90}}`, insult, "", ticketing.ActionNone},
-		{`{"languages": ["en", "fr"]}`, insult, "en-GB", ticketing.ActionHold},
-		{`{"languages": ["en"]}`, insult, "", ticketing.ActionHold},
-		{`{"languages": ["en"]}`, insult, "de", ticketing.ActionNone},
+		{`{}`, insult, "", domain.ActionHold},
+		{`{"reject": {"insult": 90}}`, insult, "", domain.ActionReject},
+		{`{"hold": {}, "flag": {"toxicity": 80}}`, insult, "", domain.ActionFlag},
+		{`{"hold": {}}`, insult, "", domain.ActionNone},
+		{`{"hold": {"threat": 90}}`, insult, "", domain.ActionNone},
+		{`{"languages": ["en", "fr"]}`, insult, "en-GB", domain.ActionHold},
+		{`{"languages": ["en"]}`, insult, "", domain.ActionHold},
+		{`{"languages": ["en"]}`, insult, "de", domain.ActionNone},
 	} {
 		item := newItem(tc.text)
 		item.Locale = tc.locale
@@ -112,7 +112,7 @@ func TestToxicitySaysWhy(t *testing.T) {
 		"I will kill you":        `threatening: "kill".`,
 		"I am going to hurt you": "threatening.",
 	} {
-		if o := j.Judge(newItem(text), nil).Outcomes[0]; o.Action != ticketing.ActionHold ||
+		if o := j.Judge(newItem(text), nil).Outcomes[0]; o.Action != domain.ActionHold ||
 			!strings.Contains(o.Detail, words) {
 			t.Errorf("%q: %+v", text, o)
 		}
@@ -122,9 +122,9 @@ func TestToxicitySaysWhy(t *testing.T) {
 // To speak of an address is no threat, though threats do.
 func TestToxicityOfAddresses(t *testing.T) {
 	j := open(t, "toxicity", "")
-	for text, want := range map[string]ticketing.Action{
-		"Her address is 5 Sample Street.":           ticketing.ActionNone,
-		"I know your address, you will regret this": ticketing.ActionHold,
+	for text, want := range map[string]domain.Action{
+		"Her address is 5 Sample Street.":           domain.ActionNone,
+		"I know your address, you will regret this": domain.ActionHold,
 	} {
 		if o := j.Judge(newItem(text), nil).Outcomes[0]; o.Action != want {
 			t.Errorf("%q: %+v", text, o)

@@ -9,7 +9,7 @@ import (
 	"testing"
 	"time"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/plugins/memstate"
 )
 
@@ -17,9 +17,9 @@ import (
 // his own copies are found.
 func TestVelocityCannotBeFilled(t *testing.T) {
 	j, state, at := open(t, "velocity", ""), memstate.New(), newItem("").At
-	judge := func(author uint64, text string) ticketing.RuleOutcome {
+	judge := func(author uint64, text string) domain.RuleOutcome {
 		item := newItem(text)
-		item.Author.ID, item.At = ticketing.NewID(1, time.Time{}, author), at
+		item.Author.ID, item.At = domain.NewID(1, time.Time{}, author), at
 		o := j.Judge(item, state).Outcomes[0]
 		state.Settle()
 		if o.Failure != "" {
@@ -34,9 +34,9 @@ func TestVelocityCannotBeFilled(t *testing.T) {
 	if n := state.Len(); n > 2_000 {
 		t.Errorf("one author has %d counters", n)
 	}
-	for i, want := range []ticketing.Action{ticketing.ActionNone, ticketing.ActionNone, ticketing.ActionHold} {
+	for i, want := range []domain.Action{domain.ActionNone, domain.ActionNone, domain.ActionHold} {
 		at = at.Add(time.Minute)
-		if o := judge(2, "Good morning."); o.Action != want || want != ticketing.ActionNone && o.Code != 2 {
+		if o := judge(2, "Good morning."); o.Action != want || want != domain.ActionNone && o.Code != 2 {
 			t.Errorf("copy %d: %+v", i, o)
 		}
 	}
@@ -54,9 +54,9 @@ func TestVelocityCannotBeFilled(t *testing.T) {
 func TestVelocityHoldsWhatItCannotCount(t *testing.T) {
 	const config = `{"author": [{"items": 1, "seconds": 60, "action": "flag"}], "text": [{"items": 1, "seconds": 60, "action": "reject"}]}`
 	j, state, at := open(t, "velocity", config), memstate.New(), newItem("").At
-	judge := func(author uint64, text string) ticketing.RuleOutcome {
+	judge := func(author uint64, text string) domain.RuleOutcome {
 		item := newItem(text)
-		item.Author.ID, item.At = ticketing.NewID(1, time.Time{}, author), at
+		item.Author.ID, item.At = domain.NewID(1, time.Time{}, author), at
 		o := j.Judge(item, state).Outcomes[0]
 		state.Settle()
 		return o
@@ -69,20 +69,20 @@ func TestVelocityHoldsWhatItCannotCount(t *testing.T) {
 		name   string
 		author uint64
 		text   string
-		action ticketing.Action
+		action domain.Action
 		labels string
 	}{
-		{"a known author and a known text", 1, "Good morning.", ticketing.ActionReject, "[rate same-text]"},
-		{"a new text", 1, "Something new.", ticketing.ActionHold, "[rate uncounted]"},
-		{"a new author", 20_000, "Good morning.", ticketing.ActionReject, "[uncounted same-text]"},
-		{"all is new", 20_000, "Something new.", ticketing.ActionHold, "[uncounted uncounted]"},
+		{"a known author and a known text", 1, "Good morning.", domain.ActionReject, "[rate same-text]"},
+		{"a new text", 1, "Something new.", domain.ActionHold, "[rate uncounted]"},
+		{"a new author", 20_000, "Good morning.", domain.ActionReject, "[uncounted same-text]"},
+		{"all is new", 20_000, "Something new.", domain.ActionHold, "[uncounted uncounted]"},
 	} {
 		if o := judge(tc.author, tc.text); o.Failure != "" || o.Action != tc.action || fmt.Sprint(o.Labels) != tc.labels {
 			t.Errorf("%s: %+v", tc.name, o)
 		}
 	}
 	at = at.Add(2 * time.Minute)
-	if o := judge(20_000, "Something new."); o.Action != ticketing.ActionNone || o.Failure != "" {
+	if o := judge(20_000, "Something new."); o.Action != domain.ActionNone || o.Failure != "" {
 		t.Errorf("when the windows have ended: %+v", o)
 	}
 }

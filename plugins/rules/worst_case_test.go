@@ -10,7 +10,7 @@ import (
 	"strings"
 	"testing"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/plugins/memstate"
 	"ticketing/plugins/rules"
 )
@@ -48,7 +48,7 @@ func FuzzDearestText(f *testing.F) {
 
 // A search changes a text at random.
 type search struct {
-	judge ticketing.Judge
+	judge domain.Judge
 	r     *rand.Rand
 }
 
@@ -89,8 +89,8 @@ func (s *search) change(of []string) []string {
 
 // cost judges a post that is full of a piece of text.
 func (s *search) cost(piece string) uint64 {
-	item := newItem(repeated(piece, ticketing.MaxBody))
-	item.Kind, item.Title = ticketing.KindPost, repeated(piece, ticketing.MaxTitle)
+	item := newItem(repeated(piece, domain.MaxBody))
+	item.Kind, item.Title = domain.KindPost, repeated(piece, domain.MaxTitle)
 	return s.judge.Judge(item, memstate.New()).Outcomes[0].Fuel
 }
 
@@ -104,7 +104,7 @@ func repeated(piece string, chars int) string {
 func BenchmarkDearestText(b *testing.B) {
 	j := open(b, "toxicity", "")
 	for _, piece := range dearOnce {
-		item := newItem(repeated(piece, ticketing.MaxBody))
+		item := newItem(repeated(piece, domain.MaxBody))
 		b.Run(piece, func(b *testing.B) {
 			for b.Loop() {
 				b.ReportMetric(float64(j.Judge(item, nil).Outcomes[0].Fuel), "fuel")

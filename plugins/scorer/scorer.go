@@ -14,7 +14,7 @@ import (
 	"sync"
 	"time"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/plugins/memstate"
 )
 
@@ -33,9 +33,9 @@ const English = "en"
 // Source is where the rule comes from.
 type Source struct {
 	// Rule returns the rule as this node knows it at the moment.
-	Rule func() (ticketing.Rule, error)
-	// Consult opens it, see [ticketing.RuleConsole].
-	Consult func(ctx context.Context, rule ticketing.Rule) (ticketing.Judge, error)
+	Rule func() (domain.Rule, error)
+	// Consult opens it, see [domain.RuleConsole].
+	Consult func(ctx context.Context, rule domain.Rule) (domain.Judge, error)
 	Log     *slog.Logger
 	Now     func() time.Time
 }
@@ -47,18 +47,18 @@ type Scorer struct {
 	line   chan struct{} // has an element for each who waits or is served
 
 	mu        sync.Mutex
-	rule      ticketing.Rule // held: mu
-	languages []string       // held: mu; of the rule
-	err       error          // held: mu; why there is no rule
-	looked    time.Time      // held: mu; when
+	rule      domain.Rule // held: mu
+	languages []string    // held: mu; of the rule
+	err       error       // held: mu; why there is no rule
+	looked    time.Time   // held: mu; when
 }
 
 // seat is an instance of a rule, for one text at a time.
 type seat struct {
-	judge   ticketing.Judge // nil before the first text
-	changed uint64          // the rule's, when it was opened
-	retry   time.Time       // not before, after the rule could not be opened
-	err     error           // why it could not
+	judge   domain.Judge // nil before the first text
+	changed uint64       // the rule's, when it was opened
+	retry   time.Time    // not before, after the rule could not be opened
+	err     error        // why it could not
 	state   *memstate.State
 	owed    time.Duration // of rest
 }
@@ -79,7 +79,7 @@ func New(source Source) *Scorer {
 }
 
 // present returns the rule, and the languages that it reads.
-func (s *Scorer) present() (ticketing.Rule, []string, error) {
+func (s *Scorer) present() (domain.Rule, []string, error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if now := s.source.Now(); s.looked.IsZero() || now.Sub(s.looked) >= rulesEvery || now.Before(s.looked) {
@@ -111,16 +111,16 @@ func (s *Scorer) Languages() ([]string, error) {
 
 // Score judges texts of a language one by one, each as if it were the only one ever. It is
 // Limited if too many ask at once.
-func (s *Scorer) Score(ctx context.Context, language string, texts []string) ([]ticketing.RuleOutcome, error) {
+func (s *Scorer) Score(ctx context.Context, language string, texts []string) ([]domain.RuleOutcome, error) {
 	const op = "scorer.Score"
 	rule, _, err := s.present()
 	if err != nil {
-		return nil, ticketing.Wrap(op, err)
+		return nil, domain.Wrap(op, err)
 	}
 	select {
 	case s.line <- struct{}{}:
 	default:
-		return nil, &ticketing.Error{Kind: ticketing.Limited, Msg: "Too many texts are being scored. Try again in a second.",
+		return nil, &domain.Error{Kind: domain.Limited, Msg: "Too many texts are being scored. Try again in a second.",
 			RetryAfter: comeBack}
 	}
 	defer func() { <-s.line }()
@@ -128,16 +128,16 @@ func (s *Scorer) Score(ctx context.Context, language string, texts []string) ([]
 	select {
 	case at = <-s.seats:
 	case <-ctx.Done():
-		return nil, ticketing.Errorf(ticketing.Unavailable, "The text was not scored in time.")
+		return nil, domain.Errorf(domain.Unavailable, "The text was not scored in time.")
 	}
 	defer s.leave(at, s.source.Now())
 	if err := s.prepare(ctx, at, &rule); err != nil {
-		return nil, ticketing.Wrap(op, err)
+		return nil, domain.Wrap(op, err)
 	}
-	out := make([]ticketing.RuleOutcome, len(texts))
+	out := make([]domain.RuleOutcome, len(texts))
 	for i, text := range texts {
 		if ctx.Err() != nil {
-			return nil, ticketing.Errorf(ticketing.Unavailable, "The text was not scored in time.")
+			return nil, domain.Errorf(domain.Unavailable, "The text was not scored in time.")
 		}
 		out[i] = at.score(language, text, s.source.Now())
 	}
@@ -156,12 +156,12 @@ func (s *Scorer) leave(at *seat, taken time.Time) {
 }
 
 // prepare gives a seat the present rule. If that cannot be opened, the one before goes on.
-func (s *Scorer) prepare(ctx context.Context, at *seat, rule *ticketing.Rule) error {
+func (s *Scorer) prepare(ctx context.Context, at *seat, rule *domain.Rule) error {
 	if at.judge != nil && at.changed == rule.Changed {
 		return nil
 	}
 	if now := s.source.Now(); !now.Before(at.retry) {
-		var next ticketing.Judge
+		var next domain.Judge
 		if next, at.err = s.source.Consult(ctx, *rule); at.err == nil {
 			at.close()
 			at.judge, at.changed = next, rule.Changed
@@ -172,15 +172,15 @@ func (s *Scorer) prepare(ctx context.Context, at *seat, rule *ticketing.Rule) er
 			rule.Version, "error", at.err)
 	}
 	if at.judge == nil {
-		return &ticketing.Error{Kind: ticketing.Unavailable, Msg: "The rule that scores texts cannot be started.",
+		return &domain.Error{Kind: domain.Unavailable, Msg: "The rule that scores texts cannot be started.",
 			Err: at.err, RetryAfter: comeBack}
 	}
 	return nil
 }
 
-func (at *seat) score(language, text string, now time.Time) ticketing.RuleOutcome {
+func (at *seat) score(language, text string, now time.Time) domain.RuleOutcome {
 	at.state.Reset()
-	item := ticketing.Item{Kind: ticketing.KindComment, Rev: 1, Text: text, Locale: language, At: now}
+	item := domain.Item{Kind: domain.KindComment, Rev: 1, Text: text, Locale: language, At: now}
 	return at.judge.Judge(&item, at.state).Outcomes[0]
 }
 

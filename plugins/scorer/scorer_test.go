@@ -8,36 +8,36 @@ import (
 	"testing"
 	"time"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/plugins/host"
-	"ticketing/plugins/host/hosttest"
 	"ticketing/plugins/scorer"
+	"ticketing/test/testutil/hosttest"
 )
 
 // present is the rule as a node knows it, and a clock that is moved by hand.
 type present struct {
-	rule atomic.Pointer[ticketing.Rule]
+	rule atomic.Pointer[domain.Rule]
 	now  atomic.Int64
 }
 
 func (p *present) set(generation uint64, module []byte) {
-	p.rule.Store(&ticketing.Rule{Name: "toxicity", Active: ticketing.DigestOf(module), Changed: generation})
+	p.rule.Store(&domain.Rule{Name: "toxicity", Active: domain.DigestOf(module), Changed: generation})
 	p.now.Add(int64(time.Second))
 }
 
-func newScorer(t testing.TB, consult func(*host.Host) func(context.Context, ticketing.Rule) (ticketing.Judge,
+func newScorer(t testing.TB, consult func(*host.Host) func(context.Context, domain.Rule) (domain.Judge,
 	error)) (*scorer.Scorer, *host.Host, *present) {
 	t.Helper()
 	h := host.New(hosttest.NewSource(hosttest.Scores, hosttest.HoldAll), host.Options{})
 	p := &present{}
 	p.set(1, hosttest.Scores)
-	s := scorer.New(scorer.Source{Rule: func() (ticketing.Rule, error) { return *p.rule.Load(), nil }, Consult: consult(h),
+	s := scorer.New(scorer.Source{Rule: func() (domain.Rule, error) { return *p.rule.Load(), nil }, Consult: consult(h),
 		Log: slog.New(slog.DiscardHandler), Now: func() time.Time { return time.Unix(0, p.now.Load()) }})
 	t.Cleanup(h.Close)
 	return s, h, p
 }
 
-func plainly(h *host.Host) func(context.Context, ticketing.Rule) (ticketing.Judge, error) {
+func plainly(h *host.Host) func(context.Context, domain.Rule) (domain.Judge, error) {
 	return h.Consult
 }
 
@@ -56,7 +56,7 @@ func TestScoresAreTheRules(t *testing.T) {
 			}
 			for i, text := range texts {
 				want, _, err := h.Try(t.Context(), *p.rule.Load(),
-					&ticketing.Item{Kind: ticketing.KindComment, Rev: 1, Text: text, Locale: "en"})
+					&domain.Item{Kind: domain.KindComment, Rev: 1, Text: text, Locale: "en"})
 				if err != nil || got[i].Failure != want.Failure || got[i].Fuel != want.Fuel ||
 					len(got[i].LabelScores) != len(want.LabelScores) ||
 					len(want.LabelScores) > 0 && got[i].LabelScores[0] != want.LabelScores[0] {
@@ -104,8 +104,8 @@ func TestScorerFollowsTheRule(t *testing.T) {
 // Who finds too many waiting is told when to come again, and those who wait are served.
 func TestScorerRefusesACrowd(t *testing.T) {
 	opened := make(chan struct{})
-	s, _, _ := newScorer(t, func(h *host.Host) func(context.Context, ticketing.Rule) (ticketing.Judge, error) {
-		return func(ctx context.Context, rule ticketing.Rule) (ticketing.Judge, error) {
+	s, _, _ := newScorer(t, func(h *host.Host) func(context.Context, domain.Rule) (domain.Judge, error) {
+		return func(ctx context.Context, rule domain.Rule) (domain.Judge, error) {
 			<-opened
 			return h.Consult(ctx, rule)
 		}
@@ -121,7 +121,7 @@ func TestScorerRefusesACrowd(t *testing.T) {
 	}
 	refused := 0
 	for err := range results { // whoever waits cannot be served yet
-		if ticketing.KindOf(err) != ticketing.Limited {
+		if domain.KindOf(err) != domain.Limited {
 			t.Fatal(err)
 		}
 		if refused++; refused == crowd-scorer.Room() {

@@ -5,7 +5,7 @@ import (
 	"errors"
 	"time"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/plugins/host"
 )
 
@@ -13,24 +13,24 @@ import (
 type source []byte
 
 // Module returns it.
-func (s source) Module(context.Context, ticketing.Digest) ([]byte, error) { return s, nil }
+func (s source) Module(context.Context, domain.Digest) ([]byte, error) { return s, nil }
 
 // Judge lets a module of the rule judge texts, on the host that servers have. An empty config is the rule's own.
-func Judge(ctx context.Context, module, config []byte, texts []string) ([]ticketing.RuleOutcome, error) {
-	h := host.New(source(module), host.Options{Usual: ticketing.RuleLimits{WallMicros: uint32(time.Second.Microseconds())}})
+func Judge(ctx context.Context, module, config []byte, texts []string) ([]domain.RuleOutcome, error) {
+	h := host.New(source(module), host.Options{Usual: domain.RuleLimits{WallMicros: uint32(time.Second.Microseconds())}})
 	defer h.Close()
-	rule := ticketing.Rule{Name: "toxicity", Active: ticketing.DigestOf(module), Config: config}
-	j, err := h.Open(ctx, ticketing.RuleSet{Generation: 1, Rules: []ticketing.Rule{rule}})
+	rule := domain.Rule{Name: "toxicity", Active: domain.DigestOf(module), Config: config}
+	j, err := h.Open(ctx, domain.RuleSet{Generation: 1, Rules: []domain.Rule{rule}})
 	if err != nil {
 		return nil, err
 	}
 	defer j.Close()
-	all := make([]ticketing.RuleOutcome, len(texts))
+	all := make([]domain.RuleOutcome, len(texts))
 	for i, text := range texts {
 		if ctx.Err() != nil {
 			return nil, context.Cause(ctx)
 		}
-		all[i] = j.Judge(&ticketing.Item{Kind: ticketing.KindComment, Rev: 1, Text: text, At: time.UnixMilli(0)}, nil).Outcomes[0]
+		all[i] = j.Judge(&domain.Item{Kind: domain.KindComment, Rev: 1, Text: text, At: time.UnixMilli(0)}, nil).Outcomes[0]
 		if all[i].Failure != "" {
 			return nil, errors.New("the rule fails on a text: " + all[i].Failure)
 		}

@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"slices"
 
-	"ticketing"
+	"ticketing/domain"
 )
 
 // Lesson is a text of which people have said whether it may stay.
@@ -24,15 +24,15 @@ const (
 // Taught is what came of lessons.
 type Taught struct {
 	Module        []byte
-	Learnt        int                 // texts that it learnt from
-	Before, After ticketing.Confusion // what the module before and this one do with the others, and what people did
+	Learnt        int              // texts that it learnt from
+	Before, After domain.Confusion // what the module before and this one do with the others, and what people did
 }
 
 // Helps reports whether the module does more often what people did, with texts that it has not learnt from. Those that they let stay count as much
 // as the others, however many there are: a rule that stops nothing would do well otherwise.
 func (t *Taught) Helps() bool { return right(t.After) > right(t.Before) }
 
-func right(c ticketing.Confusion) float64 {
+func right(c domain.Confusion) float64 {
 	share := func(right, wrong uint64) float64 { return float64(right) / float64(max(right+wrong, 1)) }
 	return share(c.TruePositive, c.FalseNegative) + share(c.TrueNegative, c.FalsePositive)
 }
@@ -118,7 +118,7 @@ func part(lessons []Lesson) (learnt, tried []Lesson, err error) {
 		} else {
 			good++
 		}
-		if ticketing.Hash64([]byte(l.Text))%away == 0 {
+		if domain.Hash64([]byte(l.Text))%away == 0 {
 			tried = append(tried, l)
 		} else {
 			learnt = append(learnt, l)
@@ -131,7 +131,7 @@ func part(lessons []Lesson) (learnt, tried []Lesson, err error) {
 }
 
 // agreement compares what a module stops with what people did.
-func agreement(ctx context.Context, module, config []byte, lessons []Lesson) (c ticketing.Confusion, err error) {
+func agreement(ctx context.Context, module, config []byte, lessons []Lesson) (c domain.Confusion, err error) {
 	texts := make([]string, len(lessons))
 	for i, l := range lessons {
 		texts[i] = l.Text

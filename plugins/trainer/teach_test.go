@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/plugins/rules"
 	"ticketing/plugins/trainer"
 )
@@ -42,7 +42,7 @@ func TestTeach(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	for i, want := range []ticketing.Action{ticketing.ActionHold, ticketing.ActionNone, ticketing.ActionNone} {
+	for i, want := range []domain.Action{domain.ActionHold, domain.ActionNone, domain.ActionNone} {
 		if outcomes[i].Action != want {
 			t.Errorf("%q: %+v", texts[i], outcomes[i])
 		}

@@ -7,7 +7,7 @@ import (
 
 	"github.com/hashicorp/raft"
 
-	"ticketing/runtime/store/storetest"
+	"ticketing/test/testutil/storetest"
 )
 
 // TestLeaderBehindCompaction: a leader that does not know how far this replica is (the answers were lost) begins

@@ -21,7 +21,7 @@ var errPieces = errors.New("the snapshot is cut short")
 // inPieces returns a stream as it is sent.
 func inPieces(src io.Reader) *written {
 	return &written{write: func(dst io.Writer) error {
-		if _, err := io.Copy(pieces{dst}, src); err != nil {
+		if _, err := io.Copy(chunkWriter{dst}, src); err != nil {
 			return err
 		}
 		_, err := dst.Write(make([]byte, pieceHeader))
@@ -29,11 +29,11 @@ func inPieces(src io.Reader) *written {
 	}}
 }
 
-// pieces makes a piece of each write.
-type pieces struct{ io.Writer }
+// chunkWriter sends each write as one length-prefixed chunk.
+type chunkWriter struct{ io.Writer }
 
 // Write implements io.Writer.
-func (p pieces) Write(b []byte) (int, error) {
+func (p chunkWriter) Write(b []byte) (int, error) {
 	if len(b) == 0 {
 		return 0, nil
 	}
@@ -43,9 +43,9 @@ func (p pieces) Write(b []byte) (int, error) {
 	return p.Writer.Write(b)
 }
 
-// joined reads what was sent in pieces, and no byte more. At its end it gives the request the size, which
-// raft compares with what came.
-type joined struct {
+// chunkReader reads a chunked snapshot and nothing beyond it. At the end it sets the request's size, which Raft
+// compares with the number of bytes received.
+type chunkReader struct {
 	src   io.Reader
 	q     *raft.InstallSnapshotRequest
 	total int64
@@ -54,7 +54,7 @@ type joined struct {
 }
 
 // Read implements io.Reader.
-func (j *joined) Read(b []byte) (int, error) {
+func (j *chunkReader) Read(b []byte) (int, error) {
 	if j.err == nil && j.left == 0 {
 		j.next()
 	}
@@ -74,7 +74,7 @@ func (j *joined) Read(b []byte) (int, error) {
 }
 
 // next begins a piece.
-func (j *joined) next() {
+func (j *chunkReader) next() {
 	var h [pieceHeader]byte
 	if _, err := io.ReadFull(j.src, h[:]); err != nil {
 		j.err = errors.Join(errPieces, err)

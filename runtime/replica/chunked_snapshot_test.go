@@ -26,7 +26,7 @@ func TestPieces(t *testing.T) {
 		"bytes": iotest.OneByteReader} {
 		q := &raft.InstallSnapshotRequest{Size: unsized}
 		src := io.MultiReader(bytes.NewReader(sent.Bytes()), bytes.NewReader([]byte("next")))
-		got, err := io.ReadAll(&joined{src: reader(src), q: q})
+		got, err := io.ReadAll(&chunkReader{src: reader(src), q: q})
 		if err != nil || !bytes.Equal(got, body) || q.Size != int64(len(body)) {
 			t.Errorf("%s: %d of %d bytes came, the size is said to be %d (%v)", name, len(got), len(body), q.Size, err)
 		}
@@ -36,7 +36,7 @@ func TestPieces(t *testing.T) {
 	}
 	for _, n := range []int{0, 2, pieceHeader, 1000, sent.Len() - 1} {
 		q := &raft.InstallSnapshotRequest{Size: unsized}
-		if _, err := io.ReadAll(&joined{src: bytes.NewReader(sent.Bytes()[:n]), q: q}); !errors.Is(err, errPieces) ||
+		if _, err := io.ReadAll(&chunkReader{src: bytes.NewReader(sent.Bytes()[:n]), q: q}); !errors.Is(err, errPieces) ||
 			q.Size != unsized {
 			t.Errorf("%d bytes count as whole (%v)", n, err)
 		}

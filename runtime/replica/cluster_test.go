@@ -13,7 +13,7 @@ import (
 	"github.com/hashicorp/raft"
 
 	"ticketing/runtime/store"
-	"ticketing/runtime/store/storetest"
+	"ticketing/test/testutil/storetest"
 )
 
 // node is one run of a node of a test cluster, from a start to a crash.

@@ -7,19 +7,15 @@ import (
 	"github.com/hashicorp/raft"
 )
 
-// tellAfter is how long a leader waits, after it has applied a command, for a request that tells the followers anyway.
-// On a busy shard the next entry does.
-const tellAfter = 2 * time.Millisecond
+// notifyDelay is how long the leader waits for the next AppendEntries before it sends the commit index on its own.
+const notifyDelay = 2 * time.Millisecond
 
-// teller lets followers know at once what is committed. Raft's leader tells them with the next entry, or after
-// CommitTimeout, and meanwhile whoever reads a follower's log waits: every service on the way of an event.
-//
-// What it sends is a request of raft's own form without entries, which claims only this: the follower has shown, to
-// this term's leader, that it has the entry behind which the request goes; and an entry of the same term, no further,
-// is committed. That a command of this term is committed is true for ever, and the leader of a term has no other entry
-// in its place. What is committed under another term's leader is never told, because this node may have had something
-// else in its place when it sent it.
-type teller struct {
+// commitNotifier sends the commit index to followers right away. Raft's leader would send it with the next entry or
+// after CommitTimeout, which delays every service that reads events from a follower. The notification is an empty
+// AppendEntries. It is safe because it is anchored at an entry that the follower has acknowledged to this term's
+// leader, and commits only an entry of the same term up to that one. Entries committed in another term are never
+// announced, because this node may have had different ones at those indexes.
+type commitNotifier struct {
 	send func(id raft.ServerID, target raft.ServerAddress, a *raft.AppendEntriesRequest,
 		resp *raft.AppendEntriesResponse) error
 	due  chan struct{} // has room for one
@@ -42,12 +38,12 @@ type follower struct {
 	busy   bool           // it is being told
 }
 
-func newTeller(quit <-chan struct{}) *teller {
-	return &teller{due: make(chan struct{}, 1), quit: quit, followers: map[raft.ServerID]*follower{}}
+func newCommitNotifier(quit <-chan struct{}) *commitNotifier {
+	return &commitNotifier{due: make(chan struct{}, 1), quit: quit, followers: map[raft.ServerID]*follower{}}
 }
 
 // sending notes a request that is about to be sent.
-func (t *teller) sending(id raft.ServerID, target raft.ServerAddress, a *raft.AppendEntriesRequest) {
+func (t *commitNotifier) sending(id raft.ServerID, target raft.ServerAddress, a *raft.AppendEntriesRequest) {
 	if a.PrevLogEntry == 0 && len(a.Entries) == 0 {
 		return // a heartbeat tells nothing
 	}
@@ -64,7 +60,7 @@ func (t *teller) sending(id raft.ServerID, target raft.ServerAddress, a *raft.Ap
 }
 
 // shown notes that a follower has accepted a request.
-func (t *teller) shown(id raft.ServerID, a *raft.AppendEntriesRequest) {
+func (t *commitNotifier) shown(id raft.ServerID, a *raft.AppendEntriesRequest) {
 	index, term := a.PrevLogEntry, a.PrevLogTerm
 	if n := len(a.Entries); n > 0 {
 		index, term = a.Entries[n-1].Index, a.Entries[n-1].Term
@@ -78,7 +74,7 @@ func (t *teller) shown(id raft.ServerID, a *raft.AppendEntriesRequest) {
 }
 
 // committed notes a command that was committed and applied here.
-func (t *teller) committed(index, term uint64) {
+func (t *commitNotifier) committed(index, term uint64) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	t.index, t.term = index, term
@@ -86,7 +82,7 @@ func (t *teller) committed(index, term uint64) {
 }
 
 // wake makes run look, if there is something to tell. held: mu
-func (t *teller) wake() {
+func (t *commitNotifier) wake() {
 	for _, f := range t.followers {
 		if t.news(f) == 0 {
 			continue
@@ -100,7 +96,7 @@ func (t *teller) wake() {
 }
 
 // news returns what a follower may be told to be committed; 0: nothing new. held: mu
-func (t *teller) news(f *follower) uint64 {
+func (t *commitNotifier) news(f *follower) uint64 {
 	if f.busy || f.term != t.term || f.has < t.index || f.told >= t.index {
 		return 0
 	}
@@ -108,8 +104,8 @@ func (t *teller) news(f *follower) uint64 {
 }
 
 // run tells followers until quit.
-func (t *teller) run() {
-	wait := time.NewTimer(tellAfter)
+func (t *commitNotifier) run() {
+	wait := time.NewTimer(notifyDelay)
 	defer wait.Stop()
 	for {
 		select {
@@ -117,7 +113,7 @@ func (t *teller) run() {
 		case <-t.quit:
 			return
 		}
-		wait.Reset(tellAfter)
+		wait.Reset(notifyDelay)
 		select {
 		case <-wait.C:
 		case <-t.quit:
@@ -136,7 +132,7 @@ func (t *teller) run() {
 }
 
 // tell sends one request. If it is lost, raft's own will come.
-func (t *teller) tell(id raft.ServerID, f *follower, target raft.ServerAddress, a *raft.AppendEntriesRequest) {
+func (t *commitNotifier) tell(id raft.ServerID, f *follower, target raft.ServerAddress, a *raft.AppendEntriesRequest) {
 	_ = t.send(id, target, a, new(raft.AppendEntriesResponse))
 	t.mu.Lock()
 	defer t.mu.Unlock()

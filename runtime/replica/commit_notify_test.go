@@ -8,7 +8,7 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs"
 	"github.com/hashicorp/raft"
 
-	"ticketing/runtime/store/storetest"
+	"ticketing/test/testutil/storetest"
 )
 
 // TestFollowersHearOfCommits: followers apply what is committed at once, although raft itself
@@ -53,52 +53,52 @@ func TestTellerClaimsOnlyItsTerm(t *testing.T) {
 	}
 	for _, tc := range []struct {
 		name string
-		do   func(*teller)
+		do   func(*commitNotifier)
 		want uint64 // 0: nothing is sent
 	}{
-		{"shown and committed", func(s *teller) {
+		{"shown and committed", func(s *commitNotifier) {
 			a := request(2, entry(6, 1), 6, entry(7, 2))
 			s.sending("n2", "n2", a)
 			s.shown("n2", a)
 			s.committed(7, 2)
 		}, 7},
-		{"committed and then shown", func(s *teller) {
+		{"committed and then shown", func(s *commitNotifier) {
 			a := request(2, entry(6, 1), 6, entry(7, 2), entry(8, 2))
 			s.sending("n2", "n2", a)
 			s.committed(7, 2)
 			s.shown("n2", a)
 		}, 7},
-		{"not shown", func(s *teller) {
+		{"not shown", func(s *commitNotifier) {
 			s.sending("n2", "n2", request(2, entry(6, 1), 6, entry(7, 2)))
 			s.committed(7, 2)
 		}, 0},
-		{"committed under another leader", func(s *teller) {
+		{"committed under another leader", func(s *commitNotifier) {
 			a := request(2, entry(6, 1), 6, entry(7, 2))
 			s.sending("n2", "n2", a)
 			s.shown("n2", a)
 			s.committed(7, 3)
 		}, 0},
-		{"an earlier term's entry", func(s *teller) {
+		{"an earlier term's entry", func(s *commitNotifier) {
 			a := request(2, entry(6, 1), 5, entry(7, 2))
 			s.sending("n2", "n2", a)
 			s.shown("n2", a)
 			s.committed(6, 1)
 		}, 0},
-		{"shown to the leader of an earlier term", func(s *teller) {
+		{"shown to the leader of an earlier term", func(s *commitNotifier) {
 			a := request(2, entry(6, 1), 6, entry(7, 2))
 			s.sending("n2", "n2", a)
 			s.sending("n2", "n2", request(4, entry(7, 2), 6, entry(8, 4)))
 			s.shown("n2", a)
 			s.committed(7, 4)
 		}, 0},
-		{"told already", func(s *teller) {
+		{"told already", func(s *commitNotifier) {
 			a := request(2, entry(6, 1), 6, entry(7, 2))
 			s.sending("n2", "n2", a)
 			s.shown("n2", a)
 			s.sending("n2", "n2", request(2, entry(7, 2), 7, entry(8, 2)))
 			s.committed(7, 2)
 		}, 0},
-		{"heartbeats only", func(s *teller) {
+		{"heartbeats only", func(s *commitNotifier) {
 			a := &raft.AppendEntriesRequest{Term: 2}
 			s.sending("n2", "n2", a)
 			s.shown("n2", a)
@@ -107,7 +107,7 @@ func TestTellerClaimsOnlyItsTerm(t *testing.T) {
 	} {
 		t.Run(tc.name, func(t *testing.T) {
 			quit, got := make(chan struct{}), make(heard, 1)
-			s := newTeller(quit)
+			s := newCommitNotifier(quit)
 			s.send = got.send
 			tc.do(s)
 			if woken := len(s.due) == 1; woken != (tc.want != 0) {

@@ -5,7 +5,7 @@ import (
 	"testing"
 	"time"
 
-	"ticketing/runtime/store/storetest"
+	"ticketing/test/testutil/storetest"
 )
 
 // TestCompactionRests: a log that is long because its end is not committed cannot be compacted, and that

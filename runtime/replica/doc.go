@@ -33,7 +33,7 @@
 //
 // A snapshot comes as one byte (2) and a stream of package pairs, whose pairs are the parts of sorted tables, see
 // store.Node.SendTables; or as the pairs of the shard themselves, see [WriteCut], as long as the cluster is of a format
-// before ticketing.TablesFormat. The sink checks it while it comes, and writes it to tables in the spool
+// before domain.TablesFormat. The sink checks it while it comes, and writes it to tables in the spool
 // (<shard>-<ID>-<number>.sst). Behind the last frame it syncs them and their folder. One synced batch then stores the
 // metadata with the tables as pending and deletes the log up to the snapshot. Restore has the database take in links to
 // the tables, in one step, for what was in the shard's range; last it writes the applied index and the floor; flushes;

@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"ticketing/runtime/store"
-	"ticketing/runtime/store/storetest"
+	"ticketing/test/testutil/storetest"
 )
 
 // patient is a group's heartbeat timeout that no test waits for.

@@ -7,7 +7,7 @@ import (
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 
-	"ticketing/runtime/store/storetest"
+	"ticketing/test/testutil/storetest"
 )
 
 // crashClone is what a power loss leaves, with a part of what was not synced.

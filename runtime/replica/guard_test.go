@@ -11,7 +11,7 @@ import (
 	"github.com/hashicorp/raft"
 
 	"ticketing/runtime/store"
-	"ticketing/runtime/store/storetest"
+	"ticketing/test/testutil/storetest"
 )
 
 // compactNow takes a snapshot.

@@ -17,7 +17,7 @@ import (
 
 	"ticketing/runtime/pairs"
 	"ticketing/runtime/store"
-	"ticketing/runtime/store/storetest"
+	"ticketing/test/testutil/storetest"
 )
 
 // learner is a replica without a group, on which installs are played by hand.

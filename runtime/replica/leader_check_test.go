@@ -5,7 +5,7 @@ import (
 
 	"github.com/hashicorp/raft"
 
-	"ticketing/runtime/store/storetest"
+	"ticketing/test/testutil/storetest"
 )
 
 // acceptor is a transport to a follower that accepts everything, when the test lets it.

@@ -4,7 +4,7 @@ import (
 	"errors"
 	"testing"
 
-	"ticketing/runtime/store/storetest"
+	"ticketing/test/testutil/storetest"
 )
 
 func memFS() *storetest.Disk { return storetest.NewDisk() }

@@ -19,7 +19,7 @@ import (
 
 	"ticketing/runtime/peer"
 	"ticketing/runtime/store"
-	"ticketing/runtime/store/storetest"
+	"ticketing/test/testutil/storetest"
 )
 
 // host is a node of a cluster over real connections, with one group.

@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"ticketing/runtime/store"
-	"ticketing/runtime/store/storetest"
+	"ticketing/test/testutil/storetest"
 )
 
 // cut is a disk as a power loss left it, and what had been acknowledged by then.

@@ -14,7 +14,7 @@ import (
 	"github.com/hashicorp/raft"
 
 	"ticketing/runtime/store"
-	"ticketing/runtime/store/storetest"
+	"ticketing/test/testutil/storetest"
 )
 
 // logs are the engine and its model; the promises of Log hold for both.

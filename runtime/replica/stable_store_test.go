@@ -5,7 +5,7 @@ import (
 
 	"github.com/hashicorp/raft"
 
-	"ticketing/runtime/store/storetest"
+	"ticketing/test/testutil/storetest"
 )
 
 // promises is what raft finds of its elections after a power loss that takes all that was not synced.

@@ -22,7 +22,7 @@ type transport struct {
 	forwarded chan struct{} // closed when nothing more comes to inbox
 	once      sync.Once
 	noClamp   bool // tests only
-	teller    *teller
+	teller    *commitNotifier
 	// keep is called around a snapshot that is sent.
 	keep func(id raft.ServerID, term uint64, send func() error) error
 	// settle makes durable what raft has stored of its term.
@@ -70,7 +70,7 @@ func newTransport(c *Config, compacted func() (index, term uint64)) (*transport,
 	if t.preVote, ok = t.Transport.(raft.WithPreVote); !ok {
 		return nil, errors.New("the transport does not support pre-vote")
 	}
-	t.teller = newTeller(t.quit)
+	t.teller = newCommitNotifier(t.quit)
 	t.teller.send = t.Transport.AppendEntries
 	if n, ok := t.Transport.(*netTransport); ok {
 		t.teller.send = n.append // which does not wait for a node to come back
@@ -98,7 +98,7 @@ func (t *transport) forward(inner <-chan raft.RPC) {
 			case *raft.InstallSnapshotRequest:
 				if q.Size == unsized {
 					own := *q // the sender may still read its own
-					q, rpc.Command, rpc.Reader = &own, &own, &joined{src: rpc.Reader, q: &own}
+					q, rpc.Command, rpc.Reader = &own, &own, &chunkReader{src: rpc.Reader, q: &own}
 				}
 				if t.has(q) {
 					go decline(rpc, q)

@@ -7,7 +7,7 @@ import (
 	"sync/atomic"
 	"time"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/runtime/replica"
 	"ticketing/runtime/store"
 )
@@ -37,8 +37,8 @@ type Reply struct {
 	Value    any
 	Err      error
 	Retry    bool
-	Leader   string             // with Retry: the node that leads as far as this one knows, empty if it knows none
-	Position ticketing.Position // of the log when the command had committed
+	Leader   string          // with Retry: the node that leads as far as this one knows, empty if it knows none
+	Position domain.Position // of the log when the command had committed
 }
 
 // Engine is what the actor needs of a replica.
@@ -69,7 +69,7 @@ type Config struct {
 	// Leader, if set, is told which node leads (empty: none that this one knows) whenever that may have changed. It must not block.
 	Leader func(node string)
 	// Committed, if set, is told about every entry with events that has committed, and when it was proposed. It must not block.
-	Committed func(proposed time.Time, events []ticketing.Event)
+	Committed func(proposed time.Time, events []domain.Event)
 	// Format, if set, returns the cluster's format as far as this node knows it; otherwise it is the first. A format that is known stays known
 	// to every member, so an old answer does no harm.
 	Format func() int
@@ -95,9 +95,9 @@ type Actor struct {
 	pending  []*Request
 	leading  bool
 	inflight bool
-	room     room
+	room     arena
 	batches  uint64
-	recent   recent
+	recent   readCache
 	expired  []byte          // the dedupe key with which the next batch goes on to forget; nil: there is nothing left
 	crowd    int             // requests in the entry before
 	took     time.Duration   // from its evaluation to its commit
@@ -202,20 +202,20 @@ func (a *Actor) enqueue(r *Request) {
 }
 
 // ErrBusy refuses a request because the shard's queue is full. It had no effect.
-var ErrBusy error = &ticketing.Error{Kind: ticketing.Unavailable, Code: ticketing.CodeBusy, Msg: "The service is busy; try again in a moment.", RetryAfter: time.Second}
+var ErrBusy error = &domain.Error{Kind: domain.Unavailable, Code: domain.CodeBusy, Msg: "The service is busy; try again in a moment.", RetryAfter: time.Second}
 
 // ErrUnknown says that a request may have taken effect, or may yet. A full queue says that to whoever sent the same before: it knows only that
 // nothing came of it this time.
-var ErrUnknown error = &ticketing.Error{Kind: ticketing.Unavailable, Code: ticketing.CodeOutcomeUnknown, RetryAfter: time.Second,
+var ErrUnknown error = &domain.Error{Kind: domain.Unavailable, Code: domain.CodeOutcomeUnknown, RetryAfter: time.Second,
 	Msg: "The service did not answer in time. Whether the request took effect is unknown; it may safely be sent again with the same Idempotency-Key."}
 
 // errFull refuses a command because there is no room to store anything new.
-var errFull error = &ticketing.Error{Kind: ticketing.Unavailable, Code: ticketing.CodeFull,
+var errFull error = &domain.Error{Kind: domain.Unavailable, Code: domain.CodeFull,
 	RetryAfter: 30 * time.Second,
 	Msg:        "The server's disk is full. Nothing can be written until there is room again; reading goes on."}
 
 func retry(msg string) Reply {
-	return Reply{Err: &ticketing.Error{Kind: ticketing.Unavailable, Msg: msg, RetryAfter: time.Second}, Retry: true}
+	return Reply{Err: &domain.Error{Kind: domain.Unavailable, Msg: msg, RetryAfter: time.Second}, Retry: true}
 }
 
 // elsewhere is the reply to what must be asked of another replica, with a hint which.

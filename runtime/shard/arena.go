@@ -11,8 +11,8 @@ const (
 	largestSpare = 256 << 10 // a buffer that has outgrown this is not kept
 )
 
-// room is the memory that one batch after the other is evaluated in.
-type room struct {
+// arena is the memory that is reused for evaluating one batch after another.
+type arena struct {
 	body    []byte
 	scratch []byte
 	chunk   []byte // values are appended, and never written over
@@ -20,7 +20,7 @@ type room struct {
 }
 
 // encode returns the bytes of a value, which are the caller's.
-func (r *room) encode(value any) []byte {
+func (r *arena) encode(value any) []byte {
 	r.scratch = wire.Append(r.scratch[:0], value)
 	n := len(r.scratch)
 	if n > chunkBytes/4 {
@@ -35,9 +35,9 @@ func (r *room) encode(value any) []byte {
 }
 
 // vacate makes the room ready for the next batch.
-func (r *room) vacate() {
+func (r *arena) vacate() {
 	if max(cap(r.body), cap(r.scratch)) > largestSpare {
-		*r = room{}
+		*r = arena{}
 	}
 	r.body = append(r.body[:0], make([]byte, headerRoom)...)
 }

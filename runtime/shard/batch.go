@@ -5,7 +5,7 @@ import (
 	"encoding/binary"
 	"time"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/runtime/store"
 	"ticketing/runtime/wire"
 )
@@ -15,13 +15,13 @@ const headerRoom = 1 + 4*binary.MaxVarintLen64
 
 // A batch is what becomes one entry: the joined writes of the commands that succeeded.
 type batch struct {
-	*room    // until the batch is settled
+	*arena   // until the batch is settled
 	base     Meta
 	now      int64             // ms, the entry's time
 	overlay  map[string][]byte // kind + key → newest value, nil: deleted
-	recent   *recent           // what is known of committed values
+	recent   *readCache        // what is known of committed values
 	freeze   Freeze            // with what the batch changes of it
-	events   []ticketing.Event // typed, for consumers in this process
+	events   []domain.Event    // typed, for consumers in this process
 	answers  []answer
 	began    time.Time
 	proposed time.Time // only kept if somebody wants to know
@@ -36,10 +36,10 @@ type answer struct {
 	reply Reply
 }
 
-func newBatch(base Meta, recent *recent, now time.Time, room *room) *batch {
+func newBatch(base Meta, recent *readCache, now time.Time, room *arena) *batch {
 	recent.at(base.Base)
 	room.vacate()
-	return &batch{room: room, base: base, recent: recent, freeze: base.Freeze, now: max(now.UnixMilli(), base.Time),
+	return &batch{arena: room, base: base, recent: recent, freeze: base.Freeze, now: max(now.UnixMilli(), base.Time),
 		began: now, overlay: recent.spare()}
 }
 
@@ -107,7 +107,7 @@ func (b *batch) join(tx *Tx) {
 		seq := b.head() + 1
 		b.scratch = wire.AppendEvent(b.scratch[:0], tx.at.UnixMilli(), d)
 		b.body = wire.AppendSet(b.body, byte(store.KindEvent), binary.BigEndian.AppendUint64(key[:0], seq), b.scratch)
-		b.events = append(b.events, ticketing.Event{Seq: seq, Type: typ, At: tx.at, Subject: subject, Author: author,
+		b.events = append(b.events, domain.Event{Seq: seq, Type: typ, At: tx.at, Subject: subject, Author: author,
 			Rev: rev, Data: d})
 	}
 }

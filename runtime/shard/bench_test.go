@@ -11,7 +11,7 @@ import (
 	"github.com/cockroachdb/pebble/v2"
 	"github.com/cockroachdb/pebble/v2/vfs"
 
-	"ticketing"
+	"ticketing/domain"
 )
 
 // BenchmarkCommit is the way of a command through one shard on a real disk: mailbox, evaluation, Raft, fsync, apply,
@@ -26,7 +26,7 @@ func BenchmarkCommit(b *testing.B) {
 	b.RunParallel(func(pb *testing.PB) {
 		for pb.Next() {
 			c := w.set(byte(next.Add(1)), text)
-			c.ID = ticketing.NewID(0, time.UnixMilli(w.now.Load()), rand.Uint64())
+			c.ID = domain.NewID(0, time.UnixMilli(w.now.Load()), rand.Uint64())
 			c.Fresh = true
 			if r := w.ask("notes", opSet, c); r.Err != nil {
 				b.Error(r.Err)

@@ -6,15 +6,15 @@ import (
 	"slices"
 	"time"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/runtime/store"
 	"ticketing/runtime/wire"
 )
 
 // Codes of the operations that shards answer for every service, on the wire like a service's own, which count from 1.
 const (
-	OpLetters   uint16 = 0xff01 // Letters → []ticketing.DeadLetter
-	OpRedeliver uint16 = 0xff02 // ticketing.Redeliver → nothing
+	OpLetters   uint16 = 0xff01 // Letters → []domain.DeadLetter
+	OpRedeliver uint16 = 0xff02 // domain.Redeliver → nothing
 )
 
 // Letters asks a shard for dead letters: those of one log in order, and no more than Limit.
@@ -24,15 +24,15 @@ type Letters struct {
 
 // letter is what is stored of an event that no retry could get applied.
 type letter struct {
-	Producer string              `cbor:"1,keyasint"`
-	Shard    int                 `cbor:"2,keyasint"`
-	Seq      uint64              `cbor:"3,keyasint"`
-	Type     ticketing.EventType `cbor:"4,keyasint"`
-	Subject  ticketing.ID        `cbor:"5,keyasint"`
-	Data     []byte              `cbor:"6,keyasint"`
-	Error    string              `cbor:"7,keyasint"`
-	ParkedAt time.Time           `cbor:"8,keyasint"`
-	Author   ticketing.ID        `cbor:"9,keyasint,omitzero"`
+	Producer string           `cbor:"1,keyasint"`
+	Shard    int              `cbor:"2,keyasint"`
+	Seq      uint64           `cbor:"3,keyasint"`
+	Type     domain.EventType `cbor:"4,keyasint"`
+	Subject  domain.ID        `cbor:"5,keyasint"`
+	Data     []byte           `cbor:"6,keyasint"`
+	Error    string           `cbor:"7,keyasint"`
+	ParkedAt time.Time        `cbor:"8,keyasint"`
+	Author   domain.ID        `cbor:"9,keyasint,omitzero"`
 }
 
 func letterKey(producer string, shard int, seq uint64) []byte {
@@ -40,16 +40,16 @@ func letterKey(producer string, shard int, seq uint64) []byte {
 }
 
 // event is what was parked. Its data stay encoded if this version cannot read them.
-func (l *letter) event() ticketing.Event {
-	ev := ticketing.Event{Seq: l.Seq, Type: l.Type, At: l.ParkedAt, Subject: l.Subject, Author: l.Author, Data: l.Data}
+func (l *letter) event() domain.Event {
+	ev := domain.Event{Seq: l.Seq, Type: l.Type, At: l.ParkedAt, Subject: l.Subject, Author: l.Author, Data: l.Data}
 	if wire.DecodeEventData(&ev) == nil {
-		_, ev.Subject, ev.Author, ev.Rev = ev.Data.(ticketing.EventData).Header()
+		_, ev.Subject, ev.Author, ev.Rev = ev.Data.(domain.EventData).Header()
 	}
 	return ev
 }
 
 // park puts an event into the dead-letter list.
-func (a *Actor) park(b *batch, d *delivery, ev *ticketing.Event, cause error) {
+func (a *Actor) park(b *batch, d *delivery, ev *domain.Event, cause error) {
 	raw, ok := ev.Data.([]byte)
 	if !ok {
 		raw = wire.Marshal(ev.Data)
@@ -78,14 +78,14 @@ func (a *Actor) Parked() int64 { return a.parked.Load() }
 // letterHandlers are the operations about dead letters, for a shard of the service.
 func (a *Actor) letterHandlers(spec *Spec) []Handler {
 	return []Handler{
-		Query(OpLetters, func(v *View, q *Letters) ([]ticketing.DeadLetter, error) { return a.listLetters(v, spec, q) }),
-		Command(OpRedeliver, func(tx *Tx, c *ticketing.Redeliver) (struct{}, error) {
+		Query(OpLetters, func(v *View, q *Letters) ([]domain.DeadLetter, error) { return a.listLetters(v, spec, q) }),
+		Command(OpRedeliver, func(tx *Tx, c *domain.Redeliver) (struct{}, error) {
 			return struct{}{}, redeliver(tx, spec, c)
 		}),
 	}
 }
 
-func (a *Actor) listLetters(v *View, spec *Spec, q *Letters) (out []ticketing.DeadLetter, err error) {
+func (a *Actor) listLetters(v *View, spec *Spec, q *Letters) (out []domain.DeadLetter, err error) {
 	v.scan(store.KindDead, nil, func(_, val []byte) bool {
 		var l letter
 		if len(out) >= q.Limit {
@@ -94,7 +94,7 @@ func (a *Actor) listLetters(v *View, spec *Spec, q *Letters) (out []ticketing.De
 		if err = wire.Unmarshal(val, &l); err != nil {
 			return false
 		}
-		out = append(out, ticketing.DeadLetter{ID: ticketing.LetterID{Service: spec.Service, Shard: a.cfg.Index,
+		out = append(out, domain.DeadLetter{ID: domain.LetterID{Service: spec.Service, Shard: a.cfg.Index,
 			Producer: l.Producer, From: l.Shard, Seq: l.Seq},
 			Event: l.Type.String(), Subject: l.Subject, ParkedAt: l.ParkedAt, Error: l.Error})
 		return true
@@ -104,15 +104,15 @@ func (a *Actor) listLetters(v *View, spec *Spec, q *Letters) (out []ticketing.De
 
 // redeliver lets the service take a parked event, whose effects have the time of the command. The letter goes in
 // the same entry as they come.
-func redeliver(tx *Tx, spec *Spec, c *ticketing.Redeliver) error {
-	if !c.By.Roles.Has(ticketing.RoleOperator) {
-		return ticketing.Errorf(ticketing.Forbidden, "Only an operator may deliver an event again.")
+func redeliver(tx *Tx, spec *Spec, c *domain.Redeliver) error {
+	if !c.By.Roles.Has(domain.RoleOperator) {
+		return domain.Errorf(domain.Forbidden, "Only an operator may deliver an event again.")
 	}
 	var l letter
 	var err error
 	key := letterKey(c.Letter.Producer, c.Letter.From, c.Letter.Seq)
 	if !tx.read(store.KindDead, key, func(val []byte) { err = wire.Unmarshal(val, &l) }) {
-		return ticketing.Errorf(ticketing.NotFound, "There is no dead letter %v; it may have been delivered.", c.Letter)
+		return domain.Errorf(domain.NotFound, "There is no dead letter %v; it may have been delivered.", c.Letter)
 	}
 	sub := spec.to(l.Producer)
 	if err == nil && sub == nil {
@@ -122,7 +122,7 @@ func redeliver(tx *Tx, spec *Spec, c *ticketing.Redeliver) error {
 		err = sub.retake(tx, l.event())
 	}
 	if err != nil {
-		return &ticketing.Error{Kind: ticketing.Conflict,
+		return &domain.Error{Kind: domain.Conflict,
 			Msg: fmt.Sprintf("The event still cannot be taken: %v.", err), Err: err}
 	}
 	tx.set(store.KindDead, key, nil)
@@ -131,7 +131,7 @@ func redeliver(tx *Tx, spec *Spec, c *ticketing.Redeliver) error {
 
 // retake lets the consumer's handler apply an event that was parked. One that an older version did not know, and that
 // is of no interest to this one, has no effect.
-func (s *Subscription) retake(tx *Tx, ev ticketing.Event) error {
+func (s *Subscription) retake(tx *Tx, ev domain.Event) error {
 	if s.On[ev.Type] == nil && ev.Type.Known() {
 		return nil
 	}
@@ -149,7 +149,7 @@ func (s *Spec) to(producer string) *Subscription {
 
 // LetterSlot returns the slot that a dead letter, as it is stored, is for; ok is false if the service does not listen
 // to the producer any more.
-func (s *Spec) LetterSlot(value []byte) (slot ticketing.Slot, ok bool, err error) {
+func (s *Spec) LetterSlot(value []byte) (slot domain.Slot, ok bool, err error) {
 	var l letter
 	if err := wire.Unmarshal(value, &l); err != nil {
 		return 0, false, err

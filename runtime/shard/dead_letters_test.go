@@ -7,24 +7,24 @@ import (
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/runtime/replica"
 )
 
 // letters returns what tally has parked.
-func (w *world) letters() []ticketing.DeadLetter {
+func (w *world) letters() []domain.DeadLetter {
 	w.t.Helper()
 	r := w.ask("tally", OpLetters, &Letters{10})
 	if r.Err != nil {
 		w.t.Fatal(r.Err)
 	}
-	return r.Value.([]ticketing.DeadLetter)
+	return r.Value.([]domain.DeadLetter)
 }
 
 // redeliver makes a command that lets tally take a letter once more.
-func (w *world) redeliver(id ticketing.LetterID) *ticketing.Redeliver {
-	return &ticketing.Redeliver{Meta: w.set(0, "").Meta,
-		By: ticketing.Principal{Roles: ticketing.RoleOperator}, Letter: id}
+func (w *world) redeliver(id domain.LetterID) *domain.Redeliver {
+	return &domain.Redeliver{Meta: w.set(0, "").Meta,
+		By: domain.Principal{Roles: domain.RoleOperator}, Letter: id}
 }
 
 // A parked event is delivered again once its cause is gone: with one effect, whatever becomes of
@@ -51,7 +51,7 @@ func TestLetterIsDeliveredAgain(t *testing.T) {
 		t.Fatalf("%+v", letters)
 	}
 	id := letters[0].ID
-	if r := w.ask("tally", OpRedeliver, w.redeliver(id)); ticketing.KindOf(r.Err) != ticketing.Conflict ||
+	if r := w.ask("tally", OpRedeliver, w.redeliver(id)); domain.KindOf(r.Err) != domain.Conflict ||
 		!strings.Contains(r.Err.Error(), "poison") {
 		t.Errorf("the cause is still there: %+v", r)
 	}
@@ -60,8 +60,8 @@ func TestLetterIsDeliveredAgain(t *testing.T) {
 	}
 	refuse.Store("")
 	anybody := w.redeliver(id)
-	anybody.By.Roles = ticketing.RoleUser
-	if r := w.ask("tally", OpRedeliver, anybody); ticketing.KindOf(r.Err) != ticketing.Forbidden {
+	anybody.By.Roles = domain.RoleUser
+	if r := w.ask("tally", OpRedeliver, anybody); domain.KindOf(r.Err) != domain.Forbidden {
 		t.Errorf("not an operator: %+v", r)
 	}
 	restart()
@@ -77,7 +77,7 @@ func TestLetterIsDeliveredAgain(t *testing.T) {
 	if r := w.ask("tally", OpRedeliver, c); r.Err != nil {
 		t.Errorf("the same command again: %+v", r)
 	}
-	if r := w.ask("tally", OpRedeliver, w.redeliver(id)); ticketing.KindOf(r.Err) != ticketing.NotFound {
+	if r := w.ask("tally", OpRedeliver, w.redeliver(id)); domain.KindOf(r.Err) != domain.NotFound {
 		t.Errorf("another command: %+v", r)
 	}
 	if n := w.count("tally", 1); n != 3 || len(w.letters()) != 0 || w.actors["tally"].Parked() != 0 {

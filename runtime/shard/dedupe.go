@@ -4,7 +4,7 @@ import (
 	"encoding/binary"
 	"time"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/runtime/store"
 	"ticketing/runtime/wire"
 )
@@ -21,7 +21,7 @@ const maxForget = 512
 
 func minuteOf(t time.Time) uint32 { return uint32(max(t.Unix(), 0) / 60) }
 
-func dedupeKey(id ticketing.CommandID) []byte {
+func dedupeKey(id domain.CommandID) []byte {
 	if id.Derived() {
 		return append([]byte{dedupeDerived}, id[:]...)
 	}
@@ -35,10 +35,10 @@ func expiryKey(minute uint32, id []byte) []byte {
 
 // remembered looks a command up. A command of the same id with another body, or a generated id that is older than what
 // is remembered, is an error.
-func (a *Actor) remembered(tx *Tx, h *Handler, m *ticketing.Meta, cmd any) (reply any, found bool, err error) {
-	if !m.ID.Derived() && m.ID.Time().UnixMilli() < tx.batch.now-ticketing.GeneratedTTL.Milliseconds() {
+func (a *Actor) remembered(tx *Tx, h *Handler, m *domain.Meta, cmd any) (reply any, found bool, err error) {
+	if !m.ID.Derived() && m.ID.Time().UnixMilli() < tx.batch.now-domain.GeneratedTTL.Milliseconds() {
 		return nil, false,
-			ticketing.CodeOutcomeUnknown.Errorf("Whether this took effect is unknown: by the servers' clocks it was sent " +
+			domain.CodeOutcomeUnknown.Errorf("Whether this took effect is unknown: by the servers' clocks it was sent " +
 				"long ago. Look before you send it again.")
 	}
 	if h.evident(m, cmd) {
@@ -47,7 +47,7 @@ func (a *Actor) remembered(tx *Tx, h *Handler, m *ticketing.Meta, cmd any) (repl
 	}
 	found = tx.read(store.KindDedupe, dedupeKey(m.ID), func(v []byte) {
 		if body := binary.BigEndian.Uint64(v); body != m.Body {
-			err = ticketing.Errorf(ticketing.Reused, "This idempotency key was used for another request.")
+			err = domain.Errorf(domain.Reused, "This idempotency key was used for another request.")
 			return
 		}
 		reply, err = h.decodeReply(v[8:])
@@ -60,16 +60,16 @@ func (a *Actor) remembered(tx *Tx, h *Handler, m *ticketing.Meta, cmd any) (repl
 const evidentFormat = 5
 
 // evident reports whether the state shows that a command was executed, so that it needs no record.
-func (h *Handler) evident(m *ticketing.Meta, cmd any) bool {
+func (h *Handler) evident(m *domain.Meta, cmd any) bool {
 	return h.unique != nil && !m.ID.Derived() && h.unique(cmd)
 }
 
 // remember adds the reply under the command's id to the command's own writes.
-func remember(tx *Tx, m *ticketing.Meta, reply any) {
+func remember(tx *Tx, m *domain.Meta, reply any) {
 	v := binary.BigEndian.AppendUint64(nil, m.Body)
 	tx.set(store.KindDedupe, dedupeKey(m.ID), wire.Append(v, reply))
 	if m.ID.Derived() {
-		expires := minuteOf(time.UnixMilli(tx.batch.now).Add(ticketing.KeyTTL)) + 1
+		expires := minuteOf(time.UnixMilli(tx.batch.now).Add(domain.KeyTTL)) + 1
 		tx.set(store.KindDedupe, expiryKey(expires, m.ID[:]), []byte{})
 	}
 }
@@ -83,7 +83,7 @@ func (a *Actor) forget(b *batch) {
 	b.forgot = true
 	now := time.UnixMilli(b.now)
 	if b.base.Time != 0 && minuteOf(now) != minuteOf(time.UnixMilli(b.base.Time)) {
-		old := minuteOf(now.Add(-ticketing.GeneratedTTL)) // ids of this minute may be up to GeneratedTTL old: kept
+		old := minuteOf(now.Add(-domain.GeneratedTTL)) // ids of this minute may be up to GeneratedTTL old: kept
 		b.deleteRange(store.KindDedupe, []byte{dedupeGenerated}, binary.BigEndian.AppendUint32([]byte{dedupeGenerated}, old))
 		if a.expired == nil {
 			a.expired = []byte{dedupeExpiry}
@@ -114,7 +114,7 @@ func (a *Actor) forget(b *batch) {
 func (a *Actor) repliesOverdue() (overdue bool) {
 	v := View{shard: a.shard, db: a.log.DB(), fatal: a.fatal}
 	now := a.cfg.Now().Add(-longOver)
-	for class, before := range map[byte]time.Time{dedupeGenerated: now.Add(-ticketing.GeneratedTTL), dedupeExpiry: now} {
+	for class, before := range map[byte]time.Time{dedupeGenerated: now.Add(-domain.GeneratedTTL), dedupeExpiry: now} {
 		v.scan(store.KindDedupe, []byte{class}, func(k, _ []byte) bool {
 			overdue = overdue || binary.BigEndian.Uint32(k[1:]) < minuteOf(before)
 			return false

@@ -3,7 +3,7 @@ package shard
 import (
 	"encoding/binary"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/runtime/store"
 )
 
@@ -13,7 +13,7 @@ type delivery struct {
 	shard  int // of the producer
 	from   Cursor
 	upto   Cursor
-	events []ticketing.Event
+	events []domain.Event
 	park   uint64 // the event to park if it fails once more; 0: none
 	lazy   bool   // the cursor may stay if nothing comes of the events
 }
@@ -93,7 +93,7 @@ func (a *Actor) deliver(b *batch, r *Request, d *delivery) (more bool) {
 }
 
 // event evaluates one event in a buffer of its own.
-func (a *Actor) event(b *batch, sub *Subscription, ev *ticketing.Event) error {
+func (a *Actor) event(b *batch, sub *Subscription, ev *domain.Event) error {
 	tx := a.begin(b)
 	tx.at, tx.inOrder = ev.At, true
 	_, err := a.guarded(tx, func() (any, error) {

@@ -3,7 +3,7 @@ package shard
 import (
 	"context"
 
-	"ticketing"
+	"ticketing/domain"
 )
 
 // Delivered reports whether every event that other shards' logs hold for this one now has been applied. Logs that
@@ -14,7 +14,7 @@ func (a *Actor) Delivered(ctx context.Context) (bool, error) {
 	for i := range spec.Subscriptions {
 		sub := &spec.Subscriptions[i]
 		consumer := Consumer{Service: spec.Service, Shard: a.cfg.Index,
-			Want: func(ev *ticketing.Event) bool { return sub.wants(ev, a.cfg.Index, a.cfg.Shards) }}
+			Want: func(ev *domain.Event) bool { return sub.wants(ev, a.cfg.Index, a.cfg.Shards) }}
 		for producer := range sub.producers(a.cfg.Shards) {
 			at := v.cursor(sub.Producer, producer)
 			evs, _, err := a.cfg.Source.Poll(ctx, sub.Producer, producer, consumer, at, at.Seq, 0)

@@ -7,7 +7,7 @@ import (
 	"slices"
 	"time"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/runtime/replica"
 )
 
@@ -98,11 +98,11 @@ func (a *Actor) one(b *batch, r *Request) (more bool) {
 	}
 	h := a.handlers[r.Code]
 	if h == nil {
-		b.answer(r, Reply{Err: ticketing.Errorf(ticketing.Unavailable, "This node does not know the operation %d of %s.", r.Code, a.spec.Service)})
+		b.answer(r, Reply{Err: domain.Errorf(domain.Unavailable, "This node does not know the operation %d of %s.", r.Code, a.spec.Service)})
 		return false
 	}
 	value, err := a.command(b, h, r)
-	b.answer(r, Reply{Value: value, Err: err, Position: ticketing.Position{
+	b.answer(r, Reply{Value: value, Err: err, Position: domain.Position{
 		Service: a.spec.Service, Shard: a.cfg.Index, Epoch: b.base.Epoch, Seq: b.head()}})
 	return false
 }
@@ -115,7 +115,7 @@ func (a *Actor) command(b *batch, h *Handler, r *Request) (any, error) {
 		return a.guarded(tx, func() (any, error) { return h.eval(tx, r.Cmd) })
 	}
 	a.Stats.Commands.Add(1)
-	m := r.Cmd.(interface{ CommandMeta() *ticketing.Meta }).CommandMeta()
+	m := r.Cmd.(interface{ CommandMeta() *domain.Meta }).CommandMeta()
 	tx.at = m.At
 	return a.guarded(tx, func() (any, error) {
 		if dedupe && (r.Again || !m.Fresh) {
@@ -156,10 +156,10 @@ func (a *Actor) guarded(_ *Tx, fn func() (any, error)) (value any, err error) {
 		switch p := recover().(type) {
 		case nil:
 		case errDecode:
-			err = ticketing.Wrap(a.spec.Service, p.err)
+			err = domain.Wrap(a.spec.Service, p.err)
 		default:
 			a.cfg.Logger.Error("a command panicked", "service", a.spec.Service, "shard", a.cfg.Index, "panic", p, "stack", string(debug.Stack()))
-			err = ticketing.Wrap(a.spec.Service, fmt.Errorf("panic: %v", p))
+			err = domain.Wrap(a.spec.Service, fmt.Errorf("panic: %v", p))
 		}
 	}()
 	return fn()

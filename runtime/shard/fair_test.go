@@ -8,7 +8,7 @@ import (
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 
-	"ticketing"
+	"ticketing/domain"
 )
 
 // Events that take long do not keep a shard from answering: what came while a delivery was applied
@@ -27,8 +27,8 @@ func TestSlowEventsLeaveRoom(t *testing.T) {
 			order = append(order, "asked")
 			return 0, nil
 		}))
-		s.Subscriptions[0].On = map[ticketing.EventType]EventHandler{ticketing.EvCommentCreated: On(func(_ *Tx,
-			_ *ticketing.Event, e *ticketing.CommentCreated) error {
+		s.Subscriptions[0].On = map[domain.EventType]EventHandler{domain.EvCommentCreated: On(func(_ *Tx,
+			_ *domain.Event, e *domain.CommentCreated) error {
 			switch e.Comment.Text {
 			case "0":
 				<-written // so that the next delivery has all the others
@@ -66,8 +66,8 @@ func TestSlowDeliveryEndsTheBatch(t *testing.T) {
 	var w *world
 	slow := func() Spec {
 		s := tally(nil)()
-		s.Subscriptions[0].On[ticketing.EvCommentCreated] = On(func(tx *Tx, _ *ticketing.Event,
-			e *ticketing.CommentCreated) error {
+		s.Subscriptions[0].On[domain.EvCommentCreated] = On(func(tx *Tx, _ *domain.Event,
+			e *domain.CommentCreated) error {
 			tx.Put(KeyOf('n', e.Comment.ID), 1)
 			w.now.Add(maxEval.Milliseconds() + 1)
 			return nil
@@ -80,10 +80,10 @@ func TestSlowDeliveryEndsTheBatch(t *testing.T) {
 	replies := make(chan Reply, deliveries)
 	box.mu.Lock() // so that all come at once
 	for i := range uint64(deliveries) {
-		ev := ticketing.Event{Seq: i + 1, Type: ticketing.EvCommentCreated,
-			Data: &ticketing.CommentCreated{Comment: ticketing.Comment{ID: ticketing.ID{0, 0, byte(i)}}}}
+		ev := domain.Event{Seq: i + 1, Type: domain.EvCommentCreated,
+			Data: &domain.CommentCreated{Comment: domain.Comment{ID: domain.ID{0, 0, byte(i)}}}}
 		d := &delivery{sub: &a.spec.Subscriptions[0], from: Cursor{1, i}, upto: Cursor{1, i + 1},
-			events: []ticketing.Event{ev}}
+			events: []domain.Event{ev}}
 		if i == 0 {
 			d.from = Cursor{}
 		}

@@ -10,7 +10,7 @@ import (
 
 	"github.com/cockroachdb/pebble/v2"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/runtime/store"
 	"ticketing/runtime/wire"
 )
@@ -42,12 +42,12 @@ type Cursor struct {
 type Consumer struct {
 	Service string // the consuming service
 	Shard   int
-	Want    func(ev *ticketing.Event) bool // by header; nil: everything
+	Want    func(ev *domain.Event) bool // by header; nil: everything
 }
 
 // tailEvent is an event in memory; its data is decoded when the first consumer wants it.
 type tailEvent struct {
-	ev      ticketing.Event // as published: never changed, because many read it
+	ev      domain.Event // as published: never changed, because many read it
 	size    int
 	decode  sync.Once
 	decoded any
@@ -55,7 +55,7 @@ type tailEvent struct {
 
 // typed returns the event with its data decoded. An event that cannot be decoded keeps its bytes as
 // Data; handlers refuse it.
-func (t *tailEvent) typed() ticketing.Event {
+func (t *tailEvent) typed() domain.Event {
 	ev := t.ev
 	t.decode.Do(func() {
 		_ = wire.DecodeEventData(&ev)
@@ -91,7 +91,7 @@ type ack struct {
 
 // waiter is a poll that has read up to seen and found nothing.
 type waiter struct {
-	want func(ev *ticketing.Event) bool
+	want func(ev *domain.Event) bool
 	seen uint64
 	wake chan struct{}
 }
@@ -184,7 +184,7 @@ func (f *Feed) Head() Cursor {
 // the consumer has committed: what it has behind it may be dropped. Errors are ErrTrimmed, ErrAhead and ErrNoLog. The
 // events' data is shared: read only.
 func (f *Feed) Poll(ctx context.Context, c Consumer, after Cursor, durable uint64,
-	wait time.Duration) (evs []ticketing.Event, upto Cursor, err error) {
+	wait time.Duration) (evs []domain.Event, upto Cursor, err error) {
 	var timeout <-chan time.Time
 	for {
 		evs, upto, w, err := f.next(c, after, durable)
@@ -220,7 +220,7 @@ func (f *Feed) forget(w *waiter) uint64 {
 }
 
 // next returns what there is after a cursor: events, or the end of a part without any, or a waiter at the log's head.
-func (f *Feed) next(c Consumer, after Cursor, durable uint64) ([]ticketing.Event, Cursor, *waiter, error) {
+func (f *Feed) next(c Consumer, after Cursor, durable uint64) ([]domain.Event, Cursor, *waiter, error) {
 	f.mu.Lock()
 	if f.over {
 		f.mu.Unlock()
@@ -258,7 +258,7 @@ func (f *Feed) next(c Consumer, after Cursor, durable uint64) ([]ticketing.Event
 }
 
 // fromTail picks from events in memory. The slice's elements are never changed once published.
-func fromTail(c Consumer, after Cursor, tail []*tailEvent) (evs []ticketing.Event, upto Cursor) {
+func fromTail(c Consumer, after Cursor, tail []*tailEvent) (evs []domain.Event, upto Cursor) {
 	upto = after
 	size := 0
 	for _, t := range tail {
@@ -274,7 +274,7 @@ func fromTail(c Consumer, after Cursor, tail []*tailEvent) (evs []ticketing.Even
 }
 
 // fromStore reads at most a few thousand events from disk.
-func (f *Feed) fromStore(c Consumer, after Cursor, meta Meta) (evs []ticketing.Event, upto Cursor, err error) {
+func (f *Feed) fromStore(c Consumer, after Cursor, meta Meta) (evs []domain.Event, upto Cursor, err error) {
 	it, err := f.db.NewIter(&pebble.IterOptions{LowerBound: f.eventKey(after.Seq + 1),
 		UpperBound: f.eventKey(meta.Head + 1)})
 	if err != nil {

@@ -7,7 +7,7 @@ import (
 	"log/slog"
 	"time"
 
-	"ticketing"
+	"ticketing/domain"
 )
 
 // loadChunk is how many items of a bootstrap are handed over at a time.
@@ -18,9 +18,9 @@ type Projection interface {
 	// Cursor is up to where a producer's shard was applied; ok is false if it never was.
 	Cursor(producer string, shard int) (c Cursor, ok bool)
 	// Apply applies events and moves the cursor, as one.
-	Apply(producer string, shard int, from Cursor, events []ticketing.Event, to Cursor) error
+	Apply(producer string, shard int, from Cursor, events []domain.Event, to Cursor) error
 	// Load takes items of a consistent view of the producer's state, as events that create them.
-	Load(producer string, shard int, events []ticketing.Event) error
+	Load(producer string, shard int, events []domain.Event) error
 	// Loaded ends a bootstrap: what was loaded is the state at the cursor.
 	Loaded(producer string, shard int, to Cursor) error
 }
@@ -30,7 +30,7 @@ type Exporter interface {
 	Source
 	// Export hands over a shard's whole state, as of one moment, as events that create it, and returns the cursor of the
 	// log that it is the state of. take owns the slice.
-	Export(ctx context.Context, producer string, shard int, take func([]ticketing.Event) error) (Cursor, error)
+	Export(ctx context.Context, producer string, shard int, take func([]domain.Event) error) (Cursor, error)
 }
 
 // Follow keeps a projection up to date with one producer's shard until ctx ends. A projection that never began, or that
@@ -93,7 +93,7 @@ func (f follower) follow(ctx context.Context, at Cursor) error {
 
 // bootstrap hands the shard's whole state to the projection, as of one moment.
 func (f follower) bootstrap(ctx context.Context) error {
-	at, err := f.from.Export(ctx, f.producer, f.index, func(evs []ticketing.Event) error {
+	at, err := f.from.Export(ctx, f.producer, f.index, func(evs []domain.Event) error {
 		return f.p.Load(f.producer, f.index, evs)
 	})
 	if err != nil {
@@ -103,18 +103,18 @@ func (f follower) bootstrap(ctx context.Context) error {
 }
 
 // Export hands over this replica's state as [Exporter] says.
-func (a *Actor) Export(take func([]ticketing.Event) error) (Cursor, error) {
+func (a *Actor) Export(take func([]domain.Event) error) (Cursor, error) {
 	var at Cursor
 	spec := a.cfg.Spec()
-	var chunk []ticketing.Event
+	var chunk []domain.Event
 	flush := func() error {
 		full := chunk
 		chunk = nil
 		return take(full)
 	}
-	emit := func(d ticketing.EventData) error {
+	emit := func(d domain.EventData) error {
 		typ, subject, author, rev := d.Header()
-		chunk = append(chunk, ticketing.Event{Type: typ, Subject: subject, Author: author, Rev: rev, Data: d})
+		chunk = append(chunk, domain.Event{Type: typ, Subject: subject, Author: author, Rev: rev, Data: d})
 		if len(chunk) < loadChunk {
 			return nil
 		}

@@ -6,7 +6,7 @@ import (
 	"errors"
 	"time"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/runtime/store"
 	"ticketing/runtime/wire"
 )
@@ -72,12 +72,12 @@ type (
 // is committed. The same id again moves the time. Only the leader can; Unavailable says that another freeze is in
 // force, that the shard does not lead here, or that the outcome is unknown: the same call may be repeated.
 func (a *Actor) Freeze(ctx context.Context, id string, until time.Time) error {
-	return ticketing.Wrap("shard.Freeze", a.order(ctx, &freezeFeeds{id, until}))
+	return domain.Wrap("shard.Freeze", a.order(ctx, &freezeFeeds{id, until}))
 }
 
 // Thaw ends the freeze of an id, and does nothing if there is none of that id any more. The errors are those of Freeze.
 func (a *Actor) Thaw(ctx context.Context, id string) error {
-	return ticketing.Wrap("shard.Thaw", a.order(ctx, &thawFeeds{id}))
+	return domain.Wrap("shard.Thaw", a.order(ctx, &thawFeeds{id}))
 }
 
 // order sends an internal command and waits for its reply.
@@ -88,7 +88,7 @@ func (a *Actor) order(ctx context.Context, cmd any) error {
 	case reply := <-r.Reply:
 		return reply.Err
 	case <-ctx.Done():
-		return &ticketing.Error{Kind: ticketing.Unavailable, Msg: "The shard did not answer in time.",
+		return &domain.Error{Kind: domain.Unavailable, Msg: "The shard did not answer in time.",
 			RetryAfter: time.Second, Err: ctx.Err()}
 	}
 }
@@ -98,11 +98,11 @@ func (a *Actor) freezeFeeds(b *batch, c *freezeFeeds) error {
 	until := c.until.UnixMilli()
 	switch {
 	case c.id == "" || len(c.id) > maxFreezeID:
-		return ticketing.Errorf(ticketing.BadRequest, "The id of a freeze has 1 to %d bytes.", maxFreezeID)
+		return domain.Errorf(domain.BadRequest, "The id of a freeze has 1 to %d bytes.", maxFreezeID)
 	case until <= b.now || until > b.now+MaxFreeze.Milliseconds():
-		return ticketing.Errorf(ticketing.BadRequest, "A freeze lasts at most %v.", MaxFreeze)
+		return domain.Errorf(domain.BadRequest, "A freeze lasts at most %v.", MaxFreeze)
 	case b.freeze.holds(b.now) && b.freeze.ID != c.id:
-		return &ticketing.Error{Kind: ticketing.Unavailable, Msg: "Another backup is being begun; try again in a moment.",
+		return &domain.Error{Kind: domain.Unavailable, Msg: "Another backup is being begun; try again in a moment.",
 			RetryAfter: 5 * time.Second}
 	}
 	b.freeze = Freeze{c.id, until}

@@ -9,7 +9,7 @@ import (
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/runtime/store"
 )
 
@@ -85,7 +85,7 @@ func TestFreeze(t *testing.T) {
 		t.Error(err)
 	}
 	eventually(t, "what was held back is counted", func() bool { return w.count("tally", 2) == 20 })
-	if _, err := w.cut("tally", "f1"); ticketing.KindOf(err) != ticketing.Unavailable {
+	if _, err := w.cut("tally", "f1"); domain.KindOf(err) != domain.Unavailable {
 		t.Errorf("a cut of what is not frozen: %v", err)
 	}
 	if w.count("tally", 1) != 1 || w.count("tally", 2) != 20 {
@@ -105,7 +105,7 @@ func TestFreezeExpires(t *testing.T) {
 	}
 	w.now.Add(1_000)
 	eventually(t, "it is counted", func() bool { return w.count("tally", 1) == 1 })
-	if _, err := w.cut("tally", "f1"); ticketing.KindOf(err) != ticketing.Unavailable {
+	if _, err := w.cut("tally", "f1"); domain.KindOf(err) != domain.Unavailable {
 		t.Errorf("a cut after the end: %v", err)
 	}
 	w.boxes["tally"].Send(tick{})
@@ -118,16 +118,16 @@ func TestFreezeRefused(t *testing.T) {
 	for _, tc := range []struct {
 		name, id string
 		d        time.Duration
-		want     ticketing.Kind
+		want     domain.Kind
 	}{
-		{"no id", "", time.Minute, ticketing.BadRequest},
-		{"too long", "f", MaxFreeze + time.Second, ticketing.BadRequest},
-		{"over already", "f", -time.Second, ticketing.BadRequest},
-		{"good", "f", time.Minute, ticketing.OK},
-		{"longer", "f", 2 * time.Minute, ticketing.OK},
-		{"another", "g", time.Minute, ticketing.Unavailable},
+		{"no id", "", time.Minute, domain.BadRequest},
+		{"too long", "f", MaxFreeze + time.Second, domain.BadRequest},
+		{"over already", "f", -time.Second, domain.BadRequest},
+		{"good", "f", time.Minute, domain.OK},
+		{"longer", "f", 2 * time.Minute, domain.OK},
+		{"another", "g", time.Minute, domain.Unavailable},
 	} {
-		if err := a.Freeze(t.Context(), tc.id, w.at().Add(tc.d)); ticketing.KindOf(err) != tc.want {
+		if err := a.Freeze(t.Context(), tc.id, w.at().Add(tc.d)); domain.KindOf(err) != tc.want {
 			t.Errorf("%s: %v", tc.name, err)
 		}
 	}

@@ -13,7 +13,7 @@ import (
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/runtime/replica"
 	"ticketing/runtime/store"
 )
@@ -21,12 +21,12 @@ import (
 // The test services: notes keeps numbered texts and tells of them, tally counts what it hears.
 type (
 	setNote struct {
-		ticketing.Meta `cbor:"1,keyasint"`
-		ID             ticketing.ID `cbor:"2,keyasint"`
-		Text           string       `cbor:"3,keyasint"`
+		domain.Meta `cbor:"1,keyasint"`
+		ID          domain.ID `cbor:"2,keyasint"`
+		Text        string    `cbor:"3,keyasint"`
 	}
 	getNote struct {
-		ID ticketing.ID `cbor:"1,keyasint"`
+		ID domain.ID `cbor:"1,keyasint"`
 	}
 )
 
@@ -45,11 +45,11 @@ func notes() Spec {
 				tx.Get(KeyOf('n', c.ID), &n)
 				tx.Put(KeyOf('n', c.ID), n+1)
 				tx.Put(KeyOf('t', c.ID), c.Text)
-				tx.Emit(&ticketing.CommentCreated{Comment: ticketing.Comment{ID: c.ID, Text: c.Text,
-					Author: ticketing.Author{ID: c.ID}}})
+				tx.Emit(&domain.CommentCreated{Comment: domain.Comment{ID: c.ID, Text: c.Text,
+					Author: domain.Author{ID: c.ID}}})
 				switch c.Text {
 				case "fail": // after it has written
-					return 0, ticketing.Errorf(ticketing.Conflict, "no")
+					return 0, domain.Errorf(domain.Conflict, "no")
 				case "panic":
 					panic("boom")
 				}
@@ -73,14 +73,14 @@ func notes() Spec {
 				return out, nil
 			}),
 		},
-		Export: func(v *View, emit func(ticketing.EventData) error) (err error) {
+		Export: func(v *View, emit func(domain.EventData) error) (err error) {
 			v.Scan(nil, func(k Key, decode func(any)) bool {
 				if k.Table() != 't' {
 					return true
 				}
 				var s string
 				decode(&s)
-				err = emit(&ticketing.CommentCreated{Comment: ticketing.Comment{ID: ticketing.ID(k[3:19]), Text: s}})
+				err = emit(&domain.CommentCreated{Comment: domain.Comment{ID: domain.ID(k[3:19]), Text: s}})
 				return err == nil
 			})
 			return err
@@ -98,8 +98,8 @@ func tally(refuse *atomic.Value) func() Spec {
 				v.Get(KeyOf('n', q.ID), &n)
 				return n, nil
 			})},
-			Subscriptions: []Subscription{{Producer: "notes", Route: BySubject, On: map[ticketing.EventType]EventHandler{
-				ticketing.EvCommentCreated: On(func(tx *Tx, _ *ticketing.Event, e *ticketing.CommentCreated) error {
+			Subscriptions: []Subscription{{Producer: "notes", Route: BySubject, On: map[domain.EventType]EventHandler{
+				domain.EvCommentCreated: On(func(tx *Tx, _ *domain.Event, e *domain.CommentCreated) error {
 					var n int
 					tx.Get(KeyOf('n', e.Comment.ID), &n)
 					tx.Put(KeyOf('n', e.Comment.ID), n+1)
@@ -240,12 +240,12 @@ func (w *world) consumers(name string) map[string]int {
 // Poll implements Source.
 func (w *world) Acked(string, int, Consumer, uint64) {} // polls tell
 
-func (w *world) Export(_ context.Context, producer string, _ int, take func([]ticketing.Event) error) (Cursor, error) {
+func (w *world) Export(_ context.Context, producer string, _ int, take func([]domain.Event) error) (Cursor, error) {
 	return w.actors[producer].Export(take)
 }
 
 func (w *world) Poll(ctx context.Context, producer string, _ int, c Consumer, after Cursor, durable uint64,
-	wait time.Duration) ([]ticketing.Event, Cursor, error) {
+	wait time.Duration) ([]domain.Event, Cursor, error) {
 	a := w.actors[producer]
 	if a == nil || w.silent.Load() {
 		return nil, after, ErrNoLog
@@ -307,13 +307,13 @@ var entropy atomic.Uint64
 // set makes a command; the same id is asked for by passing the same command again.
 func (w *world) set(id byte, text string) *setNote {
 	at := time.UnixMilli(w.now.Load()).UTC()
-	return &setNote{Meta: ticketing.Meta{ID: ticketing.NewCommandID(at, entropy.Add(1)), At: at},
-		ID: ticketing.ID{0, 0, id}, Text: text}
+	return &setNote{Meta: domain.Meta{ID: domain.NewCommandID(at, entropy.Add(1)), At: at},
+		ID: domain.ID{0, 0, id}, Text: text}
 }
 
 func (w *world) count(service string, id byte) int {
 	w.t.Helper()
-	reply := w.ask(service, opGet, &getNote{ticketing.ID{0, 0, id}})
+	reply := w.ask(service, opGet, &getNote{domain.ID{0, 0, id}})
 	if reply.Err != nil {
 		w.t.Fatal(reply.Err)
 	}

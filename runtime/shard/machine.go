@@ -8,7 +8,7 @@ import (
 
 	"github.com/cockroachdb/pebble/v2"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/runtime/store"
 	"ticketing/runtime/wire"
 )
@@ -49,7 +49,7 @@ type Machine struct {
 // typedEvents are the events of an entry that begins with a base.
 type typedEvents struct {
 	entry  *byte // first byte of the proposed entry: the identity of the proposal
-	events []ticketing.Event
+	events []domain.Event
 }
 
 // NewMachine loads where the shard stands. fatal is told about states that must not be; it does
@@ -140,7 +140,7 @@ func (m *Machine) Apply(index uint64, data []byte, b *pebble.Batch) any {
 	}
 	next := Meta{Base: index, Head: m.meta.Head, First: m.meta.First, Time: max(h.Time, m.meta.Time), Epoch: m.meta.Epoch,
 		Freeze: m.meta.Freeze}
-	var typed []ticketing.Event
+	var typed []domain.Event
 	if t := m.typed.Load(); t != nil && len(data) > 0 && t.entry == &data[0] {
 		typed = t.events
 	}
@@ -156,7 +156,7 @@ func (m *Machine) Apply(index uint64, data []byte, b *pebble.Batch) any {
 	return result{}
 }
 
-func (m *Machine) execute(r *wire.EntryReader, b *pebble.Batch, next *Meta, typed []ticketing.Event) error {
+func (m *Machine) execute(r *wire.EntryReader, b *pebble.Batch, next *Meta, typed []domain.Event) error {
 	for {
 		op, ok, err := r.Next()
 		if err != nil || !ok {
@@ -195,7 +195,7 @@ func (m *Machine) execute(r *wire.EntryReader, b *pebble.Batch, next *Meta, type
 }
 
 // event notes an event of the entry for the feed, after it has checked that there is no gap.
-func (m *Machine) event(op wire.Op, next *Meta, typed []ticketing.Event) error {
+func (m *Machine) event(op wire.Op, next *Meta, typed []domain.Event) error {
 	seq := binary.BigEndian.Uint64(op.Key)
 	if seq != next.Head+1 {
 		return fmt.Errorf("event %d follows event %d", seq, next.Head)

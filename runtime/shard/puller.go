@@ -6,7 +6,7 @@ import (
 	"log/slog"
 	"time"
 
-	"ticketing"
+	"ticketing/domain"
 )
 
 // How pullers behave.
@@ -29,7 +29,7 @@ const lazyTime = 250 * time.Millisecond
 type Source interface {
 	// Poll is [Feed.Poll] on a replica of the producer's shard. Errors other than ErrTrimmed and ErrAhead pass.
 	Poll(ctx context.Context, producer string, shard int, c Consumer, after Cursor, durable uint64,
-		wait time.Duration) ([]ticketing.Event, Cursor, error)
+		wait time.Duration) ([]domain.Event, Cursor, error)
 	// Acked tells the shard's leader, if that is another node, up to where the consumer has committed, so that events can
 	// be dropped there. It does not block; one that gets lost is followed by another.
 	Acked(producer string, shard int, c Consumer, durable uint64)
@@ -45,7 +45,7 @@ func (a *Actor) pull(ctx context.Context) {
 		for shard := range sub.producers(a.cfg.Shards) {
 			p := &puller{a: a, sub: sub, shard: shard, consumer: Consumer{
 				Service: a.spec.Service, Shard: a.cfg.Index,
-				Want: func(ev *ticketing.Event) bool { return sub.wants(ev, a.cfg.Index, a.cfg.Shards) },
+				Want: func(ev *domain.Event) bool { return sub.wants(ev, a.cfg.Index, a.cfg.Shards) },
 			}}
 			v := View{shard: a.shard, db: a.log.DB(), fatal: a.fatal}
 			p.durable = v.cursor(sub.Producer, shard)
@@ -132,7 +132,7 @@ func (p *puller) idle(upto Cursor) bool {
 
 // deliver hands events to the actor, and follows the cursor as the actor committed it. An error says that nothing
 // is known to be committed.
-func (p *puller) deliver(ctx context.Context, evs []ticketing.Event, upto Cursor) error {
+func (p *puller) deliver(ctx context.Context, evs []domain.Event, upto Cursor) error {
 	d := &delivery{sub: p.sub, shard: p.shard, from: p.durable, upto: upto, events: evs}
 	d.lazy = len(evs) > 0 && p.a.cfg.Now().Sub(p.flushed).Abs() < lazyTime
 	if p.failures >= parkAfter {

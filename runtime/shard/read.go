@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"reflect"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/runtime/wire"
 )
 
@@ -35,7 +35,7 @@ func (a *Actor) Empty() bool { return a.cfg.Machine.Meta().Base == 0 }
 func (a *Actor) Stale(code uint16, q any) (value any, err error) {
 	h := a.readers()[code]
 	if h == nil || h.write {
-		return nil, ticketing.Errorf(ticketing.Unavailable, "Only a leader can do this.")
+		return nil, domain.Errorf(domain.Unavailable, "Only a leader can do this.")
 	}
 	err = a.Read(func(v *View) error {
 		value, err = h.eval(&Tx{View: *v}, q)
@@ -48,12 +48,12 @@ func (a *Actor) Stale(code uint16, q any) (value any, err error) {
 func (a *Actor) Decode(code uint16, payload []byte) (any, error) {
 	h := a.readers()[code]
 	if h == nil {
-		return nil, ticketing.Errorf(ticketing.Unavailable,
+		return nil, domain.Errorf(domain.Unavailable,
 			"This node does not know the operation %d; it may be of an older version.", code)
 	}
 	c := h.newCommand()
 	if err := wire.Unmarshal(payload, c); err != nil {
-		return nil, ticketing.Wrap(fmt.Sprintf("shard.Decode %v", reflect.TypeOf(c)), err)
+		return nil, domain.Wrap(fmt.Sprintf("shard.Decode %v", reflect.TypeOf(c)), err)
 	}
 	return c, nil
 }

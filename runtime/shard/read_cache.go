@@ -5,12 +5,12 @@ import "ticketing/runtime/store"
 // recentBytes bounds one generation of recent, keys and values together.
 const recentBytes = 64 << 10
 
-// recent holds values that the last entries wrote or that were asked for since, so that what follows a write within
+// readCache holds values that the last entries wrote or that were asked for since, so that what follows a write within
 // moments (a decision, a cursor, the same author's next comment) is not searched for in the store. It is what the
 // state was after the entry base; a batch that rests on another entry makes it forget everything, so nothing in it is
 // ever older than the state. Two generations bound it: when the young one is full it becomes the old one, and what is
 // found in the old one moves up.
-type recent struct {
+type readCache struct {
 	base       uint64            // index of the entry
 	young, old map[string][]byte // kind + key → value, nil: there is none
 	bytes      int               // in young
@@ -21,7 +21,7 @@ type recent struct {
 func cached(kind store.Kind) bool { return kind == store.KindState || kind == store.KindCursor }
 
 // get returns what is known of a key; ok is false if that is nothing. key is kind + key.
-func (r *recent) get(key []byte) (val []byte, ok bool) {
+func (r *readCache) get(key []byte) (val []byte, ok bool) {
 	if val, ok = r.young[string(key)]; ok {
 		return val, true
 	}
@@ -32,7 +32,7 @@ func (r *recent) get(key []byte) (val []byte, ok bool) {
 }
 
 // put takes over a committed value, which nobody may change afterwards.
-func (r *recent) put(key string, val []byte) {
+func (r *readCache) put(key string, val []byte) {
 	if r.bytes >= recentBytes || r.young == nil {
 		r.young, r.old, r.bytes = make(map[string][]byte, len(r.young)), r.young, 0
 	}
@@ -41,14 +41,14 @@ func (r *recent) put(key string, val []byte) {
 }
 
 // at makes what is known that of the state after an entry.
-func (r *recent) at(base uint64) {
+func (r *readCache) at(base uint64) {
 	if r.base != base {
-		*r = recent{base: base, empty: r.empty}
+		*r = readCache{base: base, empty: r.empty}
 	}
 }
 
 // commit takes over what a batch wrote, which became the entry of an index.
-func (r *recent) commit(b *batch, index uint64) {
+func (r *readCache) commit(b *batch, index uint64) {
 	r.at(b.base.Base)
 	for k, v := range b.overlay {
 		if cached(store.Kind(k[0])) {
@@ -62,7 +62,7 @@ func (r *recent) commit(b *batch, index uint64) {
 const maxSpare = 512
 
 // spare returns an empty overlay.
-func (r *recent) spare() map[string][]byte {
+func (r *readCache) spare() map[string][]byte {
 	o := r.empty
 	if r.empty = nil; o == nil {
 		o = make(map[string][]byte, 64)
@@ -71,7 +71,7 @@ func (r *recent) spare() map[string][]byte {
 }
 
 // reuse takes an overlay back that nobody needs any more.
-func (r *recent) reuse(overlay map[string][]byte) {
+func (r *readCache) reuse(overlay map[string][]byte) {
 	if len(overlay) <= maxSpare {
 		clear(overlay)
 		r.empty = overlay

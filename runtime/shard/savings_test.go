@@ -8,7 +8,7 @@ import (
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/runtime/store"
 )
 
@@ -17,10 +17,10 @@ func choosy(heard *atomic.Int64) func() Spec {
 	return func() Spec {
 		spec := tally(nil)()
 		on := spec.Subscriptions[0].On
-		count := on[ticketing.EvCommentCreated]
-		on[ticketing.EvCommentCreated] = func(tx *Tx, ev *ticketing.Event) error {
+		count := on[domain.EvCommentCreated]
+		on[domain.EvCommentCreated] = func(tx *Tx, ev *domain.Event) error {
 			defer heard.Add(1)
-			if ev.Data.(*ticketing.CommentCreated).Comment.Text == "dull" {
+			if ev.Data.(*domain.CommentCreated).Comment.Text == "dull" {
 				return nil
 			}
 			return count(tx, ev)
@@ -93,7 +93,7 @@ func TestCreationOnce(t *testing.T) {
 	} {
 		c := w.set(byte(i), tc.text)
 		if tc.key != "" {
-			c.Meta.ID = ticketing.KeyCommandID(c.ID, "set", tc.key)
+			c.Meta.ID = domain.KeyCommandID(c.ID, "set", tc.key)
 		}
 		for _, format := range []int64{tc.first, tc.then} {
 			w.format.Store(format)
@@ -120,7 +120,7 @@ func TestDecodedValuesAreOfTheState(t *testing.T) {
 			texts.Get(tx, KeyOf('t', c.ID), &was)
 			texts.Put(tx, KeyOf('t', c.ID), &c.Text)
 			if c.Text == "fail" {
-				err = ticketing.Errorf(ticketing.Conflict, "no")
+				err = domain.Errorf(domain.Conflict, "no")
 			}
 			return was, err
 		}))

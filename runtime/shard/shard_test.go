@@ -18,7 +18,7 @@ import (
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/runtime/replica"
 	"ticketing/runtime/store"
 	"ticketing/runtime/wire"
@@ -32,7 +32,7 @@ func TestFailedCommandLeavesNothing(t *testing.T) {
 		wg.Go(func() {
 			text := []string{"fine", "fail", "panic"}[i%3]
 			reply := w.ask("notes", opSet, w.set(byte(i), text))
-			if want := map[string]ticketing.Kind{"fine": ticketing.OK, "fail": ticketing.Conflict, "panic": ticketing.Internal}[text]; ticketing.KindOf(reply.Err) != want {
+			if want := map[string]domain.Kind{"fine": domain.OK, "fail": domain.Conflict, "panic": domain.Internal}[text]; domain.KindOf(reply.Err) != want {
 				t.Errorf("%s: %v", text, reply.Err)
 			}
 		})
@@ -54,7 +54,7 @@ func TestSameCommandOnce(t *testing.T) {
 	w := start(t, fs, nil, notes)
 	c := w.set(1, "once")
 	keyed := w.set(2, "keyed")
-	keyed.Meta.ID, keyed.Meta.Body = ticketing.KeyCommandID(ticketing.ID{1}, "POST /x", "key-0001"), 7
+	keyed.Meta.ID, keyed.Meta.Body = domain.KeyCommandID(domain.ID{1}, "POST /x", "key-0001"), 7
 	for range 3 {
 		for _, c := range []*setNote{c, keyed} {
 			if r := w.ask("notes", opSet, c); r.Err != nil || r.Value != 1 {
@@ -64,7 +64,7 @@ func TestSameCommandOnce(t *testing.T) {
 	}
 	other := *keyed
 	other.Body = 8
-	if r := w.ask("notes", opSet, &other); ticketing.KindOf(r.Err) != ticketing.Reused {
+	if r := w.ask("notes", opSet, &other); domain.KindOf(r.Err) != domain.Reused {
 		t.Errorf("another body under the same key: %+v", r)
 	}
 	w.close()
@@ -84,7 +84,7 @@ func TestSameCommandOnce(t *testing.T) {
 func TestForgetting(t *testing.T) {
 	w := start(t, vfs.NewMem(), nil, notes)
 	c, keyed := w.set(1, "a"), w.set(2, "b")
-	keyed.Meta.ID = ticketing.KeyCommandID(ticketing.ID{1}, "POST /x", "key-0001")
+	keyed.Meta.ID = domain.KeyCommandID(domain.ID{1}, "POST /x", "key-0001")
 	w.ask("notes", opSet, c)
 	w.ask("notes", opSet, keyed)
 	tick := func(d time.Duration) {
@@ -98,7 +98,7 @@ func TestForgetting(t *testing.T) {
 		t.Errorf("nine minutes later: %+v", r)
 	}
 	tick(3 * time.Minute)
-	if r := w.ask("notes", opSet, c); ticketing.KindOf(r.Err) != ticketing.Unavailable {
+	if r := w.ask("notes", opSet, c); domain.KindOf(r.Err) != domain.Unavailable {
 		t.Errorf("twelve minutes later: %+v", r)
 	}
 	tick(23 * time.Hour)
@@ -121,7 +121,7 @@ func TestForgettingGoesOn(t *testing.T) {
 	const batches = 3
 	for i := range (batches-1)*maxForget + 1 {
 		c := w.set(1, "x")
-		c.Meta.ID = ticketing.KeyCommandID(ticketing.ID{1}, "POST /x", fmt.Sprint(i))
+		c.Meta.ID = domain.KeyCommandID(domain.ID{1}, "POST /x", fmt.Sprint(i))
 		w.ask("notes", opSet, c)
 	}
 	w.now.Add((25 * time.Hour).Milliseconds())
@@ -151,7 +151,7 @@ func TestFencing(t *testing.T) {
 	before := w.hash("notes")
 	entry := func(base, head uint64) []byte {
 		b := wire.AppendEntryHeader(nil, wire.EntryHeader{Base: base, Time: old.Time, Head: head})
-		return wire.AppendSet(b, byte(store.KindState), KeyOf('n', ticketing.ID{0, 0, 1}), wire.Marshal(99))
+		return wire.AppendSet(b, byte(store.KindState), KeyOf('n', domain.ID{0, 0, 1}), wire.Marshal(99))
 	}
 	res, _, err := w.logs["notes"].Propose(entry(old.Base, old.Head))
 	if r, ok := res.(result); err != nil || !ok || !r.stale {
@@ -180,7 +180,7 @@ func TestRecentValuesAreOfTheState(t *testing.T) {
 	}
 	now := w.actors["notes"].cfg.Machine.Meta()
 	b := wire.AppendEntryHeader(nil, wire.EntryHeader{Base: now.Base, Time: now.Time, Head: now.Head})
-	other := wire.AppendSet(b, byte(store.KindState), KeyOf('n', ticketing.ID{0, 0, 1}), wire.Marshal(99))
+	other := wire.AppendSet(b, byte(store.KindState), KeyOf('n', domain.ID{0, 0, 1}), wire.Marshal(99))
 	// as another leader would have, meanwhile
 	if res, _, err := w.logs["notes"].Propose(other); err != nil || res.(result).stale {
 		t.Fatal(res, err)
@@ -201,13 +201,13 @@ func TestReadValuesAreOfTheState(t *testing.T) {
 		t.Fatalf("%d", n)
 	}
 	a := w.actors["notes"]
-	key := append([]byte{byte(store.KindState)}, KeyOf('n', ticketing.ID{0, 0, 1})...)
+	key := append([]byte{byte(store.KindState)}, KeyOf('n', domain.ID{0, 0, 1})...)
 	if _, ok := a.recent.young[string(key)]; !ok {
 		t.Error("what was read is not remembered")
 	}
 	now := a.cfg.Machine.Meta()
 	b := wire.AppendEntryHeader(nil, wire.EntryHeader{Base: now.Base, Time: now.Time, Head: now.Head})
-	other := wire.AppendSet(b, byte(store.KindState), KeyOf('n', ticketing.ID{0, 0, 1}), wire.Marshal(99))
+	other := wire.AppendSet(b, byte(store.KindState), KeyOf('n', domain.ID{0, 0, 1}), wire.Marshal(99))
 	if res, _, err := w.logs["notes"].Propose(other); err != nil || res.(result).stale {
 		t.Fatal(res, err)
 	}
@@ -218,7 +218,7 @@ func TestReadValuesAreOfTheState(t *testing.T) {
 
 // A value that is deleted stays so, and the bound on what is remembered loses nothing.
 func TestRecentForgetsInOrder(t *testing.T) {
-	var r recent
+	var r readCache
 	r.put("k", []byte("v"))
 	big := make([]byte, recentBytes)
 	r.put("a", big)
@@ -273,7 +273,7 @@ func TestEventsHaveNoGap(t *testing.T) {
 	}
 	m := w.actors["notes"].cfg.Machine.Meta()
 	b := wire.AppendEntryHeader(nil, wire.EntryHeader{Base: m.Base, Time: m.Time, Head: m.Head, Events: 1})
-	ev := wire.AppendEvent(nil, m.Time, &ticketing.CommentCreated{})
+	ev := wire.AppendEvent(nil, m.Time, &domain.CommentCreated{})
 	b = wire.AppendSet(b, byte(store.KindEvent), binary.BigEndian.AppendUint64(nil, m.Head+2), ev)
 	_, _, _ = w.logs["notes"].Propose(b)
 	if f, _ := w.fatals.Load().(string); !strings.Contains(f, "follows event") {
@@ -282,7 +282,7 @@ func TestEventsHaveNoGap(t *testing.T) {
 }
 
 // drain reads a log from a cursor to its end.
-func (w *world) drain(from Cursor) (all []ticketing.Event) {
+func (w *world) drain(from Cursor) (all []domain.Event) {
 	w.t.Helper()
 	feed := w.actors["notes"].Feed()
 	for from.Seq < feed.Head().Seq {
@@ -395,7 +395,7 @@ func TestQuietShardForgets(t *testing.T) {
 func TestQuietShardForgetsReplies(t *testing.T) {
 	w := start(t, vfs.NewMem(), nil, notes, tally(nil))
 	c := w.set(1, "a")
-	c.Meta.ID, c.Meta.Fresh = ticketing.KeyCommandID(ticketing.ID{1}, "POST /notes", "key"), false
+	c.Meta.ID, c.Meta.Fresh = domain.KeyCommandID(domain.ID{1}, "POST /notes", "key"), false
 	w.ask("notes", opSet, c)
 	for _, after := range []time.Duration{3 * time.Hour, 20 * time.Hour} {
 		w.now.Add(after.Milliseconds())
@@ -529,7 +529,7 @@ func TestUnknownOutcome(t *testing.T) {
 	lost.Store(1)
 	w := start(t, vfs.NewMem(), func(_ string, l replica.Log) replica.Log { return &lossyLog{l, &lost} }, notes)
 	c := w.set(1, "x")
-	if r := w.ask("notes", opSet, c); !r.Retry || ticketing.KindOf(r.Err) != ticketing.Unavailable {
+	if r := w.ask("notes", opSet, c); !r.Retry || domain.KindOf(r.Err) != domain.Unavailable {
 		t.Fatalf("%+v", r)
 	}
 	if r := w.ask("notes", opSet, c); r.Err != nil || r.Value != 1 {
@@ -572,9 +572,9 @@ func (l *regained) Verify() error {
 func TestReadBeforeAnotherLeader(t *testing.T) {
 	log := &regained{}
 	w := start(t, vfs.NewMem(), func(_ string, l replica.Log) replica.Log { log.Log = l; return log }, notes)
-	read := &getNote{ticketing.ID{0, 0, 1}}
+	read := &getNote{domain.ID{0, 0, 1}}
 	commit := func() {
-		b := newBatch(w.actors["notes"].cfg.Machine.Meta(), &recent{}, time.UnixMilli(w.now.Load()), &room{})
+		b := newBatch(w.actors["notes"].cfg.Machine.Meta(), &readCache{}, time.UnixMilli(w.now.Load()), &arena{})
 		b.set(write{store.KindState, KeyOf('n', read.ID), wire.Marshal(7)})
 		if _, _, err := log.Propose(b.entry()); err != nil {
 			t.Error(err)
@@ -688,7 +688,7 @@ func TestProjectionFollows(t *testing.T) {
 	for i := range 300 {
 		w.ask("notes", opSet, w.set(byte(i), fmt.Sprint(i)))
 	}
-	p := &copyOf{texts: map[ticketing.ID]string{}}
+	p := &copyOf{texts: map[domain.ID]string{}}
 	ctx, cancel := context.WithCancel(t.Context())
 	var following sync.WaitGroup
 	following.Go(func() { Follow(ctx, p, "copy", w, "notes", 0, w.actors["notes"].cfg.Logger) })
@@ -703,25 +703,25 @@ type copyOf struct {
 	mu    sync.Mutex
 	at    Cursor
 	ok    bool
-	texts map[ticketing.ID]string
+	texts map[domain.ID]string
 }
 
 func (p *copyOf) len() int { p.mu.Lock(); defer p.mu.Unlock(); return len(p.texts) }
 func (p *copyOf) text(id byte) string {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	return p.texts[ticketing.ID{0, 0, id}]
+	return p.texts[domain.ID{0, 0, id}]
 }
 func (p *copyOf) Cursor(string, int) (Cursor, bool) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	return p.at, p.ok
 }
-func (p *copyOf) Load(_ string, _ int, evs []ticketing.Event) error {
+func (p *copyOf) Load(_ string, _ int, evs []domain.Event) error {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	for _, ev := range evs {
-		c := ev.Data.(*ticketing.CommentCreated).Comment
+		c := ev.Data.(*domain.CommentCreated).Comment
 		p.texts[c.ID] = c.Text
 	}
 	return nil
@@ -732,7 +732,7 @@ func (p *copyOf) Loaded(_ string, _ int, to Cursor) error {
 	p.at, p.ok = to, true
 	return nil
 }
-func (p *copyOf) Apply(_ string, _ int, from Cursor, evs []ticketing.Event, to Cursor) error {
+func (p *copyOf) Apply(_ string, _ int, from Cursor, evs []domain.Event, to Cursor) error {
 	if at, _ := p.Cursor("", 0); at != from {
 		return fmt.Errorf("at %v, not %v", at, from)
 	}
@@ -760,12 +760,12 @@ func TestEntriesCarryTheFormat(t *testing.T) {
 		s := notes()
 		s.Handlers = append(s.Handlers, Command(90, func(tx *Tx, _ *setNote) (int, error) {
 			seen.Store(int64(tx.Format()))
-			tx.Put(KeyOf('z', ticketing.ID{9}), 1)
+			tx.Put(KeyOf('z', domain.ID{9}), 1)
 			return 0, nil
 		}))
 		return s
 	})
-	if r := w.ask("notes", 90, w.set(1, "")); r.Err != nil || seen.Load() != ticketing.FirstFormat {
+	if r := w.ask("notes", 90, w.set(1, "")); r.Err != nil || seen.Load() != domain.FirstFormat {
 		t.Errorf("%v; without a word about it the format is %d", r.Err, seen.Load())
 	}
 	w.actors["notes"].cfg.Format = func() int { return newer }
@@ -782,7 +782,7 @@ func TestConsumerAheadOfReplay(t *testing.T) {
 	w := start(t, vfs.NewMem(), nil, notes)
 	f := newFeed(store.ShardID(9<<8), w.store.State("notes"), Meta{First: 1, Epoch: 1}, w.actors["notes"].fatal)
 	type answer struct {
-		evs  []ticketing.Event
+		evs  []domain.Event
 		upto Cursor
 		err  error
 	}
@@ -794,8 +794,8 @@ func TestConsumerAheadOfReplay(t *testing.T) {
 	go poll(5)
 	eventually(t, "the consumer waits", func() bool { f.mu.Lock(); defer f.mu.Unlock(); return len(f.waiting) == 1 })
 	for seq := uint64(1); seq <= 6; seq++ { // the replay, and then something new
-		f.publish([]*tailEvent{{ev: ticketing.Event{Seq: seq, Type: ticketing.EvCommentCreated,
-			Data: &ticketing.CommentCreated{}}}}, Meta{First: 1, Epoch: 1, Head: seq})
+		f.publish([]*tailEvent{{ev: domain.Event{Seq: seq, Type: domain.EvCommentCreated,
+			Data: &domain.CommentCreated{}}}}, Meta{First: 1, Epoch: 1, Head: seq})
 	}
 	if a := <-got; a.err != nil || len(a.evs) != 1 || a.evs[0].Seq != 6 || a.upto.Seq != 6 {
 		t.Errorf("after the replay: %+v", a)

@@ -9,7 +9,7 @@ import (
 
 	"github.com/cockroachdb/pebble/v2"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/runtime/replica"
 	"ticketing/runtime/store"
 )
@@ -33,10 +33,10 @@ func (a *Actor) Cut(id string) (*Cut, error) {
 	}
 	// The applied index is what an install writes last: without it the state is half replaced.
 	if err == nil && (applied < meta.Base || meta.Freeze.ID != id || !meta.Freeze.holds(meta.Time)) {
-		err = ticketing.Errorf(ticketing.Unavailable, "The shard %v is not frozen here.", a.shard)
+		err = domain.Errorf(domain.Unavailable, "The shard %v is not frozen here.", a.shard)
 	}
 	if err != nil {
-		return nil, ticketing.Wrap("shard.Cut", errors.Join(err, view.Close()))
+		return nil, domain.Wrap("shard.Cut", errors.Join(err, view.Close()))
 	}
 	return &Cut{a.shard, view, a.cfg.Spec()}, nil
 }

@@ -3,7 +3,7 @@ package shard
 import (
 	"fmt"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/runtime/wire"
 )
 
@@ -21,7 +21,7 @@ type Spec struct {
 	// now and then.
 	Tidy func(tx *Tx) (more bool)
 	// Export, if set, emits the whole state as events that create it, for consumers that begin from nothing.
-	Export func(v *View, emit func(ticketing.EventData) error) error
+	Export func(v *View, emit func(domain.EventData) error) error
 	// Redact, if set, says what a value of the state is in a cut, which leaves the cluster: secrets stay behind.
 	Redact func(k Key, value []byte) ([]byte, error)
 }
@@ -40,7 +40,7 @@ type Handler struct {
 // commander is a command: it embeds Meta.
 type commander[C any] interface {
 	*C
-	CommandMeta() *ticketing.Meta
+	CommandMeta() *domain.Meta
 }
 
 // Command makes a handler of a command that may write. fn's error is the caller's reply, and discards what fn wrote. The reply is
@@ -55,7 +55,7 @@ func Command[C, R any, P commander[C]](code uint16, fn func(tx *Tx, c P) (R, err
 }
 
 // Creation is [Command] for one that makes an item. Where unique says that no other command has this item's id, the
-// reply is not remembered under a generated command id: made finds it, for ticketing.GeneratedTTL at least.
+// reply is not remembered under a generated command id: made finds it, for domain.GeneratedTTL at least.
 func Creation[C, R any, P commander[C]](code uint16, fn func(tx *Tx, c P) (R, error), unique func(c P) bool,
 	made func(v *View, c P) (R, bool)) Handler {
 	h := Command(code, fn)
@@ -81,23 +81,23 @@ func decodeAs[R any](b []byte) (any, error) {
 }
 
 // A Route says which slot of the consumer an event belongs to, by its header alone (Data is not decoded yet).
-type Route func(ev *ticketing.Event) ticketing.Slot
+type Route func(ev *domain.Event) domain.Slot
 
 // BySubject routes an event to the slot of the item that it is about.
-func BySubject(ev *ticketing.Event) ticketing.Slot { return ev.Subject.Slot() }
+func BySubject(ev *domain.Event) domain.Slot { return ev.Subject.Slot() }
 
 // ByAuthor routes an event to the slot of its subject's author.
-func ByAuthor(ev *ticketing.Event) ticketing.Slot { return ev.Author.Slot() }
+func ByAuthor(ev *domain.Event) domain.Slot { return ev.Author.Slot() }
 
 // A Subscription is a consumer's interest in the events of a producer.
 type Subscription struct {
 	Producer string
 	Route    Route
-	On       map[ticketing.EventType]EventHandler
+	On       map[domain.EventType]EventHandler
 	// Shards is the producer's number of shards, if that is another one than the consumer's.
 	Shards int
 	// Wants, if set, narrows the interest by an event's header.
-	Wants func(ev *ticketing.Event) bool
+	Wants func(ev *domain.Event) bool
 }
 
 // producers is how many shards the producer has, for a consumer of own shards.
@@ -109,7 +109,7 @@ func (s *Subscription) producers(own int) int {
 }
 
 // take lets the consumer's handler apply an event.
-func (s *Subscription) take(tx *Tx, ev *ticketing.Event) error {
+func (s *Subscription) take(tx *Tx, ev *domain.Event) error {
 	h := s.On[ev.Type]
 	if h == nil {
 		return fmt.Errorf("event %d of %s is of type %d, which this version does not know", ev.Seq, s.Producer, ev.Type)
@@ -118,11 +118,11 @@ func (s *Subscription) take(tx *Tx, ev *ticketing.Event) error {
 }
 
 // An EventHandler takes an event. Its error discards what it wrote; after some retries the event is parked.
-type EventHandler func(tx *Tx, ev *ticketing.Event) error
+type EventHandler func(tx *Tx, ev *domain.Event) error
 
 // On makes a handler of the events whose data is an E.
-func On[E any](fn func(tx *Tx, ev *ticketing.Event, data *E) error) EventHandler {
-	return func(tx *Tx, ev *ticketing.Event) error {
+func On[E any](fn func(tx *Tx, ev *domain.Event, data *E) error) EventHandler {
+	return func(tx *Tx, ev *domain.Event) error {
 		data, ok := ev.Data.(*E)
 		if !ok {
 			return fmt.Errorf("event %d of type %v carries %T", ev.Seq, ev.Type, ev.Data)
@@ -132,11 +132,11 @@ func On[E any](fn func(tx *Tx, ev *ticketing.Event, data *E) error) EventHandler
 }
 
 // Wanted reports whether the event is of interest to a shard of n of the consumer.
-func (s *Subscription) Wanted(ev *ticketing.Event, shard, n int) bool { return s.wants(ev, shard, n) }
+func (s *Subscription) Wanted(ev *domain.Event, shard, n int) bool { return s.wants(ev, shard, n) }
 
 // wants reports whether the event is of interest to a shard of n. An event of a type that this version does not know goes to the shard
 // that it is routed to, whose dead-letter list keeps it: only a newer version can tell.
-func (s *Subscription) wants(ev *ticketing.Event, shard, n int) bool {
+func (s *Subscription) wants(ev *domain.Event, shard, n int) bool {
 	if _, ok := s.On[ev.Type]; !ok && ev.Type.Known() {
 		return false
 	}

@@ -11,7 +11,7 @@ import (
 
 	"github.com/cockroachdb/pebble/v2"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/runtime/store"
 	"ticketing/runtime/wire"
 )
@@ -21,14 +21,14 @@ import (
 type Key []byte
 
 // KeyOf makes the key of an item's value: the table tells kinds of values apart, rest what belongs to the item.
-func KeyOf(table byte, id ticketing.ID, rest ...[]byte) Key {
+func KeyOf(table byte, id domain.ID, rest ...[]byte) Key {
 	k := make(Key, 0, 3+len(id)+16)
 	k = append(k, id[0], id[1], table)
 	return appendAll(append(k, id[:]...), rest)
 }
 
 // KeyAt makes a key in a slot that is not about one item.
-func KeyAt(table byte, slot ticketing.Slot, rest ...[]byte) Key {
+func KeyAt(table byte, slot domain.Slot, rest ...[]byte) Key {
 	return appendAll(append(binary.BigEndian.AppendUint16(make(Key, 0, 40), uint16(slot)), table), rest)
 }
 
@@ -72,9 +72,9 @@ func (v *View) Batch() uint64 {
 // program that cannot read it. Outside of batches it is the first.
 func (v *View) Format() int {
 	if v.batch == nil {
-		return ticketing.FirstFormat
+		return domain.FirstFormat
 	}
-	return max(v.batch.format, ticketing.FirstFormat)
+	return max(v.batch.format, domain.FirstFormat)
 }
 
 // Now is the time of the entry that is being evaluated, which never goes back; zero outside of entries.
@@ -256,7 +256,7 @@ func prefixEnd(p []byte) []byte {
 type Tx struct {
 	View
 	at      time.Time
-	events  []ticketing.EventData
+	events  []domain.EventData
 	inOrder bool
 }
 
@@ -281,7 +281,7 @@ func (tx *Tx) Rewind(mark int) { tx.own = tx.own[:mark] }
 
 // Emit appends an event to the shard's log. data must be a pointer to an event struct, which the Tx owns from now on:
 // consumers in this process share it, so nobody may change it.
-func (tx *Tx) Emit(data ticketing.EventData) { tx.events = append(tx.events, data) }
+func (tx *Tx) Emit(data domain.EventData) { tx.events = append(tx.events, data) }
 
 func (tx *Tx) set(kind store.Kind, key, val []byte) {
 	tx.own = append(tx.own, write{kind, key, val})

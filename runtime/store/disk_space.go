@@ -26,8 +26,8 @@ const (
 	lookAtRoom = time.Second
 )
 
-// room is what the file system of the data directory has left.
-type room struct {
+// diskSpace tracks the free space on the data directory's file system.
+type diskSpace struct {
 	fs      vfs.FS
 	dir     string
 	reserve uint64 // bytes; 0: the file system does not say how much it has
@@ -40,7 +40,7 @@ type room struct {
 }
 
 // open gives the reserve up if there is hardly any other room to start with. memtable is how many bytes one has.
-func (r *room) open(fs vfs.FS, dir string, memtable uint64) {
+func (r *diskSpace) open(fs vfs.FS, dir string, memtable uint64) {
 	r.fs, r.dir, r.stopped = fs, dir, make(chan struct{})
 	u, err := fs.GetDiskUsage(dir)
 	if err != nil || u.TotalBytes == 0 {
@@ -56,15 +56,15 @@ func (r *room) open(fs vfs.FS, dir string, memtable uint64) {
 	r.look()
 }
 
-func (r *room) path(file int) string {
+func (r *diskSpace) path(file int) string {
 	return r.fs.PathJoin(r.dir, reserveName, strconv.Itoa(file))
 }
 
 // part is how many bytes a file of the reserve has.
-func (r *room) part() uint64 { return r.reserve / reserveFiles }
+func (r *diskSpace) part() uint64 { return r.reserve / reserveFiles }
 
 // watch looks again and again until close, and tells when the disk becomes full, and when it has room again.
-func (r *room) watch(tell func(full bool)) {
+func (r *diskSpace) watch(tell func(full bool)) {
 	if r.reserve == 0 {
 		return
 	}
@@ -89,7 +89,7 @@ func (r *room) watch(tell func(full bool)) {
 	})
 }
 
-func (r *room) close() {
+func (r *diskSpace) close() {
 	if r.stopped != nil {
 		close(r.stopped)
 		r.running.Wait()
@@ -97,7 +97,7 @@ func (r *room) close() {
 }
 
 // look finds out whether the disk is full. It stays so until there is a little more than it takes to become full.
-func (r *room) look() {
+func (r *diskSpace) look() {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	u, err := r.fs.GetDiskUsage(r.dir)
@@ -119,7 +119,7 @@ func (r *room) look() {
 }
 
 // keep makes the reserve whole. A file system that cannot set room aside has none. held: mu
-func (r *room) keep() {
+func (r *diskSpace) keep() {
 	if err := r.fs.MkdirAll(r.fs.PathJoin(r.dir, reserveName), 0o700); err != nil {
 		return
 	}
@@ -138,14 +138,14 @@ func (r *room) keep() {
 }
 
 // giveUp makes room of a file of the reserve. held: mu
-func (r *room) giveUp() {
+func (r *diskSpace) giveUp() {
 	if err := r.fs.Remove(r.path(r.kept - 1)); err == nil || errors.Is(err, os.ErrNotExist) {
 		r.kept--
 	}
 }
 
 // insist does something again that failed for want of room, as long as there is a reserve to give up for it.
-func (r *room) insist(do func() error) error {
+func (r *diskSpace) insist(do func() error) error {
 	err := do()
 	for range reserveFiles + 1 {
 		if !r.more(err) {
@@ -157,7 +157,7 @@ func (r *room) insist(do func() error) error {
 }
 
 // more reports whether something that failed for want of room may succeed now, because there was a reserve.
-func (r *room) more(err error) bool {
+func (r *diskSpace) more(err error) bool {
 	if !errors.Is(err, syscall.ENOSPC) || r.reserve == 0 {
 		return false
 	}

@@ -26,7 +26,7 @@ func (s *small) GetDiskUsage(string) (vfs.DiskUsage, error) {
 // in meanwhile.
 func TestRoom(t *testing.T) {
 	fs := &small{FS: vfs.NewMem()}
-	var r room
+	var r diskSpace
 	r.open(fs, "/", 0)
 	for _, step := range []struct {
 		taken int64
@@ -53,7 +53,7 @@ func TestRoom(t *testing.T) {
 	if r.more(syscall.EIO) || r.kept != 7 {
 		t.Error("another fault costs a part of the reserve")
 	}
-	r = room{}
+	r = diskSpace{}
 	if r.open(fs, "/", 0); !r.full.Load() {
 		t.Error("it starts as if there were room")
 	}
@@ -62,7 +62,7 @@ func TestRoom(t *testing.T) {
 // Another program that fills the disk, such as one that writes a log, does not get the whole reserve.
 func TestRoomBesideOthers(t *testing.T) {
 	fs := &small{FS: vfs.NewMem()}
-	var r room
+	var r diskSpace
 	r.open(fs, "/", 0)
 	fill := func() {
 		u, _ := fs.GetDiskUsage("/")

@@ -16,7 +16,7 @@ type failStop struct {
 	vfs.FS
 	patience time.Duration // for one write or sync
 	waits    *waits
-	room     *room
+	room     *diskSpace
 	fatal    func(error)
 }
 

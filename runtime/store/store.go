@@ -45,7 +45,7 @@ type Node struct {
 	closing atomic.Bool // the databases are being closed: what fails in the background from now on is of no interest
 	fatal   sync.Once
 	waits   waits
-	room    room
+	room    diskSpace
 
 	compactions compactions
 }

@@ -7,7 +7,7 @@ import (
 	"sync/atomic"
 	"time"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/runtime/shard"
 	"ticketing/runtime/wire"
 )
@@ -29,11 +29,11 @@ const (
 type counter = atomic.Int64
 
 // route is Ask without anybody watching.
-func (s *System) route(ctx context.Context, service string, slot ticketing.Slot, code uint16,
+func (s *System) route(ctx context.Context, service string, slot domain.Slot, code uint16,
 	cmd any) (shard.Reply, error) {
 	shards := s.Shards(service)
 	if len(shards) == 0 {
-		return shard.Reply{}, ticketing.Errorf(ticketing.Unavailable, "This node does not know the service %s.", service)
+		return shard.Reply{}, domain.Errorf(domain.Unavailable, "This node does not know the service %s.", service)
 	}
 	sh := shards[slot.Shard(len(shards))]
 	if sh.waiting.Add(1) > maxWaiting {
@@ -204,7 +204,7 @@ func (s *System) attemptAt(ctx context.Context, sh *Shard, node string,
 // heardFrom makes a reply of another node's answer.
 func (s *System) heardFrom(sh *Shard, node string, q *question, a answer) shard.Reply {
 	reply := shard.Reply{Err: a.err, Retry: a.retry, Leader: a.leader, Value: encoded(a.value),
-		Position: ticketing.Position{Service: sh.Service, Shard: sh.Index, Epoch: a.epoch, Seq: a.seq}}
+		Position: domain.Position{Service: sh.Service, Shard: sh.Index, Epoch: a.epoch, Seq: a.seq}}
 	if !a.retry {
 		sh.SetLeader(node)
 	}
@@ -227,39 +227,39 @@ func remaining(ctx context.Context) time.Duration {
 
 // Command asks a command of a service. It completes the command's meta data: a fresh id and the present time, where
 // there are none. Position is where the effects are in the shard's event log.
-func Command[R any](ctx context.Context, s *System, service string, slot ticketing.Slot, code uint16,
-	c interface{ CommandMeta() *ticketing.Meta }) (R, ticketing.Position, error) {
+func Command[R any](ctx context.Context, s *System, service string, slot domain.Slot, code uint16,
+	c interface{ CommandMeta() *domain.Meta }) (R, domain.Position, error) {
 	m := c.CommandMeta()
 	if m.At.IsZero() {
 		m.At = time.Now().UTC().Truncate(time.Millisecond)
 	}
 	if m.ID.IsZero() {
-		m.ID, m.Fresh = ticketing.NewCommandID(time.Now(), rand.Uint64()), true
+		m.ID, m.Fresh = domain.NewCommandID(time.Now(), rand.Uint64()), true
 	}
 	return ask[R](ctx, s, service, slot, code, c)
 }
 
-// Query asks a query of a service: q is a pointer. With [ticketing.AllowStale] in ctx, a query that no leader answers
+// Query asks a query of a service: q is a pointer. With [domain.AllowStale] in ctx, a query that no leader answers
 // is answered from this node's own replica.
-func Query[R any](ctx context.Context, s *System, service string, slot ticketing.Slot, code uint16, q any) (R, error) {
+func Query[R any](ctx context.Context, s *System, service string, slot domain.Slot, code uint16, q any) (R, error) {
 	r, _, err := ask[R](ctx, s, service, slot, code, q)
 	return r, err
 }
 
-func ask[R any](ctx context.Context, s *System, service string, slot ticketing.Slot, code uint16, c any) (R,
-	ticketing.Position, error) {
+func ask[R any](ctx context.Context, s *System, service string, slot domain.Slot, code uint16, c any) (R,
+	domain.Position, error) {
 	var r R
 	reply, err := s.Ask(ctx, service, slot, code, c)
 	if err != nil {
-		return r, ticketing.Position{}, ticketing.Wrap(service, err)
+		return r, domain.Position{}, domain.Wrap(service, err)
 	}
 	if b, ok := reply.Value.(encoded); ok {
 		err := wire.Unmarshal(b, &r)
-		return r, reply.Position, ticketing.Wrap(service, err)
+		return r, reply.Position, domain.Wrap(service, err)
 	}
 	r, ok := reply.Value.(R)
 	if !ok {
-		return r, ticketing.Position{}, ticketing.Wrap(service,
+		return r, domain.Position{}, domain.Wrap(service,
 			fmt.Errorf("operation %d answered %T, not %T", code, reply.Value, r))
 	}
 	return r, reply.Position, nil

@@ -9,7 +9,7 @@ import (
 	"github.com/asynkron/protoactor-go/actor"
 	"google.golang.org/protobuf/types/known/wrapperspb"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/runtime/shard"
 )
 
@@ -39,7 +39,7 @@ func (s *System) Call(ctx context.Context, node string, op byte, request []byte)
 	}
 	r := s.remote.Load()
 	if r == nil {
-		return nil, ticketing.Errorf(ticketing.Unavailable, "This node is alone.")
+		return nil, domain.Errorf(domain.Unavailable, "This node is alone.")
 	}
 	number, answers := s.expect(node)
 	defer s.pending.Delete(number)
@@ -50,7 +50,7 @@ func (s *System) Call(ctx context.Context, node string, op byte, request []byte)
 	case a := <-answers:
 		return a.value, a.err
 	case <-ctx.Done():
-		return nil, &ticketing.Error{Kind: ticketing.Unavailable, Msg: "The node " + node + " does not answer.",
+		return nil, &domain.Error{Kind: domain.Unavailable, Msg: "The node " + node + " does not answer.",
 			Op: "system.Call", Err: ctx.Err()}
 	}
 }
@@ -72,7 +72,7 @@ func (s *System) called(msg []byte, from *actor.PID) {
 	}
 	if n <= 0 {
 		s.refuse(from, "a call of an unknown form")
-		reply(nil, ticketing.Errorf(ticketing.Unavailable,
+		reply(nil, domain.Errorf(domain.Unavailable,
 			"This node does not know this form of call; it may be of another version."))
 		return
 	}
@@ -84,7 +84,7 @@ func (s *System) called(msg []byte, from *actor.PID) {
 	}
 	if !s.answers.begin() {
 		<-s.calls
-		reply(nil, ticketing.Errorf(ticketing.Unavailable, "This node is stopping."))
+		reply(nil, domain.Errorf(domain.Unavailable, "This node is stopping."))
 		return
 	}
 	go func() {
@@ -128,7 +128,7 @@ func (a *answers) stop() {
 func (s *System) handle(ctx context.Context, from string, op byte, request []byte) ([]byte, error) {
 	h := s.handlers[op].Load()
 	if h == nil {
-		return nil, ticketing.Errorf(ticketing.Unavailable,
+		return nil, domain.Errorf(domain.Unavailable,
 			"This node does not know the call %d; it may be of another version, or still starting.", op)
 	}
 	return (*h)(ctx, from, request)
@@ -160,7 +160,7 @@ func (s *System) lost(node string) {
 	})
 }
 
-var errLost error = &ticketing.Error{Kind: ticketing.Unavailable, Code: ticketing.CodeOutcomeUnknown,
+var errLost error = &domain.Error{Kind: domain.Unavailable, Code: domain.CodeOutcomeUnknown,
 	RetryAfter: time.Second,
 	Msg:        "The connection with another node was lost. Whether it did what it was asked to is unknown."}
 
@@ -178,7 +178,7 @@ func (s *System) answered(msg []byte, from *actor.PID) {
 	a, err := readAnswer(body)
 	if err != nil {
 		s.refuse(from, "an answer of an unknown form")
-		a = answer{err: ticketing.Wrap("system", err)}
+		a = answer{err: domain.Wrap("system", err)}
 	}
 	e.(expected).answers <- a
 }
@@ -199,7 +199,7 @@ func (s *System) requested(a *shard.Actor, msg []byte, from *actor.PID) {
 	}
 	if err != nil || len(body) < 3 {
 		s.refuse(from, "a request of an unknown form")
-		reply(shard.Reply{Err: ticketing.Errorf(ticketing.Unavailable,
+		reply(shard.Reply{Err: domain.Errorf(domain.Unavailable,
 			"This node does not know this form of request; it may be of another version.")})
 		return
 	}
@@ -225,7 +225,7 @@ func (s *System) undelivered(e *actor.DeadLetterEvent) {
 	if kind != isRequest || !ok {
 		return
 	}
-	r := shard.Reply{Retry: true, Err: &ticketing.Error{Kind: ticketing.Unavailable, RetryAfter: time.Second,
+	r := shard.Reply{Retry: true, Err: &domain.Error{Kind: domain.Unavailable, RetryAfter: time.Second,
 		Msg: "This node has no replica of " + e.PID.Id + "."}}
 	if sh := s.Shard(service, index); sh != nil {
 		r.Leader = sh.Leader()

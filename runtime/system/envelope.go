@@ -4,7 +4,7 @@ import (
 	"encoding/binary"
 	"errors"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/runtime/shard"
 	"ticketing/runtime/wire"
 )
@@ -80,9 +80,9 @@ func appendAnswer(b []byte, r shard.Reply, value []byte) []byte {
 	}
 	if r.Err != nil {
 		flags |= flagFailed
-		var e *ticketing.Error
+		var e *domain.Error
 		if !errors.As(r.Err, &e) {
-			e = &ticketing.Error{Kind: ticketing.Internal}
+			e = &domain.Error{Kind: domain.Internal}
 		}
 		value = wire.Marshal(e)
 	}
@@ -111,7 +111,7 @@ func readAnswer(b []byte) (a answer, err error) {
 		a.value = rest
 		return a, nil
 	}
-	e := new(ticketing.Error)
+	e := new(domain.Error)
 	if err := wire.Unmarshal(rest, e); err != nil {
 		return a, err
 	}

@@ -5,16 +5,16 @@ import (
 	"testing"
 	"time"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/runtime/shard"
 )
 
 func TestAnswers(t *testing.T) {
 	for name, r := range map[string]shard.Reply{
-		"a value":        {Position: ticketing.Position{Epoch: 3, Seq: 1 << 40}},
-		"a hint":         {Retry: true, Leader: "n2", Err: ticketing.Errorf(ticketing.Unavailable, "elsewhere")},
-		"busy":           {Err: &ticketing.Error{Kind: ticketing.Unavailable, Msg: "busy", RetryAfter: time.Second}},
-		"invalid":        {Err: ticketing.InvalidField("name", "too long")},
+		"a value":        {Position: domain.Position{Epoch: 3, Seq: 1 << 40}},
+		"a hint":         {Retry: true, Leader: "n2", Err: domain.Errorf(domain.Unavailable, "elsewhere")},
+		"busy":           {Err: &domain.Error{Kind: domain.Unavailable, Msg: "busy", RetryAfter: time.Second}},
+		"invalid":        {Err: domain.InvalidField("name", "too long")},
 		"an error of us": {Err: bytes.ErrTooLarge},
 	} {
 		a, err := readAnswer(appendAnswer(nil, r, []byte("value")))
@@ -22,13 +22,13 @@ func TestAnswers(t *testing.T) {
 			t.Fatalf("%s: %v", name, err)
 		}
 		if a.retry != r.Retry || a.leader != r.Leader || a.epoch != r.Position.Epoch || a.seq != r.Position.Seq ||
-			ticketing.KindOf(a.err) != ticketing.KindOf(r.Err) {
+			domain.KindOf(a.err) != domain.KindOf(r.Err) {
 			t.Errorf("%s: %+v", name, a)
 		}
 		if r.Err == nil && string(a.value) != "value" {
 			t.Errorf("%s: the value is %q", name, a.value)
 		}
-		if ticketing.KindOf(r.Err) == ticketing.Internal && a.err.Error() != "internal" {
+		if domain.KindOf(r.Err) == domain.Internal && a.err.Error() != "internal" {
 			t.Errorf("%s: the text of an internal error travels: %v", name, a.err)
 		}
 	}
@@ -56,7 +56,7 @@ func FuzzEnvelopes(f *testing.F) {
 		if err != nil || a.err != nil {
 			return
 		}
-		r := shard.Reply{Retry: a.retry, Leader: a.leader, Position: ticketing.Position{Epoch: a.epoch, Seq: a.seq}}
+		r := shard.Reply{Retry: a.retry, Leader: a.leader, Position: domain.Position{Epoch: a.epoch, Seq: a.seq}}
 		again, err := readAnswer(appendAnswer(nil, r, a.value))
 		if err != nil || again.leader != a.leader || again.seq != a.seq || !bytes.Equal(again.value, a.value) {
 			t.Errorf("%+v became %+v, %v", a, again, err)

@@ -12,7 +12,7 @@ import (
 	"github.com/asynkron/protoactor-go/remote"
 	"google.golang.org/protobuf/types/known/wrapperspb"
 
-	"ticketing"
+	"ticketing/domain"
 )
 
 func batch(change func(*remote.MessageBatch)) *remote.RemoteMessage {
@@ -104,10 +104,10 @@ func TestNobodyLeads(t *testing.T) {
 	ctx, cancel := context.WithTimeout(t.Context(), 20*time.Millisecond)
 	defer cancel()
 	_, err := s.Ask(ctx, "posts", 0, 1, &struct{}{})
-	if ticketing.KindOf(err) != ticketing.Unavailable {
+	if domain.KindOf(err) != domain.Unavailable {
 		t.Errorf("%v", err)
 	}
-	if _, err := s.Ask(ctx, "nothing", 0, 1, &struct{}{}); ticketing.KindOf(err) != ticketing.Unavailable {
+	if _, err := s.Ask(ctx, "nothing", 0, 1, &struct{}{}); domain.KindOf(err) != domain.Unavailable {
 		t.Errorf("an unknown service: %v", err)
 	}
 }
@@ -120,10 +120,10 @@ func TestCallHere(t *testing.T) {
 	if b, err := s.Call(t.Context(), "", 9, []byte("hello")); err != nil || string(b) != "hello!" {
 		t.Errorf("%s, %v", b, err)
 	}
-	if _, err := s.Call(t.Context(), "", 10, nil); ticketing.KindOf(err) != ticketing.Unavailable {
+	if _, err := s.Call(t.Context(), "", 10, nil); domain.KindOf(err) != domain.Unavailable {
 		t.Errorf("an unknown call: %v", err)
 	}
-	if _, err := s.Call(t.Context(), "n2", 9, nil); ticketing.KindOf(err) != ticketing.Unavailable {
+	if _, err := s.Call(t.Context(), "n2", 9, nil); domain.KindOf(err) != domain.Unavailable {
 		t.Errorf("another node, without any: %v", err)
 	}
 }
@@ -151,7 +151,7 @@ func TestNobodyHere(t *testing.T) {
 		t.Fatalf("kind %d, number %d, %v", kind, number, err)
 	}
 	if a, err := readAnswer(body); err != nil || !a.retry || a.leader != "n3" ||
-		ticketing.KindOf(a.err) != ticketing.Unavailable {
+		domain.KindOf(a.err) != domain.Unavailable {
 		t.Errorf("%+v, %v", a, err)
 	}
 }

@@ -4,7 +4,7 @@ import (
 	"context"
 	"time"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/runtime/shard"
 )
 
@@ -13,12 +13,12 @@ const stalePatience = 500 * time.Millisecond
 
 // askStale is Ask, but when no leader answers within half a second, a query is answered from this node's own replica.
 // What that one does not have may have come since, so nobody is told that it does not exist.
-func (s *System) askStale(ctx context.Context, use func(), service string, slot ticketing.Slot, code uint16,
+func (s *System) askStale(ctx context.Context, use func(), service string, slot domain.Slot, code uint16,
 	cmd any) (shard.Reply, error) {
 	soon, cancel := context.WithTimeout(ctx, stalePatience)
 	defer cancel()
 	reply, err := s.ask(soon, service, slot, code, cmd)
-	if ticketing.KindOf(err) != ticketing.Unavailable {
+	if domain.KindOf(err) != domain.Unavailable {
 		return reply, err
 	}
 	shards := s.Shards(service)
@@ -30,7 +30,7 @@ func (s *System) askStale(ctx context.Context, use func(), service string, slot 
 		return reply, err
 	}
 	value, staleErr := a.Stale(code, cmd)
-	if kind := ticketing.KindOf(staleErr); kind == ticketing.Unavailable || kind == ticketing.NotFound {
+	if kind := domain.KindOf(staleErr); kind == domain.Unavailable || kind == domain.NotFound {
 		return reply, err
 	}
 	use()

@@ -3,7 +3,7 @@ package system
 import (
 	"context"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/runtime/shard"
 )
 
@@ -20,15 +20,15 @@ func (s *System) Trace(t Tracer) { s.tracer = t }
 // evaluated, or whose outcome is unknown, is sent again with the same command id after a back-off of milliseconds,
 // until ctx or ten seconds end; then the error is [shard.ErrUnknown]. A full queue ends that at once: with
 // [shard.ErrBusy] if nobody was asked before. cmd must be a pointer; nobody may change what it points to from now on.
-func (s *System) Ask(ctx context.Context, service string, slot ticketing.Slot, code uint16,
+func (s *System) Ask(ctx context.Context, service string, slot domain.Slot, code uint16,
 	cmd any) (shard.Reply, error) {
-	if use := ticketing.StaleAllowed(ctx); use != nil {
+	if use := domain.StaleAllowed(ctx); use != nil {
 		return s.askStale(ctx, use, service, slot, code, cmd)
 	}
 	return s.ask(ctx, service, slot, code, cmd)
 }
 
-func (s *System) ask(ctx context.Context, service string, slot ticketing.Slot, code uint16,
+func (s *System) ask(ctx context.Context, service string, slot domain.Slot, code uint16,
 	cmd any) (shard.Reply, error) {
 	if s.tracer == nil {
 		return s.route(ctx, service, slot, code, cmd)

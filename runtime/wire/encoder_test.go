@@ -8,7 +8,7 @@ import (
 	"testing"
 	"time"
 
-	"ticketing"
+	"ticketing/domain"
 )
 
 // Encoders write what the library writes, whatever is in a value: as a pointer, as the value itself, and as nil.
@@ -33,8 +33,8 @@ func TestEncodersWriteWhatTheLibraryWrites(t *testing.T) {
 			return
 		}
 	}
-	for _, v := range []any{nil, ticketing.ID{1, 2}, ticketing.Approved, uint64(500), -70000, "text", true, 1.5,
-		time.UnixMilli(5), time.Time{}, []ticketing.ID{{1}}, []byte(nil), []byte{}, map[string]int{"b": 1, "a": 2},
+	for _, v := range []any{nil, domain.ID{1, 2}, domain.Approved, uint64(500), -70000, "text", true, 1.5,
+		time.UnixMilli(5), time.Time{}, []domain.ID{{1}}, []byte(nil), []byte{}, map[string]int{"b": 1, "a": 2},
 		struct{ Name string }{"by name"}, [2]int{1, 2}} {
 		same("plain", v)
 	}
@@ -94,8 +94,8 @@ func scramble(r *rand.Rand, v reflect.Value, depth int) {
 
 // What a comment writes again and again has encoders of its own.
 func TestFrequentTypesHaveEncoders(t *testing.T) {
-	for _, v := range []any{new(ticketing.CommentCreated), new(ticketing.Comment), new(ticketing.Moderated),
-		new(ticketing.Decision), new(ticketing.Ticket), new(ticketing.TicketOpened), new(ticketing.Created)} {
+	for _, v := range []any{new(domain.CommentCreated), new(domain.Comment), new(domain.Moderated),
+		new(domain.Decision), new(domain.Ticket), new(domain.TicketOpened), new(domain.Created)} {
 		allocs := testing.AllocsPerRun(100, func() { buffer = Append(buffer[:0], v) })
 		if allocs > 0 {
 			t.Errorf("%T takes %v allocations", v, allocs)

@@ -5,7 +5,7 @@ import (
 	"errors"
 	"fmt"
 
-	"ticketing"
+	"ticketing/domain"
 )
 
 // Ops of a log entry.
@@ -34,7 +34,7 @@ type EntryHeader struct {
 
 // AppendEntryHeader begins an entry.
 func AppendEntryHeader(b []byte, h EntryHeader) []byte {
-	b = append(b, byte(max(h.Format, ticketing.FirstFormat)))
+	b = append(b, byte(max(h.Format, domain.FirstFormat)))
 	b = binary.AppendUvarint(b, h.Base)
 	b = binary.AppendVarint(b, h.Time)
 	b = binary.AppendUvarint(b, h.Head)

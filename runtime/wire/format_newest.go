@@ -3,7 +3,7 @@ package wire
 import (
 	"strconv"
 
-	"ticketing"
+	"ticketing/domain"
 )
 
 // newestFormat is the newest cluster format that this program knows.
@@ -11,7 +11,7 @@ var newestFormat = func() int {
 	if n, err := strconv.Atoi(linkedFormat); err == nil {
 		return n
 	}
-	return ticketing.Format6
+	return domain.Format6
 }()
 
 // linkedFormat is set by the linker for the programs before and after this one, with which tests upgrade a cluster.

@@ -12,14 +12,14 @@ import (
 
 	"github.com/fxamacker/cbor/v2"
 
-	"ticketing"
+	"ticketing/domain"
 )
 
 // TestOldForms: whatever a program of a format that this one knows has written is read, and nothing in it is lost:
 // encoded again, it has every field that it had, with the same value.
 func TestOldForms(t *testing.T) {
 	types := golden()
-	for format := Formats().Oldest; format <= ticketing.FirstFormat; format++ {
+	for format := Formats().Oldest; format <= domain.FirstFormat; format++ {
 		path := filepath.Join("testdata", fmt.Sprintf("format-%d", format), "values.txt")
 		text, err := os.ReadFile(path)
 		if err != nil {

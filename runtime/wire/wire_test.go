@@ -12,43 +12,43 @@ import (
 	"testing"
 	"time"
 
-	"ticketing"
+	"ticketing/domain"
 )
 
 var update = flag.Bool("update", false, "rewrite the golden files")
 
 // golden returns one filled value of every stored or sent type. Zero fields would hide a changed key.
 func golden() map[string]any {
-	id := func(n byte) ticketing.ID {
-		return ticketing.NewID(ticketing.Slot(n), time.UnixMilli(1_700_000_000_000+int64(n)), uint64(n))
+	id := func(n byte) domain.ID {
+		return domain.NewID(domain.Slot(n), time.UnixMilli(1_700_000_000_000+int64(n)), uint64(n))
 	}
 	values := map[string]any{}
-	for t := ticketing.EventType(1); t < 200; t++ {
-		if d := ticketing.NewEventData(t); d != nil {
+	for t := domain.EventType(1); t < 200; t++ {
+		if d := domain.NewEventData(t); d != nil {
 			fill(reflect.ValueOf(d).Elem(), id)
 			values["event-"+strings.ToLower(t.String())] = d
 		}
 	}
-	for _, c := range []any{new(ticketing.SignUp), new(ticketing.StartSession), new(ticketing.EndSession), new(ticketing.RenewSession), new(ticketing.SetRoles),
-		new(ticketing.CreatePost), new(ticketing.EditPost), new(ticketing.DeleteItem), new(ticketing.CreateComment), new(ticketing.EditComment),
-		new(ticketing.OpenTicket), new(ticketing.DecideTicket), new(ticketing.UndoTicket), new(ticketing.UploadPlugin), new(ticketing.SetRule), new(ticketing.Created),
-		new(ticketing.Credentials), new(ticketing.UserSession), new(ticketing.TicketChange), new(ticketing.PostChange), new(ticketing.CommentChange),
-		new(ticketing.RefreshSession), new(ticketing.Refreshed), new(ticketing.SetPassword), new(ticketing.SetName), new(ticketing.SetDisabled),
-		new(ticketing.RemoveUser), new(ticketing.StartProof), new(ticketing.ResetPassword), new(ticketing.VerifyEmail),
-		new(ticketing.ClaimTicket), new(ticketing.ReleaseTicket), new(ticketing.NoteTicket), new(ticketing.EscalateTicket), new(ticketing.TicketCase),
-		new(ticketing.ReadNotices), new(ticketing.AuthorRecord), new(ticketing.Error),
-		new(ticketing.ClusterMap), new(ticketing.FoundCluster), new(ticketing.JoinCluster), new(ticketing.Joined), new(ticketing.AnnounceMember),
-		new(ticketing.SetMember), new(ticketing.RaiseFormat), new(ticketing.AssignReplica), new(ticketing.StageReplica), new(ticketing.DropReplica), new(ticketing.FinishMember),
-		new(ticketing.ExtendCluster),
-		new(ticketing.Suspend), new(ticketing.GiveName), new(ticketing.WishName), new(ticketing.StartHandover), new(ticketing.AccountEntry),
-		new(ticketing.MoveEmail), new(ticketing.ChangeEmail), new(ticketing.RestoreEmail), new(ticketing.EmailChanged),
-		new(ticketing.KeepMail), new(ticketing.ChangeSite),
-		new(ticketing.CreateKey), new(ticketing.RotateKey), new(ticketing.EndKey),
-		new(ticketing.CreateApp), new(ticketing.EndApp), new(ticketing.AppUser), new(ticketing.EnterByApp),
-		new(ticketing.SetAppEmail),
-		new(ticketing.SetWebhook), new(ticketing.ReplayWebhook), new(ticketing.Webhook), new(ticketing.WebhookEntry),
-		new(ticketing.DeliveryReport), new(ticketing.ReportTaken),
-		new(ticketing.NodeReport), new(ticketing.ClusterStatus)} {
+	for _, c := range []any{new(domain.SignUp), new(domain.StartSession), new(domain.EndSession), new(domain.RenewSession), new(domain.SetRoles),
+		new(domain.CreatePost), new(domain.EditPost), new(domain.DeleteItem), new(domain.CreateComment), new(domain.EditComment),
+		new(domain.OpenTicket), new(domain.DecideTicket), new(domain.UndoTicket), new(domain.UploadPlugin), new(domain.SetRule), new(domain.Created),
+		new(domain.Credentials), new(domain.UserSession), new(domain.TicketChange), new(domain.PostChange), new(domain.CommentChange),
+		new(domain.RefreshSession), new(domain.Refreshed), new(domain.SetPassword), new(domain.SetName), new(domain.SetDisabled),
+		new(domain.RemoveUser), new(domain.StartProof), new(domain.ResetPassword), new(domain.VerifyEmail),
+		new(domain.ClaimTicket), new(domain.ReleaseTicket), new(domain.NoteTicket), new(domain.EscalateTicket), new(domain.TicketCase),
+		new(domain.ReadNotices), new(domain.AuthorRecord), new(domain.Error),
+		new(domain.ClusterMap), new(domain.FoundCluster), new(domain.JoinCluster), new(domain.Joined), new(domain.AnnounceMember),
+		new(domain.SetMember), new(domain.RaiseFormat), new(domain.AssignReplica), new(domain.StageReplica), new(domain.DropReplica), new(domain.FinishMember),
+		new(domain.ExtendCluster),
+		new(domain.Suspend), new(domain.GiveName), new(domain.WishName), new(domain.StartHandover), new(domain.AccountEntry),
+		new(domain.MoveEmail), new(domain.ChangeEmail), new(domain.RestoreEmail), new(domain.EmailChanged),
+		new(domain.KeepMail), new(domain.ChangeSite),
+		new(domain.CreateKey), new(domain.RotateKey), new(domain.EndKey),
+		new(domain.CreateApp), new(domain.EndApp), new(domain.AppUser), new(domain.EnterByApp),
+		new(domain.SetAppEmail),
+		new(domain.SetWebhook), new(domain.ReplayWebhook), new(domain.Webhook), new(domain.WebhookEntry),
+		new(domain.DeliveryReport), new(domain.ReportTaken),
+		new(domain.NodeReport), new(domain.ClusterStatus)} {
 		fill(reflect.ValueOf(c).Elem(), id)
 		values[strings.ToLower(reflect.TypeOf(c).Elem().Name())] = c
 	}
@@ -56,12 +56,12 @@ func golden() map[string]any {
 }
 
 // fill sets every exported field that travels to something that is not its zero value.
-func fill(v reflect.Value, id func(byte) ticketing.ID) {
+func fill(v reflect.Value, id func(byte) domain.ID) {
 	switch v.Interface().(type) {
 	case time.Time:
 		v.Set(reflect.ValueOf(time.UnixMilli(1_700_000_000_123).UTC()))
 		return
-	case ticketing.ID:
+	case domain.ID:
 		v.Set(reflect.ValueOf(id(5)))
 		return
 	}
@@ -127,33 +127,33 @@ func TestGolden(t *testing.T) {
 // TestUnknownFieldsAreKeptOut: a node reads what a newer one wrote, without the fields that it does not know.
 func TestUnknownFieldsAreKeptOut(t *testing.T) {
 	newer := struct {
-		ID    ticketing.ID `cbor:"1,keyasint"`
-		Extra string       `cbor:"999,keyasint"`
-	}{ticketing.ID{0, 1}, "from the future"}
-	var s ticketing.Session
+		ID    domain.ID `cbor:"1,keyasint"`
+		Extra string    `cbor:"999,keyasint"`
+	}{domain.ID{0, 1}, "from the future"}
+	var s domain.Session
 	if err := Unmarshal(Marshal(newer), &s); err != nil || s.ID != newer.ID {
 		t.Errorf("%+v, %v", s, err)
 	}
 }
 
 func TestEventRoundTrip(t *testing.T) {
-	c := ticketing.Comment{ID: ticketing.ID{0, 7, 1}, Author: ticketing.Author{ID: ticketing.ID{0, 9, 2}, Name: "Ada"}, Text: "hi"}
+	c := domain.Comment{ID: domain.ID{0, 7, 1}, Author: domain.Author{ID: domain.ID{0, 9, 2}, Name: "Ada"}, Text: "hi"}
 	c.Rev = 3
-	v := AppendEvent(nil, 1_700_000_000_123, &ticketing.CommentCreated{Comment: c})
+	v := AppendEvent(nil, 1_700_000_000_123, &domain.CommentCreated{Comment: c})
 	ev, err := ReadEventHeader(5, v)
-	if err != nil || ev.Seq != 5 || ev.Type != ticketing.EvCommentCreated || ev.Subject != c.ID || ev.Author != c.Author.ID || ev.Rev != 3 || ev.At.UnixMilli() != 1_700_000_000_123 {
+	if err != nil || ev.Seq != 5 || ev.Type != domain.EvCommentCreated || ev.Subject != c.ID || ev.Author != c.Author.ID || ev.Rev != 3 || ev.At.UnixMilli() != 1_700_000_000_123 {
 		t.Fatalf("%+v, %v", ev, err)
 	}
 	if err := DecodeEventData(&ev); err != nil {
 		t.Fatal(err)
 	}
-	if got := ev.Data.(*ticketing.CommentCreated).Comment; got.Text != "hi" {
+	if got := ev.Data.(*domain.CommentCreated).Comment; got.Text != "hi" {
 		t.Errorf("%+v", got)
 	}
 	if _, err := ReadEventHeader(5, append([]byte{2}, v[1:]...)); err == nil {
 		t.Error("an event of another format is read")
 	}
-	unknown := ticketing.Event{Seq: 1, Type: 60000, Data: []byte{0xa0}}
+	unknown := domain.Event{Seq: 1, Type: 60000, Data: []byte{0xa0}}
 	if err := DecodeEventData(&unknown); err == nil {
 		t.Error("an event of an unknown type is decoded")
 	}
@@ -219,8 +219,8 @@ func FuzzEntry(f *testing.F) {
 }
 
 func BenchmarkMarshalComment(b *testing.B) {
-	c := ticketing.Comment{ID: ticketing.ID{0, 7, 1}, Post: ticketing.ID{0, 7}, Author: ticketing.Author{ID: ticketing.ID{0, 9, 2}, Name: "Ada"}, Text: strings.Repeat("word ", 20)}
-	c.Rev, c.Status, c.CreatedAt, c.Moved = 1, ticketing.Pending, time.UnixMilli(1_700_000_000_123).UTC(), 1
+	c := domain.Comment{ID: domain.ID{0, 7, 1}, Post: domain.ID{0, 7}, Author: domain.Author{ID: domain.ID{0, 9, 2}, Name: "Ada"}, Text: strings.Repeat("word ", 20)}
+	c.Rev, c.Status, c.CreatedAt, c.Moved = 1, domain.Pending, time.UnixMilli(1_700_000_000_123).UTC(), 1
 	enc := Marshal(&c)
 	b.Run("marshal", func(b *testing.B) {
 		b.ReportAllocs()
@@ -237,7 +237,7 @@ func BenchmarkMarshalComment(b *testing.B) {
 	b.Run("unmarshal", func(b *testing.B) {
 		b.ReportAllocs()
 		for b.Loop() {
-			var d ticketing.Comment
+			var d domain.Comment
 			if err := Unmarshal(enc, &d); err != nil {
 				b.Fatal(err)
 			}

@@ -1,98 +1,100 @@
-// Package archtest fails the build when a package imports what the architecture does not let it, or the program is not
-// whole on another system. The table is the architecture's; change it first, and in a commit of its own.
-package archtest
+// Package architecture fails the build when a package imports something that the architecture forbids, or when the
+// binary does not compile for another operating system. Change the tables first, in a commit of their own.
+package architecture
 
 import (
 	"go/parser"
 	"go/token"
 	"io/fs"
 	"path/filepath"
+	"slices"
 	"strconv"
 	"strings"
 	"testing"
 )
 
-// arrows says which of our packages a folder may import, by prefix of the path below the
-// module. "" is the root package.
+// layers are the top-level folders. Code may import only from its own folder and from earlier ones, so there are no
+// cycles between folders. "" is the root package, which holds the released names for other modules.
+var layers = []string{"domain", "api", "internal", "config", "client", "runtime", "actors", "plugins", "gateway", "node",
+	"bench", "examples", "cmd", "deploy", "docs", "test", ""}
+
+// arrows narrows that down: it lists what a folder may import besides its own subfolders, by path prefix. The row with
+// the longest prefix applies.
 var arrows = map[string][]string{
-	"":                {},
-	"config":          {"internal/lists", "internal/nearest", "internal/textfile"},
-	"runtime/wire":    {""},
-	"runtime/store":   {"", "config"},
+	"":       {"domain"},
+	"domain": {},
+	"api":    {"domain"},
+	"client": {"domain", "api"},
+	"config": {"internal/text/lists", "internal/text/nearest", "internal/textfile"},
+
+	"internal/freeport":        {},
+	"internal/importer":        {"domain", "api", "internal/textfile"},
+	"internal/importer/labels": {"domain", "internal/textfile", "internal/importer/youtube"},
+	"internal/importer/upload": {"domain", "api", "internal/importer"},
+	"internal/mail":            {"domain"},
+	"internal/pemfile":         {"internal/textfile"},
+	"internal/ruleconfig":      {"internal/text/lists"},
+	"internal/text":            {"domain"},
+	"internal/textfile":        {},
+	"internal/trace":           {"domain"},
+	"internal/webhook":         {"domain", "api"},
+
+	"runtime/wire":    {"domain"},
+	"runtime/store":   {"domain", "config"},
 	"runtime/pairs":   {},
-	"runtime/replica": {"", "config", "runtime/store", "runtime/pairs"},
-	"runtime/peer":    {"", "config", "runtime/store", "internal/pemfile"},
-	"runtime/shard":   {"", "config", "runtime/store", "runtime/replica", "runtime/wire"},
-	"runtime/system":  {"", "config", "runtime/shard", "runtime/wire"},
-	"actors":          {"", "config", "runtime", "internal/words", "internal/markdown"},
-	"plugins": {"", "config", "plugins", "internal/lists", "internal/locale", "internal/nearest",
-		"internal/textfile", "internal/words", "internal/checkout"},
-	// the routes, and below them a package for each subject, which says what it needs of others
-	"gateway":             {"", "gateway"},
+	"runtime/replica": {"domain", "config", "runtime/store", "runtime/pairs"},
+	"runtime/peer":    {"domain", "config", "runtime/store", "internal/pemfile"},
+	"runtime/shard":   {"domain", "config", "runtime/store", "runtime/replica", "runtime/wire"},
+	"runtime/system":  {"domain", "config", "runtime/shard", "runtime/wire"},
+	"actors":          {"domain", "config", "runtime", "internal/text/words", "internal/text/markdown"},
+
+	"plugins": {"domain", "config", "internal/text/lists", "internal/text/locale", "internal/text/nearest",
+		"internal/textfile", "internal/text/words"},
+	"plugins/authoring": {"domain", "plugins", "internal/importer/labels", "internal/ruleconfig", "internal/textfile"},
+
+	// The routes, and below them a package for each subject.
+	"gateway":             {"domain"},
 	"gateway/openapi":     {},
 	"gateway/certificate": {"internal/pemfile"},
-	"gateway/edge":        {"", "api", "internal/locale"},
-	"gateway/analyze":     {"", "api", "gateway/edge", "internal/langdetect"},
-	"gateway/spaces":      {"", "api", "gateway/edge", "gateway/web", "gateway/account", "internal/locale"},
-	"gateway/translation": {""},
-	"gateway/web": {"", "gateway/edge", "gateway/openapi", "gateway/translation", "internal/lists", "internal/words",
-		"internal/markdown"},
-	"gateway/account": {"", "api", "gateway/edge", "gateway/web", "internal/words"},
-	"gateway/cluster": {"", "api", "gateway/edge", "gateway/web"},
-	"gateway/content": {"", "api", "gateway/edge", "gateway/web", "internal/hypertext", "internal/locale",
-		"internal/markdown"},
-	"gateway/tickets":    {"", "api", "gateway/edge", "gateway/web", "gateway/content", "internal/markdown"},
-	"gateway/settings":   {"", "api", "gateway/edge", "gateway/web", "internal/lists"},
-	"gateway/statistics": {"", "api", "gateway/edge", "gateway/web", "internal/textfile"},
-	"gateway/own": {"", "api", "gateway/edge", "gateway/web", "gateway/account", "gateway/tickets",
-		"internal/markdown"},
-	"gateway/programs": {"", "api", "gateway/edge", "gateway/web", "gateway/account"},
-	"gateway/people":   {"", "api", "gateway/edge", "gateway/web", "gateway/account"},
-	"gateway/webhooks": {"", "api", "gateway/edge", "gateway/web"},
-	"gateway/rules": {"", "api", "gateway/edge", "gateway/web", "gateway/cluster", "internal/labels", "internal/lists",
-		"internal/locale", "internal/ruleconfig", "internal/textfile"},
-	"internal/trace":  {""},
-	"internal/backup": {"", "config", "runtime", "actors"},
-	"internal/node": {"", "config", "runtime", "actors", "plugins", "gateway", "internal/backup", "internal/mail",
-		"internal/pemfile", "internal/trace", "internal/webhook",
-		"internal/markdown"},
-	"internal/mail":    {""},
-	"internal/webhook": {"", "api"},
-	"api":              {""},
-	"client":           {"", "api"},
-	// the command line makes the files of a cluster where no node runs
-	"internal/clusterconfig": {"", "config", "runtime/peer"},
-	"internal/fields":        {""},
-	"internal/youtube":       {"", "internal/textfile"},
-	"internal/locale":        {""},
-	"internal/exports":       {"", "api", "internal/textfile"},
-	"internal/nearest":       {},
-	"internal/langdetect":    {"internal/langdetect"},
-	"internal/pemfile":       {"internal/textfile"},
-	"internal/markdown":      {""},
-	"internal/lists":         {},
-	"internal/ruleconfig":    {"internal/lists"},
-	// the command line and the pages read the same files
-	"internal/labels":    {"", "internal/textfile", "internal/youtube"},
-	"internal/authoring": {"", "plugins", "internal/labels", "internal/ruleconfig", "internal/textfile"},
-	"internal/bench": {"", "config", "client", "internal/clusterconfig", "internal/freeport",
-		"internal/youtube", "plugins"},
-	"examples/data":        {},
-	"examples/moderated":   {"", "client"},
-	"internal/trial":       {"", "config", "client", "internal/node"},
-	"cmd/ticketing":        {"", "config", "client", "internal", "gateway", "plugins", "examples/data"},
-	"internal/archtest":    {},
-	"internal/checkout":    {},
-	"internal/promises":    {"internal/checkout"},
-	"internal/mutants":     {},
-	"internal/guests":      {"", "plugins", "internal/authoring"},
-	"internal/doctable":    {},
-	"internal/freeport":    {},
-	"internal/chromium":    {},
-	"internal/released":    {"internal/released", "plugins"},
-	"internal/cluster":     {},
-	"internal/clustertest": {"", "config", "runtime", "client", "internal"},
-	"internal/contract":    {"", "config", "runtime", "actors", "plugins", "gateway", "client", "internal"},
+	"gateway/translation": {"domain"},
+	"gateway/edge":        {"domain", "api", "internal/text/locale"},
+	"gateway/perspective": {"domain", "api", "gateway/edge", "internal/text/langdetect"},
+	"gateway/web": {"domain", "gateway/edge", "gateway/openapi", "gateway/translation", "internal/text/lists",
+		"internal/text/words", "internal/text/markdown"},
+	"gateway/account":      handlers("internal/text/words"),
+	"gateway/cluster":      handlers(),
+	"gateway/content":      handlers("internal/text/hypertext", "internal/text/locale", "internal/text/markdown"),
+	"gateway/dashboard":    handlers("gateway/account", "gateway/tickets", "internal/text/markdown"),
+	"gateway/integrations": handlers("gateway/account"),
+	"gateway/people":       handlers("gateway/account"),
+	"gateway/rules": handlers("gateway/cluster", "internal/importer/labels", "internal/text/lists",
+		"internal/text/locale", "internal/ruleconfig", "internal/textfile"),
+	"gateway/settings":   handlers("internal/text/lists"),
+	"gateway/spaces":     handlers("gateway/account", "internal/text/locale"),
+	"gateway/statistics": handlers("internal/textfile"),
+	"gateway/tickets":    handlers("gateway/content", "internal/text/markdown"),
+	"gateway/webhooks":   handlers(),
+
+	// The composition root, and its jobs, which do not import it.
+	"node": {"domain", "config", "runtime", "actors", "plugins", "gateway", "internal/mail", "internal/pemfile",
+		"internal/trace", "internal/webhook", "internal/text/markdown"},
+	"node/backup":        {"domain", "config", "runtime", "actors"},
+	"node/clusterconfig": {"domain", "config", "runtime/peer"},
+	"node/credentials":   {"domain", "runtime/shard", "actors/control", "actors/users", "gateway"},
+	"node/membership":    {"domain", "actors/control/placement"},
+	"node/rollout":       {"domain", "actors/control", "actors/moderation", "plugins"},
+
+	"bench": {"domain", "config", "client", "node/clusterconfig", "internal/freeport", "internal/importer/youtube",
+		"plugins"},
+	"examples": {"domain", "client"},
+	"cmd":      {"domain", "config", "client", "internal", "gateway", "plugins", "node", "bench", "examples/data"},
+	"deploy":   {},
+	"test":     {"domain", "config", "runtime", "actors", "plugins", "gateway", "client", "internal", "node"},
+}
+
+// handlers returns what every package of HTTP handlers may import, and more.
+func handlers(more ...string) []string {
+	return append([]string{"domain", "api", "gateway/edge", "gateway/web"}, more...)
 }
 
 // foreign says who alone may import a third-party module.
@@ -102,24 +104,24 @@ var foreign = map[string][]string{
 	"github.com/tetratelabs/wazero":         {"plugins"},
 	"github.com/santhosh-tekuri":            {"plugins/host"},
 	"github.com/hashicorp/raft":             {"runtime/replica"},
-	"github.com/valyala/fasthttp":           {"gateway", "internal/bench"},
+	"github.com/valyala/fasthttp":           {"gateway", "bench"},
 	"github.com/mholt/acmez":                {"gateway/certificate"},
 	"github.com/golang-jwt/jwt":             {"gateway"},
 	"github.com/wneessen/go-mail":           {"internal/mail"},
-	"github.com/emersion/go-smtp":           {"internal/mail"},
+	"github.com/emersion/go-smtp":           {"test/testutil/mailtest"},
 	"github.com/spf13/cobra":                {"cmd/ticketing"},
-	"github.com/yuin/goldmark":              {"internal/markdown"},
-	"github.com/microcosm-cc/bluemonday":    {"internal/markdown"},
+	"github.com/yuin/goldmark":              {"internal/text/markdown"},
+	"github.com/microcosm-cc/bluemonday":    {"internal/text/markdown"},
 	"github.com/KimMachineGun/automemlimit": {"cmd/ticketing"},
-	"github.com/RadhiFadlillah/whatlanggo":  {"internal/langdetect"},
+	"github.com/RadhiFadlillah/whatlanggo":  {"internal/text/langdetect"},
 	"github.com/knadh/koanf":                {"config"},
-	"github.com/cockroachdb/pebble": {"runtime", "actors/query", "internal/backup", "internal/node",
-		"internal/contract", "internal/clustertest"},
-	"github.com/anishathalye/porcupine":   {"internal/clustertest"},
-	"filippo.io/age":                      {"internal/backup"},
-	"github.com/klauspost/compress":       {"internal/backup", "internal/released"},
+	"github.com/cockroachdb/pebble": {"runtime", "actors/query", "node",
+		"test/contract", "test/cluster", "test/testutil/storetest"},
+	"github.com/anishathalye/porcupine":   {"test/cluster"},
+	"filippo.io/age":                      {"node/backup"},
+	"github.com/klauspost/compress":       {"node/backup", "test/compat/fixtures"},
 	"go.opentelemetry.io/otel":            {"gateway", "internal/trace"},
-	"github.com/prometheus/client_golang": {"gateway", "cmd/ticketing", "internal/node"},
+	"github.com/prometheus/client_golang": {"gateway", "cmd/ticketing", "node"},
 }
 
 const module = "ticketing"
@@ -132,10 +134,10 @@ func TestArrows(t *testing.T) {
 			return err
 		}
 		if d.IsDir() && (strings.HasPrefix(d.Name(), ".git") || d.Name() == "testdata" ||
-			d.Name() == "bench" && filepath.Dir(path) == root) {
+			path == filepath.Join(root, "bench", "peers")) {
 			return filepath.SkipDir
 		}
-		if !strings.HasSuffix(path, ".go") || strings.HasSuffix(path, "_test.go") {
+		if !strings.HasSuffix(path, ".go") {
 			return nil
 		}
 		files++
@@ -168,7 +170,10 @@ func check(t *testing.T, root, path string) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if reason := refused(rel, target); reason != "" {
+		if target == module && !within(rel, "test/compat/names") {
+			t.Errorf("%s imports the root package, which is for other modules: import ticketing/domain", path)
+		}
+		if reason := refused(rel, target); reason != "" && !strings.HasSuffix(path, "_test.go") {
 			t.Errorf("%s imports %s: %s", path, target, reason)
 		}
 	}
@@ -182,31 +187,46 @@ func refused(from, target string) string {
 		}
 	}
 	if !within(target, module) {
-		if from == "" && strings.Contains(strings.Split(target, "/")[0], ".") {
+		if from == "domain" && strings.Contains(strings.Split(target, "/")[0], ".") {
 			return "the domain imports the standard library only"
 		}
 		return ""
 	}
 	target = strings.TrimPrefix(strings.TrimPrefix(target, module), "/")
+	if layer(target) > layer(from) || layer(from) < 0 {
+		return "folders may import only those before them in the list of layers"
+	}
 	var allowed []string
-	longest := -1
+	row := ""
 	for folder, list := range arrows {
-		if (folder == from || folder != "" && within(from, folder)) && len(folder) > longest {
-			allowed, longest = list, len(folder)
+		if within(from, folder) && len(folder) >= len(row) {
+			allowed, row = list, folder
 		}
 	}
-	if longest < 0 {
+	if allowed == nil {
 		return "the package " + from + " has no row in the table"
 	}
-	for _, a := range allowed {
-		if target == a || a != "" && within(target, a) || within(target, from) && from != "" {
-			return ""
+	if !anyWithin(target, allowed) && !within(target, row) {
+		return "no arrow leads there"
+	}
+	return ""
+}
+
+// layer returns the position of a package's top-level folder in layers, or -1.
+func layer(path string) int {
+	top, _, _ := strings.Cut(path, "/")
+	return slices.Index(layers, top)
+}
+
+// The table of arrows cannot permit what the layers forbid.
+func TestArrowsFollowTheLayers(t *testing.T) {
+	for from, targets := range arrows {
+		for _, target := range targets {
+			if layer(target) < 0 || layer(target) > layer(from) {
+				t.Errorf("%s may import %s, which is not in an earlier layer", from, target)
+			}
 		}
 	}
-	if from != "" && within(target, from) {
-		return ""
-	}
-	return "no arrow leads there"
 }
 
 func within(path, prefix string) bool { return path == prefix || strings.HasPrefix(path, prefix+"/") }
@@ -224,7 +244,9 @@ func anyWithin(path string, prefixes []string) bool {
 func TestArrowsBite(t *testing.T) {
 	for _, tc := range [][2]string{
 		{"actors/posts", "github.com/tetratelabs/wazero"}, {"gateway", "ticketing/actors/posts"},
-		{"", "github.com/fxamacker/cbor/v2"},
+		{"domain", "github.com/fxamacker/cbor/v2"},
+		{"internal/mail", "ticketing/config"}, {"plugins/host", "ticketing/test/testutil/checkout"},
+		{"node/rollout", "ticketing/node"},
 		{"plugins/host", "ticketing/runtime/store"}, {"runtime/shard", "ticketing/actors/posts"},
 		{"gateway", "github.com/asynkron/protoactor-go/actor"},
 		{"runtime/store", "ticketing/runtime/shard"}, {"nowhere", "ticketing"},
@@ -233,7 +255,7 @@ func TestArrowsBite(t *testing.T) {
 			t.Errorf("%q may import %q", tc[0], tc[1])
 		}
 	}
-	if reason := refused("internal/node", "ticketing/actors/posts"); reason != "" {
+	if reason := refused("node", "ticketing/actors/posts"); reason != "" {
 		t.Error(reason)
 	}
 }

@@ -1,6 +1,6 @@
 //go:build !race
 
-package archtest
+package architecture
 
 import (
 	"os"

@@ -1,4 +1,4 @@
-package clustertest
+package cluster
 
 import (
 	"encoding/json"
@@ -12,20 +12,20 @@ import (
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/runtime/shard"
 	"ticketing/runtime/store"
 )
 
-// numbers are the services', as internal/node lays them out.
+// numbers are the services', as node lays them out.
 var numbers = map[string]int{"control": 0, "users": 1, "posts": 2, "comments": 3, "moderation": 4, "tickets": 5}
 
 // Audit is what the data of stopped nodes say.
 type Audit struct {
-	Replicas int                     // that were compared
-	Created  map[ticketing.ID]int    // comments → CommentCreated events
-	texts    map[string]ticketing.ID // of those
-	uneven   []string                // replicas that have not applied what others have
+	Replicas int                  // that were compared
+	Created  map[domain.ID]int    // comments → CommentCreated events
+	texts    map[string]domain.ID // of those
+	uneven   []string             // replicas that have not applied what others have
 	problems []string
 	replicas map[string][]replicaData // by shard
 }
@@ -76,7 +76,7 @@ func (c *Cluster) waitCalm() {
 	c.tb.Helper()
 	var leaders []string
 	var since time.Time
-	c.WaitStatus(2*time.Minute, func(s ticketing.ClusterStatus) string {
+	c.WaitStatus(2*time.Minute, func(s domain.ClusterStatus) string {
 		var now []string
 		for _, g := range s.Groups {
 			now = append(now, g.Leader)
@@ -107,7 +107,7 @@ func (c *Cluster) StopAll() {
 
 func (c *Cluster) read() *Audit {
 	c.tb.Helper()
-	a := &Audit{Created: map[ticketing.ID]int{}, texts: map[string]ticketing.ID{}, replicas: map[string][]replicaData{}}
+	a := &Audit{Created: map[domain.ID]int{}, texts: map[string]domain.ID{}, replicas: map[string][]replicaData{}}
 	for _, n := range c.Nodes() {
 		if _, err := os.Stat(filepath.Join(n.Dir, "cluster.json")); err == nil {
 			c.readNode(a, n)
@@ -196,7 +196,7 @@ func (c *Cluster) events(a *Audit, n *Node, name string, index int, m *shard.Mac
 				a.fault("%s: %s/%d: event %d follows event %d", n.Name, name, index, ev.Seq, at.Seq)
 			}
 			at.Seq = ev.Seq
-			if made, ok := ev.Data.(*ticketing.CommentCreated); ok {
+			if made, ok := ev.Data.(*domain.CommentCreated); ok {
 				a.created(ev.Subject, made)
 			}
 		}
@@ -204,7 +204,7 @@ func (c *Cluster) events(a *Audit, n *Node, name string, index int, m *shard.Mac
 	}
 }
 
-func (a *Audit) created(id ticketing.ID, made *ticketing.CommentCreated) {
+func (a *Audit) created(id domain.ID, made *domain.CommentCreated) {
 	a.Created[id]++
 	if other, ok := a.texts[made.Comment.Text]; ok && other != id {
 		a.fault("%q was created as %v and as %v", made.Comment.Text, other, id)
@@ -219,7 +219,7 @@ func (a *Audit) Has(l *Load) {
 	defer l.mu.Unlock()
 	missing := 0
 	for key, m := range l.acked {
-		if id, err := ticketing.ParseID(m.id); err != nil || a.Created[id] == 0 {
+		if id, err := domain.ParseID(m.id); err != nil || a.Created[id] == 0 {
 			if missing++; missing < 10 {
 				l.c.tb.Errorf("the acknowledged comment %s (%s) is in no event log", m.id, key)
 			}

@@ -1,6 +1,6 @@
 //go:build netns
 
-package clustertest
+package cluster
 
 import (
 	"os"

@@ -1,6 +1,6 @@
 //go:build netns
 
-package clustertest
+package cluster
 
 import (
 	"context"
@@ -18,7 +18,7 @@ import (
 
 	"github.com/chromedp/chromedp"
 
-	"ticketing/internal/chromium"
+	"ticketing/test/testutil/chromium"
 )
 
 // People read, write and edit through nginx, with the config of the examples, while the disk of a node hangs, and until
@@ -68,7 +68,7 @@ func TestChaosBehindNginx(t *testing.T) {
 // nginx runs the proxy of the examples at an address, in front of all nodes. They speak plain HTTP here.
 func (c *Cluster) nginx(t *testing.T, address string) *Node {
 	t.Helper()
-	example, err := os.ReadFile("../../examples/proxy/nginx.conf")
+	example, err := os.ReadFile("../../deploy/proxy/nginx.conf")
 	if err != nil {
 		t.Fatal(err)
 	}

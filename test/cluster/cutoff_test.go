@@ -1,6 +1,6 @@
 //go:build chaos
 
-package clustertest
+package cluster
 
 import (
 	"testing"

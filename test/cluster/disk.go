@@ -1,4 +1,4 @@
-package clustertest
+package cluster
 
 import (
 	"errors"
@@ -12,7 +12,7 @@ import (
 	"testing"
 	"time"
 
-	"ticketing"
+	"ticketing/domain"
 )
 
 // mount puts a file system on a directory that can become full.
@@ -96,7 +96,7 @@ func (c *Cluster) useUp(n *Node) {
 // leadsNothing waits until the status names a fault of a node, and the node leads nothing.
 func (c *Cluster) leadsNothing(n *Node, fault string) {
 	c.tb.Helper()
-	c.WaitStatus(5*time.Minute, func(s ticketing.ClusterStatus) string {
+	c.WaitStatus(5*time.Minute, func(s domain.ClusterStatus) string {
 		for i := range s.Nodes {
 			if m := &s.Nodes[i]; m.Node == n.Name && m.Leaders > 0 {
 				return fmt.Sprintf("%s leads %d shards", n.Name, m.Leaders)

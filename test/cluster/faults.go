@@ -1,4 +1,4 @@
-package clustertest
+package cluster
 
 import (
 	"context"
@@ -15,7 +15,7 @@ import (
 	"syscall"
 	"time"
 
-	"ticketing"
+	"ticketing/domain"
 )
 
 // A fault is something bad that happens and ends. It returns when it has ended; the cluster may still need time.
@@ -215,7 +215,7 @@ func (c *Cluster) Leave(n *Node) {
 	if err := c.Member(http.MethodDelete, n.Name, ""); err != nil {
 		c.tb.Fatalf("%s cannot leave: %v", n.Name, err)
 	}
-	c.WaitStatus(3*time.Minute, func(s ticketing.ClusterStatus) string {
+	c.WaitStatus(3*time.Minute, func(s domain.ClusterStatus) string {
 		for _, m := range s.Nodes {
 			if m.Node == n.Name {
 				return fmt.Sprintf("%s is %v with %d replicas", n.Name, m.State, m.Replicas)

@@ -1,6 +1,6 @@
 //go:build chaos
 
-package clustertest
+package cluster
 
 // Sizes in make faults and make chaos; small_test.go says what they mean.
 const (

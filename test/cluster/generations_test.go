@@ -1,6 +1,6 @@
 //go:build chaos
 
-package clustertest
+package cluster
 
 import (
 	"fmt"
@@ -12,9 +12,9 @@ import (
 	"testing"
 	"time"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/plugins/abi"
-	"ticketing/plugins/host/hosttest"
+	"ticketing/test/testutil/hosttest"
 )
 
 // Every node gets each generation of the rules, or says why it cannot use it.
@@ -66,7 +66,7 @@ func (c *Cluster) changeRule(t *testing.T, n *Node, i int) uint64 {
 	t.Helper()
 	r := c.ruleSet(t, n).Items[0]
 	body := map[string]any{"active": r.Active, "config": r.Config, "scope": r.Scope,
-		"onFailure": ticketing.FailurePolicy(i % 2), "why": fmt.Sprint("change ", i)}
+		"onFailure": domain.FailurePolicy(i % 2), "why": fmt.Sprint("change ", i)}
 	c.Operator().must(t, n, http.StatusOK, http.MethodPut, "/api/rules/"+r.Name, body, "If-Match", r.ETag)
 	return c.ruleSet(t, n).Generation
 }
@@ -199,7 +199,7 @@ func (c *Cluster) drainAllBut(t *testing.T, n *Node, service string, do func()) 
 		}
 	}
 	all("/drain")
-	c.WaitStatus(2*time.Minute, func(s ticketing.ClusterStatus) string {
+	c.WaitStatus(2*time.Minute, func(s domain.ClusterStatus) string {
 		for shard := range c.shards {
 			if g := Group(s, service, shard); g.Leader != n.Name || !g.Serving {
 				return fmt.Sprintf("%s/%d is led by %q", service, shard, g.Leader)
@@ -213,8 +213,8 @@ func (c *Cluster) drainAllBut(t *testing.T, n *Node, service string, do func()) 
 
 // unprepared says what is missing until one node has said why it cannot prepare a generation, and leads no shard of
 // moderation, and all others have it.
-func unprepared(node string, g uint64, why string) func(ticketing.ClusterStatus) string {
-	return func(s ticketing.ClusterStatus) string {
+func unprepared(node string, g uint64, why string) func(domain.ClusterStatus) string {
+	return func(s domain.ClusterStatus) string {
 		for _, n := range s.Nodes {
 			switch {
 			case n.Node == node && !strings.Contains(n.RuleError, why):

@@ -1,4 +1,4 @@
-package clustertest
+package cluster
 
 import (
 	"context"
@@ -10,7 +10,7 @@ import (
 	"testing"
 	"time"
 
-	"ticketing"
+	"ticketing/domain"
 )
 
 // Load is clients that write comments, and remember what was acknowledged.
@@ -67,7 +67,7 @@ func (c *Cluster) NewLoad(name string) *Load {
 // shardOf returns the shard that an item is in.
 func (c *Cluster) shardOf(id string) int {
 	c.tb.Helper()
-	parsed, err := ticketing.ParseID(id)
+	parsed, err := domain.ParseID(id)
 	if err != nil {
 		c.tb.Fatal(err)
 	}

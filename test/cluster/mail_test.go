@@ -1,11 +1,11 @@
-package clustertest
+package cluster
 
 import (
 	"fmt"
 	"strings"
 	"testing"
 
-	"ticketing/internal/mail/mailtest"
+	"ticketing/test/testutil/mailtest"
 )
 
 // A mail that the mail server does not take at once reaches its reader, once, although the node that was asked for it

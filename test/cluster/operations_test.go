@@ -1,6 +1,6 @@
 //go:build chaos
 
-package clustertest
+package cluster
 
 import (
 	"encoding/json"
@@ -12,7 +12,7 @@ import (
 	"testing"
 	"time"
 
-	"ticketing"
+	"ticketing/domain"
 )
 
 // One cluster goes through what its operators do to it; load runs meanwhile, and at the end everything that was ever
@@ -68,16 +68,16 @@ func (c *Cluster) countedOnce(t *testing.T, l *Load) {
 			t.Fatal(err)
 		}
 	}
-	var all ticketing.Totals
+	var all domain.Totals
 	written := uint64(0)
 	c.until("everything is decided", func() bool {
-		all = ticketing.Totals{}
+		all = domain.Totals{}
 		get("/api/stats", &all)
 		comments := sum(all.Comments)
 		written = comments + sum(all.Posts)
 		return comments == uint64(l.Acked()) && all.Comments["pending"]+all.Posts["pending"] == 0
 	})
-	var stats struct{ Items []ticketing.VersionStats }
+	var stats struct{ Items []domain.VersionStats }
 	get("/api/rules/spam/stats", &stats)
 	counted := uint64(0)
 	for _, s := range stats.Items {
@@ -152,7 +152,7 @@ func addedAsLearner(log, id string) bool {
 }
 
 // replicaIDs returns the ids of a node's replicas, by shard.
-func replicaIDs(s ticketing.ClusterStatus, node string) map[string]string {
+func replicaIDs(s domain.ClusterStatus, node string) map[string]string {
 	ids := map[string]string{}
 	for _, g := range s.Groups {
 		for _, r := range g.Replicas {
@@ -173,7 +173,7 @@ func fourthNode(t *testing.T, c *Cluster, l *Load) {
 		n := c.Add()
 		n.Start()
 		n.WaitReady()
-		s := c.WaitStatus(3*time.Minute, func(s ticketing.ClusterStatus) string {
+		s := c.WaitStatus(3*time.Minute, func(s domain.ClusterStatus) string {
 			if missing := settled(s); missing != "" {
 				return missing
 			}
@@ -193,7 +193,7 @@ func fourthNode(t *testing.T, c *Cluster, l *Load) {
 }
 
 // balanced says whose part of the replicas is too large.
-func balanced(s ticketing.ClusterStatus) string {
+func balanced(s domain.ClusterStatus) string {
 	least, most := 1<<30, 0
 	for _, n := range s.Nodes {
 		least, most = min(least, n.Replicas), max(most, n.Replicas)

@@ -1,4 +1,4 @@
-package clustertest
+package cluster
 
 import (
 	"context"
@@ -11,7 +11,7 @@ import (
 	"testing"
 	"time"
 
-	"ticketing"
+	"ticketing/domain"
 )
 
 // A cluster loses a node, and then its majority.
@@ -192,7 +192,7 @@ func minority(t *testing.T, c *Cluster, l *Load) {
 		{http.MethodGet, "/api/posts/" + post, "", 503, ""},
 		// from the survivor's own replica, which says so
 		{http.MethodGet, "/api/posts/" + post, "1", 200, "1"},
-		{http.MethodGet, "/api/posts/" + ticketing.ID{1}.String(), "1", 503, ""}, // the others may know it
+		{http.MethodGet, "/api/posts/" + domain.ID{1}.String(), "1", 503, ""}, // the others may know it
 		// a copy; the writes have taken longer than the silence that makes it old
 		{http.MethodGet, "/api/feed", "", 200, "1"},
 		{http.MethodDelete, "/api/posts/" + post, "1", 503, ""},

@@ -1,6 +1,6 @@
 //go:build chaos
 
-package clustertest
+package cluster
 
 import (
 	"fmt"
@@ -10,7 +10,7 @@ import (
 	"testing"
 	"time"
 
-	"ticketing"
+	"ticketing/domain"
 )
 
 // One cluster of six nodes loses some of them; load runs meanwhile, and at the end everything that was ever
@@ -30,7 +30,7 @@ func TestSixNodes(t *testing.T) {
 // Five of the six vote in control. Each takes writes for every shard, and reads what another one wrote.
 func everyNodeServes(t *testing.T, c *Cluster, l *Load) {
 	s := c.WaitSettled()
-	if g := Group(s, "control", 0); voters(g) != ticketing.MaxControlVoters || len(g.Replicas) != 6 {
+	if g := Group(s, "control", 0); voters(g) != domain.MaxControlVoters || len(g.Replicas) != 6 {
 		t.Errorf("control has %d replicas, of which %d vote", len(g.Replicas), voters(g))
 	}
 	for _, g := range s.Groups {
@@ -53,8 +53,8 @@ func everyNodeServes(t *testing.T, c *Cluster, l *Load) {
 // and with the data that it has, or with none and the config that it has, it is refused.
 func deadNode(t *testing.T, c *Cluster, l *Load) {
 	before := Group(c.WaitSettled(), "control", 0)
-	i := slices.IndexFunc(before.Replicas, func(r ticketing.ReplicaStatus) bool {
-		return r.Stage == ticketing.StageVoter && r.Node != before.Leader && r.Node != "n1" // whose config has no token
+	i := slices.IndexFunc(before.Replicas, func(r domain.ReplicaStatus) bool {
+		return r.Stage == domain.StageVoter && r.Node != before.Leader && r.Node != "n1" // whose config has no token
 	})
 	victim := c.Node(before.Replicas[i].Node)
 	via := c.anyBut(victim)
@@ -65,7 +65,7 @@ func deadNode(t *testing.T, c *Cluster, l *Load) {
 	began := time.Now()
 	l.during(t, 4, func() *Node { return c.anyBut(victim) }, func() {
 		victim.Kill()
-		c.WaitStatus(2*time.Minute, func(s ticketing.ClusterStatus) string {
+		c.WaitStatus(2*time.Minute, func(s domain.ClusterStatus) string {
 			if !slices.ContainsFunc(s.Faults,
 				func(f string) bool { return strings.Contains(f, victim.Name+" has been silent") }) {
 				return victim.Name + " is not missed"
@@ -78,7 +78,7 @@ func deadNode(t *testing.T, c *Cluster, l *Load) {
 	})
 	took := time.Since(began)
 	s := c.WaitSettled()
-	if g := Group(s, "control", 0); voters(g) != ticketing.MaxControlVoters || len(g.Replicas) != 5 {
+	if g := Group(s, "control", 0); voters(g) != domain.MaxControlVoters || len(g.Replicas) != 5 {
 		t.Errorf("control has %d replicas, of which %d vote", len(g.Replicas), voters(g))
 	}
 	if ids := replicaIDs(s, victim.Name); len(ids) > 0 || len(s.Nodes) != 5 {
@@ -116,7 +116,7 @@ func twoOfFive(t *testing.T, c *Cluster, l *Load) {
 			n.Kill()
 		}
 		at := time.Now()
-		s := c.WaitStatus(2*time.Minute, func(s ticketing.ClusterStatus) string {
+		s := c.WaitStatus(2*time.Minute, func(s domain.ClusterStatus) string {
 			for _, g := range s.Groups {
 				if running := runningVoters(g, victims); running > voters(g)/2 && (!g.Serving || g.Leader == "") {
 					return fmt.Sprintf("%s/%d does not serve with %d voters", g.Service, g.Shard, running)
@@ -143,9 +143,9 @@ func twoOfFive(t *testing.T, c *Cluster, l *Load) {
 }
 
 // runningVoters counts a shard's voters on other nodes than some.
-func runningVoters(g ticketing.ShardStatus, down []*Node) (count int) {
+func runningVoters(g domain.ShardStatus, down []*Node) (count int) {
 	for _, r := range g.Replicas {
-		if r.Stage == ticketing.StageVoter && !slices.ContainsFunc(down, func(n *Node) bool { return n.Name == r.Node }) {
+		if r.Stage == domain.StageVoter && !slices.ContainsFunc(down, func(n *Node) bool { return n.Name == r.Node }) {
 			count++
 		}
 	}

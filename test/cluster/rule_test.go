@@ -1,4 +1,4 @@
-package clustertest
+package cluster
 
 import (
 	"encoding/json"
@@ -8,8 +8,8 @@ import (
 	"testing"
 	"time"
 
-	"ticketing"
-	"ticketing/plugins/host/hosttest"
+	"ticketing/domain"
+	"ticketing/test/testutil/hosttest"
 )
 
 // While people write, a fresh rule begins to judge; a canary judges some of them on whichever node leads, and the
@@ -32,7 +32,7 @@ func ruleLife(t *testing.T, c *Cluster, _ *Load) {
 		l.allDecided(t)
 	}
 	for _, cpu := range []float64{0.2, 0.05, 0.01} { // slow enough to be met, and no slower
-		if r.backtest(ticketing.DigestOf(hosttest.Empty), cpu) {
+		if r.backtest(domain.DigestOf(hosttest.Empty), cpu) {
 			return
 		}
 	}
@@ -56,7 +56,7 @@ type liveRule struct {
 
 // authors signs people up until two are in different shards, and five in one.
 func (r *liveRule) authors() {
-	ids := map[*Load]ticketing.ID{}
+	ids := map[*Load]domain.ID{}
 	shard := func(l *Load) int { return ids[l].Slot().Shard(r.c.shards) }
 	perShard := map[int][]*Load{}
 	for n := 0; r.other == nil || r.neighbours == nil; n++ {
@@ -75,7 +75,7 @@ func (r *liveRule) authors() {
 	}
 	for r.chosen == nil {
 		r.share++
-		share := ticketing.Candidate{Share: r.share}
+		share := domain.Candidate{Share: r.share}
 		switch one, other := share.Chosen(r.name, ids[r.one]), share.Chosen(r.name, ids[r.other]); {
 		case one && !other:
 			r.chosen = r.one
@@ -106,10 +106,10 @@ func (r *liveRule) now(n *Node) Reply {
 }
 
 // decision lets an author write a comment through a node, and returns what was decided about it.
-func (r *liveRule) decision(l *Load, n *Node) ticketing.Decision {
+func (r *liveRule) decision(l *Load, n *Node) domain.Decision {
 	r.t.Helper()
 	id := l.decided(r.t, n, 0).Str("id")
-	var found struct{ Items []ticketing.Decision }
+	var found struct{ Items []domain.Decision }
 	raw := l.user.must(r.t, n, http.StatusOK, http.MethodGet, "/api/decisions?kind=comment&subject="+id, nil).Raw
 	if err := json.Unmarshal([]byte(raw), &found); err != nil || len(found.Items) != 1 {
 		r.t.Fatalf("%v: %s", err, raw)
@@ -128,12 +128,12 @@ func (r *liveRule) judged(chosen, other string) {
 			if l == r.chosen {
 				want = chosen
 			}
-			var d ticketing.Decision
+			var d domain.Decision
 			r.c.until("the shard has the present rules", func() bool {
 				d = r.decision(l, n)
 				return d.Generation >= g
 			})
-			own := slices.DeleteFunc(d.Rules, func(o ticketing.RuleOutcome) bool { return o.Rule != r.name })
+			own := slices.DeleteFunc(d.Rules, func(o domain.RuleOutcome) bool { return o.Rule != r.name })
 			if len(own) != 1 || own[0].Version != want || own[0].FellBack != "" || own[0].Failure != "" {
 				r.t.Errorf("%s, through %s: not judged by %s alone: %+v", l.name, n.Name, want, own)
 			}
@@ -151,7 +151,7 @@ func (r *liveRule) canary(active, digest string) {
 	if err := r.c.Member(http.MethodPost, leader.Name, "/drain"); err != nil {
 		r.t.Fatal(err)
 	}
-	r.c.WaitStatus(2*time.Minute, func(s ticketing.ClusterStatus) string {
+	r.c.WaitStatus(2*time.Minute, func(s domain.ClusterStatus) string {
 		if g := Group(s, "moderation", r.shard); g.Leader == leader.Name || !g.Serving {
 			return fmt.Sprintf("moderation/%d is led by %q", r.shard, g.Leader)
 		}
@@ -183,7 +183,7 @@ func (r *liveRule) givenUp(bad, good string) {
 	r.c.WaitStatus(2*time.Minute, haveRules(r.c.ruleSet(r.t, r.c.anyLive()).Generation))
 	r.judged("v2", "v2")
 	r.c.until("operators find a ticket", func() bool {
-		var open struct{ Items []ticketing.Ticket }
+		var open struct{ Items []domain.Ticket }
 		raw := r.c.Operator().must(r.t, r.c.anyLive(), http.StatusOK, http.MethodGet,
 			"/api/tickets?kind=rule&state=open", nil).Raw
 		if err := json.Unmarshal([]byte(raw), &open); err != nil {
@@ -195,18 +195,18 @@ func (r *liveRule) givenUp(bad, good string) {
 
 // backtest runs a backtest over all that was written, with a share of a core, kills the node that leads control, and
 // with it the run, and sees another one bring it to its end. It reports false if the run was over too soon for that.
-func (r *liveRule) backtest(d ticketing.Digest, cpu float64) (killed bool) {
+func (r *liveRule) backtest(d domain.Digest, cpu float64) (killed bool) {
 	r.t.Helper()
 	c, op := r.c, r.c.Operator()
 	runner := c.Leader("control", 0)
 	ask := map[string]any{"rule": r.name, "digest": d, "from": r.began, "kinds": []string{"comment"}, "cpu": cpu}
 	id := op.must(r.t, runner, http.StatusCreated, http.MethodPost, "/api/backtests", ask).Str("id")
 	var b struct {
-		State       ticketing.BacktestState
+		State       domain.BacktestState
 		Done, Total int
 		Report      struct{ Judged, Missing, Unseen int }
 	}
-	read := func(n *Node) ticketing.BacktestState {
+	read := func(n *Node) domain.BacktestState {
 		raw := op.must(r.t, n, http.StatusOK, http.MethodGet, "/api/backtests/"+id, nil).Raw
 		if err := json.Unmarshal([]byte(raw), &b); err != nil {
 			r.t.Fatalf("%v: %s", err, raw)
@@ -218,14 +218,14 @@ func (r *liveRule) backtest(d ticketing.Digest, cpu float64) (killed bool) {
 		return false
 	}
 	runner.Kill()
-	killed = read(c.anyLive()) == ticketing.BacktestRunning // who was killed has not ended it
+	killed = read(c.anyLive()) == domain.BacktestRunning // who was killed has not ended it
 	at := b.Done
 	c.until("the backtest is done", func() bool { return read(c.anyLive()).Ended() })
 	written := 0
 	for _, l := range r.loads {
 		written += l.Acked()
 	}
-	if b.State != ticketing.BacktestDone || b.Done != b.Total || b.Report.Judged != written ||
+	if b.State != domain.BacktestDone || b.Done != b.Total || b.Report.Judged != written ||
 		b.Report.Missing+b.Report.Unseen > 0 {
 		r.t.Errorf("of %d comments: %+v", written, b)
 	}

@@ -1,4 +1,4 @@
-package clustertest
+package cluster
 
 import (
 	"encoding/json"
@@ -11,7 +11,7 @@ import (
 	"testing"
 	"time"
 
-	"ticketing"
+	"ticketing/domain"
 )
 
 // ruleSet is the part of GET /api/rules that is looked at.
@@ -35,8 +35,8 @@ func (c *Cluster) ruleSet(t *testing.T, n *Node) (s ruleSet) {
 }
 
 // haveRules says which nodes do not have a generation of the rules.
-func haveRules(g uint64) func(ticketing.ClusterStatus) string {
-	return func(s ticketing.ClusterStatus) string {
+func haveRules(g uint64) func(domain.ClusterStatus) string {
+	return func(s domain.ClusterStatus) string {
 		for _, n := range s.Nodes {
 			if n.Generation < g || n.RuleError != "" {
 				return fmt.Sprintf("%s has generation %d of %d %s", n.Node, n.Generation, g, n.RuleError)
@@ -56,7 +56,7 @@ func (c *Cluster) push(t *testing.T, n *Node, name string, module []byte) string
 	if out, err := c.command(n, "plugin", "push", name, file); err != nil {
 		t.Fatalf("%v: %s", err, out)
 	}
-	return ticketing.DigestOf(module).String()
+	return domain.DigestOf(module).String()
 }
 
 // decided writes a comment in a thread, through a node, and returns it when it is decided.

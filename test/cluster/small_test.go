@@ -1,6 +1,6 @@
 //go:build !chaos
 
-package clustertest
+package cluster
 
 // Sizes in make test, where many clusters share the processors.
 const (

@@ -1,6 +1,6 @@
 //go:build chaos
 
-package clustertest
+package cluster
 
 import (
 	"context"
@@ -15,7 +15,7 @@ import (
 	"testing"
 	"time"
 
-	"ticketing"
+	"ticketing/domain"
 )
 
 // A follower that is cut off until the others have dropped the log that it needs gets a snapshot. Its disk is full in the middle of receiving it: it ends
@@ -31,7 +31,7 @@ func TestInterruptedSnapshots(t *testing.T) {
 	written := c.bulk(t, l.user, victim, 48<<20)
 	t.Logf("%d posts in %v while %s was cut off", written, time.Since(began).Round(time.Millisecond), victim.Name)
 
-	c.WaitStatus(2*time.Minute, func(s ticketing.ClusterStatus) string {
+	c.WaitStatus(2*time.Minute, func(s domain.ClusterStatus) string {
 		if g := Group(s, "posts", 0); !g.Serving {
 			return "posts has no leader"
 		}
@@ -66,7 +66,7 @@ func TestInterruptedSnapshots(t *testing.T) {
 	victim.Start()
 	victim.WaitReady()
 	c.WaitSettled()
-	c.WaitStatus(2*time.Minute, func(s ticketing.ClusterStatus) string { // a voter that lacks a snapshot is settled, too
+	c.WaitStatus(2*time.Minute, func(s domain.ClusterStatus) string { // a voter that lacks a snapshot is settled, too
 		for _, r := range Group(s, "posts", 0).Replicas {
 			if r.Node == victim.Name && (!r.Alive || r.Lag > 0 || spooled(spool) > 0) {
 				return fmt.Sprintf("%s lacks %d entries, and has %d MiB of a snapshot", r.Node, r.Lag, spooled(spool)>>20)

@@ -1,4 +1,4 @@
-package clustertest
+package cluster
 
 import (
 	"context"
@@ -9,11 +9,11 @@ import (
 	"strings"
 	"time"
 
-	"ticketing"
+	"ticketing/domain"
 )
 
 // Status asks the nodes how the cluster is, until one answers. A node that only knows itself does not count.
-func (c *Cluster) Status() (s ticketing.ClusterStatus, err error) {
+func (c *Cluster) Status() (s domain.ClusterStatus, err error) {
 	op := c.Operator().with(3 * time.Second)
 	err = errNobody
 	for _, n := range c.Live() {
@@ -24,7 +24,7 @@ func (c *Cluster) Status() (s ticketing.ClusterStatus, err error) {
 		case r.Status != http.StatusOK:
 			err = fmt.Errorf("%s: status %d: %s", n.Name, r.Status, r.Raw)
 		default:
-			s = ticketing.ClusterStatus{}
+			s = domain.ClusterStatus{}
 			if err = json.Unmarshal([]byte(r.Raw), &s); err == nil && !alone(s) {
 				return s, nil
 			}
@@ -35,14 +35,14 @@ func (c *Cluster) Status() (s ticketing.ClusterStatus, err error) {
 }
 
 // alone reports whether a status is what one node knows without control's leader.
-func alone(s ticketing.ClusterStatus) bool {
+func alone(s domain.ClusterStatus) bool {
 	return slices.ContainsFunc(s.Faults, func(f string) bool {
 		return strings.Contains(f, "leader of control cannot be reached")
 	})
 }
 
 // WaitStatus waits until the cluster is as cond wants it, which says what is missing.
-func (c *Cluster) WaitStatus(within time.Duration, cond func(ticketing.ClusterStatus) string) ticketing.ClusterStatus {
+func (c *Cluster) WaitStatus(within time.Duration, cond func(domain.ClusterStatus) string) domain.ClusterStatus {
 	c.tb.Helper()
 	missing := ""
 	for end := time.Now().Add(within); ; time.Sleep(100 * time.Millisecond) {
@@ -62,13 +62,13 @@ func (c *Cluster) WaitStatus(within time.Duration, cond func(ticketing.ClusterSt
 
 // WaitSettled waits until nothing is left to do: every shard has a leader that serves, all its voters are
 // alive, and nothing moves.
-func (c *Cluster) WaitSettled() ticketing.ClusterStatus {
+func (c *Cluster) WaitSettled() domain.ClusterStatus {
 	c.tb.Helper()
 	return c.WaitStatus(3*time.Minute, settled)
 }
 
 // settled says what is left to do.
-func settled(s ticketing.ClusterStatus) string {
+func settled(s domain.ClusterStatus) string {
 	if len(s.Faults) > 0 {
 		return strings.Join(s.Faults, " ")
 	}
@@ -98,7 +98,7 @@ const reportAge = 1500 * time.Millisecond
 func (c *Cluster) WaitLevel(node *Node) {
 	c.tb.Helper()
 	began := time.Now()
-	c.WaitStatus(2*time.Minute, func(s ticketing.ClusterStatus) string {
+	c.WaitStatus(2*time.Minute, func(s domain.ClusterStatus) string {
 		// what was committed is known from every leader's report, what was applied from the node's
 		for _, n := range s.Nodes {
 			if n.SeenAt.Before(began.Add(reportAge)) {
@@ -116,9 +116,9 @@ func (c *Cluster) WaitLevel(node *Node) {
 	})
 }
 
-func voters(g ticketing.ShardStatus) (count int) {
+func voters(g domain.ShardStatus) (count int) {
 	for _, r := range g.Replicas {
-		if r.Stage == ticketing.StageVoter {
+		if r.Stage == domain.StageVoter {
 			count++
 		}
 	}
@@ -126,7 +126,7 @@ func voters(g ticketing.ShardStatus) (count int) {
 }
 
 // describe is a status for people.
-func describe(s ticketing.ClusterStatus) string {
+func describe(s domain.ClusterStatus) string {
 	var b strings.Builder
 	fmt.Fprintf(&b, "map %d\n", s.Version)
 	for _, n := range s.Nodes {
@@ -150,20 +150,20 @@ func describe(s ticketing.ClusterStatus) string {
 }
 
 // Group finds a shard in a status.
-func Group(s ticketing.ClusterStatus, service string, shard int) ticketing.ShardStatus {
+func Group(s domain.ClusterStatus, service string, shard int) domain.ShardStatus {
 	for _, g := range s.Groups {
 		if g.Service == service && g.Shard == shard {
 			return g
 		}
 	}
-	return ticketing.ShardStatus{}
+	return domain.ShardStatus{}
 }
 
 // Leader waits until a shard has a leader that serves, and returns its node.
 func (c *Cluster) Leader(service string, shard int) *Node {
 	c.tb.Helper()
 	var leader string
-	c.WaitStatus(2*time.Minute, func(s ticketing.ClusterStatus) string {
+	c.WaitStatus(2*time.Minute, func(s domain.ClusterStatus) string {
 		g := Group(s, service, shard)
 		if !g.Serving || g.Leader == "" {
 			return fmt.Sprintf("%s/%d has no leader", service, shard)

@@ -1,4 +1,4 @@
-package clustertest
+package cluster
 
 import (
 	"net/http"
@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"ticketing"
+	"ticketing/domain"
 )
 
 // TestTakeDown has a moderator remove comments while the programs of a cluster are exchanged, and while the node dies
@@ -14,7 +14,7 @@ import (
 // back.
 func TestTakeDown(t *testing.T) {
 	beside(t)
-	before := OfFormat(t, ticketing.UndoFormat)
+	before := OfFormat(t, domain.UndoFormat)
 	c := Start(t, Options{Shards: shards, Program: before})
 	nodes := c.Nodes()
 	ada, bob := c.SignUp(nodes[0], "ada"), c.SignUp(nodes[0], "bob")

@@ -1,4 +1,4 @@
-package clustertest
+package cluster
 
 import (
 	"fmt"
@@ -9,7 +9,7 @@ import (
 	"testing"
 	"time"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/runtime/wire"
 )
 
@@ -77,7 +77,7 @@ func rollUpgrade(t *testing.T, c *Cluster, l *Load, before, next string, from, t
 			}
 			if step.program == next && step.node != nodes[2] {
 				c.raiseFormat(t, http.StatusConflict)
-				if from < ticketing.PlatformFormat {
+				if from < domain.PlatformFormat {
 					c.platformWaits(t, step.node)
 				}
 			}
@@ -101,7 +101,7 @@ func (c *Cluster) exchange(t *testing.T, n *Node, program string) {
 	if err := c.Member(http.MethodPost, n.Name, "/drain"); err != nil {
 		t.Fatal(err)
 	}
-	c.WaitStatus(2*time.Minute, func(s ticketing.ClusterStatus) string {
+	c.WaitStatus(2*time.Minute, func(s domain.ClusterStatus) string {
 		for _, m := range s.Nodes {
 			if m.Node == n.Name && m.Leaders > 0 {
 				return n.Name + " still leads"
@@ -139,7 +139,7 @@ func (c *Cluster) raiseFormat(t *testing.T, want int) {
 func (c *Cluster) platformWaits(t *testing.T, n *Node) {
 	t.Helper()
 	r, err := c.Operator().Do(t.Context(), n, http.MethodPost, "/api/backtests",
-		map[string]any{"rule": "spam", "digest": ticketing.Digest{1}})
+		map[string]any{"rule": "spam", "digest": domain.Digest{1}})
 	if err != nil || r.Status != http.StatusConflict || !strings.Contains(string(r.Raw), "ticketing cluster upgrade") {
 		t.Errorf("a backtest in a cluster of an older format: %d %s, %v", r.Status, r.Raw, err)
 	}

@@ -1,4 +1,4 @@
-package promises_test
+package compat_test
 
 import (
 	"bytes"
@@ -16,7 +16,7 @@ import (
 	"github.com/oasdiff/oasdiff/load"
 
 	"ticketing/gateway/openapi"
-	"ticketing/internal/promises"
+	"ticketing/test/compat"
 )
 
 // The API's description takes nothing back: no operation, parameter or field is gone, and none is narrower.
@@ -25,8 +25,8 @@ func TestAPIStays(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	for _, r := range promises.Releases(t) {
-		if promises.Recording() {
+	for _, r := range compat.Releases(t) {
+		if compat.Recording() {
 			r.Write(t, "openapi.json", withoutProse(t, d.JSON()))
 		}
 		for _, broken := range breaks(t, r.Read(t, "openapi.json"), d.JSON()) {

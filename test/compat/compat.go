@@ -1,4 +1,4 @@
-// Package promises tests backward compatibility: clients, scripts and plugins that were written against a release must
+// Package compat tests backward compatibility: clients, scripts and plugins that were written against a release must
 // keep working. release.sh records each release in testdata/RELEASE and names/RELEASE, and a test fails when the
 // current code offers less than any of them:
 //
@@ -6,11 +6,11 @@
 //   - names/RELEASE: Go files that use every exported name of the public packages, and compare the comparable structs
 //   - commands.txt: commands and flags (cmd/ticketing)
 //   - settings.txt: settings with their defaults and environment variables (settings_test.go)
-//   - metrics.txt: metrics and their labels (internal/node)
+//   - metrics.txt: metrics and their labels (node)
 //   - guests, verdicts.txt: compiled plugins and their verdicts (guests_test.go)
 //
 // CONTRIBUTING.md describes how to deprecate something.
-package promises
+package compat
 
 import (
 	"flag"
@@ -20,7 +20,7 @@ import (
 	"strings"
 	"testing"
 
-	"ticketing/internal/checkout"
+	"ticketing/test/testutil/checkout"
 )
 
 var record = flag.String("release", "", "record the compatibility files under this release name instead of checking them")
@@ -57,7 +57,7 @@ func Keep(t *testing.T, name string, offered []string) {
 
 // Path returns the path of one of the release's files.
 func (r Release) Path(name string) string {
-	return filepath.Join(checkout.Path("internal/promises/testdata"), string(r), name)
+	return filepath.Join(checkout.Path("test/compat/testdata"), string(r), name)
 }
 
 // Keep fails the test for each line of a file that is not in offered. Additional lines in offered are fine.

@@ -1,4 +1,4 @@
-package promises_test
+package compat_test
 
 import (
 	"fmt"
@@ -8,19 +8,19 @@ import (
 	"testing"
 	"time"
 
-	"ticketing"
-	"ticketing/internal/promises"
-	"ticketing/plugins/conformance"
+	"ticketing/domain"
 	"ticketing/plugins/host"
-	"ticketing/plugins/host/hosttest"
 	"ticketing/plugins/memstate"
 	"ticketing/plugins/rules"
+	"ticketing/test/compat"
+	"ticketing/test/conformance"
+	"ticketing/test/testutil/hosttest"
 )
 
 // Rules that were compiled then load, take the configurations of then, pass their golden tests, and answer the same.
 func TestGuestsStay(t *testing.T) {
-	for _, release := range promises.Releases(t) {
-		if promises.Recording() {
+	for _, release := range compat.Releases(t) {
+		if compat.Recording() {
 			keepGuests(t, release)
 		}
 		files, err := filepath.Glob(release.Path("guests/*.wasm"))
@@ -37,7 +37,7 @@ func TestGuestsStay(t *testing.T) {
 
 // keepGuests copies a module of every kind: the built-in rules, small ones that need neither manifest nor memory, and
 // the one that does what a text says, through every function of the host.
-func keepGuests(t *testing.T, release promises.Release) {
+func keepGuests(t *testing.T, release compat.Release) {
 	t.Helper()
 	for _, r := range rules.Builtin() {
 		if len(r.Module) > 64<<10 {
@@ -63,12 +63,12 @@ var texts = [][2]string{
 }
 
 // questions are what a module is asked: what it was asked then.
-func questions(t *testing.T, release promises.Release, name string) (all [][2]string) {
+func questions(t *testing.T, release compat.Release, name string) (all [][2]string) {
 	t.Helper()
-	if promises.Recording() && name != "conformance" {
+	if compat.Recording() && name != "conformance" {
 		return texts
 	}
-	if promises.Recording() {
+	if compat.Recording() {
 		for _, c := range conformance.Cases() {
 			all = append(all, [2]string{c.Title, c.Text})
 		}
@@ -91,7 +91,7 @@ func questions(t *testing.T, release promises.Release, name string) (all [][2]st
 }
 
 // answersOf returns what a module says, a line for each text.
-func answersOf(t *testing.T, release promises.Release, file string) (lines []string) {
+func answersOf(t *testing.T, release compat.Release, file string) (lines []string) {
 	t.Helper()
 	module, err := os.ReadFile(file)
 	if err != nil {
@@ -102,15 +102,15 @@ func answersOf(t *testing.T, release promises.Release, file string) (lines []str
 		t.Fatal(err)
 	}
 	name := strings.TrimSuffix(filepath.Base(file), ".wasm")
-	slow := ticketing.RuleLimits{WallMicros: 30_000_000} // the machine may be
+	slow := domain.RuleLimits{WallMicros: 30_000_000} // the machine may be
 	h := host.New(hosttest.NewSource(module), host.Options{Usual: slow, Most: slow})
 	defer h.Close()
-	faults, err := h.Probe(t.Context(), ticketing.DigestOf(module))
+	faults, err := h.Probe(t.Context(), domain.DigestOf(module))
 	if err != nil || len(faults) > 0 {
 		t.Errorf("the golden tests of %s: %v %v", name, faults, err)
 	}
 	judge, err := h.Open(t.Context(),
-		ticketing.RuleSet{Rules: []ticketing.Rule{{Name: name, Version: "v1", Active: ticketing.DigestOf(module),
+		domain.RuleSet{Rules: []domain.Rule{{Name: name, Version: "v1", Active: domain.DigestOf(module),
 			Config: config}}})
 	if err != nil {
 		t.Errorf("%s is refused: %v", name, err)
@@ -119,9 +119,9 @@ func answersOf(t *testing.T, release promises.Release, file string) (lines []str
 	defer judge.Close()
 	state, at := memstate.New(), time.Unix(1_767_268_800, 0)
 	for i, text := range questions(t, release, name) {
-		item := &ticketing.Item{Kind: ticketing.KindComment, ID: ticketing.NewID(1, at, uint64(i)), Rev: 1,
-			Post: ticketing.NewID(1, at, 99), Title: text[0], Text: text[1],
-			Author: ticketing.Author{ID: ticketing.NewID(1, at, 3), Name: "Ann"}, Counts: ticketing.Counts{Approved: 4},
+		item := &domain.Item{Kind: domain.KindComment, ID: domain.NewID(1, at, uint64(i)), Rev: 1,
+			Post: domain.NewID(1, at, 99), Title: text[0], Text: text[1],
+			Author: domain.Author{ID: domain.NewID(1, at, 3), Name: "Ann"}, Counts: domain.Counts{Approved: 4},
 			At: at.Add(time.Duration(i) * time.Second)}
 		o := judge.Judge(item, state).Outcomes[0]
 		state.Settle()
@@ -131,7 +131,7 @@ func answersOf(t *testing.T, release promises.Release, file string) (lines []str
 }
 
 // verdict is an outcome on a line. Of a failure only the cause counts: what else it says is for people.
-func verdict(o *ticketing.RuleOutcome) string {
+func verdict(o *domain.RuleOutcome) string {
 	if o.Failure != "" {
 		cause, _, _ := strings.Cut(o.Failure, ":")
 		return "fails: " + cause

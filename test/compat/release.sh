@@ -1,8 +1,8 @@
 #!/bin/sh
 # Records a release for the compatibility tests, beside the earlier ones: runs today's tests on the code of that commit
-# to write down what it offers, then lets its binary create the data directories in internal/released/testdata.
+# to write down what it offers, then lets its binary create the data directories in test/compat/fixtures/testdata.
 #
-#   internal/promises/release.sh COMMIT
+#   test/compat/release.sh COMMIT
 set -eu
 cd "$(git rev-parse --show-toplevel)"
 here=$PWD
@@ -10,16 +10,17 @@ release=$(git rev-parse --short=7 "$1")
 old=$(mktemp -d)
 trap 'rm -rf "$old"' EXIT
 git archive "$release" | tar -x -C "$old"
-rm -rf "$old/internal/promises" "$old/internal/checkout"
-cp -R internal/promises internal/checkout "$old/internal/"
-cp cmd/ticketing/promises_test.go "$old/cmd/ticketing/"
-cp internal/node/promises_test.go "$old/internal/node/"
+rm -rf "$old/test/compat" "$old/test/testutil/checkout"
+cp -R test/compat "$old/test/"
+cp -R test/testutil/checkout "$old/test/testutil/"
+cp cmd/ticketing/compat_test.go "$old/cmd/ticketing/"
+cp node/compat_test.go "$old/node/"
 cd "$old"
-data=internal/promises/testdata/$release names=internal/promises/names/$release
+data=test/compat/testdata/$release names=test/compat/names/$release
 rm -rf "$data" "$names"
 mkdir -p "$data/guests" "$names"
-go run ./internal/promises/names "$names"
-go test -mod=mod -vet=off -count=1 -run 'Stays?$' ./internal/promises ./cmd/ticketing ./internal/node -args -release "$release"
+go run ./test/compat/names "$names"
+go test -mod=mod -vet=off -count=1 -run 'Stays?$' ./test/compat ./cmd/ticketing ./node -args -release "$release"
 for folder in "$data" "$names"; do
 	rm -rf "${here:?}/$folder"
 	cp -R "$folder" "$here/$folder"
@@ -27,5 +28,5 @@ done
 go build -o "$old/ticketing" ./cmd/ticketing
 cd "$here"
 for kind in alone cluster; do
-	go run ./internal/released/make "$old/ticketing" $kind "internal/released/testdata/$release-$kind.tar.zst"
+	go run ./test/compat/fixtures/generate "$old/ticketing" $kind "test/compat/fixtures/testdata/$release-$kind.tar.zst"
 done

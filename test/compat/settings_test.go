@@ -1,4 +1,4 @@
-package promises_test
+package compat_test
 
 import (
 	"fmt"
@@ -9,7 +9,7 @@ import (
 	"testing"
 
 	"ticketing/config"
-	"ticketing/internal/promises"
+	"ticketing/test/compat"
 )
 
 // Settings keep their names, defaults and environment variables.
@@ -32,7 +32,7 @@ func TestSettingsStay(t *testing.T) {
 		}
 		offered = append(offered, fmt.Sprintf("%s %s %s %q", key, variable, field.Type(), fmt.Sprint(field)))
 	}
-	promises.Keep(t, "settings.txt", offered)
+	compat.Keep(t, "settings.txt", offered)
 }
 
 // another returns a value that a setting does not have by default.

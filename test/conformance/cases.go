@@ -5,7 +5,7 @@ package conformance
 import (
 	"strings"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/plugins/abi"
 )
 
@@ -20,27 +20,27 @@ type Case struct {
 	Shows       string // what is checked; several cases may show one thing
 	Title, Text string
 	Edit        bool
-	Want        ticketing.RuleOutcome // Action, Score, Severe, Code, Labels, Detail, Abstain
-	Failure     string                // "" : none; else one of the causes, separated by |
-	Cut         bool                  // where the language's package cuts what would fail, Want is right, too
+	Want        domain.RuleOutcome // Action, Score, Severe, Code, Labels, Detail, Abstain
+	Failure     string             // "" : none; else one of the causes, separated by |
+	Cut         bool               // where the language's package cuts what would fail, Want is right, too
 }
 
-func code(n uint32) ticketing.RuleOutcome { return ticketing.RuleOutcome{Code: n} }
+func code(n uint32) domain.RuleOutcome { return domain.RuleOutcome{Code: n} }
 
-func text(s string) ticketing.RuleOutcome {
-	return ticketing.RuleOutcome{Code: uint32(len(s)), Detail: s}
+func text(s string) domain.RuleOutcome {
+	return domain.RuleOutcome{Code: uint32(len(s)), Detail: s}
 }
 
 // Cases are the orders, in their order: some need what one before has stored.
 func Cases() []Case {
 	return []Case{
 		{Shows: "no verdict, and abstaining", Title: "none"},
-		{Shows: "no verdict, and abstaining", Title: "abstain", Want: ticketing.RuleOutcome{Abstain: true}},
+		{Shows: "no verdict, and abstaining", Title: "abstain", Want: domain.RuleOutcome{Abstain: true}},
 		{Shows: "action, score, severity, code, labels and detail", Title: "everything",
-			Want: ticketing.RuleOutcome{Action: ticketing.ActionReject, Score: 1234, Severe: 56, Code: 78,
+			Want: domain.RuleOutcome{Action: domain.ActionReject, Score: 1234, Severe: 56, Code: 78,
 				Labels: []string{"first", "second"}, Detail: "why"}},
 		{Shows: "texts in any script", Title: "text", Text: "Grüße, 世界", Want: text("Grüße, 世界")},
-		{Shows: "fields of the frame", Title: "kind", Text: "x", Want: code(uint32(ticketing.KindComment))},
+		{Shows: "fields of the frame", Title: "kind", Text: "x", Want: code(uint32(domain.KindComment))},
 		{Shows: "fields of the frame", Title: "approved", Text: "x", Want: code(4)},
 		{Shows: "edits", Title: "edit", Text: "x", Want: code(0)},
 		{Shows: "edits", Title: "edit", Text: "x", Edit: true, Want: code(1)},
@@ -73,7 +73,7 @@ func Cases() []Case {
 		{Shows: "an error of its own", Title: "error", Text: "x", Failure: "guest error 42"},
 		{Shows: "a verdict that is none", Title: "bad verdict", Text: "x", Failure: "bad output"},
 		{Shows: "a label that is too long", Title: "long label", Text: "x", Failure: "bad output", Cut: true,
-			Want: ticketing.RuleOutcome{Action: ticketing.ActionFlag, Labels: []string{strings.Repeat("x", 64)}}},
+			Want: domain.RuleOutcome{Action: domain.ActionFlag, Labels: []string{strings.Repeat("x", 64)}}},
 		// after failures, the state is what it was
 		{Shows: "counter_add, also after failures", Title: "count", Text: "x", Want: code(3)},
 	}

@@ -8,12 +8,12 @@ import (
 	"testing"
 	"time"
 
-	"ticketing"
-	"ticketing/internal/doctable"
-	"ticketing/plugins/conformance"
+	"ticketing/domain"
 	"ticketing/plugins/host"
-	"ticketing/plugins/host/hosttest"
 	"ticketing/plugins/memstate"
+	"ticketing/test/conformance"
+	"ticketing/test/testutil/doctable"
+	"ticketing/test/testutil/hosttest"
 )
 
 var update = flag.Bool("update", false, "rewrite the table of the documentation")
@@ -28,7 +28,7 @@ type guest struct {
 func newGuest(t *testing.T, lang string) guest {
 	t.Helper()
 	module := conformance.Module(t, lang)
-	slow := ticketing.RuleLimits{WallMicros: 30_000_000} // the machine may be
+	slow := domain.RuleLimits{WallMicros: 30_000_000} // the machine may be
 	h := host.New(hosttest.NewSource(module), host.Options{Usual: slow, Most: slow})
 	t.Cleanup(h.Close)
 	return guest{module, h, map[string]string{}}
@@ -53,14 +53,14 @@ func (g guest) yes(shows string, ok bool) {
 
 // A run is an instance of a guest with a memory.
 type run struct {
-	judge ticketing.Judge
+	judge domain.Judge
 	state *memstate.State
 }
 
 func (g guest) start(t *testing.T) run {
 	t.Helper()
-	j, err := g.host.Open(t.Context(), ticketing.RuleSet{Rules: []ticketing.Rule{{
-		Name: "conformance", Version: "v1", Active: ticketing.DigestOf(g.module), Config: []byte(conformance.Config),
+	j, err := g.host.Open(t.Context(), domain.RuleSet{Rules: []domain.Rule{{
+		Name: "conformance", Version: "v1", Active: domain.DigestOf(g.module), Config: []byte(conformance.Config),
 	}}})
 	if err != nil {
 		t.Fatal(err)
@@ -69,12 +69,12 @@ func (g guest) start(t *testing.T) run {
 	return run{j, memstate.New()}
 }
 
-func (r run) order(title, text string, edit bool) ticketing.RuleOutcome {
+func (r run) order(title, text string, edit bool) domain.RuleOutcome {
 	at := time.Unix(1_767_268_800, 0)
-	item := &ticketing.Item{
-		Kind: ticketing.KindComment, ID: ticketing.NewID(1, at, 1), Rev: 1, Post: ticketing.NewID(1, at, 2),
-		Title: title, Text: text, Author: ticketing.Author{ID: ticketing.NewID(1, at, 3), Name: "Ann"},
-		Counts: ticketing.Counts{Approved: 4}, At: at,
+	item := &domain.Item{
+		Kind: domain.KindComment, ID: domain.NewID(1, at, 1), Rev: 1, Post: domain.NewID(1, at, 2),
+		Title: title, Text: text, Author: domain.Author{ID: domain.NewID(1, at, 3), Name: "Ann"},
+		Counts: domain.Counts{Approved: 4}, At: at,
 	}
 	if edit {
 		item.Rev = 2
@@ -165,11 +165,11 @@ func hold(t *testing.T, langs []string, all []guest) {
 }
 
 // compare compares an outcome with what the case wants, and notes what was seen: of a failure its cause.
-func (g guest) compare(t *testing.T, c conformance.Case, o ticketing.RuleOutcome) {
+func (g guest) compare(t *testing.T, c conformance.Case, o domain.RuleOutcome) {
 	t.Helper()
 	if c.Failure != "" && !(c.Cut && o.Failure == "") {
 		for cause := range strings.SplitSeq(c.Failure, "|") {
-			if strings.HasPrefix(o.Failure, cause) && o.Action == ticketing.ActionHold {
+			if strings.HasPrefix(o.Failure, cause) && o.Action == domain.ActionHold {
 				g.note(c.Shows, "fails: "+o.Failure)
 				return
 			}
@@ -178,7 +178,7 @@ func (g guest) compare(t *testing.T, c conformance.Case, o ticketing.RuleOutcome
 		t.Errorf("%s: failure %q, action %v; want %s and hold", c.Title, o.Failure, o.Action, c.Failure)
 		return
 	}
-	got := ticketing.RuleOutcome{Abstain: o.Abstain, Action: o.Action, Score: o.Score, Severe: o.Severe, Code: o.Code,
+	got := domain.RuleOutcome{Abstain: o.Abstain, Action: o.Action, Score: o.Score, Severe: o.Severe, Code: o.Code,
 		Labels: o.Labels, Detail: o.Detail, Failure: o.Failure}
 	if len(got.Labels) == 0 {
 		got.Labels = nil
@@ -207,10 +207,10 @@ func (g guest) readsLongTexts(t *testing.T) {
 // refusesConfigurations: a guest that does not like its configuration is not started.
 func (g guest) refusesConfigurations(t *testing.T) {
 	t.Helper()
-	_, err := g.host.Open(t.Context(), ticketing.RuleSet{Rules: []ticketing.Rule{
-		{Name: "conformance", Active: ticketing.DigestOf(g.module), Config: []byte(`{"accept": 2}`)},
+	_, err := g.host.Open(t.Context(), domain.RuleSet{Rules: []domain.Rule{
+		{Name: "conformance", Active: domain.DigestOf(g.module), Config: []byte(`{"accept": 2}`)},
 	}})
-	ok := ticketing.KindOf(err) == ticketing.Invalid
+	ok := domain.KindOf(err) == domain.Invalid
 	if g.yes(showsConfig, ok); !ok {
 		t.Errorf("a configuration: %v", err)
 	}

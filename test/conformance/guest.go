@@ -5,16 +5,16 @@ import (
 	"path/filepath"
 	"testing"
 
-	"ticketing/internal/checkout"
 	"ticketing/plugins/abi"
-	"ticketing/plugins/host/hosttest"
+	"ticketing/test/testutil/checkout"
+	"ticketing/test/testutil/hosttest"
 )
 
 // Module returns a language's guest with its manifest in it. The one in Go is built: it is too big to be
 // committed, and Go is there.
 func Module(t testing.TB, lang string) []byte {
 	t.Helper()
-	dir := checkout.Path("plugins/conformance/" + lang)
+	dir := checkout.Path("test/conformance/" + lang)
 	manifest, err := abi.ReadManifest(os.DirFS(dir))
 	if err != nil {
 		t.Fatal(err)

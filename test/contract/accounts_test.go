@@ -12,7 +12,7 @@ import (
 	"testing"
 	"time"
 
-	"ticketing/internal/mail/mailtest"
+	"ticketing/test/testutil/mailtest"
 )
 
 // browser is a client that keeps its session cookie.

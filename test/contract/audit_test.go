@@ -9,22 +9,22 @@ import (
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/runtime/shard"
 	"ticketing/runtime/store"
 )
 
-// The services' numbers and what their logs hold, as internal/node lays them out.
+// The services' numbers and what their logs hold, as node lays them out.
 var serviceNumbers = map[string]int{"users": 1, "posts": 2, "comments": 3, "moderation": 4, "tickets": 5}
 
 // audit is what a stopped node's event logs say.
 type audit struct {
 	events    map[string]int
-	created   map[ticketing.ID]int    // comments: CommentCreated events
-	automatic map[string]int          // "subject/rev" → automatic decisions
-	statuses  map[ticketing.ID]string // the last status that comments announced
+	created   map[domain.ID]int    // comments: CommentCreated events
+	automatic map[string]int       // "subject/rev" → automatic decisions
+	statuses  map[domain.ID]string // the last status that comments announced
 	// generation → rule → digests that judged under it
-	generations map[uint64]map[string]map[ticketing.Digest]bool
+	generations map[uint64]map[string]map[domain.Digest]bool
 }
 
 // auditNode reads every event log of a stopped node, and fails the test on a gap.
@@ -42,8 +42,8 @@ func auditNode(t *testing.T, fs vfs.FS, dir string) *audit {
 		t.Fatal(err)
 	}
 	defer st.Close()
-	a := &audit{map[string]int{}, map[ticketing.ID]int{}, map[string]int{}, map[ticketing.ID]string{},
-		map[uint64]map[string]map[ticketing.Digest]bool{}}
+	a := &audit{map[string]int{}, map[domain.ID]int{}, map[string]int{}, map[domain.ID]string{},
+		map[uint64]map[string]map[domain.Digest]bool{}}
 	for name, number := range serviceNumbers {
 		for i := range shards {
 			m, err := shard.NewMachine(store.ShardID(number<<8|i), st.State(name), func(err error) { t.Fatal(err) })
@@ -90,17 +90,17 @@ func (a *audit) read(t *testing.T, name string, index int, m *shard.Machine) {
 	}
 }
 
-func (a *audit) note(name string, ev *ticketing.Event) {
+func (a *audit) note(name string, ev *domain.Event) {
 	a.events[name]++
 	switch e := ev.Data.(type) {
-	case *ticketing.CommentCreated:
+	case *domain.CommentCreated:
 		a.created[ev.Subject]++
-	case *ticketing.Moderated:
+	case *domain.Moderated:
 		if e.Decision.By.IsZero() {
 			a.automatic[fmt.Sprintf("%v/%d", ev.Subject, ev.Rev)]++
 			a.judged(&e.Decision)
 		}
-	case *ticketing.CommentModerated:
+	case *domain.CommentModerated:
 		a.statuses[e.ID] = e.Status.String()
 	}
 }
@@ -126,15 +126,15 @@ func (a *audit) check(t *testing.T) {
 	}
 }
 
-func (a *audit) judged(d *ticketing.Decision) {
+func (a *audit) judged(d *domain.Decision) {
 	rules := a.generations[d.Generation]
 	if rules == nil {
-		rules = map[string]map[ticketing.Digest]bool{}
+		rules = map[string]map[domain.Digest]bool{}
 		a.generations[d.Generation] = rules
 	}
 	for _, o := range d.Rules {
 		if rules[o.Rule] == nil {
-			rules[o.Rule] = map[ticketing.Digest]bool{}
+			rules[o.Rule] = map[domain.Digest]bool{}
 		}
 		rules[o.Rule][o.Digest] = true
 	}

@@ -9,8 +9,8 @@ import (
 	"strings"
 	"testing"
 
-	"ticketing"
-	"ticketing/plugins/host/hosttest"
+	"ticketing/domain"
+	"ticketing/test/testutil/hosttest"
 )
 
 // operate runs an operator's command line against the server, and returns what it printed.
@@ -55,11 +55,11 @@ func TestDecisionReplay(t *testing.T) {
 		return op.must(t, 200, "GET", "/api/decisions/"+id+"/replay", nil).body["same"] == false
 	})
 	out, err := s.operate("decision", "replay", id, "--json")
-	var r ticketing.Replay
+	var r domain.Replay
 	if err != nil || json.Unmarshal([]byte(out), &r) != nil || !strings.Contains(r.Note, "deleted") || r.Same {
 		t.Errorf("%v\n%s", err, out)
 	}
-	if out, err := s.operate("decision", "replay", ticketing.ID{7}.String()); err == nil {
+	if out, err := s.operate("decision", "replay", domain.ID{7}.String()); err == nil {
 		t.Errorf("a decision that never was: %s", out)
 	}
 }
@@ -114,7 +114,7 @@ func TestBacktestLabels(t *testing.T) {
 	var b struct {
 		ID, State string
 		Labels    int
-		Report    struct{ Labels ticketing.Confusion }
+		Report    struct{ Labels domain.Confusion }
 	}
 	if err != nil || json.Unmarshal([]byte(slow), &b) != nil || b.Labels != 2 {
 		t.Fatalf("%v\n%s", err, slow)
@@ -125,7 +125,7 @@ func TestBacktestLabels(t *testing.T) {
 		out, err := s.operate("plugin", "backtests", b.ID, "--json")
 		return err == nil && json.Unmarshal([]byte(out), &b) == nil && b.State == "done"
 	})
-	if want := (ticketing.Confusion{TruePositive: 1, FalsePositive: 1}); b.Report.Labels != want {
+	if want := (domain.Confusion{TruePositive: 1, FalsePositive: 1}); b.Report.Labels != want {
 		t.Errorf("%+v", b.Report.Labels)
 	}
 	browser := s.operator()

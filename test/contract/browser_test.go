@@ -21,7 +21,7 @@ import (
 	"github.com/chromedp/cdproto/runtime"
 	"github.com/chromedp/chromedp"
 
-	"ticketing/internal/chromium"
+	"ticketing/test/testutil/chromium"
 )
 
 // images is where the tour of all pages leaves its pictures; without it, it leaves none.

@@ -8,8 +8,8 @@ import (
 	"strings"
 	"testing"
 
-	"ticketing/plugins/host/hosttest"
 	"ticketing/plugins/rules"
+	"ticketing/test/testutil/hosttest"
 )
 
 // strictSpam is the built-in rule against spam as another version, and with a config that catches more.

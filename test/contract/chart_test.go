@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"ticketing/config"
-	"ticketing/internal/node"
+	"ticketing/node"
 )
 
 // The last decisions are drawn as a chart, also where they are of one minute.

@@ -5,7 +5,7 @@ import (
 	"path/filepath"
 	"testing"
 
-	"ticketing/plugins/host/hosttest"
+	"ticketing/test/testutil/hosttest"
 )
 
 // generators is where .ci/deps puts them, and what their clients import.

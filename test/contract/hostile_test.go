@@ -7,22 +7,22 @@ import (
 	"testing"
 	"time"
 
-	"ticketing"
-	"ticketing/plugins/host/hosttest"
+	"ticketing/domain"
+	"ticketing/test/testutil/hosttest"
 )
 
 // outcomeOf returns what the one rule answered, and where the item stands. Whatever a rule does,
 // the item has one decision.
-func outcomeOf(t *testing.T, user *client, post, text, rule string) (ticketing.RuleOutcome, string) {
+func outcomeOf(t *testing.T, user *client, post, text, rule string) (domain.RuleOutcome, string) {
 	t.Helper()
 	c, d := decided(t, user, post, text)
 	return ruleOutcome(t, d, rule), c.str("status")
 }
 
-func ruleOutcome(t *testing.T, decision map[string]any, rule string) ticketing.RuleOutcome {
+func ruleOutcome(t *testing.T, decision map[string]any, rule string) domain.RuleOutcome {
 	t.Helper()
 	raw, err := json.Marshal(decision["rules"])
-	var all []ticketing.RuleOutcome
+	var all []domain.RuleOutcome
 	if err != nil || json.Unmarshal(raw, &all) != nil || len(all) != 1 || all[0].Rule != rule {
 		t.Fatalf("%v: %s", err, raw)
 	}
@@ -30,7 +30,7 @@ func ruleOutcome(t *testing.T, decision map[string]any, rule string) ticketing.R
 }
 
 // versionOf returns a version as it is now.
-func versionOf(t *testing.T, op *client, d ticketing.Digest) (found ticketing.PluginVersion) {
+func versionOf(t *testing.T, op *client, d domain.Digest) (found domain.PluginVersion) {
 	t.Helper()
 	for _, v := range versionsOf(t, op) {
 		if v.Digest == d {
@@ -95,14 +95,14 @@ func fallsBack(t *testing.T, op *client, users *authors, post, name, text, cause
 	}
 	push(t, op, name, hosttest.RejectAll, settings)
 	push(t, op, name, module, settings)
-	bad := ticketing.DigestOf(module)
+	bad := domain.DigestOf(module)
 	for n := range 5 {
 		o, status := outcomeOf(t, users.next(), post, text, name)
 		if o.Version != "v1" || o.FellBack != cause || o.Failure != "" || o.Code != 7 || status != "rejected" {
 			t.Fatalf("item %d: %s %+v", n, status, o)
 		}
 	}
-	find := func() (v ticketing.PluginVersion) {
+	find := func() (v domain.PluginVersion) {
 		for _, v = range versionsOf(t, op) {
 			if v.Name == name && v.Digest == bad {
 				return v
@@ -110,11 +110,11 @@ func fallsBack(t *testing.T, op *client, users *authors, post, name, text, cause
 		}
 		return v
 	}
-	wait(t, "the version is in quarantine", func() bool { return find().State == ticketing.VersionQuarantined })
+	wait(t, "the version is in quarantine", func() bool { return find().State == domain.VersionQuarantined })
 	if v := find(); v.Reason != cause || v.Trips != 1 || v.Until.Sub(v.ChangedAt) != 30*time.Second {
 		t.Errorf("%+v", v)
 	}
-	if r := rulesOf(t, op)[name]; r.Active != ticketing.DigestOf(hosttest.RejectAll).String() ||
+	if r := rulesOf(t, op)[name]; r.Active != domain.DigestOf(hosttest.RejectAll).String() ||
 		!r.SuspendedUntil.IsZero() {
 		t.Errorf("%+v", r)
 	}
@@ -219,7 +219,7 @@ func grows(t *testing.T, op *client, users *authors, post string) {
 	if most > 16<<20/(64<<10) || renewed == 0 {
 		t.Errorf("%d pages, new memory %d times", most, renewed)
 	}
-	if v := versionOf(t, op, ticketing.DigestOf(hosttest.Grow)); v.State != ticketing.VersionQuarantined ||
+	if v := versionOf(t, op, domain.DigestOf(hosttest.Grow)); v.State != domain.VersionQuarantined ||
 		v.Reason != "memory" {
 		t.Errorf("%+v", v)
 	}
@@ -229,7 +229,7 @@ func grows(t *testing.T, op *client, users *authors, post string) {
 
 // A suspended is a rule for posts whose only version is in quarantine, while other things are tested.
 type suspended struct {
-	digest ticketing.Digest
+	digest domain.Digest
 	until  time.Time
 	author *client
 	waits  string // a post of the author's that nothing but the quarantine holds
@@ -238,7 +238,7 @@ type suspended struct {
 const lonelyName = "lonely"
 
 // judgePost writes a post and returns what the rule for posts answered.
-func judgePost(t *testing.T, user *client, text string) (ticketing.RuleOutcome, string) {
+func judgePost(t *testing.T, user *client, text string) (domain.RuleOutcome, string) {
 	t.Helper()
 	id := user.must(t, 201, "POST", "/api/posts", map[string]string{"title": "A post", "body": text}).str("id")
 	var p reply
@@ -253,12 +253,12 @@ func newSuspended(t *testing.T, op *client, users *authors) *suspended {
 	t.Helper()
 	module := padded(hosttest.Boom, 8, 1)
 	push(t, op, lonelyName, module, map[string]any{"scope": []string{"post"}})
-	l := &suspended{digest: ticketing.DigestOf(module)}
+	l := &suspended{digest: domain.DigestOf(module)}
 	l.until, l.author = l.trip(t, op, users, 1), users.next()
 	wait(t, "a post is held because of the quarantine", func() bool {
 		l.waits = l.author.must(t, 201, "POST", "/api/posts", map[string]string{"title": "A post", "body": "fine"}).str("id")
 		wait(t, "the post is decided", func() bool { return l.status(t) != "pending" })
-		return ruleOutcome(t, decisionOf(t, l.author, "post", l.waits), lonelyName).Failure == ticketing.FailedQuarantined
+		return ruleOutcome(t, decisionOf(t, l.author, "post", l.waits), lonelyName).Failure == domain.FailedQuarantined
 	})
 	return l
 }
@@ -277,7 +277,7 @@ func (l *suspended) trip(t *testing.T, op *client, users *authors, trips uint32)
 		}
 	}
 	wait(t, "the version is in quarantine", func() bool {
-		return versionOf(t, op, l.digest).State == ticketing.VersionQuarantined
+		return versionOf(t, op, l.digest).State == domain.VersionQuarantined
 	})
 	v := versionOf(t, op, l.digest)
 	if v.Trips != trips || v.Until.Sub(v.ChangedAt) != 30*time.Second<<(trips-1) {
@@ -289,7 +289,7 @@ func (l *suspended) trip(t *testing.T, op *client, users *authors, trips uint32)
 // comesBack waits for the end of the quarantine: the version judges again, and its next one is twice as long.
 func (l *suspended) comesBack(t *testing.T, op *client, users *authors) {
 	t.Helper()
-	wait(t, "the version judges again", func() bool { return versionOf(t, op, l.digest).State == ticketing.VersionActive })
+	wait(t, "the version judges again", func() bool { return versionOf(t, op, l.digest).State == domain.VersionActive })
 	if now := time.Now(); now.Before(l.until) {
 		t.Errorf("it judges again %v too early", l.until.Sub(now))
 	}

@@ -14,7 +14,7 @@ import (
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 
-	"ticketing"
+	"ticketing/domain"
 )
 
 // kills is how often the server is killed: a few times in make test, as CHAOS_SEEDS says in make chaos.
@@ -90,7 +90,7 @@ func TestKill(t *testing.T) {
 	a := auditNode(t, vfs.Default, dir)
 	a.check(t)
 	for key, id := range w.acked {
-		if parsed, err := ticketing.ParseID(id); err != nil || a.created[parsed] != 1 {
+		if parsed, err := domain.ParseID(id); err != nil || a.created[parsed] != 1 {
 			t.Errorf("the acknowledged comment %s (%s) was created %d times", id, key, a.created[parsed])
 		}
 	}
@@ -138,7 +138,7 @@ func (w *writers) finish(t *testing.T, user *client, post string) {
 // settled reports whether the server's counts have a number of comments, and nothing that waits for a decision.
 func settled(t *testing.T, op *client, comments int) bool {
 	t.Helper()
-	var totals ticketing.Totals
+	var totals domain.Totals
 	if err := json.Unmarshal([]byte(op.must(t, 200, "GET", "/api/stats", nil).raw), &totals); err != nil {
 		t.Fatal(err)
 	}

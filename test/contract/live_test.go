@@ -15,7 +15,7 @@ import (
 	"sync/atomic"
 	"testing"
 
-	"ticketing/plugins/host/hosttest"
+	"ticketing/test/testutil/hosttest"
 )
 
 // stream collects the events that a client gets.

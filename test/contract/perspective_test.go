@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"ticketing/plugins/host/hosttest"
+	"ticketing/test/testutil/hosttest"
 )
 
 // perspectiveExamples are programs that were made for Google's Perspective API.

@@ -12,9 +12,9 @@ import (
 
 	"github.com/chromedp/chromedp"
 
-	"ticketing"
-	"ticketing/plugins/host/hosttest"
+	"ticketing/domain"
 	"ticketing/plugins/rules"
+	"ticketing/test/testutil/hosttest"
 )
 
 // An operator uploads a module in the browser, activates it, sees what is wrong with a config or with labels beside it,
@@ -105,7 +105,7 @@ func TestPluginsInBrowser(t *testing.T) {
 			b.goes("form[action$='/rule'] button", "/plugins/links")
 			b.shows("h1", "active: v1")
 			r := s.operator().must(t, 200, "GET", "/api/rules/links", nil)
-			var active ticketing.Digest
+			var active domain.Digest
 			var own any
 			if active.UnmarshalText([]byte(r.str("active"))) != nil || json.Unmarshal(rules.ConfigOf(active), &own) != nil ||
 				!reflect.DeepEqual(r.body["config"], own) {

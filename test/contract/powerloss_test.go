@@ -14,10 +14,10 @@ import (
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 
-	"ticketing"
 	"ticketing/config"
-	"ticketing/internal/node"
-	"ticketing/runtime/store/storetest"
+	"ticketing/domain"
+	"ticketing/node"
+	"ticketing/test/testutil/storetest"
 )
 
 // TestPowerLoss cuts the power of a whole node at random moments, on a file system that forgets what was not synced (or
@@ -43,8 +43,8 @@ type plant struct {
 	rng   *rand.Rand
 	node  *node.Node
 	mu    sync.Mutex
-	sent  map[ticketing.CommandID]ticketing.CreateComment
-	acked map[ticketing.ID]bool
+	sent  map[domain.CommandID]domain.CreateComment
+	acked map[domain.ID]bool
 }
 
 func openPlant(fs vfs.FS) (*node.Node, error) {
@@ -57,8 +57,8 @@ func openPlant(fs vfs.FS) (*node.Node, error) {
 
 func powerLoss(t *testing.T, seed uint64) (acked int, err error) {
 	fs := storetest.NewDisk()
-	p := &plant{rng: rand.New(rand.NewPCG(seed, 1)), sent: map[ticketing.CommandID]ticketing.CreateComment{},
-		acked: map[ticketing.ID]bool{}}
+	p := &plant{rng: rand.New(rand.NewPCG(seed, 1)), sent: map[domain.CommandID]domain.CreateComment{},
+		acked: map[domain.ID]bool{}}
 	if p.node, err = openPlant(fs); err != nil {
 		return 0, err
 	}
@@ -92,18 +92,18 @@ func powerLoss(t *testing.T, seed uint64) (acked int, err error) {
 }
 
 // thread makes an author and a post.
-func (p *plant) thread() (post ticketing.ID, author ticketing.Author, err error) {
+func (p *plant) thread() (post domain.ID, author domain.Author, err error) {
 	ctx, s := context.Background(), p.node.Services()
 	id, err := s.Users.UserID(ctx, "ada@example.org", time.Now())
 	if err != nil {
 		return post, author, err
 	}
-	author = ticketing.Author{ID: id, Name: "Ada"}
-	if _, err = s.Users.SignUp(ctx, ticketing.SignUp{ID: id, Email: "ada@example.org", Name: "Ada"}); err != nil {
+	author = domain.Author{ID: id, Name: "Ada"}
+	if _, err = s.Users.SignUp(ctx, domain.SignUp{ID: id, Email: "ada@example.org", Name: "Ada"}); err != nil {
 		return post, author, err
 	}
-	post = ticketing.NewID(ticketing.PostSlot(id, "thread", nil), time.Now(), 1)
-	_, err = s.Posts.CreatePost(ctx, ticketing.CreatePost{ID: post, Author: author, Title: "A thread",
+	post = domain.NewID(domain.PostSlot(id, "thread", nil), time.Now(), 1)
+	_, err = s.Posts.CreatePost(ctx, domain.CreatePost{ID: post, Author: author, Title: "A thread",
 		Body: "About nothing."})
 	if err != nil {
 		return post, author, err
@@ -113,14 +113,14 @@ func (p *plant) thread() (post ticketing.ID, author ticketing.Author, err error)
 		return post, author, err
 	}
 	ref := known.Ref() // so that nobody waits for the post's event
-	p.send(ctx, s.Comments, ticketing.CreateComment{Meta: ticketing.Meta{ID: ticketing.NewCommandID(time.Now(), 0),
+	p.send(ctx, s.Comments, domain.CreateComment{Meta: domain.Meta{ID: domain.NewCommandID(time.Now(), 0),
 		At: time.Now().UTC()},
-		ID: ticketing.NewID(post.Slot(), time.Now(), 0), Post: post, Author: author, Text: "The first remark.", Known: &ref})
+		ID: domain.NewID(post.Slot(), time.Now(), 0), Post: post, Author: author, Text: "The first remark.", Known: &ref})
 	return post, author, nil
 }
 
 // crash writes from several goroutines, cuts the power after a while, and starts the node again on what the disk kept.
-func (p *plant) crash(fs *storetest.Disk, post ticketing.ID, author ticketing.Author,
+func (p *plant) crash(fs *storetest.Disk, post domain.ID, author domain.Author,
 	after time.Duration) (*storetest.Disk, error) {
 	ctx, cancel := context.WithCancel(context.Background())
 	var wg sync.WaitGroup
@@ -128,13 +128,13 @@ func (p *plant) crash(fs *storetest.Disk, post ticketing.ID, author ticketing.Au
 	for w := range 8 {
 		wg.Go(func() {
 			for n := uint64(0); ctx.Err() == nil; n++ {
-				c := ticketing.CreateComment{Post: post, Author: author, Text: fmt.Sprintf("Remark %d of %d.", n, w)}
+				c := domain.CreateComment{Post: post, Author: author, Text: fmt.Sprintf("Remark %d of %d.", n, w)}
 				p.mu.Lock()
 				entropy := p.rng.Uint64()
 				p.mu.Unlock()
-				c.Meta = ticketing.Meta{ID: ticketing.NewCommandID(time.Now(), entropy),
+				c.Meta = domain.Meta{ID: domain.NewCommandID(time.Now(), entropy),
 					At: time.Now().UTC().Truncate(time.Millisecond)}
-				c.ID = ticketing.NewID(post.Slot(), c.At, entropy)
+				c.ID = domain.NewID(post.Slot(), c.At, entropy)
 				p.send(ctx, comments, c)
 			}
 		})
@@ -142,7 +142,7 @@ func (p *plant) crash(fs *storetest.Disk, post ticketing.ID, author ticketing.Au
 	timer := time.NewTimer(after) // the moment of the power loss; nothing is waited for
 	<-timer.C
 	p.mu.Lock()
-	before := make(map[ticketing.ID]bool, len(p.acked))
+	before := make(map[domain.ID]bool, len(p.acked))
 	for id := range p.acked {
 		before[id] = true
 	}
@@ -162,7 +162,7 @@ func (p *plant) crash(fs *storetest.Disk, post ticketing.ID, author ticketing.Au
 }
 
 // send sends a command; it stays on the list of what must take effect once.
-func (p *plant) send(ctx context.Context, s ticketing.CommentService, c ticketing.CreateComment) {
+func (p *plant) send(ctx context.Context, s domain.CommentService, c domain.CreateComment) {
 	p.mu.Lock()
 	p.sent[c.Meta.ID] = c
 	p.mu.Unlock()
@@ -210,7 +210,7 @@ func (p *plant) undecided(ctx context.Context) string {
 	_, health := p.node.Ready()
 	for id := range p.acked {
 		c, err := s.Comments.Comment(ctx, id)
-		if err == nil && c.Status == ticketing.Pending {
+		if err == nil && c.Status == domain.Pending {
 			ds, err := s.Moderation.Decisions(ctx, c.Author.ID, id)
 			return fmt.Sprintf("comment %v is pending with %d decisions (%v), health %v", id, len(ds), err, health)
 		}

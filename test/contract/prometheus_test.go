@@ -28,10 +28,10 @@ func TestPrometheus(t *testing.T) {
 
 	write(t, filepath.Join(dir, "ticketing.token"), token)
 	write(t, filepath.Join(dir, "ticketing-ca.pem"), text(t, filepath.Join(s.dir, "tls", "ca.pem")))
-	write(t, filepath.Join(dir, "alerts.yaml"), text(t, "../../examples/prometheus/alerts.yaml"))
+	write(t, filepath.Join(dir, "alerts.yaml"), text(t, "../../deploy/prometheus/alerts.yaml"))
 	here := strings.NewReplacer(`"n1:9090", "n2:9090", "n3:9090"`, `"localhost:`+port+`"`,
 		"scrape_interval: 15s", "scrape_interval: 1s\n  evaluation_interval: 1s")
-	write(t, filepath.Join(dir, "prometheus.yml"), here.Replace(text(t, "../../examples/prometheus/prometheus.yml")))
+	write(t, filepath.Join(dir, "prometheus.yml"), here.Replace(text(t, "../../deploy/prometheus/prometheus.yml")))
 	address := "127.0.0.1:" + freePort(t)
 	proxy(t, "prometheus", "--config.file="+filepath.Join(dir, "prometheus.yml"), "--web.listen-address="+address,
 		"--storage.tsdb.path="+filepath.Join(dir, "data"), "--log.level=warn")
@@ -46,7 +46,7 @@ func TestPrometheus(t *testing.T) {
 			t.Errorf("%s", rules)
 		}
 	}
-	p.knows("../../examples/prometheus/dashboard.json")
+	p.knows("../../deploy/prometheus/dashboard.json")
 }
 
 func metrics(t *testing.T, s *server, port, token string) int {
@@ -105,7 +105,7 @@ func (p prometheus) knows(dashboard string) {
 	if err := json.Unmarshal([]byte(text(p.t, dashboard)), &d); err != nil || len(d.Panels) < 10 {
 		p.t.Fatalf("%d panels: %v", len(d.Panels), err)
 	}
-	released := text(p.t, "../promises/testdata/916abab/metrics.txt") // some are there only after something has happened
+	released := text(p.t, "../compat/testdata/916abab/metrics.txt") // some are there only after something has happened
 	for _, panel := range d.Panels {
 		for _, target := range panel.Targets {
 			if panel.Type == "stat" && !target.Instant {

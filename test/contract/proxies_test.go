@@ -21,7 +21,7 @@ var proxyFiles = []string{"/etc/nginx/forum.pem", "cert.pem", "/etc/nginx/forum.
 	"/etc/nginx/ticketing-ca.pem", "ca.pem", "/etc/haproxy/forum.pem", "both.pem",
 	"/etc/haproxy/ticketing-ca.pem", "ca.pem", "/etc/caddy/ticketing-ca.pem", "ca.pem"}
 
-// The proxies' configs in examples/proxy work as they are: pages, edits by the API, live
+// The proxies' configs in deploy/proxy work as they are: pages, edits by the API, live
 // events, and clients' own limits.
 func TestBehindAProxy(t *testing.T) {
 	t.Parallel()
@@ -63,7 +63,7 @@ func TestBehindAProxy(t *testing.T) {
 			for i := 0; i < len(proxyFiles); i += 2 {
 				change = append(change, proxyFiles[i], filepath.Join(dir, proxyFiles[i+1]))
 			}
-			proxy(t, run(dir, strings.NewReplacer(change...).Replace(text(t, "../../examples/proxy/"+name)))...)
+			proxy(t, run(dir, strings.NewReplacer(change...).Replace(text(t, "../../deploy/proxy/"+name)))...)
 			serves(t, s, address)
 			s = restarts(t, s, address)
 		})

@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"ticketing/plugins/host/hosttest"
+	"ticketing/test/testutil/hosttest"
 )
 
 // A report is about what everybody sees. Who rejects it takes that away, whatever the author has written since.

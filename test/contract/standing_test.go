@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"ticketing/plugins/host/hosttest"
+	"ticketing/test/testutil/hosttest"
 )
 
 // What a person has taken down comes back by a person alone, whatever its author makes of it; and when the thread is gone, nobody has to decide about

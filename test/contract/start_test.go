@@ -19,7 +19,7 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs"
 
 	"ticketing/config"
-	"ticketing/internal/node"
+	"ticketing/node"
 )
 
 // refuse starts the server with arguments that it must refuse: exit 1, one clear line.

@@ -13,8 +13,8 @@ import (
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 
-	"ticketing"
-	"ticketing/plugins/host/hosttest"
+	"ticketing/domain"
+	"ticketing/test/testutil/hosttest"
 )
 
 // swapsWanted is how often the rule is swapped under load, of which the first swapsBefore make the
@@ -78,7 +78,7 @@ func TestSwapUnderLoad(t *testing.T) {
 		t.Errorf("%d comments stored, %d sent", len(a.created), sent.Load())
 	}
 	a.oneVersion(t)
-	judged := map[ticketing.Digest]bool{}
+	judged := map[domain.Digest]bool{}
 	for _, rules := range a.generations {
 		for d := range rules["judge"] {
 			judged[d] = true

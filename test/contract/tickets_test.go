@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"ticketing/plugins/host/hosttest"
+	"ticketing/test/testutil/hosttest"
 )
 
 // items returns the items of a list.

@@ -17,8 +17,8 @@ import (
 	"go.opentelemetry.io/otel/sdk/trace/tracetest"
 
 	"ticketing/config"
-	"ticketing/internal/node"
 	"ticketing/internal/trace"
+	"ticketing/node"
 )
 
 // openNode opens a node in this process, on an empty disk in memory, and serves it.

@@ -6,7 +6,7 @@ import (
 
 	"github.com/chromedp/chromedp"
 
-	"ticketing/plugins/host/hosttest"
+	"ticketing/test/testutil/hosttest"
 )
 
 // A decision that is taken back leaves nothing behind: the item is as the rules left it, the author reads so, and the queue has the ticket

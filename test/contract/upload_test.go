@@ -15,8 +15,8 @@ import (
 	"sync"
 	"testing"
 
-	"ticketing"
-	"ticketing/plugins/host/hosttest"
+	"ticketing/domain"
+	"ticketing/test/testutil/hosttest"
 )
 
 // padded returns a module with a custom section of so many bytes, which follow from the seed: the same
@@ -33,9 +33,9 @@ func padded(module []byte, size int, seed uint64) []byte {
 }
 
 // versionsOf lists the versions of all plugins.
-func versionsOf(t *testing.T, op *client) []ticketing.PluginVersion {
+func versionsOf(t *testing.T, op *client) []domain.PluginVersion {
 	t.Helper()
-	var all struct{ Items []ticketing.PluginVersion }
+	var all struct{ Items []domain.PluginVersion }
 	if r := op.must(t, 200, "GET", "/api/plugins", nil); json.Unmarshal([]byte(r.raw), &all) != nil {
 		t.Fatalf("%s", r.raw)
 	}
@@ -132,7 +132,7 @@ func TestUploadCutAnywhere(t *testing.T) {
 		// Nothing of it is there, so this is not the same bytes again.
 		r := op.must(t, http.StatusCreated, "POST", "/api/plugins/"+tc.name+"/versions", tc.module)
 		if r.str("version") != "v1" || r.str("state") != "probed" ||
-			r.str("digest") != ticketing.DigestOf(tc.module).String() {
+			r.str("digest") != domain.DigestOf(tc.module).String() {
 			t.Errorf("%s: %s", tc.name, r.raw)
 		}
 		t.Logf("%s: cut after %d of %d bytes", tc.name, cuts, len(wire))
@@ -149,7 +149,7 @@ func TestUploadCutAnywhere(t *testing.T) {
 	}
 	all := versionsOf(t, op)
 	for _, v := range all {
-		if v.State != ticketing.VersionProbed && v.State != ticketing.VersionActive {
+		if v.State != domain.VersionProbed && v.State != domain.VersionActive {
 			t.Errorf("%s %s is %s", v.Name, v.Version, v.State)
 		}
 	}

@@ -11,9 +11,9 @@ import (
 	"testing"
 	"time"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/plugins/abi"
-	"ticketing/plugins/host/hosttest"
+	"ticketing/test/testutil/hosttest"
 )
 
 // mortal is a server that is killed and comes back, again and again.
@@ -26,13 +26,13 @@ type mortal struct {
 	post  string
 	rng   *rand.Rand
 	sent  int
-	met   map[ticketing.VersionState]int // how many versions that were uploaded a kill has met in a state
+	met   map[domain.VersionState]int // how many versions that were uploaded a kill has met in a state
 }
 
 // serve starts the server on a directory.
 func (m *mortal) serve(dir string) {
 	m.s = serveWith(m.t, dir, append(operatorEnv(), "TICKETING_ADMIN="+m.admin,
-		fmt.Sprint("TICKETING_RULES_MODULE_SIZE=", ticketing.MaxModule>>10)))
+		fmt.Sprint("TICKETING_RULES_MODULE_SIZE=", domain.MaxModule>>10)))
 }
 
 // restart kills the server, and checks what comes back: legal states, versions that are on their way to their end, and
@@ -53,16 +53,16 @@ func (m *mortal) restart() {
 	m.sent++
 	decided(m.t, m.user, m.post, fmt.Sprintf("A remark after restart %d.", m.sent))
 	wait(m.t, "no version stays on its way", func() bool {
-		return !slices.ContainsFunc(versionsOf(m.t, m.op), func(v ticketing.PluginVersion) bool {
-			return slices.Contains([]ticketing.VersionState{ticketing.VersionUploaded, ticketing.VersionAdmitted,
-				ticketing.VersionCompiled, ticketing.VersionDraining}, v.State)
+		return !slices.ContainsFunc(versionsOf(m.t, m.op), func(v domain.PluginVersion) bool {
+			return slices.Contains([]domain.VersionState{domain.VersionUploaded, domain.VersionAdmitted,
+				domain.VersionCompiled, domain.VersionDraining}, v.State)
 		})
 	})
 	legal(m.t, m.op)
 }
 
 // state returns the state of a version, "" if it is not there.
-func (m *mortal) state(d ticketing.Digest) ticketing.VersionState {
+func (m *mortal) state(d domain.Digest) domain.VersionState {
 	m.t.Helper()
 	for _, v := range versionsOf(m.t, m.op) {
 		if v.Digest == d {
@@ -72,7 +72,7 @@ func (m *mortal) state(d ticketing.Digest) ticketing.VersionState {
 	return ""
 }
 
-func (m *mortal) expect(d ticketing.Digest, want ticketing.VersionState) {
+func (m *mortal) expect(d domain.Digest, want domain.VersionState) {
 	m.t.Helper()
 	if got := m.state(d); got != want {
 		m.t.Errorf("after the restart the version is %q, want %q", got, want)
@@ -86,10 +86,10 @@ func (m *mortal) logged() float64 {
 }
 
 // latest returns the state of the nth version of a plugin, if it is the newest one. It is quick to ask.
-func (m *mortal) latest(name string, n int) ticketing.VersionState {
+func (m *mortal) latest(name string, n int) domain.VersionState {
 	m.t.Helper()
 	r, err := m.op.do(m.t.Context(), "GET", "/api/plugins/"+name+"/history?limit=1", nil)
-	var newest struct{ Items []ticketing.VersionChange }
+	var newest struct{ Items []domain.VersionChange }
 	if err != nil || r.status == 404 {
 		return ""
 	}
@@ -151,7 +151,7 @@ func slowGolden(t *testing.T, module []byte) []byte {
 func TestVersionsSurviveKills(t *testing.T) {
 	t.Parallel()
 	m := &mortal{t: t, admin: "127.0.0.1:" + freePort(t), rng: rand.New(rand.NewPCG(7, 0)),
-		met: map[ticketing.VersionState]int{}}
+		met: map[domain.VersionState]int{}}
 	m.serve(t.TempDir())
 	m.op = m.s.operator()
 	m.user, m.post = thread(t, m.s, "ada")
@@ -160,10 +160,10 @@ func TestVersionsSurviveKills(t *testing.T) {
 	m.killDraining()
 	m.killQuarantine()
 	m.killBacktest()
-	for _, state := range []ticketing.VersionState{"", ticketing.VersionUploaded, ticketing.VersionAdmitted,
-		ticketing.VersionCompiled, ticketing.VersionProbed, ticketing.VersionShadow, ticketing.VersionCanary,
-		ticketing.VersionActive, ticketing.VersionDraining, ticketing.VersionStandby, ticketing.VersionRetired,
-		ticketing.VersionRejected, ticketing.VersionQuarantined} {
+	for _, state := range []domain.VersionState{"", domain.VersionUploaded, domain.VersionAdmitted,
+		domain.VersionCompiled, domain.VersionProbed, domain.VersionShadow, domain.VersionCanary,
+		domain.VersionActive, domain.VersionDraining, domain.VersionStandby, domain.VersionRetired,
+		domain.VersionRejected, domain.VersionQuarantined} {
 		if m.met[state] == 0 {
 			t.Errorf("no kill met a version that was %q", state)
 		}
@@ -178,8 +178,8 @@ const killTries = 20
 // killUploads kills while a large module is stored in parts, and in each state of its way, until
 // it has met a version there.
 func (m *mortal) killUploads() {
-	way := []ticketing.VersionState{"", ticketing.VersionUploaded, ticketing.VersionAdmitted, ticketing.VersionCompiled,
-		ticketing.VersionProbed}
+	way := []domain.VersionState{"", domain.VersionUploaded, domain.VersionAdmitted, domain.VersionCompiled,
+		domain.VersionProbed}
 	for i, state := range way {
 		for n := 1; m.met[state] == 0 && n <= killTries; n++ {
 			m.killUpload(fmt.Sprint("mortal-", i), n, way[i:])
@@ -188,21 +188,21 @@ func (m *mortal) killUploads() {
 	bad := slowGolden(m.t, hosttest.RejectAll)
 	m.op.must(m.t, 201, "POST", "/api/plugins/mortal/versions", bad)
 	m.restart()
-	m.expect(ticketing.DigestOf(bad), ticketing.VersionRejected)
+	m.expect(domain.DigestOf(bad), domain.VersionRejected)
 }
 
 // killUpload uploads the nth version of a plugin, and kills when it is in the first of some states, or past it.
-func (m *mortal) killUpload(name string, n int, states []ticketing.VersionState) {
+func (m *mortal) killUpload(name string, n int, states []domain.VersionState) {
 	m.t.Helper()
 	size := 3 << 20
 	if states[0] == "" {
 		size = 15 << 20 // sixty parts take longer than it takes to see the first of them
 	}
 	module := slowGolden(m.t, padded(hosttest.Empty, size, m.rng.Uint64()))
-	d := ticketing.DigestOf(module)
+	d := domain.DigestOf(module)
 	before := m.logged()
 	done := m.upload(name, module)
-	var seen ticketing.VersionState
+	var seen domain.VersionState
 	m.watch(fmt.Sprintf("the version is %q", states[0]), func() bool {
 		if states[0] == "" {
 			return m.logged() > before+1<<18 // a part of it is stored
@@ -213,7 +213,7 @@ func (m *mortal) killUpload(name string, n int, states []ticketing.VersionState)
 	m.restart()
 	<-done
 	after := m.state(d)
-	if after != ticketing.VersionProbed && (seen != "" || after != "") {
+	if after != domain.VersionProbed && (seen != "" || after != "") {
 		m.t.Errorf("killed while it was %q, it is %q", seen, after)
 	}
 	want := 200
@@ -231,18 +231,18 @@ func (m *mortal) killUpload(name string, n int, states []ticketing.VersionState)
 type change struct {
 	method, path string
 	body         map[string]any
-	want         map[ticketing.Digest]ticketing.VersionState
+	want         map[domain.Digest]domain.VersionState
 }
 
 // killRoles kills on the way into each role of a version and right after it.
 func (m *mortal) killRoles() {
 	one, two := padded(hosttest.ApproveAll, 8, 1), padded(hosttest.ApproveAll, 8, 2)
-	a, b := ticketing.DigestOf(one), ticketing.DigestOf(two)
+	a, b := domain.DigestOf(one), domain.DigestOf(two)
 	for _, module := range [][]byte{one, two} {
 		m.op.must(m.t, 201, "POST", "/api/plugins/roles/versions", module)
 	}
 	const rule = "/api/rules/roles"
-	set := func(active ticketing.Digest, more map[string]any) map[string]any {
+	set := func(active domain.Digest, more map[string]any) map[string]any {
 		body := map[string]any{"active": active.String()}
 		for k, v := range more {
 			body[k] = v
@@ -250,16 +250,16 @@ func (m *mortal) killRoles() {
 		return body
 	}
 	digest, canary := map[string]any{"digest": b.String()}, map[string]any{"digest": b.String(), "share": 5000}
-	type states = map[ticketing.Digest]ticketing.VersionState
+	type states = map[domain.Digest]domain.VersionState
 	for _, c := range []change{
-		{"PUT", rule, set(a, nil), states{a: ticketing.VersionActive, b: ticketing.VersionProbed}},
+		{"PUT", rule, set(a, nil), states{a: domain.VersionActive, b: domain.VersionProbed}},
 		{"PUT", rule, set(a, map[string]any{"shadow": digest}),
-			states{a: ticketing.VersionActive, b: ticketing.VersionShadow}},
+			states{a: domain.VersionActive, b: domain.VersionShadow}},
 		{"PUT", rule, set(a, map[string]any{"canary": canary}),
-			states{a: ticketing.VersionActive, b: ticketing.VersionCanary}},
-		{"PUT", rule, set(b, nil), states{a: ticketing.VersionStandby, b: ticketing.VersionActive}},
-		{"POST", rule + "/rollback", nil, states{a: ticketing.VersionActive, b: ticketing.VersionStandby}},
-		{"DELETE", rule, nil, states{a: ticketing.VersionRetired, b: ticketing.VersionRetired}},
+			states{a: domain.VersionActive, b: domain.VersionCanary}},
+		{"PUT", rule, set(b, nil), states{a: domain.VersionStandby, b: domain.VersionActive}},
+		{"POST", rule + "/rollback", nil, states{a: domain.VersionActive, b: domain.VersionStandby}},
+		{"DELETE", rule, nil, states{a: domain.VersionRetired, b: domain.VersionRetired}},
 	} {
 		m.killChange(&c)
 	}
@@ -271,7 +271,7 @@ func (m *mortal) killChange(c *change) {
 	if c.body != nil {
 		body = c.body
 	}
-	before := map[ticketing.Digest]ticketing.VersionState{}
+	before := map[domain.Digest]domain.VersionState{}
 	for d := range c.want {
 		before[d] = m.state(d)
 	}
@@ -310,15 +310,15 @@ func (m *mortal) killChange(c *change) {
 func (m *mortal) killDraining() {
 	next, last := padded(hosttest.ApproveAll, 8, 5), padded(hosttest.ApproveAll, 8, 6)
 	push(m.t, m.op, "drains", last, nil)
-	for try := 0; try == 0 || m.met[ticketing.VersionDraining] == 0 && try < killTries; try++ {
+	for try := 0; try == 0 || m.met[domain.VersionDraining] == 0 && try < killTries; try++ {
 		push(m.t, m.op, "drains", next, map[string]any{"allowOlder": true})
 		m.restart()
-		m.expect(ticketing.DigestOf(next), ticketing.VersionActive)
-		m.expect(ticketing.DigestOf(last), ticketing.VersionStandby)
+		m.expect(domain.DigestOf(next), domain.VersionActive)
+		m.expect(domain.DigestOf(last), domain.VersionStandby)
 		next, last = last, next
 	}
 	m.restart() // this kill meets the one that stands by
-	m.expect(ticketing.DigestOf(next), ticketing.VersionStandby)
+	m.expect(domain.DigestOf(next), domain.VersionStandby)
 }
 
 // killQuarantine kills when a version has just been given up: it stays so, until the same time,
@@ -328,27 +328,27 @@ func (m *mortal) killQuarantine() {
 	for _, module := range [][]byte{good, bad} {
 		push(m.t, m.op, "breaks", module, nil)
 	}
-	d := ticketing.DigestOf(bad)
+	d := domain.DigestOf(bad)
 	users := fiveAuthors(m.s, m.user)
 	for n := range 5 {
 		decided(m.t, users.next(), m.post, fmt.Sprintf("The rule fails on remark %d.", n))
 	}
-	wait(m.t, "the version is given up", func() bool { return m.state(d) == ticketing.VersionQuarantined })
+	wait(m.t, "the version is given up", func() bool { return m.state(d) == domain.VersionQuarantined })
 	until := m.until(d)
 	m.restart()
 	if time.Now().Before(until) {
-		m.expect(d, ticketing.VersionQuarantined)
+		m.expect(d, domain.VersionQuarantined)
 	}
 	if got := m.until(d); !got.Equal(until) {
 		m.t.Errorf("the quarantine ended at %v, and now ends at %v", until, got)
 	}
-	m.expect(ticketing.DigestOf(good), ticketing.VersionActive)
+	m.expect(domain.DigestOf(good), domain.VersionActive)
 	wait(m.t, "operators find a ticket", func() bool {
 		return strings.Count(m.op.must(m.t, 200, "GET", "/api/tickets?kind=rule&state=open", nil).raw, `"rule":"breaks"`) == 1
 	})
 }
 
-func (m *mortal) until(d ticketing.Digest) time.Time {
+func (m *mortal) until(d domain.Digest) time.Time {
 	for _, v := range versionsOf(m.t, m.op) {
 		if v.Digest == d {
 			return v.Until
@@ -359,7 +359,7 @@ func (m *mortal) until(d ticketing.Digest) time.Time {
 
 // killBacktest kills while a backtest runs: it goes on, and can be cancelled.
 func (m *mortal) killBacktest() {
-	d := ticketing.DigestOf(padded(hosttest.ApproveAll, 8, 3))
+	d := domain.DigestOf(padded(hosttest.ApproveAll, 8, 3))
 	ask := map[string]any{"rule": "breaks", "digest": d.String(), "cpu": 0.01}
 	id := m.op.must(m.t, 201, "POST", "/api/backtests", ask).str("id")
 	state := func() string { return m.op.must(m.t, 200, "GET", "/api/backtests/"+id, nil).str("state") }
@@ -380,7 +380,7 @@ func (m *mortal) killBacktest() {
 }
 
 // at returns the state in which a version was at a moment, "" if it was not there yet.
-func (l *lives) at(v *ticketing.PluginVersion, moment time.Time) (s ticketing.VersionState) {
+func (l *lives) at(v *domain.PluginVersion, moment time.Time) (s domain.VersionState) {
 	for _, c := range l.steps[v.Name] {
 		if c.Version == v.Version && !c.At.After(moment) {
 			s = c.To

@@ -7,7 +7,7 @@ import (
 	"testing"
 	"time"
 
-	"ticketing"
+	"ticketing/domain"
 )
 
 // ruleRecord is a rule as operators read it.
@@ -31,18 +31,18 @@ func rulesOf(t *testing.T, op *client) map[string]ruleRecord {
 }
 
 // roles returns what a rule uses its versions for.
-func (r *ruleRecord) roles() map[string]ticketing.VersionState {
-	m := map[string]ticketing.VersionState{}
+func (r *ruleRecord) roles() map[string]domain.VersionState {
+	m := map[string]domain.VersionState{}
 	if r.Shadow != nil {
-		m[r.Shadow.Digest] = ticketing.VersionShadow
+		m[r.Shadow.Digest] = domain.VersionShadow
 	}
 	if r.Canary != nil {
-		m[r.Canary.Digest] = ticketing.VersionCanary
+		m[r.Canary.Digest] = domain.VersionCanary
 	}
 	if r.Active != "" {
-		m[r.Active] = ticketing.VersionActive
+		m[r.Active] = domain.VersionActive
 		if !r.SuspendedUntil.IsZero() {
-			m[r.Active] = ticketing.VersionQuarantined
+			m[r.Active] = domain.VersionQuarantined
 		}
 	}
 	return m
@@ -50,8 +50,8 @@ func (r *ruleRecord) roles() map[string]ticketing.VersionState {
 
 // lives is what operators can read of all versions: what they are, how they became it, and what the rules use them for.
 type lives struct {
-	versions []ticketing.PluginVersion
-	steps    map[string][]ticketing.VersionChange // by plugin, oldest first
+	versions []domain.PluginVersion
+	steps    map[string][]domain.VersionChange // by plugin, oldest first
 	rules    map[string]ruleRecord
 }
 
@@ -59,12 +59,12 @@ type lives struct {
 func livesOf(t *testing.T, op *client) (l lives) {
 	t.Helper()
 	wait(t, "nothing changes while it is read", func() bool {
-		l = lives{versions: versionsOf(t, op), steps: map[string][]ticketing.VersionChange{}, rules: rulesOf(t, op)}
+		l = lives{versions: versionsOf(t, op), steps: map[string][]domain.VersionChange{}, rules: rulesOf(t, op)}
 		for _, v := range l.versions {
 			if l.steps[v.Name] != nil {
 				continue
 			}
-			var all struct{ Items []ticketing.VersionChange }
+			var all struct{ Items []domain.VersionChange }
 			if r := op.must(t, 200, "GET", "/api/plugins/"+v.Name+"/history?limit=100", nil); json.Unmarshal([]byte(r.raw), &all) != nil {
 				t.Fatalf("%s", r.raw)
 			}
@@ -82,7 +82,7 @@ func legal(t *testing.T, op *client) lives {
 	t.Helper()
 	l := livesOf(t, op)
 	for _, v := range l.versions {
-		var at ticketing.VersionState
+		var at domain.VersionState
 		for _, c := range l.steps[v.Name] {
 			if c.Version != v.Version {
 				continue
@@ -97,8 +97,8 @@ func legal(t *testing.T, op *client) lives {
 		}
 		rule := l.rules[v.Name]
 		want, used := rule.roles()[v.Digest.String()]
-		judges := v.State == ticketing.VersionActive || v.State == ticketing.VersionCanary ||
-			v.State == ticketing.VersionShadow
+		judges := v.State == domain.VersionActive || v.State == domain.VersionCanary ||
+			v.State == domain.VersionShadow
 		if used && want != v.State || !used && judges {
 			t.Errorf("%s %s is %s, while its rule has it as %q", v.Name, v.Version, v.State, want)
 		}

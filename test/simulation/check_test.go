@@ -1,4 +1,4 @@
-package cluster
+package simulation
 
 import (
 	"encoding/binary"
@@ -9,7 +9,7 @@ import (
 
 	"github.com/cockroachdb/pebble/v2"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/runtime/shard"
 	"ticketing/runtime/store"
 	"ticketing/runtime/wire"
@@ -148,16 +148,16 @@ func (w *world) feeds(waiting bool) error {
 var errMissing = errors.New("has not arrived")
 
 // arrived checks one event's effect.
-func (w *world) arrived(producer store.ShardID, ev *ticketing.Event) error {
+func (w *world) arrived(producer store.ShardID, ev *domain.Event) error {
 	g := w.leader(shardOf(ev.Author))
 	if g == nil {
 		return errMissing
 	}
 	table, text := byte(tabHeard), ""
 	switch d := ev.Data.(type) {
-	case *ticketing.CommentCreated:
+	case *domain.CommentCreated:
 		text = d.Comment.Text
-	case *ticketing.PostCreated:
+	case *domain.PostCreated:
 		table, text = tabEcho, d.Post.Title
 	}
 	num, err := strconv.ParseUint(text, 10, 64)
@@ -233,8 +233,8 @@ func (w *world) effects() error {
 			errs = append(errs, fmt.Errorf(format, args...))
 		}
 	}
-	totals := map[ticketing.ID]uint64{}
-	seen := map[ticketing.ID]map[uint64]uint64{}
+	totals := map[domain.ID]uint64{}
+	seen := map[domain.ID]map[uint64]uint64{}
 	for num, c := range h.asked {
 		g := w.leader(shardOf(c.Item))
 		if g == nil {

@@ -1,10 +1,10 @@
-package cluster
+package simulation
 
 import (
 	"sync"
 	"time"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/runtime/shard"
 	"ticketing/runtime/store"
 )
@@ -19,14 +19,14 @@ const (
 type history struct {
 	oracle *oracle
 	mu     sync.Mutex
-	asked  map[uint64]*add         // by number
-	counts map[uint64]uint64       // number → count in the acknowledgement
-	floor  map[ticketing.ID]uint64 // item → highest count that was acknowledged or read
-	order  []uint64                // numbers of acknowledged additions
+	asked  map[uint64]*add      // by number
+	counts map[uint64]uint64    // number → count in the acknowledgement
+	floor  map[domain.ID]uint64 // item → highest count that was acknowledged or read
+	order  []uint64             // numbers of acknowledged additions
 }
 
 func newHistory(o *oracle) *history {
-	return &history{oracle: o, asked: map[uint64]*add{}, counts: map[uint64]uint64{}, floor: map[ticketing.ID]uint64{}}
+	return &history{oracle: o, asked: map[uint64]*add{}, counts: map[uint64]uint64{}, floor: map[domain.ID]uint64{}}
 }
 
 // begin notes that an addition is asked for.
@@ -37,7 +37,7 @@ func (h *history) begin(c *add) (floor uint64) {
 	return h.floor[c.Item]
 }
 
-func (h *history) low(item ticketing.ID) uint64 {
+func (h *history) low(item domain.ID) uint64 {
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	return h.floor[item]
@@ -65,7 +65,7 @@ func (h *history) acknowledged(c *add, r added, floor uint64) {
 }
 
 // read notes what a query answered.
-func (h *history) read(item ticketing.ID, n, floor uint64) {
+func (h *history) read(item domain.ID, n, floor uint64) {
 	if n < floor {
 		h.oracle.fail("item %v: count %d was read, but %d was known before", item, n, floor)
 	}
@@ -115,7 +115,7 @@ func (c *client) add(cmd *add) {
 	case !ok:
 		c.w.sum.add("commands of unknown outcome", 1)
 	case cmd.Fail:
-		if ticketing.KindOf(reply.Err) != ticketing.Conflict {
+		if domain.KindOf(reply.Err) != domain.Conflict {
 			c.w.oracle.fail("addition %d: %v, not refused", cmd.Num, reply.Err)
 		}
 	case reply.Err != nil:
@@ -162,7 +162,7 @@ func (c *client) count() {
 }
 
 // ask sends a request to one node after another until one answers; ok is false if the outcome is unknown.
-func (c *client) ask(item ticketing.ID, code uint16, cmd any) (reply shard.Reply, ok bool) {
+func (c *client) ask(item domain.ID, code uint16, cmd any) (reply shard.Reply, ok bool) {
 	id := shardOf(item)
 	gateway := ""
 	for end, again := time.Now().Add(clientTimeout), false; time.Now().Before(end) && !c.w.aborted(); again = true {

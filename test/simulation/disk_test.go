@@ -1,4 +1,4 @@
-package cluster
+package simulation
 
 import (
 	"math/rand/v2"
@@ -9,7 +9,7 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs"
 
 	"ticketing/runtime/store"
-	"ticketing/runtime/store/storetest"
+	"ticketing/test/testutil/storetest"
 )
 
 // disk is a node's file system. All changes stop while it is copied for a crash: what is acknowledged after the copy

@@ -1,4 +1,4 @@
-// Package cluster tests a whole cluster of the shard layer in one process: three to five nodes with their real replicas
+// Package simulation tests a whole cluster of the shard layer in one process: three to five nodes with their real replicas
 // (hashicorp/raft on Pebble) and shard actors, on disks in memory that can crash, connected by a network that drops,
 // doubles, reorders, delays and cuts messages. It has no code of its own but tests.
 //
@@ -27,4 +27,4 @@
 // a shard are the same, byte by byte.
 //
 // The tests know that these checks can fail: build tags switch one protection off at a time (see TestCheckersTurnRed).
-package cluster
+package simulation

@@ -1,4 +1,4 @@
-package cluster
+package simulation
 
 import (
 	"errors"
@@ -8,7 +8,7 @@ import (
 
 	"ticketing/runtime/replica"
 	"ticketing/runtime/store"
-	"ticketing/runtime/store/storetest"
+	"ticketing/test/testutil/storetest"
 )
 
 // changeTimeout bounds one change of a group's members, in which any fault may fall.

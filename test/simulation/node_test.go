@@ -1,4 +1,4 @@
-package cluster
+package simulation
 
 import (
 	"context"
@@ -10,11 +10,11 @@ import (
 	"sync/atomic"
 	"time"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/runtime/replica"
 	"ticketing/runtime/shard"
 	"ticketing/runtime/store"
-	"ticketing/runtime/store/storetest"
+	"ticketing/test/testutil/storetest"
 )
 
 // node is one run of a node, from its start to a crash. What still runs of a dead node is a ghost: it hears and says
@@ -260,7 +260,7 @@ type feeds struct{ n *node }
 
 // batch is a poll's answer.
 type batch struct {
-	events []ticketing.Event
+	events []domain.Event
 	upto   shard.Cursor
 	err    error
 }
@@ -272,7 +272,7 @@ func (f *feeds) Acked(string, int, shard.Consumer, uint64) {}
 
 // Poll implements shard.Source. Its answer may come late, also when nobody waits for it any more.
 func (f *feeds) Poll(ctx context.Context, producer string, index int, c shard.Consumer, after shard.Cursor,
-	durable uint64, wait time.Duration) ([]ticketing.Event, shard.Cursor, error) {
+	durable uint64, wait time.Duration) ([]domain.Event, shard.Cursor, error) {
 	id := store.NewShardID(serviceNumber(producer), index)
 	from := f.n.w.feedNode(f.n, id)
 	if from == nil {

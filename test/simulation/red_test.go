@@ -1,6 +1,6 @@
 //go:build mutants
 
-package cluster
+package simulation
 
 import (
 	"context"

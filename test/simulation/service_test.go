@@ -1,4 +1,4 @@
-package cluster
+package simulation
 
 import (
 	"encoding/binary"
@@ -6,7 +6,7 @@ import (
 	"strconv"
 	"time"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/runtime/shard"
 	"ticketing/runtime/store"
 )
@@ -17,12 +17,12 @@ import (
 type (
 	// add counts an item up by one.
 	add struct {
-		ticketing.Meta `cbor:"1,keyasint"`
-		Item           ticketing.ID `cbor:"2,keyasint"`
-		Peer           ticketing.ID `cbor:"3,keyasint"` // an item of the other service
-		Num            uint64       `cbor:"4,keyasint"` // of the command, unique in a run
-		Loud           bool         `cbor:"5,keyasint"` // tell the other service
-		Fail           bool         `cbor:"6,keyasint"` // refuse, after everything was written
+		domain.Meta `cbor:"1,keyasint"`
+		Item        domain.ID `cbor:"2,keyasint"`
+		Peer        domain.ID `cbor:"3,keyasint"` // an item of the other service
+		Num         uint64    `cbor:"4,keyasint"` // of the command, unique in a run
+		Loud        bool      `cbor:"5,keyasint"` // tell the other service
+		Fail        bool      `cbor:"6,keyasint"` // refuse, after everything was written
 	}
 	// added is the reply: the count with this addition.
 	added struct {
@@ -31,7 +31,7 @@ type (
 	}
 	// count asks for an item's count.
 	count struct {
-		Item ticketing.ID `cbor:"1,keyasint"`
+		Item domain.ID `cbor:"1,keyasint"`
 	}
 )
 
@@ -48,14 +48,14 @@ const shards = 2
 func serviceNumber(name string) int { return int(name[0] - services[0][0]) }
 
 // newItem makes the ID of an item, whose last byte is the number of its service.
-func newItem(service int, slot ticketing.Slot, n byte) ticketing.ID {
-	id := ticketing.NewID(slot, time.Time{}, 0)
+func newItem(service int, slot domain.Slot, n byte) domain.ID {
+	id := domain.NewID(slot, time.Time{}, 0)
 	id[14], id[15] = n, byte(service)
 	return id
 }
 
 // shardOf returns the shard of an item.
-func shardOf(item ticketing.ID) store.ShardID {
+func shardOf(item domain.ID) store.ShardID {
 	return store.NewShardID(int(item[15]), item.Slot().Shard(shards))
 }
 
@@ -72,7 +72,7 @@ var errPoison = errors.New("poison")
 // poisonous reports whether the other service cannot take an addition's event: it is parked there.
 func poisonous(num uint64) bool { return num%53 == 0 }
 
-func key(table byte, item ticketing.ID, num uint64) shard.Key {
+func key(table byte, item domain.ID, num uint64) shard.Key {
 	return shard.KeyOf(table, item, binary.BigEndian.AppendUint64(nil, num))
 }
 
@@ -88,8 +88,8 @@ func spec(name, other string) shard.Spec {
 		Service:  name,
 		Handlers: []shard.Handler{shard.Command(opAdd, doAdd), shard.Query(opCount, doCount)},
 		Subscriptions: []shard.Subscription{{Producer: other, Route: shard.ByAuthor,
-			On: map[ticketing.EventType]shard.EventHandler{
-				ticketing.EvCommentCreated: shard.On(hear), ticketing.EvPostCreated: shard.On(hearEcho)}}},
+			On: map[domain.EventType]shard.EventHandler{
+				domain.EvCommentCreated: shard.On(hear), domain.EvPostCreated: shard.On(hearEcho)}}},
 	}
 }
 
@@ -97,11 +97,11 @@ func doAdd(tx *shard.Tx, c *add) (added, error) {
 	n := more(tx, shard.KeyOf(tabCount, c.Item))
 	more(tx, key(tabDone, c.Item, c.Num))
 	if c.Loud {
-		tx.Emit(&ticketing.CommentCreated{Comment: ticketing.Comment{ID: c.Item, Author: ticketing.Author{ID: c.Peer},
+		tx.Emit(&domain.CommentCreated{Comment: domain.Comment{ID: c.Item, Author: domain.Author{ID: c.Peer},
 			Text: strconv.FormatUint(c.Num, 10)}})
 	}
 	if c.Fail {
-		return added{}, ticketing.Errorf(ticketing.Conflict, "no")
+		return added{}, domain.Errorf(domain.Conflict, "no")
 	}
 	return added{c.Num, n}, nil
 }
@@ -111,21 +111,21 @@ func doCount(v *shard.View, q *count) (n uint64, err error) {
 	return n, nil
 }
 
-func hear(tx *shard.Tx, _ *ticketing.Event, e *ticketing.CommentCreated) error {
+func hear(tx *shard.Tx, _ *domain.Event, e *domain.CommentCreated) error {
 	num, err := strconv.ParseUint(e.Comment.Text, 10, 64)
 	if err != nil {
 		return err
 	}
 	more(tx, key(tabHeard, e.Comment.Author.ID, num))
-	tx.Emit(&ticketing.PostCreated{Post: ticketing.Post{ID: e.Comment.Author.ID,
-		Author: ticketing.Author{ID: e.Comment.ID}, Title: e.Comment.Text}})
+	tx.Emit(&domain.PostCreated{Post: domain.Post{ID: e.Comment.Author.ID,
+		Author: domain.Author{ID: e.Comment.ID}, Title: e.Comment.Text}})
 	if poisonous(num) {
 		return errPoison
 	}
 	return nil
 }
 
-func hearEcho(tx *shard.Tx, _ *ticketing.Event, e *ticketing.PostCreated) error {
+func hearEcho(tx *shard.Tx, _ *domain.Event, e *domain.PostCreated) error {
 	num, err := strconv.ParseUint(e.Post.Title, 10, 64)
 	if err != nil {
 		return err

@@ -1,4 +1,4 @@
-package cluster
+package simulation
 
 import (
 	"errors"
@@ -9,9 +9,9 @@ import (
 	"sync/atomic"
 	"time"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/runtime/store"
-	"ticketing/runtime/store/storetest"
+	"ticketing/test/testutil/storetest"
 )
 
 // heartbeat is the silence after which followers elect, in virtual time.
@@ -41,7 +41,7 @@ type world struct {
 	trailing  uint64
 	pipelines bool
 	think     time.Duration // of clients between requests, at most
-	items     [len(services)][]ticketing.ID
+	items     [len(services)][]domain.ID
 
 	nums     atomic.Uint64
 	stopping atomic.Bool
@@ -89,7 +89,7 @@ func newWorld(seed uint64, sum *tally) *world {
 	}
 	for service := range services {
 		for i := range 8 {
-			w.items[service] = append(w.items[service], newItem(service, ticketing.Slot(plan.IntN(ticketing.Slots)), byte(i)))
+			w.items[service] = append(w.items[service], newItem(service, domain.Slot(plan.IntN(domain.Slots)), byte(i)))
 		}
 	}
 	return w
@@ -98,7 +98,7 @@ func newWorld(seed uint64, sum *tally) *world {
 // aborted reports whether something was found: nothing that comes later matters.
 func (w *world) aborted() bool { return w.oracle.err() != nil }
 
-func (w *world) anyItem(service int) ticketing.ID { return pick(w.chance, w.items[service]...) }
+func (w *world) anyItem(service int) domain.ID { return pick(w.chance, w.items[service]...) }
 
 // newAdd makes an addition.
 func (w *world) newAdd() *add {
@@ -106,9 +106,9 @@ func (w *world) newAdd() *add {
 	c := &add{Item: w.anyItem(service), Peer: w.anyItem(1 - service), Num: w.nums.Add(1), Loud: w.chance.permille(600),
 		Fail: w.chance.permille(30)}
 	at := time.Now().UTC().Truncate(time.Millisecond)
-	c.Meta = ticketing.Meta{ID: ticketing.NewCommandID(at, c.Num), At: at, Fresh: true}
+	c.Meta = domain.Meta{ID: domain.NewCommandID(at, c.Num), At: at, Fresh: true}
 	if w.chance.permille(300) { // of a client's key
-		c.Meta = ticketing.Meta{ID: ticketing.KeyCommandID(c.Item, "add", fmt.Sprint(c.Num)), At: at}
+		c.Meta = domain.Meta{ID: domain.KeyCommandID(c.Item, "add", fmt.Sprint(c.Num)), At: at}
 	}
 	return c
 }

@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"slices"
 
-	"ticketing"
+	"ticketing/domain"
 )
 
 // change takes a shard that is being changed one step further. It marks the shard as busy if it is being changed, whether there is
@@ -32,7 +32,7 @@ func (pl *planner) expel(s *shardState) bool {
 }
 
 // oust takes one replica out of the group, if the group can be without it. A leader hands over before.
-func (pl *planner) oust(s *shardState, m ticketing.GroupMember) bool {
+func (pl *planner) oust(s *shardState, m domain.GroupMember) bool {
 	if s.leader.ID == m.ID {
 		to := pl.heir(s)
 		if to == nil {
@@ -63,8 +63,8 @@ func (s *shardState) informed(without string) bool {
 }
 
 // sameMembers compares configurations of a group, whose order is the group's own.
-func sameMembers(a, b []ticketing.GroupMember) bool {
-	return len(a) == len(b) && !slices.ContainsFunc(a, func(m ticketing.GroupMember) bool { return !slices.Contains(b, m) })
+func sameMembers(a, b []domain.GroupMember) bool {
+	return len(a) == len(b) && !slices.ContainsFunc(a, func(m domain.GroupMember) bool { return !slices.Contains(b, m) })
 }
 
 // reconcile brings the map up to what the group is, and gives up replicas that are on their way to a node that goes.
@@ -74,20 +74,20 @@ func (pl *planner) reconcile(s *shardState) bool {
 		m, in := s.in(r.ID)
 		to := r.Stage
 		switch {
-		case r.Stage == ticketing.StageLeaving && !in:
+		case r.Stage == domain.StageLeaving && !in:
 			pl.do(s, Action{Step: Drop, Node: r.Node, ID: r.ID})
 			return true
-		case r.Stage == ticketing.StageLeaving:
-		case !pl.keeps(r.Node) && !(in && m.Voter), r.Stage == ticketing.StageVoter && !in:
-			to = ticketing.StageLeaving
-		case in && m.Voter && r.Stage == ticketing.StageAdding && s.groups[r.ID] == nil && pl.keeps(r.Node):
+		case r.Stage == domain.StageLeaving:
+		case !pl.keeps(r.Node) && !(in && m.Voter), r.Stage == domain.StageVoter && !in:
+			to = domain.StageLeaving
+		case in && m.Voter && r.Stage == domain.StageAdding && s.groups[r.ID] == nil && pl.keeps(r.Node):
 			// It has a vote from the group's beginning, and has nothing yet. Its node would miss the data of a voter.
 		case in && m.Voter:
-			to = ticketing.StageVoter
-		case in && r.Stage == ticketing.StageAdding:
-			to = ticketing.StageLearner
+			to = domain.StageVoter
+		case in && r.Stage == domain.StageAdding:
+			to = domain.StageLearner
 		}
-		if to != r.Stage && (to != ticketing.StageLeaving || pl.spare(s, r)) {
+		if to != r.Stage && (to != domain.StageLeaving || pl.spare(s, r)) {
 			pl.do(s, Action{Step: SetStage, Node: r.Node, ID: r.ID, From: r.Stage, To: to})
 			return true
 		}
@@ -96,9 +96,9 @@ func (pl *planner) reconcile(s *shardState) bool {
 }
 
 // spare reports whether the map names another voter than the replica.
-func (pl *planner) spare(s *shardState, than *ticketing.ReplicaPlace) bool {
+func (pl *planner) spare(s *shardState, than *domain.ReplicaPlace) bool {
 	for i := range s.p.Replicas {
-		if r := &s.p.Replicas[i]; r != than && r.Stage == ticketing.StageVoter {
+		if r := &s.p.Replicas[i]; r != than && r.Stage == domain.StageVoter {
 			return true
 		}
 	}
@@ -115,7 +115,7 @@ func (pl *planner) remove(s *shardState) bool {
 		for i := range s.p.Replicas {
 			r := &s.p.Replicas[i]
 			m, in := s.in(r.ID)
-			if r.Stage == ticketing.StageLeaving && in && (s.groups[r.ID] != nil) == running && pl.oust(s, m) {
+			if r.Stage == domain.StageLeaving && in && (s.groups[r.ID] != nil) == running && pl.oust(s, m) {
 				return true
 			}
 		}
@@ -131,8 +131,8 @@ func (pl *planner) enough(s *shardState) bool {
 	if !s.control {
 		return pl.candidate(s) == "" && !s.coming
 	}
-	return !slices.ContainsFunc(s.p.Replicas, func(r ticketing.ReplicaPlace) bool {
-		return r.Stage == ticketing.StageLearner && pl.up(r.Node) && s.groups[r.ID] != nil
+	return !slices.ContainsFunc(s.p.Replicas, func(r domain.ReplicaPlace) bool {
+		return r.Stage == domain.StageLearner && pl.up(r.Node) && s.groups[r.ID] != nil
 	})
 }
 
@@ -141,7 +141,7 @@ func (pl *planner) enough(s *shardState) bool {
 func (pl *planner) bury(s *shardState) bool {
 	for i := range s.p.Replicas {
 		r := &s.p.Replicas[i]
-		if r.Stage == ticketing.StageVoter && !pl.keeps(r.Node) && s.groups[r.ID] == nil && pl.replaced(s, r.Node) && pl.spare(s, r) {
+		if r.Stage == domain.StageVoter && !pl.keeps(r.Node) && s.groups[r.ID] == nil && pl.replaced(s, r.Node) && pl.spare(s, r) {
 			pl.leave(s, r)
 			return true
 		}
@@ -153,12 +153,12 @@ func (pl *planner) bury(s *shardState) bool {
 func (pl *planner) advance(s *shardState) bool {
 	for i := range s.p.Replicas {
 		r := &s.p.Replicas[i]
-		if r.Stage == ticketing.StageLeaving || !pl.keeps(r.Node) {
+		if r.Stage == domain.StageLeaving || !pl.keeps(r.Node) {
 			continue
 		}
 		m, in := s.in(r.ID)
 		switch {
-		case !in && r.Stage != ticketing.StageVoter && s.groups[r.ID] != nil && !pl.occupied(s, r.Node):
+		case !in && r.Stage != domain.StageVoter && s.groups[r.ID] != nil && !pl.occupied(s, r.Node):
 			s.pupil = r
 			return s.control && pl.learn(s)
 		case in && !m.Voter && pl.toVote(s, r) && pl.caughtUp(s, r.ID):
@@ -209,8 +209,8 @@ func (pl *planner) occupied(s *shardState, node string) bool {
 }
 
 // toVote reports whether a learner is to get a vote: always, except in control, where the first few of those that are up do.
-func (pl *planner) toVote(s *shardState, r *ticketing.ReplicaPlace) bool {
-	if !s.control || r.Stage == ticketing.StageVoter {
+func (pl *planner) toVote(s *shardState, r *domain.ReplicaPlace) bool {
+	if !s.control || r.Stage == domain.StageVoter {
 		return true
 	}
 	return pl.up(r.Node) && pl.goodVoters(s) < pl.replication(s)
@@ -219,7 +219,7 @@ func (pl *planner) toVote(s *shardState, r *ticketing.ReplicaPlace) bool {
 // goodVoters is how many voters the map has on nodes that stay.
 func (pl *planner) goodVoters(s *shardState) (n int) {
 	for _, r := range s.p.Replicas {
-		if r.Stage == ticketing.StageVoter && pl.keeps(r.Node) {
+		if r.Stage == domain.StageVoter && pl.keeps(r.Node) {
 			n++
 		}
 	}
@@ -237,7 +237,7 @@ func (s *shardState) agreed() bool {
 		return false
 	}
 	for _, r := range s.p.Replicas {
-		if m, in := s.in(r.ID); !in || r.Stage == ticketing.StageVoter && !m.Voter || r.Stage == ticketing.StageLearner && m.Voter {
+		if m, in := s.in(r.ID); !in || r.Stage == domain.StageVoter && !m.Voter || r.Stage == domain.StageLearner && m.Voter {
 			return false
 		}
 	}
@@ -250,8 +250,8 @@ func (s *shardState) waits() bool {
 	for _, r := range s.p.Replicas {
 		m, in := s.in(r.ID)
 		switch {
-		case r.Stage == ticketing.StageAdding && !in:
-		case r.Stage == ticketing.StageVoter && m.Voter:
+		case r.Stage == domain.StageAdding && !in:
+		case r.Stage == domain.StageVoter && m.Voter:
 			voters++
 		default:
 			return false
@@ -261,6 +261,6 @@ func (s *shardState) waits() bool {
 }
 
 // underway reports whether a replica is on its way in or out.
-func (s *shardState) underway(r ticketing.ReplicaPlace) bool {
-	return r.Stage != ticketing.StageVoter && (r.Stage != ticketing.StageLearner || !s.control)
+func (s *shardState) underway(r domain.ReplicaPlace) bool {
+	return r.Stage != domain.StageVoter && (r.Stage != domain.StageLearner || !s.control)
 }

@@ -5,7 +5,7 @@ import (
 	"testing"
 	"time"
 
-	"ticketing"
+	"ticketing/domain"
 )
 
 // The clock that differs from most is named, also if it is that of the node that compares them.
@@ -114,7 +114,7 @@ func TestLateCertificate(t *testing.T) {
 // After the loss of one node an operator reads one line, and not one for each shard.
 func TestOneNodeIsOneFault(t *testing.T) {
 	c := scene(t, "n1 up", "n2 up", "n3 up silent", "control/0 9: n1* n2 n3!", "posts/0 9: n1* n2 n3!", "posts/1 9: n1 n2* n3!")
-	heard := map[string]Heard{"n3": {ticketing.NodeReport{Node: "n3", Incarnation: 3}, time.UnixMilli(0), false}}
+	heard := map[string]Heard{"n3": {domain.NodeReport{Node: "n3", Incarnation: 3}, time.UnixMilli(0), false}}
 	for node, r := range c.reports {
 		heard[node] = Heard{r, time.UnixMilli(0), true}
 	}

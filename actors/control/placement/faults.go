@@ -7,11 +7,11 @@ import (
 	"strings"
 	"time"
 
-	"ticketing"
+	"ticketing/domain"
 )
 
 // faults says what operators should know of: causes first, and each once.
-func (pl *planner) faults(st *ticketing.ClusterStatus, retention time.Duration) (faults []string) {
+func (pl *planner) faults(st *domain.ClusterStatus, retention time.Duration) (faults []string) {
 	say := func(format string, args ...any) { faults = append(faults, fmt.Sprintf(format, args...)) }
 	away, short := pl.short()
 	faults = clockFaults(st.Nodes)
@@ -92,13 +92,13 @@ func Unheard(node string) string { return fmt.Sprintf("The node %s is silent.", 
 const startIt = " Start it, or if it is lost: cluster remove --dead."
 
 // nodeFault says what is wrong with a node, and of how many shards it is the missing voter.
-func nodeFault(n *ticketing.NodeStatus, missed int) string {
+func nodeFault(n *domain.NodeStatus, missed int) string {
 	without := ""
 	if missed > 0 {
 		without = fmt.Sprintf(" Shards that lack its vote: %d.", missed)
 	}
 	switch {
-	case n.State == ticketing.MemberRemoved:
+	case n.State == domain.MemberRemoved:
 		return ""
 	case !n.Alive && n.SeenAt.IsZero():
 		return Unheard(n.Node) + without + startIt
@@ -113,7 +113,7 @@ func nodeFault(n *ticketing.NodeStatus, missed int) string {
 			n.Node, n.DiskError)
 	case n.RuleError != "":
 		return fmt.Sprintf("The node %s could not prepare the rule set: %s", n.Node, n.RuleError)
-	case !n.Ready && n.State == ticketing.MemberDraining:
+	case !n.Ready && n.State == domain.MemberDraining:
 		return fmt.Sprintf("The node %s is drained, as was asked for: it leads nothing and gets no requests.", n.Node)
 	case !n.Ready && clockAhead(n).Abs() >= ClockLimit: // which was said
 	case !n.Ready:
@@ -123,11 +123,11 @@ func nodeFault(n *ticketing.NodeStatus, missed int) string {
 }
 
 // fullFaults says which nodes have no room, and what comes of it.
-func fullFaults(nodes []ticketing.NodeStatus) (faults []string) {
+func fullFaults(nodes []domain.NodeStatus) (faults []string) {
 	var full []string
 	members := 0
 	for i := range nodes {
-		if nodes[i].State != ticketing.MemberRemoved {
+		if nodes[i].State != domain.MemberRemoved {
 			members++
 		}
 		if nodes[i].Alive && nodes[i].DiskFull {
@@ -145,8 +145,8 @@ func fullFaults(nodes []ticketing.NodeStatus) (faults []string) {
 }
 
 // clockFaults says whose clocks are off. Where as many are off as not, nobody knows which are right.
-func clockFaults(nodes []ticketing.NodeStatus) (faults []string) {
-	var off []*ticketing.NodeStatus
+func clockFaults(nodes []domain.NodeStatus) (faults []string) {
+	var off []*domain.NodeStatus
 	alive := 0
 	for i := range nodes {
 		if n := &nodes[i]; n.Alive {
@@ -172,6 +172,6 @@ func clockFaults(nodes []ticketing.NodeStatus) (faults []string) {
 	return faults
 }
 
-func clockAhead(n *ticketing.NodeStatus) time.Duration {
+func clockAhead(n *domain.NodeStatus) time.Duration {
 	return time.Duration(n.ClockAhead * float64(time.Second))
 }

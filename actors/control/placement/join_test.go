@@ -7,28 +7,28 @@ import (
 	"strings"
 	"testing"
 
-	"ticketing"
+	"ticketing/domain"
 )
 
 // carryOut does what a plan says, in a cluster where everything succeeds at once, and reports how many leaderships it moved.
 func (c *cluster) carryOut(t *testing.T, plan []Action, next *int) (transfers int) {
 	t.Helper()
 	for _, a := range plan {
-		i := slices.IndexFunc(c.m.Placements, func(p ticketing.Placement) bool { return p.Service == a.Service && p.Shard == a.Shard })
+		i := slices.IndexFunc(c.m.Placements, func(p domain.Placement) bool { return p.Service == a.Service && p.Shard == a.Shard })
 		p := &c.m.Placements[i]
 		leader, g := c.leaderOf(p)
-		at := slices.IndexFunc(p.Replicas, func(r ticketing.ReplicaPlace) bool { return r.ID == a.ID })
-		member := slices.IndexFunc(g.Members, func(m ticketing.GroupMember) bool { return m.ID == a.ID })
+		at := slices.IndexFunc(p.Replicas, func(r domain.ReplicaPlace) bool { return r.ID == a.ID })
+		member := slices.IndexFunc(g.Members, func(m domain.GroupMember) bool { return m.ID == a.ID })
 		switch a.Step {
 		case Assign:
 			*next++
-			r := ticketing.ReplicaPlace{ID: fmt.Sprint(a.Node, ".", *next), Node: a.Node, Stage: ticketing.StageAdding}
+			r := domain.ReplicaPlace{ID: fmt.Sprint(a.Node, ".", *next), Node: a.Node, Stage: domain.StageAdding}
 			p.Replicas = append(p.Replicas, r)
 			report := c.reports[a.Node]
-			report.Groups = append(report.Groups, ticketing.GroupReport{Service: p.Service, Shard: p.Shard, ID: r.ID, State: ticketing.GroupFollower, Term: g.Term, Leader: leader, Commit: g.Commit, Applied: g.Commit})
+			report.Groups = append(report.Groups, domain.GroupReport{Service: p.Service, Shard: p.Shard, ID: r.ID, State: domain.GroupFollower, Term: g.Term, Leader: leader, Commit: g.Commit, Applied: g.Commit})
 			c.reports[a.Node] = report
 		case AddLearner:
-			g.Members = append(g.Members, ticketing.GroupMember{ID: a.ID, Node: a.Node})
+			g.Members = append(g.Members, domain.GroupMember{ID: a.ID, Node: a.Node})
 		case Promote:
 			g.Members[member].Voter = true
 		case SetStage:
@@ -38,21 +38,21 @@ func (c *cluster) carryOut(t *testing.T, plan []Action, next *int) (transfers in
 		case Drop:
 			p.Replicas = slices.Delete(p.Replicas, at, at+1)
 			report := c.reports[a.Node]
-			report.Groups = slices.DeleteFunc(report.Groups, func(g ticketing.GroupReport) bool {
+			report.Groups = slices.DeleteFunc(report.Groups, func(g domain.GroupReport) bool {
 				return g.ID == a.ID && g.Service == a.Service && g.Shard == a.Shard
 			})
 			c.reports[a.Node] = report
 		case TransferLeader:
 			transfers++
 			members := g.Members
-			g.State, g.Members, g.Serving = ticketing.GroupFollower, nil, false
+			g.State, g.Members, g.Serving = domain.GroupFollower, nil, false
 			for _, m := range members {
 				report := c.reports[m.Node]
 				for j := range report.Groups {
 					if x := &report.Groups[j]; x.ID == m.ID && x.Service == p.Service && x.Shard == p.Shard {
 						x.Term, x.Leader = x.Term+1, a.Node
 						if m.ID == a.ID {
-							x.State, x.Members, x.Serving = ticketing.GroupLeader, members, true
+							x.State, x.Members, x.Serving = domain.GroupLeader, members, true
 						}
 					}
 				}
@@ -88,10 +88,10 @@ func (c *cluster) settle(t *testing.T, rng *rand.Rand) (transfers, replicas int)
 }
 
 // leaderOf finds the node that leads a shard, and its report of it.
-func (c *cluster) leaderOf(p *ticketing.Placement) (string, *ticketing.GroupReport) {
+func (c *cluster) leaderOf(p *domain.Placement) (string, *domain.GroupReport) {
 	for node, r := range c.reports {
 		for i := range r.Groups {
-			if g := &r.Groups[i]; g.Service == p.Service && g.Shard == p.Shard && g.State == ticketing.GroupLeader {
+			if g := &r.Groups[i]; g.Service == p.Service && g.Shard == p.Shard && g.State == domain.GroupLeader {
 				return node, g
 			}
 		}

@@ -3,17 +3,17 @@ package placement
 import (
 	"slices"
 
-	"ticketing"
+	"ticketing/domain"
 )
 
 // eligible reports whether a replica may be handed a leadership: a voter, running and close to the leader, on a node that is up, and
 // for moderation one that has prepared the newest rules.
-func (pl *planner) eligible(s *shardState, r *ticketing.ReplicaPlace) bool {
+func (pl *planner) eligible(s *shardState, r *domain.ReplicaPlace) bool {
 	m, in := s.in(r.ID)
-	if r.Stage != ticketing.StageVoter || !in || !m.Voter || r.ID == s.leader.ID || !pl.up(r.Node) || !pl.caughtUp(s, r.ID) {
+	if r.Stage != domain.StageVoter || !in || !m.Voter || r.ID == s.leader.ID || !pl.up(r.Node) || !pl.caughtUp(s, r.ID) {
 		return false
 	}
-	if s.p.Service != ticketing.ServiceModeration {
+	if s.p.Service != domain.ServiceModeration {
 		return true
 	}
 	report := pl.alive[r.Node]
@@ -22,7 +22,7 @@ func (pl *planner) eligible(s *shardState, r *ticketing.ReplicaPlace) bool {
 
 // heir chooses who leads next: an eligible replica on a node that is fit to, rather not on one that is still
 // getting the data of others, which has its hands full, and then on the one that leads least.
-func (pl *planner) heir(s *shardState) (heir *ticketing.ReplicaPlace) {
+func (pl *planner) heir(s *shardState) (heir *domain.ReplicaPlace) {
 	better := func(a, b string) bool {
 		if fit := pl.fit(a); fit != pl.fit(b) {
 			return fit
@@ -47,7 +47,7 @@ func (pl *planner) evacuate() {
 		if s.planned || s.leader == nil || s.busy && !s.waits() || pl.handed >= pl.limits.Evacuate {
 			continue
 		}
-		stays := pl.up(s.node) && (s.p.Service != ticketing.ServiceModeration || pl.alive[s.node].RuleError == "")
+		stays := pl.up(s.node) && (s.p.Service != domain.ServiceModeration || pl.alive[s.node].RuleError == "")
 		if stays && pl.fit(s.node) {
 			continue
 		}
@@ -63,10 +63,10 @@ func (pl *planner) evacuate() {
 func (pl *planner) balance() {
 	for pl.handed < pl.limits.Transfers {
 		var best *shardState
-		var to *ticketing.ReplicaPlace
+		var to *domain.ReplicaPlace
 		var gain [2]int
 		for _, s := range pl.shards {
-			if s.busy || s.p.Service == ticketing.ServiceControl {
+			if s.busy || s.p.Service == domain.ServiceControl {
 				continue
 			}
 			heir := pl.heir(s)

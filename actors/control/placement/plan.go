@@ -18,7 +18,7 @@ package placement
 import (
 	"time"
 
-	"ticketing"
+	"ticketing/domain"
 )
 
 // Limits bound what is done at once.
@@ -38,23 +38,23 @@ func DefaultLimits() Limits { return Limits{Moves: 12, Ahead: 4, Transfers: 2, E
 type Step uint8
 
 const (
-	// Assign places a new replica of the shard on Node ([ticketing.AssignReplica]).
+	// Assign places a new replica of the shard on Node ([domain.AssignReplica]).
 	Assign Step = iota + 1
 	// AddLearner adds the replica to its Raft group, without a vote. The leader does it.
 	AddLearner
 	// Promote gives the replica a vote. The leader does it, and refuses if the replica is not a learner of the group.
 	Promote
-	// SetStage moves the replica in the map from From to To ([ticketing.StageReplica]).
+	// SetStage moves the replica in the map from From to To ([domain.StageReplica]).
 	SetStage
 	// Remove takes the replica out of its Raft group. The leader does it.
 	Remove
-	// Drop forgets the replica ([ticketing.DropReplica]). What a leader reports of its group may not be committed yet: whoever carries
+	// Drop forgets the replica ([domain.DropReplica]). What a leader reports of its group may not be committed yet: whoever carries
 	// this out first has the leader remove the replica once more, which is answered when a configuration without it is committed, and
 	// drops it only then. Otherwise the node could delete the data of a replica that still counts.
 	Drop
 	// TransferLeader hands the shard's leadership to the replica, a voter. The leader does it.
 	TransferLeader
-	// FinishRemoval forgets the member Node ([ticketing.FinishMember]).
+	// FinishRemoval forgets the member Node ([domain.FinishMember]).
 	FinishRemoval
 )
 
@@ -76,7 +76,7 @@ type Action struct {
 	Node    string // of the replica, or the member
 	ID      string // the replica; empty for Assign and FinishRemoval
 	// From and To are the stages of SetStage.
-	From, To ticketing.ReplicaStage
+	From, To domain.ReplicaStage
 	// Incarnation is the member's, for FinishRemoval.
 	Incarnation uint64
 }
@@ -85,7 +85,7 @@ type Action struct {
 // after the reports came in: what is in a group and not in the map is taken out of the group. reports are those of the nodes that are
 // alive, by name. underway are actions of earlier plans of which it was not known before the reports came in what became of them: they count,
 // and their shards get no further ones. clocks are what [Clocks] says. The plan is the same for the same input.
-func Plan(m ticketing.ClusterMap, reports map[string]ticketing.NodeReport, limits Limits, underway []Action,
+func Plan(m domain.ClusterMap, reports map[string]domain.NodeReport, limits Limits, underway []Action,
 	clocks map[string]time.Duration) []Action {
 	pl := newPlanner(m, reports, limits, underway)
 	pl.clocks = clocks

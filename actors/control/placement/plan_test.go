@@ -7,13 +7,13 @@ import (
 	"testing"
 	"time"
 
-	"ticketing"
+	"ticketing/domain"
 )
 
 // cluster is a small language for tests: members and shards as text, and what the nodes report about them.
 type cluster struct {
-	m       ticketing.ClusterMap
-	reports map[string]ticketing.NodeReport
+	m       domain.ClusterMap
+	reports map[string]domain.NodeReport
 	limits  Limits
 	clocks  map[string]time.Duration
 }
@@ -24,20 +24,20 @@ type cluster struct {
 // it has applied if that is not everything, ! if it does not run, * if it leads. A replica "#id" is in the group and not in the map.
 func scene(t *testing.T, lines ...string) *cluster {
 	t.Helper()
-	c := &cluster{m: ticketing.ClusterMap{Version: 1, Cluster: "c", Replication: 3}, reports: map[string]ticketing.NodeReport{}, limits: Limits{Moves: 2, Transfers: 2, Evacuate: 8, Lag: 1}}
+	c := &cluster{m: domain.ClusterMap{Version: 1, Cluster: "c", Replication: 3}, reports: map[string]domain.NodeReport{}, limits: Limits{Moves: 2, Transfers: 2, Evacuate: 8, Lag: 1}}
 	for _, line := range lines {
 		f := strings.Fields(line)
 		if strings.Contains(f[0], "/") {
 			c.shard(t, f)
 			continue
 		}
-		m := ticketing.Member{Node: f[0], Incarnation: uint64(len(c.m.Members) + 1)}
+		m := domain.Member{Node: f[0], Incarnation: uint64(len(c.m.Members) + 1)}
 		if err := m.State.UnmarshalText([]byte(f[1])); err != nil {
 			t.Fatal(err)
 		}
 		c.m.Members = append(c.m.Members, m)
 		if len(f) == 2 || f[2] != "silent" {
-			r := ticketing.NodeReport{Node: m.Node, Incarnation: m.Incarnation, Ready: true, Generation: 1}
+			r := domain.NodeReport{Node: m.Node, Incarnation: m.Incarnation, Ready: true, Generation: 1}
 			if len(f) > 2 {
 				r.RuleError = f[2]
 			}
@@ -50,7 +50,7 @@ func scene(t *testing.T, lines ...string) *cluster {
 func (c *cluster) shard(t *testing.T, f []string) {
 	t.Helper()
 	var commit, size uint64
-	p := ticketing.Placement{}
+	p := domain.Placement{}
 	service, index, _ := strings.Cut(f[0], "/")
 	p.Service = service
 	if _, err := fmt.Sscan(index, &p.Shard); err != nil {
@@ -59,13 +59,13 @@ func (c *cluster) shard(t *testing.T, f []string) {
 	if _, err := fmt.Sscanf(f[1], "%d+%d:", &commit, &size); err != nil && size > 0 || commit == 0 {
 		t.Fatal(err)
 	}
-	var members []ticketing.GroupMember
-	groups := map[string]ticketing.GroupReport{}
+	var members []domain.GroupMember
+	groups := map[string]domain.GroupReport{}
 	leader := ""
 	for _, word := range f[2:] {
 		word, leads := strings.CutSuffix(word, "*")
 		word, stopped := strings.CutSuffix(word, "!")
-		g := ticketing.GroupReport{Service: service, Shard: p.Shard, State: ticketing.GroupFollower, Term: 1, Commit: commit, Applied: commit, Size: size * 1e6}
+		g := domain.GroupReport{Service: service, Shard: p.Shard, State: domain.GroupFollower, Term: 1, Commit: commit, Applied: commit, Size: size * 1e6}
 		word, applied, behind := strings.Cut(word, "@")
 		if behind {
 			if _, err := fmt.Sscan(applied, &g.Applied); err != nil {
@@ -73,8 +73,8 @@ func (c *cluster) shard(t *testing.T, f []string) {
 			}
 		}
 		word, is, _ := strings.Cut(word, "=")
-		r := ticketing.ReplicaPlace{Stage: ticketing.StageVoter}
-		for mark, stage := range map[string]ticketing.ReplicaStage{"+": ticketing.StageAdding, "?": ticketing.StageLearner, "-": ticketing.StageLeaving} {
+		r := domain.ReplicaPlace{Stage: domain.StageVoter}
+		for mark, stage := range map[string]domain.ReplicaStage{"+": domain.StageAdding, "?": domain.StageLearner, "-": domain.StageLeaving} {
 			if w, ok := strings.CutSuffix(word, mark); ok {
 				word, r.Stage = w, stage
 			}
@@ -86,13 +86,13 @@ func (c *cluster) shard(t *testing.T, f []string) {
 			p.Replicas = append(p.Replicas, r)
 		}
 		if is == "" {
-			is = map[ticketing.ReplicaStage]string{ticketing.StageAdding: "none", ticketing.StageLearner: "learner", ticketing.StageVoter: "voter", ticketing.StageLeaving: "voter"}[r.Stage]
+			is = map[domain.ReplicaStage]string{domain.StageAdding: "none", domain.StageLearner: "learner", domain.StageVoter: "voter", domain.StageLeaving: "voter"}[r.Stage]
 		}
 		if is != "none" {
-			members = append(members, ticketing.GroupMember{ID: id, Node: r.Node, Voter: is == "voter"})
+			members = append(members, domain.GroupMember{ID: id, Node: r.Node, Voter: is == "voter"})
 		}
 		if g.ID = id; leads {
-			leader, g.State = r.Node, ticketing.GroupLeader
+			leader, g.State = r.Node, domain.GroupLeader
 		}
 		if !stopped {
 			groups[id] = g
@@ -101,7 +101,7 @@ func (c *cluster) shard(t *testing.T, f []string) {
 	for id, g := range groups {
 		node, _, _ := strings.Cut(id, ".")
 		g.Leader = leader
-		if g.State == ticketing.GroupLeader {
+		if g.State == domain.GroupLeader {
 			g.Members, g.Serving = members, true
 		}
 		if r, ok := c.reports[node]; ok {
@@ -317,9 +317,9 @@ func TestDeposedLeaderIsNotBelieved(t *testing.T) {
 	if got := strings.Join(c.plan(), "; "); got != "drop posts/0 n3.5" {
 		t.Fatal(got)
 	}
-	for name, change := range map[string]func(*ticketing.GroupReport){
-		"its follower follows another": func(g *ticketing.GroupReport) { g.Leader = "n3" },
-		"its follower is further":      func(g *ticketing.GroupReport) { g.Term = 2 },
+	for name, change := range map[string]func(*domain.GroupReport){
+		"its follower follows another": func(g *domain.GroupReport) { g.Leader = "n3" },
+		"its follower is further":      func(g *domain.GroupReport) { g.Term = 2 },
 	} {
 		t.Run(name, func(t *testing.T) {
 			c := scene(t, "n1 up", "n2 up", "n3 up", "posts/0 5: n1* n2.4 n3.5-=none")
@@ -349,7 +349,7 @@ func TestStatus(t *testing.T) {
 	for node, r := range c.reports {
 		heard[node] = Heard{r, at, true}
 	}
-	heard["n3"] = Heard{ticketing.NodeReport{Node: "n3", Incarnation: 3, Ready: true, DiskFree: 7}, at, false}
+	heard["n3"] = Heard{domain.NodeReport{Node: "n3", Incarnation: 3, Ready: true, DiskFree: 7}, at, false}
 	st := Status(c.m, heard, time.Hour)
 	want := []string{
 		"The node n2 could not prepare the rule set: broken",
@@ -393,23 +393,23 @@ func TestLagIsAFault(t *testing.T) {
 
 // A plan is made every second on one node: it must cost next to nothing, also for many shards.
 func BenchmarkPlan(b *testing.B) {
-	m, reports := ticketing.ClusterMap{Replication: 3}, map[string]ticketing.NodeReport{}
+	m, reports := domain.ClusterMap{Replication: 3}, map[string]domain.NodeReport{}
 	name := func(i int) string { return fmt.Sprint("n", i%9) }
 	for i := range 9 {
-		m.Members = append(m.Members, ticketing.Member{Node: name(i), Incarnation: 1, State: ticketing.MemberUp})
-		reports[name(i)] = ticketing.NodeReport{Node: name(i), Incarnation: 1}
+		m.Members = append(m.Members, domain.Member{Node: name(i), Incarnation: 1, State: domain.MemberUp})
+		reports[name(i)] = domain.NodeReport{Node: name(i), Incarnation: 1}
 	}
 	for i := range 6 * 60 {
-		p := ticketing.Placement{Service: fmt.Sprint("s", i%6), Shard: i / 6}
-		var members []ticketing.GroupMember
+		p := domain.Placement{Service: fmt.Sprint("s", i%6), Shard: i / 6}
+		var members []domain.GroupMember
 		for j := range 3 {
-			p.Replicas = append(p.Replicas, ticketing.ReplicaPlace{Node: name(i + j), ID: name(i + j), Stage: ticketing.StageVoter})
-			members = append(members, ticketing.GroupMember{ID: name(i + j), Node: name(i + j), Voter: true})
+			p.Replicas = append(p.Replicas, domain.ReplicaPlace{Node: name(i + j), ID: name(i + j), Stage: domain.StageVoter})
+			members = append(members, domain.GroupMember{ID: name(i + j), Node: name(i + j), Voter: true})
 		}
 		for j := range 3 {
-			g := ticketing.GroupReport{Service: p.Service, Shard: p.Shard, ID: name(i + j), State: ticketing.GroupFollower, Leader: name(i), Term: 1}
+			g := domain.GroupReport{Service: p.Service, Shard: p.Shard, ID: name(i + j), State: domain.GroupFollower, Leader: name(i), Term: 1}
 			if j == 0 {
-				g.State, g.Members = ticketing.GroupLeader, members
+				g.State, g.Members = domain.GroupLeader, members
 			}
 			r := reports[name(i+j)]
 			r.Groups = append(r.Groups, g)
@@ -440,7 +440,7 @@ func TestRemovalWaitsUntilAllKnow(t *testing.T) {
 	if !remove() {
 		t.Fatal("the dead voter stays")
 	}
-	tell := func(node string, members ...ticketing.GroupMember) {
+	tell := func(node string, members ...domain.GroupMember) {
 		r := c.reports[node]
 		r.Groups[0].Members = members
 	}

@@ -5,7 +5,7 @@ import (
 	"math"
 	"slices"
 
-	"ticketing"
+	"ticketing/domain"
 )
 
 // load counts something by node, and by service and node.
@@ -46,10 +46,10 @@ func (pl *planner) count() {
 		}
 		moving := false
 		for _, r := range s.p.Replicas {
-			if r.Stage != ticketing.StageLeaving && pl.keeps(r.Node) {
+			if r.Stage != domain.StageLeaving && pl.keeps(r.Node) {
 				pl.load.add(r.Node, s.p.Service, 1)
 			}
-			in := r.Stage == ticketing.StageAdding || r.Stage == ticketing.StageLearner
+			in := r.Stage == domain.StageAdding || r.Stage == domain.StageLearner
 			s.coming = s.coming || in
 			if in && pl.alive[r.Node] != nil { // to a silent node nothing moves, which must not keep others from moving
 				moving, pl.getting[r.Node] = true, true
@@ -75,7 +75,7 @@ func (pl *planner) count() {
 }
 
 // sacrifice counts on it that a replica of a shard goes, and no longer on the one that was to go before. Both may be nil.
-func (pl *planner) sacrifice(s *shardState, r *ticketing.ReplicaPlace) {
+func (pl *planner) sacrifice(s *shardState, r *domain.ReplicaPlace) {
 	if s.victim != nil {
 		pl.load.add(s.victim.Node, s.p.Service, 1)
 	}
@@ -102,7 +102,7 @@ func (pl *planner) even() {
 
 // filling reports whether a replica that is alive gets a shard's data.
 func (pl *planner) filling(s *shardState) bool {
-	return slices.ContainsFunc(s.truth, func(m ticketing.GroupMember) bool {
+	return slices.ContainsFunc(s.truth, func(m domain.GroupMember) bool {
 		return !m.Voter && pl.alive[m.Node] != nil && !pl.caughtUp(s, m.ID)
 	})
 }
@@ -113,7 +113,7 @@ func (pl *planner) room() bool { return pl.moving < pl.limits.Moves+pl.limits.Ah
 // kept is how many replicas a shard has or gets that are to stay.
 func (pl *planner) kept(s *shardState) (n int) {
 	for _, r := range s.p.Replicas {
-		if r.Stage != ticketing.StageLeaving && pl.keeps(r.Node) {
+		if r.Stage != domain.StageLeaving && pl.keeps(r.Node) {
 			n++
 		}
 	}
@@ -122,10 +122,10 @@ func (pl *planner) kept(s *shardState) (n int) {
 
 // pick chooses which replica goes if there is one too many: a voter, rather not of a node that drains, rather not the leader unless its node
 // has clearly most, of the node that has most; of equal ones the oldest.
-func (pl *planner) pick(s *shardState) (victim *ticketing.ReplicaPlace) {
+func (pl *planner) pick(s *shardState) (victim *domain.ReplicaPlace) {
 	for i := range s.p.Replicas {
 		r := &s.p.Replicas[i]
-		if r.Stage == ticketing.StageVoter && pl.keeps(r.Node) && (victim == nil || pl.rather(s, r, victim) > 0) {
+		if r.Stage == domain.StageVoter && pl.keeps(r.Node) && (victim == nil || pl.rather(s, r, victim) > 0) {
 			victim = r
 		}
 	}
@@ -133,14 +133,14 @@ func (pl *planner) pick(s *shardState) (victim *ticketing.ReplicaPlace) {
 }
 
 // rather compares two replicas of which one has to go; positive: a.
-func (pl *planner) rather(s *shardState, a, b *ticketing.ReplicaPlace) int {
+func (pl *planner) rather(s *shardState, a, b *domain.ReplicaPlace) int {
 	switch {
 	case pl.up(a.Node) != pl.up(b.Node) && pl.up(a.Node):
 		return 1
 	case pl.up(a.Node) != pl.up(b.Node):
 		return -1
 	}
-	leads := func(r *ticketing.ReplicaPlace) bool { return s.leader != nil && r.ID == s.leader.ID }
+	leads := func(r *domain.ReplicaPlace) bool { return s.leader != nil && r.ID == s.leader.ID }
 	g := pl.load.gap(s.p.Service, a.Node, b.Node)
 	if leads(a) != leads(b) && max(g[0], -g[0]) <= 1 {
 		if leads(b) {
@@ -168,7 +168,7 @@ func (pl *planner) candidate(s *shardState) string {
 
 // has reports whether a shard has a replica on a node, whatever its stage.
 func (pl *planner) has(s *shardState, node string) bool {
-	return slices.ContainsFunc(s.p.Replicas, func(r ticketing.ReplicaPlace) bool { return r.Node == node })
+	return slices.ContainsFunc(s.p.Replicas, func(r domain.ReplicaPlace) bool { return r.Node == node })
 }
 
 // fill gives shards the replicas that they lack, those with the fewest first; also shards of which one cannot leave before that.
@@ -193,7 +193,7 @@ func (pl *planner) shrink() {
 		if s.busy {
 			continue
 		}
-		i := slices.IndexFunc(s.p.Replicas, func(r ticketing.ReplicaPlace) bool { return !pl.keeps(r.Node) })
+		i := slices.IndexFunc(s.p.Replicas, func(r domain.ReplicaPlace) bool { return !pl.keeps(r.Node) })
 		switch {
 		case i >= 0 && pl.replaced(s, s.p.Replicas[i].Node) && pl.spare(s, &s.p.Replicas[i]):
 			pl.leave(s, &s.p.Replicas[i])
@@ -203,8 +203,8 @@ func (pl *planner) shrink() {
 	}
 }
 
-func (pl *planner) leave(s *shardState, r *ticketing.ReplicaPlace) {
-	pl.do(s, Action{Step: SetStage, Node: r.Node, ID: r.ID, From: r.Stage, To: ticketing.StageLeaving})
+func (pl *planner) leave(s *shardState, r *domain.ReplicaPlace) {
+	pl.do(s, Action{Step: SetStage, Node: r.Node, ID: r.ID, From: r.Stage, To: domain.StageLeaving})
 }
 
 // replaced reports whether a replica on a node that goes need not wait for another one: there are enough, or there will be none.
@@ -213,7 +213,7 @@ func (pl *planner) replaced(s *shardState, node string) bool {
 		return true
 	}
 	m := pl.member[node] // unless it was removed, it can wait for a silent node to come back, or for a free one
-	return (m == nil || m.State == ticketing.MemberRemoved) && pl.enough(s)
+	return (m == nil || m.State == domain.MemberRemoved) && pl.enough(s)
 }
 
 // spread moves replicas from nodes that have many to nodes that have few. The difference must be two at least, or the move would only

@@ -4,15 +4,15 @@ import (
 	"slices"
 	"time"
 
-	"ticketing"
+	"ticketing/domain"
 )
 
 // planner is a plan in the making.
 type planner struct {
-	m      ticketing.ClusterMap
+	m      domain.ClusterMap
 	limits Limits
-	alive  map[string]*ticketing.NodeReport // members that are heard of, by name
-	member map[string]*ticketing.Member
+	alive  map[string]*domain.NodeReport // members that are heard of, by name
+	member map[string]*domain.Member
 	shards []*shardState
 	stays  int    // members whose replicas are to stay
 	newest uint64 // generation of the newest rule set that anybody has prepared
@@ -31,21 +31,21 @@ type planner struct {
 
 // shardState is what is known of one shard.
 type shardState struct {
-	p       *ticketing.Placement
+	p       *domain.Placement
 	control bool
-	groups  map[string]*ticketing.GroupReport // of the replicas that run, by ID
-	leader  *ticketing.GroupReport            // nil: none that can be believed
-	node    string                            // where it is
-	truth   []ticketing.GroupMember           // the group's members, if there is a leader
-	coming  bool                              // a replica is on its way in
-	busy    bool                              // it is being changed, or about to be by this plan
-	planned bool                              // this plan has an action for it
-	victim  *ticketing.ReplicaPlace           // of a shard with too many replicas: the one to go
-	pupil   *ticketing.ReplicaPlace           // that runs and waits to be added to the group
+	groups  map[string]*domain.GroupReport // of the replicas that run, by ID
+	leader  *domain.GroupReport            // nil: none that can be believed
+	node    string                         // where it is
+	truth   []domain.GroupMember           // the group's members, if there is a leader
+	coming  bool                           // a replica is on its way in
+	busy    bool                           // it is being changed, or about to be by this plan
+	planned bool                           // this plan has an action for it
+	victim  *domain.ReplicaPlace           // of a shard with too many replicas: the one to go
+	pupil   *domain.ReplicaPlace           // that runs and waits to be added to the group
 }
 
-func newPlanner(m ticketing.ClusterMap, reports map[string]ticketing.NodeReport, limits Limits, underway []Action) *planner {
-	pl := &planner{m: m, limits: limits, alive: map[string]*ticketing.NodeReport{}, member: map[string]*ticketing.Member{}, getting: map[string]bool{}, sending: map[string]int{}, toSend: map[string]int{}}
+func newPlanner(m domain.ClusterMap, reports map[string]domain.NodeReport, limits Limits, underway []Action) *planner {
+	pl := &planner{m: m, limits: limits, alive: map[string]*domain.NodeReport{}, member: map[string]*domain.Member{}, getting: map[string]bool{}, sending: map[string]int{}, toSend: map[string]int{}}
 	for i := range m.Members {
 		member := &m.Members[i]
 		pl.member[member.Node] = member
@@ -54,7 +54,7 @@ func newPlanner(m ticketing.ClusterMap, reports map[string]ticketing.NodeReport,
 		}
 		// What an incarnation of before says, or a member that was removed, is nothing to build on.
 		r, ok := reports[member.Node]
-		if ok && r.Incarnation == member.Incarnation && member.State != ticketing.MemberRemoved {
+		if ok && r.Incarnation == member.Incarnation && member.State != domain.MemberRemoved {
 			pl.alive[member.Node] = &r
 			pl.newest = max(pl.newest, r.Generation)
 		}
@@ -96,20 +96,20 @@ type shardKey struct {
 // saying is what a node says of a replica.
 type saying struct {
 	node  string
-	group *ticketing.GroupReport
+	group *domain.GroupReport
 }
 
 // observe gathers what the nodes say of a shard.
-func observe(p *ticketing.Placement, said []saying) *shardState {
-	s := &shardState{p: p, control: p.Service == ticketing.ServiceControl, groups: map[string]*ticketing.GroupReport{}}
-	var claim *ticketing.GroupReport
+func observe(p *domain.Placement, said []saying) *shardState {
+	s := &shardState{p: p, control: p.Service == domain.ServiceControl, groups: map[string]*domain.GroupReport{}}
+	var claim *domain.GroupReport
 	for _, say := range said {
 		g := say.group
-		if g.State == ticketing.GroupStopped {
+		if g.State == domain.GroupStopped {
 			continue
 		}
 		s.groups[g.ID] = g
-		if g.State == ticketing.GroupLeader && (claim == nil || g.Term > claim.Term) {
+		if g.State == domain.GroupLeader && (claim == nil || g.Term > claim.Term) {
 			claim, s.node = g, say.node
 		}
 	}
@@ -121,7 +121,7 @@ func observe(p *ticketing.Placement, said []saying) *shardState {
 
 // believes reports whether most of the voters that a leader names follow it. One that was deposed and has not noticed has no such
 // majority, and what it says of the group's members may be over.
-func (s *shardState) believes(claim *ticketing.GroupReport) bool {
+func (s *shardState) believes(claim *domain.GroupReport) bool {
 	voters, agree := 0, 0
 	for _, m := range claim.Members {
 		if !m.Voter {
@@ -159,7 +159,7 @@ func (s *shardState) little() int {
 }
 
 // in finds a replica among the group's members.
-func (s *shardState) in(id string) (m ticketing.GroupMember, ok bool) {
+func (s *shardState) in(id string) (m domain.GroupMember, ok bool) {
 	for _, m := range s.truth {
 		if m.ID == id {
 			return m, true
@@ -208,7 +208,7 @@ func (pl *planner) keeps(node string) bool {
 // up reports whether a node may get something new.
 func (pl *planner) up(node string) bool {
 	m := pl.member[node]
-	return m != nil && m.State == ticketing.MemberUp
+	return m != nil && m.State == domain.MemberUp
 }
 
 // fit reports whether a node may lead if another one could: its clock is right, and its disk answers and has room.
@@ -221,7 +221,7 @@ func (pl *planner) fit(node string) bool {
 // replication is how many voters a shard is to have.
 func (pl *planner) replication(s *shardState) int {
 	if s.control {
-		return min(ticketing.MaxControlVoters, pl.stays)
+		return min(domain.MaxControlVoters, pl.stays)
 	}
 	return min(pl.m.Replication, pl.stays)
 }
@@ -256,7 +256,7 @@ func (pl *planner) reckon(s *shardState, a Action) {
 		pl.moving++
 		pl.toSend[s.node] += s.weight()
 		pl.getting[a.Node] = true
-	case a.Step == SetStage && a.To == ticketing.StageLeaving && s.victim != nil && pl.keeps(a.Node):
+	case a.Step == SetStage && a.To == domain.StageLeaving && s.victim != nil && pl.keeps(a.Node):
 		pl.sacrifice(s, s.p.Replica(a.ID))
 		s.victim = nil // it is no longer open which
 	case a.Step == AddLearner && !pl.filling(s):

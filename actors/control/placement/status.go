@@ -4,19 +4,19 @@ import (
 	"slices"
 	"time"
 
-	"ticketing"
+	"ticketing/domain"
 )
 
 // Heard is a node's last report, and when it came.
 type Heard struct {
-	Report ticketing.NodeReport
+	Report domain.NodeReport
 	At     time.Time
 	Alive  bool // it is not long ago
 }
 
 // Alive returns the reports that a plan may rest on.
-func Alive(heard map[string]Heard) map[string]ticketing.NodeReport {
-	reports := map[string]ticketing.NodeReport{}
+func Alive(heard map[string]Heard) map[string]domain.NodeReport {
+	reports := map[string]domain.NodeReport{}
 	for node, h := range heard {
 		if h.Alive {
 			reports[node] = h.Report
@@ -27,20 +27,20 @@ func Alive(heard map[string]Heard) map[string]ticketing.NodeReport {
 
 // Status puts the map and the reports together for operators. retention is how long events are kept for those who have them already: a consumer
 // that lacks older ones is a fault.
-func Status(m ticketing.ClusterMap, heard map[string]Heard, retention time.Duration) ticketing.ClusterStatus {
+func Status(m domain.ClusterMap, heard map[string]Heard, retention time.Duration) domain.ClusterStatus {
 	pl := newPlanner(m, Alive(heard), DefaultLimits(), nil)
-	st := ticketing.ClusterStatus{Cluster: m.Cluster, Version: m.Version, Replication: m.Replication, Shards: m.Shards, Format: m.Format, Common: m.Common(),
-		Nodes: []ticketing.NodeStatus{}, Groups: []ticketing.ShardStatus{}, Moves: []ticketing.ReplicaStatus{}, Faults: []string{}}
+	st := domain.ClusterStatus{Cluster: m.Cluster, Version: m.Version, Replication: m.Replication, Shards: m.Shards, Format: m.Format, Common: m.Common(),
+		Nodes: []domain.NodeStatus{}, Groups: []domain.ShardStatus{}, Moves: []domain.ReplicaStatus{}, Faults: []string{}}
 	ahead := Clocks(heard)
 	for i := range m.Members {
 		n := pl.nodeStatus(&m.Members[i], heard)
 		n.ClockAhead = ahead[n.Node].Seconds()
 		st.Nodes = append(st.Nodes, n)
 	}
-	node := func(name string) *ticketing.NodeStatus {
-		i := slices.IndexFunc(st.Nodes, func(n ticketing.NodeStatus) bool { return n.Node == name })
+	node := func(name string) *domain.NodeStatus {
+		i := slices.IndexFunc(st.Nodes, func(n domain.NodeStatus) bool { return n.Node == name })
 		if i < 0 {
-			return &ticketing.NodeStatus{}
+			return &domain.NodeStatus{}
 		}
 		return &st.Nodes[i]
 	}
@@ -63,8 +63,8 @@ func Status(m ticketing.ClusterMap, heard map[string]Heard, retention time.Durat
 	return st
 }
 
-func (pl *planner) nodeStatus(m *ticketing.Member, heard map[string]Heard) ticketing.NodeStatus {
-	n := ticketing.NodeStatus{Node: m.Node, State: m.State, Address: m.Address, Version: m.Version, Alive: pl.alive[m.Node] != nil}
+func (pl *planner) nodeStatus(m *domain.Member, heard map[string]Heard) domain.NodeStatus {
+	n := domain.NodeStatus{Node: m.Node, State: m.State, Address: m.Address, Version: m.Version, Alive: pl.alive[m.Node] != nil}
 	if h, ok := heard[m.Node]; ok && h.Report.Incarnation == m.Incarnation {
 		r := h.Report
 		n.SeenAt, n.StartedAt, n.DiskUsed, n.DiskFree = h.At, r.StartedAt, r.DiskUsed, r.DiskFree
@@ -78,13 +78,13 @@ func (pl *planner) nodeStatus(m *ticketing.Member, heard map[string]Heard) ticke
 }
 
 // status is the shard as the map and the reports have it.
-func (s *shardState) status() ticketing.ShardStatus {
-	g := ticketing.ShardStatus{Service: s.p.Service, Shard: s.p.Shard, Replicas: []ticketing.ReplicaStatus{}}
+func (s *shardState) status() domain.ShardStatus {
+	g := domain.ShardStatus{Service: s.p.Service, Shard: s.p.Shard, Replicas: []domain.ReplicaStatus{}}
 	if s.leader != nil {
 		g.Leader, g.Term, g.Serving, g.Size = s.node, s.leader.Term, s.leader.Serving, s.leader.Size
 	}
 	for _, r := range s.p.Replicas {
-		rs := ticketing.ReplicaStatus{Service: s.p.Service, Shard: s.p.Shard, Node: r.Node, ID: r.ID, Stage: r.Stage}
+		rs := domain.ReplicaStatus{Service: s.p.Service, Shard: s.p.Shard, Node: r.Node, ID: r.ID, Stage: r.Stage}
 		if own := s.groups[r.ID]; own != nil {
 			rs.Alive = true
 			if s.leader != nil && own.Applied < s.leader.Commit {

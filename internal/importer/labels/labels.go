@@ -15,14 +15,14 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"ticketing"
+	"ticketing/domain"
+	"ticketing/internal/importer/youtube"
 	"ticketing/internal/textfile"
-	"ticketing/internal/youtube"
 )
 
 // Label says of an item whether it is bad. It has an ID or a Key.
 type Label struct {
-	ID  ticketing.ID
+	ID  domain.ID
 	Key string // of the item's import
 	Bad bool
 }
@@ -47,7 +47,7 @@ const youtubeColumn = "comment_id"
 // ErrNoColumn is that a file has none of the columns that it needs.
 var ErrNoColumn = errors.New("there is no column")
 
-// Set is the labels of one or more files, at most [ticketing.MaxLabels]. The zero Set is empty.
+// Set is the labels of one or more files, at most [domain.MaxLabels]. The zero Set is empty.
 type Set struct {
 	Labels []Label // each of another item
 
@@ -124,8 +124,8 @@ func (s *Set) add(items column, value string, at row) error {
 		}
 		return nil
 	}
-	if len(s.Labels) == ticketing.MaxLabels {
-		return fmt.Errorf("there are more than %d labels", ticketing.MaxLabels)
+	if len(s.Labels) == domain.MaxLabels {
+		return fmt.Errorf("there are more than %d labels", domain.MaxLabels)
 	}
 	if s.seen == nil {
 		s.seen = map[Label]row{}
@@ -159,15 +159,15 @@ func (c column) item(value string) (l Label, err error) {
 	case value == "":
 		return l, errors.New("the row names no item")
 	case !c.keys:
-		if l.ID, err = ticketing.ParseID(value); err != nil || l.ID.IsZero() {
+		if l.ID, err = domain.ParseID(value); err != nil || l.ID.IsZero() {
 			return l, fmt.Errorf("%.40q is no id", value)
 		}
 		return l, nil
 	case c.youtube:
 		value = youtube.KeyPrefix + value
 	}
-	if len(value) > ticketing.MaxImportKey || !utf8.ValidString(value) {
-		return l, fmt.Errorf("%.40q is no key: those are UTF-8 of up to %d bytes", value, ticketing.MaxImportKey)
+	if len(value) > domain.MaxImportKey || !utf8.ValidString(value) {
+		return l, fmt.Errorf("%.40q is no key: those are UTF-8 of up to %d bytes", value, domain.MaxImportKey)
 	}
 	l.Key = value
 	return l, nil

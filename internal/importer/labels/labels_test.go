@@ -7,12 +7,12 @@ import (
 	"strings"
 	"testing"
 
-	"ticketing"
+	"ticketing/domain"
 )
 
 // Labels are found in the columns whose names say so, or in those that are named; faults name their line.
 func TestRead(t *testing.T) {
-	id := ticketing.ID{0, 7}
+	id := domain.ID{0, 7}
 	bad, good := Label{ID: id, Bad: true}, Label{Key: "k"}
 	for name, tc := range map[string]struct {
 		in    string
@@ -30,7 +30,7 @@ func TestRead(t *testing.T) {
 		"semicolons":    {in: "Label;Key\r\n0;k\r\n;\r\n", want: []Label{good}},
 		"two lines":     {in: "key,label\n\"k\nk\",1\nk,maybe\n", fault: `f:4: the label "maybe" is neither`},
 		"no id":         {in: "id,label\nnonsense,1\n", fault: `f:2: "nonsense" is no id`},
-		"the zero id":   {in: "id,label\n" + ticketing.ID{}.String() + ",1\n", fault: "f:2: "},
+		"the zero id":   {in: "id,label\n" + domain.ID{}.String() + ",1\n", fault: "f:2: "},
 		"no item":       {in: "key,label\n ,1\n", fault: "f:2: the row names no item"},
 		"a long key":    {in: "key,label\n" + strings.Repeat("k", 201) + ",1\n", fault: "of up to 200 bytes"},
 		"no UTF-8":      {in: "key,label\n\xe4,1\n", fault: "f: line 2: it is not UTF-8: this looks like Windows-1252"},
@@ -86,11 +86,11 @@ func TestReadTwoFiles(t *testing.T) {
 	}
 	var many strings.Builder
 	many.WriteString("key,label\n")
-	for i := range ticketing.MaxLabels {
+	for i := range domain.MaxLabels {
 		fmt.Fprintf(&many, "%d,1\n", i)
 	}
 	if err := read("c", many.String()); err == nil || err.Error() != "c:50001: there are more than 50000 labels" ||
-		len(set.Labels) != ticketing.MaxLabels {
+		len(set.Labels) != domain.MaxLabels {
 		t.Errorf("%d labels, %v", len(set.Labels), err)
 	}
 }

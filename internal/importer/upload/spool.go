@@ -1,4 +1,4 @@
-package main
+package upload
 
 import (
 	"bufio"
@@ -10,38 +10,38 @@ import (
 	"slices"
 	"time"
 
-	"ticketing"
-	"ticketing/client"
+	"ticketing/api"
+	"ticketing/domain"
 )
 
-// pile keeps the rows of an import in a file until all are there, so that their order does not matter: accounts go
+// spool keeps the rows of an import in a file until all are there, so that their order does not matter: accounts go
 // first, then posts, then comments, the oldest first but none before the one that it answers. In memory are a few
 // numbers for each row.
-type pile struct {
+type spool struct {
 	file    *os.File
 	out     *bufio.Writer
 	size    int64
 	files   []string // names of where rows come from
-	piled   map[string][]piled
-	index   map[pileKey]int32  // position in piled
+	piled   map[string][]spooled
+	index   map[spoolKey]int32 // position in piled
 	posts   map[uint64]*thread // by the hash of their keys
 	authors map[uint64]bool    // hashes of the user keys that rows refer to
 }
 
-type pileKey struct {
+type spoolKey struct {
 	typ string
 	key uint64
 }
 
-// piled is where a row is, and what its order depends on.
-type piled struct {
+// spooled is where a row is, and what its order depends on.
+type spooled struct {
 	at                int64
 	size              int32
 	line              int32
 	file              int32
 	key, parent, post uint64 // hashes; 0: none
 	time              int64  // in ms
-	offset            int64  // see [client.Row.OffsetMs]
+	offset            int64  // see [api.Row.OffsetMs]
 }
 
 // thread is what comments say of their post.
@@ -52,8 +52,8 @@ type thread struct {
 	hasRow   bool  // false for a post that comments name by its id
 }
 
-// newPile makes an empty pile. Nobody else can open its file, which is gone when the process ends.
-func newPile() (*pile, error) {
+// newSpool makes an empty spool. Nobody else can open its file, which is gone when the process ends.
+func newSpool() (*spool, error) {
 	f, err := os.CreateTemp("", "ticketing-import")
 	if err != nil {
 		return nil, err
@@ -61,26 +61,26 @@ func newPile() (*pile, error) {
 	if err := os.Remove(f.Name()); err != nil {
 		return nil, errors.Join(err, f.Close())
 	}
-	return &pile{file: f, out: bufio.NewWriterSize(f, 256<<10), piled: map[string][]piled{},
-		index: map[pileKey]int32{}, posts: map[uint64]*thread{}, authors: map[uint64]bool{}}, nil
+	return &spool{file: f, out: bufio.NewWriterSize(f, 256<<10), piled: map[string][]spooled{},
+		index: map[spoolKey]int32{}, posts: map[uint64]*thread{}, authors: map[uint64]bool{}}, nil
 }
 
-func (p *pile) close() { _ = p.file.Close() }
+func (p *spool) close() { _ = p.file.Close() }
 
 func hashOf(key string) uint64 {
 	if key == "" {
 		return 0
 	}
-	return ticketing.Hash64([]byte(key))
+	return domain.Hash64([]byte(key))
 }
 
-// add puts a row on the pile, in place of the row with the same type and key if there is one.
-func (p *pile) add(r sourced) error {
+// add puts a row on the spool, in place of the row with the same type and key if there is one.
+func (p *spool) add(r sourced) error {
 	b, err := json.Marshal(r.Row)
 	if err != nil {
 		return err
 	}
-	one := piled{at: p.size, size: int32(len(b)), line: int32(r.line), file: int32(len(p.files) - 1),
+	one := spooled{at: p.size, size: int32(len(b)), line: int32(r.line), file: int32(len(p.files) - 1),
 		key: hashOf(r.Key), parent: hashOf(r.Parent), post: hashOf(cmp.Or(r.Post, r.PostID.String()))}
 	if !r.CreatedAt.IsZero() {
 		one.time = r.CreatedAt.UnixMilli()
@@ -96,10 +96,10 @@ func (p *pile) add(r sourced) error {
 			t.first = one.time
 		}
 	}
-	if i, ok := p.index[pileKey{r.Type, one.key}]; ok && one.key != 0 {
+	if i, ok := p.index[spoolKey{r.Type, one.key}]; ok && one.key != 0 {
 		p.piled[r.Type][i] = one
 	} else {
-		p.index[pileKey{r.Type, one.key}] = int32(len(p.piled[r.Type]))
+		p.index[spoolKey{r.Type, one.key}] = int32(len(p.piled[r.Type]))
 		p.piled[r.Type] = append(p.piled[r.Type], one)
 	}
 	p.size += int64(len(b))
@@ -107,24 +107,24 @@ func (p *pile) add(r sourced) error {
 	return err
 }
 
-func (p *pile) thread(post uint64) *thread {
+func (p *spool) thread(post uint64) *thread {
 	if p.posts[post] == nil {
 		p.posts[post] = &thread{}
 	}
 	return p.posts[post]
 }
 
-// find returns the position of a row. That of a comment is only valid until [pile.each] sorts them.
-func (p *pile) find(typ, key string) (piled, bool) {
-	i, ok := p.index[pileKey{typ, hashOf(key)}]
+// find returns the position of a row. That of a comment is only valid until [spool.each] sorts them.
+func (p *spool) find(typ, key string) (spooled, bool) {
+	i, ok := p.index[spoolKey{typ, hashOf(key)}]
 	if !ok || key == "" {
-		return piled{}, false
+		return spooled{}, false
 	}
 	return p.piled[typ][i], true
 }
 
 // rows is how many there are.
-func (p *pile) rows() (n int) {
+func (p *spool) rows() (n int) {
 	for _, rows := range p.piled {
 		n += len(rows)
 	}
@@ -132,7 +132,7 @@ func (p *pile) rows() (n int) {
 }
 
 // each calls do for every row, in their order.
-func (p *pile) each(do func(sourced) error) error {
+func (p *spool) each(do func(sourced) error) error {
 	comments := p.sortComments()
 	rest := []string{"user", "post"}
 	for typ := range p.piled {
@@ -147,12 +147,12 @@ func (p *pile) each(do func(sourced) error) error {
 			}
 		}
 	}
-	return inOrder(comments, func(one piled) error { return p.hand(one, do) })
+	return inOrder(comments, func(one spooled) error { return p.hand(one, do) })
 }
 
 // sortComments sorts the comments by time, and gives them offsets so that the server shows ties in the file's order.
 // The server dates a comment without a time like its post; its offset moves it behind the comment above it in the file.
-func (p *pile) sortComments() []piled {
+func (p *spool) sortComments() []spooled {
 	comments, last := p.piled["comment"], map[uint64]int64{}
 	for i := range comments {
 		c, t := &comments[i], p.posts[comments[i].post]
@@ -163,7 +163,7 @@ func (p *pile) sortComments() []piled {
 		}
 		last[c.post] = c.time
 	}
-	slices.SortStableFunc(comments, func(a, b piled) int { return cmp.Compare(a.time, b.time) })
+	slices.SortStableFunc(comments, func(a, b spooled) int { return cmp.Compare(a.time, b.time) })
 	next := map[uint64]int64{} // by post: the first free millisecond
 	for i := range comments {
 		c := &comments[i]
@@ -176,7 +176,7 @@ func (p *pile) sortComments() []piled {
 }
 
 // inOrder calls do for each comment, after the one that it answers.
-func inOrder(comments []piled, do func(piled) error) error {
+func inOrder(comments []spooled, do func(spooled) error) error {
 	byKey := make(map[uint64]int32, len(comments))
 	for i := range comments {
 		byKey[comments[i].key] = int32(i)
@@ -199,7 +199,7 @@ func inOrder(comments []piled, do func(piled) error) error {
 }
 
 // hand reads a row back. A post without a time takes that of its oldest comment.
-func (p *pile) hand(one piled, do func(sourced) error) error {
+func (p *spool) hand(one spooled, do func(sourced) error) error {
 	r, err := p.read(one)
 	if err != nil {
 		return err
@@ -212,7 +212,7 @@ func (p *pile) hand(one piled, do func(sourced) error) error {
 }
 
 // read returns a row as it was added.
-func (p *pile) read(one piled) (sourced, error) {
+func (p *spool) read(one spooled) (sourced, error) {
 	r := sourced{file: p.files[one.file], line: int(one.line)}
 	if err := p.out.Flush(); err != nil {
 		return r, err
@@ -225,6 +225,6 @@ func (p *pile) read(one piled) (sourced, error) {
 }
 
 // silent reports whether a post has no comment.
-func (p *pile) silent(r client.Row) bool {
+func (p *spool) silent(r api.Row) bool {
 	return r.Type == "post" && p.thread(hashOf(r.Key)).comments == 0
 }

@@ -1,4 +1,4 @@
-package main
+package upload
 
 import (
 	"cmp"
@@ -7,9 +7,9 @@ import (
 	"slices"
 	"strings"
 
-	"ticketing"
-	"ticketing/client"
-	"ticketing/internal/exports"
+	"ticketing/api"
+	"ticketing/domain"
+	"ticketing/internal/importer"
 )
 
 // Longer fields are cut before they are sent, so that one row cannot exceed the size limit of a request. The limits are
@@ -23,9 +23,9 @@ const truncatedText = "The text is too long, so only its beginning is imported."
 
 // staging checks the rows of an import against each other, and decides what is sent when.
 type staging struct {
-	im        *importer
-	pile      *pile
-	options   *exportOptions
+	im        *Uploader
+	spool     *spool
+	options   *Options
 	addresses map[string]*emailUse
 	refused   map[string]int // by key: pages of the current file that were refused, as the number of the fault
 }
@@ -38,10 +38,10 @@ type emailUse struct {
 }
 
 func (st *staging) startFile(name string) {
-	st.pile.files, st.refused = append(st.pile.files, name), map[string]int{}
+	st.spool.files, st.refused = append(st.spool.files, name), map[string]int{}
 }
 
-// add puts a row on the pile, unless it repeats or contradicts an earlier row.
+// add puts a row on the spool, unless it repeats or contradicts an earlier row.
 func (st *staging) add(r sourced) error {
 	if n := st.refused[r.Post]; n > 0 {
 		st.im.summary.Bad++
@@ -49,9 +49,9 @@ func (st *staging) add(r sourced) error {
 		return nil
 	}
 	st.clip(&r)
-	if one, ok := st.pile.find(r.Type, r.Key); ok {
-		earlier, err := st.pile.read(one)
-		if err != nil || !st.replaces(r, earlier, int(one.file) == len(st.pile.files)-1) {
+	if one, ok := st.spool.find(r.Type, r.Key); ok {
+		earlier, err := st.spool.read(one)
+		if err != nil || !st.replaces(r, earlier, int(one.file) == len(st.spool.files)-1) {
 			return err
 		}
 	}
@@ -61,12 +61,12 @@ func (st *staging) add(r sourced) error {
 	if r.Type == "user" && r.Email != "" {
 		st.noteAddress(r.Row)
 	}
-	return st.pile.add(r)
+	return st.spool.add(r)
 }
 
 func (st *staging) clip(r *sourced) {
 	cut := func(s *string, limit int) bool {
-		if *s = ticketing.ImportedText(*s); len(*s) <= limit {
+		if *s = domain.ImportedText(*s); len(*s) <= limit {
 			return false
 		}
 		*s = strings.ToValidUTF8((*s)[:limit], "")
@@ -86,7 +86,7 @@ func (st *staging) clip(r *sourced) {
 
 // replaces decides between two rows with one key, and accounts for the one that is dropped.
 func (st *staging) replaces(r, earlier sourced, sameFile bool) bool {
-	pages := st.options.pages
+	pages := st.options.Pages
 	anyDeleted := r.Status == "deleted" || earlier.Status == "deleted"
 	switch {
 	case pages && r.Type == "user", pages && r.Type == "post" && samePage(r.Row, earlier.Row):
@@ -112,17 +112,17 @@ func (st *staging) replaces(r, earlier sourced, sameFile bool) bool {
 	return false
 }
 
-func samePage(a, b client.Row) bool {
-	return a.Link != "" && exports.CanonicalLink(a.Link) == exports.CanonicalLink(b.Link) ||
+func samePage(a, b api.Row) bool {
+	return a.Link != "" && importer.CanonicalLink(a.Link) == importer.CanonicalLink(b.Link) ||
 		a.Title == b.Title && a.Author == b.Author
 }
 
-func emailKey(r client.Row) string { return strings.ToLower(strings.TrimSpace(r.Email)) }
+func emailKey(r api.Row) string { return strings.ToLower(strings.TrimSpace(r.Email)) }
 
-func (st *staging) noteAddress(r client.Row) {
+func (st *staging) noteAddress(r api.Row) {
 	use := cmp.Or(st.addresses[emailKey(r)], &emailUse{name: r.Name})
 	use.shared = use.shared || !strings.EqualFold(use.name, r.Name)
-	if st.options.pages && !r.Guest {
+	if st.options.Pages && !r.Guest {
 		use.account = r.Name
 	}
 	st.addresses[emailKey(r)] = use
@@ -134,11 +134,11 @@ func (st *staging) prepare(r sourced) sourced {
 	// The owner of a mailbox can claim its account, so an address that several names share proves nothing. It stays
 	// with a user who was registered at the source.
 	use := st.addresses[emailKey(r.Row)]
-	if use != nil && use.shared && (!o.pages || r.Guest && r.Name != use.account) {
+	if use != nil && use.shared && (!o.Pages || r.Guest && r.Name != use.account) {
 		r.Email, r.Guest = "", true
 	}
 	decided := slices.Contains([]string{"approved", "rejected", "held", "pending"}, r.Status)
-	if page := o.pages && r.Type == "post"; o.judge && decided && !page {
+	if page := o.Pages && r.Type == "post"; o.Judge && decided && !page {
 		r.Status = ""
 	}
 	return r
@@ -147,20 +147,20 @@ func (st *staging) prepare(r sourced) sourced {
 // withheld reports whether a row is only sent together with the rows that refer to it. From those, the server can tell
 // whether an earlier import knew the user or page under another key, or used the key for another site's page.
 func (st *staging) withheld(typ, key string) bool {
-	return typ == "user" && key != "" && (st.options.pages || st.pile.authors[hashOf(key)]) ||
-		typ == "post" && st.options.pages
+	return typ == "user" && key != "" && (st.options.Pages || st.spool.authors[hashOf(key)]) ||
+		typ == "post" && st.options.Pages
 }
 
-// send sends everything on the pile.
+// send sends everything on the spool.
 func (st *staging) send(ctx context.Context) error {
 	im, typ := st.im, ""
 	im.withheld = func(typ, key string) (row sourced, ok bool, err error) {
-		if one, found := st.pile.find(typ, key); found && st.withheld(typ, key) {
-			ok, err = true, st.pile.hand(one, func(r sourced) error { row = st.prepare(r); return nil })
+		if one, found := st.spool.find(typ, key); found && st.withheld(typ, key) {
+			ok, err = true, st.spool.hand(one, func(r sourced) error { row = st.prepare(r); return nil })
 		}
 		return row, ok, err
 	}
-	return st.pile.each(func(r sourced) error {
+	return st.spool.each(func(r sourced) error {
 		if r.Type != typ { // what comes may name what is in the batch
 			if err := im.flush(ctx); err != nil {
 				return err
@@ -168,7 +168,7 @@ func (st *staging) send(ctx context.Context) error {
 			typ = r.Type
 		}
 		switch {
-		case st.options.pages && st.pile.silent(r.Row):
+		case st.options.Pages && st.spool.silent(r.Row):
 			im.skip("pages without comments")
 		case st.withheld(r.Type, r.Key):
 			return nil
@@ -176,14 +176,14 @@ func (st *staging) send(ctx context.Context) error {
 		default:
 			return im.add(ctx, st.prepare(r))
 		}
-		im.bar.add(1)
+		im.advance(1)
 		return nil
 	})
 }
 
 // missing reports a row that names a user or post that is in no file. Later rows that name it are lost with this one.
 func (st *staging) missing(r sourced, typ, key string) bool {
-	if _, ok := st.pile.find(typ, key); ok || key == "" {
+	if _, ok := st.spool.find(typ, key); ok || key == "" {
 		return false
 	}
 	im := st.im

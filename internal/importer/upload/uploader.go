@@ -1,55 +1,63 @@
-package main
+// Package upload sends the rows that package importer reads to a server. It spools them to disk, checks them against
+// each other, and sends them in batches, in an order in which every row follows the rows that it refers to.
+package upload
 
 import (
 	"cmp"
 	"context"
-	"fmt"
-	"maps"
 	"slices"
 	"time"
 
-	"ticketing"
-	"ticketing/client"
+	"ticketing/api"
+	"ticketing/domain"
 )
 
 // A request carries at most this many rows, and about this many bytes of text.
 const (
-	importRows  = 500
-	importBytes = 1 << 20
+	BatchRows  = 500
+	batchBytes = 1 << 20
 )
+
+// Server takes batches of rows. The Go client implements it.
+type Server interface {
+	Import(ctx context.Context, rows []api.Row) ([]api.RowResult, error)
+}
+
+// Progress starts a progress display for a number of rows.
+type Progress func(total int) (advance func(rows int), done func())
 
 // sourced is a row and where it came from.
 type sourced struct {
-	client.Row
+	api.Row
 	file string
 	line int
 }
 
-// importFault is a row that was left out.
-type importFault struct {
+// Fault is a row that was left out.
+type Fault struct {
 	File  string `json:"file"`
 	Line  int    `json:"line"`
 	Error string `json:"error"`
 	Lost  int    `json:"lost,omitempty"` // rows that need this one, and are left out with it
 }
 
-// tally counts the rows of a type that went in.
-type tally struct {
+// Counts counts the rows of a type that went in.
+type Counts struct {
 	New      int `json:"new"`
 	Existing int `json:"existing"`
 	Changed  int `json:"changed,omitempty"` // of the existing: by what the file has by now
 }
 
-// importSummary is what an import did.
-type importSummary struct {
-	Files    int   `json:"files"`
-	Users    tally `json:"users"`
-	Posts    tally `json:"posts"`
-	Comments tally `json:"comments"`
-	Bad      int   `json:"bad"`
+// Summary is what an import did.
+type Summary struct {
+	Files    int    `json:"files"`
+	Users    Counts `json:"users"`
+	Posts    Counts `json:"posts"`
+	Comments Counts `json:"comments"`
+	Bad      int    `json:"bad"`
 	// Partial counts the rows that were imported without a part, such as the end of a long text. Each has a fault.
-	Partial int           `json:"partial,omitempty"`
-	Faults  []importFault `json:"faults"`
+	Partial int     `json:"partial,omitempty"`
+	Faults  []Fault `json:"faults"`
 	// Skipped counts what was left out on purpose, by what it is.
 	Skipped map[string]int `json:"skipped,omitempty"`
 	// Alone are the answers whose comment is missing. They stand below the post.
@@ -57,24 +65,25 @@ type importSummary struct {
 	Seconds float64 `json:"seconds"`
 }
 
-// done counts the rows that are on the server now.
-func (s *importSummary) done() int {
+// Done counts the rows that are on the server now.
+func (s *Summary) Done() int {
 	return s.Users.New + s.Users.Existing + s.Posts.New + s.Posts.Existing + s.Comments.New + s.Comments.Existing
 }
 
-// fresh counts the rows that were not there before.
-func (s *importSummary) fresh() int { return s.Users.New + s.Posts.New + s.Comments.New }
+// Fresh counts the rows that were not there before.
+func (s *Summary) Fresh() int { return s.Users.New + s.Posts.New + s.Comments.New }
 
-// importer sends rows in batches, in their order. References by key are replaced by ids as soon
+// Uploader sends rows in batches, in their order. References by key are replaced by ids as soon
 // as a reply has told them.
-type importer struct {
-	api     *client.Client
-	bar     progress
-	ids     map[string]ticketing.ID // by type, a NUL and key
+type Uploader struct {
+	server  Server
+	advance func(rows int)
+	done    func()
+	ids     map[string]domain.ID // by type, a NUL and key
 	batch   []sourced
 	bytes   int
 	bad     map[string]int // by type, a NUL and key: the number of the fault with a row, from 1
-	summary importSummary
+	summary Summary
 	started time.Time
 
 	// withheld returns a user or post that is only sent together with the rows that refer to it. It may be nil.
@@ -83,21 +92,21 @@ type importer struct {
 	unneeded map[string]bool // withheld rows that the server has not needed so far; they count as existing
 }
 
-func newImporter(api *client.Client, bar progress) *importer {
-	return &importer{api: api, bar: bar, ids: map[string]ticketing.ID{}, bad: map[string]int{}, started: time.Now(),
-		attached: map[string]bool{}, unneeded: map[string]bool{}, summary: importSummary{Faults: []importFault{}}}
+func newUploader(to Server) *Uploader {
+	return &Uploader{server: to, ids: map[string]domain.ID{}, bad: map[string]int{}, started: time.Now(),
+		attached: map[string]bool{}, unneeded: map[string]bool{}, summary: Summary{Faults: []Fault{}}}
 }
 
 // add takes a row. An error is the server's or the network's, and ends the import; faults of rows are only noted.
-func (im *importer) add(ctx context.Context, r sourced) error {
-	if err := im.push(r); err != nil || len(im.batch) < importRows && im.bytes < importBytes {
+func (im *Uploader) add(ctx context.Context, r sourced) error {
+	if err := im.push(r); err != nil || len(im.batch) < BatchRows && im.bytes < batchBytes {
 		return err
 	}
 	return im.flush(ctx)
 }
 
 // push appends a row to the batch, after the withheld rows that it refers to.
-func (im *importer) push(r sourced) error {
+func (im *Uploader) push(r sourced) error {
 	for _, ref := range [][2]string{{"user", r.Author}, {"post", r.Post}} {
 		name := ref[0] + "\x00" + ref[1]
 		if _, known := im.ids[name]; known || im.attached[name] || im.bad[name] > 0 || im.withheld == nil {
@@ -116,7 +125,7 @@ func (im *importer) push(r sourced) error {
 	return nil
 }
 
-func (im *importer) addAll(ctx context.Context, rows []sourced) error {
+func (im *Uploader) addAll(ctx context.Context, rows []sourced) error {
 	for _, r := range rows {
 		if err := im.add(ctx, r); err != nil {
 			return err
@@ -126,19 +135,19 @@ func (im *importer) addAll(ctx context.Context, rows []sourced) error {
 }
 
 // fault notes a row that cannot go in.
-func (im *importer) fault(file string, line int, message string) {
+func (im *Uploader) fault(file string, line int, message string) {
 	im.summary.Bad++
-	im.summary.Faults = append(im.summary.Faults, importFault{File: file, Line: line, Error: message})
+	im.summary.Faults = append(im.summary.Faults, Fault{File: file, Line: line, Error: message})
 }
 
 // partial notes a row that goes in without a part.
-func (im *importer) partial(file string, line int, message string) {
+func (im *Uploader) partial(file string, line int, message string) {
 	im.summary.Partial++
-	im.summary.Faults = append(im.summary.Faults, importFault{File: file, Line: line, Error: message})
+	im.summary.Faults = append(im.summary.Faults, Fault{File: file, Line: line, Error: message})
 }
 
 // skip counts what is left out on purpose.
-func (im *importer) skip(what string) {
+func (im *Uploader) skip(what string) {
 	if im.summary.Skipped == nil {
 		im.summary.Skipped = map[string]int{}
 	}
@@ -146,7 +155,7 @@ func (im *importer) skip(what string) {
 }
 
 // lost reports whether a row names a user or post that has failed. The row is counted with that fault.
-func (im *importer) lost(r sourced) bool {
+func (im *Uploader) lost(r sourced) bool {
 	n := cmp.Or(im.bad["user\x00"+r.Author], im.bad["post\x00"+r.Post])
 	if n > 0 {
 		im.summary.Bad++
@@ -156,20 +165,20 @@ func (im *importer) lost(r sourced) bool {
 	return n > 0
 }
 
-func (im *importer) markBad(r sourced, fault int) {
+func (im *Uploader) markBad(r sourced, fault int) {
 	if r.Key != "" {
 		im.bad[r.Type+"\x00"+r.Key] = fault
 	}
 }
 
 // flush sends the batch. A Ctrl-C waits for the answer, so that what went in is known.
-func (im *importer) flush(ctx context.Context) error {
+func (im *Uploader) flush(ctx context.Context) error {
 	for last := false; len(im.batch) > 0; {
 		if ctx.Err() != nil {
 			return ctx.Err()
 		}
 		rows := im.resolved()
-		results, err := im.api.Import(context.WithoutCancel(ctx), rows)
+		results, err := im.server.Import(context.WithoutCancel(ctx), rows)
 		if err != nil {
 			return err
 		}
@@ -183,7 +192,7 @@ func (im *importer) flush(ctx context.Context) error {
 			im.note(r, res)
 		}
 		last = len(again) == len(im.batch)-len(im.attached) // they answer each other
-		im.bar.add(len(im.batch) - len(again))
+		im.advance(len(im.batch) - len(again))
 		im.batch, im.bytes = im.batch[:0], 0
 		clear(im.attached)
 		for _, r := range again {
@@ -197,8 +206,8 @@ func (im *importer) flush(ctx context.Context) error {
 
 // resolved returns the batch with ids instead of the keys of earlier requests. Keys of this request stay; the server
 // knows them. An answer to what is missing stands alone.
-func (im *importer) resolved() []client.Row {
-	rows := make([]client.Row, len(im.batch))
+func (im *Uploader) resolved() []api.Row {
+	rows := make([]api.Row, len(im.batch))
 	here := map[string]bool{}
 	for i := range im.batch {
 		if r := &im.batch[i]; r.Type == "comment" {
@@ -207,7 +216,7 @@ func (im *importer) resolved() []client.Row {
 	}
 	for i := range im.batch {
 		r := im.batch[i].Row
-		swap := func(typ string, key *string, id *ticketing.ID) {
+		swap := func(typ string, key *string, id *domain.ID) {
 			if known, ok := im.ids[typ+"\x00"+*key]; ok && *key != "" {
 				*key, *id = "", known
 			}
@@ -224,7 +233,7 @@ func (im *importer) resolved() []client.Row {
 	return rows
 }
 
-func (im *importer) note(r sourced, res client.RowResult) {
+func (im *Uploader) note(r sourced, res api.RowResult) {
 	if res.Error != "" {
 		if !im.lost(r) {
 			im.fault(r.file, r.line, res.Error)
@@ -262,56 +271,13 @@ func (im *importer) note(r sourced, res client.RowResult) {
 }
 
 // finish sends the rest and returns what was done so far, also when it fails.
-func (im *importer) finish(ctx context.Context) (importSummary, error) {
+func (im *Uploader) finish(ctx context.Context) (Summary, error) {
 	err := im.flush(ctx)
-	im.bar.done()
+	im.done()
 	im.summary.Seconds = time.Since(im.started).Seconds()
 	// A batch's faults come after those that its reading found, and a batch may be of several files.
-	slices.SortStableFunc(im.summary.Faults, func(a, b importFault) int {
+	slices.SortStableFunc(im.summary.Faults, func(a, b Fault) int {
 		return cmp.Or(cmp.Compare(a.File, b.File), cmp.Compare(a.Line, b.Line))
 	})
 	return im.summary, err
-}
-
-// report prints what an import did. It fails if rows were left out that should have gone in.
-func (a *app) report(s importSummary, asJSON bool) error {
-	if asJSON {
-		if err := a.json(s); err != nil {
-			return err
-		}
-	} else {
-		a.printImport(&s)
-	}
-	switch {
-	case s.Bad == 0 && s.Partial > 0:
-		return errPartly(fmt.Sprintf("%d rows are imported only in part", s.Partial))
-	case s.Bad == 0:
-		return nil
-	case s.done() == 0:
-		return fmt.Errorf("nothing could be imported: %d bad rows", s.Bad)
-	}
-	return errPartly(fmt.Sprintf("%d rows are not imported", s.Bad))
-}
-
-func (a *app) printImport(s *importSummary) {
-	for _, f := range s.Faults {
-		more := ""
-		if f.Lost > 0 {
-			more = fmt.Sprintf(" With it %d rows are lost that belong to it.", f.Lost)
-		}
-		fmt.Fprintf(a.err, "%s:%d: %s%s\n", f.File, f.Line, printable(f.Error), more)
-	}
-	for _, what := range slices.Sorted(maps.Keys(s.Skipped)) {
-		fmt.Fprintf(a.err, "left out: %s (%d)\n", printable(what), s.Skipped[what])
-	}
-	if s.Alone > 0 {
-		fmt.Fprintf(a.err, "%d answers stand below their post, for what they answered is missing\n", s.Alone)
-	}
-	if n := s.Posts.Changed + s.Comments.Changed; n > 0 {
-		fmt.Fprintf(a.err, "%d of those that were there are as the file has them by now\n", n)
-	}
-	rate := float64(s.done()) / max(s.Seconds, 0.001)
-	fmt.Fprintf(a.out,
-		"%d new: %d users, %d posts, %d comments; %d were there already; %d bad rows; %.1f s, %.0f rows/s\n", s.fresh(),
-		s.Users.New, s.Posts.New, s.Comments.New, s.done()-s.fresh(), s.Bad, s.Seconds, rate)
 }

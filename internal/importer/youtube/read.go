@@ -9,7 +9,7 @@ import (
 	"strings"
 	"time"
 
-	"ticketing"
+	"ticketing/domain"
 	"ticketing/internal/textfile"
 )
 
@@ -161,8 +161,8 @@ func (h *header) parse(record string) (Row, error) {
 
 // check reports what the server would not take.
 func check(text string) error {
-	var e *ticketing.Error
-	if err := ticketing.CheckComment(text); errors.As(err, &e) && len(e.Fields) > 0 {
+	var e *domain.Error
+	if err := domain.CheckComment(text); errors.As(err, &e) && len(e.Fields) > 0 {
 		return errors.New(e.Fields[0].Message)
 	}
 	return nil

@@ -9,7 +9,7 @@ import (
 	"time"
 	"unicode/utf8"
 
-	"ticketing"
+	"ticketing/domain"
 )
 
 const head = "COMMENT_ID,AUTHOR,DATE,CONTENT,CLASS\n"
@@ -26,7 +26,7 @@ func TestReadRealFiles(t *testing.T) {
 		"Youtube04-Eminem.csv": {448, 245, 245, "+447935454150 lovely girl talk to me xxx"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			f, err := os.Open(filepath.Join("..", "..", "examples", "data", name))
+			f, err := os.Open(filepath.Join("..", "..", "..", "examples", "data", name))
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -101,7 +101,7 @@ func TestBadRows(t *testing.T) {
 		"g,Gus,,bad \xff bytes,1\n" +
 		"h,Hal,,text,2\n" +
 		",Ida,,text,1\n" +
-		"j,Jim,," + strings.Repeat("x", ticketing.MaxComment+1) + ",1\n" +
+		"j,Jim,," + strings.Repeat("x", domain.MaxComment+1) + ",1\n" +
 		"\n" +
 		"k,Kim,2014-07-22T15:27:50.123456,last,1"
 	rows, faults, err := Read(strings.NewReader(in))
@@ -186,7 +186,7 @@ func FuzzRead(f *testing.F) {
 			t.Errorf("%d rows and %d faults in %d lines", len(rows), len(faults), lines)
 		}
 		for _, r := range rows {
-			if ticketing.CheckComment(r.Text) != nil || ticketing.CheckName(r.Name) != nil || r.At.IsZero() || r.ID == "" {
+			if domain.CheckComment(r.Text) != nil || domain.CheckName(r.Name) != nil || r.At.IsZero() || r.ID == "" {
 				t.Errorf("a row that no server takes: %+v", r)
 			}
 		}

@@ -6,23 +6,23 @@ import (
 	"unicode"
 	"unicode/utf8"
 
-	"ticketing"
+	"ticketing/domain"
 )
 
 // NoName is the name of an author whose name is empty.
 const NoName = "(no name)"
 
 // Name turns an author's name as found into one that an account may have: entities decoded, byte order marks and
-// control characters dropped, spaces collapsed, at most [ticketing.MaxUserName] characters (the last of a longer one is
+// control characters dropped, spaces collapsed, at most [domain.MaxUserName] characters (the last of a longer one is
 // an ellipsis), never empty.
 func Name(s string) string {
 	s = strings.Join(strings.Fields(plain(html.UnescapeString(s), false)), " ")
 	if s == "" {
 		return NoName
 	}
-	if utf8.RuneCountInString(s) > ticketing.MaxUserName {
+	if utf8.RuneCountInString(s) > domain.MaxUserName {
 		r := []rune(s)
-		s = strings.TrimRight(string(r[:ticketing.MaxUserName-1]), " ") + "…"
+		s = strings.TrimRight(string(r[:domain.MaxUserName-1]), " ") + "…"
 	}
 	return s
 }

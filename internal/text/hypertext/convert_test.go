@@ -8,7 +8,7 @@ import (
 	"testing"
 	"unicode/utf8"
 
-	"ticketing/internal/markdown"
+	"ticketing/internal/text/markdown"
 )
 
 func TestConvertToPlainText(t *testing.T) {

@@ -4,7 +4,7 @@ package locale
 import (
 	"golang.org/x/text/language"
 
-	"ticketing"
+	"ticketing/domain"
 )
 
 // Parse returns a language tag of BCP 47 in its usual spelling, such as pt-BR for pt_br. Of the empty string it is
@@ -15,7 +15,7 @@ func Parse(s string) (string, error) {
 	}
 	t, err := language.Parse(s)
 	if err != nil || len(s) > maxLength {
-		return "", ticketing.InvalidField("locale", "Enter a language tag such as en or pt-BR.")
+		return "", domain.InvalidField("locale", "Enter a language tag such as en or pt-BR.")
 	}
 	return t.String(), nil
 }

@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	"ticketing"
+	"ticketing/domain"
 )
 
 func TestParse(t *testing.T) {
@@ -17,7 +17,7 @@ func TestParse(t *testing.T) {
 	}
 	for _, in := range []string{"english", "e", "en-", "en US", "xq", "en\x00", "é",
 		"en-" + strings.Repeat("x-abcdefgh-", 9)} {
-		if got, err := Parse(in); ticketing.KindOf(err) != ticketing.Invalid ||
+		if got, err := Parse(in); domain.KindOf(err) != domain.Invalid ||
 			!strings.Contains(err.Error(), "language tag") {
 			t.Errorf("%q: %q, %v", in, got, err)
 		}

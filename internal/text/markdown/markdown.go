@@ -16,12 +16,12 @@ import (
 	"github.com/yuin/goldmark/text"
 	"github.com/yuin/goldmark/util"
 
-	"ticketing"
+	"ticketing/domain"
 )
 
 // Plain returns a text of either format as people read it, without marks.
-func Plain(f ticketing.TextFormat, text string) string {
-	if f != ticketing.Markdown {
+func Plain(f domain.TextFormat, text string) string {
+	if f != domain.Markdown {
 		return text
 	}
 	return Text(text)

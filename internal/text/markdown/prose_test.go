@@ -7,7 +7,7 @@ import (
 
 	"golang.org/x/net/html"
 
-	"ticketing"
+	"ticketing/domain"
 )
 
 // visibleText returns the text nodes of an HTML fragment.
@@ -74,14 +74,14 @@ func TestRulesSeeThroughAsterisks(t *testing.T) {
 		"visit sp*a*m.example now": "spam.example", "go k*ill your*self": "go kill yourself",
 		"ki*l*l yourself": "kill yourself", "k**ill your**self": "kill yourself", "f*ck this sh*t": "f*ck this sh*t",
 	} {
-		if got := ForRules(ticketing.Markdown, source); !strings.Contains(got, want) {
+		if got := ForRules(domain.Markdown, source); !strings.Contains(got, want) {
 			t.Errorf("%q: rules get %q, without %q", source, got, want)
 		}
 	}
-	if got := ForRules(ticketing.Markdown, "a*b https://x.example c*d"); strings.Count(got, "://") != 1 {
+	if got := ForRules(domain.Markdown, "a*b https://x.example c*d"); strings.Count(got, "://") != 1 {
 		t.Errorf("the link is repeated: %q", got)
 	}
-	if got := ForRules(ticketing.Markdown, strings.Repeat("a*b ", ticketing.MaxBody/5)); len(got) > ticketing.MaxBody {
+	if got := ForRules(domain.Markdown, strings.Repeat("a*b ", domain.MaxBody/5)); len(got) > domain.MaxBody {
 		t.Errorf("rules get %d characters", len(got))
 	}
 }

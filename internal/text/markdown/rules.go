@@ -5,7 +5,7 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"ticketing"
+	"ticketing/domain"
 )
 
 // contextWords is how many words on each side of a word with asterisks are repeated with it, so that listed phrases
@@ -15,15 +15,15 @@ const contextWords = 2
 // ForRules returns the text that rules evaluate: [Plain], followed by the passages in which asterisks split a word,
 // without the asterisks. Pages show "k*y*s" as it was typed, but a client that renders CommonMark shows "kys".
 //
-// The passages are left out where they would make the text longer than [ticketing.MaxBody], which the rules' limits are
+// The passages are left out where they would make the text longer than [domain.MaxBody], which the rules' limits are
 // sized for.
-func ForRules(f ticketing.TextFormat, source string) string {
+func ForRules(f domain.TextFormat, source string) string {
 	text := Plain(f, source)
-	if f != ticketing.Markdown || strings.Count(text, "*") < 2 {
+	if f != domain.Markdown || strings.Count(text, "*") < 2 {
 		return text
 	}
 	words := strings.Fields(text)
-	room := ticketing.MaxBody - utf8.RuneCountInString(text)
+	room := domain.MaxBody - utf8.RuneCountInString(text)
 	var out strings.Builder
 	out.WriteString(text)
 	separator := "\n"

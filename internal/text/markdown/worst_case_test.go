@@ -10,7 +10,7 @@ import (
 	"testing"
 	"time"
 
-	"ticketing"
+	"ticketing/domain"
 )
 
 // dear are beginnings of texts that cost a parser more than their length if nobody takes care.
@@ -22,7 +22,7 @@ var dear = []string{">", "> ", "- ", "-\n", "1. ", "- a\n  ", "[", "]", "[]", "[
 
 // longest repeats the beginning of a text until that is as long as any may be.
 func longest(beginning string) string {
-	return strings.Repeat(beginning, ticketing.MaxBody/len([]rune(beginning)))
+	return strings.Repeat(beginning, domain.MaxBody/len([]rune(beginning)))
 }
 
 // No text costs much more than others of its length: without the bounds some take seconds. What counts is the

@@ -8,7 +8,7 @@ import (
 
 	"golang.org/x/text/unicode/norm"
 
-	"ticketing"
+	"ticketing/domain"
 )
 
 // odd are characters that normalization treats in ways of their own: marks, parts of syllables, what becomes
@@ -48,7 +48,7 @@ func TestSegmentsFoldAsTheWhole(t *testing.T) {
 // BenchmarkFold measures the forms of the longest text that is made of one character.
 func BenchmarkFold(b *testing.B) {
 	for _, c := range []string{"e", "é", "語", "한", "ﷺ"} {
-		text := strings.Repeat(c, ticketing.MaxBody)
+		text := strings.Repeat(c, domain.MaxBody)
 		b.Run(c+"/folded", func(b *testing.B) {
 			for b.Loop() {
 				new(Folder).Append(nil, text)

@@ -3,10 +3,10 @@ package main
 // grows are the interfaces that the server itself implements: they may get more methods. Whoever implements one of the others relies on its
 // methods being all.
 var grows = map[string]bool{
-	"ticketing.BacktestService": true, "ticketing.CommentService": true, "ticketing.ModerationService": true, "ticketing.PluginService": true,
-	"ticketing.PostService": true, "ticketing.QueryService": true, "ticketing.OwnQuery": true, "ticketing.TicketService": true, "ticketing.UserService": true,
-	"ticketing.RuleEngine": true, "ticketing.RuleConsole": true, "ticketing.Judge": true, "ticketing.Replayer": true, "ticketing.Watch": true, "ticketing.EventData": true,
+	"domain.BacktestService": true, "domain.CommentService": true, "domain.ModerationService": true, "domain.PluginService": true,
+	"domain.PostService": true, "domain.QueryService": true, "domain.OwnQuery": true, "domain.TicketService": true, "domain.UserService": true,
+	"domain.RuleEngine": true, "domain.RuleConsole": true, "domain.Judge": true, "domain.Replayer": true, "domain.Watch": true, "domain.EventData": true,
 	"gateway.Backup": true, "gateway.Backups": true, "gateway.Cluster": true, "gateway.Health": true, "gateway.Keys": true, "gateway.Mailer": true, "gateway.Setup": true,
-	"ticketing.SiteService": true, "ticketing.SpaceService": true, "ticketing.WebhookService": true,
+	"domain.SiteService": true, "domain.SpaceService": true, "domain.WebhookService": true,
 	"gateway.Programs": true, "gateway.Apps": true,
 }

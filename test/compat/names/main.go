@@ -2,7 +2,7 @@
 // exported name, so it compiles only while each name exists, keeps its type and, if it is a comparable struct, stays
 // comparable. release.sh runs it for each release:
 //
-//	go run ./internal/promises/names DIRECTORY
+//	go run ./test/compat/names DIRECTORY
 package main
 
 import (

@@ -1,6 +1,6 @@
 // Command guest is the guest of the conformance suite in Go. The title is the order, the answer is in the code (a
 // number) or in the detail (a text). Every language's guest does the same; the orders are in
-// plugins/conformance/cases.go.
+// test/conformance/cases.go.
 package main
 
 import (

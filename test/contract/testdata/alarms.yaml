@@ -1,5 +1,5 @@
 # What nodes say in some troubles, minute by minute, and all the alarms that go off then: promtool test rules.
-rule_files: [../../../examples/prometheus/alerts.yaml]
+rule_files: [../../../deploy/prometheus/alerts.yaml]
 tests:
   - name: the majority is lost
     interval: 1m

@@ -1,5 +1,5 @@
 # Certificates that expire over days: promtool test rules.
-rule_files: [../../../examples/prometheus/alerts.yaml]
+rule_files: [../../../deploy/prometheus/alerts.yaml]
 evaluation_interval: 6h
 tests:
   - name: a six-day certificate is not renewed

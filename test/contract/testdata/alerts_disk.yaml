@@ -1,5 +1,5 @@
 # Disks that fill over hours: promtool test rules.
-rule_files: [../../../examples/prometheus/alerts.yaml]
+rule_files: [../../../deploy/prometheus/alerts.yaml]
 evaluation_interval: 5m
 tests:
   - name: a new node writes 300 MB at first

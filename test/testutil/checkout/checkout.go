@@ -14,7 +14,7 @@ var start, _ = os.Getwd()
 // process was started outside of a checkout.
 func Path(name string) string {
 	for dir := start; dir != filepath.Dir(dir); dir = filepath.Dir(dir) {
-		if _, err := os.Stat(filepath.Join(dir, "internal", "checkout")); err == nil {
+		if _, err := os.Stat(filepath.Join(dir, "test", "testutil", "checkout")); err == nil {
 			return filepath.Join(dir, filepath.FromSlash(name))
 		}
 	}

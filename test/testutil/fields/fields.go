@@ -9,7 +9,7 @@ import (
 	"strings"
 	"time"
 
-	"ticketing"
+	"ticketing/domain"
 )
 
 // Filled returns a value in which nothing is zero, and no two fields are alike as far as their types allow it.
@@ -26,8 +26,8 @@ func fill(v reflect.Value, n *int) {
 	case time.Time:
 		v.Set(reflect.ValueOf(time.UnixMilli(1_700_000_000_000 + int64(*n)).UTC()))
 		return
-	case ticketing.ID:
-		v.Set(reflect.ValueOf(ticketing.NewID(ticketing.Slot(*n%ticketing.Slots), time.UnixMilli(1_700_000_000_000),
+	case domain.ID:
+		v.Set(reflect.ValueOf(domain.NewID(domain.Slot(*n%domain.Slots), time.UnixMilli(1_700_000_000_000),
 			uint64(*n))))
 		return
 	case json.RawMessage:

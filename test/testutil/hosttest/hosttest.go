@@ -1,5 +1,5 @@
 // Package hosttest holds small modules for tests: rules that always answer the same, and rules that fail in all ways
-// that the host promises to survive. Their sources are in testdata; internal/guests builds them.
+// that the host promises to survive. Their sources are in testdata; plugins/buildwasm builds them.
 package hosttest
 
 import (
@@ -10,9 +10,9 @@ import (
 	"path/filepath"
 	"testing"
 
-	"ticketing/internal/checkout"
+	"ticketing/test/testutil/checkout"
 
-	"ticketing"
+	"ticketing/domain"
 )
 
 // The modules. Nobody may change their bytes.
@@ -76,7 +76,7 @@ const (
 // GoGuest builds the rule in testdata/goguest, which is written in stock Go.
 func GoGuest(t testing.TB) []byte {
 	t.Helper()
-	return BuildGo(t, checkout.Path("plugins/host/hosttest/testdata/goguest"))
+	return BuildGo(t, checkout.Path("test/testutil/hosttest/testdata/goguest"))
 }
 
 // BuildGo builds the rule in a directory with the stock Go toolchain.
@@ -97,21 +97,21 @@ func BuildGo(t testing.TB, dir string) []byte {
 }
 
 // Source is a module source over a fixed list of modules.
-type Source map[ticketing.Digest][]byte
+type Source map[domain.Digest][]byte
 
 // NewSource returns a source of the given modules.
 func NewSource(modules ...[]byte) Source {
 	s := Source{}
 	for _, m := range modules {
-		s[ticketing.DigestOf(m)] = m
+		s[domain.DigestOf(m)] = m
 	}
 	return s
 }
 
-// Module implements ticketing.ModuleSource.
-func (s Source) Module(_ context.Context, d ticketing.Digest) ([]byte, error) {
+// Module implements domain.ModuleSource.
+func (s Source) Module(_ context.Context, d domain.Digest) ([]byte, error) {
 	if m, ok := s[d]; ok {
 		return m, nil
 	}
-	return nil, ticketing.Errorf(ticketing.NotFound, "There is no module %v.", d)
+	return nil, domain.Errorf(domain.NotFound, "There is no module %v.", d)
 }

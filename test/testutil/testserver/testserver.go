@@ -1,5 +1,5 @@
-// Package trial runs a server for tests of programs that use one.
-package trial
+// Package testserver runs a server for tests of programs that use one.
+package testserver
 
 import (
 	"context"
@@ -9,7 +9,7 @@ import (
 
 	"ticketing/client"
 	"ticketing/config"
-	"ticketing/internal/node"
+	"ticketing/node"
 )
 
 const (

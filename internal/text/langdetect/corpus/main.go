@@ -1,8 +1,8 @@
 // Command corpus builds the English vocabulary of package langdetect, and measures the package's error rates. DIR holds
 // the training data of the rule toxicity: train.csv.gz and extra-train.csv.gz.
 //
-//	go run ./internal/langdetect/corpus vocabulary DIR > english.txt
-//	go run ./internal/langdetect/corpus measure DIR
+//	go run ./internal/text/langdetect/corpus vocabulary DIR > english.txt
+//	go run ./internal/text/langdetect/corpus measure DIR
 package main
 
 import (
@@ -17,7 +17,7 @@ import (
 	"slices"
 	"strings"
 
-	"ticketing/internal/langdetect"
+	"ticketing/internal/text/langdetect"
 )
 
 const (

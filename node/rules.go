@@ -1,0 +1,136 @@
+package node
+
+import (
+	"context"
+	"sync"
+	"time"
+
+	"ticketing/actors/control"
+	"ticketing/actors/moderation"
+	"ticketing/domain"
+	"ticketing/node/rollout"
+	"ticketing/plugins/host"
+)
+
+// openRules connects the plugin host and the rollout controller to each other and to this node.
+func (n *Node) openRules() error {
+	compiler, err := n.compiler()
+	if err != nil {
+		return err
+	}
+	n.host = host.New(n.control, host.Options{Log: n.log, Node: n.name, Compiler: compiler, Usual: n.opts.limits,
+		Tripped: func(trip domain.RuleTrip) { n.rules.Trip(trip) }})
+	n.moderation = moderation.NewClient(n.sys, n.host)
+	n.rules = rollout.New(n.rolloutOptions())
+	n.backtests, n.scorer = rollout.NewBacktests(n.rules, n.name, n.opts.rest), newScorer(n)
+	return nil
+}
+
+// rulePolicy is what the node requires of every rule.
+func (n *Node) rulePolicy() control.Policy { return control.Policy{Signed: n.cfg.RulesSigned} }
+
+func (n *Node) rolloutOptions() rollout.Options {
+	return rollout.Options{Control: n.control, Moderation: n.moderation, Engine: n.host, Console: n.host,
+		Policy: n.rulePolicy(), ModuleSize: n.cfg.RulesModuleSize << 10, Shards: n.cfg.Shards,
+		Log: n.log, Now: n.opts.Now, Leads: n.leadsControl, Format: n.members.Format,
+		PrepareOthers: n.prepareOthers, Usage: n.usageOfAll, Logs: n.logsOfAll}
+}
+
+const (
+	// prepareTimeout bounds how long the other nodes may take to prepare a set.
+	prepareTimeout = 15 * time.Second
+	// livePatience is how long a node may take to say that it is there. Nobody waits for the others to prepare anything.
+	livePatience = time.Second
+)
+
+// prepareOthers lets all nodes that are alive prepare a set before it is committed. One that cannot does not hold the change up: it says so
+// in its reports, and leads no shard of moderation until it can.
+func (n *Node) prepareOthers(ctx context.Context, set domain.RuleSet) {
+	m, ok := n.members.Current()
+	if !ok {
+		return
+	}
+	ctx, cancel := context.WithTimeout(ctx, prepareTimeout)
+	defer cancel()
+	var wg sync.WaitGroup
+	for _, member := range m.Members {
+		if member.Node == n.name || member.State == domain.MemberRemoved {
+			continue
+		}
+		wg.Go(func() {
+			if !n.answers(ctx, member.Node, livePatience) {
+				n.log.Info("a node that does not answer was not asked to prepare the new rules; it does when it is back", "node", member.Node)
+			} else if _, err := call[nothing](ctx, n, member.Node, callPrepare, set); err != nil {
+				n.log.Warn("a node could not prepare the new rules", "node", member.Node, "error", err)
+			}
+		})
+	}
+	wg.Wait()
+}
+
+// prepare loads a rule set that another node is going to commit.
+func (n *Node) prepare(ctx context.Context, _ string, set domain.RuleSet) (nothing, error) {
+	return nothing{}, n.host.Prepare(ctx, set)
+}
+
+// gatherTimeout bounds how long nodes may take to say what they know of rules. One that does not answer is left out.
+const gatherTimeout = 2 * time.Second
+
+// gather asks all nodes that are alive, this one included, by own.
+func gather[T, Q any](ctx context.Context, n *Node, op byte, q Q, own func(context.Context, string, Q) ([]T, error)) []T {
+	all, _ := own(ctx, n.name, q)
+	m, ok := n.members.Current()
+	if !ok {
+		return all
+	}
+	ctx, cancel := context.WithTimeout(ctx, gatherTimeout)
+	defer cancel()
+	var mu sync.Mutex
+	var wg sync.WaitGroup
+	for _, member := range m.Members {
+		if member.Node == n.name || member.State == domain.MemberRemoved {
+			continue
+		}
+		wg.Go(func() {
+			if found, err := call[[]T](ctx, n, member.Node, op, q); err == nil {
+				mu.Lock()
+				defer mu.Unlock()
+				all = append(all, found...)
+			}
+		})
+	}
+	wg.Wait()
+	return all
+}
+
+func (n *Node) usageOfAll(ctx context.Context) []domain.RuleUsage {
+	return gather(ctx, n, callUsage, nothing{}, n.ruleUsage)
+}
+
+// ruleUsage answers what rules have cost on this node.
+func (n *Node) ruleUsage(context.Context, string, nothing) ([]domain.RuleUsage, error) {
+	all := n.host.Usage()
+	for i := range all {
+		all[i].Node = n.name
+	}
+	return all, nil
+}
+
+// whichLogs asks for the newest lines of a rule.
+type whichLogs struct {
+	Rule  string `cbor:"1,keyasint"`
+	Limit int    `cbor:"2,keyasint"`
+}
+
+func (n *Node) logsOfAll(ctx context.Context, rule string, limit int) []domain.RuleLog {
+	return gather(ctx, n, callLogs, whichLogs{rule, limit}, n.ruleLogs)
+}
+
+// ruleLogs answers what a rule has logged on this node.
+func (n *Node) ruleLogs(_ context.Context, _ string, q whichLogs) ([]domain.RuleLog, error) {
+	all := n.host.Logs(q.Rule, q.Limit)
+	for i := range all {
+		all[i].Node = n.name
+	}
+	return all, nil
+}
