@@ -21,7 +21,7 @@ var (
 	link    = regexp.MustCompile(`\]\(([^)\s]+)\)`)
 	heading = regexp.MustCompile(`(?m)^#+ (.*)$`)
 	fenced  = regexp.MustCompile("(?ms)^```.*?^```$|^(    |\t).*?$")
-	named   = regexp.MustCompile(`docs/[A-Z]+\.md`)
+	named   = regexp.MustCompile(`docs/[\w/-]+\.md`)
 	dropped = regexp.MustCompile(`[^\p{L}\p{N}\s_-]`)
 )
 
@@ -60,15 +60,20 @@ func read(t *testing.T, path string) string {
 // TestLinesAreShort looks at the pages of the documentation; tables beside sources and data may be wide.
 func TestLinesAreShort(t *testing.T) {
 	for _, path := range files(t, ".md") {
-		if folder := filepath.Dir(path); folder != root && folder != filepath.Join(root, "docs") {
+		if folder := filepath.Dir(path); folder != root && !strings.HasPrefix(folder, filepath.Join(root, "docs")) {
 			continue
 		}
 		for i, line := range strings.Split(read(t, path), "\n") {
-			if n := utf8.RuneCountInString(strings.ReplaceAll(line, "\t", "    ")); n > width {
+			if n := utf8.RuneCountInString(strings.ReplaceAll(line, "\t", "    ")); n > width && !exempt(line) {
 				t.Errorf("%s:%d has %d characters", path, i+1, n)
 			}
 		}
 	}
+}
+
+// exempt reports whether a line cannot be wrapped: a table row, or a line that is long only because of link targets.
+func exempt(line string) bool {
+	return strings.HasPrefix(line, "|") || utf8.RuneCountInString(link.ReplaceAllString(line, "]")) <= width
 }
 
 func TestLinksLeadSomewhere(t *testing.T) {

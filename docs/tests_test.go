@@ -19,7 +19,7 @@ func TestNamedTestsAreThere(t *testing.T) {
 		}
 	}
 	var patterns []string
-	for _, name := range regexp.MustCompile(`\bTest[A-Z]\w+`).FindAllString(read(t, "RELIABILITY.md"), -1) {
+	for _, name := range regexp.MustCompile(`\bTest[A-Z]\w+`).FindAllString(read(t, "internals/reliability.md"), -1) {
 		patterns = append(patterns, "^"+name+"$")
 	}
 	makefile := strings.NewReplacer("\\\n", "", "$$", "$").Replace(read(t, filepath.Join(root, "Makefile")))

@@ -14,10 +14,10 @@ import (
 
 var update = flag.Bool("update", false, "rewrite the list of settings in the documentation")
 
-// TestSettingsAreDocumented: docs/CONFIG.md says of every setting what its flag says, and names those that have
+// TestSettingsAreDocumented: docs/reference/configuration.md says of every setting what its flag says, and names those that have
 // none because they are secret.
 func TestSettingsAreDocumented(t *testing.T) {
-	const path = "../../docs/CONFIG.md"
+	const path = "../../docs/reference/configuration.md"
 	flags := pflag.NewFlagSet("serve", pflag.ContinueOnError)
 	configFlags(flags)
 	table := doctable.Table{Path: path, Name: "settings", Head: []string{"setting", "what it is"}}

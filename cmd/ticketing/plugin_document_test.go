@@ -12,9 +12,9 @@ import (
 	"testing"
 )
 
-// TestFirstRuleAsDocumented runs the commands of docs/PLUGINS.md as they stand there.
+// TestFirstRuleAsDocumented runs the commands of docs/guides/writing-plugins.md as they stand there.
 func TestFirstRuleAsDocumented(t *testing.T) {
-	text, err := os.ReadFile("../../docs/PLUGINS.md")
+	text, err := os.ReadFile("../../docs/guides/writing-plugins.md")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -42,7 +42,7 @@ func fenced(t *testing.T, text, language string) (lines []string, rest string) {
 	_, block, _ := strings.Cut(text, "```"+language+"\n")
 	block, rest, found := strings.Cut(block, "```")
 	if lines = strings.Split(strings.TrimSpace(block), "\n"); !found || len(lines) < 3 {
-		t.Fatalf("docs/PLUGINS.md has no block in %s", language)
+		t.Fatalf("docs/guides/writing-plugins.md has no block in %s", language)
 	}
 	return lines, rest
 }

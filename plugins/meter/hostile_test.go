@@ -207,7 +207,7 @@ func TestRefused(t *testing.T) {
 		return module(run, section(2, vec(slices.Concat(sized([]byte("m")), sized([]byte("n")), rest))))
 	}
 	many := func(n int, thing []byte) []byte { return append(u32(n), bytes.Repeat(thing, n)...) }
-	table := doctable.Table{Path: "../../docs/HOSTILE.md", Name: "admission",
+	table := doctable.Table{Path: "../../docs/internals/plugin-sandbox.md", Name: "admission",
 		Head: []string{"what it is, has or uses", "is stopped by", "the operator reads"}}
 	for _, tc := range []struct {
 		name string

@@ -93,7 +93,7 @@ const (
 )
 
 // TestGuests: every language's guest answers every case as the table says, and takes the same fuel on every fresh
-// instance. What was seen is the table in docs/PLUGINS.md.
+// instance. What was seen is the table in docs/guides/writing-plugins.md.
 func TestGuests(t *testing.T) {
 	langs, all := conformance.Guests(), []guest{}
 	answers := map[string][]uint32{}
@@ -147,7 +147,7 @@ func hold(t *testing.T, langs []string, all []guest) {
 		}
 	}
 	names := map[string]string{"c": "C (clang)", "go": "Go (stock, wasip1)"}
-	table := doctable.Table{Path: "../../docs/PLUGINS.md", Name: "conformance", Head: []string{"what is checked"}}
+	table := doctable.Table{Path: "../../docs/guides/writing-plugins.md", Name: "conformance", Head: []string{"what is checked"}}
 	for _, lang := range langs {
 		table.Head = append(table.Head, names[lang])
 	}

@@ -1,5 +1,5 @@
 // Command mutants breaks each invariant on purpose, and checks that a test turns red. It changes no file: the go command compiles an overlay. Run
-// it with `make mutants`; docs/MUTATIONS.md is what it prints. Words as arguments choose the breaks whose line contains one of them.
+// it with `make mutants`; docs/internals/mutation-tests.md is what it prints. Words as arguments choose the breaks whose line contains one of them.
 package main
 
 import (

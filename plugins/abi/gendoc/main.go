@@ -1,4 +1,4 @@
-// Command gendoc writes docs/ABI.md, the reference of the contract, to standard output: the comment of package abi, and
+// Command gendoc writes docs/reference/plugin-abi.md, the reference of the contract, to standard output: the comment of package abi, and
 // tables of what the package defines. It is run in the repository's root; a test holds the committed file to it.
 package main
 
@@ -31,7 +31,7 @@ func Document(path string) ([]byte, error) {
 		return nil, err
 	}
 	var b bytes.Buffer
-	b.WriteString("<!-- Made by `go run ./plugins/abi/gendoc > docs/ABI.md`; change plugins/abi instead. " +
+	b.WriteString("<!-- Made by `go run ./plugins/abi/gendoc > docs/reference/plugin-abi.md`; change plugins/abi instead. " +
 		"-->\n# The contract " + abi.Name + "\n\n")
 	var p comment.Parser
 	printer := comment.Printer{TextWidth: 120}

@@ -6,17 +6,17 @@ import (
 	"testing"
 )
 
-// TestReferenceIsUpToDate: docs/ABI.md is what the package says.
+// TestReferenceIsUpToDate: docs/reference/plugin-abi.md is what the package says.
 func TestReferenceIsUpToDate(t *testing.T) {
 	want, err := Document("../doc.go")
 	if err != nil {
 		t.Fatal(err)
 	}
-	got, err := os.ReadFile("../../../docs/ABI.md")
+	got, err := os.ReadFile("../../../docs/reference/plugin-abi.md")
 	if err != nil {
 		t.Fatal(err)
 	}
 	if !bytes.Equal(got, want) {
-		t.Error("docs/ABI.md is not what plugins/abi says: go run ./plugins/abi/gendoc > docs/ABI.md")
+		t.Error("docs/reference/plugin-abi.md is not what plugins/abi says: go run ./plugins/abi/gendoc > docs/reference/plugin-abi.md")
 	}
 }

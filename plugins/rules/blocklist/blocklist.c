@@ -1,6 +1,6 @@
 /* blocklist: blocks words and domains.
  *
- * Signals: none but the lists of the configuration. The host looks for them (see "match" in docs/ABI.md), this rule says
+ * Signals: none but the lists of the configuration. The host looks for them (see "match" in docs/reference/plugin-abi.md), this rule says
  * what a hit means. See README.md for the configuration.
  */
 #include "../category.h"

@@ -1,6 +1,6 @@
 /* repeat: stops texts that an author has sent before with a few words changed.
  *
- * Signals: the SimHash of the text (see "hash" in docs/ABI.md), of which near-duplicates differ in few bits, against those
+ * Signals: the SimHash of the text (see "hash" in docs/reference/plugin-abi.md), of which near-duplicates differ in few bits, against those
  * of the author's last items. The rule keeps up to 32 of them for each author. Short texts, very long ones and edits are left alone. See
  * README.md.
  *

@@ -1,7 +1,7 @@
 /* ticketing.h: everything that a rule in C needs. One header, no libc.
  *
  * A rule defines tk_init_rule and tk_eval_rule (below) and includes this file once. The contract is documented in
- * docs/ABI.md. Build with "ticketing plugin build" in the rule's directory, which also appends the manifest, or:
+ * docs/reference/plugin-abi.md. Build with "ticketing plugin build" in the rule's directory, which also appends the manifest, or:
  *
  *   clang --target=wasm32 -std=c11 -O2 -ffreestanding -mbulk-memory -c rule.c -o rule.o
  *   wasm-ld --no-entry --strip-all -z stack-size=16384 rule.o -o rule.wasm

@@ -1,5 +1,5 @@
 // Package rule is what a moderation rule in Go is written with: an author writes one function from an item to a verdict
-// and registers it. The contract with the host, "ticketing/1", is documented in docs/ABI.md.
+// and registers it. The contract with the host, "ticketing/1", is documented in docs/reference/plugin-abi.md.
 //
 //	package main
 //
