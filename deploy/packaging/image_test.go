@@ -103,7 +103,7 @@ func image(t *testing.T) (root, user string, command []string) {
 		switch {
 		case word == "RUN" && strings.Contains(rest, "go build"):
 			rest = strings.Replace(rest, " -trimpath", "", 1) // every library would be compiled once more
-			run(t, "sh", "-euc", "cd .. && "+strings.ReplaceAll(rest, "/out/", out+"/"))
+			run(t, "sh", "-euc", "cd ../.. && "+strings.ReplaceAll(rest, "/out/", out+"/"))
 		case word == "COPY" && strings.HasPrefix(rest, "--from=build "):
 			fields := strings.Fields(strings.TrimPrefix(rest, "--from=build "))
 			owner := "0:0"
