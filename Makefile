@@ -1,4 +1,4 @@
-# What each target does stands above it. Tools are pinned in go.mod and run with `go tool`.
+# Each target is described above it. Tools are pinned in go.mod and run with `go tool`.
 SHELL := /bin/bash
 GO    ?= go
 DATA  ?= data
@@ -6,41 +6,41 @@ SEEDS ?= 1000
 CHAOS ?= 300
 BENCH ?= --duration 15s
 
-# Without paths in it, what was compiled and checked in one checkout serves every other.
+# With -trimpath, all checkouts share one build cache.
 export GOFLAGS := $(shell $(GO) env GOFLAGS) -trimpath
 
-.PHONY: run cluster demo test check lint-api vulncheck bench bench-peers chaos faults rules toxicity build deps fuzz mutants same screenshots package
+.PHONY: run cluster demo check lint-api vulncheck bench bench-peers chaos faults rules toxicity build deps fuzz mutants same screenshots package
 
-## build: the one binary, in bin/
+## build: build bin/ticketing
 build:
 	$(GO) build -o bin/ticketing ./cmd/ticketing
 
-## run: the main job, embedded: a server on http://127.0.0.1:8080
+## run: start a development server on http://127.0.0.1:8080
 run: build
 	TICKETING_OPERATOR_EMAIL=$${TICKETING_OPERATOR_EMAIL:-operator@example.org} \
 	TICKETING_OPERATOR_PASSWORD=$${TICKETING_OPERATOR_PASSWORD:-correct-horse-battery} \
 	./bin/ticketing serve --dev --data $(DATA)
 
-## cluster: three nodes on this machine, until Ctrl-C; data and keys in cluster-data
+## cluster: run three nodes on this machine until Ctrl-C, with data and keys in cluster-data
 cluster: build
 	@./examples/cluster/run.sh
 
-## demo: the real comments through the rules, with precision and recall
+## demo: run real comments through the default rules, and print precision and recall
 demo: build
 	./bin/ticketing demo
 
-## deps: what the tests need besides Go
+## deps: install what the linters and integration tests need
 deps:
 	@./.ci/deps
 
-## package: a .deb and a .tar.gz for this machine's architecture, in dist
+## package: build a .deb and a .tar.gz for this machine's architecture, in dist
 package:
 	mkdir -p dist && ./deploy/packaging/build.sh dist
 
-# Tests that only other targets run are checked, too.
-TAGS := chaos,netns,released,mutants
+# The linters also check files behind these build tags.
+TAGS := integration,chaos,netns,released,mutants
 
-## check: format, vet, static analysis, linters of scripts
+## check: run gofmt, go vet, staticcheck, ShellCheck and ESLint
 check: deps
 	@test -z "$$(gofmt -l $$(git ls-files '*.go'))" || { gofmt -l $$(git ls-files '*.go'); echo "run gofmt"; exit 1; }
 	$(GO) vet -tags $(TAGS) ./...
@@ -48,7 +48,7 @@ check: deps
 	shellcheck $$(git grep -lE '^#!.*[/ ](ba)?sh$$')
 	.ci/eslint/node_modules/.bin/eslint --config .ci/eslint/eslint.config.js .
 
-## lint-api: the description of the API against an OpenAPI linter; needs Node.js (the rules that need none run with the tests)
+## lint-api: lint the OpenAPI description with Redocly; needs Node.js
 lint-api: build
 	./bin/ticketing openapi > bin/openapi.json
 	REDOCLY_TELEMETRY=off npx --yes @redocly/cli@2.77.0 lint --config .ci/redocly.yaml bin/openapi.json
@@ -57,104 +57,113 @@ lint-api: build
 vulncheck:
 	$(GO) run golang.org/x/vuln/cmd/govulncheck@v1.11.0 ./cmd/ticketing
 
-## rules: rebuild the committed modules in C, with the compiler that they are of
+## rules: rebuild the committed Wasm modules from their C sources, with the pinned clang version
 rules: deps
 	$(GO) run ./plugins/buildwasm
 
-## toxicity: learn the model of the rule toxicity anew, DATA=… holds train.csv.gz and perspective-scores.csv; some three minutes. CROSS=1 counts
-## false alarms about people anew before, which takes eight minutes more
+## toxicity: retrain the toxicity model (3 min); DATA=… is the folder with train.csv.gz and perspective-scores.csv.
+## CROSS=1 first measures the false positives for identity groups again (8 min more)
 toxicity:
 	$(GO) run ./plugins/trainer/toxicity $(if $(CROSS),-cross) $(DATA) plugins/rules/toxicity
 
-# Tests of clusters and kills: they drive processes, which the race detector does not watch.
-ALONE   := ticketing/test/cluster ticketing/test/contract
-# The packages whose tests take longest begin first, so that none of them is left alone at the end.
-LONG    := ticketing/node ticketing/cmd/ticketing ticketing/gateway ticketing/deploy/packaging ticketing/plugins/meter \
-           ticketing/runtime/replica ticketing/plugins/host
-OTHERS   = $(LONG) $$($(GO) list ./... | grep -vFx $(ALONE:%=-e %))
-# The race detector makes a test three to ten times as dear. make test lets it watch the packages whose goroutines share
-# state, but for tests that are mostly bulk, and some tests of whole gateways and nodes. make race watches all.
+# These packages drive real processes, browsers and proxies. The race detector does not see into those.
+PROCESSES := ticketing/test/cluster ticketing/test/contract
+# These packages need root or a C compiler for WebAssembly.
+TOOLED    := ticketing/deploy/packaging ticketing/plugins/buildwasm
+# In all other packages, a test that needs more than Go is in a file with the build tag "integration".
+TAGGED     = $$(git grep -l '^//go:build.*integration' -- '*_test.go')
+# The slowest packages start first, so that none of them runs alone at the end.
+SLOW      := ticketing/node ticketing/cmd/ticketing ticketing/gateway ticketing/plugins/meter ticketing/runtime/replica \
+             ticketing/plugins/host
+UNIT       = $(SLOW) $$($(GO) list ./... | grep -vFx $(PROCESSES:%=-e %) $(TOOLED:%=-e %))
+# The race detector makes a test three to ten times slower. CI uses it for the packages whose goroutines share state
+# (except their BULK tests), and for the BUSY tests of whole gateways and nodes. make race uses it for everything.
 SHARING := ./runtime/... ./actors/... ./plugins/host ./gateway/edge ./client
 BULK    := PowerLoss Crash TestRebuild$$ PlacementChaos JoinMovesFew SendTables BadPieces TestSplit$$ EndedRowsGo \
            SentState LogStoreModel CompactInTurn Suggestions Bounded$$ StatsAreExact WhatIsRare EncodersWrite
 WHOLE   := ./node ./node/rollout ./gateway
 BUSY    := Stream TestEvent StalledReader WebhooksArrive CanaryIsGivenUp BacktestCancelled StopFlushes TripRestores
 any      = "$$(echo '$(1)' | tr ' ' '|')"
-# The race detector does not watch how wazero turns a module into machine code, which shares nothing with us.
+# wazero's compiler shares no state with our code, so it is not instrumented.
 WAZEVO  := github.com/tetratelabs/wazero/internal/engine/wazevo
 RACE    := -race $(foreach p,frontend ssa backend/...,-gcflags=$(WAZEVO)/$(p)=-race=false)
-# The integration server takes no result of an earlier run.
+# CI does not use cached test results.
 TEST     = $(GO) test -vet=off -timeout 30m $(if $(CI),-count=1)
-PARTS   := test-processes test-meanwhile test-plain test-race
-.PHONY: race $(PARTS)
+PARTS   := test-processes test-tools test-race
+TESTS   := test test-integration race faults $(PARTS)
+.PHONY: $(TESTS)
 
-test race faults $(PARTS): export GORACE = atexit_sleep_ms=0
-# What is packaged is built without cgo, which the race detector needs; so every library is compiled twice and not three times.
-test race faults $(PARTS): export CGO_ENABLED = 0
-# What only debuggers read takes a quarter of the compiler's time.
-test race faults $(PARTS): export GOFLAGS := $(GOFLAGS) -gcflags=ticketing/...=-dwarf=false
-# Tests and checkers collect garbage as seldom as the server does.
-test race faults $(PARTS): export GOGC = 220
+$(TESTS): export GORACE = atexit_sleep_ms=0
+# Like the packaged binary, tests are built without cgo, unless the race detector needs it.
+$(TESTS): export CGO_ENABLED = 0
+# Debug information takes a quarter of the compiler's time.
+$(TESTS): export GOFLAGS := $(GOFLAGS) -gcflags=ticketing/...=-dwarf=false
+# Tests collect garbage as rarely as the server does.
+$(TESTS): export GOGC = 220
 
-## test: the checks and the tests, two parts at a time
+## test: run the unit and in-process tests; needs only Go
 test:
-	@$(MAKE) --no-print-directory -j2 deps build
-	@$(MAKE) --no-print-directory -j2 test-processes test-meanwhile
-	@$(MAKE) --no-print-directory -j2 test-plain test-race
+	$(TEST) $(UNIT)
+
+## test-integration: install the tools, then run the tests with processes, browsers, proxies and the race detector
+test-integration: deps
+	@$(MAKE) --no-print-directory -j2 test-processes race-build
+	@$(MAKE) --no-print-directory -j2 test-tools test-race
 
 test-processes:
-	$(TEST) -p 1 -parallel 3 $(ALONE)
+	$(TEST) -p 1 -parallel 3 $(PROCESSES)
 
-# What has no clock to keep gets the processors while those wait: the checks, and compiling the other tests.
-test-meanwhile:
-	nice -n 19 $(MAKE) check
-	nice -n 19 $(GO) list -export -test $(OTHERS) >/dev/null
+# The process tests mostly wait, which leaves CPU time to compile for the race detector.
+.PHONY: race-build
+race-build:
 	CGO_ENABLED=1 nice -n 19 $(GO) list $(RACE) -export -test $(SHARING) $(WHOLE) >/dev/null
 
-test-plain:
-	$(TEST) $(OTHERS)
+test-tools:
+	$(TEST) $(TOOLED)
+	$(TEST) -tags integration -run "^($$(sed -nE 's/^func (Test\w+).*/\1/p' $(TAGGED) | paste -sd '|'))$$" \
+		$$(dirname $(TAGGED) | sort -u | sed 's|^|./|')
 
 test-race:
 	CGO_ENABLED=1 $(TEST) $(RACE) -p 1 -short -skip $(call any,$(BULK)) $(SHARING)
 	CGO_ENABLED=1 $(TEST) $(RACE) -p 1 -run $(call any,$(BUSY)) $(WHOLE)
 
-## race: all other packages than those of test-processes, whole, with the race detector
-race: deps
-	CGO_ENABLED=1 $(TEST) $(RACE) $(OTHERS)
+## race: run everything that make test runs with the race detector
+race:
+	CGO_ENABLED=1 $(TEST) $(RACE) $(UNIT)
 
-## screenshots: pictures of every page, light and dark, narrow and wide, in docs/images, of which git keeps those that the docs show
+## screenshots: save every page, light and dark, narrow and wide, in docs/images; git tracks those that the docs use
 screenshots: deps build
 	$(GO) test -count=1 -run TestEveryPageIsAccessible ./test/contract -args -images $(CURDIR)/docs/images
 
-## bench: speed, in one run on this machine
+## bench: run the benchmarks and the load generator
 bench: build
 	$(GO) test -run '^$$' -bench . -benchmem ./runtime/... ./plugins/... ./gateway/... ./actors/...
 	./bin/ticketing bench $(BENCH)
 
-## bench-peers: our rule host beside Extism, OPA and plain Go, the same rule in one run, as medians and ratios; ROUNDS=10
+## bench-peers: compare our plugin host with Extism, OPA and plain Go on the same rule; ROUNDS=10
 bench-peers:
 	$(GO) -C bench/peers test ./...
 	cd bench/peers && $$($(GO) -C ../.. tool -n staticcheck) ./...
 	./bench/peers/bench.sh
 
-## same: asks another binary and this one for everything that there is, and prints where the answers differ; RELEASED=path/of/ticketing
+## same: send the same requests to this build and to RELEASED=path/to/ticketing, and print the differences
 same:
 	$(GO) test -count=1 -tags released -timeout 30m -run TestSameAnswers -v ./test/contract -args -released "$(abspath $(RELEASED))"
 
-## chaos: kills, power losses and plans of placement, SEEDS of them
+## chaos: run make faults, then randomized kills, power losses and placement plans with SEEDS seeds
 chaos: deps build faults
-	CHAOS_SEEDS=$(SEEDS) CHAOS_SECONDS=$(CHAOS) CHAOS_ROUNDS=20 $(GO) test -tags chaos,netns -timeout 0 -run 'Chaos|Crash|PowerLoss|Kill' -v ./runtime/... ./actors/control/... ./internal/...
+	CHAOS_SEEDS=$(SEEDS) CHAOS_SECONDS=$(CHAOS) CHAOS_ROUNDS=20 $(GO) test -tags chaos,netns -timeout 0 -run 'Chaos|Crash|PowerLoss|Kill' -v ./runtime/... ./actors/control/... ./node/... ./test/...
 
-## faults: every test of processes at its full size, also those that make test leaves out; make chaos begins with it
+## faults: run the process tests at full size, including those under heavy load that CI leaves out
 faults: deps
-	$(TEST) -tags chaos -p 1 -parallel 3 $(ALONE)
+	$(TEST) -tags chaos -p 1 -parallel 3 $(PROCESSES)
 
-## mutants: break every invariant on purpose; a test must turn red each time
+## mutants: run the mutation tests: each breaks an invariant, and a test must fail
 mutants:
 	$(GO) run ./test/mutation
 	$(GO) test -tags mutants -timeout 20m -run TestCheckersTurnRed ./test/simulation
 
-## fuzz: every parser of foreign bytes, 30 s each
+## fuzz: run every fuzz target for 30 s
 fuzz:
 	@for p in $$($(GO) list ./...); do for f in $$($(GO) test -list '^Fuzz' $$p | grep '^Fuzz'); do \
 	echo "$$p $$f"; $(GO) test -run '^$$' -fuzz "^$$f$$" -fuzztime 30s -fuzzminimizetime 100x $$p || exit 1; done; done
