@@ -13,6 +13,9 @@ const formOverhead = 8 << 10
 func (g *Gateway) pageRoutes(moduleSize int) []edge.Route {
 	all := []edge.Route{
 		{Method: "GET", Pattern: "/", Access: edge.Anyone, Handler: g.content.FeedPage},
+		{Method: "POST", Pattern: "/sample", Access: edge.Operator, Limit: edge.TextLimit, Handler: g.content.LoadSample},
+		{Method: "POST", Pattern: "/sample/remove", Access: edge.Operator, Limit: edge.TextLimit,
+			Handler: g.content.RemoveSample},
 		{Method: "GET", Pattern: "/search", Access: edge.Anyone, Handler: g.content.SearchPage},
 		{Method: "GET", Pattern: "/new", Access: edge.User, Speaks: true, Handler: g.content.NewPostPage},
 		{Method: "POST", Pattern: "/new", Access: edge.User, Speaks: true, Limit: edge.TextLimit, Handler: g.content.NewPost},

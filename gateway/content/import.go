@@ -254,8 +254,11 @@ func (im *importer) answersLast(rows []int) (order []int) {
 	return order
 }
 
-func (im *importer) meta() domain.Meta {
-	return domain.Meta{ID: domain.NewCommandID(im.at, edge.Entropy()), At: im.at, Fresh: true}
+func (im *importer) meta() domain.Meta { return freshMeta(im.at) }
+
+// freshMeta identifies one of the many commands of a request.
+func freshMeta(at time.Time) domain.Meta {
+	return domain.Meta{ID: domain.NewCommandID(at, edge.Entropy()), At: at, Fresh: true}
 }
 
 // ref resolves a reference: an id as it is, a key among the rows of this request.

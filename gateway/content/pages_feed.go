@@ -15,7 +15,8 @@ const threadLength = 50
 // feedView is what the page of all discussions shows.
 type feedView struct {
 	Posts  []domain.FeedPost
-	Active bool // by their activity; else the newest first
+	Active bool   // by their activity; else the newest first
+	Sample string // see sampleOffer
 }
 
 func (g *Handlers) FeedPage(c *edge.Call) error {
@@ -39,7 +40,8 @@ func (g *Handlers) FeedPage(c *edge.Call) error {
 	if err != nil {
 		return domain.Wrap("gateway.feedPage", err)
 	}
-	v := web.View{Title: "Discussions", Tab: "feed", Data: &feedView{f.Posts, active}}
+	sample := g.sampleOffer(c, len(f.Posts) == 0 && !c.QueryArgs().Has("cursor"))
+	v := web.View{Title: "Discussions", Tab: "feed", Data: &feedView{f.Posts, active, sample}}
 	web.Links(c, &v, path, page, c.Next(scope, f.Next))
 	return g.Render(c, http.StatusOK, "feed.html", v)
 }

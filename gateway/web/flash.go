@@ -76,6 +76,9 @@ var notices = map[string]string{
 	"restored":        "The removal was undone.",
 	"post-removed":    "The post was removed. Its author will be told your reason, and can appeal.",
 	"comment-removed": "The comment was removed. Its author will be told your reason, and can appeal.",
+
+	"sample-loaded":  "Sample content loaded.",
+	"sample-removed": "Sample content removed.",
 }
 
 const noticeAge = 30 // seconds
