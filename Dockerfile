@@ -1,7 +1,7 @@
-# An image with the program, the public certificate authorities, and nothing else.
+# A minimal image that contains only the binary and the public CA certificates.
 #
-# It has no shell, so it has no HEALTHCHECK: whoever runs it asks GET /readyz, which answers 200 if the node can serve and 503 if not (over
-# HTTPS at the port of pages and API). GET /healthz only says that the process answers.
+# The image has no shell, so it has no HEALTHCHECK. Probe it from outside, over HTTPS on port 8443: GET /readyz returns 200 when the node
+# can serve requests and 503 otherwise, and GET /healthz is the liveness check.
 FROM golang:1.26 AS build
 WORKDIR /src
 COPY go.mod go.sum ./
@@ -11,15 +11,15 @@ RUN CGO_ENABLED=0 go build -trimpath -ldflags='-s -w' -o /out/ticketing ./cmd/ti
 	&& install -d -m 0700 /out/volumes/data
 
 FROM scratch
-# ACME, mail servers and collectors of traces are checked against them.
+# Used to verify ACME servers, SMTP servers and trace collectors.
 COPY --from=build /etc/ssl/certs/ca-certificates.crt /etc/ssl/certs/ca-certificates.crt
 COPY --from=build /out/ticketing /ticketing
-# A new volume takes owner and mode over from here. COPY keeps the modes of what is in a directory, and not the directory's own.
+# A new volume inherits the owner and mode of /data. Copy the parent: COPY preserves modes only for a directory's contents.
 COPY --from=build --chown=65532:65532 /out/volumes /
 USER 65532:65532
 WORKDIR /
 VOLUME /data
-# Pages and API; other nodes.
+# 8443: web pages and API. 7000: traffic between nodes.
 EXPOSE 8443 7000
 ENTRYPOINT ["/ticketing"]
 CMD ["serve", "--data", "/data"]

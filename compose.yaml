@@ -1,29 +1,29 @@
-# A cluster of three nodes, each in a container of its own. Once, in bash:
+# A three-node cluster with one container per node. One-time setup, in bash:
 #
-#   export UID GID=$(id -g)      # the containers run as you; needed before every later command, too
+#   export UID GID=$(id -g)      # the containers run as your user; set this in every new shell
 #   mkdir -p -m 0700 data/compose/keys data/compose/n1 data/compose/n2 data/compose/n3
 #   docker compose build
 #   docker compose run --rm admin cluster init --dir /keys --data /data --advertise n1:7000 --join n2:7000,n3:7000 --http :8441
 #   docker compose run --rm admin cluster add n2 --dir /keys --data /data --advertise n2:7000 --join n1:7000,n3:7000 --http :8442 --out /keys/n2.yaml
 #   docker compose run --rm admin cluster add n3 --dir /keys --data /data --advertise n3:7000 --join n1:7000,n2:7000 --http :8443 --out /keys/n3.yaml
 #
-# Then, and every other time:
+# Start the cluster:
 #
 #   docker compose up --detach
-#   docker compose logs n1       # says where the first operator is made, once: https://localhost:8441/setup?token=…
+#   docker compose logs n1       # shows the setup link for the first operator: https://localhost:8441/setup?token=…
 #   curl --insecure https://localhost:8441/readyz
-#   export TICKETING_PASSWORD=…  # the operator's
+#   export TICKETING_PASSWORD=…  # the operator's password
 #   docker compose run --rm -e TICKETING_PASSWORD admin cluster status --wait --url https://n1:8441 --ca /data/tls/ca.pem --email …
 #
-# A Prometheus in a container of its own, at http://localhost:9090, with the alarms of deploy/prometheus:
+# Optionally, run Prometheus at http://localhost:9090 with the alerts in deploy/prometheus:
 #
 #   (umask 077; openssl rand -hex 16 > data/compose/keys/ticketing.token)
-#   export METRICS_TOKEN=$(cat data/compose/keys/ticketing.token)    # needed before every later command, too
+#   export METRICS_TOKEN=$(cat data/compose/keys/ticketing.token)    # set this in every new shell
 #   cat data/compose/n?/tls/ca.pem > data/compose/keys/ticketing-ca.pem
 #   docker compose --profile metrics up --detach
 #
-# The authority and the configs are in data/compose/keys. A node gets its own config and not the authority's key. On several machines the
-# same files do, one service on each, with the machines' names in --advertise and --join.
+# The cluster CA and the node configs are in data/compose/keys. Each node mounts only its own config, never the CA key.
+# To use several machines, run one service on each, and put the machines' names in --advertise and --join.
 x-ticketing: &ticketing
   image: ticketing
   pull_policy: never
@@ -36,7 +36,7 @@ x-node: &node
   <<: *ticketing
   command: [serve, --config, /node.yaml]
   environment:
-    TICKETING_PUBLIC_URL: https://localhost:8441    # the same on all nodes; with a load balancer, its address
+    TICKETING_PUBLIC_URL: https://localhost:8441    # the same on all nodes; behind a load balancer, use its URL
     TICKETING_ADMIN: "${METRICS_TOKEN:+:9090}"
     TICKETING_METRICS_TOKEN: "${METRICS_TOKEN:-}"
   restart: unless-stopped
@@ -44,11 +44,11 @@ x-node: &node
   ulimits:
     nofile: 65536
 
-# A node's certificate for HTTPS names its host: with a name that stays, it stays.
+# A node's self-signed HTTPS certificate contains its host name. A fixed hostname keeps the certificate stable.
 services:
   n1:
     <<: *node
-    build: .    # for all of them
+    build: .    # builds the image that all nodes use
     hostname: n1
     ports: ["127.0.0.1:8441:8441"]
     volumes:
@@ -69,7 +69,7 @@ services:
       - ./data/compose/keys/n3.yaml:/node.yaml:ro
       - ./data/compose/n3:/data
 
-  # The tools: docker compose run --rm admin …
+  # Runs CLI commands: docker compose run --rm admin …
   admin:
     <<: *ticketing
     profiles: [admin]
@@ -82,7 +82,7 @@ services:
     profiles: [metrics]
     user: "${UID}:${GID}"
     ports: ["127.0.0.1:9090:9090"]
-    tmpfs: ["/prometheus:uid=${UID},gid=${GID}"]    # where it keeps its data
+    tmpfs: ["/prometheus:uid=${UID},gid=${GID}"]    # Prometheus's data directory
     volumes:
       - ./deploy/prometheus/prometheus.yml:/etc/prometheus/prometheus.yml:ro
       - ./deploy/prometheus/alerts.yaml:/etc/prometheus/alerts.yaml:ro

@@ -1,6 +1,6 @@
-# Three nodes in Kubernetes, behind a balancer that passes TLS on. Put in your image (see the Dockerfile) and your
-# --public.url, and have the certificate of your host name in the secret ticketing-tls, as cert-manager makes it.
-# Once, in this folder:
+# A three-node cluster behind a load balancer with TLS passthrough. Set your image (see the Dockerfile) and your
+# --public.url, and store your host name's certificate in the ticketing-tls secret, in cert-manager's format.
+# One-time setup, from this directory:
 #
 #   all=ticketing-0.nodes:7000,ticketing-1.nodes:7000,ticketing-2.nodes:7000
 #   ticketing cluster init --dir keys --node ticketing-0 --advertise ticketing-0.nodes:7000 --join $all --data unused
@@ -11,17 +11,17 @@
 #   kubectl create -f once.yaml && kubectl wait --for=condition=complete --timeout=5m job/ticketing-init
 #   kubectl delete job ticketing-init
 #
-# Then, and after every change:
+# Deploy, and repeat after every change:
 #
 #   kubectl apply -f nodes.yaml
 #   kubectl exec ticketing-0 -- /ticketing cluster status --data /data/node --wait
-#   kubectl logs ticketing-0     # the link that makes the first operator
+#   kubectl logs ticketing-0     # shows the setup link for the first operator
 apiVersion: v1
 kind: Service
 metadata: {name: nodes}
 spec:
   clusterIP: None
-  publishNotReadyAddresses: true    # no node gets ready before it has found the others
+  publishNotReadyAddresses: true    # nodes must find each other before they can become ready
   selector: {app: ticketing}
   ports: [{name: nodes, port: 7000}]
 ---
@@ -30,7 +30,7 @@ kind: Service
 metadata: {name: forum}
 spec:
   type: LoadBalancer
-  externalTrafficPolicy: Local    # visitors keep their addresses, and so their own limits
+  externalTrafficPolicy: Local    # preserves client IP addresses for rate limiting
   selector: {app: ticketing}
   ports: [{name: https, port: 443, targetPort: 8443}]
 ---
@@ -47,12 +47,12 @@ metadata: {name: ticketing}
 spec:
   serviceName: nodes
   replicas: 3
-  podManagementPolicy: Parallel    # one node alone has no majority
+  podManagementPolicy: Parallel    # a single pod cannot reach quorum, so start all at once
   selector: {matchLabels: {app: ticketing}}
   template:
     metadata: {labels: {app: ticketing}}
     spec:
-      enableServiceLinks: false    # their variables could begin with TICKETING_, as settings do
+      enableServiceLinks: false    # service variables that start with TICKETING_ would be read as settings
       automountServiceAccountToken: false
       terminationGracePeriodSeconds: 40
       securityContext:
@@ -70,15 +70,15 @@ spec:
           image: registry.example.org/ticketing
           args: [serve, --config, "/config/$(POD).yaml", --data, /data/node,
                  --tls.cert, /tls/tls.crt, --tls.key, /tls/tls.key,
-                 --public.url, "https://forum.example.org"]    # with the Service's port, not the pod's
+                 --public.url, "https://forum.example.org"]    # use the Service's port, not the pod's
           env: [{name: POD, valueFrom: {fieldRef: {fieldPath: metadata.name}}}]
           resources: {requests: {cpu: "1", memory: 1Gi}, limits: {memory: 2Gi}}
           securityContext: {readOnlyRootFilesystem: true, allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}}
-          # Certificates are not checked, and any Host is answered.
+          # Probes do not verify the certificate, and these endpoints accept any Host header.
           startupProbe: {httpGet: {path: /healthz, port: 8443, scheme: HTTPS}, periodSeconds: 1, failureThreshold: 300}
           readinessProbe: {httpGet: {path: /readyz, port: 8443, scheme: HTTPS}, periodSeconds: 2}
           livenessProbe: {httpGet: {path: /healthz, port: 8443, scheme: HTTPS}, periodSeconds: 10, failureThreshold: 6}
-          lifecycle: {preStop: {sleep: {seconds: 5}}}    # the balancer stops sending meanwhile
+          lifecycle: {preStop: {sleep: {seconds: 5}}}    # gives the load balancer time to stop routing here
           volumeMounts:
             - {name: data, mountPath: /data}
             - {name: config, mountPath: /config}

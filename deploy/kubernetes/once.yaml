@@ -1,5 +1,5 @@
-# The disk of the first node, and the beginning of a cluster on it: see the top of nodes.yaml. Never again, also not
-# after the loss of that disk: then the node comes back from the others.
+# Creates the first node's volume and initializes the cluster on it. See the top of nodes.yaml. Run this only once.
+# Do not run it again if that volume is lost: the node recovers its data from the other nodes.
 apiVersion: v1
 kind: PersistentVolumeClaim
 metadata: {name: data-ticketing-0}

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Packages the program of this checkout: build.sh DIR writes ticketing_VERSION_ARCH.deb and ticketing_VERSION_ARCH.tar.gz there.
+# Packages this checkout. "build.sh DIR" writes ticketing_VERSION_ARCH.deb and ticketing_VERSION_ARCH.tar.gz to DIR.
 set -euo pipefail
 out=$(realpath "${1:?usage: build.sh DIR}")
 cd "$(dirname "${BASH_SOURCE[0]}")/../.."
@@ -8,7 +8,7 @@ tmp=$(mktemp -d)
 trap 'rm -rf "$tmp"' EXIT
 
 tree=$tmp/ticketing
-# The version is the one that Go gives a commit without a tag: it grows with the commit's time.
+# Use Go's pseudo-version for an untagged commit, which sorts by commit time.
 VERSION=0.0.0-$(TZ=UTC git log -1 --abbrev=12 --date=format-local:%Y%m%d%H%M%S --format=%cd-%h)
 ARCH=$("$go" env GOARCH)
 SOURCE_DATE_EPOCH=$(git log -1 --format=%ct)
@@ -20,7 +20,7 @@ for shell in bash zsh fish; do "$tree/ticketing" completion "$shell" >"$tree/com
 cp deploy/packaging/node.yaml "$tree/"
 cp deploy/packaging/COPYRIGHT "$tree/"
 
-# licences copies what a directory says about licences to one below licences/.
+# licences copies the license files of a directory to a subdirectory of licences/.
 licences() { # from, to
 	find "$1" -maxdepth 1 -type f -iregex '.*/\(.*licen[cs]e\|copying\|notice\|patents\)\(\.txt\|\.md\)?' \
 		-exec install -D -m 0644 -t "$tree/licences/$2" {} +
@@ -30,15 +30,15 @@ licences gateway/web/static/vendor pages
 licences internal/text/words/unicode unicode
 install -D -m 0644 examples/data/README.md "$tree/licences/comments/README.md"
 licences "$("$go" env GOROOT)" go
-# A library may hold code of others in a package of its own.
+# A module may vendor third-party code in a subpackage with its own license.
 CGO_ENABLED=0 "$go" list -deps -f '{{with .Module}}{{if not .Main}}{{.Path}} {{.Dir}} {{$.Dir}}{{end}}{{end}}' ./cmd/ticketing |
 	while read -r module root package; do
 		licences "$root" "$module"
-		[[ -e $tree/licences/$module ]] || { echo "$module has no licence" >&2; exit 1; }
+		[[ -e $tree/licences/$module ]] || { echo "$module has no license file" >&2; exit 1; }
 		[[ $package = "$root" ]] || licences "$package" "$module${package#"$root"}"
 	done
 
-# By hand the program goes to /usr/local, as the unit says at its top.
+# The tarball is for manual installation in /usr/local, as described at the top of the unit file.
 cp deploy/systemd/ticketing.service "$tree/"
 tar --create --gzip --file "$out/ticketing_${VERSION}_$ARCH.tar.gz" --directory "$tmp" \
 	--sort=name --owner=0 --group=0 --numeric-owner --mtime="@$SOURCE_DATE_EPOCH" ticketing

@@ -1,13 +1,13 @@
-# The .deb. build.sh calls nfpm in the directory that it has filled.
+# Definition of the .deb package. build.sh runs nfpm in its staging directory.
 name: ticketing
 arch: ${ARCH}
 version: ${VERSION}
 section: net
 maintainer: The maintainers of ticketing <maintainers@ticketing.invalid>
 description: |
-  discussion backend with moderation rules in WebAssembly
-  People sign up, post, comment and open tickets; rules that are swapped while
-  the server runs decide what is shown, and people decide the rest.
+  discussion and moderation server with WebAssembly rules
+  A self-hosted server for posts, comments and support tickets. Hot-swappable
+  WebAssembly plugins moderate new content, and moderators review held content.
 license: Apache-2.0
 depends: [passwd]
 recommends: [ca-certificates]

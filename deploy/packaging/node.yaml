@@ -1,2 +1,2 @@
-# Settings of this node: "ticketing serve --help" says what there is, "ticketing config check --config FILE" checks them.
+# Settings for this node. "ticketing serve --help" lists them, and "ticketing config check --config FILE" validates them.
 data: /var/lib/ticketing

@@ -1,5 +1,5 @@
 #!/bin/sh
-# After an installation or an upgrade. What is there stays as it is.
+# Runs after installation or upgrade. Existing data and settings are left unchanged.
 set -e
 [ "$1" = configure ] || exit 0
 
@@ -15,7 +15,7 @@ if [ -d /run/systemd/system ]; then
 fi
 if [ -z "$2" ] && [ ! -e /var/lib/ticketing/cluster.json ]; then
 	cat <<-END
-		To begin, on a machine of its own:
+		To start a single-node server:
 		    runuser -u ticketing -- ticketing cluster init --data /var/lib/ticketing
 		    systemctl enable --now ticketing
 	END

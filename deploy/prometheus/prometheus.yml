@@ -1,10 +1,10 @@
-# A Prometheus that watches three nodes from another machine. Each node has in its config:
+# Scrapes three nodes from another machine. Add this to each node's config:
 #
 #   admin: :9090
 #   metrics:
-#     token: …       # the same everywhere, 16 characters at least
+#     token: …       # the same on all nodes, at least 16 characters
 #
-# On a node's own machine "admin: 127.0.0.1:9090" is enough: then without scheme, authorization and tls_config.
+# If Prometheus runs on the node itself, set "admin: 127.0.0.1:9090" and omit scheme, authorization and tls_config.
 global:
   scrape_interval: 15s
 rule_files:
@@ -15,7 +15,7 @@ scrape_configs:
     authorization:
       credentials_file: ticketing.token
     tls_config:
-      # For certificates that the nodes have made for themselves: data/tls/ca.pem of each, one after the other.
+      # For self-signed certificates: every node's data/tls/ca.pem, concatenated.
       ca_file: ticketing-ca.pem
     static_configs:
       - targets: ["n1:9090", "n2:9090", "n3:9090"]

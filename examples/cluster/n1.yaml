@@ -1,11 +1,11 @@
-# The node n1 of a cluster on one machine, without its certificate and its join token: ticketing cluster init adds them.
+# Settings for node n1 of the local cluster. "ticketing cluster init" adds the node's credentials.
 node:
   id: n1
 data: cluster-data/n1
-dev: true                     # plain HTTP, which is for loopback only
-http: 127.0.0.1:8081          # pages and API
+dev: true                     # plain HTTP, on loopback only
+http: 127.0.0.1:8081          # web pages and API
 cluster:
-  listen: 127.0.0.1:7001      # where the other nodes connect
-  join:                       # whom to ask to be taken in when the data directory is empty; the first node is made by init, and asks after a lost disk
+  listen: 127.0.0.1:7001      # address for connections from other nodes
+  join:                       # nodes to contact to rejoin after a disk loss; cluster init creates this node
     - 127.0.0.1:7002
     - 127.0.0.1:7003

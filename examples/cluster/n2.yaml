@@ -1,11 +1,11 @@
-# The node n2 of a cluster on one machine, without its certificate and its join token: ticketing cluster add adds them.
+# Settings for node n2 of the local cluster. "ticketing cluster add" adds the node's credentials.
 node:
   id: n2
 data: cluster-data/n2
-dev: true                     # plain HTTP, which is for loopback only
-http: 127.0.0.1:8082          # pages and API
+dev: true                     # plain HTTP, on loopback only
+http: 127.0.0.1:8082          # web pages and API
 cluster:
-  listen: 127.0.0.1:7002      # where the other nodes connect
-  join:                       # whom to ask to be taken in when the data directory is empty
+  listen: 127.0.0.1:7002      # address for connections from other nodes
+  join:                       # nodes to contact when the data directory is empty
     - 127.0.0.1:7001
     - 127.0.0.1:7003

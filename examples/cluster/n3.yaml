@@ -1,11 +1,11 @@
-# The node n3 of a cluster on one machine, without its certificate and its join token: ticketing cluster add adds them.
+# Settings for node n3 of the local cluster. "ticketing cluster add" adds the node's credentials.
 node:
   id: n3
 data: cluster-data/n3
-dev: true                     # plain HTTP, which is for loopback only
-http: 127.0.0.1:8083          # pages and API
+dev: true                     # plain HTTP, on loopback only
+http: 127.0.0.1:8083          # web pages and API
 cluster:
-  listen: 127.0.0.1:7003      # where the other nodes connect
-  join:                       # whom to ask to be taken in when the data directory is empty
+  listen: 127.0.0.1:7003      # address for connections from other nodes
+  join:                       # nodes to contact when the data directory is empty
     - 127.0.0.1:7001
     - 127.0.0.1:7002
