@@ -77,7 +77,7 @@ func TestDocs(t *testing.T) {
 
 // TestSecurityEventsAreListed: whoever watches the log finds every event in the manual.
 func TestSecurityEventsAreListed(t *testing.T) {
-	manual, err := os.ReadFile("../docs/operations/single-node.md")
+	manual, err := os.ReadFile("../docs/operations/monitoring.md")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -94,7 +94,7 @@ func TestSecurityEventsAreListed(t *testing.T) {
 		for _, m := range event.FindAllStringSubmatch(string(source), -1) {
 			found++
 			if name := m[1] + m[2] + m[3]; !strings.Contains(string(manual), "`"+name+"`") {
-				t.Errorf("%s: docs/operations/single-node.md does not list %q", path, name)
+				t.Errorf("%s: docs/operations/monitoring.md does not list %q", path, name)
 			}
 		}
 	}

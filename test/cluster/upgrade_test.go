@@ -95,7 +95,7 @@ func rollUpgrade(t *testing.T, c *Cluster, l *Load, before, next string, from, t
 		l.quantile(1, began).Round(time.Microsecond))
 }
 
-// exchange gives a node another program, as docs/operations/clusters.md says: drain, stop, start, and wait until all is well.
+// exchange gives a node another program, as docs/operations/upgrades.md says: drain, stop, start, and wait until all is well.
 func (c *Cluster) exchange(t *testing.T, n *Node, program string) {
 	t.Helper()
 	if err := c.Member(http.MethodPost, n.Name, "/drain"); err != nil {
