@@ -15,11 +15,12 @@ func (c Config) validateAdmin(fault func(format string, args ...any)) {
 	}
 	switch {
 	case c.MetricsToken != "" && len(c.MetricsToken) < leastToken:
-		fault("metrics.token: it has less than %d characters", leastToken)
+		fault("metrics.token: must be at least %d characters long", leastToken)
 	case c.AdminRemote() && c.Dev:
-		fault("admin: --dev serves plain HTTP, so the address must be a loopback one, such as 127.0.0.1:9090")
+		fault("admin: --dev serves plain HTTP, so this must be a loopback address, such as 127.0.0.1:9090")
 	case c.AdminRemote() && c.MetricsToken == "":
-		fault("admin: %q is not a loopback address, such as 127.0.0.1:9090; for others set metrics.token, too", c.Admin)
+		fault(
+			"admin: %q is not a loopback address; set metrics.token, or use an address such as 127.0.0.1:9090", c.Admin)
 	}
 }
 

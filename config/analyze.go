@@ -22,11 +22,13 @@ func (c Config) AnalyzeRates() (map[string]int, error) {
 		rate, err := strconv.Atoi(text)
 		switch {
 		case !analyzeKey.MatchString(key):
-			return nil, fmt.Errorf("entry %d: a key has 16 to 128 of a-z, A-Z, 0-9, - and _, followed by = and its rate", i+1)
+			return nil, fmt.Errorf(
+				"entry %d: expected KEY=RATE, where KEY is 16 to 128 characters from a-z, A-Z, 0-9, - and _", i+1)
 		case err != nil || rate < 1 || rate > mostAnalyzed:
-			return nil, fmt.Errorf("entry %d: write KEY=RATE with 1 to %d requests a second", i+1, mostAnalyzed)
+			return nil, fmt.Errorf(
+				"entry %d: expected KEY=RATE, where RATE is 1 to %d requests per second", i+1, mostAnalyzed)
 		case rates[key] != 0:
-			return nil, errors.New("a key is there twice")
+			return nil, errors.New("the same key is listed twice")
 		}
 		rates[key] = rate
 	}

@@ -35,7 +35,7 @@ func ReadPEM(value string) ([]byte, error) {
 // validateCluster checks what stands between this node and others.
 func (c Config) validateCluster(fault func(format string, args ...any)) {
 	if c.NodeID != "" && !nodeName.MatchString(c.NodeID) {
-		fault("node.id: %q is not 1 to 32 of a-z, 0-9 and -, a letter first", c.NodeID)
+		fault("node.id: %q must start with a letter and have 1 to 32 characters from a-z, 0-9 and -", c.NodeID)
 	}
 	switch c.ClusterReplication {
 	case 1, 3, 5:
@@ -43,19 +43,19 @@ func (c Config) validateCluster(fault func(format string, args ...any)) {
 		fault("cluster.replication: %d is not 1, 3 or 5", c.ClusterReplication)
 	}
 	if c.ClusterMoveRate < 1 || c.ClusterMoveRate > 10_000 {
-		fault("cluster.move_rate: %d is not a number from 1 to 10000", c.ClusterMoveRate)
+		fault("cluster.move_rate: %d is not between 1 and 10000", c.ClusterMoveRate)
 	}
 	if !c.Clustered() {
 		for _, s := range [...][2]string{{"advertise", c.ClusterAdvertise}, {"join", strings.Join(c.ClusterJoin, "")}, {"token", c.ClusterToken},
 			{"ca", c.ClusterCA}, {"cert", c.ClusterCert}, {"key", c.ClusterKey}} {
 			if s[1] != "" {
-				fault("cluster.%s: set cluster.listen, too", s[0])
+				fault("cluster.%s: requires cluster.listen", s[0])
 			}
 		}
 		return
 	}
 	if c.NodeID == "" {
-		fault("node.id: a node of a cluster needs a name, such as n1")
+		fault("node.id: a cluster node needs a name, such as n1")
 	}
 	if err := hostPort(c.ClusterListen); err != nil {
 		fault("cluster.listen: %v", err)
@@ -63,7 +63,7 @@ func (c Config) validateCluster(fault func(format string, args ...any)) {
 	if err := hostPort(c.Advertised()); err != nil {
 		fault("cluster.advertise: %v", err)
 	} else if host, _, _ := net.SplitHostPort(c.Advertised()); host == "" || unspecified(host) {
-		fault("cluster.advertise: other nodes cannot connect to %q; name this machine's address", c.Advertised())
+		fault("cluster.advertise: other nodes cannot connect to %q; use this machine's address", c.Advertised())
 	}
 	for _, a := range c.ClusterJoin {
 		if err := hostPort(a); err != nil {
@@ -72,7 +72,8 @@ func (c Config) validateCluster(fault func(format string, args ...any)) {
 	}
 	for _, s := range [...][2]string{{"ca", c.ClusterCA}, {"cert", c.ClusterCert}, {"key", c.ClusterKey}} {
 		if s[1] == "" {
-			fault("cluster.%s: nodes know each other by certificates; cluster init and cluster add make them", s[0])
+			fault("cluster.%s: required, because nodes authenticate with certificates; cluster init and cluster "+
+				"add generate them", s[0])
 		}
 	}
 }

@@ -169,15 +169,15 @@ func (c Config) Validate() error {
 	var errs []error
 	fault := func(format string, args ...any) { errs = append(errs, fmt.Errorf(format, args...)) }
 	if c.Data == "" {
-		fault("data: name a directory")
+		fault("data: a directory is required")
 	}
 	if _, port, err := net.SplitHostPort(c.Address()); err != nil {
 		fault("http: %q is not host:port", c.HTTP)
 	} else if n, err := strconv.Atoi(port); err != nil || n < 0 || n > 65535 {
-		fault("http: %s is no port: those are 0 to 65535", port)
+		fault("http: %s is not a valid port (0 to 65535)", port)
 	}
 	if c.Dev && !loopback(c.Address()) {
-		fault("http: --dev serves plain HTTP, so the address must be a loopback one, such as 127.0.0.1:8080")
+		fault("http: --dev serves plain HTTP, so this must be a loopback address, such as 127.0.0.1:8080")
 	}
 	c.validateAdmin(fault)
 	c.validateEdge(fault)
@@ -204,7 +204,7 @@ func (c Config) Validate() error {
 		fault("retention: %v is less than 20m", c.Retention)
 	}
 	if (c.OperatorEmail == "") != (c.OperatorPassword == "") {
-		fault("operator: set both the e-mail and the password, or neither")
+		fault("operator: set both operator.email and operator.password, or neither")
 	}
 	between("password.min", c.PasswordMin, 8, 15)
 	if c.ProgramsIdle < 15*time.Minute || c.ProgramsIdle > 8760*time.Hour {

@@ -31,16 +31,16 @@ func (c Config) validateEdge(fault func(format string, args ...any)) {
 		fault("tls.min: %q is not 1.2 or 1.3", c.TLSMin)
 	}
 	if c.HSTS < 0 {
-		fault("hsts: %v is less than 0", c.HSTS)
+		fault("hsts: %v must not be negative", c.HSTS)
 	}
 	if c.Idle < time.Second || c.Idle > time.Hour {
 		fault("idle: %v is not between 1s and 1h", c.Idle)
 	}
 	if c.TLSCert != "" && len(c.ACMEHosts) > 0 {
-		fault("acme.hosts: the certificate comes from tls.cert or by ACME, not both")
+		fault("acme.hosts: cannot be used together with tls.cert")
 	}
 	if len(c.ACMEHosts) == 0 && (c.ACMEEmail != "" || c.ACMEDirectory != "" || c.ACMEAccount != "") {
-		fault("acme.hosts: name the hosts to get certificates for")
+		fault("acme.hosts: required when other acme settings are set; list the hosts to obtain certificates for")
 	}
 	for _, h := range c.ACMEHosts {
 		if net.ParseIP(h) != nil || !strings.Contains(strings.Trim(h, "."), ".") || strings.ContainsAny(h, "*:/ ") {
@@ -54,16 +54,16 @@ func (c Config) validateEdge(fault func(format string, args ...any)) {
 		fault("acme.account: %v", err)
 	}
 	if c.Dev && (c.TLSCert != "" || len(c.ACMEHosts) > 0 || c.Redirect != "") {
-		fault("dev: --dev serves plain HTTP; leave tls, acme and redirect out")
+		fault("dev: --dev serves plain HTTP and cannot be used with the tls, acme or redirect settings")
 	}
 	if _, _, err := net.SplitHostPort(c.Redirect); c.Redirect != "" && err != nil {
 		fault("redirect: %q is not host:port", c.Redirect)
 	}
 	if _, err := c.ProxyNetworks(); err != nil {
-		fault("proxies: %v; write networks, such as 10.0.0.0/8", err)
+		fault("proxies: %v; use CIDR notation, such as 10.0.0.0/8", err)
 	}
 	if _, err := c.WebhookNetworks(); err != nil {
-		fault("webhooks.allow: %v; write networks, such as 10.0.0.0/8", err)
+		fault("webhooks.allow: %v; use CIDR notation, such as 10.0.0.0/8", err)
 	}
 	if u, err := url.Parse(c.TraceEndpoint); c.TraceEndpoint != "" && (err != nil || u.Scheme != "https" && u.Scheme != "http" || u.Host == "") {
 		fault("trace.endpoint: %q is not an http or https URL", c.TraceEndpoint)
@@ -110,7 +110,7 @@ func (c Config) ACMEBinding() (id string, key []byte, err error) {
 		key, err = base64.RawURLEncoding.DecodeString(strings.TrimRight(c.ACMEAccount[at+1:], "="))
 	}
 	if len(key) == 0 || err != nil {
-		return "", nil, errors.New("write the ID of the key, a colon, and the HMAC key, as the authority shows them")
+		return "", nil, errors.New("expected KEY_ID:HMAC_KEY, with the values from your certificate authority")
 	}
 	return c.ACMEAccount[:at], key, nil
 }

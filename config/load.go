@@ -51,7 +51,7 @@ func read(path string, environ []string, flags *pflag.FlagSet) (c Config, k *koa
 	if path != "" {
 		if err := k.Load(written{path}, nil); err != nil {
 			if errors.Is(err, fs.ErrNotExist) {
-				return Config{}, nil, fmt.Errorf("config: there is no file %s", path)
+				return Config{}, nil, fmt.Errorf("config: file %s does not exist", path)
 			}
 			return Config{}, nil, fmt.Errorf("config: %s: %w", path, err)
 		}
@@ -112,11 +112,11 @@ func checkKeys(keys []string, known map[string]bool) error {
 			continue
 		}
 		if below := settingsBelow(key, names); below != "" {
-			errs = append(errs, fmt.Errorf("%s needs settings below it, indented: %s", key, below))
+			errs = append(errs, fmt.Errorf("%s is a section; indent its settings below it: %s", key, below))
 		} else if near := nearest.Name(key, names); near != "" {
-			errs = append(errs, fmt.Errorf("there is no setting %s; did you mean %s?", key, near))
+			errs = append(errs, fmt.Errorf("unknown setting %s; did you mean %s?", key, near))
 		} else {
-			errs = append(errs, fmt.Errorf("there is no setting %s", key))
+			errs = append(errs, fmt.Errorf("unknown setting %s", key))
 		}
 	}
 	return errors.Join(errs...)

@@ -12,29 +12,30 @@ func (c Config) mailFaults() (faults []string) {
 	if c.SMTPURL != "" {
 		u, err := url.Parse(c.SMTPURL)
 		if err != nil || u.Scheme != "smtp" && u.Scheme != "smtps" || u.Hostname() == "" || strings.Trim(u.Path, "/") != "" || u.RawQuery != "" {
-			fault("smtp.url: it is not like smtp://user:password@host:587 or smtps://user:password@host:465")
+			fault("smtp.url: expected a URL such as smtp://user:password@host:587 or smtps://user:password@host:465")
 		}
 		if c.SMTPFrom == "" {
-			fault("smtp.from: name the sender of mails, such as \"Ticketing <noreply@example.org>\"")
+			fault("smtp.from: required with smtp.url; set a sender such as \"Ticketing <noreply@example.org>\"")
 		}
 		if c.PublicURL == "" && !c.Dev {
-			fault("public.url: say what links in mails begin with, such as https://example.org")
+			fault(
+				"public.url: required with smtp.url; set the base URL for links in emails, such as https://example.org")
 		}
 	}
 	if c.SMTPFrom != "" {
 		if _, err := mail.ParseAddress(c.SMTPFrom); err != nil {
-			fault("smtp.from: it is not like \"Ticketing <noreply@example.org>\"")
+			fault("smtp.from: expected an address such as \"Ticketing <noreply@example.org>\"")
 		}
 	}
 	if c.PublicURL != "" {
 		u, err := url.Parse(c.PublicURL)
 		if err != nil || u.Host == "" || u.User != nil || strings.Trim(u.Path, "/") != "" || u.RawQuery != "" || u.Fragment != "" ||
 			u.Scheme != "https" && !(u.Scheme == "http" && c.Dev) {
-			fault("public.url: it is not like https://example.org")
+			fault("public.url: expected a URL without a path, such as https://example.org")
 		}
 	}
 	if c.SignUpStrict && c.SMTPURL == "" && !c.Dev {
-		fault("signup.strict: it needs smtp.url, because a new account is confirmed by mail")
+		fault("signup.strict: requires smtp.url, because new accounts are confirmed by email")
 	}
 	return faults
 }

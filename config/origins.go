@@ -22,9 +22,9 @@ func unmatchable(origin string) string {
 	web := scheme == "http" || scheme == "https"
 	switch {
 	case strings.Contains(strings.TrimPrefix(host, "*."), "*") && (web || host != "*"):
-		return "* stands only for subdomains, as in https://*.example.org"
+		return "* can only match subdomains, as in https://*.example.org"
 	case scheme == "http" && strings.HasSuffix(host, ":80"), scheme == "https" && strings.HasSuffix(host, ":443"):
-		return "browsers leave out the default port"
+		return "browsers omit the default port"
 	case utf8.RuneCountInString(host) != len(host):
 		return "browsers send international names in Punycode (xn--)"
 	}

@@ -39,7 +39,8 @@ func (w written) Read() (map[string]any, error) {
 		return nil, withUnseen(err, text)
 	}
 	if documents.Decode(&more) == nil && len(more.Content[0].Content) > 0 {
-		return nil, fmt.Errorf("line %d: a second document begins, which would not count: take --- away", more.Line)
+		return nil, fmt.Errorf(
+			"line %d: a second YAML document starts here and would be ignored; remove the ---", more.Line)
 	}
 	asTyped(&root)
 	var all map[string]any
@@ -62,7 +63,7 @@ func withUnseen(err error, text []byte) error {
 	if text[at[1]-1] == '\t' {
 		what, size = "a tab", 1
 	}
-	return fmt.Errorf("%s: %s stands where spaces belong (%w)", textfile.Place(text, at[1]-size), what, err)
+	return fmt.Errorf("%s: found %s where spaces are required (%w)", textfile.Place(text, at[1]-size), what, err)
 }
 
 // asTyped makes texts of all plain values below a node.
@@ -86,7 +87,7 @@ func valueOf(_, to reflect.Type, data any) (any, error) {
 	if to == reflect.TypeFor[time.Duration]() {
 		d, err := time.ParseDuration(strings.TrimSpace(text))
 		if err != nil {
-			return nil, fmt.Errorf("%q is no duration, such as 90s, 15m or 2h", text)
+			return nil, fmt.Errorf("%q is not a duration, such as 90s, 15m or 2h", text)
 		}
 		return d, nil
 	}
@@ -96,7 +97,7 @@ func valueOf(_, to reflect.Type, data any) (any, error) {
 	case reflect.Float64:
 		n, err := strconv.ParseFloat(strings.TrimSpace(text), 64)
 		if err != nil && text != "" {
-			return nil, fmt.Errorf("%q is no number", text)
+			return nil, fmt.Errorf("%q is not a number", text)
 		}
 		return n, nil
 	case reflect.Bool:
@@ -115,7 +116,7 @@ func whole(text string) (int, error) {
 		return 0, nil
 	}
 	if octal.MatchString(text) {
-		return 0, fmt.Errorf("%q begins with 0: write the number without it", text)
+		return 0, fmt.Errorf("%q has a leading zero; remove it", text)
 	}
 	if n, err := strconv.ParseInt(text, 0, strconv.IntSize); err == nil {
 		return int(n), nil
@@ -123,7 +124,7 @@ func whole(text string) (int, error) {
 	if f, err := strconv.ParseFloat(text, 64); err == nil && f == math.Trunc(f) && math.Abs(f) < 1<<53 {
 		return int(f), nil
 	}
-	return 0, fmt.Errorf("%q is no whole number", text)
+	return 0, fmt.Errorf("%q is not an integer", text)
 }
 
 func truth(text string) (bool, error) {

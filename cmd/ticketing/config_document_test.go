@@ -20,7 +20,7 @@ func TestSettingsAreDocumented(t *testing.T) {
 	const path = "../../docs/reference/configuration.md"
 	flags := pflag.NewFlagSet("serve", pflag.ContinueOnError)
 	configFlags(flags)
-	table := doctable.Table{Path: path, Name: "settings", Head: []string{"setting", "what it is"}}
+	table := doctable.Table{Path: path, Name: "settings", Head: []string{"Setting", "Description"}}
 	for _, key := range config.Keys() {
 		if f := flags.Lookup(key); f != nil {
 			table.Add(key, words(f))

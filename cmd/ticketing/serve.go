@@ -32,7 +32,7 @@ const portTimeout = 2 * time.Second
 func (a *app) serve() *cobra.Command {
 	var file string
 	c := &cobra.Command{Use: "serve", Short: "Run the server", Args: between(0, 0)}
-	c.Flags().StringVar(&file, "config", "", "YAML file with settings; flags and environment win over it")
+	c.Flags().StringVar(&file, "config", "", "YAML config file; flags and environment variables override it")
 	configFlags(c.Flags())
 	c.RunE = func(c *cobra.Command, _ []string) error {
 		cfg, err := config.Load(file, os.Environ(), c.Flags())
@@ -51,55 +51,75 @@ func (a *app) serve() *cobra.Command {
 // configFlags adds a flag for every setting but the secrets. Names are the config's keys.
 func configFlags(f *pflag.FlagSet) {
 	d := config.Default()
-	f.String("data", d.Data, "directory that holds everything the node stores")
-	f.Bool("dev", d.Dev, "plain HTTP on loopback; creates a cluster of one node in an empty data directory")
-	f.String("http", d.HTTP, "address of pages and API, host:port (default 127.0.0.1:8080 with --dev, :8443 otherwise)")
-	f.String("admin", d.Admin, "address of metrics, on loopback of profiles, too; any other needs metrics.token")
-	f.StringSlice("hosts", d.Hosts, "values of the Host header that are answered (default: the certificate's names)")
-	f.StringSlice("cors.origins", d.CORSOrigins, "origins whose pages may use the API with bearer tokens, such as https://app.example.org; *: all")
-	f.String("tls.cert", d.TLSCert, "PEM file of the certificate chain (default: made at the first start)")
-	f.String("tls.key", d.TLSKey, "PEM file of the certificate's key")
-	f.String("tls.min", d.TLSMin, "lowest version of TLS: 1.2 or 1.3")
-	f.Duration("hsts", d.HSTS, "how long browsers insist on HTTPS for this host name, on all its ports; 0: they forget it")
-	f.StringSlice("acme.hosts", d.ACMEHosts, "DNS names to get certificates for by ACME")
-	f.String("acme.email", d.ACMEEmail, "address for the account with the authority; Let's Encrypt writes nothing there")
+	f.String("data", d.Data, "directory where the node stores all of its data")
+	f.Bool("dev", d.Dev, "development mode: serve plain HTTP on loopback, and create a single-node cluster if the "+
+		"data directory is empty")
+	f.String("http", d.HTTP, "listen address for the web interface and API, as host:port (default 127.0.0.1:8080 "+
+		"with --dev, otherwise :8443)")
+	f.String("admin", d.Admin,
+		"listen address for metrics; a loopback address also serves pprof, and any other requires metrics.token")
+	f.StringSlice("hosts", d.Hosts, "allowed values of the Host header (default: the names in the certificate)")
+	f.StringSlice("cors.origins", d.CORSOrigins, "origins that may call the API from a browser with bearer tokens, "+
+		"such as https://app.example.org; * allows all")
+	f.String("tls.cert", d.TLSCert,
+		"PEM file with the TLS certificate chain (default: a self-signed certificate, generated at first start)")
+	f.String("tls.key", d.TLSKey, "PEM file with the TLS private key")
+	f.String("tls.min", d.TLSMin, "minimum TLS version: 1.2 or 1.3")
+	f.Duration("hsts", d.HSTS, "HSTS max-age, which applies to all ports of the host name; 0 clears it in browsers")
+	f.StringSlice("acme.hosts", d.ACMEHosts, "DNS names to obtain certificates for with ACME")
+	f.String("acme.email", d.ACMEEmail,
+		"contact email address for the ACME account; Let's Encrypt sends no email to it")
 	f.String("acme.directory", d.ACMEDirectory, "URL of the ACME directory (default: Let's Encrypt)")
-	f.String("redirect", d.Redirect, "address of a plain HTTP listener that sends pages to HTTPS, host:port")
-	f.StringSlice("proxies", d.Proxies, "networks (CIDR) of proxies in front, whose X-Forwarded headers are believed")
-	f.Float64("limits", d.Limits, "scale of the rate limits; 0, as --dev has it: only the back-off after wrong passwords")
+	f.String("redirect", d.Redirect, "listen address for plain HTTP that redirects to HTTPS, as host:port")
+	f.StringSlice("proxies", d.Proxies,
+		"networks (CIDR) of trusted reverse proxies, whose X-Forwarded headers are accepted")
+	f.Float64("limits", d.Limits,
+		"multiplier for rate limits; 0, the default with --dev, disables all but the backoff after failed sign-ins")
 	f.String("trace.endpoint", d.TraceEndpoint, "URL of an OpenTelemetry collector (OTLP over HTTP)")
-	f.Float64("trace.ratio", d.TraceRatio, "part of the requests that is traced, 0 to 1")
+	f.Float64("trace.ratio", d.TraceRatio, "fraction of requests to trace, 0 to 1")
 	f.Bool("access", d.Access, "log every request")
-	f.Int("shards", d.Shards, "shards of every service, fixed when the cluster is created; 0: 4 on up to four cores, else 8")
+	f.Int("shards", d.Shards,
+		"number of shards per service, fixed at cluster creation; 0 selects 4 on up to four CPU cores, otherwise 8")
 	f.String("node.id", d.NodeID, "name of this node in the cluster, such as n1")
-	f.String("cluster.listen", d.ClusterListen, "address where other nodes connect, host:port; without it the node is alone")
-	f.String("cluster.advertise", d.ClusterAdvertise, "address where other nodes reach this one (default: cluster.listen)")
-	f.StringSlice("cluster.join", d.ClusterJoin, "addresses of nodes of the cluster to join, host:port")
-	f.Int("cluster.move_rate", d.ClusterMoveRate, "MB a second that this node sends to others as copies, at most")
-	f.Int("cluster.replication", d.ClusterReplication, "voting replicas of every shard, where there are enough nodes: 1, 3 or 5")
-	f.String("cluster.ca", d.ClusterCA, "PEM file of the cluster's authority")
-	f.String("cluster.cert", d.ClusterCert, "PEM file of this node's certificate in the cluster")
-	f.String("cluster.key", d.ClusterKey, "PEM file of that certificate's key; the token is cluster.token, in the file or TICKETING_CLUSTER_TOKEN")
-	f.Int("cache", d.Cache, "block cache of all databases, MiB")
-	f.Duration("disk.timeout", d.DiskTimeout, "how long a write or sync may take before the disk has failed, and the node ends")
-	f.Int("memtable", d.MemTable, "memtable of one database, MiB")
-	f.Int("memory", d.Memory, "soft limit on the Go heap, MiB; 0: 75 % of the cgroup's limit")
-	f.Duration("retention", d.Retention, "how long events are kept at least; 20m or more")
-	f.Int("queue", d.Queue, "requests that wait for one shard at most")
-	f.Int("connections", d.Connections, "open HTTP connections at most")
-	f.Duration("idle", d.Idle, "how long an HTTP connection stays open between two requests")
-	f.String("smtp.from", d.SMTPFrom, "sender of mails; their server is smtp.url, in the file or TICKETING_SMTP_URL")
-	f.String("smtp.ca", d.SMTPCA, "PEM file with the CA certificates of a private SMTP relay; empty: the system's")
-	f.String("public.url", d.PublicURL, "base of absolute links, such as https://example.org (default: from hosts)")
-	f.String("language", d.Language, "language of pages for whoever asks for none that there is, such as de")
-	f.Bool("signup.strict", d.SignUpStrict, "a sign-up does not tell whether the e-mail has an account")
-	f.Int("password.min", d.PasswordMin, "characters of a new password at least, 8 to 15")
-	f.Duration("programs.idle", d.ProgramsIdle, "how long programs stay signed in without asking for anything")
-	f.Bool("rules.signed", d.RulesSigned, "every rule takes only versions with a signature of a known key; the same on all nodes")
-	f.Int("rules.module_size", d.RulesModuleSize, "KiB of an uploaded module at most, 64 to 16384")
-	f.StringSlice("webhooks.allow", d.WebhooksAllow, "networks (CIDR) that webhooks may call though they are not public")
-	f.Bool("analyze.keep", d.AnalyzeKeep, "keep what is sent to comments:suggestscore, for backtests and lessons of the rule toxicity")
-	f.String("log", d.Log, "lowest level that is logged: debug, info, warn or error")
+	f.String("cluster.listen", d.ClusterListen,
+		"listen address for traffic between nodes, as host:port; omit it for a standalone node")
+	f.String("cluster.advertise", d.ClusterAdvertise,
+		"address that other nodes use to reach this node (default: cluster.listen)")
+	f.StringSlice("cluster.join", d.ClusterJoin, "addresses of existing cluster nodes to join through, as host:port")
+	f.Int("cluster.move_rate", d.ClusterMoveRate,
+		"maximum rate at which this node sends snapshots to other nodes, in MB per second")
+	f.Int("cluster.replication", d.ClusterReplication,
+		"number of voting replicas per shard, if there are enough nodes: 1, 3 or 5")
+	f.String("cluster.ca", d.ClusterCA, "PEM file with the cluster CA certificate")
+	f.String("cluster.cert", d.ClusterCert, "PEM file with this node's cluster certificate")
+	f.String("cluster.key", d.ClusterKey, "PEM file with this node's cluster private key; set the join token as "+
+		"cluster.token in the config file or TICKETING_CLUSTER_TOKEN")
+	f.Int("cache", d.Cache, "size of the block cache shared by all databases, in MiB")
+	f.Duration("disk.timeout", d.DiskTimeout,
+		"maximum duration of a disk write or sync before the node treats the disk as failed and exits")
+	f.Int("memtable", d.MemTable, "memtable size per database, in MiB")
+	f.Int("memory", d.Memory, "soft limit on the Go heap, in MiB; 0 uses 75% of the cgroup memory limit")
+	f.Duration("retention", d.Retention, "minimum time to retain events; at least 20m")
+	f.Int("queue", d.Queue, "maximum number of queued requests per shard")
+	f.Int("connections", d.Connections, "maximum number of open HTTP connections")
+	f.Duration("idle", d.Idle, "idle timeout for HTTP keep-alive connections")
+	f.String("smtp.from", d.SMTPFrom,
+		"sender address for email; set the SMTP server as smtp.url in the config file or TICKETING_SMTP_URL")
+	f.String("smtp.ca", d.SMTPCA,
+		"PEM file with the CA certificates of a private SMTP relay (default: the system's CAs)")
+	f.String("public.url", d.PublicURL,
+		"base URL for absolute links, such as https://example.org (default: derived from hosts)")
+	f.String("language", d.Language, "page language for visitors whose preferred languages are unavailable, such as de")
+	f.Bool("signup.strict", d.SignUpStrict, "do not reveal at sign-up whether an email address already has an account")
+	f.Int("password.min", d.PasswordMin, "minimum length of new passwords, 8 to 15 characters")
+	f.Duration("programs.idle", d.ProgramsIdle, "idle timeout for API sessions created with POST /api/token")
+	f.Bool("rules.signed", d.RulesSigned,
+		"require a signature from a trusted key for every plugin version; use the same value on all nodes")
+	f.Int("rules.module_size", d.RulesModuleSize, "maximum size of an uploaded module, in KiB, 64 to 16384")
+	f.StringSlice("webhooks.allow", d.WebhooksAllow, "non-public networks (CIDR) that webhooks may be delivered to")
+	f.Bool("analyze.keep", d.AnalyzeKeep,
+		"store comments:suggestscore feedback for backtesting and training the toxicity rule")
+	f.String("log", d.Log, "minimum log level: debug, info, warn or error")
 }
 
 // runServer serves until ctx ends, and then stops cleanly. The limit on open files needs no care: the Go runtime raises it by itself.
@@ -141,7 +161,7 @@ func (a *app) runServer(ctx context.Context, cfg config.Config) error {
 	n, err := node.Open(ctx, cfg, opts)
 	if err != nil {
 		if ctx.Err() != nil {
-			return errors.New("stopped while starting")
+			return errors.New("interrupted during startup")
 		}
 		return err
 	}
@@ -151,7 +171,8 @@ func (a *app) runServer(ctx context.Context, cfg config.Config) error {
 		runtime.GOMAXPROCS(runtime.GOMAXPROCS(0) + 1)
 	}
 	if fingerprint, authority := n.SelfSigned(); fingerprint != "" {
-		fmt.Fprintf(a.err, "self-signed certificate, SHA-256 %s; browsers that trust %s do not warn\n", fingerprint, authority)
+		fmt.Fprintf(a.err,
+			"self-signed certificate, SHA-256 %s; to avoid browser warnings, trust %s\n", fingerprint, authority)
 	}
 	failed := make(chan error, 3)
 	go func() { failed <- n.Serve(ln) }()
@@ -162,11 +183,11 @@ func (a *app) runServer(ctx context.Context, cfg config.Config) error {
 		go func() { failed <- serveRedirect(plain, n) }()
 	}
 	n.LogWarnings(ln.Addr())
-	log.Info("the node serves", "version", readBuild().Version, "format", n.Format())
+	log.Info("node started", "version", readBuild().Version, "format", n.Format())
 	fmt.Fprintf(a.err, "process id %d\nlistening on %s\n", os.Getpid(), n.URL(ln.Addr())) // scripts look for lines that begin so
 	go func() {
 		if link := n.SetupLink(ctx, n.SetupURL(ln.Addr())); link != "" {
-			fmt.Fprintf(a.err, "there is no operator yet; make one at %s\n", link)
+			fmt.Fprintf(a.err, "no operator account exists yet; create one at %s\n", link)
 		}
 	}()
 	go n.Renew(ctx)
@@ -219,7 +240,7 @@ func (a *app) logger(cfg config.Config) *slog.Logger {
 func listen(ctx context.Context, log *slog.Logger, key, address string) (net.Listener, error) {
 	ln, err := net.Listen("tcp", address)
 	if errors.Is(err, syscall.EADDRINUSE) {
-		log.Debug("waiting for an address in use", "setting", key, "address", address)
+		log.Debug("address is in use; retrying", "setting", key, "address", address)
 		waiting, cancel := context.WithTimeout(ctx, portTimeout)
 		defer cancel()
 		again := time.NewTicker(portTimeout / 40)

@@ -257,7 +257,7 @@ func TestHangupDuringTheStart(t *testing.T) {
 	if err := cmd.Start(); err != nil {
 		t.Fatal(err)
 	}
-	wait(t, "it waits", func() bool { return strings.Contains(log.String(), "waiting for an address") })
+	wait(t, "it waits", func() bool { return strings.Contains(log.String(), "address is in use; retrying") })
 	_ = cmd.Process.Signal(syscall.SIGHUP) // on a busy machine it may have given up by now
 	if err := cmd.Wait(); cmd.ProcessState.ExitCode() != 1 {
 		t.Errorf("%v\n%s", err, log)
