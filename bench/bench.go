@@ -45,30 +45,29 @@ type Options struct {
 func (o Options) Validate() error {
 	switch {
 	case o.Connections < 1 || o.Connections > 20_000:
-		return errors.New("--connections is a number from 1 to 20000")
+		return errors.New("--connections must be between 1 and 20000")
 	case o.Rate < 0 || o.Rate > 1e6:
-		return errors.New("--rate is a number from 0 to 1000000")
+		return errors.New("--rate must be between 0 and 1000000")
 	case o.Duration < 100*time.Millisecond || o.Warmup < 0:
-		return errors.New("--duration is at least 100ms, and --warmup not negative")
+		return errors.New("--duration must be at least 100ms, and --warmup must not be negative")
 	case o.Users < 1 || o.Users > 10_000 || o.Posts < 1 || o.Posts > 100_000:
-		return errors.New("--users is a number from 1 to 10000, --posts one from 1 to 100000")
+		return errors.New("--users must be between 1 and 10000, and --posts between 1 and 100000")
 	case o.Prefill < 0 || o.Runs < 1:
-		return errors.New("--prefill is not negative, and --runs at least 1")
+		return errors.New("--prefill must not be negative, and --runs must be at least 1")
 	case o.Rules < 0 || o.Rules > mostRules:
-		return fmt.Errorf("--rules is a number from 0 to %d", mostRules)
+		return fmt.Errorf("--rules must be between 0 and %d", mostRules)
 	case o.Rules > 0 && (o.URL != "" || o.Generations > 0):
-		return errors.New("--rules is for servers that are started, and not with --generations, which " +
-			"changes the built-in ones")
+		return errors.New("--rules cannot be used with --url, or with --generations, which changes the built-in rules")
 	case o.Nodes < 1 || o.Nodes > 9:
-		return errors.New("--nodes is a number from 1 to 9")
+		return errors.New("--nodes must be between 1 and 9")
 	case o.URL != "" && (o.Nodes > 1 || o.Profiles != ""):
-		return errors.New("--nodes and --profiles are for servers that are started, and not for one with a --url")
+		return errors.New("--nodes and --profiles cannot be used with --url")
 	case o.Nodes == 1 && (o.Join || o.Generations > 0):
-		return errors.New("--join and --generations are for a cluster: set --nodes, too")
+		return errors.New("--join and --generations require a cluster: set --nodes to 2 or more")
 	case o.Generations < 0:
-		return errors.New("--generations is not negative")
+		return errors.New("--generations must not be negative")
 	case o.URL != "" && !strings.HasPrefix(o.URL, "http://"):
-		return errors.New("--url: the load generator speaks plain HTTP only")
+		return errors.New("--url: the load generator supports only plain HTTP")
 	}
 	return nil
 }
@@ -106,8 +105,8 @@ type Restarts struct {
 	AfterKillMs float64 `json:"afterKillMs"`
 }
 
-const note = "The spam rule's limit on an author's rate is off, because few authors send everything; every comment " +
-	"is judged by every rule."
+const note = "The spam rule's per-author rate limit is disabled, because a few authors send all comments. Every " +
+	"rule evaluates every comment."
 
 // Run measures. The command is only quoted in the report.
 func Run(ctx context.Context, o Options, command string) (r *Report, err error) {
@@ -116,7 +115,7 @@ func Run(ctx context.Context, o Options, command string) (r *Report, err error) 
 	}
 	if o.Profiles != "" {
 		if err := os.MkdirAll(o.Profiles, 0o750); err != nil {
-			return nil, fmt.Errorf("the directory for profiles: %w", err)
+			return nil, fmt.Errorf("creating the profile directory: %w", err)
 		}
 	}
 	defer debug.SetGCPercent(debug.SetGCPercent(400)) // the generator's own collections are no part of the server
@@ -128,7 +127,7 @@ func Run(ctx context.Context, o Options, command string) (r *Report, err error) 
 		alone := o
 		alone.Nodes, alone.Join, alone.Generations, alone.Profiles = 1, false, 0, ""
 		one := &Report{}
-		fmt.Fprintln(o.Log, "one server")
+		fmt.Fprintln(o.Log, "benchmarking a standalone server")
 		if err := alone.runFleet(ctx, one); err != nil {
 			return nil, err
 		}
@@ -162,20 +161,20 @@ func (o Options) runFleet(ctx context.Context, r *Report) (err error) {
 		return err
 	}
 	if err := operator.SignIn(ctx, email, password); err != nil {
-		return fmt.Errorf("the operator: %w", err)
+		return fmt.Errorf("signing in as the operator: %w", err)
 	}
 	if o.Nodes > 1 {
 		r.Nodes = o.Nodes
-		fmt.Fprintf(o.Log, "a cluster of %d nodes\n", o.Nodes)
+		fmt.Fprintf(o.Log, "benchmarking a cluster of %d nodes\n", o.Nodes)
 		if err := f.settled(ctx, operator); err != nil {
 			return err
 		}
 	}
 	if o.Rules > 0 {
-		fmt.Fprintf(o.Log, "%d rules\n", o.Rules)
+		fmt.Fprintf(o.Log, "installing %s\n", plural(o.Rules, "rule"))
 		err = wordRules(ctx, operator, o.Rules)
-		r.Note = fmt.Sprintf("%d rules of %d words that nobody writes judge every comment, in the place of the "+
-			"built-in ones.", o.Rules, wordsOfRule)
+		r.Note = fmt.Sprintf("The built-in rules are replaced by %s of %d words that never match. Every rule "+
+			"evaluates every comment.", plural(o.Rules, "rule"), wordsOfRule)
 	} else {
 		_, err = liftRate(ctx, operator)
 	}
@@ -187,14 +186,14 @@ func (o Options) runFleet(ctx context.Context, r *Report) (err error) {
 
 // measure fills the report in. f is nil for somebody else's server.
 func measure(ctx context.Context, o Options, urls []string, operator *client.Client, f *fleet, r *Report) error {
-	fmt.Fprintf(o.Log, "signing up %d authors, writing %d posts\n", o.Users, o.Posts)
+	fmt.Fprintf(o.Log, "signing up %s, writing %s\n", plural(o.Users, "author"), plural(o.Posts, "post"))
 	w, err := newWorld(ctx, urls, operator, o)
 	if err != nil {
 		return err
 	}
 	b := &bencher{o: o, w: w, f: f}
 	if o.Prefill > 0 {
-		fmt.Fprintf(o.Log, "storing %d comments\n", o.Prefill)
+		fmt.Fprintf(o.Log, "storing %s\n", plural(o.Prefill, "comment"))
 		f, err := b.comments(ctx, "prefill", phaseOptions{enough: int64(o.Prefill), duration: 12 * time.Minute})
 		if err != nil {
 			return err
@@ -236,7 +235,7 @@ func (b *bencher) clusterPhases(ctx context.Context, r *Report) (err error) {
 		}
 	}
 	if b.o.Join {
-		fmt.Fprintln(b.o.Log, "one more node joins")
+		fmt.Fprintln(b.o.Log, "adding a node")
 		r.Join, err = b.join(ctx, b.o.Rate)
 	}
 	return err

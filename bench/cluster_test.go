@@ -33,12 +33,12 @@ func TestUnsettled(t *testing.T) {
 		{"a fault", "all is lost", func(s *domain.ClusterStatus) { s.Faults = []string{"all is lost"} }},
 		{"too few", "2 of 3", func(s *domain.ClusterStatus) { s.Nodes = s.Nodes[:2] }},
 		{"not ready", "n2 is not ready", func(s *domain.ClusterStatus) { s.Nodes[1].Ready = false }},
-		{"a move", "1 replicas move", func(s *domain.ClusterStatus) { s.Moves = make([]domain.ReplicaStatus, 1) }},
+		{"a move", "1 replica move in progress", func(s *domain.ClusterStatus) { s.Moves = make([]domain.ReplicaStatus, 1) }},
 		{"a learner", "posts/0 has 2 voters", func(s *domain.ClusterStatus) {
 			s.Groups[0].Replicas[2].Stage = domain.StageLearner
 		}},
 		{"no leader", "posts/0", func(s *domain.ClusterStatus) { s.Groups[0].Serving = false }},
-		{"no map", "0 replicas move", func(s *domain.ClusterStatus) { s.Groups = nil }},
+		{"no map", "0 replica moves in progress", func(s *domain.ClusterStatus) { s.Groups = nil }},
 	} {
 		s := whole()
 		tc.change(&s)
@@ -125,10 +125,10 @@ func TestClusterReport(t *testing.T) {
 	if err := r.Print(&b); err != nil {
 		t.Fatal(err)
 	}
-	for _, want := range []string{"400 to 1000/s is 40 %", "150 to 600 is 25 %", "n2: 0.50 cores", "77 entries",
-		"load average 3.5", "judged by after 41 ms",
-		"answered after 52 ms", "upload: 63 ms", "15 replicas in 2.0 s, 100 MB, 50.0 MB/s", "4 × 503",
-		"333 ms until it votes", "6 changes of leaders; 4.5 CPU seconds"} {
+	for _, want := range []string{"400 vs. 1000/s (40 %)", "150 vs. 600 (25 %)", "n2: 0.50 cores", "77 entries",
+		"load average 3.5", "in effect after 41 ms",
+		"acknowledged after 52 ms", "upload: 63 ms", "15 replicas in 2.0 s, 100 MB, 50.0 MB/s", "4 × 503",
+		"333 ms to promote it to voter", "6 leader changes; 4.5 extra CPU-seconds"} {
 		if !strings.Contains(b.String(), want) {
 			t.Errorf("%q is missing in\n%s", want, b.String())
 		}

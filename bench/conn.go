@@ -61,7 +61,7 @@ var (
 	endOfHead = []byte("\r\n\r\n")
 	lengthKey = []byte("\r\nContent-Length: ")
 	closeLine = []byte("\r\nConnection: close")
-	errReply  = errors.New("the reply is not HTTP/1.1 with a Content-Length")
+	errReply  = errors.New("the response is not HTTP/1.1 with a Content-Length")
 )
 
 func (c *conn) read() (status int, body []byte, err error) {

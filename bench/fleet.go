@@ -103,7 +103,7 @@ func (f *fleet) start(ctx context.Context) error {
 	if f.authority != nil {
 		path := clusterconfig.ConfigPath(f.dir, f.nodes[0].name)
 		if out, err := exec.CommandContext(ctx, f.binary, "cluster", "init", "--config", path).CombinedOutput(); err != nil {
-			return fmt.Errorf("the cluster cannot be made: %w: %s", err, out)
+			return fmt.Errorf("creating the cluster: %w: %s", err, out)
 		}
 	}
 	for _, p := range f.nodes {

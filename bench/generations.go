@@ -88,7 +88,7 @@ func (b *bencher) change(ctx context.Context, l *lives, module *domain.Digest) e
 	begin := time.Now()
 	now, err := op.SetRule(ctx, r.Name, r.ETag, c)
 	if err != nil {
-		return fmt.Errorf("the rule %s: %w", r.Name, err)
+		return fmt.Errorf("rule %s: %w", r.Name, err)
 	}
 	answered := time.Since(begin)
 	if err := b.judgedBy(ctx, now.Generation); err != nil {
@@ -155,7 +155,8 @@ func (b *bencher) judged(ctx context.Context, i int, generation uint64) error {
 			return err
 		}
 		if len(ds) > 0 && ds[0].Generation < generation {
-			return fmt.Errorf("a comment was judged by generation %d after %d was live", ds[0].Generation, generation)
+			return fmt.Errorf(
+				"a comment was evaluated by generation %d after generation %d went live", ds[0].Generation, generation)
 		}
 		if len(ds) > 0 {
 			return nil
@@ -166,7 +167,7 @@ func (b *bencher) judged(ctx context.Context, i int, generation uint64) error {
 		case <-t.C:
 		}
 	}
-	return fmt.Errorf("a comment is not judged after %v", sampleExpiry)
+	return fmt.Errorf("a comment was not evaluated within %v", sampleExpiry)
 }
 
 func millis(d time.Duration) float64 { return float64(d.Microseconds()) / 1000 }

@@ -103,7 +103,7 @@ func (b *bencher) received(ctx context.Context, p *process, j *Join, started <-c
 			quiet = now
 		}
 		if now.Sub(quiet) < quietFor {
-			return "more replicas may come"
+			return "waiting for further replica moves"
 		}
 		return ""
 	})

@@ -57,9 +57,9 @@ func (p *process) start(ctx context.Context) (time.Duration, error) {
 		return took, nil
 	case <-p.done:
 		p.cmd = nil
-		return 0, fmt.Errorf("the server ended: %s", p.log())
+		return 0, fmt.Errorf("the server exited: %s", p.log())
 	case <-late.C:
-		return 0, fmt.Errorf("the server does not listen after %v: %s", startTimeout, p.log())
+		return 0, fmt.Errorf("the server did not start listening within %v: %s", startTimeout, p.log())
 	case <-ctx.Done():
 		return 0, ctx.Err()
 	}

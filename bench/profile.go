@@ -37,7 +37,7 @@ func (b *bencher) profile(ctx context.Context, prefix string) (finish func() err
 		wg.Wait()
 		for _, err := range errs {
 			if err != nil {
-				return fmt.Errorf("a profile: %w", err)
+				return fmt.Errorf("fetching a CPU profile: %w", err)
 			}
 		}
 		return nil

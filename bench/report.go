@@ -34,8 +34,8 @@ var rows = []struct {
 	{"drained after, ms", "%.0f", func(f Figures) float64 { return f.DrainMs }},
 	{"server CPU, cores", "%.2f", func(f Figures) float64 { return f.ServerCores }},
 	{"generator CPU, cores", "%.2f", func(f Figures) float64 { return f.ClientCores }},
-	{"accepted by CPU second", "%.0f", func(f Figures) float64 { return f.PerCPUSecond }},
-	{"server CPU for each, µs", "%.0f", Figures.cost},
+	{"accepted per CPU-second", "%.0f", func(f Figures) float64 { return f.PerCPUSecond }},
+	{"server CPU per request, µs", "%.0f", Figures.cost},
 	{"server RSS, MiB", "%.0f", func(f Figures) float64 { return f.ServerRSS }},
 	{"  peak", "%.0f", func(f Figures) float64 { return f.ServerPeakRSS }},
 	{"fsyncs", "%.0f", func(f Figures) float64 { return f.Fsyncs }},
@@ -45,14 +45,14 @@ var rows = []struct {
 
 // Print writes the medians as a table.
 func (r *Report) Print(out io.Writer) error {
-	fmt.Fprintf(out, "%s\n%d cores, %s, %s %s; medians of %d runs\n%s\n\n", r.Command, r.Machine.Cores, r.Machine.CPU,
-		r.Machine.Go, r.Machine.OS, len(r.Runs), r.Note)
+	fmt.Fprintf(out, "%s\n%s, %s, %s %s; medians of %s\n%s\n\n", r.Command, plural(r.Machine.Cores, "core"),
+		r.Machine.CPU, r.Machine.Go, r.Machine.OS, plural(len(r.Runs), "run"), r.Note)
 	w := tabwriter.NewWriter(out, 0, 4, 2, ' ', tabwriter.AlignRight)
 	line := func(cells ...string) { fmt.Fprintln(w, strings.Join(cells, "\t")+"\t") }
 	head, second := []string{""}, []string{""}
 	for _, p := range r.Medians {
 		head = append(head, p.Name)
-		kind := fmt.Sprintf("%d connections", p.Connections)
+		kind := plural(p.Connections, "connection")
 		if p.Rate > 0 {
 			kind = fmt.Sprintf("%.0f/s", p.Rate)
 		}
@@ -96,10 +96,12 @@ func (r *Report) printRest(out io.Writer) error {
 		}
 	}
 	if p := r.Prefill; p != nil {
-		fmt.Fprintf(out, "\nbefore: %.0f comments stored at %.0f/s visible", p.Figures.Accepted, p.Figures.VisiblePerSecond)
+		fmt.Fprintf(out,
+			"\nprefill: %.0f comments stored at %.0f/s visible", p.Figures.Accepted, p.Figures.VisiblePerSecond)
 	}
 	if s := r.Restarts; s != nil {
-		fmt.Fprintf(out, "\nstart with %d comments: %.0f ms after a stop, %.0f ms after a kill", s.Comments, s.AfterStopMs,
+		fmt.Fprintf(out,
+			"\nstartup with %d comments: %.0f ms after a clean stop, %.0f ms after a kill", s.Comments, s.AfterStopMs,
 			s.AfterKillMs)
 	}
 	r.printCluster(out)
@@ -118,35 +120,44 @@ func (r *Report) printCluster(out io.Writer) {
 	for i, one := range r.Alone {
 		a, b := one.Figures, r.Medians[i].Figures
 		fmt.Fprintf(out,
-			"\n%s, %d nodes to one: %.0f to %.0f/s is %.0f %%; by CPU second %.0f to %.0f is %.0f %%; p99 %.1f to %.1f ms",
+			"\n%s, %d nodes vs. one: %.0f vs. %.0f/s (%.0f %%); per CPU-second %.0f vs. %.0f (%.0f %%); p99 %.1f "+
+				"vs. %.1f ms",
 			one.Name, r.Nodes, b.PerSecond, a.PerSecond, 100*ratio(b.PerSecond, a.PerSecond),
 			b.PerCPUSecond, a.PerCPUSecond, 100*ratio(b.PerCPUSecond, a.PerCPUSecond), b.P99, a.P99)
 		if one.Load > 0 {
-			fmt.Fprintf(out, " (load average %.1f then)", one.Load)
+			fmt.Fprintf(out, " (single-node load average %.1f)", one.Load)
 		}
 	}
 	if g := r.Generations; g != nil {
 		for _, l := range []struct {
 			name string
 			Live
-		}{{"compiled before", g.Compiled}, {"fresh", g.Fresh}} {
-			fmt.Fprintf(out, "\na rule's new generation, module %s: answered after %.0f ms, judged by after %.0f ms", l.name,
+		}{{"precompiled", g.Compiled}, {"new", g.Fresh}} {
+			fmt.Fprintf(out, "\nrule change, %s module: acknowledged after %.0f ms, in effect after %.0f ms", l.name,
 				l.AnsweredMs, l.JudgedMs)
 		}
-		fmt.Fprintf(out, " (its upload: %.0f ms)", g.UploadMs)
+		fmt.Fprintf(out, " (upload: %.0f ms)", g.UploadMs)
 	}
 	if j := r.Join; j != nil {
-		fmt.Fprintf(out, "\none more node: %d replicas in %.1f s, %.0f MB, %.1f MB/s; %.0f snapshots, %.0f MB, %.1f MB/s "+
-			"each, restored at %.1f MB/s; %.0f MB for its copy of query",
+		fmt.Fprintf(out, "\nadding a node: %d replicas in %.1f s, %.0f MB, %.1f MB/s; %.0f snapshots, %.0f MB, "+
+			"%.1f MB/s each, restored at %.1f MB/s; %.0f MB for its read model",
 			j.Replicas, j.Seconds, j.MB, j.MBPerSecond, j.Snapshots, j.SnapshotMB, j.StreamPerSecond, j.RestorePerSec, j.QueryMB)
-		fmt.Fprintf(out, "\n  a move: %.0f ms until it learns, %.0f ms until it votes, %.0f ms until the old replica is "+
-			"gone; %d changes of leaders; %.1f CPU seconds beyond the load's",
+		fmt.Fprintf(out, "\n  per move: %.0f ms to add the learner, %.0f ms to promote it to voter, %.0f ms to "+
+			"remove the old replica; %d leader changes; %.1f extra CPU-seconds",
 			j.Steps.Placing, j.Steps.Data, j.Steps.Removing, j.Leaders, j.CPUSeconds)
-		fmt.Fprintf(out, "\n  it answers people after %.1f s", j.Serves)
+		fmt.Fprintf(out, "\n  the new node serves requests after %.1f s", j.Serves)
 		a, b := j.Before.Figures, j.During.Figures
-		fmt.Fprintf(out, "\n  beside it %.0f/s, %.0f/s before; accept p99 %.1f ms, %.1f ms before; accept to visible p99 "+
-			"%.1f and %.1f ms (load average %.1f)",
+		fmt.Fprintf(out, "\n  during the join vs. before: %.0f vs. %.0f/s; accept p99 %.1f vs. %.1f ms; accept to "+
+			"visible p99 %.1f vs. %.1f ms (load average %.1f)",
 			b.PerSecond, a.PerSecond, b.P99, a.P99, b.VisibleP99, a.VisibleP99, j.During.Load)
 		printErrors(out, j.During)
 	}
+}
+
+// plural returns n followed by a noun that has a regular plural: "1 row", "2 rows".
+func plural(n int, noun string) string {
+	if n != 1 {
+		noun += "s"
+	}
+	return fmt.Sprintf("%d %s", n, noun)
 }

@@ -29,7 +29,7 @@ func wordRules(ctx context.Context, operator *client.Client, n int) error {
 		name := fmt.Sprintf("bench-%d", i+1)
 		v, _, err := operator.Upload(ctx, name, rules.Builtin()[0].Module)
 		if err != nil {
-			return fmt.Errorf("uploading the rule %s: %w", name, err)
+			return fmt.Errorf("uploading rule %s: %w", name, err)
 		}
 		config, err := unwritten(uint64(i))
 		if err != nil {
@@ -37,7 +37,7 @@ func wordRules(ctx context.Context, operator *client.Client, n int) error {
 		}
 		change := client.RuleChange{Active: v.Digest.String(), Config: config}
 		if _, err := operator.SetRule(ctx, name, "", change); err != nil {
-			return fmt.Errorf("the rule %s: %w", name, err)
+			return fmt.Errorf("rule %s: %w", name, err)
 		}
 	}
 	for _, r := range present {
@@ -45,7 +45,7 @@ func wordRules(ctx context.Context, operator *client.Client, n int) error {
 			continue
 		}
 		if _, err := operator.Retire(ctx, r.Name, r.ETag, ""); err != nil {
-			return fmt.Errorf("retiring the rule %s: %w", r.Name, err)
+			return fmt.Errorf("retiring rule %s: %w", r.Name, err)
 		}
 	}
 	return nil

@@ -33,7 +33,7 @@ func (f *fleet) settled(ctx context.Context, operator *client.Client) error {
 			last, since = now, time.Now()
 		}
 		if time.Since(since) < quietFor {
-			return "leaders still move"
+			return "leadership is still being rebalanced"
 		}
 		return ""
 	})
@@ -43,7 +43,7 @@ func (f *fleet) settled(ctx context.Context, operator *client.Client) error {
 func watch(ctx context.Context, operator *client.Client, cond func(domain.ClusterStatus) string) error {
 	t := time.NewTicker(settleEvery)
 	defer t.Stop()
-	missing := "the cluster does not answer"
+	missing := "the cluster is not responding"
 	for {
 		if s, err := operator.Cluster(ctx); err == nil {
 			if missing = cond(s); missing == "" {
@@ -52,7 +52,7 @@ func watch(ctx context.Context, operator *client.Client, cond func(domain.Cluste
 		}
 		select {
 		case <-ctx.Done():
-			return errors.Join(fmt.Errorf("the cluster does not get ready: %s", missing), ctx.Err())
+			return errors.Join(fmt.Errorf("the cluster did not become ready: %s", missing), ctx.Err())
 		case <-t.C:
 		}
 	}
@@ -64,7 +64,7 @@ func unsettled(s domain.ClusterStatus, nodes int) string {
 		return strings.Join(s.Faults, " ")
 	}
 	if len(s.Nodes) < nodes {
-		return fmt.Sprintf("%d of %d nodes are there", len(s.Nodes), nodes)
+		return fmt.Sprintf("%d of %d nodes have joined", len(s.Nodes), nodes)
 	}
 	for _, n := range s.Nodes {
 		if !n.Ready {
@@ -72,7 +72,7 @@ func unsettled(s domain.ClusterStatus, nodes int) string {
 		}
 	}
 	if len(s.Groups) == 0 || len(s.Moves) > 0 {
-		return fmt.Sprintf("%d replicas move", len(s.Moves))
+		return fmt.Sprintf("%s in progress", plural(len(s.Moves), "replica move"))
 	}
 	for _, g := range s.Groups {
 		voters := 0
@@ -82,7 +82,7 @@ func unsettled(s domain.ClusterStatus, nodes int) string {
 			}
 		}
 		if !g.Serving || voters < min(s.Replication, nodes) {
-			return fmt.Sprintf("%s/%d has %d voters", g.Service, g.Shard, voters)
+			return fmt.Sprintf("%s/%d has %s", g.Service, g.Shard, plural(voters, "voter"))
 		}
 	}
 	return ""

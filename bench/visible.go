@@ -103,7 +103,7 @@ func (s *sampler) one() error {
 		}
 		time.Sleep(pollEvery)
 	}
-	return fmt.Errorf("a comment is not visible after %v", sampleExpiry)
+	return fmt.Errorf("a comment did not become visible within %v", sampleExpiry)
 }
 
 // thread writes a post of the sampler's own.

@@ -50,7 +50,7 @@ func ReadTexts(files []string, each func(name string, do func(io.Reader) error) 
 		}
 	}
 	if len(texts) == 0 {
-		return nil, errors.New("there are no texts to send")
+		return nil, errors.New("the files contain no comments to send")
 	}
 	return texts, nil
 }
@@ -158,7 +158,7 @@ func (w *world) decided(ctx context.Context, n uint64) (domain.Totals, error) {
 			last, moved = done, time.Now()
 		}
 		if time.Since(moved) > 30*time.Second {
-			return t, fmt.Errorf("%d comments are decided and %d pending of %d, and nothing moves", done,
+			return t, fmt.Errorf("moderation has stalled: %d decided and %d pending of %d comments", done,
 				t.Comments["pending"], n)
 		}
 		select {
@@ -197,7 +197,7 @@ func liftRate(ctx context.Context, operator *client.Client) (restore func() erro
 		change := client.RuleChange{Active: r.Active, Config: lifted, OnFailure: r.OnFailure, Scope: r.Scope}
 		now, err := operator.SetRule(ctx, r.Name, r.ETag, change)
 		if err != nil {
-			return none, fmt.Errorf("the rule spam: %w", err)
+			return none, fmt.Errorf("rule spam: %w", err)
 		}
 		return func() error {
 			change.Config = r.Config

@@ -71,7 +71,7 @@ type Client struct {
 func New(base string, o Options) (*Client, error) {
 	u, err := url.Parse(base)
 	if err != nil || u.Scheme != "http" && u.Scheme != "https" || u.Host == "" || strings.Trim(u.Path, "/") != "" || u.RawQuery != "" || u.User != nil {
-		return nil, fmt.Errorf("%q is not a server's URL, such as http://127.0.0.1:8080", base)
+		return nil, fmt.Errorf("%q is not a valid server URL, such as http://127.0.0.1:8080", base)
 	}
 	trust, err := trusting(o)
 	if err != nil {
@@ -209,7 +209,7 @@ func (c *Client) once(ctx context.Context, r request, token string, out any) (re
 	rep := reply{resp.StatusCode, resp.Header}
 	body, err := io.ReadAll(io.LimitReader(resp.Body, maxReply))
 	if err != nil {
-		return rep, fmt.Errorf("%s: the reply broke off: %w", c.base, err)
+		return rep, fmt.Errorf("%s: the response was interrupted: %w", c.base, err)
 	}
 	if resp.StatusCode < 200 || resp.StatusCode > 299 {
 		return rep, refusal(resp, body)
@@ -218,7 +218,7 @@ func (c *Client) once(ctx context.Context, r request, token string, out any) (re
 		return rep, nil
 	}
 	if err := json.Unmarshal(body, out); err != nil {
-		return rep, fmt.Errorf("%s%s: the reply is not what this version expects: %w", c.base, r.path, err)
+		return rep, fmt.Errorf("%s%s: unexpected response format for this client version: %w", c.base, r.path, err)
 	}
 	return rep, nil
 }
@@ -228,7 +228,7 @@ func (c *Client) unanswered(err error) error {
 	if errors.As(err, &u) {
 		err = u.Err // without the URL, which would be printed twice
 	}
-	return fmt.Errorf("%s does not answer: %w", c.base, err)
+	return fmt.Errorf("no response from %s: %w", c.base, err)
 }
 
 // get is a call of GET.

@@ -346,7 +346,7 @@ func TestNoServer(t *testing.T) {
 		t.Fatal(err)
 	}
 	_, err = c.Stats(t.Context())
-	if err == nil || !strings.HasPrefix(err.Error(), "http://127.0.0.1:1 does not answer: ") || strings.Contains(err.Error(), "/api") {
+	if err == nil || !strings.HasPrefix(err.Error(), "no response from http://127.0.0.1:1: ") || strings.Contains(err.Error(), "/api") {
 		t.Errorf("%v", err)
 	}
 }

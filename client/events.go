@@ -71,7 +71,7 @@ func (s *stream) run(ctx context.Context) error {
 }
 
 // errOver ends a stream after its last event.
-var errOver = errors.New("client: the stream is over")
+var errOver = errors.New("client: end of stream")
 
 // stream is one listener over all its connections.
 type stream struct {
@@ -155,7 +155,7 @@ func (s *stream) dispatch(data string) error {
 }
 
 // errStrange is about an event that cannot be read.
-var errStrange = errors.New("an event is not what this version expects")
+var errStrange = errors.New("unexpected event format for this client version")
 
 func decodeEvent[E any](data []byte) (e E, err error) {
 	if err := json.Unmarshal(data, &e); err != nil {

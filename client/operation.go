@@ -47,7 +47,7 @@ func (c *Client) Leaderless(ctx context.Context) ([]string, error) {
 		} `json:"detail"`
 	}
 	if err := json.NewDecoder(io.LimitReader(resp.Body, maxReply)).Decode(&out); err != nil {
-		return nil, fmt.Errorf("%s/readyz: the reply is not what this version expects: %w", c.base, err)
+		return nil, fmt.Errorf("%s/readyz: unexpected response format for this client version: %w", c.base, err)
 	}
 	return out.Detail.Leaderless, nil
 }
@@ -77,7 +77,7 @@ func (c *Client) Import(ctx context.Context, rows []Row) ([]RowResult, error) {
 		return nil, err
 	}
 	if len(out.Items) != len(rows) {
-		return nil, fmt.Errorf("the server answered %d of %d rows", len(out.Items), len(rows))
+		return nil, fmt.Errorf("the server returned results for %d of %d rows", len(out.Items), len(rows))
 	}
 	return out.Items, nil
 }

@@ -19,14 +19,15 @@ func trusting(o Options) (*tls.Config, error) {
 			pool = x509.NewCertPool()
 		}
 		if !pool.AppendCertsFromPEM(o.CA) {
-			return nil, errors.New("there is no certificate in the PEM text of the authority")
+			return nil, errors.New("the CA's PEM data contains no certificate")
 		}
 		c.RootCAs = pool
 	}
 	if o.Fingerprint != "" {
 		want, err := hex.DecodeString(strings.ReplaceAll(o.Fingerprint, ":", ""))
 		if err != nil || len(want) != sha256.Size {
-			return nil, errors.New("a fingerprint is 64 hexadecimal digits, the SHA-256 of a certificate")
+			return nil, errors.New(
+				"the fingerprint must be the SHA-256 hash of a certificate, as 64 hexadecimal digits")
 		}
 		c.InsecureSkipVerify = true // the one certificate is compared instead, in every handshake
 		c.VerifyConnection = func(s tls.ConnectionState) error {
@@ -36,7 +37,7 @@ func trusting(o Options) (*tls.Config, error) {
 					return nil
 				}
 			}
-			return errors.New("the server's certificate does not have the fingerprint that was given")
+			return errors.New("the server's certificate does not match the given fingerprint")
 		}
 	}
 	return c, nil

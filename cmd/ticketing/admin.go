@@ -45,7 +45,7 @@ func withToken(token string, next http.Handler) http.Handler {
 		got := sha256.Sum256([]byte(given))
 		if !strings.EqualFold(scheme, "Bearer") || subtle.ConstantTimeCompare(got[:], want[:]) != 1 {
 			w.Header().Set("WWW-Authenticate", "Bearer")
-			http.Error(w, "Present metrics.token as a bearer token.", http.StatusUnauthorized)
+			http.Error(w, "Send metrics.token as a bearer token.", http.StatusUnauthorized)
 			return
 		}
 		next.ServeHTTP(w, r)

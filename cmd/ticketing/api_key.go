@@ -15,17 +15,18 @@ import (
 )
 
 func (a *app) key() *cobra.Command {
-	return group("key", "Manage the keys that let programs in", inSpace(a.keyCreate()), inSpace(a.keyList()),
+	return group("key", "Manage API keys", inSpace(a.keyCreate()), inSpace(a.keyList()),
 		a.keyRotate(), a.keyDelete())
 }
 
 func (a *app) keyCreate() *cobra.Command {
 	var scopes []string
 	var life time.Duration
-	c := a.pluginCommand("create NAME --scope S", "Let a program in, and print its key, shown once", between(1, 1),
+	c := a.pluginCommand("create NAME --scope S",
+		"Create an API key and print it (it is shown only once)", between(1, 1),
 		func(ctx context.Context, api *client.Client, args []string, asJSON bool) error {
 			if len(scopes) == 0 {
-				return errors.New("say what the key is for: --scope " + strings.Join(domain.AllScopes(), "|"))
+				return errors.New("a scope is required: --scope " + strings.Join(domain.AllScopes(), "|"))
 			}
 			n := client.NewKey{Name: args[0], Scopes: scopes}
 			if life != 0 {
@@ -37,8 +38,8 @@ func (a *app) keyCreate() *cobra.Command {
 			}
 			return a.printKey(&k, asJSON)
 		})
-	c.Flags().StringSliceVar(&scopes, "scope", nil, "what the key is for: "+strings.Join(domain.AllScopes(), ", "))
-	c.Flags().DurationVar(&life, "expires", 0, "after which time the key ends, such as 720h; 0: never")
+	c.Flags().StringSliceVar(&scopes, "scope", nil, "permissions of the key: "+strings.Join(domain.AllScopes(), ", "))
+	c.Flags().DurationVar(&life, "expires", 0, "lifetime of the key, such as 720h; 0 means it never expires")
 	return c
 }
 
@@ -52,7 +53,7 @@ func (a *app) printKey(k *client.Key, asJSON bool) error {
 }
 
 func (a *app) keyList() *cobra.Command {
-	return a.pluginCommand("list", "List the keys of programs", between(0, 0),
+	return a.pluginCommand("list", "List API keys", between(0, 0),
 		func(ctx context.Context, api *client.Client, _ []string, asJSON bool) error {
 			keys, err := api.APIKeys(ctx)
 			if err != nil {
@@ -80,7 +81,7 @@ func moment(t time.Time) string {
 
 func (a *app) keyRotate() *cobra.Command {
 	var overlap time.Duration
-	c := a.pluginCommand("rotate ID", "Give a key another text, and print it", between(1, 1),
+	c := a.pluginCommand("rotate ID", "Rotate an API key and print the new one", between(1, 1),
 		func(ctx context.Context, api *client.Client, args []string, asJSON bool) error {
 			id, err := keyID(args[0])
 			if err != nil {
@@ -92,12 +93,13 @@ func (a *app) keyRotate() *cobra.Command {
 			}
 			return a.printKey(&k, asJSON)
 		})
-	c.Flags().DurationVar(&overlap, "overlap", 24*time.Hour, "how long the text before stays good")
+	c.Flags().DurationVar(&overlap, "overlap", 24*time.Hour, "how long the old key remains valid")
 	return c
 }
 
 func (a *app) keyDelete() *cobra.Command {
-	return a.pluginCommand("delete ID", "End a key, on all nodes within five seconds", between(1, 1),
+	return a.pluginCommand("delete ID",
+		"Revoke an API key (takes effect on all nodes within five seconds)", between(1, 1),
 		func(ctx context.Context, api *client.Client, args []string, asJSON bool) error {
 			id, err := keyID(args[0])
 			if err != nil {
@@ -109,7 +111,7 @@ func (a *app) keyDelete() *cobra.Command {
 			if asJSON {
 				return a.json(map[string]any{"ended": id})
 			}
-			_, err = fmt.Fprintf(a.out, "ended %s\n", id)
+			_, err = fmt.Fprintf(a.out, "revoked %s\n", id)
 			return err
 		})
 }
@@ -117,7 +119,7 @@ func (a *app) keyDelete() *cobra.Command {
 func keyID(text string) (domain.ID, error) {
 	id, err := domain.ParseID(text)
 	if err != nil {
-		return id, fmt.Errorf("%q is not the id of a key; ticketing key list shows them", text)
+		return id, fmt.Errorf("%q is not an API key ID; see ticketing key list", text)
 	}
 	return id, nil
 }

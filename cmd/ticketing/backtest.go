@@ -29,7 +29,7 @@ type backtestFlags struct {
 
 func (a *app) pluginBacktest() *cobra.Command {
 	var f backtestFlags
-	c := a.pluginCommand("backtest NAME DIGEST|VERSION", "Try a version on what the server has decided so far",
+	c := a.pluginCommand("backtest NAME DIGEST|VERSION", "Run a plugin version against past decisions",
 		between(2, 2), func(ctx context.Context, api *client.Client, args []string, asJSON bool) error {
 			n, err := f.request(ctx, a, api, args[0], args[1])
 			if err != nil {
@@ -59,37 +59,41 @@ func (a *app) pluginBacktest() *cobra.Command {
 			case b.State == domain.BacktestDone:
 				return nil
 			case interrupted && b.State == domain.BacktestCancelled:
-				return errInterrupted(fmt.Sprintf("the backtest %s is cancelled; ticketing plugin backtests %[1]s shows what "+
-					"it found until then", b.ID))
+				return errInterrupted(fmt.Sprintf(
+					"backtest %s was canceled; run ticketing plugin backtests %[1]s to see its partial results", b.ID))
 			}
 			return fmt.Errorf("the backtest is %s: %s", b.State, b.Why)
 		})
-	c.Long = "Try a version on what the server has decided so far, without any effect, and compare its answers with " +
-		"what rules and people\n" +
-		"decided, and with --labels with what is known of the items from elsewhere. A file of labels is CSV with a header. " +
-		"The items are named by their\n" +
-		"ids in a column id, item or subject, or by the keys of their import in a column key; in the files of import " +
-		"youtube COMMENT_ID is found. Labels\n" +
-		"are in a column label, class or spam: 1, true, yes, spam or bad, and 0, false, no, ham or good; a row without one " +
-		"counts for nothing. At most 50000\n" +
-		"labels go with a backtest. The first Ctrl-C cancels the backtest on the server; a second one only leaves; the " +
-		"exit code is 130 then. With --detach the\n" +
-		"command returns at once, and the backtest goes on. See plugin backtests, which cancels one, too."
+	c.Long = `Run a plugin version against past decisions and compare its results with what rules and moderators
+decided. A backtest does not change any content or decision.
+
+With --labels, the results are also compared with your own labels. A label file is a CSV file with a
+header row. Identify each item by its ID (column id, item or subject) or by its import key (column
+key; COMMENT_ID in the files for import youtube). Put the label in a column named label, class or
+spam: 1, true, yes, spam or bad for content that should be caught, and 0, false, no, ham or good for
+legitimate content. Rows without a label are ignored. A backtest accepts up to 50000 labels.
+
+Press Ctrl-C once to cancel the backtest on the server, and again to exit without waiting. The exit
+code is 130 in both cases. With --detach, the command returns immediately and the backtest keeps
+running. Use "ticketing plugin backtests" to view or cancel it.`
 	c.Flags().StringVar(&f.config, "config", "",
-		"JSON file with the config to try; default: the rule's present one, or else what a built-in rule comes with")
-	c.Flags().StringVar(&f.from, "from", "", "only decisions from this time on, as 2026-01-31 or 2026-01-31T12:00:00Z")
-	c.Flags().StringVar(&f.to, "to", "", "only decisions before this time; default: now")
-	c.Flags().StringSliceVar(&f.kinds, "kinds", nil, "only these kinds: post, comment; default: those of the rule")
-	c.Flags().Float64Var(&f.cpu, "cpu", 0.25, "share of one core that it may use on the server, 0.01 to 1")
+		"JSON file with the config to test (default: the rule's current config, or the built-in rule's default)")
+	c.Flags().StringVar(&f.from, "from", "",
+		"include only decisions at or after this time, such as 2026-01-31 or 2026-01-31T12:00:00Z")
+	c.Flags().StringVar(&f.to, "to", "", "include only decisions before this time (default: now)")
+	c.Flags().StringSliceVar(&f.kinds, "kinds", nil,
+		"kinds of content to include: post, comment (default: the rule's kinds)")
+	c.Flags().Float64Var(&f.cpu, "cpu", 0.25,
+		"fraction of one CPU core that the backtest may use on the server, 0.01 to 1")
 	c.Flags().StringArrayVar(&f.labels.files, "labels", nil,
-		"CSV file with labels to compare with, - for standard input; may be given again")
-	c.Flags().StringVar(&f.labels.columns.ID, "id", "", "column of the labels that holds the items' ids")
+		"CSV file with labels to compare against, or - for standard input; may be repeated")
+	c.Flags().StringVar(&f.labels.columns.ID, "id", "", "column of the label file that contains item IDs")
 	c.Flags().StringVar(&f.labels.columns.Key, "key", "",
-		"column of the labels that holds the keys under which the items were imported")
-	c.Flags().StringVar(&f.labels.columns.Label, "label", "", "column of the labels that holds the label")
+		"column of the label file that contains import keys")
+	c.Flags().StringVar(&f.labels.columns.Label, "label", "", "column of the label file that contains the label")
 	meaningFlags(c, &f.labels.columns.Meaning)
-	c.Flags().StringVar(&f.html, "html", "", "write the report as a page into this file, too")
-	c.Flags().BoolVar(&f.detach, "detach", false, "do not wait for its end")
+	c.Flags().StringVar(&f.html, "html", "", "also write the report to this file as HTML")
+	c.Flags().BoolVar(&f.detach, "detach", false, "start the backtest and return without waiting for it")
 	return c
 }
 
@@ -98,10 +102,10 @@ func (f *backtestFlags) request(ctx context.Context, a *app, api *client.Client,
 	version string) (n client.NewBacktest, err error) {
 	n = client.NewBacktest{Rule: name, Kinds: f.kinds, CPU: f.cpu}
 	if f.html != "" && f.detach {
-		return n, errors.New("--html needs the report: it does not go with --detach")
+		return n, errors.New("--html cannot be used with --detach, because it needs the finished report")
 	}
 	if f.cpu < 0.01 || f.cpu > 1 {
-		return n, errors.New("--cpu is a number from 0.01 to 1")
+		return n, errors.New("--cpu must be between 0.01 and 1")
 	}
 	if n.From, err = parseTime("--from", f.from); err != nil {
 		return n, err
@@ -131,7 +135,8 @@ func parseTime(flag, s string) (time.Time, error) {
 			return t, nil
 		}
 	}
-	return time.Time{}, fmt.Errorf("%s: %q is no time; write 2026-01-31 or 2026-01-31T12:00:00Z", flag, s)
+	return time.Time{}, fmt.Errorf(
+		"%s: %q is not a valid time; use a format such as 2026-01-31 or 2026-01-31T12:00:00Z", flag, s)
 }
 
 // startBacktest asks for a backtest until an interrupt.
@@ -140,8 +145,8 @@ func startBacktest(ctx context.Context, api *client.Client, n client.NewBacktest
 	defer stop()
 	b, err := api.StartBacktest(ctx, n)
 	if err != nil && ctx.Err() != nil {
-		err = errInterrupted("the server had not answered yet; see ticketing plugin backtests for whether it has " +
-			"the backtest")
+		err = errInterrupted("interrupted before the server responded; run ticketing plugin backtests to check " +
+			"whether the backtest started")
 	}
 	return b, err
 }
@@ -160,10 +165,10 @@ func (a *app) followBacktest(ctx context.Context, api *client.Client, id domain.
 			return
 		}
 		close(cancelled)
-		fmt.Fprintln(a.err, "\nThe backtest is being cancelled. Ctrl-C once more leaves it as it is.")
+		fmt.Fprintln(a.err, "\nCanceling the backtest. Press Ctrl-C again to exit without waiting.")
 		go func() {
 			if _, err := api.CancelBacktest(ctx, id); err != nil && ctx.Err() == nil {
-				fmt.Fprintln(a.err, "It could not be cancelled:", err)
+				fmt.Fprintln(a.err, "Could not cancel the backtest:", err)
 			}
 		}()
 		select {
@@ -175,7 +180,7 @@ func (a *app) followBacktest(ctx context.Context, api *client.Client, id domain.
 	var bar progress
 	err = api.FollowBacktest(ctx, id, func(p client.BacktestProgress) error {
 		if p.Total > 0 && bar.bar == nil {
-			bar = a.progress(int64(p.Total), "judging", "decisions")
+			bar = a.progress(int64(p.Total), "evaluating", "decisions")
 		}
 		if bar.bar != nil {
 			bar.set(int(min(p.Done, p.Total)))
@@ -193,8 +198,8 @@ func (a *app) followBacktest(ctx context.Context, api *client.Client, id domain.
 	default:
 	}
 	if left {
-		err = errInterrupted(fmt.Sprintf("the backtest %s may go on in the server; ticketing plugin backtests %[1]s shows "+
-			"it, and with --cancel it is ended", id))
+		err = errInterrupted(fmt.Sprintf("backtest %s may still be running; run ticketing plugin backtests %[1]s "+
+			"to check, and add --cancel to stop it", id))
 	}
 	return interrupted, err
 }
@@ -203,10 +208,10 @@ func (a *app) pluginBacktests() *cobra.Command {
 	var limit int
 	var html string
 	var cancel bool
-	c := a.pluginCommand("backtests [ID]", "List backtests, or show one with its report", between(0, 1),
+	c := a.pluginCommand("backtests [ID]", "List backtests, or show the report of one backtest", between(0, 1),
 		func(ctx context.Context, api *client.Client, args []string, asJSON bool) error {
 			if cancel && len(args) == 0 {
-				return errors.New("--cancel needs the id of the backtest")
+				return errors.New("--cancel requires a backtest ID")
 			}
 			if len(args) == 1 {
 				id, err := domain.ParseID(args[0])
@@ -225,7 +230,7 @@ func (a *app) pluginBacktests() *cobra.Command {
 				return a.printBacktest(b, html, asJSON)
 			}
 			if limit < 1 || limit > domain.MaxLimit {
-				return errors.New("--limit is a number from 1 to 100")
+				return errors.New("--limit must be between 1 and 100")
 			}
 			all, err := api.Backtests(ctx, limit)
 			if err != nil {
@@ -241,9 +246,9 @@ func (a *app) pluginBacktests() *cobra.Command {
 			}
 			return a.table([]string{"ID", "TIME", "NAME", "VERSION", "CONFIG", "STATE", "DONE", ""}, rows)
 		})
-	c.Flags().IntVar(&limit, "limit", domain.DefaultLimit, "how many, at most 100")
-	c.Flags().StringVar(&html, "html", "", "write the report of one as a page into this file, too")
-	c.Flags().BoolVar(&cancel, "cancel", false, "end it first, unless it has ended")
+	c.Flags().IntVar(&limit, "limit", domain.DefaultLimit, "maximum number of backtests to list, up to 100")
+	c.Flags().StringVar(&html, "html", "", "also write the report of the given backtest to this file as HTML")
+	c.Flags().BoolVar(&cancel, "cancel", false, "cancel the backtest if it is still running")
 	return c
 }
 
@@ -268,7 +273,7 @@ func (a *app) printBacktest(b client.Backtest, html string, asJSON bool) error {
 	if r == nil {
 		return nil
 	}
-	fmt.Fprintf(a.out, "%d judged, %d failed, %d of deleted items, %d from before there was evidence",
+	fmt.Fprintf(a.out, "%d evaluated, %d failed, %d skipped (content deleted), %d skipped (no recorded inputs)",
 		r.Judged, r.Failed, r.Missing, r.Unseen)
 	if r.Judged > 0 {
 		fmt.Fprintf(a.out, "; %.1f µs and %d fuel each", r.MeanMicros, r.MeanFuel)
@@ -278,7 +283,7 @@ func (a *app) printBacktest(b client.Backtest, html string, asJSON bool) error {
 	for _, m := range r.Matrix {
 		rows = append(rows, []string{m.Action.String(), number(m.Approved), number(m.Held), number(m.Rejected)})
 	}
-	if err := a.table([]string{"IT SAYS", "APPROVED NOW", "HELD NOW", "REJECTED NOW"}, rows); err != nil {
+	if err := a.table([]string{"RESULT", "APPROVED NOW", "HELD NOW", "REJECTED NOW"}, rows); err != nil {
 		return err
 	}
 	fmt.Fprintln(a.out)
@@ -290,13 +295,14 @@ func (a *app) printBacktest(b client.Backtest, html string, asJSON bool) error {
 		}
 	}
 	add("rules", r.Automatic)
-	add("people", r.Human)
+	add("moderators", r.Human)
 	add("labels", r.Labelled())
 	if err := a.table([]string{"AGAINST", "PRECISION", "RECALL", "F1", "ITEMS"}, rows); err != nil {
 		return err
 	}
 	if b.Labels > 0 {
-		fmt.Fprintf(a.out, "\n%d labels were given; %d of the judged items have one\n", b.Labels, r.Labelled().Total())
+		fmt.Fprintf(a.out, "\n%s provided, matching %d of the evaluated items\n",
+			plural(b.Labels, "label"), r.Labelled().Total())
 	}
 	a.printSamples("newly caught", r.NewCaught, r.Caught)
 	a.printSamples("newly released", r.NewFree, r.Released)

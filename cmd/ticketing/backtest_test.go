@@ -84,9 +84,9 @@ func TestInterruptedBacktestSaysWhatBecomesOfIt(t *testing.T) {
 		deaf bool
 		want string
 	}{
-		{"cancelled", false, "ticketing: the backtest " + id + " is cancelled; ticketing plugin backtests " + id + " shows"},
-		{"left", true, "ticketing: the backtest " + id + " may go on in the server; ticketing plugin backtests " + id +
-			" shows it, and with --cancel"},
+		{"cancelled", false, "ticketing: backtest " + id + " was canceled; run ticketing plugin backtests " + id + " to see"},
+		{"left", true, "ticketing: backtest " + id + " may still be running; run ticketing plugin backtests " + id +
+			" to check, and add --cancel"},
 	} {
 		t.Run(tc.name, func(t *testing.T) {
 			newEndless(t, tc.deaf, func() {
@@ -104,7 +104,7 @@ func TestInterruptedBacktestSaysWhatBecomesOfIt(t *testing.T) {
 	if out := succeed(t, "", "plugin", "backtests", id, "--cancel"); !strings.Contains(out, id+"  mine v1 is cancelled") {
 		t.Errorf("%s", out)
 	}
-	if line := fail(t, "", "plugin", "backtests", "--cancel"); !strings.Contains(line, "needs the id") {
+	if line := fail(t, "", "plugin", "backtests", "--cancel"); !strings.Contains(line, "requires a backtest ID") {
 		t.Errorf("%s", line)
 	}
 }

@@ -20,12 +20,15 @@ func (a *app) backup() *cobra.Command {
 	var r remote
 	var keys, fromStdin, asJSON bool
 	c := &cobra.Command{Use: "backup OUT",
-		Short: "Back a running cluster up, into a directory or a file that ends with .tar.zst", Args: between(1, 1),
-		Long: `Everything that was acknowledged before the backup began is in it; the cluster goes on meanwhile.
-The keys that sign sessions and appeal links are left out, unless --keys is given: then they are
-in it, encrypted with a passphrase, and sessions and appeal links outlive a restore.`}
+		Short: "Back up a running cluster to a directory or a .tar.zst file", Args: between(1, 1),
+		Long: `Back up a running cluster to a directory or a .tar.zst file. The backup contains every write that
+was acknowledged before it started, and the cluster keeps serving requests while it runs.
+
+The keys that sign sessions and appeal links are not included by default. With --keys, they are
+included and encrypted with a passphrase, so that sessions and appeal links remain valid after a
+restore.`}
 	r.flags(c)
-	c.Flags().BoolVar(&keys, "keys", false, "with the cluster's keys, encrypted with a passphrase")
+	c.Flags().BoolVar(&keys, "keys", false, "include the cluster's signing keys, encrypted with a passphrase")
 	c.Flags().BoolVar(&fromStdin, "passphrase-stdin", false, "read the passphrase from standard input")
 	c.Flags().BoolVar(&asJSON, "json", false, "print JSON")
 	c.RunE = func(c *cobra.Command, args []string) error {
@@ -69,7 +72,7 @@ func (a *app) takeBackup(ctx context.Context, r *remote, path string, courier *b
 	bar.done()
 	_ = body.Close() // it was read whole, or is not needed
 	if err != nil {
-		return errors.Join(fmt.Errorf("%w; the node's log may say why", err), out.Discard())
+		return errors.Join(fmt.Errorf("%w; check the node's log for the cause", err), out.Discard())
 	}
 	if asJSON {
 		return a.json(backupView(path, m))
@@ -82,7 +85,7 @@ func (a *app) takeBackup(ctx context.Context, r *remote, path string, courier *b
 func (a *app) backupVerify() *cobra.Command {
 	var asJSON bool
 	c := &cobra.Command{Use: "verify IN",
-		Short: "Check a backup: that all of it is there, undamaged, and belongs together", Args: between(1, 1)}
+		Short: "Verify that a backup is complete, undamaged and consistent", Args: between(1, 1)}
 	c.Flags().BoolVar(&asJSON, "json", false, "print JSON")
 	c.RunE = func(c *cobra.Command, args []string) error {
 		bar := a.progressBytes("verifying")
@@ -95,8 +98,9 @@ func (a *app) backupVerify() *cobra.Command {
 			return a.json(backupView(args[0], b.Manifest))
 		}
 		m := &b.Manifest
-		_, err = fmt.Fprintf(a.out, "ok: %d shards, %s, %d events, %s, made %s by version %s\n", len(m.Cuts), size(m.Bytes()),
-			b.Events(), withKeys(m.Keys != nil), m.Created.Format(time.RFC3339), m.Version)
+		_, err = fmt.Fprintf(a.out,
+			"ok: %d shards, %s, %s, %s, created %s by version %s\n", len(m.Cuts), size(m.Bytes()),
+			plural(b.Events(), "event"), withKeys(m.Keys != nil), m.Created.Format(time.RFC3339), m.Version)
 		return err
 	}
 	return c
@@ -131,17 +135,19 @@ type restoreOptions struct {
 
 func (a *app) restore() *cobra.Command {
 	var o restoreOptions
-	c := &cobra.Command{Use: "restore IN --data DIR", Short: "Make the first node of a new cluster from a backup",
+	c := &cobra.Command{Use: "restore IN --data DIR", Short: "Restore a backup as the first node of a new cluster",
 		Args: between(1, 1),
-		Long: `The data directory is empty, or was made by cluster init. Other nodes join the new cluster as they
-would join any other. With another number of shards everything that was under way is delivered
-first, on a node in this process that nobody reaches.`}
+		Long: `Restore a backup as the first node of a new cluster. The data directory must be empty or newly
+created by cluster init. Add other nodes afterward, as for any new cluster.
+
+If --shards differs from the backup's shard count, the command first delivers all pending events on
+a temporary node that runs in this process and accepts no connections.`}
 	f := c.Flags()
-	f.String("data", config.Default().Data, "the new node's data directory")
-	f.Int("shards", 0, "shards of every service, a power of two; 0: as many as before")
-	f.StringVar(&o.node, "node", "", "the new node's name (default n1, or node.id of the config)")
+	f.String("data", config.Default().Data, "data directory of the new node")
+	f.Int("shards", 0, "number of shards per service, a power of two; 0 keeps the backup's count")
+	f.StringVar(&o.node, "node", "", "name of the new node (default n1, or node.id from the config)")
 	f.StringVar(&o.file, "config", "", "YAML file with the new node's settings")
-	f.BoolVar(&o.keys, "keys", false, "restore the cluster's keys too; asks for their passphrase")
+	f.BoolVar(&o.keys, "keys", false, "also restore the cluster's signing keys; prompts for their passphrase")
 	f.BoolVar(&o.fromStdin, "passphrase-stdin", false, "read the passphrase from standard input")
 	f.BoolVar(&o.json, "json", false, "print JSON")
 	c.RunE = func(c *cobra.Command, args []string) error {
@@ -210,12 +216,13 @@ func (a *app) runRestore(ctx context.Context, cfg config.Config, path string, o 
 			Keys    bool   `json:"keys"`
 		}{cfg.Data, out.Cluster, out.Node, out.Shards, out.Epoch, out.Backup.Bytes(), out.Keys})
 	}
-	ended := "everybody signs in again, and appeal links from before no longer work"
+	ended := "all users must sign in again, and existing appeal links no longer work"
 	if out.Keys {
-		ended = "sessions go on"
+		ended = "existing sessions remain valid"
 	}
-	_, err = fmt.Fprintf(a.out, "restored %s into %s in %.1f s: cluster %s, node %s, %d shards; %s\n",
-		size(out.Backup.Bytes()), cfg.Data, time.Since(began).Seconds(), out.Cluster, out.Node, out.Shards, ended)
+	_, err = fmt.Fprintf(a.out, "restored %s into %s in %.1f s: cluster %s, node %s, %s; %s\n",
+		size(out.Backup.Bytes()), cfg.Data, time.Since(began).Seconds(), out.Cluster, out.Node,
+		plural(out.Shards, "shard"), ended)
 	return err
 }
 

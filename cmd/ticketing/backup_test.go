@@ -34,17 +34,17 @@ func TestBackupCommands(t *testing.T) {
 	}
 	data, settings := filepath.Join(dir, "data"), write(t, "n1.yaml", "shards: 2\nnode.id: n1\n")
 	for want, args := range map[string][]string{
-		"is not empty":                {"backup", folder},
-		"there is a":                  {"backup", file},
-		"at least 10 characters":      {"backup", filepath.Join(dir, "c"), "--keys", "--passphrase-stdin"},
-		"not the one that the keys":   {"restore", file, "--data", data, "--keys", "--passphrase-stdin"},
-		"holds no keys":               {"restore", folder, "--data", data, "--keys", "--passphrase-stdin"},
-		"is not a power of two":       {"restore", folder, "--data", data, "--shards", "3"},
-		"no such file":                {"restore", filepath.Join(dir, "nowhere"), "--data", data},
-		"is not 1 to 32":              {"restore", folder, "--data", data, "--node", "N 1"},
-		"--shards 4 contradicts":      {"restore", folder, "--data", data, "--config", settings, "--shards", "4"},
-		"--node n2 contradicts":       {"restore", folder, "--data", data, "--config", settings, "--node", "n2"},
-		"usage: ticketing backup OUT": {"backup"},
+		"is not empty":                              {"backup", folder},
+		"there is a":                                {"backup", file},
+		"at least 10 characters":                    {"backup", filepath.Join(dir, "c"), "--keys", "--passphrase-stdin"},
+		"not the one that the keys":                 {"restore", file, "--data", data, "--keys", "--passphrase-stdin"},
+		"holds no keys":                             {"restore", folder, "--data", data, "--keys", "--passphrase-stdin"},
+		"is not a power of two":                     {"restore", folder, "--data", data, "--shards", "3"},
+		"no such file":                              {"restore", filepath.Join(dir, "nowhere"), "--data", data},
+		"must start with a letter and have 1 to 32": {"restore", folder, "--data", data, "--node", "N 1"},
+		"--shards 4 contradicts":                    {"restore", folder, "--data", data, "--config", settings, "--shards", "4"},
+		"--node n2 contradicts":                     {"restore", folder, "--data", data, "--config", settings, "--node", "n2"},
+		"usage: ticketing backup OUT":               {"backup"},
 	} {
 		stdin := "incorrect horse battery\n"
 		if strings.Contains(want, "at least") {
@@ -63,7 +63,7 @@ func TestBackupCommands(t *testing.T) {
 	}
 	out = succeed(t, "correct horse battery\n", "restore", file, "--data", data, "--node", "n7", "--shards", "1", "--keys",
 		"--passphrase-stdin")
-	if !strings.Contains(out, "node n7, 1 shards; sessions go on") {
+	if !strings.Contains(out, "node n7, 1 shard; existing sessions remain valid") {
 		t.Errorf("%q", out)
 	}
 	if line := fail(t, "", "restore", folder, "--data", data); !strings.Contains(line, "holds a cluster already") {

@@ -26,38 +26,45 @@ type benchOptions struct {
 func (a *app) bench() *cobra.Command {
 	var b benchOptions
 	var o bench.Options
-	c := &cobra.Command{Use: "bench [-- SERVE FLAGS…]", Short: "Measure a server under load", Args: between(0, -1),
-		Long: `Without --url, starts this program as a server on a temporary data directory and stops it at the
-end; what follows -- goes to its command line. Comments are written in a closed loop, then in an
-open loop at half the rate that was reached (or only in an open loop at --rate), the feed page
-is read in a closed loop, and comments are written at 480 a second. With --nodes, the servers
-are the nodes of a cluster, and the load is spread over all of them.`}
+	c := &cobra.Command{Use: "bench [-- SERVE FLAGS…]", Short: "Benchmark a server under load", Args: between(0, -1),
+		Long: `Benchmark a server under load. Without --url, the command starts a server on a temporary data
+directory and stops it at the end. Arguments after -- are passed to that server. With --nodes, it
+starts a cluster and spreads the load over all nodes.
+
+The benchmark runs these phases:
+
+  1. Write comments in a closed loop to find the maximum throughput.
+  2. Write comments in an open loop at half that throughput.
+  3. Read the feed page in a closed loop.
+  4. Write comments at a light load of up to 480 per second.
+
+With --rate, only phases 2 and 3 run, and phase 2 uses the given rate.`}
 	f := c.Flags()
-	f.StringVar(&b.remote.url, "url", "", "a running server; needs an operator")
-	f.StringVar(&b.remote.token, "token", "", "an operator's bearer token; also TICKETING_TOKEN")
+	f.StringVar(&b.remote.url, "url", "", "URL of a running server to benchmark; requires an operator account")
+	f.StringVar(&b.remote.token, "token", "", "bearer token of an operator (env TICKETING_TOKEN)")
 	f.StringVar(&b.remote.email, "email", "",
-		"an operator's e-mail, with the password in TICKETING_PASSWORD; also TICKETING_EMAIL")
-	f.IntVar(&o.Connections, "connections", 256, "connections")
-	f.Float64Var(&o.Rate, "rate", 0, "comments a second, in an open loop")
-	f.DurationVar(&o.Duration, "duration", 15*time.Second, "of each phase")
-	f.DurationVar(&o.Warmup, "warmup", 2*time.Second, "load before anything is measured")
-	f.IntVar(&o.Users, "users", 64, "authors")
-	f.IntVar(&o.Posts, "posts", 64, "posts that are commented on")
-	f.IntVar(&o.Prefill, "prefill", 0, "comments that are stored before anything is measured")
-	f.IntVar(&o.Rules, "rules", 0, "let so many rules judge, each with 20 words, in the place of the built-in ones")
-	f.IntVar(&o.Runs, "runs", 1, "repetitions; the table shows medians")
-	f.IntVar(&o.Nodes, "nodes", 1, "nodes of a cluster on loopback; 1: a server that is alone")
-	f.BoolVar(&o.Compare, "compare", true, "with several nodes, measure a server that is alone first")
-	f.BoolVar(&o.Join, "join", false, "then let one more node join while comments are written, in an open loop at "+
-		"--rate or else in a closed one; use it with --prefill")
+		"email address of an operator; set the password in TICKETING_PASSWORD (env TICKETING_EMAIL)")
+	f.IntVar(&o.Connections, "connections", 256, "number of concurrent connections")
+	f.Float64Var(&o.Rate, "rate", 0, "comments per second to send in an open loop")
+	f.DurationVar(&o.Duration, "duration", 15*time.Second, "duration of each phase")
+	f.DurationVar(&o.Warmup, "warmup", 2*time.Second, "duration of the warm-up before measuring")
+	f.IntVar(&o.Users, "users", 64, "number of comment authors")
+	f.IntVar(&o.Posts, "posts", 64, "number of posts to comment on")
+	f.IntVar(&o.Prefill, "prefill", 0, "number of comments to store before measuring")
+	f.IntVar(&o.Rules, "rules", 0, "replace the built-in rules with this many rules of 20 words each")
+	f.IntVar(&o.Runs, "runs", 1, "number of runs; the table shows medians")
+	f.IntVar(&o.Nodes, "nodes", 1, "number of nodes to start on loopback; 1 starts a standalone server")
+	f.BoolVar(&o.Compare, "compare", true, "with several nodes, benchmark a standalone server first for comparison")
+	f.BoolVar(&o.Join, "join", false,
+		"afterward, add a node under write load (open loop at --rate, otherwise closed loop); use with --prefill")
 	f.IntVar(&o.Generations, "generations", 0,
-		"then time so many changes of the rules, with a compiled and with a fresh module")
+		"afterward, time this many rule changes, with both a precompiled and a new module")
 	f.StringVar(&o.Profiles, "profiles", "",
-		"a directory for a CPU profile of every server, for each load of comments that is measured")
-	f.StringVar(&o.Binary, "binary", "", "the program whose servers are measured; empty: this one")
+		"directory to write CPU profiles to, one per server and write phase")
+	f.StringVar(&o.Binary, "binary", "", "ticketing binary to benchmark (default: this binary)")
 	f.StringVar(&b.texts, "texts", "examples/data/*.csv",
-		"comment files whose texts are sent; the program carries those of the default")
-	f.StringVar(&b.json, "json", "", "write the report there as JSON; - prints it instead of the table")
+		"glob of CSV files with the comments to send; the default files are embedded in the binary")
+	f.StringVar(&b.json, "json", "", "write the report to this file as JSON; - prints JSON instead of the table")
 	c.RunE = func(c *cobra.Command, args []string) error {
 		o.ServerArgs = args
 		if !c.Flags().Changed("texts") {
@@ -79,7 +86,7 @@ func (a *app) runBench(ctx context.Context, o bench.Options, b benchOptions) (er
 		files.names, err = filepath.Glob(b.texts)
 	}
 	if err != nil || len(files.names) == 0 {
-		return fmt.Errorf("--texts: there is no file %s", b.texts)
+		return fmt.Errorf("--texts: no file matches %s", b.texts)
 	}
 	if o.Texts, err = bench.ReadTexts(files.names, files.each); err != nil {
 		return err

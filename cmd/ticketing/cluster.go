@@ -17,7 +17,7 @@ import (
 )
 
 func (a *app) cluster() *cobra.Command {
-	return group("cluster", "Make a cluster, and manage its nodes", a.clusterInit(), a.clusterAdd(), a.clusterRenew(),
+	return group("cluster", "Create a cluster and manage its nodes", a.clusterInit(), a.clusterAdd(), a.clusterRenew(),
 		a.clusterStatus(), a.clusterDrain(), a.clusterUndrain(), a.clusterRemove(), a.clusterUpgrade(), a.clusterLetters(),
 		a.clusterRedeliver(), a.clusterRecover())
 }
@@ -40,27 +40,32 @@ func memberFlags(c *cobra.Command) {
 func (a *app) clusterInit() *cobra.Command {
 	var file, dir string
 	var existing bool
-	c := &cobra.Command{Use: "init", Short: "Create a cluster of one node in an empty data directory", Args: between(0, 0),
-		Long: `A node never begins a cluster by itself, so that a lost disk is noticed. With --dev, serve creates
-one.
+	c := &cobra.Command{Use: "init", Short: "Create a single-node cluster in an empty data directory",
+		Args: between(0, 0),
+		Long: `Create a single-node cluster in an empty data directory. A node never creates a cluster on its own
+(except with serve --dev), so that a lost disk does not go unnoticed.
 
-With --dir, this also makes the cluster's authority and the first node's config in that directory,
-so that further nodes can be added: ca.pem, ca.key (whoever has it can add nodes; no node needs it)
-and NODE.yaml, with which the node is served. With --existing, too, the node that is in the data
-directory already and was alone so far becomes the first one; its data stay as they are.`,
+To add more nodes later, pass --dir. The command then writes these files to that directory:
+
+  ca.pem     the certificate of the cluster's certificate authority (CA)
+  ca.key     the CA's private key; anyone who has it can add nodes, and no node needs it
+  NODE.yaml  the first node's config file, for serve --config
+
+With --dir and --existing, the standalone node that is already in the data directory becomes the
+first node of the cluster. Its data is not modified.`,
 		Example: `  ticketing cluster init --data data
   ticketing cluster init --dir keys --node n1 --advertise 10.0.0.1:7000 --data /var/lib/ticketing
   ticketing cluster init --dir keys --config n1-settings.yaml`}
-	c.Flags().StringVar(&file, "config", "", "YAML file with settings; flags and environment win over it")
+	c.Flags().StringVar(&file, "config", "", "YAML config file; flags and environment variables override it")
 	c.Flags().StringVar(&dir, "dir", "",
-		"directory for the cluster's authority and the first node's config; without it the node stays alone")
+		"directory to write the cluster CA and the first node's config to; omit it for a standalone node")
 	c.Flags().BoolVar(&existing, "existing", false,
-		"the data directory holds a node, which gets an authority and a config to be served with from now on")
+		"create a CA and a config for the standalone node that is already in the data directory")
 	memberFlags(c)
 	c.RunE = func(c *cobra.Command, _ []string) error {
 		switch {
 		case existing && dir == "":
-			return errors.New("say where the authority is to be: --dir DIR")
+			return errors.New("--existing requires --dir DIR, the directory for the cluster CA")
 		case existing:
 			return a.extendNode(c.Flags(), file, dir)
 		case dir != "":
@@ -78,7 +83,7 @@ directory already and was alone so far becomes the first one; its data stay as t
 		if err != nil {
 			return err
 		}
-		_, err = fmt.Fprintf(a.out, "created a cluster with %d shards in %s\n", shards, cfg.Data)
+		_, err = fmt.Fprintf(a.out, "created a cluster with %s in %s\n", plural(shards, "shard"), cfg.Data)
 		return err
 	}
 	return c
@@ -114,10 +119,11 @@ func (a *app) foundCluster(flags *pflag.FlagSet, file, dir string) error {
 	}
 	path := clusterconfig.ConfigPath(dir, cfg.NodeID)
 	_, err = fmt.Fprintf(a.out,
-		"created the cluster %s with %d shards in %s\nits authority is in %s: keep ca.key safe, and not on a node\n"+
-			"start the node:   ticketing serve --config %s\nadd another one:  ticketing cluster add n2 --dir %s "+
-			"--advertise HOST:PORT\n",
-		authority.Cluster(), shards, cfg.Data, dir, path, dir)
+		"created cluster %s with %s in %s\n"+
+			"the cluster CA is in %s: store ca.key securely, and not on a node\n"+
+			"start the node:   ticketing serve --config %s\n"+
+			"add another node: ticketing cluster add n2 --dir %s --advertise HOST:PORT\n",
+		authority.Cluster(), plural(shards, "shard"), cfg.Data, dir, path, dir)
 	return err
 }
 
@@ -150,10 +156,10 @@ func (a *app) extendNode(flags *pflag.FlagSet, file, dir string) error {
 		return err
 	}
 	_, err = fmt.Fprintf(a.out,
-		"the cluster %s with %d shards in %s has an authority now, in %s: keep ca.key safe, and not on a node\n"+
-			"stop the node, and start it with: ticketing serve --config %s\nthen add another one:              ticketing "+
-			"cluster add n2 --dir %s --advertise HOST:PORT\n",
-		e.Cluster, e.Shards, cfg.Data, dir, clusterconfig.ConfigPath(dir, cfg.NodeID), dir)
+		"cluster %s with %s in %s now has a CA in %s: store ca.key securely, and not on a node\n"+
+			"stop the node, and start it with: ticketing serve --config %s\n"+
+			"then add another node:            ticketing cluster add n2 --dir %s --advertise HOST:PORT\n",
+		e.Cluster, plural(e.Shards, "shard"), cfg.Data, dir, clusterconfig.ConfigPath(dir, cfg.NodeID), dir)
 	return err
 }
 
@@ -162,7 +168,7 @@ func (a *app) extendNode(flags *pflag.FlagSet, file, dir string) error {
 func certify(authority *clusterconfig.Authority, cfg *config.Config) error {
 	host, port, err := net.SplitHostPort(cfg.Advertised())
 	if err != nil {
-		return errors.New("say where the other nodes reach this one: --advertise HOST:PORT")
+		return errors.New("--advertise HOST:PORT is required: the address that other nodes use to reach this node")
 	}
 	id, err := authority.Certify(cfg.NodeID, time.Now())
 	if err != nil {

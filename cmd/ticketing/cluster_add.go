@@ -15,22 +15,23 @@ func (a *app) clusterAdd() *cobra.Command {
 	var file, dir, out string
 	var life time.Duration
 	c := &cobra.Command{Use: "add NODE",
-		Short: "Make the config of a further node, with its certificate and a token to join", Args: between(1, 1),
-		Long: `Prints a complete config for a node with that name. It holds the node's key and a token with which
-the node can join once, so it is as secret as they are. Nothing is asked of the cluster: the node is
-a member when it has been started with this config. For a node that was removed, the same command
-makes a new config.
+		Short: "Generate the config, certificate and join token for a new node", Args: between(1, 1),
+		Long: `Generate a complete config file for a new node. The file contains the node's private key and a
+single-use join token, so keep it secret.
 
-Every setting of serve can be given, as a flag or in a file, and goes into the config.`,
+The command does not contact the cluster. The node joins when you start it with this config. To add
+a node again after removing it, run the same command for a new config.
+
+You can pass any setting of serve, as a flag or with --config, to include it in the generated file.`,
 		Example: `  ticketing cluster add n2 --dir keys --advertise 10.0.0.2:7000 --data /var/lib/ticketing --out n2.yaml
   ticketing cluster add n2 --dir keys --config n2-settings.yaml --out n2.yaml`}
-	c.Flags().StringVar(&file, "config", "", "YAML file with settings of the node; flags win over it")
-	c.Flags().StringVar(&dir, "dir", "", "directory with the cluster's authority, which cluster init made")
-	c.Flags().StringVar(&out, "out", "", "file to write, which must not be there yet (default: standard output)")
-	c.Flags().DurationVar(&life, "token-life", 24*time.Hour, "how long the node has to join")
+	c.Flags().StringVar(&file, "config", "", "YAML file with the node's settings; flags override it")
+	c.Flags().StringVar(&dir, "dir", "", "directory with the cluster CA, as created by cluster init")
+	c.Flags().StringVar(&out, "out", "", "output file, which must not exist yet (default: standard output)")
+	c.Flags().DurationVar(&life, "token-life", 24*time.Hour, "how long the join token is valid")
 	memberFlags(c)
-	c.Flags().Lookup("cluster.join").Usage = "addresses of nodes of the cluster, host:port (default: those of " +
-		"the configs in --dir)"
+	c.Flags().Lookup("cluster.join").Usage = "addresses of existing cluster nodes, as host:port (default: the " +
+		"addresses in the configs in --dir)"
 	c.RunE = func(c *cobra.Command, args []string) error {
 		authority, err := openAuthority(dir)
 		if err != nil {
@@ -47,7 +48,7 @@ Every setting of serve can be given, as a flag or in a file, and goes into the c
 			return err
 		}
 		if cfg.NodeID != "" && cfg.NodeID != name {
-			return fmt.Errorf("the settings are those of the node %s, and not of %s", cfg.NodeID, name)
+			return fmt.Errorf("the settings are for node %s, not %s", cfg.NodeID, name)
 		}
 		cfg.NodeID, cfg.ClusterToken = name, token
 		if len(cfg.ClusterJoin) == 0 {
@@ -55,14 +56,15 @@ Every setting of serve can be given, as a flag or in a file, and goes into the c
 				return err
 			}
 			if len(cfg.ClusterJoin) == 0 {
-				return fmt.Errorf("no config in %s says where a node is; name one of the cluster's with --join HOST:PORT", dir)
+				return fmt.Errorf("no config in %s contains a node address; pass the address of a cluster node "+
+					"with --join HOST:PORT", dir)
 			}
 		}
 		if err := certify(authority, &cfg); err != nil {
 			return err
 		}
-		text, err := clusterconfig.Render(cfg, fmt.Sprintf("The node %s of the cluster %s. This file holds the node's key "+
-			"and a token to join with once, until %s: keep it secret.",
+		text, err := clusterconfig.Render(cfg, fmt.Sprintf("Node %s of cluster %s. This file contains the node's "+
+			"private key and a single-use join token that is valid until %s: keep it secret.",
 			name, authority.Cluster(), time.Now().Add(life).UTC().Format(time.RFC3339)))
 		if err != nil {
 			return err
@@ -75,13 +77,15 @@ Every setting of serve can be given, as a flag or in a file, and goes into the c
 func (a *app) clusterRenew() *cobra.Command {
 	var dir, out string
 	var asPEM bool
-	c := &cobra.Command{Use: "renew NODE", Short: "Make a new certificate and key for a node", Args: between(1, 1),
-		Long: `Prints the certificate and key in the form of the node's config, in which they take the place of
-those that are there. With --pem it prints one file that cluster.cert and cluster.key can both name;
-a running node takes such a file up when it changes.`}
-	c.Flags().StringVar(&dir, "dir", "", "directory with the cluster's authority, which cluster init made")
-	c.Flags().StringVar(&out, "out", "", "file to write, which must not be there yet (default: standard output)")
-	c.Flags().BoolVar(&asPEM, "pem", false, "print PEM")
+	c := &cobra.Command{Use: "renew NODE", Short: "Issue a new certificate and key for a node", Args: between(1, 1),
+		Long: `Issue a new certificate and key for a node. By default they are printed as YAML, to replace the
+existing entries in the node's config file.
+
+With --pem, the output is a single PEM file that both cluster.cert and cluster.key can point to. A
+running node reloads that file when it changes.`}
+	c.Flags().StringVar(&dir, "dir", "", "directory with the cluster CA, as created by cluster init")
+	c.Flags().StringVar(&out, "out", "", "output file, which must not exist yet (default: standard output)")
+	c.Flags().BoolVar(&asPEM, "pem", false, "print PEM instead of YAML")
 	c.RunE = func(_ *cobra.Command, args []string) error {
 		authority, err := openAuthority(dir)
 		if err != nil {
@@ -93,8 +97,8 @@ a running node takes such a file up when it changes.`}
 		}
 		text := []byte(id.Cert + id.Key)
 		if !asPEM {
-			text, err = clusterconfig.RenderIdentity(id, "A new certificate and key of the node "+args[0]+
-				" of the cluster "+authority.Cluster()+": keep it secret.")
+			text, err = clusterconfig.RenderIdentity(id, "New certificate and key for node "+args[0]+
+				" of cluster "+authority.Cluster()+": keep it secret.")
 			if err != nil {
 				return err
 			}
@@ -106,7 +110,7 @@ a running node takes such a file up when it changes.`}
 
 func openAuthority(dir string) (*clusterconfig.Authority, error) {
 	if dir == "" {
-		return nil, errors.New("say where the cluster's authority is: --dir DIR, as at cluster init")
+		return nil, errors.New("--dir DIR is required: the directory with the cluster CA, as passed to cluster init")
 	}
 	return clusterconfig.Open(dir)
 }

@@ -13,12 +13,14 @@ func (a *app) clusterLetters() *cobra.Command {
 	var r remote
 	var asJSON bool
 	var limit int
-	c := &cobra.Command{Use: "letters", Short: "Show the events that services could not take", Args: between(0, 0),
-		Long: `A service that fails on an event three times puts it aside and goes on; what should have come of the
-event has not. When the cause is gone, redeliver makes up for it.`}
+	c := &cobra.Command{Use: "letters", Short: "List dead letters (events that a service failed to process)",
+		Args: between(0, 0),
+		Long: `List dead letters. When a service fails to process an event three times, it stores the event as a
+dead letter and continues with the next one, so the event has not taken effect. After you fix the
+cause, retry it with "ticketing cluster redeliver".`}
 	r.flags(c)
 	c.Flags().BoolVar(&asJSON, "json", false, "print JSON")
-	c.Flags().IntVar(&limit, "limit", maxLines, "how many of the oldest, at most 100")
+	c.Flags().IntVar(&limit, "limit", maxLines, "maximum number of dead letters to list, oldest first, up to 100")
 	c.RunE = func(c *cobra.Command, _ []string) error {
 		if err := checkLimit(limit); err != nil {
 			return err
@@ -45,15 +47,16 @@ event has not. When the cause is gone, redeliver makes up for it.`}
 
 func (a *app) clusterRedeliver() *cobra.Command {
 	var r remote
-	c := &cobra.Command{Use: "redeliver LETTER...", Short: "Let services take events once more, after the cause is gone",
-		Args: between(1, -1), Long: "Every event has its effects once, however often it is delivered. One that still " +
-			"cannot be taken stays among the letters."}
+	c := &cobra.Command{Use: "redeliver LETTER...", Short: "Retry dead letters after the cause is fixed",
+		Args: between(1, -1),
+		Long: `Retry dead letters after the cause is fixed. Redelivery is idempotent: an event takes effect only
+once, no matter how often it is delivered. An event that fails again remains a dead letter.`}
 	r.flags(c)
 	c.RunE = func(c *cobra.Command, args []string) error {
 		ids := make([]domain.LetterID, len(args))
 		for i, arg := range args {
 			if err := ids[i].UnmarshalText([]byte(arg)); err != nil {
-				return fmt.Errorf("%q is no letter; cluster letters names them", arg)
+				return fmt.Errorf("%q is not a dead letter ID; see ticketing cluster letters", arg)
 			}
 		}
 		api, err := r.connect(c.Context())
@@ -66,7 +69,7 @@ func (a *app) clusterRedeliver() *cobra.Command {
 				failed = append(failed, fmt.Errorf("%v: %w", id, err))
 				continue
 			}
-			fmt.Fprintf(a.out, "%v is delivered\n", id)
+			fmt.Fprintf(a.out, "delivered %v\n", id)
 		}
 		return errors.Join(failed...)
 	}

@@ -13,7 +13,7 @@ func TestLetters(t *testing.T) {
 	if out := succeed(t, "", "cluster", "letters"); !strings.HasPrefix(out, "LETTER") || strings.Count(out, "\n") != 1 {
 		t.Errorf("%q", out)
 	}
-	if line := fail(t, "", "cluster", "redeliver", "512"); !strings.Contains(line, `"512" is no letter`) {
+	if line := fail(t, "", "cluster", "redeliver", "512"); !strings.Contains(line, `"512" is not a dead letter ID`) {
 		t.Errorf("%q", line)
 	}
 	if line := fail(t, "", "cluster", "redeliver", "comments.0.moderation.0.512"); !strings.Contains(line, "There is no dead letter comments.0.moderation.0.512") {

@@ -16,10 +16,12 @@ import (
 func (a *app) clusterDrain() *cobra.Command {
 	var r remote
 	var w waiting
-	c := &cobra.Command{Use: "drain NODE", Short: "Let a node lead nothing, before planned work on it", Args: between(1, 1),
-		Long: "The node keeps its replicas, and hands over what it leads. Its next start ends that, or undrain."}
+	c := &cobra.Command{Use: "drain NODE", Short: "Move shard leadership off a node before maintenance",
+		Args: between(1, 1),
+		Long: `Move shard leadership off a node before maintenance. The node keeps its replicas. It stays drained
+until it restarts or you run "ticketing cluster undrain".`}
 	r.flags(c)
-	w.flags(c, "until the node leads nothing")
+	w.flags(c, "until the node leads no shards")
 	c.RunE = func(c *cobra.Command, args []string) error {
 		api, err := r.connect(c.Context())
 		if err != nil {
@@ -32,10 +34,10 @@ func (a *app) clusterDrain() *cobra.Command {
 			if err := a.wait(c.Context(), api, w, drained(args[0])); err != nil {
 				return err
 			}
-			_, err = fmt.Fprintf(a.out, "%s leads nothing\n", args[0])
+			_, err = fmt.Fprintf(a.out, "%s is drained and leads no shards\n", args[0])
 			return err
 		}
-		_, err = fmt.Fprintf(a.out, "%s hands over what it leads\n", args[0])
+		_, err = fmt.Fprintf(a.out, "%s is transferring leadership of its shards\n", args[0])
 		return err
 	}
 	return c
@@ -43,7 +45,8 @@ func (a *app) clusterDrain() *cobra.Command {
 
 func (a *app) clusterUndrain() *cobra.Command {
 	var r remote
-	c := &cobra.Command{Use: "undrain NODE", Short: "Take a node back that was drained, or that has not left yet", Args: between(1, 1)}
+	c := &cobra.Command{Use: "undrain NODE", Short: "Return a drained node to service, or cancel its removal",
+		Args: between(1, 1)}
 	r.flags(c)
 	c.RunE = func(c *cobra.Command, args []string) error {
 		api, err := r.connect(c.Context())
@@ -61,9 +64,13 @@ func (a *app) clusterUndrain() *cobra.Command {
 
 func (a *app) clusterUpgrade() *cobra.Command {
 	var r remote
-	c := &cobra.Command{Use: "upgrade", Short: "Let the cluster use what all its programs know, after the last node has the new one", Args: between(0, 0),
-		Long: `Until then the cluster stores and sends only what the old program understands, and every node may go back to it. Afterwards nodes that
-run an older program are refused. If there is nothing newer, nothing changes.`}
+	c := &cobra.Command{Use: "upgrade", Short: "Finalize an upgrade after all nodes run the new release",
+		Args: between(0, 0),
+		Long: `Finalize an upgrade by raising the cluster format to the newest one that all nodes support.
+
+Until you run this command, the cluster stores and sends only data that the previous release
+understands, so you can downgrade any node. Afterward, the cluster refuses nodes that run an older
+release. If no newer format is available, nothing changes.`}
 	r.flags(c)
 	c.RunE = func(c *cobra.Command, _ []string) error {
 		api, err := r.connect(c.Context())
@@ -74,7 +81,7 @@ run an older program are refused. If there is nothing newer, nothing changes.`}
 		if err != nil {
 			return err
 		}
-		_, err = fmt.Fprintf(a.out, "the cluster is of format %d\n", format)
+		_, err = fmt.Fprintf(a.out, "the cluster format is %d\n", format)
 		return err
 	}
 	return c
@@ -84,12 +91,15 @@ func (a *app) clusterRemove() *cobra.Command {
 	var r remote
 	var w waiting
 	var dead bool
-	c := &cobra.Command{Use: "remove NODE", Short: "Take a node out of the cluster", Args: between(1, 1),
-		Long: `The node's replicas are moved to others first, one by one; then it can be stopped. Until it is gone, undrain takes it back.
-With --dead its replicas are given up: for a node that will not come back. It is refused while the node is alive.`}
+	c := &cobra.Command{Use: "remove NODE", Short: "Remove a node from the cluster", Args: between(1, 1),
+		Long: `Remove a node from the cluster. Its replicas are first moved to other nodes, one at a time, and then
+you can stop it. Until the removal is complete, "ticketing cluster undrain" cancels it.
+
+Use --dead for a node that is permanently lost. Its replicas are abandoned instead of moved. The
+cluster refuses --dead while the node is alive.`}
 	r.flags(c)
-	w.flags(c, "until the cluster has forgotten the node")
-	c.Flags().BoolVar(&dead, "dead", false, "the node will not come back")
+	w.flags(c, "until the node is removed from the cluster")
+	c.Flags().BoolVar(&dead, "dead", false, "the node is permanently lost; abandon its replicas")
 	c.RunE = func(c *cobra.Command, args []string) error {
 		api, err := r.connect(c.Context())
 		if err != nil {
@@ -106,10 +116,11 @@ With --dead its replicas are given up: for a node that will not come back. It is
 			if err := a.wait(c.Context(), api, w, gone(args[0])); err != nil {
 				return err
 			}
-			_, err = fmt.Fprintf(a.out, "%s is no member any more\n", args[0])
+			_, err = fmt.Fprintf(a.out, "%s was removed from the cluster\n", args[0])
 			return err
 		}
-		_, err = fmt.Fprintf(a.out, "%s leaves; cluster status shows how far that is\n", args[0])
+		_, err = fmt.Fprintf(a.out,
+			"%s is leaving the cluster; run ticketing cluster status to see the progress\n", args[0])
 		return err
 	}
 	return c
@@ -124,12 +135,12 @@ type waiting struct {
 func (w *waiting) flags(c *cobra.Command, until string) {
 	c.Flags().BoolVar(&w.on, "wait", false, "wait "+until)
 	w.every = watchEvery
-	c.Flags().DurationVar(&w.limit, "timeout", 30*time.Minute, "wait so long at most")
+	c.Flags().DurationVar(&w.limit, "timeout", 30*time.Minute, "maximum time to wait with --wait")
 }
 
 // goal says how far the cluster is: how many are left of something, 0 when all is done.
 type goal struct {
-	what, unit string // for the progress: "n2 leads" and "shards"
+	what, unit string // for the progress: "draining n2" and "shards"
 	left       func(domain.ClusterStatus) (int, error)
 	lasts      time.Duration // how long nothing must be left before it counts
 }
@@ -137,26 +148,27 @@ type goal struct {
 // settled is reached when nothing is wrong and no replica moves, for longer than the cluster believes that a node is alive which has just
 // ended. A certificate that is to be renewed within weeks is one fault of its node, and holds no restart up.
 func settled() goal {
-	return goal{"the cluster has", "faults and moves", func(s domain.ClusterStatus) (int, error) {
-		left := len(s.Faults) + len(s.Moves)
-		for i := range s.Nodes {
-			if s.Nodes[i].CertificateError != "" {
-				left--
+	return goal{"waiting for the cluster to settle",
+		"problems and replica moves", func(s domain.ClusterStatus) (int, error) {
+			left := len(s.Faults) + len(s.Moves)
+			for i := range s.Nodes {
+				if s.Nodes[i].CertificateError != "" {
+					left--
+				}
 			}
-		}
-		return left, nil
-	}, 5 * time.Second}
+			return left, nil
+		}, 5 * time.Second}
 }
 
 // drained is reached when the node leads nothing.
 func drained(node string) goal {
-	return goal{node + " leads", "shards", func(s domain.ClusterStatus) (int, error) {
+	return goal{"draining " + node, "shards", func(s domain.ClusterStatus) (int, error) {
 		n := findNode(s, node)
 		switch {
 		case n == nil:
-			return 0, fmt.Errorf("the cluster has no node %s any more", node)
+			return 0, fmt.Errorf("node %s is no longer in the cluster", node)
 		case n.State == domain.MemberUp:
-			return 0, fmt.Errorf("%s was taken back", node)
+			return 0, fmt.Errorf("the drain of %s was canceled", node)
 		}
 		return n.Leaders, nil
 	}, 0}
@@ -164,13 +176,13 @@ func drained(node string) goal {
 
 // gone is reached when the cluster has forgotten the node.
 func gone(node string) goal {
-	return goal{node + " holds", "shards", func(s domain.ClusterStatus) (int, error) {
+	return goal{"removing " + node, "shards", func(s domain.ClusterStatus) (int, error) {
 		n := findNode(s, node)
 		switch {
 		case n == nil:
 			return 0, nil
 		case n.State.Stays():
-			return 0, fmt.Errorf("%s was taken back", node)
+			return 0, fmt.Errorf("the removal of %s was canceled", node)
 		}
 		return max(1, n.Replicas), nil
 	}, 0}
@@ -196,7 +208,7 @@ func (a *app) wait(ctx context.Context, api statusSource, w waiting, g goal) err
 	var since time.Time // since when nothing is left
 	var wrong []string
 	if _, ok := terminal(a.err); !ok {
-		fmt.Fprintf(a.err, "waiting for up to %v\n", w.limit)
+		fmt.Fprintf(a.err, "waiting up to %v\n", w.limit)
 	}
 	for {
 		s, err := api.Cluster(ctx)
@@ -230,7 +242,9 @@ func (a *app) wait(ctx context.Context, api statusSource, w waiting, g goal) err
 		}
 		select {
 		case <-ctx.Done():
-			return fmt.Errorf("%s still %d %s after %v. %s", g.what, left, g.unit, w.limit, printable(strings.Join(wrong, " ")))
+			return fmt.Errorf("%s: timed out after %v (%s remaining: %d). %s",
+				g.what, w.limit, g.unit, left,
+				printable(strings.Join(wrong, " ")))
 		case <-tick.C:
 		}
 	}

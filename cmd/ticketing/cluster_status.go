@@ -37,18 +37,19 @@ func (a *app) clusterStatus() *cobra.Command {
 	var data string
 	var w waiting
 	var asJSON, watch, check bool
-	c := &cobra.Command{Use: "status", Short: "Say how the nodes and shards are", Args: between(0, 0),
+	c := &cobra.Command{Use: "status", Short: "Show the status of nodes and shards", Args: between(0, 0),
 		Example: `  ticketing cluster status --email operator@example.org
   runuser -u ticketing -- ticketing cluster status --data /var/lib/ticketing`}
 	r.flags(c)
-	c.Flags().StringVar(&data, "data", "", "ask the server that runs here with this data directory, without an account")
-	w.flags(c, "until nothing is wrong and no replica moves, before it is printed")
+	c.Flags().StringVar(&data, "data", "", "data directory of a server on this machine to query without signing in")
+	w.flags(c, "until there are no problems and no replica moves, then print the status")
 	c.Flags().BoolVar(&asJSON, "json", false, "print JSON")
-	c.Flags().BoolVar(&check, "check", false, "fail if something is wrong, for cron and monitors")
-	c.Flags().BoolVar(&watch, "watch", false, "keep it up to date on a terminal, until interrupted")
+	c.Flags().BoolVar(&check, "check", false,
+		"exit with an error if the cluster has a problem, for cron jobs and monitoring")
+	c.Flags().BoolVar(&watch, "watch", false, "refresh the status in the terminal until interrupted")
 	c.RunE = func(c *cobra.Command, _ []string) error {
 		if _, ok := terminal(a.out); watch && (asJSON || !ok) {
-			return errors.New("--watch is for people at a terminal")
+			return errors.New("--watch requires a terminal and cannot be used with --json")
 		}
 		var api statusSource = dataDirectory(data)
 		if data == "" {
@@ -76,7 +77,7 @@ func (a *app) clusterStatus() *cobra.Command {
 			err = a.printCluster(s, time.Now())
 		}
 		if err == nil && check && len(s.Faults) > 0 {
-			return fmt.Errorf("faults: %d", len(s.Faults))
+			return fmt.Errorf("the cluster has %s", plural(len(s.Faults), "problem"))
 		}
 		return err
 	}
@@ -115,7 +116,8 @@ func (a *app) watchCluster(ctx context.Context, api statusSource) error {
 
 // printCluster prints a status for people: what is wrong first.
 func (a *app) printCluster(s domain.ClusterStatus, now time.Time) error {
-	fmt.Fprintf(a.out, "cluster %s: %d nodes, %d shards of every service, up to %d voting replicas of each\n\n", printable(s.Cluster), len(s.Nodes), s.Shards, s.Replication)
+	fmt.Fprintf(a.out, "cluster %s: %s, %s per service, up to %s per shard\n\n", printable(s.Cluster),
+		plural(len(s.Nodes), "node"), plural(s.Shards, "shard"), plural(s.Replication, "voting replica"))
 	for _, f := range s.Faults {
 		fmt.Fprintf(a.out, "! %s\n", printable(f))
 	}
@@ -123,7 +125,8 @@ func (a *app) printCluster(s domain.ClusterStatus, now time.Time) error {
 		fmt.Fprintln(a.out)
 	}
 	if s.Common > s.Format {
-		fmt.Fprintf(a.out, "all programs know the format %d; the cluster is of format %d until ticketing cluster upgrade\n\n", s.Common, s.Format)
+		fmt.Fprintf(a.out, "all nodes support format %d, but the cluster uses format %d; run ticketing cluster "+
+			"upgrade to finalize the upgrade\n\n", s.Common, s.Format)
 	}
 	rows := make([][]string, len(s.Nodes))
 	for i := range s.Nodes {
@@ -154,12 +157,12 @@ func nodeRow(n *domain.NodeStatus, now time.Time) []string {
 	case !n.Alive && n.SeenAt.IsZero():
 		alive = "no"
 	case !n.Alive:
-		alive = "no, since " + now.Sub(n.SeenAt).Round(time.Second).String()
+		alive = "no, for " + now.Sub(n.SeenAt).Round(time.Second).String()
 	case !n.Ready:
 		alive = "not ready"
 	}
 	if n.RuleError != "" {
-		rules += " (not the newest)"
+		rules += " (outdated)"
 	}
 	used, free := size(int64(n.DiskUsed)), size(int64(n.DiskFree))
 	if n.DiskUsed+n.DiskFree == 0 { // who is asked has not heard it
@@ -188,7 +191,7 @@ func shardRow(g *domain.ShardStatus) []string {
 			notes = append(notes, r.Stage.String())
 		}
 		if !r.Alive {
-			notes = append(notes, "silent")
+			notes = append(notes, "unreachable")
 		}
 		if r.Lag > 0 {
 			notes = append(notes, strconv.FormatUint(r.Lag, 10)+" behind")

@@ -265,8 +265,8 @@ func TestClusterConfigsFromFiles(t *testing.T) {
 	}
 	certified(t, c)
 	for _, tc := range []struct{ node, file, want string }{
-		{"a3", settings("a2", "102"), "the node a2, and not of a3"},
-		{"a3", filepath.Join(at, "none.yaml"), "there is no file"},
+		{"a3", settings("a2", "102"), "for node a2, not a3"},
+		{"a3", filepath.Join(at, "none.yaml"), "does not exist"},
 		{"a3", write(t, "a3.yaml", "dta: x\n"), "dta"},
 		{"a3", write(t, "a3.yaml", "cluster:\n  advertise: 127.0.0.1:7103\nqueue: 0\n"), "queue: 0"},
 	} {
@@ -339,10 +339,10 @@ func TestClusterCommandFaults(t *testing.T) {
 		{[]string{"add", "n2", "--dir", dir, "--advertise", "127.0.0.1:1", "--token-life", "0s"}, "good for nothing"},
 		{[]string{"renew", "n2"}, "--dir DIR"},
 		{[]string{"renew", "2", "--dir", dir}, "cannot be the name of a node"},
-		{[]string{"status", "--watch", "--token", "x"}, "at a terminal"},
-		{[]string{"status", "--token", "x", "--url", "http://127.0.0.1:1"}, "does not answer"},
+		{[]string{"status", "--watch", "--token", "x"}, "requires a terminal"},
+		{[]string{"status", "--token", "x", "--url", "http://127.0.0.1:1"}, "no response from"},
 		{[]string{"drain"}, "usage: ticketing cluster drain NODE"},
-		{[]string{"remove", "n2"}, "say who asks"},
+		{[]string{"remove", "n2"}, "not signed in"},
 	} {
 		if line := fail(t, "", append([]string{"cluster"}, tc.args...)...); !strings.Contains(line, tc.want) {
 			t.Errorf("ticketing cluster %s: %q lacks %q", strings.Join(tc.args, " "), line, tc.want)
@@ -399,10 +399,10 @@ func TestClusterStatusIsPrinted(t *testing.T) {
 	s.Moves = []domain.ReplicaStatus{{Service: "posts", Shard: 3, Node: "n2", Stage: domain.StageLearner, Lag: 300}}
 	statuses(t, s)
 	out := succeed(t, "", "cluster", "status")
-	for _, part := range []string{"cluster abc: 2 nodes, 4 shards of every service", "! The node n2 [2J does not answer.",
-		"n1", "50.0 GiB", "no, since 1h", "0 (not the newest)",
-		"posts/3  n1      5.0 MiB  n1, n2 (learner, 300 behind), n3 (silent)", "MOVE",
-		"of format 1 until ticketing cluster upgrade"} {
+	for _, part := range []string{"cluster abc: 2 nodes, 4 shards per service", "! The node n2 [2J does not answer.",
+		"n1", "50.0 GiB", "no, for 1h", "0 (outdated)",
+		"posts/3  n1      5.0 MiB  n1, n2 (learner, 300 behind), n3 (unreachable)", "MOVE",
+		"uses format 1; run ticketing cluster upgrade"} {
 		if !strings.Contains(out, part) {
 			t.Errorf("%q is missing:\n%s", part, out)
 		}
@@ -449,7 +449,7 @@ func TestWithoutMajority(t *testing.T) {
 	for _, tc := range []struct{ args, token string }{{"status --email op@example.org", ""},
 		{"drain n2 --email op@example.org", ""}, {"drain n2", "x"}} {
 		t.Setenv("TICKETING_TOKEN", tc.token)
-		if line := fail(t, "", append([]string{"cluster"}, strings.Fields(tc.args)...)...); !strings.Contains(line, "no majority: "+s.URL+" knows no leader of 2 shards") {
+		if line := fail(t, "", append([]string{"cluster"}, strings.Fields(tc.args)...)...); !strings.Contains(line, "no majority: "+s.URL+" sees no leader for 2 shards") {
 			t.Errorf("cluster %s: %s", tc.args, line)
 		}
 	}
@@ -462,12 +462,12 @@ func TestWithoutMajority(t *testing.T) {
 func TestClusterChanges(t *testing.T) {
 	changes := statuses(t, twoNodes(func(n *domain.NodeStatus) { n.Leaders = 0 }))
 	for _, tc := range []struct{ args, prints, asks string }{
-		{"drain n2", "n2 hands over what it leads\n", "POST /api/cluster/nodes/n2/drain"},
-		{"drain n2 --wait", "n2 leads nothing\n", "POST /api/cluster/nodes/n2/drain"},
+		{"drain n2", "n2 is transferring leadership of its shards\n", "POST /api/cluster/nodes/n2/drain"},
+		{"drain n2 --wait", "n2 is drained and leads no shards\n", "POST /api/cluster/nodes/n2/drain"},
 		{"undrain n2", "n2 is up\n", "POST /api/cluster/nodes/n2/undrain"},
-		{"remove n2", "n2 leaves; cluster status shows how far that is\n", "DELETE /api/cluster/nodes/n2"},
-		{"remove n3 --dead --wait", "n3 is no member any more\n", "DELETE /api/cluster/nodes/n3?dead=true"},
-		{"upgrade", "the cluster is of format 0\n", "POST /api/cluster/format"}, // the server here answers nothing
+		{"remove n2", "n2 is leaving the cluster; run ticketing cluster status to see the progress\n", "DELETE /api/cluster/nodes/n2"},
+		{"remove n3 --dead --wait", "n3 was removed from the cluster\n", "DELETE /api/cluster/nodes/n3?dead=true"},
+		{"upgrade", "the cluster format is 0\n", "POST /api/cluster/format"}, // the server here answers nothing
 	} {
 		*changes = nil
 		out := succeed(t, "", append([]string{"cluster"}, strings.Fields(tc.args)...)...)
@@ -503,16 +503,16 @@ func TestClusterWaits(t *testing.T) {
 		want string // part of the fault; empty: none
 	}{
 		{"drained", drained("n2"), w, []domain.ClusterStatus{leads(4), leads(2), leads(0)}, ""},
-		{"taken back while it drains", drained("n2"), w, []domain.ClusterStatus{leads(4), back}, "taken back"},
-		{"gone while it drains", drained("n2"), w, []domain.ClusterStatus{leads(4), without}, "no node n2"},
+		{"taken back while it drains", drained("n2"), w, []domain.ClusterStatus{leads(4), back}, "was canceled"},
+		{"gone while it drains", drained("n2"), w, []domain.ClusterStatus{leads(4), without}, "node n2 is no longer in the cluster"},
 		{"removed", gone("n2"), w, []domain.ClusterStatus{holds(9), holds(1), holds(0), without}, ""},
-		{"taken back while it leaves", gone("n2"), w, []domain.ClusterStatus{holds(9), back}, "taken back"},
-		{"empty, but still a member", gone("n2"), few, []domain.ClusterStatus{holds(0)}, "still 1 shards"},
+		{"taken back while it leaves", gone("n2"), w, []domain.ClusterStatus{holds(9), back}, "was canceled"},
+		{"empty, but still a member", gone("n2"), few, []domain.ClusterStatus{holds(0)}, "shards remaining: 1"},
 		{"settled", soon, w, []domain.ClusterStatus{wrong, moves, back}, ""},
-		{"settled, but not for long", late, few, []domain.ClusterStatus{back}, "the cluster has still 0 faults and moves"},
-		{"never without a fault", soon, few, []domain.ClusterStatus{wrong}, "the cluster has still 1 faults and moves"},
-		{"never without a move", soon, few, []domain.ClusterStatus{moves}, "the cluster has still 1 faults and moves"},
-		{"never", drained("n2"), few, []domain.ClusterStatus{leads(4)}, "n2 leads still 4 shards"},
+		{"settled, but not for long", late, few, []domain.ClusterStatus{back}, "problems and replica moves remaining: 0"},
+		{"never without a fault", soon, few, []domain.ClusterStatus{wrong}, "problems and replica moves remaining: 1"},
+		{"never without a move", soon, few, []domain.ClusterStatus{moves}, "problems and replica moves remaining: 1"},
+		{"never", drained("n2"), few, []domain.ClusterStatus{leads(4)}, "draining n2: timed out after 500ms (shards remaining: 4)"},
 	} {
 		t.Run(tc.name, func(t *testing.T) {
 			statuses(t, tc.all...)

@@ -12,14 +12,16 @@ import (
 )
 
 func (a *app) config() *cobra.Command {
-	return group("config", "Check and print the settings", a.configCheck(), a.configPrint())
+	return group("config", "Check and print the configuration", a.configCheck(), a.configPrint())
 }
 
 func (a *app) configCheck() *cobra.Command {
 	var file string
-	c := &cobra.Command{Use: "check", Short: "Say whether a node with the settings would start", Args: between(0, 0),
-		Long: "It looks at the settings, the certificates that they name, and the data directory, and changes nothing."}
-	c.Flags().StringVar(&file, "config", "", "YAML file with settings")
+	c := &cobra.Command{Use: "check", Short: "Check whether a node would start with this configuration",
+		Args: between(0, 0),
+		Long: `Check whether a node would start with this configuration. The command validates the settings, the
+certificates that they refer to and the data directory. It does not change anything.`}
+	c.Flags().StringVar(&file, "config", "", "YAML config file")
 	c.RunE = func(*cobra.Command, []string) error {
 		cfg, err := config.Load(file, os.Environ(), nil)
 		if err != nil {
@@ -43,8 +45,9 @@ func (a *app) configCheck() *cobra.Command {
 func (a *app) configPrint() *cobra.Command {
 	var file string
 	var asJSON bool
-	c := &cobra.Command{Use: "print", Short: "Print the settings as they apply, without secrets", Args: between(0, 0)}
-	c.Flags().StringVar(&file, "config", "", "YAML file with settings")
+	c := &cobra.Command{Use: "print", Short: "Print the effective configuration, with secrets hidden",
+		Args: between(0, 0)}
+	c.Flags().StringVar(&file, "config", "", "YAML config file")
 	c.Flags().BoolVar(&asJSON, "json", false, "print JSON")
 	c.RunE = func(*cobra.Command, []string) error {
 		cfg, err := config.Load(file, os.Environ(), nil)

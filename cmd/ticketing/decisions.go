@@ -14,7 +14,7 @@ import (
 
 func (a *app) pluginDecisions() *cobra.Command {
 	var w wantedDecisions
-	c := a.pluginCommand("decisions", "Show what was decided, and by which rule", between(0, 0),
+	c := a.pluginCommand("decisions", "List moderation decisions and the rules that made them", between(0, 0),
 		func(ctx context.Context, api *client.Client, _ []string, asJSON bool) error {
 			found, err := w.find(ctx, api)
 			if err != nil {
@@ -31,12 +31,13 @@ func (a *app) pluginDecisions() *cobra.Command {
 			}
 			return a.table([]string{"ID", "TIME", "KIND", "SUBJECT", "REV", "STATUS", "GENERATION", "BY", "REASON"}, rows)
 		})
-	c.Flags().StringVar(&w.subject, "subject", "", "the post or comment; default: the newest of all")
-	c.Flags().StringVar(&w.status, "status", "", "only those that ended so: approved, held or rejected")
-	c.Flags().StringVar(&w.rule, "rule", "", "only those in which this rule held or rejected the item")
+	c.Flags().StringVar(&w.subject, "subject", "",
+		"ID of a post or comment (default: the latest decisions on all content)")
+	c.Flags().StringVar(&w.status, "status", "", "filter by status: approved, held or rejected")
+	c.Flags().StringVar(&w.rule, "rule", "", "show only decisions in which this rule held or rejected the content")
 	c.Flags().StringVar(&w.before, "before", "",
-		"only those from before this time, such as 2026-01-31 or 2026-01-31T12:00:00Z")
-	c.Flags().IntVar(&w.limit, "limit", domain.DefaultLimit, "how many")
+		"show only decisions before this time, such as 2026-01-31 or 2026-01-31T12:00:00Z")
+	c.Flags().IntVar(&w.limit, "limit", domain.DefaultLimit, "maximum number of decisions to list")
 	for _, filter := range []string{"status", "rule", "before"} {
 		c.MarkFlagsMutuallyExclusive("subject", filter)
 	}
@@ -51,7 +52,7 @@ type wantedDecisions struct {
 
 func (w *wantedDecisions) find(ctx context.Context, api *client.Client) ([]domain.Decision, error) {
 	if w.limit < 1 {
-		return nil, errors.New("--limit is a number from 1")
+		return nil, errors.New("--limit must be at least 1")
 	}
 	if w.subject == "" {
 		return w.log(ctx, api)

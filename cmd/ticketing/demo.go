@@ -23,14 +23,16 @@ const decideTimeout = 60 * time.Second
 func (a *app) demo() *cobra.Command {
 	var dir string
 	var asJSON bool
-	c := &cobra.Command{Use: "demo [FILE…]", Short: "Judge labelled YouTube comments and compare with the labels",
+	c := &cobra.Command{Use: "demo [FILE…]", Short: "Moderate labeled YouTube comments and report precision and recall",
 		Args: between(0, -1),
-		Long: `Starts a server in this process, imports comment files of the YouTube Spam Collection (by default
-four that the program carries), waits until the rules have judged every comment, and compares with
-CLASS: a comment that is rejected or held counts as caught.
+		Long: `Start a server in this process, import comment files from the YouTube Spam Collection, and wait
+until the rules have evaluated every comment. The command then compares the decisions with the
+labels in the CLASS column. A rejected or held comment counts as caught.
+
+Without arguments, the demo uses four files that are embedded in the binary.
 
 ` + data.Credit}
-	c.Flags().StringVar(&dir, "data", "", "data directory that is kept; default: a temporary one")
+	c.Flags().StringVar(&dir, "data", "", "data directory to keep after the demo (default: a temporary directory)")
 	c.Flags().BoolVar(&asJSON, "json", false, "print JSON")
 	c.RunE = func(c *cobra.Command, files []string) (err error) {
 		ctx, stop := signal.NotifyContext(c.Context(), os.Interrupt, syscall.SIGTERM)
@@ -69,7 +71,7 @@ func (a *app) runDemo(ctx context.Context, files commentFiles, dir string, asJSO
 		return err
 	}
 	if dir != "" {
-		fmt.Fprintf(a.out, "\nTo look around: ticketing serve --dev --data %s\n", dir)
+		fmt.Fprintf(a.out, "\nTo browse the results: ticketing serve --dev --data %s\n", dir)
 	}
 	return nil
 }
@@ -98,7 +100,7 @@ func (a *app) judge(ctx context.Context, api *client.Client, videos []upload.Vid
 
 // decided waits until no post or comment is pending, and that many at least are decided.
 func (a *app) decided(ctx context.Context, api *client.Client, want uint64) error {
-	bar := a.progress(int64(want), "deciding", "items")
+	bar := a.progress(int64(want), "moderating", "items")
 	defer bar.done()
 	tick := time.NewTicker(5 * time.Millisecond)
 	defer tick.Stop()
@@ -121,7 +123,7 @@ func (a *app) decided(ctx context.Context, api *client.Client, want uint64) erro
 			last, moved = done, time.Now()
 		}
 		if time.Since(moved) > decideTimeout {
-			return fmt.Errorf("%d posts and comments are still undecided, and nothing moves", pending)
+			return fmt.Errorf("moderation has stalled (posts and comments still pending: %d)", pending)
 		}
 		select {
 		case <-ctx.Done():
@@ -152,7 +154,7 @@ func (a *app) compare(ctx context.Context, api *client.Client, im *upload.Upload
 			}
 			d, ok := automatic(found)
 			if !ok {
-				return nil, fmt.Errorf("the comment %s was not decided by rules", id)
+				return nil, fmt.Errorf("comment %s has no automatic decision", id)
 			}
 			s.add(r.Spam, d)
 		}

@@ -24,12 +24,12 @@ func TestLabelsOfDataSets(t *testing.T) {
 			"--config", `{"match": [["daft"]]}`}, strings.Fields(flags)...)
 	}
 	for _, flags := range []string{"--label score --threshold 0.5", "--label name --bad insult,toxic"} {
-		const want = "1 caught, 0 missed, 0 wrongly stopped, 1 passed\nrows without a text or a label are left out: 1\n"
+		const want = "1 true positive, 0 false negatives, 0 false positives, 1 true negative\nrows skipped for a missing text or label: 1\n"
 		if out := succeed(t, "", with(flags)...); !strings.Contains(out, want) {
 			t.Errorf("%s: %s", flags, out)
 		}
 	}
-	for flags, want := range map[string]string{"--label score": "--bad or --threshold", "--threshold 50": "up to 1"} {
+	for flags, want := range map[string]string{"--label score": "--bad or --threshold", "--threshold 50": "at most 1"} {
 		if said := fail(t, "", with(flags)...); !strings.Contains(said, want) {
 			t.Errorf("%s: %s", flags, said)
 		}

@@ -17,17 +17,21 @@ import (
 )
 
 func (a *app) imports() *cobra.Command {
-	return group("import", "Bring users, posts and comments in from files", a.importYouTube(), a.importJSONL(),
-		a.importExport("disqus", "Import what Disqus exports",
-			`Threads become posts with the link of their page; those without comments are left out.`, importer.Disqus),
-		a.importExport("wordpress", "Import the comments of a WordPress site (WXR)",
-			`Every public page with comments becomes a post with its title and link. Editorial notes, order notes
-and other internal records are left out and counted.`, importer.WordPress),
-		a.importExport("csv", "Import comments from CSV with named columns",
-			`Each row is a comment. It needs a column text or comment, and one that says where it belongs: link, thread or
-title. Columns id, parent, author, email, date, status (approved, rejected, deleted, pending) and format
-(text, html, markdown) are used if they are there, and so are flags such as spam, deleted and private. Their order does
-not matter.`, importer.CSV))
+	return group("import", "Import users, posts and comments from files", a.importYouTube(), a.importJSONL(),
+		a.importExport("disqus", "Import a Disqus export",
+			`Import a Disqus export. Each thread becomes a post that links to its page. Threads without comments
+are skipped.`, importer.Disqus),
+		a.importExport("wordpress", "Import comments from a WordPress export (WXR)",
+			`Import comments from a WordPress export (WXR). Each public page with comments becomes a post with
+the page's title and link. Editorial notes, order notes and other internal records are skipped and
+counted in the summary.`, importer.WordPress),
+		a.importExport("csv", "Import comments from a CSV file with a header row",
+			`Import comments from a CSV file with a header row. Each row is one comment. Columns can be in any
+order.
+
+  Required: text or comment; and link, thread or title to identify the thread
+  Optional: id, parent, author, email, date, status (approved, rejected, deleted, pending),
+            format (text, html, markdown), and flags such as spam, deleted and private`, importer.CSV))
 }
 
 // importCommand is a command that reads files and sends their rows, as an operator.
@@ -54,7 +58,8 @@ func (a *app) importCommand(use, short, long string,
 			_ = a.report(s, asJSON)
 		}
 		if ctx.Err() != nil {
-			return errInterrupted(fmt.Sprintf("interrupted after %d rows; the same command goes on from there", s.Done()))
+			return errInterrupted(fmt.Sprintf("interrupted after %s; run the same command again to resume",
+				plural(s.Done(), "row")))
 		}
 		return err
 	}
@@ -64,11 +69,14 @@ func (a *app) importCommand(use, short, long string,
 // kept is what all imports promise whose rows have keys.
 const kept = `
 
-What was decided there is kept: spam stays rejected, and a deleted comment keeps its place above its answers.
-Comments that were awaiting approval go to the review queue.
-Authors get their comments back when they ask for a new password, if the file has their e-mail address and the
-server sends mail. A later export of the same site adds what is new, and brings what was corrected or deleted there,
-except for what somebody has edited or decided about here.`
+Existing moderation decisions are preserved: spam stays rejected, and a deleted comment remains as a
+placeholder above its replies. Comments that were awaiting approval go to the review queue.
+
+Authors can claim their comments by resetting their password, if the file contains their email
+address and the server can send email.
+
+You can import a later export of the same site. It adds new content and applies edits and deletions,
+except to content that has been edited or moderated on this server.`
 
 // importExport is an import of files of another platform.
 func (a *app) importExport(name, short, long string, read func(io.Reader, importer.Target) error) *cobra.Command {
@@ -87,17 +95,22 @@ func (a *app) importExport(name, short, long string, read func(io.Reader, import
 
 func (a *app) importJSONL() *cobra.Command {
 	var o exportOptions
-	c := a.importCommand("jsonl FILE…", "Import JSON lines; - is standard input",
-		`Each line is a user, a post or a comment:
+	c := a.importCommand("jsonl FILE…", "Import JSON Lines files (- reads standard input)",
+		`Import JSON Lines files. Each line is a user, a post or a comment:
+
   {"type":"user","key":"…","name":"…","email":"…"}
   {"type":"post","key":"…","author":"key of a user","title":"…","body":"…","link":"…",
    "createdAt":"2014-07-22T15:27:50Z"}
-  {"type":"comment","key":"…","post":"key of a post","parent":"key of a comment","author":"key of a user",
-   "text":"…","createdAt":"…"}
-Posts and comments may have a "status" (approved, rejected, held; deleted for comments), which is kept; without one the
-rules judge them. "format" is html for texts with tags, or markdown. Keys are yours; the same key is the same item,
-so an import may be repeated. Rows may come in any order, and name what is on the server by authorId, postId and
-parentId.`,
+  {"type":"comment","key":"…","post":"key of a post","parent":"key of a comment",
+   "author":"key of a user","text":"…","createdAt":"…"}
+
+Posts and comments can have a "status" (approved, rejected, held, or for comments also deleted),
+which is preserved. Content without a status is evaluated by the rules. Set "format" to html or
+markdown for formatted text.
+
+You choose the keys. The same key always identifies the same item, so it is safe to repeat an
+import. Rows can be in any order. Use authorId, postId and parentId to refer to users and content
+that already exist on the server.`,
 		func(ctx context.Context, api *client.Client, files []string) (upload.Summary, error) {
 			o.Read = importer.JSONLines
 			return a.importFiles(ctx, api, files, &o)
@@ -113,10 +126,12 @@ type exportOptions struct {
 }
 
 func (o *exportOptions) flags(c *cobra.Command) {
-	c.Flags().StringVar(&o.encoding, "encoding", "", "of files that are not in UTF-8, such as windows-1252")
-	c.Flags().BoolVar(&o.Judge, "judge", false, "have the rules judge what is new here, whatever was decided there")
+	c.Flags().StringVar(&o.encoding, "encoding", "",
+		"character encoding of files that are not UTF-8, such as windows-1252")
+	c.Flags().BoolVar(&o.Judge, "judge", false,
+		"run the rules on newly imported content, ignoring its status in the file")
 	c.Flags().StringVar(&o.Source, "source", "",
-		"a name for the site, to keep its ids apart from those of other sites; use the same name for later exports")
+		"name of the source site, which keeps its IDs separate from other sites'; reuse it for later exports")
 }
 
 // importFiles reads all files, and then sends their rows.
@@ -129,7 +144,7 @@ func (a *app) importFiles(ctx context.Context, api *client.Client, files []strin
 			return nil
 		})
 	}
-	o.Empty = func(name string) { fmt.Fprintf(a.err, "%s: there is nothing to import in it\n", name) }
+	o.Empty = func(name string) { fmt.Fprintf(a.err, "%s: nothing to import\n", name) }
 	o.Explain, o.Progress = encodingHint, a.importProgress
 	return upload.Files(ctx, api, files, &o.Options)
 }
@@ -142,7 +157,7 @@ func (a *app) importProgress(total int) (advance func(int), done func()) {
 // encodingHint names the flag that reads a file in another encoding.
 func encodingHint(err error) error {
 	if errors.Is(err, textfile.ErrEncoding) {
-		return fmt.Errorf("%w, or give --encoding", err)
+		return fmt.Errorf("%w, or pass --encoding", err)
 	}
 	return err
 }

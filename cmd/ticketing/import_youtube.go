@@ -12,10 +12,12 @@ import (
 )
 
 func (a *app) importYouTube() *cobra.Command {
-	return a.importCommand("youtube FILE…", "Import comment files of the YouTube Spam Collection",
-		`Every file is a video, and becomes a post by the account "YouTube import"; authors become accounts
-without a password. Dates are kept; a comment without one takes the time of the dated comment before
-it in the file. The oldest comments of all files go first. Importing a file again changes nothing.`,
+	return a.importCommand("youtube FILE…", "Import comment files from the YouTube Spam Collection",
+		`Import comment files from the YouTube Spam Collection. Each file is one video and becomes a post by
+the account "YouTube import". Authors become accounts without a password.
+
+Dates are preserved. A comment without a date gets the date of the previous dated comment in the
+file. Comments from all files are imported oldest first. Importing a file again changes nothing.`,
 		func(ctx context.Context, api *client.Client, files []string) (upload.Summary, error) {
 			videos, err := readVideos(commentFiles{files, a.eachFile})
 			if err != nil {

@@ -22,25 +22,25 @@ type labelFlags struct {
 func (f *labelFlags) read(a *app) ([]client.Label, error) {
 	if len(f.files) == 0 {
 		if f.columns != (labels.Columns{}) {
-			return nil, errors.New("--id, --key, --label, --bad and --threshold are about --labels")
+			return nil, errors.New("--id, --key, --label, --bad and --threshold require --labels")
 		}
 		return nil, nil
 	}
 	if f.columns.ID != "" && f.columns.Key != "" {
-		return nil, errors.New("--id and --key do not go together")
+		return nil, errors.New("--id and --key cannot be used together")
 	}
 	var set labels.Set
 	for _, name := range f.files {
 		err := a.eachFile(name, func(r io.Reader) error { return set.Read(name, r, f.columns) })
 		if errors.Is(err, labels.ErrNoColumn) {
-			err = fmt.Errorf("%w: name one with --id, --key or --label", err)
+			err = fmt.Errorf("%w: specify the column with --id, --key or --label", err)
 		}
 		if err != nil {
 			return nil, withMeaning(err)
 		}
 	}
 	if len(set.Labels) == 0 {
-		return nil, errors.New("the files hold no label")
+		return nil, errors.New("the files contain no labels")
 	}
 	all := make([]client.Label, len(set.Labels))
 	for i, l := range set.Labels {
@@ -51,11 +51,13 @@ func (f *labelFlags) read(a *app) ([]client.Label, error) {
 
 // meaningFlags let people say which labels are bad.
 func meaningFlags(c *cobra.Command, m *labels.Meaning) {
-	c.Flags().StringVar(&m.Bad, "bad", "", "the labels that should be stopped, such as toxic,insult; all others are good")
-	c.Flags().Func("threshold", "labels are numbers from 0 to 1, and bad from this `number` on", func(text string) error {
+	c.Flags().StringVar(&m.Bad, "bad", "",
+		"labels of content that should be caught, such as toxic,insult; all other labels mean legitimate")
+	c.Flags().Func("threshold", "treat labels as scores from 0 to 1; content at or above this `number` should be "+
+		"caught", func(text string) error {
 		var ok bool
 		if m.Threshold, ok = textfile.Share(text); !ok || m.Threshold == 0 {
-			return errors.New("it is a number above 0 and up to 1")
+			return errors.New("must be greater than 0 and at most 1")
 		}
 		return nil
 	})
@@ -65,7 +67,7 @@ func meaningFlags(c *cobra.Command, m *labels.Meaning) {
 // withMeaning names these flags in an error that they help with.
 func withMeaning(err error) error {
 	if errors.Is(err, labels.ErrLabel) {
-		return fmt.Errorf("%w: say what is bad with --bad or --threshold", err)
+		return fmt.Errorf("%w: use --bad or --threshold to define which labels should be caught", err)
 	}
 	return err
 }

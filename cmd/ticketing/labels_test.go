@@ -9,7 +9,7 @@ import (
 	"ticketing/internal/importer/labels"
 )
 
-// The files go to the server as the API wants them, and flags that do not go together are refused.
+// The files go to the server as the API wants them, and flags that cannot be used together are refused.
 func TestReadLabels(t *testing.T) {
 	for name, tc := range map[string]struct {
 		in    string
@@ -25,9 +25,9 @@ func TestReadLabels(t *testing.T) {
 		"scores": {in: "key,label\nk,0.4\n",
 			flags: labelFlags{columns: labels.Columns{Meaning: labels.Meaning{Threshold: 0.4}}},
 			want:  []client.Label{{Key: "k", Label: "bad"}}},
-		"no column": {in: "text,label\nx,1\n", fault: "the columns are text, label: name one with --id, --key or --label"},
-		"none":      {in: "key,label\nk,\n", fault: "the files hold no label"},
-		"both":      {in: "", flags: labelFlags{columns: labels.Columns{ID: "a", Key: "b"}}, fault: "do not go together"},
+		"no column": {in: "text,label\nx,1\n", fault: "the columns are text, label: specify the column with --id, --key or --label"},
+		"none":      {in: "key,label\nk,\n", fault: "the files contain no labels"},
+		"both":      {in: "", flags: labelFlags{columns: labels.Columns{ID: "a", Key: "b"}}, fault: "cannot be used together"},
 	} {
 		tc.flags.files = []string{"-"}
 		got, err := tc.flags.read(&app{in: strings.NewReader(tc.in)})

@@ -16,8 +16,8 @@ import (
 
 // errNotActive is for canaries of rules that do not judge.
 func errNotActive(name string) error {
-	return fmt.Errorf("no version of %s judges, and a canary stands beside one that does; see ticketing plugin "+
-		"shadow and activate", name)
+	return fmt.Errorf(
+		"a canary requires an active version, and %s has none; use ticketing plugin shadow or activate instead", name)
 }
 
 // candidate is a version that shall be a shadow or a canary of a rule.
@@ -39,10 +39,10 @@ func (a *app) pluginShadow() *cobra.Command {
 	var config, why string
 	var off bool
 	c := a.pluginCommand("shadow NAME [DIGEST|VERSION]",
-		"Let a version judge without any effect, beside the active one or as a new rule", between(1, 2),
+		"Run a plugin version in shadow mode, without affecting decisions", between(1, 2),
 		func(ctx context.Context, api *client.Client, args []string, asJSON bool) error {
 			if off == (len(args) == 2) {
-				return errors.New("name the version that shall be the shadow, or say --off")
+				return errors.New("specify either a version to run as the shadow or --off")
 			}
 			if off {
 				// nothing is left of a rule that was only watched
@@ -65,8 +65,8 @@ func (a *app) pluginShadow() *cobra.Command {
 				})
 		})
 	c.Flags().StringVar(&config, "config", "", configUsage)
-	c.Flags().BoolVar(&off, "off", false, "take the shadow away")
-	c.Flags().StringVar(&why, "why", "", "a reason, for the history")
+	c.Flags().BoolVar(&off, "off", false, "remove the shadow")
+	c.Flags().StringVar(&why, "why", "", "reason to record in the plugin's history")
 	return c
 }
 
@@ -76,15 +76,16 @@ func (a *app) pluginCanary() *cobra.Command {
 	var percent float64
 	var items uint32
 	var wait time.Duration
-	c := a.pluginCommand("canary NAME [DIGEST|VERSION]", "Let a version judge a share of the authors", between(1, 2),
+	c := a.pluginCommand("canary NAME [DIGEST|VERSION]",
+		"Roll out a plugin version to a percentage of authors", between(1, 2),
 		func(ctx context.Context, api *client.Client, args []string, asJSON bool) error {
 			switch {
 			case off == (len(args) == 2):
-				return errors.New("name the version that shall be the canary, or say --off")
+				return errors.New("specify either a version to run as the canary or --off")
 			case percent < 0.01 || percent > 100:
-				return errors.New("--percent is a number from 0.01 to 100")
+				return errors.New("--percent must be between 0.01 and 100")
 			case wait < 0 || wait > 30*24*time.Hour:
-				return errors.New("--for is a time of up to 30 days, such as 10m")
+				return errors.New("--for must be a duration of up to 30 days, such as 10m")
 			}
 			return a.changeRule(ctx, api, args[0], asJSON,
 				func(change *client.RuleChange, there bool) (chosen domain.Preset, err error) {
@@ -106,13 +107,13 @@ func (a *app) pluginCanary() *cobra.Command {
 		})
 	f := c.Flags()
 	f.StringVar(&config, "config", "", configUsage)
-	f.Float64Var(&percent, "percent", 10, "of the authors")
-	f.BoolVar(&manual, "manual", false, "the server neither promotes it nor takes it away by itself")
-	f.Uint32Var(&items, "items", 0, "that it must judge before the server promotes it; default 500")
-	f.DurationVar(&wait, "for", 0, "how long it must judge before the server promotes it; default 10m")
-	f.BoolVar(&off, "off", false, "take the canary away")
-	f.BoolVar(&older, "older", false, "a version that was uploaded before the active one is meant")
-	f.StringVar(&why, "why", "", "a reason, for the history")
+	f.Float64Var(&percent, "percent", 10, "percentage of authors whose content the canary evaluates")
+	f.BoolVar(&manual, "manual", false, "disable automatic promotion and rollback")
+	f.Uint32Var(&items, "items", 0, "minimum number of items to evaluate before automatic promotion (default 500)")
+	f.DurationVar(&wait, "for", 0, "minimum time to run before automatic promotion (default 10m)")
+	f.BoolVar(&off, "off", false, "remove the canary")
+	f.BoolVar(&older, "older", false, "allow a version that was uploaded before the active one")
+	f.StringVar(&why, "why", "", "reason to record in the plugin's history")
 	return c
 }
 
@@ -120,10 +121,10 @@ func (a *app) pluginPromote() *cobra.Command {
 	var p client.Promotion
 	var percent float64
 	var limits []string
-	c := a.pluginCommand("promote NAME", "Make a rule's shadow its canary, or let its canary judge", between(1, 1),
+	c := a.pluginCommand("promote NAME", "Promote a rule's shadow to canary, or its canary to active", between(1, 1),
 		func(ctx context.Context, api *client.Client, args []string, asJSON bool) error {
 			if percent != 0 && (percent < 0.01 || percent > 100) {
-				return errors.New("--percent is a number from 0.01 to 100")
+				return errors.New("--percent must be between 0.01 and 100")
 			}
 			p.Share = uint32(percent*100 + 0.5)
 			if len(limits) > 0 {
@@ -140,18 +141,18 @@ func (a *app) pluginPromote() *cobra.Command {
 			return a.printRule(r, err, asJSON)
 		})
 	f := c.Flags()
-	f.StringVar(&p.To, "to", "", "canary or active; default: the next step")
-	f.Float64Var(&percent, "percent", 0, "of the authors, for a shadow that becomes the canary; default 10")
-	f.BoolVar(&p.Auto, "auto", false, "the server promotes the canary, or takes it away, by itself")
+	f.StringVar(&p.To, "to", "", "target stage: canary or active (default: the next stage)")
+	f.Float64Var(&percent, "percent", 0, "percentage of authors, when promoting a shadow to canary (default 10)")
+	f.BoolVar(&p.Auto, "auto", false, "promote or roll back the canary automatically")
 	limitFlag(c, &limits)
-	f.BoolVar(&p.AllowOlder, "older", false, "a version that was uploaded before the active one is meant")
-	f.StringVar(&p.Why, "why", "", "a reason, for the history")
+	f.BoolVar(&p.AllowOlder, "older", false, "allow a version that was uploaded before the active one")
+	f.StringVar(&p.Why, "why", "", "reason to record in the plugin's history")
 	return c
 }
 
 func (a *app) pluginRetire() *cobra.Command {
 	var why string
-	c := a.pluginCommand("retire NAME", "Take a rule out of service", between(1, 1),
+	c := a.pluginCommand("retire NAME", "Disable a rule", between(1, 1),
 		func(ctx context.Context, api *client.Client, args []string, asJSON bool) error {
 			r, err := api.Rule(ctx, args[0])
 			if err != nil {
@@ -160,13 +161,13 @@ func (a *app) pluginRetire() *cobra.Command {
 			r, err = api.Retire(ctx, args[0], r.ETag, why)
 			return a.printRule(r, err, asJSON)
 		})
-	c.Flags().StringVar(&why, "why", "", "a reason, for the history")
+	c.Flags().StringVar(&why, "why", "", "reason to record in the plugin's history")
 	return c
 }
 
 func (a *app) pluginResume() *cobra.Command {
 	var why string
-	c := a.pluginCommand("resume NAME DIGEST|VERSION", "Let a version out of quarantine before its time", between(2, 2),
+	c := a.pluginCommand("resume NAME DIGEST|VERSION", "Release a plugin version from quarantine early", between(2, 2),
 		func(ctx context.Context, api *client.Client, args []string, asJSON bool) error {
 			text, err := findVersion(ctx, api, args[0], args[1])
 			if err != nil {
@@ -186,7 +187,7 @@ func (a *app) pluginResume() *cobra.Command {
 			_, err = fmt.Fprintf(a.out, "%s %s is %s\n", v.Name, v.Version, v.State)
 			return err
 		})
-	c.Flags().StringVar(&why, "why", "", "a reason, for the history")
+	c.Flags().StringVar(&why, "why", "", "reason to record in the plugin's history")
 	return c
 }
 
@@ -195,14 +196,15 @@ const maxLines = domain.MaxLimit
 
 func checkLimit(limit int) error {
 	if limit < 1 || limit > maxLines {
-		return fmt.Errorf("--limit is a number from 1 to %d", maxLines)
+		return fmt.Errorf("--limit must be between 1 and %d", maxLines)
 	}
 	return nil
 }
 
 func (a *app) pluginHistory() *cobra.Command {
 	var limit int
-	c := a.pluginCommand("history NAME", "Show what became of a plugin's versions, when, by whom and why", between(1, 1),
+	c := a.pluginCommand("history NAME",
+		"Show the state changes of a plugin's versions, with who made them and why", between(1, 1),
 		func(ctx context.Context, api *client.Client, args []string, asJSON bool) error {
 			if err := checkLimit(limit); err != nil {
 				return err
@@ -227,13 +229,13 @@ func (a *app) pluginHistory() *cobra.Command {
 			}
 			return a.table([]string{"TIME", "VERSION", "FROM", "TO", "GENERATION", "BY", "WHY"}, rows)
 		})
-	c.Flags().IntVar(&limit, "limit", maxLines, "how many steps, at most 100")
+	c.Flags().IntVar(&limit, "limit", maxLines, "maximum number of entries to show, up to 100")
 	return c
 }
 
 func (a *app) pluginLogs() *cobra.Command {
 	var limit int
-	c := a.pluginCommand("logs NAME", "Show the newest lines that a rule logged", between(1, 1),
+	c := a.pluginCommand("logs NAME", "Show a rule's most recent log lines", between(1, 1),
 		func(ctx context.Context, api *client.Client, args []string, asJSON bool) error {
 			if err := checkLimit(limit); err != nil {
 				return err
@@ -251,12 +253,12 @@ func (a *app) pluginLogs() *cobra.Command {
 			}
 			return a.table([]string{"TIME", "NODE", "VERSION", "LEVEL", "TEXT"}, rows)
 		})
-	c.Flags().IntVar(&limit, "limit", maxLines, "how many lines, at most 100")
+	c.Flags().IntVar(&limit, "limit", maxLines, "maximum number of lines to show, up to 100")
 	return c
 }
 
 func (a *app) pluginUsage() *cobra.Command {
-	return a.pluginCommand("usage", "Show what rules cost on each node", between(0, 0),
+	return a.pluginCommand("usage", "Show the fuel and CPU usage of rules on each node", between(0, 0),
 		func(ctx context.Context, api *client.Client, _ []string, asJSON bool) error {
 			all, err := api.Usage(ctx)
 			if err != nil {
@@ -276,7 +278,8 @@ func (a *app) pluginUsage() *cobra.Command {
 				rows = append(rows, []string{u.Node, u.Rule, u.Version, u.Role, strconv.FormatUint(u.Calls, 10),
 					strconv.FormatUint(u.Failed, 10), per(u.Fuel), per(u.Micros), strconv.FormatFloat(100*u.Share, 'f', 2, 64) + " %"})
 			}
-			return a.table([]string{"NODE", "RULE", "VERSION", "ROLE", "CALLS", "FAILED", "FUEL/CALL", "µS/CALL", "OF A CORE"},
+			return a.table([]string{"NODE", "RULE", "VERSION", "ROLE", "CALLS", "FAILED", "FUEL/CALL", "µS/CALL",
+				"CPU"},
 				rows)
 		})
 }

@@ -12,9 +12,9 @@ import (
 
 // limitFlag lets a command change limits of a rule.
 func limitFlag(c *cobra.Command, changes *[]string) {
-	c.Flags().StringArrayVar(changes, "limit", nil, "a limit of the rule, such as fuel=20000000, or fuel=0 for the "+
-		"server's usual one; may be given again; default: as they are.\n"+
-		"The limits are "+strings.Join(domain.LimitNames(), ", "))
+	c.Flags().StringArrayVar(changes, "limit", nil, "set a resource limit, such as fuel=20000000, or fuel=0 for "+
+		"the server's default; may be repeated (default: unchanged).\n"+
+		"Available limits: "+strings.Join(domain.LimitNames(), ", "))
 }
 
 // setLimits changes the limits that are named, as NAME=NUMBER. How large they may be the server knows.
@@ -23,7 +23,7 @@ func setLimits(l *domain.RuleLimits, changes []string) error {
 		name, value, _ := strings.Cut(c, "=")
 		n, err := strconv.ParseUint(value, 10, 64)
 		if err != nil {
-			return fmt.Errorf("--limit %s: write a name and a whole number, such as fuel=20000000", c)
+			return fmt.Errorf("--limit %s: expected NAME=INTEGER, such as fuel=20000000", c)
 		}
 		if err := l.Set(name, n); err != nil {
 			return err
@@ -46,7 +46,8 @@ func limitsText(l domain.RuleLimits) string {
 // printGaps says of which limits a module asks for more than it gets.
 func (a *app) printGaps(gaps []domain.LimitGap) error {
 	for _, g := range gaps {
-		_, err := fmt.Fprintf(a.out, "it asks for %d %s and gets %d, unless the rule's limits allow more\n",
+		_, err := fmt.Fprintf(a.out,
+			"the module requests %d %s but is limited to %d; raise the rule's limits to allow more\n",
 			g.Asked, g.Limit, g.Granted)
 		if err != nil {
 			return err

@@ -15,11 +15,11 @@ import (
 func (a *app) login() *cobra.Command {
 	var r remote
 	var fromStdin bool
-	c := &cobra.Command{Use: "login", Short: "Sign in to a server, and keep the session for later commands",
+	c := &cobra.Command{Use: "login", Short: "Sign in to a server and save the session for later commands",
 		Args: between(0, 0),
 		RunE: func(c *cobra.Command, _ []string) (err error) {
 			if r.account() == "" {
-				return errors.New("say who signs in: --email or TICKETING_EMAIL")
+				return errors.New("an email address is required: pass --email or set TICKETING_EMAIL")
 			}
 			password := os.Getenv("TICKETING_PASSWORD")
 			if password == "" || fromStdin {
@@ -29,12 +29,12 @@ func (a *app) login() *cobra.Command {
 			}
 			s, err := r.login(c.Context(), password)
 			if err == nil {
-				fmt.Fprintf(a.out, "signed in to %s as %s; the session is kept in %s\n", r.url, s.Email, s.file)
+				fmt.Fprintf(a.out, "signed in to %s as %s; session saved in %s\n", r.url, s.Email, s.file)
 			}
 			return err
 		}}
 	r.serverFlags(c)
-	c.Flags().StringVar(&r.email, "email", "", "the account; also TICKETING_EMAIL")
+	c.Flags().StringVar(&r.email, "email", "", "email address of the account (env TICKETING_EMAIL)")
 	c.Flags().BoolVar(&fromStdin, "password-stdin", false, "read the password from standard input")
 	return c
 }
@@ -66,18 +66,19 @@ func (r *remote) login(ctx context.Context, password string) (s *session, err er
 
 func (a *app) logout() *cobra.Command {
 	var r remote
-	c := &cobra.Command{Use: "logout", Short: "End the session that login has kept", Args: between(0, 0),
+	c := &cobra.Command{Use: "logout", Short: "Sign out and delete the saved session", Args: between(0, 0),
 		RunE: func(c *cobra.Command, _ []string) error {
 			s := keptSession(r.url)
 			if s == nil {
-				return fmt.Errorf("there is no session with %s", r.url)
+				return fmt.Errorf("not signed in to %s", r.url)
 			}
 			untold := s.end(c.Context(), r)
 			if err := os.Remove(s.file); err != nil {
 				return err
 			}
 			if untold != nil {
-				return errPartly("the session is forgotten here, but end it on the page /account, too: " + oneLine(untold))
+				return errPartly("the saved session was deleted, but signing out on the server failed; end the " +
+					"session on the /account page: " + oneLine(untold))
 			}
 			fmt.Fprintln(a.out, "signed out of", r.url)
 			return nil

@@ -41,11 +41,11 @@ func TestLogin(t *testing.T) {
 		}
 	}
 	fail(t, "another passphrase", "login", "--email", email, "--password-stdin")
-	refused("say who asks")
+	refused("not signed in")
 	succeed(t, password, "login", "--email", email, "--password-stdin")
 	refused("(403)") // the server knows her, and she is no operator
 	refused("TICKETING_PASSWORD is not set", "--email", "bob@example.org")
-	refused("say who asks", "--url", strings.Replace(l.url, "http:", "https:", 1))
+	refused("not signed in", "--url", strings.Replace(l.url, "http:", "https:", 1))
 	first := keptSession(l.url)
 	if info, err := os.Stat(first.file); err != nil || info.Mode().Perm() != 0o600 {
 		t.Errorf("%v, %v", info, err)
@@ -62,7 +62,7 @@ func TestLogin(t *testing.T) {
 	}
 	last := keptSession(l.url)
 	succeed(t, "", "logout")
-	refused("say who asks")
+	refused("not signed in")
 	save(last)
-	refused("the session has ended")
+	refused("the session has expired or was revoked")
 }

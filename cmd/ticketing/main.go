@@ -83,7 +83,7 @@ func (e errInterrupted) Error() string { return string(e) }
 const exitInterrupted = 130
 
 func (a *app) root() *cobra.Command {
-	root := group("ticketing", "A discussion backend whose moderation rules are WebAssembly plugins",
+	root := group("ticketing", "A discussion and moderation server whose rules are WebAssembly plugins",
 		a.serve(), a.cluster(), a.config(), a.user(), a.key(), a.space(), a.keys(), a.plugin(), a.decision(), a.webhook(),
 		a.imports(), a.backup(), a.restore(), a.demo(), a.bench(),
 		a.login(), a.logout(), a.openapi(), a.version(), a.compile())
@@ -100,7 +100,7 @@ func group(use, short string, commands ...*cobra.Command) *cobra.Command {
 	c := &cobra.Command{Use: use, Short: short, Args: cobra.ArbitraryArgs,
 		RunE: func(c *cobra.Command, args []string) error {
 			if len(args) > 0 {
-				return fmt.Errorf("there is no command %q; see %s --help", args[0], c.CommandPath())
+				return fmt.Errorf("unknown command %q; see %s --help", args[0], c.CommandPath())
 			}
 			return c.Help()
 		}}

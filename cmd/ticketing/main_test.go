@@ -74,14 +74,14 @@ func TestErrorsWithoutServer(t *testing.T) {
 		args []string
 		want string // part of the line
 	}{
-		{[]string{"frobnicate"}, `there is no command "frobnicate"; see ticketing --help`},
-		{[]string{"plugin", "frobnicate"}, `there is no command "frobnicate"; see ticketing plugin --help`},
+		{[]string{"frobnicate"}, `unknown command "frobnicate"; see ticketing --help`},
+		{[]string{"plugin", "frobnicate"}, `unknown command "frobnicate"; see ticketing plugin --help`},
 		{[]string{"serve", "--frobnicate"}, "unknown flag: --frobnicate; see ticketing serve --help"},
 		{[]string{"serve", "extra"}, "usage: ticketing serve"},
 		{[]string{"serve", "--shards", "3"}, "shards: 3 is not a power of two"},
 		{[]string{"serve", "--dev", "--http", "0.0.0.0:80"}, "loopback"},
-		{[]string{"serve", "--config", missing}, "there is no file"},
-		{[]string{"config", "check", "--config", missing}, "there is no file"},
+		{[]string{"serve", "--config", missing}, "does not exist"},
+		{[]string{"config", "check", "--config", missing}, "does not exist"},
 		{[]string{"config", "check", "--config", unknown}, "colour"},
 		{[]string{"config", "check", "--config", broken}, "broken.yaml"},
 		{[]string{"config", "check", "--config", weak}, "operator.password: "},
@@ -89,20 +89,20 @@ func TestErrorsWithoutServer(t *testing.T) {
 		{[]string{"user", "create", "--email", "nobody", "--name", "N"}, "Enter an e-mail address"},
 		{[]string{"user", "create", "--email", "a@b.org"}, "A name must have 1 to 60"},
 		{[]string{"user", "create", "--email", "a@b.org", "--name", "N", "--role", "king"}, `no role "king"`},
-		{[]string{"user", "create", "--email", "a@b.org", "--name", "N", "--data", missing}, "there is no directory"},
+		{[]string{"user", "create", "--email", "a@b.org", "--name", "N", "--data", missing}, "does not exist; start the server once"},
 		{[]string{"user", "create", "--email", "a@b.org", "--name", "N", "--data", "."}, "not a terminal"},
-		{[]string{"plugin", "list"}, "say who asks"},
+		{[]string{"plugin", "list"}, "not signed in"},
 		{[]string{"plugin", "list", "--email", "a@b.org"}, "TICKETING_PASSWORD is not set"},
-		{[]string{"plugin", "list", "--token", "x", "--url", "nowhere"}, "is not a server's URL"},
-		{[]string{"plugin", "list", "--token", "x", "--url", "http://127.0.0.1:1"}, "does not answer"},
+		{[]string{"plugin", "list", "--token", "x", "--url", "nowhere"}, "is not a valid server URL"},
+		{[]string{"plugin", "list", "--token", "x", "--url", "http://127.0.0.1:1"}, "no response from"},
 		{[]string{"plugin", "push", "name", missing, "--token", "x"}, "no such file"},
 		{[]string{"plugin", "push", "name"}, "usage: ticketing plugin push NAME FILE"},
-		{[]string{"plugin", "words", "r", "--file", empty, "--replace", "--token", "x"}, "there is nothing in it"},
-		{[]string{"plugin", "words", "r", "--replace", "--token", "x"}, "--replace needs --file"},
+		{[]string{"plugin", "words", "r", "--file", empty, "--replace", "--token", "x"}, "the file is empty"},
+		{[]string{"plugin", "words", "r", "--replace", "--token", "x"}, "--replace requires --file"},
 		{[]string{"plugin", "decisions", "--subject", "x", "--token", "x"}, "An id has 26 characters."},
 		{[]string{"plugin", "decisions", "--limit", "0", "--token", "x"}, "--limit"},
 		{[]string{"import", "youtube", missing, "--token", "x"}, "no such file"},
-		{[]string{"import", "youtube", unknown, "--token", "x"}, "there is no column COMMENT_ID"},
+		{[]string{"import", "youtube", unknown, "--token", "x"}, "missing column COMMENT_ID"},
 		{[]string{"import", "jsonl", missing, "--token", "x"}, "no such file"},
 		{[]string{"demo", missing}, "no such file"},
 		{[]string{"bench", "--texts", missing}, "--texts"},
@@ -216,7 +216,7 @@ func TestServeStopsCleanly(t *testing.T) {
 	}
 
 	// Whoever may look into the directory can ask how it is, and needs no account.
-	if text := succeed(t, "", "cluster", "status", "--check", "--data", cfg.Data); !strings.Contains(text, "1 nodes") {
+	if text := succeed(t, "", "cluster", "status", "--check", "--data", cfg.Data); !strings.Contains(text, "1 node,") {
 		t.Errorf("%q", text)
 	}
 
@@ -225,7 +225,7 @@ func TestServeStopsCleanly(t *testing.T) {
 		t.Errorf("%q", line)
 	}
 	line := fail(t, "long-enough-password\n", "user", "create", "--data", cfg.Data, "--email", "a@b.org", "--name", "N", "--password-stdin")
-	if !strings.Contains(line, "in use by another process") || !strings.Contains(line, "stop it first, or use its API") {
+	if !strings.Contains(line, "in use by another process") || !strings.Contains(line, "stop it first or use its API") {
 		t.Errorf("%q", line)
 	}
 	stop()

@@ -9,7 +9,7 @@ import (
 // openapi prints what a server answers at /openapi.json, for those who generate clients or check the description.
 func (a *app) openapi() *cobra.Command {
 	return &cobra.Command{
-		Use: "openapi", Short: "Print the description of the HTTP API (OpenAPI 3.1, JSON)", Args: between(0, 0),
+		Use: "openapi", Short: "Print the OpenAPI 3.1 description of the HTTP API as JSON", Args: between(0, 0),
 		RunE: func(*cobra.Command, []string) error {
 			d, err := openapi.Load()
 			if err != nil {

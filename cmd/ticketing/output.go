@@ -40,6 +40,14 @@ func (a *app) table(head []string, rows [][]string) error {
 	return w.Flush()
 }
 
+// plural returns n followed by a noun that has a regular plural: "1 row", "2 rows".
+func plural[N ~int | ~int64 | ~uint32 | ~uint64](n N, noun string) string {
+	if n != 1 {
+		noun += "s"
+	}
+	return fmt.Sprintf("%d %s", n, noun)
+}
+
 func printable(s string) string {
 	return strings.Map(func(r rune) rune {
 		if unicode.IsControl(r) || unicode.Is(unicode.Cf, r) {

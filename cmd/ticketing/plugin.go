@@ -23,7 +23,7 @@ import (
 )
 
 func (a *app) plugin() *cobra.Command {
-	return group("plugin", "Write, test, upload, activate and watch moderation rules",
+	return group("plugin", "Develop, deploy and monitor moderation plugins",
 		a.pluginNew(), a.pluginBuild(), a.pluginPack(), a.pluginTest(), a.pluginInspect(),
 		a.pluginPush(), inSpace(a.pluginList()), inSpace(a.pluginActivate()), a.pluginShadow(), a.pluginCanary(),
 		a.pluginPromote(), inSpace(a.pluginRollback()), inSpace(a.pluginRetire()), a.pluginResume(),
@@ -52,7 +52,7 @@ func (a *app) pluginCommand(use, short string, args cobra.PositionalArgs,
 }
 
 func (a *app) pluginPush() *cobra.Command {
-	return a.pluginCommand("push NAME FILE", "Upload a module", between(2, 2),
+	return a.pluginCommand("push NAME FILE", "Upload a WebAssembly module as a new plugin version", between(2, 2),
 		func(ctx context.Context, api *client.Client, args []string, asJSON bool) error {
 			if err := authoring.CheckName(args[0]); err != nil {
 				return err
@@ -78,7 +78,8 @@ func (a *app) pluginPush() *cobra.Command {
 				return err
 			}
 			if own := v.Manifest.Name; own != "" && own != v.Name {
-				_, err = fmt.Fprintf(a.out, "its manifest calls it %s; here it is a version of %s\n",
+				_, err = fmt.Fprintf(a.out,
+					"the manifest names the plugin %s, but it was uploaded as a version of %s\n",
 					printable(own), v.Name)
 				if err != nil {
 					return err
@@ -104,7 +105,8 @@ func readModule(path string) ([]byte, error) {
 		return nil, fmt.Errorf("%s: %w", path, cause(err))
 	}
 	if !info.Mode().IsRegular() || info.Size() > domain.MaxModule {
-		return nil, fmt.Errorf("%s: not a file of at most %d bytes, which is what a server can be set to take", path,
+		return nil, fmt.Errorf(
+			"%s: must be a regular file of at most %d bytes, the largest module size that a server can accept", path,
 			domain.MaxModule)
 	}
 	return os.ReadFile(path)
@@ -120,7 +122,7 @@ func cause(err error) error {
 }
 
 func (a *app) pluginList() *cobra.Command {
-	return a.pluginCommand("list", "List versions and what is active", between(0, 0),
+	c := a.pluginCommand("list", "List plugin versions and their states", between(0, 0),
 		func(ctx context.Context, api *client.Client, _ []string, asJSON bool) error {
 			versions, err := api.Plugins(ctx)
 			if err != nil {
@@ -144,6 +146,20 @@ func (a *app) pluginList() *cobra.Command {
 			}
 			return a.table([]string{"NAME", "VERSION", "STATE", "ON FAILURE", "BYTES", "UPLOADED", "DIGEST"}, rows)
 		})
+	c.Long = `List plugin versions and their states:
+
+  probed       ready to activate: the version compiled and passed its golden tests on this server
+  active       evaluates content, and its results count
+  canary       evaluates content from a percentage of authors
+  shadow       evaluates content without affecting decisions
+  draining     replaced, but some shards may still be using it
+  standby      replaced, and kept for rollback
+  retired      no longer in use
+  quarantined  suspended because it failed too often or lacks a required signature
+  rejected     failed validation, compilation or its golden tests
+
+A new upload passes through uploaded, admitted and compiled before it is probed.`
+	return c
 }
 
 func short(t time.Time) string { return t.UTC().Format("2006-01-02 15:04:05") }
@@ -163,7 +179,7 @@ func (a *app) pluginActivate() *cobra.Command {
 	var limits []string
 	var edit configEdit
 	var c *cobra.Command
-	c = a.pluginCommand("activate NAME DIGEST|VERSION", "Let a version judge from now on", between(2, 2),
+	c = a.pluginCommand("activate NAME DIGEST|VERSION", "Make a plugin version the active one", between(2, 2),
 		func(ctx context.Context, api *client.Client, args []string, asJSON bool) error {
 			v, err := versionNamed(ctx, api, args[0], args[1])
 			if err != nil {
@@ -212,11 +228,11 @@ func (a *app) pluginActivate() *cobra.Command {
 	c.Flags().StringVar(&config, "config", "", configUsage)
 	edit.flags(c)
 	c.Flags().StringVar(&onFailure, "on-failure", "",
-		"what becomes of an item when the rule fails: hold, allow or reject; default: as it is, or hold")
-	c.Flags().BoolVar(&older, "older", false, "a version that was uploaded before the active one is meant")
+		"action to take when the rule fails: hold, allow or reject (default: unchanged, or hold for a new rule)")
+	c.Flags().BoolVar(&older, "older", false, "allow a version that was uploaded before the active one")
 	limitFlag(c, &limits)
-	c.Flags().BoolVar(&signed, "signed", false, "only signed versions may judge; default: as it is")
-	c.Flags().StringVar(&why, "why", "", "a reason, for the history")
+	c.Flags().BoolVar(&signed, "signed", false, "require signed versions for this rule (default: unchanged)")
+	c.Flags().StringVar(&why, "why", "", "reason to record in the plugin's history")
 	return c
 }
 
@@ -249,20 +265,20 @@ func (a *app) changeRule(ctx context.Context, api *client.Client, name string, a
 }
 
 // configUsage says what becomes of a rule's config.
-const configUsage = "the config: a JSON file, or an object like {}; default: the rule's present one if the version " +
-	"takes it, else what a built-in rule comes with, or the defaults of the version's schema"
+const configUsage = "rule config, as a JSON file or an inline object such as {} (default: the current config if it " +
+	"is valid for this version, otherwise the built-in rule's default or the schema's defaults)"
 
 // configsOf are the configs that a version may be meant to go on with: the one that it has as a
 // candidate, then the rule's.
 func configsOf(r *client.RuleChange, digest string) (all []domain.Preset) {
 	if c := r.Canary; c != nil && c.Digest == digest {
-		all = append(all, domain.Preset{Config: c.Config, From: "the canary's"})
+		all = append(all, domain.Preset{Config: c.Config, From: "the canary's configuration"})
 	}
 	if c := r.Shadow; c != nil && c.Digest == digest {
-		all = append(all, domain.Preset{Config: c.Config, From: "the shadow's"})
+		all = append(all, domain.Preset{Config: c.Config, From: "the shadow's configuration"})
 	}
 	if r.Active != "" {
-		all = append(all, domain.Preset{Config: r.Config, From: "the rule's present one"})
+		all = append(all, domain.Preset{Config: r.Config, From: "the rule's current configuration"})
 	}
 	return all
 }
@@ -334,12 +350,13 @@ func versionNamed(ctx context.Context, api *client.Client, name, which string) (
 	case 1:
 		return versions[0], nil
 	}
-	return domain.PluginVersion{}, fmt.Errorf("%s names %d versions of %s", which, len(versions), name)
+	return domain.PluginVersion{}, fmt.Errorf(
+		"%s is ambiguous: it matches %d versions of %s", which, len(versions), name)
 }
 
 func (a *app) pluginRollback() *cobra.Command {
 	var why string
-	c := a.pluginCommand("rollback NAME", "Take a rule's canary away, or else let its version before judge again",
+	c := a.pluginCommand("rollback NAME", "Remove a rule's canary or, if it has none, reactivate the previous version",
 		between(1, 1), func(ctx context.Context, api *client.Client, args []string, asJSON bool) error {
 			was, err := api.Rule(ctx, args[0])
 			if err != nil {
@@ -352,12 +369,12 @@ func (a *app) pluginRollback() *cobra.Command {
 			}
 			more := ""
 			if r.PreviousVersion != "" {
-				more = "; a second rollback brings " + r.PreviousVersion + " back"
+				more = "; roll back again to reactivate " + r.PreviousVersion
 			}
-			_, err = fmt.Fprintf(a.out, "the canary %s is taken away%s\n", was.Canary.Version, more)
+			_, err = fmt.Fprintf(a.out, "removed canary %s%s\n", was.Canary.Version, more)
 			return err
 		})
-	c.Flags().StringVar(&why, "why", "", "a reason, for the history")
+	c.Flags().StringVar(&why, "why", "", "reason to record in the plugin's history")
 	return c
 }
 
@@ -371,11 +388,11 @@ func (a *app) printRule(r client.Rule, err error, asJSON bool) error {
 	state := "is retired"
 	switch {
 	case r.Active == "" && r.Shadow != nil:
-		state = "judges nothing, its shadow is compared with what the other rules decide"
+		state = "has no active version; its shadow is compared with the decisions of the other rules"
 	case r.Active != "" && !r.SuspendedUntil.IsZero():
-		state = r.Version + " is in quarantine until " + short(r.SuspendedUntil) + "; every item: " + r.OnFailure
+		state = r.Version + " is quarantined until " + short(r.SuspendedUntil) + "; action for all content: " + r.OnFailure
 	case r.Active != "":
-		state = "judges by " + r.Version + " (" + r.Active + "), on failure: " + r.OnFailure
+		state = "is active with " + r.Version + " (" + r.Active + "), on failure: " + r.OnFailure
 	}
 	if _, err = fmt.Fprintf(a.out, "%s %s; generation %d\n", r.Name, state, r.Generation); err != nil {
 		return err
@@ -387,11 +404,11 @@ func (a *app) printRule(r client.Rule, err error, asJSON bool) error {
 		fmt.Fprintf(a.out, "shadow: %s\n", r.Shadow.Version)
 	}
 	if n := r.Canary; n != nil {
-		auto := "until somebody promotes it or takes it away"
+		auto := "manual promotion and rollback"
 		if n.Auto {
-			auto = "promoted or taken away by the server"
+			auto = "automatic promotion and rollback"
 		}
-		_, err = fmt.Fprintf(a.out, "canary: %s for %.2f %% of the authors, %s\n", n.Version, float64(n.Share)/100, auto)
+		_, err = fmt.Fprintf(a.out, "canary: %s for %.2f %% of authors, %s\n", n.Version, float64(n.Share)/100, auto)
 	}
 	return err
 }

@@ -18,7 +18,8 @@ import (
 
 func (a *app) pluginNew() *cobra.Command {
 	var lang string
-	c := &cobra.Command{Use: "new NAME", Short: "Make a directory with a rule that works", Args: between(1, 1)}
+	c := &cobra.Command{Use: "new NAME", Short: "Create a plugin project with a working example rule",
+		Args: between(1, 1)}
 	c.Flags().StringVar(&lang, "lang", "go", "language: "+strings.Join(authoring.Languages(), " or "))
 	c.RunE = func(_ *cobra.Command, args []string) error {
 		files, err := authoring.New(args[0], lang)
@@ -36,7 +37,7 @@ func (a *app) pluginNew() *cobra.Command {
 
 func (a *app) pluginBuild() *cobra.Command {
 	var asJSON bool
-	c := &cobra.Command{Use: "build [DIR]", Short: "Build a rule with its language's own tools", Args: between(0, 1)}
+	c := &cobra.Command{Use: "build [DIR]", Short: "Build a plugin with its language's toolchain", Args: between(0, 1)}
 	c.Flags().BoolVar(&asJSON, "json", false, "print JSON")
 	c.RunE = func(c *cobra.Command, args []string) error {
 		b, err := authoring.Build(c.Context(), dirOf(args))
@@ -54,7 +55,7 @@ func (a *app) pluginBuild() *cobra.Command {
 
 func (a *app) pluginPack() *cobra.Command {
 	c := &cobra.Command{Use: "pack DIR BUILT [FILE]",
-		Short: "Put the manifest and golden tests of a directory into a module that other tools built", Args: between(2, 3)}
+		Short: "Embed a directory's manifest and golden tests in a module built with other tools", Args: between(2, 3)}
 	c.RunE = func(_ *cobra.Command, args []string) error {
 		b, err := authoring.Pack(args[0], args[1], append(args, "")[2])
 		if err != nil {
@@ -87,20 +88,23 @@ func (a *app) pluginTest() *cobra.Command {
 	var asJSON, verbose bool
 	var mistakes string
 	var data authoring.Data
-	c := &cobra.Command{Use: "test [DIR|FILE]", Short: "Run a rule's golden tests, and try it on labelled texts",
+	c := &cobra.Command{Use: "test [DIR|FILE]", Short: "Run a plugin's golden tests and evaluate it on labeled data",
 		Args: between(0, 1)}
 	f := c.Flags()
 	f.BoolVar(&asJSON, "json", false, "print JSON")
 	f.BoolVarP(&verbose, "verbose", "v", false,
-		"print what the rule logged in every golden test, not only in those that fail")
-	f.StringArrayVar(&data.Files, "data", nil, "CSV file with labelled texts; may be given again")
-	f.StringVar(&data.Text, "text", "CONTENT", "column of the text; HTML entities in it are resolved")
-	f.StringVar(&data.Label, "label", "CLASS", "column of the label: 1, true, yes or spam should be stopped")
+		"print the rule's log for every golden test, not only for failed tests")
+	f.StringArrayVar(&data.Files, "data", nil, "CSV file with labeled examples; may be repeated")
+	f.StringVar(&data.Text, "text", "CONTENT", "column that contains the text; HTML entities are decoded")
+	f.StringVar(&data.Label, "label", "CLASS",
+		"column that contains the label; 1, true, yes or spam means the text should be caught")
 	meaningFlags(c, &data.Meaning)
-	f.StringVar(&data.Author, "author", "", "column of the author; default: every row has another one")
-	f.StringVar(&data.Config, "config", "", "config to try, JSON or its file; default: config.json beside the rule")
+	f.StringVar(&data.Author, "author", "",
+		"column that contains the author (default: a different author for each row)")
+	f.StringVar(&data.Config, "config", "",
+		"config to test, as inline JSON or a file (default: config.json in the plugin's directory)")
 	f.StringVar(&mistakes, "mistakes", "",
-		"CSV file to write, with --data: every text that was missed or wrongly stopped, with score and labels")
+		"write all false positives and false negatives to this CSV file, with scores and labels; requires --data")
 	c.RunE = func(c *cobra.Command, args []string) error {
 		var labelled *authoring.Data
 		if len(data.Files) > 0 {
@@ -108,7 +112,7 @@ func (a *app) pluginTest() *cobra.Command {
 			var p *progress
 			data.Seen = func(done, rows int) {
 				if p == nil {
-					started := a.progress(int64(rows), "judging", "texts")
+					started := a.progress(int64(rows), "evaluating", "examples")
 					p = &started
 				}
 				if p.set(done); done == rows {
@@ -117,7 +121,7 @@ func (a *app) pluginTest() *cobra.Command {
 			}
 		}
 		if mistakes != "" && labelled == nil {
-			return errors.New("--mistakes needs --data, the labelled texts")
+			return errors.New("--mistakes requires --data")
 		}
 		r, err := authoring.Test(c.Context(), dirOf(args), labelled)
 		if err != nil {
@@ -155,10 +159,12 @@ func (a *app) printTest(r *authoring.Report, verbose bool) error {
 		return err
 	}
 	d := r.Data
-	fmt.Fprintf(a.out, "\n%d texts, %d of them to be stopped; %d caught, %d missed, %d wrongly stopped, %d passed\n",
-		d.Rows, d.Bad, d.Caught, d.Missed, d.Wrong, d.Passed)
+	fmt.Fprintf(a.out, "\n%s, %d labeled bad; %s, %s, %s, %s\n",
+		plural(d.Rows, "example"), d.Bad,
+		plural(d.Caught, "true positive"), plural(d.Missed, "false negative"),
+		plural(d.Wrong, "false positive"), plural(d.Passed, "true negative"))
 	if d.LeftOut > 0 {
-		fmt.Fprintf(a.out, "rows without a text or a label are left out: %d\n", d.LeftOut)
+		fmt.Fprintf(a.out, "rows skipped for a missing text or label: %d\n", d.LeftOut)
 	}
 	fmt.Fprintln(a.out)
 	shown := ratios(d.Caught, d.Wrong, d.Missed)
@@ -168,19 +174,19 @@ func (a *app) printTest(r *authoring.Report, verbose bool) error {
 	}{{"precision", shown.Precision}, {"recall", shown.Recall}, {"F1", shown.F1}} {
 		fmt.Fprintf(a.out, "%-9s  %s %s\n", m.name, bar(m.value), percent(m.value))
 	}
-	fmt.Fprintf(a.out, "\nper text: %d units of fuel (at most %d), %v\n", d.Fuel, d.MaxFuel,
+	fmt.Fprintf(a.out, "\nper example: %d fuel (max %d), %v\n", d.Fuel, d.MaxFuel,
 		d.Took.Round(100*time.Nanosecond))
 	for _, list := range []struct {
 		name  string
 		texts []string
-	}{{"wrongly stopped", d.WrongSamples}, {"missed", d.MissedSamples}} {
+	}{{"false positive", d.WrongSamples}, {"false negative", d.MissedSamples}} {
 		for _, t := range list.texts {
 			fmt.Fprintf(a.out, "%s: %s\n", list.name, printable(t))
 		}
 	}
 	if d.Failed > 0 {
-		_, err := fmt.Fprintf(a.out, "%s: on %d texts, which are counted as stopped (%s)\n", a.colour(red, "the rule failed"),
-			d.Failed, printable(strings.Join(d.Failures, "; ")))
+		_, err := fmt.Fprintf(a.out, "%s on %s, counted as caught (%s)\n", a.colour(red, "the rule failed"),
+			plural(d.Failed, "example"), printable(strings.Join(d.Failures, "; ")))
 		return err
 	}
 	return nil
@@ -217,12 +223,13 @@ func (a *app) printCases(cases []authoring.Case, verbose bool) error {
 		a.printCase(&cases[i], verbose)
 	}
 	if remembers {
-		fmt.Fprintln(a.out, "\nit remembers something between items, such as a variable or, in Go, the order of a map; "+
-			"what it may remember it keeps with counters and values")
+		fmt.Fprintln(a.out, "\nthe rule's result depends on earlier calls, for example through a global variable "+
+			"or, in Go, map iteration order; use the host's counters and values to keep state")
 	}
 	if len(denied) > 0 {
 		slices.Sort(denied)
-		fmt.Fprintf(a.out, "\nit asks for fields that the manifest does not name, and does not get them: %s\n",
+		fmt.Fprintf(a.out,
+			"\nthe rule reads fields that its manifest does not declare, so it does not receive them: %s\n",
 			strings.Join(slices.Compact(denied), ", "))
 	}
 	sum := a.colour(green, fmt.Sprintf("%d passed", len(cases)-failed))
@@ -251,7 +258,8 @@ func (a *app) printCase(c *authoring.Case, verbose bool) {
 	}
 	if len(c.Log) == 0 && c.Outcome.Failure == "trap: unreachable" {
 		fmt.Fprintln(a.out,
-			"  it gave up, and did not say why: a panic in Rust or Zig does so, unless its handler calls the import log")
+			"  the rule aborted without a message; a Rust or Zig panic does this unless its handler calls the log "+
+				"import")
 	}
 }
 
@@ -275,7 +283,8 @@ func verdict(o *domain.RuleOutcome) string {
 
 func (a *app) pluginInspect() *cobra.Command {
 	var asJSON bool
-	c := &cobra.Command{Use: "inspect FILE", Short: "Say what a module is, and whether a server would take it",
+	c := &cobra.Command{Use: "inspect FILE", Short: "Show a module's details and check whether a server would " +
+		"accept it",
 		Args: between(1, 1)}
 	c.Flags().BoolVar(&asJSON, "json", false, "print JSON")
 	c.RunE = func(c *cobra.Command, args []string) error {
@@ -306,11 +315,11 @@ func (a *app) printInspection(in *authoring.Inspection) error {
 		fmt.Fprintf(unescaped(a.out), "%s: %s\n\n", a.colour(red, "too large for most servers"), printable(in.Large))
 	}
 	rows := [][]string{{"digest", in.Digest.String()}, {"bytes", strconv.Itoa(in.Bytes)},
-		{"functions", strconv.Itoa(in.Functions)}, {"memory", fmt.Sprintf("%d pages of 64 KiB", in.Memory)}}
+		{"functions", strconv.Itoa(in.Functions)}, {"memory", fmt.Sprintf("%s of 64 KiB", plural(in.Memory, "page"))}}
 	if m := in.Manifest; m != nil {
 		rows = append(rows, []string{"name", m.Name + " " + m.Version}, []string{"description", m.Description},
-			[]string{"contract", m.ABI}, []string{"fields", strings.Join(m.Fields, " ")},
-			[]string{"may use", strings.Join(m.Capabilities, " ")})
+			[]string{"ABI", m.ABI}, []string{"fields", strings.Join(m.Fields, " ")},
+			[]string{"capabilities", strings.Join(m.Capabilities, " ")})
 	}
 	rows = append(rows, []string{"needs", strings.Join(in.Needs, " ")}, []string{"imports", imports(in.Imports)},
 		[]string{"exports", strings.Join(in.Exports, " ")})

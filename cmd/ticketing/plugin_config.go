@@ -22,9 +22,9 @@ type configEdit struct {
 
 func (e *configEdit) flags(c *cobra.Command) {
 	c.Flags().StringArrayVar(&e.set, "set", nil,
-		"change one value of the config and keep the rest, such as hold=30 or points.link=10; may be repeated")
+		"change one config value and keep the rest, such as hold=30 or points.link=10; may be repeated")
 	c.Flags().StringArrayVar(&e.words, "add-word", nil,
-		"add a word to the config's first list of words, or with LABEL: before it to that list; may be repeated")
+		"add a word to the config's first word list, or use LABEL:WORD to choose the list; may be repeated")
 }
 
 // apply returns a config with the changes.
@@ -32,7 +32,7 @@ func (e *configEdit) apply(config json.RawMessage) (json.RawMessage, error) {
 	for _, s := range e.set {
 		path, text, ok := strings.Cut(s, "=")
 		if !ok {
-			return nil, fmt.Errorf("--set %s: write NAME=VALUE", s)
+			return nil, fmt.Errorf("--set %s: expected NAME=VALUE", s)
 		}
 		value := []byte(text)
 		if !json.Valid(value) {
@@ -59,7 +59,7 @@ func (e *configEdit) apply(config json.RawMessage) (json.RawMessage, error) {
 // warnOfLosses says which lists of its present config a rule loses.
 func (a *app) warnOfLosses(now, next json.RawMessage) {
 	if lost := ruleconfig.Lost(now, next); len(lost) > 0 {
-		fmt.Fprintf(a.err, "this config removes %s; --set and --add-word change one thing and keep the rest\n",
+		fmt.Fprintf(a.err, "this config removes %s; use --set or --add-word to change one value and keep the rest\n",
 			strings.Join(lost, ", "))
 	}
 }

@@ -14,8 +14,8 @@ func TestConfigEdit(t *testing.T) {
 		{configEdit{}, config},
 		{configEdit{set: []string{"hold=30", "note=two words"}, words: []string{"c", "ads:d"}},
 			`{"hold":30,"match":[{"label":"abuse","words":["a","c"]},{"label":"ads","words":["b","d"]}],"note":"two words"}`},
-		{configEdit{set: []string{"hold"}}, "write NAME=VALUE"},
-		{configEdit{set: []string{"hold.more=1"}}, "no JSON object"},
+		{configEdit{set: []string{"hold"}}, "expected NAME=VALUE"},
+		{configEdit{set: []string{"hold.more=1"}}, "not a JSON object"},
 		{configEdit{words: []string{"none:d"}}, `no list "none"`},
 	} {
 		got, err := tc.edit.apply([]byte(config))
@@ -31,10 +31,10 @@ func TestPatternsAmongWords(t *testing.T) {
 	const config = `{"match":[{"label":"abuse","words":["plain*","a*b","/bad.*/"]}]}`
 	for _, tc := range []struct{ args, want string }{
 		{"activate blocklist v1 --config " + config,
-			"abuse, a*b: a * counts only at the beginning or the end of a word; this one is looked for as a *\n" +
-				"abuse, /bad.*/: this is looked for as it stands, not as a regular expression\n"},
+			"abuse, a*b: * is a wildcard only at the start or end of a word; here it is matched literally\n" +
+				"abuse, /bad.*/: this entry is matched literally, not as a regular expression\n"},
 		{"activate blocklist v1 --add-word one|other",
-			"abuse, one|other: this is looked for with its |: write one word a line\n"},
+			"abuse, one|other: | is matched literally; enter one word per line\n"},
 	} {
 		code, _, errs := command(t, "", append([]string{"plugin"}, strings.Fields(tc.args)...)...)
 		if code != 0 || !strings.Contains(errs, tc.want) || strings.Count(errs, "abuse, ") != strings.Count(tc.want, "\n") {

@@ -24,7 +24,7 @@ func (a *app) pluginTrain() *cobra.Command {
 	var out string
 	var shadow bool
 	c := a.pluginCommand("train "+trained,
-		"Let the rule learn from what moderators decided, as a version that has no effect yet", only(trained),
+		"Fine-tune the toxicity rule on moderator decisions, without activating the result", only(trained),
 		func(ctx context.Context, api *client.Client, _ []string, asJSON bool) error {
 			base := rules.Builtin()[slices.IndexFunc(rules.Builtin(), func(r rules.Rule) bool { return r.Name == trained })]
 			config := base.Config
@@ -50,13 +50,16 @@ func (a *app) pluginTrain() *cobra.Command {
 			}
 			return a.offer(ctx, api, taught, offer{out, len(decided), len(suggested), shadow, asJSON})
 		})
-	c.Long = c.Short + ".\n\nIt begins with the model that this program comes with, and goes on with the posts and " +
-		"comments that people approved or rejected, the newest " +
-		fmt.Sprint(mostDecided) + ",\nand with what the server keeps of comments:suggestscore.\nWhat another rule held and " +
-		"people rejected is left out: it may be advertising. A quarter of the texts is not learnt from, and says " +
-		"whether it helped."
-	c.Flags().StringVar(&out, "out", trained+".wasm", "the file that gets the module")
-	c.Flags().BoolVar(&shadow, "shadow", false, "upload the module, and let it judge as the rule's shadow, if it helped")
+	c.Long = c.Short + `.
+
+Training starts from the model that is embedded in this binary. It uses the posts and comments that
+moderators approved or rejected (the latest ` +
+		fmt.Sprint(mostDecided) + `) and any stored comments:suggestscore feedback.
+
+Content that another rule held and a moderator rejected is excluded, because it may be spam rather
+than abuse. A quarter of the examples is held out to measure whether the new model is better.`
+	c.Flags().StringVar(&out, "out", trained+".wasm", "output file for the trained module")
+	c.Flags().BoolVar(&shadow, "shadow", false, "if the new model is better, upload it and run it as the rule's shadow")
 	return c
 }
 
@@ -64,7 +67,7 @@ func (a *app) pluginTrain() *cobra.Command {
 func only(name string) cobra.PositionalArgs {
 	return func(_ *cobra.Command, args []string) error {
 		if len(args) != 1 || args[0] != name {
-			return fmt.Errorf("the rule that can learn is %s", name)
+			return fmt.Errorf("only the rule %s can be trained", name)
 		}
 		return nil
 	}
@@ -162,7 +165,7 @@ func (a *app) offer(ctx context.Context, api *client.Client, t *trainer.Taught, 
 			return err
 		}
 		if v.State == domain.VersionRejected {
-			return fmt.Errorf("the server refuses what was learnt: %s", v.Reason)
+			return fmt.Errorf("the server rejected the trained module: %s", v.Reason)
 		}
 		r, err := api.Rule(ctx, trained)
 		if err != nil {
@@ -178,22 +181,25 @@ func (a *app) offer(ctx context.Context, api *client.Client, t *trainer.Taught, 
 		return a.json(map[string]any{"file": o.file, "decisions": o.decided, "suggestions": o.suggested, "learnt": t.Learnt,
 			"before": t.Before, "after": t.After, "helps": t.Helps(), "shadow": o.shadow && t.Helps()})
 	}
-	fmt.Fprintf(a.out, "%d decisions and %d suggestions: learnt from %d texts; of %d others\n", o.decided, o.suggested,
-		t.Learnt, t.After.Total())
-	err := a.table([]string{"", "RIGHTLY HELD", "MISSED", "WRONGLY HELD", "RIGHTLY PASSED"},
-		[][]string{agreed("before", t.Before), agreed("now", t.After)})
+	fmt.Fprintf(a.out, "%s and %s: trained on %s; results on %d held out:\n", plural(o.decided, "decision"),
+		plural(o.suggested, "suggestion"), plural(t.Learnt, "example"), t.After.Total())
+	err := a.table([]string{"", "TRUE POSITIVES", "FALSE NEGATIVES", "FALSE POSITIVES", "TRUE NEGATIVES"},
+		[][]string{agreed("before", t.Before), agreed("after", t.After)})
 	if err != nil {
 		return err
 	}
 	switch {
 	case !t.Helps():
-		_, err = fmt.Fprintf(a.out, "that does not help: %s is there to look at, and the server was left as it is\n", o.file)
+		_, err = fmt.Fprintf(a.out,
+			"the new model is not better; it was written to %s, and the server was not changed\n", o.file)
 	case o.shadow:
-		_, err = fmt.Fprintf(a.out, "it judges as the shadow of %s, without any effect; its page says where the two differ\n",
+		_, err = fmt.Fprintf(a.out, "the new model is running as the shadow of %s and does not affect decisions; "+
+			"the plugin's page shows where the two differ\n",
 			trained)
 	default:
-		_, err = fmt.Fprintf(a.out, "that helps. To watch it without any effect:\n  ticketing plugin push %s %s\n  "+
-			"ticketing plugin shadow %[1]s VERSION\n", trained, o.file)
+		_, err = fmt.Fprintf(a.out, "the new model is better. To run it in shadow mode:\n"+
+			"  ticketing plugin push %s %s\n"+
+			"  ticketing plugin shadow %[1]s VERSION\n", trained, o.file)
 	}
 	return err
 }

@@ -80,7 +80,7 @@ func TestPluginTrain(t *testing.T) {
 	if line := fail(t, "", "plugin", "train", "toxicity", "--out", out); !strings.Contains(line, "there are 0 texts that people let stay and 0 that they did not; it takes 40 of each") {
 		t.Errorf("%q", line)
 	}
-	if line := fail(t, "", "plugin", "train", "spam"); !strings.Contains(line, "the rule that can learn is toxicity") {
+	if line := fail(t, "", "plugin", "train", "spam"); !strings.Contains(line, "only the rule toxicity can be trained") {
 		t.Errorf("%q", line)
 	}
 	judged(t, l, 160, func(i int) bool { return i%2 == 0 })
@@ -92,13 +92,13 @@ func TestPluginTrain(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if said := succeed(t, "", "plugin", "train", "toxicity", "--out", out); !strings.Contains(said, "160 decisions and 120 suggestions") || !strings.Contains(said, "that helps") || !strings.Contains(said, "plugin push toxicity "+out) {
+	if said := succeed(t, "", "plugin", "train", "toxicity", "--out", out); !strings.Contains(said, "160 decisions and 120 suggestions") || !strings.Contains(said, "the new model is better") || !strings.Contains(said, "plugin push toxicity "+out) {
 		t.Errorf("%s", said)
 	}
 	if r, err := l.api.Rule(t.Context(), "toxicity"); err != nil || r.ETag != before.ETag {
 		t.Errorf("the rule has changed: %+v, %v", r, err)
 	}
-	if said := succeed(t, "", "plugin", "train", "toxicity", "--out", out, "--shadow"); !strings.Contains(said, "judges as the shadow of toxicity") {
+	if said := succeed(t, "", "plugin", "train", "toxicity", "--out", out, "--shadow"); !strings.Contains(said, "is running as the shadow of toxicity") {
 		t.Errorf("%s", said)
 	}
 	module, err := os.ReadFile(out)

@@ -28,7 +28,7 @@ func (a *app) pluginWords() *cobra.Command {
 	var e listEdit
 	var c *cobra.Command
 	disguised := false
-	c = a.pluginCommand("words NAME [LIST]", "Show or change the lists of words and domains that a rule looks for",
+	c = a.pluginCommand("words NAME [LIST]", "Show or edit a rule's word and domain lists",
 		between(1, 2), func(ctx context.Context, api *client.Client, args []string, asJSON bool) error {
 			name := ""
 			if len(args) > 1 {
@@ -39,21 +39,23 @@ func (a *app) pluginWords() *cobra.Command {
 			}
 			return a.words(ctx, api, args[0], name, &e, asJSON)
 		})
-	c.Long = "Without a LIST it shows which there are, and with one its entries, one a line, for --file to read.\n" +
-		"A LIST is a label, or a number from 1. Whatever is not named stays as it is."
+	c.Long = `Show or edit a rule's word and domain lists. LIST is a list's label or its position, starting at 1.
+
+Without LIST, the command shows all lists of the rule. With LIST, it prints the entries one per
+line, in the format that --file reads. An edit leaves the rest of the rule's config unchanged.`
 	f := c.Flags()
-	f.BoolVar(&e.domains, "domains", false, "the list's domains, not its words")
+	f.BoolVar(&e.domains, "domains", false, "use the list's domains instead of its words")
 	f.StringArrayVar(&e.add, "add", nil, "add an entry; may be repeated")
-	f.StringArrayVar(&e.remove, "remove", nil, "take an entry away; may be repeated")
-	f.StringVar(&e.file, "file", "", "add the entries of a file, one a line; - is standard input")
-	f.BoolVar(&e.replace, "replace", false, "take away what the file does not have")
-	f.BoolVar(&e.skip, "skip", false, "leave out lines that cannot be entries, and save the others")
-	f.BoolVar(&e.begin, "new", false, "begin the list if the rule has none such")
-	f.BoolVar(&disguised, "disguised", false, "find words also where people hide them: b4dword, b a d w o r d")
-	f.StringVar(&e.action, "action", "", "what a hit in a new list does, if the rule lets lists say that: "+
+	f.StringArrayVar(&e.remove, "remove", nil, "remove an entry; may be repeated")
+	f.StringVar(&e.file, "file", "", "add the entries in this file, one per line; - reads standard input")
+	f.BoolVar(&e.replace, "replace", false, "with --file, remove entries that are not in the file")
+	f.BoolVar(&e.skip, "skip", false, "skip invalid lines and save the rest")
+	f.BoolVar(&e.begin, "new", false, "create the list if it does not exist")
+	f.BoolVar(&disguised, "disguised", false, "also match obfuscated spellings, such as b4dword or b a d w o r d")
+	f.StringVar(&e.action, "action", "", "action on a match in a new list, if the rule supports per-list actions: "+
 		strings.Join(ruleconfig.Actions, ", "))
-	f.StringVar(&e.try, "try", "", "say what the rule makes of a text, after the changes")
-	f.StringVar(&e.why, "why", "", "a reason, for the history")
+	f.StringVar(&e.try, "try", "", "evaluate this text with the rule after applying any changes")
+	f.StringVar(&e.why, "why", "", "reason to record in the plugin's history")
 	return c
 }
 
@@ -102,7 +104,7 @@ func (e *listEdit) changes(name string) (all []client.RuleListChange, err error)
 	one := client.RuleListChange{List: name, Kind: e.kind(), Skip: e.skip, Why: e.why, New: e.begin, Action: e.action,
 		Disguised: e.disguised}
 	if e.replace && e.file == "" {
-		return nil, errors.New("--replace needs --file, with the entries that the list shall have")
+		return nil, errors.New("--replace requires --file with the new entries of the list")
 	}
 	if e.file != "" {
 		next := one
@@ -141,7 +143,7 @@ func readLines(path string) ([]string, error) {
 		text, err = textfile.Read(path)
 	}
 	if err == nil && strings.TrimSpace(string(text)) == "" { // as a failed export leaves it
-		err = errors.New("there is nothing in it")
+		err = errors.New("the file is empty")
 	}
 	if err != nil {
 		return nil, fmt.Errorf("%s: %w", path, err)
@@ -154,13 +156,13 @@ func (a *app) printListChange(done *client.RuleListChanged, asJSON bool) error {
 	if asJSON {
 		return a.json(done)
 	}
-	fmt.Fprintf(a.out, "%s, %s: %d added, %d taken away; it has %d now\n", done.List, done.Kind, done.Added, done.Removed,
+	fmt.Fprintf(a.out, "%s, %s: %d added, %d removed, %d in total\n", done.List, done.Kind, done.Added, done.Removed,
 		done.Count)
 	for _, n := range done.Warnings {
 		fmt.Fprintf(a.err, "line %d, %s: %s\n", n.Line, printable(n.Text), n.Why)
 	}
 	for _, n := range done.Refused {
-		fmt.Fprintf(a.err, "left out: line %d, %s: %s\n", n.Line, printable(n.Text), n.Why)
+		fmt.Fprintf(a.err, "skipped: line %d, %s: %s\n", n.Line, printable(n.Text), n.Why)
 	}
 	return nil
 }

@@ -27,10 +27,10 @@ type errNoMajority struct {
 }
 
 func (e errNoMajority) Error() string {
-	return fmt.Sprintf("no majority: %s knows no leader of %d shards, control among them, so nobody can sign in and nothing can be changed. "+
-		"Bring the other nodes back. On a node's own machine, cluster status --data DIRECTORY shows what it knows, "+
-		"without an account. "+
-		"If the others will never come back, see ticketing cluster recover --help", e.url, e.leaderless)
+	return fmt.Sprintf("no majority: %s sees no leader for %s, including the control service, so sign-ins and "+
+		"writes are unavailable. Restart the other nodes. To see a node's status without signing in, run "+
+		"cluster status --data DIRECTORY on its machine. If the other nodes are permanently lost, see "+
+		"ticketing cluster recover --help", e.url, plural(e.leaderless, "shard"))
 }
 
 // led asks whether control has a leader. A server that cannot say is not in the way: the command's own request finds out more.

@@ -22,16 +22,20 @@ func (a *app) clusterRecover() *cobra.Command {
 	var file string
 	var unsafe, empty, asJSON bool
 	c := &cobra.Command{Use: "recover --data DIR",
-		Short: "Make a stopped node the only one of a cluster that lost its other nodes for good", Args: between(0, 0),
-		Long: `Without --unsafe it only prints what the node has of every shard, and what would be lost. With
---unsafe the node goes on without the others: what they acknowledged and this node lacks is lost.
-Choose the node with the highest entries. The other nodes must never start again with the data that
-they have; empty their data directories, and let them join with new tokens.`}
+		Short: "Recover from permanent quorum loss by making a stopped node the only member", Args: between(0, 0),
+		Long: `Recover from permanent quorum loss by making a stopped node the only member of its cluster.
+
+Without --unsafe, the command only reports the node's state for each shard and what would be lost.
+With --unsafe, the node continues without the others, and any acknowledged write that it does not
+have is lost. Choose the node with the highest log indexes (the LAST column).
+
+Never start the other nodes again with their old data. Empty their data directories and add them
+back with new join tokens.`}
 	f := c.Flags()
 	f.String("data", config.Default().Data, "the node's data directory")
 	f.StringVar(&file, "config", "", "YAML file with the node's settings")
-	f.BoolVar(&unsafe, "unsafe", false, "do it")
-	f.BoolVar(&empty, "empty-missing", false, "let shards that this node does not have begin empty")
+	f.BoolVar(&unsafe, "unsafe", false, "perform the recovery and accept possible data loss")
+	f.BoolVar(&empty, "empty-missing", false, "recreate shards that this node has no replica of as empty shards")
 	f.BoolVar(&asJSON, "json", false, "print JSON")
 	c.RunE = func(c *cobra.Command, _ []string) error {
 		cfg, err := config.Load(file, os.Environ(), c.Flags())
@@ -79,17 +83,19 @@ func (a *app) printSurvivor(s node.Survivor, asJSON, done bool) error {
 		rows = append(rows, []string{g.Name(), g.Replica, vote, strings.Join(g.Others, " "), fmt.Sprint(g.Last),
 			fmt.Sprint(g.Term), fmt.Sprint(g.Applied), g.Loss()})
 	}
-	head := []string{"SHARD", "REPLICA", "VOTE", "OTHER VOTERS", "LAST", "TERM", "APPLIED", "WHAT MAY BE LOST"}
+	head := []string{"SHARD", "REPLICA", "VOTE", "OTHER VOTERS", "LAST", "TERM", "APPLIED", "POSSIBLE LOSS"}
 	if err := a.table(head, rows); err != nil {
 		return err
 	}
 	if !done {
-		_, err := fmt.Fprintf(a.out, "\nnothing was changed; to let the node %s go on alone, and lose that, add --unsafe\n",
+		_, err := fmt.Fprintf(a.out,
+			"\nnothing was changed; add --unsafe to make node %s the only member and accept the loss shown above\n",
 			s.Node)
 		return err
 	}
-	_, err := fmt.Fprintf(a.out, "\nthe node %s is the only one of the cluster %s now. %d events will not reach shards "+
-		"that should have had them; %d are lost whose effects stay.\n"+
-		"Never start the other nodes with the data that they have.\n", s.Node, s.Cluster, s.Skipped, s.Kept)
+	_, err := fmt.Fprintf(a.out, "\nnode %s is now the only member of cluster %s. %s will never reach some "+
+		"shards; %s lost after taking effect.\n"+
+		"Never start the other nodes with their old data.\n", s.Node, s.Cluster,
+		plural(s.Skipped, "event"), plural(s.Kept, "event"))
 	return err
 }

@@ -19,9 +19,9 @@ type remote struct{ url, token, email, ca, fingerprint, space string }
 func (r *remote) flags(c *cobra.Command) {
 	r.serverFlags(c)
 	f := c.Flags()
-	f.StringVar(&r.token, "token", "", "bearer token; also TICKETING_TOKEN")
+	f.StringVar(&r.token, "token", "", "bearer token (env TICKETING_TOKEN)")
 	f.StringVar(&r.email, "email", "",
-		"sign in as this account, with the password in TICKETING_PASSWORD; also TICKETING_EMAIL")
+		"email address to sign in with; set the password in TICKETING_PASSWORD (env TICKETING_EMAIL)")
 }
 
 // serverFlags adds those that say which server it is.
@@ -31,11 +31,11 @@ func (r *remote) serverFlags(c *cobra.Command) {
 		url = "http://127.0.0.1:8080"
 	}
 	f := c.Flags()
-	f.StringVar(&r.url, "url", url, "the server; also TICKETING_URL")
+	f.StringVar(&r.url, "url", url, "URL of the server (env TICKETING_URL)")
 	f.StringVar(&r.ca, "ca", os.Getenv("TICKETING_CA"),
-		"file with the authority of the server's certificate (PEM); also TICKETING_CA")
+		"PEM file with the CA certificate to trust for the server (env TICKETING_CA)")
 	f.StringVar(&r.fingerprint, "fingerprint", os.Getenv("TICKETING_FINGERPRINT"),
-		"SHA-256 of the server's certificate, which a self-signed server prints at start; also TICKETING_FINGERPRINT")
+		"SHA-256 fingerprint of a self-signed server certificate, as printed at startup (env TICKETING_FINGERPRINT)")
 }
 
 // connect returns a client that has signed in. It fails with errNoMajority where that cannot be.
@@ -70,12 +70,12 @@ func (r *remote) connectToRead(ctx context.Context) (*client.Client, error) {
 	}
 	email := r.account()
 	if email == "" {
-		return nil, errors.New("say who asks: ticketing login, --token or TICKETING_TOKEN, or --email or " +
-			"TICKETING_EMAIL with TICKETING_PASSWORD")
+		return nil, errors.New("not signed in: run ticketing login, pass --token (or TICKETING_TOKEN), or pass " +
+			"--email (or TICKETING_EMAIL) with TICKETING_PASSWORD")
 	}
 	password := os.Getenv("TICKETING_PASSWORD")
 	if password == "" {
-		return nil, errors.New("TICKETING_PASSWORD is not set; it is the password of " + email)
+		return nil, errors.New("TICKETING_PASSWORD is not set; set it to the password of " + email)
 	}
 	return c, r.withMajority(ctx, c, func(ctx context.Context) error { return c.SignIn(ctx, email, password) })
 }

@@ -52,11 +52,11 @@ func TestImportYouTube(t *testing.T) {
 		"id-2,Bob,,Check out my channel <br />http://spam.example.com/,1\n"+
 		"id-4,Eve,tomorrow,late,0\n")
 	code, out, errs := command(t, "", "import", "youtube", path)
-	if code != exitPartly || !strings.HasPrefix(out, "7 new: 3 users, 1 posts, 3 comments; 1 were there already; 2 bad rows;") {
+	if code != exitPartly || !strings.HasPrefix(out, "7 new: 3 users, 1 post, 3 comments; 1 already imported; 2 invalid rows;") {
 		t.Errorf("%d, %q", code, out)
 	}
-	want := path + ":4: it has 2 columns instead of 5\n" + path +
-		":7: DATE is \"tomorrow\", not such as 2014-07-22T15:27:50\nticketing: 2 rows are not imported\n"
+	want := path + ":4: expected 5 columns, found 2\n" + path +
+		":7: DATE is \"tomorrow\"; expected a format such as 2014-07-22T15:27:50\nticketing: 2 rows not imported\n"
 	if errs != want {
 		t.Errorf("faults %q", errs)
 	}
@@ -100,7 +100,7 @@ func TestImportJSONL(t *testing.T) {
 	code, out, errs := command(t, b.String(), "import", "jsonl", "-", "--json")
 	s := decode[upload.Summary](t, out)
 	if code != exitPartly || s.Users.New != 1 || s.Posts.New != 1 || s.Comments.New != 7*26+1 || s.Bad != 4 ||
-		errs != "ticketing: 4 rows are not imported\n" {
+		errs != "ticketing: 4 rows not imported\n" {
 		t.Errorf("%d, %+v, %q", code, s, errs)
 	}
 	for i, line := range []int{4, 5, 6, 2*upload.BatchRows + 8} {
@@ -114,7 +114,7 @@ func TestImportJSONL(t *testing.T) {
 	if ds := decode[[]domain.Decision](t, succeed(t, "", "plugin", "decisions", "--json", "--limit", "150")); len(ds) != 150 {
 		t.Errorf("%d decisions, which are more than a page", len(ds))
 	}
-	if line := fail(t, "{}\n", "import", "jsonl", "-", "--json"); !strings.Contains(line, "nothing could be imported") {
+	if line := fail(t, "{}\n", "import", "jsonl", "-", "--json"); !strings.Contains(line, "nothing was imported") {
 		t.Errorf("%q", line)
 	}
 }
@@ -124,8 +124,8 @@ func TestImportDisqus(t *testing.T) {
 	l := server(t)
 	path := filepath.Join("..", "..", "internal", "importer", "testdata", "disqus.xml")
 	code, out, errs := command(t, "", "import", "disqus", path)
-	if code != 0 || !strings.HasPrefix(out, "9 new: 4 users, 1 posts, 4 comments; 0 were there already; 0 bad rows;") ||
-		errs != "left out: comments on deleted pages (1)\nleft out: pages without comments (1)\n" {
+	if code != 0 || !strings.HasPrefix(out, "9 new: 4 users, 1 post, 4 comments; 0 already imported; 0 invalid rows;") ||
+		errs != "skipped: comments on deleted pages (1)\nskipped: pages without comments (1)\n" {
 		t.Fatalf("%d, %q, %q", code, out, errs)
 	}
 	again := decode[upload.Summary](t, succeed(t, "", "import", "disqus", path, "--json"))
@@ -178,7 +178,7 @@ func TestPlugins(t *testing.T) {
 	if line := fail(t, "", "plugin", "push", "mine", write(t, "x.wasm", "not wasm")); !strings.Contains(line, "(400)") {
 		t.Errorf("%q", line)
 	}
-	if out := succeed(t, "", "plugin", "shadow", "mine", "v1"); !strings.HasPrefix(out, "mine judges nothing") ||
+	if out := succeed(t, "", "plugin", "shadow", "mine", "v1"); !strings.HasPrefix(out, "mine has no active version") ||
 		!strings.Contains(out, "shadow: v1") {
 		t.Errorf("%q", out)
 	}
@@ -192,7 +192,7 @@ func TestPlugins(t *testing.T) {
 		t.Errorf("%q", line)
 	}
 	config := write(t, "config.json", `{}`)
-	if out := succeed(t, "", "plugin", "activate", "mine", "v1", "--config", config, "--on-failure", "allow"); !strings.HasPrefix(out, "mine judges by v1 (sha256:") {
+	if out := succeed(t, "", "plugin", "activate", "mine", "v1", "--config", config, "--on-failure", "allow"); !strings.HasPrefix(out, "mine is active with v1 (sha256:") {
 		t.Errorf("%q", out)
 	}
 	configOf := func(args ...string) string {
@@ -224,8 +224,8 @@ func TestPlugins(t *testing.T) {
 		}
 	}
 	succeed(t, "", "plugin", "canary", "counts", "v1", "--config", some)
-	if out := succeed(t, "", "plugin", "rollback", "counts"); !strings.HasPrefix(out, "counts judges by v1") ||
-		!strings.Contains(out, "the canary v1 is taken away; a second rollback brings v1 back\n") {
+	if out := succeed(t, "", "plugin", "rollback", "counts"); !strings.HasPrefix(out, "counts is active with v1") ||
+		!strings.Contains(out, "removed canary v1; roll back again to reactivate v1\n") {
 		t.Errorf("%q", out)
 	}
 	list := succeed(t, "", "plugin", "list")
@@ -238,7 +238,7 @@ func TestPlugins(t *testing.T) {
 	if out := succeed(t, "", "plugin", "activate", "blocklist", digest[:16], "--json"); !strings.Contains(out, digest) {
 		t.Errorf("%s", out)
 	}
-	if out := succeed(t, "", "plugin", "rollback", "blocklist", "--why", "too strict"); !strings.HasPrefix(out, "blocklist judges by v1") {
+	if out := succeed(t, "", "plugin", "rollback", "blocklist", "--why", "too strict"); !strings.HasPrefix(out, "blocklist is active with v1") {
 		t.Errorf("%q", out)
 	}
 	succeed(t, "", "plugin", "retire", "blocklist", "--why", "not needed")
@@ -292,8 +292,8 @@ func TestLimitsOfARule(t *testing.T) {
 	for change, want := range map[string]string{
 		"fuel=200000001":       "The limit fuel is a number from 1 to 200000000, or 0 for the server's usual one.",
 		"callDepth=4294967296": "The limit callDepth is a number from 1 to 4096",
-		"fuel":                 "--limit fuel: write a name and a whole number, such as fuel=20000000",
-		"fuel=-1":              "--limit fuel=-1: write",
+		"fuel":                 "--limit fuel: expected NAME=INTEGER, such as fuel=20000000",
+		"fuel=-1":              "--limit fuel=-1: expected",
 		"speed=1":              `There is no limit "speed"; the limits are fuel, memoryPages, wallMicroseconds,`,
 	} {
 		for _, command := range []string{"activate counts v1", "promote counts --to active"} {
@@ -320,7 +320,7 @@ func TestDemo(t *testing.T) {
 		t.Errorf("%+v, all %+v", s, s.All)
 	}
 	out := succeed(t, "", "demo", path, "--data", filepath.Join(t.TempDir(), "kept"))
-	for _, want := range []string{"3 comments of 1 videos, 2 of them labelled spam", "RULE", "50.0 %", "████",
+	for _, want := range []string{"3 comments from 1 video, 2 labeled spam", "RULE", "50.0 %", "████",
 		"ticketing serve --dev --data "} {
 		if !strings.Contains(out, want) {
 			t.Errorf("%q is missing in\n%s", want, out)

@@ -13,14 +13,15 @@ import (
 )
 
 func (a *app) decision() *cobra.Command {
-	return group("decision", "Look into what was decided", a.decisionReplay())
+	return group("decision", "Audit moderation decisions", a.decisionReplay())
 }
 
 // errNotSame ends a replay that came to something else, after it was printed.
-var errNotSame = errors.New("the decision does not come out as it is stored")
+var errNotSame = errors.New("the replay does not match the stored decision")
 
 func (a *app) decisionReplay() *cobra.Command {
-	c := a.pluginCommand("replay ID", "Recompute a decision of rules bit for bit", between(1, 1),
+	c := a.pluginCommand("replay ID",
+		"Replay an automatic decision and verify that the result is identical", between(1, 1),
 		func(ctx context.Context, api *client.Client, args []string, asJSON bool) error {
 			id, err := domain.ParseID(args[0])
 			if err != nil {
@@ -38,12 +39,14 @@ func (a *app) decisionReplay() *cobra.Command {
 			}
 			return nil
 		})
-	c.Long = "Recompute a decision of rules by what they saw then, the same modules and the same configuration, and say " +
-		"whether every outcome is the\n" +
-		"same. It fails if one is not. A failure by a deadline, a quarantine or the server does not follow from the item: " +
-		"it is explained, and the rule says\n" +
-		"what it says now. Decisions of people, and those whose item was deleted, cannot be recomputed, which it says, too.\n" +
-		"ticketing plugin decisions has the ids."
+	c.Long = `Replay an automatic decision with the original inputs, modules and configuration, and verify that
+every rule returns exactly the stored outcome. The command fails if any outcome differs.
+
+A rule failure that was caused by a deadline, a quarantine or the server does not depend on the
+content, so it is not compared. The output explains the failure and shows the rule's current result.
+Decisions by moderators and decisions on deleted content cannot be replayed.
+
+To find decision IDs, run "ticketing plugin decisions".`
 	return c
 }
 
@@ -68,7 +71,7 @@ func (a *app) printReplay(r *domain.Replay, asJSON bool) error {
 		case !o.Same:
 			same = "differs: " + o.Note
 		case !o.SameFuel:
-			same = "same, other fuel: " + o.Note
+			same = "same, but fuel differs: " + o.Note
 		}
 		rows = append(rows, []string{o.Rule, o.Stored.Version, answer(&o.Stored), answer(&o.Now),
 			number(o.Stored.Fuel), same})

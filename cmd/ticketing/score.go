@@ -109,11 +109,12 @@ func (s *scores) complete(seconds float64) {
 
 // print writes the table for people.
 func (a *app) printScores(s *scores, videos int) error {
-	fmt.Fprintf(a.out, "%d comments of %d videos, %d of them labelled spam; ", s.Comments, videos, s.Spam)
+	fmt.Fprintf(a.out, "%s from %s, %d labeled spam; ", plural(s.Comments, "comment"),
+		plural(videos, "video"), s.Spam)
 	if s.New < s.Comments {
-		fmt.Fprintf(a.out, "%d were there already\n\n", s.Comments-s.New)
+		fmt.Fprintf(a.out, "%d already imported\n\n", s.Comments-s.New)
 	} else {
-		fmt.Fprintf(a.out, "imported and decided in %.2f s, %.2f ms each\n\n", s.Seconds, s.MsPerComment)
+		fmt.Fprintf(a.out, "imported and moderated in %.2f s, %.2f ms each\n\n", s.Seconds, s.MsPerComment)
 	}
 	var rows [][]string
 	for _, r := range append(s.Rules, s.All) {

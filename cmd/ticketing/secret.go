@@ -24,7 +24,7 @@ func secretPassphrase() secret { return secret{"passphrase", 4096, checkPassphra
 
 func checkPassword(p string) error {
 	if n := len([]rune(p)); n < domain.MinPassword || n > domain.MaxPassword {
-		return fmt.Errorf("password: it must have %d to %d characters", domain.MinPassword, domain.MaxPassword)
+		return fmt.Errorf("password: must be %d to %d characters long", domain.MinPassword, domain.MaxPassword)
 	}
 	return nil
 }
@@ -34,7 +34,7 @@ const minPassphrase = 10
 
 func checkPassphrase(p string) error {
 	if len([]rune(p)) < minPassphrase {
-		return fmt.Errorf("passphrase: it must have at least %d characters", minPassphrase)
+		return fmt.Errorf("passphrase: must be at least %d characters long", minPassphrase)
 	}
 	return nil
 }
@@ -64,8 +64,8 @@ func (a *app) askNew(s secret, fromStdin bool) (string, error) {
 	text, err := a.ask(s, fromStdin)
 	if fd, ok := terminal(a.in); err == nil && ok && !fromStdin {
 		var again string
-		if again, err = a.hidden(fd, "Again: "); err == nil && again != text {
-			err = fmt.Errorf("%s: the two are not the same", s.name)
+		if again, err = a.hidden(fd, "Confirm: "); err == nil && again != text {
+			err = fmt.Errorf("%s: the two entries do not match", s.name)
 		}
 	}
 	return text, err

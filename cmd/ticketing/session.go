@@ -23,7 +23,7 @@ type session struct {
 	file        string
 }
 
-var errSessionEnded = errors.New("the session has ended; sign in again with ticketing login")
+var errSessionEnded = errors.New("the session has expired or was revoked; sign in again with ticketing login")
 
 // sessionFile is where the session with a server is kept.
 func sessionFile(server string) (string, error) {
@@ -76,7 +76,7 @@ func (s *session) resume(ctx context.Context, r remote) (*client.Client, error) 
 			return
 		}
 		if err := s.save(); err != nil {
-			fmt.Fprintln(os.Stderr, "ticketing: the session cannot be kept:", err)
+			fmt.Fprintln(os.Stderr, "ticketing: cannot save the session:", err)
 		}
 	}
 	c, err := r.open(client.Options{Token: s.Tokens.Access, Refresh: s.Tokens.Refresh, Kept: kept, Renewed: renewed})

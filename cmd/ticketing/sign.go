@@ -19,10 +19,11 @@ import (
 
 func (a *app) pluginSign() *cobra.Command {
 	var file string
-	c := a.pluginCommand("sign NAME DIGEST|VERSION", "Sign a version with a private key, and attach the signature",
+	c := a.pluginCommand("sign NAME DIGEST|VERSION",
+		"Sign a plugin version with a private key and upload the signature",
 		between(2, 2), func(ctx context.Context, api *client.Client, args []string, asJSON bool) error {
 			if file == "" {
-				return errors.New("name the private key: --key FILE; ticketing plugin keys new makes one")
+				return errors.New("--key FILE is required; create a key pair with ticketing plugin keys new")
 			}
 			key, err := readPrivate(file)
 			if err != nil {
@@ -49,21 +50,22 @@ func (a *app) pluginSign() *cobra.Command {
 				if asJSON {
 					return a.json(signed)
 				}
-				_, err = fmt.Fprintf(a.out, "signed %s %s with the key %s\n", v.Name, v.Version, domain.KeyID(public))
+				_, err = fmt.Fprintf(a.out, "signed %s %s with key %s\n", v.Name, v.Version, domain.KeyID(public))
 				return err
 			}
-			return fmt.Errorf("the server has no version %s of %s any more", args[1], args[0])
+			return fmt.Errorf("version %s of %s no longer exists on the server", args[1], args[0])
 		})
 	c.Flags().StringVar(&file, "key", "", "file with the Ed25519 private key (PEM, PKCS #8)")
 	return c
 }
 
 func (a *app) pluginKeys() *cobra.Command {
-	return group("keys", "Say whose signatures of plugins count", a.keysList(), a.keysAdd(), a.keysRemove(), a.keysNew())
+	return group("keys",
+		"Manage the keys that are trusted to sign plugins", a.keysList(), a.keysAdd(), a.keysRemove(), a.keysNew())
 }
 
 func (a *app) keysList() *cobra.Command {
-	return a.pluginCommand("list", "List the keys whose signatures count", between(0, 0),
+	return a.pluginCommand("list", "List trusted plugin signing keys", between(0, 0),
 		func(ctx context.Context, api *client.Client, _ []string, asJSON bool) error {
 			keys, err := api.Signers(ctx)
 			if err != nil {
@@ -81,7 +83,7 @@ func (a *app) keysList() *cobra.Command {
 }
 
 func (a *app) keysAdd() *cobra.Command {
-	return a.pluginCommand("add NAME FILE", "Let the signatures of a public key count", between(2, 2),
+	return a.pluginCommand("add NAME FILE", "Trust a public key to sign plugins", between(2, 2),
 		func(ctx context.Context, api *client.Client, args []string, asJSON bool) error {
 			public, err := readPublic(args[1])
 			if err != nil {
@@ -93,13 +95,13 @@ func (a *app) keysAdd() *cobra.Command {
 			if asJSON {
 				return a.json(map[string]string{"id": domain.KeyID(public), "name": args[0]})
 			}
-			_, err = fmt.Fprintf(a.out, "signatures of the key %s (%s) count from now on\n", domain.KeyID(public), args[0])
+			_, err = fmt.Fprintf(a.out, "key %s (%s) is now trusted\n", domain.KeyID(public), args[0])
 			return err
 		})
 }
 
 func (a *app) keysRemove() *cobra.Command {
-	return a.pluginCommand("remove KEY", "Let the signatures of a key count no longer", between(1, 1),
+	return a.pluginCommand("remove KEY", "Stop trusting a plugin signing key", between(1, 1),
 		func(ctx context.Context, api *client.Client, args []string, asJSON bool) error {
 			if err := api.RemoveSigner(ctx, args[0]); err != nil {
 				return err
@@ -107,14 +109,15 @@ func (a *app) keysRemove() *cobra.Command {
 			if asJSON {
 				return a.json(map[string]string{"removed": args[0]})
 			}
-			_, err := fmt.Fprintf(a.out, "signatures of the key %s count no longer\n", args[0])
+			_, err := fmt.Fprintf(a.out, "key %s is no longer trusted\n", args[0])
 			return err
 		})
 }
 
 // keysNew makes a pair of keys; no server takes part.
 func (a *app) keysNew() *cobra.Command {
-	c := &cobra.Command{Use: "new FILE", Short: "Make a private key in FILE, and its public key in FILE.pub",
+	c := &cobra.Command{Use: "new FILE", Short: "Generate a key pair: the private key in FILE and the public key " +
+		"in FILE.pub",
 		Args: between(1, 1)}
 	c.RunE = func(_ *cobra.Command, args []string) error {
 		public, private, err := ed25519.GenerateKey(rand.Reader)
@@ -135,7 +138,8 @@ func (a *app) keysNew() *cobra.Command {
 		if err := writeNew(args[0]+".pub", "PUBLIC KEY", open, 0o644); err != nil {
 			return err
 		}
-		_, err = fmt.Fprintf(a.out, "the key %s is in %s; its public half, for the server, in %s.pub\n",
+		_, err = fmt.Fprintf(a.out,
+			"created key %s: the private key is in %s, and the public key for the server is in %s.pub\n",
 			domain.KeyID(public), args[0], args[0])
 		return err
 	}

@@ -13,7 +13,8 @@ func (a *app) keys() *cobra.Command {
 func (a *app) keysRotate() *cobra.Command {
 	var r remote
 	var asJSON bool
-	c := &cobra.Command{Use: "rotate", Short: "Sign with a new key; those before are accepted while their tokens live",
+	c := &cobra.Command{Use: "rotate", Short: "Rotate the session signing key; existing tokens remain valid until " +
+		"they expire",
 		Args: between(0, 0)}
 	r.flags(c)
 	c.Flags().BoolVar(&asJSON, "json", false, "print JSON")
@@ -29,7 +30,7 @@ func (a *app) keysRotate() *cobra.Command {
 		if asJSON {
 			return a.json(map[string]any{"kid": kid})
 		}
-		_, err = fmt.Fprintf(a.out, "the signing key is %s\n", kid)
+		_, err = fmt.Fprintf(a.out, "the new signing key is %s\n", kid)
 		return err
 	}
 	return c

@@ -31,10 +31,10 @@ func (a *app) userCreate() *cobra.Command {
 		Args: between(0, 0)}
 	f := c.Flags()
 	f.String("data", config.Default().Data, "the node's data directory")
-	f.StringVar(&o.file, "config", "", "YAML file with settings")
-	f.StringVar(&o.email, "email", "", "e-mail address")
+	f.StringVar(&o.file, "config", "", "YAML config file")
+	f.StringVar(&o.email, "email", "", "email address")
 	f.StringVar(&o.name, "name", "", "display name")
-	f.StringVar(&o.role, "role", "", "moderator or operator; none: an ordinary user")
+	f.StringVar(&o.role, "role", "", "moderator or operator (default: a regular user)")
 	f.BoolVar(&o.fromStdin, "password-stdin", false, "read the password from standard input")
 	f.BoolVar(&o.json, "json", false, "print JSON")
 	c.RunE = func(c *cobra.Command, _ []string) error {
@@ -54,7 +54,7 @@ func (a *app) createUser(ctx context.Context, cfg config.Config, o userOptions) 
 		return err
 	}
 	if _, err := os.Stat(cfg.Data); err != nil {
-		return fmt.Errorf("data: there is no directory %s; start the server once with --dev", cfg.Data)
+		return fmt.Errorf("data: directory %s does not exist; start the server once with --dev to create it", cfg.Data)
 	}
 	password, err := a.askNew(secretPassword(), o.fromStdin)
 	if err != nil {
@@ -67,7 +67,7 @@ func (a *app) createUser(ctx context.Context, cfg config.Config, o userOptions) 
 	}
 	n, err := node.Open(ctx, cfg, a.nodeOptions(cfg))
 	if err != nil {
-		return fmt.Errorf("%w (if a server runs on it, stop it first, or use its API)", err)
+		return fmt.Errorf("%w (if a server is using this data directory, stop it first or use its API)", err)
 	}
 	u, err := n.CreateUser(ctx, o.email, o.name, password, roles)
 	if err == nil && roles.Has(domain.RoleOperator) {

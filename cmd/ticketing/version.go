@@ -70,7 +70,7 @@ func readBuild() build {
 
 func (a *app) version() *cobra.Command {
 	var asJSON bool
-	c := &cobra.Command{Use: "version", Short: "Print what this binary is", Args: between(0, 0)}
+	c := &cobra.Command{Use: "version", Short: "Print version and build information", Args: between(0, 0)}
 	c.Flags().BoolVar(&asJSON, "json", false, "print JSON")
 	c.RunE = func(*cobra.Command, []string) error {
 		b := readBuild()

@@ -16,7 +16,7 @@ import (
 )
 
 func (a *app) webhook() *cobra.Command {
-	return group("webhook", "Tell other programs what happens", a.webhookList(), a.webhookCreate(), a.webhookChange(),
+	return group("webhook", "Manage webhooks", a.webhookList(), a.webhookCreate(), a.webhookChange(),
 		a.webhookSecret(), a.webhookTest(), a.webhookEvents(), a.webhookReplay(), a.webhookDelete())
 }
 
@@ -34,7 +34,7 @@ func webhookDo(
 		if strings.Contains(use, " ID") {
 			var err error
 			if id, err = domain.ParseID(args[0]); err != nil {
-				return fmt.Errorf("%q is no webhook; webhook list names them", args[0])
+				return fmt.Errorf("%q is not a webhook ID; see ticketing webhook list", args[0])
 			}
 		}
 		api, err := r.connect(c.Context())
@@ -50,7 +50,7 @@ func (a *app) webhookList() *cobra.Command {
 	var asJSON bool
 	c := webhookDo(
 		"list",
-		"List the webhooks, and how they do",
+		"List webhooks and their delivery status",
 		0,
 		func(c *cobra.Command, api *client.Client, _ domain.ID) error {
 			all, err := api.Webhooks(c.Context())
@@ -66,7 +66,7 @@ func (a *app) webhookList() *cobra.Command {
 				state := "ok"
 				switch {
 				case !w.Enabled:
-					state = "off: " + w.OffReason
+					state = "disabled: " + w.OffReason
 				case w.Failure != "":
 					state = "failing: " + w.Failure
 				}
@@ -81,7 +81,7 @@ func (a *app) webhookList() *cobra.Command {
 }
 
 // eventsHelp explains the flag that names types of events.
-var eventsHelp = "types of events, with commas between them (default all): " + strings.Join(
+var eventsHelp = "comma-separated event types (default: all): " + strings.Join(
 	domain.WebhookEventTypes(),
 	", ",
 )
@@ -92,11 +92,11 @@ func (a *app) webhookCreate() *cobra.Command {
 	var r remote
 	c := &cobra.Command{
 		Use:   "create [URL]",
-		Short: "Send events to an address, and print the secret that signs them; without one keep them",
+		Short: "Create a webhook and print its signing secret; without a URL, events are stored for polling",
 		Args:  between(0, 1),
 	}
 	r.flags(c)
-	c.Flags().StringVar(&space, "space", "", "the short name of a space, for what happens to its texts alone")
+	c.Flags().StringVar(&space, "space", "", "slug of a space; send only events about that space's content")
 	c.Flags().StringSliceVar(&events, "events", nil, eventsHelp)
 	c.RunE = func(c *cobra.Command, args []string) error {
 		api, err := r.connect(c.Context())
@@ -130,7 +130,7 @@ func (a *app) webhookChange() *cobra.Command {
 	var on bool
 	c := webhookDo(
 		"change ID",
-		"Change a webhook, or switch it on or off",
+		"Update, enable or disable a webhook",
 		1,
 		func(c *cobra.Command, api *client.Client, id domain.ID) error {
 			var n client.NewWebhook
@@ -145,25 +145,25 @@ func (a *app) webhookChange() *cobra.Command {
 				n.Enabled = &on
 			}
 			if n == (client.NewWebhook{}) {
-				return errors.New("say what is to change: --to, --events or --on")
+				return errors.New("specify at least one of --to, --events and --on")
 			}
 			w, err := api.ChangeWebhook(c.Context(), id, n)
 			if err == nil {
-				_, err = fmt.Fprintf(a.out, "%v is changed\n", w.ID)
+				_, err = fmt.Fprintf(a.out, "updated %v\n", w.ID)
 			}
 			return err
 		},
 	)
-	c.Flags().StringVar(&url, "to", "", "the address that events are sent to")
+	c.Flags().StringVar(&url, "to", "", "endpoint URL to send events to")
 	c.Flags().StringSliceVar(&events, "events", nil, eventsHelp)
-	c.Flags().BoolVar(&on, "on", true, "--on sends events, --on=false keeps them")
+	c.Flags().BoolVar(&on, "on", true, "enable delivery; --on=false pauses delivery and stores the events")
 	return c
 }
 
 func (a *app) webhookSecret() *cobra.Command {
 	return webhookDo(
 		"secret ID",
-		"Make another secret; the old one is good for another day",
+		"Rotate a webhook's signing secret; the old secret remains valid for one day",
 		1,
 		func(c *cobra.Command, api *client.Client, id domain.ID) error {
 			return a.showSecret(api.RotateWebhook(c.Context(), id))
@@ -174,13 +174,13 @@ func (a *app) webhookSecret() *cobra.Command {
 func (a *app) webhookDelete() *cobra.Command {
 	return webhookDo(
 		"delete ID",
-		"Delete a webhook, and what waits for it",
+		"Delete a webhook and its pending events",
 		1,
 		func(c *cobra.Command, api *client.Client, id domain.ID) error {
 			if err := api.DeleteWebhook(c.Context(), id); err != nil {
 				return err
 			}
-			_, err := fmt.Fprintf(a.out, "%v is deleted\n", id)
+			_, err := fmt.Fprintf(a.out, "deleted %v\n", id)
 			return err
 		},
 	)
@@ -192,7 +192,7 @@ const testPatience = 30 * time.Second
 func (a *app) webhookTest() *cobra.Command {
 	return webhookDo(
 		"test ID",
-		"Send a test, and say whether it arrives",
+		"Send a test event and report whether it was delivered",
 		1,
 		func(c *cobra.Command, api *client.Client, id domain.ID) error {
 			sent, err := api.TestWebhook(c.Context(), id)
@@ -204,16 +204,17 @@ func (a *app) webhookTest() *cobra.Command {
 			for {
 				page, err := api.WebhookEvents(ctx, id, sent.Number-1, client.Page{Limit: 1})
 				if ctx.Err() != nil {
-					return fmt.Errorf("the test waits behind other events; webhook events %v shows what becomes of it", id)
+					return fmt.Errorf("the test event is queued behind other events; run ticketing webhook events "+
+						"%v to check its status", id)
 				} else if err != nil {
 					return err
 				}
 				if len(page.Items) == 1 {
 					if d := page.Items[0].Delivery; d.State == domain.DeliveryKept {
-						_, err := fmt.Fprintln(a.out, "it is kept: this webhook has no address")
+						_, err := fmt.Fprintln(a.out, "test event stored for polling: this webhook has no URL")
 						return err
 					} else if d.State == domain.DeliveryDelivered {
-						_, err := fmt.Fprintln(a.out, "it has arrived")
+						_, err := fmt.Fprintln(a.out, "test event delivered")
 						return err
 					} else if n := len(d.Attempts); n > 0 {
 						return errors.New(d.Attempts[n-1].Error)
@@ -233,7 +234,7 @@ func (a *app) webhookEvents() *cobra.Command {
 	var limit int
 	c := webhookDo(
 		"events ID",
-		"Show the newest events of a webhook, and what became of them",
+		"List a webhook's most recent events and their delivery status",
 		1,
 		func(c *cobra.Command, api *client.Client, id domain.ID) error {
 			if err := checkLimit(limit); err != nil {
@@ -258,11 +259,11 @@ func (a *app) webhookEvents() *cobra.Command {
 					[]string{e.Event.ID.String(), short(e.Event.Time), e.Event.Type, e.Event.Subject, e.Delivery.State, why},
 				)
 			}
-			return a.table([]string{"EVENT", "TIME", "TYPE", "SUBJECT", "STATE", "LAST TRY"}, rows)
+			return a.table([]string{"EVENT", "TIME", "TYPE", "SUBJECT", "STATE", "LAST ERROR"}, rows)
 		},
 	)
 	c.Flags().BoolVar(&asJSON, "json", false, "print JSON")
-	c.Flags().IntVar(&limit, "limit", maxLines, "how many, at most 100")
+	c.Flags().IntVar(&limit, "limit", maxLines, "maximum number of events to list, up to 100")
 	return c
 }
 
@@ -270,27 +271,28 @@ func (a *app) webhookReplay() *cobra.Command {
 	var since, event string
 	c := webhookDo(
 		"replay ID",
-		"Send events again, since a time or since one of them",
+		"Redeliver events, starting from a time or an event",
 		1,
 		func(c *cobra.Command, api *client.Client, id domain.ID) error {
 			var r client.WebhookReplay
 			var err error
 			if since != "" {
 				if r.Since, err = time.Parse(time.RFC3339, since); err != nil {
-					return fmt.Errorf("--since: %q is no time, such as 2026-12-24T18:00:00Z", since)
+					return fmt.Errorf(
+						"--since: %q is not a valid time; use a format such as 2026-12-24T18:00:00Z", since)
 				}
 			}
 			if err = r.Event.UnmarshalText([]byte(event)); err != nil {
-				return fmt.Errorf("--event: %q is no event; webhook events names them", event)
+				return fmt.Errorf("--event: %q is not an event ID; see ticketing webhook events", event)
 			}
 			w, err := api.ReplayWebhook(c.Context(), id, r)
 			if err == nil {
-				_, err = fmt.Fprintf(a.out, "%d events wait\n", w.Waiting)
+				_, err = fmt.Fprintf(a.out, "%s queued for delivery\n", plural(w.Waiting, "event"))
 			}
 			return err
 		},
 	)
-	c.Flags().StringVar(&since, "since", "", "a time, such as 2026-12-24T18:00:00Z")
-	c.Flags().StringVar(&event, "event", "", "the id of the first event")
+	c.Flags().StringVar(&since, "since", "", "redeliver events since this time, such as 2026-12-24T18:00:00Z")
+	c.Flags().StringVar(&event, "event", "", "ID of the first event to redeliver")
 	return c
 }

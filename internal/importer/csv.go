@@ -61,10 +61,10 @@ func CSV(r io.Reader, to Target) error {
 		format: t.Column(formatColumns...), commentType: t.Column("comment_type", "type"),
 		postType: t.Column("post_type"), postStatus: t.Column("post_status", "page_status", "thread_status")}
 	if x.text < 0 {
-		return fmt.Errorf("there is no column text or comment; the columns are %v", &t.Header)
+		return fmt.Errorf("missing column text or comment; the columns are %v", &t.Header)
 	}
 	if x.link < 0 && x.thread < 0 && x.title < 0 {
-		return fmt.Errorf("no column says where the comments belong: link, thread or title; the columns are %v", &t.Header)
+		return fmt.Errorf("missing column link, thread or title to identify the thread; the columns are %v", &t.Header)
 	}
 	rows, err := x.readRows(t)
 	x.chooseColumns(&t.Header, rows)
@@ -171,14 +171,15 @@ func (x *table) comment(r textfile.Row) (row api.Row, err error) {
 	v := r.Value
 	spelled := strings.TrimSpace(cmp.Or(v(x.thread), v(x.link), v(x.title)))
 	if spelled == "" {
-		return row, errors.New("the row does not say where the comment belongs")
+		return row, errors.New("the row has no link, thread or title")
 	}
 	page := CanonicalLink(spelled)
 	row = api.Row{Type: "comment", Text: v(x.text), Format: strings.ToLower(strings.TrimSpace(v(x.format))),
 		Post: key("csv", page)}
 	if p, ok := x.pages[row.Post]; ok && conflicting(p.title, v(x.title)) &&
 		conflicting(p.link, CanonicalLink(strings.TrimSpace(v(x.link)))) {
-		return row, fmt.Errorf("line %d uses the thread %.80q for a page with another title and link", p.line, spelled)
+		return row, fmt.Errorf(
+			"line %d uses the thread %.80q for a page with a different title and link", p.line, spelled)
 	}
 	id, idErr := name(v(x.key))
 	parent, parentErr := name(v(x.parent))
@@ -207,7 +208,8 @@ func name(id string) (string, error) {
 	case textfile.Nothing(id):
 		return "", nil
 	case exponent.MatchString(id):
-		return "", fmt.Errorf("the id %q has lost digits in a spreadsheet: save its column as text", id)
+		return "", fmt.Errorf(
+			"the ID %q was rounded by a spreadsheet; format the column as text and export it again", id)
 	}
 	return id, nil
 }

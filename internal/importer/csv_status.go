@@ -95,7 +95,7 @@ func readStatus(value, empty string) (string, error) {
 	if status := statusOf(value); status != "" {
 		return status, nil
 	}
-	return "", fmt.Errorf("the status %.40q is none of approved, rejected, deleted and pending", value)
+	return "", fmt.Errorf("the status %.40q is not approved, rejected, deleted or pending", value)
 }
 
 func readFlag(column, value, set, notSet string) (string, error) {

@@ -77,7 +77,7 @@ func (to Target) pageTitle(e *element) string {
 // withoutTime reports a page whose time is unreadable. The page takes the time of its oldest comment.
 func (to Target) withoutTime(e *element, err error) {
 	if err != nil {
-		to.Partial(e.line, fmt.Errorf("the page is imported without its time: %w", err))
+		to.Partial(e.line, fmt.Errorf("the page was imported without its date: %w", err))
 	}
 }
 

@@ -121,17 +121,17 @@ func TestOtherFiles(t *testing.T) {
 		read       func(io.Reader, Target) error
 		want       string
 	}{
-		{"an export of the other platform", disqus, WordPress, "this is no such export: it begins with <disqus>, not with <rss>"},
-		{"not XML", "id,text\n1,a\n", Disqus, "this is no such export: it has no element <disqus>"},
-		{"cut off", disqus[:len(disqus)/2], Disqus, "the file ends in the middle"},
+		{"an export of the other platform", disqus, WordPress, "wrong export format: the root element is <disqus>, not <rss>"},
+		{"not XML", "id,text\n1,a\n", Disqus, "wrong export format: the file has no <disqus> element"},
+		{"cut off", disqus[:len(disqus)/2], Disqus, "unexpected end of file"},
 		{"XML for CSV", disqus, CSV, "this is an XML or HTML file, not CSV"},
-		{"no text", "id,link\n1,a\n", CSV, "there is no column text or comment; the columns are id, link"},
-		{"no place", "id,text\n1,a\n", CSV, "no column says where the comments belong"},
-		{"Windows-1252", "link,text\na,b\na,caf\xe9\n", CSV, "3: it is not UTF-8: this looks like Windows-1252"},
+		{"no text", "id,link\n1,a\n", CSV, "missing column text or comment; the columns are id, link"},
+		{"no place", "id,text\n1,a\n", CSV, "missing column link, thread or title"},
+		{"Windows-1252", "link,text\na,b\na,caf\xe9\n", CSV, "3: invalid UTF-8: this looks like Windows-1252"},
 		{"a sum", "link,text,id\na,b,1\nTotal,,1\n,,1\n", CSV, "rows without a comment"},
-		{"a long id", "link,text,id\na,b,1.23E+15\n", CSV, "2: the id \"1.23E+15\" has lost digits in a spreadsheet"},
-		{"a stray byte", strings.Replace(disqus, "Tomatoes", "Tomat\xf6es", 1), Disqus, "9: it is not UTF-8"},
-		{"an ambiguous date", "link,text,date\na,b,01/02/2024\n", CSV, "2: \"01/02/2024\" may be 2024-01-02 or 2024-02-01"},
+		{"a long id", "link,text,id\na,b,1.23E+15\n", CSV, "2: the ID \"1.23E+15\" was rounded by a spreadsheet"},
+		{"a stray byte", strings.Replace(disqus, "Tomatoes", "Tomat\xf6es", 1), Disqus, "9: invalid UTF-8"},
+		{"an ambiguous date", "link,text,date\na,b,01/02/2024\n", CSV, "2: \"01/02/2024\" is ambiguous; write it as 2024-01-02 or 2024-02-01"},
 	} {
 		_, rest := read(t, tc.text, tc.read)
 		if !strings.Contains(at(rest, 0), tc.want) {

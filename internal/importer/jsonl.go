@@ -56,11 +56,11 @@ var tableHeader = regexp.MustCompile(`^[\pL\d_" .-]*([,;\t][\pL\d_" .-]*)+$`)
 func otherKind(first []byte) error {
 	switch {
 	case first[0] == '<':
-		return errors.New("this is an XML file: there are import disqus and import wordpress")
+		return errors.New("this is an XML file; use import disqus or import wordpress")
 	case tableHeader.Match(first):
-		return errors.New("this is a CSV file: there is import csv")
+		return errors.New("this is a CSV file; use import csv")
 	case string(first) == "{" || first[0] == '[':
-		return errors.New("this is JSON over several lines, or a list: write one object a line, as jq -c does")
+		return errors.New("this is multi-line JSON or a JSON array; write one object per line, as jq -c does")
 	}
 	return nil
 }
@@ -104,7 +104,7 @@ func (t *looseTime) UnmarshalJSON(b []byte) (err error) {
 // not take its batch along.
 func parseRow(b []byte, long bool) (api.Row, error) {
 	if long {
-		return api.Row{}, fmt.Errorf("a line has at most %d bytes", maxLine)
+		return api.Row{}, fmt.Errorf("the line is longer than %d bytes", maxLine)
 	}
 	if err := textfile.NotUTF8(b); err != nil {
 		return api.Row{}, err
@@ -118,7 +118,7 @@ func parseRow(b []byte, long bool) (api.Row, error) {
 		err = textfile.Unknown(b, "a row", textfile.Members[api.Row]())
 	}
 	if err != nil {
-		return api.Row{}, fmt.Errorf("it is not a row: %w", err)
+		return api.Row{}, fmt.Errorf("invalid row: %w", err)
 	}
 	row := in.Row
 	row.Key, row.Author, row.Post, row.Parent = string(in.Key), string(in.Author), string(in.Post), string(in.Parent)

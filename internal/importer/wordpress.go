@@ -93,10 +93,10 @@ func (x *wordPress) page(e *element, public bool) error {
 	}
 	at, err := wpDate(e, "post_date")
 	if id == "" {
-		e.err = errors.New("the item has no id, link or title")
+		e.err = errors.New("the item has no ID, link or title")
 	}
 	if e.err != nil {
-		x.to.Fault(e.line, fmt.Errorf("the page and its comments are not imported: %w", e.err))
+		x.to.Fault(e.line, fmt.Errorf("the page and its comments were not imported: %w", e.err))
 		return nil
 	}
 	x.to.withoutTime(e, err)

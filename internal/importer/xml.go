@@ -39,7 +39,7 @@ func (e *element) field(path ...string) string {
 	}
 	text := strings.TrimSpace(string(at.text))
 	if e.err == nil && strings.ContainsRune(text, invalidByte) {
-		e.err = fmt.Errorf("%w: <%s> has a cut-off character or another encoding, such as Windows-1252; "+
+		e.err = fmt.Errorf("%w: <%s> has a truncated character or uses another encoding, such as Windows-1252; "+
 			"save the file as UTF-8", textfile.ErrEncoding, at.name)
 	}
 	return text
@@ -71,9 +71,9 @@ func readRecords(r io.Reader, root string, h handlers) error {
 			return p.finish()
 		case p.in.err != nil || !errors.As(err, &syntax):
 		case len(p.open) == 0:
-			err = fmt.Errorf("line %d: it is not XML: %s", p.in.line, syntax.Msg)
+			err = fmt.Errorf("line %d: invalid XML: %s", p.in.line, syntax.Msg)
 		default:
-			p.spoil(fmt.Errorf("it is not XML in line %d: %s", p.in.line, syntax.Msg))
+			p.spoil(fmt.Errorf("invalid XML in line %d: %s", p.in.line, syntax.Msg))
 			d, err = p.decoder(), nil
 		}
 		if err != nil {
@@ -94,9 +94,9 @@ func (p *recordParser) decoder() *xml.Decoder {
 func (p *recordParser) finish() error {
 	switch {
 	case !p.started:
-		return fmt.Errorf("this is no such export: it has no element <%s>", p.root)
+		return fmt.Errorf("wrong export format: the file has no <%s> element", p.root)
 	case len(p.outer) > 0:
-		return fmt.Errorf("line %d: the file ends in the middle: it is not complete", p.in.line)
+		return fmt.Errorf("line %d: unexpected end of file; the export is incomplete", p.in.line)
 	}
 	return nil
 }
@@ -148,7 +148,7 @@ func (p *recordParser) start(t xml.StartElement) error {
 	}
 	switch n := len(p.open); {
 	case !p.started && e.name != p.root:
-		return fmt.Errorf("this is no such export: it begins with <%s>, not with <%s>", e.name, p.root)
+		return fmt.Errorf("wrong export format: the root element is <%s>, not <%s>", e.name, p.root)
 	case p.inCommentText():
 		p.write("<" + e.name)
 		for _, a := range t.Attr {
@@ -174,7 +174,7 @@ func (p *recordParser) end(name string) error {
 			continue
 		}
 		if i < len(p.open)-1 { // the fields after an unclosed one, such as a status, cannot be found
-			p.spoil(fmt.Errorf("it is not XML: <%s> is not closed", p.open[i+1].name))
+			p.spoil(fmt.Errorf("invalid XML: <%s> is not closed", p.open[i+1].name))
 		}
 		if p.open = p.open[:i]; i == 0 {
 			return p.handlers[name](e)

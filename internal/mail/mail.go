@@ -54,11 +54,12 @@ type Mailer struct {
 func New(c Config) (*Mailer, error) {
 	u, err := url.Parse(c.URL)
 	if err != nil || u.Scheme != "smtp" && u.Scheme != "smtps" || u.Hostname() == "" || strings.Trim(u.Path, "/") != "" || u.RawQuery != "" {
-		return nil, errors.New("mail: the URL is not like smtp://user:password@host:587 or smtps://user:password@host:465") // it may hold a password: not shown
+		return nil, errors.New("mail: expected a URL such as smtp://user:password@host:587 or " +
+			"smtps://user:password@host:465") // it may hold a password: not shown
 	}
 	m := &Mailer{host: u.Hostname(), implicit: u.Scheme == "smtps"}
 	if m.from, err = mail.ParseAddress(c.From); err != nil {
-		return nil, fmt.Errorf("mail: %q is not a sender, such as \"Ticketing <noreply@example.org>\"", c.From)
+		return nil, fmt.Errorf("mail: %q is not a valid sender, such as \"Ticketing <noreply@example.org>\"", c.From)
 	}
 	m.domain = m.from.Address[strings.LastIndexByte(m.from.Address, '@')+1:]
 	port := 587
@@ -67,7 +68,7 @@ func New(c Config) (*Mailer, error) {
 	}
 	if p := u.Port(); p != "" {
 		if port, err = strconv.Atoi(p); err != nil || port < 1 || port > 65535 {
-			return nil, fmt.Errorf("mail: %q is not a port", p)
+			return nil, fmt.Errorf("mail: %q is not a valid port", p)
 		}
 	}
 	// Many servers refuse a greeting without a domain, and that is what containers are called.
@@ -139,13 +140,15 @@ func (m *Mailer) SendOnce(ctx context.Context, to, subject, text string, begin f
 		return nil
 	}
 	m.failed.Add(1)
-	fault := &domain.Error{Kind: domain.Unavailable, Op: op, Msg: "The mail server does not take the mail.",
+	fault := &domain.Error{Kind: domain.Unavailable, Op: op, Msg: "The email could not be delivered to the SMTP " +
+		"server.",
 		Err: cause(err, to)}
 	switch {
 	case refused(err):
-		fault.Kind, fault.Msg = domain.BadRequest, "The mail server refuses the mail."
+		fault.Kind, fault.Msg = domain.BadRequest, "The SMTP server rejected the email."
 	case uncertain(err):
-		fault.Kind, fault.Msg = domain.Internal, "The mail server has the mail, and does not say whether it takes it."
+		fault.Kind, fault.Msg = domain.Internal,
+			"The SMTP server received the email but did not confirm that it was accepted."
 	}
 	return fault
 }

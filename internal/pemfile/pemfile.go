@@ -29,7 +29,7 @@ func Read(path string) ([]byte, error) {
 		return nil, fmt.Errorf("%s: %w", path, err)
 	}
 	if !bytes.Contains(b, []byte("-----BEGIN ")) {
-		return nil, fmt.Errorf("%s is no PEM file, whose parts begin with -----BEGIN", path)
+		return nil, fmt.Errorf("%s is not a PEM file: it has no -----BEGIN line", path)
 	}
 	return b, locked(path, b)
 }
@@ -38,8 +38,8 @@ func Read(path string) ([]byte, error) {
 func locked(path string, text []byte) error {
 	for block, rest := pem.Decode(text); block != nil; block, rest = pem.Decode(rest) {
 		if strings.HasPrefix(block.Type, "ENCRYPTED ") || strings.Contains(block.Headers["Proc-Type"], "ENCRYPTED") {
-			return fmt.Errorf("%s has a key with a passphrase, which nobody types here: "+
-				"openssl pkey -in %[1]s -out NEW writes it without", path)
+			return fmt.Errorf("%s contains a key that is encrypted with a passphrase, which is not supported; "+
+				"decrypt it with openssl pkey -in %[1]s -out NEW", path)
 		}
 	}
 	return nil

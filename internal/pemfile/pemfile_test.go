@@ -42,9 +42,9 @@ func TestKeyPair(t *testing.T) {
 		"plain":               {cert, key, ""},
 		"a byte-order mark":   {"\ufeff" + cert, "\ufeff" + key, ""},
 		"Windows' lines":      {strings.ReplaceAll(cert, "\n", "\r\n"), wide, ""},
-		"a passphrase":        {cert, strings.ReplaceAll(key, "PRIVATE", "ENCRYPTED PRIVATE"), "has a key with"},
+		"a passphrase":        {cert, strings.ReplaceAll(key, "PRIVATE", "ENCRYPTED PRIVATE"), "contains a key that is encrypted with"},
 		"an older passphrase": {cert, old, "openssl pkey -in"},
-		"no PEM":              {string(der), key, "cert.pem is no PEM file"},
+		"no PEM":              {string(der), key, "cert.pem is not a PEM file"},
 		"the wrong way round": {key, cert, "cert.pem with the key"},
 	} {
 		dir := t.TempDir()

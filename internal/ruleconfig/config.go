@@ -25,7 +25,7 @@ func members(object jsontext.Value) ([]member, error) {
 	}
 	d := jsontext.NewDecoder(strings.NewReader(string(object)))
 	if t, err := d.ReadToken(); err != nil || t.Kind() != '{' {
-		return nil, fmt.Errorf("%s is no JSON object", object)
+		return nil, fmt.Errorf("%s is not a JSON object", object)
 	}
 	for d.PeekKind() != '}' {
 		name, err := d.ReadToken()
@@ -58,7 +58,7 @@ func object(all []member) jsontext.Value {
 func Set(config []byte, path string, value jsontext.Value) ([]byte, error) {
 	name, rest, deeper := strings.Cut(path, ".")
 	if name == "" {
-		return nil, fmt.Errorf("%q names no part of a configuration", path)
+		return nil, fmt.Errorf("%q is not a valid configuration path", path)
 	}
 	all, err := members(config)
 	if err != nil {

@@ -83,7 +83,7 @@ func Begin(config []byte, label, kind, action string) ([]byte, *List, error) {
 	sets := []jsontext.Value{}
 	for _, m := range all {
 		if m.name == "match" && json.Unmarshal(m.value, &sets) != nil {
-			return config, nil, errors.New("match is no list of sets")
+			return config, nil, errors.New("match must be a list of objects")
 		}
 	}
 	var set []member
@@ -223,7 +223,7 @@ func Disguise(config []byte, list *List, disguised bool) ([]byte, error) {
 		}
 		value, _ := marshal(disguised) // no truth value fails
 		if sets[list.Set], err = Set(sets[list.Set], "disguised", value); err != nil {
-			return config, errors.New("the list is no object, which could say more")
+			return config, errors.New("the list must be a JSON object to have options")
 		}
 		if value, err = marshal(sets); err != nil {
 			return config, err
@@ -240,7 +240,8 @@ func AddWord(config []byte, label, word string) ([]byte, error) {
 		return nil, err
 	}
 	if list.Stored != "" {
-		return nil, fmt.Errorf("the list %q is long: change it with ticketing plugin words", list.Name)
+		return nil, fmt.Errorf(
+			"the list %q is stored separately because of its size; edit it with ticketing plugin words", list.Name)
 	}
 	if !slices.Contains(list.Entries, word) {
 		list.Entries = append(list.Entries, word)

@@ -44,7 +44,7 @@ func Object(path string) ([]byte, error) {
 	if err == nil {
 		var all map[string]json.RawMessage
 		if err = JSON(b, &all); err == nil && all == nil {
-			err = errors.New("it must be an object, and is null")
+			err = errors.New("expected an object, found null")
 		}
 	}
 	if err != nil {
@@ -71,11 +71,11 @@ func JSON(text []byte, v any) error {
 	var kind *json.UnmarshalTypeError
 	switch {
 	case len(bytes.TrimSpace(text)) == 0:
-		return errors.New("there is nothing in it")
+		return errors.New("the input is empty")
 	case errors.As(err, &syntax) && syntax.Offset > 0:
 		at := int(syntax.Offset) - 1 // the last byte that was read is the wrong one
 		if bytes.HasSuffix(bytes.TrimSpace(text[:at]), []byte{','}) {
-			return fmt.Errorf("%s: there is a comma too many before it", Place(text, at))
+			return fmt.Errorf("%s: remove the trailing comma before this position", Place(text, at))
 		}
 		return fmt.Errorf("%s: not valid JSON: %w", Place(text, at), err)
 	case errors.As(err, &kind) && kind.Field == "":
@@ -103,11 +103,11 @@ func Mismatch(e *json.UnmarshalTypeError) string {
 	case k == reflect.Slice || k == reflect.Array:
 		must = "a list"
 	case k == reflect.String:
-		must = "a text"
+		must = "a string"
 	case k == reflect.Bool:
 		must = "true or false"
 	case k <= reflect.Uint64:
-		must = "a whole number"
+		must = "an integer"
 	}
-	return fmt.Sprintf("%s must be %s, and is %s", cmp.Or(e.Field, "it"), must, e.Value)
+	return fmt.Sprintf("%s must be %s, found %s", cmp.Or(e.Field, "the value"), must, e.Value)
 }

@@ -12,13 +12,13 @@ func TestObject(t *testing.T) {
 	for text, want := range map[string]string{
 		"{\"a\":1}":                  "",
 		"\xef\xbb\xbf{\"a\":1}\r\n":  "",
-		"{\n  \"a\": [1,\n  2,],\n}": "line 3, column 5: there is a comma too many before it",
+		"{\n  \"a\": [1,\n  2,],\n}": "line 3, column 5: remove the trailing comma before this position",
 		"{\n  \"é\": 1 \"b\": 2\n}":  "line 2, column 10: not valid JSON: ",
 		"{":                          "line 1, column 1: not valid JSON: unexpected end",
-		"[]":                         "it must be an object, and is array",
-		" \n":                        "there is nothing in it",
-		"null":                       "it must be an object, and is null",
-		"{\n\"a\":\"caf\xe9\"}":      "line 2: it is not UTF-8: this looks like Windows-1252",
+		"[]":                         "the value must be an object, found array",
+		" \n":                        "the input is empty",
+		"null":                       "expected an object, found null",
+		"{\n\"a\":\"caf\xe9\"}":      "line 2: invalid UTF-8: this looks like Windows-1252",
 	} {
 		if err := os.WriteFile(path, []byte(text), 0o600); err != nil {
 			t.Fatal(err)
@@ -54,9 +54,9 @@ func TestJSON(t *testing.T) {
 		Items []int  `json:"items"`
 	}
 	for text, want := range map[string]string{
-		"{\n \"name\": 3}":        "line 2, column 10: name must be a text, and is number",
-		"{\"items\": {\"a\": 1}}": "items must be a list, and is object",
-		"[]":                      "it must be an object",
+		"{\n \"name\": 3}":        "line 2, column 10: name must be a string, found number",
+		"{\"items\": {\"a\": 1}}": "items must be a list, found object",
+		"[]":                      "the value must be an object",
 		"{\"name\": \"a\"}\n{}":   "line 2, column 1: not valid JSON",
 	} {
 		if err := JSON([]byte(text), &typed); err == nil || !strings.Contains(err.Error(), want) {

@@ -61,11 +61,11 @@ func open(r io.Reader, name string) (io.Reader, error) {
 	case bytes.HasPrefix(head, []byte{0x1f, 0x8b}):
 		z, err := gzip.NewReader(b)
 		if err != nil {
-			return nil, fmt.Errorf("it begins like a gzip file, and is none: %w", err)
+			return nil, fmt.Errorf("invalid gzip file: %w", err)
 		}
 		return open(z, name)
 	case bytes.HasPrefix(head, []byte("PK\x03\x04")):
-		return nil, errors.New("it is a ZIP archive, or a spreadsheet's own format: unpack it, or save it as CSV")
+		return nil, errors.New("this is a ZIP archive or a spreadsheet file; extract it, or save it as CSV")
 	case bytes.HasPrefix(head, []byte("\xef\xbb\xbf")):
 		_, err = b.Discard(3)
 		return b, err
@@ -83,7 +83,8 @@ func open(r io.Reader, name string) (io.Reader, error) {
 	}
 	e, err := htmlindex.Get(name)
 	if err != nil {
-		return nil, fmt.Errorf("there is no encoding %q; usual ones are windows-1252, windows-1251, shift_jis and gbk", name)
+		return nil, fmt.Errorf(
+			"unknown encoding %q; common encodings are windows-1252, windows-1251, shift_jis and gbk", name)
 	}
 	return decoded(b, e), nil
 }
@@ -93,7 +94,7 @@ func decoded(r io.Reader, e encoding.Encoding) io.Reader {
 }
 
 // ErrEncoding is that a text is in another encoding than UTF-8.
-var ErrEncoding = errors.New("it is not UTF-8")
+var ErrEncoding = errors.New("invalid UTF-8")
 
 // NotUTF8 says what is wrong with a piece of text, nil if it is UTF-8.
 func NotUTF8(text []byte) error {
@@ -104,11 +105,12 @@ func NotUTF8(text []byte) error {
 			continue
 		}
 		if cutOff(text[i:]) {
-			return fmt.Errorf("%w: a character is cut off; if there are many, save the file as UTF-8", ErrEncoding)
+			return fmt.Errorf(
+				"%w: a character is truncated; if this happens often, save the file as UTF-8", ErrEncoding)
 		}
 		looks := "Windows-1252"
 		if foreign(text[i:]) {
-			looks = "an older encoding, such as windows-1251 or shift_jis"
+			looks = "a legacy encoding, such as windows-1251 or shift_jis"
 		}
 		return fmt.Errorf("%w: this looks like %s; save the file as UTF-8", ErrEncoding, looks)
 	}

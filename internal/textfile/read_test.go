@@ -73,7 +73,7 @@ func TestOpen(t *testing.T) {
 func TestNotUTF8(t *testing.T) {
 	text := strings.Repeat("a line\n", 20_000) + "caf\xe9\n"
 	got, err := io.ReadAll(UTF8(strings.NewReader(text)))
-	if len(got) != len(text)-2 || err == nil || !strings.Contains(err.Error(), "line 20001: it is not UTF-8: this looks like Windows-1252") {
+	if len(got) != len(text)-2 || err == nil || !strings.Contains(err.Error(), "line 20001: invalid UTF-8: this looks like Windows-1252") {
 		t.Errorf("%d bytes, %v", len(got), err)
 	}
 	if err := NotUTF8([]byte("\xcf\xf0\xe8\xe2\xe5\xf2")); err == nil || !strings.Contains(err.Error(), "windows-1251") {

@@ -57,7 +57,8 @@ func (o DateOrder) Time(text string) (time.Time, error) {
 		first, _ := strconv.Atoi(m[1])
 		second, _ := strconv.Atoi(m[2])
 		if first <= 12 && second <= 12 && first != second && o.dayFirst == o.monthFirst {
-			return time.Time{}, fmt.Errorf("%q may be %[2]s-%02[3]d-%02[4]d or %[2]s-%02[4]d-%02[3]d: write it like that",
+			return time.Time{}, fmt.Errorf(
+				"%q is ambiguous; write it as %[2]s-%02[3]d-%02[4]d or %[2]s-%02[4]d-%02[3]d",
 				s, m[3], first, second)
 		}
 		if first > 12 || second <= 12 && o.dayFirst {
@@ -71,5 +72,5 @@ func (o DateOrder) Time(text string) (time.Time, error) {
 			return at.UTC(), nil
 		}
 	}
-	return time.Time{}, fmt.Errorf("%.40q is no time that can be read: write it like 2014-07-22 15:27:50", s)
+	return time.Time{}, fmt.Errorf("%.40q is not a recognized time; use a format such as 2014-07-22 15:27:50", s)
 }

@@ -67,7 +67,7 @@ func New(ctx context.Context, endpoint string, ratio float64, log *slog.Logger) 
 		return nil, fmt.Errorf("trace: %w", err)
 	}
 	otel.SetErrorHandler(&lost{log: log})
-	log.Info("traces are exported", "endpoint", endpoint, "ratio", ratio)
+	log.Info("exporting traces", "endpoint", endpoint, "ratio", ratio)
 	return With(sdk.NewBatchSpanProcessor(exporter), ratio), nil
 }
 
@@ -84,7 +84,7 @@ func (l *lost) Handle(err error) {
 	defer l.mu.Unlock()
 	if now := time.Now(); now.Sub(l.last) >= time.Minute {
 		l.last = now
-		l.log.Warn("traces cannot be exported", "err", err)
+		l.log.Warn("failed to export traces", "err", err)
 	}
 }
 

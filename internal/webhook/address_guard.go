@@ -26,7 +26,8 @@ type refusal struct {
 }
 
 func (r refusal) Error() string {
-	return fmt.Sprintf("The address %s is not called: it is %s. The setting webhooks.allow can allow its network.",
+	return fmt.Sprintf(
+		"The address %s is blocked because it is %s. To allow it, add its network to the webhooks.allow setting.",
 		r.address, r.why)
 }
 
@@ -58,14 +59,15 @@ var reserved = func() (all []network) {
 		why      string
 		networks []string
 	}{
-		{"this machine's own", []string{"127.0.0.0/8", "::1/128", "0.0.0.0/8", "::/128"}},
-		{"of a private network", []string{"10.0.0.0/8", "172.16.0.0/12", "192.168.0.0/16", "100.64.0.0/10", "fc00::/7",
+		{"a loopback address", []string{"127.0.0.0/8", "::1/128", "0.0.0.0/8", "::/128"}},
+		{"in a private network", []string{"10.0.0.0/8", "172.16.0.0/12", "192.168.0.0/16", "100.64.0.0/10", "fc00::/7",
 			"fec0::/10"}},
-		{"local to a link", []string{"169.254.0.0/16", "fe80::/10"}},
-		{"for several receivers", []string{"224.0.0.0/4", "ff00::/8"}},
+		{"a link-local address", []string{"169.254.0.0/16", "fe80::/10"}},
+		{"a multicast address", []string{"224.0.0.0/4", "ff00::/8"}},
 		{"reserved", []string{"192.0.0.0/24", "192.0.2.0/24", "192.88.99.0/24", "198.18.0.0/15", "198.51.100.0/24",
 			"203.0.113.0/24", "240.0.0.0/4", "100::/64", "2001::/23", "2001:db8::/32", "3fff::/20", "5f00::/16"}},
-		{"one that stands for another", []string{"::/96", "::ffff:0:0/96", "64:ff9b::/96", "64:ff9b:1::/48", "2002::/16"}},
+		{"an IPv6 address that embeds an IPv4 address",
+			[]string{"::/96", "::ffff:0:0/96", "64:ff9b::/96", "64:ff9b:1::/48", "2002::/16"}},
 	} {
 		for _, n := range r.networks {
 			all = append(all, network{netip.MustParsePrefix(n), r.why})

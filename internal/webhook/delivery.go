@@ -84,10 +84,11 @@ func send(client *http.Client, req *http.Request) (status int, after time.Durati
 	case code >= 200 && code < 300:
 		return code, 0, nil
 	case code >= 300 && code < 400:
-		return code, 0, fault("The receiver redirects (%d), which is not followed. Change the webhook's address.", code)
+		return code, 0, fault(
+			"The endpoint responded with a redirect (%d). Redirects are not followed; update the webhook's URL.", code)
 	default:
 		after = retryAfter(resp.Header, time.Now())
-		return code, after, fault("The receiver answered %d %s.", code, http.StatusText(code))
+		return code, after, fault("The endpoint responded with %d %s.", code, http.StatusText(code))
 	}
 }
 
@@ -116,14 +117,14 @@ func reached(err error) error {
 	case errors.As(err, &refused):
 		return refused
 	case errors.As(err, &timeout) && timeout.Timeout():
-		return fault("The receiver did not answer within %d seconds.", answerTimeout/time.Second)
+		return fault("The endpoint did not respond within %d seconds.", answerTimeout/time.Second)
 	}
 	var of *url.Error
 	if errors.As(err, &of) {
 		err = of.Err // without the address
 	}
 	text := err.Error()
-	return fault("The receiver cannot be reached: %s.", strings.ToValidUTF8(text[:min(len(text), maxErrorText)], ""))
+	return fault("Could not reach the endpoint: %s.", strings.ToValidUTF8(text[:min(len(text), maxErrorText)], ""))
 }
 
 // fault is why a try failed, as a sentence for operators.

@@ -237,7 +237,7 @@ func (w *worker) report(ctx context.Context) {
 			}
 			return
 		}
-		w.Log.Debug("deliveries are not taken down yet", "webhook", w.hook.ID, "error", err)
+		w.Log.Debug("failed to record webhook deliveries; retrying", "webhook", w.hook.ID, "error", err)
 		select {
 		case <-ctx.Done():
 		case <-time.After(leadEvery):

@@ -107,7 +107,7 @@ func (s *Sender) look(ctx context.Context, workers crew) {
 	defer cancel()
 	hooks, err := s.Spool.Webhooks(asking)
 	if err != nil {
-		s.Log.Debug("the webhooks are not known", "error", err)
+		s.Log.Debug("failed to load webhooks", "error", err)
 		return
 	}
 	s.complain(hooks)
@@ -147,13 +147,13 @@ func (s *Sender) complain(hooks []domain.Webhook) {
 		log := s.Log.With("webhook", h.ID, "url", h.URL)
 		switch {
 		case old.OffSince.IsZero() && !h.OffSince.IsZero():
-			log.Warn("a webhook is off", "why", h.OffReason)
+			log.Warn("webhook disabled", "why", h.OffReason)
 		case old.Dropped == 0 && h.Dropped > 0, h.Dropped/dropStep > old.Dropped/dropStep:
-			log.Error("too many events wait for a webhook: the oldest are not sent", "dropped", h.Dropped)
+			log.Error("webhook backlog is full; dropping the oldest events", "dropped", h.Dropped)
 		case old.FailingAt.IsZero() && !h.FailingAt.IsZero():
-			log.Warn("a webhook's receiver takes nothing", "error", h.Failure)
+			log.Warn("webhook deliveries are failing", "error", h.Failure)
 		case !old.FailingAt.IsZero() && h.FailingAt.IsZero():
-			log.Info("a webhook's receiver takes events again")
+			log.Info("webhook deliveries recovered")
 		}
 	}
 }

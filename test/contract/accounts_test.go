@@ -175,10 +175,10 @@ func TestTokensOutliveRestartAndRotation(t *testing.T) {
 	rotate := exec.Command(path, "keys", "rotate", "--url", s.url, "--email", operatorEmail)
 	rotate.Env = append(os.Environ(), "TICKETING_PASSWORD="+operatorPassword)
 	out, err := rotate.CombinedOutput()
-	if err != nil || !strings.Contains(string(out), "the signing key is ") {
+	if err != nil || !strings.Contains(string(out), "the new signing key is ") {
 		t.Fatalf("%v: %s", err, out)
 	}
-	_, kid, _ := strings.Cut(strings.TrimSpace(string(out)), "the signing key is ")
+	_, kid, _ := strings.Cut(strings.TrimSpace(string(out)), "the new signing key is ")
 	if keys := s.client().must(t, 200, "GET", "/.well-known/jwks.json", nil); !strings.Contains(keys.raw, kid) || strings.Count(keys.raw, `"kid"`) != 2 {
 		t.Errorf("%s", keys.raw)
 	}

@@ -97,12 +97,12 @@ func TestBacktestLabels(t *testing.T) {
 	})
 	page := filepath.Join(t.TempDir(), "report.html")
 	out, err := s.operate("plugin", "backtest", "strict", "v1", "--cpu", "1", "--labels", data, "--html", page)
-	if err != nil || !strings.Contains(out, "3 labels were given; 3 of the judged items have one") ||
+	if err != nil || !strings.Contains(out, "3 labels provided, matching 3 of the evaluated items") ||
 		!regexp.MustCompile(`labels +66.7 % +100.0 % +80.0 % +3`).MatchString(out) {
 		t.Errorf("%v\n%s", err, out)
 	}
 	if b, err := os.ReadFile(page); err != nil ||
-		!strings.Contains(string(b), "<th>labels</th><td>66.7 %</td><td>100.0 %</td><td>80.0 %</td><td>3</td>") {
+		!strings.Contains(string(b), "<th>Labels</th><td>66.7 %</td><td>100.0 %</td><td>80.0 %</td><td>3</td>") {
 		t.Errorf("%v\n%s", err, b)
 	}
 	byID := filepath.Join(t.TempDir(), "labels.csv")
@@ -149,7 +149,7 @@ func TestBacktestCommand(t *testing.T) {
 	}
 	page := filepath.Join(t.TempDir(), "report.html")
 	out, err := s.operate("plugin", "backtest", "strict", "v1", "--cpu", "1", "--html", page)
-	if err != nil || !strings.Contains(out, "4 judged") || !strings.Contains(out, "4 newly caught") ||
+	if err != nil || !strings.Contains(out, "4 evaluated") || !strings.Contains(out, "4 newly caught") ||
 		!strings.Contains(out, "a quiet thought") || !strings.Contains(out, "\nconfig: none: ") {
 		t.Errorf("%v\n%s", err, out)
 	}

@@ -45,7 +45,7 @@ var (
 const youtubeColumn = "comment_id"
 
 // ErrNoColumn is that a file has none of the columns that it needs.
-var ErrNoColumn = errors.New("there is no column")
+var ErrNoColumn = errors.New("missing column")
 
 // Set is the labels of one or more files, at most [domain.MaxLabels]. The zero Set is empty.
 type Set struct {
@@ -84,7 +84,7 @@ func (s *Set) Read(file string, from io.Reader, named Columns) error {
 func (s *Set) read(file string, from io.Reader, named Columns) (line int, err error) {
 	t, err := textfile.NewTable(from)
 	if err != nil {
-		return 0, fmt.Errorf("it has no header: %w", err)
+		return 0, fmt.Errorf("cannot read the header row: %w", err)
 	}
 	items, label, err := named.in(&t.Header)
 	if err != nil {
@@ -120,7 +120,7 @@ func (s *Set) add(items column, value string, at row) error {
 	}
 	if was, ok := s.seen[l]; ok {
 		if was.bad != at.bad {
-			return fmt.Errorf("the item is %s here and %s in %v", word(at.bad), word(was.bad), was)
+			return fmt.Errorf("the item is labeled %s here but %s in %v", word(at.bad), word(was.bad), was)
 		}
 		return nil
 	}
@@ -157,17 +157,18 @@ type column struct {
 func (c column) item(value string) (l Label, err error) {
 	switch value = textfile.Key(value); {
 	case value == "":
-		return l, errors.New("the row names no item")
+		return l, errors.New("the row has no item ID or key")
 	case !c.keys:
 		if l.ID, err = domain.ParseID(value); err != nil || l.ID.IsZero() {
-			return l, fmt.Errorf("%.40q is no id", value)
+			return l, fmt.Errorf("%.40q is not a valid ID", value)
 		}
 		return l, nil
 	case c.youtube:
 		value = youtube.KeyPrefix + value
 	}
 	if len(value) > domain.MaxImportKey || !utf8.ValidString(value) {
-		return l, fmt.Errorf("%.40q is no key: those are UTF-8 of up to %d bytes", value, domain.MaxImportKey)
+		return l, fmt.Errorf(
+			"%.40q is not a valid key: keys must be UTF-8 and at most %d bytes", value, domain.MaxImportKey)
 	}
 	l.Key = value
 	return l, nil

@@ -28,18 +28,18 @@ func TestRead(t *testing.T) {
 		"named key":     {in: "id,ref,label\nx,k,0\n", named: Columns{Key: "ref"}, want: []Label{good}},
 		"none":          {in: "key,label\nk,\nj,NaN\n"},
 		"semicolons":    {in: "Label;Key\r\n0;k\r\n;\r\n", want: []Label{good}},
-		"two lines":     {in: "key,label\n\"k\nk\",1\nk,maybe\n", fault: `f:4: the label "maybe" is neither`},
-		"no id":         {in: "id,label\nnonsense,1\n", fault: `f:2: "nonsense" is no id`},
+		"two lines":     {in: "key,label\n\"k\nk\",1\nk,maybe\n", fault: `f:4: the label "maybe" is not recognized`},
+		"no id":         {in: "id,label\nnonsense,1\n", fault: `f:2: "nonsense" is not a valid ID`},
 		"the zero id":   {in: "id,label\n" + domain.ID{}.String() + ",1\n", fault: "f:2: "},
-		"no item":       {in: "key,label\n ,1\n", fault: "f:2: the row names no item"},
-		"a long key":    {in: "key,label\n" + strings.Repeat("k", 201) + ",1\n", fault: "of up to 200 bytes"},
-		"no UTF-8":      {in: "key,label\n\xe4,1\n", fault: "f: line 2: it is not UTF-8: this looks like Windows-1252"},
-		"contradiction": {in: "key,label\nk,1\nj,0\nk,0\n", fault: "f:4: the item is good here and bad in f:2"},
+		"no item":       {in: "key,label\n ,1\n", fault: "f:2: the row has no item ID or key"},
+		"a long key":    {in: "key,label\n" + strings.Repeat("k", 201) + ",1\n", fault: "at most 200 bytes"},
+		"no UTF-8":      {in: "key,label\n\xe4,1\n", fault: "f: line 2: invalid UTF-8: this looks like Windows-1252"},
+		"contradiction": {in: "key,label\nk,1\nj,0\nk,0\n", fault: "f:4: the item is labeled good here but bad in f:2"},
 		"no column": {in: "text,label\nx,1\n",
-			fault: "f: there is no column id or item or subject or key or comment_id; the columns are text, label"},
-		"no label":  {in: "id,text\nx,1\n", fault: "f: there is no column label or class or spam"},
-		"short row": {in: "id,label\nx\n", fault: "f:2: the row cannot be read: it has 1 columns"},
-		"empty":     {in: "", fault: "f: it has no header"},
+			fault: "f: missing column id or item or subject or key or comment_id; the columns are text, label"},
+		"no label":  {in: "id,text\nx,1\n", fault: "f: missing column label or class or spam"},
+		"short row": {in: "id,label\nx\n", fault: "f:2: the row cannot be read: expected 2 columns, found 1"},
+		"empty":     {in: "", fault: "f: cannot read the header row"},
 	} {
 		var set Set
 		err := set.Read("f", strings.NewReader(tc.in), tc.named)
@@ -54,12 +54,12 @@ func TestRead(t *testing.T) {
 func TestFaultsWithoutName(t *testing.T) {
 	long := strings.Repeat("x", 1<<20)
 	for in, want := range map[string]string{
-		"key,label\nk,1\nk,0\n":        "line 3: the item is good here and bad in line 2",
+		"key,label\nk,1\nk,0\n":        "line 3: the item is labeled good here but bad in line 2",
 		"key,label\nk," + long + "\n":  "line 2: the label",
 		"id,label\n" + long + ",1\n":   "line 2: ",
 		"key,label\n" + long + ",1\n":  "line 2: ",
-		"key," + long + "\nk,1\n":      "there is no column label",
-		"":                             "it has no header",
+		"key," + long + "\nk,1\n":      "missing column label",
+		"":                             "cannot read the header row",
 		"key,label\nk,1\n\"k\"x,1\n,,": "line 3: the row cannot be read",
 	} {
 		var set Set
@@ -81,7 +81,7 @@ func TestReadTwoFiles(t *testing.T) {
 		t.Fatal(err)
 	}
 	if err := read("b", "key,label\nk,1\nk,0\n"); err == nil ||
-		err.Error() != "b:3: the item is good here and bad in a:2" {
+		err.Error() != "b:3: the item is labeled good here but bad in a:2" {
 		t.Error(err)
 	}
 	var many strings.Builder

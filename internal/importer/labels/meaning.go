@@ -16,7 +16,7 @@ type Meaning struct {
 }
 
 // ErrLabel is that nobody has said what a label means.
-var ErrLabel = errors.New("neither 1, true, yes, spam nor 0, false, no, ham")
+var ErrLabel = errors.New("not recognized (expected 1, true, yes or spam, or 0, false, no or ham)")
 
 // IsBad reads a label.
 func (m Meaning) IsBad(label string) (bool, error) {

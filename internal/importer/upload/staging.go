@@ -19,7 +19,7 @@ const (
 	maxFieldBytes = 8 << 10
 )
 
-const truncatedText = "The text is too long, so only its beginning is imported."
+const truncatedText = "The text is too long and was truncated."
 
 // staging checks the rows of an import against each other, and decides what is sent when.
 type staging struct {
@@ -74,7 +74,7 @@ func (st *staging) clip(r *sourced) {
 	}
 	// The server reports truncation itself, unless converting HTML makes the rest short enough.
 	if long := cut(&r.Text, maxTextBytes) || cut(&r.Body, maxTextBytes); long && r.Format == "html" {
-		st.im.partial(r.file, r.line, fmt.Sprintf("Only the first %d KiB of the HTML are read.", maxTextBytes>>10))
+		st.im.partial(r.file, r.line, fmt.Sprintf("Only the first %d KiB of the HTML were imported.", maxTextBytes>>10))
 	}
 	for _, s := range []*string{&r.Name, &r.Email, &r.Title, &r.Link, &r.Format, &r.Locale, &r.Status} {
 		if len(*s) > maxFieldBytes {

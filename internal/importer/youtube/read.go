@@ -52,7 +52,7 @@ func newHeader(record string) (h header, err error) {
 	}
 	for i, name := range columns {
 		if h.at[i] = h.Column(name); h.at[i] < 0 {
-			return h, fmt.Errorf("there is no column %s; the columns are %v", name, &h.Header)
+			return h, fmt.Errorf("missing column %s; the columns are %v", name, &h.Header)
 		}
 	}
 	return h, nil
@@ -130,13 +130,13 @@ func (h *header) parse(record string) (Row, error) {
 		if errors.As(err, &syntax) {
 			err = syntax.Err
 		}
-		return Row{}, fmt.Errorf("it is not CSV: %w", err)
+		return Row{}, fmt.Errorf("invalid CSV: %w", err)
 	}
 	if _, err := c.Read(); !errors.Is(err, io.EOF) {
-		return Row{}, errors.New("it is not CSV: a quote is not closed")
+		return Row{}, errors.New("invalid CSV: a quote is not closed")
 	}
 	if len(all) != h.Width() {
-		return Row{}, fmt.Errorf("it has %d columns instead of %d", len(all), h.Width())
+		return Row{}, fmt.Errorf("expected %[2]d columns, found %[1]d", len(all), h.Width())
 	}
 	var f [5]string
 	for i, at := range h.at {
@@ -145,14 +145,14 @@ func (h *header) parse(record string) (Row, error) {
 	class, ok := textfile.Share(f[4])
 	row := Row{ID: strings.TrimSpace(f[0]), Author: f[1], Name: Name(f[1]), Text: Text(f[3]), Spam: class == 1}
 	if row.ID == "" || len(row.ID) > 150 {
-		return Row{}, errors.New("COMMENT_ID has not 1 to 150 bytes")
+		return Row{}, errors.New("COMMENT_ID must be 1 to 150 bytes long")
 	}
 	if !ok || class != 0 && class != 1 {
 		return Row{}, fmt.Errorf("CLASS is %q, not 0 or 1", f[4])
 	}
 	if row.At, err = textfile.Time(f[2]); err != nil || !row.At.IsZero() {
 		if err != nil || row.At.Year() < 1970 {
-			return Row{}, fmt.Errorf("DATE is %q, not such as 2014-07-22T15:27:50", f[2])
+			return Row{}, fmt.Errorf("DATE is %q; expected a format such as 2014-07-22T15:27:50", f[2])
 		}
 		row.At, row.Dated = row.At.Truncate(time.Millisecond), true
 	}

@@ -112,13 +112,13 @@ func TestBadRows(t *testing.T) {
 	for _, f := range faults {
 		got += fmt.Sprintf("%d: %v\n", f.Line, f.Err)
 	}
-	want := `3: it has 4 columns instead of 5
-4: it is not CSV: extraneous or missing " in quoted-field
-7: DATE is "yesterday", not such as 2014-07-22T15:27:50
+	want := `3: expected 5 columns, found 4
+4: invalid CSV: extraneous or missing " in quoted-field
+7: DATE is "yesterday"; expected a format such as 2014-07-22T15:27:50
 8: Enter a text.
-9: it is not UTF-8: this looks like Windows-1252; save the file as UTF-8
+9: invalid UTF-8: this looks like Windows-1252; save the file as UTF-8
 10: CLASS is "2", not 0 or 1
-11: COMMENT_ID has not 1 to 150 bytes
+11: COMMENT_ID must be 1 to 150 bytes long
 12: A text can have at most 10000 characters.
 `
 	if got != want {

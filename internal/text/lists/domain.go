@@ -107,7 +107,7 @@ func parse(text string) (a address, err error) {
 	s = strings.ToLower(dots.Replace(norm.NFKC.String(s)))
 	if user, host, ok := strings.Cut(s, "@"); ok {
 		if user != "" && !browser {
-			return a, errors.New("it is an e-mail address: write the domain behind the @")
+			return a, errors.New("this is an email address; enter only the domain after the @")
 		}
 		s = host
 	}
@@ -121,7 +121,7 @@ func hostOf(s string) (string, error) {
 	below := strings.TrimPrefix(s, "*")
 	name := strings.TrimSuffix(strings.TrimPrefix(below, "."), ".")
 	if name == "" {
-		return "", errors.New("there is no domain")
+		return "", errors.New("the domain is missing")
 	}
 	if _, err := netip.ParseAddr(name); err == nil {
 		return name, nil
@@ -134,32 +134,33 @@ func hostOf(s string) (string, error) {
 	if strings.HasPrefix(below, ".") {
 		return "." + name, nil
 	}
-	return "", fmt.Errorf("%q has no dot: write a whole domain, or .%s for all that end so", name, name)
+	return "", fmt.Errorf(
+		"%q has no dot; enter a full domain, or .%s to match all domains with that ending", name, name)
 }
 
 // ascii returns the xn-- form of a name, and why it cannot be one.
 func ascii(name string) (string, error) {
 	plain, err := domains.ToASCII(name)
 	if err != nil {
-		return "", fmt.Errorf("%q is no domain", name)
+		return "", fmt.Errorf("%q is not a valid domain", name)
 	}
 	labels := strings.Split(plain, ".")
 	for _, l := range labels {
 		switch {
 		case l == "":
-			return "", errors.New("there are two dots in a row")
+			return "", errors.New("the domain has two dots in a row")
 		case strings.ContainsAny(l, " \t"):
-			return "", errors.New("there is a space in it: write one domain a line")
+			return "", errors.New("the domain contains a space; enter one domain per line")
 		case strings.Contains(l, "*"):
-			return "", errors.New("a * may only stand at the beginning, for everything below a domain")
+			return "", errors.New("* is allowed only at the start, to match all subdomains")
 		case !letters.MatchString(l):
-			return "", fmt.Errorf("%q is no domain", name)
+			return "", fmt.Errorf("%q is not a valid domain", name)
 		case len(l) > 63 || len(plain) > 253:
-			return "", errors.New("it is too long for a domain")
+			return "", errors.New("the domain is too long")
 		}
 	}
 	if number.MatchString(labels[len(labels)-1]) {
-		return "", fmt.Errorf("%q is a number", name)
+		return "", fmt.Errorf("%q is a number, not a domain", name)
 	}
 	return plain, nil
 }

@@ -14,18 +14,18 @@ func Host(text string) (string, error) {
 	s := strings.ToLower(strings.TrimSpace(text))
 	switch {
 	case s == "":
-		return "", errors.New("it is empty")
+		return "", errors.New("the host is empty")
 	case strings.ContainsAny(s, `"'`):
-		return "", errors.New("the quotes are part of it: leave them out")
+		return "", errors.New("the host contains quotes; remove them")
 	case strings.ContainsAny(s, " \t"):
-		return "", errors.New("there is a space in it: put a comma between two hosts")
+		return "", errors.New("the host contains a space; separate hosts with commas")
 	case strings.Contains(s, "/"):
-		return "", errors.New("write only the host of an address, such as board.example.org")
+		return "", errors.New("enter only the host name, such as board.example.org, not a URL")
 	}
 	name, port := s, ""
 	if host, p, err := net.SplitHostPort(s); err == nil {
 		if n, err := strconv.Atoi(p); err != nil || n < 1 || n > 65535 {
-			return "", fmt.Errorf("%q is no port", p)
+			return "", fmt.Errorf("%q is not a valid port", p)
 		}
 		name, port = host, ":"+p
 	}

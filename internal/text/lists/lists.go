@@ -61,7 +61,7 @@ func Words(text string) *List {
 			word = word[1:]
 		}
 		if strings.Trim(word, "* ") == "" {
-			l.Refused = append(l.Refused, Note{line, s, "there is nothing to look for"})
+			l.Refused = append(l.Refused, Note{line, s, "the entry has no text to match"})
 			return
 		}
 		if why := cmp.Or(literal(word), pasted(s)); why != "" {
@@ -80,11 +80,11 @@ func literal(word string) string {
 	inner := strings.TrimSuffix(strings.TrimPrefix(word, "*"), "*")
 	switch {
 	case pattern.MatchString(word):
-		return "this is looked for as it stands, not as a regular expression"
+		return "this entry is matched literally, not as a regular expression"
 	case strings.Contains(inner, "*"):
-		return "a * counts only at the beginning or the end of a word; this one is looked for as a *"
+		return "* is a wildcard only at the start or end of a word; here it is matched literally"
 	case strings.Contains(inner, "|"):
-		return "this is looked for with its |: write one word a line"
+		return "| is matched literally; enter one word per line"
 	}
 	return ""
 }
@@ -98,9 +98,9 @@ var (
 func pasted(line string) string {
 	switch {
 	case several.MatchString(line):
-		return "this is looked for as one phrase: if it is several words, write one a line"
+		return "this entry is matched as one phrase; to match separate words, enter one per line"
 	case marked.MatchString(line):
-		return "this is looked for with its quotes, bullet or number: write the word alone"
+		return "the quotes, bullet or number are matched literally; enter only the word"
 	}
 	return ""
 }
@@ -126,7 +126,7 @@ func (l *List) addDomains(line int, s string) {
 		}
 		why := err.Error()
 		if strings.ContainsAny(name, columnSeparators) {
-			why += "; if this is a table, its first line must name a column domain"
+			why += "; if this is a table, its header row must have a column named domain"
 		}
 		l.Refused = append(l.Refused, Note{line, s, why})
 		return

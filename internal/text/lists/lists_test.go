@@ -29,8 +29,8 @@ func TestDomain(t *testing.T) {
 		}
 	}
 	for form, why := range map[string]string{
-		"": "no domain", "*": "no domain", "casino": "no dot", "ann@bad.example": "e-mail", "bad.example b.example": "space",
-		"a.*.example": "beginning", "bad..example": "two dots", "1.5": "a number", "bad$.example": "no domain",
+		"": "missing", "*": "missing", "casino": "no dot", "ann@bad.example": "email", "bad.example b.example": "space",
+		"a.*.example": "at the start", "bad..example": "two dots", "1.5": "a number", "bad$.example": "not a valid domain",
 		strings.Repeat("a", 64) + ".example": "long",
 	} {
 		if got, err := Domain(form); err == nil || !strings.Contains(err.Error(), why) {

@@ -32,7 +32,7 @@ func domainTable(text string) (*List, bool) {
 		case len(row) <= domain:
 			l.addDomains(line, strings.Join(row, string(r.Comma)))
 		case severity >= 0 && severity < len(row) && row[severity] == "noop":
-			l.Warned = append(l.Warned, Note{line, row[domain], "it is not added, because its severity is noop"})
+			l.Warned = append(l.Warned, Note{line, row[domain], "skipped because its severity is noop"})
 		default:
 			l.addDomains(line, row[domain])
 		}
