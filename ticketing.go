@@ -1,5 +1,6 @@
-// Package ticketing keeps programs compiling that were written against releases c03cc67 and 916abab. It forwards the
-// names of those releases to package [domain], and is not extended. New code should import ticketing/domain.
+// Package ticketing provides backward compatibility for code that was written against releases c03cc67 and 916abab. It
+// forwards the names of those releases to package [domain], and is not extended. New code should import
+// ticketing/domain.
 package ticketing
 
 import (

@@ -1,8 +1,8 @@
-// Package api is what the HTTP API says in JSON, once for both sides: the gateway answers with these types, and package client reads them.
-// What a service keeps and what the API shows of it are two things; the gateway makes one from the other.
+// Package api defines the JSON types of the HTTP API. The gateway encodes them and package client decodes them. They
+// are separate from the types that the services store, and the gateway converts between the two.
 //
-// A member that may be left out has omitempty if it is a text or a list, and omitzero otherwise: both of Go's JSON packages then agree on it.
-// Times are in UTC.
+// Optional fields are tagged omitempty if they are strings or lists, and omitzero otherwise, so that both of Go's JSON
+// packages encode them in the same way. Times are in UTC.
 package api
 
 // Meta is what a reply says about an item beside the item, in its header.

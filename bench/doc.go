@@ -1,12 +1,13 @@
-// Package bench puts a ticketing server under load and measures it: comments in a closed loop (a number of connections,
-// each of which sends again as soon as it is answered) and in an open loop (a given rate), and reads of the feed page.
+// Package bench generates load on a ticketing server and measures it. It posts comments in a closed loop (each
+// connection sends its next request as soon as it has a response) or an open loop (a fixed rate), and it reads the feed
+// page.
 //
-// In the open loop the arrivals are fixed in advance, and latency counts from the moment at which a request should have
-// been sent: a slow server cannot make itself look fast by slowing the generator down. Timers of Go are late by up to a
-// millisecond when a process is idle; that is part of the figures.
+// In the open loop, arrival times are fixed in advance, and latency is measured from the scheduled send time. This
+// avoids coordinated omission: a slow server cannot look fast by slowing down the generator. Go's timers fire up to a
+// millisecond late in an idle process, and the results include that delay.
 //
-// How long a comment takes to become visible is sampled by a few authors who post into threads of their own, and read
-// the thread's page every two milliseconds until the comment in it is decided. The page comes from the query service,
-// so this is the whole way. How many comments become visible in a second is not sampled: it is all accepted comments,
-// divided by the time until the last one is decided.
+// Time to visible is sampled by a few authors who post to their own threads, and poll the thread's page every 2 ms
+// until the comment has a decision. The page comes from the read model, so this covers the whole pipeline. The
+// throughput of visible comments is not sampled: it is the number of accepted comments divided by the time until the
+// last decision.
 package bench

@@ -1,4 +1,4 @@
-// Package docs keeps the pages of the documentation readable: their links lead somewhere, and their lines are short.
+// Package docs checks the documentation for broken links and overlong lines.
 package docs
 
 import (

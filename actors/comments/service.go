@@ -1,5 +1,5 @@
-// Package comments is the service that owns comments and their status. A comment lives in its post's slot; what
-// comments knows of posts it hears from their events.
+// Package comments is the service that owns comments and their status. A comment is stored in its post's slot. The
+// service learns about posts from their events.
 package comments
 
 import (

@@ -1,6 +1,5 @@
-// Package control is the service that owns what the whole cluster agrees on: its members, the map of shards to nodes,
-// the registry of plugin modules, the generations of the rule set, the keys that sign sessions, and the cluster's
-// secrets. It has one shard.
+// Package control is the service that owns cluster-wide state: membership, the map of shards to nodes, the plugin
+// registry, the generations of the rule set, session signing keys and cluster secrets. It has one shard.
 package control
 
 import (

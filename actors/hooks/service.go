@@ -1,9 +1,9 @@
-// Package hooks is the service that owns webhooks. It follows what the others tell, and keeps for every webhook the
-// events that are to be sent there, in a list of their own with a bound: a receiver that is away keeps no other log.
-// It sends nothing itself; whoever does so on the node that leads reads the lists and reports what arrived.
+// Package hooks is the service that owns webhooks. It subscribes to other services' events and keeps a bounded queue of
+// pending events for each webhook, so an unreachable endpoint never prevents an event log from being trimmed. It sends
+// nothing itself: package webhook, on the leader's node, reads the queues and reports the results.
 //
-// It has one shard, so that the events of an item have one order. What is about items comes from moderation alone,
-// whose log has decisions, reports and appeals in the order in which they answer each other.
+// The service has one shard, which gives the events of an item a total order. All events about content come from the
+// moderation service, whose log has decisions, reports and appeals in causal order.
 package hooks
 
 import (

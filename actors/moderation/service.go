@@ -1,6 +1,6 @@
-// Package moderation is the service that judges every revision of every post and comment by the rule set, and keeps the
-// decisions. It lives in the slots of the items' authors: rules count per author, and a ticket sits beside the
-// decisions that it may overturn.
+// Package moderation is the service that evaluates the rule set on every revision of every post and comment, and stores
+// the decisions. Its data is partitioned by the author's slot, because rules keep counters per author, and so that a
+// ticket shares a slot with the decisions that it may overturn.
 package moderation
 
 import (

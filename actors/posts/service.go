@@ -1,5 +1,5 @@
-// Package posts is the service that owns posts and their status. It takes moderation's decisions over for the revision
-// that they name.
+// Package posts is the service that owns posts and their status. It applies each moderation decision to the revision
+// that the decision refers to.
 package posts
 
 import (

@@ -1,5 +1,5 @@
-// Package tickets is the service that owns the cases for humans: what the rules hold, what users report, and what they
-// ask. A ticket about an item lives in the slot of the item's author, beside the decisions that it may overturn.
+// Package tickets is the service that owns cases for human review: held content, user reports and support requests. A
+// ticket about an item is stored in the slot of the item's author, like the decisions that it may overturn.
 package tickets
 
 import (

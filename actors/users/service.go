@@ -1,5 +1,5 @@
-// Package users is the service that owns accounts and sessions. An account lives in the slot that a keyed hash of its
-// normalized e-mail names, so that one shard decides that an e-mail is used once.
+// Package users is the service that owns accounts and sessions. An account's slot is a keyed hash of its normalized
+// email address, so a single shard can enforce that the address is unique.
 package users
 
 import (

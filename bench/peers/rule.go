@@ -1,9 +1,9 @@
-// Package peers is one moderation rule in several engines: our rule host, Extism's Go SDK, OPA's Go evaluator, and no
-// engine at all. Its test says that they agree on real comments, its benchmarks what each of them costs. It is a module
-// of its own so that the product imports none of its peers.
+// Package peers implements one moderation rule on several engines: our plugin host, Extism's Go SDK, OPA's Go evaluator
+// and plain Go. Its test checks that they agree on real comments, and its benchmarks measure what each costs. It is a
+// separate module so that the product does not depend on the other engines.
 //
-// The rule: a text is rejected for the first of twenty words that it has, in any case, with no letter or digit of ASCII
-// beside it. Every other text is approved. Every engine gets the words as data, and keeps what it makes of them.
+// The rule rejects a text for the first of 20 words that it contains, ignoring case, if the word is not adjacent to an
+// ASCII letter or digit. It approves everything else. Each engine receives the words as data, and may preprocess them.
 package peers
 
 import (

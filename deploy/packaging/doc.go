@@ -1,2 +1,3 @@
-// Package packaging holds what make package makes of the program: build.sh fills a directory, and nfpm makes the .deb of it.
+// Package packaging contains the inputs of "make package": build.sh stages the files in a directory, and nfpm builds
+// the .deb from it.
 package packaging

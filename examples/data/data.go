@@ -1,5 +1,5 @@
-// Package data carries labelled comments in the program, for the commands that show it at work: four files of the YouTube Spam Collection,
-// which README.md credits.
+// Package data embeds labeled sample comments for the demo commands: four files from the YouTube Spam Collection. See
+// README.md for the credits.
 package data
 
 import "embed"

@@ -1,5 +1,5 @@
-// Programs that have their texts moderated by a ticketing server. Each is in a file of its own: chat.go, coral.go and
-// mastodon.go. README.md says how to start them.
+// Command moderated contains example integrations that send their content to a ticketing server for moderation:
+// chat.go, coral.go and mastodon.go. README.md explains how to run them.
 package main
 
 import (

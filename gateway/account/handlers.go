@@ -1,4 +1,4 @@
-// Package account serves accounts: signing up and in, sessions, passwords, links by mail.
+// Package account handles sign-up, sign-in, sessions, passwords and email links.
 package account
 
 import (

@@ -1,5 +1,5 @@
-// Package certificate gives TLS handshakes their certificates: from files that are read again when they change ([Open]), from a certificate
-// authority by ACME ([ACME]), or made here for a first start without either ([SelfSigned]).
+// Package certificate provides the listener's TLS certificates. They come from files that are reloaded when they change
+// ([Open]), from an ACME certificate authority ([ACME]), or are generated locally ([SelfSigned]).
 package certificate
 
 import (

@@ -1,4 +1,4 @@
-// Package cluster serves the nodes, dead letters and backups.
+// Package cluster handles requests about nodes, dead letters and backups.
 package cluster
 
 import "ticketing/gateway/web"

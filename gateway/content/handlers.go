@@ -1,4 +1,4 @@
-// Package content serves posts, comments, the feed and the search.
+// Package content handles posts, comments, the feed and search.
 package content
 
 import (

@@ -1,4 +1,5 @@
-// Package dashboard serves what is the caller's own: posts, comments, notices, the dashboard, the export.
+// Package dashboard handles the signed-in user's own data: posts, comments, notifications, the dashboard and the data
+// export.
 package dashboard
 
 import (

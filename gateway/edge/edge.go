@@ -1,5 +1,5 @@
-// Package edge is a request's way to its handler and back: connections, hosts, limits, sessions, tokens against forgery, and the one table of
-// errors. The handlers of a subject get a [Call] and embed the [Edge].
+// Package edge is the request pipeline around the handlers: connections, host checks, limits, sessions, CSRF protection
+// and the mapping from errors to responses. Handlers receive a [Call] and embed the [Edge].
 package edge
 
 import (

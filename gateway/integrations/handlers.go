@@ -1,5 +1,4 @@
-// Package integrations serves what operators say about what runs beside the server: keys that let programs in, and apps
-// that sign their users in.
+// Package integrations handles the management of API keys and of single sign-on apps.
 package integrations
 
 import (

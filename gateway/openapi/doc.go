@@ -1,12 +1,15 @@
-// Package openapi holds the description of the HTTP API (OpenAPI 3.1) and makes the reference that people read from it.
+// Package openapi contains the OpenAPI 3.1 description of the HTTP API, and builds the API reference from it.
 //
-// The description is written by hand, before the code. Every *.yaml file here is a part of one document: openapi.yaml says
-// what holds for all, the others each have the paths of one subject with the components that belong to them. The parts are
-// merged by member; what two parts both say is a fault. References point into the merged document ("#/components/…").
-// YAML anchors spare repetitions within one file. Three members are ours: x-body-limit is how many bytes a body may
-// have, x-recent-password marks what a browser's session may do only shortly after the password was given, and
-// x-key-scope is what a program's key must be good for; without it none will do. Role names in a security requirement
-// say who may call.
+// The description is the source of truth and is not generated from the code. The *.yaml files are parts of one
+// document: openapi.yaml has the shared definitions, and each other file has the paths and components of one topic. The
+// parts are merged by key, and a duplicate key is an error. References point into the merged document
+// ("#/components/…"). YAML anchors work within a file.
+//
+// Role names in a security requirement list who may call the operation. There are three extensions:
+//
+//   - x-body-limit is the maximum size of the request body in bytes.
+//   - x-recent-password marks operations that a browser session may call only shortly after entering the password.
+//   - x-key-scope is the scope that an API key needs. Operations without it do not accept API keys.
 package openapi
 
 import "embed"

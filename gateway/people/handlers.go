@@ -1,5 +1,5 @@
-// Package people serves what moderators and operators do about accounts: finding somebody, what they wrote and what
-// became of it, suspensions, names, roles, and a way back in for who forgot the password.
+// Package people handles user administration for moderators and operators: finding users, reviewing their content and
+// its decisions, suspensions, names, roles and password recovery.
 package people
 
 import (

@@ -1,4 +1,4 @@
-// Package rules serves plugins, the rule set, decisions and backtests.
+// Package rules handles plugins, the rule set, decisions and backtests.
 package rules
 
 import (

@@ -1,4 +1,5 @@
-// Package settings serves what operators say about their own site: its name, announcements, texts and reasons.
+// Package settings handles the site settings that operators edit: the site's name, announcements, custom text and
+// reasons.
 package settings
 
 import "ticketing/gateway/web"

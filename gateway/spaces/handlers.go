@@ -1,6 +1,6 @@
-// Package spaces serves spaces and their members, and judges texts that live in other systems: a program sends one and
-// has the verdict in the same answer. Discussions, tickets and rules of a space are served where those of the first
-// are.
+// Package spaces handles spaces, their members and the Moderation API, which evaluates external content and returns the
+// decision in the response. A space's discussions, tickets and rules use the same handlers as those of the default
+// space.
 package spaces
 
 import (

@@ -1,4 +1,4 @@
-// Package statistics serves what happened by day and by week: what people wrote, what waited, and who decided.
+// Package statistics serves daily and weekly statistics on new content, the review backlog and moderators' decisions.
 package statistics
 
 import "ticketing/gateway/web"

@@ -1,4 +1,4 @@
-// Package tickets serves tickets and the moderators' queue.
+// Package tickets handles tickets and the review queue.
 package tickets
 
 import (

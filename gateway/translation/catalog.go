@@ -1,5 +1,5 @@
-// Package translation lets pages speak other languages than English. Templates, scripts and the rest of the program
-// stay English; a language is a file, which says what each English sentence is in it.
+// Package translation localizes the web pages. Templates, scripts and code are written in English, and each other
+// language has a catalog file that maps the English strings to their translations.
 package translation
 
 import (

@@ -1,6 +1,6 @@
-// Package freeport finds ports on loopback for servers that somebody starts a moment later, such as nodes of a cluster
-// that are told of each other before they run. They come from below the range of those that outgoing connections get: a
-// port that the system chooses may be such a connection's own by the time its server wants it.
+// Package freeport finds free loopback ports for servers that start shortly afterward, such as cluster nodes that need
+// each other's addresses in advance. It picks ports below the ephemeral range, because an outgoing connection could
+// take an ephemeral port before the server binds it.
 package freeport
 
 import (

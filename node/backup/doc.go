@@ -1,37 +1,37 @@
-// Package backup makes backups of a running cluster and restores them. It knows the format of a backup and what becomes
-// of the shards' states in a new cluster; who reaches the shards, and where a new cluster is, it is told.
+// Package backup creates online backups of a cluster and restores them. It defines the backup format and how shard
+// state is carried into a new cluster. The caller provides access to the shards and the destination.
 //
 // # Consistency
 //
-// Shards apply each other's events, in a cycle, so no order of copying them is consistent by itself. All shards are
-// frozen first (package shard: nothing is delivered, commands go on), then a view of each is opened, then they are
-// thawed, and only then the views are read. Every effect is therefore of an event that is in its producer's log, and
-// every event without its effect still is. Whoever restores goes on delivering there. What was acknowledged before
-// the backup began is in it.
+// Shards consume each other's events in a cycle, so no order of copying them is consistent by itself. A backup first
+// freezes all shards, which pauses event delivery but not commands (see package shard). It then opens a snapshot of
+// each shard, unfreezes the shards, and only then reads the snapshots. Every effect in the backup therefore has its
+// event in the producer's log, and so does every event that has not yet taken effect. Delivery resumes from there after
+// a restore. The backup contains every write that was acknowledged before it began.
 //
-// Views are opened in the reverse order of the services' numbers, so that control is the last and users the last but
-// one: an item's author is in the backup, and no moderation shard has a rule set that control lacks.
+// Snapshots are opened in descending order of service number, so users is second to last and control is last. Every
+// item's author is therefore in the backup, and no moderation shard has a rule set that the control service lacks.
 //
 // # Format
 //
-// A backup is a directory, or the same files in a .tar.zst, in the order in which they are listed here:
+// A backup is a directory, or a .tar.zst archive with the same files in this order:
 //
-//	shards/<service>-<shard>.<part>.cut  shard in two digits and more, part in six; the parts of a shard one behind the other are its
-//	                                     cut, in the format of a snapshot's stream (package replica); a part has at most 8 MiB
-//	keys.age                             only if asked for: the cluster's keys, encrypted (age-encryption.org/v1)
-//	manifest.json                        what is in the backup; see [Manifest]
-//	manifest.sha256                      checksum of manifest.json, as sha256sum writes it
+//	shards/<service>-<shard>.<part>.cut  shard snapshot in the stream format of package replica, in parts of at most
+//	                                     8 MiB; <shard> has at least two digits and <part> has six
+//	keys.age                             optional: the cluster's keys, encrypted (age-encryption.org/v1)
+//	manifest.json                        the contents of the backup; see [Manifest]
+//	manifest.sha256                      checksum of manifest.json, in sha256sum format
 //
-// manifest.sha256 is written last: a backup without it is incomplete. Nothing else belongs in a backup. A file that is
-// missing, too much, or not what the manifest says makes all of it refused.
+// manifest.sha256 is written last, so a backup without it is incomplete. The whole backup is rejected if a file is
+// missing, unexpected or different from the manifest.
 //
-// The keys that sign sessions are not in the cut of control; with them, whoever reads a backup could sign in as
-// anybody. Without keys.age a restored cluster makes new ones, and everybody signs in again.
+// The control service's snapshot omits the session signing keys, because they would let any reader of the backup sign
+// in as any user. Without keys.age, a restored cluster generates new keys, and all users have to sign in again.
 //
-// # Restoring
+// # Restore
 //
-// Every event log begins an epoch that no reader of the old cluster knows; places in logs move along. Into another
-// number of shards, all events are delivered first; then the values are distributed by the slot that their keys begin
-// with, and the logs begin empty. Replies that are remembered under command ids are not kept by slot: every new shard
-// that has slots of an old one gets the old one's.
+// Every event log starts a new epoch that no reader of the old cluster knows, and cursors are moved to it. If the
+// number of shards changes, all pending events are delivered first. Values are then redistributed by the slot at the
+// start of their keys, and the logs start empty. Deduplication records are not keyed by slot, so each new shard gets
+// the records of every old shard whose slots it overlaps.
 package backup

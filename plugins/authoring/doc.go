@@ -1,6 +1,6 @@
-// Package authoring is the workshop of rule authors: it makes a new rule's directory, builds it with its language's own
-// tools, runs its golden tests and labelled data on the real host, and says what a module is. It needs no server.
+// Package authoring implements the offline tools for plugin authors. It scaffolds a plugin, builds it with its
+// language's toolchain, runs its golden tests and labeled data on the real host, and inspects modules.
 //
-// A rule is a directory with its source (Go or C), plugin.json (the manifest), and, if there are, golden.json (golden
-// tests) and config.json (the configuration that it is delivered with).
+// A plugin is a directory with its source code (Go or C) and plugin.json (the manifest). It may also contain
+// golden.json (golden tests) and config.json (the default configuration).
 package authoring

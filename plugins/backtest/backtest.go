@@ -1,6 +1,5 @@
-// Package backtest judges what was decided long ago by a candidate, and compares. It is pure: cases come in, a
-// report comes out, and nothing else is read or written, so that the same cases make the same report wherever and
-// however often they are judged.
+// Package backtest runs a candidate rule on past content and compares its verdicts with the recorded decisions. It does
+// no I/O, so the same cases always produce the same report.
 package backtest
 
 import (

@@ -1,33 +1,37 @@
-// Package host runs rule sets: it implements domain.RuleEngine over wazero, for modules that speak the contract of
-// package abi. It knows nothing of storage, actors or HTTP; modules come from a domain.ModuleSource, and what rules
-// remember goes through domain.RuleState.
+// Package host runs rule sets. It implements domain.RuleEngine on wazero, for modules that follow the ABI in package
+// abi. It does not depend on storage, actors or HTTP: modules come from a domain.ModuleSource, and rule state goes
+// through domain.RuleState.
 //
-// # How a rule set is held
+// # Rule set lifecycle
 //
-// A version is a compiled module in a wazero runtime of its own, because the memory limit is the runtime's. A
-// loadedRule is a version with one configuration: the word sets, lists and expressions that the host compiled, and
-// the JSON for the guest. Both are shared and counted: the two rule sets that were prepared last hold theirs (the
-// present one and the standby for a rollback), every open judge holds its own, and what nobody holds is closed. A
-// judge has instances of its own and is used by one goroutine, so calls take no locks. The judge of the next set
-// gets from the one before what is the same in both, and what is new from the spares that were started when the set
-// was prepared (spares.go).
+// A version is a compiled module with its own wazero runtime, because the memory limit is set per runtime. A loadedRule
+// is a version with one configuration: the word sets, lists and expressions that the host compiled, and the JSON for
+// the guest. Both are shared and reference counted. References are held by every open judge and by the two most
+// recently prepared rule sets (the current one, and a standby for rollback).
 //
-// # What a guest can do to us
+// A judge evaluates one rule set. It owns its instances and is used by one goroutine, so calls take no locks. When the
+// rule set changes, the new judge takes over the unchanged instances, and gets the others from the spares that were
+// started when the set was prepared (instance_pool.go).
 //
-// A module is admitted before it is compiled, as compiling is the easiest way to stop a server (package meter),
-// compiled in a child process (package compile), and rewritten so that it pays for what it does. A call has an account
-// of fuel and a deadline, see fuel.go; its imports are those of the contract that its manifest names, and the fields
-// too. Whatever goes wrong in a call ends only that call: what it wrote is taken back, the instance, whose memory is
-// half-done work, is replaced before the next item, the last good version judges the same item, and if there is none or
-// it fails as well, the outcome names the failure and carries the action of the rule's failure policy. A call that hits
-// its deadline is tried once more on the same version, as a busy machine may lose that time by itself.
+// # Sandboxing
 //
-// Failures are "fuel", "deadline", "call depth", "memory" (a trap or exit with more than three quarters of the memory
-// in use), "trap: …", "exit n", "bad output: …", "bad pointer", "too many host calls", "guest error n", "cannot
-// start", "quarantined", and "host error", which is ours and counts against nobody.
+// A module is validated before it is compiled, and instrumented to consume fuel (package meter). It is compiled in a
+// child process (package compile). Each call has a fuel budget and a deadline (fuel.go), and can access only the host
+// functions and fields that the manifest declares.
 //
-// # Who keeps count
+// A failure ends only the current call. Its writes are rolled back, the instance is replaced before the next item
+// because its memory may be inconsistent, and the last good version evaluates the same item. If there is no such
+// version or it fails too, the outcome records the failure and takes the action of the rule's failure policy. A call
+// that misses its deadline is retried once on the same version, because a busy machine can cause that by itself.
 //
-// The books (books.go) know what each version costs in each of its roles; a breaker (breaker.go) says when it fails too
-// often. The host only reports that: what is done about it, control decides.
+// The failure strings are "fuel", "deadline", "call depth", "memory" (a trap or exit with more than three quarters of
+// the memory in use), "trap: …", "exit n", "bad output: …", "bad pointer", "too many host calls", "guest error n",
+// "cannot start", "quarantined" and "host error". A host error is the server's fault and does not count against the
+// plugin.
+//
+// # Usage and circuit breaking
+//
+// The host tracks each version's resource usage per role (usage.go), and a circuit breaker detects versions that fail
+// too often (circuit_breaker.go). The host only reports this. The control service decides whether to quarantine a
+// version.
 package host

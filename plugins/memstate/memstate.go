@@ -1,5 +1,5 @@
-// Package memstate is a rule's memory outside of a server: for golden tests, backtests and replays. It behaves as a
-// moderation shard's does, and nothing of it stays.
+// Package memstate is an in-memory implementation of rule state for golden tests, backtests and replays. It behaves
+// like the state in a moderation shard, but persists nothing.
 package memstate
 
 import (

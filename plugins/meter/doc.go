@@ -1,93 +1,95 @@
-// Package meter decides which WebAssembly modules may become rules, and puts a meter into them. It reads the binary
-// form and needs no engine.
+// Package meter validates WebAssembly modules and instruments them with fuel metering. It works on the binary format
+// and needs no engine.
 //
-// # Admission
+// # Validation
 //
-// [Inspect] reads a module once, byte by byte, and refuses what is malformed, what passes a limit, and what uses a
-// feature that rules have no use for: threads, exceptions, tail calls, garbage collection and typed references, relaxed
-// vectors, several memories, 64-bit addresses, imports of anything but functions, and table.grow. The rest of core
-// WebAssembly 2.0 with its vectors is admitted. The limits bound what compiling and instantiating cost, which is why
-// they come before both. Types inside of functions are left to the engine, which checks them when it compiles; but
-// every index is checked here, so that no index of the guest can ever mean something that the meter has added.
+// [Inspect] reads a module in one pass. It rejects modules that are malformed, exceed a limit, or use a feature that
+// rules do not need: threads, exceptions, tail calls, garbage collection and typed references, relaxed SIMD, multiple
+// memories, 64-bit addresses, imports other than functions, and table.grow. The rest of WebAssembly 2.0, including
+// SIMD, is allowed. The limits bound the cost of compilation and instantiation, so they are checked before both. Type
+// checking within functions is left to the engine. Every index is checked here, however, so that guest code can never
+// refer to something that the meter added.
 //
-// What a function's compilation costs grows with the blocks of machine code that it becomes, and with what lives across
-// them. So all that begins such a block counts as a branch: blocks, ifs, branches and the targets of br_table once,
-// loops and bulk instructions four times, because the check that [Rewrite] puts there is code as well. Locals and
-// values on the stack are added up over these branches.
+// The cost of compiling a function grows with its number of basic blocks and with the values that are live across them.
+// Everything that starts a basic block therefore counts as a branch. Blocks, ifs, branches and br_table targets count
+// once. Loops and bulk instructions count four times, because [Rewrite] adds a check to them. Locals and stack values
+// are summed over these branches.
 //
-// No function is too dear then, but a module has many. So what all of them cost together is estimated as well: the sum
-// of what each kind of instruction costs at its worst, of the blocks of each function and of their pairs, and of what
-// lives across them (effort.go). A module may take a second, and 1.25 more for each MiB of it, of one core. A guest of
-// the Go toolchain is estimated at 1.2 to 1.3 s for each MiB, of which it takes a third; the worst code that is known
-// takes as long as its estimate.
+// These limits bound each function, but a module has many functions, so the total cost is estimated too
+// (compile_cost.go). The estimate sums the worst-case cost of each instruction, of each function's blocks and pairs of
+// blocks, and of the values that are live across them. A module may take 1 CPU-second plus 1.25 per MiB. A module from
+// the Go toolchain is estimated at 1.2 to 1.3 s per MiB and takes a third of that. The worst known code takes as long
+// as its estimate.
 //
-// # The rewritten module
+// # Instrumentation
 //
-// [Rewrite] returns the module with
+// [Rewrite] changes the module as follows:
 //
-//   - an import ticketing_meter.refill, of type () -> (), behind the other imports, so that the indices of functions that the module defines move up
-//     by one in code, exports, globals and elements;
-//   - two mutable globals behind the others, exported as ticketing_meter.fuel (i64) and ticketing_meter.depth (i32), which begin at 0;
-//   - the start function exported as ticketing_meter.start and no start section: instantiating runs nothing, and the host can have fuel ready;
-//   - no custom sections: names and debugging information would speak of code that has moved, and cost memory. [Module.Custom] finds the old ones;
-//   - if it copies or fills memory, functions behind all others that do so in chunks of 256 KiB, for which memory.copy and memory.fill of more are
-//     calls; between two chunks they call refill;
-//   - types of functions at the end of the list, as far as they are needed.
+//   - It appends the import ticketing_meter.refill, of type () -> (). The indices of the module's own functions
+//     increase by one in code, exports, globals and elements.
+//   - It appends two mutable globals that start at 0, exported as ticketing_meter.fuel (i64) and ticketing_meter.depth
+//     (i32).
+//   - It removes the start section and exports the start function as ticketing_meter.start. Instantiation runs no code,
+//     so the host can set the fuel first.
+//   - It removes custom sections, because names and debug information would be out of date and use memory.
+//     [Module.Custom] returns the originals.
+//   - If the module uses memory.copy or memory.fill, it appends helper functions that perform operations larger than
+//     256 KiB in chunks of that size, and call refill between chunks.
+//   - It appends the function types that these additions need.
 //
-// A guest may neither import from ticketing_meter nor export a name that begins with it.
+// A guest may not import from ticketing_meter or export a name with that prefix.
 //
-// The host sets the fuel to what it wants to give, at most [Slice], and calls. Code takes units off before it runs.
-// When the fuel is below zero, the guest calls refill, where the host takes note, looks at the deadline and at the
-// account, and adds another slice to the (negative) fuel; or it panics, which ends the call. That is also where the Go
-// scheduler and the garbage collector get hold of the goroutine, which machine code of the guest would never let them.
-// What was used is what was given less the fuel that is left.
+// Before a call, the host sets the fuel to at most [Slice]. Code subtracts its cost before it runs. When the fuel is
+// negative, the guest calls refill. The host then records the usage, checks the deadline and the budget, and either
+// adds another slice to the negative balance or panics to end the call. This is also the only point at which the Go
+// scheduler and garbage collector can preempt the goroutine. The fuel used is the total given minus the remainder.
 //
-// A function that calls others counts them: depth is the number of such calls inside each other. At more than
-// [Limits].CallDepth it traps (unreachable) and leaves depth above the limit, by which the host knows the reason. After
-// a trap neither global is reset, and the fuel is the amount that was left at the last call, refill or end of a
-// function: an instance that trapped is to be thrown away.
+// A function that calls other functions increments depth. If depth exceeds [Limits].CallDepth, the function traps
+// (unreachable) and leaves depth above the limit, which tells the host the cause. A trap resets neither global, and the
+// fuel keeps its value from the last call, refill or function exit. An instance that has trapped must be discarded.
 //
-// A long copy is charged as a whole before it begins, so that in its chunks refill is called with fuel left: the host
-// then looks at the deadline and need not give anything. What is in the memory afterwards, whichever way source and
-// destination overlap, is what the instruction would have left; and one that would leave the memory traps before
-// anything is written, as the specification says.
+// A long copy is charged in full before it starts, so its chunks call refill with fuel remaining. The host then checks
+// the deadline and need not add fuel. The result in memory is the same as that of the original instruction, however the
+// source and destination overlap. An out-of-bounds copy traps before it writes anything, as the specification requires.
 //
-// # What is charged, and where
+// # Charges and checks
 //
-// Code is divided into segments: stretches that run as a whole once they have begun. They begin with a function, a
-// loop, an arm of an if, behind a br_if, and where branches meet. A segment is charged where it begins. Only
-// functions and loops also look whether any fuel is left: between two of these looks code runs only forward, through
-// at most one body, so that the fuel falls below zero by at most what one body costs. Bulk instructions charge their
-// length before they begin, and look.
+// Code is divided into segments, which run to their end once they have started. A segment starts at a function, a loop,
+// an arm of an if, after a br_if, and where branches merge. It is charged at its start. Only functions and loops also
+// check the remaining fuel. Between two checks, execution only moves forward through at most one function body, so the
+// overdraft is at most the cost of one body. Bulk instructions are charged for their length before they start, and
+// check the fuel too.
 //
-// One kind of loop does not look: a dispatch, which begins with a jump by a table to what a local says, as all code of
-// the Go toolchain does. There the branches to the loop look, but for those that set the local to a number whose label
-// is the end of a block that is still open: they lead forward, and so a body still ends, after at most one round of the
-// dispatch for each of its branches.
+// The exception is a dispatch loop, which starts with a br_table on a local, as in all code from the Go toolchain. Here
+// the branches to the loop do the check instead. A branch skips the check if it sets the local to a constant whose
+// target is the end of a block that is still open. Such a branch leads forward, so a body still terminates, after at
+// most one iteration of the dispatch loop per branch.
 //
-// Small segments are charged with the one that certainly ran before them: a segment that costs at most 16 units moves
-// there, as long as it has taken over no more than 16 in all. So a call never pays less than the instructions that it
-// ran, and for each segment at most 16 units more.
+// A segment that costs at most 16 units is charged to a segment that is certain to run before it, as long as that
+// segment has absorbed no more than 16 units in total. A call therefore never pays less than the instructions that it
+// ran, and at most 16 units more per segment.
 //
 // The costs, in units:
 //
-//	0          nop, drop, block, else, end, and code behind a branch, return or unreachable: no machine code
-//	1          constants, locals, globals, comparisons, arithmetic, branches, select, loop (for each round)
-//	2          loads and stores; conversions, min and max; most vector instructions; a function, for being called
+//	0          nop, drop, block, else, end, and dead code after a branch, return or unreachable
+//	1          constants, locals, globals, comparisons, arithmetic, branches, select, loop (per iteration)
+//	2          loads and stores; conversions, min and max; most vector instructions; function entry
 //	3          br_table, table.get, table.set
-//	4          division and root of floats; call; loads and stores of vectors
-//	8          division of integers (20 to 40 cycles); call_indirect (three checks); vector instructions that become long sequences
-//	64         ref.func, for which the engine leaves the machine code
+//	4          float division and square root; call; vector loads and stores
+//	8          integer division (20 to 40 cycles); call_indirect (three checks); vector instructions that compile to
+//	           long sequences
+//	64         ref.func, which calls into the engine
 //	32 + n/16  memory.copy, memory.fill, memory.init of n bytes
 //	32 + n     table.copy, table.fill, table.init of n entries
-//	1,000 + 4,096 n   memory.grow by n pages, which clears 64 KiB each; by more than 1,024 pages, which no host grants, 1,000
+//	1,000 + 4,096 n   memory.grow by n pages, each of which clears 64 KiB; just 1,000 for more than 1,024 pages,
+//	                  which no host grants
 //
-// Most code runs 2 to 15 units in a nanosecond. The slowest known, a chase of pointers through 16 MiB, runs one in 30
-// ns: hence the size of a slice.
+// Most code runs at 2 to 15 units per nanosecond. The slowest known code, pointer chasing through 16 MiB, takes 30 ns
+// per unit, which determines the size of a slice.
 //
 // # Determinism
 //
-// The same bytes, the same call depth and the same [Version] give the same module; the same calls on it cost the same
-// to the unit, on every machine and engine, because the charges are part of the code. Version changes with the costs
-// and with the form, and belongs to the keys of caches and to what is recorded of a decision.
+// The same module, call depth limit and [Version] produce the same instrumented module. The charges are part of the
+// code, so the same calls use exactly the same fuel on every machine and engine. Version changes whenever the costs or
+// the instrumentation change. It is part of cache keys, and is recorded with each decision.
 package meter

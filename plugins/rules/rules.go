@@ -1,6 +1,6 @@
-// Package rules holds the built-in rules: modules in C against ticketing.h, each with its manifest and the
-// configuration that it starts with. What the rules look for and how they are set is in the README.md beside each;
-// plugins/buildwasm builds the modules.
+// Package rules embeds the built-in rules. Each is a C module that uses ticketing.h, with a manifest and a default
+// configuration. The README.md in each rule's directory describes its behavior and settings. plugins/buildwasm builds
+// the modules.
 package rules
 
 import (

@@ -1,24 +1,24 @@
-// Package peer connects the nodes of a cluster. Every connection is TLS 1.3 with certificates of the cluster's own
-// authority on both sides; without a valid one nothing is answered. A node has one port: ALPN tells gRPC ("h2") from
-// plain streams ("ticketing/1").
+// Package peer connects the nodes of a cluster. Every connection uses mutual TLS 1.3 with certificates from the
+// cluster's own certificate authority, and a peer without a valid certificate gets no response. A node listens on one
+// port, where ALPN separates gRPC ("h2") from plain streams ("ticketing/1").
 //
 // # Certificates
 //
-// ECDSA P-256. The authority's certificate has the URI ticketing://<cluster>, a node's ticketing://<cluster>/<node>
-// and both extended key usages. Names of hosts do not count: a node is who its certificate says, wherever it is
-// reached. There are no intermediates and no revocation lists: who is a member is asked for at every new
-// connection, see [Config.Admit].
+// Certificates use ECDSA P-256. The authority's certificate has the URI ticketing://<cluster>. A node's certificate has
+// the URI ticketing://<cluster>/<node> and both the client and server extended key usages. Host names are ignored: the
+// certificate identifies the node at any address. There are no intermediates and no revocation lists. Membership is
+// checked on every new connection instead; see [Config.Admit].
 //
 // # Streams
 //
-// The side that connects sends a header: length of what follows (2 bytes, big endian, at most 4096), length of
-// the purpose (1), purpose, argument. The other side answers with one byte: 0 if the stream is accepted,
-// otherwise the length of a reason that follows, in UTF-8, and closes. What comes behind the 0 is the
-// purpose's own, in both directions.
+// The dialing side sends a header: the length of the rest (2 bytes, big endian, at most 4096), the length of the
+// purpose (1 byte), the purpose and an argument. The other side responds with one byte. Zero accepts the stream, and
+// the purpose defines all further data in both directions. Any other value is the length of a UTF-8 error message,
+// after which the connection is closed.
 //
 // # Join tokens
 //
-// ticketing1.<payload>.<signature>, both in unpadded URL-safe base64. The payload is JSON: c cluster, n node, i id
-// (random), e expiry in Unix seconds. The signature is the authority's, in ASN.1, of the SHA-256 of "ticketing join
-// token\x00" and the payload.
+// A token has the form ticketing1.<payload>.<signature>, with both parts in unpadded URL-safe base64. The payload is a
+// JSON object with the fields c (cluster), n (node), i (random ID) and e (expiry in Unix seconds). The signature is the
+// authority's ASN.1 signature over the SHA-256 of "ticketing join token\x00" followed by the payload.
 package peer

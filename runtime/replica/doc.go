@@ -1,42 +1,51 @@
-// Package replica is the replicated log under every shard: hashicorp/raft around the databases of package store, one
-// [Replica] per shard and node. Commands are proposed, committed by a quorum whose log is synced, and applied to the
-// shard's state by a [StateMachine].
+// Package replica is the replicated log under every shard. It runs hashicorp/raft on the databases of package store,
+// with one [Replica] per shard and node. A proposed entry is committed once a quorum has fsynced it, and a
+// [StateMachine] then applies it to the shard's state.
 //
-// The log is the truth. The state is a prefix of it, because the effects of an entry and its index are one batch in a
-// database without a write-ahead log; at the start, raft delivers what may be missing and apply skips what is there.
-// What raft would not notice is checked before it starts: see [Open].
+// The log is the source of truth. The state corresponds to a prefix of the log, because an entry's effects and its
+// index are written as one batch to a database without a write-ahead log. On startup, Raft redelivers entries that may
+// be missing, and those already applied are skipped. [Open] checks for inconsistencies that Raft would not detect.
 //
-// A snapshot of our own is metadata only, written after the state was flushed; then the log is compacted. A follower
-// that is too far behind gets the shard's key range as a stream.
+// A local snapshot consists only of metadata. It is written after the state is flushed, and the log is then compacted.
+// A follower that is too far behind receives the shard's key range as a stream.
 //
-// # Log entry
+// # Log entries
 //
-// Under its index (see package store): type of the entry (1 byte, raft's numbers), with bit 7 set if there are
-// extensions; term (uvarint); if there are, length of the extensions (uvarint) and extensions; the rest is the
-// data. Checksums are Pebble's.
+// An entry is stored under its index (see package store). The value consists of the entry type (1 byte, using Raft's
+// numbers, with bit 7 set if there are extensions), the term (uvarint), the length (uvarint) and bytes of the
+// extensions if there are any, and the data. Pebble provides the checksums.
 //
-// # Stable values
+// # Stable store
 //
-// Raft's are CurrentTerm, LastVoteTerm and LastVoteCand. Ours are ReplicaID, whose data these are (without it: the
-// replica whose ID is the node's name), and Removing, which has the same value while [Destroy] runs.
+// Raft stores CurrentTerm, LastVoteTerm and LastVoteCand. This package adds ReplicaID, which identifies the replica
+// that owns the data and defaults to the node's name, and Removing, which holds the same value while [Destroy] runs.
 //
-// # Metadata of the newest snapshot
+// # Snapshot metadata
 //
-// 1 or 2 (version); then as uvarints raft's version of the metadata, index, term, index of the configuration, size,
-// content, and in version 2 tables; then each with its length (uvarint) in front: ID, pending, configuration in raft's
-// encoding. Content is the applied index of the state, which may be above the index: a stream is of the sender's newest
-// state. Tables is how many a received snapshot has that must still be restored, and pending what their names in the
-// spool begin with. Version 1 is written without them, and read with the path of a stream as pending: that is how
-// received snapshots were kept before, and such a one is made tables at the start.
+// The metadata of the newest snapshot has these fields:
 //
-// # Installing a received snapshot
+//	version          1 or 2
+//	uvarints         Raft's metadata version, index, term, configuration index, size, content, tables (version 2 only)
+//	length-prefixed  ID, pending, configuration in Raft's encoding (each with a uvarint length)
 //
-// A snapshot comes as one byte (2) and a stream of package pairs, whose pairs are the parts of sorted tables, see
-// store.Node.SendTables; or as the pairs of the shard themselves, see [WriteCut], as long as the cluster is of a format
-// before domain.TablesFormat. The sink checks it while it comes, and writes it to tables in the spool
-// (<shard>-<ID>-<number>.sst). Behind the last frame it syncs them and their folder. One synced batch then stores the
-// metadata with the tables as pending and deletes the log up to the snapshot. Restore has the database take in links to
-// the tables, in one step, for what was in the shard's range; last it writes the applied index and the floor; flushes;
-// clears pending, synced; and removes the tables. A replica that is opened with a pending snapshot restores it again
-// before raft starts. Files that no metadata name are removed.
+// Content is the applied index of the state. It can be higher than the snapshot's index, because a stream contains the
+// sender's newest state. For a received snapshot that has not been restored yet, tables is the number of its SSTables
+// and pending is their file name prefix in the spool directory. Version 1 is written when there are no tables. If a
+// version 1 record has a pending value, that is the path of a stream spooled by an older release, which is converted to
+// tables on startup.
+//
+// # Installing a snapshot
+//
+// A snapshot arrives as the byte 2 followed by a stream (package pairs) whose pairs are chunks of SSTables; see
+// store.Node.SendTables. In cluster formats before domain.TablesFormat, the stream contains the shard's own pairs
+// instead; see [WriteCut]. Installation has these steps:
+//
+//   - The sink verifies the stream as it arrives, and writes tables named <shard>-<ID>-<number>.sst to the spool
+//     directory. After the last frame, it fsyncs the tables and the directory.
+//   - One synced batch stores the metadata, with the tables marked as pending, and deletes the log up to the snapshot.
+//   - Restore atomically replaces the shard's key range by ingesting links to the tables. It then writes the applied
+//     index and the floor, flushes, clears pending with a synced write, and removes the tables.
+//
+// A replica that is opened with a pending snapshot restores it again before Raft starts. Spooled files that no metadata
+// refers to are removed.
 package replica

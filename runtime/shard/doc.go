@@ -1,41 +1,44 @@
-// Package shard is the engine under every service: one [Actor] per shard takes commands, queries and other shards'
-// events from its mailbox, evaluates them one after another against the shard's state, and commits what they did as
-// one Raft entry. Services see a [Tx] and a [View] and nothing of Raft, Pebble or actors; what a service answers to
-// and listens to is a [Spec].
+// Package shard is the engine under every service. One [Actor] per shard takes commands, queries and other shards'
+// events from its mailbox, evaluates them sequentially against the shard's state, and commits their writes as one Raft
+// entry. A service declares its handlers and subscriptions in a [Spec]. It works with a [Tx] or a [View], and never
+// sees Raft, Pebble or actors.
 //
-// # From mailbox to reply
+// # Batching
 //
-// The actor takes everything that is in its mailbox. Each command writes into its own buffer, which joins the batch
-// only if the command succeeds; each sees what the ones before it did. The batch is proposed as one entry; meanwhile
-// the mailbox fills the next. When the entry is committed and applied, all callers are answered, also those that failed
-// or only read. A batch with nothing to write is answered after a leadership check that began after its arrival.
+// The actor drains its mailbox into a batch. Each command sees the writes of the commands before it, and writes to its
+// own buffer, which is merged into the batch only if the command succeeds. The batch is proposed as one entry while the
+// mailbox collects the next. After the entry is committed and applied, all callers get their replies, including those
+// whose commands failed or only read. A read-only batch is answered after a leadership check that started after the
+// batch arrived.
 //
 // # Fencing
 //
-// An entry carries base, the index of the last entry that its evaluator had applied. [Machine] executes it only if the
-// replica's base is the same. Lower means that the evaluator was stale: every replica rejects it alike, and the actor
-// evaluates again. Higher cannot be, and stops the process.
+// An entry carries base, the index of the last entry that the leader had applied when it evaluated the batch. [Machine]
+// executes the entry only if the replica's base is the same. A lower base means that the leader was stale: every
+// replica rejects the entry, and the actor evaluates the batch again. A higher base is impossible, and stops the
+// process.
 //
 // # Event bus
 //
-// Events get the shard's next sequence numbers in the batch. A consumer shard's pullers read its producers' logs
-// ([Feed.Poll]) and hand what they find to their own actor, where the effects and the moved cursor are part of the
-// same entry. The cursor moves by compare-and-set, so redelivery and racing pullers change nothing. An event that a
-// handler cannot take is retried, then parked in the dead-letter list, again with the cursor in the same entry.
-// When the cause is gone, an operator lets the shard take it once more ([OpRedeliver]): the letter goes in the same
-// entry as the effects come.
+// Events get the shard's next sequence numbers within the batch. A consumer shard's pullers read the producers' logs
+// ([Feed.Poll]) and pass the events to their own actor, which commits the effects and the cursor update in one entry.
+// The cursor advances by compare-and-set, so redelivery and racing pullers are harmless.
+//
+// An event whose handler fails is retried, and then moved to the dead-letter list in the same entry that advances the
+// cursor. After fixing the cause, an operator can redeliver it ([OpRedeliver]). The dead letter is deleted in the same
+// entry that commits the effects.
 //
 // # Keys
 //
-// Below the shard's prefix (see package store) there are these kinds:
+// These kinds of keys follow the shard's prefix (see package store):
 //
 //	meta    "shard"                     → base, head, first, time, epoch
-//	        "freeze"                    → until(8) id; while it is in force no events are delivered to the shard
-//	state   slot(2) table(1) rest       → CBOR; whole items begin with their ID after the table
+//	        "freeze"                    → until(8) id; no events are delivered to the shard while it is frozen
+//	state   slot(2) table(1) rest       → CBOR; for whole items, rest starts with the item's ID
 //	event   seq(8)                      → see package wire
 //	cursor  producer '/' shard(2)       → epoch(8) seq(8)
-//	dedupe  0 minute(4) command id(16)  → reply, for ids that we generated; but see [Creation]
-//	        1 command id(16)            → reply, for derived ids
-//	        2 minute(4) command id(16)  → nothing; when the derived id is forgotten
-//	dead    producer '/' shard(2) seq(8)→ the event and why it was parked
+//	dedupe  0 minute(4) command id(16)  → reply, for generated IDs; but see [Creation]
+//	        1 command id(16)            → reply, for IDs derived from an idempotency key
+//	        2 minute(4) command id(16)  → empty; the expiry index for derived IDs
+//	dead    producer '/' shard(2) seq(8)→ the event and its error
 package shard

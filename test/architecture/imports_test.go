@@ -1,5 +1,5 @@
-// Package architecture fails the build when a package imports something that the architecture forbids, or when the
-// binary does not compile for another operating system. Change the tables first, in a commit of their own.
+// Package architecture enforces the import rules, and checks that the binary also compiles for macOS. To allow a new
+// dependency, change the tables first, in a separate commit.
 package architecture
 
 import (

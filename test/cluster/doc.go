@@ -1,9 +1,8 @@
-// Package cluster runs clusters of the built binary on loopback, and does them harm: kills, stops, cut and
-// one-way connections, lost and failing disks. Its tests are the promises that only several processes can keep. What
-// does not need several nodes is in test/contract; what does not need processes is tested in one process, with
-// every fault under control.
+// Package cluster runs clusters of the built binary on loopback and injects faults: kills, pauses, full and one-way
+// partitions, and lost or failing disks. It tests the guarantees that need several processes. Single-node tests are in
+// test/contract, and tests that need no real processes run in-process, where every fault can be controlled.
 //
-// Every connection between two nodes goes through a proxy in front of the node that is dialed. The proxy finds out who
-// dials by the owner of the socket's other end in /proc, so the product needs to know nothing of it; the tests
-// therefore run on Linux only.
+// Every connection between two nodes goes through a proxy in front of the receiving node. The proxy identifies the
+// dialing node by looking up the socket's owner in /proc, so the server needs no test hooks. The tests therefore run
+// only on Linux.
 package cluster

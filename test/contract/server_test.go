@@ -1,5 +1,5 @@
-// Package contract holds the promises that only the whole program can keep, as tests of the built binary: kills, power
-// losses, swaps under load, bad input, refusals to start.
+// Package contract contains end-to-end tests of the built binary: kills, power loss, hot swaps under load, bad input
+// and startup errors.
 package contract
 
 import (

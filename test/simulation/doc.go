@@ -1,30 +1,38 @@
-// Package simulation tests a whole cluster of the shard layer in one process: three to five nodes with their real replicas
-// (hashicorp/raft on Pebble) and shard actors, on disks in memory that can crash, connected by a network that drops,
-// doubles, reorders, delays and cuts messages. It has no code of its own but tests.
+// Package simulation tests a cluster of the shard layer in one process. Three to five nodes run real replicas
+// (hashicorp/raft on Pebble) and shard actors. Their in-memory disks can crash, and their network drops, duplicates,
+// reorders and delays messages and can be partitioned. The package contains only tests.
 //
-// # Time
+// # Virtual time
 //
-// A run lives in a bubble of testing/synctest. Its time is virtual: it moves when every goroutine of the bubble waits,
-// and then at once to the next timer, so that a minute of a cluster's life costs about as much as the work that is done
-// in it. Raft's and Pebble's goroutines wait on channels, timers and conditions, all of which the bubble sees; a
-// goroutine that waits for a mutex does not count as waiting, so nothing here sleeps while it holds one that others
-// want, nor within a call of the file system: Pebble makes those with its mutexes held. Work takes no virtual time. A
-// crash between two timers would therefore always find an idle node; crashes in the middle of work happen at an
-// operation of the file system instead, counted from a random moment.
+// A run executes in a testing/synctest bubble. Time jumps to the next timer whenever every goroutine in the bubble is
+// blocked, so simulating a minute costs only the work done in it. Raft and Pebble block on channels, timers and
+// condition variables, which the bubble recognizes. Waiting for a mutex does not count as blocked, so no code here may
+// sleep while it holds a contended mutex. That includes file system calls, which Pebble makes with its mutexes held.
 //
-// # Chance
+// Work takes no virtual time, so a crash between two timers would always hit an idle node. To crash a node in the
+// middle of its work, the simulation counts file system operations from a random moment instead.
 //
-// A seed decides what a cluster looks like, what the network does and which faults happen when. The order of goroutines
-// is not part of it: a seed that failed fails again with some luck only, and is worth running many times.
+// # Randomness
 //
-// # What is checked
+// The seed determines the cluster's shape, the network's behavior and the fault schedule. It does not control goroutine
+// scheduling, so a failing seed may need many runs to fail again.
 //
-// While a run goes on: every index of a group's log has one content wherever it is applied; event numbers have no gap
-// and one content; replies to one command are the same; a reply reflects all that was acknowledged before the
-// request; no impossible state was met. At the end, after everything has healed: what was acknowledged is there;
-// every command has at most one effect, and one that was acknowledged has exactly one; every event of a producer has
-// exactly one effect in its consumer, or is parked there once; no cursor is past its log's head; and all replicas of
-// a shard are the same, byte by byte.
+// # Checks
 //
-// The tests know that these checks can fail: build tags switch one protection off at a time (see TestCheckersTurnRed).
+// During a run:
+//
+//   - Each log index has the same content on every replica that applies it.
+//   - Event sequence numbers have no gaps, and each has one content.
+//   - All replies to one command are identical.
+//   - A reply reflects everything that was acknowledged before the request.
+//   - No node reaches an impossible state.
+//
+// At the end, after all faults are healed:
+//
+//   - Every command took effect at most once, and every acknowledged command exactly once.
+//   - Every event took effect exactly once in its consumer, or is in its dead-letter list once.
+//   - No cursor is past the head of its log.
+//   - All replicas of a shard are byte-for-byte identical.
+//
+// TestCheckersTurnRed verifies that these checks can fail, using build tags that disable one safeguard at a time.
 package simulation

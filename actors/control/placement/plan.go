@@ -1,18 +1,20 @@
-// Package placement plans the cluster's next steps: which replica to add, promote or remove, and which leadership to hand over. It is a
-// pure function of the shard map, which is what the cluster wishes, and of what the nodes report, which is what there is; whoever leads
-// control calls it again and again, and carries out what it says.
+// Package placement plans the cluster's next steps: which replica to add, promote or remove, and which leadership to
+// transfer. The planner is a pure function of the cluster map (the desired state) and the nodes' reports (the actual
+// state). The control leader calls it repeatedly and carries out the actions.
 //
-// # Rules
+// # Safety rules
 //
-// A plan holds at most one change of a shard. A shard that has a replica on its way in or out is being changed, and gets no other change
-// until that one is done. A replica learns before it votes. What is missing comes before what is too many goes. No voter is taken out
-// unless those of the remaining group that are alive are a majority of it. Silence alone removes nobody.
+// A plan contains at most one change per shard, and a shard that is adding or removing a replica gets no other change
+// until that one is complete. A replica is a learner before it becomes a voter. Missing replicas are added before
+// surplus ones are removed. A voter is removed only if a majority of the remaining group is alive. A node is never
+// removed just because it is unresponsive.
 //
-// # Crashes
+// # Crash safety
 //
-// A plan may be carried out in part, twice, or by a node that no longer leads control. So every action can be repeated, and every state
-// between two of them leads on: the leader of a group says what its members are, and the map is brought up to that or the group up to
-// the map. A report is believed if most of the group's voters say that it comes from their leader.
+// A plan may be carried out partially, twice, or by a node that is no longer the control leader. Every action is
+// therefore idempotent, and planning can continue from any intermediate state: a group's leader reports its members,
+// and either the map is updated to match the group or the group to match the map. A report is trusted if a majority of
+// the group's voters confirm that it comes from their leader.
 package placement
 
 import (

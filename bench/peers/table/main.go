@@ -1,6 +1,5 @@
-// Command table reads what several interleaved runs of the benchmarks printed and writes medians and ratios as
-// Markdown. A ratio is the median of the ratios of the rounds, each within one round, so that what disturbs a
-// round disturbs both sides.
+// Command table reads the output of several interleaved benchmark runs, and writes medians and ratios as Markdown. Each
+// ratio is the median of the per-round ratios, so noise in a round affects both sides equally.
 package main
 
 import (

@@ -1,7 +1,7 @@
-// Package hypertext converts the HTML in which other platforms keep comments to the Markdown subset that package
-// markdown renders. Markup outside that subset becomes text with the same meaning: a table becomes lines with bars,
-// <del> becomes ~~text~~, and <sup> becomes superscript digits or ^(text). Line breaks stay, because many platforms
-// store them instead of tags.
+// Package hypertext converts HTML comments from other platforms to the Markdown subset that package markdown renders.
+// Markup outside that subset becomes equivalent text: a table becomes lines with vertical bars, <del> becomes ~~text~~,
+// and <sup> becomes superscript digits or ^(text). Line breaks are preserved, because many platforms store them instead
+// of tags.
 package hypertext
 
 import (

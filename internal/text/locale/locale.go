@@ -1,4 +1,4 @@
-// Package locale reads the languages that people name, and those that browsers say they prefer.
+// Package locale parses language tags and browsers' language preferences.
 package locale
 
 import (

@@ -1,4 +1,4 @@
-// Package nearest finds what somebody has meant by a name that there is not.
+// Package nearest finds the closest match for a misspelled name, for "did you mean" suggestions.
 package nearest
 
 import (

@@ -1,15 +1,15 @@
-// Package words says when two texts are the same to a reader, and finds listed words in a text. Rules look for words
-// by it, the queue marks them, and search cuts texts into them; nothing else in the program folds texts.
+// Package words normalizes text and finds listed words in it. Rules use it for matching, the review queue for
+// highlighting, and search for tokenizing. No other package folds text.
 //
-// Folding ([Folder]) makes one of what differs only in how it was typed: letter case, compatibility forms, characters
-// that nobody sees, strokes through letters, vowel points that writers may leave out, and the apostrophes and hyphens
-// of phones. Where a word ends ([List]) depends on its script: there are no spaces between Chinese words, and Korean
-// ones are followed by particles.
+// Folding ([Folder]) removes differences that come only from how text was typed: letter case, compatibility forms,
+// invisible characters, strokes through letters, optional vowel points, and typographic apostrophes and hyphens. Word
+// boundaries ([List]) depend on the script: Chinese has no spaces between words, and Korean words are followed by
+// particles.
 //
 // Folding also merges letters that differ between keyboards, such as Arabic and Persian yeh. Some merged letters can
 // still make different words (Turkish sık and sik). Search ignores that. For lists, [Folded] records such traits, and a
 // match must agree in them.
 //
-// What decisions were made by has to stay as it was, so that they can be made again: a [Version] names the way of
-// folding and of finding words.
+// Past decisions must remain replayable, so each revision of the folding and matching algorithm is identified by a
+// [Version] and never changes.
 package words

@@ -1,5 +1,8 @@
-// Command addmanifest appends a manifest to a module: addmanifest DIR IN OUT, where DIR holds plugin.json. It is what
-// builds the rules of this repository; authors use "ticketing plugin build".
+// Command addmanifest appends the manifest DIR/plugin.json to a module:
+//
+//	addmanifest DIR IN OUT
+//
+// It is an internal build tool. Plugin authors use "ticketing plugin build".
 package main
 
 import (

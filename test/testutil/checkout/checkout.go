@@ -1,5 +1,5 @@
-// Package checkout finds files of this repository for tests that run in another package's directory. A binary cannot
-// tell where its sources are: they are compiled without their paths.
+// Package checkout locates repository files for tests that run in another package's directory. Test binaries are built
+// with -trimpath, so they cannot use their own source paths.
 package checkout
 
 import (

@@ -1,4 +1,4 @@
-// Package chromium starts Chromium for tests of pages.
+// Package chromium starts Chromium for browser tests.
 package chromium
 
 import (

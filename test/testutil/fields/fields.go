@@ -1,5 +1,5 @@
-// Package fields looks at types for tests that promise something about every field: also about
-// one that is added tomorrow.
+// Package fields provides reflection helpers for tests that must cover every field of a type, including fields that are
+// added later.
 package fields
 
 import (

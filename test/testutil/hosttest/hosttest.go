@@ -1,5 +1,5 @@
-// Package hosttest holds small modules for tests: rules that always answer the same, and rules that fail in all ways
-// that the host promises to survive. Their sources are in testdata; plugins/buildwasm builds them.
+// Package hosttest provides small plugins for tests: rules with a fixed verdict, and rules that fail in each way that
+// the host must survive. Their sources are in testdata, and plugins/buildwasm builds them.
 package hosttest
 
 import (

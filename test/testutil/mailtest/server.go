@@ -1,4 +1,4 @@
-// Package mailtest runs an SMTP server for tests, and keeps what it was sent.
+// Package mailtest runs an SMTP server for tests and records the messages that it receives.
 package mailtest
 
 import (

@@ -1,4 +1,4 @@
-// Package storetest has the disk that tests of crashes write on.
+// Package storetest provides a simulated disk for crash tests.
 package storetest
 
 import (

@@ -1,4 +1,4 @@
-// Package testserver runs a server for tests of programs that use one.
+// Package testserver runs an in-process server for tests of API clients.
 package testserver
 
 import (
