@@ -1,8 +1,8 @@
-// Package client speaks the HTTP API of a ticketing server; /docs of a server describes the API itself.
+// Package client is the Go client for the HTTP API of a ticketing server. Every server documents the API at /docs.
 //
-// A client is one user of one server, or nobody. [Client.SignIn] gets tokens, and the client renews them by itself. Every
-// write carries an Idempotency-Key, so that it is sent again without harm when the server is busy or asks to wait: the same
-// key each time, and never longer than the context lasts. Refusals are of type [*Error].
+// A client acts as one user of one server, or anonymously. [Client.SignIn] obtains tokens, which the client refreshes
+// automatically. Every write carries an Idempotency-Key, so the client can safely retry it with the same key when the
+// server is busy or asks it to wait. Retries stop when the context ends. Error responses are returned as [*Error].
 package client
 
 import (

@@ -1,5 +1,5 @@
-// Package config holds every knob of a node: one flat struct, its defaults, where values come from (file < environment < flags), and
-// what makes a value wrong.
+// Package config defines a node's settings as one flat struct, with defaults and validation. Flags override environment
+// variables, which override the configuration file.
 package config
 
 import (

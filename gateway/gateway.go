@@ -1,10 +1,9 @@
-// Package gateway is the HTTP side of ticketing: it turns requests into commands and queries of the root package's
-// services, and their answers into JSON and pages. It holds no state of its own beyond caches: sessions live in the users
-// service, everything else in theirs.
+// Package gateway is the HTTP server. It translates requests into commands and queries on the services defined in
+// package domain, and renders the results as JSON or HTML. It keeps no state other than caches.
 //
-// One request runs through: the guard (edge/guard.go), the one table of routes (routes.go, pages_routes.go), authentication
-// (edge/session.go), the handler of its route, which is in the package of its subject, and the one table of errors
-// (edge/errors.go). A handler copies what outlives it: every byte that fasthttp hands out dies with the request.
+// A request passes through the pipeline in package edge, the route table (routes.go, pages_routes.go), authentication
+// (edge/session.go) and its handler, which is in the subpackage for its topic. edge/errors.go maps errors to responses.
+// fasthttp reuses its buffers after each request, so a handler must copy any bytes that it retains.
 package gateway
 
 import (

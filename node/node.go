@@ -1,5 +1,5 @@
-// Package node is the composition root: it alone knows every part, and says in which order they start and stop. A [Node] is the program
-// as a value; cmd/ticketing and the tests open the same one.
+// Package node is the composition root: it wires all components together, and starts and stops them in order. A [Node]
+// is a complete server, which cmd/ticketing and the tests open in the same way.
 package node
 
 import (

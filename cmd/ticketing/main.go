@@ -1,5 +1,5 @@
-// Command ticketing is the whole product as one binary: the server, and the tools that talk to it
-// or to its data directory.
+// Command ticketing is the server, together with the command-line tools that manage it through its API or its data
+// directory.
 package main
 
 import (

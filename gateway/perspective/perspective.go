@@ -1,7 +1,8 @@
-// Package perspective answers the requests that programs make of Google's Perspective API: whoever asked that goes on by changing one address. The
-// scores are the labels of the rule toxicity, whatever version of it judges: an attribute is a label in capitals.
+// Package perspective implements an endpoint that is compatible with Google's Perspective API, so existing clients only
+// have to change the base URL. Scores are the labels of the active version of the toxicity rule, and an attribute's
+// name is the label in upper case.
 //
-// Nothing of the texts stays, and nothing is logged of them.
+// Submitted text is neither stored nor logged.
 package perspective
 
 import (

@@ -1,4 +1,4 @@
-// Package web is how pages look: templates, styles, scripts, words for people, and what shows them.
+// Package web renders the HTML pages. It contains the templates, stylesheets, scripts and user-facing text.
 package web
 
 import (

@@ -1,4 +1,4 @@
-// Package webhooks serves what operators do with webhooks, and programs with those of their space.
+// Package webhooks handles webhook management, for operators and for API keys within their space.
 package webhooks
 
 import (

@@ -1,9 +1,9 @@
-// Package importer reads what other comment platforms export, as rows for the import: the XML of Disqus, the WXR of
-// WordPress, and CSV with named columns. A file is read as a stream, so its size does not matter.
+// Package importer converts exports from other comment platforms into import rows. It reads Disqus XML, WordPress WXR
+// and CSV with named columns. Files are streamed, so they can be of any size.
 //
 // Every comment gets an explicit status, and only content that is known to have been public is approved: types and
-// statuses are checked against allow lists. Keys are made of the platform's own ids, so that a later export of the same
-// site meets the rows of an earlier one.
+// statuses are checked against allowlists. Import keys are derived from the platform's own IDs, so the rows of a later
+// export match those of an earlier one.
 package importer
 
 import (

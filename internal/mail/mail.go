@@ -1,5 +1,5 @@
-// Package mail sends mail by SMTP. It speaks TLS to everything that is not this machine: the mails hold links that open
-// accounts.
+// Package mail sends email over SMTP. It requires TLS unless the server is on the local machine, because the emails
+// contain links that grant access to accounts.
 package mail
 
 import (

@@ -1,4 +1,4 @@
-// Package pemfile reads certificates and keys from files as people save them, and says what is wrong with others.
+// Package pemfile reads certificates and keys from user-supplied files, and explains what is wrong with invalid ones.
 package pemfile
 
 import (

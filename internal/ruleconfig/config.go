@@ -1,5 +1,5 @@
-// Package ruleconfig changes parts of a rule's configuration and leaves the rest as it was written, order included. The
-// command line and the pages use it.
+// Package ruleconfig edits part of a rule's configuration and preserves the rest as written, including its order. The
+// CLI and the web pages use it.
 package ruleconfig
 
 import (

@@ -1,5 +1,5 @@
-// Package textfile reads the text files that users bring: as spreadsheets, databases and editors save them. What a file
-// says of itself is believed (a byte-order mark, compression). Where it may mean two things, the error says what to do.
+// Package textfile reads user-supplied text files as spreadsheets, databases and editors save them. It honors byte
+// order marks and detects compression. If a file is ambiguous, the error explains how to resolve that.
 package textfile
 
 import (

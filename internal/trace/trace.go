@@ -1,7 +1,6 @@
-// Package trace follows a request through the node with OpenTelemetry: the gateway's span, what it asked of shards, the
-// commit of the entry, the delivery of its events to their consumers, and the rules that judged them. Where the parts
-// meet only by an event, the context is found by the item that the event is about, in a small memory of this node:
-// nothing travels in commands or events, and nothing is stored.
+// Package trace traces requests with OpenTelemetry. Spans cover the gateway, calls to shards, the commit, event
+// delivery and rule evaluation. To link an event to its request, the node keeps a small in-memory table of trace
+// contexts, keyed by the event's item. Trace context is never stored, and never added to commands or events.
 package trace
 
 import (

@@ -1,5 +1,6 @@
-// Package webhook sends the events that wait for webhooks. Each webhook has a worker of its own, so that a receiver
-// that is slow, broken or gone keeps no other waiting. Events of one item go one after another, others a few at a time.
+// Package webhook delivers queued webhook events and retries failed deliveries. Each webhook has its own worker, so a
+// slow or unreachable endpoint does not delay the others. Events about the same item are sent in order, and other
+// events a few at a time.
 package webhook
 
 import (

@@ -1,10 +1,10 @@
-// Package clusterconfig makes what nodes need to become a cluster: the cluster's authority, and for every node a
-// config with its certificate and its join token. It works without a server. The directory that holds the
-// authority is needed on no node:
+// Package clusterconfig generates the files that a new cluster needs: a certificate authority, and for each node a
+// configuration file with its certificate and join token. It works offline. No node needs the directory that holds the
+// authority:
 //
-//	ca.pem      the authority's certificate, which every config repeats
-//	ca.key      its key; whoever has it can add nodes
-//	NODE.yaml   the config of a node, with the node's key
+//	ca.pem      the authority's certificate, which every configuration file also contains
+//	ca.key      the authority's private key; anyone who has it can add nodes
+//	NODE.yaml   a node's configuration, including its private key
 package clusterconfig
 
 import (

@@ -1,5 +1,5 @@
-// Package credentials keeps what a node needs to authenticate a request without asking another node: the keys that sign
-// tokens, the API keys, and the sessions that were revoked. Each cache follows the cluster within a few seconds.
+// Package credentials caches the data that a node needs to authenticate a request locally: token signing keys, API keys
+// and revoked sessions. Each cache reflects changes in the cluster within a few seconds.
 package credentials
 
 import (

@@ -1,9 +1,8 @@
-// Command guests builds every module in C of this repository beside its source: the built-in rules with their
-// manifests, the guests of the host's tests, of the meter's, of the conformance suite, and those that are
-// timed beside their peers.
+// Command buildwasm builds every C module in the repository and writes it next to its source: the built-in rules with
+// their manifests, and the guests for the host, meter and conformance tests and the comparison benchmarks.
 //
-// People's data names modules by the digest of their bytes, so the committed ones are all of one compiler,
-// and no other replaces them.
+// Stored data refers to modules by digest, so the committed modules must be reproducible. The command refuses to run
+// with any compiler version other than the one that built them.
 package main
 
 import (

@@ -1,5 +1,5 @@
-// Package golden says what golden tests mean: which items they judge, and when an outcome is the wanted one. The host
-// runs them when a version is probed, and authors run them before.
+// Package golden defines the semantics of golden tests: which items they evaluate, and when an outcome matches the
+// expectation. The host runs them when it validates a version, and authors can run them before uploading.
 package golden
 
 import (

@@ -1,4 +1,4 @@
-// Package preset finds the configuration of a version for which nobody has given one.
+// Package preset chooses the default configuration for a plugin version when the operator has not supplied one.
 package preset
 
 import (

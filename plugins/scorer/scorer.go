@@ -1,9 +1,9 @@
-// Package scorer lets one rule label texts that nobody posts, thousands a second, and keeps to a
-// small share of the processors.
+// Package scorer runs a single rule on text that is not stored, at thousands of texts per second, while using only a
+// small share of the CPU.
 //
-// There are a few seats, each with an instance of the rule that stays as long as the rule does. A seat rests for three
-// times as long as it has judged, so that what people post here goes on beside it: on a busy machine a text takes
-// longer, and so does the rest. Who finds all seats taken waits, and who finds too many waiting is told to come back.
+// The scorer has a few workers (seats), each with an instance that lives as long as the rule does. A worker pauses for
+// three times as long as it has worked, which leaves CPU time for regular traffic and backs off further on a busy
+// machine. Callers queue when all workers are busy, and are told to retry later when the queue is full.
 package scorer
 
 import (

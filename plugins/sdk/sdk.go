@@ -1,5 +1,5 @@
-// Package sdk carries the guest libraries, so that "ticketing plugin new" can put them beside a new rule's source: a
-// rule is then built with its language's own tools and nothing from anywhere.
+// Package sdk embeds the guest libraries so that "ticketing plugin new" can copy them into a new plugin's directory.
+// The plugin then builds with its language's toolchain and no downloads.
 package sdk
 
 import (

@@ -1,7 +1,7 @@
-// Package trainer learns the model of the rule toxicity from labelled texts.
+// Package trainer trains the model of the toxicity rule from labeled text.
 //
-// What learns is a module in C, c/trainer.c, which reads texts with the rule's own code: both see the same words, and every processor
-// learns the same bytes from the same texts.
+// The training code is a WebAssembly module, built from c/trainer.c, that shares the rule's tokenizer. Training and
+// scoring therefore see the same words, and the same data produces an identical model on every CPU.
 package trainer
 
 import (

@@ -1,16 +1,16 @@
-// Package pairs is a checked stream of sorted pairs: how the content of a database, or a range of it, goes from one
-// node to another, and into a backup.
+// Package pairs implements a checksummed stream of sorted key-value pairs. It carries a database, or a key range of
+// one, to another node or into a backup.
 //
 // # Format
 //
-//	"tktsnap" 1 (version) ID of what it is(2)
+//	header: "tktsnap" 1 (version) content ID(2)
 //	frames: length(4) crc32c of the payload(4) payload
-//	payload 1: pairs, each uvarint length of the key, uvarint length of the value, key, value
-//	payload 2, the last: mark(8) number of pairs(8) crc32c over the checksums of all frames before(4)
+//	payload 1: pairs, each as uvarint key length, uvarint value length, key, value
+//	payload 2, the last: mark(8) number of pairs(8) crc32c of the checksums of all previous frames(4)
 //
-// Numbers are big endian. The ID and the mark are the writer's; a shard's stream has its number, and the index of the
-// newest entry that is in it. Keys are not empty, and each is above the one before. A stream that ends without the last
-// frame, or goes on behind it, is refused.
+// Numbers are big endian. The writer chooses the ID and the mark. For a shard, they are the shard number and the index
+// of the newest entry in the stream. Keys are non-empty and strictly increasing. A stream is rejected if the last frame
+// is missing or is followed by more data.
 package pairs
 
 import (

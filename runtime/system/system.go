@@ -1,18 +1,18 @@
-// Package system is the only importer of proto.actor. It gives every shard a mailbox with a deterministic name, the
-// same on every node, and routes what a client asks by slot to the actor on the shard's leader ([System.Ask]), here or
-// on another node ([System.Connect]). Placement is routing only: that a command takes effect once, and only on the
-// shard's leader, is decided where entries are applied.
+// Package system routes requests to shard actors, and is the only package that imports proto.actor. Every shard has a
+// mailbox whose name is the same on all nodes. [System.Ask] routes a request by slot to the actor on the shard's
+// leader, which may be on another node ([System.Connect]). Correctness does not depend on routing: the shard engine
+// ensures that a command takes effect once, and only through the current leader.
 //
-// # Between nodes
+// # Remote calls
 //
-// proto.actor's remote carries one type of message only, google.protobuf.BytesValue, with the encoding of envelope.go:
-// an unknown type name would end the process that receives it, so an interceptor refuses everything else. Delivery is
-// at most once. Whoever asks has deadlines of its own, and asks again with the same command id. PIDs name nodes and not
-// addresses; the dialer finds the address.
+// proto.actor's remoting carries only one message type, google.protobuf.BytesValue, encoded as in envelope.go. An
+// unknown type name would crash the receiver, so an interceptor rejects all other types. Delivery is at most once:
+// callers set their own deadlines and retry with the same command ID. PIDs contain node names, which the dialer
+// resolves to addresses.
 //
-// Who leads is a table fed by the replicas on this node and by hints in replies; proto.actor's cluster asks it through
-// our IdentityLookup, and hears of members through our ClusterProvider, which takes them from control. A member is
-// never left out because it is silent.
+// The leader table is updated by local replicas and by hints in replies. proto.actor's cluster reads it through our
+// IdentityLookup, and gets the control service's member list through our ClusterProvider. A member is never dropped for
+// being unresponsive.
 package system
 
 import (

@@ -1,5 +1,6 @@
-// Package conformance is what a guest in any language must do to speak the contract: one table of orders and answers. A
-// language joins by a guest that obeys the orders (the item's title; its text is the argument), and a row in Guests.
+// Package conformance is a table of test cases that a plugin SDK in any language must pass. To add a language, write a
+// guest that executes the test commands (the item's title is the command and its text is the argument), and add a row
+// to Guests.
 package conformance
 
 import (

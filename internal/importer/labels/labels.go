@@ -1,9 +1,8 @@
-// Package labels reads what is known of items from elsewhere: files of CSV with a header, of which each row names an
-// item and says whether it is good or bad.
+// Package labels reads label files: CSV with a header, in which each row identifies an item and marks it as good or
+// bad.
 //
-// An item is named by its id, or by the key under which it was imported. Which columns hold that is found by their
-// names, or said by [Columns]. Rows without a label are left out. The same label twice counts once, and two labels
-// for one item are a fault.
+// An item is identified by its ID or its import key. The columns are detected by name, or specified with [Columns].
+// Rows without a label are skipped. Duplicate labels count once, and conflicting labels for one item are an error.
 package labels
 
 import (

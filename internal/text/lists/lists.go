@@ -1,5 +1,5 @@
-// Package lists reads lists of words, domains and hosts as people keep them: one entry a line, pasted from a browser, a
-// hosts file or an ad blocker's list. What cannot be an entry is told with its line and the reason.
+// Package lists parses lists of words, domains and hosts with one entry per line. It accepts text pasted from a
+// browser, hosts files and ad blocker lists. Invalid entries are reported with their line number and the reason.
 package lists
 
 import (

@@ -1,5 +1,5 @@
-// Command gendoc writes docs/reference/plugin-abi.md, the reference of the contract, to standard output: the comment of package abi, and
-// tables of what the package defines. It is run in the repository's root; a test holds the committed file to it.
+// Command gendoc generates docs/reference/plugin-abi.md from the doc comment and definitions of package abi, and writes
+// it to standard output. Run it from the repository root. A test checks that the committed file is up to date.
 package main
 
 import (

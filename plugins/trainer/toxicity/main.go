@@ -1,8 +1,12 @@
-// Command toxicity learns the model of the shipped rule: toxicity DATA RULE, where DATA holds train.csv.gz and
-// perspective-scores.csv, and RULE is the rule's directory. It puts the model there and into the module, and writes its
-// card. The same data give the same bytes.
+// Command toxicity trains the model of the built-in toxicity rule:
 //
-// With -cross it counts false alarms about people anew before, by cross-validation, which learns three models more.
+//	toxicity [-cross] DATA RULE
+//
+// DATA contains train.csv.gz and perspective-scores.csv, and RULE is the rule's directory. The command writes the model
+// to that directory, embeds it in the module and writes the model card. The output is deterministic.
+//
+// With -cross, it first recomputes the false positive rates for mentions of groups of people by cross-validation, which
+// trains three more models.
 package main
 
 import (

@@ -1,5 +1,5 @@
-// Package doctable keeps tables of the documentation to what tests have seen. A document has a place for each: between
-// a line that begins with "<!-- begin NAME" and one that begins with "<!-- end NAME".
+// Package doctable keeps tables in the documentation in sync with test results. Each table sits between a line that
+// starts with "<!-- begin NAME" and a line that starts with "<!-- end NAME".
 package doctable
 
 import (
