@@ -17,8 +17,8 @@ var cardText string
 
 // means says what each label is, in the order of [trainer.Names].
 var means = [...]string{
-	"rude or disrespectful enough to make people leave", "very hateful or aggressive", "insulting", "swearing or obscene",
-	"a wish or plan to harm", "hateful towards people for what they are",
+	"Rude or disrespectful enough to make people leave", "Very hateful or aggressive", "Insulting", "Swearing or obscene",
+	"A wish or plan to harm", "Hateful toward people because of their identity",
 }
 
 // steps are the thresholds that the card compares, in per cent.
