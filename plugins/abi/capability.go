@@ -38,10 +38,10 @@ func CapabilitiesOf(words []string) (Capabilities, error) {
 		i := slices.Index(capabilityWords[:], w)
 		switch {
 		case i < 0:
-			return 0, domain.Errorf(domain.Invalid, "There is no capability %q; there are %s.", short(w),
+			return 0, domain.Errorf(domain.Invalid, "Unknown capability %q; valid capabilities are %s.", short(w),
 				strings.Join(capabilityWords[:], ", "))
 		case set.Has(1 << i):
-			return 0, domain.Errorf(domain.Invalid, "The capability %q is named twice.", w)
+			return 0, domain.Errorf(domain.Invalid, "The capability %q is listed twice.", w)
 		}
 		set |= 1 << i
 	}

@@ -1,181 +1,236 @@
-// Package abi is the contract "ticketing/1" between the host and a rule, which is a core WebAssembly module (no
-// component). It holds the constants and the encodings of both sides, and runs nothing.
+// Package abi defines "ticketing/1", the application binary interface (ABI) between the server (the host) and a plugin
+// (the guest). A plugin is a core WebAssembly module; components are not supported. The package contains the constants
+// and encodings that both sides use, and runs no code.
 //
-// Any language will do whose compiler makes such a module. There are libraries for Go and C (plugins/sdk); for another
-// one, what follows is all that a library has to know.
+// You can write a plugin in any language that compiles to such a module. SDKs for Go and C are in plugins/sdk. This
+// reference has everything that an SDK for another language needs. An item is the post or comment being evaluated.
 //
-// # Life of an instance
+// # Instance lifecycle
 //
-// The host instantiates the module (its start section runs), calls _initialize if there is one, then tk_buf once, then
-// tk_init once if there is one, and from then on tk_eval once for every item. An instance is used by one goroutine at a
-// time. It keeps its memory between items, so a rule may cache, but must not count on it: after any failure, and when
-// its memory passes three quarters of the limit, the host throws the instance away and starts a new one. What it says
-// about an item must follow from its configuration, the item, and what counters and values answer: decisions are
-// recomputed on fresh instances. Golden tests find rules of which that is not so.
+// The host makes these calls, in this order:
+//
+//  1. It instantiates the module, which runs the start section.
+//  2. It calls _initialize, if the module exports it.
+//  3. It calls tk_buf once.
+//  4. It calls tk_init once, if the module exports it.
+//  5. It calls tk_eval once for each item.
+//
+// The host never calls an instance concurrently. An instance keeps its linear memory between items, so a plugin can
+// cache data, but it must not rely on the cache. The host replaces the instance after any failure, and when its memory
+// grows beyond three quarters of the limit.
+//
+// A verdict must depend only on the configuration, the item, and the results of the counter and key-value functions,
+// because decisions are replayed on fresh instances. Golden tests detect plugins that break this requirement.
 //
 // # Exports
 //
-//	memory                                the linear memory; one, not imported, not shared
-//	tk_buf() -> i64                       ptr<<32 | cap of the guest's input buffer; cap is at least MinBuffer
-//	tk_init(ptr i32, len i32) -> i32      optional: reads its configuration; 0 = ready, anything else refuses it
-//	tk_eval(ptr i32, len i32) -> i64      judges the item whose frame lies in the buffer; returns a verdict
-//	_initialize()                         optional: constructors of a reactor module
+//	memory                              the module's only linear memory; must not be imported or shared
+//	tk_buf() -> i64                     returns the input buffer as ptr<<32 | cap; for the minimum cap, see Limits
+//	tk_init(ptr i32, len i32) -> i32    optional; reads the configuration; returns 0 to accept it, nonzero to reject it
+//	tk_eval(ptr i32, len i32) -> i64    evaluates the item whose frame is in the buffer; returns a verdict
+//	_initialize()                       optional; runs the constructors of a reactor module
 //
-// The buffer is the guest's own and stays where it is. ptr is always the buffer's address; what lies in the buffer is
-// valid during the call and may be changed by the guest.
+// The guest owns the input buffer and must not move it. ptr is always the address of the buffer. The buffer's contents
+// are valid during the call, and the guest may modify them.
 //
 // # Verdict
 //
-//	bits 63…60  status    0 ok, 1 abstain, 2 guest error (the rule failed; the code says why)
-//	bits 59…56  action    0 none, 1 allow, 2 flag, 3 hold, 4 reject; 0 when the status is not ok
+// The result of tk_eval packs five fields:
+//
+//	bits 63…60  status    0 ok, 1 abstain, 2 guest error (the rule failed; code gives the cause)
+//	bits 59…56  action    0 none, 1 allow, 2 flag, 3 hold, 4 reject; must be 0 unless the status is ok
 //	bits 55…40  score     0…10000
 //	bits 39…32  severity  0…255
-//	bits 31…0   code      the rule's own reason code
+//	bits 31…0   code      a reason code defined by the plugin
 //
-// Zero is "ok, nothing to say". Every other status or action, and a score over 10000, is a failure of the rule. A rule
-// with something to say in words calls label and detail before it returns.
+// A result of zero means "ok, no action". Any other status or action, or a score above 10000, is a rule failure. To add
+// labels or a message to the verdict, call the label and detail functions before returning.
 //
 // # Frame
 //
-// All numbers are little endian. Later versions of the contract only add fields and flags.
+// A frame is the binary encoding of an item. All numbers are little-endian. Later versions of the ABI will only add
+// fields and flags.
 //
 //	 0  u16  magic      "TK"
 //	 2  u16  version    1
-//	 4  u32  flags      bit 0: the item is an edit of an earlier one; bits 1 and 2: a moderator, an operator wrote it
-//	 8  i64  time       of the event, in ms since 1970: the only time that a rule knows; 0 without the capability time
-//	16  u64  seed       the same for every judgement of this revision
+//	 4  u32  flags      bit 0: the item is an edit; bit 1: the author is a moderator; bit 2: the author is an operator
+//	 8  i64  time       event time in Unix milliseconds, the plugin's only clock; 0 without the capability time
+//	16  u64  seed       the same for every evaluation of this revision
 //	24  u32  fields     number of entries
-//	28  u32  size       of the whole frame, in bytes
+//	28  u32  size       size of the whole frame in bytes
 //	32       entries    12 bytes each: u16 field, u16 type, u32 offset (from the start of the frame), u32 length
 //	         values     in the order of the entries
 //
-// The low byte of a type is 1 (number: 8 bytes, unsigned), 2 (text: UTF-8, not terminated) or 3 (bytes). Bit 15 is set
-// when the value was cut to make the frame fit the buffer, at the boundary of a character; length is then what is left
-// and the import field gives the rest. A frame is at most MaxFrame bytes.
+// The low byte of an entry's type is 1 (number: 8 bytes, unsigned), 2 (text: UTF-8, not null-terminated) or 3 (bytes).
+// Bit 15 is set if the host truncated the value, at a character boundary, to fit the frame into the buffer. In that
+// case length is the truncated length, and the field function returns the full value. For the maximum frame size, see
+// Limits.
 //
-// Fields that the item does not have (a post has no post ID and no parent), or that the manifest does not name, have no
-// entry. Fields, with the manifest's words for them:
+// The frame has no entry for a field that the manifest does not declare or that the item does not have. For example, a
+// post has no post ID and no parent. These are the fields, with their numbers and their names in the manifest:
 //
-//	 1  kind             number: 1 post, 2 comment; 3 ticket is reserved: rules do not judge tickets
-//	 2  id               bytes, 16: of the post or comment
-//	 3  post             bytes, 16: of the post that a comment belongs to
-//	 4  parent           bytes, 16: of the comment that is answered
-//	 5  title            text
-//	 6  text             text
-//	 7  author           bytes, 16
-//	 8  author_age       number: ms from the account's creation to the event
-//	 9  approved         number: items of the author that were approved so far
-//	10  rejected         number
-//	11  held             number
-//	12  reports          number: reports against items of the author
-//	13  locale           text: the author's locale when the item was written, a BCP 47 tag such as pt-BR; absent if it
-//	                     is not known
-//	14  revision         number: 1 for a new item; over 1 is an edit
-//	15  author_name      text
+//	 1  kind         number    1 post, 2 comment; 3 (ticket) is reserved, because rules do not run on tickets
+//	 2  id           16 bytes  ID of the post or comment
+//	 3  post         16 bytes  ID of the post that a comment belongs to
+//	 4  parent       16 bytes  ID of the comment being replied to
+//	 5  title        text
+//	 6  text         text
+//	 7  author       16 bytes  ID of the author
+//	 8  author_age   number    milliseconds from the account's creation to the event
+//	 9  approved     number    the author's approved items so far
+//	10  rejected     number    the author's rejected items
+//	11  held         number    the author's held items
+//	12  reports      number    reports against the author's items
+//	13  locale       text      the author's locale at the time of writing, a BCP 47 tag such as pt-BR; absent if unknown
+//	14  revision     number    1 for a new item, higher for an edit
+//	15  author_name  text
 //
-// # Imports
+// # Host functions
 //
-// All are in module "ticketing". A module that imports anything else (but see WASI below), one of these with another
-// signature, or one whose capability its manifest does not name is refused when it is uploaded. The word in brackets is
-// the capability; without one the import is free.
+// A plugin imports host functions from the module "ticketing". The server rejects an upload that imports anything else
+// (except WASI, described below), imports a function with the wrong signature, or imports a function whose capability
+// the manifest does not declare. The required capability is shown in brackets.
 //
 //	field(field i32, ptr i32, cap i32) -> i32
-//	    the value's whole length; copied to ptr only if it fits in cap
+//	    Returns the full length of a field's value. Copies the value to ptr only if it fits in cap bytes.
+//
 //	match(set i32, field i32) -> i64                                                              [match]
-//	    the first hit of a set of words in a field: pattern<<32 | offset; -1 for none, also if the field is absent
+//	    Returns the first match of a word set in a field, as pattern<<32 | offset. Returns -1 if nothing matches or
+//	    the field is absent.
+//
 //	match_all(set i32, field i32, ptr i32, cap i32) -> i32                                        [match]
-//	    the number of hits of a set of words in a field, at most 1,000, in the order of their ends and then the longest
-//	    first; each is written to ptr as pattern u32, offset u32, as far as cap bytes allow. Overlapping hits all count
+//	    Returns the number of matches of a word set in a field, including overlapping ones, up to 1,000. Writes as
+//	    many as fit in cap bytes to ptr, each as pattern u32, offset u32, ordered by end position and then longest
+//	    first.
+//
 //	regex(set i32, field i32) -> i64                                                              [regex]
-//	    the same as match for a set of regular expressions
+//	    Like match, for a set of regular expressions.
+//
 //	norm(form i32, field i32, ptr i32, cap i32) -> i32                                            [norm]
-//	    a text in another form: 1 lower case, 2 folded (see Configuration), 3 the skeleton of UTS #39, which is the same
-//	    for texts that look alike; returns the whole length, copied to ptr only if it fits in cap
+//	    Normalizes a text field. Form 1 is lowercase, 2 is folded (see Word matching), and 3 is the UTS #39 skeleton,
+//	    which is equal for strings that look alike. Returns the full length, and copies the result to ptr only if it
+//	    fits in cap bytes.
+//
 //	hash(kind i32, field i32) -> i64                                                              [hash]
-//	    kind 1: a 64-bit hash of the folded text. kind 2: a 64-bit SimHash of the folded text's words, taken three at a
-//	    time: texts that are nearly the same differ in few bits. Every number but the error codes may be a hash
+//	    Kind 1 returns a 64-bit hash of the folded text. Kind 2 returns a 64-bit SimHash of its three-word shingles;
+//	    near-duplicates differ in only a few bits. A hash can be any number except an error code.
+//
 //	list_has(list i32, field i32) -> i32                                                          [lists]
-//	    1 if the whole field is an entry of a list of the configuration, compared like words, else 0
+//	    Returns 1 if the whole field equals an entry of a configured list, and 0 otherwise. Entries are compared in
+//	    the same way as words.
+//
 //	label(ptr i32, len i32, score i32) -> i32
-//	    adds a label (1…64 bytes of UTF-8); score 0…10000 is how sure the rule is of it
+//	    Adds a label of 1 to 64 bytes of UTF-8 to the verdict. score is the confidence, from 0 to 10000.
+//
 //	detail(ptr i32, len i32) -> i32
-//	    sets the sentence that the author and the moderators read (up to 1 KiB of UTF-8); the last call counts
+//	    Sets the message shown to the author and the moderators, up to 1 KiB of UTF-8. The last call wins.
+//
 //	log(level i32, ptr i32, len i32)                                                              [log]
-//	    writes a line that operators can read; level 0 debug, 1 info, 2 warning, 3 error; the bytes of one call of
-//	    tk_eval are limited (4 KiB, if nobody sets another limit), the rest is dropped
+//	    Writes a line to the rule's log, which operators can read. Levels are 0 debug, 1 info, 2 warning and 3 error.
+//	    Output beyond the limit for one tk_eval call (4 KiB by default) is dropped.
+//
 //	counter_add(ns i32, key i32, delta i64, window i32) -> i64                                    [counters]
-//	    adds delta to the counter that the rule keeps under the number ns for the value of the field key, and returns
-//	    its sum over the last window seconds of event time (1 … 31 days), this one included; a sum under 0 is returned
-//	    as 0. |delta| is at most 2^31-1. Counters live in the slot of the item's author, one of 1,024 in which all
-//	    authors are: one that is keyed by text counts what this author and the others of the slot wrote. A key of more
-//	    than 64 bytes is replaced by its sha256. What a call adds is taken back if the call fails. -3 if there is no
-//	    room, see Memory
+//	    Adds delta to a sliding-window counter, identified by the number ns and the value of the field key. Returns
+//	    the sum over the last window seconds of event time, including this delta, or 0 if the sum is negative. window
+//	    ranges from 1 second to 31 days, and |delta| is at most 2^31-1. Returns -3 if a quota is exceeded (see State).
+//
 //	kv_get(key i32, key_len i32, ptr i32, cap i32) -> i32                                         [kv]
-//	    the whole length of the value that the rule keeps under a key, copied to ptr only if it fits in cap; -1 for none
+//	    Returns the full length of the value stored under a key, or -1 if there is none. Copies the value to ptr only
+//	    if it fits in cap bytes.
+//
 //	kv_put(key i32, key_len i32, val i32, val_len i32, ttl i32) -> i32                            [kv]
-//	    keeps up to 4 KiB under a key for ttl seconds of event time, for good if ttl is 0; val and val_len 0 remove it.
-//	    A key of more than 64 bytes is replaced by its sha256; an empty one is -4. Values are the rule's alone and live,
-//	    as counters do, in the slot of the item's author: authors of one slot share them, so a rule that wants a value
-//	    per author puts the author's ID into the key. What a call puts is taken back if the call fails. -3 if there is
-//	    no room, see Memory
+//	    Stores up to 4 KiB under a key for ttl seconds of event time, or permanently if ttl is 0. If val and val_len
+//	    are both 0, deletes the key. Returns -4 for an empty key, and -3 if a quota is exceeded (see State).
+//
 //	rand() -> i64                                                                                 [rand]
-//	    the next number of a generator that is seeded by the event's seed and the rule's name
+//	    Returns the next number from a generator that is seeded with the event's seed and the rule's name.
+//
 //	now_ms() -> i64                                                                               [time]
-//	    the event's time, as in the frame
+//	    Returns the event time, as in the frame.
 //
-// Errors are negative results: -1 there is no such thing, -2 not allowed (now, or by the manifest), -3 over a limit, -4
-// makes no sense, -5 too big, -6 not available. During _initialize and tk_init only log works; the others answer -2
-// (now_ms and rand answer 0). Some mistakes end the call as a failure of the rule: a pointer outside of the memory,
-// more than 32 labels, a label or detail that is too long, and more calls of imports in one tk_eval than the rule may
-// make (1,000, if nobody sets another limit).
+// # Errors
 //
-// # Memory
+// Host functions report errors as negative results:
 //
-// What a rule keeps in one slot is at most 1 MiB, and what one tk_eval writes at most 64 KiB: a counter counts 64 bytes
-// and its key, a value 64 bytes, its key and its own. Past either counter_add of a counter that is new, kv_put of
-// anything, and within one tk_eval every counter_add answer -3 and change nothing. What a tk_eval gets from its memory
-// is kept with the decision; a call that gets more than 64 KiB fails. Values whose time is over and counters whose
-// window is empty are removed while rules write, a few at a time, and count until then; a memory that is full has room
-// again some items after something in it has ended.
+//	-1  not found
+//	-2  not allowed, either at this point or by the manifest
+//	-3  limit exceeded
+//	-4  invalid argument
+//	-5  too large
+//	-6  unavailable
+//
+// During _initialize and tk_init, only log works. now_ms and rand return 0, and the other functions return -2.
+//
+// These errors abort the call and count as a rule failure:
+//
+//   - a pointer outside the linear memory
+//   - more than 32 labels
+//   - a label or detail that is too long
+//   - more host calls in one tk_eval call than the rule's limit (1,000 by default)
+//
+// # State
+//
+// Counters and key-value entries are private to the rule. They are stored in the slot of the item's author. Authors are
+// distributed over 1,024 slots, and the authors in one slot share its state. A counter that is keyed by text therefore
+// counts the posts and comments of all authors in that slot. To store one value per author, include the author's ID in
+// the key.
+//
+// A key longer than 64 bytes is replaced by its SHA-256 hash. If a tk_eval call fails, its writes are rolled back.
+//
+// A rule can store 1 MiB per slot, and one tk_eval call can write 64 KiB. A counter takes 64 bytes plus its key. An
+// entry takes 64 bytes plus its key and value. When the slot is full, kv_put and counter_add for a new counter return
+// -3 and change nothing. When the call has reached its write quota, every kv_put and counter_add does so.
+//
+// The state that a tk_eval call reads is recorded with the decision. A call that reads more than 64 KiB fails.
+//
+// Expired entries and counters with an empty window are deleted a few at a time, as rules write, and count toward the
+// quota until then. A full slot therefore has free space again a few items after some of its state has expired.
 //
 // # WASI
 //
-// With the capability wasi a module may import all of WASI preview 1, which is a shim that denies by default: fd_write
-// to 1 and 2 logs (lines, if the capability log is named too), clock_time_get gives the event's time (a fixed one
-// without the capability time), random_get draws from the generator of rand, arguments and environment are empty,
-// sched_yield and poll_oneoff return at once, proc_exit is a failure of the rule, and everything else answers that
-// there is no such file or function. It is there so that the runtimes of languages start: stock Go does (GOOS=wasip1
+// With the capability wasi, a module may import any function of WASI preview 1. The host provides a deny-by-default
+// shim, whose purpose is to let language runtimes start. It is sufficient for the standard Go toolchain (GOOS=wasip1
 // GOARCH=wasm go build -buildmode=c-shared).
+//
+//	fd_write                  writes descriptors 1 and 2 to the rule's log, by line, if the capability log is declared
+//	clock_time_get            returns the event time, or a fixed time without the capability time
+//	random_get                uses the same generator as rand
+//	args_get, environ_get     return empty lists
+//	sched_yield, poll_oneoff  return immediately
+//	proc_exit                 is a rule failure
+//	all others                report that the file or function does not exist
 //
 // # Manifest
 //
-// A custom section named ticketing.manifest holds a JSON object that says what the module is and asks for; it is read
-// without running anything:
+// The custom section ticketing.manifest contains a JSON object that describes the module and declares what it needs.
+// The host reads it without running any code. Only name and abi are required.
 //
-//	name          as the plugin is named
-//	version       the author's own, like "1.2.0"
-//	abi           "ticketing/1"
-//	description   a sentence or two
-//	fields        the words of the fields that the frame shall hold; field, match and the like answer -2 for others
-//	capabilities  the words in brackets above
-//	config        JSON Schema (draft 2020-12) of the configuration: not in circles, at most 10,000 parts when every
-//	              reference is written out, regular expressions of at most 2,000 instructions, no dynamic references
-//	matchIn       texts among fields: tk_eval is called only for items in which one of the configuration's words (its
-//	              member match) is found in one of these. About all others the rule has nothing to say, which is what a
-//	              verdict of zero says. It pays for the search as if it had called match for each of them, and not again
-//	              when it does
-//	limits        what the module needs at most, if less than is usual; of memory it may be more. What else exceeds the
-//	              usual (10 million units of fuel, 20 ms, 1,000 calls of imports) an operator has to allow in the rule's
-//	              limits; see domain.RuleLimits
-//	golden        tests that must pass on a server before the version may judge there, on a fresh instance and, with the
-//	              same verdict, on one that has judged others of them; see domain.GoldenCase
+//	name          The plugin's name.
+//	version       The author's version string, such as "1.2.0".
+//	abi           "ticketing/1".
+//	description   One or two sentences.
+//	fields        The fields to include in the frame. Host functions return -2 for any other field.
+//	capabilities  The capabilities of the host functions that the module imports.
+//	config        JSON Schema (draft 2020-12) for the configuration. It must have no cycles, no dynamic references,
+//	              at most 10,000 subschemas with references expanded, and regular expressions of at most 2,000
+//	              instructions.
+//	matchIn       Text fields, from those in fields, to prefilter on. The host calls tk_eval only if a word from the
+//	              configuration's match property occurs in one of them. For other items the verdict is zero. The
+//	              search uses as much fuel as calling match on each field, and is not charged again if the plugin
+//	              then makes that call.
+//	limits        Resource limits. A manifest can lower the defaults (10 million units of fuel, 20 ms, 1,000 host
+//	              calls) and raise the memory limit. An operator must allow any other increase in the rule's limits.
+//	              See domain.RuleLimits.
+//	golden        Golden tests. They must pass on a server before the version can run there. Each test runs on a fresh
+//	              instance and on one that has run other tests, and must get the same verdict on both. See
+//	              domain.GoldenCase.
 //
-// name and abi must be there. A module without the section (the contract's first form) has all fields
-// and what its imports need.
+// A module without a manifest gets all fields, and the capabilities that its imports require.
 //
 // # Configuration
 //
-// The configuration of a rule is a JSON object. Three kinds of member are known to the host:
+// A rule's configuration is a JSON object. The host interprets three of its properties; all others belong to the
+// plugin.
 //
 //	"match": [
 //	    ["some", "words"],
@@ -190,36 +245,53 @@
 //	    {"entries": ["…"], "label": "anything"}
 //	]
 //
-// The n-th element of match is the word set number n of the imports match and match_all, the n-th of regex the set
-// of the import regex, the n-th of lists the list of the import list_has. A set is a list, or an object with the
-// list under words and domains, patterns, or entries. The host compiles the lists and takes them out; the guest
-// gets the rest of the configuration, compacted, in tk_init: a set given as a list has become {}, an object keeps
-// its other members, which is where a rule can put what it wants to know about a set. Everything else in the
-// object is the rule's own.
+// Host functions refer to a set by its index: match and match_all index into match, regex into regex, and list_has into
+// lists. A set is either an array of strings, or an object that has its arrays in words and domains, in patterns, or in
+// entries.
 //
-// A word matches if it stands alone: what is before and behind it does not go on with the word. Chinese, Japanese, Thai
-// and other scripts without spaces have no such borders, and Korean words may have particles behind them. A leading or
-// trailing * takes the condition away on its side ("free*" finds "freedom", "*" alone is refused). Words and text are
-// compared folded: NFKC and full case folding, without characters that nobody sees, strokes through letters and vowel
-// points that writers may leave out, with one kind of apostrophe and hyphen. Every run of white space is one space, so
-// a word can be a phrase. How a text is folded has a version, which decisions name and by which they are replayed. A
-// set with "disguised": true also finds its words behind digits, signs and letters that look alike, without accents,
-// and spelled letter by letter. A domain matches itself and everything below it, in any spelling of a link:
-// "example.com" finds "http://www.Example.com/x" but neither "badexample.com" nor "example.com.org". Patterns are
-// numbered in their set from 0, words before domains; of several hits the one that ends first counts, then the longest.
-// The offset is where the hit starts in the field, in bytes. A word that is in its set twice counts once, with the
-// first number. At most 128 words may be endings of the same one, with the words that are equal in several sets; the
-// most that are is what a byte of a text costs two units each.
+// The host compiles these arrays and removes them from the configuration. The guest receives the rest in tk_init, as
+// compact JSON. A set that was an array becomes {}. A set that was an object keeps its other properties, so a plugin
+// can use them for settings that apply to one set.
+//
+// # Word matching
+//
+// An entry matches whole words only. A leading or trailing * removes the word boundary on that side, so "free*" matches
+// "freedom". "*" alone is invalid. Chinese, Japanese, Thai and other scripts without spaces have no word boundaries,
+// and Korean words may be followed by particles.
+//
+// Entries and text are folded before they are compared. Folding applies NFKC and full case folding; removes invisible
+// characters, strike-through marks and optional vowel points; and unifies apostrophes and hyphens. It also collapses
+// each run of white space to one space, so an entry can be a phrase. The folding algorithm is versioned. Each decision
+// records the version, and a replay uses the same one.
+//
+// A set with "disguised": true also matches obfuscated spellings: look-alike digits, symbols and letters, different
+// accents, and words spelled out letter by letter.
+//
+// A domain matches itself and its subdomains, however the link is written. "example.com" matches
+// "http://www.Example.com/x", but not "badexample.com" or "example.com.org".
+//
+// Patterns are numbered from 0 within their set, words before domains. A word that appears twice in a set counts once,
+// with its first number. If several patterns match, the match that ends first wins, and then the longest. The offset is
+// the byte position in the field where the match starts.
+//
+// At most 128 entries may be suffixes of the same entry, counting equal entries in different sets. Matching uses two
+// units of fuel per byte of text for each entry in the largest such group.
 //
 // From cluster format 6 on, words and list entries also match across keyboard variants: Arabic and Persian letters,
 // digits of all scripts, Romanian cedilla and comma, and Russian ё. Turkish ı and i are different letters, and only the
 // capital I matches both. In a text, ss matches a listed ß, and a Greek vowel without an accent matches a listed one
-// with it. Symbols such as ™ and ² do not extend a word, and a flag matches only as a whole. The results of the import
-// hash, and of norm with form 2, do not include these steps, so values that a rule has stored stay valid.
+// with it. Symbols such as ™ and ² do not extend a word, and a flag matches only as a whole. The results of hash, and
+// of norm with form 2, do not include these steps, so values that a rule has stored stay valid.
 //
-// Regular expressions are RE2 as in Go, run on the field as it is, on its first 64 KiB; of several patterns that hit,
-// the lowest number counts. Those of a set have at most 2,000 instructions together (compiled: about one for each
-// character, times what is repeated); a byte of the text costs 16 units, and one for each two of them. From
-// cluster format 6 on, \b, \B, \w and \W work in every script, and in scripts without spaces \b matches between any two
-// letters. \d, \s and classes such as [[:alpha:]] are ASCII only; use \p{Nd}, \pZ and \pL for other scripts.
+// # Regular expressions
+//
+// Regular expressions use Go's RE2 syntax. They run on the first 64 KiB of the field, without folding. If several
+// patterns match, the one with the lowest number wins.
+//
+// The patterns of one set may compile to at most 2,000 instructions in total. A pattern needs about one instruction per
+// character, multiplied by any repetition count. Each byte of text uses 16 units of fuel, plus one unit for every two
+// instructions.
+//
+// From cluster format 6 on, \b, \B, \w and \W work in every script, and in scripts without spaces \b matches between
+// any two letters. \d, \s and classes such as [[:alpha:]] are ASCII only; use \p{Nd}, \pZ and \pL for other scripts.
 package abi

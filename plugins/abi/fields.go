@@ -38,10 +38,10 @@ func FieldsOf(words []string) (Fields, error) {
 		id := slices.Index(fieldWords[:], w)
 		switch {
 		case id <= 0:
-			return 0, domain.Errorf(domain.Invalid, "There is no field %q; there are %s.", short(w),
+			return 0, domain.Errorf(domain.Invalid, "Unknown field %q; valid fields are %s.", short(w),
 				strings.Join(fieldWords[1:], ", "))
 		case set.Has(FieldID(id)):
-			return 0, domain.Errorf(domain.Invalid, "The field %q is named twice.", w)
+			return 0, domain.Errorf(domain.Invalid, "The field %q is listed twice.", w)
 		}
 		set |= 1 << id
 	}

@@ -203,7 +203,7 @@ func ParseFrame(b []byte) (Frame, error) {
 		e := f.entry(i)
 		off, length := uint64(binary.LittleEndian.Uint32(e[4:])), uint64(binary.LittleEndian.Uint32(e[8:]))
 		if off < values || off+length > uint64(size) {
-			return Frame{}, fmt.Errorf("%w: entry %d lies outside", errFrame, i)
+			return Frame{}, fmt.Errorf("%w: entry %d is out of bounds", errFrame, i)
 		}
 		if Type(binary.LittleEndian.Uint16(e[2:])) == TypeNumber && length != 8 {
 			return Frame{}, fmt.Errorf("%w: entry %d is a number of %d bytes", errFrame, i, length)

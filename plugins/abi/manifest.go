@@ -43,7 +43,7 @@ func ParseManifest(section []byte) (domain.Manifest, []domain.GoldenCase, error)
 		return domain.Manifest{}, nil, fault("%s", strings.TrimSuffix(err.Error(), "."))
 	}
 	if _, err := d.Token(); !errors.Is(err, io.EOF) {
-		return domain.Manifest{}, nil, fault("something follows the object")
+		return domain.Manifest{}, nil, fault("unexpected data after the JSON object")
 	}
 	m.Manifest.Golden = len(m.Golden)
 	if err := checkManifest(&m.Manifest); err != nil {
@@ -56,7 +56,7 @@ func ParseManifest(section []byte) (domain.Manifest, []domain.GoldenCase, error)
 }
 
 func fault(format string, args ...any) error {
-	return domain.Errorf(domain.Invalid, "The module's manifest is wrong: %s.", fmt.Sprintf(format, args...))
+	return domain.Errorf(domain.Invalid, "The module's manifest is invalid: %s.", fmt.Sprintf(format, args...))
 }
 
 func checkManifest(m *domain.Manifest) error {
@@ -64,13 +64,13 @@ func checkManifest(m *domain.Manifest) error {
 	case m.Name == "" || len(m.Name) > 64:
 		return fault("name must have 1 to 64 bytes")
 	case m.ABI != Name:
-		return fault("abi is %q; this server speaks %q", short(m.ABI), Name)
+		return fault("abi is %q; this server supports %q", short(m.ABI), Name)
 	case len(m.Version) > 64:
 		return fault("version has more than 64 bytes")
 	case len(m.Description) > domain.MaxDescription:
 		return fault("description has more than %d bytes", domain.MaxDescription)
 	case len(m.Config) > 0 && !isObject(m.Config):
-		return fault("config is not a JSON Schema, which is an object")
+		return fault("config must be a JSON Schema object")
 	}
 	fields, err := FieldsOf(m.Fields)
 	if err != nil {
@@ -85,10 +85,10 @@ func checkManifest(m *domain.Manifest) error {
 	case err != nil:
 		return err
 	case in&^(fields&SearchedFields) != 0:
-		return fault("matchIn names %q, which is no text that the module may see",
+		return fault("matchIn lists %q, which is not a text field that the module declares",
 			(in &^ (fields & SearchedFields)).Words()[0])
 	case in != 0 && !can.Has(CanMatch):
-		return fault("matchIn needs the capability match")
+		return fault("matchIn requires the capability match")
 	}
 	return nil
 }
@@ -103,7 +103,7 @@ func checkGolden(cases []domain.GoldenCase) error {
 		tag, err := locale.Parse(c.Item.Locale)
 		switch {
 		case err != nil:
-			return fault("golden[%d].item.locale is no language tag", i)
+			return fault("golden[%d].item.locale is not a valid language tag", i)
 		case c.Name == "" || len(c.Name) > 100:
 			return fault("golden[%d].name must have 1 to 100 bytes", i)
 		case names[c.Name]:
@@ -169,7 +169,7 @@ func AppendManifest(module, manifest []byte) ([]byte, error) {
 // eachSection calls f for every section of a module: its bytes as a whole, and for custom ones
 // the name and the contents.
 func eachSection(module []byte, f func(whole []byte, custom string, contents []byte) error) error {
-	broken := domain.Errorf(domain.Invalid, "This is not a WebAssembly module, or it is cut off.")
+	broken := domain.Errorf(domain.Invalid, "This is not a WebAssembly module, or it is truncated.")
 	if len(module) < 8 || string(module[:8]) != "\x00asm\x01\x00\x00\x00" {
 		return broken
 	}

@@ -24,7 +24,7 @@ type source []byte
 
 func (s source) Module(_ context.Context, d domain.Digest) ([]byte, error) {
 	if d != domain.DigestOf(s) {
-		return nil, domain.Errorf(domain.NotFound, "There is no module %v.", d)
+		return nil, domain.Errorf(domain.NotFound, "The module %v does not exist.", d)
 	}
 	return s, nil
 }

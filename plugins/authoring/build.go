@@ -166,13 +166,13 @@ func compile(ctx context.Context, dir, tmp string) ([]byte, error) {
 	var err error
 	switch {
 	case len(goFiles) > 0 && len(cFiles) > 0:
-		return nil, fmt.Errorf("%s has sources in Go and in C; a rule is written in one of them", dir)
+		return nil, fmt.Errorf("%s contains both Go and C source files; a plugin must use one language", dir)
 	case len(goFiles) > 0:
 		err = compileGo(ctx, dir, out)
 	case len(cFiles) > 0:
 		err = compileC(ctx, dir, tmp, cFiles, out)
 	default:
-		return nil, fmt.Errorf("%s has no source: neither .go nor .c", dir)
+		return nil, fmt.Errorf("%s has no source files (.go or .c)", dir)
 	}
 	if err != nil {
 		return nil, err

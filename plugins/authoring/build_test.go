@@ -16,11 +16,11 @@ func TestPackRefusesWhatServersDo(t *testing.T) {
 	for _, tc := range []struct{ manifest, config, want string }{
 		{manifest, "\ufeff{\"hold\": 5}", ""},
 		{strings.Replace(manifest, `"integer"`, `"int"`, 1), "",
-			"plugin.json: The manifest's config is no JSON Schema: wrong at /properties/hold/type"},
+			"plugin.json: The manifest's config is not a valid JSON Schema: error at /properties/hold/type"},
 		{strings.Replace(manifest, `"name"`, `"title": "", "name"`, 1), "", `unknown field "title"`},
 		{manifest, "{\n\"holt\": 5}",
-			`its configuration is wrong at / (line 2, column 1): "holt" is not known; did you mean "hold"?`},
-		{manifest, `{"hold": "5"}`, "config.json: its configuration is wrong at /hold: got string, want integer"},
+			`its configuration is invalid at / (line 2, column 1): unknown property "holt"; did you mean "hold"?`},
+		{manifest, `{"hold": "5"}`, "config.json: its configuration is invalid at /hold: got string, want integer"},
 	} {
 		dir := t.TempDir()
 		built := filepath.Join(dir, "built.wasm")

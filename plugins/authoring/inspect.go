@@ -78,9 +78,9 @@ func Inspect(ctx context.Context, path string) (Inspection, error) {
 
 // TooLarge says what to do about a module that most servers do not take.
 func TooLarge(size int) string {
-	return fmt.Sprintf("the module has %.1f MiB, and a server takes %d unless its setting rules.module_size says "+
-		"otherwise: strip debug information, "+
-		"as with -ldflags=-s in Go or strip = true in Cargo.toml", float64(size)/(1<<20), domain.UsualModule>>20)
+	return fmt.Sprintf("the module is %.1f MiB, and a server accepts at most %d MiB unless rules.module_size is "+
+		"raised: strip debug information, "+
+		"for example with -ldflags=-s in Go or strip = true in Cargo.toml", float64(size)/(1<<20), domain.UsualModule>>20)
 }
 
 func (in *Inspection) describe(m *meter.Module) {

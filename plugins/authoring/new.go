@@ -24,8 +24,8 @@ func Languages() []string { return []string{"go", "c"} }
 // CheckName says why a rule may not have a name.
 func CheckName(name string) error {
 	if !domain.ValidPluginName(name) {
-		return fmt.Errorf("%q is no name for a rule: lower-case letters, digits and dashes, beginning with a letter, "+
-			"up to 40", name)
+		return fmt.Errorf("invalid plugin name %q: use up to 40 lowercase letters, digits and dashes, "+
+			"starting with a letter", name)
 	}
 	return nil
 }
@@ -38,14 +38,14 @@ func New(dir, lang string) ([]string, error) {
 		return nil, err
 	}
 	if !slices.Contains(Languages(), lang) {
-		return nil, fmt.Errorf("there is no language %q; the languages are %s", lang, strings.Join(Languages(), " and "))
+		return nil, fmt.Errorf("unknown language %q; supported languages are %s", lang, strings.Join(Languages(), " and "))
 	}
 	files, err := starter(name, lang)
 	if err != nil {
 		return nil, err
 	}
 	if err := os.Mkdir(dir, 0o755); errors.Is(err, fs.ErrExist) {
-		return nil, fmt.Errorf("%s is there already", dir)
+		return nil, fmt.Errorf("%s already exists", dir)
 	} else if err != nil {
 		return nil, err
 	}

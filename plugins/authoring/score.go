@@ -204,7 +204,7 @@ func (d *Data) read() (rows []row, leftOut int, err error) {
 	}
 	all := len(rows)
 	if rows = slices.DeleteFunc(rows, func(r row) bool { return r == row{} }); len(rows) == 0 {
-		return nil, 0, errors.New("the data has no rows with a text and a label")
+		return nil, 0, errors.New("the data has no rows with both text and a label")
 	}
 	return rows, all - len(rows), nil
 }
@@ -219,7 +219,7 @@ func (d *Data) readFile(from io.Reader, first int) ([]row, error) {
 		if i := t.Column(name); i >= 0 {
 			return i, nil
 		}
-		return -1, fmt.Errorf("there is no column %q; the columns are %v", name, &t.Header)
+		return -1, fmt.Errorf("column %q not found; the columns are %v", name, &t.Header)
 	}
 	text, err := column(d.Text)
 	if err != nil {

@@ -78,11 +78,11 @@ func ReadModule(path string) ([]byte, error) {
 	info, err := os.Stat(path)
 	switch {
 	case errors.Is(err, fs.ErrNotExist):
-		return nil, fmt.Errorf("%s: there is no such file", path)
+		return nil, fmt.Errorf("%s: no such file", path)
 	case err != nil:
 		return nil, err
 	case !info.Mode().IsRegular() || info.Size() > domain.MaxModule:
-		return nil, fmt.Errorf("%s: not a file of at most %d bytes, which is what a server can be set to take", path,
+		return nil, fmt.Errorf("%s: not a file of at most %d bytes, the maximum module size", path,
 			domain.MaxModule)
 	}
 	return os.ReadFile(path)

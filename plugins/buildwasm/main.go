@@ -34,8 +34,8 @@ func main() {
 
 func run(ctx context.Context) error {
 	if ok, err := ofRelease(ctx); err != nil || !ok {
-		return errors.Join(err, fmt.Errorf("the committed modules are of clang and lld %s, and these are others; "+
-			"CLANG=clang-14 names the compiler (Debian's packages clang-14 and lld-14)", madeBy))
+		return errors.Join(err, fmt.Errorf("the committed modules were built with clang and lld %s, and yours differ; "+
+			"set CLANG=clang-14 to select the compiler (Debian packages clang-14 and lld-14)", madeBy))
 	}
 	sources, err := sources(".")
 	if err != nil {

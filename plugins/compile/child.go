@@ -36,26 +36,26 @@ func Child(args []string, in io.Reader, out, trouble io.Writer) int {
 		return exitTrouble
 	}
 	if err := limitProcess(cpuSeconds); err != nil {
-		fmt.Fprintln(trouble, "the limits cannot be set:", err)
+		fmt.Fprintln(trouble, "cannot set resource limits:", err)
 		return exitTrouble
 	}
 	go endWhenTired()
 	go endWhenCrowded(os.DirFS(ownGroup))
 	wasm, err := io.ReadAll(io.LimitReader(in, 4*domain.MaxModule)) // it has a meter in it by now
 	if err != nil {
-		fmt.Fprintln(trouble, "the module cannot be read:", err)
+		fmt.Fprintln(trouble, "cannot read the module:", err)
 		return exitTrouble
 	}
 	cache, err := wazero.NewCompilationCacheWithDir(args[0])
 	if err != nil {
-		fmt.Fprintln(trouble, "the directory cannot be used:", err)
+		fmt.Fprintln(trouble, "cannot open the cache directory:", err)
 		return exitTrouble
 	}
 	ctx := experimental.WithCompilationWorkers(context.Background(), 2)
 	r := wazero.NewRuntimeWithConfig(ctx, Config().WithCompilationCache(cache))
 	if _, err := r.CompileModule(ctx, wasm); err != nil {
 		if file := (*fs.PathError)(nil); errors.As(err, &file) { // what was compiled could not be written
-			fmt.Fprintln(trouble, "the directory cannot be written:", err)
+			fmt.Fprintln(trouble, "cannot write to the cache directory:", err)
 			return exitTrouble
 		}
 		line, _, _ := strings.Cut(err.Error(), "\n")

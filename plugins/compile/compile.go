@@ -35,8 +35,8 @@ const (
 	MostKilled = 5
 )
 
-var errKilled = domain.Errorf(domain.Invalid, "The process that compiles the module was killed %d times: "+
-	"the machine has too little memory for it.", MostKilled)
+var errKilled = domain.Errorf(domain.Invalid, "The compiler process was killed %d times: "+
+	"the machine has too little memory to compile this module.", MostKilled)
 
 // Config returns the configuration under which modules are compiled and run. The engine finds what a child has compiled
 // only if both use the same.
@@ -108,7 +108,7 @@ func engineName(root string) (string, error) {
 	}
 	made, err := filepath.Glob(filepath.Join(tmp, "*", "*"))
 	if err != nil || len(made) != 1 {
-		return "", errors.Join(err, fmt.Errorf("the engine made %d files", len(made)))
+		return "", errors.Join(err, fmt.Errorf("the engine wrote %d files", len(made)))
 	}
 	return filepath.Base(filepath.Dir(made[0])) + "-" + filepath.Base(made[0])[:8], nil
 }
@@ -138,7 +138,7 @@ func (c *Compiler) Ensure(ctx context.Context, wasm []byte) (string, error) {
 		defer func() { <-c.children }()
 	case <-ctx.Done():
 		return "", &domain.Error{Kind: domain.Unavailable, Op: op,
-			Msg: "Other modules are compiled at the moment; try again later.", Err: ctx.Err()}
+			Msg: "Other modules are being compiled; try again later.", Err: ctx.Err()}
 	}
 	tmp, err := os.MkdirTemp(c.root, "tmp-")
 	if err != nil {
@@ -211,18 +211,18 @@ func (c *Compiler) run(ctx context.Context, dir string, wasm []byte) error {
 	case exit.ExitCode() == exitRefused:
 		return domain.Errorf(domain.Invalid, "The module is malformed: %s.", out.line())
 	case exit.ExitCode() == exitTrouble:
-		return fmt.Errorf("the child that compiles: %s", trouble.line())
+		return fmt.Errorf("compiler process: %s", trouble.line())
 	case exit.ExitCode() == exitTired || exit.UserTime()+exit.SystemTime() >= Timeout:
 		return domain.Errorf(domain.Invalid,
-			"The module needs more processor time to compile than the %v that are allowed.", Timeout)
+			"Compiling the module exceeded the CPU time limit of %v.", Timeout)
 	case !exit.Exited():
 		if exit.Sys().(syscall.WaitStatus).Signal() == syscall.SIGKILL {
 			err = errStopped
 		}
 		return &domain.Error{Kind: domain.Unavailable, Err: err,
-			Msg: "The process that compiled the module was stopped; try again later."}
+			Msg: "The compiler process was stopped; try again later."}
 	}
-	return &domain.Error{Kind: domain.Invalid, Msg: "The module needs more memory to compile than is allowed.",
+	return &domain.Error{Kind: domain.Invalid, Msg: "Compiling the module exceeded the memory limit.",
 		Err: fmt.Errorf("%w: %s", err, trouble.line())}
 }
 

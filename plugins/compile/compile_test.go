@@ -153,7 +153,7 @@ func TestDirectoryThatTakesNoFiles(t *testing.T) {
 	child.Stdin = bytes.NewReader(module("a"))
 	out, err := child.CombinedOutput()
 	if child.ProcessState.ExitCode() != compile.ExitTrouble ||
-		!strings.HasPrefix(string(out), "the directory cannot be written: ") {
+		!strings.HasPrefix(string(out), "cannot write to the cache directory: ") {
 		t.Errorf("%v: %s", err, out)
 	}
 }
@@ -162,15 +162,15 @@ func TestDirectoryThatTakesNoFiles(t *testing.T) {
 // itself is the module's fault.
 func TestChildrenThatDie(t *testing.T) {
 	table := doctable.Table{Path: "../../docs/internals/plugin-sandbox.md", Name: "compile",
-		Head: []string{"a child that…", "is ended by", "the module is", "and the operator reads"}}
+		Head: []string{"Compiler process", "Stopped by", "Module is", "Error message"}, Wide: true}
 	for _, tc := range []struct {
 		word, does, end string
 		kind            domain.Kind
 		says            string
 	}{
-		{"greedy", "takes all the memory there is", "its limit of 2 GiB", domain.Invalid, "more memory"},
-		{"tired", "computes without end", "its limit of processor time", domain.Invalid, "more processor time"},
-		{"killed", "is killed by the system", "the system", domain.Unavailable, "was stopped"},
+		{"greedy", "Exhausts memory", "2 GiB memory limit", domain.Invalid, "memory limit"},
+		{"tired", "Never finishes", "CPU time limit", domain.Invalid, "CPU time limit"},
+		{"killed", "Is killed", "Operating system", domain.Unavailable, "was stopped"},
 	} {
 		dir := t.TempDir()
 		_, err := compiler(t, dir, tc.word).Ensure(t.Context(), module("a"))
@@ -180,7 +180,7 @@ func TestChildrenThatDie(t *testing.T) {
 		if left, _ := filepath.Glob(filepath.Join(dir, "tmp-*")); len(left) != 0 || len(files(t, dir)) != 0 {
 			t.Errorf("%s left %q", tc.word, left)
 		}
-		becomes := "tried again"
+		becomes := "retried"
 		if domain.KindOf(err) == domain.Invalid {
 			becomes = "rejected"
 		}

@@ -79,12 +79,12 @@ func Differ(fresh, used *domain.RuleOutcome) *domain.GoldenFault {
 	d.compare("severity", fresh.Severe, used.Severe)
 	d.compare("code", fresh.Code, used.Code)
 	d.compare("labels", append([]string{}, fresh.Labels...), append([]string{}, used.Labels...))
-	d.compare("scores of labels", append([]uint16{}, fresh.LabelScores...), append([]uint16{}, used.LabelScores...))
+	d.compare("label scores", append([]uint16{}, fresh.LabelScores...), append([]uint16{}, used.LabelScores...))
 	d.compare("detail", fresh.Detail, used.Detail)
 	f := d.fault()
 	if f != nil {
 		f.Want += ", as on a fresh instance"
-		f.Got += " after other items: the rule remembers something between items"
+		f.Got += " after other items: the rule keeps state between items"
 	}
 	return f
 }
@@ -120,6 +120,6 @@ func Err(faults []domain.GoldenFault) error {
 		return nil
 	}
 	f := faults[0]
-	return domain.Errorf(domain.Invalid, "%d of its golden tests do not pass; %s: want %s, got %s", len(faults),
+	return domain.Errorf(domain.Invalid, "%d of its golden tests failed; %s: want %s, got %s", len(faults),
 		f.Case, f.Want, f.Got)
 }

@@ -80,7 +80,7 @@ func (a *admitted) read(section []byte) (err error) {
 	}
 	for _, i := range a.module.Imports {
 		if need := abi.Needs(i.Module, i.Name); !a.can.Has(need) {
-			return invalid("The module imports %q, for which its manifest must name the capability %q.", i.Name, need.Words()[0])
+			return invalid("The module imports %q, so its manifest must declare the capability %q.", i.Name, need.Words()[0])
 		}
 	}
 	a.schema, err = compileSchema(a.manifest.Config)
@@ -92,7 +92,7 @@ func (a *admitted) read(section []byte) (err error) {
 func (a *admitted) judged() error {
 	for i := range a.golden {
 		if k := a.golden[i].Item.Kind; k != 0 && !k.Judged() {
-			return invalid("The golden test %q is about a %v; rules judge posts and comments.", a.golden[i].Name, k)
+			return invalid("The golden test %q uses a %v; rules run only on posts and comments.", a.golden[i].Name, k)
 		}
 	}
 	return nil
@@ -110,13 +110,13 @@ func checkImports(m *meter.Module) error {
 	for _, i := range m.Imports {
 		list, ok := known[i.Module]
 		if !ok {
-			return invalid("The module imports %q of %q; only functions of %q and %q may be imported.", short(i.Name),
+			return invalid("The module imports %q from %q; only functions from %q and %q may be imported.", short(i.Name),
 				short(i.Module), abi.Module, abi.WASIModule)
 		}
 		at := slices.IndexFunc(list, func(s abi.Signature) bool { return s.Name == i.Name })
 		switch {
 		case at < 0:
-			return invalid("The module imports %q, which %s does not have.", short(i.Name), abi.Name)
+			return invalid("The module imports %q, which %s does not define.", short(i.Name), abi.Name)
 		case !is(i.Type, list[at]):
 			return invalid("The module imports %q with the wrong signature.", i.Name)
 		}
@@ -126,7 +126,7 @@ func checkImports(m *meter.Module) error {
 
 func checkExports(m *meter.Module) error {
 	if m.Memory == nil {
-		return invalid("The module has no memory of its own.")
+		return invalid("The module defines no memory.")
 	}
 	if e, ok := m.Export(abi.ExportMemory); !ok || e.Kind != meter.KindMemory {
 		return invalid("The module does not export its memory as %q.", abi.ExportMemory)
@@ -161,6 +161,6 @@ func (a *admitted) command() string {
 	if _, lasts := a.module.Export(abi.ExportInitialize); !starts || lasts {
 		return ""
 	}
-	return " It is a command, which runs once (_start); a rule is a reactor, which stays: in Go that is " +
-		"-buildmode=c-shared, in clang -mexec-model=reactor."
+	return " The module is a WASI command (it exports _start), but a plugin must be a reactor. Build it with " +
+		"-buildmode=c-shared in Go, or -mexec-model=reactor in clang."
 }

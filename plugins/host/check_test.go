@@ -103,7 +103,7 @@ func TestCheckAccepts(t *testing.T) {
 
 func TestCheckRefuses(t *testing.T) {
 	h := newHost(t)
-	table := hostileTable("contract", "the fault", "the operator reads")
+	table := hostileTable("contract", "Module", "Error message")
 	for _, tc := range []struct {
 		name   string
 		module []byte
@@ -113,49 +113,49 @@ func TestCheckRefuses(t *testing.T) {
 		{"text", []byte("(module)"), "not WebAssembly"},
 		{"component", []byte("\x00asm\x0d\x00\x01\x00"), "components are not supported"},
 		{"size", make([]byte, domain.MaxModule+1), "at most 16777216 are allowed"},
-		{"nothing in it", []byte("\x00asm\x01\x00\x00\x00"), "no memory"},
+		{"Empty module", []byte("\x00asm\x01\x00\x00\x00"), "no memory"},
 		{"cut off", small().module()[:40], "have no code"},
 		{"order", with(func(b *build) { b.extra = append([]byte{1}, sized(smallTypes)...) }), "out of order"},
 		{"section 13", with(func(b *build) { b.extra = []byte{13, 1, 0} }), "section of an unknown kind"},
 		{"section 99", with(func(b *build) { b.extra = []byte{99, 1, 0} }), "section of an unknown kind"},
-		{"no memory", with(func(b *build) { b.memory = nil }), "names the memory 0"},
+		{"no memory", with(func(b *build) { b.memory = nil }), "refers to memory 0"},
 		{"two memories", with(func(b *build) { b.memory = []byte{2, 0, 1, 0, 1} }), "2 memories"},
 		{"shared memory", with(func(b *build) { b.memory = []byte{1, 3, 1, 1} }), "shared"},
 		{"64-bit memory", with(func(b *build) { b.memory = []byte{1, 4, 1} }), "64-bit"},
-		{"large memory", with(func(b *build) { b.memory = append([]byte{1, 0}, leb(257)...) }), "16448 KiB of memory"},
+		{"Initial memory over the limit", with(func(b *build) { b.memory = append([]byte{1, 0}, leb(257)...) }), "16448 KiB of memory"},
 		{"large table", with(func(b *build) { b.table = append([]byte{1, 0x70, 0}, leb(65_537)...) }), "65537 elements"},
 		{"imported memory", with(func(b *build) { b.imports = vec(imported("env", "memory", 2, 0, 1)) }),
-			`imports the memory "memory" of "env"`},
+			`imports the memory "memory" from "env"`},
 		{"imported table", with(func(b *build) { b.imports = vec(imported("ticketing", "t", 1, 0x70, 0, 1)) }),
 			"only functions may be imported"},
 		{"imported global", with(func(b *build) { b.imports = vec(imported("ticketing", "g", 3, 0x7f, 0)) }),
 			"only functions may be imported"},
-		{"other module", with(func(b *build) { b.imports = vec(imported("env", "fd_write", 0, 0)) }), `"fd_write" of "env"`},
-		{"unknown import of WASI",
+		{"Import from an unknown module", with(func(b *build) { b.imports = vec(imported("env", "fd_write", 0, 0)) }), `"fd_write" from "env"`},
+		{"Unknown WASI import",
 			with(func(b *build) { b.imports = vec(imported("wasi_snapshot_preview1", "fd_open", 0, 0)) }), `"fd_open"`},
-		{"WASI's signature", with(func(b *build) { b.imports = vec(imported("wasi_snapshot_preview1", "fd_write", 0, 0)) }),
+		{"Wrong WASI signature", with(func(b *build) { b.imports = vec(imported("wasi_snapshot_preview1", "fd_write", 0, 0)) }),
 			"wrong signature"},
-		{"unknown import", with(func(b *build) { b.imports = vec(imported("ticketing", "kv_got", 0, 0)) }),
-			`"kv_got", which ticketing/1 does not have`},
-		{"import's signature", with(func(b *build) { b.imports = vec(imported("ticketing", "field", 0, 0)) }),
+		{"Unknown host function", with(func(b *build) { b.imports = vec(imported("ticketing", "kv_got", 0, 0)) }),
+			`"kv_got", which ticketing/1 does not define`},
+		{"Wrong host function signature", with(func(b *build) { b.imports = vec(imported("ticketing", "field", 0, 0)) }),
 			`"field" with the wrong signature`},
-		{"no tk_eval", with(func(b *build) { b.exports = vec(exported("memory", 2, 0), exported("tk_buf", 0, 0)) }),
+		{"Missing tk_eval", with(func(b *build) { b.exports = vec(exported("memory", 2, 0), exported("tk_buf", 0, 0)) }),
 			`"tk_eval"`},
-		{"no tk_buf", with(func(b *build) { b.exports = vec(exported("memory", 2, 0), exported("tk_eval", 0, 1)) }),
+		{"Missing tk_buf", with(func(b *build) { b.exports = vec(exported("memory", 2, 0), exported("tk_eval", 0, 1)) }),
 			`"tk_buf"`},
-		{"no exported memory", with(func(b *build) { b.exports = vec(exported("tk_buf", 0, 0), exported("tk_eval", 0, 1)) }),
+		{"Memory not exported", with(func(b *build) { b.exports = vec(exported("tk_buf", 0, 0), exported("tk_eval", 0, 1)) }),
 			`"memory"`},
-		{"tk_eval's signature", with(func(b *build) {
+		{"Wrong tk_eval signature", with(func(b *build) {
 			b.exports = vec(exported("memory", 2, 0), exported("tk_buf", 0, 0), exported("tk_eval", 0, 0))
 		}), `"tk_eval" with the wrong signature`},
-		{"tk_init's signature",
+		{"Wrong tk_init signature",
 			with(func(b *build) { b.exports = append([]byte{4}, append(b.exports[1:], exported("tk_init", 0, 1)...)...) }),
 			`"tk_init" with the wrong signature`},
 		{"functions", with(func(b *build) { b.functions = append(leb(20_001), make([]byte, 20_001)...) }), "20001 functions"},
 		{"types", with(func(b *build) { b.types = append(leb(2_001), bytes.Repeat([]byte{0x60, 0, 0}, 2_001)...) }),
 			"2001 types"},
 		{"code missing", with(func(b *build) { b.code = nil }), "have no code"},
-		{"code count", with(func(b *build) { b.code = vec(sized([]byte{0, 0x0b})) }), "has the code of 1"},
+		{"code count", with(func(b *build) { b.code = vec(sized([]byte{0, 0x0b})) }), "has 1 function bodies"},
 		{"large function", evalBody([]byte{0}, bytes.Repeat([]byte{0x01}, 64<<10)...).module(), "at most 65536 are allowed"},
 		{"locals", evalBody(append(append([]byte{1}, leb(511)...), 0x7f)).module(), "more than 512 locals"},
 		{"many locals", evalBody(append(append([]byte{1}, leb(1<<32-1)...), 0x7f)).module(), "more than 512 locals"},
@@ -164,7 +164,7 @@ func TestCheckRefuses(t *testing.T) {
 		{"branch table", evalBody([]byte{0}, append(append([]byte{0x41, 0, 0x0e}, leb(5_000)...),
 			make([]byte, 5_001)...)...).module(), "more than 4096 branches"},
 		{"locals and branches", evalBody(append(append([]byte{1}, leb(500)...), 0x7f),
-			bytes.Repeat([]byte{0x41, 0, 0x04, 0x40, 0x0b}, 1_000)...).module(), "at most 200000 are allowed in all"},
+			bytes.Repeat([]byte{0x41, 0, 0x04, 0x40, 0x0b}, 1_000)...).module(), "at most 200000 are allowed in total"},
 		{"nesting", evalBody([]byte{0}, append(bytes.Repeat([]byte{0x02, 0x40}, 1_001),
 			bytes.Repeat([]byte{0x0b}, 1_001)...)...).module(), "nests more than 1000 blocks"},
 		{"table.grow", evalBody([]byte{0}, 0xd0, 0x70, 0x41, 0, 0xfc, 15, 0, 0x1a).module(), "table.grow"},
@@ -172,7 +172,7 @@ func TestCheckRefuses(t *testing.T) {
 		{"tail call", evalBody([]byte{0}, 0x12, 0).module(), "tail calls"},
 		{"exceptions", evalBody([]byte{0}, 0x08, 0).module(), "exceptions"},
 		{"unknown instruction", evalBody([]byte{0}, 0xff).module(), "unknown instruction 0xff"},
-		{"unknown function", evalBody([]byte{0}, 0x10, 99).module(), "names the function 99"},
+		{"unknown function", evalBody([]byte{0}, 0x10, 99).module(), "refers to function 99"},
 		{"import of the meter", with(func(b *build) { b.imports = vec(imported("ticketing_meter", "refill", 0, 2)) }),
 			"ticketing_meter"},
 	} {
@@ -180,7 +180,7 @@ func TestCheckRefuses(t *testing.T) {
 			_, err := h.Check(tc.module)
 			refused(t, err, tc.says)
 			// those are the meter's, which has a table
-			if reads := told(err); !strings.HasPrefix(reads, "The module is refused: ") {
+			if reads := told(err); !strings.HasPrefix(reads, "Invalid module: ") {
 				table.Add(tc.name, reads)
 			}
 		})

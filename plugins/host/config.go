@@ -110,13 +110,13 @@ func takeSets(members map[string]json.RawMessage, name string, lists ...string) 
 		if json.Unmarshal(r, &plain) == nil {
 			set.lists[lists[0]] = plain
 		} else if err := json.Unmarshal(r, &set.rest); err != nil {
-			return nil, fmt.Errorf("%s[%d] is neither a list of texts nor an object", name, i)
+			return nil, fmt.Errorf("%s[%d] must be a list of strings or an object", name, i)
 		}
 		for _, l := range lists {
 			if m, ok := set.rest[l]; !ok {
 				continue
 			} else if err := json.Unmarshal(m, &plain); err != nil {
-				return nil, fmt.Errorf("%s[%d].%s is not a list of texts", name, i, l)
+				return nil, fmt.Errorf("%s[%d].%s must be a list of strings", name, i, l)
 			}
 			set.lists[l] = plain
 			plain = nil
@@ -164,7 +164,7 @@ func (s *sets) parseLists(v words.Version, members map[string]json.RawMessage) e
 		list := words.Set{}
 		for n, entry := range set.lists["entries"] {
 			if !list.Add(&f, entry) {
-				return fmt.Errorf("lists[%d].entries[%d]: %q has nothing to look for", i, n, entry)
+				return fmt.Errorf("lists[%d].entries[%d]: %q has no characters to match", i, n, entry)
 			}
 		}
 		s.lists = append(s.lists, list)
@@ -206,7 +206,7 @@ func (s *sets) parseRegex(v words.Version, members map[string]json.RawMessage) e
 			}
 			x.size += size
 			if program += size; x.size > maxProgram || program > maxPrograms {
-				return errors.New("the regular expressions are too large together")
+				return errors.New("the regular expressions are too large in total")
 			}
 			x.each = append(x.each, re)
 			if forms[n], err = wholeForm(p); err != nil {
@@ -226,11 +226,11 @@ func (s *sets) parseRegex(v words.Version, members map[string]json.RawMessage) e
 
 func compileExpr(pattern string) (re *regexp.Regexp, size int, err error) {
 	if len(pattern) > maxPattern {
-		return nil, 0, fmt.Errorf("a regular expression has at most %d bytes", maxPattern)
+		return nil, 0, fmt.Errorf("a regular expression can have at most %d bytes", maxPattern)
 	}
 	parsed, err := syntax.Parse(pattern, syntax.Perl)
 	if err != nil {
-		return nil, 0, fmt.Errorf("not a regular expression: %w", err)
+		return nil, 0, fmt.Errorf("invalid regular expression: %w", err)
 	}
 	prog, err := syntax.Compile(parsed.Simplify())
 	if err != nil {

@@ -137,13 +137,13 @@ func (c *contender) ask(j *judge, state domain.RuleState, prepaid int) (verdict 
 func (c *contender) attempt(j *judge, state domain.RuleState, prepaid int) (verdict abi.Verdict, failure string) {
 	defer func() {
 		if p := recover(); p != nil { // a fault of ours or of the state: the item is decided, the node lives
-			c.host.opts.Log.Error("a rule's call failed in the host", "rule", c.outcome.Rule, "panic", p)
+			c.host.opts.Log.Error("host panicked during a rule call", "rule", c.outcome.Rule, "panic", p)
 			verdict, failure = abi.Verdict{}, failedHost
 		}
 	}()
 	if c.in == nil {
 		if err := c.start(&j.view); err != nil {
-			c.host.opts.Log.Debug("rule does not start", "rule", c.outcome.Rule, "err", err)
+			c.host.opts.Log.Debug("rule failed to start", "rule", c.outcome.Rule, "err", err)
 			return verdict, failedStart
 		}
 		c.tally.started(c.call.used())

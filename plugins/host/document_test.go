@@ -13,7 +13,7 @@ var update = flag.Bool("update", false, "rewrite the tables of the documentation
 
 // hostileTable is a table of docs/internals/plugin-sandbox.md.
 func hostileTable(name string, head ...string) *doctable.Table {
-	return &doctable.Table{Path: "../../docs/internals/plugin-sandbox.md", Name: name, Head: head}
+	return &doctable.Table{Path: "../../docs/internals/plugin-sandbox.md", Name: name, Head: head, Wide: true}
 }
 
 // hold compares a table with the document, or writes it there.

@@ -87,7 +87,7 @@ func (h *Host) afresh(ctx context.Context, v *tried, g *domain.GoldenCase, t *Tr
 	t.Case = g.Name
 	s, err := h.stand(v, g.Config)
 	if err != nil {
-		t.fails(&domain.GoldenFault{Want: "a configuration that is accepted", Got: forPeople(err)})
+		t.fails(&domain.GoldenFault{Want: "a valid configuration", Got: forPeople(err)})
 		return nil
 	}
 	defer s.contender.close()
@@ -187,7 +187,7 @@ func (s *stand) run(ctx context.Context, g *domain.GoldenCase, left *uint64) (*d
 	state, call := memstate.New(), s.contender.call
 	for i := range golden.Times(&g.Item) {
 		if err := ctx.Err(); err != nil {
-			return nil, &domain.Error{Kind: domain.Unavailable, Msg: "The golden tests did not end in time.", Err: err}
+			return nil, &domain.Error{Kind: domain.Unavailable, Msg: "The golden tests timed out.", Err: err}
 		}
 		if s.contender.in == nil {
 			err := s.contender.start(&s.judge.view)
@@ -218,8 +218,8 @@ func (s *stand) run(ctx context.Context, g *domain.GoldenCase, left *uint64) (*d
 // takes takes what a call of a golden test used from what is left for all.
 func takes(left *uint64, used uint64) error {
 	if used > *left {
-		return invalid("The golden tests take more than %d million units of fuel together, each judged three times: give "+
-			"them fewer or shorter items.", probeFuel/1_000_000)
+		return invalid("The golden tests use more than %d million units of fuel in total (each runs three times). "+
+			"Use fewer or shorter items.", probeFuel/1_000_000)
 	}
 	*left -= used
 	return nil

@@ -113,7 +113,7 @@ func (h *Host) passes(ctx context.Context, d domain.Digest, wasm []byte) error {
 	if again, err := h.probe(ctx, d, wasm, other); err != nil || len(again) > 0 {
 		return golden.Err(faults)
 	}
-	h.opts.Log.Warn("a plugin's golden tests expect another version of text matching; update them before the next upload",
+	h.opts.Log.Warn("a plugin's golden tests expect a different version of text matching; update them before the next upload",
 		"digest", d, "test", faults[0].Case)
 	return nil
 }

@@ -61,7 +61,7 @@ func TestGoldenTestsRunWhereARuleIsPrepared(t *testing.T) {
 	} {
 		bad := ruleSet(1, uploaded("r", module, ""))
 		role(&bad.Rules[0])
-		refused(t, h.Prepare(t.Context(), bad), "The rule r cannot be used", "1 of its golden tests do not pass",
+		refused(t, h.Prepare(t.Context(), bad), "The rule r cannot be used", "1 of its golden tests failed",
 			"a plain text", "failure: fuel")
 	}
 	reads := func(want int32) {

@@ -39,7 +39,7 @@ func TestGoldenNoticesWhatRulesRemember(t *testing.T) {
 		for _, trial := range trials(t, hosttest.Boom, boom+golden+"]}") {
 			f := trial.Fault
 			if f == nil || !trial.Remembers || !strings.Contains(f.Want, "as on a fresh instance") ||
-				!strings.Contains(f.Got, "remembers something between items") || trial.Outcome.Failure != "" {
+				!strings.Contains(f.Got, "keeps state between items") || trial.Outcome.Failure != "" {
 				t.Errorf("%s: %s: %+v", name, trial.Case, trial)
 			}
 		}

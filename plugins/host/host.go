@@ -95,7 +95,7 @@ func (h *Host) clock() int64 { return int64(time.Since(h.began)) }
 func (h *Host) Prepare(ctx context.Context, set domain.RuleSet) error {
 	const op = "host.Prepare"
 	if len(set.Rules) > domain.MaxRules {
-		return domain.Wrap(op, invalid("A rule set has at most %d rules.", domain.MaxRules))
+		return domain.Wrap(op, invalid("A rule set can have at most %d rules.", domain.MaxRules))
 	}
 	if err := h.Prove(ctx, set); err != nil {
 		return domain.Wrap(op, err)

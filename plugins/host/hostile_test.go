@@ -15,17 +15,17 @@ import (
 
 // What ends a hostile module.
 const (
-	byCompiler  = "the engine's check of types, when it is compiled"
-	byHost      = "the host, when it starts"
-	byFuel      = "fuel"
-	byDeadline  = "the deadline"
-	byDepth     = "call depth"
-	byMemory    = "the limit of memory"
-	byOutput    = "the check of what it says"
-	byBounds    = "the check of pointers"
-	byHostCalls = "the limit of calls of the host"
-	byEngine    = "a trap, which ends the call"
-	byGuest     = "nothing: it gives up by itself"
+	byCompiler  = "Type validation"
+	byHost      = "Startup check"
+	byFuel      = "Fuel limit"
+	byDeadline  = "Deadline"
+	byDepth     = "Call depth limit"
+	byMemory    = "Memory limit"
+	byOutput    = "Output validation"
+	byBounds    = "Bounds check"
+	byHostCalls = "Host call limit"
+	byEngine    = "Trap"
+	byGuest     = "The module itself"
 )
 
 // endOf finds what ended a call in the words of its failure.
@@ -79,48 +79,48 @@ func hostiles(t *testing.T) []hostile {
 	goRule := goGuest(t, goManifest)
 	endless := []byte{0x03, 0x40, 0x0c, 0, 0x0b}
 	return []hostile{
-		{"drops a value that is not there", evalBody([]byte{0}, 0x1a).module(), nil, "", false, byCompiler},
-		{"loops in its start function", starting(endless...), nil, "", false, byFuel},
-		{"loops in its start function, with fuel for hours", starting(endless...), nil, "", true, byDeadline},
-		{"traps in its start function", starting(0), nil, "", false, byEngine},
-		{"loops while it reads its configuration", hosttest.Picky, nil, `{"accept": 3}`, false, byFuel},
-		{"traps while it reads its configuration", hosttest.Picky, nil, `{"accept": 2}`, false, byEngine},
-		{"refuses its configuration", hosttest.Picky, nil, `{"accept": 4}`, false, byGuest},
-		{"names an input buffer of 16 bytes", buffer(0x42, 0x10, 0x0b), nil, "", false, byHost},
-		{"names an input buffer outside of its memory", buffer(0x42, 0x80, 0x80, 0x08, 0x0b), nil, "", false, byHost},
+		{"Pops an empty stack", evalBody([]byte{0}, 0x1a).module(), nil, "", false, byCompiler},
+		{"Loops in its start function", starting(endless...), nil, "", false, byFuel},
+		{"Loops in its start function, with ample fuel", starting(endless...), nil, "", true, byDeadline},
+		{"Traps in its start function", starting(0), nil, "", false, byEngine},
+		{"Loops in tk_init", hosttest.Picky, nil, `{"accept": 3}`, false, byFuel},
+		{"Traps in tk_init", hosttest.Picky, nil, `{"accept": 2}`, false, byEngine},
+		{"Rejects its configuration", hosttest.Picky, nil, `{"accept": 4}`, false, byGuest},
+		{"Returns a 16-byte input buffer", buffer(0x42, 0x10, 0x0b), nil, "", false, byHost},
+		{"Returns an out-of-bounds input buffer", buffer(0x42, 0x80, 0x80, 0x08, 0x0b), nil, "", false, byHost},
 
-		{"loops", hosttest.Loop, nil, "", false, byFuel},
-		{"loops, with fuel for hours", hosttest.Loop, nil, "", true, byDeadline},
-		{"calls functions that each call two others, without a loop", hosttest.Bomb, nil, "", false, byFuel},
-		{"the same, with fuel for hours", hosttest.Bomb, nil, "", true, byDeadline},
-		{"calls itself", hosttest.Recurse, nil, "", false, byDepth},
-		{"takes all the memory there is, and falls over", hosttest.Hog, nil, "", false, byMemory},
-		{"takes 4 MiB more with every item", hosttest.Grow, nil, "", false,
-			byMemory + ", before it is reached: a new instance goes on"},
-		{"grows its memory by a page over and over", forever(1, 0x41, 1, 0x40, 0, 0x1a), nil, "", false, byFuel},
-		{"fills 16 MiB over and over", forever(256,
+		{"Loops forever", hosttest.Loop, nil, "", false, byFuel},
+		{"Loops forever, with ample fuel", hosttest.Loop, nil, "", true, byDeadline},
+		{"Makes exponentially many calls", hosttest.Bomb, nil, "", false, byFuel},
+		{"Makes exponentially many calls, with ample fuel", hosttest.Bomb, nil, "", true, byDeadline},
+		{"Recurses forever", hosttest.Recurse, nil, "", false, byDepth},
+		{"Exhausts its memory and traps", hosttest.Hog, nil, "", false, byMemory},
+		{"Leaks 4 MiB per item", hosttest.Grow, nil, "", false,
+			byMemory + " (the instance is replaced first)"},
+		{"Calls memory.grow in a loop", forever(1, 0x41, 1, 0x40, 0, 0x1a), nil, "", false, byFuel},
+		{"Fills 16 MiB in a loop", forever(256,
 			slices.Concat([]byte{0x41, 0, 0x41, 0, 0x41}, large, []byte{0xfc, 11, 0})...), nil, "", false, byFuel},
-		{"copies 16 MiB over and over", forever(256,
+		{"Copies 16 MiB in a loop", forever(256,
 			slices.Concat([]byte{0x41, 0, 0x41, 0, 0x41}, large, []byte{0xfc, 10, 0, 0})...), nil, "", false, byFuel},
-		{"fills a table of 65,536 elements over and over",
+		{"Fills a table of 65,536 elements in a loop",
 			forever(1, 0x41, 0, 0xd0, 0x70, 0x41, 0x80, 0x80, 0x04, 0xfc, 17, 0), nil, "", false, byFuel},
-		{"divides by 0", evalBody([]byte{0}, 0x41, 1, 0x41, 0, 0x6d, 0x1a).module(), nil, "", false, byEngine},
-		{"reads beyond its memory", evalBody([]byte{0}, 0x41, 0x7f, 0x28, 2, 0, 0x1a).module(), nil, "", false, byEngine},
-		{"calls what is not in its table", forever(1, 0x41, 0, 0x11, 2, 0), nil, "", false, byEngine},
-		{"asks the host over and over", hosttest.Probe, titled("many calls", "x"), "", false, byHostCalls},
-		{"sleeps for an hour, in Go", goRule, titled("wait", "x"), "", false, byHostCalls},
-		{"exits, in Go", goRule, titled("exit", "x"), "", false, byGuest},
-		{"hands the host a pointer outside of its memory", hosttest.Probe, titled("wild label", "x"), "", false, byBounds},
-		{"wants a text written outside of its memory", hosttest.Probe, titled("wild field", "x"), "", false, byBounds},
-		{"answers with a status that there is not", hosttest.BadVerdict, comment("f000000000000000"), "", false, byOutput},
-		{"answers with an action that there is not", hosttest.BadVerdict, comment("0500000000000000"), "", false, byOutput},
-		{"answers with a score over 10,000", hosttest.BadVerdict, comment("0027110000000000"), "", false, byOutput},
-		{"abstains, and wants an action", hosttest.BadVerdict, comment("1100000000000000"), "", false, byOutput},
-		{"gives 33 labels", hosttest.Probe, titled("labels", "x"), "", false, byOutput},
-		{"gives a label of 65 bytes", hosttest.Probe, titled("long label", "x"), "", false, byOutput},
-		{"gives a label that is not UTF-8", hosttest.Probe, titled("broken label", "x"), "", false, byOutput},
-		{"gives a sentence of more than 1,024 bytes", hosttest.Probe, titled("long detail", "x"), "", false, byOutput},
-		{"says that it has failed", hosttest.Probe, titled("error", "x"), "", false, byGuest},
+		{"Divides by zero", evalBody([]byte{0}, 0x41, 1, 0x41, 0, 0x6d, 0x1a).module(), nil, "", false, byEngine},
+		{"Reads out of bounds", evalBody([]byte{0}, 0x41, 0x7f, 0x28, 2, 0, 0x1a).module(), nil, "", false, byEngine},
+		{"Calls an empty table entry", forever(1, 0x41, 0, 0x11, 2, 0), nil, "", false, byEngine},
+		{"Calls the host in a loop", hosttest.Probe, titled("many calls", "x"), "", false, byHostCalls},
+		{"Sleeps for an hour (Go)", goRule, titled("wait", "x"), "", false, byHostCalls},
+		{"Exits (Go)", goRule, titled("exit", "x"), "", false, byGuest},
+		{"Passes an out-of-bounds input pointer", hosttest.Probe, titled("wild label", "x"), "", false, byBounds},
+		{"Passes an out-of-bounds output pointer", hosttest.Probe, titled("wild field", "x"), "", false, byBounds},
+		{"Returns an unknown status", hosttest.BadVerdict, comment("f000000000000000"), "", false, byOutput},
+		{"Returns an unknown action", hosttest.BadVerdict, comment("0500000000000000"), "", false, byOutput},
+		{"Returns a score over 10,000", hosttest.BadVerdict, comment("0027110000000000"), "", false, byOutput},
+		{"Abstains but returns an action", hosttest.BadVerdict, comment("1100000000000000"), "", false, byOutput},
+		{"Adds 33 labels", hosttest.Probe, titled("labels", "x"), "", false, byOutput},
+		{"Adds a 65-byte label", hosttest.Probe, titled("long label", "x"), "", false, byOutput},
+		{"Adds a label that is not UTF-8", hosttest.Probe, titled("broken label", "x"), "", false, byOutput},
+		{"Sets a detail longer than 1,024 bytes", hosttest.Probe, titled("long detail", "x"), "", false, byOutput},
+		{"Returns an error", hosttest.Probe, titled("error", "x"), "", false, byGuest},
 	}
 }
 
@@ -147,7 +147,7 @@ func (m hostile) meets(t *testing.T) (end, reads string) {
 		switch {
 		case failed:
 			return endOf(failure), told(err)
-		case strings.Contains(err.Error(), "refuses the configuration"):
+		case strings.Contains(err.Error(), "rejected the configuration"):
 			return byGuest, told(err)
 		}
 		return byHost, told(err)
@@ -174,7 +174,7 @@ func (m hostile) meets(t *testing.T) (end, reads string) {
 		t.Fatalf("the version is given up after %d failures: %+v", failed, trips)
 	}
 	if reads = trips[0].Cause; failed == 0 {
-		return endOf(reads) + ", before it is reached: a new instance goes on", reads
+		return endOf(reads) + " (the instance is replaced first)", reads
 	}
 	return endOf(reads), reads
 }
@@ -183,7 +183,7 @@ func (m hostile) meets(t *testing.T) (end, reads string) {
 // items on which it fails are held, the other rule judges on, and when it has failed or worn an instance out for five
 // authors, the version is given up.
 func TestHostile(t *testing.T) {
-	table := hostileTable("hostile", "a module that…", "is ended by", "and the operator reads")
+	table := hostileTable("hostile", "Module", "Stopped by", "Error message or failure")
 	for _, m := range hostiles(t) {
 		t.Run(m.does, func(t *testing.T) {
 			end, reads := m.meets(t)

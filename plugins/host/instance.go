@@ -126,7 +126,7 @@ func (in *instance) configure(c *call) error {
 		return err
 	}
 	if code := int32(result[0]); code != 0 {
-		why := "its module refuses the configuration (code " + strconv.Itoa(int(code)) + ")"
+		why := "its module rejected the configuration (code " + strconv.Itoa(int(code)) + ")"
 		if c.told != "" {
 			why += ": " + c.told
 		}

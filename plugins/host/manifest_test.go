@@ -55,13 +55,13 @@ func TestCheckRefusesWhatTheManifestDoesNotName(t *testing.T) {
 		_, err := newHost(t).Check(manifested(t, func(m map[string]any) {
 			m["capabilities"] = without(abi.AllCapabilities.Words(), word)
 		}))
-		refused(t, err, "must name the capability", `"`+word+`"`)
+		refused(t, err, "must declare the capability", `"`+word+`"`)
 	}
 	twice := append(manifested(t, func(map[string]any) {}), manifested(t, func(map[string]any) {})[len(hosttest.Ask):]...)
 	_, err := newHost(t).Check(twice)
 	refused(t, err, "two manifests")
 	_, err = newHost(t).Check(manifested(t, func(m map[string]any) { m["config"] = map[string]any{"type": 7} }))
-	refused(t, err, "no JSON Schema")
+	refused(t, err, "not a valid JSON Schema")
 	_, err = newHost(t).Check(manifested(t, func(m map[string]any) {
 		m["config"] = map[string]any{"$ref": "file:///etc/passwd"}
 	}))
@@ -70,7 +70,7 @@ func TestCheckRefusesWhatTheManifestDoesNotName(t *testing.T) {
 		m["golden"] = []any{map[string]any{"name": "help", "item": map[string]any{"kind": "ticket", "text": "x"},
 			"want": map[string]any{}}}
 	}))
-	refused(t, err, `"help" is about a ticket`)
+	refused(t, err, `"help" uses a ticket`)
 }
 
 // A rule sees the fields that its manifest names, and no other way leads to the rest.
@@ -130,10 +130,10 @@ func TestConfigSchema(t *testing.T) {
 	h := newHost(t, module)
 	for config, says := range map[string]string{
 		``:                                      "limit",
-		`{"limit": 0}`:                          "wrong at /limit: minimum",
-		`{"limit": 1, "nested": ["a", "long"]}`: "wrong at /nested/1: maxLength",
+		`{"limit": 0}`:                          "invalid at /limit: minimum",
+		`{"limit": 1, "nested": ["a", "long"]}`: "invalid at /nested/1: maxLength",
 		`{"limit": 1, "other": 1}`:              "other",
-		`{"limit": 1, "limit": "x"}`:            "wrong at /limit",
+		`{"limit": 1, "limit": "x"}`:            "invalid at /limit",
 	} {
 		refused(t, h.Prepare(t.Context(), ruleSet(1, uploaded("ask", module, config))), "The rule ask cannot be used", says)
 	}

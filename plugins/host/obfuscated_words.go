@@ -17,7 +17,7 @@ func (s *sets) parseDisguised(v words.Version, maxEnding int, found []patternSet
 	for i, set := range found {
 		wanted := false
 		if m, ok := set.rest["disguised"]; ok && json.Unmarshal(m, &wanted) != nil {
-			return fmt.Errorf("match[%d].disguised is neither true nor false", i)
+			return fmt.Errorf("match[%d].disguised must be true or false", i)
 		}
 		for n, w := range set.lists["words"] {
 			if !wanted {

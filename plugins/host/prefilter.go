@@ -16,7 +16,7 @@ func (c *contender) wakes(v *view) (awake bool, units int) {
 	}
 	defer func() {
 		if p := recover(); p != nil { // a fault of ours, which the call meets as well, where it is a failure
-			c.host.opts.Log.Error("the search for a rule's words failed", "rule", c.outcome.Rule, "panic", p)
+			c.host.opts.Log.Error("host panicked while matching a rule's word lists", "rule", c.outcome.Rule, "panic", p)
 			awake, units = true, 0
 		}
 	}()

@@ -101,10 +101,10 @@ func TestCheckRefusesWhatCannotWake(t *testing.T) {
 		can    []string
 		says   string
 	}{
-		{[]string{"title"}, []string{"text"}, []string{"match"}, `matchIn names "title"`},
-		{[]string{"id"}, []string{"id"}, []string{"match"}, `matchIn names "id"`},
-		{[]string{"text"}, []string{"text"}, nil, "needs the capability match"},
-		{[]string{"txet"}, []string{"text"}, []string{"match"}, `no field "txet"`},
+		{[]string{"title"}, []string{"text"}, []string{"match"}, `matchIn lists "title"`},
+		{[]string{"id"}, []string{"id"}, []string{"match"}, `matchIn lists "id"`},
+		{[]string{"text"}, []string{"text"}, nil, "requires the capability match"},
+		{[]string{"txet"}, []string{"text"}, []string{"match"}, `Unknown field "txet"`},
 	} {
 		text, err := json.Marshal(map[string]any{"name": "x", "abi": abi.Name, "fields": tc.fields, "capabilities": tc.can,
 			"matchIn": tc.in})

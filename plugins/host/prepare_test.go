@@ -32,10 +32,10 @@ func TestPrepareRefuses(t *testing.T) {
 		says string
 	}{
 		{"refused config", uploaded("picky", hosttest.Picky, `{"accept": 0}`),
-			"refuses the configuration (code 5): starting"},
+			"rejected the configuration (code 5): starting"},
 		{"trap at start", uploaded("picky", hosttest.Picky, `{"accept": 2}`), "failed to start (trap: unreachable)"},
 		{"loop at start", uploaded("picky", hosttest.Picky, `{"accept": 3}`), "failed to start (fuel)"},
-		{"no such module", uploaded("gone", hosttest.Trap, ""), "there is no module"},
+		{"no such module", uploaded("gone", hosttest.Trap, ""), "does not exist"},
 		{"not a module", uploaded("junk", []byte("no module"), ""), "not WebAssembly"},
 		{"not JSON", uploaded("r", hosttest.Empty, "{"), "not a JSON object"},
 		{"not an object", uploaded("r", hosttest.Empty, "[]"), "not a JSON object"},

@@ -50,7 +50,7 @@ func TestGoldenTestsEnd(t *testing.T) {
 		t.Errorf("a failure: asked %d times, %+v, %v", ctx.asked, f, err)
 	}
 	if _, ctx, err := run(hosttest.Empty, 1_000, 500); domain.KindOf(err) != domain.Invalid ||
-		!strings.Contains(err.Error(), "units of fuel together") || ctx.asked > 500 {
+		!strings.Contains(err.Error(), "units of fuel in total") || ctx.asked > 500 {
 		t.Errorf("out of fuel: asked %d times, %v", ctx.asked, err)
 	}
 	if f, ctx, err := run(hosttest.Empty, 3_000, probeFuel); f != nil || err != nil || ctx.asked != 3_000 {

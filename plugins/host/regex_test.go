@@ -36,5 +36,5 @@ func TestExpressionsCostTheirSize(t *testing.T) {
 	}
 	nine := `{"regex": [["` + strings.TrimSuffix(strings.Repeat(`(?:a?){1000}b","`, 9), `,"`) + `]]}`
 	refused(t, newHost(t, hosttest.Probe).Prepare(t.Context(), ruleSet(1, uploaded("r", hosttest.Probe, nine))),
-		"too large together")
+		"too large in total")
 }

@@ -20,7 +20,7 @@ func (h *Host) Replay(ctx context.Context, item *domain.Item, stored domain.Rule
 	const op = "host.Replay"
 	r := domain.RuleReplay{Rule: stored.Rule, Stored: stored, Outside: outside[stored.Failure] != ""}
 	if !stored.Config.IsZero() && stored.Config != domain.DigestOf(config) {
-		r.Note = "The configuration is not the one by which the decision was made."
+		r.Note = "The configuration differs from the one that was used for the decision."
 		return r, nil
 	}
 	v := max(words.Version(stored.Words), words.Oldest)
@@ -36,9 +36,9 @@ func (h *Host) Replay(ctx context.Context, item *domain.Item, stored domain.Rule
 	if domain.KindOf(err) == domain.Invalid {
 		switch {
 		case h.gone(ctx, stored.Digest):
-			err = domain.Errorf(domain.NotFound, "The module %v is gone.", stored.Digest)
+			err = domain.Errorf(domain.NotFound, "The module %v no longer exists.", stored.Digest)
 		case r.Outside:
-			r.Note = outside[stored.Failure] + " Now it does not start either: " + err.Error()
+			r.Note = outside[stored.Failure] + " The rule fails to start now: " + err.Error()
 			return r, nil
 		}
 	}
@@ -54,7 +54,7 @@ func (h *Host) Replay(ctx context.Context, item *domain.Item, stored domain.Rule
 	if r.Outside {
 		r.Note = outside[stored.Failure]
 		if state.wrong {
-			r.Note += " What it would have found in its memory beyond that is not known; it gets nothing."
+			r.Note += " The rule also read state that was not recorded; those reads returned empty values."
 		}
 		return r, nil
 	}
@@ -71,13 +71,13 @@ func (h *Host) Replay(ctx context.Context, item *domain.Item, stored domain.Rule
 
 // outside are the failures that do not follow from the item, and why.
 var outside = map[string]string{
-	failedLate: "It took too long then, which depends on the machine and what else it did. This is " +
-		"what it says when it has time.",
-	domain.FailedQuarantined: "The version was in quarantine then and not asked. This is what it would have said.",
-	domain.FailedShare:       "Its space had used up its share of fuel then. This is what it would have said.",
-	domain.FailedLoading:     "It could not be loaded then. This is what it would have said.",
-	failedHost:               "The server failed then, and not the rule. This is what it says.",
-	failedStart:              "It did not start then, which depends on the machine as well. This is what it says.",
+	failedLate: "The rule originally exceeded its deadline, which depends on the machine and its load. This is " +
+		"its verdict when it has enough time.",
+	domain.FailedQuarantined: "The version was in quarantine and did not run. This is the verdict it would have returned.",
+	domain.FailedShare:       "The space had used up its fuel quota. This is the verdict the rule would have returned.",
+	domain.FailedLoading:     "The rule could not be loaded. This is the verdict it would have returned.",
+	failedHost:               "The failure was caused by the server, not the rule. This is the rule's verdict.",
+	failedStart:              "The rule failed to start, which can depend on the machine. This is its verdict now.",
 }
 
 // gone reports whether there is no module of a digest.
@@ -90,17 +90,17 @@ func (h *Host) gone(ctx context.Context, d domain.Digest) bool {
 func sameOutcome(a, b *domain.RuleOutcome) (same bool, note string) {
 	switch {
 	case a.Failure != b.Failure:
-		return false, fmt.Sprintf("It failed by %q then and by %q now.", a.Failure, b.Failure)
+		return false, fmt.Sprintf("The failure was %q originally and is %q now.", a.Failure, b.Failure)
 	case a.Abstain != b.Abstain, a.Action != b.Action, a.Score != b.Score, a.Severe != b.Severe, a.Code != b.Code:
 		return false, "The verdicts differ."
 	case !slices.Equal(a.Labels, b.Labels), a.Detail != b.Detail,
 		a.LabelScores != nil && !slices.Equal(a.LabelScores, b.LabelScores): // older decisions lack them
-		return false, "The verdict is the same, its labels or its sentence are not."
+		return false, "The verdict is the same, but its labels or its message differ."
 	case a.Meter != meter.Version:
-		return true, fmt.Sprintf("Its fuel was counted by another meter (%d) than today's (%d).", a.Meter, meter.Version)
+		return true, fmt.Sprintf("The original fuel was counted by meter version %d; the current version is %d.", a.Meter, meter.Version)
 	case a.Fuel != b.Fuel:
 		return true,
-			fmt.Sprintf("It took %d units of fuel then and %d on a fresh instance: it keeps something between items.",
+			fmt.Sprintf("The rule used %d units of fuel originally and %d on a fresh instance: it keeps state between items.",
 				a.Fuel, b.Fuel)
 	}
 	return true, ""

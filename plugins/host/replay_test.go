@@ -145,12 +145,12 @@ func TestReplayNotices(t *testing.T) {
 		{"verdict", item, changed(func(o *domain.RuleOutcome) { o.Code++ }), "", reads, "verdicts differ"},
 		{"labels", item, changed(func(o *domain.RuleOutcome) { o.Labels = []string{"x"} }), "", reads, "labels"},
 		{"scores", item, changed(func(o *domain.RuleOutcome) { o.LabelScores = []uint16{1} }), "", reads, "labels"},
-		{"failure", item, changed(func(o *domain.RuleOutcome) { o.Failure = "fuel" }), "", reads, "failed by"},
+		{"failure", item, changed(func(o *domain.RuleOutcome) { o.Failure = "fuel" }), "", reads, "failure was"},
 		{"config", item, stored, "{}", reads, "configuration"},
-		{"another call", &edited, stored, "", reads, "asks its memory otherwise"},
-		{"no reads", item, stored, "", nil, "asks its memory otherwise"},
-		{"more reads", item, stored, "", append(reads, reads...), "asks its memory otherwise"},
-		{"broken reads", item, stored, "", reads[:1], "asks its memory otherwise"},
+		{"another call", &edited, stored, "", reads, "state reads differ"},
+		{"no reads", item, stored, "", nil, "state reads differ"},
+		{"more reads", item, stored, "", append(reads, reads...), "state reads differ"},
+		{"broken reads", item, stored, "", reads[:1], "state reads differ"},
 	} {
 		r, err := h.Replay(t.Context(), tc.item, tc.stored, []byte(tc.config), tc.reads)
 		if err != nil || r.Same || !strings.Contains(r.Note, tc.note) {
@@ -168,7 +168,7 @@ func TestReplayNotices(t *testing.T) {
 	}
 	older := changed(func(o *domain.RuleOutcome) { o.Meter = 0 })
 	if r, err := h.Replay(t.Context(), item, older, nil, reads); err != nil || !r.Same || r.SameFuel ||
-		!strings.Contains(r.Note, "another meter") {
+		!strings.Contains(r.Note, "meter version") {
 		t.Errorf("another meter: %+v, %v", r, err)
 	}
 }
@@ -182,22 +182,22 @@ func TestReplayOfWhatDoesNotFollow(t *testing.T) {
 	j := openIn(t, h, ruleSet(7, rule))
 	j.Judge(item, state)
 	got := j.Judge(item, state)
-	for failure, note := range map[string]string{"deadline": "too long", "quarantined": "quarantine",
-		"host error": "server failed", "cannot start": "did not start"} {
+	for failure, note := range map[string]string{"deadline": "exceeded its deadline", "quarantined": "quarantine",
+		"host error": "caused by the server", "cannot start": "failed to start"} {
 		stored := got.Outcomes[0]
 		stored.Failure, stored.Action = failure, domain.ActionHold
 		r, err := h.Replay(t.Context(), item, stored, nil, got.Reads[0])
 		if err != nil || r.Same || !r.Outside || r.Now.Failure != "" || r.Now.Code != 2 || !strings.Contains(r.Note, note) ||
-			strings.Contains(r.Note, "not known") {
+			strings.Contains(r.Note, "not recorded") {
 			t.Errorf("%s: %+v, %v", failure, r, err)
 		}
 		r, err = h.Replay(t.Context(), item, stored, nil, nil)
-		if err != nil || r.Now.Failure != "" || r.Now.Code != 0 || !strings.Contains(r.Note, "not known") {
+		if err != nil || r.Now.Failure != "" || r.Now.Code != 0 || !strings.Contains(r.Note, "not recorded") {
 			t.Errorf("%s without a memory: %+v, %v", failure, r, err)
 		}
 		stored.Digest = domain.DigestOf(hosttest.Picky) // refuses the empty configuration
 		if r, err := h.Replay(t.Context(), item, stored, nil, nil); err != nil || !r.Outside ||
-			!strings.Contains(r.Note, "does not start either") {
+			!strings.Contains(r.Note, "fails to start now") {
 			t.Errorf("%s, and it does not start: %+v, %v", failure, r, err)
 		}
 	}
@@ -233,7 +233,7 @@ func TestProbe(t *testing.T) {
 			`action "none", code 3`},
 		`"repeat": 3`:      {`"repeat": 2`, "third", "code 3", "code 2"},
 		`["aA"]`:           {`["aA", "b"]`, "hits", `labels ["aA","b"]`, `labels ["aA"]`},
-		`[["x"]]`:          {`7`, "hits", "a configuration that is accepted", "match must be a list of at most 64 sets"},
+		`[["x"]]`:          {`7`, "hits", "a valid configuration", "match must be a list of at most 64 sets"},
 		`"title": "count"`: {`"title": "third fails"`, "third", "a verdict", "failure: trap: unreachable"},
 	} {
 		faults, err := probe(strings.Replace(goldenTests, old, tc.new, 1))

@@ -35,28 +35,28 @@ func compileSchema(text json.RawMessage) (*schema, error) {
 	}
 	doc, err := jsonschema.UnmarshalJSON(bytes.NewReader(text))
 	if err != nil {
-		return nil, invalid("The manifest's config is not JSON: %v.", err)
+		return nil, invalid("The manifest's config is not valid JSON: %v.", err)
 	}
 	var m measure
 	if err := m.value(doc); err != nil {
-		return nil, invalid("The manifest's config is wrong: %v.", err)
+		return nil, invalid("The manifest's config is invalid: %v.", err)
 	}
 	c := jsonschema.NewCompiler()
 	c.DefaultDraft(jsonschema.Draft2020)
 	c.UseLoader(nothingElse{})
 	c.UseRegexpEngine(patternEngine())
 	if err := c.AddResource(schemaURL, doc); err != nil {
-		return nil, invalid("The manifest's config is no JSON Schema: %v.", err)
+		return nil, invalid("The manifest's config is not a valid JSON Schema: %v.", err)
 	}
 	s, err := c.Compile(schemaURL)
 	var fault *jsonschema.ValidationError
 	if wrong := new(jsonschema.SchemaValidationError); errors.As(err, &wrong) && errors.As(wrong.Err, &fault) {
 		fault = faultOf(fault)
-		return nil, invalid("The manifest's config is no JSON Schema: wrong at %s: %s.", placeOf(text, fault),
+		return nil, invalid("The manifest's config is not a valid JSON Schema: error at %s: %s.", placeOf(text, fault),
 			sayFault(nil, fault))
 	} else if err != nil {
 		line, _, _ := strings.Cut(strings.ReplaceAll(err.Error(), "\n", " "), "\r")
-		return nil, invalid("The manifest's config is no JSON Schema: %s.", line)
+		return nil, invalid("The manifest's config is not a valid JSON Schema: %s.", line)
 	}
 	cost, err := costOf(s)
 	return &schema{s, cost}, err
@@ -72,7 +72,7 @@ func checkSchema(s *schema, config []byte) error {
 	}
 	doc, err := jsonschema.UnmarshalJSON(bytes.NewReader(config))
 	if err != nil {
-		return invalid("its configuration is not JSON: %v.", err)
+		return invalid("its configuration is not valid JSON: %v.", err)
 	}
 	if err := s.cost.affords(config, doc); err != nil {
 		return err
@@ -87,7 +87,7 @@ func checkSchema(s *schema, config []byte) error {
 	if !strings.HasSuffix(said, "?") {
 		said += "."
 	}
-	return invalid("its configuration is wrong at %s: %s", placeOf(config, fault), said)
+	return invalid("its configuration is invalid at %s: %s", placeOf(config, fault), said)
 }
 
 // Fits reports, as Invalid, why a configuration is not one of a module with a manifest.

@@ -24,16 +24,16 @@ func doubling(levels int) string {
 func TestSchemasThatTakeForEver(t *testing.T) {
 	words := `{"enum": [` + strings.Repeat(`"word",`, maxSchema) + `"last"]}`
 	for _, tc := range []struct{ name, schema, says string }{
-		{"doubling 40 times", doubling(40), "written out it has more than"},
-		{"doubling 12 times", doubling(12), "written out it has more than"},
+		{"doubling 40 times", doubling(40), "subschemas with references expanded"},
+		{"doubling 12 times", doubling(12), "subschemas with references expanded"},
 		{"itself", `{"properties": {"a": {"$ref": "#"}}}`, "refers to itself"},
 		{"itself at once", `{"$ref": "#"}`, "refers to itself"},
 		{"the schema of schemas", `{"$ref": "https://json-schema.org/draft/2020-12/schema"}`, "config"},
 		{"dynamic", `{"$dynamicAnchor": "a", "properties": {"a": {"$dynamicRef": "#a"}}}`, "config"},
-		{"long list", words, "written out it has more than"},
-		{"pattern", `{"pattern": "(?:a?){900}(?:b?){900}(?:c?){900}"}`, "too large together"},
+		{"long list", words, "subschemas with references expanded"},
+		{"pattern", `{"pattern": "(?:a?){900}(?:b?){900}(?:c?){900}"}`, "too large in total"},
 		{"patterns", `{"properties": {` + strings.Repeat(`"p": {"pattern": "(?:a?){900}"},`, 50) + `"a": {}}, "allOf": [` +
-			strings.Repeat(`{"patternProperties": {"(?:a?){900}": {}}}, `, 50) + `{}]}`, "too large together"},
+			strings.Repeat(`{"patternProperties": {"(?:a?){900}": {}}}, `, 50) + `{}]}`, "too large in total"},
 		{"expressions as values", `{"$schema": "http://json-schema.org/draft-07/schema#", "format": "regex"}`,
 			"format regex"},
 		{"long number", `{"maximum": 1e1000000}`, "too large or too small"},
@@ -86,13 +86,13 @@ func TestFaultsOfConfigs(t *testing.T) {
 		t.Fatal(err)
 	}
 	for config, says := range map[string]string{
-		`{"match": [{"word": ["a"]}]}`:         `wrong at /match/0: "word" is not known; did you mean "words"?`,
-		`{"match": [{"action": "delete"}]}`:    `wrong at /match/0/action: it is flag, hold or reject`,
-		`{"matches": []}`:                      `"matches" is not known; did you mean "match"?`,
-		`{"threshold": 1}`:                     `"threshold" is not known; there is hold, match`,
-		`{"match": [{"words": "one"}]}`:        `wrong at /match/0/words: got string, want array`,
-		`{"hold": "fifty"}`:                    `wrong at /hold: got string, want integer`,
-		"{\n \"match\": [\n  {\"word\": []}]}": `wrong at /match/0 (line 3, column 4): "word" is not known`,
+		`{"match": [{"word": ["a"]}]}`:         `invalid at /match/0: unknown property "word"; did you mean "words"?`,
+		`{"match": [{"action": "delete"}]}`:    `invalid at /match/0/action: must be flag, hold or reject`,
+		`{"matches": []}`:                      `unknown property "matches"; did you mean "match"?`,
+		`{"threshold": 1}`:                     `unknown property "threshold"; valid properties are hold, match`,
+		`{"match": [{"words": "one"}]}`:        `invalid at /match/0/words: got string, want array`,
+		`{"hold": "fifty"}`:                    `invalid at /hold: got string, want integer`,
+		"{\n \"match\": [\n  {\"word\": []}]}": `invalid at /match/0 (line 3, column 4): unknown property "word"`,
 	} {
 		if err := checkSchema(s, []byte(config)); domain.KindOf(err) != domain.Invalid ||
 			!strings.Contains(err.Error(), says) || strings.HasSuffix(err.Error(), "?.") {

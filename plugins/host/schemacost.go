@@ -59,10 +59,10 @@ func (w *schemaWalk) schema(s *jsonschema.Schema) error {
 	defer delete(w.on, s)
 	w.own(s)
 	if w.cost.steps > maxSchema {
-		return invalid("The manifest's config is too large: written out it has more than %d parts.", maxSchema)
+		return invalid("The manifest's config is too large: it has more than %d subschemas with references expanded.", maxSchema)
 	}
 	if w.cost.patterns > maxSchemaPatterns {
-		return invalid("The regular expressions of the manifest's config are too large together.")
+		return invalid("The regular expressions in the manifest's config are too large in total.")
 	}
 	return w.inner(s)
 }
@@ -141,14 +141,14 @@ func (w *schemaWalk) inner(s *jsonschema.Schema) error {
 func (c *schemaCost) affords(config []byte, doc any) error {
 	var m measure
 	if err := m.value(doc); err != nil {
-		return invalid("its configuration is wrong: %v.", err)
+		return invalid("its configuration is invalid: %v.", err)
 	}
 	work := c.steps*m.values + c.patterns*len(config)/16
 	if c.unique > 0 {
 		work += c.unique * m.widest * m.widest
 	}
 	if work > maxSchemaWork {
-		return invalid("its configuration is too large to be held against the schema of its module.")
+		return invalid("its configuration is too large to validate against the module's schema.")
 	}
 	return nil
 }
@@ -207,7 +207,7 @@ func patternEngine() jsonschema.RegexpEngine {
 	all := 0
 	return func(pattern string) (jsonschema.Regexp, error) {
 		if all > maxSchemaPatterns {
-			return nil, errors.New("the regular expressions are too large together")
+			return nil, errors.New("the regular expressions are too large in total")
 		}
 		re, size, err := compileExpr(pattern)
 		if err != nil {

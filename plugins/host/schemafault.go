@@ -63,11 +63,11 @@ func sayFault(s *jsonschema.Schema, e *jsonschema.ValidationError) string {
 		}
 		name := k.Properties[0]
 		known := slices.Sorted(maps.Keys(namesAt(s, e.InstanceLocation)))
-		said := fmt.Sprintf("%q is not known", short(name))
+		said := fmt.Sprintf("unknown property %q", short(name))
 		if near := nearest.Name(name, known); near != "" {
 			return said + fmt.Sprintf("; did you mean %q?", near)
 		} else if len(known) > 0 && len(known) <= 12 {
-			return said + "; there is " + strings.Join(known, ", ")
+			return said + "; valid properties are " + strings.Join(known, ", ")
 		}
 		return said
 	case *kind.Enum:
@@ -76,7 +76,7 @@ func sayFault(s *jsonschema.Schema, e *jsonschema.ValidationError) string {
 			all = append(all, fmt.Sprint(v))
 		}
 		if n := len(all); n > 1 && n <= 12 {
-			return "it is " + strings.Join(all[:n-1], ", ") + " or " + all[n-1]
+			return "must be " + strings.Join(all[:n-1], ", ") + " or " + all[n-1]
 		}
 	}
 	return e.ErrorKind.LocalizedString(message.NewPrinter(language.English))

@@ -48,7 +48,7 @@ func (c *call) readFull() {
 }
 
 // errReads means that a rule asked for something else than it did when the reads were kept.
-var errReads = errors.New("the rule asks its memory otherwise than it did then")
+var errReads = errors.New("the rule's state reads differ from the recorded ones")
 
 // A recorded is a state that answers what it has answered before. What is written to it is forgotten.
 type recorded struct {

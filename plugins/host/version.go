@@ -63,13 +63,13 @@ func (h *Host) fetch(ctx context.Context, d domain.Digest) ([]byte, error) {
 	wasm, err := h.source.Module(ctx, d)
 	switch {
 	case domain.KindOf(err) == domain.NotFound:
-		return nil, domain.Errorf(domain.NotFound, "there is no module %v.", d)
+		return nil, domain.Errorf(domain.NotFound, "the module %v does not exist.", d)
 	case errors.Is(err, context.Canceled), errors.Is(err, context.DeadlineExceeded):
 		return nil, &domain.Error{Kind: domain.Unavailable, Msg: "The module could not be read in time.", Err: err}
 	case err != nil:
 		return nil, err
 	case domain.DigestOf(wasm) != d:
-		return nil, domain.Errorf(domain.Internal, "The module %v is damaged.", d)
+		return nil, domain.Errorf(domain.Internal, "The module %v is corrupt.", d)
 	}
 	return wasm, nil
 }
@@ -99,7 +99,7 @@ func (h *Host) build(ctx context.Context, key versionKey, wasm []byte) (*version
 func (h *Host) memory(a *admitted, pages uint32) (uint32, error) {
 	allowed := h.Effective(domain.Rule{Limits: domain.RuleLimits{MemoryPages: pages}}, a.manifest).MemoryPages
 	if least := a.module.Memory.Min; least > allowed {
-		return 0, invalid("The module asks for %d KiB of memory; %d are allowed. Ask for more by limits.memoryPages in the "+
+		return 0, invalid("The module needs %d KiB of memory; the limit is %d KiB. Raise limits.memoryPages in the "+
 			"manifest, up to %d.",
 			least*(pageSize>>10), allowed*(pageSize>>10), h.opts.Most.MemoryPages)
 	}

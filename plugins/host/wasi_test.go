@@ -85,7 +85,7 @@ func TestWASIGivesWhatTheManifestNames(t *testing.T) {
 		t.Errorf("%q", o.Detail)
 	}
 	_, err := h.Check(goGuest(t, strings.Replace(goManifest, `"wasi", `, "", 1)))
-	refused(t, err, `must name the capability "wasi"`)
+	refused(t, err, `must declare the capability "wasi"`)
 }
 
 // Fuel is not a verdict: the collector of stock Go runs now and then, and such a rule passes.

@@ -57,7 +57,7 @@ func (u *upgradingJudge) reload(v words.Version) {
 	next, err := u.host.open(ctx, u.set, v, u.judge)
 	if err != nil {
 		u.retryAt = u.host.opts.Now().Add(reloadRetry)
-		u.host.opts.Log.Warn("the rules cannot be reloaded after the cluster upgrade and match words as before", "err", err)
+		u.host.opts.Log.Warn("failed to reload the rules after the cluster upgrade; they still use the old word matching", "err", err)
 		return
 	}
 	u.judge.Close()

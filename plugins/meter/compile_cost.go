@@ -68,8 +68,8 @@ func (e *effort) check(l *Limits, size int) string {
 	if e.time <= int64(allowed) {
 		return ""
 	}
-	return fmt.Sprintf("would take about %.1f s to compile, with %d functions, %d branches and %d accesses to memory; "+
-		"%.1f s are allowed for its size. Function %d alone takes %d ms",
+	return fmt.Sprintf("would take about %.1f s to compile, with %d functions, %d branches and %d memory accesses; "+
+		"the limit for its size is %.1f s. Function %d alone takes %d ms",
 		time.Duration(e.time).Seconds(), e.functions, e.branches, e.accesses, allowed.Seconds(), e.function,
 		e.most/int64(time.Millisecond))
 }

@@ -159,7 +159,7 @@ func (w *walker) branch() (to int) {
 	at := w.r.pos
 	label := w.r.u32()
 	if uint64(label) >= uint64(len(w.frames)) {
-		w.r.failAt(at, "branches out of itself")
+		w.r.failAt(at, "has a branch to a label that does not exist")
 		return 0
 	}
 	to = len(w.frames) - 1 - int(label)

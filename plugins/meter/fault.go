@@ -18,11 +18,11 @@ type Fault struct {
 func (f *Fault) Error() string {
 	switch {
 	case f.Function >= 0:
-		return fmt.Sprintf("The module is refused: function %d %s (byte %d).", f.Function, f.Msg, f.Offset)
+		return fmt.Sprintf("Invalid module: function %d %s (byte %d).", f.Function, f.Msg, f.Offset)
 	case f.Section != "":
-		return fmt.Sprintf("The module is refused: its %s section %s (byte %d).", f.Section, f.Msg, f.Offset)
+		return fmt.Sprintf("Invalid module: its %s section %s (byte %d).", f.Section, f.Msg, f.Offset)
 	}
-	return fmt.Sprintf("The module is refused: it %s (byte %d).", f.Msg, f.Offset)
+	return fmt.Sprintf("Invalid module: it %s (byte %d).", f.Msg, f.Offset)
 }
 
 // Unwrap gives the fault its kind: a refused module is Invalid.

@@ -97,7 +97,7 @@ func (w *walker) kill() { w.dead, w.height = true, 0 }
 // module for which they are not is invalid, and what was counted of it would be wrong.
 func (w *walker) settle(f frame, values int) {
 	if !w.dead && w.height != f.height+values {
-		w.r.fail("has %d values at the end of a block that takes %d", w.height-f.height, values)
+		w.r.fail("has %d values at the end of a block that expects %d", w.height-f.height, values)
 	}
 	w.height = f.height + values
 }

@@ -40,7 +40,7 @@ func (k Kind) String() string {
 	if names := [...]string{"function", "table", "memory", "global"}; int(k) < len(names) {
 		return names[k]
 	}
-	return "unknown thing"
+	return "unknown kind"
 }
 
 // An Export is something that the module shows its host.

@@ -93,7 +93,7 @@ var refusedFeatures = map[operand]string{
 	exceptions:  "exceptions",
 	typedRefs:   "typed function references",
 	threads:     "threads",
-	collections: "instructions of garbage collection",
+	collections: "garbage collection instructions",
 }
 
 // An instruction is what the meter knows of an opcode.

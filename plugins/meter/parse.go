@@ -117,7 +117,7 @@ func (p *parser) parse(wasm []byte) *Fault {
 	case p.codes != len(p.functions)-p.imported():
 		return whole(len(wasm), "declares functions that have no code")
 	case p.dataCount >= 0 && p.dataCount != p.data:
-		return whole(len(wasm), "announces another number of data segments than it has")
+		return whole(len(wasm), "has a data count that does not match its data segments")
 	}
 	if msg := p.effort.check(&p.limits, len(wasm)); msg != "" {
 		return whole(0, msg)
@@ -161,7 +161,7 @@ func (p *parser) section(id byte, s *reader) *Fault {
 		p.dataCount = s.count(p.limits.DataSegments, "data segments")
 	}
 	if s.more() {
-		s.fail("goes on after its end")
+		s.fail("has trailing bytes")
 	}
 	if !s.ok() {
 		return &Fault{Section: sectionNames[id], Offset: s.at, Function: p.inFunction, Msg: s.msg}

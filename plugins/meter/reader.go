@@ -7,8 +7,8 @@ import (
 
 // What every reader can find wrong.
 const (
-	cutOff   = "is cut off"
-	longLEB  = "has a number that is too long"
+	cutOff   = "is truncated"
+	longLEB  = "has a LEB128 integer that is too long"
 	badUTF8  = "has a name that is not UTF-8"
 	shownMax = 64 // bytes of a foreign name that a message repeats
 )
@@ -145,7 +145,7 @@ func (r *reader) index(n int, what string) uint32 {
 	at := r.pos
 	i := r.u32()
 	if uint64(i) >= uint64(n) {
-		r.failAt(at, "names the %s %d, which does not exist", what, i)
+		r.failAt(at, "refers to %s %d, which does not exist", what, i)
 		return 0
 	}
 	return i

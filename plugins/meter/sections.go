@@ -53,10 +53,10 @@ func (p *parser) readImports(s *reader) {
 		case !s.ok():
 			return
 		case kind != byte(KindFunction):
-			s.failAt(at, "imports the %v %q of %q; only functions may be imported", Kind(kind), shown(i.Name), shown(i.Module))
+			s.failAt(at, "imports the %v %q from %q; only functions may be imported", Kind(kind), shown(i.Name), shown(i.Module))
 			return
 		case i.Module == Namespace:
-			s.failAt(at, "imports %q of %q, which is reserved", shown(i.Name), Namespace)
+			s.failAt(at, "imports %q from %q, which is reserved", shown(i.Name), Namespace)
 			return
 		}
 		t := s.index(len(p.types), "type")
@@ -104,7 +104,7 @@ func (p *parser) readTables(s *reader) {
 		checkRef(s, s.byte())
 		total += uint64(bounds(s, "table").Min)
 		if limit := p.limits.TableElements; total > uint64(limit) {
-			s.failAt(at, "asks for tables of %d elements; at most %d are allowed", total, limit)
+			s.failAt(at, "declares tables of %d elements; at most %d are allowed", total, limit)
 		}
 		if !s.ok() {
 			return
@@ -119,7 +119,7 @@ func (p *parser) readMemory(s *reader) {
 	at := s.pos
 	m := bounds(s, "memory")
 	if limit := p.limits.MemoryPages; uint64(m.Min) > uint64(limit) {
-		s.failAt(at, "asks for %d KiB; at most %d are allowed", uint64(m.Min)*64, uint64(limit)*64)
+		s.failAt(at, "declares %d KiB; at most %d are allowed", uint64(m.Min)*64, uint64(limit)*64)
 	}
 	p.module.Memory = &m
 }
@@ -129,7 +129,7 @@ func (p *parser) readGlobals(s *reader) {
 	for range n {
 		checkValue(s, s.byte())
 		if mutable := s.byte(); mutable > 1 {
-			s.fail("has a global that is neither mutable nor not")
+			s.fail("has a global with an invalid mutability flag")
 		}
 		if p.constant(s); !s.ok() {
 			return
@@ -160,10 +160,10 @@ func (p *parser) constant(s *reader) {
 		}
 		s.take(16)
 	default:
-		s.failAt(at, "has an expression that is not constant, or of an imported global")
+		s.failAt(at, "has an expression that is not constant, or that reads an imported global")
 	}
 	if end := s.byte(); end != opEnd && s.ok() {
-		s.fail("has a constant expression of several instructions")
+		s.fail("has a constant expression with more than one instruction")
 	}
 }
 
@@ -183,7 +183,7 @@ func (p *parser) readExports(s *reader) {
 			s.failAt(at, "exports %q; names that begin with %q are reserved", shown(e.Name), Namespace)
 			return
 		case int(kind) >= len(kinds):
-			s.failAt(at, "exports %q, which is neither function, table, memory nor global", shown(e.Name))
+			s.failAt(at, "exports %q, which is not a function, table, memory or global", shown(e.Name))
 			return
 		}
 		if e.Kind = Kind(kind); e.Kind == KindFunction {
@@ -210,7 +210,7 @@ func (p *parser) readStart(s *reader) {
 		return
 	}
 	if t := p.types[p.functions[i]]; len(t.Params)+len(t.Results) > 0 {
-		s.failAt(at, "names a function that has parameters or results")
+		s.failAt(at, "refers to a function that has parameters or results")
 	}
 	p.module.Start = true
 	if p.out != nil {
@@ -236,7 +236,7 @@ func (p *parser) readElements(s *reader) {
 			if t := s.byte(); flags&4 != 0 {
 				checkRef(s, t)
 			} else if t != 0 {
-				s.fail("has a segment of something else than functions")
+				s.fail("has a segment whose elements are not functions")
 			}
 		}
 		for n := s.u32(); n > 0 && s.ok(); n-- {
@@ -261,7 +261,7 @@ func (p *parser) readData(s *reader) {
 			s.failAt(at, "has a segment of an unknown kind")
 		}
 		if flags == 2 && s.u32() != 0 {
-			s.failAt(at, "names a memory that does not exist")
+			s.failAt(at, "refers to a memory that does not exist")
 		}
 		if flags != 1 {
 			p.constant(s)
@@ -277,7 +277,7 @@ func (p *parser) readBodies(s *reader) {
 	declared := len(p.functions) - p.imported()
 	p.codes = p.list(s, p.limits.Functions, "functions")
 	if p.codes != declared && s.ok() {
-		s.fail("has the code of %d functions and not of the %d that are declared", p.codes, declared)
+		s.fail("has %d function bodies, but %d functions are declared", p.codes, declared)
 	}
 	for i := 0; i < p.codes && s.ok(); i++ {
 		at := s.pos

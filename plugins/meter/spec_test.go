@@ -12,15 +12,15 @@ import (
 // language has and rules have not.
 var refusedValid = map[string]map[string]int{
 	"v1": {
-		"imports the global _ of _; only functions may be imported": 26,
-		"imports the memory _ of _; only functions may be imported": 46,
-		"imports the table _ of _; only functions may be imported":  44,
+		"imports the global _ from _; only functions may be imported": 26,
+		"imports the memory _ from _; only functions may be imported": 46,
+		"imports the table _ from _; only functions may be imported":  44,
 	},
 	"v2": {
-		"imports the global _ of _; only functions may be imported": 47,
-		"imports the memory _ of _; only functions may be imported": 48,
-		"imports the table _ of _; only functions may be imported":  63,
-		"uses table.grow, which is not supported":                   7,
+		"imports the global _ from _; only functions may be imported": 47,
+		"imports the memory _ from _; only functions may be imported": 48,
+		"imports the table _ from _; only functions may be imported":  63,
+		"uses table.grow, which is not supported":                     7,
 	},
 }
 

@@ -90,11 +90,11 @@ func (w *walker) walk(body reader, t FuncType) {
 		w.instruction()
 	}
 	if w.r.more() {
-		w.r.fail("goes on after its end")
+		w.r.fail("has trailing bytes")
 	}
 	if limit := w.p.limits.LocalsTimesBranches; w.live > limit && w.r.ok() {
 		w.r.failAt(w.codeAt,
-			"has %d locals and values live across its branches, of which it has %d; at most %d are allowed in all", w.live,
+			"has %d locals and values live across its %d branches; at most %d are allowed in total", w.live,
 			w.branches, limit)
 	}
 	w.lump()
@@ -189,7 +189,7 @@ func (w *walker) operand(o operand, at, op int) (number uint32) {
 		r.index(w.p.tables, "table")
 	case functionIndex:
 		if i := int(w.function()); r.ok() && (i >= len(w.p.declared) || !w.p.declared[i]) {
-			r.failAt(at, "refers to function %d, which nothing declares", i)
+			r.failAt(at, "refers to function %d, which is not declared", i)
 		}
 	case memoryAccess:
 		w.access()
@@ -245,7 +245,7 @@ func (w *walker) prefixed(op, at int) {
 		return
 	}
 	if sub > 0xff {
-		w.r.failAt(at, "has the unknown instruction %#x %d; relaxed vectors are not supported", op, sub)
+		w.r.failAt(at, "has the unknown instruction %#x %d; relaxed SIMD is not supported", op, sub)
 		return
 	}
 	i := vector[sub]
@@ -352,14 +352,14 @@ func (w *walker) memory() {
 
 func (w *walker) needMemory(at int) {
 	if w.p.module.Memory == nil && w.r.ok() {
-		w.r.failAt(at, "uses a memory, and there is none")
+		w.r.failAt(at, "accesses memory, but the module defines none")
 	}
 }
 
 // data reads the index of a data segment.
 func (w *walker) data() {
 	if w.p.dataCount < 0 {
-		w.r.fail("uses data segments whose number was not announced")
+		w.r.fail("uses data segments without a data count section")
 	}
 	w.r.index(w.p.dataCount, "data segment")
 }

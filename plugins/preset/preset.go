@@ -13,19 +13,19 @@ import (
 // a built-in rule, or else the defaults of its schema.
 func Choose(v *domain.PluginVersion, present ...domain.Preset) (domain.Preset, error) {
 	for _, c := range append(present, domain.Preset{Config: rules.ConfigOf(v.Digest),
-		From: "the one that the built-in rule comes with"}) {
+		From: "the default of the built-in rule"}) {
 		if len(c.Config) > 0 && host.Fits(&v.Manifest, c.Config) == nil {
 			return c, nil
 		}
 	}
 	config, err := host.Defaults(&v.Manifest)
 	if err == nil {
-		return domain.Preset{Config: config, From: "the defaults of the schema of " + v.Version}, nil
+		return domain.Preset{Config: config, From: "the schema defaults of " + v.Version}, nil
 	}
 	why := err.Error()
 	if e := new(domain.Error); errors.As(err, &e) {
 		why = e.Msg
 	}
 	return domain.Preset{}, domain.Errorf(domain.Invalid,
-		"%s of %s needs a configuration: with the defaults of its schema %s", v.Version, v.Name, why)
+		"%s of %s needs a configuration: with the schema defaults, %s", v.Version, v.Name, why)
 }

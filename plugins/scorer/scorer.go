@@ -120,7 +120,7 @@ func (s *Scorer) Score(ctx context.Context, language string, texts []string) ([]
 	select {
 	case s.line <- struct{}{}:
 	default:
-		return nil, &domain.Error{Kind: domain.Limited, Msg: "Too many texts are being scored. Try again in a second.",
+		return nil, &domain.Error{Kind: domain.Limited, Msg: "Too many scoring requests. Try again in a second.",
 			RetryAfter: comeBack}
 	}
 	defer func() { <-s.line }()
@@ -128,7 +128,7 @@ func (s *Scorer) Score(ctx context.Context, language string, texts []string) ([]
 	select {
 	case at = <-s.seats:
 	case <-ctx.Done():
-		return nil, domain.Errorf(domain.Unavailable, "The text was not scored in time.")
+		return nil, domain.Errorf(domain.Unavailable, "Scoring timed out.")
 	}
 	defer s.leave(at, s.source.Now())
 	if err := s.prepare(ctx, at, &rule); err != nil {
@@ -137,7 +137,7 @@ func (s *Scorer) Score(ctx context.Context, language string, texts []string) ([]
 	out := make([]domain.RuleOutcome, len(texts))
 	for i, text := range texts {
 		if ctx.Err() != nil {
-			return nil, domain.Errorf(domain.Unavailable, "The text was not scored in time.")
+			return nil, domain.Errorf(domain.Unavailable, "Scoring timed out.")
 		}
 		out[i] = at.score(language, text, s.source.Now())
 	}
@@ -168,11 +168,11 @@ func (s *Scorer) prepare(ctx context.Context, at *seat, rule *domain.Rule) error
 			return nil
 		}
 		at.retry = now.Add(comeBack)
-		s.source.Log.Warn("texts are not scored by the present version of the rule yet", "rule", rule.Name, "version",
+		s.source.Log.Warn("scoring does not use the active version of the rule yet", "rule", rule.Name, "version",
 			rule.Version, "error", at.err)
 	}
 	if at.judge == nil {
-		return &domain.Error{Kind: domain.Unavailable, Msg: "The rule that scores texts cannot be started.",
+		return &domain.Error{Kind: domain.Unavailable, Msg: "The scoring rule failed to start.",
 			Err: at.err, RetryAfter: comeBack}
 	}
 	return nil

@@ -1,5 +1,5 @@
-// Package sdk embeds the guest libraries so that "ticketing plugin new" can copy them into a new plugin's directory.
-// The plugin then builds with its language's toolchain and no downloads.
+// Package sdk embeds the Go and C plugin SDKs. "ticketing plugin new" copies them into a new plugin's directory, so
+// the plugin builds with its language's standard toolchain and no downloads.
 package sdk
 
 import (

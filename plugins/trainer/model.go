@@ -10,7 +10,7 @@ import (
 var form = []byte("toxicity model 1")
 
 // errNoModel is a module without a model, or with one of another form.
-var errNoModel = errors.New("the module has no model that this program knows")
+var errNoModel = errors.New("the module contains no model in a format that this release supports")
 
 // ModelOf returns the model that lies in a module of the rule. Nobody may change its bytes.
 func (t *Trainer) ModelOf(module []byte) ([]byte, error) {

@@ -125,7 +125,7 @@ func part(lessons []Lesson) (learnt, tried []Lesson, err error) {
 		}
 	}
 	if good < leastTexts || bad < leastTexts {
-		return nil, nil, fmt.Errorf("there are %d texts that people let stay and %d that they did not; it takes %d of each to learn from", good, bad, leastTexts)
+		return nil, nil, fmt.Errorf("found %d approved and %d rejected examples; training needs at least %d of each", good, bad, leastTexts)
 	}
 	return learnt, tried, nil
 }

@@ -60,7 +60,7 @@ func TestTeachNeedsBoth(t *testing.T) {
 	for i := range 100 {
 		lessons = append(lessons, trainer.Lesson{Text: fmt.Sprint("text ", i), Bad: false}, trainer.Lesson{Text: "the same", Bad: true})
 	}
-	if _, err := trainer.Teach(t.Context(), rule.Module, rule.Config, lessons); err == nil || !strings.Contains(err.Error(), "100 texts that people let stay and 1 that they did not") {
+	if _, err := trainer.Teach(t.Context(), rule.Module, rule.Config, lessons); err == nil || !strings.Contains(err.Error(), "100 approved and 1 rejected examples") {
 		t.Errorf("%v", err)
 	}
 }

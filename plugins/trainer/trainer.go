@@ -34,7 +34,7 @@ const Unknown float32 = -1
 const mostText = 16_000
 
 // errFull is a trainer without room for more texts.
-var errFull = errors.New("there are too many texts, or too many different words")
+var errFull = errors.New("too many training examples or distinct words")
 
 // A Trainer holds texts and a model that learns from them. It is not safe for concurrent use.
 type Trainer struct {
@@ -50,7 +50,7 @@ func New(ctx context.Context) (*Trainer, error) {
 	t := &Trainer{runtime: wazero.NewRuntime(ctx), functions: map[string]api.Function{}}
 	m, err := t.runtime.Instantiate(ctx, module)
 	if err != nil {
-		return nil, fmt.Errorf("the trainer does not start: %w", errors.Join(err, t.Close()))
+		return nil, fmt.Errorf("the trainer failed to start: %w", errors.Join(err, t.Close()))
 	}
 	t.memory = m.Memory()
 	for name := range m.ExportedFunctionDefinitions() {
@@ -74,7 +74,7 @@ func (t *Trainer) call(ctx context.Context, name string, arguments ...uint64) (u
 	var stack [2]uint64
 	copy(stack[:], arguments)
 	if err := t.functions[name].CallWithStack(ctx, stack[:]); err != nil {
-		return 0, fmt.Errorf("the trainer fails to %s: %w", name, err)
+		return 0, fmt.Errorf("the trainer failed to %s: %w", name, err)
 	}
 	return stack[0], nil
 }

@@ -86,14 +86,14 @@ func (r run) order(title, text string, edit bool) domain.RuleOutcome {
 
 // What is checked beside the cases.
 const (
-	showsFuel   = "the same fuel on two instances"
-	showsHashes = "hash, SimHash and rand answer every language alike"
-	showsLong   = "texts longer than the frame"
-	showsConfig = "a configuration that it refuses"
+	showsFuel   = "Same fuel use on two instances"
+	showsHashes = "Same hash, SimHash and rand results in every language"
+	showsLong   = "Text longer than the frame"
+	showsConfig = "Rejecting a configuration"
 )
 
 // TestGuests: every language's guest answers every case as the table says, and takes the same fuel on every fresh
-// instance. What was seen is the table in docs/guides/writing-plugins.md.
+// instance. What was seen is the table in docs/reference/plugin-sdks.md.
 func TestGuests(t *testing.T) {
 	langs, all := conformance.Guests(), []guest{}
 	answers := map[string][]uint32{}
@@ -147,7 +147,7 @@ func hold(t *testing.T, langs []string, all []guest) {
 		}
 	}
 	names := map[string]string{"c": "C (clang)", "go": "Go (stock, wasip1)"}
-	table := doctable.Table{Path: "../../docs/guides/writing-plugins.md", Name: "conformance", Head: []string{"what is checked"}}
+	table := doctable.Table{Path: "../../docs/reference/plugin-sdks.md", Name: "conformance", Head: []string{"Check"}}
 	for _, lang := range langs {
 		table.Head = append(table.Head, names[lang])
 	}
@@ -185,7 +185,7 @@ func (g guest) compare(t *testing.T, c conformance.Case, o domain.RuleOutcome) {
 	}
 	ok := reflect.DeepEqual(got, c.Want)
 	if ok && c.Cut {
-		g.note(c.Shows, "is cut to fit")
+		g.note(c.Shows, "truncated by the SDK")
 		return
 	}
 	if g.yes(c.Shows, ok); !ok {

@@ -17,6 +17,6 @@ func TestReferenceIsUpToDate(t *testing.T) {
 		t.Fatal(err)
 	}
 	if !bytes.Equal(got, want) {
-		t.Error("docs/reference/plugin-abi.md is not what plugins/abi says: go run ./plugins/abi/gendoc > docs/reference/plugin-abi.md")
+		t.Error("docs/reference/plugin-abi.md is out of date; run: go run ./plugins/abi/gendoc > docs/reference/plugin-abi.md")
 	}
 }

@@ -17,7 +17,7 @@ func RegisterConfigured[C any](begin func(config C) (func(item Item) Verdict, er
 		}
 		f, err := begin(c)
 		if err == nil && f == nil {
-			err = errors.New("the rule has no function")
+			err = errors.New("the rule has no evaluation function")
 		}
 		judge = f
 		return err

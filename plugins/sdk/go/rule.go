@@ -1,5 +1,5 @@
-// Package rule is what a moderation rule in Go is written with: an author writes one function from an item to a verdict
-// and registers it. The contract with the host, "ticketing/1", is documented in docs/reference/plugin-abi.md.
+// Package rule is the Go SDK for moderation plugins. A plugin registers one function, which receives an [Item] (a post
+// or a comment) and returns a [Verdict]. The underlying ABI is documented in docs/reference/plugin-abi.md.
 //
 //	package main
 //
@@ -10,15 +10,16 @@
 //
 //	func judge(item rule.Item) rule.Verdict {
 //		if _, ok := rule.Match(0, rule.Text); ok {
-//			return rule.Hold("It contains a word that a person should look at.")
+//			return rule.Hold("It contains a word that needs review.")
 //		}
 //		return rule.None()
 //	}
 //
-// It builds with Go alone: GOOS=wasip1 GOARCH=wasm go build -buildmode=c-shared. The package needs the standard library
-// only, and in other builds it answers unit tests: see Host.
+// Build a plugin with the standard Go toolchain: GOOS=wasip1 GOARCH=wasm go build -buildmode=c-shared. The package
+// depends only on the standard library. In native builds, unit tests can stub the host functions through [Host].
 //
-// A module is one rule and an instance has one caller, so what is registered is kept in variables of the package.
+// A module contains one rule, and the host never calls an instance concurrently, so the registered function is kept in
+// a package variable.
 package rule
 
 import (
@@ -108,25 +109,25 @@ const (
 // fitted returns the verdict within the contract's bounds, and tells of everything that it had to change.
 func (v Verdict) fitted(tell func(line string)) Verdict {
 	if v.Score > maxScore {
-		tell("the score is over 10000, and was made 10000")
+		tell("the score is over 10000 and was clamped to 10000")
 		v.Score = maxScore
 	}
 	if len(v.Detail) > maxDetail {
-		tell("the detail is over 1024 bytes, and was cut")
+		tell("the detail is over 1024 bytes and was truncated")
 		v.Detail = cut(v.Detail, maxDetail)
 	}
 	labels := make([]string, 0, len(v.Labels))
 	for _, l := range v.Labels {
 		switch {
 		case l == "":
-			tell("an empty label was left out")
+			tell("an empty label was dropped")
 			continue
 		case len(labels) == maxLabels:
-			tell("there are over 32 labels, and the rest was left out")
+			tell("there are over 32 labels; the rest were dropped")
 			v.Labels = labels
 			return v
 		case len(l) > maxLabel:
-			tell("a label is over 64 bytes, and was cut: " + cut(l, maxLabel))
+			tell("a label is over 64 bytes and was truncated: " + cut(l, maxLabel))
 			l = cut(l, maxLabel)
 		}
 		labels = append(labels, l)

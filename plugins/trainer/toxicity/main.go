@@ -26,7 +26,7 @@ const (
 )
 
 func main() {
-	validate := flag.Bool("cross", false, "first count false alarms about people anew, by cross-validation")
+	validate := flag.Bool("cross", false, "first recompute the false positive rates for identity terms, by cross-validation")
 	flag.Parse()
 	if flag.NArg() != 2 {
 		fmt.Fprintln(os.Stderr, "usage: toxicity [-cross] DATA RULE")

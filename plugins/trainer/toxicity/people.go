@@ -139,7 +139,7 @@ func readPeople(rule string) ([]group, error) {
 	all, lines := make([]group, len(groups)), json.NewDecoder(f)
 	for i, name := range groups {
 		if err := lines.Decode(&all[i].alarms); err != nil || all[i].Name != name {
-			return nil, fmt.Errorf("%s has no figures for %s: make them anew by CROSS=1 (%v)", f.Name(), name, err)
+			return nil, fmt.Errorf("%s has no figures for %s: recompute them with CROSS=1 (%v)", f.Name(), name, err)
 		}
 	}
 	return all, nil

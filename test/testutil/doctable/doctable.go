@@ -18,6 +18,7 @@ type Table struct {
 	Name string
 	Head []string
 	Rows [][]string
+	Wide bool // keep the table form even if a row is longer than a line
 }
 
 // Add appends a row.
@@ -79,7 +80,7 @@ func (b *Table) markdown() []byte {
 	lines := []string{row(b.Head), strings.Repeat("|---", len(b.Head)) + "|"}
 	for _, r := range b.Rows {
 		line := row(r)
-		if utf8.RuneCountInString(line) > width {
+		if !b.Wide && utf8.RuneCountInString(line) > width {
 			return b.list()
 		}
 		lines = append(lines, line)
