@@ -107,7 +107,7 @@ func orders(text string, titles ...string) (items []*domain.Item) {
 // ordersIn finds every order that a test guest knows in its source.
 func ordersIn(t *testing.T, file string) (titles []string) {
 	t.Helper()
-	source, err := os.ReadFile(filepath.Join("hosttest", "testdata", file))
+	source, err := os.ReadFile(filepath.Join("../../test/testutil/hosttest/testdata", file))
 	if err != nil {
 		t.Fatal(err)
 	}
