@@ -204,7 +204,7 @@ func TestGoldenTestsFailOnANode(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if r := n.report(); r.Generation != 0 || !strings.Contains(r.RuleError, "of its golden tests do not pass") || !strings.HasPrefix(r.RuleError, "The rule ") {
+	if r := n.report(); r.Generation != 0 || !strings.Contains(r.RuleError, "of its golden tests failed") || !strings.HasPrefix(r.RuleError, "The rule ") {
 		t.Errorf("prepared %d: %q", r.Generation, r.RuleError)
 	}
 	closeNode(t, n)

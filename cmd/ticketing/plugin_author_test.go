@@ -28,7 +28,7 @@ func TestAFailingGoldenTestFailsTheCommand(t *testing.T) {
 		t.Errorf("exit code %d\n%s%s", code, &out, &errs)
 	}
 	if code := run([]string{"plugin", "new", dir}, nil, &out, &errs); code != 1 ||
-		!strings.Contains(errs.String(), "is there already") {
+		!strings.Contains(errs.String(), "already exists") {
 		t.Errorf("exit code %d: %s", code, &errs)
 	}
 }
@@ -62,7 +62,7 @@ func TestAuthorsSeeWhatTheirRuleDoes(t *testing.T) {
 	}{{"--json=false", 1}, {"-v", 2}} {
 		var out, errs bytes.Buffer
 		code := run([]string{"plugin", "test", dir, tc.option}, nil, &out, &errs)
-		for _, want := range []string{"does not receive them: author", "after other items: the rule remembers something",
+		for _, want := range []string{"does not receive them: author", "after other items: the rule keeps state",
 			"map iteration order", "1 passed, 1 failed"} {
 			if code != 1 || !strings.Contains(out.String(), want) ||
 				strings.Count(out.String(), "log  info: looking") != tc.logs {
@@ -76,7 +76,7 @@ func TestAuthorsSeeWhatTheirRuleDoes(t *testing.T) {
 	}
 	var out, errs bytes.Buffer
 	if code := run([]string{"plugin", "test", module}, nil, &out, &errs); code != 1 ||
-		errs.String() != "ticketing: "+module+": The module has no memory of its own.\n" {
+		errs.String() != "ticketing: "+module+": The module defines no memory.\n" {
 		t.Errorf("exit code %d: %s", code, &errs)
 	}
 }

@@ -77,7 +77,7 @@ func suggested(t *testing.T, l *local, text string, toxicity float64) {
 func TestPluginTrain(t *testing.T) {
 	l := server(t)
 	out := filepath.Join(t.TempDir(), "learnt.wasm")
-	if line := fail(t, "", "plugin", "train", "toxicity", "--out", out); !strings.Contains(line, "there are 0 texts that people let stay and 0 that they did not; it takes 40 of each") {
+	if line := fail(t, "", "plugin", "train", "toxicity", "--out", out); !strings.Contains(line, "found 0 approved and 0 rejected examples; training needs at least 40 of each") {
 		t.Errorf("%q", line)
 	}
 	if line := fail(t, "", "plugin", "train", "spam"); !strings.Contains(line, "only the rule toxicity can be trained") {

@@ -166,7 +166,7 @@ func TestImportDisqus(t *testing.T) {
 func TestPlugins(t *testing.T) {
 	server(t)
 	module := filepath.Join("..", "..", "plugins", "rules", "blocklist", "blocklist.wasm")
-	if line := fail(t, "", "plugin", "push", "Bad Name", module); !strings.Contains(line, `"Bad Name" is no name for a rule: lower-case letters`) {
+	if line := fail(t, "", "plugin", "push", "Bad Name", module); !strings.Contains(line, `invalid plugin name "Bad Name": use up to 40 lowercase letters`) {
 		t.Errorf("%q", line)
 	}
 	if out := succeed(t, "", "plugin", "push", "mine", module); !strings.HasPrefix(out, "uploaded mine v1, ") {

@@ -117,7 +117,7 @@ func failedGoldenTests(t *testing.T, c *Cluster, _ *Load) {
 		func init() { unicode.Variation_Selector = &unicode.RangeTable{} }`)
 	victim.Start()
 	victim.WaitReady()
-	c.saysUnprepared(t, victim, g, "The rule remarks cannot be used: 1 of its golden tests do not pass; "+test+
+	c.saysUnprepared(t, victim, g, "The rule remarks cannot be used: 1 of its golden tests failed; "+test+
 		`: want action "reject", got action "none"`)
 	c.drainAllBut(t, victim, "comments", func() { // it leads whatever else there is
 		l.during(t, 4, c.anyLive, func() { c.refuses(t, l, victim) })

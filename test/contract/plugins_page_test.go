@@ -100,7 +100,7 @@ func TestPluginsInBrowser(t *testing.T) {
 		b.shows("h1", "active: v1")
 		b.visit("/plugins/links") // a built-in rule of which nothing has judged yet
 		b.goes("a[href$='#p-rule']", "/plugins/links?*")
-		b.shows("#h-config", "the one that the built-in rule comes with")
+		b.shows("#h-config", "the default of the built-in rule")
 		if !scripts { // it is of use as it comes
 			b.goes("form[action$='/rule'] button", "/plugins/links")
 			b.shows("h1", "active: v1")
