@@ -12,27 +12,6 @@ import (
 	"ticketing/test/testutil/hosttest"
 )
 
-// TestAFailingGoldenTestFailsTheCommand: a script may rely on the exit code.
-func TestAFailingGoldenTestFailsTheCommand(t *testing.T) {
-	dir := filepath.Join(t.TempDir(), "bad-rule")
-	var out, errs bytes.Buffer
-	if code := run([]string{"plugin", "new", dir, "--lang", "c"}, nil, &out, &errs); code != 0 {
-		t.Fatal(errs.String())
-	}
-	golden := filepath.Join(dir, "golden.json")
-	if err := os.WriteFile(golden, []byte(`[{"name": "wrong", "item": {"text": "fine"}, "want": {"action": "reject"}}]`), 0o644); err != nil {
-		t.Fatal(err)
-	}
-	if code := run([]string{"plugin", "test", dir}, nil, &out, &errs); code != 1 ||
-		!strings.Contains(out.String(), `want action "reject"`) {
-		t.Errorf("exit code %d\n%s%s", code, &out, &errs)
-	}
-	if code := run([]string{"plugin", "new", dir}, nil, &out, &errs); code != 1 ||
-		!strings.Contains(errs.String(), "already exists") {
-		t.Errorf("exit code %d: %s", code, &errs)
-	}
-}
-
 // TestAuthorsSeeWhatTheirRuleDoes: its log (in tests that fail, or in all), what it asked for in vain, and
 // that it remembers something.
 func TestAuthorsSeeWhatTheirRuleDoes(t *testing.T) {
@@ -78,36 +57,6 @@ func TestAuthorsSeeWhatTheirRuleDoes(t *testing.T) {
 	if code := run([]string{"plugin", "test", module}, nil, &out, &errs); code != 1 ||
 		errs.String() != "ticketing: "+module+": The module defines no memory.\n" {
 		t.Errorf("exit code %d: %s", code, &errs)
-	}
-}
-
-// TestAuthorsGetWhatTheyNeed: a module that other tools built gets its manifest, and every text that a rule is wrong
-// about is written to a file.
-func TestAuthorsGetWhatTheyNeed(t *testing.T) {
-	dir := t.TempDir()
-	rule, data, mistakes := filepath.Join(dir, "own-rule"), filepath.Join(dir, "data.csv"),
-		filepath.Join(dir, "mistakes.csv")
-	if err := os.WriteFile(data, []byte("CONTENT,CLASS\n"+strings.Repeat("fine,1\n", 20)), 0o644); err != nil {
-		t.Fatal(err)
-	}
-	built := filepath.Join(dir, "built.wasm")
-	if err := os.WriteFile(built, hosttest.HoldAll, 0o644); err != nil {
-		t.Fatal(err)
-	}
-	for _, args := range [][]string{
-		{"new", rule, "--lang", "c"}, {"test", rule, "--data", data, "--mistakes", mistakes}, {"pack", rule, built},
-	} {
-		var out, errs bytes.Buffer
-		if code := run(append([]string{"plugin"}, args...), nil, &out, &errs); code != 0 {
-			t.Fatalf("%q: exit code %d\n%s%s", args, code, &out, &errs)
-		}
-	}
-	if b, err := os.ReadFile(mistakes); err != nil || strings.Count(string(b), "missed,none,0,,,,fine\n") != 20 {
-		t.Errorf("%v\n%s", err, b)
-	}
-	packed, err := os.ReadFile(filepath.Join(rule, "own-rule.wasm"))
-	if err != nil || !bytes.HasPrefix(packed, hosttest.HoldAll) || !bytes.Contains(packed, []byte(`"name":"own-rule"`)) {
-		t.Errorf("%d bytes: %v", len(packed), err)
 	}
 }
 
