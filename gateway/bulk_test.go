@@ -69,16 +69,16 @@ func TestDecideTogetherOnPages(t *testing.T) {
 	chosen := url.Values{"id": ids}.Encode()
 	b.send("GET", "/queue/bulk?outcome=answered&"+chosen, "").want(404)
 	b.send("GET", "/queue/bulk?outcome=reject&id=x", "").want(404)
-	contains(b.send("GET", "/queue/bulk?outcome=reject", "").want(200), "No ticket is selected")
-	contains(b.send("GET", "/queue/bulk?kind=held&outcome=reject&"+chosen, "").want(200), "Remove 2 items?", "Cheap tyres 2.", "Cheap tyres 3.", "held for a look",
-		"Left out", "\u2068max\u2069 is working on it.", "It is already closed.", `action="/queue/bulk?kind=held"`)
+	contains(b.send("GET", "/queue/bulk?outcome=reject", "").want(200), "No tickets selected")
+	contains(b.send("GET", "/queue/bulk?kind=held&outcome=reject&"+chosen, "").want(200), "Reject 2 items?", "Cheap tyres 2.", "Cheap tyres 3.", "held for a look",
+		"Skipped", "\u2068max\u2069 is working on it.", "It is already closed.", `action="/queue/bulk?kind=held"`)
 
 	// Somebody was faster with one of them.
 	max.do("POST", "/api/tickets/"+ids[2]+"/decide", `{"outcome":"approve"}`).want(200)
 	fields := encoded(csrfField, b.token("/queue"), "outcome", "reject") + "&" + url.Values{"id": ids[2:]}.Encode()
 	b.send("POST", "/queue/bulk", strings.Replace(fields, csrfField, "x", 1)).want(403)
-	contains(b.send("POST", "/queue/bulk", fields+"&note="+strings.Repeat("x", domain.MaxTicketText+1)).want(400), "Remove 1 item?", `id="e-note"`)
-	contains(b.send("POST", "/queue/bulk", fields).want(200), "1 item was removed", "Not changed", "The ticket is closed.", "Undo all", `value="`+ids[3]+`"`)
+	contains(b.send("POST", "/queue/bulk", fields+"&note="+strings.Repeat("x", domain.MaxTicketText+1)).want(400), "Reject 1 item?", `id="e-note"`)
+	contains(b.send("POST", "/queue/bulk", fields).want(200), "1 item was rejected", "Not changed", "The ticket is closed.", "Undo all", `value="`+ids[3]+`"`)
 
 	// A text that took the place of the one on the page is not decided about unread; the others are.
 	more := s.heldTickets(ann, 2)
@@ -93,7 +93,7 @@ func TestDecideTogetherOnPages(t *testing.T) {
 			form.Add(m[1], m[2])
 		}
 	}
-	contains(b.send("POST", "/queue/bulk", form.Encode()).want(200), "1 item was published", "Not changed", "the author has changed the text since you opened it", `value="`+more[0]+`"`)
+	contains(b.send("POST", "/queue/bulk", form.Encode()).want(200), "1 item was approved", "Not changed", "the author edited the content after you opened the ticket", `value="`+more[0]+`"`)
 
 	undo := encoded(csrfField, b.token("/queue"), "id", ids[3])
 	follow := func(a answer) answer { return b.send("GET", a.want(303).Header.Get("Location"), "").want(200) }
@@ -103,5 +103,5 @@ func TestDecideTogetherOnPages(t *testing.T) {
 	// What worked for all leads back into the queue, where it can be taken back together.
 	last := s.heldTickets(ann, 3)
 	page := follow(b.send("POST", "/queue/bulk?kind=held", encoded(csrfField, b.token("/queue"), "outcome", "reject")+"&"+url.Values{"id": last}.Encode()))
-	contains(page, "3 items were removed.", `action="/queue/undo?kind=held"`, `name="id" value="`+last[2]+`"`)
+	contains(page, "3 items were rejected.", `action="/queue/undo?kind=held"`, `name="id" value="`+last[2]+`"`)
 }

@@ -150,7 +150,7 @@ func TestFormsCountOnceAfterAnUnknownOutcome(t *testing.T) {
 	if len(b.m.users) != 1 || len(b.m.posts) != 1 {
 		t.Errorf("%d accounts, %d posts", len(b.m.users), len(b.m.posts))
 	}
-	if a := send("/new", again, "title", "Once", "body", "Twice.").want(422); !strings.Contains(string(a.Body), "already sent this form") {
+	if a := send("/new", again, "title", "Once", "body", "Twice.").want(422); !strings.Contains(string(a.Body), "already submitted this form") {
 		t.Errorf("whoever has changed the text reads %s", a.Body)
 	}
 }

@@ -33,7 +33,7 @@ func TestTextOutlivesTheSession(t *testing.T) {
 	for path, field := range map[string]string{"/new": "body", "/posts/" + post.String() + "/comments": "text", "/ask": "text"} {
 		b.cookies = map[string]string{"session": "over"}
 		page := b.send("POST", path, encoded(csrfField, "old", keyField, "0123456789abcdef", "title", "A title", field, text)).want(401)
-		if page.Header.Get("WWW-Authenticate") != "" || !strings.Contains(string(page.Body), "What you wrote is safe") {
+		if page.Header.Get("WWW-Authenticate") != "" || !strings.Contains(string(page.Body), "Your text will be restored") {
 			t.Fatalf("%s: %v %s", path, page.Header, page.Body)
 		}
 		posts, tickets := len(s.m.posts), len(s.m.tickets)

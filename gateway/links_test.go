@@ -44,7 +44,7 @@ func TestVerifyEmail(t *testing.T) {
 		t.Errorf("%s", a.Body)
 	}
 	first := mails.Next()
-	if first.To != "ann@example.org" || first.Header.Get("Subject") != "Confirm your e-mail address" {
+	if first.To != "ann@example.org" || first.Header.Get("Subject") != "Confirm your email address" {
 		t.Errorf("%+v", first)
 	}
 	c.do("POST", "/api/users/verify", "").want(202)

@@ -35,7 +35,7 @@ func TestNamesAreModerated(t *testing.T) {
 	if name := s.m.users[ann.user].Name; !strings.HasPrefix(name, "user-") {
 		t.Error(name)
 	}
-	if page := string(ann.do("GET", "/account", "").want(200).Body); !strings.Contains(page, "removed your name") {
+	if page := string(ann.do("GET", "/account", "").want(200).Body); !strings.Contains(page, "removed your display name") {
 		t.Error("she is not told")
 	}
 	if a := ann.do("PATCH", "/api/users/me", `{"name":"ann"}`).want(200); a.str("wantedName") != "ann" {

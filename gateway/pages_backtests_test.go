@@ -72,15 +72,15 @@ func TestBacktestPages(t *testing.T) {
 			}
 		}
 	}
-	shows("bit for bit; some took another amount of fuel", "700, now 701", "with other fuel")
+	shows("bit for bit. Fuel usage differs", "700, replayed 701", "with different fuel usage")
 	w.m.replayed = func(r *domain.Replay) {
 		r.Rules, r.Same, r.SameFuel = []domain.RuleReplay{{Rule: "late", Outside: true, Note: "It took too long then."}}, false, false
 	}
-	shows("does not follow from the item alone", "not compared</span> It took too long then.")
+	shows("cannot be reproduced from the content alone", "not compared</span> It took too long then.")
 	w.m.replayed = func(r *domain.Replay) {
 		r.Rules, r.Same, r.SameFuel = []domain.RuleReplay{{Rule: "odd", Note: "score 1 and 2"}}, false, false
 	}
-	shows("An outcome differs from what is stored", "differs</span> score 1 and 2")
+	shows("At least one result differs from the stored result", "different</span> score 1 and 2")
 }
 
 // Labels that name nothing, two things, or one thing twice, and labels that are none, are refused, and nothing starts.

@@ -50,9 +50,9 @@ func TestClusterForms(t *testing.T) {
 		notice string
 		want   domain.MemberState
 	}{
-		{"/cluster/n2/drain", "handing over its work", domain.MemberDraining},
+		{"/cluster/n2/drain", "The node is draining.", domain.MemberDraining},
 		{"/cluster/n2/undrain", "back in service", domain.MemberUp},
-		{"/cluster/n2/remove", "moved, one by one", domain.MemberLeaving},
+		{"/cluster/n2/remove", "moved one at a time", domain.MemberLeaving},
 	} {
 		token := b.token(tc.path)
 		if a := b.send("POST", tc.path, encoded(csrfField, token)).want(303); a.Header.Get("Location") != "/cluster" {

@@ -81,7 +81,7 @@ func TestRuleChangePages(t *testing.T) {
 		for k, v := range pairs {
 			all = append(all, k, v)
 		}
-		c.says(c.change("canary", append(all, "auto", "1")...).want(400), "fault", "Please check the following")
+		c.says(c.change("canary", append(all, "auto", "1")...).want(400), "fault", "Please correct the following")
 	}
 	c.change("canary", "digest", d, "config", `{"max": 7}`, "percent", "12.5", "auto", "1", "items", "50", "minutes", "2").want(303)
 	if n := c.rule().Canary; n == nil || n.Share != 1250 || !n.Auto || n.MinJudged != 50 || n.MinSeconds != 120 || c.rule().Shadow != nil {
@@ -102,13 +102,13 @@ func TestRuleChangePages(t *testing.T) {
 	c.change("canary", "digest", first.String(), "percent", "10", "older", "1").want(303)
 	c.page("/plugins/links/change/rollback", "v1, the canary, will be stopped.", "v2 will judge all authors again", "restores v1")
 	c.change("rollback").want(303)
-	c.page("/plugins/links", "The canary was stopped. The active version judges everybody again.")
+	c.page("/plugins/links", "The canary was stopped. The active version applies to all authors again.")
 	if r := c.rule(); r.Active != c.second.Digest || r.Canary != nil {
 		t.Fatalf("%+v", r)
 	}
 	c.page("/plugins/links/change/rollback", "v1 will judge again")
 	c.change("rollback").want(303)
-	c.page("/plugins/links", "The rule is back on its previous version.")
+	c.page("/plugins/links", "The rule was rolled back to its previous version.")
 	if c.rule().Active != first {
 		t.Fatalf("%+v", c.rule())
 	}
@@ -117,7 +117,7 @@ func TestRuleChangePages(t *testing.T) {
 	if !c.rule().Active.IsZero() {
 		t.Fatalf("%+v", c.rule())
 	}
-	c.page("/plugins/links", "The rule is retired", "change/rollback")
+	c.page("/plugins/links", "The rule was disabled", "change/rollback")
 	c.page("/plugins/links/change/canary", "Activate one first")
 	c.says(c.change("canary", "digest", d, "percent", "10").want(409), "Activate one first")
 	c.send("GET", "/plugins/links/change/nothing", "").want(404)
@@ -256,7 +256,7 @@ func TestResumePage(t *testing.T) {
 	v := &c.w.m.plugins[1]
 	c.page("/plugins/links/change/resume?version="+v.Digest.String(), "is not in quarantine")
 	v.State, v.Reason, v.Until, v.Trips = domain.VersionQuarantined, "5 failures in 60 s: <trap>", c.clock.now(), 2
-	c.page("/plugins/links", "in quarantine", "change/resume?version=")
+	c.page("/plugins/links", "quarantined", "change/resume?version=")
 	c.rule().Active, c.rule().SuspendedUntil = v.Digest, v.Until
 	c.page("/plugins/links", "nothing has taken its place", "every item is held for a moderator",
 		"Judges nothing at the moment.", "in quarantine: ")
@@ -358,8 +358,8 @@ func TestWhyItWasHeld(t *testing.T) {
 	w.m.judge(id, domain.Held, "It has a link.")
 	last := &w.m.decisions[len(w.m.decisions)-1]
 	last.Rules = []domain.RuleOutcome{{Rule: "spam", Version: "v9", Abstain: true}, {Rule: "links", Version: "v2", Action: domain.ActionHold}, {Rule: "other", Version: "v3", Action: domain.ActionHold}}
-	for _, part := range []string{"A moderator will check this before others can see it. Reason: <bdi>It has a " +
-		"link.</bdi>", "by the rule <strong>links</strong>."} {
+	for _, part := range []string{"Held for review. Others will see this once a moderator approves it. " +
+		"Reason: <bdi>It has a link.</bdi>", "by the rule <strong>links</strong>."} {
 		if page := read(w.author); !strings.Contains(page, part) {
 			t.Errorf("no %q in %s", part, page)
 		}

@@ -48,7 +48,7 @@ func TestQueueKeepsThePlace(t *testing.T) {
 				at = i
 			}
 		}
-		if at != want || strings.Contains(page, "From the start") != (want == 4) {
+		if at != want || strings.Contains(page, "First page") != (want == 4) {
 			t.Errorf("the open ticket is row %d, want %d", at, want)
 		}
 	}

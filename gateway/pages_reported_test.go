@@ -27,7 +27,7 @@ func TestReportOfChangedText(t *testing.T) {
 				t.Errorf("%q is not on %s", part, page)
 			}
 		}
-		if changed := strings.Contains(page, "changed it since the report"); changed != (len(more) > 0) {
+		if changed := strings.Contains(page, "Edited since the report"); changed != (len(more) > 0) {
 			t.Errorf("the page says that the text has changed: %v", changed)
 		}
 		return regexp.MustCompile(`name="revision" value="(\d+)"`).FindStringSubmatch(page)[1]
@@ -44,7 +44,7 @@ func TestReportOfChangedText(t *testing.T) {
 	edit("A joke")
 	reads(b.send("GET", path, "").want(200), "A rumour") // nobody else sees the new one yet
 	s.m.judge(post, domain.Approved, "")
-	now := reads(reject(old).want(412), "A joke", "the author has changed the text since you opened it", "My note.", `<p class="itemtitle" dir="auto">A rumour</p>`)
+	now := reads(reject(old).want(412), "A joke", "the author edited the content after you opened the ticket", "My note.", `<p class="itemtitle" dir="auto">A rumour</p>`)
 	reject(now).want(303)
 	edit("Peace")
 	s.m.judge(post, domain.Approved, "")
@@ -99,7 +99,7 @@ func TestFormsSayWhoReadsTheMessage(t *testing.T) {
 	} {
 		page := string(mia.do("GET", path, "").want(200).Body)
 		if !strings.Contains(page, "Message to the author") ||
-			strings.Contains(page, "Whoever reported it reads this, too.") != both {
+			strings.Contains(page, "Also shown to the reporter.") != both {
 			t.Errorf("%s: want %v", path, both)
 		}
 	}

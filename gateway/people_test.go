@@ -150,7 +150,7 @@ func TestReportedPersonIsNamed(t *testing.T) {
 	ticket := bob.do("POST", "/api/users/"+eve.user.String()+"/report", `{"text":"A rude name."}`).
 		want(201).str("ticket")
 	page := string(mia.do("GET", "/queue/"+ticket, "").want(200).Body)
-	if !strings.Contains(page, `Reported person · <span dir="auto">eve</span>`) {
+	if !strings.Contains(page, `Reported user · <span dir="auto">eve</span>`) {
 		t.Error("the list does not name who was reported")
 	}
 	if !strings.Contains(page, `href="/people/`+eve.user.String()+`" dir="auto">eve</a>`) {

@@ -164,7 +164,7 @@ func TestSiteIsNamed(t *testing.T) {
 	s.signedIn("op", domain.RoleOperator).do("PATCH", "/api/site", `{"name":"Elbe Cyclists"}`).want(200)
 	s.anonymous().do("POST", "/api/users/signup", strings.Replace(signUpAnn, `"Ann"`, `"Elbe cyclists"`, 1)).want(400)
 	s.anonymous().do("POST", "/api/users/signup", signUpAnn).want(201)
-	if m := mails.Next(); m.Header.Get("Subject") != "[Elbe Cyclists] Confirm your e-mail address" ||
+	if m := mails.Next(); m.Header.Get("Subject") != "[Elbe Cyclists] Confirm your email address" ||
 		!strings.Contains(m.Text, "Elbe Cyclists") {
 		t.Errorf("%q: %s", m.Header.Get("Subject"), m.Text)
 	}

@@ -37,42 +37,43 @@ type mailText struct {
 }
 
 var mailTexts = map[string]mailText{
-	resetMail: {"Set a new password", resetPath,
-		"Somebody, probably you, asked to reset the password of your account.\n\n" +
-			"To choose a new one, open this link within LIFE:\n\n",
-		"\n\nIf it was not you, you can ignore this e-mail. Your password stays as it is.\n", true, domain.ProveReset},
-	verifyMail: {"Confirm your e-mail address", verifyPath,
-		"Welcome!\n\nPlease confirm that this address is yours. Open this link within LIFE:\n\n",
-		"\n\nIf you did not sign up, you can ignore this e-mail.\n", true, domain.ProveVerify},
+	resetMail: {"Reset your password", resetPath,
+		"We received a request to reset your password.\n\n" +
+			"To choose a new password, open this link within LIFE:\n\n",
+		"\n\nIf you did not request this, you can ignore this email. Your password will not change.\n",
+		true, domain.ProveReset},
+	verifyMail: {"Confirm your email address", verifyPath,
+		"Welcome!\n\nTo confirm your email address, open this link within LIFE:\n\n",
+		"\n\nIf you did not sign up, you can ignore this email.\n", true, domain.ProveVerify},
 	takenMail: {"You already have an account", resetPath,
-		"Somebody, probably you, tried to sign up with this address, but you already have an account.\n\n" +
-			"If you have forgotten your password, you can set a new one here:\n\n",
-		"\n\nIf it was not you, you can ignore this e-mail.\n", false, 0},
-	moveMail: {"Confirm your new e-mail address", movePath,
-		"Somebody, probably you, wants to use this address for their account.\n\n" +
-			"To confirm it, open this link within LIFE:\n\n",
-		"\n\nIf it was not you, you can ignore this e-mail.\n", true, 0},
-	movedMail: {"Your e-mail address was changed", restorePath,
-		"The e-mail address of your account was changed, and we will no longer write to this one.\n\n" +
-			"If it was not you, you can take your account back within LIFE. Open this link and set a new password:\n\n",
-		"\n\nIf it was you, you can ignore this e-mail.\n", true, 0},
+		"Someone tried to sign up with this email address, but you already have an account.\n\n" +
+			"If you forgot your password, you can reset it here:\n\n",
+		"\n\nIf this was not you, you can ignore this email.\n", false, 0},
+	moveMail: {"Confirm your new email address", movePath,
+		"We received a request to use this email address for an account.\n\n" +
+			"To confirm the change, open this link within LIFE:\n\n",
+		"\n\nIf this was not you, you can ignore this email.\n", true, 0},
+	movedMail: {"Your email address was changed", restorePath,
+		"The email address of your account was changed. We will no longer send email to this address.\n\n" +
+			"If this was not you, open this link within LIFE to recover your account and set a new password:\n\n",
+		"\n\nIf this was you, you can ignore this email.\n", true, 0},
 	passwordMail: {"Your password was changed", resetPath,
-		"The password of your account was changed, and everybody else who used it was signed out.\n\n" +
-			"If it was not you, set a new one here:\n\n",
-		"\n\nIf it was you, you can ignore this e-mail.\n", false, 0},
+		"Your password was changed, and all other sessions were signed out.\n\n" +
+			"If this was not you, reset your password here:\n\n",
+		"\n\nIf this was you, you can ignore this email.\n", false, 0},
 	signInMail: {"New sign-in to your account", resetPath,
-		"Somebody signed in to your account from a new browser: AGENT.\n\n" +
-			"If it was not you, set a new password here. That signs everybody out:\n\n",
-		"\n\nIf it was you, you can ignore this e-mail.\n", false, 0},
+		"Someone signed in to your account from a new browser: AGENT.\n\n" +
+			"If this was not you, reset your password here to sign out all sessions:\n\n",
+		"\n\nIf this was you, you can ignore this email.\n", false, 0},
 	rolesMail: {"Your roles have changed", accountPath,
-		"An operator has changed what you can do on this site. Your roles are now: ROLES.\n\n" +
-			"Your account:\n\n", "\n", false, 0},
+		"An operator changed your roles on this site. Your roles are now: ROLES.\n\n" +
+			"View your account:\n\n", "\n", false, 0},
 	suspendedMail: {"Your account is suspended", askPath,
-		"A moderator has suspended your account until UNTIL. Until then you can sign in and read, but not post.\n\n" +
-			"Reason: REASON\n\nIf you think this is a mistake, tell the moderators here:\n\n", "\n", false, 0},
-	webhookMail: {"A webhook was switched off", "/webhooks/WEBHOOK",
-		"The webhook to ADDRESS was switched off. REASON\n\nIts events are kept. When the receiver works again, switch it " +
-			"on here:\n\n", "\n", false, 0},
+		"A moderator suspended your account until UNTIL. You can still sign in and read, but you cannot post.\n\n" +
+			"Reason: REASON\n\nIf you think this is a mistake, contact the moderators:\n\n", "\n", false, 0},
+	webhookMail: {"A webhook was disabled", "/webhooks/WEBHOOK",
+		"The webhook for ADDRESS was disabled. REASON\n\n" +
+			"Its events are kept. Once the endpoint works again, enable the webhook here:\n\n", "\n", false, 0},
 }
 
 // leastLife is what a link must have left when it is mailed.
@@ -83,11 +84,11 @@ const leastLife = 5 * time.Minute
 func (g *Handlers) send(ctx context.Context, m *domain.Mail, begin func() error) error {
 	text, ok := mailTexts[m.Kind]
 	if !ok { // of a newer program, which some node runs
-		return domain.Errorf(domain.Unavailable, "This program does not know such mails.")
+		return domain.Errorf(domain.Unavailable, "This release does not support this type of email.")
 	}
 	left := m.Until.Sub(g.Now())
 	if text.secret && left < leastLife {
-		return domain.Errorf(domain.Conflict, "The link would end before anybody opens it.")
+		return domain.Errorf(domain.Conflict, "The link expires too soon to be sent.")
 	}
 	to, link := m.To, g.link(strings.NewReplacer(m.Words...).Replace(text.path), "")
 	if text.secret {
@@ -104,7 +105,7 @@ func (g *Handlers) send(ctx context.Context, m *domain.Mail, begin func() error)
 	words := append([]string{"LIFE", l.Say(lifeText(left))}, m.Words...)
 	body := l.Letter(text.before, words) + link + l.Letter(text.after, nil)
 	if g.Services.Mail == nil {
-		g.Log.Info("there is no mail system; this link would have been sent", "subject", text.subject, "link", link)
+		g.Log.Info("email is not configured; logging the link instead", "subject", text.subject, "link", link)
 		return nil
 	}
 	subject := l.Say(text.subject)

@@ -105,7 +105,7 @@ func (g *Handlers) SignUpForm(c *edge.Call) error {
 	}
 	if u.ID.IsZero() {
 		g.keepNext(c, in.Next)
-		return g.say(c, "Check your mail", checkMailText)
+		return g.say(c, "Check your email", checkMailText)
 	}
 	g.WriteCookie(c, g.PreName(), "", -1)
 	return web.SeeNotice(c, in.Next, "welcome")
@@ -159,13 +159,13 @@ func (g *Handlers) ResetPage(c *edge.Call) error {
 		return err
 	}
 	if in.Next = g.SafeNext(next); in.Token == "" && !g.CanMail() {
-		return g.say(c, "Set a new password", noMailText)
+		return g.say(c, "Reset your password", noMailText)
 	}
 	return g.showReset(c, http.StatusOK, in, nil)
 }
 
 func (g *Handlers) showReset(c *edge.Call, status int, in entrance, f *web.Faults) error {
-	return g.Render(c, status, "reset.html", web.View{Title: "Set a new password", Here: in.Next, Faults: f, Data: &in})
+	return g.Render(c, status, "reset.html", web.View{Title: "Reset your password", Here: in.Next, Faults: f, Data: &in})
 }
 
 func (g *Handlers) ResetForm(c *edge.Call) error {
@@ -179,7 +179,7 @@ func (g *Handlers) ResetForm(c *edge.Call) error {
 			return g.ShowAgain(c, err, func(status int, f *web.Faults) error { return g.showReset(c, status, in, f) })
 		}
 		g.keepNext(c, in.Next)
-		return g.say(c, "Check your mail", g.resetText())
+		return g.say(c, "Check your email", g.resetText())
 	}
 	if _, err := g.resetPassword(c, in.Token, f.Get("password")); err != nil {
 		return g.ShowAgain(c, err, func(status int, f *web.Faults) error { return g.showReset(c, status, in, f) })
@@ -197,7 +197,7 @@ func (g *Handlers) VerifyPage(c *edge.Call) error {
 }
 
 func (g *Handlers) showVerify(c *edge.Call, status int, in entrance, f *web.Faults) error {
-	return g.Render(c, status, "verify.html", web.View{Title: "Confirm your e-mail address", Faults: f, Data: &in})
+	return g.Render(c, status, "verify.html", web.View{Title: "Confirm your email address", Faults: f, Data: &in})
 }
 
 func (g *Handlers) VerifyForm(c *edge.Call) error {
@@ -224,7 +224,7 @@ func (g *Handlers) SetupPage(c *edge.Call) error {
 }
 
 func (g *Handlers) showSetup(c *edge.Call, status int, in entrance, f *web.Faults) error {
-	return g.Render(c, status, "setup.html", web.View{Title: "Create the first operator", Faults: f, Data: &in})
+	return g.Render(c, status, "setup.html", web.View{Title: "Create the first operator account", Faults: f, Data: &in})
 }
 
 func (g *Handlers) SetupForm(c *edge.Call) error {

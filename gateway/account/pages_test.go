@@ -66,7 +66,7 @@ func TestSuspendedUsersSeeNoDeadControls(t *testing.T) {
 		return strings.Contains(s.do("", "GET", "/posts/"+post, nil).body, "Wide tires.")
 	})
 	s.join("empty", ann)
-	dead := regexp.MustCompile(`href="[^"]*(/new|/edit|\?reply=)|action="/account/name"|Write the first`)
+	dead := regexp.MustCompile(`href="[^"]*(/new|/edit|\?reply=)|action="/account/name"|Write the first|Be the first`)
 	for u, paths := range map[user][]string{
 		ann: {"/", "/spaces/empty", "/posts/" + post, "/posts/" + quiet, "/dashboard", "/account"},
 		bob: {"/dashboard", "/posts/" + post},

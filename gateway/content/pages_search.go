@@ -37,10 +37,10 @@ var choices = []struct {
 	staff       bool // for moderators, or an author's own
 	options     [][2]string
 }{
-	{"kind", "Kind", false, [][2]string{{"", "Everything"}, {"post", "Posts"}, {"comment", "Comments"}}},
+	{"kind", "Type", false, [][2]string{{"", "All"}, {"post", "Posts"}, {"comment", "Comments"}}},
 	{"within", "Time", false, [][2]string{{"", "Any time"}, {"day", "Past day"}, {"week", "Past week"},
 		{"month", "Past month"}, {"year", "Past year"}}},
-	{"status", "Status", true, [][2]string{{"", "Published"}, {"held", "Held"}, {"rejected", "Rejected"}}},
+	{"status", "Status", true, [][2]string{{"", "Published"}, {"held", "Held for review"}, {"rejected", "Rejected"}}},
 }
 
 // days are how far back a search within a time goes.
@@ -94,7 +94,7 @@ func (g *Handlers) SearchPage(c *edge.Call) error {
 	}
 	v := web.View{Title: "Search", Tab: "search", Data: &out}
 	if len(s.Text) > domain.MaxSearch {
-		v.Faults = &web.Faults{Fields: []domain.FieldError{{Field: "q", Message: "Search for at most 200 characters."}}}
+		v.Faults = &web.Faults{Fields: []domain.FieldError{{Field: "q", Message: "Enter at most 200 characters."}}}
 		return g.Render(c, http.StatusBadRequest, "search.html", v)
 	}
 	if !s.Author.IsZero() {

@@ -111,7 +111,7 @@ func (g *Handlers) ownPost(c *edge.Call) (domain.Post, error) {
 	}
 	p, err := g.Post(c, id)
 	if err == nil && !c.Viewer().Sees(p.Author.ID) {
-		err = domain.Errorf(domain.Forbidden, "Only the author may change this post.")
+		err = domain.Errorf(domain.Forbidden, "You can only edit your own posts.")
 	}
 	return p, err
 }
@@ -120,7 +120,7 @@ func (g *Handlers) ownPost(c *edge.Call) (domain.Post, error) {
 func (g *Handlers) ownComment(c *edge.Call) (domain.Comment, error) {
 	m, err := g.comment(c)
 	if err == nil && !c.Viewer().Sees(m.Author.ID) {
-		err = domain.Errorf(domain.Forbidden, "Only the author may change this comment.")
+		err = domain.Errorf(domain.Forbidden, "You can only edit your own comments.")
 	}
 	return m, err
 }

@@ -95,7 +95,7 @@ func (g *Handlers) NoticesPage(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	v := web.View{Title: "Notices", Tab: "dashboard", Data: &found}
+	v := web.View{Title: "Notifications", Tab: "dashboard", Data: &found}
 	web.Links(c, &v, "/dashboard/notices", page, c.Next("my-notices", found.Next))
 	return g.Render(c, http.StatusOK, "notices.html", v)
 }
@@ -108,7 +108,7 @@ func (g *Handlers) ReadNoticesForm(c *edge.Call) error {
 	}
 	upTo, err := time.Parse(time.RFC3339Nano, f.Get("upTo"))
 	if err != nil {
-		return domain.Errorf(domain.BadRequest, "The form does not say up to when.")
+		return domain.Errorf(domain.BadRequest, "The form is incomplete. Reload the page and try again.")
 	}
 	if upTo.After(c.At) {
 		upTo = c.At

@@ -213,7 +213,7 @@ func (g *Handlers) SuspendForm(c *edge.Call) error {
 		if text := f.Get("days"); text != "" {
 			days, err := strconv.Atoi(text)
 			if err != nil || days < 1 || days > int(domain.MaxSuspension/(24*time.Hour)) {
-				return domain.InvalidField("days", "Choose for how long.")
+				return domain.InvalidField("days", "Choose a duration.")
 			}
 			cmd.Until, cmd.Reason = c.At.Add(time.Duration(days)*24*time.Hour), web.Reason(f, "reason")
 			if err := domain.CheckSuspension(cmd.Until, c.At, cmd.Reason); err != nil {

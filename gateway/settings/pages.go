@@ -27,7 +27,7 @@ type length struct{ Days, Text string }
 // asItIs leaves the end of the announcement where it is.
 const asItIs = "keep"
 
-var lengths = []length{{"", "until you take it away"}, {"1", "for a day"}, {"3", "for three days"},
+var lengths = []length{{"", "until you remove it"}, {"1", "for a day"}, {"3", "for three days"},
 	{"7", "for a week"}, {"30", "for a month"}}
 
 // SettingsPage shows operators what they say about the site, to change it.
@@ -76,8 +76,8 @@ func (g *Handlers) SettingsForm(c *edge.Call) error {
 	}
 	if domain.KindOf(err) == domain.Precondition {
 		form.Moved = g.Site().Moved
-		err = domain.Errorf(domain.Precondition, "Somebody else has changed the site since you opened this page. "+
-			"Save again to put your texts in the place of theirs.")
+		err = domain.Errorf(domain.Precondition, "Someone else changed these settings after you opened this page. "+
+			"Save again to overwrite their changes.")
 	}
 	if err != nil {
 		return g.ShowAgain(c, err, func(status int, faults *web.Faults) error {
@@ -97,7 +97,7 @@ func (g *Handlers) ending(c *edge.Call, days string) (time.Time, error) {
 	}
 	n, err := strconv.Atoi(days)
 	if err != nil || n < 1 || n > 365 {
-		return time.Time{}, domain.InvalidField("until", "Choose for how long it is to be shown.")
+		return time.Time{}, domain.InvalidField("until", "Choose how long to show the announcement.")
 	}
 	return c.At.AddDate(0, 0, n), nil
 }
@@ -114,7 +114,7 @@ func linesOf(text string) (all []string) {
 
 // RulesPage shows the rules of the site.
 func (g *Handlers) RulesPage(c *edge.Call) error {
-	return g.showText(c, "Rules of this place", g.Site().Rules)
+	return g.showText(c, "Community guidelines", g.Site().Rules)
 }
 
 // PrivacyPage shows what becomes of what is known about people.

@@ -64,7 +64,7 @@ func (g *Handlers) SettingsForm(c *edge.Call) error {
 	number := func(name string) int {
 		n, err := strconv.Atoi(cmp.Or(strings.TrimSpace(f.Get(name)), "0"))
 		if err != nil {
-			faults.Add(name, "Enter a whole number, or nothing.")
+			faults.Add(name, "Enter a whole number, or leave this field empty.")
 		}
 		return n
 	}

@@ -114,15 +114,15 @@ func charts(s *api.Statistics) []chart {
 		return c
 	}
 	return []chart{
-		draw("written", "Written", []string{"comments", "posts"},
+		draw("written", "New content", []string{"comments", "posts"},
 			func(p *api.Period) []uint64 { return []uint64{p.Comments, p.Posts} }),
 		draw("rejected", "Rejected", []string{"posts and comments"},
 			func(p *api.Period) []uint64 { return []uint64{p.Rejected} }),
-		draw("asked", "New for moderators", []string{"held", "reports", "appeals"},
+		draw("asked", "New tickets", []string{"held", "reports", "appeals"},
 			func(p *api.Period) []uint64 { return []uint64{p.Held, p.Reports, p.Appeals} }),
-		draw("decided", "Decided by people", []string{"decisions"},
+		draw("decided", "Moderator decisions", []string{"decisions"},
 			func(p *api.Period) []uint64 { return []uint64{p.Decided} }),
-		draw("waiting", "Waiting at the end", []string{"tickets"},
+		draw("waiting", "Backlog", []string{"tickets"},
 			func(p *api.Period) []uint64 { return []uint64{p.Waiting} }),
 	}
 }

@@ -67,8 +67,8 @@ func (g *Handlers) unread(c *edge.Call, read string, id domain.ID) error {
 	}
 	now, err := g.subject(c, &t)
 	if err == nil && now != nil && strconv.FormatUint(uint64(now.Content.Rev), 10) != read {
-		err = domain.Errorf(domain.Precondition, "Nothing was decided, because the author has changed the text "+
-			"since you opened it.")
+		err = domain.Errorf(domain.Precondition, "Your decision was not saved because the author edited the content "+
+			"after you opened the ticket.")
 	}
 	return domain.Wrap(op, err)
 }

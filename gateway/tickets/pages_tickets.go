@@ -58,9 +58,9 @@ type ticketPageView struct {
 // WriteLabel is for the form with which they do. A closed question opens again.
 func (t *ticketPageView) WriteLabel() string {
 	if t.State == domain.TicketClosed {
-		return "Not solved? Write again"
+		return "Still need help? Reply to reopen this ticket"
 	}
-	return "Write to the moderators"
+	return "Message to the moderators"
 }
 
 // caseFor reads a ticket with what of its timeline the viewer may see.
@@ -285,7 +285,7 @@ func (g *Handlers) raisePage(c *edge.Call, kind domain.TicketKind) error {
 var raiseTitles = map[domain.TicketKind]string{
 	domain.TicketReport:  "Report to the moderators",
 	domain.TicketAppeal:  "Appeal",
-	domain.TicketSupport: "Ask the moderators",
+	domain.TicketSupport: "Contact the moderators",
 }
 
 func (g *Handlers) showRaise(c *edge.Call, status int, r *raising, f *web.Faults) error {

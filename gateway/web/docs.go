@@ -104,9 +104,9 @@ func (g *Web) docs(c *edge.Call, slug string) error {
 			p.Found = find(d.reference, p.Query)
 		}
 	case startSlug:
-		title = "API: First steps"
+		title = "API: Quickstart"
 	case versionsSlug:
-		title = "API: Versions"
+		title = "API: Versioning"
 	case schemasSlug:
 		title = "API: Schemas"
 	case errorsSlug:

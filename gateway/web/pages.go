@@ -123,7 +123,7 @@ func newField(f *Faults, name, label, value string, more ...any) (field, error) 
 		case "optional":
 			out.Optional, _ = more[i+1].(bool)
 		default:
-			return out, errors.New("gateway: a field has no such attribute")
+			return out, errors.New("gateway: unknown form field attribute")
 		}
 	}
 	return out, nil
@@ -205,14 +205,14 @@ func sendPage(c *edge.Call, page []byte) {
 
 // titles are the errors' names in words.
 var titles = map[int]string{
-	http.StatusUnauthorized:        "Please sign in",
-	http.StatusForbidden:           "You cannot do this",
+	http.StatusUnauthorized:        "Sign in required",
+	http.StatusForbidden:           "Permission denied",
 	http.StatusNotFound:            "Page not found",
-	http.StatusMethodNotAllowed:    "This is not possible here",
-	http.StatusConflict:            "Something has changed in the meantime",
-	http.StatusPreconditionFailed:  "Somebody has changed this in the meantime",
-	http.StatusTooManyRequests:     "Please slow down",
-	http.StatusServiceUnavailable:  "Not available at the moment",
+	http.StatusMethodNotAllowed:    "Action not supported",
+	http.StatusConflict:            "Conflicting change",
+	http.StatusPreconditionFailed:  "This page is out of date",
+	http.StatusTooManyRequests:     "Too many requests",
+	http.StatusServiceUnavailable:  "Temporarily unavailable",
 	http.StatusInternalServerError: "Something went wrong",
 }
 
@@ -223,7 +223,7 @@ func (g *Web) failPage(c *edge.Call, status int, detail string) {
 	}
 	title := titles[status]
 	if title == "" {
-		title = "This did not work"
+		title = "Request failed"
 	}
 	err := g.Render(c, status, "error.html", View{Title: title, Data: struct {
 		Status            int
@@ -264,7 +264,7 @@ func (g *Web) again(c *edge.Call, err error) (status int, f *Faults, ok bool) {
 	case domain.BadRequest, domain.Conflict, domain.Precondition, domain.TooLarge, domain.Limited, domain.Unavailable:
 		f = &Faults{General: e.Msg}
 	case domain.Reused:
-		f = &Faults{General: "You have already sent this form, with something else in it. Send it again if you want both."}
+		f = &Faults{General: "You already submitted this form with different content. Submit it again to send both."}
 	case domain.Unauthorized:
 		if !c.Route.Pre {
 			return 0, nil, false

@@ -96,7 +96,7 @@ func (all *heard) addTemplates(t *testing.T) {
 var readable = regexp.MustCompile(`^([A-Z][a-z]+|(\{\d\}|\w+:?) \w.* .*|\w+ \w+)$`)
 
 // unspoken are others, or texts that only pages in English have.
-var unspoken = []string{"use strict", "notice bad", "Approved", "Rule failed", "The upload did not work."}
+var unspoken = []string{"use strict", "notice bad", "Approved", "Rule failed", "The upload failed."}
 
 func (all *heard) addScripts(t *testing.T) {
 	t.Helper()

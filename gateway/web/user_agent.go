@@ -19,7 +19,7 @@ func AgentText(agent string) string { return agentText(nil, agent) }
 
 func agentText(l *translation.Language, agent string) string {
 	if agent == "" {
-		return l.Say("Unknown program")
+		return l.Say("Unknown client")
 	}
 	find := func(known [][2]string) string {
 		for _, k := range known {

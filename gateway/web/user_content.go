@@ -45,5 +45,5 @@ func markHelp(f domain.TextFormat) string {
 	if f != domain.Markdown {
 		return ""
 	}
-	return "Formatting: **bold**, *italic*, `code`, [link](https://…); lines that begin with > are quotes, with - lists."
+	return "Formatting: **bold**, *italic*, `code`, [link](https://…). Start a line with > to quote or - for a list."
 }

@@ -20,19 +20,19 @@ type verdictKey struct {
 }
 
 var verdicts = map[verdictKey]verdict{
-	{domain.TicketHeld, domain.OutcomeApprove}: {"Publish the it", "published the it",
-		"The it was published.", "published"},
-	{domain.TicketHeld, domain.OutcomeReject}: {"Reject the it", "rejected the it", "The it was rejected.",
+	{domain.TicketHeld, domain.OutcomeApprove}: {"Approve it", "approved the it",
+		"The it was approved.", "approved"},
+	{domain.TicketHeld, domain.OutcomeReject}: {"Reject it", "rejected the it", "The it was rejected.",
 		"rejected"},
-	{domain.TicketReport, domain.OutcomeApprove}: {"Keep the it", "kept the it", "The it was kept.", "kept"},
-	{domain.TicketReport, domain.OutcomeReject}: {"Remove the it", "removed the it", "The it was removed.",
+	{domain.TicketReport, domain.OutcomeApprove}: {"Keep it", "kept the it", "The it was kept.", "kept"},
+	{domain.TicketReport, domain.OutcomeReject}: {"Remove it", "removed the it", "The it was removed.",
 		"removed"},
-	{domain.TicketReport, domain.OutcomeAnswered}: {"Close the report", "closed the report",
+	{domain.TicketReport, domain.OutcomeAnswered}: {"Close report", "closed the report",
 		"The report was closed.", "closed"},
-	{domain.TicketAppeal, domain.OutcomeApprove}: {"Publish the it", "published the it",
-		"The it was published.", "published"},
-	{domain.TicketAppeal, domain.OutcomeReject}: {"Turn down the appeal", "turned down the appeal",
-		"The appeal was turned down.", "turned down"},
+	{domain.TicketAppeal, domain.OutcomeApprove}: {"Approve it", "approved the it",
+		"The it was approved.", "approved"},
+	{domain.TicketAppeal, domain.OutcomeReject}: {"Deny appeal", "denied the appeal",
+		"The appeal was denied.", "denied"},
 	{domain.TicketSupport, domain.OutcomeAnswered}: {"Close as answered", "closed the ticket",
 		"The ticket was closed.", "answered"},
 	{domain.TicketRule, domain.OutcomeAnswered}: {"Close", "closed the ticket", "The ticket was closed.",
@@ -45,15 +45,18 @@ func verdictOf(kind domain.TicketKind, item domain.ItemKind, outcome string) ver
 	switch {
 	case ok:
 	case outcome == domain.OutcomeSuperseded:
-		v.badge = "settled"
+		v.badge = "resolved"
 	case outcome == domain.OutcomeWithdrawn:
 		v.badge = "closed"
 	default:
 		v.badge = outcome
 	}
-	for _, s := range []*string{&v.button, &v.done, &v.notice} {
-		*s = strings.ReplaceAll(*s, "the it", "the "+item.String())
-		*s = strings.ReplaceAll(*s, "The it", "The "+item.String())
+	if verb, ok := strings.CutSuffix(v.button, " it"); ok {
+		v.button = verb + " " + itemWord(item)
+	}
+	for _, s := range []*string{&v.done, &v.notice} {
+		*s = strings.ReplaceAll(*s, "the it", "the "+itemWord(item))
+		*s = strings.ReplaceAll(*s, "The it", "The "+itemWord(item))
 	}
 	return v
 }
@@ -75,9 +78,9 @@ func Verdict(t *domain.Ticket) string {
 func decidedNotice(name string, n int) string {
 	switch name {
 	case domain.OutcomeApprove:
-		return Count(n, "item was", "items were") + " published."
+		return Count(n, "item was", "items were") + " approved."
 	case domain.OutcomeReject:
-		return Count(n, "item was", "items were") + " removed."
+		return Count(n, "item was", "items were") + " rejected."
 	}
 	var kind domain.TicketKind
 	var item domain.ItemKind
@@ -88,38 +91,38 @@ func decidedNotice(name string, n int) string {
 	return verdictOf(kind, item, parts[2]).notice
 }
 
-// OutcomeWords say what somebody did who decided a ticket: published the comment.
+// OutcomeWords say what somebody did who decided a ticket: approved the comment.
 func OutcomeWords(t *domain.Ticket, outcome string) string {
 	return verdictOf(t.Kind, t.Item, outcome).done
 }
 
 // goneText says that there is nothing any more that a ticket would be about.
-func goneText(t domain.Ticket) string { return "The " + t.Item.String() + " no longer exists." }
+func goneText(t domain.Ticket) string { return "The " + itemWord(t.Item) + " no longer exists." }
 
 // TicketResult tells those who opened a ticket, or joined it, how it ended; "" while it is open.
 func TicketResult(t domain.Ticket) string {
-	what := t.Item.String()
+	what := itemWord(t.Item)
 	switch {
 	case t.State != domain.TicketClosed:
 		return ""
 	case t.Kind == domain.TicketReport && t.Outcome == domain.OutcomeReject:
-		return "The " + what + " was removed. Thank you."
+		return "The " + what + " was removed. Thank you for your report."
 	case t.Kind == domain.TicketReport && t.Outcome == domain.OutcomeApprove:
-		return "A moderator looked at the " + what + " and decided to keep it. Thank you for telling us."
+		return "A moderator reviewed the " + what + " and decided to keep it. Thank you for your report."
 	case t.Kind == domain.TicketReport && t.Outcome == domain.OutcomeAnswered:
-		return "A moderator has dealt with your report. Thank you."
+		return "A moderator reviewed your report. Thank you."
 	case t.Outcome == domain.OutcomeWithdrawn:
-		return "The " + what + " was deleted, so there is nothing left to decide."
+		return "The " + what + " was deleted, so this ticket was closed."
 	case t.Kind == domain.TicketSupport && t.Note != "":
-		return "A moderator has answered you."
+		return "A moderator replied to your request."
 	case t.Kind == domain.TicketSupport:
-		return "A moderator has closed your question."
+		return "A moderator closed your request."
 	case t.Outcome == domain.OutcomeApprove:
-		return "The " + what + " was published."
+		return "The " + what + " was approved."
 	case t.Outcome == domain.OutcomeReject && t.Kind == domain.TicketAppeal:
-		return "A moderator looked at the " + what + " again and decided not to publish it."
+		return "A moderator reviewed the " + what + " again and denied your appeal."
 	case t.Outcome == domain.OutcomeReject:
-		return "The " + what + " was not published."
+		return "The " + what + " was rejected."
 	}
-	return "This has been settled."
+	return "This ticket was resolved."
 }

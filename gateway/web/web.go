@@ -50,5 +50,6 @@ func (e *editions) set(tag string) (*edition, error) {
 	if one := e.tagged(cmp.Or(tag, e.all[0].Tag)); one != nil {
 		return one, nil
 	}
-	return nil, fmt.Errorf("the setting language is %q, and there are pages in %s", tag, strings.Join(e.tags(), ", "))
+	return nil, fmt.Errorf("unsupported language %q: the language setting must be one of %s", tag,
+		strings.Join(e.tags(), ", "))
 }

@@ -32,13 +32,21 @@ func kindWord(kind string) string {
 	case "report":
 		return "Reports"
 	case "support":
-		return "Help"
+		return "Support"
 	case "appeal":
 		return "Appeals"
 	case "rule":
 		return "Rules"
 	}
 	return kind
+}
+
+// itemWord names a kind of item. The API calls external content "text".
+func itemWord(kind domain.ItemKind) string {
+	if kind == domain.KindText {
+		return "content"
+	}
+	return kind.String()
 }
 
 // statusWord says where an item stands. The API calls it by another name.
@@ -63,7 +71,7 @@ func stateWord(s domain.VersionState) string {
 	case domain.VersionStandby:
 		return "ready for rollback"
 	case domain.VersionQuarantined:
-		return "in quarantine"
+		return "quarantined"
 	}
 	return string(s)
 }
@@ -83,17 +91,17 @@ func entryWord(e domain.TicketEntry) string {
 		}
 		return who + " wrote"
 	case domain.EntryJoined:
-		return who + " also reported it"
+		return who + " also reported this"
 	case domain.EntryClaimed:
-		return who + " claimed this"
+		return who + " claimed this ticket"
 	case domain.EntryReleased:
-		return who + " released this"
+		return who + " released this ticket"
 	case domain.EntryNote:
 		return who + " added a note"
 	case domain.EntryMessage:
 		return who + " wrote"
 	case domain.EntryEscalated:
-		return who + " escalated this to the operators"
+		return who + " escalated this ticket to the operators"
 	case domain.EntryDecided:
 		return who + " " + e.Outcome
 	case domain.EntryClosed:
@@ -102,7 +110,7 @@ func entryWord(e domain.TicketEntry) string {
 		if e.Staff {
 			return who + " undid the decision"
 		}
-		return who + " reopened this"
+		return who + " reopened this ticket"
 	}
 	return who
 }
@@ -111,9 +119,9 @@ func entryWord(e domain.TicketEntry) string {
 func actWord(e domain.AccountEntry) string {
 	switch e.Act {
 	case domain.ActSuspended:
-		return "suspended them until " + WhenText(e.Until)
+		return "suspended the account until " + WhenText(e.Until)
 	case domain.ActRestored:
-		return "ended the suspension"
+		return "lifted the suspension"
 	case domain.ActDisabled:
 		return "disabled the account"
 	case domain.ActEnabled:
@@ -121,11 +129,11 @@ func actWord(e domain.AccountEntry) string {
 	case domain.ActRoles:
 		return "changed the roles to: " + e.Text
 	case domain.ActNamed:
-		return "changed the name, which was “" + e.Text + "”"
+		return "changed the name from “" + e.Text + "”"
 	case domain.ActHandover:
-		return "created a link to reset the password"
+		return "created a password reset link"
 	case domain.ActSignedOut:
-		return "signed them out everywhere"
+		return "signed the user out everywhere"
 	}
 	return e.Act
 }
@@ -140,7 +148,7 @@ func noticeWord(n domain.Notice) string {
 	}
 	switch n.Kind {
 	case domain.NoticeHeld:
-		return "Your " + what + " is waiting for a moderator"
+		return "Your " + what + " is held for review"
 	case domain.NoticeRejected:
 		if c.AppealDenied() {
 			return "Your appeal was denied"
@@ -148,7 +156,7 @@ func noticeWord(n domain.Notice) string {
 		if c.Removed {
 			return "A moderator removed your " + what
 		}
-		return "Your " + what + " was not published"
+		return "Your " + what + " was rejected"
 	case domain.NoticeApproved:
 		return "Your " + what + " was published"
 	case domain.NoticeEdited:
@@ -157,13 +165,13 @@ func noticeWord(n domain.Notice) string {
 		if n.Comment != nil {
 			return domain.Isolated(n.Comment.Author.Name) + " replied to you"
 		}
-		return "Somebody replied to you"
+		return "Someone replied to you"
 	case domain.NoticeAnswered:
-		return "A moderator answered you"
+		return "A moderator replied to you"
 	case domain.NoticeDecided:
 		return TicketResult(*n.Ticket)
 	}
-	return "Something new"
+	return "New notification"
 }
 
 // AddressText is an e-mail address as its owner writes it: with the letters of its domain, not their code.
@@ -179,7 +187,7 @@ func AddressText(email string) string {
 }
 
 // RemovedText is what the owner of an account reads when it is gone.
-const RemovedText = "Your account was deleted. Your posts and comments stay, under the name “" +
+const RemovedText = "Your account was deleted. Your posts and comments remain under the name “" +
 	domain.RemovedName + "”."
 
 // FormTime is how forms send a time; ours ask for UTC.
@@ -244,21 +252,21 @@ func Number(n uint64) string {
 func TicketTitle(t *domain.Ticket) string {
 	switch t.Kind {
 	case domain.TicketHeld:
-		return "Held " + t.Item.String()
+		return "Held " + itemWord(t.Item)
 	case domain.TicketReport:
 		if t.Item == 0 {
-			return "Reported person"
+			return "Reported user"
 		}
 		if t.Removal() {
-			return "Removed " + t.Item.String()
+			return "Removed " + itemWord(t.Item)
 		}
-		return "Reported " + t.Item.String()
+		return "Reported " + itemWord(t.Item)
 	case domain.TicketAppeal:
-		return "Appeal about a " + t.Item.String()
+		return "Appealed " + itemWord(t.Item)
 	case domain.TicketRule:
-		return "The rule " + t.Rule + " fails"
+		return "Rule " + t.Rule + " is failing"
 	}
-	return "Question"
+	return "Support request"
 }
 
 // LinkToComment is the local address of a comment on the page of its post.

@@ -14,6 +14,10 @@ func wordsOf() (all []string) {
 	for _, s := range []domain.Status{domain.Pending, domain.Approved, domain.Held, domain.Rejected} {
 		all = append(all, statusWord(s))
 	}
+	all = append(all, domain.Approved.String(), domain.Held.String(), domain.Rejected.String()) // decisions
+	for _, reason := range new(domain.Site).Choices() {
+		all = append(all, reasonLabel(reason))
+	}
 	for i := range 12 { // all months, and all days of the week
 		all = append(all, time.Date(2026, time.Month(i+1), i+1, 0, 0, 0, 0, time.UTC).Format("Jan"),
 			time.Date(2026, 1, i+1, 0, 0, 0, 0, time.UTC).Format("Mon"))
@@ -26,7 +30,7 @@ func wordsOf() (all []string) {
 			all = append(all, text)
 		}
 	}
-	all = append(all, "Unknown program", " on ")
+	all = append(all, "Unknown client", " on ")
 	for i := range all {
 		all[i] = strings.NewReplacer("\u2068", "", "\u2069", "").Replace(all[i]) // around names
 	}

@@ -76,7 +76,7 @@ func TestCandidatesInBrowser(t *testing.T) {
 	b.shows("main", "have no effect")
 	b.fill("config", string(config))
 	b.goes("main form button", here)
-	b.shows("#notice", "without any effect")
+	b.shows("#notice", "It does not affect decisions")
 	if c, d := decided(t, user, post, "It rained all night."); c.str("status") != "approved" ||
 		!strings.Contains(fmt.Sprint(d["rules"]), "v1") {
 		t.Errorf("%s %v", c.raw, d)
@@ -215,7 +215,7 @@ func TestQuarantineInBrowser(t *testing.T) {
 	b.shows("main", "happened 3 times")
 	b.fill("why", "It was the list.")
 	b.goes("main form button", "/plugins/trap")
-	b.shows("#notice", "out of quarantine")
+	b.shows("#notice", "released from quarantine")
 	b.visit("/plugins/trap/history")
 	b.shows("main", "It was the list.")
 	if now := state(); now != "active" {

@@ -219,13 +219,13 @@ func TestPagesWithoutScripts(t *testing.T) {
 	op.goes(`#waiting a[href^="/queue/`+ticket+`"]`, "/queue/"+ticket+"?kind=appeal")
 	op.shows("mark", "subscribe to")
 	op.goes(`form[action*="/claim"] button`, "/queue/"+ticket+"?kind=appeal")
-	op.shows("#lease", "yours until")
+	op.shows("#lease", "claimed by you until")
 	op.fill("text", "Looks fine to me.")
 	op.goes(`form[action*="/notes"] button`, "/queue/"+ticket+"?kind=appeal")
 	op.shows(".timeline", "Looks fine to me.")
 	op.fill("note", "It is fine.")
 	op.goes(`.decide button[value=approve]`, "/queue?kind=appeal")
-	op.shows("#notice", "The post was published.")
+	op.shows("#notice", "The post was approved.")
 	wait(t, "the post is published", func() bool {
 		b.visit("/dashboard")
 		return b.is(`document.body.textContent.includes("Your post was published")`)
@@ -243,7 +243,7 @@ func TestQueueByKeyboard(t *testing.T) {
 	b := s.open(t)
 	b.signIn(operatorEmail, operatorPassword)
 	b.visit("/queue")
-	b.shows(".side", "Nothing is waiting here.")
+	b.shows(".side", "No open tickets.")
 	listens := func() {
 		wait(t, "the page listens", func() bool { return b.is(`document.body.dataset.live === "leads"`) })
 	}
@@ -267,7 +267,7 @@ func TestQueueByKeyboard(t *testing.T) {
 	b.run(chromedp.KeyEvent("c"))
 	b.shows("#lease", "min left")
 	b.run(chromedp.KeyEvent("?"))
-	b.shows("#keys", "leave it for later")
+	b.shows("#keys", "release")
 	b.run(chromedp.KeyEvent(kb.Escape), chromedp.WaitNotVisible(chromedp.CSS("#keys")))
 	press("a", "/queue/"+tickets[1]) // approves, and goes on
 	press("u", "/queue/"+tickets[0]) // takes that back
@@ -279,7 +279,7 @@ func TestQueueByKeyboard(t *testing.T) {
 	wait(t, "the field for the reason has the focus", func() bool { return b.is(`document.activeElement.id === "f-why"`) })
 	b.run(chromedp.KeyEvent("Too hard for me."))
 	b.run(chromedp.KeyEvent(kb.Tab), chromedp.KeyEvent(kb.Enter))
-	b.shows("#notice", "The operators will look at this ticket.")
+	b.shows("#notice", "The ticket was escalated to the operators.")
 	for i, want := range []string{"approve", "reject"} {
 		if r := op.must(t, 200, "GET", "/api/tickets/"+tickets[i], nil); r.str("outcome") != want {
 			t.Errorf("ticket %d: %s", i, r.raw)
@@ -291,7 +291,7 @@ func TestQueueByKeyboard(t *testing.T) {
 	b.visit("/queue")
 	listens()
 	op.must(t, 200, "POST", "/api/tickets/"+tickets[2]+"/decide", map[string]string{"outcome": "approve"})
-	b.shows(".side", "Nothing is waiting here.")
+	b.shows(".side", "No open tickets.")
 	b.calm()
 }
 

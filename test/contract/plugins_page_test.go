@@ -67,7 +67,7 @@ func TestPluginsInBrowser(t *testing.T) {
 		}
 		upload(good)
 		b.arrives("/plugins/" + name)
-		b.shows("#notice", "It will not judge anything until you activate it.")
+		b.shows("#notice", "It has no effect until you activate it.")
 		b.fill("config", "{nonsense")
 		b.goes("form[action$='/rule'] button", "/plugins/"+name+"/rule")
 		b.shows("#e-config", "This is not valid JSON")

@@ -56,7 +56,7 @@ func TestAPersonsWordStands(t *testing.T) {
 		for _, width := range []int64{1280, 390} {
 			b.dress(width, theme)
 			b.visit("/queue/" + held)
-			b.shows(".twice", "Taken down by a moderator")
+			b.shows(".twice", "Version removed by a moderator")
 			b.inspect(fmt.Sprintf("both texts (%s, %d px)", theme, width))
 			b.picture(fmt.Sprintf("taken-%s-%d", theme, width))
 		}

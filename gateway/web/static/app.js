@@ -18,7 +18,7 @@
   function leases() {
     for (const e of document.querySelectorAll("[data-until]")) {
       const left = Math.ceil((new Date(e.dataset.until) - Date.now()) / 60000);
-      e.textContent = left > 0 ? `${left} min left` : "over: claim it again";
+      e.textContent = left > 0 ? `${left} min left` : "claim has expired";
     }
   }
   setInterval(leases, 15000);
@@ -38,7 +38,7 @@
 
   function over() {
     connected(true); // the server has answered
-    say("Your session is over. What you have typed is kept.", true, "Sign in again", "/login?next=" + encodeURIComponent(location.pathname + location.search));
+    say("Your session has expired. Your draft was saved.", true, "Sign in again", "/login?next=" + encodeURIComponent(location.pathname + location.search));
   }
 
   // Opens a stream, and opens it anew after a refusal, such as a proxy's while the server starts: browsers come back by themselves only when a
@@ -112,7 +112,7 @@
     if (liveName(e)) return;
     const page = new DOMParser().parseFromString(e.detail.xhr.responseText, "text/html");
     const detail = page.querySelector("#detail");
-    say(detail ? detail.textContent : "This did not work. Reload the page and try again.", true);
+    say(detail ? detail.textContent : "Something went wrong. Reload the page and try again.", true);
   });
   body.addEventListener("htmx:sendError", (e) => {
     if (!liveName(e)) say("The server cannot be reached. Try again.", true);
@@ -149,7 +149,7 @@
         return;
       }
       const faults = page.querySelector("#upload #faults, #detail");
-      say(faults ? faults.innerText.trim() : "The upload did not work.", true);
+      say(faults ? faults.innerText.trim() : "The upload failed.", true);
       const fresh = page.querySelector("#upload [name=idempotency_key]");
       if (fresh) $("[name=idempotency_key]", upload).value = fresh.value;
     });
@@ -260,7 +260,7 @@
       p.id = "lost";
       p.className = "stale";
       p.setAttribute("role", "status");
-      p.textContent = "The server cannot be reached; what you see may be out of date. This page tries again by itself.";
+      p.textContent = "The server cannot be reached, so this page may be out of date. Reconnecting…";
       $("#notice").before(p);
     }, 5000);
   }

@@ -80,13 +80,13 @@
       const draft = read(nameOf(field));
       if (!draft || draft.text === field.value) continue;
       if (draft.was !== field.defaultValue) {
-        offer(field, "You had written something else here.", "Use it", () => { field.value = draft.text; });
+        offer(field, "You have a different draft saved for this field.", "Restore draft", () => { field.value = draft.text; });
         continue;
       }
       back.push([field, field.value]);
       field.value = draft.text;
     }
-    if (back.length) offer(back.at(-1)[0], "This is what you had written.", "Discard it", () => {
+    if (back.length) offer(back.at(-1)[0], "Your draft was restored.", "Discard draft", () => {
       for (const [field, before] of back) {
         field.value = before;
         store.removeItem(nameOf(field));
