@@ -5,7 +5,8 @@ paths:
       tags: [Account]
       summary: Change your password
       description: |
-        Ends every session of the user; the one that asks goes on with a new cookie or new tokens. Faults are in the fields `current` and `new`.
+        Changes your password and revokes all your sessions. The caller stays signed in with a new cookie or new tokens.
+        Validation errors are reported on the `current` and `new` fields.
       security: [{bearer: []}, {session: [], csrf: []}]
       x-body-limit: 262144
       requestBody:
@@ -16,7 +17,7 @@ paths:
             example: {current: correct horse battery, new: staple horse correct}
       responses:
         '200':
-          description: 'With a session cookie: the user, and a new cookie. With a bearer token: new tokens.'
+          description: The user and a new cookie if the request used a session cookie, or new tokens if it used a bearer token.
           headers:
             X-Request-Id: {$ref: '#/components/headers/RequestId'}
             Set-Cookie: {$ref: '#/components/headers/SetCookie'}
@@ -38,12 +39,12 @@ paths:
       operationId: exportMe
       tags: [Account]
       summary: Export your data
-      description: Account, sessions, tickets, and all posts and comments in every status, newest first, as a file. What was deleted is not kept.
+      description: Returns a file with your account, sessions, tickets, and all your posts and comments in any status, newest first. Deleted content is not retained.
       security: [{bearer: []}, {session: []}]
       parameters: [{$ref: '#/components/parameters/AllowStale'}]
       responses:
         '200':
-          description: Everything that is kept about the user.
+          description: All data stored about the user.
           headers:
             Stale: {$ref: '#/components/headers/Stale'}
             X-Request-Id: {$ref: '#/components/headers/RequestId'}
@@ -69,8 +70,8 @@ paths:
     post:
       operationId: askReset
       tags: [Account]
-      summary: Ask for a new password
-      description: Mails a link that is good for 30 minutes.
+      summary: Request a password reset
+      description: Emails a password reset link that is valid for 30 minutes.
       security: []
       x-body-limit: 262144
       requestBody:
@@ -81,7 +82,7 @@ paths:
             example: {email: ann@example.org}
       responses:
         '202':
-          description: The same, whether there is such an account or not.
+          description: The request was accepted. The response is the same whether or not the account exists.
           headers: {X-Request-Id: {$ref: '#/components/headers/RequestId'}}
           content:
             application/json:
@@ -99,8 +100,8 @@ paths:
     post:
       operationId: confirmReset
       tags: [Account]
-      summary: Set a new password by a mailed link
-      description: The token is the link's. Every session of the user ends, and the address counts as verified. A token works once.
+      summary: Reset a password
+      description: Sets a new password using the token from a password reset link. Revokes all the user's sessions and marks the email address as verified. Each token can be used once.
       security: []
       x-body-limit: 262144
       requestBody:
@@ -111,7 +112,7 @@ paths:
             example: {token: DWgZQiHvwACloiV1t9HfQm9ycm93ZWQgdG9rZW4gZm9yIGFuIGV4YW1wbGUgMTIz, password: staple horse correct}
       responses:
         '200':
-          description: The user. Nobody is signed in by this.
+          description: The user. This operation does not sign the user in.
           headers: {X-Request-Id: {$ref: '#/components/headers/RequestId'}}
           content:
             application/json:
@@ -130,9 +131,10 @@ paths:
     post:
       operationId: changeEmail
       tags: [Account]
-      summary: Change your e-mail address
+      summary: Change your email address
       description: |
-        Mails a link to the new address, which is good for a day. Until it is opened the account keeps the old one.
+        Sends a confirmation link to the new address. The link is valid for one day. The account keeps its current address until
+        the change is confirmed.
       security: [{bearer: []}, {session: [], csrf: []}]
       x-body-limit: 262144
       requestBody:
@@ -143,7 +145,7 @@ paths:
             example: {email: ann@example.net, password: correct horse battery}
       responses:
         '202':
-          description: A mail is on its way.
+          description: The confirmation email is being sent.
           headers: {X-Request-Id: {$ref: '#/components/headers/RequestId'}}
           content:
             application/json:
@@ -163,9 +165,10 @@ paths:
     post:
       operationId: confirmEmail
       tags: [Account]
-      summary: Confirm a new address by a mailed link
+      summary: Confirm an email change
       description: |
-        The token is the link's. The old address hears of the change, and can undo it for a week.
+        Confirms the new address using the token from the confirmation link. The server notifies the previous address, whose owner
+        can undo the change for one week.
       security: []
       x-body-limit: 262144
       requestBody:
@@ -176,7 +179,7 @@ paths:
             example: {token: DWgZQiHvwACloiV1t9HfQm9ycm93ZWQgdG9rZW4gZm9yIGFuIGV4YW1wbGUgMTIz}
       responses:
         '200':
-          description: The user, with the new address.
+          description: The user, with the new email address.
           headers: {X-Request-Id: {$ref: '#/components/headers/RequestId'}}
           content:
             application/json:
@@ -195,9 +198,10 @@ paths:
     post:
       operationId: undoEmail
       tags: [Account]
-      summary: Take an account back by a mailed link
+      summary: Undo an email change
       description: |
-        The account gets its old address back, and a new password. Every session ends.
+        Recovers an account using the token from the link sent to its previous address. Restores that address, sets a new password
+        and revokes all sessions.
       security: []
       x-body-limit: 262144
       requestBody:
@@ -208,7 +212,7 @@ paths:
             example: {token: DWgZQiHvwACloiV1t9HfQm9ycm93ZWQgdG9rZW4gZm9yIGFuIGV4YW1wbGUgMTIz, password: staple horse correct}
       responses:
         '200':
-          description: The user, with the old address. Nobody is signed in by this.
+          description: The user, with the previous email address. This operation does not sign the user in.
           headers: {X-Request-Id: {$ref: '#/components/headers/RequestId'}}
           content:
             application/json:
@@ -227,13 +231,13 @@ paths:
     post:
       operationId: askVerification
       tags: [Account]
-      summary: Ask for a link that verifies your address
-      description: Mails a link that is good for a day. On a server without a mail system this is 503.
+      summary: Request a verification email
+      description: Emails a verification link that is valid for one day. Returns 503 if the server is not configured to send email.
       security: [{bearer: []}, {session: [], csrf: []}]
       x-body-limit: 262144
       responses:
         '202':
-          description: A mail is on its way, unless the address is verified already.
+          description: The verification email is being sent, unless the address is already verified.
           headers: {X-Request-Id: {$ref: '#/components/headers/RequestId'}}
           content:
             application/json:
@@ -250,7 +254,7 @@ paths:
     post:
       operationId: confirmVerification
       tags: [Account]
-      summary: Verify an address by a mailed link
+      summary: Verify an email address
       security: []
       x-body-limit: 262144
       requestBody:
@@ -279,7 +283,7 @@ paths:
 components:
   headers:
     ContentDisposition:
-      description: Suggests a file name.
+      description: The suggested file name for the download.
       schema: {type: string}
       example: attachment; filename="ticketing-export.json"
   schemas:
@@ -288,12 +292,12 @@ components:
       required: [name]
       additionalProperties: false
       properties:
-        name: {type: string, minLength: 1, maxLength: 60, description: The name that others see.}
+        name: {type: string, minLength: 1, maxLength: 60, description: The public display name.}
     PasswordProof:
       type: object
       additionalProperties: false
       properties:
-        password: {type: [string, 'null'], description: 'Your password, as proof that it is you.'}
+        password: {type: [string, 'null'], description: 'Your current password, to confirm your identity.'}
         assertion: {type: [string, 'null'], description: 'An unused JWT from your single sign-on app, instead of a password.'}
     NewEmail:
       type: object
@@ -301,13 +305,13 @@ components:
       additionalProperties: false
       properties:
         email: {type: string}
-        password: {type: string, description: The password that you have.}
+        password: {type: string, description: Your current password.}
     NewPassword:
       type: object
       required: [current, new]
       additionalProperties: false
       properties:
-        current: {type: string, description: The password that you have.}
+        current: {type: string, description: Your current password.}
         new: {type: string, minLength: 8, maxLength: 256}
     PasswordChanged:
       oneOf:
@@ -324,19 +328,19 @@ components:
       required: [token, password]
       additionalProperties: false
       properties:
-        token: {type: string, description: What the link says after token=.}
+        token: {type: string, description: The value of the `token` parameter in the emailed link.}
         password: {type: string, minLength: 8, maxLength: 256}
     VerifyProof:
       type: object
       required: [token]
       additionalProperties: false
       properties:
-        token: {type: string, description: What the link says after token=.}
+        token: {type: string, description: The value of the `token` parameter in the emailed link.}
     Message:
       type: object
       required: [message]
       properties:
-        message: {type: string, description: A sentence for people.}
+        message: {type: string, description: A human-readable message.}
     Export:
       type: object
       required: [exportedAt, account, sessions, tickets, posts, comments]
@@ -351,7 +355,7 @@ components:
           items: {$ref: '#/components/schemas/Ticket'}
         messages:
           type: array
-          description: Your own messages in those tickets, after the opening text.
+          description: Your messages in the exported tickets, excluding each ticket's opening message.
           items:
             type: object
             required: [ticket, at, text]
@@ -362,7 +366,7 @@ components:
         spaces:
           type: object
           additionalProperties: {type: string}
-          description: The role in each space that the account is a member of, by its slug.
+          description: Your role in each space that you are a member of, keyed by space slug.
         posts:
           type: array
           items: {$ref: '#/components/schemas/Post'}

@@ -3,8 +3,8 @@ paths:
     get:
       operationId: listApps
       tags: [Programs]
-      summary: List the apps that sign their users in
-      description: The oldest first. The list is not paged.
+      summary: List single sign-on apps
+      description: Returns the apps, oldest first. The list is not paginated.
       security: [{bearer: [operator]}, {session: [operator]}]
       parameters: [{$ref: '#/components/parameters/AllowStale'}]
       responses:
@@ -33,10 +33,10 @@ paths:
     post:
       operationId: createApp
       tags: [Programs]
-      summary: Let an app sign its users in
+      summary: Create a single sign-on app
       description: |
-        The app's server signs a JWT for each sign-in, with its own key or with the secret in this answer, and
-        `POST /api/token` takes it as `assertion`.
+        Registers an app for single sign-on (SSO). For each sign-in, the app's server signs a JWT with its own private key or with
+        the secret in this response. Send the JWT to `POST /api/token` as `assertion`.
       security: [{bearer: [operator]}, {session: [operator], csrf: []}]
       x-recent-password: true
       x-body-limit: 262144
@@ -49,7 +49,7 @@ paths:
             example: {name: Garden Club}
       responses:
         '201':
-          description: The app.
+          description: The new app.
           headers: {X-Request-Id: {$ref: '#/components/headers/RequestId'}}
           content:
             application/json:
@@ -77,21 +77,21 @@ paths:
       - name: id
         in: path
         required: true
-        description: The app.
+        description: The app ID.
         schema: {$ref: '#/components/schemas/Id'}
         example: 000g38g89hy40b75xy2asam56g
     delete:
       operationId: endApp
       tags: [Programs]
-      summary: Let an app sign in nobody any more
-      description: Its users' sessions end within 15 minutes. Their accounts stay.
+      summary: Revoke a single sign-on app
+      description: The app can no longer sign users in. Its users' sessions end within 15 minutes, but their accounts are kept.
       security: [{bearer: [operator]}, {session: [operator], csrf: []}]
       x-recent-password: true
       x-body-limit: 262144
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
       responses:
         '204':
-          description: It is over.
+          description: The app was revoked.
           headers: {X-Request-Id: {$ref: '#/components/headers/RequestId'}}
         '400': {$ref: '#/components/responses/BadRequest'}
         '401': {$ref: '#/components/responses/Unauthorized'}
@@ -107,10 +107,11 @@ paths:
     post:
       operationId: removeAppUser
       tags: [Programs]
-      summary: Delete the account of an app's user
+      summary: Delete a single sign-on user
       description: |
-        A single sign-on app deletes one of its users with the same kind of JWT that signs the user in. The effect is that
-        of `DELETE /api/users/me`. A user without an account is 404, a disabled account is 403, and an operator's is 409.
+        Lets a single sign-on app delete one of its users, with the same kind of JWT that it uses for sign-in. The effect is the
+        same as `DELETE /api/users/me`. Returns 404 if the user has no account, 403 if the account is disabled, and 409 if the
+        user is an operator.
       security: []
       x-body-limit: 262144
       requestBody:
@@ -121,7 +122,7 @@ paths:
             example: {assertion: eyJhbGciOiJIUzI1NiJ9.eyJzdWIiOiI3In0.c2lnbmF0dXJl}
       responses:
         '200':
-          description: The account is deleted.
+          description: The account was deleted.
           headers: {X-Request-Id: {$ref: '#/components/headers/RequestId'}}
           content:
             application/json:
@@ -150,17 +151,17 @@ components:
       type: object
       required: [id, name, claims, createdAt, createdBy]
       properties:
-        id: {$ref: '#/components/schemas/Id', description: The `iss` of its assertions.}
+        id: {$ref: '#/components/schemas/Id', description: The app ID. Use it as the `iss` claim in the app's JWTs.}
         name: {type: string}
-        publicKey: {type: string, description: 'In PEM; left out when it has a secret.'}
+        publicKey: {type: string, description: The app's public key in PEM format. Omitted if the app uses a shared secret.}
         claims: {type: array, items: {$ref: '#/components/schemas/AppClaim'}}
         createdAt: {$ref: '#/components/schemas/Time'}
         createdBy: {$ref: '#/components/schemas/Id'}
-        secret: {type: string, description: 'What it signs with, by HS256. Only in the answer that makes it.'}
+        secret: {type: string, description: The shared secret for signing JWTs with HS256. Returned only when the app is created.}
     AppClaim:
       type: string
       enum: [name, email]
-      description: What an app may say about its users, beside who they are.
+      description: A claim that the app can make about its users, in addition to their identity.
     AppList:
       type: object
       required: [items]
@@ -172,5 +173,5 @@ components:
       required: [name]
       properties:
         name: {type: string, minLength: 1, maxLength: 60}
-        publicKey: {type: string, description: 'In PEM: Ed25519, RSA or ECDSA. Left out: the answer has a secret.'}
-        claims: {type: array, items: {$ref: '#/components/schemas/AppClaim'}, description: 'Left out: both.'}
+        publicKey: {type: string, description: 'An Ed25519, RSA or ECDSA public key in PEM format. If omitted, the response includes a shared secret.'}
+        claims: {type: array, items: {$ref: '#/components/schemas/AppClaim'}, description: The claims that the app can make. Defaults to both `name` and `email`.}

@@ -4,116 +4,124 @@ openapi: 3.1.1
 info:
   title: ticketing
   version: 1.0.0
-  summary: A discussion server whose moderation rules are WebAssembly plugins.
+  summary: A discussion and moderation server whose rules are WebAssembly plugins.
   description: |
-    People sign up, write posts and comments, and open tickets. Every new text is **pending** until the moderation rules
-    have judged it; that takes milliseconds. It is then `approved` and everybody sees it, `rejected` with a reason for its
-    author, or `held` until a person decides.
+    Users sign up, write posts and comments, and open tickets. New content is `pending` until the moderation rules have evaluated it,
+    which takes milliseconds. It then becomes `approved` (visible to everyone), `rejected` (the author sees the reason) or `held`
+    (waiting for human review).
 
-    ## Signing in
-    Programs send `POST /api/token` an e-mail address and a password, and then the access token with every request:
+    ## Authentication
+    API clients send an email address and a password to `POST /api/token`, then include the access token in every request as
     `Authorization: Bearer …`. Browsers use `POST /api/users/signin`, which sets a session cookie.
 
-    **Cross-site requests.** A request that changes something and is made with the session cookie needs a header
-    `X-CSRF-Token`; `GET /api/csrf` answers the token. Requests with a bearer token, or with nothing, need none. Requests
-    that a browser marks as another site's are refused.
+    **CSRF protection.** A state-changing request that uses the session cookie must include the `X-CSRF-Token` header. Get the token
+    from `GET /api/csrf`. Unauthenticated requests and requests with a bearer token do not need it. The server rejects requests that
+    the browser marks as cross-site.
 
-    **Other origins.** Pages of an origin that the server's setting `cors.origins` names may use all of this with bearer
-    tokens, or as nobody. Cookies never count there: take `POST /api/token`. With a development proxy in front instead, let it
-    keep the `Host` header, and start the server with that host: `--hosts localhost:5173`.
+    **CORS.** Pages on an origin listed in the `cors.origins` setting can call the whole API, with a bearer token or anonymously.
+    Cookies are ignored on cross-origin requests, so use `POST /api/token`. If you use a development proxy instead, configure it to
+    preserve the `Host` header and start the server with that host, for example `--hosts localhost:5173`.
 
-    **Operations that change the rules or roles** are refused with 401 when they are made with a session cookie and the
-    password was last given more than 15 minutes ago; they are marked `x-recent-password`. Sign in again.
+    **Reauthentication.** Operations that change rules or roles are marked `x-recent-password`. With a session cookie, they return 401
+    if the password was last entered more than 15 minutes ago. Sign in again to continue.
 
     ## Requests
-    * Bodies are JSON in UTF-8 and nest at most 32 levels deep. Members that are not described here, or are given twice, are
-      refused; `null` stands for a member that is left out. Send no `Content-Encoding`. How large a body may be is said at
-      each operation.
-    * Texts have no control characters but line breaks and tabs, and what stands on one line, such as a title or a name, has
-      not even these.
-    * Paths have one spelling: no `//`, no `..`, no trailing slash, no needless escapes. `GET` stands for `HEAD`, too.
-    * A query parameter is given once; without a value it counts as left out. Parameters that are
-      not described here are ignored, and the answer names them in the header `Ignored-Parameters`.
-    * `X-Request-Id` (8 to 64 letters, digits, `.`, `_`, `-`) names a request; the reply and the log repeat it. Without one
-      the server makes one up.
+    * Request bodies are UTF-8 JSON, nested at most 32 levels deep. Unknown and duplicate fields are rejected, and `null` is the same as
+      omitting the field. Do not send `Content-Encoding`. Each operation lists its maximum body size.
+    * Strings cannot contain control characters other than line breaks and tabs. Single-line values, such as titles and names, cannot
+      contain line breaks or tabs either.
+    * Paths must be in canonical form: no `//`, no `..`, no trailing slash and no unnecessary percent-encoding. Every `GET` operation
+      also supports `HEAD`.
+    * Each query parameter can appear once, and an empty value is the same as omitting it. Unknown parameters are ignored and listed in
+      the `Ignored-Parameters` response header.
+    * The `X-Request-Id` header (8 to 64 letters, digits, `.`, `_` or `-`) identifies a request in the response and in the server log.
+      If you omit it, the server generates an ID.
 
-    ## Replies
-    Names are lowerCamelCase, times are RFC 3339 in UTC, and ids are strings of 26 characters. Members may be added to
-    replies in later versions: ignore those that you do not know. Replies are not to be cached unless they say so. Those of an
-    operation that is deprecated say so in the header `Deprecation`; see [versions](/docs/versions).
+    ## Responses
+    Field names are lowerCamelCase, timestamps are RFC 3339 in UTC, and IDs are 26-character strings. Later versions may add response
+    fields, so ignore fields that you do not recognize. Responses are not cacheable unless their headers allow it. Deprecated operations
+    return a `Deprecation` header; see [Versions](/docs/versions).
 
-    **Lists** are `{"items": […], "next": "…"}`. Ask again with `cursor` set to `next` to get the next page; the last page
-    has no `next`. A cursor fits the list, the filter and the user that it was made for. Answers have an `ETag`: sent back as
-    `If-None-Match`, it saves the body when nothing has changed. Long lists are compressed for clients that take gzip.
+    **Pagination.** List operations return `{"items": […], "next": "…"}`. To get the next page, repeat the request with `cursor` set to
+    the value of `next`. The last page has no `next`. A cursor is valid only for the same list, filter and user. List responses include
+    an `ETag`; send it in `If-None-Match` to get a 304 without a body if nothing has changed. Long lists are compressed for clients that
+    accept gzip.
 
-    **Errors** are `application/problem+json` (RFC 9457). `code` is [the reason for programs](/docs/errors), `detail` a
-    sentence for people; `errors` names each field that is at fault, with a code of its own; `requestId` is what to quote when you ask for help. Beside the errors named at each operation, the protocol
-    has its own: 405 (with `Allow`), 408, 417, 421, 431, 501 and 505, in the same form.
+    **Errors** use `application/problem+json` (RFC 9457). `code` is a machine-readable [error code](/docs/errors) and `detail` is a
+    human-readable message. `errors` lists each invalid field with its own code. Include `requestId` when you ask for support. In addition
+    to the errors listed for each operation, any request can fail with an HTTP protocol error in the same format: 405 (with `Allow`), 408,
+    417, 421, 431, 501 or 505.
 
-    ## Writing safely
-    **Idempotency-Key** (8 to 128 visible characters) makes a request safe to repeat for 24 hours: the same key with the same
-    body has one effect and one answer. Another body under the same key is 422. After a 503 or a broken connection the outcome
-    is unknown: repeat the request with the same key.
+    ## Retries and consistency
+    **Idempotency.** An `Idempotency-Key` header (8 to 128 visible characters) makes a request safe to retry for 24 hours. Requests with
+    the same key and body take effect once and return the same response. Reusing a key with a different body returns 422. After a 503 or
+    a dropped connection, the outcome is unknown: retry with the same key.
 
-    **ETag and If-Match.** Whatever can be edited carries an `ETag`; items of lists have the number in it as `version`. Send it
-    back as `If-Match`: if somebody has written another text since, the answer is 412, and nothing is changed. What the rules
-    decide meanwhile is no conflict. Without it the answer is 428. `If-Match: *` asks for no check.
+    **Optimistic concurrency.** Every editable resource has an `ETag`; in lists, the same number is in each item's `version` field. Send
+    it in `If-Match` when you edit. If someone has edited the content since you read it, the request returns 412 and changes nothing. A
+    moderation decision by the rules does not count as a conflict. A request without `If-Match` returns 428. Send `If-Match: *` to skip
+    the check.
 
-    **Position.** The reply to a write says where in the event log it stands. A list that is asked with the same `Position`
-    header waits up to two seconds until it shows that write. If it does not by then, the answer has `Stale: 1`; the post of a
-    thread is the newest all the same.
+    **Position (read-your-writes).** The response to a write includes a `Position` header with the write's position in the event log.
+    If you send that header with a list request, the server waits up to two seconds for the list to include the write. If the wait times
+    out, the response has `Stale: 1`. Even then, a thread includes the latest version of its post.
 
     ## Stale reads
-    When those that have the newest state cannot be reached, as after the loss of most nodes of a cluster, reading is refused with 503. With the
-    header `Allow-Stale: 1` a `GET` is then answered, after half a second, from what the asked node has by itself. Such an answer has the
-    header `Stale: 1`: it was true once. Feeds, threads, searches and lists are always answered from the node's own copy; they have
-    `Stale: 1` when the node knows that the copy may be behind, or lacks the write that `Position` names. Tokens that have
-    expired meanwhile let their user read for one more hour. Writes are never answered that way.
+    If the nodes with the latest state are unreachable, for example after a cluster loses a majority of its nodes, reads return 503. Send
+    `Allow-Stale: 1` with a `GET` request to fall back, after half a second, to the local data of the node that received the request. The
+    response then has `Stale: 1`, which means that the data was correct at some point but may be out of date. Access tokens that expire
+    during the outage can be used for reads for one more hour. Writes never use this fallback.
 
-    ## Limits
-    A 429 or 503 says in `Retry-After` how many seconds to wait. Unless the operator sets them otherwise, the limits are, each
-    per account or, without one, per address: 600 requests a minute that read, 120 a minute that write, and 10 uploads an hour.
-    Per address: 30 proofs of identity a minute, 5 sign-ups and 10 password resets an hour. Wrong passwords for one account
-    make everybody but its known browsers wait, from the sixth on, a second at first and 15 minutes at most.
+    Feeds, threads, searches and lists are always served from the node's local read model. They have `Stale: 1` when the node knows that
+    its read model may be behind or does not include the write given in `Position`.
+
+    ## Rate limits
+    Responses with status 429 or 503 include a `Retry-After` header with the number of seconds to wait. The operator can change these
+    default limits:
+    * Per account, or per IP address for unauthenticated requests: 600 reads per minute, 120 writes per minute and 10 uploads per hour.
+    * Per IP address: 30 authentication attempts per minute, 5 sign-ups per hour and 10 password resets per hour.
+
+    Starting with the sixth wrong password for an account, clients must wait before they try again. The delay starts at one second and
+    grows to at most 15 minutes. It does not apply to browsers that are already known for the account.
   license:
     name: Apache-2.0
     identifier: Apache-2.0
 servers:
   - url: /
-    description: The server that shows this description.
+    description: The server that hosts this document.
 tags:
   - name: Account
-    description: Signing up, in and out; what belongs to the user who asks.
+    description: Sign up, sign in and out, and manage the authenticated user's account and data.
   - name: Tokens
-    description: Access for programs.
+    description: Get and verify access tokens for API clients.
   - name: Posts
-    description: Openings of discussions.
+    description: Create and manage posts. Each post starts a discussion.
   - name: Comments
-    description: Replies to posts, and to each other.
+    description: Create and manage comments. A comment replies to a post or to another comment.
   - name: Reading
-    description: Posts together with their comments, as they are read. These answers may be some milliseconds behind a write; see Position.
+    description: Read posts together with their comments. Responses can lag a few milliseconds behind a write; see Position in the overview.
   - name: Spaces
-    description: Sites, games and communities with their own members, rules and keys, and verdicts about texts that live there. Where an operation is about something in a space, the caller's role in that space counts like one on the server.
+    description: Manage spaces and moderate their external content. A space is a tenant (one site, game or community) with its own members, rules and API keys. For operations on a resource in a space, the caller's role in that space counts as the equivalent server-wide role.
   - name: Tickets
-    description: Cases for a person. Rules hold items, users report items and ask for help; moderators decide.
+    description: Manage cases that need human review. A ticket is opened when a rule holds content, or when a user reports content or asks for help. Moderators decide tickets.
   - name: People
-    description: Accounts as moderators and operators see and change them.
+    description: View and manage user accounts as a moderator or operator.
   - name: Plugins
-    description: Uploaded modules of moderation rules.
+    description: Upload and manage plugins, the WebAssembly modules that implement moderation rules.
   - name: Rules
-    description: Which plugins judge, in which version and with which config.
+    description: Choose which plugins moderate content, with which version and configuration.
   - name: Decisions
-    description: What was decided about posts and comments, by whom, and why.
+    description: Look up moderation decisions on posts and comments, including who made them and why.
   - name: Backtests
-    description: Versions tried on what is stored, before they judge.
+    description: Test a plugin version against stored content before you enable it.
   - name: Programs
-    description: Keys for programs, which need nobody's password.
+    description: Manage API keys and single sign-on (SSO) apps, which let integrations authenticate without a user's password.
   - name: Webhooks
-    description: Events that other programs are told of, signed and in order.
+    description: Deliver signed, ordered events to other systems.
   - name: Cluster
-    description: The nodes that serve together, and what they hold.
+    description: Manage the nodes of a cluster and the data that they store.
   - name: Operation
-    description: Running a server.
+    description: Set up and administer the server.
 components:
   securitySchemes:
     bearer:
@@ -121,129 +129,129 @@ components:
       scheme: bearer
       bearerFormat: JWT
       description: |
-        An access token from `POST /api/token`; good for 15 minutes. Roles in a requirement mean that the account needs that
-        role: moderators and operators may do what moderators may.
+        An access token from `POST /api/token`, valid for 15 minutes. If a security requirement lists a role, the account must
+        have that role. Operators have all moderator permissions.
     session:
       type: apiKey
       in: cookie
       name: __Host-session
-      description: The cookie that signing in sets. With `--dev`, on plain HTTP, it is named `session`.
+      description: The session cookie, set at sign-in. With `--dev` over plain HTTP, the cookie is named `session`.
     csrf:
       type: apiKey
       in: header
       name: X-CSRF-Token
-      description: The token from `GET /api/csrf`, with every request that changes something and is made with the session cookie.
+      description: The token from `GET /api/csrf`. Required on every state-changing request that uses the session cookie.
   parameters:
     LastEventId:
       name: Last-Event-ID
       in: header
-      description: Where to resume, the `id` of an event; at most 1024 bytes.
+      description: The `id` of the event to resume after. At most 1024 bytes.
       schema: {type: string, maxLength: 1024}
     Limit:
       name: limit
       in: query
-      description: How many items a page has at most.
+      description: The maximum number of items per page.
       schema: {type: integer, minimum: 1, maximum: 100, default: 20}
       example: 20
     Cursor:
       name: cursor
       in: query
-      description: The `next` of the page before; left out for the first page.
+      description: The `next` value from the previous page. Omit it for the first page.
       schema: {type: string, maxLength: 512, pattern: '^[A-Za-z0-9_-]*$'}
     Sort:
       name: sort
       in: query
-      description: Which comments come first.
+      description: The sort order of comments.
       schema: {type: string, enum: [oldest, newest], default: oldest}
     AuthorOf:
       name: author
       in: query
-      description: Somebody whose items alone shall be there.
+      description: Return only items by this user.
       schema: {$ref: '#/components/schemas/Id'}
     Ids:
       name: ids
       in: query
-      description: Ids with commas between them, 100 at most. The answer has these items alone, as far as they are there and this user may see them.
+      description: A comma-separated list of up to 100 IDs. Returns only these items, omitting any that do not exist or that the caller cannot view.
       schema: {type: string, maxLength: 2699}
     IfNoneMatch:
       name: If-None-Match
       in: header
-      description: The `ETag` of the answer that the client has. If it is still good, the answer is 304, without a body.
+      description: The `ETag` of a cached response. If it still matches, the server returns 304 without a body.
       schema: {type: string}
     Position:
       name: Position
       in: header
-      description: The `Position` of a write that the answer shall show, or the id of a live event. The server waits for it up to two seconds; see **Position**. An empty one counts as left out.
+      description: The `Position` of a write that the response should include, or the ID of a live event. The server waits up to two seconds for it; see **Position**. An empty value is ignored.
       schema: {type: string, maxLength: 8192}
       example: comments/3@1:1042
     AllowStale:
       name: Allow-Stale
       in: header
-      description: Send `1` to get an old answer rather than none; see **Stale reads**.
+      description: Set to `1` to accept stale data when current data is unavailable; see **Stale reads**.
       schema: {type: string, enum: ['1']}
     IdempotencyKey:
       name: Idempotency-Key
       in: header
-      description: A name for this request, so that it may be repeated. 8 to 128 visible ASCII characters, with or without quotes.
+      description: A unique key that makes the request safe to retry. 8 to 128 visible ASCII characters, optionally in quotes.
       schema: {type: string, pattern: '^([!#-~]{8,128}|"[!#-~]{8,128}")$'}
     IfMatch:
       name: If-Match
       in: header
       required: true
-      description: The `ETag` of the version that is changed, or `*` for any.
+      description: The `ETag` of the version that you are changing, or `*` to match any version.
       schema: {$ref: '#/components/schemas/IfMatch'}
     IfMatchOptional:
       name: If-Match
       in: header
-      description: The `ETag` of the version that is changed; left out, any.
+      description: The `ETag` of the version that you are changing. If omitted, any version matches.
       schema: {$ref: '#/components/schemas/IfMatch'}
   headers:
     RequestId:
-      description: The name of this request, the client's or the server's.
+      description: The request ID, supplied by the client or generated by the server.
       schema: {type: string, minLength: 8, maxLength: 64, pattern: '^[A-Za-z0-9._-]+$'}
       example: 0000000000s8c7v3fm2x4k9t1w
     Position:
-      description: Where this write stands in the event log. Send it with a list to see the write there.
+      description: The position of this write in the event log. Send it with a list request to read your own write.
       schema: {$ref: '#/components/schemas/Position'}
       example: comments/3@1:1042
     Stale:
-      description: '`1`: the answer may be old. Left out otherwise.'
+      description: Set to `1` if the response may be out of date. Omitted otherwise.
       schema: {type: string, enum: ['1']}
     ETag:
-      description: The version of the item, for `If-Match`. Send it back as it came, also if a proxy made `W/"2"` of it.
+      description: The version of the resource, for use in `If-Match`. Send it back unchanged, even if a proxy has turned it into a weak ETag such as `W/"2"`.
       schema: {type: string, pattern: '^"[0-9]+"$'}
       example: '"2"'
     Location:
-      description: The path of what was made.
+      description: The path of the created resource.
       schema: {type: string, format: uri-reference}
     RetryAfter:
-      description: Seconds to wait before the request is sent again.
+      description: The number of seconds to wait before retrying.
       schema: {type: integer, minimum: 1}
       example: 1
     RateLimitPolicy:
-      description: The limit that was reached, how many requests it allows (`q`), and in how many seconds (`w`).
+      description: The rate limit that was exceeded, with its request quota (`q`) and its window in seconds (`w`).
       schema: {type: string}
       example: '"writes";q=120;w=60'
     RateLimit:
-      description: How many requests are left (`r`), and in how many seconds there is one more (`t`).
+      description: The number of requests remaining (`r`) and the seconds until another request is allowed (`t`).
       schema: {type: string}
       example: '"writes";r=0;t=1'
     SetCookie:
       description: The session cookie.
       schema: {type: string}
     WWWAuthenticate:
-      description: How to say who asks. `error="invalid_token"` means that there was a token, which is no good any more.
+      description: The authentication scheme to use. `error="invalid_token"` means that the request included a token that is no longer valid.
       schema: {type: string}
       example: Bearer realm="ticketing"
   responses:
     NotModified:
-      description: What the client has is still good.
+      description: The cached response is still current.
       headers:
         X-Request-Id: {$ref: '#/components/headers/RequestId'}
         Position: {$ref: '#/components/headers/Position'}
         Stale: {$ref: '#/components/headers/Stale'}
     BadRequest:
-      description: The request is malformed, or fields are not valid; `errors` says which.
+      description: The request is malformed or has invalid fields. See `errors` for details.
       headers: {X-Request-Id: {$ref: '#/components/headers/RequestId'}}
       content:
         application/problem+json:
@@ -258,7 +266,7 @@ components:
             requestId: 0000000000s8c7v3fm2x4k9t1w
             errors: [{message: Enter a title., field: title, code: required}]
     Unauthorized:
-      description: Nobody is signed in, or the token or session is over.
+      description: The request is not authenticated, or the token or session is no longer valid.
       headers:
         X-Request-Id: {$ref: '#/components/headers/RequestId'}
         WWW-Authenticate: {$ref: '#/components/headers/WWWAuthenticate'}
@@ -275,7 +283,7 @@ components:
             requestId: 0000000000s8c7v3fm2x4k9t1w
             errors: [{message: Sign in to do this., code: authentication_required}]
     Forbidden:
-      description: This user may not do this, or the request may come from another site.
+      description: The caller does not have permission, or the request failed the cross-site request check.
       headers: {X-Request-Id: {$ref: '#/components/headers/RequestId'}}
       content:
         application/problem+json:
@@ -290,7 +298,7 @@ components:
             requestId: 0000000000s8c7v3fm2x4k9t1w
             errors: [{message: You may not do this., code: forbidden}]
     NotFound:
-      description: There is nothing of that name, or this user may not see it.
+      description: The resource does not exist, or the caller cannot view it.
       headers: {X-Request-Id: {$ref: '#/components/headers/RequestId'}}
       content:
         application/problem+json:
@@ -305,7 +313,7 @@ components:
             requestId: 0000000000s8c7v3fm2x4k9t1w
             errors: [{message: There is nothing here., code: not_found}]
     Conflict:
-      description: The request contradicts what is stored.
+      description: The request conflicts with the current state of the resource.
       headers: {X-Request-Id: {$ref: '#/components/headers/RequestId'}}
       content:
         application/problem+json:
@@ -320,7 +328,7 @@ components:
             requestId: 0000000000s8c7v3fm2x4k9t1w
             errors: [{message: The ticket is closed., code: ticket_closed}]
     PreconditionFailed:
-      description: The item has changed since it was read. Read it again.
+      description: The resource has changed since you read it. Fetch it again.
       headers: {X-Request-Id: {$ref: '#/components/headers/RequestId'}}
       content:
         application/problem+json:
@@ -335,7 +343,7 @@ components:
             requestId: 0000000000s8c7v3fm2x4k9t1w
             errors: [{message: The item has changed in the meantime., code: version_conflict}]
     TooLarge:
-      description: The body is larger than this operation takes.
+      description: The request body exceeds the size limit for this operation.
       headers: {X-Request-Id: {$ref: '#/components/headers/RequestId'}}
       content:
         application/problem+json:
@@ -350,7 +358,7 @@ components:
             requestId: 0000000000s8c7v3fm2x4k9t1w
             errors: [{message: The body has at most 262144 bytes here., code: too_large}]
     UnsupportedMedia:
-      description: The body has another media type than this operation takes, or is compressed.
+      description: The request body has an unsupported media type or is compressed.
       headers: {X-Request-Id: {$ref: '#/components/headers/RequestId'}}
       content:
         application/problem+json:
@@ -365,7 +373,7 @@ components:
             requestId: 0000000000s8c7v3fm2x4k9t1w
             errors: [{message: Send the body as application/json., code: unsupported_media_type}]
     KeyReused:
-      description: The `Idempotency-Key` was used with another body before.
+      description: The `Idempotency-Key` was already used with a different request body.
       headers: {X-Request-Id: {$ref: '#/components/headers/RequestId'}}
       content:
         application/problem+json:
@@ -380,7 +388,7 @@ components:
             requestId: 0000000000s8c7v3fm2x4k9t1w
             errors: [{message: This Idempotency-Key was used with another request., code: idempotency_key_reused}]
     PreconditionRequired:
-      description: The operation needs `If-Match`.
+      description: This operation requires an `If-Match` header.
       headers: {X-Request-Id: {$ref: '#/components/headers/RequestId'}}
       content:
         application/problem+json:
@@ -414,7 +422,7 @@ components:
             requestId: 0000000000s8c7v3fm2x4k9t1w
             errors: [{message: Too many requests. Try again later., code: rate_limited}]
     InternalError:
-      description: Something went wrong on the server's side. Quote the request id when you report it.
+      description: An internal server error occurred. Include the request ID when you report it.
       headers: {X-Request-Id: {$ref: '#/components/headers/RequestId'}}
       content:
         application/problem+json:
@@ -429,7 +437,7 @@ components:
             requestId: 0000000000s8c7v3fm2x4k9t1w
             errors: [{message: Something went wrong on our side., code: internal_error}]
     Unavailable:
-      description: The server is busy, or does not know whether the request took effect. Send it again, with the same `Idempotency-Key`.
+      description: The server is busy, or the outcome of the request is unknown. Retry with the same `Idempotency-Key`.
       headers:
         X-Request-Id: {$ref: '#/components/headers/RequestId'}
         Retry-After: {$ref: '#/components/headers/RetryAfter'}
@@ -446,7 +454,7 @@ components:
             requestId: 0000000000s8c7v3fm2x4k9t1w
             errors: [{message: The service is not available at the moment. Try again., code: unavailable}]
     Protocol:
-      description: An error of the protocol itself, such as 405, 408, 421 or 431.
+      description: An HTTP protocol error, such as 405, 408, 421 or 431.
       headers: {X-Request-Id: {$ref: '#/components/headers/RequestId'}}
       content:
         application/problem+json:
@@ -463,25 +471,25 @@ components:
   schemas:
     Id:
       type: string
-      description: The name of an item; it also says when the item was made, and where it lives.
+      description: A unique identifier. It also encodes when the resource was created and where it is stored.
       pattern: '^0[0-9a-f][0-9a-hjkmnp-tv-z]{23}[048cgmrw]$'
       examples: [0dgg38g8939c1s1xcqn6f6bfc4]
     OptionalId:
       type: [string, 'null']
-      description: The name of an item, or null or nothing for none.
+      description: An ID, or null or an empty string for none.
       pattern: '^(0[0-9a-f][0-9a-hjkmnp-tv-z]{23}[048cgmrw])?$'
     OptionalLocale:
       type: [string, 'null']
       maxLength: 35
-      description: 'The author''s locale, a language tag of BCP 47 that rules may look at; default: what Accept-Language prefers.'
+      description: The author's locale as a BCP 47 language tag, available to rules. Defaults to the preferred language in `Accept-Language`.
       pattern: '^([A-Za-z]{2,8}([_-][A-Za-z0-9]{1,8})*)?$'
     Locale:
       type: string
       maxLength: 35
-      description: The author's locale when the item was written, a language tag of BCP 47; for the author and for moderators.
+      description: The author's locale at the time of writing, as a BCP 47 language tag. Visible to the author and moderators.
     Position:
       type: string
-      description: A place in the event log, `service/shard@epoch:number`.
+      description: A position in the event log, in the form `service/shard@epoch:number`.
       maxLength: 80
       pattern: '^[a-z]{1,16}/(0|[1-9][0-9]{0,3})@(0|[1-9][0-9]{0,19}):(0|[1-9][0-9]{0,19})$'
       examples: ['comments/3@1:1042']
@@ -492,36 +500,39 @@ components:
       type: integer
       format: int64
       minimum: 1
-      description: 'The number in the item''s `ETag`: to edit an item of a list, send `If-Match: "2"` where this is 2.'
+      description: 'The number in the item''s `ETag`. For example, to edit a list item with version 2, send `If-Match: "2"`.'
       examples: [2]
     Time:
       type: string
       format: date-time
-      description: RFC 3339, in UTC, to the millisecond.
+      description: An RFC 3339 timestamp in UTC, with millisecond precision.
       examples: ['2026-11-23T12:02:00Z']
     Cursor:
       type: string
-      description: Where the next page begins. The last page has none.
+      description: The cursor for the next page. Omitted on the last page.
       maxLength: 512
       examples: [x1Yb0nVf7q2sKc3dMDAwMQ]
     Status:
       type: string
       enum: [pending, approved, rejected, held]
       description: |
-        `pending`: not judged yet. `approved`: everybody sees it. `rejected`: only its author and moderators see it, with the
-        reason. `held`: a person will decide.
+        The moderation status.
+        * `pending`: not yet evaluated by the rules.
+        * `approved`: visible to everyone.
+        * `rejected`: visible only to the author and moderators, along with the reason.
+        * `held`: waiting for human review.
     Problem:
       type: object
-      description: Every error, as RFC 9457 has it, with the member `errors`.
+      description: An error response in the RFC 9457 problem details format, extended with `errors`.
       required: [type, title, status, code, detail, requestId, errors]
       properties:
-        type: {type: string, description: Always about:blank., examples: ['about:blank']}
-        title: {type: string, description: The status in words.}
+        type: {type: string, description: Always `about:blank`., examples: ['about:blank']}
+        title: {type: string, description: The HTTP status text.}
         status: {type: integer, minimum: 400, maximum: 599}
         code: {$ref: '#/components/schemas/ErrorCode'}
-        detail: {type: string, description: A sentence for people.}
-        instance: {type: string, description: The path of the request.}
-        requestId: {type: string, description: What to quote when you ask for help.}
+        detail: {type: string, description: A human-readable error message.}
+        instance: {type: string, description: The request path.}
+        requestId: {type: string, description: The request ID. Include it when you ask for support.}
         errors:
           type: array
           minItems: 1
@@ -530,16 +541,17 @@ components:
       type: object
       required: [message, code]
       properties:
-        message: {type: string, description: 'What is wrong, for people.'}
-        field: {type: string, description: The member or parameter that is at fault; left out when it is the whole request.}
+        message: {type: string, description: A human-readable error message.}
+        field: {type: string, description: The invalid field or parameter. Omitted if the error applies to the whole request.}
         code: {$ref: '#/components/schemas/ErrorCode'}
     ErrorCode:
       type: string
       description: |
-        The reason for programs, such as `token_expired`. All are listed at `/docs/errors`. One keeps its meaning for ever; others may come.
+        A machine-readable error code, such as `token_expired`. See `/docs/errors` for the full list. Existing codes never change
+        their meaning, but new codes may be added.
       pattern: '^[a-z]+(_[a-z]+)*$'
       examples: [token_expired]
     Empty:
       type: object
-      description: Nothing to say.
+      description: An empty object.
       maxProperties: 0

@@ -4,13 +4,13 @@ paths:
       operationId: listMyPosts
       tags: [Account]
       summary: List your posts
-      description: Newest first.
+      description: Returns your posts, newest first.
       security: [{bearer: []}, {session: []}]
       x-key-scope: read
       parameters:
         - name: status
           in: query
-          description: Only items in this status.
+          description: Return only posts with this status.
           schema: {$ref: '#/components/schemas/Status'}
         - {$ref: '#/components/parameters/Limit'}
         - {$ref: '#/components/parameters/Cursor'}
@@ -18,7 +18,7 @@ paths:
         - {$ref: '#/components/parameters/AllowStale'}
       responses:
         '200':
-          description: A page of posts in every status, with the reason.
+          description: A page of posts in any status, including the moderation reason.
           headers:
             X-Request-Id: {$ref: '#/components/headers/RequestId'}
             Stale: {$ref: '#/components/headers/Stale'}
@@ -39,13 +39,13 @@ paths:
       operationId: listMyComments
       tags: [Account]
       summary: List your comments
-      description: Newest first.
+      description: Returns your comments, newest first.
       security: [{bearer: []}, {session: []}]
       x-key-scope: read
       parameters:
         - name: status
           in: query
-          description: Only items in this status.
+          description: Return only comments with this status.
           schema: {$ref: '#/components/schemas/Status'}
         - {$ref: '#/components/parameters/Limit'}
         - {$ref: '#/components/parameters/Cursor'}
@@ -53,7 +53,7 @@ paths:
         - {$ref: '#/components/parameters/AllowStale'}
       responses:
         '200':
-          description: A page of comments in every status, with the reason.
+          description: A page of comments in any status, including the moderation reason.
           headers:
             X-Request-Id: {$ref: '#/components/headers/RequestId'}
             Stale: {$ref: '#/components/headers/Stale'}
@@ -73,8 +73,8 @@ paths:
     get:
       operationId: listNotices
       tags: [Account]
-      summary: List your notices
-      description: What happened to your items and tickets, newest first. The newest 500 are kept, for 90 days.
+      summary: List notifications
+      description: Returns notifications about your content and tickets, newest first. The server keeps the latest 500 for 90 days.
       security: [{bearer: []}, {session: []}]
       x-key-scope: read
       parameters:
@@ -84,7 +84,7 @@ paths:
         - {$ref: '#/components/parameters/AllowStale'}
       responses:
         '200':
-          description: A page of notices.
+          description: A page of notifications.
           headers:
             X-Request-Id: {$ref: '#/components/headers/RequestId'}
             Stale: {$ref: '#/components/headers/Stale'}
@@ -114,8 +114,8 @@ paths:
     post:
       operationId: readNotices
       tags: [Account]
-      summary: Mark notices as read
-      description: Up to a time, that of the newest notice which was read. The mark never moves back.
+      summary: Mark notifications as read
+      description: Marks all notifications up to the given time as read. Set `upTo` to the time of the newest notification that you have read. The read marker never moves backward.
       security: [{bearer: []}, {session: [], csrf: []}]
       x-key-scope: write
       x-body-limit: 262144
@@ -128,7 +128,7 @@ paths:
             example: {upTo: '2026-11-23T12:03:00Z'}
       responses:
         '204':
-          description: They are read.
+          description: The notifications were marked as read.
           headers:
             X-Request-Id: {$ref: '#/components/headers/RequestId'}
             Position: {$ref: '#/components/headers/Position'}
@@ -146,26 +146,30 @@ paths:
     get:
       operationId: streamEvents
       tags: [Reading]
-      summary: Listen to changes
+      summary: Stream events
       description: |
-        A stream of server-sent events, until the session ends (`end`), the client leaves, or the server stops. The data of each is an Event. They say
-        that something changed; read it again if you care. Send the id of the last event as `Last-Event-ID` to resume, on any node: what was missed comes
-        first, or `reset` when that is too much. A comment every 15 seconds shows that the stream lives. A session may have 4 streams.
-        Who is not signed in hears what everybody may see.
+        Opens a stream of server-sent events (SSE). The stream stays open until the session ends (`end`), the client disconnects
+        or the server stops. The data of each event is an `Event` object, which only identifies what changed; fetch the resource
+        to get its current state. Unauthenticated clients receive only events about public content.
 
-        A browser's `EventSource` sends no bearer token: read the body of a `fetch` there, as `examples/app` does.
+        To resume on any node, send the ID of the last event in `Last-Event-ID`. The server first replays the missed events, or
+        sends `reset` if there are too many. It sends an SSE comment every 15 seconds as a keepalive. Each session can have up to
+        4 open streams.
+
+        The browser `EventSource` API cannot send a bearer token. Read the response body of a `fetch` call instead, as
+        `examples/app` does.
       security: [{}, {bearer: []}, {session: []}]
       x-key-scope: events
       parameters:
         - name: post
           in: query
-          description: A post whose comments are of interest, too.
+          description: Also receive events for the comments on this post.
           schema: {$ref: '#/components/schemas/Id'}
         - {$ref: '#/components/parameters/LastEventId'}
         - {$ref: '#/components/parameters/AllowStale'}
       responses:
         '200':
-          description: The stream.
+          description: The event stream.
           headers:
             X-Request-Id: {$ref: '#/components/headers/RequestId'}
             Stale: {$ref: '#/components/headers/Stale'}
@@ -190,24 +194,28 @@ components:
           type: string
           enum: [held, rejected, approved, edited, reply, answered, decided]
           description: |
-            `held`, `rejected`, `approved`: what became of an item of yours. `edited`: a moderator has changed it. `reply`:
-            somebody answered you. `answered`: a moderator answered your ticket. `decided`: your ticket was closed.
+            The type of notification.
+            * `held`, `rejected`, `approved`: the moderation outcome for your post or comment.
+            * `edited`: a moderator edited your post or comment.
+            * `reply`: someone replied to you.
+            * `answered`: a moderator replied to your ticket.
+            * `decided`: your ticket was closed.
         at: {$ref: '#/components/schemas/Time'}
         read: {type: boolean}
         subjectKind: {$ref: '#/components/schemas/ItemKind'}
-        subject: {$ref: '#/components/schemas/Id', description: 'The post, comment or ticket; of a reply, the reply.'}
-        postId: {$ref: '#/components/schemas/Id', description: Of a comment.}
+        subject: {$ref: '#/components/schemas/Id', description: 'The ID of the post, comment or ticket. For `reply`, the ID of the reply.'}
+        postId: {$ref: '#/components/schemas/Id', description: 'The ID of the post, if the subject is a comment.'}
         excerpt: {type: string}
         reason: {type: string}
-        by: {allOf: [{$ref: '#/components/schemas/Author'}], description: Who replied.}
-        outcome: {$ref: '#/components/schemas/Outcome', description: Of a ticket.}
+        by: {allOf: [{$ref: '#/components/schemas/Author'}], description: The author of the reply.}
+        outcome: {$ref: '#/components/schemas/Outcome', description: 'The outcome, if the subject is a ticket.'}
         before: {$ref: '#/components/schemas/Words'}
     Words:
       type: object
-      description: What you had written, if a moderator has changed it.
+      description: Your original content, before a moderator edited it.
       required: [text]
       properties:
-        title: {type: string, description: Of a post.}
+        title: {type: string, description: The original title. Posts only.}
         text: {type: string}
     NoticeList:
       type: object
@@ -217,7 +225,7 @@ components:
           type: array
           maxItems: 100
           items: {$ref: '#/components/schemas/Notice'}
-        unread: {type: integer, minimum: 0, description: Of all that are kept.}
+        unread: {type: integer, minimum: 0, description: The number of unread notifications across all pages.}
         next: {$ref: '#/components/schemas/Cursor'}
     NoticeMark:
       type: object
@@ -229,7 +237,7 @@ components:
       type: string
       contentMediaType: text/event-stream
       contentSchema: {$ref: '#/components/schemas/Event'}
-      description: Server-sent events. The name of each is its type.
+      description: A stream of server-sent events. Each event's name is the same as its `type`.
     Event:
       type: object
       required: [type]
@@ -238,12 +246,18 @@ components:
           type: string
           enum: [ready, reset, end, feed, comment, item, ticket, notice]
           description: |
-            `ready`: the stream begins. `reset`: more was missed than can be told; read everything again. `end`: the stream ends, with a
-            `reason`. `feed`: a post that everybody sees. `comment`: a comment that everybody sees. `item`: a post or comment of yours.
-            `ticket`: a ticket that you may see. `notice`: your notices.
-        id: {$ref: '#/components/schemas/Id', description: 'Of the post, comment or ticket; without one, several of that type changed.'}
-        kind: {type: string, enum: [post, comment], description: Of an item.}
-        postId: {$ref: '#/components/schemas/Id', description: Of a comment.}
-        status: {$ref: '#/components/schemas/Status', description: Of an item.}
-        state: {$ref: '#/components/schemas/TicketState', description: Of a ticket.}
-        reason: {type: string, enum: [session, roles, stopping], description: Why the stream ends.}
+            The type of event.
+            * `ready`: the stream has started.
+            * `reset`: too many events were missed to replay. Fetch all data again.
+            * `end`: the stream is closing; see `reason`.
+            * `feed`: a public post changed.
+            * `comment`: a public comment changed.
+            * `item`: one of your posts or comments changed.
+            * `ticket`: a ticket that you can view changed.
+            * `notice`: your notifications changed.
+        id: {$ref: '#/components/schemas/Id', description: 'The ID of the post, comment or ticket. Omitted if several resources of this type changed.'}
+        kind: {type: string, enum: [post, comment], description: Whether the item is a post or a comment.}
+        postId: {$ref: '#/components/schemas/Id', description: 'The ID of the post, if the event is about a comment.'}
+        status: {$ref: '#/components/schemas/Status', description: The moderation status of the item.}
+        state: {$ref: '#/components/schemas/TicketState', description: The state of the ticket.}
+        reason: {type: string, enum: [session, roles, stopping], description: The reason that the stream is closing.}

@@ -3,9 +3,9 @@ paths:
     get:
       operationId: listPeople
       tags: [People]
-      summary: Find people
+      summary: List users
       description: |
-        Lists accounts, the newest first. Addresses are found and shown for operators only.
+        Returns accounts, newest first. Only operators can view and search email addresses.
       security: [{bearer: [moderator]}, {session: [moderator]}]
       x-key-scope: moderate
       parameters: [{$ref: '#/components/parameters/PeopleText'}, {$ref: '#/components/parameters/PeopleWho'}, {$ref: '#/components/parameters/Limit'}, {$ref: '#/components/parameters/Cursor'}, {$ref: '#/components/parameters/Position'}, {$ref: '#/components/parameters/AllowStale'}]
@@ -32,9 +32,10 @@ paths:
     get:
       operationId: getPerson
       tags: [People]
-      summary: Read an account
+      summary: Get a user
       description: |
-        With what moderators and operators did to it. `GET /api/users/{id}/history` has what the user wrote.
+        Returns an account and the log of moderator and operator actions on it. For the user's content, use
+        `GET /api/users/{id}/history`.
       security: [{bearer: [moderator]}, {session: [moderator]}]
       x-key-scope: moderate
       parameters: [{$ref: '#/components/parameters/AllowStale'}]
@@ -61,10 +62,10 @@ paths:
     post:
       operationId: suspendUser
       tags: [People]
-      summary: Suspend somebody
+      summary: Suspend a user
       description: |
-        Until the time that is given the user can sign in, read, appeal and ask for help, but not write. It ends by itself.
-        Moderators suspend ordinary users, operators also moderators.
+        Suspends the user until the given time, when the suspension ends automatically. Suspended users can sign in, read, appeal
+        and ask for help, but cannot post. Moderators can suspend regular users. Operators can also suspend moderators.
       security: [{bearer: [moderator]}, {session: [moderator], csrf: []}]
       x-key-scope: moderate
       x-body-limit: 262144
@@ -77,7 +78,7 @@ paths:
             example: {until: '2026-12-30T12:00:00Z', reason: Insults in three threads.}
       responses:
         '200':
-          description: The person, as changed.
+          description: The updated user.
           headers: {X-Request-Id: {$ref: '#/components/headers/RequestId'}}
           content:
             application/json:
@@ -100,16 +101,16 @@ paths:
     post:
       operationId: unsuspendUser
       tags: [People]
-      summary: End a suspension
+      summary: Lift a suspension
       description: |
-        The user can write again.
+        Allows the user to post again.
       security: [{bearer: [moderator]}, {session: [moderator], csrf: []}]
       x-key-scope: moderate
       x-body-limit: 262144
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
       responses:
         '200':
-          description: The person, as changed.
+          description: The updated user.
           headers: {X-Request-Id: {$ref: '#/components/headers/RequestId'}}
           content:
             application/json:
@@ -130,10 +131,10 @@ paths:
     post:
       operationId: nameUser
       tags: [People]
-      summary: Settle a name
+      summary: Moderate a display name
       description: |
-        Gives the user the name in the body: the one that they want, or the one that they have, which refuses the other. Without one
-        the user gets a plain name, and can choose another.
+        Sets the user's display name. Send the requested name to approve it, or the current name to reject the request. If `name`
+        is omitted, the user gets a generic name and can choose a new one.
       security: [{bearer: [moderator]}, {session: [moderator], csrf: []}]
       x-key-scope: moderate
       x-body-limit: 262144
@@ -146,7 +147,7 @@ paths:
             example: {name: ''}
       responses:
         '200':
-          description: The person, as changed.
+          description: The updated user.
           headers: {X-Request-Id: {$ref: '#/components/headers/RequestId'}}
           content:
             application/json:
@@ -169,15 +170,15 @@ paths:
     post:
       operationId: makePasswordLink
       tags: [People]
-      summary: Make a link for a new password
+      summary: Create a password reset link
       description: |
-        For an operator to hand over where no mail arrives. It works once.
+        Creates a single-use link that an operator can give to a user who cannot receive email.
       security: [{bearer: [operator]}, {session: [operator], csrf: []}]
       x-recent-password: true
       x-body-limit: 262144
       responses:
         '200':
-          description: The link, which is shown only here.
+          description: The link. It cannot be retrieved again.
           headers: {X-Request-Id: {$ref: '#/components/headers/RequestId'}}
           content:
             application/json:
@@ -197,14 +198,14 @@ paths:
     delete:
       operationId: endSessionsOf
       tags: [People]
-      summary: Sign somebody out everywhere
+      summary: Revoke a user's sessions
       description: |
-        Ends every session of the user.
+        Signs the user out of all sessions.
       security: [{bearer: [operator]}, {session: [operator], csrf: []}]
       x-body-limit: 262144
       responses:
         '204':
-          description: The sessions are over.
+          description: The sessions were revoked.
           headers: {X-Request-Id: {$ref: '#/components/headers/RequestId'}}
         '400': {$ref: '#/components/responses/BadRequest'}
         '401': {$ref: '#/components/responses/Unauthorized'}
@@ -219,9 +220,10 @@ paths:
     post:
       operationId: reportUser
       tags: [Tickets]
-      summary: Report a person
+      summary: Report a user
       description: |
-        Tells moderators about somebody, such as about their name. Further reports join the open one.
+        Reports a user to the moderators, for example for an offensive name. Further reports about the same user are added to the
+        open ticket.
       security: [{bearer: []}, {session: [], csrf: []}]
       x-key-scope: write
       x-body-limit: 262144
@@ -234,7 +236,7 @@ paths:
             example: {text: The name is an insult.}
       responses:
         '201':
-          description: The ticket about it.
+          description: The ticket for the report.
           headers:
             X-Request-Id: {$ref: '#/components/headers/RequestId'}
             Location: {$ref: '#/components/headers/Location'}
@@ -259,13 +261,13 @@ components:
     PeopleText:
       name: q
       in: query
-      description: A part of the name, in any case; for operators also of the e-mail address.
+      description: A case-insensitive substring of the display name. For operators, it also matches email addresses.
       schema: {type: string, maxLength: 200}
       example: ann
     PeopleWho:
       name: who
       in: query
-      description: Only moderators and operators, or only who is suspended now.
+      description: Return only moderators and operators (`staff`), or only currently suspended users (`suspended`).
       schema: {type: string, enum: [staff, suspended]}
   schemas:
     Person:
@@ -273,21 +275,21 @@ components:
       required: [id, name, roles, createdAt, verified]
       properties:
         id: {$ref: '#/components/schemas/Id'}
-        email: {type: string, description: For operators only.}
+        email: {type: string, description: Visible only to operators.}
         name: {type: string, maxLength: 60}
         roles:
           type: array
           uniqueItems: true
           items: {$ref: '#/components/schemas/Role'}
         createdAt: {$ref: '#/components/schemas/Time'}
-        verified: {type: boolean, description: The user has shown that the address is theirs.}
-        disabled: {type: boolean, description: Nobody can sign in.}
-        removed: {type: boolean, description: The owner has removed the account.}
+        verified: {type: boolean, description: Whether the user has verified the email address.}
+        disabled: {type: boolean, description: Whether the account is disabled. Disabled users cannot sign in.}
+        removed: {type: boolean, description: Whether the user has deleted the account.}
         suspension: {$ref: '#/components/schemas/Suspension'}
-        wantedName: {type: string, description: 'Another name that the user wants, which waits for a moderator.'}
+        wantedName: {type: string, description: A requested display name that is waiting for moderator review.}
         log:
           type: array
-          description: What moderators and operators did to the account, newest first. Lists of people have none.
+          description: Moderator and operator actions on the account, newest first. Omitted in list responses.
           items: {$ref: '#/components/schemas/AccountEntry'}
     PersonList:
       type: object
@@ -299,18 +301,18 @@ components:
         next: {$ref: '#/components/schemas/Cursor'}
     Suspension:
       type: object
-      description: Keeps the user from writing.
+      description: A suspension, which prevents the user from posting.
       required: [until]
       properties:
         until: {$ref: '#/components/schemas/Time'}
-        reason: {type: string, description: The user reads it.}
+        reason: {type: string, description: 'The reason, which is shown to the user.'}
     NewSuspension:
       type: object
       required: [until, reason]
       additionalProperties: false
       properties:
         until: {$ref: '#/components/schemas/Time'}
-        reason: {type: string, minLength: 1, maxLength: 1000, description: The user reads it.}
+        reason: {type: string, minLength: 1, maxLength: 1000, description: 'The reason, which is shown to the user.'}
     AccountEntry:
       type: object
       required: [at, by, act]
@@ -318,7 +320,7 @@ components:
         at: {$ref: '#/components/schemas/Time'}
         by: {$ref: '#/components/schemas/Author'}
         act: {type: string, enum: [suspended, restored, disabled, enabled, roles, named, password-link, signed-out]}
-        text: {type: string, description: 'The reason of a suspension, the roles, or the name before.'}
+        text: {type: string, description: 'The suspension reason, the roles or the previous name, depending on `act`.'}
         until: {$ref: '#/components/schemas/Time'}
     PersonReport:
       type: object

@@ -3,13 +3,13 @@ paths:
     get:
       operationId: listKeys
       tags: [Programs]
-      summary: List the keys of programs
-      description: The oldest first, without the texts that open something. The list is not paged.
+      summary: List API keys
+      description: Returns API keys, oldest first, without their secrets. The list is not paginated.
       security: [{bearer: [operator]}, {session: [operator]}]
       parameters: [{$ref: '#/components/parameters/AllowStale'}, {$ref: '#/components/parameters/InSpace'}]
       responses:
         '200':
-          description: The keys.
+          description: The API keys.
           headers:
             X-Request-Id: {$ref: '#/components/headers/RequestId'}
             Stale: {$ref: '#/components/headers/Stale'}
@@ -36,11 +36,11 @@ paths:
     post:
       operationId: createKey
       tags: [Programs]
-      summary: Let a program in
+      summary: Create an API key
       description: |
-        The answer has the key, and nothing else ever will: keep it as you keep a password. Send it like an access token,
-        as `Authorization: Bearer tkt_…`. It works where its scopes say; each operation names its own. What the program
-        writes belongs to an account of its own, which has the key's name.
+        The secret is returned only in this response, so store it as securely as a password. Send it like an access token, as
+        `Authorization: Bearer tkt_…`. The key's scopes determine which operations it can call; each operation lists the scope
+        that it requires. Content created with the key belongs to a dedicated account with the same name as the key.
       security: [{bearer: [operator]}, {session: [operator], csrf: []}]
       x-recent-password: true
       x-body-limit: 262144
@@ -53,7 +53,7 @@ paths:
             example: {name: CI, scopes: [rules]}
       responses:
         '201':
-          description: The key.
+          description: The new API key, including its secret.
           headers: {X-Request-Id: {$ref: '#/components/headers/RequestId'}}
           content:
             application/json:
@@ -82,15 +82,15 @@ paths:
     delete:
       operationId: endKey
       tags: [Programs]
-      summary: End a key
-      description: It opens nothing any more, on any node, within five seconds. What its program wrote stays.
+      summary: Revoke an API key
+      description: The key stops working on all nodes within five seconds. Content created with the key is kept.
       security: [{bearer: [operator]}, {session: [operator], csrf: []}]
       x-recent-password: true
       x-body-limit: 262144
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
       responses:
         '204':
-          description: It is over.
+          description: The API key was revoked.
           headers: {X-Request-Id: {$ref: '#/components/headers/RequestId'}}
         '400': {$ref: '#/components/responses/BadRequest'}
         '401': {$ref: '#/components/responses/Unauthorized'}
@@ -107,10 +107,11 @@ paths:
     post:
       operationId: rotateKey
       tags: [Programs]
-      summary: Give a key another text
+      summary: Rotate an API key
       description: |
-        The text before stays good for a day, or as long as you say, so that the program can be changed without haste.
-        0 ends it at once, as after a leak.
+        Generates a new secret for the key. The previous secret remains valid for `overlapSeconds` (one day by default), which
+        gives you time to update the integration. Set `overlapSeconds` to 0 to revoke the previous secret immediately, for example
+        after a leak.
       security: [{bearer: [operator]}, {session: [operator], csrf: []}]
       x-recent-password: true
       x-body-limit: 262144
@@ -123,7 +124,7 @@ paths:
             example: {overlapSeconds: 3600}
       responses:
         '200':
-          description: The key with its new text.
+          description: The API key, including its new secret.
           headers: {X-Request-Id: {$ref: '#/components/headers/RequestId'}}
           content:
             application/json:
@@ -154,7 +155,7 @@ components:
       name: id
       in: path
       required: true
-      description: The key.
+      description: The API key ID.
       schema: {$ref: '#/components/schemas/Id'}
       example: 0d8g38g88vz00mpm4aw6ne0za4
   schemas:
@@ -162,26 +163,30 @@ components:
       type: string
       enum: [judge, read, write, moderate, rules, events]
       description: |
-        `read`, `write`: what any member may. `moderate`: what moderators may. `rules`: upload plugins, change rules.
-        `events`: hear of changes. `judge`: have texts judged that are kept elsewhere.
+        A permission granted to an API key.
+        * `read`, `write`: read and write with the permissions of a regular member.
+        * `moderate`: act with moderator permissions.
+        * `rules`: upload plugins and change rules.
+        * `events`: receive change events.
+        * `judge`: moderate external content with the Moderation API.
     Key:
       type: object
       required: [id, name, scopes, start, createdAt, createdBy]
       properties:
-        id: {$ref: '#/components/schemas/Id', description: 'Of the key, and of the account that writes for the program.'}
+        id: {$ref: '#/components/schemas/Id', description: 'The ID of the API key, which is also the ID of the account that owns content created with the key.'}
         name: {type: string}
         scopes: {type: array, items: {$ref: '#/components/schemas/Scope'}}
-        space: {type: string, description: The slug of the space that it is for; left out for the whole site.}
-        start: {type: string, description: 'What the key begins with, so that people know it again.'}
+        space: {type: string, description: The slug of the space that the key is restricted to. Omitted for site-wide keys.}
+        start: {type: string, description: 'The first characters of the secret, to help you identify the key.'}
         createdAt: {$ref: '#/components/schemas/Time'}
         createdBy: {$ref: '#/components/schemas/Id'}
-        expiresAt: {$ref: '#/components/schemas/Time', description: Left out when it never expires.}
-        usedAt: {$ref: '#/components/schemas/Time', description: 'Its last use, to the minute; left out: never.'}
-        formerEndsAt: {$ref: '#/components/schemas/Time', description: Until when the text is good that it had before.}
+        expiresAt: {$ref: '#/components/schemas/Time', description: When the key expires. Omitted if it never expires.}
+        usedAt: {$ref: '#/components/schemas/Time', description: 'When the key was last used, accurate to one minute. Omitted if it has never been used.'}
+        formerEndsAt: {$ref: '#/components/schemas/Time', description: When the previous secret expires after a rotation.}
         key:
           type: string
           pattern: '^tkt_[A-Z2-7]{40}$'
-          description: The text to be sent. Only in the answer that makes it.
+          description: The secret to send as a bearer token. Returned only when the key is created or rotated.
     KeyList:
       type: object
       required: [items]
@@ -192,10 +197,10 @@ components:
       additionalProperties: false
       required: [name, scopes]
       properties:
-        name: {type: string, minLength: 1, maxLength: 60, description: What the program is called.}
+        name: {type: string, minLength: 1, maxLength: 60, description: The name of the integration that uses the key.}
         scopes: {type: array, minItems: 1, items: {$ref: '#/components/schemas/Scope'}}
-        space: {type: string, description: The slug or the id of the only space that the key opens; left out for the whole site.}
-        expiresAt: {$ref: '#/components/schemas/Time', description: 'Left out: it never expires.'}
+        space: {type: string, description: The slug or ID of the space to restrict the key to. Omit it for a site-wide key.}
+        expiresAt: {$ref: '#/components/schemas/Time', description: 'When the key expires. If omitted, the key never expires.'}
     KeyRotation:
       type: object
       additionalProperties: false
@@ -205,4 +210,4 @@ components:
           minimum: 0
           maximum: 2592000
           default: 86400
-          description: How long the text before stays good.
+          description: How long the previous secret remains valid, in seconds.

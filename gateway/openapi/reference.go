@@ -134,10 +134,10 @@ func (m *Model) operationDoc(op *Operation) OperationDoc {
 		d.Sendable = false
 	}
 	if op.KeyScope != "" {
-		d.Key = "Programs' keys need the scope " + op.KeyScope + "."
+		d.Key = "API keys require the " + op.KeyScope + " scope."
 	}
 	if op.Recent {
-		d.Recent = "With a session cookie, the password must have been given in the last 15 minutes."
+		d.Recent = "With a session cookie, the password must have been entered in the last 15 minutes."
 	}
 	for _, p := range op.Parameters {
 		d.Parameters = append(d.Parameters, Row{p.Name, p.In, p.Required, typeOf(p.Schema), prose(p.Description)})
@@ -209,12 +209,12 @@ func (m *Model) rows(s *Schema) []Row {
 
 // accessWords says who may call an operation.
 func accessWords(op *Operation) string {
-	words := "Everybody."
+	words := "Anyone."
 	for _, requirement := range op.Security {
 		if len(requirement) == 0 {
-			return "Everybody; who is signed in may see more."
+			return "Anyone. Authenticated users may see more."
 		}
-		words = "Who is signed in."
+		words = "Authenticated users."
 		for _, roles := range requirement {
 			for _, role := range roles {
 				words = map[string]string{"moderator": "Moderators and operators.", "operator": "Operators."}[role]

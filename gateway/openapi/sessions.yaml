@@ -5,8 +5,8 @@ paths:
       tags: [Account]
       summary: List your sessions
       description: |
-        Every sign-in that still holds, with a browser or a program, the most recently used first. A user has at most 50; the
-        next sign-in ends the one that was used least recently. The list is not paged.
+        Returns your active browser and API client sessions, most recently used first. A user can have at most 50 sessions; at the
+        limit, a new sign-in revokes the least recently used session. The list is not paginated.
       security: [{bearer: []}, {session: []}]
       parameters: [{$ref: '#/components/parameters/AllowStale'}]
       responses:
@@ -36,14 +36,14 @@ paths:
     delete:
       operationId: endSessions
       tags: [Account]
-      summary: End your sessions
-      description: All of them, this one too, or all others. They end on every server within a second.
+      summary: Revoke your sessions
+      description: Revokes all your sessions, including the current one unless `others` is `true`. Takes effect on all nodes within one second.
       security: [{bearer: []}, {session: [], csrf: []}]
       x-body-limit: 262144
       parameters:
         - name: others
           in: query
-          description: Keep the session that asks.
+          description: Whether to keep the current session and revoke only the others.
           schema: {type: string, enum: ['true', 'false'], default: 'false'}
       responses:
         '204': {$ref: '#/components/responses/SessionEnded'}
@@ -59,7 +59,7 @@ paths:
     delete:
       operationId: endSession
       tags: [Account]
-      summary: End one of your sessions
+      summary: Revoke a session
       security: [{bearer: []}, {session: [], csrf: []}]
       x-body-limit: 262144
       responses:
@@ -78,12 +78,12 @@ components:
       name: id
       in: path
       required: true
-      description: The session.
+      description: The session ID.
       schema: {$ref: '#/components/schemas/Id'}
       example: 08rg38g89nka0ywx6m5a1qa664
   responses:
     SessionEnded:
-      description: It is over. When it was the session of the cookie, the cookie is taken, too.
+      description: The revocation succeeded. If it included the session in the request's cookie, the cookie is cleared.
       headers: {X-Request-Id: {$ref: '#/components/headers/RequestId'}}
   schemas:
     Session:
@@ -92,10 +92,10 @@ components:
       properties:
         id: {$ref: '#/components/schemas/Id'}
         startedAt: {$ref: '#/components/schemas/Time'}
-        seenAt: {$ref: '#/components/schemas/Time', description: When it was last used; to a quarter of an hour.}
-        current: {type: boolean, description: It is the one that asks.}
-        agent: {type: string, description: What the program called itself when the session began; cut after 200 bytes.}
-        address: {type: string, description: Where it was then.}
+        seenAt: {$ref: '#/components/schemas/Time', description: 'When the session was last used, accurate to 15 minutes.'}
+        current: {type: boolean, description: Whether this session made the current request.}
+        agent: {type: string, description: 'The client''s user agent when the session started, truncated to 200 bytes.'}
+        address: {type: string, description: The client's IP address when the session started.}
     SessionList:
       type: object
       required: [items]

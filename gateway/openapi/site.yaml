@@ -3,14 +3,14 @@ paths:
     get:
       operationId: getSite
       tags: [Operation]
-      summary: Read what operators say about the site
+      summary: Get site settings
       description: |
-        Its name, the announcement that all pages show, its texts, and the reasons that forms offer. An announcement is left out when it
-        has ended.
+        Returns the site name, the site-wide announcement, the community guidelines, the privacy policy and the preset reasons
+        offered in forms. An expired announcement is omitted.
       security: []
       responses:
         '200':
-          description: The site.
+          description: The site settings.
           headers:
             X-Request-Id: {$ref: '#/components/headers/RequestId'}
             ETag: {$ref: '#/components/headers/ETag'}
@@ -30,10 +30,10 @@ paths:
     patch:
       operationId: changeSite
       tags: [Operation]
-      summary: Change what operators say about the site
+      summary: Update site settings
       description: |
-        What is left out stays. An empty text takes the name, the announcement or a page away, and an empty list of reasons brings the
-        usual ones back. All nodes show the change within moments.
+        Omitted fields are unchanged. An empty string removes the name, the announcement or a page. An empty `reasons` list
+        restores the default reasons. The change reaches all nodes almost immediately.
       security: [{bearer: [operator]}, {session: [operator], csrf: []}]
       x-body-limit: 1048576
       parameters: [{$ref: '#/components/parameters/IfMatchOptional'}, {$ref: '#/components/parameters/IdempotencyKey'}]
@@ -45,7 +45,7 @@ paths:
             example: {name: Elbe Cyclists, announcement: {text: The forum is read-only on Sunday from 8 to 9., until: '2026-12-30T12:00:00Z'}}
       responses:
         '200':
-          description: The site, as changed.
+          description: The updated site settings.
           headers:
             X-Request-Id: {$ref: '#/components/headers/RequestId'}
             ETag: {$ref: '#/components/headers/ETag'}
@@ -74,25 +74,25 @@ components:
   schemas:
     Site:
       type: object
-      description: What operators say about their site.
+      description: The site settings, which operators manage.
       required: [name, reasons, version]
       properties:
-        name: {type: string, description: Empty if the site has none of its own.}
+        name: {type: string, description: The site name. Empty if no custom name is set.}
         announcement: {$ref: '#/components/schemas/Announcement'}
-        rules: {type: string, description: 'What people may do there, as plain text.'}
-        privacy: {type: string, description: 'What becomes of what is known about people, as plain text.'}
+        rules: {type: string, description: 'The community guidelines, as plain text.'}
+        privacy: {type: string, description: 'The privacy policy, as plain text.'}
         reasons:
           type: array
-          description: To choose from when something is reported, rejected or removed.
+          description: The preset reasons for reporting, rejecting or removing content.
           items: {type: string}
         refusedDomains:
           type: array
-          description: Of e-mail addresses that nobody signs up with or changes to. Only in the answer to a change.
+          description: Email domains that are blocked for sign-ups and email changes. Returned only in the response to an update.
           items: {type: string}
-        version: {type: integer, minimum: 0, description: The number in the ETag.}
+        version: {type: integer, minimum: 0, description: The version number in the `ETag`.}
     Announcement:
       type: object
-      description: What all pages show for a while.
+      description: A temporary message shown on every page.
       required: [text]
       properties:
         text: {type: string, maxLength: 500}
@@ -100,7 +100,7 @@ components:
         since: {$ref: '#/components/schemas/Time'}
     SiteChange:
       type: object
-      description: Members that are left out stay as they are.
+      description: The settings to update. Omitted fields are unchanged.
       properties:
         name: {type: string, maxLength: 60}
         announcement: {$ref: '#/components/schemas/Announcement'}
@@ -112,6 +112,6 @@ components:
           items: {type: string, maxLength: 200}
         refusedDomains:
           type: array
-          description: Each with the domains below it; `.xyz` is all that end so.
+          description: The email domains to block. Each entry includes its subdomains, and `.xyz` matches every domain that ends in `.xyz`.
           maxItems: 10000
           items: {type: string}

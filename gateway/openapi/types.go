@@ -20,13 +20,13 @@ func typeOf(s *Schema) TypeDoc {
 		return typeOf(s.AllOf[0])
 	case len(s.AllOf) > 1:
 		d := typeOf(s.AllOf[0])
-		d.Rules = "and more"
+		d.Rules = "with additional fields"
 		return d
 	case len(s.OneOf) > 0:
 		return oneOf(s.OneOf)
 	case s.Items != nil:
 		d := typeOf(s.Items)
-		d.Words = strings.TrimSpace("list of " + d.Words)
+		d.Words = strings.TrimSpace("array of " + d.Words)
 		d.Rules = join(counted(s.MinItems, s.MaxItems, "items"), d.Rules)
 		return d
 	}

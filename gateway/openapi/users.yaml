@@ -3,10 +3,10 @@ paths:
     post:
       operationId: signUp
       tags: [Account]
-      summary: Make an account
+      summary: Create an account
       description: |
-        Makes an account, signs in to it, and sets the session cookie. Programs send `"tokens": true` and get tokens instead.
-        All faults of the fields are reported at once. With an `Idempotency-Key` a repeated request answers the same account.
+        Creates an account, signs the user in and sets the session cookie. API clients can send `"tokens": true` to receive tokens
+        instead. All validation errors are reported together. A retry with the same `Idempotency-Key` returns the same account.
       security: []
       x-body-limit: 262144
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
@@ -34,7 +34,8 @@ paths:
                 verified: true
         '202':
           description: |
-            On a server that does not tell whether an address is taken: a mail says how to go on. Nobody is signed in.
+            Returned if the server is configured not to reveal whether an email address is registered. The user receives an email
+            with the next steps and is not signed in.
           headers: {X-Request-Id: {$ref: '#/components/headers/RequestId'}}
           content:
             application/json:
@@ -53,22 +54,22 @@ paths:
     get:
       operationId: listNames
       tags: [Account]
-      summary: Turn ids of people into names
-      description: For apps that show who did what. People whom nobody knows are left out.
+      summary: Look up display names
+      description: Returns the display names for a list of user IDs, for example to show who performed an action. Unknown IDs are omitted.
       security: [{bearer: []}, {session: []}]
       x-key-scope: read
       parameters:
         - name: ids
           in: query
           required: true
-          description: 1 to 100 ids with commas between them.
+          description: A comma-separated list of 1 to 100 user IDs.
           schema: {type: string, maxLength: 2699}
           example: 0d8g38g88vz00mpm4aw6ne0za4,06p038g88zm60p8em2bqvgmsng
         - {$ref: '#/components/parameters/AllowStale'}
         - {$ref: '#/components/parameters/IfNoneMatch'}
       responses:
         '200':
-          description: Their names, in the order of the ids.
+          description: The display names, in the order of the requested IDs.
           headers:
             X-Request-Id: {$ref: '#/components/headers/RequestId'}
             Stale: {$ref: '#/components/headers/Stale'}
@@ -90,8 +91,8 @@ paths:
       tags: [Account]
       summary: Sign in with a browser
       description: |
-        Sets the session cookie. A session ends after 12 hours without use, and after 30 days. A wrong password and an
-        unknown address get the same answer. A session that the browser came with ends.
+        Starts a session and sets the session cookie, revoking any session that the browser already has. A session expires after
+        12 hours of inactivity, or after 30 days at most. A wrong password and an unknown email address return the same response.
       security: []
       x-body-limit: 262144
       requestBody:
@@ -102,7 +103,7 @@ paths:
             example: {email: ann@example.org, password: correct horse battery}
       responses:
         '200':
-          description: The user who is signed in now.
+          description: The signed-in user.
           headers:
             X-Request-Id: {$ref: '#/components/headers/RequestId'}
             Set-Cookie: {$ref: '#/components/headers/SetCookie'}
@@ -124,12 +125,12 @@ paths:
       operationId: signOut
       tags: [Account]
       summary: Sign out
-      description: Ends the session, or that of the bearer token, on every server within a second. Signing out twice is no fault.
+      description: Revokes the session of the cookie or bearer token. Takes effect on all nodes within one second. Signing out twice is not an error.
       security: [{}, {bearer: []}, {session: [], csrf: []}]
       x-body-limit: 262144
       responses:
         '200':
-          description: Nobody is signed in any more.
+          description: The user is signed out.
           headers:
             X-Request-Id: {$ref: '#/components/headers/RequestId'}
             Set-Cookie: {$ref: '#/components/headers/SetCookie'}
@@ -149,12 +150,12 @@ paths:
       operationId: currentUser
       deprecated: true
       tags: [Account]
-      summary: Who is signed in, if anybody
+      summary: Get the current user
       security: [{}, {bearer: []}, {session: []}]
       parameters: [{$ref: '#/components/parameters/AllowStale'}]
       responses:
         '200':
-          description: The user, or null.
+          description: The authenticated user, or null if the request is not authenticated.
           headers:
             X-Request-Id: {$ref: '#/components/headers/RequestId'}
             Stale: {$ref: '#/components/headers/Stale'}
@@ -173,13 +174,13 @@ paths:
     get:
       operationId: getMe
       tags: [Account]
-      summary: Read your account
+      summary: Get your account
       security: [{bearer: []}, {session: []}]
       x-key-scope: read
       parameters: [{$ref: '#/components/parameters/AllowStale'}]
       responses:
         '200':
-          description: The user who asks.
+          description: The authenticated user.
           headers:
             X-Request-Id: {$ref: '#/components/headers/RequestId'}
             Stale: {$ref: '#/components/headers/Stale'}
@@ -197,8 +198,8 @@ paths:
     patch:
       operationId: editMe
       tags: [Account]
-      summary: Change your name
-      description: What you have written shows the new name.
+      summary: Change your display name
+      description: The new name also appears on content that you have already written.
       security: [{bearer: []}, {session: [], csrf: []}]
       x-body-limit: 262144
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
@@ -210,7 +211,7 @@ paths:
             example: {name: Ann}
       responses:
         '200':
-          description: The user with the new name.
+          description: The updated user.
           headers: {X-Request-Id: {$ref: '#/components/headers/RequestId'}}
           content:
             application/json:
@@ -229,13 +230,13 @@ paths:
     delete:
       operationId: removeMe
       tags: [Account]
-      summary: Remove your account
+      summary: Delete your account
       description: |
-        Ends every session. Posts and comments stay, under another name. It cannot be undone. An active suspension passes
-        to the next account with the same email address.
+        Deletes your account and revokes all your sessions. Your posts and comments remain under a placeholder name. Deletion
+        cannot be undone. An active suspension carries over to the next account with the same email address.
 
-        Send your `password`; a wrong one is an error in that field. A single sign-on user sends a new `assertion`
-        instead, or no body within 15 minutes of signing in.
+        Confirm with your `password`; a wrong password returns an error on that field. Single sign-on users send a new `assertion`
+        instead, or omit the body within 15 minutes of signing in.
       security: [{bearer: []}, {session: [], csrf: []}]
       x-body-limit: 262144
       requestBody:
@@ -246,7 +247,7 @@ paths:
             example: {password: correct horse battery}
       responses:
         '200':
-          description: It is removed.
+          description: The account was deleted.
           headers:
             X-Request-Id: {$ref: '#/components/headers/RequestId'}
             Set-Cookie: {$ref: '#/components/headers/SetCookie'}
@@ -268,13 +269,13 @@ paths:
     get:
       operationId: getCSRFToken
       tags: [Account]
-      summary: Get a token for requests made with the session cookie
-      description: For scripts of pages. The token is bound to the session and good as long as that is.
+      summary: Get a CSRF token
+      description: Returns the token that browser scripts must send with state-changing requests that use the session cookie. The token is bound to the session and is valid until the session ends.
       security: [{bearer: []}, {session: []}]
       parameters: [{$ref: '#/components/parameters/AllowStale'}]
       responses:
         '200':
-          description: The token.
+          description: The CSRF token.
           headers:
             X-Request-Id: {$ref: '#/components/headers/RequestId'}
             Stale: {$ref: '#/components/headers/Stale'}
@@ -294,7 +295,7 @@ paths:
       operationId: setRoles
       tags: [Operation]
       summary: Set a user's roles
-      description: The user gets exactly these roles. They hold at once, also in sessions that run.
+      description: Replaces the user's roles. The change takes effect immediately, including in active sessions.
       security: [{bearer: [operator]}, {session: [operator], csrf: []}]
       x-recent-password: true
       x-body-limit: 262144
@@ -309,7 +310,7 @@ paths:
             example: {roles: [moderator]}
       responses:
         '200':
-          description: The user with the new roles.
+          description: The updated user.
           headers: {X-Request-Id: {$ref: '#/components/headers/RequestId'}}
           content:
             application/json:
@@ -338,7 +339,7 @@ paths:
       operationId: disableUser
       tags: [Operation]
       summary: Disable an account
-      description: Ends every session of the user, who can sign in no more. What they wrote stays.
+      description: Revokes all the user's sessions and prevents the user from signing in. The user's content is kept.
       security: [{bearer: [operator]}, {session: [operator], csrf: []}]
       x-recent-password: true
       x-body-limit: 262144
@@ -367,7 +368,7 @@ paths:
       operationId: enableUser
       tags: [Operation]
       summary: Enable an account
-      description: The user can sign in again.
+      description: Allows a disabled user to sign in again.
       security: [{bearer: [operator]}, {session: [operator], csrf: []}]
       x-recent-password: true
       x-body-limit: 262144
@@ -394,18 +395,20 @@ paths:
     post:
       operationId: createToken
       tags: [Tokens]
-      summary: Get an access token
+      summary: Create an access token
       description: |
-        Starts a session for a program, by an e-mail address and a password, or continues it, by the refresh token of the last answer. Send the access
-        token as `Authorization: Bearer …`. Cookies do not matter here. A program stays signed in as long as it asks for a new token every 30 days,
-        unless the operator has set another time.
+        Starts a session for an API client with an email address and a password, or continues a session with the most recent
+        refresh token. Send the access token as `Authorization: Bearer …`. This operation ignores cookies. A client stays signed
+        in as long as it refreshes its token at least every 30 days; the operator can change this period.
 
-        A refresh token works once and is replaced by the one in the answer. Within 30 seconds the same one gets the same answer, so that two
-        tabs may ask at once; with an `Idempotency-Key` a repeated request gets it until the answer was used. When one comes back later, somebody
-        else has a copy, and the session ends.
+        Refresh tokens rotate: each can be used once and is replaced by the refresh token in the response. Reusing a refresh token
+        within 30 seconds returns the same response, so two browser tabs can refresh at the same time. With an `Idempotency-Key`,
+        a retry returns the same response until the new tokens have been used. Any later reuse is treated as token theft and
+        revokes the session.
 
-        OAuth 2.0 libraries can send a form instead, with the `grant_type` `urn:ietf:params:oauth:grant-type:jwt-bearer`
-        (RFC 7523) or `refresh_token`. They get tokens and errors in the format of RFC 6749, section 5.
+        OAuth 2.0 libraries can send a form-encoded body instead, with `grant_type` set to
+        `urn:ietf:params:oauth:grant-type:jwt-bearer` (RFC 7523) or `refresh_token`. Tokens and errors are then returned in the
+        format of RFC 6749, section 5.
       security: []
       x-body-limit: 262144
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
@@ -417,7 +420,7 @@ paths:
             example: {email: ann@example.org, password: correct horse battery}
       responses:
         '200':
-          description: The tokens.
+          description: The access token and the refresh token.
           headers: {X-Request-Id: {$ref: '#/components/headers/RequestId'}}
           content:
             application/json:
@@ -440,8 +443,8 @@ paths:
     post:
       operationId: setUp
       tags: [Operation]
-      summary: Make the first operator
-      description: By the token of the link that the server prints when it starts and there is no operator. It works once in the life of a server.
+      summary: Create the first operator
+      description: Requires the token from the setup link, which the server prints at startup if it has no operator. Setup can be completed only once per server.
       security: []
       x-body-limit: 262144
       requestBody:
@@ -452,7 +455,7 @@ paths:
             example: {token: EXAMPLE7TOKEN3OF5THE2LINK, email: ann@example.org, password: correct horse battery, name: Ann}
       responses:
         '201':
-          description: The new operator, who is signed in.
+          description: The new operator, now signed in.
           headers:
             X-Request-Id: {$ref: '#/components/headers/RequestId'}
             Set-Cookie: {$ref: '#/components/headers/SetCookie'}
@@ -472,15 +475,15 @@ paths:
     post:
       operationId: rotateKeys
       tags: [Operation]
-      summary: Make a new signing key
-      description: 'Sessions go on: what the keys before have signed is accepted while it can live.'
+      summary: Rotate the signing key
+      description: Creates a new signing key. Existing sessions continue, because tokens signed with previous keys are accepted until they expire.
       security: [{bearer: [operator]}, {session: [operator], csrf: []}]
       x-recent-password: true
       x-body-limit: 262144
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
       responses:
         '200':
-          description: The new key's name.
+          description: The ID of the new signing key.
           headers: {X-Request-Id: {$ref: '#/components/headers/RequestId'}}
           content:
             application/json:
@@ -499,8 +502,8 @@ paths:
     get:
       operationId: getKeys
       tags: [Tokens]
-      summary: Read the public keys of access tokens
-      description: For those who verify access tokens themselves. It may be kept for five minutes; ask again when a token names a key that you do not know.
+      summary: List public signing keys
+      description: Returns the public keys for verifying access tokens. You can cache the response for five minutes. Fetch it again if a token has an unknown key ID.
       security: []
       responses:
         '200':
@@ -521,7 +524,7 @@ components:
       name: id
       in: path
       required: true
-      description: The user.
+      description: The user ID.
       schema: {$ref: '#/components/schemas/Id'}
       example: 0d8g38g88vz00mpm4aw6ne0za4
   schemas:
@@ -538,14 +541,14 @@ components:
       required: [email, password]
       additionalProperties: false
       properties:
-        email: {type: string, description: 'One address, such as name@example.org, in ASCII. Case does not matter.'}
+        email: {type: string, description: 'A single ASCII email address, such as name@example.org. Case-insensitive.'}
         password:
           type: string
           minLength: 8
           maxLength: 256
-          description: Any characters. One of the passwords that everybody tries first is refused.
-        name: {type: [string, 'null'], maxLength: 60, description: The name that others see. Without one the server makes one up.}
-        tokens: {type: [boolean, 'null'], description: 'True for programs: the answer has tokens, and no cookie is set.'}
+          description: Can contain any characters. Commonly used passwords are rejected.
+        name: {type: [string, 'null'], maxLength: 60, description: 'The public display name. If omitted, the server generates a name.'}
+        tokens: {type: [boolean, 'null'], description: Set to true to receive tokens in the response instead of a session cookie. Intended for API clients.}
     Credentials:
       type: object
       required: [email, password]
@@ -558,21 +561,21 @@ components:
       required: [id, email, name, roles, createdAt, verified]
       properties:
         id: {$ref: '#/components/schemas/Id'}
-        email: {type: string, description: In lower case.}
+        email: {type: string, description: 'The email address, in lowercase.'}
         name: {type: string, maxLength: 60}
         roles:
           type: array
           uniqueItems: true
           items: {$ref: '#/components/schemas/Role'}
         createdAt: {$ref: '#/components/schemas/Time'}
-        verified: {type: boolean, description: The user has shown that the address is theirs.}
-        tokens: {$ref: '#/components/schemas/Token', description: Only in the answer to a sign-up that asked for them.}
+        verified: {type: boolean, description: Whether the user has verified the email address.}
+        tokens: {$ref: '#/components/schemas/Token', description: Returned only by a sign-up request that sets `tokens` to true.}
         suspension: {$ref: '#/components/schemas/Suspension'}
-        wantedName: {type: string, description: Another name that waits for a moderator.}
+        wantedName: {type: string, description: A requested display name that is waiting for moderator review.}
     Role:
       type: string
       enum: [user, moderator, operator]
-      description: Everybody is a user. Moderators decide tickets. Operators run the server, and may do what moderators may.
+      description: Every account has the `user` role. Moderators decide tickets. Operators administer the server and have all moderator permissions.
     NewRoles:
       type: object
       required: [roles]
@@ -581,7 +584,7 @@ components:
         roles:
           type: array
           items: {$ref: '#/components/schemas/Role'}
-          description: All roles that the user shall have; user is always one of them.
+          description: The complete set of roles for the user. The `user` role is always included.
     CurrentUser:
       type: object
       required: [currentUser]
@@ -594,36 +597,36 @@ components:
       type: object
       required: [csrfToken]
       properties:
-        csrfToken: {type: string, description: For the header X-CSRF-Token.}
+        csrfToken: {type: string, description: The value to send in the `X-CSRF-Token` header.}
     TokenRequest:
       type: object
-      description: An e-mail address and a password, or a refresh token alone, or an assertion alone.
+      description: 'Provide exactly one type of credential: `email` and `password`, `refreshToken`, or `assertion`.'
       additionalProperties: false
       properties:
         email: {type: [string, 'null']}
         password: {type: [string, 'null']}
         refreshToken: {type: [string, 'null']}
-        assertion: {type: [string, 'null'], description: 'A JWT by which an app signs its user in.'}
+        assertion: {type: [string, 'null'], description: A JWT that a single sign-on app has signed for the user.}
     Token:
       type: object
       required: [accessToken, refreshToken, expiresIn]
       properties:
-        accessToken: {type: string, description: 'A JWT, signed with EdDSA.'}
-        refreshToken: {type: string, description: 'For the next access token. It works once, and again for 30 seconds.'}
-        expiresIn: {type: integer, minimum: 1, description: Seconds for which the access token is good.}
+        accessToken: {type: string, description: A JWT signed with EdDSA.}
+        refreshToken: {type: string, description: 'The token to exchange for the next access token. It can be used once, with a 30-second grace period for reuse.'}
+        expiresIn: {type: integer, minimum: 1, description: 'The lifetime of the access token, in seconds.'}
     DisabledUser:
       allOf:
         - {$ref: '#/components/schemas/User'}
         - type: object
           required: [disabled]
           properties:
-            disabled: {type: boolean, description: The user cannot sign in.}
+            disabled: {type: boolean, description: Whether the account is disabled. Disabled users cannot sign in.}
     NewOperator:
       type: object
       required: [token, email, password]
       additionalProperties: false
       properties:
-        token: {type: string, description: What the link says after token=.}
+        token: {type: string, description: The value of the `token` parameter in the setup link.}
         email: {type: string}
         password: {type: string, minLength: 8, maxLength: 256}
         name: {type: [string, 'null'], maxLength: 60}
@@ -646,5 +649,5 @@ components:
               crv: {type: string, enum: [Ed25519]}
               alg: {type: string, enum: [EdDSA]}
               use: {type: string, enum: [sig]}
-              kid: {type: string, description: The name that tokens give in their header.}
-              x: {type: string, description: The public key in base64url.}
+              kid: {type: string, description: 'The key ID, which matches `kid` in the token header.'}
+              x: {type: string, description: 'The public key, base64url-encoded.'}
