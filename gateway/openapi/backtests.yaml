@@ -3,13 +3,16 @@ paths:
     post:
       operationId: startBacktest
       tags: [Backtests]
-      summary: Try a version on what is stored
+      summary: Start a backtest
       description: |
-        Queues a backtest: the version judges what the server has decided so far, without any effect, and its answers are compared with
-        what rules and people decided. One runs at a time. Without a `config` the version gets the rule's present one, or else the one that a
-        built-in rule comes with, or none, and the answer says which; without `kinds` it
-        sees those of the rule. With `labels` its answers are compared with them as well; they are kept with the backtest. What was deleted is
-        not in it. A version that has not passed its tests is refused.
+        Queues a backtest, which runs a plugin version on previously moderated content and compares its results with the
+        automatic and human decisions. A backtest has no effect on content, and it skips deleted content. Only one
+        backtest runs at a time. The version must have passed its golden tests.
+
+        If you omit `config`, the backtest uses the rule's current configuration, then the default configuration of a
+        built-in rule, and otherwise none. `configFrom` in the response says which one was used. If you omit `kinds`,
+        the backtest uses the rule's scope. If you provide `labels`, the results are also compared with them, and the
+        labels are stored with the backtest.
       security: [{bearer: [operator]}, {session: [operator], csrf: []}]
       x-key-scope: rules
       x-body-limit: 4194304
@@ -22,7 +25,7 @@ paths:
             example: {rule: links, digest: 'sha256:e9526e247f3d9cc11ea0e04661c75d50c7f35e2a36e45a057c56d75befe2a77a', config: {max: 2}, cpu: 0.25, labels: [{key: 'youtube:z12', label: bad}]}
       responses:
         '201':
-          description: The backtest, which waits.
+          description: The queued backtest.
           headers:
             X-Request-Id: {$ref: '#/components/headers/RequestId'}
             Location: {$ref: '#/components/headers/Location'}
@@ -60,8 +63,10 @@ paths:
     get:
       operationId: listBacktests
       tags: [Backtests]
-      summary: List the newest backtests
-      description: The newest first, without their reports. The server keeps a hundred. The list is not paged.
+      summary: List recent backtests
+      description: |
+        Returns backtests without their reports, newest first. The server keeps the latest 100. The list is not
+        paginated.
       security: [{bearer: [operator]}, {session: [operator]}]
       x-key-scope: rules
       parameters:
@@ -90,8 +95,10 @@ paths:
     get:
       operationId: getBacktest
       tags: [Backtests]
-      summary: Read a backtest and its report
-      description: While it runs the report is of what was judged so far, up to the last of 1,024 parts that is done; `done` is ahead of it.
+      summary: Get a backtest and its report
+      description: |
+        A backtest processes content in 1,024 partitions. While it is running, the report covers only the completed
+        partitions, so `done` is ahead of the report.
       security: [{bearer: [operator]}, {session: [operator]}]
       x-key-scope: rules
       parameters: [{$ref: '#/components/parameters/AllowStale'}]
@@ -132,13 +139,13 @@ paths:
       operationId: cancelBacktest
       tags: [Backtests]
       summary: Cancel a backtest
-      description: What it found so far stays. One that has ended stays as it is.
+      description: Stops the backtest and keeps its partial results. Has no effect on a backtest that has already ended.
       security: [{bearer: [operator]}, {session: [operator], csrf: []}]
       x-key-scope: rules
       x-body-limit: 262144
       responses:
         '200':
-          description: The backtest, which has ended.
+          description: The backtest in its final state.
           headers:
             X-Request-Id: {$ref: '#/components/headers/RequestId'}
           content:
@@ -173,16 +180,19 @@ paths:
     get:
       operationId: streamBacktest
       tags: [Backtests]
-      summary: Listen to a backtest's progress
+      summary: Stream a backtest's progress
       description: |
-        A stream of server-sent events: `progress` whenever it has come further, and `end` with the state in which it ended, after which
-        the stream ends, too. Before that it may end with an `end` that has no state, when the session ends or the server stops; come back then.
+        Returns a stream of server-sent events. A `progress` event is sent whenever the backtest advances. An `end`
+        event carries the final state, and then the stream closes.
+
+        If the session ends or the server stops first, the stream may close with an `end` event that has no state.
+        Reconnect in that case.
       security: [{bearer: [operator]}, {session: [operator]}]
       x-key-scope: rules
       parameters: [{$ref: '#/components/parameters/AllowStale'}]
       responses:
         '200':
-          description: The stream.
+          description: The event stream.
           headers:
             X-Request-Id: {$ref: '#/components/headers/RequestId'}
             Stale: {$ref: '#/components/headers/Stale'}
@@ -204,7 +214,7 @@ components:
       name: id
       in: path
       required: true
-      description: The backtest.
+      description: The ID of the backtest.
       schema: {$ref: '#/components/schemas/Id'}
       example: 000g38g89hy40b75xy2asam56g
   schemas:
@@ -214,23 +224,28 @@ components:
       additionalProperties: false
       properties:
         rule: {$ref: '#/components/schemas/PluginName'}
-        digest: {$ref: '#/components/schemas/Digest', description: The version to try.}
-        config: {type: [object, 'null'], description: 'The configuration to try it with; default: the rule''s present one, or else the one that a built-in rule comes with. At most 262144 bytes.'}
+        digest: {$ref: '#/components/schemas/Digest', description: The version to test.}
+        config: {type: [object, 'null'], description: 'The configuration to test with. Defaults to the rule''s current configuration, or else to the default configuration of a built-in rule. At most 262144 bytes.'}
         kinds:
           type: [array, 'null']
           items: {$ref: '#/components/schemas/ItemKind'}
-          description: Which items; empty for all. Rules do not judge tickets, and the kind `ticket` is refused.
-        from: {$ref: '#/components/schemas/Time', description: Decisions from this time on.}
-        to: {$ref: '#/components/schemas/Time', description: 'Decisions before this time; default: now.'}
-        cpu: {type: number, minimum: 0, maximum: 1, default: 0.25, description: 'The share of one core that it may use; at least 0.01.'}
+          description: |
+            The kinds of items to include. An empty list means all kinds. Rules do not run on tickets, so `ticket` is
+            not accepted.
+        from: {$ref: '#/components/schemas/Time', description: Include decisions made at or after this time.}
+        to: {$ref: '#/components/schemas/Time', description: Include decisions made before this time. Defaults to now.}
+        cpu: {type: number, minimum: 0, maximum: 1, default: 0.25, description: 'The CPU limit, as a fraction of one core. At least 0.01.'}
         labels:
           type: [array, 'null']
           maxItems: 50000
           items: {$ref: '#/components/schemas/Label'}
-          description: What is known of items from elsewhere; no item has two labels. Those of items that are not stored count for nothing.
+          description: |
+            Ground-truth labels from an external source, at most one per item. Labels for items that are not stored are
+            ignored.
     Label:
       type: object
-      description: Whether an item is good or bad. It is named by its `id`, or by the `key` under which it was imported.
+      description: |
+        Marks an item as good or bad. Identify the item by its `id`, or by the `key` with which it was imported.
       required: [label]
       additionalProperties: false
       properties:
@@ -239,7 +254,7 @@ components:
         label: {type: string, enum: [good, bad]}
     Backtest:
       type: object
-      description: A version that is tried on what is stored.
+      description: A test run of a plugin version on stored content.
       required: [id, rule, digest, state, kinds, cpu, labels, done, total, at]
       properties:
         id: {$ref: '#/components/schemas/Id'}
@@ -253,46 +268,52 @@ components:
         from: {$ref: '#/components/schemas/Time'}
         to: {$ref: '#/components/schemas/Time'}
         cpu: {type: number, minimum: 0, maximum: 1}
-        labels: {type: integer, minimum: 0, description: How many it was given.}
-        done: {type: integer, minimum: 0, description: Decisions looked at so far.}
-        total: {type: integer, minimum: 0, description: 'Decisions to look at; 0: not known yet.'}
-        why: {type: string, description: Why it failed or was cancelled.}
-        by: {$ref: '#/components/schemas/Id', description: Who asked for it.}
-        byName: {type: string, description: What `by` is called now.}
+        labels: {type: integer, minimum: 0, description: The number of labels provided.}
+        done: {type: integer, minimum: 0, description: The number of decisions processed so far.}
+        total: {type: integer, minimum: 0, description: 'The total number of decisions to process, or 0 if not yet known.'}
+        why: {type: string, description: Why the backtest failed or was canceled.}
+        by: {$ref: '#/components/schemas/Id', description: The user who started the backtest.}
+        byName: {type: string, description: The current name of `by`.}
         at: {$ref: '#/components/schemas/Time'}
         endedAt: {$ref: '#/components/schemas/Time'}
-        config: {type: object, description: 'What the version gets when it starts; missing if that is nothing, and in lists.'}
-        configFrom: {type: string, enum: [given, rule, builtin, none], description: 'Which configuration it is: the one that was given, the rule''s present one, the one that the built-in rule comes with, or none. Missing if the backtest is from before that was kept.'}
+        config: {type: object, description: 'The configuration passed to the plugin at initialization. Omitted if there is none, and in list responses.'}
+        configFrom: {type: string, enum: [given, rule, builtin, none], description: 'The source of the configuration: the request (`given`), the rule''s current configuration (`rule`), the default of a built-in rule (`builtin`), or `none`. Omitted for backtests created before the server recorded the source.'}
         report: {$ref: '#/components/schemas/BacktestReport'}
     BacktestReport:
       type: object
-      description: "What the version answered, compared: `automatic` with what the rules decided together, `human` with what people decided, where a rejection is bad, `labels` with the labels that it was given, if items that it judged have any: each judged revision of an item counts. An item is caught by an answer of hold or reject."
+      description: |
+        Compares the version's results with three baselines. An item counts as caught if the version's action is `hold`
+        or `reject`. Each evaluated revision of an item is counted.
+
+        * `automatic`: The combined decisions of the rules.
+        * `human`: Human decisions, where a rejected item counts as bad.
+        * `labels`: The labels provided. Present only if at least one evaluated item has a label.
       required: [judged, failed, missing, unseen, matrix, automatic, human, newlyCaughtCount, newlyReleasedCount, newlyCaught, newlyReleased, fuel, maxFuel, microseconds, meanFuel, meanMicroseconds]
       properties:
         judged: {type: integer, minimum: 0}
-        failed: {type: integer, minimum: 0, description: Items on which the version failed; they are compared with nothing.}
-        missing: {type: integer, minimum: 0, description: Decisions whose item was deleted.}
-        unseen: {type: integer, minimum: 0, description: Decisions from before the server kept what the rules saw.}
+        failed: {type: integer, minimum: 0, description: The number of items on which the version failed. These items are excluded from the comparisons.}
+        missing: {type: integer, minimum: 0, description: The number of decisions whose item was deleted.}
+        unseen: {type: integer, minimum: 0, description: The number of decisions made before the server stored the rules' input.}
         matrix:
           type: array
-          description: The version's actions, by the status that counts now.
+          description: Counts of the version's actions, by the item's current status.
           items: {$ref: '#/components/schemas/BacktestRow'}
         automatic: {$ref: '#/components/schemas/Confusion'}
         human: {$ref: '#/components/schemas/Confusion'}
         labels: {$ref: '#/components/schemas/Confusion'}
-        newlyCaughtCount: {type: integer, minimum: 0, description: Items that the rules let pass.}
-        newlyReleasedCount: {type: integer, minimum: 0, description: Items that only the present version of the rule caught.}
+        newlyCaughtCount: {type: integer, minimum: 0, description: The number of items that this version caught and the rules had approved.}
+        newlyReleasedCount: {type: integer, minimum: 0, description: The number of items that this version did not catch and that only the rule's current version had caught.}
         newlyCaught:
           type: array
-          description: Up to 50 of them.
+          description: Up to 50 of the newly caught items.
           items: {$ref: '#/components/schemas/BacktestSample'}
         newlyReleased:
           type: array
-          description: Up to 50 of them.
+          description: Up to 50 of the newly released items.
           items: {$ref: '#/components/schemas/BacktestSample'}
         fuel: {type: integer, minimum: 0}
-        maxFuel: {type: integer, minimum: 0, description: Of one item.}
-        microseconds: {type: integer, minimum: 0, description: Time in the rule.}
+        maxFuel: {type: integer, minimum: 0, description: The most fuel used for a single item.}
+        microseconds: {type: integer, minimum: 0, description: 'Total time spent in the rule, in microseconds.'}
         meanFuel: {type: integer, minimum: 0}
         meanMicroseconds: {type: number, minimum: 0}
     BacktestRow:
@@ -308,12 +329,12 @@ components:
       type: object
       required: [truePositive, falsePositive, trueNegative, falseNegative, precision, recall, f1]
       properties:
-        truePositive: {type: integer, minimum: 0, description: Bad and caught.}
-        falsePositive: {type: integer, minimum: 0, description: Good and caught.}
-        trueNegative: {type: integer, minimum: 0, description: Good and not caught.}
-        falseNegative: {type: integer, minimum: 0, description: Bad and not caught.}
-        precision: {type: number, minimum: 0, maximum: 1, description: The share of what was caught that is bad; 0 if nothing was caught.}
-        recall: {type: number, minimum: 0, maximum: 1, description: The share of what is bad that was caught; 0 if nothing is bad.}
+        truePositive: {type: integer, minimum: 0, description: The number of bad items that were caught.}
+        falsePositive: {type: integer, minimum: 0, description: The number of good items that were caught.}
+        trueNegative: {type: integer, minimum: 0, description: The number of good items that were not caught.}
+        falseNegative: {type: integer, minimum: 0, description: The number of bad items that were not caught.}
+        precision: {type: number, minimum: 0, maximum: 1, description: 'The fraction of caught items that are bad, or 0 if no items were caught.'}
+        recall: {type: number, minimum: 0, maximum: 1, description: 'The fraction of bad items that were caught, or 0 if there are no bad items.'}
         f1: {type: number, minimum: 0, maximum: 1}
     BacktestSample:
       type: object
@@ -322,11 +343,11 @@ components:
         kind: {$ref: '#/components/schemas/ItemKind'}
         subject: {$ref: '#/components/schemas/Id'}
         author: {$ref: '#/components/schemas/Id'}
-        text: {type: string, description: 'Its beginning, up to 300 bytes.'}
-        was: {$ref: '#/components/schemas/Status', description: The status that counts now.}
+        text: {type: string, description: 'The beginning of the content, up to 300 bytes.'}
+        was: {$ref: '#/components/schemas/Status', description: The item's current status.}
         now: {type: string, enum: [none, allow, flag, hold, reject]}
         detail: {type: string}
-        human: {type: boolean, description: A person decided.}
+        human: {type: boolean, description: Whether the item has a human decision.}
     BacktestList:
       type: object
       required: [items]

@@ -3,27 +3,30 @@ paths:
     get:
       operationId: getBackup
       tags: [Operation]
-      summary: Back the whole cluster up
+      summary: Download a cluster backup
       description: |
-        A tar with everything that the cluster stores, as of moments that belong together; `ticketing backup` takes it and checks it. What
-        was acknowledged before the request is in it. Events are held back for the moment that it takes to look at every shard, and everything else
-        goes on. The last file is `manifest.sha256`: a tar without it broke off.
+        Returns a tar archive with a consistent snapshot of all data in the cluster, including every write that was
+        acknowledged before the request. `ticketing backup` downloads and verifies this archive.
 
-        The keys that sign sessions are left out, unless a public key is given for which they are encrypted.
+        Event delivery pauses briefly while the server takes a snapshot of every shard; all other work continues. The
+        last file in the archive is `manifest.sha256`. An archive without that file is incomplete.
+
+        The session signing keys are omitted unless you provide a public key to encrypt them with.
       security: [{bearer: [operator]}, {session: [operator]}]
       x-recent-password: true
       parameters:
         - name: keys
           in: query
-          description: A recipient of age (`age1…`), for which the cluster's keys are encrypted into the file `keys.age`.
+          description: |
+            An age recipient (`age1…`). The cluster's keys are encrypted to this recipient and included as `keys.age`.
           schema: {type: string, maxLength: 100}
       responses:
         '200':
-          description: The backup.
+          description: The backup archive.
           headers:
             X-Request-Id: {$ref: '#/components/headers/RequestId'}
             Content-Disposition:
-              description: A name for the file.
+              description: The suggested file name.
               schema: {type: string}
           content:
             application/x-tar:
@@ -41,4 +44,4 @@ components:
     BackupTar:
       type: string
       format: binary
-      description: The files of a backup, in a tar.
+      description: A tar archive that contains the backup files.

@@ -3,15 +3,16 @@ paths:
     get:
       operationId: getCluster
       tags: [Cluster]
-      summary: See how the nodes and shards are
+      summary: Get cluster status
       description: |
-        Any node answers what the leader of the cluster has heard, which is a second old at most. When that leader cannot be reached, the
-        answer is what this node knows by itself, and `faults` says so.
+        Returns the status of all nodes and shards. Any node can serve this request with data from the cluster leader,
+        which is at most one second old. If the leader is unreachable, the node returns its local view and reports this
+        in `faults`.
       security: [{bearer: [operator]}, {session: [operator]}]
       parameters: [{$ref: '#/components/parameters/AllowStale'}]
       responses:
         '200':
-          description: The cluster.
+          description: The cluster status.
           headers:
             X-Request-Id: {$ref: '#/components/headers/RequestId'}
             Stale: {$ref: '#/components/headers/Stale'}
@@ -54,11 +55,14 @@ paths:
     post:
       operationId: raiseFormat
       tags: [Cluster]
-      summary: Let the cluster use what all its programs know
+      summary: Raise the cluster format
       description: |
-        After an upgrade of the last node. From then on the cluster stores and sends what the new programs have introduced, and refuses nodes that run an
-        older one; until then every node may go back to it. It is refused while some nodes run a program that knows no newer format than
-        the cluster's and others do. If there is no newer one, nothing changes.
+        Call this after you upgrade the last node. The cluster then starts to use the storage and wire format of the new
+        release, and no longer accepts nodes that run an older release. Until you raise the format, any node can be
+        downgraded.
+
+        The request fails if only some of the nodes support a newer format. If no newer format is available, nothing
+        changes.
       security: [{bearer: [operator]}, {session: [operator], csrf: []}]
       x-recent-password: true
       x-body-limit: 262144
@@ -66,7 +70,7 @@ paths:
         - {$ref: '#/components/parameters/IdempotencyKey'}
       responses:
         '200':
-          description: The cluster's format.
+          description: The cluster format.
           headers: {X-Request-Id: {$ref: '#/components/headers/RequestId'}}
           content:
             application/json:
@@ -86,15 +90,19 @@ paths:
     get:
       operationId: listLetters
       tags: [Cluster]
-      summary: See which events services could not take
+      summary: List dead letters
       description: |
-        An event that a service fails on three times is put aside, so that what follows it goes on. What should have come of it has not: the text that it is
-        about may stay pending. `error` says why, and `redeliver` tries again. The oldest come first. `/readyz` counts them as `parkedEvents`.
+        Returns dead letters, oldest first. When a service fails to process an event three times, the event becomes a
+        dead letter so that later events can proceed. The event has not taken effect, so the content that it refers to
+        may stay pending.
+
+        `error` gives the cause, and `redeliver` retries the event. `/readyz` reports the number of dead letters as
+        `parkedEvents`.
       security: [{bearer: [operator]}, {session: [operator]}]
       parameters: [{$ref: '#/components/parameters/Limit'}, {$ref: '#/components/parameters/AllowStale'}]
       responses:
         '200':
-          description: The events.
+          description: The dead letters.
           headers:
             X-Request-Id: {$ref: '#/components/headers/RequestId'}
             Stale: {$ref: '#/components/headers/Stale'}
@@ -118,10 +126,11 @@ paths:
     post:
       operationId: redeliver
       tags: [Cluster]
-      summary: Let a service take an event once more
+      summary: Redeliver a dead letter
       description: |
-        When the cause is gone. The event has its effects once, however often this is asked. If the service still cannot take it, the answer is 409
-        with the reason, and it stays where it is.
+        Retries the event. Call this after you fix the cause of the failure. The event takes effect only once, even if
+        you repeat the request. If the service still cannot process the event, the response is 409 with the reason, and
+        the dead letter is kept.
       security: [{bearer: [operator]}, {session: [operator], csrf: []}]
       x-recent-password: true
       x-body-limit: 262144
@@ -129,7 +138,7 @@ paths:
         - {$ref: '#/components/parameters/IdempotencyKey'}
       responses:
         '204':
-          description: The service has taken it.
+          description: The service processed the event.
           headers: {X-Request-Id: {$ref: '#/components/headers/RequestId'}}
         '400': {$ref: '#/components/responses/BadRequest'}
         '401': {$ref: '#/components/responses/Unauthorized'}
@@ -146,12 +155,15 @@ paths:
     delete:
       operationId: removeNode
       tags: [Cluster]
-      summary: Take a node out of the cluster
+      summary: Remove a node
       description: |
-        The node's replicas are moved to others first, one after the other, and then the cluster forgets it; `GET /api/cluster` shows how far
-        that is. Until then `undrain` takes it back. With `dead=true` its replicas are given up at once, for a node that will not come
-        back: that is refused while the node is heard of, and while it holds the only copy of anything. There is no way back from it.
-        Silence alone never removes a node.
+        Moves the node's replicas to other nodes one at a time, and then removes the node from the cluster. Track
+        progress with `GET /api/cluster`. Until the removal completes, you can cancel it with `undrain`.
+
+        For a node that is permanently lost, set `dead=true` to abandon its replicas immediately. This cannot be undone.
+        The request fails if the node is still reachable or holds the only copy of any data.
+
+        The cluster never removes a node just because it is unreachable.
       security: [{bearer: [operator]}, {session: [operator], csrf: []}]
       x-recent-password: true
       x-body-limit: 262144
@@ -159,12 +171,12 @@ paths:
         - {$ref: '#/components/parameters/IdempotencyKey'}
         - name: dead
           in: query
-          description: Whether the node is gone for good.
+          description: Whether the node is permanently lost.
           schema: {type: boolean, default: false}
           example: false
       responses:
         '200':
-          description: What is intended with the node now.
+          description: The node's new target state.
           headers: {X-Request-Id: {$ref: '#/components/headers/RequestId'}}
           content:
             application/json:
@@ -185,10 +197,10 @@ paths:
     post:
       operationId: drainNode
       tags: [Cluster]
-      summary: Let a node lead nothing
+      summary: Drain a node
       description: |
-        Before planned work on a node. It hands its leaderships to others and gets no new replicas; those that it has stay. Its next start, or
-        `undrain`, ends that.
+        Prepares a node for planned maintenance. The node transfers leadership of its shards to other nodes. It keeps
+        its replicas but receives no new ones. The drain ends when the node restarts or you call `undrain`.
       security: [{bearer: [operator]}, {session: [operator], csrf: []}]
       x-recent-password: true
       x-body-limit: 262144
@@ -196,7 +208,7 @@ paths:
         - {$ref: '#/components/parameters/IdempotencyKey'}
       responses:
         '200':
-          description: What is intended with the node now.
+          description: The node's new target state.
           headers: {X-Request-Id: {$ref: '#/components/headers/RequestId'}}
           content:
             application/json:
@@ -217,9 +229,8 @@ paths:
     post:
       operationId: undrainNode
       tags: [Cluster]
-      summary: Take a node back
-      description: |
-        Ends a drain, and a departure that is not over yet.
+      summary: Undrain a node
+      description: Ends a drain, or cancels a removal that is still in progress.
       security: [{bearer: [operator]}, {session: [operator], csrf: []}]
       x-recent-password: true
       x-body-limit: 262144
@@ -227,7 +238,7 @@ paths:
         - {$ref: '#/components/parameters/IdempotencyKey'}
       responses:
         '200':
-          description: What is intended with the node now.
+          description: The node's new target state.
           headers: {X-Request-Id: {$ref: '#/components/headers/RequestId'}}
           content:
             application/json:
@@ -249,33 +260,35 @@ components:
       name: node
       in: path
       required: true
-      description: The node. 1 to 32 lower-case letters, digits and dashes, beginning with a letter.
+      description: The node name. It has 1 to 32 lowercase letters, digits and hyphens, and starts with a letter.
       schema: {$ref: '#/components/schemas/NodeName'}
       example: n2
     Letter:
       name: letter
       in: path
       required: true
-      description: The event, as the list names it.
+      description: The ID of the dead letter, as returned in the list of dead letters.
       schema: {$ref: '#/components/schemas/LetterId'}
       example: comments.3.moderation.1.512
   schemas:
     LetterId:
       type: string
       pattern: '^[a-z]+\.\d+\.[a-z]+\.\d+\.\d+$'
-      description: The service and shard that could not take the event, the service and shard that it came from, and its number there.
+      description: |
+        The ID of a dead letter. It consists of the service and shard that failed to process the event, the service and
+        shard that produced it, and the event's sequence number in the producing shard.
       examples: [comments.3.moderation.1.512]
     Letter:
       type: object
       required: [id, event, subject, parkedAt, error]
       properties:
         id: {$ref: '#/components/schemas/LetterId'}
-        event: {type: string, description: 'What happened; `unknown` if this version does not know it.', examples: [Moderated]}
-        subject: {type: string, description: The id of the item that it is about; empty if there is none.}
+        event: {type: string, description: 'The event type, or `unknown` if this release does not recognize it.', examples: [Moderated]}
+        subject: {type: string, description: The ID of the item that the event refers to. Empty if there is none.}
         parkedAt:
           allOf: [{$ref: '#/components/schemas/Time'}]
-          description: When it was put aside.
-        error: {type: string, description: Why the service could not take it.}
+          description: When the event became a dead letter.
+        error: {type: string, description: Why the service could not process the event.}
     LetterList:
       type: object
       required: [items]
@@ -288,14 +301,23 @@ components:
       type: string
       enum: [up, draining, leaving, removed]
       description: |
-        What is intended with a node. `up`: it holds replicas and leads. `draining`: it keeps its replicas, leads nothing and gets nothing new.
-        `leaving`: it hands its replicas over and is forgotten after the last. `removed`: it is gone for good, and is forgotten when its replicas are replaced.
+        The target state of a node.
+
+        * `up`: The node holds replicas and can lead shards.
+        * `draining`: The node keeps its replicas, but leads no shards and receives no new replicas.
+        * `leaving`: The node is moving its replicas to other nodes, and is dropped from the cluster after the last one
+          has moved.
+        * `removed`: The node is permanently lost, and is dropped from the cluster once its replicas have been replaced.
     ReplicaStage:
       type: string
       enum: [adding, learner, voter, leaving]
       description: |
-        How far a replica is on its way in and out. `adding`: its node opens it. `learner`: it gets the log, and has no vote. `voter`: it has a
-        vote. `leaving`: it is being taken out.
+        The membership stage of a replica.
+
+        * `adding`: The node is opening the replica.
+        * `learner`: The replica receives the log but does not vote.
+        * `voter`: The replica is a voting member.
+        * `leaving`: The replica is being removed.
     MemberChange:
       type: object
       required: [node, state]
@@ -311,53 +333,53 @@ components:
       type: object
       required: [cluster, version, replication, shards, nodes, groups, moves, faults, format, commonFormat]
       properties:
-        cluster: {type: string, description: The cluster's id.}
-        version: {type: integer, minimum: 0, description: 'Of the map of members and shards; it rises with every change.'}
-        replication: {type: integer, minimum: 1, description: 'How many replicas of a shard have a vote, where there are enough nodes.'}
-        shards: {type: integer, minimum: 1, description: Of every service but control.}
+        cluster: {type: string, description: The cluster ID.}
+        version: {type: integer, minimum: 0, description: The version of the cluster's map of members and shards. It increases with every change.}
+        replication: {type: integer, minimum: 1, description: 'The number of voting replicas per shard, provided that there are enough nodes.'}
+        shards: {type: integer, minimum: 1, description: 'The number of shards in each service, except the control service.'}
         nodes:
           type: array
-          description: By name.
+          description: The nodes, sorted by name.
           items: {$ref: '#/components/schemas/ClusterNode'}
         groups:
           type: array
-          description: The shards, by service and number.
+          description: The shards, sorted by service and number.
           items: {$ref: '#/components/schemas/ShardGroup'}
         moves:
           type: array
-          description: The replicas that are on their way in or out.
+          description: The replicas that are being added or removed.
           items: {$ref: '#/components/schemas/Replica'}
         faults:
           type: array
-          description: What is not as it should be, in sentences; empty if all is well.
+          description: Human-readable descriptions of current problems. Empty if the cluster is healthy.
           items: {type: string}
-        format: {type: integer, minimum: 1, maximum: 255, description: Of what the cluster stores and sends.}
-        commonFormat: {type: integer, minimum: 1, maximum: 255, description: 'The newest that the programs of all nodes know; the cluster may be raised to it.'}
+        format: {type: integer, minimum: 1, maximum: 255, description: The storage and wire format that the cluster uses.}
+        commonFormat: {type: integer, minimum: 1, maximum: 255, description: The newest format that all nodes support. The cluster format can be raised to this value.}
     ClusterNode:
       type: object
       required: [node, state, address, alive, replicas, leaders, lag, diskUsed, diskFree, ready, generation]
       properties:
         node: {$ref: '#/components/schemas/NodeName'}
         state: {$ref: '#/components/schemas/MemberState'}
-        address: {type: string, description: 'Where the other nodes reach it, host:port.'}
-        version: {type: string, description: Of the program that it runs.}
-        alive: {type: boolean, description: It has said something in the last seconds.}
+        address: {type: string, description: 'The address at which other nodes reach this node, as host:port.'}
+        version: {type: string, description: The release that the node runs.}
+        alive: {type: boolean, description: Whether the node has reported in the last few seconds.}
         seenAt:
           allOf: [{$ref: '#/components/schemas/Time'}]
-          description: When it was heard of last; left out if never.
+          description: When the node last reported. Omitted if it never has.
         startedAt: {$ref: '#/components/schemas/Time'}
-        replicas: {type: integer, minimum: 0, description: How many it holds.}
-        leaders: {type: integer, minimum: 0, description: How many of them lead their shard.}
-        lag: {type: integer, minimum: 0, description: How many entries its worst replica is behind the leader.}
-        diskUsed: {type: integer, minimum: 0, description: 'Bytes that its data have.'}
-        diskFree: {type: integer, minimum: 0, description: 'Bytes that are left on its file system.'}
-        ready: {type: boolean, description: Whether it can serve.}
-        generation: {type: integer, minimum: 0, description: Of the newest rule set that it has prepared.}
-        clockAhead: {type: number, description: 'Seconds that its clock is ahead of most; negative: behind.'}
-        ruleError: {type: string, description: Why it could not prepare a newer one.}
-        diskFull: {type: boolean, description: 'Whether its disk has no room for what is new.'}
-        diskError: {type: string, description: 'What its disk does not answer, or did not before the node fell silent.'}
-        certificateError: {type: string, description: 'Which of its certificates should have been renewed.'}
+        replicas: {type: integer, minimum: 0, description: The number of replicas on the node.}
+        leaders: {type: integer, minimum: 0, description: The number of shards that the node leads.}
+        lag: {type: integer, minimum: 0, description: 'The largest replication lag among the node''s replicas, in log entries.'}
+        diskUsed: {type: integer, minimum: 0, description: 'The size of the node''s data, in bytes.'}
+        diskFree: {type: integer, minimum: 0, description: 'The free space on the node''s file system, in bytes.'}
+        ready: {type: boolean, description: Whether the node is ready to serve requests.}
+        generation: {type: integer, minimum: 0, description: The generation of the newest rule set that the node has prepared.}
+        clockAhead: {type: number, description: 'How far the node''s clock is ahead of the majority of nodes, in seconds. Negative if it is behind.'}
+        ruleError: {type: string, description: Why the node could not prepare a newer rule set.}
+        diskFull: {type: boolean, description: Whether the node has too little free disk space to accept new data.}
+        diskError: {type: string, description: 'The disk operation that is hanging, or that was hanging when the node stopped reporting.'}
+        certificateError: {type: string, description: Which of the node's certificates are overdue for renewal.}
     ShardGroup:
       type: object
       required: [service, shard, term, serving, size, replicas]
@@ -366,10 +388,10 @@ components:
         shard: {type: integer, minimum: 0}
         leader:
           allOf: [{$ref: '#/components/schemas/NodeName'}]
-          description: The node that leads; left out if none is known.
-        term: {type: integer, minimum: 0, description: How often a leader was sought.}
-        serving: {type: boolean, description: Whether the leader answers requests.}
-        size: {type: integer, minimum: 0, description: 'About how many bytes its state has on the disk of the leader, as of a while ago.'}
+          description: The shard's leader. Omitted if no leader is known.
+        term: {type: integer, minimum: 0, description: 'The Raft term, which increases with each election.'}
+        serving: {type: boolean, description: Whether the leader is serving requests.}
+        size: {type: integer, minimum: 0, description: 'The approximate size of the shard''s state on the leader''s disk, in bytes. The value may be out of date.'}
         replicas:
           type: array
           items: {$ref: '#/components/schemas/Replica'}
@@ -380,7 +402,7 @@ components:
         service: {type: string, examples: [posts]}
         shard: {type: integer, minimum: 0}
         node: {$ref: '#/components/schemas/NodeName'}
-        id: {type: string, description: 'Its name among the replicas of the shard, which is used once.'}
+        id: {type: string, description: The ID of the replica within its shard. IDs are never reused.}
         stage: {$ref: '#/components/schemas/ReplicaStage'}
-        alive: {type: boolean, description: Whether its node runs it.}
-        lag: {type: integer, minimum: 0, description: 'How many entries it is behind the leader; 0 also where that is not known.'}
+        alive: {type: boolean, description: Whether the replica is running on its node.}
+        lag: {type: integer, minimum: 0, description: The number of log entries by which the replica is behind the leader. Also 0 if the lag is unknown.}

@@ -5,33 +5,38 @@ paths:
       tags: [Decisions]
       summary: List decisions
       description: |
-        With a `subject`: all decisions about that item, oldest first, for its author and for moderators, on one page. Without: those about all
-        items, newest first, for moderators; `status`, `rule` and `before` narrow that list. Where few decisions pass, a page may have less than its
-        `limit`, or nothing, and still a `next`. Left out of it is what the server decided before it kept evidence, and what people decided before it
-        kept their decisions in the order of time: those stand with their `subject` only.
+        With `subject`, returns all decisions about that item on a single page, oldest first. The item's author and
+        moderators can make this request.
+
+        Without `subject`, returns decisions about all items, newest first, and requires the moderator role. Filter the
+        list with `status`, `rule` and `before`. If few decisions match, a page may contain fewer than `limit` results,
+        or none, and still have a `next` cursor.
+
+        Some older decisions are returned only with `subject`: automatic decisions made before the server stored
+        evidence, and human decisions made before it indexed them by time.
       security: [{bearer: []}, {session: []}]
       x-key-scope: moderate
       parameters:
         - name: subject
           in: query
-          description: A post or a comment.
+          description: The ID of a post or comment.
           schema: {$ref: '#/components/schemas/Id'}
           example: 03a038g896yj1jkb91b97w84tg
         - name: kind
           in: query
-          description: What the subject is, if you know; it saves the server a question.
+          description: The kind of the subject. Optional; specifying it saves the server a lookup.
           schema: {type: string, enum: [post, comment]}
         - name: status
           in: query
-          description: Only decisions with this outcome.
+          description: Return only decisions with this outcome.
           schema: {$ref: '#/components/schemas/Status'}
         - name: rule
           in: query
-          description: Only decisions in which this rule held or rejected the item.
+          description: Return only decisions in which this rule held or rejected the item.
           schema: {$ref: '#/components/schemas/PluginName'}
         - name: before
           in: query
-          description: Only what was decided before this time.
+          description: Return only decisions made before this time.
           schema: {$ref: '#/components/schemas/Time'}
         - {$ref: '#/components/parameters/Limit'}
         - {$ref: '#/components/parameters/Cursor'}
@@ -78,23 +83,26 @@ paths:
       - name: id
         in: path
         required: true
-        description: The decision.
+        description: The ID of the decision.
         schema: {$ref: '#/components/schemas/Id'}
         example: 04t038g89hy40b75xy2asam56g
     get:
       operationId: replayDecision
       tags: [Decisions]
-      summary: Recompute a decision of rules
+      summary: Replay an automatic decision
       description: |
-        The server keeps what the rules saw when they decided, until the item is deleted. This judges it again, by the same modules and
-        configurations, and says whether every outcome is the same bit for bit. A decision that cannot be recomputed has a `note` that says why.
-        A failure that does not follow from the item (a deadline, a quarantine, a fault of the server) is explained, and the rule says what it says now.
+        Evaluates the item again with the same modules and configurations, and reports whether every outcome is
+        bit-for-bit identical. The server keeps the input that the rules saw until the item is deleted. If the decision
+        cannot be replayed, `note` explains why.
+
+        If a rule originally failed for a reason unrelated to the item (a timeout, a quarantine or a server error), the
+        response explains the failure and includes the rule's current result.
       security: [{bearer: [operator]}, {session: [operator]}]
       x-key-scope: rules
       parameters: [{$ref: '#/components/parameters/AllowStale'}]
       responses:
         '200':
-          description: The decision, and its outcomes as they are stored and as they come out now.
+          description: The decision, with its stored and replayed outcomes.
           headers:
             X-Request-Id: {$ref: '#/components/headers/RequestId'}
             Stale: {$ref: '#/components/headers/Stale'}
@@ -139,39 +147,41 @@ components:
   schemas:
     Decision:
       type: object
-      description: What was concluded about one revision of an item. Rules make one for every revision; people may make more, and the last one counts.
+      description: |
+        A moderation decision about one revision of an item. Rules make one decision for every revision. Moderators can
+        add more, and the latest decision applies.
       required: [id, kind, subject, revision, author, status, generation, at]
       properties:
         id: {$ref: '#/components/schemas/Id'}
         kind: {$ref: '#/components/schemas/ItemKind'}
         subject: {$ref: '#/components/schemas/Id'}
         revision: {type: integer, minimum: 0}
-        author: {$ref: '#/components/schemas/Id', description: Of the subject.}
+        author: {$ref: '#/components/schemas/Id', description: The author of the subject.}
         status: {$ref: '#/components/schemas/Status'}
-        reason: {type: string, description: For the author.}
-        generation: {type: integer, minimum: 0, description: The rule set that judged.}
+        reason: {type: string, description: The reason shown to the author.}
+        generation: {type: integer, minimum: 0, description: The generation of the rule set that evaluated the item.}
         rules:
           type: array
           items: {$ref: '#/components/schemas/RuleOutcome'}
-        by: {$ref: '#/components/schemas/Id', description: 'The person who decided, if one did; for moderators.'}
-        authorName: {type: string, description: What `author` is called now.}
-        byName: {type: string, description: What `by` is called now.}
+        by: {$ref: '#/components/schemas/Id', description: 'The user who made the decision, if it was a human decision. Visible to moderators only.'}
+        authorName: {type: string, description: The current name of `author`.}
+        byName: {type: string, description: The current name of `by`.}
         editor:
           allOf: [{$ref: '#/components/schemas/Author'}]
-          description: The moderator who wrote the revision, if that was not the author; for moderators.
-        ticket: {$ref: '#/components/schemas/Id', description: The ticket in which a person decided.}
-        postId: {$ref: '#/components/schemas/Id', description: Of a comment that was held or rejected.}
+          description: The moderator who wrote the revision, if the author did not. Visible to moderators only.
+        ticket: {$ref: '#/components/schemas/Id', description: The ticket in which the human decision was made.}
+        postId: {$ref: '#/components/schemas/Id', description: 'For a held or rejected comment, the ID of its post.'}
         at: {$ref: '#/components/schemas/Time'}
-        space: {type: string, description: The slug of its space; left out for the first.}
+        space: {type: string, description: The slug of the item's space. Omitted for the default space.}
     RuleOutcome:
       type: object
-      description: What one rule answered, or how it failed to.
+      description: The result of one rule, or its failure.
       required: [rule, digest, action, score, severity]
       properties:
         rule: {$ref: '#/components/schemas/PluginName'}
         version: {type: string}
         digest: {$ref: '#/components/schemas/Digest'}
-        abstain: {type: boolean, description: The rule had nothing to say.}
+        abstain: {type: boolean, description: Whether the rule abstained.}
         action: {type: string, enum: [none, allow, flag, hold, reject]}
         score: {type: integer, minimum: 0, maximum: 10000}
         severity: {type: integer, minimum: 0, maximum: 255}
@@ -182,17 +192,17 @@ components:
         labelScores:
           type: array
           items: {type: integer, minimum: 0, maximum: 10000}
-          description: How sure the rule was of each label; left out if it was sure of them all, which is 10000.
-        detail: {type: string, description: One sentence for the author.}
-        failure: {type: string, description: How the rule failed; the action is then its failure policy's.}
-        config: {$ref: '#/components/schemas/Digest', description: The sha256 of the rule's configuration.}
-        fuel: {type: integer, minimum: 0, description: Units that the answer took; the same on every machine.}
-        micros: {type: integer, minimum: 0, description: Microseconds that it took where it was judged.}
-        canary: {type: boolean, description: The version was the rule's canary.}
-        meter: {type: integer, minimum: 0, description: The version of the meter that counted the fuel.}
-        words: {type: integer, minimum: 0, description: 'The version of folding texts and finding words that the rule was served by; 1 if left out.'}
-        fellBack: {type: string, description: 'Why the version that should have judged did not; `version` is then the last good one.'}
-        limits: {$ref: '#/components/schemas/RuleLimits', description: 'The limits that the rule''s operator had set, if any; a replay has them, too.'}
+          description: The rule's confidence in each label. Omitted if every score is 10000 (certain).
+        detail: {type: string, description: A one-sentence explanation for the author.}
+        failure: {type: string, description: 'How the rule failed. If present, `action` comes from the rule''s failure policy.'}
+        config: {$ref: '#/components/schemas/Digest', description: The SHA-256 digest of the rule's configuration.}
+        fuel: {type: integer, minimum: 0, description: The fuel that the evaluation used. The value is the same on every machine.}
+        micros: {type: integer, minimum: 0, description: 'The evaluation time on the node that ran the rule, in microseconds.'}
+        canary: {type: boolean, description: Whether the version was the rule's canary.}
+        meter: {type: integer, minimum: 0, description: The version of the fuel meter.}
+        words: {type: integer, minimum: 0, description: The version of the text normalization and word matching that the rule used. Defaults to 1.}
+        fellBack: {type: string, description: 'Why the rule fell back from the intended version. If present, `version` is the last known good version.'}
+        limits: {$ref: '#/components/schemas/RuleLimits', description: 'The limits that the operator had set for the rule, if any. A replay uses the same limits.'}
     DecisionList:
       type: object
       required: [items]
@@ -203,24 +213,24 @@ components:
         next: {$ref: '#/components/schemas/Cursor'}
     Replay:
       type: object
-      description: A decision's outcomes, recomputed.
+      description: The result of replaying a decision.
       required: [decision, same, sameFuel, rules]
       properties:
         decision: {$ref: '#/components/schemas/Decision'}
-        same: {type: boolean, description: Every outcome came out as it is stored.}
-        sameFuel: {type: boolean, description: And took the same fuel.}
+        same: {type: boolean, description: Whether every replayed outcome matches the stored outcome.}
+        sameFuel: {type: boolean, description: Whether every outcome also used the same amount of fuel.}
         rules:
           type: array
           items: {$ref: '#/components/schemas/RuleReplay'}
-        note: {type: string, description: Why there is nothing to recompute.}
+        note: {type: string, description: Why the decision could not be replayed.}
     RuleReplay:
       type: object
       required: [rule, same, sameFuel, stored, now]
       properties:
         rule: {$ref: '#/components/schemas/PluginName'}
         same: {type: boolean}
-        sameFuel: {type: boolean, description: A rule that keeps something between items may take other fuel for the same verdict.}
-        outside: {type: boolean, description: 'The stored outcome is a failure that does not follow from the item, such as a deadline: `now` is what the rule says, and nothing is compared.'}
+        sameFuel: {type: boolean, description: Whether the replay used the same amount of fuel. A rule that keeps state between items may use a different amount for the same verdict.}
+        outside: {type: boolean, description: 'Whether the stored outcome is a failure unrelated to the item, such as a timeout. If so, `now` is the rule''s current result and the outcomes are not compared.'}
         stored: {$ref: '#/components/schemas/RuleOutcome'}
         now: {$ref: '#/components/schemas/RuleOutcome'}
-        note: {type: string, description: 'What differs, or why it could not be recomputed.'}
+        note: {type: string, description: 'How the outcomes differ, or why the rule could not be replayed.'}

@@ -3,7 +3,7 @@ paths:
     get:
       operationId: getStats
       tags: [Operation]
-      summary: Count what there is
+      summary: Get user, content and ticket counts
       security: [{bearer: [moderator]}, {session: [moderator]}]
       x-key-scope: moderate
       parameters: [{$ref: '#/components/parameters/AllowStale'}, {$ref: '#/components/parameters/InSpace'}]
@@ -38,15 +38,24 @@ paths:
       tags: [Operation]
       summary: Import users, posts and comments
       description: |
-        Takes one JSON object a line (NDJSON), at most 1000 lines, and makes what is not there yet. Ids follow from the keys, so that the
-        same lines again change nothing. A row names others by their key in the same request, or by the id that an earlier reply gave.
-        Faults of a row are in its result; the others go ahead. An import has 60 seconds. Imported users have no password. Those with an
-        `email` get their account by asking for a new one, if the server sends mail; the others cannot sign in.
-        Posts and comments with a `status` keep it, as the decision of whoever imports them. The rules judge the others.
-        A row is refused if an earlier line has the same key with other content, or if the key belongs to a stored item that differs in at least
-        two of text, author and time. Imports go into the default space; a `space` parameter that names another is refused with 400.
-        Let comments come oldest first: rules that count over a window of time count them as they come. Those of one author are made one after
-        another, in the order of their lines, and those of different authors at once.
+        Imports up to 1000 rows of newline-delimited JSON (NDJSON), and creates the users, posts and comments that do
+        not exist yet. IDs are derived from the row keys, so sending the same rows again changes nothing. A row refers
+        to another row by its key in the same request, or by the ID from an earlier response. The request times out
+        after 60 seconds.
+
+        Imported users have no password. If the server can send email, users with an `email` can claim their account by
+        requesting a password reset. Other imported users cannot sign in.
+
+        Posts and comments with a `status` keep that status, which is recorded as a decision by the importing user. The
+        rules evaluate all other posts and comments. Send comments oldest first, because rules that count over a time
+        window count comments as they arrive. Comments by the same author are created sequentially in line order;
+        comments by different authors are created concurrently.
+
+        An error in one row is reported in that row's result and does not stop the other rows. A row fails if an earlier
+        line has the same key with different content, or if its key belongs to a stored item that differs in at least
+        two of text, author and time.
+
+        Content is imported into the default space. A `space` parameter that names any other space returns 400.
       security: [{bearer: [operator]}, {session: [operator], csrf: []}]
       x-body-limit: 8388608
       requestBody:
@@ -64,7 +73,7 @@ paths:
               {"type":"user","key":"u1","name":"Ann"}
       responses:
         '200':
-          description: A result for every row, in their order.
+          description: One result per row, in request order.
           headers: {X-Request-Id: {$ref: '#/components/headers/RequestId'}}
           content:
             application/json:
@@ -88,11 +97,11 @@ paths:
     get:
       operationId: getHealth
       tags: [Operation]
-      summary: Ask whether the process answers
+      summary: Check liveness
       security: []
       responses:
         '200':
-          description: It does.
+          description: The process is responding.
           headers: {X-Request-Id: {$ref: '#/components/headers/RequestId'}}
           content:
             application/json:
@@ -105,17 +114,22 @@ paths:
     get:
       operationId: getReadiness
       tags: [Operation]
-      summary: Ask whether this node can serve
+      summary: Check readiness
       description: |
-        For load balancers. A node says yes when it has caught up after its start and the shards work of which it holds the only vote. It says
-        no while it is drained or shuts down, though it still answers, and while its disk does not (`diskHangs`). While `catchingUp` is true, feeds, threads and search lack something that
-        other nodes show. `leaderless` are the shards that nobody leads as far as this node
-        knows. They alone do not make it say no: no other node could do more about them, and reading goes on, see **Stale reads**.
-        A node that is still `starting` says nothing but that.
+        Reports whether this node can serve requests. Use this endpoint for load balancer health checks.
+
+        A node is ready once it has caught up after startup and every shard for which it is the only voter is working.
+        It is not ready while it is drained or shutting down, although it still serves requests, or while its disk is
+        unresponsive (`diskHangs`). A node that is still starting reports only `starting`.
+
+        While `catchingUp` is true, feeds, threads and search on this node lack some content that other nodes show.
+
+        `leaderless` lists the shards for which this node knows no leader. Leaderless shards alone do not make the node
+        unready, because no other node could serve them better and reads continue. See **Stale reads**.
       security: []
       responses:
         '200':
-          description: It can.
+          description: The node is ready.
           headers: {X-Request-Id: {$ref: '#/components/headers/RequestId'}}
           content:
             application/json:
@@ -124,7 +138,7 @@ paths:
         '400': {$ref: '#/components/responses/BadRequest'}
         '500': {$ref: '#/components/responses/InternalError'}
         '503':
-          description: It cannot, for now.
+          description: The node is not ready.
           headers:
             X-Request-Id: {$ref: '#/components/headers/RequestId'}
             Retry-After: {$ref: '#/components/headers/RetryAfter'}
@@ -148,17 +162,19 @@ paths:
     get:
       operationId: getDescription
       tags: [Operation]
-      summary: Read this description
-      description: OpenAPI 3.1, as JSON. It may be cached; `ETag` changes with every version. The same for people is at `/docs`.
+      summary: Get the OpenAPI description
+      description: |
+        Returns this API description as OpenAPI 3.1 JSON. The response can be cached; its `ETag` changes with every
+        version. A human-readable reference is at `/docs`.
       security: []
       parameters:
         - name: If-None-Match
           in: header
-          description: The `ETag` of the copy that you have.
+          description: The `ETag` of your cached copy.
           schema: {type: string}
       responses:
         '200':
-          description: This description.
+          description: The OpenAPI description.
           headers:
             X-Request-Id: {$ref: '#/components/headers/RequestId'}
             ETag:
@@ -169,7 +185,7 @@ paths:
               schema: {$ref: '#/components/schemas/Description'}
               example: {openapi: 3.1.1, info: {title: ticketing, version: 1.0.0}, paths: {}}
         '304':
-          description: Your copy is still good.
+          description: Your cached copy is up to date.
           headers: {X-Request-Id: {$ref: '#/components/headers/RequestId'}}
         '400': {$ref: '#/components/responses/BadRequest'}
         '500': {$ref: '#/components/responses/InternalError'}
@@ -197,10 +213,10 @@ components:
         ready: {type: boolean}
         detail:
           type: object
-          description: Why not, for operators. Members come and go.
+          description: Diagnostic details for operators on why the node is not ready. The set of fields may change.
     ItemCounts:
       type: object
-      description: How many there are in each status; left out are those of which there are none.
+      description: The number of items in each status. Statuses with no items are omitted.
       properties:
         pending: {type: integer, minimum: 0}
         approved: {type: integer, minimum: 0}
@@ -208,7 +224,7 @@ components:
         held: {type: integer, minimum: 0}
     TicketCounts:
       type: object
-      description: How many there are in each state; left out are those of which there are none.
+      description: The number of tickets in each state. States with no tickets are omitted.
       properties:
         open: {type: integer, minimum: 0}
         closed: {type: integer, minimum: 0}
@@ -222,58 +238,58 @@ components:
         tickets: {$ref: '#/components/schemas/TicketCounts'}
         openTickets:
           type: object
-          description: By kind.
+          description: The number of open tickets by kind.
           properties:
             held: {type: integer, minimum: 0}
             report: {type: integer, minimum: 0}
             support: {type: integer, minimum: 0}
             appeal: {type: integer, minimum: 0}
-        escalatedTickets: {type: integer, minimum: 0, description: Of the open ones.}
+        escalatedTickets: {type: integer, minimum: 0, description: The number of open tickets that are escalated.}
     ImportRows:
       type: string
-      description: One ImportRow a line.
+      description: One `ImportRow` per line.
       maxLength: 8388608
       contentMediaType: application/x-ndjson
       contentSchema: {$ref: '#/components/schemas/ImportRow'}
     ImportRow:
       type: object
-      description: A line of an import.
+      description: One line of an import.
       required: [type, key]
       additionalProperties: false
       properties:
         type: {type: string, enum: [user, post, comment]}
-        key: {type: string, minLength: 1, maxLength: 200, description: Your own name for the row.}
-        name: {type: string, description: Of a user. What is too long or shows nothing is made fit.}
-        email: {type: string, maxLength: 254, description: Of a user.}
-        author: {type: string, description: The key of a user of this request. Items without an author share an account.}
+        key: {type: string, minLength: 1, maxLength: 200, description: Your own identifier for the row.}
+        name: {type: string, description: The user's name. A name that is too long or has no visible characters is adjusted to be valid.}
+        email: {type: string, maxLength: 254, description: The user's email address.}
+        author: {type: string, description: The key of a user in this request. Items without an author share one account.}
         authorId: {$ref: '#/components/schemas/OptionalId'}
-        title: {type: string, description: Of a post. One that is too long is shortened.}
-        body: {type: string, description: Of a post; it may have none.}
-        link: {type: string, description: Of the page that a post is about. It goes below the body.}
-        post: {type: string, description: The key of a post of this request; of a comment.}
+        title: {type: string, description: The post's title. A title that is too long is truncated.}
+        body: {type: string, description: The post's body. Optional.}
+        link: {type: string, description: The URL of the page that the post is about. It is added below the body.}
+        post: {type: string, description: 'For a comment, the key of its post in this request.'}
         postId: {$ref: '#/components/schemas/OptionalId'}
-        parent: {type: string, description: The key of a comment of this request; of a comment.}
+        parent: {type: string, description: 'For a reply, the key of its parent comment in this request.'}
         parentId: {$ref: '#/components/schemas/OptionalId'}
-        text: {type: string, description: Of a comment. One without a text is a deleted one.}
-        format: {type: string, enum: ['', text, html, markdown], description: 'Of texts, and in HTML of names and titles. HTML becomes Markdown, or plain text if it has no markup.'}
-        status: {type: string, enum: ['', approved, rejected, held, pending, deleted], description: 'Of a deleted comment the place stays, for its answers. `held` and `pending` put the item in the review queue, and need cluster format 6.'}
-        locale: {type: string, maxLength: 35, description: 'The author''s locale, a language tag of BCP 47; of a post or a comment.'}
-        createdAt: {$ref: '#/components/schemas/Time', description: A comment without a time takes its post's.}
-        guest: {type: boolean, description: 'Of a user whose name and email were never verified. A guest does not get an existing account that has another name.'}
-        offsetMs: {type: integer, minimum: 0, description: 'Milliseconds added to a comment''s time, to order comments with equal times across requests. Within one request, they keep the order of their lines without it.'}
-        truncate: {type: boolean, description: 'Import the beginning of a text or body that is too long, instead of refusing the row.'}
-        formerKey: {type: string, description: 'The key that an earlier import may have used for this post or comment. If that item exists, no new one is created.'}
-        formerPost: {type: string, description: 'The key of the post under which a comment had its `formerKey`.'}
+        text: {type: string, description: The comment's text. A comment without text is imported as deleted.}
+        format: {type: string, enum: ['', text, html, markdown], description: 'The format of the text. `html` also applies to names and titles. HTML is converted to Markdown, or to plain text if it has no markup.'}
+        status: {type: string, enum: ['', approved, rejected, held, pending, deleted], description: The moderation status. A deleted comment leaves a placeholder for its replies. `held` and `pending` put the item in the review queue and require cluster format 6.}
+        locale: {type: string, maxLength: 35, description: 'For a post or comment, the author''s locale as a BCP 47 language tag.'}
+        createdAt: {$ref: '#/components/schemas/Time', description: 'The creation time. For a comment, defaults to the creation time of its post.'}
+        guest: {type: boolean, description: Marks a user whose name and email address were never verified. A guest is never matched to an existing account with a different name.}
+        offsetMs: {type: integer, minimum: 0, description: 'Milliseconds to add to a comment''s time, to order comments with equal times across requests. Within one request, such comments keep their line order without an offset.'}
+        truncate: {type: boolean, description: Whether to truncate a text or body that is too long instead of failing the row.}
+        formerKey: {type: string, description: 'The key that an earlier import may have used for this post or comment. If that item exists, no new item is created.'}
+        formerPost: {type: string, description: 'For a comment, the key of the post that it belonged to when it was imported with `formerKey`.'}
     ImportResult:
       type: object
       required: [line, created]
       properties:
         line: {type: integer, minimum: 1}
-        id: {$ref: '#/components/schemas/Id', description: 'Absent for a faulty row, for a guest who has no new item in the request, and for a post whose comments all exist under former keys.'}
-        created: {type: boolean, description: False for what was there before.}
-        truncated: {type: boolean, description: Only the beginning of the text was imported.}
-        changed: {type: boolean, description: 'It was there, and has got the text or status that the row has by now.'}
-        error: {type: string, description: 'What is wrong with the row, for people.'}
+        id: {$ref: '#/components/schemas/Id', description: 'Omitted for a row that failed, for a guest who has no new item in the request, and for a post whose comments all exist under former keys.'}
+        created: {type: boolean, description: Whether the record was created. False if it already existed.}
+        truncated: {type: boolean, description: Whether only the beginning of the text was imported.}
+        changed: {type: boolean, description: Whether the item already existed and was updated with the row's text or status.}
+        error: {type: string, description: A human-readable description of the row's error.}
     ImportResults:
       type: object
       required: [items, created, failed]

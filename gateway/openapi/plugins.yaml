@@ -3,14 +3,15 @@ paths:
     get:
       operationId: listPlugins
       tags: [Plugins]
-      summary: List all uploaded versions
-      description: By name, and then in the order of upload. The list is not paged.
+      summary: List all plugin versions
+      description: |
+        Returns every uploaded version, sorted by plugin name and then by upload order. The list is not paginated.
       security: [{bearer: [operator]}, {session: [operator]}]
       x-key-scope: rules
       parameters: [{$ref: '#/components/parameters/AllowStale'}, {$ref: '#/components/parameters/InSpace'}]
       responses:
         '200':
-          description: All versions.
+          description: All plugin versions.
           headers:
             X-Request-Id: {$ref: '#/components/headers/RequestId'}
             Stale: {$ref: '#/components/headers/Stale'}
@@ -42,13 +43,20 @@ paths:
     post:
       operationId: uploadPlugin
       tags: [Plugins]
-      summary: Upload a version
+      summary: Upload a plugin version
       description: |
-        The body is the bytes of a WebAssembly module that fits the plugin interface. One that fails the static checks is refused and
-        not kept; so is one under a name that no plugin may have. Others are kept under the sha256 of their bytes, compiled, and judged by their golden tests: the version that is
-        answered is `probed`, or `rejected` with the reason. The name may be another than the manifest's; signatures are over this one. No rule uses it before it is activated. The same bytes again answer the
-        version that is there, and take up its way if that was interrupted; one that was rejected is tried anew. Uploads have 60 seconds.
-        A server takes modules of up to 4 MiB, unless its `rules.module_size` is another, which may be up to 16 MiB.
+        Uploads a WebAssembly module that implements the plugin ABI. Send the module's bytes as the request body. The
+        plugin name may differ from the name in the manifest; signatures cover the name in the path.
+
+        If the module fails static validation or the plugin name is not allowed, the request fails and nothing is
+        stored. Otherwise the server stores the module under its SHA-256 digest, compiles it and runs its golden tests.
+        The returned version is `probed`, or `rejected` with a reason. No rule uses the version until you activate it.
+
+        Uploading the same bytes again returns the existing version. If its processing was interrupted, the server
+        resumes it. If it was rejected, the server checks it again.
+
+        The request times out after 60 seconds. The maximum module size is 4 MiB by default; the `rules.module_size`
+        setting can change it, up to 16 MiB.
       security: [{bearer: [operator]}, {session: [operator], csrf: []}]
       x-key-scope: rules
       x-recent-password: true
@@ -61,7 +69,7 @@ paths:
             schema: {type: string, format: binary, minLength: 1, maxLength: 16777216}
       responses:
         '200':
-          description: These bytes were there already.
+          description: The existing version. The same module was uploaded before.
           headers: {X-Request-Id: {$ref: '#/components/headers/RequestId'}}
           content:
             application/json:
@@ -92,13 +100,13 @@ paths:
       operationId: listVersions
       tags: [Plugins]
       summary: List a plugin's versions
-      description: In the order of upload. The list is not paged.
+      description: Returns the plugin's versions in upload order. The list is not paginated.
       security: [{bearer: [operator]}, {session: [operator]}]
       x-key-scope: rules
       parameters: [{$ref: '#/components/parameters/AllowStale'}, {$ref: '#/components/parameters/InSpace'}]
       responses:
         '200':
-          description: The versions.
+          description: The plugin's versions.
           headers:
             X-Request-Id: {$ref: '#/components/headers/RequestId'}
             Stale: {$ref: '#/components/headers/Stale'}
@@ -119,14 +127,16 @@ paths:
     get:
       operationId: pluginHistory
       tags: [Plugins]
-      summary: Read the lives of a plugin's versions
-      description: Every step that a version took, newest first; the newest 1,000 of a plugin are kept.
+      summary: Get a plugin's history
+      description: |
+        Returns the state changes of the plugin's versions, newest first. The server keeps the latest 1,000 changes per
+        plugin.
       security: [{bearer: [operator]}, {session: [operator]}]
       x-key-scope: rules
       parameters: [{$ref: '#/components/parameters/Limit'}, {$ref: '#/components/parameters/AllowStale'}]
       responses:
         '200':
-          description: The steps.
+          description: The history entries.
           headers:
             X-Request-Id: {$ref: '#/components/headers/RequestId'}
             Stale: {$ref: '#/components/headers/Stale'}
@@ -147,8 +157,10 @@ paths:
     post:
       operationId: signVersion
       tags: [Plugins]
-      summary: Attach a signature to a version
-      description: An Ed25519 signature over the version's digest, the plugin's name and the version that its manifest names. One that no known key verifies is refused.
+      summary: Add a signature to a plugin version
+      description: |
+        Adds an Ed25519 signature that covers the version's digest, the plugin name and the version string in the
+        manifest. The request fails if no trusted signing key verifies the signature.
       security: [{bearer: [operator]}, {session: [operator], csrf: []}]
       x-key-scope: rules
       x-recent-password: true
@@ -162,7 +174,7 @@ paths:
             example: {digest: 'sha256:e9526e247f3d9cc11ea0e04661c75d50c7f35e2a36e45a057c56d75befe2a77a', key: 21fe31dfa154a261, signature: 6qx2kZJ0v1yM3XqYb0C6m8cQvW5b5c9p1l2m3n4o5p6q7r8s9t0u1v2w3x4y5z6A7B8C9D0E1F2G3H4I5J6K7A==}
       responses:
         '200':
-          description: What is now.
+          description: The updated version.
           headers: {X-Request-Id: {$ref: '#/components/headers/RequestId'}}
           content:
             application/json:
@@ -185,10 +197,11 @@ paths:
     post:
       operationId: resumeVersion
       tags: [Plugins]
-      summary: Let a version out of quarantine
+      summary: Release a plugin version from quarantine
       description: |
-        Before its time. A rule that is suspended because of it judges by it again, else the version is on standby. If it fails again, its
-        next quarantine is twice as long. One that is not in quarantine is a conflict.
+        Ends a quarantine early. If a rule is suspended because of the quarantine, the rule runs this version again.
+        Otherwise the version goes on standby. If the version fails again, its next quarantine lasts twice as long.
+        Returns 409 if the version is not quarantined.
       security: [{bearer: [operator]}, {session: [operator], csrf: []}]
       x-key-scope: rules
       x-recent-password: true
@@ -202,7 +215,7 @@ paths:
             example: {digest: 'sha256:e9526e247f3d9cc11ea0e04661c75d50c7f35e2a36e45a057c56d75befe2a77a', why: The list that it needs is there again.}
       responses:
         '200':
-          description: The version as it is now.
+          description: The updated version.
           headers: {X-Request-Id: {$ref: '#/components/headers/RequestId'}}
           content:
             application/json:
@@ -224,14 +237,16 @@ paths:
     get:
       operationId: ruleUsage
       tags: [Plugins]
-      summary: Read what rules cost
-      description: What each version has cost on each node since the node was started. Nodes that do not answer are left out.
+      summary: Get resource usage of rules
+      description: |
+        Returns the resources that each version has used on each node since that node started. Nodes that do not respond
+        are omitted.
       security: [{bearer: [operator]}, {session: [operator]}]
       x-key-scope: rules
       parameters: [{$ref: '#/components/parameters/AllowStale'}]
       responses:
         '200':
-          description: The costs.
+          description: Resource usage by version and node.
           headers:
             X-Request-Id: {$ref: '#/components/headers/RequestId'}
             Stale: {$ref: '#/components/headers/Stale'}
@@ -250,14 +265,14 @@ paths:
     get:
       operationId: listSigners
       tags: [Plugins]
-      summary: List the keys whose signatures count
-      description: The list is not paged.
+      summary: List trusted signing keys
+      description: Returns the keys that are trusted to sign plugin versions. The list is not paginated.
       security: [{bearer: [operator]}, {session: [operator]}]
       x-key-scope: rules
       parameters: [{$ref: '#/components/parameters/AllowStale'}]
       responses:
         '200':
-          description: The keys.
+          description: The trusted signing keys.
           headers:
             X-Request-Id: {$ref: '#/components/headers/RequestId'}
             Stale: {$ref: '#/components/headers/Stale'}
@@ -275,8 +290,9 @@ paths:
     post:
       operationId: addSigner
       tags: [Plugins]
-      summary: Let a key's signatures count
-      description: The public half of an Ed25519 key. The same key again gets the new name.
+      summary: Add a trusted signing key
+      description: |
+        Adds an Ed25519 public key whose signatures the server accepts. Adding an existing key again renames it.
       security: [{bearer: [operator]}, {session: [operator], csrf: []}]
       x-recent-password: true
       x-body-limit: 262144
@@ -289,7 +305,7 @@ paths:
             example: {name: release, publicKey: 11qYAYKxCrfVS/7TyWQHOg7hcvPapiMlrwIaaPcHURo=}
       responses:
         '200':
-          description: All keys.
+          description: All trusted signing keys.
           headers: {X-Request-Id: {$ref: '#/components/headers/RequestId'}}
           content:
             application/json:
@@ -311,23 +327,24 @@ paths:
       - name: key
         in: path
         required: true
-        description: The id of a key.
+        description: The ID of the signing key.
         schema: {type: string, pattern: '^[0-9a-f]{16}$'}
         example: 21fe31dfa154a261
     delete:
       operationId: removeSigner
       tags: [Plugins]
-      summary: Let a key's signatures count no longer
-      description: >-
-        They go from all versions. A version that has no other signature is in quarantine until it has one, where its rule or the server asks for
-        signatures: the version before judges if it is signed, else every item gets the failure policy.
+      summary: Remove a trusted signing key
+      description: |
+        Removes the key, and removes its signatures from all versions. If a rule or the server requires signatures, a
+        version that has no other signature is quarantined until it is signed again. In the meantime the rule runs the
+        previous version if that version is signed. Otherwise the rule's failure policy applies to all content.
       security: [{bearer: [operator]}, {session: [operator], csrf: []}]
       x-recent-password: true
       x-body-limit: 262144
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
       responses:
         '200':
-          description: The keys that are left.
+          description: The remaining signing keys.
           headers: {X-Request-Id: {$ref: '#/components/headers/RequestId'}}
           content:
             application/json:
@@ -348,7 +365,7 @@ components:
       name: name
       in: path
       required: true
-      description: The plugin. 1 to 40 lower-case letters, digits and dashes, beginning with a letter.
+      description: The plugin name. It has 1 to 40 lowercase letters, digits and hyphens, and starts with a letter.
       schema: {$ref: '#/components/schemas/PluginName'}
       example: links
   schemas:
@@ -358,7 +375,7 @@ components:
       examples: [links]
     Digest:
       type: string
-      description: The sha256 of a module's bytes.
+      description: The SHA-256 digest of a module.
       pattern: '^sha256:[0-9a-f]{64}$'
       examples: ['sha256:e9526e247f3d9cc11ea0e04661c75d50c7f35e2a36e45a057c56d75befe2a77a']
     PluginVersion:
@@ -366,18 +383,18 @@ components:
       required: [name, version, digest, size, state, uploadedAt]
       properties:
         name: {$ref: '#/components/schemas/PluginName'}
-        version: {type: string, description: 'v1, v2, … in the order of upload.'}
+        version: {type: string, description: 'The version label (v1, v2, …), assigned in upload order.'}
         digest: {$ref: '#/components/schemas/Digest'}
-        size: {type: integer, minimum: 0, description: Bytes.}
+        size: {type: integer, minimum: 0, description: The module size in bytes.}
         state: {$ref: '#/components/schemas/VersionState'}
-        builtin: {type: boolean, description: It came with the server.}
+        builtin: {type: boolean, description: Whether the version ships with the server.}
         uploadedBy: {$ref: '#/components/schemas/Id'}
         uploadedAt: {$ref: '#/components/schemas/Time'}
-        changedAt: {$ref: '#/components/schemas/Time', description: Of the state.}
-        generation: {type: integer, minimum: 1, description: Of the rule set that the state came with.}
-        reason: {type: string, description: 'Why it is rejected or was put into quarantine, or what it waits for.'}
-        until: {$ref: '#/components/schemas/Time', description: Of a quarantine.}
-        trips: {type: integer, minimum: 1, description: 'Quarantines so far; each doubles the next.'}
+        changedAt: {$ref: '#/components/schemas/Time', description: When the state last changed.}
+        generation: {type: integer, minimum: 1, description: The rule set generation in which the version entered this state.}
+        reason: {type: string, description: 'Why the version was rejected or quarantined, or what it is waiting for.'}
+        until: {$ref: '#/components/schemas/Time', description: When the quarantine ends.}
+        trips: {type: integer, minimum: 1, description: The number of times the version has been quarantined. Each quarantine lasts twice as long as the previous one.}
         manifest: {$ref: '#/components/schemas/Manifest'}
         signatures:
           type: array
@@ -388,83 +405,97 @@ components:
             type: object
             required: [case, want, got]
             properties: {case: {type: string}, want: {type: string}, got: {type: string}}
-          description: The golden tests that did not pass.
+          description: The golden tests that failed.
         limitGaps:
           type: array
           items:
             type: object
             required: [limit, asked, granted]
             properties:
-              limit: {type: string, description: 'By its name in `RuleLimits`.'}
+              limit: {type: string, description: The name of the limit in `RuleLimits`.}
               asked: {type: integer, minimum: 1}
               granted: {type: integer, minimum: 0}
-          description: The limits of which the manifest asks for more than a rule gets whose operator sets none. Absent if there are none.
+          description: |
+            The limits for which the manifest requests more than a rule gets when the operator sets no limits. Omitted
+            if there are none.
     Resumption:
       type: object
       required: [digest]
       additionalProperties: false
       properties:
         digest: {$ref: '#/components/schemas/Digest'}
-        why: {type: [string, 'null'], maxLength: 500, description: For the history.}
+        why: {type: [string, 'null'], maxLength: 500, description: The reason to record in the plugin's history.}
     VersionState:
       type: string
       enum: [uploaded, admitted, compiled, probed, shadow, canary, active, draining, standby, retired, rejected, quarantined]
       description: |
-        `uploaded`, `admitted`, `compiled`, `probed`: on its way; it is probed when its golden tests pass. `shadow`: it judges and is
-        counted only. `canary`: it judges a share of the authors. `active`: it judges. `draining`: replaced, while some part of the
-        server may still judge by it. `standby`: replaced, and kept to go back to; the rule's next change retires those that a rollback does not
-        go to. `retired`: out of use. `rejected`: refused, with the reason, until the same bytes are uploaded again. `quarantined`: it
-        failed too often, or lacks a signature where the server asks for one, and may not judge until a time. On a server that takes only
-        signed versions an upload stays `admitted`, with the reason, until it is signed.
+        The lifecycle state of a plugin version.
+
+        * `uploaded`, `admitted`, `compiled`: The upload is being processed. If the server requires signatures, the
+          version stays `admitted`, with a reason, until it is signed.
+        * `probed`: The version passed its golden tests.
+        * `shadow`: The version evaluates content, but its results only count toward statistics.
+        * `canary`: The version moderates content from a share of authors.
+        * `active`: The version moderates content.
+        * `draining`: The version was replaced, but parts of the server may still be running it.
+        * `standby`: The version was replaced and is kept for rollback. The rule's next change retires standby versions
+          that are not the rollback target.
+        * `retired`: The version is no longer in use.
+        * `rejected`: The version was rejected, with a reason. It stays rejected until the same module is uploaded
+          again.
+        * `quarantined`: The version is temporarily blocked from running because it failed too often or lacks a required
+          signature.
     Manifest:
       type: object
-      description: What the module says about itself.
+      description: The metadata that a module declares.
       required: [name, abi]
       properties:
         name: {type: string}
-        version: {type: string, description: The author's own.}
+        version: {type: string, description: The version string chosen by the plugin's author.}
         abi: {type: string}
         description: {type: string}
-        fields: {type: array, items: {type: string}, description: Of an item that it may read.}
-        capabilities: {type: array, items: {type: string}, description: What it may ask of the server.}
-        config: {type: object, description: JSON Schema of its config.}
+        fields: {type: array, items: {type: string}, description: The item fields that the plugin may read.}
+        capabilities: {type: array, items: {type: string}, description: The host capabilities that the plugin may use.}
+        config: {type: object, description: The JSON Schema of the plugin's configuration.}
         limits: {$ref: '#/components/schemas/RuleLimits'}
-        golden: {type: integer, minimum: 0, description: How many golden tests it carries.}
-        matchIn: {type: array, items: {type: string}, description: Fields; it is asked only about items that have one of its words in one of them.}
+        golden: {type: integer, minimum: 0, description: The number of golden tests in the module.}
+        matchIn: {type: array, items: {type: string}, description: A list of fields. The plugin runs only on items that contain one of its words in one of these fields.}
     RuleLimits:
       type: object
-      description: Bounds of a rule. What is not named, or 0, is not bounded by this. The effective limits are the least of the server's, the rule's and the manifest's.
+      description: |
+        Resource limits for a rule. A field that is omitted or 0 sets no limit of its own. Each effective limit is the
+        lowest of the server's, the rule's and the manifest's values.
       properties:
-        fuel: {type: [integer, 'null'], minimum: 0, description: Units of one call.}
-        memoryPages: {type: [integer, 'null'], minimum: 0, maximum: 4294967295, description: Of 64 KiB.}
-        wallMicroseconds: {type: [integer, 'null'], minimum: 0, maximum: 4294967295, description: Of one call.}
-        hostCalls: {type: [integer, 'null'], minimum: 0, maximum: 4294967295, description: Of one call.}
+        fuel: {type: [integer, 'null'], minimum: 0, description: Maximum fuel per call.}
+        memoryPages: {type: [integer, 'null'], minimum: 0, maximum: 4294967295, description: 'Maximum memory, in 64 KiB pages.'}
+        wallMicroseconds: {type: [integer, 'null'], minimum: 0, maximum: 4294967295, description: 'Maximum wall-clock time per call, in microseconds.'}
+        hostCalls: {type: [integer, 'null'], minimum: 0, maximum: 4294967295, description: Maximum number of host function calls per call.}
         callDepth: {type: [integer, 'null'], minimum: 0, maximum: 4294967295}
-        keyValueBytes: {type: [integer, 'null'], minimum: 0, maximum: 4294967295, description: Of one key and its value.}
-        initFuel: {type: [integer, 'null'], minimum: 0, description: Units of starting an instance.}
+        keyValueBytes: {type: [integer, 'null'], minimum: 0, maximum: 4294967295, description: 'Maximum size of one key and its value, in bytes.'}
+        initFuel: {type: [integer, 'null'], minimum: 0, description: Maximum fuel for initializing an instance.}
         initMicroseconds: {type: [integer, 'null'], minimum: 0, maximum: 4294967295}
-        logBytes: {type: [integer, 'null'], minimum: 0, maximum: 4294967295, description: Of one call.}
-        outputBytes: {type: [integer, 'null'], minimum: 0, maximum: 4294967295, description: Of one call.}
+        logBytes: {type: [integer, 'null'], minimum: 0, maximum: 4294967295, description: 'Maximum log output per call, in bytes.'}
+        outputBytes: {type: [integer, 'null'], minimum: 0, maximum: 4294967295, description: 'Maximum output per call, in bytes.'}
     Signature:
       type: object
       required: [key, signature]
       properties:
-        key: {type: string, description: The id of the key.}
+        key: {type: string, description: The ID of the signing key.}
         signature: {type: string, contentEncoding: base64}
-        signer: {type: string, description: The key's name.}
+        signer: {type: string, description: The name of the signing key.}
     NewSignature:
       type: object
       required: [digest, key, signature]
       additionalProperties: false
       properties:
         digest: {$ref: '#/components/schemas/Digest'}
-        key: {type: string, description: The id of a key that is known here.}
-        signature: {type: string, contentEncoding: base64, description: 64 bytes.}
+        key: {type: string, description: The ID of a trusted signing key.}
+        signature: {type: string, contentEncoding: base64, description: The Ed25519 signature (64 bytes).}
     Signer:
       type: object
       required: [id, name, publicKey, addedAt]
       properties:
-        id: {type: string, description: The first 16 hexadecimal digits of the sha256 of the key.}
+        id: {type: string, description: The first 16 hexadecimal digits of the key's SHA-256 digest.}
         name: {type: string}
         publicKey: {type: string, contentEncoding: base64}
         addedBy: {$ref: '#/components/schemas/Id'}
@@ -475,14 +506,14 @@ components:
       additionalProperties: false
       properties:
         name: {type: string, minLength: 1, maxLength: 100}
-        publicKey: {type: string, contentEncoding: base64, description: 32 bytes.}
+        publicKey: {type: string, contentEncoding: base64, description: The Ed25519 public key (32 bytes).}
     SignerList:
       type: object
       required: [items]
       properties: {items: {type: array, maxItems: 100, items: {$ref: '#/components/schemas/Signer'}}}
     VersionChange:
       type: object
-      description: Where only a configuration changed, `from` is `to`.
+      description: An entry in a plugin's history. If only the configuration changed, `from` equals `to`.
       required: [name, version, digest, to, at]
       properties:
         name: {$ref: '#/components/schemas/PluginName'}
@@ -490,13 +521,13 @@ components:
         digest: {$ref: '#/components/schemas/Digest'}
         from: {$ref: '#/components/schemas/VersionState'}
         to: {$ref: '#/components/schemas/VersionState'}
-        by: {$ref: '#/components/schemas/Id', description: Who did it; nobody if the server did.}
-        byName: {type: string, description: 'The name of whoever did it, as it is now; missing if the account is removed, or cannot be read in time.'}
+        by: {$ref: '#/components/schemas/Id', description: The user who made the change. Omitted if the server made it.}
+        byName: {type: string, description: The current name of the user who made the change. Omitted if the account was deleted or the lookup timed out.}
         why: {type: string}
-        generation: {type: integer, minimum: 1, description: Of the rule set that it came with.}
+        generation: {type: integer, minimum: 1, description: The rule set generation that introduced the change.}
         at: {$ref: '#/components/schemas/Time'}
-        until: {$ref: '#/components/schemas/Time', description: Of a quarantine.}
-        givenUp: {type: string, enum: [active, canary, shadow, standby], description: 'The role in which the server gave the version up, with the configuration that it had there.'}
+        until: {$ref: '#/components/schemas/Time', description: When the quarantine ends.}
+        givenUp: {type: string, enum: [active, canary, shadow, standby], description: 'The role from which the server automatically withdrew the version, together with its configuration in that role.'}
     VersionChangeList:
       type: object
       required: [items]
@@ -512,9 +543,9 @@ components:
         role: {type: string, enum: [active, canary, shadow]}
         calls: {type: integer, minimum: 0}
         failed: {type: integer, minimum: 0}
-        fuel: {type: integer, minimum: 0, description: Units.}
-        micros: {type: integer, minimum: 0, description: Microseconds in the rule.}
-        share: {type: number, minimum: 0, description: Of one core.}
+        fuel: {type: integer, minimum: 0, description: Total fuel used.}
+        micros: {type: integer, minimum: 0, description: 'Total time spent in the rule, in microseconds.'}
+        share: {type: number, minimum: 0, description: CPU usage as a fraction of one core.}
         since: {$ref: '#/components/schemas/Time'}
     RuleUsageList:
       type: object

@@ -4,27 +4,28 @@ paths:
     get:
       operationId: listRuleLists
       tags: [Rules]
-      summary: Read the lists of a rule
+      summary: Get a rule's word and domain lists
       description: |
-        The words and domains that the rule looks for. With `list` or `kind` it is one list, with its entries.
+        Returns the lists of words and domains that the rule matches. Specify `list` or `kind` to get a single list with
+        its entries.
       security: [{bearer: [operator]}, {session: [operator]}]
       x-key-scope: rules
       parameters:
         - name: list
           in: query
-          description: A list's label, or its number from 1.
+          description: The list's label, or its position, starting at 1.
           schema: {type: string, maxLength: 100}
           example: abuse
         - name: kind
           in: query
-          description: '`words`, or `domains`.'
+          description: The kind of list, `words` or `domains`.
           schema: {type: string, enum: [words, domains]}
           example: words
         - {$ref: '#/components/parameters/AllowStale'}
         - {$ref: '#/components/parameters/InSpace'}
       responses:
         '200':
-          description: The lists, in the order of the config.
+          description: The lists, in the order in which they appear in the configuration.
           headers:
             X-Request-Id: {$ref: '#/components/headers/RequestId'}
             ETag: {$ref: '#/components/headers/ETag'}
@@ -44,11 +45,13 @@ paths:
     post:
       operationId: changeRuleList
       tags: [Rules]
-      summary: Change a list of a rule
+      summary: Update a word or domain list
       description: |
-        Adds entries to a list, takes some away, or replaces all, and leaves the rest of the config as it is. Domains are understood as
-        people write them, such as `https://bad.example/` or a line of a hosts file. What is none is refused with its line, and nothing
-        is saved, unless `skip` is set. A long list is stored beside the config, which names it by its digest.
+        Adds entries to a list, removes entries, or replaces all of them. The rest of the rule's configuration is
+        unchanged. Domains are accepted in common formats, such as `https://bad.example/` or a line from a hosts file.
+
+        If an entry is invalid, the error gives its line number and nothing is saved, unless `skip` is set. A long list
+        is stored separately from the configuration, which refers to it by digest.
       security: [{bearer: [operator]}, {session: [operator], csrf: []}]
       x-key-scope: rules
       x-recent-password: true
@@ -62,7 +65,7 @@ paths:
             example: {list: link-shortener, kind: domains, mode: add, entries: ['https://sho.rt/']}
       responses:
         '200':
-          description: What became of the list.
+          description: The result of the update.
           headers: {X-Request-Id: {$ref: '#/components/headers/RequestId'}}
           content:
             application/json:
@@ -87,12 +90,12 @@ components:
       type: object
       required: [list, kind, count]
       properties:
-        list: {type: string, description: 'The label, or the number from 1.'}
+        list: {type: string, description: 'The list''s label, or its position, starting at 1.'}
         kind: {type: string, enum: [words, domains]}
-        action: {type: string, description: 'What a hit does, if the list says so.'}
-        disguised: {type: boolean, description: 'Words are also found where people hide them, such as `b4dword`; missing if not.'}
+        action: {type: string, description: 'The action on a match, if the list specifies one.'}
+        disguised: {type: boolean, description: 'Whether the list also matches obfuscated spellings, such as `b4dword`. Omitted if false.'}
         count: {type: integer, minimum: 0}
-        entries: {type: array, items: {type: string}, description: Where one list is asked for.}
+        entries: {type: array, items: {type: string}, description: The entries. Included only when a single list is requested.}
     RuleLists:
       type: object
       required: [items]
@@ -103,15 +106,15 @@ components:
       additionalProperties: false
       required: [mode, entries]
       properties:
-        list: {type: [string, 'null'], description: 'A label, or a number from 1. Default: the first list of the kind.'}
-        kind: {type: [string, 'null'], description: '`words`, which is the default, or `domains`.'}
+        list: {type: [string, 'null'], description: 'The list''s label, or its position, starting at 1. Defaults to the first list of the given kind.'}
+        kind: {type: [string, 'null'], description: 'The kind of list, `words` (the default) or `domains`.'}
         mode: {type: string, enum: [add, remove, replace]}
         entries: {type: array, items: {type: string}}
-        skip: {type: [boolean, 'null'], description: Leave out what is refused.}
-        new: {type: [boolean, 'null'], description: 'Begin the list, with `list` as its label, if the rule has none such.'}
-        disguised: {type: [boolean, 'null'], description: 'Whether words are also found where people hide them, if the rule lets lists say that. Default: as it is.'}
-        action: {type: [string, 'null'], enum: [flag, hold, reject, null], description: 'What a hit in a new list does, if the rule lets lists say that.'}
-        why: {type: [string, 'null'], maxLength: 500, description: For the history.}
+        skip: {type: [boolean, 'null'], description: Whether to skip invalid entries instead of failing the request.}
+        new: {type: [boolean, 'null'], description: 'Whether to create the list, with `list` as its label, if it does not exist.'}
+        disguised: {type: [boolean, 'null'], description: 'Whether to also match obfuscated spellings, if the rule supports this setting per list. Defaults to the current setting.'}
+        action: {type: [string, 'null'], enum: [flag, hold, reject, null], description: 'The action on a match for a new list, if the rule supports this setting per list.'}
+        why: {type: [string, 'null'], maxLength: 500, description: The reason to record in the plugin's history.}
     RuleListChanged:
       allOf:
         - {$ref: '#/components/schemas/RuleList'}
@@ -120,13 +123,13 @@ components:
           properties:
             added: {type: integer, minimum: 0}
             removed: {type: integer, minimum: 0}
-            refused: {type: array, items: {$ref: '#/components/schemas/ListNote'}, description: 'What was left out, the first hundred.'}
-            warnings: {type: array, items: {$ref: '#/components/schemas/ListNote'}, description: 'What may do something else than was meant, such as `a*b`.'}
-            etag: {type: string, description: Of the rule.}
+            refused: {type: array, items: {$ref: '#/components/schemas/ListNote'}, description: The first 100 entries that were skipped.}
+            warnings: {type: array, items: {$ref: '#/components/schemas/ListNote'}, description: 'Entries that may not match as intended, such as `a*b`.'}
+            etag: {type: string, description: The rule's ETag.}
     ListNote:
       type: object
       required: [line, text, why]
       properties:
-        line: {type: integer, minimum: 1, description: 'Among the entries that were sent.'}
+        line: {type: integer, minimum: 1, description: The position of the entry in the request.}
         text: {type: string}
         why: {type: string}

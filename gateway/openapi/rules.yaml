@@ -3,14 +3,14 @@ paths:
     get:
       operationId: listRules
       tags: [Rules]
-      summary: Read the rule set
-      description: In the order in which the rules are asked. The list is not paged.
+      summary: List rules
+      description: Returns the rule set in evaluation order. The list is not paginated.
       security: [{bearer: [operator]}, {session: [operator]}]
       x-key-scope: rules
       parameters: [{$ref: '#/components/parameters/AllowStale'}, {$ref: '#/components/parameters/InSpace'}]
       responses:
         '200':
-          description: The rules of the present generation.
+          description: The rules in the current generation.
           headers:
             X-Request-Id: {$ref: '#/components/headers/RequestId'}
             Stale: {$ref: '#/components/headers/Stale'}
@@ -41,7 +41,7 @@ paths:
     get:
       operationId: getRule
       tags: [Rules]
-      summary: Read a rule
+      summary: Get a rule
       security: [{bearer: [operator]}, {session: [operator]}]
       x-key-scope: rules
       parameters: [{$ref: '#/components/parameters/AllowStale'}, {$ref: '#/components/parameters/InSpace'}]
@@ -58,10 +58,13 @@ paths:
     put:
       operationId: putRule
       tags: [Rules]
-      summary: Make or replace a rule
+      summary: Create or replace a rule
       description: |
-        Replaces the rule whole. The module is loaded with the config first: one that refuses it changes nothing. The answer comes when
-        every part of the server judges by the new rule; this has 60 seconds. A rule that exists needs `If-Match`.
+        Creates the rule, or replaces all of its settings. To replace an existing rule, you must send `If-Match`.
+
+        The server first loads the module with the configuration. If the module rejects the configuration, nothing
+        changes. The response is sent once every part of the server is running the new rule. The request times out after
+        60 seconds.
       security: [{bearer: [operator]}, {session: [operator], csrf: []}]
       x-key-scope: rules
       x-recent-password: true
@@ -100,8 +103,8 @@ paths:
     delete:
       operationId: retireRule
       tags: [Rules]
-      summary: Take a rule out of service
-      description: The rule judges no more. Its entry stays, so that a rollback brings it back.
+      summary: Disable a rule
+      description: Stops the rule from evaluating content. The rule stays in the rule set, so a rollback can restore it.
       security: [{bearer: [operator]}, {session: [operator], csrf: []}]
       x-key-scope: rules
       x-recent-password: true
@@ -137,10 +140,13 @@ paths:
     post:
       operationId: rollbackRule
       tags: [Rules]
-      summary: Undo a rule's last change
+      summary: Roll back a rule
       description: |
-        A rule with a canary loses it, and its active version judges all authors again. One without gets back the version and the config that it
-        had before; doing so again brings the present ones back. A shadow decides nothing, and stays beside what judges then unless it is the same.
+        If the rule has a canary, removes the canary, so that the active version moderates all authors again. Otherwise,
+        restores the rule's previous version and configuration; a second rollback undoes the first.
+
+        A shadow does not affect decisions. It stays in place unless it is identical to the version that is active after
+        the rollback.
       security: [{bearer: [operator]}, {session: [operator], csrf: []}]
       x-key-scope: rules
       x-recent-password: true
@@ -175,8 +181,10 @@ paths:
     post:
       operationId: promoteRule
       tags: [Rules]
-      summary: Take a rule's candidate a step on
-      description: A shadow becomes the canary, or the canary judges from now on. What it answers is the rule as it is then; this has 60 seconds.
+      summary: Promote a shadow or canary
+      description: |
+        Promotes the shadow to canary, or the canary to the active version, and returns the updated rule. The request
+        times out after 60 seconds.
       security: [{bearer: [operator]}, {session: [operator], csrf: []}]
       x-key-scope: rules
       x-recent-password: true
@@ -208,8 +216,8 @@ paths:
     get:
       operationId: ruleStats
       tags: [Rules]
-      summary: Read what a rule's versions answered
-      description: By version and role, over all parts of the server.
+      summary: Get a rule's statistics
+      description: Returns evaluation results by version and role, aggregated over all parts of the server.
       security: [{bearer: [operator]}, {session: [operator]}]
       x-key-scope: rules
       parameters: [{$ref: '#/components/parameters/AllowStale'}, {$ref: '#/components/parameters/InSpace'}]
@@ -236,14 +244,16 @@ paths:
     get:
       operationId: ruleLogs
       tags: [Rules]
-      summary: Read what a rule logged
-      description: The newest lines of all nodes that answer, oldest first. Nodes keep a bounded number of lines in memory.
+      summary: Get a rule's logs
+      description: |
+        Returns the most recent log lines from all nodes that respond, oldest first. Each node keeps a limited number of
+        lines in memory.
       security: [{bearer: [operator]}, {session: [operator]}]
       x-key-scope: rules
       parameters: [{$ref: '#/components/parameters/Limit'}, {$ref: '#/components/parameters/AllowStale'}, {$ref: '#/components/parameters/InSpace'}]
       responses:
         '200':
-          description: The lines.
+          description: The log lines.
           headers:
             X-Request-Id: {$ref: '#/components/headers/RequestId'}
             Stale: {$ref: '#/components/headers/Stale'}
@@ -264,8 +274,10 @@ paths:
     post:
       operationId: tryRule
       tags: [Rules]
-      summary: Let a rule judge a text
-      description: Nothing comes of it. A version and a config may be named that shall judge in the place of the present ones.
+      summary: Test a rule on sample content
+      description: |
+        Evaluates the content as a dry run, with no side effects. You can specify a version and a configuration to use
+        instead of the current ones.
       security: [{bearer: [operator]}, {session: [operator], csrf: []}]
       x-key-scope: rules
       x-body-limit: 1048576
@@ -278,7 +290,7 @@ paths:
             example: {text: Look at this.}
       responses:
         '200':
-          description: What the rule says.
+          description: The rule's result.
           headers: {X-Request-Id: {$ref: '#/components/headers/RequestId'}}
           content:
             application/json:
@@ -301,12 +313,12 @@ components:
       name: name
       in: path
       required: true
-      description: The rule; it is named as its plugin is.
+      description: The rule name, which is the same as the name of its plugin.
       schema: {$ref: '#/components/schemas/PluginName'}
       example: links
   responses:
     Rule:
-      description: The rule as it is now.
+      description: The current state of the rule.
       headers:
         X-Request-Id: {$ref: '#/components/headers/RequestId'}
         ETag: {$ref: '#/components/headers/ETag'}
@@ -329,39 +341,43 @@ components:
       type: string
       enum: [hold, allow, reject]
       default: hold
-      description: 'What becomes of an item when the rule fails on it. `hold`: a person decides. `allow`: as if it had nothing to say.'
+      description: |
+        What happens to an item when the rule fails on it. `hold` holds the item for review. `allow` treats the failure
+        as if the rule had abstained.
     ItemKind:
       type: string
       enum: [post, comment, ticket, text]
     NewRule:
       type: object
-      description: It has an active version, a shadow, or both.
+      description: The settings of a rule. Specify an active version, a shadow, or both.
       additionalProperties: false
       properties:
-        active: {$ref: '#/components/schemas/Digest', description: The version that shall judge. A rule may have a shadow alone.}
-        config: {type: [object, 'null'], description: 'What the rule gets when it starts; what it means is the rule''s. At most 262144 bytes.'}
+        active: {$ref: '#/components/schemas/Digest', description: The version to activate. Optional if the rule has a shadow.}
+        config: {type: [object, 'null'], description: The configuration passed to the plugin at initialization. Each plugin defines its own format. At most 262144 bytes.}
         onFailure: {oneOf: [{$ref: '#/components/schemas/FailurePolicy'}, {type: 'null'}]}
         scope:
           type: [array, 'null']
           items: {$ref: '#/components/schemas/ItemKind'}
-          description: The kinds of items that the rule judges; empty for all. Rules do not judge tickets, and the kind `ticket` is refused.
-        shadow: {oneOf: [{$ref: '#/components/schemas/NewCandidate'}, {type: 'null'}], description: 'Judges beside the rule on a copy of its memory, and is only counted. It has no share. Where no version judges it keeps its memory, and is compared with what all rules came to.'}
-        canary: {oneOf: [{$ref: '#/components/schemas/NewCandidate'}, {type: 'null'}], description: Judges a share of the authors in the place of the active version.}
-        limits: {oneOf: [{$ref: '#/components/schemas/RuleLimits'}, {type: 'null'}], description: 'Of the rule, and of its candidates. More than the server allows is refused.'}
-        signed: {type: [boolean, 'null'], description: 'Only versions with a signature of a known key may judge. Default: as it is.'}
-        why: {type: [string, 'null'], maxLength: 500, description: For the history.}
-        allowOlder: {type: [boolean, 'null'], description: A version that was uploaded before the active one is meant; without this it is refused.}
+          description: |
+            The kinds of items that the rule evaluates. An empty list means all kinds. Rules do not run on tickets, so
+            `ticket` is not accepted.
+        shadow: {oneOf: [{$ref: '#/components/schemas/NewCandidate'}, {type: 'null'}], description: 'A version that runs alongside the rule, on a copy of the rule''s state. Its results only count toward statistics, and it takes no `share`. If the rule has no active version, the shadow keeps its own state and is compared with the combined result of all rules.'}
+        canary: {oneOf: [{$ref: '#/components/schemas/NewCandidate'}, {type: 'null'}], description: A version that replaces the active version for a share of authors.}
+        limits: {oneOf: [{$ref: '#/components/schemas/RuleLimits'}, {type: 'null'}], description: 'Resource limits for the rule, including its shadow and canary. Values above the server''s limits are not accepted.'}
+        signed: {type: [boolean, 'null'], description: Whether only versions signed with a trusted key may run. Defaults to the current setting.}
+        why: {type: [string, 'null'], maxLength: 500, description: The reason to record in the plugin's history.}
+        allowOlder: {type: [boolean, 'null'], description: Set to `true` to allow a version that was uploaded before the active one. Otherwise the request fails for such a version.}
     NewCandidate:
       type: object
       required: [digest]
       additionalProperties: false
       properties:
         digest: {$ref: '#/components/schemas/Digest'}
-        config: {type: [object, 'null'], description: 'Default: the rule''s.'}
-        share: {type: [integer, 'null'], minimum: 0, maximum: 10000, description: 'Of the authors, per ten thousand.'}
-        auto: {type: [boolean, 'null'], description: 'The server promotes the canary when it did well, and takes it away when it did not.'}
-        minJudged: {type: [integer, 'null'], minimum: 0, maximum: 4294967295, description: 'Items that it must have judged before; default 500.'}
-        minSeconds: {type: [integer, 'null'], minimum: 0, maximum: 4294967295, description: 'For how long; default 600.'}
+        config: {type: [object, 'null'], description: Defaults to the rule's configuration.}
+        share: {type: [integer, 'null'], minimum: 0, maximum: 10000, description: 'The share of authors, in basis points (10000 is 100%).'}
+        auto: {type: [boolean, 'null'], description: 'Whether the server automatically promotes the canary if it performs well, and removes it if it does not.'}
+        minJudged: {type: [integer, 'null'], minimum: 0, maximum: 4294967295, description: The minimum number of items that the canary must evaluate before automatic promotion. Defaults to 500.}
+        minSeconds: {type: [integer, 'null'], minimum: 0, maximum: 4294967295, description: The minimum number of seconds that the canary must run before automatic promotion. Defaults to 600.}
     Candidate:
       type: object
       required: [digest, config, since]
@@ -379,21 +395,23 @@ components:
       type: object
       additionalProperties: false
       properties:
-        to: {type: [string, 'null'], description: '`canary` or `active`. Default: the next step.'}
-        share: {type: [integer, 'null'], minimum: 0, maximum: 10000, description: 'Of a canary: of the authors, per ten thousand; default 1000.'}
+        to: {type: [string, 'null'], description: 'The target role, `canary` or `active`. Defaults to the next stage.'}
+        share: {type: [integer, 'null'], minimum: 0, maximum: 10000, description: 'The canary''s share of authors, in basis points (10000 is 100%). Defaults to 1000.'}
         auto: {type: [boolean, 'null']}
         minJudged: {type: [integer, 'null'], minimum: 0, maximum: 4294967295}
         minSeconds: {type: [integer, 'null'], minimum: 0, maximum: 4294967295}
         why: {type: [string, 'null'], maxLength: 500}
-        allowOlder: {type: [boolean, 'null'], description: A version that was uploaded before the active one is meant; without this it is refused.}
+        allowOlder: {type: [boolean, 'null'], description: Set to `true` to allow a version that was uploaded before the active one. Otherwise the request fails for such a version.}
         limits:
           oneOf: [{$ref: '#/components/schemas/RuleLimits'}, {type: 'null'}]
-          description: 'All limits of the rule from now on; default: as they are. More than the server allows is refused.'
+          description: |
+            Replaces all of the rule's limits. Defaults to the current limits. Values above the server's limits are not
+            accepted.
     Reason:
       type: object
       additionalProperties: false
       properties:
-        why: {type: [string, 'null'], maxLength: 500, description: For the history.}
+        why: {type: [string, 'null'], maxLength: 500, description: The reason to record in the plugin's history.}
     VersionStats:
       type: object
       required: [rule, digest, role, judged, abstained, actions, failed, fuel, micros, maxFuel, since]
@@ -405,15 +423,15 @@ components:
         judged: {type: integer, minimum: 0}
         abstained: {type: integer, minimum: 0}
         actions: {$ref: '#/components/schemas/ActionCounts'}
-        failed: {type: integer, minimum: 0, description: Also what another version then judged in its place.}
+        failed: {type: integer, minimum: 0, description: 'The number of failed evaluations, including those that fell back to another version.'}
         failures:
           type: array
           items:
             type: object
             required: [cause, count]
             properties: {cause: {type: string}, count: {type: integer, minimum: 0}}
-        fuel: {type: integer, minimum: 0, description: Sum of units.}
-        micros: {type: integer, minimum: 0, description: Sum of microseconds.}
+        fuel: {type: integer, minimum: 0, description: Total fuel used.}
+        micros: {type: integer, minimum: 0, description: 'Total time, in microseconds.'}
         maxFuel: {type: integer, minimum: 0}
         matrix:
           type: array
@@ -421,10 +439,10 @@ components:
             type: object
             required: [actual, shadow]
             properties:
-              actual: {type: string, description: 'What the rule answered; for a shadow alone, what all rules came to.'}
+              actual: {type: string, description: 'The rule''s action. If the rule has only a shadow, the combined result of all rules.'}
               shadow: {$ref: '#/components/schemas/ActionCounts'}
-          description: 'Of a shadow: what it answered, by what the rule itself did.'
-        agreement: {type: number, minimum: 0, maximum: 1, description: 'Of a shadow: the share of its answers that were the rule''s, too.'}
+          description: For a shadow, the counts of its actions, grouped by the action that the rule took.
+        agreement: {type: number, minimum: 0, maximum: 1, description: 'For a shadow, the fraction of its results that matched the rule''s.'}
         samples:
           type: array
           maxItems: 50
@@ -435,14 +453,14 @@ components:
               kind: {$ref: '#/components/schemas/ItemKind'}
               subject: {$ref: '#/components/schemas/Id'}
               author: {$ref: '#/components/schemas/Id'}
-              actual: {type: string, description: What the rule wanted.}
-              shadow: {type: string, description: What the shadow wanted.}
-              text: {type: string, description: Its beginning.}
+              actual: {type: string, description: The rule's action.}
+              shadow: {type: string, description: The shadow's action.}
+              text: {type: string, description: The beginning of the content.}
               at: {$ref: '#/components/schemas/Time'}
-              postId: {$ref: '#/components/schemas/Id', description: Of a comment.}
-              actualWhy: {type: string, description: 'The rule''s reason; left out if it gave none.'}
-              shadowWhy: {type: string, description: 'The shadow''s reason; left out if it gave none.'}
-          description: The newest disagreements.
+              postId: {$ref: '#/components/schemas/Id', description: 'For a comment, the ID of its post.'}
+              actualWhy: {type: string, description: The rule's reason. Omitted if it gave none.}
+              shadowWhy: {type: string, description: The shadow's reason. Omitted if it gave none.}
+          description: The most recent items on which the shadow and the rule disagreed.
         since: {$ref: '#/components/schemas/Time'}
     ActionCounts:
       type: object
@@ -470,15 +488,15 @@ components:
       type: object
       additionalProperties: false
       properties:
-        kind: {oneOf: [{$ref: '#/components/schemas/ItemKind'}, {type: 'null'}], description: 'Default: comment.'}
+        kind: {oneOf: [{$ref: '#/components/schemas/ItemKind'}, {type: 'null'}], description: Defaults to `comment`.}
         title: {type: [string, 'null']}
-        text: {type: [string, 'null'], description: 'Default: none.'}
-        digest: {oneOf: [{$ref: '#/components/schemas/Digest'}, {type: 'null'}], description: 'Default: the version that judges.'}
-        config: {type: [object, 'null'], description: 'Default: the rule''s.'}
-        author: {type: [string, 'null'], maxLength: 200, description: 'The author''s name; default: the caller''s.'}
-        authorAge: {type: [integer, 'null'], minimum: 0, maximum: 9007199254740991, description: 'How long the author has had an account, in milliseconds; default: 0.'}
+        text: {type: [string, 'null'], description: The text to evaluate. Empty by default.}
+        digest: {oneOf: [{$ref: '#/components/schemas/Digest'}, {type: 'null'}], description: The version to test. Defaults to the active version.}
+        config: {type: [object, 'null'], description: Defaults to the rule's configuration.}
+        author: {type: [string, 'null'], maxLength: 200, description: The author's name. Defaults to the caller's name.}
+        authorAge: {type: [integer, 'null'], minimum: 0, maximum: 9007199254740991, description: 'The age of the author''s account, in milliseconds. Defaults to 0.'}
         locale: {$ref: '#/components/schemas/OptionalLocale'}
-        counts: {oneOf: [{$ref: '#/components/schemas/TrialCounts'}, {type: 'null'}], description: 'How the author''s items ended before; default: there were none.'}
+        counts: {oneOf: [{$ref: '#/components/schemas/TrialCounts'}, {type: 'null'}], description: 'The author''s moderation history, as counts by outcome. Defaults to no history.'}
     TrialCounts:
       type: object
       additionalProperties: false
@@ -501,29 +519,29 @@ components:
         active:
           type: string
           pattern: '^(sha256:[0-9a-f]{64})?$'
-          description: The digest of the version that judges; empty when the rule is out of service or has a shadow alone.
-        version: {type: string, description: Of the active version.}
-        trusted: {type: boolean, description: It came with the server.}
-        config: {type: object, description: What the rule got when it started.}
+          description: The digest of the active version. Empty if the rule is disabled or has only a shadow.
+        version: {type: string, description: The label of the active version.}
+        trusted: {type: boolean, description: Whether the active version ships with the server.}
+        config: {type: object, description: The configuration passed to the plugin at initialization.}
         onFailure: {$ref: '#/components/schemas/FailurePolicy'}
         scope:
           type: array
           items: {$ref: '#/components/schemas/ItemKind'}
-        previous: {$ref: '#/components/schemas/Digest', description: 'What a rollback activates, where there is no canary to take away.'}
+        previous: {$ref: '#/components/schemas/Digest', description: The version that a rollback activates if there is no canary to remove.}
         previousVersion: {type: string}
         shadow: {$ref: '#/components/schemas/Candidate'}
         canary: {$ref: '#/components/schemas/Candidate'}
         limits: {$ref: '#/components/schemas/RuleLimits'}
         effectiveLimits: {$ref: '#/components/schemas/RuleLimits'}
-        signed: {type: boolean, description: Only signed versions may judge.}
-        suspendedUntil: {$ref: '#/components/schemas/Time', description: 'The active version is in quarantine, and none is left to judge in its place.'}
-        etag: {type: string, description: For If-Match.}
-        generation: {type: integer, minimum: 0, description: Of the whole rule set.}
+        signed: {type: boolean, description: Whether only signed versions may run.}
+        suspendedUntil: {$ref: '#/components/schemas/Time', description: When the rule's suspension ends. Present if the active version is quarantined and there is no version to fall back to.}
+        etag: {type: string, description: The value to send in `If-Match`.}
+        generation: {type: integer, minimum: 0, description: The generation of the whole rule set.}
     RuleSet:
       type: object
       required: [generation, items]
       properties:
-        generation: {type: integer, minimum: 0, description: Counts the changes of the rule set.}
+        generation: {type: integer, minimum: 0, description: A counter that increases with every change to the rule set.}
         at: {$ref: '#/components/schemas/Time'}
         items:
           type: array

@@ -3,9 +3,10 @@ paths:
     get:
       operationId: listSuggestions
       tags: [Operation]
-      summary: List what was suggested of texts
+      summary: List score suggestions
       description: |
-        What programs send to `/v1alpha1/comments:suggestscore` is kept where `analyze.keep` is set. The oldest come first.
+        Returns the score suggestions that clients sent to `/v1alpha1/comments:suggestscore`, oldest first. Suggestions
+        are stored only if `analyze.keep` is set.
       security: [{bearer: [operator]}, {session: [operator]}]
       x-key-scope: rules
       parameters:
@@ -35,14 +36,16 @@ paths:
     delete:
       operationId: forgetSuggestions
       tags: [Operation]
-      summary: Forget all that was suggested
-      description: Backups from before still have the texts. What is suggested from then on is kept as before.
+      summary: Delete all score suggestions
+      description: |
+        Deletes all stored suggestions. Existing backups still contain their text. The server continues to store new
+        suggestions.
       security: [{bearer: [operator]}, {session: [operator], csrf: []}]
       x-recent-password: true
       x-body-limit: 262144
       responses:
         '204':
-          description: None is left.
+          description: All suggestions were deleted.
           headers: {X-Request-Id: {$ref: '#/components/headers/RequestId'}}
         '400': {$ref: '#/components/responses/BadRequest'}
         '401': {$ref: '#/components/responses/Unauthorized'}
@@ -55,17 +58,17 @@ components:
   schemas:
     Suggestion:
       type: object
-      description: What a person elsewhere says of a text.
+      description: Scores that a user of an external application suggested for a piece of text.
       required: [id, text, scores, at]
       properties:
         id: {$ref: '#/components/schemas/Id'}
         text: {type: string}
         scores:
           type: object
-          description: By attribute, such as `TOXICITY`.
+          description: The suggested scores by attribute, such as `TOXICITY`.
           additionalProperties: {type: number, minimum: 0, maximum: 1}
         language: {type: string}
-        community: {type: string, description: Where the text was written.}
+        community: {type: string, description: The community in which the text was posted.}
         at: {$ref: '#/components/schemas/Time'}
     SuggestionList:
       type: object
