@@ -4,8 +4,10 @@ paths:
     post:
       operationId: createComment
       tags: [Comments]
-      summary: Comment on a post
-      description: The comment is pending at first. Name a comment of the same post as `parentId` to answer it.
+      summary: Create a comment
+      description: |
+        Creates a comment with the status `pending`. To reply to a comment on the same post, set `parentId` to that
+        comment's ID.
       security: [{bearer: []}, {session: [], csrf: []}]
       x-key-scope: write
       x-body-limit: 262144
@@ -18,7 +20,7 @@ paths:
             example: {text: 'Wide tyres, and nothing that you could not carry.', parentId: 01pg38g89akr0bxrqy8xe8qwdm}
       responses:
         '201':
-          description: The new comment.
+          description: The created comment.
           headers:
             X-Request-Id: {$ref: '#/components/headers/RequestId'}
             Position: {$ref: '#/components/headers/Position'}
@@ -50,8 +52,10 @@ paths:
     get:
       operationId: listComments
       tags: [Comments]
-      summary: List a post's comments, oldest first
-      description: Answers to comments are in the list as all others are, and name their parent. A parent that you cannot see is in `gone`.
+      summary: List comments on a post
+      description: |
+        Returns the comments on a post as a flat list, oldest first by default. Replies identify their parent comment in
+        `parentId`. Parent comments that you cannot see are listed in `gone`.
       security: [{}, {bearer: []}, {session: []}]
       x-key-scope: read
       parameters:
@@ -89,7 +93,7 @@ paths:
     get:
       operationId: getComment
       tags: [Comments]
-      summary: Read a comment
+      summary: Get a comment
       security: [{}, {bearer: []}, {session: []}]
       x-key-scope: read
       parameters:
@@ -119,7 +123,9 @@ paths:
       operationId: editComment
       tags: [Comments]
       summary: Edit a comment
-      description: For the author and for moderators. The edit is a new revision and is judged anew; until then others see the last approved one.
+      description: |
+        Updates the text of a comment. Only the author and moderators can edit a comment. Each edit creates a revision
+        that the rules evaluate again. Until the new revision is approved, other users see the last approved one.
       security: [{bearer: []}, {session: [], csrf: []}]
       x-key-scope: write
       x-body-limit: 262144
@@ -134,7 +140,7 @@ paths:
             example: {text: Wide tyres. And a bell.}
       responses:
         '200':
-          description: The comment with its new revision.
+          description: The updated comment.
           headers:
             X-Request-Id: {$ref: '#/components/headers/RequestId'}
             Position: {$ref: '#/components/headers/Position'}
@@ -168,8 +174,8 @@ paths:
       tags: [Comments]
       summary: Delete a comment
       description: |
-        The author deletes it for good. A moderator removes it: the comment is rejected, with the reason for its author, who
-        can appeal. Answers to it stay.
+        If you are the author, deletes the comment permanently. If you are a moderator, removes the comment: its status
+        becomes `rejected`, and the author can see the reason and appeal. Replies to the comment are not deleted.
       security: [{bearer: []}, {session: [], csrf: []}]
       x-key-scope: write
       x-body-limit: 262144
@@ -196,7 +202,7 @@ components:
       name: comment
       in: path
       required: true
-      description: The comment.
+      description: The ID of the comment.
       schema: {$ref: '#/components/schemas/Id'}
       example: 03a038g896yj1jkb91b97w84tg
   schemas:
@@ -205,7 +211,7 @@ components:
       required: [text]
       additionalProperties: false
       properties:
-        text: {type: string, minLength: 1, maxLength: 10000, description: Line breaks are kept.}
+        text: {type: string, minLength: 1, maxLength: 10000, description: The text of the comment. Line breaks are preserved.}
         format: {$ref: '#/components/schemas/TextFormat'}
         parentId: {$ref: '#/components/schemas/OptionalId'}
         locale: {$ref: '#/components/schemas/OptionalLocale'}
@@ -227,13 +233,13 @@ components:
         text: {type: string, maxLength: 10000}
         format: {$ref: '#/components/schemas/TextFormat'}
         status: {$ref: '#/components/schemas/Status'}
-        reason: {type: string, description: Why it was rejected or held; for the author and for moderators.}
+        reason: {type: string, description: The reason the comment was rejected or held for review. Visible only to the author and moderators.}
         locale: {$ref: '#/components/schemas/Locale'}
         createdAt: {$ref: '#/components/schemas/Time'}
         editedAt: {$ref: '#/components/schemas/Time'}
         version: {$ref: '#/components/schemas/Version'}
-        editedByModerator: {type: boolean, description: The text is a moderator's and no longer the author's own.}
-        space: {type: string, description: The slug of its space; left out for the first.}
+        editedByModerator: {type: boolean, description: Whether the current text was edited by a moderator rather than the author.}
+        space: {type: string, description: The slug of the comment's space. Omitted for the default space.}
     CommentList:
       type: object
       required: [items]
@@ -247,8 +253,9 @@ components:
     GoneComments:
       type: array
       description: |
-        In a thread: comments that are answered here, or above such, and that you cannot see. They were deleted, or are not
-        published. Show something in their place, or answers seem to be meant for somebody else.
+        Parents and other ancestors of the returned comments that you cannot see because they were deleted or are not
+        published. Display a placeholder for each one, so that its replies do not appear to respond to a different
+        comment.
       items: {$ref: '#/components/schemas/GoneComment'}
     GoneComment:
       type: object

@@ -3,8 +3,10 @@ paths:
     post:
       operationId: createPost
       tags: [Posts]
-      summary: Write a post
-      description: The post is pending at first. Its author sees it at once, others when the rules have approved it.
+      summary: Create a post
+      description: |
+        Creates a post with the status `pending`. The author can see the post immediately. Other users can see it after
+        the rules approve it.
       security: [{bearer: []}, {session: [], csrf: []}]
       x-key-scope: write
       x-body-limit: 262144
@@ -17,7 +19,7 @@ paths:
             example: {title: 'Which bicycle for a long tour?', body: 'Two weeks, mostly on gravel. What would you take?'}
       responses:
         '201':
-          description: The new post.
+          description: The created post.
           headers:
             X-Request-Id: {$ref: '#/components/headers/RequestId'}
             Position: {$ref: '#/components/headers/Position'}
@@ -49,8 +51,8 @@ paths:
       operationId: listPosts
       deprecated: true
       tags: [Posts]
-      summary: List posts, newest first
-      description: The same as `GET /api/feed`, which takes its place.
+      summary: List posts (deprecated)
+      description: Returns posts, newest first. Use `GET /api/feed` instead, which behaves the same way.
       security: [{}, {bearer: []}, {session: []}]
       x-key-scope: read
       parameters:
@@ -78,10 +80,10 @@ paths:
     get:
       operationId: getPost
       tags: [Posts]
-      summary: Read a post
+      summary: Get a post
       description: |
-        Asks the owner of the post, so that everybody reads their own writes. Authors and moderators see the latest revision
-        with its status and reason, others the last approved one.
+        Reads the post from the shard that owns it, so the response always reflects your own writes. The author and
+        moderators see the latest revision with its status and reason. Other users see the last approved revision.
       security: [{}, {bearer: []}, {session: []}]
       x-key-scope: read
       parameters:
@@ -103,8 +105,9 @@ paths:
       tags: [Posts]
       summary: Edit a post
       description: |
-        For the author and for moderators. The edit is a new revision and is judged anew; until then others see the last
-        approved one. Send a title, a body, or both. Everybody sees that a moderator has edited somebody else's post.
+        Updates the title, the body, or both. Only the author and moderators can edit a post. Each edit creates a
+        revision that the rules evaluate again. Until the new revision is approved, other users see the last approved
+        one. If a moderator edits another user's post, everyone can see that the post was edited by a moderator.
       security: [{bearer: []}, {session: [], csrf: []}]
       x-key-scope: write
       x-body-limit: 262144
@@ -119,7 +122,7 @@ paths:
             example: {title: 'Which bicycle for two weeks of gravel?'}
       responses:
         '200':
-          description: The post with its new revision.
+          description: The updated post.
           headers:
             X-Request-Id: {$ref: '#/components/headers/RequestId'}
             Position: {$ref: '#/components/headers/Position'}
@@ -154,8 +157,9 @@ paths:
       tags: [Posts]
       summary: Delete a post
       description: |
-        The author deletes it for good. A moderator removes it: the post is rejected, with the reason for its author, who can
-        appeal. Either way nobody else sees it any more, and nobody can comment on it.
+        If you are the author, deletes the post permanently. If you are a moderator, removes the post: its status
+        becomes `rejected`, and the author can see the reason and appeal. In both cases, other users can no longer see
+        the post, and it accepts no new comments.
       security: [{bearer: []}, {session: [], csrf: []}]
       x-key-scope: write
       x-body-limit: 262144
@@ -181,13 +185,13 @@ components:
     RemovalReason:
       name: reason
       in: query
-      description: Why a moderator removes somebody else's text; its author reads it.
+      description: The reason for the removal, when a moderator removes another user's content. Shown to the author.
       schema: {type: string, maxLength: 4000}
     PostId:
       name: post
       in: path
       required: true
-      description: The post.
+      description: The ID of the post.
       schema: {$ref: '#/components/schemas/Id'}
       example: 0dgg38g8939c1s1xcqn6f6bfc4
   responses:
@@ -218,7 +222,7 @@ components:
           schema: {$ref: '#/components/schemas/PostList'}
           example: {items: [*post], next: x1Yb0nVf7q2sKc3dMDAwMQ}
     Deleted:
-      description: It is gone.
+      description: The resource was deleted.
       headers:
         X-Request-Id: {$ref: '#/components/headers/RequestId'}
         Position: {$ref: '#/components/headers/Position'}
@@ -228,11 +232,11 @@ components:
       required: [title, body]
       additionalProperties: false
       properties:
-        title: {type: string, minLength: 1, maxLength: 200, description: One line.}
-        body: {type: string, minLength: 1, maxLength: 20000, description: Line breaks are kept.}
+        title: {type: string, minLength: 1, maxLength: 200, description: The title of the post. Must be a single line.}
+        body: {type: string, minLength: 1, maxLength: 20000, description: The body of the post. Line breaks are preserved.}
         format: {$ref: '#/components/schemas/TextFormat'}
         locale: {$ref: '#/components/schemas/OptionalLocale'}
-        space: {type: string, description: The slug of its space; left out for the first.}
+        space: {type: string, description: The slug of the space to post in. Omit to use the default space.}
     PostEdit:
       type: object
       minProperties: 1
@@ -246,16 +250,19 @@ components:
       enum: [text, markdown]
       default: text
       description: |
-        How the text is to be read: as it stands, or as Markdown with emphasis, lists, quotes, code, links and headings.
-        Other marks, HTML and links that do not lead to the web stay as they were typed, and images become links.
-        Rules evaluate every word of the source. An edit keeps the format. Left out for `text`.
+        The format of the content: plain text or Markdown. Markdown supports emphasis, lists, block quotes, code, links
+        and headings. Other markup, HTML and links to non-web URLs are displayed as typed, and images are rendered as
+        links. Rules evaluate the full source text. Editing content does not change its format. Responses omit this
+        field when the format is `text`.
     EditReason:
       type: string
       maxLength: 4000
-      description: Why a moderator changes somebody else's text; its author reads it, with the text as it was.
+      description: |
+        The reason for the edit, when a moderator edits another user's content. Shown to the author with the previous
+        text.
     Author:
       type: object
-      description: Who wrote an item, as known when it was written.
+      description: The author of a post or comment, as recorded when the content was created.
       required: [id, name]
       properties:
         id: {$ref: '#/components/schemas/Id'}
@@ -270,15 +277,15 @@ components:
         body: {type: string, maxLength: 20000}
         format: {$ref: '#/components/schemas/TextFormat'}
         status: {$ref: '#/components/schemas/Status'}
-        reason: {type: string, description: Why it was rejected or held; for the author and for moderators.}
+        reason: {type: string, description: The reason the post was rejected or held for review. Visible only to the author and moderators.}
         locale: {$ref: '#/components/schemas/Locale'}
         createdAt: {$ref: '#/components/schemas/Time'}
         editedAt: {$ref: '#/components/schemas/Time'}
         version: {$ref: '#/components/schemas/Version'}
-        editedByModerator: {type: boolean, description: The text is a moderator's and no longer the author's own.}
-        commentCount: {type: integer, minimum: 0, description: 'Approved comments. Left out where they are not counted, in search results.'}
-        activeAt: {$ref: '#/components/schemas/Time', description: 'When the post or, if that was later, its last approved comment appeared; in lists and threads.'}
-        space: {type: string, description: The slug of its space; left out for the first.}
+        editedByModerator: {type: boolean, description: Whether the current text was edited by a moderator rather than the author.}
+        commentCount: {type: integer, minimum: 0, description: The number of approved comments. Omitted in search results.}
+        activeAt: {$ref: '#/components/schemas/Time', description: 'When the post or its latest approved comment appeared, whichever is later. Included in lists and threads.'}
+        space: {type: string, description: The slug of the post's space. Omitted for the default space.}
     PostList:
       type: object
       required: [items]

@@ -5,8 +5,8 @@ paths:
       tags: [Reading]
       summary: List posts
       description: |
-        Everybody sees approved posts; authors also their own in every status, moderators all. With `sort=active` a comment
-        that everybody sees lifts its post.
+        Returns approved posts. Authors also see their own posts in any status, and moderators see all posts. With
+        `sort=active`, a newly published comment moves its post to the top of the list.
       security: [{}, {bearer: []}, {session: []}]
       x-key-scope: read
       parameters:
@@ -15,8 +15,8 @@ paths:
         - name: sort
           in: query
           description: |
-            `newest`: by when the posts were written. `active`: by their latest activity; not with `author` or `ids`. Another
-            value changes nothing.
+            The sort order. `newest` sorts by creation time. `active` sorts by latest activity and cannot be combined
+            with `author` or `ids`. Other values are ignored.
           schema: {type: string, default: newest}
           example: active
         - {$ref: '#/components/parameters/AuthorOf'}
@@ -41,7 +41,7 @@ paths:
     get:
       operationId: getThread
       tags: [Reading]
-      summary: Read a post with its comments
+      summary: Get a post with its comments
       security: [{}, {bearer: []}, {session: []}]
       x-key-scope: read
       parameters:
@@ -55,7 +55,7 @@ paths:
         - {$ref: '#/components/parameters/AllowStale'}
       responses:
         '200':
-          description: The post, and a page of its comments, oldest first.
+          description: The post and a page of its comments, oldest first by default.
           headers:
             X-Request-Id: {$ref: '#/components/headers/RequestId'}
             Stale: {$ref: '#/components/headers/Stale'}
@@ -92,39 +92,42 @@ paths:
     get:
       operationId: search
       tags: [Reading]
-      summary: Find posts and comments
-      description: >-
-        Finds what has every word of the text, newest first. Each may be the beginning of one (from three letters on), in
-        any letter case, with or without accents; `"words in quotes"` have to stand beside each other. Keyboard variants
-        of a letter or digit match each other. Emoji, flags and names such as `C++` can be searched for. What people
-        wrote whose name has all of the words is found, too. Moderators can search what is held or rejected, and others
-        what they wrote themselves.
+      summary: Search posts and comments
+      description: |
+        Returns posts and comments that contain every word of the query, newest first. The search also returns content
+        by authors whose name contains every word. Moderators can search all held and rejected content. Other users can
+        search their own.
+
+        * Words of three or more letters also match as prefixes.
+        * Matching ignores case and accents. Keyboard variants of a letter or digit match each other.
+        * `"words in quotes"` match as a phrase.
+        * Emoji, flags and names such as `C++` are searchable.
       security: [{}, {bearer: []}, {session: []}]
       x-key-scope: read
       parameters:
         - name: q
           in: query
           required: true
-          description: Words to search for; at most 200 bytes.
+          description: The search query, up to 200 bytes.
           schema: {type: string, minLength: 1, maxLength: 200}
           example: wide tyres
         - {$ref: '#/components/parameters/AuthorOf'}
         - name: kind
           in: query
-          description: Only posts, or only comments.
+          description: Only return posts, or only return comments.
           schema: {type: string, enum: [post, comment]}
         - name: status
           in: query
-          description: What everybody sees (`approved`, as without it), or what is held or rejected.
+          description: Only return content with this status. Defaults to `approved` (published content).
           schema: {type: string, enum: [approved, held, rejected]}
         - name: since
           in: query
-          description: Only what was written then or later; a day, or a time.
+          description: Only return content created at or after this date or timestamp.
           schema: {type: string}
           example: '2026-12-01'
         - name: until
           in: query
-          description: Only what was written before; a day, or a time.
+          description: Only return content created before this date or timestamp.
           schema: {type: string}
           example: '2026-12-31T18:00:00Z'
         - {$ref: '#/components/parameters/Limit'}
@@ -134,7 +137,7 @@ paths:
         - {$ref: '#/components/parameters/InSpace'}
       responses:
         '200':
-          description: A page of what was found.
+          description: A page of search results.
           headers:
             X-Request-Id: {$ref: '#/components/headers/RequestId'}
             Stale: {$ref: '#/components/headers/Stale'}

@@ -3,14 +3,15 @@ paths:
     get:
       operationId: listSpaces
       tags: [Spaces]
-      summary: List the spaces
+      summary: List spaces
       security: [{}, {bearer: []}, {session: []}]
       x-key-scope: judge
       parameters:
         - {$ref: '#/components/parameters/AllowStale'}
       responses:
         '200':
-          description: The public ones and the caller's own, by slug. The server's moderators see all.
+          description: |
+            Public spaces and the spaces that you belong to, sorted by slug. Server-wide moderators see all spaces.
           headers:
             X-Request-Id: {$ref: '#/components/headers/RequestId'}
             Stale: {$ref: '#/components/headers/Stale'}
@@ -29,8 +30,8 @@ paths:
     post:
       operationId: createSpace
       tags: [Spaces]
-      summary: Make a space
-      description: It is private to its members, unless it is made `public`.
+      summary: Create a space
+      description: Creates a space. The space is visible only to its members unless you set `public` to `true`.
       security: [{bearer: [operator]}, {session: [operator], csrf: []}]
       x-body-limit: 262144
       parameters:
@@ -43,7 +44,7 @@ paths:
             example: {slug: my-game, name: My game}
       responses:
         '201':
-          description: The space.
+          description: The created space.
           headers: {X-Request-Id: {$ref: '#/components/headers/RequestId'}}
           content:
             application/json:
@@ -64,8 +65,8 @@ paths:
     get:
       operationId: getSpace
       tags: [Spaces]
-      summary: Read a space
-      description: A private one is not found by those who are not in it.
+      summary: Get a space
+      description: Returns 404 if the space is private and you are not a member.
       security: [{}, {bearer: []}, {session: []}]
       x-key-scope: read
       parameters:
@@ -92,8 +93,10 @@ paths:
     patch:
       operationId: changeSpace
       tags: [Spaces]
-      summary: Change a space
-      description: For its operators. Only those of the server change `textsPerMinute`, `fuelPerSecond` and `without`.
+      summary: Update a space
+      description: |
+        Requires the operator role in the space. Only server-wide operators can change `textsPerMinute`, `fuelPerSecond`
+        and `without`.
       security: [{bearer: [operator]}, {session: [operator], csrf: []}]
       x-recent-password: true
       x-body-limit: 262144
@@ -108,7 +111,7 @@ paths:
             example: {retentionDays: 30}
       responses:
         '200':
-          description: The space.
+          description: The updated space.
           headers:
             X-Request-Id: {$ref: '#/components/headers/RequestId'}
           content:
@@ -130,8 +133,8 @@ paths:
     get:
       operationId: listSpaceMembers
       tags: [Spaces]
-      summary: List the members of a space
-      description: For its moderators and operators.
+      summary: List space members
+      description: Requires the moderator or operator role in the space.
       security: [{bearer: [moderator]}, {session: [moderator]}]
       x-key-scope: moderate
       parameters:
@@ -141,7 +144,7 @@ paths:
         - {$ref: '#/components/parameters/AllowStale'}
       responses:
         '200':
-          description: A page of them.
+          description: A page of members.
           headers:
             X-Request-Id: {$ref: '#/components/headers/RequestId'}
             Stale: {$ref: '#/components/headers/Stale'}
@@ -160,8 +163,10 @@ paths:
     post:
       operationId: setSpaceMember
       tags: [Spaces]
-      summary: Add a member, or change their role
-      description: It counts on every node within five seconds.
+      summary: Add or update a space member
+      description: |
+        Adds a user to the space, or changes an existing member's role. The change takes effect on every node within 5
+        seconds.
       security: [{bearer: [operator]}, {session: [operator], csrf: []}]
       x-recent-password: true
       x-body-limit: 262144
@@ -198,8 +203,8 @@ paths:
     delete:
       operationId: removeSpaceMember
       tags: [Spaces]
-      summary: Remove a member
-      description: What they wrote stays.
+      summary: Remove a space member
+      description: Removes a user from the space. The user's posts and comments are not deleted.
       security: [{bearer: [operator]}, {session: [operator], csrf: []}]
       x-recent-password: true
       x-body-limit: 262144
@@ -209,7 +214,7 @@ paths:
         - {$ref: '#/components/parameters/IdempotencyKey'}
       responses:
         '204':
-          description: They are no member.
+          description: The user is no longer a member of the space.
           headers:
             X-Request-Id: {$ref: '#/components/headers/RequestId'}
         '400': {$ref: '#/components/responses/BadRequest'}
@@ -226,7 +231,7 @@ paths:
       operationId: leaveSpace
       tags: [Spaces]
       summary: Leave a space
-      description: What the caller wrote stays, and they can still delete it.
+      description: Removes you from the space. Your posts and comments remain, and you can still delete them.
       security: [{bearer: []}, {session: [], csrf: []}]
       x-body-limit: 262144
       parameters:
@@ -234,7 +239,7 @@ paths:
         - {$ref: '#/components/parameters/IdempotencyKey'}
       responses:
         '204':
-          description: They are no member.
+          description: You are no longer a member of the space.
           headers:
             X-Request-Id: {$ref: '#/components/headers/RequestId'}
         '400': {$ref: '#/components/responses/BadRequest'}
@@ -250,15 +255,18 @@ paths:
     post:
       operationId: judgeText
       tags: [Spaces]
-      summary: Have a text of another system judged
+      summary: Moderate external content
       description: |
-        The rules judge the text at once, as they would judge a post (if it has a title) or a comment of that author, and
-        the answer is their verdict. Ids are the other system's own.
+        Runs the rules on content from an external system and returns the verdict synchronously. The rules evaluate the
+        content as a post by the given author if it has a title, and as a comment otherwise. Use your own system's IDs
+        for the content and the author.
 
-        Without `keep` nothing of the text stays; its author's counts do. With it the decision stays, the same id and
-        revision is judged once, and what is held is a ticket in the moderators' queue. Sending a kept revision again returns
-        its current verdict, including a moderator's decision. Other content under the same id and revision is a 422 with
-        the code `revision_reused`.
+        Without `keep`, the request is a stateless check: the content is not stored, but the author's counters are
+        updated.
+
+        With `keep`, the decision is stored, each ID and revision is evaluated only once, and held content opens a
+        ticket in the review queue. Sending a stored revision again returns its current verdict, including a moderator's
+        decision. Sending different content with the same ID and revision returns 422 with the code `revision_reused`.
       security: [{bearer: [moderator]}, {session: [moderator], csrf: []}]
       x-key-scope: judge
       x-body-limit: 262144
@@ -294,13 +302,16 @@ paths:
     post:
       operationId: judgeTexts
       tags: [Spaces]
-      summary: Have many texts judged
+      summary: Moderate a batch of external content
       description: |
-        Up to 1,000 texts, each with a verdict of its own, in the same order. A text that reuses a revision has an `error`
-        instead. An invalid text fails the request before any text is evaluated, or with `partial` has an `error` too.
-        When the server fails in between, send them again: those that are kept are judged once.
-        The texts of one author are judged in order, and the shortest `timeoutMs` counts for all.
-        Bodies of more than 1 MiB are taken from operators and keys.
+        Evaluates up to 1,000 items and returns one verdict per item, in request order. Items by the same author are
+        evaluated in order, and the shortest `timeoutMs` applies to the whole batch. Only operators and API keys can
+        send a request body larger than 1 MiB.
+
+        An item that reuses a revision gets an `error` instead of a verdict. An invalid item fails the whole request
+        before any item is evaluated. If you set `partial`, the invalid item gets an `error` instead.
+
+        If the server fails partway through a batch, send the batch again. Items with `keep` are evaluated only once.
       security: [{bearer: [moderator]}, {session: [moderator], csrf: []}]
       x-key-scope: judge
       x-body-limit: 8388608
@@ -336,20 +347,23 @@ components:
       name: space
       in: query
       description: |
-        The slug of the space that the request is about. Left out, it is the key's space, or else the first one; tickets,
-        keys, webhooks, decisions and statistics are then those of all spaces that the caller may see them of.
+        The slug of the space. Defaults to the API key's space if it has one, and to the default space otherwise. For
+        tickets, API keys, webhooks, decisions and statistics, omitting this parameter returns results from every space
+        in which you have permission to see them.
       schema: {type: string}
     SpaceSlug:
       name: space
       in: path
       required: true
-      description: The space's slug.
+      description: The slug of the space.
       schema: {type: string}
       example: my-game
   schemas:
     Space:
       type: object
-      description: A site, a game, a community or a course. Its limits are told to its moderators and operators.
+      description: |
+        A space is a tenant, such as a site, game, community or course. Only the space's moderators and operators can
+        see its limits.
       required: [id, slug, name, public, createdAt]
       properties:
         id: {$ref: '#/components/schemas/Id'}
@@ -357,13 +371,13 @@ components:
         name: {type: string}
         createdAt: {type: string, format: date-time}
         createdBy: {$ref: '#/components/schemas/Id'}
-        link: {type: string, maxLength: 2000, description: The address of its site.}
-        public: {type: boolean, description: 'Whether everybody reads its discussions and takes part, or its members alone.'}
-        retentionDays: {type: integer, minimum: 0, maximum: 3650, description: How long the texts of other systems are kept; 0 for good.}
-        textsPerMinute: {type: integer, minimum: 0, description: How many new texts each node takes; 0 for any number.}
-        fuelPerSecond: {type: integer, format: int64, minimum: 0, maximum: 10000000000, description: What its own rules may use together; 0 for the usual share.}
-        without: {type: array, items: {type: string}, description: The rules of the server that do not judge in it.}
-        role: {type: string, enum: [member, moderator, operator], description: The caller's; left out if they are no member.}
+        link: {type: string, maxLength: 2000, description: The URL of the space's website.}
+        public: {type: boolean, description: 'Whether everyone can read and take part in the space''s discussions. If `false`, only members can.'}
+        retentionDays: {type: integer, minimum: 0, maximum: 3650, description: The number of days to retain external content. 0 means indefinitely.}
+        textsPerMinute: {type: integer, minimum: 0, description: The maximum number of new items that each node accepts per minute. 0 means unlimited.}
+        fuelPerSecond: {type: integer, format: int64, minimum: 0, maximum: 10000000000, description: The total fuel per second that the space's own rules can use. 0 means the default budget.}
+        without: {type: array, items: {type: string}, description: The server-wide rules that are disabled in this space.}
+        role: {type: string, enum: [member, moderator, operator], description: Your role in the space. Omitted if you are not a member.}
     SpaceList:
       type: object
       required: [items]
@@ -378,44 +392,44 @@ components:
       properties:
         slug: {type: string, minLength: 1, maxLength: 63, pattern: '^[a-z0-9]([a-z0-9-]*[a-z0-9])?$'}
         name: {type: string, minLength: 1, maxLength: 100}
-        link: {type: string, maxLength: 2000, description: The address of its site.}
-        public: {type: boolean, description: 'Whether everybody reads its discussions and takes part, or its members alone.'}
+        link: {type: string, maxLength: 2000, description: The URL of the space's website.}
+        public: {type: boolean, description: 'Whether everyone can read and take part in the space''s discussions. If `false`, only members can.'}
     Writer:
       type: object
       additionalProperties: false
-      description: The author, as the other system knows them.
+      description: The author, as identified by the external system.
       required: [id]
       properties:
         id: {type: string, minLength: 1, maxLength: 200}
         name: {type: string, maxLength: 100}
-        createdAt: {type: string, format: date-time, description: When the account was made. Without it the author is taken for a known one.}
-        roles: {type: array, items: {type: string}, description: 'Rules know `moderator` and `operator`, whom most let pass.'}
+        createdAt: {type: string, format: date-time, description: 'When the author''s account was created. If omitted, the author is treated as an established user.'}
+        roles: {type: array, items: {type: string}, description: 'The author''s roles. Rules recognize `moderator` and `operator`, and most rules exempt authors with these roles.'}
     JudgedText:
       type: object
       additionalProperties: false
       required: [id, text, author]
       properties:
-        id: {type: string, minLength: 1, maxLength: 200, description: The id that the text has in the other system.}
-        revision: {type: integer, minimum: 0, maximum: 4294967295, description: 'Counts the changes of the text, from 0 or from 1. Left out, it is 1.'}
+        id: {type: string, minLength: 1, maxLength: 200, description: The ID of the item in the external system.}
+        revision: {type: integer, minimum: 0, maximum: 4294967295, description: 'The revision number, starting at 0 or 1. Increase it whenever the content changes. Defaults to 1.'}
         title: {type: string, maxLength: 200}
         text: {type: string, minLength: 1, maxLength: 20000}
-        language: {type: string, description: A BCP 47 tag. The `reason` is in this language if the server has a translation.}
+        language: {type: string, description: A BCP 47 language tag. The verdict's `reason` is in this language if the server has a translation.}
         author: {$ref: '#/components/schemas/Writer'}
-        link: {type: string, maxLength: 2000, description: 'Where moderators can see the text in its place. A link into an app, such as `mygame://match/7`, is shown as text.'}
-        keep: {type: boolean, description: Whether the decision stays and people see what is held.}
-        timeoutMs: {type: integer, minimum: 0, maximum: 10000, description: 'How long the whole request may take, authentication included; 0 as long as any request.'}
-        onTimeout: {type: string, enum: [allow, flag, hold, reject], description: The action of the answer if that time is over. Without it the answer is 503 then.}
-        kind: {type: string, enum: [post, comment], description: 'Left out, a text with a title is a post.'}
+        link: {type: string, maxLength: 2000, description: 'A URL where moderators can view the content in context. App links, such as `mygame://match/7`, are displayed as plain text.'}
+        keep: {type: boolean, description: Whether to store the decision and send held content to the review queue.}
+        timeoutMs: {type: integer, minimum: 0, maximum: 10000, description: 'The timeout for the whole request, including authentication, in milliseconds. 0 means the standard request timeout.'}
+        onTimeout: {type: string, enum: [allow, flag, hold, reject], description: 'The action to return if `timeoutMs` expires. If omitted, a timeout returns 503.'}
+        kind: {type: string, enum: [post, comment], description: 'The type of content. Defaults to `post` if the item has a title, and to `comment` otherwise.'}
         parent: {$ref: '#/components/schemas/AnsweredText'}
     OutsideText:
       type: object
-      description: The text of another system that a ticket is about.
+      description: The external content that a ticket is about.
       required: [space, id, text, author]
       properties:
-        space: {type: string, description: The slug of its space.}
-        id: {type: string, description: The id that it has there.}
+        space: {type: string, description: The slug of the item's space.}
+        id: {type: string, description: The ID of the item in the external system.}
         title: {type: string}
-        text: {type: string, description: 'Its beginning, if it is long; empty when its time of retention is over.'}
+        text: {type: string, description: 'The text of the item, truncated if it is long. Empty after the retention period ends.'}
         link: {type: string}
         author: {$ref: '#/components/schemas/Writer'}
         parent: {$ref: '#/components/schemas/AnsweredText'}
@@ -429,12 +443,12 @@ components:
           minItems: 1
           maxItems: 1000
           items: {$ref: '#/components/schemas/JudgedText'}
-        partial: {type: boolean, description: 'Whether an invalid text gets an `error` in its verdict, instead of failing the request.'}
+        partial: {type: boolean, description: Whether an invalid item gets an `error` in its verdict instead of failing the whole request.}
     Verdict:
       type: object
       required: [action, labels]
       properties:
-        id: {type: string, description: 'The id of the text, in answers to many.'}
+        id: {type: string, description: The ID of the item. Included in batch responses.}
         action: {type: string, enum: [allow, flag, hold, reject]}
         labels:
           type: array
@@ -442,29 +456,31 @@ components:
         hits:
           type: array
           items: {type: string}
-          description: The words of the text that the rules look for which had something to say.
-        reason: {type: string, description: One sentence for the author.}
+          description: The words in the content that match terms of the rules that were triggered.
+        reason: {type: string, description: A one-sentence explanation to show to the author.}
         decision: {$ref: '#/components/schemas/Id'}
-        appeal: {type: string, description: 'A page on which its author can appeal, if the text is kept and rejected. Give it to nobody else.'}
-        timedOut: {type: boolean, description: The action is the `onTimeout` of the request. What is kept is judged all the same and told as an event.}
-        places: {type: array, items: {$ref: '#/components/schemas/HitPlace'}, description: Where the hits stand.}
+        appeal: {type: string, description: The URL of a page where the author can appeal. Present if the item is stored and rejected. Share it only with the author.}
+        timedOut: {type: boolean, description: 'Whether the request timed out, in which case `action` is the request''s `onTimeout` value. An item with `keep` is still evaluated, and the decision is sent as an event.'}
+        places: {type: array, items: {$ref: '#/components/schemas/HitPlace'}, description: The positions of the `hits` in the content.}
         by: {type: string, enum: [moderator], description: Present after human review.}
-        superseded: {type: boolean, description: 'A newer revision of the text is stored, so this verdict should not change the item.'}
+        superseded: {type: boolean, description: 'Whether a newer revision of the item is stored. If `true`, do not apply this verdict to the item.'}
         error: {$ref: '#/components/schemas/ItemError'}
     ItemError:
       type: object
-      description: Why a text of a batch has no verdict. Its `action` is then `hold`, nothing is stored, and no event follows.
+      description: |
+        The reason an item in a batch has no verdict. The item's `action` is `hold`, the item is not stored, and no
+        event is sent.
       required: [status, code, detail]
       properties:
-        status: {type: integer, description: The HTTP status that the text would have gotten as a request of its own.}
-        code: {type: string, description: '`invalid_request` or `revision_reused`.'}
+        status: {type: integer, description: The HTTP status code that the item would have returned as a single request.}
+        code: {type: string, description: 'The error code: `invalid_request` or `revision_reused`.'}
         detail: {type: string}
     VerdictLabel:
       type: object
       required: [name, score]
       properties:
         name: {type: string}
-        score: {type: number, minimum: 0, maximum: 1, description: How sure the rule was.}
+        score: {type: number, minimum: 0, maximum: 1, description: The rule's confidence in the label.}
     VerdictList:
       type: object
       required: [items]
@@ -475,15 +491,15 @@ components:
     SpaceChange:
       type: object
       additionalProperties: false
-      description: What is left out stays.
+      description: The fields to update. Omitted fields are unchanged.
       properties:
         name: {type: string, minLength: 1, maxLength: 100}
-        link: {type: string, maxLength: 2000, description: The address of its site.}
-        public: {type: boolean, description: 'Whether everybody reads its discussions and takes part, or its members alone.'}
-        retentionDays: {type: integer, minimum: 0, maximum: 3650, description: How long the texts of other systems are kept; 0 for good.}
-        textsPerMinute: {type: integer, minimum: 0, description: How many new texts each node takes; 0 for any number.}
-        fuelPerSecond: {type: integer, format: int64, minimum: 0, maximum: 10000000000, description: What its own rules may use together; 0 for the usual share.}
-        without: {type: array, items: {type: string}, description: The rules of the server that do not judge in it.}
+        link: {type: string, maxLength: 2000, description: The URL of the space's website.}
+        public: {type: boolean, description: 'Whether everyone can read and take part in the space''s discussions. If `false`, only members can.'}
+        retentionDays: {type: integer, minimum: 0, maximum: 3650, description: The number of days to retain external content. 0 means indefinitely.}
+        textsPerMinute: {type: integer, minimum: 0, description: The maximum number of new items that each node accepts per minute. 0 means unlimited.}
+        fuelPerSecond: {type: integer, format: int64, minimum: 0, maximum: 10000000000, description: The total fuel per second that the space's own rules can use. 0 means the default budget.}
+        without: {type: array, items: {type: string}, description: The server-wide rules that are disabled in this space.}
     SpaceMember:
       type: object
       required: [id, name, role, since]
@@ -497,26 +513,30 @@ components:
       required: [items]
       properties:
         items: {type: array, items: {$ref: '#/components/schemas/SpaceMember'}}
-        next: {type: string, description: The cursor of the next page; left out on the last.}
+        next: {type: string, description: The cursor for the next page. Omitted on the last page.}
     NewSpaceMember:
       type: object
       additionalProperties: false
-      description: An account, by its id or by its address. Where the server sends mail, the address has to be confirmed.
+      description: |
+        The account to add, identified by ID or email address. If the server is configured to send email, the address
+        must be confirmed.
       properties:
         id: {$ref: '#/components/schemas/Id'}
         email: {type: string}
-        role: {type: string, enum: [member, moderator, operator], description: 'Left out, a member.'}
+        role: {type: string, enum: [member, moderator, operator], description: The member's role. Defaults to `member`.}
     AnsweredText:
       type: object
       additionalProperties: false
-      description: What a text answers.
+      description: The content that the item replies to.
       required: [id]
       properties:
         id: {type: string, minLength: 1, maxLength: 200}
-        text: {type: string, maxLength: 20000, description: Moderators see its beginning. It is not judged.}
+        text: {type: string, maxLength: 20000, description: The text of the parent. Moderators see the beginning of it. Rules do not evaluate it.}
     HitPlace:
       type: object
-      description: Unicode code points from 0, up to but without `end`.
+      description: |
+        The position of a hit, as zero-based offsets in Unicode code points. `start` is inclusive and `end` is
+        exclusive.
       required: [field, start, end]
       properties:
         field: {type: string, enum: [title, text]}

@@ -3,20 +3,22 @@ paths:
     get:
       operationId: getStatistics
       tags: [Operation]
-      summary: Count what happened, by day or by week
+      summary: Get moderation statistics
       description: |
-        Six weeks by day, or a year by week. Days are UTC's, and weeks begin on Monday. Posts and comments count when they were written,
-        unless they were deleted.
+        Returns daily statistics for the last six weeks, or weekly statistics for the last year. Dates are in UTC, and
+        weeks start on Monday. Posts and comments are counted in the period in which they were created. Deleted content
+        is not counted.
       security: [{bearer: [moderator]}, {session: [moderator]}]
       x-key-scope: moderate
       parameters:
         - name: by
           in: query
-          description: How long a period is.
+          description: The length of each period.
           schema: {type: string, enum: [day, week], default: day}
         - name: format
           in: query
-          description: '`csv` has a row for each period, and `moderators.csv` one for each moderator in it.'
+          description: |
+            The response format. `csv` has one row per period. `moderators.csv` has one row per moderator per period.
           schema: {type: string, enum: [json, csv, moderators.csv], default: json}
         - {$ref: '#/components/parameters/Position'}
         - {$ref: '#/components/parameters/AllowStale'}
@@ -28,7 +30,7 @@ paths:
             X-Request-Id: {$ref: '#/components/headers/RequestId'}
             Stale: {$ref: '#/components/headers/Stale'}
             Content-Disposition:
-              description: A name for the file, where it is a table.
+              description: The suggested file name. Sent only for CSV responses.
               schema: {type: string}
           content:
             application/json:
@@ -56,58 +58,58 @@ paths:
         default: {$ref: '#/components/responses/Protocol'}
 components:
   schemas:
-    StatisticsTable: {type: string, description: The periods as CSV.}
+    StatisticsTable: {type: string, description: 'The statistics for each period, in CSV format.'}
     Statistics:
       type: object
-      description: What happened by day or by week, and what waits for a person now.
+      description: Daily or weekly statistics, and the current review backlog.
       required: [by, periods, waiting]
       properties:
         by: {type: string, enum: [day, week]}
         periods:
           type: array
-          description: The oldest first. The last one is not over yet.
+          description: The periods, oldest first. The last period is still in progress.
           items: {$ref: '#/components/schemas/Period'}
         waiting:
           type: array
           items: {$ref: '#/components/schemas/Waiting'}
     Period:
       type: object
-      description: A day, or a week.
+      description: The statistics for one day or one week.
       required: [from, posts, comments, rejected, held, reports, appeals, appealsDecided, appealsWon, decided, waiting, moderators]
       properties:
         from: {$ref: '#/components/schemas/Time'}
-        posts: {type: integer, minimum: 0, description: 'Written then, and not deleted since.'}
-        comments: {type: integer, minimum: 0, description: 'Written then, and not deleted since.'}
-        rejected: {type: integer, minimum: 0, description: Of these posts and comments.}
-        held: {type: integer, minimum: 0, description: Posts and comments that began to wait for a person.}
-        reports: {type: integer, minimum: 0, description: Several of one item are one.}
+        posts: {type: integer, minimum: 0, description: 'The number of posts created in the period, excluding deleted posts.'}
+        comments: {type: integer, minimum: 0, description: 'The number of comments created in the period, excluding deleted comments.'}
+        rejected: {type: integer, minimum: 0, description: The number of the period's posts and comments that were rejected.}
+        held: {type: integer, minimum: 0, description: The number of posts and comments that were held for review in the period.}
+        reports: {type: integer, minimum: 0, description: The number of reports. Multiple reports of the same item count as one.}
         appeals: {type: integer, minimum: 0}
-        appealsDecided: {type: integer, minimum: 0, description: 'Then, whenever they were made.'}
-        appealsWon: {type: integer, minimum: 0, description: 'Of these, those after which the item was published.'}
-        decided: {type: integer, minimum: 0, description: What people decided.}
+        appealsDecided: {type: integer, minimum: 0, description: 'The number of appeals decided in the period, regardless of when they were filed.'}
+        appealsWon: {type: integer, minimum: 0, description: The number of appeals in `appealsDecided` that resulted in the item being published.}
+        decided: {type: integer, minimum: 0, description: The number of tickets that moderators decided in the period.}
         halfWithin:
           type: integer
           description: |
-            Half of what people decided had waited for at most so many seconds, in steps. It is left out if nothing was decided, or if it
-            took more than 30 days.
-        waiting: {type: integer, minimum: 0, description: Tickets that were open at the end.}
+            The median wait for a moderator's decision, in seconds, rounded up to a histogram bucket boundary. Omitted
+            if no tickets were decided, or if the median is more than 30 days.
+        waiting: {type: integer, minimum: 0, description: The number of tickets that were open at the end of the period.}
         moderators:
           type: array
-          description: Who has decided most comes first.
+          description: Decision counts per moderator, sorted by number of decisions in descending order.
           items: {$ref: '#/components/schemas/ModeratorFigures'}
     ModeratorFigures:
       type: object
-      description: What somebody decided in a period.
+      description: A moderator's decision counts for one period.
       required: [id, name, approved, rejected, answered]
       properties:
         id: {$ref: '#/components/schemas/Id'}
         name: {type: string}
         approved: {type: integer, minimum: 0}
         rejected: {type: integer, minimum: 0}
-        answered: {type: integer, minimum: 0, description: Nothing was to be decided about an item.}
+        answered: {type: integer, minimum: 0, description: The number of tickets closed without approving or rejecting an item.}
     Waiting:
       type: object
-      description: Open tickets of a kind.
+      description: The backlog of open tickets of one kind.
       required: [kind, open]
       properties:
         kind: {$ref: '#/components/schemas/TicketKind'}

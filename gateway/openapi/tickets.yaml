@@ -3,11 +3,14 @@ paths:
     post:
       operationId: openTicket
       tags: [Tickets]
-      summary: Report an item, appeal, or ask for help
+      summary: Create a ticket
       description: |
-        A `report` names a post or a comment that you see as `subject`; a second report of the same item joins the first one's
-        ticket while that is open. An `appeal` names a rejected post or comment of your own with the same fields. A
-        `support` ticket has no subject.
+        Creates a report, an appeal or a support request, depending on `kind`:
+
+        * `report`: Set `subject` to a post or comment that you can see. If the item already has an open report, your
+          report is added to that ticket.
+        * `appeal`: Use the same fields to identify one of your own rejected posts or comments.
+        * `support`: A support request has no subject.
       security: [{bearer: []}, {session: [], csrf: []}]
       x-key-scope: write
       x-body-limit: 262144
@@ -22,10 +25,10 @@ paths:
                 summary: Report a comment
                 value: {kind: report, subjectKind: comment, subject: 03a038g896yj1jkb91b97w84tg, postId: 0dgg38g8939c1s1xcqn6f6bfc4, text: This is advertising.}
               appeal:
-                summary: Appeal for your own post
+                summary: Appeal the rejection of your post
                 value: {kind: appeal, postId: 0ccg38g8939c1s1xcqn6f6bfc4, text: It has one link only.}
               support:
-                summary: Ask for help
+                summary: Request support
                 value: {kind: support, text: I cannot change my name.}
       responses:
         '201':
@@ -65,34 +68,36 @@ paths:
       operationId: listTickets
       tags: [Tickets]
       summary: List tickets
-      description: Moderators see all tickets, others those that they opened or joined, and those about their own held items.
+      description: |
+        Moderators see all tickets. Other users see the tickets that they opened or joined, and tickets about their own
+        content that was held for review.
       security: [{bearer: []}, {session: []}]
       x-key-scope: moderate
       parameters:
         - name: state
           in: query
-          description: Only tickets in this state.
+          description: Only return tickets in this state.
           schema: {$ref: '#/components/schemas/TicketState'}
         - name: kind
           in: query
-          description: Only tickets of this kind.
+          description: Only return tickets of this kind.
           schema: {$ref: '#/components/schemas/TicketKind'}
         - name: author
           in: query
-          description: Only tickets about this user's items.
+          description: Only return tickets about this user's content.
           schema: {$ref: '#/components/schemas/Id'}
         - name: mine
           in: query
-          description: Only tickets that you have claimed.
+          description: Only return tickets that you have claimed.
           schema: {type: string, enum: ['true', 'false']}
         - name: escalated
           in: query
-          description: Only tickets that wait for an operator.
+          description: Only return tickets that are escalated and waiting for an operator.
           schema: {type: string, enum: ['true', 'false']}
         - name: sort
           in: query
           schema: {type: string, enum: [newest, oldest], default: newest}
-          description: Which come first.
+          description: The sort order.
         - {$ref: '#/components/parameters/Limit'}
         - {$ref: '#/components/parameters/Cursor'}
         - {$ref: '#/components/parameters/Position'}
@@ -122,10 +127,11 @@ paths:
     get:
       operationId: getTicket
       tags: [Tickets]
-      summary: Read a ticket
+      summary: Get a ticket
       description: |
-        With its timeline; for moderators and the item's author with the item and the decisions about it, for moderators with the author's history.
-        For moderators, for who opened or joined it, and for the author of a held item.
+        Returns a ticket with its timeline. Available to moderators, to users who opened or joined the ticket, and to
+        the author of a held item. For moderators and the item's author, the response also includes the item and the
+        decisions about it. For moderators, it also includes the author's history.
       security: [{bearer: []}, {session: []}]
       x-key-scope: moderate
       parameters: [{$ref: '#/components/parameters/AllowStale'}]
@@ -168,9 +174,12 @@ paths:
       tags: [Tickets]
       summary: Decide a ticket
       description: |
-        Closes the ticket. `approve` publishes the item that it is about and `reject` withdraws it; `answered` only closes. Deciding a
-        closed ticket is a conflict. A report is about what everybody sees by then, also if the author has edited it since. For ten
-        minutes you can take your decision back: `POST /api/tickets/{id}/undo`.
+        Closes the ticket with an outcome. `approve` publishes the item, `reject` rejects or removes it, and `answered`
+        closes the ticket without changing the item. For a report, the decision applies to the currently published
+        revision, even if the author edited the item after it was reported.
+
+        Returns 409 if the ticket is already closed. You can undo your decision within 10 minutes with
+        `POST /api/tickets/{id}/undo`.
       security: [{bearer: [moderator]}, {session: [moderator], csrf: []}]
       x-key-scope: moderate
       x-body-limit: 262144
@@ -225,10 +234,12 @@ paths:
     post:
       operationId: decideTickets
       tags: [Tickets]
-      summary: Decide many tickets alike
+      summary: Decide multiple tickets
       description: |
-        Each ticket is decided as by `POST /api/tickets/{id}/decide`, and has a result of its own: one that cannot be decided says why, and the
-        others are. The same request with the same `Idempotency-Key` decides what is left, and nothing twice.
+        Applies the same outcome to each ticket, as `POST /api/tickets/{id}/decide` does. Each ticket has its own
+        result. If a ticket cannot be decided, its result contains an error and the other tickets are still decided.
+        Retrying the request with the same `Idempotency-Key` decides only the remaining tickets, so no ticket is decided
+        twice.
       security: [{bearer: [moderator]}, {session: [moderator], csrf: []}]
       x-key-scope: moderate
       x-body-limit: 262144
@@ -241,7 +252,7 @@ paths:
             example: {ids: [026g38g89e8y0wf10f22s1pghm], outcome: reject, note: No advertising here.}
       responses:
         '200':
-          description: What became of each, in the order of the request.
+          description: The result for each ticket, in request order.
           headers:
             X-Request-Id: {$ref: '#/components/headers/RequestId'}
           content:
@@ -263,18 +274,18 @@ paths:
     post:
       operationId: undoDecision
       tags: [Tickets]
-      summary: Take your decision back
+      summary: Undo a decision
       description: |
-        The ticket is open again and claimed by you, and the item is as it was before. This is possible for ten minutes after the decision,
-        and only for whoever decided. It is a conflict when something came of the decision: the author has appealed against it, or changed
-        or deleted the text, or there is a newer ticket about it.
+        Reopens the ticket, claims it for you, and restores the item to its previous state. Only the moderator who made
+        the decision can undo it, and only within 10 minutes. Returns 409 if the author has since appealed the decision,
+        if the author has edited or deleted the item, or if there is a newer ticket about the item.
       security: [{bearer: [moderator]}, {session: [moderator], csrf: []}]
       x-key-scope: moderate
       x-body-limit: 262144
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
       responses:
         '200':
-          description: The ticket, which is yours for 15 minutes.
+          description: The reopened ticket, claimed by you for 15 minutes.
           headers:
             X-Request-Id: {$ref: '#/components/headers/RequestId'}
             Position: {$ref: '#/components/headers/Position'}
@@ -297,13 +308,13 @@ paths:
     get:
       operationId: countTickets
       tags: [Tickets]
-      summary: Count the open tickets
+      summary: Count open tickets
       security: [{bearer: [moderator]}, {session: [moderator]}]
       x-key-scope: moderate
       parameters: [{$ref: '#/components/parameters/Position'}, {$ref: '#/components/parameters/AllowStale'}, {$ref: '#/components/parameters/InSpace'}]
       responses:
         '200':
-          description: The counts.
+          description: The number of open tickets.
           headers:
             X-Request-Id: {$ref: '#/components/headers/RequestId'}
             Stale: {$ref: '#/components/headers/Stale'}
@@ -326,14 +337,16 @@ paths:
       operationId: claimTicket
       tags: [Tickets]
       summary: Claim a ticket
-      description: Nobody else may decide it meanwhile. Claiming it again prolongs the claim; a ticket that somebody else has claimed is a conflict.
+      description: |
+        Claims a ticket so that no other moderator can decide it until the claim ends. Claiming the ticket again extends
+        your claim. Returns 409 if another moderator has claimed the ticket.
       security: [{bearer: [moderator]}, {session: [moderator], csrf: []}]
       x-key-scope: moderate
       x-body-limit: 262144
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
       responses:
         '200':
-          description: The ticket, which is yours for 15 minutes.
+          description: The ticket, claimed by you for 15 minutes.
           headers:
             X-Request-Id: {$ref: '#/components/headers/RequestId'}
             Position: {$ref: '#/components/headers/Position'}
@@ -357,8 +370,8 @@ paths:
     post:
       operationId: releaseTicket
       tags: [Tickets]
-      summary: Give a claim back
-      description: Releasing what nobody has claimed changes nothing.
+      summary: Release a ticket
+      description: Releases the claim on a ticket. Has no effect if the ticket is not claimed.
       security: [{bearer: [moderator]}, {session: [moderator], csrf: []}]
       x-key-scope: moderate
       x-body-limit: 262144
@@ -389,10 +402,11 @@ paths:
     post:
       operationId: addNote
       tags: [Tickets]
-      summary: Add a note or a message
+      summary: Add a note or message
       description: |
-        Moderators write notes, which moderators see, or with `visible` messages to who opened the ticket. Who opened a support ticket or an appeal writes messages.
-        A support ticket that is closed is open again when its opener writes.
+        Moderators can add an internal note, which only moderators can see, or set `visible` to send a message to the
+        user who opened the ticket. The user who opened a support ticket or an appeal can add messages. A message from
+        that user reopens a closed support ticket.
       security: [{bearer: []}, {session: [], csrf: []}]
       x-key-scope: moderate
       x-body-limit: 262144
@@ -431,8 +445,8 @@ paths:
     post:
       operationId: escalateTicket
       tags: [Tickets]
-      summary: Ask for an operator
-      description: Marks an open ticket for operators, and gives your claim back.
+      summary: Escalate a ticket
+      description: Marks an open ticket for review by an operator and releases your claim.
       security: [{bearer: [moderator]}, {session: [moderator], csrf: []}]
       x-key-scope: moderate
       x-body-limit: 262144
@@ -472,10 +486,10 @@ paths:
       operationId: appealTicket
       deprecated: true
       tags: [Tickets]
-      summary: Appeal against a rejection
+      summary: Appeal a rejection (deprecated)
       description: |
-        For the author of the rejected item that the ticket is about. There is one appeal for a revision. `POST /api/tickets`
-        takes its place: it needs no ticket, only the item.
+        Appeals the rejection of the item that the ticket is about. Only the item's author can appeal, and only once per
+        revision. Use `POST /api/tickets` instead, which takes the item and does not require an existing ticket.
       security: [{bearer: []}, {session: [], csrf: []}]
       x-body-limit: 262144
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
@@ -487,7 +501,7 @@ paths:
             example: {text: It has one link only.}
       responses:
         '201':
-          description: The appeal, a ticket of its own.
+          description: The new ticket for the appeal.
           headers:
             X-Request-Id: {$ref: '#/components/headers/RequestId'}
             Position: {$ref: '#/components/headers/Position'}
@@ -514,13 +528,13 @@ paths:
     get:
       operationId: getHistory
       tags: [Tickets]
-      summary: Read an author's history
+      summary: Get an author's history
       security: [{bearer: [moderator]}, {session: [moderator]}]
       x-key-scope: moderate
       parameters: [{$ref: '#/components/parameters/Position'}, {$ref: '#/components/parameters/AllowStale'}]
       responses:
         '200':
-          description: The history.
+          description: The author's moderation history.
           headers:
             X-Request-Id: {$ref: '#/components/headers/RequestId'}
             Stale: {$ref: '#/components/headers/Stale'}
@@ -548,7 +562,7 @@ components:
       name: id
       in: path
       required: true
-      description: The ticket.
+      description: The ID of the ticket.
       schema: {$ref: '#/components/schemas/Id'}
       example: 026g38g89e8y0wf10f22s1pghm
   schemas:
@@ -558,12 +572,12 @@ components:
       additionalProperties: false
       properties:
         kind: {type: string, enum: [report, appeal, support]}
-        subjectKind: {type: [string, 'null'], enum: [post, comment, null], description: The kind of `subject`.}
-        subject: {$ref: '#/components/schemas/OptionalId', description: 'The item that is reported, or that an appeal is for.'}
-        postId: {$ref: '#/components/schemas/OptionalId', description: 'Instead of `subject`: a post. Beside it: the post of the comment.'}
-        commentId: {$ref: '#/components/schemas/OptionalId', description: 'Instead of `subject`: a comment.'}
-        text: {type: string, minLength: 1, maxLength: 4000, description: 'What is wrong, or what you need.'}
-        space: {type: string, description: The slug of the space whose moderators are asked for support; left out for the first.}
+        subjectKind: {type: [string, 'null'], enum: [post, comment, null], description: The type of item that `subject` identifies.}
+        subject: {$ref: '#/components/schemas/OptionalId', description: The ID of the item to report or appeal.}
+        postId: {$ref: '#/components/schemas/OptionalId', description: 'The ID of a post, as an alternative to `subject`. When sent with `subject`, the ID of the post that the comment belongs to.'}
+        commentId: {$ref: '#/components/schemas/OptionalId', description: 'The ID of a comment, as an alternative to `subject`.'}
+        text: {type: string, minLength: 1, maxLength: 4000, description: A description of the problem or request.}
+        space: {type: string, description: The slug of the space whose moderators receive the support request. Omit to use the default space.}
     TicketState:
       type: string
       enum: [open, closed]
@@ -571,12 +585,19 @@ components:
       type: string
       enum: [held, report, support, appeal, rule]
       description: |
-        `held`: no rule could decide. `report`: a user reported an item. `support`: a user asks for help. `appeal`: an author asks to
-        look again at what was rejected. `rule`: a rule's version failed too often and was put into quarantine; operators alone see these.
+        The kind of ticket:
+
+        * `held`: The rules could not decide, so the item was held for review.
+        * `report`: A user reported an item.
+        * `support`: A user requested help.
+        * `appeal`: An author appealed a rejection.
+        * `rule`: A plugin version failed too often and was quarantined. Only operators can see these tickets.
     Outcome:
       type: string
       enum: [approve, reject, answered, superseded, withdrawn]
-      description: '`superseded`: a newer revision was judged, or the same one in another ticket. `withdrawn`: the item was deleted.'
+      description: |
+        The outcome of a closed ticket. `superseded` means that a newer revision was evaluated, or that the same
+        revision was decided in another ticket. `withdrawn` means that the item was deleted.
     Ticket:
       type: object
       required: [id, kind, state, createdAt]
@@ -584,35 +605,35 @@ components:
         id: {$ref: '#/components/schemas/Id'}
         kind: {$ref: '#/components/schemas/TicketKind'}
         state: {$ref: '#/components/schemas/TicketState'}
-        subjectKind: {type: string, enum: [post, comment, text], description: 'What the ticket is about; `text` stands for one of another system. Support tickets have no subject.'}
+        subjectKind: {type: string, enum: [post, comment, text], description: The type of item that the ticket is about. `text` means external content. Support tickets have no subject.}
         subject: {$ref: '#/components/schemas/Id'}
-        revision: {type: integer, minimum: 1, description: Of the subject.}
-        author: {$ref: '#/components/schemas/Id', description: Who wrote the subject.}
-        text: {type: string, description: 'What the opener says, or why a rule held the item.'}
+        revision: {type: integer, minimum: 1, description: The revision of the subject.}
+        author: {$ref: '#/components/schemas/Id', description: The ID of the subject's author.}
+        text: {type: string, description: 'The message from the user who opened the ticket, or the reason a rule held the item.'}
         createdAt: {$ref: '#/components/schemas/Time'}
         closedAt: {$ref: '#/components/schemas/Time'}
         outcome: {$ref: '#/components/schemas/Outcome'}
-        note: {type: string, description: What the moderator says to the author.}
-        opener: {$ref: '#/components/schemas/Id', description: 'Who reported or asked; for moderators and for themselves.'}
+        note: {type: string, description: The moderator's note to the author.}
+        opener: {$ref: '#/components/schemas/Id', description: The ID of the user who opened the ticket. Visible only to moderators and that user.}
         reporters:
           type: array
           items: {$ref: '#/components/schemas/Id'}
-          description: Who else reported the same; for moderators.
-        decidedBy: {$ref: '#/components/schemas/Id', description: For moderators.}
-        postId: {$ref: '#/components/schemas/Id', description: The post of the comment that the ticket is about.}
-        rule: {type: string, description: 'The rule that a ticket of the kind `rule` is about.'}
+          description: The IDs of other users who reported the same item. Visible only to moderators.
+        decidedBy: {$ref: '#/components/schemas/Id', description: The ID of the moderator who decided the ticket. Visible only to moderators.}
+        postId: {$ref: '#/components/schemas/Id', description: 'The ID of the post that the comment belongs to, if the subject is a comment.'}
+        rule: {type: string, description: 'The rule that the ticket is about, if `kind` is `rule`.'}
         outside: {$ref: '#/components/schemas/OutsideText'}
-        excerpt: {type: string, description: 'In lists: how the subject begins; for moderators and its author.'}
-        authorName: {type: string, description: 'What `author` is called now; left out, like the names below, for who is gone.'}
-        openerName: {type: string, description: What `opener` is called.}
-        reporterNames: {type: array, items: {type: string}, description: 'What `reporters` are called, in the same order; "" for who is gone.'}
-        decidedByName: {type: string, description: What `decidedBy` is called.}
-        claimedBy: {allOf: [{$ref: '#/components/schemas/Author'}], description: Who works on it; for moderators.}
-        claimedUntil: {$ref: '#/components/schemas/Time', description: For moderators.}
-        escalatedAt: {$ref: '#/components/schemas/Time', description: When a moderator asked for an operator; for moderators.}
-        origin: {$ref: '#/components/schemas/Id', description: The ticket whose outcome an appeal is against; for moderators.}
-        notes: {type: integer, minimum: 1, description: How many notes and messages it has; for moderators.}
-        space: {type: string, description: The slug of its space; left out for the first.}
+        excerpt: {type: string, description: 'The beginning of the subject''s text. Included in lists, and visible only to moderators and the author.'}
+        authorName: {type: string, description: 'The current name of `author`. This field, `openerName` and `decidedByName` are omitted for deleted accounts.'}
+        openerName: {type: string, description: The name of `opener`.}
+        reporterNames: {type: array, items: {type: string}, description: 'The names of `reporters`, in the same order. The name of a deleted account is an empty string.'}
+        decidedByName: {type: string, description: The name of `decidedBy`.}
+        claimedBy: {allOf: [{$ref: '#/components/schemas/Author'}], description: The moderator who has claimed the ticket. Visible only to moderators.}
+        claimedUntil: {$ref: '#/components/schemas/Time', description: When the claim expires. Visible only to moderators.}
+        escalatedAt: {$ref: '#/components/schemas/Time', description: When a moderator escalated the ticket to an operator. Visible only to moderators.}
+        origin: {$ref: '#/components/schemas/Id', description: 'For an appeal, the ID of the ticket whose outcome is being appealed. Visible only to moderators.'}
+        notes: {type: integer, minimum: 1, description: The number of notes and messages on the ticket. Visible only to moderators.}
+        space: {type: string, description: The slug of the ticket's space. Omitted for the default space.}
     TicketList:
       type: object
       required: [items]
@@ -628,7 +649,7 @@ components:
       additionalProperties: false
       properties:
         outcome: {type: string, enum: [approve, reject, answered]}
-        note: {type: [string, 'null'], maxLength: 4000, description: For the author and the opener.}
+        note: {type: [string, 'null'], maxLength: 4000, description: A note shown to the author and to the user who opened the ticket.}
     TicketDecisions:
       type: object
       required: [ids, outcome]
@@ -636,7 +657,7 @@ components:
       properties:
         ids: {type: array, minItems: 1, maxItems: 100, items: {$ref: '#/components/schemas/Id'}}
         outcome: {type: string, enum: [approve, reject, answered]}
-        note: {type: [string, 'null'], maxLength: 4000, description: For the authors and the openers.}
+        note: {type: [string, 'null'], maxLength: 4000, description: A note shown to the authors and to the users who opened the tickets.}
     TicketsDecided:
       type: object
       required: [items, decided, failed]
@@ -650,7 +671,7 @@ components:
             properties:
               id: {$ref: '#/components/schemas/Id'}
               decided: {type: boolean}
-              error: {type: string, description: Why it was not.}
+              error: {type: string, description: The reason the ticket could not be decided.}
         decided: {type: integer, minimum: 0}
         failed: {type: integer, minimum: 0}
     NewNote:
@@ -659,7 +680,7 @@ components:
       additionalProperties: false
       properties:
         text: {type: string, minLength: 1, maxLength: 4000}
-        visible: {type: [boolean, 'null'], description: 'A message to who opened the ticket, instead of a note for moderators.'}
+        visible: {type: [boolean, 'null'], description: 'Whether to send the text as a message to the user who opened the ticket, instead of adding an internal note for moderators.'}
     TicketText:
       type: object
       required: [text]
@@ -672,14 +693,14 @@ components:
       properties:
         open:
           type: object
-          description: By kind.
+          description: The number of open tickets of each kind.
           properties:
             held: {type: integer, minimum: 0}
             report: {type: integer, minimum: 0}
             support: {type: integer, minimum: 0}
             appeal: {type: integer, minimum: 0}
             rule: {type: integer, minimum: 0}
-        escalated: {type: integer, minimum: 0, description: How many of them wait for an operator.}
+        escalated: {type: integer, minimum: 0, description: The number of open tickets that are escalated and waiting for an operator.}
     TicketCase:
       allOf:
         - {$ref: '#/components/schemas/Ticket'}
@@ -689,7 +710,7 @@ components:
             timeline:
               type: array
               items: {$ref: '#/components/schemas/TimelineEntry'}
-            item: {allOf: [{$ref: '#/components/schemas/Hit'}], description: 'The post or comment as it is now; for moderators and its author.'}
+            item: {allOf: [{$ref: '#/components/schemas/Hit'}], description: The current state of the post or comment. Visible only to moderators and the author.}
             decisions:
               type: array
               items: {$ref: '#/components/schemas/Decision'}
@@ -702,8 +723,8 @@ components:
           type: string
           enum: [opened, joined, claimed, released, note, message, escalated, decided, closed, reopened]
         at: {$ref: '#/components/schemas/Time'}
-        by: {allOf: [{$ref: '#/components/schemas/Author'}], description: 'Left out for the system, and for whom you may not know.'}
-        staff: {type: boolean, description: It was a moderator.}
+        by: {allOf: [{$ref: '#/components/schemas/Author'}], description: 'The user who performed the action. Omitted for system actions, and if you do not have permission to see the user''s identity.'}
+        staff: {type: boolean, description: Whether a moderator performed the action.}
         text: {type: string}
         outcome: {$ref: '#/components/schemas/Outcome'}
     History:
@@ -711,22 +732,22 @@ components:
       required: [author, rules, posts, comments, recent]
       properties:
         author: {$ref: '#/components/schemas/Id'}
-        authorName: {type: string, description: What `author` is called now.}
+        authorName: {type: string, description: The current name of `author`.}
         rules:
           type: object
-          description: How rules decided about all items ever, and how often they were reported.
+          description: All-time counts of rule decisions on the author's content, and of reports about it.
           required: [approved, rejected, held, reports]
           properties:
             approved: {type: integer, minimum: 0}
             rejected: {type: integer, minimum: 0}
             held: {type: integer, minimum: 0}
             reports: {type: integer, minimum: 0}
-        posts: {allOf: [{$ref: '#/components/schemas/ItemCounts'}], description: Of the newest 1000.}
-        comments: {allOf: [{$ref: '#/components/schemas/ItemCounts'}], description: Of the newest 1000.}
-        more: {type: boolean, description: There are older ones.}
+        posts: {allOf: [{$ref: '#/components/schemas/ItemCounts'}], description: 'Counts by status for the author''s 1,000 most recent posts.'}
+        comments: {allOf: [{$ref: '#/components/schemas/ItemCounts'}], description: 'Counts by status for the author''s 1,000 most recent comments.'}
+        more: {type: boolean, description: Whether the author has older posts or comments that are not counted.}
         recent:
           type: array
-          description: The newest items.
+          description: The author's most recent posts and comments.
           items: {$ref: '#/components/schemas/PastItem'}
     PastItem:
       type: object

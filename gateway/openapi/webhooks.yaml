@@ -3,15 +3,16 @@ paths:
     get:
       operationId: listWebhooks
       tags: [Webhooks]
-      summary: List the webhooks
+      summary: List webhooks
       description: |
-        The oldest comes first. A program whose key is for one space sees and changes the webhooks of that space.
+        Returns webhooks, oldest first. An API key that is restricted to one space can view and change only the webhooks
+        of that space.
       security: [{bearer: [operator]}, {session: [operator]}]
       x-key-scope: events
       parameters: [{$ref: '#/components/parameters/AllowStale'}, {$ref: '#/components/parameters/InSpace'}]
       responses:
         '200':
-          description: All webhooks.
+          description: The list of webhooks.
           headers:
             X-Request-Id: {$ref: '#/components/headers/RequestId'}
             Stale: {$ref: '#/components/headers/Stale'}
@@ -31,11 +32,13 @@ paths:
     post:
       operationId: createWebhook
       tags: [Webhooks]
-      summary: Make a webhook
+      summary: Create a webhook
       description: |
-        What happens from now on is sent to the address, signed with the secret in the answer, which is not shown again.
-        Without an address the events are only kept: [read them](/docs/webhooks#listWebhookEvents), or
-        [listen](/docs/webhooks#streamWebhookEvents). With a `space` they are those about its texts.
+        Creates a webhook that sends future events to `url`. Deliveries are signed with the secret in the response,
+        which is shown only once. If you set `space`, the webhook receives only events about content in that space.
+
+        If you omit `url`, events are stored but not sent. You can [poll for them](/docs/webhooks#listWebhookEvents) or
+        [stream them](/docs/webhooks#streamWebhookEvents).
       security: [{bearer: [operator]}, {session: [operator], csrf: []}]
       x-key-scope: events
       x-recent-password: true
@@ -49,7 +52,7 @@ paths:
             example: {url: 'https://game.example.org/moderation', events: [item.decided, item.held]}
       responses:
         '201':
-          description: The webhook, with its secret.
+          description: The created webhook, including its signing secret.
           headers:
             X-Request-Id: {$ref: '#/components/headers/RequestId'}
             Location: {$ref: '#/components/headers/Location'}
@@ -73,7 +76,7 @@ paths:
     get:
       operationId: getWebhook
       tags: [Webhooks]
-      summary: Read a webhook
+      summary: Get a webhook
       security: [{bearer: [operator]}, {session: [operator]}]
       x-key-scope: events
       parameters: [{$ref: '#/components/parameters/AllowStale'}]
@@ -99,9 +102,10 @@ paths:
     patch:
       operationId: changeWebhook
       tags: [Webhooks]
-      summary: Change a webhook, or switch it on or off
+      summary: Update a webhook
       description: |
-        Members that are left out stay as they are. While a webhook is off its events are kept, and sent when it is on again.
+        Updates, enables or disables a webhook. Omitted fields are unchanged. While a webhook is disabled, its events
+        are stored. They are sent when you enable the webhook again.
       security: [{bearer: [operator]}, {session: [operator], csrf: []}]
       x-key-scope: events
       x-recent-password: true
@@ -115,7 +119,7 @@ paths:
             example: {enabled: true}
       responses:
         '200':
-          description: The webhook as it is now.
+          description: The updated webhook.
           headers: {X-Request-Id: {$ref: '#/components/headers/RequestId'}}
           content:
             application/json:
@@ -137,7 +141,7 @@ paths:
       operationId: deleteWebhook
       tags: [Webhooks]
       summary: Delete a webhook
-      description: Events that have not arrived are not sent any more.
+      description: Deletes a webhook. Undelivered events are not sent.
       security: [{bearer: [operator]}, {session: [operator], csrf: []}]
       x-key-scope: events
       x-recent-password: true
@@ -145,7 +149,7 @@ paths:
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
       responses:
         '204':
-          description: The webhook is gone.
+          description: The webhook was deleted.
           headers: {X-Request-Id: {$ref: '#/components/headers/RequestId'}}
         '400': {$ref: '#/components/responses/BadRequest'}
         '401': {$ref: '#/components/responses/Unauthorized'}
@@ -162,10 +166,11 @@ paths:
     post:
       operationId: rotateWebhookSecret
       tags: [Webhooks]
-      summary: Give a webhook another secret
+      summary: Rotate a webhook secret
       description: |
-        For 24 hours deliveries are signed with the old secret, too, so that the receiver can change in between. That also
-        holds after another rotation. A rotation that would make more than 10 secrets valid at once is a conflict.
+        Generates a new signing secret. For 24 hours, deliveries are also signed with the old secret, which gives you
+        time to update the receiver. Rotating again does not shorten that period. Returns 409 if the rotation would make
+        more than 10 secrets valid at once.
       security: [{bearer: [operator]}, {session: [operator], csrf: []}]
       x-key-scope: events
       x-recent-password: true
@@ -173,7 +178,7 @@ paths:
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
       responses:
         '200':
-          description: The webhook, with its new secret.
+          description: The webhook, including its new signing secret.
           headers: {X-Request-Id: {$ref: '#/components/headers/RequestId'}}
           content:
             application/json:
@@ -194,16 +199,17 @@ paths:
     post:
       operationId: testWebhook
       tags: [Webhooks]
-      summary: Send a test
+      summary: Send a test event
       description: |
-        An event of the type `webhook.test` goes the way of all others, behind those that wait. What became of it is in the list of events.
+        Queues a `webhook.test` event behind any pending events. The test event is delivered like any other event. To
+        check the delivery result, list the webhook's events.
       security: [{bearer: [operator]}, {session: [operator], csrf: []}]
       x-key-scope: events
       x-body-limit: 262144
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
       responses:
         '200':
-          description: The event, which is not sent yet.
+          description: The queued event, which has not been sent yet.
           headers: {X-Request-Id: {$ref: '#/components/headers/RequestId'}}
           content:
             application/json:
@@ -224,9 +230,10 @@ paths:
     post:
       operationId: replayWebhook
       tags: [Webhooks]
-      summary: Send events again
+      summary: Replay webhook events
       description: |
-        All events since a time, or since one of them, are sent once more, with the ids that they had. Name one of the two.
+        Resends all events since a given time (`since`) or a given event (`event`). Specify one of the two. Replayed
+        events keep their original IDs.
       security: [{bearer: [operator]}, {session: [operator], csrf: []}]
       x-key-scope: events
       x-body-limit: 262144
@@ -239,7 +246,7 @@ paths:
             example: {since: '2026-11-23T11:00:00Z'}
       responses:
         '200':
-          description: The webhook, with what waits now.
+          description: The webhook, with the updated number of pending events.
           headers: {X-Request-Id: {$ref: '#/components/headers/RequestId'}}
           content:
             application/json:
@@ -262,10 +269,11 @@ paths:
     get:
       operationId: listWebhookEvents
       tags: [Webhooks]
-      summary: List events and their deliveries
+      summary: List webhook events
       description: |
-        Everything that the webhook carries, whether it arrived or not: 100,000 events are kept, for 30 days. Whoever reads here
-        instead of being called remembers the `number` of the last event, and asks with `after` for what came since.
+        Returns the webhook's events with their delivery status, including undelivered events. Up to 100,000 events are
+        retained for 30 days. To poll instead of receiving deliveries, save the `number` of the last event and pass it
+        as `after` in the next request.
       security: [{bearer: [operator]}, {session: [operator]}]
       x-key-scope: events
       parameters:
@@ -298,11 +306,14 @@ paths:
     get:
       operationId: streamWebhookEvents
       tags: [Webhooks]
-      summary: Listen to the events of a webhook
+      summary: Stream webhook events
       description: |
-        A stream of server-sent events: one named `event` for each, whose data are those of
-        [the list](/docs/webhooks#listWebhookEvents), and whose id is its number. Whoever comes back with the last id, as `Last-Event-ID` or `after`, has missed nothing. Without either
-        the stream begins with what happens from now on. An `end` says why the server ends it.
+        Streams the webhook's events as server-sent events (SSE). Each message is named `event`, its data is an entry
+        from [the event list](/docs/webhooks#listWebhookEvents), and its ID is the entry's `number`. When the server
+        closes the stream, an `end` message gives the reason.
+
+        To resume without missing events, pass the last ID as `Last-Event-ID` or `after`. If you pass neither, the
+        stream contains only new events.
       security: [{bearer: [operator]}, {session: [operator]}]
       x-key-scope: events
       parameters:
@@ -311,7 +322,7 @@ paths:
         - {$ref: '#/components/parameters/AllowStale'}
       responses:
         '200':
-          description: The stream.
+          description: The event stream.
           headers:
             X-Request-Id: {$ref: '#/components/headers/RequestId'}
             Stale: {$ref: '#/components/headers/Stale'}
@@ -334,36 +345,48 @@ components:
       name: id
       in: path
       required: true
-      description: The webhook's id.
+      description: The ID of the webhook.
       schema: {$ref: '#/components/schemas/Id'}
       example: 0000g38g88vz00mpm4aw6ne0z8
     EventsAfter:
       name: after
       in: query
-      description: The number of the event that the list begins behind. It does not count with a cursor.
+      description: Only return events after the event with this `number`. Ignored if you pass a cursor.
       schema: {type: string, maxLength: 19, pattern: '^[0-9]*$'}
     EventsOrder:
       name: order
       in: query
-      description: '`newest` begins with the newest event; `after` is then the one that the list goes down from.'
+      description: |
+        Set to `newest` to return the newest events first. The list then continues backward from the event in `after`.
       schema: {type: string, enum: [newest]}
   schemas:
     WebhookEventType:
       type: string
       description: |
-        A type of event that a webhook can carry: a text was decided about, is held for a moderator, appealed for, reported, or
-        changed by a moderator; an account was suspended, or restored before that ended; a version of a rule judges, ceases to,
-        or is in quarantine; an author deleted a post or comment. A webhook from before cluster format 6 gets `item.deleted` only
-        if it names that type.
+        The type of a webhook event:
+
+        * `item.decided`: An item received a moderation decision.
+        * `item.held`: An item was held for review.
+        * `item.appealed`: An author appealed a rejection.
+        * `item.reported`: A user reported an item.
+        * `item.edited`: A moderator edited an item.
+        * `item.deleted`: An author deleted a post or comment. A webhook created before cluster format 6 receives this
+          type only if its `events` list includes it.
+        * `account.suspended`: An account was suspended.
+        * `account.restored`: A suspension was lifted early.
+        * `rule.changed`: A plugin version started or stopped running as a rule.
+        * `rule.quarantined`: A plugin version was quarantined.
       enum: [item.decided, item.held, item.appealed, item.reported, item.edited, account.suspended, account.restored, rule.changed, rule.quarantined, item.deleted]
     NewWebhook:
       type: object
       properties:
-        url: {type: string, maxLength: 2000, description: 'Where events are sent: an address with `https` or `http`. Without one they are only kept.'}
-        space: {type: string, description: 'The slug or the id of the space whose texts the events are about. Left out, they are about the whole server, or the space that the key is for. It cannot change.'}
+        url: {type: string, maxLength: 2000, description: 'The `https` or `http` endpoint URL that receives events. Without a URL, events are stored but not sent.'}
+        space: {type: string, description: 'The slug or ID of the space to receive content events for. Defaults to the API key''s space if it has one, and to the whole server otherwise. Cannot be changed later.'}
         events:
           type: array
-          description: Which events it carries; none, or left out for a new one, stands for all.
+          description: |
+            The event types to subscribe to. To subscribe to all types, send an empty list, or omit the field when you
+            create the webhook.
           items: {$ref: '#/components/schemas/WebhookEventType'}
         enabled: {type: boolean, description: Whether events are sent.}
       additionalProperties: false
@@ -372,27 +395,27 @@ components:
       required: [id, url, events, createdAt, delivered, refused, dropped, enabled, waiting]
       properties:
         id: {$ref: '#/components/schemas/Id'}
-        url: {type: string, description: Empty if events are only kept.}
+        url: {type: string, description: The endpoint URL. Empty if events are stored but not sent.}
         space: {type: string}
         events:
           type: array
-          description: Which events it carries; none stands for all.
+          description: The subscribed event types. An empty list means all types.
           items: {$ref: '#/components/schemas/WebhookEventType'}
         createdAt: {$ref: '#/components/schemas/Time'}
         enabled: {type: boolean}
         offSince: {$ref: '#/components/schemas/Time'}
-        offReason: {type: string, description: What switched it off.}
-        needsSecret: {type: boolean, description: The secret was lost in a restore. The webhook cannot be enabled until it is rotated.}
+        offReason: {type: string, description: The reason the webhook was disabled.}
+        needsSecret: {type: boolean, description: 'Whether the signing secret was lost in a restore. If `true`, rotate the secret before you enable the webhook.'}
         oldSecretUntil: {$ref: '#/components/schemas/Time'}
-        secret: {type: string, description: 'With it the receiver checks signatures. It is shown only when it is made.'}
-        waiting: {type: integer, minimum: 0, description: Events that are still to be sent.}
-        delivered: {type: integer, minimum: 0, description: Events that arrived.}
-        refused: {type: integer, minimum: 0, description: 'Events that the receiver did not take for three days, while others arrived.'}
-        dropped: {type: integer, minimum: 0, description: 'Events that were not sent, because more than 50,000 were waiting. They are in the list of events.'}
+        secret: {type: string, description: The signing secret that the receiver uses to verify signatures. Returned only when it is created or rotated.}
+        waiting: {type: integer, minimum: 0, description: The number of events waiting to be sent.}
+        delivered: {type: integer, minimum: 0, description: The number of events delivered.}
+        refused: {type: integer, minimum: 0, description: The number of events that were abandoned because the receiver refused them for 3 days while accepting other events.}
+        dropped: {type: integer, minimum: 0, description: 'The number of events that were not sent because more than 50,000 were pending. These events still appear in the event list.'}
         droppedAt: {$ref: '#/components/schemas/Time'}
         arrivedAt: {$ref: '#/components/schemas/Time'}
         failingAt: {$ref: '#/components/schemas/Time'}
-        failure: {type: string, description: 'Why the last try failed, while none arrives.'}
+        failure: {type: string, description: The reason the last delivery attempt failed. Present while no deliveries succeed.}
     WebhookList:
       type: object
       required: [items]
@@ -408,14 +431,14 @@ components:
       additionalProperties: false
     CloudEvent:
       type: object
-      description: An event as receivers get it, in the JSON of CloudEvents 1.0.
+      description: An event as delivered to receivers, in the CloudEvents 1.0 JSON format.
       required: [specversion, id, source, type, time, datacontenttype, data]
       properties:
         specversion: {type: string, enum: ['1.0']}
         id: {$ref: '#/components/schemas/Id'}
-        source: {type: string, description: The site.}
-        type: {type: string, description: 'A type that a webhook can carry, or `webhook.test`.'}
-        subject: {type: string, description: 'The item, account or rule. Events of one subject arrive in order.'}
+        source: {type: string, description: The site that sent the event.}
+        type: {type: string, description: 'A webhook event type, or `webhook.test`.'}
+        subject: {type: string, description: 'The item, account or rule that the event is about. Events with the same subject are delivered in order.'}
         time: {$ref: '#/components/schemas/Time'}
         datacontenttype: {type: string, enum: [application/json]}
         data: {$ref: '#/components/schemas/WebhookEventData'}
@@ -426,12 +449,12 @@ components:
           type: object
           required: [id, kind, revision, author]
           properties:
-            id: {type: string, description: 'Of a text of another system, the one that it has there.'}
-            space: {type: string, description: The space of such a text.}
+            id: {type: string, description: 'The ID of the item. For external content, this is the ID in the external system.'}
+            space: {type: string, description: 'The item''s space, for external content.'}
             kind: {type: string, enum: [post, comment, text]}
             revision: {type: integer, minimum: 0}
             postId: {$ref: '#/components/schemas/Id'}
-            author: {type: string, description: 'The id of its author, here or there.'}
+            author: {type: string, description: 'The ID of the author. For external content, this is the ID in the external system.'}
         account:
           type: object
           required: [id]
@@ -444,7 +467,7 @@ components:
             name: {type: string}
             version: {type: string}
             state: {type: string}
-        link: {type: string, description: A page about it.}
+        link: {type: string, description: The URL of a page about the event's subject.}
         action: {type: string, enum: [allow, flag, hold, reject]}
         reason: {type: string}
         labels:
@@ -456,15 +479,15 @@ components:
               name: {type: string}
               score: {type: number, minimum: 0, maximum: 1}
         decision: {$ref: '#/components/schemas/Id'}
-        appeal: {type: string, description: 'A page on which the author of a rejected text of another system can appeal. Give it to nobody else.'}
+        appeal: {type: string, description: The URL of a page where the author of rejected external content can appeal. Share it only with the author.}
         by: {type: string, enum: [rules, moderator]}
-        undone: {type: boolean, description: 'A moderator has taken their decision back, and this is what counts again.'}
+        undone: {type: boolean, description: 'Whether a moderator undid their decision. If `true`, the event describes the restored state.'}
         until: {$ref: '#/components/schemas/Time'}
     WebhookEntry:
       type: object
       required: [number, event, delivery]
       properties:
-        number: {type: integer, minimum: 1, description: '1, 2, 3… within the webhook.'}
+        number: {type: integer, minimum: 1, description: 'The sequence number of the event within the webhook, starting at 1.'}
         event: {$ref: '#/components/schemas/CloudEvent'}
         delivery:
           type: object
@@ -476,14 +499,14 @@ components:
             nextAttemptAt: {$ref: '#/components/schemas/Time'}
             attempts:
               type: array
-              description: The last ten, oldest first.
+              description: The last 10 delivery attempts, oldest first.
               items:
                 type: object
                 required: [at, millis]
                 properties:
                   at: {$ref: '#/components/schemas/Time'}
-                  status: {type: integer, description: Of the receiver's answer; left out if there was none.}
-                  error: {type: string, description: Left out if the event arrived.}
+                  status: {type: integer, description: The HTTP status code of the receiver's response. Omitted if there was no response.}
+                  error: {type: string, description: The reason the attempt failed. Omitted if the event was delivered.}
                   millis: {type: integer, minimum: 0}
     WebhookEntryList:
       type: object
