@@ -13,7 +13,7 @@ var update = flag.Bool("update", false, "add new codes to domain/testdata/codes.
 
 // Programs act on codes: each that was ever there stays, with its kind.
 func TestCodesStay(t *testing.T) {
-	const path = "domain/testdata/codes.txt"
+	const path = "testdata/codes.txt"
 	known, err := os.ReadFile(path)
 	if err != nil && !*update {
 		t.Fatal(err)
@@ -27,7 +27,7 @@ func TestCodesStay(t *testing.T) {
 		if now[line] = true; !strings.Contains("\n"+string(known), "\n"+line+"\n") {
 			known = append(known, line+"\n"...)
 			if !*update {
-				t.Errorf("%s is new: go test . -run Codes -update", line)
+				t.Errorf("%s is new: go test ./domain -run Codes -update", line)
 			}
 		}
 	}
