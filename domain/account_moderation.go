@@ -108,10 +108,10 @@ type PeoplePage struct {
 func CheckSuspension(until, at time.Time, reason string) error {
 	var f Fields
 	if !until.After(at) || until.After(at.Add(MaxSuspension)) {
-		f.Add("until", "A suspension must end in the future, within ten years.")
+		f.Add("until", "The suspension must end in the future, at most ten years from now.")
 	}
 	if strings.TrimSpace(reason) == "" || utf8.RuneCountInString(reason) > MaxReason || !printable(reason, true) {
-		f.Add("reason", "Give a reason of at most 1,000 characters. They will be told.")
+		f.Add("reason", "Enter a reason of at most 1,000 characters. It will be shown to the user.")
 	}
 	return f.Err()
 }

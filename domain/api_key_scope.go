@@ -43,10 +43,10 @@ next:
 				continue next
 			}
 		}
-		return 0, InvalidField("scopes", "There is no scope %q; the scopes are %s.", n, strings.Join(scopeNames[:], ", "))
+		return 0, InvalidField("scopes", "Unknown scope %q. Valid scopes are %s.", n, strings.Join(scopeNames[:], ", "))
 	}
 	if ss == 0 {
-		return 0, CodeRequired.Field("scopes", "Name what the key is for: %s.", strings.Join(scopeNames[:], ", "))
+		return 0, CodeRequired.Field("scopes", "Select at least one scope: %s.", strings.Join(scopeNames[:], ", "))
 	}
 	return ss, nil
 }

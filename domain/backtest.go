@@ -37,13 +37,13 @@ const (
 func (s ConfigSource) Words() string {
 	switch s {
 	case ConfigGiven:
-		return "the one that was given"
+		return "provided for this backtest"
 	case ConfigOfRule:
-		return "the rule's present one"
+		return "the rule's current configuration"
 	case ConfigBuiltin:
-		return "the one that the built-in rule comes with"
+		return "the built-in rule's default configuration"
 	case ConfigNone:
-		return "none: the rule has none yet, and none was given"
+		return "none (not provided, and the rule has none yet)"
 	}
 	return ""
 }

@@ -21,13 +21,13 @@ func (l *Labels) Len() int { return len(l.Good) + len(l.Bad) }
 // Validate refuses too many labels, and two for one item, as Invalid.
 func (l *Labels) Validate() error {
 	if l.Len() > MaxLabels {
-		return InvalidField("labels", "There are %d labels, more than %d.", l.Len(), MaxLabels)
+		return InvalidField("labels", "Too many labels: got %d, the maximum is %d.", l.Len(), MaxLabels)
 	}
 	seen := make(map[ID]bool, l.Len())
 	for _, side := range [][]ID{l.Good, l.Bad} {
 		for _, id := range side {
 			if id.IsZero() || seen[id] {
-				return InvalidField("labels", "Each label names an item, and no item has two.")
+				return InvalidField("labels", "Each label must refer to an item, and an item can have only one label.")
 			}
 			seen[id] = true
 		}

@@ -65,8 +65,8 @@ func NeedsFormat(have, want int) error {
 	if have >= want {
 		return nil
 	}
-	return Errorf(Conflict, "The cluster is of format %d, and this needs format %d. Once every node runs the new "+
-		"program, finish the upgrade with: ticketing cluster upgrade.", have, want)
+	return Errorf(Conflict, "The cluster uses format %d, but this feature requires format %d. Once every node runs "+
+		"the new release, finish the upgrade with: ticketing cluster upgrade.", have, want)
 }
 
 var nodeName = regexp.MustCompile(`^[a-z][a-z0-9-]{0,31}$`)
@@ -108,7 +108,7 @@ func (s *MemberState) UnmarshalText(text []byte) error {
 			return nil
 		}
 	}
-	return Errorf(Invalid, "There is no member state %q.", text)
+	return Errorf(Invalid, "Unknown member state %q.", text)
 }
 
 // Stays reports whether the member's replicas are meant to stay where they are.
@@ -144,7 +144,7 @@ func (s *ReplicaStage) UnmarshalText(text []byte) error {
 			return nil
 		}
 	}
-	return Errorf(Invalid, "There is no replica stage %q.", text)
+	return Errorf(Invalid, "Unknown replica stage %q.", text)
 }
 
 // Formats is the range of cluster formats that a program can work with, 1 to 255. A cluster is of one format, which must be within every

@@ -56,7 +56,7 @@ func ParseLetterID(s string) (id LetterID, err error) {
 	return id, nil
 }
 
-var errLetterID = errors.New("ticketing: no name of a dead letter")
+var errLetterID = errors.New("ticketing: invalid dead letter name")
 
 // Redeliver lets a shard take a dead letter once more, on an operator's behalf: its effects and its end are one. If the event still cannot be
 // taken, it is Conflict, and the letter stays.

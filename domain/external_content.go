@@ -89,7 +89,7 @@ func (t *OutsideText) Validate() error {
 	checkKey(&f, "id", t.Key)
 	checkKey(&f, "author.id", t.Writer)
 	if t.Text == "" {
-		f.Say(CodeRequired, "text", "Enter a text.")
+		f.Say(CodeRequired, "text", "Text is required.")
 	}
 	checkExternalText(&f, "text", t.Text, MaxBody)
 	checkExternalText(&f, "title", t.Title, MaxTitle)
@@ -99,8 +99,8 @@ func (t *OutsideText) Validate() error {
 	}
 	checkExternalText(&f, "parent.text", t.ParentText, MaxBody)
 	if t.Link != "" && (len(t.Link) > MaxOutsideURL || !utf8.ValidString(t.Link) || !linkable(t.Link)) {
-		f.Add("link", "A link begins with https://, http:// or your app's scheme, such as mygame://, and has at most "+
-			"%d bytes.", MaxOutsideURL)
+		f.Add("link", "The link must start with https://, http:// or your app's scheme, such as mygame://, and be at "+
+			"most %d bytes.", MaxOutsideURL)
 	}
 	return f.Err()
 }
@@ -108,9 +108,9 @@ func (t *OutsideText) Validate() error {
 func checkExternalText(f *Fields, field, s string, limit int) {
 	switch {
 	case len(s) > limit && utf8.RuneCountInString(s) > limit:
-		f.Say(CodeTooLong, field, "A %s can have at most %d characters.", field, limit)
+		f.Say(CodeTooLong, field, "The %s must be at most %d characters.", field, limit)
 	case !utf8.ValidString(s):
-		f.Add(field, "A %s must be valid UTF-8.", field)
+		f.Add(field, "The %s must be valid UTF-8.", field)
 	}
 }
 
@@ -128,13 +128,13 @@ func linkable(link string) bool {
 func checkLink(f *Fields, link string) {
 	web := strings.HasPrefix(link, "https://") || strings.HasPrefix(link, "http://")
 	if link != "" && (len(link) > MaxOutsideURL || !web || !printable(link, false)) {
-		f.Add("link", "A link begins with https:// or http:// and has at most %d bytes.", MaxOutsideURL)
+		f.Add("link", "The link must start with https:// or http:// and be at most %d bytes.", MaxOutsideURL)
 	}
 }
 
 func checkKey(f *Fields, field, key string) {
 	if n := len(key); n == 0 || n > MaxOutsideKey || !utf8.ValidString(key) {
-		f.Add(field, "Give the id that it has on your side, of 1 to %d bytes.", MaxOutsideKey)
+		f.Add(field, "Provide the ID from your own system (1 to %d bytes).", MaxOutsideKey)
 	}
 }
 

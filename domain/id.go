@@ -78,16 +78,16 @@ func (id *ID) UnmarshalText(text []byte) error {
 func ParseID(text string) (ID, error) {
 	var id ID
 	if len(text) != IDLen {
-		return ID{}, Errorf(Invalid, "An id has %d characters.", IDLen)
+		return ID{}, Errorf(Invalid, "An ID must be %d characters.", IDLen)
 	}
 	var raw [17]byte
 	n, err := idText.Decode(raw[:], []byte(text))
 	if err != nil || n != len(id) {
-		return ID{}, Errorf(Invalid, "This is not an id.")
+		return ID{}, Errorf(Invalid, "This is not a valid ID.")
 	}
 	copy(id[:], raw[:])
 	if id.IsZero() || id.Slot() >= Slots || id.String() != text {
-		return ID{}, Errorf(Invalid, "This is not an id.")
+		return ID{}, Errorf(Invalid, "This is not a valid ID.")
 	}
 	return id, nil
 }

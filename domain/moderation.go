@@ -40,7 +40,7 @@ func (k *ItemKind) UnmarshalText(text []byte) error {
 			return nil
 		}
 	}
-	return Errorf(Invalid, "There is no kind %q; the kinds are post, comment, ticket and text.", text)
+	return Errorf(Invalid, "Unknown kind %q. Valid kinds are post, comment, ticket and text.", text)
 }
 
 // Action is what a rule wants to happen to an item, mildest first.
@@ -74,7 +74,7 @@ func (a *Action) UnmarshalText(text []byte) error {
 			return nil
 		}
 	}
-	return Errorf(Invalid, "There is no action %q; there are %s.", text, strings.Join(actionNames[:], ", "))
+	return Errorf(Invalid, "Unknown action %q. Valid actions are %s.", text, strings.Join(actionNames[:], ", "))
 }
 
 // Counts is how often an author's items ended in each way, and how often they were reported.

@@ -25,7 +25,8 @@ func ValidPluginName(name string) bool { return pluginName.MatchString(name) }
 // CheckPluginName says what a name is, as Invalid, if a plugin may not have this one.
 func CheckPluginName(name string) error {
 	if !ValidPluginName(name) {
-		return InvalidField("name", "A plugin's name has 1 to 40 of a-z, 0-9 and -, and begins with a letter.")
+		return InvalidField("name",
+			"A plugin name must be 1 to 40 characters (a-z, 0-9 and -) and start with a letter.")
 	}
 	return nil
 }
@@ -48,10 +49,10 @@ func (d Digest) MarshalText() ([]byte, error) { return []byte(d.String()), nil }
 func (d *Digest) UnmarshalText(text []byte) error {
 	var raw Digest
 	if len(text) != 7+2*len(raw) || string(text[:7]) != "sha256:" {
-		return Errorf(Invalid, "A digest is sha256: and 64 hexadecimal digits.")
+		return Errorf(Invalid, "A digest must be sha256: followed by 64 hexadecimal digits.")
 	}
 	if _, err := hex.Decode(raw[:], text[7:]); err != nil {
-		return Errorf(Invalid, "A digest is sha256: and 64 hexadecimal digits.")
+		return Errorf(Invalid, "A digest must be sha256: followed by 64 hexadecimal digits.")
 	}
 	*d = raw
 	return nil

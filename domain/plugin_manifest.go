@@ -107,7 +107,7 @@ func (l *RuleLimits) Set(name string, n uint64) error {
 	case short != nil:
 		*short = uint32(min(n, math.MaxUint32))
 	default:
-		return Errorf(Invalid, "There is no limit %q; the limits are %s.", name, strings.Join(LimitNames(), ", "))
+		return Errorf(Invalid, "Unknown limit %q. Valid limits are %s.", name, strings.Join(LimitNames(), ", "))
 	}
 	return nil
 }
@@ -133,7 +133,8 @@ func (l RuleLimits) Beyond(granted RuleLimits) (gaps []LimitGap) {
 func (l RuleLimits) Within(most RuleLimits) error {
 	var f Fields
 	for _, g := range l.Beyond(most) {
-		f.Add("limits."+g.Limit, "The limit %s is a number from 1 to %d, or 0 for the server's usual one.", g.Limit, g.Granted)
+		f.Add("limits."+g.Limit, "The %s limit must be a number from 1 to %d, or 0 for the server default.",
+			g.Limit, g.Granted)
 	}
 	return f.Err()
 }

@@ -44,7 +44,7 @@ func (s *Status) UnmarshalText(text []byte) error {
 			return nil
 		}
 	}
-	return Errorf(Invalid, "There is no status %q.", text)
+	return Errorf(Invalid, "Unknown status %q.", text)
 }
 
 // Author is who wrote an item, as known when it was written.
@@ -256,9 +256,9 @@ func checkText(f *Fields, field, s string, limit int, lines bool) {
 	case !Shows(s):
 		f.Say(CodeRequired, field, "Enter a %s.", field)
 	case len(s) > limit && utf8.RuneCountInString(s) > limit:
-		f.Say(CodeTooLong, field, "A %s can have at most %d characters.", field, limit)
+		f.Say(CodeTooLong, field, "The %s must be at most %d characters.", field, limit)
 	case !printable(s, lines):
-		f.Add(field, "A %s must be valid UTF-8, without control characters.", field)
+		f.Add(field, "The %s must be valid UTF-8 without control characters.", field)
 	}
 }
 

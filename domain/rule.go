@@ -45,7 +45,7 @@ func (p *FailurePolicy) UnmarshalText(text []byte) error {
 			return nil
 		}
 	}
-	return Errorf(Invalid, "There is no failure policy %q; the policies are hold, allow and reject.", text)
+	return Errorf(Invalid, "Unknown failure policy %q. Valid policies are hold, allow and reject.", text)
 }
 
 // Rule is an entry of the rule set. A rule is named as its plugin is.

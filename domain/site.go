@@ -76,20 +76,20 @@ func (s *Site) Check() error {
 	var f Fields
 	checkWords(&f, "name", s.Name, MaxSiteName, false)
 	if strings.ContainsFunc(s.Name, isBidiControl) {
-		f.Add("name", "The name must not have characters that change the direction of the text.")
+		f.Add("name", "The name must not contain characters that change the text direction.")
 	}
 	checkWords(&f, "announcement", s.Announcement.Text, MaxAnnouncement, true)
 	checkWords(&f, "rules", s.Rules, MaxSiteText, true)
 	checkWords(&f, "privacy", s.Privacy, MaxSiteText, true)
 	if len(s.RefusedDomains) > MaxRefusedDomains {
-		f.Say(CodeTooLong, "refusedDomains", "There can be at most %d domains.", MaxRefusedDomains)
+		f.Say(CodeTooLong, "refusedDomains", "Enter at most %d domains.", MaxRefusedDomains)
 	}
 	if len(s.Reasons) > MaxChoices {
-		f.Say(CodeTooLong, "reasons", "There can be at most %d reasons.", MaxChoices)
+		f.Say(CodeTooLong, "reasons", "Enter at most %d reasons.", MaxChoices)
 	}
 	for i, r := range s.Reasons {
 		if !Shows(r) || slices.Contains(s.Reasons[:i], r) {
-			f.Add("reasons", "Reason %d is empty, or is there twice.", i+1)
+			f.Add("reasons", "Reason %d is empty or a duplicate.", i+1)
 			continue
 		}
 		checkWords(&f, "reasons", r, MaxChoice, false)
@@ -102,11 +102,12 @@ func checkWords(f *Fields, field, s string, limit int, lines bool) {
 	switch {
 	case s == "":
 	case !Shows(s):
-		f.Add(field, "This has nothing to see in it. Leave it empty instead.")
+		f.Add(field, "Enter visible characters, or leave this field empty.")
 	case utf8.RuneCountInString(s) > limit:
-		f.Say(CodeTooLong, field, "This can have at most %d characters, and has %d.", limit, utf8.RuneCountInString(s))
+		f.Say(CodeTooLong, field, "This field must be at most %d characters (currently %d).",
+			limit, utf8.RuneCountInString(s))
 	case !printable(s, lines):
-		f.Add(field, "This must be valid UTF-8, without control characters.")
+		f.Add(field, "This field must be valid UTF-8 without control characters.")
 	}
 }
 
@@ -163,7 +164,7 @@ func (a *Announcement) replace(next Announcement, at time.Time) error {
 		next = Announcement{}
 	case next.Text == a.Text && next.Until.Equal(a.Until):
 	case !next.Shown(at):
-		return InvalidField("until", "This is over already. Choose a later time.")
+		return InvalidField("until", "This time is in the past. Choose a later time.")
 	case !same:
 		next.Since = at
 	}

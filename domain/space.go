@@ -52,18 +52,19 @@ func (s *Space) Validate() error {
 	var f Fields
 	if n := len(s.Slug); n == 0 || n > 63 || strings.Trim(s.Slug, "abcdefghijklmnopqrstuvwxyz0123456789-") != "" ||
 		s.Slug[0] == '-' || s.Slug[n-1] == '-' {
-		f.Add("slug", "A slug has up to 63 lower case letters, digits and hyphens, such as my-game.")
+		f.Add("slug", "A slug must be up to 63 lowercase letters, digits and hyphens, such as my-game.")
 	}
 	checkText(&f, "name", s.Name, MaxSpaceName, false)
 	checkLink(&f, s.Link)
 	if s.RetentionDays < 0 || s.RetentionDays > MaxRetentionDays {
-		f.Add("retentionDays", "Keep texts for 1 to %d days, or give 0 to keep them for good.", MaxRetentionDays)
+		f.Add("retentionDays", "The retention period must be 1 to %d days, or 0 to keep content indefinitely.",
+			MaxRetentionDays)
 	}
 	if s.TextsPerMinute < 0 {
-		f.Add("textsPerMinute", "Give a number of texts, or 0 for no limit.")
+		f.Add("textsPerMinute", "The rate limit must be a positive number, or 0 for no limit.")
 	}
 	if s.FuelPerSecond < 0 || s.FuelPerSecond > MaxSpaceFuel {
-		f.Add("fuelPerSecond", "Give up to %d units of fuel, or 0 for the usual share.", int64(MaxSpaceFuel))
+		f.Add("fuelPerSecond", "The fuel limit must be at most %d units, or 0 for the default.", int64(MaxSpaceFuel))
 	}
 	return f.Err()
 }
@@ -100,9 +101,9 @@ func (c *ChangeSpace) Apply(s Space) (Space, error) {
 	to := &c.To
 	switch {
 	case !c.By.Operates(s.Slug):
-		return s, Errorf(Forbidden, "Only an operator of the space may change it.")
+		return s, Errorf(Forbidden, "Only an operator of this space can change it.")
 	case (to.TextsPerMinute != nil || to.FuelPerSecond != nil || to.Without != nil) && !c.By.Operates(FirstSpace):
-		return s, Errorf(Forbidden, "Only an operator of the server may change limits, or switch the server's rules off.")
+		return s, Errorf(Forbidden, "Only a server operator can change limits or disable server-wide rules.")
 	}
 	replace(&s.Name, to.Name)
 	replace(&s.Link, to.Link)

@@ -42,7 +42,7 @@ func ParseSpaceRole(name string) (Roles, error) {
 			return rs, nil
 		}
 	}
-	return 0, InvalidField("role", "The roles are member, moderator and operator.")
+	return 0, InvalidField("role", "The role must be member, moderator or operator.")
 }
 
 // Moderates reports whether the principal decides about the texts of a space.

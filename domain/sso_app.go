@@ -38,7 +38,7 @@ func (a *App) Check() error {
 	}
 	for _, c := range a.Claims {
 		if c != ClaimName && c != ClaimEmail {
-			return InvalidField("claims", "There is no claim %q; the claims are name and email.", c)
+			return InvalidField("claims", "Unknown claim %q. Valid claims are name and email.", c)
 		}
 	}
 	return nil

@@ -28,7 +28,7 @@ func (f *TextFormat) UnmarshalText(text []byte) error {
 			return nil
 		}
 	}
-	return InvalidField("format", "The formats are text and markdown.")
+	return InvalidField("format", "The format must be text or markdown.")
 }
 
 // Check refuses a format that not every program of a cluster knows.

@@ -39,7 +39,7 @@ func (k *TicketKind) UnmarshalText(text []byte) error {
 			return nil
 		}
 	}
-	return Errorf(Invalid, "There is no ticket kind %q; the kinds are held, report, support, appeal and rule.", text)
+	return Errorf(Invalid, "Unknown ticket kind %q. Valid kinds are held, report, support, appeal and rule.", text)
 }
 
 // TicketState is where a ticket stands.
@@ -70,7 +70,7 @@ func (s *TicketState) UnmarshalText(text []byte) error {
 			return nil
 		}
 	}
-	return Errorf(Invalid, "There is no ticket state %q; the states are open and closed.", text)
+	return Errorf(Invalid, "Unknown ticket state %q. Valid states are open and closed.", text)
 }
 
 // Outcomes of a ticket.
@@ -164,9 +164,9 @@ func (t Ticket) Impartial(by Principal, origin Ticket) error {
 	switch {
 	case by.Roles.Has(RoleOperator):
 	case t.Author == by.ID:
-		return CodeOwnCase.Errorf("You cannot decide about something you wrote yourself. Leave it to somebody else.")
+		return CodeOwnCase.Errorf("You cannot review your own content. Another moderator must review it.")
 	case !t.Origin.IsZero() && origin.DecidedBy == by.ID:
-		return CodeOwnCase.Errorf("This appeal is against your own decision. Leave it to somebody else.")
+		return CodeOwnCase.Errorf("This appeal is against your own decision. Another moderator must review it.")
 	}
 	return nil
 }

@@ -55,7 +55,7 @@ next:
 				continue next
 			}
 		}
-		return 0, InvalidField("roles", "There is no role %q; the roles are user, moderator and operator.", n)
+		return 0, InvalidField("roles", "Unknown role %q. Valid roles are user, moderator and operator.", n)
 	}
 	return rs, nil
 }
@@ -81,7 +81,7 @@ type User struct {
 // spaces, at most [MaxEmail] bytes). Faults are Invalid.
 func NormalizeEmail(email string) (string, error) {
 	e := strings.ToLower(strings.TrimSpace(email))
-	fault := InvalidField("email", "Enter an e-mail address such as name@example.org.")
+	fault := InvalidField("email", "Enter an email address such as name@example.org.")
 	local, domain, ok := strings.Cut(e, "@")
 	if !ok || local == "" || len(local) > 64 || len(e) > MaxEmail || strings.Contains(domain, "@") {
 		return "", fault
@@ -113,7 +113,7 @@ func NormalizeEmail(email string) (string, error) {
 func CheckName(name string) error {
 	n := utf8.RuneCountInString(name)
 	if n > MaxUserName || !Shows(name) || !printable(name, false) || strings.ContainsFunc(name, isBidiControl) {
-		return InvalidField("name", "A name must have 1 to %d visible characters.", MaxUserName)
+		return InvalidField("name", "The name must have 1 to %d visible characters.", MaxUserName)
 	}
 	return nil
 }

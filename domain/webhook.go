@@ -211,13 +211,13 @@ func CheckWebhookURL(address string) error {
 	u, err := url.Parse(address)
 	switch {
 	case len(address) > MaxWebhookURL:
-		return CodeTooLong.Field("url", "The address can have at most %d bytes.", MaxWebhookURL)
+		return CodeTooLong.Field("url", "The URL must be at most %d bytes.", MaxWebhookURL)
 	case err != nil || u.Scheme != "https" && u.Scheme != "http" || u.Hostname() == "" || !printable(address, false):
-		return InvalidField("url", "Give an address that begins with https:// or http://.")
+		return InvalidField("url", "The URL must start with https:// or http://.")
 	case u.User != nil:
-		return InvalidField("url", "Give the address without a user name and password. Deliveries are signed instead.")
+		return InvalidField("url", "The URL must not contain a username or password. Deliveries are signed instead.")
 	case strings.Contains(address, "#"):
-		return InvalidField("url", "Give the address without the # and what follows it.")
+		return InvalidField("url", "The URL must not contain a fragment (#).")
 	}
 	return nil
 }
@@ -229,11 +229,12 @@ func CheckWebhookEvents(events []string, space string) error {
 	for i, e := range events {
 		switch {
 		case !slices.Contains(types, e):
-			return InvalidField("events", "There is no event %q. There are %s.", e, strings.Join(types, ", "))
+			return InvalidField("events", "Unknown event %q. Valid events are %s.", e, strings.Join(types, ", "))
 		case slices.Contains(events[:i], e):
-			return InvalidField("events", "Name %s once.", e)
+			return InvalidField("events", "Event %s is listed more than once.", e)
 		case space != "" && !strings.HasPrefix(e, "item."):
-			return InvalidField("events", "A webhook of a space hears of its texts alone, and %s is about none.", e)
+			return InvalidField("events",
+				"A webhook for a space can subscribe only to item events, and %s is not an item event.", e)
 		}
 	}
 	return nil

@@ -161,8 +161,8 @@ func TestAnalyzeRefuses(t *testing.T) {
 		{"deep", "POST", "", strings.Repeat(`{"a":`, 20_000) + "1" + strings.Repeat("}", 20_000), 400, "INVALID_REQUEST", "Invalid JSON"},
 		{"wrong type", "POST", "", `{"comment":"x"}`, 400, "INVALID_REQUEST", "Invalid JSON"},
 		{"wrong method", "GET", "", "", 405, "INVALID_REQUEST", "method"},
-		{"another call", "POST", "/v1alpha1/comments:delete", "{}", 404, "NOT_FOUND", "nothing here"},
-		{"another version", "GET", "/$discovery/rest?version=v2", "", 404, "NOT_FOUND", "nothing here"},
+		{"another call", "POST", "/v1alpha1/comments:delete", "{}", 404, "NOT_FOUND", "was not found"},
+		{"another version", "GET", "/$discovery/rest?version=v2", "", 404, "NOT_FOUND", "was not found"},
 	} {
 		path := tc.path
 		if path == "" {

@@ -97,14 +97,14 @@ func TestAssertionsAreChecked(t *testing.T) {
 	}
 	now := s.clock.now()
 	for want, said := range map[string]jwt.MapClaims{
-		"has expired":      {"exp": now.Add(-time.Hour).Unix()},
-		"has no exp":       {"exp": nil},
-		"within 10":        {"exp": now.Add(time.Hour).Unix()},
-		"address of this":  {"aud": "https://elsewhere.example"},
-		"never used twice": {"jti": nil},
-		"your own id":      {"sub": nil},
-		"id of the app":    {"iss": "somebody"},
-		"There is no app":  {"iss": mira.user.String()},
+		"has expired":        {"exp": now.Add(-time.Hour).Unix()},
+		"has no exp":         {"exp": nil},
+		"at most 10 minutes": {"exp": now.Add(time.Hour).Unix()},
+		"this server's URL":  {"aud": "https://elsewhere.example"},
+		"unique string":      {"jti": nil},
+		"ID in your system":  {"sub": nil},
+		"the app's ID":       {"iss": "somebody"},
+		"not found":          {"iss": mira.user.String()},
 	} {
 		if said["iss"] == nil {
 			said["iss"] = iss

@@ -79,7 +79,7 @@ func TestRefusalsNameTheSetting(t *testing.T) {
 		t.Errorf("%s", a.Body)
 	}
 	b := s.anonymous().do("GET", "/api/feed", "", "Host", "localhost:5173").want(http.StatusMisdirectedRequest)
-	if b.str("code") != "host_not_allowed" || !strings.Contains(b.str("detail"), "localhost:5173") || !strings.Contains(b.str("detail"), "the setting hosts") {
+	if b.str("code") != "host_not_allowed" || !strings.Contains(b.str("detail"), "localhost:5173") || !strings.Contains(b.str("detail"), "the hosts setting") {
 		t.Errorf("%s", b.Body)
 	}
 }

@@ -92,7 +92,7 @@ func New(c Config, s Services, k Keys, h Health, log *slog.Logger) (*Gateway, er
 		return nil, err
 	}
 	if len(k.Secret()) < 32 {
-		return nil, errors.New("gateway: the secret has fewer than 32 bytes")
+		return nil, errors.New("gateway: the secret must be at least 32 bytes")
 	}
 	e := edge.New(c, s, k, h, log)
 	w, err := web.New(e)

@@ -19,7 +19,7 @@ func greylisted(t *testing.T) (*site, *mailtest.Server) {
 	s.eventually("what is sent is gone", func() bool { return s.m.waitingMails() == 0 })
 	mails.Fail(450)
 	s.anonymous().do("POST", "/api/users/reset", `{"email":"ann@example.org"}`).want(202)
-	s.eventually("the mail waits", func() bool { return strings.Contains(s.logs.String(), "a mail is tried again") })
+	s.eventually("the mail waits", func() bool { return strings.Contains(s.logs.String(), "email delivery failed; will retry") })
 	return s, mails
 }
 
@@ -51,7 +51,7 @@ func TestMailComesTooLate(t *testing.T) {
 			s, mails := greylisted(t)
 			other := s.beside(later)
 			other.eventually("it is given up", func() bool {
-				return strings.Count(other.logs.String(), "a mail is lost") == 1 && s.m.waitingMails() == 0
+				return strings.Count(other.logs.String(), "email dropped") == 1 && s.m.waitingMails() == 0
 			})
 			if mails.Waiting() != 0 {
 				t.Error("it was sent")
@@ -71,7 +71,7 @@ func TestMailIsNotSentTwice(t *testing.T) {
 	s.m.mu.Unlock()
 	other := s.beside(time.Minute)
 	other.eventually("it is given up", func() bool {
-		return strings.Contains(other.logs.String(), "is not sent twice") && s.m.waitingMails() == 0
+		return strings.Contains(other.logs.String(), "will not be retried") && s.m.waitingMails() == 0
 	})
 	if mails.Waiting() != 0 {
 		t.Error("it was sent")

@@ -30,7 +30,7 @@ func TestUndo(t *testing.T) {
 	s.m.mu.Lock()
 	s.m.comments[comment].Rev++
 	s.m.mu.Unlock()
-	if a := mia.do("POST", path+"/undo", "").want(409); !strings.Contains(string(a.Body), "The comment has been changed or deleted since") {
+	if a := mia.do("POST", path+"/undo", "").want(409); !strings.Contains(string(a.Body), "The comment has since been edited or deleted") {
 		t.Errorf("%s", a.Body)
 	}
 }

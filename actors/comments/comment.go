@@ -27,21 +27,21 @@ func (s *service) create(tx *shard.Tx, c *domain.CreateComment) (domain.Created,
 		tx.Put(postKey(c.Post), post)
 	}
 	if !known || !c.OpenTo(post) {
-		return domain.Created{}, domain.Errorf(domain.NotFound, "There is no such post.")
+		return domain.Created{}, domain.Errorf(domain.NotFound, "Post not found.")
 	}
 	var have domain.Comment
 	if (c.Import || !c.Fresh) && tx.Get(key(c.ID), &have) { // a fresh id meets nobody
 		if c.Import {
 			return again(tx, &have, c), nil
 		}
-		return domain.Created{}, domain.Errorf(domain.Conflict, "There is a comment of this id already.")
+		return domain.Created{}, domain.Errorf(domain.Conflict, "A comment with this ID already exists.")
 	}
 	answers := post.Author
 	if !c.Parent.IsZero() {
 		var parent domain.Comment
 		if !tx.Get(key(c.Parent), &parent) || parent.Post != c.Post || !answerable(&parent, c) {
-			return domain.Created{}, domain.InvalidField("parentId", "The comment that you are replying to is no "+
-				"longer there.")
+			return domain.Created{}, domain.InvalidField("parentId",
+				"The comment you are replying to no longer exists.")
 		}
 		answers = parent.Author.ID
 	}
@@ -115,16 +115,16 @@ func answerable(parent *domain.Comment, c *domain.CreateComment) bool {
 func load(tx *shard.Tx, id domain.ID, by domain.Principal, ifMatch uint64) (domain.Comment, error) {
 	var c domain.Comment
 	if !tx.Get(key(id), &c) || c.Deleted {
-		return c, domain.Errorf(domain.NotFound, "There is no such comment.")
+		return c, domain.Errorf(domain.NotFound, "Comment not found.")
 	}
 	if mine := c.Author.ID == by.ID; !mine && !by.Moderates(c.Space) {
 		if !c.Visible() {
-			return c, domain.Errorf(domain.NotFound, "There is no such comment.")
+			return c, domain.Errorf(domain.NotFound, "Comment not found.")
 		}
-		return c, domain.CodeNotAuthor.Errorf("Only the author or a moderator may change this comment.")
+		return c, domain.CodeNotAuthor.Errorf("Only the author or a moderator can change this comment.")
 	}
 	if !c.Matches(ifMatch) {
-		return c, domain.Errorf(domain.Precondition, "The comment has changed since you read it.")
+		return c, domain.Errorf(domain.Precondition, "The comment has changed since you loaded it.")
 	}
 	return c, nil
 }
@@ -141,7 +141,7 @@ func (s *service) edit(tx *shard.Tx, cmd *domain.EditComment) (domain.CommentCha
 	c, err := load(tx, cmd.ID, cmd.By, cmd.IfMatch)
 	var post domain.PostRef
 	if tx.Get(postKey(c.Post), &post) && post.Deleted {
-		return domain.CommentChange{}, domain.Errorf(domain.NotFound, "There is no such comment.")
+		return domain.CommentChange{}, domain.Errorf(domain.NotFound, "Comment not found.")
 	}
 	if (err == nil || domain.KindOf(err) == domain.Precondition) && c.Text == cmd.Text {
 		return domain.CommentChange{Comment: c}, nil // saved unchanged, or sent twice
@@ -203,7 +203,7 @@ func remove(tx *shard.Tx, c *domain.Comment, cmd *domain.DeleteItem) (domain.Com
 func (s *service) comment(v *shard.View, q *byID) (domain.Comment, error) {
 	var c domain.Comment
 	if !v.Get(key(q.ID), &c) {
-		return c, domain.Errorf(domain.NotFound, "There is no such comment.")
+		return c, domain.Errorf(domain.NotFound, "Comment not found.")
 	}
 	return c, nil
 }

@@ -22,7 +22,7 @@ func (s *service) extend(tx *shard.Tx, c *domain.ExtendCluster) (struct{}, error
 	})
 	if len(nodes) == 0 {
 		return none, domain.Errorf(domain.Conflict,
-			"None of the nodes %v is up; new services have nowhere to go.", c.Nodes)
+			"Cannot place the new services: none of the nodes %v is up.", c.Nodes)
 	}
 	placed := false
 	for _, svc := range c.Services {

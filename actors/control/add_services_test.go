@@ -47,5 +47,5 @@ func TestExtend(t *testing.T) {
 	_, err := c.Join(ctx, joining("n2", "")) // with an empty disk
 	must(t, err)
 	extend.Services[2].Service, extend.Nodes = "another", []string{"n3"}
-	refused(t, c.Extend(ctx, extend), domain.Conflict, "nowhere to go")
+	refused(t, c.Extend(ctx, extend), domain.Conflict, "Cannot place the new services")
 }

@@ -38,12 +38,12 @@ func (s *service) apiKeyHandlers() []shard.Handler {
 // letsIn refuses whoever may not say which programs come in.
 func letsIn(tx *shard.Tx, by domain.Principal) error {
 	if !by.Roles.Has(domain.RoleOperator) {
-		return domain.Errorf(domain.Forbidden, "Only an operator may let programs in.")
+		return domain.Errorf(domain.Forbidden, "Only an operator can manage API keys and SSO apps.")
 	}
 	return domain.NeedsFormat(tx.Format(), domain.ProgramsFormat)
 }
 
-var errNoKey = domain.Errorf(domain.NotFound, "There is no such key.")
+var errNoKey = domain.Errorf(domain.NotFound, "API key not found.")
 
 func (s *service) createKey(tx *shard.Tx, c *domain.CreateKey) (domain.APIKey, error) {
 	k := c.Key
@@ -51,18 +51,21 @@ func (s *service) createKey(tx *shard.Tx, c *domain.CreateKey) (domain.APIKey, e
 		return k, err
 	}
 	if k.Over(tx.At()) {
-		return k, domain.InvalidField("expiresAt", "A key must end in the future, or never.")
+		return k, domain.InvalidField("expiresAt",
+			"The expiration time must be in the future. Omit it for an API key that never expires.")
 	}
 	if !c.By.Operates(k.Space) {
-		return k, domain.Errorf(domain.Forbidden, "Only an operator may let programs in.")
+		return k, domain.Errorf(domain.Forbidden, "Only an operator can manage API keys and SSO apps.")
 	}
 	have, _ := s.apiKeys(&tx.View, nil)
 	if len(have) >= domain.MaxKeys {
-		return k, domain.Errorf(domain.Conflict, "There are %d keys. End some first.", domain.MaxKeys)
+		return k, domain.Errorf(domain.Conflict, "The limit of %d API keys has been reached. Revoke unused keys first.",
+			domain.MaxKeys)
 	}
 	have = slices.DeleteFunc(have, func(other domain.APIKey) bool { return other.Space != k.Space })
 	if k.Space != "" && len(have) >= domain.MaxSpaceKeys {
-		return k, domain.Errorf(domain.Conflict, "There are %d keys. End some first.", domain.MaxSpaceKeys)
+		return k, domain.Errorf(domain.Conflict, "The limit of %d API keys has been reached. Revoke unused keys first.",
+			domain.MaxSpaceKeys)
 	}
 	k.CreatedAt, k.CreatedBy = tx.At(), c.By.ID
 	tx.Put(apiKeyKey(k.ID), &k)
@@ -86,7 +89,7 @@ func (s *service) rotateKey(tx *shard.Tx, c *domain.RotateKey) (k domain.APIKey,
 		return k, err
 	}
 	if c.Overlap < 0 || c.Overlap > domain.MaxOverlap {
-		return k, domain.InvalidField("overlapSeconds", "The key before can stay good for %d seconds at most.",
+		return k, domain.InvalidField("overlapSeconds", "The previous key can remain valid for at most %d seconds.",
 			domain.MaxOverlap/time.Second)
 	}
 	if !tx.Get(apiKeyKey(c.ID), &k) || !c.By.Operates(k.Space) {

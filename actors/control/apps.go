@@ -25,7 +25,7 @@ type byID struct {
 	ID domain.ID `cbor:"1,keyasint"`
 }
 
-var errNoApp = domain.Errorf(domain.NotFound, "There is no such app.")
+var errNoApp = domain.Errorf(domain.NotFound, "App not found.")
 
 func (s *service) appHandlers() []shard.Handler {
 	return []shard.Handler{shard.Command(opCreateApp, s.createApp), shard.Query(opApps, s.apps), shard.Query(opApp, s.app),
@@ -41,7 +41,8 @@ func (s *service) createApp(tx *shard.Tx, c *domain.CreateApp) (domain.App, erro
 		return a, err
 	}
 	if have, _ := s.apps(&tx.View, nil); len(have) >= domain.MaxApps {
-		return a, domain.Errorf(domain.Conflict, "There are %d apps. End some first.", domain.MaxApps)
+		return a, domain.Errorf(domain.Conflict, "The limit of %d apps has been reached. Revoke unused apps first.",
+			domain.MaxApps)
 	}
 	a.CreatedAt, a.CreatedBy = tx.At(), c.By.ID
 	tx.Put(appKey(a.ID), &a)

@@ -128,7 +128,7 @@ func eachBacktest(v *shard.View, fn func(*storedBacktest)) {
 // startBacktest queues a backtest.
 func (s *service) startBacktest(tx *shard.Tx, c *domain.StartBacktest) (domain.Backtest, error) {
 	if !c.By.Roles.Has(domain.RoleOperator) {
-		return domain.Backtest{}, domain.Errorf(domain.Forbidden, "Only an operator may backtest a rule.")
+		return domain.Backtest{}, domain.Errorf(domain.Forbidden, "Only an operator can backtest a rule.")
 	}
 	if err := platform(tx); err != nil {
 		return domain.Backtest{}, err
@@ -170,17 +170,17 @@ func (s *service) startBacktest(tx *shard.Tx, c *domain.StartBacktest) (domain.B
 func checkBacktest(c *domain.StartBacktest) error {
 	var f domain.Fields
 	if math.IsNaN(c.CPU) || c.CPU != 0 && c.CPU < minCPU || c.CPU > 1 {
-		f.Add("cpu", "The share of a core is between %v and 1.", minCPU)
+		f.Add("cpu", "The CPU share must be between %v and 1 (one core).", minCPU)
 	}
 	if !c.From.IsZero() && !c.To.IsZero() && !c.From.Before(c.To) {
-		f.Add("to", "The time range ends before it begins.")
+		f.Add("to", "The end of the time range must not be before its start.")
 	}
 	if len(c.Config) > domain.MaxRuleConfig {
-		f.Add("config", "A rule's config can have at most %d bytes.", domain.MaxRuleConfig)
+		f.Add("config", "The rule configuration must be at most %d bytes.", domain.MaxRuleConfig)
 	}
 	for _, k := range c.Kinds {
 		if k.String() == "" {
-			f.Add("kinds", "The kinds are post and comment.")
+			f.Add("kinds", "The kind must be post or comment.")
 		}
 	}
 	if err := f.Err(); err != nil {
@@ -201,13 +201,13 @@ func (s *service) testable(tx *shard.Tx, c *domain.StartBacktest) (domain.Plugin
 	i := slices.IndexFunc(all, func(v domain.PluginVersion) bool { return v.Name == c.Rule && v.Digest == c.Digest })
 	if i < 0 {
 		return domain.PluginVersion{}, domain.Errorf(domain.NotFound,
-			"The plugin %s has no version of this digest.", c.Rule)
+			"Plugin %s has no version with this digest.", c.Rule)
 	}
 	if v := all[i]; v.State.Runnable() || v.State == domain.VersionAdmitted && v.ChangedAt.IsZero() {
 		return v, s.policy.Testable(&v)
 	}
 	return domain.PluginVersion{}, domain.Errorf(domain.Conflict,
-		"The version %s of %s is %s; only one that has passed its tests can be backtested.", all[i].Version, c.Rule,
+		"Version %s of %s is %s. Only a version that has passed its tests can be backtested.", all[i].Version, c.Rule,
 		all[i].State)
 }
 
@@ -227,7 +227,7 @@ func makeRoom(tx *shard.Tx) (last time.Time, err error) {
 	})
 	if waiting >= maxQueued {
 		return last, domain.Errorf(domain.Conflict,
-			"There are already %d backtests waiting. Let them finish, or cancel some.", waiting)
+			"There are already %d backtests queued. Wait for them to finish, or cancel some.", waiting)
 	}
 	for ; n >= keepBacktests && len(ended) > 0; n-- {
 		for _, k := range []shard.Key{backtestKey(ended[0]), testedKey(ended[0]), progressKey(ended[0]),
@@ -259,7 +259,7 @@ func (s *service) labels(v *shard.View, q *whichBacktest) (l domain.Labels, err 
 
 func findBacktest(v *shard.View, id domain.ID) (b storedBacktest, err error) {
 	if !v.Get(backtestKey(id), &b) {
-		err = domain.Errorf(domain.NotFound, "There is no such backtest.")
+		err = domain.Errorf(domain.NotFound, "Backtest not found.")
 	}
 	return b, err
 }
@@ -267,7 +267,7 @@ func findBacktest(v *shard.View, id domain.ID) (b storedBacktest, err error) {
 // cancelBacktest ends a backtest, whoever runs it: its next save tells.
 func (s *service) cancelBacktest(tx *shard.Tx, c *cancelBacktest) (domain.Backtest, error) {
 	if !c.By.Roles.Has(domain.RoleOperator) {
-		return domain.Backtest{}, domain.Errorf(domain.Forbidden, "Only an operator may cancel a backtest.")
+		return domain.Backtest{}, domain.Errorf(domain.Forbidden, "Only an operator can cancel a backtest.")
 	}
 	b, err := findBacktest(&tx.View, c.Backtest)
 	if err != nil || b.Backtest.State.Ended() {
@@ -320,7 +320,7 @@ func (s *service) saveBacktest(tx *shard.Tx, c *BacktestSave) (domain.BacktestSt
 		return b.Backtest.State, nil
 	}
 	if b.Runner != c.Runner {
-		return "", domain.Errorf(domain.Conflict, "Another node runs this backtest.")
+		return "", domain.Errorf(domain.Conflict, "Another node is running this backtest.")
 	}
 	b.Backtest.Done, b.Backtest.Total, b.Backtest.Why = c.Done, c.Total, c.Why
 	if c.Report != nil {

@@ -76,12 +76,12 @@ func TestBacktestLife(t *testing.T) {
 	}
 }
 
-// A server that takes only signed versions does not backtest another, though it had passed its tests before.
+// A server that accepts only signed versions does not backtest another, though it had passed its tests before.
 func TestBacktestOfUnsignedVersion(t *testing.T) {
 	r, _, sign := signedRegistry(t, control.Policy{Signed: true})
 	v1 := r.probed("links", "one")
 	_, err := r.StartBacktest(t.Context(), domain.StartBacktest{By: operator, Rule: "links", Digest: v1})
-	refused(t, err, domain.Conflict, "This server takes only signed versions")
+	refused(t, err, domain.Conflict, "This server accepts only signed versions")
 	sign(v1)
 	_, err = r.StartBacktest(t.Context(), domain.StartBacktest{By: operator, Rule: "links", Digest: v1})
 	must(t, err)

@@ -57,7 +57,7 @@ func (c Client) Known() (domain.RuleSet, error) {
 	a := c.sys.Shard(Name, 0).Local()
 	if a == nil {
 		return domain.RuleSet{}, domain.Errorf(domain.Unavailable,
-			"This node has no replica of control at the moment.")
+			"This node currently has no replica of the control service.")
 	}
 	set, err := a.Stale(opRuleSet, &nothing{})
 	if err != nil {
@@ -109,7 +109,7 @@ func (c Client) Module(ctx context.Context, d domain.Digest) ([]byte, error) {
 		}
 	}
 	if domain.DigestOf(module) != d {
-		return nil, domain.Wrap("control.Module", errors.New("the stored module does not have its digest"))
+		return nil, domain.Wrap("control.Module", errors.New("the stored module does not match its digest"))
 	}
 	return module, nil
 }

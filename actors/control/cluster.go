@@ -71,7 +71,7 @@ func (s *service) clusterMap(v *shard.View, _ *nothing) (domain.ClusterMap, erro
 }
 
 func errNoCluster() error {
-	return domain.Errorf(domain.NotFound, "The cluster has no map yet.")
+	return domain.Errorf(domain.NotFound, "The cluster has not been initialized yet.")
 }
 
 // head reads what every change begins with.
@@ -104,7 +104,8 @@ func (s *service) found(tx *shard.Tx, c *domain.FoundCluster) (struct{}, error) 
 	var h clusterHead
 	if tx.Get(headKey(), &h) {
 		if h.Cluster != c.Cluster {
-			return struct{}{}, domain.Errorf(domain.Conflict, "This is the cluster %s, not %s.", h.Cluster, c.Cluster)
+			return struct{}{}, domain.Errorf(domain.Conflict, "Cluster ID mismatch: this is cluster %s, not %s.",
+				h.Cluster, c.Cluster)
 		}
 		return struct{}{}, nil
 	}
@@ -127,20 +128,20 @@ func (s *service) found(tx *shard.Tx, c *domain.FoundCluster) (struct{}, error) 
 func checkFound(c *domain.FoundCluster) error {
 	var f domain.Fields
 	if c.Cluster == "" {
-		f.Add("cluster", "A cluster has an ID.")
+		f.Add("cluster", "A cluster ID is required.")
 	}
 	if c.Replication < 1 || c.Shards < 1 {
-		f.Add("replication", "A cluster has at least one replica and one shard of everything.")
+		f.Add("replication", "The number of replicas and the number of shards must be at least 1.")
 	}
 	if !c.Formats.Includes(c.Format) {
-		f.Add("format", "The first node does not know the format %d.", c.Format)
+		f.Add("format", "The first node does not support format %d.", c.Format)
 	}
 	control := false
 	for _, svc := range c.Services {
 		control = control || svc == domain.ServiceShards{Service: Name, Shards: Shards}
 	}
 	if !control {
-		f.Add("services", "The service %s with its shard is missing.", Name)
+		f.Add("services", "The %s service and its shard are required.", Name)
 	}
 	checkNode(&f, c.Node, cmp.Or(c.Address, "none")) // a node that is alone has none
 	return f.Err()
@@ -148,10 +149,10 @@ func checkFound(c *domain.FoundCluster) error {
 
 func checkNode(f *domain.Fields, node, address string) {
 	if !domain.ValidNode(node) {
-		f.Add("node", "A node's name has 1 to 32 of a-z, 0-9 and -, and begins with a letter.")
+		f.Add("node", "A node name must be 1 to 32 characters (a-z, 0-9 and -) and start with a letter.")
 	}
 	if address == "" {
-		f.Add("address", "A node has an address, where the others reach it.")
+		f.Add("address", "A node must have an address at which the other nodes can reach it.")
 	}
 }
 

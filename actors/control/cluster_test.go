@@ -26,9 +26,9 @@ func TestFoundOnce(t *testing.T) {
 	c, a := open(t)
 	ctx := t.Context()
 	_, err := c.Map(ctx)
-	refused(t, err, domain.NotFound, "no map yet")
+	refused(t, err, domain.NotFound, "not been initialized")
 	_, err = c.Join(ctx, joining("n2", "t"))
-	refused(t, err, domain.NotFound, "no map yet")
+	refused(t, err, domain.NotFound, "not been initialized")
 	bad := founding(3, posts)
 	bad.Node, bad.Services = "N 1", bad.Services[1:]
 	refused(t, c.Found(ctx, bad), domain.Invalid, "control")
@@ -50,7 +50,7 @@ func TestFoundOnce(t *testing.T) {
 	}
 	other := founding(3, posts)
 	other.Cluster = "d"
-	refused(t, c.Found(ctx, other), domain.Conflict, "the cluster c")
+	refused(t, c.Found(ctx, other), domain.Conflict, "this is cluster c")
 	// A replica reads the same, and was told.
 	var local domain.ClusterMap
 	must(t, a.Read(func(v *shard.View) error { local, _ = control.ReadMap(v); return nil }))
@@ -88,18 +88,18 @@ func TestJoin(t *testing.T) {
 	}{
 		"no token": {func(j *domain.JoinCluster) { j.Token = "" }, domain.Forbidden, "needs a join token"},
 		"a used token": {func(j *domain.JoinCluster) { j.Token = "token-2" }, domain.Forbidden,
-			"was used by n2 on 2023-11-14"},
+			"was already used by n2 on 2023-11-14"},
 		"other shards": {func(j *domain.JoinCluster) { j.Shards = 8 }, domain.Conflict,
-			"has 4 shards; n3 is configured with 8"},
+			"has 4 shards, but n3 is configured with 8"},
 		"an old format": {func(j *domain.JoinCluster) { j.Formats = domain.Formats{} }, domain.Conflict,
-			"is of format 1"},
+			"uses format 1"},
 		"a newer format": {func(j *domain.JoinCluster) { j.Formats = domain.Formats{Oldest: 2, Newest: 3} },
 			domain.Conflict, "formats 2 to 3"},
-		"another's place": {func(j *domain.JoinCluster) { j.Address = "n2:1" }, domain.Conflict, "is the node n2's"},
-		"a bad name":      {func(j *domain.JoinCluster) { j.Node = "n3.4" }, domain.Invalid, "begins with a letter"},
+		"another's place": {func(j *domain.JoinCluster) { j.Address = "n2:1" }, domain.Conflict, "in use by node n2"},
+		"a bad name":      {func(j *domain.JoinCluster) { j.Node = "n3.4" }, domain.Invalid, "start with a letter"},
 		"no address":      {func(j *domain.JoinCluster) { j.Address = "" }, domain.Invalid, "address"},
-		"running already": {func(j *domain.JoinCluster) { j.Node, j.Address, j.Alive = "n2", "n2:2", true },
-			domain.Conflict, "running already, at n2:1"},
+		"already running": {func(j *domain.JoinCluster) { j.Node, j.Address, j.Alive = "n2", "n2:2", true },
+			domain.Conflict, "already running at n2:1"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			j := joining("n3", "token-3")
@@ -151,7 +151,7 @@ func TestLostDisk(t *testing.T) {
 	refused(t, err, domain.Conflict, "the only copy of")
 	stale := domain.AnnounceMember{Node: "n2", Incarnation: 2, Address: "n2:9",
 		Formats: domain.Formats{Oldest: 1, Newest: 1}}
-	refused(t, c.Announce(ctx, stale), domain.Conflict, "begun anew")
+	refused(t, c.Announce(ctx, stale), domain.Conflict, "has since rejoined")
 }
 
 func TestAnnounce(t *testing.T) {
@@ -173,11 +173,11 @@ func TestAnnounce(t *testing.T) {
 	if again := mapOf(t, c); again.Version != m.Version {
 		t.Error("saying the same again is a change")
 	}
-	refused(t, say("n2", "n1:1"), domain.Conflict, "is the node n1's")
-	refused(t, say("n3", "n3:1"), domain.Forbidden, "no member")
+	refused(t, say("n2", "n1:1"), domain.Conflict, "in use by node n1")
+	refused(t, say("n3", "n3:1"), domain.Forbidden, "not a member")
 	bad := domain.AnnounceMember{Node: "n2", Incarnation: 2, Address: "x:1",
 		Formats: domain.Formats{Oldest: 2, Newest: 2}}
-	refused(t, c.Announce(ctx, bad), domain.Conflict, "is of format 1")
+	refused(t, c.Announce(ctx, bad), domain.Conflict, "uses format 1")
 }
 
 func TestTokensAreForgottenAfterAYear(t *testing.T) {
@@ -190,7 +190,7 @@ func TestTokensAreForgottenAfterAYear(t *testing.T) {
 	}
 	must(t, join("n2", "token", began))
 	must(t, join("n3", "other", began.Add(364*24*time.Hour)))
-	refused(t, join("n4", "token", began.Add(364*24*time.Hour)), domain.Forbidden, "was used by n2")
+	refused(t, join("n4", "token", began.Add(364*24*time.Hour)), domain.Forbidden, "was already used by n2")
 	must(t, join("n4", "third", began.Add(366*24*time.Hour)))
 	must(t, join("n5", "token", began.Add(366*24*time.Hour)))
 }
@@ -204,7 +204,7 @@ func TestMemberStates(t *testing.T) {
 		domain.MemberRemoved
 	c, _ := founded(t, 3)
 	ctx := t.Context()
-	refused(t, set(c, ctx, "n1", leaving), domain.Conflict, "the last one")
+	refused(t, set(c, ctx, "n1", leaving), domain.Conflict, "the last node")
 	_, err := c.Join(ctx, joining("n2", "token"))
 	must(t, err)
 	for _, to := range []domain.MemberState{draining, up, draining, leaving, up, leaving} {
@@ -218,19 +218,19 @@ func TestMemberStates(t *testing.T) {
 	if mapOf(t, c).Version != before {
 		t.Error("nothing new is a change")
 	}
-	refused(t, set(c, ctx, "n2", draining), domain.Conflict, "drains it, too")
+	refused(t, set(c, ctx, "n2", draining), domain.Conflict, "already being drained")
 	refused(t, set(c, ctx, "n2", 0), domain.BadRequest, "")
 	refused(t, set(c, ctx, "n2", 9), domain.BadRequest, "")
-	refused(t, set(c, ctx, "n9", draining), domain.NotFound, "no node")
+	refused(t, set(c, ctx, "n9", draining), domain.NotFound, "not found in this cluster")
 	refused(t, c.SetMember(ctx, domain.SetMember{Node: "n2", State: up}), domain.Forbidden, "operator")
 	refused(t, c.SetMember(ctx, domain.SetMember{By: operator, Node: "n2", State: removed, Alive: true}),
-		domain.Conflict, "is alive")
+		domain.Conflict, "is still running")
 	_, err = c.Join(ctx, joining("n2", "token"))
 	refused(t, err, domain.Conflict, "is leaving")
 	must(t, set(c, ctx, "n2", removed))
-	refused(t, set(c, ctx, "n2", up), domain.Conflict, "no way back")
+	refused(t, set(c, ctx, "n2", up), domain.Conflict, "must join the cluster again")
 	_, err = c.Join(ctx, joining("n2", "fresh"))
-	refused(t, err, domain.Conflict, "still being taken out")
+	refused(t, err, domain.Conflict, "still being removed")
 }
 
 func TestRemovedAndForgotten(t *testing.T) {
@@ -241,12 +241,12 @@ func TestRemovedAndForgotten(t *testing.T) {
 	finish := func() error {
 		return c.FinishMember(ctx, domain.FinishMember{Node: "n2", Incarnation: j.Incarnation})
 	}
-	refused(t, finish(), domain.Conflict, "is to stay")
+	refused(t, finish(), domain.Conflict, "is not being removed")
 	refused(t, set(c, ctx, "n1", domain.MemberRemoved), domain.Conflict, "the only copy of")
 	must(t, set(c, ctx, "n2", domain.MemberRemoved))
 	refused(t, finish(), domain.Conflict, "still has a replica of control")
 	drop := domain.DropReplica{Service: control.Name, ID: j.Control}
-	refused(t, c.Drop(ctx, drop), domain.Conflict, "not to leave")
+	refused(t, c.Drop(ctx, drop), domain.Conflict, "and is not being removed")
 	stage(t, c, control.Name, 0, j.Control, domain.StageAdding, domain.StageLeaving)
 	for range 2 {
 		must(t, c.Drop(ctx, drop))
@@ -264,7 +264,7 @@ func TestRemovedAndForgotten(t *testing.T) {
 	_, err = c.Join(ctx, joining("n2", ""))
 	refused(t, err, domain.Forbidden, "was removed from this cluster")
 	_, err = c.Join(ctx, joining("n2", "token"))
-	refused(t, err, domain.Forbidden, "was used by n2")
+	refused(t, err, domain.Forbidden, "was already used by n2")
 	back, err := c.Join(ctx, joining("n2", "fresh"))
 	if err != nil || back.Incarnation == j.Incarnation || back.Control == j.Control {
 		t.Errorf("came back as %+v, %v", back, err)
@@ -298,20 +298,20 @@ func TestReplicas(t *testing.T) {
 	_, err = assign("posts", 1, "n2")
 	refused(t, err, domain.Conflict, "already")
 	_, err = assign("posts", 1, "n3")
-	refused(t, err, domain.Conflict, "one comes at a time")
+	refused(t, err, domain.Conflict, "Only one replica can be added")
 	_, err = assign("posts", 2, "n3")
 	refused(t, err, domain.NotFound, "no shard 2")
 	_, err = assign("posts", -1, "n3")
 	refused(t, err, domain.NotFound, "no shard -1")
 	refused(t, move("n9.9", adding, learner), domain.NotFound, "no replica n9.9")
-	refused(t, move(r.ID, learner, voter), domain.Conflict, "is adding, not learner")
+	refused(t, move(r.ID, learner, voter), domain.Conflict, "is in stage adding, not learner")
 	refused(t, move(r.ID, adding, 9), domain.BadRequest, "")
 	for range 2 {
 		must(t, move(r.ID, adding, learner))
 	}
 	refused(t, move("n1", voter, leaving), domain.Conflict, "the only voter")
 	must(t, move(r.ID, learner, voter))
-	refused(t, move(r.ID, voter, adding), domain.BadRequest, "cannot become")
+	refused(t, move(r.ID, voter, adding), domain.BadRequest, "cannot change from stage")
 	must(t, set(c, ctx, "n3", domain.MemberDraining))
 	_, err = assign("posts", 1, "n3")
 	refused(t, err, domain.Conflict, "is not up")

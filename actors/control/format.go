@@ -13,7 +13,7 @@ import (
 // raise makes the cluster one of the newest format that all members know.
 func (s *service) raise(tx *shard.Tx, c *domain.RaiseFormat) (int, error) {
 	if !c.By.Roles.Has(domain.RoleOperator) {
-		return 0, domain.Errorf(domain.Forbidden, "Only an operator may raise the cluster's format.")
+		return 0, domain.Errorf(domain.Forbidden, "Only an operator can upgrade the cluster format.")
 	}
 	h, err := head(tx)
 	if err != nil {
@@ -27,7 +27,8 @@ func (s *service) raise(tx *shard.Tx, c *domain.RaiseFormat) (int, error) {
 	}
 	if behind := behind(&m); len(behind) > 0 {
 		return 0, domain.Errorf(domain.Conflict,
-			"This cluster stays of format %d while these nodes run a program that knows no newer one: %s.", h.Format,
+			"The cluster remains at format %d because these nodes run a release that does not support a newer "+
+				"format: %s.", h.Format,
 			strings.Join(behind, ", "))
 	}
 	return h.Format, nil

@@ -24,7 +24,7 @@ func TestFormatRisesWithTheLastMember(t *testing.T) {
 			Formats: domain.Formats{Oldest: 1, Newest: newest}})
 	}
 	_, err = raise()
-	refused(t, err, domain.Conflict, "no newer one: n2.")
+	refused(t, err, domain.Conflict, "a newer format: n2.")
 	_, err = c.RaiseFormat(ctx, domain.RaiseFormat{By: domain.Principal{Roles: domain.RoleUser}})
 	refused(t, err, domain.Forbidden, "operator")
 	must(t, announce(3))
@@ -42,9 +42,9 @@ func TestFormatRisesWithTheLastMember(t *testing.T) {
 	if m := mapOf(t, c); m.Format != 2 || m.Version != before.Version+3 {
 		t.Errorf("format %d, version %d after %d", m.Format, m.Version, before.Version)
 	}
-	refused(t, announce(1), domain.Conflict, "is of format 2; the program on n2 knows the formats 1 to 1")
+	refused(t, announce(1), domain.Conflict, "uses format 2, but the release on n2 supports only formats 1 to 1")
 	_, err = c.Join(ctx, joining("n3", "another"))
-	refused(t, err, domain.Conflict, "is of format 2; the program on n3 knows the formats 1 to 1")
+	refused(t, err, domain.Conflict, "uses format 2, but the release on n3 supports only formats 1 to 1")
 }
 
 // A cluster whose members all know the same is as it should be.
@@ -116,7 +116,7 @@ func TestPlatformWaitsForTheFormat(t *testing.T) {
 		},
 	}
 	for what, do := range later {
-		if err := do(); domain.KindOf(err) != domain.Conflict || !strings.Contains(err.Error(), "needs format 2") ||
+		if err := do(); domain.KindOf(err) != domain.Conflict || !strings.Contains(err.Error(), "requires format 2") ||
 			!strings.Contains(err.Error(), "ticketing cluster upgrade") {
 			t.Errorf("%s: %v", what, err)
 		}

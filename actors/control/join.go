@@ -68,11 +68,13 @@ func suits(tx *shard.Tx, h *clusterHead, c *domain.JoinCluster) error {
 	}
 	if c.Shards != 0 && c.Shards != h.Shards {
 		return domain.Errorf(domain.Conflict,
-			"This cluster has %d shards; %s is configured with %d, and the number can never change.", h.Shards, c.Node, c.Shards)
+			"This cluster has %d shards, but %s is configured with %d. The number of shards cannot be changed.",
+			h.Shards, c.Node, c.Shards)
 	}
 	if !c.Formats.Includes(h.Format) {
 		return domain.Errorf(domain.Conflict,
-			"This cluster is of format %d; the program on %s knows the formats %d to %d.", h.Format, c.Node, c.Formats.Oldest,
+			"This cluster uses format %d, but the release on %s supports only formats %d to %d.",
+			h.Format, c.Node, c.Formats.Oldest,
 			c.Formats.Newest)
 	}
 	return free(tx, c.Node, c.Address)
@@ -82,7 +84,7 @@ func suits(tx *shard.Tx, h *clusterHead, c *domain.JoinCluster) error {
 func free(tx *shard.Tx, node, address string) error {
 	for _, m := range members(&tx.View) {
 		if m.Node != node && m.Address == address && m.State != domain.MemberRemoved {
-			return domain.Errorf(domain.Conflict, "The address %s is the node %s's.", address, m.Node)
+			return domain.Errorf(domain.Conflict, "Address %s is already in use by node %s.", address, m.Node)
 		}
 	}
 	return nil
@@ -92,24 +94,25 @@ func free(tx *shard.Tx, node, address string) error {
 func (s *service) admit(tx *shard.Tx, c *domain.JoinCluster, m *domain.Member, known bool) error {
 	var used usedToken
 	if c.Token != "" && tx.Get(tokenKey(c.Token), &used) && (!known || used.Node != c.Node) {
-		return domain.Errorf(domain.Forbidden, "This join token was used by %s on %s; a token is good once.", used.Node,
+		return domain.Errorf(domain.Forbidden,
+			"This join token was already used by %s on %s. Each token can be used only once.", used.Node,
 			used.At.Format(time.DateOnly))
 	}
 	switch {
 	case !known && c.Token == "" && tx.Has(formerKey(c.Node)):
 		return domain.Errorf(domain.Forbidden,
-			"The node %s was removed from this cluster; to come back it needs an empty data directory and a new join token.",
+			"Node %s was removed from this cluster. To rejoin, it needs an empty data directory and a new join token.",
 			c.Node)
 	case !known && c.Token == "":
 		return domain.Errorf(domain.Forbidden,
-			"The node %s is no member of this cluster; to join it needs a join token.", c.Node)
+			"Node %s is not a member of this cluster. It needs a join token to join.", c.Node)
 	case known && m.State == domain.MemberRemoved:
-		return domain.Errorf(domain.Conflict, "The node %s was removed from this cluster, and its replicas are still "+
-			"being taken out of their groups; afterwards it may join with a new join token.", c.Node)
+		return domain.Errorf(domain.Conflict, "Node %s was removed from this cluster, and its replicas are still "+
+			"being removed from their Raft groups. When that is done, it can rejoin with a new join token.", c.Node)
 	case known && m.State == domain.MemberLeaving:
-		return domain.Errorf(domain.Conflict, "The node %s is leaving this cluster.", c.Node)
+		return domain.Errorf(domain.Conflict, "Node %s is leaving this cluster.", c.Node)
 	case known && c.Alive:
-		return domain.Errorf(domain.Conflict, "A node %s is running already, at %s.", c.Node, m.Address)
+		return domain.Errorf(domain.Conflict, "A node named %s is already running at %s.", c.Node, m.Address)
 	}
 	return nil
 }
@@ -119,7 +122,8 @@ func forsake(tx *shard.Tx, node string) error {
 	for _, p := range placements(&tx.View) {
 		if onlyCopy(&p, node) {
 			return domain.Errorf(domain.Conflict,
-				"The node %s holds the only copy of %s; without its data directory it would be lost.", node,
+				"Node %s holds the only copy of %s, which would be lost if the node rejoined without its data "+
+					"directory.", node,
 				system.Name(p.Service, p.Shard))
 		}
 		lost := false
@@ -170,11 +174,11 @@ func (s *service) announce(tx *shard.Tx, c *domain.AnnounceMember) (struct{}, er
 	}
 	var m domain.Member
 	if !tx.Get(memberKey(c.Node), &m) || m.State == domain.MemberRemoved {
-		return none, domain.Errorf(domain.Forbidden, "The node %s is no member of this cluster.", c.Node)
+		return none, domain.Errorf(domain.Forbidden, "Node %s is not a member of this cluster.", c.Node)
 	}
 	if m.Incarnation != c.Incarnation {
 		return none, domain.Errorf(domain.Conflict,
-			"The node %s has begun anew since; this data directory is an old one.", c.Node)
+			"This data directory is out of date: node %s has since rejoined the cluster with a new one.", c.Node)
 	}
 	var f domain.Fields
 	address := c.Address
@@ -186,7 +190,8 @@ func (s *service) announce(tx *shard.Tx, c *domain.AnnounceMember) (struct{}, er
 	}
 	if !c.Formats.Includes(h.Format) {
 		return none, domain.Errorf(domain.Conflict,
-			"This cluster is of format %d; the program on %s knows the formats %d to %d.", h.Format, c.Node, c.Formats.Oldest,
+			"This cluster uses format %d, but the release on %s supports only formats %d to %d.",
+			h.Format, c.Node, c.Formats.Oldest,
 			c.Formats.Newest)
 	}
 	drained := m.State == domain.MemberDraining // a drain is for a restart, and this is it

@@ -38,7 +38,7 @@ func (s *service) step(tx *shard.Tx, c *Step) (domain.PluginVersion, error) {
 	set := present(&tx.View)
 	p, n, ok := lookup(&tx.View, &set, c.Name, c.Digest)
 	if !ok {
-		return p, domain.Errorf(domain.NotFound, "The plugin %s has no version of this digest.", c.Name)
+		return p, domain.Errorf(domain.NotFound, "Plugin %s has no version with this digest.", c.Name)
 	}
 	if p.State != c.From {
 		return p, nil
@@ -50,7 +50,7 @@ func (s *service) step(tx *shard.Tx, c *Step) (domain.PluginVersion, error) {
 		p.Reason, p.Golden = c.Reason, c.Golden
 	case domain.VersionCompiled, domain.VersionProbed:
 	default:
-		return p, domain.Errorf(domain.Conflict, "No version becomes %s by this.", c.To)
+		return p, domain.Errorf(domain.Conflict, "This operation cannot change a version's state to %s.", c.To)
 	}
 	err := move(tx, &p, n, c.To, step{why: c.Reason})
 	return p, err
@@ -297,17 +297,17 @@ func (s *service) unsuspend(tx *shard.Tx, set domain.RuleSet, next domain.Rule,
 func (s *service) resume(tx *shard.Tx, c *domain.ResumeVersion) (domain.RuleSet, error) {
 	set := present(&tx.View)
 	if !c.By.Roles.Has(domain.RoleOperator) {
-		return set, domain.Errorf(domain.Forbidden, "Only an operator may end a quarantine.")
+		return set, domain.Errorf(domain.Forbidden, "Only an operator can release a version from quarantine.")
 	}
 	if len(c.Why) > domain.MaxWhy {
-		return set, domain.InvalidField("why", "A reason can have at most %d bytes.", domain.MaxWhy)
+		return set, domain.InvalidField("why", "The reason must be at most %d bytes.", domain.MaxWhy)
 	}
 	p, n, ok := lookup(&tx.View, &set, c.Name, c.Digest)
 	switch {
 	case !ok:
-		return set, domain.Errorf(domain.NotFound, "The plugin %s has no version of this digest.", c.Name)
+		return set, domain.Errorf(domain.NotFound, "Plugin %s has no version with this digest.", c.Name)
 	case p.State != domain.VersionQuarantined:
-		return set, domain.Errorf(domain.Conflict, "%s of %s is not in quarantine.", p.Version, p.Name)
+		return set, domain.Errorf(domain.Conflict, "Version %s of %s is not quarantined.", p.Version, p.Name)
 	}
 	r := find(&set, p.Name)
 	if err := s.policy.unsigned(r, &p); err != nil {

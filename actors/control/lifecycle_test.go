@@ -217,7 +217,7 @@ func TestLifeOfVersions(t *testing.T) {
 		t.Errorf("%v %v", h, err)
 	}
 	_, err := r.History(t.Context(), "nothing", 3)
-	refused(t, err, domain.NotFound, "no plugin")
+	refused(t, err, domain.NotFound, `Plugin "nothing" not found`)
 }
 
 // A rollback undoes the last change: a canary goes first, also when it is the version that judged before, and what
@@ -275,7 +275,7 @@ func TestResume(t *testing.T) {
 	_, err := resume(domain.Principal{ID: operator.ID}, v2, "")
 	refused(t, err, domain.Forbidden, "operator")
 	_, err = resume(operator, v1, "")
-	refused(t, err, domain.Conflict, "not in quarantine")
+	refused(t, err, domain.Conflict, "not quarantined")
 	_, err = resume(operator, domain.Digest{1}, "")
 	refused(t, err, domain.NotFound, "no version")
 	_, err = resume(operator, v2, strings.Repeat("x", domain.MaxWhy+1))
@@ -438,7 +438,7 @@ func TestStaleChange(t *testing.T) {
 	refused(t, err, domain.Precondition, "changed since")
 	b := domain.SetRule{By: operator, Name: "spam", Active: other, Prepared: set.Generation}
 	_, err = r.SetRule(t.Context(), b)
-	refused(t, err, domain.Conflict, "in the meantime") // its preparation is of no use, but nobody changed its rule
+	refused(t, err, domain.Conflict, "changed by another request") // its preparation is of no use, but nobody changed its rule
 }
 
 // A version that failed too often goes, the last good one judges in its place; however many nodes say so, once.
@@ -470,7 +470,7 @@ func TestQuarantineRestores(t *testing.T) {
 		t.Errorf("%+v", v)
 	}
 	_, err := r.set(domain.SetRule{Name: "links", Active: v2})
-	refused(t, err, domain.Conflict, "in quarantine until")
+	refused(t, err, domain.Conflict, "quarantined until")
 	if h := r.lawful("links"); h[1].Until != v.Until && h[0].Until != v.Until {
 		t.Errorf("%+v", h[:2])
 	}
@@ -710,7 +710,7 @@ func TestSignatures(t *testing.T) {
 		t.Errorf("%+v", s)
 	}
 	_, err = r.SetSigner(ctx, domain.SetSigner{By: operator, Key: key, Remove: true})
-	refused(t, err, domain.NotFound, "no such key")
+	refused(t, err, domain.NotFound, "Signing key not found")
 	r.lawful("links")
 }
 
@@ -766,7 +766,7 @@ func TestOlderCanaryIsMeant(t *testing.T) {
 	canary := &domain.Candidate{Digest: v2, Share: 100, Auto: true}
 	r.done(domain.SetRule{Name: "links", Active: v1, Canary: canary})
 	_, err := r.set(domain.SetRule{Name: "links", Active: v3, Canary: canary})
-	refused(t, err, domain.Conflict, "The canary v2 of links is older than v3")
+	refused(t, err, domain.Conflict, "Canary version v2 of links is older than v3")
 	r.done(domain.SetRule{Name: "links", Active: v3, Canary: canary, Older: true})
 	r.done(domain.SetRule{Name: "links", Active: v3, Canary: canary}) // it was said
 	r.done(domain.SetRule{Name: "links", Active: v3})

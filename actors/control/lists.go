@@ -33,17 +33,17 @@ func listKey(d domain.Digest) shard.Key { return at(tableList, d[:]) }
 // putList takes a list in whose parts are stored, and lets those go that no rule names any more.
 func (s *service) putList(tx *shard.Tx, c *putList) (struct{}, error) {
 	if !c.By.Roles.Has(domain.RoleOperator) {
-		return struct{}{}, domain.Errorf(domain.Forbidden, "Only an operator may change the rules.")
+		return struct{}{}, domain.Errorf(domain.Forbidden, "Only an operator can change the rules.")
 	}
 	if err := domain.NeedsFormat(tx.Format(), domain.ListsFormat); err != nil {
 		return struct{}{}, err
 	}
 	if c.Size < 1 || c.Size > domain.MaxList {
-		return struct{}{}, domain.Errorf(domain.TooLarge, "A list can have at most %d bytes.", domain.MaxList)
+		return struct{}{}, domain.Errorf(domain.TooLarge, "A list must be at most %d bytes.", domain.MaxList)
 	}
 	for n := range parts(c.Size) {
 		if !tx.Has(chunkKey(c.Digest, n)) {
-			return struct{}{}, domain.Errorf(domain.Conflict, "A part of the list is missing; send it again.")
+			return struct{}{}, domain.Errorf(domain.Conflict, "Part of the list is missing. Upload the list again.")
 		}
 	}
 	tx.Put(listKey(c.Digest), &storedList{By: c.By.ID, At: tx.At(), Size: c.Size})

@@ -12,7 +12,7 @@ import (
 func (s *service) setMember(tx *shard.Tx, c *domain.SetMember) (struct{}, error) {
 	var none struct{}
 	if !c.By.Roles.Has(domain.RoleOperator) {
-		return none, domain.Errorf(domain.Forbidden, "Only an operator may change the cluster's members.")
+		return none, domain.Errorf(domain.Forbidden, "Only an operator can change cluster membership.")
 	}
 	h, err := head(tx)
 	if err != nil {
@@ -20,7 +20,7 @@ func (s *service) setMember(tx *shard.Tx, c *domain.SetMember) (struct{}, error)
 	}
 	var m domain.Member
 	if !tx.Get(memberKey(c.Node), &m) {
-		return none, domain.Errorf(domain.NotFound, "The cluster has no node %q.", c.Node)
+		return none, domain.Errorf(domain.NotFound, "Node %q not found in this cluster.", c.Node)
 	}
 	if m.State == c.State {
 		return none, nil
@@ -39,18 +39,19 @@ func mayBecome(tx *shard.Tx, m *domain.Member, c *domain.SetMember) error {
 	switch {
 	case m.State == domain.MemberRemoved:
 		return domain.Errorf(domain.Conflict,
-			"The node %s was removed; there is no way back but to join again.", m.Node)
+			"Node %s was removed and must join the cluster again.", m.Node)
 	case c.State == domain.MemberUp:
 		return nil
 	case c.State == domain.MemberDraining && m.State == domain.MemberUp:
 		return nil
 	case c.State == domain.MemberDraining:
-		return domain.Errorf(domain.Conflict, "The node %s is leaving, which drains it, too.", m.Node)
+		return domain.Errorf(domain.Conflict, "Node %s is leaving the cluster, so it is already being drained.", m.Node)
 	case c.State != domain.MemberLeaving && c.State != domain.MemberRemoved:
-		return domain.Errorf(domain.BadRequest, "A member cannot be made that.")
+		return domain.Errorf(domain.BadRequest, "A node cannot be set to this state.")
 	case c.State == domain.MemberRemoved && c.Alive:
 		return domain.Errorf(domain.Conflict,
-			"The node %s is alive. Remove it without saying that it is dead, and it hands over what it has.", m.Node)
+			"Node %s is still running. Remove it without marking it as dead, so that it can transfer its replicas.",
+			m.Node)
 	}
 	return dispensable(tx, m.Node, c.State)
 }
@@ -66,7 +67,7 @@ func dispensable(tx *shard.Tx, node string, becomes domain.MemberState) error {
 	}
 	if others == 0 {
 		return domain.Errorf(domain.Conflict,
-			"The node %s is the last one that is up; its replicas have nowhere to go.", node)
+			"Node %s is the last node that is up, so its replicas cannot be moved.", node)
 	}
 	if becomes != domain.MemberRemoved {
 		return nil
@@ -74,7 +75,8 @@ func dispensable(tx *shard.Tx, node string, becomes domain.MemberState) error {
 	for _, p := range placements(&tx.View) {
 		if onlyCopy(&p, node) {
 			return domain.Errorf(domain.Conflict,
-				"The node %s holds the only copy of %s. Bring it back, or restore a backup.", node, system.Name(p.Service, p.Shard))
+				"Node %s holds the only copy of %s. Bring the node back online, or restore a backup.",
+				node, system.Name(p.Service, p.Shard))
 		}
 	}
 	return nil
@@ -92,12 +94,12 @@ func (s *service) finish(tx *shard.Tx, c *domain.FinishMember) (struct{}, error)
 		return none, nil
 	}
 	if m.State.Stays() {
-		return none, domain.Errorf(domain.Conflict, "The node %s is to stay.", c.Node)
+		return none, domain.Errorf(domain.Conflict, "Node %s is not being removed.", c.Node)
 	}
 	for _, p := range placements(&tx.View) {
 		for _, r := range p.Replicas {
 			if r.Node == c.Node {
-				return none, domain.Errorf(domain.Conflict, "The node %s still has a replica of %s.", c.Node,
+				return none, domain.Errorf(domain.Conflict, "Node %s still has a replica of %s.", c.Node,
 					system.Name(p.Service, p.Shard))
 			}
 		}

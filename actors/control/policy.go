@@ -26,10 +26,11 @@ func (p Policy) unsigned(r *domain.Rule, v *domain.PluginVersion) error {
 	switch {
 	case p.Lacks(v):
 		return domain.Errorf(domain.Conflict,
-			"This server takes only signed versions, and %s of %s has no signature of a known key.", v.Version, v.Name)
+			"This server accepts only signed versions, and version %s of %s is not signed with a trusted key.",
+			v.Version, v.Name)
 	case r != nil && !p.Trusts(r, v):
 		return domain.Errorf(domain.Conflict,
-			"The rule %s takes only signed versions, and %s has no signature of a known key.", r.Name, v.Version)
+			"Rule %s accepts only signed versions, and version %s is not signed with a trusted key.", r.Name, v.Version)
 	}
 	return nil
 }

@@ -44,7 +44,7 @@ func TestServerTakesSignedVersions(t *testing.T) {
 	r, key, sign := signedRegistry(t, control.Policy{Signed: true})
 	v1, v2 := r.probed("links", "one"), r.probed("links", "two")
 	_, err := r.set(domain.SetRule{Name: "links", Active: v1})
-	refused(t, err, domain.Conflict, "This server takes only signed versions")
+	refused(t, err, domain.Conflict, "This server accepts only signed versions")
 	sign(v1)
 	r.done(domain.SetRule{Name: "links", Active: v1})
 	for _, c := range []domain.SetRule{

@@ -44,7 +44,7 @@ func Survive(v *shard.View, s Survivor) ([]Rewrite, error) {
 		put(memberKey(m.Node), &m)
 	}
 	if !found {
-		return nil, fmt.Errorf("control: the node %s is no member of the cluster %s", s.Node, h.Cluster)
+		return nil, fmt.Errorf("control: node %s is not a member of cluster %s", s.Node, h.Cluster)
 	}
 	for _, p := range placements(v) {
 		p.Replicas = []domain.ReplicaPlace{{Node: s.Node, ID: domain.ReplicaID(s.Node, s.Number),

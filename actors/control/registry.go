@@ -55,7 +55,7 @@ func digestKey(name string, d domain.Digest) shard.Key {
 // that was rejected begins anew, as a busy machine may have been to blame.
 func (s *service) register(tx *shard.Tx, c *register) (registered, error) {
 	if !c.By.Roles.Has(domain.RoleOperator) {
-		return registered{}, domain.Errorf(domain.Forbidden, "Only an operator may upload a plugin.")
+		return registered{}, domain.Errorf(domain.Forbidden, "Only an operator can upload a plugin.")
 	}
 	if err := domain.CheckPluginName(c.Name); err != nil {
 		return registered{}, err
@@ -76,7 +76,8 @@ func (s *service) register(tx *shard.Tx, c *register) (registered, error) {
 	}
 	for n := range uint32((c.Size + chunkSize - 1) / chunkSize) {
 		if !tx.Has(chunkKey(c.Digest, n)) {
-			return registered{}, domain.Errorf(domain.Conflict, "A part of the module is missing; upload it again.")
+			return registered{}, domain.Errorf(domain.Conflict,
+				"Part of the module is missing. Upload the module again.")
 		}
 	}
 	next := uint32(1)
@@ -84,7 +85,7 @@ func (s *service) register(tx *shard.Tx, c *register) (registered, error) {
 		next++
 	}
 	if next > maxVersions {
-		return registered{}, domain.Errorf(domain.Conflict, "A plugin has at most %d versions.", maxVersions)
+		return registered{}, domain.Errorf(domain.Conflict, "A plugin can have at most %d versions.", maxVersions)
 	}
 	v := domain.PluginVersion{Name: c.Name, Version: fmt.Sprintf("v%d", next), Digest: c.Digest, Size: c.Size,
 		Builtin: c.Builtin, UploadedBy: c.By.ID, UploadedAt: tx.At()}
@@ -100,7 +101,7 @@ func (s *service) register(tx *shard.Tx, c *register) (registered, error) {
 func (s *service) chunk(v *shard.View, q *whichChunk) ([]byte, error) {
 	var b []byte
 	if !v.Get(chunkKey(q.Digest, q.Number), &b) {
-		return nil, domain.Errorf(domain.NotFound, "There is no such part of a module.")
+		return nil, domain.Errorf(domain.NotFound, "Module part not found.")
 	}
 	return b, nil
 }

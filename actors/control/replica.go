@@ -12,7 +12,7 @@ import (
 // placement reads a shard's placement and what every change begins with.
 func placement(tx *shard.Tx, service string, index int) (h clusterHead, p domain.Placement, err error) {
 	if h, err = head(tx); err == nil && (index < 0 || index > 0xffff || !tx.Get(placeKey(service, index), &p)) {
-		err = domain.Errorf(domain.NotFound, "The cluster has no shard %d of %s.", index, service)
+		err = domain.Errorf(domain.NotFound, "The cluster has no shard %d of the %s service.", index, service)
 	}
 	return h, p, err
 }
@@ -26,15 +26,16 @@ func (s *service) assign(tx *shard.Tx, c *domain.AssignReplica) (domain.ReplicaP
 	}
 	var m domain.Member
 	if !tx.Get(memberKey(c.Node), &m) || m.State != domain.MemberUp {
-		return none, domain.Errorf(domain.Conflict, "The node %s is not up; it gets no new replicas.", c.Node)
+		return none, domain.Errorf(domain.Conflict, "Node %s is not up and cannot receive new replicas.", c.Node)
 	}
 	for _, r := range p.Replicas {
 		if r.Node == c.Node {
-			return none, domain.Errorf(domain.Conflict, "The node %s has a replica of %s already.", c.Node,
+			return none, domain.Errorf(domain.Conflict, "Node %s already has a replica of %s.", c.Node,
 				system.Name(c.Service, c.Shard))
 		}
 		if c.Service != Name && (r.Stage == domain.StageAdding || r.Stage == domain.StageLearner) {
-			return none, domain.Errorf(domain.Conflict, "The replica %s of %s is %v; one comes at a time.", r.ID,
+			return none, domain.Errorf(domain.Conflict,
+				"Replica %s of %s is still in stage %v. Only one replica can be added at a time.", r.ID,
 				system.Name(c.Service, c.Shard), r.Stage)
 		}
 	}
@@ -59,15 +60,15 @@ func (s *service) stage(tx *shard.Tx, c *domain.StageReplica) (struct{}, error) 
 	case r.Stage == c.To:
 		return none, nil
 	case r.Stage != c.From:
-		return none, domain.Errorf(domain.Conflict, "The replica %s of %s is %v, not %v.", c.ID,
+		return none, domain.Errorf(domain.Conflict, "Replica %s of %s is in stage %v, not %v.", c.ID,
 			system.Name(c.Service, c.Shard), r.Stage, c.From)
 	case c.To <= c.From || c.To > domain.StageLeaving:
-		return none, domain.Errorf(domain.BadRequest, "A replica that is %v cannot become %v.", c.From, c.To)
+		return none, domain.Errorf(domain.BadRequest, "A replica cannot change from stage %v to %v.", c.From, c.To)
 	}
 	r.Stage = c.To
 	if c.From == domain.StageVoter &&
 		!slices.ContainsFunc(p.Replicas, func(r domain.ReplicaPlace) bool { return r.Stage == domain.StageVoter }) {
-		return none, domain.Errorf(domain.Conflict, "The replica %s is the only voter of %s.", c.ID,
+		return none, domain.Errorf(domain.Conflict, "Replica %s is the only voter of %s.", c.ID,
 			system.Name(c.Service, c.Shard))
 	}
 	putPlacement(tx, &p)
@@ -87,7 +88,7 @@ func (s *service) drop(tx *shard.Tx, c *domain.DropReplica) (struct{}, error) {
 		return none, nil
 	}
 	if r := p.Replicas[i]; r.Stage != domain.StageLeaving {
-		return none, domain.Errorf(domain.Conflict, "The replica %s of %s is %v, and not to leave.", c.ID,
+		return none, domain.Errorf(domain.Conflict, "Replica %s of %s is in stage %v and is not being removed.", c.ID,
 			system.Name(c.Service, c.Shard), r.Stage)
 	}
 	p.Replicas = slices.Delete(p.Replicas, i, i+1)

@@ -37,7 +37,7 @@ func find(set *domain.RuleSet, name string) *domain.Rule {
 // upon: of two operators who change one rule at once, the second learns that the first has.
 func (s *service) setRule(tx *shard.Tx, c *domain.SetRule) (domain.RuleSet, error) {
 	if !c.By.Operates(domain.FirstSpace) {
-		return domain.RuleSet{}, domain.Errorf(domain.Forbidden, "Only an operator may change the rules.")
+		return domain.RuleSet{}, domain.Errorf(domain.Forbidden, "Only an operator can change the rules.")
 	}
 	if err := Needs(tx.Format(), c); err != nil {
 		return domain.RuleSet{}, err
@@ -51,8 +51,8 @@ func (s *service) setRule(tx *shard.Tx, c *domain.SetRule) (domain.RuleSet, erro
 		return domain.RuleSet{}, err
 	}
 	if c.Prepared != set.Generation {
-		return domain.RuleSet{}, domain.Errorf(domain.Conflict, "The rule set has changed in the meantime. Try "+
-			"again.")
+		return domain.RuleSet{}, domain.Errorf(domain.Conflict,
+			"The rule set was changed by another request. Try again.")
 	}
 	why := c.Why
 	if why == "" && c.Rollback {
@@ -148,16 +148,16 @@ func (p Policy) changed(set *domain.RuleSet, c *domain.SetRule, at time.Time,
 		old = *r
 	}
 	if c.IfMatch != domain.AnyMatch && c.IfMatch != old.Changed {
-		return old, domain.Errorf(domain.Precondition, "The rule has changed since you read it.")
+		return old, domain.Errorf(domain.Precondition, "The rule has changed since you loaded it.")
 	}
 	next := domain.Rule{Name: c.Name, Active: c.Active, Config: c.Config, OnFailure: c.OnFailure, Scope: c.Scope,
 		Shadow: candidate(c.Shadow, old.Shadow, c.By.ID, at), Canary: candidate(c.Canary, old.Canary, c.By.ID, at),
 		Limits: c.Limits, Signed: c.Signed}
 	if r == nil && (c.Rollback || next.Idle()) {
-		return old, domain.Errorf(domain.NotFound, "There is no rule %q.", c.Name)
+		return old, domain.Errorf(domain.NotFound, "Rule %q not found.", c.Name)
 	}
 	if r == nil && len(set.Rules) >= domain.MaxRules {
-		return old, domain.Errorf(domain.Conflict, "A rule set has at most %d rules.", domain.MaxRules)
+		return old, domain.Errorf(domain.Conflict, "A rule set can have at most %d rules.", domain.MaxRules)
 	}
 	if c.Rollback {
 		next = undone(old)
@@ -165,7 +165,7 @@ func (p Policy) changed(set *domain.RuleSet, c *domain.SetRule, at time.Time,
 		case old.Canary != nil: // nothing is taken in that has to be admitted
 			return next, nil
 		case old.Previous.IsZero():
-			return old, domain.Errorf(domain.Conflict, "The rule %s has no version to go back to.", c.Name)
+			return old, domain.Errorf(domain.Conflict, "Rule %s has no previous version to roll back to.", c.Name)
 		}
 	}
 	if err := p.admit(&old, &next, c, version); err != nil {
@@ -192,30 +192,31 @@ func check(c *domain.SetRule) error {
 	var f domain.Fields
 	config := func(field string, b []byte) {
 		if len(b) > domain.MaxRuleConfig {
-			f.Add(field, "A rule's config can have at most %d bytes.", domain.MaxRuleConfig)
+			f.Add(field, "The rule configuration must be at most %d bytes.", domain.MaxRuleConfig)
 		}
 	}
 	config("config", c.Config)
 	if len(c.Why) > domain.MaxWhy {
-		f.Add("why", "A reason can have at most %d bytes.", domain.MaxWhy)
+		f.Add("why", "The reason must be at most %d bytes.", domain.MaxWhy)
 	}
 	if s := c.Shadow; s != nil {
 		config("shadow", s.Config)
 		if s.Share != 0 || s.Auto {
-			f.Add("shadow", "A shadow has no share of the authors, and is not promoted by itself.")
+			f.Add("shadow", "A shadow cannot have a share of authors or be promoted automatically.")
 		}
 	}
 	if n := c.Canary; n != nil {
 		config("canary", n.Config)
 		if n.Share < 1 || n.Share > domain.CanaryShares {
-			f.Add("canary", "A canary's share is 1 to %d of %d.", domain.CanaryShares, domain.CanaryShares)
+			f.Add("canary", "The canary share must be between 1 and %d (out of %d).",
+				domain.CanaryShares, domain.CanaryShares)
 		}
 		if n.Digest == c.Active && bytes.Equal(n.Config, c.Config) {
-			f.Add("canary", "This version is already judging with this config.")
+			f.Add("canary", "This version is already active with this configuration.")
 		}
 	}
 	if c.Active.IsZero() && !c.Rollback && c.Canary != nil {
-		f.Add("active", "There is no active version for a canary to run alongside. Start it as a shadow first.")
+		f.Add("active", "A canary requires an active version. Start this version as a shadow first.")
 	}
 	return f.Err()
 }
@@ -247,7 +248,7 @@ func (p Policy) admit(old, next *domain.Rule, c *domain.SetRule, version Lookup)
 	usable := func(field string, d domain.Digest) (domain.PluginVersion, error) {
 		v, ok := version(next.Name, d)
 		if !ok {
-			return v, domain.InvalidField(field, "The plugin %s has no version of this digest.", next.Name)
+			return v, domain.InvalidField(field, "Plugin %s has no version with this digest.", next.Name)
 		}
 		return v, p.fit(next, &v)
 	}
@@ -279,7 +280,8 @@ func (p Policy) admit(old, next *domain.Rule, c *domain.SetRule, version Lookup)
 	// it may be promoted by the server
 	if k := next.Canary; k != nil && old.Active != next.Active && upload(k.Version) < upload(next.Version) {
 		return domain.Errorf(domain.Conflict,
-			"The canary %s of %s is older than %s. Stop it, or say that an older version is meant.", k.Version, next.Name,
+			"Canary version %s of %s is older than %s. Stop the canary, or explicitly allow an older version.",
+			k.Version, next.Name,
 			next.Version)
 	}
 	newest := old.Version
@@ -293,7 +295,8 @@ func (p Policy) admit(old, next *domain.Rule, c *domain.SetRule, version Lookup)
 	for _, v := range judging {
 		if v != "" && upload(v) < upload(newest) {
 			return domain.Errorf(domain.Conflict,
-				"%s of %s is older than %s. Roll back, or say that an older version is meant.", v, next.Name, newest)
+				"Version %s of %s is older than %s. Roll back, or explicitly allow an older version.",
+				v, next.Name, newest)
 		}
 	}
 	return nil
@@ -303,12 +306,13 @@ func (p Policy) admit(old, next *domain.Rule, c *domain.SetRule, version Lookup)
 func (p Policy) fit(r *domain.Rule, v *domain.PluginVersion) error {
 	switch {
 	case v.State == domain.VersionQuarantined:
-		return domain.Errorf(domain.Conflict, "%s of %s is in quarantine until %s: %s.", v.Version, v.Name,
+		return domain.Errorf(domain.Conflict, "Version %s of %s is quarantined until %s: %s.", v.Version, v.Name,
 			v.Until.UTC().Format("15:04:05 UTC"), v.Reason)
 	case v.State == domain.VersionRejected:
-		return domain.Errorf(domain.Conflict, "%s of %s was rejected: %s", v.Version, v.Name, v.Reason)
+		return domain.Errorf(domain.Conflict, "Version %s of %s was rejected: %s", v.Version, v.Name, v.Reason)
 	case !v.State.Runnable():
-		return domain.Errorf(domain.Conflict, "%s of %s is only %s: its golden tests have not passed here yet.",
+		return domain.Errorf(domain.Conflict,
+			"Version %s of %s is still %s: it has not passed its golden tests on this server yet.",
 			v.Version, v.Name, v.State)
 	}
 	return p.unsigned(r, v)

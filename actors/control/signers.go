@@ -33,28 +33,28 @@ func (s *service) signers(v *shard.View, _ *nothing) ([]domain.SignerKey, error)
 // setSigner adds or removes a key. A removed key's signatures go from all versions.
 func (s *service) setSigner(tx *shard.Tx, c *domain.SetSigner) ([]domain.SignerKey, error) {
 	if !c.By.Roles.Has(domain.RoleOperator) {
-		return nil, domain.Errorf(domain.Forbidden, "Only an operator may say whose signatures count.")
+		return nil, domain.Errorf(domain.Forbidden, "Only an operator can manage trusted signing keys.")
 	}
 	if err := platform(tx); err != nil {
 		return nil, err
 	}
 	if len(c.Key.Public) != ed25519.PublicKeySize {
-		return nil, domain.InvalidField("publicKey", "A key has %d bytes.", ed25519.PublicKeySize)
+		return nil, domain.InvalidField("publicKey", "The public key must be %d bytes.", ed25519.PublicKeySize)
 	}
 	key := signerKey(c.Key.ID())
 	if c.Remove {
 		if !tx.Has(key) {
-			return nil, domain.Errorf(domain.NotFound, "There is no such key.")
+			return nil, domain.Errorf(domain.NotFound, "Signing key not found.")
 		}
 		tx.Delete(key)
 		unsign(tx, c.Key.ID())
 		return s.signers(&tx.View, nil)
 	}
 	if n := len(c.Key.Name); n == 0 || n > maxSignerName {
-		return nil, domain.InvalidField("name", "A key's name has 1 to %d bytes.", maxSignerName)
+		return nil, domain.InvalidField("name", "The key name must be 1 to %d bytes.", maxSignerName)
 	}
 	if have, _ := s.signers(&tx.View, nil); !tx.Has(key) && len(have) >= maxSigners {
-		return nil, domain.Errorf(domain.Conflict, "There are %d keys, and no room for more.", maxSigners)
+		return nil, domain.Errorf(domain.Conflict, "The limit of %d signing keys has been reached.", maxSigners)
 	}
 	k := c.Key
 	k.AddedBy, k.AddedAt = c.By.ID, tx.At()
@@ -86,7 +86,7 @@ func unsign(tx *shard.Tx, id string) {
 // same key takes its place.
 func (s *service) sign(tx *shard.Tx, c *domain.SignVersion) (domain.PluginVersion, error) {
 	if !c.By.Roles.Has(domain.RoleOperator) {
-		return domain.PluginVersion{}, domain.Errorf(domain.Forbidden, "Only an operator may attach a signature.")
+		return domain.PluginVersion{}, domain.Errorf(domain.Forbidden, "Only an operator can attach a signature.")
 	}
 	if err := platform(tx); err != nil {
 		return domain.PluginVersion{}, err
@@ -94,14 +94,14 @@ func (s *service) sign(tx *shard.Tx, c *domain.SignVersion) (domain.PluginVersio
 	set := present(&tx.View)
 	p, n, ok := lookup(&tx.View, &set, c.Name, c.Digest)
 	if !ok {
-		return p, domain.Errorf(domain.NotFound, "The plugin %s has no version of this digest.", c.Name)
+		return p, domain.Errorf(domain.NotFound, "Plugin %s has no version with this digest.", c.Name)
 	}
 	var k domain.SignerKey
 	if !tx.Get(signerKey(c.Signature.Key), &k) {
-		return p, domain.InvalidField("key", "There is no key %q here; an operator can add it.", c.Signature.Key)
+		return p, domain.InvalidField("key", "Signing key %q not found. An operator can add it.", c.Signature.Key)
 	}
 	if !k.Verify(c.Signature.Sig, p.Digest, p.Name, p.Manifest.Version) {
-		return p, domain.InvalidField("signature", "This is no signature of %s %s by the key %s.", p.Name,
+		return p, domain.InvalidField("signature", "The signature is not valid for %s %s and signing key %s.", p.Name,
 			p.Version, k.Name)
 	}
 	p.Signatures = slices.DeleteFunc(p.Signatures, func(s domain.Signature) bool { return s.Key == c.Signature.Key })

@@ -59,7 +59,7 @@ func (s *service) putKeys(tx *shard.Tx, c *putKeys) (struct{}, error) {
 func (s *service) keys(v *shard.View, _ *nothing) (Keys, error) {
 	var k Keys
 	if !v.Get(at(tableKeys), &k) {
-		return k, domain.Errorf(domain.NotFound, "The cluster has no keys yet.")
+		return k, domain.Errorf(domain.NotFound, "The cluster has no token signing keys yet.")
 	}
 	return k, nil
 }
@@ -68,10 +68,10 @@ func (s *service) keys(v *shard.View, _ *nothing) (Keys, error) {
 // again when the command is repeated, whatever seed the repetition carries.
 func (s *service) rotateKeys(tx *shard.Tx, c *rotateKeys) (string, error) {
 	if !c.By.Roles.Has(domain.RoleOperator) {
-		return "", domain.Errorf(domain.Forbidden, "Only an operator may rotate the keys.")
+		return "", domain.Errorf(domain.Forbidden, "Only an operator can rotate the token signing keys.")
 	}
 	if len(c.Seed) != ed25519.SeedSize || c.Kid == "" {
-		return "", domain.Errorf(domain.BadRequest, "This is not a key.")
+		return "", domain.Errorf(domain.BadRequest, "The signing key is not valid.")
 	}
 	k, err := s.keys(&tx.View, nil)
 	if err != nil {
@@ -86,7 +86,8 @@ func (s *service) rotateKeys(tx *shard.Tx, c *rotateKeys) (string, error) {
 	}
 	if len(past) > maxPast {
 		return "", domain.Errorf(domain.Conflict,
-			"The keys were rotated %d times lately, and sessions still rest on each. Try again in a few hours.", maxPast)
+			"The keys were rotated %d times recently, and sessions still depend on each of them. Try again in a few "+
+				"hours.", maxPast)
 	}
 	k.Kid, k.Seed, k.Made, k.Past = c.Kid, c.Seed, tx.At(), past
 	tx.Put(at(tableKeys), &k)

@@ -24,14 +24,14 @@ func ReadSite(v *shard.View) (s domain.Site) {
 func (s *service) changeSite(tx *shard.Tx, c *domain.ChangeSite) (domain.Site, error) {
 	site := ReadSite(&tx.View)
 	if !c.By.Roles.Has(domain.RoleOperator) {
-		return site, domain.Errorf(domain.Forbidden, "Only an operator may change the site.")
+		return site, domain.Errorf(domain.Forbidden, "Only an operator can change the site settings.")
 	}
 	if err := domain.NeedsFormat(tx.Format(), domain.SiteFormat); err != nil {
 		return site, err
 	}
 	if c.IfMatch != domain.AnyMatch && c.IfMatch != site.Moved {
 		return site, domain.Errorf(domain.Precondition,
-			"Somebody else has changed the site since you opened this page.")
+			"Someone else has changed the site settings since you opened this page.")
 	}
 	site, err := c.Apply(site, tx.At())
 	if err != nil {

@@ -25,7 +25,7 @@ func TestSite(t *testing.T) {
 	second, err := c.ChangeSite(ctx, domain.ChangeSite{By: operator, Rules: name("Be kind."), IfMatch: 1})
 	must(t, err)
 	_, err = c.ChangeSite(ctx, domain.ChangeSite{By: operator, Rules: name("Be quick."), IfMatch: 1})
-	refused(t, err, domain.Precondition, "Somebody else")
+	refused(t, err, domain.Precondition, "Someone else")
 	_, err = c.ChangeSite(ctx, domain.ChangeSite{By: domain.Principal{Roles: domain.RoleModerator}, IfMatch: 2})
 	refused(t, err, domain.Forbidden, "operator")
 

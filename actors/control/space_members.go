@@ -9,7 +9,7 @@ func membersKey(space string) shard.Key { return at(tableMembership, []byte(spac
 
 func (s *service) setMembership(tx *shard.Tx, c *domain.SetMembership) (m domain.Membership, err error) {
 	if leaves := c.Roles == 0 && c.User == c.By.ID; !leaves && !c.By.Operates(c.Space) {
-		return m, domain.Errorf(domain.Forbidden, "Only an operator of the space may change it.")
+		return m, domain.Errorf(domain.Forbidden, "Only an operator of this space can change it.")
 	}
 	if _, err := s.space(&tx.View, &bySlug{c.Space}); err != nil {
 		return m, err

@@ -24,7 +24,7 @@ type setSpaceRule struct {
 // are about the server's rules.
 func (s *service) setSpaceRule(tx *shard.Tx, c *setSpaceRule) (set domain.RuleSet, err error) {
 	if !c.By.Operates(c.Space) {
-		return set, domain.Errorf(domain.Forbidden, "Only an operator may change the rules.")
+		return set, domain.Errorf(domain.Forbidden, "Only an operator can change the rules.")
 	}
 	space, err := s.space(&tx.View, &bySlug{c.Space})
 	if err != nil {
@@ -55,15 +55,16 @@ func fitsSpace(set *domain.RuleSet) error {
 	for i := range set.Rules {
 		r := &set.Rules[i]
 		if r.Shadow != nil || r.Canary != nil || r.Signed || r.Limits != (domain.RuleLimits{}) {
-			return domain.Errorf(domain.Invalid, "Shadows, canaries, signatures and limits are for the server's rules. "+
-				"A rule of a space has a version, a config, a scope and a failure policy.")
+			return domain.Errorf(domain.Invalid, "Shadows, canaries, signatures and limits are available only for "+
+				"server-wide rules. A space rule can set a version, configuration, scope and failure policy.")
 		}
 		if !r.Idle() {
 			rules, size = rules+1, size+len(r.Config)
 		}
 	}
 	if rules > domain.MaxSpaceRules || size > domain.MaxRuleConfig {
-		return domain.Errorf(domain.Invalid, "A space has at most %d rules, with %d bytes of configs together.",
+		return domain.Errorf(domain.Invalid,
+			"A space can have at most %d rules, with at most %d bytes of configuration in total.",
 			domain.MaxSpaceRules, domain.MaxRuleConfig)
 	}
 	return nil

@@ -80,7 +80,7 @@ func (s *service) createSpace(tx *shard.Tx, c *domain.CreateSpace) (domain.Space
 	const op = "control.createSpace"
 	space := c.Space
 	if !c.By.Operates(domain.FirstSpace) {
-		return space, domain.Errorf(domain.Forbidden, "Only an operator may make a space.")
+		return space, domain.Errorf(domain.Forbidden, "Only an operator can create a space.")
 	}
 	if err := domain.NeedsFormat(tx.Format(), domain.SpaceFormat); err != nil {
 		return space, domain.Wrap(op, err)
@@ -92,9 +92,9 @@ func (s *service) createSpace(tx *shard.Tx, c *domain.CreateSpace) (domain.Space
 	tx.Scan(at(tableSpace), func(shard.Key, func(any)) bool { all++; return true })
 	switch {
 	case tx.Has(at(tableSpace, []byte(space.Slug))):
-		return space, domain.Errorf(domain.Conflict, "There is a space %s already.", space.Slug)
+		return space, domain.Errorf(domain.Conflict, "A space named %s already exists.", space.Slug)
 	case all >= domain.MaxSpaces:
-		return space, domain.Errorf(domain.Conflict, "There are %d spaces, and no room for more.", all)
+		return space, domain.Errorf(domain.Conflict, "The limit of %d spaces has been reached.", all)
 	}
 	space.CreatedAt, space.CreatedBy = tx.At(), c.By.ID
 	space.ID = domain.NewID(0, tx.At(), domain.Hash64([]byte(space.Slug)))
@@ -113,7 +113,7 @@ func (s *service) changeSpace(tx *shard.Tx, c *domain.ChangeSpace) (domain.Space
 	set := present(&tx.View)
 	for _, name := range space.Without {
 		if find(&set, name) == nil {
-			return space, domain.InvalidField("without", "The server has no rule %.64q.", name)
+			return space, domain.InvalidField("without", "Server-wide rule %.64q not found.", name)
 		}
 	}
 	putSpace(tx, &space)
@@ -137,7 +137,7 @@ type bySlug struct {
 
 func (s *service) space(v *shard.View, q *bySlug) (one domain.Space, err error) {
 	if !v.Get(at(tableSpace, []byte(q.Slug)), &one) {
-		err = domain.Errorf(domain.NotFound, "There is no such space.")
+		err = domain.Errorf(domain.NotFound, "Space not found.")
 	}
 	return one, err
 }

@@ -96,7 +96,7 @@ func dropSuggestion(tx *shard.Tx, s *domain.Suggestion, all *stock) {
 
 func (s *service) forgetSuggestions(tx *shard.Tx, c *domain.ForgetSuggestions) (struct{}, error) {
 	if !c.By.Roles.Has(domain.RoleOperator) {
-		return struct{}{}, domain.Errorf(domain.Forbidden, "Only an operator may take suggestions away.")
+		return struct{}{}, domain.Errorf(domain.Forbidden, "Only an operator can delete score suggestions.")
 	}
 	for _, table := range [...]byte{tableSuggestion, tableSuggested} {
 		tx.Scan(at(table), func(k shard.Key, _ func(any)) bool {

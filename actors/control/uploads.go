@@ -44,7 +44,7 @@ func isRegistered(v *shard.View, d domain.Digest) (found bool) {
 // overwrites it. One that is registered stays as it is.
 func (s *service) putChunk(tx *shard.Tx, c *putChunk) (struct{}, error) {
 	if len(c.Bytes) > chunkSize || c.Number >= domain.MaxModule/chunkSize+1 {
-		return struct{}{}, domain.Errorf(domain.TooLarge, "A module has at most %d bytes.", domain.MaxModule)
+		return struct{}{}, domain.Errorf(domain.TooLarge, "A module must be at most %d bytes.", domain.MaxModule)
 	}
 	if err := platform(tx); err != nil {
 		return struct{}{}, err

@@ -76,7 +76,7 @@ func move(tx *shard.Tx, p *domain.PluginVersion, number uint32, to domain.Versio
 		tx.Put(versionKey(p.Name, number), p)
 		return nil
 	}
-	return domain.Errorf(domain.Conflict, "The version %s of %s is %s and cannot become %s.", p.Version,
+	return domain.Errorf(domain.Conflict, "Version %s of %s is %s and cannot be changed to %s.", p.Version,
 		p.Name, p.State, to)
 }
 
@@ -122,7 +122,7 @@ type whichHistory struct {
 // history returns the newest steps of a plugin's versions, newest first.
 func (s *service) history(v *shard.View, q *whichHistory) ([]domain.VersionChange, error) {
 	if !domain.ValidPluginName(q.Name) || !v.Has(versionKey(q.Name, 1)) {
-		return nil, domain.Errorf(domain.NotFound, "There is no plugin %q.", q.Name)
+		return nil, domain.Errorf(domain.NotFound, "Plugin %q not found.", q.Name)
 	}
 	var h history
 	v.Get(historyKey(q.Name), &h)

@@ -156,7 +156,7 @@ func (s *service) test(tx *shard.Tx, c *domain.WebhookCommand) (e domain.Webhook
 		return e, err
 	}
 	if !w.OffSince.IsZero() {
-		return e, domain.Errorf(domain.Conflict, "This webhook is switched off. Switch it on first.")
+		return e, domain.Errorf(domain.Conflict, "This webhook is disabled. Enable it first.")
 	}
 	s.changed(tx, &w)
 	e.Event = domain.WebhookEvent{Type: domain.HookTest, At: tx.At(),
@@ -175,7 +175,7 @@ func (s *service) replay(tx *shard.Tx, c *domain.ReplayWebhook) (domain.Webhook,
 		return w, err
 	}
 	if w.URL == "" {
-		return w, domain.Errorf(domain.Conflict, "This webhook has no address. Read its events instead.")
+		return w, domain.Errorf(domain.Conflict, "This webhook has no endpoint URL. Poll or stream its events instead.")
 	}
 	since := c.Since
 	if !c.Event.IsZero() {
@@ -184,7 +184,7 @@ func (s *service) replay(tx *shard.Tx, c *domain.ReplayWebhook) (domain.Webhook,
 	from := after(&tx.View, &w, since)
 	if !c.Event.IsZero() {
 		if from = numberOf(&tx.View, &w, from, c.Event); from == 0 {
-			return w, domain.Errorf(domain.NotFound, "This webhook has no such event any more.")
+			return w, domain.Errorf(domain.NotFound, "This event is no longer available for this webhook.")
 		}
 	}
 	w.Done, w.Round = min(w.Done, from-1), w.Round+1

@@ -31,7 +31,7 @@ func allowed(tx *shard.Tx, by domain.Principal) error {
 		return err
 	}
 	if !by.Roles.Has(domain.RoleOperator) {
-		return domain.Errorf(domain.Forbidden, "Only an operator may change webhooks.")
+		return domain.Errorf(domain.Forbidden, "Only an operator can change webhooks.")
 	}
 	return nil
 }
@@ -39,7 +39,7 @@ func allowed(tx *shard.Tx, by domain.Principal) error {
 // find returns a webhook with its spool.
 func find(v *shard.View, id domain.ID) (w domain.Webhook, err error) {
 	if !v.Get(webhookKey(id), &w) {
-		return w, domain.Errorf(domain.NotFound, "There is no such webhook.")
+		return w, domain.Errorf(domain.NotFound, "Webhook not found.")
 	}
 	v.Get(spoolKey(id), &w.WebhookSpool)
 	return w, nil
@@ -57,7 +57,7 @@ func found(tx *shard.Tx, by domain.Principal, id domain.ID) (w domain.Webhook, e
 	return w, err
 }
 
-var errOtherSpace = domain.CodeOtherSpace.Errorf("This webhook is none of the space that the key is for.")
+var errOtherSpace = domain.CodeOtherSpace.Errorf("This webhook does not belong to the API key's space.")
 
 // put writes a webhook, and its spool apart, which changes far more often.
 func put(tx *shard.Tx, w *domain.Webhook) {
@@ -114,7 +114,7 @@ func (s *service) set(tx *shard.Tx, c *domain.SetWebhook) (w domain.Webhook, err
 }
 
 var errNeedsSecret = domain.Errorf(domain.Conflict,
-	"This webhook's secret was lost in a restore. Make a new secret and give it to the receiver first.")
+	"This webhook's secret was lost when a backup was restored. Rotate the secret and update the receiver first.")
 
 // checkEvents refuses event types that are unknown, or that the cluster's format does not have yet.
 func checkEvents(tx *shard.Tx, events []string, space string) error {
@@ -138,7 +138,7 @@ func create(tx *shard.Tx, c *domain.SetWebhook) (w domain.Webhook, err error) {
 	all := 0
 	tx.Scan(at(tableWebhook), func(shard.Key, func(any)) bool { all++; return true })
 	if len(near) >= domain.MaxWebhooks || all >= domain.MaxWebhooksAll {
-		return w, domain.Errorf(domain.Conflict, "There are %d webhooks already. Delete one first.",
+		return w, domain.Errorf(domain.Conflict, "The limit of %d webhooks has been reached. Delete a webhook first.",
 			max(len(near), all))
 	}
 	return domain.Webhook{ID: c.ID, Space: c.Space, CreatedAt: tx.At(), Key: 1,
@@ -173,8 +173,8 @@ func (s *service) rotate(tx *shard.Tx, c *domain.WebhookCommand) (domain.Webhook
 	signing := slices.DeleteFunc(append([]time.Time{w.OverlapUntil}, w.OlderUntil...),
 		func(until time.Time) bool { return !tx.At().Before(until) })
 	if len(signing)+2 > maxSecrets(tx) {
-		return w, domain.Errorf(domain.Conflict, "Another rotation would end a secret that is valid until %s. "+
-			"Rotate again after that.", signing[len(signing)-1].UTC().Format("2 January 2006, 15:04 UTC"))
+		return w, domain.Errorf(domain.Conflict, "Rotating again would revoke a secret that is valid until %s. Try "+
+			"again after that time.", signing[len(signing)-1].UTC().Format("2 January 2006, 15:04 UTC"))
 	}
 	w.Key++
 	if !w.NeedsSecret { // a lost secret cannot sign

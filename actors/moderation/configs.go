@@ -59,7 +59,7 @@ func (s *service) config(v *shard.View, q *whichConfig) (config []byte, err erro
 		return !found
 	})
 	if !found {
-		return nil, domain.Errorf(domain.NotFound, "The rule's configuration of that time is not kept.")
+		return nil, domain.Errorf(domain.NotFound, "The rule configuration used for this decision is no longer stored.")
 	}
 	return config, nil
 }

@@ -108,7 +108,7 @@ func (s *service) decision(v *shard.View, q *byID) (Record, error) {
 		key = search(v, q.ID)
 	}
 	if key == nil || !v.Get(key, &r.Decision) || r.Decision.ID != q.ID {
-		return Record{}, domain.Errorf(domain.NotFound, "There is no such decision.")
+		return Record{}, domain.Errorf(domain.NotFound, "Decision not found.")
 	}
 	return r, nil
 }

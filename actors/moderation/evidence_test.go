@@ -121,7 +121,7 @@ func TestNothingNewBeforeTheFormat(t *testing.T) {
 	if _, _, looked, _ := w.all(Query{Slot: ann.ID.Slot()}); looked != 0 || len(w.stored(0, "hold")) != 0 {
 		t.Errorf("%d pieces of evidence, statistics %+v", looked, w.stored(0, "hold"))
 	}
-	if r := w.replay(early.ID); r.Same || !strings.Contains(r.Note, "from before the server kept what the rules saw") {
+	if r := w.replay(early.ID); r.Same || !strings.Contains(r.Note, "before the server began storing the input to the rules") {
 		t.Errorf("%+v", r)
 	}
 	w.format.Store(domain.PlatformFormat)
@@ -188,7 +188,7 @@ func TestRemovedAccount(t *testing.T) {
 		}
 	}
 	for _, d := range []domain.Decision{first, second} {
-		if r := w.replay(d.ID); r.Same || !strings.Contains(r.Rules[0].Note, "account was removed") {
+		if r := w.replay(d.ID); r.Same || !strings.Contains(r.Rules[0].Note, "account was deleted") {
 			t.Errorf("%+v", r)
 		}
 	}

@@ -53,7 +53,7 @@ func (s *service) judgeAgain(tx *shard.Tx, c *judgeAgain) (more bool, err error)
 		return false, domain.Wrap("moderation.judgeAgain", err)
 	}
 	if generation < c.Generation {
-		return false, domain.Errorf(domain.Unavailable, "The shard does not have these rules yet.")
+		return false, domain.Errorf(domain.Unavailable, "The shard has not loaded this rule set yet.")
 	}
 	var set domain.RuleSet
 	tx.Get(ruleSetKey(), &set)

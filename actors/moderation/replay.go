@@ -30,7 +30,7 @@ func (c Client) Replay(ctx context.Context, id domain.ID) (domain.Replay, error)
 			return out, domain.Wrap(op, err)
 		}
 		if r.Nameless && !again.Same && again.Note != "" {
-			again.Note += " The author's account was removed, and with it the name that the rule saw."
+			again.Note += " The author's account was deleted, including the name that the rule evaluated."
 		}
 		out.Same, out.SameFuel = out.Same && again.Same, out.SameFuel && again.SameFuel
 		out.Rules = append(out.Rules, again)
@@ -42,7 +42,7 @@ func (c Client) Replay(ctx context.Context, id domain.ID) (domain.Replay, error)
 func (c Client) Seen(ctx context.Context, id domain.ID) (domain.Item, error) {
 	r, err := c.record(ctx, id)
 	if err == nil && r.Evidence == nil {
-		err = domain.Errorf(domain.NotFound, "What the rules saw is not kept.")
+		err = domain.Errorf(domain.NotFound, "The input to the rules is not stored for this decision.")
 	}
 	if err != nil {
 		return domain.Item{}, domain.Wrap("moderation.Seen", err)
@@ -59,11 +59,11 @@ func (c Client) record(ctx context.Context, id domain.ID) (Record, error) {
 func why(r *Record) string {
 	switch {
 	case !r.Decision.By.IsZero():
-		return "A person made this decision: there is nothing to recompute."
+		return "This decision was made in human review, so there is nothing to replay."
 	case r.Gone:
-		return "The item was deleted, and with it what the rules saw."
+		return "The item was deleted, including the input to the rules."
 	case r.Evidence == nil:
-		return "The decision is from before the server kept what the rules saw."
+		return "This decision was made before the server began storing the input to the rules."
 	case len(r.Decision.Rules) == 0:
 		return "No rule applied to the item."
 	}

@@ -113,7 +113,7 @@ func (s *service) convene(slug string, set domain.RuleSet) (j domain.Judge) {
 		j, err = s.engine.Open(ctx, set)
 	}
 	if err != nil {
-		s.log.Warn("the rules of a space cannot be loaded; their failure policies decide", "space", slug, "error", err)
+		s.log.Warn("failed to load the rules of a space; applying their failure policies", "space", slug, "error", err)
 		return nil
 	}
 	return j

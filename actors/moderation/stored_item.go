@@ -18,7 +18,7 @@ func (s *service) kept(v *shard.View, q *byID) (k domain.KeptText, err error) {
 	var e storedEvidence
 	v.Get(decisionKey(d.Author, d.Subject, d.Rev, 0), &first)
 	if !v.Get(evidenceKey(first.ID), &e) || e.Outside == nil {
-		return k, domain.Errorf(domain.NotFound, "There is no such text.")
+		return k, domain.Errorf(domain.NotFound, "Content not found.")
 	}
 	k.Text = *e.Outside
 	k.Text.Title, k.Text.Text = e.Item.Title, e.Item.Text

@@ -22,7 +22,7 @@ func (s *service) create(tx *shard.Tx, c *domain.CreatePost) (domain.Created, er
 		if c.Import {
 			return again(tx, &have, c), nil
 		}
-		return domain.Created{}, domain.Errorf(domain.Conflict, "There is a post of this id already.")
+		return domain.Created{}, domain.Errorf(domain.Conflict, "A post with this ID already exists.")
 	}
 	if err := c.Format.Check(tx.Format()); err != nil {
 		return domain.Created{}, err
@@ -65,16 +65,16 @@ func again(tx *shard.Tx, p *domain.Post, c *domain.CreatePost) domain.Created {
 func load(tx *shard.Tx, id domain.ID, by domain.Principal, ifMatch uint64) (domain.Post, error) {
 	var p domain.Post
 	if !tx.Get(key(id), &p) || p.Deleted {
-		return p, domain.Errorf(domain.NotFound, "There is no such post.")
+		return p, domain.Errorf(domain.NotFound, "Post not found.")
 	}
 	if mine := p.Author.ID == by.ID; !mine && !by.Moderates(p.Space) {
 		if !p.Visible() {
-			return p, domain.Errorf(domain.NotFound, "There is no such post.")
+			return p, domain.Errorf(domain.NotFound, "Post not found.")
 		}
-		return p, domain.CodeNotAuthor.Errorf("Only the author or a moderator may change this post.")
+		return p, domain.CodeNotAuthor.Errorf("Only the author or a moderator can change this post.")
 	}
 	if !p.Matches(ifMatch) {
-		return p, domain.Errorf(domain.Precondition, "The post has changed since you read it.")
+		return p, domain.Errorf(domain.Precondition, "The post has changed since you loaded it.")
 	}
 	return p, nil
 }
@@ -149,7 +149,7 @@ func remove(tx *shard.Tx, p *domain.Post, c *domain.DeleteItem) (domain.PostChan
 func (s *service) post(v *shard.View, q *byID) (domain.Post, error) {
 	var p domain.Post
 	if !v.Get(key(q.ID), &p) {
-		return p, domain.Errorf(domain.NotFound, "There is no such post.")
+		return p, domain.Errorf(domain.NotFound, "Post not found.")
 	}
 	return p, nil
 }

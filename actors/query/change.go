@@ -92,10 +92,10 @@ func (p *Projection) Apply(s Source, from Cursor, events []domain.Event, to Curs
 		return err
 	}
 	if have, _ := p.Cursor(s); have != from {
-		return fmt.Errorf("%w: %s/%d is at %v, not at %v", ErrCursor, s.Service, s.Shard, have, from)
+		return fmt.Errorf("%w: %s/%d is at %v, expected %v", ErrCursor, s.Service, s.Shard, have, from)
 	}
 	if to.Seq < from.Seq || to.Epoch != from.Epoch && from.Seq != 0 {
-		return fmt.Errorf("%w: %s/%d cannot go from %v to %v", ErrCursor, s.Service, s.Shard, from, to)
+		return fmt.Errorf("%w: %s/%d cannot advance from %v to %v", ErrCursor, s.Service, s.Shard, from, to)
 	}
 	c := p.change
 	c.reset()
@@ -105,7 +105,7 @@ func (p *Projection) Apply(s Source, from Cursor, events []domain.Event, to Curs
 			continue
 		}
 		if ev.Seq > to.Seq {
-			return fmt.Errorf("%w: event %d is behind %v", ErrCursor, ev.Seq, to)
+			return fmt.Errorf("%w: event %d is past %v", ErrCursor, ev.Seq, to)
 		}
 		if err := c.event(ev); err != nil {
 			return fmt.Errorf("query: %s/%d event %d (%v): %w", s.Service, s.Shard, ev.Seq, ev.Type, err)
@@ -158,7 +158,7 @@ func (p *Projection) moved(s Source, to Cursor) {
 	f.wake()
 }
 
-var errData = errors.New("the event's data has an unknown format")
+var errData = errors.New("unknown event data format")
 
 // event merges one event.
 func (c *change) event(ev *domain.Event) error {

@@ -46,7 +46,7 @@ const (
 // commentAuthor is where a comment's author is, so that scans need not decode what they skip.
 const commentAuthor = 3
 
-var errFormat = errors.New("query: a value has an unknown or damaged format")
+var errFormat = errors.New("query: value is corrupt or has an unknown format")
 
 func appendComment(b []byte, c *domain.Comment) []byte {
 	var flags byte

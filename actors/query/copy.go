@@ -72,7 +72,7 @@ func (c *Contents) Look(pairs func(lo, hi []byte, each func(key, value []byte) e
 // Lacks says why what has been seen is no projection that Open takes, and that is begun for all sources; nil: it is.
 func (c *Contents) Lacks(sources []Source) error {
 	if c.format != format {
-		return fmt.Errorf("query: the projection has the format %d and not %d", c.format, format)
+		return fmt.Errorf("query: the projection has format %d, expected %d", c.format, format)
 	}
 	var lacking []string
 	for _, s := range sources {
@@ -81,7 +81,7 @@ func (c *Contents) Lacks(sources []Source) error {
 		}
 	}
 	if len(lacking) > 0 {
-		return fmt.Errorf("query: the projection lacks %s", strings.Join(lacking, ", "))
+		return fmt.Errorf("query: the projection is missing %s", strings.Join(lacking, ", "))
 	}
 	return nil
 }

@@ -97,7 +97,7 @@ func readCards(ctx context.Context, db *pebble.DB) (cards []card, err error) {
 	defer it.Close()
 	for n, ok := 1, it.First(); ok; n, ok = n+1, it.Next() {
 		if n%4096 == 0 && ctx.Err() != nil {
-			return nil, domain.Errorf(domain.Unavailable, "The accounts are still being read. Try again in a moment.")
+			return nil, domain.Errorf(domain.Unavailable, "Accounts are still loading. Try again in a moment.")
 		}
 		var u domain.User
 		if err := wire.Unmarshal(it.Value(), &u); err != nil {

@@ -10,7 +10,7 @@ import (
 	"ticketing/runtime/wire"
 )
 
-var errUnknown = errors.New("the item is unknown")
+var errUnknown = errors.New("unknown item")
 
 // putComment merges a comment as its owner knows it.
 func (c *change) putComment(in *domain.Comment) error {

@@ -140,7 +140,7 @@ func parseAfter(list byte, text string) (p place, ok bool, err error) {
 	}
 	b, err := afterText.DecodeString(text)
 	if err != nil || len(b) != 1+placeLen || b[0] != list {
-		return place{}, false, domain.InvalidField("after", "This is not the end of a page of this list.")
+		return place{}, false, domain.InvalidField("after", "The pagination cursor is not valid for this list.")
 	}
 	return readPlace(b[1:]), true, nil
 }

@@ -42,7 +42,7 @@ type decided struct {
 // revision are no longer needed.
 func moderated(c *domain.Content, d decided) (clearShown bool, err error) {
 	if d.rev > c.Rev {
-		return false, fmt.Errorf("a decision about revision %d, but only %d are known", d.rev, c.Rev)
+		return false, fmt.Errorf("decision refers to revision %d, but only %d revisions are known", d.rev, c.Rev)
 	}
 	c.Moved = d.moved
 	if c.Deleted || d.rev < c.Rev {

@@ -33,7 +33,7 @@ func OpenOlder(db *pebble.DB) (*Projection, error) {
 	if was == wholeWordsFormat {
 		err = raw.orderByActivity()
 	} else if was < activeFormat || was > format {
-		err = fmt.Errorf("query: a projection of the format %d cannot be read", was)
+		err = fmt.Errorf("query: cannot read a projection in format %d", was)
 	}
 	if err != nil {
 		return nil, err
@@ -109,7 +109,7 @@ func (h *hunt) askWholeWords() error {
 	}
 	if h.Status > domain.Approved || len(terms) == 0 && !h.Author.IsZero() {
 		return domain.Errorf(domain.Unavailable,
-			"The search index is being built anew. Until then, published texts can be found by their words.")
+			"The search index is being rebuilt. Until it is ready, you can only search published content by keyword.")
 	}
 	if len(terms) > 0 {
 		h.asks = append(h.asks, terms)

@@ -42,7 +42,7 @@ type Source struct {
 type Cursor struct{ Epoch, Seq uint64 }
 
 // ErrCursor is wrapped when the cursor is not where the caller thinks.
-var ErrCursor = errors.New("query: the cursor is elsewhere")
+var ErrCursor = errors.New("query: cursor mismatch")
 
 // ErrNewer is wrapped when the DB was written by a newer version.
 var ErrNewer = errors.New("query: the projection was written by a newer version")

@@ -85,12 +85,12 @@ func (p *Projection) find(ctx context.Context, v domain.Viewer, f domain.SearchF
 func (p *Projection) hunt(v domain.Viewer, f domain.SearchFilter) (*hunt, error) {
 	switch {
 	case len(f.Text) > domain.MaxSearch:
-		return nil, domain.InvalidField("q", "A search can have at most %d bytes.", domain.MaxSearch)
+		return nil, domain.InvalidField("q", "The search query must be at most %d bytes.", domain.MaxSearch)
 	case f.Status == domain.Pending:
-		return nil, domain.InvalidField("status", "Search for approved, held or rejected texts.")
+		return nil, domain.InvalidField("status", "The status must be approved, held or rejected.")
 	case f.Status > domain.Approved && !v.Sees(f.Author):
 		return nil, domain.Errorf(domain.Forbidden,
-			"Only moderators can search what is not published. You can search your own texts: give yourself as the author.")
+			"Only moderators can search unpublished content. To search your own content, set yourself as the author.")
 	}
 	h := &hunt{SearchFilter: f, query: words.NewQuery(p.limits.words, f.Text)}
 	terms, mark := h.query.Terms(), spaceMark(f.Space)

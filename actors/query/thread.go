@@ -28,7 +28,7 @@ func (p *Projection) Thread(ctx context.Context, v domain.Viewer, post domain.ID
 		return domain.ThreadPage{}, domain.Wrap(op, err)
 	}
 	if !ok {
-		return domain.ThreadPage{}, domain.Wrap(op, domain.Errorf(domain.NotFound, "There is no such post."))
+		return domain.ThreadPage{}, domain.Wrap(op, domain.Errorf(domain.NotFound, "Post not found."))
 	}
 	page := domain.ThreadPage{Post: head}
 	if len(pg.IDs) > 0 {

@@ -279,7 +279,7 @@ func (p *Projection) listed(f *domain.TicketFilter, key, value []byte) (*domain.
 	at := lastPlace(key)
 	t := new(domain.Ticket)
 	if ok, err := p.read(idKey(kindTicket, at.id), t); err != nil || !ok {
-		return nil, fmt.Errorf("ticket %v: there %v: %w", at.id, ok, err)
+		return nil, fmt.Errorf("ticket %v: found=%v: %w", at.id, ok, err)
 	}
 	if !selects(f, t) {
 		return nil, nil

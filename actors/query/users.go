@@ -15,7 +15,7 @@ func (p *Projection) User(ctx context.Context, id domain.ID) (domain.User, error
 		return domain.User{}, domain.Wrap(op, err)
 	}
 	if !ok {
-		return domain.User{}, domain.Wrap(op, domain.Errorf(domain.NotFound, "There is no such user."))
+		return domain.User{}, domain.Wrap(op, domain.Errorf(domain.NotFound, "User not found."))
 	}
 	return u, nil
 }

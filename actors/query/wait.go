@@ -68,7 +68,7 @@ func (p *Projection) WaitShown(ctx context.Context, at string) error {
 }
 
 func errNotShown(why error) error {
-	return &domain.Error{Kind: domain.Unavailable, Msg: "What was written is not to be seen here yet.",
+	return &domain.Error{Kind: domain.Unavailable, Msg: "The latest changes are not visible on this server yet.",
 		Op: "query.Wait", Err: why}
 }
 

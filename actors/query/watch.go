@@ -213,7 +213,7 @@ func parseResume(text string) (sum uint32, at []Cursor, err error) {
 	if text == "" {
 		return 0, nil, nil
 	}
-	fault := domain.Errorf(domain.BadRequest, "This is not the id of an event of ours.")
+	fault := domain.Errorf(domain.BadRequest, "The event ID is not valid.")
 	if len(text) > domain.MaxResume {
 		return 0, nil, fault
 	}

@@ -38,7 +38,7 @@ func (s *service) open(tx *shard.Tx, c *domain.OpenTicket) (domain.TicketChange,
 			return domain.TicketChange{}, domain.Wrap(op, err)
 		}
 	default:
-		return domain.TicketChange{}, domain.InvalidField("kind", "A ticket that you open is a report, an appeal, or asks for support.")
+		return domain.TicketChange{}, domain.InvalidField("kind", "The ticket kind must be report, appeal or support.")
 	}
 	record(tx, &t, domain.TicketEntry{Kind: domain.EntryOpened, By: author(c.By), Text: c.Text})
 	put(tx, &t)
@@ -55,15 +55,15 @@ func about(tx *shard.Tx, t *domain.Ticket, c *domain.OpenTicket) {
 // appeal makes the ticket an appeal, once per revision, and only the author's.
 func appeal(tx *shard.Tx, t *domain.Ticket, c *domain.OpenTicket) error {
 	if c.By.ID != c.Author {
-		return domain.CodeNotAuthor.Errorf("Only the author may appeal.")
+		return domain.CodeNotAuthor.Errorf("Only the author can appeal.")
 	}
 	var origin domain.Ticket
 	if !c.Origin.IsZero() && tx.Get(key(c.Origin), &origin) && origin.State == domain.TicketOpen {
-		return domain.Errorf(domain.Conflict, "The decision was taken back just now. A moderator will look at it again.")
+		return domain.Errorf(domain.Conflict, "This decision was just undone. A moderator will review it again.")
 	}
 	once := appealKey(c.Author, c.Subject, c.Rev)
 	if tx.Has(once) {
-		return domain.CodeAppealed.Errorf("You have already appealed against this decision.")
+		return domain.CodeAppealed.Errorf("You have already appealed this decision.")
 	}
 	if older, ok := openAbout(tx, c.Author, domain.TicketAppeal, c.Subject); ok {
 		closeOpen(tx, &older, domain.OutcomeSuperseded, "The author has appealed about a newer version.")
@@ -99,10 +99,10 @@ func openAbout(tx *shard.Tx, author domain.ID, kind domain.TicketKind, subject d
 // find finds a ticket for a moderator.
 func find(tx *shard.Tx, id domain.ID, by domain.Principal, what string) (t domain.Ticket, err error) {
 	if !by.Roles.Moderates() {
-		return t, domain.Errorf(domain.Forbidden, "Only a moderator may %s a ticket.", what)
+		return t, domain.Errorf(domain.Forbidden, "Only a moderator can %s a ticket.", what)
 	}
 	if !tx.Get(key(id), &t) || !t.VisibleTo(by) || !by.Moderates(t.Space) {
-		return t, domain.Errorf(domain.NotFound, "There is no such ticket.")
+		return t, domain.Errorf(domain.NotFound, "Ticket not found.")
 	}
 	return t, nil
 }
@@ -134,7 +134,7 @@ func (s *service) decide(tx *shard.Tx, c *domain.DecideTicket) (domain.TicketCha
 		}
 	}
 	if c.IfMatch != domain.AnyMatch && c.IfMatch != t.Moved {
-		return domain.TicketChange{}, domain.Errorf(domain.Precondition, "The ticket has changed since you read it.")
+		return domain.TicketChange{}, domain.Errorf(domain.Precondition, "The ticket has changed since you loaded it.")
 	}
 	var origin domain.Ticket
 	if !t.Origin.IsZero() {
@@ -147,7 +147,8 @@ func (s *service) decide(tx *shard.Tx, c *domain.DecideTicket) (domain.TicketCha
 	case c.Outcome == domain.OutcomeAnswered && (t.Kind == domain.TicketReport || t.Kind == domain.TicketSupport || t.Kind == domain.TicketRule):
 	case (c.Outcome == domain.OutcomeApprove || c.Outcome == domain.OutcomeReject) && t.Item != 0:
 	default:
-		return domain.TicketChange{}, domain.InvalidField("outcome", "A %s ticket cannot end with %q.", t.Kind, c.Outcome)
+		return domain.TicketChange{}, domain.InvalidField("outcome",
+			"A ticket of kind %s cannot be closed with the outcome %q.", t.Kind, c.Outcome)
 	}
 	t.Note, t.DecidedBy = c.Note, c.By.ID
 	record(tx, &t, domain.TicketEntry{Kind: domain.EntryDecided, By: author(c.By), Staff: true, Text: c.Note, Outcome: c.Outcome})

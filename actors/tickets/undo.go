@@ -40,18 +40,18 @@ func undoable(tx *shard.Tx, t *domain.Ticket, by domain.Principal) error {
 	about := aboutKey(t)
 	switch {
 	case t.State == domain.TicketOpen:
-		return domain.CodeTicketOpen.Errorf("This ticket is open: there is no decision to undo.")
+		return domain.CodeTicketOpen.Errorf("This ticket is still open, so there is no decision to undo.")
 	case t.DecidedBy != by.ID:
-		return domain.Errorf(domain.Forbidden, "Only the person who decided a ticket can undo that.")
+		return domain.Errorf(domain.Forbidden, "Only the moderator who made this decision can undo it.")
 	case !t.Undoable(by, tx.At()):
-		return domain.CodeUndoTooLate.Errorf("A decision can only be undone for %d minutes.",
+		return domain.CodeUndoTooLate.Errorf("A decision can only be undone within %d minutes.",
 			domain.TicketUndo/time.Minute)
 	case appealed(tx, t):
-		return domain.Errorf(domain.Conflict, "The author has appealed, so somebody else will decide.")
+		return domain.Errorf(domain.Conflict, "The author has appealed, so another moderator will decide.")
 	case about != nil && tx.Has(about):
-		return domain.Errorf(domain.Conflict, "There is a newer ticket about this text. Decide that one.")
+		return domain.Errorf(domain.Conflict, "There is a newer ticket for this content. Resolve that ticket instead.")
 	case t.Entries >= domain.MaxTicketEntries:
-		return domain.Errorf(domain.Conflict, "This ticket has too many entries to be opened again.")
+		return domain.Errorf(domain.Conflict, "This ticket has too many entries to be reopened.")
 	}
 	return nil
 }

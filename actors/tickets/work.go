@@ -71,19 +71,22 @@ func (s *service) note(tx *shard.Tx, c *domain.NoteTicket) (domain.TicketChange,
 	}
 	var t domain.Ticket
 	if !tx.Get(key(c.ID), &t) || !t.VisibleTo(c.By) {
-		return domain.TicketChange{}, domain.Errorf(domain.NotFound, "There is no such ticket.")
+		return domain.TicketChange{}, domain.Errorf(domain.NotFound, "Ticket not found.")
 	}
 	talks := t.Kind == domain.TicketSupport || t.Kind == domain.TicketAppeal
 	opener := t.Opener == c.By.ID && talks
 	switch {
 	case !opener && !c.By.Moderates(t.Space):
-		return domain.TicketChange{}, domain.Errorf(domain.Forbidden, "Only a moderator may add to this ticket.")
+		return domain.TicketChange{}, domain.Errorf(domain.Forbidden,
+			"Only a moderator can add notes or messages to this ticket.")
 	case t.State != domain.TicketOpen && !(opener && t.Kind == domain.TicketSupport && tx.Format() >= domain.UndoFormat):
 		return domain.TicketChange{}, domain.CodeTicketClosed.Errorf("This ticket is already closed.")
 	case c.Visible && !talks:
-		return domain.TicketChange{}, domain.InvalidField("visible", "Nobody reads messages of a %s ticket; write a note.", t.Kind)
+		return domain.TicketChange{}, domain.InvalidField("visible",
+			"Messages cannot be sent on a %s ticket. Add an internal note instead.", t.Kind)
 	case t.Notes >= domain.MaxTicketNotes:
-		return domain.TicketChange{}, domain.Errorf(domain.Conflict, "A ticket has at most %d notes and messages.", domain.MaxTicketNotes)
+		return domain.TicketChange{}, domain.Errorf(domain.Conflict, "A ticket can have at most %d notes and messages.",
+			domain.MaxTicketNotes)
 	}
 	if t.State != domain.TicketOpen { // whoever asked was not helped
 		t.State, t.Outcome, t.Note, t.ClosedAt, t.DecidedBy = domain.TicketOpen, "", "", time.Time{}, domain.ID{}
@@ -120,7 +123,7 @@ func recordLease(tx *shard.Tx, t *domain.Ticket, kind domain.EntryKind, by domai
 func (s *service) timeline(v *shard.View, q *byID) (domain.TicketCase, error) {
 	var c domain.TicketCase
 	if !v.Get(key(q.ID), &c.Ticket) {
-		return c, domain.Errorf(domain.NotFound, "There is no such ticket.")
+		return c, domain.Errorf(domain.NotFound, "Ticket not found.")
 	}
 	v.Scan(shard.KeyOf(tableEntry, q.ID), func(_ shard.Key, decode func(any)) bool {
 		var e domain.TicketEntry
@@ -134,7 +137,7 @@ func (s *service) timeline(v *shard.View, q *byID) (domain.TicketCase, error) {
 func (s *service) ticket(v *shard.View, q *byID) (domain.Ticket, error) {
 	var t domain.Ticket
 	if !v.Get(key(q.ID), &t) {
-		return t, domain.Errorf(domain.NotFound, "There is no such ticket.")
+		return t, domain.Errorf(domain.NotFound, "Ticket not found.")
 	}
 	return t, nil
 }

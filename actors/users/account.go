@@ -31,7 +31,7 @@ func (s *service) signUp(tx *shard.Tx, c *signUpCommand) (r signUpReply, err err
 func createAccount(tx *shard.Tx, c *signUpCommand) (domain.User, error) {
 	const op = "users.signUp"
 	if email, err := domain.NormalizeEmail(c.Email); err != nil || email != c.Email {
-		return domain.User{}, domain.InvalidField("email", "The e-mail address is not in its normal form.")
+		return domain.User{}, domain.InvalidField("email", "The email address is not normalized.")
 	}
 	if err := domain.CheckName(c.Name); err != nil {
 		return domain.User{}, domain.Wrap(op, err)
@@ -63,7 +63,7 @@ func createAccount(tx *shard.Tx, c *signUpCommand) (domain.User, error) {
 func find(v *shard.View, id domain.ID) (account, error) {
 	var a account
 	if !v.Get(accountKey(id), &a) {
-		return account{}, domain.Errorf(domain.NotFound, "There is no such user.")
+		return account{}, domain.Errorf(domain.NotFound, "User not found.")
 	}
 	return a, nil
 }
@@ -71,7 +71,7 @@ func find(v *shard.View, id domain.ID) (account, error) {
 func (s *service) credentials(v *shard.View, q *byEmail) (domain.Credentials, error) {
 	var id domain.ID
 	if !v.Get(emailKey(q.Slot, q.Email), &id) {
-		return domain.Credentials{}, domain.Errorf(domain.NotFound, "There is no such user.")
+		return domain.Credentials{}, domain.Errorf(domain.NotFound, "User not found.")
 	}
 	if id.Slot() != q.Slot { // the account began with another address, and lives there
 		return domain.Credentials{User: domain.User{ID: id}}, nil
@@ -89,10 +89,10 @@ func (s *service) user(v *shard.View, q *byID) (domain.User, error) {
 // give it.
 func (s *service) setRoles(tx *shard.Tx, c *domain.SetRoles) (domain.User, error) {
 	if !c.By.Roles.Has(domain.RoleOperator) {
-		return domain.User{}, domain.Errorf(domain.Forbidden, "Only an operator may change roles.")
+		return domain.User{}, domain.Errorf(domain.Forbidden, "Only an operator can change roles.")
 	}
 	if c.By.ID == c.User && !c.Roles.Has(domain.RoleOperator) {
-		return domain.User{}, domain.Errorf(domain.Conflict, "Operators cannot take away their own operator role.")
+		return domain.User{}, domain.Errorf(domain.Conflict, "You cannot remove your own operator role.")
 	}
 	a, err := find(&tx.View, c.User)
 	if err == nil && a.User.Removed {
@@ -111,8 +111,8 @@ func (s *service) setRoles(tx *shard.Tx, c *domain.SetRoles) (domain.User, error
 }
 
 var (
-	errNoUser  = domain.Errorf(domain.Unauthorized, "Sign in to do this.")
-	errRemoved = domain.Errorf(domain.Conflict, "The owner of this account has removed it.")
+	errNoUser  = domain.Errorf(domain.Unauthorized, "Sign in to continue.")
+	errRemoved = domain.Errorf(domain.Conflict, "This account was deleted by its owner.")
 )
 
 // member finds an account that may be signed in to.
@@ -142,10 +142,10 @@ func (s *service) setName(tx *shard.Tx, c *domain.SetName) (domain.User, error) 
 // setDisabled closes or opens an account. Operators cannot close their own: somebody must be left who can open it.
 func (s *service) setDisabled(tx *shard.Tx, c *domain.SetDisabled) (domain.User, error) {
 	if !c.By.Roles.Has(domain.RoleOperator) {
-		return domain.User{}, domain.Errorf(domain.Forbidden, "Only an operator may disable or enable an account.")
+		return domain.User{}, domain.Errorf(domain.Forbidden, "Only an operator can disable or enable an account.")
 	}
 	if c.By.ID == c.User && c.Disabled {
-		return domain.User{}, domain.Errorf(domain.Conflict, "Operators cannot disable their own account.")
+		return domain.User{}, domain.Errorf(domain.Conflict, "You cannot disable your own account.")
 	}
 	a, err := find(&tx.View, c.User)
 	if err == nil && a.User.Removed {
@@ -177,7 +177,8 @@ func (s *service) removeUser(tx *shard.Tx, c *removeCommand) (domain.User, error
 		return domain.User{}, errChanged
 	}
 	if a.User.Roles.Has(domain.RoleOperator) {
-		return domain.User{}, domain.Errorf(domain.Conflict, "An operator's account cannot be removed; another operator has to take the role away first.")
+		return domain.User{}, domain.Errorf(domain.Conflict,
+			"An operator's account cannot be deleted. Another operator must remove the operator role first.")
 	}
 	tx.Delete(emailKey(c.User.Slot(), a.User.Email))
 	tx.Delete(triedKey(c.User))

@@ -13,7 +13,8 @@ const tableLog = 'l'
 
 func logKey(user domain.ID) shard.Key { return shard.KeyOf(tableLog, user) }
 
-var errSelf = domain.Errorf(domain.Forbidden, "You cannot do this to your own account. Ask somebody else.")
+var errSelf = domain.Errorf(domain.Forbidden,
+	"You cannot do this to your own account. Ask another moderator or operator.")
 
 // note adds to the log of an account. A cluster of an older format has none.
 func note(tx *shard.Tx, user domain.ID, by domain.Principal, e domain.AccountEntry) {
@@ -43,7 +44,7 @@ func managed(tx *shard.Tx, by domain.Principal, user domain.ID) (account, error)
 		return account{}, err
 	}
 	if !by.Roles.Moderates() {
-		return account{}, domain.Errorf(domain.Forbidden, "Only a moderator may do this.")
+		return account{}, domain.Errorf(domain.Forbidden, "Only a moderator can do this.")
 	}
 	a, err := find(&tx.View, user)
 	switch {
@@ -52,7 +53,7 @@ func managed(tx *shard.Tx, by domain.Principal, user domain.ID) (account, error)
 	case a.User.Removed:
 		return a, errRemoved
 	case a.User.Roles.Moderates() && !by.Roles.Has(domain.RoleOperator):
-		return a, domain.Errorf(domain.Forbidden, "Only an operator may do this to a moderator.")
+		return a, domain.Errorf(domain.Forbidden, "Only an operator can do this to a moderator's account.")
 	}
 	return a, nil
 }
@@ -128,7 +129,7 @@ func (s *service) wishName(tx *shard.Tx, c *domain.WishName) (domain.User, error
 // startHandover remembers the token of a link that an operator is about to hand over.
 func (s *service) startHandover(tx *shard.Tx, c *domain.StartHandover) (domain.User, error) {
 	if !c.By.Roles.Has(domain.RoleOperator) {
-		return domain.User{}, domain.Errorf(domain.Forbidden, "Only an operator may make such a link.")
+		return domain.User{}, domain.Errorf(domain.Forbidden, "Only an operator can create a password reset link.")
 	}
 	a, err := managed(tx, c.By, c.User)
 	if err != nil {

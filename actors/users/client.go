@@ -41,7 +41,7 @@ func (c Client) Credentials(ctx context.Context, email string) (domain.Credentia
 		known, err = system.Query[domain.Credentials](ctx, c.sys, Name, id.Slot(), opCredentialsOf, &byID{id})
 	}
 	if err == nil && known.User.Email != email {
-		return domain.Credentials{}, domain.Errorf(domain.NotFound, "There is no such user.")
+		return domain.Credentials{}, domain.Errorf(domain.NotFound, "User not found.")
 	}
 	return known, err
 }

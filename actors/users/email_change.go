@@ -50,7 +50,7 @@ func heldKey(slot domain.Slot, email string) shard.Key {
 	return shard.KeyAt(tableHeld, slot, []byte(email))
 }
 
-var errTaken = domain.Errorf(domain.Conflict, "This e-mail address is already in use.")
+var errTaken = domain.Errorf(domain.Conflict, "This email address is already in use.")
 
 // held reports whether an address is kept for somebody else.
 func held(tx *shard.Tx, slot domain.Slot, email string, user domain.ID) bool {
@@ -98,7 +98,7 @@ func (s *service) moveEmail(tx *shard.Tx, c *domain.MoveEmail) (domain.User, err
 	}
 	if len(a.fresh(tx.At())) >= domain.MaxFormers {
 		return domain.User{}, domain.Errorf(domain.Conflict,
-			"The address has changed too often lately. Try again in a few days.")
+			"The email address has been changed too many times recently. Try again in a few days.")
 	}
 	tx.Put(proofKey(c.User, domain.ProveAddress), proof{Hash: c.Token,
 		Expires: tx.At().Add(domain.VerifyLife), Email: c.Email})

@@ -41,7 +41,7 @@ func (s *service) keepMail(tx *shard.Tx, c *domain.KeepMail) (struct{}, error) {
 	tx.Get(mailKey(c.Mail.ID), &have)
 	switch {
 	case c.Mail.Change != have.Change+1:
-		return struct{}{}, domain.Errorf(domain.Conflict, "Somebody else takes care of this mail.")
+		return struct{}{}, domain.Errorf(domain.Conflict, "Another node is handling this email.")
 	case c.Done:
 		tx.Delete(mailKey(c.Mail.ID))
 	default:

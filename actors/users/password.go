@@ -17,8 +17,9 @@ type proof struct {
 }
 
 var (
-	errChanged = domain.CodeSessionEnded.Errorf("The password has changed in the meantime. Sign in again.")
-	errProof   = domain.CodeLinkOver.Field("token", "This link has expired, or was used already. Ask for a new one.")
+	errChanged = domain.CodeSessionEnded.Errorf("Your password has changed. Sign in again.")
+	errProof   = domain.CodeLinkOver.Field("token",
+		"This link has expired or has already been used. Request a new one.")
 )
 
 // setPassword replaces a password, and with it every session.
@@ -41,12 +42,12 @@ func (s *service) setPassword(tx *shard.Tx, c *domain.SetPassword) (domain.UserS
 func (s *service) startProof(tx *shard.Tx, c *domain.StartProof) (domain.User, error) {
 	a, err := member(&tx.View, c.User)
 	if err != nil {
-		return domain.User{}, domain.Errorf(domain.Forbidden, "Nobody may sign in to this account.")
+		return domain.User{}, domain.Errorf(domain.Forbidden, "Sign-in is not available for this account.")
 	}
 	life := domain.ResetLife
 	if c.Kind == domain.ProveVerify {
 		if life = domain.VerifyLife; a.User.Verified {
-			return domain.User{}, domain.CodeVerified.Errorf("The e-mail address is already confirmed.")
+			return domain.User{}, domain.CodeVerified.Errorf("This email address is already verified.")
 		}
 	}
 	tx.Put(proofKey(c.User, c.Kind), proof{Hash: c.Token, Expires: tx.At().Add(life), Email: a.User.Email})

@@ -20,7 +20,7 @@ type bySession struct {
 	Session domain.ID `cbor:"2,keyasint"`
 }
 
-var errNoSession = domain.CodeSessionEnded.Errorf("Sign in to do this.")
+var errNoSession = domain.CodeSessionEnded.Errorf("Sign in to continue.")
 
 // startSession opens a session, and clears away those that are over.
 func (s *service) startSession(tx *shard.Tx, c *domain.StartSession) (domain.UserSession, error) {

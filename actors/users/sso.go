@@ -38,7 +38,7 @@ func foreignKey(user domain.ID, address string) shard.Key {
 func (s *service) appUser(v *shard.View, q *byEmail) (domain.AppUser, error) {
 	var f foreign
 	if !v.Get(shard.KeyAt(tableForeign, q.Slot, []byte(q.Email)), &f) {
-		return domain.AppUser{}, domain.Errorf(domain.NotFound, "There is no such user.")
+		return domain.AppUser{}, domain.Errorf(domain.NotFound, "User not found.")
 	}
 	a, err := find(v, f.User)
 	return domain.AppUser{User: a.User, Said: f.Said}, err
@@ -53,7 +53,7 @@ func (s *service) enterByApp(tx *shard.Tx, c *domain.EnterByApp) (domain.User, e
 	spent := shard.KeyAt(tableSpent, c.ID.Slot(), c.Assertion)
 	if tx.Has(spent) {
 		return domain.User{}, domain.CodeAssertionUsed.Errorf(
-			"This assertion was used before. Make a new one, with another jti.")
+			"This JWT has already been used. Create a new one with a different jti.")
 	}
 	tx.Put(spent, c.Until)
 	var f foreign
@@ -66,7 +66,7 @@ func (s *service) enterByApp(tx *shard.Tx, c *domain.EnterByApp) (domain.User, e
 		return a.User, err
 	case a.User.Disabled:
 		return a.User, domain.CodeAccountDisabled.Errorf(
-			"This account has been disabled. Ask an operator of this site.")
+			"This account has been disabled. Contact the site operator.")
 	}
 	if f.Said == c.Said {
 		return a.User, nil

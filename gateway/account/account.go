@@ -28,7 +28,7 @@ func (g *Handlers) confirm(c *edge.Call, field, password string) (domain.Credent
 		return known, err
 	}
 	if known.PasswordHash == "" {
-		return known, domain.CodeNotYours.Field(field, "This account has no password. It signs in through an app.")
+		return known, domain.CodeNotYours.Field(field, "This account has no password because it uses single sign-on.")
 	}
 	try, err := g.AttemptInSession(c)
 	if err != nil {
@@ -41,7 +41,7 @@ func (g *Handlers) confirm(c *edge.Call, field, password string) (domain.Credent
 	try.Ended(ok)
 	if !ok {
 		g.Audit(c, slog.LevelWarn, "password not confirmed", c.Who.User, edge.SessionAttr(c.Who.Session))
-		return known, domain.CodeNotYours.Field(field, "This is not your password.")
+		return known, domain.CodeNotYours.Field(field, "Incorrect password.")
 	}
 	return known, nil
 }
@@ -225,7 +225,7 @@ func mailedText(raw []byte) (text string, hash []byte) {
 	return base64.RawURLEncoding.EncodeToString(raw), sum[:]
 }
 
-var errLinkCut = domain.CodeLinkOver.Field("token", "This link is incomplete. Open it from the e-mail again.")
+var errLinkCut = domain.CodeLinkOver.Field("token", "This link is incomplete. Open it again from the email.")
 
 // openMailed reads a token's text. Whether it is good is for users to say; what cannot be one is Invalid here already.
 func openMailed(text string) (user domain.ID, hash []byte, err error) {

@@ -24,7 +24,8 @@ func NormalizeEmail(address string) (string, error) {
 func (g *Handlers) newAddress(address string) (string, error) {
 	email, err := NormalizeEmail(address)
 	if err == nil && g.Site().Refuses(email) {
-		err = domain.InvalidField("email", "This site does not accept addresses from this provider. Use another one.")
+		err = domain.InvalidField("email",
+			"This site does not accept email addresses from this provider. Use a different address.")
 	}
 	return email, err
 }

@@ -13,7 +13,7 @@ func (g *Handlers) Authors(c *edge.Call) error {
 		return err
 	}
 	if len(ids) == 0 {
-		return domain.CodeRequired.Field("ids", "Give 1 to %d ids, separated by commas.", domain.MaxLimit)
+		return domain.CodeRequired.Field("ids", "Provide 1 to %d IDs, separated by commas.", domain.MaxLimit)
 	}
 	out := api.List[domain.Author]{Items: []domain.Author{}}
 	for _, id := range ids {

@@ -43,7 +43,7 @@ func (a *asserted) UnmarshalJSON(b []byte) error {
 		{"email_verified", "true or false", raw.Verified, (*boolClaim)(&a.Verified)},
 	} {
 		if claim.raw != nil && string(claim.raw) != "null" && json.Unmarshal(claim.raw, claim.to) != nil {
-			return badAssertion("The claim %s must be %s.", claim.name, claim.want)
+			return badAssertion("The %s claim must be %s.", claim.name, claim.want)
 		}
 	}
 	return nil

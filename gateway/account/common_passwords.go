@@ -56,13 +56,13 @@ func (p *Passwords) check(field, password string, about ...string) error {
 		if n < p.least {
 			code = domain.CodeTooShort
 		}
-		return code.Field(field, "A password must have %d to %d characters.", p.least, domain.MaxPassword)
+		return code.Field(field, "The password must be %d to %d characters.", p.least, domain.MaxPassword)
 	case isFirst(low):
 		return domain.CodeWeak.Field(field,
 			"This password is too easy to guess. Choose another.")
 	case saysLittleBut(low, append(append(about, p.site...), web.Product)):
 		return domain.CodeWeak.Field(field,
-			"This password is too close to your name, your address or the name of this site. Choose another.")
+			"This password is too similar to your name, your email address or the site name. Choose another.")
 	}
 	return nil
 }

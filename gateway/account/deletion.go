@@ -109,7 +109,7 @@ func (g *Handlers) removeAccount(c *edge.Call, cmd domain.RemoveUser) error {
 	g.RoleChanged(u.ID)
 	g.Audit(c, slog.LevelWarn, "account removed", u.ID)
 	if err := g.leaveSpaces(c, u); err != nil { // the account is deleted regardless, so the request succeeds
-		g.Log.Warn("a removed account may still be listed as a member of spaces; their operators can take it out",
+		g.Log.Warn("failed to remove a deleted account from its spaces; space operators can remove it manually",
 			"user", u.ID, "error", err)
 	}
 	return nil

@@ -15,8 +15,8 @@ const (
 )
 
 // moveText is the answer to who wants another address.
-const moveText = "An e-mail with a link is on its way to the new address. You keep the old one until you open that " +
-	"link."
+const moveText = "We sent a confirmation link to your new email address. Your current address stays in use until you " +
+	"open the link."
 
 func (g *Handlers) MoveEmail(c *edge.Call) error {
 	var in credentials
@@ -40,9 +40,9 @@ func (g *Handlers) askMove(c *edge.Call, in credentials, field string) error {
 	case err != nil:
 		return err
 	case email == c.Who.Email:
-		return domain.InvalidField("email", "This is your address already.")
+		return domain.InvalidField("email", "This is already your email address.")
 	case !g.CanMail():
-		return domain.Errorf(domain.Unavailable, "This site cannot send mail at the moment.")
+		return domain.Errorf(domain.Unavailable, "This site cannot send email right now.")
 	}
 	if err := c.Needs(domain.PeopleFormat); err != nil {
 		return err
@@ -57,7 +57,7 @@ func (g *Handlers) askMove(c *edge.Call, in credentials, field string) error {
 	case err != nil:
 		return domain.Wrap(op, err)
 	case !g.Config.SignUpStrict:
-		return domain.CodeTaken.Field("email", "This e-mail address is already in use.")
+		return domain.CodeTaken.Field("email", "This email address is already in use.")
 	default: // nobody learns here whether there is such an account; its owner does
 		g.greet(c, other.User.Email, domain.User{})
 		return nil
@@ -160,11 +160,11 @@ func (g *Handlers) MoveForm(c *edge.Call) error {
 }
 
 func (g *Handlers) MovePage(c *edge.Call) error {
-	return g.linkPage(c, "address.html", "Use this e-mail address")
+	return g.linkPage(c, "address.html", "Use this email address")
 }
 
 func (g *Handlers) RestorePage(c *edge.Call) error {
-	return g.linkPage(c, "address_undo.html", "Take your account back")
+	return g.linkPage(c, "address_undo.html", "Recover your account")
 }
 
 // linkPage shows what a link from a mail leads to.
@@ -191,14 +191,14 @@ func (g *Handlers) linkForm(c *edge.Call, page, title, to, done string, do func(
 }
 
 func (g *Handlers) ConfirmMoveForm(c *edge.Call) error {
-	return g.linkForm(c, "address.html", "Use this e-mail address", edge.Home, "moved", func(f *edge.Form) error {
+	return g.linkForm(c, "address.html", "Use this email address", edge.Home, "moved", func(f *edge.Form) error {
 		_, err := g.moveEmail(c, f.Get("token"))
 		return err
 	})
 }
 
 func (g *Handlers) RestoreForm(c *edge.Call) error {
-	return g.linkForm(c, "address_undo.html", "Take your account back", "/login", "reset", func(f *edge.Form) error {
+	return g.linkForm(c, "address_undo.html", "Recover your account", "/login", "reset", func(f *edge.Form) error {
 		_, err := g.restoreEmail(c, f.Get("token"), f.Get("password"))
 		return err
 	})

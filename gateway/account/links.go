@@ -45,11 +45,10 @@ func (g *Handlers) resetText() string {
 	if !g.CanMail() {
 		return noMailText
 	}
-	return "If there is an account with this address, an e-mail with a link is on its way."
+	return "If an account exists for this email address, we have sent it a password reset link."
 }
 
-const noMailText = "This site cannot send e-mail. Ask one of its operators for a link with which you can set a new " +
-	"password."
+const noMailText = "This site cannot send email. Ask the site operator for a password reset link."
 
 // askReset has a link mailed to an address, if it is an account's. What it does here and now is the same in both cases:
 // whether there is an account is looked up later, when nobody waits.
@@ -64,7 +63,7 @@ func (g *Handlers) askReset(c *edge.Call, address string) error {
 	g.Audit(c, slog.LevelInfo, "password reset asked", domain.ID{}, slog.String("account", g.Names.Of(email)))
 	if !g.CanMail() {
 		g.warnNoMail.Do(func() {
-			g.Log.Warn("passwords cannot be reset: smtp.url is not set, so that nobody gets the link")
+			g.Log.Warn("cannot send password reset emails: smtp.url is not set")
 		})
 		return nil
 	}
@@ -137,13 +136,13 @@ func (g *Handlers) Verify(c *edge.Call) error {
 	}
 	return c.Reply(202, struct {
 		Message string `json:"message"`
-	}{"An e-mail with a link is on its way, unless your address is already confirmed."})
+	}{"If your email address is not verified yet, we have sent you a verification link."})
 }
 
 // sendVerification has the link mailed by which a user confirms the address. Without a mail system it is Unavailable.
 func (g *Handlers) sendVerification(c *edge.Call, user domain.ID, email string) error {
 	if !g.CanMail() {
-		return domain.Errorf(domain.Unavailable, "This site cannot send mail at the moment.")
+		return domain.Errorf(domain.Unavailable, "This site cannot send email right now.")
 	}
 	if !HasMailbox(email) {
 		return nil

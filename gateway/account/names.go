@@ -185,9 +185,8 @@ func (g *Handlers) tryName(ctx context.Context, r domain.Rule, item *domain.Item
 }
 
 // errNoWish keeps the words of the cluster's own errors from people who can do nothing about them.
-var errNoWish = domain.Errorf(domain.Unavailable, "A moderator has to check this name first, and cannot be "+
-	"asked "+
-	"at the moment. You keep your current name. Try again later: if this site is being updated, that can take a few "+
+var errNoWish = domain.Errorf(domain.Unavailable, "This name needs a moderator's review, which cannot be requested "+
+	"right now. Your current name is unchanged. Try again later. If the site is being updated, this can take a few "+
 	"hours.")
 
 // wish lets a name wait for a moderator, who hears of it by a ticket of the user's.

@@ -23,7 +23,8 @@ func (g *Handlers) oauthToken(c *edge.Call) error {
 	case "refresh_token":
 		exchange, parameter = g.continueProgram, "refresh_token"
 	default:
-		return oauthError(c, "unsupported_grant_type", "The grant types are "+jwtBearerGrant+" and refresh_token.")
+		return oauthError(c, "unsupported_grant_type",
+			"Supported grant types are "+jwtBearerGrant+" and refresh_token.")
 	}
 	if f.Get(parameter) == "" {
 		return oauthError(c, "invalid_request", "The parameter "+parameter+" is missing.")

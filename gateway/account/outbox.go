@@ -94,7 +94,7 @@ func (o *Outbox) add(m domain.Mail) {
 	defer o.mu.Unlock()
 	if o.stopping || o.held >= maxMails {
 		if m.Change == 0 {
-			o.lost(&m, "too many are waiting")
+			o.lost(&m, "the email queue is full")
 		}
 		return // if it is kept, its turn comes
 	}
@@ -112,7 +112,7 @@ func (o *Outbox) keep(m *domain.Mail) {
 	m.Next = o.now().Add(mailTurn)
 	if err := o.change(m, false); err != nil {
 		m.Change = 0
-		o.log.Debug("a mail waits on this node only", "mail", m.Kind, "error", err.Error())
+		o.log.Debug("failed to persist email; queued on this node only", "mail", m.Kind, "error", err.Error())
 	}
 }
 
@@ -126,12 +126,12 @@ func (o *Outbox) change(m *domain.Mail, done bool) error {
 
 // lost says that somebody does not get a mail.
 func (o *Outbox) lost(m *domain.Mail, why string) {
-	o.log.Warn("a mail is lost", "mail", m.Kind, "account", o.name(m.To), "asked", m.ID.Time(), "tries", m.Tries,
+	o.log.Warn("email dropped", "mail", m.Kind, "account", o.name(m.To), "asked", m.ID.Time(), "tries", m.Tries,
 		"error", why)
 }
 
 // errLeft says that another node takes care of a mail, or will.
-var errLeft = errors.New("the mail is left to others")
+var errLeft = errors.New("another node is handling the email")
 
 // run tries to send a mail, and sees to what comes after.
 func (o *Outbox) run(ctx context.Context, m *domain.Mail) {
@@ -141,7 +141,7 @@ func (o *Outbox) run(ctx context.Context, m *domain.Mail) {
 	switch {
 	case wait == 0:
 	case o.stopping:
-		o.lost(m, "the server stops")
+		o.lost(m, "the server is shutting down")
 	default:
 		o.waiting++
 		time.AfterFunc(wait, func() { o.again(m) })
@@ -187,7 +187,7 @@ func (o *Outbox) settle(m *domain.Mail, err error) (wait time.Duration) {
 	m.Tries++
 	switch {
 	case passing && m.Next.Before(m.Until):
-		o.log.Info("a mail is tried again", "mail", m.Kind, "account", o.name(m.To), "in", wait.String(),
+		o.log.Info("email delivery failed; will retry", "mail", m.Kind, "account", o.name(m.To), "in", wait.String(),
 			"error", err.Error())
 		if m.Change == 0 {
 			return max(wait, 1)
@@ -213,7 +213,7 @@ func (o *Outbox) again(m *domain.Mail) {
 	o.waiting--
 	if o.stopping {
 		if m.Change == 0 {
-			o.lost(m, "the server stops")
+			o.lost(m, "the server is shutting down")
 		}
 		o.held--
 		return
@@ -242,7 +242,7 @@ func (o *Outbox) stop(ctx context.Context) {
 	}
 	o.stopping = true
 	if o.waiting > 0 {
-		o.log.Warn("mails are lost: the server stops", "mails", o.waiting)
+		o.log.Warn("dropping queued emails: the server is shutting down", "mails", o.waiting)
 	}
 	o.rest()
 	o.mu.Unlock()
@@ -254,7 +254,7 @@ func (o *Outbox) stop(ctx context.Context) {
 	o.done.Wait()
 	for len(o.queue) > 0 {
 		if m := <-o.queue; m.Change == 0 {
-			o.lost(m, "the server stops")
+			o.lost(m, "the server is shutting down")
 		}
 	}
 }

@@ -33,7 +33,7 @@ func TestOutboxIsBounded(t *testing.T) {
 	for range maxMails + 10 {
 		o.add(testMail())
 	}
-	if n := strings.Count(logs.String(), "too many are waiting"); n != 10 {
+	if n := strings.Count(logs.String(), "the email queue is full"); n != 10 {
 		t.Errorf("%d were refused", n)
 	}
 	close(block)
@@ -69,7 +69,7 @@ func TestOutboxStops(t *testing.T) {
 	<-tried
 	o.add(testMail())
 	o.stop(ctx)
-	if log := logs.String(); strings.Count(log, "lost") < 2 {
+	if log := logs.String(); strings.Count(log, `"msg":"email dropped"`)+strings.Count(log, `"msg":"dropping queued emails`) < 2 {
 		t.Errorf("%s", log)
 	}
 }

@@ -34,7 +34,7 @@ func (o *Outbox) wake() {
 func (o *Outbox) takeUp(ctx context.Context) {
 	due, err := o.kept.Mails(ctx, o.now())
 	if err != nil {
-		o.log.Debug("the mails that wait are not known", "error", err.Error())
+		o.log.Debug("failed to list queued emails", "error", err.Error())
 		return
 	}
 	for i := range due {
@@ -57,9 +57,9 @@ func (o *Outbox) takeUp(ctx context.Context) {
 
 // giveUp ends a mail that must not be sent any more.
 func (o *Outbox) giveUp(m *domain.Mail) {
-	why := "it has come too late"
+	why := "the email expired before it could be sent"
 	if m.Handed {
-		why = "the node that was sending it ended; the mail may have gone out, and is not sent twice"
+		why = "the sending node stopped; the email may have been sent and will not be retried"
 	}
 	if o.change(m, true) == nil {
 		o.lost(m, why)

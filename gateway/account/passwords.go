@@ -46,7 +46,8 @@ func newPasswords(least int, site ...string) *Passwords {
 
 // acquire waits for a slot. When too many wait already, it is Unavailable at once.
 func (p *Passwords) acquire(ctx context.Context) error {
-	busy := &domain.Error{Kind: domain.Unavailable, Code: domain.CodeBusy, Msg: "Too many people are signing in. Try again.", RetryAfter: time.Second}
+	busy := &domain.Error{Kind: domain.Unavailable, Code: domain.CodeBusy, Msg: "Too many sign-in requests right " +
+		"now. Try again.", RetryAfter: time.Second}
 	if p.waiting.Add(1) > p.queue {
 		p.waiting.Add(-1)
 		return busy

@@ -96,7 +96,7 @@ func (g *Handlers) Token(c *edge.Call) error {
 	case in.RefreshToken == "":
 		view, err = g.admitProgram(c, in.credentials)
 	case in.Email != "" || in.Password != "":
-		err = domain.InvalidField("refreshToken", "Send a refresh token, or an e-mail address and a password.")
+		err = domain.InvalidField("refreshToken", "Provide either a refresh token, or an email address and password.")
 	default:
 		view, err = g.continueProgram(c, in.RefreshToken)
 	}
@@ -121,7 +121,8 @@ func (g *Handlers) welcomeProgram(c *edge.Call, u domain.User) error {
 	if t, err := g.enterProgram(c, domain.Credentials{User: u}, domain.ID{}); err == nil {
 		out.Tokens = &t
 	} else {
-		g.Log.Warn("no tokens after sign-up", "request", edge.RequestID(c.RequestCtx), "error", err.Error())
+		g.Log.Warn("failed to issue tokens after sign-up",
+			"request", edge.RequestID(c.RequestCtx), "error", err.Error())
 	}
 	return c.Reply(201, &out)
 }

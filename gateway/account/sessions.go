@@ -71,7 +71,7 @@ func (g *Handlers) EndSessions(c *edge.Call) error {
 	case "", "false":
 		err = g.revokeAll(c)
 	default:
-		err = domain.InvalidField("others", "Give others=true, or leave it out.")
+		err = domain.InvalidField("others", "The others parameter must be true or omitted.")
 	}
 	if err == nil {
 		c.SetStatusCode(204)

@@ -22,8 +22,8 @@ func (g *Handlers) Setup(c *edge.Call) error {
 	return c.Reply(201, UserOf(u, c.At))
 }
 
-var errSetup = domain.Errorf(domain.Forbidden, "This link is no longer valid. Until there is an operator, "+
-	"the server prints a new one whenever it starts.")
+var errSetup = domain.Errorf(domain.Forbidden,
+	"This setup link is no longer valid. The server prints a new link at each start until an operator account exists.")
 
 // setupOpen reports whether the page of the one-time link has something to offer.
 func (g *Handlers) setupOpen(token string) bool {
@@ -58,13 +58,14 @@ func (g *Handlers) claimSetup(c *edge.Call, token string, in newAccount) (domain
 	switch domain.KindOf(err) {
 	case domain.OK:
 	case domain.Conflict:
-		return u, domain.CodeTaken.Field("email", "This e-mail address is already in use.")
+		return u, domain.CodeTaken.Field("email", "This email address is already in use.")
 	default:
 		return u, domain.Wrap("gateway.claimSetup", err)
 	}
 	g.Audit(c, slog.LevelWarn, "first operator made", u.ID)
 	if _, err := g.Enter(c, domain.Credentials{User: u}); err != nil { // the account is there: the operator signs in instead
-		g.Log.Warn("no session after setup", "request", edge.RequestID(c.RequestCtx), "error", err.Error())
+		g.Log.Warn("failed to create a session after setup",
+			"request", edge.RequestID(c.RequestCtx), "error", err.Error())
 	}
 	return u, nil
 }

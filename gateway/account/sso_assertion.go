@@ -44,8 +44,8 @@ func signatures(public any) []string {
 // CheckAppKey reports whether a public key, as PKIX has it, can sign assertions.
 func CheckAppKey(der []byte) error {
 	if public, err := x509.ParsePKIXPublicKey(der); err != nil || signatures(public) == nil {
-		return domain.InvalidField("publicKey", "Give the public key as PEM, or leave it out for a shared secret. "+
-			"Ed25519, RSA of %d bits or more, and ECDSA with P-256, P-384 or P-521 are taken.", minRSA)
+		return domain.InvalidField("publicKey", "Provide the public key in PEM format, or omit it to use a shared "+
+			"secret. Supported keys are Ed25519, RSA with at least %d bits, and ECDSA with P-256, P-384 or P-521.", minRSA)
 	}
 	return nil
 }
@@ -64,9 +64,9 @@ func (g *Handlers) appKey(a *domain.App) (any, error) {
 }
 
 var (
-	errAssertionAlone = domain.InvalidField("assertion", "Send an assertion alone.")
-	errNoAssertion    = domain.CodeRequired.Field("assertion", "Send a JWT that your app has signed for the user.")
-	errOtherSubject   = badAssertion("The assertion is not for the user who is signed in.")
+	errAssertionAlone = domain.InvalidField("assertion", "An assertion cannot be combined with other credentials.")
+	errNoAssertion    = domain.CodeRequired.Field("assertion", "Provide a JWT that your app has signed for the user.")
+	errOtherSubject   = badAssertion("The JWT does not belong to the signed-in user.")
 )
 
 func badAssertion(format string, args ...any) error {
@@ -80,16 +80,17 @@ func (g *Handlers) openAssertion(c *edge.Call, text string) (app domain.App, sai
 	token, err := parser.ParseWithClaims(strings.TrimSpace(text), &said, func(t *jwt.Token) (any, error) {
 		id, err := domain.ParseID(said.Issuer)
 		if err != nil {
-			return nil, badAssertion("iss must be the id of the app.")
+			return nil, badAssertion("The iss claim must be the app's ID.")
 		}
 		if app, err = g.Services.Apps.App(c.Context(), id); domain.KindOf(err) == domain.NotFound {
-			return nil, badAssertion("There is no app %s here. An operator may have ended it.", id)
+			return nil, badAssertion("App %s not found. An operator may have revoked it.", id)
 		} else if err != nil {
 			return nil, err
 		}
 		key, err := g.appKey(&app)
 		if methods := signatures(key); err == nil && !slices.Contains(methods, t.Method.Alg()) {
-			return nil, badAssertion("This app signs by %s, and not by %s.", strings.Join(methods, " or "), t.Method.Alg())
+			return nil, badAssertion("JWTs for this app must be signed with %s, not %s.",
+				strings.Join(methods, " or "), t.Method.Alg())
 		}
 		return key, err
 	})
@@ -98,7 +99,7 @@ func (g *Handlers) openAssertion(c *edge.Call, text string) (app domain.App, sai
 		err = g.checkAsserted(c, &said)
 	case errors.Is(err, jwt.ErrTokenUnverifiable) && token != nil && token.Method == nil:
 		alg, _ := token.Header["alg"].(string)
-		err = badAssertion("The algorithm %.20q in the header alg is not supported.", alg)
+		err = badAssertion("The algorithm %.20q in the alg header is not supported.", alg)
 	}
 	if err = assertionFault(err); err != nil {
 		g.Audit(c, slog.LevelWarn, "assertion refused", domain.ID{}, slog.String("why", edge.Sentence(err)))
@@ -115,28 +116,29 @@ func assertionFault(err error) error {
 	case errors.As(err, &known):
 		return known
 	case errors.Is(err, jwt.ErrTokenExpired):
-		return badAssertion("The assertion has expired. Make one for each sign-in, and compare the clocks.")
+		return badAssertion("The JWT has expired. Create a new one for each sign-in, and check for clock skew.")
 	case errors.Is(err, jwt.ErrTokenRequiredClaimMissing):
-		return badAssertion("The assertion has no exp.")
+		return badAssertion("The JWT has no exp claim.")
 	case errors.Is(err, jwt.ErrTokenUsedBeforeIssued), errors.Is(err, jwt.ErrTokenNotValidYet):
-		return badAssertion("The assertion is from the future: the app's clock is ahead.")
+		return badAssertion("The JWT is not valid yet. The app's clock is ahead of the server's.")
 	case errors.Is(err, jwt.ErrTokenSignatureInvalid):
-		return badAssertion("The signature is not by the key of this app.")
+		return badAssertion("The JWT signature does not match this app's key.")
 	}
-	return badAssertion("This is not a signed JWT.")
+	return badAssertion("The assertion is not a signed JWT.")
 }
 
 // checkAsserted looks at what every assertion must say.
 func (g *Handlers) checkAsserted(c *edge.Call, said *asserted) error {
 	switch {
 	case said.Subject == "" || len(said.Subject) > 255:
-		return badAssertion("sub must be your own id of the user, of 1 to 255 bytes.")
+		return badAssertion("The sub claim must be the user's ID in your system (1 to 255 bytes).")
 	case said.ID == "" || len(said.ID) > 255:
-		return badAssertion("jti must be a text that is never used twice, of 1 to 255 bytes.")
+		return badAssertion("The jti claim must be a unique string of 1 to 255 bytes.")
 	case said.ExpiresAt.Sub(c.At) > domain.AssertionLife+domain.AssertionDrift:
-		return badAssertion("exp must be within %d minutes.", int(domain.AssertionLife.Minutes()))
+		return badAssertion("The exp claim must be at most %d minutes in the future.",
+			int(domain.AssertionLife.Minutes()))
 	case !slices.ContainsFunc(said.Audience, func(aud string) bool { return g.isHere(c, aud) }):
-		return badAssertion("aud must be the address of this server, such as %s.", g.Origin(c))
+		return badAssertion("The aud claim must be this server's URL, such as %s.", g.Origin(c))
 	}
 	return nil
 }
@@ -256,7 +258,7 @@ func (g *Handlers) completeByApp(c *edge.Call, app *domain.App, said *asserted, 
 	changed, err := g.Services.Users.SetAppEmail(c.Context(),
 		domain.SetAppEmail{Meta: c.FreshMeta(), User: u.ID, Email: email})
 	if err != nil { // somebody else's, most likely: it stays theirs, and this account is without
-		g.Log.Info("an app's user stays without their address", "request", edge.RequestID(c.RequestCtx),
+		g.Log.Info("failed to set the email address of an SSO user", "request", edge.RequestID(c.RequestCtx),
 			"error", err.Error())
 		return u
 	}

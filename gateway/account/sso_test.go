@@ -72,7 +72,7 @@ func TestAssertionClaims(t *testing.T) {
 	for claim, value := range (object{"sub": 1.5, "jti": true, "iss": 7, "aud": 7, "exp": "soon", "iat": []int{},
 		"nbf": object{}, "name": 7, "email": []string{}, "email_verified": "yes"}) {
 		r := s.do("", "POST", "/api/token", s.assertion("9", object{claim: value})).want(401)
-		if !strings.Contains(r.body, "claim "+claim+" ") {
+		if !strings.Contains(r.body, "The "+claim+" claim ") {
 			t.Errorf("%s: %s", claim, r.body)
 		}
 	}

@@ -70,7 +70,7 @@ func (g *Handlers) SignUp(c *edge.Call) error {
 }
 
 // checkMailText is the whole answer to a sign-up in strict mode.
-const checkMailText = "Check your e-mail: we have sent a link to this address."
+const checkMailText = "Check your email. We sent a link to this address."
 
 // register makes an account and opens a session for it in the browser, if there is one. In strict mode nobody learns here whether the
 // address was free: the user is zero, and the mailbox's owner gets a mail in both cases.
@@ -106,7 +106,7 @@ func (g *Handlers) register(c *edge.Call, in newAccount) (domain.User, error) {
 		Meta: meta, ID: id, Email: email, Name: name, PasswordHash: hash, Roles: domain.RoleUser, Discreet: g.Config.SignUpStrict,
 	})
 	if domain.KindOf(err) == domain.Conflict {
-		return domain.User{}, domain.CodeTaken.Field("email", "This e-mail address is already in use.")
+		return domain.User{}, domain.CodeTaken.Field("email", "This email address is already in use.")
 	} else if err != nil {
 		return domain.User{}, domain.Wrap(op, err)
 	}
@@ -115,7 +115,8 @@ func (g *Handlers) register(c *edge.Call, in newAccount) (domain.User, error) {
 		if wished, err := g.wish(c, u, in.Name, why); err == nil {
 			u = wished
 		} else { // the account is there: its owner chooses a name again
-			g.Log.Warn("a name does not wait for a moderator", "request", edge.RequestID(c.RequestCtx), "error", err.Error())
+			g.Log.Warn("failed to submit a display name for review",
+				"request", edge.RequestID(c.RequestCtx), "error", err.Error())
 		}
 	}
 	if g.Config.SignUpStrict {
@@ -125,7 +126,8 @@ func (g *Handlers) register(c *edge.Call, in newAccount) (domain.User, error) {
 		return u, nil
 	}
 	if _, err := g.Enter(c, domain.Credentials{User: u}); err != nil { // the account is there: the user signs in instead
-		g.Log.Warn("no session after sign-up", "request", edge.RequestID(c.RequestCtx), "error", err.Error())
+		g.Log.Warn("failed to create a session after sign-up",
+			"request", edge.RequestID(c.RequestCtx), "error", err.Error())
 	}
 	return u, nil
 }
@@ -184,7 +186,7 @@ func (g *Handlers) secretMeta(c *edge.Call, email string) (domain.Meta, error) {
 }
 
 // errWrong says nothing about which of the two is wrong.
-var errWrong = domain.CodeWrongPassword.Errorf("The e-mail address or the password is wrong.")
+var errWrong = domain.CodeWrongPassword.Errorf("Incorrect email address or password.")
 
 // prove checks an address and a password. Every path computes one hash, and every failure looks the same.
 func (g *Handlers) prove(c *edge.Call, in credentials) (domain.Credentials, error) {
@@ -215,7 +217,8 @@ func (g *Handlers) prove(c *edge.Call, in credentials) (domain.Credentials, erro
 	}
 	if known.User.Disabled {
 		g.Audit(c, slog.LevelWarn, "sign-in to a disabled account", known.User.ID)
-		return domain.Credentials{}, domain.CodeAccountDisabled.Errorf("This account has been disabled. Ask an operator of this site.")
+		return domain.Credentials{}, domain.CodeAccountDisabled.Errorf(
+			"This account has been disabled. Contact the site operator.")
 	}
 	return known, nil
 }
@@ -293,7 +296,8 @@ func (g *Handlers) SetRoles(c *edge.Call) error {
 		return err
 	}
 	if in.Roles == nil { // forgotten: nobody loses their roles for that
-		return domain.InvalidField("roles", "Name all roles that the user shall have; an empty list leaves none but user.")
+		return domain.InvalidField("roles",
+			"Provide the user's complete list of roles. An empty list leaves only the user role.")
 	}
 	roles, err := domain.ParseRoles(in.Roles)
 	if err != nil {

@@ -47,13 +47,13 @@ var _ Source = (*Authority)(nil)
 // ACME reads the certificates that there are. Nothing is asked for before a handshake, or [Authority.Warm], needs it.
 func ACME(o Order, log *slog.Logger) (*Authority, error) {
 	if len(o.Hosts) == 0 {
-		return nil, errors.New("certificate: no host to ask for")
+		return nil, errors.New("certificate: no host names configured")
 	}
 	a := &Authority{leases: map[subject]*lease{}, issuer: newIssuer(o), log: log, now: time.Now}
 	for _, name := range o.Hosts {
 		host, err := idna.Lookup.ToASCII(normal(name))
 		if err != nil {
-			return nil, fmt.Errorf("certificate: %q is no host name: %w", name, err)
+			return nil, fmt.Errorf("certificate: invalid host name %q: %w", name, err)
 		}
 		a.hosts = append(a.hosts, host)
 		for _, s := range []subject{{host: host}, {host: host, rsa: true}} {
@@ -75,7 +75,7 @@ func (a *Authority) Get(h *tls.ClientHelloInfo) (*tls.Certificate, error) {
 	}
 	l := a.leases[subject{host, onlyRSA(h)}]
 	if l == nil {
-		return nil, fmt.Errorf("certificate: %q is not among acme.hosts", host)
+		return nil, fmt.Errorf("certificate: %q is not listed in acme.hosts", host)
 	}
 	if c := l.current.Load(); c == nil || a.now().After(c.Leaf.NotAfter) {
 		a.tend(context.Background(), l) // for all who come, whether this one stays or not
@@ -83,7 +83,7 @@ func (a *Authority) Get(h *tls.ClientHelloInfo) (*tls.Certificate, error) {
 	if c := l.current.Load(); c != nil { // of one that has expired, browsers say so
 		return c, nil
 	}
-	return nil, fmt.Errorf("certificate: there is none for %s yet", host)
+	return nil, fmt.Errorf("certificate: not yet issued for %s", host)
 }
 
 // Names implements [Source].

@@ -176,7 +176,7 @@ func TestFilesAreReadAgain(t *testing.T) {
 			t.Errorf("half a certificate is served: %s", got)
 		}
 	}
-	if n := strings.Count(log.String(), "no good"); n != 1 {
+	if n := strings.Count(log.String(), "failed to load the new certificate"); n != 1 {
 		t.Errorf("reported %d times: %s", n, log.String())
 	}
 	if err := f.Reload(); err == nil {

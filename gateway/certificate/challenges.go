@@ -44,7 +44,7 @@ func (c *challenges) solvers() map[string]acmez.Solver {
 func (c *challenges) certificate(host string) (*tls.Certificate, error) {
 	open := c.open.Load()
 	if open == nil || open.Type != acme.ChallengeTypeTLSALPN01 || open.Identifier.Value != host {
-		return nil, fmt.Errorf("certificate: no challenge is open for %q", host)
+		return nil, fmt.Errorf("certificate: no pending challenge for %q", host)
 	}
 	return acmez.TLSALPN01ChallengeCert(*open)
 }

@@ -64,14 +64,14 @@ func (f *Files) look() {
 	defer f.mu.Unlock()
 	if f.before != nil {
 		if err := f.before(); err != nil {
-			f.log.Error("the certificate cannot be renewed; the old one stays", "error", err)
+			f.log.Error("failed to renew the certificate; keeping the current one", "error", err)
 		}
 	}
 	if at, err := f.stamps(); err != nil || at == f.seen { // a file that is missing is being replaced
 		return
 	}
 	if err := f.read(); err != nil {
-		f.log.Error("the new certificate is no good; the old one stays", "error", err)
+		f.log.Error("failed to load the new certificate; keeping the current one", "error", err)
 	}
 }
 
@@ -102,7 +102,7 @@ func (f *Files) read() error {
 		return fmt.Errorf("certificate %s has no leaf", f.cert)
 	}
 	if old := f.current.Swap(&c); old != nil && !old.Leaf.Equal(c.Leaf) {
-		f.log.Info("a new certificate is in use", "fingerprint", Fingerprint(c.Leaf), "until", c.Leaf.NotAfter)
+		f.log.Info("loaded a new certificate", "fingerprint", Fingerprint(c.Leaf), "until", c.Leaf.NotAfter)
 	}
 	return nil
 }

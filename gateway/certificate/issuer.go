@@ -52,7 +52,7 @@ func (i *issuer) order(ctx context.Context, s subject, replaces *x509.Certificat
 	defer i.mu.Unlock()
 	account, err := i.account(ctx)
 	if err != nil {
-		return nil, fmt.Errorf("the account: %w", err)
+		return nil, fmt.Errorf("ACME account: %w", err)
 	}
 	key, err := s.newKey()
 	if err != nil {
@@ -66,7 +66,7 @@ func (i *issuer) order(ctx context.Context, s subject, replaces *x509.Certificat
 	chains, err := client.ObtainCertificate(ctx, acmez.OrderParameters{Account: account, Replaces: replaces,
 		Identifiers: []acme.Identifier{{Type: "dns", Value: s.host}}, CSR: acmez.StaticCSR(request)})
 	if err != nil || len(chains) == 0 {
-		return nil, cmp.Or(err, errors.New("the order ends without a certificate"))
+		return nil, cmp.Or(err, errors.New("the ACME order completed without a certificate"))
 	}
 	text, err := asPEM(&tls.Certificate{PrivateKey: key})
 	if err != nil {
@@ -115,7 +115,7 @@ func (i *issuer) accountKey() (crypto.Signer, error) {
 		}
 		return x509.ParseECPrivateKey(block.Bytes)
 	}
-	return nil, fmt.Errorf("%s in %s holds no key; delete it to get a new account", accountFile, i.dir)
+	return nil, fmt.Errorf("%s in %s contains no key; delete the file to register a new account", accountFile, i.dir)
 }
 
 // stored returns nil if there is no certificate that can be read: then one is ordered.

@@ -64,7 +64,8 @@ func (a *Authority) tend(ctx context.Context, l *lease) {
 	if err == nil {
 		a.take(l, c)
 	} else if !errors.Is(err, context.Canceled) {
-		a.log.Error("the authority gives no certificate", "host", l.host, "error", err, "again", l.orderAt.UTC())
+		a.log.Error("failed to obtain a certificate from the certificate authority",
+			"host", l.host, "error", err, "again", l.orderAt.UTC())
 	}
 }
 
@@ -72,9 +73,10 @@ func (a *Authority) tend(ctx context.Context, l *lease) {
 func (a *Authority) take(l *lease, c *tls.Certificate) {
 	l.current.Store(c)
 	l.advice, l.askAt = acme.RenewalInfo{}, time.Time{}
-	a.log.Info("a new certificate is served", "host", l.host, "until", c.Leaf.NotAfter.UTC())
+	a.log.Info("serving a new certificate", "host", l.host, "until", c.Leaf.NotAfter.UTC())
 	if err := a.issuer.store(l.file(), c); err != nil {
-		a.log.Error("the certificate is not stored; the next start orders another one", "host", l.host, "error", err)
+		a.log.Error("failed to store the certificate; a new one will be ordered at the next start",
+			"host", l.host, "error", err)
 	}
 }
 
@@ -99,7 +101,7 @@ func (a *Authority) consult(ctx context.Context, l *lease, c *x509.Certificate) 
 	wait := adviceEvery
 	advice, err := a.issuer.client.GetRenewalInfo(ctx, c)
 	if err != nil {
-		a.log.Debug("the authority does not say when to renew", "host", l.host, "error", err)
+		a.log.Debug("failed to get renewal information from the certificate authority", "host", l.host, "error", err)
 	} else if !advice.SameWindow(l.advice) { // else the moment stays that was drawn
 		l.advice = advice
 	}

@@ -94,7 +94,7 @@ func TestFailedOrdersPause(t *testing.T) {
 			if _, err := a.Get(visitor()); (err == nil) != (tc.dir == o.Dir) {
 				t.Errorf("%s: a handshake: %v", name, err)
 			}
-			return strings.Count(log.String(), "the authority gives no certificate")
+			return strings.Count(log.String(), "failed to obtain a certificate")
 		}
 		// Let's Encrypt allows five failed validations, and one more every 12 minutes. An order may fail two.
 		count, allowance := 0, 5.0

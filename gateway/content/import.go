@@ -54,10 +54,10 @@ func (g *Handlers) ImportRows(c *edge.Call) error {
 		return err
 	}
 	if len(body) == 0 {
-		return domain.Errorf(domain.BadRequest, "The body is empty: send one JSON object a line.")
+		return domain.Errorf(domain.BadRequest, "The request body is empty. Send one JSON object per line.")
 	}
 	if space, err := c.Query("space"); err != nil || space != "" && space != edge.FirstSpaceName {
-		return cmp.Or[error](err, domain.InvalidField("space", "Imports can only go into the default space."))
+		return cmp.Or[error](err, domain.InvalidField("space", "Content can only be imported into the default space."))
 	}
 	im := &importer{g: g, ctx: c.Context(), at: c.At, by: c.Who.User, stored: map[*api.Row]*storedItem{}}
 	if err := im.parse(body, c.Needs(domain.Format6)); err != nil {
@@ -95,7 +95,8 @@ func (im *importer) parse(body []byte, cannotHold error) error {
 			continue
 		}
 		if len(im.rows) == maxImportRows {
-			return domain.Errorf(domain.Invalid, "An import has at most %d rows. Send the rest with another request.", maxImportRows)
+			return domain.Errorf(domain.Invalid, "An import request can have at most %d rows. Send the remaining "+
+				"rows in another request.", maxImportRows)
 		}
 		var r api.Row
 		res := api.RowResult{Line: line}
@@ -136,7 +137,7 @@ func (im *importer) index() {
 		case !taken:
 			first[key], im.byKey[key.name] = i, r
 		case im.rows[other] != *r:
-			res.Error = fmt.Sprintf("key: Line %d has the same key, but is a different row.", im.results[other].Line)
+			res.Error = fmt.Sprintf("key: Line %d has the same key but different content.", im.results[other].Line)
 		}
 	}
 }
@@ -245,7 +246,7 @@ func (im *importer) answersLast(rows []int) (order []int) {
 		}
 		if len(later) == len(rows) {
 			for _, i := range later {
-				im.results[i].Error = "parent: The parents go round in a circle."
+				im.results[i].Error = "parent: The parent references form a cycle."
 			}
 			return order
 		}
@@ -268,7 +269,8 @@ func (im *importer) ref(typ, field, key string, id domain.ID) (domain.ID, error)
 	}
 	known, ok := im.ids.Load(typ + "\x00" + key)
 	if !ok {
-		return id, domain.InvalidField(field, "No %s of this request has that key; name earlier ones by id.", typ)
+		return id, domain.InvalidField(field, "No %s in this request has that key. Refer to earlier imports by ID.",
+			typ)
 	}
 	return known.(domain.ID), nil
 }

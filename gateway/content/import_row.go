@@ -18,9 +18,9 @@ const deleted = "deleted"
 func checkRow(r *api.Row, now time.Time) (truncated bool, err error) {
 	switch {
 	case r.Key == "" || len(r.Key) > domain.MaxImportKey:
-		return false, domain.InvalidField("key", "A key has 1 to %d bytes.", domain.MaxImportKey)
+		return false, domain.InvalidField("key", "The key must be 1 to %d bytes.", domain.MaxImportKey)
 	case !r.CreatedAt.IsZero() && (r.CreatedAt.Year() < 1970 || r.CreatedAt.After(now)):
-		return false, domain.InvalidField("createdAt", "The time is before 1970 or has not come yet.")
+		return false, domain.InvalidField("createdAt", "The time must not be before 1970 or in the future.")
 	case r.OffsetMs < 0 || r.OffsetMs > now.UnixMilli():
 		return false, domain.InvalidField("offsetMs", "The offset is negative or too large.")
 	}
@@ -44,7 +44,7 @@ func checkRow(r *api.Row, now time.Time) (truncated bool, err error) {
 		truncated = r.Truncate && r.Status != deleted && truncate(&r.Text, domain.MaxComment)
 		return truncated, checkComment(r)
 	}
-	return false, domain.InvalidField("type", "The types are user, post and comment.")
+	return false, domain.InvalidField("type", "The type must be user, post or comment.")
 }
 
 // truncate cuts a text to a number of characters, marks the cut, and reports whether the text was too long.
@@ -72,7 +72,7 @@ func convertTexts(r *api.Row) error {
 		}
 		r.Name, r.Title = hypertext.Text(r.Name), hypertext.Text(r.Title)
 	default:
-		return domain.InvalidField("format", "The formats are text, html and markdown.")
+		return domain.InvalidField("format", "The format must be text, html or markdown.")
 	}
 	for _, s := range []*string{&r.Name, &r.Title, &r.Body, &r.Text} {
 		*s = domain.ImportedText(*s)
@@ -103,7 +103,7 @@ func checkPost(r *api.Row) error {
 	switch r.Status {
 	case "", domain.Approved.String(), domain.Rejected.String(), domain.Held.String():
 	default:
-		return domain.InvalidField("status", "The status of a post is approved, rejected or held, or there is none.")
+		return domain.InvalidField("status", "The status of a post must be approved, rejected or held, or be omitted.")
 	}
 	r.Link = strings.TrimSpace(r.Link)
 	if r.Title = domain.ImportedTitle(r.Title); r.Title == "" {
@@ -129,5 +129,5 @@ func checkComment(r *api.Row) error {
 		return domain.CheckComment(r.Text)
 	}
 	return domain.InvalidField("status",
-		"The status of a comment is approved, rejected, held or deleted, or there is none.")
+		"The status of a comment must be approved, rejected, held or deleted, or be omitted.")
 }

@@ -19,7 +19,7 @@ type storedItem struct {
 }
 
 const keyInUse = "key: The key belongs to a different item from an earlier import. If this file is from another " +
-	"site, give it keys of its own, for example with --source NAME."
+	"site, give it distinct keys, for example with --source NAME."
 
 func importedPostID(key string) domain.ID {
 	return domain.ImportedID(domain.KindPost, domain.PostSlot(domain.ID{}, key, nil), key)

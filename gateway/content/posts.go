@@ -136,7 +136,7 @@ func (g *Handlers) EditPost(c *edge.Call) error {
 		return err
 	}
 	if in.Title == nil && in.Body == nil {
-		return domain.Errorf(domain.BadRequest, "Send a title, a body, or both.")
+		return domain.Errorf(domain.BadRequest, "Provide a title, a body, or both.")
 	}
 	match, err := c.IfMatch()
 	if err != nil {

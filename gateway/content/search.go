@@ -35,11 +35,11 @@ func searchOf(c *edge.Call) (s search, err error) {
 			s.Text = value
 		case "author":
 			if s.Author, err = domain.ParseID(value); err != nil {
-				return s, domain.InvalidField("author", "This is not an id.")
+				return s, domain.InvalidField("author", "This is not a valid ID.")
 			}
 		case "kind":
 			if value != "post" && value != "comment" {
-				return s, domain.InvalidField("kind", "Search for a post or a comment.")
+				return s, domain.InvalidField("kind", "The kind must be post or comment.")
 			}
 			s.Kind = domain.KindPost
 			if value == "comment" {
@@ -47,7 +47,7 @@ func searchOf(c *edge.Call) (s search, err error) {
 			}
 		case "status":
 			if s.Status.UnmarshalText([]byte(value)) != nil || s.Status == domain.Pending {
-				return s, domain.InvalidField("status", "Search for approved, held or rejected texts.")
+				return s, domain.InvalidField("status", "The status must be approved, held or rejected.")
 			}
 		}
 	}
@@ -72,7 +72,8 @@ func (s *search) times(c *edge.Call) error {
 			*to, err = time.Parse(time.RFC3339, value)
 		}
 		if err != nil {
-			return domain.InvalidField(name, "Give a day such as 2026-12-31, or a time such as 2026-12-31T18:00:00Z.")
+			return domain.InvalidField(name,
+				"Enter a date such as 2026-12-31, or a timestamp such as 2026-12-31T18:00:00Z.")
 		}
 	}
 	return nil
@@ -91,7 +92,7 @@ func (g *Handlers) Search(c *edge.Call) error {
 		return err
 	}
 	if strings.TrimSpace(s.Text) == "" || len(s.Text) > domain.MaxSearch {
-		return domain.InvalidField("q", "Enter 1 to %d bytes to search for.", domain.MaxSearch)
+		return domain.InvalidField("q", "The search query must be 1 to %d bytes.", domain.MaxSearch)
 	}
 	scope := "search/" + s.Encode()
 	page, err := c.Page(scope)

@@ -40,7 +40,7 @@ func (g *Handlers) deleteComment(c *edge.Call, cmd domain.DeleteItem) (domain.Co
 func (g *Handlers) takeDown(c *edge.Call, cmd *domain.DeleteItem, item *domain.Content,
 	t domain.OpenTicket) (pos domain.Position, err error) {
 	if !item.Matches(cmd.IfMatch) {
-		return pos, domain.Errorf(domain.Precondition, "It has changed since you read it.")
+		return pos, domain.Errorf(domain.Precondition, "This content has changed since you loaded it.")
 	}
 	if err := domain.CheckReason(cmd.Reason); err != nil {
 		return pos, err

@@ -108,7 +108,7 @@ func (g *Handlers) ReadNotices(c *edge.Call) error {
 		return err
 	}
 	if in.UpTo.IsZero() {
-		return domain.InvalidField("upTo", "Give the time of the newest notice that was read.")
+		return domain.InvalidField("upTo", "Provide the timestamp of the newest notification that was read.")
 	}
 	meta, err := c.Meta()
 	if err != nil {

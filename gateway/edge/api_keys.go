@@ -33,9 +33,9 @@ func (g *Edge) program(c *Call, text []byte) (*Identity, error) {
 	if need := c.Route.Scope; !k.Scopes.Has(need) {
 		code := need.Lacking()
 		if need == 0 {
-			return nil, code.Errorf("No key will do here: a person has to sign in.")
+			return nil, code.Errorf("This operation requires a signed-in user and cannot be called with an API key.")
 		}
-		return nil, code.Errorf("The key %s lacks the scope %s.", k.Name, need.Names()[0])
+		return nil, code.Errorf("API key %s does not have the %s scope.", k.Name, need.Names()[0])
 	}
 	account, err := g.accountOf(c, k.ID)
 	if err != nil {
@@ -57,7 +57,7 @@ func (g *Edge) keyOf(ctx context.Context, text []byte) (domain.APIKey, error) {
 	hash, whole := domain.HashKey(string(text))
 	if !whole {
 		return domain.APIKey{}, domain.CodeKeyMistyped.Errorf(
-			"This is not a whole key: a character is wrong or missing.")
+			"Malformed API key: a character is wrong or missing.")
 	}
 	return g.livingKey(ctx, hash)
 }
@@ -66,11 +66,12 @@ func (g *Edge) livingKey(ctx context.Context, hash domain.Digest) (domain.APIKey
 	k, err := g.Services.Programs.KeyOf(ctx, hash)
 	switch {
 	case domain.KindOf(err) == domain.NotFound:
-		return k, domain.CodeKeyUnknown.Errorf("There is no such key here. An operator may have ended it.")
+		return k, domain.CodeKeyUnknown.Errorf("Unknown API key. An operator may have revoked it.")
 	case err != nil:
 		return k, domain.Wrap("gateway.key", err)
 	case k.Over(g.Now()):
-		return k, domain.CodeKeyExpired.Errorf("This key expired on %s.", k.ExpiresAt.UTC().Format("2 January 2006"))
+		return k, domain.CodeKeyExpired.Errorf("This API key expired on %s.",
+			k.ExpiresAt.UTC().Format("2 January 2006"))
 	}
 	return k, nil
 }
@@ -89,7 +90,7 @@ func (g *Edge) accountOf(c *Call, id domain.ID) (*Identity, error) {
 		return nil, domain.Wrap("gateway.accountOf", err)
 	}
 	if u.Disabled || u.Removed {
-		return nil, domain.CodeAccountDisabled.Errorf("An operator has disabled the account of this key.")
+		return nil, domain.CodeAccountDisabled.Errorf("An operator has disabled the account for this API key.")
 	}
 	fresh := &Identity{User: id, Session: id, Email: u.Email, Name: u.Name, Suspended: u.Suspension.Until, known: asked,
 		Expires: asked.Add(TokenLife)}

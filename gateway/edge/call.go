@@ -164,12 +164,12 @@ func (c *Call) Query(name string) (string, error) {
 			continue
 		}
 		if found {
-			return "", domain.InvalidField(name, "Give %s once.", name)
+			return "", domain.InvalidField(name, "Specify %s only once.", name)
 		}
 		value, found = v, true
 	}
 	if !utf8.Valid(value) {
-		return "", domain.InvalidField(name, "This is not valid UTF-8.")
+		return "", domain.InvalidField(name, "This value is not valid UTF-8.")
 	}
 	return string(value), nil
 }
@@ -299,7 +299,7 @@ func (c *Call) Status() (s domain.Status, err error) {
 		return 0, err
 	}
 	if s.UnmarshalText([]byte(text)) != nil {
-		return 0, domain.InvalidField("status", "The statuses are pending, approved, rejected and held.")
+		return 0, domain.InvalidField("status", "The status must be pending, approved, rejected or held.")
 	}
 	return s, nil
 }

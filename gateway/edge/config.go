@@ -189,7 +189,7 @@ func (c *Config) Complete() error {
 		faults = append(faults, errors.New("gateway: no allowed host names"))
 	}
 	if c.ReadTimeout < 0 || c.WriteTimeout < 0 || c.IdleTimeout < 0 || c.RequestTimeout < 0 || c.MaxConns < 0 {
-		faults = append(faults, errors.New("gateway: a negative timeout or number of connections"))
+		faults = append(faults, errors.New("gateway: timeouts and connection limits must not be negative"))
 	}
 	return errors.Join(faults...)
 }

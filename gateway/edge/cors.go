@@ -124,10 +124,11 @@ func welcome(ctx *fasthttp.RequestCtx) bool {
 func refuseOrigin(c *Call) error {
 	origin := c.Request.Header.PeekBytes(hdrOrigin)
 	if c.Route.Page || len(origin) == 0 || len(origin) > 300 {
-		return domain.CodeOtherOrigin.Errorf("Requests from other sites are refused.")
+		return domain.CodeOtherOrigin.Errorf("Cross-origin requests are not allowed.")
 	}
-	return domain.CodeOtherOrigin.Errorf("Requests from other sites are refused, and this one comes from %s to %s. To let its pages use the API with bearer "+
-		"tokens, name it in the setting cors.origins. Behind a proxy for development, keep the Host header as it is, and name the host in the setting hosts.",
+	return domain.CodeOtherOrigin.Errorf("Cross-origin requests are not allowed (from %s to %s). To let that origin "+
+		"call the API with bearer tokens, add it to the cors.origins setting. If you use a development proxy, "+
+		"preserve the Host header and add the host to the hosts setting.",
 		origin, c.Host())
 }
 
@@ -136,5 +137,6 @@ func strangeHost(host []byte) string {
 	if len(host) == 0 || len(host) > 300 {
 		return ""
 	}
-	return "This server does not answer for the host name " + string(host) + ". If it is one of its names, the setting hosts must have it."
+	return "This server is not configured for the host name " + string(host) + ". To allow it, add it to the hosts " +
+		"setting."
 }

@@ -116,11 +116,12 @@ func (g *Edge) CheckToken(c *Call) error {
 		token = f.Get(csrfField)
 	}
 	if token == "" && !c.Route.Page {
-		return domain.CodeCSRFNeeded.Errorf("The session cookie needs a header X-CSRF-Token beside it; GET /api/csrf answers one. Bearer tokens need none.")
+		return domain.CodeCSRFNeeded.Errorf("Requests that use the session cookie require an X-CSRF-Token header. " +
+			"Get a token from GET /api/csrf, or use a bearer token instead.")
 	}
 	if to == nil || !g.CSRF.good(to, token) {
-		return domain.CodeCSRFInvalid.Errorf("This page has been open for too long, or the request did not come from " +
-			"it. Reload the page and try again.")
+		return domain.CodeCSRFInvalid.Errorf(
+			"This page has expired, or the request did not come from it. Reload the page and try again.")
 	}
 	return nil
 }

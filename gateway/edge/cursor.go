@@ -43,7 +43,7 @@ func (k *Cursors) seal(scope string, v domain.Viewer, after string) string {
 
 // open returns the place that seal was given, or Invalid.
 func (k *Cursors) open(scope string, v domain.Viewer, cursor string) (string, error) {
-	fault := domain.CodeCursorInvalid.Field("cursor", "This cursor does not belong to this list.")
+	fault := domain.CodeCursorInvalid.Field("cursor", "This cursor is not valid for this list.")
 	if len(cursor) > maxCursor {
 		return "", fault
 	}

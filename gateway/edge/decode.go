@@ -18,7 +18,8 @@ const maxDepth = 32
 // Body returns the request's body if its media type is one of those accepted, it is not compressed, and it fits.
 func (c *Call) Body(types ...string) ([]byte, error) {
 	if enc := c.Request.Header.ContentEncoding(); len(enc) > 0 && string(enc) != "identity" {
-		return nil, domain.Errorf(domain.Unsupported, "Send the body without Content-Encoding.")
+		return nil, domain.Errorf(domain.Unsupported,
+			"Content-Encoding is not supported. Send the request body uncompressed.")
 	}
 	accepted := false
 	media := c.mediaType()
@@ -26,12 +27,12 @@ func (c *Call) Body(types ...string) ([]byte, error) {
 		accepted = accepted || bytes.EqualFold(media, []byte(t))
 	}
 	if !accepted {
-		return nil, domain.Errorf(domain.Unsupported, "Send the body as %s.", types[0])
+		return nil, domain.Errorf(domain.Unsupported, "Send the request body as %s.", types[0])
 	}
 	b := c.PostBody()
 	if len(b) > c.Route.Limit {
 		c.SetConnectionClose()
-		return nil, domain.Errorf(domain.TooLarge, "The body can have at most %d bytes here.", c.Route.Limit)
+		return nil, domain.Errorf(domain.TooLarge, "The request body must be at most %d bytes.", c.Route.Limit)
 	}
 	return b, nil
 }
@@ -72,7 +73,7 @@ var strict = json.RejectUnknownMembers(true)
 func jsonFault(err error) error {
 	var known *domain.Error
 	if errors.Is(err, jsontext.ErrDuplicateName) {
-		return domain.CodeInvalidJSON.Errorf("The JSON has the same field twice.")
+		return domain.CodeInvalidJSON.Errorf("The JSON contains a duplicate field.")
 	}
 	var syntax *jsontext.SyntacticError
 	if errors.As(err, &syntax) {
@@ -87,7 +88,7 @@ func jsonFault(err error) error {
 	case errors.As(err, &known):
 		return domain.InvalidField(field, "%s", known.Msg)
 	case errors.Is(err, json.ErrUnknownName):
-		return domain.CodeUnknown.Field(field, "There is no such field here.")
+		return domain.CodeUnknown.Field(field, "Unknown field.")
 	}
 	return domain.CodeWrongType.Field(field, "This value has the wrong type.")
 }
@@ -129,7 +130,8 @@ func tooDeep(b []byte) bool {
 func (c *Call) IfMatch() (uint64, error) {
 	v, given, err := c.OptionalIfMatch()
 	if err == nil && !given {
-		return 0, domain.Errorf(domain.Required, "Send If-Match with the ETag of the version that you changed.")
+		return 0, domain.Errorf(domain.Required,
+			"The If-Match header is required. Set it to the ETag of the version you are changing.")
 	}
 	return v, err
 }
@@ -153,7 +155,7 @@ func (c *Call) OptionalIfMatch() (version uint64, given bool, err error) {
 		version, err = parseIfMatch(string(all[0]))
 		return version, true, err
 	}
-	return 0, true, domain.Errorf(domain.BadRequest, "Send one If-Match.")
+	return 0, true, domain.Errorf(domain.BadRequest, "Send only one If-Match header.")
 }
 
 // parseIfMatch reads "*" or one entity tag of ours. Somebody else's tag is well formed and never matches: that is Precondition.
@@ -163,11 +165,11 @@ func parseIfMatch(s string) (uint64, error) {
 	}
 	tag := strings.TrimPrefix(s, "W/")
 	if len(tag) < 2 || tag[0] != '"' || tag[len(tag)-1] != '"' || strings.ContainsAny(tag[1:len(tag)-1], "\" ,") {
-		return 0, domain.Errorf(domain.BadRequest, "If-Match takes one entity tag in quotes, or *.")
+		return 0, domain.Errorf(domain.BadRequest, "If-Match must be a single quoted entity tag, or *.")
 	}
 	n, ok := tagVersion(tag[1 : len(tag)-1])
 	if !ok {
-		return 0, domain.Errorf(domain.Precondition, "The item has changed in the meantime.")
+		return 0, domain.Errorf(domain.Precondition, "The resource has changed since you fetched it.")
 	}
 	return n, nil
 }
@@ -198,7 +200,7 @@ func (c *Call) IdempotencyKey() (string, error) {
 	case 1:
 		return parseIdempotencyKey(string(all[0]))
 	}
-	return "", domain.Errorf(domain.BadRequest, "Send one Idempotency-Key.")
+	return "", domain.Errorf(domain.BadRequest, "Send only one Idempotency-Key header.")
 }
 
 // parseIdempotencyKey accepts 8 to 128 visible ASCII characters, bare or as a quoted string.
@@ -211,7 +213,7 @@ func parseIdempotencyKey(s string) (string, error) {
 		ok = s[i] >= 0x21 && s[i] <= 0x7e && s[i] != '"'
 	}
 	if !ok {
-		return "", domain.Errorf(domain.BadRequest, "An Idempotency-Key must have 8 to 128 visible ASCII characters.")
+		return "", domain.Errorf(domain.BadRequest, "The Idempotency-Key must be 8 to 128 visible ASCII characters.")
 	}
 	return s, nil
 }

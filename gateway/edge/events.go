@@ -32,7 +32,7 @@ func (g *Edge) Events(c *Call) error {
 	}
 	if post != "" {
 		if in.Post, err = domain.ParseID(post); err != nil {
-			return domain.InvalidField("post", "This is not an id.")
+			return domain.InvalidField("post", "This is not a valid ID.")
 		}
 	}
 	after, err := c.LastEventID()
@@ -144,7 +144,8 @@ func (c *Call) LastEventID() (string, error) {
 	case len(all) == 0:
 		return "", nil
 	case len(all) > 1 || len(all[0]) > domain.MaxResume:
-		return "", domain.Errorf(domain.BadRequest, "Send one Last-Event-ID as it was received.")
+		return "", domain.Errorf(domain.BadRequest,
+			"Send a single Last-Event-ID header with the ID exactly as you received it.")
 	}
 	return string(all[0]), nil
 }

@@ -28,7 +28,7 @@ func (f *Form) Get(name string) string { return f.Values.Get(name) }
 func (f *Form) ID(name string) (domain.ID, error) {
 	var id domain.ID
 	if err := id.UnmarshalText([]byte(f.Get(name))); err != nil {
-		return id, domain.InvalidField(name, "This is not an id.")
+		return id, domain.InvalidField(name, "This is not a valid ID.")
 	}
 	return id, nil
 }
@@ -106,7 +106,7 @@ func (f *Form) normalize() error {
 	for name, all := range f.Values {
 		for i, v := range all {
 			if !utf8.ValidString(v) {
-				return domain.InvalidField(name, "This is not valid UTF-8.")
+				return domain.InvalidField(name, "This value is not valid UTF-8.")
 			}
 			all[i] = strings.ReplaceAll(v, "\r\n", "\n")
 		}
@@ -118,7 +118,8 @@ func (f *Form) normalize() error {
 func FormVersion(f *Form) (uint64, error) {
 	n, err := strconv.ParseUint(f.Get("version"), 10, 64)
 	if err != nil || n == domain.AnyMatch {
-		return 0, domain.Errorf(domain.BadRequest, "The form does not say which version it changes.")
+		return 0, domain.Errorf(domain.BadRequest,
+			"The form is missing the version number. Reload the page and try again.")
 	}
 	return n, nil
 }

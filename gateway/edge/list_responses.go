@@ -30,7 +30,7 @@ func (c *Call) Choice() (p domain.Page, scope string, err error) {
 	}
 	if author != "" {
 		if p.Author, err = domain.ParseID(author); err != nil {
-			return p, "", domain.InvalidField("author", "This is not an id.")
+			return p, "", domain.InvalidField("author", "This is not a valid ID.")
 		}
 	}
 	p.IDs, err = c.IDs()
@@ -71,7 +71,7 @@ func (c *Call) IDs() (ids []domain.ID, err error) {
 	for one := range strings.SplitSeq(text, ",") {
 		id, err := domain.ParseID(one)
 		if err != nil || len(ids) == domain.MaxLimit {
-			return nil, domain.InvalidField("ids", "Give 1 to %d ids, separated by commas.", domain.MaxLimit)
+			return nil, domain.InvalidField("ids", "Provide 1 to %d IDs, separated by commas.", domain.MaxLimit)
 		}
 		ids = append(ids, id)
 	}

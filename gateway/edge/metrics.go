@@ -25,20 +25,21 @@ func newMetrics() *Metrics {
 	m := &Metrics{
 		registry: prometheus.NewRegistry(),
 		requests: prometheus.NewCounterVec(prometheus.CounterOpts{
-			Name: "ticketing_http_requests_total", Help: "Requests by matched route, method and class of the reply's status.",
+			Name: "ticketing_http_requests_total", Help: "HTTP requests by route, method and status class.",
 		}, []string{"route", "method", "class"}),
 		duration: prometheus.NewHistogramVec(prometheus.HistogramOpts{
-			Name: "ticketing_http_request_seconds", Help: "Time from the request's last byte to the reply being ready.",
+			Name: "ticketing_http_request_seconds", Help: "Request latency in seconds, from the last byte of the " +
+				"request until the response is ready.",
 			Buckets: []float64{.0001, .0005, .001, .0025, .005, .01, .025, .05, .1, .25, .5, 1, 2.5, 5, 10},
 		}, []string{"route", "method"}),
 		refused: prometheus.NewCounter(prometheus.CounterOpts{
-			Name: "ticketing_http_refused_total", Help: "Requests refused before they were routed.",
+			Name: "ticketing_http_refused_total", Help: "Requests rejected before routing.",
 		}),
 		limited: prometheus.NewCounterVec(prometheus.CounterOpts{
-			Name: "ticketing_http_limited_total", Help: "Requests refused by a rate limit.",
+			Name: "ticketing_http_limited_total", Help: "Requests rejected by a rate limit.",
 		}, []string{"limit"}),
 		Panics: prometheus.NewCounter(prometheus.CounterOpts{
-			Name: "ticketing_http_panics_total", Help: "Panics in handlers.",
+			Name: "ticketing_http_panics_total", Help: "Panics in HTTP handlers.",
 		}),
 	}
 	m.registry.MustRegister(m.requests, m.duration, m.refused, m.limited, m.Panics)
@@ -53,14 +54,14 @@ func newMetrics() *Metrics {
 // watch adds what the server knows about its connections.
 func (m *Metrics) watch(s *fasthttp.Server) {
 	m.registry.MustRegister(prometheus.NewGaugeFunc(prometheus.GaugeOpts{
-		Name: "ticketing_http_connections", Help: "Open connections.",
+		Name: "ticketing_http_connections", Help: "Open HTTP connections.",
 	}, func() float64 { return float64(s.GetOpenConnectionsCount()) }))
 }
 
 // watchStreams adds how many clients listen.
 func (m *Metrics) watchStreams(s *streams) {
 	m.registry.MustRegister(prometheus.NewGaugeFunc(prometheus.GaugeOpts{
-		Name: "ticketing_http_streams", Help: "Open streams of server-sent events.",
+		Name: "ticketing_http_streams", Help: "Open server-sent event streams.",
 	}, func() float64 { return float64(s.number()) }))
 }
 

@@ -18,7 +18,7 @@ func (g *Edge) SideBySide(n int, do func(i int) error) []error {
 		wg.Go(func() {
 			defer func() {
 				if p := recover(); p != nil {
-					g.Log.Error("panic in a part of a request", "panic", fmt.Sprint(p))
+					g.Log.Error("panic in a request subtask", "panic", fmt.Sprint(p))
 					g.Metrics.Panics.Inc()
 					errs[i] = fmt.Errorf("panic: %v", p)
 				}

@@ -24,7 +24,7 @@ func (c *Call) Show(p domain.Position) {
 }
 
 // errNothingNewer answers a live part of a page that would be older than what the page was told of: 204.
-var errNothingNewer = errors.New("gateway: this node does not show yet what has changed")
+var errNothingNewer = errors.New("gateway: the change is not visible on this node yet")
 
 // AwaitPosition waits, bounded, until this node has seen what the request's Position header names, or a page's cookie.
 // In vain is no fault: the answer is then as fresh as it can be, and says that it may be old. A part of a page that is
@@ -83,7 +83,7 @@ func (g *Edge) shown(ctx context.Context, h []byte) error {
 }
 
 var errPosition = domain.Errorf(domain.BadRequest,
-	"A Position reads service/shard@epoch:seq, or is an event's id.")
+	"The Position header must have the form service/shard@epoch:seq, or be an event ID.")
 
 // appendPosition writes the header's form: service/shard@epoch:seq, such as "comments/3@7:1042".
 func appendPosition(b []byte, p domain.Position) []byte {

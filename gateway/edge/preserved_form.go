@@ -102,7 +102,8 @@ func (c *Call) Resumed() bool { return c.UserValue(resumed) != nil }
 
 // errResumed is why nothing is done.
 func errResumed() error {
-	return domain.Errorf(domain.Conflict, "You are signed in. Nothing has been sent yet: here is what you had written.")
+	return domain.Errorf(domain.Conflict,
+		"You are signed in. Your draft has been restored but has not been submitted yet.")
 }
 
 const (

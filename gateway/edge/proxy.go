@@ -54,7 +54,8 @@ func (g *Edge) suspectProxy(ctx *fasthttp.RequestCtx, from netip.Addr) {
 		return
 	}
 	if g.proxySeen.CompareAndSwap(false, true) {
-		g.Log.Warn("a proxy that the setting proxies does not name forwards requests: all its visitors count as one", "address", from)
+		g.Log.Warn("request forwarded by a proxy that is not listed in the proxies setting; all of its clients are "+
+			"treated as one address", "address", from)
 	}
 }
 

@@ -30,7 +30,7 @@ func PublicURL(c *Config, address string) (url, doubt string) {
 	_, port, _ := net.SplitHostPort(address)
 	// A proxy has the default port unless hosts names another. So has one that ends TLS for a gateway without it.
 	if !strings.Contains(host, ":") && !proxied && c.TLS != nil && port != "443" {
-		host, doubt = net.JoinHostPort(host, port), "visitors may reach port "+port+" under another number"
+		host, doubt = net.JoinHostPort(host, port), "clients may reach port "+port+" through a different public port"
 	}
 	return "https://" + strings.TrimSuffix(host, ":443"), doubt
 }

@@ -31,7 +31,7 @@ func (g *Edge) Redirect() http.Handler {
 	})
 }
 
-const plainDetail = "Use HTTPS. What was sent here could be read on its way: change any password or token that was in it."
+const plainDetail = "Use HTTPS. This request was sent unencrypted, so change any password or token that it contained."
 
 // navigates reports whether a request is a browser's for a page. Old browsers do not say so.
 func navigates(method, path, mode string) bool {

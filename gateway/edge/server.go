@@ -208,7 +208,7 @@ func (g *Edge) boundOf(h *fasthttp.RequestHeader) *bodyBound {
 // tooLarge says how large a body may be that has a bound of its own; else nothing, as its route may take less than is usual.
 func (g *Edge) tooLarge(h *fasthttp.RequestHeader) string {
 	if b := g.boundOf(h); b != nil {
-		return fmt.Sprintf("The body can have at most %d bytes here.", b.limit)
+		return fmt.Sprintf("The request body must be at most %d bytes.", b.limit)
 	}
 	return ""
 }

@@ -51,7 +51,8 @@ func (g *Edge) presented(h *fasthttp.RequestHeader) (Use, []byte, error) {
 	if all := h.PeekAll(fasthttp.HeaderAuthorization); len(all) > 0 {
 		token, ok := bearer(all[0])
 		if !ok || len(all) > 1 {
-			return ForAPI, nil, domain.CodeTokenInvalid.Errorf("Send one header: Authorization: Bearer, and the access token.")
+			return ForAPI, nil, domain.CodeTokenInvalid.Errorf(
+				"Send a single Authorization header in the form \"Bearer <access token>\".")
 		}
 		if domain.IsKeyText(string(token)) {
 			return ForKey, token, nil
@@ -109,7 +110,8 @@ func (g *Edge) authenticate(c *Call) error {
 	case c.Route.Speaks && c.Suspended():
 		return g.suspended(c)
 	case c.Route.Proven && c.Use == ForBrowser && c.At.Sub(c.Who.proven) > provenLife:
-		return domain.CodeProofNeeded.Errorf("Sign in again to do this: your password was last checked more than %d minutes ago.", provenLife/time.Minute)
+		return domain.CodeProofNeeded.Errorf("Sign in again to continue. You last entered your password more than %d "+
+			"minutes ago.", provenLife/time.Minute)
 	}
 	return nil
 }
@@ -292,10 +294,10 @@ func (c *Call) Suspended() bool { return c.Who != nil && c.At.Before(c.Who.Suspe
 func (g *Edge) suspended(c *Call) error {
 	why := ""
 	if u, err := g.Services.Users.User(c.Context(), c.Who.User); err == nil && u.Suspension.Reason != "" {
-		why = " The reason: " + u.Suspension.Reason
+		why = " Reason: " + u.Suspension.Reason
 	}
-	return domain.CodeSuspended.Errorf("You cannot post here until %s. You can still read, and ask the moderators "+
-		"for help.%s",
+	return domain.CodeSuspended.Errorf(
+		"Your account is suspended until %s. You can still read and contact the moderators, but you cannot post.%s",
 		c.Who.Suspended.UTC().Format("2 January 2006, 15:04 UTC"), why)
 }
 

@@ -122,10 +122,10 @@ func (g *Edge) visit(ctx context.Context, who *Identity, slug string) (*domain.S
 	return &space, &there, nil
 }
 
-func errNoSpace() error { return domain.Errorf(domain.NotFound, "There is no such space.") }
+func errNoSpace() error { return domain.Errorf(domain.NotFound, "Space not found.") }
 
 func (id *Identity) errOtherSpace() error {
-	return domain.CodeOtherSpace.Errorf("The key %s is for the space %s alone.", id.Name, id.home)
+	return domain.CodeOtherSpace.Errorf("API key %s is restricted to the space %s.", id.Name, id.home)
 }
 
 // In returns who the caller is in a space, nil for nobody; NotFound if it is closed to them. It changes nothing, and
@@ -189,7 +189,7 @@ func (c *Call) Choose(name string) error {
 	}
 	switch {
 	case domain.KindOf(err) == domain.NotFound:
-		return domain.InvalidField("space", "There is no such space.")
+		return domain.InvalidField("space", "Space not found.")
 	case err == nil && !c.Route.Access.grants(c.Who.Roles):
 		return domain.Errorf(domain.Forbidden, "")
 	}
@@ -254,7 +254,8 @@ func (c *Call) ChargeSpace(texts int) error {
 		return nil
 	}
 	if most := c.Space.TextsPerMinute; texts > most {
-		return domain.InvalidField("items", "This space takes %d texts a minute. Send fewer at once.", most)
+		return domain.InvalidField("items", "This space is limited to %d items per minute. Send fewer items at once.",
+			most)
 	}
 	q := quota{"space", float64(c.Space.TextsPerMinute), time.Minute}
 	each := quota{burst: q.burst / float64(texts), period: q.period}

@@ -38,7 +38,7 @@ func (c *Call) askStale() error {
 	case len(h) == 1 && string(h[0]) == string(valStale):
 		c.stale = true
 	default:
-		return domain.Errorf(domain.BadRequest, "Allow-Stale is 1, or is left out.")
+		return domain.Errorf(domain.BadRequest, "The Allow-Stale header must be 1 or omitted.")
 	}
 	return nil
 }
@@ -88,7 +88,7 @@ func (c *Call) Needs(format int) error {
 		return domain.NeedsFormat(c.Edge.health.Format(), format)
 	}
 	return domain.Errorf(domain.Conflict,
-		"This site is being updated, and this will only work afterwards. Try again in a few hours.")
+		"This feature is unavailable while the site is being updated. Try again in a few hours.")
 }
 
 // Takes returns why a text of a format has to wait while the programs of the cluster are exchanged, nil if all know it.

@@ -61,11 +61,11 @@ func (g *streams) open(who *Identity, u Use, conn net.Conn) (*Stream, error) {
 	}
 	if g.count >= g.max {
 		return nil, &domain.Error{Kind: domain.Unavailable, Code: domain.CodeBusy,
-			Msg: "Too many clients are listening at the moment.", RetryAfter: 10 * time.Second}
+			Msg: "The server has too many open event streams right now.", RetryAfter: 10 * time.Second}
 	}
-	most, msg := maxStreams, "A session can have at most four streams at once."
+	most, msg := maxStreams, "A session can have at most four open event streams."
 	if who.User.IsZero() {
-		most, msg = maxPublicStreams, "Too many clients are listening from this address without being signed in."
+		most, msg = maxPublicStreams, "There are too many unauthenticated event streams from this IP address."
 	}
 	if mine := g.of[who.Session]; len(mine) >= most {
 		// A reload leaves a stream behind, which would only be noticed at its next heartbeat.

@@ -185,7 +185,7 @@ func (t *Tokens) parse(u Use, token string) (*Identity, error) {
 func (t *Tokens) key(tok *jwt.Token) (any, error) {
 	kid, ok := tok.Header["kid"].(string)
 	if !ok || len(kid) > 64 || tok.Header["typ"] != tokenType {
-		return nil, errors.New("no key of ours or no type of ours")
+		return nil, errors.New("missing or invalid key ID or token type")
 	}
 	key, ok := t.keys.Verifying(kid)
 	if !ok {

@@ -27,7 +27,7 @@ func filter(c *edge.Call) (f domain.PeopleFilter, who string, err error) {
 		return f, "", err
 	}
 	if f.Text = strings.TrimSpace(f.Text); len(f.Text) > domain.MaxSearch {
-		return f, "", domain.InvalidField("q", "A search can have at most %d bytes.", domain.MaxSearch)
+		return f, "", domain.InvalidField("q", "The search query must be at most %d bytes.", domain.MaxSearch)
 	}
 	f.Emails = c.Operates()
 	if email, err := account.NormalizeEmail(f.Text); err == nil && f.Emails { // as it is stored, whatever its domain
@@ -43,7 +43,7 @@ func filter(c *edge.Call) (f domain.PeopleFilter, who string, err error) {
 	case "suspended":
 		f.Suspended = c.At
 	default:
-		return f, "", domain.InvalidField("who", "Give who=staff or who=suspended, or leave it out.")
+		return f, "", domain.InvalidField("who", "The who parameter must be staff or suspended, or be omitted.")
 	}
 	return f, who, nil
 }
@@ -209,7 +209,7 @@ func (g *Handlers) answerWish(c *edge.Call, wish domain.NameWish, name string) {
 		By: c.Who.Principal(), ID: wish.Ticket,
 		Outcome: domain.OutcomeAnswered, Note: note, IfMatch: domain.AnyMatch})
 	if err != nil {
-		g.Log.Info("the ticket about a name stays open", "ticket", wish.Ticket.String(), "error", err.Error())
+		g.Log.Info("failed to close the display name ticket", "ticket", wish.Ticket.String(), "error", err.Error())
 		return
 	}
 	if c.Route.Page {

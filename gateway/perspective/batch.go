@@ -24,7 +24,8 @@ const maxBatch = 1000
 func (g *Handlers) Batch(c *edge.Call) error {
 	kind, params, err := mime.ParseMediaType(string(c.Request.Header.ContentType()))
 	if err != nil || kind != "multipart/mixed" {
-		edge.GoogleError(c.RequestCtx, http.StatusBadRequest, "A batch is of the type multipart/mixed.", edge.PerspectiveFault("INVALID_REQUEST"))
+		edge.GoogleError(c.RequestCtx, http.StatusBadRequest,
+			"A batch request must have the content type multipart/mixed.", edge.PerspectiveFault("INVALID_REQUEST"))
 		return nil
 	}
 	forBatch, forParts := inflater(c.Route.Limit), inflater(c.Route.Limit)

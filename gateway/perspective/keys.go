@@ -26,14 +26,16 @@ func (g *Handlers) admit(c *edge.Call) error {
 		if g.Config.Dev && alone(c) {
 			return nil
 		}
-		return domain.Errorf(domain.Forbidden, "This server has no keys for this: its operator sets analyze.keys.")
+		return domain.Errorf(domain.Forbidden,
+			"The Perspective API is not enabled on this server. An operator must set analyze.keys.")
 	}
 	key := c.QueryArgs().Peek("key")
 	if len(key) == 0 {
 		key = c.Request.Header.Peek("X-Goog-Api-Key")
 	}
 	if len(key) == 0 {
-		return domain.Errorf(domain.Forbidden, "The request has no API key: send it as the parameter key, or as x-goog-api-key.")
+		return domain.Errorf(domain.Forbidden,
+			"The request has no API key. Send it in the key parameter or the x-goog-api-key header.")
 	}
 	hash := sha256.Sum256(key)
 	rate, ok := g.keys[hash]

@@ -152,7 +152,7 @@ func scoreOf(name string, outcomes []domain.RuleOutcome, spans []span) (a attrib
 // is an error, and so is a rule that failed: a program would take a zero for an answer.
 func labelled(name string, o *domain.RuleOutcome) (score, error) {
 	if o.Failure != "" {
-		return score{}, domain.Errorf(domain.Internal, "The rule %s failed on a text: %s.", o.Rule, o.Failure)
+		return score{}, domain.Errorf(domain.Internal, "Rule %s failed to evaluate the comment: %s.", o.Rule, o.Failure)
 	}
 	attribute, _, _ := strings.Cut(name, "@")
 	for i, label := range o.Labels {

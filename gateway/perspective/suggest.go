@@ -57,7 +57,7 @@ func (s suggested) value() (float64, error) {
 			continue
 		}
 		if score.Value < 0 || score.Value > 1 {
-			return 0, refuse("INVALID_REQUEST", "A score is a number from 0 to 1.")
+			return 0, refuse("INVALID_REQUEST", "A score must be a number from 0 to 1.")
 		}
 		highest = max(highest, score.Value)
 	}

@@ -39,7 +39,8 @@ func domainsOf(text string) (*[]string, error) {
 }
 
 func notADomain(line string) error {
-	return domain.InvalidField("refusedDomains", "%s is not a domain. Write what follows the @, one per line.",
+	return domain.InvalidField("refusedDomains",
+		"%s is not a valid domain. Enter the part after the @, one domain per line.",
 		fmt.Sprintf("%.80q", line))
 }
 

@@ -129,7 +129,7 @@ func (s *stage) try(c *caller, method, pattern, scope string) string {
 	if c.role != "" && strings.HasSuffix(pattern, "/leave") {
 		must(s.Operator.SetSpaceMember(s.ctx, "chess", client.NewSpaceMember{ID: c.id, Role: c.role}))
 	}
-	if status == 401 || status == 403 || status == 404 || strings.Contains(text, "There is no such space") {
+	if status == 401 || status == 403 || status == 404 || strings.Contains(text, "Space not found") {
 		return strconv.Itoa(status)
 	}
 	return "in"

@@ -87,7 +87,7 @@ func (g *Handlers) AppealForm(c *edge.Call) error {
 
 func (g *Handlers) appeal(c *edge.Call, v *appealView) error {
 	if !v.Rejected {
-		return domain.Errorf(domain.Conflict, "This text is not rejected any more.")
+		return domain.Errorf(domain.Conflict, "This content is no longer rejected.")
 	}
 	if err := domain.CheckTicketText("text", v.Words); err != nil {
 		return err

@@ -76,7 +76,7 @@ func (g *Handlers) accountOf(c *edge.Call, in *api.NewSpaceMember) (u domain.Use
 	field := "id"
 	if !in.ID.IsZero() {
 		if in.Email != "" {
-			return u, domain.InvalidField("email", "Give the id or the e-mail address, not both.")
+			return u, domain.InvalidField("email", "Provide either the user ID or the email address, not both.")
 		}
 		u, err = g.Services.Users.User(c.Context(), in.ID)
 	} else if u.Email, err = account.NormalizeEmail(in.Email); err == nil {
@@ -86,9 +86,9 @@ func (g *Handlers) accountOf(c *edge.Call, in *api.NewSpaceMember) (u domain.Use
 	}
 	switch {
 	case domain.KindOf(err) == domain.NotFound || u.Removed:
-		return u, domain.InvalidField(field, "There is no such account. Ask them to sign up first.")
+		return u, domain.InvalidField(field, "Account not found. Ask the user to sign up first.")
 	case err == nil && field == "email" && !u.Verified && g.Services.Mail != nil: // anybody can sign up with any address
-		return u, domain.InvalidField(field, "This address is not confirmed yet. Ask them to do that first.")
+		return u, domain.InvalidField(field, "This email address is not verified yet. Ask the user to verify it first.")
 	}
 	return u, domain.Wrap("spaces.accountOf", err)
 }

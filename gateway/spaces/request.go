@@ -63,7 +63,7 @@ func readBatch(c *edge.Call) *request {
 		return &request{err: err}
 	}
 	if n := len(in.Items); n == 0 || n > MaxBatch {
-		return &request{err: domain.InvalidField("items", "Send 1 to %d texts.", MaxBatch)}
+		return &request{err: domain.InvalidField("items", "Send 1 to %d items.", MaxBatch)}
 	}
 	r := &request{batch: true, items: in.Items}
 	r.validate(c)
@@ -118,16 +118,16 @@ func textOf(space string, in *item) (t domain.JudgeText, err error) {
 	}
 	var f domain.Fields
 	if t.Locale, err = locale.Parse(in.Language); err != nil {
-		f.Add("language", "Name the language by its tag, such as en or pt-BR.")
+		f.Add("language", "The language must be a language tag, such as en or pt-BR.")
 	}
 	if in.Kind != 0 && !in.Kind.Judged() {
-		f.Add("kind", "The kinds are post and comment.")
+		f.Add("kind", "The kind must be post or comment.")
 	}
 	if in.TimeoutMs < 0 || in.TimeoutMs > int(longest/time.Millisecond) {
-		f.Add("timeoutMs", "Wait up to %d milliseconds.", longest/time.Millisecond)
+		f.Add("timeoutMs", "The timeout must be between 0 and %d milliseconds.", longest/time.Millisecond)
 	}
 	if in.OnTimeout != "" && !slices.Contains(actions, in.OnTimeout) {
-		f.Add("onTimeout", "The actions are allow, flag, hold and reject.")
+		f.Add("onTimeout", "The action must be allow, flag, hold or reject.")
 	}
 	return t, cmp.Or(f.Err(), t.Text.Validate())
 }

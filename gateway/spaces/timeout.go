@@ -23,9 +23,9 @@ const (
 )
 
 var (
-	errTimeUp = domain.Errorf(domain.Unavailable, "The rules have not answered within timeoutMs.")
+	errTimeUp = domain.Errorf(domain.Unavailable, "The rules did not finish within timeoutMs.")
 	errOwed   = domain.Errorf(domain.Unavailable,
-		"The time is up, and too many texts wait already to be judged later. Send this again.")
+		"The request timed out, and too many items are already queued for background evaluation. Retry the request.")
 )
 
 // patience is the shortest time that a text names: there is one answer for all. One that says only what it wants when
@@ -130,7 +130,7 @@ func (g *Handlers) owe(r *request, extra int, finish func() error) bool {
 		// A caller without valid credentials must not be able to fill the log.
 		if err := finish(); err != nil && domain.KindOf(err) != domain.Unauthorized {
 			first := &r.texts[0].Text
-			g.Log.Warn("texts whose time was up may not be judged; their program has to send them again",
+			g.Log.Warn("background evaluation of timed-out items failed; the client must resubmit them",
 				"space", first.Space, "texts", len(r.texts), "first", first.Key, "error", err)
 		}
 	}()

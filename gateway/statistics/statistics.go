@@ -59,7 +59,7 @@ func (g *Handlers) read(c *edge.Call) (out api.Statistics, err error) {
 		return out, err
 	}
 	if out.By = cmp.Or(out.By, byDay); out.By != byDay && out.By != byWeek {
-		return out, domain.InvalidField("by", "Give by=day or by=week.")
+		return out, domain.InvalidField("by", "The by parameter must be day or week.")
 	}
 	if err := c.AwaitPosition(); err != nil {
 		return out, err
@@ -134,5 +134,5 @@ func (g *Handlers) Get(c *edge.Call) error {
 	case "moderators.csv":
 		return sendCSV(c, "moderators", moderatorRows(&s))
 	}
-	return domain.InvalidField("format", "The formats are json, csv and moderators.csv.")
+	return domain.InvalidField("format", "The format must be json, csv or moderators.csv.")
 }

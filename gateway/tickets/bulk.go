@@ -17,7 +17,7 @@ const maxBulk = 100
 // request's: a request that is sent again means the same changes.
 func (g *Handlers) each(c *edge.Call, ids []domain.ID, change func(domain.Meta, domain.ID) (domain.TicketChange, error)) ([]error, error) {
 	if len(ids) == 0 || len(ids) > maxBulk {
-		return nil, domain.InvalidField("ids", "Name 1 to %d tickets.", maxBulk)
+		return nil, domain.InvalidField("ids", "Provide 1 to %d ticket IDs.", maxBulk)
 	}
 	meta, err := c.Meta()
 	if err != nil {
@@ -50,7 +50,7 @@ func (g *Handlers) moderated(c *edge.Call, id domain.ID) (t domain.Ticket, by do
 		return t, by, err
 	}
 	if err != nil || !who.Roles.Moderates() || !t.VisibleTo(who.Principal()) {
-		return t, by, domain.Errorf(domain.NotFound, "There is no such ticket.")
+		return t, by, domain.Errorf(domain.NotFound, "Ticket not found.")
 	}
 	return t, who.Principal(), nil
 }
@@ -135,13 +135,13 @@ func (g *Handlers) chosen(c *edge.Call, id domain.ID) chosenTicket {
 	case err != nil:
 		out.Why = edge.Sentence(err)
 	case t.State != domain.TicketOpen:
-		out.Why = "It is already closed."
+		out.Why = "This ticket is already closed."
 	case out.Busy && !out.Mine:
-		out.Why = domain.Isolated(t.ClaimedBy.Name) + " is working on it."
+		out.Why = domain.Isolated(t.ClaimedBy.Name) + " is working on this ticket."
 	case t.Subject.IsZero():
-		out.Why = "It is not about a post or comment. Open it to answer it."
+		out.Why = "This ticket is not about a post or comment. Open it to reply."
 	case out.Item == nil:
-		out.Why = "What it was about has been deleted."
+		out.Why = "The content for this ticket has been deleted."
 	}
 	return out
 }
@@ -159,7 +159,7 @@ func (g *Handlers) choose(c *edge.Call, ids []domain.ID) []chosenTicket {
 
 func parseIDs[T string | []byte](values []T) ([]domain.ID, error) {
 	if len(values) > maxBulk {
-		return nil, domain.Errorf(domain.Invalid, "Choose at most %d tickets at once.", maxBulk)
+		return nil, domain.Errorf(domain.Invalid, "Select at most %d tickets at a time.", maxBulk)
 	}
 	ids := make([]domain.ID, len(values))
 	for i, v := range values {

@@ -91,7 +91,7 @@ func messageOf(err error) string {
 	if e, ok := err.(*domain.Error); ok {
 		return e.Msg
 	}
-	return "This value is not known here."
+	return "This value is not valid."
 }
 
 func parseSwitch(s string, on *bool) error {
@@ -100,7 +100,7 @@ func parseSwitch(s string, on *bool) error {
 		*on = true
 	case "false":
 	default:
-		return domain.Errorf(domain.Invalid, "Say true or false.")
+		return domain.Errorf(domain.Invalid, "The value must be true or false.")
 	}
 	return nil
 }

@@ -86,7 +86,7 @@ func (g *Handlers) OpenTicket(c *edge.Call) error {
 		return g.appealItem(c, &in, meta)
 	case "support":
 		if !in.Subject.IsZero() || in.SubjectKind != 0 {
-			return domain.InvalidField("subject", "A support ticket has no subject.")
+			return domain.InvalidField("subject", "A support ticket must not have a subject.")
 		}
 		if err := c.Choose(in.Space); err != nil {
 			return err
@@ -99,7 +99,7 @@ func (g *Handlers) OpenTicket(c *edge.Call) error {
 		}
 		slot = cmd.Author.Slot()
 	default:
-		return domain.InvalidField("kind", "The kinds are report, appeal and support.")
+		return domain.InvalidField("kind", "The kind must be report, appeal or support.")
 	}
 	cmd.ID = c.NewID(slot, meta)
 	made, err := g.Services.Tickets.OpenTicket(c.Context(), cmd)
@@ -113,10 +113,10 @@ func (g *Handlers) OpenTicket(c *edge.Call) error {
 // reported finds the author and the revision of an item that somebody reports, if they can see it.
 func (g *Handlers) reported(c *edge.Call, cmd *domain.OpenTicket, post domain.ID) error {
 	if cmd.Subject.IsZero() {
-		return domain.InvalidField("subject", "Name the post or comment.")
+		return domain.InvalidField("subject", "Provide the ID of the post or comment.")
 	}
 	if !cmd.Item.Judged() {
-		return domain.InvalidField("subjectKind", "The kinds are post and comment.")
+		return domain.InvalidField("subjectKind", "The kind must be post or comment.")
 	}
 	item, err := g.about(c, cmd.Kind, cmd.Item, cmd.Subject)
 	if err != nil {
@@ -142,7 +142,7 @@ func checkDecision(outcome, note string) error {
 	switch outcome {
 	case domain.OutcomeApprove, domain.OutcomeReject, domain.OutcomeAnswered:
 	default:
-		return domain.InvalidField("outcome", "The outcomes are approve, reject and answered.")
+		return domain.InvalidField("outcome", "The outcome must be approve, reject or answered.")
 	}
 	if note == "" {
 		return nil

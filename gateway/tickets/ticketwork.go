@@ -58,7 +58,8 @@ func (g *Handlers) undo(c *edge.Call, meta domain.Meta, id domain.ID) (none doma
 			return none, err
 		}
 		if !stands {
-			return none, domain.Errorf(domain.Conflict, "The %s has been changed or deleted since, so this decision cannot be taken back.", t.Item)
+			return none, domain.Errorf(domain.Conflict,
+				"The %s has since been edited or deleted, so this decision cannot be undone.", t.Item)
 		}
 	}
 	return g.Services.Tickets.UndoTicket(c.Context(), domain.UndoTicket{Meta: meta, By: who.Principal(), ID: id})
@@ -128,7 +129,8 @@ func (g *Handlers) AppealTicket(c *edge.Call) error {
 	case !t.VisibleTo(c.Who.Principal()):
 		return edge.NotFound()
 	case t.Subject.IsZero():
-		return domain.CodeNothingToAppeal.Errorf("There is nothing to appeal against: this ticket is not about a post or comment.")
+		return domain.CodeNothingToAppeal.Errorf(
+			"This ticket cannot be appealed because it is not about a post or comment.")
 	}
 	return g.appeal(c, domain.OpenTicket{Meta: meta, Item: t.Item, Subject: t.Subject, Text: text})
 }
@@ -136,10 +138,10 @@ func (g *Handlers) AppealTicket(c *edge.Call) error {
 // appealItem appeals for an item that a ticket may never have been about.
 func (g *Handlers) appealItem(c *edge.Call, in *ticketInput, meta domain.Meta) error {
 	if in.Subject.IsZero() {
-		return domain.InvalidField("postId", "Name the post, or the comment by commentId.")
+		return domain.InvalidField("postId", "Provide postId for a post, or commentId for a comment.")
 	}
 	if !in.SubjectKind.Judged() {
-		return domain.InvalidField("subjectKind", "The kinds are post and comment.")
+		return domain.InvalidField("subjectKind", "The kind must be post or comment.")
 	}
 	cmd := domain.OpenTicket{Meta: meta, Item: in.SubjectKind, Subject: in.Subject, Text: in.Text}
 	if cmd.Item == domain.KindComment {
@@ -180,10 +182,9 @@ func (g *Handlers) lodge(c *edge.Call, cmd domain.OpenTicket) (none domain.Ticke
 	case content.Deleted || !who.Viewer().Sees(cmd.Author) && !content.Visible():
 		return none, edge.NotFound()
 	case cmd.Author != c.Who.User:
-		return none, domain.CodeNotAuthor.Errorf("Only the author may appeal.")
+		return none, domain.CodeNotAuthor.Errorf("Only the author can appeal.")
 	case content.Status != domain.Rejected:
-		return none, domain.CodeNothingToAppeal.Errorf("You can only appeal when something was not published, or was " +
-			"removed.")
+		return none, domain.CodeNothingToAppeal.Errorf("You can only appeal content that was rejected or removed.")
 	}
 	decided, err := g.Services.Moderation.Decisions(c.Context(), cmd.Author, cmd.Subject)
 	if err != nil {

@@ -18,7 +18,7 @@ func TestMailOutlivesItsNode(t *testing.T) {
 	mails.Fail(450)
 	asked := c.Leader("users", 0)
 	c.SignUp(asked, "ann")
-	c.until("the mail waits", func() bool { return strings.Contains(asked.Log(), "a mail is tried again") })
+	c.until("the mail waits", func() bool { return strings.Contains(asked.Log(), "email delivery failed; will retry") })
 	asked.Kill()
 	if m := mails.Next(); !strings.Contains(m.Text, "https://example.org/verify?token=") {
 		t.Errorf("%+v", m)

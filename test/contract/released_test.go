@@ -59,7 +59,7 @@ func TestSameAnswers(t *testing.T) {
 }
 
 // noRoute is the answer of a program that does not know a path, or a method there.
-var noRoute = regexp.MustCompile(`^Method Not Allowed |(?s)^Not Found .*There is nothing here\.`)
+var noRoute = regexp.MustCompile(`^Method Not Allowed |(?s)^Not Found .*(There is nothing here|resource was not found)\.`)
 
 // A question is a request whose ids are those of the description's examples, or words for what a world holds.
 type question struct{ method, path, kind, body string }
