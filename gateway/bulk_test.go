@@ -71,7 +71,7 @@ func TestDecideTogetherOnPages(t *testing.T) {
 	b.send("GET", "/queue/bulk?outcome=reject&id=x", "").want(404)
 	contains(b.send("GET", "/queue/bulk?outcome=reject", "").want(200), "No tickets selected")
 	contains(b.send("GET", "/queue/bulk?kind=held&outcome=reject&"+chosen, "").want(200), "Reject 2 items?", "Cheap tyres 2.", "Cheap tyres 3.", "held for a look",
-		"Skipped", "\u2068max\u2069 is working on it.", "It is already closed.", `action="/queue/bulk?kind=held"`)
+		"Skipped", "\u2068max\u2069 is working on this ticket.", "This ticket is already closed.", `action="/queue/bulk?kind=held"`)
 
 	// Somebody was faster with one of them.
 	max.do("POST", "/api/tickets/"+ids[2]+"/decide", `{"outcome":"approve"}`).want(200)

@@ -38,7 +38,7 @@ func TestTextOutlivesTheSession(t *testing.T) {
 		}
 		posts, tickets := len(s.m.posts), len(s.m.tickets)
 		form := b.signsIn(page, "ann@example.org").want(409)
-		if !strings.Contains(string(form.Body), "Nothing has been sent yet") || !strings.Contains(html.UnescapeString(string(form.Body)), text) {
+		if !strings.Contains(string(form.Body), "has not been submitted yet") || !strings.Contains(html.UnescapeString(string(form.Body)), text) {
 			t.Errorf("%s: %s", path, form.Body)
 		}
 		if !strings.Contains(string(form.Body), `action="`+path+`"`) || len(s.m.posts) != posts || len(s.m.tickets) != tickets {

@@ -172,10 +172,10 @@ func TestMailIsTriedAgain(t *testing.T) {
 	s.anonymous().do("POST", "/api/users/verify/confirm", `{"token":`+quote(token)+`}`).want(200)
 	mails.Fail(550)
 	s.anonymous().do("POST", "/api/users/reset", `{"email":"ann@example.org"}`).want(202)
-	s.eventually("the loss is in the log", func() bool { return strings.Contains(s.logs.String(), "a mail is lost") })
+	s.eventually("the loss is in the log", func() bool { return strings.Contains(s.logs.String(), "email dropped") })
 	mails.Fail(450, 450, 450, 450)
 	s.anonymous().do("POST", "/api/users/reset", `{"email":"ann@example.org"}`).want(202)
-	s.eventually("so is the second", func() bool { return strings.Count(s.logs.String(), "a mail is lost") == 2 })
+	s.eventually("so is the second", func() bool { return strings.Count(s.logs.String(), "email dropped") == 2 })
 	s.eventually("nothing is kept of what is sent or lost", func() bool { return s.m.waitingMails() == 0 })
 	if mails.Waiting() != 0 {
 		t.Error("a mail arrived")

@@ -117,7 +117,7 @@ func TestPluginsAndRules(t *testing.T) {
 	op.do("POST", "/api/plugins/links/versions", "", "Content-Type", "application/wasm").want(400)
 	op.do("POST", "/api/plugins/links/versions", wasm).want(415)
 	for _, name := range []string{"Links", "a%20b", "%E2%82%AC", strings.Repeat("a", 41), "-a", "1a", "a_b", "a.b"} {
-		if a := upload(name, wasm).want(400); !strings.Contains(string(a.Body), `"field":"name"`) || !strings.Contains(string(a.Body), "begins with a letter") {
+		if a := upload(name, wasm).want(400); !strings.Contains(string(a.Body), `"field":"name"`) || !strings.Contains(string(a.Body), "start with a letter") {
 			t.Errorf("%s: %s", name, a.Body)
 		}
 		op.do("GET", "/api/plugins/"+name+"/versions", "").want(404)
@@ -205,8 +205,8 @@ func TestModuleSize(t *testing.T) {
 		op.do("POST", path, wasm+strings.Repeat("x", size-len(wasm)), "Content-Type", "application/wasm").want(201)
 		for _, expects := range []string{"", "Expect: 100-continue\r\n"} {
 			status, text := s.announce(t, fmt.Sprintf("POST %s HTTP/1.1\r\nHost: %s\r\nCookie: session=%s\r\n%sContent-Length: %d\r\n\r\n", path, s.addr, op.cookie, expects, 20<<20))
-			if want := fmt.Sprintf("The body can have at most %d bytes "+
-				"here.", size+edge.ModuleExcess); status != 413 || !strings.Contains(text, want) {
+			if want := fmt.Sprintf("The request body must be at most %d bytes.",
+				size+edge.ModuleExcess); status != 413 || !strings.Contains(text, want) {
 				t.Errorf("%q: %d %s, want %s", expects, status, text, want)
 			}
 		}

@@ -24,7 +24,7 @@ func TestBacktestPages(t *testing.T) {
 	}
 	path := "/plugins/backtests/" + b.str("id")
 	page := string(w.op.do("GET", path, "").want(200).Body)
-	for _, part := range []string{`data-backtest="/api/backtests/` + b.str("id") + `/events"`, "queued", "Cancel", "Config: the one that was given", "&#34;max&#34;"} {
+	for _, part := range []string{`data-backtest="/api/backtests/` + b.str("id") + `/events"`, "queued", "Cancel", "Config: provided for this backtest", "&#34;max&#34;"} {
 		if !strings.Contains(page, part) {
 			t.Errorf("no %s in %s", part, page)
 		}
@@ -94,8 +94,8 @@ func TestBacktestLabelsAreChecked(t *testing.T) {
 		`[{"key":"a","label":"bad"},{"key":"b","id":"` + id + `","label":"bad"}]`:                 "Label 2: name the item",
 		`[{"key":"` + strings.Repeat("k", 201) + `","label":"bad"}]`:                              "of up to 200 bytes",
 		`[{"key":"a","label":"spam"}]`:                                                            "Label 1: a label is good or bad",
-		`[{"key":"a","label":"bad"},{"key":"a","label":"good"}]`:                                  "no item has two",
-		`[` + strings.Repeat(`{"key":"a","label":"bad"},`, 50_000) + `{"key":"a","label":"bad"}]`: "There are 50001 labels, more than 50000.",
+		`[{"key":"a","label":"bad"},{"key":"a","label":"good"}]`:                                  "can have only one label",
+		`[` + strings.Repeat(`{"key":"a","label":"bad"},`, 50_000) + `{"key":"a","label":"bad"}]`: "Too many labels: got 50001, the maximum is 50000.",
 	} {
 		if r := w.op.do("POST", "/api/backtests", start+in+"}").want(http.StatusBadRequest); !strings.Contains(string(r.Body), want) {
 			t.Errorf("%.100s: %s", in, r.Body)

@@ -83,7 +83,7 @@ func TestOwnCasesHaveNoButtons(t *testing.T) {
 	appeal := s.heldTicket(domain.TicketAppeal, comment, ann.user)
 	s.m.tickets[len(s.m.tickets)-1].Origin = held
 	for ticket, why := range map[domain.ID]string{
-		own: "something you wrote yourself", appeal: "against your own decision",
+		own: "review your own content", appeal: "against your own decision",
 	} {
 		for _, c := range []*client{mia, op} {
 			page := string(c.do("GET", "/queue/"+ticket.String(), "").want(200).Body)

@@ -275,7 +275,7 @@ func TestNewLeaderSetsMembers(t *testing.T) {
 	}
 	anew()
 	err := n.SetMember(t.Context(), domain.SetMember{By: rollout.System, Node: n.name, State: domain.MemberRemoved})
-	if domain.KindOf(err) != domain.Conflict || !strings.Contains(err.Error(), "is alive") {
+	if domain.KindOf(err) != domain.Conflict || !strings.Contains(err.Error(), "is still running") {
 		t.Errorf("a live node is given up: %v", err)
 	}
 }

@@ -211,9 +211,9 @@ func TestBadCopy(t *testing.T) {
 		{"damaged", flipped, "damaged"},
 		{"tables cut short", tables.Bytes()[:tables.Len()/2], "cut short"},
 		{"pairs for tables", append([]byte{tablesFollow}, good[1:]...), "no pieces"},
-		{"empty", streamOf(t, nil), "has the format 0"},
-		{"another format", streamOf(t, other), "has the format " + strconv.Itoa(query.Format+1)},
-		{"without a cursor", without("sposts/"), "lacks posts/00, posts/01"},
+		{"empty", streamOf(t, nil), "has format 0"},
+		{"another format", streamOf(t, other), "has format " + strconv.Itoa(query.Format+1)},
+		{"without a cursor", without("sposts/"), "is missing posts/00, posts/01"},
 		{"a malformed cursor", streamOf(t, []pair{{"s", ""}}), "format"},
 		{"the node's own keys", streamOf(t, append(slices.Clone(all), pair{"\xff\xff\x01", ""})), "not query's"},
 	} {

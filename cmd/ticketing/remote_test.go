@@ -290,11 +290,11 @@ func TestLimitsOfARule(t *testing.T) {
 	}
 	succeed(t, "", "plugin", "shadow", "counts", "v1", "--config", "{}")
 	for change, want := range map[string]string{
-		"fuel=200000001":       "The limit fuel is a number from 1 to 200000000, or 0 for the server's usual one.",
-		"callDepth=4294967296": "The limit callDepth is a number from 1 to 4096",
+		"fuel=200000001":       "The fuel limit must be a number from 1 to 200000000, or 0 for the server default.",
+		"callDepth=4294967296": "The callDepth limit must be a number from 1 to 4096",
 		"fuel":                 "--limit fuel: expected NAME=INTEGER, such as fuel=20000000",
 		"fuel=-1":              "--limit fuel=-1: expected",
-		"speed=1":              `There is no limit "speed"; the limits are fuel, memoryPages, wallMicroseconds,`,
+		"speed=1":              `Unknown limit "speed". Valid limits are fuel, memoryPages, wallMicroseconds,`,
 	} {
 		for _, command := range []string{"activate counts v1", "promote counts --to active"} {
 			if line := fail(t, "", append(append([]string{"plugin"}, strings.Fields(command)...), "--limit", change)...); !strings.Contains(line, want) {

@@ -87,7 +87,7 @@ paths:
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Message'}
-              example: {message: "If there is an account with this address, an e-mail with a link is on its way."}
+              example: {message: "If an account exists for this email address, we have sent it a password reset link."}
         '400': {$ref: '#/components/responses/BadRequest'}
         '403': {$ref: '#/components/responses/Forbidden'}
         '413': {$ref: '#/components/responses/TooLarge'}
@@ -150,7 +150,7 @@ paths:
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Message'}
-              example: {message: An e-mail with a link is on its way to the new address.}
+              example: {message: We sent a confirmation link to your new email address.}
         '400': {$ref: '#/components/responses/BadRequest'}
         '401': {$ref: '#/components/responses/Unauthorized'}
         '403': {$ref: '#/components/responses/Forbidden'}
@@ -242,7 +242,7 @@ paths:
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Message'}
-              example: {message: "An e-mail with a link is on its way, unless your address is already confirmed."}
+              example: {message: "If your email address is not verified yet, we have sent you a verification link."}
         '400': {$ref: '#/components/responses/BadRequest'}
         '401': {$ref: '#/components/responses/Unauthorized'}
         '403': {$ref: '#/components/responses/Forbidden'}

@@ -278,10 +278,10 @@ components:
             title: Unauthorized
             status: 401
             code: authentication_required
-            detail: Sign in to do this.
+            detail: Sign in to continue.
             instance: /api/posts
             requestId: 0000000000s8c7v3fm2x4k9t1w
-            errors: [{message: Sign in to do this., code: authentication_required}]
+            errors: [{message: Sign in to continue., code: authentication_required}]
     Forbidden:
       description: The caller does not have permission, or the request failed the cross-site request check.
       headers: {X-Request-Id: {$ref: '#/components/headers/RequestId'}}
@@ -293,10 +293,10 @@ components:
             title: Forbidden
             status: 403
             code: forbidden
-            detail: You may not do this.
+            detail: You don't have permission to do this.
             instance: /api/rules
             requestId: 0000000000s8c7v3fm2x4k9t1w
-            errors: [{message: You may not do this., code: forbidden}]
+            errors: [{message: You don't have permission to do this., code: forbidden}]
     NotFound:
       description: The resource does not exist, or the caller cannot view it.
       headers: {X-Request-Id: {$ref: '#/components/headers/RequestId'}}
@@ -308,10 +308,10 @@ components:
             title: Not Found
             status: 404
             code: not_found
-            detail: There is nothing here.
+            detail: The requested page or resource was not found.
             instance: /api/posts/nothing
             requestId: 0000000000s8c7v3fm2x4k9t1w
-            errors: [{message: There is nothing here., code: not_found}]
+            errors: [{message: The requested page or resource was not found., code: not_found}]
     Conflict:
       description: The request conflicts with the current state of the resource.
       headers: {X-Request-Id: {$ref: '#/components/headers/RequestId'}}
@@ -338,10 +338,10 @@ components:
             title: Precondition Failed
             status: 412
             code: version_conflict
-            detail: The item has changed in the meantime.
+            detail: The resource has changed since you fetched it.
             instance: /api/posts/0dgg38g8939c1s1xcqn6f6bfc4
             requestId: 0000000000s8c7v3fm2x4k9t1w
-            errors: [{message: The item has changed in the meantime., code: version_conflict}]
+            errors: [{message: The resource has changed since you fetched it., code: version_conflict}]
     TooLarge:
       description: The request body exceeds the size limit for this operation.
       headers: {X-Request-Id: {$ref: '#/components/headers/RequestId'}}
@@ -353,10 +353,10 @@ components:
             title: Request Entity Too Large
             status: 413
             code: too_large
-            detail: The body has at most 262144 bytes here.
+            detail: The request body must be at most 262144 bytes.
             instance: /api/posts
             requestId: 0000000000s8c7v3fm2x4k9t1w
-            errors: [{message: The body has at most 262144 bytes here., code: too_large}]
+            errors: [{message: The request body must be at most 262144 bytes., code: too_large}]
     UnsupportedMedia:
       description: The request body has an unsupported media type or is compressed.
       headers: {X-Request-Id: {$ref: '#/components/headers/RequestId'}}
@@ -368,10 +368,10 @@ components:
             title: Unsupported Media Type
             status: 415
             code: unsupported_media_type
-            detail: Send the body as application/json.
+            detail: Send the request body as application/json.
             instance: /api/posts
             requestId: 0000000000s8c7v3fm2x4k9t1w
-            errors: [{message: Send the body as application/json., code: unsupported_media_type}]
+            errors: [{message: Send the request body as application/json., code: unsupported_media_type}]
     KeyReused:
       description: The `Idempotency-Key` was already used with a different request body.
       headers: {X-Request-Id: {$ref: '#/components/headers/RequestId'}}
@@ -398,10 +398,10 @@ components:
             title: Precondition Required
             status: 428
             code: if_match_required
-            detail: Send If-Match with the ETag of the version that you changed.
+            detail: The If-Match header is required. Set it to the ETag of the version you are changing.
             instance: /api/posts/0dgg38g8939c1s1xcqn6f6bfc4
             requestId: 0000000000s8c7v3fm2x4k9t1w
-            errors: [{message: Send If-Match with the ETag of the version that you changed., code: if_match_required}]
+            errors: [{message: The If-Match header is required. Set it to the ETag of the version you are changing., code: if_match_required}]
     RateLimited:
       description: Too many requests.
       headers:
@@ -449,10 +449,10 @@ components:
             title: Service Unavailable
             status: 503
             code: unavailable
-            detail: The service is not available at the moment. Try again.
+            detail: The service is temporarily unavailable. Try again.
             instance: /api/posts
             requestId: 0000000000s8c7v3fm2x4k9t1w
-            errors: [{message: The service is not available at the moment. Try again., code: unavailable}]
+            errors: [{message: The service is temporarily unavailable. Try again., code: unavailable}]
     Protocol:
       description: An HTTP protocol error, such as 405, 408, 421 or 431.
       headers: {X-Request-Id: {$ref: '#/components/headers/RequestId'}}
@@ -464,10 +464,10 @@ components:
             title: Misdirected Request
             status: 421
             code: host_not_allowed
-            detail: This server does not answer for that host name.
+            detail: This server is not configured for that host name.
             instance: /api/feed
             requestId: 0000000000s8c7v3fm2x4k9t1w
-            errors: [{message: This server does not answer for that host name., code: host_not_allowed}]
+            errors: [{message: This server is not configured for that host name., code: host_not_allowed}]
   schemas:
     Id:
       type: string

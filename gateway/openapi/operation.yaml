@@ -153,10 +153,10 @@ paths:
                 title: Service Unavailable
                 status: 503
                 code: unavailable
-                detail: The service is not available at the moment. Try again.
+                detail: The service is temporarily unavailable. Try again.
                 instance: /readyz
                 requestId: 0000000000s8c7v3fm2x4k9t1w
-                errors: [{message: The service is not available at the moment. Try again., code: unavailable}]
+                errors: [{message: The service is temporarily unavailable. Try again., code: unavailable}]
         default: {$ref: '#/components/responses/Protocol'}
   /openapi.json:
     get:

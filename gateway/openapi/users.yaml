@@ -40,7 +40,7 @@ paths:
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Message'}
-              example: {message: We have sent you a mail. Open the link in it to go on.}
+              example: {message: Check your email. We sent a link to this address.}
         '400': {$ref: '#/components/responses/BadRequest'}
         '403': {$ref: '#/components/responses/Forbidden'}
         '413': {$ref: '#/components/responses/TooLarge'}

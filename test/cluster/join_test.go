@@ -57,9 +57,9 @@ func tokens(t *testing.T, c *Cluster, n *Node) {
 func misfits(t *testing.T, c *Cluster, n *Node) {
 	for _, tc := range []struct{ name, from, to, want string }{
 		{"another number of shards", "\nshards: 2\n", "\nshards: 4\n",
-			"This cluster has 2 shards; n2 is configured with 4, and the number can never change."},
+			"This cluster has 2 shards, but n2 is configured with 4. The number of shards cannot be changed."},
 		{"another node's address", "advertise: \"" + n.Peer, "advertise: \"" + c.Nodes()[0].Peer,
-			"The address " + c.Nodes()[0].Peer + " is the node n1's."},
+			"Address " + c.Nodes()[0].Peer + " is already in use by node n1."},
 		{"another node's name", "id: n2\n", "id: n3\n", "n2"},
 	} {
 		c.JoinBy(n, c.Token(n.Name))

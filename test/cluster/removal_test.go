@@ -59,7 +59,7 @@ func deadNode(t *testing.T, c *Cluster, l *Load) {
 	victim := c.Node(before.Replicas[i].Node)
 	via := c.anyBut(victim)
 	if out, err := c.command(via, "cluster", "remove", victim.Name, "--dead"); err == nil ||
-		!strings.Contains(out, "is alive") {
+		!strings.Contains(out, "is still running") {
 		t.Errorf("removing a node as dead that is alive: %v: %s", err, out)
 	}
 	began := time.Now()
@@ -90,7 +90,7 @@ func deadNode(t *testing.T, c *Cluster, l *Load) {
 		prepare    func()
 	}{
 		{"its data", "does not know this node any more", func() {}},
-		{"no data", "token was used by " + victim.Name, victim.Erase},
+		{"no data", "token was already used by " + victim.Name, victim.Erase},
 	} {
 		tc.prepare()
 		victim.Start()

@@ -29,7 +29,7 @@ func TestRollingUpgrade(t *testing.T) {
 	}
 	away := c.Nodes()[2]
 	read := fmt.Sprintf("format %d; this program knows the formats", to)
-	told := fmt.Sprintf("This cluster is of format %d; the program on %s knows the formats", to, away.Name)
+	told := fmt.Sprintf("This cluster uses format %d, but the release on %s supports only formats", to, away.Name)
 	away.Stop()
 	c.raiseFormat(t, http.StatusOK)
 	l.during(t, 4, func() *Node { return c.anyBut(away) }, func() {
@@ -41,7 +41,7 @@ func TestRollingUpgrade(t *testing.T) {
 	fresh := c.Add()
 	fresh.Program = before
 	if code := fresh.refused(t, "a new node with the old program",
-		fmt.Sprintf("This cluster is of format %d; the program on %s knows the formats", to, fresh.Name)); code != outcast {
+		fmt.Sprintf("This cluster uses format %d, but the release on %s supports only formats", to, fresh.Name)); code != outcast {
 		t.Errorf("a new node with the old program ends with %d", code)
 	}
 	c.forget(fresh)

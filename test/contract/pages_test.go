@@ -32,7 +32,7 @@ func TestSignInStoryInBrowser(t *testing.T) {
 	b.fill("email", "ada@example.org")
 	b.fill("password", "wrong")
 	b.goes("main form button", "/login")
-	b.shows("#faults", "The e-mail address or the password is wrong.")
+	b.shows("#faults", "Incorrect email address or password.")
 	if !b.is(`document.querySelector("[name=email]").value === "ada@example.org"`) {
 		t.Error("the address was not kept")
 	}
@@ -109,7 +109,7 @@ func TestSignUpInBrowser(t *testing.T) {
 		b.goes("main form button", "/signup")
 	}
 	try("nonsense", "short")
-	b.shows("#e-email", "Enter an e-mail address")
+	b.shows("#e-email", "Enter an email address")
 	b.shows("#e-password", "8")
 	if !b.is(`document.querySelector("[name=name]").value === "Bob" && document.querySelector("[name=password]").value === "" && document.querySelector("[name=email]").getAttribute("aria-invalid") === "true"`) {
 		t.Error("the form lost what was entered, or kept the password")
