@@ -73,10 +73,10 @@ func (n *Node) extend(running context.Context, m *domain.ClusterMap, live map[st
 	ctx, cancel := context.WithTimeout(running, actionTimeout)
 	defer cancel()
 	if err := n.control.Extend(ctx, c); err != nil { // the next plan tries again
-		n.log.Warn("new services could not be placed", "services", c.Services, "error", err)
+		n.log.Warn("failed to place new services", "services", c.Services, "error", err)
 		return true
 	}
-	n.log.Info("new services are placed", "services", c.Services, "nodes", c.Nodes)
+	n.log.Info("new services placed", "services", c.Services, "nodes", c.Nodes)
 	return true
 }
 

@@ -34,7 +34,7 @@ func (n *Node) serveAdminSocket(running context.Context) {
 	}
 	ln, err := listenIn(n.cfg.Data)
 	if err != nil {
-		n.log.Info("cluster status on this machine needs an account", "error", err)
+		n.log.Info("admin socket unavailable; cluster status on this machine requires an account", "error", err)
 		return
 	}
 	s := &http.Server{ReadHeaderTimeout: hereTimeout, BaseContext: func(net.Listener) context.Context { return running },
@@ -98,15 +98,15 @@ func StatusHere(ctx context.Context, dir string) (s domain.ClusterStatus, err er
 	answer, err := (&http.Client{Transport: transport, Timeout: hereTimeout}).Do(request)
 	switch {
 	case errors.Is(err, syscall.ECONNREFUSED) || errors.Is(err, fs.ErrNotExist):
-		return s, fmt.Errorf("no server runs with the data directory %s", dir)
+		return s, fmt.Errorf("no server is running with the data directory %s", dir)
 	case errors.Is(err, fs.ErrPermission):
-		return s, fmt.Errorf("only the user who runs the server may look into %s, or root", dir)
+		return s, fmt.Errorf("only root or the user that runs the server can access %s", dir)
 	case err != nil:
 		return s, err
 	}
 	defer answer.Body.Close()
 	if answer.StatusCode != http.StatusOK {
-		return s, errors.New("the server does not know the cluster yet")
+		return s, errors.New("the server has not loaded the cluster map yet")
 	}
 	return s, json.NewDecoder(answer.Body).Decode(&s)
 }

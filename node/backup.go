@@ -81,7 +81,7 @@ type runningBackup struct {
 func (r *runningBackup) WriteTar(w io.Writer) error {
 	m, err := r.r.Write(backup.NewTar(w), nil)
 	if err == nil {
-		r.b.n.log.Info("a backup was made", "bytes", m.Bytes(), "shards", len(m.Cuts))
+		r.b.n.log.Info("backup created", "bytes", m.Bytes(), "shards", len(m.Cuts))
 	}
 	return domain.Wrap("node.WriteTar", err)
 }
@@ -92,7 +92,7 @@ func (r *runningBackup) Context() context.Context { return r.b.life }
 // Close implements gateway.Backup.
 func (r *runningBackup) Close() {
 	if err := r.r.Close(); err != nil {
-		r.b.n.log.Warn("closing a backup", "error", err)
+		r.b.n.log.Warn("failed to close backup", "error", err)
 	}
 	r.b.leave()
 }
@@ -146,7 +146,7 @@ func (e everywhere) order(ctx context.Context, q freezeShard) error {
 	defer cancel()
 	for {
 		leader := n.sys.Shard(q.Service, q.Index).Leader()
-		err := error(&domain.Error{Kind: domain.Unavailable, Msg: "The shard " + system.Name(q.Service, q.Index) + " has no leader.", RetryAfter: time.Second})
+		err := error(&domain.Error{Kind: domain.Unavailable, Msg: "Shard " + system.Name(q.Service, q.Index) + " has no leader.", RetryAfter: time.Second})
 		if leader == n.name || !n.cfg.Clustered() {
 			_, err = e.b.freeze(ctx, n.name, q)
 		} else if leader != "" {
@@ -178,7 +178,7 @@ func (b *backups) actor(service string, index int) (*shard.Actor, error) {
 	if sh := b.n.sys.Shard(service, index); sh != nil && sh.Local() != nil {
 		return sh.Local(), nil
 	}
-	return nil, domain.Errorf(domain.Unavailable, "There is no replica of %s here.", system.Name(service, index))
+	return nil, domain.Errorf(domain.Unavailable, "This node has no replica of %s.", system.Name(service, index))
 }
 
 // Cut implements backup.Source.
@@ -259,7 +259,7 @@ func (b *backups) fetch(ctx context.Context, s backup.Shard, id string) (io.Read
 		}
 		errs = append(errs, err)
 	}
-	return nil, &domain.Error{Kind: domain.Unavailable, Msg: "No replica of " + system.Name(s.Service, s.Index) + " can be copied at the moment.",
+	return nil, &domain.Error{Kind: domain.Unavailable, Msg: "No replica of " + system.Name(s.Service, s.Index) + " is currently available for a snapshot.",
 		RetryAfter: time.Second, Err: errors.Join(errs...)}
 }
 
@@ -268,7 +268,7 @@ func begun(conn net.Conn) error {
 	_ = conn.SetReadDeadline(time.Now().Add(frameTimeout)) // reading reports what is wrong with the connection
 	var b [1]byte
 	if _, err := io.ReadFull(conn, b[:]); err != nil {
-		return errors.New("the other node could not open a view of the shard")
+		return errors.New("the remote node could not open a snapshot of the shard")
 	}
 	return nil
 }
@@ -304,7 +304,7 @@ func (b *backups) sendCut(conn net.Conn, _ string, arg []byte) {
 	defer b.leave()
 	c, err := b.cut(q.Service, q.Index, q.ID)
 	if err != nil {
-		b.n.log.Debug("a cut was refused", "shard", system.Name(q.Service, q.Index), "error", err)
+		b.n.log.Debug("backup snapshot request refused", "shard", system.Name(q.Service, q.Index), "error", err)
 		return
 	}
 	defer c.Close()
@@ -314,7 +314,7 @@ func (b *backups) sendCut(conn net.Conn, _ string, arg []byte) {
 		_, err = io.Copy(&patient{conn}, c)
 	}
 	if err != nil {
-		b.n.log.Debug("a cut was not sent whole", "shard", system.Name(q.Service, q.Index), "error", err)
+		b.n.log.Debug("backup snapshot transfer incomplete", "shard", system.Name(q.Service, q.Index), "error", err)
 	}
 }
 

@@ -31,9 +31,9 @@ func (n *Node) admit(node, purpose string) error {
 	}
 	switch member := k.Member(node); {
 	case member == nil:
-		return errors.New("the node " + node + " is no member of this cluster")
+		return errors.New("node " + node + " is not a member of this cluster")
 	case member.State == domain.MemberRemoved:
-		return errors.New("the node " + node + " was removed from this cluster")
+		return errors.New("node " + node + " was removed from this cluster")
 	}
 	return nil
 }
@@ -79,14 +79,14 @@ func (n *Node) readMap() {
 		return nil
 	})
 	if err != nil {
-		n.log.Error("the map of the cluster cannot be read", "error", err)
+		n.log.Error("failed to read the cluster map", "error", err)
 	}
 	if err != nil || !found || m.Version <= n.members.Version() {
 		return
 	}
 	n.members.Set(m)
 	if err := n.writeMap(m); err != nil {
-		n.opts.Fatal(fmt.Errorf("writing the map of the cluster: %w", err))
+		n.opts.Fatal(fmt.Errorf("writing the cluster map: %w", err))
 		return
 	}
 	n.useMap(&m)
@@ -145,7 +145,7 @@ func (n *Node) formats() domain.Formats { return cmp.Or(n.opts.formats, wire.For
 // understood checks that this program knows the cluster's format. One that does not must not even look at what the cluster has stored.
 func (n *Node) understood(m *domain.ClusterMap) error {
 	if known := n.formats(); !known.Includes(m.Format) {
-		return fmt.Errorf("the cluster %s is of format %d; this program knows the formats %d to %d: %w", m.Cluster, m.Format,
+		return fmt.Errorf("cluster %s uses format %d; this binary supports formats %d to %d: %w", m.Cluster, m.Format,
 			known.Oldest, known.Newest, wire.ErrTooOld)
 	}
 	return nil
@@ -158,11 +158,10 @@ func (n *Node) belongs(m *domain.ClusterMap) error {
 	case n.record.Incarnation == 0 || n.record.Joining:
 		return nil
 	case self == nil && m.Next > n.record.Incarnation, self != nil && self.State == domain.MemberRemoved:
-		return Evicted{fmt.Errorf("the node %s was removed from the cluster; to come back it needs an empty data directory "+
+		return Evicted{fmt.Errorf("node %s was removed from the cluster; to rejoin, it needs an empty data directory "+
 			"and a new join token", n.name)}
 	case self != nil && self.Incarnation > n.record.Incarnation:
-		return Evicted{fmt.Errorf("the node %s has begun anew with another data directory since; this one is of no use "+
-			"any more", n.name)}
+		return Evicted{fmt.Errorf("node %s has rejoined with another data directory; this data directory is obsolete", n.name)}
 	}
 	return nil
 }

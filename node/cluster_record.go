@@ -79,7 +79,7 @@ func readCluster(fsys vfs.FS, dir string) (r clusterRecord, found bool, err erro
 	case err != nil:
 		return r, false, fmt.Errorf("%s: %w", path, err)
 	case r.Format != formatVersion:
-		return r, false, fmt.Errorf("%s is of format %d; this version knows format %d", dir, r.Format, formatVersion)
+		return r, false, fmt.Errorf("%s has format %d; this version supports format %d", dir, r.Format, formatVersion)
 	}
 	return r, true, nil
 }
@@ -90,9 +90,9 @@ func (r *clusterRecord) complete(cfg config.Config, cluster string) (changed boo
 	before := *r
 	switch {
 	case r.Restoring:
-		return false, fmt.Errorf("the restore into %s was not finished: run it again", cfg.Data)
+		return false, fmt.Errorf("the restore into %s did not finish: run it again", cfg.Data)
 	case r.Recovery != nil:
-		return false, fmt.Errorf("the recovery of %s was not finished: run ticketing cluster recover again", cfg.Data)
+		return false, fmt.Errorf("the recovery of %s did not finish: run ticketing cluster recover again", cfg.Data)
 	}
 	if r.Node == "" {
 		r.Node = soleNode // as its groups call it
@@ -104,11 +104,11 @@ func (r *clusterRecord) complete(cfg config.Config, cluster string) (changed boo
 	}
 	switch {
 	case cfg.Shards != 0 && r.Shards != cfg.Shards:
-		return false, fmt.Errorf("%s was created with %d shards; the config says %d, and the number can never change", cfg.Data, r.Shards, cfg.Shards)
+		return false, fmt.Errorf("%s was created with %d shards, but the config specifies %d; the shard count cannot be changed", cfg.Data, r.Shards, cfg.Shards)
 	case cluster != "" && cluster != r.Cluster:
-		return false, fmt.Errorf("%s belongs to the cluster %s; the certificate is of the cluster %s", cfg.Data, r.Cluster, cluster)
+		return false, fmt.Errorf("%s belongs to cluster %s, but the certificate is for cluster %s", cfg.Data, r.Cluster, cluster)
 	case cfg.NodeID != "" && cfg.NodeID != r.Node:
-		return false, fmt.Errorf("%s is the node %s's; the config says %s, and a node's name can never change", cfg.Data, r.Node, cfg.NodeID)
+		return false, fmt.Errorf("%s belongs to node %s, but the config specifies %s; a node cannot be renamed", cfg.Data, r.Node, cfg.NodeID)
 	}
 	return *r != before, nil
 }
@@ -138,7 +138,7 @@ func InitCluster(cfg config.Config, cluster string, log *slog.Logger, fatal func
 		return 0, err
 	}
 	if _, found, err := readCluster(vfs.Default, n.cfg.Data); err != nil || found {
-		return 0, errors.Join(err, fmt.Errorf("%s holds a cluster already", n.cfg.Data))
+		return 0, errors.Join(err, fmt.Errorf("%s already contains a cluster", n.cfg.Data))
 	}
 	if n.store, err = store.Open(n.storeOptions(n.cfg)); err != nil { // for the directory, and its lock
 		return 0, err
@@ -159,7 +159,7 @@ type Existing struct {
 func ReadExisting(cfg config.Config) (Existing, error) {
 	r, found, err := readCluster(vfs.Default, cfg.Data)
 	if err == nil && !found {
-		err = fmt.Errorf("%s holds no cluster", cfg.Data)
+		err = fmt.Errorf("%s contains no cluster", cfg.Data)
 	}
 	if err != nil {
 		return Existing{}, err

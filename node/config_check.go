@@ -69,8 +69,7 @@ func Uninitialized(cfg config.Config) error {
 func foundsItself(cfg config.Config) bool { return cfg.Dev && !cfg.Clustered() }
 
 func noCluster(dir string) error {
-	return fmt.Errorf("%s holds no cluster; create one with cluster init, join one with cluster.join, "+
-		"or serve with --dev", dir)
+	return fmt.Errorf("%s contains no cluster; create one with cluster init, join one with cluster.join, or serve with --dev", dir)
 }
 
 // checkOperator says whether the first start can make the operator that the settings name.

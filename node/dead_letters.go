@@ -39,7 +39,7 @@ func (n *Node) DeadLetters(ctx context.Context, limit int) ([]domain.DeadLetter,
 func (n *Node) Redeliver(ctx context.Context, c domain.Redeliver) error {
 	sh := n.sys.Shard(c.Letter.Service, c.Letter.Shard)
 	if sh == nil {
-		return domain.Errorf(domain.NotFound, "There is no shard %s/%d.", c.Letter.Service, c.Letter.Shard)
+		return domain.Errorf(domain.NotFound, "Shard %s/%d does not exist.", c.Letter.Service, c.Letter.Shard)
 	}
 	_, _, err := system.Command[struct{}](ctx, n.sys, sh.Service, n.slotOf(sh), shard.OpRedeliver, &c)
 	return err

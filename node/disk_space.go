@@ -56,9 +56,9 @@ func (n *Node) watchDisk(running context.Context) {
 	for hung := false; running.Err() == nil; n.pause(running, time.Second) {
 		why := n.store.Hanging()
 		if why != "" && !hung {
-			n.log.Warn("the disk hangs: if it goes on, the node ends", "error", why, "after", n.cfg.DiskTimeout.String())
+			n.log.Warn("disk stalled; the node will exit if the stall continues", "error", why, "after", n.cfg.DiskTimeout.String())
 		} else if why == "" && hung {
-			n.log.Info("the disk answers again")
+			n.log.Info("disk stall ended")
 		}
 		hung = why != ""
 	}

@@ -188,7 +188,7 @@ func readEvents(raw [][]byte) ([]domain.Event, error) {
 	evs := make([]domain.Event, len(raw))
 	for i, b := range raw {
 		if len(b) < 8 {
-			return nil, errors.New("node: an event without a number")
+			return nil, errors.New("node: event has no sequence number")
 		}
 		ev, err := wire.ReadEventHeader(binary.BigEndian.Uint64(b), b[8:])
 		if err != nil {

@@ -41,7 +41,8 @@ func (n *Node) firstOperator(ctx context.Context) error {
 		return taken
 	})
 	if domain.KindOf(err) == domain.Conflict {
-		n.log.Error("operator.email has an account already, which is no operator's; make the first operator by the link that the server prints, with another address")
+		n.log.Error("operator.email belongs to an existing account that is not an operator; create the first operator " +
+			"with the setup link that the server prints, using another email address")
 		return nil
 	}
 	return err
@@ -150,7 +151,7 @@ func (s *setup) Claim(ctx context.Context, token string, c domain.SignUp) (u dom
 	const op = "node.Claim"
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	closed := domain.Errorf(domain.Forbidden, "There is an operator already.")
+	closed := domain.Errorf(domain.Forbidden, "An operator already exists.")
 	if !s.fits(token) {
 		return u, domain.Wrap(op, closed)
 	}

@@ -49,7 +49,7 @@ func (n *Node) gatewayConfig() (gateway.Config, error) {
 		c.Hosts = n.certificate.Names()
 	}
 	if len(c.Hosts) == 0 {
-		return c, fmt.Errorf("hosts: the certificate %s names no single host; say which ones are answered", n.cfg.TLSCert)
+		return c, fmt.Errorf("hosts: certificate %s does not name a specific host; set hosts to the host names to serve", n.cfg.TLSCert)
 	}
 	return c, nil
 }
@@ -106,7 +106,7 @@ func (n *Node) openCertificate() (err error) {
 func (n *Node) watchCertificates(running context.Context) {
 	for running.Err() == nil {
 		if late := n.lateCertificates(); late != "" {
-			n.log.Warn("a certificate ends soon, and has not been renewed", "certificate", late)
+			n.log.Warn("certificate expires soon and has not been renewed", "certificate", late)
 		}
 		n.pause(running, 24*time.Hour)
 	}
@@ -116,7 +116,7 @@ func (n *Node) watchCertificates(running context.Context) {
 func (n *Node) lateCertificates() string {
 	var late []string
 	say := func(whose string, c *x509.Certificate) {
-		late = append(late, fmt.Sprintf("that for %s is good until %s", whose, c.NotAfter.UTC().Format(time.DateOnly)))
+		late = append(late, fmt.Sprintf("the certificate for %s expires on %s", whose, c.NotAfter.UTC().Format(time.DateOnly)))
 	}
 	if n.certificate != nil {
 		for _, c := range certificate.Ending(n.certificate, n.opts.Now()) {
@@ -165,7 +165,7 @@ func (n *Node) Reload() {
 		return
 	}
 	if err := n.certificate.Reload(); err != nil {
-		n.log.Error("the new certificate is no good; the old one stays", "error", err)
+		n.log.Error("new certificate is invalid; keeping the current one", "error", err)
 	}
 }
 

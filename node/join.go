@@ -89,7 +89,7 @@ func (n *Node) join(ctx context.Context) (domain.Joined, error) {
 			if err == nil {
 				err = errors.New(r.Error.Msg)
 			}
-			last = fmt.Errorf("joining by %s: %w", address, err)
+			last = fmt.Errorf("joining through %s: %w", address, err)
 			var refused *peer.Refused
 			switch {
 			case r.Error != nil && r.Error.Kind != domain.Unavailable && r.Error.Kind != domain.Internal:
@@ -98,7 +98,7 @@ func (n *Node) join(ctx context.Context) (domain.Joined, error) {
 				return domain.Joined{}, last
 			}
 			if n.refused.first(last.Error(), n.opts.Now()) {
-				n.log.Warn("the cluster could not be joined yet", "address", address, "error", err)
+				n.log.Warn("failed to join the cluster; retrying", "address", address, "error", err)
 			}
 		}
 		select {
@@ -133,14 +133,14 @@ func (n *Node) joining(conn net.Conn, node string, arg []byte) {
 	var reply joinReply
 	joined, err := n.admitted(ctx, node, arg)
 	if err != nil {
-		e := &domain.Error{Kind: domain.Internal, Msg: "The cluster could not take the node in; its log says why."}
+		e := &domain.Error{Kind: domain.Internal, Msg: "The cluster could not add the node. See the server log for the cause."}
 		var known *domain.Error
 		if errors.As(err, &known) && known.Kind != domain.Internal {
 			e = known
 		}
 		reply.Error = e
 		if n.refused.first(node+": "+e.Msg, n.opts.Now()) {
-			n.log.Warn("a node was not taken in", "node", node, "error", err)
+			n.log.Warn("failed to add node to the cluster", "node", node, "error", err)
 		}
 	}
 	reply.Joined = joined
@@ -172,7 +172,8 @@ func (o *onceAMinute) first(what string, now time.Time) bool {
 func (n *Node) admitted(ctx context.Context, node string, arg []byte) (none domain.Joined, err error) {
 	var q joinRequest
 	if err := wire.Unmarshal(arg, &q); err != nil {
-		return none, &domain.Error{Kind: domain.BadRequest, Msg: "This node does not understand the request to join; it may be of another version.", Err: err}
+		return none, &domain.Error{Kind: domain.BadRequest, Msg: "This node cannot parse the join request. The nodes " +
+			"may be running different versions.", Err: err}
 	}
 	cmd := domain.JoinCluster{Node: node, Address: q.Address, Version: q.Version, Formats: q.Formats, Shards: q.Shards}
 	if q.Token != "" {
@@ -181,12 +182,12 @@ func (n *Node) admitted(ctx context.Context, node string, arg []byte) (none doma
 			return none, err
 		}
 		if cmd.Token, err = peer.CheckToken(ca, q.Token, node, n.opts.Now()); err != nil {
-			return none, &domain.Error{Kind: domain.Forbidden, Msg: "The join token of " + node + " is not accepted: " + err.Error() + ".", Err: err}
+			return none, &domain.Error{Kind: domain.Forbidden, Msg: "The join token for " + node + " was rejected: " + err.Error() + ".", Err: err}
 		}
 	}
 	leader := n.sys.Shard(control.Name, 0).Leader()
 	if leader == "" {
-		return none, domain.Errorf(domain.Unavailable, "The cluster has no leader at the moment.")
+		return none, domain.Errorf(domain.Unavailable, "The cluster currently has no leader.")
 	}
 	return call[domain.Joined](ctx, n, leader, callJoin, cmd)
 }
@@ -211,7 +212,8 @@ func (n *Node) answers(ctx context.Context, node string, within time.Duration) b
 func (n *Node) takeIn(ctx context.Context, _ string, c domain.JoinCluster) (none domain.Joined, err error) {
 	alive, heard := n.reports.Alive(c.Node)
 	if !heard {
-		return none, domain.Errorf(domain.Unavailable, "The leader has just changed; it will know in a moment which nodes are alive.")
+		return none, domain.Errorf(domain.Unavailable, "A new leader was just elected and is still checking which nodes "+
+			"are alive. Try again in a few seconds.")
 	}
 	c.Alive = alive && n.answers(ctx, c.Node, pingTimeout) // it may just have ended, and come back without its disk
 	c.Meta = domain.Meta{}
@@ -238,11 +240,11 @@ func (n *Node) announce(running context.Context) {
 			}
 		case kind == domain.Forbidden || kind == domain.Conflict || kind == domain.Invalid:
 			if running.Err() == nil {
-				n.opts.Fatal(Evicted{fmt.Errorf("the cluster does not accept this node: %w", err)})
+				n.opts.Fatal(Evicted{fmt.Errorf("the cluster rejected this node: %w", err)})
 			}
 			return
 		default:
-			n.log.Debug("the node could not announce itself yet", "error", err)
+			n.log.Debug("failed to announce this node; retrying", "error", err)
 		}
 		select {
 		case <-running.Done():
@@ -255,7 +257,7 @@ func (n *Node) announce(running context.Context) {
 func (n *Node) reached(context.Context, string, nothing) (uint64, error) {
 	a := n.sys.Shard(control.Name, 0).Local()
 	if a == nil || !a.Leading() {
-		return 0, domain.Errorf(domain.Unavailable, "This node does not lead control.")
+		return 0, domain.Errorf(domain.Unavailable, "This node is not the leader of the control service.")
 	}
 	return a.Applied(), nil
 }

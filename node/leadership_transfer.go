@@ -22,7 +22,7 @@ func (n *Node) prepareTransfer(node string, key shardKey) {
 	ctx, cancel := context.WithTimeout(n.life, reachPatience)
 	defer cancel()
 	if _, err := call[nothing](ctx, n, node, callReachOut, whichShard{key.service, key.index}); err != nil {
-		n.log.Debug("the next leader is not prepared", "group", system.Name(key.service, key.index), "node", node, "error", err)
+		n.log.Debug("failed to prepare the next leader", "group", system.Name(key.service, key.index), "node", node, "error", err)
 	}
 }
 

@@ -20,21 +20,25 @@ func (n *Node) Metrics() http.Handler {
 type collector struct{ n *Node }
 
 var (
-	fsyncs     = prometheus.NewDesc("ticketing_store_fsyncs_total", "Fsyncs of files and folders.", nil, nil)
-	diskBytes  = prometheus.NewDesc("ticketing_store_disk_bytes", "Size of all databases.", nil, nil)
-	memtables  = prometheus.NewDesc("ticketing_store_memtable_bytes", "Size of all memtables.", nil, nil)
-	cacheBytes = prometheus.NewDesc("ticketing_store_cache_bytes", "Size of the cached blocks.", nil, nil)
-	debt       = prometheus.NewDesc("ticketing_store_compaction_debt_bytes", "Bytes that wait to be compacted.", nil, nil)
-	expires    = prometheus.NewDesc("ticketing_peer_certificate_expires_seconds", "When this node's certificate in the cluster ends, in seconds since 1970.", nil, nil)
-	leading    = prometheus.NewDesc("ticketing_shards_leading", "Shards that lead here.", []string{"service"}, nil)
-	queue      = prometheus.NewDesc("ticketing_shard_queue", "Requests that wait for evaluation.", []string{"service"}, nil)
-	versions   = prometheus.NewDesc("ticketing_rules_versions", "Versions of rules that are loaded.", nil, nil)
-	instances  = prometheus.NewDesc("ticketing_rules_instances", "Instances of versions of rules, each with a memory of its own.", nil, nil)
-	copied     = prometheus.NewDesc("ticketing_query_copied_bytes_total", "Bytes of other nodes' states that query's copy was begun with.", nil, nil)
-	copiedAt   = prometheus.NewDesc("ticketing_query_copied_timestamp_seconds", "When query's copy was taken over from another node, in seconds since 1970; 0: never.", nil, nil)
-	lag        = prometheus.NewDesc("ticketing_shard_lag_seconds", "Age of the oldest event that a consumer lacks, of the shards that lead here.", []string{"service"}, nil)
-	parked     = prometheus.NewDesc("ticketing_shard_parked_events", "Events in the dead-letter lists of the shards that lead here.", []string{"service"}, nil)
-	events     = prometheus.NewDesc("ticketing_shard_log_events", "Events kept in the logs.", []string{"service"}, nil)
+	fsyncs     = prometheus.NewDesc("ticketing_store_fsyncs_total", "Number of fsync calls on files and directories.", nil, nil)
+	diskBytes  = prometheus.NewDesc("ticketing_store_disk_bytes", "Total size of all databases on disk, in bytes.", nil, nil)
+	memtables  = prometheus.NewDesc("ticketing_store_memtable_bytes", "Total size of all memtables, in bytes.", nil, nil)
+	cacheBytes = prometheus.NewDesc("ticketing_store_cache_bytes", "Size of the block cache, in bytes.", nil, nil)
+	debt       = prometheus.NewDesc("ticketing_store_compaction_debt_bytes", "Estimated bytes awaiting compaction.", nil, nil)
+	expires    = prometheus.NewDesc("ticketing_peer_certificate_expires_seconds", "Expiration time of this node's "+
+		"cluster certificate, as a Unix timestamp.", nil, nil)
+	leading   = prometheus.NewDesc("ticketing_shards_leading", "Number of shards that this node leads.", []string{"service"}, nil)
+	queue     = prometheus.NewDesc("ticketing_shard_queue", "Number of requests waiting for evaluation.", []string{"service"}, nil)
+	versions  = prometheus.NewDesc("ticketing_rules_versions", "Number of loaded plugin versions.", nil, nil)
+	instances = prometheus.NewDesc("ticketing_rules_instances", "Number of plugin instances, each with its own memory.", nil, nil)
+	copied    = prometheus.NewDesc("ticketing_query_copied_bytes_total", "Bytes of state transferred from other nodes "+
+		"to initialize the read model.", nil, nil)
+	copiedAt = prometheus.NewDesc("ticketing_query_copied_timestamp_seconds", "Time at which the read model was "+
+		"transferred from another node, as a Unix timestamp; 0 if never.", nil, nil)
+	lag = prometheus.NewDesc("ticketing_shard_lag_seconds", "Age of the oldest event that a consumer has not "+
+		"processed, across the shards that this node leads.", []string{"service"}, nil)
+	parked = prometheus.NewDesc("ticketing_shard_parked_events", "Number of dead letters in the shards that this node leads.", []string{"service"}, nil)
+	events = prometheus.NewDesc("ticketing_shard_log_events", "Number of events retained in the event logs.", []string{"service"}, nil)
 )
 
 // Describe implements prometheus.Collector: the collector is unchecked, because services come from the node.

@@ -12,21 +12,25 @@ import (
 // What the node that leads control knows of the cluster. The others do not say it, so that nothing is counted twice: where it is missing on all
 // nodes, control has no leader.
 var (
-	build      = prometheus.NewDesc("ticketing_build_info", "1, with the program's version.", []string{"version"}, nil)
-	served     = prometheus.NewDesc("ticketing_certificate_expires_seconds", "When a certificate for browsers ends, in seconds since 1970.", []string{"name"}, nil)
-	freeBytes  = prometheus.NewDesc("ticketing_store_free_bytes", "Bytes that are left on the disk of the data directory.", nil, nil)
-	nodeCount  = prometheus.NewDesc("ticketing_cluster_nodes", "Nodes of the cluster, by whether they answer; from the leader of control.", []string{"alive"}, nil)
-	leaderless = prometheus.NewDesc("ticketing_cluster_shards_leaderless", "Shards without a leader, which take no writes; from the leader of control.", nil, nil)
-	lacking    = prometheus.NewDesc("ticketing_cluster_shards_short",
-		"Shards with fewer running voters than they are to have; from the leader of control.", nil, nil)
-	clockAhead = prometheus.NewDesc("ticketing_cluster_clock_ahead_seconds", "How far a node's clock is ahead of most; from the leader of control.", []string{"node"}, nil)
-	diskHangs  = prometheus.NewDesc("ticketing_cluster_disk_hangs",
-		"1 if a node's disk does not answer, or did not when the node fell silent; from the leader of control.",
+	build  = prometheus.NewDesc("ticketing_build_info", "Always 1, labeled with the version of the binary.", []string{"version"}, nil)
+	served = prometheus.NewDesc("ticketing_certificate_expires_seconds", "Expiration time of a public TLS "+
+		"certificate, as a Unix timestamp.", []string{"name"}, nil)
+	freeBytes = prometheus.NewDesc("ticketing_store_free_bytes", "Free space on the disk of the data directory, in bytes.", nil, nil)
+	nodeCount = prometheus.NewDesc("ticketing_cluster_nodes", "Number of cluster nodes, by reachability. Reported by "+
+		"the control leader.", []string{"alive"}, nil)
+	leaderless = prometheus.NewDesc("ticketing_cluster_shards_leaderless", "Number of shards that have no leader and "+
+		"cannot accept writes. Reported by the control leader.", nil, nil)
+	lacking = prometheus.NewDesc("ticketing_cluster_shards_short",
+		"Number of shards with fewer running voters than required. Reported by the control leader.", nil, nil)
+	clockAhead = prometheus.NewDesc("ticketing_cluster_clock_ahead_seconds", "Offset of a node's clock from the "+
+		"majority of nodes; positive if ahead. Reported by the control leader.", []string{"node"}, nil)
+	diskHangs = prometheus.NewDesc("ticketing_cluster_disk_hangs",
+		"1 if a node's disk is stalled, or was when the node became unreachable. Reported by the control leader.",
 		[]string{"node"}, nil)
 	majorityOf = prometheus.NewDesc("ticketing_cluster_majority",
-		"1 if this node knows a leader of control, which takes a majority of the nodes; else 0.", nil, nil)
+		"1 if this node knows the control leader, which requires a majority of nodes; otherwise 0.", nil, nil)
 	faults = prometheus.NewDesc("ticketing_cluster_faults",
-		"Lines with ! in ticketing cluster status; from the leader of control.", nil, nil)
+		"Number of problems (lines marked with !) in ticketing cluster status. Reported by the control leader.", nil, nil)
 )
 
 // cluster says how the cluster is, if this node knows.

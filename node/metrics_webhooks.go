@@ -6,31 +6,31 @@ import "github.com/prometheus/client_golang/prometheus"
 var (
 	hookWaiting = prometheus.NewDesc(
 		"ticketing_webhook_waiting_events",
-		"Events that wait to be sent; from the node that sends.",
+		"Number of events waiting for delivery. Reported by the sending node.",
 		[]string{"webhook"},
 		nil,
 	)
 	hookDelivered = prometheus.NewDesc(
 		"ticketing_webhook_delivered_total",
-		"Events that have arrived.",
+		"Events delivered.",
 		[]string{"webhook"},
 		nil,
 	)
 	hookDropped = prometheus.NewDesc(
 		"ticketing_webhook_dropped_total",
-		"Events that were not sent, because too many were waiting.",
+		"Events dropped because the backlog was full.",
 		[]string{"webhook"},
 		nil,
 	)
 	hookRefused = prometheus.NewDesc(
 		"ticketing_webhook_refused_total",
-		"Events that the receiver did not take for days, while others arrived.",
+		"Events that the endpoint rejected for days while it accepted others.",
 		[]string{"webhook"},
 		nil,
 	)
 	hookFailing = prometheus.NewDesc(
 		"ticketing_webhook_failing_seconds",
-		"For how long nothing has arrived; 0: all is well.",
+		"How long deliveries have been failing; 0 if healthy.",
 		[]string{"webhook"},
 		nil,
 	)

@@ -355,7 +355,7 @@ func (n *Node) transfer(g *group, id string) error {
 		ctx, cancel := context.WithTimeout(n.life, flushPatience)
 		defer cancel()
 		if err := n.moderation.FlushStats(ctx, g.key.index); err != nil {
-			n.log.Warn("the latest statistics of rules are not stored", "group", g.name, "error", err)
+			n.log.Warn("failed to store the latest rule statistics", "group", g.name, "error", err)
 		}
 	}
 	return g.replica.Transfer(id)

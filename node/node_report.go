@@ -105,9 +105,9 @@ func (n *Node) silences(live map[string]domain.NodeReport, silent map[string]boo
 		switch {
 		case member.State == domain.MemberRemoved || alive != silent[member.Node]:
 		case alive:
-			n.log.Info("a node answers again", "node", member.Node)
+			n.log.Info("node is reachable again", "node", member.Node)
 		default:
-			n.log.Warn("a node does not answer", "node", member.Node)
+			n.log.Warn("node is unreachable", "node", member.Node)
 		}
 		silent[member.Node] = !alive
 	}
@@ -140,8 +140,8 @@ func (n *Node) runReports(running context.Context) {
 				n.crowd(r.Without)
 			}
 			if r.Unknown {
-				n.opts.Fatal(Evicted{fmt.Errorf("the node %s was removed from the cluster, or has begun anew with another data "+
-					"directory; this one is of no use any more", n.name)})
+				n.opts.Fatal(Evicted{fmt.Errorf("node %s was removed from the cluster or has rejoined with another data "+
+					"directory; this data directory is obsolete", n.name)})
 				return
 			}
 			n.hear(r.Leaders)
@@ -237,7 +237,7 @@ func (n *Node) hear(leaders []membership.Leader) {
 
 func (n *Node) reported(_ context.Context, from string, r domain.NodeReport) (reply reportReply, err error) {
 	if r.Node != from {
-		return reply, domain.Errorf(domain.Forbidden, "A node reports of itself.")
+		return reply, domain.Errorf(domain.Forbidden, "A node can only report its own status.")
 	}
 	if !n.leadsControl() {
 		if leader := n.sys.Shard(control.Name, 0).Leader(); leader != n.name {

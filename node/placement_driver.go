@@ -137,7 +137,7 @@ func (d *placementDriver) settle() {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	if d.steps > 0 {
-		d.n.log.Info("every shard is where it is to be", "steps", d.steps,
+		d.n.log.Info("shard placement complete", "steps", d.steps,
 			"took", time.Since(d.since).Round(time.Millisecond).String())
 	}
 	d.steps = 0
@@ -196,7 +196,7 @@ func (n *Node) act(ctx context.Context, a placement.Action) error {
 	case placement.AddLearner, placement.Promote, placement.Remove, placement.TransferLeader:
 		return n.changeGroup(ctx, a, a.Step)
 	}
-	return fmt.Errorf("node: placement asks for the unknown step %d", a.Step)
+	return fmt.Errorf("node: unknown placement step %d", a.Step)
 }
 
 // groupChange asks a group's leader to change who is in the group.
@@ -217,7 +217,7 @@ type groupChanged struct {
 // for the same step again.
 func (n *Node) changeGroup(ctx context.Context, a placement.Action, step placement.Step) error {
 	if a.Leader == "" {
-		return errors.New("node: nobody leads the group")
+		return errors.New("node: the Raft group has no leader")
 	}
 	r, err := call[groupChanged](ctx, n, a.Leader, callChange, groupChange{step, a.Service, a.Shard, a.ID, a.Node})
 	if err == nil && r.Group.ID != "" {
@@ -244,13 +244,13 @@ func (n *Node) change(_ context.Context, _ string, c groupChange) (groupChanged,
 	case placement.TransferLeader:
 		err = n.transfer(g, c.ID)
 	default:
-		return groupChanged{}, domain.Errorf(domain.Unavailable, "This node does not know the change %d.", c.Step)
+		return groupChanged{}, domain.Errorf(domain.Unavailable, "This node does not support membership change %d.", c.Step)
 	}
 	switch {
 	case errors.Is(err, replica.ErrNotLeader):
-		err = domain.Errorf(domain.Unavailable, "This node does not lead %s.", g.name)
+		err = domain.Errorf(domain.Unavailable, "This node is not the leader of %s.", g.name)
 	case err != nil:
-		err = &domain.Error{Kind: domain.Unavailable, Msg: "The change of " + g.name + " is not known to have happened.", Err: err}
+		err = &domain.Error{Kind: domain.Unavailable, Msg: "The membership change of " + g.name + " could not be confirmed.", Err: err}
 	}
 	if err != nil {
 		return groupChanged{}, err

@@ -45,7 +45,7 @@ func (n *Node) openQuery(running context.Context) (err error) {
 	n.lists = n.query
 	old, err := n.openStandIn()
 	if err != nil {
-		n.log.Warn("the old copy of query cannot answer while the new one is built", "error", err)
+		n.log.Warn("old read model cannot serve requests during the rebuild", "error", err)
 	}
 	if old == nil {
 		n.forgetQueries()
@@ -53,15 +53,15 @@ func (n *Node) openQuery(running context.Context) (err error) {
 	}
 	relay := query.NewRelay(old.Projection)
 	n.lists = relay
-	n.log.Info("query is built anew; the old copy answers meanwhile")
+	n.log.Info("rebuilding the read model; serving from the old one meanwhile")
 	n.running.Go(func() {
 		began := time.Now()
 		built := n.standIn(running, old)
 		if err := errors.Join(relay.HandOver(n.query), old.scratch.Close()); err != nil {
-			n.log.Warn("an old copy of query cannot be deleted", "err", err)
+			n.log.Warn("failed to delete old read model", "err", err)
 		}
 		if built && n.store.FlushState(queryFolder()) == nil { // else the next start needs the old one again
-			n.log.Info("the new copy of query answers", "took", time.Since(began))
+			n.log.Info("switched to the rebuilt read model", "took", time.Since(began))
 			n.forgetQueries()
 		}
 	})

@@ -30,7 +30,7 @@ func (n *Node) forgetQueries() {
 		return
 	}
 	if err := n.deleteOtherQueries(); err != nil {
-		n.log.Warn("an old copy of query cannot be deleted", "err", err)
+		n.log.Warn("failed to delete old read model", "err", err)
 	}
 }
 

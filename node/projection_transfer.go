@@ -75,13 +75,13 @@ func (n *Node) beginQuery(ctx context.Context) error {
 		reached, err := n.takeCopy(ctx, node)
 		if err == nil {
 			n.copiedAt.Store(n.opts.Now().UnixNano())
-			n.log.Info("the copy of query was taken over", "from", node, "bytes", n.copied.Load()-before, "took", time.Since(begun))
+			n.log.Info("read model transferred from another node", "from", node, "bytes", n.copied.Load()-before, "took", time.Since(begun))
 			break
 		}
 		if reached {
 			asked++
 		}
-		n.log.Info("the copy of query was not taken over", "from", node, "error", err)
+		n.log.Info("read model not transferred", "from", node, "error", err)
 	}
 	return nil
 }
@@ -161,14 +161,14 @@ func (n *Node) readCopy(in io.Reader) error {
 	take := func(key, value []byte) error {
 		table, ok := tableOfPiece(key)
 		if !ok {
-			return &store.BadTable{Reason: "the stream has pairs that are no pieces"}
+			return &store.BadTable{Reason: "the stream contains pairs that are not table chunks"}
 		}
 		return tables.Piece(table, value)
 	}
 	if first[0] == copyFollows {
 		take = func(key, value []byte) error {
 			if string(key) < string(lo) || string(key) >= string(hi) {
-				return &store.BadTable{Reason: "the stream has keys that are not query's"}
+				return &store.BadTable{Reason: "the stream contains keys outside the read model"}
 			}
 			return tables.Set(key, value)
 		}
@@ -179,7 +179,7 @@ func (n *Node) readCopy(in io.Reader) error {
 // storing reports an error of the storage, after which nothing goes on. What is wrong with what came is none.
 func (n *Node) storing(err error) error {
 	if bad := (*store.BadTable)(nil); err != nil && !errors.As(err, &bad) {
-		n.store.Fatal(fmt.Errorf("taking over the copy of query: %w", err))
+		n.store.Fatal(fmt.Errorf("installing the transferred read model: %w", err))
 	}
 	return err
 }

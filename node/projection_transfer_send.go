@@ -40,7 +40,7 @@ func (n *Node) sendCopy(conn net.Conn, node string, arg []byte) {
 		err = errors.Join(err, view.Close())
 	}
 	if err != nil {
-		n.log.Debug("the copy of query was not sent", "to", node, "error", err)
+		n.log.Debug("failed to send the read model", "to", node, "error", err)
 	}
 }
 
@@ -51,11 +51,11 @@ func (n *Node) copyable(arg []byte) (tables bool, err error) {
 		return false, err
 	}
 	if want.Format != query.Format {
-		return false, fmt.Errorf("this node's copy has the format %d", query.Format)
+		return false, fmt.Errorf("this node's read model has format %d", query.Format)
 	}
 	for _, s := range n.sources() {
 		if _, begun := n.query.Cursor(s); !begun {
-			return false, fmt.Errorf("this node's copy still lacks %s", system.Name(s.Service, s.Shard))
+			return false, fmt.Errorf("this node's read model has not caught up with %s", system.Name(s.Service, s.Shard))
 		}
 	}
 	return want.Tables, nil
@@ -107,7 +107,7 @@ func (n *Node) writeTables(dst io.Writer, view pebble.Reader) error {
 func (n *Node) writeTable(table tableOf, view pebble.Reader, lo, hi []byte) (err error) {
 	defer func() {
 		if p := recover(); p != nil { // it costs the copy, and not the node
-			n.log.Error("a table of query could not be made", "panic", p, "stack", string(debug.Stack()))
+			n.log.Error("failed to build a read model table", "panic", p, "stack", string(debug.Stack()))
 			err = fmt.Errorf("panic: %v", p)
 		}
 		if err != nil {

@@ -24,7 +24,7 @@ func (n *Node) runForgetting(ctx context.Context) {
 		case <-t.C:
 			t.Reset(forgetEvery)
 			if err := n.forget(ctx); err != nil && ctx.Err() == nil {
-				n.log.Warn("old entries and files could not be cleared of deleted texts; it is tried again in some hours", "error", err)
+				n.log.Warn("failed to purge deleted content from old log entries and files; retrying in a few hours", "error", err)
 			}
 		}
 	}

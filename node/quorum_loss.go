@@ -31,7 +31,7 @@ func (n *Node) knowsMajority() bool { return n.sys.Shard(control.Name, 0).Leader
 func (w *quorumMonitor) look(running context.Context, n *Node, now time.Time) {
 	if n.knowsMajority() {
 		if !w.told.IsZero() {
-			n.log.Info("there is a majority of the nodes again")
+			n.log.Info("majority restored")
 		}
 		*w = quorumMonitor{}
 		return
@@ -43,7 +43,7 @@ func (w *quorumMonitor) look(running context.Context, n *Node, now time.Time) {
 		return
 	}
 	w.told = now
-	n.log.Warn("no majority: nothing can be written until enough of the silent nodes are back", "silent", n.silent(running))
+	n.log.Warn("no majority: writes are unavailable until enough nodes are reachable again", "silent", n.silent(running))
 }
 
 // aloneFaults says first why this node knows only itself, and takes what it cannot know out of its faults.
@@ -52,9 +52,9 @@ func (n *Node) aloneFaults(ctx context.Context, s *domain.ClusterStatus) {
 		unheard := placement.Unheard(s.Nodes[i].Node)
 		s.Faults = slices.DeleteFunc(s.Faults, func(f string) bool { return strings.HasPrefix(f, unheard) })
 	}
-	first := []string{"The leader of control cannot be reached; this is what " + n.name + " knows by itself."}
+	first := []string{"The control leader is unreachable; showing the local view of " + n.name + "."}
 	if away := n.silent(ctx); len(away) > 0 && !n.knowsMajority() {
-		first = append([]string{"Nothing can be written until enough of these nodes are back, which do not answer: " +
+		first = append([]string{"Writes are unavailable until enough of these unreachable nodes are back: " +
 			strings.Join(away, ", ") + ". Start them."}, first...)
 	}
 	s.Faults = append(first, s.Faults...)

@@ -55,15 +55,17 @@ func (s *SurvivorShard) Name() string { return system.Name(s.Service, s.Shard) }
 func (s *SurvivorShard) Loss() string {
 	switch {
 	case !s.Here:
-		return "this node has no replica of it: everything in it is lost"
+		return "this node has no replica: all data in the shard is lost"
 	case len(s.Others) == 0:
-		return "this node has the only vote: nothing is lost"
+		return "this node is the only voter: nothing is lost"
 	case !s.Voter:
-		return fmt.Sprintf("this node has no vote here, so it may be far behind: what the others acknowledged after entry %d of term %d is lost", s.Last, s.Term)
+		return fmt.Sprintf("this node is not a voter and may be far behind: writes that other nodes acknowledged after "+
+			"entry %d of term %d are lost", s.Last, s.Term)
 	case s.Last > s.Applied:
-		return fmt.Sprintf("what %v acknowledged after entry %d of term %d is lost; entries %d to %d may never have been acknowledged, and are kept", s.Others, s.Last, s.Term, s.Applied+1, s.Last)
+		return fmt.Sprintf("writes that %v acknowledged after entry %d of term %d are lost; entries %d to %d are kept, "+
+			"but may never have been acknowledged", s.Others, s.Last, s.Term, s.Applied+1, s.Last)
 	}
-	return fmt.Sprintf("what %v acknowledged after entry %d of term %d is lost", s.Others, s.Last, s.Term)
+	return fmt.Sprintf("writes that %v acknowledged after entry %d of term %d are lost", s.Others, s.Last, s.Term)
 }
 
 // Missing are the shards that the node does not have.
@@ -104,7 +106,8 @@ func Recover(ctx context.Context, cfg config.Config, opts Options, missing Missi
 	}
 	s, err = r.survey()
 	if err == nil && missing == RefuseMissing && len(s.Missing()) > 0 {
-		err = fmt.Errorf("this node has no replica of %v; recover a node that has, or say that they shall begin empty", s.Missing())
+		err = fmt.Errorf("this node has no replica of %v; recover a node that has one, or use --empty-missing to start "+
+			"these shards empty", s.Missing())
 	}
 	if err == nil {
 		err = r.run(ctx, &s)
@@ -152,9 +155,9 @@ func openRecovery(cfg config.Config, opts Options) (r *recoveryRun, err error) {
 	}
 	switch {
 	case !found:
-		return nil, fmt.Errorf("%s holds no cluster", cfg.Data)
+		return nil, fmt.Errorf("%s contains no cluster", cfg.Data)
 	case r.record.Creating || r.record.Joining || r.record.Restoring:
-		return nil, fmt.Errorf("%s was never a whole node of a cluster: there is nothing to recover", cfg.Data)
+		return nil, fmt.Errorf("%s never finished joining a cluster: there is nothing to recover", cfg.Data)
 	}
 	if r.record.Node == "" {
 		r.record.Node = soleNode
@@ -315,7 +318,7 @@ func (r *recoveryRun) apply(ctx context.Context, s *recoveredShard, id string) e
 		}
 	}
 	if err != nil {
-		err = fmt.Errorf("%s: its log cannot be applied: %w", name, err)
+		err = fmt.Errorf("%s: applying its log: %w", name, err)
 	}
 	return errors.Join(err, g.Close())
 }

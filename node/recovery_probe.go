@@ -66,8 +66,8 @@ func (n *Node) bygoneBy(ctx context.Context, address string) error {
 	if binary.BigEndian.Uint64(b[:]) <= n.members.Recovery() {
 		return nil
 	}
-	return Evicted{fmt.Errorf("the cluster was recovered without this node, as %s at %s says; "+
-		"to come back it needs an empty data directory and a new join token", node, address)}
+	return Evicted{fmt.Errorf("the cluster was recovered without this node, according to %s at %s; to rejoin, it needs "+
+		"an empty data directory and a new join token", node, address)}
 }
 
 // watchRecovery ends a node that was left behind by a recovery.

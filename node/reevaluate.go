@@ -103,7 +103,7 @@ func (n *Node) runReevaluation(running context.Context, settle func()) {
 			continue
 		case err != nil && domain.KindOf(err) != domain.Unavailable && running.Err() == nil && err.Error() != logged:
 			logged = err.Error()
-			n.log.Warn("stored Markdown could not be re-evaluated; retrying", "error", err)
+			n.log.Warn("failed to re-evaluate stored Markdown; retrying", "error", err)
 		}
 		settle()
 		n.pause(running, reevaluationRetry)
@@ -213,7 +213,7 @@ func (n *Node) reevaluateAll(ctx context.Context, revisions []storedRevision) (w
 			return err
 		}
 		if stopped && r.live {
-			n.log.Info("taking down content after re-evaluating its hidden text", "id", r.Subject, "revision", r.Rev)
+			n.log.Info("removing content after re-evaluating its hidden text", "id", r.Subject, "revision", r.Rev)
 			waiting = errNotYet
 		}
 	}

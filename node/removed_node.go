@@ -59,7 +59,7 @@ func (o *removalDetector) look(ctx context.Context, n *Node) {
 		return
 	}
 	if o.rounds++; o.rounds >= outcastAfter {
-		n.opts.Fatal(Evicted{fmt.Errorf("the cluster does not know this node any more: %w", last)})
+		n.opts.Fatal(Evicted{fmt.Errorf("the cluster no longer recognizes this node: %w", last)})
 	}
 }
 

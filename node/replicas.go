@@ -134,7 +134,7 @@ func (n *Node) lead(ctx context.Context, groups []*group) error {
 			if cause := g.actor.GainError(); cause != nil {
 				err = cause
 			}
-			return fmt.Errorf("%s does not lead: %w", g.name, err)
+			return fmt.Errorf("%s has no leader: %w", g.name, err)
 		}
 	}
 	return nil
@@ -182,7 +182,7 @@ func (n *Node) matchReplicas(running context.Context, m *domain.ClusterMap) {
 					return nil
 				}
 				if err := n.matchReplica(running, s, index, m); err != nil && running.Err() == nil {
-					n.log.Error("a replica could not be brought to what the map says", "shard", system.Name(s.name, index), "error", err)
+					n.log.Error("failed to reconcile replica with the cluster map", "shard", system.Name(s.name, index), "error", err)
 				}
 				return nil
 			})
@@ -245,7 +245,7 @@ func (n *Node) openPlaced(running context.Context, s serviceSpec, index int, m *
 		if !n.current.Load() || n.listed(m, s, index, stored) {
 			return nil
 		}
-		n.log.Info("a replica's data are deleted, because the cluster placed it elsewhere", "shard", system.Name(s.name, index), "replica", stored)
+		n.log.Info("deleting replica data; the replica was moved to another node", "shard", system.Name(s.name, index), "replica", stored)
 		if err := replica.Destroy(n.store, s.name, shardID); err != nil {
 			return err
 		}
@@ -257,12 +257,12 @@ func (n *Node) openPlaced(running context.Context, s serviceSpec, index int, m *
 		return nil
 	case found, want.Stage == domain.StageAdding:
 		if !found {
-			n.log.Info("a replica is added here", "shard", system.Name(s.name, index), "replica", want.ID)
+			n.log.Info("adding replica to this node", "shard", system.Name(s.name, index), "replica", want.ID)
 		}
 		_, err = n.open(running, s, index, want.ID, begin)
 	case n.current.Load():
-		n.opts.Fatal(fmt.Errorf("the data of %s, replica %s, are gone: a part of the data directory was lost. Start with an empty one: "+
-			"the node then comes back as a new one", system.Name(s.name, index), want.ID))
+		n.opts.Fatal(fmt.Errorf("the data of %s (replica %s) is missing: part of the data directory was lost. Start "+
+			"with an empty data directory to rejoin as a new node", system.Name(s.name, index), want.ID))
 	}
 	return err
 }

@@ -108,7 +108,7 @@ func (t *restore) read(ctx context.Context, path string) (err error) {
 		// Seconds since 1970, so that two restores of one backup do not share an epoch.
 		Epoch: max(t.backup.MaxEpoch()+1, uint64(max(t.n.opts.Now().Unix(), 0)))}
 	if t.out.Epoch >= math.MaxUint64-1 {
-		return errors.New("the backup's event logs are in their last epoch")
+		return errors.New("the backup's event logs have reached the maximum epoch")
 	}
 	if t.out.Shards == 0 {
 		t.out.Shards = t.backup.Manifest.Shards
@@ -128,7 +128,7 @@ func (t *restore) begin() (err error) {
 	}
 	was, found, err := readCluster(n.opts.FS, n.cfg.Data)
 	if err == nil && found && !was.Restoring && !was.Creating {
-		err = fmt.Errorf("%s holds a cluster already; name an empty directory", n.cfg.Data)
+		err = fmt.Errorf("%s already contains a cluster; specify an empty directory", n.cfg.Data)
 	}
 	if err != nil {
 		return err
@@ -166,7 +166,7 @@ func (n *Node) emptyLog() error {
 		return err
 	}
 	if holds {
-		return fmt.Errorf("%s holds data, but no %s; name an empty directory", n.cfg.Data, clusterFile)
+		return fmt.Errorf("%s contains data, but no %s; specify an empty directory", n.cfg.Data, clusterFile)
 	}
 	return nil
 }
@@ -255,7 +255,7 @@ func (t *restore) deliver(ctx context.Context, dir string) error {
 	opts.Log = slog.New(slog.DiscardHandler)
 	n, err := Open(ctx, cfg, opts)
 	if err != nil {
-		return fmt.Errorf("delivering what was under way: %w", err)
+		return fmt.Errorf("delivering pending events: %w", err)
 	}
 	if err = n.spaces.Distribute(ctx); err == nil { // the old shards have to agree about them
 		err = n.deliverAll(ctx, func(p backup.Progress) { t.Progress("delivering", p) })
@@ -317,7 +317,7 @@ func (n *Node) deliverAll(ctx context.Context, progress func(backup.Progress)) e
 			return nil
 		}
 		if n.pause(ctx, deliverEvery); ctx.Err() != nil {
-			return fmt.Errorf("%d of %d shards have taken all events: %w", done, len(groups), ctx.Err())
+			return fmt.Errorf("%d of %d shards have processed all events: %w", done, len(groups), ctx.Err())
 		}
 	}
 }

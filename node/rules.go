@@ -59,9 +59,9 @@ func (n *Node) prepareOthers(ctx context.Context, set domain.RuleSet) {
 		}
 		wg.Go(func() {
 			if !n.answers(ctx, member.Node, livePatience) {
-				n.log.Info("a node that does not answer was not asked to prepare the new rules; it does when it is back", "node", member.Node)
+				n.log.Info("skipped preparing new rules on an unreachable node; it prepares them when it returns", "node", member.Node)
 			} else if _, err := call[nothing](ctx, n, member.Node, callPrepare, set); err != nil {
-				n.log.Warn("a node could not prepare the new rules", "node", member.Node, "error", err)
+				n.log.Warn("node failed to prepare the new rules", "node", member.Node, "error", err)
 			}
 		})
 	}

@@ -24,11 +24,12 @@ func (n *Node) scoring() (domain.Rule, error) {
 	i := slices.IndexFunc(set.Rules, func(r domain.Rule) bool { return r.Name == rollout.ScoringRule && !r.Active.IsZero() })
 	switch {
 	case i < 0 && n.cfg.RulesSigned: // what came with the server needs a signature as well, which an active version has
-		return domain.Rule{}, domain.Errorf(domain.Unavailable, "No version of the rule %s is active on this server, which takes only signed ones.", rollout.ScoringRule)
+		return domain.Rule{}, domain.Errorf(domain.Unavailable, "Rule %s has no active version, because this server "+
+			"accepts only signed versions.", rollout.ScoringRule)
 	case i < 0:
 		return shipped(rollout.ScoringRule), nil
 	case !set.Rules[i].SuspendedUntil.IsZero():
-		return domain.Rule{}, domain.Errorf(domain.Unavailable, "The rule %s is suspended on this server.", rollout.ScoringRule)
+		return domain.Rule{}, domain.Errorf(domain.Unavailable, "Rule %s is suspended on this server.", rollout.ScoringRule)
 	}
 	return set.Rules[i], nil
 }

@@ -109,7 +109,7 @@ func (n *Node) awaitQuery(running context.Context) {
 			return
 		}
 		has, _ := n.query.Totals(running) // from memory
-		n.log.Info("query is catching up", "users", has.Users, "posts", has.Posts, "comments", has.Comments, "error", err)
+		n.log.Info("read model is catching up", "users", has.Users, "posts", has.Posts, "comments", has.Comments, "error", err)
 	}
 }
 
@@ -137,7 +137,7 @@ func (n *Node) caughtUp(ctx context.Context) error {
 				err = n.lists.WaitFor(ctx, s, query.Cursor(b.Head))
 			}
 			if err != nil {
-				return fmt.Errorf("query has not caught up with %s: %w", system.Name(s.Service, s.Shard), err)
+				return fmt.Errorf("the read model has not caught up with %s: %w", system.Name(s.Service, s.Shard), err)
 			}
 			return nil
 		})
@@ -147,7 +147,7 @@ func (n *Node) caughtUp(ctx context.Context) error {
 	}
 	for !n.revoked.Loaded() {
 		if n.pause(ctx, 5*time.Millisecond); ctx.Err() != nil {
-			return errors.New("the revocations of the last minutes cannot be read")
+			return errors.New("recent session revocations cannot be read")
 		}
 	}
 	return nil

@@ -56,7 +56,7 @@ func (n *Node) readSite() {
 		return nil
 	})
 	if err != nil {
-		n.log.Error("what operators say about the site cannot be read", "error", err)
+		n.log.Error("failed to read site settings", "error", err)
 		return
 	}
 	n.site.take(&next)

@@ -47,7 +47,7 @@ func (n *Node) openReplicas(ctx, running context.Context) error {
 		n.readMap()
 		m, _ = n.members.Current()
 	case !ok:
-		return errors.New("this node has no map of the cluster, and nobody to get one from")
+		return errors.New("this node has no cluster map and no peer to fetch it from")
 	}
 	if n.record.Incarnation == 0 {
 		if self := m.Member(n.name); self != nil {
@@ -73,7 +73,7 @@ func (n *Node) openReplicas(ctx, running context.Context) error {
 // openAlone opens the replicas of a node without others, and waits until all lead.
 func (n *Node) openAlone(ctx, running context.Context, m *domain.ClusterMap) error {
 	if len(m.Members) > 1 {
-		return fmt.Errorf("this node is one of %d of the cluster %s; set cluster.listen, so that it can reach the others", len(m.Members), m.Cluster)
+		return fmt.Errorf("this node is one of %d members of cluster %s; set cluster.listen so that it can reach the others", len(m.Members), m.Cluster)
 	}
 	n.current.Store(true)
 	return n.extendAlone(ctx, running)
@@ -98,7 +98,7 @@ func (n *Node) found(ctx, running context.Context, ctl *group) error {
 		c.Services = append(c.Services, domain.ServiceShards{Service: s.name, Shards: s.shards})
 	}
 	if err := n.control.Found(ctx, c); err != nil {
-		return fmt.Errorf("the first map of the cluster: %w", err)
+		return fmt.Errorf("initial cluster map: %w", err)
 	}
 	n.record.Creating, n.founder = false, true
 	return writeCluster(n.opts.FS, n.cfg.Data, n.record)
@@ -115,7 +115,7 @@ func (n *Node) firstMap(ctx context.Context) error {
 			}
 		}
 		if n.pause(ctx, 20*time.Millisecond); ctx.Err() != nil {
-			return errors.New("the cluster took this node in, but does not send it its data; can the other nodes connect to " + n.cfg.Advertised() + "?")
+			return errors.New("this node joined the cluster but is not receiving data; check that the other nodes can connect to " + n.cfg.Advertised())
 		}
 	}
 }
@@ -124,7 +124,7 @@ func (n *Node) firstMap(ctx context.Context) error {
 func (n *Node) startServices(ctx, running context.Context) error {
 	secrets, err := n.secrets(ctx)
 	if err != nil {
-		return fmt.Errorf("the cluster's keys: %w", err)
+		return fmt.Errorf("cluster keys: %w", err)
 	}
 	if n.keys, err = credentials.NewSigningKeys(n.control, secrets, n.opts.Now, n.log); err != nil {
 		return err
@@ -135,7 +135,7 @@ func (n *Node) startServices(ctx, running context.Context) error {
 	n.spaces = rollout.NewSpaces(n.rules)
 	n.users = users.NewClient(n.sys, secrets.Slot, n.opts.Now)
 	// The rules are in place before the first item can arrive: a set without rules holds everything. In a cluster they are already.
-	if err := n.whenAlone(ctx, running, "the built-in rules", n.rules.Establish); err != nil {
+	if err := n.whenAlone(ctx, running, "built-in rules", n.rules.Establish); err != nil {
 		return err
 	}
 	copied := make(chan error, 1)
@@ -187,15 +187,15 @@ func (n *Node) serveable(ctx, running context.Context) error {
 	select {
 	case <-n.caught:
 	case <-late:
-		n.log.Warn("the node serves before it has caught up, and is not ready")
+		n.log.Warn("serving before catching up; the node is not ready yet")
 	case <-ctx.Done():
-		return fmt.Errorf("query has not caught up: %w", ctx.Err())
+		return fmt.Errorf("the read model has not caught up: %w", ctx.Err())
 	}
 	select { // so that pages are complete from the first request if nothing is left to re-evaluate
 	case <-n.startReevaluation(running):
 	case <-time.After(reevaluationPatience):
 	}
-	return n.whenAlone(ctx, running, "the first operator", func(ctx context.Context) error {
+	return n.whenAlone(ctx, running, "first operator", func(ctx context.Context) error {
 		if err := n.firstOperator(ctx); err != nil {
 			return err
 		}
@@ -210,7 +210,7 @@ func (n *Node) secrets(ctx context.Context) (k control.Keys, err error) {
 			return k, err
 		}
 		if first { // how long, and for whom, is said every minute
-			n.log.Warn("the node waits for a majority of the cluster", "error", err)
+			n.log.Warn("waiting for a majority of the cluster", "error", err)
 		}
 		if n.pause(ctx, time.Second); ctx.Err() != nil {
 			return k, err
@@ -234,7 +234,7 @@ func (n *Node) whenAlone(ctx, running context.Context, what string, do func(cont
 			if err == nil {
 				return
 			}
-			n.log.Debug("not established yet", "what", what, "error", err)
+			n.log.Debug("startup step not complete yet", "what", what, "error", err)
 			n.pause(running, establishEvery)
 		}
 	})

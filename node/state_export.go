@@ -87,7 +87,7 @@ func (f feeds) export(conn net.Conn, _ string, arg []byte) {
 		err = writeFrame(conn, exportEnd, wire.Marshal(at))
 	}
 	if err != nil {
-		f.n.log.Debug("a state was not sent whole", "shard", system.Name(q.Producer, q.Index), "error", err)
+		f.n.log.Debug("state transfer incomplete", "shard", system.Name(q.Producer, q.Index), "error", err)
 	}
 }
 
@@ -109,7 +109,7 @@ func readFrame(conn net.Conn) (kind byte, body []byte, err error) {
 	}
 	size := binary.BigEndian.Uint32(head[:])
 	if size == 0 || size > maxExportFrame {
-		return 0, nil, errors.New("a frame of an impossible size")
+		return 0, nil, errors.New("invalid frame size")
 	}
 	body = make([]byte, size-1)
 	_, err = io.ReadFull(conn, body)

@@ -29,7 +29,7 @@ func (n *Node) ClusterStatus(ctx context.Context) (domain.ClusterStatus, error) 
 func (n *Node) status(ctx context.Context, _ string, _ nothing) (domain.ClusterStatus, error) {
 	m, ok := n.members.Current()
 	if !ok {
-		return domain.ClusterStatus{}, domain.Errorf(domain.Unavailable, "This node does not know the cluster yet.")
+		return domain.ClusterStatus{}, domain.Errorf(domain.Unavailable, "This node has not loaded the cluster map yet.")
 	}
 	if self := m.Member(n.name); self != nil && !n.cfg.Clustered() { // it tells control only when it must
 		alone := *self
@@ -48,11 +48,11 @@ func (n *Node) status(ctx context.Context, _ string, _ nothing) (domain.ClusterS
 // SetMember implements gateway.Cluster.
 func (n *Node) SetMember(ctx context.Context, c domain.SetMember) error {
 	if !n.cfg.Clustered() {
-		return domain.Errorf(domain.Conflict, "This node is alone; there is no cluster to change.")
+		return domain.Errorf(domain.Conflict, "This is a standalone node, so there is no cluster to change.")
 	}
 	leader := n.sys.Shard(control.Name, 0).Leader()
 	if leader == "" {
-		return domain.Errorf(domain.Unavailable, "The cluster has no leader at the moment.")
+		return domain.Errorf(domain.Unavailable, "The cluster currently has no leader.")
 	}
 	_, err := call[nothing](ctx, n, leader, callSetMember, c)
 	return err
@@ -81,7 +81,8 @@ func (n *Node) setMember(ctx context.Context, _ string, c domain.SetMember) (non
 		known := false
 		for c.Alive, known = n.reports.Alive(c.Node); !known; c.Alive, known = n.reports.Alive(c.Node) {
 			if ctx.Err() != nil || !n.leadsControl() {
-				return none, domain.Errorf(domain.Unavailable, "The leader has just changed; it will know in a moment which nodes are alive.")
+				return none, domain.Errorf(domain.Unavailable, "A new leader was just elected and is still checking "+
+					"which nodes are alive. Try again in a few seconds.")
 			}
 			n.pause(ctx, reportEvery/4)
 		}

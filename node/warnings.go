@@ -26,7 +26,7 @@ func Warnings(cfg config.Config) []string {
 // LogWarnings logs the [Warnings] of a node that listens on ln.
 func (n *Node) LogWarnings(ln net.Addr) {
 	for _, warning := range n.warnings(ln.String()) {
-		n.log.Warn("check the settings", "problem", warning)
+		n.log.Warn("configuration warning", "problem", warning)
 	}
 }
 

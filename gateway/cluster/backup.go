@@ -28,7 +28,7 @@ func (g *Handlers) Backup(c *edge.Call) error {
 		return err
 	}
 	if g.Services.Backups == nil {
-		return domain.Errorf(domain.Unavailable, "This node makes no backups.")
+		return domain.Errorf(domain.Unavailable, "Backups are not available on this node.")
 	}
 	if c.IsHead() {
 		c.SetContentTypeBytes(typeTar)
@@ -49,7 +49,7 @@ func (g *Handlers) Backup(c *edge.Call) error {
 		b.Close()
 		return domain.Wrap(op, err)
 	}
-	g.Audit(c, slog.LevelWarn, "backup made", c.Who.User, slog.Bool("keys", recipient != ""))
+	g.Audit(c, slog.LevelWarn, "backup created", c.Who.User, slog.Bool("keys", recipient != ""))
 	c.SetContentTypeBytes(typeTar)
 	c.Response.Header.Set("Content-Disposition", `attachment; filename="ticketing-backup.tar"`)
 	c.SetConnectionClose()
@@ -65,7 +65,7 @@ func (g *Handlers) Backup(c *edge.Call) error {
 func (g *Handlers) sendBackup(b edge.Backup, request string, conn net.Conn, w *bufio.Writer) {
 	defer func() {
 		if r := recover(); r != nil {
-			g.Log.Error("panic in a backup", "request", request, "panic", fmt.Sprint(r), "stack", string(debug.Stack()))
+			g.Log.Error("backup panicked", "request", request, "panic", fmt.Sprint(r), "stack", string(debug.Stack()))
 			g.Metrics.Panics.Inc()
 		}
 	}()
@@ -76,7 +76,7 @@ func (g *Handlers) sendBackup(b edge.Backup, request string, conn net.Conn, w *b
 		err = w.Flush()
 	}
 	if err != nil { // the status is sent already; what the client has, has no end
-		g.Log.Warn("a backup broke off", "request", request, "error", err.Error())
+		g.Log.Warn("backup interrupted", "request", request, "error", err.Error())
 	}
 }
 

@@ -17,9 +17,9 @@ type memberView struct {
 
 // memberEvents are what changes of members are called in the log.
 var memberEvents = map[domain.MemberState]string{
-	domain.MemberUp:       "node taken back",
+	domain.MemberUp:       "node returned to service",
 	domain.MemberDraining: "node drained",
-	domain.MemberLeaving:  "node told to leave",
+	domain.MemberLeaving:  "node removal started",
 	domain.MemberRemoved:  "dead node removed",
 }
 
@@ -65,7 +65,7 @@ func (g *Handlers) RemoveNode(c *edge.Call) error {
 	case strconv.FormatBool(true):
 		becomes = domain.MemberRemoved
 	default:
-		return domain.InvalidField("dead", "This is true or false.")
+		return domain.InvalidField("dead", "Must be true or false.")
 	}
 	return g.changeMember(c, becomes)
 }
@@ -89,7 +89,7 @@ func (g *Handlers) RaiseFormat(c *edge.Call) error {
 		return domain.Wrap("gateway.raiseFormat", err)
 	}
 	if format != before {
-		g.Audit(c, slog.LevelWarn, "format raised", c.Who.User, slog.Int("format", format))
+		g.Audit(c, slog.LevelWarn, "cluster format upgraded", c.Who.User, slog.Int("format", format))
 	}
 	return c.Reply(200, formatView{format})
 }

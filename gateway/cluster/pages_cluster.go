@@ -124,7 +124,7 @@ func (g *serviceGrid) add(s *domain.ShardStatus) {
 	case s.Leader == "":
 		h.Fault = "no leader"
 	case !s.Serving:
-		h.Fault = "its leader does not serve yet"
+		h.Fault = "leader not serving yet"
 	}
 	g.Shards = append(g.Shards, h)
 	for i := range g.Nodes {
@@ -148,11 +148,11 @@ func cellOf(r *domain.ReplicaStatus, leads bool) gridCell {
 	case r.Stage == domain.StageVoter:
 		c = gridCell{"V", "voter", "voter"}
 	case r.Stage == domain.StageLearner:
-		c = gridCell{"N", "learner", "learner, without a vote"}
+		c = gridCell{"N", "learner", "learner (non-voting)"}
 	case r.Stage == domain.StageAdding:
-		c = gridCell{"+", "moving", "moving in"}
+		c = gridCell{"+", "moving", "being added"}
 	default:
-		c = gridCell{"−", "moving", "moving out"}
+		c = gridCell{"−", "moving", "being removed"}
 	}
 	if r.Lag > 0 {
 		c.Words += ", " + web.Count(r.Lag, "entry", "entries") + " behind"
@@ -171,19 +171,19 @@ type memberChange struct {
 
 var memberChanges = []memberChange{
 	{Name: "drain", Title: "Drain", Button: "Drain", State: domain.MemberDraining, notice: "draining",
-		Says: []string{"The node hands over everything it leads, and leads nothing until it is restarted or returned to " +
-			"service.", "It keeps its replicas, and nobody will notice."}},
+		Says: []string{"The node transfers leadership of all its shards. It leads no shards until it is restarted or " +
+			"returned to service.", "It keeps its replicas, and users are not affected."}},
 	{Name: "undrain", Title: "Return to service", Button: "Return to service", State: domain.MemberUp,
 		notice: "undrained",
-		Says:   []string{"The node can lead and get new replicas again."}},
+		Says:   []string{"The node can lead shards and receive new replicas again."}},
 	{Name: "remove", Title: "Remove", Button: "Remove", Danger: true, State: domain.MemberLeaving, notice: "leaving",
-		Says: []string{"The node's replicas are moved to other nodes, one by one. After that it no longer belongs to the " +
-			"cluster, and can be stopped.", "Until then you can change your mind."}},
-	{Name: "give-up", Title: "Give up", Button: "It will not come back", Danger: true, State: domain.MemberRemoved, notice: "given-up",
-		Says: []string{"This is for a node that will never come back, because its disk or machine is lost. Its data will " +
-			"be copied from the other nodes.",
-			"This is not possible while the node still answers, and cannot be undone: if the node does come back, it has to " +
-				"join as a new one."}},
+		Says: []string{"The node's replicas are moved to other nodes, one at a time. The node then leaves the cluster, " +
+			"and you can stop it.", "You can cancel the removal until then."}},
+	{Name: "give-up", Title: "Force remove", Button: "Force remove", Danger: true, State: domain.MemberRemoved, notice: "given-up",
+		Says: []string{"Use this only for a node that is permanently lost, for example after a disk or machine failure. " +
+			"Its replicas are rebuilt from the other nodes.",
+			"You cannot force remove a node that still responds. This cannot be undone: if the node comes back, it must " +
+				"join as a new node."}},
 }
 
 // memberQuestion is what the page shows that asks before a node is changed.

@@ -37,12 +37,12 @@ type scopeBox struct {
 }
 
 var scopeWords = []scopeBox{
-	{Name: "read", Words: "Read: discussions, and what is its own"},
-	{Name: "write", Words: "Write: post, comment, report"},
-	{Name: "moderate", Words: "Moderate: see and do what moderators do"},
-	{Name: "rules", Words: "Rules: upload plugins, and change the rules"},
-	{Name: "events", Words: "Events: hear of changes as they happen"},
-	{Name: "judge", Words: "Judge: have texts judged that are kept elsewhere"},
+	{Name: "read", Words: "Read: view discussions and the key's own content"},
+	{Name: "write", Words: "Write: post, comment and report"},
+	{Name: "moderate", Words: "Moderate: view the queue and act as a moderator"},
+	{Name: "rules", Words: "Rules: upload plugins and change rules"},
+	{Name: "events", Words: "Events: receive events in real time"},
+	{Name: "judge", Words: "Judge: moderate external content"},
 }
 
 // ProgramsPage lists the programs that are let in.
@@ -66,7 +66,7 @@ func (g *Handlers) showPrograms(c *edge.Call, status int, v programsView, f *web
 	if v.Scopes == nil {
 		v.Scopes = scopeWords
 	}
-	return g.Render(c, status, "programs.html", web.View{Title: "Programs", Tab: "programs", Wide: true, Faults: f,
+	return g.Render(c, status, "programs.html", web.View{Title: "Integrations", Tab: "programs", Wide: true, Faults: f,
 		Data: &v})
 }
 
@@ -99,7 +99,7 @@ func (g *Handlers) KeyForm(c *edge.Call) error {
 			return g.showPrograms(c, status, programsView{Name: in.Name, For: in.Space, Scopes: chosen(in.Scopes)}, fs)
 		})
 	}
-	return g.showPrograms(c, http.StatusOK, programsView{Made: &made{"This is the key of " + k.Name + ".", text}}, nil)
+	return g.showPrograms(c, http.StatusOK, programsView{Made: &made{"Copy the API key for " + k.Name + " now.", text}}, nil)
 }
 
 // RotateKeyForm gives a key another text.
@@ -110,7 +110,7 @@ func (g *Handlers) RotateKeyForm(c *edge.Call) error {
 			return err
 		}
 		return g.showPrograms(c, http.StatusOK, programsView{
-			Made: &made{"This is the new key of " + k.Name + ".", text}}, nil)
+			Made: &made{"Copy the new API key for " + k.Name + " now.", text}}, nil)
 	})
 }
 
@@ -137,7 +137,7 @@ func (g *Handlers) AppForm(c *edge.Call) error {
 	in := api.NewApp{Name: f.Get("app"), PublicKey: f.Get("publicKey")}
 	a, err := g.createApp(c, meta, in)
 	if domain.CheckName(in.Name) != nil { // the page has another field of that name
-		err = domain.InvalidField("app", "A name must have 1 to %d visible characters.", domain.MaxUserName)
+		err = domain.InvalidField("app", "The name must be 1 to %d visible characters long.", domain.MaxUserName)
 	}
 	if err != nil {
 		return g.ShowAgain(c, err, func(status int, fs *web.Faults) error {
@@ -146,7 +146,7 @@ func (g *Handlers) AppForm(c *edge.Call) error {
 	}
 	v := programsView{}
 	if a.Secret != "" {
-		v.Made = &made{"This is the secret of " + a.Name + ".", a.Secret}
+		v.Made = &made{"Copy the secret for " + a.Name + " now.", a.Secret}
 	}
 	return g.showPrograms(c, http.StatusOK, v, nil)
 }

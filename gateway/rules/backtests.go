@@ -68,13 +68,13 @@ func (in *backtestInput) labels() (l domain.Labels, err error) {
 		}
 		switch {
 		case one.ID.IsZero() == (one.Key == "") || len(one.Key) > domain.MaxImportKey:
-			return l, domain.InvalidField("labels", "Label %d: name the item by its id, or by the key of its import, of up to %d bytes.", i+1, domain.MaxImportKey)
+			return l, domain.InvalidField("labels", "Label %d: identify the item by its ID or by its import key (at most %d bytes).", i+1, domain.MaxImportKey)
 		case one.Label == "good":
 			l.Good = append(l.Good, id)
 		case one.Label == "bad":
 			l.Bad = append(l.Bad, id)
 		default:
-			return l, domain.InvalidField("labels", "Label %d: a label is good or bad.", i+1)
+			return l, domain.InvalidField("labels", "Label %d: the label must be good or bad.", i+1)
 		}
 	}
 	return l, l.Validate()
@@ -83,14 +83,14 @@ func (in *backtestInput) labels() (l domain.Labels, err error) {
 func (in *backtestInput) check() error {
 	switch {
 	case !domain.ValidPluginName(in.Rule):
-		return domain.InvalidField("rule", "Name the plugin.")
+		return domain.InvalidField("rule", "The plugin name is required.")
 	case in.Digest.IsZero():
-		return domain.InvalidField("digest", "Name the version by its digest.")
+		return domain.InvalidField("digest", "The digest of a version is required.")
 	case len(in.Config) > domain.MaxRuleConfig:
-		return domain.InvalidField("config", "A config can have at most %d bytes.", domain.MaxRuleConfig)
+		return domain.InvalidField("config", "The config must be at most %d bytes.", domain.MaxRuleConfig)
 	}
 	if k := in.Config.Kind(); len(in.Config) > 0 && k != '{' && k != 'n' {
-		return domain.InvalidField("config", "A config must be a JSON object.")
+		return domain.InvalidField("config", "The config must be a JSON object.")
 	} else if k == 'n' {
 		in.Config = nil
 	}

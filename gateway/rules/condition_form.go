@@ -39,13 +39,13 @@ func formCondition(f *edge.Form, before *ruleconfig.Condition) (ruleconfig.Condi
 	}
 	switch listed := c.Words.Any() || c.Domains.Any(); {
 	case listed && c.Patterns != nil:
-		r.faults.Add("patterns", "A condition has words and domains, or patterns. Make two conditions.")
+		r.faults.Add("patterns", "A condition can use words and domains, or patterns, but not both. Create two conditions.")
 	case listed:
 		c.In = ruleconfig.ByWords
 	case c.Patterns != nil:
 		c.In = ruleconfig.ByPatterns
 	case c.Kind == "" && c.Links+c.YoungerHours+c.ApprovedBelow == 0 && r.faults.Err() == nil:
-		return c, domain.Errorf(domain.Invalid, "Every text would meet this condition. Fill in something under “If”.")
+		return c, domain.Errorf(domain.Invalid, "This condition would match all content. Fill in at least one field under “If”.")
 	}
 	return c, r.faults.Err()
 }
@@ -59,7 +59,7 @@ type conditionReader struct {
 func (r *conditionReader) text(name string, most int) string {
 	text := strings.TrimSpace(r.form.Get(name))
 	if len(text) > most {
-		r.faults.Add(name, "This has %d bytes, and there is room for %d.", len(text), most)
+		r.faults.Add(name, "This value is %d bytes long; the limit is %d.", len(text), most)
 	}
 	return text
 }
@@ -68,7 +68,7 @@ func (r *conditionReader) number(name string, most int) int {
 	text := strings.TrimSpace(r.form.Get(name))
 	n, err := strconv.Atoi(text)
 	if text != "" && (err != nil || n < 1 || n > most) {
-		r.faults.Add(name, "Enter a number from 1 to %d, or nothing.", most)
+		r.faults.Add(name, "Enter a number from 1 to %d, or leave the field empty.", most)
 	}
 	return n
 }
@@ -90,7 +90,7 @@ func (r *conditionReader) patterns() (all []string) {
 			continue
 		}
 		if _, err := regexp.Compile(line); err != nil {
-			r.faults.Add("patterns", "Line %d is not a regular expression (%v).", i+1, err)
+			r.faults.Add("patterns", "Line %d is not a valid regular expression (%v).", i+1, err)
 			return nil
 		}
 		all = append(all, line)

@@ -30,7 +30,7 @@ func (g *Handlers) ListDecisions(c *edge.Call) error {
 	}
 	subject, err := domain.ParseID(text)
 	if err != nil {
-		return domain.InvalidField("subject", "This is not an id.")
+		return domain.InvalidField("subject", "This is not a valid ID.")
 	}
 	author, space, err := g.authorOf(c, kind, subject)
 	if err != nil {
@@ -57,7 +57,7 @@ func (g *Handlers) ListDecisions(c *edge.Call) error {
 
 func (g *Handlers) allDecisions(c *edge.Call, log *decisionLog) error {
 	if !c.Who.Roles.Moderates() {
-		return domain.Errorf(domain.Forbidden, "Name a subject of your own.")
+		return domain.Errorf(domain.Forbidden, "Set subject to one of your own posts or comments.")
 	}
 	found, err := g.Services.Moderation.DecisionLog(c.Context(), log.Filter, log.page)
 	if err != nil {
@@ -115,14 +115,14 @@ func before(c *edge.Call) (time.Time, error) {
 			return t, nil
 		}
 	}
-	return time.Time{}, domain.InvalidField("before", "Write times like 2026-01-31T12:00:00Z.")
+	return time.Time{}, domain.InvalidField("before", "Use an RFC 3339 timestamp, such as 2026-01-31T12:00:00Z.")
 }
 
 // decisionKind reads ?kind=; "" if it is not given.
 func decisionKind(c *edge.Call) (string, error) {
 	kind, err := c.Query("kind")
 	if err == nil && kind != "" && kind != "post" && kind != "comment" {
-		err = domain.InvalidField("kind", "The kinds are post and comment.")
+		err = domain.InvalidField("kind", "The kind must be post or comment.")
 	}
 	return kind, err
 }

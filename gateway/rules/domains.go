@@ -45,7 +45,7 @@ func understood(field string, config *[]byte, before ...[]byte) error {
 	}
 	next, err := ruleconfig.Understood(*config, before...)
 	if err != nil {
-		return domain.InvalidField(field, "This is no domain: %v.", err)
+		return domain.InvalidField(field, "This is not a valid domain: %v.", err)
 	}
 	*config = next
 	return nil

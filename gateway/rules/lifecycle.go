@@ -285,11 +285,11 @@ func (in *tryInput) check() (err error) {
 	}
 	switch {
 	case len(in.Title)+len(in.Text) > edge.TextLimit:
-		return domain.InvalidField("text", "A text can have at most %d bytes.", edge.TextLimit)
+		return domain.InvalidField("text", "The text must be at most %d bytes.", edge.TextLimit)
 	case utf8.RuneCountInString(in.Author) > maxAuthorName:
-		return domain.InvalidField("author", "A name can have at most %d characters.", maxAuthorName)
+		return domain.InvalidField("author", "The name must be at most %d characters.", maxAuthorName)
 	case in.AuthorAge < 0:
-		return domain.InvalidField("authorAge", "An age is 0 or more.")
+		return domain.InvalidField("authorAge", "The age must be 0 or greater.")
 	}
 	return checkConfig("config", &in.Config)
 }
@@ -334,7 +334,7 @@ func (g *Handlers) try(c *edge.Call, name string, in *tryInput) (*api.Tried, err
 		return nil, edge.NotFound()
 	}
 	if !v.State.Runnable() && v.State != domain.VersionQuarantined {
-		return nil, domain.Errorf(domain.Conflict, "%s of %s is %s and does not run.", v.Version, name, v.State)
+		return nil, domain.Errorf(domain.Conflict, "Version %s of %s is %s and cannot run.", v.Version, name, v.State)
 	}
 	rule.Version, rule.Trusted, rule.Shadow, rule.Canary, rule.SuspendedUntil, rule.Scope = v.Version, v.Builtin, nil, nil, time.Time{}, nil
 	if len(in.Config) > 0 {

@@ -78,7 +78,7 @@ func (g *Handlers) listedRule(c *edge.Call) (*domain.Rule, error) {
 	}
 	r := web.FindRule(&set, name)
 	if r == nil {
-		return nil, domain.Errorf(domain.NotFound, "No version of %.64s judges, so it has no lists.", name)
+		return nil, domain.Errorf(domain.NotFound, "Plugin %.64s has no active version, so it has no lists.", name)
 	}
 	return r, nil
 }
@@ -90,11 +90,11 @@ func findList(config []byte, name, kind string) (*ruleconfig.List, error) {
 		kind = ruleconfig.Words
 	case ruleconfig.Words, ruleconfig.Domains:
 	default:
-		return nil, domain.InvalidField("kind", "The kinds are words and domains.")
+		return nil, domain.InvalidField("kind", "The kind must be words or domains.")
 	}
 	l, err := ruleconfig.Find(config, name, kind)
 	if err != nil {
-		return nil, domain.InvalidField("list", "The rule has no such list of %s; new begins one.", kind)
+		return nil, domain.InvalidField("list", "The rule has no list of %s with this name. Use mode new to create it.", kind)
 	}
 	return l, nil
 }
@@ -136,7 +136,7 @@ func (g *Handlers) changeList(c *edge.Call, in *api.RuleListChange, match uint64
 		return nil, err
 	}
 	if match != domain.AnyMatch && match != r.Changed {
-		return nil, domain.Errorf(domain.Precondition, "The rule has changed since you read it.")
+		return nil, domain.Errorf(domain.Precondition, "The rule has changed since you loaded it.")
 	}
 	config, l, err := listFor(r.Config, in)
 	if err != nil {
@@ -144,7 +144,7 @@ func (g *Handlers) changeList(c *edge.Call, in *api.RuleListChange, match uint64
 	}
 	if in.Disguised != nil {
 		if config, err = ruleconfig.Disguise(config, l, *in.Disguised); err != nil {
-			return nil, domain.InvalidField("disguised", "The rule does not take that: %v.", err)
+			return nil, domain.InvalidField("disguised", "The rule does not support this option: %v.", err)
 		}
 		l.Disguised = *in.Disguised
 	}
@@ -180,11 +180,11 @@ func listFor(config []byte, in *api.RuleListChange) ([]byte, *ruleconfig.List, e
 		return config, l, err
 	}
 	if in.Mode == "remove" || len(in.Entries) == 0 {
-		return nil, nil, domain.InvalidField("entries", "A new list needs an entry.")
+		return nil, nil, domain.InvalidField("entries", "A new list needs at least one entry.")
 	}
 	config, l, err = ruleconfig.Begin(config, strings.TrimSpace(in.List), cmp.Or(in.Kind, ruleconfig.Words), in.Action)
 	if err != nil {
-		return nil, nil, domain.InvalidField("list", "The rule takes no such list: %v.", err)
+		return nil, nil, domain.InvalidField("list", "The rule does not support this list: %v.", err)
 	}
 	return config, l, nil
 }
@@ -220,7 +220,7 @@ func edited(in *api.RuleListChange, kind string, before []string) (next []string
 		}
 		next = read.Entries
 	default:
-		return nil, nil, domain.InvalidField("mode", "The modes are add, remove and replace.")
+		return nil, nil, domain.InvalidField("mode", "The mode must be add, remove or replace.")
 	}
 	return edge.OrEmpty(next), read, nil
 }

@@ -54,13 +54,13 @@ func (g *Handlers) BacktestPage(c *edge.Call) error {
 		p.Config = readable(b.Config)
 	}
 	if r := p.View.Report; r != nil {
-		p.Sides = []comparison{{"What rules decided", "held or rejected", r.Automatic}, {"What people decided", "rejected", r.Human}}
+		p.Sides = []comparison{{"Compared with rule decisions", "held or rejected", r.Automatic}, {"Compared with human review", "rejected", r.Human}}
 		if b.Labels > 0 {
-			p.Sides = append(p.Sides, comparison{"What labels say", "bad by its label", confusionOf(b.Report.Labels)})
+			p.Sides = append(p.Sides, comparison{"Compared with your labels", "labeled bad", confusionOf(b.Report.Labels)})
 		}
 		p.Lists = []sampleList{
-			{"Newly caught", "It would catch nothing that is not caught already.", r.NewCaught, r.Caught},
-			{"Newly released", "It would also catch everything that only this rule catches today.", r.NewFree, r.Released},
+			{"Newly caught", "This version would not catch any additional content.", r.NewCaught, r.Caught},
+			{"Newly released", "This version would not release any content that only this rule catches today.", r.NewFree, r.Released},
 		}
 	}
 	return g.Render(c, http.StatusOK, "backtest.html", web.View{Title: "Backtest of " + b.Rule + " " + b.Version, Tab: "plugins", Wide: true, Data: &p})
@@ -102,15 +102,15 @@ func formLabels(f *edge.Form) ([]api.Label, error) {
 		return nil, nil
 	}
 	if len(f.File) > MaxLabelsFile {
-		return nil, domain.InvalidField("labels", "A file of labels has at most %d MiB. It only needs two columns: "+
-			"one that names the item, and its label.", MaxLabelsFile>>20)
+		return nil, domain.InvalidField("labels", "The labels file must be at most %d MiB. It needs only two columns: "+
+			"the item's ID or key, and its label.", MaxLabelsFile>>20)
 	}
 	var set labels.Set
 	if err := set.Read("", bytes.NewReader(f.File), labels.Columns{}); err != nil {
-		return nil, domain.InvalidField("labels", "The labels cannot be read: %v.", err)
+		return nil, domain.InvalidField("labels", "The labels file could not be read: %v.", err)
 	}
 	if len(set.Labels) == 0 {
-		return nil, domain.InvalidField("labels", "There are no labels in this file.")
+		return nil, domain.InvalidField("labels", "This file contains no labels.")
 	}
 	all := make([]api.Label, len(set.Labels))
 	for i, l := range set.Labels {
@@ -146,5 +146,5 @@ func (g *Handlers) ReplayPage(c *edge.Call) error {
 		return err
 	}
 	differs := slices.ContainsFunc(r.Rules, func(o domain.RuleReplay) bool { return !o.Same && !o.Outside })
-	return g.Render(c, http.StatusOK, "replay.html", web.View{Title: "Replay of a decision", Tab: "plugins", Wide: true, Data: &replayView{r, differs}})
+	return g.Render(c, http.StatusOK, "replay.html", web.View{Title: "Decision replay", Tab: "plugins", Wide: true, Data: &replayView{r, differs}})
 }

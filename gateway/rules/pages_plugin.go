@@ -93,17 +93,17 @@ func (g *Handlers) preset(p *pluginCard, v *domain.PluginVersion) (config, from 
 	if r := p.Rule; r != nil {
 		for _, c := range []*domain.Candidate{r.Canary, r.Shadow} {
 			if c != nil && c.Digest == v.Digest {
-				present = append(present, domain.Preset{Config: c.Config, From: "the candidate's"})
+				present = append(present, domain.Preset{Config: c.Config, From: "the candidate's config"})
 			}
 		}
-		present = append(present, domain.Preset{Config: r.Config, From: "the rule's present one"})
+		present = append(present, domain.Preset{Config: r.Config, From: "the rule's current config"})
 	}
 	chosen, err := g.Services.Plugins.Preset(*v, present...)
 	if err != nil { // it needs one that only its operator can know
 		return p.Config, ""
 	}
 	if string(chosen.Config) == "{}" {
-		return "{}", v.Version + " brings no config of its own: many rules do nothing without one."
+		return "{}", v.Version + " has no default config. Many rules do nothing without one."
 	}
 	return readable(chosen.Config), "For " + v.Version + ": " + chosen.From + "."
 }
@@ -216,9 +216,8 @@ func staleRule(err error, set *domain.RuleSet) error {
 	if domain.KindOf(err) != domain.Precondition {
 		return err
 	}
-	return domain.Errorf(domain.Precondition, "Somebody else has changed this rule since you opened the page, "+
-		"so nothing was saved. "+
-		"Below is the rule as it is now (rule set %d, %s). Check it, and save again if you still want your changes.",
+	return domain.Errorf(domain.Precondition, "Someone else changed this rule after you opened the page, so nothing was "+
+		"saved. The current rule is shown below (rule set %d, %s). Review it, then save again to apply your changes.",
 		set.Generation, web.WhenText(set.At))
 }
 
@@ -242,7 +241,7 @@ func whereBroken(text []byte) string {
 	line, _, _ := bytes.Cut(text[from:], []byte{'\n'})
 	const most = 60
 	line = bytes.TrimSpace(line)
-	return fmt.Sprintf(": look at line %d, “%s”", 1+bytes.Count(before, []byte{'\n'}), bytes.ToValidUTF8(line[:min(len(line), most)], nil))
+	return fmt.Sprintf(": see line %d, “%s”", 1+bytes.Count(before, []byte{'\n'}), bytes.ToValidUTF8(line[:min(len(line), most)], nil))
 }
 
 // formDigest reads a version from a form.
@@ -316,12 +315,12 @@ func fillRule(f *edge.Form, cmd *domain.SetRule) (err error) {
 	for _, s := range f.Values["scope"] {
 		var k domain.ItemKind
 		if !slices.Contains(ruleKinds, s) || k.UnmarshalText([]byte(s)) != nil {
-			return domain.InvalidField("scope", "The kinds are post and comment.")
+			return domain.InvalidField("scope", "The kind must be post or comment.")
 		}
 		in.Scope = append(in.Scope, k)
 	}
 	if len(in.Scope) == 0 {
-		return domain.InvalidField("scope", "Choose what the rule looks at.")
+		return domain.InvalidField("scope", "Choose at least one content type.")
 	}
 	if len(in.Scope) == len(ruleKinds) {
 		in.Scope = nil // every kind
@@ -360,7 +359,7 @@ func askLoss(r *domain.Rule, next *domain.Candidate, f *edge.Form) error {
 		return nil
 	}
 	if lost := ruleconfig.Lost(r.Config, next.Config); len(lost) > 0 {
-		return domain.InvalidField("drop", "Not saved yet: this config removes %s. Tick the box below it if you mean that.", strings.Join(lost, ", "))
+		return domain.InvalidField("drop", "Not saved: this config removes %s. To confirm, select the checkbox below the config.", strings.Join(lost, ", "))
 	}
 	return nil
 }

@@ -167,7 +167,7 @@ func newDuel(all []domain.VersionStats, r *domain.Rule) *duel {
 	row := func(name string, value func(s *api.RuleStats) string) {
 		d.Rows = append(d.Rows, duelRow{name, value(&d.Canary), value(&d.Active)})
 	}
-	row("Judged", func(s *api.RuleStats) string { return web.Number(s.Judged) })
+	row("Evaluated", func(s *api.RuleStats) string { return web.Number(s.Judged) })
 	of := func(n func(*api.RuleStats) uint64) func(*api.RuleStats) string {
 		return func(s *api.RuleStats) string { return partOf(n(s), s.Judged) }
 	}

@@ -27,25 +27,25 @@ type ruleChange struct {
 
 // ruleChanges are the changes that have a page of their own. To resume a version is no change of its rule: see resumeForm.
 var ruleChanges = []ruleChange{
-	{Path: "shadow", Title: "Start a shadow", Button: "Start the shadow", Chooses: true, notice: "shadowed", says: shadowSays, refuses: needsNothing, fill: fillShadow},
-	{Path: "stop-shadow", Title: "Stop the shadow", Button: "Stop the shadow", notice: "unshadowed", refuses: noShadow,
+	{Path: "shadow", Title: "Start a shadow", Button: "Start shadow", Chooses: true, notice: "shadowed", says: shadowSays, refuses: needsNothing, fill: fillShadow},
+	{Path: "stop-shadow", Title: "Stop the shadow", Button: "Stop shadow", notice: "unshadowed", refuses: noShadow,
 		says: func(q *ruleQuestion) []string {
-			return []string{q.Rule.Shadow.Version + " will stop. You can still read what it has answered so far.",
-				"Nothing changes for your members."}
+			return []string{q.Rule.Shadow.Version + " will stop. Its results so far remain available.",
+				"Users are not affected."}
 		},
 		fill: func(_ *edge.Form, _ *domain.Rule, cmd *domain.SetRule) error { cmd.Shadow = nil; return nil }},
-	{Path: "canary", Title: "Start a canary", Button: "Start the canary", Chooses: true, Shares: true, notice: "canaried", says: canarySays, refuses: notJudging, fill: fillCanary},
-	{Path: "stop-canary", Title: "Stop the canary", Button: "Stop the canary", notice: "uncanaried", refuses: noCanary,
+	{Path: "canary", Title: "Start a canary", Button: "Start canary", Chooses: true, Shares: true, notice: "canaried", says: canarySays, refuses: notJudging, fill: fillCanary},
+	{Path: "stop-canary", Title: "Stop the canary", Button: "Stop canary", notice: "uncanaried", refuses: noCanary,
 		says: func(q *ruleQuestion) []string {
-			return []string{q.Rule.Version + " will judge all authors again, from the next item on.",
-				"What " + q.Rule.Canary.Version + " has decided will stand."}
+			return []string{q.Rule.Version + " will evaluate content from all authors again, starting with the next item.",
+				"Decisions made by " + q.Rule.Canary.Version + " remain in effect."}
 		},
 		fill: func(_ *edge.Form, _ *domain.Rule, cmd *domain.SetRule) error { cmd.Canary = nil; return nil }},
 	{Path: "promote", Title: "Promote the candidate", Button: "Promote", notice: "promoted", refuses: noCandidate,
 		says: promoteSays, fill: fillPromotion},
 	{Path: "rollback", Title: "Roll back", Button: "Roll back", notice: "rolled-back", refuses: noPrevious, says: rollbackSays,
 		fill: func(_ *edge.Form, _ *domain.Rule, cmd *domain.SetRule) error { cmd.Rollback = true; return nil }},
-	{Path: "retire", Title: "Retire the rule", Button: "Retire", Danger: true, notice: "retired", refuses: notJudging,
+	{Path: "retire", Title: "Disable the rule", Button: "Disable", Danger: true, notice: "retired", refuses: notJudging,
 		says: retireSays,
 		fill: func(_ *edge.Form, _ *domain.Rule, cmd *domain.SetRule) error {
 			cmd.Active, cmd.Shadow, cmd.Canary = domain.Digest{}, nil, nil
@@ -86,7 +86,7 @@ func noCandidate(r *domain.Rule) string {
 
 func noPrevious(r *domain.Rule) string {
 	if r == nil || r.Previous.IsZero() && r.Canary == nil {
-		return "The rule has no version to go back to."
+		return "The rule has no previous version to roll back to."
 	}
 	return ""
 }
@@ -94,32 +94,31 @@ func noPrevious(r *domain.Rule) string {
 func shadowSays(q *ruleQuestion) []string {
 	if !q.Judges() {
 		return []string{
-			"It looks at every item, but its answers are only counted. This shows what a new rule would do.",
-			"It takes some processor time for every item. If it fails too often, the server stops it automatically.",
+			"A shadow evaluates every item, but its verdicts are only recorded. Use it to see what a new rule would do.",
+			"A shadow uses CPU time for every item. If it fails too often, the server stops it automatically.",
 		}
 	}
 	return []string{
-		"It judges every item alongside " + q.Rule.Version + ", on a copy of the rule's memory. Its answers are counted " +
-			"and compared, but have no effect.",
-		"It takes some processor time for every item. If it fails too often, the server stops it automatically.",
+		"The shadow evaluates every item alongside " + q.Rule.Version + ", using a copy of the rule's state. Its verdicts are " +
+			"recorded and compared, but have no effect.",
+		"A shadow uses CPU time for every item. If it fails too often, the server stops it automatically.",
 	}
 }
 
 func canarySays(q *ruleQuestion) []string {
 	return []string{
-		"It judges instead of " + q.Rule.Version + " for a share of authors, and its decisions count. They are always " +
-			"the same authors; a larger share only adds to them.",
-		"If it fails on an item, " + q.Rule.Version + " judges that item instead. If it fails too often, the server " +
-			"stops it automatically.",
+		"The canary replaces " + q.Rule.Version + " for a percentage of authors, and its decisions take effect. The " +
+			"same authors stay in the canary; a higher percentage only adds more.",
+		"If the canary fails on an item, " + q.Rule.Version + " evaluates that item instead. If the canary fails too often, the " +
+			"server stops it automatically.",
 	}
 }
 
 // Promises say in words what Auto lets the server do.
 func (q *ruleQuestion) Promises() string {
-	return fmt.Sprintf("It is promoted once it has judged enough items, for long enough, and done well. It is stopped "+
-		"as soon as it fails on more than %g%% of its items (and at least %d), "+
-		"costs more than %g times as much as the active version, or catches a share of items that differs by more than "+
-		"%g points.",
+	return fmt.Sprintf("The canary is promoted once it reaches both minimums below and is healthy. It is stopped as "+
+		"soon as it fails on more than %g%% of its items (and at least %d), costs more than %g times as much as the "+
+		"active version, or its catch rate differs by more than %g percentage points.",
 		100*domain.CanaryMaxFailures, domain.CanaryMinFailures, domain.CanaryMaxCost, 100*domain.CanaryMaxShift)
 }
 
@@ -129,15 +128,15 @@ func promoteSays(q *ruleQuestion) []string {
 		c, was = q.Rule.Shadow, "shadow"
 	}
 	says := []string{
-		fmt.Sprintf("%s, the %s, will judge all authors from now on, with its own config. No item is judged twice or "+
-			"left out.", c.Version, was),
+		fmt.Sprintf("%s, the %s, will evaluate content from all authors, using its own config. No item is evaluated "+
+			"twice or skipped.", c.Version, was),
 	}
 	if q.Judges() {
-		says = append(says, q.Rule.Version+" stays ready on every node, so you can roll back at any moment.")
+		says = append(says, q.Rule.Version+" stays loaded on every node, so you can roll back at any time.")
 	}
 	if was == "shadow" && q.Judges() {
-		says = append(says, "So far its answers had no effect. To let it judge only some of the authors first, start it "+
-			"as a canary.")
+		says = append(says, "The shadow's verdicts have had no effect so far. To roll it out to some authors first, "+
+			"start it as a canary.")
 	}
 	return says
 }
@@ -145,30 +144,31 @@ func promoteSays(q *ruleQuestion) []string {
 func rollbackSays(q *ruleQuestion) []string {
 	r := q.Rule
 	if n := r.Canary; n != nil {
-		says := []string{n.Version + ", the canary, will be stopped. " + r.Version + " will judge all authors again, " +
-			"from the next item on. What the canary has decided will stand."}
+		says := []string{n.Version + ", the canary, will be stopped. " + r.Version + " will evaluate content from all " +
+			"authors again, starting with the next item. The canary's decisions remain in effect."}
 		if !r.Previous.IsZero() {
 			says = append(says, "A second rollback restores "+r.PrevVersion+".")
 		}
 		return says
 	}
-	what := r.PrevVersion + " will judge again, with the config it had."
+	what := r.PrevVersion + " will become active again, with its previous config."
 	switch {
 	case r.Active.IsZero():
-		what = r.PrevVersion + " will judge again, as it did before the rule was retired."
+		what = r.PrevVersion + " will become active again, as it was before the rule was disabled."
 	case r.Previous == r.Active:
-		what = r.Version + " will go on judging, with its previous config."
+		what = r.Version + " will stay active, with its previous config."
 	}
-	return []string{what, "It is prepared on every node, so this takes a moment. What has been decided in the " +
-		"meantime will stand. A second rollback undoes the first."}
+	return []string{what, "The version is already loaded on every node, so the rollback is quick. Decisions made in the " +
+		"meantime remain in effect. A second rollback undoes the first."}
 }
 
 func retireSays(q *ruleQuestion) []string {
-	says := []string{q.Rule.Version + " will stop judging, and nothing takes its place. What it has decided will stand."}
+	says := []string{q.Rule.Version + " will stop evaluating content, and no other version replaces it. Its past " +
+		"decisions remain in effect."}
 	if q.Rule.Shadow != nil || q.Rule.Canary != nil {
-		says = append(says, "Its candidates stop, too.")
+		says = append(says, "Any shadow or canary also stops.")
 	}
-	return append(says, "You can bring it back by rolling back.")
+	return append(says, "To enable the rule again, roll back.")
 }
 
 func fillShadow(f *edge.Form, r *domain.Rule, cmd *domain.SetRule) (err error) {
@@ -204,7 +204,7 @@ func fillCanary(f *edge.Form, r *domain.Rule, cmd *domain.SetRule) error {
 	var faults domain.Fields
 	percent, err := strconv.ParseFloat(f.Get("percent"), 64)
 	if err != nil || !(percent >= 0.01 && percent <= 100) {
-		faults.Add("percent", "The share must be a number from 0.01 to 100.")
+		faults.Add("percent", "The percentage must be a number from 0.01 to 100.")
 	} else {
 		c.Share = uint32(percent*domain.CanaryShares/100 + 0.5)
 	}
@@ -231,7 +231,7 @@ func formNumber(faults *domain.Fields, f *edge.Form, name string, most uint64) u
 	}
 	n, err := strconv.ParseUint(text, 10, 32)
 	if err != nil || n > most {
-		faults.Add(name, "This must be a whole number up to %d.", most)
+		faults.Add(name, "Enter a whole number up to %d.", most)
 	}
 	return uint32(n)
 }

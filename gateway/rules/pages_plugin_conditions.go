@@ -41,7 +41,7 @@ func (g *Handlers) conditionsPage(c *edge.Call) (*conditionsPage, error) {
 	if p.Rule != nil {
 		p.Read = p.Rule.Changed
 		if p.All, err = ruleconfig.Conditions(p.Rule.Config); err != nil {
-			return nil, domain.Errorf(domain.Conflict, "The form cannot show this config. Change it as JSON.")
+			return nil, domain.Errorf(domain.Conflict, "This config cannot be edited with the form. Edit it as JSON instead.")
 		}
 	}
 	asked, err := c.Query("edit")

@@ -99,7 +99,7 @@ func costCharts(all []domain.RuleUsage, name string) []costChart {
 	}
 	fuel, micros, cores := costChart{ID: "fuel", Title: "Fuel per item"}, costChart{ID: "micros",
 		Title: "Microseconds per item"},
-		costChart{ID: "cores", Title: "Share of one core, by rule"}
+		costChart{ID: "cores", Title: "CPU usage by rule (share of one core)"}
 	for _, s := range own {
 		label := s.version + ", " + s.role
 		fuel.bar(costBar{Label: label, Mine: s.role == string(domain.VersionActive),

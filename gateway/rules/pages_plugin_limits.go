@@ -25,11 +25,11 @@ var limitTable = []limitWords{
 	{"wallMicroseconds", "Time per item", "µs", microsText},
 	{"hostCalls", "Host calls per item", "", web.Number},
 	{"callDepth", "Call depth", "", web.Number},
-	{"keyValueBytes", "Key and value", "bytes", web.BytesText},
+	{"keyValueBytes", "Key and value size", "bytes", web.BytesText},
 	{"logBytes", "Log per item", "bytes", web.BytesText},
 	{"outputBytes", "Output per item", "bytes", web.BytesText},
-	{"initFuel", "Fuel to start", "units", web.Number},
-	{"initMicroseconds", "Time to start", "µs", microsText},
+	{"initFuel", "Startup fuel", "units", web.Number},
+	{"initMicroseconds", "Startup time", "µs", microsText},
 }
 
 // microsText is a time for people.

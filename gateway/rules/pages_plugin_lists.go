@@ -50,9 +50,9 @@ func (p *listsPage) Actions() []string { return ruleconfig.Actions }
 // Hint says what may be written into the list.
 func (p *listsPage) Hint() string {
 	if p.List.Kind == ruleconfig.Domains {
-		return "Addresses, hosts files and ad blockers' lists will do, too."
+		return "URLs, hosts files and ad blocker lists are also accepted."
 	}
-	return "Words and phrases. A star at the end matches any ending."
+	return "Words and phrases. A trailing * matches any ending."
 }
 
 // ListsPage shows the lists of a rule; with a text it says what the rule makes of that.
@@ -219,14 +219,14 @@ func listChange(f *edge.Form) (in *api.RuleListChange, field string, err error) 
 		}
 		file, err := textfile.All(bytes.NewReader(f.File))
 		if err != nil {
-			return nil, "", domain.InvalidField("file", "The file cannot be read: %v.", err)
+			return nil, "", domain.InvalidField("file", "The file could not be read: %v.", err)
 		}
 		if field, text = "file", string(file)+"\n"+text; f.Get("whole") != "" {
 			in.Mode = "replace"
 		}
 	}
 	if field != "entries" && strings.TrimSpace(text) == "" {
-		return nil, "", domain.InvalidField(field, "Write one entry per line, or choose a file.")
+		return nil, "", domain.InvalidField(field, "Enter one entry per line, or choose a file.")
 	}
 	in.Entries = strings.Split(strings.TrimSuffix(text, "\n"), "\n")
 	return in, field, nil

@@ -53,5 +53,5 @@ func (g *Handlers) LogsPage(c *edge.Call) error {
 	} else if all == "" && len(out.Lines) > shownLines {
 		out.Lines, out.Hidden = out.Lines[:shownLines], len(out.Lines)-shownLines
 	}
-	return g.Render(c, http.StatusOK, "plugin_logs.html", web.View{Title: "Log: " + top.Name, Tab: "plugins", Wide: true, Data: &out})
+	return g.Render(c, http.StatusOK, "plugin_logs.html", web.View{Title: "Logs: " + top.Name, Tab: "plugins", Wide: true, Data: &out})
 }

@@ -35,7 +35,7 @@ func (g *Handlers) askResume(c *edge.Call, status int, f *web.Faults) error {
 			break
 		}
 	}
-	return g.Render(c, status, "plugin_resume.html", web.View{Title: "End the quarantine: " + top.Name, Tab: "plugins", Wide: true, Faults: f, Data: &out})
+	return g.Render(c, status, "plugin_resume.html", web.View{Title: "End quarantine: " + top.Name, Tab: "plugins", Wide: true, Faults: f, Data: &out})
 }
 
 func (g *Handlers) resumeForm(c *edge.Call) error {

@@ -136,7 +136,7 @@ func (g *Handlers) nodeRules(c *edge.Call, p *pluginTop) ([]nodeRules, error) {
 		current := n.Generation >= p.set.Generation
 		switch {
 		case !n.Alive:
-			row.State = "does not answer"
+			row.State = "unreachable"
 		case current:
 			row.Good, row.State, row.Why = true, fmt.Sprintf("has rule set %d", n.Generation), ""
 		case n.RuleError != "":
@@ -159,7 +159,7 @@ func nodeCells(p *pluginTop, n *domain.NodeStatus, current bool) (cells []nodeCe
 		cell := nodeCell{Role: role, Version: version, Words: does, Good: current}
 		switch {
 		case !n.Alive:
-			cell.Words = "not known"
+			cell.Words = "unknown"
 		case !current && n.Generation < p.Rule.Changed:
 			cell.Words = "not prepared"
 		case !current: // the rule has been as it is since before the set that the node has
@@ -168,16 +168,16 @@ func nodeCells(p *pluginTop, n *domain.NodeStatus, current bool) (cells []nodeCe
 		cells = append(cells, cell)
 	}
 	r := p.Rule
-	does := "judges"
+	does := "running"
 	if !r.SuspendedUntil.IsZero() {
-		does = "in quarantine"
+		does = "quarantined"
 	}
 	add("active", r.Version, does, !r.Active.IsZero())
 	if r.Canary != nil {
-		add("canary", r.Canary.Version, "judges its share", true)
+		add("canary", r.Canary.Version, "running as canary", true)
 	}
 	if r.Shadow != nil {
-		add("shadow", r.Shadow.Version, "judges, without effect", true)
+		add("shadow", r.Shadow.Version, "running as shadow", true)
 	}
 	add("before", r.PrevVersion, "ready for rollback", !r.Previous.IsZero() && r.Previous != r.Active)
 	return cells

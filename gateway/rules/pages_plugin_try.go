@@ -124,7 +124,7 @@ func trialOf(f *edge.Form) (*tryInput, error) {
 	}
 	var faults domain.Fields
 	if in.Kind.UnmarshalText([]byte(f.Get("kind"))) != nil {
-		faults.Add("kind", "The kinds are post and comment.")
+		faults.Add("kind", "The kind must be post or comment.")
 	}
 	in.AuthorAge = int64(formNumber(&faults, f, "days", 36_500)) * (24 * time.Hour).Milliseconds()
 	const most = 1_000_000

@@ -150,7 +150,7 @@ func (g *Handlers) spaceChange(c *edge.Call, f *edge.Form) (cmd domain.SetRule, 
 	}
 	v := (&pluginCard{Name: cmd.Name, Versions: versions}).Named(f.Get("digest"))
 	if v == nil {
-		return cmd, domain.Errorf(domain.Conflict, "This version cannot be used at the moment.")
+		return cmd, domain.Errorf(domain.Conflict, "This version is currently unavailable.")
 	}
 	if cmd.Active = v.Digest; f.Get("do") == "add" {
 		preset, err := g.Services.Plugins.Preset(*v, domain.Preset{Config: cmd.Config})

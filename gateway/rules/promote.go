@@ -58,7 +58,7 @@ func promoted(r *domain.Rule, in *api.Promotion) (domain.SetRule, error) {
 	}
 	switch {
 	case from == nil:
-		return cmd, domain.Errorf(domain.Conflict, "The rule %s has no shadow or canary to promote.", r.Name)
+		return cmd, domain.Errorf(domain.Conflict, "Rule %s has no shadow or canary to promote.", r.Name)
 	case to == "active":
 		cmd.Active, cmd.Config, cmd.Canary = from.Digest, from.Config, nil
 	case to == "canary" && r.Shadow != nil:
@@ -69,9 +69,9 @@ func promoted(r *domain.Rule, in *api.Promotion) (domain.SetRule, error) {
 		next.Auto, next.MinJudged, next.MinSeconds = in.Auto, in.MinJudged, in.MinSeconds
 		cmd.Canary = &next
 	case to == "canary":
-		return cmd, domain.Errorf(domain.Conflict, "The rule %s has no shadow that could become its canary.", r.Name)
+		return cmd, domain.Errorf(domain.Conflict, "Rule %s has no shadow to promote to canary.", r.Name)
 	default:
-		return cmd, domain.InvalidField("to", "A candidate is promoted to canary or active.")
+		return cmd, domain.InvalidField("to", "The promotion target must be canary or active.")
 	}
 	if r.Shadow == from || to == "canary" {
 		cmd.Shadow = nil

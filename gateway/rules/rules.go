@@ -182,7 +182,7 @@ func (g *Handlers) PutRule(c *edge.Call) error {
 	if r == nil {
 		status, r = 201, &domain.Rule{}
 	} else if !given {
-		return domain.Errorf(domain.Required, "The rule exists: send If-Match with its ETag.")
+		return domain.Errorf(domain.Required, "The rule already exists. Send its ETag in the If-Match header to update it.")
 	}
 	signed := r.Signed
 	if in.Signed != nil {
@@ -199,14 +199,15 @@ func (g *Handlers) PutRule(c *edge.Call) error {
 // checkKinds refuses kinds that no rule judges. null is no kind at all.
 func checkKinds(field string, kinds []domain.ItemKind) error {
 	if slices.ContainsFunc(kinds, func(k domain.ItemKind) bool { return !k.Judged() }) {
-		return domain.InvalidField(field, "Rules judge posts and comments, not tickets: the kinds are post and comment.")
+		return domain.InvalidField(field, "Rules do not run on tickets. The kind must be post or comment.")
 	}
 	return nil
 }
 
 func (in *ruleInput) check() error {
 	if in.Active.IsZero() && in.Shadow == nil {
-		return domain.InvalidField("active", "Name the version by its digest, or a shadow for a new rule. DELETE retires a rule.")
+		return domain.InvalidField("active", "The digest of a version is required, unless a new rule starts with a "+
+			"shadow. To disable a rule, use DELETE.")
 	}
 	if err := checkKinds("scope", in.Scope); err != nil {
 		return err
@@ -216,7 +217,7 @@ func (in *ruleInput) check() error {
 			continue
 		}
 		if c.Digest.IsZero() {
-			return domain.InvalidField(field, "Name the version by its digest.")
+			return domain.InvalidField(field, "The digest of a version is required.")
 		}
 		if err := checkConfig(field, &c.Config); err != nil {
 			return err
@@ -232,7 +233,7 @@ func checkConfig(field string, config *jsontext.Value) error {
 	case k == 'n':
 		*config = nil
 	default:
-		return domain.InvalidField(field, "A config must be a JSON object.")
+		return domain.InvalidField(field, "The config must be a JSON object.")
 	}
 	return nil
 }

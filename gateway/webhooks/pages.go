@@ -26,16 +26,16 @@ type form struct {
 
 // eventWords say what each of [domain.WebhookEventTypes] is, in the same order.
 var eventWords = [...]string{
-	"A text was published or rejected",
-	"A text waits for a moderator",
-	"An author appealed",
-	"Somebody reported a text",
-	"A moderator edited a text",
-	"An account was suspended",
-	"A suspension was lifted",
-	"A rule was changed",
-	"A rule is in quarantine",
-	"An author deleted a post or comment",
+	"Content approved or rejected",
+	"Content held for review",
+	"Appeal submitted",
+	"Content reported",
+	"Content edited by a moderator",
+	"Account suspended",
+	"Suspension lifted",
+	"Rule changed",
+	"Rule quarantined",
+	"Content deleted by its author",
 }
 
 func formOf(url string, events []string) form {
@@ -287,7 +287,7 @@ func (g *Handlers) ReplayForm(c *edge.Call) error {
 func (g *Handlers) DeleteForm(c *edge.Call) error {
 	return g.act(c, "hook-deleted", func(f *edge.Form, m domain.Meta, id domain.ID) error {
 		if f.Get("sure") == "" {
-			return domain.InvalidField("sure", "Say that you are sure.")
+			return domain.InvalidField("sure", "Select the checkbox to confirm.")
 		}
 		return g.delete(c, id, m)
 	})

@@ -64,7 +64,7 @@ func (g *Handlers) create(c *edge.Call, in *api.NewWebhook, m domain.Meta) (doma
 	w, err := g.Services.Webhooks.SetWebhook(c.Context(), domain.SetWebhook{Meta: m, By: c.Who.Principal(),
 		ID: c.NewID(0, m), New: true, URL: in.URL, Events: in.Events, On: in.Enabled, Space: c.Slug()})
 	if err == nil {
-		g.audit(c, "webhook made", &w)
+		g.audit(c, "webhook created", &w)
 	}
 	return w, domain.Wrap("gateway.createWebhook", err)
 }
@@ -134,7 +134,7 @@ func (g *Handlers) Change(c *edge.Call) error {
 		return err
 	}
 	if in.Space != "" {
-		return domain.InvalidField("space", "A webhook cannot change its space. Make another one.")
+		return domain.InvalidField("space", "The space of a webhook cannot be changed. Create a new webhook instead.")
 	}
 	w, err := g.change(c, id, &in, meta)
 	if err != nil {
@@ -160,7 +160,7 @@ func (g *Handlers) change(
 	w, err := g.Services.Webhooks.SetWebhook(c.Context(), domain.SetWebhook{Meta: m, By: c.Who.Principal(), ID: id,
 		URL: in.URL, Events: in.Events, On: in.Enabled})
 	if err == nil {
-		g.audit(c, "webhook changed", &w)
+		g.audit(c, "webhook updated", &w)
 	}
 	return w, domain.Wrap("gateway.changeWebhook", err)
 }
@@ -255,14 +255,13 @@ func (g *Handlers) replay(
 	if in.Since.IsZero() == in.Event.IsZero() {
 		return domain.Webhook{}, domain.InvalidField(
 			"since",
-			"Say since when events are sent again: give a time as since, "+
-				"or the id of an event as event.",
+			"Specify where the replay starts: set since to a timestamp, or event to an event ID.",
 		)
 	}
 	w, err := g.Services.Webhooks.ReplayWebhook(c.Context(), domain.ReplayWebhook{Since: in.Since, Event: in.Event,
 		WebhookCommand: domain.WebhookCommand{Meta: m, By: c.Who.Principal(), ID: id}})
 	if err == nil {
-		g.audit(c, "webhook sends again", &w)
+		g.audit(c, "webhook replay started", &w)
 	}
 	return w, domain.Wrap("gateway.replayWebhook", err)
 }
@@ -304,7 +303,7 @@ func listed(c *edge.Call, id domain.ID) (q domain.ListWebhookEvents, scope strin
 		return q, "", err
 	}
 	if order != "" && order != "newest" {
-		return q, "", domain.InvalidField("order", "The order is newest, or the oldest come first.")
+		return q, "", domain.InvalidField("order", "The order must be newest. Omit it to list the oldest events first.")
 	}
 	scope = "webhook " + id.String() + order
 	page, err := c.Page(scope)
@@ -329,7 +328,7 @@ func listed(c *edge.Call, id domain.ID) (q domain.ListWebhookEvents, scope strin
 func number(text string) (uint64, error) {
 	n, err := strconv.ParseUint(text, 10, 63)
 	if err != nil {
-		return 0, domain.InvalidField("after", "Give the number of an event.")
+		return 0, domain.InvalidField("after", "Must be an event number.")
 	}
 	return n, nil
 }

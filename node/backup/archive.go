@@ -69,7 +69,7 @@ func createDir(dir string) (*Output, error) {
 		return nil, err
 	}
 	if len(entries) > 0 {
-		return nil, fmt.Errorf("%s is not empty; name a new directory, or a file that ends with %s", dir, Suffix)
+		return nil, fmt.Errorf("%s is not empty; specify a new directory, or a file name that ends in %s", dir, Suffix)
 	}
 	existed := err == nil
 	if err := os.MkdirAll(filepath.Join(dir, shardsDir), 0o700); err != nil {
@@ -127,7 +127,7 @@ type fileArchive struct {
 // createFile writes beside the path; Close moves it there.
 func createFile(path string) (*Output, error) {
 	if _, err := os.Lstat(path); err == nil {
-		return nil, fmt.Errorf("there is a %s already", path)
+		return nil, fmt.Errorf("%s already exists", path)
 	}
 	f, err := os.OpenFile(path+".new", os.O_WRONLY|os.O_CREATE|os.O_TRUNC, 0o600)
 	if err != nil {
@@ -218,10 +218,10 @@ func (t *tarFiles) next() (string, io.Reader, error) {
 		return "", nil, t.end()
 	}
 	if err != nil {
-		return "", nil, fmt.Errorf("the archive is damaged: %w", err)
+		return "", nil, fmt.Errorf("the archive is corrupt: %w", err)
 	}
 	if h.Typeflag != tar.TypeReg || !known(h.Name) || h.Size > limit(h.Name) {
-		return "", nil, fmt.Errorf("%q is no part of a backup", h.Name)
+		return "", nil, fmt.Errorf("unexpected file %q in the backup", h.Name)
 	}
 	return h.Name, t.t, nil
 }
@@ -233,14 +233,14 @@ func (t *tarFiles) end() error {
 		n, err := t.src.Read(buf)
 		for _, b := range buf[:n] {
 			if b != 0 {
-				return errors.New("the archive goes on behind its end")
+				return errors.New("the archive has trailing data")
 			}
 		}
 		if errors.Is(err, io.EOF) {
 			return io.EOF
 		}
 		if err != nil {
-			return fmt.Errorf("the archive is damaged: %w", err)
+			return fmt.Errorf("the archive is corrupt: %w", err)
 		}
 	}
 }
@@ -267,7 +267,7 @@ func openDir(dir string) (*dirFiles, error) {
 		case e.IsDir() && (name == "." || name == shardsDir), !e.IsDir() && litter(e.Name()):
 			return nil
 		case !known(name) || !e.Type().IsRegular():
-			return fmt.Errorf("%s holds %s, which is no part of a backup", dir, name)
+			return fmt.Errorf("%s contains %s, which is not part of a backup", dir, name)
 		case name != keysName && name != manifestName && name != sumName:
 			d.names = append(d.names, name)
 		}

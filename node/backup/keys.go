@@ -19,7 +19,7 @@ func sealedKeys(ctx context.Context, src Source, recipient string) ([]byte, erro
 	}
 	to, err := age.ParseX25519Recipient(recipient)
 	if err != nil {
-		return nil, domain.InvalidField("keys", "This is no recipient of age (age1…).")
+		return nil, domain.InvalidField("keys", "This is not a valid age recipient (age1…).")
 	}
 	secrets, err := src.Secrets(ctx)
 	if err != nil {
@@ -96,7 +96,7 @@ func openKeys(sealed []byte, passphrase string) ([]byte, error) {
 	plain, err := unseal(sealed, id)
 	var wrong *age.NoIdentityMatchError
 	if errors.As(err, &wrong) {
-		return nil, errors.New("the passphrase is not the one that the keys were encrypted with")
+		return nil, errors.New("wrong passphrase for the encrypted keys")
 	}
 	return plain, err
 }

@@ -25,7 +25,7 @@ func (l *ledger) note(name string, data []byte) error {
 
 func (l *ledger) add(f File) error {
 	if _, twice := l.files[f.Name]; twice {
-		return fmt.Errorf("%s is there twice", f.Name)
+		return fmt.Errorf("%s appears twice", f.Name)
 	}
 	if m := partPattern.FindStringSubmatch(f.Name); m != nil && m[2] == "000000" {
 		l.cuts++
@@ -54,7 +54,7 @@ func (l *ledger) manifest() (Manifest, error) {
 		case !ok:
 			return m, fmt.Errorf("%s is missing", name)
 		case got != f:
-			return m, fmt.Errorf("%s is damaged: its checksum is not the one that %s names", name, manifestName)
+			return m, fmt.Errorf("%s is corrupt: its checksum does not match %s", name, manifestName)
 		}
 	}
 	for name := range l.files {

@@ -73,7 +73,7 @@ func (b *Backup) fits(p Place) error {
 	for i := range b.Manifest.Cuts {
 		c := &b.Manifest.Cuts[i]
 		if n, ok := p.Numbers[c.Service]; !ok || n != c.Number {
-			return fmt.Errorf("this version does not know the service %s", c.Service)
+			return fmt.Errorf("service %s is unknown to this version", c.Service)
 		}
 		have[c.Service] = true
 	}
@@ -112,12 +112,12 @@ type writer struct {
 func (w *writer) pair(id store.ShardID, kind store.Kind, key, value []byte) error {
 	service, ok := w.services[id]
 	if !ok {
-		return fmt.Errorf("there is no shard %v", id)
+		return fmt.Errorf("shard %v does not exist", id)
 	}
 	value, keep, err := w.renewal.Pair(kind, key, value)
 	if err == nil && kind == store.KindState {
 		if len(key) < 3 {
-			return fmt.Errorf("the key %x is of an unknown format", key)
+			return fmt.Errorf("key %x has an unknown format", key)
 		}
 		if service == controlName {
 			value, keep, err = rewriteControl(key, value, w.place)

@@ -143,15 +143,15 @@ func sumLine(manifest []byte) []byte {
 func decodeManifest(manifest, sum []byte) (m Manifest, err error) {
 	switch {
 	case manifest == nil || sum == nil:
-		return m, errors.New("the backup is incomplete: it was not finished, or its end is missing")
+		return m, errors.New("the backup is incomplete: it was interrupted or truncated")
 	case !bytes.Equal(sum, sumLine(manifest)):
-		return m, fmt.Errorf("%s is damaged", manifestName)
+		return m, fmt.Errorf("%s is corrupt", manifestName)
 	}
 	if err := json.Unmarshal(manifest, &m); err != nil {
 		return m, fmt.Errorf("%s: %w", manifestName, err)
 	}
 	if m.Format != Format {
-		return m, fmt.Errorf("the backup is of format %d; this version knows format %d", m.Format, Format)
+		return m, fmt.Errorf("the backup has format %d; this version supports format %d", m.Format, Format)
 	}
 	return m, m.check()
 }
@@ -159,17 +159,17 @@ func decodeManifest(manifest, sum []byte) (m Manifest, err error) {
 // check reports what no backup has.
 func (m *Manifest) check() error {
 	if m.Shards < 1 || m.Shards > 64 || m.Shards&(m.Shards-1) != 0 {
-		return fmt.Errorf("%s names %d shards", manifestName, m.Shards)
+		return fmt.Errorf("%s has an invalid shard count: %d", manifestName, m.Shards)
 	}
 	have := map[string][]int{}
 	for i := range m.Cuts {
 		c := &m.Cuts[i]
 		if c.Number < 0 || c.Number > 254 || c.Shard < 0 || len(c.Parts) == 0 {
-			return fmt.Errorf("%s: the cut of %v is none", manifestName, c.shard())
+			return fmt.Errorf("%s: invalid snapshot of %v", manifestName, c.shard())
 		}
 		for n, p := range c.Parts {
 			if p.Name != partName(c.shard(), n) {
-				return fmt.Errorf("%s: the part %s of %v has a wrong name", manifestName, p.Name, c.shard())
+				return fmt.Errorf("%s: part %s of %v has an invalid name", manifestName, p.Name, c.shard())
 			}
 		}
 		have[c.Service] = append(have[c.Service], c.Shard)
@@ -181,11 +181,11 @@ func (m *Manifest) check() error {
 			want = 1
 		}
 		if len(shards) != want || shards[0] != 0 || shards[len(shards)-1] != want-1 || len(slices.Compact(shards)) != want {
-			return fmt.Errorf("%s: of the %d shards of %s there are %v", manifestName, want, service, shards)
+			return fmt.Errorf("%s: expected %d shards of %s, found %v", manifestName, want, service, shards)
 		}
 	}
 	if len(have[controlName]) == 0 {
-		return fmt.Errorf("%s: the cut of %s is missing", manifestName, controlName)
+		return fmt.Errorf("%s: the snapshot of %s is missing", manifestName, controlName)
 	}
 	return nil
 }

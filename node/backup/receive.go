@@ -24,7 +24,7 @@ func Receive(from io.Reader, to Archive, courier *Courier, progress func(Progres
 		}
 		data, err := io.ReadAll(r)
 		if err != nil {
-			return Manifest{}, fmt.Errorf("the backup broke off: %w", err)
+			return Manifest{}, fmt.Errorf("the backup was interrupted: %w", err)
 		}
 		if err := got.note(name, data); err != nil {
 			return Manifest{}, err
@@ -50,13 +50,13 @@ func Receive(from io.Reader, to Archive, courier *Courier, progress func(Progres
 	}
 	if keys != nil {
 		if courier == nil {
-			return m, errors.New("the backup holds keys that nobody asked for")
+			return m, errors.New("the backup contains keys that were not requested")
 		}
 		if keys, err = courier.reseal(keys); err != nil {
 			return m, err
 		}
 	} else if courier != nil {
-		return m, errors.New("the backup lacks the keys that were asked for")
+		return m, errors.New("the backup does not contain the requested keys")
 	}
 	return m, finish(to, &m, keys)
 }

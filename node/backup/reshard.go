@@ -127,7 +127,7 @@ func (n *newShard) takes(old int, kind store.Kind, key, value []byte) (bool, err
 	case store.KindMeta, store.KindEvent, store.KindCursor:
 		return false, nil
 	}
-	return false, fmt.Errorf("the key %x%x is of a kind that this version does not know", kind, key)
+	return false, fmt.Errorf("key %x%x has a kind that is unknown to this version", kind, key)
 }
 
 // takesLetter reports whether a dead letter is for the shard. One of which nobody can tell goes to the first that
@@ -142,7 +142,7 @@ func (n *newShard) takesLetter(old int, value []byte) (bool, error) {
 
 func (n *newShard) takesValue(old int, key, value []byte) (bool, error) {
 	if len(key) < 3 {
-		return false, fmt.Errorf("the key %x is of an unknown format", key)
+		return false, fmt.Errorf("key %x has an unknown format", key)
 	}
 	if n.service.Name == controlName && control.Placed(key) {
 		return false, nil
@@ -150,14 +150,14 @@ func (n *newShard) takesValue(old int, key, value []byte) (bool, error) {
 	if s := n.service; s.PerShard != nil && s.PerShard(key) {
 		have, again := n.own[string(key)]
 		if again && !bytes.Equal(have, value) {
-			return false, fmt.Errorf("the old shards do not agree about %x", key)
+			return false, fmt.Errorf("the source shards have conflicting values for %x", key)
 		}
 		n.own[string(key)] = bytes.Clone(value)
 		return !again, nil
 	}
 	slot := domain.Slot(binary.BigEndian.Uint16(key))
 	if slot >= domain.Slots || slot.Shard(n.service.From) != old {
-		return false, fmt.Errorf("the key %x is of slot %d, which is not the shard's", key, slot)
+		return false, fmt.Errorf("key %x is in slot %d, which does not belong to the shard", key, slot)
 	}
 	return slot.Shard(n.service.To) == n.index, nil
 }

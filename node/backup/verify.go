@@ -46,7 +46,7 @@ func (b *Backup) Events() (n uint64) {
 // Keys decrypts the cluster's keys. The error says if there are none, or if the passphrase is wrong.
 func (b *Backup) Keys(passphrase string) ([]byte, error) {
 	if b.keys == nil {
-		return nil, fmt.Errorf("%s holds no keys", b.path)
+		return nil, fmt.Errorf("%s contains no keys", b.path)
 	}
 	return openKeys(b.keys, passphrase)
 }
@@ -83,12 +83,12 @@ func (b *Backup) compare(cuts map[store.ShardID]shard.CutInfo) error {
 		c := &b.Manifest.Cuts[i]
 		info, ok := cuts[c.shard().ID()]
 		if !ok || info.Applied != c.Applied || info.Epoch != c.Epoch || info.First != c.First || info.Head != c.Head {
-			return fmt.Errorf("the cut of %v is not the one that %s names", c.shard(), manifestName)
+			return fmt.Errorf("the snapshot of %v does not match %s", c.shard(), manifestName)
 		}
 		b.cuts[c.shard().producer()] = info
 	}
 	if len(cuts) != len(b.cuts) {
-		return fmt.Errorf("%d shards are in the backup, and %d in %s", len(cuts), len(b.cuts), manifestName)
+		return fmt.Errorf("the backup contains %d shards, but %d are listed in %s", len(cuts), len(b.cuts), manifestName)
 	}
 	return shard.CheckCuts(b.cuts)
 }
@@ -167,11 +167,11 @@ func (s *scanner) cut(stem string) error {
 	src := bufio.NewReaderSize(parts, 64<<10)
 	head, err := src.Peek(10)
 	if err != nil {
-		return fmt.Errorf("%s: the cut has no beginning: %w", stem, err)
+		return fmt.Errorf("%s: the snapshot has no header: %w", stem, err)
 	}
 	id := store.ShardID(binary.BigEndian.Uint16(head[8:]))
 	if _, twice := s.cuts[id]; twice {
-		return fmt.Errorf("%s: the shard is there twice", stem)
+		return fmt.Errorf("%s: the shard appears twice", stem)
 	}
 	var pair func(store.Kind, []byte, []byte) error
 	if s.pair != nil {
@@ -227,7 +227,7 @@ func (p *partReader) Read(b []byte) (int, error) {
 				return 0, err
 			}
 		case err != nil:
-			return 0, fmt.Errorf("%s is damaged: %w", p.s.name, err)
+			return 0, fmt.Errorf("%s is corrupt: %w", p.s.name, err)
 		}
 	}
 }

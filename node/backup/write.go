@@ -140,7 +140,7 @@ func (r *Running) Write(to Archive, progress func(Progress)) (Manifest, error) {
 		done.Shards++
 	}
 	if err := shard.CheckCuts(cuts); err != nil {
-		return r.manifest, fmt.Errorf("the cuts do not belong together: %w", err)
+		return r.manifest, fmt.Errorf("the shard snapshots are inconsistent: %w", err)
 	}
 	if progress != nil {
 		progress(done)

@@ -46,7 +46,7 @@ func Found(cluster string, now time.Time) (*Authority, error) {
 func Open(dir string) (*Authority, error) {
 	cert, err := os.ReadFile(filepath.Join(dir, certFile))
 	if errors.Is(err, fs.ErrNotExist) {
-		return nil, fmt.Errorf("%s holds no cluster's authority; cluster init makes one", dir)
+		return nil, fmt.Errorf("%s contains no cluster certificate authority; create one with cluster init", dir)
 	} else if err != nil {
 		return nil, err
 	}
@@ -96,7 +96,7 @@ func (a *Authority) Certify(node string, now time.Time) (Identity, error) {
 // Token makes a token with which the node can join once, within life.
 func (a *Authority) Token(node string, life time.Duration, now time.Time) (string, error) {
 	if life <= 0 {
-		return "", fmt.Errorf("a token that is good for %v is good for nothing", life)
+		return "", fmt.Errorf("the token lifetime must be positive, got %v", life)
 	}
 	return a.a.Token(node, life, now)
 }
@@ -105,8 +105,8 @@ func (a *Authority) Token(node string, life time.Duration, now time.Time) (strin
 // if need be. If any of the files is there already, or anything fails, it leaves nothing new behind. undo
 // takes the files away again.
 func (a *Authority) Save(dir string, first config.Config) (undo func(), err error) {
-	text, err := Render(first, "The node "+first.NodeID+" of the cluster "+a.Cluster()+
-		". This file holds the node's key: keep it secret.")
+	text, err := Render(first, "Node "+first.NodeID+" of cluster "+a.Cluster()+
+		". This file contains the node's private key: keep it secret.")
 	if err != nil {
 		return nil, err
 	}
@@ -142,7 +142,7 @@ func ConfigPath(dir, node string) string { return filepath.Join(dir, node+config
 func WriteNew(path string, text []byte, mode os.FileMode) error {
 	f, err := os.OpenFile(path, os.O_WRONLY|os.O_CREATE|os.O_EXCL, mode)
 	if errors.Is(err, fs.ErrExist) {
-		return fmt.Errorf("%s is there already, and is not overwritten", path)
+		return fmt.Errorf("%s already exists and was not overwritten", path)
 	} else if err != nil {
 		return err
 	}

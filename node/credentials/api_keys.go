@@ -59,7 +59,7 @@ func (p *APIKeys) Run(ctx context.Context) {
 	defer t.Stop()
 	for {
 		if _, err := p.since(ctx, time.Now()); err != nil && ctx.Err() == nil {
-			p.log.Debug("the keys of programs cannot be read", "error", err)
+			p.log.Debug("failed to read API keys", "error", err)
 		}
 		p.sayUsed(ctx)
 		select {
@@ -76,7 +76,7 @@ func (p *APIKeys) since(ctx context.Context, at time.Time) (*keyList, error) {
 	case p.asking <- struct{}{}:
 		defer func() { <-p.asking }()
 	case <-ctx.Done():
-		return nil, domain.Errorf(domain.Unavailable, "The keys of programs cannot be read at the moment.")
+		return nil, domain.Errorf(domain.Unavailable, "API keys are temporarily unavailable.")
 	}
 	before := p.known.Load()
 	if !before.asked.Before(at) {
@@ -122,7 +122,7 @@ func (p *APIKeys) KeyOf(ctx context.Context, text domain.Digest) (domain.APIKey,
 	}
 	now := p.now()
 	if k == nil || !k.Opens(text, now) {
-		return domain.APIKey{}, domain.Errorf(domain.NotFound, "There is no such key.")
+		return domain.APIKey{}, domain.Errorf(domain.NotFound, "API key not found.")
 	}
 	if now.Sub(k.UsedAt) >= useNoted {
 		p.usedMu.Lock()
@@ -156,7 +156,7 @@ func (p *APIKeys) sayUsed(ctx context.Context) {
 		return
 	}
 	if err := p.Client.UsedKeys(ctx, uses); err != nil && ctx.Err() == nil {
-		p.log.Debug("the use of keys is not noted", "error", err)
+		p.log.Debug("failed to record API key usage", "error", err)
 	}
 }
 

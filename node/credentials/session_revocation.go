@@ -95,7 +95,7 @@ func (r *Revocations) Follow(ctx context.Context, f Feed, index int) {
 				r.whole[index].Store(int64(asked))
 			}
 		case errors.Is(err, shard.ErrTrimmed), errors.Is(err, shard.ErrAhead):
-			f.Log.Error("revocations cannot be followed", "shard", index, "error", err)
+			f.Log.Error("failed to follow session revocations", "shard", index, "error", err)
 			at = f.load(ctx, c) // the log was cut; what is missed ends with its tokens' fifteen minutes
 		default:
 			backOff(ctx)
@@ -115,7 +115,7 @@ func (f Feed) load(ctx context.Context, c shard.Consumer) (at shard.Cursor) {
 		if err == nil {
 			return at
 		}
-		f.Log.Debug("revocations cannot be read yet", "shard", c.Shard, "error", err)
+		f.Log.Debug("session revocations not available yet", "shard", c.Shard, "error", err)
 		backOff(ctx)
 	}
 	return at

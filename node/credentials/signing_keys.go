@@ -87,7 +87,7 @@ func (ks *SigningKeys) Run(ctx context.Context) {
 				err = ks.take(k)
 			}
 			if err != nil && ctx.Err() == nil {
-				ks.log.Error("the keys could not be read", "error", err)
+				ks.log.Error("failed to read signing keys", "error", err)
 			}
 		}
 	}

@@ -21,13 +21,13 @@ func (w ClockMonitor) Check(log *slog.Logger, clocks map[string]time.Duration, n
 		switch was, known := w[node]; {
 		case ahead.Abs() < placement.ClockTolerance:
 			if delete(w, node); was.told {
-				log.Info("a node's clock is right again", "node", node)
+				log.Info("node clock is back in sync", "node", node)
 			}
 		case !known:
 			w[node] = wrongClock{since: now}
 		case !was.told && now.Sub(was.since) > aliveFor:
 			w[node] = wrongClock{told: true}
-			log.Warn("a node's clock is wrong: set it right", "node", node, "ahead", ahead.String())
+			log.Warn("node clock is out of sync; synchronize it", "node", node, "ahead", ahead.String())
 		}
 	}
 }

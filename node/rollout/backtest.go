@@ -161,7 +161,7 @@ func (b *Backtests) Run(ctx context.Context) {
 			err = b.work(ctx, &t)
 		}
 		if err != nil && ctx.Err() == nil {
-			b.log.Warn("a backtest does not go on", "backtest", t.ID, "error", err)
+			b.log.Warn("backtest interrupted", "backtest", t.ID, "error", err)
 		} else if ok {
 			b.look() // there may be another one
 		}
@@ -177,14 +177,14 @@ func (b *Backtests) look() {
 }
 
 // errOver ends a run whose backtest has been cancelled, or is another node's now.
-var errOver = errors.New("the backtest is over here")
+var errOver = errors.New("the backtest is no longer running on this node")
 
 // work runs one backtest to its end. What may pass (a shard without a leader, a lost leadership) leaves it as it is saved, to be claimed
 // again; a fault of the candidate or of what is stored ends it as failed.
 func (b *Backtests) work(ctx context.Context, t *domain.Backtest) (err error) {
 	defer func() {
 		if p := recover(); p != nil { // of ours: the node lives
-			b.log.Error("a backtest panicked", "backtest", t.ID, "panic", p, "stack", string(debug.Stack()))
+			b.log.Error("backtest panicked", "backtest", t.ID, "panic", p, "stack", string(debug.Stack()))
 			err = b.fail(ctx, t, "It hit a fault of the server.")
 		}
 	}()

@@ -18,7 +18,7 @@ func (m *Controller) seed(ctx context.Context) error {
 	builtin := rules.Builtin()
 	for _, b := range builtin {
 		if err := m.RegisterBuiltin(ctx, b); err != nil {
-			return fmt.Errorf("the built-in rule %s: %w", b.Name, err)
+			return fmt.Errorf("built-in rule %s: %w", b.Name, err)
 		}
 	}
 	builtin = slices.DeleteFunc(builtin, func(b rules.Rule) bool { return !b.Active })
@@ -30,7 +30,7 @@ func (m *Controller) seed(ctx context.Context) error {
 		for _, b := range builtin[min(int(set.Generation), len(builtin)):] { // a crash may have left a part done
 			c := domain.SetRule{By: System, Name: b.Name, Active: domain.DigestOf(b.Module), Config: b.Config, IfMatch: domain.AnyMatch}
 			if _, err := m.SetRule(ctx, c); err != nil {
-				return fmt.Errorf("the built-in rule %s: %w", b.Name, err)
+				return fmt.Errorf("built-in rule %s: %w", b.Name, err)
 			}
 		}
 		return nil
@@ -72,9 +72,9 @@ func (m *Controller) renew(ctx context.Context, r *domain.Rule, b rules.Rule, v 
 	_, err := m.SetRule(ctx, c)
 	switch domain.KindOf(err) {
 	case domain.OK:
-		m.log.Info("a built-in rule judges by the version that this program came with", "rule", r.Name, "version", v.Version, "before", r.Version)
+		m.log.Info("built-in rule switched to the version bundled with this release", "rule", r.Name, "version", v.Version, "before", r.Version)
 	case domain.Invalid: // its operators have to look at their configuration
-		m.log.Warn("a built-in rule stays with its version: the one that this program came with cannot be used", "rule", r.Name, "version", v.Version, "error", err)
+		m.log.Warn("built-in rule keeps its current version; the version bundled with this release cannot be used", "rule", r.Name, "version", v.Version, "error", err)
 		return nil
 	}
 	return err

@@ -191,7 +191,7 @@ func (m *Controller) endCanary(ctx context.Context, r *domain.Rule, v canaryVerd
 		return nil
 	}
 	if err == nil {
-		m.log.Info("a canary has ended", "rule", r.Name, "version", r.Canary.Version, "why", c.Why)
+		m.log.Info("canary ended", "rule", r.Name, "version", r.Canary.Version, "why", c.Why)
 	}
 	return err
 }

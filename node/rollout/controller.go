@@ -124,7 +124,7 @@ func (m *Controller) Reconcile(ctx context.Context) error {
 		return nil
 	}
 	if err := m.prepareChanged(ctx, set, next); err != nil {
-		m.log.Warn("a suspended rule cannot be prepared, and stays suspended", "error", err)
+		m.log.Warn("failed to prepare suspended rule; it stays suspended", "error", err)
 		return nil
 	}
 	settled, err := m.control.Settle(ctx, control.Settle{Meta: domain.Meta{At: now}, Generation: set.Generation})
@@ -168,10 +168,10 @@ func (m *Controller) Establish(ctx context.Context) error {
 		return err
 	}
 	if err := m.withdraw(ctx); err != nil {
-		return fmt.Errorf("versions without a signature: %w", err)
+		return fmt.Errorf("unsigned versions: %w", err)
 	}
 	if err := m.Reconcile(ctx); err != nil {
-		return fmt.Errorf("the rule set: %w", err)
+		return fmt.Errorf("rule set: %w", err)
 	}
 	return nil
 }
@@ -204,7 +204,7 @@ func (m *Controller) Run(ctx context.Context) {
 			side.Go(func() {
 				defer busy.Store(false)
 				if err := m.ResumeUploads(ctx, every); err != nil && ctx.Err() == nil {
-					m.log.Error("interrupted uploads could not be brought to their end", "error", err)
+					m.log.Error("failed to finish interrupted uploads", "error", err)
 				}
 			})
 			all = false
@@ -218,12 +218,12 @@ func (m *Controller) lead(ctx context.Context) {
 		what string
 		do   func(context.Context) error
 	}{
-		{"the rule set could not be brought to every shard", m.Reconcile},
-		{"the built-in rules could not be registered", m.seed},
-		{"versions without a signature could not be taken from the rules", m.withdraw},
-		{"canaries could not be watched", m.watchCanaries},
-		{"what waited for rules in quarantine could not be judged", m.judgeLate},
-		{"parts of uploads that were given up could not be taken away", m.sweepUploads},
+		{"failed to distribute the rule set to all shards", m.Reconcile},
+		{"failed to register built-in rules", m.seed},
+		{"failed to remove unsigned versions from rules", m.withdraw},
+		{"failed to check canaries", m.watchCanaries},
+		{"failed to re-evaluate content held by quarantined rules", m.judgeLate},
+		{"failed to clean up abandoned uploads", m.sweepUploads},
 	} {
 		err := job.do(ctx)
 		switch {
@@ -245,7 +245,7 @@ func (m *Controller) PrepareKnown(ctx context.Context) {
 		news = m.note(set.Generation, err)
 	}
 	if err != nil && news && ctx.Err() == nil {
-		m.log.Error("the rules could not be prepared; it is tried again until they are", "generation", set.Generation, "error", err)
+		m.log.Error("failed to prepare rules; retrying", "generation", set.Generation, "error", err)
 	}
 }
 

@@ -95,7 +95,7 @@ func (m *Controller) RunQuarantine(ctx context.Context) {
 				m.trips.done(q.Trip)
 			}
 			if err != nil && ctx.Err() == nil {
-				m.log.Error("a failing version of a rule could not be put into quarantine", "rule", q.Trip.Rule, "digest", q.Trip.Digest, "error", err)
+				m.log.Error("failed to quarantine a failing plugin version", "rule", q.Trip.Rule, "digest", q.Trip.Digest, "error", err)
 			}
 		}
 	}
@@ -110,7 +110,7 @@ func (m *Controller) judgeLate(ctx context.Context) error {
 	}
 	for i := range m.shards {
 		if err := m.moderation.JudgeAgain(ctx, i, m.shards, set.Generation); err != nil {
-			m.log.Debug("what waited for rules in quarantine is not judged yet", "shard", i, "error", err)
+			m.log.Debug("content held by quarantined rules not re-evaluated yet", "shard", i, "error", err)
 			return nil
 		}
 	}
@@ -122,7 +122,7 @@ func (m *Controller) judgeLate(ctx context.Context) error {
 // does not reach a shard now is brought to it by the leader.
 func (m *Controller) Quarantine(ctx context.Context, q control.Quarantine) error {
 	if m.platform() != nil { // items still get the last good version's verdict, or the failure policy's
-		m.log.Warn("a version of a rule is to be given up, and cannot be put into quarantine before the cluster's format is raised", "rule", q.Trip.Rule,
+		m.log.Warn("cannot quarantine a failing plugin version until the cluster format is upgraded", "rule", q.Trip.Rule,
 			"digest", q.Trip.Digest, "cause", q.Trip.Cause)
 		return nil
 	}
@@ -130,7 +130,7 @@ func (m *Controller) Quarantine(ctx context.Context, q control.Quarantine) error
 	if err != nil {
 		return err
 	}
-	m.log.Warn("a version of a rule is given up", "rule", q.Trip.Rule, "digest", q.Trip.Digest, "role", q.Trip.Role, "cause", q.Trip.Cause, "generation", set.Generation)
+	m.log.Warn("plugin version quarantined", "rule", q.Trip.Rule, "digest", q.Trip.Digest, "role", q.Trip.Role, "cause", q.Trip.Cause, "generation", set.Generation)
 	if err := m.engine.Prepare(ctx, set); err != nil {
 		return err
 	}

@@ -51,7 +51,7 @@ func (m *Controller) SetRule(ctx context.Context, c domain.SetRule) (domain.Rule
 			return next, domain.Wrap(op, err)
 		}
 		if err := m.distribute(ctx, next); err != nil { // it is committed, and reconcile brings it to whoever lacks it
-			m.log.Warn("a rule set that is committed is not on every shard yet", "generation", next.Generation, "error", err)
+			m.log.Warn("rule set committed, but not yet distributed to all shards", "generation", next.Generation, "error", err)
 		}
 		return next, nil
 	}
@@ -168,7 +168,7 @@ func (m *Controller) SetSigner(ctx context.Context, c domain.SetSigner) ([]domai
 		return keys, err
 	}
 	if err := m.withdraw(ctx); err != nil { // the key is removed, and control's leader tries again
-		m.log.Warn("a key is removed, and versions that have no other signature are not taken from the rules yet", "key", c.Key.ID(), "error", err)
+		m.log.Warn("signing key removed, but versions signed only by that key are not yet removed from rules", "key", c.Key.ID(), "error", err)
 	}
 	return keys, nil
 }

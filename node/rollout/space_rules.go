@@ -82,7 +82,7 @@ func (s spaceRules) starts(ctx context.Context, c *domain.SetRule) error {
 }
 
 var errSpaceLists = domain.Errorf(domain.Invalid,
-	"The long lists of a space have at most %d bytes together. Take some entries out.", domain.MaxSpaceLists)
+	"The stored lists of a space must total at most %d bytes. Remove some entries.", domain.MaxSpaceLists)
 
 // affords refuses rules whose long lists are more than a space's share: they take the memory of every node, and a shard
 // waits while they are made ready.

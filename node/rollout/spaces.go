@@ -45,7 +45,7 @@ func (s Spaces) Rules(slug string) domain.PluginService { return spaceRules{s.ru
 // spreadNow has a change count for the next text. It is committed: run brings it to a shard that does not answer now.
 func (s Spaces) spreadNow(ctx context.Context) {
 	if err := s.Distribute(ctx); err != nil {
-		s.rules.log.Warn("a change of a space is committed, and not on every shard yet", "error", err)
+		s.rules.log.Warn("space change committed, but not yet distributed to all shards", "error", err)
 	}
 }
 
@@ -106,9 +106,9 @@ func (s Spaces) expire(ctx context.Context) error {
 func (s Spaces) Run(ctx context.Context) {
 	var wg sync.WaitGroup
 	wg.Go(func() { s.Follow(ctx) })
-	wg.Go(func() { s.repeat(ctx, reconcileEvery, "spaces could not be brought to every shard", s.Distribute) })
-	wg.Go(func() { s.repeat(ctx, restEvery, "idle rules of spaces could not be freed", s.rest) })
-	wg.Go(func() { s.repeat(ctx, expireEvery, "texts beyond their retention could not be deleted", s.expire) })
+	wg.Go(func() { s.repeat(ctx, reconcileEvery, "failed to distribute spaces to all shards", s.Distribute) })
+	wg.Go(func() { s.repeat(ctx, restEvery, "failed to unload idle space rules", s.rest) })
+	wg.Go(func() { s.repeat(ctx, expireEvery, "failed to delete content past its retention period", s.expire) })
 	wg.Wait()
 }
 

@@ -54,7 +54,7 @@ func (m *Controller) Upload(ctx context.Context, c domain.UploadPlugin) (domain.
 	}
 	if n := len(c.Module); n > m.moduleSize {
 		return domain.PluginVersion{}, false, domain.Errorf(domain.TooLarge,
-			"The module has %d bytes; this server takes modules of up to %d (rules.module_size).", n, m.moduleSize)
+			"The module is %d bytes; this server accepts at most %d (rules.module_size).", n, m.moduleSize)
 	}
 	if err := m.platform(); err != nil {
 		return domain.PluginVersion{}, false, domain.Wrap(op, err)
@@ -94,7 +94,7 @@ func (m *Controller) advance(ctx context.Context, v domain.PluginVersion) (domai
 			return v, err
 		}
 		if next.State == v.State {
-			return v, domain.Wrap("node.advance", errors.New("a version does not leave its state"))
+			return v, domain.Wrap("node.advance", errors.New("the version is stuck in its current state"))
 		}
 		v = next
 	}
@@ -159,7 +159,7 @@ func (m *Controller) ResumeUploads(ctx context.Context, all bool) error {
 			err = errors.Join(err, e)
 			continue
 		}
-		m.log.Info("an interrupted upload was taken up", "plugin", now.Name, "version", now.Version, "state", now.State)
+		m.log.Info("interrupted upload resumed", "plugin", now.Name, "version", now.Version, "state", now.State)
 	}
 	return err
 }
@@ -171,7 +171,7 @@ func (m *Controller) sweepUploads(ctx context.Context) error {
 	}
 	gone, err := m.control.SweepUploads(ctx, m.now())
 	if gone > 0 {
-		m.log.Info("parts of modules that were never registered are gone", "modules", gone)
+		m.log.Info("deleted chunks of unregistered modules", "modules", gone)
 	}
 	return err
 }

@@ -116,7 +116,7 @@ func Read(src io.Reader, id uint16, each func(key, value []byte) error) (mark ui
 	for {
 		payload, err := r.payload()
 		if err != nil {
-			return 0, fmt.Errorf("the stream is cut short or damaged: %w", err)
+			return 0, fmt.Errorf("the stream is truncated or corrupt: %w", err)
 		}
 		switch {
 		case payload[0] == framePairs:
@@ -126,7 +126,7 @@ func Read(src io.Reader, id uint16, each func(key, value []byte) error) (mark ui
 		case payload[0] == frameTrailer && len(payload) == trailerLen:
 			return r.trailer(payload[1:])
 		default:
-			return 0, errors.New("the stream has a part of an unknown kind")
+			return 0, errors.New("the stream has a part of an unknown type")
 		}
 	}
 }
@@ -146,10 +146,10 @@ func (r *reader) header(id uint16) error {
 		return fmt.Errorf("the stream has no header: %w", err)
 	}
 	if !bytes.Equal(h[:len(magic)], magic) {
-		return errors.New("the stream is of an unknown format")
+		return errors.New("the stream has an unknown format")
 	}
 	if got := binary.BigEndian.Uint16(h[len(magic):]); got != id {
-		return fmt.Errorf("the stream is of %#04x and not of %#04x", got, id)
+		return fmt.Errorf("the stream has ID %#04x, expected %#04x", got, id)
 	}
 	return nil
 }
@@ -161,7 +161,7 @@ func (r *reader) payload() ([]byte, error) {
 	}
 	n, sum := binary.BigEndian.Uint32(h[:]), binary.BigEndian.Uint32(h[4:])
 	if n == 0 || n > frameLimit {
-		return nil, fmt.Errorf("a part of %d bytes", n)
+		return nil, fmt.Errorf("invalid part size: %d bytes", n)
 	}
 	for r.frame = r.frame[:0]; len(r.frame) < int(n); { // what is not there takes no memory
 		at := len(r.frame)
@@ -172,7 +172,7 @@ func (r *reader) payload() ([]byte, error) {
 		}
 	}
 	if crc32.Checksum(r.frame, castagnoli) != sum {
-		return nil, errors.New("a wrong checksum")
+		return nil, errors.New("checksum mismatch")
 	}
 	if r.frame[0] == framePairs {
 		r.chain = crc32.Update(r.chain, castagnoli, h[4:8])
@@ -186,9 +186,9 @@ func (r *reader) trailer(t []byte) (mark uint64, err error) {
 		return 0, errors.New("parts of the stream are missing")
 	}
 	if _, err := r.src.ReadByte(); err == nil {
-		return 0, errors.New("the stream goes on behind its end")
+		return 0, errors.New("the stream has trailing data")
 	} else if err != io.EOF {
-		return 0, fmt.Errorf("the stream does not end: %w", err)
+		return 0, fmt.Errorf("reading the end of the stream: %w", err)
 	}
 	return binary.BigEndian.Uint64(t), nil
 }

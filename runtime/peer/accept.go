@@ -18,7 +18,7 @@ func (p *Peers) enter() (leave func(), err error) {
 	select {
 	case p.waiting <- struct{}{}:
 	default:
-		return nil, refusef("too many", "too many connections are being made at once")
+		return nil, refusef("too many", "too many concurrent connection attempts")
 	}
 	t := time.NewTimer(p.cfg.Handshake)
 	defer t.Stop()
@@ -27,7 +27,7 @@ func (p *Peers) enter() (leave func(), err error) {
 		return func() { <-p.slots; <-p.waiting }, nil
 	case <-t.C:
 		<-p.waiting
-		return nil, refusef("too many", "too many connections are being made at once")
+		return nil, refusef("too many", "too many concurrent connection attempts")
 	}
 }
 
@@ -135,7 +135,7 @@ func (p *Peers) admit(node, purpose string, arg []byte) (handler, error) {
 		return h, refusef("not admitted: "+node+" "+purpose, "%w", err)
 	}
 	if !ok {
-		return h, &refusal{"unknown purpose", fmt.Errorf("node %s does not know streams for %q", p.cfg.Node, purpose), true}
+		return h, &refusal{"unknown purpose", fmt.Errorf("node %s does not support streams for %q", p.cfg.Node, purpose), true}
 	}
 	if h.admit != nil {
 		if err := h.admit(arg); err != nil {
@@ -207,7 +207,7 @@ func (p *Peers) serve(conn net.Conn) error {
 		return err
 	}
 	if a.ConnectionState().NegotiatedProtocol != protoStream {
-		return refusef("protocol", "it names no protocol that this node speaks")
+		return refusef("protocol", "the peer offered no supported protocol")
 	}
 	return p.receive(a)
 }

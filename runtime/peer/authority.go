@@ -33,7 +33,7 @@ type Authority struct {
 // NewAuthority makes the authority of a new cluster. cluster is its ID: 1 to 64 letters, digits, "-" and "_".
 func NewAuthority(cluster string, now time.Time) (*Authority, error) {
 	if !validCluster(cluster) {
-		return nil, fmt.Errorf("%q cannot be the ID of a cluster: it has 1 to 64 letters, digits, \"-\" and \"_\"", cluster)
+		return nil, fmt.Errorf("invalid cluster ID %q: use 1 to 64 letters, digits, \"-\" and \"_\"", cluster)
 	}
 	key, err := ecdsa.GenerateKey(elliptic.P256(), rand.Reader)
 	if err != nil {
@@ -64,15 +64,15 @@ func LoadAuthority(certPEM, keyPEM []byte) (*Authority, error) {
 	}
 	block, _ := pem.Decode(keyPEM)
 	if block == nil {
-		return nil, errors.New("the authority's key is not a PEM file")
+		return nil, errors.New("the CA key is not a PEM file")
 	}
 	parsed, err := x509.ParsePKCS8PrivateKey(block.Bytes)
 	if err != nil {
-		return nil, fmt.Errorf("the authority's key: %w", err)
+		return nil, fmt.Errorf("CA key: %w", err)
 	}
 	key, ok := parsed.(*ecdsa.PrivateKey)
 	if !ok || !key.PublicKey.Equal(cert.PublicKey) {
-		return nil, errors.New("the authority's key does not belong to its certificate")
+		return nil, errors.New("the CA key does not match the CA certificate")
 	}
 	return &Authority{cluster, cert, key}, nil
 }
@@ -81,18 +81,18 @@ func LoadAuthority(certPEM, keyPEM []byte) (*Authority, error) {
 func parseAuthority(certPEM []byte) (*x509.Certificate, string, error) {
 	block, _ := pem.Decode(certPEM)
 	if block == nil {
-		return nil, "", errors.New("the authority's certificate is not a PEM file")
+		return nil, "", errors.New("the CA certificate is not a PEM file")
 	}
 	cert, err := x509.ParseCertificate(block.Bytes)
 	if err != nil {
-		return nil, "", fmt.Errorf("the authority's certificate: %w", err)
+		return nil, "", fmt.Errorf("CA certificate: %w", err)
 	}
 	cluster, node, err := identity(cert)
 	if err != nil || node != "" || !cert.IsCA {
-		return nil, "", errors.New("the authority's certificate is not one of a cluster's authority")
+		return nil, "", errors.New("the CA certificate does not belong to a cluster CA")
 	}
 	if _, ok := cert.PublicKey.(*ecdsa.PublicKey); !ok {
-		return nil, "", errors.New("the authority's certificate has no ECDSA key")
+		return nil, "", errors.New("the CA certificate has no ECDSA key")
 	}
 	return cert, cluster, nil
 }

@@ -82,7 +82,7 @@ func (c grpcCredentials) serve(raw net.Conn) (*accepted, error) {
 		}
 		return nil, credentials.ErrConnDispatched
 	}
-	return nil, refusef("protocol", "it names no protocol that this node speaks")
+	return nil, refusef("protocol", "the peer offered no supported protocol")
 }
 
 func info(conn *tls.Conn, node string) Info {

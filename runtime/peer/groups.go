@@ -45,7 +45,7 @@ func (g *Groups) Listen(shard store.ShardID, id string) (net.Listener, error) {
 	g.mu.Lock()
 	defer g.mu.Unlock()
 	if g.listeners[shard] != nil {
-		return nil, fmt.Errorf("shard %v has a listener", shard)
+		return nil, fmt.Errorf("shard %v already has a listener", shard)
 	}
 	l := &groupListener{g: g, shard: shard, id: id, conns: make(chan net.Conn), done: make(chan struct{})}
 	g.listeners[shard] = l

@@ -20,12 +20,12 @@ func nodeURI(cluster, node string) *url.URL {
 // identity returns whom a certificate is for; node is empty for an authority.
 func identity(cert *x509.Certificate) (cluster, node string, err error) {
 	if len(cert.URIs) != 1 || cert.URIs[0].Scheme != scheme {
-		return "", "", errors.New("the certificate names no cluster")
+		return "", "", errors.New("the certificate does not identify a cluster")
 	}
 	u := cert.URIs[0]
 	cluster, node = u.Host, strings.TrimPrefix(u.Path, "/")
 	if !validCluster(cluster) || node != "" && !validNode(node) || u.String() != uri(cluster, node).String() {
-		return "", "", errors.New("the certificate names no node of a cluster")
+		return "", "", errors.New("the certificate does not identify a cluster node")
 	}
 	return cluster, node, nil
 }
@@ -51,8 +51,7 @@ func validNode(s string) bool {
 }
 
 func badNode(node string) error {
-	return fmt.Errorf("%q cannot be the name of a node: it begins with a lower-case letter and has up to 32 lower-case "+
-		"letters, digits and \"-\"", node)
+	return fmt.Errorf("invalid node name %q: use up to 32 lowercase letters, digits and \"-\", starting with a letter", node)
 }
 
 func validCluster(s string) bool {
@@ -79,9 +78,9 @@ func verifyNode(cert *x509.Certificate, roots *x509.CertPool, cluster string, us
 	case err != nil:
 		return "", refusef("identity", "%w", err)
 	case of != cluster:
-		return "", refusef("other cluster", "the certificate is of another cluster (%s)", of)
+		return "", refusef("other cluster", "the certificate belongs to another cluster (%s)", of)
 	case node == "":
-		return "", refusef("identity", "the certificate is an authority's and not a node's")
+		return "", refusef("identity", "the certificate is a CA certificate, not a node certificate")
 	}
 	return node, nil
 }
@@ -95,11 +94,11 @@ func explainVerify(err error, cert *x509.Certificate, now time.Time) error {
 	var unknown x509.UnknownAuthorityError
 	switch {
 	case errors.As(err, &unknown):
-		return refusef("authority", "the certificate%s is not of this cluster's authority", who)
+		return refusef("authority", "the certificate%s was not issued by this cluster's CA", who)
 	case now.After(cert.NotAfter):
-		return refusef("expired", "the certificate%s has expired on %s", who, day(cert.NotAfter))
+		return refusef("expired", "the certificate%s expired on %s", who, day(cert.NotAfter))
 	case now.Before(cert.NotBefore):
-		return refusef("not yet valid", "the certificate%s is valid only from %s on; are the clocks right?", who,
+		return refusef("not yet valid", "the certificate%s is not valid until %s; check the clocks", who,
 			cert.NotBefore.UTC().Format(time.RFC3339))
 	default:
 		return refusef("certificate", "the certificate%s is not valid: %w", who, err)

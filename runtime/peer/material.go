@@ -54,7 +54,7 @@ func (k *keeper) get() *material {
 		err = k.load()
 	}
 	if err != nil && k.p.refusals.first(refusalKey{kind: "reload"}) {
-		k.p.cfg.Log.Warn("the changed certificate cannot be used; the one before it stays in use", "error", err)
+		k.p.cfg.Log.Warn("new cluster certificate is invalid; keeping the current one", "error", err)
 	}
 	return k.cur
 }
@@ -82,7 +82,7 @@ func (k *keeper) load() error {
 		return fmt.Errorf("%s: %w", c.CA, err)
 	}
 	if cluster != c.Cluster {
-		return fmt.Errorf("%s is the authority of cluster %s, but this node is one of cluster %s", c.CA, cluster, c.Cluster)
+		return fmt.Errorf("%s is the CA of cluster %s, but this node belongs to cluster %s", c.CA, cluster, c.Cluster)
 	}
 	m := &material{roots: x509.NewCertPool(), sessions: tls.NewLRUClientSessionCache(256)}
 	m.roots.AddCert(ca)
@@ -104,14 +104,14 @@ func (k *keeper) own(m *material) error {
 	node, err := verifyNode(leaf, m.roots, k.p.cfg.Cluster, x509.ExtKeyUsageClientAuth, k.p.cfg.Now())
 	var r *refusal
 	if errors.As(err, &r) && (r.kind == "expired" || r.kind == "not yet valid") {
-		k.p.cfg.Log.Warn("other nodes will refuse this one", "reason", err.Error(), "file", k.p.cfg.Cert)
+		k.p.cfg.Log.Warn("other nodes will reject this node's certificate", "reason", err.Error(), "file", k.p.cfg.Cert)
 		_, node, err = identity(leaf)
 	}
 	if err != nil {
 		return err
 	}
 	if node != k.p.cfg.Node {
-		return fmt.Errorf("the certificate is for node %s, but this one is %s", node, k.p.cfg.Node)
+		return fmt.Errorf("the certificate is for node %s, but this node is %s", node, k.p.cfg.Node)
 	}
 	return nil
 }
@@ -147,7 +147,7 @@ func (p *Peers) client(m *material, node, proto string) *tls.Config {
 		VerifyConnection: func(s tls.ConnectionState) error {
 			is, err := p.verify(m, s, x509.ExtKeyUsageServerAuth)
 			if err == nil && node != "" && is != node {
-				err = refusef("other node", "node %s answers there, and not %s", is, node)
+				err = refusef("other node", "reached node %s instead of %s", is, node)
 			}
 			return err
 		},
@@ -157,7 +157,7 @@ func (p *Peers) client(m *material, node, proto string) *tls.Config {
 // verify checks the other side's certificate and returns its node.
 func (p *Peers) verify(m *material, s tls.ConnectionState, usage x509.ExtKeyUsage) (string, error) {
 	if len(s.PeerCertificates) == 0 {
-		return "", refusef("no certificate", "it has no certificate")
+		return "", refusef("no certificate", "the peer sent no certificate")
 	}
 	return verifyNode(s.PeerCertificates[0], m.roots, p.cfg.Cluster, usage, p.cfg.Now())
 }

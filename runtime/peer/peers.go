@@ -64,7 +64,7 @@ type handler struct {
 // New reads the certificates. Its errors say what to do about.
 func New(c Config) (*Peers, error) {
 	if c.Resolve == nil || c.Admit == nil {
-		return nil, errors.New("peer: Resolve and Admit must be given")
+		return nil, errors.New("peer: Resolve and Admit are required")
 	}
 	if !validNode(c.Node) {
 		return nil, badNode(c.Node)
@@ -169,7 +169,7 @@ func (p *Peers) run(s *stream, purpose string, h handler, arg []byte) {
 		defer p.running.Done()
 		defer func() {
 			if r := recover(); r != nil {
-				p.cfg.Log.Error("a stream's handler failed", "purpose", purpose, "node", s.node, "panic", r, "stack",
+				p.cfg.Log.Error("stream handler failed", "purpose", purpose, "node", s.node, "panic", r, "stack",
 					string(debug.Stack()))
 				_ = s.Close()
 			}

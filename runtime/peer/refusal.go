@@ -40,9 +40,9 @@ func explain(err error) *refusal {
 		errors.Is(err, syscall.ECONNRESET), errors.Is(err, syscall.EPIPE):
 		return nil
 	case errors.As(err, &record):
-		return &refusal{kind: "plaintext", err: errors.New("it does not speak TLS")}
+		return &refusal{kind: "plaintext", err: errors.New("the peer is not using TLS")}
 	case errors.Is(err, os.ErrDeadlineExceeded), errors.As(err, &timeout) && timeout.Timeout():
-		return &refusal{kind: "slow", err: errors.New("it did not say in time who it is and what it wants")}
+		return &refusal{kind: "slow", err: errors.New("the peer did not complete the handshake in time")}
 	}
 	return &refusal{kind: "handshake", err: fmt.Errorf("the handshake failed: %w", err)}
 }
@@ -79,7 +79,7 @@ func (r *refusals) report(kind string, from net.Addr, err error) {
 	if why := (*refusal)(nil); errors.As(err, &why) && why.passing {
 		level = slog.LevelDebug
 	}
-	r.log.Log(context.Background(), level, "a connection was refused", "host", host, "reason", err.Error())
+	r.log.Log(context.Background(), level, "peer connection refused", "host", host, "reason", err.Error())
 }
 
 // first reports whether a key was not reported within the last minute. Past the bound of remembered

@@ -73,7 +73,7 @@ func (p *Peers) keep(s *stream, accepted int) error {
 func encodeHeader(purpose string, arg []byte) ([]byte, error) {
 	n := 1 + len(purpose) + len(arg)
 	if len(purpose) > 255 || n > maxHeader {
-		return nil, fmt.Errorf("the header of a stream has %d bytes; at most %d are allowed", n, maxHeader)
+		return nil, fmt.Errorf("the stream header is %d bytes; at most %d are allowed", n, maxHeader)
 	}
 	b := binary.BigEndian.AppendUint16(make([]byte, 0, 2+n), uint16(n))
 	b = append(append(b, byte(len(purpose))), purpose...)
@@ -87,14 +87,14 @@ func readHeader(r io.Reader) (purpose string, arg []byte, err error) {
 	}
 	n := int(binary.BigEndian.Uint16(size[:]))
 	if n < 1 || n > maxHeader {
-		return "", nil, refusef("header", "it sent a header of %d bytes; 1 to %d are allowed", n, maxHeader)
+		return "", nil, refusef("header", "the peer sent a header of %d bytes; 1 to %d are allowed", n, maxHeader)
 	}
 	b := make([]byte, n)
 	if _, err := io.ReadFull(r, b); err != nil {
 		return "", nil, err
 	}
 	if 1+int(b[0]) > n {
-		return "", nil, refusef("header", "it sent a header that makes no sense")
+		return "", nil, refusef("header", "the peer sent a malformed header")
 	}
 	return string(b[1 : 1+b[0]]), b[1+b[0]:], nil
 }
@@ -121,7 +121,7 @@ type Refused struct {
 	Reason string // the other node's sentence
 }
 
-func (r *Refused) Error() string { return "node " + r.Node + " refuses: " + r.Reason }
+func (r *Refused) Error() string { return "node " + r.Node + " refused: " + r.Reason }
 
 var keepAlive = net.KeepAliveConfig{Enable: true, Idle: 10 * time.Second, Interval: 5 * time.Second, Count: 3}
 
@@ -200,7 +200,7 @@ func (s *stream) request(ctx context.Context, header []byte) error {
 	}
 	state := s.ConnectionState()
 	if state.NegotiatedProtocol != protoStream {
-		return errors.New("the other side does not know streams")
+		return errors.New("the peer does not support streams")
 	}
 	_, s.node, _ = identity(state.PeerCertificates[0]) // it was verified
 	if _, err := s.Write(header); err != nil {
@@ -211,7 +211,7 @@ func (s *stream) request(ctx context.Context, header []byte) error {
 
 // ErrCertificate says that one side does not accept the other's certificate: it is of another cluster or node, or its
 // time is over. Trying again does not help.
-var ErrCertificate = errors.New("a certificate is not accepted")
+var ErrCertificate = errors.New("certificate rejected")
 
 // explainDial says what went wrong while a stream was opened.
 func (p *Peers) explainDial(s *stream, err error) error {
@@ -224,7 +224,7 @@ func (p *Peers) explainDial(s *stream, err error) error {
 	case errors.As(err, &bad) && err != errClosed:
 		return fmt.Errorf("%w: %w", ErrCertificate, err)
 	case errors.As(err, &op) && op.Op == "remote error": // an alert of TLS
-		return fmt.Errorf("%w: the other side refuses this node's: %w", ErrCertificate, err)
+		return fmt.Errorf("%w: the peer rejected this node's certificate: %w", ErrCertificate, err)
 	}
 	return err
 }

@@ -55,7 +55,7 @@ func tokenHash(payload []byte) []byte {
 	return h.Sum(nil)
 }
 
-var errToken = errors.New("this is not a join token of this cluster's authority")
+var errToken = errors.New("the join token was not issued by this cluster's CA")
 
 // CheckToken checks a join token against the authority's certificate: who signed it, and that it is for this node, for
 // the authority's cluster, and not expired. It returns the token's id, by which the caller remembers that it was used.
@@ -84,7 +84,7 @@ func CheckToken(caPEM []byte, token, node string, now time.Time) (id string, err
 	case c.Node != node:
 		return "", fmt.Errorf("the join token is for node %s, not for %s", c.Node, node)
 	case now.Unix() >= c.Expires:
-		return "", fmt.Errorf("the join token has expired on %s; make a new one",
+		return "", fmt.Errorf("the join token expired on %s; create a new one",
 			time.Unix(c.Expires, 0).UTC().Format(time.RFC3339))
 	}
 	return c.ID, nil

@@ -35,7 +35,7 @@ func Seed(s *store.Node, service string, groups []Sole) error {
 			return err
 		}
 		if g.Index < max(applied, 2) || g.Term == 0 || g.ID == "" || g.Node == "" {
-			return fmt.Errorf("replica %v: %+v does not fit a state at entry %d", g.Shard, g, applied)
+			return fmt.Errorf("replica %v: %+v does not match the state at entry %d", g.Shard, g, applied)
 		}
 		if err := db.Set(store.FloorKey(g.Shard), binary.BigEndian.AppendUint64(nil, g.Index), pebble.NoSync); err != nil {
 			return err

@@ -16,7 +16,7 @@ const unsized = 1 << 40
 // pieceHeader is the length of a piece's length.
 const pieceHeader = 4
 
-var errPieces = errors.New("the snapshot is cut short")
+var errPieces = errors.New("the snapshot is truncated")
 
 // inPieces returns a stream as it is sent.
 func inPieces(src io.Reader) *written {

@@ -120,7 +120,7 @@ func (r *Replica) startCompaction() {
 		// A log may also be long because its end is not committed: to try again at once would be to try for ever.
 		r.retry.Store(last + r.cfg.SnapshotThreshold/16 + 1)
 		if err != nil && !errors.Is(err, raft.ErrRaftShutdown) {
-			r.cfg.Logger.Debug("the log was not compacted", "group", r.cfg.Name, "error", err)
+			r.cfg.Logger.Debug("log not compacted", "group", r.cfg.Name, "error", err)
 		}
 	}()
 }
@@ -169,6 +169,6 @@ func (r *Replica) boundTrailing() {
 	}
 	conf.TrailingLogs = keep
 	if err := r.raft.ReloadConfig(conf); err != nil {
-		r.cfg.Logger.Warn("raft refuses its config", "group", r.cfg.Name, "error", err)
+		r.cfg.Logger.Warn("raft rejected its configuration", "group", r.cfg.Name, "error", err)
 	}
 }

@@ -13,7 +13,7 @@ import (
 // lookAtDisk is how often whoever waits for raft looks whether the disk hangs.
 const lookAtDisk = 500 * time.Millisecond
 
-var errHangs = errors.New("replica: this node's disk does not answer")
+var errHangs = errors.New("replica: this node's disk is stalled")
 
 // hangs reports whether this node's disk does not answer. Alone in its group, a replica waits for it: nobody else
 // could lead.

@@ -42,7 +42,7 @@ func putEntry(v []byte, l *raft.Log) {
 	copy(v[n:], l.Data)
 }
 
-var errEntry = errors.New("of an unknown format")
+var errEntry = errors.New("unknown format")
 
 // decodeEntry reads an entry's stored form; the entry does not share v's memory. Its index is in the key.
 func decodeEntry(v []byte, l *raft.Log) error {

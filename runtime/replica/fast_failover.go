@@ -56,7 +56,7 @@ func (r *Replica) fillVacancy() {
 		}
 		term, rank = seen, max(rank, 1) // somebody asks for votes
 	}
-	r.cfg.Logger.Info("the leader's process has ended; an election begins", "group", r.cfg.Name, "leader", string(node))
+	r.cfg.Logger.Info("leader process exited; starting an election", "group", r.cfg.Name, "leader", string(node))
 	r.transport.elect(raft.ServerID(r.cfg.ID))
 }
 

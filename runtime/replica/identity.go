@@ -61,7 +61,7 @@ func (r *Replica) owned() error {
 	case removing:
 		return fmt.Errorf("the removal of replica %s was interrupted and must be finished first", orNode(id, c.Node))
 	case found && orNode(id, c.Node) != c.ID:
-		return fmt.Errorf("this data belongs to replica %s, and not to %s", orNode(id, c.Node), c.ID)
+		return fmt.Errorf("this data belongs to replica %s, not %s", orNode(id, c.Node), c.ID)
 	}
 	return nil
 }
@@ -160,7 +160,7 @@ func (r *Replica) Size() uint64 {
 	lo, hi := store.ShardRange(r.cfg.Shard)
 	bytes, err := r.db.EstimateDiskUsage(lo, hi)
 	if err != nil {
-		r.cfg.Logger.Warn("the state's size is not known", "group", r.cfg.Name, "error", err)
+		r.cfg.Logger.Warn("failed to determine state size", "group", r.cfg.Name, "error", err)
 	}
 	return bytes
 }

@@ -10,7 +10,7 @@ import (
 )
 
 // errStays says that leadership was not handed over, and that this node may lead as before.
-var errStays = errors.New("leadership was not handed over")
+var errStays = errors.New("leadership transfer failed")
 
 // Transfer hands leadership to another voter by its ID, whichever is most up to date if it is empty. It takes up to
 // three heartbeat timeouts, in two of which proposals may be refused, and what Config.Heir takes. On an error other
@@ -31,7 +31,7 @@ func (r *Replica) Transfer(id string) error {
 	defer r.handing.Unlock()
 	next, found := r.successor(others, term)
 	if !found {
-		return r.stays(term, others[0], "does not answer")
+		return r.stays(term, others[0], "is not responding")
 	}
 	if r.cfg.Heir != nil {
 		r.cfg.Heir(string(next.Address))
@@ -41,7 +41,7 @@ func (r *Replica) Transfer(id string) error {
 	if !r.until(term, func() bool {
 		return r.appending.Load() == 0 && r.transport.matched(next.ID, term) >= r.raft.LastIndex()
 	}) {
-		return r.stays(term, next, "does not catch up")
+		return r.stays(term, next, "has not caught up")
 	}
 	r.cfg.hooks.at("transfer asks")
 	asked := make(chan error, 1)
@@ -61,7 +61,7 @@ func (r *Replica) Transfer(id string) error {
 	if failed != nil {
 		return r.stays(term, next, failed.Error())
 	}
-	return r.stays(term, next, "does not take over")
+	return r.stays(term, next, "did not take over")
 }
 
 // ReachOut opens the connections that this replica needs as a leader, and returns when they are there or cannot be
@@ -123,7 +123,7 @@ func (r *Replica) others(id string) (voters []raft.Server, err error) {
 	case id == "":
 		return nil, fmt.Errorf("replica %s: %w: there is no other voter", r.cfg.Name, errStays)
 	}
-	return nil, fmt.Errorf("replica %s: %s is no voter besides this one", r.cfg.Name, id)
+	return nil, fmt.Errorf("replica %s: %s is not another voter in the group", r.cfg.Name, id)
 }
 
 // successor chooses who leads next: of the voters that answer now, the one that has most of the log.

@@ -42,7 +42,7 @@ func (r *Replica) ExpectLearner() {
 	}
 	r.trailing.Store(cmpOr(r.cfg.TrailingLogs, trailingAlone))
 	if err := r.compact(); err != nil {
-		r.cfg.Logger.Debug("the log was not compacted for a new replica", "group", r.cfg.Name, "error", err)
+		r.cfg.Logger.Debug("log not compacted for new replica", "group", r.cfg.Name, "error", err)
 	}
 	r.share()
 }

@@ -39,10 +39,10 @@ func Open(c Config) (*Replica, error) {
 
 func (c *Config) setDefaults() error {
 	if c.Node == "" || c.Store == nil || c.Machine == nil {
-		return errors.New("replica: node, store and machine must be given")
+		return errors.New("replica: node, store and machine are required")
 	}
 	if c.Bootstrap && c.Join {
-		return errors.New("replica: a group is either created or joined")
+		return errors.New("replica: a group cannot be both created and joined")
 	}
 	c.ID = cmpOr(c.ID, c.Node)
 	if c.Name == "" {
@@ -143,10 +143,10 @@ func (r *Replica) finishInstall() error {
 	if m != nil && m.pending != "" && r.cfg.hooks.noSpool {
 		_ = r.snaps.restored()
 	} else if m != nil && m.pending != "" {
-		r.cfg.Logger.Warn("a received snapshot is restored again", "group", r.cfg.Name, "index", m.Index)
+		r.cfg.Logger.Warn("resuming restore of received snapshot", "group", r.cfg.Name, "index", m.Index)
 		if m.tables == 0 {
 			if err := r.snaps.convert(); err != nil {
-				return fmt.Errorf("the received snapshot: %w", err)
+				return fmt.Errorf("received snapshot: %w", err)
 			}
 		}
 		if err := r.fsm.Restore(nil); err != nil {
@@ -172,7 +172,7 @@ func (r *Replica) check() error {
 		return fmt.Errorf("the state is at entry %d, but the log was compacted up to entry %d: the state database was lost or replaced. "+
 			"Remove this node from the cluster and add it again", max(floor, applied), index)
 	case first > index+1:
-		return fmt.Errorf("the log begins at entry %d, but the snapshot ends at entry %d: the log database is damaged", first, index)
+		return fmt.Errorf("the log begins at entry %d, but the snapshot ends at entry %d: the log database is corrupt", first, index)
 	case applied > max(last, index, content):
 		return fmt.Errorf("the state is at entry %d, but the log ends at entry %d: the log database was lost or replaced. "+
 			"Remove this node from the cluster and add it again", applied, max(last, index))
@@ -260,7 +260,7 @@ func (r *Replica) Close() error {
 	r.closed.Do(func() {
 		if r.raft.State() == raft.Leader && r.otherVoters() {
 			if err := r.Transfer(""); err != nil {
-				r.cfg.Logger.Warn("leadership was not handed over", "group", r.cfg.Name, "error", err)
+				r.cfg.Logger.Warn("leadership transfer failed", "group", r.cfg.Name, "error", err)
 			}
 		}
 		r.closing.Store(true)
@@ -307,7 +307,7 @@ func within(d time.Duration, fn func() error) error {
 		case <-tick.C:
 		}
 	}
-	return fmt.Errorf("not done after %v", d)
+	return fmt.Errorf("timed out after %v", d)
 }
 
 // spoolPrefix is how the names of a shard's files in the spool begin.

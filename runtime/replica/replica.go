@@ -44,11 +44,11 @@ type Log interface {
 
 var (
 	// ErrNotLeader says that nothing was done: another node leads, or none.
-	ErrNotLeader = errors.New("replica: this node does not lead")
+	ErrNotLeader = errors.New("replica: this node is not the leader")
 	// ErrUnknown says that it is unknown whether the command was or will be committed.
 	ErrUnknown = errors.New("replica: the outcome is unknown")
 	// ErrNoState says that the group has no state here and may not be created: a cluster is created once.
-	ErrNoState = errors.New("replica: the group has no data on this node, and was not to be created")
+	ErrNoState = errors.New("replica: the group has no data on this node, and creating it was not requested")
 )
 
 // StateMachine is the shard on top of a replica. Calls come one at a time.

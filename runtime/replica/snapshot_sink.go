@@ -128,10 +128,10 @@ func (k *sink) Close() error {
 // finish ends a received snapshot that is to be whole, and makes it durable.
 func (k *sink) finish() error {
 	if !k.whole {
-		return errors.Join(errors.New("the received snapshot is not whole"), k.tables.Discard())
+		return errors.Join(errors.New("the received snapshot is incomplete"), k.tables.Discard())
 	}
 	if err := k.storage(k.harden()); err != nil {
-		return errors.Join(fmt.Errorf("the received snapshot cannot be taken: %w", err), k.tables.Discard())
+		return errors.Join(fmt.Errorf("the received snapshot is invalid: %w", err), k.tables.Discard())
 	}
 	return nil
 }

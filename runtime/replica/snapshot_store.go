@@ -17,7 +17,7 @@ import (
 )
 
 // errSuperseded refuses a snapshot that is not newer than what is there.
-var errSuperseded = errors.New("a newer snapshot is there")
+var errSuperseded = errors.New("a newer snapshot exists")
 
 // meta is what is stored of a snapshot. It is never changed; a change makes a new one.
 type meta struct {
@@ -201,7 +201,7 @@ func (s *snapStore) convert() error {
 func (s *snapStore) Open(id string) (*raft.SnapshotMeta, io.ReadCloser, error) {
 	m := s.current()
 	if m == nil || m.ID != id {
-		return nil, nil, fmt.Errorf("there is no snapshot %s", id)
+		return nil, nil, fmt.Errorf("snapshot %s not found", id)
 	}
 	c := m.SnapshotMeta
 	if m.pending != "" {
@@ -325,7 +325,7 @@ func encodeMeta(m *meta) []byte {
 }
 
 func decodeMeta(b []byte) (m *meta, err error) {
-	bad := errors.New("the snapshot's metadata are of an unknown format")
+	bad := errors.New("the snapshot metadata has an unknown format")
 	defer func() {
 		if recover() != nil { // of a slice, or of the configuration's decoder
 			m, err = nil, bad

@@ -44,8 +44,8 @@ type answer struct{ term, request uint64 }
 type match struct{ term, index uint64 }
 
 var (
-	errAlone       = errors.New("replica: nobody is connected")
-	errPlaceholder = errors.New("replica: the entry was compacted away in the meantime")
+	errAlone       = errors.New("replica: not connected")
+	errPlaceholder = errors.New("replica: the entry has been compacted")
 )
 
 func newTransport(c *Config, compacted func() (index, term uint64)) (*transport, error) {

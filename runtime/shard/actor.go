@@ -180,7 +180,7 @@ func (a *Actor) Receive(msg any) {
 func (a *Actor) enqueue(r *Request) {
 	if !a.leading {
 		if _, self := a.log.Leader(); !self {
-			a.reply(r, a.elsewhere("This part of the service has no leader at the moment."))
+			a.reply(r, a.elsewhere("This shard currently has no leader."))
 			return
 		}
 	}
@@ -202,17 +202,18 @@ func (a *Actor) enqueue(r *Request) {
 }
 
 // ErrBusy refuses a request because the shard's queue is full. It had no effect.
-var ErrBusy error = &domain.Error{Kind: domain.Unavailable, Code: domain.CodeBusy, Msg: "The service is busy; try again in a moment.", RetryAfter: time.Second}
+var ErrBusy error = &domain.Error{Kind: domain.Unavailable, Code: domain.CodeBusy, Msg: "The service is busy. Try again in a moment.", RetryAfter: time.Second}
 
 // ErrUnknown says that a request may have taken effect, or may yet. A full queue says that to whoever sent the same before: it knows only that
 // nothing came of it this time.
 var ErrUnknown error = &domain.Error{Kind: domain.Unavailable, Code: domain.CodeOutcomeUnknown, RetryAfter: time.Second,
-	Msg: "The service did not answer in time. Whether the request took effect is unknown; it may safely be sent again with the same Idempotency-Key."}
+	Msg: "The service did not respond in time, so the request may or may not have taken effect. It is safe to retry " +
+		"with the same Idempotency-Key."}
 
 // errFull refuses a command because there is no room to store anything new.
 var errFull error = &domain.Error{Kind: domain.Unavailable, Code: domain.CodeFull,
 	RetryAfter: 30 * time.Second,
-	Msg:        "The server's disk is full. Nothing can be written until there is room again; reading goes on."}
+	Msg:        "The server's disk is full. The server is read-only until disk space is freed."}
 
 func retry(msg string) Reply {
 	return Reply{Err: &domain.Error{Kind: domain.Unavailable, Msg: msg, RetryAfter: time.Second}, Retry: true}

@@ -23,7 +23,7 @@ func (a *Actor) tidyUp(b *batch) {
 		return nil, nil
 	})
 	if err != nil {
-		a.cfg.Logger.Error("what has ended could not be dropped", "service", a.spec.Service, "shard", a.cfg.Index,
+		a.cfg.Logger.Error("failed to clean up expired records", "service", a.spec.Service, "shard", a.cfg.Index,
 			"error", err)
 	} else {
 		b.join(tx)

@@ -57,7 +57,7 @@ func (a *Actor) park(b *batch, d *delivery, ev *domain.Event, cause error) {
 	l := letter{d.sub.Producer, d.shard, ev.Seq, ev.Type, ev.Subject, raw, cause.Error(),
 		time.UnixMilli(b.now).UTC(), ev.Author}
 	b.set(write{store.KindDead, letterKey(l.Producer, l.Shard, l.Seq), wire.Marshal(l)})
-	a.cfg.Logger.Error("an event was parked", "service", a.spec.Service, "shard", a.cfg.Index, "producer", l.Producer,
+	a.cfg.Logger.Error("event moved to dead letters", "service", a.spec.Service, "shard", a.cfg.Index, "producer", l.Producer,
 		"from", l.Shard, "seq", l.Seq, "error", cause)
 }
 
@@ -106,24 +106,24 @@ func (a *Actor) listLetters(v *View, spec *Spec, q *Letters) (out []domain.DeadL
 // the same entry as they come.
 func redeliver(tx *Tx, spec *Spec, c *domain.Redeliver) error {
 	if !c.By.Roles.Has(domain.RoleOperator) {
-		return domain.Errorf(domain.Forbidden, "Only an operator may deliver an event again.")
+		return domain.Errorf(domain.Forbidden, "Only an operator may redeliver an event.")
 	}
 	var l letter
 	var err error
 	key := letterKey(c.Letter.Producer, c.Letter.From, c.Letter.Seq)
 	if !tx.read(store.KindDead, key, func(val []byte) { err = wire.Unmarshal(val, &l) }) {
-		return domain.Errorf(domain.NotFound, "There is no dead letter %v; it may have been delivered.", c.Letter)
+		return domain.Errorf(domain.NotFound, "Dead letter %v was not found. It may already have been delivered.", c.Letter)
 	}
 	sub := spec.to(l.Producer)
 	if err == nil && sub == nil {
-		err = fmt.Errorf("%s does not listen to %s any more", spec.Service, l.Producer)
+		err = fmt.Errorf("%s no longer subscribes to %s", spec.Service, l.Producer)
 	}
 	if err == nil {
 		err = sub.retake(tx, l.event())
 	}
 	if err != nil {
 		return &domain.Error{Kind: domain.Conflict,
-			Msg: fmt.Sprintf("The event still cannot be taken: %v.", err), Err: err}
+			Msg: fmt.Sprintf("The event still cannot be processed: %v.", err), Err: err}
 	}
 	tx.set(store.KindDead, key, nil)
 	return nil

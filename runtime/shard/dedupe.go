@@ -38,8 +38,8 @@ func expiryKey(minute uint32, id []byte) []byte {
 func (a *Actor) remembered(tx *Tx, h *Handler, m *domain.Meta, cmd any) (reply any, found bool, err error) {
 	if !m.ID.Derived() && m.ID.Time().UnixMilli() < tx.batch.now-domain.GeneratedTTL.Milliseconds() {
 		return nil, false,
-			domain.CodeOutcomeUnknown.Errorf("Whether this took effect is unknown: by the servers' clocks it was sent " +
-				"long ago. Look before you send it again.")
+			domain.CodeOutcomeUnknown.Errorf("The request is too old, according to the servers' clocks, to tell whether " +
+				"it took effect. Check the result before you retry.")
 	}
 	if h.evident(m, cmd) {
 		reply, found = h.made(&tx.View, cmd)
@@ -47,7 +47,7 @@ func (a *Actor) remembered(tx *Tx, h *Handler, m *domain.Meta, cmd any) (reply a
 	}
 	found = tx.read(store.KindDedupe, dedupeKey(m.ID), func(v []byte) {
 		if body := binary.BigEndian.Uint64(v); body != m.Body {
-			err = domain.Errorf(domain.Reused, "This idempotency key was used for another request.")
+			err = domain.Errorf(domain.Reused, "This idempotency key was already used for a different request.")
 			return
 		}
 		reply, err = h.decodeReply(v[8:])

@@ -98,7 +98,7 @@ func (a *Actor) one(b *batch, r *Request) (more bool) {
 	}
 	h := a.handlers[r.Code]
 	if h == nil {
-		b.answer(r, Reply{Err: domain.Errorf(domain.Unavailable, "This node does not know the operation %d of %s.", r.Code, a.spec.Service)})
+		b.answer(r, Reply{Err: domain.Errorf(domain.Unavailable, "This node does not support operation %d of %s.", r.Code, a.spec.Service)})
 		return false
 	}
 	value, err := a.command(b, h, r)
@@ -158,7 +158,7 @@ func (a *Actor) guarded(_ *Tx, fn func() (any, error)) (value any, err error) {
 		case errDecode:
 			err = domain.Wrap(a.spec.Service, p.err)
 		default:
-			a.cfg.Logger.Error("a command panicked", "service", a.spec.Service, "shard", a.cfg.Index, "panic", p, "stack", string(debug.Stack()))
+			a.cfg.Logger.Error("command panicked", "service", a.spec.Service, "shard", a.cfg.Index, "panic", p, "stack", string(debug.Stack()))
 			err = domain.Wrap(a.spec.Service, fmt.Errorf("panic: %v", p))
 		}
 	}()
@@ -198,9 +198,9 @@ func (a *Actor) settle(c committed) {
 		}
 		return
 	}
-	failed := retry("The outcome is unknown; the same request may safely be sent again.")
+	failed := retry("The outcome is unknown. It is safe to retry the same request.")
 	if errors.Is(c.err, replica.ErrNotLeader) {
-		failed = a.elsewhere("This part of the service is changing its leader.")
+		failed = a.elsewhere("This shard is changing leaders.")
 	}
 	for _, w := range c.b.answers {
 		a.reply(w.req, failed)

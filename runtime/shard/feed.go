@@ -25,7 +25,7 @@ const (
 
 var (
 	// ErrTrimmed says that events after the cursor were dropped already: the consumer must begin again from the state.
-	ErrTrimmed = errors.New("shard: the events after this cursor are no longer kept")
+	ErrTrimmed = errors.New("shard: the events after this cursor are no longer retained")
 	// ErrAhead says that the cursor is past the end of a complete log, or of another epoch: the log is not the
 	// one that the consumer read.
 	ErrAhead = errors.New("shard: the cursor does not belong to this event log")

@@ -48,12 +48,12 @@ func Follow(ctx context.Context, p Projection, name string, from Exporter, produ
 			err = f.follow(ctx, at)
 		}
 		if errors.Is(err, ErrTrimmed) || errors.Is(err, ErrAhead) {
-			log.Warn("a projection begins again", "projection", name, "producer", producer, "shard", index, "cause", err)
+			log.Warn("restarting projection", "projection", name, "producer", producer, "shard", index, "cause", err)
 			err = f.bootstrap(ctx)
 		}
 		if err != nil && ctx.Err() == nil {
 			if !errors.Is(err, ErrNoLog) {
-				log.Error("a projection cannot follow", "projection", name, "producer", producer, "shard", index, "error", err)
+				log.Error("projection failed to follow the event log", "projection", name, "producer", producer, "shard", index, "error", err)
 			}
 			pause(ctx, followRetry)
 		}

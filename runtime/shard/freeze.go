@@ -32,7 +32,7 @@ func (f Freeze) holds(at int64) bool { return f.ID != "" && at < f.Until }
 
 var (
 	freezeKey = []byte("freeze")
-	errFreeze = errors.New("shard: the freeze record is of an unknown format")
+	errFreeze = errors.New("shard: the freeze record has an unknown format")
 )
 
 const maxFreezeID = 64 // bytes
@@ -88,7 +88,7 @@ func (a *Actor) order(ctx context.Context, cmd any) error {
 	case reply := <-r.Reply:
 		return reply.Err
 	case <-ctx.Done():
-		return &domain.Error{Kind: domain.Unavailable, Msg: "The shard did not answer in time.",
+		return &domain.Error{Kind: domain.Unavailable, Msg: "The shard did not respond in time.",
 			RetryAfter: time.Second, Err: ctx.Err()}
 	}
 }
@@ -98,11 +98,11 @@ func (a *Actor) freezeFeeds(b *batch, c *freezeFeeds) error {
 	until := c.until.UnixMilli()
 	switch {
 	case c.id == "" || len(c.id) > maxFreezeID:
-		return domain.Errorf(domain.BadRequest, "The id of a freeze has 1 to %d bytes.", maxFreezeID)
+		return domain.Errorf(domain.BadRequest, "The freeze ID must be 1 to %d bytes long.", maxFreezeID)
 	case until <= b.now || until > b.now+MaxFreeze.Milliseconds():
-		return domain.Errorf(domain.BadRequest, "A freeze lasts at most %v.", MaxFreeze)
+		return domain.Errorf(domain.BadRequest, "A freeze can last at most %v.", MaxFreeze)
 	case b.freeze.holds(b.now) && b.freeze.ID != c.id:
-		return &domain.Error{Kind: domain.Unavailable, Msg: "Another backup is being begun; try again in a moment.",
+		return &domain.Error{Kind: domain.Unavailable, Msg: "Another backup is starting. Try again in a moment.",
 			RetryAfter: 5 * time.Second}
 	}
 	b.freeze = Freeze{c.id, until}

@@ -107,7 +107,7 @@ const yieldEvery = 5 * time.Second
 // yield notes why the shard cannot lead here, and hands leadership on: another node may be able to.
 func (a *Actor) yield(err error) {
 	if was := a.gainErr.Swap(&err); was == nil || (*was).Error() != err.Error() {
-		a.cfg.Logger.Error("the shard cannot lead", "service", a.spec.Service, "shard", a.cfg.Index, "error", err)
+		a.cfg.Logger.Error("shard failed to assume leadership", "service", a.spec.Service, "shard", a.cfg.Index, "error", err)
 	}
 	if now := a.cfg.Now(); now.Sub(a.yielded) >= yieldEvery {
 		a.yielded = now
@@ -156,7 +156,7 @@ func (a *Actor) stepDown() {
 // dismiss sends everybody who waits to whoever leads.
 func (a *Actor) dismiss() {
 	for _, r := range a.pending {
-		a.reply(r, a.elsewhere("This part of the service is changing its leader."))
+		a.reply(r, a.elsewhere("This shard is changing leaders."))
 	}
 	a.pending = nil
 	a.Stats.Queue.Store(0)

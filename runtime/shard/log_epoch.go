@@ -48,7 +48,7 @@ func (r *Renewal) record(key, value []byte) (v []byte, keep bool, err error) {
 		m.Epoch = r.Epoch
 		return m.append(nil), true, err
 	}
-	return nil, false, fmt.Errorf("the record %q is not known to this version", key)
+	return nil, false, fmt.Errorf("record %q is unknown to this version", key)
 }
 
 // ReadMeta reads where a shard stands whose actor is not running.

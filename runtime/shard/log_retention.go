@@ -62,7 +62,7 @@ func (a *Actor) trim() {
 	who, acked, all := a.Feed().slowest(a.consumers(), a.ledFrom)
 	lag, err := a.lagging(who, acked)
 	if err != nil {
-		a.cfg.Logger.Error("finding the oldest event that a consumer lacks", "error", err)
+		a.cfg.Logger.Error("failed to find the oldest unconsumed event", "error", err)
 		return
 	}
 	a.lag.Store(&lag)
@@ -71,7 +71,7 @@ func (a *Actor) trim() {
 	}
 	old, err := a.Feed().Since(a.cfg.Now().Add(-a.cfg.Retention))
 	if err != nil {
-		a.cfg.Logger.Error("finding old events", "error", err)
+		a.cfg.Logger.Error("failed to find expired events", "error", err)
 		return
 	}
 	first, keep := a.cfg.Machine.Meta().First, min(acked, old.Seq)+1

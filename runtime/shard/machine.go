@@ -91,7 +91,7 @@ func readMeta(db pebble.Reader, shard store.ShardID) (Meta, error) {
 
 func decodeMeta(v []byte) (Meta, error) {
 	if len(v) < metaLen {
-		return Meta{}, errors.New("shard: the meta record is of an unknown format")
+		return Meta{}, errors.New("shard: the meta record has an unknown format")
 	}
 	n := func(i int) uint64 { return binary.BigEndian.Uint64(v[8*i:]) }
 	return Meta{Base: n(0), Head: n(1), First: n(2), Time: int64(n(3)), Epoch: n(4)}, nil
@@ -134,7 +134,7 @@ func (m *Machine) Apply(index uint64, data []byte, b *pebble.Batch) any {
 		return result{stale: true} // evaluated on an older state, on every replica alike
 	}
 	if fencing && (h.Base > m.meta.Base || h.Head != m.meta.Head) {
-		m.fatal(fmt.Errorf("shard: entry %d rests on entry %d and event %d, but this replica is at %d and %d: lost state",
+		m.fatal(fmt.Errorf("shard: entry %d depends on entry %d and event %d, but this replica is at %d and %d: lost state",
 			index, h.Base, h.Head, m.meta.Base, m.meta.Head))
 		return result{stale: true}
 	}

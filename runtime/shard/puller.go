@@ -36,7 +36,7 @@ type Source interface {
 }
 
 // ErrNoLog says that no replica of a shard's log can be reached at the moment.
-var ErrNoLog = errors.New("shard: no replica of the log can be reached")
+var ErrNoLog = errors.New("shard: no replica of the log is reachable")
 
 // pull starts a puller for every shard that this one listens to. They end with ctx.
 func (a *Actor) pull(ctx context.Context) {
@@ -88,7 +88,7 @@ func (p *puller) run(ctx context.Context) {
 		switch {
 		case errors.Is(err, ErrTrimmed), errors.Is(err, ErrAhead):
 			// A registered consumer can never be trimmed past; somebody has tampered, or restored only a part.
-			p.log().Error("a feed is broken", "cursor", p.seen, "error", err)
+			p.log().Error("event feed is broken", "cursor", p.seen, "error", err)
 			pause(ctx, brokenDelay)
 		case err != nil:
 			pause(ctx, retryDelay)
@@ -107,14 +107,14 @@ func (p *puller) watch(err error) {
 	switch {
 	case err == nil:
 		if p.stuck {
-			p.log().Info("a feed goes on", "stuck", now.Sub(p.failing))
+			p.log().Info("event feed resumed", "stuck", now.Sub(p.failing))
 		}
 		p.failing, p.stuck = time.Time{}, false
 	case p.failing.IsZero():
 		p.failing = now
 	case !p.stuck && now.Sub(p.failing) >= stuckAfter:
 		p.stuck = true
-		p.log().Error("a feed is stuck", "since", p.failing, "error", err)
+		p.log().Error("event feed is stuck", "since", p.failing, "error", err)
 	}
 }
 
@@ -167,7 +167,7 @@ func (p *puller) deliver(ctx context.Context, evs []domain.Event, upto Cursor) e
 		p.failed, p.failures = out.failed, 0
 	}
 	p.failures++
-	p.log().Warn("an event failed", "seq", out.failed, "failures", p.failures, "error", out.err)
+	p.log().Warn("failed to process event", "seq", out.failed, "failures", p.failures, "error", out.err)
 	pause(ctx, retryDelay<<p.failures)
 	return nil
 }

@@ -35,7 +35,7 @@ func (a *Actor) Empty() bool { return a.cfg.Machine.Meta().Base == 0 }
 func (a *Actor) Stale(code uint16, q any) (value any, err error) {
 	h := a.readers()[code]
 	if h == nil || h.write {
-		return nil, domain.Errorf(domain.Unavailable, "Only a leader can do this.")
+		return nil, domain.Errorf(domain.Unavailable, "This operation requires the shard's leader.")
 	}
 	err = a.Read(func(v *View) error {
 		value, err = h.eval(&Tx{View: *v}, q)
@@ -49,7 +49,7 @@ func (a *Actor) Decode(code uint16, payload []byte) (any, error) {
 	h := a.readers()[code]
 	if h == nil {
 		return nil, domain.Errorf(domain.Unavailable,
-			"This node does not know the operation %d; it may be of an older version.", code)
+			"This node does not support operation %d. It may be running an older version.", code)
 	}
 	c := h.newCommand()
 	if err := wire.Unmarshal(payload, c); err != nil {

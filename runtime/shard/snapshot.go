@@ -33,7 +33,7 @@ func (a *Actor) Cut(id string) (*Cut, error) {
 	}
 	// The applied index is what an install writes last: without it the state is half replaced.
 	if err == nil && (applied < meta.Base || meta.Freeze.ID != id || !meta.Freeze.holds(meta.Time)) {
-		err = domain.Errorf(domain.Unavailable, "The shard %v is not frozen here.", a.shard)
+		err = domain.Errorf(domain.Unavailable, "Shard %v is not frozen on this node.", a.shard)
 	}
 	if err != nil {
 		return nil, domain.Wrap("shard.Cut", errors.Join(err, view.Close()))
@@ -101,10 +101,10 @@ func ReadCut(src io.Reader, id store.ShardID, each func(kind store.Kind, key, va
 		return each(kind, key[1:], value)
 	})
 	if err == nil && (r.events != r.info.Head+1-r.info.First || r.info.First > r.info.Head+1) {
-		err = fmt.Errorf("shard %v: %d of the events %d to %d are in the cut", id, r.events, r.info.First, r.info.Head)
+		err = fmt.Errorf("shard %v: the snapshot contains %d of the events %d to %d", id, r.events, r.info.First, r.info.Head)
 	}
 	if err == nil && r.info.Applied < r.info.Base {
-		err = fmt.Errorf("shard %v: the cut is of entry %d but says that entry %d was executed", id,
+		err = fmt.Errorf("shard %v: the snapshot was taken at entry %d, but records entry %d as executed", id,
 			r.info.Applied, r.info.Base)
 	}
 	return r.info, err
@@ -130,7 +130,7 @@ func (r *cutReader) pair(kind store.Kind, key, value []byte) (err error) {
 		return err
 	case store.KindState, store.KindDedupe, store.KindDead:
 	default:
-		return fmt.Errorf("the key %x%x is of a kind that this version does not know", kind, key)
+		return fmt.Errorf("key %x%x has a kind that is unknown to this version", kind, key)
 	}
 	return nil
 }
@@ -148,13 +148,13 @@ func (i *CutInfo) record(key, value []byte) error {
 		i.Freeze = f
 		return err
 	}
-	return fmt.Errorf("the record %q is not known to this version", key)
+	return fmt.Errorf("record %q is unknown to this version", key)
 }
 
 func decodeCursor(key, value []byte) (Producer, Cursor, error) {
 	name, number, ok := bytes.Cut(key, []byte{'/'})
 	if !ok || len(number) != 2 || len(value) != 16 {
-		return Producer{}, Cursor{}, fmt.Errorf("the cursor %x is of an unknown format", key)
+		return Producer{}, Cursor{}, fmt.Errorf("cursor %x has an unknown format", key)
 	}
 	return Producer{string(name), int(binary.BigEndian.Uint16(number))},
 		Cursor{binary.BigEndian.Uint64(value), binary.BigEndian.Uint64(value[8:])}, nil

@@ -176,8 +176,8 @@ func (n *Node) Full() bool { return n.room.full.Load() }
 
 func (n *Node) tellRoom(full bool) {
 	if full {
-		n.opts.Logger.Error("the disk is full: make room", "directory", n.opts.Dir)
+		n.opts.Logger.Error("disk is full; free up disk space", "directory", n.opts.Dir)
 	} else {
-		n.opts.Logger.Info("the disk has room again", "directory", n.opts.Dir)
+		n.opts.Logger.Info("disk space is available again", "directory", n.opts.Dir)
 	}
 }

@@ -64,5 +64,5 @@ func (n *Node) Hanging() string {
 	if w == nil {
 		return ""
 	}
-	return fmt.Sprintf("%s %s: the disk has not answered for %v", w.doing, w.name, n.waits.all[w])
+	return fmt.Sprintf("%s %s: the disk has not responded for %v", w.doing, w.name, n.waits.all[w])
 }

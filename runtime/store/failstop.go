@@ -84,7 +84,7 @@ func (f failStopFile) watch(doing string) (ended func()) {
 			f.disk.waits.note(w, patience/glances*time.Duration(glances-left))
 			timer.Reset(patience / glances)
 		case left == 0:
-			f.disk.fatal(fmt.Errorf("%s %s: the disk has not answered for %v", doing, f.name, patience))
+			f.disk.fatal(fmt.Errorf("%s %s: the disk has not responded for %v", doing, f.name, patience))
 		}
 	})
 	return func() {

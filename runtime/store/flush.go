@@ -73,7 +73,7 @@ func DurableUint64(db *pebble.DB, key []byte) (n uint64, err error) {
 
 func decodeUint64(key, v []byte) (uint64, error) {
 	if len(v) != 8 {
-		return 0, fmt.Errorf("store: the value of key %x has %d bytes and not 8", key, len(v))
+		return 0, fmt.Errorf("store: the value of key %x is %d bytes, expected 8", key, len(v))
 	}
 	return binary.BigEndian.Uint64(v), nil
 }

@@ -97,7 +97,7 @@ func checkDir(fs vfs.FS, dir string) error {
 		}
 	}
 	if foreign != "" {
-		return fmt.Errorf("%s holds %s and is no data directory of ticketing; choose an empty one", dir, foreign)
+		return fmt.Errorf("%s contains %s and is not a ticketing data directory; choose an empty directory", dir, foreign)
 	}
 	return nil
 }
@@ -117,7 +117,7 @@ func checkDB(fs vfs.FS, dir string) error {
 			known = known || strings.HasPrefix(name, prefix)
 		}
 		if !known {
-			return fmt.Errorf("%s holds %s and is no database of ticketing", dir, name)
+			return fmt.Errorf("%s contains %s and is not a ticketing database", dir, name)
 		}
 	}
 	return nil
@@ -180,7 +180,7 @@ func (n *Node) dbOptions(name string, cache *pebble.Cache) *pebble.Options {
 		EventListener: &pebble.EventListener{
 			BackgroundError: n.backgroundError,
 			WriteStallBegin: func(i pebble.WriteStallBeginInfo) {
-				n.opts.Logger.Warn("writes wait for the disk", "database", name, "reason", i.Reason)
+				n.opts.Logger.Warn("writes are stalled waiting for the disk", "database", name, "reason", i.Reason)
 			},
 		},
 	}
@@ -234,10 +234,10 @@ func checkFormat(db *pebble.DB, name string) error {
 		return errors.New("was not written by ticketing")
 	}
 	if got := binary.BigEndian.Uint16(rest); got != formatVersion {
-		return fmt.Errorf("has the format %d, of a newer version of ticketing; this one knows the format %d", got, formatVersion)
+		return fmt.Errorf("has format %d, from a newer version of ticketing; this version supports format %d", got, formatVersion)
 	}
 	if got := string(rest[2:]); got != name {
-		return fmt.Errorf("is %q and not %q: folders were mixed up", got, name)
+		return fmt.Errorf("is %q, expected %q: the directories were mixed up", got, name)
 	}
 	return nil
 }

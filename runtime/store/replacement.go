@@ -101,7 +101,7 @@ func (r *Replacement) Part(key, value []byte) error {
 // in the order of their ranges. No bytes end a table; others may be changed. An error is a [*BadTable], or the disk's.
 func (r *Replacement) Piece(number int, b []byte) (err error) {
 	if number < 0 || number >= mostTables {
-		return &BadTable{fmt.Sprintf("one has a number that is not below %d", mostTables)}
+		return &BadTable{fmt.Sprintf("a table number is not below %d", mostTables)}
 	}
 	for len(r.tables) <= number {
 		r.tables, r.sent = append(r.tables, ""), append(r.sent, nil)
@@ -114,7 +114,7 @@ func (r *Replacement) Piece(number int, b []byte) (err error) {
 	f := r.sent[number]
 	switch {
 	case f == nil:
-		return &BadTable{"one goes on behind its end"}
+		return &BadTable{"a table has trailing data"}
 	case len(b) == 0:
 		r.sent[number] = nil
 		return f.Finish()
@@ -141,14 +141,14 @@ func (r *Replacement) Finish() (tables int, err error) {
 	at := r.lo
 	for _, path := range r.tables {
 		if path == "" {
-			return 0, &BadTable{"one is missing"}
+			return 0, &BadTable{"a table is missing"}
 		}
 		if at, err = r.n.checkTable(r.service, path, at); err != nil {
 			return 0, err
 		}
 	}
 	if !bytes.Equal(at, r.hi) {
-		return 0, &BadTable{"they replace another range"}
+		return 0, &BadTable{"the tables replace a different range"}
 	}
 	return len(r.tables), nil
 }

@@ -115,7 +115,7 @@ func (n *Node) open() (err error) {
 	}
 	for _, name := range n.opts.Services {
 		if name == logName || name == spoolName || name == scratchName {
-			return fmt.Errorf("a service cannot be called %q", name)
+			return fmt.Errorf("invalid service name %q", name)
 		}
 		db, err := n.openDB(name, cache)
 		if err != nil {

@@ -195,7 +195,7 @@ func partKey(table, part uint32) []byte {
 // A BadTable says why tables that another node has sent are not taken.
 type BadTable struct{ Reason string }
 
-func (b *BadTable) Error() string { return "the tables are refused: " + b.Reason }
+func (b *BadTable) Error() string { return "tables rejected: " + b.Reason }
 
 // checkTable reports whether a table is one that the database reads, and replaces a range that begins with a key. It returns where that ends.
 func (n *Node) checkTable(service, path string, want []byte) (end []byte, err error) {
@@ -216,14 +216,14 @@ func (n *Node) checkTable(service, path string, want []byte) (end []byte, err er
 	}
 	defer r.Close()
 	if format, err := r.TableFormat(); err != nil || format > n.State(service).TableFormat() {
-		return nil, &BadTable{fmt.Sprintf("their format is %v (%v)", format, err)}
+		return nil, &BadTable{fmt.Sprintf("unsupported table format %v (%v)", format, err)}
 	}
 	begin, end, err := bounds(ctx, r)
 	if err != nil {
 		return nil, &BadTable{err.Error()}
 	}
 	if !bytes.Equal(begin, want) {
-		return nil, &BadTable{"they replace another range"}
+		return nil, &BadTable{"the tables replace a different range"}
 	}
 	return end, nil
 }
@@ -232,16 +232,16 @@ func (n *Node) checkTable(service, path string, want []byte) (end []byte, err er
 func bounds(ctx context.Context, r *sstable.Reader) (begin, end []byte, err error) {
 	dels, err := r.NewRawRangeDelIter(ctx, sstable.NoFragmentTransforms, sstable.NoReadEnv)
 	if err != nil || dels == nil {
-		return nil, nil, errors.Join(err, errors.New("one replaces nothing"))
+		return nil, nil, errors.Join(err, errors.New("a table replaces no range"))
 	}
 	defer dels.Close()
 	span, err := dels.First()
 	if err != nil || span == nil {
-		return nil, nil, errors.Join(err, errors.New("one replaces nothing"))
+		return nil, nil, errors.Join(err, errors.New("a table replaces no range"))
 	}
 	begin, end = bytes.Clone(span.Start), bytes.Clone(span.End)
 	if span, err = dels.Next(); err != nil || span != nil {
-		return nil, nil, errors.Join(err, errors.New("one replaces several ranges"))
+		return nil, nil, errors.Join(err, errors.New("a table replaces several ranges"))
 	}
 	it, err := r.NewIter(sstable.NoTransforms, nil, nil, sstable.AssertNoBlobHandles)
 	if err != nil {
@@ -249,10 +249,10 @@ func bounds(ctx context.Context, r *sstable.Reader) (begin, end []byte, err erro
 	}
 	defer it.Close()
 	if first := it.First(); first != nil && bytes.Compare(first.K.UserKey, begin) < 0 {
-		return nil, nil, errors.New("one has keys that it does not replace")
+		return nil, nil, errors.New("a table has keys outside the range that it replaces")
 	}
 	if last := it.Last(); last != nil && bytes.Compare(last.K.UserKey, end) >= 0 {
-		return nil, nil, errors.New("one has keys that it does not replace")
+		return nil, nil, errors.New("a table has keys outside the range that it replaces")
 	}
 	return begin, end, it.Error()
 }

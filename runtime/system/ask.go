@@ -33,7 +33,7 @@ func (s *System) route(ctx context.Context, service string, slot domain.Slot, co
 	cmd any) (shard.Reply, error) {
 	shards := s.Shards(service)
 	if len(shards) == 0 {
-		return shard.Reply{}, domain.Errorf(domain.Unavailable, "This node does not know the service %s.", service)
+		return shard.Reply{}, domain.Errorf(domain.Unavailable, "This node does not support service %s.", service)
 	}
 	sh := shards[slot.Shard(len(shards))]
 	if sh.waiting.Add(1) > maxWaiting {
@@ -260,7 +260,7 @@ func ask[R any](ctx context.Context, s *System, service string, slot domain.Slot
 	r, ok := reply.Value.(R)
 	if !ok {
 		return r, domain.Position{}, domain.Wrap(service,
-			fmt.Errorf("operation %d answered %T, not %T", code, reply.Value, r))
+			fmt.Errorf("operation %d returned %T, not %T", code, reply.Value, r))
 	}
 	return r, reply.Position, nil
 }

@@ -39,7 +39,7 @@ func (s *System) Call(ctx context.Context, node string, op byte, request []byte)
 	}
 	r := s.remote.Load()
 	if r == nil {
-		return nil, domain.Errorf(domain.Unavailable, "This node is alone.")
+		return nil, domain.Errorf(domain.Unavailable, "This is a standalone node.")
 	}
 	number, answers := s.expect(node)
 	defer s.pending.Delete(number)
@@ -50,7 +50,7 @@ func (s *System) Call(ctx context.Context, node string, op byte, request []byte)
 	case a := <-answers:
 		return a.value, a.err
 	case <-ctx.Done():
-		return nil, &domain.Error{Kind: domain.Unavailable, Msg: "The node " + node + " does not answer.",
+		return nil, &domain.Error{Kind: domain.Unavailable, Msg: "Node " + node + " is not responding.",
 			Op: "system.Call", Err: ctx.Err()}
 	}
 }
@@ -59,7 +59,7 @@ func (s *System) Call(ctx context.Context, node string, op byte, request []byte)
 func (s *System) called(msg []byte, from *actor.PID) {
 	kind, number, body, err := openEnvelope(msg)
 	if kind != isCall || from == nil {
-		s.refuse(from, "a message that is no call")
+		s.refuse(from, "message is not a call")
 		return
 	}
 	reply := func(value []byte, err error) {
@@ -71,9 +71,9 @@ func (s *System) called(msg []byte, from *actor.PID) {
 		ms, n = binary.Uvarint(body[1:])
 	}
 	if n <= 0 {
-		s.refuse(from, "a call of an unknown form")
+		s.refuse(from, "unknown call format")
 		reply(nil, domain.Errorf(domain.Unavailable,
-			"This node does not know this form of call; it may be of another version."))
+			"This node does not support this call format. The nodes may be running different versions."))
 		return
 	}
 	select {
@@ -129,7 +129,7 @@ func (s *System) handle(ctx context.Context, from string, op byte, request []byt
 	h := s.handlers[op].Load()
 	if h == nil {
 		return nil, domain.Errorf(domain.Unavailable,
-			"This node does not know the call %d; it may be of another version, or still starting.", op)
+			"This node does not support call %d. It may be running a different version, or still starting.", op)
 	}
 	return (*h)(ctx, from, request)
 }
@@ -162,13 +162,13 @@ func (s *System) lost(node string) {
 
 var errLost error = &domain.Error{Kind: domain.Unavailable, Code: domain.CodeOutcomeUnknown,
 	RetryAfter: time.Second,
-	Msg:        "The connection with another node was lost. Whether it did what it was asked to is unknown."}
+	Msg:        "The connection to another node was lost. The request may or may not have taken effect."}
 
 // answered hands an answer to whoever waits for it. One that nobody waits for any more is dropped.
 func (s *System) answered(msg []byte, from *actor.PID) {
 	kind, number, body, err := openEnvelope(msg)
 	if kind != isAnswer || err != nil {
-		s.refuse(from, "a message that is no answer")
+		s.refuse(from, "message is not a response")
 		return
 	}
 	e, ok := s.pending.LoadAndDelete(number)
@@ -177,7 +177,7 @@ func (s *System) answered(msg []byte, from *actor.PID) {
 	}
 	a, err := readAnswer(body)
 	if err != nil {
-		s.refuse(from, "an answer of an unknown form")
+		s.refuse(from, "unknown response format")
 		a = answer{err: domain.Wrap("system", err)}
 	}
 	e.(expected).answers <- a
@@ -187,7 +187,7 @@ func (s *System) answered(msg []byte, from *actor.PID) {
 func (s *System) requested(a *shard.Actor, msg []byte, from *actor.PID) {
 	kind, number, body, err := openEnvelope(msg)
 	if kind != isRequest || from == nil {
-		s.refuse(from, "a message that is no request")
+		s.refuse(from, "message is not a request")
 		return
 	}
 	reply := func(r shard.Reply) {
@@ -198,15 +198,15 @@ func (s *System) requested(a *shard.Actor, msg []byte, from *actor.PID) {
 		s.actors.Root.Send(from, wrapperspb.Bytes(appendAnswer(appendEnvelope(nil, isAnswer, number), r, value)))
 	}
 	if err != nil || len(body) < 3 {
-		s.refuse(from, "a request of an unknown form")
+		s.refuse(from, "unknown request format")
 		reply(shard.Reply{Err: domain.Errorf(domain.Unavailable,
-			"This node does not know this form of request; it may be of another version.")})
+			"This node does not support this request format. The nodes may be running different versions.")})
 		return
 	}
 	code := binary.BigEndian.Uint16(body)
 	cmd, err := a.Decode(code, body[3:])
 	if err != nil {
-		s.refuse(from, "a request that cannot be read: "+err.Error())
+		s.refuse(from, "malformed request: "+err.Error())
 		reply(shard.Reply{Err: err})
 		return
 	}
@@ -240,6 +240,6 @@ func (s *System) refuse(from *actor.PID, what string) {
 		node = from.Address
 	}
 	if s.faults.first(node + what) {
-		s.log.Warn("a node sent what is not understood; it was refused", "node", node, "what", what)
+		s.log.Warn("rejected an unrecognized message from a node", "node", node, "what", what)
 	}
 }

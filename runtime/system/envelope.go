@@ -36,7 +36,7 @@ const (
 	flagFailed = 2
 )
 
-var errEnvelope = errors.New("system: a message of an unknown form")
+var errEnvelope = errors.New("system: unknown message format")
 
 func appendEnvelope(b []byte, kind byte, number uint64) []byte {
 	return binary.BigEndian.AppendUint64(append(b, envelopeVersion, kind), number)

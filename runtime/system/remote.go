@@ -150,9 +150,9 @@ func (r *remoting) intercept(srv any, ss grpc.ServerStream, info *grpc.StreamSer
 	next grpc.StreamHandler) (err error) {
 	defer func() {
 		if p := recover(); p != nil {
-			r.sys.log.Error("a node's message made the reader panic; its connection was closed", "panic", p, "stack",
+			r.sys.log.Error("panic while reading a message from a node; connection closed", "panic", p, "stack",
 				string(debug.Stack()))
-			err = status.Error(codes.InvalidArgument, "this message cannot be read")
+			err = status.Error(codes.InvalidArgument, "malformed message")
 		}
 	}()
 	node := ""
@@ -165,7 +165,7 @@ func (r *remoting) intercept(srv any, ss grpc.ServerStream, info *grpc.StreamSer
 }
 
 func refuseUnary(context.Context, any, *grpc.UnaryServerInfo, grpc.UnaryHandler) (any, error) {
-	return nil, status.Error(codes.Unimplemented, "this node answers no such calls")
+	return nil, status.Error(codes.Unimplemented, "this node does not support this call")
 }
 
 // checkedStream checks what a peer sends before proto.actor sees it.
@@ -178,14 +178,14 @@ type checkedStream struct {
 func (c *checkedStream) RecvMsg(m any) error {
 	err := c.ServerStream.RecvMsg(m)
 	if code := status.Code(err); err != nil && code == codes.ResourceExhausted {
-		c.complain("an oversized batch")
+		c.complain("oversized batch")
 	}
 	if err != nil {
 		return err
 	}
 	msg, ok := m.(*remote.RemoteMessage)
 	if !ok {
-		return status.Error(codes.InvalidArgument, "a message of an unknown type")
+		return status.Error(codes.InvalidArgument, "unknown message type")
 	}
 	if err := checkMessage(msg, c.node); err != nil {
 		c.complain(err.Error())
@@ -196,7 +196,7 @@ func (c *checkedStream) RecvMsg(m any) error {
 
 func (c *checkedStream) complain(what string) {
 	if c.r.sys.faults.first(what) {
-		c.r.sys.log.Warn("a node's message was refused and its connection closed", "what", what)
+		c.r.sys.log.Warn("rejected a message from a node; connection closed", "what", what)
 	}
 }
 
@@ -205,41 +205,41 @@ func checkMessage(msg *remote.RemoteMessage, node string) error {
 	switch t := msg.MessageType.(type) {
 	case *remote.RemoteMessage_ConnectRequest:
 		if t.ConnectRequest.GetServerConnection() == nil {
-			return errors.New("a connection of an unknown kind")
+			return errors.New("unknown connection kind")
 		}
 		return nil
 	case *remote.RemoteMessage_MessageBatch:
 		return checkBatch(t.MessageBatch, node)
 	}
-	return errors.New("a message of an unknown kind")
+	return errors.New("unknown message kind")
 }
 
 func checkBatch(b *remote.MessageBatch, node string) error {
 	if b == nil || len(b.Envelopes) > 4*maxBatch {
-		return errors.New("a batch of too many messages")
+		return errors.New("too many messages in a batch")
 	}
 	for _, name := range b.TypeNames {
 		if name != onlyType && name != deadLetterType {
-			return fmt.Errorf("a message of the unknown type %.60q", name)
+			return fmt.Errorf("unknown message type %.60q", name)
 		}
 	}
 	for _, t := range b.Targets {
 		if id := t.GetId(); id != nodeActor && id != answersActor && !strings.Contains(id, "/shard/") {
-			return fmt.Errorf("a message to %.60q, which takes none from other nodes", id)
+			return fmt.Errorf("%.60q does not accept messages from other nodes", id)
 		}
 	}
 	for _, s := range b.Senders {
 		if s.GetAddress() != node {
-			return fmt.Errorf("a message in the name of %.60q, which it is not", s.GetAddress())
+			return fmt.Errorf("sender address %.60q does not match the peer", s.GetAddress())
 		}
 	}
 	for _, e := range b.Envelopes {
 		switch {
 		case e == nil, e.TypeId < 0 || int(e.TypeId) >= len(b.TypeNames), e.Target < 0 || int(e.Target) >= len(b.Targets),
 			e.Sender < 0 || int(e.Sender) > len(b.Senders), e.SerializerId != 0 && e.SerializerId != -1:
-			return errors.New("a malformed batch")
+			return errors.New("malformed batch")
 		case b.TypeNames[e.TypeId] == deadLetterType && b.Targets[e.Target].GetId() != answersActor:
-			return errors.New("an answer to somebody who does not wait for any")
+			return errors.New("response has no waiting recipient")
 		}
 	}
 	return nil

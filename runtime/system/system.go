@@ -102,7 +102,7 @@ func (s *System) spawn(name string, receive func(actor.Context)) (Ref, error) {
 func (s *System) guard(name string, receive func()) {
 	defer func() {
 		if p := recover(); p != nil {
-			s.log.Error("an actor panicked", "actor", name, "panic", p, "stack", string(debug.Stack()))
+			s.log.Error("actor panicked", "actor", name, "panic", p, "stack", string(debug.Stack()))
 		}
 	}()
 	receive()

@@ -19,7 +19,7 @@ const (
 var ErrEntry = errors.New("wire: a log entry cannot be read")
 
 // ErrTooOld is wrapped by every error about a cluster of a format that this program does not know.
-var ErrTooOld = errors.New("it needs a newer one")
+var ErrTooOld = errors.New("a newer release is required")
 
 // EntryHeader is what apply checks before it executes an entry.
 type EntryHeader struct {
@@ -81,7 +81,7 @@ func ReadEntry(b []byte) (*EntryReader, error) {
 	}
 	if known := Formats(); !known.Includes(int(b[0])) {
 		return nil,
-			fmt.Errorf("%w: it is of the cluster format %d; this program knows the formats %d to %d: %w",
+			fmt.Errorf("%w: it uses cluster format %d; this binary supports formats %d to %d: %w",
 				ErrEntry, b[0], known.Oldest, known.Newest, ErrTooOld)
 	}
 	r := &EntryReader{rest: b[1:]}

@@ -60,7 +60,7 @@ func DecodeEventData(ev *domain.Event) error {
 	}
 	d := domain.NewEventData(ev.Type)
 	if d == nil {
-		return fmt.Errorf("wire: event %d is of the unknown type %d", ev.Seq, ev.Type)
+		return fmt.Errorf("wire: event %d has unknown type %d", ev.Seq, ev.Type)
 	}
 	if err := Unmarshal(raw, d); err != nil {
 		return err

@@ -53,7 +53,7 @@ func NewReader(b []byte) Reader { return Reader{rest: b} }
 // Err tells what went wrong, or that something follows the value, which must have been read to its end.
 func (r *Reader) Err() error {
 	if r.err == nil && len(r.rest) > 0 {
-		r.fail("something follows it")
+		r.fail("trailing data")
 	}
 	return r.err
 }
@@ -68,7 +68,7 @@ func (r *Reader) fail(why string) {
 // head reads the beginning of the next piece: its major type, and the number in it.
 func (r *Reader) head() (major byte, n uint64) {
 	if len(r.rest) == 0 {
-		r.fail("it ends early")
+		r.fail("unexpected end of data")
 		return majorOther, 0
 	}
 	first, size := r.rest[0], 0
@@ -84,7 +84,7 @@ func (r *Reader) head() (major byte, n uint64) {
 	case n == 27 && len(b) >= 8:
 		n, size = binary.BigEndian.Uint64(b), 8
 	default:
-		r.fail("it has no length, or ends early")
+		r.fail("missing length or unexpected end of data")
 		return majorOther, 0
 	}
 	r.rest = r.rest[1+size:]
@@ -99,7 +99,7 @@ func (r *Reader) next(major byte) uint64 {
 	}
 	got, n := r.head()
 	if got != major {
-		r.fail("it is of another type")
+		r.fail("unexpected type")
 		return 0
 	}
 	return n
@@ -109,7 +109,7 @@ func (r *Reader) next(major byte) uint64 {
 func (r *Reader) count(major byte, size int) int {
 	n := r.next(major)
 	if n > uint64(len(r.rest)/size) {
-		r.fail("it ends early")
+		r.fail("unexpected end of data")
 		return 0
 	}
 	return int(n)
@@ -136,7 +136,7 @@ func (r *Reader) Int() int64 {
 // small returns n, or its complement if sign is -1, if that fits.
 func (r *Reader) small(n uint64, sign int64) int64 {
 	if int64(n) < 0 {
-		r.fail("a number is too large")
+		r.fail("number out of range")
 		return 0
 	}
 	return int64(n) ^ sign
@@ -145,7 +145,7 @@ func (r *Reader) small(n uint64, sign int64) int64 {
 // Bool reads a truth value.
 func (r *Reader) Bool() bool {
 	if len(r.rest) == 0 || r.rest[0] < cborFalse || r.rest[0] > cborNull {
-		r.fail("it is of another type")
+		r.fail("unexpected type")
 		return false
 	}
 	is := r.rest[0] == cborTrue
@@ -160,7 +160,7 @@ func (r *Reader) Bytes() []byte { return r.take(r.count(majorBytes, 1)) }
 func (r *Reader) Text() []byte {
 	b := r.take(r.count(majorText, 1))
 	if !utf8.Valid(b) {
-		r.fail("a text is not UTF-8")
+		r.fail("string is not valid UTF-8")
 		return nil
 	}
 	return b
@@ -176,7 +176,7 @@ func (r *Reader) take(n int) []byte {
 func (r *Reader) Fill(array []byte) {
 	b := r.Bytes()
 	if len(b) > 0 && len(b) != len(array) {
-		r.fail("bytes are of another length")
+		r.fail("unexpected byte string length")
 		return
 	}
 	copy(array, b)
@@ -190,7 +190,7 @@ func (r *Reader) Time() time.Time {
 	}
 	t, err := time.Parse(time.RFC3339Nano, string(text))
 	if err != nil {
-		r.fail("a time is none")
+		r.fail("invalid time")
 	}
 	return t
 }
@@ -201,19 +201,19 @@ func (r *Reader) Skip() { r.skip(maxNested) }
 func (r *Reader) skip(depth int) {
 	major, n := r.head()
 	if depth == 0 {
-		r.fail("it is too deep")
+		r.fail("nesting too deep")
 		return
 	}
 	switch major {
 	case majorBytes, majorText:
 		if n > uint64(len(r.rest)) {
-			r.fail("it ends early")
+			r.fail("unexpected end of data")
 			return
 		}
 		r.rest = r.rest[n:]
 	case majorMap, majorArray:
 		if n > uint64(len(r.rest)) {
-			r.fail("it ends early")
+			r.fail("unexpected end of data")
 			return
 		}
 		if major == majorMap {

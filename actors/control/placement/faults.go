@@ -25,7 +25,7 @@ func (pl *planner) faults(st *domain.ClusterStatus, retention time.Duration) (fa
 	}
 	for i := range st.Nodes {
 		if n := &st.Nodes[i]; n.CertificateError != "" {
-			say("Renew a certificate of the node %s: %s.", n.Node, n.CertificateError)
+			say("Renew a certificate on node %s: %s.", n.Node, n.CertificateError)
 		}
 	}
 	for _, name := range slices.Sorted(maps.Keys(short)) {
@@ -39,17 +39,17 @@ func (pl *planner) faults(st *domain.ClusterStatus, retention time.Duration) (fa
 			continue
 		}
 		if !s.leader.Serving {
-			say("%s has a leader on %s that does not serve yet.", name, s.node)
+			say("%s has a leader on %s that is not serving yet.", name, s.node)
 		}
 		if s.leader.Lag > retention {
-			say("%s lacks events of %s that are %v old.", s.leader.Slowest, name, s.leader.Lag.Truncate(time.Second))
+			say("%s is lagging behind %s: its oldest unprocessed event is %v old.", s.leader.Slowest, name, s.leader.Lag.Truncate(time.Second))
 		}
 	}
 	switch n := len(leaderless); {
 	case n == 1:
-		say("%s has no leader: it takes no writes.", leaderless[0])
+		say("%s has no leader and cannot accept writes.", leaderless[0])
 	case n > 1:
-		say("%d shards have no leader and take no writes: %s.", n, strings.Join(leaderless, ", "))
+		say("%d shards have no leader and cannot accept writes: %s.", n, strings.Join(leaderless, ", "))
 	}
 	return faults
 }
@@ -79,23 +79,23 @@ func (pl *planner) short() (away map[string]int, others map[string]string) {
 		case alive == want-1 && silent != "":
 			away[silent]++
 		default:
-			others[s.name()] = fmt.Sprintf("has %d running voters, and is to have %d", alive, want)
+			others[s.name()] = fmt.Sprintf("is under-replicated: %d of %d voters are running", alive, want)
 		}
 	}
 	return away, others
 }
 
 // Unheard begins what is wrong with a node that has not reported to who asks: it may have led control until it died.
-func Unheard(node string) string { return fmt.Sprintf("The node %s is silent.", node) }
+func Unheard(node string) string { return fmt.Sprintf("Node %s is unreachable.", node) }
 
 // startIt is what to do about a node that is silent.
-const startIt = " Start it, or if it is lost: cluster remove --dead."
+const startIt = " Start it, or run cluster remove --dead if it is permanently lost."
 
 // nodeFault says what is wrong with a node, and of how many shards it is the missing voter.
 func nodeFault(n *domain.NodeStatus, missed int) string {
 	without := ""
 	if missed > 0 {
-		without = fmt.Sprintf(" Shards that lack its vote: %d.", missed)
+		without = fmt.Sprintf(" Shards missing its vote: %d.", missed)
 	}
 	switch {
 	case n.State == domain.MemberRemoved:
@@ -103,21 +103,22 @@ func nodeFault(n *domain.NodeStatus, missed int) string {
 	case !n.Alive && n.SeenAt.IsZero():
 		return Unheard(n.Node) + without + startIt
 	case !n.Alive && n.DiskError != "":
-		return fmt.Sprintf("The node %s has been silent since %s. Before that its disk did not answer (%s).%s", n.Node,
+		return fmt.Sprintf("Node %s has been unreachable since %s. Its disk had stalled before that (%s).%s", n.Node,
 			n.SeenAt.UTC().Format(time.RFC3339), n.DiskError, without)
 	case !n.Alive:
-		return fmt.Sprintf("The node %s has been silent since %s.", n.Node, n.SeenAt.UTC().Format(time.RFC3339)) +
+		return fmt.Sprintf("Node %s has been unreachable since %s.", n.Node, n.SeenAt.UTC().Format(time.RFC3339)) +
 			without + startIt
 	case n.DiskError != "":
-		return fmt.Sprintf("The disk of the node %s hangs (%s): others lead until it answers. If it goes on, the node ends.",
+		return fmt.Sprintf("The disk of node %s is stalled (%s). Other nodes lead its shards until it recovers. If the "+
+			"stall continues, the node exits.",
 			n.Node, n.DiskError)
 	case n.RuleError != "":
-		return fmt.Sprintf("The node %s could not prepare the rule set: %s", n.Node, n.RuleError)
+		return fmt.Sprintf("Node %s could not prepare the rule set: %s", n.Node, n.RuleError)
 	case !n.Ready && n.State == domain.MemberDraining:
-		return fmt.Sprintf("The node %s is drained, as was asked for: it leads nothing and gets no requests.", n.Node)
+		return fmt.Sprintf("Node %s was drained by an operator: it leads no shards and receives no requests.", n.Node)
 	case !n.Ready && clockAhead(n).Abs() >= ClockLimit: // which was said
 	case !n.Ready:
-		return fmt.Sprintf("The node %s is not ready.", n.Node)
+		return fmt.Sprintf("Node %s is not ready.", n.Node)
 	}
 	return ""
 }
@@ -134,12 +135,12 @@ func fullFaults(nodes []domain.NodeStatus) (faults []string) {
 			full = append(full, nodes[i].Node)
 		}
 	}
-	then := "others lead in its place"
+	then := "other nodes lead its shards"
 	if members-len(full) <= members/2 {
-		then = "only reading goes on"
+		then = "the server is read-only"
 	}
 	for _, node := range full {
-		faults = append(faults, fmt.Sprintf("The disk of the node %s is full: %s until there is room again.", node, then))
+		faults = append(faults, fmt.Sprintf("The disk of node %s is full: %s until disk space is freed.", node, then))
 	}
 	return faults
 }
@@ -156,17 +157,17 @@ func clockFaults(nodes []domain.NodeStatus) (faults []string) {
 		}
 	}
 	for _, n := range off {
-		by, where, until := clockAhead(n).Abs(), "ahead of the others'", "set it right"
+		by, where, until := clockAhead(n).Abs(), "ahead of the other nodes", "synchronize it"
 		if n.ClockAhead < 0 {
-			where = "behind the others'"
+			where = "behind the other nodes"
 		}
 		if 2*len(off) >= alive {
-			where += ", unless theirs are wrong"
+			where += " (or their clocks are wrong)"
 		}
 		if by >= ClockLimit {
-			until = "it leads nothing and is not ready until they agree"
+			until = "the node leads no shards and is not ready until the clocks agree"
 		}
-		faults = append(faults, fmt.Sprintf("The clock of the node %s is %v %s: %s.", n.Node,
+		faults = append(faults, fmt.Sprintf("The clock of node %s is %v %s: %s.", n.Node,
 			by.Round(100*time.Millisecond), where, until))
 	}
 	return faults
