@@ -25,7 +25,7 @@ func TestListsOnThePage(t *testing.T) {
 	c.page("/plugins/links", `href="/plugins/links/lists?list=rude&amp;kind=words"`)
 	c.page("/plugins/links/lists?list=rude&kind=words", `href="/plugins/links/lists?list=ads&amp;kind=words"`,
 		"rude: 1 entry", ">\nb\n</textarea>")
-	c.says(c.list("rude", "words", "mode", "add", "more", " \n").want(400), "Write one entry per line")
+	c.says(c.list("rude", "words", "mode", "add", "more", " \n").want(400), "Enter one entry per line")
 	c.list("rude", "words", "mode", "add", "more", "two  words\n\n# a comment\nc* \nb").want(303)
 	c.list("links", "domains", "mode", "add", "more", "https://www.bad.example/\n0.0.0.0 worse.example").want(303)
 	want := `{"max":1,"match":[{"label":"ads","words":["a"]},{"label":"links","domains":["x.example","bad.example","worse.example"]},` +
@@ -71,7 +71,7 @@ func TestLongLists(t *testing.T) {
 	if !strings.Contains(string(r.Body), `"word number 99999"]`) {
 		t.Errorf("%.300s", r.Body)
 	}
-	c.page("/plugins/links/lists?list=rude&kind=words", "100001 entries", "too long to be edited here")
+	c.page("/plugins/links/lists?list=rude&kind=words", "100001 entries", "too long to edit here")
 	r = op.do("POST", "/api/rules/links/lists", `{"list":"rude","mode":"replace","entries":["b"]}`).want(200)
 	if !strings.Contains(string(r.Body), `"removed":100000`) {
 		t.Errorf("%s", r.Body)

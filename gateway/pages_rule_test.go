@@ -39,7 +39,7 @@ func TestSavingAConfigKeepsLists(t *testing.T) {
 	c := newConsole(t)
 	const lists = `{"hold":50,"match":[{"words":["a"]},{"words":["b"]},{"words":["c"]}]}`
 	c.save(lists).want(303)
-	c.says(c.save(`{"hold":30}`).want(400), "this config removes match: 3 entries", `name="drop"`, "The current config", "Tick the box")
+	c.says(c.save(`{"hold":30}`).want(400), "this config removes match: 3 entries", `name="drop"`, "Current config", "select the checkbox")
 	if string(c.rule().Config) != lists {
 		t.Errorf("%s", c.rule().Config)
 	}
@@ -53,7 +53,7 @@ func TestSavingAConfigKeepsLists(t *testing.T) {
 func TestNewRuleBeginsAsShadow(t *testing.T) {
 	c := newConsole(t)
 	v := c.w.op.do("POST", "/api/plugins/fresh/versions", wasm+"three", "Content-Type", "application/wasm").want(201).str("digest")
-	c.page("/plugins/fresh", "Not in use yet", `href="/plugins/fresh/change/shadow"`)
+	c.page("/plugins/fresh", "Not enabled yet", `href="/plugins/fresh/change/shadow"`)
 	token := c.token("/plugins/fresh/change/shadow")
 	c.send("POST", "/plugins/fresh/change/shadow", encoded(csrfField, token, "version", "0", "digest", v, "config", `{"max":1}`)).want(303)
 	for _, r := range c.w.m.set.Rules {
@@ -61,7 +61,7 @@ func TestNewRuleBeginsAsShadow(t *testing.T) {
 			t.Errorf("%+v", r)
 		}
 	}
-	c.page("/plugins/fresh", "Judges every item, without effect")
+	c.page("/plugins/fresh", "Evaluates all content, without effect")
 }
 
 // A slip in a long config is found.

@@ -126,7 +126,7 @@ func TestNewServiceJoinsOldData(t *testing.T) {
 	}
 	settled(t, w.Node, people, acked, keyed)
 	closeNode(t, w.Node)
-	if _, err := Open(t.Context(), smallConfig(0), before.options(t, fs)); err == nil || !strings.Contains(err.Error(), "is of format 4; this program knows the formats 1 to 3") {
+	if _, err := Open(t.Context(), smallConfig(0), before.options(t, fs)); err == nil || !strings.Contains(err.Error(), "uses format 4; this binary supports formats 1 to 3") {
 		t.Errorf("the old program: %v", err)
 	}
 	for _, shards := range []int{0, 4, 1} { // a backup of data without the service; a restore begins with the newest format

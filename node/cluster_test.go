@@ -31,7 +31,7 @@ func TestRecord(t *testing.T) {
 		{"all said", "", config.Config{Shards: 4, NodeID: "n2"}, "abc"},
 		{"other shards", "4 shards", config.Config{Shards: 8}, ""},
 		{"another cluster", "the certificate is of the cluster xyz", config.Config{}, "xyz"},
-		{"another node", "is the node n2's", config.Config{NodeID: "n3"}, ""},
+		{"another node", "belongs to node n2", config.Config{NodeID: "n3"}, ""},
 	} {
 		r := is
 		changed, err := r.complete(tc.cfg, tc.cluster)
@@ -102,7 +102,7 @@ func TestBelongs(t *testing.T) {
 	}{
 		{"n1", 1, false, ""},
 		{"n2", 7, false, ""},
-		{"n2", 6, false, "begun anew"},
+		{"n2", 6, false, "has rejoined"},
 		{"n2", 8, false, ""},             // the map is older
 		{"n3", 9, false, "was removed"},  // still on its way out
 		{"n4", 12, false, "was removed"}, // forgotten
@@ -140,7 +140,7 @@ func TestMapFile(t *testing.T) {
 	if err := n.writeMap(newer); err != nil {
 		t.Fatal(err)
 	}
-	if err := again.loadMap(); err == nil || !strings.Contains(err.Error(), "is of format") || !Forever(err) {
+	if err := again.loadMap(); err == nil || !strings.Contains(err.Error(), "uses format") || !Forever(err) {
 		t.Errorf("a map of a format that is not known: %v", err)
 	}
 	if err := writeFile(fs, "", mapFile, []byte("nonsense")); err != nil {

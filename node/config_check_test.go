@@ -40,7 +40,7 @@ func TestCheck(t *testing.T) {
 		}, ""},
 		"a program that is too old": {func(c *config.Config) {
 			mapped(t, c, func(m *domain.ClusterMap) { m.Format = wire.Formats().Newest + 1 })
-		}, "is of format"},
+		}, "uses format"},
 		"data of this program": {func(c *config.Config) { mapped(t, c, func(*domain.ClusterMap) {}) }, ""},
 		"another cluster's":    {func(c *config.Config) { c.ClusterCA = other.ClusterCA }, "cluster.cert"},
 	} {

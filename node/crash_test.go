@@ -98,7 +98,7 @@ func TestRecoverCrash(t *testing.T) {
 		if n, err := Open(ctx, smallConfig(0), quietOptions(t, left)); err == nil {
 			closeNode(t, n)
 			t.Errorf("crash %d: the node has started", i)
-		} else if strings.Contains(err.Error(), "was not finished") {
+		} else if strings.Contains(err.Error(), "did not finish") {
 			told++
 		}
 		cancel()

@@ -85,7 +85,7 @@ func TestListenersLeaveAHangingDisk(t *testing.T) {
 	time.AfterFunc(time.Minute, func() { _ = resp.Body.Close() })
 	for lines := bufio.NewScanner(resp.Body); lines.Scan(); {
 		if lines.Text() == "event: end" {
-			said.await(t, "the disk hangs")
+			said.await(t, "disk stalled")
 			return
 		}
 	}

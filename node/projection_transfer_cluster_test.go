@@ -66,7 +66,7 @@ func TestJoinTakesCopy(t *testing.T) {
 		}
 	}
 	log := join("n2")
-	if log.count("copy of query was taken over") != 1 || log.count("was not taken over") != 0 || nodes[1].copied.Load() == 0 {
+	if log.count("read model transferred") != 1 || log.count("read model not transferred") != 0 || nodes[1].copied.Load() == 0 {
 		t.Errorf("n2 has built its own: %d bytes came", nodes[1].copied.Load())
 	}
 	agree()
@@ -79,7 +79,7 @@ func TestJoinTakesCopy(t *testing.T) {
 		})
 	}
 	log = join("n3")
-	if log.count("was not taken over") != 2 || log.count("copy of query was taken over") != 0 {
+	if log.count("read model not transferred") != 2 || log.count("read model transferred") != 0 {
 		t.Error("n3 has taken over nonsense")
 	}
 	agree()

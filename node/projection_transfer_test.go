@@ -207,15 +207,15 @@ func TestBadCopy(t *testing.T) {
 	}{
 		{"nothing", nil, "EOF"},
 		{"a refusal", append([]byte{copyRefused}, "it is too early"...), "refused: it is too early"},
-		{"cut short", good[:len(good)/2], "cut short"},
-		{"damaged", flipped, "damaged"},
-		{"tables cut short", tables.Bytes()[:tables.Len()/2], "cut short"},
-		{"pairs for tables", append([]byte{tablesFollow}, good[1:]...), "no pieces"},
+		{"cut short", good[:len(good)/2], "truncated"},
+		{"damaged", flipped, "corrupt"},
+		{"tables cut short", tables.Bytes()[:tables.Len()/2], "truncated"},
+		{"pairs for tables", append([]byte{tablesFollow}, good[1:]...), "not table chunks"},
 		{"empty", streamOf(t, nil), "has format 0"},
 		{"another format", streamOf(t, other), "has format " + strconv.Itoa(query.Format+1)},
 		{"without a cursor", without("sposts/"), "is missing posts/00, posts/01"},
 		{"a malformed cursor", streamOf(t, []pair{{"s", ""}}), "format"},
-		{"the node's own keys", streamOf(t, append(slices.Clone(all), pair{"\xff\xff\x01", ""})), "not query's"},
+		{"the node's own keys", streamOf(t, append(slices.Clone(all), pair{"\xff\xff\x01", ""})), "outside the read model"},
 	} {
 		n := beginner(t, from)
 		err := n.readCopy(bytes.NewReader(tc.stream))
@@ -271,7 +271,7 @@ func TestCopyable(t *testing.T) {
 	if err := ask(from, query.Format); err != nil {
 		t.Error(err)
 	}
-	mine := "the format " + strconv.Itoa(query.Format)
+	mine := "has format " + strconv.Itoa(query.Format)
 	if err := ask(from, query.Format-1); err == nil || !strings.Contains(err.Error(), mine) {
 		t.Errorf("for an older program: %v", err)
 	}

@@ -59,7 +59,7 @@ func TestServesBeforeItIsReady(t *testing.T) {
 type rebuildLog chan struct{}
 
 func (p rebuildLog) Write(line []byte) (int, error) {
-	if bytes.Contains(line, []byte("query is catching up")) {
+	if bytes.Contains(line, []byte("read model is catching up")) {
 		select {
 		case p <- struct{}{}:
 		default:

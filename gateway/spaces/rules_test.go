@@ -57,7 +57,7 @@ func TestRulesOfASpace(t *testing.T) {
 	s.equal("ten times that", statusOf(ola.SetRule(s.ctx, "blocklist", "*", change)), 400)
 	_, tried := s.request(ola.Token(), "POST", "/api/rules/blocklist/try?space=chess",
 		`{"text":"Hello.","config":`+string(change.Config)+`}`)
-	s.equal("nor is it tried: "+tried, strings.Contains(tried, "long lists of a space"), true)
+	s.equal("nor is it tried: "+tried, strings.Contains(tried, "stored lists of a space"), true)
 	must(ola.Rollback(s.ctx, "blocklist", ""))
 	s.equal("rolled back", action("chess", "What a blunder9999."), "allow")
 

@@ -238,7 +238,7 @@ func TestReceive(t *testing.T) {
 		if err := errors.Join(w.WriteHeader(&tar.Header{Name: name, Typeflag: tar.TypeReg, Size: 1}), func() error { _, err := io.WriteString(w, "x"); return err }()); err != nil {
 			t.Fatal(err)
 		}
-		if err := try(bytes.Clone(b.Bytes()), nil); err == nil || !strings.Contains(err.Error(), "no part of a backup") {
+		if err := try(bytes.Clone(b.Bytes()), nil); err == nil || !strings.Contains(err.Error(), "unexpected file") {
 			t.Errorf("%s: %v", name, err)
 		}
 	}

@@ -27,7 +27,7 @@ func TestWrongClocksInTheLog(t *testing.T) {
 	reports(20, 10*time.Minute)
 	reports(20, 0)
 	if got := strings.Split(said.String(), "\n"); len(got) != 3 || !strings.HasSuffix(got[0], "node=n3 ahead=10m0s") ||
-		!strings.Contains(got[1], "right again") {
+		!strings.Contains(got[1], "back in sync") {
 		t.Errorf("a wrong clock:\n%s", &said)
 	}
 }

@@ -112,12 +112,12 @@ func TestToken(t *testing.T) {
 		{"expired", good, "n4", time.Hour, "has expired on 2030-05-01T13:00:00Z"},
 		{"another node's", good, "n5", 0, "for node n4, not for n5"},
 		{"of another cluster", make(&Authority{"elsewhere", ca.cert, ca.key}), "n4", 0, "for another cluster (elsewhere)"},
-		{"of another authority", make(other), "n4", 0, "not a join token"},
-		{"forged", parts[0] + "." + forged + "." + parts[2], "n4", 0, "not a join token"},
-		{"unsigned", parts[0] + "." + parts[1] + ".", "n4", 0, "not a join token"},
-		{"cut", good[:len(good)-1], "n4", 0, "not a join token"},
-		{"empty", "", "n4", 0, "not a join token"},
-		{"long", strings.Repeat("a", 1<<20), "n4", 0, "not a join token"},
+		{"of another authority", make(other), "n4", 0, "not issued by this cluster's CA"},
+		{"forged", parts[0] + "." + forged + "." + parts[2], "n4", 0, "not issued by this cluster's CA"},
+		{"unsigned", parts[0] + "." + parts[1] + ".", "n4", 0, "not issued by this cluster's CA"},
+		{"cut", good[:len(good)-1], "n4", 0, "not issued by this cluster's CA"},
+		{"empty", "", "n4", 0, "not issued by this cluster's CA"},
+		{"long", strings.Repeat("a", 1<<20), "n4", 0, "not issued by this cluster's CA"},
 	} {
 		if _, err := CheckToken(caPEM, tc.token, tc.node, epoch.Add(tc.after)); err == nil ||
 			!strings.Contains(err.Error(), tc.want) {

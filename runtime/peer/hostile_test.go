@@ -40,9 +40,9 @@ func TestHostile(t *testing.T) {
 		send []byte
 		logs string // what is reported; empty: nothing
 	}{
-		{"plaintext", nil, []byte("GET / HTTP/1.1\r\nHost: n1\r\n\r\n"), "does not speak TLS"},
+		{"plaintext", nil, []byte("GET / HTTP/1.1\r\nHost: n1\r\n\r\n"), "is not using TLS"},
 		{"garbage", nil, bytes.Repeat([]byte{0x16, 3, 1, 0, 5, 0xff}, 100), "the handshake failed"},
-		{"silence", nil, nil, "did not say in time"},
+		{"silence", nil, nil, "did not complete the handshake in time"},
 		{"no certificate", &tls.Config{NextProtos: []string{protoStream}}, header, "client didn't provide a certificate"},
 		{"old TLS", func() *tls.Config { c := w.pair(valid); c.MaxVersion = tls.VersionTLS12; return c }(), header,
 			"unsupported versions"},
@@ -50,16 +50,16 @@ func TestHostile(t *testing.T) {
 			"the certificate of node n9 is not of this cluster's authority"},
 		{"another cluster", w.pair(w.files(foreign, "n9", 0)), header, "of another cluster (elsewhere)"},
 		{"expired", w.pair(short), header, "the certificate of node n9 has expired on 2030-05-01"},
-		{"not yet valid", w.pair(notYet), header, "valid only from"},
+		{"not yet valid", w.pair(notYet), header, "not valid until"},
 		{"the authority's own", &tls.Config{NextProtos: []string{protoStream},
 			Certificates: []tls.Certificate{{Certificate: [][]byte{w.ca.cert.Raw}, PrivateKey: w.ca.key}}}, header,
-			"an authority's"},
+			"is a CA certificate"},
 		{"another protocol", func() *tls.Config { c := w.pair(valid); c.NextProtos = []string{"http/1.1"}; return c }(),
 			header, "unsupported application protocols"},
-		{"no protocol", func() *tls.Config { c := w.pair(valid); c.NextProtos = nil; return c }(), header,
-			"names no protocol"},
-		{"slow header", w.pair(valid), header[:3], "did not say in time"},
-		{"nothing of a header", w.pair(valid), []byte{}, "did not say in time"},
+		{"no supported protocol", func() *tls.Config { c := w.pair(valid); c.NextProtos = nil; return c }(), header,
+			"no supported protocol"},
+		{"slow header", w.pair(valid), header[:3], "did not complete the handshake in time"},
+		{"nothing of a header", w.pair(valid), []byte{}, "did not complete the handshake in time"},
 	} {
 		t.Run(tc.name, func(t *testing.T) {
 			n := w.node("n1", func(c *Config) { c.Handshake = 300 * time.Millisecond })
@@ -123,14 +123,14 @@ func TestRefusedStreams(t *testing.T) {
 	for want, b := range map[string][]byte{
 		"a header of 65535 bytes": append([]byte{0xff, 0xff}, make([]byte, 20000)...),
 		"a header of 0 bytes":     {0, 0, 0},
-		"makes no sense":          {0, 3, 200, 'a', 'b'},
+		"malformed header":          {0, 3, 200, 'a', 'b'},
 	} {
 		if err := raw(b); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%v, want %q", err, want)
 		}
 	}
 	check(t, friend.Peers, "n1")
-	eventually(t, "the headers are reported", func() bool { return n.log.having("it sent a header") == 1 })
+	eventually(t, "the headers are reported", func() bool { return n.log.having("the peer sent a header") == 1 })
 	if got := len(n.log.lines()); got != 3 { // an unknown purpose is none: a node that starts knows it soon
 		t.Errorf("%d lines are reported:\n%s", got, strings.Join(n.log.lines(), "\n"))
 	}

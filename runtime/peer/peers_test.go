@@ -56,7 +56,7 @@ func TestNodeMismatch(t *testing.T) {
 	w.mu.Unlock()
 	for range 2 { // also with what was remembered of the session
 		if err := try(t.Context(), friend.Peers, "n3"); err == nil ||
-			!strings.Contains(err.Error(), "node n1 answers there, and not n3") {
+			!strings.Contains(err.Error(), "reached node n1 instead of n3") {
 			t.Errorf("error %v", err)
 		}
 		check(t, friend.Peers, "n1")
@@ -72,7 +72,7 @@ func TestStrangeServer(t *testing.T) {
 		t.Fatal(err)
 	}
 	foreign := &Authority{"elsewhere", w.ca.cert, w.ca.key}
-	for want, ca := range map[string]*Authority{"not of this cluster's authority": other,
+	for want, ca := range map[string]*Authority{"not issued by this cluster's CA": other,
 		"of another cluster (elsewhere)": foreign} {
 		ln := w.listen("n1")
 		conf := w.pair(w.files(ca, "n1", 0))
@@ -115,8 +115,8 @@ func TestExpiry(t *testing.T) {
 		t.Fatal(err)
 	}
 	check(t, friend.Peers, "n1")
-	if friend.log.having("the one before it stays in use") != 1 ||
-		friend.log.having("is for node n8, but this one is n2") != 1 {
+	if friend.log.having("keeping the current one") != 1 ||
+		friend.log.having("is for node n8, but this node is n2") != 1 {
 		t.Errorf("reported: %s", friend.log.lines())
 	}
 	w.issue(n.dir, w.ca, "n1", time.Hour)
@@ -156,12 +156,12 @@ func TestNew(t *testing.T) {
 	}
 	good := w.files(w.ca, "n1", 0)
 	for want, c := range map[string]Config{
-		"is for node n2, but this one is n1": w.config("n1", w.files(w.ca, "n2", 0), &log{}),
+		"is for node n2, but this node is n1": w.config("n1", w.files(w.ca, "n2", 0), &log{}),
 		"of cluster elsewhere, but this node is one of cluster " +
 			cluster: w.config("n1", w.files(elsewhere, "n1", 0), &log{}),
 		"no such file":              w.config("n1", t.TempDir(), &log{}),
-		"cannot be the name":        w.config("N1", good, &log{}),
-		"Resolve and Admit must be": {Cluster: cluster, Node: "n1"},
+		"invalid node name":        w.config("N1", good, &log{}),
+		"Resolve and Admit are required": {Cluster: cluster, Node: "n1"},
 	} {
 		if _, err := New(c); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("error %v, want %q", err, want)
@@ -170,7 +170,7 @@ func TestNew(t *testing.T) {
 	l := &log{}
 	short := w.files(w.ca, "n1", time.Minute)
 	w.pass(time.Hour)
-	if _, err := New(w.config("n1", short, l)); err != nil || l.having("has expired") != 1 {
+	if _, err := New(w.config("n1", short, l)); err != nil || l.having("expired on") != 1 {
 		t.Errorf("with an expired certificate: %v\n%s", err, l.lines())
 	}
 }
@@ -302,7 +302,7 @@ func TestOnePort(t *testing.T) {
 	w.mu.Lock()
 	w.addrs["n3"] = n.ln.Addr().String()
 	w.mu.Unlock()
-	if err := call(friend.Peers, "n3"); err == nil || !strings.Contains(err.Error(), "node n1 answers there, and not n3") {
+	if err := call(friend.Peers, "n3"); err == nil || !strings.Contains(err.Error(), "reached node n1 instead of n3") {
 		t.Errorf("gRPC to another node: %v", err)
 	}
 	w.admits(func(node, purpose string) error { return errors.New(node + " may not open " + purpose) })
@@ -319,7 +319,7 @@ func TestOnePort(t *testing.T) {
 		_, _ = io.ReadAll(c)
 	}
 	eventually(t, "both are reported", func() bool {
-		return n.log.having("speak TLS") == 1 && n.log.having("in time") == 1
+		return n.log.having("using TLS") == 1 && n.log.having("in time") == 1
 	})
 	if _, err := friend.Open(t.Context(), "n1", "echo", nil); err == nil ||
 		!strings.Contains(err.Error(), "n2 may not open echo") {

@@ -26,7 +26,7 @@ func TestIdentity(t *testing.T) {
 	s.propose(1, 10)
 	fs = s.crash()
 	if _, err := trySingle(t, fs, nil); err == nil ||
-		!strings.Contains(err.Error(), "this data belongs to replica n0.4, and not to n0") {
+		!strings.Contains(err.Error(), "this data belongs to replica n0.4, not n0") {
 		t.Errorf("opened under the node's name: %v", err)
 	}
 	if _, err := trySingle(t, fs, named("n0.5")); err == nil || !strings.Contains(err.Error(), "belongs to replica n0.4") {
@@ -88,7 +88,7 @@ func TestIdentityOfBefore(t *testing.T) {
 	}
 	fs = s.crash()
 	if _, err := trySingle(t, fs, named("n0.4")); err == nil ||
-		!strings.Contains(err.Error(), "belongs to replica n0, and not to n0.4") {
+		!strings.Contains(err.Error(), "belongs to replica n0, not n0.4") {
 		t.Errorf("opened under another ID: %v", err)
 	}
 	s = openSingle(t, fs, nil)

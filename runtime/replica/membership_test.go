@@ -147,7 +147,7 @@ func TestMembershipErrors(t *testing.T) {
 			t.Errorf("%s on a follower: %v", name, err)
 		}
 	}
-	if err := follower.Transfer("n9"); err == nil || !strings.Contains(err.Error(), "no voter") {
+	if err := follower.Transfer("n9"); err == nil || !strings.Contains(err.Error(), "not another voter") {
 		t.Errorf("transfer to nobody: %v", err)
 	}
 	leader := c.nodes[0].groups[0]

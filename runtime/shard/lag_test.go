@@ -47,13 +47,13 @@ func TestStuckFeedIsLogged(t *testing.T) {
 	w.ask("notes", opSet, w.set(1, "a")) // ends the poll that waits
 	eventually(t, "the feed is called stuck", func() bool {
 		w.now.Add(time.Second.Milliseconds())
-		return w.log.count("a feed is stuck") > 0
+		return w.log.count("event feed is stuck") > 0
 	})
 	w.now.Add(time.Hour.Milliseconds())
 	w.silent.Store(false)
 	w.ask("notes", opSet, w.set(1, "b"))
-	eventually(t, "the feed goes on", func() bool { return w.log.count("a feed goes on") > 0 })
-	if n := w.log.count("a feed is stuck"); n != 1 || w.log.count("a feed goes on") != 1 {
+	eventually(t, "the feed goes on", func() bool { return w.log.count("event feed resumed") > 0 })
+	if n := w.log.count("event feed is stuck"); n != 1 || w.log.count("event feed resumed") != 1 {
 		t.Errorf("%d lines for one failure", n)
 	}
 }

@@ -29,7 +29,7 @@ func TestHangingDisk(t *testing.T) {
 			f := failStopFile{sick{delay: delay}, "000001.log",
 				&failStop{nil, DefaultPatience, &n.waits, &n.room, func(error) { failed = append(failed, time.Since(began)) }}}
 			time.AfterFunc(DefaultPatience/2+time.Second, func() {
-				if got := n.Hanging(); !n.Hangs() || got != "syncing 000001.log: the disk has not answered for 10s" {
+				if got := n.Hanging(); !n.Hangs() || got != "syncing 000001.log: the disk has not responded for 10s" {
 					t.Errorf("after half of its time: %q", got)
 				}
 			})

@@ -230,11 +230,11 @@ func TestOtherProcess(t *testing.T) {
 func TestForeign(t *testing.T) {
 	fs := vfs.NewMem()
 	write(t, fs, "data/photos/cat.jpg", "a cat")
-	wantUntouched(t, options(t, fs), "is no data directory")
+	wantUntouched(t, options(t, fs), "is not a ticketing data directory")
 
 	fs = vfs.NewMem()
 	write(t, fs, "data/log/syslog", "a line")
-	wantUntouched(t, options(t, fs), "data/log holds syslog and is no database of ticketing")
+	wantUntouched(t, options(t, fs), "data/log contains syslog and is not a ticketing database")
 
 	fs = vfs.NewMem()
 	write(t, fs, "data/LOCK", "")
@@ -260,7 +260,7 @@ func TestForeign(t *testing.T) {
 
 func TestFormat(t *testing.T) {
 	for _, tc := range []struct{ name, record, want string }{
-		{"newer", "ticketing\x00\x00\x02posts", "has the format 2, of a newer version"},
+		{"newer", "ticketing\x00\x00\x02posts", "has format 2, from a newer version"},
 		{"mixed up", "ticketing\x00\x00\x01comments", `is "comments" and not "posts"`},
 		{"other program", "something else", "was not written by ticketing"},
 		{"short", "ticketing\x00", "was not written by ticketing"},

@@ -34,22 +34,22 @@ func TestCheckMessage(t *testing.T) {
 	}{
 		{"well-formed", "", batch(nil)},
 		{"without a sender", "", batch(func(b *remote.MessageBatch) { b.Envelopes[0].Sender = 0 })},
-		{"in another's name", "in the name of \"n3\"", batch(func(b *remote.MessageBatch) { b.Senders[0].Address = "n3" })},
-		{"nothing", "unknown kind", &remote.RemoteMessage{}},
-		{"a disconnect", "unknown kind", &remote.RemoteMessage{MessageType: &remote.RemoteMessage_DisconnectRequest{}}},
-		{"a client", "unknown kind",
+		{"in another's name", "sender address \"n3\"", batch(func(b *remote.MessageBatch) { b.Senders[0].Address = "n3" })},
+		{"nothing", "unknown message kind", &remote.RemoteMessage{}},
+		{"a disconnect", "unknown message kind", &remote.RemoteMessage{MessageType: &remote.RemoteMessage_DisconnectRequest{}}},
+		{"a client", "unknown connection kind",
 			&remote.RemoteMessage{MessageType: &remote.RemoteMessage_ConnectRequest{ConnectRequest: &remote.ConnectRequest{}}}},
-		{"an unknown type", "unknown type", batch(func(b *remote.MessageBatch) { b.TypeNames[0] = "no.such.Type" })},
-		{"a system message", "unknown type", batch(func(b *remote.MessageBatch) {
+		{"an unknown type", "unknown message type", batch(func(b *remote.MessageBatch) { b.TypeNames[0] = "no.such.Type" })},
+		{"a system message", "unknown message type", batch(func(b *remote.MessageBatch) {
 			b.TypeNames = append(b.TypeNames, "actor.Stop")
 		})},
 		{"of a stopped actor", "", batch(func(b *remote.MessageBatch) {
 			b.TypeNames[0], b.Targets[0].Id = deadLetterType, answersActor
 		})},
-		{"of a stopped actor, to a shard", "does not wait", batch(func(b *remote.MessageBatch) {
+		{"of a stopped actor, to a shard", "no waiting recipient", batch(func(b *remote.MessageBatch) {
 			b.TypeNames[0] = deadLetterType
 		})},
-		{"another actor", "takes none", batch(func(b *remote.MessageBatch) { b.Targets[0].Id = "eventstream" })},
+		{"another actor", "does not accept messages", batch(func(b *remote.MessageBatch) { b.Targets[0].Id = "eventstream" })},
 		{"no target", "malformed", batch(func(b *remote.MessageBatch) { b.Envelopes[0].Target = 1 })},
 		{"a negative target", "malformed", batch(func(b *remote.MessageBatch) { b.Envelopes[0].Target = -1 })},
 		{"no type", "malformed", batch(func(b *remote.MessageBatch) { b.Envelopes[0].TypeId = 1 })},

@@ -49,7 +49,7 @@ func TestChaosBehindNginx(t *testing.T) {
 	}
 	some("All is well.")
 	heal := victim.trouble("fsync,fdatasync,sync_file_range:delay_enter=600s")
-	c.leadsNothing(victim, "The disk of the node "+victim.Name+" hangs")
+	c.leadsNothing(victim, "The disk of node "+victim.Name+" is stalled")
 	some("A disk hangs.")
 	c.until("the node gives up", func() bool { return len(fatalLines(victim)) > 0 })
 	some("A node is away.")

@@ -72,11 +72,11 @@ func giveRoom(tb testing.TB, dir string) {
 func (c *Cluster) FillDisk(n *Node, spare int64) {
 	c.tb.Helper()
 	takeRoom(c.tb, n.Dir, spare)
-	c.leadsNothing(n, "The disk of the node "+n.Name+" is full")
+	c.leadsNothing(n, "The disk of node "+n.Name+" is full")
 	n.Kill()
 	n.Start()
 	n.WaitReady()
-	c.leadsNothing(n, "The disk of the node "+n.Name+" is full")
+	c.leadsNothing(n, "The disk of node "+n.Name+" is full")
 }
 
 // useUp takes a node's room, and what it had set aside, until it has ended. It fails the test unless the node says
@@ -122,7 +122,7 @@ func straceWorks() error {
 func fatalLines(n *Node) (lines []string) {
 	for _, line := range strings.Split(n.Log(), "\n") {
 		if strings.Contains(line, "input/output error") || strings.Contains(line, "no space left") ||
-			strings.Contains(line, "the disk has not answered") && !strings.Contains(line, `msg="the disk hangs`) {
+			strings.Contains(line, "the disk has not responded") && !strings.Contains(line, `msg="disk stalled`) {
 			lines = append(lines, line)
 		}
 	}

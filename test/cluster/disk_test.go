@@ -63,7 +63,7 @@ func hangingDisk(t *testing.T, c *Cluster, l *Load) {
 	l.during(t, 8, func() *Node { return c.anyBut(victim) }, func() {
 		at := time.Now()
 		stop := victim.trouble("fsync,fdatasync,sync_file_range:delay_enter=600s")
-		c.leadsNothing(victim, "The disk of the node "+victim.Name+" hangs")
+		c.leadsNothing(victim, "The disk of node "+victim.Name+" is stalled")
 		if victim.Ready() {
 			t.Errorf("%s is ready while its disk hangs", victim.Name)
 		}
@@ -84,7 +84,7 @@ func hangingDisk(t *testing.T, c *Cluster, l *Load) {
 		if code := victim.Ended(2 * time.Minute); code != 1 {
 			t.Errorf("%s ended with exit code %d", victim.Name, code)
 		}
-		c.until("others say what was wrong", func() bool { return c.says("Before that its disk did not answer") })
+		c.until("others say what was wrong", func() bool { return c.says("Its disk had stalled before that") })
 	})
 	if lines := fatalLines(victim); len(lines) != 1 || !strings.Contains(lines[0], victim.Dir) {
 		t.Errorf("%d lines say why it ended: %q", len(lines), lines)

@@ -40,18 +40,18 @@ func TestIntruders(t *testing.T) {
 		// in the one line of the log; empty: a connection that just ends is not worth one
 		logged string
 	}{
-		{"plaintext", func(t *testing.T, n *Node) error { return n.plaintext(t) }, "does not speak TLS"},
+		{"plaintext", func(t *testing.T, n *Node) error { return n.plaintext(t) }, "is not using TLS"},
 		{"no certificate", func(t *testing.T, n *Node) error { return n.intrude(nil, "ticketing/1", joinHeader) },
 			"certificate"},
 		{"another authority's certificate", func(t *testing.T, n *Node) error {
 			return n.intrude(keyPairOf(t, other, "n1", 24*time.Hour, time.Now()), "ticketing/1", joinHeader)
-		}, "authority"},
+		}, "not issued by this cluster's CA"},
 		{"an expired certificate", func(t *testing.T, n *Node) error {
 			return n.intrude(c.keyPair(t, "n1", time.Hour, time.Now().Add(-48*time.Hour)), "ticketing/1", joinHeader)
 		}, "expired"},
 		{"a node that is no member", func(t *testing.T, n *Node) error {
 			return n.intrude(c.keyPair(t, "n9", time.Hour, time.Now()), "ticketing/1", []byte("\x00\x07\x04raft\x00\x00"))
-		}, "no member"},
+		}, "not a member"},
 		{"a protocol that nobody speaks", func(t *testing.T, n *Node) error { return n.intrude(own, "", joinHeader) },
 			"protocol"},
 		{"a header that makes no sense", func(t *testing.T,
@@ -63,15 +63,15 @@ func TestIntruders(t *testing.T) {
 			return n.intrude(own, "ticketing/1", []byte("\x00\x05\x04mess"))
 		}, ""},
 		{"garbage instead of a request to join",
-			func(t *testing.T, n *Node) error { return n.intrude(own, "ticketing/1", joinHeader) }, "not taken in"},
+			func(t *testing.T, n *Node) error { return n.intrude(own, "ticketing/1", joinHeader) }, "failed to add node"},
 		{"garbage instead of gRPC", func(t *testing.T, n *Node) error { return n.intrude(own, "h2", random(64<<10)) }, ""},
 		{"a message of an unknown type", func(t *testing.T,
 			n *Node) error {
 			return n.batch(own, batchOf("no.such.Type", "node", 1, 10))
-		}, "unknown type"},
+		}, "unknown message type"},
 		{"a message to an actor of proto.actor's", func(t *testing.T, n *Node) error {
 			return n.batch(own, batchOf("google.protobuf.BytesValue", "eventstream", 1, 10))
-		}, "takes none"},
+		}, "does not accept messages"},
 		{"a batch of too many messages", func(t *testing.T, n *Node) error {
 			return n.batch(own, batchOf("google.protobuf.BytesValue", "node", 10_000, 1))
 		}, "too many messages"},

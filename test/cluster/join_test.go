@@ -34,7 +34,7 @@ func tokens(t *testing.T, c *Cluster, n *Node) {
 		{"no token", "", "token"},
 		{"another node's token", c.Token("n7"), "not for n2"},
 		{"an expired token", late, "expired"},
-		{"a forged token", good[:len(good)-6] + "AAAAAA", "not a join token"},
+		{"a forged token", good[:len(good)-6] + "AAAAAA", "not issued by this cluster's CA"},
 	} {
 		c.JoinBy(n, tc.token)
 		n.refused(t, tc.name, tc.want)
@@ -69,7 +69,7 @@ func misfits(t *testing.T, c *Cluster, n *Node) {
 	}
 	ours := c.authority
 	c.become(t, n, otherAuthority(t), n.Name)
-	n.refused(t, "another cluster's certificate", "a certificate is not accepted")
+	n.refused(t, "another cluster's certificate", "certificate rejected")
 	c.become(t, n, ours, n.Name)
 	n.Start()
 	n.WaitReady()
@@ -82,15 +82,15 @@ func misplacedData(t *testing.T, c *Cluster, n *Node) {
 	is := n.Record()
 	undo := n.edit("\nshards: 2\n", "\nshards: 4\n")
 	n.refused(t, "another number of shards",
-		"was created with 2 shards; the config says 4, and the number can never change")
+		"was created with 2 shards, but the config specifies 4; the shard count cannot be changed")
 	undo()
 	ours := c.authority
 	c.become(t, n, ours, "n3")
-	n.refused(t, "another node's config", "is the node n2's; the config says n3, and a node's name can never change")
+	n.refused(t, "another node's config", "belongs to node n2, but the config specifies n3; a node cannot be renamed")
 	other := otherAuthority(t)
 	c.become(t, n, other, n.Name)
 	n.refused(t, "another cluster's certificate",
-		"belongs to the cluster "+is.Cluster+"; the certificate is of the cluster "+other.Cluster())
+		"belongs to cluster "+is.Cluster+", but the certificate is for cluster "+other.Cluster())
 	c.become(t, n, ours, n.Name)
 
 	path := filepath.Join(n.Dir, "cluster.json")
@@ -102,7 +102,7 @@ func misplacedData(t *testing.T, c *Cluster, n *Node) {
 	if err := os.WriteFile(path, []byte(newer), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	n.refused(t, "a directory of a newer program", "is of format 2; this version knows format 1")
+	n.refused(t, "a directory of a newer program", "has format 2; this version supports format 1")
 	if err := os.WriteFile(path, text, 0o600); err != nil {
 		t.Fatal(err)
 	}

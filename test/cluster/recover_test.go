@@ -31,8 +31,8 @@ func TestRecovery(t *testing.T) {
 	})
 	c.Net.Heal()
 	here, err := exec.Command(Binary(t), "cluster", "status", "--data", survivor.Dir).CombinedOutput()
-	if err != nil || !strings.Contains(string(here), "! Nothing can be written until enough of these nodes are back, "+
-		"which do not answer: n2, n3. Start them.\n! The leader of control cannot be reached; this is what n1 knows by itself") {
+	if err != nil || !strings.Contains(string(here), "! Writes are unavailable until enough of these unreachable nodes are back: "+
+		"n2, n3. Start them.\n! The control leader is unreachable; showing the local view of n1") {
 		t.Errorf("nobody can sign in, and the node says: %v: %s", err, here)
 	}
 	survivor.Kill()
@@ -41,7 +41,7 @@ func TestRecovery(t *testing.T) {
 	refused := func() {
 		for _, n := range others {
 			code := n.Ended(2 * time.Minute)
-			if code != outcast || !strings.Contains(n.Log(), "recovered without this node, as n1") {
+			if code != outcast || !strings.Contains(n.Log(), "recovered without this node, according to n1") {
 				t.Errorf("%s ends with %d:\n%s", n.Name, code, tail(n.Log(), 10))
 			}
 		}
@@ -94,7 +94,7 @@ func (c *Cluster) recoverAlone(t *testing.T, n *Node) {
 		t.Errorf("before: %+v\nafter: %+v", before, done)
 	}
 	for i, s := range before.Shards {
-		want := fmt.Sprintf("%s acknowledged after entry %d of term %d is lost", c.Names(n.Name), s.Last, s.Term)
+		want := fmt.Sprintf("%s acknowledged after entry %d of term %d are lost", c.Names(n.Name), s.Last, s.Term)
 		if !slices.Equal(s.Others, c.Names(n.Name)) || s.Last == 0 || !strings.Contains(before.Loss[i], want) {
 			t.Errorf("%s/%d: %q, with %+v", s.Service, s.Shard, before.Loss[i], s)
 		}
@@ -161,7 +161,7 @@ func recoverPart(t *testing.T, c *Cluster, l *Load) {
 	done := survivor.survey(t, "--unsafe", "--empty-missing")
 	missing := 0
 	for i, s := range done.Shards {
-		if lost := strings.HasSuffix(done.Loss[i], "this node has no replica of it: everything in it is lost"); lost == s.Here {
+		if lost := strings.HasSuffix(done.Loss[i], "this node has no replica: all data in the shard is lost"); lost == s.Here {
 			t.Errorf("%q, with %+v", done.Loss[i], s)
 		} else if lost {
 			missing++

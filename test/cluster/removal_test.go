@@ -67,7 +67,7 @@ func deadNode(t *testing.T, c *Cluster, l *Load) {
 		victim.Kill()
 		c.WaitStatus(2*time.Minute, func(s domain.ClusterStatus) string {
 			if !slices.ContainsFunc(s.Faults,
-				func(f string) bool { return strings.Contains(f, victim.Name+" has been silent") }) {
+				func(f string) bool { return strings.Contains(f, victim.Name+" has been unreachable") }) {
 				return victim.Name + " is not missed"
 			}
 			return ""
@@ -89,7 +89,7 @@ func deadNode(t *testing.T, c *Cluster, l *Load) {
 		with, want string
 		prepare    func()
 	}{
-		{"its data", "does not know this node any more", func() {}},
+		{"its data", "no longer recognizes this node", func() {}},
 		{"no data", "token was already used by " + victim.Name, victim.Erase},
 	} {
 		tc.prepare()

@@ -37,7 +37,9 @@ func (c *Cluster) Status() (s domain.ClusterStatus, err error) {
 // alone reports whether a status is what one node knows without control's leader.
 func alone(s domain.ClusterStatus) bool {
 	return slices.ContainsFunc(s.Faults, func(f string) bool {
-		return strings.Contains(f, "leader of control cannot be reached")
+		// Upgrade tests also run earlier releases, which use the second wording.
+		return strings.Contains(f, "control leader is unreachable") ||
+			strings.Contains(f, "leader of control cannot be reached")
 	})
 }
 

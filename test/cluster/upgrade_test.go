@@ -28,16 +28,17 @@ func TestRollingUpgrade(t *testing.T) {
 		return
 	}
 	away := c.Nodes()[2]
-	read := fmt.Sprintf("format %d; this program knows the formats", to)
+	readEarlier := fmt.Sprintf("format %d; this program knows the formats", to) // the wording of earlier releases
+	read := fmt.Sprintf("format %d; this binary supports formats", to)
 	told := fmt.Sprintf("This cluster uses format %d, but the release on %s supports only formats", to, away.Name)
 	away.Stop()
 	c.raiseFormat(t, http.StatusOK)
 	l.during(t, 4, func() *Node { return c.anyBut(away) }, func() {
 		// it hears of the new format when it is here again: it reads it, or is told before
-		oldProgramIsRefused(t, c, away, before, next, read, told)
+		oldProgramIsRefused(t, c, away, before, next, read, readEarlier, told)
 	})
 	away.Stop()
-	oldProgramIsRefused(t, c, away, before, next, read) // its data know it
+	oldProgramIsRefused(t, c, away, before, next, read, readEarlier) // its data know it
 	fresh := c.Add()
 	fresh.Program = before
 	if code := fresh.refused(t, "a new node with the old program",

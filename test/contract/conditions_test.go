@@ -19,7 +19,7 @@ func TestConditionsInBrowser(t *testing.T) {
 	b.visit(page)
 	b.fill("label", "games")
 	b.goes(save, page)
-	b.shows("#faults", "Every text would meet this condition")
+	b.shows("#faults", "This condition would match all content")
 	b.fill("words", "poker")
 	b.fill("domains", "nonsense")
 	b.goes(save, page)

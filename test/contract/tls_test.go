@@ -233,7 +233,7 @@ func TestCertificateReload(t *testing.T) {
 	if err := s.cmd.Process.Signal(syscall.SIGHUP); err != nil {
 		t.Fatal(err)
 	}
-	wait(t, "the broken certificate is reported", func() bool { return strings.Contains(s.log.String(), "no good") })
+	wait(t, "the broken certificate is reported", func() bool { return strings.Contains(s.log.String(), "new certificate is invalid") })
 	if _, err := get(); err != nil {
 		t.Errorf("the old certificate is gone: %v", err)
 	}

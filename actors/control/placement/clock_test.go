@@ -102,10 +102,10 @@ func TestLateCertificate(t *testing.T) {
 	c := scene(t, "n1 up", "n2 up")
 	heard := map[string]Heard{}
 	for node, r := range c.reports {
-		r.CertificateError = "that for other nodes is good until 2027-01-03"
+		r.CertificateError = "the certificate for other nodes expires on 2027-01-03"
 		heard[node] = Heard{r, time.UnixMilli(0), node == "n1"}
 	}
-	want := "Renew a certificate of the node n1: that for other nodes is good until 2027-01-03."
+	want := "Renew a certificate on node n1: the certificate for other nodes expires on 2027-01-03."
 	if got := Status(c.m, heard, time.Hour).Faults; len(got) != 2 || got[1] != want {
 		t.Errorf("%q", got)
 	}
@@ -118,8 +118,8 @@ func TestOneNodeIsOneFault(t *testing.T) {
 	for node, r := range c.reports {
 		heard[node] = Heard{r, time.UnixMilli(0), true}
 	}
-	want := "The node n3 has been silent since 1970-01-01T00:00:00Z. Shards that lack its vote: 3. " +
-		"Start it, or if it is lost: cluster remove --dead."
+	want := "Node n3 has been unreachable since 1970-01-01T00:00:00Z. Shards missing its vote: 3. " +
+		"Start it, or run cluster remove --dead if it is permanently lost."
 	if got := Status(c.m, heard, time.Hour).Faults; len(got) != 1 || got[0] != want {
 		t.Errorf("%q", got)
 	}

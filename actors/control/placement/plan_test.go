@@ -353,10 +353,10 @@ func TestStatus(t *testing.T) {
 	st := Status(c.m, heard, time.Hour)
 	want := []string{
 		"The node n2 could not prepare the rule set: broken",
-		"The node n3 has been silent since 2023-11-14T22:13:20Z. Shards that lack its vote: 1. " +
-			"Start it, or if it is lost: cluster remove --dead.",
-		"posts/0 has 2 running voters, and is to have 3.",
-		"posts/1 has no leader: it takes no writes.",
+		"Node n3 has been unreachable since 2023-11-14T22:13:20Z. Shards missing its vote: 1. " +
+			"Start it, or run cluster remove --dead if it is permanently lost.",
+		"posts/0 is under-replicated: 2 of 3 voters are running.",
+		"posts/1 has no leader and cannot accept writes.",
 	}
 	if !reflect.DeepEqual(st.Faults, want) {
 		t.Errorf("%s", strings.Join(st.Faults, "\n"))
@@ -372,8 +372,8 @@ func TestStatus(t *testing.T) {
 		t.Errorf("%+v\n%+v", st.Moves, st.Groups)
 	}
 	delete(heard, "n3")
-	const unheard = "The node n3 is silent. Shards that lack its vote: 1. " +
-		"Start it, or if it is lost: cluster remove --dead."
+	const unheard = "The node n3 is silent. Shards missing its vote: 1. " +
+		"Start it, or run cluster remove --dead if it is permanently lost."
 	if got := Status(c.m, heard, time.Hour).Faults[1]; got != unheard {
 		t.Error(got)
 	}
