@@ -110,7 +110,7 @@ func TestBackup(t *testing.T) {
 	if m.recipient != "age1x" || a.Header.Get("Content-Type") != "application/x-tar" {
 		t.Errorf("%q, %v", m.recipient, a.Header)
 	}
-	if !strings.Contains(s.logs.String(), "backup created") {
+	if !strings.Contains(s.logs.String(), "backup made") {
 		t.Error("nobody will know that everything was copied")
 	}
 	m.write = errors.New("a shard is gone")

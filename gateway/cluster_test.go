@@ -64,7 +64,7 @@ func TestClusterMembers(t *testing.T) {
 			t.Errorf("%s: %d", node, a.Status)
 		}
 	}
-	for _, line := range []string{"node drained", "node returned to service", "node removal started", "dead node removed"} {
+	for _, line := range []string{"node drained", "node taken back", "node told to leave", "dead node removed"} {
 		if !strings.Contains(s.logs.String(), line) {
 			t.Errorf("the log does not say %q", line)
 		}
@@ -76,7 +76,7 @@ func TestRaiseFormat(t *testing.T) {
 	s := newSite(t)
 	op := s.signedIn("op", domain.RoleOperator)
 	a := op.do("POST", "/api/cluster/format", "", "Idempotency-Key", "raise-0001").want(200)
-	if strings.TrimSpace(string(a.Body)) != `{"format":2}` || !strings.Contains(s.logs.String(), "cluster format upgraded") {
+	if strings.TrimSpace(string(a.Body)) != `{"format":2}` || !strings.Contains(s.logs.String(), "format raised") {
 		t.Errorf("%s", a.Body)
 	}
 	op.do("POST", "/api/cluster/format", "", "Idempotency-Key", "raise-0001").want(200)
@@ -106,7 +106,7 @@ func TestLetters(t *testing.T) {
 	if a := op.do("POST", "/api/cluster/letters/tickets.0.control.0.7/redeliver", "").want(409); !strings.Contains(a.str("detail"), "still") {
 		t.Errorf("%s", a.Body)
 	}
-	if items := op.do("GET", "/api/cluster/letters?limit=1", "").want(200).json()["items"].([]any); len(items) != 1 || !strings.Contains(s.logs.String(), "event redelivered") {
+	if items := op.do("GET", "/api/cluster/letters?limit=1", "").want(200).json()["items"].([]any); len(items) != 1 || !strings.Contains(s.logs.String(), "event delivered again") {
 		t.Errorf("%v", items)
 	}
 }

@@ -109,7 +109,7 @@ func TestPluginsAndRules(t *testing.T) {
 		t.Errorf("%s", b.Body)
 	}
 	upload("links", "<html>").want(400)
-	for _, want := range []string{"module rejected", domain.DigestOf([]byte("<html>")).String(), "This is not a Wasm module."} {
+	for _, want := range []string{"module refused", domain.DigestOf([]byte("<html>")).String(), "This is not a Wasm module."} {
 		if !strings.Contains(s.logs.String(), want) {
 			t.Errorf("the log says nothing of %q after a module was refused", want)
 		}

@@ -37,7 +37,7 @@ func TestListsOnThePage(t *testing.T) {
 		"line 2, “nonsense”", "one.example\nnonsense", `name="skip"`)
 	c.list("links", "domains", "mode", "replace", "entries", "one.example\nnonsense", "skip", "1").want(303)
 	c.list("ads", "words", "mode", "replace", "entries", "a*b\nfine").want(303)
-	c.page("/plugins/links/lists?list=ads&kind=words", "1 entry is looked for as written", "a*b")
+	c.page("/plugins/links/lists?list=ads&kind=words", "1 entry is matched literally", "a*b")
 	if r := c.send("GET", "/plugins/links/lists/file?list=links&kind=domains", ""); string(r.Body) != "one.example\n" {
 		t.Errorf("%q", r.Body)
 	}

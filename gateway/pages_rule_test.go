@@ -67,6 +67,6 @@ func TestNewRuleBeginsAsShadow(t *testing.T) {
 // A slip in a long config is found.
 func TestBrokenConfigNamesItsLine(t *testing.T) {
 	c := newConsole(t)
-	c.says(c.save("{\n  \"hold\": 30\n  \"reject\": 90\n}").want(400), "This is not valid JSON: look at line 3, “&#34;reject&#34;: 90”")
-	c.says(c.save("{\"hold\": 30,").want(400), "look at line 1, “{&#34;hold&#34;: 30,”")
+	c.says(c.save("{\n  \"hold\": 30\n  \"reject\": 90\n}").want(400), "This is not valid JSON: see line 3, “&#34;reject&#34;: 90”")
+	c.says(c.save("{\"hold\": 30,").want(400), "see line 1, “{&#34;hold&#34;: 30,”")
 }

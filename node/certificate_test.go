@@ -22,8 +22,8 @@ func TestLateCertificates(t *testing.T) {
 	}
 	now = served.Leaf().NotAfter.Add(-time.Hour)
 	day := func(at time.Time) string { return at.UTC().Format(time.DateOnly) }
-	want := "that for browsers (example.org) is good until " + day(served.Leaf().NotAfter) +
-		"; that for other nodes is good until " + day(n.peers.Expires())
+	want := "the certificate for browsers (example.org) expires on " + day(served.Leaf().NotAfter) +
+		"; the certificate for other nodes expires on " + day(n.peers.Expires())
 	if got := late.lateCertificates(); got != want {
 		t.Errorf("%s, not %s", got, want)
 	}

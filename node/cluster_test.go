@@ -30,7 +30,7 @@ func TestRecord(t *testing.T) {
 		{"nothing said", "", config.Config{}, ""},
 		{"all said", "", config.Config{Shards: 4, NodeID: "n2"}, "abc"},
 		{"other shards", "4 shards", config.Config{Shards: 8}, ""},
-		{"another cluster", "the certificate is of the cluster xyz", config.Config{}, "xyz"},
+		{"another cluster", "the certificate is for cluster xyz", config.Config{}, "xyz"},
 		{"another node", "belongs to node n2", config.Config{NodeID: "n3"}, ""},
 	} {
 		r := is

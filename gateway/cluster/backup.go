@@ -49,7 +49,7 @@ func (g *Handlers) Backup(c *edge.Call) error {
 		b.Close()
 		return domain.Wrap(op, err)
 	}
-	g.Audit(c, slog.LevelWarn, "backup created", c.Who.User, slog.Bool("keys", recipient != ""))
+	g.Audit(c, slog.LevelWarn, "backup made", c.Who.User, slog.Bool("keys", recipient != ""))
 	c.SetContentTypeBytes(typeTar)
 	c.Response.Header.Set("Content-Disposition", `attachment; filename="ticketing-backup.tar"`)
 	c.SetConnectionClose()

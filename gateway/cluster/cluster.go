@@ -17,9 +17,9 @@ type memberView struct {
 
 // memberEvents are what changes of members are called in the log.
 var memberEvents = map[domain.MemberState]string{
-	domain.MemberUp:       "node returned to service",
+	domain.MemberUp:       "node taken back",
 	domain.MemberDraining: "node drained",
-	domain.MemberLeaving:  "node removal started",
+	domain.MemberLeaving:  "node told to leave",
 	domain.MemberRemoved:  "dead node removed",
 }
 
@@ -89,7 +89,7 @@ func (g *Handlers) RaiseFormat(c *edge.Call) error {
 		return domain.Wrap("gateway.raiseFormat", err)
 	}
 	if format != before {
-		g.Audit(c, slog.LevelWarn, "cluster format upgraded", c.Who.User, slog.Int("format", format))
+		g.Audit(c, slog.LevelWarn, "format raised", c.Who.User, slog.Int("format", format))
 	}
 	return c.Reply(200, formatView{format})
 }

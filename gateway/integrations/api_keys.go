@@ -91,7 +91,7 @@ func (g *Handlers) createKey(c *edge.Call, meta domain.Meta, in api.NewKey) (k d
 	if err != nil {
 		return k, "", domain.Wrap(op, err)
 	}
-	g.Audit(c, slog.LevelWarn, "API key created", k.ID, slog.String("by", c.Who.User.String()),
+	g.Audit(c, slog.LevelWarn, "key created", k.ID, slog.String("by", c.Who.User.String()),
 		slog.Any("scopes", k.Scopes.Names()))
 	return k, text, nil
 }
@@ -147,7 +147,7 @@ func (g *Handlers) rotateKey(c *edge.Call, meta domain.Meta, id domain.ID,
 	if err != nil {
 		return k, "", domain.Wrap("gateway.rotateKey", err)
 	}
-	g.Audit(c, slog.LevelWarn, "API key rotated", id, slog.String("by", c.Who.User.String()))
+	g.Audit(c, slog.LevelWarn, "key rotated", id, slog.String("by", c.Who.User.String()))
 	return k, text, nil
 }
 
@@ -170,6 +170,6 @@ func (g *Handlers) endKey(c *edge.Call, meta domain.Meta, id domain.ID) error {
 		return domain.Wrap("gateway.endKey", err)
 	}
 	g.RoleChanged(id) // ends what it listens to
-	g.Audit(c, slog.LevelWarn, "API key revoked", id, slog.String("by", c.Who.User.String()))
+	g.Audit(c, slog.LevelWarn, "key ended", id, slog.String("by", c.Who.User.String()))
 	return nil
 }

@@ -103,6 +103,6 @@ func (g *Handlers) endApp(c *edge.Call, meta domain.Meta, id domain.ID) error {
 	if err != nil {
 		return domain.Wrap("gateway.endApp", err)
 	}
-	g.Audit(c, slog.LevelWarn, "app revoked", c.Who.User, slog.String("app", id.String()))
+	g.Audit(c, slog.LevelWarn, "app ended", c.Who.User, slog.String("app", id.String()))
 	return nil
 }

@@ -70,7 +70,7 @@ func (g *Handlers) upload(c *edge.Call, name string, module []byte) (v domain.Pl
 	}
 	v, existed, err = g.Services.Plugins.Upload(c.Context(), domain.UploadPlugin{Meta: meta, By: c.Who.Principal(), Name: name, Module: module})
 	if kind := domain.KindOf(err); kind == domain.Invalid || kind == domain.TooLarge {
-		g.Audit(c, slog.LevelWarn, "module rejected", c.Who.User, slog.String("plugin", name), slog.String("digest", domain.DigestOf(module).String()),
+		g.Audit(c, slog.LevelWarn, "module refused", c.Who.User, slog.String("plugin", name), slog.String("digest", domain.DigestOf(module).String()),
 			slog.Int("bytes", len(module)), slog.String("reason", err.Error()))
 	}
 	return v, existed, domain.Wrap("gateway.upload", err)

@@ -64,7 +64,7 @@ func (g *Handlers) create(c *edge.Call, in *api.NewWebhook, m domain.Meta) (doma
 	w, err := g.Services.Webhooks.SetWebhook(c.Context(), domain.SetWebhook{Meta: m, By: c.Who.Principal(),
 		ID: c.NewID(0, m), New: true, URL: in.URL, Events: in.Events, On: in.Enabled, Space: c.Slug()})
 	if err == nil {
-		g.audit(c, "webhook created", &w)
+		g.audit(c, "webhook made", &w)
 	}
 	return w, domain.Wrap("gateway.createWebhook", err)
 }
@@ -160,7 +160,7 @@ func (g *Handlers) change(
 	w, err := g.Services.Webhooks.SetWebhook(c.Context(), domain.SetWebhook{Meta: m, By: c.Who.Principal(), ID: id,
 		URL: in.URL, Events: in.Events, On: in.Enabled})
 	if err == nil {
-		g.audit(c, "webhook updated", &w)
+		g.audit(c, "webhook changed", &w)
 	}
 	return w, domain.Wrap("gateway.changeWebhook", err)
 }
@@ -261,7 +261,7 @@ func (g *Handlers) replay(
 	w, err := g.Services.Webhooks.ReplayWebhook(c.Context(), domain.ReplayWebhook{Since: in.Since, Event: in.Event,
 		WebhookCommand: domain.WebhookCommand{Meta: m, By: c.Who.Principal(), ID: id}})
 	if err == nil {
-		g.audit(c, "webhook replay started", &w)
+		g.audit(c, "webhook sends again", &w)
 	}
 	return w, domain.Wrap("gateway.replayWebhook", err)
 }

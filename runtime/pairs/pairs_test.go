@@ -97,7 +97,7 @@ func TestBad(t *testing.T) {
 		{"no trailer", good[:len(good)-trailerLen-frameHeader], "truncated"},
 		{"longer", append(bytes.Clone(good), 0), "trailing data"},
 		{"header", flipped(0), "unknown format"},
-		{"other ID", flipped(9), "of 0x0007 and not of 0x0003"},
+		{"other ID", flipped(9), "has ID 0x0007, expected 0x0003"},
 		{"length", flipped(streamHeader + 2), "truncated"},
 		{"too long", append(append(bytes.Clone(good[:streamHeader]), 0xff, 0xff, 0xff, 0xff), good[streamHeader+4:]...),
 			"invalid part size: 4294967295 bytes"},

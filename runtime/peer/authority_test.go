@@ -109,7 +109,7 @@ func TestToken(t *testing.T) {
 		after             time.Duration
 		want              string
 	}{
-		{"expired", good, "n4", time.Hour, "has expired on 2030-05-01T13:00:00Z"},
+		{"expired", good, "n4", time.Hour, "expired on 2030-05-01T13:00:00Z"},
 		{"another node's", good, "n5", 0, "for node n4, not for n5"},
 		{"of another cluster", make(&Authority{"elsewhere", ca.cert, ca.key}), "n4", 0, "for another cluster (elsewhere)"},
 		{"of another authority", make(other), "n4", 0, "not issued by this cluster's CA"},

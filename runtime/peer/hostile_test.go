@@ -47,9 +47,9 @@ func TestHostile(t *testing.T) {
 		{"old TLS", func() *tls.Config { c := w.pair(valid); c.MaxVersion = tls.VersionTLS12; return c }(), header,
 			"unsupported versions"},
 		{"another authority", w.pair(w.files(other, "n9", 0)), header,
-			"the certificate of node n9 is not of this cluster's authority"},
-		{"another cluster", w.pair(w.files(foreign, "n9", 0)), header, "of another cluster (elsewhere)"},
-		{"expired", w.pair(short), header, "the certificate of node n9 has expired on 2030-05-01"},
+			"the certificate of node n9 was not issued by this cluster's CA"},
+		{"another cluster", w.pair(w.files(foreign, "n9", 0)), header, "belongs to another cluster (elsewhere)"},
+		{"expired", w.pair(short), header, "the certificate of node n9 expired on 2030-05-01"},
 		{"not yet valid", w.pair(notYet), header, "not valid until"},
 		{"the authority's own", &tls.Config{NextProtos: []string{protoStream},
 			Certificates: []tls.Certificate{{Certificate: [][]byte{w.ca.cert.Raw}, PrivateKey: w.ca.key}}}, header,
@@ -94,8 +94,8 @@ func TestRefusedStreams(t *testing.T) {
 		}
 		return nil
 	})
-	for purpose, want := range map[string]string{"raft": "node n1 refuses: node n2 was removed from the cluster",
-		"tea": `node n1 refuses: node n1 does not know streams for "tea"`} {
+	for purpose, want := range map[string]string{"raft": "node n1 refused: node n2 was removed from the cluster",
+		"tea": `node n1 refused: node n1 does not support streams for "tea"`} {
 		for range 3 {
 			_, err := friend.Open(t.Context(), "n1", purpose, nil)
 			var refused *Refused
@@ -123,7 +123,7 @@ func TestRefusedStreams(t *testing.T) {
 	for want, b := range map[string][]byte{
 		"a header of 65535 bytes": append([]byte{0xff, 0xff}, make([]byte, 20000)...),
 		"a header of 0 bytes":     {0, 0, 0},
-		"malformed header":          {0, 3, 200, 'a', 'b'},
+		"malformed header":        {0, 3, 200, 'a', 'b'},
 	} {
 		if err := raw(b); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%v, want %q", err, want)

@@ -73,7 +73,7 @@ func TestStrangeServer(t *testing.T) {
 	}
 	foreign := &Authority{"elsewhere", w.ca.cert, w.ca.key}
 	for want, ca := range map[string]*Authority{"not issued by this cluster's CA": other,
-		"of another cluster (elsewhere)": foreign} {
+		"belongs to another cluster (elsewhere)": foreign} {
 		ln := w.listen("n1")
 		conf := w.pair(w.files(ca, "n1", 0))
 		go func() {
@@ -106,7 +106,7 @@ func TestExpiry(t *testing.T) {
 	if err := try(t.Context(), friend.Peers, "n1"); !errors.Is(err, ErrCertificate) {
 		t.Errorf("an expired certificate: %v", err)
 	}
-	eventually(t, "it is reported", func() bool { return n.log.having("node n2 has expired") == 1 })
+	eventually(t, "it is reported", func() bool { return n.log.having("node n2 expired") == 1 })
 	w.issue(friend.dir, w.ca, "n2", 0)
 	check(t, friend.Peers, "n1")
 	w.issue(friend.dir, w.ca, "n8", 0)
@@ -122,7 +122,7 @@ func TestExpiry(t *testing.T) {
 	w.issue(n.dir, w.ca, "n1", time.Hour)
 	check(t, friend.Peers, "n1")
 	w.pass(2 * time.Hour)
-	if err := try(t.Context(), friend.Peers, "n1"); err == nil || !strings.Contains(err.Error(), "node n1 has expired") {
+	if err := try(t.Context(), friend.Peers, "n1"); err == nil || !strings.Contains(err.Error(), "node n1 expired") {
 		t.Errorf("an expired server: %v", err)
 	}
 }
@@ -157,10 +157,10 @@ func TestNew(t *testing.T) {
 	good := w.files(w.ca, "n1", 0)
 	for want, c := range map[string]Config{
 		"is for node n2, but this node is n1": w.config("n1", w.files(w.ca, "n2", 0), &log{}),
-		"of cluster elsewhere, but this node is one of cluster " +
+		"of cluster elsewhere, but this node belongs to cluster " +
 			cluster: w.config("n1", w.files(elsewhere, "n1", 0), &log{}),
-		"no such file":              w.config("n1", t.TempDir(), &log{}),
-		"invalid node name":        w.config("N1", good, &log{}),
+		"no such file":                   w.config("n1", t.TempDir(), &log{}),
+		"invalid node name":              w.config("N1", good, &log{}),
 		"Resolve and Admit are required": {Cluster: cluster, Node: "n1"},
 	} {
 		if _, err := New(c); err == nil || !strings.Contains(err.Error(), want) {

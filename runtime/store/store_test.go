@@ -261,7 +261,7 @@ func TestForeign(t *testing.T) {
 func TestFormat(t *testing.T) {
 	for _, tc := range []struct{ name, record, want string }{
 		{"newer", "ticketing\x00\x00\x02posts", "has format 2, from a newer version"},
-		{"mixed up", "ticketing\x00\x00\x01comments", `is "comments" and not "posts"`},
+		{"mixed up", "ticketing\x00\x00\x01comments", `is "comments", expected "posts"`},
 		{"other program", "something else", "was not written by ticketing"},
 		{"short", "ticketing\x00", "was not written by ticketing"},
 	} {

@@ -181,7 +181,7 @@ func minority(t *testing.T, c *Cluster, l *Load) {
 	others := c.Nodes()[1].Name + " " + c.Nodes()[2].Name
 	c.until("the log says which nodes are missing", func() bool {
 		return strings.Contains(survivor.Log(), fmt.Sprintf(
-			`no majority: nothing can be written until enough of the silent nodes are back" self=%s silent="[%s]"`,
+			`no majority: writes are unavailable until enough nodes are reachable again" self=%s silent="[%s]"`,
 			survivor.Name, others))
 	})
 	for _, tc := range []struct {

@@ -17,11 +17,11 @@ func TestClocks(t *testing.T) {
 	}{
 		"all right": {map[string]time.Duration{"n1": 0, "n2": 300 * time.Millisecond, "n3": -time.Second}, ""},
 		"one ahead": {map[string]time.Duration{"n1": 0, "n2": 0, "n3": 10 * time.Minute},
-			"The clock of the node n3 is 10m0s ahead of the others': it leads nothing"},
+			"The clock of node n3 is 10m0s ahead of the other nodes: the node leads no shards"},
 		"the leader's": {map[string]time.Duration{"n1": 0, "n2": time.Hour, "n3": time.Hour},
-			"The clock of the node n1 is 1h0m0s behind"},
+			"The clock of node n1 is 1h0m0s behind"},
 		"one against one": {map[string]time.Duration{"n1": 0, "n2": -time.Hour},
-			"The clock of the node n1 is 1h0m0s ahead of the others', unless theirs are wrong"},
+			"The clock of node n1 is 1h0m0s ahead of the other nodes (or their clocks are wrong)"},
 		"nobody to compare":  {map[string]time.Duration{"n1": 0}, ""},
 		"an older program's": {map[string]time.Duration{"n1": 0, "n2": 0, "n3": time.Duration(-1 << 62)}, ""},
 	} {
@@ -78,8 +78,8 @@ func TestFullDisk(t *testing.T) {
 	c := scene(t, "n1 up", "n2 up", "n3 up", "posts/0 5: n1* n2.1 n3.1")
 	heard := map[string]Heard{}
 	for i, want := range []string{
-		"The disk of the node n1 is full: others lead in its place until there is room again.",
-		"The disk of the node n2 is full: only reading goes on until there is room again.",
+		"The disk of node n1 is full: other nodes lead its shards until disk space is freed.",
+		"The disk of node n2 is full: the server is read-only until disk space is freed.",
 	} {
 		node := []string{"n1", "n2"}[i]
 		r := c.reports[node]

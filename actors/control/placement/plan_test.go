@@ -352,7 +352,7 @@ func TestStatus(t *testing.T) {
 	heard["n3"] = Heard{domain.NodeReport{Node: "n3", Incarnation: 3, Ready: true, DiskFree: 7}, at, false}
 	st := Status(c.m, heard, time.Hour)
 	want := []string{
-		"The node n2 could not prepare the rule set: broken",
+		"Node n2 could not prepare the rule set: broken",
 		"Node n3 has been unreachable since 2023-11-14T22:13:20Z. Shards missing its vote: 1. " +
 			"Start it, or run cluster remove --dead if it is permanently lost.",
 		"posts/0 is under-replicated: 2 of 3 voters are running.",
@@ -372,7 +372,7 @@ func TestStatus(t *testing.T) {
 		t.Errorf("%+v\n%+v", st.Moves, st.Groups)
 	}
 	delete(heard, "n3")
-	const unheard = "The node n3 is silent. Shards missing its vote: 1. " +
+	const unheard = "Node n3 is unreachable. Shards missing its vote: 1. " +
 		"Start it, or run cluster remove --dead if it is permanently lost."
 	if got := Status(c.m, heard, time.Hour).Faults[1]; got != unheard {
 		t.Error(got)
@@ -386,7 +386,7 @@ func TestLagIsAFault(t *testing.T) {
 	groups[0].Lag, groups[0].Slowest = 90*time.Minute+time.Second/3, "tickets/2"
 	groups[1].Lag, groups[1].Slowest = time.Minute, "query/0"
 	st := Status(c.m, map[string]Heard{"n1": {c.reports["n1"], time.Time{}, true}}, time.Hour)
-	if want := []string{"tickets/2 lacks events of control/0 that are 1h30m0s old."}; !reflect.DeepEqual(st.Faults, want) {
+	if want := []string{"tickets/2 is lagging behind control/0: its oldest unprocessed event is 1h30m0s old."}; !reflect.DeepEqual(st.Faults, want) {
 		t.Errorf("%q", st.Faults)
 	}
 }
