@@ -284,7 +284,7 @@ func TestCopyable(t *testing.T) {
 		t.Fatal(err)
 	}
 	n.query = p
-	if err := ask(n, query.Format); err == nil || !strings.Contains(err.Error(), "still lacks users") {
+	if err := ask(n, query.Format); err == nil || !strings.Contains(err.Error(), "has not caught up with users") {
 		t.Errorf("by a node that has nothing: %v", err)
 	}
 	if err := p.Close(); err != nil {
