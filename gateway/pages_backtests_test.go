@@ -35,9 +35,9 @@ func TestBacktestPages(t *testing.T) {
 			Caught: []domain.Sample{{Kind: domain.KindComment, Text: "<b>bold</b>", Was: domain.Approved, Now: domain.ActionHold, Human: true}}}
 	})
 	page = string(w.op.do("GET", path, "").want(200).Body)
-	for _, part := range []string{"7 of 7", "75.0%", "Newly caught: 60", "&lt;b&gt;bold", "by a person",
-		"1 of them, chosen at random", "There is nothing to compare with.", "3 decisions from before the server kept " +
-			"what rules saw"} {
+	for _, part := range []string{"7 of 7", "75.0%", "Newly caught: 60", "&lt;b&gt;bold", "by a moderator",
+		"Showing a random sample of 1", "No data to compare with.", "3 decisions made before the server recorded " +
+			"rule inputs"} {
 		if !strings.Contains(page, part) {
 			t.Errorf("no %s in %s", part, page)
 		}
@@ -50,7 +50,7 @@ func TestBacktestPages(t *testing.T) {
 	}
 	w.m.backtests.goOn(b.id("id"), func(t *domain.Backtest) { t.Labels, t.Report.Labels = 5, domain.Confusion{TruePositive: 1} })
 	page = string(w.op.do("GET", path, "").want(200).Body)
-	if !strings.Contains(page, "What labels say") || !strings.Contains(page, "5 labels") {
+	if !strings.Contains(page, "Compared with your labels") || !strings.Contains(page, "5 labels") {
 		t.Errorf("%s", page)
 	}
 	w.mod.do("GET", path, "").want(http.StatusForbidden)
@@ -90,10 +90,10 @@ func TestBacktestLabelsAreChecked(t *testing.T) {
 	id := domain.ID{0, 7}.String()
 	before := len(w.m.backtests.all)
 	for in, want := range map[string]string{
-		`[{"label":"bad"}]`: "Label 1: name the item",
-		`[{"key":"a","label":"bad"},{"key":"b","id":"` + id + `","label":"bad"}]`:                 "Label 2: name the item",
-		`[{"key":"` + strings.Repeat("k", 201) + `","label":"bad"}]`:                              "of up to 200 bytes",
-		`[{"key":"a","label":"spam"}]`:                                                            "Label 1: a label is good or bad",
+		`[{"label":"bad"}]`: "Label 1: identify the item",
+		`[{"key":"a","label":"bad"},{"key":"b","id":"` + id + `","label":"bad"}]`:                 "Label 2: identify the item",
+		`[{"key":"` + strings.Repeat("k", 201) + `","label":"bad"}]`:                              "at most 200 bytes",
+		`[{"key":"a","label":"spam"}]`:                                                            "Label 1: the label must be good or bad",
 		`[{"key":"a","label":"bad"},{"key":"a","label":"good"}]`:                                  "can have only one label",
 		`[` + strings.Repeat(`{"key":"a","label":"bad"},`, 50_000) + `{"key":"a","label":"bad"}]`: "Too many labels: got 50001, the maximum is 50000.",
 	} {
@@ -171,14 +171,14 @@ func TestBacktestFormSaysWhatIsWrong(t *testing.T) {
 		many.WriteString(strconv.Itoa(i) + ",1\n")
 	}
 	for in, want := range map[string]string{
-		"key,label\nk,1\nk,0\n":                           "The labels cannot be read: line 3: the item is good here and bad in line 2.",
+		"key,label\nk,1\nk,0\n":                           "The labels file could not be read: line 3: the item is good here and bad in line 2.",
 		"key,label\nk,<maybe>\n":                          "line 2: the label &#34;&lt;maybe&gt;&#34; is neither 1",
 		"key,label\n" + strings.Repeat("k", 201) + ",1\n": "of up to 200 bytes",
 		"text,label\nx,1\n":                               "there is no column id or item",
-		"key,label\nk,\n":                                 "There are no labels in this file.",
+		"key,label\nk,\n":                                 "This file contains no labels.",
 		"":                                                "it has no header",
 		many.String():                                     "there are more than 50000 labels",
-		strings.Repeat("x", rules.MaxLabelsFile+1): "A file of labels has at most 4 MiB.",
+		strings.Repeat("x", rules.MaxLabelsFile+1): "The labels file must be at most 4 MiB.",
 	} {
 		page := c.says(c.backtest("l.csv", in).want(http.StatusBadRequest), append(kept, want, `id="e-labels"`, `aria-describedby="e-labels h-labels" aria-invalid="true"`, "{&#34;max&#34;: 7}")...)
 		if strings.Contains(page, "Choose the file again") {

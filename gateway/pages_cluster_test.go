@@ -17,8 +17,8 @@ func TestClusterPage(t *testing.T) {
 	s.m.cluster.Groups[2].Replicas[1].Lag = 300
 	body := string(op.do("GET", "/cluster", "").want(200).Body)
 	for _, part := range []string{
-		"The node n3 does not answer.", "silent for 3 minutes", "700 MiB of data, 50 GiB free", `href="/cluster/n1/drain"`, `href="/cluster/n3/give-up"`,
-		`class="bad">0<span aria-hidden="true">!</span><span class="sr">, no leader</span>`, "learner, without a vote, 300 entries behind", "voter, missing",
+		"The node n3 does not answer.", "unreachable for 3 minutes", "700 MiB of data, 50 GiB free", `href="/cluster/n1/drain"`, `href="/cluster/n3/give-up"`,
+		`class="bad">0<span aria-hidden="true">!</span><span class="sr">, no leader</span>`, "learner (non-voting), 300 entries behind", "voter, missing",
 	} {
 		if !strings.Contains(body, part) {
 			t.Errorf("the page lacks %q:\n%s", part, body)
@@ -31,7 +31,7 @@ func TestClusterPage(t *testing.T) {
 	}
 	s.m.cluster.Faults = nil
 	s.m.cluster.Nodes[2].DiskUsed, s.m.cluster.Nodes[2].DiskFree = 0, 0 // nobody knows: that is no full disk
-	if body := string(op.do("GET", "/cluster", "").want(200).Body); !strings.Contains(body, "All nodes answer") ||
+	if body := string(op.do("GET", "/cluster", "").want(200).Body); !strings.Contains(body, "All nodes are reachable") ||
 		!strings.Contains(body, "<dd>unknown</dd>") || strings.Contains(body, "0 KiB free") {
 		t.Errorf("%s", body)
 	}

@@ -56,7 +56,7 @@ func (c *console) change(name string, pairs ...string) answer {
 func TestPluginsWithoutDecisions(t *testing.T) {
 	c := newConsole(t)
 	c.m.old = true
-	c.page("/plugins", "/plugins/links", "They cannot be shown at the moment.")
+	c.page("/plugins", "/plugins/links", "Recent decisions are temporarily unavailable.")
 }
 
 // A version's whole way by forms: shadow, canary, promotion, roll-back, retirement; each page says what will happen, and the plugin's page
@@ -72,8 +72,8 @@ func TestRuleChangePages(t *testing.T) {
 		t.Fatalf("%+v", c.rule())
 	}
 	c.page("/plugins/links", "The shadow is running alongside the active version", "change/stop-shadow")
-	c.page("/plugins/links/history", "judges, without effect", "n3", "does not answer")
-	c.page("/plugins/links/change/canary?version="+d, "share of authors", "more than 1%", "more than 2 times",
+	c.page("/plugins/links/history", "running as shadow", "n3", "unreachable")
+	c.page("/plugins/links/change/canary?version="+d, "percentage of authors", "more than 1%", "more than 2 times",
 		"&#34;max&#34;: 7")
 	for field, bad := range map[string]string{"percent": "0", "items": "-1", "minutes": "x", "config": "{nonsense", "digest": "sha256:00"} {
 		pairs := map[string]string{"digest": d, "percent": "10", "config": "{}", field: bad}
@@ -94,30 +94,30 @@ func TestRuleChangePages(t *testing.T) {
 	if n := c.rule().Canary; n == nil || n.Auto || n.MinJudged != 0 {
 		t.Fatalf("%+v", n)
 	}
-	c.page("/plugins/links/change/promote", "v2, the canary, will judge all authors")
+	c.page("/plugins/links/change/promote", "v2, the canary, will evaluate content from all authors")
 	c.change("promote").want(303)
 	if r := c.rule(); r.Active != c.second.Digest || r.Canary != nil || r.Previous != first {
 		t.Fatalf("%+v", r)
 	}
 	c.change("canary", "digest", first.String(), "percent", "10", "older", "1").want(303)
-	c.page("/plugins/links/change/rollback", "v1, the canary, will be stopped.", "v2 will judge all authors again", "restores v1")
+	c.page("/plugins/links/change/rollback", "v1, the canary, will be stopped.", "v2 will evaluate content from all authors again", "restores v1")
 	c.change("rollback").want(303)
 	c.page("/plugins/links", "The canary was stopped. The active version applies to all authors again.")
 	if r := c.rule(); r.Active != c.second.Digest || r.Canary != nil {
 		t.Fatalf("%+v", r)
 	}
-	c.page("/plugins/links/change/rollback", "v1 will judge again")
+	c.page("/plugins/links/change/rollback", "v1 will become active again")
 	c.change("rollback").want(303)
 	c.page("/plugins/links", "The rule was rolled back to its previous version.")
 	if c.rule().Active != first {
 		t.Fatalf("%+v", c.rule())
 	}
-	c.page("/plugins/links/change/retire", "will stop judging")
+	c.page("/plugins/links/change/retire", "will stop evaluating")
 	c.change("retire").want(303)
 	if !c.rule().Active.IsZero() {
 		t.Fatalf("%+v", c.rule())
 	}
-	c.page("/plugins/links", "The rule was disabled", "change/rollback")
+	c.page("/plugins/links", "This rule was disabled", "change/rollback")
 	c.page("/plugins/links/change/canary", "Activate one first")
 	c.says(c.change("canary", "digest", d, "percent", "10").want(409), "Activate one first")
 	c.send("GET", "/plugins/links/change/nothing", "").want(404)
@@ -141,12 +141,12 @@ func TestStaleRuleForms(t *testing.T) {
 		"rule":               {"active", d, "config", `{"mine": 1}`, "onFailure", "hold", "scope", "post"},
 	} {
 		a := c.send("POST", "/plugins/links/"+path, encoded(append([]string{csrfField, token, "version", old}, pairs...)...)).want(412)
-		c.says(a, "Somebody else has changed this rule since you opened the page", "nothing was saved")
+		c.says(a, "Someone else changed this rule after you opened the page", "nothing was saved")
 		if path == "rule" || path == "change/canary" || path == "change/retire" {
 			c.says(a, `name="version" value="`+fmt.Sprint(was.Changed)+`"`)
 		}
 		if path == "rule" {
-			c.says(a, "The current config", "&#34;mine&#34;")
+			c.says(a, "Current config", "&#34;mine&#34;")
 		}
 	}
 	if now := c.rule(); now.Changed != was.Changed || now.Active != was.Active || now.Canary != nil {
@@ -164,11 +164,11 @@ func TestPluginPageExplainsVersions(t *testing.T) {
 	c := newConsole(t)
 	v := &c.w.m.plugins[1]
 	v.Gaps = []domain.LimitGap{{Limit: "fuel", Asked: 50_000_000, Granted: 10_000_000}}
-	c.page("/plugins/links", "It asks for "+web.Number(50_000_000)+" <code>fuel</code>, and gets "+web.Number(10_000_000)+" unless")
+	c.page("/plugins/links", "Requests "+web.Number(50_000_000)+" <code>fuel</code>, but is limited to "+web.Number(10_000_000)+" unless")
 	v.Manifest.Name = "other"
-	c.page("/plugins/links", "Its manifest calls it <code>other</code>; here it is a version of links.")
+	c.page("/plugins/links", "Named <code>other</code> in its manifest, but installed as a version of links.")
 	v.Manifest.Name = "links"
-	if strings.Contains(string(c.send("GET", "/plugins/links", "").want(200).Body), "Its manifest calls it") {
+	if strings.Contains(string(c.send("GET", "/plugins/links", "").want(200).Body), "in its manifest") {
 		t.Error("the name is its own")
 	}
 	v.State, v.Reason = domain.VersionAdmitted, "It waits for <you>."
@@ -198,7 +198,7 @@ func TestFormsBeginWithAConfig(t *testing.T) {
 		holds(path, "For v2: the built-in one.")
 		holds(path, `value="`+second.Digest.String()+`" selected`)
 	}
-	holds("/plugins/links?version="+first.Digest.String(), "v1 brings no config of its own", own)
+	holds("/plugins/links?version="+first.Digest.String(), "v1 has no default config", own)
 	holds("/plugins/links", `#p-rule">Activate<span class="sr"> v2`)
 	token := c.token("/plugins/links")
 	c.says(c.send("POST", "/plugins/links/rule", encoded(csrfField, token, "version", "0", "active", second.Digest.String(), "config", "{mine")).want(400), "{mine</textarea>")
@@ -207,7 +207,7 @@ func TestFormsBeginWithAConfig(t *testing.T) {
 	holds("/plugins/links", present, "For v1:", own)
 	for _, path := range []string{"/plugins/links?version=", "/plugins/links/change/shadow?version=", "/plugins/links/change/canary?version=", "/plugins/links/try?version="} {
 		holds(path+second.Digest.String(), present, own)
-		holds(path+second.Digest.String(), "For v2: the rule&#39;s present one.")
+		holds(path+second.Digest.String(), "For v2: the rule&#39;s current config.")
 	}
 	c.rule().Shadow = &domain.Candidate{Digest: second.Digest, Version: "v2", Config: []byte(`{"max":9}`)}
 	for _, path := range []string{"/plugins/links?version=" + second.Digest.String(), "/plugins/links/change/canary"} {
@@ -225,7 +225,7 @@ func TestLimitsInTheForm(t *testing.T) {
 		all := []string{csrfField, c.token("/plugins/links"), "version", fmt.Sprint(c.rule().Changed), "active", c.rule().Active.String(), "config", "{}", "onFailure", "hold", "scope", "post"}
 		return c.send("POST", "/plugins/links/rule", encoded(append(all, pairs...)...))
 	}
-	c.page("/plugins/links", `name="limits.fuel" type="number" min="0" max="200000000" step="1" value="5000000" placeholder="10000000"`, "in effect: "+web.Number(1_000)+"; at most "+web.Number(200_000_000),
+	c.page("/plugins/links", `name="limits.fuel" type="number" min="0" max="200000000" step="1" value="5000000" placeholder="10000000"`, "Effective: "+web.Number(1_000)+". Maximum: "+web.Number(200_000_000),
 		`name="limits.memoryPages" type="number" min="0" max="1024" step="1" value="" placeholder="256"`)
 	save("limits.fuel", "20000000", "limits.memoryPages", " 512 ").want(303)
 	if l := c.rule().Limits; l != (domain.RuleLimits{Fuel: 20_000_000, MemoryPages: 512, HostCalls: 70}) {
@@ -254,21 +254,21 @@ func TestLimitsInTheForm(t *testing.T) {
 func TestResumePage(t *testing.T) {
 	c := newConsole(t)
 	v := &c.w.m.plugins[1]
-	c.page("/plugins/links/change/resume?version="+v.Digest.String(), "is not in quarantine")
+	c.page("/plugins/links/change/resume?version="+v.Digest.String(), "is not quarantined")
 	v.State, v.Reason, v.Until, v.Trips = domain.VersionQuarantined, "5 failures in 60 s: <trap>", c.clock.now(), 2
 	c.page("/plugins/links", "quarantined", "change/resume?version=")
 	c.rule().Active, c.rule().SuspendedUntil = v.Digest, v.Until
-	c.page("/plugins/links", "nothing has taken its place", "every item is held for a moderator",
-		"Judges nothing at the moment.", "in quarantine: ")
-	c.page("/plugins/links/change/resume", "It will judge again at once")
+	c.page("/plugins/links", "has no fallback version", "all content is held for review",
+		"Not running.", "quarantined: ")
+	c.page("/plugins/links/change/resume", "will resume evaluating content immediately")
 	path := "/plugins/links/change/resume"
-	c.page(path+"?version="+v.Digest.String(), "5 failures in 60 s: &lt;trap&gt;", "happened 2 times", "twice as long")
+	c.page(path+"?version="+v.Digest.String(), "5 failures in 60 s: &lt;trap&gt;", "quarantined 2 times", "twice as long")
 	token := c.token(path)
 	c.send("POST", path, encoded(csrfField, token, "digest", v.Digest.String(), "why", "Repaired.")).want(303)
 	if v.State != domain.VersionStandby {
 		t.Errorf("%+v", v)
 	}
-	c.says(c.send("POST", path, encoded(csrfField, token, "digest", v.Digest.String())).want(409), "is not in quarantine")
+	c.says(c.send("POST", path, encoded(csrfField, token, "digest", v.Digest.String())).want(409), "is not quarantined")
 	c.page("/plugins/links/history", "Repaired.", ` by <span dir="auto">`+c.w.m.users[c.w.op.user].Name+"</span>")
 }
 
@@ -276,25 +276,25 @@ func TestResumePage(t *testing.T) {
 func TestAgreementPage(t *testing.T) {
 	c := newConsole(t)
 	c.rule().Shadow = &domain.Candidate{Digest: c.rule().Active, Version: "v1"}
-	page := c.page("/plugins/links/agreement", "<strong>50.0%</strong>", "agreement?actual=approve&amp;wanted=hold#samples", "A remark.", "It says so.", "without a reason",
+	page := c.page("/plugins/links/agreement", "<strong>50.0%</strong>", "agreement?actual=approve&amp;wanted=hold#samples", "A remark.", "It says so.", "no reason given",
 		"/posts/"+domain.NewID(1, time.UnixMilli(1_700_000_000_000).UTC(), 3).String()+"?comment=", "failed on 1 item,")
 	if strings.Contains(page, "Show all") {
 		t.Error("nothing is narrowed")
 	}
 	c.page("/plugins/links/agreement?actual=approve&wanted=hold", "A remark.", "Show all", `aria-current="true"`)
-	if page := c.page("/plugins/links/agreement?actual=hold&wanted=approve", "None of the latest disagreements"); strings.Contains(page, "A remark.") {
+	if page := c.page("/plugins/links/agreement?actual=hold&wanted=approve", "No recent disagreements"); strings.Contains(page, "A remark.") {
 		t.Error("another cell's sample is shown")
 	}
-	c.page("/plugins/links/agreement?actual=%3Cb%3E&wanted=x", "None of the latest")
+	c.page("/plugins/links/agreement?actual=%3Cb%3E&wanted=x", "No recent disagreements")
 }
 
 // The page of the cost has a chart with its text, the same as tables, and the limits with where they come from.
 func TestCostPage(t *testing.T) {
 	c := newConsole(t)
 	c.page("/plugins/links/cost", `<svg width="100%" height="44" role="img"`, `<desc id="d-fuel">v1, active: 100 units</desc>`, "3.0 µs", "1.000%", `width="100.0%"`,
-		"As a table", "<strong>1,000</strong>", "Limits of v1")
+		"View as table", "<strong>1,000</strong>", "Limits for v1")
 	c.w.m.set.Rules = nil
-	c.page("/plugins/links/cost", "It has not judged anything", "Limits of v2")
+	c.page("/plugins/links/cost", "has not evaluated any content", "Limits for v2")
 }
 
 // Log lines are text whatever they hold, the newest come first, and there is an end to them.
@@ -316,7 +316,7 @@ func TestLogPage(t *testing.T) {
 	}
 	c.page("/plugins/links/logs?level=%3Cscript%3E", "9999 ")
 	c.w.m.lines = []domain.RuleLog{}
-	c.page("/plugins/links/logs", "Nothing has been logged.")
+	c.page("/plugins/links/logs", "No log lines yet.")
 	c.send("GET", "/plugins/nothing/logs", "").want(404)
 }
 
@@ -324,7 +324,7 @@ func TestLogPage(t *testing.T) {
 func TestPlaygroundPage(t *testing.T) {
 	c := newConsole(t)
 	path := "/plugins/links/try"
-	c.page(path+"?version="+c.second.Digest.String(), `value="`+c.second.Digest.String()+`" selected`, "This is only a trial")
+	c.page(path+"?version="+c.second.Digest.String(), `value="`+c.second.Digest.String()+`" selected`, "Nothing is posted or counted")
 	token := c.token(path)
 	before := c.w.m.set.Generation
 	try := func(pairs ...string) answer {
@@ -332,16 +332,16 @@ func TestPlaygroundPage(t *testing.T) {
 	}
 	config := `{"match":[{"words":["hold it"]}]}`
 	c.says(try("text", "please hold it <b>", "config", config, "author", "Eve", "days", "2", "held", "3").want(200),
-		"v2 says", `<span class="badge hold">hold</span>`, "It says so.", "please <mark>hold it</mark> &lt;b&gt;", "Seen an item of Eve, 172800000 ms old, 3 held.", "<code>says</code>", "100 units",
+		"Verdict of v2", `<span class="badge hold">hold</span>`, "It says so.", "please <mark>hold it</mark> &lt;b&gt;", "Seen an item of Eve, 172800000 ms old, 3 held.", "<code>says</code>", "100 units",
 		"&#34;words&#34;", `value="Eve"`)
 	c.says(try("text", "fine").want(200), "no objection")
-	c.says(try("text", "x", "config", "[1]").want(400), "A config must be a JSON object.")
+	c.says(try("text", "x", "config", "[1]").want(400), "The config must be a JSON object.")
 	c.says(try("text", "x", "days", "-1").want(400), "whole number")
 	c.says(try("text", "x", "locale", "Klingon").want(400), "Enter a language tag", `value="Klingon"`)
-	c.says(try("text", "x", "kind", "ticket2").want(400), "kinds")
+	c.says(try("text", "x", "kind", "ticket2").want(400), "The kind must be post or comment.")
 	c.says(try("text", "x", "digest", "").want(400), "Choose a version.")
 	c.w.m.plugins[1].State = domain.VersionRejected
-	c.says(try("text", "x").want(409), "does not run")
+	c.says(try("text", "x").want(409), "cannot run")
 	if c.w.m.set.Generation != before {
 		t.Error("a trial has changed the rules")
 	}

@@ -35,10 +35,10 @@ func TestBackupCommands(t *testing.T) {
 	data, settings := filepath.Join(dir, "data"), write(t, "n1.yaml", "shards: 2\nnode.id: n1\n")
 	for want, args := range map[string][]string{
 		"is not empty":                              {"backup", folder},
-		"there is a":                                {"backup", file},
+		"already exists":                            {"backup", file},
 		"at least 10 characters":                    {"backup", filepath.Join(dir, "c"), "--keys", "--passphrase-stdin"},
-		"not the one that the keys":                 {"restore", file, "--data", data, "--keys", "--passphrase-stdin"},
-		"holds no keys":                             {"restore", folder, "--data", data, "--keys", "--passphrase-stdin"},
+		"wrong passphrase":                          {"restore", file, "--data", data, "--keys", "--passphrase-stdin"},
+		"contains no keys":                          {"restore", folder, "--data", data, "--keys", "--passphrase-stdin"},
 		"is not a power of two":                     {"restore", folder, "--data", data, "--shards", "3"},
 		"no such file":                              {"restore", filepath.Join(dir, "nowhere"), "--data", data},
 		"must start with a letter and have 1 to 32": {"restore", folder, "--data", data, "--node", "N 1"},
@@ -66,7 +66,7 @@ func TestBackupCommands(t *testing.T) {
 	if !strings.Contains(out, "node n7, 1 shard; existing sessions remain valid") {
 		t.Errorf("%q", out)
 	}
-	if line := fail(t, "", "restore", folder, "--data", data); !strings.Contains(line, "holds a cluster already") {
+	if line := fail(t, "", "restore", folder, "--data", data); !strings.Contains(line, "already contains a cluster") {
 		t.Errorf("%q", line)
 	}
 	out = succeed(t, "correct horse battery\n", "user", "create", "--data", data, "--email", "op@example.org", "--name",
@@ -80,7 +80,7 @@ func TestBackupCommands(t *testing.T) {
 func TestRecoverCommand(t *testing.T) {
 	data := filepath.Join(t.TempDir(), "data")
 	create := []string{"user", "create", "--data", data, "--name", "Op", "--role", "operator", "--password-stdin"}
-	if line := fail(t, "", "cluster", "recover", "--data", data); !strings.Contains(line, "holds no cluster") {
+	if line := fail(t, "", "cluster", "recover", "--data", data); !strings.Contains(line, "contains no cluster") {
 		t.Errorf("%q", line)
 	}
 	succeed(t, "", "cluster", "init", "--data", data, "--shards", "1")

@@ -16,7 +16,7 @@ func TestLetters(t *testing.T) {
 	if line := fail(t, "", "cluster", "redeliver", "512"); !strings.Contains(line, `"512" is not a dead letter ID`) {
 		t.Errorf("%q", line)
 	}
-	if line := fail(t, "", "cluster", "redeliver", "comments.0.moderation.0.512"); !strings.Contains(line, "There is no dead letter comments.0.moderation.0.512") {
+	if line := fail(t, "", "cluster", "redeliver", "comments.0.moderation.0.512"); !strings.Contains(line, "Dead letter comments.0.moderation.0.512 was not found") {
 		t.Errorf("%q", line)
 	}
 }

@@ -113,7 +113,7 @@ func TestClusterInitOverwritesNothing(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if line := fail(t, "", args...); !strings.Contains(line, "is not overwritten") {
+	if line := fail(t, "", args...); !strings.Contains(line, "was not overwritten") {
 		t.Errorf("%s", line)
 	}
 	after, err := os.ReadFile(filepath.Join(dir, "ca.key"))
@@ -122,7 +122,7 @@ func TestClusterInitOverwritesNothing(t *testing.T) {
 	}
 	// The data directory is not empty: the files that were made for it are taken away again.
 	other := filepath.Join(at, "other")
-	if line := fail(t, "", "cluster", "init", "--dir", other, "--advertise", "127.0.0.1:7101", "--data", data); !strings.Contains(line, "holds a cluster already") {
+	if line := fail(t, "", "cluster", "init", "--dir", other, "--advertise", "127.0.0.1:7101", "--data", data); !strings.Contains(line, "already contains a cluster") {
 		t.Errorf("%s", line)
 	}
 	if left, err := os.ReadDir(other); err != nil || len(left) > 0 {
@@ -153,7 +153,7 @@ func TestClusterAdd(t *testing.T) {
 	if _, err := peer.CheckToken([]byte(c.ClusterCA), c.ClusterToken, "n2", now.Add(25*time.Hour)); err == nil {
 		t.Error("the token lives longer than a day")
 	}
-	if line := fail(t, "", "cluster", "add", "n2", "--dir", dir, "--advertise", "127.0.0.1:7102", "--out", out); !strings.Contains(line, "is not overwritten") {
+	if line := fail(t, "", "cluster", "add", "n2", "--dir", dir, "--advertise", "127.0.0.1:7102", "--out", out); !strings.Contains(line, "was not overwritten") {
 		t.Errorf("%s", line)
 	}
 	// To standard output; a name is listened on at every address, and the nodes of all configs are asked.
@@ -185,7 +185,7 @@ func TestClusterInitExisting(t *testing.T) {
 	at := t.TempDir()
 	dir, data := filepath.Join(at, "keys"), filepath.Join(at, "data")
 	more := []string{"cluster", "init", "--existing", "--dir", dir, "--advertise", "127.0.0.1:7109", "--data", data}
-	if line := fail(t, "", more...); !strings.Contains(line, "holds no cluster") {
+	if line := fail(t, "", more...); !strings.Contains(line, "contains no cluster") {
 		t.Errorf("%s", line)
 	}
 	c := config.Default()
@@ -206,7 +206,7 @@ func TestClusterInitExisting(t *testing.T) {
 	if err := n.Close(t.Context()); err != nil {
 		t.Fatal(err)
 	}
-	if line := fail(t, "", append(more, "--node", "n7")...); !strings.Contains(line, "is the node n1's") {
+	if line := fail(t, "", append(more, "--node", "n7")...); !strings.Contains(line, "belongs to node n1") {
 		t.Errorf("%s", line)
 	}
 	if line := fail(t, "", append(more, "--shards", "4")...); !strings.Contains(line, "created with 1 shards") {
@@ -233,7 +233,7 @@ func TestClusterInitExisting(t *testing.T) {
 	if err := n.Close(t.Context()); err != nil {
 		t.Error(err)
 	}
-	if line := fail(t, "", more...); !strings.Contains(line, "is not overwritten") {
+	if line := fail(t, "", more...); !strings.Contains(line, "was not overwritten") {
 		t.Errorf("%s", line)
 	}
 }
@@ -327,18 +327,18 @@ func TestClusterCommandFaults(t *testing.T) {
 		want string
 	}{
 		{[]string{"init", "--dir", empty, "--data", empty}, "--advertise HOST:PORT"},
-		{[]string{"init", "--dir", empty, "--node", "N1", "--advertise", "127.0.0.1:1"}, "cannot be the name of a node"},
+		{[]string{"init", "--dir", empty, "--node", "N1", "--advertise", "127.0.0.1:1"}, "invalid node name"},
 		{[]string{"init", "--dir", empty, "--advertise", "0.0.0.0:7000"}, "other nodes cannot connect"},
 		{[]string{"init", "--listen", "127.0.0.1:7000", "--node", "n1"}, "cluster.ca"},
 		{[]string{"add", "--dir", dir}, "usage: ticketing cluster add NODE"},
 		{[]string{"add", "n2", "--advertise", "127.0.0.1:1"}, "--dir DIR"},
-		{[]string{"add", "n2", "--dir", empty, "--advertise", "127.0.0.1:1"}, "holds no cluster's authority"},
+		{[]string{"add", "n2", "--dir", empty, "--advertise", "127.0.0.1:1"}, "contains no cluster certificate authority"},
 		{[]string{"add", "n2", "--dir", dir, "--advertise", "127.0.0.1:1"}, "--join HOST:PORT"},
 		{[]string{"add", "n2", "--dir", dir, "--join", "127.0.0.1:2"}, "--advertise HOST:PORT"},
-		{[]string{"add", "n 2", "--dir", dir, "--advertise", "127.0.0.1:1"}, "cannot be the name of a node"},
-		{[]string{"add", "n2", "--dir", dir, "--advertise", "127.0.0.1:1", "--token-life", "0s"}, "good for nothing"},
+		{[]string{"add", "n 2", "--dir", dir, "--advertise", "127.0.0.1:1"}, "invalid node name"},
+		{[]string{"add", "n2", "--dir", dir, "--advertise", "127.0.0.1:1", "--token-life", "0s"}, "lifetime must be positive"},
 		{[]string{"renew", "n2"}, "--dir DIR"},
-		{[]string{"renew", "2", "--dir", dir}, "cannot be the name of a node"},
+		{[]string{"renew", "2", "--dir", dir}, "invalid node name"},
 		{[]string{"status", "--watch", "--token", "x"}, "requires a terminal"},
 		{[]string{"status", "--token", "x", "--url", "http://127.0.0.1:1"}, "no response from"},
 		{[]string{"drain"}, "usage: ticketing cluster drain NODE"},

@@ -120,7 +120,7 @@ func TestConfigAndVersion(t *testing.T) {
 	if out := succeed(t, "", "config", "check"); out != "ok\n" {
 		t.Errorf("check: %q", out)
 	}
-	if _, _, said := command(t, "", "config", "check"); !strings.Contains(said, "holds no cluster") {
+	if _, _, said := command(t, "", "config", "check"); !strings.Contains(said, "contains no cluster") {
 		t.Errorf("check says of an empty data directory: %q", said)
 	}
 	for _, form := range [][]string{{"config", "print"}, {"config", "print", "--json"}} {
@@ -234,7 +234,7 @@ func TestServeStopsCleanly(t *testing.T) {
 	}
 
 	// And afterwards it is free again.
-	if line := fail(t, "", "cluster", "status", "--data", cfg.Data); !strings.Contains(line, "no server runs with") {
+	if line := fail(t, "", "cluster", "status", "--data", cfg.Data); !strings.Contains(line, "no server is running with") {
 		t.Errorf("%q", line)
 	}
 	if line := fail(t, "short\n", "user", "create", "--data", cfg.Data, "--email", "a@b.org", "--name", "N", "--password-stdin"); !strings.Contains(line, "password") {

@@ -165,7 +165,7 @@ func (c *Cluster) saysUnprepared(t *testing.T, victim *Node, g uint64, why strin
 	t.Helper()
 	s := c.WaitStatus(2*time.Minute, unprepared(victim.Name, g, why))
 	t.Logf("%q, of %d", s.Faults, g)
-	all := []string{"! The node " + victim.Name + " could not prepare the rule set: ", why, "(outdated)"}
+	all := []string{"! Node " + victim.Name + " could not prepare the rule set: ", why, "(outdated)"}
 	for end := time.Now().Add(2 * time.Minute); ; pause() { // a busy machine may have an election now
 		out, err := c.command(c.anyBut(victim), "cluster", "status")
 		missing := slices.DeleteFunc(slices.Clone(all), func(want string) bool { return strings.Contains(out, want) })

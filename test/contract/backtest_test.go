@@ -129,7 +129,7 @@ func TestBacktestLabels(t *testing.T) {
 		t.Errorf("%+v", b.Report.Labels)
 	}
 	browser := s.operator()
-	if r := browser.must(t, 200, "GET", "/plugins/backtests/"+b.ID, nil); !strings.Contains(string(r.raw), "What labels say") || !strings.Contains(string(r.raw), "2 labels") {
+	if r := browser.must(t, 200, "GET", "/plugins/backtests/"+b.ID, nil); !strings.Contains(string(r.raw), "Compared with your labels") || !strings.Contains(string(r.raw), "2 labels") {
 		t.Errorf("%s", r.raw)
 	}
 }

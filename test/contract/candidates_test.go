@@ -86,7 +86,7 @@ func TestCandidatesInBrowser(t *testing.T) {
 	b.shows("td.differs", "1")
 	b.goes("td.differs a", here+"/agreement?actual=*")
 	b.shows(".samples", "HELLO EVERYBODY OUT THERE")
-	b.shows(".samples", "without a reason")
+	b.shows(".samples", "no reason given")
 
 	b.visit(here)
 	b.goes(`a[href^="`+change+`canary"][role]`, change+"canary?version=*")
@@ -110,7 +110,7 @@ func TestCandidatesInBrowser(t *testing.T) {
 		t.Fatalf("%v %s", err, r.raw)
 	}
 	b.goes("main form button", change+"promote")
-	b.shows("#faults", "Somebody else has changed this rule since you opened the page")
+	b.shows("#faults", "Someone else changed this rule after you opened the page")
 	b.goes("main form button", here)
 	b.shows("h1", "active: v2")
 	b.goes(`a[href$="change/rollback"]`, change+"rollback")
@@ -120,7 +120,7 @@ func TestCandidatesInBrowser(t *testing.T) {
 	b.visit(here + "/try?version=" + digest)
 	b.fill("text", "Subscribe to my channel <b>")
 	b.goes("main form button", here+"/try")
-	b.shows("#t-result", "v2 says")
+	b.shows("#t-result", "Verdict of v2")
 	b.shows("#result mark", "Subscribe to")
 	b.shows("#result", "units")
 	if !b.is(`document.querySelector("#result b") === null`) {
@@ -208,11 +208,11 @@ func TestQuarantineInBrowser(t *testing.T) {
 			b.picture(fmt.Sprintf("quarantine-%s-%d", theme, width))
 		}
 	}
-	b.shows(".seat.active", "in quarantine")
+	b.shows(".seat.active", "quarantined")
 	b.goes(`.seat.active a[href*="/resume"]`, resume)
 	b.inspect("the end of a quarantine")
 	b.picture("resume")
-	b.shows("main", "happened 3 times")
+	b.shows("main", "quarantined 3 times")
 	b.fill("why", "It was the list.")
 	b.goes("main form button", "/plugins/trap")
 	b.shows("#notice", "released from quarantine")

@@ -78,7 +78,7 @@ func TestPluginsInBrowser(t *testing.T) {
 		b.fill("limits.fuel", "20000000")
 		b.goes("form[action$='/rule'] button", "/plugins/"+name)
 		b.shows("h1", "active: v1")
-		b.shows("[id='h-limits.fuel']", "in effect: 20,000,000; at most 200,000,000")
+		b.shows("[id='h-limits.fuel']", "Effective: 20,000,000. Maximum: 200,000,000")
 		look("limits")
 		b.choose("#f-labels", noLabels)
 		b.goes("form button[formaction$='/backtest']", "/plugins/"+name+"/backtest")
@@ -86,15 +86,15 @@ func TestPluginsInBrowser(t *testing.T) {
 		look("wrong labels")
 		b.choose("#f-labels", labels)
 		b.goes("form button[formaction$='/backtest']", "/plugins/backtests/*")
-		b.shows("main", "It was given 1 label.")
+		b.shows("main", "1 label provided.")
 		if scripts {
 			b.shows(".badge", "done") // the page loads itself again then, which would come between it and the next one
 		}
 		b.visit("/plugins/" + name)
 		b.goes("a[href$='/retire']", "/plugins/"+name+"/change/retire")
-		b.shows("main", "will stop judging")
+		b.shows("main", "will stop evaluating")
 		b.goes("main form button", "/plugins/"+name)
-		b.shows("h1", "retired")
+		b.shows("h1", "disabled")
 		b.goes("a[href$='/rollback']", "/plugins/"+name+"/change/rollback")
 		b.goes("main form button", "/plugins/"+name)
 		b.shows("h1", "active: v1")

@@ -189,7 +189,7 @@ func TestFullDisk(t *testing.T) {
 	s.kill()
 	s = serve(t, dir)
 	user.url = s.url
-	if !strings.Contains(s.log.String(), "the disk is full") {
+	if !strings.Contains(s.log.String(), "disk is full; free up") {
 		t.Errorf("it does not say that the disk is full:\n%s", s.log)
 	}
 	refused()
