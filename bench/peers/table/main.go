@@ -135,7 +135,7 @@ func write(w io.Writer, r results) {
 		for _, row := range t.rows {
 			against[row.what] = row.benchmark
 		}
-		fmt.Fprintf(w, "\n%s\n\n| | processor, ns | clock, ns | B | allocations | ÷ native | ÷ our judgement | ÷ our "+
+		fmt.Fprintf(w, "\n%s\n\n| | CPU, ns | wall, ns | B | allocations | ÷ native | ÷ our judgement | ÷ our "+
 			"call |\n|---|---|---|---|---|---|---|---|\n", t.heading)
 		for _, row := range sorted(t.rows, r) {
 			u := r[row.benchmark]
