@@ -38,6 +38,7 @@ func TestLetters(t *testing.T) {
 		t.Fatalf("%+v, %v", letters, err)
 	}
 	again := domain.Redeliver{Meta: meta(rand.New(rand.NewPCG(5, 5))), By: rollout.System, Letter: letters[0].ID}
+	again.Fresh = false // it is sent twice; a node that has become the leader would not look a fresh command up
 	for range 2 {
 		if err := asked.Redeliver(t.Context(), again); err != nil {
 			t.Error(err)
