@@ -171,12 +171,12 @@ func TestBacktestFormSaysWhatIsWrong(t *testing.T) {
 		many.WriteString(strconv.Itoa(i) + ",1\n")
 	}
 	for in, want := range map[string]string{
-		"key,label\nk,1\nk,0\n":                           "The labels file could not be read: line 3: the item is good here and bad in line 2.",
-		"key,label\nk,<maybe>\n":                          "line 2: the label &#34;&lt;maybe&gt;&#34; is neither 1",
-		"key,label\n" + strings.Repeat("k", 201) + ",1\n": "of up to 200 bytes",
-		"text,label\nx,1\n":                               "there is no column id or item",
+		"key,label\nk,1\nk,0\n":                           "The labels file could not be read: line 3: the item is labeled good here but bad in line 2.",
+		"key,label\nk,<maybe>\n":                          "line 2: the label &#34;&lt;maybe&gt;&#34; is not recognized",
+		"key,label\n" + strings.Repeat("k", 201) + ",1\n": "at most 200 bytes",
+		"text,label\nx,1\n":                               "missing column id or item",
 		"key,label\nk,\n":                                 "This file contains no labels.",
-		"":                                                "it has no header",
+		"":                                                "cannot read the header row",
 		many.String():                                     "there are more than 50000 labels",
 		strings.Repeat("x", rules.MaxLabelsFile+1): "The labels file must be at most 4 MiB.",
 	} {

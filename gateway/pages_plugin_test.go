@@ -117,7 +117,7 @@ func TestRuleChangePages(t *testing.T) {
 	if !c.rule().Active.IsZero() {
 		t.Fatalf("%+v", c.rule())
 	}
-	c.page("/plugins/links", "This rule was disabled", "change/rollback")
+	c.page("/plugins/links", "The rule was disabled", "This rule is disabled", "change/rollback")
 	c.page("/plugins/links/change/canary", "Activate one first")
 	c.says(c.change("canary", "digest", d, "percent", "10").want(409), "Activate one first")
 	c.send("GET", "/plugins/links/change/nothing", "").want(404)

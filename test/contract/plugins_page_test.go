@@ -82,7 +82,7 @@ func TestPluginsInBrowser(t *testing.T) {
 		look("limits")
 		b.choose("#f-labels", noLabels)
 		b.goes("form button[formaction$='/backtest']", "/plugins/"+name+"/backtest")
-		b.shows("#e-labels", "there is no column label")
+		b.shows("#e-labels", "missing column label")
 		look("wrong labels")
 		b.choose("#f-labels", labels)
 		b.goes("form button[formaction$='/backtest']", "/plugins/backtests/*")

@@ -119,7 +119,7 @@ func TestBadRows(t *testing.T) {
 9: invalid UTF-8: this looks like Windows-1252; save the file as UTF-8
 10: CLASS is "2", not 0 or 1
 11: COMMENT_ID must be 1 to 150 bytes long
-12: A text can have at most 10000 characters.
+12: The text must be at most 10000 characters.
 `
 	if got != want {
 		t.Errorf("faults:\n%swant:\n%s", got, want)
