@@ -42,9 +42,9 @@ func TestAppOnAnotherOrigin(t *testing.T) {
 	}
 	click(`[value="up"]`)
 	wait(t, "Bob is signed in", func() bool { return b.is(`!document.querySelector("#reply").hidden`) })
-	b.fill("text", "Wide tyres.")
+	b.fill("text", "Wide tires.")
 	click("#reply button")
-	b.shows("#comments li:not(.waiting)", "Bob: Wide tyres.")
+	b.shows("#comments li:not(.waiting)", "Bob: Wide tires.")
 	s.signUp("eve").must(t, 201, "POST", "/api/posts/"+post+"/comments", map[string]string{"text": "And a bell."})
 	b.shows("#comments li:not(.waiting)", "And a bell.")
 
@@ -63,7 +63,7 @@ func TestAppOnAnotherOrigin(t *testing.T) {
 
 var (
 	shown = regexp.MustCompile(`(?s)<pre[^>]*><code>(.*?)</code></pre>`)
-	taken = regexp.MustCompile(`"text":"Wide tyres\.[^"]*","status":"`)
+	taken = regexp.MustCompile(`"text":"Wide tires\.[^"]*","status":"`)
 )
 
 // The first steps in the documentation work as they stand there.

@@ -150,11 +150,11 @@ func TestBacktestCommand(t *testing.T) {
 	page := filepath.Join(t.TempDir(), "report.html")
 	out, err := s.operate("plugin", "backtest", "strict", "v1", "--cpu", "1", "--html", page)
 	if err != nil || !strings.Contains(out, "4 evaluated") || !strings.Contains(out, "4 newly caught") ||
-		!strings.Contains(out, "a quiet thought") || !strings.Contains(out, "\nconfig: none: ") {
+		!strings.Contains(out, "a quiet thought") || !strings.Contains(out, "\nconfig: none (") {
 		t.Errorf("%v\n%s", err, out)
 	}
 	if b, err := os.ReadFile(page); err != nil || !strings.Contains(string(b), "Newly caught: 4") ||
-		!strings.Contains(string(b), "a quiet thought") || !strings.Contains(string(b), "Config: none: ") {
+		!strings.Contains(string(b), "a quiet thought") || !strings.Contains(string(b), "Config: none (") {
 		t.Errorf("%v\n%s", err, b)
 	}
 	out, err = s.operate("plugin", "backtest", "strict", "v1", "--cpu", "1", "--json", "--kinds", "post")
