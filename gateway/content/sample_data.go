@@ -28,7 +28,7 @@ func sampleThreads() []sampleThread {
 			[]sampleComment{
 				{"Sample Cyclist", "A drip hose with a timer. Test it for a few days before you leave.", false},
 				{"Sample Newcomer", "Cover the soil with straw, too. It made the biggest difference for me.", true},
-				{"Sample Spammer", "Cheap seeds, today only: https://bit.ly/sample-seeds", false},
+				{"Sample Spammer", "Cheap seeds, today only: bit.ly/sample-seeds", false},
 				{"Sample Troll", "Shut up about your tomatoes, you moron.", false},
 			}},
 		{"Sample Newcomer", "Welcome to the sample content",
