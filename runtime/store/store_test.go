@@ -445,12 +445,15 @@ func TestFatalOnce(t *testing.T) {
 	n.State("nobody")
 }
 
-// TestSmallFlushes: flushes that others wait for, of a few pairs all over the shards, do not have the database written anew each time.
+// TestSmallFlushes checks that a few small flushes that span all shards do not trigger a compaction, which would
+// rewrite the whole database. Pebble compacts level 0 when it has L0CompactionThreshold/2 sublevels. The threshold is
+// randomized between 12 and 20, so five overlapping flushes stay below it and six may not.
 func TestSmallFlushes(t *testing.T) {
+	const flushes = 5
 	n := open(t, options(t, vfs.NewMem()))
 	defer closeNode(t, n)
 	db := n.State("posts")
-	for round := range 7 {
+	for round := range flushes {
 		for shard := range 4 {
 			set(t, db, AppliedKey(NewShardID(1, shard)), uint64(round), pebble.NoSync)
 		}
@@ -458,8 +461,9 @@ func TestSmallFlushes(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	if m := n.Metrics(); m.Flushes < 7 || m.Compactions > 0 {
-		t.Errorf("%d flushes and %d compactions", m.Flushes, m.Compactions)
+	if level := db.Metrics().Levels[0]; level.Sublevels != flushes || level.Score >= 1 {
+		t.Errorf("level 0 has %d sublevels after %d flushes, and a compaction score of %.2f", level.Sublevels, flushes,
+			level.Score)
 	}
 }
 
