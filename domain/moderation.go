@@ -103,6 +103,8 @@ type Item struct {
 	Space     string    `cbor:"14,keyasint,omitempty"` // says which rules judge it, and with which memory
 	// FromZero marks external content whose first revision is 0.
 	FromZero bool `cbor:"19,keyasint,omitempty"`
+	// Signals is nil if none were gathered.
+	Signals *Signals `cbor:"20,keyasint,omitempty"`
 }
 
 // RuleRevision is the revision number that rules see: 1 for new content, and above 1 for an edit.
@@ -145,6 +147,14 @@ type RuleOutcome struct {
 	LabelScores []uint16 `cbor:"19,keyasint,omitempty" json:"labelScores,omitempty"`
 	// Words is the version of folding texts and finding words in them that the rule was served by; 0 is the first.
 	Words uint8 `cbor:"20,keyasint,omitempty" json:"words,omitzero"`
+	// Review asks for a moderator's review even if the content is published.
+	Review bool `cbor:"21,keyasint,omitempty" json:"review,omitzero"`
+	// Matches lists the plugin's named rules that matched, the deciding one first.
+	Matches []RuleMatch `cbor:"22,keyasint,omitempty" json:"matches,omitempty"`
+	// Exempts names the other rules whose verdicts do not count for this item.
+	Exempts []string `cbor:"23,keyasint,omitempty" json:"exempts,omitempty"`
+	// Exempt reports that this verdict did not count, because another rule exempted the item from it.
+	Exempt bool `cbor:"24,keyasint,omitempty" json:"exempt,omitzero"`
 }
 
 // FailedQuarantined is the failure of a rule of which no version may judge: it was not asked.

@@ -1,0 +1,26 @@
+package domain
+
+// Signals are facts that the server gathers about an item before the rules run. They are stored with the evidence, so
+// that a replay sees the same values. They exist from [Format6] on.
+type Signals struct {
+	// EmailVerified is nil if the author has no account with an email address, as for external content.
+	EmailVerified *bool  `cbor:"1,keyasint,omitempty"`
+	EmailDomain   string `cbor:"2,keyasint,omitempty"` // in lowercase; empty if unknown
+	// Attributes are the author's attributes that a caller passed to the Moderation API. Numbers and booleans are in
+	// their JSON spelling.
+	Attributes map[string]string `cbor:"3,keyasint,omitempty"`
+	// Reports is the number of distinct users who have reported this revision.
+	Reports uint32 `cbor:"4,keyasint,omitempty"`
+	// SimilarAuthors is the number of other new authors who recently posted a near-duplicate of this text.
+	SimilarAuthors uint32 `cbor:"5,keyasint,omitempty"`
+	// DomainAuthors is the highest number of other new authors who recently linked to one of this item's domains.
+	DomainAuthors uint32 `cbor:"6,keyasint,omitempty"`
+}
+
+// A RuleMatch explains to moderators why a plugin acted: one of its named rules matched. Authors never see it.
+type RuleMatch struct {
+	Name string `cbor:"1,keyasint" json:"name"`
+	Note string `cbor:"2,keyasint,omitempty" json:"note,omitempty"` // from the rule's author, for moderators
+	// Conditions describe the conditions that were true, each as one sentence.
+	Conditions []string `cbor:"3,keyasint,omitempty" json:"conditions,omitempty"`
+}
