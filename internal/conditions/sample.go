@@ -1,0 +1,162 @@
+package conditions
+
+import (
+	"cmp"
+	"maps"
+	"math"
+	"slices"
+	"time"
+	"unicode/utf8"
+
+	"ticketing/domain"
+)
+
+// A Test says whether a rule must match a sample. It ignores the rule's expiry, its switch and all other rules.
+type Test struct {
+	Item  Sample `json:"item"`
+	Match bool   `json:"match"`
+}
+
+// A Sample is content for a test. The zero value is an empty comment by a new member.
+type Sample struct {
+	// Decision refers to stored content by the ID of a decision, instead of copying it into the configuration. The
+	// plugin host cannot read decisions and skips such a test; the server runs it when the rule is saved.
+	Decision string `json:"decision,omitzero"`
+
+	Kind    string       `json:"kind,omitzero"` // post or comment
+	Title   string       `json:"title,omitzero"`
+	Text    string       `json:"text,omitzero"`
+	IsEdit  bool         `json:"isEdit,omitzero"`
+	IsReply bool         `json:"isReply,omitzero"`
+	Author  SampleAuthor `json:"author,omitzero"`
+
+	Scores         map[string]float64 `json:"scores,omitempty"` // by plugin, in percent
+	Labels         map[string]float64 `json:"labels,omitempty"` // the score of each, in percent
+	Reports        uint32             `json:"reports,omitzero"`
+	SimilarAuthors uint32             `json:"similarAuthors,omitzero"`
+	DomainAuthors  uint32             `json:"domainAuthors,omitzero"`
+}
+
+// A SampleAuthor is the author of a [Sample].
+type SampleAuthor struct {
+	Name          string            `json:"name,omitzero"`
+	AgeHours      float64           `json:"ageHours,omitzero"`
+	AgeUnknown    bool              `json:"ageUnknown,omitzero"`
+	Approved      uint32            `json:"approved,omitzero"`
+	Rejected      uint32            `json:"rejected,omitzero"`
+	Role          string            `json:"role,omitzero"`
+	EmailVerified *bool             `json:"emailVerified,omitzero"`
+	EmailDomain   string            `json:"emailDomain,omitzero"`
+	Attributes    map[string]string `json:"attributes,omitempty"`
+}
+
+const millisPerHour = 3_600_000
+
+// SampleOf copies an item, and the outcomes of other rules for it, into a sample for a rule's tests. The author's name,
+// email domain and attributes are copied only if the rule reads them.
+func SampleOf(r *Rule, item *domain.Item, outcomes []domain.RuleOutcome) Sample {
+	signals := cmp.Or(item.Signals, &domain.Signals{})
+	s := Sample{
+		Title: item.Title, Text: item.Text, IsEdit: item.RuleRevision() > 1, IsReply: !item.Parent.IsZero(),
+		Reports: signals.Reports, SimilarAuthors: signals.SimilarAuthors, DomainAuthors: signals.DomainAuthors,
+		Author: SampleAuthor{AgeHours: min(float64(max(item.AuthorAge, 0))/millisPerHour, maxCount),
+			AgeUnknown: !item.AuthorAgeKnown(), Approved: item.Counts.Approved, Rejected: item.Counts.Rejected,
+			EmailVerified: signals.EmailVerified},
+	}
+	if item.Kind == domain.KindPost {
+		s.Kind = "post"
+	}
+	if item.Roles.Has(domain.RoleOperator) {
+		s.Author.Role = "operator"
+	} else if item.Roles.Has(domain.RoleModerator) {
+		s.Author.Role = "moderator"
+	}
+	if r.Uses(FieldName) {
+		s.Author.Name = item.Author.Name
+	}
+	if r.Uses(FieldEmailDomain) {
+		s.Author.EmailDomain = signals.EmailDomain
+	}
+	if r.Uses(FieldAttribute) {
+		s.Author.Attributes = maps.Clone(signals.Attributes)
+	}
+	if r.Uses(FieldLabels) || r.Uses(FieldScore) || r.Uses(FieldLabelScore) {
+		s.copyOutcomes(outcomes)
+	}
+	return s
+}
+
+func (s *Sample) copyOutcomes(outcomes []domain.RuleOutcome) {
+	s.Scores, s.Labels = map[string]float64{}, map[string]float64{}
+	for i := range outcomes {
+		o := &outcomes[i]
+		if !Answered(o) {
+			continue
+		}
+		s.Scores[PluginOf(o)] = max(s.Scores[PluginOf(o)], float64(o.Score)/100)
+		for n, label := range o.Labels {
+			s.Labels[label] = max(s.Labels[label], float64(LabelScore(o, n))/100)
+		}
+	}
+}
+
+// Item returns the sample as rules see it, and the outcomes of other rules.
+func (s *Sample) Item() (*domain.Item, []domain.RuleOutcome) {
+	at, a := time.Date(2026, 1, 1, 12, 0, 0, 0, time.UTC), &s.Author
+	item := &domain.Item{
+		Kind: domain.KindComment, ID: domain.NewID(1, at, 1), Rev: 1, Title: s.Title, Text: s.Text, At: at,
+		Author:    domain.Author{ID: domain.NewID(1, at, 2), Name: a.Name},
+		AuthorAge: int64(math.Round(a.AgeHours * millisPerHour)),
+		Counts:    domain.Counts{Approved: a.Approved, Rejected: a.Rejected},
+		Roles:     map[string]domain.Roles{"moderator": domain.RoleModerator, "operator": domain.RoleOperator}[a.Role],
+		Signals: &domain.Signals{EmailVerified: a.EmailVerified, EmailDomain: a.EmailDomain, Attributes: a.Attributes,
+			Reports: s.Reports, SimilarAuthors: s.SimilarAuthors, DomainAuthors: s.DomainAuthors},
+	}
+	if s.Kind == "post" {
+		item.Kind = domain.KindPost
+	}
+	if a.AgeUnknown {
+		item.ForgetAuthorAge()
+	}
+	if s.IsEdit {
+		item.Rev = 2
+	}
+	if s.IsReply {
+		item.Parent = domain.NewID(1, at, 3)
+	}
+	return item, s.outcomes()
+}
+
+func (s *Sample) outcomes() (outcomes []domain.RuleOutcome) {
+	for _, plugin := range sortedKeys(s.Scores) {
+		outcomes = append(outcomes, domain.RuleOutcome{Rule: plugin, Score: uint16(math.Round(s.Scores[plugin] * 100))})
+	}
+	for _, label := range sortedKeys(s.Labels) {
+		outcomes = append(outcomes, domain.RuleOutcome{Labels: []string{label},
+			LabelScores: []uint16{uint16(math.Round(s.Labels[label] * 100))}})
+	}
+	return outcomes
+}
+
+func (s *Sample) validate(path string) error {
+	kinds, _, _ := FieldOf(FieldKind)
+	roles, _, _ := FieldOf(FieldRole)
+	outOfRange := func(percent float64) bool { return !(percent >= 0 && percent <= 100) }
+	switch {
+	case s.Kind != "" && !slices.Contains(kinds.Choices, s.Kind):
+		return unknown(path+".kind", "kind", s.Kind, kinds.Choices)
+	case s.Author.Role != "" && !slices.Contains(roles.Choices, s.Author.Role):
+		return unknown(path+".author.role", "role", s.Author.Role, roles.Choices)
+	case !(s.Author.AgeHours >= 0 && s.Author.AgeHours <= maxCount):
+		return errorAt(path+".author.ageHours", "must be from 0 to %d", maxCount)
+	case utf8.RuneCountInString(s.Text) > domain.MaxBody:
+		return errorAt(path+".text", "has more than %d characters", domain.MaxBody)
+	case utf8.RuneCountInString(s.Title) > domain.MaxTitle:
+		return errorAt(path+".title", "has more than %d characters", domain.MaxTitle)
+	case slices.ContainsFunc(slices.Collect(maps.Values(s.Scores)), outOfRange):
+		return errorAt(path+".scores", "a score must be from 0 to 100")
+	case slices.ContainsFunc(slices.Collect(maps.Values(s.Labels)), outOfRange):
+		return errorAt(path+".labels", "a score must be from 0 to 100")
+	}
+	return nil
+}

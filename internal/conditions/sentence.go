@@ -1,0 +1,63 @@
+package conditions
+
+import (
+	"strconv"
+	"strings"
+)
+
+// A sentence quotes this many entries of a leaf, and this many characters of each.
+const (
+	quotedEntries = 4
+	quotedLength  = 40
+)
+
+// Sentence describes a valid leaf in English, without a final period: Text contains the word “a” or “b”.
+func (n *Node) Sentence() string {
+	f, param, _ := FieldOf(n.Field)
+	op, _ := f.Operator(n.Op)
+	s := f.Label
+	if param != "" {
+		s += " " + quote([]string{param})
+	}
+	s += " " + op.Label + " "
+	switch op.Value {
+	case Boolean:
+		if yes, _ := n.Bool(); yes {
+			return f.Yes
+		}
+		return f.No
+	case Number:
+		value, _ := n.Number()
+		unit := f.Unit
+		if value == 1 {
+			unit = strings.TrimSuffix(unit, "s")
+		}
+		return strings.TrimSpace(s + strconv.FormatFloat(value, 'g', 10, 64) + " " + unit)
+	}
+	if s += quote(n.Strings()); len(n.Except) > 0 {
+		s += ", except in " + quote(n.Except)
+	}
+	return s
+}
+
+// quote lists alternatives: “a”, “b” or “c”.
+func quote(entries []string) string {
+	var parts []string
+	for _, e := range entries[:min(len(entries), quotedEntries)] {
+		if chars := []rune(e); len(chars) > quotedLength {
+			e = string(chars[:quotedLength]) + "…"
+		}
+		parts = append(parts, "“"+e+"”")
+	}
+	if more := len(entries) - len(parts); more > 0 {
+		parts = append(parts, strconv.Itoa(more)+" more")
+	}
+	return alternatives(parts)
+}
+
+func alternatives(parts []string) string {
+	if last := len(parts) - 1; last > 0 {
+		return strings.Join(parts[:last], ", ") + " or " + parts[last]
+	}
+	return strings.Join(parts, "")
+}

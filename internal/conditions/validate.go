@@ -1,0 +1,181 @@
+package conditions
+
+import (
+	"cmp"
+	"regexp"
+	"slices"
+	"strings"
+	"unicode"
+	"unicode/utf8"
+
+	"ticketing/domain"
+)
+
+// A validator holds the totals that limits apply to.
+type validator struct {
+	names                                        []string // of all rules
+	leaves, groups, patterns, patternSize, tests int
+}
+
+// Validate returns the first problem of a configuration, as an [*Error]. It does not require that NamedLists is
+// complete; see [Config.CheckLists]. The plugin's schema validates the conditions of version 1.
+func (c *Config) Validate() error {
+	if len(c.Rules) > MaxRules {
+		return errorAt("rules", "there are %d rules; the limit is %d", len(c.Rules), MaxRules)
+	}
+	var v validator
+	for i := range c.Rules {
+		v.names = append(v.names, c.Rules[i].Name)
+	}
+	if len(c.Rules) > 0 { // without rules, version 1 keeps its own limits
+		if err := v.legacyPatterns(c.Regex); err != nil {
+			return err
+		}
+	}
+	for i := range c.Rules {
+		path := index("rules", i)
+		if first := slices.Index(v.names, v.names[i]); first < i {
+			return errorAt(path+".name", "rules[%d] already has the name %q", first, v.names[i])
+		}
+		if err := v.rule(path, &c.Rules[i]); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// CheckLists returns an [*Error] if a leaf uses a named list that NamedLists lacks.
+func (c *Config) CheckLists() error {
+	for _, use := range c.ListUses() {
+		if _, ok := c.NamedLists[use.Name]; ok {
+			continue
+		}
+		if near := suggest(use.Name, sortedKeys(c.NamedLists)); near != "" {
+			return errorAt(use.Path, "unknown list %q; did you mean %q?", use.Name, near)
+		}
+		return errorAt(use.Path, "unknown list %q; create it first", use.Name)
+	}
+	return nil
+}
+
+func (v *validator) rule(path string, r *Rule) error {
+	switch {
+	case strings.TrimSpace(r.Name) == "":
+		return errorAt(path+".name", "a rule needs a name")
+	case r.Action != "" && !slices.Contains(Actions(), r.Action):
+		var names []string
+		for _, a := range Actions() {
+			names = append(names, string(a))
+		}
+		return unknown(path+".action", "action", string(r.Action), names)
+	case r.Priority < -MaxPriority || r.Priority > MaxPriority:
+		return errorAt(path+".priority", "must be from %d to %d", -MaxPriority, MaxPriority)
+	case !r.Expires.IsZero() && r.Expires.UnixMilli() <= 0:
+		return errorAt(path+".expires", "must be after 1970")
+	case len(r.Label) > MaxLabel:
+		return errorAt(path+".label", "has more than %d bytes", MaxLabel)
+	case utf8.RuneCountInString(r.Note) > MaxNote:
+		return errorAt(path+".note", "has more than %d characters", MaxNote)
+	}
+	if err := cmp.Or(checkLine(path+".name", r.Name, MaxName), checkLine(path+".label", r.Label, MaxLabel),
+		v.exempt(path+".exempt", r), v.node(path+".when", &r.When, 1)); err != nil {
+		return err
+	}
+	if err := checkMessage(path+".message", r); err != nil {
+		return err
+	}
+	for i := range r.Tests {
+		at := index(path+".tests", i)
+		if v.tests++; v.tests > MaxTests {
+			return errorAt(at, "the rules have more than %d tests in total", MaxTests)
+		}
+		if err := r.Tests[i].Item.validate(at + ".item"); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// checkLine checks a text that is shown on one line.
+func checkLine(path, text string, limit int) error {
+	if utf8.RuneCountInString(text) > limit {
+		return errorAt(path, "has more than %d characters", limit)
+	}
+	if strings.ContainsFunc(text, unicode.IsControl) {
+		return errorAt(path, "must not contain line breaks or control characters")
+	}
+	return nil
+}
+
+func (v *validator) exempt(path string, r *Rule) error {
+	switch {
+	case len(r.Exempt) > 0 && r.Action != Allow:
+		return errorAt(path, `only a rule with the action "allow" can exempt from other rules`)
+	case len(r.Exempt) > MaxExempt:
+		return errorAt(path, "has more than %d names", MaxExempt)
+	}
+	for i, name := range r.Exempt {
+		if slices.Contains(v.names, name) || domain.ValidPluginName(name) {
+			continue
+		}
+		if near := suggest(name, v.names); near != "" {
+			return errorAt(index(path, i), "unknown rule %.64q; did you mean %q?", name, near)
+		}
+		return errorAt(index(path, i), "%.64q is not the name of a rule or a plugin", name)
+	}
+	return nil
+}
+
+var placeholder = regexp.MustCompile(`\{\{([^{}]*)\}\}`)
+
+func checkMessage(path string, r *Rule) error {
+	if len(r.Message) > MaxMessage {
+		return errorAt(path, "has more than %d bytes", MaxMessage)
+	}
+	if strings.ContainsFunc(r.Message, func(c rune) bool { return unicode.IsControl(c) && !unicode.IsSpace(c) }) {
+		return errorAt(path, "must not contain control characters")
+	}
+	var names []string
+	for _, p := range Placeholders() {
+		names = append(names, "{{"+p.Name+"}}")
+	}
+	for _, used := range placeholder.FindAllString(r.Message, -1) {
+		if !slices.Contains(names, used) {
+			return unknown(path, "placeholder", used, names)
+		}
+	}
+	return nil
+}
+
+func tooDeep(path string) error {
+	return errorAt(path, "conditions are nested more than %d levels deep", MaxDepth)
+}
+
+func (v *validator) node(path string, n *Node, depth int) error {
+	kinds := 0
+	for _, has := range []bool{n.All != nil, n.Any != nil, n.Not != nil,
+		n.Field != "" || n.Op != "" || n.Value != nil || n.Except != nil} {
+		if has {
+			kinds++
+		}
+	}
+	switch {
+	case depth > MaxDepth:
+		return tooDeep(path)
+	case kinds != 1:
+		return errorAt(path, `a condition needs exactly one of "all", "any", "not" and "field"`)
+	case n.IsLeaf():
+		return v.leaf(path, n)
+	case n.Not == nil && len(n.All)+len(n.Any) == 0:
+		return errorAt(path, "the group is empty; add a condition")
+	}
+	if v.groups++; v.groups > MaxGroups {
+		return errorAt(path, "the rules have more than %d groups in total", MaxGroups)
+	}
+	for at, child := range n.children(path) {
+		if err := v.node(at, child, depth+1); err != nil {
+			return err
+		}
+	}
+	return nil
+}

@@ -1,0 +1,186 @@
+package conditions
+
+import (
+	"errors"
+	"maps"
+	"math"
+	"regexp"
+	"regexp/syntax"
+	"slices"
+	"strings"
+	"unicode/utf8"
+
+	"ticketing/domain"
+	"ticketing/internal/text/lists"
+	"ticketing/internal/text/words"
+)
+
+// maxParam bounds a field's parameter, and a label in a leaf, in bytes.
+const maxParam = 64
+
+// synonyms map names from other rule languages to ours, for suggestions.
+var synonyms = map[string]string{
+	"body": FieldText, "title+body": FieldContent, "type": FieldKind, "account_age": FieldAge,
+	"<": OpLess, "<=": OpAtMost, ">=": OpAtLeast, ">": OpMore, "==": OpEq, "lessThan": OpLess, "greaterThan": OpMore,
+	"regex": OpMatches, "prefix": OpStartsWith, "suffix": OpEndsWith, "includes-word": OpContainsWord,
+}
+
+func sortedKeys[V any](m map[string]V) []string { return slices.Sorted(maps.Keys(m)) }
+
+func (v *validator) leaf(path string, n *Node) error {
+	if v.leaves++; v.leaves > MaxLeaves {
+		return errorAt(path, "the rules have more than %d conditions in total", MaxLeaves)
+	}
+	f, err := checkField(path+".field", n.Field)
+	if err != nil {
+		return err
+	}
+	op, ok := f.Operator(n.Op)
+	if !ok {
+		var names []string
+		for _, o := range f.Operators {
+			names = append(names, o.Name)
+		}
+		return unknownOrSynonym(path+".op", "operator", n.Op, names)
+	}
+	if len(n.Except) > 0 {
+		if !op.Except {
+			return errorAt(path+".except", "the operator %q takes no exceptions for this field", n.Op)
+		}
+		if err := v.entries(path+".except", n.Except, f, Words); err != nil {
+			return err
+		}
+	}
+	return v.value(path+".value", n, f, op.Value)
+}
+
+func unknownOrSynonym(path, what, name string, valid []string) error {
+	if ours := synonyms[name]; slices.Contains(valid, ours) {
+		return errorAt(path, "unknown %s %q; did you mean %q?", what, name, ours)
+	}
+	return unknown(path, what, name, valid)
+}
+
+func checkField(path, name string) (Field, error) {
+	f, param, ok := FieldOf(name)
+	switch {
+	case !ok:
+		var names []string
+		for _, f := range catalog {
+			names = append(names, f.Name+strings.ToUpper(f.Param))
+		}
+		return f, unknownOrSynonym(path, "field", name, names)
+	case f.Param != "" && (param == "" || len(param) > maxParam):
+		return f, errorAt(path, "%q must be followed by the %s's name, of at most %d bytes", f.Name, f.Param, maxParam)
+	case f.Name == FieldScore && !domain.ValidPluginName(param):
+		return f, errorAt(path, "%q is not the name of a plugin", param)
+	}
+	return f, checkLine(path, param, maxParam)
+}
+
+func (v *validator) value(path string, n *Node, f Field, t ValueType) error {
+	switch t {
+	case Boolean:
+		_, ok := n.Bool()
+		return expect(path, ok, "true or false")
+	case Number:
+		value, ok := n.Number()
+		switch {
+		case !ok || math.IsNaN(value) || math.IsInf(value, 0):
+			return errorAt(path, "must be a number")
+		case f.Max > 0 && (value < 0 || value > f.Max):
+			return errorAt(path, "must be from 0 to %.0f", f.Max)
+		}
+		return expect(path, !f.Whole || value == math.Trunc(value), "a whole number")
+	}
+	entries := n.Strings()
+	switch {
+	case entries == nil:
+		return errorAt(path, "must be a string or a list of strings")
+	case len(entries) == 0:
+		return errorAt(path, "the list is empty; add an entry")
+	}
+	return v.entries(path, entries, f, t)
+}
+
+func (v *validator) entries(path string, entries []string, f Field, t ValueType) error {
+	if len(entries) > MaxEntries {
+		return errorAt(path, "has more than %d entries; move them to a named list", MaxEntries)
+	}
+	for i, entry := range entries {
+		at := path
+		if len(entries) > 1 {
+			at = index(path, i)
+		}
+		if err := v.entry(at, entry, f, t); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+var languageCode = regexp.MustCompile(`^[a-z]{2,3}$`)
+
+func (v *validator) entry(path, entry string, f Field, t ValueType) error {
+	switch {
+	case t == Patterns:
+		return v.pattern(path, entry)
+	case strings.TrimSpace(entry) == "":
+		return errorAt(path, "the entry is empty")
+	case utf8.RuneCountInString(entry) > MaxEntry:
+		return errorAt(path, "has more than %d characters", MaxEntry)
+	case t == Choice && !slices.Contains(f.Choices, entry):
+		return unknown(path, "value", entry, f.Choices)
+	case t == Languages && !languageCode.MatchString(entry):
+		return errorAt(path, `%q is not a language code such as "en" or "de"`, entry)
+	case t == Labels && len(entry) > maxParam:
+		return errorAt(path, "a label has at most %d bytes", maxParam)
+	case t == Domains:
+		if _, err := lists.Domain(entry); err != nil {
+			return errorAt(path, "%v", err)
+		}
+	case t == Words && words.NewList(words.Newest).Add(0, 0, entry, false) != nil:
+		return errorAt(path, "%q has no characters to match", entry)
+	}
+	return nil
+}
+
+func (v *validator) pattern(path, pattern string) error {
+	size, err := PatternSize(pattern)
+	if err != nil {
+		return errorAt(path, "%v", err)
+	}
+	if v.patterns++; v.patterns > MaxPatterns {
+		return errorAt(path, "the rules have more than %d regular expressions in total", MaxPatterns)
+	}
+	if v.patternSize += size; v.patternSize > MaxPatternSize {
+		return errorAt(path, "the regular expressions have a total size of %d, and the limit is %d; "+
+			"use lower repetition counts, or word operators", v.patternSize, MaxPatternSize)
+	}
+	return nil
+}
+
+// PatternSize measures the work that a regular expression can need for one character of text. The unit is an RE2
+// instruction: about one for each character of the pattern, multiplied by any repetition count.
+func PatternSize(pattern string) (int, error) {
+	if pattern == "" || len(pattern) > MaxPattern {
+		return 0, errorAt("", "a regular expression must have 1 to %d bytes", MaxPattern)
+	}
+	parsed, err := syntax.Parse(pattern, syntax.Perl)
+	if e := new(syntax.Error); errors.As(err, &e) {
+		hint := ""
+		if lookaround.MatchString(e.Expr) {
+			hint = `; lookahead and lookbehind are not supported, so use "except" or "not"`
+		}
+		return 0, errorAt("", "invalid regular expression: %s: %.64q%s", e.Code, e.Expr, hint)
+	} else if err != nil {
+		return 0, err
+	}
+	prog, err := syntax.Compile(parsed.Simplify())
+	if err != nil {
+		return 0, err
+	}
+	return len(prog.Inst), nil
+}
+
+var lookaround = regexp.MustCompile(`^\(\?<?[=!]`)
