@@ -27,6 +27,7 @@ var arrows = map[string][]string{
 	"client": {"domain", "api"},
 	"config": {"internal/text/lists", "internal/text/nearest", "internal/textfile"},
 
+	"internal/conditions":      {"domain", "internal/text/lists", "internal/text/nearest", "internal/text/words"},
 	"internal/freeport":        {},
 	"internal/importer":        {"domain", "api", "internal/textfile"},
 	"internal/importer/labels": {"domain", "internal/textfile", "internal/importer/youtube"},
@@ -49,7 +50,7 @@ var arrows = map[string][]string{
 	"actors":          {"domain", "config", "runtime", "internal/text/words", "internal/text/markdown"},
 
 	"plugins": {"domain", "config", "internal/text/lists", "internal/text/locale", "internal/text/nearest",
-		"internal/textfile", "internal/text/words"},
+		"internal/textfile", "internal/text/words", "internal/conditions", "internal/text/langdetect"},
 	"plugins/authoring": {"domain", "plugins", "internal/importer/labels", "internal/ruleconfig", "internal/textfile"},
 
 	// The routes, and below them a package for each subject.
