@@ -60,6 +60,8 @@ type Writer struct {
 	Name      string    `json:"name,omitempty"`
 	CreatedAt time.Time `json:"createdAt,omitzero"` // of the account
 	Roles     []string  `json:"roles,omitempty"`    // rules know moderator and operator
+	// Attributes are facts about the author for rules to test. Values are strings, numbers or booleans.
+	Attributes map[string]any `json:"attributes,omitempty"`
 }
 
 // Answered is what such a text answers.

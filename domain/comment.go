@@ -74,6 +74,8 @@ type CreateComment struct {
 	// Standing is what an imported comment keeps; nil: it is judged here.
 	Standing *Standing  `cbor:"12,keyasint,omitempty"`
 	Format   TextFormat `cbor:"13,keyasint,omitempty"`
+	// Email describes the author's address, from Format6 on.
+	Email AuthorEmail `cbor:"19,keyasint,omitzero"`
 }
 
 // Check reports what is wrong with the comment's text, as Invalid. Of a deleted one there is none.
@@ -97,6 +99,8 @@ type EditComment struct {
 	Text    string    `cbor:"4,keyasint"`
 	IfMatch uint64    `cbor:"5,keyasint"`
 	Reason  string    `cbor:"6,keyasint,omitempty"`
+	// Email describes the editor's address, from Format6 on.
+	Email AuthorEmail `cbor:"12,keyasint,omitzero"`
 }
 
 // CommentChange answers an edit or a deletion of a comment.

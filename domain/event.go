@@ -118,6 +118,8 @@ type (
 	PostCreated struct {
 		Post Post `cbor:"1,keyasint"`
 		By   ID   `cbor:"2,keyasint,omitzero"` // of the standing
+		// Email describes the author's address, from Format6 on.
+		Email AuthorEmail `cbor:"8,keyasint,omitzero"`
 	}
 	// PostEdited says that a new revision waits for a decision, or that the older one beside it is no longer shown. With a Removal it says
 	// instead that a moderator has taken the post down.
@@ -125,6 +127,8 @@ type (
 		Post    Post     `cbor:"1,keyasint"`
 		Removal *Removal `cbor:"2,keyasint,omitempty"`
 		By      ID       `cbor:"3,keyasint,omitzero"` // who has imported the revision with its [Standing]
+		// Email describes the author's address, from Format6 on.
+		Email AuthorEmail `cbor:"9,keyasint,omitzero"`
 	}
 	// PostDeleted says that the post was withdrawn.
 	PostDeleted struct {
@@ -140,12 +144,16 @@ type (
 	CommentCreated struct {
 		Comment Comment `cbor:"1,keyasint"`
 		By      ID      `cbor:"2,keyasint,omitzero"`
+		// Email describes the author's address, from Format6 on.
+		Email AuthorEmail `cbor:"8,keyasint,omitzero"`
 	}
 	// CommentEdited says of a comment what PostEdited says of a post.
 	CommentEdited struct {
 		Comment Comment  `cbor:"1,keyasint"`
 		Removal *Removal `cbor:"2,keyasint,omitempty"`
 		By      ID       `cbor:"3,keyasint,omitzero"`
+		// Email describes the author's address, from Format6 on.
+		Email AuthorEmail `cbor:"9,keyasint,omitzero"`
 	}
 	// CommentDeleted says that the comment was withdrawn.
 	CommentDeleted struct {
@@ -175,6 +183,8 @@ type (
 		Undone bool `cbor:"3,keyasint,omitempty"`
 		// Text is the beginning of a text of another system, which has no owner here to ask for it.
 		Text *OutsideText `cbor:"4,keyasint,omitempty"`
+		// Recall is the recall that made the decision or, with Undone, whose undo restored it.
+		Recall ID `cbor:"10,keyasint,omitzero"`
 	}
 	// Withdrawn says that an item is gone; its tickets close.
 	Withdrawn struct {

@@ -39,6 +39,8 @@ type JudgeText struct {
 	Keep   bool        `cbor:"6,keyasint,omitempty"`
 	Kind   ItemKind    `cbor:"7,keyasint,omitempty"` // 0: a post if it has a title, else a comment
 	Roles  Roles       `cbor:"8,keyasint,omitempty"` // of the author there
+	// Signals holds the author's attributes, if the caller passed any.
+	Signals *Signals `cbor:"14,keyasint,omitempty"`
 }
 
 // KeptText is a text of another system with what counts about it now.
@@ -75,6 +77,9 @@ func (c *JudgeText) Item(at time.Time) *Item {
 		Roles: c.Roles, Space: t.Space}
 	if c.Kind == KindPost || c.Kind == 0 && t.Title != "" {
 		it.Kind = KindPost
+	}
+	if c.Signals != nil {
+		*it.EnsureSignals() = *c.Signals
 	}
 	if t.ParentKey != "" {
 		it.Parent = NewID(0, time.Time{}, Hash64([]byte(t.Space), []byte(t.ParentKey)))
@@ -151,14 +156,17 @@ func (t *OutsideText) Comment(about *Ticket) Comment {
 	c := Comment{ID: about.Subject, Author: by, Text: text}
 	c.Rev, c.CreatedAt, c.Status = about.Rev, about.CreatedAt, Held
 	c.Space, c.Deleted = t.Space, t.Text == "" // its time of retention is over
-	if about.Kind == TicketAppeal {
+	switch about.Kind {
+	case TicketAppeal:
 		c.Status = Rejected
+	case TicketReport:
+		c.Status, c.ShownRev = Approved, about.Rev
 	}
 	switch about.Outcome {
 	case OutcomeApprove:
 		c.Status, c.ShownRev = Approved, about.Rev
 	case OutcomeReject:
-		c.Status, c.Reason = Rejected, about.Note
+		c.Status, c.Reason, c.ShownRev = Rejected, about.Note, 0
 	}
 	return c
 }

@@ -155,6 +155,8 @@ type RuleOutcome struct {
 	Exempts []string `cbor:"23,keyasint,omitempty" json:"exempts,omitempty"`
 	// Exempt reports that this verdict did not count, because another rule exempted the item from it.
 	Exempt bool `cbor:"24,keyasint,omitempty" json:"exempt,omitzero"`
+	// Downgraded reports that a rejection counted as a hold, because the rule suddenly rejected far more than usual.
+	Downgraded bool `cbor:"30,keyasint,omitempty" json:"downgraded,omitzero"`
 }
 
 // FailedQuarantined is the failure of a rule of which no version may judge: it was not asked.
@@ -166,8 +168,19 @@ const (
 	FailedLoading = "it cannot be loaded"
 )
 
+// Effect is the action that counts toward the decision. Action remains what the rule returned, for replays.
+func (o *RuleOutcome) Effect() Action {
+	switch {
+	case o.Abstain || o.Exempt:
+		return ActionNone
+	case o.Downgraded:
+		return ActionHold
+	}
+	return o.Action
+}
+
 // Catches reports whether the rule keeps the item from being published at once.
-func (o *RuleOutcome) Catches() bool { return !o.Abstain && o.Action >= ActionHold }
+func (o *RuleOutcome) Catches() bool { return o.Effect() >= ActionHold }
 
 // Sure returns the labels of which the rule was sure enough, 70 per cent, for people to see them.
 func (o *RuleOutcome) Sure() (labels []string) {
@@ -204,18 +217,38 @@ type Decision struct {
 	// Editor is the moderator who wrote the revision, if that was not the author.
 	Editor *Author `cbor:"15,keyasint,omitempty" json:"editor,omitzero"`
 	Space  string  `cbor:"16,keyasint,omitempty" json:"space,omitempty"` // of the item
+	// Recall is the recall that made this decision.
+	Recall ID `cbor:"22,keyasint,omitzero" json:"recall,omitzero"`
+	// Reports is the number of reporters, if a report triggered this decision.
+	Reports uint32 `cbor:"23,keyasint,omitempty" json:"reports,omitzero"`
+	// Review reports that the content was published and also queued for review.
+	Review bool `cbor:"24,keyasint,omitempty" json:"review,omitzero"`
 	// What Author and By are called, in answers of the API. Nothing stores it.
 	AuthorName string `cbor:"-" json:"authorName,omitempty"`
 	ByName     string `cbor:"-" json:"byName,omitempty"`
 }
 
-// ForAuthor returns the decision as the item's author reads it, who does not learn which moderator acted.
+// ForAuthor returns the decision as the item's author reads it, who does not learn which moderator acted or
+// which conditions matched.
 func (d Decision) ForAuthor() Decision {
-	d.By, d.Editor = ID{}, nil
+	d.By, d.Editor, d.Rules = ID{}, nil, slices.Clone(d.Rules)
+	for i := range d.Rules {
+		d.Rules[i].Matches, d.Rules[i].Exempts = nil, nil
+	}
 	return d
 }
 
-// Late reports whether the rules have decided anew, because some of them were in quarantine the first time.
+// Deciding returns the first of the strictest outcomes, or nil if every rule abstained.
+func (d *Decision) Deciding() (strictest *RuleOutcome) {
+	for i := range d.Rules {
+		if o := &d.Rules[i]; !o.Abstain && (strictest == nil || o.Effect() > strictest.Effect()) {
+			strictest = o
+		}
+	}
+	return strictest
+}
+
+// Late reports whether the rules have decided anew: after a quarantine, because of reports, or in a recall.
 func (d *Decision) Late() bool { return !d.ID.IsZero() && d.Ticket == d.ID }
 
 // TakenDown returns the last decision by which a person has taken something away from an item before a revision, and

@@ -277,6 +277,8 @@ type CreatePost struct {
 	Standing *Standing  `cbor:"10,keyasint,omitempty"`
 	Format   TextFormat `cbor:"11,keyasint,omitempty"`
 	Space    string     `cbor:"12,keyasint,omitempty"` // that it is open to the author is the caller's to check
+	// Email describes the author's address, from Format6 on.
+	Email AuthorEmail `cbor:"18,keyasint,omitzero"`
 }
 
 // Check reports what is wrong with the post's texts, as Invalid. An imported one may have a title alone.
@@ -319,6 +321,8 @@ type EditPost struct {
 	Body    string    `cbor:"5,keyasint"`
 	IfMatch uint64    `cbor:"6,keyasint"`
 	Reason  string    `cbor:"7,keyasint,omitempty"` // as long as a ticket's text
+	// Email describes the editor's address, from Format6 on.
+	Email AuthorEmail `cbor:"13,keyasint,omitzero"`
 }
 
 // DeleteItem withdraws a post or a comment of the caller's own. Somebody else's is removed by a moderator: it is rejected, for the Reason if there

@@ -1,5 +1,7 @@
 package domain
 
+import "strings"
+
 // Signals are facts that the server gathers about an item before the rules run. They are stored with the evidence, so
 // that a replay sees the same values. They exist from [Format6] on.
 type Signals struct {
@@ -9,12 +11,50 @@ type Signals struct {
 	// Attributes are the author's attributes that a caller passed to the Moderation API. Numbers and booleans are in
 	// their JSON spelling.
 	Attributes map[string]string `cbor:"3,keyasint,omitempty"`
-	// Reports is the number of distinct users who have reported this revision.
+	// Reports is the number of distinct users who have reported the item.
 	Reports uint32 `cbor:"4,keyasint,omitempty"`
 	// SimilarAuthors is the number of other new authors who recently posted a near-duplicate of this text.
 	SimilarAuthors uint32 `cbor:"5,keyasint,omitempty"`
 	// DomainAuthors is the highest number of other new authors who recently linked to one of this item's domains.
 	DomainAuthors uint32 `cbor:"6,keyasint,omitempty"`
+}
+
+// EnsureSignals returns the item's signals, and creates them if there are none.
+func (it *Item) EnsureSignals() *Signals {
+	if it.Signals == nil {
+		it.Signals = new(Signals)
+	}
+	return it.Signals
+}
+
+// Limits of [Signals.Attributes].
+const (
+	MaxAttributes     = 16
+	MaxAttributeName  = 40  // bytes
+	MaxAttributeValue = 200 // bytes
+)
+
+// AuthorEmail is what rules may know about an author's email address. The zero value means that nothing is known.
+type AuthorEmail struct {
+	Domain   string `cbor:"1,keyasint,omitempty"`
+	Verified bool   `cbor:"2,keyasint,omitempty"`
+}
+
+// AuthorEmailOf describes a normalized address. Placeholder addresses under .invalid count as unknown.
+func AuthorEmailOf(address string, verified bool) AuthorEmail {
+	_, host, _ := strings.Cut(address, "@")
+	if host == "" || strings.HasSuffix(host, ".invalid") {
+		return AuthorEmail{}
+	}
+	return AuthorEmail{host, verified}
+}
+
+// AddTo sets the email signals of an item, if the address is known.
+func (e AuthorEmail) AddTo(it *Item) {
+	if e.Domain != "" {
+		s, verified := it.EnsureSignals(), e.Verified
+		s.EmailDomain, s.EmailVerified = e.Domain, &verified
+	}
 }
 
 // A RuleMatch explains to moderators why a plugin acted: one of its named rules matched. Authors never see it.

@@ -123,13 +123,16 @@ type Ticket struct {
 	// Outside is the text of another system that the ticket is about.
 	Outside *OutsideText `cbor:"26,keyasint,omitempty"`
 	Space   string       `cbor:"27,keyasint,omitempty"` // whose moderators it is for
+	// Automatic marks a report or rule ticket that moderation opened: for content that a rule published and queued for
+	// review, or for a surge in a rule's rejections.
+	Automatic bool `cbor:"33,keyasint,omitempty"`
 }
 
 // Place returns where the ticket stands in lists.
 func (t Ticket) Place() TicketPlace { return TicketPlace{t.CreatedAt, t.ID} }
 
 // Removal reports whether the ticket only records that a moderator has taken the item down by themselves.
-func (t Ticket) Removal() bool { return t.Kind == TicketReport && t.Opener.IsZero() }
+func (t Ticket) Removal() bool { return t.Kind == TicketReport && t.Opener.IsZero() && !t.Automatic }
 
 // Claimed reports whether somebody's lease is alive at the given time.
 func (t Ticket) Claimed(at time.Time) bool {

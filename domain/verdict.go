@@ -26,7 +26,7 @@ type Objector struct {
 func (d *Decision) Verdict() Verdict {
 	v := Verdict{Decision: d.ID, Action: d.action(), Reason: d.Reason, Labels: d.labels(), Human: !d.By.IsZero()}
 	for i := range d.Rules {
-		if o := &d.Rules[i]; o.Action >= ActionFlag {
+		if o := &d.Rules[i]; !o.Exempt && o.Action >= ActionFlag {
 			v.Objectors = append(v.Objectors, Objector{o.Rule, o.Config})
 		}
 	}
@@ -38,7 +38,7 @@ func (d *Decision) action() Action {
 	switch d.Status {
 	case Approved:
 		for i := range d.Rules {
-			if o := &d.Rules[i]; !o.Abstain && o.Action == ActionFlag {
+			if o := &d.Rules[i]; o.Effect() == ActionFlag {
 				return ActionFlag
 			}
 		}
@@ -53,6 +53,9 @@ func (d *Decision) action() Action {
 func (d *Decision) labels() (all []Scored) {
 	for i := range d.Rules {
 		o := &d.Rules[i]
+		if o.Exempt {
+			continue
+		}
 		all = slices.Grow(all, len(o.Labels))
 		for j, name := range o.Labels {
 			score := uint16(FullScore)

@@ -58,7 +58,7 @@ func (s *service) create(tx *shard.Tx, c *domain.CreateComment) (domain.Created,
 	n := domain.Comment{ID: c.ID, Post: c.Post, Parent: c.Parent, Author: c.Author, Text: c.Text, Answers: answers,
 		Content: domain.Content{Rev: 1, Status: domain.Pending, CreatedAt: at, Moved: 1, Locale: c.Locale,
 			Roles: c.Roles, Format: c.Format, Space: post.Space}}
-	made := domain.CommentCreated{}
+	made := domain.CommentCreated{Email: c.Email}
 	if s := c.Standing; s != nil {
 		if err := domain.NeedsFormat(tx.Format(), domain.StandingFormat); err != nil {
 			return domain.Created{}, err
@@ -160,7 +160,11 @@ func (s *service) edit(tx *shard.Tx, cmd *domain.EditComment) (domain.CommentCha
 	c.Text = cmd.Text
 	c.Roles = cmd.By.Roles
 	tx.Put(key(c.ID), &c)
-	tx.Emit(&domain.CommentEdited{Comment: c})
+	edited := &domain.CommentEdited{Comment: c}
+	if c.Author.ID == cmd.By.ID {
+		edited.Email = cmd.Email
+	}
+	tx.Emit(edited)
 	return domain.CommentChange{Comment: c}, nil
 }
 
@@ -220,7 +224,7 @@ func (s *service) decided(tx *shard.Tx, _ *domain.Event, e *domain.Moderated) er
 		hide(tx, &c)
 		return nil
 	}
-	back := bringBack(tx, &c, e)
+	back := bringBack(tx, &c, e) || recalled(tx, &c, e)
 	if c.Awaits(d) {
 		decide(tx, &c, d)
 	} else if !back {
@@ -242,7 +246,7 @@ func decide(tx *shard.Tx, c *domain.Comment, d *domain.Decision) {
 		if c.ShownRev == c.Rev {
 			setAside(tx, c, d.Ticket)
 		}
-	case !c.ReviewedAt.IsZero():
+	case !c.ReviewedAt.IsZero() && d.Recall.IsZero():
 		tx.Delete(takenKey(c.ID))
 	}
 	c.Decide(d, tx.At())

@@ -38,3 +38,20 @@ func bringBack(tx *shard.Tx, c *domain.Comment, e *domain.Moderated) bool {
 	c.Restore(t.Rev, t.Amended, e.Decision.Told)
 	return true
 }
+
+// recalled keeps the earlier revision that readers saw until a recall published an edit, and shows it again when the
+// recall is undone. It reports whether it did the latter.
+func recalled(tx *shard.Tx, c *domain.Comment, e *domain.Moderated) bool {
+	var t takedown
+	switch {
+	case e.Recall.IsZero() || !c.Awaits(&e.Decision):
+	case !e.Undone && e.Decision.Status == domain.Approved:
+		setAside(tx, c, e.Recall)
+	case e.Undone && tx.Get(takenKey(c.ID), &t) && t.Ticket == e.Recall:
+		tx.Delete(takenKey(c.ID))
+		c.ShownText = t.Text
+		c.Restore(t.Rev, t.Amended, e.Decision.Told)
+		return true
+	}
+	return false
+}

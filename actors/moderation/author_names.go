@@ -1,8 +1,6 @@
 package moderation
 
 import (
-	"slices"
-
 	"ticketing/domain"
 	"ticketing/runtime/shard"
 )
@@ -16,24 +14,42 @@ type storedNames struct {
 	Removed bool     `cbor:"2,keyasint,omitempty"` // the account was, and with it the names; none is kept any more
 	// Fingerprinted says that the author may have a record in tableRemoved. It spares all other authors the lookup.
 	Fingerprinted bool `cbor:"10,keyasint,omitempty"`
+	// Emails has the email signals that go with the name at the same index, so that evidence need not repeat them. A
+	// name appears once for each of them. It may be shorter than Names.
+	Emails []domain.AuthorEmail `cbor:"16,keyasint,omitempty"`
+	// Reported says that the author may have records in tableReports. It spares all other authors the lookup.
+	Reported bool `cbor:"17,keyasint,omitempty"`
 }
 
 func namesKey(author domain.ID) shard.Key { return shard.KeyOf(tableNames, author) }
 
-// nameOf returns the number of an author's name, and keeps the name if it is new. It is 0 if it may not be kept.
-func nameOf(tx *shard.Tx, a *domain.Author) uint32 {
+// nameOf returns the number of the author's name and email signals, and stores them if they are new. It is 0 if they
+// may not be stored. The email signals are removed from the item.
+func nameOf(tx *shard.Tx, item *domain.Item) uint32 {
+	a, email := &item.Author, takeEmail(item)
 	var n storedNames
 	tx.Get(namesKey(a.ID), &n)
-	i := slices.Index(n.Names, a.Name)
-	if i < 0 {
-		if n.Removed || len(n.Names) >= maxNames {
-			return 0
+	for i, name := range n.Names {
+		if name == a.Name && n.email(i) == email {
+			return uint32(i + 1)
 		}
-		i = len(n.Names)
-		n.Names = append(n.Names, a.Name)
-		tx.Put(namesKey(a.ID), &n)
 	}
-	return uint32(i + 1)
+	if n.Removed || len(n.Names) >= maxNames {
+		return 0
+	}
+	if email != (domain.AuthorEmail{}) {
+		n.Emails = append(append(n.Emails, make([]domain.AuthorEmail, len(n.Names)-len(n.Emails))...), email)
+	}
+	n.Names = append(n.Names, a.Name)
+	tx.Put(namesKey(a.ID), &n)
+	return uint32(len(n.Names))
+}
+
+func (n *storedNames) email(i int) (e domain.AuthorEmail) {
+	if i < len(n.Emails) {
+		e = n.Emails[i]
+	}
+	return e
 }
 
 // named puts the author's name back into evidence, and reports whether there is one.
@@ -52,6 +68,7 @@ func (n *storedNames) name(e *storedEvidence) bool {
 		return false
 	case i >= 0:
 		e.Item.Author.Name = n.Names[i]
+		n.email(i).AddTo(&e.Item)
 	}
 	return e.Item.Author.Name != "" // with evidence from before names had a record of their own
 }

@@ -31,6 +31,7 @@ func decisionKey(author, subject domain.ID, rev uint32, number uint16) shard.Key
 func (s *service) postCreated(tx *shard.Tx, _ *domain.Event, e *domain.PostCreated) error {
 	item := postItem(&e.Post, e.Post.CreatedAt)
 	if e.By.IsZero() {
+		e.Email.AddTo(item)
 		return s.judge(tx, item, nil)
 	}
 	bring(tx, item, &e.Post.Content, e.By)
@@ -46,12 +47,13 @@ func (s *service) postEdited(tx *shard.Tx, _ *domain.Event, e *domain.PostEdited
 		bring(tx, postItem(&e.Post, e.Post.CreatedAt), &e.Post.Content, e.By)
 		return nil
 	}
-	return s.judge(tx, postItem(&e.Post, writtenAt(&e.Post.Content)), e.Post.Amendment)
+	return s.judgeEdit(tx, postItem(&e.Post, writtenAt(&e.Post.Content)), e.Email, e.Post.Amendment)
 }
 
 func (s *service) commentCreated(tx *shard.Tx, _ *domain.Event, e *domain.CommentCreated) error {
 	item := commentItem(&e.Comment, e.Comment.CreatedAt)
 	if e.By.IsZero() {
+		e.Email.AddTo(item)
 		if tx.InOrder() && item.ID.Time().Equal(tx.At()) { // its id is as new as the event: no import has brought it before
 			return s.judgeNew(tx, item, nil)
 		}
@@ -70,7 +72,7 @@ func (s *service) commentEdited(tx *shard.Tx, _ *domain.Event, e *domain.Comment
 		bring(tx, commentItem(&e.Comment, e.Comment.CreatedAt), &e.Comment.Content, e.By)
 		return nil
 	}
-	return s.judge(tx, commentItem(&e.Comment, writtenAt(&e.Comment.Content)), e.Comment.Amendment)
+	return s.judgeEdit(tx, commentItem(&e.Comment, writtenAt(&e.Comment.Content)), e.Email, e.Comment.Amendment)
 }
 
 // writtenAt is the time of an edited item's text. What an import has corrected keeps the time of the item.
@@ -141,6 +143,7 @@ func (s *service) ask(tx *shard.Tx, judge domain.Judge, item *domain.Item) (doma
 	memory := memory{tx: tx, slot: item.Author.ID.Slot(), space: item.Space}
 	judged := s.hear(&tx.View, judge, item, &memory)
 	memory.sweep(item.At)
+	s.adjust(tx, item, &judged)
 	d := conclude(item, judged.Outcomes)
 	d.At = tx.At()
 	d.ID = decisionID(item.Author.ID.Slot(), item.ID, item.Rev, 0, d.At)
@@ -178,21 +181,15 @@ func decisionID(slot domain.Slot, subject domain.ID, rev uint32, number uint16, 
 func conclude(item *domain.Item, outcomes []domain.RuleOutcome) *domain.Decision {
 	d := &domain.Decision{Kind: item.Kind, Subject: item.ID, Rev: item.Rev, Author: item.Author.ID, Rules: outcomes,
 		Space: item.Space}
-	var worst *domain.RuleOutcome
-	for i := range outcomes {
-		if o := &outcomes[i]; !o.Abstain && (worst == nil || o.Action > worst.Action) {
-			worst = o
-		}
-	}
-	switch {
+	switch worst := d.Deciding(); {
 	case worst == nil:
 		d.Status, d.Reason = domain.Held, "No rule could decide, so a moderator will."
-	case worst.Action == domain.ActionReject:
+	case worst.Effect() == domain.ActionReject:
 		d.Status, d.Reason = domain.Rejected, reason(worst, "It breaks the rule ")
-	case worst.Action == domain.ActionHold:
+	case worst.Effect() == domain.ActionHold:
 		d.Status, d.Reason = domain.Held, reason(worst, "A moderator will look at it because of the rule ")
 	default:
-		d.Status = domain.Approved
+		d.Status, d.Review = domain.Approved, wantsReview(outcomes)
 	}
 	if d.Status != domain.Approved {
 		d.Post = item.Post

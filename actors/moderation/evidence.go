@@ -31,7 +31,7 @@ func evidenceKey(decision domain.ID) shard.Key { return shard.KeyOf(tableEvidenc
 func keep(tx *shard.Tx, decision domain.ID, item *domain.Item, reads [][]byte, outside *domain.OutsideText) {
 	e := storedEvidence{Item: *item, Reads: reads, Outside: outside}
 	if outside == nil { // else there is no account, and the name goes with the text
-		e.Name, e.Item.Author.Name = nameOf(tx, &item.Author), ""
+		e.Name, e.Item.Author.Name = nameOf(tx, &e.Item), ""
 	} else {
 		e.Content = contentDigest(item)
 	}
@@ -53,6 +53,7 @@ func (s *service) withdraw(tx *shard.Tx, gone *domain.Withdrawn) error {
 			gone.Post = left.Post
 		}
 	}
+	tx.Delete(reportsKey(gone.Author, gone.Subject))
 	tx.Emit(gone)
 	return nil
 }
@@ -99,7 +100,7 @@ func (s *service) decision(v *shard.View, q *byID) (Record, error) {
 	var e storedEvidence
 	key := shard.Key(nil)
 	if v.Get(evidenceKey(q.ID), &e) {
-		key = decisionKey(e.Item.Author.ID, e.Item.ID, e.Item.Rev, evidenceNumber(v, q.ID, &e.Item))
+		key = decisionKey(e.Item.Author.ID, e.Item.ID, e.Item.Rev, evidenceNumber(q.ID, &e.Item))
 		if r.Gone = e.Gone; !e.Gone {
 			r.Nameless = !named(v, &e)
 			r.Evidence = &domain.Evidence{Item: e.Item, Reads: e.Reads}

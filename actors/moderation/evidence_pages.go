@@ -134,6 +134,7 @@ func (r *pageReader) one(k shard.Key, val []byte) {
 		r.names[e.Item.Author.ID] = names
 	}
 	names.name(&e)
+	names.addReports(r.view, &e.Item)
 	r.page.Cases = append(r.page.Cases, Case{Evidence: domain.Evidence{Item: e.Item}})
 	c := &r.page.Cases[len(r.page.Cases)-1]
 	r.decided(c)
@@ -251,6 +252,8 @@ func (r *pageReader) outcome(w *wire.Reader) (o domain.RuleOutcome) {
 			o.Abstain = w.Bool()
 		case 5:
 			o.Action = domain.Action(w.Uint())
+		case 24:
+			o.Exempt = w.Bool()
 		default:
 			w.Skip()
 		}
@@ -310,6 +313,8 @@ func readItem(w *wire.Reader, it *domain.Item) {
 			it.Space = string(w.Text())
 		case 19:
 			it.FromZero = w.Bool()
+		case 20:
+			it.Signals = readSignals(w)
 		default:
 			w.Skip()
 		}

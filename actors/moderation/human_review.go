@@ -9,26 +9,26 @@ import (
 	"ticketing/runtime/shard"
 )
 
-// ticketOpened counts reports against the author.
+// ticketOpened handles an appeal, or the first report of an item.
 func (s *service) ticketOpened(tx *shard.Tx, _ *domain.Event, e *domain.TicketOpened) error {
+	if e.Ticket.Automatic {
+		return nil
+	}
 	dispute(tx, &e.Ticket)
 	if e.Ticket.Kind != domain.TicketReport {
 		return nil
 	}
-	key := countsKey(e.Ticket.Space, e.Ticket.Author)
-	var c domain.Counts
-	tx.Get(key, &c)
-	c.Reports++
-	tx.Put(key, &c)
-	return nil
+	return s.reported(tx, &e.Ticket)
 }
 
-// ticketChanged tells of further reports.
+// ticketChanged handles further reports.
 func (s *service) ticketChanged(tx *shard.Tx, _ *domain.Event, e *domain.TicketChanged) error {
-	if e.Reported {
-		dispute(tx, &e.Ticket)
+	if !e.Reported {
+		trackReports(tx, &e.Ticket)
+		return nil
 	}
-	return nil
+	dispute(tx, &e.Ticket)
+	return s.reported(tx, &e.Ticket)
 }
 
 // dispute tells of a report or an appeal. Whoever follows moderation hears of it behind the decision that it is about.
@@ -52,6 +52,8 @@ func (s *service) ticketDecided(tx *shard.Tx, _ *domain.Event, e *domain.TicketD
 	takeBack(tx, t)
 	record(tx, t)
 	settle(tx, t.Author, t.Subject)
+	trackReports(tx, t)
+	requeueUndecided(tx, t)
 	return nil
 }
 

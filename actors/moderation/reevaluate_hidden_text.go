@@ -5,7 +5,6 @@ import (
 	"context"
 	"encoding/binary"
 	"slices"
-	"time"
 
 	"ticketing/domain"
 	"ticketing/internal/text/markdown"
@@ -34,21 +33,11 @@ const hiddenTextReason = "Part of the text was hidden when it was approved, so a
 
 // reevaluation records that a revision needs no further re-evaluation.
 type reevaluation struct {
-	Decision domain.ID `cbor:"1,keyasint,omitzero"`  // that was appended; zero: none
-	Number   uint16    `cbor:"2,keyasint,omitempty"` // in that decision's key
+	Decision domain.ID `cbor:"1,keyasint,omitzero"` // that was appended; zero: none
 }
 
 func reevaluatedKey(author, subject domain.ID, rev uint32) shard.Key {
 	return binary.BigEndian.AppendUint32(shard.KeyOf(tableReevaluated, author, subject[:]), rev)
-}
-
-// evidenceNumber returns the number in the key of the automatic decision that has the given ID and item.
-func evidenceNumber(v *shard.View, decision domain.ID, item *domain.Item) uint16 {
-	var r reevaluation
-	if v.Get(reevaluatedKey(item.Author.ID, item.ID, item.Rev), &r) && r.Decision == decision {
-		return r.Number
-	}
-	return 0
 }
 
 // A MarkdownRevision is one revision of a post or comment, with its source.
@@ -102,17 +91,15 @@ func (s *service) reevaluate(tx *shard.Tx, c *reevaluate) (stopped bool, err err
 // evaluateInFull runs the rules on an approved revision, and appends a decision if they object.
 func (s *service) evaluateInFull(tx *shard.Tx, item *domain.Item, approval *domain.Decision,
 	superseded bool) (r reevaluation, err error) {
-	judge, generation, err := s.current(&tx.View)
+	judged, generation, err := s.evaluateAgain(tx, item)
 	if err != nil {
 		return r, err
 	}
-	judged := s.hear(&tx.View, judge, item, noMemory{})
-	if slices.ContainsFunc(judged.Outcomes, func(o domain.RuleOutcome) bool {
-		return o.Failure == domain.FailedShare
-	}) {
+	if outOfFuel(judged.Outcomes) {
 		return r, domain.Errorf(domain.Unavailable, domain.FailedShare)
 	}
 	d := conclude(item, judged.Outcomes)
+	d.Generation = generation
 	switch {
 	case d.Status == domain.Approved:
 		return r, nil
@@ -121,34 +108,13 @@ func (s *service) evaluateInFull(tx *shard.Tx, item *domain.Item, approval *doma
 	case !approval.By.IsZero(): // rules do not overrule a moderator, but this one has not seen everything
 		d.Status, d.Reason = domain.Held, hiddenTextReason
 	}
-	key := decisionKey(d.Author, d.Subject, d.Rev, 0)
-	tx.Scan(key[:len(key)-2], func(k shard.Key, _ func(any)) bool {
-		r.Number = numberOf(k) + 1
-		return true
-	})
-	r.Decision = decisionID(d.Author.Slot(), d.Subject, d.Rev, r.Number, tx.Now())
-	d.ID, d.Ticket, d.Generation, d.At = r.Decision, r.Decision, generation, tx.Now()
-	d.Told = tx.Now()
-	tx.Put(decisionKey(d.Author, d.Subject, d.Rev, r.Number), d)
-	keep(tx, d.ID, item, judged.Reads, nil)
+	appendDecision(tx, d, &storedEvidence{Item: *item}, judged.Reads)
 	if approval.By.IsZero() && approval.Editor == nil {
 		recount(tx, d, domain.Approved)
 	}
 	tx.Emit(&domain.Moderated{Decision: *d})
-	return r, nil
+	return reevaluation{Decision: d.ID}, nil
 }
-
-// noMemory is an empty rule state that discards writes. Rules have already counted a revision that is re-evaluated, and
-// must not take it for a repeat of itself.
-type noMemory struct{}
-
-func (noMemory) AddCounter(string, uint32, []byte, int64, time.Duration, time.Time) (int64, bool) {
-	return 0, true
-}
-func (noMemory) Value(string, []byte, time.Time) ([]byte, bool)                 { return nil, false }
-func (noMemory) SetValue(string, []byte, []byte, time.Duration, time.Time) bool { return true }
-func (noMemory) Mark() int                                                      { return 0 }
-func (noMemory) Rewind(int)                                                     {}
 
 type advanceReevaluation struct {
 	domain.Meta `cbor:"1,keyasint"`

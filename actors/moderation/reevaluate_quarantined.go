@@ -30,7 +30,7 @@ func onlyUnasked(d *domain.Decision) (rules []string) {
 	}
 	for i := range d.Rules {
 		switch o := &d.Rules[i]; {
-		case o.Failure == domain.FailedQuarantined:
+		case o.Failure == domain.FailedQuarantined && !o.Exempt:
 			rules = append(rules, o.Rule)
 		case o.Catches():
 			return nil
@@ -107,6 +107,7 @@ func (s *service) again(tx *shard.Tx, judge domain.Judge, generation uint64, key
 			reads[i] = judged.Reads[i]
 		}
 	}
+	applyExemptions(&judged)
 	next := conclude(&e.Item, judged.Outcomes)
 	next.ID, next.Kind, next.Generation, next.At, next.Editor = d.ID, d.Kind, generation, tx.Now(), d.Editor
 	await(tx, next, &e.Item)

@@ -60,6 +60,7 @@ func (s *service) expire(tx *shard.Tx, c *expire) (struct{}, error) {
 		tx.Delete(k)
 		_, decision := readKeptKey(k)
 		if it := forget(tx, decision); it != nil {
+			forgetAppended(tx, it)
 			forgetRemoved(tx, it.Author.ID, it.ID)
 			tx.Emit(&domain.Withdrawn{Kind: domain.KindText, Subject: it.ID, Author: it.Author.ID, Rev: it.Rev})
 		}

@@ -138,6 +138,8 @@ func countOutcome(s *domain.VersionStats, o *domain.RuleOutcome, at time.Time) {
 		blame(s, o.Failure, 1)
 	case o.Abstain:
 		s.Abstain++
+	case o.Exempt:
+		s.Actions[domain.ActionNone]++
 	case int(o.Action) < len(s.Actions):
 		s.Actions[o.Action]++
 	}

@@ -128,6 +128,7 @@ const (
 	tableNames      = 'n' // author id → storedNames
 	tableConfig     = 'f' // slot 0, sha256 → the configuration of a rule
 	tableUnasked    = 'q' // author id, subject id → unasked
+	tableReports    = 'D' // author id, subject id → storedReports
 	tableRemoved    = 'x' // author id → []fingerprint, the oldest first
 	tableSpacesMark = 'M' // slot 0 → SpacesMark
 	tableSpace      = 'P' // slot 0, slug → storedSpace

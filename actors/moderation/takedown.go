@@ -50,7 +50,7 @@ func await(tx *shard.Tx, d *domain.Decision, item *domain.Item) {
 		reason = removedCopyReason
 	}
 	if reason != "" {
-		d.Status, d.Reason, d.Post = domain.Held, reason, item.Post
+		d.Status, d.Reason, d.Post, d.Review = domain.Held, reason, item.Post, false
 	}
 }
 
@@ -63,9 +63,9 @@ func settle(tx *shard.Tx, author, subject domain.ID) {
 		if reason == "" {
 			continue
 		}
-		d.Status, d.Reason = domain.Held, reason
+		d.Status, d.Reason, d.Review = domain.Held, reason, false
 		d.Ticket, d.Told = d.ID, tx.Now()
-		tx.Put(decisionKey(author, subject, d.Rev, 0), &d)
+		tx.Put(keyOf(&d), &d)
 		recount(tx, &d, domain.Approved)
 		var e storedEvidence
 		tx.Get(evidenceKey(d.ID), &e)

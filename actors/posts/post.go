@@ -34,7 +34,7 @@ func (s *service) create(tx *shard.Tx, c *domain.CreatePost) (domain.Created, er
 	p := domain.Post{ID: c.ID, Author: c.Author, Title: c.Title, Body: c.Body,
 		Content: domain.Content{Rev: 1, Status: domain.Pending, CreatedAt: at, Moved: 1, Locale: c.Locale,
 			Roles: c.Roles, Format: c.Format, Space: c.Space}}
-	made := domain.PostCreated{}
+	made := domain.PostCreated{Email: c.Email}
 	if s := c.Standing; s != nil {
 		if err := domain.NeedsFormat(tx.Format(), domain.StandingFormat); err != nil {
 			return domain.Created{}, err
@@ -107,7 +107,11 @@ func (s *service) edit(tx *shard.Tx, c *domain.EditPost) (domain.PostChange, err
 	p.Title, p.Body = c.Title, c.Body
 	p.Roles = c.By.Roles
 	tx.Put(key(p.ID), p)
-	tx.Emit(&domain.PostEdited{Post: p})
+	edited := &domain.PostEdited{Post: p}
+	if p.Author.ID == c.By.ID {
+		edited.Email = c.Email
+	}
+	tx.Emit(edited)
 	return domain.PostChange{Post: p}, nil
 }
 
@@ -166,7 +170,7 @@ func (s *service) decided(tx *shard.Tx, _ *domain.Event, e *domain.Moderated) er
 		hide(tx, &p)
 		return nil
 	}
-	back := bringBack(tx, &p, e)
+	back := bringBack(tx, &p, e) || recalled(tx, &p, e)
 	if p.Awaits(d) {
 		decide(tx, &p, d)
 	} else if !back {
@@ -187,7 +191,7 @@ func decide(tx *shard.Tx, p *domain.Post, d *domain.Decision) {
 		if p.ShownRev == p.Rev {
 			setAside(tx, p, d.Ticket)
 		}
-	case !p.ReviewedAt.IsZero():
+	case !p.ReviewedAt.IsZero() && d.Recall.IsZero():
 		tx.Delete(takenKey(p.ID))
 	}
 	p.Decide(d, tx.At())

@@ -39,3 +39,20 @@ func bringBack(tx *shard.Tx, p *domain.Post, e *domain.Moderated) bool {
 	p.Restore(t.Rev, t.Amended, e.Decision.Told)
 	return true
 }
+
+// recalled keeps the earlier revision that readers saw until a recall published an edit, and shows it again when the
+// recall is undone. It reports whether it did the latter.
+func recalled(tx *shard.Tx, p *domain.Post, e *domain.Moderated) bool {
+	var t takedown
+	switch {
+	case e.Recall.IsZero() || !p.Awaits(&e.Decision):
+	case !e.Undone && e.Decision.Status == domain.Approved:
+		setAside(tx, p, e.Recall)
+	case e.Undone && tx.Get(takenKey(p.ID), &t) && t.Ticket == e.Recall:
+		tx.Delete(takenKey(p.ID))
+		p.ShownTitle, p.ShownBody = t.Title, t.Body
+		p.Restore(t.Rev, t.Amended, e.Decision.Told)
+		return true
+	}
+	return false
+}

@@ -186,6 +186,9 @@ func put(tx *shard.Tx, t *domain.Ticket) {
 // anything read: nearly all decisions are about a first revision, which no ticket can be about yet.
 func (s *service) moderated(tx *shard.Tx, _ *domain.Event, e *domain.Moderated) error {
 	d := &e.Decision
+	if queueForReview(tx, e); recalled(tx, e) || joinsReport(tx, d) {
+		return nil
+	}
 	waits := d.Status == domain.Held && (d.Ticket.IsZero() || d.Late() || restored(tx, d))
 	human := !d.Ticket.IsZero() && !waits // somebody decided, or took that back
 	stays := false

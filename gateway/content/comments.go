@@ -64,7 +64,7 @@ func (g *Handlers) reply(c *edge.Call, post domain.ID, in *commentInput) (domain
 	}
 	cmd := domain.CreateComment{
 		Meta: meta, ID: c.NewID(post.Slot(), meta), Post: post, Parent: in.Parent, Author: c.Author(), Text: in.Text, Locale: in.Locale,
-		Roles: c.Who.Principal().Roles, Format: in.Format,
+		Roles: c.Who.Principal().Roles, Format: in.Format, Email: authorEmail(c),
 	}
 	made, err := g.sendComment(c.Context(), cmd)
 	return made, domain.Wrap("gateway.reply", err)
@@ -191,6 +191,7 @@ func (g *Handlers) EditComment(c *edge.Call) error {
 	}
 	changed, err := g.Services.Comments.EditComment(c.Context(), domain.EditComment{
 		Meta: meta, By: c.Who.Principal(), ID: m.ID, Text: in.Text, IfMatch: match, Reason: in.Reason,
+		Email: authorEmail(c),
 	})
 	if err != nil {
 		return domain.Wrap("gateway.editComment", err)

@@ -38,12 +38,7 @@ func judgeOf(d *domain.Decision) *judgedBy {
 	if !d.By.IsZero() {
 		return &judgedBy{Person: true}
 	}
-	var worst *domain.RuleOutcome
-	for i := range d.Rules {
-		if o := &d.Rules[i]; !o.Abstain && (worst == nil || o.Action > worst.Action) {
-			worst = o
-		}
-	}
+	worst := d.Deciding()
 	if worst == nil {
 		return &judgedBy{}
 	}

@@ -180,6 +180,7 @@ func (g *Handlers) ChangePost(c *edge.Call) error {
 	if err == nil {
 		changed, err = g.Services.Posts.EditPost(c.Context(), domain.EditPost{
 			Meta: meta, By: c.Who.Principal(), ID: p.ID, Title: w.Title, Body: w.Text, IfMatch: match, Reason: w.Reason,
+			Email: authorEmail(c),
 		})
 		err = domain.Wrap(op, err)
 	}
@@ -250,6 +251,7 @@ func (g *Handlers) ChangeComment(c *edge.Call) error {
 	if err == nil {
 		changed, err = g.Services.Comments.EditComment(c.Context(), domain.EditComment{
 			Meta: meta, By: c.Who.Principal(), ID: m.ID, Text: w.Text, IfMatch: match, Reason: w.Reason,
+			Email: authorEmail(c),
 		})
 		err = domain.Wrap("gateway.changeComment", err)
 	}

@@ -64,7 +64,8 @@ func (g *Handlers) publish(c *edge.Call, in *postInput) (domain.Created, error) 
 	key, _ := c.IdempotencyKey() // meta has checked it
 	slot := domain.PostSlot(author.ID, key, binary.BigEndian.AppendUint64(nil, edge.Entropy()))
 	cmd := domain.CreatePost{Meta: meta, ID: c.NewID(slot, meta), Author: author, Title: in.Title, Body: in.Body,
-		Locale: in.Locale, Roles: c.Who.Principal().Roles, Format: in.Format, Space: c.Slug()}
+		Locale: in.Locale, Roles: c.Who.Principal().Roles, Format: in.Format, Space: c.Slug(),
+		Email: authorEmail(c)}
 	made, err := g.Services.Posts.CreatePost(c.Context(), cmd)
 	return made, domain.Wrap("gateway.publish", err)
 }
@@ -146,7 +147,8 @@ func (g *Handlers) EditPost(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	cmd := domain.EditPost{Meta: meta, By: c.Who.Principal(), ID: id, IfMatch: match, Reason: in.Reason}
+	cmd := domain.EditPost{Meta: meta, By: c.Who.Principal(), ID: id, IfMatch: match, Reason: in.Reason,
+		Email: authorEmail(c)}
 	if cmd.Title, cmd.Body, err = g.merge(c, id, in.Title, in.Body); err != nil {
 		return err
 	}

@@ -25,6 +25,7 @@ var actions = []string{"allow", "flag", "hold", "reject"}
 type item struct {
 	api.Judged
 	Revision *uint32 `json:"revision"`
+	Author   writer  `json:"author"`
 
 	err error // why the item is invalid
 }
@@ -79,6 +80,9 @@ func (r *request) validate(c *edge.Call) {
 	r.valid, r.texts = make([]*item, 0, len(r.items)), make([]domain.JudgeText, 0, len(r.items))
 	for i := range r.items {
 		text, err := textOf(space, &r.items[i])
+		if err == nil && text.Signals != nil && !c.Edge.Knows(domain.Format6) {
+			err = domain.InvalidField("author.attributes", "Attributes require a completed cluster upgrade.")
+		}
 		if r.items[i].err = err; err == nil {
 			r.valid, r.texts = append(r.valid, &r.items[i]), append(r.texts, text)
 		}
@@ -120,6 +124,7 @@ func textOf(space string, in *item) (t domain.JudgeText, err error) {
 	if t.Locale, err = locale.Parse(in.Language); err != nil {
 		f.Add("language", "The language must be a language tag, such as en or pt-BR.")
 	}
+	t.Signals = in.Author.signals(&f)
 	if in.Kind != 0 && !in.Kind.Judged() {
 		f.Add("kind", "The kind must be post or comment.")
 	}

@@ -260,6 +260,9 @@ func TicketTitle(t *domain.Ticket) string {
 		if t.Removal() {
 			return "Removed " + itemWord(t.Item)
 		}
+		if t.Automatic {
+			return "Flagged " + itemWord(t.Item)
+		}
 		return "Reported " + itemWord(t.Item)
 	case domain.TicketAppeal:
 		return "Appealed " + itemWord(t.Item)

@@ -1,0 +1,139 @@
+package moderation
+
+import (
+	"slices"
+
+	"ticketing/domain"
+	"ticketing/runtime/shard"
+)
+
+// reportedReason is what the author reads if the rule's own message is about something other than the reports.
+const reportedReason = "It was reported, so a moderator will look at it."
+
+// storedReports describes an item's latest report ticket.
+type storedReports struct {
+	Count uint32 `cbor:"1,keyasint"` // of distinct reporters
+	Open  bool   `cbor:"2,keyasint,omitempty"`
+}
+
+func reportsKey(author, subject domain.ID) shard.Key {
+	return shard.KeyOf(tableReports, author, subject[:])
+}
+
+// reported handles one more report in a ticket: it counts against the author once per ticket, and the rules run again.
+func (s *service) reported(tx *shard.Tx, t *domain.Ticket) error {
+	if len(t.Reporters) <= 1 {
+		var c domain.Counts
+		key := countsKey(t.Space, t.Author)
+		tx.Get(key, &c)
+		c.Reports++
+		tx.Put(key, &c)
+	}
+	if t.Subject.IsZero() || tx.Format() < domain.Format6 {
+		return nil
+	}
+	all := standing(tx, t.Author, t.Subject)
+	if len(all) == 0 {
+		return nil
+	}
+	last := &all[len(all)-1]
+	e, ok := storedInput(&tx.View, last.ID)
+	if !ok { // a moderator decided, or the item was deleted
+		return nil
+	}
+	storeReports(tx, t)
+	if last.Status != domain.Approved || !last.By.IsZero() || last.Editor != nil {
+		return nil
+	}
+	return domain.Wrap("moderation.reported", s.evaluateReports(tx, &e, uint32(len(t.Reporters))))
+}
+
+func storeReports(tx *shard.Tx, t *domain.Ticket) {
+	tx.Put(reportsKey(t.Author, t.Subject), &storedReports{uint32(len(t.Reporters)), t.State == domain.TicketOpen})
+	var author storedNames
+	if tx.Get(namesKey(t.Author), &author); !author.Reported {
+		author.Reported = true
+		tx.Put(namesKey(t.Author), &author)
+	}
+}
+
+// trackReports records that a report ticket was closed or reopened.
+func trackReports(tx *shard.Tx, t *domain.Ticket) {
+	var r storedReports
+	if t.Kind == domain.TicketReport && len(t.Reporters) > 0 && tx.Get(reportsKey(t.Author, t.Subject), &r) &&
+		r.Open != (t.State == domain.TicketOpen) {
+		storeReports(tx, t)
+	}
+}
+
+// addReports gives an item the number of reports that it has received since, for previews and backtests.
+func (n *storedNames) addReports(v *shard.View, item *domain.Item) {
+	var r storedReports
+	if n.Reported && v.Get(reportsKey(item.Author.ID, item.ID), &r) {
+		item.EnsureSignals().Reports = r.Count
+	}
+}
+
+// evaluateReports holds or rejects a published revision if a rule does so because of the reports. The rules run with
+// and without the count, so that a single report cannot expose old content to rules that were added after it.
+func (s *service) evaluateReports(tx *shard.Tx, e *storedEvidence, reports uint32) error {
+	signals := e.Item.EnsureSignals()
+	signals.Reports = 0
+	without, _, err := s.evaluateAgain(tx, &e.Item)
+	if err != nil {
+		return err
+	}
+	signals.Reports = reports
+	with, generation, err := s.evaluateAgain(tx, &e.Item)
+	caused, stricter := causedByReports(&with, &without)
+	if err != nil || len(caused.Outcomes) == 0 {
+		return err
+	}
+	d := conclude(&e.Item, caused.Outcomes)
+	d.Generation, d.Reports = generation, reports
+	if !stricter {
+		d.Status, d.Reason = domain.Held, reportedReason
+	}
+	appendDecision(tx, d, e, caused.Reads)
+	recount(tx, d, domain.Approved)
+	tx.Emit(&domain.Moderated{Decision: *d})
+	return nil
+}
+
+// causedByReports returns the outcomes that hold or reject because of the report count. stricter is false if those
+// plugins would stop the item anyway, and the count only made another of their named rules match.
+func causedByReports(with, without *domain.Judgement) (caused domain.Judgement, stricter bool) {
+	for i, o := range with.Outcomes {
+		k := slices.IndexFunc(without.Outcomes, func(base domain.RuleOutcome) bool { return base.Rule == o.Rule })
+		if !o.Catches() || o.Failure != "" || k < 0 || without.Outcomes[k].Failure != "" {
+			continue
+		}
+		base := &without.Outcomes[k]
+		if o.Effect() > base.Effect() {
+			stricter = true
+		} else if len(o.Matches) <= len(base.Matches) {
+			continue
+		}
+		caused.Outcomes, caused.Reads = append(caused.Outcomes, o), append(caused.Reads, readsOf(with.Reads, i))
+	}
+	return caused, stricter
+}
+
+func readsOf(reads [][]byte, outcome int) []byte {
+	if outcome < len(reads) {
+		return reads[outcome]
+	}
+	return nil
+}
+
+// requeueUndecided opens a ticket for held content whose report ticket stood in for one, but was closed without a
+// decision.
+func requeueUndecided(tx *shard.Tx, t *domain.Ticket) {
+	if t.Kind != domain.TicketReport || t.Outcome != domain.OutcomeAnswered {
+		return
+	}
+	if d := lastDecision(tx, t.Author, t.Subject, t.Rev); d.Status == domain.Held && d.Reports > 0 &&
+		!overtaken(tx, d.Author, d.Subject, keyOf(&d)) {
+		announce(tx, domain.Moderated{Decision: d})
+	}
+}

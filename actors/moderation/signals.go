@@ -1,0 +1,60 @@
+package moderation
+
+import (
+	"ticketing/domain"
+	"ticketing/runtime/shard"
+	"ticketing/runtime/wire"
+)
+
+// judgeEdit evaluates a new revision. It carries the reports that still await a moderator, so that an author cannot
+// escape them by editing.
+func (s *service) judgeEdit(tx *shard.Tx, item *domain.Item, email domain.AuthorEmail, by *domain.Amendment) error {
+	email.AddTo(item)
+	var r storedReports
+	if by == nil && tx.Get(reportsKey(item.Author.ID, item.ID), &r) && r.Open {
+		item.EnsureSignals().Reports = r.Count
+	}
+	return s.judge(tx, item, by)
+}
+
+// takeEmail removes the email signals from an item and returns them. Copies of the item keep theirs.
+func takeEmail(item *domain.Item) domain.AuthorEmail {
+	if item.Signals == nil || item.Signals.EmailVerified == nil {
+		return domain.AuthorEmail{}
+	}
+	rest := *item.Signals
+	email := domain.AuthorEmail{Domain: rest.EmailDomain, Verified: *rest.EmailVerified}
+	rest.EmailDomain, rest.EmailVerified, item.Signals = "", nil, nil
+	if len(rest.Attributes) > 0 || rest.Reports > 0 || rest.SimilarAuthors > 0 || rest.DomainAuthors > 0 {
+		*item.EnsureSignals() = rest
+	}
+	return email
+}
+
+func readSignals(w *wire.Reader) *domain.Signals {
+	s := new(domain.Signals)
+	for n := w.Map(); n > 0; n-- {
+		switch w.Uint() {
+		case 1:
+			verified := w.Bool()
+			s.EmailVerified = &verified
+		case 2:
+			s.EmailDomain = string(w.Text())
+		case 3:
+			s.Attributes = map[string]string{}
+			for n := w.Map(); n > 0; n-- {
+				name := string(w.Text())
+				s.Attributes[name] = string(w.Text())
+			}
+		case 4:
+			s.Reports = uint32(w.Uint())
+		case 5:
+			s.SimilarAuthors = uint32(w.Uint())
+		case 6:
+			s.DomainAuthors = uint32(w.Uint())
+		default:
+			w.Skip()
+		}
+	}
+	return s
+}

@@ -1,0 +1,67 @@
+package tickets
+
+import (
+	"time"
+
+	"ticketing/domain"
+	"ticketing/runtime/shard"
+)
+
+const tableRecalled = 'D' // author id, subject id, recall id, ticket kind(1) → id of the ticket that the recall closed
+
+func recalledKey(e *domain.Moderated, kind domain.TicketKind) shard.Key {
+	return shard.KeyOf(tableRecalled, e.Decision.Author, e.Decision.Subject[:], e.Recall[:], []byte{byte(kind)})
+}
+
+// recalled closes the tickets that a recall settles, and reopens them when it is undone. It reports whether that is all
+// there is to do; otherwise the decision is handled like any other.
+func recalled(tx *shard.Tx, e *domain.Moderated) (done bool) {
+	d := &e.Decision
+	switch {
+	case e.Recall.IsZero():
+		return false
+	case e.Undone:
+		return undoRecall(tx, e)
+	}
+	for _, kind := range []domain.TicketKind{domain.TicketHeld, domain.TicketAppeal} {
+		if t, ok := openAbout(tx, d.Author, kind, d.Subject); ok && t.Rev == d.Rev {
+			if d.Status == domain.Held { // the open ticket already leads to a review
+				return true
+			}
+			tx.Put(recalledKey(e, kind), t.ID)
+			closeOpen(tx, &t, domain.OutcomeSuperseded, "The rule was recalled, so the content was published.")
+		}
+	}
+	return d.Status != domain.Held
+}
+
+func undoRecall(tx *shard.Tx, e *domain.Moderated) (done bool) {
+	const why = "The recall was undone."
+	d := &e.Decision
+	if t, ok := openAbout(tx, d.Author, domain.TicketReport, d.Subject); ok && t.Automatic && t.Rev == d.Rev &&
+		len(t.Reporters) == 0 {
+		closeOpen(tx, &t, domain.OutcomeSuperseded, why)
+	}
+	if t, ok := openAbout(tx, d.Author, domain.TicketHeld, d.Subject); ok && t.Rev == d.Rev {
+		closeOpen(tx, &t, domain.OutcomeSuperseded, why)
+	}
+	reopenRecalled(tx, recalledKey(e, domain.TicketAppeal), why)
+	return reopenRecalled(tx, recalledKey(e, domain.TicketHeld), why) || d.Status != domain.Held
+}
+
+// reopenRecalled reopens the ticket that a recall closed, if there is one and no other has taken its place.
+func reopenRecalled(tx *shard.Tx, k shard.Key, why string) bool {
+	var id domain.ID
+	var t domain.Ticket
+	if !tx.Get(k, &id) {
+		return false
+	}
+	if tx.Delete(k); !tx.Get(key(id), &t) || tx.Has(aboutKey(&t)) {
+		return false
+	}
+	t.State, t.Outcome, t.ClosedAt = domain.TicketOpen, "", time.Time{}
+	tx.Put(aboutKey(&t), t.ID)
+	record(tx, &t, domain.TicketEntry{Kind: domain.EntryReopened, Text: why})
+	changed(tx, &t)
+	return true
+}

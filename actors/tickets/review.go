@@ -1,0 +1,57 @@
+package tickets
+
+import (
+	"ticketing/domain"
+	"ticketing/runtime/shard"
+)
+
+const queuedText = "A rule published this and queued it for review."
+
+// queueForReview files a report on behalf of a rule that published content and asked for a review. Users' reports join
+// that ticket, and rejecting it removes the content.
+func queueForReview(tx *shard.Tx, e *domain.Moderated) {
+	d := &e.Decision
+	if !d.Review || d.Editor != nil || e.Undone || tx.Format() < domain.Format6 {
+		return
+	}
+	if t, ok := openAbout(tx, d.Author, domain.TicketReport, d.Subject); ok {
+		addNote(tx, &t, queuedText)
+		return
+	}
+	t := domain.Ticket{ID: domain.NewID(d.Author.Slot(), tx.At(), domain.Hash64([]byte("review"), d.ID[:])),
+		Kind: domain.TicketReport, Automatic: true, Item: d.Kind, Subject: d.Subject, Rev: d.Rev, Author: d.Author,
+		Text: queuedText, Post: d.Post, Outside: e.Text, Space: d.Space}
+	openAutomatically(tx, &t)
+}
+
+// joinsReport notes a hold that reports caused in their open ticket, and reports whether that ticket can decide about
+// the held revision, so that no second ticket is needed.
+func joinsReport(tx *shard.Tx, d *domain.Decision) bool {
+	if d.Reports == 0 || d.Status != domain.Held || !d.Late() {
+		return false
+	}
+	t, ok := openAbout(tx, d.Author, domain.TicketReport, d.Subject)
+	if !ok || t.Rev != d.Rev {
+		return false
+	}
+	addNote(tx, &t, "A rule is holding this because of the reports.")
+	return true
+}
+
+// openAutomatically opens a ticket that no user has asked for.
+func openAutomatically(tx *shard.Tx, t *domain.Ticket) {
+	t.State, t.CreatedAt = domain.TicketOpen, tx.At()
+	tx.Put(aboutKey(t), t.ID)
+	record(tx, t, domain.TicketEntry{Kind: domain.EntryOpened, Text: t.Text})
+	put(tx, t)
+	tx.Emit(&domain.TicketOpened{Ticket: *t})
+}
+
+// addNote adds an internal note from the server, unless the ticket is full.
+func addNote(tx *shard.Tx, t *domain.Ticket, text string) {
+	if t.Notes < domain.MaxTicketNotes {
+		t.Notes++
+		record(tx, t, domain.TicketEntry{Kind: domain.EntryNote, Text: text})
+		changed(tx, t)
+	}
+}

@@ -1,0 +1,14 @@
+package content
+
+import (
+	"ticketing/domain"
+	"ticketing/gateway/edge"
+)
+
+// authorEmail returns what rules may know about the caller's address. It comes from the token, so it costs no request.
+func authorEmail(c *edge.Call) domain.AuthorEmail {
+	if !c.Edge.Knows(domain.Format6) {
+		return domain.AuthorEmail{}
+	}
+	return domain.AuthorEmailOf(c.Who.Email, c.Who.Verified)
+}
