@@ -238,7 +238,7 @@ func (g *Handlers) SetupForm(c *edge.Call) error {
 		return g.ShowAgain(c, err, func(status int, f *web.Faults) error { return g.showSetup(c, status, in, f) })
 	}
 	g.WriteCookie(c, g.PreName(), "", -1)
-	return web.SeeNotice(c, "/plugins", "welcome")
+	return web.SeeNotice(c, "/admin", "welcome")
 }
 
 // accountView is what the page of one's own account shows.

@@ -37,8 +37,9 @@ type Edge struct {
 	server    *fasthttp.Server
 	router    fasthttp.RequestHandler
 	bounds    []bodyBound
-	targets   []string // patterns of the pages that a sign-in may lead to
-	hsts      []byte   // value of Strict-Transport-Security; nil: none
+	targets   []string          // patterns of the pages that a sign-in may lead to
+	pages     map[string]*Route // the same pages, by pattern
+	hsts      []byte            // value of Strict-Transport-Security; nil: none
 	hosts     atomic.Pointer[map[string]bool]
 	address   atomic.Pointer[string] // of the listener
 	home      atomic.Pointer[string] // the public URL

@@ -17,6 +17,7 @@ func (g *Edge) Mount(all []Route) {
 	r.GlobalOPTIONS = func(ctx *fasthttp.RequestCtx) { ctx.SetStatusCode(fasthttp.StatusNoContent) }
 	r.NotFound = g.noRoute(fasthttp.StatusNotFound)
 	r.MethodNotAllowed = g.noRoute(fasthttp.StatusMethodNotAllowed)
+	g.pages = make(map[string]*Route)
 	for _, rt := range all {
 		if rt.Timeout == 0 {
 			rt.Timeout = g.Config.RequestTimeout
@@ -28,6 +29,7 @@ func (g *Edge) Mount(all []Route) {
 		}
 		if IsTarget(&rt) {
 			g.targets = append(g.targets, rt.Pattern)
+			g.pages[rt.Pattern] = &rt
 		}
 		rt.series = g.Metrics.series(rt.Method, rt.Pattern)
 		h := g.wrap(&rt)

@@ -45,7 +45,7 @@ func (g *Handlers) showSettings(c *edge.Call, status int, form page, f *web.Faul
 	if until := g.Site().Announcement.Until; !until.IsZero() {
 		form.Lengths = slices.Insert(slices.Clone(lengths), 0, length{asItIs, "until " + web.WhenText(until)})
 	}
-	return g.Render(c, status, "site.html", web.View{Title: "Site", Tab: "site", Faults: f, Data: &form})
+	return g.Render(c, status, "site.html", web.View{Title: "Settings", Tab: "site", Faults: f, Data: &form})
 }
 
 // SettingsForm changes the site.

@@ -20,16 +20,26 @@ type listView struct {
 
 // ListPage shows the spaces that are there for whoever looks.
 func (g *Handlers) ListPage(c *edge.Call) error {
-	return g.showList(c, http.StatusOK, api.NewSpace{}, nil)
-}
-
-func (g *Handlers) showList(c *edge.Call, status int, in api.NewSpace, f *web.Faults) error {
 	all, err := list(c)
 	if err != nil {
 		return err
 	}
-	return g.Render(c, status, "spaces.html", web.View{Title: "Spaces", Tab: "spaces", Faults: f,
-		Data: &listView{all, in}})
+	return g.Render(c, http.StatusOK, "spaces.html", web.View{Title: "Spaces", Tab: "spaces", Data: &listView{Spaces: all}})
+}
+
+// AdminListPage lists the spaces that the caller moderates, with a form for operators to create one.
+func (g *Handlers) AdminListPage(c *edge.Call) error {
+	return g.showList(c, http.StatusOK, api.NewSpace{}, nil)
+}
+
+func (g *Handlers) showList(c *edge.Call, status int, in api.NewSpace, f *web.Faults) error {
+	all, listErr := list(c)
+	moderated, err := c.Reach(edge.Moderator)
+	if err = cmp.Or(listErr, err); err != nil {
+		return err
+	}
+	all = slices.DeleteFunc(all, func(s api.Space) bool { return !moderated.Has(s.Slug) })
+	return g.Render(c, status, "admin_spaces.html", web.View{Title: "Spaces", Faults: f, Data: &listView{all, in}})
 }
 
 // CreateForm makes a space.

@@ -5,6 +5,7 @@ import (
 	"embed"
 	"encoding/hex"
 	"hash/fnv"
+	"io/fs"
 	"path"
 	"strings"
 	"sync"
@@ -19,10 +20,16 @@ import (
 //go:embed templates static
 var embedded embed.FS
 
-// files are what pages link to: our own, and what others wrote, whose versions and sums static/vendor/README.md records.
-var files = [...]string{
-	"app.css", "docs.css", "app.js", "docs.js", "drafts.js", "times.js", "icon.svg",
-	"vendor/pico.min.css", "vendor/htmx.min.js", "vendor/uplot.min.css", "vendor/uplot.min.js",
+// staticFiles lists the files that pages link to. static/vendor/README.md records the versions and checksums of the
+// vendored ones.
+func staticFiles() (names []string, err error) {
+	err = fs.WalkDir(embedded, "static", func(name string, _ fs.DirEntry, err error) error {
+		if assetTypes[path.Ext(name)] != "" {
+			names = append(names, strings.TrimPrefix(name, "static/"))
+		}
+		return err
+	})
+	return names, err
 }
 
 // assets are the embedded files under names that tell their content, so that browsers may keep them for ever. They are compressed.
@@ -42,6 +49,10 @@ var assetTypes = map[string]string{".css": "text/css; charset=utf-8", ".js": "te
 var loadAssets = sync.OnceValues(func() (*assets, error) {
 	a := &assets{links: make(map[string]string), served: make(map[string]asset)}
 	languages, err := translation.Languages()
+	if err != nil {
+		return nil, domain.Wrap("gateway.loadAssets", err)
+	}
+	files, err := staticFiles()
 	if err != nil {
 		return nil, domain.Wrap("gateway.loadAssets", err)
 	}

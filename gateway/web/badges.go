@@ -17,11 +17,13 @@ type Tally struct {
 
 // tallyOf counts what waits for the caller, from this node's memory and the keys of the notices that they have not read. What cannot be counted
 // is left out: no page fails for it.
-func (g *Web) tallyOf(c *edge.Call) (t Tally) {
+func (g *Web) tallyOf(c *edge.Call, moderated edge.Reach, space string) (t Tally) {
 	t.Unread = g.unread(c)
-	moderated, _ := c.Reach(edge.Moderator)
 	if t.Queue = moderated.Any(); !t.Queue {
 		return t
+	}
+	if space != "" && moderated.Has(space) {
+		moderated = edge.Reach{Spaces: []string{space}}
 	}
 	if totals, err := c.TotalsIn(moderated); err == nil {
 		t.Waiting = Waiting(totals, c.Self().Roles.Has(domain.RoleOperator))
@@ -69,7 +71,7 @@ func (g *Web) TallyPage(c *edge.Call) error {
 	if err := c.AwaitPosition(); err != nil {
 		return err
 	}
-	return g.Render(c, http.StatusOK, "tally.html", View{})
+	return g.Render(c, http.StatusOK, "tally.html", View{countIn: string(c.QueryArgs().Peek("space"))})
 }
 
 // few is a number that needs little room.

@@ -65,6 +65,8 @@ type View struct {
 	Stale  bool        // what is on it may be old
 	Wide   bool        // uses the whole width
 	Charts bool        // loads the script for charts
+	Assets []string    // names of further style sheets and scripts in the static directory
+	Admin  *adminNav   // nil outside the admin area
 	Faults *Faults
 	Next   string // link to the next page
 	First  string // link to the first page, on the others
@@ -75,6 +77,8 @@ type View struct {
 	Space  spaceView
 	Others []*edition // the languages to choose from
 	Data   any
+
+	countIn string // the space whose open tickets Tally counts; empty for all that the viewer moderates
 }
 
 // CanPost is false for a suspended visitor, who gets no controls for writing. Anonymous visitors get them, because they
@@ -179,7 +183,12 @@ func (g *Web) Render(c *edge.Call, status int, name string, v View) error {
 	g.place(c, &v)
 	v.Action, v.Sent = string(c.RequestURI()), g.TakeSent(c, status)
 	if c.Who != nil {
-		v.Tally = g.tallyOf(c)
+		moderated, _ := c.Reach(edge.Moderator) // no page fails because its navigation is incomplete
+		if inAdminArea(c, moderated) {
+			v.Admin = g.adminNavOf(c, moderated)
+			v.countIn = v.Admin.Space.Slug
+		}
+		v.Tally = g.tallyOf(c, moderated, v.countIn)
 	}
 	b := bytes.NewBuffer(make([]byte, 0, 16<<10))
 	if err := g.execute(b, in, name, &v); err != nil {

@@ -16,6 +16,8 @@ const Product = "ticketing"
 type siteView struct {
 	*domain.Site
 	News *domain.Announcement // nil: there is none, or it was put away here
+
+	SendsEmail bool
 }
 
 // Called is the site's name, or the program's.
@@ -31,7 +33,7 @@ func (g *Web) Site() *domain.Site {
 
 // siteOf is what the page that answers a request shows of the site.
 func (g *Web) siteOf(c *edge.Call) siteView {
-	v := siteView{Site: g.Site()}
+	v := siteView{Site: g.Site(), SendsEmail: g.Services.Mail != nil}
 	if a := &v.Announcement; a.Shown(c.At) {
 		if away, _ := edge.OneCookie(&c.Request.Header, g.AwayName()); string(away) != newsKey(a.Since) {
 			v.News = a

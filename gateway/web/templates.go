@@ -2,6 +2,7 @@ package web
 
 import (
 	"html/template"
+	"path"
 	"strconv"
 	"strings"
 	"time"
@@ -19,6 +20,7 @@ func loadPages(l *translation.Language) (*template.Template, error) {
 	}
 	all := template.FuncMap{
 		"asset":     func(name string) string { return a.link(name, l) },
+		"ext":       path.Ext,
 		"lang":      l.Code,
 		"say":       l.Say,
 		"reason":    l.Reason,

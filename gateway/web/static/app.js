@@ -121,7 +121,7 @@
   body.addEventListener("htmx:beforeSwap", (e) => {
     const verb = e.detail.requestConfig && e.detail.requestConfig.verb;
     const typing = document.activeElement;
-    const busy = e.detail.target.contains(typing) && /^(TEXTAREA|INPUT|SELECT)$/.test(typing.tagName) || $("[name=id]:checked", e.detail.target);
+    const busy = e.detail.target.contains(typing) && /^(TEXTAREA|INPUT|SELECT)$/.test(typing.tagName) || $("[name=id]:checked, dialog.confirm", e.detail.target);
     if (verb === "get" && busy && !e.detail.requestConfig.triggeringEvent?.type.startsWith("click")) {
       e.detail.shouldSwap = false;
     }
@@ -305,10 +305,6 @@
       navigator.locks.request(name, () => new Promise(() => follow(channel))); // until this tab closes
     } else follow(null);
   }
-
-  // On narrow screens the navigation is one row that scrolls.
-  const here = $(".bar nav [aria-current]"), row = $(".bar nav ul");
-  if (here) row.scrollLeft = here.offsetLeft - row.offsetLeft - (row.clientWidth - here.offsetWidth) / 2;
 
   const told = sessionStorage.getItem("notice");
   sessionStorage.removeItem("notice");
