@@ -73,6 +73,11 @@ func (g *Gateway) pageRoutes(moduleSize int) []edge.Route {
 		{Method: "GET", Pattern: "/tickets/{id}", Access: edge.User, Handler: g.tickets.TicketPage},
 		{Method: "POST", Pattern: "/tickets/{id}/messages", Access: edge.User, Limit: edge.TextLimit, Handler: g.tickets.MessageForm},
 
+		{Method: "GET", Pattern: "/admin", Access: edge.Moderator, Handler: g.site.OverviewPage},
+		{Method: "POST", Pattern: "/admin/checklist", Access: edge.Operator, Limit: edge.TextLimit,
+			Handler: g.site.ChecklistForm},
+		{Method: "GET", Pattern: "/admin/spaces", Access: edge.Moderator, Handler: g.spaces.AdminListPage},
+
 		{Method: "GET", Pattern: "/queue", Access: edge.Moderator, Handler: g.tickets.QueuePage},
 		{Method: "GET", Pattern: "/queue/next", Access: edge.Moderator, Handler: g.tickets.NextTicket},
 		{Method: "GET", Pattern: "/queue/bulk", Access: edge.Moderator, Handler: g.tickets.BulkPage},

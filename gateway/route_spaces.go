@@ -24,6 +24,7 @@ var places = map[edge.Where][]string{
 	edge.Anywhere: {
 		"GET /api/spaces", "POST /api/posts", "/api/events", "/api/keys", "/api/webhooks",
 		"/api/tickets", "/api/tickets/counts", "/api/tickets/decide", "/queue", "/queue/next", "/queue/bulk", "/queue/undo",
+		"/admin", "/admin/spaces",
 		"GET /api/users/me", "/api/users/me/posts", "/api/users/me/comments", "/api/users/me/notices*",
 	},
 }

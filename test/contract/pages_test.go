@@ -158,7 +158,7 @@ func TestSetupInBrowser(t *testing.T) {
 	b.fill("email", operatorEmail)
 	b.fill("name", "Olga")
 	b.fill("password", operatorPassword)
-	b.goes("main form button", "/plugins")
+	b.goes("main form button", "/admin")
 	b.shows(".who", "Olga")
 	if _, status := b.visit(link); status != 403 {
 		t.Errorf("the link again: %d", status)

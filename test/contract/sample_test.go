@@ -25,7 +25,7 @@ func TestSampleContentInBrowser(t *testing.T) {
 	b.shows("main", "Approve comment")
 	b.picture("sample-review-light-1280")
 	b.visit("/")
-	b.goes(`form[action="/sample/remove"] button`, "/")
+	b.confirms(`form[action="/sample/remove"] summary`, "/")
 	b.shows("main", "Load sample content")
 	b.calm()
 }

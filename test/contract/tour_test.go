@@ -37,6 +37,7 @@ func tour(w *world) []visitor {
 			{"appeal", "/appeal?post=" + w.spam}, {"forbidden", "/queue"}}},
 		{operatorEmail, operatorPassword, [][2]string{{"queue", "/queue"}, {"review", "/queue/" + w.held},
 			{"reject-some", "/queue/bulk?outcome=reject&id=" + w.held + "&id=" + w.help}, {"review-help", "/queue/" + w.help},
+			{"overview", "/admin"}, {"admin-spaces", "/admin/spaces"},
 			{"people", "/people"}, {"person", "/people/" + w.person}, {"person-comments", "/people/" + w.person + "/comments"},
 			{"statistics", "/statistics"}, {"statistics-by-week", "/statistics?by=week"}, {"site", "/site"},
 			{"plugins", "/plugins"}, {"plugin", "/plugins/spam"}, {"agreement", "/plugins/spam/agreement"},
