@@ -2,11 +2,10 @@ package bench
 
 import (
 	"context"
-	"crypto/rand"
 	"errors"
 	"fmt"
-	"io"
 	"os"
+	"path/filepath"
 	"runtime"
 	"runtime/debug"
 	"strings"
@@ -15,62 +14,6 @@ import (
 
 	"ticketing/client"
 )
-
-// Options say what to measure.
-type Options struct {
-	URL         string         // a running server; empty: Binary is started
-	Operator    *client.Client // signed in; needed with URL
-	Binary      string
-	ServerArgs  []string // more arguments for Binary's serve
-	Connections int
-	Rate        float64 // comments a second in an open loop; 0: a closed loop, then an open one at half of its rate
-	Duration    time.Duration
-	Warmup      time.Duration
-	Users       int
-	Posts       int
-	Prefill     int // comments that are stored before anything is measured
-	Rules       int // rules of words that judge in the place of the built-in ones; 0: the built-in ones
-	Runs        int
-	Nodes       int  // of the cluster that is started; 1: a server that is alone
-	Compare     bool // with several nodes, do the same with a server that is alone, first
-	Join        bool // let one more node join under load
-	Generations int  // how often each way of changing the rules is timed; 0: not
-	// a directory for CPU profiles of the servers, one for each load of comments that is measured; empty: none
-	Profiles string
-	Texts    []string
-	Log      io.Writer // what is going on, a line each
-}
-
-// Validate reports what is wrong.
-func (o Options) Validate() error {
-	switch {
-	case o.Connections < 1 || o.Connections > 20_000:
-		return errors.New("--connections must be between 1 and 20000")
-	case o.Rate < 0 || o.Rate > 1e6:
-		return errors.New("--rate must be between 0 and 1000000")
-	case o.Duration < 100*time.Millisecond || o.Warmup < 0:
-		return errors.New("--duration must be at least 100ms, and --warmup must not be negative")
-	case o.Users < 1 || o.Users > 10_000 || o.Posts < 1 || o.Posts > 100_000:
-		return errors.New("--users must be between 1 and 10000, and --posts between 1 and 100000")
-	case o.Prefill < 0 || o.Runs < 1:
-		return errors.New("--prefill must not be negative, and --runs must be at least 1")
-	case o.Rules < 0 || o.Rules > mostRules:
-		return fmt.Errorf("--rules must be between 0 and %d", mostRules)
-	case o.Rules > 0 && (o.URL != "" || o.Generations > 0):
-		return errors.New("--rules cannot be used with --url, or with --generations, which changes the built-in rules")
-	case o.Nodes < 1 || o.Nodes > 9:
-		return errors.New("--nodes must be between 1 and 9")
-	case o.URL != "" && (o.Nodes > 1 || o.Profiles != ""):
-		return errors.New("--nodes and --profiles cannot be used with --url")
-	case o.Nodes == 1 && (o.Join || o.Generations > 0):
-		return errors.New("--join and --generations require a cluster: set --nodes to 2 or more")
-	case o.Generations < 0:
-		return errors.New("--generations must not be negative")
-	case o.URL != "" && !strings.HasPrefix(o.URL, "http://"):
-		return errors.New("--url: the load generator supports only plain HTTP")
-	}
-	return nil
-}
 
 // Report is the outcome.
 type Report struct {
@@ -126,6 +69,7 @@ func Run(ctx context.Context, o Options, command string) (r *Report, err error) 
 	if o.Nodes > 1 && o.Compare {
 		alone := o
 		alone.Nodes, alone.Join, alone.Generations, alone.Profiles = 1, false, 0, ""
+		alone.Phases = o.phases()
 		one := &Report{}
 		fmt.Fprintln(o.Log, "benchmarking a standalone server")
 		if err := alone.runFleet(ctx, one); err != nil {
@@ -137,18 +81,51 @@ func Run(ctx context.Context, o Options, command string) (r *Report, err error) 
 }
 
 // runAt measures somebody else's server.
-func (o Options) runAt(ctx context.Context, r *Report) error {
+func (o Options) runAt(ctx context.Context, r *Report) (err error) {
 	restore, err := liftRate(ctx, o.Operator)
 	if err != nil {
 		return err
 	}
-	return errors.Join(measure(ctx, o, []string{o.URL}, o.Operator, nil, r), restore())
+	defer func() { err = errors.Join(err, restore()) }()
+	w, err := newWorld(ctx, []string{o.URL}, o.Operator, o, newFixture())
+	if err != nil {
+		return err
+	}
+	return (&bencher{o: o, w: w}).measure(ctx, r)
 }
 
-// runFleet starts servers, measures them, and ends them.
+// runFleet starts servers on a temporary directory, measures them, and stops them.
 func (o Options) runFleet(ctx context.Context, r *Report) (err error) {
-	email, password := "operator@example.org", rand.Text()
-	f, err := newFleet(o.Binary, o.ServerArgs, o.Nodes, email, password)
+	fx := newFixture()
+	if o.Data != "" {
+		if fx, err = o.topUp(ctx, r); err != nil {
+			return err
+		}
+		o.Prefill = 0
+	}
+	dir, err := os.MkdirTemp(o.Data, "ticketing-bench-") // on the same file system, for hard links
+	if err != nil {
+		return err
+	}
+	defer func() { err = errors.Join(err, os.RemoveAll(dir)) }()
+	if o.Data != "" {
+		if err := clone(filepath.Join(o.Data, nodeName(1)), filepath.Join(dir, nodeName(1))); err != nil {
+			return fmt.Errorf("copying the stored data: %w", err)
+		}
+	}
+	if o.Nodes > 1 {
+		r.Nodes = o.Nodes
+	}
+	if o.Rules > 0 {
+		r.Note = fmt.Sprintf("The built-in rules are replaced by %s of %d words that never match. Every rule "+
+			"evaluates every comment.", plural(o.Rules, "rule"), wordsOfRule)
+	}
+	return o.withFleet(ctx, dir, fx, func(b *bencher) error { return b.measure(ctx, r) })
+}
+
+// withFleet starts servers on the data in dir, prepares them for the load, calls do, and stops them.
+func (o Options) withFleet(ctx context.Context, dir string, fx *fixture, do func(*bencher) error) (err error) {
+	f, err := newFleet(o, dir, fx.Password)
 	if err != nil {
 		return err
 	}
@@ -160,45 +137,45 @@ func (o Options) runFleet(ctx context.Context, r *Report) (err error) {
 	if err != nil {
 		return err
 	}
-	if err := operator.SignIn(ctx, email, password); err != nil {
+	if err := operator.SignIn(ctx, operatorEmail, fx.Password); err != nil {
 		return fmt.Errorf("signing in as the operator: %w", err)
 	}
+	if err := o.configure(ctx, f, operator); err != nil {
+		return err
+	}
+	w, err := newWorld(ctx, f.urls(), operator, o, fx)
+	if err != nil {
+		return err
+	}
+	return do(&bencher{o: o, w: w, f: f})
+}
+
+// configure waits for a cluster to settle, and installs the rules.
+func (o Options) configure(ctx context.Context, f *fleet, operator *client.Client) error {
 	if o.Nodes > 1 {
-		r.Nodes = o.Nodes
 		fmt.Fprintf(o.Log, "benchmarking a cluster of %d nodes\n", o.Nodes)
 		if err := f.settled(ctx, operator); err != nil {
 			return err
 		}
 	}
+	if o.Data != "" { // an older binary may have written the data
+		if _, err := operator.RaiseFormat(ctx); err != nil {
+			return fmt.Errorf("upgrading the stored data: %w", err)
+		}
+	}
 	if o.Rules > 0 {
 		fmt.Fprintf(o.Log, "installing %s\n", plural(o.Rules, "rule"))
-		err = wordRules(ctx, operator, o.Rules)
-		r.Note = fmt.Sprintf("The built-in rules are replaced by %s of %d words that never match. Every rule "+
-			"evaluates every comment.", plural(o.Rules, "rule"), wordsOfRule)
-	} else {
-		_, err = liftRate(ctx, operator)
+		return wordRules(ctx, operator, o.Rules)
 	}
-	if err != nil {
-		return err
-	}
-	return measure(ctx, o, f.urls(), operator, f, r)
+	_, err := liftRate(ctx, operator)
+	return err
 }
 
-// measure fills the report in. f is nil for somebody else's server.
-func measure(ctx context.Context, o Options, urls []string, operator *client.Client, f *fleet, r *Report) error {
-	fmt.Fprintf(o.Log, "signing up %s, writing %s\n", plural(o.Users, "author"), plural(o.Posts, "post"))
-	w, err := newWorld(ctx, urls, operator, o)
-	if err != nil {
+// measure fills the report in.
+func (b *bencher) measure(ctx context.Context, r *Report) (err error) {
+	o := b.o
+	if err := b.prefill(ctx, o.Prefill, r); err != nil {
 		return err
-	}
-	b := &bencher{o: o, w: w, f: f}
-	if o.Prefill > 0 {
-		fmt.Fprintf(o.Log, "storing %s\n", plural(o.Prefill, "comment"))
-		f, err := b.comments(ctx, "prefill", phaseOptions{enough: int64(o.Prefill), duration: 12 * time.Minute})
-		if err != nil {
-			return err
-		}
-		r.Prefill = &f
 	}
 	if o.Warmup > 0 {
 		fmt.Fprintf(o.Log, "warming up for %v\n", o.Warmup)
@@ -215,10 +192,7 @@ func measure(ctx context.Context, o Options, urls []string, operator *client.Cli
 		r.Runs = append(r.Runs, phases)
 	}
 	r.summarize()
-	switch {
-	case f == nil:
-		return nil
-	case f.authority != nil:
+	if !o.selects(phaseRestart) {
 		return b.clusterPhases(ctx, r)
 	}
 	fmt.Fprintln(o.Log, "restarting")

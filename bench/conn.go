@@ -19,6 +19,8 @@ type conn struct {
 	c        net.Conn
 	buf      []byte
 	deadline time.Time
+	// retryAfter is the Retry-After header of the last response, or zero.
+	retryAfter time.Duration
 }
 
 func newConn(addr string) *conn { return &conn{addr: addr, buf: make([]byte, 16<<10)} }
@@ -26,6 +28,7 @@ func newConn(addr string) *conn { return &conn{addr: addr, buf: make([]byte, 16<
 // do sends a request and returns the reply's status and body. The body is valid until the next call. After an error
 // the next call dials again.
 func (c *conn) do(request []byte) (status int, body []byte, err error) {
+	c.retryAfter = 0
 	if c.c == nil {
 		if c.c, err = net.DialTimeout("tcp", c.addr, replyTimeout); err != nil {
 			return 0, nil, err
@@ -61,6 +64,7 @@ var (
 	endOfHead = []byte("\r\n\r\n")
 	lengthKey = []byte("\r\nContent-Length: ")
 	closeLine = []byte("\r\nConnection: close")
+	retryKey  = []byte("\r\nRetry-After: ")
 	errReply  = errors.New("the response is not HTTP/1.1 with a Content-Length")
 )
 
@@ -92,10 +96,24 @@ func (c *conn) read() (status int, body []byte, err error) {
 		}
 		n += m
 	}
+	if status >= 400 {
+		digits, _ := header(c.buf[:head], retryKey)
+		seconds, _ := strconv.Atoi(string(digits))
+		c.retryAfter = time.Duration(seconds) * time.Second
+	}
 	if bytes.Contains(c.buf[:head], closeLine) {
 		c.close()
 	}
 	return status, c.buf[head+len(endOfHead) : end], nil
+}
+
+// header returns the rest of the line after key.
+func header(head, key []byte) (value []byte, found bool) {
+	_, value, found = bytes.Cut(head, key)
+	if end := bytes.IndexByte(value, '\r'); end >= 0 {
+		value = value[:end]
+	}
+	return value, found
 }
 
 func parseHead(head []byte) (status, length int, err error) {
@@ -108,13 +126,9 @@ func parseHead(head []byte) (status, length int, err error) {
 		}
 		status = status*10 + int(d-'0')
 	}
-	i := bytes.Index(head, lengthKey)
-	if i < 0 {
+	digits, ok := header(head, lengthKey)
+	if !ok {
 		return 0, 0, errReply
-	}
-	digits := head[i+len(lengthKey):]
-	if end := bytes.IndexByte(digits, '\r'); end >= 0 {
-		digits = digits[:end]
 	}
 	length, err = strconv.Atoi(string(digits))
 	if err != nil || length < 0 || length > 64<<20 {

@@ -19,6 +19,9 @@ type Figures struct {
 	// accepted comments by the time until the last one is decided
 	VisiblePerSecond float64 `json:"visiblePerSecond,omitempty"`
 	DrainMs          float64 `json:"drainMs,omitempty"` // from the last reply until then
+	// accepted comments that the read model did not show as decided yet: the most, and at the end of the load
+	MaxBacklog       float64 `json:"maxBacklog,omitempty"`
+	FinalBacklog     float64 `json:"finalBacklog,omitempty"`
 	Approved         float64 `json:"approved,omitempty"`
 	Rejected         float64 `json:"rejected,omitempty"`
 	Held             float64 `json:"held,omitempty"`
@@ -32,7 +35,7 @@ type Figures struct {
 	VisibleMax       float64 `json:"visibleMax,omitempty"`
 	VisibleSamples   float64 `json:"visibleSamples,omitempty"`
 	Failed           float64 `json:"failed"`      // requests that were refused or broke off
-	ServerCores      float64 `json:"serverCores"` // CPU time by time
+	ServerCores      float64 `json:"serverCores"` // CPU time per second of load and drain
 	ClientCores      float64 `json:"clientCores"`
 	PerCPUSecond     float64 `json:"perCPUSecond,omitempty"` // accepted, by the CPU time of all servers
 	ServerRSS        float64 `json:"serverRSS"`              // of all servers
@@ -40,6 +43,8 @@ type Figures struct {
 	Fsyncs           float64 `json:"fsyncs,omitempty"`
 	Entries          float64 `json:"entries,omitempty"` // of all Raft logs
 	CommandsPerEntry float64 `json:"commandsPerEntry,omitempty"`
+	LogBytes         float64 `json:"logBytes,omitempty"`       // appended to the Raft logs of all replicas
+	CompactionDebt   float64 `json:"compactionDebt,omitempty"` // of all servers, at the end
 }
 
 // Phase is a kind of load, and what it gave.

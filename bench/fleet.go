@@ -26,29 +26,29 @@ type fleet struct {
 	nodes     []*process
 }
 
-// newFleet prepares servers on temporary data directories.
-func newFleet(binary string, extra []string, nodes int, email, password string) (f *fleet, err error) {
-	f = &fleet{binary: binary, extra: extra,
-		env: append(os.Environ(), "TICKETING_OPERATOR_EMAIL="+email, "TICKETING_OPERATOR_PASSWORD="+password)}
-	if f.dir, err = os.MkdirTemp("", "ticketing-bench-"); err != nil {
-		return nil, err
-	}
-	if nodes > 1 {
+// operatorEmail is the address of the operator of servers that the benchmark starts.
+const operatorEmail = "operator@example.org"
+
+// newFleet prepares servers whose data directories are in dir. password is the operator's.
+func newFleet(o Options, dir, password string) (f *fleet, err error) {
+	f = &fleet{binary: o.Binary, extra: o.ServerArgs, dir: dir,
+		env: append(os.Environ(), "TICKETING_OPERATOR_EMAIL="+operatorEmail, "TICKETING_OPERATOR_PASSWORD="+password)}
+	if o.Nodes > 1 {
 		f.authority, err = clusterconfig.Found(clusterconfig.NewID(), time.Now())
 	}
-	for i := 0; i < nodes && err == nil; i++ {
+	for i := 0; i < o.Nodes && err == nil; i++ {
 		_, err = f.add()
 	}
-	if err != nil {
-		return nil, errors.Join(err, os.RemoveAll(f.dir))
-	}
-	return f, nil
+	return f, err
 }
+
+// nodeName returns the name of a node and of its data directory. Numbers start at 1.
+func nodeName(number int) string { return fmt.Sprintf("n%d", number) }
 
 // add prepares one more node.
 func (f *fleet) add() (*process, error) {
 	c := config.Default()
-	c.Dev, c.Log, c.NodeID = true, "warn", fmt.Sprintf("n%d", len(f.nodes)+1)
+	c.Dev, c.Log, c.NodeID = true, "warn", nodeName(len(f.nodes)+1)
 	c.Data = filepath.Join(f.dir, c.NodeID)
 	for _, address := range []*string{&c.HTTP, &c.Admin, &c.ClusterListen} {
 		var err error
@@ -142,7 +142,7 @@ func (f *fleet) resetPeak() {
 	}
 }
 
-// close ends the servers at once, so that none waits for another, and removes their data.
+// close ends the servers at once, so that none waits for another.
 func (f *fleet) close() error {
 	errs := make(chan error, len(f.nodes))
 	for _, p := range f.nodes {
@@ -152,5 +152,5 @@ func (f *fleet) close() error {
 	for range f.nodes {
 		err = errors.Join(err, <-errs)
 	}
-	return errors.Join(err, os.RemoveAll(f.dir))
+	return err
 }

@@ -139,7 +139,7 @@ func replicasOf(s domain.ClusterStatus, node string) (placed, voters int) {
 // beyond returns the processor time that the servers used in a phase beyond what its requests would
 // have cost in an earlier one.
 func beyond(before, during Figures) float64 {
-	return during.ServerCores*during.Seconds - ratio(during.Accepted, before.PerCPUSecond)
+	return during.cpuSeconds() - ratio(during.Accepted, before.PerCPUSecond)
 }
 
 // fill computes the figures from the joined node's counters when it had its last replica.

@@ -23,7 +23,7 @@ type load struct {
 	rec      *recorder
 }
 
-// busyPause is how long a worker of a closed loop waits after a refusal.
+// busyPause is how long a worker of a closed loop waits after a refusal without Retry-After.
 const busyPause = 20 * time.Millisecond
 
 // run sends what the requests make, and returns when the last reply is there. The workers are spread over the
@@ -60,8 +60,16 @@ func (l *load) worker(ctx context.Context, addr string, i int, request func(b []
 		}
 		l.rec.fail(status, err)
 		if l.rate == 0 {
-			time.Sleep(busyPause)
+			pause(ctx, min(max(c.retryAfter, busyPause), time.Until(l.until)))
 		}
+	}
+}
+
+// pause waits for d, or until ctx ends.
+func pause(ctx context.Context, d time.Duration) {
+	select {
+	case <-time.After(d):
+	case <-ctx.Done():
 	}
 }
 
@@ -102,10 +110,10 @@ func (w *world) comments(offset int) func(b []byte, worker, n int) []byte {
 	}
 }
 
-// feed makes requests for the first page.
-func (w *world) feed() func(b []byte, worker, n int) []byte {
+// get makes anonymous GET requests. head is the request line and any headers except Host.
+func (w *world) get(head string) func(b []byte, worker, n int) []byte {
 	return func(b []byte, worker, _ int) []byte {
-		b = append(append(b, "GET /api/feed?limit=20 HTTP/1.1\r\nHost: "...), w.host(worker)...)
+		b = append(append(append(b, head...), "\r\nHost: "...), w.host(worker)...)
 		return append(b, "\r\n\r\n"...)
 	}
 }

@@ -1,11 +1,13 @@
 package bench
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"os"
 	"strconv"
 	"strings"
+	"sync"
 	"syscall"
 	"time"
 )
@@ -28,43 +30,61 @@ type phaseOptions struct {
 	during func(context.Context) error
 }
 
-// The names of the phases of comments.
+// The names of the phases in the report.
 const (
 	closedName = "comments, closed loop"
 	openName   = "comments, open loop"
 	lightName  = "comments, light load"
+	feedName   = "feed page, closed loop"
+	pageName   = "thread page, closed loop"
+	idleName   = "idle"
 )
 
 // lightRate is how many comments a second a large site has at its busiest. A comment costs more then than at full load,
 // as few share an entry of the log.
 const lightRate = 480
 
-// run is all phases once.
-func (b *bencher) run(ctx context.Context) ([]Phase, error) {
-	var phases []Phase
+// run runs the selected phases once.
+func (b *bencher) run(ctx context.Context) (phases []Phase, err error) {
 	rate := b.o.Rate
-	if rate == 0 {
-		closed, err := b.profiled(ctx, closedName, "closed-", phaseOptions{duration: b.o.Duration, sampled: true})
+	for _, name := range PhaseNames() {
+		if !b.o.selects(name) || name == phaseRestart {
+			continue
+		}
+		fmt.Fprintf(b.o.Log, "phase %s, %v\n", name, b.o.Duration)
+		ph, err := b.phase(ctx, name, rate)
 		if err != nil {
 			return nil, err
 		}
-		phases = append(phases, closed)
-		rate = closed.Figures.VisiblePerSecond / 2
+		if name == phaseClosed && rate == 0 {
+			rate = ph.Figures.VisiblePerSecond / 2
+		}
+		phases = append(phases, ph)
 	}
-	half, err := b.profiled(ctx, openName, "open-", phaseOptions{rate: rate, duration: b.o.Duration, sampled: true})
-	if err != nil {
-		return nil, err
-	}
-	feed, err := b.feed(ctx)
-	if phases = append(phases, half, feed); err != nil || b.o.Rate != 0 {
-		return phases, err
-	}
-	light, err := b.profiled(ctx, lightName, "light-",
-		phaseOptions{rate: min(lightRate, rate), duration: b.o.Duration, sampled: true})
-	return append(phases, light), err
+	return phases, nil
 }
 
-// comments is a phase of writing.
+// phase runs one phase. rate is that of the open loop, or zero if it is not known.
+func (b *bencher) phase(ctx context.Context, name string, rate float64) (Phase, error) {
+	o := phaseOptions{duration: b.o.Duration, sampled: true}
+	switch name {
+	case phaseClosed:
+		return b.profiled(ctx, closedName, "closed-", o)
+	case phaseOpen:
+		o.rate = rate
+		return b.profiled(ctx, openName, "open-", o)
+	case phaseLight:
+		o.rate = min(lightRate, cmp.Or(rate, lightRate))
+		return b.profiled(ctx, lightName, "light-", o)
+	case phaseFeed:
+		return b.reads(ctx, feedName, b.o.Connections, "GET /api/feed?limit=20 HTTP/1.1")
+	case phasePage:
+		return b.page(ctx)
+	}
+	return b.idle(ctx)
+}
+
+// comments is a phase of writing. Its cost includes draining the backlog that the load leaves behind.
 func (b *bencher) comments(ctx context.Context, name string, o phaseOptions) (Phase, error) {
 	if err := b.w.signIn(ctx); err != nil {
 		return Phase{}, err
@@ -73,50 +93,49 @@ func (b *bencher) comments(ctx context.Context, name string, o phaseOptions) (Ph
 	if err != nil {
 		return Phase{}, err
 	}
-	b.offset += 37
 	m := b.begin()
 	l := &load{connections: b.o.Connections, rate: o.rate, until: m.start.Add(o.duration), enough: o.enough,
 		success: 201, seconds: &seconds{}}
-	if o.during != nil {
-		l.until = l.until.Add(longestEvent)
-	}
-	visible, sampled := newRecorder(), make(chan int64, 1)
-	loading, stop := context.WithCancel(ctx)
-	defer stop()
-	go func() {
-		n := int64(0)
-		if o.sampled {
-			n = b.w.sample(loading, samplers(o.rate), l.until, visible)
-		}
-		sampled <- n
-	}()
-	event := make(chan error, 1)
-	go func() { event <- o.beside(ctx, stop) }()
-	l.run(loading, b.w.hosts, b.w.comments(b.offset))
-	ph := Phase{Name: name, Connections: b.o.Connections, Rate: o.rate, Errors: l.rec.errors}
-	m.end(b, &ph)
-	if err := <-event; err != nil {
-		return ph, fmt.Errorf("%s: %w", name, err)
-	}
-	f := &ph.Figures
-	accepted := l.accepted.Load() + <-sampled
-	after, err := b.w.decided(ctx, decidedOf(base)+uint64(accepted))
+	ph := Phase{Name: name, Connections: b.o.Connections, Rate: o.rate}
+	f, visible := &ph.Figures, newRecorder()
+	backlog := b.watchBacklog(ctx, decidedOf(base), &l.accepted)
+	defer backlog.stop()
+	sampled, err := b.write(ctx, l, o, visible)
+	f.Seconds, f.FinalBacklog = time.Since(m.start).Seconds(), backlog.measure(ctx)
+	sampled()
 	if err != nil {
 		return ph, fmt.Errorf("%s: %w", name, err)
 	}
-	all := time.Since(m.start).Seconds()
-	f.Accepted, f.Failed = float64(accepted), float64(l.rec.failed())
-	f.rates()
-	f.VisiblePerSecond = f.Accepted / all
-	f.DrainMs = 1000 * (all - f.Seconds)
+	after, drainedAt, err := b.w.drained(ctx, decidedOf(base)+uint64(l.accepted.Load()))
+	if err != nil {
+		return ph, fmt.Errorf("%s: %w", name, err)
+	}
+	f.DrainMs, f.MaxBacklog = 1000*(drainedAt.Sub(m.start).Seconds()-f.Seconds), backlog.stop()
+	m.end(b, &ph)
+	ph.count(l, visible)
 	grown := func(status string) float64 { return float64(after.Comments[status] - base.Comments[status]) }
 	f.Approved, f.Rejected, f.Held = grown("approved"), grown("rejected"), grown("held")
-	latencies(f, l.rec, visible)
-	ph.Seconds = l.seconds.figures()
-	for k, n := range visible.errors {
-		ph.Errors["sampler, "+k] += n
-	}
+	f.VisiblePerSecond, ph.Seconds = f.Accepted/f.elapsed(), l.seconds.figures()
 	return ph, nil
+}
+
+// write runs a load of comments with its samplers, and returns when the load is over. sampled waits for the samplers,
+// whose last comments may be far back in the backlog.
+func (b *bencher) write(ctx context.Context, l *load, o phaseOptions, visible *recorder) (sampled func(), err error) {
+	b.offset += 37
+	if o.during != nil {
+		l.until = l.until.Add(longestEvent)
+	}
+	loading, stop := context.WithCancel(ctx)
+	defer stop()
+	var sampling sync.WaitGroup
+	if o.sampled {
+		sampling.Go(func() { b.w.sample(loading, samplers(o.rate), l.until, visible, &l.accepted) })
+	}
+	event := make(chan error, 1)
+	go func() { event <- o.beside(ctx, stop) }()
+	l.run(loading, b.w.hosts, b.w.comments(b.offset))
+	return sampling.Wait, <-event
 }
 
 // longestEvent bounds what happens beside a load.
@@ -142,35 +161,31 @@ func (o *phaseOptions) beside(ctx context.Context, end func()) error {
 	return ctx.Err()
 }
 
-// feed is a phase of reading.
-func (b *bencher) feed(ctx context.Context) (Phase, error) {
-	m := b.begin()
-	l := &load{connections: b.o.Connections, until: m.start.Add(b.o.Duration), success: 200}
-	l.run(ctx, b.w.hosts, b.w.feed())
-	ph := Phase{Name: "feed page, closed loop", Connections: b.o.Connections, Errors: l.rec.errors}
-	m.end(b, &ph)
+// count fills in what the load and the samplers recorded, and the rates that follow from it.
+func (ph *Phase) count(l *load, visible *recorder) {
 	f := &ph.Figures
-	f.Accepted, f.Failed = float64(l.accepted.Load()), float64(l.rec.failed())
+	f.Accepted, f.Failed, ph.Errors = float64(l.accepted.Load()), float64(l.rec.failed()), l.rec.errors
 	f.rates()
-	latencies(f, l.rec, newRecorder())
-	return ph, ctx.Err()
-}
-
-func latencies(f *Figures, accept, visible *recorder) {
-	h := accept.merged()
+	h := l.rec.merged()
 	f.P50, f.P99, f.P999, f.Max = ms(h, 50), ms(h, 99), ms(h, 99.9), ms(h, 100)
 	v := visible.merged()
 	f.VisibleP50, f.VisibleP99, f.VisibleP999, f.VisibleMax = ms(v, 50), ms(v, 99), ms(v, 99.9), ms(v, 100)
 	f.VisibleSamples = float64(v.TotalCount())
+	for k, n := range visible.errors {
+		ph.Errors["sampler, "+k] += n
+	}
 }
 
 // rates fills in what follows from the number of requests that were accepted.
 func (f *Figures) rates() {
-	f.PerSecond = f.Accepted / f.Seconds
-	if cpu := f.ServerCores * f.Seconds; cpu > 0 {
-		f.PerCPUSecond = f.Accepted / cpu
-	}
+	f.PerSecond, f.PerCPUSecond = f.Accepted/f.Seconds, ratio(f.Accepted, f.cpuSeconds())
 }
+
+// elapsed is the duration of the load and the drain, in seconds.
+func (f Figures) elapsed() float64 { return f.Seconds + f.DrainMs/1000 }
+
+// cpuSeconds is the CPU time of all servers during the load and the drain.
+func (f Figures) cpuSeconds() float64 { return f.ServerCores * f.elapsed() }
 
 // cost is the server's processor time for one request, in microseconds.
 func (f Figures) cost() float64 {
@@ -179,6 +194,8 @@ func (f Figures) cost() float64 {
 	}
 	return 1e6 / f.PerCPUSecond
 }
+
+func (f Figures) logBytesPerRequest() float64 { return ratio(f.LogBytes, f.Accepted) }
 
 // meter measures the processes while there is load.
 type meter struct {
@@ -192,11 +209,11 @@ func (b *bencher) begin() meter {
 	return meter{client: ownCPU(), servers: b.f.usage(), start: time.Now()}
 }
 
-// end fills in what the processes used. Of a node that was added meanwhile, that is all that it ever used.
+// end fills in what the processes used, after the phase's durations are set. Of a node that was added meanwhile,
+// that is all that it ever used.
 func (m meter) end(b *bencher, ph *Phase) {
 	f := &ph.Figures
-	f.Seconds = time.Since(m.start).Seconds()
-	f.ClientCores = (ownCPU() - m.client).Seconds() / f.Seconds
+	f.ClientCores = (ownCPU() - m.client).Seconds() / f.elapsed()
 	commands := 0.0
 	for i, now := range b.f.usage() {
 		var was usage
@@ -204,10 +221,12 @@ func (m meter) end(b *bencher, ph *Phase) {
 			was = m.servers[i]
 		}
 		grown := func(counter string) float64 { return now.counters[counter] - was.counters[counter] }
-		n := NodeFigures{b.f.nodes[i].name, (now.cpu - was.cpu).Seconds() / f.Seconds, now.rss, now.peak,
+		n := NodeFigures{b.f.nodes[i].name, (now.cpu - was.cpu).Seconds() / f.elapsed(), now.rss, now.peak,
 			grown(metricEntries)}
 		f.ServerCores, f.ServerRSS, f.ServerPeakRSS = f.ServerCores+n.Cores, f.ServerRSS+n.RSS, f.ServerPeakRSS+n.PeakRSS
 		f.Fsyncs, f.Entries = f.Fsyncs+grown(metricFsyncs), f.Entries+n.Entries
+		f.LogBytes += grown(metricLogBytes)
+		f.CompactionDebt += now.counters[metricDebt] / (1 << 20)
 		commands += grown(metricCommands)
 		ph.Nodes = append(ph.Nodes, n)
 	}

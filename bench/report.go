@@ -9,12 +9,15 @@ import (
 	"text/tabwriter"
 )
 
-// rows are the table's lines: a figure with its unit.
-var rows = []struct {
+// A row is a figure with its name and format.
+type row struct {
 	name   string
 	format string
 	value  func(Figures) float64
-}{
+}
+
+// rows are the table's lines: a figure with its unit.
+var rows = []row{
 	{"accepted/s", "%.0f", func(f Figures) float64 { return f.PerSecond }},
 	{"visible/s", "%.0f", func(f Figures) float64 { return f.VisiblePerSecond }},
 	{"accepted", "%.0f", func(f Figures) float64 { return f.Accepted }},
@@ -32,6 +35,8 @@ var rows = []struct {
 	{"  max", "%.2f", func(f Figures) float64 { return f.VisibleMax }},
 	{"  samples", "%.0f", func(f Figures) float64 { return f.VisibleSamples }},
 	{"drained after, ms", "%.0f", func(f Figures) float64 { return f.DrainMs }},
+	{"largest backlog", "%.0f", func(f Figures) float64 { return f.MaxBacklog }},
+	{"  at the end of the load", "%.0f", func(f Figures) float64 { return f.FinalBacklog }},
 	{"server CPU, cores", "%.2f", func(f Figures) float64 { return f.ServerCores }},
 	{"generator CPU, cores", "%.2f", func(f Figures) float64 { return f.ClientCores }},
 	{"accepted per CPU-second", "%.0f", func(f Figures) float64 { return f.PerCPUSecond }},
@@ -40,6 +45,8 @@ var rows = []struct {
 	{"  peak", "%.0f", func(f Figures) float64 { return f.ServerPeakRSS }},
 	{"fsyncs", "%.0f", func(f Figures) float64 { return f.Fsyncs }},
 	{"Raft entries", "%.0f", func(f Figures) float64 { return f.Entries }},
+	{"Raft log per request, bytes", "%.0f", Figures.logBytesPerRequest},
+	{"compaction debt, MiB", "%.0f", func(f Figures) float64 { return f.CompactionDebt }},
 	{"commands per entry", "%.1f", func(f Figures) float64 { return f.CommandsPerEntry }},
 }
 
@@ -55,6 +62,8 @@ func (r *Report) Print(out io.Writer) error {
 		kind := plural(p.Connections, "connection")
 		if p.Rate > 0 {
 			kind = fmt.Sprintf("%.0f/s", p.Rate)
+		} else if p.Connections == 0 {
+			kind = ""
 		}
 		second = append(second, kind)
 	}

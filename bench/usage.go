@@ -64,6 +64,7 @@ const (
 	metricFsyncs   = "ticketing_store_fsyncs_total"
 	metricEntries  = "ticketing_shard_entries_total"
 	metricCommands = "ticketing_shard_commands_total"
+	metricDebt     = "ticketing_store_compaction_debt_bytes"
 
 	metricSnapshots       = "ticketing_replica_snapshots_received_total"
 	metricSnapshotBytes   = "ticketing_replica_snapshot_received_bytes_total"

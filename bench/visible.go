@@ -4,9 +4,11 @@ import (
 	"bytes"
 	"context"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"strconv"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"ticketing/domain"
@@ -17,7 +19,10 @@ const (
 	samplePause  = 100 * time.Millisecond // between two samples of a sampler
 	pollEvery    = 2 * time.Millisecond
 	perThread    = 20 // comments of a sampler's thread: its page stays small
-	sampleExpiry = 30 * time.Second
+	sampleExpiry = 5 * time.Minute
+	// pollShare is the fraction of the time waited so far that a sampler waits between polls, as a divisor. Polling
+	// uses the server's CPU, and a slow server must not be charged for thousands of polls.
+	pollShare = 10
 )
 
 // sampler is an author who looks when comments become visible.
@@ -30,7 +35,7 @@ type sampler struct {
 	used   int
 	number int
 	rec    *recorder
-	posted int64
+	posted *atomic.Int64
 }
 
 // samplers is how many there are beside a load of so many comments a second (0: as many as can be). They write one of a
@@ -42,33 +47,31 @@ func samplers(rate float64) int {
 	return min(max(1, int(rate/100*samplePause.Seconds())), maxSamplers)
 }
 
-// sample runs n samplers until time is up, and returns how many comments they wrote.
-func (w *world) sample(ctx context.Context, n int, until time.Time, rec *recorder) (posted int64) {
+// sample runs n samplers until time is up, and adds the comments that they write to posted.
+func (w *world) sample(ctx context.Context, n int, until time.Time, rec *recorder, posted *atomic.Int64) {
 	var wg sync.WaitGroup
-	all := make([]*sampler, n)
-	for i := range all {
+	for i := range n {
 		a := w.authors[i%len(w.authors)]
 		s := &sampler{w: w, c: newConn(w.host(i)),
 			auth: "\r\nHost: " + w.host(i) + "\r\nAuthorization: Bearer " + a.api.Token(), bodies: i * len(w.bodies) / n,
-			used: perThread, number: i, rec: rec}
-		all[i] = s
+			used: perThread, number: i, rec: rec, posted: posted}
 		wg.Go(func() {
 			defer s.c.close()
 			s.run(ctx, until)
 		})
 	}
 	wg.Wait()
-	for _, s := range all {
-		posted += s.posted
-	}
-	return posted
 }
 
 func (s *sampler) run(ctx context.Context, until time.Time) {
 	tick := time.NewTicker(samplePause)
 	defer tick.Stop()
 	for time.Now().Before(until) && ctx.Err() == nil {
-		if err := s.one(); err != nil {
+		var status refusal
+		if err := s.one(); errors.As(err, &status) {
+			s.rec.fail(int(status), nil)
+			pause(ctx, min(s.c.retryAfter, time.Until(until)))
+		} else if err != nil {
 			s.rec.fail(0, err)
 		}
 		<-tick.C
@@ -88,10 +91,11 @@ func (s *sampler) one() error {
 	if err != nil {
 		return err
 	}
-	s.posted++
+	s.posted.Add(1)
 	s.used++
 	begin := time.Now()
-	page := []byte("GET /api/feed/" + s.post.String() + "?limit=100 HTTP/1.1" + s.auth + "\r\n\r\n")
+	page := []byte("GET /api/feed/" + s.post.String() + "?limit=100&ids=" + id.String() + " HTTP/1.1" + s.auth +
+		"\r\n\r\n")
 	for time.Since(begin) < sampleExpiry {
 		status, body, err := s.c.do(page)
 		if err != nil {
@@ -101,7 +105,7 @@ func (s *sampler) one() error {
 			s.rec.record(s.number, time.Since(begin))
 			return nil
 		}
-		time.Sleep(pollEvery)
+		time.Sleep(max(pollEvery, time.Since(begin)/pollShare))
 	}
 	return fmt.Errorf("a comment did not become visible within %v", sampleExpiry)
 }
@@ -109,10 +113,16 @@ func (s *sampler) one() error {
 // thread writes a post of the sampler's own.
 func (s *sampler) thread() (err error) {
 	body := []byte(`{"title":"A sampler's thread","body":"It measures how long comments take."}`)
-	s.post, err = s.write("POST /api/posts HTTP/1.1", body)
-	s.used = 0
+	if s.post, err = s.write("POST /api/posts HTTP/1.1", body); err == nil {
+		s.used = 0
+	}
 	return err
 }
+
+// refusal is the status of a response to a write that the server did not accept.
+type refusal int
+
+func (r refusal) Error() string { return fmt.Sprintf("status %d", int(r)) }
 
 // write sends a post or a comment and returns its id.
 func (s *sampler) write(line string, body []byte) (domain.ID, error) {
@@ -124,7 +134,7 @@ func (s *sampler) write(line string, body []byte) (domain.ID, error) {
 	}
 	var item struct{ ID domain.ID }
 	if status != 201 {
-		return item.ID, fmt.Errorf("status %d", status)
+		return item.ID, refusal(status)
 	}
 	return item.ID, json.Unmarshal(reply, &item)
 }

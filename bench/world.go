@@ -7,6 +7,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"maps"
 	"strings"
 	"sync"
 	"time"
@@ -55,9 +56,9 @@ func ReadTexts(files []string, each func(name string, do func(io.Reader) error) 
 	return texts, nil
 }
 
-// newWorld signs authors up and writes the posts.
-func newWorld(ctx context.Context, urls []string, operator *client.Client, o Options) (*world, error) {
-	w := &world{operator: operator}
+// newWorld signs in the fixture's authors. If the fixture is empty, it first creates the authors and the posts.
+func newWorld(ctx context.Context, urls []string, operator *client.Client, o Options, fx *fixture) (*world, error) {
+	w := &world{operator: operator, posts: fx.Posts}
 	for _, url := range urls {
 		w.hosts = append(w.hosts, strings.TrimPrefix(url, "http://"))
 	}
@@ -68,25 +69,64 @@ func newWorld(ctx context.Context, urls []string, operator *client.Client, o Opt
 		}
 		w.bodies = append(w.bodies, b)
 	}
-	run := strings.ToLower(rand.Text()[:10])
-	for i := range o.Users {
+	if len(fx.Posts) == 0 { // an interrupted attempt may have left accounts behind
+		fx.Name, fx.Authors = "bench-"+strings.ToLower(rand.Text()[:10]), o.Users
+	}
+	for i := range fx.Authors {
 		api, err := client.New(urls[i%len(urls)], client.Options{})
 		if err != nil {
 			return nil, err
 		}
-		w.authors = append(w.authors, author{fmt.Sprintf("bench-%s-%d@example.org", run, i), "bench-" + rand.Text(), api})
+		w.authors = append(w.authors, author{fmt.Sprintf("%s-%d@example.org", fx.Name, i), fx.Password, api})
 	}
+	if len(fx.Posts) > 0 {
+		return w, w.signIn(ctx)
+	}
+	fmt.Fprintf(o.Log, "signing up %s, writing %s\n", plural(o.Users, "author"), plural(o.Posts, "post"))
+	if err := w.populate(ctx, fx.Name, o.Posts); err != nil {
+		return nil, err
+	}
+	fx.Posts = w.posts
+	return w, nil
+}
+
+// greetings are each author's first comments. Once they are approved, the authors are established members, so the rules
+// do not take the load, in which they all send the same texts, for a raid by new accounts.
+var greetings = [...]string{"Good morning to you all.", "That was worth reading.", "I agree with the first part.",
+	"Thanks for explaining it.", "Which year was that?", "The ending surprised me.", "We tried it at work.",
+	"It rained here today.", "My sister said the same.", "See you next week."}
+
+// populate signs up the authors, and writes the posts and the greetings.
+func (w *world) populate(ctx context.Context, name string, posts int) error {
 	err := w.each(func(i int, a author) error {
 		_, err := a.api.SignUp(ctx, a.email, a.password, fmt.Sprintf("Bench %d", i))
 		return err
 	})
 	if err != nil {
-		return nil, fmt.Errorf("signing up: %w", err)
+		return fmt.Errorf("signing up: %w", err)
 	}
 	if err := w.signIn(ctx); err != nil {
-		return nil, err
+		return err
 	}
-	return w, w.writePosts(ctx, run, o.Posts)
+	if err := w.writePosts(ctx, name, posts); err != nil {
+		return err
+	}
+	before, err := w.decided(ctx, 0)
+	if err != nil {
+		return err
+	}
+	err = w.each(func(i int, a author) error {
+		for _, text := range greetings {
+			if _, err := a.api.CreateComment(ctx, "", w.posts[i%len(w.posts)], domain.ID{}, text); err != nil {
+				return fmt.Errorf("writing a comment: %w", err)
+			}
+		}
+		return nil
+	})
+	if err == nil {
+		_, err = w.decided(ctx, decidedOf(before)+uint64(len(w.authors)*len(greetings)))
+	}
+	return err
 }
 
 // host returns the server that a worker speaks to.
@@ -126,10 +166,10 @@ func (w *world) signIn(ctx context.Context) error {
 	return nil
 }
 
-func (w *world) writePosts(ctx context.Context, run string, n int) error {
+func (w *world) writePosts(ctx context.Context, name string, n int) error {
 	for i := range n {
 		a := w.authors[i%len(w.authors)]
-		p, err := a.api.CreatePost(ctx, fmt.Sprintf("bench-%s-%d", run, i), fmt.Sprintf("Thread %d", i),
+		p, err := a.api.CreatePost(ctx, fmt.Sprintf("%s-%d", name, i), fmt.Sprintf("Thread %d", i),
 			"A thread for the load generator.")
 		if err != nil {
 			return fmt.Errorf("writing a post: %w", err)
@@ -167,6 +207,23 @@ func (w *world) decided(ctx context.Context, n uint64) (domain.Totals, error) {
 		case <-tick.C:
 		}
 	}
+}
+
+// ticketsQuiet is how long the number of tickets must stay the same before they count as drained.
+const ticketsQuiet = 100 * time.Millisecond
+
+// drained is like decided, but also waits for the tickets of held comments, which follow the decisions. It returns the
+// time of the last change that it saw.
+func (w *world) drained(ctx context.Context, n uint64) (t domain.Totals, at time.Time, err error) {
+	t, err = w.decided(ctx, n)
+	for at = time.Now(); err == nil; at = time.Now() {
+		before := t.Tickets
+		pause(ctx, ticketsQuiet)
+		if t, err = w.operator.Stats(ctx); maps.Equal(t.Tickets, before) {
+			break
+		}
+	}
+	return t, at, err
 }
 
 func decidedOf(t domain.Totals) uint64 {

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io"
 	"os"
 	"os/signal"
 	"path/filepath"
@@ -18,9 +19,10 @@ import (
 
 // benchOptions are the flags that are not the load's.
 type benchOptions struct {
-	remote remote
-	texts  string
-	json   string
+	remote   remote
+	texts    string
+	json     string
+	baseline string
 }
 
 func (a *app) bench() *cobra.Command {
@@ -31,14 +33,24 @@ func (a *app) bench() *cobra.Command {
 directory and stops it at the end. Arguments after -- are passed to that server. With --nodes, it
 starts a cluster and spreads the load over all nodes.
 
-The benchmark runs these phases:
+The benchmark runs these phases, or those that --phases selects:
 
-  1. Write comments in a closed loop to find the maximum throughput.
-  2. Write comments in an open loop at half that throughput.
-  3. Read the feed page in a closed loop.
-  4. Write comments at a light load of up to 480 per second.
+  closed   Write comments in a closed loop to find the maximum throughput.
+  open     Write comments in an open loop at half that throughput, or at --rate.
+  feed     Read the feed in a closed loop.
+  light    Write comments at a light load of up to 480 per second.
+  page     Read the HTML page of a thread with 50 comments.
+  idle     Send no requests. By default, this runs only with --nodes.
+  restart  Time a restart after a clean stop and after a kill. Not with --url or --nodes.
 
-With --rate, only phases 2 and 3 run, and phase 2 uses the given rate.`}
+With --rate, the default leaves out closed, light and page. The cost of a write phase includes draining
+its backlog.
+
+With --baseline, each run is a pair: the baseline and --binary are measured one after the other, on
+fresh servers and in alternating order. The table shows the median of the pairs' ratios.`,
+		Example: `  ticketing bench --duration 6s
+  ticketing bench --data bench-data --prefill 1000000 --phases closed --duration 2m
+  ticketing bench --baseline old/ticketing --runs 5 --phases closed,page`}
 	f := c.Flags()
 	f.StringVar(&b.remote.url, "url", "", "URL of a running server to benchmark; requires an operator account")
 	f.StringVar(&b.remote.token, "token", "", "bearer token of an operator (env TICKETING_TOKEN)")
@@ -62,6 +74,10 @@ With --rate, only phases 2 and 3 run, and phase 2 uses the given rate.`}
 	f.StringVar(&o.Profiles, "profiles", "",
 		"directory to write CPU profiles to, one per server and write phase")
 	f.StringVar(&o.Binary, "binary", "", "ticketing binary to benchmark (default: this binary)")
+	f.StringVar(&b.baseline, "baseline", "", "another ticketing binary to compare with, in --runs alternating pairs")
+	f.StringSliceVar(&o.Phases, "phases", nil, "comma-separated phases to run: "+strings.Join(bench.PhaseNames(), ", "))
+	f.StringVar(&o.Data, "data", "", "directory that keeps prefilled data between runs; --prefill tops it up, and "+
+		"each run measures a copy")
 	f.StringVar(&b.texts, "texts", "examples/data/*.csv",
 		"glob of CSV files with the comments to send; the default files are embedded in the binary")
 	f.StringVar(&b.json, "json", "", "write the report to this file as JSON; - prints JSON instead of the table")
@@ -103,7 +119,21 @@ func (a *app) runBench(ctx context.Context, o bench.Options, b benchOptions) (er
 			return err
 		}
 	}
-	r, err := bench.Run(ctx, o, strings.Join(append([]string{"ticketing"}, os.Args[1:]...), " "))
+	return a.reportBench(ctx, o, b)
+}
+
+// benchReport is the result of a benchmark or of a comparison.
+type benchReport interface{ Print(io.Writer) error }
+
+// reportBench runs the benchmark and writes its report.
+func (a *app) reportBench(ctx context.Context, o bench.Options, b benchOptions) (err error) {
+	var r benchReport
+	command := strings.Join(append([]string{"ticketing"}, os.Args[1:]...), " ")
+	if b.baseline != "" {
+		r, err = bench.Compare(ctx, o, b.baseline, command)
+	} else {
+		r, err = bench.Run(ctx, o, command)
+	}
 	if ctx.Err() != nil {
 		return errors.New("interrupted")
 	}
@@ -121,7 +151,7 @@ func (a *app) runBench(ctx context.Context, o bench.Options, b benchOptions) (er
 	return r.Print(a.out)
 }
 
-func writeReport(path string, r *bench.Report) error {
+func writeReport(path string, r benchReport) error {
 	f, err := os.Create(path)
 	if err != nil {
 		return fmt.Errorf("%s: %w", path, cause(err))

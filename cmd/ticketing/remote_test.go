@@ -333,7 +333,8 @@ func TestBench(t *testing.T) {
 	report := filepath.Join(t.TempDir(), "report.json")
 	out := succeed(t, "", "bench", "--connections", "4", "--users", "2", "--posts", "2", "--duration", "1s",
 		"--warmup", "0s", "--prefill", "20", "--json", report, "--", "--shards", "1")
-	for _, want := range []string{"visible/s", "accept to visible p50", "feed page", "after a kill"} {
+	for _, want := range []string{"visible/s", "accept to visible p50", "feed page", "thread page",
+		"Raft log per request", "after a kill"} {
 		if !strings.Contains(out, want) {
 			t.Errorf("%q is missing in\n%s", want, out)
 		}
@@ -347,7 +348,7 @@ func TestBench(t *testing.T) {
 			Figures struct{ Accepted, Approved, Rejected, Held, Failed float64 }
 		}
 	}](t, string(b))
-	if len(r.Medians) != 4 {
+	if len(r.Medians) != 5 {
 		t.Fatalf("%s", b)
 	}
 	for _, m := range r.Medians[:2] {

@@ -1,0 +1,127 @@
+package bench
+
+import (
+	"errors"
+	"fmt"
+	"io"
+	"slices"
+	"strings"
+	"time"
+
+	"ticketing/client"
+)
+
+// Options say what to measure.
+type Options struct {
+	URL         string         // a running server; empty: Binary is started
+	Operator    *client.Client // signed in; needed with URL
+	Binary      string
+	ServerArgs  []string // more arguments for Binary's serve
+	Connections int
+	Rate        float64 // comments a second in an open loop; 0: a closed loop, then an open one at half of its rate
+	Duration    time.Duration
+	Warmup      time.Duration
+	Users       int
+	Posts       int
+	Prefill     int // comments that are stored before anything is measured
+	Rules       int // rules of words that judge in the place of the built-in ones; 0: the built-in ones
+	Runs        int
+	Nodes       int  // of the cluster that is started; 1: a server that is alone
+	Compare     bool // with several nodes, do the same with a server that is alone, first
+	Join        bool // let one more node join under load
+	Generations int  // how often each way of changing the rules is timed; 0: not
+	// a directory for CPU profiles of the servers, one for each load of comments that is measured; empty: none
+	Profiles string
+	// Data is a directory that keeps the prefilled data between runs. Each run measures a copy. Empty: none is kept.
+	Data string
+	// Phases selects from [PhaseNames]; empty selects the defaults.
+	Phases []string
+	Texts  []string
+	Log    io.Writer // what is going on, a line each
+}
+
+// Validate reports what is wrong.
+func (o Options) Validate() error {
+	switch {
+	case o.Connections < 1 || o.Connections > 20_000:
+		return errors.New("--connections must be between 1 and 20000")
+	case o.Rate < 0 || o.Rate > 1e6:
+		return errors.New("--rate must be between 0 and 1000000")
+	case o.Duration < 100*time.Millisecond || o.Warmup < 0:
+		return errors.New("--duration must be at least 100ms, and --warmup must not be negative")
+	case o.Users < 1 || o.Users > 10_000 || o.Posts < 1 || o.Posts > 100_000:
+		return errors.New("--users must be between 1 and 10000, and --posts between 1 and 100000")
+	case o.Prefill < 0 || o.Runs < 1:
+		return errors.New("--prefill must not be negative, and --runs must be at least 1")
+	case o.Rules < 0 || o.Rules > mostRules:
+		return fmt.Errorf("--rules must be between 0 and %d", mostRules)
+	case o.Rules > 0 && (o.URL != "" || o.Generations > 0):
+		return errors.New("--rules cannot be used with --url, or with --generations, which changes the built-in rules")
+	case o.Nodes < 1 || o.Nodes > 9:
+		return errors.New("--nodes must be between 1 and 9")
+	case o.URL != "" && (o.Nodes > 1 || o.Profiles != ""):
+		return errors.New("--nodes and --profiles cannot be used with --url")
+	case o.Nodes == 1 && (o.Join || o.Generations > 0):
+		return errors.New("--join and --generations require a cluster: set --nodes to 2 or more")
+	case o.Generations < 0:
+		return errors.New("--generations must not be negative")
+	case o.URL != "" && !strings.HasPrefix(o.URL, "http://"):
+		return errors.New("--url: the load generator supports only plain HTTP")
+	case o.Data != "" && (o.URL != "" || o.Nodes > 1):
+		return errors.New("--data cannot be used with --url or --nodes")
+	}
+	return o.validatePhases()
+}
+
+// The values of [Options.Phases].
+const (
+	phaseClosed  = "closed"
+	phaseOpen    = "open"
+	phaseFeed    = "feed"
+	phaseLight   = "light"
+	phasePage    = "page"
+	phaseIdle    = "idle"
+	phaseRestart = "restart"
+)
+
+// PhaseNames lists the phases in the order in which they run.
+func PhaseNames() []string {
+	return []string{phaseClosed, phaseOpen, phaseFeed, phaseLight, phasePage, phaseIdle, phaseRestart}
+}
+
+// phases returns the selected phases, or the defaults.
+func (o Options) phases() []string {
+	if len(o.Phases) > 0 {
+		return o.Phases
+	}
+	selected := []string{phaseOpen, phaseFeed}
+	if o.Rate == 0 {
+		selected = append(selected, phaseClosed, phaseLight, phasePage)
+	}
+	switch {
+	case o.Nodes > 1:
+		return append(selected, phaseIdle)
+	case o.URL == "":
+		return append(selected, phaseRestart)
+	}
+	return selected
+}
+
+func (o Options) selects(phase string) bool { return slices.Contains(o.phases(), phase) }
+
+func (o Options) validatePhases() error {
+	for _, name := range o.Phases {
+		if !slices.Contains(PhaseNames(), name) {
+			return fmt.Errorf("--phases: unknown phase %q; the phases are %s", name, strings.Join(PhaseNames(), ", "))
+		}
+	}
+	switch {
+	case o.selects(phaseOpen) && !o.selects(phaseClosed) && o.Rate == 0:
+		return errors.New("--phases: open needs --rate, or the closed phase to derive its rate from")
+	case o.selects(phaseIdle) && o.URL != "":
+		return errors.New("--phases: idle cannot be used with --url")
+	case o.selects(phaseRestart) && (o.URL != "" || o.Nodes > 1):
+		return errors.New("--phases: restart cannot be used with --url or --nodes")
+	}
+	return nil
+}

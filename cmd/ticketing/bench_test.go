@@ -1,0 +1,28 @@
+package main
+
+import (
+	"path/filepath"
+	"testing"
+
+	"ticketing/bench"
+)
+
+// The second run finds the stored comments of the first, without those that the first one measured.
+func TestBenchReusesData(t *testing.T) {
+	t.Setenv("TICKETING_TEST_AS_PROGRAM", "1") // for the server that the benchmark starts
+	data := filepath.Join(t.TempDir(), "data")
+	run := func() bench.Report {
+		return decode[bench.Report](t, succeed(t, "", "bench", "--connections", "1", "--users", "1", "--posts", "1",
+			"--duration", "100ms", "--warmup", "0s", "--phases", "closed,restart", "--data", data, "--prefill", "50",
+			"--json", "-", "--", "--shards", "1"))
+	}
+	first, second := run(), run()
+	if first.Prefill == nil || second.Prefill != nil {
+		t.Errorf("prefill of the first run: %v; of the second: %v", first.Prefill, second.Prefill)
+	}
+	for _, r := range []bench.Report{first, second} {
+		if len(r.Medians) != 1 || r.Restarts.Comments != 50+uint64(r.Medians[0].Figures.Accepted) {
+			t.Errorf("%+v after %+v", r.Restarts, r.Medians)
+		}
+	}
+}
