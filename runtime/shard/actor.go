@@ -115,6 +115,7 @@ type Actor struct {
 	yielded  time.Time             // when leadership was last handed on because Gain failed
 	tidied   time.Time             // when the service had last looked at all that it keeps
 	readers  func() map[uint16]*Handler
+	codec    func() Codec // for readers
 	leadOnce sync.Once
 	led      chan struct{} // closed when the shard leads for the first time
 }
@@ -137,6 +138,7 @@ type (
 func NewActor(cfg Config) *Actor {
 	a := &Actor{cfg: cfg, shard: cfg.Shard, log: cfg.Log, fatal: cfg.Fatal, led: make(chan struct{})}
 	a.readers = sync.OnceValue(func() map[uint16]*Handler { return a.table(cfg.Spec()) })
+	a.codec = sync.OnceValue(func() Codec { return cfg.Spec().Codec })
 	return a
 }
 

@@ -9,6 +9,7 @@ import (
 const (
 	chunkBytes   = 2 << 10   // allocated at once for small values; one that is still needed keeps them all
 	largestSpare = 256 << 10 // a buffer that has outgrown this is not kept
+	maxSpareKeys = 1024      // nor is an overlay with more keys: clearing a map costs as much as it ever held
 )
 
 // arena is the memory that is reused for evaluating one batch after another.
@@ -17,6 +18,15 @@ type arena struct {
 	scratch []byte
 	chunk   []byte // values are appended, and never written over
 	tx      Tx
+	writes  []keyedWrite   // the batch's newest write of each key
+	overlay map[string]int // kind + key → index in writes
+}
+
+// A keyedWrite is the newest value of a key within a batch.
+type keyedWrite struct {
+	key   string // kind + key
+	val   []byte // nil: deleted
+	cache bool
 }
 
 // encode returns the bytes of a value, which are the caller's.
@@ -39,5 +49,11 @@ func (r *arena) vacate() {
 	if max(cap(r.body), cap(r.scratch)) > largestSpare {
 		*r = arena{}
 	}
+	if r.overlay == nil || len(r.writes) > maxSpareKeys {
+		r.writes, r.overlay = nil, make(map[string]int, 64)
+	}
+	clear(r.overlay)
+	clear(r.writes)
+	r.writes = r.writes[:0]
 	r.body = append(r.body[:0], make([]byte, headerRoom)...)
 }

@@ -3,6 +3,8 @@ package shard
 import (
 	"bytes"
 	"encoding/binary"
+	"slices"
+	"strings"
 	"time"
 
 	"ticketing/domain"
@@ -17,11 +19,11 @@ const headerRoom = 1 + 4*binary.MaxVarintLen64
 type batch struct {
 	*arena   // until the batch is settled
 	base     Meta
-	now      int64             // ms, the entry's time
-	overlay  map[string][]byte // kind + key → newest value, nil: deleted
-	recent   *readCache        // what is known of committed values
-	freeze   Freeze            // with what the batch changes of it
-	events   []domain.Event    // typed, for consumers in this process
+	now      int64          // ms, the entry's time
+	deferred int            // size of the state writes, which are added to the body last
+	recent   *readCache     // what is known of committed values
+	freeze   Freeze         // with what the batch changes of it
+	events   []domain.Event // typed, for consumers in this process
 	answers  []answer
 	began    time.Time
 	proposed time.Time // only kept if somebody wants to know
@@ -40,25 +42,27 @@ func newBatch(base Meta, recent *readCache, now time.Time, room *arena) *batch {
 	recent.at(base.Base)
 	room.vacate()
 	return &batch{arena: room, base: base, recent: recent, freeze: base.Freeze, now: max(now.UnixMilli(), base.Time),
-		began: now, overlay: recent.spare()}
+		began: now}
 }
 
 // head is the sequence number of the batch's last event so far.
 func (b *batch) head() uint64 { return b.base.Head + uint64(len(b.events)) }
 
 // empty reports whether there is nothing to commit.
-func (b *batch) empty() bool { return len(b.body) == headerRoom }
+func (b *batch) empty() bool { return b.size() == headerRoom }
 
-func (b *batch) size() int { return len(b.body) }
+func (b *batch) size() int { return len(b.body) + b.deferred }
 
 // lookup finds what is known of a key without the store: this batch's value, or a recent one.
 func (b *batch) lookup(kind store.Kind, k []byte) ([]byte, bool) {
 	b.scratch = append(append(b.scratch[:0], byte(kind)), k...)
-	v, ok := b.overlay[string(b.scratch)]
-	if !ok && cached(kind) {
-		v, ok = b.recent.get(b.scratch)
+	if i, ok := b.overlay[string(b.scratch)]; ok {
+		return b.writes[i].val, true
 	}
-	return v, ok
+	if !cached(kind) {
+		return nil, false
+	}
+	return b.recent.get(b.scratch)
 }
 
 // learned remembers what the store said of a key.
@@ -68,9 +72,9 @@ func (b *batch) learned(kind store.Kind, k, val []byte) {
 }
 
 func (b *batch) each(kind store.Kind, prefix []byte, fn func(write)) {
-	for k, v := range b.overlay {
-		if k[0] == byte(kind) && bytes.HasPrefix([]byte(k[1:]), prefix) {
-			fn(write{kind, []byte(k[1:]), v})
+	for _, w := range b.writes {
+		if k := w.key; k[0] == byte(kind) && strings.HasPrefix(k[1:], string(prefix)) {
+			fn(write{kind: kind, key: []byte(k[1:]), val: w.val})
 		}
 	}
 }
@@ -78,12 +82,39 @@ func (b *batch) each(kind store.Kind, prefix []byte, fn func(write)) {
 // set adds one write.
 func (b *batch) set(w write) {
 	b.scratch = append(append(b.scratch[:0], byte(w.kind)), w.key...)
-	b.overlay[string(b.scratch)] = w.val
-	if w.val == nil {
-		b.body = wire.AppendDelete(b.body, byte(w.kind), w.key)
-		return
+	if i, ok := b.overlay[string(b.scratch)]; ok {
+		b.writes[i].val, b.writes[i].cache = w.val, w.cache
+	} else {
+		key := string(b.scratch)
+		b.overlay[key] = len(b.writes)
+		b.writes = append(b.writes, keyedWrite{key, w.val, w.cache})
 	}
-	b.body = wire.AppendSet(b.body, byte(w.kind), w.key, w.val)
+	if w.kind == store.KindState {
+		b.deferred += len(w.key) + len(w.val)
+	} else {
+		b.appendWrite(w.kind, w.key, w.val)
+	}
+}
+
+func (b *batch) appendWrite(kind store.Kind, key, val []byte) {
+	if val == nil {
+		b.body = wire.AppendDelete(b.body, byte(kind), key)
+	} else {
+		b.body = wire.AppendSet(b.body, byte(kind), key, val)
+	}
+}
+
+// appendState adds the last write of each state key to the body, in key order: a memtable then finds each position from
+// the previous one instead of searching from the top. The batch cannot be read or written afterward.
+func (b *batch) appendState() {
+	slices.SortFunc(b.writes, func(x, y keyedWrite) int { return strings.Compare(x.key, y.key) })
+	for _, w := range b.writes {
+		if store.Kind(w.key[0]) == store.KindState {
+			b.scratch = append(b.scratch[:0], w.key[1:]...)
+			b.appendWrite(store.KindState, b.scratch, w.val)
+		}
+	}
+	b.deferred = 0
 }
 
 // drop adds the deletion of a key that is not read back within the batch.
@@ -114,6 +145,7 @@ func (b *batch) join(tx *Tx) {
 
 // entry finishes the batch: the header goes into the room before the body.
 func (b *batch) entry() []byte {
+	b.appendState()
 	var h [headerRoom]byte
 	head := wire.AppendEntryHeader(h[:0], wire.EntryHeader{Base: b.base.Base, Time: b.now, Head: b.base.Head,
 		Events: uint64(len(b.events)), Format: b.format})

@@ -56,7 +56,7 @@ func (a *Actor) park(b *batch, d *delivery, ev *domain.Event, cause error) {
 	}
 	l := letter{d.sub.Producer, d.shard, ev.Seq, ev.Type, ev.Subject, raw, cause.Error(),
 		time.UnixMilli(b.now).UTC(), ev.Author}
-	b.set(write{store.KindDead, letterKey(l.Producer, l.Shard, l.Seq), wire.Marshal(l)})
+	b.set(write{kind: store.KindDead, key: letterKey(l.Producer, l.Shard, l.Seq), val: wire.Marshal(l)})
 	a.cfg.Logger.Error("event moved to dead letters", "service", a.spec.Service, "shard", a.cfg.Index, "producer", l.Producer,
 		"from", l.Shard, "seq", l.Seq, "error", cause)
 }

@@ -31,16 +31,18 @@ func (d *Decoded[T]) Get(tx *Tx, k Key, value *T) bool {
 			return
 		}
 		var fresh T
-		decode(k, b, &fresh)
+		tx.decode(k, b, &fresh)
 		d.keep(k, b, &fresh)
 		*value = fresh
 	})
 }
 
-// Put is [Tx.Put], for a value all of whose fields are stored.
+// Put is [Tx.Put], for a value that will be read soon, and all of whose fields are stored.
 func (d *Decoded[T]) Put(tx *Tx, k Key, value *T) {
 	tx.Put(k, value)
-	d.keep(k, tx.own[len(tx.own)-1].val, value)
+	w := &tx.own[len(tx.own)-1]
+	w.cache = true
+	d.keep(k, w.val, value)
 }
 
 func (d *Decoded[T]) keep(k Key, b []byte, value *T) {

@@ -81,7 +81,7 @@ func (a *Actor) deliver(b *batch, r *Request, d *delivery) (more bool) {
 		reach, out.passed = d.from, true
 	}
 	if reach != d.from {
-		b.set(write{store.KindCursor, cursorKey(d.sub.Producer, d.shard), reach.append(nil)})
+		b.set(write{kind: store.KindCursor, key: cursorKey(d.sub.Producer, d.shard), val: reach.append(nil)})
 	}
 	if more {
 		d.from = reach

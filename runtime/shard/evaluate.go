@@ -145,8 +145,8 @@ func (a *Actor) begin(b *batch) *Tx {
 	tx := &b.tx
 	clear(tx.own)
 	clear(tx.events)
-	*tx = Tx{View: View{shard: a.shard, db: a.log.DB(), batch: b, own: tx.own[:0], fatal: a.fatal, key: tx.key},
-		at: time.UnixMilli(b.now).UTC(), events: tx.events[:0]}
+	*tx = Tx{View: View{shard: a.shard, db: a.log.DB(), batch: b, own: tx.own[:0], fatal: a.fatal, key: tx.key,
+		codec: a.spec.Codec}, at: time.UnixMilli(b.now).UTC(), events: tx.events[:0]}
 	return tx
 }
 
@@ -178,7 +178,6 @@ func (a *Actor) outdated(c committed) bool {
 // settle answers a batch's callers, once it is known what became of it.
 func (a *Actor) settle(c committed) {
 	a.inflight = false
-	defer a.recent.reuse(c.b.overlay)
 	a.took = a.cfg.Now().Sub(c.b.began)
 	if c.err == nil && a.outdated(c) {
 		a.Stats.Stale.Add(1)

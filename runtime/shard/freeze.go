@@ -106,7 +106,7 @@ func (a *Actor) freezeFeeds(b *batch, c *freezeFeeds) error {
 			RetryAfter: 5 * time.Second}
 	}
 	b.freeze = Freeze{c.id, until}
-	b.set(write{store.KindMeta, freezeKey, b.freeze.encode()})
+	b.set(write{kind: store.KindMeta, key: freezeKey, val: b.freeze.encode()})
 	return nil
 }
 
@@ -116,7 +116,7 @@ func (a *Actor) thawFeeds(b *batch, c *thawFeeds) {
 		return
 	}
 	b.freeze = Freeze{}
-	b.set(write{store.KindMeta, freezeKey, nil})
+	b.set(write{kind: store.KindMeta, key: freezeKey})
 }
 
 // thawExpired removes the record of a freeze that is over and that nobody has ended.

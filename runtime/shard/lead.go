@@ -81,7 +81,7 @@ func (a *Actor) turn(leading bool) {
 	a.spec = a.cfg.Spec()
 	a.handlers = a.table(a.spec)
 	if a.spec.Gain != nil {
-		if err := a.spec.Gain(&View{shard: a.shard, db: a.log.DB(), fatal: a.fatal}); err != nil {
+		if err := a.spec.Gain(&View{shard: a.shard, db: a.log.DB(), fatal: a.fatal, codec: a.spec.Codec}); err != nil {
 			a.yield(err)
 			a.dismiss()
 			return

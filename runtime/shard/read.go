@@ -14,7 +14,7 @@ func (a *Actor) Read(fn func(v *View) error) (err error) {
 	snap := a.log.DB().NewSnapshot()
 	defer snap.Close()
 	defer catchDecode(&err)
-	return fn(&View{shard: a.shard, db: snap, fatal: a.fatal})
+	return fn(&View{shard: a.shard, db: snap, fatal: a.fatal, codec: a.codec()})
 }
 
 // catchDecode, deferred, turns a value that could not be decoded into an error.

@@ -575,7 +575,7 @@ func TestReadBeforeAnotherLeader(t *testing.T) {
 	read := &getNote{domain.ID{0, 0, 1}}
 	commit := func() {
 		b := newBatch(w.actors["notes"].cfg.Machine.Meta(), &readCache{}, time.UnixMilli(w.now.Load()), &arena{})
-		b.set(write{store.KindState, KeyOf('n', read.ID), wire.Marshal(7)})
+		b.set(write{kind: store.KindState, key: KeyOf('n', read.ID), val: wire.Marshal(7)})
 		if _, _, err := log.Propose(b.entry()); err != nil {
 			t.Error(err)
 		}
@@ -615,8 +615,8 @@ func TestScanner(t *testing.T) {
 	added := KeyOf('t', w.set(200, "").ID)
 	keys = append(keys, added)
 	err := w.actors["notes"].Read(func(v *View) error {
-		v.own = []write{{store.KindState, keys[3], wire.Marshal("changed")}, {store.KindState, keys[4], nil},
-			{store.KindState, added, wire.Marshal("new")}}
+		v.own = []write{{kind: store.KindState, key: keys[3], val: wire.Marshal("changed")},
+			{kind: store.KindState, key: keys[4]}, {kind: store.KindState, key: added, val: wire.Marshal("new")}}
 		s := v.Scanner(nil)
 		defer s.Close()
 		for _, i := range rand.New(rand.NewPCG(1, 2)).Perm(len(keys)) {

@@ -24,6 +24,17 @@ type Spec struct {
 	Export func(v *View, emit func(domain.EventData) error) error
 	// Redact, if set, says what a value of the state is in a cut, which leaves the cluster: secrets stay behind.
 	Redact func(k Key, value []byte) ([]byte, error)
+	// Codec, if set, converts every value that the service stores or reads.
+	Codec Codec
+}
+
+// A Codec lets a service store values in a more compact form than its handlers work with.
+type Codec interface {
+	// Compact returns the form in which [Tx.Put] stores a value, which it must not modify. The result is encoded before
+	// the next call. Compact may read and write other keys.
+	Compact(tx *Tx, value any) any
+	// Expand reverses Compact on a value that was just decoded. It must be safe for concurrent use.
+	Expand(v *View, value any) error
 }
 
 // A Handler answers one command or query. Its code is on the wire: never reuse one within a service.

@@ -46,6 +46,7 @@ func (k Key) Table() byte { return k[2] }
 type write struct {
 	kind     store.Kind
 	key, val []byte // val nil: deleted
+	cache    bool   // the value will be read soon, so it goes into the read cache
 }
 
 // A View reads a shard's state as of one moment. It is valid only during the call that it was given to. A storage error
@@ -56,6 +57,7 @@ type View struct {
 	batch *batch // the commands before this one; nil when reading a snapshot
 	own   []write
 	fatal func(error)
+	codec Codec  // nil: values are stored as they are
 	key   []byte // scratch
 }
 
@@ -77,6 +79,15 @@ func (v *View) Format() int {
 	return max(v.batch.format, domain.FirstFormat)
 }
 
+// Epoch is the epoch of the shard's event log. A restore or a recovery starts a new one, which is the same for all
+// shards. It is 0 outside of batches.
+func (v *View) Epoch() uint64 {
+	if v.batch == nil {
+		return 0
+	}
+	return v.batch.base.Epoch
+}
+
 // Now is the time of the entry that is being evaluated, which never goes back; zero outside of entries.
 func (v *View) Now() time.Time {
 	if v.batch == nil {
@@ -90,11 +101,15 @@ type errDecode struct{ err error }
 
 // Get decodes the value of a key into v, a pointer, and reports whether there is one.
 func (v *View) Get(k Key, value any) bool {
-	return v.read(store.KindState, k, func(b []byte) { decode(k, b, value) })
+	return v.read(store.KindState, k, func(b []byte) { v.decode(k, b, value) })
 }
 
-func decode(key, b []byte, value any) {
-	if err := wire.Unmarshal(b, value); err != nil {
+func (v *View) decode(key, b []byte, value any) {
+	err := wire.Unmarshal(b, value)
+	if err == nil && v.codec != nil {
+		err = v.codec.Expand(v, value)
+	}
+	if err != nil {
 		panic(errDecode{fmt.Errorf("key %x: %w", key, err)})
 	}
 }
@@ -123,11 +138,13 @@ func (v *View) read(kind store.Kind, k []byte, use func([]byte)) bool {
 	if v.batch == nil || !cached(kind) {
 		return v.stored(kind, k, use)
 	}
-	return v.stored(kind, k, func(val []byte) {
-		val = bytes.Clone(val) // the store's own bytes are gone after this call
-		v.batch.learned(kind, k, val)
+	var val []byte
+	found := v.stored(kind, k, func(b []byte) { val = bytes.Clone(b) }) // the store's own bytes are gone after the call
+	v.batch.learned(kind, k, val)
+	if found {
 		use(val)
-	})
+	}
+	return found
 }
 
 // stored finds the committed value of a key.
@@ -155,7 +172,7 @@ func (v *View) Scan(prefix Key, fn func(k Key, decode func(value any)) bool) {
 // ScanFrom is Scan, beginning with the first key that is not before from.
 func (v *View) ScanFrom(prefix, from Key, fn func(k Key, decode func(value any)) bool) {
 	v.scanFrom(store.KindState, prefix, from, func(k, val []byte) bool {
-		return fn(Key(k), func(value any) { decode(k, val, value) })
+		return fn(Key(k), func(value any) { v.decode(k, val, value) })
 	})
 }
 
@@ -268,7 +285,12 @@ func (tx *Tx) InOrder() bool { return tx.inOrder }
 func (tx *Tx) At() time.Time { return tx.at }
 
 // Put sets a value.
-func (tx *Tx) Put(k Key, value any) { tx.set(store.KindState, k, tx.batch.encode(value)) }
+func (tx *Tx) Put(k Key, value any) {
+	if tx.codec != nil {
+		value = tx.codec.Compact(tx, value)
+	}
+	tx.set(store.KindState, k, tx.batch.encode(value))
+}
 
 // Delete removes a value.
 func (tx *Tx) Delete(k Key) { tx.set(store.KindState, k, nil) }
@@ -284,5 +306,5 @@ func (tx *Tx) Rewind(mark int) { tx.own = tx.own[:mark] }
 func (tx *Tx) Emit(data domain.EventData) { tx.events = append(tx.events, data) }
 
 func (tx *Tx) set(kind store.Kind, key, val []byte) {
-	tx.own = append(tx.own, write{kind, key, val})
+	tx.own = append(tx.own, write{kind: kind, key: key, val: val})
 }
