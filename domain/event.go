@@ -146,6 +146,8 @@ type (
 		By      ID      `cbor:"2,keyasint,omitzero"`
 		// Email describes the author's address, from Format6 on.
 		Email AuthorEmail `cbor:"8,keyasint,omitzero"`
+		// Epoch is the epoch of the event log when the comment was created. It is zero before Format6.
+		Epoch uint64 `cbor:"3,keyasint,omitempty"`
 	}
 	// CommentEdited says of a comment what PostEdited says of a post.
 	CommentEdited struct {
@@ -176,6 +178,7 @@ type (
 // The events of moderation, tickets and control.
 type (
 	// Moderated is the decision travelling back to the item's owner. With a Removal it is a moderator's, for which there is no ticket yet.
+	// From Format6 on, the decision's Rules may be limited to the findings, without versions, digests and costs.
 	Moderated struct {
 		Decision Decision `cbor:"1,keyasint"`
 		Removal  *Removal `cbor:"2,keyasint,omitempty"`
@@ -185,6 +188,8 @@ type (
 		Text *OutsideText `cbor:"4,keyasint,omitempty"`
 		// Recall is the recall that made the decision or, with Undone, whose undo restored it.
 		Recall ID `cbor:"10,keyasint,omitzero"`
+		// First guarantees that no Moderated event about the item came before this one, not even in a lost part of the log.
+		First bool `cbor:"5,keyasint,omitempty"`
 	}
 	// Withdrawn says that an item is gone; its tickets close.
 	Withdrawn struct {

@@ -120,9 +120,9 @@ const FullScore = 10_000
 
 // RuleOutcome is what one rule answered about one revision, or how it failed to.
 type RuleOutcome struct {
-	Rule    string   `cbor:"1,keyasint" json:"rule"`
+	Rule    string   `cbor:"1,keyasint,omitempty" json:"rule"`
 	Version string   `cbor:"2,keyasint,omitempty" json:"version,omitempty"`
-	Digest  Digest   `cbor:"3,keyasint" json:"digest"`
+	Digest  Digest   `cbor:"3,keyasint,omitzero" json:"digest"`
 	Abstain bool     `cbor:"4,keyasint,omitempty" json:"abstain,omitempty"`
 	Action  Action   `cbor:"5,keyasint,omitempty" json:"action"`
 	Score   uint16   `cbor:"6,keyasint,omitempty" json:"score"` // 0…10000
@@ -223,6 +223,8 @@ type Decision struct {
 	Reports uint32 `cbor:"23,keyasint,omitempty" json:"reports,omitzero"`
 	// Review reports that the content was published and also queued for review.
 	Review bool `cbor:"24,keyasint,omitempty" json:"review,omitzero"`
+	// Versions is set only in storage, where it refers to the names, versions and digests that Rules leaves out.
+	Versions [16]byte `cbor:"17,keyasint,omitzero" json:"-"`
 	// What Author and By are called, in answers of the API. Nothing stores it.
 	AuthorName string `cbor:"-" json:"authorName,omitempty"`
 	ByName     string `cbor:"-" json:"byName,omitempty"`

@@ -66,7 +66,9 @@ func (s *service) create(tx *shard.Tx, c *domain.CreateComment) (domain.Created,
 		n.Keep(s)
 		made.By = s.By
 	}
-	made.Comment = n
+	if made.Comment = n; tx.Format() >= domain.Format6 {
+		made.Epoch = tx.Epoch()
+	}
 	s.comments.Put(tx, key(n.ID), &made.Comment)
 	tx.Emit(&made)
 	return domain.Created{ID: n.ID, CreatedAt: at, Status: n.Status}, nil

@@ -55,7 +55,7 @@ func (s *service) commentCreated(tx *shard.Tx, _ *domain.Event, e *domain.Commen
 	if e.By.IsZero() {
 		e.Email.AddTo(item)
 		if tx.InOrder() && item.ID.Time().Equal(tx.At()) { // its id is as new as the event: no import has brought it before
-			return s.judgeNew(tx, item, nil)
+			return s.judgeNew(tx, item, nil, undecided(tx, e))
 		}
 		return s.judge(tx, item, nil)
 	}
@@ -99,11 +99,12 @@ func (s *service) judge(tx *shard.Tx, item *domain.Item, by *domain.Amendment) e
 	if tx.Has(decisionKey(item.Author.ID, item.ID, item.Rev, 0)) {
 		return nil
 	}
-	return s.judgeNew(tx, item, by)
+	return s.judgeNew(tx, item, by, false)
 }
 
-// judgeNew is judge for a revision that the rules have not decided about.
-func (s *service) judgeNew(tx *shard.Tx, item *domain.Item, by *domain.Amendment) error {
+// judgeNew is judge for a revision that the rules have not decided about. first guarantees that the item has no
+// decision at all.
+func (s *service) judgeNew(tx *shard.Tx, item *domain.Item, by *domain.Amendment, first bool) error {
 	s.stats.turn(&tx.View) // before anything is written, by which it looks
 	key := decisionKey(item.Author.ID, item.ID, item.Rev, 0)
 	judge, generation, err := s.current(&tx.View)
@@ -119,7 +120,7 @@ func (s *service) judgeNew(tx *shard.Tx, item *domain.Item, by *domain.Amendment
 		countItem(tx, item, d.Status)
 	}
 	// of others it does not matter: nobody is asked to look
-	late := d.Status == domain.Held && overtaken(tx, item.Author.ID, item.ID, key)
+	late := !first && d.Status == domain.Held && overtaken(tx, item.Author.ID, item.ID, key)
 	tx.Put(key, d)
 	if tx.Format() >= domain.PlatformFormat { // an older program would keep it when the item is deleted
 		keep(tx, d.ID, item, judged.Reads, nil)
@@ -129,9 +130,10 @@ func (s *service) judgeNew(tx *shard.Tx, item *domain.Item, by *domain.Amendment
 	}
 	s.stats.count(tx, key, item, &judged)
 	if !late {
-		told := domain.Moderated{Decision: *d}
+		told := moderatedEvent(tx, d)
+		told.First = first
 		told.Decision.Post = item.Post // whoever hears of it may have nothing else to find the comment by
-		tx.Emit(&told)
+		tx.Emit(told)
 	}
 	return nil
 }

@@ -87,9 +87,10 @@ type pageReader struct {
 	view                *shard.View
 	evidence, decisions shard.Scanner
 	page                Page
-	size                int                       // of what goes into the page
-	names               map[domain.ID]storedNames // of the authors so far
-	rules               map[string]string         // the names of rules so far, so that each is allocated once
+	size                int                        // of what goes into the page
+	names               map[domain.ID]storedNames  // of the authors so far
+	rules               map[string]string          // the names of rules so far, so that each is allocated once
+	versions            map[[16]byte][]ruleVersion // that decisions have referred to so far
 	err                 error
 }
 
@@ -207,6 +208,8 @@ func (r *pageReader) failed(k shard.Key, err error) bool {
 // read reads of a stored decision what a [Case] has of it, and who made it.
 func (r *pageReader) read(d *domain.Decision, val []byte) error {
 	w := wire.NewReader(val)
+	var versions [16]byte
+	outcomes, positions := 0, make([]int, 0, 8) // of d.Rules among all outcomes
 	for n := w.Map(); n > 0; n-- {
 		switch w.Uint() {
 		case 1:
@@ -222,18 +225,40 @@ func (r *pageReader) read(d *domain.Decision, val []byte) error {
 		case 6:
 			d.Status = domain.Status(w.Uint())
 		case 9:
-			for n := w.Array(); n > 0; n-- {
+			outcomes = w.Array()
+			for i := range outcomes {
 				if o := r.outcome(&w); o.Catches() {
-					d.Rules = append(d.Rules, o)
+					d.Rules, positions = append(d.Rules, o), append(positions, i)
 				}
 			}
 		case 10:
 			w.Fill(d.By[:])
+		case 17:
+			w.Fill(versions[:])
 		default:
 			w.Skip()
 		}
 	}
-	return w.Err()
+	if err := w.Err(); err != nil || versions == [16]byte{} || len(positions) == 0 {
+		return err
+	}
+	all, err := r.versionsOf(versions, outcomes)
+	for i := 0; err == nil && i < len(positions); i++ {
+		d.Rules[i].Rule = all[positions[i]].Rule
+	}
+	return err
+}
+
+// versionsOf is loadVersions with a cache.
+func (r *pageReader) versionsOf(hash [16]byte, outcomes int) (all []ruleVersion, err error) {
+	if all = r.versions[hash]; len(all) == outcomes {
+		return all, nil
+	}
+	if r.versions == nil {
+		r.versions = map[[16]byte][]ruleVersion{}
+	}
+	r.versions[hash], err = loadVersions(r.view, hash, outcomes)
+	return r.versions[hash], err
 }
 
 // outcome reads who answered, and what.

@@ -69,6 +69,7 @@ func TestReadEvidence(t *testing.T) {
 func TestReadDecision(t *testing.T) {
 	var full domain.Decision
 	fill(reflect.ValueOf(&full).Elem())
+	full.Versions = [16]byte{} // the outcomes have their names, as under format 5
 	full.Rules = append(full.Rules, domain.RuleOutcome{Rule: "flags", Action: domain.ActionFlag},
 		domain.RuleOutcome{Rule: "holds", Action: domain.ActionHold},
 		domain.RuleOutcome{Rule: "abstains", Action: domain.ActionReject, Abstain: true},

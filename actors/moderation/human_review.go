@@ -132,6 +132,7 @@ func enter(tx *shard.Tx, d *domain.Decision) bool {
 	key = decisionKey(d.Author, d.Subject, d.Rev, number)
 	tx.Put(key, d)
 	tx.Put(personKey(d.ID), key)
+	markEarly(tx, d)
 	if d.Status == domain.Rejected {
 		rememberRemoved(tx, d, d.Rev)
 	}

@@ -100,6 +100,8 @@ func New(engine domain.RuleEngine, shards int, log *slog.Logger) shard.Spec {
 		}},
 		Gain: s.gain,
 		Lose: s.lose,
+
+		Codec: &decisionCodec{},
 	}
 }
 
@@ -107,7 +109,7 @@ func New(engine domain.RuleEngine, shards int, log *slog.Logger) shard.Spec {
 // have it, it is the same.
 func PerShard(k shard.Key) bool {
 	switch k.Table() {
-	case tableGeneration, tableRuleSet, tableConfig, tableSpacesMark, tableSpace, tableSpaceRules:
+	case tableGeneration, tableRuleSet, tableConfig, tableSpacesMark, tableSpace, tableSpaceRules, tableVersions:
 		return true
 	}
 	return false

@@ -194,7 +194,9 @@ func (s *service) moderated(tx *shard.Tx, _ *domain.Event, e *domain.Moderated) 
 	stays := false
 	// External content may count its revisions from 0.
 	edit := d.Rev > 1 || d.Rev == 1 && d.Kind == domain.KindText
-	if human || edit || d.Status == domain.Held { // most decisions are none of these, and find nothing to close
+	first := e.First && tx.InOrder() // the item has no held ticket yet
+	// most decisions are none of these, and find nothing to close
+	if !first && (human || edit || d.Status == domain.Held) {
 		stays = overtaken(tx, d, human)
 	}
 	if e.Removal != nil {

@@ -9,6 +9,7 @@ import (
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 
+	"ticketing/actors/moderation"
 	"ticketing/domain"
 	"ticketing/runtime/shard"
 	"ticketing/runtime/store"
@@ -51,6 +52,9 @@ func auditNode(t *testing.T, fs vfs.FS, dir string) *audit {
 				t.Fatal(err)
 			}
 			a.read(t, name, i, m)
+			if name == moderation.Name {
+				a.readDecisions(t, shard.NewView(st.State(name), store.NewShardID(number, i), func(err error) { t.Fatal(err) }))
+			}
 		}
 	}
 	return a
@@ -69,6 +73,23 @@ func shardsOf(t *testing.T, fs vfs.FS, dir string) int {
 		t.Fatalf("%d shards, %v", record.Shards, err)
 	}
 	return record.Shards
+}
+
+// readDecisions reads a moderation shard's stored decisions: their events omit the rules' versions.
+func (a *audit) readDecisions(t *testing.T, v *shard.View) {
+	t.Helper()
+	codec := moderation.New(nil, 1, nil).Codec
+	v.Scan(nil, func(k shard.Key, decode func(any)) bool {
+		if k.Table() == 'd' {
+			var d domain.Decision
+			decode(&d)
+			if err := codec.Expand(v, &d); err != nil {
+				t.Fatal(err)
+			}
+			a.judged(&d)
+		}
+		return true
+	})
 }
 
 func (a *audit) read(t *testing.T, name string, index int, m *shard.Machine) {
@@ -98,7 +119,6 @@ func (a *audit) note(name string, ev *domain.Event) {
 	case *domain.Moderated:
 		if e.Decision.By.IsZero() {
 			a.automatic[fmt.Sprintf("%v/%d", ev.Subject, ev.Rev)]++
-			a.judged(&e.Decision)
 		}
 	case *domain.CommentModerated:
 		a.statuses[e.ID] = e.Status.String()
