@@ -44,7 +44,7 @@ func newCommitNotifier(quit <-chan struct{}) *commitNotifier {
 
 // sending notes a request that is about to be sent.
 func (t *commitNotifier) sending(id raft.ServerID, target raft.ServerAddress, a *raft.AppendEntriesRequest) {
-	if a.PrevLogEntry == 0 && len(a.Entries) == 0 {
+	if isHeartbeat(a) {
 		return // a heartbeat tells nothing
 	}
 	t.mu.Lock()

@@ -51,6 +51,7 @@ func (r *Replica) Verify() error {
 		return r.Lead(context.Background())
 	}
 	since := r.transport.sent.Load()
+	defer r.transport.pacer.hurry()()
 	for {
 		news := r.transport.news()
 		if r.await(r.raft.VerifyLeader()) != nil || !r.leads(term) {

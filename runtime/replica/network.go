@@ -89,8 +89,7 @@ func (t *netTransport) AppendEntries(id raft.ServerID, target raft.ServerAddress
 		return nil
 	}
 	var d *dialError
-	heartbeat := len(a.Entries) == 0 && a.PrevLogEntry == 0
-	if heartbeat || !errors.As(err, &d) {
+	if isHeartbeat(a) || !errors.As(err, &d) {
 		return err
 	}
 	t.wait(1)

@@ -5,6 +5,7 @@ import (
 	"io"
 	"sync"
 	"sync/atomic"
+	"time"
 
 	"github.com/hashicorp/raft"
 )
@@ -23,6 +24,7 @@ type transport struct {
 	once      sync.Once
 	noClamp   bool // tests only
 	teller    *commitNotifier
+	pacer     *pacer
 	// keep is called around a snapshot that is sent.
 	keep func(id raft.ServerID, term uint64, send func() error) error
 	// settle makes durable what raft has stored of its term.
@@ -70,7 +72,7 @@ func newTransport(c *Config, compacted func() (index, term uint64)) (*transport,
 	if t.preVote, ok = t.Transport.(raft.WithPreVote); !ok {
 		return nil, errors.New("the transport does not support pre-vote")
 	}
-	t.teller = newCommitNotifier(t.quit)
+	t.teller, t.pacer = newCommitNotifier(t.quit), newPacer(c.Heartbeat, t.quit)
 	t.teller.send = t.Transport.AppendEntries
 	if n, ok := t.Transport.(*netTransport); ok {
 		t.teller.send = n.append // which does not wait for a node to come back
@@ -121,7 +123,7 @@ func (t *transport) forward(inner <-chan raft.RPC) {
 // replica is because answers were lost, would go back further, and at last send a snapshot that is older than ours.
 func (t *transport) skip(a *raft.AppendEntriesRequest) *raft.AppendEntriesRequest {
 	index, term := t.compacted()
-	if a.PrevLogEntry >= index || a.PrevLogEntry == 0 && len(a.Entries) == 0 {
+	if a.PrevLogEntry >= index || isHeartbeat(a) {
 		return a // and heartbeats name no entry
 	}
 	c := *a
@@ -197,9 +199,12 @@ func (t *transport) guard(a *raft.AppendEntriesRequest) (*raft.AppendEntriesRequ
 }
 
 // AppendEntries implements raft.Transport. Heartbeats come this way.
-func (t *transport) AppendEntries(id raft.ServerID, target raft.ServerAddress, a *raft.AppendEntriesRequest, resp *raft.AppendEntriesResponse) error {
-	a, err := t.guard(a)
-	if err != nil {
+func (t *transport) AppendEntries(id raft.ServerID, target raft.ServerAddress, a *raft.AppendEntriesRequest, resp *raft.AppendEntriesResponse) (err error) {
+	if isHeartbeat(a) {
+		t.pacer.hold(id)
+		defer func(sent time.Time) { t.pacer.record(id, sent, err) }(time.Now())
+	}
+	if a, err = t.guard(a); err != nil {
 		return err
 	}
 	request := t.sent.Add(1)
@@ -302,12 +307,16 @@ type pipeline struct {
 	done   chan raft.AppendFuture
 	quit   chan struct{}
 	once   sync.Once
+	last   probe // used only by the sender
 }
 
 func (p *pipeline) AppendEntries(a *raft.AppendEntriesRequest, resp *raft.AppendEntriesResponse) (raft.AppendFuture, error) {
 	a, err := p.t.guard(a)
 	if err != nil {
 		return nil, err
+	}
+	if p.t.pacer.redundant(p.id, &p.last, a) {
+		return nil, nil // Raft reads futures only from Consumer
 	}
 	p.t.teller.sending(p.id, p.target, a)
 	return p.AppendPipeline.AppendEntries(a, resp)

@@ -11,7 +11,7 @@ import (
 
 // How pullers behave.
 const (
-	pollWait    = 5 * time.Second // a poll that finds nothing returns after this
+	pollWait    = 5 * time.Second // a poll that finds nothing returns within this time
 	idleFlush   = 4096            // events looked at without effect, after which the cursor is committed anyway
 	idleTime    = 30 * time.Second
 	parkAfter   = 3 // failures of one event
@@ -76,11 +76,11 @@ type puller struct {
 func (p *puller) run(ctx context.Context) {
 	p.flushed = p.a.cfg.Now()
 	for ctx.Err() == nil {
-		if now := p.a.cfg.Now(); now.Sub(p.acked) >= ackEvery {
+		if now := p.a.cfg.Now(); now.Truncate(ackEvery).After(p.acked) {
 			p.acked = now
 			p.a.cfg.Source.Acked(p.sub.Producer, p.shard, p.consumer, p.durable.Seq)
 		}
-		wait := pollWait
+		wait := untilMultiple(pollWait)
 		if p.passed {
 			wait = lazyTime
 		}
