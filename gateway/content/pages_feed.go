@@ -72,7 +72,7 @@ func (g *Handlers) orderOf(c *edge.Call) (active bool, err error) {
 	return active, nil
 }
 
-// threadComment is a comment at its place in the tree.
+// threadComment is a comment at its place in the tree. It is a cache key, so it must stay comparable.
 type threadComment struct {
 	domain.Comment
 	Level int
@@ -106,6 +106,17 @@ func amendedOf(c *domain.Content, mine, ours bool) *amended {
 
 // Amended is for the template.
 func (t *threadComment) Amended() *amended { return amendedOf(&t.Content, t.Mine, t.Ours) }
+
+// Fragment lets the page take the comment's HTML from the cache. The key contains the viewer's flags, so a fragment is
+// shared only among viewers who get the same controls.
+func (t *threadComment) Fragment() web.Fragment {
+	f := web.Fragment{Template: "comment", Data: t, Time: t.CreatedAt,
+		Bytes: len(t.Text) + len(t.ShownText) + len(t.Reason)}
+	if t.Why == nil && t.Amendment == nil { // these pointers differ in every request, so the key would never match
+		f.Key = *t
+	}
+	return f
+}
 
 // maxLevel is how far replies are indented; deeper ones stay there.
 const maxLevel = 4

@@ -51,13 +51,16 @@ var loadEditions = sync.OnceValues(func() (*editions, error) {
 		out.all = append(out.all, &edition{Language: l, Tag: l.Tag, Name: l.Name(), pages: pages})
 		tags = append(tags, language.Make(l.Tag))
 	}
+	fragments := new(fragmentCache)
 	for _, e := range out.all {
+		fragments.install(e.pages, e.Language)
 		e.others = slices.DeleteFunc(slices.Clone(out.all), func(other *edition) bool { return other == e })
 		e.legacyPages = sync.OnceValues(func() (*template.Template, error) {
 			pages, err := translatedPages(e.Language)
 			if err != nil {
 				return nil, err
 			}
+			fragments.install(pages, e.Language)
 			return pages.Funcs(legacyFuncs()), nil
 		})
 	}

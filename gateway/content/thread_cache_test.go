@@ -1,0 +1,70 @@
+package content_test
+
+import (
+	"strings"
+	"testing"
+	"time"
+
+	"ticketing/client"
+	"ticketing/domain"
+	"ticketing/test/testutil/testserver"
+)
+
+// TestCachedCommentsFollowChangesAndViewers reads a thread before every change, so that each version is in the cache.
+func TestCachedCommentsFollowChangesAndViewers(t *testing.T) {
+	s, ctx := testserver.Start(t), t.Context()
+	check := func(_ any, err error) {
+		t.Helper()
+		if err != nil {
+			t.Fatal(err)
+		}
+	}
+	const password = "a long enough password"
+	author, err := client.New(s.URL, client.Options{})
+	check(nil, err)
+	check(author.SignUp(ctx, "ada@example.org", password, "Ada"))
+	check(nil, author.SignIn(ctx, "ada@example.org", password))
+	post, err := s.Operator.CreatePost(ctx, "", "Gardens", "What grows in the shade?")
+	check(nil, err)
+	// await waits until a viewer's page has one text, and checks that it no longer has another.
+	await := func(token, want, gone string) {
+		t.Helper()
+		for tick, end := time.Tick(10*time.Millisecond), time.Now().Add(time.Minute); ; <-tick {
+			_, body := page(t, token, "GET", s.URL+"/posts/"+post.ID.String())
+			if strings.Contains(body, want) && !strings.Contains(body, gone) {
+				return
+			}
+			if time.Now().After(end) {
+				t.Fatalf("want %q and no %q in\n%s", want, gone, body)
+			}
+		}
+	}
+	await("", "What grows", "Ferns")
+	var comment client.Comment
+	// The comments service learns of the published post asynchronously.
+	for tick, end := time.Tick(10*time.Millisecond), time.Now().Add(time.Minute); ; <-tick {
+		comment, err = author.CreateComment(ctx, "", post.ID, domain.ID{}, "Ferns do <b>well</b> there.")
+		if err == nil || time.Now().After(end) {
+			break
+		}
+	}
+	check(nil, err)
+	controls := "/comments/" + comment.ID.String() + "/delete\">"
+
+	await("", "Ferns do &lt;b&gt;well", "<b>")
+	await(author.Token(), controls+"Delete", controls+"Remove")
+	await(s.Operator.Token(), controls+"Remove", controls+"Delete")
+	await("", "Ferns", controls)
+
+	check(author.EditComment(ctx, post.ID, comment.ID, "*", "Hostas do well there."))
+	await("", "Hostas", "Ferns")
+	check(author.SetName(ctx, "Grace"))
+	await("", ">Grace<", ">Ada<")
+	check(s.Operator.RemoveComment(ctx, post.ID, comment.ID, "*", "Off topic."))
+	await("", "What grows", "Hostas")
+
+	check(author.CreateComment(ctx, "", post.ID, domain.ID{}, "Mosses thrive as well."))
+	await("", "Mosses", "Hostas")
+	check(nil, author.RemoveMe(ctx, password))
+	await("", "What grows", ">Grace<")
+}
