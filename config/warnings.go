@@ -10,8 +10,8 @@ func (c Config) Warnings() (warnings []string) {
 		}
 	}
 	if c.Memory > 0 && c.Cache > c.Memory/2 {
-		warnings = append(warnings, fmt.Sprintf("cache: %d MiB is more than half of memory (%d MiB), so the server "+
-			"will exceed that limit or spend its CPU on garbage collection; lower cache or raise memory",
+		warnings = append(warnings, fmt.Sprintf("cache: %d MiB is more than half of memory (%d MiB), so a binary "+
+			"built without cgo, such as the packaged one, will use a smaller cache; lower cache or raise memory",
 			c.Cache, c.Memory))
 	}
 	return warnings

@@ -64,6 +64,7 @@ type Options struct {
 	Compile []string
 	// Listener is what Serve will be called with. If it is given, health checks are answered while the node starts.
 	Listener net.Listener
+	Memory   Memory
 
 	compiler *compile.Compiler // of tests, whose nodes share one
 	limits   domain.RuleLimits // of tests: what rules get for which nobody sets any; default: the host's
@@ -210,6 +211,7 @@ func Open(ctx context.Context, cfg config.Config, opts Options) (n *Node, err er
 	}
 	n.running.Go(func() { n.watchCertificates(n.life) })
 	n.running.Go(func() { n.watchDisk(n.life) })
+	n.running.Go(func() { n.manageMemory(n.life) })
 	n.control = control.NewClient(n.sys)
 	if err := n.openRules(); err != nil {
 		return n, err
@@ -285,7 +287,8 @@ func (n *Node) storeOptions(cfg config.Config) store.Options {
 		names = append(names, s.name)
 	}
 	return store.Options{FS: n.opts.FS, Dir: cfg.Data, Services: names, Cache: int64(cfg.Cache) << 20,
-		MemTable: uint64(cfg.MemTable) << 20, Patience: cfg.DiskTimeout, Fatal: n.opts.Fatal, Logger: n.log}
+		MemTable: uint64(cfg.MemTable) << 20, Patience: cfg.DiskTimeout, Fatal: n.opts.Fatal, Logger: n.log,
+		MaxMemory: n.opts.Memory.maxStorage()}
 }
 
 // Serve answers HTTP on the listener until Close.

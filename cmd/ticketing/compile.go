@@ -20,7 +20,7 @@ func (a *app) compile() *cobra.Command {
 		// If memory runs out, this process goes and not the server. Where it cannot be said, nothing is lost.
 		_ = os.WriteFile("/proc/self/oom_score_adj", []byte("800"), 0)
 		if limit, err := memlimit.FromCgroup(); err == nil { // shared with the server; nothing is collected below it
-			debug.SetMemoryLimit(min(int64(limit/4), debug.SetMemoryLimit(-1)))
+			debug.SetMemoryLimit(min(int64(compile.ChildShare*float64(limit)), debug.SetMemoryLimit(-1)))
 		}
 		if code := compile.Child(args, a.in, unescaped(a.out), a.err); code != 0 {
 			os.Exit(code) // it says more than that there was an error

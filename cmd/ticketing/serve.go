@@ -9,18 +9,15 @@ import (
 	"os"
 	"os/signal"
 	"runtime"
-	"runtime/debug"
 	"strconv"
 	"syscall"
 	"time"
 
-	"github.com/KimMachineGun/automemlimit/memlimit"
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
 	"ticketing/config"
 	"ticketing/node"
-	"ticketing/plugins/compile"
 )
 
 // stopTimeout bounds a clean stop. It is longer than a reply may take to a client that reads nothing (gateway.Config.WriteTimeout).
@@ -124,16 +121,6 @@ func configFlags(f *pflag.FlagSet) {
 
 // runServer serves until ctx ends, and then stops cleanly. The limit on open files needs no care: the Go runtime raises it by itself.
 func (a *app) runServer(ctx context.Context, cfg config.Config) error {
-	if os.Getenv("GOGC") == "" {
-		// Letting the heap grow by more saves a tenth of the processor time under load. That costs some 60 MiB with cgo,
-		// where Pebble keeps its memory outside of the heap, and some 150 without.
-		debug.SetGCPercent(220)
-	}
-	if cfg.Memory > 0 {
-		debug.SetMemoryLimit(int64(cfg.Memory) << 20)
-	} else {
-		_, _ = memlimit.Set(memlimit.WithRatio(compile.ServerShare)) // of the cgroup's limit, unless GOMEMLIMIT is set
-	}
 	log := a.logger(cfg)
 	defer onHangup(func() {})() // a reload must not end a start; files are read again without one, too
 	// Listening comes first: a port in use must not cost a recovery.
@@ -157,7 +144,7 @@ func (a *app) runServer(ctx context.Context, cfg config.Config) error {
 		defer plain.Close()
 	}
 	opts := a.nodeOptions(cfg)
-	opts.Listener = ln
+	opts.Listener, opts.Memory = ln, serverMemory(cfg, log)
 	n, err := node.Open(ctx, cfg, opts)
 	if err != nil {
 		if ctx.Err() != nil {

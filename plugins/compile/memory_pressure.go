@@ -11,10 +11,12 @@ import (
 // ownGroup is where the processes of a container find their control group.
 const ownGroup = "/sys/fs/cgroup"
 
-// ServerShare is the part of a cgroup's memory limit that the server's Go heap may fill. The rest is for compiling and
-// for memory outside the heap. It must stay well below the 90 % at which the compiler gives up (see crowded), or a busy
-// server could never compile a rule.
-const ServerShare = 0.75
+// The shares of a cgroup's memory limit, as soft limits. Together they reach the point at which the compiler gives up,
+// so that a server at its limit can still compile a rule.
+const (
+	ServerShare = 0.75 // for the server's heap and databases
+	ChildShare  = 0.15 // for the heap of the compiler's process
+)
 
 // endWhenCrowded kills this process before the system would kill the server with it. Kubernetes has all processes of a
 // container killed when its memory runs out, whatever their oom_score_adj is.
@@ -48,7 +50,7 @@ func crowded(group fs.FS, limit int64) bool {
 			used -= parse(bytes)
 		}
 	}
-	return used > limit-limit/10
+	return float64(used) > (ServerShare+ChildShare)*float64(limit)
 }
 
 // number returns what a file says; 0 if it is not there, or says something else.

@@ -16,6 +16,7 @@ type Metrics struct {
 	CompactionDebt uint64 // bytes that wait to be compacted
 	Flushes        uint64 // since Open
 	Compactions    uint64 // since Open
+	recycledBytes  uint64 // of flushed memtables that are still allocated
 }
 
 // Metrics reads the counters. It costs some milliseconds; call it every few seconds at most.
@@ -25,6 +26,7 @@ func (n *Node) Metrics() Metrics {
 		p := db.Metrics()
 		m.DiskBytes += p.DiskSpaceUsage()
 		m.MemtableBytes += p.MemTable.Size
+		m.recycledBytes += p.MemTable.ZombieSize
 		m.CacheBytes = uint64(p.BlockCache.Size) // shared
 		m.CompactionDebt += p.Compact.EstimatedDebt
 		m.Flushes += uint64(p.Flush.Count)

@@ -31,6 +31,10 @@ type Options struct {
 	Patience time.Duration   // for one write or sync of the disk, after which it counts as failed; default [DefaultPatience]
 	Fatal    func(err error) // called on a storage error; must not return in production; default: one line to stderr, exit status 1
 	Logger   *slog.Logger    // default slog.Default()
+
+	// MaxMemory bounds the block cache and all memtables together, in bytes. Cache and MemTable are reduced to fit. 0 is
+	// no bound.
+	MaxMemory int64
 }
 
 // Node is the open databases of a node. Its methods are safe for use from everywhere.
@@ -60,6 +64,7 @@ type state struct {
 // about; nothing that exists is deleted or changed when it fails.
 func Open(o Options) (*Node, error) {
 	o.setDefaults()
+	o.fitMemory()
 	n := &Node{opts: o, fs: &countingFS{FS: o.FS}, states: map[string]*state{},
 		compactions: compactions{most: halfOfProcessors()}, waits: waits{limit: o.Patience / hangingAfter}}
 	if err := n.open(); err != nil {
@@ -106,8 +111,7 @@ func (n *Node) open() (err error) {
 	n.room.open(n.opts.FS, n.opts.Dir, n.opts.MemTable)
 	// Pebble takes memtables out of the cache's capacity: without room for them nothing would be cached while writes are heavy, and every
 	// lookup would read its blocks from disk (measured: 16 % of all processor time).
-	memtables := 2 * int64(n.opts.MemTable) * int64(1+len(n.opts.Services))
-	cache := pebble.NewCache(n.opts.Cache + memtables)
+	cache := pebble.NewCache(n.opts.memory())
 	defer cache.Unref() // every database holds it
 	n.cache = cache
 	if n.log, err = n.openDB(logName, cache); err != nil {
