@@ -71,6 +71,8 @@ type Backtest struct {
 	Labels   int             `cbor:"19,keyasint,omitempty" json:"labels"`          // how many it was given
 
 	ConfigFrom ConfigSource `cbor:"20,keyasint,omitempty" json:"configFrom,omitzero"`
+	// Space is set for a backtest of a space's own rule, which covers only that space's content.
+	Space string `cbor:"38,keyasint,omitempty" json:"space,omitzero"`
 }
 
 // BacktestReport compares a candidate's answers with what was decided. An item is caught by an answer of hold or reject.
@@ -172,13 +174,14 @@ type StartBacktest struct {
 	Labels Labels     `cbor:"10,keyasint,omitzero"` // kept with the backtest, and compared with besides what was decided
 	// ConfigFrom is the service's: whoever asks leaves it out.
 	ConfigFrom ConfigSource `cbor:"11,keyasint,omitempty"`
+	Space      string       `cbor:"29,keyasint,omitempty"` // see Backtest.Space; requires Format6
 }
 
 // BacktestService runs candidates over what is stored.
 type BacktestService interface {
 	// StartBacktest queues a backtest; one runs at a time. A version that is not probed is Conflict.
 	StartBacktest(ctx context.Context, c StartBacktest) (Backtest, error)
-	// Backtests lists the newest, newest first, without their reports.
+	// Backtests lists the newest of the server and of all spaces, newest first, without their reports.
 	Backtests(ctx context.Context, limit int) ([]Backtest, error)
 	// Backtest returns one, with its report so far.
 	Backtest(ctx context.Context, id ID) (Backtest, error)

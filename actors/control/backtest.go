@@ -1,6 +1,7 @@
 package control
 
 import (
+	"cmp"
 	"context"
 	"math"
 	"slices"
@@ -31,10 +32,16 @@ const (
 	tableLabels   = 'l' // backtest id → domain.Labels, if it was given any
 )
 
-// Bounds of the backtests.
+// Limits of the server's backtests, and separately of those of all spaces together.
 const (
 	keepBacktests = 100 // the oldest that has ended goes first
 	maxQueued     = 20
+)
+
+// Limits of one space's backtests.
+const (
+	keepSpaceBacktests = 10
+	maxSpaceQueued     = 2
 )
 
 // CPU shares of a backtest.
@@ -127,20 +134,17 @@ func eachBacktest(v *shard.View, fn func(*storedBacktest)) {
 
 // startBacktest queues a backtest.
 func (s *service) startBacktest(tx *shard.Tx, c *domain.StartBacktest) (domain.Backtest, error) {
-	if !c.By.Roles.Has(domain.RoleOperator) {
+	if !c.By.Operates(c.Space) {
 		return domain.Backtest{}, domain.Errorf(domain.Forbidden, "Only an operator can backtest a rule.")
 	}
-	if err := platform(tx); err != nil {
-		return domain.Backtest{}, err
-	}
-	if err := checkBacktest(c); err != nil {
+	if err := cmp.Or(platform(tx), s.checkBacktestSpace(tx, c), checkBacktest(c)); err != nil {
 		return domain.Backtest{}, err
 	}
 	v, err := s.testable(tx, c)
 	if err != nil {
 		return domain.Backtest{}, err
 	}
-	after, err := makeRoom(tx)
+	after, err := makeRoom(tx, c.Space)
 	if err != nil {
 		return domain.Backtest{}, err
 	}
@@ -151,7 +155,7 @@ func (s *service) startBacktest(tx *shard.Tx, c *domain.StartBacktest) (domain.B
 	}
 	b := domain.Backtest{ID: domain.NewID(0, began, domain.Hash64(c.ID[:])), Rule: c.Rule, Digest: c.Digest,
 		Version: v.Version, Kinds: c.Kinds, From: c.From, To: c.To, CPU: c.CPU, State: domain.BacktestQueued, By: c.By.ID,
-		At: tx.At(), Labels: c.Labels.Len(), ConfigFrom: c.ConfigFrom}
+		At: tx.At(), Labels: c.Labels.Len(), ConfigFrom: c.ConfigFrom, Space: c.Space}
 	if b.CPU == 0 {
 		b.CPU = defaultCPU
 	}
@@ -165,6 +169,17 @@ func (s *service) startBacktest(tx *shard.Tx, c *domain.StartBacktest) (domain.B
 	}
 	tx.Emit(&domain.BacktestChanged{Backtest: b})
 	return b, nil
+}
+
+func (s *service) checkBacktestSpace(tx *shard.Tx, c *domain.StartBacktest) error {
+	if c.Space == domain.FirstSpace {
+		return nil
+	}
+	if c.CPU > defaultCPU && !c.By.Operates(domain.FirstSpace) {
+		return domain.InvalidField("cpu", "The CPU share of a space's backtest must be at most %v.", defaultCPU)
+	}
+	_, err := s.space(&tx.View, &bySlug{c.Space})
+	return cmp.Or(domain.NeedsFormat(tx.Format(), domain.Format6), err)
 }
 
 func checkBacktest(c *domain.StartBacktest) error {
@@ -211,34 +226,6 @@ func (s *service) testable(tx *shard.Tx, c *domain.StartBacktest) (domain.Plugin
 		all[i].State)
 }
 
-// makeRoom forgets the oldest backtests that have ended, and refuses one more if too many wait. It returns
-// the time in the newest id.
-func makeRoom(tx *shard.Tx) (last time.Time, err error) {
-	var ended []domain.ID
-	n, waiting := 0, 0
-	eachBacktest(&tx.View, func(b *storedBacktest) {
-		n++
-		last = b.Backtest.ID.Time()
-		if b.Backtest.State.Ended() {
-			ended = append(ended, b.Backtest.ID)
-		} else {
-			waiting++
-		}
-	})
-	if waiting >= maxQueued {
-		return last, domain.Errorf(domain.Conflict,
-			"There are already %d backtests queued. Wait for them to finish, or cancel some.", waiting)
-	}
-	for ; n >= keepBacktests && len(ended) > 0; n-- {
-		for _, k := range []shard.Key{backtestKey(ended[0]), testedKey(ended[0]), progressKey(ended[0]),
-			labelsKey(ended[0])} {
-			tx.Delete(k)
-		}
-		ended = ended[1:]
-	}
-	return last, nil
-}
-
 func (s *service) backtests(v *shard.View, q *whichBacktests) ([]domain.Backtest, error) {
 	all := []domain.Backtest{}
 	eachBacktest(v, func(b *storedBacktest) { all = append(all, b.Backtest) })
@@ -257,9 +244,11 @@ func (s *service) labels(v *shard.View, q *whichBacktest) (l domain.Labels, err 
 	return l, nil
 }
 
+var errNoBacktest = domain.Errorf(domain.NotFound, "Backtest not found.")
+
 func findBacktest(v *shard.View, id domain.ID) (b storedBacktest, err error) {
 	if !v.Get(backtestKey(id), &b) {
-		err = domain.Errorf(domain.NotFound, "Backtest not found.")
+		err = errNoBacktest
 	}
 	return b, err
 }
@@ -270,6 +259,9 @@ func (s *service) cancelBacktest(tx *shard.Tx, c *cancelBacktest) (domain.Backte
 		return domain.Backtest{}, domain.Errorf(domain.Forbidden, "Only an operator can cancel a backtest.")
 	}
 	b, err := findBacktest(&tx.View, c.Backtest)
+	if err == nil && !c.By.Operates(b.Backtest.Space) {
+		return domain.Backtest{}, errNoBacktest
+	}
 	if err != nil || b.Backtest.State.Ended() {
 		return b.Backtest, err
 	}
@@ -376,7 +368,7 @@ func (c Client) BacktestsWait() bool {
 	if a == nil {
 		return false
 	}
-	all, err := a.Stale(opBacktests, &whichBacktests{keepBacktests + maxQueued})
+	all, err := a.Stale(opBacktests, &whichBacktests{math.MaxInt32})
 	if err != nil {
 		return false
 	}

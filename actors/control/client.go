@@ -93,6 +93,9 @@ func (c Client) Done(ctx context.Context, name string) (bool, error) {
 
 // Module implements domain.ModuleSource.
 func (c Client) Module(ctx context.Context, d domain.Digest) ([]byte, error) {
+	if d == domain.DigestOf(nil) { // an empty named list has no parts
+		return nil, nil
+	}
 	ctx, _ = domain.AllowStale(ctx) // a module never changes
 	var module []byte
 	for n := uint32(0); ; n++ {

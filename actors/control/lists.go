@@ -3,6 +3,7 @@ package control
 import (
 	"bytes"
 	"context"
+	"maps"
 	"slices"
 	"time"
 
@@ -19,6 +20,8 @@ type storedList struct {
 	By   domain.ID `cbor:"1,keyasint,omitzero"`
 	At   time.Time `cbor:"2,keyasint"` // when it was last sent
 	Size int       `cbor:"3,keyasint"`
+	// Pinned is set once a rule has used the text as a named list. It is then never deleted.
+	Pinned bool `cbor:"21,keyasint,omitempty"`
 }
 
 type putList struct {
@@ -41,71 +44,79 @@ func (s *service) putList(tx *shard.Tx, c *putList) (struct{}, error) {
 	if c.Size < 1 || c.Size > domain.MaxList {
 		return struct{}{}, domain.Errorf(domain.TooLarge, "A list must be at most %d bytes.", domain.MaxList)
 	}
-	for n := range parts(c.Size) {
-		if !tx.Has(chunkKey(c.Digest, n)) {
-			return struct{}{}, domain.Errorf(domain.Conflict, "Part of the list is missing. Upload the list again.")
+	return struct{}{}, registerList(tx, c.Digest, storedList{By: c.By.ID, Size: c.Size})
+}
+
+// registerList keeps a text whose parts are stored, and deletes the lists that are no longer needed.
+func registerList(tx *shard.Tx, d domain.Digest, l storedList) error {
+	for n := range parts(l.Size) {
+		if !tx.Has(chunkKey(d, n)) {
+			return domain.Errorf(domain.Conflict, "Part of the list is missing. Upload the list again.")
 		}
 	}
-	tx.Put(listKey(c.Digest), &storedList{By: c.By.ID, At: tx.At(), Size: c.Size})
-	tx.Delete(uploadKey(c.Digest))
+	var old storedList
+	tx.Get(listKey(d), &old)
+	l.At, l.Pinned = tx.At(), old.Pinned
+	tx.Put(listKey(d), &l)
+	tx.Delete(uploadKey(d))
 	sweepLists(tx)
-	return struct{}{}, nil
+	return nil
 }
 
 // parts is in how many parts so many bytes are stored.
 func parts(size int) uint32 { return uint32((size + chunkSize - 1) / chunkSize) }
 
-// sweepLists deletes the lists that are old, and that no rule set names of those that are kept.
+// sweepLists deletes the lists that are old, were never pinned, and are not part of anything that is kept.
 func sweepLists(tx *shard.Tx) {
-	type list struct {
-		digest domain.Digest
-		storedList
-	}
-	var old []list
+	unused := map[domain.Digest]int{} // the size of each
 	tx.Scan(at(tableList), func(k shard.Key, decode func(any)) bool {
-		l := list{digest: domain.Digest(k[len(k)-len(domain.Digest{}):])}
-		if decode(&l.storedList); tx.At().Sub(l.At) >= keepList {
-			old = append(old, l)
+		var l storedList
+		if decode(&l); !l.Pinned && tx.At().Sub(l.At) >= keepList {
+			unused[domain.Digest(k[len(k)-len(domain.Digest{}):])] = l.Size
 		}
 		return true
 	})
-	if len(old) == 0 {
-		return
-	}
-	for _, table := range [...]byte{tablePast, tableSpaceRules} {
+	for _, table := range [...]byte{tableNamedList, tablePast, tableSpaceRules, tableRevision} {
 		tx.Scan(at(table), func(_ shard.Key, decode func(any)) bool {
-			var set domain.RuleSet
-			decode(&set)
-			old = slices.DeleteFunc(old, func(l list) bool { return names(&set, l.digest) })
-			return len(old) > 0
+			if len(unused) > 0 {
+				dropReferenced(unused, table, decode)
+			}
+			return len(unused) > 0
 		})
 	}
-	for _, l := range old {
-		tx.Delete(listKey(l.digest))
-		for n := range parts(l.Size) {
-			tx.Delete(chunkKey(l.digest, n))
+	for d, size := range unused {
+		tx.Delete(listKey(d))
+		for n := range parts(size) {
+			tx.Delete(chunkKey(d, n))
 		}
 	}
 }
 
-// names reports whether a config of a rule set names a list.
-func names(set *domain.RuleSet, d domain.Digest) bool {
-	name := []byte(d.String())
-	for i := range set.Rules {
-		r := &set.Rules[i]
-		configs := [][]byte{r.Config, r.PrevConf}
-		for _, c := range []*domain.Candidate{r.Shadow, r.Canary} {
-			if c != nil {
-				configs = append(configs, c.Config)
-			}
+// dropReferenced removes the lists that a value of a table refers to.
+func dropReferenced(unused map[domain.Digest]int, table byte, decode func(any)) {
+	var configs [][]byte
+	switch table {
+	case tableNamedList:
+		var l domain.NamedList
+		decode(&l)
+		for _, v := range l.Versions {
+			delete(unused, v.Digest)
 		}
-		for _, c := range configs {
-			if bytes.Contains(c, name) {
-				return true
-			}
+	case tableRevision:
+		var r domain.RuleRevision
+		decode(&r)
+		configs = configsOf(r.Config, r.Shadow, r.Canary)
+	default:
+		var set domain.RuleSet
+		decode(&set)
+		for _, r := range set.Rules {
+			configs = append(append(configs, r.PrevConf), configsOf(r.Config, r.Shadow, r.Canary)...)
 		}
 	}
-	return false
+	maps.DeleteFunc(unused, func(d domain.Digest, _ int) bool {
+		name := []byte(d.String())
+		return slices.ContainsFunc(configs, func(c []byte) bool { return bytes.Contains(c, name) })
+	})
 }
 
 // KeepList stores a long list, and returns what configs call it.

@@ -39,6 +39,13 @@ func (s *service) setRule(tx *shard.Tx, c *domain.SetRule) (domain.RuleSet, erro
 	if !c.By.Operates(domain.FirstSpace) {
 		return domain.RuleSet{}, domain.Errorf(domain.Forbidden, "Only an operator can change the rules.")
 	}
+	return s.changeRule(tx, c)
+}
+
+var errRuleSetChanged = domain.Errorf(domain.Conflict, "The rule set was changed by another request. Try again.")
+
+// changeRule is setRule for a change that is already authorized.
+func (s *service) changeRule(tx *shard.Tx, c *domain.SetRule) (domain.RuleSet, error) {
 	if err := Needs(tx.Format(), c); err != nil {
 		return domain.RuleSet{}, err
 	}
@@ -51,14 +58,20 @@ func (s *service) setRule(tx *shard.Tx, c *domain.SetRule) (domain.RuleSet, erro
 		return domain.RuleSet{}, err
 	}
 	if c.Prepared != set.Generation {
-		return domain.RuleSet{}, domain.Errorf(domain.Conflict,
-			"The rule set was changed by another request. Try again.")
+		return domain.RuleSet{}, errRuleSetChanged
 	}
-	why := c.Why
-	if why == "" && c.Rollback {
-		why = "rolled back"
+	if err := checkPins(tx, domain.FirstSpace, c); err != nil {
+		return domain.RuleSet{}, err
 	}
-	return s.commit(tx, set, next, step{by: c.By.ID, why: why, generation: set.Generation + 1})
+	return s.commit(tx, set, next, step{by: c.By.ID, why: reasonFor(c), generation: set.Generation + 1})
+}
+
+// reasonFor returns the reason that the history records for a change.
+func reasonFor(c *domain.SetRule) string {
+	if c.Why == "" && c.Rollback {
+		return "rolled back"
+	}
+	return c.Why
 }
 
 // commit makes the generation in which a rule reads as given, and takes its versions along.
@@ -79,6 +92,7 @@ func (s *service) commit(tx *shard.Tx, set domain.RuleSet, rule domain.Rule,
 	if next.Generation > keepPast {
 		tx.Delete(at(tablePast, binary.BigEndian.AppendUint64(nil, next.Generation-keepPast)))
 	}
+	recordRevision(tx, scopedName{Name: rule.Name}, &set, &next, why.why)
 	tx.Emit(&domain.RuleSetChanged{Set: next})
 	if tx.Format() < domain.PlatformFormat { // records without a state: the rule set tells, see stateOf
 		return next, nil

@@ -26,43 +26,64 @@ func (s *service) setSpaceRule(tx *shard.Tx, c *setSpaceRule) (set domain.RuleSe
 	if !c.By.Operates(c.Space) {
 		return set, domain.Errorf(domain.Forbidden, "Only an operator can change the rules.")
 	}
-	space, err := s.space(&tx.View, &bySlug{c.Space})
-	if err != nil {
+	return s.changeSpaceRule(tx, c.Space, &c.SetRule)
+}
+
+// changeSpaceRule is setSpaceRule for a change that is already authorized.
+func (s *service) changeSpaceRule(tx *shard.Tx, slug string, c *domain.SetRule) (set domain.RuleSet, err error) {
+	if _, err := s.space(&tx.View, &bySlug{slug}); err != nil {
 		return set, err
 	}
-	key, server := at(tableSpaceRules, []byte(c.Space)), present(&tx.View)
-	tx.Get(key, &set)
-	set, err = s.policy.Change(set, &c.SetRule, tx.At(),
+	server := present(&tx.View)
+	set, err = s.policy.Change(rulesIn(&tx.View, slug), c, tx.At(),
 		func(name string, d domain.Digest) (domain.PluginVersion, bool) {
 			v, _, ok := lookup(&tx.View, &server, name, d)
 			return v, ok
 		})
 	if err == nil {
-		err = fitsSpace(&set)
+		err = cmp.Or(FitsSpace(tx.Format(), &set), checkPins(tx, slug, c))
 	}
 	if err != nil {
 		return set, err
 	}
 	set.By = c.By.ID
-	tx.Put(key, &set)
-	putSpace(tx, &space)
-	return set, nil
+	return set, s.commitSpaceRules(tx, scopedName{slug, c.Name}, &set, reasonFor(c))
 }
 
-// fitsSpace reports why rules cannot be those of a space, as Invalid.
-func fitsSpace(set *domain.RuleSet) error {
-	rules, size := 0, 0
+// commitSpaceRules stores the generation of a space's rules in which one rule has changed.
+func (s *service) commitSpaceRules(tx *shard.Tx, rule scopedName, next *domain.RuleSet, why string) error {
+	space, err := s.space(&tx.View, &bySlug{rule.Space})
+	if err != nil {
+		return err
+	}
+	before := rulesIn(&tx.View, rule.Space)
+	recordRevision(tx, rule, &before, next, why)
+	tx.Put(at(tableSpaceRules, []byte(rule.Space)), next)
+	putSpace(tx, &space)
+	return nil
+}
+
+// FitsSpace reports why rules cannot be those of a space. Shadows have a size limit of their own, so that a space can
+// test a change to its largest rule.
+func FitsSpace(format int, set *domain.RuleSet) error {
+	rules, size, shadowSize := 0, 0, 0
 	for i := range set.Rules {
 		r := &set.Rules[i]
-		if r.Shadow != nil || r.Canary != nil || r.Signed || r.Limits != (domain.RuleLimits{}) {
-			return domain.Errorf(domain.Invalid, "Shadows, canaries, signatures and limits are available only for "+
-				"server-wide rules. A space rule can set a version, configuration, scope and failure policy.")
+		if r.Canary != nil || r.Signed || r.Limits != (domain.RuleLimits{}) {
+			return domain.Errorf(domain.Invalid, "Canaries, signatures and limits are available only for server-wide "+
+				"rules. A space rule can set a version, configuration, scope, failure policy and shadow.")
+		}
+		if r.Shadow != nil {
+			if err := domain.NeedsFormat(format, domain.Format6); err != nil {
+				return err
+			}
+			shadowSize += len(r.Shadow.Config)
 		}
 		if !r.Idle() {
 			rules, size = rules+1, size+len(r.Config)
 		}
 	}
-	if rules > domain.MaxSpaceRules || size > domain.MaxRuleConfig {
+	if rules > domain.MaxSpaceRules || max(size, shadowSize) > domain.MaxRuleConfig {
 		return domain.Errorf(domain.Invalid,
 			"A space can have at most %d rules, with at most %d bytes of configuration in total.",
 			domain.MaxSpaceRules, domain.MaxRuleConfig)
@@ -91,8 +112,9 @@ func (s *service) spacesSince(v *shard.View, q *sinceMark) (out []domain.SpaceRu
 		size += overhead + len(one.Space.Link)
 		for _, r := range slices.DeleteFunc(set.Rules, domain.Rule.Idle) {
 			one.Rules = append(one.Rules, domain.Rule{Name: domain.SpaceRuleName(one.Space.Slug, r.Name),
-				Active: r.Active, Version: r.Version, Config: r.Config, OnFailure: r.OnFailure, Scope: r.Scope})
-			size += overhead + len(r.Config)
+				Active: r.Active, Version: r.Version, Config: r.Config, OnFailure: r.OnFailure, Scope: r.Scope,
+				Shadow: r.Shadow})
+			size += overhead + totalSize(configsOf(r.Config, r.Shadow))
 		}
 		out = append(out, one)
 	}

@@ -16,6 +16,9 @@ const (
 	maxPanels = 256
 	// fuelBurst is how much of its share a space can save up.
 	fuelBurst = 10 * time.Second
+	// shadowBurst is the part of fuelBurst that shadows may use. Beyond it they are skipped, so that a shadow does not
+	// starve the active rules.
+	shadowBurst = fuelBurst / 4
 	// failureFuel is what a failed call costs at least: its instance is lost, and starting another is work, too.
 	failureFuel = 5_000_000
 	// reopenAfter is for how long rules that could not be loaded are not tried again.
@@ -28,10 +31,12 @@ type spaceRuleSet struct {
 	changed uint64 // of the space, when its rules were read
 	rules   []domain.Rule
 	judge   domain.Judge // nil: they could not be loaded
-	opened  time.Time
-	used    time.Time
-	busy    bool    // it has judged since the last rest
-	spent   float64 // fuel that the space's share has not made up for yet
+	// shadowed runs the same rules together with their shadows; nil if there are none, or they could not be loaded.
+	shadowed domain.Judge
+	opened   time.Time
+	used     time.Time
+	busy     bool    // it has judged since the last rest
+	spent    float64 // fuel that the space's share has not made up for yet
 }
 
 // hearPanel asks a space's own rules, while its share of fuel lasts. Each shard has an equal part of that.
@@ -46,16 +51,34 @@ func (s *service) hearPanel(v *shard.View, space *storedSpace, item *domain.Item
 	case p.spent >= share*fuelBurst.Seconds():
 		return p.unheard(item, domain.FailedShare)
 	}
-	judged := p.judge.Judge(item, state)
+	judge := p.judge
+	if p.shadowed != nil && p.spent < share*shadowBurst.Seconds() {
+		judge = p.shadowed
+	}
+	judged := judge.Judge(item, state)
 	for i := range judged.Outcomes {
-		o := &judged.Outcomes[i]
-		if o.Failure == "" || o.Failure == domain.FailedQuarantined {
-			p.spent += float64(o.Fuel)
-		} else {
-			p.spent += float64(max(o.Fuel, failureFuel))
-		}
+		p.charge(&judged.Outcomes[i])
+	}
+	for i := range judged.Shadows {
+		p.charge(&judged.Shadows[i].RuleOutcome)
 	}
 	return judged
+}
+
+func (p *spaceRuleSet) charge(o *domain.RuleOutcome) {
+	if o.Failure == "" || o.Failure == domain.FailedQuarantined {
+		p.spent += float64(o.Fuel)
+	} else {
+		p.spent += float64(max(o.Fuel, failureFuel))
+	}
+}
+
+func (p *spaceRuleSet) close() {
+	for _, j := range []domain.Judge{p.judge, p.shadowed} {
+		if j != nil {
+			j.Close()
+		}
+	}
 }
 
 // unheard is what comes of rules that are not asked: their failure policies.
@@ -82,10 +105,15 @@ func (s *service) panelOf(v *shard.View, slug string, changed uint64) *spaceRule
 		s.panels[slug] = p
 	}
 	if p.changed != changed || p.judge == nil && v.Now().Sub(p.opened) >= reopenAfter {
-		if p.judge != nil {
-			defer p.judge.Close() // after the next one has taken hold of what they share
+		old := *p
+		defer old.close() // after the next one has taken hold of what they share
+		p.changed, p.opened, p.rules, p.shadowed = changed, v.Now(), rulesOf(v, slug), nil
+		if slices.ContainsFunc(p.rules, func(r domain.Rule) bool { return r.Shadow != nil }) {
+			p.shadowed = s.convene(slug, domain.RuleSet{Rules: slices.Clone(p.rules)})
 		}
-		p.changed, p.opened, p.rules = changed, v.Now(), rulesOf(v, slug)
+		for i := range p.rules {
+			p.rules[i].Shadow = nil
+		}
 		p.judge = s.convene(slug, domain.RuleSet{Rules: p.rules})
 	}
 	return p
@@ -99,6 +127,9 @@ func rulesOf(v *shard.View, slug string) (rules []domain.Rule) {
 	for i := range rules {
 		if slices.Contains(mark.Barred, rules[i].Active) {
 			rules[i].SuspendedUntil = v.Now()
+		}
+		if shadow := rules[i].Shadow; shadow != nil && slices.Contains(mark.Barred, shadow.Digest) {
+			rules[i].Shadow = nil
 		}
 	}
 	return rules
@@ -125,9 +156,7 @@ func (s *service) dismiss(which func(*spaceRuleSet) bool) {
 		if !which(p) {
 			continue
 		}
-		if p.judge != nil {
-			p.judge.Close()
-		}
+		p.close()
 		delete(s.panels, slug)
 	}
 }

@@ -39,13 +39,18 @@ type TakeSpaces struct {
 	Since       uint64              `cbor:"2,keyasint"`
 	Spaces      []domain.SpaceRules `cbor:"3,keyasint,omitempty"` // in the order of their changes
 	Barred      []domain.Digest     `cbor:"4,keyasint,omitempty"`
+	Shard       int                 `cbor:"22,keyasint,omitempty"` // set by the client; needed only for shadows, which require format 6
 }
 
 func (s *service) takeSpaces(tx *shard.Tx, c *TakeSpaces) (m SpacesMark, err error) {
 	if tx.Get(spacesMarkKey(), &m); m.Changed != c.Since {
 		return m, nil
 	}
+	s.stats.turn(&tx.View) // must precede the first write
 	for _, one := range c.Spaces {
+		var before domain.RuleSet
+		tx.Get(spaceRulesKey(one.Space.Slug), &before.Rules)
+		s.stats.renew(tx, c.Shard, &before, &domain.RuleSet{Rules: one.Rules})
 		space := storedSpace{Changed: one.Space.Changed, Without: one.Space.Without, RetentionDays: one.Space.RetentionDays}
 		if len(one.Rules) > 0 {
 			space.Fuel = cmp.Or(one.Space.FuelPerSecond, domain.UsualSpaceFuel)
@@ -75,12 +80,20 @@ func (s *service) hear(v *shard.View, server domain.Judge, item *domain.Item,
 	if space.Fuel == 0 {
 		return all
 	}
-	own := s.hearPanel(v, &space, item, state)
+	own := s.hearPanel(v, &space, item, &domain.StateWithOutcomes{RuleState: state, Outcomes: all.Outcomes})
 	if all.Reads != nil || own.Reads != nil {
 		reads := make([][]byte, len(all.Outcomes)+len(own.Outcomes))
 		copy(reads, all.Reads)
 		copy(reads[len(all.Outcomes):], own.Reads)
 		all.Reads = reads
+	}
+	for _, shadow := range own.Shadows {
+		for i := range all.Outcomes {
+			if shadow.Alone { // it is compared with all rules together
+				shadow.Actual = max(shadow.Actual, all.Outcomes[i].Action)
+			}
+		}
+		all.Shadows = append(all.Shadows, shadow)
 	}
 	all.Outcomes = append(all.Outcomes, own.Outcomes...)
 	return all
@@ -115,6 +128,7 @@ func (c Client) SpacesMark(ctx context.Context, index int) (SpacesMark, error) {
 
 // TakeSpaces moves a shard's copy of the spaces on, and returns how far it then is.
 func (c Client) TakeSpaces(ctx context.Context, index int, cmd TakeSpaces) (SpacesMark, error) {
+	cmd.Shard = index
 	m, _, err := system.Command[SpacesMark](ctx, c.sys, Name, c.first(index), opTakeSpaces, &cmd)
 	return m, err
 }

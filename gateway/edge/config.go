@@ -69,6 +69,7 @@ type Services struct {
 	Programs    Programs
 	Apps        Apps
 	Webhooks    domain.WebhookService
+	RuleEditor  domain.RuleEditor
 }
 
 // Suggestions are what people elsewhere say of texts.

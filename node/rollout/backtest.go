@@ -27,7 +27,7 @@ type Backtests struct {
 	control    control.Client
 	moderation moderation.Client
 	engine     domain.RuleEngine
-	rules      domain.PluginService
+	rules      *Controller
 	policy     control.Policy
 	leads      func() bool // whether this node leads control
 	format     func() int  // the cluster's
@@ -51,13 +51,17 @@ func NewBacktests(c *Controller, node string, pause func(context.Context, time.D
 // a built-in rule comes with, and without kinds the rule's.
 func (b *Backtests) StartBacktest(ctx context.Context, c domain.StartBacktest) (domain.Backtest, error) {
 	const op = "node.StartBacktest"
-	if !c.By.Roles.Has(domain.RoleOperator) {
+	if !c.By.Operates(c.Space) {
 		return domain.Backtest{}, domain.Errorf(domain.Forbidden, "Only an operator may backtest a rule.")
 	}
-	if err := domain.NeedsFormat(b.format(), domain.PlatformFormat); err != nil {
+	format, scope := domain.PlatformFormat, ruleScope(b.rules)
+	if c.Space != domain.FirstSpace {
+		format, scope = domain.Format6, spaceRules{Controller: b.rules, slug: c.Space}
+	}
+	if err := domain.NeedsFormat(b.format(), format); err != nil {
 		return domain.Backtest{}, domain.Wrap(op, err)
 	}
-	set, err := b.rules.RuleSet(ctx)
+	set, err := scope.RuleSet(ctx)
 	if err != nil {
 		return domain.Backtest{}, domain.Wrap(op, err)
 	}
@@ -66,7 +70,10 @@ func (b *Backtests) StartBacktest(ctx context.Context, c domain.StartBacktest) (
 		rule = set.Rules[i]
 	}
 	complete(&c, rule)
-	j, err := b.OpenCandidate(ctx, &domain.Backtest{Rule: c.Rule, Digest: c.Digest, Config: c.Config})
+	if c.Config, err = b.rules.pinLists(ctx, c.Space, c.Rule, c.Config); err != nil {
+		return domain.Backtest{}, domain.Wrap(op, err)
+	}
+	j, err := b.OpenCandidate(ctx, &domain.Backtest{Rule: c.Rule, Digest: c.Digest, Config: c.Config, Space: c.Space})
 	if err != nil {
 		return domain.Backtest{}, domain.Wrap(op, err)
 	}
@@ -129,6 +136,13 @@ func (b *Backtests) OpenCandidate(ctx context.Context, t *domain.Backtest) (doma
 			}
 			rule.Trusted = v.Builtin
 		}
+	}
+	if t.Space != domain.FirstSpace {
+		rule.Name, rule.Limits = domain.SpaceRuleName(t.Space, t.Rule), spaceLimits(&rule)
+		if err := (spaceRules{Controller: b.rules}).affords(ctx, rule); err != nil {
+			return nil, err
+		}
+		return b.engine.Open(ctx, domain.RuleSet{Rules: []domain.Rule{rule}})
 	}
 	set, err := b.rules.RuleSet(ctx)
 	if err != nil {

@@ -4,6 +4,7 @@ import (
 	"context"
 	"encoding/binary"
 	"fmt"
+	"slices"
 	"time"
 
 	"ticketing/actors/control"
@@ -33,7 +34,7 @@ func (b *Backtests) resume(ctx context.Context, t *domain.Backtest, judge domain
 	if r.slot, t.Done, ok = parseProgress(t.Progress); !ok {
 		t.Report = nil // nothing was saved, or in another form
 	}
-	r.run = backtest.New(judge, t.Rule, t.Report)
+	r.run = backtest.New(judge, domain.SpaceRuleName(t.Space, t.Rule), t.Report)
 	if t.Labels > 0 {
 		labels, err := b.control.Labels(ctx, t.ID)
 		if err != nil {
@@ -58,7 +59,7 @@ func parseProgress(b []byte) (slot domain.Slot, done uint64, ok bool) {
 
 // all judges the slots that are left.
 func (r *backtestRun) all(ctx context.Context) error {
-	if r.t.Total == 0 {
+	if r.t.Total == 0 && r.t.Space == domain.FirstSpace { // a space must not learn how much the others post
 		n, err := r.moderation.CountEvidence(ctx, r.t.From, r.t.To)
 		if err != nil {
 			return err
@@ -88,11 +89,15 @@ func (r *backtestRun) all(ctx context.Context) error {
 
 // oneSlot judges a slot, page by page.
 func (r *backtestRun) oneSlot(ctx context.Context) error {
-	q := moderation.Query{Slot: r.slot, From: r.t.From, To: r.t.To, Kinds: r.t.Kinds, Rule: r.t.Rule}
+	q := moderation.Query{Slot: r.slot, From: r.t.From, To: r.t.To, Kinds: r.t.Kinds,
+		Rule: domain.SpaceRuleName(r.t.Space, r.t.Rule)}
 	for {
 		page, err := r.moderation.Evidence(ctx, q)
 		if err != nil {
 			return fmt.Errorf("slot %d: %w", r.slot, err)
+		}
+		if r.t.Space != domain.FirstSpace {
+			page = inSpace(page, r.t.Space)
 		}
 		for i := range page.Cases {
 			r.judge(&page.Cases[i])
@@ -111,6 +116,12 @@ func (r *backtestRun) oneSlot(ctx context.Context) error {
 			return nil
 		}
 	}
+}
+
+// inSpace reduces a page to the content of one space. Deleted content no longer has a space, so it is not counted.
+func inSpace(page moderation.Page, space string) moderation.Page {
+	cases := slices.DeleteFunc(page.Cases, func(c moderation.Case) bool { return c.Evidence.Item.Space != space })
+	return moderation.Page{Cases: cases, Looked: uint64(len(cases)), Next: page.Next}
 }
 
 func (r *backtestRun) judge(c *moderation.Case) {

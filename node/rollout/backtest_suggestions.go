@@ -17,7 +17,8 @@ const suggestionPage = 100
 // suggested judges the texts that people elsewhere have labelled, when the candidate is one for the rule that scores such texts: nothing was
 // decided about them here, so they are compared with their labels alone.
 func (r *backtestRun) suggested(ctx context.Context) error {
-	if r.t.Rule != ScoringRule || len(r.t.Kinds) > 0 && !slices.Contains(r.t.Kinds, domain.KindComment) {
+	if r.t.Rule != ScoringRule || r.t.Space != domain.FirstSpace ||
+		len(r.t.Kinds) > 0 && !slices.Contains(r.t.Kinds, domain.KindComment) {
 		return nil
 	}
 	var after domain.ID

@@ -36,19 +36,29 @@ func (m *Controller) History(ctx context.Context, name string, limit int) ([]dom
 
 // SetRule implements domain.PluginService.
 func (m *Controller) SetRule(ctx context.Context, c domain.SetRule) (domain.RuleSet, error) {
-	const op = "node.SetRule"
+	set, err := m.apply(ctx, c, m.control.SetRule)
+	return set, domain.Wrap("node.SetRule", err)
+}
+
+func (m *Controller) apply(ctx context.Context, c domain.SetRule, commit commitFunc) (domain.RuleSet, error) {
 	if err := control.Needs(m.format(), &c); err != nil {
-		return domain.RuleSet{}, domain.Wrap(op, err)
+		return domain.RuleSet{}, err
 	}
+	return m.commitChange(ctx, func() (domain.RuleSet, bool, error) { return m.trySet(ctx, c, commit) })
+}
+
+// commitChange repeats an attempt while it loses races, and distributes the server-wide rule set that it committed.
+func (m *Controller) commitChange(ctx context.Context,
+	attempt func() (next domain.RuleSet, raced bool, err error)) (domain.RuleSet, error) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	for n := 1; ; n++ {
-		next, raced, err := m.trySet(ctx, c)
+		next, raced, err := attempt()
 		if raced && n < setAttempts {
 			continue
 		}
-		if err != nil {
-			return next, domain.Wrap(op, err)
+		if err != nil || next.Generation == 0 {
+			return next, err
 		}
 		if err := m.distribute(ctx, next); err != nil { // it is committed, and reconcile brings it to whoever lacks it
 			m.log.Warn("rule set committed, but not yet distributed to all shards", "generation", next.Generation, "error", err)
@@ -58,12 +68,16 @@ func (m *Controller) SetRule(ctx context.Context, c domain.SetRule) (domain.Rule
 }
 
 // trySet prepares a change and commits it. raced says that the set it was prepared upon is not the present one any more.
-func (m *Controller) trySet(ctx context.Context, c domain.SetRule) (next domain.RuleSet, raced bool, err error) {
+func (m *Controller) trySet(ctx context.Context, c domain.SetRule,
+	commit commitFunc) (next domain.RuleSet, raced bool, err error) {
 	set, err := m.control.RuleSet(ctx)
 	if err != nil {
 		return set, false, err
 	}
 	presetLimits(&set, &c)
+	if err := m.pinChange(ctx, domain.FirstSpace, &c); err != nil {
+		return set, false, err
+	}
 	next, err = m.changed(ctx, set, &c)
 	if err != nil {
 		return set, false, err
@@ -75,7 +89,7 @@ func (m *Controller) trySet(ctx context.Context, c domain.SetRule) (next domain.
 		return set, false, err
 	}
 	c.Prepared = set.Generation
-	next, err = m.control.SetRule(ctx, c)
+	next, err = commit(ctx, c)
 	return next, domain.KindOf(err) == domain.Conflict, err // what else is Conflict was found above
 }
 
@@ -208,6 +222,16 @@ func (m *Controller) Effective(rule domain.Rule, manifest domain.Manifest) domai
 
 // Try implements domain.PluginService.
 func (m *Controller) Try(ctx context.Context, rule domain.Rule, item *domain.Item) (domain.RuleOutcome, []domain.RuleLog, error) {
+	config, err := m.pinLists(ctx, domain.FirstSpace, rule.Name, rule.Config)
+	if rule.Config = config; err != nil {
+		return domain.RuleOutcome{}, nil, domain.Wrap("node.Try", err)
+	}
+	return m.try(ctx, rule, item)
+}
+
+// try is Try for a rule whose lists are pinned.
+func (m *Controller) try(ctx context.Context, rule domain.Rule, item *domain.Item) (domain.RuleOutcome,
+	[]domain.RuleLog, error) {
 	const op = "node.Try"
 	versions, err := m.control.Versions(ctx)
 	if err != nil {

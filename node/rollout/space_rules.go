@@ -1,11 +1,14 @@
 package rollout
 
 import (
+	"cmp"
 	"context"
 	"slices"
 
+	"ticketing/actors/control"
 	"ticketing/domain"
 	"ticketing/plugins/host"
+	"ticketing/plugins/rules"
 )
 
 // spaceRules is the server's plugins, with the rule set of one space in the place of the server's.
@@ -30,12 +33,16 @@ func (s spaceRules) Plugins(ctx context.Context) (all []domain.PluginVersion, er
 	for _, v := range versions {
 		used := slices.ContainsFunc(set.Rules,
 			func(r domain.Rule) bool { return r.Name == v.Name && r.Active == v.Digest })
+		shadow := slices.ContainsFunc(set.Rules,
+			func(r domain.Rule) bool { return r.Name == v.Name && r.Shadow != nil && r.Shadow.Digest == v.Digest })
 		switch runs := v.State.Runnable(); {
 		case runs && used:
 			v.State = domain.VersionActive
+		case runs && shadow:
+			v.State = domain.VersionShadow
 		case runs:
 			v.State = domain.VersionProbed
-		case !used:
+		case !used && !shadow:
 			continue
 		}
 		all = append(all, v)
@@ -45,33 +52,53 @@ func (s spaceRules) Plugins(ctx context.Context) (all []domain.PluginVersion, er
 
 // SetRule implements domain.PluginService.
 func (s spaceRules) SetRule(ctx context.Context, c domain.SetRule) (domain.RuleSet, error) {
-	const op = "node.SetSpaceRule"
-	if err := s.starts(ctx, &c); err != nil {
-		return domain.RuleSet{}, domain.Wrap(op, err)
-	}
-	set, err := s.control.SetSpaceRule(ctx, s.slug, c)
-	if err == nil {
-		s.spaces.spreadNow(ctx)
-	}
-	return set, domain.Wrap(op, err)
+	set, err := s.apply(ctx, c, func(ctx context.Context, c domain.SetRule) (domain.RuleSet, error) {
+		return s.control.SetSpaceRule(ctx, s.slug, c)
+	})
+	return set, domain.Wrap("node.SetSpaceRule", err)
 }
 
-// starts reports why a rule would not judge after a change.
-func (s spaceRules) starts(ctx context.Context, c *domain.SetRule) error {
+func (s spaceRules) apply(ctx context.Context, c domain.SetRule, commit commitFunc) (domain.RuleSet, error) {
 	set, err := s.RuleSet(ctx)
 	if err == nil {
-		set, err = s.changed(ctx, set, c)
+		err = s.pinChange(ctx, s.slug, &c)
 	}
 	if err == nil {
-		err = s.affords(ctx, slices.DeleteFunc(slices.Clone(set.Rules), domain.Rule.Idle)...)
+		set, err = s.changed(ctx, set, &c)
+	}
+	if err == nil {
+		err = s.starts(ctx, &set, c.Name)
 	}
 	if err != nil {
-		return err
+		return domain.RuleSet{}, err
 	}
-	r := set.Rules[slices.IndexFunc(set.Rules, func(r domain.Rule) bool { return r.Name == c.Name })]
-	trial := domain.RuleSet{Rules: []domain.Rule{
-		{Name: domain.SpaceRuleName(s.slug, r.Name), Active: r.Active, Version: r.Version, Config: r.Config}}}
-	if err := s.engine.Prove(ctx, trial); err != nil {
+	if set, err = commit(ctx, c); err == nil {
+		s.spaces.spreadNow(ctx)
+	}
+	return set, err
+}
+
+// starts reports why a space could not run a set in which one rule has changed.
+func (s spaceRules) starts(ctx context.Context, set *domain.RuleSet, name string) error {
+	var active, shadows []domain.Rule
+	var trial domain.RuleSet
+	for _, r := range set.Rules {
+		if !r.Active.IsZero() {
+			active = append(active, r)
+		}
+		if r.Shadow != nil {
+			shadows = append(shadows, domain.Rule{Config: r.Shadow.Config})
+		}
+		if r.Name == name {
+			trial.Rules = []domain.Rule{{Name: domain.SpaceRuleName(s.slug, name), Active: r.Active, Version: r.Version,
+				Config: r.Config, Shadow: r.Shadow, Limits: spaceLimits(&r)}}
+		}
+	}
+	err := cmp.Or(control.FitsSpace(s.format(), set), s.affords(ctx, active...), s.affords(ctx, shadows...))
+	if err == nil {
+		err = s.engine.Prove(ctx, trial)
+	}
+	if err != nil {
 		return err
 	}
 	j, err := s.engine.Open(ctx, trial)
@@ -79,6 +106,14 @@ func (s spaceRules) starts(ctx context.Context, c *domain.SetRule) error {
 		j.Close()
 	}
 	return err
+}
+
+// spaceLimits returns the limits of a space's rule. A space sets none, but built-in versions come with theirs.
+func spaceLimits(r *domain.Rule) domain.RuleLimits {
+	if r.Active.IsZero() && r.Shadow != nil {
+		return rules.LimitsOf(r.Shadow.Digest)
+	}
+	return rules.LimitsOf(r.Active)
 }
 
 var errSpaceLists = domain.Errorf(domain.Invalid,
@@ -113,10 +148,19 @@ func (s spaceRules) KeepList(ctx context.Context, c domain.KeepList) (domain.Dig
 // Try implements domain.PluginService.
 func (s spaceRules) Try(ctx context.Context, rule domain.Rule, item *domain.Item) (domain.RuleOutcome,
 	[]domain.RuleLog, error) {
-	if err := s.affords(ctx, rule); err != nil {
+	config, err := s.pinLists(ctx, s.slug, rule.Name, rule.Config)
+	if rule.Config, rule.Limits = config, spaceLimits(&rule); err == nil {
+		err = s.affords(ctx, rule)
+	}
+	if err != nil {
 		return domain.RuleOutcome{}, nil, err
 	}
-	return s.Controller.Try(ctx, rule, item)
+	return s.try(ctx, rule, item)
+}
+
+// History implements domain.PluginService. The states of versions are the server's concern, so a space sees none.
+func (s spaceRules) History(context.Context, string, int) ([]domain.VersionChange, error) {
+	return nil, nil
 }
 
 // Stats implements domain.PluginService.

@@ -10,7 +10,6 @@ import (
 	"ticketing/actors/control"
 	"ticketing/actors/moderation"
 	"ticketing/domain"
-	"ticketing/plugins/rules"
 )
 
 // How often control's leader looks after the spaces.
@@ -71,8 +70,8 @@ func (s Spaces) Distribute(ctx context.Context) error {
 				break
 			}
 			for _, space := range take.Spaces {
-				for n := range space.Rules { // built-in rules come with limits; a space sets none
-					space.Rules[n].Limits = rules.LimitsOf(space.Rules[n].Active)
+				for n := range space.Rules {
+					space.Rules[n].Limits = spaceLimits(&space.Rules[n])
 				}
 			}
 			mark, err = m.moderation.TakeSpaces(ctx, i, take)

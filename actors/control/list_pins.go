@@ -1,0 +1,146 @@
+package control
+
+import (
+	"fmt"
+	"slices"
+	"time"
+
+	"ticketing/domain"
+	"ticketing/internal/ruleconfig"
+	"ticketing/runtime/shard"
+)
+
+// A conditions configuration pins the version of each named list that it uses. A decision records the digest of the
+// configuration, so it is replayed with exactly the entries that it was made with.
+
+// maxMovedConfigs limits the bytes of space rules that one change of a server-wide list rewrites in one Raft entry.
+const maxMovedConfigs = 16 << 20
+
+// checkPins verifies that a change pins the current versions of lists that the space may use, and retains them.
+func checkPins(tx *shard.Tx, space string, c *domain.SetRule) error {
+	if c.Name != domain.ConditionsRule || c.Rollback || tx.Format() < domain.Format6 {
+		return nil
+	}
+	configs := configsOf(c.Config, c.Shadow, c.Canary)
+	if c.Active.IsZero() {
+		configs = configs[1:]
+	}
+	for _, config := range configs {
+		for name, pin := range ruleconfig.Pins(config) {
+			l, ok := findList(&tx.View, scopedName{space, name})
+			if !ok || l.Digest.String() != pin.Digest {
+				return domain.Errorf(domain.Conflict, "A list was changed by another request. Try again.")
+			}
+			retainList(tx, l.Digest)
+		}
+	}
+	return nil
+}
+
+// retainList keeps the text of a list forever, as the moderation service keeps the configurations that pin it.
+func retainList(tx *shard.Tx, d domain.Digest) {
+	var l storedList
+	if tx.Get(listKey(d), &l) && !l.Pinned {
+		l.Pinned = true
+		tx.Put(listKey(d), &l)
+	}
+}
+
+// repinned returns a set's conditions rule with another version of a list, and reports whether the rule uses the list.
+// The previous configuration moves too, so that a rollback of the rule does not bring back an old version of the list.
+func repinned(set *domain.RuleSet, list string, d domain.Digest) (r domain.Rule, uses bool) {
+	repin := func(config []byte) []byte {
+		pins := ruleconfig.Pins(config)
+		if pin, ok := pins[list]; !ok || pin.Digest == d.String() {
+			return config
+		}
+		pins[list], uses = ruleconfig.Pin{Digest: d.String()}, true
+		return ruleconfig.WithPins(config, pins)
+	}
+	r = ConditionsOf(set)
+	r.Config, r.PrevConf = repin(r.Config), repin(r.PrevConf)
+	for _, c := range []**domain.Candidate{&r.Shadow, &r.Canary} {
+		if *c != nil {
+			next := **c
+			next.Config = repin(next.Config)
+			*c = &next
+		}
+	}
+	return r, uses
+}
+
+// WithListVersion returns the generation in which a set uses another version of a named list, or the set itself if it
+// does not use the list.
+func WithListVersion(set domain.RuleSet, list string, d domain.Digest, at time.Time) domain.RuleSet {
+	if r, uses := repinned(&set, list, d); uses {
+		return with(set, r, at)
+	}
+	return set
+}
+
+// eachListScope calls fn with the rule set of a space, or for the first space with every rule set in which a name
+// means the server-wide list.
+func eachListScope(v *shard.View, list scopedName, fn func(space string, set *domain.RuleSet)) {
+	spaces := []string{list.Space}
+	if list.Space == domain.FirstSpace {
+		prefix := at(tableSpaceRules)
+		v.Scan(prefix, func(k shard.Key, _ func(any)) bool {
+			spaces = append(spaces, string(k[len(prefix):]))
+			return true
+		})
+	}
+	for _, space := range spaces {
+		if space == list.Space || !v.Has(scopedName{space, list.Name}.key(tableNamedList)) {
+			set := rulesIn(v, space)
+			fn(space, &set)
+		}
+	}
+}
+
+// listUses returns the rules that refer to a list.
+func listUses(v *shard.View, list scopedName) (uses []domain.ListUse) {
+	eachListScope(v, list, func(space string, set *domain.RuleSet) {
+		r, first := ConditionsOf(set), len(uses)
+		for i, config := range configsOf(r.Config, r.Shadow, r.Canary) {
+			if _, ok := ruleconfig.Pins(config)[list.Name]; !ok {
+				continue
+			}
+			for _, ref := range ruleconfig.ListRefs(config) {
+				listed := slices.ContainsFunc(uses[first:], func(u domain.ListUse) bool { return u.Rule == ref.Rule })
+				if ref.List == list.Name && !listed {
+					uses = append(uses, domain.ListUse{Space: space, Rule: ref.Rule, Shadow: i > 0})
+				}
+			}
+		}
+	})
+	return uses
+}
+
+// moveRules commits a new generation of every rule set that uses a list. It returns the server-wide set if it changed.
+func (s *service) moveRules(tx *shard.Tx, l *domain.NamedList, c *saveNamedList) (server domain.RuleSet, err error) {
+	why, moved := fmt.Sprintf("list %s changed to version %d", l.Name, l.Version), 0
+	eachListScope(&tx.View, scopedName{l.Space, l.Name}, func(space string, set *domain.RuleSet) {
+		r, uses := repinned(set, l.Name, l.Digest)
+		if !uses || err != nil {
+			return
+		}
+		retainList(tx, l.Digest)
+		switch moved += totalSize(configsOf(r.Config, r.Shadow)) + len(r.PrevConf); {
+		case space == domain.FirstSpace && c.Prepared != set.Generation:
+			err = errRuleSetChanged
+		case space == domain.FirstSpace:
+			server, err = s.commit(tx, *set, r, step{by: c.By.ID, why: why, generation: set.Generation + 1})
+		case c.Size > domain.MaxSpaceLists:
+			err = domain.InvalidField("entries", "The space %s uses this list, so it must be at most %d bytes.", space,
+				domain.MaxSpaceLists)
+		case moved > maxMovedConfigs:
+			err = domain.InvalidField("entries", "The rules that use this list must total at most %d bytes.",
+				maxMovedConfigs)
+		default:
+			next := with(*set, r, tx.At())
+			next.By = c.By.ID
+			err = s.commitSpaceRules(tx, scopedName{space, r.Name}, &next, why)
+		}
+	})
+	return server, err
+}

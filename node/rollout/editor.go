@@ -1,0 +1,106 @@
+package rollout
+
+import (
+	"cmp"
+	"context"
+
+	"ticketing/actors/control"
+	"ticketing/domain"
+	"ticketing/internal/ruleconfig"
+	"ticketing/plugins/rules"
+)
+
+// Editor implements [domain.RuleEditor]. It validates and prepares a moderator's change like an operator's, and the
+// control service decides whether the moderator may make it.
+type Editor struct{ spaces Spaces }
+
+var _ domain.RuleEditor = Editor{}
+
+// NewEditor returns the rule editor of a node.
+func NewEditor(s Spaces) Editor { return Editor{s} }
+
+// ruleScope is the server-wide rules or the rules of one space.
+type ruleScope interface {
+	RuleSet(ctx context.Context) (domain.RuleSet, error)
+	// apply validates and prepares a change, commits it with the given function, and distributes the result.
+	apply(ctx context.Context, c domain.SetRule, commit commitFunc) (domain.RuleSet, error)
+}
+
+type commitFunc func(ctx context.Context, c domain.SetRule) (domain.RuleSet, error)
+
+func (e Editor) scope(space string) ruleScope {
+	if space == domain.FirstSpace {
+		return e.spaces.rules
+	}
+	return spaceRules{e.spaces.rules, e.spaces, space}
+}
+
+// needsFormat6 returns the error for a feature that the cluster cannot use yet, or nil.
+func (m *Controller) needsFormat6() error { return domain.NeedsFormat(m.format(), domain.Format6) }
+
+// Conditions implements domain.RuleEditor.
+func (e Editor) Conditions(ctx context.Context, space string) (domain.Rule, error) {
+	set, err := e.scope(space).RuleSet(ctx)
+	return control.ConditionsOf(&set), domain.Wrap("rollout.Conditions", err)
+}
+
+// DraftConditions implements domain.RuleEditor.
+func (e Editor) DraftConditions(ctx context.Context, space string, config []byte) (domain.Rule, error) {
+	const op = "rollout.DraftConditions"
+	m := e.spaces.rules
+	r, ruleErr := e.Conditions(ctx, space)
+	versions, versionsErr := m.control.Versions(ctx)
+	if err := cmp.Or(ruleErr, versionsErr); err != nil {
+		return r, domain.Wrap(op, err)
+	}
+	v, err := control.ConditionsVersion(&r, versions)
+	if err != nil {
+		return r, domain.Wrap(op, err)
+	}
+	draft := domain.Rule{Name: r.Name, Active: v.Digest, Version: v.Version, Trusted: v.Builtin, Scope: r.Scope,
+		OnFailure: r.OnFailure, Limits: cmp.Or(r.Limits, rules.LimitsOf(v.Digest)), Changed: r.Changed}
+	draft.Config, err = m.pinLists(ctx, space, r.Name, config)
+	if err == nil && space != domain.FirstSpace {
+		err = spaceRules{m, e.spaces, space}.affords(ctx, draft)
+	}
+	return draft, domain.Wrap(op, err)
+}
+
+// SaveConditions implements domain.RuleEditor.
+func (e Editor) SaveConditions(ctx context.Context, c domain.SaveConditions) (domain.Rule, error) {
+	const op = "rollout.SaveConditions"
+	m, scope := e.spaces.rules, e.scope(c.Space)
+	set, setErr := scope.RuleSet(ctx)
+	versions, versionsErr := m.control.Versions(ctx)
+	if err := cmp.Or(m.needsFormat6(), setErr, versionsErr); err != nil {
+		return domain.Rule{}, domain.Wrap(op, err)
+	}
+	r, cmd := control.ConditionsOf(&set), control.SaveConditions{SaveConditions: c}
+	if v, err := control.ConditionsVersion(&r, versions); err == nil { // Change reports the error
+		cmd.Limits = rules.LimitsOf(v.Digest)
+	}
+	change, err := cmd.Change(&set, versions)
+	if err != nil || r.Changed == 0 && ruleconfig.NoConditions(c.Config) {
+		return r, domain.Wrap(op, err)
+	}
+	if cmd.Config, err = m.pinLists(ctx, c.Space, r.Name, c.Config); err == nil {
+		change, err = cmd.Change(&set, versions)
+	}
+	if err != nil {
+		return r, domain.Wrap(op, err)
+	}
+	set, err = scope.apply(ctx, change, func(ctx context.Context, prepared domain.SetRule) (domain.RuleSet, error) {
+		cmd.Prepared = prepared.Prepared
+		return m.control.SaveConditions(ctx, cmd)
+	})
+	return control.ConditionsOf(&set), domain.Wrap(op, err)
+}
+
+// Revisions implements domain.RuleEditor.
+func (e Editor) Revisions(ctx context.Context, space, rule string) ([]domain.RuleRevision, error) {
+	if m := e.spaces.rules; m.needsFormat6() == nil {
+		return m.control.Revisions(ctx, space, rule)
+	}
+	set, err := e.scope(space).RuleSet(ctx)
+	return control.CurrentRevision(&set, rule), domain.Wrap("rollout.Revisions", err)
+}
