@@ -34,7 +34,7 @@ var arrows = map[string][]string{
 	"internal/importer/upload": {"domain", "api", "internal/importer"},
 	"internal/mail":            {"domain"},
 	"internal/pemfile":         {"internal/textfile"},
-	"internal/ruleconfig":      {"internal/text/lists"},
+	"internal/ruleconfig":      {"internal/text/lists", "internal/conditions"},
 	"internal/text":            {"domain"},
 	"internal/textfile":        {},
 	"internal/trace":           {"domain"},
@@ -48,6 +48,7 @@ var arrows = map[string][]string{
 	"runtime/shard":   {"domain", "config", "runtime/store", "runtime/replica", "runtime/wire"},
 	"runtime/system":  {"domain", "config", "runtime/shard", "runtime/wire"},
 	"actors":          {"domain", "config", "runtime", "internal/text/words", "internal/text/markdown"},
+	"actors/control":  {"domain", "config", "runtime", "internal/ruleconfig"},
 
 	"plugins": {"domain", "config", "internal/text/lists", "internal/text/locale", "internal/text/nearest",
 		"internal/textfile", "internal/text/words", "internal/conditions", "internal/text/langdetect"},
@@ -83,7 +84,8 @@ var arrows = map[string][]string{
 	"node/clusterconfig": {"domain", "config", "runtime/peer"},
 	"node/credentials":   {"domain", "runtime/shard", "actors/control", "actors/users", "gateway"},
 	"node/membership":    {"domain", "actors/control/placement"},
-	"node/rollout":       {"domain", "actors/control", "actors/moderation", "plugins"},
+	"node/rollout": {"domain", "actors/control", "actors/moderation", "plugins", "internal/ruleconfig",
+		"internal/text/nearest"},
 
 	"bench": {"domain", "config", "client", "node/clusterconfig", "internal/freeport", "internal/importer/youtube",
 		"plugins"},
