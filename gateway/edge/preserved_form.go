@@ -17,6 +17,9 @@ import (
 // keptField names where a kept form was going. What it says has this name, a point, and its own.
 const keptField = "kept"
 
+// preserveField asks to keep a form whose field names are generated, and so are not among the typed ones.
+const preserveField = "preserve"
+
 // typed are the fields in which people write.
 var typed = []string{"title", "body", "text", "note", "config", "why", "reason", "words", "name"}
 
@@ -53,7 +56,7 @@ func (c *Call) keep() (all []Kept) {
 		return nil
 	}
 	f, err := c.Form()
-	if err != nil || len(f.Typed()) == 0 || f.FileName != "" {
+	if err != nil || len(f.Typed()) == 0 && f.Get(preserveField) == "" || f.FileName != "" {
 		return nil
 	}
 	all = []Kept{{keptField, string(c.RequestURI())}}

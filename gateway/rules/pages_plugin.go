@@ -25,7 +25,11 @@ type pluginTop struct {
 	Proven bool
 	Here   string
 	set    domain.RuleSet
+	call   *edge.Call
 }
+
+// CanOpen reports whether the viewer may open one of the plugin's pages, such as "/history", in the request's space.
+func (p *pluginTop) CanOpen(page string) bool { return p.call.MayOpen("/plugins/{name}"+page, p.space) }
 
 // pluginTop reads the plugin that the path names, for one of its pages.
 func (g *Handlers) pluginTop(c *edge.Call, tab string) (pluginTop, error) {
@@ -41,7 +45,7 @@ func (g *Handlers) pluginTop(c *edge.Call, tab string) (pluginTop, error) {
 	if i < 0 {
 		return pluginTop{}, edge.NotFound()
 	}
-	out := pluginTop{pluginCard: cards[i], Tab: tab, Proven: c.Proven(), Here: "/plugins/" + name, set: set}
+	out := pluginTop{pluginCard: cards[i], Tab: tab, Proven: c.Proven(), Here: "/plugins/" + name, set: set, call: c}
 	if tab != "" {
 		out.Here += "/" + tab
 	}
@@ -117,10 +121,13 @@ func (p *pluginTop) SetNumber() uint64 { return p.set.Generation }
 // pluginView is what the page of one plugin shows.
 type pluginView struct {
 	pluginTop
-	Chosen    string // digest of the version in the form
-	Config    string // text in the form
-	From      string // which config that is, if the form begins with one
-	Present   string // the rule's config, if the form holds another one because somebody changed the rule meanwhile
+	Settings  *settingsForm // nil if the plugin has no schema to generate a form from
+	Advanced  bool          // the JSON form is expanded
+	Resent    bool          // the JSON form was refused, and the page's errors are about it
+	Chosen    string        // digest of the version in the form
+	Config    string        // text in the form
+	From      string        // which config that is, if the form begins with one
+	Present   string        // the rule's config, if the form holds another one because somebody changed the rule meanwhile
 	OnFailure string
 	Scope     []string // kinds in the form
 	Policies  []string
@@ -144,19 +151,27 @@ func (g *Handlers) lives(c *edge.Call, out *pluginView) (err error) {
 	if out.History, err = g.versionSteps(c, out.Name, historyLength); err != nil && domain.KindOf(err) != domain.NotFound {
 		return domain.Wrap(op, err)
 	}
+	if err := readSeats(c, out); err != nil {
+		return err
+	}
+	out.Nodes, err = g.nodeRules(c, &out.pluginTop)
+	return err
+}
+
+// readSeats reads the statistics of the versions in use.
+func readSeats(c *edge.Call, out *pluginView) error {
 	if out.Rule == nil {
 		return nil
 	}
-	all, err := g.Services.Plugins.Stats(c.Context(), out.Name)
+	all, err := c.Rules().Stats(c.Context(), out.Name)
 	if err != nil {
-		return domain.Wrap(op, err)
+		return domain.Wrap("gateway.readSeats", err)
 	}
 	for i := range all {
 		out.Stats = append(out.Stats, statsOf(&all[i], out.Versions))
 	}
 	out.Seats = seatsOf(out.Rule, out.Stats, c.At)
-	out.Nodes, err = g.nodeRules(c, &out.pluginTop)
-	return err
+	return nil
 }
 
 // Has reports whether the form asks for a kind.
@@ -169,20 +184,22 @@ var (
 
 func (g *Handlers) PluginPage(c *edge.Call) error { return g.showPlugin(c, http.StatusOK, nil, nil) }
 
-// showPlugin shows a plugin with the form of its rule; sent is a form that could not be taken.
-func (g *Handlers) showPlugin(c *edge.Call, status int, sent *edge.Form, f *web.Faults) error {
+// pluginView reads what a plugin's page shows, with its forms in their initial state.
+func (g *Handlers) pluginView(c *edge.Call) (*pluginView, error) {
 	top, err := g.pluginTop(c, "")
 	if err != nil {
-		return err
+		return nil, err
 	}
-	out := pluginView{pluginTop: top, OnFailure: "hold", Policies: policies, Kinds: ruleKinds}
-	if err := g.lives(c, &out); err != nil {
-		return err
+	out := &pluginView{pluginTop: top, OnFailure: "hold", Policies: policies, Kinds: ruleKinds}
+	if err := readSeats(c, out); err != nil {
+		return nil, err
 	}
 	v, err := out.asked(c)
 	if err != nil {
-		return err
+		return nil, err
 	}
+	out.Settings = g.settingsOf(c, &out.pluginCard)
+	out.Advanced = out.Settings == nil || c.QueryArgs().Has("version")
 	if out.Config, out.From = g.preset(&out.pluginCard, v); v != nil {
 		out.Chosen = v.Digest.String()
 	}
@@ -195,7 +212,17 @@ func (g *Handlers) showPlugin(c *edge.Call, status int, sent *edge.Form, f *web.
 	if r := out.Rule; r != nil {
 		out.OnFailure = r.OnFailure.String()
 	}
-	if sent != nil {
+	return out, nil
+}
+
+// showPlugin shows a plugin's page. sent is the JSON form if it was refused, or else nil.
+func (g *Handlers) showPlugin(c *edge.Call, status int, sent *edge.Form, f *web.Faults) error {
+	out, err := g.pluginView(c)
+	if err != nil {
+		return err
+	}
+	if top := &out.pluginTop; sent != nil {
+		out.Advanced, out.Resent = true, true
 		if status != http.StatusPreconditionFailed { // else they are shown as they are now
 			resent(out.Limits, sent, f)
 		}
@@ -208,7 +235,13 @@ func (g *Handlers) showPlugin(c *edge.Call, status int, sent *edge.Form, f *web.
 			out.Present = top.Config
 		}
 	}
-	return g.Render(c, status, "plugin.html", web.View{Title: top.Name, Tab: "plugins", Wide: true, Faults: f, Data: &out})
+	return g.renderPlugin(c, status, out, f)
+}
+
+func (g *Handlers) renderPlugin(c *edge.Call, status int, page *pluginView, f *web.Faults) error {
+	page.Here = page.URL("")
+	return g.Render(c, status, "plugin.html",
+		web.View{Title: page.Title(), Assets: []string{"rules.css"}, Faults: f, Data: page})
 }
 
 // staleRule says in words what a change came too late for.
@@ -261,11 +294,11 @@ func (g *Handlers) ActivateForm(c *edge.Call) error {
 	if err := g.activate(c, name, f); err != nil {
 		return g.ShowAgain(c, inField("config", err), func(status int, fs *web.Faults) error { return g.showPlugin(c, status, f, fs) })
 	}
-	return web.SeeNotice(c, "/plugins/"+name, "activated")
+	return web.SeeNotice(c, "/plugins/"+name+web.InSpace(c.Slug()), "activated")
 }
 
 func (g *Handlers) activate(c *edge.Call, name string, f *edge.Form) error {
-	set, err := g.Services.Plugins.RuleSet(c.Context())
+	set, err := c.Rules().RuleSet(c.Context())
 	if err != nil {
 		return domain.Wrap("gateway.activate", err)
 	}
@@ -290,7 +323,7 @@ func (g *Handlers) sendChange(c *edge.Call, cmd domain.SetRule) error {
 	if domain.KindOf(err) != domain.Precondition {
 		return err
 	}
-	set, e := g.Services.Plugins.RuleSet(c.Context())
+	set, e := c.Rules().RuleSet(c.Context())
 	if e != nil {
 		return domain.Wrap("gateway.sendChange", e)
 	}

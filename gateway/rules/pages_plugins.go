@@ -3,7 +3,6 @@ package rules
 import (
 	"net/http"
 	"slices"
-	"time"
 
 	"github.com/go-json-experiment/json"
 	"github.com/go-json-experiment/json/jsontext"
@@ -22,26 +21,25 @@ type pluginCard struct {
 	Versions []domain.PluginVersion // newest first
 	Rule     *domain.Rule
 	Config   string // the rule's, as people read it
+	space    string // of the rule
 }
 
 // pluginsView is what the page of the plugins shows.
 type pluginsView struct {
-	Generation uint64
-	At         time.Time
-	Plugins    []pluginCard
-	Recent     []domain.Decision
-	Unread     bool   // the recent decisions could not be read
-	Chart      string // counts of the recent decisions, for the script
-	Name       string // what the form for uploads holds
-	Proven     bool   // the password was given lately enough to change the rules
-	Here       string
-	Backtests  []domain.Backtest
+	Cards     []ruleCard
+	Recent    []domain.Decision
+	Unread    bool   // the recent decisions could not be read
+	Chart     string // counts of the recent decisions, for the script
+	Name      string // what the form for uploads holds
+	Proven    bool   // the password was given lately enough to change the rules
+	Here      string
+	Backtests []domain.Backtest
 }
 
 func (g *Handlers) PluginsPage(c *edge.Call) error { return g.showPlugins(c, http.StatusOK, "", nil) }
 
 func (g *Handlers) showPlugins(c *edge.Call, status int, name string, f *web.Faults) error {
-	cards, set, err := g.pluginCards(c)
+	cards, err := g.ruleCards(c)
 	if err != nil {
 		return err
 	}
@@ -59,11 +57,12 @@ func (g *Handlers) showPlugins(c *edge.Call, status int, name string, f *web.Fau
 	if err != nil {
 		return domain.Wrap("gateway.showPlugins", err)
 	}
-	out := pluginsView{set.Generation, set.At, cards, recent.Decisions, unread, chart, name, c.Proven(), "/plugins", tests}
-	return g.Render(c, status, "plugins.html", web.View{Title: "Plugins", Tab: "plugins", Wide: true, Faults: f, Charts: chart != "", Data: &out})
+	out := pluginsView{cards, recent.Decisions, unread, chart, name, c.Proven(), "/plugins", tests}
+	return g.Render(c, status, "plugins.html", web.View{Title: "Plugins", Assets: []string{"rules.css"}, Faults: f,
+		Charts: chart != "", Data: &out})
 }
 
-// pluginCards lists the plugins, the active ones first.
+// pluginCards lists the plugins by name, with their rules in the request's space.
 func (g *Handlers) pluginCards(c *edge.Call) ([]pluginCard, domain.RuleSet, error) {
 	const op = "gateway.pluginCards"
 	set, err := c.Rules().RuleSet(c.Context())
@@ -77,7 +76,7 @@ func (g *Handlers) pluginCards(c *edge.Call) ([]pluginCard, domain.RuleSet, erro
 	var cards []pluginCard
 	for _, v := range all {
 		if n := len(cards); n == 0 || cards[n-1].Name != v.Name {
-			card := pluginCard{Name: v.Name, Config: "{}"}
+			card := pluginCard{Name: v.Name, Config: "{}", space: c.Slug()}
 			if card.Rule = web.FindRule(&set, v.Name); card.Rule != nil && len(card.Rule.Config) > 0 {
 				card.Config = readable(card.Rule.Config)
 			}
@@ -86,18 +85,7 @@ func (g *Handlers) pluginCards(c *edge.Call) ([]pluginCard, domain.RuleSet, erro
 		card := &cards[len(cards)-1]
 		card.Versions = slices.Insert(card.Versions, 0, v)
 	}
-	slices.SortStableFunc(cards, func(a, b pluginCard) int { return b.rank() - a.rank() })
 	return cards, set, nil
-}
-
-func (p *pluginCard) rank() int {
-	switch {
-	case p.Rule == nil:
-		return 0
-	case p.Rule.Active.IsZero():
-		return 1
-	}
-	return 2
 }
 
 // Active reports whether a version judges.

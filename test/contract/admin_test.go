@@ -1,12 +1,68 @@
 package contract
 
 import (
+	"testing"
+
 	"github.com/chromedp/chromedp"
 )
+
+func (b *tab) click(selector string) {
+	b.t.Helper()
+	b.run(chromedp.Click(chromedp.CSS(selector), chromedp.NodeVisible))
+}
 
 // confirms clicks the summary of a destructive action, confirms the dialog, and waits for the next page.
 func (b *tab) confirms(summary, to string) {
 	b.t.Helper()
-	b.run(chromedp.Click(chromedp.CSS(summary), chromedp.NodeVisible))
+	b.click(summary)
 	b.goes("dialog.confirm button:not([type=button])", to)
+}
+
+// An operator turns a rule off after a confirmation and on again, edits its settings, and dismisses the checklist.
+func TestAdminAreaInBrowser(t *testing.T) {
+	t.Parallel()
+	s := serve(t, t.TempDir())
+	spam := func() map[string]any { return s.operator().must(t, 200, "GET", "/api/rules/spam", nil).body }
+	b := s.open(t)
+	b.signIn(operatorEmail, operatorPassword)
+	b.goes(`header a[href="/admin"]`, "/admin")
+	b.shows(".setup", "Name your site")
+	b.goes(".setup form button", "/admin")
+	b.shows("main", "Show the setup checklist")
+
+	b.goes(`.sidebar a[href="/plugins"]`, "/plugins")
+	b.click("#rule-spam .switch")
+	b.shows("dialog.confirm", "Turn off Spam filter?")
+	b.inspect("the confirmation dialog")
+	b.picture("confirmation")
+	b.click("dialog.confirm button[type=button]")
+	wait(t, "the dialog closes", func() bool { return b.is(`!document.querySelector("dialog.confirm")`) })
+	if spam()["active"] == "" {
+		t.Error("canceling turned the rule off")
+	}
+	b.confirms("#rule-spam .switch", "/plugins")
+	b.goes("#rule-spam button.switch", "/plugins")
+
+	b.goes("#rule-spam h3 a", "/plugins/spam")
+	b.goes(".schema .save button", "/plugins/spam")
+	b.shows("#notice", "There were no changes to save.")
+	b.fill("config.hold", "41")
+	b.goes(".schema .save button", "/plugins/spam")
+	if config, _ := spam()["config"].(map[string]any); config["hold"] != 41.0 || config["reject"] != 120.0 {
+		t.Errorf("the config is %v", config)
+	}
+	b.calm()
+
+	b.without()
+	b.dress(390, "light")
+	b.visit("/queue")
+	b.click(".sidebar summary")
+	b.picture("menu")
+	b.goes(`.sidebar a[href="/plugins"]`, "/plugins")
+	b.click("#rule-spam .switch")
+	b.picture("confirmation-without-scripts")
+	b.goes("#rule-spam button.danger", "/plugins")
+	if spam()["active"] != "" {
+		t.Error("the rule is still on")
+	}
 }

@@ -1,0 +1,143 @@
+package rules
+
+import (
+	"strconv"
+	"strings"
+
+	"ticketing/domain"
+	"ticketing/internal/schemaform"
+)
+
+// builtinText is the wording of a built-in rule's card and settings form. The manifests have no titles, and are part of
+// modules whose digests are pinned, so the wording lives here and applies to all versions of a rule.
+type builtinText struct {
+	title, description string
+	fields             map[string]fieldText // by path, with * for an array index, or else by property name
+}
+
+type fieldText struct{ title, description string }
+
+// builtinTextOf returns the zero value for an uploaded version, whose manifest speaks for itself.
+func builtinTextOf(v *domain.PluginVersion) builtinText {
+	if !v.Builtin {
+		return builtinText{}
+	}
+	return builtinTexts[v.Name]
+}
+
+// apply replaces the texts of a field.
+func (b builtinText) apply(path []string, f *schemaform.Field) {
+	if b.title == "" || len(path) == 0 {
+		return
+	}
+	pattern := make([]string, len(path))
+	for i, element := range path {
+		if _, err := strconv.Atoi(element); err == nil || element == schemaform.NewItem {
+			element = "*"
+		}
+		pattern[i] = element
+	}
+	name := pattern[len(path)-1]
+	for _, text := range []fieldText{b.fields[strings.Join(pattern, "/")], b.fields[name], commonFields[name]} {
+		if text.title != "" {
+			f.Title, f.Description = text.title, text.description
+			break
+		}
+	}
+	for i, o := range f.Options {
+		if label := optionLabels[o.Label]; label != "" {
+			f.Options[i].Label = label
+		}
+	}
+}
+
+var optionLabels = map[string]string{
+	"flag": "Publish with a label", "hold": "Hold for review", "reject": "Reject",
+	"promotion": "Promotion", "contact": "Contact details", "money": "Money", "plea": "Begging",
+	"known-site": "Well-known site", "ordinary": "Harmless phrase",
+}
+
+var commonFields = map[string]fieldText{
+	"judge_staff": {"Apply to moderators and operators", "By default, the rule skips their posts and comments."},
+	"action":      {"Action", ""},
+	"label":       {"Label", "Shown to moderators on each decision."},
+	"detail":      {"Message to the author", ""},
+	"disguised":   {"Match obfuscated spellings", "Also finds b4dword and b a d w o r d."},
+	"words":       {"Words", ""},
+	"domains":     {"Domains", ""},
+}
+
+var builtinTexts = map[string]builtinText{
+	"blocklist": {"Blocked words and domains",
+		"Holds or rejects content that contains a word or links to a domain on one of your lists.",
+		map[string]fieldText{"match": {"Lists", "Each list has its own action and message."}}},
+	"conditions": {"Custom rules",
+		"Runs the rules that moderators write in the rule builder, such as holding links from new accounts.", nil},
+	"links": {"Suspicious links",
+		"Catches link shorteners, look-alikes of well-known domains, and content with too many links.",
+		map[string]fieldText{
+			"match":      {"Domain lists", "Each list has its own action and message."},
+			"imitated":   {"Protected domains", "The rule detects look-alikes of these domains. Use lowercase."},
+			"imitation":  {"Look-alike of a protected domain", "For example, paypa1.com."},
+			"homoglyphs": {"Disguised domain", "Any domain with non-ASCII characters that look like ASCII letters."},
+			"many":       {"Too many links", "Content with more links than the maximum."},
+			"max_links":  {"Maximum number of links", "Enter 0 for no limit."},
+		}},
+	"repeat": {"Near-duplicates",
+		"Catches content that the same author has posted before with a few words changed.",
+		map[string]fieldText{
+			"keep":      {"History size", "The number of posts and comments to remember per author."},
+			"seconds":   {"History duration (seconds)", "86400 is one day, and 604800 is one week."},
+			"bits":      {"Tolerance", "How much two copies may differ. One changed word is about 8, unrelated texts 32."},
+			"copies":    {"Copies allowed", "Includes the original."},
+			"min_bytes": {"Minimum length (bytes)", "Shorter content is ignored."},
+		}},
+	"spam": {"Spam filter",
+		"Scores advertising, begging and flooding by phrases, links, contact details and writing style.",
+		map[string]fieldText{
+			"hold":   {"Hold threshold", "Content with at least this many points is held for review."},
+			"reject": {"Reject threshold", "Content with at least this many points is rejected."},
+			"reject_one_phrase": {"Reject on points alone",
+				"If this is off, a rejection also needs two independent spam phrases."},
+			"known_after":       {"Established after", "The number of approved posts and comments that an author needs."},
+			"known_percent":     {"Weight for established authors (%)", "The share of the points that counts for them."},
+			"rate":              {"Flood limit", "Content beyond this rate is held for review."},
+			"rate/items":        {"Posts and comments", "Enter 0 for no limit."},
+			"rate/seconds":      {"Within (seconds)", ""},
+			"points":            {"Points per signal", ""},
+			"points/link":       {"First link", ""},
+			"points/more_links": {"Each further link", ""},
+			"points/links_only": {"Only links", ""},
+			"points/contact":    {"Contact details", ""},
+			"points/shouting":   {"Mostly capitals", ""},
+			"points/repetition": {"Repetition", ""},
+			"match":             {"Phrase and domain lists", "A list adds its points once, however many entries match."},
+			"match/*/signal":    {"Category", ""},
+			"match/*/points":    {"Points", "Subtracted for harmless phrases."},
+			"match/*/short":     {"Extra points", "For very short content."},
+		}},
+	"toxicity": {"Toxicity",
+		"Scores English content for insults, profanity, threats and identity attacks, and acts above a threshold.",
+		map[string]fieldText{
+			"flag":            {"Publish with a label", thresholdHelp},
+			"hold":            {"Hold for review", thresholdHelp},
+			"reject":          {"Reject", thresholdHelp},
+			"toxicity":        {"Toxicity", ""},
+			"severe_toxicity": {"Severe toxicity", ""},
+			"insult":          {"Insult", ""},
+			"profanity":       {"Profanity", ""},
+			"threat":          {"Threat", ""},
+			"identity_attack": {"Identity attack", ""},
+			"languages":       {"Author languages", "Codes such as en. Leave empty to apply the rule to all authors."},
+		}},
+	"velocity": {"Rate limits",
+		"Limits how often an author can post, and how often they can post the same text.",
+		map[string]fieldText{
+			"author":  {"Limits per author", "If several limits are exceeded, the strictest action applies."},
+			"text":    {"Limits on identical text", "Counted for each author separately."},
+			"items":   {"Posts and comments", "The number allowed."},
+			"seconds": {"Within (seconds)", ""},
+		}},
+}
+
+const thresholdHelp = "The minimum score, from 1 to 100. Leave a field empty to ignore that score."
