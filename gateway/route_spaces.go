@@ -16,6 +16,7 @@ var places = map[edge.Where][]string{
 		"/api/plugins", "GET /api/plugins/{name}/versions", "/api/rules", "/api/rules/{name}",
 		"/api/rules/{name}/rollback", "/api/rules/{name}/lists", "/api/rules/{name}/stats", "/api/rules/{name}/logs",
 		"/api/rules/{name}/try", "/plugins/{name}/lists*",
+		"/plugins/{name}", "/plugins/{name}/switch", "/plugins/{name}/settings", "/plugins/{name}/rule",
 		"/programs", "/programs/keys*", "/webhooks",
 	},
 	edge.OfTicket:  {"/api/tickets/{id}*", "/tickets/{id}*", "/queue/{id}*"},
