@@ -70,6 +70,7 @@ var arrows = map[string][]string{
 	"gateway/dashboard":    handlers("gateway/account", "gateway/tickets", "internal/text/markdown"),
 	"gateway/integrations": handlers("gateway/account"),
 	"gateway/people":       handlers("gateway/account"),
+	"gateway/recall":       handlers(),
 	"gateway/rules": handlers("gateway/cluster", "internal/importer/labels", "internal/text/lists",
 		"internal/text/locale", "internal/ruleconfig", "internal/schemaform", "internal/textfile"),
 	"gateway/settings":   handlers("internal/text/lists"),
