@@ -55,6 +55,7 @@ var eventNames = map[EventType]string{
 	EvPostCreated: "PostCreated", EvPostEdited: "PostEdited", EvPostDeleted: "PostDeleted", EvPostModerated: "PostModerated",
 	EvCommentCreated: "CommentCreated", EvCommentEdited: "CommentEdited", EvCommentDeleted: "CommentDeleted", EvCommentModerated: "CommentModerated",
 	EvModerated: "Moderated", EvWithdrawn: "Withdrawn", EvPostDecided: "PostDecided", EvDisputed: "Disputed",
+	EvRuleSurge:    "RuleSurge",
 	EvTicketOpened: "TicketOpened", EvTicketChanged: "TicketChanged", EvTicketDecided: "TicketDecided",
 	EvPluginUploaded: "PluginUploaded", EvRuleSetChanged: "RuleSetChanged", EvClusterChanged: "ClusterChanged",
 	EvPluginChanged: "PluginChanged", EvBacktestChanged: "BacktestChanged",
@@ -331,6 +332,8 @@ func NewEventData(t EventType) EventData {
 		return new(Moderated)
 	case EvWithdrawn:
 		return new(Withdrawn)
+	case EvRuleSurge:
+		return new(RuleSurge)
 	case EvDisputed:
 		return new(Disputed)
 	case EvTicketOpened:

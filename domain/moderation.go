@@ -299,6 +299,7 @@ type DecisionPage struct {
 
 // ModerationService owns decisions. They live in the slot of the author of the item judged.
 type ModerationService interface {
+	RecallService
 	// Decisions returns all decisions about an item of an author, oldest first.
 	Decisions(ctx context.Context, author, subject ID) ([]Decision, error)
 	// DecisionLog lists the decisions about all items, newest first. Where few pass the filter a page may have less than its limit, or nothing,

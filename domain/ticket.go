@@ -145,9 +145,9 @@ func (t Ticket) Undoable(by Principal, at time.Time) bool {
 }
 
 // VisibleTo reports whether a user may read the ticket: moderators, the opener, those who reported the same, and the author of a
-// held item. A rule's ticket is for operators alone.
+// held item. A ticket about a quarantine is for operators alone.
 func (t Ticket) VisibleTo(p Principal) bool {
-	if t.Kind == TicketRule {
+	if t.Kind == TicketRule && !t.Automatic {
 		return p.Operates(FirstSpace)
 	}
 	if p.Moderates(t.Space) || t.Opener == p.ID || t.Kind == TicketHeld && t.Author == p.ID {

@@ -145,6 +145,7 @@ func (n *Node) startServices(ctx, running context.Context) error {
 	n.running.Go(func() { n.rules.RunQuarantine(running) })
 	n.running.Go(func() { n.spaces.Run(running) })
 	n.running.Go(func() { n.backtests.Run(running) })
+	n.running.Go(func() { n.runRuleSafeguards(running) })
 	if err := <-copied; err != nil {
 		return err
 	}

@@ -11,13 +11,15 @@ import (
 )
 
 type service struct {
-	engine domain.RuleEngine
-	shards int // of the service
-	log    *slog.Logger
-	judges map[uint64]domain.Judge // by generation: the present one, and the one before until the switch has committed
-	known  known
-	stats  ruleStats
-	panels map[string]*spaceRuleSet // by space: its own rules, while it has texts
+	engine  domain.RuleEngine
+	shards  int // of the service
+	log     *slog.Logger
+	judges  map[uint64]domain.Judge // by generation: the present one, and the one before until the switch has committed
+	known   known
+	stats   ruleStats
+	traffic traffic                  // since the last check for surges
+	window  []trafficMinute          // of the whole cluster, on shard 0
+	panels  map[string]*spaceRuleSet // by space: its own rules, while it has texts
 }
 
 // known is the generation as one batch has read it: a batch may be discarded, so the next one reads again.

@@ -138,12 +138,16 @@ func (r *pageReader) one(k shard.Key, val []byte) {
 	names.addReports(r.view, &e.Item)
 	r.page.Cases = append(r.page.Cases, Case{Evidence: domain.Evidence{Item: e.Item}})
 	c := &r.page.Cases[len(r.page.Cases)-1]
-	r.decided(c)
+	if recalled := r.decided(c, domain.ID(k[3:])); recalled { // the original decision has the same input
+		r.page.Cases = r.page.Cases[:len(r.page.Cases)-1]
+		return
+	}
 	r.size += c.size()
 }
 
-// decided finds what was decided about a case's revision, first and last.
-func (r *pageReader) decided(c *Case) {
+// decided finds what was decided about a case's revision, first and last. It reports whether a recall made the
+// decision with the given ID.
+func (r *pageReader) decided(c *Case, id domain.ID) (recalled bool) {
 	item := &c.Evidence.Item
 	all := decisionKey(item.Author.ID, item.ID, item.Rev, 0)
 	all = all[:len(all)-2]
@@ -156,8 +160,10 @@ func (r *pageReader) decided(c *Case) {
 			c.Was = d
 		}
 		c.Status, c.Human = d.Status, !d.By.IsZero()
+		recalled = recalled || d.ID == id && !d.Recall.IsZero()
 		return true
 	})
+	return recalled
 }
 
 // automatic reports whether a decision's key is that of the rules' decision.
@@ -233,6 +239,8 @@ func (r *pageReader) read(d *domain.Decision, val []byte) error {
 			}
 		case 10:
 			w.Fill(d.By[:])
+		case 22:
+			w.Fill(d.Recall[:])
 		case 17:
 			w.Fill(versions[:])
 		default:

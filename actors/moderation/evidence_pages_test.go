@@ -75,7 +75,8 @@ func TestReadDecision(t *testing.T) {
 		domain.RuleOutcome{Rule: "abstains", Action: domain.ActionReject, Abstain: true},
 		domain.RuleOutcome{Rule: "rejects", Action: domain.ActionReject, Detail: "d"})
 	want := domain.Decision{ID: full.ID, Kind: full.Kind, Subject: full.Subject, Rev: full.Rev, Author: full.Author,
-		Status: full.Status, By: full.By, Rules: []domain.RuleOutcome{{Rule: "holds", Action: domain.ActionHold},
+		Status: full.Status, By: full.By, Recall: full.Recall,
+		Rules: []domain.RuleOutcome{{Rule: "holds", Action: domain.ActionHold},
 			{Rule: "rejects", Action: domain.ActionReject}}}
 	r := pageReader{rules: map[string]string{}}
 	var got domain.Decision

@@ -46,7 +46,7 @@ func dispute(tx *shard.Tx, t *domain.Ticket) {
 // a person.
 func (s *service) ticketDecided(tx *shard.Tx, _ *domain.Event, e *domain.TicketDecided) error {
 	t := &e.Ticket
-	if t.Subject.IsZero() || !news(tx, t) {
+	if snoozeFallbacks(tx, t); t.Subject.IsZero() || !news(tx, t) {
 		return nil
 	}
 	takeBack(tx, t)

@@ -10,9 +10,11 @@ import (
 
 // adjust decides how much each outcome of a first evaluation counts. What the rules returned stays as it is, so the
 // decision still replays.
-func (s *service) adjust(tx *shard.Tx, _ *domain.Item, j *domain.Judgement) {
+func (s *service) adjust(tx *shard.Tx, item *domain.Item, j *domain.Judgement) {
 	if tx.Format() >= domain.Format6 {
 		applyExemptions(j)
+		s.applyFallbacks(tx, item, j.Outcomes)
+		s.countTraffic(item, j.Outcomes)
 	}
 }
 
@@ -25,11 +27,10 @@ func applyExemptions(j *domain.Judgement) {
 		if len(by.Exempts) == 0 || by.Exempt || by.Abstain || by.Failure != "" {
 			continue
 		}
-		space := by.Rule[:strings.IndexByte(by.Rule, '/')+1] // with the slash; empty for the server
 		for k := range j.Outcomes {
 			o := &j.Outcomes[k]
-			name, same := strings.CutPrefix(o.Rule, space)
-			if k != i && same && !strings.Contains(name, "/") && !o.Digest.IsZero() && slices.Contains(by.Exempts, name) {
+			name, own := nameIn(ownerOf(by.Rule), o)
+			if k != i && own && slices.Contains(by.Exempts, name) {
 				o.Exempt, changed = true, true
 			}
 		}
@@ -46,6 +47,14 @@ func applyExemptions(j *domain.Judgement) {
 			j.Shadows[i].Actual = all
 		}
 	}
+}
+
+// ownerOf returns the space that a rule belongs to, by the name that decisions use.
+func ownerOf(rule string) string { return rule[:max(strings.IndexByte(rule, '/'), 0)] }
+
+// nameIn returns the plugin name of an outcome, and whether the outcome is from a plugin in a space's own rule set.
+func nameIn(space string, o *domain.RuleOutcome) (name string, own bool) {
+	return o.Rule[strings.IndexByte(o.Rule, '/')+1:], ownerOf(o.Rule) == space && !o.Digest.IsZero()
 }
 
 // wantsReview reports whether a rule that counts asks for a review of the published content.

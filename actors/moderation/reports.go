@@ -89,6 +89,7 @@ func (s *service) evaluateReports(tx *shard.Tx, e *storedEvidence, reports uint3
 	if err != nil || len(caused.Outcomes) == 0 {
 		return err
 	}
+	s.applyFallbacks(tx, &e.Item, caused.Outcomes)
 	d := conclude(&e.Item, caused.Outcomes)
 	d.Generation, d.Reports = generation, reports
 	if !stricter {

@@ -5,6 +5,7 @@ package moderation
 
 import (
 	"log/slog"
+	"slices"
 
 	"ticketing/domain"
 	"ticketing/runtime/shard"
@@ -47,7 +48,7 @@ func New(engine domain.RuleEngine, shards int, log *slog.Logger) shard.Spec {
 		stats: newRuleStats(shards), panels: map[string]*spaceRuleSet{}}
 	return shard.Spec{
 		Service: Name,
-		Handlers: []shard.Handler{
+		Handlers: slices.Concat(s.recallHandlers(), s.surgeHandlers(), []shard.Handler{
 			shard.Command(opTakeGeneration, s.takeGeneration),
 			shard.Query(opGeneration, s.generation),
 			shard.Query(opDecisions, s.decisions),
@@ -70,7 +71,7 @@ func New(engine domain.RuleEngine, shards int, log *slog.Logger) shard.Spec {
 			shard.Command(opReevaluate, s.reevaluate),
 			shard.Query(opReevaluationCursor, reevaluationCursor),
 			shard.Command(opAdvanceReevaluation, advanceReevaluationCursor),
-		},
+		}),
 		Subscriptions: []shard.Subscription{{
 			Producer: "posts", Route: shard.ByAuthor,
 			On: map[domain.EventType]shard.EventHandler{
@@ -131,6 +132,8 @@ const (
 	tableConfig     = 'f' // slot 0, sha256 → the configuration of a rule
 	tableUnasked    = 'q' // author id, subject id → unasked
 	tableReports    = 'D' // author id, subject id → storedReports
+	tableRecall     = 'E' // see recall.go
+	tableSurge      = 'F' // see surge.go
 	tableRemoved    = 'x' // author id → []fingerprint, the oldest first
 	tableSpacesMark = 'M' // slot 0 → SpacesMark
 	tableSpace      = 'P' // slot 0, slug → storedSpace

@@ -60,7 +60,7 @@ func selects(f *domain.TicketFilter, t *domain.Ticket) bool {
 	return (f.State == 0 || t.State == f.State) && (f.Kind == 0 || t.Kind == f.Kind) &&
 		(f.Opener.IsZero() || belongs(t, f.Opener)) && (f.Author.IsZero() || t.Author == f.Author) &&
 		(f.Claimant.IsZero() || t.ClaimedBy.ID == f.Claimant && t.Claimed(f.At)) &&
-		(!f.Escalated || !t.EscalatedAt.IsZero()) && (!f.NoRules || t.Kind != domain.TicketRule) &&
+		(!f.Escalated || !t.EscalatedAt.IsZero()) && (!f.NoRules || t.Kind != domain.TicketRule || t.Automatic) &&
 		(f.Spaces == nil || slices.Contains(f.Spaces, t.Space) || !f.Own.IsZero() && belongs(t, f.Own))
 }
 

@@ -30,20 +30,26 @@ func (s *service) pluginChanged(tx *shard.Tx, ev *domain.Event, e *domain.Plugin
 	default:
 		return nil
 	}
-	if t, ok := openAbout(tx, domain.ID{}, domain.TicketRule, aboutRule(c.Name)); ok {
-		if t.Notes >= domain.MaxTicketNotes {
-			return nil
-		}
-		t.Notes++
-		record(tx, &t, domain.TicketEntry{Kind: domain.EntryNote, Text: text})
-		changed(tx, &t)
-		return nil
-	}
-	t := domain.Ticket{ID: domain.NewID(ruleTickets, tx.At(), domain.Hash64([]byte("quarantine"), []byte(c.Name), binary.BigEndian.AppendUint64(nil, ev.Seq))),
-		Kind: domain.TicketRule, State: domain.TicketOpen, Rule: c.Name, Text: text, CreatedAt: tx.At()}
-	tx.Put(openKey(domain.ID{}, t.Kind, aboutRule(c.Name)), t.ID)
-	record(tx, &t, domain.TicketEntry{Kind: domain.EntryOpened, Text: text})
-	put(tx, &t)
-	tx.Emit(&domain.TicketOpened{Ticket: t})
+	reportRule(tx, ev, &domain.Ticket{Rule: c.Name, Text: text}, "quarantine")
 	return nil
+}
+
+// ruleSurged opens a ticket for moderators when a rule falls back to holding. Closing the ticket ends the fallback.
+func (s *service) ruleSurged(tx *shard.Tx, ev *domain.Event, e *domain.RuleSurge) error {
+	const format = "The rule %s rejected %d of the last %d items, far more than usual. It holds content for " +
+		"review instead, until you change the rule or close this ticket."
+	text := fmt.Sprintf(format, e.Rule, e.Rejected, e.Evaluated)
+	reportRule(tx, ev, &domain.Ticket{Rule: e.Rule, Text: text, Space: e.Space, Automatic: true}, "surge")
+	return nil
+}
+
+// reportRule opens t, or adds its text to the open ticket about the same rule.
+func reportRule(tx *shard.Tx, ev *domain.Event, t *domain.Ticket, cause string) {
+	if open, ok := openAbout(tx, domain.ID{}, domain.TicketRule, aboutRule(t.Rule)); ok {
+		addNote(tx, &open, t.Text)
+		return
+	}
+	hash := domain.Hash64([]byte(cause), []byte(t.Rule), binary.BigEndian.AppendUint64(nil, ev.Seq))
+	t.ID, t.Kind = domain.NewID(ruleTickets, tx.At(), hash), domain.TicketRule
+	openAutomatically(tx, t)
 }

@@ -46,6 +46,7 @@ func New() shard.Spec {
 			On: map[domain.EventType]shard.EventHandler{
 				domain.EvModerated:   shard.On(s.moderated),
 				domain.EvPostDecided: shard.On(s.moderated),
+				domain.EvRuleSurge:   shard.On(s.ruleSurged),
 				domain.EvWithdrawn:   shard.On(s.withdrawn),
 			},
 		}, {

@@ -1,0 +1,210 @@
+package moderation
+
+import (
+	"slices"
+
+	"ticketing/domain"
+	"ticketing/runtime/shard"
+)
+
+// One command changes at most recallBatch items, and stops early at the limits of a Moderation API command.
+const (
+	recallBatch       = 32
+	recallSampleBytes = 300
+)
+
+// recallItems evaluates stopped revisions of one shard under the current rules.
+type recallItems struct {
+	domain.Meta `cbor:"1,keyasint"`
+	Recall      domain.ID   `cbor:"2,keyasint,omitzero"` // zero for a preview, which changes nothing
+	Rule        string      `cbor:"3,keyasint"`          // that is recalled, as decisions name it
+	Decisions   []domain.ID `cbor:"4,keyasint"`
+}
+
+type recalledItems struct {
+	Done int `cbor:"1,keyasint"` // how many of the decisions were handled
+	// Samples is only set for a preview: a reply that is stored for deduplication must hold no content.
+	Samples []domain.RecallSample `cbor:"2,keyasint,omitempty"`
+}
+
+// home is the first slot of the shard that has a slot.
+func (s *service) home(slot domain.Slot) domain.Slot { return slotOf(slot.Shard(s.shards), s.shards) }
+
+func (s *service) recallItems(tx *shard.Tx, c *recallItems) (out recalledItems, err error) {
+	if err := domain.NeedsFormat(tx.Format(), domain.Format6); err != nil {
+		return out, err
+	}
+	for micros, size := 0, 0; out.Done < len(c.Decisions) && micros < textsMicros && size < textsBytes; out.Done++ {
+		id := c.Decisions[out.Done]
+		old, e, ok := s.standingInput(tx, id)
+		if !ok || tx.Has(recallKey(s.home(id.Slot()), rowFence, c.Recall[:])) {
+			continue
+		}
+		d, reads, err := s.reconsider(tx, &old, &e, c.Rule)
+		if err != nil {
+			return out, domain.Wrap("moderation.recallItems", err)
+		}
+		for i := range d.Rules {
+			micros += int(d.Rules[i].Micros)
+		}
+		size += len(e.Item.Text)
+		if c.Recall.IsZero() {
+			out.Samples = append(out.Samples, domain.RecallSample{Decision: id, Kind: old.Kind, Subject: old.Subject,
+				Post: e.Item.Post, Author: e.Item.Author, Text: e.Item.Excerpt(recallSampleBytes), At: old.At,
+				Was: old.Status, Now: d.Status, Reason: d.Reason})
+		} else if d.Status != old.Status {
+			d.Recall = c.Recall
+			appendDecision(tx, d, &e, reads)
+			release(tx, d, old.Status, &e)
+		}
+	}
+	return out, nil
+}
+
+// standingInput loads an automatic decision and its input. ok is false if the item was deleted, or if a newer decision
+// or revision exists.
+func (s *service) standingInput(tx *shard.Tx, id domain.ID) (d domain.Decision, e storedEvidence, ok bool) {
+	if e, ok = storedInput(&tx.View, id); !ok {
+		return d, e, false
+	}
+	item := &e.Item
+	key := decisionKey(item.Author.ID, item.ID, item.Rev, evidenceNumber(id, item))
+	return d, e, tx.Get(key, &d) && d.ID == id && !overtaken(tx, d.Author, d.Subject, key)
+}
+
+// reconsider returns the decision that would replace old. Its status is never stricter than that of old.
+func (s *service) reconsider(tx *shard.Tx, old *domain.Decision, e *storedEvidence,
+	recalled string) (d *domain.Decision, reads [][]byte, err error) {
+	defer s.refundFuel(old.Space)()
+	judged, generation, err := s.evaluateAgain(tx, &e.Item)
+	if err != nil {
+		return nil, nil, err
+	}
+	if outOfFuel(judged.Outcomes) {
+		return nil, nil, domain.Errorf(domain.Unavailable, domain.FailedShare)
+	}
+	keepStatefulVerdicts(&judged, old, e.Reads, recalled)
+	d = conclude(&e.Item, judged.Outcomes)
+	d.Kind, d.Generation, d.Editor = old.Kind, generation, old.Editor
+	await(tx, d, &e.Item)
+	failed := slices.ContainsFunc(d.Rules, func(o domain.RuleOutcome) bool { return o.Catches() && o.Failure != "" })
+	if d.Status == domain.Rejected || failed {
+		d.Status = old.Status
+	}
+	return d, judged.Reads, nil
+}
+
+// refundFuel returns a function that resets the fuel that a space has spent to what it is now, so that a recall cannot
+// use up the quota of new content.
+func (s *service) refundFuel(space string) func() {
+	var before float64
+	if p := s.panels[space]; p != nil {
+		before = p.spent
+	}
+	return func() {
+		if p := s.panels[space]; p != nil {
+			p.spent = min(p.spent, before)
+		}
+	}
+}
+
+// keepStatefulVerdicts restores the holds and rejections that cannot be reproduced without the state of that time, such
+// as a flood limit's. They stand unless their rule was disabled, or is the recalled one and has changed. Outcomes that
+// do not come from a plugin always stand.
+func keepStatefulVerdicts(now *domain.Judgement, old *domain.Decision, reads [][]byte, recalled string) {
+	now.Reads = append(now.Reads, make([][]byte, len(now.Outcomes)-len(now.Reads))...)
+	for i, o := range old.Rules {
+		k := slices.IndexFunc(now.Outcomes, func(n domain.RuleOutcome) bool { return n.Rule == o.Rule })
+		switch {
+		case !o.Catches() || o.Failure != "":
+		case k < 0 && o.Digest.IsZero():
+			now.Outcomes, now.Reads = append(now.Outcomes, o), append(now.Reads, nil)
+		case k < 0 || len(readsOf(reads, i)) == 0:
+		case o.Rule != recalled || o.Digest == now.Outcomes[k].Digest && o.Config == now.Outcomes[k].Config:
+			o.Exempt = now.Outcomes[k].Exempt
+			now.Outcomes[k], now.Reads[k] = o, reads[i]
+		}
+	}
+}
+
+// release records and announces a decision that a recall has appended.
+func release(tx *shard.Tx, d *domain.Decision, was domain.Status, e *storedEvidence) {
+	tx.Put(recallKey(d.ID.Slot(), rowItem, d.Recall[:], d.ID[:]), true)
+	updateRecallCounts(tx, d.ID.Slot(), d.Recall, func(n *domain.RecallCounts) {
+		if d.Status == domain.Approved {
+			n.Published++
+		} else {
+			n.Queued++
+		}
+	})
+	if d.Editor == nil {
+		recount(tx, d, was)
+	}
+	tx.Emit(&domain.Moderated{Decision: *d, Text: e.brief(), Recall: d.Recall})
+}
+
+// updateRecallCounts changes a slot's counts in the same entry as its items, so retries cannot falsify them.
+func updateRecallCounts(tx *shard.Tx, slot domain.Slot, recall domain.ID, change func(*domain.RecallCounts)) {
+	var n domain.RecallCounts
+	key := recallKey(slot, rowCounts, recall[:])
+	tx.Get(key, &n)
+	change(&n)
+	tx.Put(key, &n)
+}
+
+// recallRange names a recall's rows from a slot to the end of that slot's shard.
+type recallRange struct {
+	domain.Meta `cbor:"1,keyasint"`
+	Recall      domain.ID   `cbor:"2,keyasint"`
+	First       domain.Slot `cbor:"3,keyasint"`
+	End         domain.Slot `cbor:"4,keyasint"` // exclusive
+}
+
+func recallCounts(v *shard.View, q *recallRange) (sum domain.RecallCounts, err error) {
+	for slot := q.First; slot < q.End; slot++ {
+		var n domain.RecallCounts
+		v.Get(recallKey(slot, rowCounts, q.Recall[:]), &n)
+		addRecallCounts(&sum, n)
+	}
+	return sum, nil
+}
+
+func addRecallCounts(sum *domain.RecallCounts, n domain.RecallCounts) {
+	sum.Published, sum.Queued, sum.Reverted = sum.Published+n.Published, sum.Queued+n.Queued, sum.Reverted+n.Reverted
+}
+
+// revertItems undoes a batch of a recall's decisions, and returns the slot in which to continue. It also fences off
+// batches of the recall that are still on their way.
+func (s *service) revertItems(tx *shard.Tx, c *recallRange) (slot domain.Slot, err error) {
+	tx.Put(recallKey(s.home(c.First), rowFence, c.Recall[:]), true)
+	var keys []shard.Key
+	for slot = c.First; slot < c.End; slot++ {
+		tx.Scan(recallKey(slot, rowItem, c.Recall[:]), func(k shard.Key, _ func(any)) bool {
+			keys = append(keys, k)
+			return len(keys) < recallBatch
+		})
+		if len(keys) == recallBatch {
+			break
+		}
+	}
+	for _, k := range keys {
+		tx.Delete(k)
+		if d, e, ok := s.standingInput(tx, domain.ID(k[len(k)-len(domain.ID{}):])); ok {
+			revert(tx, &d, &e)
+		}
+	}
+	return slot, nil
+}
+
+// revert deletes a recall's decision, as undoing a ticket deletes a moderator's, and announces the one before it.
+func revert(tx *shard.Tx, d *domain.Decision, e *storedEvidence) {
+	tx.Delete(keyOf(d))
+	tx.Delete(evidenceKey(d.ID))
+	updateRecallCounts(tx, d.ID.Slot(), d.Recall, func(n *domain.RecallCounts) { n.Reverted++ })
+	before := lastDecision(tx, d.Author, d.Subject, d.Rev)
+	if d.Editor == nil {
+		recount(tx, &before, d.Status)
+	}
+	before.Ticket, before.Post = before.ID, d.Post
+	announce(tx, domain.Moderated{Decision: before, Undone: true, Text: e.brief(), Recall: d.Recall})
+}

@@ -1,0 +1,76 @@
+package moderation
+
+import (
+	"context"
+	"errors"
+
+	"ticketing/domain"
+	"ticketing/runtime/system"
+)
+
+// StepRecalls advances every active recall by one page, and reports whether there was any. It is safe to call from
+// several nodes at once, and to repeat after an error.
+func (c Client) StepRecalls(ctx context.Context) (busy bool, err error) {
+	active, err := aside[[]storedRecall](ctx, c, 0, opActiveRecalls, &struct{}{})
+	for i := range active {
+		err = errors.Join(err, c.stepRecall(ctx, &active[i]))
+	}
+	return len(active) > 0, domain.Wrap("moderation.StepRecalls", err)
+}
+
+func (c Client) stepRecall(ctx context.Context, stored *storedRecall) (err error) {
+	r := &stored.Recall
+	step := &recallProgress{Recall: r.ID, State: r.State, From: stored.Cursor}
+	if r.State == domain.RecallUndoing {
+		cmd := c.restOfShard(r.ID, step.From.Slot)
+		step.To.Slot, _, err = system.Command[domain.Slot](ctx, c.sys, Name, cmd.First, opRevertItems, cmd)
+	} else {
+		step.To, err = c.recallPage(ctx, r, step.From)
+	}
+	if err == nil {
+		step.Counts, err = c.sumRecallCounts(ctx, r.ID)
+	}
+	if err == nil {
+		_, _, err = system.Command[struct{}](ctx, c.sys, Name, 0, opAdvanceRecall, step)
+	}
+	return err
+}
+
+func (c Client) restOfShard(recall domain.ID, first domain.Slot) *recallRange {
+	return &recallRange{Recall: recall, First: first, End: c.first(first.Shard(len(c.sys.Shards(Name))) + 1)}
+}
+
+func (c Client) recallPage(ctx context.Context, r *domain.Recall, from scanCursor) (next scanCursor, err error) {
+	page, err := c.stoppedPage(ctx, &r.Filter, from)
+	if err == nil {
+		_, err = c.recallAll(ctx, r.ID, &r.Filter, page.recallable())
+	}
+	return page.Next, err
+}
+
+// recallAll sends decisions of one shard in batches. With a zero recall it returns samples and changes nothing.
+func (c Client) recallAll(ctx context.Context, recall domain.ID, f *domain.RecallFilter,
+	decisions []domain.ID) (samples []domain.RecallSample, err error) {
+	for len(decisions) > 0 {
+		cmd := &recallItems{Recall: recall, Rule: domain.SpaceRuleName(f.Space, f.Rule),
+			Decisions: decisions[:min(len(decisions), recallBatch)]}
+		out, _, err := system.Command[recalledItems](ctx, c.sys, Name, decisions[0].Slot(), opRecallItems, cmd)
+		if err != nil {
+			return nil, err
+		}
+		samples, decisions = append(samples, out.Samples...), decisions[out.Done:]
+	}
+	return samples, nil
+}
+
+func (c Client) sumRecallCounts(ctx context.Context, recall domain.ID) (sum domain.RecallCounts, err error) {
+	for i := range c.sys.Shards(Name) {
+		q := c.restOfShard(recall, c.first(i))
+		n, err := aside[domain.RecallCounts](ctx, c, q.First, opRecallCounts, q)
+		if err != nil {
+			return sum, err
+		}
+		addRecallCounts(&sum, n)
+	}
+	return sum, nil
+}

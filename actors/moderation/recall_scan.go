@@ -1,0 +1,129 @@
+package moderation
+
+import (
+	"context"
+
+	"ticketing/domain"
+	"ticketing/runtime/shard"
+)
+
+// A page of the scan ends after the page of evidence that reaches one of these limits.
+const (
+	scanPageDecisions = 2_048
+	scanPageMatches   = 64
+)
+
+// A scanCursor is a position in the evidence of all shards. Slot is domain.Slots at the end.
+type scanCursor struct {
+	Slot  domain.Slot `cbor:"1,keyasint,omitempty"`
+	After domain.ID   `cbor:"2,keyasint,omitzero"`
+}
+
+func (c scanCursor) percent() int { return int(c.Slot) * 100 / domain.Slots }
+
+type stoppedQuery struct {
+	Filter domain.RecallFilter `cbor:"1,keyasint"` // without a rule, all rules of its space match
+	From   scanCursor          `cbor:"2,keyasint"`
+}
+
+type stoppedPage struct {
+	Items []stoppedItem `cbor:"1,keyasint,omitempty"`
+	Next  scanCursor    `cbor:"2,keyasint"`
+}
+
+// A stoppedItem is a revision whose last automatic decision held or rejected it.
+type stoppedItem struct {
+	Decision domain.ID            `cbor:"1,keyasint"`
+	Status   domain.Status        `cbor:"2,keyasint"`
+	Outcomes []domain.RuleOutcome `cbor:"3,keyasint"`           // that match the filter, with only what identifies them
+	Reviewed bool                 `cbor:"4,keyasint,omitempty"` // a moderator has decided since
+	Edited   bool                 `cbor:"5,keyasint,omitempty"`
+}
+
+// recallable returns the decisions that a recall evaluates again.
+func (p *stoppedPage) recallable() (ids []domain.ID) {
+	for i := range p.Items {
+		if it := &p.Items[i]; !it.Reviewed && !it.Edited {
+			ids = append(ids, it.Decision)
+		}
+	}
+	return ids
+}
+
+// scanStopped returns a page of the revisions that match a filter, within one shard. A revision with several automatic
+// decisions can appear more than once.
+func (s *service) scanStopped(v *shard.View, q *stoppedQuery) (p stoppedPage, err error) {
+	f, end := &q.Filter, slotOf(q.From.Slot.Shard(s.shards)+1, s.shards)
+	p.Next = q.From
+	for looked := uint64(0); p.Next.Slot < end && looked < scanPageDecisions && len(p.Items) < scanPageMatches; {
+		after := p.Next.After
+		if after.IsZero() { // a first page would also count the slot's decisions that have no evidence
+			after = domain.NewID(p.Next.Slot, f.From, 1)
+		}
+		page, err := s.evidence(v, &Query{Slot: p.Next.Slot, After: after, From: f.From, To: f.To})
+		if err != nil {
+			return p, err
+		}
+		for i := range page.Cases {
+			if item, ok := s.findStopped(v, f, &page.Cases[i]); ok {
+				p.Items = append(p.Items, item)
+			}
+		}
+		if looked, p.Next.After = looked+page.Looked, page.Next; page.Next.IsZero() {
+			p.Next.Slot++
+		}
+	}
+	return p, nil
+}
+
+func (s *service) findStopped(v *shard.View, f *domain.RecallFilter, c *Case) (it stoppedItem, ok bool) {
+	item := &c.Evidence.Item
+	if c.Status == domain.Approved && !c.Human || f.Space != domain.FirstSpace && item.Space != f.Space {
+		return it, false
+	}
+	var last domain.Decision
+	all, _ := s.decisions(v, &bySubject{item.Author.ID, item.ID})
+	for _, d := range all {
+		switch {
+		case d.Rev > item.Rev:
+			it.Edited = true
+		case d.Rev < item.Rev:
+		case d.By.IsZero():
+			last, it.Reviewed = d, false
+		default:
+			it.Reviewed = true
+		}
+	}
+	inRange := !last.ID.Time().Before(f.From) && (f.To.IsZero() || last.ID.Time().Before(f.To))
+	it.Decision, it.Status, it.Outcomes = last.ID, last.Status, matchingOutcomes(f, last.Rules)
+	return it, len(it.Outcomes) > 0 && (inRange || !last.Recall.IsZero()) // then the original decision is in range
+}
+
+func matchingOutcomes(f *domain.RecallFilter, outcomes []domain.RuleOutcome) (found []domain.RuleOutcome) {
+	for i := range outcomes {
+		o := &outcomes[i]
+		rule, own := nameIn(f.Space, o)
+		if !o.Catches() || !own {
+			continue
+		}
+		short, name := domain.RuleOutcome{Rule: rule, Version: o.Version, Digest: o.Digest, Config: o.Config}, ""
+		if len(o.Matches) > 0 {
+			name = o.Matches[0].Name
+			short.Matches = []domain.RuleMatch{{Name: name}}
+		}
+		if anyOr(f.Rule, rule) && anyOr(f.Digest, o.Digest) && anyOr(f.Config, o.Config) && anyOr(f.Name, name) {
+			found = append(found, short)
+		}
+	}
+	return found
+}
+
+// anyOr reports whether a filter's field is unset or has the given value.
+func anyOr[T comparable](want, have T) bool {
+	var unset T
+	return want == unset || want == have
+}
+
+func (c Client) stoppedPage(ctx context.Context, f *domain.RecallFilter, from scanCursor) (stoppedPage, error) {
+	return aside[stoppedPage](ctx, c, from.Slot, opScanStopped, &stoppedQuery{*f, from})
+}
