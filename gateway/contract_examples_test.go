@@ -115,6 +115,9 @@ func (w *world) as(op *openapi.Operation) *client {
 	case "judgeText", "judgeTexts", "getSpace", "changeSpace", "listSpaceMembers", "setSpaceMember", "removeSpaceMember",
 		"leaveSpace":
 		w.op.do("POST", "/api/spaces", `{"slug":"my-game","name":"My game","public":true}`).want(201)
+	case "getRecall", "undoRecall":
+		started := w.mod.do("POST", "/api/recalls", `{"rule":"conditions"}`).want(201)
+		w.real = strings.NewReplacer(exampleRecall, started.str("id"))
 	case "redeliver":
 		w.m.seedLetters(w.clock.now())
 	case "removeAppUser":

@@ -39,6 +39,10 @@ var describedTypes = map[string]any{
 	"Signer": api.Signer{}, "VersionChange": api.VersionChange{}, "RuleUsage": domain.RuleUsage{}, "RuleLog": domain.RuleLog{},
 	"Decision": domain.Decision{}, "RuleOutcome": domain.RuleOutcome{}, "Replay": domain.Replay{}, "RuleReplay": domain.RuleReplay{},
 
+	"RuleMatch": domain.RuleMatch{}, "Recall": domain.Recall{}, "RecallFilter": domain.RecallFilter{},
+	"RecallCounts": domain.RecallCounts{}, "RecallPreview": domain.RecallPreview{}, "RecallSample": domain.RecallSample{},
+	"RecallCandidate": domain.RecallCandidate{}, "RecallCandidates": domain.RecallCandidates{},
+
 	"Backtest": api.Backtest{}, "NewBacktest": api.NewBacktest{}, "Label": api.Label{}, "BacktestReport": api.BacktestReport{},
 	"BacktestRow": api.BacktestRow{}, "Confusion": api.Confusion{}, "BacktestSample": domain.Sample{},
 

@@ -25,6 +25,7 @@ import (
 	"ticketing/gateway/integrations"
 	"ticketing/gateway/people"
 	"ticketing/gateway/perspective"
+	"ticketing/gateway/recall"
 	"ticketing/gateway/rules"
 	"ticketing/gateway/settings"
 	"ticketing/gateway/spaces"
@@ -81,6 +82,7 @@ type Gateway struct {
 	spaces  *spaces.Handlers
 	site    *settings.Handlers
 	stats   *statistics.Handlers
+	recall  *recall.Handlers
 
 	programs *integrations.Handlers
 	hooks    *webhooks.Handlers
@@ -106,6 +108,7 @@ func New(c Config, s Services, k Keys, h Health, log *slog.Logger) (*Gateway, er
 	g.rules = rules.New(w, g.cluster)
 	g.analyze = perspective.New(e)
 	g.spaces = spaces.New(w)
+	g.recall = recall.New(w)
 	g.programs = integrations.New(w, g.account)
 	g.site, g.stats = settings.New(w), statistics.New(w)
 	g.hooks = webhooks.New(w)

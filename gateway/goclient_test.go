@@ -95,6 +95,7 @@ func TestGoClient(t *testing.T) {
 	w.useSite(w.programOf(t, r, w.op))
 	w.useCluster(w.programOf(t, r, w.op))
 	w.useBacktests(w.programOf(t, r, w.op))
+	w.useRecalls(w.programOf(t, r, w.op))
 	w.useRules(w.programOf(t, r, w.op))
 	w.useSpaces(w.programOf(t, r, w.op))
 	w.usePrograms(w.programOf(t, r, w.op))

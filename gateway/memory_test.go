@@ -62,6 +62,7 @@ type memory struct {
 	letters   []domain.DeadLetter
 	backtests memoryBacktests
 	webhooks  memoryWebhooks
+	recalls   []domain.Recall
 	scorer    edge.Scorer
 	suggested kept
 	programs  memoryPrograms

@@ -132,6 +132,12 @@ func (g *Gateway) pageRoutes(moduleSize int) []edge.Route {
 		{Method: "POST", Pattern: "/plugins/{name}/backtest", Access: edge.Operator, Limit: 2 * rules.MaxLabelsFile, Handler: g.rules.BacktestForm, Timeout: edge.ImportExpiry},
 		{Method: "GET", Pattern: "/plugins/backtests/{id}", Access: edge.Operator, Handler: g.rules.BacktestPage},
 		{Method: "POST", Pattern: "/plugins/backtests/{id}/cancel", Access: edge.Operator, Limit: edge.TextLimit, Handler: g.rules.CancelBacktestForm},
+		{Method: "GET", Pattern: "/moderation/recall", Access: edge.Moderator, Handler: g.recall.Page},
+		{Method: "POST", Pattern: "/moderation/recall", Access: edge.Moderator, Limit: edge.TextLimit,
+			Handler: g.recall.StartForm},
+		{Method: "GET", Pattern: "/moderation/recall/{id}", Access: edge.Moderator, Handler: g.recall.ProgressPage},
+		{Method: "POST", Pattern: "/moderation/recall/{id}/undo", Access: edge.Moderator, Limit: edge.TextLimit,
+			Handler: g.recall.UndoForm},
 		{Method: "GET", Pattern: "/decisions", Access: edge.Operator, Handler: g.rules.DecisionsPage},
 		{Method: "GET", Pattern: "/decisions/{id}/replay", Access: edge.Operator, Handler: g.rules.ReplayPage},
 

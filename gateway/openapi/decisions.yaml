@@ -173,6 +173,17 @@ components:
         postId: {$ref: '#/components/schemas/Id', description: 'For a held or rejected comment, the ID of its post.'}
         at: {$ref: '#/components/schemas/Time'}
         space: {type: string, description: The slug of the item's space. Omitted for the default space.}
+        recall: {$ref: '#/components/schemas/Id', description: 'The recall that made this decision.'}
+        reports: {type: integer, minimum: 0, description: 'The number of reporters, if a report triggered this decision.'}
+        review: {type: boolean, description: Whether the content was published and also queued for review.}
+    RuleMatch:
+      type: object
+      description: A named rule of a plugin that matched.
+      required: [name]
+      properties:
+        name: {type: string}
+        note: {type: string, description: The rule's note for moderators.}
+        conditions: {type: array, items: {type: string}, description: 'The conditions that were true, each as a sentence.'}
     RuleOutcome:
       type: object
       description: The result of one rule, or its failure.
@@ -203,6 +214,11 @@ components:
         words: {type: integer, minimum: 0, description: The version of the text normalization and word matching that the rule used. Defaults to 1.}
         fellBack: {type: string, description: 'Why the rule fell back from the intended version. If present, `version` is the last known good version.'}
         limits: {$ref: '#/components/schemas/RuleLimits', description: 'The limits that the operator had set for the rule, if any. A replay uses the same limits.'}
+        review: {type: boolean, description: Whether the rule asks for a review even if the content is published.}
+        matches: {type: array, items: {$ref: '#/components/schemas/RuleMatch'}, description: 'The named rules that matched, the deciding one first. Visible to moderators only.'}
+        exempts: {type: array, items: {type: string}, description: The plugins from which this rule exempts the item. Visible to moderators only.}
+        exempt: {type: boolean, description: 'Whether this result did not count, because another rule exempted the item from it.'}
+        downgraded: {type: boolean, description: 'Whether a rejection counted as a hold, because the rule suddenly rejected far more than usual.'}
     DecisionList:
       type: object
       required: [items]

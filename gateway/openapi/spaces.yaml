@@ -404,6 +404,13 @@ components:
         name: {type: string, maxLength: 100}
         createdAt: {type: string, format: date-time, description: 'When the author''s account was created. If omitted, the author is treated as an established user.'}
         roles: {type: array, items: {type: string}, description: 'The author''s roles. Rules recognize `moderator` and `operator`, and most rules exempt authors with these roles.'}
+        attributes:
+          type: object
+          maxProperties: 16
+          additionalProperties: {type: [string, number, boolean, 'null']}
+          description: |
+            Facts about the author for rules to test, such as a level or a plan. A name has 1 to 40 letters, digits,
+            hyphens or underscores. A value has at most 200 bytes, and `null` is ignored.
     JudgedText:
       type: object
       additionalProperties: false

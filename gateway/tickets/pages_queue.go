@@ -42,6 +42,7 @@ type queueView struct {
 // reviewView is one ticket with everything that helps to decide it.
 type reviewView struct {
 	queueTicket
+	Findings  []finding
 	Timeline  []domain.TicketEntry
 	Reasons   []domain.TicketEntry // what those say who opened it or joined in
 	Item      *subjectView
@@ -266,6 +267,7 @@ func (g *Handlers) review(c *edge.Call) (*reviewView, error) {
 	if out.Decisions, err = g.Services.Moderation.Decisions(c.Context(), t.Author, t.Subject); err != nil {
 		return nil, domain.Wrap(op, err)
 	}
+	out.Findings = findings(t, out.Decisions, c.Who.Principal())
 	if err := g.aboutAuthor(c, t, out); err != nil {
 		return nil, domain.Wrap(op, err)
 	}

@@ -267,6 +267,9 @@ func TicketTitle(t *domain.Ticket) string {
 	case domain.TicketAppeal:
 		return "Appealed " + itemWord(t.Item)
 	case domain.TicketRule:
+		if t.Automatic {
+			return "Rule " + t.Rule + " rejects more than usual"
+		}
 		return "Rule " + t.Rule + " is failing"
 	}
 	return "Support request"

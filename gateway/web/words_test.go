@@ -53,6 +53,7 @@ func wordsOfTickets() (all []string) {
 		for _, item := range []domain.ItemKind{domain.KindPost, domain.KindComment, domain.KindText} {
 			t := domain.Ticket{Kind: kind, Item: item, Rule: "{1}"}
 			all = append(all, TicketTitle(&t), goneText(t))
+			all = append(all, TicketTitle(&domain.Ticket{Kind: kind, Item: item, Rule: "{1}", Automatic: true}))
 			t.Opener = domain.ID{1}
 			all = append(all, TicketTitle(&t))
 			t.State = domain.TicketClosed

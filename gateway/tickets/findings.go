@@ -1,0 +1,39 @@
+package tickets
+
+import (
+	"slices"
+
+	"ticketing/domain"
+	"ticketing/gateway/web"
+)
+
+// A finding is a named rule that matched the content of a ticket.
+type finding struct {
+	domain.RuleMatch
+	Decision domain.ID
+	Query    string // that selects the space of the rule
+	Testable bool   // the rule lost an appeal, and the viewer may add the content to its tests
+}
+
+// findings returns the named rules that matched in the latest automatic decision that has any, from the ticket's
+// revision on.
+func findings(t *domain.Ticket, decisions []domain.Decision, viewer domain.Principal) (all []finding) {
+	upheld := t.Kind == domain.TicketAppeal && t.Outcome == domain.OutcomeApprove
+	for _, d := range slices.Backward(decisions) {
+		if len(all) > 0 || d.Rev < t.Rev {
+			break
+		}
+		for _, o := range d.Rules {
+			space := domain.FirstSpace
+			if o.Rule == domain.SpaceRuleName(d.Space, domain.ConditionsRule) {
+				space = d.Space
+			}
+			editable := o.Rule == domain.SpaceRuleName(space, domain.ConditionsRule) && viewer.Moderates(space)
+			for i := 0; i < len(o.Matches) && !o.Exempt; i++ {
+				all = append(all, finding{o.Matches[i], d.ID, web.InSpace(space),
+					upheld && editable && i == 0 && d.Rev == t.Rev && o.Effect() == domain.ActionReject})
+			}
+		}
+	}
+	return all
+}
