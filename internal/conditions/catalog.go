@@ -202,10 +202,10 @@ func (n *Node) Operator() (Operator, bool) {
 // A Placeholder is replaced in a rule's message. It is written as {{name}}.
 type Placeholder struct{ Name, Label string }
 
-// Placeholders returns all placeholders.
+// Placeholders returns all placeholders. None quotes the content or names its author, because a message stays in
+// decisions and tickets after the content or the account is deleted.
 func Placeholders() []Placeholder {
 	return []Placeholder{
-		{"author", "The author's name"},
 		{"kind", "“post” or “comment”"},
 		{"rule", "The rule's name"},
 		{"match", "The listed word or domain that matched"},

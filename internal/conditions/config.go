@@ -24,6 +24,7 @@ const (
 	MaxLeaves      = 400 // in all rules
 	MaxGroups      = 400 // all, any and not, in all rules
 	MaxEntries     = 1_000
+	MaxSameEnding  = 32 // entries of all rules that are equal, or endings of each other
 	MaxEntry       = 200
 	MaxPatterns    = 64    // regular expressions in all rules
 	MaxPattern     = 1_024 // bytes

@@ -20,7 +20,7 @@ type Test struct {
 // A Sample is content for a test. The zero value is an empty comment by a new member.
 type Sample struct {
 	// Decision refers to stored content by the ID of a decision, instead of copying it into the configuration. The
-	// plugin host cannot read decisions and skips such a test; the server runs it when the rule is saved.
+	// plugin host cannot read decisions and skips such a test. The rule builder runs it and warns if it fails.
 	Decision string `json:"decision,omitzero"`
 
 	Kind    string       `json:"kind,omitzero"` // post or comment

@@ -13,6 +13,7 @@ import (
 
 // A validator holds the totals that limits apply to.
 type validator struct {
+	exempted                                     []string // plugins
 	names                                        []string // of all rules
 	leaves, groups, patterns, patternSize, tests int
 }
@@ -115,7 +116,13 @@ func (v *validator) exempt(path string, r *Rule) error {
 		return errorAt(path, "has more than %d names", MaxExempt)
 	}
 	for i, name := range r.Exempt {
-		if slices.Contains(v.names, name) || domain.ValidPluginName(name) {
+		if slices.Contains(v.names, name) || slices.Contains(v.exempted, name) {
+			continue
+		}
+		if domain.ValidPluginName(name) {
+			if v.exempted = append(v.exempted, name); len(v.exempted) > domain.MaxRules {
+				return errorAt(index(path, i), "the rules exempt from more than %d plugins in total", domain.MaxRules)
+			}
 			continue
 		}
 		if near := suggest(name, v.names); near != "" {

@@ -32,6 +32,12 @@ const (
 	ImportKVGet      = "kv_get"
 	ImportKVPut      = "kv_put"
 	ImportRandom     = "rand"
+	ImportOutcome    = "outcome"
+	ImportExplain    = "explain"
+	ImportReview     = "review"
+	ImportExempt     = "exempt"
+	ImportCondition  = "condition"
+	ImportRuleText   = "rule_text"
 )
 
 // Forms of the import norm.
@@ -45,6 +51,13 @@ const (
 const (
 	HashText    = 1 // of the folded text
 	HashSimilar = 2 // SimHash of the folded text's words
+)
+
+// Parts of the import explain.
+const (
+	ExplainMatch     = 1 // starts a match, and names it
+	ExplainNote      = 2
+	ExplainCondition = 3
 )
 
 // Bounds of one call.
@@ -63,6 +76,11 @@ const (
 	MaxHits   = 1_000             // that match_all returns
 	MaxWindow = 31 * 24 * 60 * 60 // seconds
 	MaxDelta  = 1<<31 - 1
+
+	MaxMatches     = 100
+	MaxMatchName   = 320      // bytes
+	MaxExplanation = 16 << 10 // bytes of all notes and conditions
+	MaxExempts     = 32
 )
 
 // An ErrorCode is a negative result of an import.
@@ -115,6 +133,12 @@ func Imports() []Signature {
 		{ImportKVGet, four, i32},
 		{ImportKVPut, five, i32},
 		{ImportRandom, nil, i64},
+		{ImportOutcome, four, i32},
+		{ImportExplain, three, i32},
+		{ImportReview, nil, i32},
+		{ImportExempt, two, i32},
+		{ImportCondition, three, i32},
+		{ImportRuleText, three, i32},
 	}
 }
 

@@ -23,13 +23,21 @@ const (
 	CanTellTime                          // now_ms, the frame's time, WASI's clock
 	CanLog                               // log
 	CanWASI                              // the imports of WASIModule
+
+	CanReadOutcomes  // outcome
+	CanExplain       // explain, review
+	CanExempt        // exempt
+	CanUseConditions // condition, rule_text
 )
 
-// AllCapabilities is every capability that there is.
+// AllCapabilities are the capabilities that every cluster format supports.
 const AllCapabilities = CanWASI<<1 - 1
 
+// ExtendedCapabilities are the capabilities that require cluster format 6.
+const ExtendedCapabilities = CanReadOutcomes | CanExplain | CanExempt | CanUseConditions
+
 var capabilityWords = [...]string{"match", "regex", "norm", "hash", "lists", "counters", "kv", "rand", "time",
-	"log", "wasi"}
+	"log", "wasi", "outcomes", "explain", "exempt", "conditions"}
 
 // CapabilitiesOf reads a manifest's words; one that is unknown or given twice is Invalid.
 func CapabilitiesOf(words []string) (Capabilities, error) {
@@ -67,6 +75,8 @@ var importNeeds = map[string]Capabilities{
 	ImportMatch: CanMatch, ImportMatchAll: CanMatch, ImportRegex: CanRegex, ImportNorm: CanNorm, ImportHash: CanHash,
 	ImportListHas: CanList, ImportCounterAdd: CanCount, ImportKVGet: CanKeep, ImportKVPut: CanKeep,
 	ImportRandom: CanRandom, ImportNow: CanTellTime, ImportLog: CanLog,
+	ImportOutcome: CanReadOutcomes, ImportExplain: CanExplain, ImportReview: CanExplain, ImportExempt: CanExempt,
+	ImportCondition: CanUseConditions, ImportRuleText: CanUseConditions,
 }
 
 // Needs returns what an import of a module needs, 0 for nothing.

@@ -85,6 +85,21 @@
 //	14  revision     number    1 for a new item, higher for an edit
 //	15  author_name  text
 //
+// The following fields require cluster format 6. A plugin gets them only if its manifest declares them.
+//
+//	16  account_age      number  like author_age, but absent for external content that came without it
+//	17  length           number  characters in the text
+//	18  email_verified   number  1 or 0; absent if the author has no email address
+//	19  email_domain     text    the domain of the author's email address, in lowercase
+//	20  item_reports     number  users who have reported this revision
+//	21  similar_authors  number  other new authors who recently posted a near-duplicate of the text
+//	22  domain_authors   number  other new authors who recently linked to one of the item's domains
+//	23  language         bytes   the detected language as an ISO 639 code such as de; absent if unclear
+//	24  attributes       bytes   the author's attributes from the Moderation API, as a JSON object of strings
+//
+// language and attributes are never in the frame. Read them with the field function. Detecting the language uses
+// 100,000 units of fuel.
+//
 // # Host functions
 //
 // A plugin imports host functions from the module "ticketing". The server rejects an upload that imports anything else
@@ -147,6 +162,31 @@
 //
 //	now_ms() -> i64                                                                               [time]
 //	    Returns the event time, as in the frame.
+//
+// The following functions require cluster format 6.
+//
+//	outcome(rule i32, rule_len i32, label i32, label_len i32) -> i32                              [outcomes]
+//	    Returns the score that another rule gave to a label, or to the item if label is empty. An empty rule means
+//	    the highest score of all rules. Returns -1 if there is none, or if the rule failed or abstained. Plugins that
+//	    read outcomes run after all others, in their own order. A space's rules also see the server's rules.
+//
+//	explain(part i32, ptr i32, len i32) -> i32                                                    [explain]
+//	    Tells moderators why the plugin acted. Part 1 starts a match and names it, part 2 sets its note, and part 3
+//	    adds a condition that was true. Returns -3 and drops the text if it exceeds a limit. Explanations stay with the
+//	    decision after the content is deleted, so do not quote the content.
+//
+//	review() -> i32                                                                               [explain]
+//	    Asks for human review even if the item is published.
+//
+//	exempt(ptr i32, len i32) -> i32                                                               [exempt]
+//	    Names another rule whose verdict does not count for this item. Returns -4 if the name is invalid.
+//
+//	condition(search i32, ptr i32, cap i32) -> i32                                                [conditions]
+//	    Runs a search of the rule set (see Rule sets). Returns -1 if the field is unknown, and 0 if nothing matches.
+//	    Otherwise returns 1 plus the length of the listed entry that matched, and copies the entry to ptr if it fits.
+//
+//	rule_text(text i32, ptr i32, cap i32) -> i32                                                  [conditions]
+//	    Returns the full length of a text of the rule set. Copies the text to ptr only if it fits in cap bytes.
 //
 // # Errors
 //
@@ -225,7 +265,7 @@
 //	              instance and on one that has run other tests, and must get the same verdict on both. See
 //	              domain.GoldenCase.
 //
-// A module without a manifest gets all fields, and the capabilities that its imports require.
+// A module without a manifest gets fields 1 to 15, and the capabilities that its imports require.
 //
 // # Configuration
 //
@@ -252,6 +292,32 @@
 // The host compiles these arrays and removes them from the configuration. The guest receives the rest in tk_init, as
 // compact JSON. A set that was an array becomes {}. A set that was an object keeps its other properties, so a plugin
 // can use them for settings that apply to one set.
+//
+// # Rule sets
+//
+// For a plugin with the capability conditions, the host also interprets the properties rules and namedLists, in the
+// format that conditions.md describes. The host validates the rules, loads their lists and compiles their searches.
+// The manifest must declare the fields that the rules read, and the capability outcomes for labels and scores. The
+// guest receives the enabled rules in this form, and decides what follows from them:
+//
+//	"rules": [{
+//	    "number": 1, "name": 0, "action": "hold", "priority": 0, "expires": 1798761600000,
+//	    "note": 1, "message": 2, "label": 3, "exempt": [2], "exemptPlugins": [4],
+//	    "when": {"all": [
+//	        {"search": 0, "several": true, "text": 5},
+//	        {"not": {"field": "author.ageHours", "op": "lt", "value": 86400000, "text": 6}}
+//	    ]}
+//	}]
+//
+// number counts from 1, and exempt refers to it. exempt is absent if the rule names nothing. name, note, message, label,
+// exemptPlugins and text (a leaf's sentence) are arguments for rule_text; equal texts have the same number. Times and
+// ages are in milliseconds. A leaf about strings, links, attributes or other rules becomes a search, which is an
+// argument for condition; several means that it has more than one entry. For the operator is, value has one bit for each
+// choice, in the order of conditions.md, or bit 0 for false and bit 1 for true.
+//
+// To run a rule's tests, the host starts an instance with only that rule, and checks whether the plugin calls explain
+// with its name. The default fuel limit of such a plugin is 200 million units. The host does not call the plugin while
+// it has no enabled rules, and its other properties are only empty arrays and judge_staff.
 //
 // # Word matching
 //

@@ -10,22 +10,28 @@ import (
 // Fields is a set of fields: bit n stands for the field of that number.
 type Fields uint32
 
-// AllFields is every field that there is.
+// AllFields are the fields that every cluster format supports. A module without a manifest gets exactly these.
 const AllFields Fields = 1<<FieldEnd - 2
+
+// ExtendedFields are the fields that require cluster format 6, and a manifest that declares them.
+const ExtendedFields Fields = 1<<(FieldAttributes+1) - 1<<FieldEnd
 
 // SearchedFields are those in which words can be found.
 const SearchedFields Fields = 1<<FieldTitle | 1<<FieldText | 1<<FieldLocale | 1<<FieldAuthorName
 
 // fieldWords are the manifest's words for fields, by number.
-var fieldWords = [FieldEnd]string{
+var fieldWords = [...]string{
 	FieldKind: "kind", FieldItem: "id", FieldPost: "post", FieldParent: "parent", FieldTitle: "title", FieldText: "text",
 	FieldAuthor: "author", FieldAuthorAge: "author_age", FieldApproved: "approved", FieldRejected: "rejected",
 	FieldHeld: "held", FieldReports: "reports", FieldLocale: "locale", FieldRevision: "revision",
-	FieldAuthorName: "author_name",
+	FieldAuthorName: "author_name", FieldAccountAge: "account_age", FieldLength: "length",
+	FieldEmailVerified: "email_verified", FieldEmailDomain: "email_domain", FieldItemReports: "item_reports",
+	FieldSimilarAuthors: "similar_authors", FieldDomainAuthors: "domain_authors", FieldLanguage: "language",
+	FieldAttributes: "attributes",
 }
 
 func (id FieldID) String() string {
-	if id < FieldEnd {
+	if int(id) < len(fieldWords) {
 		return fieldWords[id]
 	}
 	return ""
@@ -49,12 +55,12 @@ func FieldsOf(words []string) (Fields, error) {
 }
 
 // Has reports whether a field is in the set.
-func (f Fields) Has(id FieldID) bool { return id < FieldEnd && f>>id&1 != 0 }
+func (f Fields) Has(id FieldID) bool { return (f&(AllFields|ExtendedFields))>>id&1 != 0 }
 
 // Words returns the manifest's words for the set, in the order of the fields' numbers.
 func (f Fields) Words() []string {
 	var words []string
-	for id := FieldKind; id < FieldEnd; id++ {
+	for id := FieldKind; id < FieldSlots; id++ {
 		if f.Has(id) {
 			words = append(words, fieldWords[id])
 		}

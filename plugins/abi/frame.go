@@ -40,8 +40,24 @@ const (
 	FieldRevision
 	FieldAuthorName
 
-	FieldEnd // one more than the last field
+	FieldEnd // one more than the last of [AllFields]
 )
+
+// The [ExtendedFields].
+const (
+	FieldAccountAge FieldID = FieldEnd + iota
+	FieldLength
+	FieldEmailVerified
+	FieldEmailDomain
+	FieldItemReports
+	FieldSimilarAuthors
+	FieldDomainAuthors
+	FieldLanguage   // never in a frame
+	FieldAttributes // never in a frame
+)
+
+// FieldSlots is greater than the number of any field, now and in the future.
+const FieldSlots = 32
 
 // A Type is the type of a field's value.
 type Type uint16

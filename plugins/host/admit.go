@@ -26,6 +26,22 @@ func invalid(format string, args ...any) error {
 
 // Check implements domain.RuleEngine. Nothing is compiled or run; the time is linear in the module's size.
 func (h *Host) Check(wasm []byte) (domain.Manifest, error) {
+	m, err := h.check(wasm)
+	if err == nil && h.opts.Format != nil && isExtended(&m) {
+		err = domain.NeedsFormat(h.opts.Format(), domain.Format6)
+	}
+	return m, err
+}
+
+// isExtended reports whether a valid manifest declares something that releases before cluster format 6 cannot provide.
+func isExtended(m *domain.Manifest) bool {
+	fields, _ := abi.FieldsOf(m.Fields)
+	can, _ := abi.CapabilitiesOf(m.Capabilities)
+	return fields&abi.ExtendedFields != 0 || can&abi.ExtendedCapabilities != 0
+}
+
+// check is Check for any cluster format.
+func (h *Host) check(wasm []byte) (domain.Manifest, error) {
 	const op = "host.Check"
 	m, err := meter.Inspect(wasm, admission())
 	if err != nil {

@@ -61,6 +61,9 @@ type call struct {
 	keys    []byte // of counters and values
 	kept    int    // bytes written to the state
 
+	explanation
+	searcher searcher
+
 	scanner int                 // of the view, that knows the rule's words
 	base    int32               // the number of its first set there
 	scanned [len(searched)]bool // what the call has paid for
@@ -80,6 +83,8 @@ func (c *call) begin(v *view, state domain.RuleState) {
 	c.imports, c.written, c.logged, c.labels, c.scores, c.detail, c.failure = 0, 0, 0, nil, nil, "", ""
 	c.keys, c.reads, c.puts, c.kept = c.keys[:0], c.reads[:0], 0, 0
 	c.clocks, c.random.seeded = 0, false
+	c.explanation = explanation{}
+	c.searcher.reset()
 	if state != nil {
 		c.mark = state.Mark()
 	}

@@ -30,6 +30,8 @@ type sets struct {
 	exprs     []exprs
 	lists     []words.Set
 	guest     []byte
+	rules     *ruleSet // nil without the capability conditions
+	idle      bool     // the rule set has nothing that could match
 }
 
 // scanCost returns what it costs to look for the words in n bytes.

@@ -53,6 +53,7 @@ func (h *Host) contender(v *view, rule *domain.Rule, s seat, t *tally) *contende
 		Words: uint8(v.version),
 	}
 	c.call = newCall(h, rule.Name, s.version, s.loaded, h.Effective(*rule, s.loaded.version.manifest))
+	v.extended = v.extended || s.loaded.version.fields&abi.ExtendedFields != 0
 	c.call.scanner, c.call.base = v.scannerFor(s.loaded)
 	return c
 }
@@ -101,6 +102,7 @@ func (c *contender) judge(j *judge, state domain.RuleState, o *domain.RuleOutcom
 		o.Abstain, o.Action, o.Score = verdict.Status == abi.StatusAbstain, verdict.Action, verdict.Score
 		o.Severe, o.Code, o.Labels, o.LabelScores, o.Detail = verdict.Severity, verdict.Code, c.call.labels, c.call.scores,
 			c.call.detail
+		o.Review, o.Matches, o.Exempts = c.call.review, c.call.matches, c.call.exempts
 		if in := c.in; in.count(c.loaded) {
 			c.close()
 			if in.served < leastServed {

@@ -19,6 +19,8 @@ const (
 	costSimilar = 32  // a byte of a text whose SimHash is made
 	// a byte in which words are looked for, once per field and call, for each word that may end at one place
 	costScan = 2
+
+	costLanguage = 100_000 // detecting the language, once per call
 )
 
 // instructionsPerUnit is how many instructions of regular expressions, for each byte, cost a unit besides. In the worst

@@ -165,6 +165,9 @@ func (h *Host) stand(v *tried, config []byte) (*stand, error) {
 	if v.sets == nil || !bytes.Equal(v.config, config) {
 		sets, err := parseConfigBy(v.words, config)
 		if err == nil {
+			err = sets.compileRules(v.admitted, v.words, config, noLists)
+		}
+		if err == nil {
 			err = checkSchema(v.schema, config)
 		}
 		if err != nil {
@@ -174,11 +177,15 @@ func (h *Host) stand(v *tried, config []byte) (*stand, error) {
 	}
 	rule := domain.Rule{Name: v.manifest.Name, Version: v.manifest.Version, Active: v.key.digest, Config: config}
 	l := &loadedRule{key: ruleKey{v.key, domain.DigestOf(config), v.words}, version: v.version, sets: v.sets}
+	return h.newStand(&rule, l), nil
+}
+
+func (h *Host) newStand(rule *domain.Rule, l *loadedRule) *stand {
 	s := &stand{host: h, judge: &judge{host: h}}
-	s.judge.view.setVersion(v.words)
-	s.contender = h.contender(&s.judge.view, &rule, seat{roleActive, rule.Version, l}, &tally{})
+	s.judge.view.setVersion(l.key.words)
+	s.contender = h.contender(&s.judge.view, rule, seat{roleActive, rule.Version, l}, &tally{})
 	s.contender.call.limits.WallMicros = h.opts.Most.WallMicros
-	return s, nil
+	return s
 }
 
 // run judges the items of a golden test with an empty memory. It ends with the first failure, with the context, and

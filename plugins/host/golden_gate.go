@@ -88,7 +88,7 @@ func (h *Host) prove(ctx context.Context, d domain.Digest) error {
 	if err != nil {
 		return err
 	}
-	m, err := h.Check(wasm)
+	m, err := h.check(wasm)
 	if err == nil && m.Golden > 0 { // that it starts, with its configuration, is seen when it is prepared
 		err = h.passes(ctx, d, wasm)
 	}

@@ -33,6 +33,12 @@ func importFuncs() map[string]importFunc {
 		abi.ImportKVPut:      importKVPut,
 		abi.ImportRandom:     importRandom,
 		abi.ImportNow:        importNow,
+		abi.ImportOutcome:    importOutcome,
+		abi.ImportExplain:    importExplain,
+		abi.ImportReview:     importReview,
+		abi.ImportExempt:     importExempt,
+		abi.ImportCondition:  importCondition,
+		abi.ImportRuleText:   importRuleText,
 	}
 }
 
@@ -140,13 +146,16 @@ func (c *call) see(id uint32) (*abi.Field, abi.ErrorCode) {
 	switch {
 	case c.view == nil:
 		return nil, abi.Denied
-	case id == 0 || id >= uint32(abi.FieldEnd):
+	case id >= abi.FieldSlots || !c.loaded.version.knownFields().Has(abi.FieldID(id)):
 		return nil, abi.BadArgument
 	case !c.loaded.version.fields.Has(abi.FieldID(id)):
 		c.denied |= 1 << id
 		return nil, abi.Denied
 	}
 	f := c.view.field(id)
+	if id >= uint32(abi.FieldLanguage) {
+		f = c.computedField(abi.FieldID(id))
+	}
 	if f == nil {
 		return nil, abi.NoEntry
 	}

@@ -20,11 +20,14 @@ type judge struct {
 	now    int64 // of the host's clock, when the last call ended
 	// searches is what the view's was when now was read last.
 	searches uint64
+	// reordered is set if rules is not in the order of the rule set; see runReadersLast.
+	reordered bool
 }
 
 // A judgeRule is one rule of a judge. What it does not have is nil.
 type judgeRule struct {
 	rule           domain.Rule
+	position       int         // in the rule set
 	kinds          [kinds]bool // of items that it judges
 	active, canary *contender  // one of them judges
 	previous       *contender  // judges what active failed on; started when it is first needed
@@ -41,10 +44,10 @@ func newJudge(h *Host, set domain.RuleSet, casts []cast, v words.Version, before
 	j.view.setVersion(v)
 	j.view.joint = h.joint(casts)
 	for i := range set.Rules {
-		if set.Rules[i].Idle() {
+		if set.Rules[i].Idle() || omitted(casts, i) {
 			continue
 		}
-		j.rules = append(j.rules, judgeRule{rule: set.Rules[i]})
+		j.rules = append(j.rules, judgeRule{rule: set.Rules[i], position: i})
 		r, c := &j.rules[len(j.rules)-1], &casts[i]
 		for k := range kinds {
 			r.kinds[k] = r.rule.Applies(k)
@@ -72,7 +75,16 @@ func newJudge(h *Host, set domain.RuleSet, casts []cast, v words.Version, before
 			}
 		}
 	}
+	j.runReadersLast()
 	return j, nil
+}
+
+// omitted reports whether a rule needs no outcome, because its rule set is empty and another rule decides.
+func omitted(casts []cast, i int) bool {
+	if c := &casts[i]; c.active == nil || !c.active.sets.idle || c.shadow != nil || c.canary != nil {
+		return false
+	}
+	return slices.ContainsFunc(casts, func(c cast) bool { return c.active != nil && !c.active.sets.idle })
 }
 
 func candidateVersion(c *domain.Candidate) string {
@@ -93,8 +105,13 @@ func (j *judge) Judge(item *domain.Item, state domain.RuleState) domain.Judgemen
 func (j *judge) judge(item *domain.Item, state domain.RuleState, out *domain.Judgement) {
 	j.view.show(item)
 	j.now = j.host.clock()
+	j.view.supplied = nil
+	if with, ok := state.(*domain.StateWithOutcomes); ok {
+		state, j.view.supplied = with.RuleState, with.Outcomes
+	}
 	scope, _ := state.(domain.RuleScope)
 	for i := range j.rules {
+		j.view.earlier = out.Outcomes
 		switch r := &j.rules[i]; {
 		case scope != nil && !scope.Asks(r.rule.Name):
 		case item.Kind < kinds && r.kinds[item.Kind]:
@@ -107,6 +124,9 @@ func (j *judge) judge(item *domain.Item, state domain.RuleState, out *domain.Jud
 	}
 	for len(out.Reads) > 0 && len(out.Reads) < len(out.Outcomes) {
 		out.Reads = append(out.Reads, nil)
+	}
+	if j.reordered {
+		j.restoreOrder(out)
 	}
 	j.ledger.show()
 	for i := range out.Shadows {

@@ -1,6 +1,7 @@
 package host
 
 import (
+	"slices"
 	"time"
 
 	"ticketing/domain"
@@ -56,11 +57,14 @@ func (h *Host) Limits() (usual, most domain.RuleLimits) { return h.opts.Usual, h
 
 // Effective implements domain.RuleConsole. It is the least of what the rule allows, which for what its operator does
 // not name is the server's usual limit, what the manifest names, and the server's most. A manifest alone gets more than
-// usual of nothing but memory, without which the runtimes of some languages do not start.
+// usual of nothing but memory, without which the runtimes of some languages do not start, and fuel for a rule set.
 func (h *Host) Effective(rule domain.Rule, m domain.Manifest) domain.RuleLimits {
 	allowed := or(rule.Limits, h.opts.Usual)
 	if rule.Limits.MemoryPages == 0 && m.Limits.MemoryPages > 0 {
 		allowed.MemoryPages = h.opts.Most.MemoryPages
+	}
+	if rule.Limits.Fuel == 0 && slices.Contains(m.Capabilities, abi.CanUseConditions.Words()[0]) {
+		allowed.Fuel = max(allowed.Fuel, ruleSetFuel)
 	}
 	l := allowed.Least(m.Limits).Least(h.opts.Most)
 	l.CallDepth = min(l.CallDepth, callDepth)

@@ -29,7 +29,7 @@ func LongLists(config []byte) (all []domain.Digest) {
 		all = append(all, d)
 		return nil, nil
 	})
-	return all
+	return append(all, namedLists(config)...)
 }
 
 // withoutLists returns a configuration with empty lists where it names long ones, which is what a schema has to know.

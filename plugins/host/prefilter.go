@@ -12,7 +12,7 @@ import (
 func (c *contender) wakes(v *view) (awake bool, units int) {
 	fields := c.loaded.version.wakes
 	if fields == 0 {
-		return true, 0
+		return !c.loaded.sets.idle, 0
 	}
 	defer func() {
 		if p := recover(); p != nil { // a fault of ours, which the call meets as well, where it is a failure

@@ -50,7 +50,7 @@ func (h *Host) Replay(ctx context.Context, item *domain.Item, stored domain.Rule
 	j.rules[0].active.call.log = func(domain.RuleLog) {} // it has been logged
 	state := &recorded{rest: reads}
 	r.Now = j.Judge(item, state).Outcomes[0]
-	r.Now.Canary, r.Now.FellBack = stored.Canary, stored.FellBack
+	r.Now.Canary, r.Now.FellBack, r.Now.Exempt = stored.Canary, stored.FellBack, stored.Exempt
 	if r.Outside {
 		r.Note = outside[stored.Failure]
 		if state.wrong {
@@ -96,6 +96,10 @@ func sameOutcome(a, b *domain.RuleOutcome) (same bool, note string) {
 	case !slices.Equal(a.Labels, b.Labels), a.Detail != b.Detail,
 		a.LabelScores != nil && !slices.Equal(a.LabelScores, b.LabelScores): // older decisions lack them
 		return false, "The verdict is the same, but its labels or its message differ."
+	case a.Review != b.Review, !slices.Equal(a.Exempts, b.Exempts),
+		// The sentences are not compared, because a later release may word them differently.
+		!slices.EqualFunc(a.Matches, b.Matches, func(a, b domain.RuleMatch) bool { return a.Name == b.Name }):
+		return false, "The verdict is the same, but its matches, its exemptions or its request for review differ."
 	case a.Meter != meter.Version:
 		return true, fmt.Sprintf("The original fuel was counted by meter version %d; the current version is %d.", a.Meter, meter.Version)
 	case a.Fuel != b.Fuel:

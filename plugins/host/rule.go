@@ -144,18 +144,30 @@ func (h *Host) load(ctx context.Context, w want) (*loadedRule, error) {
 	if err != nil {
 		return nil, err
 	}
-	if err := checkSchema(v.schema, w.config); err != nil {
+	l := &loadedRule{key: w.key, version: v, sets: s, refs: 1}
+	if err := h.checkConfig(ctx, l, w.config); err != nil {
 		h.mu.Lock()
 		unused := h.unrefVersion(v)
 		h.mu.Unlock()
 		closeAll(unused)
 		return nil, err
 	}
-	l := &loadedRule{key: w.key, version: v, sets: s, refs: 1}
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	h.rules[w.key] = l
 	return l, nil
+}
+
+// checkConfig does the part of loading that depends on the manifest: the rule set, the schema and the rules' tests.
+func (h *Host) checkConfig(ctx context.Context, l *loadedRule, config []byte) error {
+	fetch := func(d domain.Digest) ([]byte, error) { return h.fetch(ctx, d) }
+	if err := l.sets.compileRules(l.version.admitted, l.key.words, config, fetch); err != nil {
+		return err
+	}
+	if err := checkSchema(l.version.schema, config); err != nil {
+		return err
+	}
+	return h.runRuleTests(l)
 }
 
 // versionOf returns a version and holds it. held: loading

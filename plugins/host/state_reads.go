@@ -12,12 +12,13 @@ import (
 // call of counter_add and kv_get, in their order. An entry is a byte that says which, and then the sum as a varint, or
 // the value's length plus one as a uvarint (0: there was none) and its bytes. A write that found the memory full is an
 // entry of its byte alone. Only before such a one there are entries for the calls of kv_put that found room, so that a
-// replay knows which did not.
+// replay knows which did not. Other rules' outcomes and the detected language are recorded here too, as a varint each.
 const (
 	readSum   = 1
 	readValue = 2
 	readFull  = 3
 	readPut   = 4
+	readInput = 5
 )
 
 // maxReads bounds what is kept of one call, in bytes. The call that gets more fails, and what passed the bound is kept,
@@ -47,6 +48,19 @@ func (c *call) readFull() {
 	c.hasRead()
 }
 
+// input returns a number that does not follow from the item alone, and records it. A replay returns the recorded number
+// and does not call compute.
+func (c *call) input(compute func() int64) (n int64) {
+	if r, replay := c.state.(*recorded); replay {
+		n = r.number(readInput)
+	} else {
+		n = compute()
+	}
+	c.reads = binary.AppendVarint(append(c.reads, readInput), n)
+	c.hasRead()
+	return n
+}
+
 // errReads means that a rule asked for something else than it did when the reads were kept.
 var errReads = errors.New("the rule's state reads differ from the recorded ones")
 
@@ -73,16 +87,21 @@ func (r *recorded) AddCounter(string, uint32, []byte, int64, time.Duration, time
 	if r.had(readFull) {
 		return 0, false
 	}
-	if !r.next(readSum) {
-		return 0, true
+	return r.number(readSum), true
+}
+
+// number takes an entry that holds a varint.
+func (r *recorded) number(kind byte) int64 {
+	if !r.next(kind) {
+		return 0
 	}
-	sum, n := binary.Varint(r.rest)
+	value, n := binary.Varint(r.rest)
 	if n <= 0 {
 		r.wrong = true
-		return 0, true
+		return 0
 	}
 	r.rest = r.rest[n:]
-	return sum, true
+	return value
 }
 
 // had takes the next entry if it is of a kind, and reports whether it was.

@@ -13,11 +13,17 @@ import (
 type view struct {
 	item   *domain.Item
 	seed   uint64
-	fields []abi.Field           // those that the item has
-	index  [abi.FieldEnd]uint8   // place in fields plus one, 0 for absent
-	shapes []frame               // what the rules may see, each once
-	some   []abi.Field           // scratch for the fields of a shape
-	folded [abi.FieldEnd]folding // of texts
+	fields []abi.Field                       // those that the item has
+	index  [abi.FieldSlots]uint8             // place in fields plus one, 0 for absent
+	shapes []frame                           // what the rules may see, each once
+	some   []abi.Field                       // scratch for the fields of a shape
+	folded [abi.FieldEmailDomain + 1]folding // of texts
+
+	extended bool   // a rule declares one of abi.ExtendedFields
+	language string // the detected one, if detected is set
+	detected bool
+	// The outcomes that the present rule can read: from outside the judge, and from the judge's earlier rules.
+	supplied, earlier []domain.RuleOutcome
 
 	version words.Version
 	folder  words.Folder
@@ -113,6 +119,9 @@ func (v *view) show(item *domain.Item) {
 	v.number(abi.FieldRevision, item.RuleRevision())
 	v.text(abi.FieldLocale, item.Locale)
 	v.text(abi.FieldAuthorName, item.Author.Name)
+	if v.extended {
+		v.showExtended(item)
+	}
 	v.text(abi.FieldText, item.Text)
 }
 
@@ -120,7 +129,7 @@ func (v *view) show(item *domain.Item) {
 func (v *view) add(id abi.FieldID, typ abi.Type) *abi.Field {
 	n := len(v.fields)
 	if n == cap(v.fields) {
-		v.fields = slices.Grow(v.fields, int(abi.FieldEnd))
+		v.fields = slices.Grow(v.fields, abi.FieldSlots)
 	}
 	v.fields = v.fields[:n+1]
 	v.index[id] = uint8(n + 1)
@@ -159,7 +168,7 @@ func (v *view) frameOf(i int) []byte {
 	}
 	f.built = true
 	fields := v.fields
-	if f.fields != abi.AllFields {
+	if f.fields != abi.AllFields || v.extended {
 		v.some = v.some[:0]
 		for j := range v.fields {
 			if f.fields.Has(v.fields[j].ID) {

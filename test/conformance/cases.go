@@ -11,7 +11,18 @@ import (
 )
 
 // Config is the configuration under which the cases run.
-const Config = `{"match": [["alpha", "beta*"]], "regex": [["x+y", "[0-9]{3}"]], "lists": [["Entry", "other"]], "accept": 1}`
+const Config = `{"match": [["alpha", "beta*"]], "regex": [["x+y", "[0-9]{3}"]], "lists": [["Entry", "other"]], "accept": 1,
+	"rules": [{"name": "Bets", "when": {"field": "text", "op": "containsWord", "value": ["poker", "casino"]}}]}`
+
+// Signals returns those of every item.
+func Signals() *domain.Signals {
+	return &domain.Signals{EmailVerified: new(true), EmailDomain: "example.com", Attributes: map[string]string{"plan": "free"}}
+}
+
+// Outcomes returns what other rules have said about every item.
+func Outcomes() []domain.RuleOutcome {
+	return []domain.RuleOutcome{{Rule: "toxicity", Score: 8000, Labels: []string{"insult"}, LabelScores: []uint16{7500}}}
+}
 
 // None is the code that stands for a negative answer.
 const None = 1<<32 - 1
@@ -21,7 +32,7 @@ type Case struct {
 	Shows       string // what is checked; several cases may show one thing
 	Title, Text string
 	Edit        bool
-	Want        domain.RuleOutcome // Action, Score, Severe, Code, Labels, Detail, Abstain
+	Want        domain.RuleOutcome // Action, Score, Severe, Code, Labels, Detail, Abstain, Review, Matches, Exempts
 	Failure     string             // "" : none; else one of the causes, separated by |
 	Cut         bool               // where the language's package cuts what would fail, Want is right, too
 }
@@ -34,6 +45,7 @@ func text(s string) domain.RuleOutcome {
 
 // Cases are the orders, in their order: some need what one before has stored.
 func Cases() []Case {
+	explained := []domain.RuleMatch{{Name: "name", Note: "note", Conditions: []string{"condition"}}}
 	return []Case{
 		{Shows: "Empty verdict and abstaining", Title: "none"},
 		{Shows: "Empty verdict and abstaining", Title: "abstain", Want: domain.RuleOutcome{Abstain: true}},
@@ -68,6 +80,21 @@ func Cases() []Case {
 		{Shows: "`kv_get`, `kv_put`: store and delete", Title: "kv_get", Text: "x", Want: code(None)},
 		{Shows: "`counter_add`, including after failures", Title: "count", Text: "x", Want: code(1)},
 		{Shows: "`counter_add`, including after failures", Title: "count", Text: "x", Want: code(2)},
+		{Shows: "Extended fields", Title: "length", Text: "Grüße", Want: code(5)},
+		{Shows: "Extended fields", Title: "email domain", Text: "x", Want: text("example.com")},
+		{Shows: "Undeclared fields", Title: "has verified", Text: "x", Want: code(0)},
+		{Shows: "Language and attributes", Title: "language", Text: "This is what we were all waiting for", Want: text("en")},
+		{Shows: "Language and attributes", Title: "attribute", Text: "x", Want: text("free")},
+		{Shows: "`outcome`", Title: "outcome", Want: code(8000)},
+		{Shows: "`outcome`", Title: "outcome", Text: "insult", Want: code(7500)},
+		{Shows: "`outcome`", Title: "outcome", Text: "threat", Want: code(None)},
+		{Shows: "`explain`, `review`, `exempt`", Title: "explain", Text: "spam",
+			Want: domain.RuleOutcome{Code: 1, Review: true, Matches: explained, Exempts: []string{"spam"}}},
+		{Shows: "`explain`, `review`, `exempt`", Title: "explain", Text: "No Name",
+			Want: domain.RuleOutcome{Review: true, Matches: explained}},
+		{Shows: "`condition`, `rule_text`", Title: "condition", Text: "a CASINO", Want: text("casino")},
+		{Shows: "`condition`, `rule_text`", Title: "condition", Text: "a castle", Want: code(0)},
+		{Shows: "`condition`, `rule_text`", Title: "rule_text", Text: "x", Want: text("Bets")},
 		{Shows: "Trap", Title: "trap", Text: "x", Failure: "trap|exit"},
 		{Shows: "Host calls in an infinite loop", Title: "loop", Text: "x", Failure: "too many host calls"},
 		{Shows: "Infinite loop", Title: "spin", Text: "x", Failure: "fuel"},

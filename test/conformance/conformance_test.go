@@ -74,12 +74,12 @@ func (r run) order(title, text string, edit bool) domain.RuleOutcome {
 	item := &domain.Item{
 		Kind: domain.KindComment, ID: domain.NewID(1, at, 1), Rev: 1, Post: domain.NewID(1, at, 2),
 		Title: title, Text: text, Author: domain.Author{ID: domain.NewID(1, at, 3), Name: "Ann"},
-		Counts: domain.Counts{Approved: 4}, At: at,
+		Counts: domain.Counts{Approved: 4}, At: at, Signals: conformance.Signals(),
 	}
 	if edit {
 		item.Rev = 2
 	}
-	o := r.judge.Judge(item, r.state).Outcomes[0]
+	o := r.judge.Judge(item, &domain.StateWithOutcomes{RuleState: r.state, Outcomes: conformance.Outcomes()}).Outcomes[0]
 	r.state.Settle()
 	return o
 }
@@ -179,7 +179,7 @@ func (g guest) compare(t *testing.T, c conformance.Case, o domain.RuleOutcome) {
 		return
 	}
 	got := domain.RuleOutcome{Abstain: o.Abstain, Action: o.Action, Score: o.Score, Severe: o.Severe, Code: o.Code,
-		Labels: o.Labels, Detail: o.Detail, Failure: o.Failure}
+		Labels: o.Labels, Detail: o.Detail, Failure: o.Failure, Review: o.Review, Matches: o.Matches, Exempts: o.Exempts}
 	if len(got.Labels) == 0 {
 		got.Labels = nil
 	}

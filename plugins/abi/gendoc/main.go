@@ -46,8 +46,8 @@ func Document(path string) ([]byte, error) {
 	}
 	fmt.Fprintf(&b, "\nThe functions of `%s` require the capability `%s`.\n", abi.WASIModule,
 		strings.Join(abi.Needs(abi.WASIModule, "").Words(), " "))
-	b.WriteString("\n## Field and capability names\n\n" + list("fields", abi.AllFields.Words()) +
-		list("capabilities", abi.AllCapabilities.Words()))
+	b.WriteString("\n## Field and capability names\n\n" + list("fields", (abi.AllFields|abi.ExtendedFields).Words()) +
+		list("capabilities", (abi.AllCapabilities|abi.ExtendedCapabilities).Words()))
 	b.WriteString("\n## Limits\n\n| Limit | Value |\n|---|--:|\n")
 	for _, l := range []struct {
 		what string
@@ -59,6 +59,8 @@ func Document(path string) ([]byte, error) {
 		{"Log output per item (bytes)", abi.MaxLog},
 		{"Host calls per item", abi.MaxHostCalls}, {"Counter window (seconds)", abi.MaxWindow},
 		{"Key length (bytes); longer keys are hashed", abi.MaxKey}, {"Value size (bytes)", abi.MaxValue},
+		{"Matches per verdict", abi.MaxMatches}, {"Length of a match's name (bytes)", abi.MaxMatchName},
+		{"Notes and conditions per verdict (bytes)", abi.MaxExplanation}, {"Exemptions per verdict", abi.MaxExempts},
 	} {
 		fmt.Fprintf(&b, "| %s | %d |\n", l.what, l.n)
 	}

@@ -18,7 +18,10 @@
 /* Fields of an item. TK_LOCALE is reserved: no item has it. */
 enum {
 	TK_KIND = 1, TK_ID, TK_POST, TK_PARENT, TK_TITLE, TK_TEXT, TK_AUTHOR, TK_AUTHOR_AGE, TK_APPROVED, TK_REJECTED, TK_HELD,
-	TK_REPORTS, TK_LOCALE, TK_REVISION, TK_AUTHOR_NAME
+	TK_REPORTS, TK_LOCALE, TK_REVISION, TK_AUTHOR_NAME,
+	/* From cluster format 6 on. TK_LANGUAGE and TK_ATTRIBUTES are never in the frame: read them with tk_field. */
+	TK_ACCOUNT_AGE, TK_LENGTH, TK_EMAIL_VERIFIED, TK_EMAIL_DOMAIN, TK_ITEM_REPORTS, TK_SIMILAR_AUTHORS, TK_DOMAIN_AUTHORS,
+	TK_LANGUAGE, TK_ATTRIBUTES
 };
 
 enum { TK_KIND_POST = 1, TK_KIND_COMMENT, TK_KIND_TICKET }; /* the last is reserved: rules do not judge tickets */
@@ -26,6 +29,7 @@ enum { TK_NONE, TK_ALLOW, TK_FLAG, TK_HOLD, TK_REJECT };
 enum { TK_LOWER = 1, TK_FOLDED, TK_SKELETON }; /* forms of tk_norm */
 enum { TK_HASH_TEXT = 1, TK_HASH_SIM };         /* kinds of tk_hash */
 enum { TK_DEBUG, TK_INFO, TK_WARN, TK_ERROR };  /* levels of tk_log */
+enum { TK_EXPLAIN_MATCH = 1, TK_EXPLAIN_NOTE, TK_EXPLAIN_CONDITION }; /* parts of tk_explain */
 enum { TK_NO_ENTRY = -1, TK_DENIED = -2, TK_LIMIT = -3, TK_BAD_ARGUMENT = -4, TK_TOO_BIG = -5, TK_UNAVAILABLE = -6 };
 
 /* The host's functions. Counters and values live in the slot of the item's author, one of 1,024, which its authors share. */
@@ -44,6 +48,14 @@ TK_IMPORT("list_has") int32_t tk_list_has(int32_t list, int32_t field);
 TK_IMPORT("kv_get") int32_t tk_kv_get(const void *key, int32_t key_len, void *ptr, int32_t cap);
 TK_IMPORT("kv_put") int32_t tk_kv_put(const void *key, int32_t key_len, const void *val, int32_t val_len, int32_t ttl_s);
 TK_IMPORT("rand") int64_t tk_rand(void);
+
+/* From cluster format 6 on. */
+TK_IMPORT("outcome") int32_t tk_outcome(const char *rule, int32_t rule_len, const char *label, int32_t label_len);
+TK_IMPORT("explain") int32_t tk_explain(int32_t part, const char *ptr, int32_t len);
+TK_IMPORT("review") int32_t tk_review(void);
+TK_IMPORT("exempt") int32_t tk_exempt(const char *rule, int32_t len);
+TK_IMPORT("condition") int32_t tk_condition(int32_t search, void *ptr, int32_t cap);
+TK_IMPORT("rule_text") int32_t tk_rule_text(int32_t text, void *ptr, int32_t cap);
 
 /* A stretch of bytes. Not terminated. */
 typedef struct { const uint8_t *p; uint32_t n; } tk_bytes;

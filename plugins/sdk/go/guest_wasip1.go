@@ -77,6 +77,24 @@ func importDetail(ptr unsafe.Pointer, length int32) int32
 //go:wasmimport ticketing log
 func importLog(level int32, ptr unsafe.Pointer, length int32)
 
+//go:wasmimport ticketing outcome
+func importOutcome(rule unsafe.Pointer, ruleLen int32, label unsafe.Pointer, labelLen int32) int32
+
+//go:wasmimport ticketing explain
+func importExplain(part int32, ptr unsafe.Pointer, length int32) int32
+
+//go:wasmimport ticketing review
+func importReview() int32
+
+//go:wasmimport ticketing exempt
+func importExempt(ptr unsafe.Pointer, length int32) int32
+
+//go:wasmimport ticketing condition
+func importCondition(search int32, ptr unsafe.Pointer, cap int32) int32
+
+//go:wasmimport ticketing rule_text
+func importRuleText(text int32, ptr unsafe.Pointer, cap int32) int32
+
 func room(b []byte) (unsafe.Pointer, int32) {
 	return unsafe.Pointer(unsafe.SliceData(b)), int32(len(b))
 }
@@ -138,4 +156,29 @@ func hostDetail(detail string) int32 {
 func hostLog(level Level, line string) {
 	p, n := text(line)
 	importLog(int32(level), p, n)
+}
+
+func hostOutcome(rule, label string) int32 {
+	r, rn := text(rule)
+	l, ln := text(label)
+	return importOutcome(r, rn, l, ln)
+}
+
+func hostExplain(part int32, s string) {
+	p, n := text(s)
+	importExplain(part, p, n)
+}
+
+func hostReview() { importReview() }
+
+func hostExempt(rule string) int32 { return importExempt(text(rule)) }
+
+func hostCondition(search int32, buf []byte) int32 {
+	p, n := room(buf)
+	return importCondition(search, p, n)
+}
+
+func hostRuleText(number int32, buf []byte) int32 {
+	p, n := room(buf)
+	return importRuleText(number, p, n)
 }

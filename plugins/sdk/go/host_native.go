@@ -4,6 +4,7 @@ package rule
 
 import (
 	"encoding/binary"
+	"encoding/json"
 	"time"
 )
 
@@ -24,6 +25,15 @@ type HostFuncs struct {
 	Put      func(key string, value []byte, ttl time.Duration) // a nil value removes
 	Rand     func() uint64
 	Log      func(level Level, line string)
+
+	Language   string            // what Language returns
+	Attributes map[string]string // what Attributes returns
+	Outcome    func(rule, label string) (score uint16, ok bool)
+	Explain    func(part int, text string) // 1: a match's name, 2: its note, 3: a condition
+	Review     func()
+	Exempt     func(rule string)
+	Condition  func(search int) (matched, known bool, entry string)
+	RuleText   func(number int) string
 }
 
 // unavailable is the contract's error for what this host cannot do, noEntry for what is not there.
@@ -114,7 +124,16 @@ func packHit(h Hit, ok bool) int64 {
 	return int64(h.Pattern)<<32 | int64(h.Offset)
 }
 
-func hostField(Field, []byte) int32 { return unavailable }
+func hostField(f Field, buf []byte) int32 {
+	switch {
+	case f == language && Host.Language != "":
+		return fit(buf, Host.Language)
+	case f == attributes && Host.Attributes != nil:
+		object, _ := json.Marshal(Host.Attributes) // a map of strings cannot fail
+		return fit(buf, string(object))
+	}
+	return unavailable
+}
 
 func hostMatch(set int32, f Field) int64 {
 	if Host.Match == nil {
@@ -205,4 +224,55 @@ func hostLog(level Level, line string) {
 	if Host.Log != nil {
 		Host.Log(level, line)
 	}
+}
+
+func hostOutcome(rule, label string) int32 {
+	if Host.Outcome == nil {
+		return unavailable
+	}
+	if score, ok := Host.Outcome(rule, label); ok {
+		return int32(score)
+	}
+	return noEntry
+}
+
+func hostExplain(part int32, text string) {
+	if Host.Explain != nil {
+		Host.Explain(int(part), text)
+	}
+}
+
+func hostReview() {
+	if Host.Review != nil {
+		Host.Review()
+	}
+}
+
+func hostExempt(rule string) int32 {
+	if Host.Exempt == nil {
+		return unavailable
+	}
+	Host.Exempt(rule)
+	return 0
+}
+
+func hostCondition(search int32, buf []byte) int32 {
+	if Host.Condition == nil {
+		return unavailable
+	}
+	matched, known, entry := Host.Condition(int(search))
+	switch {
+	case !known:
+		return noEntry
+	case !matched:
+		return 0
+	}
+	return 1 + fit(buf, entry)
+}
+
+func hostRuleText(number int32, buf []byte) int32 {
+	if Host.RuleText == nil {
+		return unavailable
+	}
+	return fit(buf, Host.RuleText(int(number)))
 }

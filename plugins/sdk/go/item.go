@@ -26,6 +26,18 @@ const (
 	Locale           // text: the author's locale when the item was written, a BCP 47 tag such as pt-BR
 	Revision         // number
 	AuthorName       // text
+
+	// The following fields require cluster format 6.
+
+	AccountAge     // number: like AuthorAge, but absent if unknown
+	Length         // number: characters in the text
+	EmailVerified  // number: 1 or 0; absent if the author has no email address
+	EmailDomain    // text
+	ItemReports    // number: users who have reported this revision
+	SimilarAuthors // number: other new authors who recently posted a near-duplicate
+	DomainAuthors  // number: other new authors who recently linked to the same domain
+	language
+	attributes
 )
 
 // The values of the field Kind.

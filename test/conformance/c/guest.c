@@ -37,6 +37,31 @@ static uint64_t failures(tk_bytes what) {
 	return ~(uint64_t)0;
 }
 
+static uint64_t moderation(tk_bytes what, tk_bytes frame) {
+	tk_bytes value = tk_value(frame, TK_TEXT);
+	if (tk_is(what, "length")) return code((int64_t)tk_number(frame, TK_LENGTH));
+	if (tk_is(what, "email domain")) return text(tk_field(TK_EMAIL_DOMAIN, big, sizeof big));
+	if (tk_is(what, "has verified")) return code(tk_value(frame, TK_EMAIL_VERIFIED).n != 0);
+	if (tk_is(what, "language")) return text(tk_field(TK_LANGUAGE, big, sizeof big));
+	if (tk_is(what, "attribute")) {
+		tk_bytes all = {(const uint8_t *)big + 1024, (uint32_t)tk_field(TK_ATTRIBUTES, big + 1024, 8192)};
+		tk_json_copy(big, 1024, tk_json_get(all, "plan"));
+		return text((int32_t)tk_strlen(big));
+	}
+	if (tk_is(what, "outcome")) return code(tk_outcome("toxicity", 8, (const char *)value.p, (int32_t)value.n));
+	if (tk_is(what, "condition")) {
+		int32_t found = tk_condition(0, big, sizeof big);
+		return found > 0 ? text(found - 1) : code(found);
+	}
+	if (tk_is(what, "rule_text")) return text(tk_rule_text(0, big, sizeof big));
+	if (!tk_is(what, "explain")) return failures(what);
+	tk_explain(TK_EXPLAIN_MATCH, "name", 4);
+	tk_explain(TK_EXPLAIN_NOTE, "note", 4);
+	tk_explain(TK_EXPLAIN_CONDITION, "condition", 9);
+	tk_review();
+	return code(tk_exempt((const char *)value.p, (int32_t)value.n) == 0);
+}
+
 static uint64_t tk_eval_rule(tk_bytes frame) {
 	tk_bytes what = tk_value(frame, TK_TITLE), value = tk_value(frame, TK_TEXT);
 	if (tk_is(what, "none")) return TK_OK;
@@ -70,5 +95,5 @@ static uint64_t tk_eval_rule(tk_bytes frame) {
 	if (tk_is(what, "rand")) return code(tk_rand());
 	if (tk_is(what, "log")) { tk_log(TK_WARN, "a line", 6); return TK_OK; }
 	uint64_t answer = memory(what, value);
-	return answer != ~(uint64_t)0 ? answer : failures(what);
+	return answer != ~(uint64_t)0 ? answer : moderation(what, frame);
 }

@@ -11,7 +11,8 @@ import (
 )
 
 type config struct {
-	Accept int `json:"accept"`
+	Accept int   `json:"accept"`
+	Rules  []any `json:"rules"`
 }
 
 func init() {
@@ -124,6 +125,34 @@ func memory(item rule.Item) rule.Verdict {
 	case "count":
 		n, _ := rule.Count(1, rule.Author, 1, time.Minute)
 		return code(uint64(n))
+	}
+	return moderation(item)
+}
+
+func moderation(item rule.Item) rule.Verdict {
+	switch item.Title() {
+	case "length":
+		return code(item.Number(rule.Length))
+	case "email domain":
+		return text(item.String(rule.EmailDomain))
+	case "has verified":
+		return yes(item.Has(rule.EmailVerified))
+	case "language":
+		return text(rule.Language())
+	case "attribute":
+		return text(rule.Attributes()["plan"])
+	case "outcome":
+		score, ok := rule.Outcome("toxicity", item.Text())
+		return hit(int(score), ok)
+	case "condition":
+		_, _, entry := rule.Condition(0)
+		return text(entry)
+	case "rule_text":
+		return text(rule.RuleText(0))
+	case "explain":
+		rule.Explain("name", "note", "condition")
+		rule.Review()
+		return yes(rule.Exempt(item.Text()))
 	}
 	return failures(item)
 }

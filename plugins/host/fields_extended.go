@@ -1,0 +1,100 @@
+package host
+
+import (
+	"strings"
+	"unicode/utf8"
+
+	"ticketing/domain"
+	"ticketing/internal/text/langdetect"
+	"ticketing/plugins/abi"
+)
+
+// languageSample is how many bytes of an item the language detector gets.
+const languageSample = 2 << 10
+
+// knownFields returns the fields that exist for a module. One that declares no extended field gets the same errors for
+// their numbers as in earlier releases, so that its decisions replay.
+func (a *admitted) knownFields() abi.Fields {
+	if a.fields&abi.ExtendedFields == 0 {
+		return abi.AllFields
+	}
+	return abi.AllFields | abi.ExtendedFields
+}
+
+// showExtended adds the extended fields that belong in a frame.
+func (v *view) showExtended(item *domain.Item) {
+	v.detected = false
+	signals := signalsOf(item)
+	if item.AuthorAgeKnown() {
+		v.number(abi.FieldAccountAge, uint64(max(item.AuthorAge, 0)))
+	}
+	v.number(abi.FieldLength, uint64(utf8.RuneCountInString(item.Text)))
+	if verified := signals.EmailVerified; verified != nil && *verified {
+		v.number(abi.FieldEmailVerified, 1)
+	} else if verified != nil {
+		v.number(abi.FieldEmailVerified, 0)
+	}
+	v.text(abi.FieldEmailDomain, signals.EmailDomain)
+	v.number(abi.FieldItemReports, uint64(signals.Reports))
+	v.number(abi.FieldSimilarAuthors, uint64(signals.SimilarAuthors))
+	v.number(abi.FieldDomainAuthors, uint64(signals.DomainAuthors))
+}
+
+func signalsOf(item *domain.Item) domain.Signals {
+	if item.Signals == nil {
+		return domain.Signals{}
+	}
+	return *item.Signals
+}
+
+// computedField returns a field that is too expensive for every frame, or nil if the item does not have it.
+func (c *call) computedField(id abi.FieldID) *abi.Field {
+	var value []byte
+	if attributes := signalsOf(c.view.item).Attributes; id == abi.FieldAttributes && len(attributes) > 0 {
+		value, _ = marshal(attributes) // a map of strings cannot fail
+		c.charge(costNorm * len(value))
+	} else if id == abi.FieldLanguage {
+		value = []byte(c.language())
+	}
+	if len(value) == 0 {
+		return nil
+	}
+	return &abi.Field{ID: id, Type: abi.TypeBytes, Bytes: value}
+}
+
+// language returns the item's language, or "" if it is unclear. It is recorded, because a later release may detect
+// another one.
+func (c *call) language() string {
+	if s := &c.searcher; !s.hasLanguage {
+		c.charge(costLanguage)
+		s.hasLanguage, s.language = true, unpackCode(c.input(func() int64 { return packCode(c.view.detectLanguage()) }))
+	}
+	return c.searcher.language
+}
+
+func (v *view) detectLanguage() string {
+	if !v.detected {
+		expected, _, _ := strings.Cut(v.item.Locale, "-")
+		v.detected, v.language = true, langdetect.Detect(v.item.Excerpt(languageSample), expected)
+	}
+	if v.language == langdetect.Undetermined {
+		return ""
+	}
+	return v.language
+}
+
+// packCode stores a language code in a number, one byte for each letter.
+func packCode(code string) (n int64) {
+	for i := range len(code) {
+		n |= int64(code[i]) << (8 * i)
+	}
+	return n
+}
+
+func unpackCode(n int64) string {
+	var code []byte
+	for ; n > 0; n >>= 8 {
+		code = append(code, byte(n))
+	}
+	return string(code)
+}

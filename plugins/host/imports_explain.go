@@ -1,0 +1,78 @@
+package host
+
+import (
+	"slices"
+	"unicode/utf8"
+
+	"github.com/tetratelabs/wazero/api"
+
+	"ticketing/domain"
+	"ticketing/plugins/abi"
+)
+
+// An explanation is what a guest has added to its verdict with the imports explain, review and exempt.
+type explanation struct {
+	matches   []domain.RuleMatch
+	explained int // bytes of notes and conditions
+	review    bool
+	exempts   []string
+}
+
+func importExplain(c *call, memory api.Memory, stack []uint64) {
+	if c.view == nil {
+		stack[0] = code(abi.Denied)
+		return
+	}
+	text := c.bytes(memory, stack[1], stack[2])
+	c.charge(len(text))
+	stack[0] = code(c.explain(uint32(stack[0]), text))
+}
+
+func (e *explanation) explain(part uint32, text []byte) abi.ErrorCode {
+	switch {
+	case part < abi.ExplainMatch || part > abi.ExplainCondition || len(text) == 0 || !utf8.Valid(text):
+		return abi.BadArgument
+	case part == abi.ExplainMatch && (len(e.matches) == abi.MaxMatches || len(text) > abi.MaxMatchName):
+		e.explained = abi.MaxExplanation // its note and conditions must not end up in the previous match
+		return abi.Limit
+	case part == abi.ExplainMatch:
+		e.matches = append(e.matches, domain.RuleMatch{Name: string(text)})
+		return 0
+	case len(e.matches) == 0:
+		return abi.BadArgument
+	case e.explained+len(text) > abi.MaxExplanation:
+		return abi.Limit
+	}
+	e.explained += len(text)
+	if m := &e.matches[len(e.matches)-1]; part == abi.ExplainNote {
+		m.Note = string(text)
+	} else {
+		m.Conditions = append(m.Conditions, string(text))
+	}
+	return 0
+}
+
+func importReview(c *call, _ api.Memory, stack []uint64) {
+	if stack[0] = code(abi.Denied); c.view != nil {
+		stack[0], c.review = 0, true
+	}
+}
+
+func importExempt(c *call, memory api.Memory, stack []uint64) {
+	if c.view == nil {
+		stack[0] = code(abi.Denied)
+		return
+	}
+	raw := c.bytes(memory, stack[0], stack[1])
+	c.charge(costState)
+	switch name := string(raw[:min(len(raw), abi.MaxLabel)]); {
+	case !domain.ValidPluginName(name):
+		stack[0] = code(abi.BadArgument)
+	case slices.Contains(c.exempts, name):
+		stack[0] = 0
+	case len(c.exempts) == abi.MaxExempts:
+		stack[0] = code(abi.Limit)
+	default:
+		stack[0], c.exempts = 0, append(c.exempts, name)
+	}
+}

@@ -1,0 +1,126 @@
+package host
+
+import (
+	"slices"
+
+	"github.com/tetratelabs/wazero/api"
+
+	"ticketing/domain"
+	"ticketing/internal/conditions"
+	"ticketing/plugins/abi"
+	"ticketing/plugins/meter"
+)
+
+// readsOutcomes reports whether a rule can read other rules' outcomes with its configuration.
+func (c *contender) readsOutcomes() bool {
+	if c == nil {
+		return false
+	}
+	if rules := c.loaded.sets.rules; rules != nil && rules.readsOutcomes {
+		return true
+	}
+	return slices.ContainsFunc(c.loaded.version.module.Imports, func(i meter.Import) bool {
+		return i.Module == abi.Module && i.Name == abi.ImportOutcome
+	})
+}
+
+// runReadersLast moves the rules that read outcomes behind the others.
+func (j *judge) runReadersLast() {
+	var others, readers []judgeRule
+	for _, r := range j.rules {
+		if r.active.readsOutcomes() || r.canary.readsOutcomes() || r.previous.readsOutcomes() || r.shadow.readsOutcomes() {
+			readers = append(readers, r)
+		} else {
+			others = append(others, r)
+			j.reordered = len(readers) > 0
+		}
+	}
+	j.rules = append(others, readers...)
+}
+
+// restoreOrder sorts the outcomes back into the order of the rule set, which breaks ties between them.
+func (j *judge) restoreOrder(out *domain.Judgement) {
+	position := func(i int) int {
+		name := out.Outcomes[i].Rule
+		for n := range j.rules {
+			if j.rules[n].rule.Name == name {
+				return j.rules[n].position
+			}
+		}
+		return 0
+	}
+	for next := 1; next < len(out.Outcomes); next++ {
+		for i := next; i > 0 && position(i) < position(i-1); i-- {
+			out.Outcomes[i], out.Outcomes[i-1] = out.Outcomes[i-1], out.Outcomes[i]
+			if out.Reads != nil {
+				out.Reads[i], out.Reads[i-1] = out.Reads[i-1], out.Reads[i]
+			}
+		}
+	}
+}
+
+// eachOutcome visits the outcomes that the present rule can read.
+func (v *view) eachOutcome(visit func(*domain.RuleOutcome)) {
+	for _, list := range [...][]domain.RuleOutcome{v.supplied, v.earlier} {
+		for i := range list {
+			visit(&list[i])
+		}
+	}
+}
+
+// score returns the highest score that a plugin gave to a label, or -1. An empty plugin means all plugins, and an empty
+// label means the item.
+func (v *view) score(plugin, label string) int64 {
+	best := int64(abi.NoEntry)
+	v.eachOutcome(func(o *domain.RuleOutcome) {
+		if !conditions.Answered(o) || plugin != "" && conditions.PluginOf(o) != plugin {
+			return
+		}
+		if label == "" {
+			best = max(best, int64(o.Score))
+		}
+		for n := range o.Labels {
+			if o.Labels[n] == label {
+				best = max(best, int64(conditions.LabelScore(o, n)))
+			}
+		}
+	})
+	return best
+}
+
+// findLabel returns 1 plus the index of the first of labels that another rule is sure of. Without one it returns 0, or
+// -1 if a rule failed and so might have added it.
+func (v *view) findLabel(labels []string) (result int64) {
+	first := len(labels)
+	v.eachOutcome(func(o *domain.RuleOutcome) {
+		if o.Failure != "" {
+			result = int64(abi.NoEntry)
+		}
+		if !conditions.Answered(o) {
+			return
+		}
+		for _, label := range o.Sure() {
+			if i := slices.Index(labels[:first], label); i >= 0 {
+				first = i
+			}
+		}
+	})
+	if first < len(labels) {
+		return int64(first) + 1
+	}
+	return result
+}
+
+func importOutcome(c *call, memory api.Memory, stack []uint64) {
+	if c.view == nil {
+		stack[0] = code(abi.Denied)
+		return
+	}
+	plugin, label := c.bytes(memory, stack[0], stack[1]), c.bytes(memory, stack[2], stack[3])
+	if len(plugin) > abi.MaxLabel || len(label) > abi.MaxLabel {
+		stack[0] = code(abi.TooBig)
+		return
+	}
+	c.charge(costState)
+	stack[0] = api.EncodeI32(int32(c.input(func() int64 { return c.view.score(string(plugin), string(label)) })))
+}

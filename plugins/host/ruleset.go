@@ -1,0 +1,289 @@
+package host
+
+import (
+	"bytes"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"maps"
+	"math"
+	"slices"
+	"strings"
+
+	"ticketing/domain"
+	"ticketing/internal/conditions"
+	"ticketing/internal/text/words"
+	"ticketing/plugins/abi"
+)
+
+// ruleSetFuel is the default fuel limit of a plugin with the capability conditions. It covers the most expensive valid
+// rule set on the longest text.
+const ruleSetFuel = 200_000_000
+
+// A ruleSet is the compiled property "rules" of a configuration. The host runs its searches. The guest evaluates the
+// trees, compares numbers and chooses the verdict. It is immutable.
+type ruleSet struct {
+	source  []conditions.Rule
+	guest   []guestRule                // for each of source, enabled or not
+	members map[string]json.RawMessage // the rest of the guest's configuration
+	texts   []string                   // for rule_text
+
+	searches      []search
+	subjects      []subject
+	wordSets      []wordSet
+	words         *words.Finder // of all wordSets; nil if there are none
+	readsOutcomes bool
+}
+
+// A guestRule is a rule in the form that package abi documents.
+type guestRule struct {
+	Number        int               `json:"number"`
+	Name          *int              `json:"name"`
+	Action        conditions.Action `json:"action"`
+	Priority      int               `json:"priority"`
+	Expires       int64             `json:"expires,omitzero"`
+	Note          *int              `json:"note,omitzero"`
+	Message       *int              `json:"message,omitzero"`
+	Label         *int              `json:"label,omitzero"`
+	Exempt        []int             `json:"exempt,omitzero"`
+	ExemptPlugins []*int            `json:"exemptPlugins,omitzero"`
+	When          guestNode         `json:"when"`
+}
+
+type guestNode struct {
+	All     []guestNode `json:"all,omitzero"`
+	Any     []guestNode `json:"any,omitzero"`
+	Not     *guestNode  `json:"not,omitzero"`
+	Search  *int        `json:"search,omitzero"`
+	Several bool        `json:"several,omitzero"`
+	Field   string      `json:"field,omitzero"`
+	Op      string      `json:"op,omitzero"`
+	Value   *int64      `json:"value,omitzero"`
+	Text    *int        `json:"text,omitzero"`
+}
+
+// A listSource reads a stored list.
+type listSource func(domain.Digest) ([]byte, error)
+
+func noLists(domain.Digest) ([]byte, error) {
+	return nil, invalid("golden tests cannot use named lists.")
+}
+
+// A ruleCompiler builds a ruleSet.
+type ruleCompiler struct {
+	*ruleSet
+	module  *admitted
+	version words.Version
+	config  *conditions.Config
+	fetch   listSource
+
+	list      *words.List
+	listBytes int
+	// The numbers of what has been compiled already.
+	textOf, searchOf, wordSetOf map[string]int
+}
+
+// decodeRules reads the properties of a configuration that belong to a rule set.
+func decodeRules(config []byte) (*conditions.Config, error) {
+	var members map[string]json.RawMessage
+	if len(config) == 0 || json.Unmarshal(config, &members) != nil || members == nil {
+		return &conditions.Config{}, nil // parseConfigBy reports it
+	}
+	maps.DeleteFunc(members, func(name string, _ json.RawMessage) bool {
+		return name != "rules" && name != "namedLists" && name != "regex"
+	})
+	ours, err := marshal(members)
+	if err != nil {
+		return nil, err
+	}
+	return conditions.Decode(ours)
+}
+
+// namedLists returns the stored lists that a rule set loads, each as often as it is compiled.
+func namedLists(config []byte) (all []domain.Digest) {
+	if !bytes.Contains(config, []byte(longName)) {
+		return nil
+	}
+	c, err := decodeRules(config)
+	if err != nil {
+		return nil
+	}
+	seen := map[string]bool{}
+	for _, leaf := range c.Leaves() {
+		if key := wordSetKey(leaf); usesLists(leaf) && !seen[key] {
+			seen[key] = true
+			for _, name := range leaf.Strings() {
+				if list, ok := c.NamedLists[name]; ok {
+					all = append(all, list.Digest)
+				}
+			}
+		}
+	}
+	return all
+}
+
+// compileRules compiles the rule set of a module that has the capability conditions, and rewrites the guest's
+// configuration. An invalid rule set is Invalid, and wraps a [*conditions.Error].
+func (s *sets) compileRules(module *admitted, v words.Version, config []byte, fetch listSource) error {
+	if !module.can.Has(abi.CanUseConditions) {
+		return nil
+	}
+	c := &ruleCompiler{ruleSet: &ruleSet{}, module: module, version: v, fetch: fetch, list: words.NewList(v),
+		textOf: map[string]int{}, searchOf: map[string]int{}, wordSetOf: map[string]int{}}
+	if err := c.compile(config); err != nil {
+		return asInvalid(err)
+	}
+	if err := json.Unmarshal(s.guest, &c.members); err != nil {
+		return err
+	}
+	delete(c.members, "rules")
+	delete(c.members, "namedLists")
+	enabled := slices.DeleteFunc(slices.Clone(c.guest), func(r guestRule) bool { return c.source[r.Number-1].Disabled })
+	s.rules, s.idle = c.ruleSet, len(enabled) == 0
+	for name, value := range c.members {
+		s.idle = s.idle && (name == "judge_staff" || string(value) == "[]")
+	}
+	var err error
+	s.guest, err = withRules(c.members, enabled)
+	return err
+}
+
+// asInvalid turns a [*conditions.Error] into an error for users.
+func asInvalid(err error) error {
+	if e := new(conditions.Error); errors.As(err, &e) {
+		msg := e.Error()
+		if !strings.HasSuffix(msg, "?") {
+			msg += "."
+		}
+		return &domain.Error{Kind: domain.Invalid, Msg: msg, Err: e}
+	}
+	return err
+}
+
+func problem(path, format string, args ...any) error {
+	return &conditions.Error{Path: path, Problem: fmt.Sprintf(format, args...)}
+}
+
+// withRules returns a guest's configuration.
+func withRules(members map[string]json.RawMessage, rules []guestRule) (_ []byte, err error) {
+	if members = maps.Clone(members); len(rules) > 0 {
+		if members["rules"], err = marshal(rules); err != nil {
+			return nil, err
+		}
+	}
+	return marshal(members)
+}
+
+func (c *ruleCompiler) compile(config []byte) (err error) {
+	if c.config, err = decodeRules(config); err != nil {
+		return err
+	}
+	if err := c.config.Validate(); err != nil {
+		return err
+	}
+	if err := c.config.CheckLists(); err != nil {
+		return err
+	}
+	c.source = c.config.Rules
+	for i := range c.source {
+		r, err := c.rule(i)
+		if err != nil {
+			return err
+		}
+		c.guest = append(c.guest, r)
+	}
+	if len(c.wordSets) == 0 {
+		return nil
+	}
+	if c.words, err = c.list.Build(len(c.wordSets), conditions.MaxSameEnding); err != nil {
+		return problem("rules", "%v; combine conditions that list the same words, or shorten the lists", err)
+	}
+	return nil
+}
+
+func (c *ruleCompiler) rule(i int) (_ guestRule, err error) {
+	r := &c.source[i]
+	g := guestRule{Number: i + 1, Name: c.text(r.Name), Action: r.Action, Priority: r.Priority, Note: c.text(r.Note),
+		Message: c.text(r.Message), Label: c.text(r.Label)}
+	if g.Action == "" {
+		g.Action = conditions.Hold
+	}
+	if !r.Expires.IsZero() {
+		g.Expires = r.Expires.UnixMilli()
+	}
+	if len(r.Exempt) > 0 {
+		g.Exempt = []int{}
+	}
+	for _, name := range r.Exempt {
+		if n := slices.IndexFunc(c.source, func(r conditions.Rule) bool { return r.Name == name }); n >= 0 {
+			g.Exempt = append(g.Exempt, n+1)
+		} else {
+			g.ExemptPlugins = append(g.ExemptPlugins, c.text(name))
+		}
+	}
+	g.When, err = c.node(fmt.Sprintf("rules[%d].when", i), &r.When)
+	return g, err
+}
+
+// text returns the number of a text for rule_text, or nil for an empty one.
+func (c *ruleCompiler) text(s string) *int {
+	if s == "" {
+		return nil
+	}
+	n, ok := c.textOf[s]
+	if !ok {
+		n = len(c.texts)
+		c.textOf[s], c.texts = n, append(c.texts, s)
+	}
+	return &n
+}
+
+func (c *ruleCompiler) node(path string, n *conditions.Node) (g guestNode, err error) {
+	switch {
+	case n.Not != nil:
+		g.Not = new(guestNode)
+		*g.Not, err = c.node(path+".not", n.Not)
+	case n.All != nil:
+		g.All, err = c.nodes(path+".all", n.All)
+	case n.Any != nil:
+		g.Any, err = c.nodes(path+".any", n.Any)
+	default:
+		return c.leaf(path, n)
+	}
+	return g, err
+}
+
+func (c *ruleCompiler) nodes(path string, list []conditions.Node) (all []guestNode, err error) {
+	all = make([]guestNode, len(list))
+	for i := 0; i < len(list) && err == nil; i++ {
+		all[i], err = c.node(fmt.Sprintf("%s[%d]", path, i), &list[i])
+	}
+	return all, err
+}
+
+func (c *ruleCompiler) leaf(path string, n *conditions.Node) (guestNode, error) {
+	f, _, _ := conditions.FieldOf(n.Field)
+	g := guestNode{Text: c.text(n.Sentence())}
+	if _, searched := searchedFields[f.Name]; searched {
+		number, err := c.search(path, n)
+		g.Search, g.Several = &number, len(n.Strings()) > 1 || usesLists(n)
+		return g, err
+	}
+	var value int64
+	number, isNumber := n.Number()
+	switch yes, isBool := n.Bool(); {
+	case f.Name == conditions.FieldAge:
+		value = int64(math.Round(number * 3_600_000))
+	case isNumber:
+		value = int64(number)
+	case yes:
+		value = 1 << 1
+	case isBool:
+		value = 1 << 0
+	}
+	for _, choice := range n.Strings() {
+		value |= 1 << slices.Index(f.Choices, choice)
+	}
+	g.Field, g.Op, g.Value = n.Field, n.Op, &value
+	return g, nil
+}

@@ -1,0 +1,128 @@
+package host
+
+import (
+	"bytes"
+	"strings"
+	"unicode"
+	"unicode/utf8"
+)
+
+// A link is a web address in a text, in folded form.
+type link struct {
+	address string // the host and the path, without scheme, user and port
+	hostLen int
+}
+
+// Searches see this many bytes from the start of a link's path, and fewer than maxHost from the end of its host.
+const (
+	maxLinkPath = 512
+	maxHost     = 1024
+)
+
+// The top-level domains that make a link of a bare name such as example.com. Ambiguous ones are also words or file
+// extensions, and count only before a slash. Replay depends on these lists, so they must not change.
+var (
+	linkEndings = setOf("com net org info biz co io tv tk ru uk de fr es nl eu ca au br pl xyz cn jp ch cz ua рф")
+
+	ambiguousEndings = setOf("me be us it in ly to gl at cc gg se no online site shop club top link live app dev " +
+		"bet casino vip win store pro")
+)
+
+func setOf(list string) map[string]bool {
+	set := map[string]bool{}
+	for _, s := range strings.Fields(list) {
+		set[s] = true
+	}
+	return set
+}
+
+// appendLinks appends the links in a folded text: URLs, names that start with www, and names with a common ending. It
+// takes time linear in the text.
+func appendLinks(links []link, text []byte) []link {
+	for at := 0; ; {
+		dot := bytes.IndexAny(text[at:], ".:")
+		if dot < 0 {
+			return links
+		}
+		dot += at
+		if after := text[dot+1:]; text[dot] == ':' && bytes.HasPrefix(after, []byte("//")) {
+			links, at = appendLink(links, text, dot+3+userLen(after[2:]), true)
+			continue
+		}
+		start := dot
+		for start > at {
+			r, n := utf8.DecodeLastRune(text[:start])
+			if !isHostRune(r) {
+				break
+			}
+			start -= n
+		}
+		if text[dot] == ':' || start == dot {
+			at = dot + 1
+			continue
+		}
+		links, at = appendLink(links, text, start, false)
+	}
+}
+
+// userLen returns the length of the "user@" that an authority starts with.
+func userLen(authority []byte) int {
+	if end := bytes.IndexAny(authority, `/?#\<>"`+spaces); end >= 0 {
+		authority = authority[:end]
+	}
+	return bytes.LastIndexByte(authority, '@') + 1
+}
+
+// appendLink appends the link whose host begins at start, if it is one, and returns where to continue.
+func appendLink(links []link, text []byte, start int, hasScheme bool) (_ []link, next int) {
+	end := start + prefixLen(text[start:], func(r rune) bool {
+		return isHostRune(r) || r == '.' || hasScheme && strings.ContainsRune("。%", r)
+	})
+	host := trimHost(text[start:end])
+	rest := text[start+len(host):]
+	if len(rest) > 1 && rest[0] == ':' && '0' <= rest[1] && rest[1] <= '9' {
+		rest = bytes.TrimLeft(rest[1:], "0123456789")
+	}
+	hasPath := len(rest) > 0 && strings.ContainsRune("/?#", rune(rest[0]))
+	isEmail := start > 0 && text[start-1] == '@' || bytes.HasPrefix(text[end:], []byte("@"))
+	if len(host) == 0 || !hasScheme && (isEmail || !isBareLink(host, hasPath && rest[0] == '/')) {
+		return links, end
+	}
+	var path []byte
+	if hasPath {
+		// A URL inside the path, as in [a.com/x](https://b.com) or a redirect, is a link of its own.
+		n := prefixLen(rest, func(r rune) bool { return r > ' ' && !strings.ContainsRune(`<>"()[]:`, r) })
+		path, end = bytes.TrimRight(rest[:min(n, maxLinkPath)], ".,;!?"), len(text)-len(rest)+n
+	}
+	name := strings.ToValidUTF8(string(host[max(len(host)-maxHost+1, 0):]), "")
+	name = strings.ReplaceAll(name, "。", ".")
+	return append(links, link{name + strings.ToValidUTF8(string(path), ""), len(name)}), end
+}
+
+// trimHost removes the punctuation that follows a host, and text in a script without spaces that follows a Latin ending.
+func trimHost(host []byte) []byte {
+	host = bytes.TrimRight(host, ".-_。")
+	ending := bytes.LastIndexByte(host, '.') + 1
+	if ascii := prefixLen(host[ending:], func(r rune) bool { return r < utf8.RuneSelf }); ending > 0 && ascii >= 2 {
+		if r, _ := utf8.DecodeRune(host[ending+ascii:]); r >= 0x0e00 && r != '。' && r != utf8.RuneError {
+			return host[:ending+ascii]
+		}
+	}
+	return host
+}
+
+func isBareLink(host []byte, beforeSlash bool) bool {
+	dot := bytes.LastIndexByte(host, '.')
+	ending := string(host[dot+1:])
+	return dot > 0 && (linkEndings[ending] || beforeSlash && ambiguousEndings[ending] ||
+		dot > 4 && bytes.HasPrefix(host, []byte("www.")))
+}
+
+func isHostRune(r rune) bool {
+	return r == '-' || r == '_' || unicode.IsLetter(r) || unicode.IsDigit(r) || r >= utf8.RuneSelf && unicode.IsMark(r)
+}
+
+// prefixLen returns the length of the longest prefix whose characters all satisfy ok.
+func prefixLen(text []byte, ok func(rune) bool) int {
+	return len(text) - len(bytes.TrimLeftFunc(text, ok))
+}

@@ -1,0 +1,183 @@
+package host
+
+import (
+	"maps"
+	"math/bits"
+	"regexp/syntax"
+	"slices"
+	"unicode"
+	"unicode/utf8"
+
+	"ticketing/internal/text/words"
+)
+
+// A bitNFA reports whether a text matches a program, with Unicode word boundaries. It keeps the live instructions in a
+// bit set, and advances a run of consecutive ones with a shift. Its worst case is several times faster than that of
+// package regexp, and does not depend on the size of character classes. It is immutable.
+type bitNFA struct {
+	prog *syntax.Prog
+	// starts divides the characters into ranges that no instruction tells apart. accepts has one bit set for each range:
+	// the instructions that consume its characters.
+	starts  []rune
+	ascii   [utf8.RuneSelf]uint8 // the ranges of the first characters
+	accepts []uint64
+	linear  []uint64 // instructions that consume a character and continue with the next instruction
+	silent  []uint64 // instructions that consume nothing
+}
+
+func consumes(inst *syntax.Inst) bool { return len(inst.Rune) > 0 }
+
+func newBitNFA(prog *syntax.Prog) *bitNFA {
+	width := (len(prog.Inst) + 63) / 64
+	m := &bitNFA{prog: prog, starts: rangeStarts(prog), linear: make([]uint64, width), silent: make([]uint64, width)}
+	m.accepts = make([]uint64, width*len(m.starts))
+	for pc := range prog.Inst {
+		inst, word, bit := &prog.Inst[pc], pc/64, uint64(1)<<(pc%64)
+		if !consumes(inst) {
+			m.silent[word] |= bit
+			continue
+		}
+		if int(inst.Out) == pc+1 {
+			m.linear[word] |= bit
+		}
+		for i, r := range m.starts {
+			if inst.MatchRune(r) {
+				m.accepts[i*width+word] |= bit
+			}
+		}
+	}
+	for r := range m.ascii {
+		m.ascii[r] = uint8(m.rangeOf(rune(r)))
+	}
+	return m
+}
+
+func rangeStarts(prog *syntax.Prog) []rune {
+	starts := map[rune]bool{0: true}
+	for _, inst := range prog.Inst {
+		for i := 0; i+1 < len(inst.Rune); i += 2 {
+			starts[inst.Rune[i]], starts[inst.Rune[i+1]+1] = true, true
+		}
+		if len(inst.Rune) == 1 { // a literal, which may ignore case
+			for r := unicode.SimpleFold(inst.Rune[0]); ; r = unicode.SimpleFold(r) {
+				if starts[r], starts[r+1] = true, true; r == inst.Rune[0] {
+					break
+				}
+			}
+		}
+	}
+	return slices.Sorted(maps.Keys(starts))
+}
+
+func (m *bitNFA) rangeOf(r rune) int {
+	i, exact := slices.BinarySearch(m.starts, r)
+	if exact {
+		return i
+	}
+	return i - 1
+}
+
+// A position is a character of a text, prepared once for all programs.
+type position struct {
+	r       rune           // -1 at the end
+	context syntax.EmptyOp // the assertions that hold before it
+}
+
+// appendPositions appends up to limit characters of a text, and its end.
+func appendPositions(all []position, text string, limit int) []position {
+	var boundaries words.Boundaries
+	before := rune(-1)
+	add := func(r rune) {
+		context := syntax.EmptyOpContext(before, r)&^syntax.EmptyWordBoundary | syntax.EmptyNoWordBoundary
+		if boundaries.Before(r) {
+			context ^= syntax.EmptyWordBoundary | syntax.EmptyNoWordBoundary
+		}
+		all, before = append(all, position{r, context}), r
+	}
+	for _, r := range text {
+		if limit--; limit < 0 {
+			break
+		}
+		add(r)
+	}
+	add(-1)
+	return all
+}
+
+// matches reports whether one of the texts in positions matches.
+func (m *bitNFA) matches(positions []position) bool {
+	var a, b [maxProgram/64 + 1]uint64
+	width := len(m.linear)
+	live, next := a[:width], b[:width]
+	for _, p := range positions {
+		live[m.prog.Start/64] |= 1 << (m.prog.Start % 64)
+		if m.close(live, next, p.context) {
+			return true
+		}
+		if p.r < 0 {
+			clear(live)
+			continue
+		}
+		class := int(m.ascii[p.r%utf8.RuneSelf])
+		if p.r >= utf8.RuneSelf {
+			class = m.rangeOf(p.r)
+		}
+		m.step(live, next, m.accepts[class*width:][:width])
+		live, next = next, live
+	}
+	return false
+}
+
+// close adds what the live instructions reach without consuming a character, and reports whether that includes a match.
+// seeds is scratch.
+func (m *bitNFA) close(live, seeds []uint64, context syntax.EmptyOp) bool {
+	for i := range live {
+		seeds[i] = live[i] & m.silent[i]
+		live[i] &^= seeds[i]
+	}
+	for i, word := range seeds {
+		for ; word != 0; word &= word - 1 {
+			if m.follow(live, uint32(i*64+bits.TrailingZeros64(word)), context) {
+				return true
+			}
+		}
+	}
+	return false
+}
+
+func (m *bitNFA) follow(live []uint64, pc uint32, context syntax.EmptyOp) bool {
+	for live[pc/64]>>(pc%64)&1 == 0 {
+		live[pc/64] |= 1 << (pc % 64)
+		inst := &m.prog.Inst[pc]
+		switch inst.Op {
+		case syntax.InstAlt, syntax.InstAltMatch:
+			if m.follow(live, inst.Arg, context) {
+				return true
+			}
+		case syntax.InstEmptyWidth:
+			if syntax.EmptyOp(inst.Arg)&^context != 0 {
+				return false
+			}
+		case syntax.InstNop, syntax.InstCapture:
+		default:
+			return inst.Op == syntax.InstMatch
+		}
+		pc = inst.Out
+	}
+	return false
+}
+
+// step overwrites next with the successors of the live instructions that accept a character.
+func (m *bitNFA) step(live, next, accepts []uint64) {
+	carry := uint64(0)
+	for i := range live {
+		moved := live[i] & accepts[i] & m.linear[i]
+		next[i], carry = moved<<1|carry, moved>>63
+	}
+	for i := range live {
+		for word := live[i] & accepts[i] &^ m.linear[i]; word != 0; word &= word - 1 {
+			out := m.prog.Inst[i*64+bits.TrailingZeros64(word)].Out
+			next[out/64] |= 1 << (out % 64)
+		}
+	}
+}

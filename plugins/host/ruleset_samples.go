@@ -1,0 +1,92 @@
+package host
+
+import (
+	"encoding/json"
+	"fmt"
+	"maps"
+	"slices"
+
+	"ticketing/domain"
+	"ticketing/internal/conditions"
+)
+
+// ruleTestFuel bounds the fuel that all tests of a rule set use, and so the time that loading it takes.
+const ruleTestFuel = 50_000_000
+
+// runRuleTests runs the tests of a rule set. The first one that fails is Invalid.
+func (h *Host) runRuleTests(l *loadedRule) error {
+	if l.sets.rules == nil {
+		return nil
+	}
+	left := int64(ruleTestFuel)
+	for i := range l.sets.rules.source {
+		if len(l.sets.rules.source[i].Tests) == 0 {
+			continue
+		}
+		if err := h.testRule(l, i, &left); err != nil {
+			return asInvalid(err)
+		}
+	}
+	return nil
+}
+
+// testRule runs the tests of the i-th rule on an instance that has only that rule.
+func (h *Host) testRule(l *loadedRule, i int, fuel *int64) error {
+	alone, err := l.withOnlyRule(i)
+	if err != nil {
+		return err
+	}
+	s := h.newStand(&domain.Rule{Name: l.version.manifest.Name}, alone)
+	defer s.contender.close()
+	s.contender.call.log = func(domain.RuleLog) {}
+	r := &l.sets.rules.source[i]
+	for n, test := range r.Tests {
+		if test.Item.Decision != "" {
+			continue
+		}
+		path, o := fmt.Sprintf("rules[%d].tests[%d]", i, n), s.judgeSample(&test.Item)
+		matched := slices.ContainsFunc(o.Matches, func(m domain.RuleMatch) bool { return m.Name == r.Name })
+		switch *fuel -= int64(o.Fuel); {
+		case o.Failure == failedLate: // a busy machine must not keep a committed rule set from loading
+		case o.Failure != "":
+			return problem(path, "the rule %q failed on the sample %s (%s)", r.Name, describeSample(&test.Item), o.Failure)
+		case *fuel < 0:
+			return problem(path, "the tests use more than %d million units of fuel; use shorter samples",
+				ruleTestFuel/1_000_000)
+		case test.Match && !matched:
+			return problem(path, "the rule %q must match the sample %s, but does not", r.Name, describeSample(&test.Item))
+		case !test.Match && matched:
+			return problem(path, "the rule %q must not match the sample %s, but does", r.Name, describeSample(&test.Item))
+		}
+	}
+	return nil
+}
+
+// withOnlyRule returns a copy whose guest gets the i-th rule, enabled and without expiry, and no other conditions.
+func (l *loadedRule) withOnlyRule(i int) (_ *loadedRule, err error) {
+	s, rule := *l.sets, l.sets.rules.guest[i]
+	rule.Expires, s.idle = 0, false
+	members := maps.Clone(s.rules.members)
+	maps.DeleteFunc(members, func(name string, _ json.RawMessage) bool {
+		return name == "match" || name == "regex" || name == "any"
+	})
+	s.guest, err = withRules(members, []guestRule{rule})
+	return &loadedRule{key: l.key, version: l.version, sets: &s}, err
+}
+
+func (s *stand) judgeSample(sample *conditions.Sample) *domain.RuleOutcome {
+	item, outcomes := sample.Item()
+	s.judge.view.show(item)
+	s.judge.view.supplied, s.judge.now = outcomes, s.host.clock()
+	s.contender.judge(s.judge, nil, &s.outcome)
+	return &s.outcome
+}
+
+func describeSample(s *conditions.Sample) string {
+	const shown = 60 // bytes
+	item := domain.Item{Title: s.Title, Text: s.Text}
+	if excerpt := item.Excerpt(shown); len(s.Title)+len(s.Text) > shown {
+		return fmt.Sprintf("%q", excerpt+"…")
+	}
+	return fmt.Sprintf("%q", item.Excerpt(shown+1))
+}

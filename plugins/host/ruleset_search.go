@@ -1,0 +1,343 @@
+package host
+
+import (
+	"bytes"
+	"math"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/tetratelabs/wazero/api"
+
+	"ticketing/domain"
+	"ticketing/internal/conditions"
+	"ticketing/internal/text/words"
+	"ticketing/plugins/abi"
+)
+
+// A searcher holds what one call has found out for a rule set's searches. Its memory is reused for the next call.
+type searcher struct {
+	results     []searchResult // by search
+	subjects    []subjectState
+	links       []link
+	hasLinks    bool
+	language    string
+	hasLanguage bool
+
+	// Scratch for scanning one string.
+	folded  words.Folded
+	pending []pendingMatch // by word set
+	touched []int32        // the sets whose pending match is not zero
+}
+
+type searchResult struct {
+	done  bool
+	truth truth
+	entry string
+}
+
+// A subjectState is a subject of the present item.
+type subjectState struct {
+	loaded, known, scanned bool
+	strings                []string
+	found                  []setResult // by word set
+
+	// The strings in the forms that regular expressions need; zero until they do.
+	chars     int
+	caseless  []byte
+	positions []position
+}
+
+type setResult struct {
+	strings int32 // how many of the subject's strings have a match
+	entry   int32 // that matched first
+}
+
+// A pendingMatch is the state of a word set while one string is scanned.
+type pendingMatch struct {
+	found        bool
+	entry, start int32 // of the match that starts first, among those that no exception has covered
+	// The exception that ended last. A match with the same end is reported after it.
+	exceptStart, exceptEnd int32
+}
+
+func (s *searcher) reset() {
+	clear(s.results)
+	for i := range s.subjects {
+		s.subjects[i].loaded = false
+	}
+	s.hasLinks, s.hasLanguage = false, false
+}
+
+// A truth is the result of a search, as the import condition returns it.
+type truth int32
+
+const (
+	isUnknown = truth(abi.NoEntry)
+	isFalse   = truth(0)
+	isTrue    = truth(1)
+)
+
+func truthOf(b bool) truth {
+	if b {
+		return isTrue
+	}
+	return isFalse
+}
+
+// ruleArgs checks the arguments of condition and rule_text, of which the first must be below count.
+func (c *call) ruleArgs(stack []uint64, count int) abi.ErrorCode {
+	switch {
+	case c.view == nil:
+		return abi.Denied
+	case uint64(uint32(stack[0])) >= uint64(count) || int32(stack[2]) < 0:
+		return abi.BadArgument
+	}
+	return 0
+}
+
+func importRuleText(c *call, memory api.Memory, stack []uint64) {
+	texts := c.ruleSet().texts
+	if e := c.ruleArgs(stack, len(texts)); e != 0 {
+		stack[0] = code(e)
+		return
+	}
+	stack[0] = c.give(memory, stack[1], int32(stack[2]), []byte(texts[uint32(stack[0])]))
+}
+
+func importCondition(c *call, memory api.Memory, stack []uint64) {
+	searches := c.ruleSet().searches
+	if e := c.ruleArgs(stack, len(searches)); e != 0 {
+		stack[0] = code(e)
+		return
+	}
+	if c.searcher.results == nil {
+		c.searcher.results = make([]searchResult, len(searches))
+	}
+	r := &c.searcher.results[uint32(stack[0])]
+	if !r.done {
+		r.truth, r.entry = c.run(&searches[uint32(stack[0])])
+		r.done = true
+	}
+	result := r.truth
+	if r.entry != "" {
+		result += truth(c.give(memory, stack[1], int32(stack[2]), []byte(r.entry)))
+	}
+	stack[0] = api.EncodeI32(int32(result))
+}
+
+// ruleSet returns an empty one for an instance that is started without a configuration.
+func (c *call) ruleSet() *ruleSet {
+	if r := c.loaded.sets.rules; r != nil {
+		return r
+	}
+	return &ruleSet{}
+}
+
+// run evaluates a search, and returns the listed entry that matched, if there is one.
+func (c *call) run(s *search) (result truth, entry string) {
+	switch s.kind {
+	case searchLinkCount:
+		return s.compare(float64(len(c.links()))), ""
+	case searchLanguage:
+		if c.language() == "" {
+			return isUnknown, ""
+		}
+		return truthOf(slices.Contains(s.entries, c.language())), ""
+	case searchLabels:
+		c.charge(costState * len(s.entries))
+		n := c.input(func() int64 { return c.view.findLabel(s.entries) })
+		return truth(min(n, 1)), ""
+	case searchScore:
+		c.charge(costState)
+		if score := c.input(func() int64 { return c.view.score(s.plugin, s.label) }); score >= 0 {
+			return s.compare(float64(score) / 100), ""
+		}
+		return isUnknown, ""
+	}
+	result = isUnknown
+	for _, n := range s.subjects {
+		if state := c.subject(n); state.known {
+			found, entry := c.runOn(s, n, state)
+			if result = max(result, found); result == isTrue {
+				return result, entry
+			}
+		}
+	}
+	return result, ""
+}
+
+func (c *call) runOn(s *search, n int, state *subjectState) (result truth, entry string) {
+	switch s.kind {
+	case searchNumber:
+		value, err := strconv.ParseFloat(state.strings[0], 64)
+		if err != nil || math.IsNaN(value) || math.IsInf(value, 0) {
+			return isUnknown, ""
+		}
+		return s.compare(value), ""
+	case searchPatterns:
+		return truthOf(c.matchPatterns(s.patterns, state)), ""
+	}
+	if !state.scanned {
+		c.scanSubject(n, state)
+	}
+	found := state.found[s.set]
+	if s.kind == searchOutside {
+		return truthOf(int(found.strings) < len(state.strings)), ""
+	}
+	if found.strings == 0 {
+		return isFalse, ""
+	}
+	return isTrue, strings.Trim(c.loaded.sets.rules.wordSets[s.set].entries[found.entry], "*")
+}
+
+func (s *search) compare(value float64) truth {
+	switch s.op {
+	case conditions.OpLess:
+		return truthOf(value < s.number)
+	case conditions.OpAtMost:
+		return truthOf(value <= s.number)
+	case conditions.OpAtLeast:
+		return truthOf(value >= s.number)
+	case conditions.OpMore:
+		return truthOf(value > s.number)
+	}
+	return truthOf(value == s.number)
+}
+
+// subject returns the state of the rule set's n-th subject, with its strings loaded.
+func (c *call) subject(n int) *subjectState {
+	all := c.loaded.sets.rules.subjects
+	if c.searcher.subjects == nil {
+		c.searcher.subjects = make([]subjectState, len(all))
+	}
+	s := &c.searcher.subjects[n]
+	if !s.loaded {
+		s.scanned, s.chars, s.caseless, s.positions = false, 0, s.caseless[:0], s.positions[:0]
+		s.strings, s.known = c.stringsOf(all[n], s.strings[:0])
+		s.loaded = true
+	}
+	return s
+}
+
+// stringsOf appends the strings of a subject, and reports whether the item has it.
+func (c *call) stringsOf(s subject, to []string) (_ []string, known bool) {
+	item := c.view.item
+	switch s.field {
+	case conditions.FieldText:
+		return append(to, item.Text), true
+	case conditions.FieldTitle:
+		return append(to, item.Title), item.Kind == domain.KindPost || item.Title != ""
+	case conditions.FieldName:
+		return append(to, item.Author.Name), item.Author.Name != ""
+	case conditions.FieldEmailDomain:
+		name := signalsOf(item).EmailDomain
+		return append(to, name), name != ""
+	case conditions.FieldAttribute:
+		value, ok := signalsOf(item).Attributes[s.param]
+		return append(to, value), ok
+	}
+	for _, l := range c.links() {
+		if s.field == conditions.FieldLinkDomain {
+			to = append(to, l.address[:l.hostLen])
+		} else {
+			to = append(to, l.address)
+		}
+	}
+	return to, true
+}
+
+func (c *call) links() []link {
+	s := &c.searcher
+	if s.hasLinks {
+		return s.links
+	}
+	s.links = s.links[:0]
+	for _, id := range [...]abi.FieldID{abi.FieldTitle, abi.FieldText} {
+		if f := c.view.field(uint32(id)); f != nil {
+			c.charge(costNorm * len(f.Text))
+			s.links = appendLinks(s.links, c.view.matchText(f).Text)
+		}
+	}
+	s.hasLinks = true
+	return s.links
+}
+
+// scanSubject looks for all word sets in each string of a subject.
+func (c *call) scanSubject(n int, state *subjectState) {
+	rules := c.loaded.sets.rules
+	if state.found == nil {
+		state.found = make([]setResult, len(rules.wordSets))
+		c.searcher.pending = make([]pendingMatch, len(rules.wordSets))
+	}
+	clear(state.found)
+	for _, s := range state.strings {
+		text := &c.searcher.folded
+		if f := c.view.field(uint32(abi.FieldText)); f != nil && rules.subjects[n].field == conditions.FieldText {
+			text = c.view.matchText(f) // other rules and the links need it too
+		} else {
+			c.view.folder.Fold(text, s)
+		}
+		c.charge(costImport + max(len(s), len(text.Text))*costScan*max(rules.words.Ending(), 1))
+		c.searcher.scan(rules, text, &c.view.trail, state.found)
+	}
+	state.scanned = true
+}
+
+// scan adds the word sets that match one string to found.
+func (s *searcher) scan(rules *ruleSet, text *words.Folded, trail *words.Trail, found []setResult) {
+	start := int32(len(text.Text) - len(bytes.TrimLeft(text.Text, spaces)))
+	end := int32(len(bytes.TrimRight(text.Text, spaces)))
+	hostEnd := end
+	if i := bytes.IndexAny(text.Text[:min(len(text.Text), maxHost)], "/?#"); i >= 0 {
+		hostEnd = int32(i)
+	}
+	text.Every(rules.words, trail, func(m words.Match) {
+		switch set := &rules.wordSets[m.Set]; {
+		case set.excepts >= 0:
+			s.touch(set.excepts).except(m)
+		case set.anchor&atStart != 0 && m.Start != start, set.anchor&atEnd != 0 && m.End != end,
+			set.anchor == atHostEnd && (m.Start >= hostEnd || m.End < hostEnd):
+		default:
+			s.touch(m.Set).add(m)
+		}
+	})
+	for _, set := range s.touched {
+		if p := s.pending[set]; p.found {
+			if found[set].strings++; found[set].strings == 1 {
+				found[set].entry = p.entry
+			}
+		}
+		s.pending[set] = pendingMatch{}
+	}
+	s.touched = s.touched[:0]
+}
+
+const spaces = " \t\n\v\f\r"
+
+// touch returns a set's pending match, which the caller makes non-zero.
+func (s *searcher) touch(set int32) *pendingMatch {
+	p := &s.pending[set]
+	if !p.found && p.exceptEnd == 0 {
+		s.touched = append(s.touched, set)
+	}
+	return p
+}
+
+func (p *pendingMatch) add(m words.Match) {
+	covered := m.End == p.exceptEnd && m.Start >= p.exceptStart
+	if !covered && (!p.found || m.Start < p.start) {
+		p.found, p.entry, p.start = true, m.Number, m.Start
+	}
+}
+
+// except handles a match of an exception. No earlier match ends after it, so if it covers the one that starts first, it
+// covers them all.
+func (p *pendingMatch) except(m words.Match) {
+	if p.found && p.start >= m.Start {
+		p.found = false
+	}
+	if m.End != p.exceptEnd {
+		p.exceptStart, p.exceptEnd = m.Start, m.End
+	}
+}

@@ -1,0 +1,225 @@
+package host
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"ticketing/domain"
+	"ticketing/internal/conditions"
+	"ticketing/plugins/abi"
+)
+
+// maxListBytes bounds the entries of all word sets of one rule set.
+const maxListBytes = 2 * domain.MaxList
+
+// searchedFields are the fields that the host evaluates, with what a manifest must declare for each. Those without a
+// field of the ABI need the capability outcomes.
+var searchedFields = map[string]abi.Fields{
+	conditions.FieldContent:     1<<abi.FieldTitle | 1<<abi.FieldText,
+	conditions.FieldText:        1 << abi.FieldText,
+	conditions.FieldTitle:       1 << abi.FieldTitle,
+	conditions.FieldLinkDomain:  1<<abi.FieldTitle | 1<<abi.FieldText,
+	conditions.FieldLinkURL:     1<<abi.FieldTitle | 1<<abi.FieldText,
+	conditions.FieldLinkCount:   1<<abi.FieldTitle | 1<<abi.FieldText,
+	conditions.FieldLanguage:    1 << abi.FieldLanguage,
+	conditions.FieldEmailDomain: 1 << abi.FieldEmailDomain,
+	conditions.FieldName:        1 << abi.FieldAuthorName,
+	conditions.FieldAttribute:   1 << abi.FieldAttributes,
+	conditions.FieldLabels:      0,
+	conditions.FieldScore:       0,
+	conditions.FieldLabelScore:  0,
+}
+
+// A subject is a field whose strings are searched. All its searches share one scan.
+type subject struct{ field, param string }
+
+// A search is a leaf that the host evaluates.
+type search struct {
+	kind     searchKind
+	subjects []int // one match in any of them is enough
+	set      int   // of wordSets
+	patterns *patternGroup
+
+	entries       []string // languages or labels
+	plugin, label string   // of a score
+	op            string
+	number        float64
+}
+
+type searchKind uint8
+
+const (
+	searchWords   searchKind = iota
+	searchOutside            // a string has no match
+	searchPatterns
+	searchNumber // in an attribute
+	searchLinkCount
+	searchLanguage
+	searchLabels
+	searchScore
+)
+
+// A wordSet is one set of the rule set's finder.
+type wordSet struct {
+	anchor  anchor
+	entries []string
+	// excepts is the set whose matches do not count inside this set's matches, or -1.
+	excepts int32
+}
+
+// An anchor says where in a string a match must be.
+type anchor uint8
+
+const (
+	atStart anchor = 1 << iota
+	atEnd
+	atHostEnd // the match includes the end of the host name that the string starts with
+)
+
+func usesLists(n *conditions.Node) bool {
+	return n.Op == conditions.OpInList || n.Op == conditions.OpOutsideList
+}
+
+func isOutside(n *conditions.Node) bool {
+	return n.Op == conditions.OpOutsideDomains || n.Op == conditions.OpOutsideList
+}
+
+// anchorOf returns where a leaf's entries must match, and whether they are domains.
+func anchorOf(n *conditions.Node) (a anchor, domains bool) {
+	op, _ := n.Operator()
+	domains = op.Value == conditions.Domains || op.Value == conditions.DomainList
+	if domains && (isOutside(n) || n.Field == conditions.FieldEmailDomain) {
+		return atHostEnd, true
+	}
+	return map[string]anchor{conditions.OpStartsWith: atStart, conditions.OpEndsWith: atEnd,
+		conditions.OpEquals: atStart | atEnd}[n.Op], domains
+}
+
+// wordSetKey is equal for leaves that can share a word set.
+func wordSetKey(n *conditions.Node) string {
+	a, domains := anchorOf(n)
+	return fmt.Sprintf("%d %t %s %q %q", a, domains, n.Op, n.Strings(), n.Except)
+}
+
+// search compiles a leaf and returns its number.
+func (c *ruleCompiler) search(path string, n *conditions.Node) (int, error) {
+	key := fmt.Sprintf("%q %s %#v %q", n.Field, n.Op, n.Value, n.Except)
+	if number, ok := c.searchOf[key]; ok {
+		return number, nil
+	}
+	f, param, _ := conditions.FieldOf(n.Field)
+	if need := searchedFields[f.Name]; need&^c.module.fields != 0 {
+		return 0, problem(path+".field", "the plugin does not declare the field %q", (need &^ c.module.fields).Words()[0])
+	} else if need == 0 && !c.module.can.Has(abi.CanReadOutcomes) {
+		return 0, problem(path+".field", `the plugin does not declare the capability "outcomes"`)
+	} else if need == 0 {
+		c.readsOutcomes = true
+	}
+	s, err := c.newSearch(path, n, subject{f.Name, param})
+	c.searchOf[key], c.searches = len(c.searches), append(c.searches, s)
+	return len(c.searches) - 1, err
+}
+
+func (c *ruleCompiler) newSearch(path string, n *conditions.Node, of subject) (s search, err error) {
+	number, isNumber := n.Number()
+	switch of.field {
+	case conditions.FieldLinkCount:
+		return search{kind: searchLinkCount, op: n.Op, number: number}, nil
+	case conditions.FieldLanguage:
+		return search{kind: searchLanguage, entries: n.Strings()}, nil
+	case conditions.FieldLabels:
+		return search{kind: searchLabels, entries: n.Strings()}, nil
+	case conditions.FieldScore:
+		return search{kind: searchScore, plugin: of.param, op: n.Op, number: number}, nil
+	case conditions.FieldLabelScore:
+		return search{kind: searchScore, label: of.param, op: n.Op, number: number}, nil
+	}
+	s.subjects = c.subjectsOf(n, of)
+	switch {
+	case isNumber:
+		s.kind, s.op, s.number = searchNumber, n.Op, number
+	case n.Op == conditions.OpMatches:
+		s.kind = searchPatterns
+		if s.patterns, err = compilePatterns(n.Strings()); err != nil {
+			err = problem(path+".value", "%v", err)
+		}
+	default:
+		if isOutside(n) {
+			s.kind = searchOutside
+		}
+		s.set, err = c.wordSet(path, n)
+	}
+	return s, err
+}
+
+// subjectsOf returns the numbers of the subjects that a leaf searches.
+func (c *ruleCompiler) subjectsOf(n *conditions.Node, of subject) (numbers []int) {
+	list := []subject{of}
+	_, domains := anchorOf(n)
+	switch link := of.field == conditions.FieldLinkDomain; {
+	case link && isOutside(n): // a listed domain may have a path
+		list = []subject{{field: conditions.FieldLinkURL}}
+	case link && domains, of.field == conditions.FieldContent: // a listed domain counts however it is written
+		list = []subject{{field: conditions.FieldText}, {field: conditions.FieldTitle}}
+	}
+	for _, s := range list {
+		if !slices.Contains(c.subjects, s) {
+			c.subjects = append(c.subjects, s)
+		}
+		numbers = append(numbers, slices.Index(c.subjects, s))
+	}
+	return numbers
+}
+
+// wordSet adds a leaf's entries and exceptions to the finder, and returns the number of the entries' set.
+func (c *ruleCompiler) wordSet(path string, n *conditions.Node) (int, error) {
+	key := wordSetKey(n)
+	if set, ok := c.wordSetOf[key]; ok {
+		return set, nil
+	}
+	entries, err := c.entriesOf(path, n)
+	if err != nil {
+		return 0, err
+	}
+	set := len(c.wordSets)
+	a, domains := anchorOf(n)
+	c.wordSetOf[key], c.wordSets = set, append(c.wordSets, wordSet{a, entries, -1})
+	// Validation has rejected inline entries without anything to match. Those in a stored list are skipped.
+	for i, entry := range entries {
+		switch {
+		case domains:
+			_ = addDomain(c.list, c.version, set, i, entry)
+		case n.Op == conditions.OpContainsWord || usesLists(n):
+			_ = c.list.Add(set, i, entry, false)
+		default:
+			_ = c.list.Add(set, i, "*"+strings.Trim(entry, "*")+"*", false)
+		}
+	}
+	if len(n.Except) > 0 {
+		c.wordSets = append(c.wordSets, wordSet{excepts: int32(set)})
+		for i, entry := range n.Except {
+			_ = c.list.Add(set+1, i, entry, false)
+		}
+	}
+	return set, nil
+}
+
+func (c *ruleCompiler) entriesOf(path string, n *conditions.Node) (entries []string, _ error) {
+	if !usesLists(n) {
+		return n.Strings(), nil
+	}
+	for _, name := range n.Strings() {
+		text, err := c.fetch(c.config.NamedLists[name].Digest)
+		if domain.KindOf(err) == domain.NotFound {
+			return nil, problem(path+".value", "this version of the list %q is not stored on the server", name)
+		} else if err != nil {
+			return nil, err
+		}
+		if c.listBytes += len(text); c.listBytes > maxListBytes {
+			return nil, problem(path+".value", "the rules use more than %d MiB of lists in total", maxListBytes>>20)
+		}
+		entries = append(entries, domain.ListEntries(text)...)
+	}
+	return entries, nil
+}

@@ -1,0 +1,110 @@
+package host
+
+import (
+	"math/rand/v2"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+
+	"ticketing/domain"
+	"ticketing/internal/text/words"
+	"ticketing/plugins/abi"
+)
+
+// The prefilter and the bit-parallel matcher agree with the matcher of the import regex.
+func TestPatternGroupsAgreeWithRegexImport(t *testing.T) {
+	parts := strings.Fields(`a b K ſ é 語 1 \d \s \w \W \b \B . [^a] [^\Wa-z] [1-3] ^ $ (?i) (?m) | ( ) ? * + {2} {0,2} a{70}`)
+	pieces := append(strings.Split("a b A k K s é É 語 1 _ -", " "), " ", "\n", strings.Repeat("a", 69))
+	r, matched := rand.New(rand.NewPCG(1, 2)), map[bool]int{}
+	random := func(from []string, most int) (s string) {
+		for range r.IntN(most) {
+			s += from[r.IntN(len(from))]
+		}
+		return s
+	}
+	for range 1500 {
+		patterns := []string{"\\d{9}", random(parts, 8)}[r.IntN(2):]
+		if _, err := regexp.Compile(patterns[len(patterns)-1]); err != nil {
+			continue
+		}
+		config, _ := marshal(map[string]any{"regex": [][]string{patterns}})
+		want, err := parseConfigBy(words.Newest, config)
+		if err != nil {
+			continue // too large
+		}
+		g, err := compilePatterns(patterns)
+		if err != nil {
+			t.Fatalf("%q: %v", patterns, err)
+		}
+		for range 20 {
+			text := random(pieces, 6)
+			got := g.mayMatch(&subjectState{strings: []string{text}}) && g.nfa.matches(appendPositions(nil, text, len(text)))
+			if matched[got]++; got != (want.exprs[0].find(text, func() {}) != words.NoHit) {
+				t.Fatalf("%q on %q: got %v", patterns, text, got)
+			}
+		}
+	}
+	if min(matched[true], matched[false]) < 2000 {
+		t.Errorf("the results are too one-sided: %v", matched)
+	}
+}
+
+func addressesIn(text string) (all []string) {
+	for _, l := range appendLinks(nil, []byte(text)) {
+		all = append(all, l.address)
+	}
+	return all
+}
+
+func TestLinks(t *testing.T) {
+	for text, want := range map[string]string{
+		"see http://a.example, www.b.example. and c.com!": "a.example www.b.example c.com",
+		"https://user:pw@a.example:8080/p?q=1.":           "a.example/p?q=1",
+		"[a.com/x](https://b.com/y)":                      "a.com/x b.com/y",
+		"bit.ly/x, but not so.it or main.rs or me@a.com":  "bit.ly/x",
+		"http://10.0.0.1/ http://пример.рф/путь":          "10.0.0.1/ пример.рф/путь",
+		"http:// ... a.b 1.5 ://":                         "",
+	} {
+		if got := strings.Join(addressesIn(text), " "); got != want {
+			t.Errorf("%q: got %q, want %q", text, got, want)
+		}
+	}
+}
+
+func FuzzLinks(f *testing.F) {
+	for _, text := range []string{"https://u@a.example:1/p b.com", "http://。", "a.com/://@:", "看a.com吧", "\xff.com/\xff"} {
+		f.Add(text)
+	}
+	f.Fuzz(func(t *testing.T, text string) {
+		for _, l := range appendLinks(nil, []byte(text)) {
+			if l.hostLen >= maxHost || len(l.address)-l.hostLen > maxLinkPath ||
+				strings.ContainsAny(l.address[:l.hostLen], "/?#@: ") {
+				t.Errorf("%q has the link %+v", text, l)
+			}
+		}
+	})
+}
+
+// A module that declares no extended field sees the frames and the errors of earlier releases.
+func TestExtendedFieldsStayHidden(t *testing.T) {
+	item := newTestItem("x")
+	item.Signals = &domain.Signals{EmailDomain: "secret.example", Attributes: map[string]string{"a": "secret"}}
+	before, now := &view{}, &view{extended: true}
+	var frames [][]byte
+	for _, v := range []*view{before, now} {
+		v.show(item)
+		frames = append(frames, v.frameOf(v.shapeOf(shape{abi.AllFields, true, abi.MaxFrame})))
+	}
+	if !slices.Equal(frames[0], frames[1]) {
+		t.Errorf("the frame changes when another rule declares an extended field: %q", frames)
+	}
+	for fields, want := range map[abi.Fields]abi.ErrorCode{abi.AllFields: abi.BadArgument, 1 << abi.FieldLength: abi.Denied} {
+		c := &call{view: now, loaded: &loadedRule{version: &version{admitted: &admitted{fields: fields}}}}
+		for _, id := range []abi.FieldID{abi.FieldEmailDomain, abi.FieldAttributes} {
+			if _, got := c.see(uint32(id)); got != want {
+				t.Errorf("%v with the fields %v: got %d, want %d", id, fields.Words(), got, want)
+			}
+		}
+	}
+}
