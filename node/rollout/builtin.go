@@ -12,10 +12,11 @@ import (
 // seed registers the built-in rules, and activates those that judge from the start in a cluster that never had rules. In a cluster that is being upgraded
 // it waits, until the format is raised.
 func (m *Controller) seed(ctx context.Context) error {
-	if m.seeded.Load() || m.platform() != nil {
+	format := m.format()
+	if due := m.seedAgain.Load(); m.seeded.Load() && (due == 0 || int64(format) < due) || m.platform() != nil {
 		return nil
 	}
-	builtin := rules.Builtin()
+	builtin, due := supportedBuiltin(format)
 	for _, b := range builtin {
 		if err := m.RegisterBuiltin(ctx, b); err != nil {
 			return fmt.Errorf("built-in rule %s: %w", b.Name, err)
@@ -36,9 +37,23 @@ func (m *Controller) seed(ctx context.Context) error {
 		return nil
 	})
 	if err == nil {
+		m.seedAgain.Store(int64(due))
 		m.seeded.Store(true)
 	}
 	return err
+}
+
+// supportedBuiltin returns the built-in rules that every node can run in a cluster format, and the next format that
+// adds one, or 0.
+func supportedBuiltin(format int) (supported []rules.Rule, next int) {
+	for _, b := range rules.Builtin() {
+		if b.Format <= format {
+			supported = append(supported, b)
+		} else if next == 0 || b.Format < next {
+			next = b.Format
+		}
+	}
+	return supported, next
 }
 
 // RegisterBuiltin uploads a built-in rule, and once in a cluster's life lets its module take the place of the one that an earlier program came with: what was

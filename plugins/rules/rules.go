@@ -18,6 +18,7 @@ type Rule struct {
 	Active bool              // whether it judges in a new cluster; the others are registered, for operators to activate
 	Former []domain.Digest   // of configurations that earlier programs came with
 	Limits domain.RuleLimits // that it begins with, as if an operator had set them; zero: the usual ones
+	Format int               // the cluster format from which on every node can run the module; zero: any
 }
 
 // CameWith reports whether a configuration is one that an earlier program came with: nobody has chosen it.
@@ -34,6 +35,7 @@ func Builtin() []Rule {
 	toxicity.Limits.Fuel = 80_000_000 // it weighs every letter; ten times what the dearest text may take
 	conditions := builtin("conditions", false)
 	conditions.Limits.Fuel = 200_000_000 // patterns are paid by their size times that of the text
+	conditions.Format = domain.Format6
 	return []Rule{
 		builtin("blocklist", true, "9f422e8b5df4150331d8d7660cff2e859b23ec96aa31f566121619df6c774c28",
 			"4f1f9503ec772c7ceed96a43b8fde2f7deb9d990a7eb323bcf39f41cd91534b3",

@@ -1,0 +1,136 @@
+//go:build !race
+
+package rules_test
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	"ticketing/domain"
+	"ticketing/internal/conditions"
+	"ticketing/plugins/host"
+	"ticketing/plugins/rules"
+	"ticketing/test/testutil/hosttest"
+)
+
+// largestConfig returns a configuration at all limits in which every leaf is evaluated and every rule matches. Its
+// expressions repeat a part of two instructions that matches the text; the word sets share their entries.
+func largestConfig(t testing.TB, part string, patterns int) string {
+	var leaves []conditions.Node
+	for i := range patterns {
+		pattern := fmt.Sprintf(`(?:%s){%d}\b[\x{e000}-\x{e1%02x}]`, part, conditions.MaxPatternSize/patterns/2-2, i)
+		leaves = append(leaves, conditions.Node{Field: "content", Op: "matches", Value: pattern})
+	}
+	for i := range conditions.MaxSameEnding {
+		field := []string{"content", "links.url", "links.domain"}[i%3]
+		leaves = append(leaves, conditions.Node{Field: field, Op: "contains",
+			Value: append(strings.Split("aصلىهعيوسمアパート", ""), fmt.Sprint(i))})
+	}
+	leaves = append(leaves, conditions.Node{Field: "links.count", Op: "gt", Value: 1000},
+		conditions.Node{Field: "language", Op: "is", Value: "xx"})
+	for len(leaves) < conditions.MaxLeaves-conditions.MaxRules {
+		leaves = append(leaves, conditions.Node{Field: fmt.Sprint("labelScore.", len(leaves)), Op: "gt", Value: 1})
+	}
+	var config conditions.Config
+	for i := range conditions.MaxRules {
+		// The last leaf makes the rule match, after the searches before it have run.
+		always := conditions.Node{Field: "author.name", Op: "equals", Value: "Ann"}
+		some := []conditions.Node{leaves[i], leaves[i+conditions.MaxRules], leaves[i+2*conditions.MaxRules], always}
+		r := conditions.Rule{Name: fmt.Sprint(i, strings.Repeat("😀", conditions.MaxName-2)), Label: fmt.Sprint("l", i),
+			Note: strings.Repeat("語", conditions.MaxNote), Message: strings.Repeat("{{rule}}", 20),
+			When: conditions.Node{All: []conditions.Node{{Not: &conditions.Node{Not: &conditions.Node{Any: some}}}}}}
+		if i >= conditions.MaxRules/2 {
+			r.Action, r.Exempt, r.Note = conditions.Allow, []string{fmt.Sprint("plugin", i%domain.MaxRules)}, ""
+		}
+		config.Rules = append(config.Rules, r)
+	}
+	text, err := config.Marshal()
+	if err != nil {
+		t.Fatal(err)
+	}
+	return string(text)
+}
+
+var worstCases = []struct {
+	name, part, piece string
+	patterns          int
+}{
+	{"ascii", `\w?`, "a", 1},
+	{"unicode", `\pL+`, "𝐚", 1},
+	{"many patterns", `\pL?`, "𝐚", conditions.MaxPatterns},
+	{"expanding", `.?`, "ﷺ", 1},
+	{"links", `.?`, "a.co/" + strings.Repeat("㌀", 28) + " ", conditions.MaxPatterns},
+}
+
+func longestItem(piece string) *domain.Item {
+	item := newItem(repeated(piece, domain.MaxBody))
+	item.Kind, item.Title = domain.KindPost, repeated(piece, domain.MaxTitle)
+	return item
+}
+
+// The largest configurations stay within the default fuel, host calls and output, which is all that a space's rule has.
+func TestConditionsWorstCase(t *testing.T) {
+	slow := domain.RuleLimits{WallMicros: 60_000_000, InitMicros: 60_000_000} // BenchmarkConditionsWorstCase measures time
+	all := rules.Builtin()
+	h := ruleHost{host.New(hosttest.NewSource(all[len(all)-1].Module), host.Options{Usual: slow, Most: slow})}
+	t.Cleanup(h.Close)
+	for _, tc := range worstCases {
+		j := h.open(t, builtinRule("conditions", largestConfig(t, tc.part, tc.patterns)))
+		o := j.Judge(longestItem(tc.piece), nil).Outcomes[0]
+		t.Logf("%s: %d units", tc.name, o.Fuel)
+		if o.Failure != "" || o.Fuel < 5_000_000 || o.Fuel > 150_000_000 || len(o.Matches) != conditions.MaxRules {
+			t.Errorf("%s: failure %q, %d units, %d matches", tc.name, o.Failure, o.Fuel, len(o.Matches))
+		}
+	}
+}
+
+// BenchmarkConditionsWorstCase shows how much of the 500 ms deadline the largest configurations use.
+func BenchmarkConditionsWorstCase(b *testing.B) {
+	h := newRuleHost(b)
+	for _, tc := range worstCases {
+		j, item := h.open(b, builtinRule("conditions", largestConfig(b, tc.part, tc.patterns))), longestItem(tc.piece)
+		j.Judge(item, nil) // from now on the first attempt gets the long deadline
+		b.Run(tc.name, func(b *testing.B) {
+			for b.Loop() {
+				if o := j.Judge(item, nil).Outcomes[0]; o.Failure != "" {
+					b.Fatal(o.Failure)
+				}
+			}
+		})
+	}
+}
+
+// BenchmarkConditionsTypical evaluates 50 conditions in 25 rules on a comment from a new account, so that no rule can
+// skip its search.
+func BenchmarkConditionsTypical(b *testing.B) {
+	var config conditions.Config
+	patterns := []string{`\b\d{4}( \d{4}){3}\b`, `(?i)free\s+(money|gift)`, `(?i)whats\s?app|t\.me/\w+`}
+	for i := range 25 {
+		search := conditions.Node{Field: "content", Op: "containsWord",
+			Value: strings.Fields(strings.ReplaceAll("casino# poker# jackpot#* viagra# crypto# loan#", "#", string(rune('a'+i))))}
+		switch {
+		case i < len(patterns):
+			search.Op, search.Value = "matches", patterns[i]
+		case i%5 == 0:
+			search = conditions.Node{Field: "links.domain", Op: "inDomains", Value: fmt.Sprint("site", i, ".example")}
+		case i%7 == 0:
+			search = conditions.Node{Field: "links.domain", Op: "contains", Value: fmt.Sprint("casino", i)}
+		case i == 24:
+			search = conditions.Node{Field: "links.count", Op: "gt", Value: 3}
+		}
+		author := conditions.Node{Field: []string{"author.ageHours", "author.approved"}[i%2], Op: "lt", Value: 5 + i}
+		config.Rules = append(config.Rules, conditions.Rule{Name: fmt.Sprint(i),
+			When: conditions.Node{All: []conditions.Node{search, author}}})
+	}
+	text, _ := config.Marshal()
+	j := newRuleHost(b).open(b, builtinRule("conditions", string(text)))
+	item := newItem("I tried this last weekend and it worked much better than I expected. The second step took a while, " +
+		"but the notes at https://example.com/guide explain why. Thanks for sharing it with all of us!")
+	b.ReportAllocs()
+	for b.Loop() {
+		if o := j.Judge(item, nil).Outcomes[0]; o.Action != domain.ActionNone {
+			b.Fatalf("%+v", o)
+		}
+	}
+}
