@@ -41,8 +41,9 @@ type Controller struct {
 	uploads    uploads
 	trips      trips
 	canaries   canaries
-	seeded     atomic.Bool // the built-in rules are there
-	late       uint64      // the generation in which what waited for rules in quarantine was judged
+	seeded     atomic.Bool  // the built-in rules are there
+	seedAgain  atomic.Int64 // the cluster format that a postponed built-in rule waits for; 0: none
+	late       uint64       // the generation in which what waited for rules in quarantine was judged
 
 	readyMu    sync.Mutex
 	generation uint64 // of the newest committed set that is prepared here
