@@ -151,7 +151,7 @@ func (g *Handlers) lives(c *edge.Call, out *pluginView) (err error) {
 	if out.History, err = g.versionSteps(c, out.Name, historyLength); err != nil && domain.KindOf(err) != domain.NotFound {
 		return domain.Wrap(op, err)
 	}
-	if err := readSeats(c, out); err != nil {
+	if err := readSeats(c, out); err != nil || c.Space != nil { // nodes report only the server's rule set
 		return err
 	}
 	out.Nodes, err = g.nodeRules(c, &out.pluginTop)

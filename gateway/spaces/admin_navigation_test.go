@@ -79,11 +79,11 @@ func TestAdminNavigation(t *testing.T) {
 	for _, tc := range []struct{ who, token, start, want string }{
 		{"operator", operator, "/admin", "Overview Queue People Rules Integrations Spaces Statistics Cluster Settings"},
 		{"operator in a space", operator, "/queue?space=golf", "Queue Members Rules Integrations Statistics Settings"},
-		{"moderator", sam.Token(), "/queue", "Queue People Spaces Statistics"},
+		{"moderator", sam.Token(), "/queue", "Queue People Rules Spaces Statistics"},
 		{"space operator", ola, "/queue", "Queue Members Rules Integrations Statistics Settings"},
-		{"space moderator", mia, "/queue", "Queue Members Statistics"},
+		{"space moderator", mia, "/queue", "Queue Members Rules Statistics"},
 		{"moderator of two spaces", tom, "/queue", "Queue Spaces"},
-		{"the same in one of them", tom, "/queue?space=golf", "Queue Members Statistics"},
+		{"the same in one of them", tom, "/queue?space=golf", "Queue Members Rules Statistics"},
 	} {
 		s.equal(tc.who, s.crawlNavigation(tc.token, tc.start), tc.want)
 	}

@@ -10,6 +10,8 @@ import (
 	"testing"
 
 	"ticketing/client"
+	"ticketing/plugins/abi"
+	"ticketing/test/testutil/hosttest"
 )
 
 var (
@@ -85,16 +87,18 @@ func TestRuleSettings(t *testing.T) {
 	staleEditsAreKept(s, op)
 	switchKeepsSettings(s, op)
 	spaceOperatorEditsOnlyTheSpace(s)
+	uploadedSchemasAreUntrusted(s, op)
 }
 
 func (s *site) rule(name string) client.Rule { return must(s.Operator.Rule(s.ctx, name)) }
 
 func untouchedFormChangesNothing(s *site, op settingsEditor) {
+	for _, name := range []string{"conditions", "links", "repeat", "velocity"} { // off by default
+		op.turn(name, "on", op.open(name).Get("version"), 303)
+	}
 	for _, r := range must(s.Operator.Rules(s.ctx)) {
-		if r.Active != "" {
-			op.save(r.Name, op.open(r.Name), 303)
-			s.equal(r.Name, s.rule(r.Name).ETag, r.ETag)
-		}
+		op.save(r.Name, op.open(r.Name), 303)
+		s.equal(r.Name, s.rule(r.Name).ETag, r.ETag)
 	}
 }
 
@@ -140,6 +144,25 @@ func spaceOperatorEditsOnlyTheSpace(s *site) {
 		s.equal(link[1], status, 200)
 	}
 	settingsEditor{s, token, ""}.turn("blocklist", "off", server.ETag, 403)
+}
+
+// The plugin also needs a value that has no default, so the switch leads to the form, and saving turns the rule on.
+func uploadedSchemasAreUntrusted(s *site, op settingsEditor) {
+	const markup = `\"><script>x</script>`
+	manifest := strings.ReplaceAll(`{"name":"odd","abi":"ticketing/1","description":"MARKUP","config":{"type":"object",
+		"required":["token"],"properties":{"token":{"type":"string","title":"MARKUP","description":"MARKUP"},
+		"MARKUP":{"enum":["MARKUP",2],"default":"MARKUP"},"note":{"type":"string","default":"</textarea>\nMARKUP"}}}}`,
+		"MARKUP", markup)
+	_, _, err := s.Operator.Upload(s.ctx, "odd", must(abi.AppendManifest(hosttest.ApproveAll, []byte(manifest))))
+	must(0, err)
+	op.turn("odd", "on", "0", 400)
+	refused := op.save("odd", op.open("odd"), 400)
+	s.contains("the form", refused, "This field is required.", "Save and turn on")
+	for _, page := range []string{refused, s.pageShows(op.token, "en", "/plugins", "Turn on Odd")} {
+		s.equal("escaped", strings.Contains(page, "&lt;script&gt;x") && !strings.Contains(page, "<script>x"), true)
+	}
+	op.save("odd", settingsIn(refused), 303, "config.token", "abc")
+	s.equal("config", compact(s.rule("odd").Config), `{"token":"abc"}`)
 }
 
 func compact(config []byte) string {
