@@ -81,6 +81,12 @@ func TestPasswordAgainGoesOn(t *testing.T) {
 	if r := op.do("GET", "/api/rules/words", "").want(200); !strings.Contains(string(r.Body), `"one"`) {
 		t.Errorf("%s", r.Body)
 	}
+	token = b.token("/plugins/words")
+	s.clock.advance(provenLife + time.Second)
+	page = b.send("POST", "/plugins/words/settings", encoded(csrfField, token, "preserve", "1", "config.hold", "41"))
+	if !strings.Contains(string(page.want(401).Body), `name="kept.config.hold" value="41"`) {
+		t.Errorf("a generated settings form is lost: %s", page.Body)
+	}
 }
 
 // A page that fails shows what was typed, and the one that follows a form that worked tells the browser to forget it.
