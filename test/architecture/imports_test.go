@@ -34,6 +34,7 @@ var arrows = map[string][]string{
 	"internal/importer/upload": {"domain", "api", "internal/importer"},
 	"internal/mail":            {"domain"},
 	"internal/pemfile":         {"internal/textfile"},
+	"internal/raid":            {"domain", "internal/text/words"},
 	"internal/ruleconfig":      {"internal/text/lists", "internal/conditions"},
 	"internal/schemaform":      {},
 	"internal/text":            {"domain"},
@@ -48,7 +49,7 @@ var arrows = map[string][]string{
 	"runtime/peer":    {"domain", "config", "runtime/store", "internal/pemfile"},
 	"runtime/shard":   {"domain", "config", "runtime/store", "runtime/replica", "runtime/wire"},
 	"runtime/system":  {"domain", "config", "runtime/shard", "runtime/wire"},
-	"actors":          {"domain", "config", "runtime", "internal/text/words", "internal/text/markdown"},
+	"actors":          {"domain", "config", "runtime", "internal/raid", "internal/text/words", "internal/text/markdown"},
 	"actors/control":  {"domain", "config", "runtime", "internal/ruleconfig"},
 
 	"plugins": {"domain", "config", "internal/text/lists", "internal/text/locale", "internal/text/nearest",
@@ -81,7 +82,7 @@ var arrows = map[string][]string{
 
 	// The composition root, and its jobs, which do not import it.
 	"node": {"domain", "config", "runtime", "actors", "plugins", "gateway", "internal/mail", "internal/pemfile",
-		"internal/trace", "internal/webhook", "internal/text/markdown"},
+		"internal/raid", "internal/trace", "internal/webhook", "internal/text/markdown"},
 	"node/backup":        {"domain", "config", "runtime", "actors"},
 	"node/clusterconfig": {"domain", "config", "runtime/peer"},
 	"node/credentials":   {"domain", "runtime/shard", "actors/control", "actors/users", "gateway"},
