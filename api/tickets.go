@@ -44,6 +44,7 @@ type Ticket struct {
 	Origin       domain.ID      `json:"origin,omitzero"` // the ticket whose outcome an appeal is against
 	Notes        int            `json:"notes,omitzero"`
 	Outside      *Outside       `json:"outside,omitzero"` // the text of another system that it is about
+	Raid         *Raid          `json:"raid,omitzero"`    // set instead of a subject
 }
 
 // Case is a ticket with all that belongs to it, as far as the user may see it.
@@ -53,6 +54,7 @@ type Case struct {
 	Item      *Hit              `json:"item,omitzero"`
 	Decisions []domain.Decision `json:"decisions,omitempty"`
 	History   *History          `json:"authorHistory,omitzero"`
+	Copies    []RaidCopy        `json:"copies,omitempty"` // of a raid, oldest first
 }
 
 // Entry is a line of a ticket's timeline.

@@ -41,6 +41,13 @@ const (
 	EvTicketDecided
 )
 
+// The events of raid detection. Tickets emits EvRaidChanged, and moderation the others.
+const (
+	EvRaidCandidate EventType = 75
+	EvRaidCopyLeft  EventType = 76
+	EvRaidChanged   EventType = 94
+)
+
 const (
 	EvPluginUploaded EventType = iota + 100
 	EvRuleSetChanged
@@ -57,6 +64,7 @@ var eventNames = map[EventType]string{
 	EvModerated: "Moderated", EvWithdrawn: "Withdrawn", EvPostDecided: "PostDecided", EvDisputed: "Disputed",
 	EvRuleSurge:    "RuleSurge",
 	EvTicketOpened: "TicketOpened", EvTicketChanged: "TicketChanged", EvTicketDecided: "TicketDecided",
+	EvRaidCandidate: "RaidCandidate", EvRaidCopyLeft: "RaidCopyLeft", EvRaidChanged: "RaidChanged",
 	EvPluginUploaded: "PluginUploaded", EvRuleSetChanged: "RuleSetChanged", EvClusterChanged: "ClusterChanged",
 	EvPluginChanged: "PluginChanged", EvBacktestChanged: "BacktestChanged",
 	EvSiteChanged: "SiteChanged",
@@ -342,6 +350,12 @@ func NewEventData(t EventType) EventData {
 		return new(TicketChanged)
 	case EvTicketDecided:
 		return new(TicketDecided)
+	case EvRaidCandidate:
+		return new(RaidCandidate)
+	case EvRaidCopyLeft:
+		return new(RaidCopyLeft)
+	case EvRaidChanged:
+		return new(RaidChanged)
 	case EvPluginUploaded:
 		return new(PluginUploaded)
 	case EvRuleSetChanged:

@@ -225,6 +225,8 @@ type Decision struct {
 	Review bool `cbor:"24,keyasint,omitempty" json:"review,omitzero"`
 	// Versions is set only in storage, where it refers to the names, versions and digests that Rules leaves out.
 	Versions [16]byte `cbor:"17,keyasint,omitzero" json:"-"`
+	// Raid reports that the revision is held as part of a raid. It is reviewed in the raid's ticket, and has no other.
+	Raid bool `cbor:"28,keyasint,omitempty" json:"raid,omitzero"`
 	// What Author and By are called, in answers of the API. Nothing stores it.
 	AuthorName string `cbor:"-" json:"authorName,omitempty"`
 	ByName     string `cbor:"-" json:"byName,omitempty"`

@@ -30,6 +30,10 @@ type Site struct {
 	Moved        uint64       `cbor:"6,keyasint,omitempty"` // number of changes so far; the site's ETag
 	// RefusedDomains are those of addresses that nobody signs up with, in ASCII; ".xyz" is all that end so.
 	RefusedDomains []string `cbor:"7,keyasint,omitempty"`
+
+	RaidDetectionOff bool       `cbor:"19,keyasint,omitempty"`
+	TrustedDomains   []string   `cbor:"20,keyasint,omitempty"` // whose links raid detection ignores, in ASCII
+	Lockdowns        []Lockdown `cbor:"21,keyasint,omitempty"` // some may have ended
 }
 
 // An Announcement is what all pages show for a while.
@@ -124,6 +128,11 @@ type ChangeSite struct {
 	IfMatch      uint64        `cbor:"8,keyasint"` // AnyMatch: no check
 
 	RefusedDomains *[]string `cbor:"9,keyasint,omitempty"`
+
+	RaidDetection  *bool     `cbor:"21,keyasint,omitempty"`
+	TrustedDomains *[]string `cbor:"22,keyasint,omitempty"`
+	// Lockdown replaces its space's lockdown, or ends it if Until is zero. See [ChangeSite.Permitted].
+	Lockdown *Lockdown `cbor:"23,keyasint,omitempty"`
 }
 
 // Apply returns the site as it is after the change, made at the given time; what is wrong with it is Invalid.
@@ -148,6 +157,9 @@ func (c *ChangeSite) Apply(s Site, at time.Time) (Site, error) {
 		if err := s.Announcement.replace(*c.Announcement, at); err != nil {
 			return s, err
 		}
+	}
+	if err := c.applyRaidSettings(&s, at); err != nil {
+		return s, err
 	}
 	s.Moved++
 	return s, s.Check()

@@ -126,6 +126,10 @@ type Ticket struct {
 	// Automatic marks a report or rule ticket that moderation opened: for content that a rule published and queued for
 	// review, or for a surge in a rule's rejections.
 	Automatic bool `cbor:"33,keyasint,omitempty"`
+	// Raid is set on a held ticket that decides about all copies of a raid. Such a ticket has no Subject or Author.
+	Raid *Raid `cbor:"39,keyasint,omitempty"`
+	// OriginBy is the moderator who decided Origin, if that is a raid ticket and may be stored in another shard.
+	OriginBy ID `cbor:"40,keyasint,omitzero"`
 }
 
 // Place returns where the ticket stands in lists.
@@ -168,7 +172,7 @@ func (t Ticket) Impartial(by Principal, origin Ticket) error {
 	case by.Roles.Has(RoleOperator):
 	case t.Author == by.ID:
 		return CodeOwnCase.Errorf("You cannot review your own content. Another moderator must review it.")
-	case !t.Origin.IsZero() && origin.DecidedBy == by.ID:
+	case !t.Origin.IsZero() && origin.DecidedBy == by.ID, !t.OriginBy.IsZero() && t.OriginBy == by.ID:
 		return CodeOwnCase.Errorf("This appeal is against your own decision. Another moderator must review it.")
 	}
 	return nil
@@ -192,6 +196,8 @@ type OpenTicket struct {
 	// Outside is the item, if it is another system's: its author has no account here.
 	Outside *OutsideText `cbor:"12,keyasint,omitempty"`
 	Space   string       `cbor:"13,keyasint,omitempty"` // of the item, or whose moderators are asked
+	// OriginBy is the moderator who decided Origin.
+	OriginBy ID `cbor:"25,keyasint,omitzero"`
 }
 
 // DecideTicket closes a ticket. Approve and reject also decide about the item's revision; answer only closes.

@@ -72,6 +72,7 @@ func (e TicketEntry) VisibleTo(p Principal) (TicketEntry, bool) {
 type TicketCase struct {
 	Ticket   Ticket        `cbor:"1,keyasint"`
 	Timeline []TicketEntry `cbor:"2,keyasint"`
+	Copies   []RaidCopy    `cbor:"14,keyasint,omitempty"` // of a raid, oldest first
 }
 
 // ClaimTicket takes a ticket for [TicketLease], or renews the lease. Somebody else's live lease is Conflict and says whose.

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"ticketing/domain"
+	"ticketing/internal/raid"
 	"ticketing/node/credentials"
 	"ticketing/runtime/shard"
 	"ticketing/runtime/system"
@@ -229,6 +230,9 @@ func (f feeds) poll(ctx context.Context, _ string, q pollLog) (polled, error) {
 func (n *Node) wants(consumer string, index int, producer string) func(*domain.Event) bool {
 	if consumer == credentials.RevocationConsumer {
 		return credentials.Revokes
+	}
+	if consumer == raidConsumer {
+		return raid.Wants
 	}
 	for _, s := range n.services() {
 		if s.name != consumer {

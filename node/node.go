@@ -29,6 +29,7 @@ import (
 	"ticketing/gateway"
 	"ticketing/gateway/certificate"
 	"ticketing/gateway/edge"
+	"ticketing/internal/raid"
 	"ticketing/internal/trace"
 	"ticketing/internal/webhook"
 	"ticketing/node/credentials"
@@ -135,6 +136,7 @@ type Node struct {
 	webhooks     *webhook.Sender
 	control      control.Client
 	site         *site
+	raids        *raid.Detector
 	life         context.Context // ends when the node stops
 	stop         context.CancelFunc
 	running      sync.WaitGroup
@@ -213,6 +215,8 @@ func Open(ctx context.Context, cfg config.Config, opts Options) (n *Node, err er
 	n.running.Go(func() { n.watchDisk(n.life) })
 	n.running.Go(func() { n.manageMemory(n.life) })
 	n.control = control.NewClient(n.sys)
+	n.site = &site{control: n.control}
+	n.raids = n.newRaidDetector()
 	if err := n.openRules(); err != nil {
 		return n, err
 	}

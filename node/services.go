@@ -35,7 +35,7 @@ type serviceSpec struct {
 // services lists the Raft services that this program knows, control first.
 func (n *Node) services() []serviceSpec {
 	judged := func() shard.Spec {
-		spec := moderation.New(n.opts.Trace.Engine(n.host), n.cfg.Shards, n.log)
+		spec := moderation.New(n.opts.Trace.Engine(n.host), n.raids, n.cfg.Shards, n.log)
 		if n.opts.wrapModeration != nil {
 			return n.opts.wrapModeration(spec)
 		}
@@ -49,7 +49,7 @@ func (n *Node) services() []serviceSpec {
 		{posts.Name, 2, domain.FirstFormat, n.cfg.Shards, posts.New},
 		{comments.Name, 3, domain.FirstFormat, n.cfg.Shards, comments.New},
 		{moderation.Name, 4, domain.FirstFormat, n.cfg.Shards, judged},
-		{tickets.Name, 5, domain.FirstFormat, n.cfg.Shards, tickets.New},
+		{tickets.Name, 5, domain.FirstFormat, n.cfg.Shards, func() shard.Spec { return tickets.New(n.raids) }},
 		{hooks.Name, 6, domain.WebhookFormat, hooks.Shards, told},
 	}
 	if n.opts.further != nil {
@@ -85,6 +85,7 @@ func (n *Node) follow(running context.Context) {
 			n.running.Go(func() { shard.Follow(running, p, queryName, feeds{n}, service, i, n.log) })
 		}
 	}
+	n.followRaids(running)
 	feed := credentials.Feed{Logs: feeds{n}, Gateway: n.gateway, Now: n.opts.Now, Log: n.log}
 	for i := range n.sys.Shards(users.Name) {
 		n.running.Go(func() { n.revoked.Follow(running, feed, i) })

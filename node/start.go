@@ -31,6 +31,8 @@ func (n *Node) openReplicas(ctx, running context.Context) error {
 	if err != nil {
 		return err
 	}
+	n.readSite() // before the moderation shards start, which must know of a lockdown
+	n.running.Go(func() { n.followControl(running, domain.EvSiteChanged, n.readSite) })
 	n.readMap()
 	m, ok := n.members.Current()
 	if ok {
@@ -158,9 +160,7 @@ func (n *Node) startServices(ctx, running context.Context) error {
 	if n.mail, err = newMailer(n.cfg); err != nil {
 		return err
 	}
-	n.site = &site{control: n.control}
 	n.readSite()
-	n.running.Go(func() { n.followControl(running, domain.EvSiteChanged, n.readSite) })
 	n.setup = &setup{control: n.control, users: n.users, known: make(chan struct{})}
 	front, err := n.gatewayConfig()
 	if err != nil {

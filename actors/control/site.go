@@ -23,10 +23,10 @@ func ReadSite(v *shard.View) (s domain.Site) {
 // changeSite changes what is said about the site.
 func (s *service) changeSite(tx *shard.Tx, c *domain.ChangeSite) (domain.Site, error) {
 	site := ReadSite(&tx.View)
-	if !c.By.Roles.Has(domain.RoleOperator) {
+	if !c.Permitted() {
 		return site, domain.Errorf(domain.Forbidden, "Only an operator can change the site settings.")
 	}
-	if err := domain.NeedsFormat(tx.Format(), domain.SiteFormat); err != nil {
+	if err := domain.NeedsFormat(tx.Format(), c.Format()); err != nil {
 		return site, err
 	}
 	if c.IfMatch != domain.AnyMatch && c.IfMatch != site.Moved {

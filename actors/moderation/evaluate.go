@@ -7,11 +7,13 @@ import (
 	"time"
 
 	"ticketing/domain"
+	"ticketing/internal/raid"
 	"ticketing/runtime/shard"
 )
 
 type service struct {
 	engine  domain.RuleEngine
+	raids   *raid.Detector
 	shards  int // of the service
 	log     *slog.Logger
 	judges  map[uint64]domain.Judge // by generation: the present one, and the one before until the switch has committed
@@ -113,12 +115,15 @@ func (s *service) judgeNew(tx *shard.Tx, item *domain.Item, by *domain.Amendment
 	if err != nil {
 		return domain.Wrap("moderation.judge", err)
 	}
+	check := s.checkRaid(tx, item, item.Kind)
 	judged, d := s.ask(tx, judge, item)
 	d.Generation = generation
 	if by != nil {
 		d.Editor = &by.By
 	}
-	if await(tx, d, item); by == nil {
+	await(tx, d, item)
+	s.applyLockdown(tx, d, item)
+	if check.apply(tx, d); by == nil {
 		countItem(tx, item, d.Status)
 	}
 	// of others it does not matter: nobody is asked to look

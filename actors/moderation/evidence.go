@@ -3,6 +3,7 @@ package moderation
 import (
 	"context"
 	"encoding/binary"
+	"math"
 	"time"
 
 	"ticketing/domain"
@@ -54,6 +55,7 @@ func (s *service) withdraw(tx *shard.Tx, gone *domain.Withdrawn) error {
 		}
 	}
 	tx.Delete(reportsKey(gone.Author, gone.Subject))
+	leaveRaids(tx, ds, math.MaxUint32)
 	tx.Emit(gone)
 	return nil
 }

@@ -55,11 +55,15 @@ func (s *service) judgeText(tx *shard.Tx, judge domain.Judge, generation uint64,
 		}
 	}
 	item.FromZero = (item.Rev == 0 || stored.hasZero) && tx.Format() >= domain.Format6
+	superseded, check := stored.next > item.Rev, raidCheck{}
+	if c.Keep && !superseded {
+		check = s.checkRaid(tx, item, domain.KindText)
+	}
 	judged, d := s.ask(tx, judge, item)
 	d.Kind, d.Generation = domain.KindText, generation
-	superseded := stored.next > item.Rev
-	if c.Keep {
+	if s.applyLockdown(tx, d, item); c.Keep {
 		await(tx, d, item)
+		check.apply(tx, d)
 		tx.Put(key, d)
 		keepText(tx, d, item, judged.Reads, &c.Text)
 		if !superseded { // an outdated revision needs no ticket, and its event would follow that of the current one

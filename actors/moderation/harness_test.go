@@ -93,7 +93,7 @@ func newWorld(t testing.TB, modules ...[]byte) *world {
 	names := []string{"users", "posts", "comments", "tickets", Name}
 	specs := []func() shard.Spec{producer("users"), producer("posts"), producer("comments"), producer("tickets"),
 		func() shard.Spec {
-			return New(w.host, worldShards, quiet)
+			return New(w.host, nil, worldShards, quiet)
 		}}
 	node, err := store.Open(store.Options{FS: vfs.NewMem(), Dir: "data", Services: names, Fatal: fatal, Logger: quiet})
 	if err != nil {

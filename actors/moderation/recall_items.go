@@ -69,7 +69,7 @@ func (s *service) standingInput(tx *shard.Tx, id domain.ID) (d domain.Decision, 
 	}
 	item := &e.Item
 	key := decisionKey(item.Author.ID, item.ID, item.Rev, evidenceNumber(id, item))
-	return d, e, tx.Get(key, &d) && d.ID == id && !overtaken(tx, d.Author, d.Subject, key)
+	return d, e, tx.Get(key, &d) && d.ID == id && !d.Raid && !overtaken(tx, d.Author, d.Subject, key)
 }
 
 // reconsider returns the decision that would replace old. Its status is never stricter than that of old.

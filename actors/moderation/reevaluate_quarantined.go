@@ -25,7 +25,7 @@ func unaskedKey(author, subject domain.ID) shard.Key {
 
 // onlyUnasked returns the rules in quarantine, if nothing else keeps the item from being published.
 func onlyUnasked(d *domain.Decision) (rules []string) {
-	if d.Status == domain.Approved {
+	if d.Status == domain.Approved || d.Raid || d.Reason == lockdownReason {
 		return nil
 	}
 	for i := range d.Rules {

@@ -8,6 +8,7 @@ import (
 	"slices"
 
 	"ticketing/domain"
+	"ticketing/internal/raid"
 	"ticketing/runtime/shard"
 )
 
@@ -42,9 +43,9 @@ const (
 )
 
 // New returns what the service answers and listens to. engine opens the rules that this shard judges by; shards is into
-// how many the service is cut.
-func New(engine domain.RuleEngine, shards int, log *slog.Logger) shard.Spec {
-	s := &service{engine: engine, shards: shards, log: log, judges: map[uint64]domain.Judge{},
+// how many the service is cut. Without raids, there is no raid detection and no lockdown.
+func New(engine domain.RuleEngine, raids *raid.Detector, shards int, log *slog.Logger) shard.Spec {
+	s := &service{engine: engine, raids: raids, shards: shards, log: log, judges: map[uint64]domain.Judge{},
 		stats: newRuleStats(shards), panels: map[string]*spaceRuleSet{}}
 	return shard.Spec{
 		Service: Name,
@@ -97,6 +98,7 @@ func New(engine domain.RuleEngine, shards int, log *slog.Logger) shard.Spec {
 				domain.EvTicketOpened:  shard.On(s.ticketOpened),
 				domain.EvTicketChanged: shard.On(s.ticketChanged),
 				domain.EvTicketDecided: shard.On(s.ticketDecided),
+				domain.EvRaidChanged:   shard.On(s.raidChanged),
 			},
 		}},
 		Gain: s.gain,

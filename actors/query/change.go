@@ -194,7 +194,7 @@ func (c *change) event(ev *domain.Event) error {
 	}
 	switch ev.Type {
 	case domain.EvSessionEnded, domain.EvModerated, domain.EvWithdrawn, domain.EvPostDecided,
-		domain.EvPluginUploaded, domain.EvRuleSetChanged:
+		domain.EvPluginUploaded, domain.EvRuleSetChanged, domain.EvRaidChanged:
 		return nil // not ours
 	}
 	return errData

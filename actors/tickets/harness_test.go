@@ -110,7 +110,7 @@ func newDesk(t *testing.T) *desk {
 	ctx, cancel := context.WithCancel(t.Context())
 	var running sync.WaitGroup
 	var close []func()
-	for number, spec := range []func() shard.Spec{producer, registry, New} {
+	for number, spec := range []func() shard.Spec{producer, registry, func() shard.Spec { return New(nil) }} {
 		name, id := spec().Service, store.ShardID(number<<8)
 		m, err := shard.NewMachine(id, node.State(name), fatal)
 		if err != nil {

@@ -6,6 +6,7 @@ import (
 	"encoding/binary"
 
 	"ticketing/domain"
+	"ticketing/internal/raid"
 	"ticketing/runtime/shard"
 )
 
@@ -25,9 +26,9 @@ const (
 	opUndo
 )
 
-// New returns what the service answers and listens to.
-func New() shard.Spec {
-	s := &service{}
+// New returns what the service answers and listens to. raids is the node's raid detector.
+func New(raids *raid.Detector) shard.Spec {
+	s := &service{raids}
 	return shard.Spec{
 		Service: Name,
 		Handlers: []shard.Handler{
@@ -48,6 +49,9 @@ func New() shard.Spec {
 				domain.EvPostDecided: shard.On(s.moderated),
 				domain.EvRuleSurge:   shard.On(s.ruleSurged),
 				domain.EvWithdrawn:   shard.On(s.withdrawn),
+
+				domain.EvRaidCandidate: shard.On(s.raidCandidate),
+				domain.EvRaidCopyLeft:  shard.On(s.raidCopyLeft),
 			},
 		}, {
 			Producer: domain.ServiceControl, Shards: 1, Route: shard.ByAuthor, // nobody's: the first slot
@@ -74,12 +78,12 @@ func openKey(author domain.ID, kind domain.TicketKind, subject domain.ID) shard.
 	return shard.KeyAt(tableOpen, author.Slot(), []byte{byte(kind)}, subject[:])
 }
 
-// aboutKey is where an open ticket is found by what it is about; nil for a request for help.
+// aboutKey is where an open ticket is found by what it is about; nil for a request for help or a raid.
 func aboutKey(t *domain.Ticket) shard.Key {
-	switch t.Kind {
-	case domain.TicketSupport:
+	switch {
+	case t.Kind == domain.TicketSupport, t.Raid != nil:
 		return nil
-	case domain.TicketRule:
+	case t.Kind == domain.TicketRule:
 		return openKey(domain.ID{}, t.Kind, aboutRule(t.Rule))
 	}
 	return openKey(t.Author, t.Kind, t.Subject)

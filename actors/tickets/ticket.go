@@ -5,10 +5,11 @@ import (
 	"slices"
 
 	"ticketing/domain"
+	"ticketing/internal/raid"
 	"ticketing/runtime/shard"
 )
 
-type service struct{}
+type service struct{ raids *raid.Detector }
 
 type byID struct {
 	ID domain.ID `cbor:"1,keyasint"`
@@ -68,7 +69,9 @@ func appeal(tx *shard.Tx, t *domain.Ticket, c *domain.OpenTicket) error {
 	if older, ok := openAbout(tx, c.Author, domain.TicketAppeal, c.Subject); ok {
 		closeOpen(tx, &older, domain.OutcomeSuperseded, "The author has appealed about a newer version.")
 	}
-	t.Origin = c.Origin
+	if t.Origin = c.Origin; !c.Origin.IsZero() && c.Origin.Slot() != c.Author.Slot() { // a raid ticket
+		t.OriginBy = c.OriginBy
+	}
 	tx.Put(once, t.ID)
 	about(tx, t, c)
 	return nil
@@ -145,7 +148,7 @@ func (s *service) decide(tx *shard.Tx, c *domain.DecideTicket) (domain.TicketCha
 	}
 	switch {
 	case c.Outcome == domain.OutcomeAnswered && (t.Kind == domain.TicketReport || t.Kind == domain.TicketSupport || t.Kind == domain.TicketRule):
-	case (c.Outcome == domain.OutcomeApprove || c.Outcome == domain.OutcomeReject) && t.Item != 0:
+	case (c.Outcome == domain.OutcomeApprove || c.Outcome == domain.OutcomeReject) && (t.Item != 0 || t.Raid != nil):
 	default:
 		return domain.TicketChange{}, domain.InvalidField("outcome",
 			"A ticket of kind %s cannot be closed with the outcome %q.", t.Kind, c.Outcome)
@@ -154,6 +157,7 @@ func (s *service) decide(tx *shard.Tx, c *domain.DecideTicket) (domain.TicketCha
 	record(tx, &t, domain.TicketEntry{Kind: domain.EntryDecided, By: author(c.By), Staff: true, Text: c.Note, Outcome: c.Outcome})
 	end(tx, &t, c.Outcome)
 	tx.Emit(&domain.TicketDecided{Ticket: t})
+	s.raidDecided(tx, &t)
 	return domain.TicketChange{Ticket: t}, nil
 }
 
@@ -189,6 +193,7 @@ func (s *service) moderated(tx *shard.Tx, _ *domain.Event, e *domain.Moderated) 
 	if queueForReview(tx, e); recalled(tx, e) || joinsReport(tx, d) {
 		return nil
 	}
+	mergeIntoRaid(tx, d)
 	waits := d.Status == domain.Held && (d.Ticket.IsZero() || d.Late() || restored(tx, d))
 	human := !d.Ticket.IsZero() && !waits // somebody decided, or took that back
 	stays := false
@@ -205,7 +210,7 @@ func (s *service) moderated(tx *shard.Tx, _ *domain.Event, e *domain.Moderated) 
 	if stays {
 		return nil
 	}
-	if human || d.Status != domain.Held {
+	if human || d.Status != domain.Held || d.Raid {
 		return nil
 	}
 	rev := binary.BigEndian.AppendUint32(nil, d.Rev)

@@ -32,6 +32,7 @@ func (s *service) undo(tx *shard.Tx, c *domain.UndoTicket) (domain.TicketChange,
 	record(tx, &t, domain.TicketEntry{Kind: domain.EntryReopened, By: author(c.By), Staff: true})
 	put(tx, &t)
 	tx.Emit(&domain.TicketDecided{Ticket: t})
+	s.raidDecided(tx, &t)
 	return domain.TicketChange{Ticket: t}, nil
 }
 
@@ -46,6 +47,8 @@ func undoable(tx *shard.Tx, t *domain.Ticket, by domain.Principal) error {
 	case !t.Undoable(by, tx.At()):
 		return domain.CodeUndoTooLate.Errorf("A decision can only be undone within %d minutes.",
 			domain.TicketUndo/time.Minute)
+	case t.Raid != nil && t.Raid.Copies == 0:
+		return domain.Errorf(domain.Conflict, noCopiesLeft)
 	case appealed(tx, t):
 		return domain.Errorf(domain.Conflict, "The author has appealed, so another moderator will decide.")
 	case about != nil && tx.Has(about):

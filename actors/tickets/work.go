@@ -1,6 +1,7 @@
 package tickets
 
 import (
+	"slices"
 	"time"
 
 	"ticketing/domain"
@@ -131,6 +132,10 @@ func (s *service) timeline(v *shard.View, q *byID) (domain.TicketCase, error) {
 		c.Timeline = append(c.Timeline, e)
 		return true
 	})
+	if c.Ticket.Raid != nil {
+		c.Copies = raidCopies(v, q.ID, domain.MaxRaidCopies)
+		slices.SortFunc(c.Copies, func(a, b domain.RaidCopy) int { return a.Decision.Time().Compare(b.Decision.Time()) })
+	}
 	return c, nil
 }
 

@@ -100,6 +100,6 @@ func (g *Handlers) appeal(c *edge.Call, v *appealView) error {
 	_, err = g.Services.Tickets.OpenTicket(c.Context(), domain.OpenTicket{
 		Meta: meta, ID: c.NewID(by.ID.Slot(), meta), By: domain.Principal{ID: by.ID, Name: by.Name},
 		Kind: domain.TicketAppeal, Item: domain.KindText, Subject: d.Subject, Rev: d.Rev, Author: d.Author,
-		Text: v.Words, Origin: d.Ticket, Outside: v.Text.Brief(), Space: v.Text.Space})
+		Text: v.Words, Origin: d.Ticket, OriginBy: d.By, Outside: v.Text.Brief(), Space: v.Text.Space})
 	return domain.Wrap("spaces.appeal", err)
 }

@@ -191,7 +191,7 @@ func (g *Handlers) lodge(c *edge.Call, cmd domain.OpenTicket) (none domain.Ticke
 		return none, domain.Wrap(op, err)
 	}
 	if n := len(decided); n > 0 {
-		cmd.Origin = decided[n-1].Ticket
+		cmd.Origin, cmd.OriginBy = decided[n-1].Ticket, decided[n-1].By
 	}
 	cmd.Kind, cmd.Rev, cmd.By, cmd.ID = domain.TicketAppeal, content.Rev, c.Who.Principal(), c.NewID(cmd.Author.Slot(), cmd.Meta)
 	made, err := g.Services.Tickets.OpenTicket(c.Context(), cmd)

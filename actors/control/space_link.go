@@ -1,0 +1,13 @@
+package control
+
+import "ticketing/domain"
+
+// Link returns the link to a space's website from this node's replica, without waiting for the network. It is empty if
+// the replica does not know one.
+func (d *Directory) Link(slug string) string {
+	if slug == domain.FirstSpace {
+		return ""
+	}
+	space, _ := nearby[domain.Space](d, opSpace, &bySlug{slug})
+	return space.Link
+}

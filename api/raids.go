@@ -1,0 +1,55 @@
+package api
+
+import (
+	"time"
+
+	"ticketing/domain"
+)
+
+// Raid summarizes a ticket that decides about all copies of a raid.
+type Raid struct {
+	Copies int    `json:"copies"`
+	Domain string `json:"domain,omitempty"` // that the copies link to; empty if their texts matched
+}
+
+// RaidCopy is one post, comment or external item of a raid.
+type RaidCopy struct {
+	Kind       domain.ItemKind `json:"kind"`
+	ID         domain.ID       `json:"id"`
+	Revision   int             `json:"revision"`
+	PostID     domain.ID       `json:"postId,omitzero"` // of a comment
+	Author     domain.ID       `json:"author"`
+	AuthorName string          `json:"authorName,omitempty"`
+	Decision   domain.ID       `json:"decision"` // the automatic decision
+}
+
+// Lockdown is the state of the lockdown of a space, or of the server.
+type Lockdown struct {
+	Active      bool      `json:"active"`               // newcomers' content is held, by either lockdown
+	Until       time.Time `json:"until,omitzero"`       // the end of the requested lockdown, if it is active
+	ServerUntil time.Time `json:"serverUntil,omitzero"` // in a space, the end of an active server-wide lockdown
+}
+
+// NewLockdown starts a lockdown, or replaces the active one.
+type NewLockdown struct {
+	Minutes int `json:"minutes"`
+}
+
+// RaidDetection has the settings and the fixed thresholds of raid detection.
+type RaidDetection struct {
+	Enabled        bool     `json:"enabled"`
+	TrustedDomains []string `json:"trustedDomains"`
+
+	TextAuthors      int `json:"textAuthors"`
+	DomainAuthors    int `json:"domainAuthors"`
+	WindowMinutes    int `json:"windowMinutes"`
+	MinLength        int `json:"minLength"`
+	NewcomerDays     int `json:"newcomerDays"`
+	EstablishedAfter int `json:"establishedAfter"`
+}
+
+// RaidDetectionChange changes the settings of raid detection. Nil fields stay as they are.
+type RaidDetectionChange struct {
+	Enabled        *bool     `json:"enabled,omitempty"`
+	TrustedDomains *[]string `json:"trustedDomains,omitempty"`
+}

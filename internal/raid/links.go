@@ -1,0 +1,129 @@
+package raid
+
+import (
+	"net/netip"
+	"slices"
+	"strings"
+	"unicode"
+
+	"golang.org/x/net/idna"
+	"golang.org/x/net/publicsuffix"
+)
+
+const (
+	maxLinks   = 64 // examined in a text
+	maxDomains = 8  // counted for a text
+	maxHost    = 253
+)
+
+// bareEndings are the top-level domains that make a name a link without a scheme, "www." or a path. Other endings are
+// too often file names, such as setup.py.
+var bareEndings = strings.Fields("com net org info biz io co me gg ly tv cc ru cn xyz top site online shop club vip")
+
+// commonDomains are linked by many unrelated people. Link shorteners and chat invitations are left out on purpose.
+var commonDomains = strings.Fields(`amazon.com apple.com archive.org arxiv.org bbc.co.uk bbc.com bsky.app
+	facebook.com giphy.com github.com gitlab.com gmail.com google.com hotmail.com imdb.com imgur.com instagram.com
+	linkedin.com medium.com microsoft.com mozilla.org nytimes.com outlook.com redd.it reddit.com reuters.com
+	spotify.com stackexchange.com stackoverflow.com steampowered.com tenor.com theguardian.com tiktok.com twitch.tv
+	twitter.com vimeo.com wikimedia.org wikipedia.org wiktionary.org x.com yahoo.com youtu.be youtube.com`)
+
+type link struct{ text, host string }
+
+// cutLink splits a text around its first link. Without a link, before is the whole text.
+func cutLink(text string) (before string, l link, after string) {
+	for from, userEnd, scheme := 0, 0, false; ; {
+		dot := strings.IndexByte(text[from:], '.')
+		if dot < 0 {
+			return text, link{}, ""
+		}
+		start := len(strings.TrimRightFunc(text[from:from+dot], inHost)) + from
+		from = len(text) - len(strings.TrimLeftFunc(text[from+dot:], inHost))
+		host := strings.Trim(text[start:from], ".-")
+		// In https://youtube.com@spam.example, the first name is only a user name.
+		scheme = strings.HasSuffix(text[:start], "//") || scheme && start > 0 && start == userEnd
+		if strings.HasPrefix(text[from:], "@") {
+			userEnd = from + 1
+			continue
+		}
+		if !isLink(host, scheme, text[from:]) {
+			continue
+		}
+		after = text[from:]
+		if strings.IndexAny(after[:min(1, len(after))], "/:?#") == 0 {
+			after = strings.TrimLeftFunc(after, func(r rune) bool { return inHost(r) || r > ' ' && r <= '~' })
+		}
+		before = strings.TrimSuffix(strings.TrimSuffix(text[:start], "https://"), "http://")
+		return before, link{text[start : len(text)-len(after)], strings.ToLower(host)}, after
+	}
+}
+
+// inHost reports whether a character can be part of a host name. Scripts without spaces are left out, because there
+// the sentence continues right after the name.
+func inHost(r rune) bool {
+	return r == '.' || r == '-' || r == '_' || r < 0xe00 && (unicode.IsLetter(r) || unicode.IsDigit(r))
+}
+
+// isLink reports whether a name is the host of a link, given whether a scheme precedes it and the text after it.
+func isLink(name string, scheme bool, after string) bool {
+	dot := strings.LastIndexByte(name, '.')
+	if dot < 0 || len(name) > maxHost {
+		return false
+	}
+	name = strings.ToLower(name)
+	if scheme || strings.HasPrefix(name, "www.") || slices.Contains(bareEndings, name[dot+1:]) {
+		return true
+	}
+	if !strings.HasPrefix(after, "/") {
+		return false
+	}
+	_, icann := publicsuffix.PublicSuffix(name)
+	return icann
+}
+
+// linkedDomains returns the registered domains that a text links to, except common and trusted ones.
+func linkedDomains(text string, trusted func(host string) bool) (domains []string) {
+	for n := 0; text != "" && n < maxLinks && len(domains) < maxDomains; n++ {
+		var l link
+		if _, l, text = cutLink(text); l.host == "" {
+			break
+		}
+		host := asciiHost(l.host)
+		d := registeredDomain(host)
+		if d != "" && !slices.Contains(domains, d) && !slices.Contains(commonDomains, d) && !trusted(host) {
+			domains = append(domains, strings.Clone(d))
+		}
+	}
+	return domains
+}
+
+func asciiHost(host string) string {
+	if ascii, err := idna.ToASCII(host); err == nil {
+		return ascii
+	}
+	return host
+}
+
+// registeredDomain returns the part of a host that its owner has registered, so that random subdomains count as one.
+// It is empty for a loopback address and for a name that nobody can register.
+func registeredDomain(host string) string {
+	if addr, err := netip.ParseAddr(host); err == nil {
+		if addr.IsLoopback() {
+			return ""
+		}
+		return host
+	}
+	registered, _ := publicsuffix.EffectiveTLDPlusOne(host)
+	return registered
+}
+
+// sameSite reports whether a host has the same registered domain as an address: a URL, or a host with optional port.
+func sameSite(host, address string) bool {
+	_, l, _ := cutLink("//" + address)
+	return l.host != "" && registeredDomain(asciiHost(l.host)) == registeredDomain(host)
+}
+
+// within reports whether a host is a domain or one of its subdomains. The domain may be an ending such as ".edu".
+func within(host, domain string) bool {
+	rest, ok := strings.CutSuffix(host, strings.TrimPrefix(domain, "."))
+	return ok && (rest == "" || strings.HasSuffix(rest, "."))
+}

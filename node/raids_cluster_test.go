@@ -1,0 +1,67 @@
+//go:build !race
+
+// For the reason that backup_cluster_test.go gives.
+
+package node
+
+import (
+	"sync"
+	"testing"
+
+	"ticketing/actors/tickets"
+	"ticketing/domain"
+)
+
+// Thirty copies arrive at once, and the node that leads the raid's ticket stops in the middle. test/cluster has the
+// same raid with a killed process and a time limit.
+func TestRaidSurvivesTheLossOfANode(t *testing.T) {
+	t.Parallel()
+	nodes := three(t)
+	eventually(t, "every shard has three voters", func() bool { return allVote(nodes[0]) })
+	var victim, survivor *Node
+	eventually(t, "the raid's shard has a leader", func() bool {
+		victim = nil
+		for _, n := range nodes {
+			a := n.sys.Shard(tickets.Name, domain.RaidSlot(domain.FirstSpace).Shard(n.cfg.Shards)).Local()
+			if victim == nil && a != nil && a.Leading() {
+				victim = n
+			} else {
+				survivor = n
+			}
+		}
+		return victim != nil
+	})
+	f := newRaidedForum(t, survivor)
+	ids := f.copies(0, 2)
+	var raiders sync.WaitGroup
+	for i := len(ids); i < 30; i++ {
+		c := f.draft(raidCopy(i))
+		ids = append(ids, c.ID)
+		raiders.Go(func() {
+			for t.Context().Err() == nil {
+				if _, err := f.Services().Comments.CreateComment(t.Context(), c); domain.KindOf(err) != domain.Unavailable {
+					if err != nil {
+						t.Error(err)
+					}
+					return
+				}
+				c.Fresh = false
+			}
+		})
+		if i == 15 {
+			raiders.Go(func() { closeNode(t, victim) })
+		}
+	}
+	raiders.Wait()
+	for _, id := range ids {
+		f.await(id, domain.Held)
+	}
+	eventually(t, "one ticket has all copies", func() bool {
+		open := f.openTickets()
+		return len(open) == 1 && isRaid(open[0]) && int(open[0].Raid.Copies) == len(ids)
+	})
+	f.check(f.decide(f.moderator, f.openTickets()[0].ID, domain.OutcomeReject))
+	for _, id := range ids {
+		f.await(id, domain.Rejected)
+	}
+}
