@@ -49,6 +49,9 @@ var describedTypes = map[string]any{
 	"Cluster": domain.ClusterStatus{}, "ClusterNode": domain.NodeStatus{}, "ShardGroup": domain.ShardStatus{}, "Replica": domain.ReplicaStatus{},
 	"Letter": domain.DeadLetter{},
 
+	"Raid": api.Raid{}, "RaidCopy": api.RaidCopy{}, "Lockdown": api.Lockdown{}, "NewLockdown": api.NewLockdown{},
+	"RaidDetection": api.RaidDetection{}, "RaidDetectionChange": api.RaidDetectionChange{},
+
 	"Site": api.Site{}, "Announcement": api.Announcement{}, "Statistics": api.Statistics{}, "Period": api.Period{},
 	"ModeratorFigures": api.Moderator{}, "Waiting": domain.Waiting{},
 

@@ -93,6 +93,7 @@ func TestGoClient(t *testing.T) {
 	w.useOperation(w.programOf(t, r, w.op))
 	w.usePeople(w.programOf(t, r, w.op))
 	w.useSite(w.programOf(t, r, w.op))
+	w.useLockdown(w.programOf(t, r, w.op))
 	w.useCluster(w.programOf(t, r, w.op))
 	w.useBacktests(w.programOf(t, r, w.op))
 	w.useRecalls(w.programOf(t, r, w.op))

@@ -91,6 +91,11 @@ func (g *Gateway) pageRoutes(moduleSize int) []edge.Route {
 		{Method: "POST", Pattern: "/queue/{id}/escalate", Access: edge.Moderator, Limit: edge.TextLimit, Handler: g.tickets.EscalateForm},
 		{Method: "POST", Pattern: "/queue/{id}/notes", Access: edge.Moderator, Limit: edge.TextLimit, Handler: g.tickets.NoteForm},
 
+		{Method: "GET", Pattern: "/moderation/lockdown", Access: edge.Moderator, Handler: g.site.LockdownPage},
+		{Method: "POST", Pattern: "/moderation/lockdown", Access: edge.Moderator, Limit: edge.TextLimit,
+			Handler: g.site.LockdownForm},
+		{Method: "POST", Pattern: "/moderation/lockdown/detection", Access: edge.Operator, Limit: edge.TextLimit,
+			Handler: g.site.RaidDetectionForm},
 		{Method: "GET", Pattern: "/statistics", Access: edge.Moderator, Handler: g.stats.Page},
 
 		{Method: "GET", Pattern: "/people", Access: edge.Moderator, Handler: g.people.ListPage},

@@ -13,6 +13,7 @@ var places = map[edge.Where][]string{
 	edge.InQuery: {
 		"GET /api/posts", "/api/feed", "/api/search", "/api/stats", "/api/statistics", "/api/decisions",
 		"/api/recalls*", "/moderation/recall*",
+		"/api/lockdown", "/moderation/lockdown",
 		"/search", "/new", "/ask", "/statistics",
 		"/api/plugins", "GET /api/plugins/{name}/versions", "/api/rules", "/api/rules/{name}",
 		"/api/rules/{name}/rollback", "/api/rules/{name}/lists", "/api/rules/{name}/stats", "/api/rules/{name}/logs",

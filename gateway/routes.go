@@ -161,6 +161,14 @@ func (g *Gateway) routes(moduleSize int) []edge.Route {
 		{Method: "GET", Pattern: "/api/suggestions", Access: edge.Operator, Handler: g.analyze.ListSuggestions},
 		{Method: "DELETE", Pattern: "/api/suggestions", Access: edge.Operator, Proven: true, Limit: edge.TextLimit, Handler: g.analyze.ForgetSuggestions},
 
+		{Method: "GET", Pattern: "/api/lockdown", Access: edge.Moderator, Handler: g.site.GetLockdown},
+		{Method: "PUT", Pattern: "/api/lockdown", Access: edge.Moderator, Limit: edge.TextLimit,
+			Handler: g.site.StartLockdown},
+		{Method: "DELETE", Pattern: "/api/lockdown", Access: edge.Moderator, Limit: edge.TextLimit,
+			Handler: g.site.EndLockdown},
+		{Method: "GET", Pattern: "/api/raid-detection", Access: edge.Moderator, Handler: g.site.GetRaidDetection},
+		{Method: "PATCH", Pattern: "/api/raid-detection", Access: edge.Operator, Limit: edge.TextLimit,
+			Handler: g.site.ChangeRaidDetection},
 		{Method: "GET", Pattern: "/api/site", Access: edge.Open, Handler: g.site.Get},
 		{Method: "PATCH", Pattern: "/api/site", Access: edge.Operator, Limit: edge.RuleLimit, Handler: g.site.Change},
 
@@ -227,7 +235,7 @@ var scopes = map[domain.Scopes][]string{
 		"POST /api/tickets/{id}/decide",
 		"POST /api/tickets/{id}/undo", "POST /api/tickets/{id}/claim", "POST /api/tickets/{id}/release",
 		"POST /api/tickets/{id}/notes", "POST /api/tickets/{id}/escalate", "GET /api/decisions",
-		"GET /api/spaces/{space}/members",
+		"GET /api/spaces/{space}/members", "GET /api/lockdown", "PUT /api/lockdown", "DELETE /api/lockdown",
 	},
 	domain.ScopeRules: {
 		"GET /api/plugins", "GET /api/plugins/usage", "GET /api/plugins/{name}/versions", "GET /api/plugins/{name}/history",

@@ -166,6 +166,7 @@ components:
         by: {$ref: '#/components/schemas/Id', description: 'The user who made the decision, if it was a human decision. Visible to moderators only.'}
         authorName: {type: string, description: The current name of `author`.}
         byName: {type: string, description: The current name of `by`.}
+        raid: {type: boolean, description: Whether the item was held as part of a raid and is reviewed in the raid's ticket.}
         editor:
           allOf: [{$ref: '#/components/schemas/Author'}]
           description: The moderator who wrote the revision, if the author did not. Visible to moderators only.

@@ -623,6 +623,7 @@ components:
         postId: {$ref: '#/components/schemas/Id', description: 'The ID of the post that the comment belongs to, if the subject is a comment.'}
         rule: {type: string, description: 'The rule that the ticket is about, if `kind` is `rule`.'}
         outside: {$ref: '#/components/schemas/OutsideText'}
+        raid: {$ref: '#/components/schemas/Raid'}
         excerpt: {type: string, description: 'The beginning of the subject''s text. Included in lists, and visible only to moderators and the author.'}
         authorName: {type: string, description: 'The current name of `author`. This field, `openerName` and `decidedByName` are omitted for deleted accounts.'}
         openerName: {type: string, description: The name of `opener`.}
@@ -715,6 +716,10 @@ components:
               type: array
               items: {$ref: '#/components/schemas/Decision'}
             authorHistory: {$ref: '#/components/schemas/History'}
+            copies:
+              type: array
+              description: The copies of a raid, oldest first.
+              items: {$ref: '#/components/schemas/RaidCopy'}
     TimelineEntry:
       type: object
       required: [kind, at]

@@ -96,7 +96,7 @@ func (g *Handlers) change(c *edge.Call, cmd domain.ChangeSite) (s domain.Site, e
 	if g.Services.Site == nil {
 		return s, edge.NotFound()
 	}
-	if err := c.Needs(domain.SiteFormat); err != nil {
+	if err := c.Needs(cmd.Format()); err != nil {
 		return s, err
 	}
 	cmd.By = c.Who.Principal()

@@ -33,7 +33,8 @@ type queueView struct {
 	Filter  web.QueueFilter
 	Tickets []queueTicket
 	Totals  domain.Totals
-	Spaces  []queueSpace // to switch between; nil if there is only one
+	Spaces  []queueSpace      // to switch between; nil if there is only one
+	Locked  []domain.Lockdown // the active lockdowns of the listed spaces
 	One     *reviewView
 	Wisher  *api.Person     // who asks for another name by that ticket
 	links   func(*web.View) // to other parts of the list
@@ -46,6 +47,7 @@ type reviewView struct {
 	Timeline  []domain.TicketEntry
 	Reasons   []domain.TicketEntry // what those say who opened it or joined in
 	Item      *subjectView
+	Copies    *raidView
 	Thread    *domain.Post    // where a comment stands
 	Parent    *domain.Comment // what it answers
 	Reported  *domain.Item    // what was reported, if its author has changed it since
@@ -72,6 +74,7 @@ func (g *Handlers) queue(c *edge.Call, open *reviewView) (out queueView, err err
 	if out.Filter, filter, err = g.queueFilter(c); err != nil {
 		return out, err
 	}
+	out.Locked = g.activeLockdowns(c, filter.Spaces)
 	c.Many = queueLength
 	scope, path := "queue/"+out.Filter.Query(), "/queue"+out.Filter.Query()
 	page, err := c.Page(scope)
@@ -93,7 +96,9 @@ func (g *Handlers) queue(c *edge.Call, open *reviewView) (out queueView, err err
 		if i < len(found.Items) {
 			t.Begins, t.Writer = beginning(found.Items[i])
 		}
-		if t.Subject.IsZero() {
+		if t.Raid != nil {
+			t.Begins = g.raidExcerpt(c, t.Raid)
+		} else if t.Subject.IsZero() {
 			t.Begins, t.Writer = web.Excerpt(t.Text), g.nameOf(c, cmp.Or(t.Author, t.Opener))
 		}
 		out.Tickets = append(out.Tickets, t)
@@ -256,6 +261,10 @@ func (g *Handlers) review(c *edge.Call) (*reviewView, error) {
 	}
 	if out.Barred, err = g.barred(c, t); err != nil {
 		return nil, err
+	}
+	if t.Raid != nil {
+		out.Copies, err = g.raid(c, tc.Copies)
+		return out, err
 	}
 	if t.Subject.IsZero() {
 		out.Writer = g.nameOf(c, t.Author)

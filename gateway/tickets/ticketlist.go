@@ -43,6 +43,9 @@ func (g *Handlers) ListTickets(c *edge.Call) error {
 		if i < len(found.Items) && !t.Author.IsZero() && v.Sees(t.Author) {
 			items[i].Excerpt, _ = beginning(found.Items[i])
 		}
+		if t.Raid != nil {
+			items[i].Excerpt = g.raidExcerpt(c, t.Raid)
+		}
 	}
 	return c.Reply(200, api.List[api.Ticket]{Items: items, Next: c.Next(scope, found.Next)})
 }

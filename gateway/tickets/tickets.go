@@ -22,6 +22,9 @@ func TicketOf(t *domain.Ticket, v domain.Viewer, at time.Time) api.Ticket {
 		out.Outside = &api.Outside{Space: o.Space, ID: o.Key, Title: o.Title, Text: o.Text, Link: o.Link,
 			Author: api.Writer{ID: o.Writer, Name: o.Name}, Parent: api.Answered{ID: o.ParentKey, Text: o.ParentText}}
 	}
+	if r := t.Raid; r != nil {
+		out.Raid = &api.Raid{Copies: int(r.Copies), Domain: r.Domain}
+	}
 	// A held item's text is the rule's reason, which its author may know.
 	if v.Moderates || t.Opener == v.ID || t.Kind == domain.TicketHeld {
 		out.Text = t.Text

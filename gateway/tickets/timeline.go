@@ -60,6 +60,9 @@ func (g *Handlers) GetTicket(c *edge.Call) error {
 			return domain.Wrap("gateway.getTicket", err)
 		}
 	}
+	if t.Raid != nil {
+		out.Excerpt, out.Copies = g.raidExcerpt(c, t.Raid), copiesOf(found.Copies, g.Called(c))
+	}
 	nameCase(&out, g.Called(c))
 	c.SetETag(t.Moved)
 	return c.Reply(200, &out)

@@ -77,6 +77,8 @@ var notices = map[string]string{
 	"disabled":        "The account was disabled. The user can no longer sign in.",
 	"enabled":         "The account was enabled.",
 	"site":            "The site settings were saved.",
+	"lockdown-on":     "The lockdown is active.",
+	"lockdown-off":    "The lockdown has ended. Content that it held stays in the queue.",
 	"restored":        "The removal was undone.",
 	"post-removed":    "The post was removed. The author will see your reason and can appeal.",
 	"comment-removed": "The comment was removed. The author will see your reason and can appeal.",

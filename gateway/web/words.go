@@ -43,7 +43,7 @@ func kindWord(kind string) string {
 
 // itemWord names a kind of item. The API calls external content "text".
 func itemWord(kind domain.ItemKind) string {
-	if kind == domain.KindText {
+	if kind == domain.KindText || kind == 0 { // a raid may have several kinds
 		return "content"
 	}
 	return kind.String()
@@ -252,6 +252,9 @@ func Number(n uint64) string {
 func TicketTitle(t *domain.Ticket) string {
 	switch t.Kind {
 	case domain.TicketHeld:
+		if t.Raid != nil {
+			return "Raid"
+		}
 		return "Held " + itemWord(t.Item)
 	case domain.TicketReport:
 		if t.Item == 0 {

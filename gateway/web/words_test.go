@@ -72,6 +72,7 @@ func wordsOfTickets() (all []string) {
 	for _, outcome := range []string{domain.OutcomeApprove, domain.OutcomeReject} {
 		all = append(all, decidedNotice(outcome, 1), strings.Replace(decidedNotice(outcome, 2), "2", "{1}", 1))
 	}
+	all = append(all, TicketTitle(&domain.Ticket{Kind: domain.TicketHeld, Raid: &domain.Raid{}}))
 	return append(all, TicketTitle(&domain.Ticket{Kind: domain.TicketReport}))
 }
 

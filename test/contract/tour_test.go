@@ -38,6 +38,7 @@ func tour(w *world) []visitor {
 		{operatorEmail, operatorPassword, [][2]string{{"queue", "/queue"}, {"review", "/queue/" + w.held},
 			{"reject-some", "/queue/bulk?outcome=reject&id=" + w.held + "&id=" + w.help}, {"review-help", "/queue/" + w.help},
 			{"overview", "/admin"}, {"admin-spaces", "/admin/spaces"},
+			{"review-raid", "/queue/" + w.raid}, {"lockdown", "/moderation/lockdown"},
 			{"people", "/people"}, {"person", "/people/" + w.person}, {"person-comments", "/people/" + w.person + "/comments"},
 			{"statistics", "/statistics"}, {"statistics-by-week", "/statistics?by=week"}, {"site", "/site"},
 			{"plugins", "/plugins"}, {"plugin", "/plugins/spam"}, {"agreement", "/plugins/spam/agreement"},
@@ -146,7 +147,7 @@ func patternOf(patterns []string, path string) (best string) {
 }
 
 // world is what there is to look at.
-type world struct{ post, comment, own, spam, held, help, backtest, decision, person, hook, appeal string }
+type world struct{ post, comment, own, spam, held, help, backtest, decision, person, hook, appeal, raid string }
 
 // furnish fills a server with what pages show, by routes that the released program has, too.
 func furnish(t *testing.T, s *server) world {
@@ -222,6 +223,7 @@ func furnishSite(t *testing.T, s *server, w *world) {
 	rejected := op.must(t, 200, "POST", "/api/spaces/my-game/judge", map[string]any{"id": "1", "keep": true,
 		"author": map[string]string{"id": "kim"}, "text": "Subscribe to my channel, earn money: videos.example/1"})
 	w.appeal = strings.TrimPrefix(rejected.str("appeal"), s.url)
+	w.raid = stageRaid(t, op, "my-game")
 }
 
 // signUpAs makes an account with a name as people write it.

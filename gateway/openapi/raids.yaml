@@ -1,0 +1,208 @@
+paths:
+  /api/lockdown:
+    get:
+      operationId: getLockdown
+      tags: [Tickets]
+      summary: Get the lockdown
+      description: Returns the state of a space's lockdown. Without a space, it returns the server-wide lockdown.
+      security: [{bearer: [moderator]}, {session: [moderator]}]
+      x-key-scope: moderate
+      parameters: [{$ref: '#/components/parameters/InSpace'}, {$ref: '#/components/parameters/AllowStale'}]
+      responses:
+        '200':
+          description: The state of the lockdown.
+          headers:
+            X-Request-Id: {$ref: '#/components/headers/RequestId'}
+            Stale: {$ref: '#/components/headers/Stale'}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Lockdown'}
+              example: {active: true, until: '2026-12-26T13:00:00Z'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '429': {$ref: '#/components/responses/RateLimited'}
+        '500': {$ref: '#/components/responses/InternalError'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Protocol'}
+    put:
+      operationId: startLockdown
+      tags: [Tickets]
+      summary: Start a lockdown
+      description: |
+        Holds all content from newcomers for review, in one space or, without a space, on the whole server. The lockdown
+        ends by itself. If one is already active, this sets its new end.
+      security: [{bearer: [moderator]}, {session: [moderator], csrf: []}]
+      x-key-scope: moderate
+      x-body-limit: 262144
+      parameters: [{$ref: '#/components/parameters/InSpace'}, {$ref: '#/components/parameters/IdempotencyKey'}]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/NewLockdown'}
+            example: {minutes: 60}
+      responses:
+        '200':
+          description: The lockdown is active.
+          headers: {X-Request-Id: {$ref: '#/components/headers/RequestId'}}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Lockdown'}
+              example: {active: true, until: '2026-12-26T13:00:00Z'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/UnsupportedMedia'}
+        '422': {$ref: '#/components/responses/KeyReused'}
+        '429': {$ref: '#/components/responses/RateLimited'}
+        '500': {$ref: '#/components/responses/InternalError'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Protocol'}
+    delete:
+      operationId: endLockdown
+      tags: [Tickets]
+      summary: End a lockdown
+      description: Ends the lockdown early, if one is active. Content that it held stays in the review queue.
+      security: [{bearer: [moderator]}, {session: [moderator], csrf: []}]
+      x-key-scope: moderate
+      x-body-limit: 262144
+      parameters: [{$ref: '#/components/parameters/InSpace'}, {$ref: '#/components/parameters/IdempotencyKey'}]
+      responses:
+        '204':
+          description: The lockdown has ended.
+          headers: {X-Request-Id: {$ref: '#/components/headers/RequestId'}}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '422': {$ref: '#/components/responses/KeyReused'}
+        '429': {$ref: '#/components/responses/RateLimited'}
+        '500': {$ref: '#/components/responses/InternalError'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Protocol'}
+  /api/raid-detection:
+    get:
+      operationId: getRaidDetection
+      tags: [Tickets]
+      summary: Get raid detection settings
+      description: Returns whether raid detection is on, its trusted domains and its fixed thresholds.
+      security: [{bearer: [moderator]}, {session: [moderator]}]
+      parameters: [{$ref: '#/components/parameters/AllowStale'}]
+      responses:
+        '200':
+          description: The settings and thresholds.
+          headers:
+            X-Request-Id: {$ref: '#/components/headers/RequestId'}
+            Stale: {$ref: '#/components/headers/Stale'}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/RaidDetection'}
+              example: {enabled: true, trustedDomains: [docs.rs], textAuthors: 4, domainAuthors: 5, windowMinutes: 30,
+                        minLength: 40, newcomerDays: 7, establishedAfter: 10}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '429': {$ref: '#/components/responses/RateLimited'}
+        '500': {$ref: '#/components/responses/InternalError'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Protocol'}
+    patch:
+      operationId: changeRaidDetection
+      tags: [Tickets]
+      summary: Update raid detection settings
+      description: The settings apply to every space. Omitted fields are unchanged. Open raid tickets stay open.
+      security: [{bearer: [operator]}, {session: [operator], csrf: []}]
+      x-body-limit: 262144
+      parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/RaidDetectionChange'}
+            example: {enabled: true, trustedDomains: [docs.rs]}
+      responses:
+        '200':
+          description: The updated settings.
+          headers: {X-Request-Id: {$ref: '#/components/headers/RequestId'}}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/RaidDetection'}
+              example: {enabled: true, trustedDomains: [docs.rs], textAuthors: 4, domainAuthors: 5, windowMinutes: 30,
+                        minLength: 40, newcomerDays: 7, establishedAfter: 10}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/UnsupportedMedia'}
+        '422': {$ref: '#/components/responses/KeyReused'}
+        '429': {$ref: '#/components/responses/RateLimited'}
+        '500': {$ref: '#/components/responses/InternalError'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Protocol'}
+components:
+  schemas:
+    Raid:
+      type: object
+      description: Marks a `held` ticket that decides about all copies of a raid. Such a ticket has no subject or author.
+      required: [copies]
+      properties:
+        copies: {type: integer, minimum: 0, description: The number of copies.}
+        domain: {type: string, description: The domain that the copies link to. Omitted if their texts matched.}
+    RaidCopy:
+      type: object
+      description: One post, comment or external item of a raid.
+      required: [kind, id, revision, author, decision]
+      properties:
+        kind: {$ref: '#/components/schemas/ItemKind'}
+        id: {$ref: '#/components/schemas/Id'}
+        revision: {type: integer, minimum: 0}
+        postId: {$ref: '#/components/schemas/Id', description: 'For a comment, the ID of its post.'}
+        author: {$ref: '#/components/schemas/Id'}
+        authorName: {type: string, description: The current name of `author`. Omitted for external content.}
+        decision: {$ref: '#/components/schemas/Id', description: The ID of the automatic decision about the copy.}
+    Lockdown:
+      type: object
+      description: The state of a lockdown.
+      required: [active]
+      properties:
+        active: {type: boolean, description: 'Whether content from newcomers is held, by this or the server-wide lockdown.'}
+        until: {$ref: '#/components/schemas/Time', description: When this lockdown ends. Omitted if it is not active.}
+        serverUntil: {$ref: '#/components/schemas/Time', description: 'In a space, when an active server-wide lockdown ends.'}
+    NewLockdown:
+      type: object
+      description: A lockdown to start.
+      required: [minutes]
+      additionalProperties: false
+      properties:
+        minutes: {type: integer, minimum: 1, maximum: 10080, description: The duration from now.}
+    RaidDetection:
+      type: object
+      description: The settings and fixed thresholds of raid detection.
+      required: [enabled, trustedDomains, textAuthors, domainAuthors, windowMinutes, minLength, newcomerDays, establishedAfter]
+      properties:
+        enabled: {type: boolean, description: False if an operator has turned it off or the cluster format is below 6.}
+        trustedDomains: {type: array, items: {type: string}, description: Links to these domains are not counted.}
+        textAuthors: {type: integer, description: How many newcomers must post near-duplicates of one text.}
+        domainAuthors: {type: integer, description: How many newcomers must link to one domain.}
+        windowMinutes: {type: integer, description: The time window in which authors are counted.}
+        minLength: {type: integer, description: Texts with fewer characters are not compared.}
+        newcomerDays: {type: integer, description: An older account is not a newcomer.}
+        establishedAfter: {type: integer, description: An author with this many approved items in the space is not a newcomer.}
+    RaidDetectionChange:
+      type: object
+      description: The settings to update. Omitted fields are unchanged.
+      additionalProperties: false
+      properties:
+        enabled: {type: boolean}
+        trustedDomains:
+          type: array
+          description: Replaces the trusted domains. Each entry includes its subdomains.
+          maxItems: 200
+          items: {type: string}
