@@ -32,6 +32,7 @@ import (
 	"ticketing/internal/raid"
 	"ticketing/internal/trace"
 	"ticketing/internal/webhook"
+	"ticketing/node/backpressure"
 	"ticketing/node/credentials"
 	"ticketing/node/membership"
 	"ticketing/node/rollout"
@@ -122,6 +123,7 @@ type Node struct {
 	users        users.Client
 	query        *query.Projection
 	lists        lists // what answers: query, or an older copy while that is built
+	throttle     *backpressure.Throttle
 	gateway      *gateway.Gateway
 	startup      *edge.StartupListener // nil without Options.Listener
 	certificate  certificate.Source    // nil with Dev
@@ -207,6 +209,7 @@ func Open(ctx context.Context, cfg config.Config, opts Options) (n *Node, err er
 	for _, s := range n.services() {
 		n.sys.Define(s.name, s.shards)
 	}
+	n.throttle = backpressure.New(n.cfg.Shards, n.catchingUp)
 	n.revoked = credentials.NewRevocations(n.cfg.Shards)
 	if err := n.openTrace(soon); err != nil {
 		return n, err
@@ -431,7 +434,10 @@ func (n *Node) soleVoter(p *domain.Placement) bool {
 // Services returns the clients of the node's services, for the gateway and for whoever works on a data directory without HTTP.
 func (n *Node) Services() gateway.Services {
 	return gateway.Services{
-		Users: n.users, Posts: posts.NewClient(n.sys), Comments: comments.NewClient(n.sys), Moderation: n.moderation,
+		Posts: backpressure.Posts{PostService: posts.NewClient(n.sys), Throttle: n.throttle},
+		Comments: backpressure.Comments{CommentService: comments.NewClient(n.sys), Throttle: n.throttle,
+			SpaceOf: n.lists.SpaceOf},
+		Users: n.users, Moderation: n.moderation,
 		Tickets: tickets.NewClient(n.sys), Plugins: n.rules, Query: n.lists,
 		Mail: n.mail, Setup: n.setup, Cluster: n, Backups: n.backups, Backtests: n.backtests, Scorer: n.scorer,
 		Suggestions: n.control, Spaces: n.spaces, Programs: n.apiKeys, Apps: n.control,

@@ -82,7 +82,7 @@ func (n *Node) openStandIn() (*fallbackProjection, error) {
 	if err != nil {
 		return nil, errors.Join(err, scratch.Close())
 	}
-	return &fallbackProjection{projection: projection{Projection: p}, scratch: scratch}, nil
+	return &fallbackProjection{projection: projection{Projection: p, throttle: n.throttle}, scratch: scratch}, nil
 }
 
 // complete reports whether a projection has begun with all that it follows.

@@ -18,6 +18,7 @@ import (
 	"ticketing/actors/users"
 	"ticketing/domain"
 	"ticketing/internal/trace"
+	"ticketing/node/backpressure"
 	"ticketing/node/credentials"
 	"ticketing/runtime/shard"
 	"ticketing/runtime/system"
@@ -79,7 +80,7 @@ var projected = []string{users.Name, posts.Name, comments.Name, tickets.Name}
 
 // follow starts the consumers that are no Raft services.
 func (n *Node) follow(running context.Context) {
-	p := projection{n.query, n.opts.Trace}
+	p := projection{n.query, n.opts.Trace, n.throttle}
 	for _, service := range projected {
 		for i := range n.sys.Shards(service) {
 			n.running.Go(func() { shard.Follow(running, p, queryName, feeds{n}, service, i, n.log) })
@@ -178,7 +179,8 @@ func (n *Node) boundsNow(ctx context.Context, service string, i int) (b logBound
 // projection lets query follow shards.
 type projection struct {
 	*query.Projection
-	trace *trace.Tracer
+	trace    *trace.Tracer
+	throttle *backpressure.Throttle
 }
 
 func (p projection) Cursor(producer string, index int) (shard.Cursor, bool) {
@@ -190,10 +192,15 @@ func (p projection) Apply(producer string, index int, from shard.Cursor, evs []d
 	if done := p.trace.Delivered(producer, queryName, false, evs); done != nil {
 		defer done()
 	}
-	return p.Projection.Apply(query.Source{Service: producer, Shard: index}, query.Cursor(from), evs, query.Cursor(to))
+	err := p.Projection.Apply(query.Source{Service: producer, Shard: index}, query.Cursor(from), evs, query.Cursor(to))
+	if err == nil {
+		p.throttle.Observe(evs)
+	}
+	return err
 }
 
 func (p projection) Load(producer string, index int, evs []domain.Event) error {
+	p.throttle.Reset()
 	return p.Projection.Load(query.Source{Service: producer, Shard: index}, evs)
 }
 

@@ -67,6 +67,16 @@ groups:
         for: 10m
         labels: {severity: ticket}
         annotations: {summary: "A consumer of events from the {{ $labels.service }} service is {{ $value }} s behind"}
+      - alert: TicketingModerationLags
+        expr: ticketing_backlog_lag_seconds > 10
+        for: 5m
+        labels: {severity: ticket}
+        annotations: {summary: "Content posted on {{ $labels.instance }} has been waiting {{ $value }} s for moderation"}
+      - alert: TicketingPostingRefused
+        expr: rate(ticketing_backlog_refused_total[2m]) > 0
+        for: 5m
+        labels: {severity: page}
+        annotations: {summary: "{{ $labels.instance }} is refusing new content because moderation cannot keep up"}
       - alert: TicketingWebhookFails
         expr: max by (webhook) (ticketing_webhook_failing_seconds) > 1800
         labels: {severity: ticket}

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"log/slog"
 	"slices"
@@ -33,6 +34,7 @@ type importer struct {
 	accounts sync.Map // domain.ID → importAccount
 	times    sync.Map // domain.ID → time.Time: of posts
 	changed  sync.Map // domain.ID → true: what was there, and is newer now
+	busy     bool     // a row was refused because the server is overloaded
 
 	// These are filled before the first write, and only read afterwards.
 	fromHTML  []bool                   // by row
@@ -82,6 +84,10 @@ func (g *Handlers) ImportRows(c *edge.Call) error {
 		}
 	}
 	g.Audit(c, slog.LevelInfo, "rows imported", c.Who.User, slog.Int("created", out.Created), slog.Int("failed", out.Failed))
+	if im.busy {
+		return &domain.Error{Kind: domain.Unavailable, RetryAfter: 10 * time.Second,
+			Msg: "The server is too busy to import all rows. Send the same request again."}
+	}
 	return c.Reply(200, &out)
 }
 
@@ -205,6 +211,8 @@ func (im *importer) step(typ string, do func(r *api.Row) (domain.ID, bool, error
 	for n, t := range turns {
 		if errs[n] != nil {
 			im.results[t.row].Error = edge.Sentence(errs[n])
+			e, ok := errors.AsType[*domain.Error](errs[n])
+			im.busy = im.busy || ok && e.Code == domain.CodeBusy
 		}
 	}
 }
