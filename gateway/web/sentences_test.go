@@ -175,7 +175,7 @@ func allSources(t *testing.T) string {
 	t.Helper()
 	var all strings.Builder
 	for _, pattern := range []string{"domain/*.go", "actors/*/*.go", "gateway/*/*.go", "gateway/web/static/*.js",
-		"plugins/rules/*/*.c", "plugins/rules/*/config.json"} {
+		"plugins/rules/*/*.c", "plugins/rules/*/config.json", "node/backpressure/*.go"} {
 		for _, f := range sourceFiles(t, pattern) {
 			all.WriteString(source(t, f))
 		}

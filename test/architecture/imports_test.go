@@ -83,6 +83,7 @@ var arrows = map[string][]string{
 	// The composition root, and its jobs, which do not import it.
 	"node": {"domain", "config", "runtime", "actors", "plugins", "gateway", "internal/mail", "internal/pemfile",
 		"internal/raid", "internal/trace", "internal/webhook", "internal/text/markdown"},
+	"node/backpressure":  {"domain"},
 	"node/backup":        {"domain", "config", "runtime", "actors"},
 	"node/clusterconfig": {"domain", "config", "runtime/peer"},
 	"node/credentials":   {"domain", "runtime/shard", "actors/control", "actors/users", "gateway"},
