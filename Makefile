@@ -40,13 +40,14 @@ package:
 # The linters also check files behind these build tags.
 TAGS := integration,chaos,netns,released,mutants
 
-## check: run gofmt, go vet, staticcheck, ShellCheck and ESLint
+## check: run gofmt, go vet, staticcheck, ShellCheck, ESLint and the TypeScript checker
 check: deps
 	@test -z "$$(gofmt -l $$(git ls-files '*.go'))" || { gofmt -l $$(git ls-files '*.go'); echo "run gofmt"; exit 1; }
 	$(GO) vet -tags $(TAGS) ./...
 	$(GO) tool staticcheck -tags $(TAGS) ./...
 	shellcheck $$(git grep -lE '^#!.*[/ ](ba)?sh$$')
 	.ci/eslint/node_modules/.bin/eslint --config .ci/eslint/eslint.config.js .
+	.ci/eslint/node_modules/.bin/tsc -p .ci/eslint
 
 ## lint-api: lint the OpenAPI description with Redocly; needs Node.js
 lint-api: build
@@ -95,9 +96,9 @@ TESTS   := test test-integration race faults $(PARTS)
 
 $(TESTS): export GORACE = atexit_sleep_ms=0
 # Like the packaged binary, tests are built without cgo, unless the race detector needs it.
-$(TESTS): export CGO_ENABLED = 0
-# Debug information takes a quarter of the compiler's time.
-$(TESTS): export GOFLAGS := $(GOFLAGS) -gcflags=ticketing/...=-dwarf=false
+$(TESTS) check: export CGO_ENABLED = 0
+# Debug information takes a quarter of the compiler's time. The linters use the same flags to share the build cache.
+$(TESTS) check: export GOFLAGS := $(GOFLAGS) -gcflags=ticketing/...=-dwarf=false
 # Tests collect garbage as rarely as the server does.
 $(TESTS): export GOGC = 220
 
