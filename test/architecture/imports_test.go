@@ -126,7 +126,7 @@ var foreign = map[string][]string{
 		"test/contract", "test/cluster", "test/testutil/storetest"},
 	"github.com/anishathalye/porcupine":   {"test/cluster"},
 	"filippo.io/age":                      {"node/backup"},
-	"github.com/klauspost/compress":       {"node/backup", "test/compat/fixtures"},
+	"github.com/klauspost/compress":       {"node/backup", "runtime/wire", "test/compat/fixtures"},
 	"go.opentelemetry.io/otel":            {"gateway", "internal/trace"},
 	"github.com/prometheus/client_golang": {"gateway", "cmd/ticketing", "node"},
 }
