@@ -19,9 +19,12 @@ var encMode = func() cbor.EncMode {
 	return m
 }()
 
+// maxElements bounds the arrays and maps that are decoded.
+const maxElements = 1 << 20
+
 // Fields of a newer version are ignored when read: fields are only ever added.
 var decMode = func() cbor.DecMode {
-	m, err := cbor.DecOptions{MaxNestedLevels: 32, MaxArrayElements: 1 << 20, MaxMapPairs: 1 << 20}.DecMode()
+	m, err := cbor.DecOptions{MaxNestedLevels: maxNested, MaxArrayElements: maxElements, MaxMapPairs: maxElements}.DecMode()
 	if err != nil {
 		panic(err)
 	}
@@ -55,6 +58,9 @@ func byLibrary(v any) []byte {
 
 // Unmarshal decodes what Marshal encoded into v, a pointer.
 func Unmarshal(b []byte, v any) error {
+	if decode(b, v) {
+		return nil
+	}
 	if err := decMode.Unmarshal(b, v); err != nil {
 		return fmt.Errorf("wire: decoding %T: %w", v, err)
 	}

@@ -4,6 +4,9 @@ import (
 	"encoding/binary"
 	"errors"
 	"fmt"
+	"slices"
+
+	"github.com/klauspost/compress/s2"
 
 	"ticketing/domain"
 )
@@ -13,6 +16,13 @@ const (
 	OpSet         = 1
 	OpDelete      = 2
 	OpDeleteRange = 3
+	opCompressed  = 4 // stands for all operations of its entry; readers never return it
+)
+
+// Operations are compressed if their size in bytes is within these bounds.
+const (
+	minCompressed = 256
+	maxCompressed = 4 << 20
 )
 
 // ErrEntry is wrapped by every error about an entry that is malformed, or of a format that this program does not know.
@@ -61,7 +71,19 @@ func appendBytes(b, v []byte) []byte {
 	return append(binary.AppendUvarint(b, uint64(len(v))), v...)
 }
 
-// Op is one operation of an entry. Its slices are parts of the entry.
+// AppendOps appends all operations of an entry to its header, compressed if the cluster format allows it and it saves
+// space. An entry repeats much: a record and its event, IDs in keys and in values.
+func AppendOps(b []byte, format int, ops []byte) []byte {
+	if format >= domain.Format6 && len(ops) >= minCompressed && len(ops) <= maxCompressed {
+		b = slices.Grow(b, 1+s2.MaxEncodedLen(len(ops)))
+		if block := s2.Encode(b[len(b)+1:cap(b)], ops); len(block) < len(ops)-len(ops)/8 {
+			return append(append(b, opCompressed), block...)
+		}
+	}
+	return append(b, ops...)
+}
+
+// Op is one operation of an entry. Its slices are valid until the reader is reset.
 type Op struct {
 	Op, Kind   byte
 	Key, Value []byte // Value is the end of the range for OpDeleteRange
@@ -71,20 +93,29 @@ type Op struct {
 type EntryReader struct {
 	Header EntryHeader
 	rest   []byte
+	buffer []byte // for decompressed operations
 }
 
 // ReadEntry reads an entry's header. An entry of a format that this program does not know is an
 // error: it must not be skipped.
 func ReadEntry(b []byte) (*EntryReader, error) {
+	r := new(EntryReader)
+	if err := r.Reset(b); err != nil {
+		return nil, err
+	}
+	return r, nil
+}
+
+// Reset is [ReadEntry] that reuses the reader's memory.
+func (r *EntryReader) Reset(b []byte) error {
 	if len(b) == 0 {
-		return nil, fmt.Errorf("%w: it is empty", ErrEntry)
+		return fmt.Errorf("%w: it is empty", ErrEntry)
 	}
 	if known := Formats(); !known.Includes(int(b[0])) {
-		return nil,
-			fmt.Errorf("%w: it uses cluster format %d; this binary supports formats %d to %d: %w",
-				ErrEntry, b[0], known.Oldest, known.Newest, ErrTooOld)
+		return fmt.Errorf("%w: it uses cluster format %d; this binary supports formats %d to %d: %w",
+			ErrEntry, b[0], known.Oldest, known.Newest, ErrTooOld)
 	}
-	r := &EntryReader{rest: b[1:]}
+	r.rest = b[1:]
 	r.Header.Format = int(b[0])
 	var ok [4]bool
 	r.Header.Base, ok[0] = r.uvarint()
@@ -95,9 +126,25 @@ func ReadEntry(b []byte) (*EntryReader, error) {
 	r.Header.Head, ok[2] = r.uvarint()
 	r.Header.Events, ok[3] = r.uvarint()
 	if ok != [4]bool{true, true, true, true} {
-		return nil, fmt.Errorf("%w: header", ErrEntry)
+		return fmt.Errorf("%w: header", ErrEntry)
 	}
-	return r, nil
+	if len(r.rest) > 0 && r.rest[0] == opCompressed && r.Header.Format >= domain.Format6 {
+		return r.decompress(r.rest[1:])
+	}
+	return nil
+}
+
+func (r *EntryReader) decompress(block []byte) (err error) {
+	if n, err := s2.DecodedLen(block); err != nil || n > maxCompressed {
+		return fmt.Errorf("%w: length of the compressed operations", ErrEntry)
+	}
+	if r.rest, err = s2.Decode(r.buffer, block); err != nil {
+		return fmt.Errorf("%w: %w", ErrEntry, err)
+	}
+	if cap(r.rest) <= 4*largestBuffer {
+		r.buffer = r.rest
+	}
+	return nil
 }
 
 // Next returns the next operation; ok is false at the end.

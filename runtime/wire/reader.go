@@ -43,8 +43,9 @@ var ErrValue = errors.New("wire: a value cannot be read")
 //		}
 //	}
 type Reader struct {
-	rest []byte
-	err  error
+	rest  []byte
+	err   error
+	depth int // of a decoder
 }
 
 // NewReader returns a reader of a value.
