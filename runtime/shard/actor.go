@@ -81,6 +81,8 @@ type Config struct {
 type Stats struct {
 	Entries, Commands, Reads, Deliveries, Events, Stale, Refused atomic.Uint64
 	Queue                                                        atomic.Int64
+	// Lookups and Scans count how often batches had to read the database, for one key and for a range.
+	Lookups, Scans atomic.Uint64
 }
 
 // An Actor evaluates one shard's commands. Its methods other than Receive are safe for use from everywhere.

@@ -18,8 +18,11 @@ type arena struct {
 	scratch []byte
 	chunk   []byte // values are appended, and never written over
 	tx      Tx
+	answers []answer
 	writes  []keyedWrite   // the batch's newest write of each key
 	overlay map[string]int // kind + key → index in writes
+
+	lastEvents int // in the previous entry, as an estimate for the next
 }
 
 // A keyedWrite is the newest value of a key within a batch.
@@ -54,6 +57,7 @@ func (r *arena) vacate() {
 	}
 	clear(r.overlay)
 	clear(r.writes)
-	r.writes = r.writes[:0]
-	r.body = append(r.body[:0], make([]byte, headerRoom)...)
+	clear(r.answers)
+	r.writes, r.answers = r.writes[:0], r.answers[:0]
+	r.body = r.body[:0]
 }

@@ -12,9 +12,6 @@ import (
 	"ticketing/runtime/wire"
 )
 
-// headerRoom is what an entry's header needs at most: its format and four varints.
-const headerRoom = 1 + 4*binary.MaxVarintLen64
-
 // A batch is what becomes one entry: the joined writes of the commands that succeeded.
 type batch struct {
 	*arena   // until the batch is settled
@@ -24,12 +21,13 @@ type batch struct {
 	recent   *readCache     // what is known of committed values
 	freeze   Freeze         // with what the batch changes of it
 	events   []domain.Event // typed, for consumers in this process
-	answers  []answer
 	began    time.Time
 	proposed time.Time // only kept if somebody wants to know
 	serial   uint64
 	format   int // of the cluster; 0: the first
 	forgot   bool
+
+	lookups, scans uint64 // see Stats
 }
 
 // answer is a reply that waits for the commit.
@@ -49,7 +47,7 @@ func newBatch(base Meta, recent *readCache, now time.Time, room *arena) *batch {
 func (b *batch) head() uint64 { return b.base.Head + uint64(len(b.events)) }
 
 // empty reports whether there is nothing to commit.
-func (b *batch) empty() bool { return b.size() == headerRoom }
+func (b *batch) empty() bool { return b.size() == 0 }
 
 func (b *batch) size() int { return len(b.body) + b.deferred }
 
@@ -136,6 +134,9 @@ func (b *batch) join(tx *Tx) {
 	for _, d := range tx.events {
 		typ, subject, author, rev := d.Header()
 		seq := b.head() + 1
+		if b.events == nil {
+			b.events = make([]domain.Event, 0, b.lastEvents)
+		}
 		b.scratch = wire.AppendEvent(b.scratch[:0], tx.at.UnixMilli(), d)
 		b.body = wire.AppendSet(b.body, byte(store.KindEvent), binary.BigEndian.AppendUint64(key[:0], seq), b.scratch)
 		b.events = append(b.events, domain.Event{Seq: seq, Type: typ, At: tx.at, Subject: subject, Author: author,
@@ -143,15 +144,14 @@ func (b *batch) join(tx *Tx) {
 	}
 }
 
-// entry finishes the batch: the header goes into the room before the body.
+// entry finishes the batch.
 func (b *batch) entry() []byte {
 	b.appendState()
-	var h [headerRoom]byte
-	head := wire.AppendEntryHeader(h[:0], wire.EntryHeader{Base: b.base.Base, Time: b.now, Head: b.base.Head,
-		Events: uint64(len(b.events)), Format: b.format})
-	start := headerRoom - len(head)
-	copy(b.body[start:], head)
-	return bytes.Clone(b.body[start:])
+	b.lastEvents = len(b.events)
+	b.scratch = wire.AppendEntryHeader(b.scratch[:0], wire.EntryHeader{Base: b.base.Base, Time: b.now,
+		Head: b.base.Head, Events: uint64(len(b.events)), Format: b.format})
+	b.scratch = wire.AppendOps(b.scratch, b.format, b.body)
+	return bytes.Clone(b.scratch)
 }
 
 func (b *batch) answer(r *Request, reply Reply) { b.answers = append(b.answers, answer{r, reply}) }

@@ -178,6 +178,8 @@ func (a *Actor) outdated(c committed) bool {
 // settle answers a batch's callers, once it is known what became of it.
 func (a *Actor) settle(c committed) {
 	a.inflight = false
+	a.Stats.Lookups.Add(c.b.lookups)
+	a.Stats.Scans.Add(c.b.scans)
 	a.took = a.cfg.Now().Sub(c.b.began)
 	if c.err == nil && a.outdated(c) {
 		a.Stats.Stale.Add(1)

@@ -5,6 +5,7 @@ import (
 	"encoding/binary"
 	"errors"
 	"fmt"
+	"slices"
 	"sync"
 	"time"
 
@@ -260,15 +261,19 @@ func (f *Feed) next(c Consumer, after Cursor, durable uint64) ([]domain.Event, C
 // fromTail picks from events in memory. The slice's elements are never changed once published.
 func fromTail(c Consumer, after Cursor, tail []*tailEvent) (evs []domain.Event, upto Cursor) {
 	upto = after
-	size := 0
+	size, picked := 0, make([]*tailEvent, 0, 128)
 	for _, t := range tail {
 		if c.Want == nil || c.Want(&t.ev) {
-			if size += t.size; len(evs) > 0 && size > pollBytes || len(evs) == pollEvents {
-				return evs, upto
+			if size += t.size; len(picked) > 0 && size > pollBytes || len(picked) == pollEvents {
+				break
 			}
-			evs = append(evs, t.typed())
+			picked = append(picked, t)
 		}
 		upto.Seq = t.ev.Seq
+	}
+	evs = slices.Grow(evs, len(picked))
+	for _, t := range picked {
+		evs = append(evs, t.typed())
 	}
 	return evs, upto
 }

@@ -41,9 +41,11 @@ type Machine struct {
 	meta   Meta // of the last entry applied; only apply touches it
 	public atomic.Pointer[Meta]
 	fresh  []*tailEvent
+	slab   []tailEvent // has room for the events of the entry that is being applied
 	// typed holds the events of the entry that the evaluator beside this replica has in flight, to spare their decoding.
-	typed atomic.Pointer[typedEvents]
-	key   []byte
+	typed  atomic.Pointer[typedEvents]
+	key    []byte
+	reader wire.EntryReader
 }
 
 // typedEvents are the events of an entry that begins with a base.
@@ -124,8 +126,8 @@ func (m *Machine) Feed() *Feed { return m.feed }
 
 // Apply executes one committed entry: implements replica.StateMachine.
 func (m *Machine) Apply(index uint64, data []byte, b *pebble.Batch) any {
-	r, err := wire.ReadEntry(data)
-	if err != nil {
+	r := &m.reader
+	if err := r.Reset(data); err != nil {
 		m.fatal(fmt.Errorf("shard: entry %d: %w", index, err))
 		return result{stale: true}
 	}
@@ -144,6 +146,7 @@ func (m *Machine) Apply(index uint64, data []byte, b *pebble.Batch) any {
 	if t := m.typed.Load(); t != nil && len(data) > 0 && t.entry == &data[0] {
 		typed = t.events
 	}
+	m.slab = make([]tailEvent, 0, min(h.Events, tailEvents))
 	if err := m.execute(r, b, &next, typed); err != nil {
 		m.fatal(fmt.Errorf("shard: entry %d: %w", index, err))
 		return result{stale: true}
@@ -203,7 +206,7 @@ func (m *Machine) event(op wire.Op, next *Meta, typed []domain.Event) error {
 	next.Head = seq
 	if len(typed) > 0 {
 		if i := seq - typed[0].Seq; i < uint64(len(typed)) {
-			m.fresh = append(m.fresh, &tailEvent{ev: typed[i], size: len(op.Value)})
+			m.note(&typed[i], len(op.Value))
 			return nil
 		}
 	}
@@ -211,8 +214,13 @@ func (m *Machine) event(op wire.Op, next *Meta, typed []domain.Event) error {
 	if err != nil {
 		return err
 	}
-	m.fresh = append(m.fresh, &tailEvent{ev: ev, size: len(op.Value)})
+	m.note(&ev, len(op.Value))
 	return nil
+}
+
+func (m *Machine) note(ev *domain.Event, size int) {
+	m.slab = append(m.slab, tailEvent{ev: *ev, size: size})
+	m.fresh = append(m.fresh, &m.slab[len(m.slab)-1])
 }
 
 // Applied publishes what Apply executed: implements replica.StateMachine.
@@ -220,7 +228,8 @@ func (m *Machine) Applied(uint64) {
 	meta := m.meta
 	m.public.Store(&meta)
 	m.feed.publish(m.fresh, meta)
-	m.fresh = nil
+	clear(m.fresh)
+	m.fresh, m.slab = m.fresh[:0], nil
 }
 
 // Restored starts over after a snapshot replaced the state: implements replica.StateMachine.

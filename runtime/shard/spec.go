@@ -148,8 +148,8 @@ func (s *Subscription) Wanted(ev *domain.Event, shard, n int) bool { return s.wa
 // wants reports whether the event is of interest to a shard of n. An event of a type that this version does not know goes to the shard
 // that it is routed to, whose dead-letter list keeps it: only a newer version can tell.
 func (s *Subscription) wants(ev *domain.Event, shard, n int) bool {
-	if _, ok := s.On[ev.Type]; !ok && ev.Type.Known() {
+	if s.Route(ev).Shard(n) != shard {
 		return false
 	}
-	return s.Route(ev).Shard(n) == shard && (s.Wants == nil || s.Wants(ev))
+	return (s.On[ev.Type] != nil || !ev.Type.Known()) && (s.Wants == nil || s.Wants(ev))
 }

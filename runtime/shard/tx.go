@@ -149,6 +149,9 @@ func (v *View) read(kind store.Kind, k []byte, use func([]byte)) bool {
 
 // stored finds the committed value of a key.
 func (v *View) stored(kind store.Kind, k []byte, use func([]byte)) bool {
+	if v.batch != nil {
+		v.batch.lookups++
+	}
 	v.key = store.AppendStateKey(v.key[:0], v.shard, kind, k)
 	val, c, err := v.db.Get(v.key)
 	if errors.Is(err, pebble.ErrNotFound) {
@@ -188,6 +191,9 @@ func (v *View) scanFrom(kind store.Kind, prefix, from []byte, fn func(k, val []b
 
 // iterator returns one over the stored values of all keys that begin with prefix.
 func (v *View) iterator(kind store.Kind, prefix []byte) *pebble.Iterator {
+	if v.batch != nil {
+		v.batch.scans++
+	}
 	lo := store.AppendStateKey(nil, v.shard, kind, prefix)
 	it, err := v.db.NewIter(&pebble.IterOptions{LowerBound: lo, UpperBound: prefixEnd(lo)})
 	if err != nil {
