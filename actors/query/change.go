@@ -27,6 +27,7 @@ type change struct {
 	docs     []document
 	moves    []move
 	buf, key []byte
+	writes   []batchWrite
 }
 
 type commentState struct {
@@ -79,6 +80,9 @@ func (c *change) reset() {
 	clear(c.spaces)
 	clear(c.marks)
 	clear(c.trimmed)
+	if len(c.p.threads) > frontierPosts {
+		clear(c.p.threads)
+	}
 	c.totals, c.shows, c.docs, c.moves = c.p.totals, false, c.docs[:0], c.moves[:0]
 }
 

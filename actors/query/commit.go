@@ -48,7 +48,7 @@ func (c *change) commit(cursor func(*pebble.Batch) error, published func()) erro
 			return err
 		}
 	}
-	if err := b.Commit(pebble.NoSync); err != nil {
+	if err := c.commitSorted(b); err != nil {
 		return err
 	}
 	c.publish(published)

@@ -44,7 +44,10 @@ type memIndex struct {
 	key      []byte
 }
 
-type posting struct{ docs []uint32 }
+type posting struct {
+	docs []uint32
+	next uint32 // one more than the last of docs, which is rarely in the CPU's cache
+}
 
 func newMemIndex(v words.Version) *memIndex {
 	return &memIndex{words: make(map[string]*posting, 1024), begins: map[string][]string{}, terms: words.NewTerms(v)}
@@ -83,8 +86,8 @@ func (m *memIndex) post(n uint32) {
 			m.begins[b] = append(m.begins[b], term)
 		}
 	}
-	if k := len(l.docs); k == 0 || l.docs[k-1] != n {
-		l.docs = append(l.docs, n)
+	if l.next <= n {
+		l.docs, l.next = append(l.docs, n), n+1
 		m.postings++
 	}
 }

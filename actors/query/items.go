@@ -55,8 +55,12 @@ func (c *change) comment(post domain.ID, at place) (*commentState, error) {
 		return nil, err
 	}
 	s := &commentState{at: at}
-	// A comment behind the latest one is new: the common case costs no read.
-	if !at.newer(n.now.latest) {
+	thread := c.p.threads[post]
+	if thread == nil {
+		thread = &frontier{floor: n.now.latest}
+		c.p.threads[post] = thread
+	}
+	if !thread.add(at) {
 		if s, err = c.readComment(post, at); err != nil {
 			return nil, err
 		}

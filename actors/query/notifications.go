@@ -71,7 +71,7 @@ func (c *change) notice(b *pebble.Batch, n note, before, now int64) error {
 	if now == 0 {
 		return nil
 	}
-	if err := c.trimNotices(b, n.user); err != nil {
+	if err := c.trimNotices(b, n.user, n.subject); err != nil {
 		return err
 	}
 	c.key = appendNoticeKey(c.key[:0], n.user, place{now, n.subject})
@@ -79,12 +79,15 @@ func (c *change) notice(b *pebble.Batch, n note, before, now int64) error {
 	return b.Set(c.key, c.buf, nil)
 }
 
-// trimNotices removes what is older than a user's newest notices, now and then: before the first one since the
-// projection was opened, and before every 256th.
-func (c *change) trimNotices(b *pebble.Batch, user domain.ID) error {
+// trimNotices removes what is older than a user's newest notices, before every 256th. For a user who is not in the
+// cache, the count starts at a pseudorandom value, so that the rate is the same however many users there are.
+func (c *change) trimNotices(b *pebble.Batch, user, subject domain.ID) error {
 	n, known, _ := c.p.noticed.get(user)
+	if !known {
+		n = int(domain.Hash64(user[:], subject[:]) % trimEvery)
+	}
 	c.p.noticed.put(user, (n+1)%trimEvery, 1)
-	if known && n != 0 || c.trimmed[user] {
+	if n != 0 || c.trimmed[user] {
 		return nil
 	}
 	c.trimmed[user] = true

@@ -57,12 +57,13 @@ type Projection struct {
 
 	write sync.Mutex // one change at a time; held before mu
 	// Only changes use these. held: write
-	recent  *cache[*domain.Comment] // comments that wait for a decision
-	change  *change                 // reused
-	logged  uint64                  // number of the next key of kindLog
-	noticed *cache[int]             // notices written to users since they were last trimmed
-	tickets map[domain.Slot][]byte  // no ticket of a slot has a key behind this
-	cut     chan struct{}           // closed when no segment is being written
+	recent  *cache[*domain.Comment]   // comments that wait for a decision
+	change  *change                   // reused
+	logged  uint64                    // number of the next key of kindLog
+	noticed *cache[int]               // notices written to users since they were last trimmed
+	tickets map[domain.Slot]*frontier // of each slot's tickets, by ID
+	threads map[domain.ID]*frontier   // of the comments of recently active posts
+	cut     chan struct{}             // closed when no segment is being written
 
 	// Only whoever cuts a segment uses these: a goroutine until cut is closed, then the next change.
 	segment   uint32 // id of the next segment
@@ -115,7 +116,7 @@ func Open(db *pebble.DB, options ...Option) (*Projection, error) {
 		recent: newCache[*domain.Comment](recentBytes), posts: newCache[*domain.Post](postBytes),
 		counts: newCache[counts](countsKept), names: newCache[string](namesKept), noticed: newCache[int](noticedKept),
 		done: make(chan struct{}), cut: make(chan struct{}), feeds: map[Source]*feed{},
-		tickets: map[domain.Slot][]byte{},
+		tickets: map[domain.Slot]*frontier{}, threads: map[domain.ID]*frontier{},
 	}
 	for _, o := range options {
 		o(&p.limits)

@@ -1,7 +1,6 @@
 package query
 
 import (
-	"bytes"
 	"context"
 	"encoding/binary"
 	"fmt"
@@ -121,26 +120,25 @@ func (n *totals) ticket(t *domain.Ticket, by uint64) {
 // readToWrite reads a ticket that is about to be written. The ids of a slot grow with time, so a new one is mostly
 // behind all others, and costs no read. held: write
 func (p *Projection) readToWrite(id domain.ID, t *domain.Ticket) (ok bool, err error) {
-	key := idKey(kindTicket, id)
-	last, known := p.tickets[id.Slot()]
-	if !known {
-		it, err := p.db.NewIter(nil)
+	slot := p.tickets[id.Slot()]
+	if slot == nil {
+		it, err := p.db.NewIter(&pebble.IterOptions{LowerBound: []byte{kindTicket}})
 		if err != nil {
 			return false, err
 		}
+		slot = &frontier{floor: place{ms: never}}
 		if it.SeekLT(binary.BigEndian.AppendUint16([]byte{kindTicket}, uint16(id.Slot())+1)) {
-			last = bytes.Clone(it.Key())
+			slot.floor = place{id: readID(it.Key()[1:])}
 		}
 		if err := it.Close(); err != nil {
 			return false, err
 		}
-		p.tickets[id.Slot()] = last
+		p.tickets[id.Slot()] = slot
 	}
-	if bytes.Compare(key, last) > 0 {
-		p.tickets[id.Slot()] = key
+	if slot.add(place{id: id}) {
 		return false, nil
 	}
-	return p.read(key, t)
+	return p.read(idKey(kindTicket, id), t)
 }
 
 func (c *change) writeTickets(b *pebble.Batch) error {
