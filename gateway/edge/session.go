@@ -54,7 +54,7 @@ func (g *Edge) presented(h *fasthttp.RequestHeader) (Use, []byte, error) {
 			return ForAPI, nil, domain.CodeTokenInvalid.Errorf(
 				"Send a single Authorization header in the form \"Bearer <access token>\".")
 		}
-		if domain.IsKeyText(string(token)) {
+		if bytes.HasPrefix(token, []byte(domain.KeyPrefix)) {
 			return ForKey, token, nil
 		}
 		return ForAPI, token, nil
