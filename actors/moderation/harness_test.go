@@ -80,6 +80,12 @@ func (l lossy) Propose(entry []byte) (any, uint64, error) {
 
 func newWorld(t testing.TB, modules ...[]byte) *world {
 	t.Helper()
+	return newWorldWith(t, shard.Handler{}, modules...)
+}
+
+// newWorldWith gives the service one more handler, through which a test gets a transaction.
+func newWorldWith(t testing.TB, extra shard.Handler, modules ...[]byte) *world {
+	t.Helper()
 	quiet := slog.New(slog.NewTextHandler(io.Discard, nil))
 	fatal := func(err error) { t.Error(err) }
 	for _, b := range rules.Builtin() {
@@ -93,7 +99,9 @@ func newWorld(t testing.TB, modules ...[]byte) *world {
 	names := []string{"users", "posts", "comments", "tickets", Name}
 	specs := []func() shard.Spec{producer("users"), producer("posts"), producer("comments"), producer("tickets"),
 		func() shard.Spec {
-			return New(w.host, nil, worldShards, quiet)
+			spec := New(w.host, nil, worldShards, quiet)
+			spec.Handlers = append(spec.Handlers, extra)
+			return spec
 		}}
 	node, err := store.Open(store.Options{FS: vfs.NewMem(), Dir: "data", Services: names, Fatal: fatal, Logger: quiet})
 	if err != nil {

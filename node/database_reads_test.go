@@ -1,0 +1,64 @@
+package node
+
+import (
+	"fmt"
+	"math/rand/v2"
+	"testing"
+
+	"github.com/cockroachdb/pebble/v2/vfs"
+
+	"ticketing/actors/comments"
+	"ticketing/actors/hooks"
+	"ticketing/actors/moderation"
+	"ticketing/actors/tickets"
+	"ticketing/domain"
+	"ticketing/node/backup"
+)
+
+// A database read gets slower as the data grows, so no service may need one for each new comment of a known author.
+func TestNewCommentsDoNotReadTheDatabase(t *testing.T) {
+	const perRound = 300
+	w, r := newTown(t, openShards(t, vfs.NewMem(), 2)), rand.New(rand.NewPCG(2, 3))
+	type reads struct{ lookups, scans, entries uint64 }
+	round := func() map[string]reads {
+		for i := range perRound {
+			m, post, u := meta(r), w.posts[r.IntN(len(w.posts))], w.users[i%len(w.users)]
+			_, err := w.Services().Comments.CreateComment(t.Context(), domain.CreateComment{Meta: m, Post: post,
+				ID: domain.NewID(post.Slot(), m.At, r.Uint64()), Author: domain.Author{ID: u.ID, Name: u.Name},
+				Text:  fmt.Sprint("Subscribe to my channel http://x.example/", r.Uint32()),
+				Known: &domain.PostRef{ID: post, Status: domain.Approved, Shown: true}})
+			if err != nil {
+				t.Fatal(err)
+			}
+		}
+		if err := w.deliverAll(t.Context(), func(backup.Progress) {}); err != nil {
+			t.Fatal(err)
+		}
+		all := map[string]reads{}
+		for _, service := range []string{comments.Name, moderation.Name, tickets.Name, hooks.Name} {
+			for _, sh := range w.sys.Shards(service) {
+				s, sum := &sh.Local().Stats, all[service]
+				all[service] = reads{sum.lookups + s.Lookups.Load(), sum.scans + s.Scans.Load(), sum.entries + s.Entries.Load()}
+			}
+		}
+		return all
+	}
+	before, after := round(), round()
+	for service, now := range after {
+		was, allowed := before[service], uint64(perRound/5) // for periodic work
+		lookups, scans := now.lookups-was.lookups, now.scans-was.scans
+		if service == moderation.Name { // once per entry, the statistics check that the previous one was committed
+			lookups -= min(lookups, now.entries-was.entries)
+		}
+		if lookups > allowed || scans > allowed {
+			t.Errorf("%s: %d lookups and %d scans for %d comments", service, lookups, scans, perRound)
+		}
+	}
+	if err := w.caughtUp(t.Context()); err != nil {
+		t.Fatal(err)
+	}
+	held, err := w.Services().Query.Tickets(t.Context(), domain.TicketFilter{}, domain.Page{Limit: 100})
+	if err != nil || held.Next == "" {
+		t.Errorf("only %d comments were held, so this proves little: %v", len(held.Tickets), err)
+	}
+}
