@@ -66,6 +66,7 @@ var arrows = map[string][]string{
 	"gateway/web": {"domain", "gateway/edge", "gateway/openapi", "gateway/translation", "internal/text/lists",
 		"internal/text/words", "internal/text/markdown"},
 	"gateway/account":      handlers("internal/text/words"),
+	"gateway/builder":      handlers("internal/conditions", "internal/text/lists"),
 	"gateway/cluster":      handlers(),
 	"gateway/content":      handlers("internal/text/hypertext", "internal/text/locale", "internal/text/markdown"),
 	"gateway/dashboard":    handlers("gateway/account", "gateway/tickets", "internal/text/markdown"),
@@ -89,7 +90,7 @@ var arrows = map[string][]string{
 	"node/credentials":   {"domain", "runtime/shard", "actors/control", "actors/users", "gateway"},
 	"node/membership":    {"domain", "actors/control/placement"},
 	"node/rollout": {"domain", "actors/control", "actors/moderation", "plugins", "internal/ruleconfig",
-		"internal/text/nearest"},
+		"internal/conditions", "internal/text/nearest"},
 
 	"bench": {"domain", "config", "client", "node/clusterconfig", "internal/freeport", "internal/importer/youtube",
 		"plugins"},
