@@ -134,6 +134,7 @@ type Node struct {
 	setup        *setup
 	backups      *backups
 	backtests    *rollout.Backtests
+	previews     *rollout.Previews
 	scorer       *scorer.Scorer
 	webhooks     *webhook.Sender
 	control      control.Client
@@ -440,7 +441,7 @@ func (n *Node) Services() gateway.Services {
 		Users: n.users, Moderation: n.moderation,
 		Tickets: tickets.NewClient(n.sys), Plugins: n.rules, Query: n.lists,
 		Mail: n.mail, Setup: n.setup, Cluster: n, Backups: n.backups, Backtests: n.backtests, Scorer: n.scorer,
-		Suggestions: n.control, Spaces: n.spaces, Programs: n.apiKeys, Apps: n.control,
+		Suggestions: n.control, Spaces: n.spaces, Programs: n.apiKeys, Apps: n.control, Previews: n.previews,
 		Site: n.site, Webhooks: hooks.NewClient(n.sys), RuleEditor: rollout.NewEditor(n.spaces),
 	}
 }

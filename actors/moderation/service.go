@@ -61,6 +61,7 @@ func New(engine domain.RuleEngine, raids *raid.Detector, shards int, log *slog.L
 			shard.Query(opStats, s.stats.read),
 			shard.Command(opFlushStats, s.stats.flushAll),
 			shard.Query(opLog, s.recent),
+			shard.Query(opRecentCases, s.recentCases),
 			shard.Command(opJudgeAgain, s.judgeAgain),
 			shard.Command(opJudgeTexts, s.judgeTexts),
 			shard.Query(opSpacesMark, s.spacesMark),

@@ -1,0 +1,203 @@
+package moderation
+
+import (
+	"container/heap"
+	"context"
+	"encoding/binary"
+	"iter"
+	"slices"
+	"time"
+
+	"ticketing/domain"
+	"ticketing/runtime/shard"
+	"ticketing/runtime/system"
+)
+
+const opRecentCases = 180
+
+const (
+	// localPageFactor is how much larger a page is when it is read from a local snapshot. Remote pages stay small,
+	// because they are read in the shard's actor, between its commands.
+	localPageFactor = 8
+	recentPageKeys  = 256
+	recentPageBytes = 128 << 10
+	// maxRecentScan bounds the decisions that one scan examines. Evidence has no index by space.
+	maxRecentScan = 200_000
+)
+
+// RecentFilter selects the cases of [Client.RecentCases].
+type RecentFilter struct {
+	// Space selects one space. [domain.FirstSpace] selects every space in which the server's rule named Rule runs.
+	Space string `cbor:"1,keyasint,omitempty"`
+	Rule  string `cbor:"2,keyasint,omitempty"`
+	// Outcomes asks for the complete outcomes of all rules in Case.Was, which are slower to read.
+	Outcomes bool `cbor:"3,keyasint,omitempty"`
+}
+
+// recentQuery asks one shard for a page of cases, newest first.
+type recentQuery struct {
+	Filter RecentFilter `cbor:"1,keyasint"`
+	First  domain.Slot  `cbor:"2,keyasint"`
+	End    domain.Slot  `cbor:"3,keyasint"` // exclusive
+	Before domain.ID    `cbor:"4,keyasint"` // exclusive; its slot is ignored
+	// Only, if set, asks for the case of this decision instead of a page.
+	Only  domain.ID `cbor:"5,keyasint,omitzero"`
+	local bool
+}
+
+// newestHeap is a heap of decision IDs with the newest on top.
+type newestHeap []domain.ID
+
+func (h newestHeap) Len() int           { return len(h) }
+func (h newestHeap) Less(i, j int) bool { return newestFirst(h[i], h[j]) < 0 }
+func (h newestHeap) Swap(i, j int)      { h[i], h[j] = h[j], h[i] }
+func (h *newestHeap) Push(id any)       { *h = append(*h, id.(domain.ID)) }
+func (h *newestHeap) Pop() any {
+	last := (*h)[len(*h)-1]
+	*h = (*h)[:len(*h)-1]
+	return last
+}
+
+// recentCases merges the slots' evidence by time, until the page is full.
+func (s *service) recentCases(v *shard.View, q *recentQuery) (Page, error) {
+	r := pageReader{Query: &Query{}, view: v, evidence: v.Scanner(nil), decisions: v.Scanner(nil),
+		names: map[domain.ID]storedNames{}, rules: map[string]string{}}
+	defer r.evidence.Close()
+	defer r.decisions.Close()
+	if !q.Only.IsZero() {
+		r.addRecent(q.Only, &q.Filter)
+		return r.page, r.err
+	}
+	var heads newestHeap
+	advance := func(before domain.ID) {
+		r.evidence.Back(shard.KeyAt(tableEvidence, before.Slot()), evidenceKey(before), func(k shard.Key) bool {
+			heap.Push(&heads, domain.ID(k[3:]))
+			return false
+		})
+	}
+	for slot, before := q.First, q.Before; slot < q.End; slot++ {
+		binary.BigEndian.PutUint16(before[:], uint16(slot))
+		advance(before)
+	}
+	factor := 1
+	if q.local {
+		factor = localPageFactor
+	}
+	for len(heads) > 0 && r.err == nil {
+		id := heap.Pop(&heads).(domain.ID)
+		r.addRecent(id, &q.Filter)
+		if r.page.Looked++; int(r.page.Looked) >= factor*recentPageKeys || r.size >= factor*recentPageBytes {
+			r.page.Next = id
+			break
+		}
+		advance(id)
+	}
+	return r.page, r.err
+}
+
+// addRecent adds a decision's case to the page, unless its content was deleted or the filter excludes it.
+func (r *pageReader) addRecent(decision domain.ID, f *RecentFilter) {
+	key, before := evidenceKey(decision), len(r.page.Cases)
+	r.evidence.Scan(key, key, func(k shard.Key, val []byte) bool {
+		var e storedEvidence
+		if !r.failed(k, e.read(val)) && f.includes(r.view, e.Item.Space) {
+			r.one(k, val)
+		}
+		return false
+	})
+	if len(r.page.Cases) == before {
+		return
+	}
+	c := &r.page.Cases[before]
+	if it := &c.Evidence.Item; f.Outcomes {
+		c.Was = domain.Decision{}
+		r.view.Get(decisionKey(it.Author.ID, it.ID, it.Rev, evidenceNumber(decision, it)), &c.Was)
+	}
+	c.Was.ID = decision // a revision that was evaluated again has several decisions with evidence
+}
+
+func (f *RecentFilter) includes(v *shard.View, space string) bool {
+	return space == f.Space || f.Space == domain.FirstSpace && judgesIn(v, space, f.Rule)
+}
+
+// recentCursor is the position of a scan in one shard.
+type recentCursor struct {
+	query recentQuery // of the next page; Before is zero after the last page
+	cases []Case
+}
+
+// position returns the newest decision that the shard may still yield. It is zero at the end.
+func (c *recentCursor) position() domain.ID {
+	if len(c.cases) > 0 {
+		return c.cases[0].Was.ID
+	}
+	return c.query.Before
+}
+
+// RecentCases yields the cases of all shards, newest first, without deleted content. It holds one page per shard in
+// memory, and ends after an error or after examining maxRecentScan decisions. Case.Was.ID is the decision's ID. After
+// reading a page it yields nil, so that the caller can throttle or stop a scan that finds nothing.
+func (c Client) RecentCases(ctx context.Context, f RecentFilter) iter.Seq2[*Case, error] {
+	return func(yield func(*Case, error) bool) {
+		n := len(c.sys.Shards(Name))
+		cursors := make([]*recentCursor, n)
+		for i := range cursors {
+			cursors[i] = &recentCursor{query: recentQuery{Filter: f, First: slotOf(i, n), End: slotOf(i+1, n),
+				Before: domain.NewID(0, time.UnixMilli(1<<48-1), 1<<64-1)}}
+		}
+		for examined := uint64(0); ; {
+			next := slices.MinFunc(cursors, func(a, b *recentCursor) int { return newestFirst(a.position(), b.position()) })
+			if len(next.cases) > 0 {
+				if !yield(&next.cases[0], nil) {
+					return
+				}
+				next.cases = next.cases[1:]
+				continue
+			}
+			if next.query.Before.IsZero() || examined >= maxRecentScan {
+				return
+			}
+			page, err := c.recentPage(ctx, next.query)
+			if err != nil {
+				yield(nil, domain.Wrap("moderation.RecentCases", err))
+				return
+			}
+			next.cases, next.query.Before = page.Cases, page.Next
+			examined += page.Looked
+			if !yield(nil, nil) {
+				return
+			}
+		}
+	}
+}
+
+// RecentCase returns the case of one decision from the shard's leader. It is nil if the content was deleted or the
+// filter excludes it.
+func (c Client) RecentCase(ctx context.Context, f RecentFilter, decision domain.ID) (*Case, error) {
+	if decision.IsZero() || decision.Slot() >= domain.Slots {
+		return nil, nil
+	}
+	page, err := aside[Page](ctx, c, decision.Slot(), opRecentCases, &recentQuery{Filter: f, Only: decision})
+	if err != nil || len(page.Cases) == 0 {
+		return nil, domain.Wrap("moderation.RecentCase", err)
+	}
+	return &page.Cases[0], nil
+}
+
+// recentPage reads from a snapshot of the local replica, which does not delay the shard's commands. A follower may be
+// slightly behind. Without a usable local replica, it asks the leader.
+func (c Client) recentPage(ctx context.Context, q recentQuery) (Page, error) {
+	if err := ctx.Err(); err != nil {
+		return Page{}, err
+	}
+	a := c.sys.Shard(Name, q.First.Shard(len(c.sys.Shards(Name)))).Local()
+	if a == nil || a.Empty() || a.Leader() == "" {
+		return system.Query[Page](ctx, c.sys, Name, q.First, opRecentCases, &q)
+	}
+	q.local = true
+	page, err := a.Stale(opRecentCases, &q)
+	if err != nil {
+		return Page{}, err
+	}
+	return page.(Page), nil
+}

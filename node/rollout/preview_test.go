@@ -1,0 +1,44 @@
+package rollout
+
+import (
+	"context"
+	"testing"
+	"time"
+
+	"ticketing/domain"
+)
+
+func TestPreviewsAreSupersededAndBounded(t *testing.T) {
+	paused := make(chan struct{})
+	p := NewPreviews(OpenController(t), func(ctx context.Context, _ time.Duration) {
+		paused <- struct{}{}
+		<-ctx.Done()
+	})
+	for range cap(p.workers) - 1 {
+		<-p.workers
+	}
+	worker := <-p.workers
+	worker.owed = time.Hour // the next preview must pause before it does anything
+	p.workers <- worker
+
+	request := domain.PreviewRequest{Key: "editor", Config: []byte(`{"any":[{"links":1}]}`)}
+	first := make(chan error)
+	go func() {
+		_, err := p.PreviewRules(t.Context(), request)
+		first <- err
+	}()
+	<-paused
+	for len(p.queue) < cap(p.queue) {
+		p.queue <- struct{}{}
+	}
+	if _, err := p.PreviewRules(t.Context(), domain.PreviewRequest{}); domain.KindOf(err) != domain.Limited {
+		t.Errorf("with a full queue: %v", err)
+	}
+	_, release := p.supersede(t.Context(), request.Key)
+	if err := <-first; domain.KindOf(err) != domain.Conflict {
+		t.Errorf("the superseded preview returned %v", err)
+	}
+	if release(); len(p.latest) != 0 || len(p.workers) != 1 {
+		t.Errorf("%d keys and %d idle workers remain", len(p.latest), len(p.workers))
+	}
+}
