@@ -33,6 +33,9 @@ var describedTypes = map[string]any{
 	"Rule": api.Rule{}, "Candidate": api.Candidate{}, "NewRule": api.RuleChange{}, "Promotion": api.Promotion{},
 	"RuleList": api.RuleList{}, "RuleListChange": api.RuleListChange{}, "RuleListChanged": api.RuleListChanged{},
 	"ListNote":  api.ListNote{},
+	"PreviewInput": api.PreviewInput{}, "RulePreview": domain.RulePreview{}, "PreviewSample": domain.PreviewSample{},
+	"RuleMatchCounts": domain.RuleMatchCounts{},
+
 	"RuleTrial": api.Trial{}, "RuleTried": api.Tried{}, "TrialCounts": domain.Counts{},
 	"VersionStats": api.RuleStats{}, "VersionStats.failures": api.Cause{}, "VersionStats.matrix": api.AgreementRow{}, "VersionStats.samples": domain.StatsSample{},
 	"PluginVersion": domain.PluginVersion{}, "Manifest": domain.Manifest{}, "RuleLimits": domain.RuleLimits{}, "Signature": domain.Signature{},

@@ -18,6 +18,7 @@ import (
 
 	"ticketing/domain"
 	"ticketing/gateway/account"
+	"ticketing/gateway/builder"
 	"ticketing/gateway/cluster"
 	"ticketing/gateway/content"
 	"ticketing/gateway/dashboard"
@@ -72,6 +73,7 @@ type Gateway struct {
 	edge    *edge.Edge
 	web     *web.Web
 	account *account.Handlers
+	builder *builder.Handlers
 	content *content.Handlers
 	tickets *tickets.Handlers
 	own     *dashboard.Handlers
@@ -103,6 +105,7 @@ func New(c Config, s Services, k Keys, h Health, log *slog.Logger) (*Gateway, er
 	}
 	g := &Gateway{edge: e, web: w, account: account.New(w), content: content.New(w), cluster: cluster.New(w)}
 	g.tickets = tickets.New(w, g.content)
+	g.builder = builder.New(w)
 	g.own = dashboard.New(w, g.account)
 	g.people = people.New(w, g.account)
 	g.rules = rules.New(w, g.cluster)

@@ -94,6 +94,7 @@ func TestGoClient(t *testing.T) {
 	w.usePeople(w.programOf(t, r, w.op))
 	w.useSite(w.programOf(t, r, w.op))
 	w.useLockdown(w.programOf(t, r, w.op))
+	w.programOf(t, r, w.mod).usePreview()
 	w.useCluster(w.programOf(t, r, w.op))
 	w.useBacktests(w.programOf(t, r, w.op))
 	w.useRecalls(w.programOf(t, r, w.op))

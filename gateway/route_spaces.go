@@ -19,6 +19,7 @@ var places = map[edge.Where][]string{
 		"/api/rules/{name}/rollback", "/api/rules/{name}/lists", "/api/rules/{name}/stats", "/api/rules/{name}/logs",
 		"/api/rules/{name}/try", "/plugins/{name}/lists*",
 		"/plugins/{name}", "/plugins/{name}/switch", "/plugins/{name}/settings", "/plugins/{name}/rule",
+		"/api/rules/conditions/preview", "/moderation/rules*",
 		"/programs", "/programs/keys*", "/webhooks",
 	},
 	edge.OfTicket:  {"/api/tickets/{id}*", "/tickets/{id}*", "/queue/{id}*"},

@@ -124,6 +124,8 @@ func (g *Gateway) routes(moduleSize int) []edge.Route {
 		{Method: "GET", Pattern: "/api/rules/{name}/stats", Access: edge.Operator, Handler: g.rules.RuleStats},
 		{Method: "GET", Pattern: "/api/rules/{name}/logs", Access: edge.Operator, Handler: g.rules.RuleLogs},
 		{Method: "POST", Pattern: "/api/rules/{name}/try", Access: edge.Operator, Limit: edge.RuleLimit, Handler: g.rules.TryRule},
+		{Method: "POST", Pattern: "/api/rules/conditions/preview", Access: edge.Moderator, Limit: edge.RuleLimit,
+			Handler: g.builder.Preview},
 		{Method: "GET", Pattern: "/api/decisions", Access: edge.User, Handler: g.rules.ListDecisions},
 		{Method: "GET", Pattern: "/api/decisions/{id}/replay", Access: edge.Operator, Handler: g.rules.ReplayDecision},
 		{Method: "GET", Pattern: "/api/recalls/candidates", Access: edge.Moderator, Handler: g.recall.Candidates},
@@ -247,7 +249,7 @@ var scopes = map[domain.Scopes][]string{
 		"GET /api/recalls/candidates", "POST /api/recalls/preview", "POST /api/recalls", "GET /api/recalls",
 		"GET /api/recalls/{id}", "POST /api/recalls/{id}/undo",
 		"GET /api/backtests/{id}", "DELETE /api/backtests/{id}",
-		"GET /api/backtests/{id}/events", "GET /api/suggestions",
+		"GET /api/backtests/{id}/events", "GET /api/suggestions", "POST /api/rules/conditions/preview",
 	},
 	domain.ScopeEvents: {
 		"GET /api/events", "POST /api/webhooks", "GET /api/webhooks", "GET /api/webhooks/{id}",

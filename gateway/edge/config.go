@@ -61,6 +61,7 @@ type Services struct {
 	Cluster    Cluster // nil: this node is not one of a cluster's
 	Backups    Backups // nil: this node makes none
 	Backtests  domain.BacktestService
+	Previews   domain.RulePreviewService
 	Scorer     Scorer // nil: texts cannot be scored here
 
 	Suggestions Suggestions

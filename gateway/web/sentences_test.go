@@ -51,12 +51,14 @@ func sentences(t *testing.T) (all heard) {
 	t.Helper()
 	all.addTemplates(t)
 	all.addScripts(t)
+	all.addConditions()
 	all.add("gateway/web/words.go", wordsOf()...)
 	for _, dir := range []string{"domain", "gateway/account", "gateway/content", "gateway/edge", "gateway/dashboard",
 		"gateway/people", "gateway/recall", "gateway/settings", "gateway/statistics", "gateway/tickets", "gateway/web",
 		"actors/comments", "actors/moderation", "actors/posts", "actors/query", "actors/tickets", "actors/users"} {
 		all.addSources(t, dir)
 	}
+	all.addSources(t, "gateway/builder")
 	said := regexp.MustCompile(`"([A-Z][^"]* [^"]*\.)"`)
 	for _, f := range sourceFiles(t, "plugins/rules/*/*.c") {
 		for _, m := range said.FindAllStringSubmatch(source(t, f), -1) {
@@ -175,7 +177,8 @@ func allSources(t *testing.T) string {
 	t.Helper()
 	var all strings.Builder
 	for _, pattern := range []string{"domain/*.go", "actors/*/*.go", "gateway/*/*.go", "gateway/web/static/*.js",
-		"plugins/rules/*/*.c", "plugins/rules/*/config.json", "node/backpressure/*.go"} {
+		"plugins/rules/*/*.c", "plugins/rules/*/config.json", "node/backpressure/*.go",
+		"internal/conditions/catalog.go", "node/rollout/preview.go"} {
 		for _, f := range sourceFiles(t, pattern) {
 			all.WriteString(source(t, f))
 		}

@@ -88,7 +88,7 @@ func NoConditions(config []byte) bool {
 			return false
 		case "judge_staff":
 			return json.Unmarshal(m.value, new(bool)) != nil
-		case "rules", AnyText, ByWords, ByPatterns:
+		case "rules", "any", "match", "regex":
 			return json.Unmarshal(m.value, &rules) != nil || len(rules) > 0
 		}
 		return true

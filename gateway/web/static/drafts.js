@@ -14,7 +14,7 @@
   }
 
   // Forms with room for a text, and in them what is text.
-  const fields = (form) => form.method === "post" && form.querySelector("textarea")
+  const fields = (form) => form.method === "post" && form.querySelector("textarea") && !("noDrafts" in form.dataset)
     ? [...form.querySelectorAll("textarea, input[type=text]")] : [];
   const nameOf = (field) => {
     const form = field.form, to = new URL(form.action);

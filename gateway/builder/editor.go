@@ -1,0 +1,275 @@
+package builder
+
+import (
+	"errors"
+	"net/http"
+	"slices"
+	"strconv"
+
+	"ticketing/domain"
+	"ticketing/gateway/edge"
+	"ticketing/gateway/web"
+	"ticketing/internal/conditions"
+)
+
+// editorView is the data of the editor and of its parts.
+type editorView struct {
+	*draft
+	Query   string // keeps links in the space
+	Session string // identifies this editor, so that its newer previews cancel its older ones
+	Focus   string // the form field that gets the focus
+	Preview *previewView
+	Theirs  *ruleView // the version that another moderator saved in the meantime
+	Off     bool      // the stored rule is turned off
+	Staff   bool      // the rules also run on content by staff
+
+	set        *ruleSet
+	faults     *web.Faults
+	lists      []domain.NamedList
+	Exemptable []string // other rules and plugins
+}
+
+// A conditionView gives the template of one condition access to the editor.
+type conditionView struct {
+	*condition
+	Editor *editorView
+}
+
+// View pairs a condition with the editor.
+func (v *editorView) View(c *condition) conditionView { return conditionView{c, v} }
+
+// Fault returns what is wrong with one of the condition's form fields.
+func (v conditionView) Fault(part string) string { return v.Editor.faults.Of(v.Name(part)) }
+
+// Modes returns the ways in which a group can combine its conditions.
+func (conditionView) Modes() []string { return []string{modeAll, modeAny, modeNone, modeNotAll} }
+
+// Units returns the units of an account's age.
+func (conditionView) Units() []string { return []string{"minutes", "hours", "days"} }
+
+// Hint returns the placeholder of the leaf's text field.
+func (v conditionView) Hint() string {
+	switch v.Op.Value {
+	case conditions.Domains:
+		return "Domains, separated by commas"
+	case conditions.Patterns:
+		return "One expression per line"
+	case conditions.Languages:
+		return "Language codes, such as en, de"
+	}
+	return "Words, separated by commas"
+}
+
+// An option is a checkbox.
+type option struct {
+	Value   string
+	Checked bool
+}
+
+func options(offered, checked []string) (all []option) {
+	for _, value := range slices.Concat(offered, checked) {
+		if o := (option{value, slices.Contains(checked, value)}); !slices.Contains(all, o) {
+			all = append(all, o)
+		}
+	}
+	return all
+}
+
+// Options returns the choices or the named lists that the leaf can pick from.
+func (v conditionView) Options() []option {
+	names := slices.Clone(v.Field.Choices)
+	for _, l := range v.Editor.lists {
+		if v.Op.Value == conditions.WordList && l.Kind == domain.ListWords ||
+			v.Op.Value == conditions.DomainList && l.Kind == domain.ListDomains {
+			names = append(names, l.Name)
+		}
+	}
+	return options(names, v.Picked)
+}
+
+// Exemptions returns the rules and plugins that an allow rule can exempt from.
+func (v *editorView) Exemptions() []option { return options(v.Exemptable, v.Exempt) }
+
+// FieldGroups returns the catalog of fields by heading.
+func (v *editorView) FieldGroups() (groups [][]conditions.Field) {
+	for _, f := range conditions.Fields() {
+		if len(groups) == 0 || groups[len(groups)-1][0].Group != f.Group {
+			groups = append(groups, nil)
+		}
+		groups[len(groups)-1] = append(groups[len(groups)-1], f)
+	}
+	return groups
+}
+
+// Actions returns the choices under "Then", the most common first.
+func (v *editorView) Actions() []action { return actions }
+
+// Placeholders returns what a message to the author can contain.
+func (v *editorView) Placeholders() []conditions.Placeholder { return conditions.Placeholders() }
+
+// HasAdvanced reports whether one of the less common settings is in use.
+func (v *editorView) HasAdvanced() bool {
+	return v.Label+v.Note+v.Expires != "" || v.Priority != "0" && v.Priority != ""
+}
+
+func (g *Handlers) newEditor(c *edge.Call, d *draft, set *ruleSet) (*editorView, error) {
+	stored := set.find(d.Original)
+	v := &editorView{draft: d, set: set, Query: web.InSpace(c.Slug()), Staff: set.JudgeStaff,
+		Off: stored != nil && stored.Disabled, Preview: newPreview(d, d.tests(stored))}
+	v.Preview.Loading = true
+	if v.Session = strconv.FormatUint(edge.Entropy(), 36); c.Sent != nil {
+		v.Session = c.Sent.Get("session")
+	}
+	var err error
+	if v.lists, err = g.Services.RuleEditor.NamedLists(c.Context(), c.Slug()); err != nil {
+		return nil, domain.Wrap("builder.newEditor", err)
+	}
+	for _, r := range set.Rules {
+		if r.Name != d.Original && r.Action != conditions.Allow {
+			v.Exemptable = append(v.Exemptable, r.Name)
+		}
+	}
+	plugins, err := c.Rules().RuleSet(c.Context())
+	for _, r := range plugins.Rules {
+		if r.Name != conditions.Plugin && !r.Active.IsZero() {
+			v.Exemptable = append(v.Exemptable, r.Name)
+		}
+	}
+	return v, domain.Wrap("builder.newEditor", err)
+}
+
+func (g *Handlers) showEditor(c *edge.Call, status int, v *editorView) error {
+	title := "Edit rule"
+	if v.Original == "" {
+		title = "New rule"
+	}
+	return g.render(c, status, "builder_edit.html", web.View{Title: title, Faults: v.faults, Data: v})
+}
+
+// EditorPage opens a stored rule (?rule=), or a new one: empty, from a template (?template=) or from a ticket
+// (?ticket=).
+func (g *Handlers) EditorPage(c *edge.Call) error {
+	set, err := g.load(c)
+	if err != nil {
+		return err
+	}
+	d, err := g.openDraft(c, set)
+	if err != nil {
+		return err
+	}
+	v, err := g.newEditor(c, d, set)
+	if err != nil {
+		return err
+	}
+	return g.showEditor(c, http.StatusOK, v)
+}
+
+func (g *Handlers) openDraft(c *edge.Call, set *ruleSet) (*draft, error) {
+	name, err1 := c.Query("rule")
+	template, err2 := c.Query("template")
+	ticket, err3 := c.Query("ticket")
+	switch err := errors.Join(err1, err2, err3); {
+	case err != nil:
+		return nil, err
+	case ticket != "":
+		return g.draftFromTicket(c, ticket)
+	case name == "":
+		return g.draftFromTemplate(c, template)
+	}
+	r := set.find(name)
+	if r == nil {
+		return nil, errNoRule
+	}
+	d := draftOf(r)
+	d.Original, d.Base = r.Name, fingerprint(*r)
+	return d, nil
+}
+
+// submitted reads the editor's form.
+func (g *Handlers) submitted(c *edge.Call) (*editorView, error) {
+	f, err := c.Form()
+	if err != nil {
+		return nil, err
+	}
+	d, err := parseDraft(f.Values)
+	if err != nil {
+		return nil, err
+	}
+	set, err := g.load(c)
+	if err != nil {
+		return nil, err
+	}
+	return g.newEditor(c, d, set)
+}
+
+// DraftForm applies a button of the editor and updates the preview. It saves nothing. A request from htmx gets only
+// the part of the page that it replaces.
+func (g *Handlers) DraftForm(c *edge.Call) error {
+	v, err := g.submitted(c)
+	if err != nil {
+		return err
+	}
+	v.Focus = v.When.edit(c.Sent.Get("do"))
+	part := string(c.Request.Header.Peek("HX-Target"))
+	if part == "conditions" {
+		return g.render(c, http.StatusOK, "builder conditions", web.View{Data: v})
+	}
+	v.Preview, err = g.evaluate(c, v.draft, v.set, domain.PreviewRequest{Key: c.Who.User.String() + v.Session})
+	if problem, ok := problemOf(err); ok {
+		v.Preview.Problem = problem
+	} else if domain.KindOf(err) == domain.Conflict && part != "" { // superseded
+		c.SetStatusCode(http.StatusNoContent)
+		return nil
+	} else if err != nil {
+		return err
+	}
+	if part == "preview" {
+		return g.render(c, http.StatusOK, "builder preview", web.View{Data: v})
+	}
+	return g.showEditor(c, http.StatusOK, v)
+}
+
+// SaveForm saves the draft. A refused draft is shown again with everything that was typed.
+func (g *Handlers) SaveForm(c *edge.Call) error {
+	v, err := g.submitted(c)
+	if err != nil {
+		return err
+	}
+	var enabled *bool
+	if state := c.Sent.Get("state"); state != "" {
+		on := state == "on"
+		enabled = &on
+	}
+	notice := "builder-on"
+	if err = g.checkTests(c, v); err == nil {
+		err = g.update(c, func(set *ruleSet) error {
+			err := v.apply(set, enabled)
+			if err == nil && set.find(v.Name).Disabled {
+				notice = "builder-draft"
+			}
+			return err
+		})
+	}
+	if err == nil {
+		return web.SeeNotice(c, Path+v.Query, notice)
+	}
+	if conflict := new(editConflict); errors.As(err, &conflict) {
+		v.Base, v.Theirs = fingerprint(conflict.theirs), newRuleView(c, &conflict.theirs)
+	}
+	return g.ShowAgain(c, err, func(status int, f *web.Faults) error {
+		v.faults = f
+		return g.showEditor(c, status, v)
+	})
+}
+
+// checkTests warns once if the draft fails one of its tests. If the tests cannot run, the save goes ahead.
+func (g *Handlers) checkTests(c *edge.Call, v *editorView) error {
+	if _, err := v.rule(nil); err != nil || v.Warned || len(v.Preview.Tests) == 0 {
+		return err
+	}
+	if p, _ := g.evaluate(c, v.draft, v.set, domain.PreviewRequest{TestsOnly: true}); p.Failing == 0 {
+		return nil
+	}
+	v.Warned = true
+	return domain.Errorf(domain.Conflict, "This rule fails some of its tests. Change the rule, or save again to keep it.")
+}

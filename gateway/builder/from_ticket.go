@@ -1,0 +1,108 @@
+package builder
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+	"time"
+	"unicode"
+
+	"ticketing/domain"
+	"ticketing/gateway/edge"
+	"ticketing/internal/conditions"
+	"ticketing/internal/text/lists"
+)
+
+const (
+	suggestedDomains = 5
+	suggestedWords   = 3
+	// longestWord is the length in characters above which a run of letters is taken for text without spaces.
+	longestWord = 20
+)
+
+// link finds the hosts of links with a scheme, with "www.", or with a path.
+var link = regexp.MustCompile(`(?i)(?:https?://(?:[^\s/@]*@)?|\bwww\.)([\pL\pN.-]+)|([\pL\pN.-]+\.\pL{2,})/`)
+
+// draftFromTicket suggests a rule that matches the ticket's content, which becomes the rule's first test.
+func (g *Handlers) draftFromTicket(c *edge.Call, ticket string) (*draft, error) {
+	const op = "builder.draftFromTicket"
+	id, err := edge.OptionalID(ticket)
+	if err != nil {
+		return nil, err
+	}
+	t, err := g.Services.Tickets.Ticket(c.Context(), id)
+	if err != nil {
+		return nil, domain.Wrap(op, err)
+	}
+	if t.Subject.IsZero() || !t.VisibleTo(c.Who.Principal()) {
+		return nil, edge.NotFound()
+	}
+	decisions, err := g.Services.Moderation.Decisions(c.Context(), t.Author, t.Subject)
+	if err != nil {
+		return nil, domain.Wrap(op, err)
+	}
+	i := slices.IndexFunc(decisions, func(d domain.Decision) bool { return d.Rev == t.Rev })
+	if i < 0 {
+		return nil, edge.NotFound()
+	}
+	item, err := g.contentOf(c, decisions[i].ID)
+	if err != nil {
+		return nil, err
+	}
+	d := draftOf(&conditions.Rule{When: suggest(&item)})
+	d.Marks[decisions[i].ID.String()] = true
+	return d, nil
+}
+
+// suggest returns conditions on an item's link domains, or else on its longest words, and on a new author's age.
+func suggest(item *domain.Item) conditions.Node {
+	text := item.Title + "\n" + item.Text
+	var all []conditions.Node
+	if domains := domainsOf(text); domains != nil {
+		all = append(all, leaf(conditions.FieldLinkDomain, conditions.OpInDomains, domains))
+	} else {
+		all = wordConditions(text)
+	}
+	for _, days := range []int{1, 2, 7, 30} {
+		if item.AuthorAge < (time.Duration(days) * 24 * time.Hour).Milliseconds() {
+			all = append(all, leaf(conditions.FieldAge, conditions.OpLess, days*24))
+			break
+		}
+	}
+	return conditions.Node{All: all}
+}
+
+func domainsOf(text string) (all []string) {
+	for _, m := range link.FindAllStringSubmatch(text, -1) {
+		name, err := lists.Domain(strings.TrimRight(m[1]+m[2], "."))
+		if err == nil && !slices.Contains(all, name) && len(all) < suggestedDomains {
+			all = append(all, name)
+		}
+	}
+	return all
+}
+
+// wordConditions returns a condition for each of the longest words, which tend to be the most specific.
+func wordConditions(text string) (all []conditions.Node) {
+	words := strings.FieldsFunc(strings.ToLower(text), func(r rune) bool {
+		return !unicode.In(r, unicode.Letter, unicode.Mark, unicode.Digit)
+	})
+	slices.SortFunc(words, func(a, b string) int {
+		if len(a) != len(b) {
+			return len(b) - len(a)
+		}
+		return strings.Compare(a, b)
+	})
+	words = slices.Compact(words)
+	for _, word := range words[:min(len(words), suggestedWords)] {
+		op := conditions.OpContainsWord
+		if chars := []rune(word); len(chars) > longestWord {
+			op, word = conditions.OpContains, string(chars[:longestWord])
+		}
+		all = append(all, leaf(conditions.FieldContent, op, word))
+	}
+	if all == nil {
+		all = append(all, leaf(conditions.FieldContent, conditions.OpContains, nil))
+	}
+	return all
+}

@@ -1,0 +1,189 @@
+package builder_test
+
+import (
+	"context"
+	"encoding/json"
+	"fmt"
+	"net/http"
+	"net/url"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"golang.org/x/net/html"
+
+	"ticketing/client"
+	"ticketing/config"
+	"ticketing/domain"
+	"ticketing/internal/conditions"
+	"ticketing/test/testutil/testserver"
+)
+
+// site is a real server with two private spaces, chess and golf.
+type site struct {
+	*testserver.Site
+	t   testing.TB
+	ctx context.Context
+}
+
+func newSite(t testing.TB, shards int) *site {
+	s := &site{testserver.Start(t, func(c *config.Config) { c.Limits, c.Shards, c.Cache = 0, shards, 64 }), t, t.Context()}
+	for _, slug := range []string{"chess", "golf"} {
+		must(s.Operator.CreateSpace(s.ctx, slug, slug))
+	}
+	return s
+}
+
+func must[T any](v T, err error) T {
+	if err != nil {
+		panic(err)
+	}
+	return v
+}
+
+// user signs up, joins a space with a role if there is one, and returns a client in that space.
+func (s *site) user(name, space, role string) *client.Client {
+	const password = "a long passphrase"
+	c, email := s.client("", space), name+"@example.org"
+	must(c.SignUp(s.ctx, email, password, name))
+	must(0, c.SignIn(s.ctx, email, password))
+	if space != "" {
+		must(s.Operator.SetSpaceMember(s.ctx, space, client.NewSpaceMember{Email: email, Role: role}))
+	}
+	return c
+}
+
+func (s *site) client(token, space string) *client.Client {
+	return must(client.New(s.URL, client.Options{Token: token, Space: space}))
+}
+
+func (s *site) eventually(what string, holds func() bool) {
+	s.t.Helper()
+	tick, end := time.Tick(5*time.Millisecond), time.After(2*time.Minute)
+	for !holds() {
+		select {
+		case <-tick:
+		case <-end:
+			s.t.Fatal("timed out waiting until " + what)
+		}
+	}
+}
+
+// store sends texts to the Moderation API, each by its own author, whose account is one hour old.
+func (s *site) store(space string, texts ...string) (verdicts []client.Verdict) {
+	for batch := range slices.Chunk(texts, 100) {
+		var items []client.JudgedText
+		for _, text := range batch {
+			item := client.JudgedText{ID: fmt.Sprint(domain.Hash64([]byte(text))), Text: text, Keep: true}
+			item.Author.ID, item.Author.Name, item.Author.CreatedAt = item.ID, "Someone", time.Now().Add(-time.Hour)
+			items = append(items, item)
+		}
+		verdicts = append(verdicts, must(s.Operator.JudgeMany(s.ctx, space, items))...)
+	}
+	return verdicts
+}
+
+// ticket waits for a space's only open ticket.
+func (s *site) ticket(space string) client.Ticket {
+	var open []client.Ticket
+	s.eventually("there is a ticket", func() bool {
+		filter := client.TicketFilter{State: domain.TicketOpen}
+		open = must(s.client(s.Operator.Token(), space).Tickets(s.ctx, filter, client.Page{})).Items
+		return len(open) == 1
+	})
+	return open[0]
+}
+
+// rules returns a space's stored rules.
+func (s *site) rules(space string) []conditions.Rule {
+	stored := must(s.Node.Services().RuleEditor.Conditions(s.ctx, space))
+	return must(conditions.Parse(stored.Config)).Rules
+}
+
+// wordRule is a config that holds content with a word.
+func wordRule(word string) json.RawMessage {
+	return fmt.Appendf(nil, `{"rules":[{"name":"Words","when":{"field":"text","op":"containsWord","value":[%q]}}]}`, word)
+}
+
+// A page is what a browser without JavaScript has loaded.
+type page struct {
+	site   *site
+	user   *client.Client
+	status int
+	text   string     // with single spaces, and without the options of menus
+	form   url.Values // what the editor's form would send
+}
+
+func (s *site) open(user *client.Client, path string) *page {
+	return (&page{site: s, user: user}).load(http.MethodGet, path, nil)
+}
+
+// submit sends the editor's form, with pairs of field names and values changed, and follows a redirect.
+func (p *page) submit(path string, changes ...string) *page {
+	form := must(url.ParseQuery(p.form.Encode()))
+	for pair := range slices.Chunk(changes, 2) {
+		form.Set(pair[0], pair[1])
+	}
+	return p.load(http.MethodPost, path, form)
+}
+
+func (p *page) load(method, path string, form url.Values) *page {
+	req := must(http.NewRequestWithContext(p.site.ctx, method, p.site.URL+path, strings.NewReader(form.Encode())))
+	req.Header.Set("Content-Type", "application/x-www-form-urlencoded")
+	req.Header.Set("Authorization", "Bearer "+p.user.Token())
+	resp := must(http.DefaultClient.Do(req))
+	defer resp.Body.Close()
+	next := &page{site: p.site, user: p.user, status: resp.StatusCode, form: url.Values{}}
+	var words []string
+	for n := range must(html.Parse(resp.Body)).Descendants() {
+		if n.Type == html.TextNode && n.Parent.Data != "option" {
+			words = append(words, strings.Fields(n.Data)...)
+		} else if id, _ := attribute(n, "id"); id == "rule-form" {
+			next.readForm(n)
+		}
+	}
+	next.text = strings.Join(words, " ")
+	return next
+}
+
+func (p *page) readForm(form *html.Node) {
+	for n := range form.Descendants() {
+		name, _ := attribute(n, "name")
+		value, _ := attribute(n, "value")
+		kind, _ := attribute(n, "type")
+		_, checked := attribute(n, "checked")
+		switch {
+		case n.Type != html.ElementNode:
+		case n.Data == "input" && (checked || kind != "radio" && kind != "checkbox"):
+			p.form.Add(name, value)
+		case n.Data == "textarea" && n.FirstChild != nil:
+			p.form.Add(name, n.FirstChild.Data)
+		case n.Data == "select":
+			for option := range n.Descendants() {
+				value, isOption := attribute(option, "value")
+				if _, selected := attribute(option, "selected"); isOption && (selected || !p.form.Has(name)) {
+					p.form.Set(name, value)
+				}
+			}
+		}
+	}
+}
+
+func attribute(n *html.Node, name string) (string, bool) {
+	for _, a := range n.Attr {
+		if a.Key == name {
+			return a.Val, true
+		}
+	}
+	return "", false
+}
+
+// expect checks the page's status and that it contains some texts.
+func (p *page) expect(status int, texts ...string) *page {
+	p.site.t.Helper()
+	if p.status != status || slices.ContainsFunc(texts, func(s string) bool { return !strings.Contains(p.text, s) }) {
+		p.site.t.Fatalf("got status %d, want %d with %q:\n%s", p.status, status, texts, p.text)
+	}
+	return p
+}

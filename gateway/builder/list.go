@@ -1,0 +1,141 @@
+package builder
+
+import (
+	"net/http"
+	"net/url"
+	"slices"
+
+	"ticketing/domain"
+	"ticketing/gateway/edge"
+	"ticketing/gateway/web"
+	"ticketing/internal/conditions"
+)
+
+var errNoRule = domain.Errorf(domain.NotFound, "This rule does not exist. It may have been renamed or deleted.")
+
+// A ruleView is a stored rule as the pages describe it.
+type ruleView struct {
+	*conditions.Rule
+	Then    action
+	If      *condition
+	Expired bool
+	Link    string // to its editor
+}
+
+func newRuleView(c *edge.Call, r *conditions.Rule) *ruleView {
+	then := actions[max(0, slices.IndexFunc(actions, func(a action) bool { return a.Name == r.Action }))]
+	return &ruleView{Rule: r, Then: then, If: conditionOf(&r.When),
+		Expired: !r.Expires.IsZero() && !c.At.Before(r.Expires), Link: editorLink(c, "rule", r.Name)}
+}
+
+// editorLink returns the path of the editor in the request's space, with one query parameter.
+func editorLink(c *edge.Call, param, value string) string {
+	query := url.Values{param: {value}}
+	if c.Space != nil {
+		query.Set("space", c.Slug())
+	}
+	return Path + "/edit?" + query.Encode()
+}
+
+type listView struct {
+	Rules     []*ruleView // in the order of evaluation
+	Templates []templateView
+	Query     string
+	Staff     bool
+	Paused    bool // there are rules, but an operator turned the plugin off
+	Legacy    bool // the config has conditions that the builder cannot show
+	Saved     bool // there is a history
+}
+
+// ListPage lists the space's rules.
+func (g *Handlers) ListPage(c *edge.Call) error { return g.showList(c, http.StatusOK, nil) }
+
+func (g *Handlers) showList(c *edge.Call, status int, f *web.Faults) error {
+	set, err := g.load(c)
+	if err != nil {
+		return err
+	}
+	v := &listView{Query: web.InSpace(c.Slug()), Staff: set.JudgeStaff, Templates: templateViews(c),
+		Paused: len(set.Rules) > 0 && set.stored.Active.IsZero(), Saved: set.stored.Changed != 0,
+		Legacy: len(set.Match)+len(set.Regex)+len(set.Any) > 0}
+	for i := range set.Rules {
+		v.Rules = append(v.Rules, newRuleView(c, &set.Rules[i]))
+	}
+	slices.SortStableFunc(v.Rules, func(a, b *ruleView) int { return b.Priority - a.Priority })
+	return g.render(c, status, "builder.html", web.View{Title: "Rule builder", Faults: f, Data: v})
+}
+
+// ListForm applies a change that needs no editor. The field do is one of:
+//
+//   - on, off, delete: for the rule in the field name
+//   - test: adds the content of a decision to that rule's tests, with the fields decision and match
+//   - staff: sets whether the rules run on content by moderators and operators, with the field staff
+func (g *Handlers) ListForm(c *edge.Call) error {
+	f, err := c.Form()
+	if err != nil {
+		return err
+	}
+	do, name, next := f.Get("do"), f.Get("name"), Path+web.InSpace(c.Slug())
+	notice := "builder-" + do
+	switch do {
+	case "on", "off":
+		err = g.updateRule(c, name, func(r *conditions.Rule) { r.Disabled = do == "off" })
+	case "delete":
+		err = g.update(c, func(set *ruleSet) error { return set.remove(name) })
+	case "test":
+		err, next = g.addTest(c, f), editorLink(c, "rule", name)
+	case "staff":
+		notice = "noted"
+		err = g.update(c, func(set *ruleSet) error { set.JudgeStaff = f.Get("staff") == "on"; return nil })
+	default:
+		return errBadForm
+	}
+	if err == nil {
+		return web.SeeNotice(c, next, notice)
+	}
+	return g.ShowAgain(c, err, func(status int, f *web.Faults) error { return g.showList(c, status, f) })
+}
+
+func (g *Handlers) updateRule(c *edge.Call, name string, change func(*conditions.Rule)) error {
+	return g.update(c, func(set *ruleSet) error {
+		r := set.find(name)
+		if r == nil {
+			return errNoRule
+		}
+		change(r)
+		return nil
+	})
+}
+
+// remove deletes a rule, unless an exemption names it: without names, that exemption would cover all rules.
+func (s *ruleSet) remove(name string) error {
+	for _, r := range s.Rules {
+		if r.Name != name && slices.Contains(r.Exempt, name) {
+			return domain.Errorf(domain.Conflict, "The rule “%s” exempts content from this rule. Edit it first.", r.Name)
+		}
+	}
+	s.Rules = slices.DeleteFunc(s.Rules, func(r conditions.Rule) bool { return r.Name == name })
+	return nil
+}
+
+func (g *Handlers) addTest(c *edge.Call, f *edge.Form) error {
+	decision, err := f.ID("decision")
+	if err != nil {
+		return err
+	}
+	if _, err := g.contentOf(c, decision); err != nil {
+		return err
+	}
+	return g.updateRule(c, f.Get("name"), func(r *conditions.Rule) {
+		r.Tests = withTest(r.Tests, decision.String(), f.Get("match") == "true")
+	})
+}
+
+// contentOf returns what the rules saw in a decision. It is NotFound unless the request's rules cover its space.
+func (g *Handlers) contentOf(c *edge.Call, decision domain.ID) (domain.Item, error) {
+	item, err := g.Services.Moderation.Seen(c.Context(), decision)
+	if domain.KindOf(err) == domain.NotFound || err == nil && c.Space != nil && item.Space != c.Slug() {
+		return domain.Item{}, edge.NotFound()
+	}
+	return item, domain.Wrap("builder.contentOf", err)
+}
