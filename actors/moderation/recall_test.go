@@ -103,7 +103,8 @@ func TestRecallAndUndo(t *testing.T) {
 	w.decisionsAre(&deleted, []string{"1 rejected"})
 	w.decisionsAre(&unrelated, []string{"1 held"})
 	w.countsAre(ann.ID, domain.Counts{Approved: 1, Held: 1, Rejected: 2})
-	if made := w.last(ann.ID, plain.Subject, 2); made.Recall != id || !w.replay(made.ID).Same || !w.replay(plain.ID).Same {
+	made := w.last(ann.ID, plain.Subject, 2)
+	if made.Recall != id || !w.replay(made.ID).Same || !w.replay(plain.ID).Same {
 		t.Errorf("the decisions do not replay, or the recall is not named in %+v", made)
 	}
 	if page := ok(w.Evidence(t.Context(), Query{Slot: ann.ID.Slot()})); len(page.Cases) != 4 {
@@ -147,6 +148,16 @@ func TestRecallSurvivesItsRunner(t *testing.T) {
 	w.undoRecall(id)
 	w.finishRecall(id, domain.RecallCounts{Published: items, Reverted: items})
 	w.countsAre(ann.ID, domain.Counts{Held: items})
+}
+
+func TestRecallDoesNotPublishARaid(t *testing.T) {
+	w := newWorld(t)
+	w.rules(wordRule("bad", "reject", "apple"))
+	ok(w.Judge(t.Context(), domain.Meta{At: w.at}, []domain.JudgeText{{Keep: true,
+		Text:    domain.OutsideText{Key: "1", Text: "an apple", Writer: "kim"},
+		Signals: &domain.Signals{SimilarAuthors: domain.RaidTextAuthors - 1}}}))
+	w.rules(wordRule("bad", "reject", "pear"))
+	w.finishRecall(w.startRecall("bad"), domain.RecallCounts{Queued: 1})
 }
 
 func TestRecallKeepsVerdictsThatNeededState(t *testing.T) {
