@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"ticketing/domain"
+	"ticketing/gateway/edge"
 	"ticketing/gateway/web"
 )
 
@@ -18,7 +19,6 @@ type finding struct {
 // findings returns the named rules that matched in the latest automatic decision that has any, from the ticket's
 // revision on.
 func findings(t *domain.Ticket, decisions []domain.Decision, viewer domain.Principal) (all []finding) {
-	upheld := t.Kind == domain.TicketAppeal && t.Outcome == domain.OutcomeApprove
 	for _, d := range slices.Backward(decisions) {
 		if len(all) > 0 || d.Rev < t.Rev {
 			break
@@ -31,9 +31,23 @@ func findings(t *domain.Ticket, decisions []domain.Decision, viewer domain.Princ
 			editable := o.Rule == domain.SpaceRuleName(space, domain.ConditionsRule) && viewer.Moderates(space)
 			for i := 0; i < len(o.Matches) && !o.Exempt; i++ {
 				all = append(all, finding{o.Matches[i], d.ID, web.InSpace(space),
-					upheld && editable && i == 0 && d.Rev == t.Rev && o.Effect() == domain.ActionReject})
+					upheld(t) && editable && i == 0 && d.Rev == t.Rev && o.Effect() == domain.ActionReject})
 			}
 		}
 	}
 	return all
+}
+
+func upheld(t *domain.Ticket) bool {
+	return t.Kind == domain.TicketAppeal && t.Outcome == domain.OutcomeApprove
+}
+
+// offersTest reports whether a ticket's page offers to add its content to a rule's tests. The moderator then stays on
+// that page instead of moving on to the next ticket.
+func (g *Handlers) offersTest(c *edge.Call, t *domain.Ticket) bool {
+	if !upheld(t) {
+		return false
+	}
+	decisions, _ := g.Services.Moderation.Decisions(c.Context(), t.Author, t.Subject) // the offer is optional
+	return slices.ContainsFunc(findings(t, decisions, c.Who.Principal()), func(f finding) bool { return f.Testable })
 }

@@ -384,7 +384,7 @@ func (g *Handlers) act(c *edge.Call, do func(domain.Meta, *edge.Form, domain.ID)
 	if changed.Ticket.Removal() { // taken back in the thread, where it was made
 		return web.SeeNotice(c, itemLink(&changed.Ticket), "restored")
 	}
-	if onward {
+	if onward && !g.offersTest(c, &changed.Ticket) {
 		return web.SeeNotice(c, withAfter("/queue/next"+filter.Query(), id), done)
 	}
 	return web.SeeNotice(c, "/queue/"+id.String()+filter.Query(), done)
