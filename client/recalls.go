@@ -48,6 +48,7 @@ func (c *Client) Recall(ctx context.Context, id domain.ID) (r domain.Recall, err
 
 // UndoRecall stops a recall and starts to restore the earlier decisions.
 func (c *Client) UndoRecall(ctx context.Context, id domain.ID) (r domain.Recall, err error) {
-	_, err = c.call(ctx, request{method: http.MethodPost, path: "/api/recalls/" + id.String() + "/undo", keyed: true}, &r)
+	path := "/api/recalls/" + id.String() + "/undo"
+	_, err = c.call(ctx, request{method: http.MethodPost, path: path, keyed: true}, &r)
 	return r, err
 }

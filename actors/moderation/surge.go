@@ -13,8 +13,8 @@ import (
 )
 
 // A rule that suddenly rejects far more than usual falls back to holding. Each shard counts its traffic in memory.
-// CheckSurges collects the counts and passes them to shard 0, which detects surges (surge_detector.go) and owns the list
-// of fallbacks. CheckSurges then copies that list to the other shards.
+// CheckSurges collects the counts and passes them to shard 0, which detects surges (surge_detector.go) and owns the
+// list of fallbacks. CheckSurges then copies that list to the other shards.
 
 const (
 	opDrainTraffic = iota + 135

@@ -51,10 +51,16 @@ func TestSurgeFallsBackToHolding(t *testing.T) {
 	for _, step := range []struct {
 		state domain.TicketState
 		want  domain.Status
-	}{{domain.TicketClosed, domain.Rejected}, {domain.TicketOpen, domain.Held}, {domain.TicketClosed, domain.Rejected}} {
+	}{
+		{domain.TicketClosed, domain.Rejected},
+		{domain.TicketOpen, domain.Held},
+		{domain.TicketClosed, domain.Rejected},
+	} {
 		ticket.State = step.state
 		w.emit("tickets", &domain.TicketDecided{Ticket: ticket})
-		eventually(t, "the ticket takes effect", func() bool { return w.comment(w.author(0), "apple").Status == step.want })
+		eventually(t, "the ticket takes effect", func() bool {
+			return w.comment(w.author(0), "apple").Status == step.want
+		})
 		w.send(surgeRejections, surgeAuthors, "an apple") // a closed ticket does not come back at once
 		w.applesAre(step.want)
 	}

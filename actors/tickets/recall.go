@@ -7,7 +7,7 @@ import (
 	"ticketing/runtime/shard"
 )
 
-const tableRecalled = 'D' // author id, subject id, recall id, ticket kind(1) → id of the ticket that the recall closed
+const tableRecalled = 'D' // author id, subject id, recall id, ticket kind(1) → the ticket that the recall closed
 
 func recalledKey(e *domain.Moderated, kind domain.TicketKind) shard.Key {
 	return shard.KeyOf(tableRecalled, e.Decision.Author, e.Decision.Subject[:], e.Recall[:], []byte{byte(kind)})

@@ -49,6 +49,8 @@ func tour(w *world) []visitor {
 			{"shadow", "/plugins/spam/change/shadow"}, {"canary", "/plugins/spam/change/canary"},
 			{"promote", "/plugins/spam/change/promote"}, {"retire", "/plugins/spam/change/retire"},
 			{"backtest", "/plugins/backtests/" + w.backtest}, {"decisions", "/decisions"},
+			{"recall", "/moderation/recall"}, {"recall-preview", "/moderation/recall?rule=holder"},
+			{"recall-progress", "/moderation/recall/" + w.recall},
 			{"replay", "/decisions/" + w.decision + "/replay"},
 			{"spaces", "/spaces"}, {"space", "/spaces/my-game"}, {"space-members", "/spaces/my-game/members"},
 			{"space-rules", "/spaces/my-game/rules?text=gold"}, {"space-settings", "/spaces/my-game/settings"},
@@ -148,7 +150,9 @@ func patternOf(patterns []string, path string) (best string) {
 }
 
 // world is what there is to look at.
-type world struct{ post, comment, own, spam, held, help, backtest, decision, person, hook, appeal, raid string }
+type world struct {
+	post, comment, own, spam, held, help, backtest, decision, person, hook, appeal, raid, recall string
+}
 
 // furnish fills a server with what pages show, by routes that the released program has, too.
 func furnish(t *testing.T, s *server) world {
@@ -214,6 +218,7 @@ func furnishSite(t *testing.T, s *server, w *world) {
 	op := s.operator()
 	op.must(t, 200, "PATCH", "/api/site", map[string]string{"privacy": "We store what you write, until you delete it.",
 		"rules": "Be kind to each other.\n\nWhat we remove, and why, is at https://example.org/moderation."})
+	w.recall = op.must(t, 201, "POST", "/api/recalls", map[string]string{"rule": "conditions"}).str("id")
 	w.hook = op.must(t, 201, "POST", "/api/webhooks", // off, so that nobody is called
 		map[string]any{"url": "https://example.org/hooks", "enabled": false}).str("id")
 	op.must(t, 201, "POST", "/api/spaces", map[string]string{"slug": "my-game", "name": "My game"})
