@@ -53,7 +53,8 @@ func figuresOf(r *domain.Rule, stats []domain.VersionStats) *ruleFigures {
 	}
 	for i := range stats {
 		if s := &stats[i]; s.Digest == digest && s.Role == string(role) {
-			return &ruleFigures{s.Judged, s.Actions[domain.ActionHold], s.Actions[domain.ActionReject], s.Failed, s.Since}
+			return &ruleFigures{s.Judged, s.Actions[domain.ActionHold], s.Actions[domain.ActionReject],
+				s.Failed, s.Since}
 		}
 	}
 	return &ruleFigures{}
@@ -166,7 +167,8 @@ func (g *Handlers) currentSettings(c *edge.Call, p *pluginCard) (*domain.PluginV
 		return nil, nil, err
 	}
 	if v == nil {
-		return nil, nil, domain.Errorf(domain.Conflict, "No version of this plugin can run. See its versions under Advanced.")
+		return nil, nil, domain.Errorf(domain.Conflict,
+			"No version of this plugin can run. See its versions under Advanced.")
 	}
 	preset, err := g.Services.Plugins.Preset(*v, presets...)
 	return v, configOf(preset.Config), err

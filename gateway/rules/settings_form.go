@@ -60,12 +60,15 @@ func (p *pluginCard) linkList(lists []ruleconfig.List, path []string, f *schemaf
 	if kind != ruleconfig.Words && kind != ruleconfig.Domains {
 		return
 	}
-	i := slices.IndexFunc(lists, func(l ruleconfig.List) bool { return strconv.Itoa(l.Set) == path[1] && l.Kind == kind })
+	i := slices.IndexFunc(lists, func(l ruleconfig.List) bool {
+		return strconv.Itoa(l.Set) == path[1] && l.Kind == kind
+	})
 	if i < 0 {
 		f.Kind = schemaform.Hidden
 		return
 	}
-	f.Kind, f.URL, f.Description = schemaform.ReadOnly, p.URL("/lists", "list", lists[i].Name, "kind", kind), "long list"
+	f.Kind, f.URL = schemaform.ReadOnly, p.URL("/lists", "list", lists[i].Name, "kind", kind)
+	f.Description = "long list"
 	if lists[i].Stored == "" {
 		f.Description = web.Count(len(lists[i].Entries), strings.TrimSuffix(kind, "s"), kind)
 	}

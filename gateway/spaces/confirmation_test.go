@@ -23,10 +23,11 @@ func TestDestructiveActionsAskFirst(t *testing.T) {
 		"/programs": {"Rotate this key", "Revoke this key", "Revoke this app"},
 		"/webhooks/" + regexp.MustCompile(`"id":"(\w+)"`).FindStringSubmatch(hook)[1]: {
 			"Disable webhook", "Rotate the secret", "Delete webhook"},
-		"/people/" + ada.id.String(): {"Suspend", "Remove name", "Save roles", "Sign out everywhere", "Disable account"},
-		"/spaces/chess/members":      {"Remove from this space"},
-		"/spaces/chess/settings":     {"Save settings"},
-		"/plugins":                   {"Turn off"},
+		"/people/" + ada.id.String(): {
+			"Suspend", "Remove name", "Save roles", "Sign out everywhere", "Disable account"},
+		"/spaces/chess/members":  {"Remove from this space"},
+		"/spaces/chess/settings": {"Save settings"},
+		"/plugins":               {"Turn off"},
 	} {
 		page := s.pageShows(op, "en", path, ">"+buttons[0]+"</button>")
 		for _, button := range buttons {

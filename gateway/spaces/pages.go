@@ -24,7 +24,8 @@ func (g *Handlers) ListPage(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	return g.Render(c, http.StatusOK, "spaces.html", web.View{Title: "Spaces", Tab: "spaces", Data: &listView{Spaces: all}})
+	return g.Render(c, http.StatusOK, "spaces.html",
+		web.View{Title: "Spaces", Tab: "spaces", Data: &listView{Spaces: all}})
 }
 
 // AdminListPage lists the spaces that the caller moderates, with a form for operators to create one.

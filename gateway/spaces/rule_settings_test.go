@@ -16,9 +16,10 @@ import (
 
 var (
 	settingsForm = regexp.MustCompile(`(?s)<form [^>]*class="schema">.*?</form>`)
-	controls     = regexp.MustCompile(`(?s)<input ([^>]*)>|<select ([^>]*)>(.*?)</select>|<textarea ([^>]*)>\n(.*?)</textarea>`)
-	attributes   = regexp.MustCompile(`([a-z-]+)(?:="([^"]*)")?`)
-	selected     = regexp.MustCompile(`value="([^"]*)" selected`)
+	controls     = regexp.MustCompile(
+		`(?s)<input ([^>]*)>|<select ([^>]*)>(.*?)</select>|<textarea ([^>]*)>\n(.*?)</textarea>`)
+	attributes = regexp.MustCompile(`([a-z-]+)(?:="([^"]*)")?`)
+	selected   = regexp.MustCompile(`value="([^"]*)" selected`)
 )
 
 // settingsIn returns what a browser would submit for the generated settings form of a page.
@@ -115,8 +116,9 @@ func staleEditsAreKept(s *site, op settingsEditor) {
 	op.save("spam", op.open("spam"), 303, "config.reject", "200")
 	page := op.save("spam", stale, 412, "config.hold", "44")
 	op.save("spam", settingsIn(page), 303)
-	want := strings.NewReplacer(`"hold":30`, `"hold":44`, `"reject":120`, `"reject":200`).Replace(compact(before.Config))
-	s.equal("both edits and nothing else", compact(s.rule("spam").Config) == want && want != compact(before.Config), true)
+	old := compact(before.Config)
+	want := strings.NewReplacer(`"hold":30`, `"hold":44`, `"reject":120`, `"reject":200`).Replace(old)
+	s.equal("both edits and nothing else", compact(s.rule("spam").Config) == want && want != old, true)
 }
 
 func switchKeepsSettings(s *site, op settingsEditor) {

@@ -131,7 +131,8 @@ func (n *adminNav) links(entries []navEntry, current string) (links []navLink) {
 // link resolves an entry. The URL is empty if the viewer may open none of its pages.
 func (n *adminNav) link(e *navEntry, current string) navLink {
 	pages := e.allPages()
-	link := navLink{Label: e.label, Icon: e.icon, Current: slices.Contains(pages, current), Queue: pages[0] == queuePage}
+	link := navLink{Label: e.label, Icon: e.icon, Current: slices.Contains(pages, current),
+		Queue: pages[0] == queuePage}
 	slug := n.Space.Slug
 	i := slices.IndexFunc(pages, func(page string) bool { return n.call.MayOpen(page, slug) })
 	switch {

@@ -125,7 +125,7 @@ func (f *Field) prepareSelect() Kind {
 func (f *Field) prepareNumber() Kind {
 	s := f.schema
 	f.Value, f.Placeholder = f.value.text(), s.get("default").text()
-	f.Min, f.Max, f.Integer = s.get("minimum").text(), s.get("maximum").text(), s.typeFor(f.value) == "integer"
+	f.Min, f.Max, f.integer = s.get("minimum").text(), s.get("maximum").text(), s.typeFor(f.value) == "integer"
 	if _, err := strconv.ParseFloat(f.Value, 64); f.value != nil && err != nil {
 		return ReadOnly // a browser would drop the value
 	}
@@ -156,7 +156,8 @@ func (b *builder) prepareArray(f *Field) Kind {
 	}
 	lines := make([]string, f.Len())
 	for i, item := range f.value.list() {
-		if lines[i] = item.str; item.str == "" || item.str != strings.TrimSpace(item.str) || textKind(item.str) != Text {
+		lines[i] = item.str
+		if item.str == "" || item.str != strings.TrimSpace(item.str) || textKind(item.str) != Text {
 			return ReadOnly // editing another line would change this one
 		}
 	}
@@ -203,7 +204,7 @@ func (b *builder) addItems(f *Field, at location) {
 			name += "-" + strconv.Itoa(copies[name])
 		}
 		item := b.build(subschema, value, at.child(strconv.Itoa(i), name, "Entry "+strconv.Itoa(i+1)))
-		item.Remove = &Field{Kind: Checkbox, Name: "remove." + item.Name, Title: "Remove this entry", Initial: fingerprint("")}
+		item.Remove = &Field{Kind: Checkbox, Name: "remove." + item.Name, Initial: fingerprint("")}
 		f.Fields = append(f.Fields, item)
 	}
 	if limit, bounded := f.limit("maxItems"); b.budget < 0 || bounded && float64(f.Len()) >= limit {

@@ -46,7 +46,6 @@ type Field struct {
 	Placeholder string // the schema's default
 	Initial     string // the value of the hidden input that is named InitialPrefix + Name
 	Min, Max    string // of a Number; empty if unbounded
-	Integer     bool
 	Options     []Option
 	Fields      []*Field
 	Remove      *Field // the checkbox that removes an item of a List; nil for the blank item and other fields
@@ -58,6 +57,7 @@ type Field struct {
 	value    *node // from the configuration, or else the default; nil if there is neither
 	present  bool  // the configuration has the value
 	required bool
+	integer  bool
 	edited   bool
 	path     string // in the result of Form.Config, as "/a/0/b"
 }

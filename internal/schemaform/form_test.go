@@ -92,7 +92,8 @@ func TestEdits(t *testing.T) {
 		want   string // the config, or the error of the first edited field
 	}{
 		{`{}`, []string{"enabled", ""}, `{"enabled":false}`},
-		{`{"z": 1e2, "map": {"k": "\u00e9"}}`, []string{"maxLinks", "07"}, `{"z":1e2,"map":{"k":"\u00e9"},"maxLinks":7}`},
+		{`{"z": 1e2, "map": {"k": "\u00e9"}}`, []string{"maxLinks", "07"},
+			`{"z":1e2,"map":{"k":"\u00e9"},"maxLinks":7}`},
 		{`{"maxLinks":3,"note":null}`, []string{"maxLinks", ""}, `{"note":null}`},
 		{`{}`, []string{"id", "9007199254740993"}, `{"id":9007199254740993}`},
 		{`{}`, []string{"id", "1e3", "ratio", ".5"}, `{"id":1000,"ratio":0.5}`},
@@ -173,7 +174,8 @@ func TestFormSizeIsBounded(t *testing.T) {
 	}
 	form.Fill(submit(form, strings.Repeat("p0/", 7)+"p0", "v"))
 	config, _ := form.Config()
-	if !form.Truncated || size > maxFormSize+1000 || !strings.HasPrefix(string(config), `{"p19":{"p0":{}},"p0":{"p0":`) {
+	if !form.Truncated || size > maxFormSize+1000 ||
+		!strings.HasPrefix(string(config), `{"p19":{"p0":{}},"p0":{"p0":`) {
 		t.Errorf("truncated %v, size %d, config %s", form.Truncated, size, config)
 	}
 }
@@ -182,7 +184,8 @@ func TestFormSizeIsBounded(t *testing.T) {
 // missing, and any edit gives valid JSON.
 func FuzzForm(f *testing.F) {
 	f.Add(testSchema, `{"note": "a\r\nb", "x": [1, 2.0], "windows": [{"items": 1}, {"items": 1}, 7], "id": 1e999}`, "1")
-	f.Add(`{"$ref": "#", "allOf": [{"$ref": "#"}], "properties": {"a": {"$ref": "#"}, "": true}}`, `{"a": {"a": 1}}`, "")
+	f.Add(`{"$ref": "#", "allOf": [{"$ref": "#"}], "properties": {"a": {"$ref": "#"}, "": true}}`,
+		`{"a": {"a": 1}}`, "")
 	f.Add(`{"properties": {"a": {"type": "array", "items": {"$ref": "#/properties/a"}}}}`, `{"a": [[], [[]]]}`, "\x00")
 	f.Fuzz(func(t *testing.T, schema, config, typed string) {
 		form, err := New([]byte(schema), []byte(config), nil)

@@ -205,7 +205,7 @@ func (f *Field) encodeNumber(text string) (encoded []byte, problem string) {
 	}
 	n, err := strconv.ParseFloat(text, 64)
 	switch {
-	case f.Integer && (err != nil || n != math.Trunc(n) || math.IsInf(n, 0)):
+	case f.integer && (err != nil || n != math.Trunc(n) || math.IsInf(n, 0)):
 		return nil, "Enter a whole number."
 	case err != nil || math.IsInf(n, 0) || math.IsNaN(n):
 		return nil, "Enter a number."
@@ -216,7 +216,7 @@ func (f *Field) encodeNumber(text string) (encoded []byte, problem string) {
 		}
 	}
 	// Keep the digits as typed, since a float64 would round large integers. Plugins may not read 1e3 as an integer.
-	if jsontext.Value(text).IsValid() && !(f.Integer && strings.ContainsAny(text, ".eE")) {
+	if jsontext.Value(text).IsValid() && !(f.integer && strings.ContainsAny(text, ".eE")) {
 		return []byte(text), ""
 	}
 	return strconv.AppendFloat(nil, n, 'f', -1, 64), ""

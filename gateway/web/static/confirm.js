@@ -1,6 +1,9 @@
+// @ts-check
 // Shows the confirmation step of a destructive action as a modal dialog. The markup works without this script:
 //
-//   <details data-confirm><summary>Delete…</summary><div><p>Question?</p><p>Effect.</p><button>Delete</button></div></details>
+//   <details data-confirm>
+//     <summary>Delete…</summary><div><p>Question?</p><p>Effect.</p><button>Delete</button></div>
+//   </details>
 (() => {
   "use strict";
 
@@ -25,7 +28,7 @@
       if (e.target === cancel || e.target === dialog) dialog.close();
     });
     dialog.addEventListener("close", () => {
-      for (const input of panel.querySelectorAll("input")) input.value = input.defaultValue; // discard the canceled edit
+      for (const input of panel.querySelectorAll("input")) input.value = input.defaultValue; // discard edits
       cancel.remove();
       details.append(panel);
       dialog.remove();
