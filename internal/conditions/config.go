@@ -28,7 +28,7 @@ const (
 	MaxEntry       = 200
 	MaxPatterns    = 64    // regular expressions in all rules
 	MaxPattern     = 1_024 // bytes
-	MaxPatternSize = 800   // of all regular expressions together; see [PatternSize]
+	MaxPatternSize = 2_000 // of all regular expressions together; see [PatternSize]
 	MaxName        = 80
 	MaxNote        = 500
 	MaxMessage     = 500 // bytes

@@ -186,7 +186,10 @@ func suggest(name string, valid []string) string {
 		simple[i] = simplify.Replace(strings.ToLower(v))
 	}
 	name = simplify.Replace(strings.ToLower(name))
-	i := slices.Index(simple, name)
+	letters := slices.Sorted(slices.Values([]byte(name)))
+	i := slices.IndexFunc(simple, func(v string) bool { // the same name, or one with swapped letters
+		return slices.Equal(slices.Sorted(slices.Values([]byte(v))), letters)
+	})
 	if i < 0 && len(name) >= 3 {
 		i = slices.IndexFunc(simple, func(v string) bool { return strings.Contains(v, name) })
 	}

@@ -1,11 +1,9 @@
 package conditions
 
 import (
-	"errors"
 	"maps"
 	"math"
 	"regexp"
-	"regexp/syntax"
 	"slices"
 	"strings"
 	"unicode/utf8"
@@ -155,32 +153,7 @@ func (v *validator) pattern(path, pattern string) error {
 	}
 	if v.patternSize += size; v.patternSize > MaxPatternSize {
 		return errorAt(path, "the regular expressions have a total size of %d, and the limit is %d; "+
-			"use lower repetition counts, or word operators", v.patternSize, MaxPatternSize)
+			"use fewer alternatives and repetitions, or word operators", v.patternSize, MaxPatternSize)
 	}
 	return nil
 }
-
-// PatternSize measures the work that a regular expression can need for one character of text. The unit is an RE2
-// instruction: about one for each character of the pattern, multiplied by any repetition count.
-func PatternSize(pattern string) (int, error) {
-	if pattern == "" || len(pattern) > MaxPattern {
-		return 0, errorAt("", "a regular expression must have 1 to %d bytes", MaxPattern)
-	}
-	parsed, err := syntax.Parse(pattern, syntax.Perl)
-	if e := new(syntax.Error); errors.As(err, &e) {
-		hint := ""
-		if lookaround.MatchString(e.Expr) {
-			hint = `; lookahead and lookbehind are not supported, so use "except" or "not"`
-		}
-		return 0, errorAt("", "invalid regular expression: %s: %.64q%s", e.Code, e.Expr, hint)
-	} else if err != nil {
-		return 0, err
-	}
-	prog, err := syntax.Compile(parsed.Simplify())
-	if err != nil {
-		return 0, err
-	}
-	return len(prog.Inst), nil
-}
-
-var lookaround = regexp.MustCompile(`^\(\?<?[=!]`)

@@ -9,6 +9,7 @@ import (
 	"unicode/utf8"
 
 	"ticketing/domain"
+	"ticketing/internal/conditions"
 )
 
 // A patternGroup is the regular expressions of one leaf.
@@ -24,7 +25,7 @@ func compilePatterns(patterns []string) (*patternGroup, error) {
 	all := &syntax.Regexp{Op: syntax.OpAlternate}
 	for _, p := range patterns {
 		p, _ = withUnicodeClasses(p)
-		parsed, err := syntax.Parse(p, syntax.Perl)
+		parsed, err := conditions.ParsePattern(p)
 		if err != nil {
 			return nil, err
 		}

@@ -28,6 +28,7 @@ type searcher struct {
 	folded  words.Folded
 	pending []pendingMatch // by word set
 	touched []int32        // the sets whose pending match is not zero
+	budget  int            // candidates left
 }
 
 type searchResult struct {
@@ -39,6 +40,7 @@ type searchResult struct {
 // A subjectState is a subject of the present item.
 type subjectState struct {
 	loaded, known, scanned bool
+	overflow               bool // the scan exceeded maxCandidates
 	strings                []string
 	found                  []setResult // by word set
 
@@ -181,6 +183,9 @@ func (c *call) runOn(s *search, n int, state *subjectState) (result truth, entry
 	if !state.scanned {
 		c.scanSubject(n, state)
 	}
+	if state.overflow {
+		return isUnknown, ""
+	}
 	found := state.found[s.set]
 	if s.kind == searchOutside {
 		return truthOf(int(found.strings) < len(state.strings)), ""
@@ -263,6 +268,10 @@ func (c *call) links() []link {
 	return s.links
 }
 
+// maxCandidates bounds the time that scanning a subject takes. A text can exceed it only if folding makes it several
+// times longer, and if many conditions list its single letters.
+const maxCandidates = conditions.MaxSameEnding * (domain.MaxBody + domain.MaxTitle)
+
 // scanSubject looks for all word sets in each string of a subject.
 func (c *call) scanSubject(n int, state *subjectState) {
 	rules := c.loaded.sets.rules
@@ -271,6 +280,7 @@ func (c *call) scanSubject(n int, state *subjectState) {
 		c.searcher.pending = make([]pendingMatch, len(rules.wordSets))
 	}
 	clear(state.found)
+	c.searcher.budget = maxCandidates
 	for _, s := range state.strings {
 		text := &c.searcher.folded
 		if f := c.view.field(uint32(abi.FieldText)); f != nil && rules.subjects[n].field == conditions.FieldText {
@@ -281,7 +291,7 @@ func (c *call) scanSubject(n int, state *subjectState) {
 		c.charge(costImport + max(len(s), len(text.Text))*costScan*max(rules.words.Ending(), 1))
 		c.searcher.scan(rules, text, &c.view.trail, state.found)
 	}
-	state.scanned = true
+	state.scanned, state.overflow = true, c.searcher.budget < 0
 }
 
 // scan adds the word sets that match one string to found.
@@ -292,7 +302,7 @@ func (s *searcher) scan(rules *ruleSet, text *words.Folded, trail *words.Trail, 
 	if i := bytes.IndexAny(text.Text[:min(len(text.Text), maxHost)], "/?#"); i >= 0 {
 		hostEnd = int32(i)
 	}
-	text.Every(rules.words, trail, func(m words.Match) {
+	s.budget = text.Every(rules.words, trail, s.budget, func(m words.Match) {
 		switch set := &rules.wordSets[m.Set]; {
 		case set.excepts >= 0:
 			s.touch(set.excepts).except(m)

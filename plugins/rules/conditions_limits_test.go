@@ -15,11 +15,11 @@ import (
 )
 
 // largestConfig returns a configuration at all limits in which every leaf is evaluated and every rule matches. Its
-// expressions repeat a part of two instructions that matches the text; the word sets share their entries.
+// expressions repeat a part of size 9 that matches the text; the word sets share their entries.
 func largestConfig(t testing.TB, part string, patterns int) string {
 	var leaves []conditions.Node
 	for i := range patterns {
-		pattern := fmt.Sprintf(`(?:%s){%d}\b[\x{e000}-\x{e1%02x}]`, part, conditions.MaxPatternSize/patterns/2-2, i)
+		pattern := fmt.Sprintf(`(?:%s){%d}\b[\x{e000}-\x{e1%02x}]`, part, (conditions.MaxPatternSize/patterns-17)/9, i)
 		leaves = append(leaves, conditions.Node{Field: "content", Op: "matches", Value: pattern})
 	}
 	for i := range conditions.MaxSameEnding {
@@ -79,7 +79,7 @@ func TestConditionsWorstCase(t *testing.T) {
 		j := h.open(t, builtinRule("conditions", largestConfig(t, tc.part, tc.patterns)))
 		o := j.Judge(longestItem(tc.piece), nil).Outcomes[0]
 		t.Logf("%s: %d units", tc.name, o.Fuel)
-		if o.Failure != "" || o.Fuel < 5_000_000 || o.Fuel > 150_000_000 || len(o.Matches) != conditions.MaxRules {
+		if o.Failure != "" || o.Fuel < 3_000_000 || o.Fuel > 100_000_000 || len(o.Matches) != conditions.MaxRules {
 			t.Errorf("%s: failure %q, %d units, %d matches", tc.name, o.Failure, o.Fuel, len(o.Matches))
 		}
 	}

@@ -6,8 +6,9 @@ type Match struct {
 	Start, End  int32
 }
 
-// Every reports all matches of all sets in one pass, ordered by their ends and then longest first.
-func (x *Folded) Every(f *Finder, t *Trail, report func(Match)) {
+// Every reports all matches of all sets in one pass, ordered by their ends and then longest first. It examines at
+// most budget candidates, and returns what is left of the budget; a negative result means that it stopped early.
+func (x *Folded) Every(f *Finder, t *Trail, budget int, report func(Match)) (left int) {
 	t.reset(x.traits)
 	state, text := uint32(0), x.Text
 	for i, b := range text {
@@ -22,6 +23,9 @@ func (x *Folded) Every(f *Finder, t *Trail, report func(Match)) {
 		state &^= found
 		for at := state; at != 0; at = f.endOf(at).shorter {
 			for n := f.endOf(at).word; n >= 0; n = f.words[n].same {
+				if budget--; budget < 0 {
+					return budget
+				}
 				w := &f.words[n]
 				if start, ok := hitsAt(f, w, text, i+1, t); ok {
 					report(Match{w.set, w.number, int32(start), int32(i + 1)})
@@ -29,4 +33,5 @@ func (x *Folded) Every(f *Finder, t *Trail, report func(Match)) {
 			}
 		}
 	}
+	return budget
 }

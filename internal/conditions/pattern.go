@@ -1,0 +1,63 @@
+package conditions
+
+import (
+	"errors"
+	"regexp"
+	"regexp/syntax"
+)
+
+// branchSize is the size of an instruction that consumes no character. The host advances runs of characters in bulk,
+// but follows these one by one.
+const branchSize = 8
+
+var lookaround = regexp.MustCompile(`^\(\?<?[=!]`)
+
+// ParsePattern parses a regular expression, without its capture groups.
+func ParsePattern(pattern string) (*syntax.Regexp, error) {
+	parsed, err := syntax.Parse(pattern, syntax.Perl)
+	if e := new(syntax.Error); errors.As(err, &e) {
+		hint := ""
+		if lookaround.MatchString(e.Expr) {
+			hint = `; lookahead and lookbehind are not supported, so use "except" or "not"`
+		}
+		return nil, errorAt("", "invalid regular expression: %s: %.64q%s", e.Code, e.Expr, hint)
+	} else if err != nil {
+		return nil, err
+	}
+	return withoutCaptures(parsed), nil
+}
+
+func withoutCaptures(re *syntax.Regexp) *syntax.Regexp {
+	for i := range re.Sub {
+		re.Sub[i] = withoutCaptures(re.Sub[i])
+	}
+	if re.Op == syntax.OpCapture {
+		return re.Sub[0]
+	}
+	return re
+}
+
+// PatternSize measures the work that a regular expression can need for one character of text. A character or a class
+// counts 1. The pattern itself, and each alternative, optional part, loop and anchor, counts 8. Repetition multiplies.
+func PatternSize(pattern string) (int, error) {
+	if pattern == "" || len(pattern) > MaxPattern {
+		return 0, errorAt("", "a regular expression must have 1 to %d bytes", MaxPattern)
+	}
+	parsed, err := ParsePattern(pattern)
+	if err != nil {
+		return 0, err
+	}
+	prog, err := syntax.Compile(parsed.Simplify())
+	if err != nil {
+		return 0, err
+	}
+	size := 0
+	for _, inst := range prog.Inst {
+		if len(inst.Rune) > 0 {
+			size++
+		} else if inst.Op != syntax.InstFail {
+			size += branchSize
+		}
+	}
+	return size, nil
+}
