@@ -61,7 +61,8 @@ func (c *Config) convert(list json.RawMessage, searches bool) json.RawMessage {
 // freeName returns a name that no rule has, preferably label.
 func (c *Config) freeName(label string) string {
 	name := strings.TrimSpace(label)
-	for n := len(c.Rules) + 1; name == "" || slices.ContainsFunc(c.Rules, func(r Rule) bool { return r.Name == name }); n++ {
+	hasName := func(r Rule) bool { return r.Name == name }
+	for n := len(c.Rules) + 1; name == "" || slices.ContainsFunc(c.Rules, hasName); n++ {
 		name = fmt.Sprintf("%s %d", cmp.Or(strings.TrimSpace(label), "Rule"), n)
 	}
 	return name

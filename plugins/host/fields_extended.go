@@ -6,6 +6,7 @@ import (
 
 	"ticketing/domain"
 	"ticketing/internal/text/langdetect"
+	"ticketing/internal/text/words"
 	"ticketing/plugins/abi"
 )
 
@@ -28,7 +29,7 @@ func (v *view) showExtended(item *domain.Item) {
 	if item.AuthorAgeKnown() {
 		v.number(abi.FieldAccountAge, uint64(max(item.AuthorAge, 0)))
 	}
-	v.number(abi.FieldLength, uint64(utf8.RuneCountInString(item.Text)))
+	v.number(abi.FieldLength, uint64(countChars(item.Text)))
 	if verified := signals.EmailVerified; verified != nil && *verified {
 		v.number(abi.FieldEmailVerified, 1)
 	} else if verified != nil {
@@ -38,6 +39,13 @@ func (v *view) showExtended(item *domain.Item) {
 	v.number(abi.FieldItemReports, uint64(signals.Reports))
 	v.number(abi.FieldSimilarAuthors, uint64(signals.SimilarAuthors))
 	v.number(abi.FieldDomainAuthors, uint64(signals.DomainAuthors))
+}
+
+func countChars(s string) int {
+	if words.IsASCII(s) { // several times faster than counting
+		return len(s)
+	}
+	return utf8.RuneCountInString(s)
 }
 
 func signalsOf(item *domain.Item) domain.Signals {

@@ -28,7 +28,7 @@ func (c *contender) readsOutcomes() bool {
 func (j *judge) runReadersLast() {
 	var others, readers []judgeRule
 	for _, r := range j.rules {
-		if r.active.readsOutcomes() || r.canary.readsOutcomes() || r.previous.readsOutcomes() || r.shadow.readsOutcomes() {
+		if slices.ContainsFunc([]*contender{r.active, r.canary, r.previous, r.shadow}, (*contender).readsOutcomes) {
 			readers = append(readers, r)
 		} else {
 			others = append(others, r)

@@ -50,7 +50,8 @@ func (h *Host) Replay(ctx context.Context, item *domain.Item, stored domain.Rule
 	j.rules[0].active.call.log = func(domain.RuleLog) {} // it has been logged
 	state := &recorded{rest: reads}
 	r.Now = j.Judge(item, state).Outcomes[0]
-	r.Now.Canary, r.Now.FellBack, r.Now.Exempt = stored.Canary, stored.FellBack, stored.Exempt
+	r.Now.Canary, r.Now.FellBack = stored.Canary, stored.FellBack
+	r.Now.Exempt, r.Now.Downgraded = stored.Exempt, stored.Downgraded // set by the moderation service
 	if r.Outside {
 		r.Note = outside[stored.Failure]
 		if state.wrong {

@@ -45,7 +45,12 @@ func appendLinks(links []link, text []byte) []link {
 			return links
 		}
 		dot += at
-		if after := text[dot+1:]; text[dot] == ':' && bytes.HasPrefix(after, []byte("//")) {
+		after := text[dot+1:]
+		if len(after) == 0 || after[0] <= ' ' { // the end of a sentence
+			at = dot + 1
+			continue
+		}
+		if text[dot] == ':' && bytes.HasPrefix(after, []byte("//")) {
 			links, at = appendLink(links, text, dot+3+userLen(after[2:]), true)
 			continue
 		}
@@ -76,7 +81,7 @@ func userLen(authority []byte) int {
 // appendLink appends the link whose host begins at start, if it is one, and returns where to continue.
 func appendLink(links []link, text []byte, start int, hasScheme bool) (_ []link, next int) {
 	end := start + prefixLen(text[start:], func(r rune) bool {
-		return isHostRune(r) || r == '.' || hasScheme && strings.ContainsRune("。%", r)
+		return isHostRune(r) || r == '.' || hasScheme && (r == '。' || r == '%')
 	})
 	host := trimHost(text[start:end])
 	rest := text[start+len(host):]
@@ -101,7 +106,7 @@ func appendLink(links []link, text []byte, start int, hasScheme bool) (_ []link,
 
 // trimHost removes the punctuation that follows a host, and text in a script without spaces that follows a Latin ending.
 func trimHost(host []byte) []byte {
-	host = bytes.TrimRight(host, ".-_。")
+	host = bytes.TrimRightFunc(host, func(r rune) bool { return r == '.' || r == '-' || r == '_' || r == '。' })
 	ending := bytes.LastIndexByte(host, '.') + 1
 	if ascii := prefixLen(host[ending:], func(r rune) bool { return r < utf8.RuneSelf }); ending > 0 && ascii >= 2 {
 		if r, _ := utf8.DecodeRune(host[ending+ascii:]); r >= 0x0e00 && r != '。' && r != utf8.RuneError {
@@ -119,7 +124,10 @@ func isBareLink(host []byte, beforeSlash bool) bool {
 }
 
 func isHostRune(r rune) bool {
-	return r == '-' || r == '_' || unicode.IsLetter(r) || unicode.IsDigit(r) || r >= utf8.RuneSelf && unicode.IsMark(r)
+	if r < utf8.RuneSelf {
+		return 'a' <= r && r <= 'z' || '0' <= r && r <= '9' || r == '-' || r == '_'
+	}
+	return unicode.IsLetter(r) || unicode.IsDigit(r) || unicode.IsMark(r)
 }
 
 // prefixLen returns the length of the longest prefix whose characters all satisfy ok.

@@ -129,7 +129,7 @@ func (g *patternGroup) mayMatch(state *subjectState) bool {
 func (c *call) matchPatterns(g *patternGroup, state *subjectState) bool {
 	if state.chars == 0 {
 		for _, s := range state.strings {
-			state.chars += utf8.RuneCountInString(s) + 1
+			state.chars += countChars(s) + 1
 		}
 	}
 	c.charge(min(state.chars, domain.MaxBody+1) * (costRegex + len(g.nfa.prog.Inst)/instructionsPerUnit))

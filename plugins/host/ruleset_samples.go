@@ -45,18 +45,19 @@ func (h *Host) testRule(l *loadedRule, i int, fuel *int64) error {
 			continue
 		}
 		path, o := fmt.Sprintf("rules[%d].tests[%d]", i, n), s.judgeSample(&test.Item)
+		sample := describeSample(&test.Item)
 		matched := slices.ContainsFunc(o.Matches, func(m domain.RuleMatch) bool { return m.Name == r.Name })
 		switch *fuel -= int64(o.Fuel); {
 		case o.Failure == failedLate: // a busy machine must not keep a committed rule set from loading
 		case o.Failure != "":
-			return problem(path, "the rule %q failed on the sample %s (%s)", r.Name, describeSample(&test.Item), o.Failure)
+			return problem(path, "the rule %q failed on the sample %s (%s)", r.Name, sample, o.Failure)
 		case *fuel < 0:
 			return problem(path, "the tests use more than %d million units of fuel; use shorter samples",
 				ruleTestFuel/1_000_000)
 		case test.Match && !matched:
-			return problem(path, "the rule %q must match the sample %s, but does not", r.Name, describeSample(&test.Item))
+			return problem(path, "the rule %q must match the sample %s, but does not", r.Name, sample)
 		case !test.Match && matched:
-			return problem(path, "the rule %q must not match the sample %s, but does", r.Name, describeSample(&test.Item))
+			return problem(path, "the rule %q must not match the sample %s, but does", r.Name, sample)
 		}
 	}
 	return nil

@@ -109,12 +109,12 @@ func (c *ruleCompiler) search(path string, n *conditions.Node) (int, error) {
 		return number, nil
 	}
 	f, param, _ := conditions.FieldOf(n.Field)
-	if need := searchedFields[f.Name]; need&^c.module.fields != 0 {
-		return 0, problem(path+".field", "the plugin does not declare the field %q", (need &^ c.module.fields).Words()[0])
-	} else if need == 0 && !c.module.can.Has(abi.CanReadOutcomes) {
+	need := searchedFields[f.Name]
+	if missing := need &^ c.module.fields; missing != 0 {
+		return 0, problem(path+".field", "the plugin does not declare the field %q", missing.Words()[0])
+	}
+	if c.readsOutcomes = c.readsOutcomes || need == 0; c.readsOutcomes && !c.module.can.Has(abi.CanReadOutcomes) {
 		return 0, problem(path+".field", `the plugin does not declare the capability "outcomes"`)
-	} else if need == 0 {
-		c.readsOutcomes = true
 	}
 	s, err := c.newSearch(path, n, subject{f.Name, param})
 	c.searchOf[key], c.searches = len(c.searches), append(c.searches, s)

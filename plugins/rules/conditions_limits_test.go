@@ -69,12 +69,18 @@ func longestItem(piece string) *domain.Item {
 	return item
 }
 
-// The largest configurations stay within the default fuel, host calls and output, which is all that a space's rule has.
-func TestConditionsWorstCase(t *testing.T) {
-	slow := domain.RuleLimits{WallMicros: 60_000_000, InitMicros: 60_000_000} // BenchmarkConditionsWorstCase measures time
+// patientHost has the default limits, except for the deadlines, which a busy machine can miss.
+func patientHost(t testing.TB) ruleHost {
+	slow := domain.RuleLimits{WallMicros: 60_000_000, InitMicros: 60_000_000}
 	all := rules.Builtin()
 	h := ruleHost{host.New(hosttest.NewSource(all[len(all)-1].Module), host.Options{Usual: slow, Most: slow})}
 	t.Cleanup(h.Close)
+	return h
+}
+
+// The largest configurations stay within the default fuel, host calls and output, which is all that a space's rule has.
+func TestConditionsWorstCase(t *testing.T) {
+	h := patientHost(t)
 	for _, tc := range worstCases {
 		j := h.open(t, builtinRule("conditions", largestConfig(t, tc.part, tc.patterns)))
 		o := j.Judge(longestItem(tc.piece), nil).Outcomes[0]
@@ -87,10 +93,9 @@ func TestConditionsWorstCase(t *testing.T) {
 
 // BenchmarkConditionsWorstCase shows how much of the 500 ms deadline the largest configurations use.
 func BenchmarkConditionsWorstCase(b *testing.B) {
-	h := newRuleHost(b)
+	h := patientHost(b)
 	for _, tc := range worstCases {
 		j, item := h.open(b, builtinRule("conditions", largestConfig(b, tc.part, tc.patterns))), longestItem(tc.piece)
-		j.Judge(item, nil) // from now on the first attempt gets the long deadline
 		b.Run(tc.name, func(b *testing.B) {
 			for b.Loop() {
 				if o := j.Judge(item, nil).Outcomes[0]; o.Failure != "" {

@@ -11,17 +11,20 @@ import (
 )
 
 // Config is the configuration under which the cases run.
-const Config = `{"match": [["alpha", "beta*"]], "regex": [["x+y", "[0-9]{3}"]], "lists": [["Entry", "other"]], "accept": 1,
+const Config = `{"match": [["alpha", "beta*"]], "regex": [["x+y", "[0-9]{3}"]], "lists": [["Entry", "other"]],
+	"accept": 1,
 	"rules": [{"name": "Bets", "when": {"field": "text", "op": "containsWord", "value": ["poker", "casino"]}}]}`
 
 // Signals returns those of every item.
 func Signals() *domain.Signals {
-	return &domain.Signals{EmailVerified: new(true), EmailDomain: "example.com", Attributes: map[string]string{"plan": "free"}}
+	return &domain.Signals{EmailVerified: new(true), EmailDomain: "example.com",
+		Attributes: map[string]string{"plan": "free"}}
 }
 
 // Outcomes returns what other rules have said about every item.
 func Outcomes() []domain.RuleOutcome {
-	return []domain.RuleOutcome{{Rule: "toxicity", Score: 8000, Labels: []string{"insult"}, LabelScores: []uint16{7500}}}
+	return []domain.RuleOutcome{{Rule: "toxicity", Score: 8000, Labels: []string{"insult"},
+		LabelScores: []uint16{7500}}}
 }
 
 // None is the code that stands for a negative answer.
@@ -83,7 +86,8 @@ func Cases() []Case {
 		{Shows: "Extended fields", Title: "length", Text: "Grüße", Want: code(5)},
 		{Shows: "Extended fields", Title: "email domain", Text: "x", Want: text("example.com")},
 		{Shows: "Undeclared fields", Title: "has verified", Text: "x", Want: code(0)},
-		{Shows: "Language and attributes", Title: "language", Text: "This is what we were all waiting for", Want: text("en")},
+		{Shows: "Language and attributes", Title: "language", Text: "This is what we were all waiting for",
+			Want: text("en")},
 		{Shows: "Language and attributes", Title: "attribute", Text: "x", Want: text("free")},
 		{Shows: "`outcome`", Title: "outcome", Want: code(8000)},
 		{Shows: "`outcome`", Title: "outcome", Text: "insult", Want: code(7500)},
