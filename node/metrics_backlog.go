@@ -5,7 +5,8 @@ import "github.com/prometheus/client_golang/prometheus"
 var (
 	backlogWrites = prometheus.NewDesc("ticketing_backlog_writes", "Number of posts, comments and edits that this "+
 		"node accepted and whose decision its read model does not show yet.", nil, nil)
-	backlogLag     = prometheus.NewDesc("ticketing_backlog_lag_seconds", "Age of the oldest write in the backlog.", nil, nil)
+	backlogLag = prometheus.NewDesc("ticketing_backlog_lag_seconds",
+		"Age of the oldest write in the backlog.", nil, nil)
 	backlogDelayed = prometheus.NewDesc("ticketing_backlog_delayed_total",
 		"Writes that had to wait because of the backlog.", nil, nil)
 	backlogRefused = prometheus.NewDesc("ticketing_backlog_refused_total",
