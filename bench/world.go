@@ -96,7 +96,7 @@ var greetings = [...]string{"Good morning to you all.", "That was worth reading.
 	"Thanks for explaining it.", "Which year was that?", "The ending surprised me.", "We tried it at work.",
 	"It rained here today.", "My sister said the same.", "See you next week."}
 
-// populate signs up the authors, and writes the posts and the greetings.
+// populate signs up the authors, and writes the greetings and the posts.
 func (w *world) populate(ctx context.Context, name string, posts int) error {
 	err := w.each(func(i int, a author) error {
 		_, err := a.api.SignUp(ctx, a.email, a.password, fmt.Sprintf("Bench %d", i))
@@ -108,17 +108,26 @@ func (w *world) populate(ctx context.Context, name string, posts int) error {
 	if err := w.signIn(ctx); err != nil {
 		return err
 	}
-	if err := w.writePosts(ctx, name, posts); err != nil {
+	if err := w.greet(ctx); err != nil {
+		return fmt.Errorf("writing the first comments: %w", err)
+	}
+	return w.writePosts(ctx, name, posts) // only now, because their texts are nearly the same too
+}
+
+// greet has every author post the greetings, and waits for the decisions.
+func (w *world) greet(ctx context.Context) error {
+	post, err := w.authors[0].api.CreatePost(ctx, "", "Welcome", "Say hello here.")
+	if err != nil {
 		return err
 	}
 	before, err := w.decided(ctx, 0)
 	if err != nil {
 		return err
 	}
-	err = w.each(func(i int, a author) error {
+	err = w.each(func(_ int, a author) error {
 		for _, text := range greetings {
-			if _, err := a.api.CreateComment(ctx, "", w.posts[i%len(w.posts)], domain.ID{}, text); err != nil {
-				return fmt.Errorf("writing a comment: %w", err)
+			if _, err := a.api.CreateComment(ctx, "", post.ID, domain.ID{}, text); err != nil {
+				return err
 			}
 		}
 		return nil
