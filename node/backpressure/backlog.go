@@ -23,7 +23,7 @@ func (t *Throttle) Observe(events []domain.Event) {
 		}
 		t.drop(ev.Subject, now, func(w *write) bool {
 			l := w.lane
-			l.visible, l.visibleAt, l.shard.progress = l.window(now)+1, now, now
+			l.visible, l.visibleAt, l.shard.progress = t.window(l, now)+1, now, now
 			l.drained++
 			return true
 		})
@@ -73,7 +73,7 @@ func (t *Throttle) sweep(now time.Time) {
 		}
 	}
 	maps.DeleteFunc(t.lanes, func(_ laneKey, l *lane) bool {
-		return l.writes == 0 && len(l.waiting) == 0 && l.window(now) < minWindow
+		return l.writes == 0 && len(l.waiting) == 0 && t.window(l, now) < minWindow
 	})
 }
 

@@ -12,6 +12,10 @@
 // A write that finds the window full waits, in order of arrival, and is refused after maxWait. A quiet space never
 // fills its windows, and is behind at most about targetLag of other spaces' work.
 //
+// A write needs several commits to become visible. Where commits are slow, as with a distant majority or a starved CPU,
+// that alone can exceed targetLag, and a smaller window would only make the batches smaller. The target is therefore
+// commitsPerWrite times the recent commit latency if that is more, up to maxTargetLag.
+//
 // # Stalls
 //
 // A moderation shard that has made no decision for stallAfter is not overloaded but unavailable: it is changing
@@ -38,6 +42,9 @@ const (
 	maxBacklog = 10_000 // writes in one lane
 	stallAfter = 500 * time.Millisecond
 	drainRatio = 2
+
+	commitsPerWrite = 4
+	maxTargetLag    = time.Second
 )
 
 const (
@@ -65,6 +72,7 @@ type Throttle struct {
 	shards           []shardState // by moderation shard
 	lanes            map[laneKey]*lane
 	writes           map[domain.ID][]*write // the admitted writes, by item
+	commit           time.Duration          // moving average of the time from admission to acknowledgment
 	swept            time.Time
 	delayed, refused uint64
 }
@@ -85,7 +93,7 @@ type lane struct {
 	backlog int // those of them that count against the window
 	waiting []*write
 	drained int // writes that became visible since the last admission
-	// visible counts the writes that became visible. It decays exponentially with the time constant targetLag.
+	// visible counts the writes that became visible. It decays exponentially with the target lag as time constant.
 	visible   float64
 	visibleAt time.Time
 }
@@ -160,7 +168,7 @@ func (t *Throttle) enter(r request) (*write, error) {
 	case l.backlog >= maxBacklog:
 		t.refused++
 		return nil, errBacklog
-	case len(l.waiting) == 0 && l.open(now):
+	case len(l.waiting) == 0 && t.open(l, now):
 		t.track(w, now)
 	default:
 		t.delayed++
@@ -191,26 +199,31 @@ func (t *Throttle) giveUp(w *write, r request) error {
 func (t *Throttle) finish(w *write, pending bool) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
+	now := time.Now()
+	if pending {
+		t.commit += (min(now.Sub(w.admitted), maxTargetLag/commitsPerWrite) - t.commit) / 256
+	}
 	switch {
 	case w.done: // the decision was faster than the reply
 	case pending:
 		w.count()
 	default:
-		t.drop(w.item, time.Now(), func(other *write) bool { return other == w })
+		t.drop(w.item, now, func(other *write) bool { return other == w })
 	}
 }
 
-// open reports whether the lane can admit another write.
-func (l *lane) open(now time.Time) bool {
-	if l.backlog < minWindow || float64(l.backlog) < l.window(now) || l.drained >= drainRatio {
+// open reports whether the lane can admit another write. held: mu
+func (t *Throttle) open(l *lane, now time.Time) bool {
+	if l.backlog < minWindow || float64(l.backlog) < t.window(l, now) || l.drained >= drainRatio {
 		return true
 	}
 	return now.Sub(l.shard.progress) >= stallAfter && l.backlog < maxBacklog
 }
 
-// window returns the decayed count of the writes that became visible.
-func (l *lane) window(now time.Time) float64 {
-	return l.visible * math.Exp(-float64(now.Sub(l.visibleAt))/float64(targetLag))
+// window returns the decayed count of the writes that became visible. held: mu
+func (t *Throttle) window(l *lane, now time.Time) float64 {
+	target := max(targetLag, commitsPerWrite*t.commit)
+	return l.visible * math.Exp(-float64(now.Sub(l.visibleAt))/float64(target))
 }
 
 func (w *write) count() {
@@ -235,7 +248,7 @@ func (t *Throttle) track(w *write, now time.Time) {
 
 // wake admits waiting writes while there is room. held: mu
 func (t *Throttle) wake(l *lane, now time.Time) {
-	for len(l.waiting) > 0 && l.open(now) {
+	for len(l.waiting) > 0 && t.open(l, now) {
 		w := l.waiting[0]
 		l.waiting = l.waiting[1:]
 		t.track(w, now)

@@ -140,6 +140,36 @@ func TestBacklogIsBounded(t *testing.T) {
 	}
 }
 
+// With slow commits and no queue anywhere, a write takes longer than targetLag, yet the window must not shrink.
+func TestSlowCommitsCostNoThroughput(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		const commit, connections, duration = 200 * time.Millisecond, 256, 20 * time.Second
+		throttle := New(1, func() bool { return false })
+		var accepted atomic.Uint64
+		var all sync.WaitGroup
+		until := time.Now().Add(duration)
+		for range connections {
+			all.Go(func() {
+				for time.Now().Before(until) {
+					item := domain.NewID(0, time.Unix(1, 0), accepted.Add(1))
+					w, err := throttle.admit(t.Context(), request{item: item})
+					if err != nil {
+						t.Error(err)
+						return
+					}
+					elapse(commit)
+					throttle.finish(w, true)
+					all.Go(func() { elapse(2 * commit); throttle.Observe([]domain.Event{decision(item)}) })
+				}
+			})
+		}
+		all.Wait()
+		if got, most := accepted.Load(), uint64(connections*duration/commit); got < most*8/10 {
+			t.Errorf("%d of %d possible writes were accepted", got, most)
+		}
+	})
+}
+
 func TestBusySpaceDoesNotStarveOthers(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		p := newPipeline(t, time.Millisecond)
