@@ -108,6 +108,10 @@ func TestRecallPages(t *testing.T) {
 	rejection := must(s.Operator.Decisions(s.ctx, appealed.ID))[0].ID.String()
 	shows("/queue/"+ticket.ID.String(), "Add to the rule’s tests", rejection)
 	shows("/moderation/recall", "still in use", "1 rejected", "name=apples")
+	test := url.Values{"do": {"test"}, "name": {"apples"}, "decision": {rejection}, "match": {"false"}}
+	s.request(op, http.MethodPost, "/moderation/rules", test.Encode())
+	saved := must(s.Operator.Rule(s.ctx, "conditions")).Config
+	s.equal("the appeal is a test", strings.Contains(string(saved), rejection), true)
 	s.conditions("", onWord("pears", "reject"))
 	shows("/moderation/recall?rule=conditions", "On &lt;b&gt;apples", "Recall and publish")
 	status, page := s.request(op, http.MethodGet, "/moderation/recall?from=2026-01-02T00:00&to=2026-01-01T00:00", "")

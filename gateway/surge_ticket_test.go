@@ -1,0 +1,26 @@
+package gateway
+
+import (
+	"strings"
+	"testing"
+
+	"ticketing/domain"
+)
+
+func TestModeratorsSeeTheTicketOfASurge(t *testing.T) {
+	s := newSite(t)
+	moderator := s.signedIn("mod", domain.RoleModerator)
+	ticket := &domain.Ticket{ID: domain.ID{0, 0, 1}, Kind: domain.TicketRule, State: domain.TicketOpen, Rule: "spam",
+		CreatedAt: s.clock.now()}
+	s.m.tickets = append(s.m.tickets, ticket)
+	path := "/queue/" + ticket.ID.String()
+	moderator.do("GET", path, "").want(404) // a quarantine is for operators
+
+	ticket.Automatic = true
+	page := string(moderator.do("GET", path, "").want(200).Body)
+	for _, want := range []string{"Rule spam rejects more than usual", "Edit the rules", "Recall a rule"} {
+		if !strings.Contains(page, want) {
+			t.Errorf("the page lacks %q", want)
+		}
+	}
+}
