@@ -32,7 +32,7 @@ var describedTypes = map[string]any{
 
 	"Rule": api.Rule{}, "Candidate": api.Candidate{}, "NewRule": api.RuleChange{}, "Promotion": api.Promotion{},
 	"RuleList": api.RuleList{}, "RuleListChange": api.RuleListChange{}, "RuleListChanged": api.RuleListChanged{},
-	"ListNote":  api.ListNote{},
+	"ListNote":     api.ListNote{},
 	"PreviewInput": api.PreviewInput{}, "RulePreview": domain.RulePreview{}, "PreviewSample": domain.PreviewSample{},
 	"RuleMatchCounts": domain.RuleMatchCounts{},
 
