@@ -70,7 +70,7 @@ func Document(path string) ([]byte, error) {
 // list is an item with some words in each line.
 func list(name string, words []string) string {
 	var lines []string
-	for some := range slices.Chunk(words, 8) {
+	for some := range slices.Chunk(words, 6) {
 		lines = append(lines, "`"+strings.Join(some, "`, `")+"`")
 	}
 	return "* " + name + ": " + strings.Join(lines, ",\n  ") + "\n"
