@@ -296,7 +296,7 @@ func (s *service) unsuspend(tx *shard.Tx, set domain.RuleSet, next domain.Rule,
 // resume ends a quarantine because an operator says so.
 func (s *service) resume(tx *shard.Tx, c *domain.ResumeVersion) (domain.RuleSet, error) {
 	set := present(&tx.View)
-	if !c.By.Roles.Has(domain.RoleOperator) {
+	if !c.By.Operates(domain.FirstSpace) {
 		return set, domain.Errorf(domain.Forbidden, "Only an operator can release a version from quarantine.")
 	}
 	if len(c.Why) > domain.MaxWhy {

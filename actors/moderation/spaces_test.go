@@ -120,3 +120,22 @@ func TestEvidenceWhereARuleJudges(t *testing.T) {
 		}
 	}
 }
+
+// A shadow is paid from its space's share, but is skipped before it could use up what the active rules need.
+func TestShadowCannotStarveASpace(t *testing.T) {
+	w := newWorld(t, hosttest.ApproveAll, hosttest.Loop)
+	w.rules(rule("fine", hosttest.ApproveAll, ""))
+	own := rule("own", hosttest.ApproveAll, "")
+	own.Shadow = &domain.Candidate{Digest: rule("own", hosttest.Loop, "").Active}
+	w.space(domain.Space{Slug: "game", FuelPerSecond: 2_500_000 * worldShards}, []domain.Rule{own})
+	for i := range 6 {
+		if d := w.inSpace("game", strconv.Itoa(i)); d.Status != domain.Approved {
+			t.Errorf("text %d: %+v", i, d)
+		}
+	}
+	stats, err := w.Stats(t.Context(), "game/own")
+	i := slices.IndexFunc(stats, func(s domain.VersionStats) bool { return s.Role == roleShadow })
+	if err != nil || i < 0 || stats[i].Judged != 1 {
+		t.Errorf("the shadow should have run once: %+v, %v", stats, err)
+	}
+}

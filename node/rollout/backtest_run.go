@@ -90,7 +90,7 @@ func (r *backtestRun) all(ctx context.Context) error {
 // oneSlot judges a slot, page by page.
 func (r *backtestRun) oneSlot(ctx context.Context) error {
 	q := moderation.Query{Slot: r.slot, From: r.t.From, To: r.t.To, Kinds: r.t.Kinds,
-		Rule: domain.SpaceRuleName(r.t.Space, r.t.Rule)}
+		Rule: domain.SpaceRuleName(r.t.Space, r.t.Rule), Outcomes: r.t.Rule == domain.ConditionsRule}
 	for {
 		page, err := r.moderation.Evidence(ctx, q)
 		if err != nil {

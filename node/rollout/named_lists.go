@@ -108,13 +108,18 @@ func (e Editor) SaveNamedList(ctx context.Context, c domain.SaveNamedList) (doma
 	if err != nil {
 		return domain.NamedList{}, domain.Wrap(op, err)
 	}
+	if err := e.trySpaces(ctx, &c, digest); err != nil {
+		return domain.NamedList{}, domain.Wrap(op, err)
+	}
 	var saved control.SavedList
 	_, err = m.commitChange(ctx, func() (set domain.RuleSet, raced bool, err error) {
-		prepared, err := e.prepareList(ctx, &c, digest)
+		if set, err = m.RuleSet(ctx); err == nil && c.Space == domain.FirstSpace {
+			err = m.prepareChanged(ctx, set, control.WithListVersion(set, c.Name, digest, m.now()))
+		}
 		if err != nil {
 			return set, false, err
 		}
-		saved, err = m.control.SaveNamedList(ctx, c, prepared)
+		saved, err = m.control.SaveNamedList(ctx, c, set.Generation)
 		return saved.Rules, domain.KindOf(err) == domain.Conflict, err
 	})
 	if err == nil && e.spaces.Any() {
@@ -123,18 +128,30 @@ func (e Editor) SaveNamedList(ctx context.Context, c domain.SaveNamedList) (doma
 	return saved.List, domain.Wrap(op, err)
 }
 
-// prepareList loads the rules of the list's own scope with its new version, and returns their present generation.
-func (e Editor) prepareList(ctx context.Context, c *domain.SaveNamedList, d domain.Digest) (uint64, error) {
+// trySpaces loads the rule of every space that uses a list with the list's new version. A rule that no longer loads,
+// for example because one of its tests fails, would hold all content of its space.
+func (e Editor) trySpaces(ctx context.Context, c *domain.SaveNamedList, d domain.Digest) error {
 	m := e.spaces.rules
-	set, err := e.scope(c.Space).RuleSet(ctx)
-	if err != nil {
-		return 0, err
+	l, err := m.control.NamedList(ctx, c.Space, c.Name)
+	if err != nil && domain.KindOf(err) != domain.NotFound {
+		return err
 	}
-	switch next := control.WithListVersion(set, c.Name, d, m.now()); {
-	case c.Space == domain.FirstSpace:
-		err = m.prepareChanged(ctx, set, next)
-	case next.Generation != set.Generation:
-		err = spaceRules{m, e.spaces, c.Space}.starts(ctx, &next, domain.ConditionsRule)
+	for _, use := range slices.CompactFunc(l.UsedBy, func(a, b domain.ListUse) bool { return a.Space == b.Space }) {
+		if use.Space == domain.FirstSpace || l.Space != c.Space {
+			continue
+		}
+		space := spaceRules{m, e.spaces, use.Space}
+		set, err := space.RuleSet(ctx)
+		if err == nil {
+			set = control.WithListVersion(set, c.Name, d, m.now())
+			err = space.starts(ctx, &set, domain.ConditionsRule)
+		}
+		if domain.KindOf(err) == domain.Invalid {
+			return domain.Errorf(domain.Invalid, "The space %s cannot use this version of the list. %s", use.Space,
+				message(err))
+		} else if err != nil {
+			return err
+		}
 	}
-	return set.Generation, err
+	return nil
 }

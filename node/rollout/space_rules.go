@@ -158,9 +158,26 @@ func (s spaceRules) Try(ctx context.Context, rule domain.Rule, item *domain.Item
 	return s.try(ctx, rule, item)
 }
 
-// History implements domain.PluginService. The states of versions are the server's concern, so a space sees none.
-func (s spaceRules) History(context.Context, string, int) ([]domain.VersionChange, error) {
-	return nil, nil
+// History implements domain.PluginService. The states of versions are the server's, so a space gets the changes of its
+// own rule in the same form.
+func (s spaceRules) History(ctx context.Context, name string, limit int) (all []domain.VersionChange, err error) {
+	revisions, err := NewEditor(s.spaces).Revisions(ctx, s.slug, name)
+	for i, r := range revisions {
+		c := domain.VersionChange{Name: name, Version: r.Version, Digest: r.Digest, To: domain.VersionActive, By: r.By,
+			Why: r.Why, Generation: r.Generation, At: r.At}
+		var before domain.RuleRevision
+		if i+1 < len(revisions) {
+			before = revisions[i+1]
+		}
+		switch {
+		case r.Shadow != nil && !r.Shadow.Same(before.Shadow):
+			c.Version, c.Digest, c.To = r.Shadow.Version, r.Shadow.Digest, domain.VersionShadow
+		case r.Digest.IsZero():
+			c.Version, c.Digest, c.To = before.Version, before.Digest, domain.VersionRetired
+		}
+		all = append(all, c)
+	}
+	return all[:min(len(all), limit)], err
 }
 
 // Stats implements domain.PluginService.

@@ -5,6 +5,7 @@ package backtest
 import (
 	"bytes"
 	"slices"
+	"strings"
 
 	"ticketing/domain"
 	"ticketing/plugins/memstate"
@@ -110,7 +111,7 @@ func (r *Run) Judge(c *Case) {
 		state = memstate.New()
 		r.states[c.Item.Space] = state
 	}
-	j := r.judge.Judge(c.Item, state)
+	j := r.judge.Judge(c.Item, &domain.StateWithOutcomes{RuleState: state, Outcomes: r.inputs(c)})
 	state.Settle()
 	if len(j.Outcomes) == 0 {
 		return
@@ -124,6 +125,15 @@ func (r *Run) Judge(c *Case) {
 		return
 	}
 	r.compare(c, o)
+}
+
+// inputs returns the stored outcomes that the candidate may read: those of other rules, and for a server-wide rule not
+// those of a space's rules, which run later.
+func (r *Run) inputs(c *Case) []domain.RuleOutcome {
+	serverWide := !strings.Contains(r.rule, "/")
+	return slices.DeleteFunc(slices.Clone(c.Rules), func(o domain.RuleOutcome) bool {
+		return o.Rule == r.rule || serverWide && strings.Contains(o.Rule, "/")
+	})
 }
 
 // compare counts an answer against everything that is known of the item.
