@@ -32,6 +32,7 @@ type List struct {
 	Entries   []string
 	Stored    string // a long list is stored elsewhere, under this name, and has no entries here
 	Name      string // how people call it: its label if no other list of the kind has that, else its set's number
+	Title     string // for display, such as "Self-promotion"
 	absent    bool   // the set has no such list yet
 }
 
@@ -53,11 +54,12 @@ func possible(config []byte) (all []List) {
 		if l.Name = l.Label; l.Label == "" || labels[[2]string{l.Kind, l.Label}] > 1 {
 			l.Name = strconv.Itoa(l.Set + 1)
 		}
+		l.Title = l.title(all[:i])
 	}
 	return all
 }
 
-// Find returns the list that a name and a kind mean; a set's number will do, and so will a label, which means the first
+// Find returns the list that a name and a kind mean; a set's number or title will do, and so will a label, which means the first
 // that has it. Without a name it is the first of the kind. A set that is named may get its first list of the kind.
 func Find(config []byte, name, kind string) (*List, error) {
 	all := possible(config)
@@ -66,6 +68,9 @@ func Find(config []byte, name, kind string) (*List, error) {
 		if l.Kind == kind && (name == "" && !l.absent || name != "" && (name == l.Label || name == strconv.Itoa(l.Set+1))) {
 			return l, nil
 		}
+	}
+	if i := slices.IndexFunc(all, func(l List) bool { return l.Kind == kind && l.Title == name && !l.absent }); i >= 0 {
+		return &all[i], nil
 	}
 	if name != "" {
 		return nil, fmt.Errorf("the configuration has no list %q", name)
