@@ -11,6 +11,7 @@ import (
 type Backtest struct {
 	ID         domain.ID            `json:"id"`
 	Rule       string               `json:"rule"`
+	Space      string               `json:"space,omitzero"` // set for a space's own rule
 	Version    string               `json:"version,omitempty"`
 	Digest     string               `json:"digest"`
 	State      domain.BacktestState `json:"state"`

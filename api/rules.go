@@ -39,8 +39,9 @@ func (r *Rule) Change() RuleChange {
 
 // RuleList is a list of words or domains that a rule looks for.
 type RuleList struct {
-	List      string   `json:"list"` // its label, or its number from 1
-	Kind      string   `json:"kind"` // words or domains
+	List      string   `json:"list"`           // its label, or its number from 1
+	Title     string   `json:"title,omitzero"` // for display; also accepted in place of List
+	Kind      string   `json:"kind"`           // words or domains
 	Action    string   `json:"action,omitempty"`
 	Disguised bool     `json:"disguised,omitzero"` // words are also found where people hide them: b4dword
 	Count     int      `json:"count"`

@@ -25,11 +25,11 @@ import (
 func (a *app) plugin() *cobra.Command {
 	return group("plugin", "Develop, deploy and monitor moderation plugins",
 		a.pluginNew(), a.pluginBuild(), a.pluginPack(), a.pluginTest(), a.pluginInspect(),
-		a.pluginPush(), inSpace(a.pluginList()), inSpace(a.pluginActivate()), a.pluginShadow(), a.pluginCanary(),
-		a.pluginPromote(), inSpace(a.pluginRollback()), inSpace(a.pluginRetire()), a.pluginResume(),
-		inSpace(a.pluginWords()), a.pluginHistory(), inSpace(a.pluginLogs()), a.pluginUsage(), a.pluginSign(),
-		a.pluginKeys(), inSpace(a.pluginDecisions()),
-		a.pluginBacktest(), a.pluginBacktests(), a.pluginTrain())
+		a.pluginPush(), inSpace(a.pluginList()), inSpace(a.pluginActivate()), inSpace(a.pluginShadow()),
+		a.pluginCanary(), inSpace(a.pluginPromote()), inSpace(a.pluginRollback()), inSpace(a.pluginRetire()), a.pluginResume(),
+		inSpace(a.pluginWords()), inSpace(a.pluginHistory()), inSpace(a.pluginLogs()),
+		a.pluginUsage(), a.pluginSign(), a.pluginKeys(), inSpace(a.pluginDecisions()),
+		inSpace(a.pluginBacktest()), inSpace(a.pluginBacktests()), a.pluginTrain())
 }
 
 // pluginCommand is a command against a server, with --json.
@@ -356,8 +356,13 @@ func versionNamed(ctx context.Context, api *client.Client, name, which string) (
 
 func (a *app) pluginRollback() *cobra.Command {
 	var why string
+	var to uint64
 	c := a.pluginCommand("rollback NAME", "Remove a rule's canary or, if it has none, reactivate the previous version",
 		between(1, 1), func(ctx context.Context, api *client.Client, args []string, asJSON bool) error {
+			if to > 0 {
+				r, err := api.RestoreRule(ctx, args[0], "", client.RuleRestore{Generation: to, Why: why})
+				return a.printRule(r, err, asJSON)
+			}
 			was, err := api.Rule(ctx, args[0])
 			if err != nil {
 				return err
@@ -374,6 +379,7 @@ func (a *app) pluginRollback() *cobra.Command {
 			_, err = fmt.Fprintf(a.out, "removed canary %s%s\n", was.Canary.Version, more)
 			return err
 		})
+	c.Flags().Uint64Var(&to, "to", 0, "restore the rule as it was in this generation (see plugin history)")
 	c.Flags().StringVar(&why, "why", "", "reason to record in the plugin's history")
 	return c
 }

@@ -177,9 +177,9 @@ func (a *app) printLists(ctx context.Context, api *client.Client, rule string, a
 	}
 	var rows [][]string
 	for _, l := range all {
-		rows = append(rows, []string{l.List, l.Kind, l.Action, strconv.Itoa(l.Count)})
+		rows = append(rows, []string{l.List, l.Kind, l.Action, strconv.Itoa(l.Count), l.Title})
 	}
-	return a.table([]string{"LIST", "KIND", "ACTION", "ENTRIES"}, rows)
+	return a.table([]string{"LIST", "KIND", "ACTION", "ENTRIES", "TITLE"}, rows)
 }
 
 func (a *app) tryWords(ctx context.Context, api *client.Client, rule, text string, asJSON bool) error {

@@ -13,10 +13,13 @@ paths:
         built-in rule, and otherwise none. `configFrom` in the response says which one was used. If you omit `kinds`,
         the backtest uses the rule's scope. If you provide `labels`, the results are also compared with them, and the
         labels are stored with the backtest.
+
+        With `space`, the backtest is of the space's own rule and covers only that space's content. A space can have two
+        backtests queued, and keeps its latest ten. Requires cluster format 6.
       security: [{bearer: [operator]}, {session: [operator], csrf: []}]
       x-key-scope: rules
       x-body-limit: 4194304
-      parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
+      parameters: [{$ref: '#/components/parameters/IdempotencyKey'}, {$ref: '#/components/parameters/InSpace'}]
       requestBody:
         required: true
         content:
@@ -72,6 +75,7 @@ paths:
       parameters:
         - {$ref: '#/components/parameters/Limit'}
         - {$ref: '#/components/parameters/AllowStale'}
+        - {$ref: '#/components/parameters/InSpace'}
       responses:
         '200':
           description: The backtests.
@@ -91,7 +95,7 @@ paths:
         '503': {$ref: '#/components/responses/Unavailable'}
         default: {$ref: '#/components/responses/Protocol'}
   /api/backtests/{id}:
-    parameters: [{$ref: '#/components/parameters/BacktestId'}]
+    parameters: [{$ref: '#/components/parameters/BacktestId'}, {$ref: '#/components/parameters/InSpace'}]
     get:
       operationId: getBacktest
       tags: [Backtests]
@@ -176,7 +180,7 @@ paths:
         '503': {$ref: '#/components/responses/Unavailable'}
         default: {$ref: '#/components/responses/Protocol'}
   /api/backtests/{id}/events:
-    parameters: [{$ref: '#/components/parameters/BacktestId'}]
+    parameters: [{$ref: '#/components/parameters/BacktestId'}, {$ref: '#/components/parameters/InSpace'}]
     get:
       operationId: streamBacktest
       tags: [Backtests]
@@ -258,6 +262,7 @@ components:
       required: [id, rule, digest, state, kinds, cpu, labels, done, total, at]
       properties:
         id: {$ref: '#/components/schemas/Id'}
+        space: {type: string, description: The space whose own rule is tested. Omitted for a server-wide rule.}
         rule: {$ref: '#/components/schemas/PluginName'}
         version: {type: string}
         digest: {$ref: '#/components/schemas/Digest'}

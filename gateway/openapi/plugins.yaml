@@ -130,10 +130,10 @@ paths:
       summary: Get a plugin's history
       description: |
         Returns the state changes of the plugin's versions, newest first. The server keeps the latest 1,000 changes per
-        plugin.
+        plugin. With `space`, it returns the changes of the space's own rule.
       security: [{bearer: [operator]}, {session: [operator]}]
       x-key-scope: rules
-      parameters: [{$ref: '#/components/parameters/Limit'}, {$ref: '#/components/parameters/AllowStale'}]
+      parameters: [{$ref: '#/components/parameters/Limit'}, {$ref: '#/components/parameters/AllowStale'}, {$ref: '#/components/parameters/InSpace'}]
       responses:
         '200':
           description: The history entries.

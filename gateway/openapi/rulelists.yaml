@@ -91,6 +91,7 @@ components:
       required: [list, kind, count]
       properties:
         list: {type: string, description: 'The list''s label, or its position, starting at 1.'}
+        title: {type: string, description: 'A name for display, such as `Self-promotion`. It is also accepted in place of `list`.'}
         kind: {type: string, enum: [words, domains]}
         action: {type: string, description: 'The action on a match, if the list specifies one.'}
         disguised: {type: boolean, description: 'Whether the list also matches obfuscated spellings, such as `b4dword`. Omitted if false.'}

@@ -184,12 +184,12 @@ paths:
       summary: Promote a shadow or canary
       description: |
         Promotes the shadow to canary, or the canary to the active version, and returns the updated rule. The request
-        times out after 60 seconds.
+        times out after 60 seconds. A space has no canaries, so its shadow becomes the active version.
       security: [{bearer: [operator]}, {session: [operator], csrf: []}]
       x-key-scope: rules
       x-recent-password: true
       x-body-limit: 262144
-      parameters: [{$ref: '#/components/parameters/IfMatchOptional'}, {$ref: '#/components/parameters/IdempotencyKey'}]
+      parameters: [{$ref: '#/components/parameters/IfMatchOptional'}, {$ref: '#/components/parameters/IdempotencyKey'}, {$ref: '#/components/parameters/InSpace'}]
       requestBody:
         required: true
         content:

@@ -2,7 +2,9 @@ package rules
 
 import (
 	"bytes"
+	"math"
 	"net/http"
+	"slices"
 	"time"
 
 	"github.com/go-json-experiment/json/jsontext"
@@ -10,13 +12,14 @@ import (
 	"ticketing/api"
 	"ticketing/domain"
 	"ticketing/gateway/edge"
+	"ticketing/gateway/web"
 )
 
 // backtestOf is a backtest as the API shows it where it stands alone. called names people.
 func backtestOf(b *domain.Backtest, called func(domain.ID) string) api.Backtest {
 	v := api.Backtest{ID: b.ID, Rule: b.Rule, Version: b.Version, Digest: b.Digest.String(), State: b.State, Kinds: kindNames(b.Kinds), From: b.From, To: b.To,
 		CPU: b.CPU, Labels: b.Labels, Done: b.Done, Total: b.Total, Why: b.Why, By: b.By, ByName: called(b.By),
-		At: b.At, EndedAt: b.EndedAt, ConfigFrom: b.ConfigFrom}
+		At: b.At, EndedAt: b.EndedAt, ConfigFrom: b.ConfigFrom, Space: b.Space}
 	if len(b.Config) > 0 {
 		v.Config = b.Config
 	}
@@ -106,7 +109,7 @@ func (g *Handlers) StartBacktest(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	c.Response.Header.Set("Location", "/api/backtests/"+b.ID.String())
+	c.Response.Header.Set("Location", "/api/backtests/"+b.ID.String()+web.InSpace(b.Space))
 	v := backtestOf(&b, g.Called(c))
 	return c.Reply(http.StatusCreated, &v)
 }
@@ -117,6 +120,7 @@ func (g *Handlers) queueBacktest(c *edge.Call, in *backtestInput) (b domain.Back
 		return b, err
 	}
 	cmd := domain.StartBacktest{By: c.Who.Principal(), Rule: in.Rule, Digest: in.Digest, Config: bytes.Clone(in.Config), Kinds: in.Kinds, From: in.From, To: in.To, CPU: in.CPU}
+	cmd.Space = c.Slug()
 	if cmd.Labels, err = in.labels(); err != nil {
 		return b, err
 	}
@@ -127,14 +131,21 @@ func (g *Handlers) queueBacktest(c *edge.Call, in *backtestInput) (b domain.Back
 	return b, domain.Wrap("gateway.queueBacktest", err)
 }
 
+// backtests returns the newest backtests of the request's space, or the server's own outside a space.
+func (g *Handlers) backtests(c *edge.Call, limit int) ([]domain.Backtest, error) {
+	all, err := g.Services.Backtests.Backtests(c.Context(), math.MaxInt32)
+	all = slices.DeleteFunc(all, func(b domain.Backtest) bool { return b.Space != c.Slug() })
+	return all[:min(len(all), limit)], domain.Wrap("gateway.backtests", err)
+}
+
 func (g *Handlers) ListBacktests(c *edge.Call) error {
 	limit, err := c.Limit()
 	if err != nil {
 		return err
 	}
-	all, err := g.Services.Backtests.Backtests(c.Context(), limit)
+	all, err := g.backtests(c, limit)
 	if err != nil {
-		return domain.Wrap("gateway.listBacktests", err)
+		return err
 	}
 	views, called := make([]api.Backtest, len(all)), g.Called(c)
 	for i := range all {
@@ -158,6 +169,9 @@ func (g *Handlers) findBacktest(c *edge.Call) (domain.Backtest, error) {
 		return domain.Backtest{}, err
 	}
 	b, err := g.Services.Backtests.Backtest(c.Context(), id)
+	if err == nil && !c.Who.Principal().Operates(b.Space) {
+		return domain.Backtest{}, domain.Errorf(domain.NotFound, "Backtest not found.")
+	}
 	return b, domain.Wrap("gateway.findBacktest", err)
 }
 

@@ -36,7 +36,7 @@ func (g *Handlers) PluginHistory(c *edge.Call) error {
 
 // versionSteps returns the newest steps in the lives of a plugin's versions, newest first.
 func (g *Handlers) versionSteps(c *edge.Call, name string, limit int) ([]api.VersionChange, error) {
-	all, err := g.Services.Plugins.History(c.Context(), name, limit)
+	all, err := c.Rules().History(c.Context(), name, limit)
 	steps, names := make([]api.VersionChange, len(all)), map[domain.ID]string{}
 	for i := range all {
 		names[all[i].By] = ""

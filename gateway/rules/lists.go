@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
-	"strconv"
 	"strings"
 
 	"ticketing/api"
@@ -63,7 +62,7 @@ func askedList(c *edge.Call) (name, kind string, err error) {
 }
 
 func listOf(l *ruleconfig.List, count int) api.RuleList {
-	return api.RuleList{List: l.Name, Kind: l.Kind, Action: l.Action, Disguised: l.Disguised, Count: count}
+	return api.RuleList{List: l.Name, Title: l.Title, Kind: l.Kind, Action: l.Action, Disguised: l.Disguised, Count: count}
 }
 
 // listedRule is the rule that the path names.
@@ -168,7 +167,7 @@ func (g *Handlers) changeList(c *edge.Call, in *api.RuleListChange, match uint64
 	out := &api.RuleListChanged{RuleList: listOf(l, len(next)), Added: missing(next, before),
 		Removed: missing(before, next), Refused: notesOf(read.Refused), Warnings: notesOf(read.Warned)}
 	if r = web.FindRule(&set, r.Name); r != nil {
-		out.ETag = strconv.Quote(strconv.FormatUint(r.Changed, 10))
+		out.ETag = etagOf(r.Changed)
 	}
 	return out, nil
 }

@@ -76,7 +76,7 @@ func (g *Handlers) BacktestForm(c *edge.Call) error {
 	if err != nil {
 		return g.ShowAgain(c, err, func(status int, fs *web.Faults) error { return g.showPlugin(c, status, f, fs) })
 	}
-	return c.SeeOther("/plugins/backtests/" + b.ID.String())
+	return c.SeeOther("/plugins/backtests/" + b.ID.String() + web.InSpace(b.Space))
 }
 
 func (g *Handlers) backtestFrom(c *edge.Call, name string, f *edge.Form) (b domain.Backtest, err error) {
@@ -127,7 +127,7 @@ func (g *Handlers) CancelBacktestForm(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	return c.SeeOther("/plugins/backtests/" + b.ID.String())
+	return c.SeeOther("/plugins/backtests/" + b.ID.String() + web.InSpace(b.Space))
 }
 
 // recentBacktests is how many backtests the page of the plugins lists.

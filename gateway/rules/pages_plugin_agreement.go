@@ -75,7 +75,7 @@ func (g *Handlers) AgreementPage(c *edge.Call) error {
 		return err
 	}
 	if top.Rule != nil {
-		all, err := g.Services.Plugins.Stats(c.Context(), top.Name)
+		all, err := c.Rules().Stats(c.Context(), top.Name)
 		if err != nil {
 			return domain.Wrap("gateway.agreementPage", err)
 		}

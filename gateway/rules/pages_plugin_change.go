@@ -134,7 +134,7 @@ func promoteSays(q *ruleQuestion) []string {
 	if q.Judges() {
 		says = append(says, q.Rule.Version+" stays loaded on every node, so you can roll back at any time.")
 	}
-	if was == "shadow" && q.Judges() {
+	if was == "shadow" && q.Judges() && !q.inSpace {
 		says = append(says, "The shadow's verdicts have had no effect so far. To roll it out to some authors first, "+
 			"start it as a canary.")
 	}
@@ -260,6 +260,8 @@ type ruleQuestion struct {
 	Drops  string // what its config removes, as long as nobody has said that this is meant
 	Auto   bool
 	Older  bool
+
+	inSpace bool
 }
 
 // Shown are the versions that the form offers: those that may run.
@@ -276,14 +278,14 @@ func (q *ruleQuestion) Shown() (all []domain.PluginVersion) {
 func ruleChangeOf(c *edge.Call) (ruleChange, error) {
 	name, _ := c.UserValue("change").(string)
 	i := slices.IndexFunc(ruleChanges, func(r ruleChange) bool { return r.Path == name })
-	if i < 0 {
+	if i < 0 || ruleChanges[i].Shares && c.Space != nil { // spaces have no canaries
 		return ruleChange{}, edge.NotFound()
 	}
 	return ruleChanges[i], nil
 }
 
 func (g *Handlers) ChangePage(c *edge.Call) error {
-	if name, _ := c.UserValue("change").(string); name == "resume" {
+	if name, _ := c.UserValue("change").(string); name == "resume" && c.Space == nil {
 		return g.askResume(c, http.StatusOK, nil)
 	}
 	change, err := ruleChangeOf(c)
@@ -299,7 +301,8 @@ func (g *Handlers) askChange(c *edge.Call, status int, change ruleChange, sent *
 	if err != nil {
 		return err
 	}
-	q := ruleQuestion{pluginTop: top, ruleChange: change, Refuse: change.refuses(top.Rule), Share: "10", Auto: true}
+	q := ruleQuestion{pluginTop: top, ruleChange: change, Refuse: change.refuses(top.Rule), Share: "10", Auto: true,
+		inSpace: c.Space != nil}
 	if q.Refuse == "" {
 		q.Says = change.says(&q)
 		if err := q.prefill(g, c); err != nil {
@@ -351,7 +354,7 @@ func orNothing(n uint32) string {
 }
 
 func (g *Handlers) ChangeForm(c *edge.Call) error {
-	if name, _ := c.UserValue("change").(string); name == "resume" {
+	if name, _ := c.UserValue("change").(string); name == "resume" && c.Space == nil {
 		return g.resumeForm(c)
 	}
 	change, err := ruleChangeOf(c)
@@ -366,7 +369,7 @@ func (g *Handlers) ChangeForm(c *edge.Call) error {
 	if err != nil {
 		return g.ShowAgain(c, err, func(status int, fs *web.Faults) error { return g.askChange(c, status, change, f, fs) })
 	}
-	return web.SeeNotice(c, "/plugins/"+name, notice)
+	return web.SeeNotice(c, "/plugins/"+name+web.InSpace(c.Slug()), notice)
 }
 
 // makeChange changes a rule as the form of a change says. It returns which notice tells of it.
@@ -375,7 +378,7 @@ func (g *Handlers) makeChange(c *edge.Call, change *ruleChange, name string, f *
 	if err != nil {
 		return "", err
 	}
-	set, err := g.Services.Plugins.RuleSet(c.Context())
+	set, err := c.Rules().RuleSet(c.Context())
 	if err != nil {
 		return "", domain.Wrap("gateway.makeChange", err)
 	}

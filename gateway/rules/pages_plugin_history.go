@@ -1,21 +1,131 @@
 package rules
 
 import (
+	"bytes"
 	"net/http"
+	"slices"
+	"strconv"
+	"strings"
 
+	"ticketing/api"
+	"ticketing/domain"
 	"ticketing/gateway/edge"
 	"ticketing/gateway/web"
+	"ticketing/internal/ruleconfig"
 )
 
-// HistoryPage shows what became of a plugin's versions, what they answered, and which nodes have them.
-func (g *Handlers) HistoryPage(c *edge.Call) error {
-	top, err := g.pluginTop(c, "history")
+// historyPage is a rule's changes. Operators also see the plugin's tabs, and outside a space what became of its versions.
+type historyPage struct {
+	pluginView
+	Revisions []revisionView // newest first
+	ETag      uint64
+}
+
+// revisionView is one change of a rule, compared with the revision before it.
+type revisionView struct {
+	domain.RuleRevision
+	ByName        string
+	Oldest        bool
+	Events        []string // what happened apart from changes of the configuration
+	Changes       []ruleconfig.Change
+	ShadowChanges []ruleconfig.Change // of a new shadow, compared with the active configuration
+	Restorable    bool
+}
+
+// HistoryPage shows the changes of a rule as diffs, each with a button that rolls back to it.
+func (g *Handlers) HistoryPage(c *edge.Call) error { return g.showHistory(c, http.StatusOK, nil) }
+
+func (g *Handlers) showHistory(c *edge.Call, status int, f *web.Faults) error {
+	name, all, err := g.revisions(c)
 	if err != nil {
 		return err
 	}
-	out := pluginView{pluginTop: top}
-	if err := g.lives(c, &out); err != nil {
+	p := historyPage{}
+	p.Name = name
+	page := "rule_history.html"
+	view := web.View{Title: "Rule history", Tab: "plugins", Assets: []string{"rule_history.css"}, Faults: f, Data: &p}
+	say := g.Speech(g.LanguageOf(c)).Say
+	if c.Operates() {
+		page, view.Title, say = "plugin_history.html", "History: "+name, func(english string) string { return english }
+		if p.pluginTop, err = g.pluginTop(c, "history"); err == nil && c.Space == nil {
+			err = g.lives(c, &p.pluginView)
+		}
+		if err != nil {
+			return err
+		}
+	}
+	if p.Revisions = revisionViews(all, g.Called(c), say); len(all) > 0 {
+		p.ETag = all[0].Generation
+	}
+	return g.Render(c, status, page, view)
+}
+
+func revisionViews(all []domain.RuleRevision, called func(domain.ID) string, say func(string) string) []revisionView {
+	views := make([]revisionView, len(all))
+	for i := range all {
+		r, before := &all[i], &domain.RuleRevision{OnFailure: all[i].OnFailure, Scope: all[i].Scope}
+		v := revisionView{RuleRevision: *r, ByName: called(r.By), Oldest: i == len(all)-1}
+		if !v.Oldest {
+			before = &all[i+1]
+			v.Events = eventsOf(before, r)
+		}
+		v.Changes = append(settingChanges(before, r, say), ruleconfig.Diff(before.Config, r.Config, say)...)
+		if r.Shadow != nil && !r.Shadow.Same(before.Shadow) {
+			v.ShadowChanges = ruleconfig.Diff(r.Config, r.Shadow.Config, say)
+		}
+		v.Restorable = r.Digest != all[0].Digest || len(settingChanges(&all[0], r, say)) > 0 ||
+			!bytes.Equal(ruleconfig.WithPins(r.Config, nil), ruleconfig.WithPins(all[0].Config, nil))
+		views[i] = v
+	}
+	return views
+}
+
+func eventsOf(before, after *domain.RuleRevision) (events []string) {
+	note := func(was, is bool, started, stopped string) {
+		if is && !was {
+			events = append(events, started)
+		} else if was && !is {
+			events = append(events, stopped)
+		}
+	}
+	note(!before.Digest.IsZero(), !after.Digest.IsZero(), "Switched on", "Switched off")
+	note(before.Shadow != nil, after.Shadow != nil, "Shadow started", "Shadow ended")
+	note(before.Canary != nil, after.Canary != nil, "Canary started", "Canary ended")
+	return events
+}
+
+// settingChanges compares what a rule has besides its configuration.
+func settingChanges(before, after *domain.RuleRevision, say func(string) string) (all []ruleconfig.Change) {
+	add := func(name, was, is string) {
+		if was != is && was != "" && is != "" {
+			all = append(all, ruleconfig.Change{Path: []string{say(name)}, Removed: []string{was}, Added: []string{is}})
+		}
+	}
+	scope := func(r *domain.RuleRevision) string {
+		if len(r.Scope) == 0 {
+			return strings.Join(ruleKinds, ", ")
+		}
+		return strings.Join(kindNames(slices.Sorted(slices.Values(r.Scope))), ", ")
+	}
+	add("Plugin version", before.Version, after.Version)
+	add("If the rule fails", before.OnFailure.String(), after.OnFailure.String())
+	add("Applies to", scope(before), scope(after))
+	return all
+}
+
+// RestoreForm rolls a rule back to the generation that a button of the history page names.
+func (g *Handlers) RestoreForm(c *edge.Call) error {
+	name, f, err := c.NamedForm()
+	if err != nil {
 		return err
 	}
-	return g.Render(c, http.StatusOK, "plugin_history.html", web.View{Title: "History: " + top.Name, Tab: "plugins", Wide: true, Data: &out})
+	match, err := edge.FormVersion(f)
+	if err == nil {
+		generation, _ := strconv.ParseUint(f.Get("generation"), 10, 64) // there is no generation 0
+		err = g.restore(c, api.RuleRestore{Generation: generation}, match)
+	}
+	if err != nil {
+		return g.ShowAgain(c, err, func(status int, fs *web.Faults) error { return g.showHistory(c, status, fs) })
+	}
+	return web.SeeNotice(c, "/plugins/"+name+"/history"+web.InSpace(c.Slug()), "rule-restored")
 }

@@ -2,7 +2,6 @@ package rules
 
 import (
 	"bytes"
-	"fmt"
 	"net/http"
 	"net/url"
 	"slices"
@@ -139,9 +138,7 @@ func (g *Handlers) ListFile(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	c.SetContentType("text/plain; charset=utf-8")
-	c.Response.Header.Set("Content-Disposition", fmt.Sprintf(`attachment; filename="%s-%s.txt"`, r.Name, l.Kind))
-	c.SetBodyString(lists.Text(entries))
+	sendListFile(c, r.Name+"-"+l.Kind, entries)
 	return nil
 }
 

@@ -21,13 +21,16 @@ func (g *Handlers) PromoteRule(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	set, err := g.Services.Plugins.RuleSet(c.Context())
+	set, err := c.Rules().RuleSet(c.Context())
 	if err != nil {
 		return domain.Wrap("gateway.promoteRule", err)
 	}
 	r := web.FindRule(&set, name)
 	if r == nil {
 		return edge.NotFound()
+	}
+	if in.To == "" && c.Space != nil { // spaces have no canaries
+		in.To = string(domain.VersionActive)
 	}
 	cmd, err := promoted(r, &in)
 	if err != nil {

@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"encoding/json"
 	"slices"
-	"strconv"
 	"time"
 
 	"github.com/go-json-experiment/json/jsontext"
@@ -48,7 +47,7 @@ func kindNames(kinds []domain.ItemKind) []string {
 func (g *Handlers) ruleOf(r *domain.Rule, versions []domain.PluginVersion) api.Rule {
 	v := api.Rule{
 		Name: r.Name, Version: r.Version, Trusted: r.Trusted, Config: configOf(r.Config), OnFailure: r.OnFailure.String(),
-		Scope: kindNames(r.Scope), ETag: strconv.Quote(strconv.FormatUint(r.Changed, 10)), PreviousVersion: r.PrevVersion,
+		Scope: kindNames(r.Scope), ETag: etagOf(r.Changed), PreviousVersion: r.PrevVersion,
 		Shadow: candidateOf(r.Shadow), Canary: candidateOf(r.Canary), Limits: r.Limits, Signed: r.Signed,
 	}
 	if !r.SuspendedUntil.IsZero() {

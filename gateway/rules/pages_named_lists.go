@@ -1,0 +1,195 @@
+package rules
+
+import (
+	"bytes"
+	"fmt"
+	"net/http"
+	"slices"
+	"strings"
+
+	"ticketing/api"
+	"ticketing/domain"
+	"ticketing/gateway/edge"
+	"ticketing/gateway/web"
+	"ticketing/internal/text/lists"
+	"ticketing/internal/textfile"
+)
+
+const namedListsPath = "/moderation/lists"
+
+const staleList = "Someone else changed this list after you opened it, so nothing was saved. " +
+	"Download the newest version to compare, or save again to replace it."
+
+// namedListForm holds the fields of the form that creates or edits a list.
+type namedListForm struct {
+	Name, Kind, Description, Text string
+	Long                          bool // the entries are too many for a text area, so Text holds only additions
+	Replace, Skip                 bool
+	HadFile                       bool // the form was refused, and browsers forget the chosen file
+	CanSkip                       bool // the form was refused because of its entries
+}
+
+func readListForm(f *edge.Form, faults *web.Faults) namedListForm {
+	return namedListForm{Name: strings.TrimSpace(f.Get("name")), Kind: f.Get("kind"),
+		Description: strings.TrimSpace(f.Get("description")), Text: f.Get("entries"), Long: f.Get("long") != "",
+		Replace: f.Get("replace") != "", Skip: f.Get("skip") != "", HadFile: f.FileName != "",
+		CanSkip: f.Get("skip") != "" || faults.Of("entries") != "" || faults.Of("file") != ""}
+}
+
+// namedListsPage is the index of lists, or one list.
+type namedListsPage struct {
+	All      []api.NamedList
+	List     api.NamedList
+	Form     namedListForm
+	ReadOnly bool // a server-wide list, seen from a space
+	Warnings []lists.Note
+}
+
+// NamedListsPage shows the lists that the space's rules may use, and a form for a new one.
+func (g *Handlers) NamedListsPage(c *edge.Call) error {
+	return g.showNamedLists(c, http.StatusOK, &edge.Form{}, nil)
+}
+
+func (g *Handlers) showNamedLists(c *edge.Call, status int, sent *edge.Form, f *web.Faults) error {
+	all, err := g.namedLists(c)
+	if err != nil {
+		return err
+	}
+	p := namedListsPage{All: all, Form: readListForm(sent, f)}
+	return g.Render(c, status, "named_lists.html", web.View{Title: "Lists", Tab: "plugins", Faults: f, Data: &p})
+}
+
+// CreateListForm creates a list.
+func (g *Handlers) CreateListForm(c *edge.Call) error {
+	f, err := c.Form()
+	if err != nil {
+		return err
+	}
+	in := readListForm(f, nil)
+	entries, err := in.entries(f, nil)
+	if err == nil {
+		_, err = g.saveNamedList(c, domain.SaveNamedList{Name: in.Name, Kind: in.Kind, Description: in.Description}, entries)
+	}
+	if err != nil {
+		return g.ShowAgain(c, err, func(status int, fs *web.Faults) error { return g.showNamedLists(c, status, f, fs) })
+	}
+	return web.SeeNotice(c, namedListsPath+"/"+in.Name+web.InSpace(c.Slug()), "list-saved")
+}
+
+// entries returns the entries that a form asks for: those of the text area, followed by those of the file.
+func (in *namedListForm) entries(f *edge.Form, stored []string) (entries []string, err error) {
+	if in.Long {
+		entries = stored
+	}
+	if !in.HadFile {
+		return in.appendEntries(entries, "entries", in.Text)
+	}
+	if in.Replace {
+		entries = nil
+	} else if entries, err = in.appendEntries(entries, "entries", in.Text); err != nil {
+		return nil, err
+	}
+	file, err := textfile.All(bytes.NewReader(f.File))
+	if err != nil {
+		return nil, domain.InvalidField("file", "The file could not be read: %v.", err)
+	}
+	fromFile, err := in.appendEntries(nil, "file", string(file))
+	if err == nil && len(fromFile) == 0 {
+		err = domain.InvalidField("file", "The file contains no entries.")
+	}
+	have := setOf(entries)
+	return append(entries, slices.DeleteFunc(fromFile, func(e string) bool { return have[e] })...), err
+}
+
+func (in *namedListForm) appendEntries(entries []string, field, text string) ([]string, error) {
+	next, read, err := edited(&api.RuleListChange{Mode: "add", Entries: []string{text}, Skip: true}, in.Kind, entries)
+	if err == nil && len(read.Refused) > 0 && !in.Skip {
+		err = domain.InvalidField(field, "Nothing was saved: %s.", firstNotes(read.Refused))
+	}
+	return next, err
+}
+
+// NamedListPage shows a list for editing, with the rules that use it and its versions.
+func (g *Handlers) NamedListPage(c *edge.Call) error {
+	return g.showNamedList(c, http.StatusOK, nil, nil)
+}
+
+func (g *Handlers) showNamedList(c *edge.Call, status int, sent *edge.Form, f *web.Faults) error {
+	l, err := g.namedList(c)
+	if err != nil {
+		return err
+	}
+	_, entries, err := g.listEntries(c, &l, "")
+	if err != nil {
+		return err
+	}
+	p := namedListsPage{List: namedListOf(&l, g.Called(c)), ReadOnly: l.Space != c.Slug(),
+		Form: namedListForm{Description: l.Description, Text: lists.Text(entries)}}
+	if len(p.Form.Text) > shownList {
+		p.Form.Text, p.Form.Long = "", true
+	} else if l.Kind == domain.ListWords {
+		p.Warnings = lists.Words(p.Form.Text).Warned
+	}
+	if sent != nil && sent.Values.Has("entries") {
+		p.Form = readListForm(sent, f)
+	}
+	p.Form.Kind = l.Kind
+	return g.Render(c, status, "named_list.html",
+		web.View{Title: l.Name, Quoted: true, Tab: "plugins", Faults: f, Data: &p})
+}
+
+// NamedListForm saves a list, restores one of its versions, or deletes it.
+func (g *Handlers) NamedListForm(c *edge.Call) error {
+	name, f, err := c.NamedForm()
+	if err != nil {
+		return err
+	}
+	next, notice := namedListsPath+"/"+name, "list-saved"
+	match, err := edge.FormVersion(f)
+	if err == nil && f.Get("delete") != "" {
+		next, notice, err = namedListsPath, "deleted", g.deleteNamedList(c, match)
+	} else if err == nil {
+		err = g.editNamedList(c, f, match)
+	}
+	if domain.KindOf(err) == domain.Precondition {
+		err = domain.Errorf(domain.Precondition, staleList)
+	}
+	if err != nil {
+		return g.ShowAgain(c, err, func(status int, fs *web.Faults) error { return g.showNamedList(c, status, f, fs) })
+	}
+	return web.SeeNotice(c, next+web.InSpace(c.Slug()), notice)
+}
+
+func (g *Handlers) editNamedList(c *edge.Call, f *edge.Form, match uint64) error {
+	l, err := g.namedList(c)
+	if err != nil {
+		return err
+	}
+	cmd := domain.SaveNamedList{Name: l.Name, Kind: l.Kind, Description: l.Description, IfMatch: match}
+	_, entries, err := g.listEntries(c, &l, f.Get("restore"))
+	if err == nil && f.Get("restore") == "" {
+		in := readListForm(f, nil)
+		in.Kind, cmd.Description = l.Kind, in.Description
+		entries, err = in.entries(f, entries)
+	}
+	if err == nil {
+		_, err = g.saveNamedList(c, cmd, entries)
+	}
+	return err
+}
+
+// NamedListFile returns a version of a list as a text file, which the page can import again.
+func (g *Handlers) NamedListFile(c *edge.Call) error {
+	l, err := g.requestedList(c)
+	if err != nil {
+		return err
+	}
+	sendListFile(c, fmt.Sprintf("%s-v%d", l.Name, l.Version), l.Entries)
+	return nil
+}
+
+func sendListFile(c *edge.Call, name string, entries []string) {
+	c.SetContentType("text/plain; charset=utf-8")
+	c.Response.Header.Set("Content-Disposition", `attachment; filename="`+name+`.txt"`)
+	c.SetBodyString(lists.Text(entries))
+}

@@ -1,0 +1,96 @@
+package rules
+
+import (
+	"cmp"
+	"fmt"
+	"net/http"
+	"slices"
+
+	"ticketing/api"
+	"ticketing/domain"
+	"ticketing/gateway/edge"
+	"ticketing/gateway/web"
+)
+
+// revisions returns the history of the rule in the path. For a moderator, only the conditions rule exists.
+func (g *Handlers) revisions(c *edge.Call) (name string, all []domain.RuleRevision, err error) {
+	if name, err = c.PathName(); err != nil {
+		return "", nil, err
+	}
+	if !c.Operates() && name != domain.ConditionsRule {
+		return "", nil, edge.NotFound()
+	}
+	all, err = g.Services.RuleEditor.Revisions(c.Context(), c.Slug(), name)
+	return name, all, domain.Wrap("gateway.revisions", err)
+}
+
+// ListRevisions returns the history of a rule, newest first.
+func (g *Handlers) ListRevisions(c *edge.Call) error {
+	name, all, err := g.revisions(c)
+	if err != nil {
+		return err
+	}
+	if len(all) == 0 && name != domain.ConditionsRule {
+		return edge.NotFound()
+	}
+	out, called := make([]api.RuleRevision, len(all)), g.Called(c)
+	for i, r := range all {
+		out[i] = api.RuleRevision{Generation: r.Generation, At: r.At, By: r.By, ByName: called(r.By), Why: r.Why,
+			Active: r.Digest, Version: r.Version, Config: configOf(r.Config), OnFailure: r.OnFailure.String(),
+			Scope: kindNames(r.Scope), Shadow: candidateOf(r.Shadow), Canary: candidateOf(r.Canary)}
+	}
+	return c.Reply(http.StatusOK, api.List[api.RuleRevision]{Items: out})
+}
+
+// RestoreRule returns a rule to one of its revisions. If-Match is optional, as it is for a rollback.
+func (g *Handlers) RestoreRule(c *edge.Call) error {
+	var in api.RuleRestore
+	name, err := c.NamedJSON(&in)
+	if err != nil {
+		return err
+	}
+	match, err := c.IfMatchOrAny()
+	if err != nil {
+		return err
+	}
+	if err := g.restore(c, in, match); err != nil {
+		return err
+	}
+	set, err := c.Rules().RuleSet(c.Context())
+	if err != nil {
+		return domain.Wrap("gateway.RestoreRule", err)
+	}
+	return g.sendRule(c, http.StatusOK, &set, name)
+}
+
+// restore saves a revision as a new generation. An operator restores the version, the configuration, the scope and the
+// failure policy, and a moderator only the configuration. Named lists keep their current entries.
+func (g *Handlers) restore(c *edge.Call, in api.RuleRestore, match uint64) error {
+	name, all, err := g.revisions(c)
+	if err != nil {
+		return err
+	}
+	i := slices.IndexFunc(all, func(r domain.RuleRevision) bool { return r.Generation == in.Generation })
+	if i < 0 {
+		return domain.Errorf(domain.NotFound, "The rule's history does not contain this generation.")
+	}
+	rev, why := &all[i], cmp.Or(in.Why, fmt.Sprintf("rolled back to generation %d", in.Generation))
+	if !c.Operates() {
+		if rev.Digest.IsZero() {
+			rev.Config = []byte("{}") // a moderator disables the rule by removing its conditions
+		}
+		_, err = g.saveConditions(c, domain.SaveConditions{Config: rev.Config, IfMatch: match, Why: why})
+		return err
+	}
+	set, err := c.Rules().RuleSet(c.Context())
+	if err != nil {
+		return domain.Wrap("gateway.restore", err)
+	}
+	r := web.FindRule(&set, name) // a rule with a history is never removed from its set
+	cmd := domain.SetRule{Name: name, Active: rev.Digest, Config: rev.Config, OnFailure: rev.OnFailure,
+		Scope: rev.Scope, IfMatch: match, Why: why, Older: true}
+	keepRest(r, &cmd)
+	cmd.Canary = nil // like a rollback, because it was compared with a configuration that is no longer active
+	_, err = g.change(c, cmd)
+	return err
+}
