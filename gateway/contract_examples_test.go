@@ -141,6 +141,10 @@ func (w *world) as(op *openapi.Operation) *client {
 	case "promoteRule":
 		r := web.FindRule(&w.m.set, "links")
 		r.Shadow = &domain.Candidate{Digest: r.Active}
+	case "restoreRule":
+		w.op.do("PUT", "/api/conditions", `{"config":{"any":[{}]}}`).want(200)
+	case "getNamedList", "deleteNamedList":
+		w.mod.do("PUT", "/api/lists/casino-words", `{"kind":"words","entries":["casino"]}`).want(201)
 	case "listRuleLists", "changeRuleList":
 		web.FindRule(&w.m.set, "links").Config = []byte(`{"match":[{"label":"abuse","words":["kys"]},` +
 			`{"label":"link-shortener","domains":["bit.ly"]}]}`)

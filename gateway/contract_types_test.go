@@ -36,6 +36,9 @@ var describedTypes = map[string]any{
 	"PreviewInput": api.PreviewInput{}, "RulePreview": domain.RulePreview{}, "PreviewSample": domain.PreviewSample{},
 	"RuleMatchCounts": domain.RuleMatchCounts{},
 
+	"Conditions": api.Conditions{}, "ConditionsChange": api.ConditionsChange{}, "RuleRevision": api.RuleRevision{},
+	"RuleRestore": api.RuleRestore{}, "NamedList": api.NamedList{}, "NamedListChange": api.NamedListChange{},
+	"ListVersion": api.ListVersion{}, "ListUse": domain.ListUse{},
 	"RuleTrial": api.Trial{}, "RuleTried": api.Tried{}, "TrialCounts": domain.Counts{},
 	"VersionStats": api.RuleStats{}, "VersionStats.failures": api.Cause{}, "VersionStats.matrix": api.AgreementRow{}, "VersionStats.samples": domain.StatsSample{},
 	"PluginVersion": domain.PluginVersion{}, "Manifest": domain.Manifest{}, "RuleLimits": domain.RuleLimits{}, "Signature": domain.Signature{},

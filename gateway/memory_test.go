@@ -92,7 +92,7 @@ func (m *memory) services() edge.Services {
 	return edge.Services{Users: m, Posts: m, Comments: m, Moderation: m, Tickets: m, Plugins: m, Query: m, Mail: m.mailer,
 		Previews: m,
 		Cluster:  m, Backtests: &m.backtests, Scorer: m.scorer, Suggestions: &m.suggested, Spaces: &m.spaces,
-		Programs: &m.programs, Apps: &m.programs, Site: &m.site, Webhooks: &m.webhooks}
+		Programs: &m.programs, Apps: &m.programs, RuleEditor: &memoryEditor{m: m}, Site: &m.site, Webhooks: &m.webhooks}
 }
 
 // once answers a repeated command as before, and else runs it.

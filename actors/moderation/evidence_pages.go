@@ -25,6 +25,8 @@ type Query struct {
 	To    time.Time         `cbor:"4,keyasint,omitzero"` // exclusive
 	Kinds []domain.ItemKind `cbor:"5,keyasint,omitempty"`
 	Rule  string            `cbor:"6,keyasint,omitempty"` // spaces in which it does not judge are left out
+	// Outcomes asks for the complete outcomes of all rules in Case.Was, which are slower to read.
+	Outcomes bool `cbor:"24,keyasint,omitempty"`
 }
 
 // has reports whether a decision of a time and kind is asked for.
@@ -157,7 +159,10 @@ func (r *pageReader) decided(c *Case, id domain.ID) (recalled bool) {
 			return false
 		}
 		if automatic(k) {
-			c.Was = d
+			if c.Was = d; r.Outcomes {
+				c.Was = domain.Decision{}
+				r.view.Get(k, &c.Was)
+			}
 		}
 		c.Status, c.Human = d.Status, !d.By.IsZero()
 		recalled = recalled || d.ID == id && !d.Recall.IsZero()

@@ -53,7 +53,7 @@ func (g *Handlers) showPlugins(c *edge.Call, status int, name string, f *web.Fau
 	if err != nil {
 		return err
 	}
-	tests, err := g.Services.Backtests.Backtests(c.Context(), recentBacktests)
+	tests, err := g.backtests(c, recentBacktests)
 	if err != nil {
 		return domain.Wrap("gateway.showPlugins", err)
 	}

@@ -188,7 +188,7 @@ func (s *stage) elsewhere() {
 		"/" + s.things["queue/{id}"] + "/claim?space=golf":          403,
 		"/api/rules/blocklist/rollback":                             403,
 		"/api/rules/blocklist/rollback?space=-":                     403,
-		"/api/rules/blocklist/promote?space=golf":                   403,
+		"/api/rules/blocklist/promote?space=chess":                  403,
 	} {
 		status, _ := s.request(gus.Token(), "POST", path, "")
 		s.equal(path, status, want)

@@ -44,6 +44,7 @@ var notices = map[string]string{
 	"rule-saved":      "The settings were saved and are active on every node.",
 	"rule-unchanged":  "There were no changes to save.",
 	"rolled-back":     "The rule was rolled back to its previous version.",
+	"rule-restored":   "The rule was rolled back.",
 	"retired":         "The rule was disabled. Roll back to enable it again.",
 	"shadowed":        "The shadow is running alongside the active version. It does not affect decisions.",
 	"list-saved":      "The list was saved and is active on every node.",

@@ -53,6 +53,7 @@ func tour(w *world) []visitor {
 			{"recall-progress", "/moderation/recall/" + w.recall},
 			{"replay", "/decisions/" + w.decision + "/replay"},
 			{"spaces", "/spaces"}, {"space", "/spaces/my-game"}, {"space-members", "/spaces/my-game/members"},
+			{"named-lists", "/moderation/lists"}, {"named-list", "/moderation/lists/casino-words"},
 			{"space-rules", "/spaces/my-game/rules?text=gold"}, {"space-settings", "/spaces/my-game/settings"},
 			{"programs", "/programs"}, {"cluster", "/cluster"}, {"drain", "/cluster/n1/drain"},
 			{"webhooks", "/webhooks"}, {"webhook", "/webhooks/" + w.hook}}},
@@ -120,7 +121,8 @@ func lacksNoPage(t *testing.T, toured []visitor) {
 	missing := map[string]bool{}
 	for row := range strings.Lines(string(table)) {
 		// files, a way to a page, and a part of every page
-		parts := []string{"/assets/{file}", "/plugins/{name}/lists/file", "/queue/next", "/tally"}
+		parts := []string{"/assets/{file}", "/plugins/{name}/lists/file", "/moderation/lists/{name}/file",
+			"/queue/next", "/tally"}
 		if f := strings.Fields(row); f[0] == "page" && f[1] == "GET" && !slices.Contains(parts, f[2]) {
 			missing[f[2]] = true
 		}
@@ -221,6 +223,7 @@ func furnishSite(t *testing.T, s *server, w *world) {
 	w.recall = op.must(t, 201, "POST", "/api/recalls", map[string]string{"rule": "conditions"}).str("id")
 	w.hook = op.must(t, 201, "POST", "/api/webhooks", // off, so that nobody is called
 		map[string]any{"url": "https://example.org/hooks", "enabled": false}).str("id")
+	op.must(t, 201, "PUT", "/api/lists/casino-words", map[string]any{"kind": "words", "entries": []string{"casino"}})
 	op.must(t, 201, "POST", "/api/spaces", map[string]string{"slug": "my-game", "name": "My game"})
 	op.must(t, 200, "POST", "/api/spaces/my-game/members", map[string]string{"email": "mira@example.org"})
 	op.must(t, 201, "PUT", "/api/rules/blocklist?space=my-game", map[string]any{
