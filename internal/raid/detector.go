@@ -33,7 +33,7 @@ type Detector struct {
 // NewDetector returns a detector that has seen nothing.
 func NewDetector(c Config) *Detector {
 	return &Detector{Config: c, sketchers: sync.Pool{New: func() any { return new(sketcher) }},
-		index: index{heads: map[uint32]uint32{}, known: map[revision]*entry{}}}
+		index: index{known: map[revision]*entry{}}}
 }
 
 // A Match describes how a candidate relates to the content before it.

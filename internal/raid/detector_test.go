@@ -13,6 +13,7 @@ import (
 	"ticketing/domain"
 	"ticketing/examples/data"
 	"ticketing/internal/importer/youtube"
+	"ticketing/test/testutil/hosttest"
 )
 
 // stream feeds a detector the way the moderation and tickets services do.
@@ -245,12 +246,18 @@ func TestMemoryIsBounded(t *testing.T) {
 	for i := range maxEntries + 500 {
 		s.post(0, fmt.Sprintf("see www.site%d.example", i))
 	}
-	if x := &s.index; len(x.entries) != maxEntries || len(x.known) != maxEntries || len(x.heads) > maxEntries {
-		t.Errorf("%d entries, %d revisions, %d keys", len(x.entries), len(x.known), len(x.heads))
+	if x := &s.index; len(x.entries) != maxEntries || len(x.known) != maxEntries {
+		t.Errorf("%d entries, %d revisions", len(x.entries), len(x.known))
 	}
 	s.at = s.at.Add(domain.RaidWindow + time.Second)
-	if s.post(0, english); len(s.index.entries) != 1 || len(s.index.heads) != bands || len(s.joined) > 0 {
-		t.Errorf("%d entries and %d keys after the window", len(s.index.entries), len(s.index.heads))
+	if s.post(0, english); len(s.index.entries) != 1 || len(s.index.known) != 1 || len(s.joined) > 0 {
+		t.Errorf("%d entries after the window", len(s.index.entries))
+	}
+	for range domain.RaidTextAuthors - 1 {
+		s.post(0, english)
+	}
+	if len(s.joined) != domain.RaidTextAuthors {
+		t.Errorf("%d copies in a raid after the evictions", len(s.joined))
 	}
 }
 
@@ -285,7 +292,9 @@ func BenchmarkNewcomerComment(b *testing.B) {
 		s.post(0, text)
 	}
 	b.ReportAllocs()
+	before := hosttest.CPU()
 	for b.Loop() {
 		s.post(0, texts[s.n%uint64(len(texts))])
 	}
+	b.ReportMetric(float64(hosttest.CPU()-before)/float64(b.N), "cpu-ns/op")
 }

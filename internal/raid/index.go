@@ -10,8 +10,9 @@ import (
 // Limits of the index. They bound its memory and the time of a lookup.
 const (
 	maxEntries = 16_384
+	headSlots  = 1 << 19
 	maxMatches = 64 // for a text, and for each of its domains
-	maxMisses  = 8  // entries in one chain that turn out not to match
+	maxMisses  = 2  // in one band; a band of common words has many entries that are not similar
 )
 
 // An index holds the recent candidates in order of insertion. Entries with the same key form a chain from the newest to
@@ -19,9 +20,16 @@ const (
 type index struct {
 	entries []*entry
 	first   uint32              // sequence number of entries[0]; it wraps around
-	heads   map[uint32]uint32   // key → sequence number of its newest entry
+	heads   []head              // by key
 	known   map[revision]*entry // all entries
-	lookups uint64
+	lookups uint32
+}
+
+// A head points to the newest entry with a key. The table of heads is lossy: a key replaces any other in its slot. That
+// rarely hides a text, which has many keys, and it is several times as fast as a map.
+type head struct {
+	tag uint16 // of the key
+	seq uint16 // the low bits of the sequence number
 }
 
 type revision struct {
@@ -30,13 +38,16 @@ type revision struct {
 }
 
 type entry struct {
+	// A lookup reads only these fields of most entries that it visits. Cache misses dominate its time.
+	summary  summary
+	visited  uint32                     // by which lookup
+	matched  bool                       // in that lookup
+	previous [bands + maxDomains]uint32 // for each band and then each domain, the next older entry in its chain
+
 	*domain.RaidCandidate
 	at        time.Time
-	keys      []uint32 // one for each domain, followed by the bands of the sketch
-	previous  []uint32 // for each key, the sequence number of the next older entry
-	committed bool     // the candidate comes from an event log
-	group     *group   // nil unless it is part of a raid
-	visited   uint64   // by which lookup
+	committed bool   // the candidate comes from an event log
+	group     *group // nil unless it is part of a raid
 }
 
 // A group is a raid as this node sees it.
@@ -56,85 +67,98 @@ func (x *index) insert(c *domain.RaidCandidate, at time.Time) (e *entry, added b
 	for len(x.entries) >= maxEntries || len(x.entries) > 0 && at.Sub(x.entries[0].at) > domain.RaidWindow {
 		x.evict()
 	}
-	e = &entry{RaidCandidate: c, at: at, keys: keysOf(c)}
-	e.previous = make([]uint32, len(e.keys))
-	for i, key := range e.keys {
-		head, ok := x.heads[key]
-		if !ok {
-			head = x.first - 1 // evicted
+	e = &entry{RaidCandidate: c, summary: summarize(c.Sketch), at: at}
+	if len(c.Sketch) > 0 {
+		for band, key := range bandKeys(domain.Hash64([]byte(c.Space)), c.Sketch) {
+			e.previous[band] = x.link(key)
 		}
-		e.previous[i], x.heads[key] = head, x.first+uint32(len(x.entries))
+	}
+	for i, d := range c.Domains {
+		e.previous[bands+i] = x.link(domain.Hash64([]byte(c.Space), []byte(d)))
 	}
 	x.entries, x.known[revisionOf(&c.Copy)] = append(x.entries, e), e
 	return e, true
 }
 
-func keysOf(c *domain.RaidCandidate) []uint32 {
-	keys := make([]uint32, 0, len(c.Domains)+bands)
-	for _, d := range c.Domains {
-		keys = append(keys, uint32(domain.Hash64([]byte(c.Space), []byte(d))))
+// link makes the entry that is being inserted the head of a key's chain, and returns the sequence number of the
+// previous head. Without one, it returns that of an evicted entry.
+func (x *index) link(key uint64) uint32 {
+	if x.heads == nil {
+		x.heads = make([]head, headSlots)
 	}
-	if len(c.Sketch) == 0 {
-		return keys
+	h, tag, size := &x.heads[key%headSlots], uint16(key>>48), uint16(len(x.entries))
+	old := *h
+	*h = head{tag, uint16(x.first) + size}
+	if position := old.seq - uint16(x.first); old.tag == tag && position < size {
+		return x.first + uint32(position)
 	}
-	return appendBandKeys(keys, domain.Hash64([]byte(c.Space)), c.Sketch)
+	return x.first - 1
 }
 
 // evict removes the oldest entry.
 func (x *index) evict() {
-	e := x.entries[0]
-	for _, key := range e.keys {
-		if x.heads[key] == x.first {
-			delete(x.heads, key)
-		}
-	}
-	delete(x.known, revisionOf(&e.Copy))
+	delete(x.known, revisionOf(&x.entries[0].Copy))
 	x.entries[0] = nil
 	x.entries, x.first = x.entries[1:], x.first+1
 }
 
-// lookUp returns the older entries within the time window that share one of the keys with e and match.
-func (x *index) lookUp(e *entry, keys []uint32, matches func(*entry) bool) (found []*entry) {
+// similarTo returns the older near-duplicates of an entry's text.
+func (x *index) similarTo(e *entry) (found []*entry) {
+	if len(e.Sketch) == 0 {
+		return nil
+	}
 	x.lookups++
-	for _, key := range keys {
+	for band := range bands {
 		misses := 0
-		for o := x.older(e, key); o != nil && misses < maxMisses && len(found) < maxMatches; o = x.older(o, key) {
-			if o.visited == x.lookups {
-				continue
+		for o := x.entry(e.previous[band]); o != nil && len(found) < maxMatches; o = x.entry(o.previous[band]) {
+			if o.visited != x.lookups {
+				o.visited = x.lookups
+				o.matched = e.summary.mayBeSimilar(&o.summary) && similar(e.Sketch, o.Sketch) && comparableTo(e, o)
+				if o.matched {
+					found = append(found, o)
+				}
 			}
-			o.visited = x.lookups
-			if o.Space == e.Space && e.at.Sub(o.at).Abs() <= domain.RaidWindow && matches(o) {
-				found = append(found, o)
-			} else {
-				misses++
+			if !o.matched {
+				if misses++; misses == maxMisses {
+					break
+				}
 			}
 		}
 	}
 	return found
 }
 
-// older returns the next entry in a key's chain, or nil.
-func (x *index) older(e *entry, key uint32) *entry {
-	if i := e.previous[slices.Index(e.keys, key)] - x.first; i < uint32(len(x.entries)) {
-		return x.entries[i]
-	}
-	return nil
-}
-
-// similarTo returns the older near-duplicates of an entry's text.
-func (x *index) similarTo(e *entry) []*entry {
-	return x.lookUp(e, e.keys[len(e.Domains):], func(o *entry) bool { return similar(e.Sketch, o.Sketch) })
-}
-
 // linkedWith returns the entry's domain with the most other authors, and the older entries that link to it.
 func (x *index) linkedWith(e *entry) (name string, linked []*entry) {
 	for i, d := range e.Domains {
-		found := x.lookUp(e, e.keys[i:i+1], func(o *entry) bool { return slices.Contains(o.Domains, d) })
+		found, misses := []*entry(nil), 0
+		for o := x.entry(e.previous[bands+i]); o != nil && len(found) < maxMatches; o = x.entry(o.previous[bands+i]) {
+			if i = slices.Index(o.Domains, d); i < 0 { // another key with the same hash
+				break
+			}
+			if comparableTo(e, o) {
+				found = append(found, o)
+			} else if misses++; misses == maxMatches {
+				break
+			}
+		}
 		if otherAuthors(e, found) > otherAuthors(e, linked) {
 			name, linked = d, found
 		}
 	}
 	return name, linked
+}
+
+// entry returns the entry with a sequence number, or nil if it was evicted.
+func (x *index) entry(seq uint32) *entry {
+	if i := seq - x.first; i < uint32(len(x.entries)) {
+		return x.entries[i]
+	}
+	return nil
+}
+
+func comparableTo(e, o *entry) bool {
+	return e.Space == o.Space && e.at.Sub(o.at).Abs() <= domain.RaidWindow
 }
 
 // otherAuthors counts the distinct authors of some entries, without the author of e.

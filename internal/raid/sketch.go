@@ -2,6 +2,7 @@ package raid
 
 import (
 	"encoding/binary"
+	"math/bits"
 	"slices"
 	"unicode"
 
@@ -96,8 +97,28 @@ func similar(a, b []byte) bool {
 	return shared > 0 && 7*shared >= 3*union
 }
 
-// appendBandKeys appends the locality-sensitive keys of a sketch. Similar sketches are likely to share a key.
-func appendBandKeys(keys []uint32, seed uint64, sketch []byte) []uint32 {
+// A summary has one of 128 bits set for each hash in a sketch. It rules out most sketches faster than [similar].
+type summary struct {
+	bits [2]uint64
+	size int // number of hashes
+}
+
+func summarize(sketch []byte) (s summary) {
+	for ; len(sketch) > 1; sketch = sketch[2:] {
+		s.bits[sketch[1]>>6&1] |= 1 << (sketch[1] & 63)
+		s.size++
+	}
+	return s
+}
+
+// mayBeSimilar reports whether two sketches differ in few enough hashes for a similarity of 3/7.
+func (s *summary) mayBeSimilar(o *summary) bool {
+	differing := bits.OnesCount64(s.bits[0]^o.bits[0]) + bits.OnesCount64(s.bits[1]^o.bits[1]) // at least
+	return 5*differing <= 2*(s.size+o.size)
+}
+
+// bandKeys returns the locality-sensitive keys of a sketch. Similar sketches are likely to share a key.
+func bandKeys(seed uint64, sketch []byte) (keys [bands]uint64) {
 	values := make([]uint64, 0, sketchSize)
 	for ; len(sketch) > 1 && len(values) < sketchSize; sketch = sketch[2:] {
 		values = append(values, mix(uint64(binary.BigEndian.Uint16(sketch))))
@@ -111,7 +132,7 @@ func appendBandKeys(keys []uint32, seed uint64, sketch []byte) []uint32 {
 			}
 			key = mix(key ^ least)
 		}
-		keys = append(keys, uint32(key))
+		keys[band] = key
 	}
 	return keys
 }
