@@ -223,6 +223,27 @@ func TestRaidRespectsModeratorsEditsAndDeletions(t *testing.T) {
 	}
 }
 
+// A node that has not heard of an approval yet holds a later copy. The ticket then gives it back to the rules.
+func TestCopyHeldAfterTheRaidWasApproved(t *testing.T) {
+	t.Parallel()
+	f := newRaidedForum(t, openShards(t, vfs.NewMem(), 2))
+	ids := f.copies(0, 4)
+	f.expect(domain.Held, ids...)
+	raid := f.onlyRaid(4)
+	f.check(f.decide(f.moderator, raid.ID, domain.OutcomeApprove))
+	for i, tc := range []struct {
+		text string
+		want domain.Status
+	}{{raidCopy(4), domain.Approved}, {raidCopy(5) + heldLink, domain.Held}} {
+		f.raids.Review(&domain.RaidChanged{Copies: []domain.RaidCopy{raid.Raid.Example}})
+		id := f.send(f.draft(tc.text))
+		f.expect(tc.want, id)
+		if ds := f.decisions(id); len(ds) != 1 || !ds[0].Late() || ds[0].Raid || len(f.openTickets()) != i {
+			t.Errorf("copy %d: %+v, with %d open tickets", i, ds, len(f.openTickets()))
+		}
+	}
+}
+
 func TestAppealAgainstARaidDecision(t *testing.T) {
 	t.Parallel()
 	f := newRaidedForum(t, openShards(t, vfs.NewMem(), 4))
