@@ -29,9 +29,10 @@ func (s *service) create(tx *shard.Tx, c *domain.CreateComment) (domain.Created,
 	if !known || !c.OpenTo(post) {
 		return domain.Created{}, domain.Errorf(domain.NotFound, "Post not found.")
 	}
-	var have domain.Comment
-	if (c.Import || !c.Fresh) && tx.Get(key(c.ID), &have) { // a fresh id meets nobody
+	if (c.Import || !c.Fresh) && tx.Has(key(c.ID)) { // a fresh id meets nobody
 		if c.Import {
+			var have domain.Comment
+			tx.Get(key(c.ID), &have)
 			return again(tx, &have, c), nil
 		}
 		return domain.Created{}, domain.Errorf(domain.Conflict, "A comment with this ID already exists.")
