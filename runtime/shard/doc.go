@@ -9,7 +9,7 @@
 // own buffer, which is merged into the batch only if the command succeeds. The batch is proposed as one entry while the
 // mailbox collects the next. After the entry is committed and applied, all callers get their replies, including those
 // whose commands failed or only read. A read-only batch is answered after a leadership check that started after the
-// batch arrived.
+// batch arrived. The entry contains only the last write of each state key, in key order.
 //
 // # Fencing
 //
