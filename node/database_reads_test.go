@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"math/rand/v2"
 	"testing"
+	"time"
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 
@@ -22,9 +23,10 @@ func TestNewCommentsDoNotReadTheDatabase(t *testing.T) {
 	type reads struct{ lookups, scans, entries uint64 }
 	round := func() map[string]reads {
 		for i := range perRound {
-			m, post, u := meta(r), w.posts[r.IntN(len(w.posts))], w.users[i%len(w.users)]
+			m, post := meta(r), w.posts[r.IntN(len(w.posts))]
+			author := domain.NewID(domain.Slot(i%6*200), time.Unix(1e9, 0), 1) // too old to be part of a raid
 			_, err := w.Services().Comments.CreateComment(t.Context(), domain.CreateComment{Meta: m, Post: post,
-				ID: domain.NewID(post.Slot(), m.At, r.Uint64()), Author: domain.Author{ID: u.ID, Name: u.Name},
+				ID: domain.NewID(post.Slot(), m.At, r.Uint64()), Author: domain.Author{ID: author, Name: "Ann"},
 				Text:  fmt.Sprint("Subscribe to my channel http://x.example/", r.Uint32()),
 				Known: &domain.PostRef{ID: post, Status: domain.Approved, Shown: true}})
 			if err != nil {
@@ -38,7 +40,8 @@ func TestNewCommentsDoNotReadTheDatabase(t *testing.T) {
 		for _, service := range []string{comments.Name, moderation.Name, tickets.Name, hooks.Name} {
 			for _, sh := range w.sys.Shards(service) {
 				s, sum := &sh.Local().Stats, all[service]
-				all[service] = reads{sum.lookups + s.Lookups.Load(), sum.scans + s.Scans.Load(), sum.entries + s.Entries.Load()}
+				all[service] = reads{sum.lookups + s.Lookups.Load(), sum.scans + s.Scans.Load(),
+					sum.entries + s.Entries.Load()}
 			}
 		}
 		return all

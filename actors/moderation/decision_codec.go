@@ -9,10 +9,10 @@ import (
 	"ticketing/runtime/wire"
 )
 
-// tableVersions is a dictionary that every shard keeps for its own decisions, forever: slot 0, hash(16) → []ruleVersion.
+// tableVersions is a dictionary that every shard keeps forever for its decisions: slot 0, hash(16) → []ruleVersion.
 const tableVersions = 'B'
 
-// A ruleVersion is the part of an outcome that identifies what ran. It is the same for all items until the rules change.
+// A ruleVersion is the part of an outcome that identifies what ran. Many items share it until the rules change.
 type ruleVersion struct {
 	Rule    string             `cbor:"1,keyasint"`
 	Version string             `cbor:"2,keyasint,omitempty"`
@@ -42,8 +42,8 @@ func loadVersions(v *shard.View, hash [16]byte, outcomes int) (versions []ruleVe
 	return versions, nil
 }
 
-// decisionCodec stores a decision with a reference to its rules' versions, from [domain.Format6] on. The reference is a
-// hash and not the generation, because the versions also depend on the item's kind and space, on canaries and on
+// decisionCodec stores a decision with a reference to its rules' versions, from [domain.Format6] on. The reference is
+// a hash and not the generation, because the versions also depend on the item's kind and space, on canaries and on
 // fallbacks, and because shards must agree on it when a restore merges them. The fields are reused buffers.
 type decisionCodec struct {
 	stored   domain.Decision

@@ -9,7 +9,7 @@ import (
 // automatic decision must then not open a ticket. Searching for such an early decision takes a range scan, which gets
 // slower as the database grows, so each slot has a marker that rules it out for nearly all comments.
 
-// tableEarly holds the markers: slot → the latest time, in milliseconds, in the ID of a comment with an early decision.
+// tableEarly holds the markers: slot → the ID time, in milliseconds, of the newest comment with an early decision.
 const tableEarly = 'A'
 
 func earlyKey(author domain.ID) shard.Key { return shard.KeyAt(tableEarly, author.Slot()) }
@@ -30,9 +30,9 @@ func markedEarly(tx *shard.Tx, author, comment domain.ID) bool {
 	return tx.Get(earlyKey(author), &latest) && comment.Time().UnixMilli() <= latest
 }
 
-// undecided reports whether it is certain that nothing was ever decided about a new comment whose event arrives in order.
-// A comment from before [domain.Format6] has no epoch, and an older release may have decided about it without a marker.
-// About one from an earlier epoch, the tickets service may know a decision that this shard lost in a recovery.
+// undecided reports whether nothing can have been decided about a new comment whose event arrives in order.
+// A comment from before [domain.Format6] has no epoch, and an older release may have decided about it without a
+// marker. If the comment is from an earlier epoch, the tickets service may know a decision that a recovery lost here.
 func undecided(tx *shard.Tx, e *domain.CommentCreated) bool {
 	return e.Epoch == tx.Epoch() && !markedEarly(tx, e.Comment.Author.ID, e.Comment.ID)
 }

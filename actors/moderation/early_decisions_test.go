@@ -17,7 +17,7 @@ func TestEarlyDecisions(t *testing.T) {
 	for _, tc := range []struct {
 		name            string
 		epoch           uint64
-		decided         time.Duration // when the comment that a moderator decides about was written, relative to this one
+		decided         time.Duration // time of the comment that a moderator decides about, relative to this one
 		unmarked        bool          // as if release 916abab had stored the moderator's decision
 		announced, scan bool
 	}{
@@ -51,12 +51,16 @@ func TestEarlyDecisions(t *testing.T) {
 			before, scans := actor.Feed().Head(), actor.Stats.Scans.Load()
 			w.emit("comments", &domain.CommentCreated{Epoch: tc.epoch, Comment: domain.Comment{ID: id, Author: ann,
 				Text: "Well.", Content: domain.Content{Rev: 1, CreatedAt: w.at}}})
-			eventually(t, "the comment is evaluated", func() bool { done, _ := actor.Delivered(t.Context()); return done })
+			eventually(t, "the comment is evaluated", func() bool {
+				done, _ := actor.Delivered(t.Context())
+				return done
+			})
 			if _, err := w.SpacesMark(t.Context(), 0); err != nil { // answered after the entry is counted and published
 				t.Fatal(err)
 			}
 			evs, _, err := actor.Feed().Poll(t.Context(), shard.Consumer{Service: "test"}, before, before.Seq, 0)
-			if scanned := actor.Stats.Scans.Load() > scans; err != nil || (len(evs) == 1) != tc.announced || scanned != tc.scan {
+			scanned := actor.Stats.Scans.Load() > scans
+			if err != nil || (len(evs) == 1) != tc.announced || scanned != tc.scan {
 				t.Fatalf("%d events, scanned: %t, %v", len(evs), scanned, err)
 			}
 			if tc.announced && evs[0].Data.(*domain.Moderated).First == tc.scan {

@@ -7,7 +7,7 @@ const (
 	frontierPosts  = 1024 // that have a frontier for their comments
 )
 
-// A frontier tells that an item is not stored yet, without the database lookup, which gets slower as the database grows.
+// A frontier proves that an item is not stored yet without a database lookup, which gets slower as the database grows.
 // New items arrive nearly in order, so it is enough to know the last few places and an upper bound of all others.
 type frontier struct {
 	floor place   // no stored item is newer, except those in above

@@ -18,8 +18,8 @@ type batchWrite struct {
 	kind       pebble.InternalKeyKind
 }
 
-// commitSorted commits the writes of a batch in key order, in which a memtable finds each position from the previous one
-// instead of searching from the top. Of several writes to one key, it keeps the last.
+// commitSorted commits the writes of a batch in key order, in which a memtable finds each position from the previous
+// one instead of searching from the top. Of several writes to one key, it keeps the last.
 func (c *change) commitSorted(b *pebble.Batch) error {
 	if b.Count() < minSorted {
 		return b.Commit(pebble.NoSync)

@@ -24,7 +24,8 @@ const maxElements = 1 << 20
 
 // Fields of a newer version are ignored when read: fields are only ever added.
 var decMode = func() cbor.DecMode {
-	m, err := cbor.DecOptions{MaxNestedLevels: maxNested, MaxArrayElements: maxElements, MaxMapPairs: maxElements}.DecMode()
+	m, err := cbor.DecOptions{MaxNestedLevels: maxNested, MaxArrayElements: maxElements,
+		MaxMapPairs: maxElements}.DecMode()
 	if err != nil {
 		panic(err)
 	}

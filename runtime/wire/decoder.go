@@ -14,9 +14,9 @@ import (
 	"github.com/fxamacker/cbor/v2"
 )
 
-// A decoder reads one value into the memory at p, with the same result as the library but several times faster. Like an
-// encoder, it is built once for each type. It accepts only what [Marshal] writes. For anything else it fails the reader,
-// and [Unmarshal] lets the library decide.
+// A decoder reads one value into the memory at p, with the same result as the library but faster. Like an encoder,
+// it is built once for each type. It accepts only what [Marshal] writes. For anything else it fails the reader, and
+// [Unmarshal] lets the library decide.
 type decoder func(r *Reader, p unsafe.Pointer)
 
 var decoders sync.Map // reflect.Type → decoder

@@ -25,7 +25,7 @@ func TestDecodersReadWhatTheLibraryReads(t *testing.T) {
 			got, want := scrambled(seed+1000, depth), scrambled(seed+1000, depth)
 			err := decMode.Unmarshal(b, want)
 			if ok := decode(b, got); ok != (err == nil) || ok && !reflect.DeepEqual(got, want) {
-				t.Fatalf("%s, seed %d: %x: decoded %t, the library says %v\n got %+v\nwant %+v", name, seed, b, ok, err, got, want)
+				t.Fatalf("%s, seed %d: decoded %t, library error %v\n got %+v\nwant %+v", name, seed, ok, err, got, want)
 			}
 		}
 	}
