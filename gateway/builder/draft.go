@@ -114,7 +114,7 @@ func (d *draft) rule(stored *conditions.Rule) (r conditions.Rule, err error) {
 	r = conditions.Rule{Name: d.Name, Action: d.Action, Label: d.Label, Note: d.Note, Message: d.Message,
 		When: d.When.node("", nil), Tests: d.tests(stored)}
 	if d.Action == conditions.Allow {
-		r.Exempt = d.Exempt
+		r.Exempt, r.Message = d.Exempt, ""
 	}
 	if d.Name == "" {
 		faults.Add("name", "Enter a name for the rule.")

@@ -116,7 +116,7 @@ func (g *Handlers) newEditor(c *edge.Call, d *draft, set *ruleSet) (*editorView,
 	stored := set.find(d.Original)
 	v := &editorView{draft: d, set: set, Query: web.InSpace(c.Slug()), Staff: set.JudgeStaff,
 		Off: stored != nil && stored.Disabled, Preview: newPreview(d, d.tests(stored))}
-	v.Preview.Loading = true
+	v.Preview.Loading = !d.When.blank()
 	if v.Session = strconv.FormatUint(edge.Entropy(), 36); c.Sent != nil {
 		v.Session = c.Sent.Get("session")
 	}

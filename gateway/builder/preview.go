@@ -48,12 +48,16 @@ func (g *Handlers) preview(c *edge.Call, config *conditions.Config,
 	return result, domain.Wrap("builder.preview", err)
 }
 
+// openSamples is how many samples the preview panel shows before it is expanded.
+const openSamples = 4
+
 // previewView is the editor's preview panel.
 type previewView struct {
 	Loading bool                // the page asks for the result after it has loaded
 	Problem string              // why there is no result
 	Result  *domain.RulePreview // nil if there is a problem, or no condition has a value yet
 	Samples []sampleView
+	More    []sampleView // the samples after the first few, which are collapsed
 	Tests   []testView
 	Failing int
 }
@@ -146,7 +150,11 @@ func (v *previewView) show(result *domain.RulePreview) {
 		if at := slices.IndexFunc(v.Tests, func(t testView) bool { return t.Key == s.Decision.String() }); at >= 0 {
 			s.Mark, v.Tests[at].Carry = v.Tests[at].Mark(), false
 		}
-		v.Samples = append(v.Samples, s)
+		if i < openSamples {
+			v.Samples = append(v.Samples, s)
+		} else {
+			v.More = append(v.More, s)
+		}
 	}
 }
 

@@ -93,7 +93,8 @@ func TestRuleBuilderInBrowser(t *testing.T) {
 	b.press("#samples .wrong input")
 	b.shows("#tests", "fails")
 	b.press("#f-c1-exceptions")
-	b.typeInto("#f-c1-except", "casino-museum")
+	b.fill("c1-except", "casino-museum") // in one step, so that no later preview is pending
+	ask[bool](b, `document.activeElement.dispatchEvent(new Event("input", {bubbles: true}))`)
 	b.shows("#preview-result", "Would have matched 1 of the last 4")
 	b.shows("#tests", "passes")
 	b.typeInto("#f-name", "Casino links from new accounts")

@@ -1,3 +1,4 @@
+// @ts-check
 // Enhances the rule editor. htmx replaces the conditions and the preview while the moderator keeps working, so this
 // script carries their input and focus over to the new elements. The editor also works without it.
 (() => {
@@ -20,7 +21,16 @@
   const sentAfter = new WeakMap();
   /** @type {Control[]} */
   let unsent = [];
-  let hadFocus = false, scrolled = 0;
+  /**
+   * The ID of the focused element in the part that is being replaced, or null if the focus is elsewhere.
+   * @type {string | null}
+   */
+  let focused = null;
+  /**
+   * The IDs of the summaries of the expanded sections in that part.
+   * @type {string[]}
+   */
+  let expanded = [];
 
   /**
    * @param {string} name
@@ -40,32 +50,38 @@
   });
 
   on("beforeSwap", ({xhr, target}) => {
-    hadFocus = target.contains(document.activeElement);
-    scrolled = hadFocus ? document.getElementById("samples")?.scrollTop ?? 0 : 0;
+    focused = target.contains(document.activeElement) ? document.activeElement?.id ?? "" : null;
+    expanded = [...target.querySelectorAll("details[open] > summary")].map((summary) => summary.id);
     const sent = sentAfter.get(xhr) ?? editCount;
     unsent = [...edits].filter(([, at]) => at > sent).flatMap(([id]) => control(id) ?? []).filter((c) => target.contains(c));
   });
 
-  // htmx restores the focus. The caret is set again here, because putting the text back moves it.
+  /**
+   * Copies what was entered into a control to its replacement.
+   * @param {Control} old
+   */
+  function carryOver(old) {
+    const fresh = control(old.id);
+    if (!fresh || fresh === old || fresh.type !== old.type) return;
+    if ("checked" in old && "checked" in fresh && /radio|checkbox/.test(old.type)) {
+      fresh.checked = old.checked;
+      return;
+    }
+    fresh.value = old.value;
+    if ("selectionStart" in old && "selectionStart" in fresh && old.selectionStart !== null) {
+      fresh.setSelectionRange(old.selectionStart, old.selectionEnd);
+    }
+  }
+
   on("afterSwap", ({target}) => {
-    for (const old of unsent.splice(0)) {
-      const fresh = control(old.id);
-      if (!fresh || fresh === old || fresh.type !== old.type) continue;
-      if (old instanceof HTMLInputElement && fresh instanceof HTMLInputElement && /radio|checkbox/.test(old.type)) {
-        fresh.checked = old.checked;
-        continue;
-      }
-      fresh.value = old.value;
-      if (!(old instanceof HTMLSelectElement || fresh instanceof HTMLSelectElement) && old.selectionStart !== null) {
-        fresh.setSelectionRange(old.selectionStart, old.selectionEnd);
-      }
+    for (const id of expanded) document.getElementById(id)?.parentElement?.setAttribute("open", "");
+    unsent.splice(0).forEach(carryOver);
+    // htmx cannot restore the focus if the element was removed, or was in a collapsed section.
+    if (focused !== null && document.activeElement === document.body) {
+      const next = document.getElementById(focused) ?? target.querySelector("[autofocus], #h-tests");
+      /** @type {HTMLElement | null} */ (next ?? document.getElementById("save"))?.focus({preventScroll: true});
     }
-    if (target.id === "conditions") target.dispatchEvent(new Event("input"));
-    else if (hadFocus && document.activeElement === document.body) { // the focused test was removed
-      (document.getElementById("h-tests") ?? document.getElementById("save"))?.focus({preventScroll: true});
-    }
-    const samples = document.getElementById("samples");
-    if (samples && target.contains(samples)) samples.scrollTop = scrolled;
+    if (target.id === "conditions") target.dispatchEvent(new Event("input")); // updates the preview
     const status = document.getElementById("preview-status"), result = document.getElementById("preview-result");
     if (status && result && status.textContent !== result.textContent) status.textContent = result.textContent;
   });
