@@ -78,7 +78,7 @@ func shardsOf(t *testing.T, fs vfs.FS, dir string) int {
 // readDecisions reads a moderation shard's stored decisions: their events omit the rules' versions.
 func (a *audit) readDecisions(t *testing.T, v *shard.View) {
 	t.Helper()
-	codec := moderation.New(nil, 1, nil).Codec
+	codec := moderation.New(nil, nil, 1, nil).Codec
 	v.Scan(nil, func(k shard.Key, decode func(any)) bool {
 		if k.Table() == 'd' {
 			var d domain.Decision
