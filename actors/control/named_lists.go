@@ -134,7 +134,8 @@ func (s *service) deleteNamedList(tx *shard.Tx, c *domain.DeleteNamedList) (none
 		return none, errListChanged
 	}
 	if uses := listUses(&tx.View, name); len(uses) > 0 {
-		return none, domain.Errorf(domain.Conflict, "The rule “%s” uses this list. Remove the list from all rules first.",
+		return none, domain.Errorf(domain.Conflict,
+			"The rule “%s” uses this list. Remove the list from all rules first.",
 			domain.SpaceRuleName(uses[0].Space, uses[0].Rule))
 	}
 	tx.Delete(name.key(tableNamedList))

@@ -68,7 +68,8 @@ func (g *Handlers) CreateListForm(c *edge.Call) error {
 	in := readListForm(f, nil)
 	entries, err := in.entries(f, nil)
 	if err == nil {
-		_, err = g.saveNamedList(c, domain.SaveNamedList{Name: in.Name, Kind: in.Kind, Description: in.Description}, entries)
+		cmd := domain.SaveNamedList{Name: in.Name, Kind: in.Kind, Description: in.Description}
+		_, err = g.saveNamedList(c, cmd, entries)
 	}
 	if err != nil {
 		return g.ShowAgain(c, err, func(status int, fs *web.Faults) error { return g.showNamedLists(c, status, f, fs) })

@@ -54,7 +54,8 @@ func (s *site) expect(token, method, path, form string, want int, parts ...strin
 func TestModeratorsEditConditions(t *testing.T) {
 	s := newSite(t)
 	action, sid, moe := s.verdicts(), s.serverModerator(), s.as(s.person("moe", "moderator", "chess").Token(), "chess")
-	s.equal("nothing to disable", must(moe.SaveConditions(s.ctx, "", client.ConditionsChange{Config: []byte("{}")})).ETag, `"0"`)
+	s.equal("nothing to disable",
+		must(moe.SaveConditions(s.ctx, "", client.ConditionsChange{Config: []byte("{}")})).ETag, `"0"`)
 	first := must(moe.SaveConditions(s.ctx, "", holding("containsWord", "gambit")))
 	s.equal("in its space", []string{action("chess", "A gambit."), action("golf", "A gambit.")}, "[hold allow]")
 	s.equal("no ETag", statusOf(moe.SaveConditions(s.ctx, "", holding("containsWord", "rook"))), 428)
@@ -97,7 +98,8 @@ func TestNamedListsMoveRulesAndReplay(t *testing.T) {
 	must(moe.SaveConditions(s.ctx, "", holding("inList", "bets")))
 	s.equal("an empty list", action("chess", "Try roulette."), "allow")
 	must(sid.SaveNamedList(s.ctx, "bets", `"1"`, wordList("roulette")))
-	s.equal("the space's rule moved", []string{action("chess", "Try roulette."), action("golf", "Try roulette.")}, "[hold allow]")
+	s.equal("the space's rule moved",
+		[]string{action("chess", "Try roulette."), action("golf", "Try roulette.")}, "[hold allow]")
 	must(sid.SaveConditions(s.ctx, "", holding("inList", "bets")))
 	s.equal("uses", must(sid.NamedList(s.ctx, "bets", 0)).UsedBy, "[{ Bets false} {chess Bets false}]")
 	s.equal("uses that a space sees", must(golf.NamedList(s.ctx, "bets", 0)).UsedBy, "[]")
@@ -105,7 +107,8 @@ func TestNamedListsMoveRulesAndReplay(t *testing.T) {
 
 	s.equal("a stale ETag", statusOf(sid.SaveNamedList(s.ctx, "bets", `"1"`, wordList("poker"))), 412)
 	must(sid.SaveNamedList(s.ctx, "bets", `"2"`, wordList("poker")))
-	s.equal("the server's rule moved", []string{action("golf", "Try roulette."), action("golf", "Try poker.")}, "[allow hold]")
+	s.equal("the server's rule moved",
+		[]string{action("golf", "Try roulette."), action("golf", "Try poker.")}, "[allow hold]")
 	s.equal("an old version", must(sid.NamedList(s.ctx, "bets", 2)).Entries, "[roulette]")
 	must(sid.SaveConditions(s.ctx, "*", holding("containsWord", "bogey")))
 	must(sid.SaveNamedList(s.ctx, "bets", "*", wordList("dice")))
@@ -199,7 +202,8 @@ func TestShadowAndHistoryInASpace(t *testing.T) {
 	action("chess", "A rook.")
 	shadow("blunder") // its statistics start again
 	s.equal("no effect", []string{action("chess", "A patzer."), action("chess", "Check."),
-		action("golf", "A blunder in the bunker."), s.post(s.person("ada", "member", "chess"), "chess", "A blunder.").Status.String()},
+		action("golf", "A blunder in the bunker."),
+		s.post(s.person("ada", "member", "chess"), "chess", "A blunder.").Status.String()},
 		"[reject allow allow approved]")
 	stats := must(ola.RuleStats(s.ctx, "blocklist"))
 	seen := stats[slices.IndexFunc(stats, func(s client.RuleStats) bool { return s.Role == "shadow" })]
@@ -210,7 +214,8 @@ func TestShadowAndHistoryInASpace(t *testing.T) {
 
 	must(ola.Promote(s.ctx, "blocklist", client.Promotion{}))
 	s.equal("promoted", []string{action("chess", "Another blunder."), action("chess", "A patzer.")}, "[reject allow]")
-	s.expect(ola.Token(), "GET", "/plugins/blocklist/history?space=chess", "", 200, "Shadow started", "Added:</span> blunder")
+	s.expect(ola.Token(), "GET", "/plugins/blocklist/history?space=chess", "", 200,
+		"Shadow started", "Added:</span> blunder")
 	s.equal("steps", len(must(ola.PluginHistory(s.ctx, "blocklist", 10))), 4)
 	must(ola.RestoreRule(s.ctx, "blocklist", "", client.RuleRestore{Generation: 1}))
 	s.equal("restored", action("chess", "A patzer."), "reject")

@@ -30,6 +30,8 @@ type Change struct {
 func Diff(before, after []byte, translate func(string) string) []Change {
 	d := differ{say: translate}
 	d.compareObjects(nil, decodeConfig(before), decodeConfig(after))
+	// Changes without a path come first, or they would seem to belong to the path before them.
+	slices.SortStableFunc(d.changes, func(a, b Change) int { return min(len(a.Path), 1) - min(len(b.Path), 1) })
 	return d.changes
 }
 
