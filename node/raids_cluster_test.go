@@ -39,7 +39,8 @@ func TestRaidSurvivesTheLossOfANode(t *testing.T) {
 		ids = append(ids, c.ID)
 		raiders.Go(func() {
 			for t.Context().Err() == nil {
-				if _, err := f.Services().Comments.CreateComment(t.Context(), c); domain.KindOf(err) != domain.Unavailable {
+				_, err := f.Services().Comments.CreateComment(t.Context(), c)
+				if domain.KindOf(err) != domain.Unavailable {
 					if err != nil {
 						t.Error(err)
 					}

@@ -188,7 +188,8 @@ func TestRaidRespectsModeratorsEditsAndDeletions(t *testing.T) {
 	f := newRaidedForum(t, openShards(t, vfs.NewMem(), 4))
 	approved := f.send(f.draft(raidCopy(0) + heldLink))
 	f.review(approved, domain.OutcomeApprove, domain.Approved)
-	rejected, shown := f.send(f.draft(raidCopy(1)+". Subscribe to my channel, earn money: videos.example/1")), f.copies(2, 3)[0]
+	rejected := f.send(f.draft(raidCopy(1) + ". Subscribe to my channel, earn money: videos.example/1"))
+	shown := f.copies(2, 3)[0]
 	f.edit(shown, "Something else"+heldLink) // the first revision stays public while this one waits
 	f.expect(domain.Rejected, rejected)
 	ids := f.copies(3, 9)
@@ -260,7 +261,8 @@ func TestAppealAgainstARaidDecision(t *testing.T) {
 	if err := f.decide(f.moderator, appeal.Ticket.ID, domain.OutcomeReject); err == nil {
 		t.Error("a moderator decided an appeal against their own decision")
 	}
-	f.check(f.decide(domain.Principal{ID: f.posts[2], Roles: f.moderator.Roles}, appeal.Ticket.ID, domain.OutcomeApprove))
+	other := domain.Principal{ID: f.posts[2], Roles: f.moderator.Roles}
+	f.check(f.decide(other, appeal.Ticket.ID, domain.OutcomeApprove))
 	f.expect(domain.Approved, ids[0])
 	f.undo(raid.ID)
 	f.check(f.decide(f.moderator, raid.ID, domain.OutcomeReject))

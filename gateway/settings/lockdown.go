@@ -101,13 +101,15 @@ func (g *Handlers) changeRaidDetection(c *edge.Call, to api.RaidDetectionChange)
 	cmd := domain.ChangeSite{RaidDetection: to.Enabled}
 	if to.TrustedDomains != nil {
 		list := lists.Domains(strings.Join(*to.TrustedDomains, "\n"))
-		invalid := slices.DeleteFunc(slices.Clone(list.Entries), func(e string) bool { return !strings.Contains(e, "/") })
+		hasNoPath := func(entry string) bool { return !strings.Contains(entry, "/") }
+		invalid := slices.DeleteFunc(slices.Clone(list.Entries), hasNoPath)
 		for _, r := range list.Refused {
 			invalid = append(invalid, r.Text)
 		}
 		if len(invalid) > 0 {
 			return domain.Site{}, domain.InvalidField("trustedDomains",
-				"%s is not a valid domain. Enter one domain per line, without a path.", strconv.Quote(web.Excerpt(invalid[0])))
+				"%s is not a valid domain. Enter one domain per line, without a path.",
+				strconv.Quote(web.Excerpt(invalid[0])))
 		}
 		cmd.TrustedDomains = new(edge.OrEmpty(list.Entries))
 	}

@@ -99,6 +99,7 @@ func copiesOf(all []domain.RaidCopy, nameOf func(domain.ID) string) []api.RaidCo
 // activeLockdowns returns the lockdowns that apply to some spaces; nil means all spaces.
 func (g *Handlers) activeLockdowns(c *edge.Call, spaces []string) []domain.Lockdown {
 	return slices.DeleteFunc(slices.Clone(g.Site().Lockdowns), func(l domain.Lockdown) bool {
-		return !c.At.Before(l.Until) || l.Space != domain.FirstSpace && spaces != nil && !slices.Contains(spaces, l.Space)
+		applies := l.Space == domain.FirstSpace || spaces == nil || slices.Contains(spaces, l.Space)
+		return !applies || !c.At.Before(l.Until)
 	})
 }

@@ -50,7 +50,7 @@ type Match struct {
 	Copies []*domain.RaidCandidate
 }
 
-// Fingerprint returns the candidate for a newcomer's revision, without its Copy. It is nil if there is nothing to count.
+// Fingerprint returns the candidate for a newcomer's revision, without its Copy, or nil if nothing is counted.
 func (d *Detector) Fingerprint(item *domain.Item) *domain.RaidCandidate {
 	text := item.Text
 	if item.Title != "" {

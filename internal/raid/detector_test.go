@@ -27,9 +27,10 @@ type stream struct {
 
 func newStream() *stream {
 	site := &domain.Site{TrustedDomains: []string{"docs.rs", ".edu"}}
+	own := []string{"", "forum.elbe.example:8443", "https://game.example/a"}
 	return &stream{at: time.UnixMilli(1_700_000_000_000), joined: map[domain.ID]domain.RaidCopy{},
 		Detector: NewDetector(Config{Site: func() *domain.Site { return site },
-			Addresses: func(string) []string { return []string{"", "forum.elbe.example:8443", "https://game.example/a"} }})}
+			Addresses: func(string) []string { return own }})}
 }
 
 // post returns the match of a text by a numbered author, or by a new one for 0.
@@ -150,7 +151,8 @@ func TestSampleComments(t *testing.T) {
 			public += 30 - len(s.joined)
 		}
 		mean := float64(public) / float64(len(spam))
-		if t.Logf("%d raids with %d words changed: %.2f of 30 copies stay public", len(spam), changed, mean); mean > limit {
+		t.Logf("%d raids with %d words changed: %.2f of 30 copies stay public", len(spam), changed, mean)
+		if mean > limit {
 			t.Errorf("want at most %v", limit)
 		}
 	}
@@ -267,7 +269,8 @@ func FuzzFingerprint(f *testing.F) {
 	}
 	f.Fuzz(func(t *testing.T, text string) {
 		before, l, after := cutLink(text)
-		if !strings.HasPrefix(text, before) || !strings.HasSuffix(text, l.text+after) || l.text == "" && before != text {
+		if !strings.HasPrefix(text, before) || !strings.HasSuffix(text, l.text+after) ||
+			l.text == "" && before != text {
 			t.Fatalf("%q, %q, %q", before, l.text, after)
 		}
 		c := newStream().Fingerprint(&domain.Item{Text: text})
