@@ -93,6 +93,7 @@ type pageReader struct {
 	names               map[domain.ID]storedNames  // of the authors so far
 	rules               map[string]string          // the names of rules so far, so that each is allocated once
 	versions            map[[16]byte][]ruleVersion // that decisions have referred to so far
+	spaces              map[string]bool            // whether Rule runs in each of the spaces so far
 	err                 error
 }
 
@@ -124,7 +125,7 @@ func (r *pageReader) cases() {
 // one takes a piece of evidence into the page, if it is asked for.
 func (r *pageReader) one(k shard.Key, val []byte) {
 	var e storedEvidence
-	if r.failed(k, e.read(val)) || !r.hasKind(e.Item.Kind) || !judgesIn(r.view, e.Item.Space, r.Rule) {
+	if r.failed(k, e.read(val)) || !r.hasKind(e.Item.Kind) || !r.runsIn(e.Item.Space) {
 		return
 	}
 	if e.Gone {
@@ -145,6 +146,19 @@ func (r *pageReader) one(k shard.Key, val []byte) {
 		return
 	}
 	r.size += c.size()
+}
+
+// runsIn is judgesIn with a cache.
+func (r *pageReader) runsIn(space string) bool {
+	runs, known := r.spaces[space]
+	if !known {
+		if r.spaces == nil {
+			r.spaces = map[string]bool{}
+		}
+		runs = judgesIn(r.view, space, r.Rule)
+		r.spaces[space] = runs
+	}
+	return runs
 }
 
 // decided finds what was decided about a case's revision, first and last. It reports whether a recall made the

@@ -11,6 +11,7 @@ import (
 	"ticketing/domain"
 	"ticketing/runtime/shard"
 	"ticketing/runtime/system"
+	"ticketing/runtime/wire"
 )
 
 const opRecentCases = 180
@@ -19,7 +20,8 @@ const (
 	// localPageFactor is how much larger a page is when it is read from a local snapshot. Remote pages stay small,
 	// because they are read in the shard's actor, between its commands.
 	localPageFactor = 8
-	recentPageKeys  = 256
+	recentPageSteps = 256
+	recentSkips     = 2 // decisions that one step examines at most
 	recentPageBytes = 128 << 10
 	// maxRecentScan bounds the decisions that one scan examines. Evidence has no index by space.
 	maxRecentScan = 200_000
@@ -45,62 +47,107 @@ type recentQuery struct {
 	local bool
 }
 
-// newestHeap is a heap of decision IDs with the newest on top.
-type newestHeap []domain.ID
+// A slotHead is the next decision of a slot that the scan has to look at.
+type slotHead struct {
+	id       domain.ID
+	included bool   // it is in a selected space
+	examined uint64 // itself, and the decisions of other spaces that were skipped to reach it
+}
 
-func (h newestHeap) Len() int           { return len(h) }
-func (h newestHeap) Less(i, j int) bool { return newestFirst(h[i], h[j]) < 0 }
-func (h newestHeap) Swap(i, j int)      { h[i], h[j] = h[j], h[i] }
-func (h *newestHeap) Push(id any)       { *h = append(*h, id.(domain.ID)) }
-func (h *newestHeap) Pop() any {
+// slotHeap is a heap with the newest decision on top.
+type slotHeap []slotHead
+
+func (h slotHeap) Len() int           { return len(h) }
+func (h slotHeap) Less(i, j int) bool { return newestFirst(h[i].id, h[j].id) < 0 }
+func (h slotHeap) Swap(i, j int)      { h[i], h[j] = h[j], h[i] }
+func (h *slotHeap) Push(head any)     { *h = append(*h, head.(slotHead)) }
+func (h *slotHeap) Pop() any {
 	last := (*h)[len(*h)-1]
 	*h = (*h)[:len(*h)-1]
 	return last
 }
 
+// A recentReader makes one page for a recentQuery.
+type recentReader struct {
+	pageReader
+	filter RecentFilter
+	factor int // of the page's limits
+	heads  slotHeap
+}
+
 // recentCases merges the slots' evidence by time, until the page is full.
 func (s *service) recentCases(v *shard.View, q *recentQuery) (Page, error) {
-	r := pageReader{Query: &Query{}, view: v, evidence: v.Scanner(nil), decisions: v.Scanner(nil),
-		names: map[domain.ID]storedNames{}, rules: map[string]string{}}
+	r := recentReader{filter: q.Filter, factor: 1, pageReader: pageReader{Query: &Query{}, view: v,
+		evidence: v.Scanner(nil), decisions: v.Scanner(nil), names: map[domain.ID]storedNames{},
+		rules: map[string]string{}}}
 	defer r.evidence.Close()
 	defer r.decisions.Close()
-	if !q.Only.IsZero() {
-		r.addRecent(q.Only, &q.Filter)
-		return r.page, r.err
+	if q.Filter.Space == domain.FirstSpace {
+		r.Rule = q.Filter.Rule
 	}
-	var heads newestHeap
-	advance := func(before domain.ID) {
-		r.evidence.Back(shard.KeyAt(tableEvidence, before.Slot()), evidenceKey(before), func(k shard.Key) bool {
-			heap.Push(&heads, domain.ID(k[3:]))
-			return false
-		})
+	if q.local {
+		r.factor = localPageFactor
+	}
+	if !q.Only.IsZero() {
+		r.add(q.Only)
+		return r.page, r.err
 	}
 	for slot, before := q.First, q.Before; slot < q.End; slot++ {
 		binary.BigEndian.PutUint16(before[:], uint16(slot))
-		advance(before)
+		r.advance(before)
 	}
-	factor := 1
-	if q.local {
-		factor = localPageFactor
-	}
-	for len(heads) > 0 && r.err == nil {
-		id := heap.Pop(&heads).(domain.ID)
-		r.addRecent(id, &q.Filter)
-		if r.page.Looked++; int(r.page.Looked) >= factor*recentPageKeys || r.size >= factor*recentPageBytes {
-			r.page.Next = id
+	for steps := 1; len(r.heads) > 0 && r.err == nil; steps++ {
+		head := heap.Pop(&r.heads).(slotHead)
+		if r.page.Looked += head.examined; head.included {
+			r.add(head.id)
+		}
+		if steps == r.factor*recentPageSteps || r.size >= r.factor*recentPageBytes {
+			r.page.Next = head.id
 			break
 		}
-		advance(id)
+		r.advance(head.id)
 	}
 	return r.page, r.err
 }
 
-// addRecent adds a decision's case to the page, unless its content was deleted or the filter excludes it.
-func (r *pageReader) addRecent(decision domain.ID, f *RecentFilter) {
+// advance finds the next head of a slot. It skips a few decisions of other spaces, which is cheaper than a seek each.
+func (r *recentReader) advance(before domain.ID) {
+	var head slotHead
+	r.evidence.Back(shard.KeyAt(tableEvidence, before.Slot()), evidenceKey(before), func(k shard.Key) bool {
+		head = slotHead{domain.ID(k[3:]), r.includes(r.evidence.Value()), head.examined + 1}
+		return !head.included && int(head.examined) < r.factor*recentSkips
+	})
+	if head.examined > 0 {
+		heap.Push(&r.heads, head)
+	}
+}
+
+// includes reports whether stored evidence is in a selected space.
+func (r *recentReader) includes(evidence []byte) bool {
+	if r.filter.Space == domain.FirstSpace {
+		return true // [pageReader.one] leaves out the spaces in which the rule does not run
+	}
+	const itemKey, spaceKey = 1, 14
+	w := wire.NewReader(evidence)
+	return seekField(&w, itemKey) && seekField(&w, spaceKey) && string(w.Text()) == r.filter.Space
+}
+
+// seekField moves a reader from the start of a map to the value of a key, and reports whether the map has that key.
+func seekField(w *wire.Reader, key uint64) bool {
+	for n := w.Map(); n > 0; n-- {
+		if w.Uint() == key {
+			return true
+		}
+		w.Skip()
+	}
+	return false
+}
+
+// add adds a decision's case to the page, unless its content was deleted or the filter excludes it.
+func (r *recentReader) add(decision domain.ID) {
 	key, before := evidenceKey(decision), len(r.page.Cases)
 	r.evidence.Scan(key, key, func(k shard.Key, val []byte) bool {
-		var e storedEvidence
-		if !r.failed(k, e.read(val)) && f.includes(r.view, e.Item.Space) {
+		if r.includes(val) {
 			r.one(k, val)
 		}
 		return false
@@ -109,15 +156,11 @@ func (r *pageReader) addRecent(decision domain.ID, f *RecentFilter) {
 		return
 	}
 	c := &r.page.Cases[before]
-	if it := &c.Evidence.Item; f.Outcomes {
+	if it := &c.Evidence.Item; r.filter.Outcomes {
 		c.Was = domain.Decision{}
 		r.view.Get(decisionKey(it.Author.ID, it.ID, it.Rev, evidenceNumber(decision, it)), &c.Was)
 	}
 	c.Was.ID = decision // a revision that was evaluated again has several decisions with evidence
-}
-
-func (f *RecentFilter) includes(v *shard.View, space string) bool {
-	return space == f.Space || f.Space == domain.FirstSpace && judgesIn(v, space, f.Rule)
 }
 
 // recentCursor is the position of a scan in one shard.

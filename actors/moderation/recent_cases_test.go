@@ -2,12 +2,14 @@ package moderation
 
 import (
 	"fmt"
+	"reflect"
 	"slices"
 	"testing"
 	"time"
 
 	"ticketing/domain"
 	"ticketing/runtime/system"
+	"ticketing/runtime/wire"
 )
 
 // The scan merges slots, shards and pages into one order, whether it reads locally or from the leader.
@@ -36,5 +38,16 @@ func TestRecentCasesAreNewestFirst(t *testing.T) {
 	page, err := system.Query[Page](t.Context(), w.sys, Name, 0, opRecentCases, &q)
 	if err != nil || len(page.Cases) != 1 || page.Next != page.Cases[0].Was.ID {
 		t.Errorf("the actor should stop after one large case: %d cases, next %v, %v", len(page.Cases), page.Next, err)
+	}
+}
+
+func TestEvidenceIsSelectedBySpace(t *testing.T) {
+	var e storedEvidence
+	fill(reflect.ValueOf(&e).Elem())
+	r := recentReader{filter: RecentFilter{Space: "chess"}}
+	for space, want := range map[string]bool{"chess": true, "chess-2": false, domain.FirstSpace: false} {
+		if e.Item.Space = space; r.includes(wire.Marshal(&e)) != want {
+			t.Errorf("evidence from %q: included is not %v", space, want)
+		}
 	}
 }

@@ -151,3 +151,14 @@ func TestOldConfigAppearsAsRules(t *testing.T) {
 		t.Errorf("after the conversion, the action is %s", got)
 	}
 }
+
+func TestNamedListInEditor(t *testing.T) {
+	t.Parallel()
+	s := newSite(t, 1)
+	animals := client.NamedListChange{Kind: domain.ListWords, Entries: []string{"zebra"}}
+	must(s.Operator.SaveNamedList(s.ctx, "animals", "", animals))
+	s.store("chess", "A zebra", "A chair")
+	p := s.open(s.Operator, edit).submit(draft, "name", "Animals", "c1-op", "inList").expect(http.StatusOK, "animals")
+	p = p.submit(draft, "c1-wordList", "animals").expect(http.StatusOK, "matched 1 of the last 2")
+	p.submit(edit).expect(http.StatusOK, "contains a word from the list animals")
+}

@@ -85,6 +85,26 @@ func TestPreviewShowsOnlyVisibleContent(t *testing.T) {
 	s.eventually("the deleted post is left out", func() bool { p := preview(); return p.Evaluated+uint64(len(p.Samples)) == 0 })
 }
 
+// The scan finds a space's decisions between long runs of another space's decisions in the same slot.
+func TestPreviewSkipsOtherSpaces(t *testing.T) {
+	t.Parallel()
+	s := newSite(t, 1)
+	member := s.user("max", "chess", "member")
+	for i := range 40 {
+		space := ""
+		if i%19 == 0 {
+			space = "chess"
+		}
+		must(s.client(member.Token(), space).CreatePost(s.ctx, "", "Stripes", fmt.Sprint("Zebra number ", i)))
+	}
+	s.eventually("all posts are evaluated", func() bool {
+		return must(s.Operator.PreviewConditions(s.ctx, wordRule("zebra"))).Matched == 40
+	})
+	if got := must(s.client(s.Operator.Token(), "chess").PreviewConditions(s.ctx, wordRule("zebra"))); got.Evaluated != 3 {
+		t.Errorf("evaluated %d decisions, want 3", got.Evaluated)
+	}
+}
+
 func TestPreviewRefusesInvalidConfig(t *testing.T) {
 	t.Parallel()
 	s := newSite(t, 1)

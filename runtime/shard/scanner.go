@@ -44,3 +44,6 @@ func (s Scanner) Back(prefix, end Key, fn func(k Key) bool) {
 		s.view.fatal(fmt.Errorf("shard: scanning: %w", err))
 	}
 }
+
+// Value returns the stored value of the key that [Scanner.Back] has just passed to fn. It is valid until fn returns.
+func (s Scanner) Value() []byte { return s.it.Value() }
