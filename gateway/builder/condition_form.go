@@ -76,7 +76,8 @@ func (c *condition) parseLeaf(form url.Values) {
 	c.Text, c.Except, c.Number = get("text"), get("except"), strings.TrimSpace(get("number"))
 	c.No, c.Picked = get("boolean") == "no", form[c.Name(string(c.Op.Value))]
 	if c.Op.Value == conditions.Choice {
-		c.Picked = slices.DeleteFunc(slices.Clone(c.Picked), func(s string) bool { return !slices.Contains(c.Field.Choices, s) })
+		unknown := func(s string) bool { return !slices.Contains(c.Field.Choices, s) }
+		c.Picked = slices.DeleteFunc(slices.Clone(c.Picked), unknown)
 	}
 	if c.Unit = get("unit"); hoursPer[c.Unit] == 0 {
 		c.Unit = "days"

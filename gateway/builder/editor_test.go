@@ -28,7 +28,8 @@ func TestBuildRuleWithoutJavaScript(t *testing.T) {
 	verdicts := s.store("chess", "Play at https://royal-casino.example/x", "History: https://casino-museum.example", "Hi")
 	s.open(mona, list).expect(http.StatusOK, "No rules yet")
 
-	p := s.open(mona, edit).submit(draft, "c1-field", "links.domain", "c1-op", "contains", "c1-text", "casino", "do", "add:0")
+	p := s.open(mona, edit).submit(draft, "c1-field", "links.domain", "c1-op", "contains", "c1-text", "casino",
+		"do", "add:0")
 	p.expect(http.StatusOK, "Would have matched 2 of the last 3")
 	p = p.submit(draft, "c2-field", "author.ageHours").submit(edit, "state", "on")
 	p.expect(http.StatusBadRequest, "Enter a name for the rule.", "Enter a value for this condition")
@@ -112,7 +113,8 @@ func TestTemplatesAndExemptions(t *testing.T) {
 	}
 	s.open(s.Operator, edit+"&template=words").submit(edit, "c1-text", "zebra").expect(http.StatusOK)
 	s.open(s.Operator, edit+"&template=trusted").submit(edit, "exempt", "Blocked words").expect(http.StatusOK)
-	s.open(s.Operator, edit+"&rule=Blocked+words").submit(edit, "name", "Zebras").expect(http.StatusOK, "Exempts from Zebras")
+	s.open(s.Operator, edit+"&rule=Blocked+words").submit(edit, "name", "Zebras").
+		expect(http.StatusOK, "Exempts from Zebras")
 	s.open(s.Operator, list).submit(list, "do", "delete", "name", "Zebras").expect(http.StatusConflict, "Trusted members")
 }
 

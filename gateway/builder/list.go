@@ -111,7 +111,8 @@ func (g *Handlers) updateRule(c *edge.Call, name string, change func(*conditions
 func (s *ruleSet) remove(name string) error {
 	for _, r := range s.Rules {
 		if r.Name != name && slices.Contains(r.Exempt, name) {
-			return domain.Errorf(domain.Conflict, "The rule “%s” exempts content from this rule. Edit it first.", r.Name)
+			return domain.Errorf(domain.Conflict,
+				"The rule “%s” exempts content from this rule. Edit it first.", r.Name)
 		}
 	}
 	s.Rules = slices.DeleteFunc(s.Rules, func(r conditions.Rule) bool { return r.Name == name })

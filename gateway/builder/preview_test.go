@@ -82,7 +82,10 @@ func TestPreviewShowsOnlyVisibleContent(t *testing.T) {
 		}
 	}
 	must(member.DeletePost(s.ctx, post.ID, "*"))
-	s.eventually("the deleted post is left out", func() bool { p := preview(); return p.Evaluated+uint64(len(p.Samples)) == 0 })
+	s.eventually("the deleted post is left out", func() bool {
+		p := preview()
+		return p.Evaluated == 0 && len(p.Samples) == 0
+	})
 }
 
 // The scan finds a space's decisions between long runs of another space's decisions in the same slot.

@@ -30,7 +30,8 @@ func (b *tab) idle() {
 func (b *tab) press(selector string) {
 	b.t.Helper()
 	b.idle()
-	if !ask[bool](b, fmt.Sprintf(`(e => { e?.focus(); e?.click(); return !!e })(document.querySelector(%s))`, quoted(selector))) {
+	const click = `(e => { e?.focus(); e?.click(); return !!e })(document.querySelector(%s))`
+	if !ask[bool](b, fmt.Sprintf(click, quoted(selector))) {
 		b.fatal(fmt.Errorf("there is no %s", selector))
 	}
 }

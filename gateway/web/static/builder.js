@@ -36,7 +36,8 @@
    * @param {string} name
    * @param {(detail: {xhr: XMLHttpRequest, target: HTMLElement, shouldSwap: boolean}) => void} handle
    */
-  const on = (name, handle) => form.addEventListener(`htmx:${name}`, (e) => handle(/** @type {CustomEvent} */ (e).detail));
+  const on = (name, handle) =>
+    form.addEventListener(`htmx:${name}`, (e) => handle(/** @type {CustomEvent} */ (e).detail));
 
   /** @param {string} id */
   const control = (id) => /** @type {Control | null} */ (document.getElementById(id));
@@ -53,7 +54,8 @@
     focused = target.contains(document.activeElement) ? document.activeElement?.id ?? "" : null;
     expanded = [...target.querySelectorAll("details[open] > summary")].map((summary) => summary.id);
     const sent = sentAfter.get(xhr) ?? editCount;
-    unsent = [...edits].filter(([, at]) => at > sent).flatMap(([id]) => control(id) ?? []).filter((c) => target.contains(c));
+    unsent = [...edits].filter(([, at]) => at > sent).flatMap(([id]) => control(id) ?? [])
+      .filter((c) => target.contains(c));
   });
 
   /**
