@@ -217,6 +217,12 @@ func (c *change) publish(published func()) {
 			p.recent.put(id, &s.now, commentCost+len(s.now.Text)+len(s.now.ShownText))
 		}
 	}
+	if len(p.days) > daysKept {
+		clear(p.days)
+	}
+	for day, f := range c.days {
+		p.days[day] = f.Numbers()
+	}
 	c.publishDocuments()
 	p.mu.Lock()
 	defer p.mu.Unlock()

@@ -27,6 +27,7 @@ const (
 	recentBytes     = 4 << 20
 	countsKept      = 40_000
 	namesKept       = 16_000
+	daysKept        = 4096
 	noticedKept     = 16_000
 	segmentDocs     = 16_384
 	segmentPostings = 400_000
@@ -62,6 +63,7 @@ type Projection struct {
 	logged  uint64                    // number of the next key of kindLog
 	noticed *cache[int]               // notices written to users since they were last trimmed
 	tickets map[domain.Slot]*frontier // of each slot's tickets, by ID
+	days    map[ledgerDay][]uint64    // recently committed statistics
 	threads map[domain.ID]*frontier   // of the comments of recently active posts
 	cut     chan struct{}             // closed when no segment is being written
 
@@ -117,6 +119,7 @@ func Open(db *pebble.DB, options ...Option) (*Projection, error) {
 		counts: newCache[counts](countsKept), names: newCache[string](namesKept), noticed: newCache[int](noticedKept),
 		done: make(chan struct{}), cut: make(chan struct{}), feeds: map[Source]*feed{},
 		tickets: map[domain.Slot]*frontier{}, threads: map[domain.ID]*frontier{},
+		days: map[ledgerDay][]uint64{},
 	}
 	for _, o := range options {
 		o(&p.limits)

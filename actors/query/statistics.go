@@ -45,11 +45,15 @@ func (c *change) day(ledger string, at time.Time) (*domain.Figures, error) {
 		return f, nil
 	}
 	f = &domain.Figures{By: map[domain.ID]domain.Decided{}}
-	v, _, err := c.p.get(dayKey(day))
-	if err != nil {
-		return nil, err
+	numbers, cached := c.p.days[day]
+	if !cached {
+		v, _, err := c.p.get(dayKey(day))
+		if err != nil {
+			return nil, err
+		}
+		numbers = readNumbers(v)
 	}
-	f.SetNumbers(readNumbers(v))
+	f.SetNumbers(numbers)
 	c.days[day] = f
 	return f, nil
 }
