@@ -1,6 +1,10 @@
 package shard
 
-import "ticketing/runtime/store"
+import (
+	"bytes"
+
+	"ticketing/runtime/store"
+)
 
 const (
 	// recentBytes bounds one generation of the read cache.
@@ -61,11 +65,19 @@ func (r *readCache) commit(b *batch, index uint64) {
 	r.at(b.base.Base)
 	for _, w := range b.writes {
 		if was, ok := r.young[w.key]; ok {
-			r.young[w.key] = w.val
+			r.young[w.key] = detach(w.val)
 			r.bytes += len(w.val) - len(was)
 		} else if _, ok := r.old[w.key]; ok || w.cache {
-			r.put(w.key, w.val)
+			r.put(w.key, detach(w.val))
 		}
 	}
 	r.base = index
+}
+
+// detach copies a small value, which would otherwise keep its whole arena chunk alive.
+func detach(val []byte) []byte {
+	if len(val) < chunkBytes/16 {
+		return bytes.Clone(val)
+	}
+	return val
 }
