@@ -76,6 +76,10 @@ type Options struct {
 	rest     func(context.Context, time.Duration) // how a backtest rests; default: it waits
 	patience time.Duration                        // with query; default: catchUpTimeout
 
+	// deliverOnly runs only the shards and the rules. Background jobs send commands, whose events could be left behind
+	// when a restore closes the node and drops its logs.
+	deliverOnly bool
+
 	wrapModeration func(shard.Spec) shard.Spec // of tests: makes the service behave like that of another release
 }
 
@@ -238,7 +242,7 @@ func Open(ctx context.Context, cfg config.Config, opts Options) (n *Node, err er
 	if err := n.openReplicas(soon, n.life); err != nil {
 		return n, err
 	}
-	if err := n.startServices(soon, n.life); err != nil {
+	if err := n.startServices(soon, n.life); err != nil || n.opts.deliverOnly {
 		return n, err
 	}
 	return n, n.serveable(ctx, n.life)

@@ -252,7 +252,7 @@ func (t *restore) deliver(ctx context.Context, dir string) error {
 		return err
 	}
 	opts := t.n.opts
-	opts.Log = slog.New(slog.DiscardHandler)
+	opts.Log, opts.deliverOnly = slog.New(slog.DiscardHandler), true
 	n, err := Open(ctx, cfg, opts)
 	if err != nil {
 		return fmt.Errorf("delivering pending events: %w", err)

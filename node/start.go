@@ -137,7 +137,7 @@ func (n *Node) startServices(ctx, running context.Context) error {
 	n.spaces = rollout.NewSpaces(n.rules)
 	n.users = users.NewClient(n.sys, secrets.Slot, n.opts.Now)
 	// The rules are in place before the first item can arrive: a set without rules holds everything. In a cluster they are already.
-	if err := n.whenAlone(ctx, running, "built-in rules", n.rules.Establish); err != nil {
+	if err := n.whenAlone(ctx, running, "built-in rules", n.rules.Establish); err != nil || n.opts.deliverOnly {
 		return err
 	}
 	copied := make(chan error, 1)

@@ -11,6 +11,8 @@
 //
 // Snapshots are opened in descending order of service number, so users is second to last and control is last. Every
 // item's author is therefore in the backup, and no moderation shard has a rule set that the control service lacks.
+// Within a service, shard 0 is first. It stores the progress of jobs such as recalls, so a restored job repeats some
+// work in the other shards instead of skipping it.
 //
 // # Format
 //

@@ -1,6 +1,7 @@
 package backup
 
 import (
+	"cmp"
 	"context"
 	"crypto/rand"
 	"errors"
@@ -71,8 +72,8 @@ func Begin(ctx context.Context, src Source, o Options) (r *Running, err error) {
 	if r.keys, err = sealedKeys(ctx, src, o.Recipient); err != nil {
 		return r, domain.Wrap(op, err)
 	}
-	// From the last service to control; see the package's comment.
-	slices.SortFunc(r.shards, func(a, b Shard) int { return int(b.ID()) - int(a.ID()) })
+	// From the last service to control, each from its first shard; see the package's comment.
+	slices.SortFunc(r.shards, func(a, b Shard) int { return cmp.Or(b.Number-a.Number, a.Index-b.Index) })
 	id := rand.Text()
 	defer r.thaw(ctx, src, id)
 	until := o.Now().Add(freezeFor)
