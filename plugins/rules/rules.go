@@ -50,19 +50,31 @@ func Builtin() []Rule {
 
 // ConfigOf returns the configuration that the built-in rule with a module's digest comes with, nil
 // if there is no such rule.
-func ConfigOf(module domain.Digest) []byte { return find(module).Config }
-
-// LimitsOf returns the limits that a rule begins with whose first version is a module; zero unless that is built in.
-func LimitsOf(module domain.Digest) domain.RuleLimits { return find(module).Limits }
-
-// find returns the built-in rule with a module, the zero rule if there is none.
-func find(module domain.Digest) Rule {
+func ConfigOf(module domain.Digest) []byte {
 	for _, b := range Builtin() {
 		if domain.DigestOf(b.Module) == module {
-			return b
+			return b.Config
 		}
 	}
-	return Rule{}
+	return nil
+}
+
+// LimitsOf returns the limits that a rule begins with whose first version is a module; zero unless that is built in.
+func LimitsOf(module domain.Digest) domain.RuleLimits {
+	name := releasedModules[module.String()]
+	for _, b := range Builtin() {
+		if b.Name == name || domain.DigestOf(b.Module) == module {
+			return b.Limits
+		}
+	}
+	return domain.RuleLimits{}
+}
+
+// releasedModules names the modules of earlier releases that need their rule's limits. Spaces keep running them after
+// an upgrade, and cannot set limits of their own.
+var releasedModules = map[string]string{
+	"sha256:5762f3e71a5400689807f06c88524e6ceda498af44ce9967da163fcf49922eef": "toxicity",   // 916abab
+	"sha256:7f154496ef096491788cd96cd8662b84bbae9a9fe12c731b4f9871f350e5682e": "conditions", // 916abab
 }
 
 // builtin returns a rule. former are the digests of the configurations that it has come with before.
