@@ -3,6 +3,8 @@ package node
 import (
 	"testing"
 
+	"github.com/cockroachdb/pebble/v2/vfs"
+
 	"ticketing/domain"
 )
 
@@ -28,4 +30,15 @@ func TestPreviewOnCluster(t *testing.T) {
 	eventually(t, "every shard has three voters", func() bool { return allVote(nodes[0]) })
 	closeNode(t, nodes[2])
 	check(nodes[:2])
+}
+
+// A node of release 916abab cannot answer a preview's queries.
+func TestPreviewWaitsForFormat6(t *testing.T) {
+	t.Parallel()
+	n := program{newest: domain.Format6 - 1}.open(t, vfs.NewMem())
+	defer closeNode(t, n)
+	_, err := n.Services().Previews.PreviewRules(t.Context(), domain.PreviewRequest{Config: []byte("{}")})
+	if domain.KindOf(err) != domain.Conflict {
+		t.Errorf("got %v, want a conflict", err)
+	}
 }

@@ -50,7 +50,7 @@ func (e Editor) DraftConditions(ctx context.Context, space string, config []byte
 	m := e.spaces.rules
 	r, ruleErr := e.Conditions(ctx, space)
 	versions, versionsErr := m.control.Versions(ctx)
-	if err := cmp.Or(ruleErr, versionsErr); err != nil {
+	if err := cmp.Or(m.needsFormat6(), ruleErr, versionsErr); err != nil {
 		return r, domain.Wrap(op, err)
 	}
 	v, err := control.ConditionsVersion(&r, versions)
