@@ -140,6 +140,9 @@ func (m *Controller) prepareChanged(ctx context.Context, set, next domain.RuleSe
 	if next.Generation == set.Generation {
 		return nil
 	}
+	if err := m.runInlineTests(ctx, &set, &next); err != nil {
+		return err
+	}
 	if err := m.engine.Prepare(ctx, next); err != nil {
 		return err
 	}

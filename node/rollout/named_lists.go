@@ -128,8 +128,8 @@ func (e Editor) SaveNamedList(ctx context.Context, c domain.SaveNamedList) (doma
 	return saved.List, domain.Wrap(op, err)
 }
 
-// trySpaces loads the rule of every space that uses a list with the list's new version. A rule that no longer loads,
-// for example because one of its tests fails, would hold all content of its space.
+// trySpaces loads the rule of every space that uses a list with the list's new version, and runs its tests. A rule that
+// no longer loads would hold all content of its space.
 func (e Editor) trySpaces(ctx context.Context, c *domain.SaveNamedList, d domain.Digest) error {
 	m := e.spaces.rules
 	l, err := m.control.NamedList(ctx, c.Space, c.Name)
@@ -143,8 +143,8 @@ func (e Editor) trySpaces(ctx context.Context, c *domain.SaveNamedList, d domain
 		space := spaceRules{m, e.spaces, use.Space}
 		set, err := space.RuleSet(ctx)
 		if err == nil {
-			set = control.WithListVersion(set, c.Name, d, m.now())
-			err = space.starts(ctx, &set, domain.ConditionsRule)
+			next := control.WithListVersion(set, c.Name, d, m.now())
+			err = space.starts(ctx, &set, &next, domain.ConditionsRule)
 		}
 		if domain.KindOf(err) == domain.Invalid {
 			return domain.Errorf(domain.Invalid, "The space %s cannot use this version of the list. %s", use.Space,

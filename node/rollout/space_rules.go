@@ -59,15 +59,16 @@ func (s spaceRules) SetRule(ctx context.Context, c domain.SetRule) (domain.RuleS
 }
 
 func (s spaceRules) apply(ctx context.Context, c domain.SetRule, commit commitFunc) (domain.RuleSet, error) {
-	set, err := s.RuleSet(ctx)
+	before, err := s.RuleSet(ctx)
 	if err == nil {
 		err = s.pinChange(ctx, s.slug, &c)
 	}
+	var set domain.RuleSet
 	if err == nil {
-		set, err = s.changed(ctx, set, &c)
+		set, err = s.changed(ctx, before, &c)
 	}
 	if err == nil {
-		err = s.starts(ctx, &set, c.Name)
+		err = s.starts(ctx, &before, &set, c.Name)
 	}
 	if err != nil {
 		return domain.RuleSet{}, err
@@ -79,7 +80,7 @@ func (s spaceRules) apply(ctx context.Context, c domain.SetRule, commit commitFu
 }
 
 // starts reports why a space could not run a set in which one rule has changed.
-func (s spaceRules) starts(ctx context.Context, set *domain.RuleSet, name string) error {
+func (s spaceRules) starts(ctx context.Context, before, set *domain.RuleSet, name string) error {
 	var active, shadows []domain.Rule
 	var trial domain.RuleSet
 	for _, r := range set.Rules {
@@ -102,8 +103,13 @@ func (s spaceRules) starts(ctx context.Context, set *domain.RuleSet, name string
 		return err
 	}
 	j, err := s.engine.Open(ctx, trial)
-	if err == nil {
-		j.Close()
+	if err != nil {
+		return err
+	}
+	defer j.Close()
+	for _, r := range trial.Rules {
+		r.Name = name // as the space's own set has it
+		err = s.runInlineTests(ctx, before, &domain.RuleSet{Rules: []domain.Rule{r}})
 	}
 	return err
 }

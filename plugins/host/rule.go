@@ -158,16 +158,13 @@ func (h *Host) load(ctx context.Context, w want) (*loadedRule, error) {
 	return l, nil
 }
 
-// checkConfig does the part of loading that depends on the manifest: the rule set, the schema and the rules' tests.
+// checkConfig does the part of loading that depends on the manifest: the rule set and the schema.
 func (h *Host) checkConfig(ctx context.Context, l *loadedRule, config []byte) error {
 	fetch := func(d domain.Digest) ([]byte, error) { return h.fetch(ctx, d) }
 	if err := l.sets.compileRules(l.version.admitted, l.key.words, config, fetch); err != nil {
 		return err
 	}
-	if err := checkSchema(l.version.schema, config); err != nil {
-		return err
-	}
-	return h.runRuleTests(l)
+	return checkSchema(l.version.schema, config)
 }
 
 // versionOf returns a version and holds it. held: loading

@@ -10,7 +10,7 @@ import (
 	"ticketing/internal/conditions"
 )
 
-// ruleTestFuel bounds the fuel that all tests of a rule set use, and so the time that loading it takes.
+// ruleTestFuel bounds the fuel that all tests of a rule set use, and so the time that saving it takes.
 const ruleTestFuel = 50_000_000
 
 // runRuleTests runs the tests of a rule set. The first one that fails is Invalid.
@@ -48,7 +48,7 @@ func (h *Host) testRule(l *loadedRule, i int, fuel *int64) error {
 		sample := describeSample(&test.Item)
 		matched := slices.ContainsFunc(o.Matches, func(m domain.RuleMatch) bool { return m.Name == r.Name })
 		switch *fuel -= int64(o.Fuel); {
-		case o.Failure == failedLate: // a busy machine must not keep a committed rule set from loading
+		case o.Failure == failedLate: // a busy machine must not fail a test
 		case o.Failure != "":
 			return problem(path, "the rule %q failed on the sample %s (%s)", r.Name, sample, o.Failure)
 		case *fuel < 0:

@@ -12,7 +12,7 @@ import (
 // Try implements domain.RuleConsole. Only the active version of the rule is asked, under the rule's own limits.
 func (h *Host) Try(ctx context.Context, rule domain.Rule, item *domain.Item) (domain.RuleOutcome,
 	[]domain.RuleLog, error) {
-	j, err := h.alone(ctx, rule, h.wordsVersion())
+	j, err := h.tested(ctx, rule)
 	if err != nil {
 		return domain.RuleOutcome{}, nil, domain.Wrap("host.Try", err)
 	}
@@ -24,11 +24,25 @@ func (h *Host) Try(ctx context.Context, rule domain.Rule, item *domain.Item) (do
 
 // Consult implements domain.RuleConsole.
 func (h *Host) Consult(ctx context.Context, rule domain.Rule) (domain.Judge, error) {
-	j, err := h.alone(ctx, rule, h.wordsVersion())
+	j, err := h.tested(ctx, rule)
 	if err != nil {
 		return nil, domain.Wrap("host.Consult", err)
 	}
 	j.rules[0].active.call.log = func(domain.RuleLog) {}
+	return j, nil
+}
+
+// tested is alone for a configuration whose inline tests must pass. Prepare, Open and Replay do not run those tests, so
+// that a stored configuration still loads if a later release matches text differently.
+func (h *Host) tested(ctx context.Context, rule domain.Rule) (*judge, error) {
+	j, err := h.alone(ctx, rule, h.wordsVersion())
+	if err != nil {
+		return nil, err
+	}
+	if err := h.runRuleTests(j.rules[0].active.loaded); err != nil {
+		j.Close()
+		return nil, named(&rule, err)
+	}
 	return j, nil
 }
 

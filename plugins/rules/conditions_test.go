@@ -175,14 +175,18 @@ func TestConditionsRefusals(t *testing.T) {
 	} {
 		r := builtinRule("conditions", `{"rules": [{"name": "Bets", `+rule+`}]}`)
 		_, _, tried := h.Try(t.Context(), r, newItem("x"))
-		for _, err := range []error{tried, h.Prepare(t.Context(), domain.RuleSet{Generation: 1, Rules: []domain.Rule{r}})} {
+		check := func(err error, want string) {
 			if want == "" && err == nil {
-				continue
+				return
 			}
 			if want == "" || domain.KindOf(err) != domain.Invalid || !strings.Contains(err.Error(), want) {
 				t.Errorf("got %v, want %s", err, want)
 			}
 		}
+		if check(tried, want); strings.Contains(want, ".tests[") {
+			want = "" // a stored configuration loads even if its tests fail
+		}
+		check(h.Prepare(t.Context(), domain.RuleSet{Generation: 1, Rules: []domain.Rule{r}}), want)
 	}
 }
 
