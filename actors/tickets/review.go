@@ -8,10 +8,11 @@ import (
 const queuedText = "A rule published this and queued it for review."
 
 // queueForReview files a report on behalf of a rule that published content and asked for a review. Users' reports join
-// that ticket, and rejecting it removes the content.
+// that ticket, and rejecting it removes the content. Only a decision from [domain.Format6] on asks for a review, so the
+// format is not checked here: this node may hear of the upgrade later than the one that decided.
 func queueForReview(tx *shard.Tx, e *domain.Moderated) {
 	d := &e.Decision
-	if !d.Review || d.Editor != nil || e.Undone || tx.Format() < domain.Format6 {
+	if !d.Review || d.Editor != nil || e.Undone {
 		return
 	}
 	if t, ok := openAbout(tx, d.Author, domain.TicketReport, d.Subject); ok {

@@ -1,0 +1,25 @@
+package tickets
+
+import (
+	"testing"
+
+	"ticketing/domain"
+	"ticketing/runtime/shard"
+)
+
+// The node that leads a tickets shard can hear of an upgrade later than the one that decided.
+func TestReviewIsQueuedBeforeTheShardKnowsTheFormat(t *testing.T) {
+	d := newDesk(t)
+	d.format.Store(domain.Format6 - 1)
+	decision := domain.Decision{ID: domain.NewID(0, d.at, 1), Kind: domain.KindPost, Subject: domain.NewID(0, d.at, 2),
+		Rev: 1, Author: domain.NewID(0, d.at, 3), Status: domain.Approved, Review: true}
+	d.decided(decision)
+	var queued bool
+	err := d.actors[Name].Read(func(v *shard.View) error {
+		queued = v.Has(openKey(decision.Author, domain.TicketReport, decision.Subject))
+		return nil
+	})
+	if err != nil || !queued {
+		t.Errorf("the content was not queued: %v", err)
+	}
+}
