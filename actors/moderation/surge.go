@@ -1,6 +1,7 @@
 package moderation
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"slices"
@@ -51,6 +52,14 @@ type fallback struct {
 type fallbacks struct {
 	Version uint64     `cbor:"1,keyasint,omitempty"`
 	Rules   []fallback `cbor:"2,keyasint,omitempty"`
+	// Epoch is set in the copies to that of shard 0. A recovery starts a new epoch, and can set Version back.
+	Epoch uint64 `cbor:"3,keyasint,omitempty"`
+}
+
+// replaces reports whether f must replace a shard's copy.
+func (f *fallbacks) replaces(have *fallbacks) bool {
+	newer := cmp.Or(cmp.Compare(f.Epoch, have.Epoch), cmp.Compare(f.Version, have.Version)) > 0
+	return newer && f.Version+have.Version > 0
 }
 
 func fallbacksKey(home domain.Slot) shard.Key {
@@ -118,11 +127,12 @@ func snoozeFallbacks(tx *shard.Tx, t *domain.Ticket) {
 type shardTraffic struct {
 	Traffic   traffic   `cbor:"1,keyasint"`
 	Fallbacks fallbacks `cbor:"2,keyasint"`
+	Epoch     uint64    `cbor:"3,keyasint"`
 }
 
 // drainTraffic returns and resets the counts in memory. Counts that get lost only delay a detection.
 func (s *service) drainTraffic(v *shard.View, home *domain.Slot) (out shardTraffic, err error) {
-	out.Traffic, s.traffic = s.traffic, traffic{}
+	out.Epoch, out.Traffic, s.traffic = v.Epoch(), s.traffic, traffic{}
 	v.Get(fallbacksKey(*home), &out.Fallbacks)
 	return out, nil
 }
@@ -135,7 +145,7 @@ type copyFallbacks struct {
 
 func takeFallbacks(tx *shard.Tx, c *copyFallbacks) (struct{}, error) {
 	var have fallbacks
-	if tx.Get(fallbacksKey(c.Home), &have); have.Version < c.Fallbacks.Version {
+	if tx.Get(fallbacksKey(c.Home), &have); c.Fallbacks.replaces(&have) {
 		tx.Put(fallbacksKey(c.Home), &c.Fallbacks)
 	}
 	return struct{}{}, nil
@@ -164,8 +174,9 @@ func (c Client) CheckSurges(ctx context.Context) error {
 	if errs[0] == nil && len(observed.Traffic.Evaluated) > 0 {
 		current, _, errs[0] = system.Command[fallbacks](ctx, c.sys, Name, 0, opObserveTraffic, observed)
 	}
+	current.Epoch = shards[0].Epoch
 	for i := 1; i < n && errs[0] == nil; i++ {
-		if errs[i] == nil && shards[i].Fallbacks.Version < current.Version {
+		if errs[i] == nil && current.replaces(&shards[i].Fallbacks) {
 			cmd := &copyFallbacks{Home: c.first(i), Fallbacks: current}
 			_, _, errs[i] = system.Command[struct{}](ctx, c.sys, Name, cmd.Home, opTakeFallbacks, cmd)
 		}
