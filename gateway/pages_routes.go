@@ -123,6 +123,8 @@ func (g *Gateway) pageRoutes(moduleSize int) []edge.Route {
 			Limit: edge.ListLimit + formOverhead, Handler: g.rules.ListsForm, Timeout: edge.ImportExpiry},
 		{Method: "GET", Pattern: "/plugins/{name}/lists/file", Access: edge.Operator, Handler: g.rules.ListFile},
 		{Method: "GET", Pattern: "/plugins/{name}/conditions", Access: edge.Operator, Handler: g.rules.ConditionsPage},
+		{Method: "POST", Pattern: "/plugins/{name}/conditions", Access: edge.Operator, Proven: true,
+			Limit: edge.RuleLimit, Handler: g.rules.ConditionsForm, Timeout: edge.ImportExpiry},
 		{Method: "GET", Pattern: "/moderation/rules", Access: edge.Moderator, Handler: g.builder.ListPage},
 		{Method: "POST", Pattern: "/moderation/rules", Access: edge.Moderator, Proven: true, Limit: edge.TextLimit,
 			Handler: g.builder.ListForm, Timeout: edge.ImportExpiry},
