@@ -175,8 +175,9 @@ func (s *service) checkBacktestSpace(tx *shard.Tx, c *domain.StartBacktest) erro
 	if c.Space == domain.FirstSpace {
 		return nil
 	}
-	if c.CPU > defaultCPU && !c.By.Operates(domain.FirstSpace) {
-		return domain.InvalidField("cpu", "The CPU share of a space's backtest must be at most %v.", defaultCPU)
+	// One backtest runs at a time, so a lower share would only make everyone else wait longer.
+	if c.CPU != 0 && c.CPU != defaultCPU && !c.By.Operates(domain.FirstSpace) {
+		return domain.InvalidField("cpu", "The CPU share of a space's backtest must be %v.", defaultCPU)
 	}
 	_, err := s.space(&tx.View, &bySlug{c.Space})
 	return cmp.Or(domain.NeedsFormat(tx.Format(), domain.Format6), err)
@@ -277,12 +278,13 @@ func end(tx *shard.Tx, b *storedBacktest, state domain.BacktestState) {
 	tx.Emit(&domain.BacktestChanged{Backtest: b.Backtest})
 }
 
-// claimBacktest gives a runner the backtest that runs, as its runner may be gone, or else the one that waits longest;
-// the zero one if there is nothing to do. Whoever ran it until now cannot save any more.
+// claimBacktest gives a runner the backtest that runs, as its runner may be gone, or else the one that waits longest,
+// the server's before those of spaces; the zero one if there is nothing to do. Whoever ran it until now cannot save
+// any more.
 func (s *service) claimBacktest(tx *shard.Tx, c *claimBacktest) (domain.Backtest, error) {
 	var next *storedBacktest
 	eachBacktest(&tx.View, func(b *storedBacktest) {
-		if b.Backtest.State == domain.BacktestRunning || next == nil && b.Backtest.State == domain.BacktestQueued {
+		if !b.Backtest.State.Ended() && (next == nil || urgency(&b.Backtest) > urgency(&next.Backtest)) {
 			next = b
 		}
 	})
@@ -299,6 +301,16 @@ func (s *service) claimBacktest(tx *shard.Tx, c *claimBacktest) (domain.Backtest
 		tx.Emit(&domain.BacktestChanged{Backtest: next.Backtest})
 	}
 	return whole(&tx.View, next.Backtest), nil
+}
+
+func urgency(b *domain.Backtest) int {
+	switch {
+	case b.State == domain.BacktestRunning:
+		return 2
+	case b.Space == domain.FirstSpace:
+		return 1
+	}
+	return 0
 }
 
 // saveBacktest keeps a runner's progress. It returns the state that the backtest then has: a runner whose

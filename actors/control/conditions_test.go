@@ -209,3 +209,18 @@ func TestSpacesHaveTheirOwnBacktestQuota(t *testing.T) {
 		t.Errorf("%d backtests, want the server's and ten of the space: %v", len(all), err)
 	}
 }
+
+func TestSpacesCannotStallTheServersBacktests(t *testing.T) {
+	e := newEditing(t, control.Policy{})
+	cmd := domain.StartBacktest{By: domain.Principal{Roles: domain.RoleUser | domain.RoleOperator, Space: "chess"},
+		Space: "chess", Rule: domain.ConditionsRule, Digest: e.builtin, CPU: 0.01}
+	e.want("a slow backtest", domain.Invalid)(e.StartBacktest(t.Context(), cmd))
+	cmd.CPU = 0
+	e.want("the space's", domain.OK)(e.StartBacktest(t.Context(), cmd))
+	cmd.By, cmd.Space = operator, ""
+	server, err := e.StartBacktest(t.Context(), cmd)
+	must(t, err)
+	if next, _, err := e.ClaimBacktest(t.Context(), "n1"); err != nil || next.ID != server.ID {
+		t.Errorf("claimed %+v, %v; want the server's", next, err)
+	}
+}
