@@ -138,8 +138,16 @@ func hostOf(s string) (string, error) {
 		"%q has no dot; enter a full domain, or .%s to match all domains with that ending", name, name)
 }
 
+// maxNameBytes is more than any valid name has in UTF-8. Punycode takes quadratic time, so the length is checked first.
+const maxNameBytes = 2 << 10
+
+var errTooLong = errors.New("the domain is too long")
+
 // ascii returns the xn-- form of a name, and why it cannot be one.
 func ascii(name string) (string, error) {
+	if len(name) > maxNameBytes {
+		return "", errTooLong
+	}
 	plain, err := domains.ToASCII(name)
 	if err != nil {
 		return "", fmt.Errorf("%q is not a valid domain", name)
@@ -156,7 +164,7 @@ func ascii(name string) (string, error) {
 		case !letters.MatchString(l):
 			return "", fmt.Errorf("%q is not a valid domain", name)
 		case len(l) > 63 || len(plain) > 253:
-			return "", errors.New("the domain is too long")
+			return "", errTooLong
 		}
 	}
 	if number.MatchString(labels[len(labels)-1]) {

@@ -2,18 +2,26 @@ package lists
 
 import (
 	"encoding/csv"
+	"regexp"
 	"slices"
 	"strings"
 )
 
 const columnSeparators = ",;\t"
 
-// domainTable reads the domain column of a table. It reports false if the first line is not such a header.
+var preamble = regexp.MustCompile(`^\s*(?:$|#\s|sep=.\s*$)`)
+
+// domainTable reads the domain column of a table. It reports false if the text does not start with such a header,
+// apart from comments and Excel's "sep=" line.
 func domainTable(text string) (*List, bool) {
-	first, _, _ := strings.Cut(strings.TrimSpace(text), "\n")
-	if strings.HasPrefix(first, "# ") {
-		return nil, false
+	first, skipped := "", 0
+	for first = range strings.Lines(text) {
+		if !preamble.MatchString(first) {
+			break
+		}
+		text, skipped = text[len(first):], skipped+1
 	}
+	first = strings.TrimSpace(first)
 	r := csv.NewReader(strings.NewReader(text))
 	r.LazyQuotes, r.FieldsPerRecord = true, -1
 	if i := strings.IndexAny(first, columnSeparators); i >= 0 {
@@ -27,7 +35,7 @@ func domainTable(text string) (*List, bool) {
 	l := &List{}
 	for row, err := r.Read(); err == nil; row, err = r.Read() { // with these settings the only error is io.EOF
 		line, _ := r.FieldPos(0)
-		switch {
+		switch line += skipped; {
 		case strings.HasPrefix(row[0], "# "):
 		case len(row) <= domain:
 			l.addDomains(line, strings.Join(row, string(r.Comma)))
