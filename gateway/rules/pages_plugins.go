@@ -69,7 +69,7 @@ func (g *Handlers) pluginCards(c *edge.Call) ([]pluginCard, domain.RuleSet, erro
 	if err != nil {
 		return nil, set, domain.Wrap(op, err)
 	}
-	all, err := g.Services.Plugins.Plugins(c.Context())
+	all, err := c.Rules().Plugins(c.Context())
 	if err != nil {
 		return nil, set, domain.Wrap(op, err)
 	}
