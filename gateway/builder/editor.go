@@ -67,10 +67,12 @@ type option struct {
 }
 
 func options(offered, checked []string) (all []option) {
-	for _, value := range slices.Concat(offered, checked) {
-		if o := (option{value, slices.Contains(checked, value)}); !slices.Contains(all, o) {
-			all = append(all, o)
+	index := map[string]int{}
+	for i, value := range slices.Concat(offered, checked) {
+		if _, seen := index[value]; !seen {
+			index[value], all = len(all), append(all, option{Value: value})
 		}
+		all[index[value]].Checked = i >= len(offered)
 	}
 	return all
 }

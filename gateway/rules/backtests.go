@@ -2,6 +2,7 @@ package rules
 
 import (
 	"bytes"
+	"cmp"
 	"math"
 	"net/http"
 	"slices"
@@ -97,7 +98,7 @@ func (in *backtestInput) check() error {
 	} else if k == 'n' {
 		in.Config = nil
 	}
-	return checkKinds("kinds", in.Kinds)
+	return cmp.Or(checkNesting("config", in.Config), checkKinds("kinds", in.Kinds))
 }
 
 func (g *Handlers) StartBacktest(c *edge.Call) error {

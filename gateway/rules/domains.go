@@ -2,6 +2,9 @@ package rules
 
 import (
 	"bytes"
+	"slices"
+
+	"github.com/go-json-experiment/json/jsontext"
 
 	"ticketing/domain"
 	"ticketing/internal/ruleconfig"
@@ -38,10 +41,30 @@ func understand(cmd *domain.SetRule, r *domain.Rule) error {
 	return nil
 }
 
-// understood does so for one config.
+// maxNesting limits the depth of a config from a form, as the API does for a request body. Indenting and comparing a
+// config take time and memory of its size times its depth.
+const maxNesting = 32
+
+func checkNesting(field string, config []byte) error {
+	d := jsontext.NewDecoder(bytes.NewReader(config), jsontext.AllowDuplicateNames(true),
+		jsontext.AllowInvalidUTF8(true))
+	for d.StackDepth() <= maxNesting {
+		if _, err := d.ReadToken(); err != nil { // the end, or a syntax error that validation reports
+			return nil
+		}
+	}
+	return domain.InvalidField(field, "The config must not be nested more than %d levels deep.", maxNesting)
+}
+
+// understood is [understand] for one config.
 func understood(field string, config *[]byte, before ...[]byte) error {
 	if len(*config) == 0 || bytes.Equal(*config, []byte("null")) {
 		return nil
+	}
+	if !slices.ContainsFunc(before, func(old []byte) bool { return bytes.Equal(old, *config) }) {
+		if err := checkNesting(field, *config); err != nil {
+			return err
+		}
 	}
 	next, err := ruleconfig.Understood(*config, before...)
 	if err != nil {

@@ -106,7 +106,11 @@ func formLabels(f *edge.Form) ([]api.Label, error) {
 			"the item's ID or key, and its label.", MaxLabelsFile>>20)
 	}
 	var set labels.Set
-	if err := set.Read("", bytes.NewReader(f.File), labels.Columns{}); err != nil {
+	_, err := uploadedText(f) // checks the decompressed size
+	if err == nil {
+		err = set.Read("", bytes.NewReader(f.File), labels.Columns{})
+	}
+	if err != nil {
 		return nil, domain.InvalidField("labels", "The labels file could not be read: %v.", err)
 	}
 	if len(set.Labels) == 0 {

@@ -1,7 +1,6 @@
 package rules
 
 import (
-	"bytes"
 	"fmt"
 	"net/http"
 	"slices"
@@ -12,7 +11,6 @@ import (
 	"ticketing/gateway/edge"
 	"ticketing/gateway/web"
 	"ticketing/internal/text/lists"
-	"ticketing/internal/textfile"
 )
 
 const namedListsPath = "/moderation/lists"
@@ -90,11 +88,11 @@ func (in *namedListForm) entries(f *edge.Form, stored []string) (entries []strin
 	} else if entries, err = in.appendEntries(entries, "entries", in.Text); err != nil {
 		return nil, err
 	}
-	file, err := textfile.All(bytes.NewReader(f.File))
+	file, err := uploadedList(f)
 	if err != nil {
-		return nil, domain.InvalidField("file", "The file could not be read: %v.", err)
+		return nil, err
 	}
-	fromFile, err := in.appendEntries(nil, "file", string(file))
+	fromFile, err := in.appendEntries(nil, "file", file)
 	if err == nil && len(fromFile) == 0 {
 		err = domain.InvalidField("file", "The file contains no entries.")
 	}

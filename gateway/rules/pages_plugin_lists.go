@@ -1,7 +1,6 @@
 package rules
 
 import (
-	"bytes"
 	"net/http"
 	"net/url"
 	"slices"
@@ -13,7 +12,6 @@ import (
 	"ticketing/gateway/web"
 	"ticketing/internal/ruleconfig"
 	"ticketing/internal/text/lists"
-	"ticketing/internal/textfile"
 )
 
 // shownList is up to how many bytes a list is shown to be edited whole. A longer one is downloaded, changed, and sent
@@ -214,11 +212,11 @@ func listChange(f *edge.Form) (in *api.RuleListChange, field string, err error) 
 		if field, text = "more", f.Get("more"); f.FileName == "" {
 			break
 		}
-		file, err := textfile.All(bytes.NewReader(f.File))
+		file, err := uploadedList(f)
 		if err != nil {
-			return nil, "", domain.InvalidField("file", "The file could not be read: %v.", err)
+			return nil, "", err
 		}
-		if field, text = "file", string(file)+"\n"+text; f.Get("whole") != "" {
+		if field, text = "file", file+"\n"+text; f.Get("whole") != "" {
 			in.Mode = "replace"
 		}
 	}

@@ -15,6 +15,7 @@ import (
 const (
 	maxShownValues = 20
 	maxShownLength = 400 // characters of one value
+	maxShownName   = 120 // characters of one element of a path, which every change below it repeats
 )
 
 // A Change is one difference between two configurations.
@@ -74,14 +75,14 @@ var structural = []string{"rules", "when", "all", "any", "value"}
 
 func (d *differ) compareObjects(path []string, a, b map[string]any) {
 	if leaf := asCondition(b); leaf != nil && leaf.IsLeaf() {
-		path = append(slices.Clip(path), d.subject(leaf))
+		path = append(slices.Clip(path), truncate(d.subject(leaf), maxShownName))
 	}
 	keys := slices.AppendSeq(slices.Collect(maps.Keys(a)), maps.Keys(b))
 	slices.Sort(keys)
 	for _, key := range slices.Compact(keys) {
 		at := path
 		if !slices.Contains(structural, key) {
-			at = append(slices.Clip(path), d.say(key))
+			at = append(slices.Clip(path), truncate(d.say(key), maxShownName))
 		}
 		d.compare(at, a[key], b[key])
 	}
@@ -139,7 +140,7 @@ func identity(v any) (id string, name []string) {
 	}
 	for _, key := range []string{"name", "label", "signal"} {
 		if text, ok := object[key].(string); ok {
-			return key + "=" + text, []string{text}
+			return key + "=" + text, []string{truncate(text, maxShownName)}
 		}
 	}
 	return "shape=" + shape(object), nil
@@ -170,17 +171,22 @@ func (d *differ) add(path []string, removed, added []any) {
 	c := Change{Path: path}
 	show := func(values []any) (shown []string) {
 		for _, v := range values[:min(len(values), maxShownValues)] {
-			text := []rune(d.describe(v))
-			if len(text) > maxShownLength {
-				text = append(text[:maxShownLength], '…')
-			}
-			shown = append(shown, string(text))
+			shown = append(shown, truncate(d.describe(v), maxShownLength))
 		}
 		c.Omitted += len(values) - len(shown)
 		return shown
 	}
 	c.Removed, c.Added = show(removed), show(added)
 	d.changes = append(d.changes, c)
+}
+
+func truncate(text string, characters int) string {
+	for i := range text {
+		if characters--; characters < 0 {
+			return text[:i] + "…"
+		}
+	}
+	return text
 }
 
 func (d *differ) describe(v any) string {

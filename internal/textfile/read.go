@@ -59,6 +59,9 @@ func open(r io.Reader, name string) (io.Reader, error) {
 	}
 	switch {
 	case bytes.HasPrefix(head, []byte{0x1f, 0x8b}):
+		if _, nested := r.(*gzip.Reader); nested { // layers multiply the work, and a file can even contain itself
+			return nil, errors.New("this file is compressed more than once; extract it first")
+		}
 		z, err := gzip.NewReader(b)
 		if err != nil {
 			return nil, fmt.Errorf("invalid gzip file: %w", err)
