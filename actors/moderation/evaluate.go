@@ -135,7 +135,7 @@ func (s *service) judgeNew(tx *shard.Tx, item *domain.Item, by *domain.Amendment
 			tx.Put(unaskedKey(item.Author.ID, item.ID), &unasked{item.Rev, rules})
 		}
 	}
-	s.stats.count(tx, key, item, &judged)
+	s.stats.count(tx, key, sampled(tx, item, d.ID, &judged), &judged)
 	if !late {
 		told := moderatedEvent(tx, d)
 		told.First = first

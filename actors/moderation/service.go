@@ -59,6 +59,7 @@ func New(engine domain.RuleEngine, raids *raid.Detector, shards int, log *slog.L
 			shard.Query(opEvidence, s.evidence),
 			shard.Query(opCount, s.count),
 			shard.Query(opStats, s.stats.read),
+			shard.Query(opExcerpts, s.excerpts),
 			shard.Command(opFlushStats, s.stats.flushAll),
 			shard.Query(opLog, s.recent),
 			shard.Query(opRecentCases, s.recentCases),

@@ -12,6 +12,7 @@ import (
 	"ticketing/actors/control"
 	"ticketing/actors/moderation"
 	"ticketing/domain"
+	"ticketing/plugins/backtest"
 	"ticketing/plugins/rules"
 )
 
@@ -114,7 +115,20 @@ func (b *Backtests) Backtests(ctx context.Context, limit int) ([]domain.Backtest
 
 // Backtest implements domain.BacktestService.
 func (b *Backtests) Backtest(ctx context.Context, id domain.ID) (domain.Backtest, error) {
-	return b.control.Backtest(ctx, id)
+	t, err := b.control.Backtest(ctx, id)
+	if err != nil || t.Report == nil || b.format() < domain.Format6 {
+		return t, err
+	}
+	t.Report = new(backtest.Clone(t.Report))
+	var samples []moderation.Sample
+	for _, list := range [][]domain.Sample{t.Report.Caught, t.Report.Released} {
+		for i := range list {
+			s := &list[i]
+			samples = append(samples,
+				moderation.Sample{Author: s.Author, Subject: s.Subject, Text: &s.Text, Reasons: []*string{&s.Detail}})
+		}
+	}
+	return t, b.moderation.LoadExcerpts(ctx, samples, backtest.SampleBytes)
 }
 
 // CancelBacktest implements domain.BacktestService.

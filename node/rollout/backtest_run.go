@@ -125,8 +125,12 @@ func inSpace(page moderation.Page, space string) moderation.Page {
 }
 
 func (r *backtestRun) judge(c *moderation.Case) {
-	r.run.Judge(&backtest.Case{Item: &c.Evidence.Item, Was: c.Was.Status, Rules: c.Was.Rules, Status: c.Status, Human: c.Human,
-		Label: r.truth.Of(c.Evidence.Item.ID)})
+	one := backtest.Case{Item: &c.Evidence.Item, Was: c.Was.Status, Rules: c.Was.Rules, Status: c.Status,
+		Human: c.Human, Label: r.truth.Of(c.Evidence.Item.ID)}
+	if r.format() >= domain.Format6 {
+		one.Excerpt = moderation.ExcerptRef(c.Was.ID)
+	}
+	r.run.Judge(&one)
 }
 
 // breathe comes after each item: it rests for as long as the share of a core asks for, and tells once a second how far it is.

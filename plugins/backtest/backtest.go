@@ -4,6 +4,7 @@ package backtest
 
 import (
 	"bytes"
+	"cmp"
 	"slices"
 	"strings"
 
@@ -13,8 +14,8 @@ import (
 
 // Bounds of a report.
 const (
-	maxSamples  = 50 // of what is newly caught, and as many of what is newly released
-	sampleBytes = 300
+	maxSamples  = 50  // of what is newly caught, and as many of what is newly released
+	SampleBytes = 300 // of a sample's text
 )
 
 // A Label is what is known of an item from elsewhere.
@@ -58,6 +59,8 @@ type Case struct {
 	Status domain.Status        // that counts now
 	Human  bool                 // because a person decided
 	Label  Label
+	// Excerpt, if set, is what a sample has in place of the beginning of the item.
+	Excerpt string
 }
 
 // caught is whether something keeps an item from being published at once.
@@ -195,7 +198,7 @@ func sample(have []domain.Sample, c *Case, o *domain.RuleOutcome) []domain.Sampl
 	if len(have) == maxSamples && less(&s, &have[maxSamples-1]) >= 0 {
 		return have
 	}
-	s.Text, s.Detail = c.Item.Excerpt(sampleBytes), o.Detail
+	s.Text, s.Detail = cmp.Or(c.Excerpt, c.Item.Excerpt(SampleBytes)), o.Detail
 	i, _ := slices.BinarySearchFunc(have, s, func(a, b domain.Sample) int { return less(&a, &b) })
 	have = slices.Insert(have, i, s)
 	return have[:min(len(have), maxSamples)]
