@@ -192,7 +192,11 @@ func (m *Controller) Stats(ctx context.Context, rule string) ([]domain.VersionSt
 	if m.platform() != nil {
 		return nil, nil
 	}
-	return m.moderation.Stats(ctx, rule)
+	stats, err := m.moderation.Stats(ctx, rule)
+	if err == nil && m.needsFormat6() == nil {
+		err = m.moderation.LoadShadowExcerpts(ctx, stats)
+	}
+	return stats, err
 }
 
 // Usage implements domain.PluginService.
