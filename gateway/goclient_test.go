@@ -99,6 +99,7 @@ func TestGoClient(t *testing.T) {
 	w.useBacktests(w.programOf(t, r, w.op))
 	w.useRecalls(w.programOf(t, r, w.op))
 	w.useRules(w.programOf(t, r, w.op))
+	w.programOf(t, r, w.op).useRuleEditor()
 	w.useSpaces(w.programOf(t, r, w.op))
 	w.usePrograms(w.programOf(t, r, w.op))
 	w.useEnd(ann)

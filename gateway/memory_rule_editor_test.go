@@ -5,6 +5,7 @@ import (
 	"slices"
 	"sync"
 
+	goclient "ticketing/client"
 	"ticketing/domain"
 	"ticketing/gateway/edge"
 	"ticketing/gateway/web"
@@ -84,4 +85,28 @@ func (e *memoryEditor) DeleteNamedList(_ context.Context, c domain.DeleteNamedLi
 	defer e.mu.Unlock()
 	e.lists = slices.DeleteFunc(e.lists, func(l domain.NamedList) bool { return l.Name == c.Name })
 	return nil
+}
+
+func (p *goProgram) useRuleEditor() {
+	p.t.Helper()
+	const config = `{"rules":[{"name":"Words","when":{"field":"text","op":"contains","value":["a"]}}]}`
+	before, err := p.Conditions(p.ctx)
+	p.ok(err)
+	saved, err := p.SaveConditions(p.ctx, before.ETag, goclient.ConditionsChange{Config: []byte(config)})
+	p.ok(err)
+	revisions, err := p.RuleRevisions(p.ctx, domain.ConditionsRule)
+	if p.ok(err); !saved.Enabled || len(revisions) != 1 || string(revisions[0].Config) != config {
+		p.t.Fatalf("saved %+v, with the history %+v", saved, revisions)
+	}
+	_, err = p.RestoreRule(p.ctx, domain.ConditionsRule, saved.ETag,
+		goclient.RuleRestore{Generation: revisions[0].Generation})
+	p.ok(err)
+
+	list, err1 := p.SaveNamedList(p.ctx, "casinos", "", goclient.NamedListChange{Kind: "words", Entries: []string{"bet"}})
+	all, err2 := p.NamedLists(p.ctx)
+	read, err3 := p.NamedList(p.ctx, "casinos", 0)
+	p.ok(err1, err2, err3, p.DeleteNamedList(p.ctx, "casinos", list.ETag))
+	if len(all) != 1 || !slices.Equal(read.Entries, []string{"bet"}) {
+		p.t.Errorf("listed %+v, read %+v", all, read)
+	}
 }
