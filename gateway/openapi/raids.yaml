@@ -192,7 +192,7 @@ components:
         textAuthors: {type: integer, description: How many newcomers must post near-duplicates of one text.}
         domainAuthors: {type: integer, description: How many newcomers must link to one domain.}
         windowMinutes: {type: integer, description: The time window in which authors are counted.}
-        minLength: {type: integer, description: Texts with fewer characters are not compared.}
+        minLength: {type: integer, description: Texts with fewer characters count only if many newcomers post different wordings.}
         newcomerDays: {type: integer, description: An older account is not a newcomer.}
         establishedAfter: {type: integer, description: An author with this many approved items in the space is not a newcomer.}
     RaidDetectionChange:

@@ -60,12 +60,12 @@ func (d *Detector) Fingerprint(item *domain.Item) *domain.RaidCandidate {
 		return slices.ContainsFunc(d.Site().TrustedDomains, func(t string) bool { return within(host, t) }) ||
 			slices.ContainsFunc(d.Addresses(item.Space), func(a string) bool { return sameSite(host, a) })
 	})
-	if longEnough(item.Text) { // a new title does not make a new text
-		text = item.Text
-	}
 	s := d.sketchers.Get().(*sketcher)
 	defer d.sketchers.Put(s)
-	sketch := s.sketch(text)
+	sketch := s.sketch(item.Text) // a new title does not make a new text
+	if sketch == nil && item.Title != "" {
+		sketch = s.sketch(text)
+	}
 	if len(sketch) == 0 && len(domains) == 0 {
 		return nil
 	}
@@ -125,7 +125,7 @@ func (d *Detector) Apply(ev *domain.Event) {
 func (d *Detector) match(e *entry) Match {
 	similar := d.index.similarTo(e)
 	name, linked := d.index.linkedWith(e)
-	m := Match{SimilarAuthors: otherAuthors(e, similar), DomainAuthors: otherAuthors(e, linked)}
+	m := Match{SimilarAuthors: similarAuthors(e, similar), DomainAuthors: otherAuthors(e, linked)}
 	byText := m.SimilarAuthors+1 >= domain.RaidTextAuthors || slices.ContainsFunc(similar, grouped)
 	byDomain := m.DomainAuthors+1 >= domain.RaidDomainAuthors
 	if e.Held && !byText && !byDomain { // another node has seen more, and the candidate must get a ticket

@@ -28,7 +28,8 @@ type sketcher struct {
 
 // sketch returns the sketch of a text, or nil if the text is too short to compare.
 func (s *sketcher) sketch(text string) []byte {
-	if !longEnough(text) {
+	whole, n := text, length(text)
+	if n < minShortLength {
 		return nil
 	}
 	s.hashes = s.hashes[:0]
@@ -45,18 +46,24 @@ func (s *sketcher) sketch(text string) []byte {
 		}
 	}
 	slices.Sort(s.hashes)
-	smallest := slices.Compact(s.hashes)
-	smallest = smallest[:min(len(smallest), sketchSize)]
-	sketch := make([]byte, 0, 2*len(smallest))
+	s.hashes = slices.Compact(s.hashes)
+	if n < domain.RaidMinLength && !s.worthComparing(whole) {
+		return nil
+	}
+	smallest := s.hashes[:min(len(s.hashes), sketchSize)]
+	sketch := make([]byte, 0, 2*len(smallest)+1)
 	for _, h := range smallest {
 		sketch = binary.BigEndian.AppendUint16(sketch, h)
+	}
+	if n < domain.RaidMinLength {
+		sketch = append(sketch, shortMark)
 	}
 	return sketch
 }
 
-// longEnough reports whether a text has [domain.RaidMinLength] characters. A run of spaces and punctuation counts as
-// one. Chinese, Japanese and Korean characters count more, because they say more.
-func longEnough(text string) bool {
+// length counts the characters of a text, up to [domain.RaidMinLength]. A run of spaces and punctuation counts as one.
+// Chinese, Japanese and Korean characters count more, because they say more.
+func length(text string) int {
 	halves, gap := 0, true
 	for _, r := range text {
 		wasGap := gap
@@ -72,10 +79,10 @@ func longEnough(text string) bool {
 			halves += 2
 		}
 		if halves >= 2*domain.RaidMinLength {
-			return true
+			return domain.RaidMinLength
 		}
 	}
-	return false
+	return halves / 2
 }
 
 // similar reports whether two sketches have a Jaccard similarity of at least 3/7. That is what two copies of a
