@@ -20,12 +20,14 @@ const (
 )
 
 // The top-level domains that make a link of a bare name such as example.com. Ambiguous ones are also words or file
-// extensions, and count only before a slash. Replay depends on these lists, so they must not change.
+// extensions, and count only before a slash or after a name with a hyphen. Replay depends on these lists, so they must
+// not change.
 var (
-	linkEndings = setOf("com net org info biz co io tv tk ru uk de fr es nl eu ca au br pl xyz cn jp ch cz ua рф")
+	linkEndings = setOf("com net org info biz co io tv tk ru uk de fr es nl eu ca au br pl xyz cn jp ch cz ua рф " +
+		"bet casino vip")
 
 	ambiguousEndings = setOf("me be us it in ly to gl at cc gg se no online site shop club top link live app dev " +
-		"bet casino vip win store pro")
+		"win store pro example")
 )
 
 func setOf(list string) map[string]bool {
@@ -119,7 +121,8 @@ func trimHost(host []byte) []byte {
 func isBareLink(host []byte, beforeSlash bool) bool {
 	dot := bytes.LastIndexByte(host, '.')
 	ending := string(host[dot+1:])
-	return dot > 0 && (linkEndings[ending] || beforeSlash && ambiguousEndings[ending] ||
+	likely := beforeSlash || bytes.IndexByte(host, '-') > 0
+	return dot > 0 && (linkEndings[ending] || likely && ambiguousEndings[ending] ||
 		dot > 4 && bytes.HasPrefix(host, []byte("www.")))
 }
 

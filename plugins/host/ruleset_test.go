@@ -61,6 +61,7 @@ func TestLinks(t *testing.T) {
 	for text, want := range map[string]string{
 		"see http://a.example, www.b.example. and c.com!": "a.example www.b.example c.com",
 		"https://user:pw@a.example:8080/p?q=1.":           "a.example/p?q=1",
+		"casino-royal.example, royal.bet, config.example": "casino-royal.example royal.bet",
 		"[a.com/x](https://b.com/y)":                      "a.com/x b.com/y",
 		"bit.ly/x, but not so.it or main.rs or me@a.com":  "bit.ly/x",
 		"http://10.0.0.1/ http://пример.рф/путь":          "10.0.0.1/ пример.рф/путь",
