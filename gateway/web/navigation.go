@@ -22,6 +22,8 @@ type navEntry struct {
 const (
 	overviewPage = "/admin"
 	queuePage    = "/queue"
+	pluginsPage  = "/plugins"
+	builderPage  = "/moderation/rules"
 	spacesPage   = "/admin/spaces"
 	personIcon   = "M8 7.5a2.75 2.75 0 1 0 0-5.5 2.75 2.75 0 0 0 0 5.5zM2.5 14c.4-2.7 2.5-4 5.5-4s5.1 1.3 5.5 4z"
 )
@@ -34,8 +36,8 @@ var adminSections = []navEntry{
 	{label: "Members", pages: []string{"/spaces/{space}/members"}, icon: personIcon},
 	{label: "Rules", icon: "M8 1.5l5.5 2V8c0 3-2.3 5.3-5.5 6.5C4.8 13.3 2.5 11 2.5 8V3.5z",
 		tabs: []navEntry{
-			{label: "Plugins", pages: []string{"/plugins", "/spaces/{space}/rules"}},
-			{label: "Rule builder", pages: []string{"/moderation/rules"}},
+			{label: "Plugins", pages: []string{pluginsPage, "/spaces/{space}/rules"}},
+			{label: "Rule builder", pages: []string{builderPage}},
 			{label: "Lists", pages: []string{"/moderation/lists"}},
 			{label: "Recall", pages: []string{"/moderation/recall"}},
 			{label: "Lockdown", pages: []string{"/moderation/lockdown"}},
@@ -105,6 +107,9 @@ func (g *Web) adminNavOf(c *edge.Call, moderated edge.Reach) *adminNav {
 		}
 	}
 	operator, current := c.Self().Roles.Has(domain.RoleOperator), currentPage(c.Route.Pattern)
+	if current == pluginsPage && !c.MayOpen(pluginsPage, nav.Space.Slug) { // a moderator sees only the rules' history
+		current = builderPage
+	}
 	for _, section := range adminSections {
 		link := nav.link(&section, current)
 		if link.URL == "" || !operator && (link.URL == overviewPage || link.URL == spacesPage && !g.AnySpace()) {
