@@ -87,6 +87,8 @@ func (g *Gateway) pageRoutes(moduleSize int) []edge.Route {
 		{Method: "POST", Pattern: "/queue/{id}/claim", Access: edge.Moderator, Limit: edge.TextLimit, Handler: g.tickets.ClaimForm},
 		{Method: "POST", Pattern: "/queue/{id}/release", Access: edge.Moderator, Limit: edge.TextLimit, Handler: g.tickets.ReleaseForm},
 		{Method: "POST", Pattern: "/queue/{id}/decide", Access: edge.Moderator, Limit: edge.TextLimit, Handler: g.tickets.DecideForm},
+		{Method: "POST", Pattern: "/queue/{id}/separate", Access: edge.Moderator, Limit: edge.TextLimit,
+			Handler: g.tickets.SeparateCopyForm},
 		{Method: "POST", Pattern: "/queue/{id}/undo", Access: edge.Moderator, Limit: edge.TextLimit, Handler: g.tickets.UndoForm},
 		{Method: "POST", Pattern: "/queue/{id}/escalate", Access: edge.Moderator, Limit: edge.TextLimit, Handler: g.tickets.EscalateForm},
 		{Method: "POST", Pattern: "/queue/{id}/notes", Access: edge.Moderator, Limit: edge.TextLimit, Handler: g.tickets.NoteForm},

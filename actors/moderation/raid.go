@@ -116,6 +116,12 @@ func applyRaid(tx *shard.Tx, e *domain.RaidChanged, c *domain.RaidCopy) bool {
 		return false
 	case h.replaced:
 		return false
+	case e.Outcome == domain.OutcomeSuperseded: // a moderator reviews it separately, so it needs its own ticket
+		if d := h.automatic; d.Raid && !h.superseded {
+			d.Raid = false
+			h.replace(tx, d, evidence.brief())
+		}
+		return false
 	case e.Outcome == domain.OutcomeApprove && e.By.IsZero():
 		if h.superseded {
 			return false

@@ -163,27 +163,32 @@ func raidCopies(v *shard.View, ticket domain.ID, limit int) (copies []domain.Rai
 	return copies
 }
 
-// raidCopyLeft removes a copy from its raid ticket, and closes an open ticket that has no copies left.
+// raidCopyLeft removes a copy from its raid ticket.
 func (s *service) raidCopyLeft(tx *shard.Tx, _ *domain.Event, e *domain.RaidCopyLeft) error {
 	var id domain.ID
 	var t domain.Ticket
 	if !tx.Get(raidKey(tableRaidOf, e.Space, &e.Copy), &id) || !tx.Has(copyKey(id, &e.Copy)) || !tx.Get(key(id), &t) {
 		return nil
 	}
-	tx.Delete(copyKey(id, &e.Copy))
+	removeCopy(tx, &t, &e.Copy)
+	return nil
+}
+
+// removeCopy removes a copy from a raid ticket, and closes an open ticket that has no copies left.
+func removeCopy(tx *shard.Tx, t *domain.Ticket, c *domain.RaidCopy) {
+	tx.Delete(copyKey(t.ID, c))
 	if t.Raid.Copies--; t.Raid.Copies == 0 {
 		t.Raid.Domain = "" // it came from the content
 	}
-	if t.Raid.Example.Subject == e.Copy.Subject {
+	if t.Raid.Example.Subject == c.Subject {
 		t.Raid.Example = domain.RaidCopy{}
-		for _, other := range raidCopies(&tx.View, id, 1) {
+		for _, other := range raidCopies(&tx.View, t.ID, 1) {
 			t.Raid.Example = other
 		}
 	}
 	if t.Raid.Copies == 0 && t.State == domain.TicketOpen {
-		closeOpen(tx, &t, domain.OutcomeWithdrawn, noCopiesLeft)
+		closeOpen(tx, t, domain.OutcomeWithdrawn, noCopiesLeft)
 	} else {
-		changed(tx, &t)
+		changed(tx, t)
 	}
-	return nil
 }

@@ -24,6 +24,7 @@ const (
 	opEscalate
 	opCase
 	opUndo
+	opSeparateCopy
 )
 
 // New returns what the service answers and listens to. raids is the node's raid detector.
@@ -41,6 +42,7 @@ func New(raids *raid.Detector) shard.Spec {
 			shard.Command(opEscalate, s.escalate),
 			shard.Query(opCase, s.timeline),
 			shard.Command(opUndo, s.undo),
+			shard.Command(opSeparateCopy, s.separateCopy),
 		},
 		Subscriptions: []shard.Subscription{{
 			Producer: "moderation", Route: shard.ByAuthor,

@@ -71,6 +71,14 @@ type Services struct {
 	Apps        Apps
 	Webhooks    domain.WebhookService
 	RuleEditor  domain.RuleEditor
+	Raids       Raids
+}
+
+// Raids changes raid tickets.
+type Raids interface {
+	// SeparateCopy takes one copy out of an open raid ticket. The copy stays held, and gets a ticket of its own.
+	SeparateCopy(ctx context.Context, m domain.Meta, by domain.Principal, ticket, subject domain.ID) (
+		domain.TicketChange, error)
 }
 
 // Suggestions are what people elsewhere say of texts.

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"slices"
 	"strconv"
+	"strings"
 	"time"
 
 	"ticketing/api"
@@ -26,6 +27,7 @@ type raidView struct {
 
 // copyView is a copy as the rules saw it.
 type copyView struct {
+	Subject     domain.ID
 	Title, Text string
 	Author      domain.Author
 	At          time.Time
@@ -66,7 +68,7 @@ func (g *Handlers) readCopy(c *edge.Call, one *domain.RaidCopy) (copyView, error
 	if domain.KindOf(err) == domain.NotFound {
 		return copyView{}, nil
 	}
-	v := copyView{Title: item.Title, Text: item.Text, Author: item.Author, At: item.At}
+	v := copyView{Subject: one.Subject, Title: item.Title, Text: item.Text, Author: item.Author, At: item.At}
 	if one.Kind != domain.KindText {
 		v.Author.Name = cmp.Or(g.nameOf(c, one.Author), v.Author.Name)
 		v.Link = domain.ItemPath(one.Kind, one.Subject, one.Post)
@@ -78,13 +80,24 @@ func (g *Handlers) readCopy(c *edge.Call, one *domain.RaidCopy) (copyView, error
 	return v, err
 }
 
+// SeparateCopyForm moves one copy of a raid to a ticket of its own.
+func (g *Handlers) SeparateCopyForm(c *edge.Call) error {
+	return g.act(c, func(m domain.Meta, f *edge.Form, id domain.ID) (domain.TicketChange, error) {
+		subject, err := f.ID("copy")
+		if err != nil {
+			return domain.TicketChange{}, err
+		}
+		return g.Services.Raids.SeparateCopy(c.Context(), m, c.Who.Principal(), id, subject)
+	}, "separated", false)
+}
+
 // raidExcerpt returns the beginning of one copy. It is empty if that cannot be read, so that lists still work.
 func (g *Handlers) raidExcerpt(c *edge.Call, r *domain.Raid) string {
 	if r.Copies == 0 {
 		return ""
 	}
 	item, _ := g.Services.Moderation.Seen(c.Context(), r.Example.Decision)
-	return web.Excerpt(cmp.Or(item.Text, item.Title))
+	return web.Excerpt(strings.TrimSpace(item.Title + " " + item.Text)) // either may be what the copies share
 }
 
 func copiesOf(all []domain.RaidCopy, nameOf func(domain.ID) string) []api.RaidCopy {

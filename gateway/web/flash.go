@@ -23,6 +23,7 @@ var notices = map[string]string{
 	"removed":    RemovedText,
 	"claimed":    "You claimed this ticket for 15 minutes.",
 	"released":   "You released this ticket. Other moderators can now claim it.",
+	"separated":  "The copy now has its own ticket in the queue. Your decision about the raid does not apply to it.",
 	"undone":     "Your decision was undone. The ticket is open again.",
 	"undone-all": "Your decisions were undone. The tickets are open again.",
 	"signed-out": "You are signed out.",
