@@ -164,6 +164,7 @@ func (r *previewRun) tests(ctx context.Context, tests []domain.PreviewTest) ([]*
 }
 
 func (r *previewRun) scan(ctx context.Context) error {
+	r.account() // loading the draft may have compiled its plugin, which must not use up the scan's time
 	deadline := r.since.Add(previewTimeout)
 	for c, err := range r.evidence.RecentCases(ctx, r.filter) {
 		if err != nil || c != nil && r.preview.Add(&c.Was, r.convert(c)) == domain.PreviewDecisions {

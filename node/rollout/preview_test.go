@@ -42,3 +42,25 @@ func TestPreviewsAreSupersededAndBounded(t *testing.T) {
 		t.Errorf("%d keys and %d idle workers remain", len(p.latest), len(p.workers))
 	}
 }
+
+// slowEditor calls delay before it returns a draft.
+type slowEditor struct {
+	domain.RuleEditor
+	delay func()
+}
+
+func (e slowEditor) DraftConditions(ctx context.Context, space string, config []byte) (domain.Rule, error) {
+	e.delay()
+	return e.RuleEditor.DraftConditions(ctx, space, config)
+}
+
+func TestSlowLoadingDoesNotTruncateThePreview(t *testing.T) {
+	c, now := OpenController(t), time.Now()
+	p := NewPreviews(c, func(context.Context, time.Duration) {})
+	p.rules = &Controller{moderation: c.moderation, console: c.console, now: func() time.Time { return now }}
+	p.editor = slowEditor{p.editor, func() { now = now.Add(2 * previewTimeout) }}
+	got, err := p.PreviewRules(t.Context(), domain.PreviewRequest{Config: []byte(`{"any":[{"links":1}]}`)})
+	if err != nil || got.Truncated {
+		t.Errorf("%+v, %v", got, err)
+	}
+}
