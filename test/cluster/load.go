@@ -144,7 +144,7 @@ func (l *Load) write(ctx context.Context, user *Client, key, post string, pick f
 		}
 		not = n
 		r, err := user.Do(context.WithoutCancel(ctx), n, http.MethodPost, "/api/posts/"+post+"/comments",
-			map[string]string{"text": "A remark with the number " + key + "."}, "Idempotency-Key", key)
+			map[string]string{"text": remark(key)}, "Idempotency-Key", key)
 		switch {
 		case err != nil:
 			last = n.Name + ": " + err.Error()
@@ -210,7 +210,7 @@ func (l *Load) Finish(tb testing.TB) {
 	l.mu.Unlock()
 	for key, post := range open {
 		r := l.user.must(tb, l.c.anyLive(), 201, "POST", "/api/posts/"+post+"/comments",
-			map[string]string{"text": "A remark with the number " + key + "."}, "Idempotency-Key", key)
+			map[string]string{"text": remark(key)}, "Idempotency-Key", key)
 		l.answered(key, post, time.Now(), r)
 	}
 	for _, f := range l.failures() {
@@ -358,3 +358,7 @@ func (l *Load) shardSince(shard int, at time.Time) bool {
 	defer l.mu.Unlock()
 	return slices.ContainsFunc(l.acks, func(a ack) bool { return a.shard == shard && a.at.After(at) })
 }
+
+// remark returns the text of a comment. With a key of up to 20 characters it is shorter than [domain.RaidMinLength], so
+// the similar comments of several new accounts do not count as a raid.
+func remark(key string) string { return "A remark, number " + key + "." }

@@ -110,13 +110,13 @@ func sameKeyAfterKill(t *testing.T, c *Cluster, l *Load) {
 	victim := c.Leader("comments", c.shardOf(post))
 	send := func(n *Node, key string) Reply {
 		return l.user.must(t, n, 201, "POST", "/api/posts/"+post+"/comments",
-			map[string]string{"text": "A remark with the number " + key + "."}, "Idempotency-Key", key)
+			map[string]string{"text": remark(key)}, "Idempotency-Key", key)
 	}
 	first := send(victim, "replayed-0001")
 	answered := make(chan Reply, 1)
 	go func() {
 		r, err := l.user.Do(context.Background(), victim, "POST", "/api/posts/"+post+"/comments",
-			map[string]string{"text": "A remark with the number replayed-0002."}, "Idempotency-Key", "replayed-0002")
+			map[string]string{"text": remark("replayed-0002")}, "Idempotency-Key", "replayed-0002")
 		if err != nil {
 			r = Reply{}
 		}

@@ -65,7 +65,7 @@ func (l *Load) decided(t *testing.T, n *Node, thread int) (comment Reply) {
 	key, post := l.begin(thread)
 	path := "/api/posts/" + post + "/comments"
 	r := l.user.must(t, n, http.StatusCreated, http.MethodPost, path,
-		map[string]string{"text": "A remark with the number " + key + "."}, "Idempotency-Key", key)
+		map[string]string{"text": remark(key)}, "Idempotency-Key", key)
 	l.answered(key, post, time.Now(), r)
 	l.c.until("a comment is decided", func() bool {
 		comment = l.user.must(t, n, http.StatusOK, http.MethodGet, path+"/"+r.Str("id"), nil)

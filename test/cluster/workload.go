@@ -123,7 +123,7 @@ func (w *workload) key(what string) string {
 // create makes a comment and puts it in a place of the pool.
 func (w *workload) create(ctx context.Context, user *Client, at int) {
 	key, post := w.load.begin(at)
-	text := "A remark with the number " + key + "."
+	text := remark(key)
 	r, _, _, ok := w.send(ctx, user, http.MethodPost, "/api/posts/"+post+"/comments", map[string]string{"text": text},
 		"Idempotency-Key", key)
 	if !ok {
