@@ -15,7 +15,7 @@ import (
 // poll waits until the read model satisfies a condition.
 func poll[T any](t *testing.T, read func() (T, error), done func(T) bool) T {
 	t.Helper()
-	for end, tick := time.Now().Add(15*time.Second), time.Tick(10*time.Millisecond); ; <-tick {
+	for end, tick := time.Now().Add(2*time.Minute), time.Tick(10*time.Millisecond); ; <-tick {
 		v, err := read()
 		if err == nil && done(v) {
 			return v
@@ -47,15 +47,15 @@ func published(t *testing.T, l *local, title string, n int) []client.Comment {
 	}, func(all []client.Comment) bool { return len(all) == n })
 }
 
-func wantComments(t *testing.T, l *local, title string, want ...string) []client.Comment {
+// wantComments waits until a post shows these comments. The names of authors arrive separately from the comments.
+func wantComments(t *testing.T, l *local, title string, want ...string) {
 	t.Helper()
-	comments := published(t, l, title, len(want))
-	for i, c := range comments {
-		if got := c.Author.Name + ": " + c.Text; got != want[i] {
-			t.Errorf("comment %d is %q, want %q", i, got, want[i])
+	poll(t, func() (got []string, _ error) {
+		for _, c := range published(t, l, title, len(want)) {
+			got = append(got, c.Author.Name+": "+c.Text)
 		}
-	}
-	return comments
+		return got, nil
+	}, func(got []string) bool { return slices.Equal(got, want) })
 }
 
 func openTickets(t *testing.T, l *local, n int) []client.Ticket {

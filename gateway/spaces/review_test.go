@@ -46,6 +46,14 @@ func (s *site) commentBecomes(by person, m client.Comment, want domain.Status) c
 	return m
 }
 
+// removeComment removes a comment, and waits until moderation knows. A later post or ticket reaches moderation through
+// another log, and could overtake the removal.
+func (s *site) removeComment(m client.Comment, reason string) {
+	s.t.Helper()
+	must(s.Operator.RemoveComment(s.ctx, m.PostID, m.ID, m.ETag, reason))
+	s.until("the removal is recorded", func() bool { return len(must(s.Operator.Decisions(s.ctx, m.ID))) == 2 })
+}
+
 func TestHumanReview(t *testing.T) {
 	s := newSite(t)
 	ada := s.person("ada", "")
@@ -79,7 +87,7 @@ func savesUnchangedText(s *site, ada person, thread client.Post, m client.Commen
 }
 
 func deniesAppeal(s *site, ada person, m client.Comment) {
-	must(s.Operator.RemoveComment(s.ctx, m.PostID, m.ID, m.ETag, "This is advertising."))
+	s.removeComment(m, "This is advertising.")
 	appeal := func(post domain.ID) int {
 		status, _ := s.request(ada.Token(), "POST", "/api/tickets", fmt.Sprintf(
 			`{"kind":"appeal","subjectKind":"comment","subject":"%s","postId":"%s","text":"Why?"}`, m.ID, post))
@@ -119,7 +127,7 @@ func deniesExternalAppeal(s *site) {
 }
 
 func holdsRemovedCopy(s *site, ada person, m client.Comment) {
-	must(s.Operator.RemoveComment(s.ctx, m.PostID, m.ID, m.ETag, "Private."))
+	s.removeComment(m, "Private.")
 	again := s.post(ada, "", "she lives in BERN")
 	if again.Status != domain.Held {
 		s.t.Fatalf("the copy is %v", again.Status)

@@ -10,6 +10,7 @@ import (
 	"strconv"
 	"strings"
 	"testing"
+	"time"
 
 	"ticketing/client"
 	"ticketing/domain"
@@ -230,6 +231,8 @@ func TestBacktestInASpace(t *testing.T) {
 		text.Keep = true
 		must(s.Operator.Judge(s.ctx, space, text))
 	}
+	stored := time.Now().UnixMilli() // a backtest leaves out the millisecond in which it starts
+	s.until("the clock advances", func() bool { return time.Now().UnixMilli() > stored })
 	b := must(ola.StartBacktest(s.ctx, client.NewBacktest{Rule: "blocklist",
 		Digest: must(s.Operator.Rule(s.ctx, "blocklist")).Active,
 		Config: []byte(`{"match":[{"action":"hold","words":["blunder"]}]}`)}))

@@ -100,6 +100,9 @@ func TestReportsTriggerRules(t *testing.T) {
 		}
 		return ticket
 	}
+	awaitNote := func(ticket client.Ticket) {
+		s.until("the hold is noted", func() bool { return must(s.Operator.Ticket(s.ctx, ticket.ID)).Notes == 1 })
+	}
 	old, kept, ignored := s.post(ada, "", "On apples"), s.post(ada, "", "Some pears"), s.post(ada, "", "Ripe plums")
 	s.conditions("", onWord("apples", "reject"), `{"name":"reported","when":{"field":"reports","op":"gte","value":2}}`)
 	report(old, bob, bob)
@@ -109,7 +112,7 @@ func TestReportsTriggerRules(t *testing.T) {
 	d := s.lastDecision(kept)
 	s.equal("reports", d.Reports, 2)
 	s.replays(d.ID)
-	s.until("the hold is noted", func() bool { return must(s.Operator.Ticket(s.ctx, ticket.ID)).Notes == 1 })
+	awaitNote(ticket)
 	s.equal("the author's counts", must(s.Operator.History(s.ctx, ada.id)).Rules,
 		domain.Counts{Approved: 2, Held: 1, Reports: 2})
 
@@ -118,6 +121,7 @@ func TestReportsTriggerRules(t *testing.T) {
 	report(kept, bob, cat)
 	ticket = report(ignored, bob, cat)
 	s.becomes(ignored, domain.Held)
+	awaitNote(ticket)
 	s.equal("decisions after a moderator's", len(must(s.Operator.Decisions(s.ctx, kept.ID))), 3)
 
 	must(s.Operator.Decide(s.ctx, ticket.ID, "", domain.OutcomeAnswered, ""))
