@@ -13,6 +13,7 @@ import (
 
 	"ticketing/domain"
 	"ticketing/gateway/edge"
+	"ticketing/test/testutil/poll"
 )
 
 // event is one server-sent event.
@@ -132,16 +133,7 @@ func (s *site) hint(h domain.Hint) {
 }
 
 // eventually waits for what another goroutine brings about.
-func eventually(t testing.TB, what string, cond func() bool) {
-	t.Helper()
-	tick := time.NewTicker(2 * time.Millisecond)
-	defer tick.Stop()
-	for end := time.Now().Add(time.Minute); !cond(); <-tick.C {
-		if time.Now().After(end) {
-			t.Fatalf("never: %s", what)
-		}
-	}
-}
+var eventually = poll.Until
 
 // free waits until no stream and no watch is left.
 func (s *site) free() {

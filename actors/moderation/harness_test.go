@@ -22,6 +22,7 @@ import (
 	"ticketing/runtime/system"
 	"ticketing/runtime/wire"
 	"ticketing/test/testutil/hosttest"
+	"ticketing/test/testutil/poll"
 )
 
 // tell makes a producer tell of something, in another service's name.
@@ -253,16 +254,7 @@ func (w *world) replay(id domain.ID) domain.Replay {
 }
 
 // eventually waits for a condition that other goroutines bring about.
-func eventually(t testing.TB, what string, cond func() bool) {
-	t.Helper()
-	tick := time.NewTicker(time.Millisecond)
-	defer tick.Stop()
-	for end := time.Now().Add(time.Minute); !cond(); <-tick.C {
-		if time.Now().After(end) {
-			t.Fatalf("never: %s", what)
-		}
-	}
-}
+var eventually = poll.Until
 
 // stores reports whether a text is anywhere in the service's state.
 func (w *world) stores(text string) (found bool) {

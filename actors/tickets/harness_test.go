@@ -18,6 +18,7 @@ import (
 	"ticketing/runtime/shard"
 	"ticketing/runtime/store"
 	"ticketing/runtime/wire"
+	"ticketing/test/testutil/poll"
 )
 
 // emit makes the test's producer tell of something, in moderation's name.
@@ -238,13 +239,4 @@ func (d *desk) read(id domain.ID) (domain.Ticket, []string) {
 }
 
 // eventually waits for a condition that other goroutines bring about.
-func eventually(t testing.TB, what string, cond func() bool) {
-	t.Helper()
-	tick := time.NewTicker(2 * time.Millisecond)
-	defer tick.Stop()
-	for end := time.Now().Add(time.Minute); !cond(); <-tick.C {
-		if time.Now().After(end) {
-			t.Fatalf("never: %s", what)
-		}
-	}
-}
+var eventually = poll.Until

@@ -17,6 +17,7 @@ import (
 	"ticketing/config"
 	"ticketing/domain"
 	"ticketing/test/testutil/mailtest"
+	"ticketing/test/testutil/poll"
 	"ticketing/test/testutil/testserver"
 )
 
@@ -35,7 +36,7 @@ func newServer(t *testing.T) *server {
 	t.Parallel()
 	s := &server{t: t, smtp: mailtest.New(t, mailtest.Plain)}
 	s.Site = testserver.Start(t, func(c *config.Config) {
-		c.Shards, c.Limits, c.SMTPURL, c.SMTPFrom = 2, 0, "smtp://"+s.smtp.Addr, "noreply@example.org"
+		c.Shards, c.SMTPURL, c.SMTPFrom = 2, "smtp://"+s.smtp.Addr, "noreply@example.org"
 	})
 	s.app = must(s.Operator.CreateApp(t.Context(), client.NewApp{Name: "Garden Club"}))
 	return s
@@ -170,14 +171,7 @@ func (s *server) suspend(u user) {
 // until waits for a condition.
 func (s *server) until(what string, holds func() bool) {
 	s.t.Helper()
-	tick, end := time.Tick(5*time.Millisecond), time.After(2*time.Minute)
-	for !holds() {
-		select {
-		case <-tick:
-		case <-end:
-			s.t.Fatal("timed out: " + what)
-		}
-	}
+	poll.Until(s.t, what, holds)
 }
 
 // publish creates a post, waits until everybody sees it, and returns its ID.

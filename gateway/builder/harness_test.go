@@ -17,6 +17,7 @@ import (
 	"ticketing/config"
 	"ticketing/domain"
 	"ticketing/internal/conditions"
+	"ticketing/test/testutil/poll"
 	"ticketing/test/testutil/testserver"
 )
 
@@ -28,7 +29,7 @@ type site struct {
 }
 
 func newSite(t testing.TB, shards int) *site {
-	s := &site{testserver.Start(t, func(c *config.Config) { c.Limits, c.Shards, c.Cache = 0, shards, 64 }), t, t.Context()}
+	s := &site{testserver.Start(t, func(c *config.Config) { c.Shards, c.Cache = shards, 64 }), t, t.Context()}
 	for _, slug := range []string{"chess", "golf"} {
 		must(s.Operator.CreateSpace(s.ctx, slug, slug))
 	}
@@ -60,14 +61,7 @@ func (s *site) client(token, space string) *client.Client {
 
 func (s *site) eventually(what string, holds func() bool) {
 	s.t.Helper()
-	tick, end := time.Tick(5*time.Millisecond), time.After(2*time.Minute)
-	for !holds() {
-		select {
-		case <-tick:
-		case <-end:
-			s.t.Fatal("timed out waiting until " + what)
-		}
-	}
+	poll.Until(s.t, what, holds)
 }
 
 // store sends texts to the Moderation API, each by its own author, whose account is one hour old.

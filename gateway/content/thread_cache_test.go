@@ -40,14 +40,7 @@ func TestCachedCommentsFollowChangesAndViewers(t *testing.T) {
 		}
 	}
 	await("", "What grows", "Ferns")
-	var comment client.Comment
-	// The comments service learns of the published post asynchronously.
-	for tick, end := time.Tick(10*time.Millisecond), time.Now().Add(time.Minute); ; <-tick {
-		comment, err = author.CreateComment(ctx, "", post.ID, domain.ID{}, "Ferns do <b>well</b> there.")
-		if err == nil || time.Now().After(end) {
-			break
-		}
-	}
+	comment, err := author.CreateComment(ctx, "", post.ID, domain.ID{}, "Ferns do <b>well</b> there.")
 	check(nil, err)
 	controls := "/comments/" + comment.ID.String() + "/delete\">"
 

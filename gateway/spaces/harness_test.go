@@ -9,12 +9,12 @@ import (
 	"slices"
 	"strings"
 	"testing"
-	"time"
 
 	"ticketing/client"
 	"ticketing/config"
 
 	"ticketing/domain"
+	"ticketing/test/testutil/poll"
 	"ticketing/test/testutil/testserver"
 )
 
@@ -32,7 +32,6 @@ type person struct {
 }
 
 func newSite(t testing.TB, changes ...func(*config.Config)) *site {
-	changes = append(changes, func(c *config.Config) { c.Limits = 0 }) // all come from one address
 	s := &site{testserver.Start(t, changes...), t, t.Context()}
 	for _, slug := range []string{"chess", "golf"} {
 		must(s.Operator.CreateSpace(s.ctx, slug, "The "+slug+" club"))
@@ -73,14 +72,7 @@ func (s *site) key(space string, scopes ...string) client.Key {
 // until waits for a condition.
 func (s *site) until(what string, holds func() bool) {
 	s.t.Helper()
-	tick, end := time.Tick(5*time.Millisecond), time.After(2*time.Minute)
-	for !holds() {
-		select {
-		case <-tick:
-		case <-end:
-			s.t.Fatal("never: " + what)
-		}
-	}
+	poll.Until(s.t, what, holds)
 }
 
 // post writes one, and returns it when it is decided and listed.

@@ -14,6 +14,8 @@ import (
 	"sync"
 	"testing"
 	"time"
+
+	"ticketing/test/testutil/poll"
 )
 
 const cluster = "c-7Yx"
@@ -247,15 +249,4 @@ func (w *world) pair(dir string) *tls.Config {
 }
 
 // eventually waits for a condition that other goroutines bring about.
-func eventually(t *testing.T, what string, cond func() bool) {
-	t.Helper()
-	tick := time.NewTicker(time.Millisecond)
-	defer tick.Stop()
-	for range 20000 {
-		if cond() {
-			return
-		}
-		<-tick.C
-	}
-	t.Fatalf("never: %s", what)
-}
+var eventually = poll.Until

@@ -16,6 +16,7 @@ import (
 	"ticketing/domain"
 	"ticketing/runtime/replica"
 	"ticketing/runtime/store"
+	"ticketing/test/testutil/poll"
 )
 
 // The test services: notes keeps numbered texts and tells of them, tally counts what it hears.
@@ -321,16 +322,7 @@ func (w *world) count(service string, id byte) int {
 }
 
 // eventually waits for a condition that other goroutines bring about.
-func eventually(t testing.TB, what string, cond func() bool) {
-	t.Helper()
-	tick := time.NewTicker(2 * time.Millisecond)
-	defer tick.Stop()
-	for end := time.Now().Add(time.Minute); !cond(); <-tick.C {
-		if time.Now().After(end) {
-			t.Fatalf("never: %s", what)
-		}
-	}
-}
+var eventually = poll.Until
 
 // numbers are the services' numbers in the store, whatever the order in which they start.
 var numbers = map[string]int{"notes": 0, "tally": 1}

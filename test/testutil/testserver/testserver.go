@@ -29,6 +29,7 @@ func Start(tb testing.TB, changes ...func(*config.Config)) *Site {
 	tb.Helper()
 	cfg := config.Default()
 	cfg.Dev, cfg.Data, cfg.Shards, cfg.Cache, cfg.MemTable = true, tb.TempDir(), 1, 4, 1
+	cfg.Limits = 0 // as with serve --dev; a test that polls would use up its rate limit on a slow machine
 	cfg.OperatorEmail, cfg.OperatorPassword = email, password
 	for _, change := range changes {
 		change(&cfg)
