@@ -49,6 +49,7 @@ func (s *service) judgeText(tx *shard.Tx, judge domain.Judge, generation uint64,
 	key := countsKey(item.Space, item.Author.ID)
 	var stored revisions
 	if c.Keep {
+		scopeToAuthor(tx, item)
 		key, stored = decisionKey(item.Author.ID, item.ID, item.Rev, 0), storedRevisions(tx, item)
 		if v, ok := stored.repeated(tx, item); ok {
 			return v, 0

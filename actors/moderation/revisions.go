@@ -4,6 +4,7 @@ import (
 	"crypto/sha256"
 	"encoding/binary"
 	"slices"
+	"time"
 
 	"ticketing/domain"
 	"ticketing/runtime/shard"
@@ -15,6 +16,22 @@ const (
 	purgedContent = "This id and revision were sent before, and that content has expired, so it cannot be compared. " +
 		"Send it as a new revision."
 )
+
+// scopeToAuthor gives external content an ID of its own for each author. Several authors may use the same key, and
+// decision IDs, tickets and raids tell items apart by ID alone. Content stored before [domain.Format6] keeps its ID.
+func scopeToAuthor(tx *shard.Tx, item *domain.Item) {
+	if tx.Format() < domain.Format6 {
+		return
+	}
+	stored := false
+	tx.Scan(shard.KeyOf(tableDecision, item.Author.ID, item.ID[:]), func(shard.Key, func(any)) bool {
+		stored = true
+		return false
+	})
+	if !stored {
+		item.ID = domain.NewID(item.ID.Slot(), time.Time{}, domain.Hash64(item.ID[:], item.Author.ID[:]))
+	}
+}
 
 // revisions summarizes the stored revisions of an external item.
 type revisions struct {
