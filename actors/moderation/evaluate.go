@@ -186,13 +186,15 @@ func decisionID(slot domain.Slot, subject domain.ID, rev uint32, number uint16, 
 	return domain.NewID(slot, at, domain.Hash64(subject[:], binary.BigEndian.AppendUint16(n, number)))
 }
 
+const undecidedReason = "No rule could decide, so a moderator will."
+
 // conclude combines the rules' answers: the strictest action counts, and when no rule answered a human decides.
 func conclude(item *domain.Item, outcomes []domain.RuleOutcome) *domain.Decision {
 	d := &domain.Decision{Kind: item.Kind, Subject: item.ID, Rev: item.Rev, Author: item.Author.ID, Rules: outcomes,
 		Space: item.Space}
 	switch worst := d.Deciding(); {
 	case worst == nil:
-		d.Status, d.Reason = domain.Held, "No rule could decide, so a moderator will."
+		d.Status, d.Reason = domain.Held, undecidedReason
 	case worst.Effect() == domain.ActionReject:
 		d.Status, d.Reason = domain.Rejected, reason(worst, "It breaks the rule ")
 	case worst.Effect() == domain.ActionHold:

@@ -86,22 +86,12 @@ func (s *service) reconsider(tx *shard.Tx, old *domain.Decision, e *storedEviden
 	keepStatefulVerdicts(&judged, old, e.Reads, recalled)
 	d = conclude(&e.Item, judged.Outcomes)
 	d.Kind, d.Generation, d.Editor = old.Kind, generation, old.Editor
-	await(tx, d, &e.Item)
-	s.applyLockdown(tx, d, &e.Item)
-	if d.Status == domain.Approved && (old.Raid || wasPartOfRaid(&e.Item)) {
-		d.Status, d.Reason, d.Review = domain.Held, raidReason, false
-	}
+	s.holdUnlessSafe(tx, d, &e.Item)
 	failed := slices.ContainsFunc(d.Rules, func(o domain.RuleOutcome) bool { return o.Catches() && o.Failure != "" })
 	if d.Status == domain.Rejected || failed {
 		d.Status = old.Status
 	}
 	return d, judged.Reads, nil
-}
-
-// wasPartOfRaid reports whether raid detection would have held an item if no rule had rejected it.
-func wasPartOfRaid(item *domain.Item) bool {
-	s := item.Signals
-	return s != nil && (s.SimilarAuthors+1 >= domain.RaidTextAuthors || s.DomainAuthors+1 >= domain.RaidDomainAuthors)
 }
 
 // refundFuel returns a function that resets the fuel that a space has spent to what it is now, so that a recall cannot
@@ -199,7 +189,7 @@ func (s *service) revertItems(tx *shard.Tx, c *recallRange) (slot domain.Slot, e
 	}
 	for _, k := range keys {
 		tx.Delete(k)
-		if d, e, ok := s.standingInput(tx, domain.ID(k[len(k)-len(domain.ID{}):])); ok && !d.Raid {
+		if d, e, ok := s.standingInput(tx, domain.ID(k[len(k)-len(domain.ID{}):])); ok {
 			revert(tx, &d, &e)
 		}
 	}

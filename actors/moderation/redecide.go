@@ -31,6 +31,27 @@ func (s *service) evaluateAgain(tx *shard.Tx, item *domain.Item) (j domain.Judge
 	return j, generation, err
 }
 
+// holdUnlessSafe keeps a new decision about stopped content from publishing what needs human review: an edit after a
+// removal, content under a lockdown, a copy of a raid, or a text of which the evidence has only a part.
+func (s *service) holdUnlessSafe(tx *shard.Tx, d *domain.Decision, item *domain.Item) {
+	await(tx, d, item)
+	s.applyLockdown(tx, d, item)
+	var r reevaluation
+	switch {
+	case d.Status != domain.Approved:
+	case wasPartOfRaid(item):
+		d.Status, d.Reason, d.Post, d.Review = domain.Held, raidReason, item.Post, false
+	case tx.Get(reevaluatedKey(d.Author, d.Subject, d.Rev), &r) && r.Decision.IsZero():
+		d.Status, d.Reason, d.Post, d.Review = domain.Held, undecidedReason, item.Post, false
+	}
+}
+
+// wasPartOfRaid reports whether raid detection would have held an item if no rule had rejected it.
+func wasPartOfRaid(item *domain.Item) bool {
+	s := item.Signals
+	return s != nil && (s.SimilarAuthors+1 >= domain.RaidTextAuthors || s.DomainAuthors+1 >= domain.RaidDomainAuthors)
+}
+
 // outOfFuel reports whether a space's rules did not run because the space has used up its quota.
 func outOfFuel(outcomes []domain.RuleOutcome) bool {
 	return slices.ContainsFunc(outcomes, func(o domain.RuleOutcome) bool { return o.Failure == domain.FailedShare })

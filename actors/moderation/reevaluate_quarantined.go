@@ -108,14 +108,15 @@ func (s *service) again(tx *shard.Tx, judge domain.Judge, generation uint64, key
 		}
 	}
 	applyExemptions(&judged)
+	s.applyFallbacks(tx, &e.Item, judged.Outcomes)
 	next := conclude(&e.Item, judged.Outcomes)
 	next.ID, next.Kind, next.Generation, next.At, next.Editor = d.ID, d.Kind, generation, tx.Now(), d.Editor
-	await(tx, next, &e.Item)
+	s.holdUnlessSafe(tx, next, &e.Item)
 	next.Ticket, next.Told = d.ID, tx.Now() // an item that was decided listens only to what names a ticket
 	tx.Put(key, next)
 	keep(tx, next.ID, &e.Item, reads, e.Outside)
 	recount(tx, next, d.Status)
-	if next.Status != domain.Held { // else its ticket stays as it is
+	if next.Status != domain.Held || d.Status != domain.Held { // else its ticket stays as it is
 		tx.Emit(&domain.Moderated{Decision: *next, Text: e.brief()})
 	}
 }
