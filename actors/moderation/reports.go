@@ -128,13 +128,14 @@ func readsOf(reads [][]byte, outcome int) []byte {
 }
 
 // requeueUndecided opens a ticket for held content whose report ticket stood in for one, but was closed without a
-// decision.
+// decision. That happens after a hold because of reports, and after the undo of a decision that closed a held ticket.
 func requeueUndecided(tx *shard.Tx, t *domain.Ticket) {
 	if t.Kind != domain.TicketReport || t.Outcome != domain.OutcomeAnswered {
 		return
 	}
-	if d := lastDecision(tx, t.Author, t.Subject, t.Rev); d.Status == domain.Held && d.Reports > 0 &&
+	if d := lastDecision(tx, t.Author, t.Subject, t.Rev); d.Status == domain.Held && d.Late() && !d.Raid &&
 		!overtaken(tx, d.Author, d.Subject, keyOf(&d)) {
-		announce(tx, domain.Moderated{Decision: d})
+		e, _ := storedInput(&tx.View, d.ID)
+		announce(tx, domain.Moderated{Decision: d, Text: e.brief()})
 	}
 }

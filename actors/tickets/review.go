@@ -16,8 +16,12 @@ func queueForReview(tx *shard.Tx, e *domain.Moderated) {
 		return
 	}
 	if t, ok := openAbout(tx, d.Author, domain.TicketReport, d.Subject); ok {
-		addNote(tx, &t, queuedText)
-		return
+		if t.Outside == nil || t.Rev >= d.Rev {
+			addNote(tx, &t, queuedText)
+			return
+		}
+		// A ticket about external content shows only its own revision.
+		closeOpen(tx, &t, domain.OutcomeSuperseded, "A newer version took its place.")
 	}
 	t := domain.Ticket{ID: domain.NewID(d.Author.Slot(), tx.At(), domain.Hash64([]byte("review"), d.ID[:])),
 		Kind: domain.TicketReport, Automatic: true, Item: d.Kind, Subject: d.Subject, Rev: d.Rev, Author: d.Author,

@@ -234,7 +234,7 @@ func overtaken(tx *shard.Tx, d *domain.Decision, human bool) (stays bool) {
 		case !ok || t.ID == d.Ticket:
 		case t.Rev < d.Rev:
 			closeOpen(tx, &t, domain.OutcomeSuperseded, "A newer version took its place.")
-		case t.Rev == d.Rev && d.Late() && kind == domain.TicketHeld:
+		case t.Rev == d.Rev && d.Late() && d.Status != domain.Held && kind == domain.TicketHeld:
 			closeOpen(tx, &t, domain.OutcomeSuperseded, "It could be checked automatically after all.")
 		case t.Rev == d.Rev && human && (kind == domain.TicketHeld || d.Status == domain.Approved):
 			closeOpen(tx, &t, domain.OutcomeSuperseded, "This was settled in another ticket.")
