@@ -27,6 +27,8 @@ type Query struct {
 	Rule  string            `cbor:"6,keyasint,omitempty"` // spaces in which it does not judge are left out
 	// Outcomes asks for the complete outcomes of all rules in Case.Was, which are slower to read.
 	Outcomes bool `cbor:"24,keyasint,omitempty"`
+	// Repeats includes the decisions of recalls and reports, whose input is that of the revision's first decision.
+	Repeats bool `cbor:"25,keyasint,omitempty"`
 }
 
 // has reports whether a decision of a time and kind is asked for.
@@ -50,7 +52,7 @@ type Page struct {
 
 // A Case is a decision with its evidence, and what became of it. What the rules had read is left out: who asks for
 // pages asks other rules, which have a memory of their own. So is what they said: of the decision there is what names
-// it, its status, and by name and action the rules that caught the item.
+// it, its status, and by name and action the rules that caught the item or exempted it from others.
 type Case struct {
 	Evidence domain.Evidence `cbor:"1,keyasint"`
 	Was      domain.Decision `cbor:"2,keyasint"`           // by the rules
@@ -141,7 +143,7 @@ func (r *pageReader) one(k shard.Key, val []byte) {
 	names.addReports(r.view, &e.Item)
 	r.page.Cases = append(r.page.Cases, Case{Evidence: domain.Evidence{Item: e.Item}})
 	c := &r.page.Cases[len(r.page.Cases)-1]
-	if recalled := r.decided(c, domain.ID(k[3:])); recalled { // the original decision has the same input
+	if repeat := r.decided(c, domain.ID(k[3:])); repeat && !r.Repeats {
 		r.page.Cases = r.page.Cases[:len(r.page.Cases)-1]
 		return
 	}
@@ -161,9 +163,9 @@ func (r *pageReader) runsIn(space string) bool {
 	return runs
 }
 
-// decided finds what was decided about a case's revision, first and last. It reports whether a recall made the
-// decision with the given ID.
-func (r *pageReader) decided(c *Case, id domain.ID) (recalled bool) {
+// decided finds what was decided about a case's revision, first and last. It reports whether a recall or a report
+// caused the decision with the given ID.
+func (r *pageReader) decided(c *Case, id domain.ID) (repeat bool) {
 	item := &c.Evidence.Item
 	all := decisionKey(item.Author.ID, item.ID, item.Rev, 0)
 	all = all[:len(all)-2]
@@ -179,10 +181,10 @@ func (r *pageReader) decided(c *Case, id domain.ID) (recalled bool) {
 			}
 		}
 		c.Status, c.Human = d.Status, !d.By.IsZero()
-		recalled = recalled || d.ID == id && !d.Recall.IsZero()
+		repeat = repeat || d.ID == id && (!d.Recall.IsZero() || d.Reports > 0)
 		return true
 	})
-	return recalled
+	return repeat
 }
 
 // automatic reports whether a decision's key is that of the rules' decision.
@@ -252,7 +254,7 @@ func (r *pageReader) read(d *domain.Decision, val []byte) error {
 		case 9:
 			outcomes = w.Array()
 			for i := range outcomes {
-				if o := r.outcome(&w); o.Catches() {
+				if o := r.outcome(&w); o.Catches() || len(o.Exempts) > 0 {
 					d.Rules, positions = append(d.Rules, o), append(positions, i)
 				}
 			}
@@ -260,6 +262,8 @@ func (r *pageReader) read(d *domain.Decision, val []byte) error {
 			w.Fill(d.By[:])
 		case 22:
 			w.Fill(d.Recall[:])
+		case 23:
+			d.Reports = uint32(w.Uint())
 		case 17:
 			w.Fill(versions[:])
 		default:
@@ -304,6 +308,10 @@ func (r *pageReader) outcome(w *wire.Reader) (o domain.RuleOutcome) {
 			o.Abstain = w.Bool()
 		case 5:
 			o.Action = domain.Action(w.Uint())
+		case 23:
+			for n := w.Array(); n > 0; n-- {
+				o.Exempts = append(o.Exempts, string(w.Text()))
+			}
 		case 24:
 			o.Exempt = w.Bool()
 		default:

@@ -65,18 +65,22 @@ func TestReadEvidence(t *testing.T) {
 	}
 }
 
-// Of a decision a page has what it promises, of all rules those that caught the item.
+// Of a decision a page has what it promises, of all rules those that caught or exempted the item.
 func TestReadDecision(t *testing.T) {
 	var full domain.Decision
 	fill(reflect.ValueOf(&full).Elem())
 	full.Versions = [16]byte{} // the outcomes have their names, as under format 5
+	full.Rules[1].Exempts = nil
+	allows := &full.Rules[0]
 	full.Rules = append(full.Rules, domain.RuleOutcome{Rule: "flags", Action: domain.ActionFlag},
 		domain.RuleOutcome{Rule: "holds", Action: domain.ActionHold},
 		domain.RuleOutcome{Rule: "abstains", Action: domain.ActionReject, Abstain: true},
 		domain.RuleOutcome{Rule: "rejects", Action: domain.ActionReject, Detail: "d"})
 	want := domain.Decision{ID: full.ID, Kind: full.Kind, Subject: full.Subject, Rev: full.Rev, Author: full.Author,
-		Status: full.Status, By: full.By, Recall: full.Recall,
-		Rules: []domain.RuleOutcome{{Rule: "holds", Action: domain.ActionHold},
+		Status: full.Status, By: full.By, Recall: full.Recall, Reports: full.Reports,
+		Rules: []domain.RuleOutcome{
+			{Rule: allows.Rule, Action: allows.Action, Abstain: true, Exempts: allows.Exempts, Exempt: true},
+			{Rule: "holds", Action: domain.ActionHold},
 			{Rule: "rejects", Action: domain.ActionReject}}}
 	r := pageReader{rules: map[string]string{}}
 	var got domain.Decision

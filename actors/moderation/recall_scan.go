@@ -60,7 +60,7 @@ func (s *service) scanStopped(v *shard.View, q *stoppedQuery) (p stoppedPage, er
 		if after.IsZero() { // a first page would also count the slot's decisions that have no evidence
 			after = domain.NewID(p.Next.Slot, f.From, 1)
 		}
-		page, err := s.evidence(v, &Query{Slot: p.Next.Slot, After: after, From: f.From, To: f.To})
+		page, err := s.evidence(v, &Query{Slot: p.Next.Slot, After: after, From: f.From, To: f.To, Repeats: true})
 		if err != nil {
 			return p, err
 		}

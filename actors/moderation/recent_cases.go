@@ -32,7 +32,7 @@ type RecentFilter struct {
 	// Space selects one space. [domain.FirstSpace] selects every space in which the server's rule named Rule runs.
 	Space string `cbor:"1,keyasint,omitempty"`
 	Rule  string `cbor:"2,keyasint,omitempty"`
-	// Outcomes asks for the complete outcomes of all rules in Case.Was, which are slower to read.
+	// Outcomes is passed on as [Query.Outcomes].
 	Outcomes bool `cbor:"3,keyasint,omitempty"`
 }
 
@@ -77,7 +77,8 @@ type recentReader struct {
 
 // recentCases merges the slots' evidence by time, until the page is full.
 func (s *service) recentCases(v *shard.View, q *recentQuery) (Page, error) {
-	r := recentReader{filter: q.Filter, factor: 1, pageReader: pageReader{Query: &Query{}, view: v,
+	query := &Query{Outcomes: q.Filter.Outcomes, Repeats: !q.Only.IsZero()}
+	r := recentReader{filter: q.Filter, factor: 1, pageReader: pageReader{Query: query, view: v,
 		evidence: v.Scanner(nil), decisions: v.Scanner(nil), names: map[domain.ID]storedNames{},
 		rules: map[string]string{}}}
 	defer r.evidence.Close()
@@ -152,15 +153,9 @@ func (r *recentReader) add(decision domain.ID) {
 		}
 		return false
 	})
-	if len(r.page.Cases) == before {
-		return
+	if len(r.page.Cases) > before {
+		r.page.Cases[before].Was.ID = decision // a revision that was evaluated again has several decisions with evidence
 	}
-	c := &r.page.Cases[before]
-	if it := &c.Evidence.Item; r.filter.Outcomes {
-		c.Was = domain.Decision{}
-		r.view.Get(decisionKey(it.Author.ID, it.ID, it.Rev, evidenceNumber(decision, it)), &c.Was)
-	}
-	c.Was.ID = decision // a revision that was evaluated again has several decisions with evidence
 }
 
 // recentCursor is the position of a scan in one shard.

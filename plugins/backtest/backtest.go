@@ -5,6 +5,7 @@ package backtest
 import (
 	"bytes"
 	"cmp"
+	"path"
 	"slices"
 	"strings"
 
@@ -55,7 +56,7 @@ func (t Truth) Of(id domain.ID) Label {
 type Case struct {
 	Item   *domain.Item
 	Was    domain.Status        // what rules decided; Pending or 0: nothing
-	Rules  []domain.RuleOutcome // those that caught the item; others may be among them
+	Rules  []domain.RuleOutcome // those that caught or exempted the item; others may be among them
 	Status domain.Status        // that counts now
 	Human  bool                 // because a person decided
 	Label  Label
@@ -127,7 +128,20 @@ func (r *Run) Judge(c *Case) {
 		p.Failed++ // it has not answered: there is nothing to compare
 		return
 	}
+	if slices.ContainsFunc(c.Rules, func(by domain.RuleOutcome) bool { return exempts(by.Rule, &by, r.rule) }) {
+		o.Action, o.Exempt = domain.ActionNone, true
+	}
 	r.compare(c, o)
+}
+
+// exempts reports whether the outcome o of the rule named by exempts an item from another rule of the same rule set.
+func exempts(by string, o *domain.RuleOutcome, rule string) bool {
+	if len(o.Exempts) == 0 || o.Exempt || o.Abstain || o.Failure != "" || by == rule {
+		return false
+	}
+	byOwner, _ := path.Split(by)
+	owner, name := path.Split(rule)
+	return owner == byOwner && slices.Contains(o.Exempts, name)
 }
 
 // inputs returns the stored outcomes that the candidate may read: those of other rules, and for a server-wide rule not
@@ -157,28 +171,43 @@ func (r *Run) compare(c *Case, o *domain.RuleOutcome) {
 	}
 	p.Automatic.Add(now, caught(c.Was))
 	switch {
-	case now && !caught(c.Was):
+	case !caught(c.Was) && (now || r.endsExemption(c, o)):
 		p.NewCaught++
 		p.Caught = sample(p.Caught, c, o)
-	case !now && r.alone(c):
+	case !now && r.releases(c, o):
 		p.NewFree++
 		p.Released = sample(p.Released, c, o)
 	}
 }
 
-// alone reports whether the present version of the rule caught the item and no other rule did: without it,
-// the item would have passed.
-func (r *Run) alone(c *Case) bool {
-	mine := false
+// releases reports whether the item was caught only by the present version of the rule, or by rules from which the
+// candidate exempts it.
+func (r *Run) releases(c *Case, candidate *domain.RuleOutcome) (released bool) {
 	for i := range c.Rules {
 		if o := &c.Rules[i]; o.Catches() {
-			if o.Rule != r.rule {
+			if o.Rule != r.rule && !exempts(r.rule, candidate, o.Rule) {
 				return false
 			}
-			mine = true
+			released = true
 		}
 	}
-	return mine
+	return released
+}
+
+// endsExemption reports whether a rule would have caught the item without an exemption that the candidate drops.
+func (r *Run) endsExemption(c *Case, candidate *domain.RuleOutcome) bool {
+	for i := range c.Rules {
+		o := &c.Rules[i]
+		if !o.Exempt || o.Action < domain.ActionHold || o.Rule == r.rule || exempts(r.rule, candidate, o.Rule) {
+			continue
+		}
+		if !slices.ContainsFunc(c.Rules, func(by domain.RuleOutcome) bool {
+			return by.Rule != r.rule && exempts(by.Rule, &by, o.Rule)
+		}) {
+			return true
+		}
+	}
+	return false
 }
 
 // sample keeps the cases whose items have the lowest hashes: a choice that is random but always the same, whatever the
