@@ -225,7 +225,7 @@ func (c *change) countTicketIn(ledger string, t *domain.Ticket, by uint64) error
 	switch {
 	case t.Kind == domain.TicketHeld:
 		f.Held += by
-	case t.Kind == domain.TicketReport && !t.Removal():
+	case t.Kind == domain.TicketReport && !t.Removal() && (!t.Automatic || len(t.Reporters) > 0):
 		f.Reports += by
 	case t.Kind == domain.TicketAppeal:
 		f.Appeals += by

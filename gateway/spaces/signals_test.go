@@ -5,6 +5,7 @@ import (
 	"strconv"
 	"strings"
 	"testing"
+	"time"
 
 	"ticketing/client"
 	"ticketing/domain"
@@ -143,8 +144,16 @@ func TestPublishAndQueue(t *testing.T) {
 	p := s.post(ada, "", "On apples")
 	s.equal("the post", p.Status, domain.Approved)
 	ticket := s.ticketAbout(p)
+	reports := func() (n uint64) {
+		for _, day := range must(s.Node.Services().Query.Statistics(s.ctx, time.Time{})).Days {
+			n += day.Reports
+		}
+		return n
+	}
+	s.equal("reports in the statistics", reports(), 0)
 	s.equal("the author's view", statusOf(ada.Ticket(s.ctx, ticket.ID)), http.StatusNotFound)
 	s.equal("a user's report", must(bob.Report(s.ctx, domain.KindPost, p.ID, "Rude.")).ID, ticket.ID)
+	s.until("the statistics count the report", func() bool { return reports() == 1 })
 	const note = "for moderators only"
 	page := s.page(s.Operator.Token(), "/queue/"+ticket.ID.String())
 	s.equal("the note on the moderator's page", strings.Contains(page, note), true)
@@ -159,7 +168,9 @@ func TestPublishAndQueue(t *testing.T) {
 	text := line("1", "More apples")
 	text.Keep = true
 	s.equal("external content", must(s.Operator.Judge(s.ctx, "chess", text)).Action, "flag")
-	ticket = s.ticket(func(t client.Ticket) bool { return t.Outside != nil })
+	text.Revision, text.Text = 2, "Other apples"
+	must(s.Operator.Judge(s.ctx, "chess", text))
+	ticket = s.ticket(func(t client.Ticket) bool { return t.Outside != nil && t.Outside.Text == text.Text })
 	must(s.Operator.Decide(s.ctx, ticket.ID, "", domain.OutcomeReject, ""))
 	s.until("it is rejected", func() bool { return must(s.Operator.Judge(s.ctx, "chess", text)).Action == "reject" })
 }
