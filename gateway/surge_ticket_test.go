@@ -15,8 +15,16 @@ func TestModeratorsSeeTheTicketOfASurge(t *testing.T) {
 	s.m.tickets = append(s.m.tickets, ticket)
 	path := "/queue/" + ticket.ID.String()
 	moderator.do("GET", path, "").want(404) // a quarantine is for operators
+	counted := func() bool {
+		return strings.Contains(string(moderator.do("GET", "/queue", "").want(200).Body), `1<span class="sr"> waiting`)
+	}
+	if counted() {
+		t.Error("the badge counts a ticket that the moderator cannot see")
+	}
 
-	ticket.Automatic = true
+	if ticket.Automatic = true; !counted() {
+		t.Error("the badge does not count the ticket")
+	}
 	page := string(moderator.do("GET", path, "").want(200).Body)
 	for _, want := range []string{"Rule spam rejects more than usual", "Edit the rules", "Recall a rule"} {
 		if !strings.Contains(page, want) {

@@ -39,13 +39,13 @@ func (g *Handlers) waiting(c *edge.Call) ([]waits, error) {
 	if err != nil || !moderated.Any() {
 		return nil, err
 	}
-	totals, err := c.TotalsIn(moderated)
+	totals, err := g.QueueTotals(c, moderated)
 	if err != nil {
 		return nil, domain.Wrap("gateway.waiting", err)
 	}
 	var all []waits
 	for _, kind := range domain.TicketKinds {
-		if n := totals.Open[kind.String()]; n > 0 && (kind != domain.TicketRule || c.Operates()) {
+		if n := totals.Open[kind.String()]; n > 0 {
 			all = append(all, waits{kind.String(), n})
 		}
 	}

@@ -112,7 +112,7 @@ func (g *Handlers) queue(c *edge.Call, open *reviewView) (out queueView, err err
 	if out.Spaces, err = g.queueSpaces(c, out.Filter.Space); err != nil {
 		return out, err
 	}
-	out.Totals, err = c.TotalsIn(edge.Reach{All: filter.Spaces == nil, Spaces: filter.Spaces})
+	out.Totals, err = g.QueueTotals(c, edge.Reach{All: filter.Spaces == nil, Spaces: filter.Spaces})
 	return out, domain.Wrap(op, err)
 }
 

@@ -36,12 +36,11 @@ func (g *Handlers) queueSpaces(c *edge.Call, chosen string) (out []queueSpace, e
 		if !moderated.Has(s.Slug) {
 			continue
 		}
-		totals, err := g.Services.Query.TotalsIn(c.Context(), s.Slug)
+		totals, err := g.QueueTotals(c, edge.Reach{Spaces: []string{s.Slug}})
 		if err != nil {
 			return nil, domain.Wrap(op, err)
 		}
-		waiting := web.Waiting(totals, c.Self().Roles.Has(domain.RoleOperator))
-		out = append(out, queueSpace{cmp.Or(s.Slug, edge.FirstSpaceName), s.Name, waiting})
+		out = append(out, queueSpace{cmp.Or(s.Slug, edge.FirstSpaceName), s.Name, web.Waiting(totals)})
 	}
 	rank := func(s queueSpace) int {
 		if s.Slug == chosen || s.Slug == edge.FirstSpaceName {

@@ -25,8 +25,8 @@ func (g *Web) tallyOf(c *edge.Call, moderated edge.Reach, space string) (t Tally
 	if space != "" && moderated.Has(space) {
 		moderated = edge.Reach{Spaces: []string{space}}
 	}
-	if totals, err := c.TotalsIn(moderated); err == nil {
-		t.Waiting = Waiting(totals, c.Self().Roles.Has(domain.RoleOperator))
+	if totals, err := g.QueueTotals(c, moderated); err == nil {
+		t.Waiting = Waiting(totals)
 	}
 	return t
 }
@@ -56,12 +56,34 @@ func (g *Web) NoticesOf(c *edge.Call, p domain.Page) (domain.NoticePage, error) 
 	return found, domain.Wrap("gateway.NoticesOf", err)
 }
 
-// Waiting counts the open tickets that a moderator sees, or an operator.
-func Waiting(t domain.Totals, operator bool) (n int) {
-	for kind, open := range t.Open {
-		if operator || kind != domain.TicketRule.String() {
-			n += int(open)
-		}
+// QueueTotals returns the totals of some spaces without the open tickets that the caller cannot see. Of the tickets
+// about rules, a moderator sees only those about a fallback to holding.
+func (g *Web) QueueTotals(c *edge.Call, moderated edge.Reach) (domain.Totals, error) {
+	t, err := c.TotalsIn(moderated)
+	kind := domain.TicketRule.String()
+	if err != nil || t.Open[kind] == 0 || c.Self().Roles.Has(domain.RoleOperator) {
+		return t, err
+	}
+	filter := domain.TicketFilter{State: domain.TicketOpen, Kind: domain.TicketRule, NoRules: true}
+	if !moderated.All {
+		filter.Spaces = moderated.Spaces
+	}
+	page, err := g.Services.Query.Tickets(c.Context(), filter, domain.Page{Limit: maxRuleTickets})
+	hidden := t.Open[kind] - min(t.Open[kind], uint64(len(page.Tickets)))
+	t.Open[kind] -= hidden
+	if open := domain.TicketOpen.String(); t.Tickets[open] >= hidden && hidden > 0 {
+		t.Tickets[open] -= hidden
+	}
+	return t, err
+}
+
+// maxRuleTickets bounds how many tickets about rules are counted for a moderator.
+const maxRuleTickets = 100
+
+// Waiting counts the open tickets.
+func Waiting(t domain.Totals) (n int) {
+	for _, open := range t.Open {
+		n += int(open)
 	}
 	return n
 }
