@@ -33,13 +33,13 @@ func TestExemptionsCount(t *testing.T) {
 		stored           outcomes
 		caught, released uint64
 	}{
-		"the candidate is exempted": {spam, domain.Approved, outcomes{allows("conditions")}, 0, 0},
-		"not by a space's rule":     {spam, domain.Approved, outcomes{allows("chess/conditions")}, 1, 0},
-		"a new exemption":           {allows("conditions"), domain.Held, outcomes{spam}, 0, 1},
-		"a space's new exemption":   {allows("chess/conditions"), domain.Held, outcomes{spam}, 0, 0},
-		"an unchanged exemption":    {allows("conditions"), domain.Approved, outcomes{exempted, allows("conditions")}, 0, 0},
-		"a dropped exemption":       {silent, domain.Approved, outcomes{exempted, allows("conditions")}, 1, 0},
-		"another rule's exemption":  {silent, domain.Approved, outcomes{exempted, allows("trusted")}, 0, 0},
+		"an exempted candidate":    {spam, domain.Approved, outcomes{allows("conditions")}, 0, 0},
+		"not by a space's rule":    {spam, domain.Approved, outcomes{allows("chess/conditions")}, 1, 0},
+		"a new exemption":          {allows("conditions"), domain.Held, outcomes{spam}, 0, 1},
+		"a space's new exemption":  {allows("chess/conditions"), domain.Held, outcomes{spam}, 0, 0},
+		"the same exemption":       {allows("conditions"), domain.Approved, outcomes{exempted, allows("conditions")}, 0, 0},
+		"a dropped exemption":      {silent, domain.Approved, outcomes{exempted, allows("conditions")}, 1, 0},
+		"another rule's exemption": {silent, domain.Approved, outcomes{exempted, allows("trusted")}, 0, 0},
 	} {
 		run := backtest.New(fixedJudge{outcome: tc.candidate}, tc.candidate.Rule, nil)
 		run.Judge(&backtest.Case{Item: &domain.Item{}, Was: tc.was, Status: tc.was, Rules: tc.stored})
