@@ -13,8 +13,8 @@ import (
 	"ticketing/node/rollout"
 )
 
-// Compact decisions, an open raid, an unfinished recall, a named list, rule history and a lockdown survive a backup that
-// is restored into fewer shards, and then into more.
+// Compact decisions, an open raid, an unfinished recall, a named list, rule history and a lockdown survive a backup
+// that is restored into fewer shards, and then into more.
 func TestModerationStateSurvivesResharding(t *testing.T) {
 	t.Parallel()
 	f := newRaidedForum(t, openShards(t, vfs.NewMem(), 4))
@@ -53,7 +53,8 @@ func TestModerationStateSurvivesResharding(t *testing.T) {
 	f.check(err)
 	history, err := f.Services().RuleEditor.Revisions(t.Context(), domain.FirstSpace, "blocklist")
 	f.check(err)
-	if locked := f.site.Site().InLockdown("chess", time.Now()); string(entries) != "apple\n" || len(history) != 3 || !locked {
+	locked := f.site.Site().InLockdown("chess", time.Now())
+	if string(entries) != "apple\n" || len(history) != 3 || !locked {
 		t.Errorf("the list is %q, the history has %d revisions, locked down: %v", entries, len(history), locked)
 	}
 }
