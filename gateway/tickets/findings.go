@@ -6,6 +6,7 @@ import (
 	"ticketing/domain"
 	"ticketing/gateway/edge"
 	"ticketing/gateway/web"
+	"ticketing/internal/conditions"
 )
 
 // A finding is a named rule that matched the content of a ticket.
@@ -15,6 +16,9 @@ type finding struct {
 	Query    string // that selects the space of the rule
 	Testable bool   // the rule lost an appeal, and the viewer may add the content to its tests
 }
+
+// Phrases returns the phrases of a matched condition, which the template translates.
+func (finding) Phrases(condition string) []string { return conditions.Phrases(condition) }
 
 // findings returns the named rules that matched in the latest automatic decision that has any, from the ticket's
 // revision on.

@@ -78,7 +78,7 @@ var arrows = map[string][]string{
 	"gateway/settings":   handlers("internal/text/lists"),
 	"gateway/spaces":     handlers("gateway/account", "internal/text/locale"),
 	"gateway/statistics": handlers("internal/textfile"),
-	"gateway/tickets":    handlers("gateway/content", "internal/text/markdown"),
+	"gateway/tickets":    handlers("gateway/content", "internal/conditions", "internal/text/markdown"),
 	"gateway/webhooks":   handlers(),
 
 	// The composition root, and its jobs, which do not import it.
