@@ -6,7 +6,7 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/klauspost/compress/s2"
+	"github.com/golang/snappy"
 
 	"ticketing/domain"
 )
@@ -75,8 +75,8 @@ func appendBytes(b, v []byte) []byte {
 // space. An entry repeats much: a record and its event, IDs in keys and in values.
 func AppendOps(b []byte, format int, ops []byte) []byte {
 	if format >= domain.Format6 && len(ops) >= minCompressed && len(ops) <= maxCompressed {
-		b = slices.Grow(b, 1+s2.MaxEncodedLen(len(ops)))
-		if block := s2.Encode(b[len(b)+1:cap(b)], ops); len(block) < len(ops)-len(ops)/8 {
+		b = slices.Grow(b, 1+snappy.MaxEncodedLen(len(ops)))
+		if block := snappy.Encode(b[len(b)+1:cap(b)], ops); len(block) < len(ops)-len(ops)/8 {
 			return append(append(b, opCompressed), block...)
 		}
 	}
@@ -135,10 +135,10 @@ func (r *EntryReader) Reset(b []byte) error {
 }
 
 func (r *EntryReader) decompress(block []byte) (err error) {
-	if n, err := s2.DecodedLen(block); err != nil || n > maxCompressed {
+	if n, err := snappy.DecodedLen(block); err != nil || n > maxCompressed {
 		return fmt.Errorf("%w: length of the compressed operations", ErrEntry)
 	}
-	if r.rest, err = s2.Decode(r.buffer, block); err != nil {
+	if r.rest, err = snappy.Decode(r.buffer, block); err != nil {
 		return fmt.Errorf("%w: %w", ErrEntry, err)
 	}
 	if cap(r.rest) <= 4*largestBuffer {

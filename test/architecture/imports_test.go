@@ -127,7 +127,8 @@ var foreign = map[string][]string{
 		"test/contract", "test/cluster", "test/testutil/storetest"},
 	"github.com/anishathalye/porcupine":   {"test/cluster"},
 	"filippo.io/age":                      {"node/backup"},
-	"github.com/klauspost/compress":       {"node/backup", "runtime/wire", "test/compat/fixtures"},
+	"github.com/klauspost/compress":       {"node/backup", "test/compat/fixtures"},
+	"github.com/golang/snappy":            {"runtime/wire"},
 	"go.opentelemetry.io/otel":            {"gateway", "internal/trace"},
 	"github.com/prometheus/client_golang": {"gateway", "cmd/ticketing", "node"},
 }
