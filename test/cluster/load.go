@@ -359,6 +359,6 @@ func (l *Load) shardSince(shard int, at time.Time) bool {
 	return slices.ContainsFunc(l.acks, func(a ack) bool { return a.shard == shard && a.at.After(at) })
 }
 
-// remark returns the text of a comment. With a key of up to 20 characters it is shorter than [domain.RaidMinLength], so
-// the similar comments of several new accounts do not count as a raid.
-func remark(key string) string { return "A remark, number " + key + "." }
+// remark returns the text of a comment. Many new accounts post it, so it must not look like a raid. With a key of up to
+// 20 characters it is shorter than [domain.RaidMinLength], and short texts that thank someone are never compared.
+func remark(key string) string { return "Thanks for remark " + key + "." }
