@@ -107,17 +107,6 @@ func amendedOf(c *domain.Content, mine, ours bool) *amended {
 // Amended is for the template.
 func (t *threadComment) Amended() *amended { return amendedOf(&t.Content, t.Mine, t.Ours) }
 
-// Fragment lets the page take the comment's HTML from the cache. The key contains the viewer's flags, so a fragment is
-// shared only among viewers who get the same controls.
-func (t *threadComment) Fragment() web.Fragment {
-	f := web.Fragment{Template: "comment", Data: t, Time: t.CreatedAt,
-		Bytes: len(t.Text) + len(t.ShownText) + len(t.Reason)}
-	if t.Why == nil && t.Amendment == nil { // these pointers differ in every request, so the key would never match
-		f.Key = *t
-	}
-	return f
-}
-
 // maxLevel is how far replies are indented; deeper ones stay there.
 const maxLevel = 4
 
@@ -137,6 +126,21 @@ type threadView struct {
 
 // Amended is for the template.
 func (t *threadView) Amended() *amended { return amendedOf(&t.Post.Content, t.Mine, t.Ours) }
+
+// Fragments lets the page take the comments' HTML from the cache. A key contains the viewer's flags, so a fragment is
+// shared only among viewers who get the same controls.
+func (t *threadView) Fragments() []web.Fragment {
+	all := make([]web.Fragment, len(t.Thread))
+	for i := range t.Thread {
+		c := &t.Thread[i]
+		all[i] = web.Fragment{Template: "comment", Data: c, Time: c.CreatedAt,
+			Bytes: len(c.Text) + len(c.ShownText) + len(c.Reason)}
+		if c.Why == nil && c.Amendment == nil { // these pointers differ in every request, so the key would never match
+			all[i].Key = *c
+		}
+	}
+	return all
+}
 
 func (g *Handlers) PostPage(c *edge.Call) error {
 	return g.showPost(c, http.StatusOK, nil, nil)

@@ -82,7 +82,18 @@ func (c *fragmentCache) add(key fragmentKey, keyBytes int, html template.HTML) {
 	c.youngBytes += size
 }
 
-// install defines the template function "fragment" for a set of templates.
+// install defines the template function "fragments" for a set of templates. It takes a whole list, because calling a
+// function from a template costs several times as much as a cache hit.
 func (c *fragmentCache) install(pages *template.Template, l *translation.Language) {
-	pages.Funcs(template.FuncMap{"fragment": func(f Fragment) (template.HTML, error) { return c.render(pages, l, f) }})
+	pages.Funcs(template.FuncMap{"fragments": func(all []Fragment) (template.HTML, error) {
+		parts := make([]string, len(all))
+		for i, f := range all {
+			html, err := c.render(pages, l, f)
+			if err != nil {
+				return "", err
+			}
+			parts[i] = string(html)
+		}
+		return template.HTML(strings.Join(parts, "")), nil
+	}})
 }

@@ -32,7 +32,7 @@ func loadPages(l *translation.Language) (*template.Template, error) {
 		"field":     newField,
 		"parts":     markdown.Parts,
 		"written":   NewWritten,
-		"fragment":  func(Fragment) template.HTML { return "" }, // replaced by fragmentCache.install
+		"fragments": func([]Fragment) template.HTML { return "" }, // replaced by fragmentCache.install
 		"plain":     markdown.Plain,
 		"key":       func(i int) int { return i + 1 },
 		"newskey":   newsKey,
