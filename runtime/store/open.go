@@ -172,7 +172,7 @@ func (n *Node) createDB(name, dir string, cache *pebble.Cache) error {
 
 func (n *Node) dbOptions(name string, cache *pebble.Cache) *pebble.Options {
 	o := &pebble.Options{
-		FS:                 &failStop{n.fs, n.opts.Patience, &n.waits, &n.room, n.Fatal},
+		FS:                 bufferedTables{&failStop{n.fs, n.opts.Patience, &n.waits, &n.room, n.Fatal}},
 		Cache:              cache,
 		MemTableSize:       about(n.opts.MemTable),
 		FormatMajorVersion: pebble.FormatTableFormatV6, // WAL sync chunks and footer checksums; raised only on purpose
