@@ -103,6 +103,7 @@ type Actor struct {
 	expired  []byte          // the dedupe key with which the next batch goes on to forget; nil: there is nothing left
 	crowd    int             // requests in the entry before
 	took     time.Duration   // from its evaluation to its commit
+	linger   time.Duration   // the least that the next small batch waits; see lingerAfter
 	gather   bool            // a timer will end the wait for company
 	gathered bool            // it has
 	running  context.Context // of the actor; a puller's ends earlier, with the leadership

@@ -21,9 +21,16 @@ func (a *Actor) worthwhile() bool {
 	}
 	if !a.gather {
 		a.gather = true
-		time.AfterFunc(min(max(a.took, minGather), maxGather), func() { a.self.Send(enough{}) })
+		time.AfterFunc(max(min(max(a.took, minGather), maxGather), a.linger), func() { a.self.Send(enough{}) })
 	}
 	return false
+}
+
+// lingerAfter returns how long a consumer waits for more events after a batch that had n. The wait grows with the load,
+// so a busy node handles fewer and larger batches, and a quiet one does not wait.
+func lingerAfter(n int) time.Duration {
+	const perEvent, most = time.Millisecond, 30 * time.Millisecond
+	return min(time.Duration(max(n-4, 0))*perEvent, most)
 }
 
 // evaluate turns the queue into a batch, and sends it on its way.
@@ -51,7 +58,10 @@ func (a *Actor) evaluate() {
 			break
 		}
 	}
-	a.crowd = done
+	a.crowd, a.linger = done, 0
+	if rest == nil && !slices.ContainsFunc(a.pending, func(r *Request) bool { return r.Code != 0 }) {
+		a.linger = lingerAfter(len(b.events))
+	}
 	n := copy(a.pending, a.pending[done:])
 	clear(a.pending[n:])
 	a.pending = a.pending[:n]

@@ -87,6 +87,9 @@ func (f follower) follow(ctx context.Context, at Cursor) error {
 			return fmt.Errorf("shard: applying events %d…%d: %w", durable.Seq+1, upto.Seq, err)
 		}
 		durable = upto
+		if len(evs) < pollEvents { // a full poll means that the projection is behind
+			pause(ctx, lingerAfter(len(evs)))
+		}
 	}
 	return nil
 }
