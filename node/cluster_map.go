@@ -60,7 +60,8 @@ func (n *Node) followControl(running context.Context, on domain.EventType, look 
 		feed := a.Feed()
 		head := feed.Head() // before looking, so that nothing is missed
 		look()
-		_, _, _ = feed.Poll(running, c, head, head.Seq, mapEvery) // an event, or the time: both are reasons to look
+		// An event and the timeout are both reasons to look.
+		_, _, _ = feed.Poll(running, c, head, head.Seq, shard.UntilMultiple(mapEvery))
 	}
 }
 

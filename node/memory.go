@@ -6,6 +6,7 @@ import (
 	"runtime/metrics"
 	"time"
 
+	"ticketing/runtime/shard"
 	"ticketing/runtime/store"
 )
 
@@ -61,6 +62,6 @@ func (n *Node) manageMemory(ctx context.Context) {
 			seen = live[0].Value.Uint64()
 			debug.SetGCPercent(m.gcPercent(seen, n.store.MemoryInUse()))
 		}
-		n.pause(ctx, 500*time.Millisecond)
+		n.pause(ctx, shard.UntilMultiple(500*time.Millisecond))
 	}
 }

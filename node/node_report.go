@@ -13,6 +13,7 @@ import (
 	"ticketing/actors/control/placement"
 	"ticketing/domain"
 	"ticketing/node/membership"
+	"ticketing/runtime/shard"
 )
 
 const (
@@ -146,7 +147,7 @@ func (n *Node) runReports(running context.Context) {
 			}
 			n.hear(r.Leaders)
 		}
-		t.Reset(n.nextReport(r))
+		t.Reset(shard.UntilMultiple(n.nextReport(r)))
 		select {
 		case <-running.Done():
 			return

@@ -13,6 +13,7 @@ import (
 	"ticketing/domain"
 	"ticketing/node/membership"
 	"ticketing/runtime/replica"
+	"ticketing/runtime/shard"
 	"ticketing/runtime/system"
 )
 
@@ -42,13 +43,14 @@ func (n *Node) runPlacement(running context.Context) {
 	d := placementDriver{n: n}
 	defer d.running.Wait()
 	silent, wrong := map[string]bool{}, membership.ClockMonitor{}
-	t := time.NewTicker(placeEvery)
+	t := time.NewTimer(placeEvery)
 	defer t.Stop()
 	for {
 		select {
 		case <-running.Done():
 			return
 		case <-t.C:
+			t.Reset(shard.UntilMultiple(placeEvery))
 		case <-n.toPlace:
 		}
 		underway := d.underway() // before the reports: what ends from now on may not be in them

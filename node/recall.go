@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"ticketing/domain"
+	"ticketing/runtime/shard"
 )
 
 const (
@@ -25,7 +26,7 @@ func (n *Node) runRuleSafeguards(running context.Context) {
 func (n *Node) repeatOnLeader(running context.Context, every time.Duration, job string,
 	step func(context.Context) (more bool, err error)) {
 	var logged string
-	for n.pause(running, every); running.Err() == nil; n.pause(running, every) {
+	for n.pause(running, every); running.Err() == nil; n.pause(running, shard.UntilMultiple(every)) {
 		var err error
 		for more := true; more && err == nil && n.leadsControl() && n.Format() >= domain.Format6; {
 			more, err = step(running)

@@ -88,7 +88,7 @@ func (r *Revocations) Follow(ctx context.Context, f Feed, index int) {
 		wait = 0
 		switch {
 		case err == nil:
-			wait = revocationPoll
+			wait = shard.UntilMultiple(revocationPoll)
 			f.revoke(evs)
 			at = upto
 			if whole {

@@ -38,9 +38,9 @@ const (
 	gainEvery = 250 * time.Millisecond // another try to lead, while that fails
 )
 
-// untilMultiple returns the time until the clock reaches the next multiple of d. Periodic work that waits this long
-// happens at the same moment in all shards, so an idle process wakes up once for all of them.
-func untilMultiple(d time.Duration) time.Duration { return d - time.Duration(time.Now().UnixNano())%d }
+// UntilMultiple returns the time until the clock reaches the next multiple of d. Periodic work that waits this long
+// happens at the same moment as the heartbeats, so an idle process wakes up once for all of it.
+func UntilMultiple(d time.Duration) time.Duration { return d - time.Duration(time.Now().UnixNano())%d }
 
 func (a *Actor) followLeadership(ctx context.Context) {
 	ticker, gain := time.NewTicker(tickEvery), time.NewTimer(gainEvery)
@@ -61,7 +61,7 @@ func (a *Actor) followLeadership(ctx context.Context) {
 			case <-a.log.Leadership():
 				waiting = false
 			case <-gain.C:
-				gain.Reset(untilMultiple(gainEvery))
+				gain.Reset(UntilMultiple(gainEvery))
 				if _, self := a.log.Leader(); self && !led {
 					waiting = false // the check may have met a transfer that came to nothing, and nothing tells of that
 				} else if led && !a.Leading() {

@@ -80,7 +80,7 @@ func (p *puller) run(ctx context.Context) {
 			p.acked = now
 			p.a.cfg.Source.Acked(p.sub.Producer, p.shard, p.consumer, p.durable.Seq)
 		}
-		wait := untilMultiple(pollWait)
+		wait := UntilMultiple(pollWait)
 		if p.passed {
 			wait = lazyTime
 		}
