@@ -120,9 +120,9 @@ func trimHost(host []byte) []byte {
 
 func isBareLink(host []byte, beforeSlash bool) bool {
 	dot := bytes.LastIndexByte(host, '.')
-	ending := string(host[dot+1:])
+	ending := host[dot+1:]
 	likely := beforeSlash || bytes.IndexByte(host, '-') > 0
-	return dot > 0 && (linkEndings[ending] || likely && ambiguousEndings[ending] ||
+	return dot > 0 && (linkEndings[string(ending)] || likely && ambiguousEndings[string(ending)] ||
 		dot > 4 && bytes.HasPrefix(host, []byte("www.")))
 }
 
