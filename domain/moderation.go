@@ -252,7 +252,7 @@ func (d *Decision) Deciding() (strictest *RuleOutcome) {
 	return strictest
 }
 
-// Late reports whether the rules have decided anew: after a quarantine, because of reports, or in a recall.
+// Late reports whether this is a re-evaluation by the rules: after a quarantine, because of reports, or in a recall.
 func (d *Decision) Late() bool { return !d.ID.IsZero() && d.Ticket == d.ID }
 
 // TakenDown returns the last decision by which a person has taken something away from an item before a revision, and

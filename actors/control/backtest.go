@@ -278,9 +278,9 @@ func end(tx *shard.Tx, b *storedBacktest, state domain.BacktestState) {
 	tx.Emit(&domain.BacktestChanged{Backtest: b.Backtest})
 }
 
-// claimBacktest gives a runner the backtest that runs, as its runner may be gone, or else the one that waits longest,
-// the server's before those of spaces; the zero one if there is nothing to do. Whoever ran it until now cannot save
-// any more.
+// claimBacktest assigns a backtest to a runner: the running one, whose runner may have stopped, or else the oldest
+// queued one, with the server's ahead of those of spaces. It returns the zero value if there is none. The previous
+// runner loses the right to save progress.
 func (s *service) claimBacktest(tx *shard.Tx, c *claimBacktest) (domain.Backtest, error) {
 	var next *storedBacktest
 	eachBacktest(&tx.View, func(b *storedBacktest) {
