@@ -20,7 +20,7 @@ func (a *app) pluginNew() *cobra.Command {
 	var lang string
 	c := &cobra.Command{Use: "new NAME", Short: "Create a plugin project with a working example rule",
 		Args: between(1, 1)}
-	c.Flags().StringVar(&lang, "lang", "go", "language: "+strings.Join(authoring.Languages(), " or "))
+	c.Flags().StringVar(&lang, "lang", "go", "language: "+strings.Join(authoring.Languages(), ", "))
 	c.RunE = func(_ *cobra.Command, args []string) error {
 		files, err := authoring.New(args[0], lang)
 		if err != nil {

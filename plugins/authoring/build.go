@@ -33,12 +33,16 @@ func Build(ctx context.Context, dir string) (Built, error) {
 	if err != nil {
 		return Built{}, err
 	}
+	lang, err := languageOf(dir)
+	if err != nil {
+		return Built{}, err
+	}
 	tmp, err := os.MkdirTemp("", "ticketing-build-")
 	if err != nil {
 		return Built{}, err
 	}
 	defer os.RemoveAll(tmp)
-	module, err := compile(ctx, dir, tmp)
+	module, err := lang.compile(ctx, job{dir: dir, tmp: tmp, manifest: m.raw})
 	if err != nil {
 		return Built{}, err
 	}
@@ -158,50 +162,40 @@ func replace(path string, data []byte) error {
 	return os.Rename(f.Name(), path)
 }
 
-// compile returns the module that a directory's source gives.
-func compile(ctx context.Context, dir, tmp string) ([]byte, error) {
-	goFiles, _ := filepath.Glob(filepath.Join(dir, "*.go"))
-	cFiles, _ := filepath.Glob(filepath.Join(dir, "*.c"))
-	out := filepath.Join(tmp, "rule.wasm")
-	var err error
-	switch {
-	case len(goFiles) > 0 && len(cFiles) > 0:
-		return nil, fmt.Errorf("%s contains both Go and C source files; a plugin must use one language", dir)
-	case len(goFiles) > 0:
-		err = compileGo(ctx, dir, out)
-	case len(cFiles) > 0:
-		err = compileC(ctx, dir, tmp, cFiles, out)
-	default:
-		return nil, fmt.Errorf("%s has no source files (.go or .c)", dir)
+func compileGo(ctx context.Context, j job) ([]byte, error) {
+	if _, err := exec.LookPath("go"); err != nil {
+		return nil, errors.New("go is not installed; get it from https://go.dev/dl or your distribution")
 	}
-	if err != nil {
+	out := filepath.Join(j.tmp, "rule.wasm")
+	c := exec.CommandContext(ctx, "go", "build", "-buildmode=c-shared", "-trimpath", "-buildvcs=false", "-ldflags=-s -w",
+		"-o", out, ".")
+	c.Dir = j.dir
+	c.Env = append(os.Environ(), "GOOS=wasip1", "GOARCH=wasm", "CGO_ENABLED=0", "GOWORK=off")
+	if err := runTool(c); err != nil {
 		return nil, err
 	}
 	return os.ReadFile(out)
 }
 
-func compileGo(ctx context.Context, dir, out string) error {
-	if _, err := exec.LookPath("go"); err != nil {
-		return errors.New("go is not installed; get it from https://go.dev/dl or your distribution")
-	}
-	c := exec.CommandContext(ctx, "go", "build", "-buildmode=c-shared", "-trimpath", "-buildvcs=false", "-ldflags=-s -w",
-		"-o", out, ".")
-	c.Dir = dir
-	c.Env = append(os.Environ(), "GOOS=wasip1", "GOARCH=wasm", "CGO_ENABLED=0", "GOWORK=off")
-	return runTool(c)
-}
-
-func compileC(ctx context.Context, dir, tmp string, sources []string, out string) error {
+func compileC(ctx context.Context, j job) ([]byte, error) {
 	files, err := sdk.C()
 	if err != nil {
-		return err
+		return nil, err
 	}
 	for name, content := range files { // for a directory that has none of its own
-		if err := os.WriteFile(filepath.Join(tmp, name), content, 0o644); err != nil {
-			return err
+		if err := os.WriteFile(filepath.Join(j.tmp, name), content, 0o644); err != nil {
+			return nil, err
 		}
 	}
-	return CompileC(ctx, out, []string{dir, tmp}, sources)
+	var sources []string
+	for _, name := range glob(j.dir, "*.c") {
+		sources = append(sources, filepath.Join(j.dir, name))
+	}
+	out := filepath.Join(j.tmp, "rule.wasm")
+	if err := CompileC(ctx, out, []string{j.dir, j.tmp}, sources); err != nil {
+		return nil, err
+	}
+	return os.ReadFile(out)
 }
 
 // runTool runs a compiler; what it says is the error.

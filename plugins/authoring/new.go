@@ -7,19 +7,16 @@ import (
 	"fmt"
 	"io/fs"
 	"os"
+	"path"
 	"path/filepath"
 	"slices"
 	"strings"
 
 	"ticketing/domain"
-	"ticketing/plugins/sdk"
 )
 
 //go:embed all:templates
 var templates embed.FS
-
-// Languages are the languages that New knows.
-func Languages() []string { return []string{"go", "c"} }
 
 // CheckName says why a rule may not have a name.
 func CheckName(name string) error {
@@ -37,10 +34,11 @@ func New(dir, lang string) ([]string, error) {
 	if err := CheckName(name); err != nil {
 		return nil, err
 	}
-	if !slices.Contains(Languages(), lang) {
-		return nil, fmt.Errorf("unknown language %q; supported languages are %s", lang, strings.Join(Languages(), " and "))
+	l, err := languageNamed(lang)
+	if err != nil {
+		return nil, err
 	}
-	files, err := starter(name, lang)
+	files, err := starter(name, l)
 	if err != nil {
 		return nil, err
 	}
@@ -67,9 +65,9 @@ func New(dir, lang string) ([]string, error) {
 }
 
 // starter returns the files of a new rule by their slashed paths.
-func starter(name, lang string) (map[string][]byte, error) {
+func starter(name string, lang language) (map[string][]byte, error) {
 	files := map[string][]byte{}
-	for _, from := range []string{"templates/common", "templates/" + lang} {
+	for _, from := range []string{"templates/common", "templates/" + lang.name} {
 		err := fs.WalkDir(templates, from, func(path string, d fs.DirEntry, err error) error {
 			if err != nil || d.IsDir() {
 				return err
@@ -84,15 +82,9 @@ func starter(name, lang string) (map[string][]byte, error) {
 			return nil, err
 		}
 	}
-	library, prefix, err := map[string][]byte(nil), "", error(nil)
-	if lang == "go" {
-		library, err = sdk.Go()
-		prefix = "rule/"
-	} else {
-		library, err = sdk.C()
-	}
-	for n, content := range library {
-		files[prefix+n] = content
+	library, err := lang.sdk()
+	for rel, content := range library {
+		files[path.Join(lang.sdkDir, rel)] = content
 	}
 	return files, err
 }
