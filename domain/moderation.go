@@ -227,15 +227,18 @@ type Decision struct {
 	Versions [16]byte `cbor:"17,keyasint,omitzero" json:"-"`
 	// Raid reports that the revision is held as part of a raid. It is reviewed in the raid's ticket, and has no other.
 	Raid bool `cbor:"28,keyasint,omitempty" json:"raid,omitzero"`
+	// Model is the external model's answer that led to this decision. Its rationale is stored only with the evidence;
+	// [ModerationService.Decisions] and [ModerationService.Replay] fill it in until the content is deleted.
+	Model *ModelAnswer `cbor:"31,keyasint,omitempty" json:"model,omitzero"`
 	// What Author and By are called, in answers of the API. Nothing stores it.
 	AuthorName string `cbor:"-" json:"authorName,omitempty"`
 	ByName     string `cbor:"-" json:"byName,omitempty"`
 }
 
-// ForAuthor returns the decision as the item's author reads it, who does not learn which moderator acted or
-// which conditions matched.
+// ForAuthor returns the decision as the item's author reads it, who does not learn which moderator acted,
+// which conditions matched or what an external model wrote.
 func (d Decision) ForAuthor() Decision {
-	d.By, d.Editor, d.Rules = ID{}, nil, slices.Clone(d.Rules)
+	d.By, d.Editor, d.Model, d.Rules = ID{}, nil, nil, slices.Clone(d.Rules)
 	for i := range d.Rules {
 		d.Rules[i].Matches, d.Rules[i].Exempts = nil, nil
 	}
@@ -252,7 +255,8 @@ func (d *Decision) Deciding() (strictest *RuleOutcome) {
 	return strictest
 }
 
-// Late reports whether this is a re-evaluation by the rules: after a quarantine, because of reports, or in a recall.
+// Late reports whether this is a re-evaluation by the rules: after a quarantine, because of reports, in a recall, or
+// with an external model's answer.
 func (d *Decision) Late() bool { return !d.ID.IsZero() && d.Ticket == d.ID }
 
 // TakenDown returns the last decision by which a person has taken something away from an item before a revision, and

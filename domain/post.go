@@ -190,7 +190,7 @@ func (c *Content) Restore(rev uint32, amended bool, told time.Time) {
 
 // Reviewed returns what ReviewedAt becomes with a decision at the given time.
 func (c Content) Reviewed(s Status, at time.Time) time.Time {
-	if s == Approved && c.ReviewedAt.IsZero() {
+	if (s == Approved || s == Pending) && c.ReviewedAt.IsZero() {
 		return time.Time{}
 	}
 	return at

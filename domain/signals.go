@@ -17,6 +17,8 @@ type Signals struct {
 	SimilarAuthors uint32 `cbor:"5,keyasint,omitempty"`
 	// DomainAuthors is the highest number of other new authors who recently linked to one of this item's domains.
 	DomainAuthors uint32 `cbor:"6,keyasint,omitempty"`
+	// Model is the answer of an external model. Only decisions that follow the answer have it.
+	Model *ModelAnswer `cbor:"7,keyasint,omitempty"`
 }
 
 // EnsureSignals returns the item's signals, and creates them if there are none.
