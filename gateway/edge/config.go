@@ -72,6 +72,7 @@ type Services struct {
 	Webhooks    domain.WebhookService
 	RuleEditor  domain.RuleEditor
 	Raids       Raids
+	Models      domain.ModelService
 }
 
 // Raids changes raid tickets.
