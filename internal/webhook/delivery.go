@@ -10,7 +10,6 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"net"
 	"net/http"
 	"net/netip"
 	"net/url"
@@ -20,28 +19,21 @@ import (
 
 	"ticketing/api"
 	"ticketing/domain"
+	"ticketing/internal/outbound"
 )
 
 // What a receiver may take.
 const (
 	answerTimeout = 20 * time.Second // until it has answered
 	answerBytes   = 16 << 10         // that are read of an answer, before the connection is used again
-	maxRetryAfter = time.Hour        // for which a receiver can ask
 	maxErrorText  = 300              // bytes of a sentence about a failure
 )
 
-// newClient makes a client that connects only to where the guard lets it, and follows no redirect. Proxies of the
-// environment do not count: they would connect in its place. Connections to a host are not bounded here but by each
-// worker: webhooks on one host would wait for each other.
+// newClient returns an address-guarded client with the timeout of a delivery.
 func newClient(allow []netip.Prefix) *http.Client {
-	dialer := &net.Dialer{Timeout: answerTimeout / 2, Control: guard{allow}.control}
-	return &http.Client{
-		Timeout: answerTimeout,
-		Transport: &http.Transport{DialContext: dialer.DialContext, TLSHandshakeTimeout: answerTimeout / 2,
-			MaxResponseHeaderBytes: answerBytes, MaxIdleConnsPerHost: atOnce,
-			IdleConnTimeout: 30 * time.Second, ForceAttemptHTTP2: true},
-		CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse },
-	}
+	client := outbound.NewClient(allow)
+	client.Timeout = answerTimeout
+	return client
 }
 
 // request makes a delivery by the Standard Webhooks: the same id and body with every try, signed with every key anew.
@@ -87,31 +79,14 @@ func send(client *http.Client, req *http.Request) (status int, after time.Durati
 		return code, 0, fault(
 			"The endpoint responded with a redirect (%d). Redirects are not followed; update the webhook's URL.", code)
 	default:
-		after = retryAfter(resp.Header, time.Now())
+		after = outbound.RetryAfter(resp.Header, time.Now())
 		return code, after, fault("The endpoint responded with %d %s.", code, http.StatusText(code))
 	}
 }
 
-// retryAfter reads Retry-After as seconds or as an HTTP date. A date is compared with the response's own Date header if
-// there is one, so that the receiver's clock does not have to agree with ours.
-func retryAfter(h http.Header, now time.Time) time.Duration {
-	value := h.Get("Retry-After")
-	if seconds, err := strconv.ParseUint(value, 10, 31); err == nil || errors.Is(err, strconv.ErrRange) {
-		return min(time.Duration(seconds)*time.Second, maxRetryAfter)
-	}
-	until, err := http.ParseTime(value)
-	if err != nil {
-		return 0
-	}
-	if sent, err := http.ParseTime(h.Get("Date")); err == nil {
-		now = sent
-	}
-	return min(max(until.Sub(now), 0), maxRetryAfter)
-}
-
 // reached says why there was no answer, for people.
 func reached(err error) error {
-	var refused refusal
+	var refused outbound.BlockedError
 	var timeout interface{ Timeout() bool }
 	switch {
 	case errors.As(err, &refused):

@@ -1,4 +1,4 @@
-package webhook
+package outbound
 
 import (
 	"fmt"
@@ -6,8 +6,7 @@ import (
 	"syscall"
 )
 
-// A guard says which addresses may be connected to. Without one, whoever may make a webhook could have the server call
-// its neighbours.
+// A guard prevents server-side request forgery: a URL that a user enters must not reach the server's own network.
 type guard struct{ allow []netip.Prefix }
 
 // control is for a net.Dialer: it looks at the very address that is connected to, whatever name led there.
@@ -19,16 +18,15 @@ func (g guard) control(_, address string, _ syscall.RawConn) error {
 	return g.check(to.Addr())
 }
 
-// refusal says why an address is not connected to.
-type refusal struct {
+// BlockedError reports an address that the guard refused. Its text tells an operator how to allow the address.
+type BlockedError struct {
 	address netip.Addr
 	why     string
 }
 
-func (r refusal) Error() string {
-	return fmt.Sprintf(
-		"The address %s is blocked because it is %s. To allow it, add its network to the webhooks.allow setting.",
-		r.address, r.why)
+func (e BlockedError) Error() string {
+	return fmt.Sprintf("The address %s is blocked because it is %s. To allow it, add %s to the webhooks.allow setting "+
+		"and restart the server.", e.address, e.why, netip.PrefixFrom(e.address, e.address.BitLen()))
 }
 
 // check returns why nobody may connect to an address, nil if they may.
@@ -41,7 +39,7 @@ func (g guard) check(a netip.Addr) error {
 	}
 	for _, r := range reserved {
 		if r.network.Contains(a) {
-			return refusal{a, r.why}
+			return BlockedError{a, r.why}
 		}
 	}
 	return nil
