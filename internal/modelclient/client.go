@@ -1,0 +1,146 @@
+// Package modelclient asks an external model whether a text violates a policy. It speaks OpenAI's chat completions and
+// moderations formats and Google's Perspective format.
+//
+// Both the text and the response are untrusted. The text is sent as data, separate from the policy. The response is
+// size-limited and reduced to an [Answer]; a response that cannot be read is [Unknown] rather than an error.
+package modelclient
+
+import (
+	"bytes"
+	"context"
+	"fmt"
+	"io"
+	"net/http"
+	"sync"
+
+	"github.com/go-json-experiment/json"
+	"github.com/go-json-experiment/json/jsontext"
+)
+
+// The formats that an endpoint can speak.
+const (
+	Chat        = "chat"
+	Moderations = "moderations"
+	Perspective = "perspective"
+)
+
+const maxResponseBytes = 256 << 10
+
+// Endpoint says where and how to ask a model.
+type Endpoint struct {
+	Format string
+	URL    string // a base URL or the full URL; see [RequestURL]
+	Model  string // optional for servers that have only one model
+	Key    string // optional
+	Policy string // Chat only
+	// Categories are the scores that count, for Moderations and Perspective. The default is all categories for
+	// Moderations, and TOXICITY for Perspective.
+	Categories []string
+	// Threshold is the score from which a category is a violation. If it is 0, Moderations uses the endpoint's own
+	// flags, and Perspective uses [DefaultPerspectiveThreshold].
+	Threshold float64
+}
+
+// Text is the content to classify.
+type Text struct {
+	Body     string
+	Language string // a BCP 47 tag, if known; only Perspective uses it
+}
+
+// Client is safe for concurrent use.
+type Client struct {
+	http *http.Client
+
+	mu       sync.Mutex
+	dialects map[dialectKey]dialect
+}
+
+// New returns a client that sends its requests through h, which should come from outbound.NewClient.
+func New(h *http.Client) *Client { return &Client{http: h, dialects: map[dialectKey]dialect{}} }
+
+// Classify sends one text to the endpoint. The context's deadline is the timeout.
+//
+// A failure of the endpoint is an [*Error]. If ctx is canceled, the error is ctx.Err(). A problem with only this text,
+// such as its length or language, or an unreadable response, yields an [Unknown] answer and no error.
+func (c *Client) Classify(ctx context.Context, e Endpoint, text Text) (Answer, error) {
+	res, parse, err := c.ask(ctx, &e, text)
+	if err != nil {
+		return Answer{}, err
+	}
+	var answer Answer
+	switch {
+	case !res.ok():
+		reason := res.unsupportedText()
+		if reason == "" {
+			return Answer{}, statusError(res, &e)
+		}
+		answer = unknown(reason)
+	case len(res.body) > maxResponseBytes:
+		answer = unknown(fmt.Sprintf("The response is larger than %d KiB.", maxResponseBytes>>10))
+	default:
+		answer = parse(res.body, &e, text)
+	}
+	return answer.bounded(&e), nil
+}
+
+// A parser reads the body of a successful response.
+type parser func(body []byte, e *Endpoint, text Text) Answer
+
+func (c *Client) ask(ctx context.Context, e *Endpoint, text Text) (res response, parse parser, err error) {
+	switch e.Format {
+	case Chat:
+		res, err = c.askChat(ctx, e, text)
+		return res, parseChat, err
+	case Moderations:
+		res, err = c.post(ctx, e, moderationsRequest{Model: e.Model, Input: text.Body})
+		return res, parseModerations, err
+	case Perspective:
+		res, err = c.post(ctx, e, newPerspectiveRequest(e, text))
+		return res, parsePerspective, err
+	}
+	return res, nil, failure(BadRequest, "The format %q is not supported.", e.Format)
+}
+
+// response is an HTTP response. A body longer than maxResponseBytes was cut off.
+type response struct {
+	status int
+	header http.Header
+	body   []byte
+}
+
+func (r response) ok() bool { return r.status/100 == 2 }
+
+// lenientUTF8 replaces invalid UTF-8 instead of failing. Models that stop in the middle of a character produce it.
+var lenientUTF8 = jsontext.AllowInvalidUTF8(true)
+
+func (c *Client) post(ctx context.Context, e *Endpoint, payload any) (response, error) {
+	body, err := json.Marshal(payload, lenientUTF8, json.Deterministic(true))
+	if err != nil {
+		return response{}, failure(BadRequest, "Could not encode the request.")
+	}
+	req, err := http.NewRequestWithContext(ctx, http.MethodPost, RequestURL(e.Format, e.URL), bytes.NewReader(body))
+	if err != nil {
+		return response{}, failure(BadRequest, "The endpoint's URL is not valid.")
+	}
+	req.Header.Set("Content-Type", "application/json")
+	req.Header.Set("Accept", "application/json")
+	req.Header.Set("User-Agent", "ticketing")
+	// A nil value sends no header, but lets net/http retry when the server has just closed an idle connection.
+	req.Header["Idempotency-Key"] = nil
+	switch {
+	case e.Key == "":
+	case e.Format == Perspective: // not in the query, which proxies log
+		req.Header.Set("X-Goog-Api-Key", e.Key)
+	default:
+		req.Header.Set("Authorization", "Bearer "+e.Key)
+	}
+	res, err := c.http.Do(req)
+	if err != nil {
+		return response{}, transportError(ctx, err, e)
+	}
+	defer res.Body.Close()
+	if body, err = io.ReadAll(io.LimitReader(res.Body, maxResponseBytes+1)); err != nil {
+		return response{}, transportError(ctx, err, e)
+	}
+	return response{res.StatusCode, res.Header, body}, nil
+}

@@ -1,0 +1,126 @@
+package modelclient
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"net/http"
+	"net/url"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/go-json-experiment/json"
+
+	"ticketing/internal/outbound"
+)
+
+const maxErrorDetail = 200 // bytes
+
+// Kind classifies an [Error]. Its values are suitable as metric labels.
+type Kind string
+
+// The kinds of errors.
+const (
+	Timeout      Kind = "timeout"
+	Unreachable  Kind = "unreachable"
+	Blocked      Kind = "blocked" // by the address guard
+	Unauthorized Kind = "unauthorized"
+	RateLimited  Kind = "rate_limited"
+	BadRequest   Kind = "bad_request" // usually a wrong URL, model or format
+	ServerError  Kind = "server_error"
+)
+
+// Error is a failed request.
+type Error struct {
+	Kind       Kind
+	Message    string        // for operators; never contains the key
+	RetryAfter time.Duration // how long the endpoint asked to wait, at most an hour; 0 if it did not
+}
+
+func (e *Error) Error() string { return e.Message }
+
+func failure(kind Kind, format string, args ...any) *Error {
+	return &Error{Kind: kind, Message: fmt.Sprintf(format, args...)}
+}
+
+func transportError(ctx context.Context, err error, e *Endpoint) error {
+	if errors.Is(ctx.Err(), context.Canceled) {
+		return ctx.Err()
+	}
+	if blocked, ok := errors.AsType[outbound.BlockedError](err); ok {
+		return failure(Blocked, "%v", blocked)
+	}
+	wrapped, ok := errors.AsType[*url.Error](err)
+	if ctx.Err() != nil || ok && wrapped.Timeout() {
+		return failure(Timeout, "The endpoint did not respond in time.")
+	}
+	if ok {
+		err = wrapped.Err // without the URL
+	}
+	return failure(Unreachable, "Could not reach the endpoint: %s.", plainLine(redact(err.Error(), e), maxErrorDetail))
+}
+
+func statusError(res response, e *Endpoint) *Error {
+	err := failure(BadRequest, "The endpoint responded with %s.",
+		strings.TrimSpace(fmt.Sprint(res.status, " ", http.StatusText(res.status))))
+	err.RetryAfter = outbound.RetryAfter(res.header, time.Now())
+	detail := plainLine(redact(errorMessage(res.body), e), maxErrorDetail)
+	switch status := res.status; {
+	case status == http.StatusUnauthorized, status == http.StatusForbidden, res.mentions("api_key_invalid"):
+		err.Kind, detail = Unauthorized, "Check the API key." // the provider's message may quote a part of the key
+	case status == http.StatusTooManyRequests:
+		err.Kind = RateLimited
+	case status == http.StatusRequestTimeout, status == http.StatusGatewayTimeout:
+		err.Kind = Timeout
+	case status >= 500:
+		err.Kind = ServerError
+	case status < 400:
+		detail = "Redirects are not followed. Enter the final URL."
+	case status == http.StatusNotFound, status == http.StatusMethodNotAllowed:
+		detail = "Check the URL, the format and the model name. " + detail
+	}
+	err.Message = strings.TrimSpace(err.Message + " " + detail)
+	return err
+}
+
+// errorMessage finds the message in an error response. It returns "" for anything but JSON, such as a proxy's page.
+func errorMessage(body []byte) string {
+	var fields map[string]any
+	if json.Unmarshal(body, &fields, lenientUTF8) != nil {
+		return ""
+	}
+	if nested, ok := fields["error"].(map[string]any); ok {
+		fields = nested
+	}
+	text := func(name string) string {
+		s, _ := fields[name].(string)
+		return s
+	}
+	return cmp.Or(text("message"), text("error"), text("detail"))
+}
+
+// mentions reports whether the body contains one of the lowercase words, in any case.
+func (r response) mentions(words ...string) bool {
+	body := bytes.ToLower(r.body)
+	return slices.ContainsFunc(words, func(word string) bool { return bytes.Contains(body, []byte(word)) })
+}
+
+// unsupportedText explains an error response that is caused by the text, or returns "". Such a response must not count
+// as a failure of the endpoint, or any author could open its circuit breaker.
+func (r response) unsupportedText() string {
+	switch {
+	case r.status == http.StatusRequestEntityTooLarge, r.status == http.StatusBadRequest &&
+		r.mentions("comment_too_long", "context_length", "context length", "context_size", "context size"):
+		return "The text is too long for the model."
+	case r.status != http.StatusBadRequest:
+		return ""
+	case r.mentions("language_not_supported"):
+		return "The model does not support the language of the text."
+	case r.mentions("content_filter", "comment_empty"):
+		return "The provider refused to process the text."
+	}
+	return ""
+}
