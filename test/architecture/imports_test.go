@@ -33,6 +33,8 @@ var arrows = map[string][]string{
 	"internal/importer/labels": {"domain", "internal/textfile", "internal/importer/youtube"},
 	"internal/importer/upload": {"domain", "api", "internal/importer"},
 	"internal/mail":            {"domain"},
+	"internal/modelclient":     {"internal/outbound"},
+	"internal/outbound":        {},
 	"internal/pemfile":         {"internal/textfile"},
 	"internal/raid":            {"domain", "internal/text/words"},
 	"internal/ruleconfig":      {"internal/text/lists", "internal/conditions"},
@@ -40,7 +42,7 @@ var arrows = map[string][]string{
 	"internal/text":            {"domain"},
 	"internal/textfile":        {},
 	"internal/trace":           {"domain"},
-	"internal/webhook":         {"domain", "api"},
+	"internal/webhook":         {"domain", "api", "internal/outbound"},
 
 	"runtime/wire":    {"domain"},
 	"runtime/store":   {"domain", "config"},
@@ -83,7 +85,8 @@ var arrows = map[string][]string{
 
 	// The composition root, and its jobs, which do not import it.
 	"node": {"domain", "config", "runtime", "actors", "plugins", "gateway", "internal/mail", "internal/pemfile",
-		"internal/raid", "internal/trace", "internal/webhook", "internal/text/markdown"},
+		"internal/raid", "internal/trace", "internal/webhook", "internal/text/markdown", "internal/modelclient",
+		"internal/outbound"},
 	"node/backpressure":  {"domain"},
 	"node/backup":        {"domain", "config", "runtime", "actors"},
 	"node/clusterconfig": {"domain", "config", "runtime/peer"},
