@@ -34,6 +34,10 @@ const (
 	FieldReports        = "reports"
 	FieldSimilarAuthors = "raid.similarAuthors"
 	FieldDomainAuthors  = "raid.domainAuthors"
+
+	FieldModelVerdict    = "model.verdict"
+	FieldModelScore      = "model.score"
+	FieldModelLabelScore = "model.labelScore."
 )
 
 // The names of the operators.
@@ -171,6 +175,12 @@ var catalog = slices.Concat(
 		count(FieldReports, "Number of reports", ""),
 		count(FieldSimilarAuthors, "Number of other new authors with similar text", ""),
 		count(FieldDomainAuthors, "Number of other new authors linking to the same domain", ""),
+	),
+	group("External model",
+		Field{Name: FieldModelVerdict, Label: "External model's verdict", Operators: is(Choice), Choices: modelVerdicts},
+		Field{Name: FieldModelScore, Label: "External model's score", Operators: rangeOps, Unit: "%", Max: 100},
+		Field{Name: FieldModelLabelScore, Label: "External model's score for the label", Param: "label",
+			Operators: rangeOps, Unit: "%", Max: 100},
 	),
 )
 

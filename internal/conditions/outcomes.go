@@ -6,8 +6,11 @@ import (
 	"ticketing/domain"
 )
 
-// Answered reports whether other rules can read an outcome: its plugin neither failed nor abstained.
-func Answered(o *domain.RuleOutcome) bool { return o.Failure == "" && !o.Abstain }
+// Answered reports whether other rules can read an outcome: its plugin neither failed nor abstained. An external
+// model's outcome is left out, so that its labels trigger only rules that ask for them.
+func Answered(o *domain.RuleOutcome) bool {
+	return o.Failure == "" && !o.Abstain && o.Rule != domain.ModelRule
+}
 
 // PluginOf returns the name by which a leaf refers to an outcome: that of its rule, without the space.
 func PluginOf(o *domain.RuleOutcome) string { return o.Rule[strings.LastIndexByte(o.Rule, '/')+1:] }

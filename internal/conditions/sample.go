@@ -35,6 +35,7 @@ type Sample struct {
 	Reports        uint32             `json:"reports,omitzero"`
 	SimilarAuthors uint32             `json:"similarAuthors,omitzero"`
 	DomainAuthors  uint32             `json:"domainAuthors,omitzero"`
+	Model          *SampleModel       `json:"model,omitzero"`
 }
 
 // A SampleAuthor is the author of a [Sample].
@@ -83,6 +84,9 @@ func SampleOf(r *Rule, item *domain.Item, outcomes []domain.RuleOutcome) Sample 
 	if r.Uses(FieldLabels) || r.Uses(FieldScore) || r.Uses(FieldLabelScore) {
 		s.copyOutcomes(outcomes)
 	}
+	if r.Uses(FieldModelVerdict) || r.Uses(FieldModelScore) || r.Uses(FieldModelLabelScore) {
+		s.Model = sampleModelOf(signals.Model)
+	}
 	return s
 }
 
@@ -110,7 +114,8 @@ func (s *Sample) Item() (*domain.Item, []domain.RuleOutcome) {
 		Counts:    domain.Counts{Approved: a.Approved, Rejected: a.Rejected},
 		Roles:     map[string]domain.Roles{"moderator": domain.RoleModerator, "operator": domain.RoleOperator}[a.Role],
 		Signals: &domain.Signals{EmailVerified: a.EmailVerified, EmailDomain: a.EmailDomain, Attributes: a.Attributes,
-			Reports: s.Reports, SimilarAuthors: s.SimilarAuthors, DomainAuthors: s.DomainAuthors},
+			Reports: s.Reports, SimilarAuthors: s.SimilarAuthors, DomainAuthors: s.DomainAuthors,
+			Model: s.Model.answer()},
 	}
 	if s.Kind == "post" {
 		item.Kind = domain.KindPost
@@ -141,7 +146,6 @@ func (s *Sample) outcomes() (outcomes []domain.RuleOutcome) {
 func (s *Sample) validate(path string) error {
 	kinds, _, _ := FieldOf(FieldKind)
 	roles, _, _ := FieldOf(FieldRole)
-	outOfRange := func(percent float64) bool { return !(percent >= 0 && percent <= 100) }
 	switch {
 	case s.Kind != "" && !slices.Contains(kinds.Choices, s.Kind):
 		return unknown(path+".kind", "kind", s.Kind, kinds.Choices)
@@ -158,5 +162,7 @@ func (s *Sample) validate(path string) error {
 	case slices.ContainsFunc(slices.Collect(maps.Values(s.Labels)), outOfRange):
 		return errorAt(path+".labels", "a score must be from 0 to 100")
 	}
-	return nil
+	return s.Model.validate(path + ".model")
 }
+
+func outOfRange(percent float64) bool { return !(percent >= 0 && percent <= 100) }

@@ -169,6 +169,10 @@
 //	    Returns the score that another rule gave to a label, or to the item if label is empty. An empty rule means
 //	    the highest score of all rules. Returns -1 if there is none, or if the rule failed or abstained. Plugins that
 //	    read outcomes run after all others, in their own order. A space's rules also see the server's rules.
+//	    The rule "external_model" is the answer of an external model, and is read only by that name. An empty label
+//	    returns the model's score, "violation" returns 10000 or 0, and a label that the model did not give returns 0.
+//	    The result is -1 without a usable answer. An item is evaluated again, with empty state, when its answer
+//	    arrives, and a verdict that changes because of the answer replaces the first one.
 //
 //	explain(part i32, ptr i32, len i32) -> i32                                                    [explain]
 //	    Tells moderators why the plugin acted. Part 1 starts a match and names it, part 2 sets its note, and part 3

@@ -71,6 +71,9 @@ func (v *view) eachOutcome(visit func(*domain.RuleOutcome)) {
 // score returns the highest score that a plugin gave to a label, or -1. An empty plugin means all plugins, and an empty
 // label means the item.
 func (v *view) score(plugin, label string) int64 {
+	if plugin == domain.ModelRule {
+		return modelScore(v.item.ModelAnswer(), label)
+	}
 	best := int64(abi.NoEntry)
 	v.eachOutcome(func(o *domain.RuleOutcome) {
 		if !conditions.Answered(o) || plugin != "" && conditions.PluginOf(o) != plugin {
@@ -88,12 +91,36 @@ func (v *view) score(plugin, label string) int64 {
 	return best
 }
 
+// modelScore is score for an external model's answer. A label that the model did not give has the score 0.
+func modelScore(a *domain.ModelAnswer, label string) int64 {
+	switch {
+	case a == nil || a.Verdict == domain.ModelUnknown:
+		return int64(abi.NoEntry)
+	case label == "":
+		return int64(a.Score)
+	case label == domain.ModelViolation && a.Verdict == domain.ModelViolation:
+		return domain.FullScore
+	}
+	if i := slices.IndexFunc(a.Labels, func(l domain.Scored) bool { return l.Name == label }); i >= 0 {
+		return int64(a.Labels[i].Score)
+	}
+	return 0
+}
+
+// hasModelVerdict reports whether an external model's verdict is one of the given ones.
+func (v *view) hasModelVerdict(verdicts []string) truth {
+	if a := v.item.ModelAnswer(); a != nil {
+		return truthOf(slices.Contains(verdicts, a.Verdict))
+	}
+	return isUnknown
+}
+
 // findLabel returns 1 plus the index of the first of labels that another rule is sure of. Without one it returns 0, or
 // -1 if a rule failed and so might have added it.
 func (v *view) findLabel(labels []string) (result int64) {
 	first := len(labels)
 	v.eachOutcome(func(o *domain.RuleOutcome) {
-		if o.Failure != "" {
+		if o.Failure != "" && o.Rule != domain.ModelRule {
 			result = int64(abi.NoEntry)
 		}
 		if !conditions.Answered(o) {

@@ -150,6 +150,9 @@ func (c *call) run(s *search) (result truth, entry string) {
 		c.charge(costState * len(s.entries))
 		n := c.input(func() int64 { return c.view.findLabel(s.entries) })
 		return truth(min(n, 1)), ""
+	case searchModelVerdict:
+		c.charge(costState)
+		return truth(c.input(func() int64 { return int64(c.view.hasModelVerdict(s.entries)) })), ""
 	case searchScore:
 		c.charge(costState)
 		if score := c.input(func() int64 { return c.view.score(s.plugin, s.label) }); score >= 0 {

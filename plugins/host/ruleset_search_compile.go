@@ -29,6 +29,10 @@ var searchedFields = map[string]abi.Fields{
 	conditions.FieldLabels:      0,
 	conditions.FieldScore:       0,
 	conditions.FieldLabelScore:  0,
+
+	conditions.FieldModelVerdict:    0,
+	conditions.FieldModelScore:      0,
+	conditions.FieldModelLabelScore: 0,
 }
 
 // A subject is a field whose strings are searched. All its searches share one scan.
@@ -41,7 +45,7 @@ type search struct {
 	set      int   // of wordSets
 	patterns *patternGroup
 
-	entries       []string // languages or labels
+	entries       []string // languages, labels or verdicts
 	plugin, label string   // of a score
 	op            string
 	number        float64
@@ -58,6 +62,7 @@ const (
 	searchLanguage
 	searchLabels
 	searchScore
+	searchModelVerdict
 )
 
 // A wordSet is one set of the rule set's finder.
@@ -134,6 +139,10 @@ func (c *ruleCompiler) newSearch(path string, n *conditions.Node, of subject) (s
 		return search{kind: searchScore, plugin: of.param, op: n.Op, number: number}, nil
 	case conditions.FieldLabelScore:
 		return search{kind: searchScore, label: of.param, op: n.Op, number: number}, nil
+	case conditions.FieldModelVerdict:
+		return search{kind: searchModelVerdict, entries: n.Strings()}, nil
+	case conditions.FieldModelScore, conditions.FieldModelLabelScore:
+		return search{kind: searchScore, plugin: domain.ModelRule, label: of.param, op: n.Op, number: number}, nil
 	}
 	s.subjects = c.subjectsOf(n, of)
 	switch {

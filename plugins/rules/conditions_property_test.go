@@ -80,6 +80,10 @@ func (g generator) sample() *conditions.Sample {
 			Approved: small(), Rejected: small(), Role: pick(g, "member", "moderator", "operator"),
 			EmailVerified: pick(g, nil, new(true), new(false)), EmailDomain: pick(g, "", pick(g, hosts...)),
 			Attributes: map[string]string{pick(g, "x", "y"): pick(g, g.phrase(), "1", "1.5")}}}
+	if small() > 0 {
+		s.Model = &conditions.SampleModel{Verdict: pick(g, "violation", "clean", "unknown"), Score: pick(g, 0, 1.5, 70),
+			Labels: scores()}
+	}
 	if s.Kind == "post" {
 		s.Title = g.phrase()
 	}
@@ -143,6 +147,13 @@ func valuesOf(field string, s *conditions.Sample) (values []string, known bool) 
 	add := func(field string, known bool, value any) {
 		if known {
 			all[field] = value
+		}
+	}
+	if m := s.Model; m != nil {
+		all["model.verdict"] = m.Verdict
+		add("model.score", m.Verdict != "unknown", m.Score)
+		if label, ok := strings.CutPrefix(field, "model.labelScore."); ok {
+			add(field, m.Verdict != "unknown", m.Labels[label])
 		}
 	}
 	add("title", post, s.Title)
