@@ -17,7 +17,8 @@ func eventID(ev *domain.Event, what string) domain.ID {
 // moderated tells of a decision, and of a moderator who wrote the text that it is about.
 func (s *service) moderated(tx *shard.Tx, ev *domain.Event, m *domain.Moderated) error {
 	d := &m.Decision
-	if !tx.Has(interestsKey("")) && !tx.Has(interestsKey(d.Space)) {
+	waitsForModel := d.Status == domain.Pending && !m.Undone // the next event has the outcome
+	if waitsForModel || !tx.Has(interestsKey("")) && !tx.Has(interestsKey(d.Space)) {
 		return nil
 	}
 	e := domain.WebhookEvent{At: ev.At, Kind: d.Kind, Subject: d.Subject, Rev: d.Rev, Post: d.Post, Author: d.Author,

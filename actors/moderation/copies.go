@@ -115,7 +115,7 @@ func repeatsRemoved(tx *shard.Tx, item *domain.Item) bool {
 		if f.Hash != hash {
 			continue
 		}
-		if d := lastDecision(tx, item.Author.ID, f.Subject, f.Rev); !d.By.IsZero() && !d.At.Before(latest.At) {
+		if d := lastDecision(&tx.View, item.Author.ID, f.Subject, f.Rev); !d.By.IsZero() && !d.At.Before(latest.At) {
 			latest = d
 		}
 	}

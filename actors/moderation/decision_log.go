@@ -57,7 +57,7 @@ func (s *service) recent(v *shard.View, q *logQuery) (p logPart, err error) {
 	if q.Status != 0 || q.Rule != "" || q.Space != "" {
 		look = logKeys
 	}
-	ids := lastIDs(v, q, look+1)
+	ids := lastIDs(v, q, look+1, tableEvidence, tablePerson)
 	for i, id := range ids {
 		if i == look || len(p.Decisions) == q.Limit {
 			p.Next = ids[i-1]
@@ -79,14 +79,14 @@ func (s *service) recent(v *shard.View, q *logQuery) (p logPart, err error) {
 
 // lastIDs returns the ids of the n newest decisions, newest first. Of each slot it reads keys until they are
 // too old to be among them.
-func lastIDs(v *shard.View, q *logQuery, n int) []domain.ID {
+func lastIDs(v *shard.View, q *logQuery, n int, tables ...byte) []domain.ID {
 	ids := make([]domain.ID, 0, n+1)
 	keys := v.Scanner(nil)
 	defer keys.Close()
 	for slot := q.First; slot < q.End; slot++ {
 		before := q.Before
 		binary.BigEndian.PutUint16(before[:], uint16(slot))
-		for _, table := range [...]byte{tableEvidence, tablePerson} {
+		for _, table := range tables {
 			keys.Back(shard.KeyAt(table, slot), shard.KeyOf(table, before), func(k shard.Key) bool {
 				id := domain.ID(k[3:])
 				i, _ := slices.BinarySearchFunc(ids, id, newestFirst)

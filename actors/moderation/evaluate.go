@@ -22,6 +22,8 @@ type service struct {
 	traffic traffic                  // since the last check for surges
 	window  []trafficMinute          // of the whole cluster, on shard 0
 	panels  map[string]*spaceRuleSet // by space: its own rules, while it has texts
+	routes  cachedRoutes
+	index   modelIndex
 }
 
 // known is the generation as one batch has read it: a batch may be discarded, so the next one reads again.
@@ -123,11 +125,13 @@ func (s *service) judgeNew(tx *shard.Tx, item *domain.Item, by *domain.Amendment
 	}
 	await(tx, d, item)
 	s.applyLockdown(tx, d, item)
-	if check.apply(tx, d); by == nil {
+	check.apply(tx, d)
+	waiting := s.routeToModel(tx, d, item)
+	if by == nil {
 		countItem(tx, item, d.Status)
 	}
 	// of others it does not matter: nobody is asked to look
-	late := !first && d.Status == domain.Held && overtaken(tx, item.Author.ID, item.ID, key)
+	late := !first && d.Status == domain.Held && overtaken(&tx.View, item.Author.ID, item.ID, key)
 	tx.Put(key, d)
 	if tx.Format() >= domain.PlatformFormat { // an older program would keep it when the item is deleted
 		keep(tx, d.ID, item, judged.Reads, nil)
@@ -140,6 +144,9 @@ func (s *service) judgeNew(tx *shard.Tx, item *domain.Item, by *domain.Amendment
 		told := moderatedEvent(tx, d)
 		told.First = first
 		told.Decision.Post = item.Post // whoever hears of it may have nothing else to find the comment by
+		if waiting {
+			leavePending(told)
+		}
 		tx.Emit(told)
 	}
 	return nil
@@ -173,8 +180,8 @@ func countItem(tx *shard.Tx, item *domain.Item, s domain.Status) {
 
 // overtaken reports whether there is a decision behind the one under key: a person's about the same revision,
 // or any about a newer one.
-func overtaken(tx *shard.Tx, author, subject domain.ID, key shard.Key) (found bool) {
-	tx.ScanFrom(shard.KeyOf(tableDecision, author, subject[:]), key, func(k shard.Key, _ func(any)) bool {
+func overtaken(v *shard.View, author, subject domain.ID, key shard.Key) (found bool) {
+	v.ScanFrom(shard.KeyOf(tableDecision, author, subject[:]), key, func(k shard.Key, _ func(any)) bool {
 		found = !bytes.Equal(k, key)
 		return !found
 	})

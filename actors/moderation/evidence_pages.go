@@ -163,8 +163,8 @@ func (r *pageReader) runsIn(space string) bool {
 	return runs
 }
 
-// decided finds what was decided about a case's revision, first and last. It reports whether a recall or a report
-// caused the decision with the given ID.
+// decided finds what was decided about a case's revision, first and last. An external model's answer counts
+// as a part of the first decision. It reports whether a recall, a report or an answer caused the decision with that ID.
 func (r *pageReader) decided(c *Case, id domain.ID) (repeat bool) {
 	item := &c.Evidence.Item
 	all := decisionKey(item.Author.ID, item.ID, item.Rev, 0)
@@ -174,14 +174,17 @@ func (r *pageReader) decided(c *Case, id domain.ID) (repeat bool) {
 		if r.failed(k, r.read(&d, val)) {
 			return false
 		}
-		if automatic(k) {
+		if d.Model != nil && d.Model.Failure == "" {
+			item.EnsureSignals().Model = d.Model
+		}
+		if automatic(k) || d.Model != nil && d.Reports == 0 {
 			if c.Was = d; r.Outcomes {
 				c.Was = domain.Decision{}
 				r.view.Get(k, &c.Was)
 			}
 		}
 		c.Status, c.Human = d.Status, !d.By.IsZero()
-		repeat = repeat || d.ID == id && (!d.Recall.IsZero() || d.Reports > 0)
+		repeat = repeat || d.ID == id && (!d.Recall.IsZero() || d.Reports > 0 || d.Model != nil && !automatic(k))
 		return true
 	})
 	return repeat
@@ -264,6 +267,8 @@ func (r *pageReader) read(d *domain.Decision, val []byte) error {
 			w.Fill(d.Recall[:])
 		case 23:
 			d.Reports = uint32(w.Uint())
+		case 31:
+			d.Model = readModelAnswer(&w)
 		case 17:
 			w.Fill(versions[:])
 		default:

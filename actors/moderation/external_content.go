@@ -65,10 +65,15 @@ func (s *service) judgeText(tx *shard.Tx, judge domain.Judge, generation uint64,
 	if s.applyLockdown(tx, d, item); c.Keep {
 		await(tx, d, item)
 		check.apply(tx, d)
+		waiting := !superseded && s.routeToModel(tx, d, item)
 		tx.Put(key, d)
 		keepText(tx, d, item, judged.Reads, &c.Text)
 		if !superseded { // an outdated revision needs no ticket, and its event would follow that of the current one
-			publishText(tx, d, &c.Text)
+			e := textEvent(tx, d, &c.Text)
+			if waiting {
+				leavePending(e)
+			}
+			tx.Emit(e)
 		}
 	}
 	countItem(tx, item, d.Status)
@@ -90,13 +95,13 @@ func keepText(tx *shard.Tx, d *domain.Decision, item *domain.Item, reads [][]byt
 	tx.Put(keptKey(d.Space, d.ID), true)
 }
 
-// publishText emits the decision about an item's newest revision, and schedules another evaluation if rules were
+// textEvent returns the event about an item's newest revision, and schedules another evaluation if rules were
 // quarantined.
-func publishText(tx *shard.Tx, d *domain.Decision, text *domain.OutsideText) {
+func textEvent(tx *shard.Tx, d *domain.Decision, text *domain.OutsideText) *domain.Moderated {
 	if rules := onlyUnasked(d); rules != nil {
 		tx.Put(unaskedKey(d.Author, d.Subject), &unasked{d.Rev, rules})
 	}
-	tx.Emit(&domain.Moderated{Decision: *d, Text: text.Brief()})
+	return &domain.Moderated{Decision: *d, Text: text.Brief()}
 }
 
 // Judge implements domain.ModerationService.

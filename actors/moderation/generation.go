@@ -120,6 +120,7 @@ func (s *service) gain(v *shard.View) error {
 
 func (s *service) lose() {
 	s.traffic, s.window = traffic{}, nil
+	s.routes, s.index = cachedRoutes{}, modelIndex{}
 	s.dismiss(func(*spaceRuleSet) bool { return true })
 	for g, j := range s.judges {
 		j.Close()

@@ -122,6 +122,7 @@ func enter(tx *shard.Tx, d *domain.Decision) bool {
 	tx.Scan(key[:len(key)-2], func(k shard.Key, decode func(any)) bool {
 		var one domain.Decision
 		decode(&one)
+		dropModelRequest(tx, one.ID)
 		number, late = numberOf(k)+1, !one.By.IsZero() && one.At.After(d.At)
 		return true
 	})
@@ -209,4 +210,13 @@ func (s *service) decisions(v *shard.View, q *bySubject) ([]domain.Decision, err
 		return true
 	})
 	return ds, nil
+}
+
+// explainedDecisions is decisions with the rationales of external models.
+func (s *service) explainedDecisions(v *shard.View, q *bySubject) ([]domain.Decision, error) {
+	ds, err := s.decisions(v, q)
+	for i := range ds {
+		addRationale(v, &ds[i])
+	}
+	return ds, err
 }

@@ -13,9 +13,9 @@ import (
 const noReason = "The moderator did not give a reason."
 
 // lastDecision returns the decision that counts for a revision, or the zero value if there is none.
-func lastDecision(tx *shard.Tx, author, subject domain.ID, rev uint32) (d domain.Decision) {
+func lastDecision(v *shard.View, author, subject domain.ID, rev uint32) (d domain.Decision) {
 	key := decisionKey(author, subject, rev, 0)
-	tx.Scan(key[:len(key)-2], func(_ shard.Key, decode func(any)) bool {
+	v.Scan(key[:len(key)-2], func(_ shard.Key, decode func(any)) bool {
 		d = domain.Decision{}
 		decode(&d)
 		return true
@@ -26,7 +26,7 @@ func lastDecision(tx *shard.Tx, author, subject domain.ID, rev uint32) (d domain
 // standingReason returns the reason that a rejection without a note keeps: that of an earlier rejection, or what a rule
 // found when it held the revision. A reason that only announces the review would be wrong after it.
 func standingReason(tx *shard.Tx, d *domain.Decision) string {
-	last := lastDecision(tx, d.Author, d.Subject, d.Rev)
+	last := lastDecision(&tx.View, d.Author, d.Subject, d.Rev)
 	found := slices.ContainsFunc(last.Rules, func(o domain.RuleOutcome) bool { return o.Detail == last.Reason }) &&
 		!strings.Contains(last.Reason, "moderator will")
 	if last.Status == domain.Rejected || last.Status == domain.Held && (found || last.Reason == removedCopyReason) {

@@ -36,7 +36,7 @@ func (s *service) recallItems(tx *shard.Tx, c *recallItems) (out recalledItems, 
 	}
 	for micros, size := 0, 0; out.Done < len(c.Decisions) && micros < textsMicros && size < textsBytes; out.Done++ {
 		id := c.Decisions[out.Done]
-		old, e, ok := s.standingInput(tx, id)
+		old, e, ok := s.standingInput(&tx.View, id)
 		if !ok || tx.Has(recallKey(s.home(id.Slot()), rowFence, c.Recall[:])) {
 			continue
 		}
@@ -63,13 +63,13 @@ func (s *service) recallItems(tx *shard.Tx, c *recallItems) (out recalledItems, 
 
 // standingInput loads an automatic decision and its input. ok is false if the item was deleted, or if a newer decision
 // or revision exists.
-func (s *service) standingInput(tx *shard.Tx, id domain.ID) (d domain.Decision, e storedEvidence, ok bool) {
-	if e, ok = storedInput(&tx.View, id); !ok {
+func (s *service) standingInput(v *shard.View, id domain.ID) (d domain.Decision, e storedEvidence, ok bool) {
+	if e, ok = storedInput(v, id); !ok {
 		return d, e, false
 	}
 	item := &e.Item
 	key := decisionKey(item.Author.ID, item.ID, item.Rev, evidenceNumber(id, item))
-	return d, e, tx.Get(key, &d) && d.ID == id && !d.Raid && !overtaken(tx, d.Author, d.Subject, key)
+	return d, e, v.Get(key, &d) && d.ID == id && !d.Raid && !overtaken(v, d.Author, d.Subject, key)
 }
 
 // reconsider returns the decision that would replace old. Its status is never stricter than that of old.
@@ -189,7 +189,7 @@ func (s *service) revertItems(tx *shard.Tx, c *recallRange) (slot domain.Slot, e
 	}
 	for _, k := range keys {
 		tx.Delete(k)
-		if d, e, ok := s.standingInput(tx, domain.ID(k[len(k)-len(domain.ID{}):])); ok {
+		if d, e, ok := s.standingInput(&tx.View, domain.ID(k[len(k)-len(domain.ID{}):])); ok {
 			revert(tx, &d, &e)
 		}
 	}
@@ -201,7 +201,7 @@ func revert(tx *shard.Tx, d *domain.Decision, e *storedEvidence) {
 	tx.Delete(keyOf(d))
 	tx.Delete(evidenceKey(d.ID))
 	updateRecallCounts(tx, d.ID.Slot(), d.Recall, func(n *domain.RecallCounts) { n.Reverted++ })
-	before := lastDecision(tx, d.Author, d.Subject, d.Rev)
+	before := lastDecision(&tx.View, d.Author, d.Subject, d.Rev)
 	if d.Editor == nil {
 		recount(tx, &before, d.Status)
 	}

@@ -9,8 +9,9 @@ import (
 	"ticketing/runtime/shard"
 )
 
-// Rules can decide about a revision again: because of hidden text, after a report, or in a recall. The new decision is
-// appended with evidence of its own. Earlier decisions never change, so all of them replay.
+// Rules can decide about a revision again: because of hidden text, after a report, in a recall, or with an external
+// model's answer. The new decision is appended with evidence of its own.
+// Earlier decisions never change, so all of them replay.
 
 // storedInput loads the input of an automatic decision. ok is false if it was erased or never stored.
 func storedInput(v *shard.View, decision domain.ID) (e storedEvidence, ok bool) {
@@ -62,7 +63,10 @@ func outOfFuel(outcomes []domain.RuleOutcome) bool {
 func appendDecision(tx *shard.Tx, d *domain.Decision, e *storedEvidence, reads [][]byte) {
 	var number uint16
 	first := decisionKey(d.Author, d.Subject, d.Rev, 0)
-	tx.Scan(first[:len(first)-2], func(k shard.Key, _ func(any)) bool {
+	tx.Scan(first[:len(first)-2], func(k shard.Key, decode func(any)) bool {
+		var earlier domain.Decision
+		decode(&earlier)
+		dropModelRequest(tx, earlier.ID)
 		number = numberOf(k) + 1
 		return true
 	})

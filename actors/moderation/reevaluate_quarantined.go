@@ -25,7 +25,7 @@ func unaskedKey(author, subject domain.ID) shard.Key {
 
 // onlyUnasked returns the rules in quarantine, if nothing else keeps the item from being published.
 func onlyUnasked(d *domain.Decision) (rules []string) {
-	if d.Status == domain.Approved || d.Raid || d.Reason == lockdownReason {
+	if d.Status == domain.Approved || d.Raid || d.Reason == lockdownReason || d.Reason == modelWaitReason {
 		return nil
 	}
 	for i := range d.Rules {
@@ -89,7 +89,7 @@ func (s *service) judgeAgain(tx *shard.Tx, c *judgeAgain) (more bool, err error)
 func (s *service) again(tx *shard.Tx, judge domain.Judge, generation uint64, key shard.Key) {
 	var d domain.Decision
 	var e storedEvidence
-	if !tx.Get(key, &d) || !tx.Get(evidenceKey(d.ID), &e) || e.Gone || overtaken(tx, d.Author, d.Subject, key) {
+	if !tx.Get(key, &d) || !tx.Get(evidenceKey(d.ID), &e) || e.Gone || overtaken(&tx.View, d.Author, d.Subject, key) {
 		return
 	}
 	named(&tx.View, &e)

@@ -1,6 +1,7 @@
 package moderation
 
 import (
+	"cmp"
 	"context"
 	"errors"
 
@@ -20,6 +21,9 @@ func (c Client) Replay(ctx context.Context, id domain.ID) (domain.Replay, error)
 		return out, nil
 	}
 	out.Same, out.SameFuel = true, true
+	if r.Decision.Model != nil {
+		out.Decision.Model = cmp.Or(r.Evidence.Item.ModelAnswer(), r.Decision.Model)
+	}
 	for i := range r.Decision.Rules {
 		stored, reads := r.Decision.Rules[i], []byte(nil)
 		if i < len(r.Evidence.Reads) {
@@ -73,6 +77,9 @@ func why(r *Record) string {
 // replayOne recomputes one outcome. What is not there any more is said in its note; other errors are returned.
 func (c Client) replayOne(ctx context.Context, e *domain.Evidence, stored domain.RuleOutcome,
 	reads []byte) (domain.RuleReplay, error) {
+	if stored.Rule == domain.ModelRule {
+		return replayedModelOutcome(stored), nil
+	}
 	out := domain.RuleReplay{Rule: stored.Rule, Stored: stored}
 	config, err := system.Query[[]byte](ctx, c.sys, Name, e.Item.Author.ID.Slot(), opConfig, &whichConfig{stored.Config})
 	if err == nil {

@@ -45,6 +45,7 @@ func (s *service) reported(tx *shard.Tx, t *domain.Ticket) error {
 	if last.Status != domain.Approved || !last.By.IsZero() || last.Editor != nil {
 		return nil
 	}
+	s.routeReport(tx, last, &e.Item, len(t.Reporters)) // a hold because of the reports cancels it again
 	return domain.Wrap("moderation.reported", s.evaluateReports(tx, &e, uint32(len(t.Reporters))))
 }
 
@@ -133,8 +134,8 @@ func requeueUndecided(tx *shard.Tx, t *domain.Ticket) {
 	if t.Kind != domain.TicketReport || t.Outcome != domain.OutcomeAnswered {
 		return
 	}
-	if d := lastDecision(tx, t.Author, t.Subject, t.Rev); d.Status == domain.Held && d.Late() && !d.Raid &&
-		!overtaken(tx, d.Author, d.Subject, keyOf(&d)) {
+	if d := lastDecision(&tx.View, t.Author, t.Subject, t.Rev); d.Status == domain.Held && d.Late() && !d.Raid &&
+		!overtaken(&tx.View, d.Author, d.Subject, keyOf(&d)) {
 		e, _ := storedInput(&tx.View, d.ID)
 		announce(tx, domain.Moderated{Decision: d, Text: e.brief()})
 	}

@@ -49,10 +49,10 @@ func New(engine domain.RuleEngine, raids *raid.Detector, shards int, log *slog.L
 		stats: newRuleStats(shards), panels: map[string]*spaceRuleSet{}}
 	return shard.Spec{
 		Service: Name,
-		Handlers: slices.Concat(s.recallHandlers(), s.surgeHandlers(), []shard.Handler{
+		Handlers: slices.Concat(s.recallHandlers(), s.surgeHandlers(), s.modelHandlers(), []shard.Handler{
 			shard.Command(opTakeGeneration, s.takeGeneration),
 			shard.Query(opGeneration, s.generation),
-			shard.Query(opDecisions, s.decisions),
+			shard.Query(opDecisions, s.explainedDecisions),
 			shard.Query(opRecord, s.record),
 			shard.Query(opDecision, s.decision),
 			shard.Query(opConfig, s.config),

@@ -25,7 +25,8 @@ func takeEmail(item *domain.Item) domain.AuthorEmail {
 	rest := *item.Signals
 	email := domain.AuthorEmail{Domain: rest.EmailDomain, Verified: *rest.EmailVerified}
 	rest.EmailDomain, rest.EmailVerified, item.Signals = "", nil, nil
-	if len(rest.Attributes) > 0 || rest.Reports > 0 || rest.SimilarAuthors > 0 || rest.DomainAuthors > 0 {
+	if len(rest.Attributes) > 0 || rest.Reports > 0 || rest.SimilarAuthors > 0 || rest.DomainAuthors > 0 ||
+		rest.Model != nil {
 		*item.EnsureSignals() = rest
 	}
 	return email
@@ -52,6 +53,8 @@ func readSignals(w *wire.Reader) *domain.Signals {
 			s.SimilarAuthors = uint32(w.Uint())
 		case 6:
 			s.DomainAuthors = uint32(w.Uint())
+		case 7:
+			s.Model = readModelAnswer(w)
 		default:
 			w.Skip()
 		}

@@ -1,0 +1,260 @@
+package moderation
+
+import (
+	"cmp"
+	"context"
+	"slices"
+
+	"ticketing/domain"
+	"ticketing/runtime/shard"
+	"ticketing/runtime/system"
+	"ticketing/runtime/wire"
+)
+
+// modelHoldReason is what the author reads. It never includes the model's own words.
+const modelHoldReason = "An automatic check flagged it, so a moderator will look at it."
+
+type finishCommand struct {
+	domain.Meta `cbor:"1,keyasint"`
+	Decisions   []domain.ID        `cbor:"2,keyasint"`
+	Answer      domain.ModelAnswer `cbor:"3,keyasint"`
+}
+
+// FinishedRequests says what became of the requests of one command. Those that were already finished are in neither.
+type FinishedRequests struct {
+	Applied uint64 `cbor:"1,keyasint,omitempty"`
+	Dropped uint64 `cbor:"2,keyasint,omitempty"`
+}
+
+func (s *service) finishModelRequests(tx *shard.Tx, c *finishCommand) (out FinishedRequests, err error) {
+	s.stats.turn(&tx.View) // must precede the first write
+	for _, id := range c.Decisions {
+		p, queued := s.pendingRequest(&tx.View, id), s.unindex(tx, c.Answer.Endpoint, id)
+		dropModelRequest(tx, id)
+		if p == nil {
+			if queued {
+				out.Dropped++
+			}
+			continue
+		}
+		if err := s.applyAnswer(tx, p, c.Answer); err != nil {
+			return out, domain.Wrap("moderation.finishModelRequests", err)
+		}
+		out.Applied++
+	}
+	return out, nil
+}
+
+// applyAnswer appends the decision that follows from an answer or a failure.
+func (s *service) applyAnswer(tx *shard.Tx, p *pendingRequest, answer domain.ModelAnswer) (err error) {
+	old, item := &p.decision, &p.evidence.Item
+	answer.Trigger = p.Trigger
+	j, generation := earlierOutcomes(p), old.Generation
+	if answer.Failure == "" {
+		if generation, err = s.evaluateWithAnswer(tx, p, &answer, &j); err != nil {
+			return err
+		}
+	}
+	o := modelOutcome(&p.ModelRequest, &answer)
+	for i := range j.Outcomes {
+		if held := &j.Outcomes[i]; slices.Contains(o.Exempts, held.Rule) && held.Action == domain.ActionHold {
+			held.Exempt = true
+		}
+	}
+	d := conclude(item, append(j.Outcomes, o))
+	d.Kind, d.Generation, d.Model = old.Kind, generation, withoutRationale(answer)
+	switch {
+	case old.Reason == modelWaitReason: // raid detection has passed it, but a removal or a lockdown may be new
+		await(tx, d, item)
+		s.applyLockdown(tx, d, item)
+	case old.Status == domain.Held:
+		s.holdUnlessSafe(tx, d, item)
+	case d.Status == domain.Held:
+		d.Reports = p.reports // so that the hold joins the ticket of the reports
+	}
+	appendDecision(tx, d, &p.evidence, j.Reads)
+	recount(tx, d, old.Status)
+	if len(j.Shadows) > 0 {
+		shadows := domain.Judgement{Shadows: j.Shadows}
+		s.stats.count(tx, keyOf(d), sampled(tx, item, d.ID, &shadows), &shadows)
+	}
+	announceAnswer(tx, p, d)
+	return nil
+}
+
+// announceAnswer emits a decision unless the content is published and stays as it is.
+func announceAnswer(tx *shard.Tx, p *pendingRequest, d *domain.Decision) {
+	old := &p.decision
+	if !p.Waiting && d.Verdict().Action == old.Verdict().Action && d.Review == old.Review {
+		return
+	}
+	e := moderatedEvent(tx, d)
+	e.Text, e.Decision.Review = p.evidence.brief(), d.Review && !old.Review
+	if p.Waiting { // as a first decision it applies only to pending content, so it cannot overtake a removal
+		e.Decision.Ticket = domain.ID{}
+	}
+	tx.Emit(e)
+}
+
+// leavePending turns the event of a first decision into one that leaves the content pending. It opens no ticket and
+// sends no notification, but it takes the content out of the backlog that would slow down posting.
+func leavePending(e *domain.Moderated) { e.Decision.Status, e.Decision.Reason = domain.Pending, "" }
+
+// earlierOutcomes returns a copy of the plugins' outcomes in a request's decision, with one entry of Reads for each.
+func earlierOutcomes(p *pendingRequest) (j domain.Judgement) {
+	for i, o := range p.decision.Rules {
+		if o.Rule != domain.ModelRule {
+			j.Outcomes, j.Reads = append(j.Outcomes, o), append(j.Reads, readsOf(p.evidence.Reads, i))
+		}
+	}
+	return j
+}
+
+// evaluateWithAnswer adds the answer and the open reports to the evidence, and updates j with what the rules make of
+// them. The rules run with and without both, so that an answer cannot expose content to rules that were added since, or
+// undo a verdict that depended on a rule's state. j.Shadows gets the comparisons that the answer has changed.
+func (s *service) evaluateWithAnswer(tx *shard.Tx, p *pendingRequest, answer *domain.ModelAnswer,
+	j *domain.Judgement) (generation uint64, err error) {
+	item := &p.evidence.Item
+	defer s.refundFuel(item.Space)()
+	without, _, err := s.evaluateAgain(tx, item)
+	if err != nil {
+		return 0, err
+	}
+	item.EnsureSignals().Model = answer
+	item.Signals.Reports = cmp.Or(p.reports, item.Signals.Reports)
+	with, generation, err := s.evaluateAgain(tx, item)
+	for i := range with.Outcomes {
+		if with.Outcomes[i].Failure != "" { // the rule might have objected to a release
+			p.Release = nil
+		} else {
+			mergeOutcome(j, &with.Outcomes[i], readsOf(with.Reads, i), without.Outcomes)
+		}
+	}
+	for i := range j.Outcomes {
+		j.Outcomes[i].Exempt = false
+	}
+	applyExemptions(j)
+	s.applyFallbacks(tx, item, j.Outcomes)
+	j.Shadows = slices.DeleteFunc(with.Shadows, func(o domain.ShadowOutcome) bool {
+		return slices.ContainsFunc(without.Shadows, func(before domain.ShadowOutcome) bool {
+			return before.Rule == o.Rule && before.Action == o.Action && (o.Alone || before.Actual == o.Actual)
+		})
+	})
+	return generation, err
+}
+
+// mergeOutcome puts an outcome into j if the answer has changed it. It also replaces an equal one, because only its
+// reads replay with the new evidence.
+func mergeOutcome(j *domain.Judgement, o *domain.RuleOutcome, reads []byte, without []domain.RuleOutcome) {
+	sameRule := func(other domain.RuleOutcome) bool { return other.Rule == o.Rule }
+	base, earlier := slices.IndexFunc(without, sameRule), slices.IndexFunc(j.Outcomes, sameRule)
+	changed := base >= 0 && without[base].Failure == "" && !sameVerdict(o, &without[base])
+	switch {
+	case earlier >= 0 && (changed || sameVerdict(o, &j.Outcomes[earlier])):
+		j.Outcomes[earlier], j.Reads[earlier] = *o, reads
+	case changed:
+		j.Outcomes, j.Reads = append(j.Outcomes, *o), append(j.Reads, reads)
+	}
+}
+
+func sameVerdict(a, b *domain.RuleOutcome) bool {
+	return a.Abstain == b.Abstain && a.Action == b.Action && a.Score == b.Score && a.Review == b.Review &&
+		a.Failure == b.Failure && slices.Equal(a.Labels, b.Labels) && slices.Equal(a.Exempts, b.Exempts) &&
+		slices.EqualFunc(a.Matches, b.Matches, func(a, b domain.RuleMatch) bool { return a.Name == b.Name })
+}
+
+// modelOutcome is everything that an answer does by itself. It never rejects.
+func modelOutcome(r *ModelRequest, a *domain.ModelAnswer) domain.RuleOutcome {
+	o := domain.RuleOutcome{Rule: domain.ModelRule, Score: a.Score}
+	for _, label := range a.Labels {
+		o.Labels, o.LabelScores = append(o.Labels, label.Name), append(o.LabelScores, label.Score)
+	}
+	switch a.Verdict {
+	case domain.ModelViolation:
+		if r.Hold {
+			o.Action, o.Detail = domain.ActionHold, modelHoldReason
+		}
+	case domain.ModelClean:
+		o.Exempts = r.Release
+	default:
+		if o.Failure = cmp.Or(a.Failure, "no usable answer"); r.HoldOnFailure {
+			o.Action = domain.ActionHold
+		}
+	}
+	return o
+}
+
+// applyQueueFull records in a first decision that its request found no room.
+func applyQueueFull(d *domain.Decision, item *domain.Item, r *ModelRequest) {
+	d.Model = &domain.ModelAnswer{Endpoint: r.Endpoint, Trigger: r.Trigger, Verdict: domain.ModelUnknown,
+		Failure: domain.ModelFailedQueueFull}
+	c := conclude(item, append(d.Rules, modelOutcome(r, d.Model)))
+	d.Rules, d.Status, d.Reason, d.Post, d.Review = c.Rules, c.Status, c.Reason, c.Post, c.Review
+}
+
+func withoutRationale(a domain.ModelAnswer) *domain.ModelAnswer {
+	a.Rationale = ""
+	return &a
+}
+
+// addRationale completes a decision's answer from its evidence, unless that was erased.
+func addRationale(v *shard.View, d *domain.Decision) {
+	var e storedEvidence
+	if d.Model != nil && v.Get(evidenceKey(d.ID), &e) {
+		d.Model = cmp.Or(e.Item.ModelAnswer(), d.Model)
+	}
+}
+
+// replayedModelOutcome stands in for the replay of an answer's own outcome.
+func replayedModelOutcome(stored domain.RuleOutcome) domain.RuleReplay {
+	return domain.RuleReplay{Rule: stored.Rule, Same: true, SameFuel: true, Outside: true, Stored: stored, Now: stored,
+		Note: "The external model is not called again. The rules were replayed with its stored answer."}
+}
+
+func readModelAnswer(w *wire.Reader) *domain.ModelAnswer {
+	a := new(domain.ModelAnswer)
+	texts := [...]*string{1: &a.Endpoint, 2: &a.Model, 4: &a.Trigger, 5: &a.Verdict, 8: &a.Rationale, 9: &a.Failure}
+	for n := w.Map(); n > 0; n-- {
+		switch key := w.Uint(); key {
+		case 1, 2, 4, 5, 8, 9:
+			*texts[key] = string(w.Text())
+		case 3:
+			w.Fill(a.Policy[:])
+		case 6:
+			a.Score = uint16(w.Uint())
+		case 7:
+			for n := w.Array(); n > 0; n-- {
+				a.Labels = append(a.Labels, readScored(w))
+			}
+		case 10:
+			a.Millis = uint32(w.Uint())
+		default:
+			w.Skip()
+		}
+	}
+	return a
+}
+
+func readScored(w *wire.Reader) (s domain.Scored) {
+	for n := w.Map(); n > 0; n-- {
+		switch w.Uint() {
+		case 1:
+			s.Name = string(w.Text())
+		case 2:
+			s.Score = uint16(w.Uint())
+		default:
+			w.Skip()
+		}
+	}
+	return s
+}
+
+// FinishModelRequests applies one answer or failure to requests of one shard and one endpoint, named by their
+// decisions. Each request takes effect at most once, however often it is finished.
+func (c Client) FinishModelRequests(ctx context.Context, decisions []domain.ID,
+	answer domain.ModelAnswer) (FinishedRequests, error) {
+	cmd := &finishCommand{Decisions: decisions, Answer: answer}
+	out, _, err := system.Command[FinishedRequests](ctx, c.sys, Name, decisions[0].Slot(), opFinishModelRequests, cmd)
+	return out, err
+}

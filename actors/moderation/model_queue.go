@@ -1,0 +1,188 @@
+package moderation
+
+import (
+	"context"
+	"slices"
+	"time"
+
+	"ticketing/domain"
+	"ticketing/runtime/shard"
+	"ticketing/runtime/system"
+)
+
+// modelPollLimit is how many requests of each endpoint a poll returns.
+const modelPollLimit = 2 * domain.MaxModelConcurrency
+
+// A ModelRequest is a queued call to an external model. It holds no content, which stays in the decision's evidence. It
+// has its own copy of the settings that decide its outcome, so that it can finish after its endpoint was deleted.
+type ModelRequest struct {
+	Decision domain.ID `cbor:"1,keyasint"`
+	Endpoint string    `cbor:"2,keyasint"`
+	Space    string    `cbor:"3,keyasint,omitempty"`
+	Trigger  string    `cbor:"4,keyasint"`
+	At       time.Time `cbor:"5,keyasint"`
+	// Told is that of the decision. It differs once a raid or a removal has overwritten the decision.
+	Told time.Time `cbor:"6,keyasint,omitzero"`
+	// Waiting means that the decision was announced as pending, so the content is unpublished and has no ticket.
+	Waiting       bool     `cbor:"7,keyasint,omitempty"`
+	Hold          bool     `cbor:"8,keyasint,omitempty"`
+	HoldOnFailure bool     `cbor:"9,keyasint,omitempty"`
+	Release       []string `cbor:"10,keyasint,omitempty"` // the rules whose holds a clean answer lifts
+}
+
+func modelRequestKey(decision domain.ID) shard.Key { return shard.KeyOf(tableModelQueue, decision) }
+
+// modelIndex is the leader's in-memory index of a shard's queue. The stored requests are in their authors' slots, where
+// they survive resharding but take a seek per slot to list. The index may have requests that no longer exist.
+type modelIndex struct {
+	queues   map[string][]ModelRequest // by endpoint, oldest first; nil until it is first needed
+	overflow map[string]uint64         // requests that did not fit since the last poll, by endpoint
+	// changes is also stored with each change. If the stored count differs, a change was not committed.
+	changes uint64
+}
+
+func modelChangesKey() shard.Key { return shard.KeyAt(tableModelChanges, 0) }
+
+func (x *modelIndex) changed(tx *shard.Tx) {
+	x.changes++
+	tx.Put(modelChangesKey(), x.changes)
+}
+
+// modelQueues returns the index of the shard that has a slot.
+func (s *service) modelQueues(v *shard.View, in domain.Slot) map[string][]ModelRequest {
+	x, changes := &s.index, uint64(0)
+	if v.Get(modelChangesKey(), &changes); x.queues != nil && x.changes == changes {
+		return x.queues
+	}
+	queues, index := map[string][]ModelRequest{}, in.Shard(s.shards)
+	keys := v.Scanner(nil)
+	defer keys.Close()
+	for slot := slotOf(index, s.shards); slot < slotOf(index+1, s.shards); slot++ {
+		keys.Scan(shard.KeyAt(tableModelQueue, slot), nil, func(k shard.Key, _ []byte) bool {
+			var r ModelRequest
+			v.Get(slices.Clone(k), &r)
+			queues[r.Endpoint] = append(queues[r.Endpoint], r)
+			return true
+		})
+	}
+	for _, queue := range queues {
+		slices.SortStableFunc(queue, func(a, b ModelRequest) int { return a.At.Compare(b.At) })
+	}
+	x.queues, x.changes = queues, changes
+	return queues
+}
+
+// enqueue stores a request, and reports whether the shard's share of the endpoint's queue had room.
+func (s *service) enqueue(tx *shard.Tx, route *modelRoute, r *ModelRequest) bool {
+	queues := s.modelQueues(&tx.View, r.Decision.Slot())
+	if len(queues[route.Name])*s.shards >= route.QueueLimit {
+		if s.index.overflow == nil {
+			s.index.overflow = map[string]uint64{}
+		}
+		s.index.overflow[route.Name]++
+		return false
+	}
+	tx.Put(modelRequestKey(r.Decision), r)
+	queues[route.Name] = append(queues[route.Name], *r)
+	s.index.changed(tx)
+	return true
+}
+
+// unindex removes a request from the index, and reports whether it was there.
+func (s *service) unindex(tx *shard.Tx, endpoint string, decision domain.ID) bool {
+	queues := s.modelQueues(&tx.View, decision.Slot())
+	i := slices.IndexFunc(queues[endpoint], func(r ModelRequest) bool { return r.Decision == decision })
+	if i < 0 {
+		return false
+	}
+	if queues[endpoint] = slices.Delete(queues[endpoint], i, i+1); len(queues[endpoint]) == 0 {
+		delete(queues, endpoint)
+	}
+	s.index.changed(tx)
+	return true
+}
+
+// dropModelRequest cancels the request for a decision that another one follows. The request must not become valid again
+// if that one is undone, because the content then has a ticket.
+func dropModelRequest(tx *shard.Tx, decision domain.ID) {
+	if key := modelRequestKey(decision); tx.Format() >= domain.Format6 && tx.Has(key) {
+		tx.Delete(key)
+	}
+}
+
+// A ModelQueue is the head of one endpoint's queue in one shard.
+type ModelQueue struct {
+	Oldest   []ModelRequest `cbor:"1,keyasint,omitempty"`
+	Length   int            `cbor:"2,keyasint,omitempty"`
+	Overflow uint64         `cbor:"3,keyasint,omitempty"` // requests that did not fit since the last poll
+}
+
+// ModelQueues is a shard's response to a poll.
+type ModelQueues struct {
+	Routes RoutesVersion         `cbor:"1,keyasint"`
+	Queues map[string]ModelQueue `cbor:"2,keyasint,omitempty"` // by endpoint
+}
+
+func (s *service) pollModelQueue(v *shard.View, in *domain.Slot) (ModelQueues, error) {
+	var routes modelRoutes
+	v.Get(modelRoutesKey(), &routes)
+	out := ModelQueues{routes.RoutesVersion, map[string]ModelQueue{}}
+	for name, n := range s.index.overflow {
+		out.Queues[name] = ModelQueue{Overflow: n}
+	}
+	for name, queue := range s.modelQueues(v, *in) {
+		oldest := slices.Clone(queue[:min(len(queue), modelPollLimit)])
+		out.Queues[name] = ModelQueue{oldest, len(queue), s.index.overflow[name]}
+	}
+	s.index.overflow = nil
+	return out, nil
+}
+
+// A pendingRequest is a request that still matters, with its decision and that decision's input.
+type pendingRequest struct {
+	ModelRequest
+	decision domain.Decision
+	evidence storedEvidence
+	reports  uint32 // that still await a moderator
+}
+
+// pendingRequest returns nil if the request is finished, or if its content was edited, deleted or decided since.
+func (s *service) pendingRequest(v *shard.View, decision domain.ID) *pendingRequest {
+	p, ok := new(pendingRequest), false
+	if v.Get(modelRequestKey(decision), &p.ModelRequest) {
+		p.decision, p.evidence, ok = s.standingInput(v, decision)
+	}
+	if !ok || !p.decision.Told.Equal(p.Told) {
+		return nil
+	}
+	var reports storedReports
+	if v.Get(reportsKey(p.decision.Author, p.decision.Subject), &reports); reports.Open {
+		p.reports = reports.Count
+	} else if p.Trigger == domain.ModelTriggerReport && !p.Waiting { // a moderator has closed the ticket
+		return nil
+	}
+	return p
+}
+
+func (s *service) modelInput(v *shard.View, q *byID) (domain.Item, error) {
+	p := s.pendingRequest(v, q.ID)
+	if p == nil {
+		return domain.Item{}, domain.Errorf(domain.NotFound, "The request is no longer needed.")
+	}
+	item := &p.evidence.Item
+	return domain.Item{Title: item.Title, Text: item.Text, Locale: item.Locale}, nil
+}
+
+// Shards returns the service's number of shards.
+func (c Client) Shards() int { return len(c.sys.Shards(Name)) }
+
+// PollModelQueues returns the oldest requests of a shard. They stay queued until they are finished.
+func (c Client) PollModelQueues(ctx context.Context, index int) (ModelQueues, error) {
+	slot := c.first(index)
+	return system.Query[ModelQueues](ctx, c.sys, Name, slot, opPollModelQueue, &slot)
+}
+
+// ModelInput returns the title, text and locale for a request. It is NotFound if the request is no longer needed.
+func (c Client) ModelInput(ctx context.Context, r *ModelRequest) (domain.Item, error) {
+	return system.Query[domain.Item](ctx, c.sys, Name, r.Decision.Slot(), opModelInput, &byID{r.Decision})
+}

@@ -1,0 +1,187 @@
+package moderation
+
+import (
+	"cmp"
+	"context"
+	"encoding/binary"
+	"slices"
+
+	"ticketing/domain"
+	"ticketing/runtime/shard"
+	"ticketing/runtime/system"
+)
+
+// modelWaitReason is the reason of a decision that only waits for an external model.
+const modelWaitReason = "It needs a further check before it is published."
+
+// RoutesVersion orders the copies of the routing settings. A recovery starts a new epoch, and can set Version back.
+type RoutesVersion struct {
+	Epoch   uint64 `cbor:"1,keyasint,omitempty"`
+	Version uint64 `cbor:"2,keyasint,omitempty"`
+}
+
+// Before reports whether a shard with this version needs the routes of a configuration.
+func (r RoutesVersion) Before(c *ModelConfig) bool {
+	return cmp.Or(cmp.Compare(r.Epoch, c.Epoch), cmp.Compare(r.Version, c.Version)) < 0
+}
+
+func modelRoutesKey() shard.Key { return shard.KeyAt(tableModelRoutes, 0) }
+
+// modelRoutes is a shard's copy of the enabled endpoints, without what only the call needs.
+type modelRoutes struct {
+	RoutesVersion `cbor:"1,keyasint"`
+	Routes        []modelRoute `cbor:"2,keyasint,omitempty"`
+}
+
+type modelRoute struct {
+	Name                 string `cbor:"1,keyasint"`
+	domain.ModelSettings `cbor:"2,keyasint"`
+}
+
+// cachedRoutes are the routes as one batch has read them.
+type cachedRoutes struct {
+	batch  uint64
+	routes []modelRoute
+}
+
+func (s *service) modelRoutes(v *shard.View) []modelRoute {
+	if s.routes.batch != v.Batch() {
+		var stored modelRoutes
+		v.Get(modelRoutesKey(), &stored)
+		s.routes = cachedRoutes{v.Batch(), stored.Routes}
+	}
+	return s.routes.routes
+}
+
+type routesCommand struct {
+	domain.Meta `cbor:"1,keyasint"`
+	Routes      modelRoutes `cbor:"2,keyasint"`
+}
+
+func (s *service) takeModelRoutes(tx *shard.Tx, c *routesCommand) (struct{}, error) {
+	var have modelRoutes
+	if tx.Get(modelRoutesKey(), &have); have.Before(&ModelConfig{Epoch: c.Routes.Epoch, Version: c.Routes.Version}) {
+		tx.Put(modelRoutesKey(), &c.Routes)
+		s.routes = cachedRoutes{}
+	}
+	return struct{}{}, domain.NeedsFormat(tx.Format(), domain.Format6)
+}
+
+// TakeModelRoutes gives a shard the routing settings of a configuration, unless it has newer ones.
+func (c Client) TakeModelRoutes(ctx context.Context, index int, config *ModelConfig) error {
+	cmd := &routesCommand{Routes: modelRoutes{RoutesVersion: RoutesVersion{config.Epoch, config.Version}}}
+	for i := range config.Endpoints {
+		if e := &config.Endpoints[i]; e.Enabled {
+			route := modelRoute{e.Name, e.ModelSettings}
+			route.URL, route.Policy, route.Categories = "", "", nil
+			cmd.Routes.Routes = append(cmd.Routes.Routes, route)
+		}
+	}
+	_, _, err := system.Command[struct{}](ctx, c.sys, Name, c.first(index), opTakeModelRoutes, cmd)
+	return err
+}
+
+// routeToModel queues a request for a revision's first decision if an endpoint wants it. It runs after every other
+// change to d, and before d is stored. If it reports true, d is held and must be announced as pending.
+func (s *service) routeToModel(tx *shard.Tx, d *domain.Decision, item *domain.Item) (waiting bool) {
+	routes := s.modelRoutes(&tx.View)
+	if len(routes) == 0 || !routable(d, item) {
+		return false
+	}
+	for i := range routes {
+		route := &routes[i]
+		trigger := route.trigger(d, item)
+		if trigger == "" {
+			continue
+		}
+		r := route.request(tx, d, trigger)
+		r.Waiting = d.Status == domain.Held || route.HideWhileWaiting
+		if !s.enqueue(tx, route, r) {
+			applyQueueFull(d, item, r)
+			return false
+		}
+		if r.Waiting && d.Status == domain.Approved {
+			d.Status, d.Reason, d.Post, d.Review = domain.Held, modelWaitReason, item.Post, false
+		}
+		return r.Waiting
+	}
+	return false
+}
+
+// routeReport queues a request for a published revision that has been reported and has no answer yet. A failure never
+// holds such content, or a single report could take anything down while the endpoint is unavailable.
+func (s *service) routeReport(tx *shard.Tx, d *domain.Decision, item *domain.Item, reports int) {
+	if item.ModelAnswer() != nil {
+		return
+	}
+	routes := s.modelRoutes(&tx.View)
+	i := slices.IndexFunc(routes, func(r modelRoute) bool { return r.Covers(d.Space) && r.wantsReports(reports) })
+	if i >= 0 && !tx.Has(modelRequestKey(d.ID)) {
+		s.enqueue(tx, &routes[i], routes[i].request(tx, d, domain.ModelTriggerReport))
+	}
+}
+
+// routable reports whether a first decision may go to a model. Imports and what staff wrote never do.
+func routable(d *domain.Decision, item *domain.Item) bool {
+	imported := d.Kind != domain.KindText && item.ID.Timeless()
+	return d.Status != domain.Rejected && !d.Raid && d.Editor == nil && !imported && !item.Roles.Moderates()
+}
+
+// trigger returns the first condition that selects a decision, or "". Content that something other than a score band
+// holds is never selected: no answer could release it, so its ticket should not wait.
+func (r *modelRoute) trigger(d *domain.Decision, item *domain.Item) string {
+	if !r.Covers(d.Space) || d.Status == domain.Held && r.heldByScore(d) == nil {
+		return ""
+	}
+	unsupported := func(o domain.RuleOutcome) bool {
+		return !o.Exempt && slices.Contains(o.Labels, domain.LabelUnsupportedLanguage)
+	}
+	sample := domain.Hash64([]byte(r.Name), item.ID[:], binary.BigEndian.AppendUint32(nil, item.Rev)) % 100
+	switch {
+	case slices.ContainsFunc(d.Rules, r.inBand):
+		return domain.ModelTriggerScore
+	case r.UnsupportedLanguage && slices.ContainsFunc(d.Rules, unsupported):
+		return domain.ModelTriggerLanguage
+	case int(sample) < r.SamplePercent:
+		return domain.ModelTriggerSample
+	case item.Signals != nil && r.wantsReports(int(item.Signals.Reports)): // an edit of reported content
+		return domain.ModelTriggerReport
+	}
+	return ""
+}
+
+func (r *modelRoute) wantsReports(n int) bool { return r.MinReports > 0 && n >= r.MinReports }
+
+func (r *modelRoute) inBand(o domain.RuleOutcome) bool {
+	if o.Abstain || o.Exempt || o.Failure != "" {
+		return false
+	}
+	name, _ := nameIn("", &o)
+	return slices.ContainsFunc(r.ScoreBands, func(b domain.ScoreBand) bool {
+		return b.Plugin == name && int(o.Score) >= 100*b.Min && int(o.Score) <= 100*b.Max
+	})
+}
+
+// heldByScore returns the rules that hold a decision, or nil unless each of them did so with a score in a band.
+func (r *modelRoute) heldByScore(d *domain.Decision) (rules []string) {
+	for _, o := range d.Rules {
+		if !o.Catches() {
+			continue
+		}
+		if o.Action != domain.ActionHold || !r.inBand(o) {
+			return nil
+		}
+		rules = append(rules, o.Rule)
+	}
+	return rules
+}
+
+func (r *modelRoute) request(tx *shard.Tx, d *domain.Decision, trigger string) *ModelRequest {
+	request := &ModelRequest{Decision: d.ID, Endpoint: r.Name, Space: d.Space, Trigger: trigger, At: tx.Now(),
+		Told: d.Told, Hold: r.Hold,
+		HoldOnFailure: r.OnFailure == domain.ModelFailureHold && trigger != domain.ModelTriggerReport}
+	if r.Release {
+		request.Release = r.heldByScore(d)
+	}
+	return request
+}
