@@ -47,7 +47,8 @@ func TestAlertsNameMetrics(t *testing.T) {
 	if len(names) < 8 {
 		t.Errorf("%d metrics in the alarms", len(names))
 	}
-	for _, desc := range []*prometheus.Desc{hookFailing, hookDropped, hookRefused} { // absent without webhooks
+	for _, desc := range []*prometheus.Desc{hookFailing, hookDropped, hookRefused, // absent without webhooks
+		modelCircuit, modelRequests} { // and without model endpoints
 		page.Body.WriteString("\n" + regexp.MustCompile(`ticketing_[a-z_]+`).FindString(desc.String()))
 	}
 	for _, name := range names {

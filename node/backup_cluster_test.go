@@ -41,7 +41,7 @@ func memberOf(t *testing.T, ca *peer.Authority, name string, first *Node, opts O
 	cfg.ClusterCA, cfg.ClusterCert, cfg.ClusterKey = string(authority), string(cert), string(key)
 	if first != nil {
 		cfg.Dev, cfg.ClusterJoin = false, []string{first.cfg.ClusterListen}
-		cfg.Hosts = []string{"localhost"}
+		cfg.Hosts, cfg.WebhooksAllow = []string{"localhost"}, []string{"127.0.0.1/32"}
 		if cfg.ClusterToken, err = ca.Token(name, time.Hour, time.Now()); err != nil {
 			t.Fatal(err)
 		}

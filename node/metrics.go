@@ -67,6 +67,7 @@ func (c collector) Collect(out chan<- prometheus.Metric) {
 	}
 	c.cluster(out)
 	c.webhooks(out)
+	c.models(out)
 	c.mail(out)
 	c.backlog(out)
 }

@@ -35,6 +35,7 @@ import (
 	"ticketing/node/backpressure"
 	"ticketing/node/credentials"
 	"ticketing/node/membership"
+	"ticketing/node/models"
 	"ticketing/node/rollout"
 	"ticketing/plugins/compile"
 	"ticketing/plugins/host"
@@ -141,6 +142,7 @@ type Node struct {
 	previews     *rollout.Previews
 	scorer       *scorer.Scorer
 	webhooks     *webhook.Sender
+	models       *models.Dispatcher
 	control      control.Client
 	site         *site
 	raids        *raid.Detector
@@ -226,6 +228,9 @@ func Open(ctx context.Context, cfg config.Config, opts Options) (n *Node, err er
 	n.site = &site{control: n.control}
 	n.raids = n.newRaidDetector()
 	if err := n.openRules(); err != nil {
+		return n, err
+	}
+	if n.models, err = n.newModelDispatcher(); err != nil {
 		return n, err
 	}
 	if n.cfg.Clustered() {
@@ -447,6 +452,6 @@ func (n *Node) Services() gateway.Services {
 		Mail: n.mail, Setup: n.setup, Cluster: n, Backups: n.backups, Backtests: n.backtests, Scorer: n.scorer,
 		Suggestions: n.control, Spaces: n.spaces, Programs: n.apiKeys, Apps: n.control, Previews: n.previews,
 		Site: n.site, Webhooks: hooks.NewClient(n.sys), RuleEditor: rollout.NewEditor(n.spaces),
-		Raids: tickets.NewClient(n.sys),
+		Raids: tickets.NewClient(n.sys), Models: n.models.Service,
 	}
 }

@@ -170,6 +170,7 @@ func (n *Node) startServices(ctx, running context.Context) error {
 		return err
 	}
 	n.running.Go(func() { n.webhooks.Run(running) })
+	n.running.Go(func() { n.models.Run(running) })
 	n.follow(running)
 	n.running.Go(func() { n.apiKeys.Run(running) })
 	if n.cfg.Clustered() {

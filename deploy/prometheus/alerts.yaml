@@ -87,6 +87,17 @@ groups:
           or sum by (webhook) (increase(ticketing_webhook_refused_total[1h])) > 0
         labels: {severity: ticket}
         annotations: {summary: "Events for webhook {{ $labels.webhook }} were dropped: run ticketing webhook events"}
+      - alert: TicketingModelFails
+        expr: max by (endpoint) (ticketing_model_circuit_open) > 0
+        for: 10m
+        labels: {severity: ticket}
+        annotations: {summary: "External model {{ $labels.endpoint }} has been failing for 10 minutes"}
+      - alert: TicketingModelSkipsContent
+        expr: |
+          sum by (endpoint, result)
+          (increase(ticketing_model_requests_total{result=~"budget_exhausted|queue_full|expired"}[15m])) > 0
+        labels: {severity: ticket}
+        annotations: {summary: "Content was not sent to external model {{ $labels.endpoint }}: {{ $labels.result }}"}
       - alert: TicketingEmailFails
         expr: |
           sum(increase(ticketing_mail_deliveries_total{result="failed"}[1h]))

@@ -10,6 +10,7 @@ import (
 	"github.com/cockroachdb/pebble/v2"
 
 	"ticketing/actors/hooks"
+	"ticketing/actors/moderation"
 	"ticketing/actors/users"
 	"ticketing/runtime/replica"
 	"ticketing/runtime/shard"
@@ -124,6 +125,9 @@ func (w *writer) pair(id store.ShardID, kind store.Kind, key, value []byte) erro
 		}
 		if service == users.Name && users.Mailed(key) { // what waited then was sent since
 			keep = false
+		}
+		if service == moderation.Name {
+			value, keep, err = moderation.RestoreValue(key, value, w.place.Secrets)
 		}
 		if service == hooks.Name {
 			value, err = hooks.RestoreValue(key, value, w.at)

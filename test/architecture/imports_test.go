@@ -85,6 +85,7 @@ var arrows = map[string][]string{
 
 	// The composition root, and its jobs, which do not import it.
 	"node": {"domain", "config", "runtime", "actors", "plugins", "gateway", "internal/mail", "internal/pemfile",
+		"internal/modelclient", "internal/outbound",
 		"internal/raid", "internal/trace", "internal/webhook", "internal/text/markdown", "internal/modelclient",
 		"internal/outbound"},
 	"node/backpressure":  {"domain"},
@@ -92,6 +93,7 @@ var arrows = map[string][]string{
 	"node/clusterconfig": {"domain", "config", "runtime/peer"},
 	"node/credentials":   {"domain", "runtime/shard", "actors/control", "actors/users", "gateway"},
 	"node/membership":    {"domain", "actors/control/placement"},
+	"node/models":        {"domain", "runtime/shard", "actors/moderation", "internal/modelclient"},
 	"node/rollout": {"domain", "actors/control", "actors/moderation", "plugins", "internal/ruleconfig",
 		"internal/conditions", "internal/text/nearest"},
 

@@ -1,0 +1,62 @@
+package node
+
+import (
+	"github.com/prometheus/client_golang/prometheus"
+
+	"ticketing/actors/control"
+	"ticketing/actors/moderation"
+	"ticketing/domain"
+	"ticketing/internal/modelclient"
+	"ticketing/internal/outbound"
+	"ticketing/node/models"
+)
+
+func (n *Node) newModelDispatcher() (*models.Dispatcher, error) {
+	allow, err := n.cfg.WebhookNetworks()
+	if err != nil {
+		return nil, err
+	}
+	return &models.Dispatcher{
+		Service: &models.Service{Moderation: n.moderation, Client: modelclient.New(outbound.NewClient(allow)),
+			ClusterSecret: func() []byte { return n.keys.Secret() }, Space: control.NewDirectory(n.control).Space},
+		Leads: func() bool {
+			a := n.sys.Shard(moderation.Name, 0).Local()
+			return a != nil && a.Leading() && n.Format() >= domain.Format6
+		},
+		Now: n.opts.Now, Log: n.log,
+	}, nil
+}
+
+// Only the dispatching node reports these metrics.
+var (
+	modelRequests = modelMetric("requests_total", "Finished requests to an external model, by result.", "result")
+	modelQueued   = modelMetric("queued_requests", "Number of requests that are queued or in progress.")
+	modelCalls    = modelMetric("calls_today", "Calls since midnight UTC.")
+	modelBudget   = modelMetric("daily_budget", "Calls allowed per day.")
+	modelCircuit  = modelMetric("circuit_open", "1 while calls are suspended after repeated failures.")
+)
+
+func modelMetric(name, help string, labels ...string) *prometheus.Desc {
+	return prometheus.NewDesc("ticketing_model_"+name, help, append([]string{"endpoint"}, labels...), nil)
+}
+
+func (c collector) models(out chan<- prometheus.Metric) {
+	for _, e := range c.n.models.Endpoints() {
+		gauges := map[*prometheus.Desc]int{modelQueued: e.Status.Queued, modelCalls: e.Status.CallsToday,
+			modelBudget: e.DailyBudget, modelCircuit: 0}
+		if e.Status.CircuitOpen {
+			gauges[modelCircuit] = 1
+		}
+		for desc, value := range gauges {
+			out <- prometheus.MustNewConstMetric(desc, prometheus.GaugeValue, float64(value), e.Name)
+		}
+		// Every result is reported from the start, so that increase() sees its first occurrence.
+		for _, result := range []string{domain.ModelViolation, domain.ModelClean, domain.ModelUnknown,
+			domain.ModelDropped, domain.ModelFailedTimeout, domain.ModelFailedError, domain.ModelFailedExpired,
+			domain.ModelFailedQueueFull, domain.ModelFailedBudget, domain.ModelFailedCircuitOpen,
+			domain.ModelFailedDisabled} {
+			out <- prometheus.MustNewConstMetric(modelRequests, prometheus.CounterValue,
+				float64(e.Status.Results[result]), e.Name, result)
+		}
+	}
+}

@@ -1,0 +1,191 @@
+// Package models runs external models as a second stage behind the rules. [Service] manages the endpoints for the
+// gateway. [Dispatcher] takes the requests that the moderation shards have queued, calls the endpoints, and returns the
+// answers to the shards.
+package models
+
+import (
+	"context"
+	"errors"
+	"math"
+	"strings"
+	"sync"
+	"time"
+
+	"ticketing/actors/moderation"
+	"ticketing/domain"
+	"ticketing/internal/modelclient"
+)
+
+// shardTimeout bounds a wait for one shard, so that a shard without a leader does not hold up the others.
+const shardTimeout = 2 * time.Second
+
+// Service implements domain.ModelService.
+type Service struct {
+	Moderation moderation.Client
+	Client     *modelclient.Client
+	// ClusterSecret returns the secret from which the key that encrypts API keys is derived.
+	ClusterSecret func() []byte
+	// Space returns a NotFound error for a space that does not exist.
+	Space func(ctx context.Context, slug string) (domain.Space, error)
+}
+
+var _ domain.ModelService = (*Service)(nil)
+
+// ModelEndpoints implements domain.ModelService.
+func (s *Service) ModelEndpoints(ctx context.Context) ([]domain.ModelEndpoint, error) {
+	config, err := s.Moderation.ModelConfig(ctx)
+	all := make([]domain.ModelEndpoint, len(config.Endpoints))
+	for i := range all {
+		all[i] = config.Endpoints[i].ModelEndpoint
+	}
+	return all, domain.Wrap("models.ModelEndpoints", err)
+}
+
+// SaveModelEndpoint implements domain.ModelService.
+func (s *Service) SaveModelEndpoint(ctx context.Context, c domain.SaveModelEndpoint) (e domain.ModelEndpoint, err error) {
+	const op = "models.SaveModelEndpoint"
+	if !domain.ValidPluginName(c.Name) {
+		return e, domain.InvalidField("name",
+			"The name must have 1 to 40 lowercase letters, digits or hyphens, and start with a letter.")
+	}
+	if c.New && c.Secret == nil {
+		c.Secret = new("")
+	}
+	secret, old, err := s.resolve(ctx, &c.ModelDraft)
+	if err == nil {
+		err = s.checkSpaces(ctx, c.Settings.Spaces)
+	}
+	if err != nil {
+		return e, domain.Wrap(op, err)
+	}
+	cmd := moderation.SaveModel{Meta: c.Meta, By: c.By, New: c.New, IfMatch: c.IfMatch}
+	cmd.Endpoint.Name, cmd.Endpoint.ModelSettings = c.Name, c.Settings
+	cmd.Endpoint.NeedsSecret = old != nil && old.NeedsSecret && c.Secret == nil
+	if cmd.Endpoint.NeedsSecret && c.Settings.Enabled {
+		return e, errSecretLost
+	}
+	cmd.Endpoint.SealedSecret = sealSecret(s.ClusterSecret(), c.Name, secret)
+	if e, err = s.Moderation.SaveModel(ctx, cmd); err == nil {
+		s.distribute(ctx)
+	}
+	return e, domain.Wrap(op, err)
+}
+
+// DeleteModelEndpoint implements domain.ModelService.
+func (s *Service) DeleteModelEndpoint(ctx context.Context, m domain.Meta, by domain.Principal, name string) error {
+	err := s.Moderation.DeleteModel(ctx, m, by, name)
+	if err == nil {
+		s.distribute(ctx)
+	}
+	return domain.Wrap("models.DeleteModelEndpoint", err)
+}
+
+// distribute gives every shard the current routes, so that a change applies to the next comment. The dispatcher
+// completes what fails here.
+func (s *Service) distribute(ctx context.Context) {
+	ctx, cancel := context.WithTimeout(ctx, shardTimeout)
+	defer cancel()
+	config, err := s.Moderation.ModelConfig(ctx)
+	if err != nil {
+		return
+	}
+	var wg sync.WaitGroup
+	for i := range s.Moderation.Shards() {
+		wg.Go(func() { _ = s.Moderation.TakeModelRoutes(ctx, i, &config) })
+	}
+	wg.Wait()
+}
+
+func (s *Service) checkSpaces(ctx context.Context, slugs []string) error {
+	for _, slug := range slugs {
+		if _, err := s.Space(ctx, slug); domain.KindOf(err) == domain.NotFound {
+			return domain.InvalidField("spaces", "There is no space %.64q.", slug)
+		} else if err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// resolve validates a draft, and returns its API key and the saved endpoint with its name, if there is one.
+func (s *Service) resolve(ctx context.Context, d *domain.ModelDraft) (secret string,
+	saved *moderation.StoredModelEndpoint, err error) {
+	if err := d.Settings.Validate(); err != nil {
+		return "", nil, err
+	}
+	config, err := s.Moderation.ModelConfig(ctx)
+	if err != nil {
+		return "", nil, err
+	}
+	switch saved = config.Endpoint(d.Name); {
+	case d.Secret != nil:
+		secret = strings.TrimSpace(*d.Secret)
+		err = checkSecret(secret)
+	case saved == nil || !saved.HasSecret:
+	case !sameOrigin(saved.URL, d.Settings.URL):
+		err = domain.InvalidField("secret", "Enter the API key again: the URL now leads to a different server.")
+	default:
+		secret, err = openSecret(s.ClusterSecret(), saved.Name, saved.SealedSecret)
+	}
+	return secret, saved, err
+}
+
+// ReviewedSamples implements domain.ModelService.
+func (s *Service) ReviewedSamples(ctx context.Context, settings *domain.ModelSettings,
+	limit int) ([]domain.ReviewedSample, error) {
+	return s.Moderation.ReviewedSamples(ctx, settings, limit)
+}
+
+// AskModel implements domain.ModelService.
+func (s *Service) AskModel(ctx context.Context, d domain.ModelDraft, item *domain.Item) (domain.ModelAnswer, error) {
+	const op = "models.AskModel"
+	secret, saved, err := s.resolve(ctx, &d)
+	granted := true
+	if err == nil && saved != nil {
+		granted, err = s.Moderation.ReserveModelCall(ctx, &saved.ModelEndpoint)
+	}
+	if err != nil {
+		return domain.ModelAnswer{}, domain.Wrap(op, err)
+	}
+	if !granted {
+		return failure(d.Name, domain.ModelFailedBudget, "The endpoint has used up today's budget."), nil
+	}
+	answer, _ := s.call(ctx, &domain.ModelEndpoint{Name: d.Name, ModelSettings: d.Settings}, secret, item)
+	return answer, domain.Wrap(op, ctx.Err())
+}
+
+// call sends one item. If the call fails, the answer has a Failure and the error has the details.
+func (s *Service) call(ctx context.Context, e *domain.ModelEndpoint, secret string,
+	item *domain.Item) (domain.ModelAnswer, error) {
+	ctx, cancel := context.WithTimeout(ctx, time.Duration(e.TimeoutSeconds)*time.Second)
+	defer cancel()
+	began := time.Now()
+	got, err := s.Client.Classify(ctx, modelclient.Endpoint{Format: e.Format, URL: e.URL, Model: e.Model, Key: secret,
+		Policy: e.Policy, Categories: e.Categories, Threshold: float64(e.Threshold) / 100},
+		modelclient.Text{Body: item.Excerpt(math.MaxInt), Language: item.Locale})
+	if failed, ok := errors.AsType[*modelclient.Error](err); ok && failed.Kind == modelclient.Timeout {
+		return failure(e.Name, domain.ModelFailedTimeout, failed.Message), err
+	} else if err != nil {
+		return failure(e.Name, domain.ModelFailedError, err.Error()), err
+	}
+	a := domain.ModelAnswer{Endpoint: e.Name, Model: got.Model, Policy: e.PolicyDigest(), Verdict: domain.ModelUnknown,
+		Score: scaled(got.Score), Rationale: got.Rationale, Millis: uint32(time.Since(began).Milliseconds())}
+	switch got.Outcome {
+	case modelclient.Violation:
+		a.Verdict = domain.ModelViolation
+	case modelclient.Clean:
+		a.Verdict = domain.ModelClean
+	}
+	for _, label := range got.Labels {
+		a.Labels = append(a.Labels, domain.Scored{Name: label.Name, Score: scaled(label.Score)})
+	}
+	return a, nil
+}
+
+func scaled(score float64) uint16 {
+	return uint16(math.Round(min(max(score, 0), 1) * domain.FullScore))
+}
+
+func failure(endpoint, cause, explanation string) domain.ModelAnswer {
+	return domain.ModelAnswer{Endpoint: endpoint, Verdict: domain.ModelUnknown, Failure: cause, Rationale: explanation}
+}
