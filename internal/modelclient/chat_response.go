@@ -65,7 +65,8 @@ func findVerdict(message string, text Text) Answer {
 		if start < 0 {
 			return found
 		}
-		object, err := jsontext.NewDecoder(strings.NewReader(rest[start:]), jsontext.AllowDuplicateNames(true)).ReadValue()
+		decoder := jsontext.NewDecoder(strings.NewReader(rest[start:]), jsontext.AllowDuplicateNames(true))
+		object, err := decoder.ReadValue()
 		rest = rest[start+max(len(object), 1):]
 		if err != nil || strings.Contains(text.Body, string(object)) {
 			continue

@@ -46,7 +46,8 @@ func TestEveryFormatClassifies(t *testing.T) {
 		}
 		got := model.Requests()[1]
 		if got.Format != format || got.Text != "hello" || got.Key != testKey ||
-			format == Chat && !(strings.Contains(got.System, e.Policy) && strings.Contains(got.Body, `"temperature":0`)) ||
+			format == Chat && !strings.Contains(got.System, e.Policy) ||
+			format == Chat && !strings.Contains(got.Body, `"temperature":0`) ||
 			format == Perspective && !strings.Contains(got.Body, `"doNotStore":true`) {
 			t.Errorf("%s: request: %+v", format, got)
 		}
@@ -62,8 +63,10 @@ func TestErrorsAreClassifiedAndHideTheKey(t *testing.T) {
 		after time.Duration
 		says  string
 	}{
-		{fakemodel.Reply{Status: 401, Body: `{"error":{"message":"Wrong key sk-te***89"}}`}, Unauthorized, 0, "API key"},
-		{fakemodel.Reply{Status: 400, Body: `{"error":{"details":[{"reason":"API_KEY_INVALID"}]}}`}, Unauthorized, 0, "key"},
+		{fakemodel.Reply{Status: 401, Body: `{"error":{"message":"Wrong key sk-te***89"}}`},
+			Unauthorized, 0, "API key"},
+		{fakemodel.Reply{Status: 400, Body: `{"error":{"details":[{"reason":"API_KEY_INVALID"}]}}`},
+			Unauthorized, 0, "key"},
 		{fakemodel.Reply{Status: 429, RetryAfter: "7"}, RateLimited, 7 * time.Second, "429"},
 		{fakemodel.Reply{Status: 503, RetryAfter: "2", Body: "<html>"}, ServerError, 2 * time.Second, "Unavailable."},
 		{fakemodel.Reply{Status: 504}, Timeout, 0, "504"},

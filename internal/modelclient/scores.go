@@ -48,7 +48,8 @@ func parseModerations(body []byte, e *Endpoint, _ Text) Answer {
 	answer := scoredAnswer(result.Scores, func(l Label) bool {
 		return e.Threshold > 0 && l.Score >= e.Threshold || e.Threshold == 0 && result.Categories[l.Name]
 	})
-	if answer.Outcome == Clean && e.Threshold == 0 && len(e.Categories) == 0 && result.Flagged != nil && *result.Flagged {
+	flagged := result.Flagged != nil && *result.Flagged
+	if flagged && answer.Outcome == Clean && e.Threshold == 0 && len(e.Categories) == 0 {
 		answer.Outcome = Violation
 	}
 	answer.Model = res.Model
@@ -117,7 +118,9 @@ func scoredAnswer(scores map[string]float64, violates func(Label) bool) Answer {
 	if len(all) == 0 {
 		return unknown("The response has no score for the configured categories.")
 	}
-	slices.SortFunc(all, func(a, b Label) int { return cmp.Or(cmp.Compare(b.Score, a.Score), cmp.Compare(a.Name, b.Name)) })
+	slices.SortFunc(all, func(a, b Label) int {
+		return cmp.Or(cmp.Compare(b.Score, a.Score), cmp.Compare(a.Name, b.Name))
+	})
 	answer := Answer{Outcome: Clean, Score: all[0].Score}
 	var highest []string
 	for i, l := range all {
