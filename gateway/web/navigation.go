@@ -39,6 +39,7 @@ var adminSections = []navEntry{
 			{label: "Plugins", pages: []string{pluginsPage, "/spaces/{space}/rules"}},
 			{label: "Rule builder", pages: []string{builderPage}},
 			{label: "Lists", pages: []string{"/moderation/lists"}},
+			{label: "External models", pages: []string{"/moderation/models"}},
 			{label: "Recall", pages: []string{"/moderation/recall"}},
 			{label: "Lockdown", pages: []string{"/moderation/lockdown"}},
 			{label: "Decisions", pages: []string{"/decisions"}},

@@ -1,0 +1,20 @@
+package tickets
+
+import (
+	"slices"
+
+	"ticketing/domain"
+)
+
+// ModelAnswer returns the latest answer of an external model about the revision that the page shows, or nil.
+func (v *reviewView) ModelAnswer() *domain.ModelAnswer {
+	if v.Item == nil {
+		return nil
+	}
+	for _, d := range slices.Backward(v.Decisions) {
+		if d.Model != nil && d.Rev == v.Item.Content.Rev {
+			return d.Model
+		}
+	}
+	return nil
+}
