@@ -1,0 +1,108 @@
+package contract
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	"ticketing/test/testutil/fakemodel"
+)
+
+const (
+	modelEditor    = "/moderation/models/edit?name=guard"
+	modelKey       = "sk-test-0123456789"
+	modelPolicy    = "No taunts about breakfast."
+	modelRationale = "It taunts <script>alert(1)</script> a member."
+)
+
+// registerModel fills in the editor as an operator would: test first, make a mistake, and then save.
+func (b *tab) registerModel(url string) {
+	b.t.Helper()
+	b.visit("/moderation/models")
+	b.shows("main", "Content leaves this server")
+	b.goes("#new-model", "/moderation/models/edit")
+	b.press("#test")
+	b.shows("#test-result", "The URL must start with")
+	b.press(`[name=format][value=chat]`)
+	for field, value := range map[string]string{"url": url + "/v1", "secret": modelKey, "policy": modelPolicy,
+		"text": "Go eat " + fakemodel.Trigger, "name": "guard"} {
+		b.fill(field, value)
+	}
+	b.press("#test")
+	b.shows("#test-result", modelRationale)
+	b.press("[name=enabled]")
+	b.fill("samplePercent", "101")
+	b.press("#save")
+	b.shows("#faults", "from 0 to 100")
+	b.review("model-new")
+	b.fill("samplePercent", "100")
+	b.goes("#save", modelEditor)
+	b.shows("#model-status", "enabled")
+	if strings.Contains(ask[string](b, `document.documentElement.outerHTML`), modelKey) {
+		b.t.Error("the page shows the stored API key")
+	}
+}
+
+// An operator registers a model in the browser. It holds a comment that the built-in rules approve, the ticket has its
+// rationale, a trial compares it with the moderator, and the decision replays while the model is off.
+func TestExternalModelInBrowser(t *testing.T) {
+	t.Parallel()
+	model := fakemodel.Start(t)
+	model.Script(func(r fakemodel.Request) fakemodel.Reply {
+		return fakemodel.Reply{Violation: strings.Contains(r.Text, fakemodel.Trigger), Rationale: modelRationale}
+	})
+	s := serve(t, t.TempDir())
+	ada, post := thread(t, s, "ada")
+	comment := func(text, status string) string {
+		t.Helper()
+		comments := "/api/posts/" + post + "/comments"
+		id := ada.must(t, 201, "POST", comments, map[string]string{"text": text}).str("id")
+		until(t, ada, comments+"/"+id, status)
+		return id
+	}
+	comment("People like you put "+fakemodel.Trigger+" on everything.", "approved")
+
+	b, op := s.open(t), s.operator()
+	b.signIn(operatorEmail, operatorPassword)
+	b.registerModel(model.URL)
+	held := comment("Your kind belongs in the "+fakemodel.Trigger+" aisle.", "held")
+	if r := model.Requests()[1]; r.Key != modelKey || !strings.Contains(r.System, modelPolicy) {
+		t.Errorf("the model received %+v", r)
+	}
+	for _, path := range []string{"/api/decisions?subject=" + held, "/api/posts/" + post + "/comments/" + held} {
+		if raw := ada.must(t, 200, "GET", path, nil).raw; strings.Contains(raw, "taunts") {
+			t.Errorf("the author sees the rationale or the policy: %s", raw)
+		}
+	}
+
+	ticket := fmt.Sprint(openTicket(t, op, held)["id"])
+	b.visit("/queue/" + ticket)
+	b.shows("#model-answer", modelRationale)
+	b.shows("#model-answer", fakemodel.Name)
+	b.review("model-ticket")
+	op.must(t, 200, "POST", "/api/tickets/"+ticket+"/decide", map[string]string{"outcome": "approve"})
+	until(t, ada, "/api/posts/"+post+"/comments/"+held, "approved")
+
+	b.visit(modelEditor)
+	b.press("#trial-start")
+	b.shows("#trial-result", "1 of 1 decision")
+	b.shows("#trial-result ol", modelRationale)
+	b.review("model-trial")
+
+	model.Stop()
+	b.press("#test")
+	b.shows("#test-result", "Could not reach the endpoint")
+	for _, d := range op.must(t, 200, "GET", "/api/decisions?status=held", nil).items() {
+		b.visit(fmt.Sprint("/decisions/", d["id"], "/replay"))
+	}
+	b.shows("#model-answer", modelRationale)
+	b.shows("main .panel .badge", "identical")
+	b.review("model-replay")
+
+	b.visit("/moderation/models")
+	b.review("models")
+	b.visit(modelEditor)
+	b.confirms("#delete", "/moderation/models")
+	b.shows("main", "No external models")
+	b.calm()
+}
