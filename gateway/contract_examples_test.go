@@ -118,6 +118,8 @@ func (w *world) as(op *openapi.Operation) *client {
 	case "getRecall", "undoRecall":
 		started := w.mod.do("POST", "/api/recalls", `{"rule":"conditions"}`).want(201)
 		w.real = strings.NewReplacer(exampleRecall, started.str("id"))
+	case "getModel", "changeModel", "deleteModel", "runModelTrial":
+		w.op.do("POST", "/api/models", `{"name":"guard","url":"https://models.example"}`).want(201)
 	case "redeliver":
 		w.m.seedLetters(w.clock.now())
 	case "removeAppUser":

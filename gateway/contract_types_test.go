@@ -52,6 +52,11 @@ var describedTypes = map[string]any{
 	"Backtest": api.Backtest{}, "NewBacktest": api.NewBacktest{}, "Label": api.Label{}, "BacktestReport": api.BacktestReport{},
 	"BacktestRow": api.BacktestRow{}, "Confusion": api.Confusion{}, "BacktestSample": domain.Sample{},
 
+	"ModelEndpoint": domain.ModelEndpoint{}, "ModelStatus": domain.ModelStatus{}, "ScoreBand": domain.ScoreBand{},
+	"ModelAnswer": domain.ModelAnswer{}, "ModelLabel": domain.Scored{}, "ModelChange": api.ModelChange{},
+	"NewModelTest": api.NewModelTest{}, "NewModelTrial": api.NewModelTrial{}, "ModelTrial": api.ModelTrial{},
+	"ModelDisagreement": api.ModelDisagreement{},
+
 	"Cluster": domain.ClusterStatus{}, "ClusterNode": domain.NodeStatus{}, "ShardGroup": domain.ShardStatus{}, "Replica": domain.ReplicaStatus{},
 	"Letter": domain.DeadLetter{},
 

@@ -24,6 +24,7 @@ import (
 	"ticketing/gateway/dashboard"
 	"ticketing/gateway/edge"
 	"ticketing/gateway/integrations"
+	"ticketing/gateway/models"
 	"ticketing/gateway/people"
 	"ticketing/gateway/perspective"
 	"ticketing/gateway/recall"
@@ -81,6 +82,7 @@ type Gateway struct {
 	cluster *cluster.Handlers
 	rules   *rules.Handlers
 	analyze *perspective.Handlers
+	models  *models.Handlers
 	spaces  *spaces.Handlers
 	site    *settings.Handlers
 	stats   *statistics.Handlers
@@ -112,6 +114,7 @@ func New(c Config, s Services, k Keys, h Health, log *slog.Logger) (*Gateway, er
 	g.analyze = perspective.New(e)
 	g.spaces = spaces.New(w)
 	g.recall = recall.New(w)
+	g.models = models.New(w)
 	g.programs = integrations.New(w, g.account)
 	g.site, g.stats = settings.New(w), statistics.New(w)
 	g.hooks = webhooks.New(w)

@@ -98,6 +98,7 @@ func TestGoClient(t *testing.T) {
 	w.useCluster(w.programOf(t, r, w.op))
 	w.useBacktests(w.programOf(t, r, w.op))
 	w.useRecalls(w.programOf(t, r, w.op))
+	w.programOf(t, r, w.op).useModels()
 	w.useRules(w.programOf(t, r, w.op))
 	w.programOf(t, r, w.op).useRuleEditor()
 	w.useSpaces(w.programOf(t, r, w.op))

@@ -62,6 +62,7 @@ type memory struct {
 	letters   []domain.DeadLetter
 	backtests memoryBacktests
 	webhooks  memoryWebhooks
+	models    memoryModels
 	recalls   []domain.Recall
 	scorer    edge.Scorer
 	suggested kept
@@ -90,8 +91,8 @@ func newMemory() *memory {
 
 func (m *memory) services() edge.Services {
 	return edge.Services{Users: m, Posts: m, Comments: m, Moderation: m, Tickets: m, Plugins: m, Query: m, Mail: m.mailer,
-		Previews: m,
-		Cluster:  m, Backtests: &m.backtests, Scorer: m.scorer, Suggestions: &m.suggested, Spaces: &m.spaces,
+		Previews: m, Models: &m.models,
+		Cluster: m, Backtests: &m.backtests, Scorer: m.scorer, Suggestions: &m.suggested, Spaces: &m.spaces,
 		Programs: &m.programs, Apps: &m.programs, RuleEditor: &memoryEditor{m: m}, Site: &m.site, Webhooks: &m.webhooks}
 }
 

@@ -2,6 +2,7 @@ package gateway
 
 import (
 	"ticketing/gateway/edge"
+	"ticketing/gateway/models"
 	"ticketing/gateway/rules"
 )
 
@@ -201,6 +202,17 @@ func (g *Gateway) pageRoutes(moduleSize int) []edge.Route {
 			Handler: g.site.PutAwayForm},
 		{Method: "POST", Pattern: "/language", Access: edge.Open, Bare: true, Limit: edge.TextLimit,
 			Handler: g.site.LanguageForm},
+
+		{Method: "GET", Pattern: "/moderation/models", Access: edge.Operator, Handler: g.models.ListPage},
+		{Method: "GET", Pattern: "/moderation/models/edit", Access: edge.Operator, Handler: g.models.EditorPage},
+		{Method: "POST", Pattern: "/moderation/models/edit", Access: edge.Operator, Proven: true, Limit: edge.RuleLimit,
+			Handler: g.models.SaveForm},
+		{Method: "POST", Pattern: "/moderation/models/test", Access: edge.Operator, Proven: true, Limit: edge.RuleLimit,
+			Handler: g.models.TestForm, Timeout: models.RequestTimeout},
+		{Method: "POST", Pattern: "/moderation/models/trial", Access: edge.Operator, Proven: true, Limit: edge.RuleLimit,
+			Handler: g.models.TrialForm, Timeout: models.RequestTimeout},
+		{Method: "POST", Pattern: "/moderation/models/delete", Access: edge.Operator, Proven: true, Limit: edge.TextLimit,
+			Handler: g.models.DeleteForm},
 
 		{Method: "GET", Pattern: "/webhooks", Access: edge.Operator, Handler: g.hooks.ListPage},
 		{Method: "POST", Pattern: "/webhooks", Access: edge.Operator, Proven: true,

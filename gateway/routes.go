@@ -7,6 +7,7 @@ import (
 	"ticketing/domain"
 	"ticketing/gateway/cluster"
 	"ticketing/gateway/edge"
+	"ticketing/gateway/models"
 )
 
 // routes is everything that there is to ask for, where a module may have so many bytes. GET stands for HEAD, too.
@@ -174,6 +175,19 @@ func (g *Gateway) routes(moduleSize int) []edge.Route {
 
 		{Method: "GET", Pattern: "/api/suggestions", Access: edge.Operator, Handler: g.analyze.ListSuggestions},
 		{Method: "DELETE", Pattern: "/api/suggestions", Access: edge.Operator, Proven: true, Limit: edge.TextLimit, Handler: g.analyze.ForgetSuggestions},
+
+		{Method: "GET", Pattern: "/api/models", Access: edge.Operator, Handler: g.models.List},
+		{Method: "POST", Pattern: "/api/models", Access: edge.Operator, Proven: true, Limit: edge.TextLimit,
+			Handler: g.models.Create},
+		{Method: "GET", Pattern: "/api/models/{name}", Access: edge.Operator, Handler: g.models.Get},
+		{Method: "PATCH", Pattern: "/api/models/{name}", Access: edge.Operator, Proven: true, Limit: edge.TextLimit,
+			Handler: g.models.Change},
+		{Method: "DELETE", Pattern: "/api/models/{name}", Access: edge.Operator, Proven: true, Limit: edge.TextLimit,
+			Handler: g.models.Delete},
+		{Method: "POST", Pattern: "/api/model-tests", Access: edge.Operator, Proven: true, Limit: edge.RuleLimit,
+			Handler: g.models.Test, Timeout: models.RequestTimeout},
+		{Method: "POST", Pattern: "/api/model-trials", Access: edge.Operator, Proven: true, Limit: edge.RuleLimit,
+			Handler: g.models.Trial, Timeout: models.RequestTimeout},
 
 		{Method: "GET", Pattern: "/api/lockdown", Access: edge.Moderator, Handler: g.site.GetLockdown},
 		{Method: "PUT", Pattern: "/api/lockdown", Access: edge.Moderator, Limit: edge.TextLimit,

@@ -175,6 +175,7 @@ components:
         at: {$ref: '#/components/schemas/Time'}
         space: {type: string, description: The slug of the item's space. Omitted for the default space.}
         recall: {$ref: '#/components/schemas/Id', description: 'The recall that made this decision.'}
+        model: {$ref: '#/components/schemas/ModelAnswer', description: The external model's answer that led to this decision. Visible to moderators only.}
         reports: {type: integer, minimum: 0, description: 'The number of reporters, if a report triggered this decision.'}
         review: {type: boolean, description: Whether the content was published and also queued for review.}
     RuleMatch:
@@ -185,12 +186,16 @@ components:
         name: {type: string}
         note: {type: string, description: The rule's note for moderators.}
         conditions: {type: array, items: {type: string}, description: 'The conditions that were true, each as a sentence.'}
+    OutcomeName:
+      type: string
+      description: The name of a plugin, or `external_model` for the outcome of an external model.
+      pattern: '^([a-z][a-z0-9-]{0,39}|external_model)$'
     RuleOutcome:
       type: object
       description: The result of one rule, or its failure.
       required: [rule, digest, action, score, severity]
       properties:
-        rule: {$ref: '#/components/schemas/PluginName'}
+        rule: {$ref: '#/components/schemas/OutcomeName'}
         version: {type: string}
         digest: {$ref: '#/components/schemas/Digest'}
         abstain: {type: boolean, description: Whether the rule abstained.}
@@ -244,7 +249,7 @@ components:
       type: object
       required: [rule, same, sameFuel, stored, now]
       properties:
-        rule: {$ref: '#/components/schemas/PluginName'}
+        rule: {$ref: '#/components/schemas/OutcomeName'}
         same: {type: boolean}
         sameFuel: {type: boolean, description: Whether the replay used the same amount of fuel. A rule that keeps state between items may use a different amount for the same verdict.}
         outside: {type: boolean, description: 'Whether the stored outcome is a failure unrelated to the item, such as a timeout. If so, `now` is the rule''s current result and the outcomes are not compared.'}

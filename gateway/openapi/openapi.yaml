@@ -114,6 +114,8 @@ tags:
     description: Look up moderation decisions on posts and comments, including who made them and why.
   - name: Backtests
     description: Test a plugin version against stored content before you enable it.
+  - name: Models
+    description: Get a second opinion on content from an external model. Content that is sent to a model leaves the server.
   - name: Programs
     description: Manage API keys and single sign-on (SSO) apps, which let integrations authenticate without a user's password.
   - name: Webhooks

@@ -97,6 +97,7 @@ func (g *Web) execute(w io.Writer, in *edition, name string, data any) (err erro
 var onlyEnglish = map[string]bool{
 	"backtest.html": true, "cluster.html": true, "decisions.html": true, "docs.html": true, "member.html": true,
 	"plugin.html": true, "plugin_agreement.html": true, "plugin_change.html": true, "plugin_cost.html": true,
+	"model_edit.html": true, "model_trial.html": true, "models.html": true,
 	"rule_cards.html": true, "rule_settings.html": true,
 	"plugin_history.html": true, "plugin_lists.html": true, "plugin_logs.html": true, "plugin_resume.html": true,
 	"plugin_try.html": true, "plugins.html": true, "programs.html": true, "replay.html": true, "webhook.html": true,

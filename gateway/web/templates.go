@@ -39,6 +39,7 @@ func loadPages(l *translation.Language) (*template.Template, error) {
 		"address":   AddressText,
 		"bytes":     BytesText,
 		"share":     Share,
+		"percent":   func(score uint16) int { return int(score) * 100 / domain.FullScore },
 		"each":      Each,
 		"thin":      Thin,
 		"few":       few,

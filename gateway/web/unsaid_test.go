@@ -6,7 +6,7 @@ var forPrograms = []string{
 	"domain/event.go", "domain/text_format.go", "domain/id.go", "domain/backtest_label.go",
 	"domain/plugin_manifest.go", "domain/moderation.go", "domain/plugin.go", "domain/rule.go",
 	"domain/api_key_scope.go", "domain/space.go", "domain/external_content.go", "domain/ticket.go",
-	"domain/webhook.go",
+	"domain/webhook.go", "domain/model_endpoint.go",
 	"actors/moderation/reevaluate_quarantined.go", "actors/moderation/configs.go", "actors/moderation/evidence.go",
 	"actors/moderation/revisions.go", "actors/moderation/model_endpoints.go", "actors/moderation/model_queue.go",
 	"actors/moderation/replay.go", "actors/query/watch.go", "actors/tickets/rule.go",

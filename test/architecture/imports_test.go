@@ -73,6 +73,7 @@ var arrows = map[string][]string{
 	"gateway/content":      handlers("internal/text/hypertext", "internal/text/locale", "internal/text/markdown"),
 	"gateway/dashboard":    handlers("gateway/account", "gateway/tickets", "internal/text/markdown"),
 	"gateway/integrations": handlers("gateway/account"),
+	"gateway/models":       handlers(),
 	"gateway/people":       handlers("gateway/account"),
 	"gateway/recall":       handlers(),
 	"gateway/rules": handlers("gateway/cluster", "internal/importer/labels", "internal/text/lists",

@@ -49,6 +49,7 @@ func tour(w *world) []visitor {
 			{"shadow", "/plugins/spam/change/shadow"}, {"canary", "/plugins/spam/change/canary"},
 			{"promote", "/plugins/spam/change/promote"}, {"retire", "/plugins/spam/change/retire"},
 			{"backtest", "/plugins/backtests/" + w.backtest}, {"decisions", "/decisions"},
+			{"models", "/moderation/models"}, {"model-editor", "/moderation/models/edit"},
 			{"recall", "/moderation/recall"}, {"recall-preview", "/moderation/recall?rule=holder"},
 			{"recall-progress", "/moderation/recall/" + w.recall},
 			{"replay", "/decisions/" + w.decision + "/replay"},
