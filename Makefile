@@ -25,6 +25,11 @@ run: build
 cluster: build
 	@./examples/cluster/run.sh
 
+## model-server: start the reference model server on http://127.0.0.1:8090; needs Python 3.11
+.PHONY: model-server
+model-server:
+	@./examples/model-server/run.sh
+
 ## demo: run real comments through the default rules, and print precision and recall
 demo: build
 	./bin/ticketing demo
@@ -48,6 +53,15 @@ check: deps
 	shellcheck $$(git grep -lE '^#!.*[/ ](ba)?sh$$')
 	.ci/eslint/node_modules/.bin/eslint --config .ci/eslint/eslint.config.js .
 	.ci/eslint/node_modules/.bin/tsc -p .ci/eslint
+
+## check-python: run Ruff and mypy, as make check does
+PYTHON_SOURCES := examples/model-server/*.py .ci/llama/*.py
+.PHONY: check-python
+check: check-python
+check-python: deps
+	.ci/python/env/bin/ruff check --no-cache --config .ci/python/pyproject.toml $(PYTHON_SOURCES)
+	.ci/python/env/bin/ruff format --no-cache --check --config .ci/python/pyproject.toml $(PYTHON_SOURCES)
+	.ci/python/env/bin/mypy --config-file .ci/python/pyproject.toml $(PYTHON_SOURCES)
 
 ## lint-api: lint the OpenAPI description with Redocly; needs Node.js
 lint-api: build
@@ -120,6 +134,7 @@ race-build:
 	CGO_ENABLED=1 nice -n 19 $(GO) list $(RACE) -export -test $(SHARING) $(WHOLE) >/dev/null
 
 test-tools:
+	./.ci/llama/install
 	$(TEST) $(TOOLED)
 	$(TEST) -tags integration -run "^($$(sed -nE 's/^func (Test\w+).*/\1/p' $(TAGGED) | paste -sd '|'))$$" \
 		$$(dirname $(TAGGED) | sort -u | sed 's|^|./|')

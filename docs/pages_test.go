@@ -33,7 +33,7 @@ func files(t *testing.T, endings ...string) (found []string) {
 			return err
 		}
 		others := []string{".git", "vendor", "testdata", "node_modules", "site-packages", "bin", "data", "cluster-data",
-			"demo-data"}
+			"demo-data", "env", ".venv"}
 		if d.IsDir() && slices.Contains(others, d.Name()) && filepath.Dir(path) != filepath.Join(root, "examples") {
 			return filepath.SkipDir
 		}

@@ -3,7 +3,7 @@ import js from "@eslint/js"
 import globals from "globals"
 
 export default [
-	{ ignores: ["**/vendor/", "**/testdata/", "**/*.min.js", ".ci/"] },
+	{ ignores: ["**/vendor/", "**/testdata/", "**/.venv/", "**/*.min.js", ".ci/"] },
 	js.configs.recommended,
 	{ linterOptions: { reportUnusedDisableDirectives: "error" } },
 	// uPlot is vendor/uplot.min.js, which the pages with charts load before.
