@@ -20,7 +20,8 @@ func (g *Handlers) ListPage(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	return g.Render(c, http.StatusOK, "models.html", web.View{Title: "External models", Data: all})
+	view := web.View{Title: "External models", Assets: []string{"models.css"}, Data: all}
+	return g.Render(c, http.StatusOK, "models.html", view)
 }
 
 // editor is the page on which an endpoint is registered, changed, tested and tried.

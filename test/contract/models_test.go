@@ -43,6 +43,33 @@ func (b *tab) registerModel(url string) {
 	}
 }
 
+// runTrial tries the policy on two approved comments. The first call times out, which ends the first step, so the page
+// must continue by itself. It is paused during the second call, and then resumed.
+func (b *tab) runTrial(model *fakemodel.Server) {
+	b.t.Helper()
+	never, resumed := make(chan struct{}), make(chan struct{})
+	model.Script(func(r fakemodel.Request) fakemodel.Reply {
+		if strings.Contains(r.Text, "aisle") {
+			return fakemodel.Reply{Wait: never}
+		}
+		return fakemodel.Reply{Violation: true, Rationale: modelRationale, Wait: resumed}
+	})
+	b.visit(modelEditor)
+	b.fill("concurrency", "1")
+	b.fill("timeoutSeconds", "2")
+	ask[bool](b, `(document.getElementById("trial-start").click(),
+		document.getElementById("f-timeoutSeconds").value = 45, true)`) // only the first step has the short timeout
+	b.shows("#trial-result", "1 of 2 decisions")
+	wait(b.t, "the trial continues", func() bool { return b.is(`!!document.querySelector(".continue.htmx-request")`) })
+	ask[bool](b, `document.getElementById("trial-pause").click(), true`) // press would wait for the running step
+	b.idle()
+	close(resumed)
+	b.press("#trial-result .continue")
+	b.shows("#trial-result", "2 of 2 decisions, 1 without a usable answer")
+	b.shows("#trial-result ol", modelRationale)
+	b.review("model-trial")
+}
+
 // An operator registers a model in the browser. It holds a comment that the built-in rules approve, the ticket has its
 // rationale, a trial compares it with the moderator, and the decision replays while the model is off.
 func TestExternalModelInBrowser(t *testing.T) {
@@ -75,19 +102,16 @@ func TestExternalModelInBrowser(t *testing.T) {
 		}
 	}
 
-	ticket := fmt.Sprint(openTicket(t, op, held)["id"])
-	b.visit("/queue/" + ticket)
+	b.visit(fmt.Sprint("/queue/", openTicket(t, op, held)["id"]))
 	b.shows("#model-answer", modelRationale)
 	b.shows("#model-answer", fakemodel.Name)
 	b.review("model-ticket")
-	op.must(t, 200, "POST", "/api/tickets/"+ticket+"/decide", map[string]string{"outcome": "approve"})
-	until(t, ada, "/api/posts/"+post+"/comments/"+held, "approved")
-
-	b.visit(modelEditor)
-	b.press("#trial-start")
-	b.shows("#trial-result", "1 of 1 decision")
-	b.shows("#trial-result ol", modelRationale)
-	b.review("model-trial")
+	for _, id := range []string{held, comment("Nobody wants your "+fakemodel.Trigger+" here.", "held")} {
+		decide := fmt.Sprint("/api/tickets/", openTicket(t, op, id)["id"], "/decide")
+		op.must(t, 200, "POST", decide, map[string]string{"outcome": "approve"})
+		until(t, ada, "/api/posts/"+post+"/comments/"+id, "approved")
+	}
+	b.runTrial(model)
 
 	model.Stop()
 	b.press("#test")
@@ -102,6 +126,9 @@ func TestExternalModelInBrowser(t *testing.T) {
 	b.visit("/moderation/models")
 	b.review("models")
 	b.visit(modelEditor)
+	op.must(t, 200, "PATCH", "/api/models/guard", map[string]bool{"enabled": false})
+	b.press("#save")
+	b.shows("#faults", "changed while you were editing")
 	b.confirms("#delete", "/moderation/models")
 	b.shows("main", "No external models")
 	b.calm()
