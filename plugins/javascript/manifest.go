@@ -1,0 +1,158 @@
+package javascript
+
+import (
+	"encoding/json"
+	"regexp"
+
+	"ticketing/domain"
+	"ticketing/plugins/abi"
+)
+
+// runtimeKeyword marks the manifest of a script. It is an annotation in the configuration schema, because that is the
+// only part of a manifest that every release accepts and stores with properties that it does not know.
+const runtimeKeyword = "x-runtime"
+
+// IsScript reports whether a manifest says that its module is a script.
+func IsScript(m domain.Manifest) bool {
+	var schema map[string]json.RawMessage
+	return json.Unmarshal(m.Config, &schema) == nil && string(schema[runtimeKeyword]) == `"javascript"`
+}
+
+// A property is a field as a script sees it. Its type selects one of the readers in runtime.js.
+type property struct {
+	name, typ string
+	id        abi.FieldID
+}
+
+func properties() []property {
+	return []property{
+		{"kind", "kind", abi.FieldKind},
+		{"id", "id", abi.FieldItem},
+		{"post", "id", abi.FieldPost},
+		{"parent", "id", abi.FieldParent},
+		{"title", "text", abi.FieldTitle},
+		{"text", "text", abi.FieldText},
+		{"author", "id", abi.FieldAuthor},
+		{"authorAge", "number", abi.FieldAuthorAge},
+		{"approved", "number", abi.FieldApproved},
+		{"rejected", "number", abi.FieldRejected},
+		{"held", "number", abi.FieldHeld},
+		{"reports", "number", abi.FieldReports},
+		{"locale", "text", abi.FieldLocale},
+		{"revision", "number", abi.FieldRevision},
+		{"authorName", "text", abi.FieldAuthorName},
+		{"accountAge", "number", abi.FieldAccountAge},
+		{"textLength", "number", abi.FieldLength},
+		{"emailVerified", "boolean", abi.FieldEmailVerified},
+		{"emailDomain", "text", abi.FieldEmailDomain},
+		{"itemReports", "number", abi.FieldItemReports},
+		{"similarAuthors", "number", abi.FieldSimilarAuthors},
+		{"domainAuthors", "number", abi.FieldDomainAuthors},
+		{"language", "text", abi.FieldLanguage},
+		{"attributes", "json", abi.FieldAttributes},
+	}
+}
+
+// permissions are what a manifest declares, or what a script needs.
+type permissions struct {
+	fields       abi.Fields
+	capabilities abi.Capabilities
+}
+
+// helpers returns what each function of the API needs, including the field that it uses by default.
+func helpers() map[string]permissions {
+	const text, author = 1 << abi.FieldText, 1 << abi.FieldAuthor
+	return map[string]permissions{
+		"findWord": {text, abi.CanMatch}, "findWords": {text, abi.CanMatch}, "findPattern": {text, abi.CanRegex},
+		"inList": {text, abi.CanList}, "normalized": {text, abi.CanNorm},
+		"textHash": {text, abi.CanHash}, "simHash": {text, abi.CanHash},
+		"increment": {author, abi.CanCount}, "kv": {0, abi.CanKeep}, "randomBits": {0, abi.CanRandom},
+		"scoreOf": {0, abi.CanReadOutcomes}, "explain": {0, abi.CanExplain}, "requestReview": {0, abi.CanExplain},
+		"exempt": {0, abi.CanExempt}, "ruleCondition": {0, abi.CanUseConditions}, "ruleText": {0, abi.CanUseConditions},
+	}
+}
+
+var (
+	// A property's name follows a dot, is quoted, or is in a destructuring pattern.
+	accessed     = regexp.MustCompile("[\\w$)\\]?]\\s*\\.(\\w+)|[\"'`](\\w+)[\"'`]")
+	destructured = regexp.MustCompile(`(\{[^{}]*\})\s*(?:=[^=]|\)\s*(?:\{|=>))`)
+	namedImports = regexp.MustCompile(`import\s*(\{[^}]*\})\s*from\s*["']ticketing["']`)
+	wholeImport  = regexp.MustCompile(`import\s*\*\s*as\s+[\w$]+\s+from\s*["']ticketing["']`)
+	word         = regexp.MustCompile(`\w+`)
+)
+
+// namesIn returns the words in the groups of a pattern's matches.
+func namesIn(script string, patterns ...*regexp.Regexp) map[string]bool {
+	names := map[string]bool{}
+	for _, pattern := range patterns {
+		for _, groups := range pattern.FindAllStringSubmatch(script, -1) {
+			for _, group := range groups[1:] {
+				for _, name := range word.FindAllString(group, -1) {
+					names[name] = true
+				}
+			}
+		}
+	}
+	return names
+}
+
+// infer returns what a script appears to need. It only looks at names, so it may find too much. If it misses a computed
+// name, using that field throws an error that says what to declare.
+func infer(script string) (p permissions) {
+	mentioned, imported := namesIn(script, accessed, destructured), namesIn(script, namedImports)
+	for _, prop := range properties() {
+		if mentioned[prop.name] {
+			p.fields |= 1 << prop.id
+		}
+	}
+	namespace := wholeImport.MatchString(script)
+	for name, needs := range helpers() {
+		if imported[name] || namespace && mentioned[name] {
+			p.fields, p.capabilities = p.fields|needs.fields, p.capabilities|needs.capabilities
+		}
+	}
+	if mentioned["random"] {
+		p.capabilities |= abi.CanRandom
+	}
+	return p
+}
+
+// declare completes a manifest for a script. Every script gets the log, for its errors, and the time, for Date.
+func declare(manifest []byte, script string) ([]byte, permissions, error) {
+	m, _, err := abi.ParseManifest(manifest)
+	if err != nil {
+		return nil, permissions{}, err
+	}
+	p := infer(script)
+	if m.Fields != nil {
+		p.fields, _ = abi.FieldsOf(m.Fields) // ParseManifest has checked both lists
+	}
+	if m.Capabilities != nil {
+		p.capabilities, _ = abi.CapabilitiesOf(m.Capabilities)
+	}
+	p.capabilities |= abi.CanLog | abi.CanTellTime
+
+	var all map[string]json.RawMessage
+	schema := map[string]json.RawMessage{}
+	if err := json.Unmarshal(manifest, &all); err != nil {
+		return nil, p, err
+	}
+	if len(m.Config) > 0 {
+		if err := json.Unmarshal(m.Config, &schema); err != nil {
+			return nil, p, err
+		}
+	}
+	schema[runtimeKeyword] = mustJSON("javascript")
+	all["config"], all["capabilities"] = mustJSON(schema), mustJSON(p.capabilities.Words())
+	all["fields"] = mustJSON(append([]string{}, p.fields.Words()...))
+	return mustJSON(all), p, nil
+}
+
+// metadata returns the JSON that runtime.js reads.
+func (p permissions) metadata(lines []string) []byte {
+	var fields [][]any
+	for _, prop := range properties() {
+		fields = append(fields, []any{prop.name, prop.id.String(), prop.id, prop.typ, p.fields.Has(prop.id)})
+	}
+	return mustJSON(map[string]any{"fields": fields, "capabilities": p.capabilities.Words(), "lines": lines})
+}

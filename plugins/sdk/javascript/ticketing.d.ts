@@ -1,0 +1,169 @@
+// The API of JavaScript and TypeScript plugins. A script's default export is a Rule.
+
+declare module "ticketing" {
+	/** Evaluates a post or comment. Returning nothing means that the rule has no objection. */
+	export type Rule = (item: Item) => Verdict | undefined | null | void
+
+	/** The post or comment being evaluated. Text fields are empty if the item does not have them. */
+	export interface Item {
+		/** Whether the item is a post or a comment. */
+		readonly kind: "post" | "comment"
+		/** The item's ID. */
+		readonly id: string
+		/** The ID of the post that a comment belongs to. */
+		readonly post: string | undefined
+		/** The ID of the comment being replied to. */
+		readonly parent: string | undefined
+		/** A post's title. */
+		readonly title: string
+		/** The text of the post or comment. */
+		readonly text: string
+		/** 1 for a new item, higher for an edit. */
+		readonly revision: number
+		/** Whether the item is an edit. */
+		readonly isEdit: boolean
+		/** The author's ID. */
+		readonly author: string | undefined
+		/** The author's name. */
+		readonly authorName: string
+		/** The age of the author's account in milliseconds, or 0 if it is unknown. */
+		readonly authorAge: number
+		/** Whether the author is a moderator. */
+		readonly isModerator: boolean
+		/** Whether the author is an operator. */
+		readonly isOperator: boolean
+		/** The number of the author's approved items. */
+		readonly approved: number
+		/** The number of the author's rejected items. */
+		readonly rejected: number
+		/** The number of the author's held items. */
+		readonly held: number
+		/** The number of reports against the author's items. */
+		readonly reports: number
+		/** The author's locale, such as "pt-BR". */
+		readonly locale: string
+
+		// The following fields require cluster format 6.
+
+		/** Like authorAge, but undefined if the age is unknown. */
+		readonly accountAge: number | undefined
+		/** The number of characters in the text. */
+		readonly textLength: number
+		/** Whether the author's email address is verified, or undefined if there is none. */
+		readonly emailVerified: boolean | undefined
+		/** The domain of the author's email address, in lowercase. */
+		readonly emailDomain: string
+		/** The number of users who have reported this revision. */
+		readonly itemReports: number
+		/** The number of other new authors who recently posted a near-duplicate. */
+		readonly similarAuthors: number
+		/** The number of other new authors who recently linked to one of the item's domains. */
+		readonly domainAuthors: number
+		/** The detected language, such as "de". Empty if it is unclear. */
+		readonly language: string
+		/** The author's attributes from the Moderation API. */
+		readonly attributes: Readonly<Record<string, string>>
+	}
+
+	/** What a rule decides about an item. */
+	export interface Verdict {
+		/** "flag" publishes the item with its labels, "hold" sends it to human review, and "reject" refuses it. */
+		action?: "none" | "allow" | "flag" | "hold" | "reject"
+		/** Up to 32 labels of up to 64 bytes, or an object with a confidence from 0 to 10000 for each. */
+		labels?: readonly string[] | Readonly<Record<string, number>>
+		/** The message for the author and the moderators, up to 1 KiB. */
+		detail?: string
+		/** The rule's confidence, an integer from 0 to 10000. */
+		score?: number
+		/** How serious the violation is, an integer from 0 to 255. */
+		severity?: number
+		/** A reason code of your own, an unsigned 32-bit integer. */
+		code?: number
+		/** Says that the rule has no opinion about this item. The other properties are ignored. */
+		abstain?: boolean
+		/** Fails the rule with this code, so that its failure policy applies. The other properties are ignored. */
+		error?: number
+	}
+
+	/** A field that can be searched. Every function that takes one defaults to "text". */
+	export type TextField = "text" | "title" | "authorName" | "locale"
+
+	/** A set in the configuration: its "label", or its position, counted from 0. */
+	export type SetName = string | number
+
+	/** A match of a word list or a regular expression. */
+	export interface Match {
+		/** The position of the entry that matched in its set, counted from 0. */
+		readonly entry: number
+		/** The index in the field's string at which the match starts. */
+		readonly index: number
+	}
+
+	/** The rule's configuration, without the entries of "match", "regex" and "lists". */
+	export const config: Readonly<Record<string, any>>
+
+	/** Returns the first match of a word or domain list in the configuration's "match". */
+	export function findWord(set: SetName, field?: TextField): Match | null
+	/** Returns up to 1,000 matches of a word or domain list in the configuration's "match". */
+	export function findWords(set: SetName, field?: TextField): Match[]
+	/** Returns a match of the RE2 expressions in the configuration's "regex". They run in linear time. */
+	export function findPattern(set: SetName, field?: TextField): Match | null
+	/** Reports whether the whole field equals an entry of a list in the configuration's "lists". */
+	export function inList(list: SetName, field?: TextField): boolean
+	/** Returns a field in lowercase, folded as for word lists, or as a skeleton that is equal for look-alikes. */
+	export function normalized(form: "lowercase" | "folded" | "skeleton", field?: TextField): string
+	/** Returns a 64-bit hash of the folded field. */
+	export function textHash(field?: TextField): bigint
+	/** Returns a 64-bit SimHash of the field. Near-duplicates differ in only a few bits. */
+	export function simHash(field?: TextField): bigint
+
+	/** The options of increment. */
+	export interface CounterOptions {
+		/** The field whose value has its own count. The default is "author". */
+		per?: "author" | "post" | "parent" | TextField
+		/** The integer to add. The default is 1, and 0 only reads the counter. */
+		amount?: number
+	}
+
+	/** Adds to a counter and returns its sum over the last windowSeconds, or 0 if the rule's storage is full. */
+	export function increment(counter: string, windowSeconds: number, options?: CounterOptions): number
+
+	/** The rule's key-value store. Authors may share keys, so put item.author into a key that is meant for one. */
+	export const kv: {
+		/** Returns the value of a key, or undefined. */
+		get(key: string): any
+		/** Stores up to 4 KiB of JSON, by default forever. Returns false if the rule's storage is full. */
+		set(key: string, value: unknown, ttlSeconds?: number): boolean
+		/** Deletes a key. */
+		delete(key: string): void
+	}
+
+	/** Returns 64 random bits. Like Math.random, it returns the same sequence for the same revision of an item. */
+	export function randomBits(): bigint
+
+	// The following functions require cluster format 6.
+
+	/** Returns the score from 0 to 10000 that another rule gave to the item or to a label, if it gave one. */
+	export function scoreOf(rule: string, label?: string): number | undefined
+	/** Tells moderators why the rule acted. Explanations outlive the content, so do not quote it. */
+	export function explain(name: string, details?: { note?: string; conditions?: readonly string[] }): void
+	/** Asks for human review even if the item is published. */
+	export function requestReview(): void
+	/** Ignores another rule's verdict for this item. Returns false if the name is invalid. */
+	export function exempt(rule: string): boolean
+	/** Runs a search of config.rules. Returns the entry that matched, null if none did, or undefined if unknown. */
+	export function ruleCondition(search: number): string | null | undefined
+	/** Returns a text of config.rules by its number. */
+	export function ruleText(text: number): string
+}
+
+/** The functions of console, which write a line to the rule's log. */
+interface Console {
+	debug(...values: unknown[]): void
+	log(...values: unknown[]): void
+	info(...values: unknown[]): void
+	warn(...values: unknown[]): void
+	error(...values: unknown[]): void
+}
+
+declare var console: Console
