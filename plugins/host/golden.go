@@ -11,6 +11,7 @@ import (
 	"ticketing/internal/text/words"
 	"ticketing/plugins/abi"
 	"ticketing/plugins/golden"
+	"ticketing/plugins/javascript"
 	"ticketing/plugins/memstate"
 )
 
@@ -58,6 +59,11 @@ func (h *Host) golden(ctx context.Context, d domain.Digest, wasm []byte, by word
 	if len(v.golden) == 0 {
 		return nil, h.starts(v)
 	}
+	if javascript.IsScript(v.manifest) { // a syntax error is the module's fault, and not that of each test
+		if err := h.starts(v); err != nil {
+			return nil, err
+		}
+	}
 	return h.trials(ctx, v, by, probeFuel)
 }
 
@@ -103,6 +109,7 @@ func (h *Host) afresh(ctx context.Context, v *tried, g *domain.GoldenCase, t *Tr
 		fault = golden.Compare(&t.Outcome, &g.Want)
 	}
 	t.fails(fault)
+	explainScriptFailure(v.manifest, t)
 	return err
 }
 

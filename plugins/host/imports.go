@@ -90,8 +90,12 @@ func provideImports(ctx context.Context, r wazero.Runtime, m *meter.Module) erro
 				continue
 			}
 			some = true
+			needs := abi.Needs(of.module, s.Name)
 			run := func(ctx context.Context, m api.Module, stack []uint64) {
 				c := callOf(ctx)
+				if !c.loaded.version.can.Has(needs) { // the shared script engine imports more than a script may use
+					c.stop("trap: undeclared capability")
+				}
 				c.enter()
 				f(c, m.Memory(), stack)
 				c.leave()

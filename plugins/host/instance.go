@@ -10,6 +10,7 @@ import (
 
 	"ticketing/domain"
 	"ticketing/plugins/abi"
+	"ticketing/plugins/javascript"
 	"ticketing/plugins/meter"
 )
 
@@ -51,7 +52,11 @@ func (l *loadedRule) start(c *call) (*instance, error) {
 	if r, ok := err.(*refusal); ok {
 		return nil, &domain.Error{Kind: domain.Invalid, Msg: r.text + ".", Err: r}
 	}
-	return nil, invalid("its module failed to start (%s).%s", c.reason(err, in.full(l)), l.version.command())
+	failure := c.reason(err, in.full(l))
+	if err := scriptError(c, failure); err != nil {
+		return nil, err
+	}
+	return nil, invalid("its module failed to start (%s).%s", failure, l.version.command())
 }
 
 // full reports whether the instance uses most of the memory that it may have.
@@ -82,6 +87,9 @@ func (in *instance) init(c *call) (err error) {
 		return err
 	}
 	in.memory, in.eval = in.module.Memory(), in.module.ExportedFunction(abi.ExportEval)
+	if v.payload != nil {
+		in.memory.Write(javascript.PayloadAddress, v.payload) // Payload has checked that it fits
+	}
 	c.tank.open(in.module, c.limits.CallDepth)
 	c.tank.start(c.limits.InitFuel, 0, c.clock(), initTime(&c.limits))
 	for _, name := range []string{meter.StartExport, abi.ExportInitialize} {

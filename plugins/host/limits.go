@@ -6,6 +6,7 @@ import (
 
 	"ticketing/domain"
 	"ticketing/plugins/abi"
+	"ticketing/plugins/javascript"
 	"ticketing/plugins/meter"
 )
 
@@ -57,7 +58,8 @@ func (h *Host) Limits() (usual, most domain.RuleLimits) { return h.opts.Usual, h
 
 // Effective implements domain.RuleConsole. It is the least of what the rule allows, which for what its operator does
 // not name is the server's usual limit, what the manifest names, and the server's most. A manifest alone gets more than
-// usual of nothing but memory, without which the runtimes of some languages do not start, and fuel for a rule set.
+// usual of nothing but memory, without which the runtimes of some languages do not start, and fuel for a rule set
+// or a script.
 func (h *Host) Effective(rule domain.Rule, m domain.Manifest) domain.RuleLimits {
 	allowed := or(rule.Limits, h.opts.Usual)
 	if rule.Limits.MemoryPages == 0 && m.Limits.MemoryPages > 0 {
@@ -65,6 +67,9 @@ func (h *Host) Effective(rule domain.Rule, m domain.Manifest) domain.RuleLimits 
 	}
 	if rule.Limits.Fuel == 0 && slices.Contains(m.Capabilities, abi.CanUseConditions.Words()[0]) {
 		allowed.Fuel = max(allowed.Fuel, ruleSetFuel)
+	}
+	if javascript.IsScript(m) {
+		allowed = withScriptFuel(allowed, rule.Limits)
 	}
 	l := allowed.Least(m.Limits).Least(h.opts.Most)
 	l.CallDepth = min(l.CallDepth, callDepth)

@@ -27,9 +27,16 @@ type version struct {
 	code    wazero.CompiledModule
 	cache   wazero.CompilationCache // nil: it was compiled here
 	refs    int                     // of loaded rules; held: Host.mu
+
+	engine  *version // for a script, the shared owner of runtime and code
+	payload []byte   // for a script, what each instance of the engine gets
 }
 
 func (v *version) close() {
+	if v.engine != nil {
+		scriptEngines.release(v.engine)
+		return
+	}
 	v.runtime.Close(context.Background())
 	if v.cache != nil {
 		v.cache.Close(context.Background())
@@ -76,6 +83,9 @@ func (h *Host) fetch(ctx context.Context, d domain.Digest) ([]byte, error) {
 
 // build admits a module, puts a meter into it and compiles it, or finds it compiled.
 func (h *Host) build(ctx context.Context, key versionKey, wasm []byte) (*version, error) {
+	if v, err := h.buildScript(ctx, key, wasm); v != nil || err != nil {
+		return v, err
+	}
 	metered, m, err := meter.Rewrite(wasm, admission())
 	if err != nil {
 		return nil, err

@@ -1,0 +1,135 @@
+package host
+
+import (
+	"context"
+	"strings"
+	"sync"
+
+	"ticketing/domain"
+	"ticketing/plugins/javascript"
+	"ticketing/plugins/meter"
+)
+
+// The default fuel limits of a script: enough to search the longest post several times, and to parse the largest script.
+const (
+	scriptFuel     = 100_000_000
+	scriptInitFuel = 400_000_000
+)
+
+// withScriptFuel raises the allowed fuel to the defaults of a script, where the operator has set no limit.
+func withScriptFuel(allowed, operator domain.RuleLimits) domain.RuleLimits {
+	if operator.Fuel == 0 {
+		allowed.Fuel = max(allowed.Fuel, scriptFuel)
+	}
+	if operator.InitFuel == 0 {
+		allowed.InitFuel = max(allowed.InitFuel, scriptInitFuel)
+	}
+	return allowed
+}
+
+// scriptEngines is shared by all hosts of the process, because the editor and the plugin commands create a host for
+// each trial. Sharing is safe: compiled code is immutable, and imports find their host through the call's context.
+var scriptEngines = engineCache{byPages: map[uint32]*version{}}
+
+// An engineCache holds the compiled JavaScript engine for each memory limit in use, and for the one that was used last.
+type engineCache struct {
+	compiling sync.Mutex // held while an engine is looked up or compiled, so that it is compiled only once
+	mu        sync.Mutex
+	byPages   map[uint32]*version // held: mu, which also guards their refs
+	last      *version            // held: mu; has a reference of its own
+}
+
+// acquire returns the engine for a memory limit, and holds it. If there is none, h compiles it.
+func (c *engineCache) acquire(ctx context.Context, h *Host, pages uint32) (*version, error) {
+	c.compiling.Lock()
+	defer c.compiling.Unlock()
+	if engine := c.hold(pages, nil); engine != nil {
+		return engine, nil
+	}
+	metered, m, err := meter.Rewrite(javascript.Engine(), admission())
+	if err != nil {
+		return nil, err
+	}
+	engine := &version{admitted: &admitted{module: m}, pages: pages}
+	if err := h.compile(ctx, engine, metered); err != nil {
+		return nil, err
+	}
+	return c.hold(pages, engine), nil
+}
+
+// hold adds a reference to the cached engine, or else to compiled, which may be nil.
+func (c *engineCache) hold(pages uint32, compiled *version) *version {
+	c.mu.Lock()
+	engine, previous := c.byPages[pages], c.last
+	if engine == nil {
+		engine = compiled
+	}
+	if engine == nil {
+		c.mu.Unlock()
+		return nil
+	}
+	engine.refs += 2
+	c.byPages[pages], c.last = engine, engine
+	c.mu.Unlock()
+	if previous != nil {
+		c.release(previous)
+	}
+	return engine
+}
+
+func (c *engineCache) release(engine *version) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if engine.refs--; engine.refs == 0 {
+		delete(c.byPages, engine.pages)
+		engine.close()
+	}
+}
+
+// buildScript returns a version that runs on the shared engine, or nil if the module needs to be compiled by itself.
+func (h *Host) buildScript(ctx context.Context, key versionKey, wasm []byte) (*version, error) {
+	if _, ok := javascript.Project(wasm); !ok {
+		return nil, nil
+	}
+	m, err := meter.Inspect(wasm, admission())
+	if err != nil {
+		return nil, err
+	}
+	a, err := admit(wasm, m)
+	if err != nil {
+		return nil, err
+	}
+	payload, ok := javascript.Payload(wasm, a.can)
+	if !ok {
+		return nil, nil
+	}
+	v := &version{admitted: a, key: key, payload: payload}
+	if v.pages, err = h.memory(a, key.pages); err != nil {
+		return nil, err
+	}
+	if v.engine, err = scriptEngines.acquire(ctx, h, v.pages); err != nil {
+		return nil, err
+	}
+	v.runtime, v.code = v.engine.runtime, v.engine.code
+	return v, nil
+}
+
+// scriptError returns the error of a script that did not start, or nil if the engine has not reported one. The engine
+// logs the error, with its line, just before it traps.
+func scriptError(c *call, failure string) error {
+	trapped := failure == "trap: unreachable" || failure == failedMemory
+	if !trapped || c.told == "" || !javascript.IsScript(c.loaded.version.manifest) {
+		return nil
+	}
+	return invalid("%s", c.told)
+}
+
+// explainScriptFailure adds the error that a script has logged to the result of a failed golden test.
+func explainScriptFailure(m domain.Manifest, t *Trial) {
+	if t.Fault == nil || t.Outcome.Failure == "" || len(t.Log) == 0 || !javascript.IsScript(m) {
+		return
+	}
+	if last := t.Log[len(t.Log)-1]; last.Level == "error" && strings.Contains(last.Text, ": ") {
+		t.Fault.Got += " (" + last.Text + ")"
+	}
+}
