@@ -46,6 +46,9 @@ func Build(ctx context.Context, dir string) (Built, error) {
 	if err != nil {
 		return Built{}, err
 	}
+	if err := m.adopt(module); err != nil {
+		return Built{}, err
+	}
 	return m.pack(module, filepath.Join(dir, m.manifest.Name+".wasm"))
 }
 

@@ -29,6 +29,8 @@ type job struct {
 
 func languages() []language {
 	return []language{
+		{name: "javascript", marker: "rule.js", sdk: sdk.JavaScript, compile: compileScript("rule.js")},
+		{name: "typescript", marker: "rule.ts", sdk: sdk.JavaScript, compile: compileScript("rule.ts")},
 		{name: "go", marker: "*.go", sdk: sdk.Go, sdkDir: "rule", compile: compileGo},
 		{name: "c", marker: "*.c", sdk: sdk.C, compile: compileC},
 	}

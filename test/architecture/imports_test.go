@@ -116,6 +116,7 @@ var foreign = map[string][]string{
 	"github.com/asynkron/protoactor-go":     {"runtime/system"},
 	"google.golang.org/grpc":                {"runtime/system", "runtime/peer"},
 	"github.com/tetratelabs/wazero":         {"plugins"},
+	"github.com/evanw/esbuild":              {"plugins/authoring"},
 	"github.com/santhosh-tekuri":            {"plugins/host"},
 	"github.com/hashicorp/raft":             {"runtime/replica"},
 	"github.com/valyala/fasthttp":           {"gateway", "bench"},

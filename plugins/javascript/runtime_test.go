@@ -1,0 +1,195 @@
+package javascript_test
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+	"unicode/utf8"
+
+	"ticketing/domain"
+	"ticketing/plugins/abi"
+	"ticketing/plugins/javascript"
+)
+
+func TestLimitsEndOnlyTheItem(t *testing.T) {
+	r := start(t, domain.ScriptProject{Script: `const commands = {
+		loop() { for (;;) try { for (;;); } catch {} },
+		recursion: function f() { return 1 + f() },
+		callbacks: function f() { return [1].map(f) },
+		nesting: () => JSON.parse("[".repeat(100000)),
+		buffers() { for (const all = [];;) all.push(new ArrayBuffer(100000)) },
+		objects() { for (const all = [];;) all.push(new Uint8Array(4000)) },
+		huge: () => new ArrayBuffer(2 ** 30 + 1),
+		regex: () => /^(a+)+$/.test("a".repeat(60) + "!"),
+		harmless: () => ({ action: "flag", code: "x".repeat(200000).length }),
+	}
+	export default item => commands[item.text]()`})
+	want := r.run("harmless")
+	for _, c := range []struct{ command, failure, log string }{
+		{"loop", "fuel", ""},
+		{"recursion", "trap", "rule.js:3: RangeError: Maximum call stack size exceeded"},
+		{"callbacks", "call depth", ""},
+		{"nesting", "call depth", ""},
+		{"buffers", "memory", "rule.js:6: InternalError: out of memory"},
+		{"objects", "memory", "rule.js:7: InternalError: out of memory"},
+		{"huge", "trap", "rule.js:8: InternalError: out of memory"},
+		{"regex", "fuel", ""},
+	} {
+		o := r.run(c.command)
+		if !strings.HasPrefix(o.Failure, c.failure) || o.Action != domain.ActionHold || c.log != "" && r.log() != c.log {
+			t.Errorf("%s: failure %q, action %v, log %q", c.command, o.Failure, o.Action, r.log())
+		}
+		if o := r.run("harmless"); o.Action != domain.ActionFlag || o.Fuel != want.Fuel {
+			t.Errorf("after %s: %+v, want %+v", c.command, o, want)
+		}
+	}
+}
+
+func TestNoStateSurvivesAnItem(t *testing.T) {
+	p := domain.ScriptProject{Config: `{"n": 0}`, Script: `import { config } from "ticketing"
+	let calls = 0
+	const seen = new Map(), pattern = /x/g
+	export default item => {
+		const detail = [calls++, config.n++, seen.size, pattern.lastIndex, globalThis.g, [].p, Math.random()].join()
+		seen.set(item.text, new ArrayBuffer(Number(item.text)))
+		pattern.test("xx")
+		globalThis.g = Array.prototype.p = 1
+		Promise.resolve().then(() => calls++)
+		return { detail }
+	}`}
+	used := start(t, p)
+	for _, size := range []string{"10", "3000000", "10", "900000", "5000000", "3000000"} {
+		got, want := used.run(size), start(t, p).run(size)
+		if !strings.HasPrefix(got.Detail, "0,0,0,0,,,0.") || got.Detail != want.Detail || got.Fuel != want.Fuel {
+			t.Errorf("%s bytes: %+v, but %+v on a fresh instance", size, got, want)
+		}
+	}
+}
+
+func TestTimeAndRandomnessComeFromTheItem(t *testing.T) {
+	r := start(t, domain.ScriptProject{Script: `const loaded = Date.now()
+	export default () => ({
+		labels: [String(loaded), new Date().toISOString(), String(new Date().getHours()), typeof performance],
+		detail: String(Math.random()),
+	})`})
+	o := r.run("x")
+	if want := []string{"0", "2026-01-02T03:04:05.000Z", "3", "undefined"}; !slices.Equal(o.Labels, want) {
+		t.Errorf("got %+v, want the labels %q", o, want)
+	}
+	edit := comment("x")
+	edit.Rev++
+	if again, other := r.run("x"), r.evaluate(edit); again.Detail != o.Detail || other.Detail == o.Detail {
+		t.Errorf("random numbers: %s, then %s, and %s for an edit", o.Detail, again.Detail, other.Detail)
+	}
+}
+
+func TestItemAndHelpers(t *testing.T) {
+	r := start(t, domain.ScriptProject{Config: `{"match": [["unused"], {"label": "fruit", "words": ["fig", "pear"]}]}`,
+		Script: `import { findWord, findWords, increment, kv } from "ticketing"
+		export default ({ id, author, authorAge, parent, title }) => {
+			kv.set("k", { n: [1] })
+			const counts = [increment("a", 60), increment("b", 60, { amount: 5 }), increment("a", 60)]
+			const hits = findWords("fruit").map(m => m.entry + "@" + m.index)
+			return { detail: JSON.stringify([id, author, authorAge, parent, title, kv.get("k"), counts, hits,
+				findWord("fruit", "title")]) }
+		}`})
+	item := comment("é😀 pear, fig")
+	want := fmt.Sprintf(`["%v","%v",1099511627776,null,"",{"n":[1]},[1,5,2],["1@4","0@10"],null]`, item.ID, item.Author.ID)
+	if o := r.evaluate(item); o.Detail != want {
+		t.Errorf("got %s (%s %s), want %s", o.Detail, o.Failure, r.log(), want)
+	}
+}
+
+func TestLongTextsAreTruncatedAtACharacter(t *testing.T) {
+	r := start(t, domain.ScriptProject{Script: `export default item => ({ labels: [item.text] })`})
+	for _, filler := range []string{"a", "é", "世", "😀"} {
+		for length := abi.MaxLabel - 8; length <= abi.MaxLabel+1; length++ {
+			text := strings.Repeat("x", length) + filler + filler
+			want := text[:min(len(text), abi.MaxLabel)]
+			for !utf8.ValidString(want) {
+				want = want[:len(want)-1]
+			}
+			if o := r.run(text); !slices.Equal(o.Labels, []string{want}) {
+				t.Errorf("%q became %q (%s)", text, o.Labels, o.Failure)
+			}
+		}
+	}
+}
+
+func TestErrorsNameTheLineAndTheCause(t *testing.T) {
+	const manifest = `{"name": "test", "abi": "ticketing/1", "fields": ["text"], "capabilities": ["match"]}`
+	for _, c := range []struct{ statement, failure, log string }{
+		{`item.nothing.more`, "trap", "rule.js:3: TypeError: cannot read property 'more' of undefined"},
+		{`item.authorAge`, "trap", `rule.js:3: Error: add "author_age" to "fields" in plugin.json`},
+		{`t.findWord(0, "title")`, "trap", `rule.js:3: Error: add "title" to "fields" in plugin.json`},
+		{`t.kv.get("k")`, "trap", `rule.js:3: Error: add "kv" to "capabilities" in plugin.json`},
+		{`t.findWord("pets")`, "trap", `rule.js:3: Error: "match" in the configuration has no set "pets"`},
+		{`throw "text"`, "trap", `rule.js: uncaught text`},
+		{`return { action: "block" }`, "bad output", "action must be one of none, allow, flag, hold, reject, not block"},
+		{`return { label: "x" }`, "bad output", "a property must be one of action, labels,"},
+		{`return { score: 0.5 }`, "bad output", "score must be an integer from 0 to 10000, not 0.5"},
+		{`return "hold"`, "bad output", `it must be an object such as {action: "hold"}`},
+		{`return Promise.resolve()`, "bad output", "must not be async"},
+	} {
+		r := start(t, domain.ScriptProject{Manifest: manifest, Config: `{"match": [["a"]]}`,
+			Script: "import * as t from 'ticketing'\nexport default item => {\n" + c.statement + "\n}"})
+		if o := r.run("x"); !strings.HasPrefix(o.Failure, c.failure) || !strings.Contains(r.log(), c.log) {
+			t.Errorf("%s: failure %q, log %q", c.statement, o.Failure, r.log())
+		}
+	}
+}
+
+func TestInvalidScriptsAreRefused(t *testing.T) {
+	for script, want := range map[string]string{
+		"export default () => {\n\n\tlet = = 1\n}":                "rule.js:3: SyntaxError",
+		"\nexport default () => /(/":                              "rule.js:2: SyntaxError",
+		"export const rule = () => {}":                            "the script must export a function",
+		"import { typo } from 'ticketing'; export default typo":   "Could not find export 'typo'",
+		"import fs from 'node:fs'; export default () => fs.there": "node:fs",
+	} {
+		for _, tests := range []string{"", `[{"name": "any", "item": {"text": "x"}, "want": {}}]`} {
+			module := build(t, domain.ScriptProject{Script: script, Tests: tests})
+			_, err := newHost(t, module).Probe(t.Context(), domain.DigestOf(module))
+			if domain.KindOf(err) != domain.Invalid || !strings.Contains(err.Error(), want) {
+				t.Errorf("%q: got %v, want %s", script, err, want)
+			}
+		}
+	}
+}
+
+func TestFailedGoldenTestNamesTheLine(t *testing.T) {
+	module := build(t, domain.ScriptProject{Script: "export default () => {\n\treturn missing\n}",
+		Tests: `[{"name": "any", "item": {"text": "x"}, "want": {}}]`})
+	faults, err := newHost(t, module).Probe(t.Context(), domain.DigestOf(module))
+	if err != nil || len(faults) != 1 || !strings.Contains(faults[0].Got, "rule.js:2: ReferenceError") {
+		t.Errorf("got %+v, %v", faults, err)
+	}
+}
+
+func TestTopLevelCodeCanRejectTheConfiguration(t *testing.T) {
+	module := build(t, domain.ScriptProject{Script: `import { config } from "ticketing"
+		if (!config.limit) throw new Error("set a limit")
+		export default () => {}`})
+	_, err := newHost(t, module).Open(t.Context(), ruleSet(module, `{}`))
+	if domain.KindOf(err) != domain.Invalid || !strings.Contains(err.Error(), "rule.js:2: Error: set a limit") {
+		t.Errorf("got %v", err)
+	}
+	startModule(t, module, `{"limit": 1}`)
+}
+
+func TestDefaultLimitsSuitTheLargestScriptAndPost(t *testing.T) {
+	script := `export default item => {
+		let spaces = 0
+		for (const c of item.text) if (c === " ") spaces++
+		return { code: spaces + /\bspam\b/i.test(item.text) }
+	}
+	`
+	for i := 0; len(script) < javascript.MaxScript-100; i++ {
+		script += fmt.Sprintf("export function f%d(text) {\n\treturn text.length > %d ? [text] : null\n}\n", i, i)
+	}
+	r := start(t, domain.ScriptProject{Script: script})
+	if o := r.run(strings.Repeat("wörd ", domain.MaxBody/5)); o.Code != domain.MaxBody/5 {
+		t.Errorf("got %+v", o)
+	}
+}
