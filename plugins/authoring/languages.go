@@ -27,12 +27,18 @@ type job struct {
 	manifest []byte // with the golden tests and the default configuration; Build appends it to the module
 }
 
+// vendored is where templates with a package manager expect the SDK.
+const vendored = "vendor/ticketing-sdk"
+
 func languages() []language {
 	return []language{
 		{name: "javascript", marker: "rule.js", sdk: sdk.JavaScript, compile: compileScript("rule.js")},
 		{name: "typescript", marker: "rule.ts", sdk: sdk.JavaScript, compile: compileScript("rule.ts")},
 		{name: "go", marker: "*.go", sdk: sdk.Go, sdkDir: "rule", compile: compileGo},
 		{name: "c", marker: "*.c", sdk: sdk.C, compile: compileC},
+		{name: "rust", marker: "Cargo.toml", sdk: sdk.Rust, sdkDir: vendored, compile: compileRust},
+		{name: "assemblyscript", marker: "asconfig.json", sdk: sdk.AssemblyScript, sdkDir: vendored,
+			compile: compileAssemblyScript},
 	}
 }
 

@@ -1,5 +1,5 @@
-// Package sdk embeds the Go and C plugin SDKs. "ticketing plugin new" copies them into a new plugin's directory, so
-// the plugin builds with its language's standard toolchain and no downloads.
+// Package sdk embeds the plugin SDKs. "ticketing plugin new" copies one into a new plugin's directory, because they are
+// not published to any package registry.
 package sdk
 
 import (
@@ -8,7 +8,9 @@ import (
 	"strings"
 )
 
-//go:embed go c
+// The patterns leave out what cargo and npm write next to the sources.
+//
+//go:embed go c rust/Cargo.toml rust/src assemblyscript/*.ts assemblyscript/asconfig.json assemblyscript/package.json
 var files embed.FS
 
 // Go returns the files of the Go package "rule" by name, without its tests. Nobody may change their bytes.
@@ -17,19 +19,20 @@ func Go() (map[string][]byte, error) { return read("go") }
 // C returns the files for rules in C by name. Nobody may change their bytes.
 func C() (map[string][]byte, error) { return read("c") }
 
+// Rust returns the files of the Rust crate by slash-separated path.
+func Rust() (map[string][]byte, error) { return read("rust") }
+
+// AssemblyScript returns the files of the AssemblyScript package by name.
+func AssemblyScript() (map[string][]byte, error) { return read("assemblyscript") }
+
 func read(dir string) (map[string][]byte, error) {
-	entries, err := fs.ReadDir(files, dir)
-	if err != nil {
-		return nil, err
-	}
 	out := map[string][]byte{}
-	for _, e := range entries {
-		if strings.HasSuffix(e.Name(), "_test.go") {
-			continue
+	err := fs.WalkDir(files, dir, func(path string, d fs.DirEntry, err error) error {
+		if err != nil || d.IsDir() || strings.HasSuffix(path, "_test.go") {
+			return err
 		}
-		if out[e.Name()], err = fs.ReadFile(files, dir+"/"+e.Name()); err != nil {
-			return nil, err
-		}
-	}
-	return out, nil
+		out[strings.TrimPrefix(path, dir+"/")], err = files.ReadFile(path)
+		return err
+	})
+	return out, err
 }
