@@ -1,6 +1,6 @@
 // Package conformance is a table of test cases that a plugin SDK in any language must pass. To add a language, write a
-// guest that executes the test commands (the item's title is the command and its text is the argument), and add a row
-// to Guests.
+// guest that executes the test commands (the item's title is the command and its text is the argument), and add it to
+// the languages of TestGuests or, if it needs a toolchain, TestCompiledGuests.
 package conformance
 
 import (
@@ -103,7 +103,8 @@ func Cases() []Case {
 		{Shows: "Host calls in an infinite loop", Title: "loop", Text: "x", Failure: "too many host calls"},
 		{Shows: "Infinite loop", Title: "spin", Text: "x", Failure: "fuel"},
 		{Shows: "Guest error", Title: "error", Text: "x", Failure: "guest error 42"},
-		{Shows: "Invalid verdict", Title: "bad verdict", Text: "x", Failure: "bad output"},
+		{Shows: "Invalid verdict", Title: "bad verdict", Text: "x", Failure: "bad output", Cut: true,
+			Want: domain.RuleOutcome{Score: abi.MaxScore}},
 		{Shows: "Label too long", Title: "long label", Text: "x", Failure: "bad output", Cut: true,
 			Want: domain.RuleOutcome{Action: domain.ActionFlag, Labels: []string{strings.Repeat("x", 64)}}},
 		// after failures, the state is what it was

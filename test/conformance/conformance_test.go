@@ -25,9 +25,8 @@ type guest struct {
 	saw    map[string]string
 }
 
-func newGuest(t *testing.T, lang string) guest {
+func newGuest(t *testing.T, module []byte) guest {
 	t.Helper()
-	module := conformance.Module(t, lang)
 	slow := domain.RuleLimits{WallMicros: 30_000_000} // the machine may be
 	h := host.New(hosttest.NewSource(module), host.Options{Usual: slow, Most: slow})
 	t.Cleanup(h.Close)
@@ -94,12 +93,15 @@ const (
 
 // TestGuests: every language's guest answers every case as the table says, and takes the same fuel on every fresh
 // instance. What was seen is the table in docs/reference/plugin-sdks.md.
-func TestGuests(t *testing.T) {
-	langs, all := conformance.Guests(), []guest{}
+func TestGuests(t *testing.T) { testGuests(t, conformance.Guests(), nil) }
+
+// testGuests runs the suite for each language, and then more, if it is not nil.
+func testGuests(t *testing.T, langs []string, more func(t *testing.T, lang string, g guest)) {
+	var all []guest
 	answers := map[string][]uint32{}
 	for _, lang := range langs {
 		t.Run(lang, func(t *testing.T) {
-			g := newGuest(t, lang)
+			g := newGuest(t, conformance.Module(t, lang))
 			all = append(all, g)
 			if _, err := g.host.Check(g.module); err != nil {
 				t.Fatal(err)
@@ -124,6 +126,9 @@ func TestGuests(t *testing.T) {
 			}
 			g.readsLongTexts(t)
 			g.refusesConfigurations(t)
+			if more != nil {
+				more(t, lang, g)
+			}
 		})
 	}
 	for title, codes := range answers {
@@ -134,7 +139,9 @@ func TestGuests(t *testing.T) {
 			}
 		}
 	}
-	hold(t, langs, all)
+	if len(all) == len(langs) {
+		hold(t, langs, all)
+	}
 }
 
 // hold compares the table of what was seen with the document, or writes it there.
@@ -146,15 +153,17 @@ func hold(t *testing.T, langs []string, all []guest) {
 			checked = append(checked, c.Shows)
 		}
 	}
-	names := map[string]string{"c": "C (clang)", "go": "Go (stock, wasip1)"}
-	table := doctable.Table{Path: "../../docs/reference/plugin-sdks.md", Name: "conformance", Head: []string{"Check"}}
-	for _, lang := range langs {
-		table.Head = append(table.Head, names[lang])
-	}
+	table := doctable.Table{Path: "../../docs/reference/plugin-sdks.md", Name: "conformance", Wide: true,
+		Head: []string{"Check", "Rust", "AssemblyScript", "C", "Go"}}
+	documented := table.Read(t) // for the languages that another test runs
 	for _, shows := range append(checked, showsLong, showsConfig, showsHashes, showsFuel) {
 		row := []string{shows}
-		for _, g := range all {
-			row = append(row, g.saw[shows])
+		for _, name := range table.Head[1:] {
+			cell := documented[shows][name]
+			if i := slices.Index(langs, strings.ToLower(name)); i >= 0 {
+				cell = all[i].saw[shows]
+			}
+			row = append(row, cell)
 		}
 		table.Add(row...)
 	}

@@ -8,13 +8,17 @@ import (
 	"ticketing/plugins/abi"
 	"ticketing/test/testutil/checkout"
 	"ticketing/test/testutil/hosttest"
+	"ticketing/test/testutil/toolchain"
 )
 
 // Module returns a language's guest with its manifest in it. The one in Go is built: it is too big to be
-// committed, and Go is there.
+// committed, and Go is there. Guests in other languages than Go and C replace the source of a new plugin.
 func Module(t testing.TB, lang string) []byte {
 	t.Helper()
 	dir := checkout.Path("test/conformance/" + lang)
+	if lang != "go" && lang != "c" {
+		return toolchain.Build(t, toolchain.Project(t, lang, dir))
+	}
 	manifest, err := abi.ReadManifest(os.DirFS(dir))
 	if err != nil {
 		t.Fatal(err)
