@@ -45,7 +45,7 @@ package:
 # The linters also check files behind these build tags.
 TAGS := integration,chaos,netns,released,mutants
 
-## check: run gofmt, go vet, staticcheck, ShellCheck, ESLint and the TypeScript checker
+## check: run gofmt, go vet, staticcheck, ShellCheck, ESLint, the TypeScript checker, rustfmt, Clippy and asc
 check: deps
 	@test -z "$$(gofmt -l $$(git ls-files '*.go'))" || { gofmt -l $$(git ls-files '*.go'); echo "run gofmt"; exit 1; }
 	$(GO) vet -tags $(TAGS) ./...
@@ -53,6 +53,7 @@ check: deps
 	shellcheck $$(git grep -lE '^#!.*[/ ](ba)?sh$$')
 	.ci/eslint/node_modules/.bin/eslint --config .ci/eslint/eslint.config.js .
 	.ci/eslint/node_modules/.bin/tsc -p .ci/eslint
+	.ci/lint-sdks
 
 ## check-python: run Ruff and mypy, as make check does
 PYTHON_SOURCES := examples/model-server/*.py .ci/llama/*.py
@@ -156,8 +157,8 @@ bench: build
 	$(GO) test -run '^$$' -bench . -benchmem ./runtime/... ./plugins/... ./gateway/... ./actors/...
 	./bin/ticketing bench $(BENCH)
 
-## bench-peers: compare our plugin host with Extism, OPA and plain Go on the same rule; ROUNDS=10
-bench-peers:
+## bench-peers: compare our plugin host with Extism, OPA and plain Go, and the plugin languages with each other; ROUNDS=10
+bench-peers: deps
 	$(GO) -C bench/peers test ./...
 	cd bench/peers && $$($(GO) -C ../.. tool -n staticcheck) ./...
 	./bench/peers/bench.sh
