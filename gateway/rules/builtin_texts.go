@@ -93,7 +93,8 @@ var builtinTexts = map[string]builtinText{
 			"min_bytes": {"Minimum length (bytes)", "Shorter content is ignored."},
 		}},
 	"spam": {"Spam filter",
-		"Scores advertising, begging and flooding by phrases, links, contact details and writing style.",
+		"Scores advertising, begging and flooding by phrases, links, contact details, writing style and a " +
+			"model that can learn from your moderators.",
 		map[string]fieldText{
 			"hold":   {"Hold threshold", "Content with at least this many points is held for review."},
 			"reject": {"Reject threshold", "Content with at least this many points is rejected."},
@@ -111,6 +112,7 @@ var builtinTexts = map[string]builtinText{
 			"points/contact":    {"Contact details", ""},
 			"points/shouting":   {"Mostly capitals", ""},
 			"points/repetition": {"Repetition", ""},
+			"points/model":      {"Spam model", "Multiplied by the spam probability. Enter 0 to turn the model off."},
 			"match":             {"Phrase and domain lists", "Each list that matches adds its points once."},
 			"match/*/signal":    {"Category", ""},
 			"match/*/points":    {"Points", "Subtracted for harmless phrases."},

@@ -93,7 +93,7 @@ func TestNoConditions(t *testing.T) {
 
 // Every list of the spam rule has a title of its own, by which it is found, as it is by its number.
 func TestSpamListTitles(t *testing.T) {
-	config, err := os.ReadFile("../../plugins/rules/spam/config.json")
+	config, err := os.ReadFile("../../plugins/rules/testdata/916abab/spam.json")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -111,5 +111,24 @@ func TestSpamListTitles(t *testing.T) {
 	}
 	if len(titles) != len(spamTitles) {
 		t.Errorf("%d lists for %d titles", len(titles), len(spamTitles))
+	}
+}
+
+// A list of the spam rule is titled by its name, and is still found by its signal and its number.
+func TestSpamListNames(t *testing.T) {
+	config, err := os.ReadFile("../../plugins/rules/spam/config.json")
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, l := range Lists(config) {
+		if l.given == "" || l.Title != l.given {
+			t.Errorf("list %d of %s has the name %q and the title %q", l.Set+1, l.Kind, l.given, l.Title)
+		}
+	}
+	renamed := []byte(strings.Replace(string(config), `"Self-promotion"`, `"Channel ads"`, 1))
+	for _, name := range []string{"Channel ads", "promotion", "2"} {
+		if l, err := Find(renamed, name, Words); err != nil || l.Set != 1 || l.Title != "Channel ads" {
+			t.Errorf("%q finds %+v: %v", name, l, err)
+		}
 	}
 }

@@ -2,8 +2,8 @@ package ruleconfig
 
 import "slices"
 
-// spamTitles names the lists of the built-in spam rule, whose configuration has only a signal for each. A list is
-// recognized by its signal and a characteristic entry, so the names also apply to edited and reordered configurations.
+// spamTitles names the lists in configurations of the built-in spam rule whose sets have no names. A list is recognized
+// by its signal and a characteristic entry, so the titles also apply to edited and reordered configurations.
 var spamTitles = []struct{ signal, entry, title string }{
 	{"known-site", "", "Well-known sites"},
 	{"promotion", "check out my", "Self-promotion"},
@@ -28,10 +28,14 @@ var spamTitles = []struct{ signal, entry, title string }{
 
 // title returns a name for people that none of the earlier lists of the same kind has.
 func (l *List) title(earlier []List) string {
+	free := func(title string) bool {
+		return !slices.ContainsFunc(earlier, func(other List) bool { return other.Kind == l.Kind && other.Title == title })
+	}
+	if !l.absent && l.given != "" && free(l.given) {
+		return l.given
+	}
 	for _, t := range spamTitles {
-		taken := func(other List) bool { return other.Kind == l.Kind && other.Title == t.title }
-		if !l.absent && t.signal == l.Label && (t.entry == "" || slices.Contains(l.Entries, t.entry)) &&
-			!slices.ContainsFunc(earlier, taken) {
+		if !l.absent && t.signal == l.Label && (t.entry == "" || slices.Contains(l.Entries, t.entry)) && free(t.title) {
 			return t.title
 		}
 	}

@@ -33,6 +33,7 @@ type List struct {
 	Stored    string // a long list is stored elsewhere, under this name, and has no entries here
 	Name      string // how people call it: its label if no other list of the kind has that, else its set's number
 	Title     string // for display, such as "Self-promotion"
+	given     string // the name that a set of the spam rule gives itself
 	absent    bool   // the set has no such list yet
 }
 
@@ -151,6 +152,7 @@ func eachOf(number int, set jsontext.Value, do func(l *List) error) (next jsonte
 	}
 	var of struct {
 		Label, Signal, Action string
+		Name                  any
 		Disguised             bool
 	}
 	if set.Kind() != '{' || json.Unmarshal(set, &of) != nil {
@@ -164,6 +166,9 @@ func eachOf(number int, set jsontext.Value, do func(l *List) error) (next jsonte
 	for _, kind := range []string{Words, Domains} {
 		l := &List{Set: number, Kind: kind, Label: cmp.Or(of.Label, of.Signal), Action: of.Action,
 			Disguised: of.Disguised && kind == Words}
+		if name, ok := of.Name.(string); ok && of.Signal != "" {
+			l.given = strings.TrimSpace(name)
+		}
 		i := slices.IndexFunc(all, func(m member) bool { return m.name == kind })
 		if l.absent = i < 0; l.absent {
 			i, all = len(all), append(all, member{kind, jsontext.Value("[]")})

@@ -142,7 +142,7 @@ static VECTORS const uint8_t *add_link(const uint8_t *from, const uint8_t *p, sh
 	const uint8_t *end = next_space(p);
 	s->links++;
 	if (!is_unspaced(*from)) s->linked += (uint32_t)(end - from); /* else it is a sentence with a link in it */
-	return end;
+	return end + 1; /* a domain without a path is found at its end, and must not count again */
 }
 
 /* domain looks at what ends at end, with a dot before its last part. at is behind the last @. Returns where to go on. */

@@ -4,9 +4,11 @@
  * links (how many, how much of the text), e-mail addresses and phone
  * numbers, capitals, repeated characters and words. Points
  * count less for an author with approved items. From "hold" points on a person decides, from "reject" points on the
- * item is rejected. Apart from points, an author who sends too much in a short time is held. See README.md.
+ * item is rejected. Apart from points, an author who sends too much in a short time is held. A linear model (model.h)
+ * adds points that count toward a hold, but not toward a rejection. See README.md.
  */
 #include "evidence.h"
+#include "model.h"
 #include "shape.h"
 #include "../staff.h"
 #include "ticketing.h"
@@ -18,6 +20,7 @@ enum { STRONG = 20 }; /* points from which a phrase counts as evidence for a rej
 /* What was seen, as bits; the lowest one that is set is the reason code, counted from 1. */
 enum {
 	SEEN_PROMOTION, SEEN_LINK, SEEN_LINKS_ONLY, SEEN_CONTACT, SEEN_MONEY, SEEN_PLEA, SEEN_SHOUT, SEEN_REPEAT, SEEN_RATE,
+	SEEN_MODEL,
 	SEEN_END,
 	KNOWN_SITE, /* no signal: a link to one is not counted */
 	ORDINARY,   /* no signal: a harmless use of the words of other sets, which takes points off */
@@ -33,6 +36,7 @@ static struct { const char *label, *clause; } seen_texts[SEEN_END] = {
 	[SEEN_SHOUT] = {"shouting", "is mostly in capitals"},
 	[SEEN_REPEAT] = {"repetition", "repeats itself"},
 	[SEEN_RATE] = {"rate", "is one of many sent in a short time"},
+	[SEEN_MODEL] = {"spam-like", "resembles known spam"},
 };
 
 enum { REFUSED_NUMBER = 1, REFUSED_SIGNAL, REFUSED_SETS, REFUSED_ORDER };
@@ -42,6 +46,7 @@ static int32_t hold = 50, reject = 90;
 static int reject_one_phrase = 1; /* 0: a rejection needs two independent phrases */
 static int32_t link = 50, more_links = 10, links_only = 10;
 static int32_t contact = 50, shout = 10, repeat = 10;
+static int32_t model_points; /* at a probability of 1; 0 turns the model off */
 static int32_t known_after = 3, known_percent = 60; /* approved items that make an author known; what points count then */
 static int32_t rate_items = 20, rate_seconds = 60; /* 0 items: no limit */
 
@@ -72,7 +77,8 @@ static int32_t tk_init_rule(tk_bytes config) {
 	    !tk_json_int(points, "contact", 0, 100, &contact) || !tk_json_int(points, "shouting", 0, 100, &shout) ||
 	    !tk_json_int(points, "repetition", 0, 100, &repeat) || !tk_json_int(rate, "items", 0, 1000000, &rate_items) ||
 	    !tk_json_int(rate, "seconds", 1, 86400, &rate_seconds) || !read_staff(config) ||
-	    !tk_json_bool(config, "reject_one_phrase", &reject_one_phrase))
+	    !tk_json_bool(config, "reject_one_phrase", &reject_one_phrase) ||
+	    !tk_json_int(points, "model", 0, 100, &model_points))
 		return REFUSED_NUMBER;
 	if (hold > reject) {
 		static const char why[] = "hold must not be higher than reject";
@@ -80,6 +86,7 @@ static int32_t tk_init_rule(tk_bytes config) {
 		return REFUSED_ORDER;
 	}
 	learn_endings();
+	init_model();
 	tk_bytes list = tk_json_get(config, "match");
 	for (uint32_t at = 0; tk_json_next(list, &at, &key, &set); set_count++) {
 		if (set_count == SETS) return REFUSED_SETS;
@@ -91,7 +98,12 @@ static int32_t tk_init_rule(tk_bytes config) {
 
 /* ---- the verdict ---- */
 
-typedef struct { uint32_t seen; int32_t points; int corroborated; /* by independent phrases */ } result;
+typedef struct {
+	uint32_t seen;
+	int32_t points;
+	int corroborated; /* by independent phrases */
+	int harmless;     /* an ordinary set matched; the model would mistake its words for spam */
+} result;
 
 static void note(result *r, uint32_t what, int32_t points) {
 	if (points <= 0) return;
@@ -108,7 +120,7 @@ static void judge_words(result *r, uint32_t field, tk_bytes text, shape *s) {
 		if (hit < 0) continue;
 		if (sets[i].seen < SEEN_END && sets[i].points >= STRONG) starts[strong++] = (uint32_t)hit;
 		int32_t points = sets[i].points + (s->solid <= SHORT ? sets[i].if_short : 0);
-		if (sets[i].seen == ORDINARY) words.points -= points;
+		if (sets[i].seen == ORDINARY) words.points -= points, r->harmless = 1;
 		else if (sets[i].seen != KNOWN_SITE) note(&words, sets[i].seen, points);
 		else if (s->links) s->links--;
 	}
@@ -166,12 +178,17 @@ static uint64_t tk_eval_rule(tk_bytes frame) {
 		judge_words(&r, TK_TITLE, title, &s);
 	}
 	judge_shape(&r, &s);
-	if (tk_number(frame, TK_APPROVED) >= (uint64_t)known_after) r.points = r.points * known_percent / 100;
+	int32_t percent = tk_number(frame, TK_APPROVED) >= (uint64_t)known_after ? known_percent : 100;
+	int32_t without_model = r.points * percent / 100;
+	int use_model = model_points && !r.harmless && text.n <= LOOKED_AT; /* longer texts need the fuel for phrases */
+	int32_t from_model = use_model ? (model_points * spam_probability(title, text) + 5000) / 10000 : 0;
+	r.points = (r.points + from_model) * percent / 100;
+	if (without_model < hold) r.seen |= 1u << SEEN_MODEL; /* named only if the hold depends on it */
 	int fast = too_fast();
 	uint32_t score = (uint32_t)(r.points > 100 ? 100 : r.points) * 100;
 	if (r.points < hold && !fast) return tk_verdict(TK_NONE, score, 0, 0);
 	if (r.points < hold) r.seen = 0; /* what it is held for is the rate alone */
 	uint32_t code = say(r.seen | (fast ? 1u << SEEN_RATE : 0), s.links > 1);
-	int rejected = r.points >= reject && (reject_one_phrase || r.corroborated);
+	int rejected = without_model >= reject && (reject_one_phrase || r.corroborated);
 	return tk_verdict(rejected ? TK_REJECT : TK_HOLD, score, rejected ? 150 : 80, code);
 }

@@ -1,0 +1,75 @@
+/* model.h: logistic regression on hashed features, which estimates how likely a text is to be spam.
+ *
+ * The features are words, pairs of words, and runs of three to five bytes. plugins/spamtrainer computes the same
+ * features and writes the weights to model.bin; FuzzScoresMatchTheRule keeps the two in step.
+ */
+#ifndef MODEL_H
+#define MODEL_H
+
+#include "ticketing.h"
+
+enum { FEATURE_BITS = 16, WEIGHT_ONE = 32 };
+enum { MODEL_INPUT = 1024 }; /* bytes that are read of the title and of the text; bounds the fuel */
+
+extern const struct {
+	char magic[16]; /* lets the trainer find the model in the module */
+	int32_t bias;   /* in 1 / WEIGHT_ONE, like the weights */
+	int8_t weights[1 << FEATURE_BITS];
+} model;
+
+__asm__(".section .rodata.model,\"\",@\n.p2align 4\n.globl model\n.type model,@object\nmodel:\n"
+	".incbin \"spam/model.bin\"\n.size model, . - model\n");
+
+/* folded maps a byte to lowercase, a digit to 0, a separator to a space, and an apostrophe to 0, which is skipped. */
+static uint8_t folded[256];
+
+static void init_model(void) {
+	for (uint32_t c = 0; c < 256; c++) {
+		if ((c | 32) - 'a' < 26) folded[c] = (uint8_t)(c | 32);
+		else if (c - '0' < 10) folded[c] = '0';
+		else if (c >= 0x80 || c == '$') folded[c] = (uint8_t)c;
+		else if (c != '\'') folded[c] = ' ';
+	}
+}
+
+typedef struct { int32_t sum; uint32_t count; } features;
+
+static inline int32_t weight(uint64_t key) { return model.weights[key * 0x9e3779b97f4a7c15 >> (64 - FEATURE_BITS)]; }
+
+/* add_features adds the weights of the features of a text. Bytes that repeat more than twice in a row are skipped. */
+static void add_features(features *f, tk_bytes text) {
+	uint32_t n = text.n < MODEL_INPUT ? text.n : MODEL_INPUT, count = 0;
+	uint64_t recent = ' ', word = 0, previous = 0; /* recent: the last eight bytes; the others are hashes */
+	int32_t sum = 0;
+	for (uint32_t i = 0; i <= n; i++) {
+		uint32_t c = i < n ? folded[text.p[i]] : ' ';
+		if (c == 0 || (c == (recent & 0xff) && (c == ' ' || c == (recent >> 8 & 0xff)))) continue;
+		recent = recent << 8 | c;
+		if (c < 0x80) { /* in other scripts a few byte sequences recur so often that their hash collisions would decide */
+			sum += weight(recent << 40 >> 40) + weight((recent << 32 >> 32) + 1) + weight((recent << 24 >> 24) + 2);
+			count += 3;
+		}
+		if (c != ' ') {
+			word = (word + c) * 0x100000001b3;
+			continue;
+		}
+		sum += weight(word) + weight(previous * 31 + word + 1);
+		count += 2;
+		previous = word, word = 0;
+	}
+	f->sum += sum, f->count += count;
+}
+
+/* spam_probability returns 0 to 10000. WebAssembly floating point is exact, so every node computes the same. */
+static int32_t spam_probability(tk_bytes title, tk_bytes text) {
+	features f = {0};
+	add_features(&f, title);
+	add_features(&f, text);
+	if (f.count == 0) return 0;
+	double logit = (model.bias + f.sum / __builtin_sqrt(__builtin_sqrt(f.count))) / WEIGHT_ONE;
+	double odds = 1 + (logit < -16 ? -16 : logit > 16 ? 16 : logit) / 256;
+	for (int i = 0; i < 8; i++) odds *= odds; /* approximates exp(logit) */
+	return (int32_t)(10000 * (odds / (1 + odds)));
+}
+
+#endif

@@ -1,0 +1,89 @@
+package rules_test
+
+import (
+	"os"
+	"slices"
+	"strings"
+	"testing"
+
+	"ticketing/domain"
+)
+
+// The texts were written for this test.
+func TestSpamModel(t *testing.T) {
+	j := open(t, "spam", "")
+	for _, text := range []string{
+		"I made 4,000 a week from home, search for QuickCashNow on Google",
+		"Follow my page",
+		"Earn 300 daily with crypto, DM me",
+		"Cheap followers and likes, best prices, order today",
+	} {
+		item := newItem(text)
+		o := j.Judge(item, nil).Outcomes[0]
+		if o.Action != domain.ActionHold || !slices.Contains(o.Labels, "spam-like") ||
+			!strings.HasSuffix(o.Detail, "resembles known spam.") {
+			t.Errorf("%q: %+v", text, o)
+		}
+		item.Counts.Approved = 3
+		if o := j.Judge(item, nil).Outcomes[0]; o.Action != domain.ActionNone {
+			t.Errorf("%q by an established author: %+v", text, o)
+		}
+	}
+}
+
+func TestSpamModelNeverRejects(t *testing.T) {
+	j := open(t, "spam", `{"hold": 10, "reject": 10, "points": {"model": 100}}`)
+	if o := j.Judge(newItem("Follow my page"), nil).Outcomes[0]; o.Action != domain.ActionHold {
+		t.Errorf("%+v", o)
+	}
+}
+
+func TestStoredSpamConfigLeavesTheModelOff(t *testing.T) {
+	released, err := os.ReadFile("testdata/916abab/spam.json")
+	if err != nil {
+		t.Fatal(err)
+	}
+	o := open(t, "spam", string(released)).Judge(newItem("Follow my page"), nil).Outcomes[0]
+	if o.Score != 2000 { // for the phrase "my page"
+		t.Errorf("%+v", o)
+	}
+}
+
+func TestPoliteRequestsAreNotAdvertising(t *testing.T) {
+	j := open(t, "spam", "")
+	for _, text := range []string{
+		"Please have a look at my comment above and follow the steps.",
+		"Hi everyone, could you please check my translation? I would appreciate it.",
+		"Please visit the talk page before you revert this again.",
+		"Please help me, the installer stops at step three. Thanks for your time!",
+	} {
+		if o := j.Judge(newItem(text), nil).Outcomes[0]; o.Action != domain.ActionNone {
+			t.Errorf("%q: %+v", text, o)
+		}
+	}
+}
+
+func TestSpamModelPassesOtherScripts(t *testing.T) {
+	j := open(t, "spam", "")
+	for _, text := range []string{"Спасибо, после обновления всё снова работает. ", "更新之后一切正常，谢谢大家。",
+		"شكرا، كل شيء يعمل الآن. ", "Ευχαριστώ, τώρα δουλεύει. ", "감사합니다, 이제 잘 됩니다. ", "❤", "😂😂 "} {
+		for _, times := range []int{1, 7} {
+			if o := j.Judge(newItem(strings.Repeat(text, times)), nil).Outcomes[0]; o.Action != domain.ActionNone {
+				t.Errorf("%q, %d times: %+v", text, times, o)
+			}
+		}
+	}
+}
+
+func TestURLWithoutPathIsOneLink(t *testing.T) {
+	j := open(t, "spam", `{"hold": 100, "reject": 100, "points": {"link": 10, "more_links": 1}}`)
+	for text, want := range map[string]uint16{
+		"see https://example.com": 1000, "see https://www.example.com for more": 1000,
+		"see https://example.com/ too": 1000, "see https://example.com https://example.org": 1100,
+		"see https://example.com\nexample.org": 1100,
+	} {
+		if o := j.Judge(newItem(text), nil).Outcomes[0]; o.Score != want {
+			t.Errorf("%q: score %d, want %d", text, o.Score, want)
+		}
+	}
+}

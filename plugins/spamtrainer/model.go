@@ -1,0 +1,164 @@
+// Package spamtrainer trains the model of the built-in spam rule: logistic regression on hashed words, word pairs and
+// byte n-grams. The command in the train folder builds the model that ships with the rule, and [Retrain] adapts that
+// model to a site's moderator decisions. Training is deterministic.
+//
+// A model is stored as in plugins/rules/spam/model.h: 16 bytes of magic, a little-endian int32 bias and 65,536 int8
+// weights, both in units of 1/32. It contains no text.
+package spamtrainer
+
+import (
+	"bytes"
+	"encoding/binary"
+	"errors"
+	"math"
+	"math/rand/v2"
+	"slices"
+)
+
+const (
+	magic       = "spam model 1...."
+	featureBits = 16
+	numFeatures = 1 << featureBits
+	modelSize   = len(magic) + 4 + numFeatures
+	weightOne   = 32
+	maxInput    = 1024 // bytes that are read of the title and of the text
+)
+
+// A Model estimates how likely a text is to be spam.
+type Model struct {
+	bias    float64
+	weights [numFeatures]float64
+}
+
+// A Sample is the features of a labeled text.
+type Sample struct {
+	Features []uint16
+	Spam     bool
+	Weight   float64 // in the loss
+}
+
+// Features returns the hashed features of a title and a text, as add_features in model.h computes them.
+func Features(title, text string) []uint16 { return appendFeatures(appendFeatures(nil, title), text) }
+
+func appendFeatures(all []uint16, text string) []uint16 {
+	hash := func(key uint64) uint16 { return uint16(key * 0x9e3779b97f4a7c15 >> (64 - featureBits)) }
+	var recent, word, previous uint64 = ' ', 0, 0
+	for _, b := range []byte(text[:min(len(text), maxInput)] + " ") {
+		c := fold(b)
+		if c == 0 || c == byte(recent) && (c == ' ' || c == byte(recent>>8)) {
+			continue
+		}
+		recent = recent<<8 | uint64(c)
+		if c < 0x80 {
+			all = append(all, hash(recent<<40>>40), hash(recent<<32>>32+1), hash(recent<<24>>24+2))
+		}
+		if c != ' ' {
+			word = (word + uint64(c)) * 0x100000001b3
+			continue
+		}
+		all = append(all, hash(word), hash(previous*31+word+1))
+		previous, word = word, 0
+	}
+	return all
+}
+
+func fold(c byte) byte {
+	switch {
+	case (c|32)-'a' < 26:
+		return c | 32
+	case c-'0' < 10:
+		return '0'
+	case c >= 0x80 || c == '$':
+		return c
+	case c == '\'':
+		return 0
+	}
+	return ' '
+}
+
+// Probability returns how likely a text with these features is to be spam, from 0 to 1.
+func (m *Model) Probability(features []uint16) float64 {
+	if len(features) == 0 {
+		return 0
+	}
+	sum := 0.0
+	for _, f := range features {
+		sum += m.weights[f]
+	}
+	odds := 1 + min(max(m.bias+sum/scale(features), -16), 16)/256
+	for range 8 { // approximates exp, as the rule does
+		odds = float64(odds * odds) // conversions prevent fused multiply-add, which only some CPUs have
+	}
+	return odds / (1 + odds)
+}
+
+// scale is the fourth root of the number of features. It keeps long texts from getting extreme scores.
+func scale(features []uint16) float64 { return math.Sqrt(math.Sqrt(float64(len(features)))) }
+
+// NewModel returns an untrained model. Training does not change the bias, which is the logit of unknown text.
+func NewModel(bias float64) *Model { return &Model{bias: bias} }
+
+// Train runs Adagrad over the samples, in another fixed order in each epoch.
+func (m *Model) Train(samples []Sample, epochs int, rate float64) {
+	const damping = 0.05 // keeps the first update of a weight proportional to its gradient
+	samples, random := slices.Clone(samples), rand.New(rand.NewPCG(1, 0))
+	squares := make([]float64, numFeatures) // sums of squared gradients
+	for range epochs {
+		random.Shuffle(len(samples), func(i, j int) { samples[i], samples[j] = samples[j], samples[i] })
+		for _, s := range samples {
+			miss := m.Probability(s.Features)
+			if s.Spam {
+				miss--
+			}
+			if math.Abs(miss) < 0.001 {
+				continue
+			}
+			gradient := miss * s.Weight / scale(s.Features)
+			for _, f := range s.Features {
+				squares[f] += float64(gradient * gradient)
+				m.weights[f] -= rate * gradient / math.Sqrt(squares[f]+damping)
+			}
+		}
+	}
+}
+
+// Bytes returns the model as the rule reads it.
+func (m *Model) Bytes() []byte {
+	out := binary.LittleEndian.AppendUint32([]byte(magic), uint32(int32(math.Round(m.bias*weightOne))))
+	for _, w := range &m.weights {
+		out = append(out, byte(int8(min(max(math.Round(w*weightOne), math.MinInt8), math.MaxInt8))))
+	}
+	return out
+}
+
+// Load reads the model in a module of the rule, or in the result of [Model.Bytes].
+func Load(module []byte) (*Model, error) {
+	data, err := findModel(module)
+	if err != nil {
+		return nil, err
+	}
+	m := NewModel(float64(int32(binary.LittleEndian.Uint32(data[len(magic):]))) / weightOne)
+	for i, w := range data[len(magic)+4:] {
+		m.weights[i] = float64(int8(w)) / weightOne
+	}
+	return m, nil
+}
+
+// Embed returns a copy of a module of the rule that contains this model.
+func (m *Model) Embed(module []byte) ([]byte, error) {
+	module = slices.Clone(module)
+	data, err := findModel(module)
+	if err != nil {
+		return nil, err
+	}
+	copy(data, m.Bytes())
+	return module, nil
+}
+
+func findModel(module []byte) ([]byte, error) {
+	at := bytes.Index(module, []byte(magic))
+	if at < 0 || len(module)-at < modelSize {
+		return nil, errors.New("the module contains no spam model")
+	}
+	return module[at : at+modelSize], nil
+}
