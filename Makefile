@@ -9,7 +9,7 @@ BENCH ?= --duration 15s
 # With -trimpath, all checkouts share one build cache.
 export GOFLAGS := $(shell $(GO) env GOFLAGS) -trimpath
 
-.PHONY: run cluster demo check lint-api vulncheck bench bench-peers chaos faults rules toxicity build deps fuzz mutants same screenshots package
+.PHONY: run cluster demo check lint-api vulncheck bench bench-peers chaos faults rules spam toxicity build deps fuzz mutants same screenshots package
 
 ## build: build bin/ticketing
 build:
@@ -76,6 +76,10 @@ vulncheck:
 ## rules: rebuild the committed Wasm modules from their C sources, with the pinned clang version
 rules: deps
 	$(GO) run ./plugins/buildwasm
+
+## spam: retrain and evaluate the spam model (10 s); DATA=… is the folder with the toxicity model's train.csv.gz
+spam:
+	$(GO) run ./plugins/spamtrainer/train $(DATA)
 
 ## toxicity: retrain the toxicity model (3 min); DATA=… is the folder with train.csv.gz and perspective-scores.csv.
 ## CROSS=1 first measures the false positives for identity groups again (8 min more)
