@@ -67,3 +67,19 @@ func TestLoneNodeReachesTheNewestFormat(t *testing.T) {
 	raised(t, n, now.newest)
 	closeNode(t, n)
 }
+
+// Until the format is raised, a node of the previous release must be able to replay every new decision.
+func TestWordMatchingFollowsTheClusterFormat(t *testing.T) {
+	t.Parallel()
+	fs := vfs.NewMem()
+	closeNode(t, program{newest: domain.Format6 - 1}.open(t, fs))
+	n := program{newest: domain.Format6}.open(t, fs)
+	defer closeNode(t, n)
+	f := newForum(t, n)
+	version := func() uint8 { return f.decisions(f.say(0, "Good morning", domain.Approved))[0].Rules[0].Words }
+	before := version()
+	raised(t, n, domain.Format6)
+	if after := version(); before >= after {
+		t.Errorf("word matching has version %d before the upgrade and %d after it", before, after)
+	}
+}
