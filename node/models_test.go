@@ -43,6 +43,12 @@ func newModelForum(t *testing.T, n *Node, change func(*domain.ModelSettings)) *m
 	change(&s)
 	f.check(second(f.Services().Models.SaveModelEndpoint(t.Context(), domain.SaveModelEndpoint{By: ruleOperator,
 		New: true, ModelDraft: domain.ModelDraft{Name: modelName, Settings: s, Secret: new(modelKey)}})))
+	for i := range n.moderation.Shards() { // saving does not wait for a slow shard
+		eventually(t, "the shard has the routes", func() bool {
+			queues, err := n.moderation.PollModelQueues(t.Context(), i)
+			return err == nil && queues.Routes.Version > 0
+		})
+	}
 	return f
 }
 

@@ -16,6 +16,8 @@ import (
 const (
 	busyPoll = 100 * time.Millisecond // while an endpoint is enabled or a request is queued
 	idlePoll = time.Second
+	// shardTimeout keeps a shard without a leader from holding up the others.
+	shardTimeout = 2 * time.Second
 )
 
 // A Dispatcher works through the shards' queues. Only the one on the leader of moderation shard 0 is active, which

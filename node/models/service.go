@@ -16,8 +16,8 @@ import (
 	"ticketing/internal/modelclient"
 )
 
-// shardTimeout bounds a wait for one shard, so that a shard without a leader does not hold up the others.
-const shardTimeout = 2 * time.Second
+// distributeTimeout is how long a change waits for the shards to take it. It allows for a failover.
+const distributeTimeout = 5 * time.Second
 
 // Service implements domain.ModelService.
 type Service struct {
@@ -83,7 +83,7 @@ func (s *Service) DeleteModelEndpoint(ctx context.Context, m domain.Meta, by dom
 // distribute gives every shard the current routes, so that a change applies to the next comment. The dispatcher
 // completes what fails here.
 func (s *Service) distribute(ctx context.Context) {
-	ctx, cancel := context.WithTimeout(ctx, shardTimeout)
+	ctx, cancel := context.WithTimeout(ctx, distributeTimeout)
 	defer cancel()
 	config, err := s.Moderation.ModelConfig(ctx)
 	if err != nil {

@@ -1,0 +1,105 @@
+package node
+
+import (
+	"slices"
+	"testing"
+
+	"github.com/cockroachdb/pebble/v2/vfs"
+
+	"ticketing/domain"
+	"ticketing/test/testutil/fakemodel"
+)
+
+func TestStoredItemsLearnTheModelsOutcomeByWebhook(t *testing.T) {
+	t.Parallel()
+	f := newModelForum(t, openShards(t, vfs.NewMem(), 2), hideWhileWaiting)
+	hooks := f.Services().Webhooks
+	hook, err := hooks.SetWebhook(t.Context(), domain.SetWebhook{By: ruleOperator, New: true, ID: domain.ID{0, 0, 1}})
+	f.check(err)
+	for _, text := range []string{"Good game", fakemodel.Trigger} {
+		if action := f.judgeMany(1, text); action != domain.ActionHold {
+			t.Errorf("the verdict about a waiting item is %v", action)
+		}
+	}
+	var events []string
+	eventually(t, "both outcomes are announced", func() bool {
+		entries, err := hooks.WebhookEvents(t.Context(), domain.ListWebhookEvents{ID: hook.ID, Limit: 20})
+		f.check(err)
+		events = nil
+		for _, e := range entries {
+			if e.Event.Outside != nil {
+				events = append(events, e.Event.Type+" "+e.Event.Action.String())
+			}
+		}
+		return len(events) >= 2
+	})
+	if slices.Sort(events); !slices.Equal(events, []string{"item.decided allow", "item.held hold"}) {
+		t.Errorf("the events are %q", events)
+	}
+}
+
+func TestModelDoesNotReleaseARaid(t *testing.T) {
+	t.Parallel()
+	m := newModelForum(t, openShards(t, vfs.NewMem(), 2), hideWhileWaiting)
+	f := &raidedForum{forum: m.forum}
+	resume := m.stall()
+	var ids []domain.ID
+	for i := range domain.RaidTextAuthors {
+		c := f.draft(raidCopy(i))
+		f.check(second(f.Services().Comments.CreateComment(t.Context(), c)))
+		eventually(t, "the rules have decided", func() bool { return len(f.decisions(c.ID)) > 0 })
+		ids = append(ids, c.ID)
+	}
+	for _, id := range ids {
+		f.await(id, domain.Held)
+	}
+	resume()
+	eventually(t, "the requests of the first copies are dropped", func() bool {
+		return m.endpoint().Status.Results[domain.ModelDropped] == domain.RaidTextAuthors-1
+	})
+	f.expect(domain.Held, ids...)
+	f.onlyRaid(len(ids))
+}
+
+func TestAskModelChecksTheDraft(t *testing.T) {
+	t.Parallel()
+	f := newModelForum(t, openShards(t, vfs.NewMem(), 1), func(*domain.ModelSettings) {})
+	models, item := f.Services().Models, &domain.Item{Title: "A title", Text: fakemodel.Trigger}
+	draft := domain.ModelDraft{Name: modelName, Settings: f.endpoint().ModelSettings}
+	answer, err := models.AskModel(t.Context(), draft, item)
+	f.check(err)
+	if r := f.fake.Requests()[0]; answer.Verdict != domain.ModelViolation || r.Key != modelKey ||
+		r.Text != "A title\n"+fakemodel.Trigger {
+		t.Errorf("the request %+v got the answer %+v", r, answer)
+	}
+	other := fakemodel.Start(t)
+	draft.Settings.URL = other.URL
+	if _, err := models.AskModel(t.Context(), draft, item); domain.KindOf(err) != domain.Invalid || len(other.Requests()) > 0 {
+		t.Errorf("the stored key goes to another server: %v", err)
+	}
+	draft.Secret = new("two\nlines")
+	if _, err := models.AskModel(t.Context(), draft, item); domain.KindOf(err) != domain.Invalid {
+		t.Errorf("a key with a line break: %v", err)
+	}
+	if err := f.change(func(s *domain.ModelSettings) { s.Spaces = []string{"nowhere"} }); domain.KindOf(err) != domain.Invalid {
+		t.Errorf("a space that does not exist: %v", err)
+	}
+}
+
+// Outside development mode, the address guard blocks even the test's own loopback server.
+func TestModelCallsPassTheAddressGuard(t *testing.T) {
+	t.Parallel()
+	n, cfg := openShards(t, vfs.NewMem(), 1), smallConfig(1)
+	cfg.Dev = false
+	guarded := &Node{cfg: cfg, moderation: n.moderation}
+	dispatcher, err := guarded.newModelDispatcher()
+	if err != nil {
+		t.Fatal(err)
+	}
+	fake, draft := fakemodel.Start(t), domain.ModelDraft{Settings: domain.DefaultModelSettings()}
+	draft.Settings.URL = fake.URL
+	answer, err := dispatcher.Service.AskModel(t.Context(), draft, &domain.Item{Text: "Hello"})
+	if err != nil || answer.Failure != domain.ModelFailedError || len(fake.Requests()) > 0 {
+		t.Errorf("the answer is %+v, %v", answer, err)
+	}
+}
