@@ -74,14 +74,16 @@ func TestAskModelChecksTheDraft(t *testing.T) {
 	}
 	other := fakemodel.Start(t)
 	draft.Settings.URL = other.URL
-	if _, err := models.AskModel(t.Context(), draft, item); domain.KindOf(err) != domain.Invalid || len(other.Requests()) > 0 {
+	_, err = models.AskModel(t.Context(), draft, item)
+	if domain.KindOf(err) != domain.Invalid || len(other.Requests()) > 0 {
 		t.Errorf("the stored key goes to another server: %v", err)
 	}
 	draft.Secret = new("two\nlines")
 	if _, err := models.AskModel(t.Context(), draft, item); domain.KindOf(err) != domain.Invalid {
 		t.Errorf("a key with a line break: %v", err)
 	}
-	if err := f.change(func(s *domain.ModelSettings) { s.Spaces = []string{"nowhere"} }); domain.KindOf(err) != domain.Invalid {
+	err = f.change(func(s *domain.ModelSettings) { s.Spaces = []string{"nowhere"} })
+	if domain.KindOf(err) != domain.Invalid {
 		t.Errorf("a space that does not exist: %v", err)
 	}
 }

@@ -142,8 +142,8 @@ func TestModelHoldsAndTheDecisionReplaysWithoutIt(t *testing.T) {
 	f.fake.Stop()
 
 	held, e := f.decisions(taunt)[1], f.endpoint()
-	if a := held.Model; a.Rationale != fakemodel.Rationale || a.Model != fakemodel.Name || a.Policy != e.PolicyDigest() ||
-		a.Labels[0].Name != fakemodel.Label || f.fake.Requests()[0].Key != modelKey {
+	if a := held.Model; a.Rationale != fakemodel.Rationale || a.Model != fakemodel.Name ||
+		a.Policy != e.PolicyDigest() || a.Labels[0].Name != fakemodel.Label || f.fake.Requests()[0].Key != modelKey {
 		t.Errorf("the answer is %+v, to the requests %+v", a, f.fake.Requests())
 	}
 	replay, err := f.moderation.Replay(t.Context(), held.ID)

@@ -21,13 +21,19 @@ func (w *world) answer(d domain.Decision, a domain.ModelAnswer) FinishedRequests
 	return ok(w.FinishModelRequests(w.t.Context(), []domain.ID{d.ID}, a))
 }
 
+func (w *world) deleteComment(d domain.Decision) {
+	c := domain.Comment{ID: d.Subject, Author: domain.Author{ID: d.Author}}
+	w.emit("comments", &domain.CommentDeleted{Comment: c})
+}
+
 // wantDecisions checks how many decisions an item has, and that the last one replays and is the one announced.
 func (w *world) wantDecisions(d domain.Decision, n int, want domain.Status) domain.Decision {
 	w.t.Helper()
 	all := ok(w.Decisions(w.t.Context(), d.Author, d.Subject))
 	last := all[len(all)-1]
 	if announced := w.announced(&d); len(all) != n || last.Status != want || announced != want {
-		w.t.Errorf("%d decisions, the last %v and announced as %v; want %d and %v", len(all), last.Status, announced, n, want)
+		w.t.Errorf("%d decisions, the last %v and announced as %v; want %d and %v",
+			len(all), last.Status, announced, n, want)
 	}
 	if r := w.replay(last.ID); last.By.IsZero() && !r.Same {
 		w.t.Errorf("the decision does not replay: %+v", r)
@@ -91,7 +97,7 @@ func TestModelNeverOverridesWhatHappenedSince(t *testing.T) {
 			w.undo(ticket)
 		},
 		"deletion": func(d domain.Decision) {
-			w.emit("comments", &domain.CommentDeleted{Comment: domain.Comment{ID: d.Subject, Author: domain.Author{ID: d.Author}}})
+			w.deleteComment(d)
 			w.comment(w.author(0), "hello") // follows the deletion in the same log
 		},
 	} {
@@ -134,7 +140,8 @@ func TestReportAsksTheModel(t *testing.T) {
 	failed := w.wantDecisions(d, 2, domain.Approved)
 	w.report(d, 3)
 	w.answer(failed, violation)
-	if held := w.wantDecisions(d, 3, domain.Held); held.Reports != 3 || held.Model.Trigger != domain.ModelTriggerReport {
+	held := w.wantDecisions(d, 3, domain.Held)
+	if held.Reports != 3 || held.Model.Trigger != domain.ModelTriggerReport {
 		t.Errorf("the hold is %+v", held)
 	}
 
@@ -154,7 +161,8 @@ func TestReportAsksTheModel(t *testing.T) {
 func TestRulesReadTheModelsAnswer(t *testing.T) {
 	const anyLabel = `{"name":"any","action":"reject","when":{"field":"labelScore.hate","op":"gte","value":50}}`
 	const modelLabel = `{"name":"model","action":"reject","when":{"all":[
-		{"field":"model.verdict","op":"is","value":"violation"},{"field":"model.labelScore.hate","op":"gte","value":90}]}}`
+		{"field":"model.verdict","op":"is","value":"violation"},
+		{"field":"model.labelScore.hate","op":"gte","value":90}]}}`
 	const newRule = `{"name":"new","action":"reject","when":{"field":"text","op":"contains","value":"unsure"}}`
 	active, candidate := conditionsRule(anyLabel), conditionsRule(modelLabel)
 	active.Shadow = &domain.Candidate{Digest: candidate.Active, Version: "v2", Config: candidate.Config}
@@ -173,7 +181,8 @@ func TestRulesReadTheModelsAnswer(t *testing.T) {
 	page := ok(w.Evidence(t.Context(), Query{Slot: d.Author.Slot(), Outcomes: true}))
 	for _, c := range page.Cases {
 		answered := c.Evidence.Item.ID == d.Subject
-		if len(page.Cases) != 2 || answered != (c.Evidence.Item.ModelAnswer() != nil) || answered != (c.Was.Status == domain.Held) {
+		if len(page.Cases) != 2 || answered != (c.Evidence.Item.ModelAnswer() != nil) ||
+			answered != (c.Was.Status == domain.Held) {
 			t.Errorf("backtests see %d cases, among them %+v", len(page.Cases), c)
 		}
 	}
@@ -196,7 +205,7 @@ func TestDeletionErasesTheRationale(t *testing.T) {
 	if w.replay(last.ID).Decision.Model.Rationale != rationale || last.ForAuthor().Model != nil {
 		t.Error("a replay lacks the rationale, or the author sees it")
 	}
-	w.emit("comments", &domain.CommentDeleted{Comment: domain.Comment{ID: d.Subject, Author: domain.Author{ID: d.Author}}})
+	w.deleteComment(d)
 	eventually(t, "the rationale is erased", func() bool { return !w.stores(rationale) })
 }
 
@@ -208,8 +217,8 @@ func TestReviewedSamples(t *testing.T) {
 	w.comment(w.author(1), "not reviewed")
 	settings := domain.DefaultModelSettings()
 	all := ok(w.ReviewedSamples(t.Context(), &settings, 10))
-	if len(all) != 2 || all[0].Item.Text != "hello" || all[0].Rules != domain.Approved || all[0].Human != domain.Rejected ||
-		all[1].Rules != domain.Held || all[1].Human != domain.Approved {
+	if len(all) != 2 || all[0].Item.Text != "hello" || all[0].Rules != domain.Approved ||
+		all[0].Human != domain.Rejected || all[1].Rules != domain.Held || all[1].Human != domain.Approved {
 		t.Errorf("the samples are %+v", all)
 	}
 	if one := ok(w.ReviewedSamples(t.Context(), &settings, 1)); len(one) != 1 {

@@ -144,7 +144,8 @@ func saveModel(tx *shard.Tx, c *SaveModel) (domain.ModelEndpoint, error) {
 	if err != nil {
 		return domain.ModelEndpoint{}, err
 	}
-	e.Version, e.ChangedAt, e.HasSecret, e.Status = config.Version, tx.At(), len(e.SealedSecret) > 0, domain.ModelStatus{}
+	e.Version, e.ChangedAt, e.HasSecret = config.Version, tx.At(), len(e.SealedSecret) > 0
+	e.Status = domain.ModelStatus{} // it has a row of its own
 	tx.Put(modelEndpointKey(e.Name), &e)
 	e.Status = modelStatus(&tx.View, e.Name)
 	e.Status.CircuitOpen = false
@@ -257,6 +258,7 @@ func (c Client) ReserveModelCall(ctx context.Context, e *domain.ModelEndpoint) (
 
 // ReportModelUsage updates an endpoint's status. usage.Results is added to the totals.
 func (c Client) ReportModelUsage(ctx context.Context, name string, usage domain.ModelStatus) error {
-	_, _, err := system.Command[struct{}](ctx, c.sys, Name, 0, opReportModelUsage, &usageCommand{Name: name, Usage: usage})
+	cmd := &usageCommand{Name: name, Usage: usage}
+	_, _, err := system.Command[struct{}](ctx, c.sys, Name, 0, opReportModelUsage, cmd)
 	return err
 }

@@ -100,7 +100,8 @@ func TestModelRouting(t *testing.T) {
 	} {
 		d := w.comment(w.author(1), tc.text)
 		if trigger, announced := w.trigger(d), w.announced(&d); trigger != tc.trigger || announced != tc.announced {
-			t.Errorf("%q: trigger %q and status %v, want %q and %v", tc.text, trigger, announced, tc.trigger, tc.announced)
+			t.Errorf("%q: trigger %q and status %v, want %q and %v",
+				tc.text, trigger, announced, tc.trigger, tc.announced)
 		}
 	}
 	if w.trigger(w.post(w.author(0), "unsure", "Hello")) == "" {
@@ -207,7 +208,8 @@ func TestModelEndpointChanges(t *testing.T) {
 		}
 	}
 	w.format.Store(domain.Format6 - 1)
-	if err := w.DeleteModel(t.Context(), domain.Meta{}, modelOperator, testEndpoint); domain.KindOf(err) != domain.Conflict {
+	err := w.DeleteModel(t.Context(), domain.Meta{}, modelOperator, testEndpoint)
+	if domain.KindOf(err) != domain.Conflict {
 		t.Errorf("before format 6: %v", err)
 	}
 	if _, keep, _ := RestoreValue(modelRoutesKey(), nil, nil); keep {

@@ -129,7 +129,8 @@ func (t *term) startCalls(l *lane) {
 }
 
 // ask makes the call for a request. ok is false if the request has to stay queued for a later round.
-func (t *term) ask(l *lane, e *moderation.StoredModelEndpoint, r *moderation.ModelRequest) (a domain.ModelAnswer, ok bool) {
+func (t *term) ask(l *lane, e *moderation.StoredModelEndpoint,
+	r *moderation.ModelRequest) (a domain.ModelAnswer, ok bool) {
 	item, err := t.shards.ModelInput(t.ctx, r)
 	if domain.KindOf(err) == domain.NotFound { // the shard drops it, whatever the answer is
 		return failure(e.Name, domain.ModelFailedExpired, ""), true

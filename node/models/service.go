@@ -42,7 +42,8 @@ func (s *Service) ModelEndpoints(ctx context.Context) ([]domain.ModelEndpoint, e
 }
 
 // SaveModelEndpoint implements domain.ModelService.
-func (s *Service) SaveModelEndpoint(ctx context.Context, c domain.SaveModelEndpoint) (e domain.ModelEndpoint, err error) {
+func (s *Service) SaveModelEndpoint(ctx context.Context,
+	c domain.SaveModelEndpoint) (e domain.ModelEndpoint, err error) {
 	const op = "models.SaveModelEndpoint"
 	if !domain.ValidPluginName(c.Name) {
 		return e, domain.InvalidField("name",
