@@ -334,7 +334,7 @@ components:
       properties:
         ticket: {$ref: '#/components/schemas/Id'}
     NameGiven:
-      type: object
+      type: [object, 'null']
       additionalProperties: false
       properties:
         name: {type: string, maxLength: 60}
