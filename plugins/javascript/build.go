@@ -26,7 +26,7 @@ const (
 var (
 	//go:embed runtime.js
 	runtime string
-	//go:embed engine/LICENSES
+	//go:embed engine/LICENSE
 	licenses []byte
 )
 

@@ -32,9 +32,14 @@ interface Host {
 	ruleText(text: number): string | number
 
 	// runtime.js sets these, and the engine calls them.
+	compiled(): void
 	ruleOf(exports: { default?: unknown }): Function
 	evaluate(rule: Function, flags: number): bigint
 	describe(error: unknown): string
+}
+
+interface ErrorConstructor {
+	prepareStackTrace?: (error: unknown, calls: { getLineNumber(): number }[]) => void
 }
 
 interface ImportMeta {

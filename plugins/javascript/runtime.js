@@ -327,6 +327,11 @@ host.evaluate = (rule, itemFlags) => {
 	}
 }
 
+// The stack of an error in a regular expression literal is empty, but this hook is told its line.
+let syntaxErrorLine = 0
+Error.prepareStackTrace = (_, calls) => { syntaxErrorLine ||= calls[0]?.getLineNumber() }
+host.compiled = () => { Error.prepareStackTrace = undefined }
+
 host.ruleOf = exports => {
 	if (typeof exports.default === "function") return exports.default
 	throw new SyntaxError("the script must export a function: export default function (item) { ... }")
@@ -334,8 +339,8 @@ host.ruleOf = exports => {
 
 /** Returns the file and line of the innermost call in the script. @param {any} error */
 function place(error) {
-	const line = /[( ]rule\.js:(\d+)/.exec(error?.stack)?.[1]
-	return line ? lines?.[Number(line) - 1] || `rule.js:${line}` : "rule.js"
+	const line = syntaxErrorLine || Number(/[( ]rule\.js:(\d+)/.exec(error?.stack)?.[1])
+	return line > 0 ? lines?.[line - 1] || `rule.js:${line}` : "rule.js"
 }
 
 host.describe = error => `${place(error)}: ${error instanceof Error ? "" : "uncaught "}${show(error)}`

@@ -267,6 +267,7 @@ i32 EXPORT(tk_init)(const uint8_t *config, size_t config_size) {
 	describe = JS_GetPropertyStr(ctx, host, "describe");
 
 	module = compile("rule.js", script, script_size);
+	must(JS_Call(ctx, JS_GetPropertyStr(ctx, host, "compiled"), JS_UNDEFINED, 0, NULL));
 	if (!run(module)) return 1;
 	JSValue exports = must(JS_GetModuleNamespace(ctx, JS_VALUE_GET_PTR(module)));
 	rule = must(JS_Call(ctx, JS_GetPropertyStr(ctx, host, "ruleOf"), JS_UNDEFINED, 1, &exports));
