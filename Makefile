@@ -54,6 +54,7 @@ check: deps
 	.ci/eslint/node_modules/.bin/eslint --config .ci/eslint/eslint.config.js .
 	.ci/eslint/node_modules/.bin/tsc -p .ci/eslint
 	.ci/lint-sdks
+	.ci/eslint/node_modules/.bin/tsc -p plugins/javascript
 
 ## check-python: run Ruff and mypy, as make check does
 PYTHON_SOURCES := examples/model-server/*.py .ci/llama/*.py
@@ -80,6 +81,11 @@ rules: deps
 ## spam: retrain and evaluate the spam model (10 s); DATA=… is the folder with the toxicity model's train.csv.gz
 spam:
 	$(GO) run ./plugins/spamtrainer/train $(DATA)
+
+## engine: rebuild the committed JavaScript engine from the pinned QuickJS release; needs cargo to download it
+.PHONY: engine
+engine: deps
+	$(GO) run ./plugins/buildwasm engine
 
 ## toxicity: retrain the toxicity model (3 min); DATA=… is the folder with train.csv.gz and perspective-scores.csv.
 ## CROSS=1 first measures the false positives for identity groups again (8 min more)

@@ -8,5 +8,7 @@ export default [
 	{ linterOptions: { reportUnusedDisableDirectives: "error" } },
 	// uPlot is vendor/uplot.min.js, which the pages with charts load before.
 	{ files: ["**/*.js"], languageOptions: { sourceType: "script", globals: { ...globals.browser, uPlot: "readonly" } } },
+	// Plugin scripts and their runtime are modules. tsc checks their globals.
+	{ files: ["**/rule.js", "plugins/javascript/*.js"], languageOptions: { sourceType: "module" } },
 	{ files: ["**/*.mjs"], languageOptions: { globals: globals.node } },
 ]

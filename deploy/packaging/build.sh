@@ -28,6 +28,7 @@ licences() { # from, to
 licences . ticketing
 licences gateway/web/static/vendor pages
 licences internal/text/words/unicode unicode
+licences plugins/javascript/engine javascript-engine
 install -D -m 0644 examples/data/README.md "$tree/licences/comments/README.md"
 licences "$("$go" env GOROOT)" go
 # A module may vendor third-party code in a subpackage with its own license.

@@ -1,5 +1,6 @@
 // Command buildwasm builds every C module in the repository and writes it next to its source: the built-in rules with
 // their manifests, and the guests for the host, meter and conformance tests and the comparison benchmarks.
+// With the argument "engine", it builds the JavaScript engine instead.
 //
 // Stored data refers to modules by digest, so the committed modules must be reproducible. The command refuses to run
 // with any compiler version other than the one that built them.
@@ -36,6 +37,9 @@ func run(ctx context.Context) error {
 	if ok, err := ofRelease(ctx); err != nil || !ok {
 		return errors.Join(err, fmt.Errorf("the committed modules were built with clang and lld %s, and yours differ; "+
 			"set CLANG=clang-14 to select the compiler (Debian packages clang-14 and lld-14)", madeBy))
+	}
+	if len(os.Args) > 1 && os.Args[1] == "engine" {
+		return writeEngine(ctx)
 	}
 	sources, err := sources(".")
 	if err != nil {
