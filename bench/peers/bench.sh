@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
-# Runs the benchmarks of this module and those of plugins/host that time a call alone, round by round, and prints medians and ratios.
+# Runs the benchmarks of this module, of bench/languages, and those of plugins/host that time a call alone, round by
+# round, and prints medians and ratios.
 #
 #   ROUNDS=10 TIME=100ms bench/peers/bench.sh [file for the raw results]
 #
@@ -15,6 +16,7 @@ raw=${1:-$tmp/raw}
 "$go" test -count=1 -run Agree . # what is timed must be the same rule
 "$go" test -c -o "$tmp/peers.test" .
 "$go" -C ../.. test -c -o "$tmp/host.test" ./plugins/host
+"$go" -C ../.. test -c -o "$tmp/languages.test" ./bench/languages
 "$go" build -o "$tmp/table" ./table
 
 "$go" version
@@ -24,6 +26,7 @@ for round in $(seq "${ROUNDS:-10}"); do
 	printf 'round %d, load %s\n' "$round" "$(cut -d' ' -f1 /proc/loadavg 2>/dev/null || echo unknown)"
 	GOGC=${GOGC:-220} "$tmp/host.test" -test.run '^$' -test.bench '^Benchmark(Call|WordsCall|WordsNative)$' -test.benchtime "${TIME:-100ms}" >>"$raw"
 	GOGC=${GOGC:-220} "$tmp/peers.test" -test.run '^$' -test.bench . -test.benchtime "${TIME:-100ms}" >>"$raw"
+	(cd ../languages && GOGC=${GOGC:-220} "$tmp/languages.test" -test.run '^$' -test.bench . -test.benchtime "${TIME:-100ms}") >>"$raw"
 done
 grep -m1 '^cpu:' "$raw" || true
 "$tmp/table" <"$raw"

@@ -164,4 +164,5 @@ func main() {
 		log.Fatal(err)
 	}
 	write(os.Stdout, r)
+	writeLanguages(os.Stdout, r)
 }
