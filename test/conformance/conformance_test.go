@@ -93,7 +93,7 @@ const (
 
 // TestGuests: every language's guest answers every case as the table says, and takes the same fuel on every fresh
 // instance. What was seen is the table in docs/reference/plugin-sdks.md.
-func TestGuests(t *testing.T) { testGuests(t, conformance.Guests(), nil) }
+func TestGuests(t *testing.T) { testGuests(t, append(conformance.Guests(), "javascript"), nil) }
 
 // testGuests runs the suite for each language, and then more, if it is not nil.
 func testGuests(t *testing.T, langs []string, more func(t *testing.T, lang string, g guest)) {
@@ -154,7 +154,7 @@ func hold(t *testing.T, langs []string, all []guest) {
 		}
 	}
 	table := doctable.Table{Path: "../../docs/reference/plugin-sdks.md", Name: "conformance", Wide: true,
-		Head: []string{"Check", "Rust", "AssemblyScript", "C", "Go"}}
+		Head: []string{"Check", "JavaScript", "Rust", "AssemblyScript", "C", "Go"}}
 	documented := table.Read(t) // for the languages that another test runs
 	for _, shows := range append(checked, showsLong, showsConfig, showsHashes, showsFuel) {
 		row := []string{shows}

@@ -9,7 +9,7 @@ const NONE = 2 ** 32 - 1
 const code = n => ({ code: n === undefined ? NONE : Number(BigInt.asUintN(32, BigInt(n))) })
 
 /** @param {string} s */
-const bytes = s => encodeURI(s).replace(/%../g, "x").length
+const bytes = s => unescape(encodeURIComponent(s)).length
 
 /** @param {string | undefined} s */
 const text = s => s === undefined ? code(undefined) : { code: bytes(s), detail: s }
