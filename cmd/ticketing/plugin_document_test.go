@@ -1,7 +1,7 @@
 //go:build !race
 
-// With the race detector in it, the process that compiles a rule in stock Go takes more processor time than any rule is
-// allowed. make test runs this file without it.
+// With the race detector in it, the process that compiles the JavaScript engine may exceed its CPU time
+// limit. make test runs this file without it.
 
 package main
 

@@ -3,6 +3,7 @@ package authoring
 import (
 	"context"
 	"fmt"
+	"slices"
 
 	"ticketing/domain"
 	"ticketing/plugins/abi"
@@ -96,7 +97,9 @@ func (in *Inspection) describe(m *meter.Module) {
 		if words := need.Words(); len(words) > 0 {
 			one.Capability = words[0]
 		}
-		in.Imports = append(in.Imports, one)
+		if !slices.Contains(in.Imports, one) { // a script repeats one import in place of those it does not use
+			in.Imports = append(in.Imports, one)
+		}
 	}
 	in.Needs = append(in.Needs, all.Words()...)
 	for _, e := range m.Exports {

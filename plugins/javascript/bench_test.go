@@ -8,9 +8,10 @@ import (
 
 	"ticketing/domain"
 	"ticketing/plugins/authoring"
+	"ticketing/test/testutil/hosttest"
 )
 
-// typicalComment was written for this benchmark, and has 150 characters.
+// typicalComment was written for this benchmark.
 const typicalComment = "I tried this on my own server last week, and it worked well. The setup took about 20 minutes. " +
 	"Does anybody know whether it also runs on a small laptop?"
 
@@ -27,11 +28,13 @@ func BenchmarkComment(b *testing.B) {
 		b.Run(name, func(b *testing.B) {
 			r, item := start(b, projects[name]), comment(typicalComment)
 			var o domain.RuleOutcome
+			began := hosttest.CPU()
 			for b.Loop() {
 				if o = r.evaluate(item); o.Failure != "" {
 					b.Fatal(o.Failure)
 				}
 			}
+			hosttest.ReportCPU(b, began)
 			b.ReportMetric(float64(o.Fuel), "fuel/op")
 		})
 	}
@@ -44,6 +47,7 @@ func BenchmarkChangedScript(b *testing.B) {
 		b.Fatal(err)
 	}
 	start(b, p) // compiles the engine
+	began := hosttest.CPU()
 	for i := 0; b.Loop(); i++ {
 		changed := p
 		changed.Script += fmt.Sprintln("//", i)
@@ -53,4 +57,5 @@ func BenchmarkChangedScript(b *testing.B) {
 			b.Fatal(err)
 		}
 	}
+	hosttest.ReportCPU(b, began)
 }

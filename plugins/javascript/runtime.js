@@ -316,6 +316,7 @@ function pack(verdict) {
 	return BigInt(high) << 32n | BigInt(integer("code", code, 0, 2 ** 32 - 1))
 }
 
+/** @type {Host["evaluate"]} */
 host.evaluate = (rule, itemFlags) => {
 	flags = itemFlags
 	const verdict = rule(item)
@@ -332,6 +333,7 @@ let syntaxErrorLine = 0
 Error.prepareStackTrace = (_, calls) => { syntaxErrorLine ||= calls[0]?.getLineNumber() }
 host.compiled = () => { Error.prepareStackTrace = undefined }
 
+/** @type {Host["ruleOf"]} */
 host.ruleOf = exports => {
 	if (typeof exports.default === "function") return exports.default
 	throw new SyntaxError("the script must export a function: export default function (item) { ... }")
@@ -343,4 +345,5 @@ function place(error) {
 	return line > 0 ? lines?.[line - 1] || `rule.js:${line}` : "rule.js"
 }
 
+/** @type {Host["describe"]} */
 host.describe = error => `${place(error)}: ${error instanceof Error ? "" : "uncaught "}${show(error)}`
