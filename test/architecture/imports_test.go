@@ -72,6 +72,7 @@ var arrows = map[string][]string{
 	"gateway/cluster":      handlers(),
 	"gateway/content":      handlers("internal/text/hypertext", "internal/text/locale", "internal/text/markdown"),
 	"gateway/dashboard":    handlers("gateway/account", "gateway/tickets", "internal/text/markdown"),
+	"gateway/editor":       handlers("gateway/rules"),
 	"gateway/integrations": handlers("gateway/account"),
 	"gateway/models":       handlers(),
 	"gateway/people":       handlers("gateway/account"),
@@ -101,9 +102,11 @@ var arrows = map[string][]string{
 	"bench": {"domain", "config", "client", "node/clusterconfig", "internal/freeport", "internal/importer/youtube",
 		"plugins"},
 	"examples": {"domain", "client"},
-	"cmd":      {"domain", "config", "client", "internal", "gateway", "plugins", "node", "bench", "examples/data"},
-	"deploy":   {},
-	"test":     {"domain", "config", "runtime", "actors", "plugins", "gateway", "client", "internal", "node"},
+	"cmd": {"domain", "config", "client", "internal", "gateway", "plugins", "node", "bench", "examples/data",
+		"examples/plugins"},
+	"deploy": {},
+	"test": {"domain", "config", "runtime", "actors", "plugins", "gateway", "client", "internal", "node",
+		"examples/plugins"},
 }
 
 // handlers returns what every package of HTTP handlers may import, and more.
