@@ -52,6 +52,7 @@ check: deps
 	$(GO) tool staticcheck -tags $(TAGS) ./...
 	shellcheck $$(git grep -lE '^#!.*[/ ](ba)?sh$$')
 	.ci/eslint/node_modules/.bin/eslint --config .ci/eslint/eslint.config.js .
+	node gateway/editor/codemirror/build.mjs --check
 	.ci/eslint/node_modules/.bin/tsc -p .ci/eslint
 	.ci/lint-sdks
 	.ci/eslint/node_modules/.bin/tsc -p plugins/javascript

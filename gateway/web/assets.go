@@ -39,8 +39,9 @@ type assets struct {
 }
 
 type asset struct {
-	body, gzip []byte
-	typ        string
+	body []byte
+	gzip func() []byte // compresses on first use, so that large files do not delay startup
+	typ  string
 }
 
 var assetTypes = map[string]string{".css": "text/css; charset=utf-8", ".js": "text/javascript; charset=utf-8", ".svg": "image/svg+xml"}
@@ -76,7 +77,9 @@ var loadAssets = sync.OnceValues(func() (*assets, error) {
 func (a *assets) add(name string, body []byte) string {
 	ext := path.Ext(name)
 	served := contentName(strings.TrimSuffix(name, ext), ext, body)
-	small := fasthttp.AppendGzipBytesLevel(nil, body, fasthttp.CompressBestCompression)
+	small := sync.OnceValue(func() []byte {
+		return fasthttp.AppendGzipBytesLevel(nil, body, fasthttp.CompressBestCompression)
+	})
 	a.served[served] = asset{body, small, assetTypes[ext]}
 	return "/assets/" + served
 }
@@ -118,7 +121,7 @@ func (g *Web) Asset(c *edge.Call) error {
 		return edge.NotFound()
 	} // else a page of another version asks, as while a cluster is upgraded: nearly the right file, which nobody keeps
 	c.SetContentType(a.typ)
-	compressed(c, a.body, a.gzip)
+	compressed(c, a.body, a.gzip())
 	return nil
 }
 

@@ -36,7 +36,7 @@ func TestVendoredFiles(t *testing.T) {
 		}
 		recorded++
 	}
-	if recorded != 4 {
+	if recorded != 5 {
 		t.Errorf("%d files", recorded)
 	}
 }
