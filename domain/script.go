@@ -27,7 +27,7 @@ type ScriptResult struct {
 // ScriptService supports the script editor. It stores nothing: a script is saved with [PluginService.Upload].
 type ScriptService interface {
 	// Templates returns the starter project, followed by the examples.
-	Templates() []ScriptTemplate
+	Templates() ([]ScriptTemplate, error)
 	// Declarations returns the script API as a TypeScript declaration file.
 	Declarations() string
 	// Files returns a project's directory as the plugin commands expect it, by slash-separated path.
@@ -36,13 +36,13 @@ type ScriptService interface {
 	// field is "script", "manifest", "tests" or "config".
 	Build(p ScriptProject) ([]byte, error)
 
-	// IsScript reports whether a stored version was built from a script. It is false if the module cannot be read.
-	IsScript(ctx context.Context, version Digest) bool
+	// IsScript reports whether a version's manifest says that it was built from a script.
+	IsScript(m Manifest) bool
 	// Source returns the project of a stored version. It is NotFound if the version was not built from a script.
 	Source(ctx context.Context, version Digest) (ScriptProject, error)
 
 	// Try runs a module from Build on one item, with the rule's name, config and limits, and with empty state. A server
-	// that requires signatures refuses with Forbidden. It is Limited if trials have used up their share of the CPU.
+	// that requires signatures refuses with Forbidden. It is Limited if too many trials are waiting for the CPU.
 	Try(ctx context.Context, module []byte, rule Rule, item *Item) (ScriptResult, error)
 	// Test runs the golden tests of a module from Build, and is refused in the same cases as Try.
 	Test(ctx context.Context, module []byte) ([]ScriptResult, error)

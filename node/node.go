@@ -5,6 +5,7 @@ package node
 import (
 	"context"
 	"errors"
+	"io/fs"
 	"log/slog"
 	"net"
 	"path/filepath"
@@ -68,6 +69,8 @@ type Options struct {
 	// Listener is what Serve will be called with. If it is given, health checks are answered while the node starts.
 	Listener net.Listener
 	Memory   Memory
+	// Examples has a directory for each JavaScript plugin that the script editor offers as a template. It may be nil.
+	Examples fs.FS
 
 	compiler *compile.Compiler // of tests, whose nodes share one
 	limits   domain.RuleLimits // of tests: what rules get for which nobody sets any; default: the host's
@@ -140,6 +143,7 @@ type Node struct {
 	backups      *backups
 	backtests    *rollout.Backtests
 	previews     *rollout.Previews
+	scripts      *rollout.Scripts
 	scorer       *scorer.Scorer
 	webhooks     *webhook.Sender
 	models       *models.Dispatcher
@@ -452,6 +456,6 @@ func (n *Node) Services() gateway.Services {
 		Mail: n.mail, Setup: n.setup, Cluster: n, Backups: n.backups, Backtests: n.backtests, Scorer: n.scorer,
 		Suggestions: n.control, Spaces: n.spaces, Programs: n.apiKeys, Apps: n.control, Previews: n.previews,
 		Site: n.site, Webhooks: hooks.NewClient(n.sys), RuleEditor: rollout.NewEditor(n.spaces),
-		Raids: tickets.NewClient(n.sys), Models: n.models.Service,
+		Raids: tickets.NewClient(n.sys), Models: n.models.Service, Scripts: n.scripts,
 	}
 }

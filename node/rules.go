@@ -24,6 +24,7 @@ func (n *Node) openRules() error {
 	n.rules = rollout.New(n.rolloutOptions())
 	n.backtests, n.scorer = rollout.NewBacktests(n.rules, n.name, n.opts.rest), newScorer(n)
 	n.previews = rollout.NewPreviews(n.rules, n.opts.rest)
+	n.scripts = rollout.NewScripts(n.rules, n.host, n.opts.Examples)
 	return nil
 }
 

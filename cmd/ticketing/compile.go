@@ -8,6 +8,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"ticketing/config"
+	"ticketing/examples/plugins"
 	"ticketing/node"
 	"ticketing/plugins/compile"
 )
@@ -32,7 +33,7 @@ func (a *app) compile() *cobra.Command {
 
 // nodeOptions are those of every node that this program opens.
 func (a *app) nodeOptions(cfg config.Config) node.Options {
-	opts := node.Options{Log: a.logger(cfg), Fatal: a.fatal, Version: readBuild().Version}
+	opts := node.Options{Log: a.logger(cfg), Fatal: a.fatal, Version: readBuild().Version, Examples: plugins.FS}
 	if self, err := os.Executable(); err == nil { // else modules are compiled in this process
 		opts.Compile = []string{self, a.compile().Name()}
 	}

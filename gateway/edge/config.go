@@ -62,6 +62,7 @@ type Services struct {
 	Backups    Backups // nil: this node makes none
 	Backtests  domain.BacktestService
 	Previews   domain.RulePreviewService
+	Scripts    domain.ScriptService
 	Scorer     Scorer // nil: texts cannot be scored here
 
 	Suggestions Suggestions

@@ -52,9 +52,8 @@ func (m *Controller) Upload(ctx context.Context, c domain.UploadPlugin) (domain.
 	if !c.By.Roles.Has(domain.RoleOperator) {
 		return domain.PluginVersion{}, false, domain.Errorf(domain.Forbidden, "Only an operator may upload a plugin.")
 	}
-	if n := len(c.Module); n > m.moduleSize {
-		return domain.PluginVersion{}, false, domain.Errorf(domain.TooLarge,
-			"The module is %d bytes; this server accepts at most %d (rules.module_size).", n, m.moduleSize)
+	if err := m.checkSize(c.Module); err != nil {
+		return domain.PluginVersion{}, false, err
 	}
 	if err := m.platform(); err != nil {
 		return domain.PluginVersion{}, false, domain.Wrap(op, err)
@@ -71,6 +70,14 @@ func (m *Controller) Upload(ctx context.Context, c domain.UploadPlugin) (domain.
 	}
 	m.explain(&v)
 	return v, existed, domain.Wrap(op, err)
+}
+
+func (m *Controller) checkSize(module []byte) error {
+	if len(module) > m.moduleSize {
+		return domain.Errorf(domain.TooLarge,
+			"The module is %d bytes; this server accepts at most %d (rules.module_size).", len(module), m.moduleSize)
+	}
+	return nil
 }
 
 // advance takes a version through the steps to probed or rejected, as far as it is not there. Each step is committed before the next one

@@ -9,6 +9,7 @@ import (
 
 	"ticketing/client"
 	"ticketing/config"
+	"ticketing/examples/plugins"
 	"ticketing/node"
 )
 
@@ -34,7 +35,7 @@ func Start(tb testing.TB, changes ...func(*config.Config)) *Site {
 	for _, change := range changes {
 		change(&cfg)
 	}
-	n, err := node.Open(tb.Context(), cfg, node.Options{Log: slog.New(slog.DiscardHandler),
+	n, err := node.Open(tb.Context(), cfg, node.Options{Log: slog.New(slog.DiscardHandler), Examples: plugins.FS,
 		Fatal: func(err error) { tb.Error(err) }})
 	if err != nil {
 		tb.Fatal(err)

@@ -1,0 +1,31 @@
+package host
+
+import (
+	"context"
+
+	"ticketing/domain"
+)
+
+// Sandbox returns a host for one module that is not stored. It has the limits and the compiler of h, but none of its
+// locks, logs or statistics, so the module cannot delay a rule change or trip a circuit breaker. The caller closes it.
+func (h *Host) Sandbox(module []byte) *Host {
+	opts := h.opts
+	opts.Log, opts.Tripped = nil, nil
+	sandbox := New(overlay{h.source, domain.DigestOf(module), module}, opts)
+	sandbox.code = h.code
+	return sandbox
+}
+
+// overlay adds one module to a source, which still provides the lists that a config refers to.
+type overlay struct {
+	domain.ModuleSource
+	digest domain.Digest
+	module []byte
+}
+
+func (o overlay) Module(ctx context.Context, d domain.Digest) ([]byte, error) {
+	if d == o.digest {
+		return o.module, nil
+	}
+	return o.ModuleSource.Module(ctx, d)
+}
