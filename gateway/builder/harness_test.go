@@ -11,12 +11,11 @@ import (
 	"testing"
 	"time"
 
-	"golang.org/x/net/html"
-
 	"ticketing/client"
 	"ticketing/config"
 	"ticketing/domain"
 	"ticketing/internal/conditions"
+	"ticketing/test/testutil/htmlform"
 	"ticketing/test/testutil/poll"
 	"ticketing/test/testutil/testserver"
 )
@@ -128,49 +127,9 @@ func (p *page) load(method, path string, form url.Values) *page {
 	req.Header.Set("Authorization", "Bearer "+p.user.Token())
 	resp := must(http.DefaultClient.Do(req))
 	defer resp.Body.Close()
-	next := &page{site: p.site, user: p.user, status: resp.StatusCode, form: url.Values{}}
-	var words []string
-	for n := range must(html.Parse(resp.Body)).Descendants() {
-		if n.Type == html.TextNode && n.Parent.Data != "option" {
-			words = append(words, strings.Fields(n.Data)...)
-		} else if id, _ := attribute(n, "id"); id == "rule-form" {
-			next.readForm(n)
-		}
-	}
-	next.text = strings.Join(words, " ")
+	next := &page{site: p.site, user: p.user, status: resp.StatusCode}
+	next.text, next.form = htmlform.Parse(p.site.t, resp.Body, "rule-form")
 	return next
-}
-
-func (p *page) readForm(form *html.Node) {
-	for n := range form.Descendants() {
-		name, _ := attribute(n, "name")
-		value, _ := attribute(n, "value")
-		kind, _ := attribute(n, "type")
-		_, checked := attribute(n, "checked")
-		switch {
-		case n.Type != html.ElementNode:
-		case n.Data == "input" && (checked || kind != "radio" && kind != "checkbox"):
-			p.form.Add(name, value)
-		case n.Data == "textarea" && n.FirstChild != nil:
-			p.form.Add(name, n.FirstChild.Data)
-		case n.Data == "select":
-			for option := range n.Descendants() {
-				value, isOption := attribute(option, "value")
-				if _, selected := attribute(option, "selected"); isOption && (selected || !p.form.Has(name)) {
-					p.form.Set(name, value)
-				}
-			}
-		}
-	}
-}
-
-func attribute(n *html.Node, name string) (string, bool) {
-	for _, a := range n.Attr {
-		if a.Key == name {
-			return a.Val, true
-		}
-	}
-	return "", false
 }
 
 // expect checks the page's status and that it contains some texts.

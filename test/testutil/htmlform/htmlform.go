@@ -1,0 +1,63 @@
+// Package htmlform reads a page as a browser without JavaScript does.
+package htmlform
+
+import (
+	"io"
+	"net/url"
+	"strings"
+	"testing"
+
+	"golang.org/x/net/html"
+)
+
+// Parse returns a page's text, with single spaces and without the options of menus, and the values that the form with
+// the given ID would send.
+func Parse(tb testing.TB, page io.Reader, formID string) (text string, form url.Values) {
+	tb.Helper()
+	root, err := html.Parse(page)
+	if err != nil {
+		tb.Fatal(err)
+	}
+	var words []string
+	form = url.Values{}
+	for n := range root.Descendants() {
+		if n.Type == html.TextNode && n.Parent.Data != "option" {
+			words = append(words, strings.Fields(n.Data)...)
+		} else if id, _ := attribute(n, "id"); id == formID {
+			read(n, form)
+		}
+	}
+	return strings.Join(words, " "), form
+}
+
+func read(form *html.Node, values url.Values) {
+	for n := range form.Descendants() {
+		name, _ := attribute(n, "name")
+		value, _ := attribute(n, "value")
+		kind, _ := attribute(n, "type")
+		_, checked := attribute(n, "checked")
+		switch {
+		case n.Type != html.ElementNode:
+		case n.Data == "input" && (checked || kind != "radio" && kind != "checkbox"):
+			values.Add(name, value)
+		case n.Data == "textarea" && n.FirstChild != nil:
+			values.Add(name, n.FirstChild.Data)
+		case n.Data == "select":
+			for option := range n.Descendants() {
+				value, isOption := attribute(option, "value")
+				if _, selected := attribute(option, "selected"); isOption && (selected || !values.Has(name)) {
+					values.Set(name, value)
+				}
+			}
+		}
+	}
+}
+
+func attribute(n *html.Node, name string) (string, bool) {
+	for _, a := range n.Attr {
+		if a.Key == name {
+			return a.Val, true
+		}
+	}
+	return "", false
+}
