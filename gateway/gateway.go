@@ -23,6 +23,7 @@ import (
 	"ticketing/gateway/content"
 	"ticketing/gateway/dashboard"
 	"ticketing/gateway/edge"
+	"ticketing/gateway/editor"
 	"ticketing/gateway/integrations"
 	"ticketing/gateway/models"
 	"ticketing/gateway/people"
@@ -81,6 +82,7 @@ type Gateway struct {
 	people  *people.Handlers
 	cluster *cluster.Handlers
 	rules   *rules.Handlers
+	editor  *editor.Handlers
 	analyze *perspective.Handlers
 	models  *models.Handlers
 	spaces  *spaces.Handlers
@@ -111,6 +113,7 @@ func New(c Config, s Services, k Keys, h Health, log *slog.Logger) (*Gateway, er
 	g.own = dashboard.New(w, g.account)
 	g.people = people.New(w, g.account)
 	g.rules = rules.New(w, g.cluster)
+	g.editor = editor.New(w, g.rules)
 	g.analyze = perspective.New(e)
 	g.spaces = spaces.New(w)
 	g.recall = recall.New(w)

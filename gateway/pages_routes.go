@@ -115,6 +115,12 @@ func (g *Gateway) pageRoutes(moduleSize int) []edge.Route {
 
 		{Method: "GET", Pattern: "/plugins", Access: edge.Operator, Handler: g.rules.PluginsPage},
 		{Method: "POST", Pattern: "/plugins", Access: edge.Operator, Proven: true, Class: edge.Uploads, Limit: moduleSize + edge.ModuleExcess + formOverhead, Handler: g.rules.UploadForm, Timeout: edge.ImportExpiry},
+		{Method: "GET", Pattern: "/plugins/scripts/new", Access: edge.Operator, Handler: g.editor.NewPage},
+		{Method: "GET", Pattern: "/plugins/scripts/edit", Access: edge.Operator, Handler: g.editor.EditorPage},
+		{Method: "POST", Pattern: "/plugins/scripts/edit", Access: edge.Operator, Limit: edge.RuleLimit,
+			Handler: g.editor.DraftForm, Timeout: edge.ImportExpiry},
+		{Method: "POST", Pattern: "/plugins/scripts/save", Access: edge.Operator, Proven: true, Limit: edge.RuleLimit,
+			Handler: g.editor.SaveForm, Timeout: edge.ImportExpiry}, // the handler counts new versions as uploads
 		{Method: "GET", Pattern: "/plugins/{name}", Access: edge.Operator, Handler: g.rules.PluginPage},
 		{Method: "POST", Pattern: "/plugins/{name}/switch", Access: edge.Operator, Proven: true, Limit: edge.TextLimit,
 			Handler: g.rules.SwitchForm, Timeout: edge.ImportExpiry},

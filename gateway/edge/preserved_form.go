@@ -21,7 +21,7 @@ const keptField = "kept"
 const preserveField = "preserve"
 
 // typed are the fields in which people write.
-var typed = []string{"title", "body", "text", "note", "config", "why", "reason", "words", "name"}
+var typed = []string{"title", "body", "text", "note", "config", "why", "reason", "words", "name", "script"}
 
 // Typed returns what somebody has written into the form, in the order of the fields above.
 func (f *Form) Typed() (all []string) {

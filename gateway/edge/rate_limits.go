@@ -217,6 +217,12 @@ func (g *Edge) charge(c *Call) error {
 	return c.limited(q, l.take(k, q))
 }
 
+// ChargeUpload counts an upload for a route that does not always store a module, and so is not in the class [Uploads].
+func (g *Edge) ChargeUpload(c *Call) error {
+	q := g.limits.of(Uploads)
+	return c.limited(q, g.limits.take(limitKey{class: Uploads, kind: 'u', who: c.Who.User}, q))
+}
+
 // ChargeKey counts a request under a key that allows so many a second, on average over ten.
 func (g *Edge) ChargeKey(c *Call, key [16]byte, rate int) error {
 	const seconds = 10

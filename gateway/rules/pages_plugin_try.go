@@ -13,15 +13,28 @@ import (
 // playground is what the page shows on which a text is tried.
 type playground struct {
 	pluginTop
-	Digest, Kind, Headline, Text, Config string // in the form
-	From                                 string // which config that is, if the form begins with one
-	Author, Days, Locale                 string
-	Approved, Rejected, Held, Reports    string
-	Kinds                                []string
-	Result                               *api.Tried
-	Tried                                *domain.PluginVersion
-	HeadlineMarks, TextMarks             []web.Piece // with the words that the config names
-	Marked                               bool
+	Sample
+	Digest, Config           string // in the form
+	From                     string // which config that is, if the form begins with one
+	Kinds                    []string
+	Result                   *api.Tried
+	Tried                    *domain.PluginVersion
+	HeadlineMarks, TextMarks []web.Piece // with the words that the config names
+	Marked                   bool
+}
+
+// Sample holds the form fields that describe an item on which a rule is tried.
+type Sample struct {
+	Kind, Headline, Text              string
+	Author, Days, Locale              string
+	Approved, Rejected, Held, Reports string
+}
+
+// SampleOf returns the sample as it was typed.
+func SampleOf(f *edge.Form) Sample {
+	return Sample{Kind: f.Get("kind"), Headline: f.Get("title"), Text: f.Get("text"),
+		Author: f.Get("author"), Days: f.Get("days"), Locale: f.Get("locale"),
+		Approved: f.Get("approved"), Rejected: f.Get("rejected"), Held: f.Get("held"), Reports: f.Get("reports")}
 }
 
 // Shown are the versions that can be tried.
@@ -81,9 +94,7 @@ func (g *Handlers) TryForm(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	p.Digest, p.Kind, p.Headline, p.Text, p.Config = f.Get("digest"), f.Get("kind"), f.Get("title"), f.Get("text"), f.Get("config")
-	p.Author, p.Days, p.Locale = f.Get("author"), f.Get("days"), f.Get("locale")
-	p.Approved, p.Rejected, p.Held, p.Reports = f.Get("approved"), f.Get("rejected"), f.Get("held"), f.Get("reports")
+	p.Digest, p.Config, p.Sample = f.Get("digest"), f.Get("config"), SampleOf(f)
 	if err := p.judge(g, c, f); err != nil {
 		return g.ShowAgain(c, err, func(status int, fs *web.Faults) error { return g.showTry(c, status, p, fs) })
 	}
@@ -114,7 +125,7 @@ func (p *playground) judge(g *Handlers, c *edge.Call, f *edge.Form) error {
 
 // trialOf reads the form of a trial.
 func trialOf(f *edge.Form) (*tryInput, error) {
-	in := &tryInput{Title: f.Get("title"), Text: f.Get("text"), Author: f.Get("author"), Locale: f.Get("locale")}
+	in, sampleErr := sampleInput(f)
 	var err error
 	if in.Digest, err = formDigest(f, "digest"); err != nil {
 		return nil, err
@@ -122,6 +133,12 @@ func trialOf(f *edge.Form) (*tryInput, error) {
 	if in.Config, err = formConfig(f); err != nil {
 		return nil, err
 	}
+	return in, sampleErr
+}
+
+// sampleInput parses the fields of a [Sample]. The result is not nil, even with an error.
+func sampleInput(f *edge.Form) (*tryInput, error) {
+	in := &tryInput{Title: f.Get("title"), Text: f.Get("text"), Author: f.Get("author"), Locale: f.Get("locale")}
 	var faults domain.Fields
 	if in.Kind.UnmarshalText([]byte(f.Get("kind"))) != nil {
 		faults.Add("kind", "The kind must be post or comment.")

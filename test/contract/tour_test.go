@@ -46,6 +46,7 @@ func tour(w *world) []visitor {
 			{"playground", "/plugins/spam/try"}, {"lists", "/plugins/blocklist/lists?text=see+bit.ly%2Fx"},
 			{"conditions", "/plugins/conditions/conditions"}, {"rule-builder", "/moderation/rules?space=my-game"},
 			{"rule-from-ticket", "/moderation/rules/edit?ticket=" + w.held},
+			{"script-new", "/plugins/scripts/new"}, {"script-editor", "/plugins/scripts/edit"},
 			{"shadow", "/plugins/spam/change/shadow"}, {"canary", "/plugins/spam/change/canary"},
 			{"promote", "/plugins/spam/change/promote"}, {"retire", "/plugins/spam/change/retire"},
 			{"backtest", "/plugins/backtests/" + w.backtest}, {"decisions", "/decisions"},

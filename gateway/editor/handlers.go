@@ -1,0 +1,106 @@
+// Package editor serves the admin pages on which operators write JavaScript plugins.
+//
+// The server keeps no draft: every request carries the project's files, and every response shows them again. Trying a
+// sample and running tests store nothing. Saving builds an ordinary module and hands it to package rules, like an
+// upload. The pages work without JavaScript; static/script_editor.js replaces their text areas with CodeMirror, which
+// is bundled from the codemirror directory.
+package editor
+
+import (
+	"net/http"
+	"slices"
+
+	"ticketing/domain"
+	"ticketing/gateway/edge"
+	"ticketing/gateway/rules"
+	"ticketing/gateway/web"
+)
+
+// Handlers serves the script editor. The routes are in package gateway.
+type Handlers struct {
+	*web.Web
+	rules *rules.Handlers
+}
+
+// New returns the handlers.
+func New(w *web.Web, rules *rules.Handlers) *Handlers { return &Handlers{w, rules} }
+
+// scripts returns the script service. A program that embeds the gateway may not provide one.
+func (g *Handlers) scripts() (domain.ScriptService, error) {
+	if g.Services.Scripts == nil {
+		return nil, edge.NotFound()
+	}
+	return g.Services.Scripts, nil
+}
+
+// NewPage lists the templates.
+func (g *Handlers) NewPage(c *edge.Call) error {
+	scripts, err := g.scripts()
+	if err != nil {
+		return err
+	}
+	templates, err := scripts.Templates()
+	if err != nil {
+		return err
+	}
+	return g.Render(c, http.StatusOK, "script_new.html",
+		web.View{Title: "New script", Assets: []string{"script_editor.css"}, Data: templates})
+}
+
+// EditorPage opens the template or the plugin that the query names.
+func (g *Handlers) EditorPage(c *edge.Call) error {
+	p, err := g.newPage(c)
+	if err != nil {
+		return err
+	}
+	if name := p.query.Get("plugin"); name != "" {
+		err = g.openPlugin(c, p, name)
+	} else {
+		err = g.openTemplate(p, p.query.Get("template"))
+	}
+	if err != nil {
+		return err
+	}
+	return g.show(c, http.StatusOK, p, nil)
+}
+
+func (g *Handlers) openTemplate(p *page, name string) error {
+	templates, err := g.Services.Scripts.Templates()
+	if err != nil {
+		return err
+	}
+	i := slices.IndexFunc(templates, func(t domain.ScriptTemplate) bool { return t.Name == name || name == "" })
+	if i < 0 {
+		return edge.NotFound()
+	}
+	p.Name, p.project = templates[i].Name, templates[i].Project
+	return nil
+}
+
+// openPlugin opens the version that the query names, or else the newest one.
+func (g *Handlers) openPlugin(c *edge.Call, p *page, name string) error {
+	stored, err := readPlugin(c, name)
+	if err != nil {
+		return err
+	}
+	v := stored.newest()
+	if digest := p.query.Get("version"); digest != "" {
+		v = stored.version(digest)
+	}
+	if v == nil {
+		return edge.NotFound()
+	}
+	if p.project, err = g.Services.Scripts.Source(c.Context(), v.Digest); err != nil {
+		return domain.Wrap("editor.openPlugin", err)
+	}
+	p.Name, p.Origin = name, "Based on "+v.Version+"."
+	if newest := stored.newest(); newest != v {
+		p.Origin += " The newest version is " + newest.Version + "."
+	}
+	if config := stored.configInUse(v.Digest); config != "" && !sameJSON(config, p.project.Config) {
+		p.project.Config = config
+		p.Origin += " The config is the one that the rule uses now."
+	}
+	p.rebase(stored)
+	return nil
+}

@@ -1,0 +1,135 @@
+package editor_test
+
+import (
+	"bytes"
+	"io"
+	"maps"
+	"net/http"
+	"net/url"
+	"slices"
+	"strings"
+	"testing"
+
+	"ticketing/config"
+	"ticketing/domain"
+	"ticketing/test/testutil/htmlform"
+	"ticketing/test/testutil/testserver"
+)
+
+const (
+	draftPath = "/plugins/scripts/edit"
+	savePath  = "/plugins/scripts/save"
+)
+
+// shouting holds text in capital letters, and has one test.
+var shouting = domain.ScriptProject{
+	Script: `import { config } from "ticketing"
+
+export default function (item) {
+	console.log("length", item.text.length)
+	if (item.text.length >= config.least && item.text === item.text.toUpperCase()) {
+		return { action: "hold", labels: ["caps"], detail: "Please do not </textarea> shout." }
+	}
+}
+`,
+	Manifest: `{"name": "shouting", "abi": "ticketing/1"}`,
+	Tests:    `[{"name": "loud", "item": {"text": "HELLO THERE"}, "want": {"action": "hold"}}]`,
+	Config:   `{"least": 5}`,
+}
+
+// A page is what the operator's browser has loaded, without JavaScript.
+type page struct {
+	t      *testing.T
+	site   *testserver.Site
+	status int
+	path   string
+	body   []byte
+	text   string
+	form   url.Values
+}
+
+// start starts a server, and opens the editor for a new script.
+func start(t *testing.T, changes ...func(*config.Config)) *page {
+	return (&page{t: t, site: testserver.Start(t, changes...)}).open(draftPath)
+}
+
+func must[T any](v T, err error) T {
+	if err != nil {
+		panic(err)
+	}
+	return v
+}
+
+func (p *page) open(path string) *page { return p.request(http.MethodGet, path, "") }
+
+// set returns the page with pairs of field names and values typed into its form.
+func (p *page) set(changes ...string) *page {
+	typed := *p
+	typed.form = maps.Clone(p.form)
+	for pair := range slices.Chunk(changes, 2) {
+		typed.form.Set(pair[0], pair[1])
+	}
+	return &typed
+}
+
+func (p *page) write(name string, s domain.ScriptProject) *page {
+	return p.set("name", name, "script", s.Script, "tests", s.Tests, "config", s.Config,
+		"manifest", strings.Replace(s.Manifest, "shouting", name, 1))
+}
+
+func (p *page) project() domain.ScriptProject {
+	f := p.form
+	return domain.ScriptProject{Script: f.Get("script"), Manifest: f.Get("manifest"), Tests: f.Get("tests"),
+		Config: f.Get("config")}
+}
+
+// press submits the form with a button. If the response is the editor again, it must have kept what was typed.
+func (p *page) press(button string) *page {
+	p.t.Helper()
+	path := draftPath
+	if button == "save" || button == "backtest" || button == "shadow" {
+		path = savePath
+	}
+	next := p.request(http.MethodPost, path, strings.ReplaceAll(p.set("do", button).form.Encode(), "%0A", "%0D%0A"))
+	for _, field := range []string{"name", "script", "manifest", "config", "tests", "text"} {
+		changes := button == "add-test" && field == "tests" || button == "download" && next.status == http.StatusOK
+		if next.path == path && !changes && next.form.Get(field) != p.form.Get(field) {
+			p.t.Errorf("%s changed %s to %q", button, field, next.form.Get(field))
+		}
+	}
+	return next
+}
+
+func (p *page) request(method, path, body string) *page {
+	req := must(http.NewRequestWithContext(p.t.Context(), method, p.site.URL+path, strings.NewReader(body)))
+	req.Header = http.Header{"Content-Type": {"application/x-www-form-urlencoded"},
+		"Authorization": {"Bearer " + p.site.Operator.Token()}}
+	resp := must(http.DefaultClient.Do(req))
+	defer resp.Body.Close()
+	next := &page{t: p.t, site: p.site, status: resp.StatusCode, path: resp.Request.URL.Path}
+	next.body = must(io.ReadAll(resp.Body))
+	next.text, next.form = htmlform.Parse(p.t, bytes.NewReader(next.body), "script-form")
+	next.text, _, _ = strings.Cut(next.text, "Script API reference")
+	return next
+}
+
+// shows checks the page's status and that it contains some texts.
+func (p *page) shows(status int, texts ...string) *page {
+	p.t.Helper()
+	missing := slices.DeleteFunc(texts, func(s string) bool { return strings.Contains(p.text, s) })
+	if p.status != status || len(missing) > 0 {
+		p.t.Fatalf("%s has status %d, want %d, and lacks %q:\n%s", p.path, p.status, status, missing, p.text)
+	}
+	return p
+}
+
+// hasVersions checks how many versions a plugin has, and returns them.
+func (p *page) hasVersions(name string, want int) []domain.PluginVersion {
+	p.t.Helper()
+	all := must(p.site.Operator.Plugins(p.t.Context()))
+	all = slices.DeleteFunc(all, func(v domain.PluginVersion) bool { return v.Name != name })
+	if len(all) != want {
+		p.t.Fatalf("%s has %d versions, want %d", name, len(all), want)
+	}
+	return all
+}

@@ -1,0 +1,156 @@
+package editor
+
+import (
+	"net/url"
+
+	"ticketing/domain"
+	"ticketing/gateway/edge"
+	"ticketing/gateway/rules"
+	"ticketing/gateway/web"
+)
+
+// page is the state of the editor.
+type page struct {
+	rules.Sample
+	Name         string
+	Origin       string // says which version was opened
+	Base         string // digest of the plugin's newest version that the operator knows of; empty for a new plugin
+	RuleVersion  uint64 // likewise, the Changed of its rule
+	Shadow       string // the version that runs as the shadow
+	Declarations string
+	Newer        *newerVersion
+
+	Problem  *problem
+	Tried    *tried
+	Tested   bool
+	Results  []domain.ScriptResult // of the tests
+	NewTests string                // the tests file, if the request added a test
+
+	project domain.ScriptProject
+	query   url.Values
+}
+
+// newerVersion is a version that was saved while the editor was open.
+type newerVersion struct {
+	Version string
+	Files   []file // those that differ from the editor's
+}
+
+// file is one text area of the editor.
+type file struct{ Field, Label, Hint, Text string }
+
+func filesOf(p domain.ScriptProject) []file {
+	return []file{
+		{"script", "Script", "Exports one function from item to verdict.", p.Script},
+		{"config", "Config", "JSON settings, such as word lists. Operators can change them later.", p.Config},
+		{"tests", "Tests", "Samples with their expected verdicts. A version must pass all of them.", p.Tests},
+		{"manifest", "Manifest", "The name, the description, and the schema of the config.", p.Manifest},
+	}
+}
+
+func (g *Handlers) newPage(c *edge.Call) (*page, error) {
+	scripts, err := g.scripts()
+	if err != nil {
+		return nil, err
+	}
+	p := &page{Declarations: scripts.Declarations(), query: url.Values{}}
+	for _, name := range []string{"plugin", "version", "template"} {
+		value, err := c.Query(name)
+		if err != nil {
+			return nil, err
+		}
+		if value != "" {
+			p.query.Set(name, value)
+		}
+	}
+	return p, nil
+}
+
+// readForm returns the editor as it was submitted.
+func (g *Handlers) readForm(c *edge.Call) (*page, *edge.Form, error) {
+	p, err := g.newPage(c)
+	if err != nil {
+		return nil, nil, err
+	}
+	f, err := c.Form()
+	if err != nil {
+		return nil, nil, err
+	}
+	p.Name, p.Base, p.Sample = f.Get("name"), f.Get("base"), rules.SampleOf(f)
+	p.project = domain.ScriptProject{Script: f.Get("script"), Manifest: f.Get("manifest"), Tests: f.Get("tests"),
+		Config: f.Get("config")}
+	p.RuleVersion, err = edge.FormVersion(f)
+	return p, f, err
+}
+
+// applyName checks the plugin name. A new plugin also gets it in its manifest, in place of the template's name.
+func (p *page) applyName() error {
+	err := domain.CheckPluginName(p.Name)
+	if err == nil && p.Base == "" {
+		p.project.Manifest = withName(p.project.Manifest, p.Name)
+	}
+	return err
+}
+
+// rebase records that the operator has seen the plugin's current state.
+func (p *page) rebase(stored *plugin) {
+	p.Base, p.RuleVersion, p.Shadow = stored.newest().Digest.String(), stored.rule.Changed, ""
+	if stored.rule.Shadow != nil {
+		p.Shadow = stored.rule.Shadow.Version
+	}
+}
+
+// Query is the query that opened the editor. The form keeps it, because browsers store drafts by the form's URL.
+func (p *page) Query() string {
+	if len(p.query) == 0 {
+		return ""
+	}
+	return "?" + p.query.Encode()
+}
+
+// Files returns the text areas.
+func (p *page) Files() []file { return filesOf(p.project) }
+
+// Actions returns the verdicts that a test can expect.
+func (p *page) Actions() []string { return []string{"none", "allow", "flag", "hold", "reject"} }
+
+// Failing counts the tests that failed.
+func (p *page) Failing() (n int) {
+	for _, r := range p.Results {
+		if r.Fault != nil {
+			n++
+		}
+	}
+	return n
+}
+
+func (g *Handlers) show(c *edge.Call, status int, p *page, f *web.Faults) error {
+	title := "New script"
+	if p.Base != "" {
+		title = "Edit " + p.Name
+	}
+	return g.Render(c, status, "script_editor.html", web.View{Title: title, Faults: f, Data: p,
+		Assets: []string{"script_editor.css", "codemirror.min.js", "script_completion.js", "script_editor.js"}})
+}
+
+// showError shows the editor again with the reason for a refusal. Unlike other forms it does so for every error,
+// because an error page would lose the script.
+func (g *Handlers) showError(c *edge.Call, p *page, err error) error {
+	show := func(status int, f *web.Faults) error {
+		if p.Problem == nil && p.Failing() == 0 && !f.Calm {
+			p.Problem = problemOf(f)
+		}
+		if c.Request.Header.Peek("HX-Request") != nil { // only the output panel is replaced
+			f = nil
+		}
+		return g.show(c, status, p, f)
+	}
+	switch kind := domain.KindOf(err); kind {
+	case domain.Internal:
+		g.Log.Warn("request failed", "request", edge.RequestID(c.RequestCtx), "route", c.Route.Pattern, "error", err)
+		fallthrough
+	case domain.Forbidden, domain.NotFound:
+		return show(edge.StatusFor(kind), &web.Faults{General: edge.Sentence(err)})
+	}
+	return g.ShowAgain(c, err, show)
+}

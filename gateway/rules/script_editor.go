@@ -1,0 +1,70 @@
+package rules
+
+import (
+	"cmp"
+
+	"ticketing/domain"
+	"ticketing/gateway/edge"
+	"ticketing/gateway/web"
+)
+
+// This file lets the script editor use the same code as the pages of a plugin.
+
+// Upload registers a module and counts it against the rate limit for uploads. Uploading is idempotent, so it leaves the
+// request's idempotency key to the command that follows.
+func (g *Handlers) Upload(c *edge.Call, name string, module []byte) (v domain.PluginVersion, existed bool, err error) {
+	if err := g.ChargeUpload(c); err != nil {
+		return v, false, err
+	}
+	return g.register(c, c.FreshMeta(), name, module)
+}
+
+// Backtest starts a backtest of a version, and redirects to its page.
+func (g *Handlers) Backtest(c *edge.Call, v *domain.PluginVersion, config []byte) error {
+	b, err := g.queueBacktest(c, &backtestInput{Rule: v.Name, Digest: v.Digest, Config: config})
+	if err != nil {
+		return err
+	}
+	return c.SeeOther("/plugins/backtests/" + b.ID.String())
+}
+
+// StartShadow gives a rule a shadow, and redirects to the plugin's page. For a new rule, only the name is set.
+func (g *Handlers) StartShadow(c *edge.Call, r *domain.Rule, shadow *domain.Candidate) error {
+	cmd := unchanged(r)
+	cmd.Shadow = shadow
+	if _, err := g.change(c, cmd); err != nil {
+		return err
+	}
+	if r.Active.IsZero() {
+		return web.SeeNotice(c, "/plugins/"+r.Name, "watching")
+	}
+	return web.SeeNotice(c, "/plugins/"+r.Name, "shadowed")
+}
+
+// FormConfig returns a form's config field as a rule would store it. A blank field is the empty object.
+func FormConfig(f *edge.Form) ([]byte, error) {
+	value, err := formConfig(f)
+	if err = cmp.Or(err, checkConfig("config", &value)); err != nil || len(value) == 0 {
+		return []byte("{}"), err
+	}
+	config := []byte(value)
+	err = understood("config", &config)
+	return config, err
+}
+
+// SampleItem returns the item that the fields of a [Sample] describe.
+func SampleItem(c *edge.Call, f *edge.Form) (*domain.Item, error) {
+	in, err := sampleInput(f)
+	if err = cmp.Or(err, in.check()); err != nil {
+		return nil, err
+	}
+	item := in.item(c)
+	item.Author.Name = in.Author // as in a golden test, which knows nothing of the operator
+	return item, nil
+}
+
+// HasScript reports whether the viewer can open a version in the script editor.
+func (p *pluginTop) HasScript(v domain.PluginVersion) bool {
+	scripts := p.call.Edge.Services.Scripts
+	return scripts != nil && scripts.IsScript(v.Manifest) && p.call.MayOpen("/plugins/scripts/edit", p.space)
+}
