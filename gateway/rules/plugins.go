@@ -71,8 +71,10 @@ func (g *Handlers) upload(c *edge.Call, name string, module []byte) (v domain.Pl
 	return g.register(c, meta, name, module)
 }
 
-func (g *Handlers) register(c *edge.Call, meta domain.Meta, name string, module []byte) (domain.PluginVersion, bool, error) {
-	v, existed, err := g.Services.Plugins.Upload(c.Context(), domain.UploadPlugin{Meta: meta, By: c.Who.Principal(), Name: name, Module: module})
+func (g *Handlers) register(c *edge.Call, meta domain.Meta, name string, module []byte) (
+	domain.PluginVersion, bool, error) {
+	v, existed, err := g.Services.Plugins.Upload(c.Context(), domain.UploadPlugin{Meta: meta, By: c.Who.Principal(),
+		Name: name, Module: module})
 	if kind := domain.KindOf(err); kind == domain.Invalid || kind == domain.TooLarge {
 		g.Audit(c, slog.LevelWarn, "module refused", c.Who.User, slog.String("plugin", name), slog.String("digest", domain.DigestOf(module).String()),
 			slog.Int("bytes", len(module)), slog.String("reason", err.Error()))

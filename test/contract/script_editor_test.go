@@ -23,7 +23,8 @@ export default function (item) {
 
 // inEditor is a JavaScript expression for an element of a file's CodeMirror editor.
 func inEditor(file, selector string) string {
-	return fmt.Sprintf(`document.querySelector("#file-%s .codemirror").shadowRoot.querySelector(%s)`, file, quoted(selector))
+	return fmt.Sprintf(`document.querySelector("#file-%s .codemirror").shadowRoot.querySelector(%s)`,
+		file, quoted(selector))
 }
 
 func (b *tab) editorShows(file, selector, text string) {
