@@ -39,7 +39,7 @@ func start(tb testing.TB, extraConfig string) string {
 	if err != nil {
 		tb.Fatal(err)
 	}
-	config := fmt.Sprintf("version: 0.1\nlog: {level: fatal, accesslog: {disabled: true}}\n"+
+	config := fmt.Sprintf("version: 0.1\nlog: {level: error, accesslog: {disabled: true}}\n"+
 		"storage: {inmemory: {}}\nhttp: {addr: %q}\n%s", address, extraConfig)
 	cmd := exec.CommandContext(tb.Context(), "docker-registry", "serve", writeFile(tb, "config.yml", config))
 	cmd.Stderr = tb.Output()
