@@ -127,6 +127,7 @@ var foreign = map[string][]string{
 	"github.com/golang-jwt/jwt":             {"gateway"},
 	"github.com/wneessen/go-mail":           {"internal/mail"},
 	"github.com/emersion/go-smtp":           {"test/testutil/mailtest"},
+	"oras.land/oras-go":                     {"plugins/oci"},
 	"github.com/spf13/cobra":                {"cmd/ticketing"},
 	"github.com/yuin/goldmark":              {"internal/text/markdown"},
 	"github.com/microcosm-cc/bluemonday":    {"internal/text/markdown"},
