@@ -17,7 +17,6 @@ import (
 	"ticketing/client"
 	"ticketing/domain"
 	"ticketing/internal/textfile"
-	"ticketing/plugins/authoring"
 	"ticketing/plugins/host"
 	"ticketing/plugins/preset"
 )
@@ -25,6 +24,7 @@ import (
 func (a *app) plugin() *cobra.Command {
 	return group("plugin", "Develop, deploy and monitor moderation plugins",
 		a.pluginNew(), a.pluginBuild(), a.pluginPack(), a.pluginTest(), a.pluginInspect(),
+		a.pluginPublish(), a.pluginInstall(),
 		a.pluginPush(), inSpace(a.pluginList()), inSpace(a.pluginActivate()), inSpace(a.pluginShadow()),
 		a.pluginCanary(), inSpace(a.pluginPromote()), inSpace(a.pluginRollback()), inSpace(a.pluginRetire()), a.pluginResume(),
 		inSpace(a.pluginWords()), inSpace(a.pluginHistory()), inSpace(a.pluginLogs()),
@@ -49,67 +49,6 @@ func (a *app) pluginCommand(use, short string, args cobra.PositionalArgs,
 		return do(c.Context(), api, args, asJSON)
 	}
 	return c
-}
-
-func (a *app) pluginPush() *cobra.Command {
-	return a.pluginCommand("push NAME FILE", "Upload a WebAssembly module as a new plugin version", between(2, 2),
-		func(ctx context.Context, api *client.Client, args []string, asJSON bool) error {
-			if err := authoring.CheckName(args[0]); err != nil {
-				return err
-			}
-			module, err := readModule(args[1])
-			if err != nil {
-				return err
-			}
-			v, existed, err := api.Upload(ctx, args[0], module)
-			if err != nil {
-				return err
-			}
-			if asJSON {
-				return a.json(v)
-			}
-			verb := "uploaded"
-			if existed {
-				verb = "the server already has"
-			}
-			_, err = fmt.Fprintf(a.out, "%s %s %s, %d bytes, %s\n%s\n",
-				verb, v.Name, v.Version, v.Size, v.State, v.Digest)
-			if err != nil {
-				return err
-			}
-			if own := v.Manifest.Name; own != "" && own != v.Name {
-				_, err = fmt.Fprintf(a.out,
-					"the manifest names the plugin %s, but it was uploaded as a version of %s\n",
-					printable(own), v.Name)
-				if err != nil {
-					return err
-				}
-			}
-			if err := a.printGaps(v.Gaps); err != nil {
-				return err
-			}
-			if v.State == domain.VersionRejected {
-				return fmt.Errorf("%s %s was rejected: %s", v.Name, v.Version, v.Reason)
-			}
-			if v.Reason != "" {
-				_, err = fmt.Fprintf(a.out, "%s\n", v.Reason)
-			}
-			return err
-		})
-}
-
-// readModule reads a module's file. How large a module may be is for the server to say, as far as any takes it.
-func readModule(path string) ([]byte, error) {
-	info, err := os.Stat(path)
-	if err != nil {
-		return nil, fmt.Errorf("%s: %w", path, cause(err))
-	}
-	if !info.Mode().IsRegular() || info.Size() > domain.MaxModule {
-		return nil, fmt.Errorf(
-			"%s: must be a regular file of at most %d bytes, the largest module size that a server can accept", path,
-			domain.MaxModule)
-	}
-	return os.ReadFile(path)
 }
 
 // cause strips the path off an error of package os: we say it ourselves.

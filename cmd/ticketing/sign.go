@@ -41,22 +41,27 @@ func (a *app) pluginSign() *cobra.Command {
 				if v.Digest.String() != digest {
 					continue
 				}
-				public := key.Public().(ed25519.PublicKey)
-				signed, err := api.Sign(ctx, v.Name, v.Digest, domain.KeyID(public),
-					ed25519.Sign(key, domain.SignedMessage(v.Digest, v.Name, v.Manifest.Version)))
+				s := signVersion(key, v.Digest, v.Name, v.Manifest.Version)
+				signed, err := api.Sign(ctx, v.Name, v.Digest, s.Key, s.Sig)
 				if err != nil {
 					return err
 				}
 				if asJSON {
 					return a.json(signed)
 				}
-				_, err = fmt.Fprintf(a.out, "signed %s %s with key %s\n", v.Name, v.Version, domain.KeyID(public))
+				_, err = fmt.Fprintf(a.out, "signed %s %s with key %s\n", v.Name, v.Version, s.Key)
 				return err
 			}
 			return fmt.Errorf("version %s of %s no longer exists on the server", args[1], args[0])
 		})
 	c.Flags().StringVar(&file, "key", "", "file with the Ed25519 private key (PEM, PKCS #8)")
 	return c
+}
+
+// signVersion signs a module under a plugin name and the author's version string.
+func signVersion(key ed25519.PrivateKey, module domain.Digest, name, version string) domain.Signature {
+	return domain.Signature{Key: domain.KeyID(key.Public().(ed25519.PublicKey)),
+		Sig: ed25519.Sign(key, domain.SignedMessage(module, name, version))}
 }
 
 func (a *app) pluginKeys() *cobra.Command {
