@@ -193,3 +193,39 @@ func TestDefaultLimitsSuitTheLargestScriptAndPost(t *testing.T) {
 		t.Errorf("got %+v", o)
 	}
 }
+
+// The script grows, shrinks and frees blocks of all sizes in a fixed random order, and checks that none overlap.
+func TestHeapKeepsBlocksApart(t *testing.T) {
+	r := start(t, domain.ScriptProject{Script: `export default () => {
+		let seed = 1, checked = 0
+		const next = n => (seed = seed * 48271 % 2147483647) % n
+		const blocks = Array.from({ length: 64 }, () => new ArrayBuffer(0))
+		for (let step = 0; step < 1500; step++) {
+			const i = next(blocks.length), old = new Uint8Array(blocks[i])
+			for (const at of [0, old.length >> 1, old.length - 1]) {
+				if (old.length && old[at] !== i + 1) throw new Error("block " + i + " was overwritten")
+			}
+			const size = 1 + next(2 ** next(13))
+			blocks[i] = next(2) ? blocks[i].transfer(size) : new ArrayBuffer(size)
+			new Uint8Array(blocks[i]).fill(i + 1)
+			checked++
+		}
+		return { code: checked }
+	}`})
+	if o := r.run("x"); o.Code != 1500 {
+		t.Errorf("failure %q, log %q", o.Failure, r.log())
+	}
+}
+
+func TestScriptsKeepTheirOwnMemoryLimits(t *testing.T) {
+	const script = `export default () => ({ code: new ArrayBuffer(20 << 20).byteLength >> 20 })`
+	small := start(t, domain.ScriptProject{Script: script})
+	large := start(t, domain.ScriptProject{Script: script,
+		Manifest: `{"name": "test", "abi": "ticketing/1", "limits": {"memoryPages": 512}}`})
+	if o := large.run("x"); o.Code != 20 {
+		t.Errorf("with 32 MiB: %+v", o)
+	}
+	if o := small.run("x"); o.Failure != "memory" {
+		t.Errorf("with 16 MiB: %+v", o)
+	}
+}
