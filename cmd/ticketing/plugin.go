@@ -24,7 +24,7 @@ import (
 func (a *app) plugin() *cobra.Command {
 	return group("plugin", "Develop, deploy and monitor moderation plugins",
 		a.pluginNew(), a.pluginBuild(), a.pluginPack(), a.pluginTest(), a.pluginInspect(),
-		a.pluginPublish(), a.pluginInstall(),
+		a.pluginDev(), a.pluginPublish(), a.pluginInstall(),
 		a.pluginPush(), inSpace(a.pluginList()), inSpace(a.pluginActivate()), inSpace(a.pluginShadow()),
 		a.pluginCanary(), inSpace(a.pluginPromote()), inSpace(a.pluginRollback()), inSpace(a.pluginRetire()), a.pluginResume(),
 		inSpace(a.pluginWords()), inSpace(a.pluginHistory()), inSpace(a.pluginLogs()),

@@ -1,0 +1,190 @@
+package authoring
+
+import (
+	"bytes"
+	"encoding/csv"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+
+	"ticketing/domain"
+	"ticketing/internal/textfile"
+)
+
+// Limits of a sample file, which is evaluated again on every save.
+const (
+	maxSampleRows  = 20_000
+	maxSampleBytes = 32 << 20
+)
+
+// A Sample is an item without an expected verdict.
+type Sample struct {
+	Item domain.GoldenItem
+	Line int // where it starts in its file
+}
+
+// startsJSON matches the start of an object, or of an array of objects or strings.
+var startsJSON = regexp.MustCompile(`^\s*(\[\s*["{]|\{\s*")`)
+
+// ReadSamples reads plain text with one sample on each line, CSV with a header, JSON Lines or a JSON array. It detects
+// the format from the file's name and content. textColumn names the column or property that holds the text; if it is
+// empty, the usual names are tried. Entries without text are skipped.
+func ReadSamples(r io.Reader, name, textColumn string) (samples []Sample, err error) {
+	data, err := readText(r)
+	if err != nil {
+		return nil, err
+	}
+	columns := []string{"text", "content", "comment", "comment_text", "body", "message"}
+	if textColumn != "" {
+		columns = []string{textColumn}
+	}
+	firstLine, _, _ := strings.Cut(strings.TrimSpace(string(data)), "\n")
+	header, _ := textfile.NewHeader(firstLine) // if it is not a header, it has no columns
+	hasColumn := header.Column(columns...) >= 0
+	extension := filepath.Ext(strings.TrimSuffix(strings.ToLower(name), ".gz"))
+	isCSV := textColumn != "" || extension == ".csv" || extension == ".tsv"
+	switch {
+	case startsJSON.Match(data) || slices.Contains([]string{".json", ".jsonl", ".ndjson"}, extension):
+		samples, err = jsonSamples(data, columns)
+	case isCSV && hasColumn && header.Width() == 1:
+		samples, err = columnSamples(data)
+	case isCSV || hasColumn && header.Width() > 1:
+		samples, err = tableSamples(data, columns)
+	default:
+		samples = lineSamples(data)
+	}
+	samples = slices.DeleteFunc(samples, func(s Sample) bool { return strings.TrimSpace(s.Item.Text) == "" })
+	switch {
+	case err != nil:
+		return nil, err
+	case len(samples) == 0:
+		return nil, errors.New("no samples found; in CSV or JSON, name the column or property with --text")
+	case len(samples) > maxSampleRows:
+		return nil, fmt.Errorf("the file has %d samples, and the limit is %d", len(samples), maxSampleRows)
+	}
+	return samples, nil
+}
+
+// readText returns a file's text as UTF-8.
+func readText(r io.Reader) ([]byte, error) {
+	text, err := textfile.Open(r, "")
+	if err != nil {
+		return nil, err
+	}
+	data, err := io.ReadAll(io.LimitReader(textfile.UTF8(text), maxSampleBytes+1))
+	if len(data) > maxSampleBytes {
+		return nil, fmt.Errorf("the file has more than %d MiB of text", maxSampleBytes>>20)
+	}
+	return data, err
+}
+
+func lineSamples(data []byte) (samples []Sample) {
+	number := 0
+	for line := range strings.Lines(string(data)) {
+		number++
+		if text := strings.TrimRight(line, "\r\n"); text != "" {
+			samples = append(samples, Sample{domain.GoldenItem{Text: text}, number})
+		}
+	}
+	return samples
+}
+
+// columnSamples reads CSV that has a single column, in which a comma separates nothing.
+func columnSamples(data []byte) (samples []Sample, err error) {
+	r := csv.NewReader(bytes.NewReader(data))
+	r.LazyQuotes, r.FieldsPerRecord = true, -1
+	for isHeader := true; ; isHeader = false {
+		fields, err := r.Read()
+		if errors.Is(err, io.EOF) {
+			return samples, nil
+		} else if err != nil {
+			return nil, err
+		}
+		if line, _ := r.FieldPos(0); !isHeader {
+			samples = append(samples, Sample{domain.GoldenItem{Text: strings.Join(fields, ",")}, line})
+		}
+	}
+}
+
+func tableSamples(data []byte, textColumns []string) (samples []Sample, err error) {
+	t, err := textfile.NewTable(bytes.NewReader(data))
+	if err != nil {
+		return nil, err
+	}
+	text, title, author := t.Column(textColumns...), t.Column("title"), t.Column("author")
+	if text < 0 {
+		return nil, fmt.Errorf("no column is named %q; choose one of these with --text: %v", textColumns[0], &t.Header)
+	}
+	for {
+		if err := t.Next(); errors.Is(err, io.EOF) {
+			return samples, nil
+		} else if err != nil {
+			return nil, fmt.Errorf("line %d: %w", t.Line(), err)
+		}
+		item := domain.GoldenItem{Text: t.Value(text), Title: t.Value(title), Author: t.Value(author)}
+		samples = append(samples, Sample{item, t.Line()})
+	}
+}
+
+func jsonSamples(data []byte, textProperties []string) (samples []Sample, err error) {
+	d := json.NewDecoder(bytes.NewReader(data))
+	if bytes.HasPrefix(bytes.TrimSpace(data), []byte("[")) {
+		_, _ = d.Token() // the bracket
+	}
+	line, counted := 1, 0
+	for d.More() {
+		start := len(data) - len(bytes.TrimLeft(data[d.InputOffset():], " \t\r\n,"))
+		line, counted = line+bytes.Count(data[counted:start], []byte("\n")), start
+		var value any
+		if err := d.Decode(&value); err != nil {
+			return nil, fmt.Errorf("line %d: invalid JSON: %w", line, err)
+		}
+		item, err := jsonItem(value, textProperties)
+		if err != nil {
+			return nil, fmt.Errorf("line %d: %w", line, err)
+		}
+		samples = append(samples, Sample{item, line})
+	}
+	if rest := string(bytes.TrimSpace(data[d.InputOffset():])); rest != "" && rest != "]" {
+		return nil, fmt.Errorf("invalid JSON after line %d: unexpected %.20q", line, rest)
+	}
+	return samples, nil
+}
+
+// jsonItem converts a string, or an object with the properties of a golden test's item. It ignores other properties.
+func jsonItem(value any, textProperties []string) (item domain.GoldenItem, err error) {
+	if text, ok := value.(string); ok {
+		return domain.GoldenItem{Text: text}, nil
+	}
+	object, ok := value.(map[string]any)
+	if !ok {
+		return item, errors.New("a sample must be an object or a string")
+	}
+	properties := map[string]any{}
+	for name, v := range object {
+		properties[strings.ToLower(name)] = v
+	}
+	var text any
+	for _, name := range slices.Backward(textProperties) {
+		if v, ok := properties[strings.ToLower(name)].(string); ok {
+			text = v
+		}
+	}
+	properties["text"] = text
+	if _, ok := properties["author"].(string); !ok { // exports often have an ID or an object here
+		delete(properties, "author")
+	}
+	encoded, _ := json.Marshal(properties) // it was decoded from JSON
+	err = json.Unmarshal(encoded, &item)
+	if mismatch, ok := errors.AsType[*json.UnmarshalTypeError](err); ok {
+		return item, errors.New(textfile.Mismatch(mismatch))
+	} else if err != nil {
+		return item, errors.New(message(err))
+	}
+	return item, nil
+}
