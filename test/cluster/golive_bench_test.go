@@ -2,6 +2,7 @@ package cluster
 
 import (
 	"bytes"
+	"encoding/json"
 	"fmt"
 	"io/fs"
 	"net/http"
@@ -9,23 +10,27 @@ import (
 	"os/exec"
 	"path/filepath"
 	"slices"
+	"strings"
 	"testing"
 	"time"
 
+	"ticketing/domain"
 	"ticketing/test/testutil/checkout"
+	"ticketing/test/testutil/hosttest"
 	"ticketing/test/testutil/toolchain"
 )
 
-// BenchmarkGoLive measures the time from the start of "plugin push", through "plugin activate", until all three nodes
-// have the version. Each iteration deploys changed source code; building it is not measured. The first deployment of a
-// language is reported separately, because it compiles the JavaScript engine. Run it with -benchtime 5x.
+// BenchmarkGoLive measures "plugin push" and "plugin activate" on three nodes, and then checks that every shard uses
+// the new version for its next post. Each iteration deploys changed source code; building it is not measured. The first
+// deployment of a language is reported separately, because it compiles the JavaScript engine. Use -benchtime 5x.
 func BenchmarkGoLive(b *testing.B) {
 	sources := checkout.Path("bench/languages/testdata")
 	langs, err := os.ReadDir(sources)
 	if err != nil {
 		b.Fatal(err)
 	}
-	c := Start(b, Options{})
+	c := Start(b, Options{Shards: 4})
+	authors := c.authorInEachShard(b)
 	for _, lang := range langs {
 		b.Run(lang.Name(), func(b *testing.B) {
 			dir := toolchain.Project(b, lang.Name(), filepath.Join(sources, lang.Name()))
@@ -33,7 +38,9 @@ func BenchmarkGoLive(b *testing.B) {
 			deploy := func() {
 				renumberLabel(b, dir, len(times))
 				toolchain.Build(b, dir)
-				times = append(times, c.goLive(b, "in-"+lang.Name(), filepath.Join(dir, "guest.wasm"), len(times)+1))
+				name, version := "in-"+lang.Name(), fmt.Sprint("v", len(times)+1)
+				times = append(times, c.goLive(b, name, version, filepath.Join(dir, "guest.wasm")))
+				c.checkLive(b, authors, name, version)
 			}
 			deploy()
 			for b.Loop() {
@@ -66,20 +73,49 @@ func renumberLabel(b *testing.B, dir string, n int) {
 	}
 }
 
-func (c *Cluster) goLive(b *testing.B, name, file string, version int) time.Duration {
-	n, op := c.Nodes()[0], c.Operator()
+func (c *Cluster) goLive(b *testing.B, name, version, file string) time.Duration {
+	token := c.Operator().user.present()
 	began := time.Now()
-	for _, args := range [][]string{{"push", name, file}, {"activate", name, fmt.Sprint("v", version)}} {
-		cmd := exec.Command(Binary(b), slices.Concat([]string{"plugin"}, args, []string{"--url", n.URL})...)
-		cmd.Env = append(os.Environ(), "TICKETING_TOKEN="+op.user.present())
+	for _, args := range [][]string{{"plugin", "push", name, file}, {"plugin", "activate", name, version}} {
+		cmd := exec.Command(Binary(b), append(args, "--url", c.Nodes()[0].URL)...)
+		cmd.Env = append(os.Environ(), "TICKETING_TOKEN="+token)
 		if out, err := cmd.CombinedOutput(); err != nil {
 			b.Fatalf("%q: %v: %s", args, err, out)
 		}
 	}
-	generation, _ := op.must(b, n, http.StatusOK, http.MethodGet, "/api/rules", nil).Body["generation"].(float64)
-	c.until("every node has the version", func() bool {
-		s, err := c.Status()
-		return err == nil && generation > 0 && haveRules(uint64(generation))(s) == ""
-	})
 	return time.Since(began)
+}
+
+// checkLive fails unless the version evaluates each author's next post. It then waits for the nodes' background work,
+// so that this does not slow the next iteration.
+func (c *Cluster) checkLive(b *testing.B, authors map[int]*Client, name, version string) {
+	var d domain.Decision
+	for shard, author := range authors {
+		d = c.postAndDecide(b, author)
+		if !slices.ContainsFunc(d.Rules, func(o domain.RuleOutcome) bool { return o.Rule == name && o.Version == version }) {
+			b.Fatalf("shard %d does not run %s %s yet: %+v", shard, name, version, d.Rules)
+		}
+	}
+	c.WaitStatus(time.Minute, haveRules(d.Generation))
+}
+
+func (c *Cluster) authorInEachShard(b *testing.B) map[int]*Client {
+	authors := map[int]*Client{}
+	for n := 0; len(authors) < c.shards; n++ {
+		author := c.SignUp(c.Nodes()[0], fmt.Sprint("author-", n))
+		authors[c.postAndDecide(b, author).Author.Slot().Shard(c.shards)] = author
+	}
+	return authors
+}
+
+func (c *Cluster) postAndDecide(b *testing.B, author *Client) domain.Decision {
+	n := c.Nodes()[0]
+	post := map[string]string{"title": "A walk", "body": strings.ToUpper(hosttest.Clean)}
+	id := author.must(b, n, http.StatusCreated, http.MethodPost, "/api/posts", post).Str("id")
+	var found struct{ Items []domain.Decision }
+	c.until("the post is decided", func() bool {
+		r, err := c.Operator().Do(b.Context(), n, http.MethodGet, "/api/decisions?kind=post&subject="+id, nil)
+		return err == nil && json.Unmarshal([]byte(r.Raw), &found) == nil && len(found.Items) > 0
+	})
+	return found.Items[0]
 }
