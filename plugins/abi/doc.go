@@ -2,7 +2,7 @@
 // (the guest). A plugin is a core WebAssembly module; components are not supported. The package contains the constants
 // and encodings that both sides use, and runs no code.
 //
-// You can write a plugin in any language that compiles to such a module. SDKs for Go and C are in plugins/sdk. This
+// You can write a plugin in any language that compiles to such a module. The SDKs are in plugins/sdk. This
 // reference has everything that an SDK for another language needs. An item is the post or comment being evaluated.
 //
 // # Instance lifecycle
