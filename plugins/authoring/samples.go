@@ -39,25 +39,7 @@ func ReadSamples(r io.Reader, name, textColumn string) (samples []Sample, err er
 	if err != nil {
 		return nil, err
 	}
-	columns := []string{"text", "content", "comment", "comment_text", "body", "message"}
-	if textColumn != "" {
-		columns = []string{textColumn}
-	}
-	firstLine, _, _ := strings.Cut(strings.TrimSpace(string(data)), "\n")
-	header, _ := textfile.NewHeader(firstLine) // if it is not a header, it has no columns
-	hasColumn := header.Column(columns...) >= 0
-	extension := filepath.Ext(strings.TrimSuffix(strings.ToLower(name), ".gz"))
-	isCSV := textColumn != "" || extension == ".csv" || extension == ".tsv"
-	switch {
-	case startsJSON.Match(data) || slices.Contains([]string{".json", ".jsonl", ".ndjson"}, extension):
-		samples, err = jsonSamples(data, columns)
-	case isCSV && hasColumn && header.Width() == 1:
-		samples, err = columnSamples(data)
-	case isCSV || hasColumn && header.Width() > 1:
-		samples, err = tableSamples(data, columns)
-	default:
-		samples = lineSamples(data)
-	}
+	samples, err = parseSamples(data, name, textColumn)
 	samples = slices.DeleteFunc(samples, func(s Sample) bool { return strings.TrimSpace(s.Item.Text) == "" })
 	switch {
 	case err != nil:
@@ -68,6 +50,38 @@ func ReadSamples(r io.Reader, name, textColumn string) (samples []Sample, err er
 		return nil, fmt.Errorf("the file has %d samples, and the limit is %d", len(samples), maxSampleRows)
 	}
 	return samples, nil
+}
+
+func parseSamples(data []byte, name, textColumn string) ([]Sample, error) {
+	columns := []string{"text", "content", "comment", "comment_text", "body", "message"}
+	if textColumn != "" {
+		columns = []string{textColumn}
+	}
+	extension := filepath.Ext(strings.TrimSuffix(strings.ToLower(name), ".gz"))
+	isCSV := textColumn != "" || extension == ".csv" || extension == ".tsv"
+	line, width, comma := findHeader(data, columns)
+	switch {
+	case startsJSON.Match(data) || slices.Contains([]string{".json", ".jsonl", ".ndjson"}, extension):
+		return jsonSamples(data, columns)
+	case isCSV && width == 1:
+		return columnSamples(data, line, comma)
+	case isCSV || line == 1 && width > 1:
+		return tableSamples(data, columns)
+	}
+	return lineSamples(data), nil
+}
+
+// findHeader looks among the first lines for one that names a text column. width excludes empty columns at the end.
+// All results are zero if there is no such line.
+func findHeader(data []byte, columns []string) (line, width int, comma rune) {
+	for text := range strings.Lines(string(data[:min(len(data), 4<<10)])) {
+		line++
+		if named, _ := textfile.NewHeader(strings.TrimRight(text, ",;|\t\r\n ")); named.Column(columns...) >= 0 {
+			whole, _ := textfile.NewHeader(text) // a line that is not CSV has no columns
+			return line, named.Width(), whole.Comma
+		}
+	}
+	return 0, 0, 0
 }
 
 // readText returns a file's text as UTF-8.
@@ -94,19 +108,22 @@ func lineSamples(data []byte) (samples []Sample) {
 	return samples
 }
 
-// columnSamples reads CSV that has a single column, in which a comma separates nothing.
-func columnSamples(data []byte) (samples []Sample, err error) {
+// columnSamples reads CSV that has a single column, in which a separator between words is part of the text.
+func columnSamples(data []byte, headerLine int, comma rune) (samples []Sample, err error) {
 	r := csv.NewReader(bytes.NewReader(data))
-	r.LazyQuotes, r.FieldsPerRecord = true, -1
-	for isHeader := true; ; isHeader = false {
+	r.Comma, r.LazyQuotes, r.FieldsPerRecord = comma, true, -1
+	for {
 		fields, err := r.Read()
 		if errors.Is(err, io.EOF) {
 			return samples, nil
 		} else if err != nil {
 			return nil, err
 		}
-		if line, _ := r.FieldPos(0); !isHeader {
-			samples = append(samples, Sample{domain.GoldenItem{Text: strings.Join(fields, ",")}, line})
+		for len(fields) > 1 && fields[len(fields)-1] == "" {
+			fields = fields[:len(fields)-1]
+		}
+		if line, _ := r.FieldPos(0); line > headerLine {
+			samples = append(samples, Sample{domain.GoldenItem{Text: strings.Join(fields, string(comma))}, line})
 		}
 	}
 }
@@ -118,7 +135,8 @@ func tableSamples(data []byte, textColumns []string) (samples []Sample, err erro
 	}
 	text, title, author := t.Column(textColumns...), t.Column("title"), t.Column("author")
 	if text < 0 {
-		return nil, fmt.Errorf("no column is named %q; choose one of these with --text: %v", textColumns[0], &t.Header)
+		return nil, fmt.Errorf("no column is named %q; choose one of these with --text: %v",
+			textColumns[0], &t.Header)
 	}
 	for {
 		if err := t.Next(); errors.Is(err, io.EOF) {
@@ -126,7 +144,7 @@ func tableSamples(data []byte, textColumns []string) (samples []Sample, err erro
 		} else if err != nil {
 			return nil, fmt.Errorf("line %d: %w", t.Line(), err)
 		}
-		item := domain.GoldenItem{Text: t.Value(text), Title: t.Value(title), Author: t.Value(author)}
+		item := domain.GoldenItem{Text: t.Value(text), Title: t.Value(title), Author: strings.TrimSpace(t.Value(author))}
 		samples = append(samples, Sample{item, t.Line()})
 	}
 }

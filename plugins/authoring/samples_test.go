@@ -16,6 +16,7 @@ func TestReadSamples(t *testing.T) {
 		{"a.txt", "", "id\tComment\n1\thi\n", `2:"hi" `},
 		{"a.csv", "", "Export\nid;Text\n1;\"a\nb\"\n;\n2;c", `3:"a\nb" 6:"c" `},
 		{"a.csv", "", "text\none, two\n\"a \"\"b\"\"\"\n", `2:"one, two" 3:"a \"b\"" `},
+		{"a.csv", "", "Export\ntext;\none, two;\n", `3:"one, two" `},
 		{"a.csv", "said", "text,said\nno,yes\n", `2:"yes" `},
 		{"a", "", `{"name":"Ann"}` + "\n\n" + `{"Body":"hi","author":7}` + "\n\"ho\"", `3:"hi" 4:"ho" `},
 		{"a.json", "", "[\n {\"text\": \"a\"},\n \"b\"\n]\n", `2:"a" 3:"b" `},
