@@ -119,6 +119,13 @@ func TestRefusedInstallChangesNothing(t *testing.T) {
 	wantVersions(t, l, 0)
 }
 
+func TestPushBuildsADirectory(t *testing.T) {
+	server(t)
+	t.Chdir(t.TempDir())
+	succeed(t, "", "plugin", "new", "p", "--lang", "javascript")
+	wantAll(t, succeed(t, "", "plugin", "push", "p", "p"), "uploaded p v1", "probed")
+}
+
 func TestConfirmDefaultsToNo(t *testing.T) {
 	for answer, want := range map[string]bool{"y\n": true, " Yes\r\n": true, "\n": false, "n\n": false, "": false} {
 		if got := confirm(strings.NewReader(answer), io.Discard, "Install?"); got != want {

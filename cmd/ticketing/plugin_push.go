@@ -13,7 +13,7 @@ import (
 )
 
 func (a *app) pluginPush() *cobra.Command {
-	return a.pluginCommand("push NAME DIR|FILE",
+	return a.pluginCommand("push NAME FILE|DIR",
 		"Upload a WebAssembly module as a new plugin version; a directory is built first", between(2, 2),
 		func(ctx context.Context, api *client.Client, args []string, asJSON bool) error {
 			if err := authoring.CheckName(args[0]); err != nil {

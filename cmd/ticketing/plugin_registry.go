@@ -37,11 +37,15 @@ func (a *app) registryClient(r *registryFlags, label string) (_ *oci.Client, err
 	if r.timeout <= 0 || r.timeout > 24*time.Hour {
 		return nil, errors.New("--registry-timeout must be a positive duration of at most 24h, such as 30s")
 	}
-	o := oci.Options{PlainHTTP: r.plainHTTP, Timeout: r.timeout, Progress: func(total int64) io.WriteCloser {
-		bar := a.progress(total, label, "B").bar
-		progressbar.OptionShowBytes(true)(bar)
-		return bar
-	}}
+	o := oci.Options{PlainHTTP: r.plainHTTP, Timeout: r.timeout}
+	if _, ok := terminal(a.err); ok {
+		o.Progress = func(total int64) io.WriteCloser {
+			return progressbar.NewOptions64(total, progressbar.OptionSetWriter(unescaped(a.err)),
+				progressbar.OptionSetDescription(label), progressbar.OptionShowBytes(true),
+				progressbar.OptionShowCount(), progressbar.OptionClearOnFinish(),
+				progressbar.OptionThrottle(100*time.Millisecond))
+		}
+	}
 	if r.ca != "" {
 		if o.CA, err = pemfile.Read(r.ca); err != nil {
 			return nil, err

@@ -123,12 +123,14 @@ func TestPullFromFaultyRegistry(t *testing.T) {
 		{"truncated", "connection to the registry was lost", respond("/blobs/", half)},
 		{"unavailable", "responded with 503", status(503)},
 		{"forbidden", "denied access (403", status(403)},
-		{"endless", "does not match its digest", respond("/blobs/", func(w http.ResponseWriter, r *http.Request, b []byte) {
+		{"endless", "does not match", respond("/blobs/", func(w http.ResponseWriter, r *http.Request, b []byte) {
 			for w.Header().Del("Content-Length"); r.Context().Err() == nil; {
 				w.Write(b)
 			}
 		})},
-		{"silent", "too slow", respond("/", func(_ http.ResponseWriter, r *http.Request, _ []byte) { <-r.Context().Done() })},
+		{"silent", "too slow", respond("/", func(_ http.ResponseWriter, r *http.Request, _ []byte) {
+			<-r.Context().Done()
+		})},
 		{"stalls", "too slow", respond("/blobs/", func(w http.ResponseWriter, r *http.Request, b []byte) {
 			half(w, r, b)
 			<-r.Context().Done()

@@ -17,7 +17,7 @@ import (
 
 var (
 	errWrongContent     = errors.New("the registry sent content that does not match its digest")
-	errInsecureRedirect = errors.New("the registry redirects to an unencrypted address; pass --plain-http to allow that")
+	errInsecureRedirect = errors.New("the registry redirects to an unencrypted address, which needs --plain-http")
 )
 
 // slowError says which timeout expired.

@@ -48,7 +48,7 @@ func TestWatcher(t *testing.T) {
 			}
 		}
 
-		save("ignored", "p/output", "p/p.wasm", "p/target/x.rs", "p/node_modules/x/y.js", "p/.rule.js.swp", "p/rule.js~")
+		save("no", "p/output", "p/p.wasm", "p/target/x.rs", "p/node_modules/x/y.js", "p/.rule.js.swp", "p/rule.js~")
 		tick()
 		tick()
 
