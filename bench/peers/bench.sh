@@ -22,11 +22,12 @@ raw=${1:-$tmp/raw}
 "$go" version
 "$go" list -m -f '{{.Path}} {{.Version}}' github.com/BobuSumisu/aho-corasick github.com/petar-dambovaliev/aho-corasick \
 	github.com/extism/go-sdk github.com/open-policy-agent/opa github.com/tetratelabs/wazero
+measure() { GOGC=${GOGC:-220} "$tmp/$1.test" -test.run '^$' -test.bench "$2" -test.benchtime "${TIME:-100ms}"; }
 for round in $(seq "${ROUNDS:-10}"); do
-	printf 'round %d, load %s\n' "$round" "$(cut -d' ' -f1 /proc/loadavg 2>/dev/null || echo unknown)"
-	GOGC=${GOGC:-220} "$tmp/host.test" -test.run '^$' -test.bench '^Benchmark(Call|WordsCall|WordsNative)$' -test.benchtime "${TIME:-100ms}" >>"$raw"
-	GOGC=${GOGC:-220} "$tmp/peers.test" -test.run '^$' -test.bench . -test.benchtime "${TIME:-100ms}" >>"$raw"
-	(cd ../languages && GOGC=${GOGC:-220} "$tmp/languages.test" -test.run '^$' -test.bench . -test.benchtime "${TIME:-100ms}") >>"$raw"
-done
+	printf 'round %d, load %s\n' "$round" "$(cut -d' ' -f1 /proc/loadavg 2>/dev/null || echo unknown)" >&2
+	measure host '^Benchmark(Call|WordsCall|WordsNative)$'
+	measure peers .
+	(cd ../languages && measure languages .)
+done >>"$raw"
 grep -m1 '^cpu:' "$raw" || true
 "$tmp/table" <"$raw"

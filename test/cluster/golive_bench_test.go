@@ -89,10 +89,11 @@ func (c *Cluster) goLive(b *testing.B, name, version, file string) time.Duration
 // checkLive fails unless the version evaluates each author's next post. It then waits for the nodes' background work,
 // so that this does not slow the next iteration.
 func (c *Cluster) checkLive(b *testing.B, authors map[int]*Client, name, version string) {
+	isNew := func(o domain.RuleOutcome) bool { return o.Rule == name && o.Version == version }
 	var d domain.Decision
 	for shard, author := range authors {
 		d = c.postAndDecide(b, author)
-		if !slices.ContainsFunc(d.Rules, func(o domain.RuleOutcome) bool { return o.Rule == name && o.Version == version }) {
+		if !slices.ContainsFunc(d.Rules, isNew) {
 			b.Fatalf("shard %d does not run %s %s yet: %+v", shard, name, version, d.Rules)
 		}
 	}

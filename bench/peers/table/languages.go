@@ -7,7 +7,8 @@ import (
 
 // writeLanguages prints the results of bench/languages, if there are any.
 func writeLanguages(w io.Writer, r results) {
-	for _, rule := range []row{{"search", "A word search in each language"}, {"loop", "The same, and a loop over the text"}} {
+	rules := []row{{"search", "A word search in each language"}, {"loop", "The same, and a loop over the text"}}
+	for _, rule := range rules {
 		prefix := "BenchmarkLanguage/" + rule.benchmark + "/"
 		rows := sorted([]row{{prefix + "c", "C"}, {prefix + "rust", "Rust"}, {prefix + "go", "Go"},
 			{prefix + "assemblyscript", "AssemblyScript"}, {prefix + "javascript", "JavaScript"}}, r)

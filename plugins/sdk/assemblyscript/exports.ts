@@ -46,9 +46,9 @@ function appendPosition(length: i32, position: u32): i32 {
 
 // @ts-expect-error: decorator
 @global
-function ticketingAbort(message: string | null = null, file: string | null = null, row: u32 = 0, column: u32 = 0): void {
+function ticketingAbort(message: string | null = null, file: string | null = null, row: u32 = 0, col: u32 = 0): void {
   let length = 0;
-  if (file !== null) length = append(appendPosition(appendPosition(append(0, file), row), column), ": ");
+  if (file !== null) length = append(appendPosition(appendPosition(append(0, file), row), col), ": ");
   length = append(length, message !== null ? message : "assertion failed");
   abi.host_log(Level.Error, i32(line), length);
   unreachable();

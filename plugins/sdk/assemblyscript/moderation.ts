@@ -47,7 +47,7 @@ export namespace moderation {
     abi.host_review();
   }
 
-  /** Keeps another rule's verdict from counting for this item. Returns 0 or a negative ErrorCode. Capability: exempt. */
+  /** Ignores another rule's verdict for this item. Returns 0 or a negative ErrorCode. Capability: exempt. */
   export function exempt(rule: string): i32 {
     const bytes = utf8(rule);
     return abi.host_exempt(address(bytes), bytes.byteLength);
