@@ -12,6 +12,7 @@ type NewSpace struct {
 	Name   string `json:"name"`
 	Link   string `json:"link,omitempty"`
 	Public bool   `json:"public,omitzero"`
+	Preset string `json:"preset,omitempty"` // forum, chat or strict; empty is forum
 }
 
 // Space is one with the caller's role in it. Its limits and rules are told to its moderators and operators.

@@ -16,7 +16,7 @@ import (
 
 func (a *app) space() *cobra.Command {
 	return group("space", "Manage spaces (tenants) and their members", a.spaceCreate(), a.spaceList(), a.spaceSet(),
-		a.spaceMembers(), a.spaceAdd(), a.spaceRemove())
+		a.spacePreset(), a.spaceMembers(), a.spaceAdd(), a.spaceRemove())
 }
 
 // inSpace lets commands be about a space's rules or keys in the place of the server's.
@@ -26,11 +26,14 @@ func inSpace(c *cobra.Command) *cobra.Command {
 }
 
 func (a *app) spaceCreate() *cobra.Command {
-	return a.pluginCommand("create SLUG [NAME]", "Create a private space", between(1, 2),
+	var preset string
+	c := a.pluginCommand("create SLUG [NAME]", "Create a private space", between(1, 2),
 		func(ctx context.Context, api *client.Client, args []string, asJSON bool) error {
-			s, err := api.CreateSpace(ctx, args[0], args[len(args)-1])
+			s, err := api.CreateSpaceWith(ctx, client.NewSpace{Slug: args[0], Name: args[len(args)-1], Preset: preset})
 			return a.printSpace(s, err, asJSON)
 		})
+	c.Flags().StringVar(&preset, "preset", "", "rule settings to start with: forum (the default), chat or strict")
+	return c
 }
 
 func (a *app) printSpace(s client.Space, err error, asJSON bool) error {

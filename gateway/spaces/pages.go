@@ -50,7 +50,7 @@ func (g *Handlers) CreateForm(c *edge.Call) error {
 		return err
 	}
 	in := api.NewSpace{Slug: strings.ToLower(strings.TrimSpace(f.Get("slug"))), Name: f.Get("name"),
-		Public: f.Get("public") != ""}
+		Public: f.Get("public") != "", Preset: f.Get("preset")}
 	if _, err := g.create(c, &in); err != nil {
 		return g.ShowAgain(c, err, func(status int, fs *web.Faults) error { return g.showList(c, status, in, fs) })
 	}

@@ -7,6 +7,7 @@ import (
 	"ticketing/api"
 	"ticketing/domain"
 	"ticketing/gateway/edge"
+	"ticketing/internal/presets"
 )
 
 // shown returns spaces as the caller may know them.
@@ -66,11 +67,24 @@ func (g *Handlers) Create(c *edge.Call) error {
 func (g *Handlers) create(c *edge.Call, in *api.NewSpace) (domain.Space, error) {
 	s := domain.Space{Slug: in.Slug, Name: in.Name, Link: in.Link, Public: in.Public}
 	meta, err := c.Meta()
-	if err := cmp.Or(c.Needs(domain.SpaceFormat), err); err != nil {
+	format, hasPreset := domain.SpaceFormat, in.Preset != "" && in.Preset != presets.Default
+	if hasPreset && err == nil {
+		format = domain.Format6
+		_, err = presets.Find(in.Preset)
+	}
+	if err := cmp.Or(c.Needs(format), err); err != nil {
 		return s, err
 	}
 	s, err = g.Services.Spaces.CreateSpace(c.Context(), domain.CreateSpace{Meta: meta, By: c.Who.Principal(), Space: s})
-	return s, domain.Wrap("spaces.create", err)
+	if err != nil || !hasPreset {
+		return s, domain.Wrap("spaces.create", err)
+	}
+	created := s
+	if _, err := g.applyPreset(c, &s, in.Preset, domain.AnyMatch); err != nil {
+		return created, &domain.Error{Kind: domain.Conflict, Op: "spaces.create", Err: err,
+			Msg: "The space was created, but the preset could not be applied. Apply it on the space's Presets page."}
+	}
+	return s, nil
 }
 
 // Change changes what the request names of a space.
@@ -87,10 +101,15 @@ func (g *Handlers) Change(c *edge.Call) error {
 }
 
 func (g *Handlers) change(c *edge.Call, to domain.SpaceChange) (s domain.Space, err error) {
-	cmd := domain.ChangeSpace{By: c.Who.Principal(), Slug: c.Slug(), To: to}
+	cmd := domain.ChangeSpace{Slug: c.Slug(), To: to}
 	if cmd.Meta, err = c.Meta(); err != nil {
 		return s, err
 	}
+	return g.commitChange(c, cmd)
+}
+
+func (g *Handlers) commitChange(c *edge.Call, cmd domain.ChangeSpace) (s domain.Space, err error) {
+	cmd.By = c.Who.Principal()
 	if s, err = g.Services.Spaces.ChangeSpace(c.Context(), cmd); err != nil {
 		return s, domain.Wrap("spaces.change", err)
 	}

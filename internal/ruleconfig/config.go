@@ -6,6 +6,7 @@ import (
 	"bytes"
 	"encoding/json"
 	"fmt"
+	"slices"
 	"strings"
 
 	"github.com/go-json-experiment/json/jsontext"
@@ -54,7 +55,7 @@ func object(all []member) jsontext.Value {
 }
 
 // Set gives the member at a path of names with points between them a value. What is on its way there
-// and no object is an error.
+// and no object is an error. An empty value removes the member.
 func Set(config []byte, path string, value jsontext.Value) ([]byte, error) {
 	name, rest, deeper := strings.Cut(path, ".")
 	if name == "" {
@@ -78,7 +79,9 @@ func Set(config []byte, path string, value jsontext.Value) ([]byte, error) {
 			return nil, err
 		}
 	}
-	all[at].value = value
+	if all[at].value = value; len(value) == 0 {
+		all = slices.Delete(all, at, at+1)
+	}
 	return object(all), nil
 }
 

@@ -1,0 +1,124 @@
+paths:
+  /api/spaces/{space}/presets:
+    get:
+      operationId: listPresets
+      tags: [Spaces]
+      summary: List presets
+      description: Returns each preset with the changes that applying it would make to the space's rules.
+      security: [{bearer: [operator]}, {session: [operator]}]
+      parameters:
+        - {$ref: '#/components/parameters/SpaceSlug'}
+        - {$ref: '#/components/parameters/AllowStale'}
+      responses:
+        '200':
+          description: The presets.
+          headers:
+            X-Request-Id: {$ref: '#/components/headers/RequestId'}
+            Stale: {$ref: '#/components/headers/Stale'}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/RulePresetList'}
+              example: {items: [{name: forum, title: Forum, description: For discussions., inEffect: true, steps: []}]}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '429': {$ref: '#/components/responses/RateLimited'}
+        '500': {$ref: '#/components/responses/InternalError'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Protocol'}
+    post:
+      operationId: applyPreset
+      tags: [Spaces]
+      summary: Apply a preset
+      description: |
+        Changes the thresholds and rate limits of the space's own rules, and keeps their word lists. Each change is
+        recorded in the rule's history. A step with the action `replace` requires a server-wide operator. If the request
+        fails partway, send it again.
+      security: [{bearer: [operator]}, {session: [operator], csrf: []}]
+      x-recent-password: true
+      x-body-limit: 262144
+      parameters:
+        - {$ref: '#/components/parameters/SpaceSlug'}
+        - {$ref: '#/components/parameters/IdempotencyKey'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/PresetChoice'}
+            example: {preset: forum}
+      responses:
+        '200':
+          description: The preset, with the steps that were taken.
+          headers: {X-Request-Id: {$ref: '#/components/headers/RequestId'}}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/RulePreset'}
+              example:
+                name: forum
+                title: Forum
+                description: For discussions.
+                inEffect: true
+                steps: [{rule: spam, action: configure, changes: [{path: [rate, items], removed: ['60'], added: ['20']}]}]
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '412': {$ref: '#/components/responses/PreconditionFailed'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/UnsupportedMedia'}
+        '422': {$ref: '#/components/responses/KeyReused'}
+        '429': {$ref: '#/components/responses/RateLimited'}
+        '500': {$ref: '#/components/responses/InternalError'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Protocol'}
+components:
+  schemas:
+    PresetChoice:
+      type: object
+      additionalProperties: false
+      required: [preset]
+      properties:
+        preset: {type: string, enum: [forum, chat, strict]}
+    RulePresetList:
+      type: object
+      required: [items]
+      properties:
+        items:
+          type: array
+          items: {$ref: '#/components/schemas/RulePreset'}
+    RulePreset:
+      type: object
+      required: [name, title, description, inEffect, steps]
+      properties:
+        name: {type: string, description: 'One of `forum`, `chat` and `strict`.'}
+        title: {type: string}
+        description: {type: string}
+        inEffect: {type: boolean, description: Whether the space's rules have the preset's settings.}
+        steps:
+          type: array
+          items: {$ref: '#/components/schemas/PresetStep'}
+    PresetStep:
+      type: object
+      required: [rule, action, changes]
+      properties:
+        rule: {type: string}
+        action:
+          type: string
+          enum: [enable, replace, configure, disable, skip]
+          description: |
+            `enable` turns the space's own rule on, `replace` also disables the server-wide rule in the space,
+            `configure` changes its settings, and `disable` turns it off. `skip` means that the plugin is unavailable
+            or does not support the settings.
+        changes:
+          type: array
+          items: {$ref: '#/components/schemas/SettingChange'}
+    SettingChange:
+      type: object
+      description: A difference between two configurations, for display.
+      required: [path]
+      properties:
+        path: {type: array, items: {type: string}}
+        removed: {type: array, items: {type: string}}
+        added: {type: array, items: {type: string}}

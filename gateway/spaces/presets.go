@@ -1,0 +1,164 @@
+package spaces
+
+import (
+	"cmp"
+	"net/http"
+	"slices"
+
+	"ticketing/api"
+	"ticketing/domain"
+	"ticketing/gateway/edge"
+	"ticketing/gateway/web"
+	"ticketing/internal/presets"
+)
+
+// presetState reads the rules that apply to a space.
+func (g *Handlers) presetState(c *edge.Call, space *domain.Space) (*presets.State, error) {
+	server, serverErr := g.Services.Plugins.RuleSet(c.Context())
+	own, ownErr := g.Services.Spaces.Rules(space.Slug).RuleSet(c.Context())
+	versions, err := g.Services.Plugins.Plugins(c.Context())
+	return &presets.State{Server: server, Space: own, Without: space.Without, Versions: versions,
+		Choose: g.Services.Plugins.Preset}, domain.Wrap("spaces.presetState", cmp.Or(serverErr, ownErr, err))
+}
+
+func presetOf(p presets.Preset, steps []presets.Step) api.RulePreset {
+	out := api.RulePreset{Name: p.Name, Title: p.Title, Description: p.Description, InEffect: len(steps) == 0,
+		Steps: make([]api.PresetStep, len(steps))}
+	for i, step := range steps {
+		out.Steps[i] = api.PresetStep{Rule: step.Rule, Action: step.Action, Changes: []api.SettingChange{}}
+		for _, change := range step.Changes {
+			out.Steps[i].Changes = append(out.Steps[i].Changes,
+				api.SettingChange{Path: edge.OrEmpty(change.Path), Removed: change.Removed, Added: change.Added})
+		}
+	}
+	return out
+}
+
+func hasAction(steps []presets.Step, action string) bool {
+	return slices.ContainsFunc(steps, func(s presets.Step) bool { return s.Action == action })
+}
+
+// mayApply reports whether the caller may take the steps. Only a server operator may disable a server-wide rule.
+func mayApply(c *edge.Call, steps []presets.Step) bool {
+	return !hasAction(steps, presets.Replace) || c.Who.Principal().Operates(domain.FirstSpace)
+}
+
+// ListPresets returns the presets, each with the changes that it would make to the space.
+func (g *Handlers) ListPresets(c *edge.Call) error {
+	state, err := g.presetState(c, c.Space)
+	if err != nil {
+		return err
+	}
+	var out api.List[api.RulePreset]
+	for _, p := range presets.All() {
+		out.Items = append(out.Items, presetOf(p, p.Plan(state)))
+	}
+	return c.Reply(http.StatusOK, &out)
+}
+
+// ApplyPreset applies a preset, and returns the changes that it made.
+func (g *Handlers) ApplyPreset(c *edge.Call) error {
+	var in api.PresetChoice
+	if err := c.JSON(&in); err != nil {
+		return err
+	}
+	space := *c.Space
+	out, err := g.applyPreset(c, &space, in.Preset, domain.AnyMatch)
+	if err != nil {
+		return err
+	}
+	return c.Reply(http.StatusOK, &out)
+}
+
+// applyPreset changes the space's rules one by one, and updates space. A server-wide rule is disabled last, so the
+// space is never without the rule. Applying the preset again completes an interrupted change.
+func (g *Handlers) applyPreset(c *edge.Call, space *domain.Space, name string, match uint64) (api.RulePreset, error) {
+	p, findErr := presets.Find(name)
+	state, err := g.presetState(c, space)
+	if err := cmp.Or(findErr, c.Needs(domain.Format6), err); err != nil {
+		return api.RulePreset{}, err
+	}
+	steps, without := p.Plan(state), slices.Clone(space.Without)
+	switch {
+	case match != domain.AnyMatch && match != state.Space.Generation:
+		err = domain.Errorf(domain.Precondition,
+			"The space's rules changed after you opened the page, so nothing was applied. Review the changes again.")
+	case !mayApply(c, steps):
+		err = domain.Errorf(domain.Forbidden,
+			"Only a server operator can apply this preset, because it replaces server-wide rules.")
+	}
+	for i := 0; err == nil && i < len(steps); i++ {
+		if err = g.takeStep(c, space.Slug, &steps[i]); steps[i].Action == presets.Replace {
+			without = append(without, steps[i].Rule)
+		}
+	}
+	if err == nil && len(without) > len(space.Without) {
+		*space, err = g.commitChange(c, domain.ChangeSpace{Meta: c.FreshMeta(), Slug: space.Slug,
+			To: domain.SpaceChange{Without: &without}})
+	}
+	out := presetOf(p, steps)
+	out.InEffect = !hasAction(steps, presets.Skip)
+	return out, err
+}
+
+func (g *Handlers) takeStep(c *edge.Call, slug string, step *presets.Step) error {
+	var generation uint64
+	for _, cmd := range step.Commands {
+		cmd.Meta, cmd.By, cmd.IfMatch = c.FreshMeta(), c.Who.Principal(), cmp.Or(generation, cmd.IfMatch)
+		set, err := g.Services.Spaces.Rules(slug).SetRule(c.Context(), cmd)
+		if err != nil {
+			return domain.Wrap("spaces.takeStep", err)
+		}
+		generation = set.Generation
+	}
+	return nil
+}
+
+// presetsView is the page of a space's presets.
+type presetsView struct {
+	Presets    []presetCard
+	Generation uint64 // of the space's rules
+	Proven     bool
+	Here       string
+}
+
+type presetCard struct {
+	api.RulePreset
+	Allowed bool
+}
+
+// PresetsPage shows what each preset does, and what it would change in the space.
+func (g *Handlers) PresetsPage(c *edge.Call) error { return g.showPresets(c, http.StatusOK, nil) }
+
+func (g *Handlers) showPresets(c *edge.Call, status int, f *web.Faults) error {
+	state, err := g.presetState(c, c.Space)
+	if err != nil {
+		return err
+	}
+	v := presetsView{Generation: state.Space.Generation, Proven: c.Proven(), Here: presetsURL(c)}
+	for _, p := range presets.All() {
+		steps := p.Plan(state)
+		v.Presets = append(v.Presets, presetCard{presetOf(p, steps), mayApply(c, steps)})
+	}
+	return g.Render(c, status, "space_presets.html",
+		web.View{Title: "Presets", Tab: "plugins", Assets: []string{"rule_history.css"}, Faults: f, Data: &v})
+}
+
+func presetsURL(c *edge.Call) string { return web.LinkToSpace(c.Slug()) + "/rules/presets" }
+
+// PresetForm applies a preset, unless the space's rules have changed since the page was shown.
+func (g *Handlers) PresetForm(c *edge.Call) error {
+	f, err := c.Form()
+	if err != nil {
+		return err
+	}
+	space := *c.Space
+	match, err := edge.FormVersion(f)
+	if err == nil {
+		_, err = g.applyPreset(c, &space, f.Get("preset"), match)
+	}
+	if err != nil {
+		return g.ShowAgain(c, err, func(status int, fs *web.Faults) error { return g.showPresets(c, status, fs) })
+	}
+	return web.SeeNotice(c, presetsURL(c), "noted")
+}
