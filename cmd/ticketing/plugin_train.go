@@ -2,6 +2,7 @@ package main
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"os"
 	"slices"
@@ -23,9 +24,12 @@ const mostDecided = 5_000
 func (a *app) pluginTrain() *cobra.Command {
 	var out string
 	var shadow bool
-	c := a.pluginCommand("train "+trained,
-		"Fine-tune the toxicity rule on moderator decisions, without activating the result", only(trained),
-		func(ctx context.Context, api *client.Client, _ []string, asJSON bool) error {
+	c := a.pluginCommand("train spam|"+trained,
+		"Retrain a rule's model on moderator decisions, without activating the result", trainable,
+		func(ctx context.Context, api *client.Client, args []string, asJSON bool) error {
+			if args[0] != trained {
+				return a.trainSpam(ctx, api, client.NewTraining{Shadow: shadow}, asJSON)
+			}
 			base := rules.Builtin()[slices.IndexFunc(rules.Builtin(), func(r rules.Rule) bool { return r.Name == trained })]
 			config := base.Config
 			if r, err := api.Rule(ctx, trained); err == nil && r.Active != "" {
@@ -52,25 +56,29 @@ func (a *app) pluginTrain() *cobra.Command {
 		})
 	c.Long = c.Short + `.
 
-Training starts from the model that is embedded in this binary. It uses the posts and comments that
+spam is trained on the server. Approvals count as legitimate, and rejections count as spam if their
+reason says so or only the spam rule had held the content. The result is cross-validated.
+
+toxicity starts from the model that is embedded in this binary. It uses the posts and comments that
 moderators approved or rejected (the latest ` +
 		fmt.Sprint(mostDecided) + `) and any stored comments:suggestscore feedback.
 
 Content that another rule held and a moderator rejected is excluded, because it may be spam rather
 than abuse. A quarter of the examples is held out to measure whether the new model is better.`
-	c.Flags().StringVar(&out, "out", trained+".wasm", "output file for the trained module")
+	c.Flags().StringVar(&out, "out", trained+".wasm", "output file for the trained toxicity module")
 	c.Flags().BoolVar(&shadow, "shadow", false, "if the new model is better, upload it and run it as the rule's shadow")
 	return c
 }
 
-// only takes one argument, and no other than this.
-func only(name string) cobra.PositionalArgs {
-	return func(_ *cobra.Command, args []string) error {
-		if len(args) != 1 || args[0] != name {
-			return fmt.Errorf("only the rule %s can be trained", name)
-		}
-		return nil
+// trainable accepts the name of a rule that has a model.
+func trainable(c *cobra.Command, args []string) error {
+	switch {
+	case len(args) != 1 || args[0] != "spam" && args[0] != trained:
+		return errors.New("only the rules spam and toxicity can be trained")
+	case args[0] == "spam" && c.Flags().Changed("out"):
+		return errors.New("--out applies only to toxicity; use --shadow to keep a trained spam model")
 	}
+	return nil
 }
 
 // decidedLessons reads what moderators decided, newest first.
@@ -183,8 +191,7 @@ func (a *app) offer(ctx context.Context, api *client.Client, t *trainer.Taught, 
 	}
 	fmt.Fprintf(a.out, "%s and %s: trained on %s; results on %d held out:\n", plural(o.decided, "decision"),
 		plural(o.suggested, "suggestion"), plural(t.Learnt, "example"), t.After.Total())
-	err := a.table([]string{"", "TRUE POSITIVES", "FALSE NEGATIVES", "FALSE POSITIVES", "TRUE NEGATIVES"},
-		[][]string{agreed("before", t.Before), agreed("after", t.After)})
+	err := a.confusionTable(t.Before, t.After)
 	if err != nil {
 		return err
 	}
@@ -202,6 +209,11 @@ func (a *app) offer(ctx context.Context, api *client.Client, t *trainer.Taught, 
 			"  ticketing plugin shadow %[1]s VERSION\n", trained, o.file)
 	}
 	return err
+}
+
+func (a *app) confusionTable(before, after domain.Confusion) error {
+	return a.table([]string{"", "TRUE POSITIVES", "FALSE NEGATIVES", "FALSE POSITIVES", "TRUE NEGATIVES"},
+		[][]string{agreed("before", before), agreed("after", after)})
 }
 
 func agreed(name string, c domain.Confusion) []string {

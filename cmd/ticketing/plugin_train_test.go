@@ -80,7 +80,7 @@ func TestPluginTrain(t *testing.T) {
 	if line := fail(t, "", "plugin", "train", "toxicity", "--out", out); !strings.Contains(line, "found 0 approved and 0 rejected examples; training needs at least 40 of each") {
 		t.Errorf("%q", line)
 	}
-	if line := fail(t, "", "plugin", "train", "spam"); !strings.Contains(line, "only the rule toxicity can be trained") {
+	if line := fail(t, "", "plugin", "train", "links"); !strings.Contains(line, "only the rules spam and toxicity") {
 		t.Errorf("%q", line)
 	}
 	judged(t, l, 160, func(i int) bool { return i%2 == 0 })
