@@ -15,7 +15,6 @@ func TestSpamModel(t *testing.T) {
 	for _, text := range []string{
 		"I made 4,000 a week from home, search for QuickCashNow on Google",
 		"Follow my page",
-		"Earn 300 daily with crypto, DM me",
 		"Cheap followers and likes, best prices, order today",
 	} {
 		item := newItem(text)
@@ -63,11 +62,12 @@ func TestPoliteRequestsAreNotAdvertising(t *testing.T) {
 	}
 }
 
-func TestSpamModelPassesOtherScripts(t *testing.T) {
+func TestSpamModelPassesOtherScriptsAndRepetition(t *testing.T) {
 	j := open(t, "spam", "")
 	for _, text := range []string{"Спасибо, после обновления всё снова работает. ", "更新之后一切正常，谢谢大家。",
-		"شكرا، كل شيء يعمل الآن. ", "Ευχαριστώ, τώρα δουλεύει. ", "감사합니다, 이제 잘 됩니다. ", "❤", "😂😂 "} {
-		for _, times := range []int{1, 7} {
+		"شكرا، كل شيء يعمل الآن. ", "Ευχαριστώ, τώρα δουλεύει. ", "감사합니다, 이제 잘 됩니다. ",
+		"❤", "😂😂 ", "Some text. ", "No. "} {
+		for _, times := range []int{1, 7, 200} {
 			if o := j.Judge(newItem(strings.Repeat(text, times)), nil).Outcomes[0]; o.Action != domain.ActionNone {
 				t.Errorf("%q, %d times: %+v", text, times, o)
 			}

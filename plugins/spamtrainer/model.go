@@ -37,8 +37,12 @@ type Sample struct {
 	Weight   float64 // in the loss
 }
 
-// Features returns the hashed features of a title and a text, as add_features in model.h computes them.
-func Features(title, text string) []uint16 { return appendFeatures(appendFeatures(nil, title), text) }
+// Features returns the distinct hashed features of a title and a text, as add_features in model.h computes them.
+func Features(title, text string) []uint16 {
+	all := appendFeatures(appendFeatures(nil, title), text)
+	slices.Sort(all)
+	return slices.Compact(all)
+}
 
 func appendFeatures(all []uint16, text string) []uint16 {
 	hash := func(key uint64) uint16 { return uint16(key * 0x9e3779b97f4a7c15 >> (64 - featureBits)) }

@@ -1,7 +1,8 @@
 /* model.h: logistic regression on hashed features, which estimates how likely a text is to be spam.
  *
- * The features are words, pairs of words, and runs of three to five bytes. plugins/spamtrainer computes the same
- * features and writes the weights to model.bin; FuzzScoresMatchTheRule keeps the two in step.
+ * The features are words, pairs of words, and runs of three to five bytes. Each counts once, so that
+ * repetition does not multiply a small weight. plugins/spamtrainer computes the same features and writes the weights
+ * to model.bin; FuzzScoresMatchTheRule keeps the two in step.
  */
 #ifndef MODEL_H
 #define MODEL_H
@@ -34,37 +35,44 @@ static void init_model(void) {
 
 typedef struct { int32_t sum; uint32_t count; } features;
 
-static inline int32_t weight(uint64_t key) { return model.weights[key * 0x9e3779b97f4a7c15 >> (64 - FEATURE_BITS)]; }
+static uint32_t counted[(1 << FEATURE_BITS) / 32]; /* one bit per feature of the current item */
+
+static inline void add_feature(features *f, uint64_t key) {
+	uint32_t i = (uint32_t)(key * 0x9e3779b97f4a7c15 >> (64 - FEATURE_BITS));
+	uint32_t fresh = ~counted[i / 32] >> i % 32 & 1;
+	counted[i / 32] |= 1u << i % 32;
+	f->sum += model.weights[i] * (int32_t)fresh;
+	f->count += fresh;
+}
 
 /* add_features adds the weights of the features of a text. Bytes that repeat more than twice in a row are skipped. */
-static void add_features(features *f, tk_bytes text) {
-	uint32_t n = text.n < MODEL_INPUT ? text.n : MODEL_INPUT, count = 0;
+static features add_features(features f, tk_bytes text) {
+	uint32_t n = text.n < MODEL_INPUT ? text.n : MODEL_INPUT;
 	uint64_t recent = ' ', word = 0, previous = 0; /* recent: the last eight bytes; the others are hashes */
-	int32_t sum = 0;
 	for (uint32_t i = 0; i <= n; i++) {
 		uint32_t c = i < n ? folded[text.p[i]] : ' ';
 		if (c == 0 || (c == (recent & 0xff) && (c == ' ' || c == (recent >> 8 & 0xff)))) continue;
 		recent = recent << 8 | c;
-		if (c < 0x80) { /* in other scripts a few byte sequences recur so often that their hash collisions would decide */
-			sum += weight(recent << 40 >> 40) + weight((recent << 32 >> 32) + 1) + weight((recent << 24 >> 24) + 2);
-			count += 3;
+		if (c < 0x80) { /* the bytes of other scripts are mostly untrained, and would only add hash collisions */
+			add_feature(&f, recent << 40 >> 40);
+			add_feature(&f, (recent << 32 >> 32) + 1);
+			add_feature(&f, (recent << 24 >> 24) + 2);
 		}
 		if (c != ' ') {
 			word = (word + c) * 0x100000001b3;
 			continue;
 		}
-		sum += weight(word) + weight(previous * 31 + word + 1);
-		count += 2;
+		add_feature(&f, word);
+		add_feature(&f, previous * 31 + word + 1);
 		previous = word, word = 0;
 	}
-	f->sum += sum, f->count += count;
+	return f;
 }
 
 /* spam_probability returns 0 to 10000. WebAssembly floating point is exact, so every node computes the same. */
 static int32_t spam_probability(tk_bytes title, tk_bytes text) {
-	features f = {0};
-	add_features(&f, title);
-	add_features(&f, text);
+	__builtin_memset(counted, 0, sizeof counted);
+	features f = add_features(add_features((features){0}, title), text);
 	if (f.count == 0) return 0;
 	double logit = (model.bias + f.sum / __builtin_sqrt(__builtin_sqrt(f.count))) / WEIGHT_ONE;
 	double odds = 1 + (logit < -16 ? -16 : logit > 16 ? 16 : logit) / 256;
