@@ -29,10 +29,7 @@ func spacePath(slug string) string { return "/api/spaces/" + url.PathEscape(slug
 
 // CreateSpace makes a space, which is private to its members. It is for the server's operators.
 func (c *Client) CreateSpace(ctx context.Context, slug, name string) (Space, error) {
-	var s Space
-	r := request{method: http.MethodPost, path: "/api/spaces", keyed: true}
-	_, err := c.send(ctx, r, api.NewSpace{Slug: slug, Name: name}, &s)
-	return s, err
+	return c.CreateSpaceWith(ctx, NewSpace{Slug: slug, Name: name})
 }
 
 // Space returns one.

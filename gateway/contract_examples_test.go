@@ -113,7 +113,7 @@ func (w *world) as(op *openapi.Operation) *client {
 	case "addNote":
 		return w.mod
 	case "judgeText", "judgeTexts", "getSpace", "changeSpace", "listSpaceMembers", "setSpaceMember", "removeSpaceMember",
-		"leaveSpace":
+		"leaveSpace", "listPresets", "applyPreset":
 		w.op.do("POST", "/api/spaces", `{"slug":"my-game","name":"My game","public":true}`).want(201)
 	case "getRecall", "undoRecall":
 		started := w.mod.do("POST", "/api/recalls", `{"rule":"conditions"}`).want(201)

@@ -49,6 +49,11 @@ var describedTypes = map[string]any{
 	"RecallCounts": domain.RecallCounts{}, "RecallPreview": domain.RecallPreview{}, "RecallSample": domain.RecallSample{},
 	"RecallCandidate": domain.RecallCandidate{}, "RecallCandidates": domain.RecallCandidates{},
 
+	"RulePreset": api.RulePreset{}, "PresetStep": api.PresetStep{}, "SettingChange": api.SettingChange{},
+	"PresetChoice": api.PresetChoice{},
+	"NewTraining": api.NewTraining{}, "Training": api.Training{}, "TrainingResult": domain.Confusion{},
+	"TrainingChanges": api.TrainingChanges{}, "TrainingSample": api.TrainingSample{},
+
 	"Backtest": api.Backtest{}, "NewBacktest": api.NewBacktest{}, "Label": api.Label{}, "BacktestReport": api.BacktestReport{},
 	"BacktestRow": api.BacktestRow{}, "Confusion": api.Confusion{}, "BacktestSample": domain.Sample{},
 

@@ -91,7 +91,7 @@ func newMemory() *memory {
 
 func (m *memory) services() edge.Services {
 	return edge.Services{Users: m, Posts: m, Comments: m, Moderation: m, Tickets: m, Plugins: m, Query: m, Mail: m.mailer,
-		Previews: m, Models: &m.models,
+		Previews: m, SpamTrainer: memoryTrainer{}, Models: &m.models,
 		Cluster: m, Backtests: &m.backtests, Scorer: m.scorer, Suggestions: &m.suggested, Spaces: &m.spaces,
 		Programs: &m.programs, Apps: &m.programs, RuleEditor: &memoryEditor{m: m}, Site: &m.site, Webhooks: &m.webhooks}
 }

@@ -142,6 +142,7 @@ type Node struct {
 	setup        *setup
 	backups      *backups
 	backtests    *rollout.Backtests
+	spamTraining *spamTraining
 	previews     *rollout.Previews
 	scripts      *rollout.Scripts
 	scorer       *scorer.Scorer
@@ -457,5 +458,6 @@ func (n *Node) Services() gateway.Services {
 		Suggestions: n.control, Spaces: n.spaces, Programs: n.apiKeys, Apps: n.control, Previews: n.previews,
 		Site: n.site, Webhooks: hooks.NewClient(n.sys), RuleEditor: rollout.NewEditor(n.spaces),
 		Raids: tickets.NewClient(n.sys), Models: n.models.Service, Scripts: n.scripts,
+		SpamTrainer: n.spamTraining,
 	}
 }

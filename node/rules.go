@@ -23,6 +23,7 @@ func (n *Node) openRules() error {
 	n.moderation = moderation.NewClient(n.sys, n.host)
 	n.rules = rollout.New(n.rolloutOptions())
 	n.backtests, n.scorer = rollout.NewBacktests(n.rules, n.name, n.opts.rest), newScorer(n)
+	n.spamTraining = &spamTraining{node: n}
 	n.previews = rollout.NewPreviews(n.rules, n.opts.rest)
 	n.scripts = rollout.NewScripts(n.rules, n.host, n.opts.Examples)
 	return nil

@@ -65,6 +65,7 @@ type Services struct {
 	Scripts    domain.ScriptService
 	Scorer     Scorer // nil: texts cannot be scored here
 
+	SpamTrainer SpamTrainer
 	Suggestions Suggestions
 	Spaces      domain.SpaceService
 	Site        domain.SiteService // nil: nobody says anything about the site

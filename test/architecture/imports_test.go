@@ -36,6 +36,7 @@ var arrows = map[string][]string{
 	"internal/modelclient":     {"internal/outbound"},
 	"internal/outbound":        {},
 	"internal/pemfile":         {"internal/textfile"},
+	"internal/presets":         {"domain", "internal/ruleconfig"},
 	"internal/raid":            {"domain", "internal/text/words"},
 	"internal/ruleconfig":      {"internal/text/lists", "internal/conditions"},
 	"internal/schemaform":      {},
@@ -80,13 +81,14 @@ var arrows = map[string][]string{
 	"gateway/rules": handlers("gateway/cluster", "internal/importer/labels", "internal/text/lists",
 		"internal/text/locale", "internal/ruleconfig", "internal/schemaform", "internal/textfile"),
 	"gateway/settings":   handlers("internal/text/lists"),
-	"gateway/spaces":     handlers("gateway/account", "internal/text/locale"),
+	"gateway/spaces":     handlers("gateway/account", "internal/presets", "internal/text/locale"),
 	"gateway/statistics": handlers("internal/textfile"),
 	"gateway/tickets":    handlers("gateway/content", "internal/conditions", "internal/text/markdown"),
 	"gateway/webhooks":   handlers(),
 
 	// The composition root, and its jobs, which do not import it.
 	"node": {"domain", "config", "runtime", "actors", "plugins", "gateway", "internal/mail", "internal/pemfile",
+		"api", "internal/ruleconfig",
 		"internal/modelclient", "internal/outbound",
 		"internal/raid", "internal/trace", "internal/webhook", "internal/text/markdown", "internal/modelclient",
 		"internal/outbound"},
