@@ -38,6 +38,30 @@ func TestStoredItemsLearnTheModelsOutcomeByWebhook(t *testing.T) {
 	}
 }
 
+func TestModelChecksTheRevisionThatReadersSee(t *testing.T) {
+	t.Parallel()
+	f := newModelForum(t, openShards(t, vfs.NewMem(), 1), func(*domain.ModelSettings) {})
+	resume := f.stall()
+	harmless, taunt := f.submit(1, "Good morning")[0], f.submit(1, "You like "+fakemodel.Trigger)[0]
+	for _, id := range []domain.ID{harmless, taunt} {
+		f.await(id, domain.Approved)
+		f.check(second(f.Services().Comments.EditComment(t.Context(), domain.EditComment{Meta: meta(f.random), ID: id,
+			By: domain.Principal{ID: f.users[0].ID}, Text: "See bit.ly/x", IfMatch: domain.AnyMatch})))
+		f.await(id, domain.Held)
+	}
+	resume()
+	eventually(t, "the harmless revision has its answer", func() bool { return len(f.decisions(harmless)) == 3 })
+	eventually(t, "the violation is hidden", func() bool { return !f.stored(taunt).Visible() })
+	if c := f.stored(harmless); c.ShownRev != 1 || c.Status != domain.Held {
+		t.Errorf("the harmless comment is %+v", c)
+	}
+	f.review(taunt, domain.OutcomeApprove, domain.Approved)
+	tickets, err := f.lists.Tickets(t.Context(), domain.TicketFilter{}, domain.Page{Limit: 10})
+	if f.check(err); slices.ContainsFunc(tickets.Tickets, func(t domain.Ticket) bool { return t.Rev != 2 }) {
+		t.Errorf("the tickets are %+v, want only those of the edits", tickets.Tickets)
+	}
+}
+
 func TestModelDoesNotReleaseARaid(t *testing.T) {
 	t.Parallel()
 	m := newModelForum(t, openShards(t, vfs.NewMem(), 2), hideWhileWaiting)

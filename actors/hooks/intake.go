@@ -17,7 +17,7 @@ func eventID(ev *domain.Event, what string) domain.ID {
 // moderated tells of a decision, and of a moderator who wrote the text that it is about.
 func (s *service) moderated(tx *shard.Tx, ev *domain.Event, m *domain.Moderated) error {
 	d := &m.Decision
-	waitsForModel := d.Status == domain.Pending && !m.Undone // the next event has the outcome
+	waitsForModel := d.Status == domain.Pending && d.Ticket.IsZero() && !m.Undone // the next event has the outcome
 	if waitsForModel || !tx.Has(interestsKey("")) && !tx.Has(interestsKey(d.Space)) {
 		return nil
 	}

@@ -85,13 +85,17 @@ func (s *service) applyAnswer(tx *shard.Tx, p *pendingRequest, answer domain.Mod
 // announceAnswer emits a decision unless the content is published and stays as it is.
 func announceAnswer(tx *shard.Tx, p *pendingRequest, d *domain.Decision) {
 	old := &p.decision
-	if !p.Waiting && d.Verdict().Action == old.Verdict().Action && d.Review == old.Review {
+	unchanged := d.Verdict().Action == old.Verdict().Action && d.Review == old.Review
+	if !p.Waiting && unchanged || p.edited && d.Status == domain.Approved {
 		return
 	}
 	e := moderatedEvent(tx, d)
 	e.Text, e.Decision.Review = p.evidence.brief(), d.Review && !old.Review
 	if p.Waiting { // as a first decision it applies only to pending content, so it cannot overtake a removal
 		e.Decision.Ticket = domain.ID{}
+	}
+	if p.edited && d.Status == domain.Held { // hides the revision without a ticket: moderators review only the newest
+		e.Decision.Status = domain.Pending
 	}
 	tx.Emit(e)
 }

@@ -117,6 +117,31 @@ func TestModelNeverOverridesWhatHappenedSince(t *testing.T) {
 	}
 }
 
+func TestModelAnswerAboutAnEditedRevision(t *testing.T) {
+	w := newModelWorld(t, nil)
+	for name, tc := range map[string]struct {
+		meanwhile func(domain.Decision)
+		applied   uint64
+	}{
+		"held edit":      {func(d domain.Decision) { w.edit(d, "banned") }, 1},
+		"rejected edit":  {func(d domain.Decision) { w.edit(d, "vile") }, 1},
+		"waiting edit":   {func(d domain.Decision) { w.edit(d, "rude") }, 1},
+		"published edit": {func(d domain.Decision) { w.edit(w.edit(d, "hello"), "banned") }, 0},
+		"reviewed edit": {func(d domain.Decision) {
+			w.review(w.edit(d, "banned"), domain.TicketHeld, domain.OutcomeReject, "")
+		}, 0},
+	} {
+		d := w.comment(w.author(0), "unsure")
+		tc.meanwhile(d)
+		if done := w.answer(d, violation); done.Applied != tc.applied {
+			t.Errorf("%s: finished as %+v", name, done)
+		}
+		if tc.applied > 0 && w.announced(&d) != domain.Pending {
+			t.Errorf("%s: announced as %v, which would open a ticket or hide nothing", name, w.announced(&d))
+		}
+	}
+}
+
 func TestModelDoesNotReleaseAnEditOfRemovedContent(t *testing.T) {
 	w := newModelWorld(t, nil)
 	d := w.comment(w.author(0), "hello")

@@ -144,15 +144,17 @@ type pendingRequest struct {
 	decision domain.Decision
 	evidence storedEvidence
 	reports  uint32 // that still await a moderator
+	edited   bool   // a newer revision exists, but readers still see this one
 }
 
-// pendingRequest returns nil if the request is finished, or if its content was edited, deleted or decided since.
+// pendingRequest returns nil if the request is finished, or if its content was replaced, deleted or decided since.
 func (s *service) pendingRequest(v *shard.View, decision domain.ID) *pendingRequest {
 	p, ok := new(pendingRequest), false
 	if v.Get(modelRequestKey(decision), &p.ModelRequest) {
 		p.decision, p.evidence, ok = s.standingInput(v, decision)
+		p.edited = !ok && p.decision.ID == decision && shownBehindEdit(v, &p.decision)
 	}
-	if !ok || !p.decision.Told.Equal(p.Told) {
+	if !ok && !p.edited || !p.decision.Told.Equal(p.Told) {
 		return nil
 	}
 	var reports storedReports
@@ -162,6 +164,20 @@ func (s *service) pendingRequest(v *shard.View, decision domain.ID) *pendingRequ
 		return nil
 	}
 	return p
+}
+
+// shownBehindEdit reports whether an overtaken decision published a revision that readers still see, because the rules
+// have stopped every edit since. Without this case, an author could evade the model by editing right after posting.
+func shownBehindEdit(v *shard.View, d *domain.Decision) bool {
+	shown := d.Status == domain.Approved && d.Kind != domain.KindText
+	v.ScanFrom(shard.KeyOf(tableDecision, d.Author, d.Subject[:]), keyOf(d), func(_ shard.Key, decode func(any)) bool {
+		var later domain.Decision
+		if decode(&later); later.ID != d.ID {
+			shown = shown && later.Rev > d.Rev && later.Status != domain.Approved && later.By.IsZero()
+		}
+		return shown
+	})
+	return shown
 }
 
 func (s *service) modelInput(v *shard.View, q *byID) (domain.Item, error) {
