@@ -143,6 +143,9 @@ type Config struct {
 	// WebhooksAllow are networks (CIDR) that webhooks may call though they are not public: private ones and the like. With
 	// Dev this machine may be called, too.
 	WebhooksAllow []string `koanf:"webhooks.allow"`
+	// ModelsAllow is the same for external models. It is separate because the operators of spaces can create webhooks,
+	// and must not reach a local model through them.
+	ModelsAllow []string `koanf:"models.allow"`
 	// Log is the lowest level that is logged: debug, info, warn or error.
 	Log string `koanf:"log"`
 }

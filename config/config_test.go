@@ -126,6 +126,7 @@ func TestFaults(t *testing.T) {
 		{"a port that there is not", "http: 127.0.0.1:99999\n", "http: 99999"},
 		{"bad redirect", "redirect: nonsense\n", "redirect"},
 		{"a proxy without a network", "proxies: [10.0.0.1]\n", "proxies"},
+		{"a model address without a network", "models.allow: [10.0.0.1]\n", "models.allow"},
 		{"a key without a rate", "analyze.keys: [hush-hush-0123456789]\n", "KEY=RATE"},
 		{"a short key", "analyze.keys: [hush-hush=1]\n", "analyze.keys: entry 1"},
 		{"a key twice", "analyze.keys: [hush-hush-0123456789=1, hush-hush-0123456789=2]\n", "twice"},

@@ -65,6 +65,9 @@ func (c Config) validateEdge(fault func(format string, args ...any)) {
 	if _, err := c.WebhookNetworks(); err != nil {
 		fault("webhooks.allow: %v; use CIDR notation, such as 10.0.0.0/8", err)
 	}
+	if _, err := c.ModelNetworks(); err != nil {
+		fault("models.allow: %v; use CIDR notation, such as 10.0.0.0/8", err)
+	}
 	if u, err := url.Parse(c.TraceEndpoint); c.TraceEndpoint != "" && (err != nil || u.Scheme != "https" && u.Scheme != "http" || u.Host == "") {
 		fault("trace.endpoint: %q is not an http or https URL", c.TraceEndpoint)
 	}
@@ -80,8 +83,13 @@ func (c Config) validateEdge(fault func(format string, args ...any)) {
 func (c Config) ProxyNetworks() ([]netip.Prefix, error) { return networks(c.Proxies) }
 
 // WebhookNetworks returns the networks that webhooks may call though they are not public.
-func (c Config) WebhookNetworks() ([]netip.Prefix, error) {
-	all, err := networks(c.WebhooksAllow)
+func (c Config) WebhookNetworks() ([]netip.Prefix, error) { return c.outboundNetworks(c.WebhooksAllow) }
+
+// ModelNetworks returns the non-public networks in which external models may be called.
+func (c Config) ModelNetworks() ([]netip.Prefix, error) { return c.outboundNetworks(c.ModelsAllow) }
+
+func (c Config) outboundNetworks(allow []string) ([]netip.Prefix, error) {
+	all, err := networks(allow)
 	if c.Dev {
 		all = append(all, netip.MustParsePrefix("127.0.0.0/8"), netip.MustParsePrefix("::1/128"))
 	}

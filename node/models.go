@@ -12,12 +12,13 @@ import (
 )
 
 func (n *Node) newModelDispatcher() (*models.Dispatcher, error) {
-	allow, err := n.cfg.WebhookNetworks()
+	allow, err := n.cfg.ModelNetworks()
 	if err != nil {
 		return nil, err
 	}
+	client := modelclient.New(outbound.NewClient("models.allow", allow))
 	return &models.Dispatcher{
-		Service: &models.Service{Moderation: n.moderation, Client: modelclient.New(outbound.NewClient(allow)),
+		Service: &models.Service{Moderation: n.moderation, Client: client,
 			ClusterSecret: func() []byte { return n.keys.Secret() }, Space: control.NewDirectory(n.control).Space},
 		Leads: func() bool {
 			a := n.sys.Shard(moderation.Name, 0).Local()

@@ -2,6 +2,7 @@ package node
 
 import (
 	"slices"
+	"strings"
 	"testing"
 
 	"github.com/cockroachdb/pebble/v2/vfs"
@@ -112,20 +113,28 @@ func TestAskModelChecksTheDraft(t *testing.T) {
 	}
 }
 
-// Outside development mode, the address guard blocks even the test's own loopback server.
+// Outside development mode, the address guard blocks even the test's own loopback server, unless models.allow lists it.
 func TestModelCallsPassTheAddressGuard(t *testing.T) {
 	t.Parallel()
-	n, cfg := openShards(t, vfs.NewMem(), 1), smallConfig(1)
-	cfg.Dev = false
-	guarded := &Node{cfg: cfg, moderation: n.moderation}
-	dispatcher, err := guarded.newModelDispatcher()
-	if err != nil {
-		t.Fatal(err)
+	n, fake, loopback := openShards(t, vfs.NewMem(), 1), fakemodel.Start(t), []string{"127.0.0.1/32"}
+	ask := func(webhooks, models []string) domain.ModelAnswer {
+		cfg, draft := smallConfig(1), domain.ModelDraft{Settings: domain.DefaultModelSettings()}
+		cfg.Dev, cfg.WebhooksAllow, cfg.ModelsAllow, draft.Settings.URL = false, webhooks, models, fake.URL
+		dispatcher, err := (&Node{cfg: cfg, moderation: n.moderation}).newModelDispatcher()
+		if err != nil {
+			t.Fatal(err)
+		}
+		answer, err := dispatcher.Service.AskModel(t.Context(), draft, &domain.Item{Text: "Hello"})
+		if networks, _ := cfg.WebhookNetworks(); err != nil || len(networks) != len(webhooks) {
+			t.Fatalf("the error is %v, and webhooks may call %v", err, networks)
+		}
+		return answer
 	}
-	fake, draft := fakemodel.Start(t), domain.ModelDraft{Settings: domain.DefaultModelSettings()}
-	draft.Settings.URL = fake.URL
-	answer, err := dispatcher.Service.AskModel(t.Context(), draft, &domain.Item{Text: "Hello"})
-	if err != nil || answer.Failure != domain.ModelFailedError || len(fake.Requests()) > 0 {
-		t.Errorf("the answer is %+v, %v", answer, err)
+	if a := ask(loopback, nil); a.Failure != domain.ModelFailedError || len(fake.Requests()) > 0 ||
+		!strings.Contains(a.Rationale, "models.allow") {
+		t.Errorf("with webhooks.allow, the answer is %+v", a)
+	}
+	if a := ask(nil, loopback); a.Verdict != domain.ModelClean {
+		t.Errorf("with models.allow, the answer is %+v", a)
 	}
 }

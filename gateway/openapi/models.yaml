@@ -42,7 +42,7 @@ paths:
       summary: Register an external model
       description: |
         `name` and `url` are required. The endpoint receives no content until `enabled` is true. A server can have 10
-        endpoints. A loopback or private address must be listed in the `webhooks.allow` setting.
+        endpoints. A loopback or private address must be listed in the `models.allow` setting.
       security: [{bearer: [operator]}, {session: [operator], csrf: []}]
       x-recent-password: true
       x-body-limit: 262144

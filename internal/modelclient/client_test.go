@@ -17,7 +17,7 @@ const testKey = "sk-test-0123456789"
 func start(t *testing.T, format string) (*fakemodel.Server, *Client, Endpoint) {
 	t.Helper()
 	model := fakemodel.Start(t)
-	client := New(outbound.NewClient([]netip.Prefix{netip.MustParsePrefix("127.0.0.0/8")}))
+	client := New(outbound.NewClient("models.allow", []netip.Prefix{netip.MustParsePrefix("127.0.0.0/8")}))
 	return model, client, Endpoint{Format: format, URL: model.URL, Key: testKey, Policy: "No taunts."}
 }
 
@@ -86,8 +86,8 @@ func TestErrorsAreClassifiedAndHideTheKey(t *testing.T) {
 
 func TestConnectionFailures(t *testing.T) {
 	model, client, e := start(t, Moderations)
-	_, err := New(outbound.NewClient(nil)).Classify(t.Context(), e, Text{Body: "hello"})
-	if kindOf(err) != Blocked || !strings.Contains(err.Error(), "127.0.0.1/32 to the webhooks.allow") ||
+	_, err := New(outbound.NewClient("models.allow", nil)).Classify(t.Context(), e, Text{Body: "hello"})
+	if kindOf(err) != Blocked || !strings.Contains(err.Error(), "127.0.0.1/32 to the models.allow") ||
 		len(model.Requests()) != 0 {
 		t.Errorf("loopback without permission: %v", err)
 	}

@@ -7,7 +7,10 @@ import (
 )
 
 // A guard prevents server-side request forgery: a URL that a user enters must not reach the server's own network.
-type guard struct{ allow []netip.Prefix }
+type guard struct {
+	allow   []netip.Prefix
+	setting string // the name of the setting that lists them
+}
 
 // control is for a net.Dialer: it looks at the very address that is connected to, whatever name led there.
 func (g guard) control(_, address string, _ syscall.RawConn) error {
@@ -22,11 +25,12 @@ func (g guard) control(_, address string, _ syscall.RawConn) error {
 type BlockedError struct {
 	address netip.Addr
 	why     string
+	setting string
 }
 
 func (e BlockedError) Error() string {
-	return fmt.Sprintf("The address %s is blocked because it is %s. To allow it, add %s to the webhooks.allow setting "+
-		"and restart the server.", e.address, e.why, netip.PrefixFrom(e.address, e.address.BitLen()))
+	return fmt.Sprintf("The address %s is blocked because it is %s. To allow it, add %s to the %s setting "+
+		"and restart the server.", e.address, e.why, netip.PrefixFrom(e.address, e.address.BitLen()), e.setting)
 }
 
 // check returns why nobody may connect to an address, nil if they may.
@@ -39,7 +43,7 @@ func (g guard) check(a netip.Addr) error {
 	}
 	for _, r := range reserved {
 		if r.network.Contains(a) {
-			return BlockedError{a, r.why}
+			return BlockedError{a, r.why, g.setting}
 		}
 	}
 	return nil

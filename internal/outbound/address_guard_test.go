@@ -19,7 +19,7 @@ func TestGuard(t *testing.T) {
 		{"224.0.0.1", false}, {"ff02::1", false}, {"255.255.255.255", false}, {"198.18.0.1", false}, {"2001:db8::1", false},
 		{"10.7.0.1", true}, {"::ffff:10.7.0.1", true}, {"10.8.0.1", false}, {"fd12::1", true},
 	} {
-		g := guard{[]netip.Prefix{netip.MustParsePrefix("10.7.0.0/16"), netip.MustParsePrefix("fd12::/16")}}
+		g := guard{allow: []netip.Prefix{netip.MustParsePrefix("10.7.0.0/16"), netip.MustParsePrefix("fd12::/16")}}
 		if err := g.check(netip.MustParseAddr(tc.address)); (err == nil) != tc.open {
 			t.Errorf("%s: %v", tc.address, err)
 		}

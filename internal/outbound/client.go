@@ -18,11 +18,11 @@ const (
 	maxRetryAfter  = time.Hour
 )
 
-// NewClient returns a client that fails with [BlockedError] for an address that is neither public nor in allow. It
-// follows no redirects and ignores proxy variables, because a proxy would connect without the guard. The caller limits
-// concurrency and sets the overall timeout.
-func NewClient(allow []netip.Prefix) *http.Client {
-	dialer := &net.Dialer{Timeout: connectTimeout, Control: guard{allow}.control}
+// NewClient returns a client that fails with [BlockedError] for an address that is neither public nor in allow. The
+// error names setting as the place to allow it. The client follows no redirects and ignores proxy variables, because a
+// proxy would connect without the guard. The caller limits concurrency and sets the overall timeout.
+func NewClient(setting string, allow []netip.Prefix) *http.Client {
+	dialer := &net.Dialer{Timeout: connectTimeout, Control: guard{allow, setting}.control}
 	return &http.Client{
 		Transport: &http.Transport{DialContext: dialer.DialContext, TLSHandshakeTimeout: connectTimeout,
 			MaxResponseHeaderBytes: maxHeaderBytes, MaxIdleConnsPerHost: maxIdlePerHost,

@@ -31,7 +31,7 @@ const (
 
 // newClient returns an address-guarded client with the timeout of a delivery.
 func newClient(allow []netip.Prefix) *http.Client {
-	client := outbound.NewClient(allow)
+	client := outbound.NewClient("webhooks.allow", allow)
 	client.Timeout = answerTimeout
 	return client
 }
