@@ -1,6 +1,8 @@
 package node
 
 import (
+	"time"
+
 	"github.com/prometheus/client_golang/prometheus"
 
 	"ticketing/actors/control"
@@ -16,6 +18,7 @@ func (n *Node) newModelDispatcher() (*models.Dispatcher, error) {
 	if err != nil {
 		return nil, err
 	}
+	n.modelLatency = newModelLatency()
 	client := modelclient.New(outbound.NewClient("models.allow", allow))
 	return &models.Dispatcher{
 		Service: &models.Service{Moderation: n.moderation, Client: client,
@@ -24,7 +27,7 @@ func (n *Node) newModelDispatcher() (*models.Dispatcher, error) {
 			a := n.sys.Shard(moderation.Name, 0).Local()
 			return a != nil && a.Leading() && n.Format() >= domain.Format6
 		},
-		Now: n.opts.Now, Log: n.log,
+		Now: n.opts.Now, Log: n.log, Called: n.modelLatency.observe,
 	}, nil
 }
 
@@ -41,7 +44,23 @@ func modelMetric(name, help string, labels ...string) *prometheus.Desc {
 	return prometheus.NewDesc("ticketing_model_"+name, help, append([]string{"endpoint"}, labels...), nil)
 }
 
+// modelLatency is the histogram of the calls that this node has dispatched.
+type modelLatency struct{ *prometheus.HistogramVec }
+
+func newModelLatency() modelLatency {
+	return modelLatency{prometheus.NewHistogramVec(prometheus.HistogramOpts{
+		Name:    "ticketing_model_call_duration_seconds",
+		Help:    "Latency of calls to an external model, including failed calls.",
+		Buckets: []float64{.01, .025, .05, .1, .25, .5, 1, 2.5, 5, 10, 30, 60, domain.MaxModelTimeout},
+	}, []string{"endpoint"})}
+}
+
+func (h modelLatency) observe(endpoint string, took time.Duration) {
+	h.WithLabelValues(endpoint).Observe(took.Seconds())
+}
+
 func (c collector) models(out chan<- prometheus.Metric) {
+	c.n.modelLatency.Collect(out)
 	for _, e := range c.n.models.Endpoints() {
 		gauges := map[*prometheus.Desc]int{modelQueued: e.Status.Queued, modelCalls: e.Status.CallsToday,
 			modelBudget: e.DailyBudget, modelCircuit: 0}

@@ -139,6 +139,7 @@ func TestModelHoldsAndTheDecisionReplaysWithoutIt(t *testing.T) {
 		t.Error("the author of a harmless comment gets a notification")
 	}
 	f.awaitMetric(`ticketing_model_requests_total{endpoint="second",result="violation"} 1`)
+	f.awaitMetric(`ticketing_model_call_duration_seconds_count{endpoint="second"} 2`)
 	f.fake.Stop()
 
 	held, e := f.decisions(taunt)[1], f.endpoint()

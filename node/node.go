@@ -148,6 +148,7 @@ type Node struct {
 	scorer       *scorer.Scorer
 	webhooks     *webhook.Sender
 	models       *models.Dispatcher
+	modelLatency modelLatency
 	control      control.Client
 	site         *site
 	raids        *raid.Detector

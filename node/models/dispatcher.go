@@ -28,6 +28,7 @@ type Dispatcher struct {
 	Leads   func() bool // reports whether this node leads moderation shard 0
 	Now     func() time.Time
 	Log     *slog.Logger
+	Called  func(endpoint string, took time.Duration) // runs after each call, concurrently
 
 	known atomic.Pointer[[]moderation.StoredModelEndpoint]
 }

@@ -152,7 +152,9 @@ func (t *term) ask(l *lane, e *moderation.StoredModelEndpoint,
 	if err != nil {
 		a = failure(e.Name, domain.ModelFailedError, "The stored API key cannot be decrypted. Enter the key again.")
 	} else {
+		began := time.Now()
 		a, err = t.Service.call(t.ctx, &e.ModelEndpoint, secret, &item)
+		t.Called(e.Name, time.Since(began))
 	}
 	return a, t.ctx.Err() == nil && !t.observe(l, e, &a, err)
 }
