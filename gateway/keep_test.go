@@ -83,9 +83,13 @@ func TestPasswordAgainGoesOn(t *testing.T) {
 	}
 	token = b.token("/plugins/words")
 	s.clock.advance(provenLife + time.Second)
-	page = b.send("POST", "/plugins/words/settings", encoded(csrfField, token, "preserve", "1", "config.hold", "41"))
+	page = b.send("POST", "/plugins/words/settings", encoded(csrfField, token, "preserve", "1", "config.hold", "41",
+		"secret", "sk-typed"))
 	if !strings.Contains(string(page.want(401).Body), `name="kept.config.hold" value="41"`) {
 		t.Errorf("a generated settings form is lost: %s", page.Body)
+	}
+	if body := string(page.Body); strings.Contains(body, "sk-typed") || !strings.Contains(body, "kept.secretOmitted") {
+		t.Errorf("the sign-in page repeats a secret, or drops it without saying so: %s", body)
 	}
 }
 

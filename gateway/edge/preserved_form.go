@@ -20,6 +20,12 @@ const keptField = "kept"
 // preserveField asks to keep a form whose field names are generated, and so are not among the typed ones.
 const preserveField = "preserve"
 
+// secretField is never sent back to the browser. A kept form that had a value in it gets SecretOmittedField instead.
+const secretField = "secret"
+
+// SecretOmittedField tells a form's handler that the user has to enter the secret again.
+const SecretOmittedField = "secretOmitted"
+
 // typed are the fields in which people write.
 var typed = []string{"title", "body", "text", "note", "config", "why", "reason", "words", "name", "script"}
 
@@ -62,7 +68,10 @@ func (c *Call) keep() (all []Kept) {
 	all = []Kept{{keptField, string(c.RequestURI())}}
 	for name, values := range f.Values {
 		for _, v := range values {
-			if name != csrfField {
+			switch {
+			case name == secretField && v != "":
+				all = append(all, Kept{keptField + "." + SecretOmittedField, "1"})
+			case name != csrfField:
 				all = append(all, Kept{keptField + "." + name, v})
 			}
 		}

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"ticketing/domain"
+	"ticketing/gateway/edge"
 )
 
 // form holds the editor's fields as they were typed. They have the JSON names of [domain.ModelSettings], so that
@@ -15,6 +16,12 @@ type form struct{ url.Values }
 
 // Lists reports whether a field with several values has this one.
 func (f form) Lists(field, value string) bool { return slices.Contains(f.Values[field], value) }
+
+// HadSecret reports whether the operator typed an API key. No page repeats it, so it must be typed again.
+func (f form) HadSecret() bool { return f.Get("secret") != "" || f.lostSecret() }
+
+// lostSecret reports whether the form passed through the sign-in page, which does not carry the API key.
+func (f form) lostSecret() bool { return f.Get(edge.SecretOmittedField) != "" }
 
 func textFields(s *domain.ModelSettings) map[string]*string {
 	return map[string]*string{"format": &s.Format, "url": &s.URL, "model": &s.Model, "policy": &s.Policy,

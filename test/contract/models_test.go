@@ -34,12 +34,20 @@ func (b *tab) registerModel(url string) {
 	b.fill("samplePercent", "101")
 	b.press("#save")
 	b.shows("#faults", "from 0 to 100")
+	b.shows("#h-secret", "Enter the key again")
+	b.hidesModelKey()
 	b.review("model-new")
+	b.fill("secret", modelKey)
 	b.fill("samplePercent", "100")
 	b.goes("#save", modelEditor)
 	b.shows("#model-status", "enabled")
+	b.hidesModelKey()
+}
+
+func (b *tab) hidesModelKey() {
+	b.t.Helper()
 	if strings.Contains(ask[string](b, `document.documentElement.outerHTML`), modelKey) {
-		b.t.Error("the page shows the stored API key")
+		b.t.Error("the page contains the API key")
 	}
 }
 
