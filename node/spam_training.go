@@ -158,7 +158,8 @@ func (s *trainingSet) add(ctx context.Context, t *domain.Ticket) error {
 	}
 	item, err := s.node.moderation.Seen(ctx, decisions[first].ID)
 	if err == nil && !item.Roles.Moderates() {
-		s.examples = append(s.examples, spamtrainer.Example{Item: &item, Spam: spam, Known: t.ClosedAt.Before(s.trainedUntil)})
+		s.examples = append(s.examples,
+			spamtrainer.Example{Item: &item, Spam: spam, Known: t.ClosedAt.Before(s.trainedUntil)})
 	}
 	if domain.KindOf(err) == domain.NotFound { // the content was deleted
 		return nil

@@ -26,7 +26,7 @@ func (a *app) trainSpam(ctx context.Context, api *client.Client, in client.NewTr
 	case !t.Better:
 		next = "the new model is not better, and the server was not changed"
 	case t.Shadow != "":
-		next = t.Shadow + " is running as the shadow of spam. To activate it: ticketing plugin promote spam"
+		next = t.Shadow + " is running as the shadow of spam. To activate it: ticketing plugin promote spam --to active"
 	}
 	_, err = fmt.Fprintf(a.out, "gains: %d, losses: %d\n%s\n", t.Gains.Count, t.Losses.Count, next)
 	return err
