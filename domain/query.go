@@ -28,6 +28,7 @@ type Page struct {
 
 	// What follows chooses among the posts of the feed and the comments of a thread.
 	Newest bool   // comments, newest first; the feed is always
+	Top    bool   // comments, most liked first; it overrides Newest
 	Space  string // whose feed it is
 	Active bool   // posts, by their latest activity; else by when they were written. Not with Author or IDs
 	Author ID     // only what they wrote; zero: everybody

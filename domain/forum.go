@@ -1,0 +1,126 @@
+package domain
+
+import (
+	"context"
+	"time"
+)
+
+// Limits of comment trees and topic lists.
+const (
+	// MaxTreeDepth is the deepest level of replies on one page. Deeper replies continue on a page of their own.
+	MaxTreeDepth = 8
+	// MinTreeReplies is the reply budget of a page. A page with a larger limit has two replies per top-level comment.
+	MinTreeReplies  = 50
+	MaxParticipants = 5 // listed for each topic
+	// MaxPinnedAcrossSpaces limits the pinned topics that lead a list of several spaces.
+	MaxPinnedAcrossSpaces = 10
+)
+
+// CommentOrder is a sort order for comments.
+type CommentOrder uint8
+
+// The sort orders for comments.
+const (
+	OldestFirst CommentOrder = iota
+	NewestFirst
+	TopFirst // most likes first, and oldest first among equals
+)
+
+var commentOrderNames = [...]string{"oldest", "newest", "top"}
+
+// String returns the order's name in the API.
+func (o CommentOrder) String() string { return commentOrderNames[o] }
+
+// ParseCommentOrder parses a sort parameter. The empty string means OldestFirst.
+func ParseCommentOrder(name string) (CommentOrder, error) {
+	for order, known := range commentOrderNames {
+		if name == known || name == "" {
+			return CommentOrder(order), nil
+		}
+	}
+	return 0, InvalidField("sort", "Sort by newest, oldest or top.")
+}
+
+// TreeRequest selects a page of a comment tree. The zero value selects the first page.
+type TreeRequest struct {
+	Order CommentOrder // of the top-level comments; replies are always oldest first
+	Limit int          // top-level comments, or direct replies in a branch: 1…MaxLimit, or 0 for DefaultLimit
+	// After is a cursor from a TreePage or a TreeRow. It overrides Order, Branch and Focus.
+	After string
+	// Branch selects one comment and its replies instead of the whole thread.
+	Branch ID
+	// Focus selects the page that shows this comment: a page of the thread if possible, and otherwise a page of the
+	// branch of its parent. It overrides Branch, and is ignored if the viewer cannot see the comment.
+	Focus ID
+}
+
+// TreeRow is one row of a comment tree: a comment, a placeholder, or a link to collapsed replies.
+type TreeRow struct {
+	Comment Comment
+	Depth   int // 0 for a top-level comment, and for the root of a branch
+	// Placeholder stands for a deleted or unpublished comment with replies. Comment has only ID, Post and Parent.
+	Placeholder bool
+	Unread      bool
+	Replies     int // direct and indirect replies that the viewer can see, on this page or not
+	// More is positive in a row that stands for this many collapsed replies below Comment.Parent. Comment has only Post
+	// and Parent. Cursor selects the branch page that continues with these replies.
+	More   int
+	Cursor string
+}
+
+// TreePage is a post with a page of its comment tree.
+type TreePage struct {
+	Post  FeedPost
+	Rows  []TreeRow // in display order: every reply follows its parent
+	Order CommentOrder
+	// Branch is set on a branch page. Rows[0] is then that comment, and the other rows are its replies.
+	Branch ID
+	// Focused reports whether the page shows the requested Focus.
+	Focused bool
+	// Previous and Next are the cursors of the adjacent pages, and empty at either end.
+	Previous, Next string
+	Unread         UnreadState
+	// ReadUpTo is the time for a MarkRead command after showing this page. It is zero if nothing is new.
+	ReadUpTo time.Time
+}
+
+// SpaceAccess names a space that a viewer can read.
+type SpaceAccess struct {
+	Slug      string
+	Moderates bool // the viewer is a moderator there
+}
+
+// Scope is a viewer with the spaces that a query covers. The caller checks that the viewer can read them.
+type Scope struct {
+	Viewer ID // zero for an anonymous visitor
+	Spaces []SpaceAccess
+}
+
+// Topic is a post in a topic list.
+type Topic struct {
+	FeedPost
+	// Participants are the post's author, followed by the authors of the latest published comments, newest first.
+	Participants []Author
+	Unread       UnreadState
+}
+
+// TopicPage is a page of a topic list. Next is empty on the last page.
+type TopicPage struct {
+	Topics []Topic
+	Next   string
+}
+
+// ForumQuery reads comment trees, topic lists and read markers from this node's read model. Visibility and errors are
+// those of [QueryService].
+type ForumQuery interface {
+	// Tree returns a page of a thread, paged by top-level comment. An unknown or invisible Branch is NotFound.
+	Tree(ctx context.Context, v Viewer, post ID, r TreeRequest) (TreePage, error)
+	// Topics lists the posts of several spaces, pinned posts first. It uses the page's Limit, After and Active.
+	Topics(ctx context.Context, s Scope, p Page) (TopicPage, error)
+	// FindAcross is [QueryService.Find] for several spaces. It ignores the filter's Space.
+	FindAcross(ctx context.Context, s Scope, f SearchFilter, p Page) (SearchPage, error)
+	// HasTopics reports whether a space has a published post. A space that only serves the Moderation API has none.
+	HasTopics(space string) bool
+	// ReadMarkers lists all of a user's read markers.
+	ReadMarkers(ctx context.Context, user ID) ([]ThreadRead, error)
+}
