@@ -62,6 +62,7 @@ var eventNames = map[EventType]string{
 	EvPostCreated: "PostCreated", EvPostEdited: "PostEdited", EvPostDeleted: "PostDeleted", EvPostModerated: "PostModerated",
 	EvCommentCreated: "CommentCreated", EvCommentEdited: "CommentEdited", EvCommentDeleted: "CommentDeleted", EvCommentModerated: "CommentModerated",
 	EvModerated: "Moderated", EvWithdrawn: "Withdrawn", EvPostDecided: "PostDecided", EvDisputed: "Disputed",
+	EvThreadRead:   "ThreadRead",
 	EvRuleSurge:    "RuleSurge",
 	EvTicketOpened: "TicketOpened", EvTicketChanged: "TicketChanged", EvTicketDecided: "TicketDecided",
 	EvRaidCandidate: "RaidCandidate", EvRaidCopyLeft: "RaidCopyLeft", EvRaidChanged: "RaidChanged",
@@ -318,6 +319,8 @@ func NewEventData(t EventType) EventData {
 		return new(UserChanged)
 	case EvSessionEnded:
 		return new(SessionEnded)
+	case EvThreadRead:
+		return new(ThreadRead)
 	case EvNoticesRead:
 		return new(NoticesRead)
 	case EvPostCreated:

@@ -66,6 +66,8 @@ type Services struct {
 	Scorer     Scorer // nil: texts cannot be scored here
 
 	SpamTrainer SpamTrainer
+	Forum       domain.ForumQuery
+	ReadMarkers domain.ReadMarkerService
 	Suggestions Suggestions
 	Spaces      domain.SpaceService
 	Site        domain.SiteService // nil: nobody says anything about the site
