@@ -76,6 +76,8 @@ type CreateComment struct {
 	Format   TextFormat `cbor:"13,keyasint,omitempty"`
 	// Email describes the author's address, from Format6 on.
 	Email AuthorEmail `cbor:"19,keyasint,omitzero"`
+	// AutoLockAt is when the thread locks by age, or zero if it does not. See [Post.AutoLockAt].
+	AutoLockAt time.Time `cbor:"25,keyasint,omitzero"`
 }
 
 // Check reports what is wrong with the comment's text, as Invalid. Of a deleted one there is none.
@@ -101,6 +103,8 @@ type EditComment struct {
 	Reason  string    `cbor:"6,keyasint,omitempty"`
 	// Email describes the editor's address, from Format6 on.
 	Email AuthorEmail `cbor:"12,keyasint,omitzero"`
+	// AutoLockAt is as in [CreateComment].
+	AutoLockAt time.Time `cbor:"18,keyasint,omitzero"`
 }
 
 // CommentChange answers an edit or a deletion of a comment.
@@ -113,6 +117,7 @@ type CommentChange struct {
 // CommentService owns comments and their status. Errors are those of [PostService].
 type CommentService interface {
 	// CreateComment adds a comment, pending. An unknown, rejected or deleted post is NotFound, an unknown parent Invalid.
+	// In a locked thread, it and EditComment return [CodeThreadLocked], except to moderators and imports.
 	CreateComment(ctx context.Context, c CreateComment) (Created, error)
 	EditComment(ctx context.Context, c EditComment) (CommentChange, error)
 	DeleteComment(ctx context.Context, c DeleteItem) (CommentChange, error)
