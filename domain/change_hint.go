@@ -11,9 +11,10 @@ const (
 	HintItem                        // a post or comment of the watcher
 	HintTicket                      // a ticket that the watcher may see
 	HintNotice                      // the watcher's notices
+	HintLike                        // the like count of the watched post or of one of its comments
 )
 
-var hintKindNames = [...]string{"", "feed", "comment", "item", "ticket", "notice"}
+var hintKindNames = [...]string{"", "feed", "comment", "item", "ticket", "notice", "like"}
 
 func (k HintKind) String() string {
 	if int(k) < len(hintKindNames) {
@@ -31,6 +32,7 @@ type Hint struct {
 	Post   ID          // of a comment
 	Status Status      // of HintItem
 	State  TicketState // of HintTicket
+	Likes  uint32      // of HintLike
 	// Space is that of what has changed. Beyond the first space a watch does not know who may hear of it: whoever passes
 	// hints on leaves out those of spaces that are closed to the watcher, and those with Staff unless they moderate there.
 	Space string

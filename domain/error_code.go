@@ -48,6 +48,7 @@ const (
 	CodeAccountDisabled Code = "account_disabled"
 	CodeSuspended       Code = "account_suspended"
 	CodeNotAuthor       Code = "not_the_author"
+	CodeThreadLocked    Code = "thread_locked"
 	CodeOwnCase         Code = "own_case"
 	CodePersonNeeded    Code = "person_required"
 	CodeOtherSpace      Code = "other_space"
@@ -103,6 +104,7 @@ var codes = [...]CodeMeaning{
 	{CodeKeyExpired, Unauthorized, "The API key has expired."},
 	{CodeForbidden, Forbidden, "The user does not have permission to do this."},
 	{CodeNotAuthor, Forbidden, "Only the author or a moderator can do this."},
+	{CodeThreadLocked, Forbidden, "The thread is locked. Only moderators can comment or edit in it."},
 	{CodeOwnCase, Forbidden, "Moderators cannot review their own content or appeals against their own decisions."},
 	{CodePersonNeeded, Forbidden, "This operation requires a signed-in user and cannot be called with an API key."},
 	{CodeOtherSpace, Forbidden, "The API key is restricted to a different space."},

@@ -61,6 +61,7 @@ var eventNames = map[EventType]string{
 	EvUserSignedUp: "UserSignedUp", EvUserChanged: "UserChanged", EvSessionEnded: "SessionEnded", EvNoticesRead: "NoticesRead",
 	EvPostCreated: "PostCreated", EvPostEdited: "PostEdited", EvPostDeleted: "PostDeleted", EvPostModerated: "PostModerated",
 	EvCommentCreated: "CommentCreated", EvCommentEdited: "CommentEdited", EvCommentDeleted: "CommentDeleted", EvCommentModerated: "CommentModerated",
+	EvLikeChanged: "LikeChanged", EvLikesReset: "LikesReset", EvThreadChanged: "ThreadChanged",
 	EvModerated: "Moderated", EvWithdrawn: "Withdrawn", EvPostDecided: "PostDecided", EvDisputed: "Disputed",
 	EvThreadRead:   "ThreadRead",
 	EvRuleSurge:    "RuleSurge",
@@ -339,6 +340,12 @@ func NewEventData(t EventType) EventData {
 		return new(CommentDeleted)
 	case EvCommentModerated:
 		return new(CommentModerated)
+	case EvLikeChanged:
+		return new(LikeChanged)
+	case EvLikesReset:
+		return new(LikesReset)
+	case EvThreadChanged:
+		return new(ThreadChanged)
 	case EvModerated, EvPostDecided:
 		return new(Moderated)
 	case EvWithdrawn:

@@ -55,6 +55,9 @@ func (c *ChangeSite) Format() int {
 	if c.Lockdown != nil || c.RaidDetection != nil || c.TrustedDomains != nil {
 		return Format6
 	}
+	if c.AutoLockDays != nil && *c.AutoLockDays != 0 {
+		return Format6
+	}
 	return SiteFormat
 }
 

@@ -87,6 +87,10 @@ type Content struct {
 	Format TextFormat `cbor:"19,keyasint,omitempty"`
 	// Space is the slug of the one that the item stands in, for good. A comment's is its post's.
 	Space string `cbor:"20,keyasint,omitempty"`
+	// Likes is the number of likes. The read model fills it in; it is zero in the posts and comments services' replies.
+	Likes uint32 `cbor:"26,keyasint,omitempty"`
+	// Liked reports whether the viewer likes the item. The gateway fills it in for threads and single items.
+	Liked bool `cbor:"-"`
 }
 
 // Publish shows Rev to everybody, by a decision that ReviewedAt knows of already.
@@ -221,6 +225,9 @@ type Post struct {
 	// The approved text that is shown while Rev is pending, rejected or held; empty if Rev is the one shown.
 	ShownTitle string `cbor:"6,keyasint,omitempty"`
 	ShownBody  string `cbor:"7,keyasint,omitempty"`
+	// The read model fills in PinnedAt and Lock from the post's [ThreadState].
+	PinnedAt time.Time  `cbor:"13,keyasint,omitzero"`
+	Lock     ThreadLock `cbor:"14,keyasint,omitempty"`
 }
 
 // Public returns the post as everybody sees it, and whether they do.

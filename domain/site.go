@@ -31,6 +31,9 @@ type Site struct {
 	// RefusedDomains are those of addresses that nobody signs up with, in ASCII; ".xyz" is all that end so.
 	RefusedDomains []string `cbor:"7,keyasint,omitempty"`
 
+	// AutoLockDays is the age at which threads lock, unless their space has its own setting. 0 means never.
+	AutoLockDays int `cbor:"27,keyasint,omitempty"`
+
 	RaidDetectionOff bool       `cbor:"19,keyasint,omitempty"`
 	TrustedDomains   []string   `cbor:"20,keyasint,omitempty"` // whose links raid detection ignores, in ASCII
 	Lockdowns        []Lockdown `cbor:"21,keyasint,omitempty"` // some may have ended
@@ -88,6 +91,9 @@ func (s *Site) Check() error {
 	if len(s.RefusedDomains) > MaxRefusedDomains {
 		f.Say(CodeTooLong, "refusedDomains", "Enter at most %d domains.", MaxRefusedDomains)
 	}
+	if s.AutoLockDays < 0 || s.AutoLockDays > MaxAutoLockDays {
+		f.Add("autoLockDays", "The age must be 1 to %d days, or 0 to keep threads open.", MaxAutoLockDays)
+	}
 	if len(s.Reasons) > MaxChoices {
 		f.Say(CodeTooLong, "reasons", "Enter at most %d reasons.", MaxChoices)
 	}
@@ -128,6 +134,7 @@ type ChangeSite struct {
 	IfMatch      uint64        `cbor:"8,keyasint"` // AnyMatch: no check
 
 	RefusedDomains *[]string `cbor:"9,keyasint,omitempty"`
+	AutoLockDays   *int      `cbor:"29,keyasint,omitempty"`
 
 	RaidDetection  *bool     `cbor:"21,keyasint,omitempty"`
 	TrustedDomains *[]string `cbor:"22,keyasint,omitempty"`
@@ -145,6 +152,7 @@ func (c *ChangeSite) Apply(s Site, at time.Time) (Site, error) {
 	set(&s.Name, c.Name)
 	set(&s.Rules, c.Rules)
 	set(&s.Privacy, c.Privacy)
+	replace(&s.AutoLockDays, c.AutoLockDays)
 	if c.Reasons != nil {
 		if s.Reasons = slices.Clone(*c.Reasons); slices.Equal(s.Reasons, usualReasons[:]) {
 			s.Reasons = nil // so that the site gets those of later programs

@@ -37,6 +37,8 @@ type Space struct {
 	Public bool `cbor:"7,keyasint,omitempty" json:"public"`
 	// RetentionDays is for how long the texts of another system are kept; 0: for good.
 	RetentionDays int `cbor:"8,keyasint,omitempty" json:"retentionDays,omitzero"`
+	// AutoLockDays is the age at which its threads lock. 0 means the site's setting; see also [NeverAutoLock].
+	AutoLockDays int `cbor:"18,keyasint,omitempty" json:"autoLockDays,omitzero"`
 	// TextsPerMinute is how many new texts each node takes for it; 0: any number.
 	TextsPerMinute int `cbor:"9,keyasint,omitempty" json:"textsPerMinute,omitzero"`
 	// FuelPerSecond is what its own rules may use together; 0: UsualSpaceFuel.
@@ -60,6 +62,10 @@ func (s *Space) Validate() error {
 		f.Add("retentionDays", "The retention period must be 1 to %d days, or 0 to keep content indefinitely.",
 			MaxRetentionDays)
 	}
+	if s.AutoLockDays < NeverAutoLock || s.AutoLockDays > MaxAutoLockDays {
+		f.Add("autoLockDays", "The age must be 1 to %d days, 0 to use the site's setting, or -1 to keep threads open.",
+			MaxAutoLockDays)
+	}
 	if s.TextsPerMinute < 0 {
 		f.Add("textsPerMinute", "The rate limit must be a positive number, or 0 for no limit.")
 	}
@@ -82,6 +88,7 @@ type SpaceChange struct {
 	Link          *string `cbor:"2,keyasint" json:"link,omitzero"`
 	Public        *bool   `cbor:"3,keyasint" json:"public,omitzero"`
 	RetentionDays *int    `cbor:"4,keyasint" json:"retentionDays,omitzero"`
+	AutoLockDays  *int    `cbor:"13,keyasint,omitempty" json:"autoLockDays,omitzero"`
 	// What follows is for the server's operators.
 	TextsPerMinute *int      `cbor:"5,keyasint" json:"textsPerMinute,omitzero"`
 	FuelPerSecond  *int64    `cbor:"6,keyasint" json:"fuelPerSecond,omitzero"`
@@ -109,6 +116,7 @@ func (c *ChangeSpace) Apply(s Space) (Space, error) {
 	replace(&s.Link, to.Link)
 	replace(&s.Public, to.Public)
 	replace(&s.RetentionDays, to.RetentionDays)
+	replace(&s.AutoLockDays, to.AutoLockDays)
 	replace(&s.TextsPerMinute, to.TextsPerMinute)
 	replace(&s.FuelPerSecond, to.FuelPerSecond)
 	replace(&s.Without, to.Without)

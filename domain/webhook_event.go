@@ -17,6 +17,14 @@ const (
 	HookTest             = "webhook.test"      // an operator tries the webhook
 )
 
+// Types of events about threads, from Format6 on. A webhook receives them only if it names them.
+const (
+	HookThreadLocked   = "thread.locked"
+	HookThreadUnlocked = "thread.unlocked"
+	HookThreadPinned   = "thread.pinned"
+	HookThreadUnpinned = "thread.unpinned"
+)
+
 // WebhookEvents are the types of the first release with webhooks. [WebhookEventTypes] returns all types.
 var WebhookEvents = [...]string{HookItemDecided, HookItemHeld, HookItemAppealed, HookItemReported, HookItemEdited,
 	HookAccountSuspended, HookAccountRestored, HookRuleChanged, HookRuleQuarantined}
