@@ -62,6 +62,9 @@ var loadAssets = sync.OnceValues(func() (*assets, error) {
 		if err != nil {
 			return nil, domain.Wrap("gateway.loadAssets", err)
 		}
+		if f == "components.css" {
+			body = appendAvatarStyles(appendIconStyles(body))
+		}
 		a.links[path.Base(f)] = a.add(path.Base(f), body)
 		for _, l := range languages {
 			if l.Speaks(f) {

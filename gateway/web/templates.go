@@ -20,6 +20,7 @@ func loadPages(l *translation.Language) (*template.Template, error) {
 	}
 	all := template.FuncMap{
 		"asset":     func(name string) string { return a.link(name, l) },
+		"avatar":    avatarHTML,
 		"ext":       path.Ext,
 		"lang":      l.Code,
 		"say":       l.Say,
