@@ -161,7 +161,7 @@ var mutants = []mutant{
 	{"22", "A space has no fuel quota", "actors/moderation/space_rules.go", "p.spent >= share*fuelBurst.Seconds()",
 		"false", "./actors/moderation", "TestShareOfFuel"},
 	{"23", "A model's answer applies to content that was edited since", "actors/moderation/model_queue.go",
-		"if !ok || !p.decision.Told", "if !ok && p.decision.ID.IsZero() || !p.decision.Told", "./actors/moderation",
+		"if !ok && !p.edited ||", "if !ok && p.decision.ID.IsZero() ||", "./actors/moderation",
 		"TestModelNeverOverridesWhatHappenedSince"},
 	{"23", "A model can release what a word list held", "actors/moderation/model_routes.go",
 		" || !r.inBand(o) {", " {", "./actors/moderation", "TestModelRouting"},
