@@ -11,6 +11,7 @@ type User struct {
 	ID        domain.ID `json:"id"`
 	Email     string    `json:"email"`
 	Name      string    `json:"name"`
+	Handle    string    `json:"handle,omitempty"`
 	Roles     []string  `json:"roles"`
 	CreatedAt time.Time `json:"createdAt"`
 	Verified  bool      `json:"verified"`          // the address is theirs
@@ -33,6 +34,7 @@ type Person struct {
 	ID         domain.ID   `json:"id"`
 	Email      string      `json:"email,omitempty"` // for operators only
 	Name       string      `json:"name"`
+	Handle     string      `json:"handle,omitempty"`
 	Roles      []string    `json:"roles"`
 	CreatedAt  time.Time   `json:"createdAt"`
 	Verified   bool        `json:"verified"`

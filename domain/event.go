@@ -70,6 +70,8 @@ var eventNames = map[EventType]string{
 	EvPluginUploaded: "PluginUploaded", EvRuleSetChanged: "RuleSetChanged", EvClusterChanged: "ClusterChanged",
 	EvPluginChanged: "PluginChanged", EvBacktestChanged: "BacktestChanged",
 	EvSiteChanged: "SiteChanged",
+
+	EvMutesChanged: "MutesChanged",
 }
 
 func (t EventType) String() string {
@@ -316,6 +318,8 @@ func NewEventData(t EventType) EventData {
 	switch t {
 	case EvUserSignedUp:
 		return new(UserSignedUp)
+	case EvMutesChanged:
+		return new(MutesChanged)
 	case EvUserChanged:
 		return new(UserChanged)
 	case EvSessionEnded:

@@ -51,6 +51,11 @@ func (s *Status) UnmarshalText(text []byte) error {
 type Author struct {
 	ID   ID     `cbor:"1,keyasint" json:"id"`
 	Name string `cbor:"2,keyasint" json:"name"`
+
+	// Handle and Moderator are never stored: the read model fills in their current values. Moderator says that the
+	// author moderates the server or the item's space.
+	Handle    string `cbor:"-" json:"handle,omitempty"`
+	Moderator bool   `cbor:"-" json:"moderator,omitzero"`
 }
 
 // Content is what posts and comments share: the revision, its standing, and the last approved revision, which stays

@@ -75,6 +75,8 @@ type User struct {
 	Wish       NameWish   `cbor:"10,keyasint,omitzero"` // another name, which waits for a moderator
 	// Renamed is set while they have a name that a moderator gave in the place of theirs. The next one waits for one.
 	Renamed bool `cbor:"11,keyasint,omitempty"`
+	// Handle is unique. It is empty before [Format6], and after the account was deleted.
+	Handle string `cbor:"12,keyasint,omitempty"`
 }
 
 // NormalizeEmail lower-cases and trims an address and checks its shape (one @, a dotted domain, printable ASCII without
@@ -203,6 +205,8 @@ type SignUp struct {
 	// Discreet makes a taken e-mail cost what a free one costs, a committed write, and answers it with the zero User instead of Conflict:
 	// not even the time tells them apart.
 	Discreet bool `cbor:"9,keyasint,omitempty"`
+	// Handle is the handle that the user has chosen, from [Format6] on. If it is empty, one is derived from Name.
+	Handle string `cbor:"10,keyasint,omitempty"`
 }
 
 // Credentials is what sign-in needs; it never leaves the node that asked.

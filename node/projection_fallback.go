@@ -16,6 +16,7 @@ import (
 // lists is what feeds, threads and searches are read from.
 type lists interface {
 	domain.QueryService
+	domain.ProfileQuery
 	WaitFor(context.Context, query.Source, query.Cursor) error
 }
 
@@ -39,7 +40,7 @@ func (s *fallbackProjection) Loaded(producer string, index int, _ shard.Cursor) 
 
 // openQuery opens the node's copy of query, and a stand-in if that is not complete and there is one.
 func (n *Node) openQuery(running context.Context) (err error) {
-	if n.query, err = query.Open(n.store.State(queryFolder())); err != nil {
+	if n.query, err = query.Open(n.store.State(queryFolder()), query.WithSpaceRoles(n.spaces)); err != nil {
 		return err
 	}
 	n.lists = n.query

@@ -193,6 +193,10 @@ func (n *Node) serveable(ctx, running context.Context) error {
 	case <-ctx.Done():
 		return fmt.Errorf("the read model has not caught up: %w", ctx.Err())
 	}
+	select {
+	case <-n.startHandleSweep(running):
+	case <-time.After(handleSweepPatience):
+	}
 	select { // so that pages are complete from the first request if nothing is left to re-evaluate
 	case <-n.startReevaluation(running):
 	case <-time.After(reevaluationPatience):

@@ -15,7 +15,8 @@ const directoryAge = 4 * time.Second
 // Directory answers what requests need to know of spaces and their members. It reads this node's replica, as long as
 // that is as far as the leader lately was, and asks the leader otherwise. It is safe for concurrent use.
 type Directory struct {
-	sys *system.System
+	sys   *system.System
+	cache roleCache
 
 	mu    sync.Mutex
 	mark  uint64    // held: mu; how far the leader was,
@@ -108,6 +109,7 @@ func (d *Directory) changed() {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	d.wrote = time.Now()
+	d.cache.outdated.Store(true)
 }
 
 // Space implements domain.SpaceService.

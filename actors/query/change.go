@@ -26,6 +26,7 @@ type change struct {
 	shows    bool // something changes that Feed shows
 	docs     []document
 	moves    []move
+	mutes    []*domain.MutesChanged
 	buf, key []byte
 	writes   []batchWrite
 }
@@ -74,6 +75,7 @@ func (c *change) reset() {
 	clear(c.comments)
 	clear(c.posts)
 	clear(c.users)
+	c.mutes = nil
 	clear(c.tickets)
 	clear(c.counts)
 	clear(c.days)
@@ -185,6 +187,9 @@ func (c *change) event(ev *domain.Event) error {
 		return c.putPost(&d.Post)
 	case *domain.UserSignedUp:
 		return c.putUser(&d.User)
+	case *domain.MutesChanged:
+		c.mutes = append(c.mutes, d)
+		return nil
 	case *domain.UserChanged:
 		return c.putUser(&d.User)
 	case *domain.TicketOpened:

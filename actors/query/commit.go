@@ -67,7 +67,8 @@ func (c *change) writeUsers(b *pebble.Batch) error {
 		if s.before == nil {
 			c.totals.users++
 		}
-		if (s.before == nil || s.before.Name != s.now.Name) && c.p.window.mayShow(id) {
+		inSpace := s.before != nil && len(c.p.spaces) > 0 // the window covers only the default space
+		if (s.before == nil || s.before.Author() != s.now.Author()) && (inSpace || c.p.window.mayShow(id)) {
 			c.shows = true
 		}
 		if err := b.Set(idKey(kindUser, id), wire.Marshal(s.now), nil); err != nil {
@@ -77,7 +78,7 @@ func (c *change) writeUsers(b *pebble.Batch) error {
 			return err
 		}
 	}
-	return nil
+	return c.writeMutes(b)
 }
 
 func (c *change) writePosts(b *pebble.Batch) error {
@@ -199,7 +200,7 @@ func (c *change) writeLog(b *pebble.Batch) error {
 func (c *change) publish(published func()) {
 	p := c.p
 	for id, s := range c.users {
-		p.names.put(id, s.now.Name, 1)
+		p.names.put(id, s.now.Author(), 1)
 		p.people.put(s.now)
 	}
 	for id, s := range c.posts {

@@ -175,7 +175,7 @@ func (p *Projection) OwnComments(ctx context.Context, author domain.ID, only dom
 			taken, end := g.take(at, ok && !m.Deleted && (only == 0 || m.Status == only))
 			if taken {
 				page.Comments = append(page.Comments, m)
-				return true, p.name(&page.Comments[len(page.Comments)-1].Author)
+				return true, p.byline(&page.Comments[len(page.Comments)-1].Author, m.Space)
 			}
 			return !end, nil
 		})
@@ -264,5 +264,5 @@ func (p *Projection) ownItem(author domain.ID, at place, post []byte) (domain.Se
 	if !ok || m.Deleted {
 		return domain.SearchHit{}, 0, nil
 	}
-	return domain.SearchHit{Comment: &m}, m.Status, p.name(&m.Author)
+	return domain.SearchHit{Comment: &m}, m.Status, p.byline(&m.Author, m.Space)
 }

@@ -28,7 +28,7 @@
 //	c post(16) place           comment (see codec.go)
 //	d day(8)                   statistics for a day, counted from 1970 (see statistics.go)
 //	d day(8) user(16)          a moderator's decisions on that day
-//	e word 0 user(16)          user whose name contains the word
+//	e word 0 user(16)          user whose name contains the word, or whose lowercase handle it is after an @
 //	f place                    post in the feed: visible(1) author(16)
 //	g segment(4)               search segment: documents, newest and oldest place, Bloom filter of its terms
 //	h place                    post by latest activity: visible(1) author(16)
@@ -39,6 +39,7 @@
 //	i 4 user(16) place         tickets about the user's items: state(1)
 //	i 5 state(1) kind(1) place tickets by state and kind: state(1)
 //	i 6 place                  open, escalated tickets: state(1)
+//	k user(16)                 the accounts that the user has muted (CBOR)
 //	l number(8)                documents of one batch that are not yet in a search segment: document…
 //	m name                     "format": version; "totals": counters
 //	n user(16) place           notification, by time and subject: class(1) post(16)

@@ -286,7 +286,7 @@ func (p *Projection) feedPost(v domain.Viewer, id domain.ID) (domain.FeedPost, b
 		return domain.FeedPost{}, false, err
 	}
 	active := time.UnixMilli(activity(standingOf(&have.Content), n.answered)).UTC()
-	return domain.FeedPost{Post: post, Comments: n.visible, ActiveAt: active}, true, p.name(&post.Author)
+	return domain.FeedPost{Post: post, Comments: n.visible, ActiveAt: active}, true, p.byline(&post.Author, post.Space)
 }
 
 // post finds a post, deleted ones included; nil if it is unknown. It must not be modified.

@@ -290,7 +290,7 @@ func (p *Projection) resolve(at place, v []byte) (n domain.Notice, ok bool, err 
 		}
 		item := *have
 		n.Post, n.Kind = &item, outcome(&item.Content)
-		return n, n.Kind != 0, p.name(&item.Author)
+		return n, n.Kind != 0, p.byline(&item.Author, item.Space)
 	case classComment, classReply:
 		m, ok, err := p.comment(post, at.id)
 		if err != nil || !ok {
@@ -301,7 +301,7 @@ func (p *Projection) resolve(at place, v []byte) (n domain.Notice, ok bool, err 
 			m, ok = m.Public()
 		}
 		n.Comment = &m
-		return n, ok && n.Kind != 0, p.name(&m.Author)
+		return n, ok && n.Kind != 0, p.byline(&m.Author, m.Space)
 	case classTicket:
 		n.Ticket = new(domain.Ticket)
 		ok, err := p.read(idKey(kindTicket, at.id), n.Ticket)

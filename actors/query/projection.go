@@ -73,7 +73,7 @@ type Projection struct {
 
 	posts  *cache[*domain.Post] // never modified once in there
 	counts *cache[counts]
-	names  *cache[string] // empty: there is no such user
+	names  *cache[domain.Author] // zero: there is no such user
 	people directory
 	hub    hub
 
@@ -99,6 +99,7 @@ type limits struct {
 	scan                                 int // how many items that the viewer does not see one page may pass over
 
 	words words.Version // of the search terms
+	roles SpaceRoles    // may be nil
 }
 
 // Option changes how a projection is opened.
@@ -114,10 +115,11 @@ func WithSegment(n int) Option { return func(l *limits) { l.segmentDocs = min(ma
 // emptied, one of a newer version is refused. The DB stays the caller's, who closes it after the projection.
 func Open(db *pebble.DB, options ...Option) (*Projection, error) {
 	p := &Projection{
-		db: db, limits: limits{windowPosts, segmentDocs, segmentPostings, 1000, words.V3},
+		db: db, limits: limits{windowPosts, segmentDocs, segmentPostings, 1000, words.V3, nil},
 		recent: newCache[*domain.Comment](recentBytes), posts: newCache[*domain.Post](postBytes),
-		counts: newCache[counts](countsKept), names: newCache[string](namesKept), noticed: newCache[int](noticedKept),
-		done: make(chan struct{}), cut: make(chan struct{}), feeds: map[Source]*feed{},
+		counts: newCache[counts](countsKept), names: newCache[domain.Author](namesKept),
+		noticed: newCache[int](noticedKept),
+		done:    make(chan struct{}), cut: make(chan struct{}), feeds: map[Source]*feed{},
 		tickets: map[domain.Slot]*frontier{}, threads: map[domain.ID]*frontier{},
 		days: map[ledgerDay][]uint64{},
 	}
@@ -206,7 +208,7 @@ func (p *Projection) Cursor(s Source) (c Cursor, ok bool) {
 }
 
 // FeedVersion changes whenever anything that Feed shows changes; it is valid until the process ends.
-func (p *Projection) FeedVersion() uint64 { return p.version.Load() }
+func (p *Projection) FeedVersion() uint64 { return p.version.Load() + p.rolesVersion() }
 
 // Close ends all waits, refuses changes from now on, and returns when nothing uses the DB any more but reads. What is
 // only in memory is made again by Open.

@@ -44,6 +44,9 @@ func (p *Projection) termsOfName(u *domain.User) (terms []string) {
 	if u == nil || u.Removed {
 		return nil
 	}
+	if u.Handle != "" {
+		terms = append(terms, handleTerm(u.Handle))
+	}
 	t := words.NewTerms(p.limits.words)
 	t.Reset(u.Name)
 	for w := t.Term(); w != nil; w = t.Term() {

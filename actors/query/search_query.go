@@ -185,7 +185,7 @@ func (p *Projection) hit(h *hunt, d document) (hit domain.SearchHit, ok bool, er
 		if !ok || h.Kind == domain.KindComment || !h.wants(shown.Author.ID, shown.Title, body) {
 			return hit, false, nil
 		}
-		return domain.SearchHit{Post: &shown}, true, p.name(&shown.Author)
+		return domain.SearchHit{Post: &shown}, true, p.byline(&shown.Author, shown.Space)
 	}
 	c, ok, err := p.commentAt(d.post, d.at)
 	if err != nil || !ok {
@@ -200,7 +200,7 @@ func (p *Projection) hit(h *hunt, d document) (hit domain.SearchHit, ok bool, er
 	if !ok || h.Kind == domain.KindPost || !h.wants(c.Author.ID, markdown.Plain(c.Format, c.Text)) {
 		return hit, false, nil
 	}
-	return domain.SearchHit{Comment: &c}, true, p.name(&c.Author)
+	return domain.SearchHit{Comment: &c}, true, p.byline(&c.Author, c.Space)
 }
 
 // wants reports whether an author and what they wrote are what is looked for.

@@ -88,7 +88,7 @@ func (p *Projection) theseComments(v domain.Viewer, post domain.ID, ids []domain
 		if !ok || c.Deleted {
 			continue
 		}
-		if err := p.name(&c.Author); err != nil {
+		if err := p.byline(&c.Author, c.Space); err != nil {
 			return nil, err
 		}
 		list = append(list, c)
@@ -139,7 +139,7 @@ func (p *Projection) comments(post domain.ID, o *pebble.IterOptions, g *threadPa
 		if !g.viewer.Sees(author) {
 			c, _ = c.Public()
 		}
-		if err := p.name(&c.Author); err != nil {
+		if err := p.byline(&c.Author, c.Space); err != nil {
 			return nil, err
 		}
 		list = append(list, c)

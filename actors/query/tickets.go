@@ -259,7 +259,7 @@ func (p *Projection) subject(t *domain.Ticket) (domain.SearchHit, error) {
 		if err != nil || !ok || m.Deleted {
 			return domain.SearchHit{}, err
 		}
-		return domain.SearchHit{Comment: &m}, p.name(&m.Author)
+		return domain.SearchHit{Comment: &m}, p.byline(&m.Author, m.Space)
 	case domain.KindText:
 		if t.Outside != nil && t.Outside.Text != "" {
 			m := t.Outside.Comment(t)

@@ -20,21 +20,47 @@ func (p *Projection) User(ctx context.Context, id domain.ID) (domain.User, error
 	return u, nil
 }
 
-// name replaces an author's name by the newest known.
+// name sets an author's current name and handle, and whether they moderate the server.
 func (p *Projection) name(a *domain.Author) error {
-	name, ok, since := p.names.get(a.ID)
+	current, ok, since := p.names.get(a.ID)
 	if !ok {
 		var u domain.User
 		if _, err := p.read(idKey(kindUser, a.ID), &u); err != nil {
 			return err
 		}
-		name = u.Name
-		p.names.fill(a.ID, name, 1, since)
+		current = u.Author()
+		p.names.fill(a.ID, current, 1, since)
 	}
-	if name != "" {
-		a.Name = name
+	if current.Name != "" {
+		*a = current
 	}
 	return nil
+}
+
+// byline is name for the author of content in a space, whose own moderators also get the badge.
+func (p *Projection) byline(a *domain.Author, space string) error {
+	err := p.name(a)
+	if !a.Moderator && space != domain.FirstSpace && p.limits.roles != nil {
+		a.Moderator = p.limits.roles.Moderates(space, a.ID)
+	}
+	return err
+}
+
+// SpaceRoles supplies users' roles in spaces, which are not in the projected event logs. Its methods must not block.
+type SpaceRoles interface {
+	Moderates(space string, user domain.ID) bool
+	// RolesVersion increases whenever a result of Moderates may have changed.
+	RolesVersion() uint64
+}
+
+// WithSpaceRoles gives the moderators of a space their badge.
+func WithSpaceRoles(r SpaceRoles) Option { return func(l *limits) { l.roles = r } }
+
+func (p *Projection) rolesVersion() uint64 {
+	if p.limits.roles == nil {
+		return 0
+	}
+	return p.limits.roles.RolesVersion()
 }
 
 // Totals counts users, posts, comments and tickets; deleted items do not count.

@@ -21,7 +21,12 @@ type byID struct {
 }
 
 func (s *service) signUp(tx *shard.Tx, c *signUpCommand) (r signUpReply, err error) {
-	if r.Previous = previousOwners(tx, c.Address); len(r.Previous) == 0 {
+	r.Previous = previousOwners(tx, c.Address)
+	// A discreet sign-up claims a handle even if the address is taken, so that both cases take the same time.
+	if needsHandle(tx, c.Claimed) && (c.Discreet || !tx.Has(emailKey(c.ID.Slot(), c.Email))) {
+		r.NeedsHandle = c.ID
+	}
+	if len(r.Previous) == 0 && r.NeedsHandle.IsZero() {
 		r.User, err = createAccount(tx, c)
 	}
 	return r, err
@@ -52,6 +57,7 @@ func createAccount(tx *shard.Tx, c *signUpCommand) (domain.User, error) {
 		return domain.User{}, errTaken
 	}
 	u := domain.User{ID: c.ID, Email: c.Email, Name: c.Name, Roles: c.Roles | domain.RoleUser, CreatedAt: tx.At(), Verified: c.Verified}
+	u.Handle = c.Claimed
 	tx.Put(emailKey(c.ID.Slot(), c.Email), c.ID)
 	a := account{User: u, Hash: c.PasswordHash}
 	tx.Put(accountKey(u.ID), a)
@@ -182,6 +188,7 @@ func (s *service) removeUser(tx *shard.Tx, c *removeCommand) (domain.User, error
 	}
 	tx.Delete(emailKey(c.User.Slot(), a.User.Email))
 	tx.Delete(triedKey(c.User))
+	eraseMutes(tx, c.User)
 	tx.Delete(foreignKey(c.User, a.Foreign))
 	tx.Delete(logKey(c.User))
 	recordOwner(tx, c.User.Slot(), c.Address, c.User)

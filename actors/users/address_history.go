@@ -63,11 +63,15 @@ type signUpCommand struct {
 	// Address asks for a history check: if the address has previous owners, the reply lists them and nothing is stored.
 	Address   addressHash       `cbor:"100,keyasint,omitempty"`
 	Inherited domain.Suspension `cbor:"101,keyasint,omitzero"`
+	Claimed   string            `cbor:"102,keyasint,omitempty"` // the handle, once it is claimed
 }
 
 type signUpReply struct {
 	domain.User
 	Previous []domain.ID `cbor:"100,keyasint,omitempty"`
+	// NeedsHandle is the account to claim a handle for, and says that nothing was stored. If the request is a retry with
+	// an idempotency key, it is the ID from the first attempt.
+	NeedsHandle domain.ID `cbor:"101,keyasint,omitzero"`
 }
 
 type removeCommand struct {
@@ -79,12 +83,12 @@ type claimReply struct {
 	Previous []domain.ID `cbor:"1,keyasint,omitempty"`
 }
 
-// SignUp implements domain.UserService. An address with a history takes a second command, because its previous
-// owners may live in other shards.
+// SignUp implements domain.UserService. The first command creates the account only if it needs nothing from other
+// shards: a claim on its handle, or the suspensions of the address's previous owners.
 func (c Client) SignUp(ctx context.Context, cmd domain.SignUp) (domain.User, error) {
 	first := signUpCommand{SignUp: cmd, Address: c.hash(cmd.Email)}
 	r, _, err := system.Command[signUpReply](ctx, c.sys, Name, cmd.ID.Slot(), opSignUp, &first)
-	if err != nil || len(r.Previous) == 0 {
+	if err != nil || len(r.Previous) == 0 && r.NeedsHandle.IsZero() {
 		return r.User, err
 	}
 	if cmd.Existing && cmd.PasswordHash == "" {
@@ -95,11 +99,22 @@ func (c Client) SignUp(ctx context.Context, cmd domain.SignUp) (domain.User, err
 		}
 	}
 	second := signUpCommand{SignUp: first.SignUp}
-	second.Meta = followUp(first.Meta, domain.ID{}, "sign-up")
 	if second.Inherited, err = c.lastSuspension(ctx, r.Previous); err != nil {
 		return domain.User{}, err
 	}
-	r, _, err = system.Command[signUpReply](ctx, c.sys, Name, cmd.ID.Slot(), opSignUp, &second)
+	for _, step := range []string{"sign-up", "sign-up with handle"} { // the format may be raised between two commands
+		if !r.NeedsHandle.IsZero() {
+			second.ID = r.NeedsHandle
+			if second.Claimed, err = c.claimForSignUp(ctx, &second.SignUp); err != nil {
+				return domain.User{}, err
+			}
+		}
+		second.Meta = nextStep(first.Meta, step)
+		r, _, err = system.Command[signUpReply](ctx, c.sys, Name, cmd.ID.Slot(), opSignUp, &second)
+		if err != nil || r.NeedsHandle.IsZero() {
+			break
+		}
+	}
 	return r.User, err
 }
 

@@ -44,6 +44,10 @@ func tidyRow(tx *shard.Tx, k shard.Key, decode func(any)) {
 		var until time.Time
 		decode(&until)
 		over = !tx.At().Before(until)
+	case tableHandle:
+		var c handleClaim
+		decode(&c)
+		over = c.expired(tx.At())
 	case tableHeld:
 		var c claim
 		decode(&c)

@@ -121,6 +121,12 @@ func (c Client) RemoveUser(ctx context.Context, cmd domain.RemoveUser) (domain.U
 	if err != nil {
 		return before, err
 	}
+	var handles handleState
+	if before.Handle != "" {
+		if handles, err = c.handleState(ctx, cmd.User); err != nil {
+			return before, err
+		}
+	}
 	// A leader of an older program does not know of them; they go by themselves when they cannot be taken back to.
 	gone, _ := system.Query[[]string](ctx, c.sys, Name, cmd.User.Slot(), opFormers, &byID{cmd.User})
 	r, _, err := system.Command[domain.User](ctx, c.sys, Name, cmd.User.Slot(), opRemoveUser,
@@ -132,6 +138,10 @@ func (c Client) RemoveUser(ctx context.Context, cmd domain.RemoveUser) (domain.U
 		if err == nil {
 			err = c.release(ctx, cmd.Meta, cmd.User, email, time.Time{})
 		}
+	}
+	if err == nil && before.Handle != "" {
+		// The account is deleted regardless. A claim that is left behind counts as abandoned.
+		_ = c.retireHandles(ctx, c.now().UTC(), handles)
 	}
 	return r, err
 }
@@ -168,7 +178,10 @@ func (c Client) Suspend(ctx context.Context, cmd domain.Suspend) (domain.User, e
 // GiveName implements domain.UserService.
 func (c Client) GiveName(ctx context.Context, cmd domain.GiveName) (domain.User, error) {
 	r, _, err := system.Command[domain.User](ctx, c.sys, Name, cmd.User.Slot(), opGiveName, &cmd)
-	return r, err
+	if err != nil {
+		return r, err
+	}
+	return c.replaceModeratedHandle(ctx, r)
 }
 
 // WishName implements domain.UserService.

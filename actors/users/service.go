@@ -63,6 +63,15 @@ func New() shard.Spec {
 			shard.Command(opRefreshSession, s.refreshSession),
 			shard.Command(opSetPassword, s.setPassword),
 			shard.Command(opSetName, s.setName),
+			shard.Command(opClaimHandle, s.claimHandle),
+			shard.Command(opRetireHandle, s.retireHandle),
+			shard.Query(opHandleClaim, s.handleClaim),
+			shard.Query(opHandleState, s.handleState),
+			shard.Command(opAssignHandle, s.assignHandle),
+			shard.Query(opListAccounts, s.listAccounts),
+			shard.Query(opHandleSweep, s.handleSweep),
+			shard.Command(opSaveHandleSweep, s.saveHandleSweep),
+			shard.Command(opSetMute, s.setMute),
 			shard.Command(opSetDisabled, s.setDisabled),
 			shard.Command(opRemoveUser, s.removeUser),
 			shard.Command(opStartProof, s.startProof),
@@ -86,7 +95,7 @@ func New() shard.Spec {
 			shard.Command(opKeepMail, s.keepMail),
 			shard.Query(opMails, s.mails),
 			shard.Query(opAppUser, s.appUser),
-			shard.Command(opEnterByApp, s.enterByApp),
+			shard.Command(opEnterByApp, s.enter),
 			shard.Command(opSetAppEmail, s.setAppEmail),
 			shard.Command(opInheritSuspension, s.inheritSuspension),
 		},
@@ -113,6 +122,8 @@ type account struct {
 	Formers []former `cbor:"3,keyasint,omitempty"`
 	// Foreign is the address that stands for an app's user.
 	Foreign string `cbor:"4,keyasint,omitempty"`
+	// FormerHandles are oldest first.
+	FormerHandles []formerHandle `cbor:"5,keyasint,omitempty"`
 }
 
 func accountKey(id domain.ID) shard.Key { return shard.KeyOf(tableAccount, id) }
@@ -136,6 +147,10 @@ func export(v *shard.View, emit func(domain.EventData) error) (err error) {
 	v.Scan(nil, func(k shard.Key, decode func(any)) bool {
 		if k.Table() == tableNotices {
 			err = exportNotices(k, decode, emit)
+			return err == nil
+		}
+		if k.Table() == tableMutes {
+			err = exportMutes(decode, emit)
 			return err == nil
 		}
 		if k.Table() != tableAccount {

@@ -44,9 +44,25 @@ func (s *service) appUser(v *shard.View, q *byEmail) (domain.AppUser, error) {
 	return domain.AppUser{User: a.User, Said: f.Said}, err
 }
 
+// enterCommand extends the public command like signUpCommand.
+type enterCommand struct {
+	domain.EnterByApp
+	Claimed string `cbor:"100,keyasint,omitempty"`
+}
+
+// enter asks the client to claim a handle first if the app's user is new.
+func (s *service) enter(tx *shard.Tx, c *enterCommand) (r signUpReply, err error) {
+	if needsHandle(tx, c.Claimed) && !tx.Has(foreignKey(c.ID, c.Foreign)) &&
+		!tx.Has(shard.KeyAt(tableSpent, c.ID.Slot(), c.Assertion)) {
+		return signUpReply{NeedsHandle: c.ID}, nil
+	}
+	r.User, err = s.enterByApp(tx, c)
+	return r, err
+}
+
 // enterByApp lets an app's user in once by each assertion. The name of an account changes only when the app says
 // another one than before: what a moderator has called somebody since stays.
-func (s *service) enterByApp(tx *shard.Tx, c *domain.EnterByApp) (domain.User, error) {
+func (s *service) enterByApp(tx *shard.Tx, c *enterCommand) (domain.User, error) {
 	if err := domain.NeedsFormat(tx.Format(), domain.ProgramsFormat); err != nil {
 		return domain.User{}, err
 	}
@@ -80,11 +96,12 @@ func (s *service) enterByApp(tx *shard.Tx, c *domain.EnterByApp) (domain.User, e
 	return a.User, nil
 }
 
-func (s *service) signUpByApp(tx *shard.Tx, c *domain.EnterByApp) (domain.User, error) {
+func (s *service) signUpByApp(tx *shard.Tx, c *enterCommand) (domain.User, error) {
 	if err := domain.CheckName(c.Name); err != nil {
 		return domain.User{}, err
 	}
 	u := domain.User{ID: c.ID, Email: c.Foreign, Name: c.Name, Roles: domain.RoleUser, CreatedAt: tx.At()}
+	u.Handle = c.Claimed
 	tx.Put(foreignKey(c.ID, c.Foreign), foreign{User: c.ID, Said: c.Said})
 	a, deleted := account{User: u, Foreign: c.Foreign}, deletedSSOKey(c.ID, c.Foreign)
 	tx.Put(accountKey(c.ID), a)
@@ -131,8 +148,18 @@ func (c Client) AppUser(ctx context.Context, foreign string) (domain.AppUser, er
 
 // EnterByApp implements domain.UserService.
 func (c Client) EnterByApp(ctx context.Context, cmd domain.EnterByApp) (domain.User, error) {
-	u, _, err := system.Command[domain.User](ctx, c.sys, Name, cmd.ID.Slot(), opEnterByApp, &cmd)
-	return u, err
+	first := enterCommand{EnterByApp: cmd}
+	r, _, err := system.Command[signUpReply](ctx, c.sys, Name, cmd.ID.Slot(), opEnterByApp, &first)
+	if err != nil || r.NeedsHandle.IsZero() {
+		return r.User, err
+	}
+	second := enterCommand{EnterByApp: cmd}
+	second.Meta, second.ID = nextStep(first.Meta, "sign-up"), r.NeedsHandle
+	if second.Claimed, err = c.claimDerived(ctx, c.claimant(second.ID), cmd.Name, domain.RoleUser); err != nil {
+		return domain.User{}, err
+	}
+	r, _, err = system.Command[signUpReply](ctx, c.sys, Name, cmd.ID.Slot(), opEnterByApp, &second)
+	return r.User, err
 }
 
 // SetAppEmail implements domain.UserService.

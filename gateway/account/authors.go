@@ -20,7 +20,7 @@ func (g *Handlers) Authors(c *edge.Call) error {
 		u, err := g.Services.Query.User(c.Context(), id)
 		switch domain.KindOf(err) {
 		case domain.OK:
-			out.Items = append(out.Items, domain.Author{ID: u.ID, Name: u.Name})
+			out.Items = append(out.Items, u.Author())
 		case domain.NotFound:
 		default:
 			return domain.Wrap("gateway.authors", err)

@@ -16,7 +16,7 @@ import (
 // UserOf is an account as its owner and operators see it.
 func UserOf(u domain.User, now time.Time) api.User {
 	return api.User{ID: u.ID, Email: u.Email, Name: u.Name, Roles: u.Roles.Names(), CreatedAt: u.CreatedAt.UTC(),
-		Verified: u.Verified, Suspension: SuspensionOf(&u, now), WantedName: u.Wish.Name}
+		Verified: u.Verified, Suspension: SuspensionOf(&u, now), WantedName: u.Wish.Name, Handle: u.Handle}
 }
 
 // SuspensionOf is what keeps a user from writing; nil if nothing does.
@@ -29,7 +29,8 @@ func SuspensionOf(u *domain.User, now time.Time) *api.Suspension {
 
 // userOf shows who asks from the token alone: the ID carries the account's time.
 func userOf(id *edge.Identity) api.User {
-	return api.User{ID: id.User, Email: id.Email, Name: id.Name, Roles: id.Roles.Names(), CreatedAt: id.User.Time(), Verified: id.Verified}
+	return api.User{ID: id.User, Email: id.Email, Name: id.Name, Roles: id.Roles.Names(), CreatedAt: id.User.Time(),
+		Verified: id.Verified, Handle: id.Handle}
 }
 
 type credentials struct {

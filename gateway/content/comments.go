@@ -32,7 +32,7 @@ func (g *Handlers) CreateComment(c *edge.Call) error {
 		return err
 	}
 	out := domain.Comment{
-		ID: made.ID, Post: post, Parent: in.Parent, Author: c.Author(), Text: in.Text,
+		ID: made.ID, Post: post, Parent: in.Parent, Author: c.Byline(), Text: in.Text,
 		Content: domain.Content{Rev: 1, Moved: 1, Status: made.Status, CreatedAt: made.CreatedAt, Locale: in.Locale,
 			Format: in.Format, Space: c.Slug()},
 	}
@@ -136,7 +136,7 @@ func (g *Handlers) Comment(c *edge.Call, id domain.ID) (domain.Comment, error) {
 	case post.Deleted || !post.Visible() && !v.Sees(post.Author.ID) && !v.Sees(m.Author.ID):
 		return m, edge.NotFound()
 	}
-	g.NewestName(c, &m.Author)
+	g.Byline(c, &m.Author, m.Space)
 	return ShowComment(m, v)
 }
 

@@ -30,7 +30,7 @@ func (g *Handlers) CreatePost(c *edge.Call) error {
 		return err
 	}
 	p := domain.Post{
-		ID: made.ID, Author: c.Author(), Title: in.Title, Body: in.Body,
+		ID: made.ID, Author: c.Byline(), Title: in.Title, Body: in.Body,
 		Content: domain.Content{Rev: 1, Moved: 1, Status: made.Status, CreatedAt: made.CreatedAt, Locale: in.Locale,
 			Format: in.Format, Space: c.Slug()},
 	}
@@ -80,7 +80,7 @@ func (g *Handlers) Post(c *edge.Call, id domain.ID) (domain.Post, error) {
 	if err != nil {
 		return p, err
 	}
-	g.NewestName(c, &p.Author)
+	g.Byline(c, &p.Author, p.Space)
 	return showPost(p, who.Viewer())
 }
 
@@ -157,7 +157,7 @@ func (g *Handlers) EditPost(c *edge.Call) error {
 		return domain.Wrap("gateway.editPost", err)
 	}
 	c.SetPosition(changed.Position)
-	g.NewestName(c, &changed.Post.Author)
+	g.Byline(c, &changed.Post.Author, changed.Post.Space)
 	return g.sendPost(c, &changed.Post)
 }
 

@@ -77,6 +77,9 @@ type Services struct {
 	RuleEditor  domain.RuleEditor
 	Raids       Raids
 	Models      domain.ModelService
+
+	Profiles     domain.ProfileQuery // nil: there are no profiles, and ProfileEdits is nil too
+	ProfileEdits domain.ProfileService
 }
 
 // Raids changes raid tickets.

@@ -213,6 +213,12 @@ func appendAuthor(b []byte, a domain.Author) []byte {
 	b = appendID(b, a.ID)
 	b = append(b, `,"name":`...)
 	b = appendString(b, a.Name)
+	if a.Handle != "" {
+		b = appendString(append(b, `,"handle":`...), a.Handle)
+	}
+	if a.Moderator {
+		b = append(b, `,"moderator":true`...)
+	}
 	return append(b, '}')
 }
 

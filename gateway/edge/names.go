@@ -11,7 +11,7 @@ import (
 // owners of items keep the old one.
 func (g *Edge) NewestName(c *Call, a *domain.Author) {
 	if u, err := g.Services.Query.User(c.Context(), a.ID); err == nil {
-		a.Name = u.Name
+		*a = u.Author()
 	}
 }
 

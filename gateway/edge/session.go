@@ -166,7 +166,8 @@ func (g *Edge) renew(c *Call, id *Identity) (*Identity, error) {
 
 func identityOf(us domain.UserSession, now time.Time) *Identity {
 	return &Identity{
-		User: us.User.ID, Session: us.Session.ID, Email: us.User.Email, Name: us.User.Name, Roles: us.User.Roles,
+		Handle: us.User.Handle,
+		User:   us.User.ID, Session: us.Session.ID, Email: us.User.Email, Name: us.User.Name, Roles: us.User.Roles,
 		Verified: us.User.Verified, Suspended: us.User.Suspension.Until, proven: us.Session.Proven(), known: now, Expires: now.Add(TokenLife),
 		byApp: !us.Session.App.IsZero(),
 	}

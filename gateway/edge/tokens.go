@@ -38,6 +38,7 @@ type claims struct {
 	Email    string           `json:"email"`
 	Verified bool             `json:"email_verified,omitempty"`
 	Name     string           `json:"name"`
+	Handle   string           `json:"preferred_username,omitempty"`
 	Roles    []string         `json:"roles"`
 	Session  string           `json:"sid"`
 	ByApp    bool             `json:"by_app,omitempty"`
@@ -49,6 +50,7 @@ type claims struct {
 type Identity struct {
 	User, Session domain.ID
 	Email, Name   string
+	Handle        string
 	Roles         domain.Roles
 	Verified      bool
 	Suspended     time.Time // until when the user may not write; zero or past: they may
@@ -121,6 +123,7 @@ func (t *Tokens) Issue(u Use, us domain.UserSession) (string, error) {
 			IssuedAt: jwt.NewNumericDate(now), ExpiresAt: jwt.NewNumericDate(now.Add(TokenLife)),
 			ID: us.Session.ID.String() + "-" + strconv.FormatInt(now.UnixNano(), 36),
 		},
+		Handle: us.User.Handle,
 		Client: issuer, ID: us.User.ID.String(), Email: us.User.Email, Name: us.User.Name, Roles: us.User.Roles.Names(),
 		Session: us.Session.ID.String(), Verified: us.User.Verified, Proven: jwt.NewNumericDate(us.Session.Proven()),
 		ByApp: !us.Session.App.IsZero(),
@@ -212,6 +215,7 @@ func (c *claims) identity() (*Identity, error) {
 		known:   c.IssuedAt.Time.Add(-tokenLeeway), // another gateway's clock may be ahead of ours
 		Expires: c.ExpiresAt.Time,
 	}
+	id.Handle = c.Handle
 	if c.Proven != nil {
 		id.proven = c.Proven.Time
 	}
@@ -241,6 +245,7 @@ func (t *Tokens) remember(sum [sha256.Size]byte, id *Identity) {
 // refresh replaces what is remembered about a token after its user changed.
 func (t *Tokens) refresh(u Use, token []byte, old *Identity, us domain.UserSession) *Identity {
 	id := *old
+	id.Handle = us.User.Handle
 	id.Email, id.Name, id.Roles, id.known = us.User.Email, us.User.Name, us.User.Roles, t.now()
 	id.Verified, id.proven, id.Suspended = us.User.Verified, us.Session.Proven(), us.User.Suspension.Until
 	t.remember(t.sum(u, token), &id)

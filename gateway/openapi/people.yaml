@@ -276,6 +276,7 @@ components:
       properties:
         id: {$ref: '#/components/schemas/Id'}
         email: {type: string, description: Visible only to operators.}
+        handle: {$ref: '#/components/schemas/Handle'}
         name: {type: string, maxLength: 60}
         roles:
           type: array

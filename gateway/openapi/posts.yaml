@@ -262,11 +262,13 @@ components:
         text.
     Author:
       type: object
-      description: The author of a post or comment, as recorded when the content was created.
+      description: The author of a post or comment, with their current name and handle.
       required: [id, name]
       properties:
         id: {$ref: '#/components/schemas/Id'}
         name: {type: string}
+        handle: {$ref: '#/components/schemas/Handle'}
+        moderator: {type: boolean, description: Whether the author moderates the server or the content's space.}
     Post:
       type: object
       required: [id, author, title, body, status, createdAt]

@@ -562,6 +562,7 @@ components:
       properties:
         id: {$ref: '#/components/schemas/Id'}
         email: {type: string, description: 'The email address, in lowercase.'}
+        handle: {$ref: '#/components/schemas/Handle'}
         name: {type: string, maxLength: 60}
         roles:
           type: array
@@ -572,6 +573,14 @@ components:
         tokens: {$ref: '#/components/schemas/Token', description: Returned only by a sign-up request that sets `tokens` to true.}
         suspension: {$ref: '#/components/schemas/Suspension'}
         wantedName: {type: string, description: A requested display name that is waiting for moderator review.}
+    Handle:
+      type: string
+      description: >-
+        A unique, case-insensitive name for mentions and profile links. Deleted accounts have none, and neither do
+        accounts in a cluster whose format is below 6.
+      minLength: 2
+      maxLength: 30
+      pattern: '^[A-Za-z0-9]+([_-][A-Za-z0-9]+)*$'
     Role:
       type: string
       enum: [user, moderator, operator]

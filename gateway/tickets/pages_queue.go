@@ -350,7 +350,7 @@ func (g *Handlers) surroundings(c *edge.Call, t *domain.Ticket, out *reviewView)
 	}
 	parent, err := g.Services.Comments.Comment(c.Context(), out.Item.Parent)
 	if err == nil && !parent.Deleted {
-		g.NewestName(c, &parent.Author)
+		g.Byline(c, &parent.Author, parent.Space)
 		out.Parent = &parent
 	} else if err != nil && domain.KindOf(err) != domain.NotFound {
 		return domain.Wrap("gateway.surroundings", err)

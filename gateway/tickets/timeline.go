@@ -105,11 +105,11 @@ func (g *Handlers) itemOf(c *edge.Call, t *domain.Ticket) (domain.SearchHit, dom
 func (g *Handlers) item(c *edge.Call, kind domain.ItemKind, id domain.ID) (domain.SearchHit, domain.Content, error) {
 	if kind == domain.KindPost {
 		p, err := g.Services.Posts.Post(c.Context(), id)
-		g.NewestName(c, &p.Author)
+		g.Byline(c, &p.Author, p.Space)
 		return domain.SearchHit{Post: &p}, p.Content, err
 	}
 	m, err := g.Services.Comments.Comment(c.Context(), id)
-	g.NewestName(c, &m.Author)
+	g.Byline(c, &m.Author, m.Space)
 	return domain.SearchHit{Comment: &m}, m.Content, err
 }
 

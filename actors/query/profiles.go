@@ -1,0 +1,134 @@
+package query
+
+import (
+	"context"
+	"errors"
+	"slices"
+	"strings"
+
+	"github.com/cockroachdb/pebble/v2"
+
+	"ticketing/domain"
+)
+
+// activityScan bounds the posts, and the comments, that Activity looks at.
+const activityScan = 2 * domain.MaxHistory
+
+// handleTerm is the word under which the name index lists a handle. No search term begins with an at sign.
+func handleTerm(handle string) string { return "@" + strings.ToLower(handle) }
+
+// UserByHandle implements domain.ProfileQuery.
+func (p *Projection) UserByHandle(ctx context.Context, handle string) (domain.User, error) {
+	found, err := p.UsersByHandlePrefix(ctx, handle, 1)
+	if err != nil {
+		return domain.User{}, err
+	}
+	if len(found) == 0 || !strings.EqualFold(found[0].Handle, handle) {
+		return domain.User{}, domain.Errorf(domain.NotFound, "User not found.")
+	}
+	return found[0], nil
+}
+
+// UsersByHandlePrefix implements domain.ProfileQuery.
+func (p *Projection) UsersByHandlePrefix(ctx context.Context, prefix string, limit int) ([]domain.User, error) {
+	const op = "query.UsersByHandlePrefix"
+	first := append([]byte{kindNamed}, handleTerm(prefix)...)
+	it, err := p.db.NewIter(&pebble.IterOptions{LowerBound: first, UpperBound: after(first)})
+	if err != nil {
+		return nil, domain.Wrap(op, err)
+	}
+	var found []domain.User
+	for ok := it.First(); ok && err == nil && len(found) < limit; ok = it.Next() {
+		var u domain.User
+		if u, err = p.User(ctx, domain.ID(it.Key()[len(it.Key())-len(u.ID):])); err == nil {
+			found = append(found, u)
+		}
+	}
+	return found, domain.Wrap(op, errors.Join(err, it.Close()))
+}
+
+// Activity implements domain.ProfileQuery.
+func (p *Projection) Activity(_ context.Context, author domain.ID, canRead func(space string) bool,
+	limit int) (a domain.Activity, _ error) {
+	for kind, count := range map[domain.ItemKind]*int{domain.KindPost: &a.Posts, domain.KindComment: &a.Comments} {
+		looked := 0
+		err := p.own(ownRange(author, kind, 0), listPosts, domain.Page{}, func(at place, post []byte) (bool, error) {
+			item, space, err := p.publishedItem(at, readID(post))
+			switch {
+			case err != nil:
+			case !canRead(space):
+				a.Elsewhere = true
+			case item.Post == nil:
+			case *count == limit:
+				a.Truncated = true
+				return false, nil
+			default:
+				if *count++; *count <= domain.DefaultLimit {
+					a.Recent = append(a.Recent, item)
+				}
+			}
+			looked++
+			return looked < activityScan, err
+		})
+		if err != nil {
+			return a, domain.Wrap("query.Activity", err)
+		}
+	}
+	slices.SortFunc(a.Recent, func(x, y domain.ActivityItem) int { return activityPlace(y).compare(activityPlace(x)) })
+	a.Recent = a.Recent[:min(len(a.Recent), domain.DefaultLimit)]
+	return a, nil
+}
+
+func activityPlace(item domain.ActivityItem) place {
+	if item.Comment != nil {
+		return placeOf(item.Comment.CreatedAt, item.Comment.ID)
+	}
+	return placeOf(item.Post.CreatedAt, item.Post.ID)
+}
+
+// publishedItem reads an entry of an author's list: a comment on the given post, or a post if that ID is zero. The item
+// is empty unless it is published, and for a comment its post too.
+func (p *Projection) publishedItem(at place, post domain.ID) (item domain.ActivityItem, space string, err error) {
+	if post.IsZero() {
+		post = at.id
+	} else {
+		stored, found, err := p.commentAt(post, at)
+		public, shown := stored.Public()
+		if space = stored.Space; err != nil || !found || !shown {
+			return item, space, err
+		}
+		if err := p.byline(&public.Author, space); err != nil {
+			return item, space, err
+		}
+		item.Comment = &public
+	}
+	stored, err := p.post(post)
+	if err != nil || stored == nil {
+		return domain.ActivityItem{}, space, err
+	}
+	public, shown := stored.Public()
+	if !shown {
+		return domain.ActivityItem{}, stored.Space, nil
+	}
+	item.Post = &public
+	return item, stored.Space, p.byline(&public.Author, stored.Space)
+}
+
+// UserByHandle implements domain.ProfileQuery.
+func (r *Relay) UserByHandle(ctx context.Context, handle string) (domain.User, error) {
+	defer r.mu.RUnlock()
+	return r.hold().UserByHandle(ctx, handle)
+}
+
+// UsersByHandlePrefix implements domain.ProfileQuery.
+func (r *Relay) UsersByHandlePrefix(ctx context.Context, prefix string, limit int) ([]domain.User, error) {
+	defer r.mu.RUnlock()
+	return r.hold().UsersByHandlePrefix(ctx, prefix, limit)
+}
+
+// Activity implements domain.ProfileQuery.
+func (r *Relay) Activity(ctx context.Context, author domain.ID, canRead func(space string) bool,
+	limit int) (domain.Activity, error) {
+	defer r.mu.RUnlock()
+	return r.hold().Activity(ctx, author, canRead, limit)
+}

@@ -1,0 +1,80 @@
+package users
+
+import (
+	"iter"
+	"strconv"
+	"strings"
+	"unicode"
+
+	"golang.org/x/text/unicode/norm"
+
+	"ticketing/domain"
+)
+
+// fallbackStem replaces a name that yields no handle, or only a reserved one.
+const fallbackStem = "user"
+
+// suffixDigits is the length of each candidate's numeric suffix. Suffixes are pseudorandom rather than consecutive, so
+// a few attempts are enough however many accounts share a name.
+var suffixDigits = [...]int{0, 2, 4, 6, 8, 9, 9, 9, 9, 9}
+
+const maxStem = domain.MaxHandle - 9
+
+// handleCandidates yields valid handles for an account, shortest first. They depend only on the arguments.
+func handleCandidates(id domain.ID, name string, roles domain.Roles) iter.Seq[string] {
+	allowed := func(handle string) bool { return roles.Moderates() || !domain.IsReservedHandle(handle) }
+	return func(yield func(string) bool) {
+		stem, first := handleStem(name), 0
+		if stem == "" || !allowed(stem) {
+			stem, first = fallbackStem, 2
+		}
+		for i := first; i < len(suffixDigits); i++ {
+			handle := stem + numericSuffix(domain.Hash64(id[:], []byte{byte(i)}), suffixDigits[i])
+			if len(handle) >= domain.MinHandle && allowed(handle) && !yield(handle) {
+				return
+			}
+		}
+	}
+}
+
+// numericSuffix returns a number with the given count of digits.
+func numericSuffix(random uint64, digits int) string {
+	if digits == 0 {
+		return ""
+	}
+	least := uint64(1)
+	for range digits - 1 {
+		least *= 10
+	}
+	return strconv.FormatUint(least+random%(9*least), 10)
+}
+
+// romanized spells the Latin, Cyrillic and Greek letters that do not decompose into ASCII letters and accents.
+var romanized = func() map[rune]string {
+	m := map[rune]string{}
+	for _, entry := range strings.Fields(`ßss æae œoe øo đd ðd þth łl ıi ħh əe ' ’
+		аa бb вv гg ґg дd ђdj еe єye жzh зz иi іi јj кk лl љlj мm нn њnj оo пp рr сs тt ћc уu фf хkh цts чch џdz
+		шsh щshch ъ ыy ь эe юyu яya
+		αa βv γg δd εe ζz ηi θth ιi κk λl μm νn ξx οo πp ρr σs ςs τt υy φf χch ψps ωo`) {
+		letters := []rune(entry)
+		m[letters[0]] = string(letters[1:])
+	}
+	return m
+}()
+
+// handleStem spells a name in lowercase ASCII. It is empty if the name has nothing that can be spelled that way.
+func handleStem(name string) string {
+	spelled := strings.Builder{}
+	for _, r := range strings.ToLower(norm.NFKD.String(name)) {
+		switch latin, ok := romanized[r]; {
+		case ok:
+			spelled.WriteString(latin)
+		case 'a' <= r && r <= 'z' || '0' <= r && r <= '9':
+			spelled.WriteRune(r)
+		case !unicode.IsMark(r):
+			spelled.WriteByte(' ')
+		}
+	}
+	stem := strings.Join(strings.Fields(spelled.String()), "_")
+	return strings.TrimRight(stem[:min(len(stem), maxStem)], "_")
+}

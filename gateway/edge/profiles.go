@@ -1,0 +1,66 @@
+package edge
+
+import "ticketing/domain"
+
+// Byline returns the caller as the author of new content, for the response. Commands take [Call.Author].
+func (c *Call) Byline() domain.Author {
+	return domain.Author{ID: c.Who.User, Name: c.Who.Name, Handle: c.Who.Handle, Moderator: c.Who.Roles.Moderates()}
+}
+
+// Byline sets the current name, handle and Moderator badge of the author of content in a space.
+func (g *Edge) Byline(c *Call, a *domain.Author, space string) {
+	g.NewestName(c, a)
+	if !a.Moderator && space != domain.FirstSpace && g.hasSpaces() {
+		roles, _ := g.Services.Spaces.RolesOf(c.Context(), a.ID) // the response can do without the badge
+		a.Moderator = roles[space].Moderates()
+	}
+}
+
+// HasProfiles reports whether handles, profiles and mutes are available.
+func (g *Edge) HasProfiles() bool { return g.Services.Profiles != nil && g.Knows(domain.Format6) }
+
+// Mutes returns the accounts that the caller has muted.
+func (c *Call) Mutes() (domain.Mutes, error) {
+	if c.Who == nil || !c.Edge.HasProfiles() {
+		return nil, nil
+	}
+	return c.Edge.Services.Profiles.Mutes(c.Context(), c.Who.User)
+}
+
+// SpaceReader returns a function that reports whether the caller may read a space, and remembers its results.
+func (c *Call) SpaceReader() func(space string) bool {
+	readable := map[string]bool{}
+	return func(space string) bool {
+		if _, known := readable[space]; !known {
+			_, closed := c.In(space)
+			readable[space] = closed == nil
+		}
+		return readable[space]
+	}
+}
+
+// CanSeeProfile reports whether the caller may learn that an account exists. An account with memberships or content in
+// spaces that are closed to the caller is hidden, unless it also has a membership or published content in an open one.
+func (c *Call) CanSeeProfile(u *domain.User) (bool, error) {
+	g, self := c.Edge, c.Self()
+	switch {
+	case u.Removed || !g.HasProfiles():
+		return false, nil
+	case self != nil && (self.User == u.ID || self.Roles.Moderates()):
+		return true, nil
+	}
+	canRead := c.SpaceReader()
+	activity, err := g.Services.Profiles.Activity(c.Context(), u.ID, canRead, 1)
+	if err != nil || len(activity.Recent) > 0 {
+		return err == nil, err
+	}
+	memberships, err := g.membershipsOf(c.Context(), &Identity{User: u.ID})
+	for space := range memberships {
+		if canRead(space) {
+			return true, nil
+		}
+	}
+	// With strict sign-up, the profile of an unverified account would reveal that its email address was free.
+	hidden := activity.Elsewhere || len(memberships) > 0 || g.Config.SignUpStrict && !u.Verified
+	return err == nil && !hidden, err
+}
