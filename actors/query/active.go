@@ -9,7 +9,10 @@ import (
 )
 
 // A move is what a change does to a post's place in the order of activity; nil: it has none.
-type move struct{ from, to *feedEntry }
+type move struct {
+	from, to *feedEntry
+	space    string
+}
 
 func (w *window) move(m move) {
 	if m.from != nil {
@@ -49,7 +52,7 @@ func (c *change) listAnswered(b *pebble.Batch, s *commentState, now standing, n 
 		return nil
 	}
 	n.came = max(n.came, now.appeared)
-	return b.Set(answeredKey(s.now.Post, place{now.appeared, s.at.id}), nil, nil)
+	return b.Set(answeredKey(s.now.Post, place{now.appeared, s.at.id}), s.now.Author.ID[:], nil)
 }
 
 // writeActive moves the posts whose activity has changed, each once.
@@ -103,7 +106,7 @@ type ranked struct {
 
 // move writes a post's new place, and takes it from the old one.
 func (c *change) move(b *pebble.Batch, l ranked, before, now standing) error {
-	var m move
+	m := move{space: l.space}
 	if before.present {
 		m.from = &feedEntry{place{activity(before, l.comments.was), l.post}, l.author, before.visible}
 	}
@@ -113,9 +116,7 @@ func (c *change) move(b *pebble.Batch, l ranked, before, now standing) error {
 	if m.from != nil && m.to != nil && *m.from == *m.to {
 		return nil
 	}
-	if l.space == domain.FirstSpace { // no other has a window
-		c.moves = append(c.moves, m)
-	}
+	c.moves = append(c.moves, m)
 	if m.from != nil {
 		if err := b.Delete(within(l.space, postsKey(kindActive, m.from.at)), nil); err != nil {
 			return err

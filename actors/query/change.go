@@ -29,6 +29,8 @@ type change struct {
 	mutes    []*domain.MutesChanged
 	buf, key []byte
 	writes   []batchWrite
+
+	markers map[domain.ID]map[domain.ID]int64 // read markers by user and post, in ms
 }
 
 type commentState struct {
@@ -66,9 +68,9 @@ type countsState struct {
 func newChange(p *Projection) *change {
 	return &change{p: p, comments: map[domain.ID]*commentState{}, posts: map[domain.ID]*postState{},
 		users: map[domain.ID]*userState{}, tickets: map[domain.ID]*ticketState{},
-		counts: map[domain.ID]*countsState{},
-		days:   map[ledgerDay]*domain.Figures{},
-		marks:  map[domain.ID]int64{}, trimmed: map[domain.ID]bool{}, spaces: map[string]*totals{}}
+		counts: map[domain.ID]*countsState{}, markers: map[domain.ID]map[domain.ID]int64{},
+		days:  map[ledgerDay]*domain.Figures{},
+		marks: map[domain.ID]int64{}, trimmed: map[domain.ID]bool{}, spaces: map[string]*totals{}}
 }
 
 func (c *change) reset() {
@@ -78,6 +80,7 @@ func (c *change) reset() {
 	c.mutes = nil
 	clear(c.tickets)
 	clear(c.counts)
+	clear(c.markers)
 	clear(c.days)
 	clear(c.spaces)
 	clear(c.marks)
@@ -198,6 +201,8 @@ func (c *change) event(ev *domain.Event) error {
 		return c.putTicket(&d.Ticket)
 	case *domain.TicketDecided:
 		return c.putTicket(&d.Ticket)
+	case *domain.ThreadRead:
+		return c.putReadMarker(d)
 	case *domain.NoticesRead:
 		return c.putMark(d)
 	}

@@ -33,7 +33,8 @@ func (c *change) commit(cursor func(*pebble.Batch) error, published func()) erro
 	b := c.p.db.NewBatch()
 	defer b.Close()
 	for _, write := range []func(*pebble.Batch) error{c.writeUsers, c.writePosts, c.writeComments, c.writeActive,
-		c.writeCounts, c.writeTickets, c.writeDays, c.writeSpaces, c.writeMarks, c.writeLog} {
+		c.writeCounts, c.writeTickets, c.writeDays, c.writeSpaces, c.writeMarks, c.writePins, c.writeReadMarkers,
+		c.writeLog} {
 		if err := write(b); err != nil {
 			return err
 		}
@@ -199,6 +200,7 @@ func (c *change) writeLog(b *pebble.Batch) error {
 // publish shows a committed change to readers.
 func (c *change) publish(published func()) {
 	p := c.p
+	c.publishThreads() // before the counts, so that no read marker passes a comment that its page could not show
 	for id, s := range c.users {
 		p.names.put(id, s.now.Author(), 1)
 		p.people.put(s.now)
@@ -232,9 +234,7 @@ func (c *change) publish(published func()) {
 			p.window.put(feedEntry{placeOf(s.now.CreatedAt, id), s.now.Author.ID, s.now.Visible()}, s.now.Deleted)
 		}
 	}
-	for _, m := range c.moves {
-		p.active.move(m)
-	}
+	c.publishTopics()
 	p.totals = c.totals
 	for space, n := range c.spaces {
 		p.spaces[space] = *n

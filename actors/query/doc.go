@@ -24,7 +24,7 @@
 //
 //	a post(16)                 comment summary: visible count, latest place, when the latest visible comment appeared
 //	                           (uvarint, place, time)
-//	b post(16) place           publicly visible comment, by publication time
+//	b post(16) place           publicly visible comment, by publication time: author(16)
 //	c post(16) place           comment (see codec.go)
 //	d day(8)                   statistics for a day, counted from 1970 (see statistics.go)
 //	d day(8) user(16)          a moderator's decisions on that day
@@ -39,6 +39,7 @@
 //	i 4 user(16) place         tickets about the user's items: state(1)
 //	i 5 state(1) kind(1) place tickets by state and kind: state(1)
 //	i 6 place                  open, escalated tickets: state(1)
+//	j post(16)                 pinned post
 //	k user(16)                 the accounts that the user has muted (CBOR)
 //	l number(8)                documents of one batch that are not yet in a search segment: document…
 //	m name                     "format": version; "totals": counters
@@ -50,6 +51,7 @@
 //	s service / shard(2)       cursor: epoch(8) seq(8)
 //	t ticket(16)               ticket (CBOR)
 //	u user(16)                 user (CBOR)
+//	v user(16) post(16)        read marker: time(8). The zero post stands for all threads
 //	w segment(4) last word     a block of a segment's posting lists: (word, document numbers)…
 //	x segment(4) chunk(2)      a segment's documents, newest first: document…
 //	y author(16) kind(1) place an author's post or comment: post(16) for a comment
@@ -93,14 +95,29 @@
 // bump. A batch of comments moves the post only once, and the top of the list is cached in memory, because every move
 // leaves a tombstone in the database.
 //
+// # Comment trees
+//
+// The database has no index of replies or likes, because maintaining one would cost a write for every comment and a
+// read for every ancestor. The first reader of a thread scans its comments and builds an outline in memory instead:
+// the reply tree with descendant counts, without texts (outline.go). The writer updates the cached outlines, so later
+// pages cost the same in a thread of any size. tree_layout.go chooses the rows of a page.
+//
+// # Topic lists
+//
+// A topic list merges the feeds of the reader's spaces. An upper bound of each feed's newest time is kept in memory, so
+// the merge reads only the spaces that can reach the page (topics.go). Participants and unread comments come from the
+// keys of kind b, which are ordered by publication time: a held comment becomes unread when it is approved.
+//
 // # Memory
 //
-// All in-memory structures are bounded, at 25 to 45 MB in total:
+// All in-memory structures are bounded, at 25 to 60 MB in total, unless threads with over 15,000 comments are read:
 //
 //	two feed windows                 1,024 posts of 48 bytes each
 //	posts                            8 MB
 //	comments awaiting a decision     4 MB
 //	comment counts                   4 MB
+//	thread outlines                  12 MB; each of up to four larger threads adds 200 bytes per comment
+//	participants                     1 MB
 //	names                            2 MB
 //	open search segment              16,384 documents, 400,000 postings: about 6 MB, up to 3 times that during a write
 //	ring buffer of hints             8,192 hints of 80 bytes, once there is a watcher

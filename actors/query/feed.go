@@ -207,12 +207,25 @@ func (p *Projection) thesePosts(v domain.Viewer, ids []domain.ID) (domain.FeedPa
 	return page, nil
 }
 
-// feedIDs finds the posts of a page: those of the window, then those of the DB.
+// feedIDs finds the posts of a page.
 func (p *Projection) feedIDs(v domain.Viewer, space string, w *window, before *place,
 	g *pager) ([]domain.ID, error) {
 	ids := make([]domain.ID, 0, g.limit)
+	err := p.eachPost(space, w, before, func(e *feedEntry) bool {
+		taken, end := g.take(e.at, e.seen(v))
+		if taken {
+			ids = append(ids, e.at.id)
+		}
+		return !end
+	})
+	return ids, err
+}
+
+// eachPost visits a space's posts in the order of a window, until visit returns false: first those of the window, with
+// mu held for reading, then those of the database. It begins after before, unless that is nil.
+func (p *Projection) eachPost(space string, w *window, before *place, visit func(*feedEntry) bool) error {
 	if space != domain.FirstSpace {
-		return p.olderFeedIDs(v, within(space, []byte{w.list}), before, g, ids)
+		return p.eachStoredPost(within(space, []byte{w.list}), before, visit)
 	}
 	p.mu.RLock()
 	i := len(w.entries)
@@ -220,14 +233,9 @@ func (p *Projection) feedIDs(v domain.Viewer, space string, w *window, before *p
 		i, _ = w.find(*before)
 	}
 	for i--; i >= 0; i-- {
-		e := &w.entries[i]
-		taken, end := g.take(e.at, e.seen(v))
-		if end {
+		if !visit(&w.entries[i]) {
 			p.mu.RUnlock()
-			return ids, nil
-		}
-		if taken {
-			ids = append(ids, e.at.id)
+			return nil
 		}
 	}
 	whole := w.whole
@@ -237,36 +245,28 @@ func (p *Projection) feedIDs(v domain.Viewer, space string, w *window, before *p
 	}
 	p.mu.RUnlock()
 	if whole {
-		return ids, nil
+		return nil
 	}
-	return p.olderFeedIDs(v, []byte{w.list}, before, g, ids)
+	return p.eachStoredPost([]byte{w.list}, before, visit)
 }
 
-func (p *Projection) olderFeedIDs(v domain.Viewer, list []byte, before *place, g *pager,
-	ids []domain.ID) ([]domain.ID, error) {
+func (p *Projection) eachStoredPost(list []byte, before *place, visit func(*feedEntry) bool) error {
 	upper := after(list)
 	if before != nil {
 		upper = before.append(slices.Clone(list))
 	}
 	it, err := p.db.NewIter(&pebble.IterOptions{LowerBound: list, UpperBound: upper})
 	if err != nil {
-		return nil, err
+		return err
 	}
 	defer it.Close()
+	var e feedEntry
 	for ok := it.Last(); ok; ok = it.Prev() {
-		e, err := readFeedEntry(it.Key(), it.Value())
-		if err != nil {
-			return nil, err
-		}
-		taken, end := g.take(e.at, e.seen(v))
-		if end {
-			break
-		}
-		if taken {
-			ids = append(ids, e.at.id)
+		if e, err = readFeedEntry(it.Key(), it.Value()); err != nil || !visit(&e) {
+			return err
 		}
 	}
-	return ids, it.Error()
+	return it.Error()
 }
 
 // feedPost returns a post as the viewer sees it; ok is false if that is not at all.

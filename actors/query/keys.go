@@ -21,6 +21,7 @@ const (
 	kindActive   = 'h'
 	kindCounted  = 'q'
 	kindTickets  = 'i'
+	kindPinned   = 'j'
 	kindLog      = 'l'
 	kindMeta     = 'm'
 	kindNotice   = 'n'
@@ -30,6 +31,7 @@ const (
 	kindCursor   = 's'
 	kindTicket   = 't'
 	kindUser     = 'u'
+	kindMarker   = 'v'
 	kindWords    = 'w'
 	kindDocument = 'x'
 	kindOwn      = 'y'
@@ -126,6 +128,14 @@ const (
 	listActive  = 10
 )
 
+// The lists of the forum.
+const (
+	listTree         = 22
+	listTop          = 23 // comments in top order
+	listTopics       = 24
+	listActiveTopics = 25
+)
+
 var afterText = base64.RawURLEncoding.Strict()
 
 // next is the text form of a place in a list: valid on every node.
@@ -140,7 +150,11 @@ func parseAfter(list byte, text string) (p place, ok bool, err error) {
 	}
 	b, err := afterText.DecodeString(text)
 	if err != nil || len(b) != 1+placeLen || b[0] != list {
-		return place{}, false, domain.InvalidField("after", "The pagination cursor is not valid for this list.")
+		return place{}, false, errInvalidCursor()
 	}
 	return readPlace(b[1:]), true, nil
+}
+
+func errInvalidCursor() error {
+	return domain.InvalidField("after", "The pagination cursor is not valid for this list.")
 }

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"sync"
 	"sync/atomic"
+	"time"
 
 	"github.com/cockroachdb/pebble/v2"
 
@@ -17,8 +18,8 @@ var _ domain.QueryService = (*Projection)(nil)
 
 // format is the version of everything in the DB.
 // format 1 had no lists of authors' items and no notices; format 2 searched whole words alone; format 3 had no order of
-// activity; format 4 made its search terms with words.V2.
-const format = 5
+// activity; format 4 made its search terms with words.V2; format 5 had no likes, pins, participants or read markers.
+const format = 6
 
 // Bounds of what is kept in memory; see doc.go.
 const (
@@ -28,6 +29,7 @@ const (
 	countsKept      = 40_000
 	namesKept       = 16_000
 	daysKept        = 4096
+	topicsKept      = 4_000 // with their participants
 	noticedKept     = 16_000
 	segmentDocs     = 16_384
 	segmentPostings = 400_000
@@ -77,6 +79,9 @@ type Projection struct {
 	people directory
 	hub    hub
 
+	outlines     outlineCache
+	participants *cache[recentAuthors]
+
 	version atomic.Uint64
 	done    chan struct{} // closed by Close
 
@@ -89,6 +94,8 @@ type Projection struct {
 	spaces   map[string]totals // of each but the first
 	segments []segment         // by newest document, newest first; replaced, never modified
 
+	topics map[string]*spaceTopics // by space. held: mu
+
 	indexing sync.RWMutex // guards what is in index; held after mu
 	index    *memIndex    // replaced under mu
 	cutting  *memIndex    // becoming a segment, no longer changed; nil if none is. held: mu
@@ -100,6 +107,7 @@ type limits struct {
 
 	words words.Version // of the search terms
 	roles SpaceRoles    // may be nil
+	now   func() time.Time
 }
 
 // Option changes how a projection is opened.
@@ -115,11 +123,11 @@ func WithSegment(n int) Option { return func(l *limits) { l.segmentDocs = min(ma
 // emptied, one of a newer version is refused. The DB stays the caller's, who closes it after the projection.
 func Open(db *pebble.DB, options ...Option) (*Projection, error) {
 	p := &Projection{
-		db: db, limits: limits{windowPosts, segmentDocs, segmentPostings, 1000, words.V3, nil},
+		db: db, limits: limits{windowPosts, segmentDocs, segmentPostings, 1000, words.V3, nil, time.Now},
 		recent: newCache[*domain.Comment](recentBytes), posts: newCache[*domain.Post](postBytes),
 		counts: newCache[counts](countsKept), names: newCache[domain.Author](namesKept),
-		noticed: newCache[int](noticedKept),
-		done:    make(chan struct{}), cut: make(chan struct{}), feeds: map[Source]*feed{},
+		noticed: newCache[int](noticedKept), participants: newCache[recentAuthors](topicsKept),
+		done: make(chan struct{}), cut: make(chan struct{}), feeds: map[Source]*feed{},
 		tickets: map[domain.Slot]*frontier{}, threads: map[domain.ID]*frontier{},
 		days: map[ledgerDay][]uint64{},
 	}
@@ -129,7 +137,7 @@ func Open(db *pebble.DB, options ...Option) (*Projection, error) {
 	p.change, p.index = newChange(p), newMemIndex(p.limits.words)
 	close(p.cut)
 	for _, load := range []func() error{p.openFormat, p.openCursors, p.openTotals, p.openSpaces, p.openStatistics,
-		p.openWindows, p.openSearch} {
+		p.openWindows, p.openTopics, p.openSearch} {
 		if err := load(); err != nil {
 			return nil, fmt.Errorf("query: opening: %w", err)
 		}
@@ -254,9 +262,14 @@ func (p *Projection) get(key []byte) (v []byte, ok bool, err error) {
 	return v, true, closer.Close()
 }
 
+// iterate returns an iterator over the keys with a prefix.
+func (p *Projection) iterate(prefix []byte) (*pebble.Iterator, error) {
+	return p.db.NewIter(&pebble.IterOptions{LowerBound: prefix, UpperBound: after(prefix)})
+}
+
 // scan calls do for every key with the prefix, in order. Key and value are valid during the call.
 func (p *Projection) scan(prefix []byte, do func(k, v []byte) error) error {
-	it, err := p.db.NewIter(&pebble.IterOptions{LowerBound: prefix, UpperBound: after(prefix)})
+	it, err := p.iterate(prefix)
 	if err != nil {
 		return err
 	}

@@ -19,6 +19,8 @@ type hunt struct {
 	query *words.Query
 	named []domain.ID    // whose names have all the words
 	asks  [][]words.Term // an item has all terms of one of these
+
+	spaces map[string]bool
 }
 
 // Search finds what everybody sees, newest first.
@@ -29,15 +31,22 @@ func (p *Projection) Search(ctx context.Context, text string, pg domain.Page) (d
 // Find implements domain.QueryService.
 func (p *Projection) Find(ctx context.Context, v domain.Viewer, f domain.SearchFilter,
 	pg domain.Page) (domain.SearchPage, error) {
-	page, err := p.find(ctx, v, f, pg)
+	scope := domain.Scope{Viewer: v.ID, Spaces: []domain.SpaceAccess{{Slug: f.Space, Moderates: v.Moderates}}}
+	return p.FindAcross(ctx, scope, f, pg)
+}
+
+// FindAcross implements domain.ForumQuery.
+func (p *Projection) FindAcross(ctx context.Context, s domain.Scope, f domain.SearchFilter,
+	pg domain.Page) (domain.SearchPage, error) {
+	page, err := p.find(ctx, s, f, pg)
 	return page, domain.Wrap("query.Find", err)
 }
 
-func (p *Projection) find(ctx context.Context, v domain.Viewer, f domain.SearchFilter,
+func (p *Projection) find(ctx context.Context, s domain.Scope, f domain.SearchFilter,
 	pg domain.Page) (domain.SearchPage, error) {
 	page := domain.SearchPage{Hits: []domain.SearchHit{}}
-	h, err := p.hunt(v, f)
-	if err == nil && p.wholeWords && f.Space == domain.FirstSpace {
+	h, err := p.hunt(s, f)
+	if err == nil && p.wholeWords && h.spaces[domain.FirstSpace] {
 		err = h.askWholeWords()
 	}
 	if err != nil {
@@ -82,40 +91,52 @@ func (p *Projection) find(ctx context.Context, v domain.Viewer, f domain.SearchF
 }
 
 // hunt checks what is looked for, and says how the index has it.
-func (p *Projection) hunt(v domain.Viewer, f domain.SearchFilter) (*hunt, error) {
+func (p *Projection) hunt(s domain.Scope, f domain.SearchFilter) (h *hunt, err error) {
+	spaces := make(map[string]bool, len(s.Spaces))
+	for _, space := range s.Spaces {
+		if f.Status <= domain.Approved || viewerIn(s, space).Sees(f.Author) {
+			spaces[space.Slug] = true
+		}
+	}
 	switch {
 	case len(f.Text) > domain.MaxSearch:
 		return nil, domain.InvalidField("q", "The search query must be at most %d bytes.", domain.MaxSearch)
 	case f.Status == domain.Pending:
 		return nil, domain.InvalidField("status", "The status must be approved, held or rejected.")
-	case f.Status > domain.Approved && !v.Sees(f.Author):
+	case f.Status > domain.Approved && len(spaces) == 0:
 		return nil, domain.Errorf(domain.Forbidden,
 			"Only moderators can search unpublished content. To search your own content, set yourself as the author.")
 	}
-	h := &hunt{SearchFilter: f, query: words.NewQuery(p.limits.words, f.Text)}
-	terms, mark := h.query.Terms(), spaceMark(f.Space)
-	if f.Status > domain.Approved {
+	h = &hunt{SearchFilter: f, query: words.NewQuery(p.limits.words, f.Text), spaces: spaces}
+	if f.Author.IsZero() && !h.query.Empty() {
+		if h.named, err = p.named(h.query); err != nil {
+			return nil, err
+		}
+	}
+	for space := range spaces {
+		h.askIn(space)
+	}
+	return h, nil
+}
+
+// askIn adds the index terms that find the items of one space.
+func (h *hunt) askIn(space string) {
+	terms, mark := slices.Clone(h.query.Terms()), spaceMark(space)
+	if h.Status > domain.Approved {
 		mark += markStopped
 	}
 	for i := range terms {
 		terms[i].Text = mark + terms[i].Text
 	}
-	if !f.Author.IsZero() {
-		terms = append(terms, words.Term{Text: mark + authorTerm(f.Author)})
+	if !h.Author.IsZero() {
+		terms = append(terms, words.Term{Text: mark + authorTerm(h.Author)})
 	}
 	if len(terms) > 0 {
 		h.asks = append(h.asks, terms)
 	}
-	if f.Author.IsZero() && !h.query.Empty() {
-		var err error
-		if h.named, err = p.named(h.query); err != nil {
-			return nil, err
-		}
-		for _, id := range h.named {
-			h.asks = append(h.asks, []words.Term{{Text: mark + authorTerm(id)}})
-		}
+	for _, id := range h.named {
+		h.asks = append(h.asks, []words.Term{{Text: mark + authorTerm(id)}})
 	}
-	return h, nil
 }
 
 // begin returns the place before which the page begins, nil for the newest item.
@@ -171,7 +192,7 @@ func (p *Projection) hit(h *hunt, d document) (hit domain.SearchHit, ok bool, er
 		post = d.post
 	}
 	have, err := p.post(post)
-	if err != nil || have == nil || have.Deleted || have.Space != h.Space {
+	if err != nil || have == nil || have.Deleted || !h.spaces[have.Space] {
 		return hit, false, err
 	}
 	if d.post.IsZero() {

@@ -12,39 +12,40 @@ import (
 // may not see is NotFound.
 func (p *Projection) Thread(ctx context.Context, v domain.Viewer, post domain.ID, pg domain.Page) (domain.ThreadPage, error) {
 	const op = "query.Thread"
+	head, ok, err := p.feedPost(v, post)
+	if err != nil || !ok {
+		return domain.ThreadPage{}, domain.Wrap(op, orNotFound(err, "Post not found."))
+	}
+	page := domain.ThreadPage{Post: head}
+	switch {
+	case len(pg.IDs) > 0:
+		page.Comments, err = p.theseComments(v, post, pg.IDs)
+	case pg.Top:
+		page.Comments, page.Next, err = p.topComments(v, post, pg)
+	default:
+		page.Comments, page.Next, err = p.commentsByTime(v, post, pg)
+	}
+	if err == nil {
+		page.Gone, err = p.gone(v, post, page.Comments)
+	}
+	return page, domain.Wrap(op, err)
+}
+
+func (p *Projection) commentsByTime(v domain.Viewer, post domain.ID, pg domain.Page) ([]domain.Comment, string, error) {
 	behind, ok, err := parseAfter(listThread, pg.After)
 	if err != nil {
-		return domain.ThreadPage{}, domain.Wrap(op, err)
+		return nil, "", err
 	}
-	prefix := append([]byte{kindComment}, post[:]...)
+	prefix := idKey(kindComment, post)
 	part := pebble.IterOptions{LowerBound: prefix, UpperBound: after(prefix)}
 	if ok && pg.Newest {
 		part.UpperBound = appendCommentKey(nil, post, behind)
 	} else if ok {
 		part.LowerBound = append(appendCommentKey(nil, post, behind), 0)
 	}
-	head, ok, err := p.feedPost(v, post)
-	if err != nil {
-		return domain.ThreadPage{}, domain.Wrap(op, err)
-	}
-	if !ok {
-		return domain.ThreadPage{}, domain.Wrap(op, domain.Errorf(domain.NotFound, "Post not found."))
-	}
-	page := domain.ThreadPage{Post: head}
-	if len(pg.IDs) > 0 {
-		page.Comments, err = p.theseComments(v, post, pg.IDs)
-		if err == nil {
-			page.Gone, err = p.gone(v, post, page.Comments)
-		}
-		return page, domain.Wrap(op, err)
-	}
 	g := threadPager{p.pager(pg), pg, v}
-	page.Comments, err = p.comments(post, &part, &g)
-	page.Next = g.next(listThread)
-	if err == nil {
-		page.Gone, err = p.gone(v, post, page.Comments)
-	}
-	return page, domain.Wrap(op, err)
+	list, err := p.comments(post, &part, &g)
+	return list, g.next(listThread), err
 }
 
 // gone finds the comments that are answered on a page and that the viewer cannot see, and those above them.

@@ -1,0 +1,113 @@
+package query
+
+import (
+	"errors"
+	"slices"
+
+	"github.com/cockroachdb/pebble/v2"
+
+	"ticketing/domain"
+)
+
+// A pinned post sorts as if it were this much newer than its pin, so that one cursor pages through pinned and other
+// posts. The pins of the default space come before those of other spaces.
+const pinOffset = 1 << 60
+
+// spaceTopics is what a topic list needs to know about a space before it reads any of its posts.
+type spaceTopics struct {
+	// newest and active are upper bounds of the times in the space's two lists of posts, in ms.
+	newest, active int64
+	pins           []feedEntry
+}
+
+// topicsOf finds or adds the entry of a space. held: mu
+func (p *Projection) topicsOf(space string) *spaceTopics {
+	t := p.topics[space]
+	if t == nil {
+		t = &spaceTopics{newest: never, active: never}
+		p.topics[space] = t
+	}
+	return t
+}
+
+func isPinned(post *domain.Post) bool { return !post.Deleted && !post.PinnedAt.IsZero() }
+
+// update takes in a committed post.
+func (t *spaceTopics) update(post *domain.Post) {
+	t.newest = max(t.newest, post.CreatedAt.UnixMilli())
+	t.pins = slices.DeleteFunc(t.pins, func(e feedEntry) bool { return e.at.id == post.ID })
+	if !isPinned(post) {
+		return
+	}
+	at := place{post.PinnedAt.UnixMilli() + pinOffset, post.ID}
+	if post.Space == domain.FirstSpace {
+		at.ms += pinOffset
+	}
+	t.pins = append(t.pins, feedEntry{at, post.Author.ID, post.Visible()})
+}
+
+// publishTopics applies a committed change to the order of activity and to the spaces' entries. held: mu
+func (c *change) publishTopics() {
+	for _, s := range c.posts {
+		if s.dirty {
+			c.p.topicsOf(s.now.Space).update(s.now)
+		}
+	}
+	for _, m := range c.moves {
+		if m.space == domain.FirstSpace { // no other space has a window
+			c.p.active.move(m)
+		}
+		if m.to != nil {
+			t := c.p.topicsOf(m.space)
+			t.active = max(t.active, m.to.at.ms)
+		}
+	}
+}
+
+// writePins keeps the list of pinned posts, from which openTopics restores the pins.
+func (c *change) writePins(b *pebble.Batch) error {
+	for id, s := range c.posts {
+		if !s.dirty {
+			continue
+		}
+		t := c.p.topics[s.now.Space]
+		was := t != nil && slices.ContainsFunc(t.pins, func(e feedEntry) bool { return e.at.id == id })
+		if now := isPinned(s.now); now != was {
+			if err := setOrDelete(b, idKey(kindPinned, id), nil, now); err != nil {
+				return err
+			}
+		}
+	}
+	return nil
+}
+
+func (p *Projection) openTopics() error {
+	p.topics = map[string]*spaceTopics{}
+	p.topicsOf(domain.FirstSpace)
+	for space := range p.spaces {
+		p.topicsOf(space)
+	}
+	for space, t := range p.topics {
+		readNewest := func(w *window, ms *int64) error {
+			return p.eachPost(space, w, nil, func(e *feedEntry) bool { *ms = e.at.ms; return false })
+		}
+		if err := errors.Join(readNewest(&p.window, &t.newest), readNewest(&p.active, &t.active)); err != nil {
+			return err
+		}
+	}
+	return p.scan([]byte{kindPinned}, func(k, _ []byte) error {
+		post, err := p.post(domain.ID(k[1:]))
+		if post != nil {
+			p.topicsOf(post.Space).update(post)
+		}
+		return err
+	})
+}
+
+// HasTopics implements domain.ForumQuery.
+func (p *Projection) HasTopics(space string) bool {
+	p.mu.RLock()
+	defer p.mu.RUnlock()
+	t := p.topics[space]
+	return t != nil && t.newest != never
+}

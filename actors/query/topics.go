@@ -1,0 +1,236 @@
+package query
+
+import (
+	"container/heap"
+	"context"
+	"errors"
+	"slices"
+
+	"ticketing/domain"
+)
+
+// participantScan is how many of a thread's latest comments are searched for participants.
+const participantScan = 32
+
+// Topics implements domain.ForumQuery.
+func (p *Projection) Topics(_ context.Context, s domain.Scope, pg domain.Page) (domain.TopicPage, error) {
+	page, err := p.listTopics(s, pg)
+	return page, domain.Wrap("query.Topics", err)
+}
+
+func (p *Projection) listTopics(s domain.Scope, pg domain.Page) (page domain.TopicPage, err error) {
+	limit := p.pager(pg).limit
+	m := topicMerge{p: p, scope: s, window: &p.window, found: newest{most: limit + 1}, horizon: place{ms: never},
+		viewers: map[domain.ID]domain.Viewer{}, pinned: map[domain.ID]bool{}}
+	list := byte(listTopics)
+	if pg.Active {
+		list, m.window = listActiveTopics, &p.active
+	}
+	if before, ok, err := parseAfter(list, pg.After); err != nil {
+		return page, err
+	} else if ok {
+		m.before = &before
+	}
+	if err := m.run(); err != nil {
+		return page, err
+	}
+	places := slices.DeleteFunc(m.found.places, m.horizon.newer)
+	if len(places) > limit {
+		places, page.Next = places[:limit], next(list, places[limit-1])
+	} else if m.horizon.ms != never {
+		page.Next = next(list, m.horizon)
+	}
+	page.Topics, err = p.readTopics(s.Viewer, places, m.viewers)
+	return page, err
+}
+
+// A topicMerge finds the newest posts of many spaces. It visits the spaces in the order of their latest post or
+// activity, and stops at the first that cannot reach the page. A first page therefore reads about as many spaces as it
+// has posts, at most.
+type topicMerge struct {
+	p      *Projection
+	scope  domain.Scope
+	window *window // selects the order
+	before *place  // the cursor
+
+	found   newest
+	viewers map[domain.ID]domain.Viewer // for each post found: who the viewer is in its space
+	pinned  map[domain.ID]bool          // posts that lead the list, and are left out of its remainder
+	// horizon is where the scan of a space gave up after too many hidden posts. The page must end there.
+	horizon place
+}
+
+func (m *topicMerge) run() error {
+	spaces, pins := m.candidates()
+	for _, pin := range pins {
+		m.pinned[pin.at.id] = true
+		if (m.before == nil || m.before.newer(pin.at)) && m.found.takes(pin.at) {
+			m.add(pin.at, pin.viewer)
+		}
+	}
+	for heap.Init(&spaces); len(spaces) > 0 && m.mayReach(spaces[0].latest); heap.Pop(&spaces) {
+		if err := m.scan(m.scope.Spaces[spaces[0].index]); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+type visiblePin struct {
+	at     place
+	viewer domain.Viewer
+}
+
+// candidates returns the spaces that have posts, and the pins that lead the list.
+func (m *topicMerge) candidates() (spaces spaceHeap, pins []visiblePin) {
+	spaces = make(spaceHeap, 0, len(m.scope.Spaces))
+	m.p.mu.RLock()
+	for i, space := range m.scope.Spaces {
+		t := m.p.topics[space.Slug]
+		if t == nil {
+			continue
+		}
+		latest := t.newest
+		if m.window == &m.p.active {
+			latest = t.active
+		}
+		spaces = append(spaces, spaceHead{latest, i})
+		for _, pin := range t.pins {
+			if v := viewerIn(m.scope, space); pin.seen(v) {
+				pins = append(pins, visiblePin{pin.at, v})
+			}
+		}
+	}
+	m.p.mu.RUnlock()
+	if len(m.scope.Spaces) > 1 {
+		slices.SortFunc(pins, func(a, b visiblePin) int { return b.at.compare(a.at) })
+		pins = pins[:min(len(pins), domain.MaxPinnedAcrossSpaces)]
+	}
+	return spaces, pins
+}
+
+func viewerIn(s domain.Scope, space domain.SpaceAccess) domain.Viewer {
+	return domain.Viewer{ID: s.Viewer, Moderates: space.Moderates}
+}
+
+func (m *topicMerge) mayReach(ms int64) bool {
+	return len(m.found.places) < m.found.most || ms >= m.found.places[m.found.most-1].ms
+}
+
+func (m *topicMerge) add(at place, v domain.Viewer) {
+	m.found.add(at)
+	m.viewers[at.id] = v
+}
+
+func (m *topicMerge) scan(space domain.SpaceAccess) error {
+	v, skipped := viewerIn(m.scope, space), 0
+	return m.p.eachPost(space.Slug, m.window, m.before, func(e *feedEntry) bool {
+		switch {
+		case !m.found.takes(e.at) || m.horizon.newer(e.at):
+			return false
+		case m.pinned[e.at.id]:
+		case e.seen(v):
+			m.add(e.at, v)
+		case skipped == m.p.limits.scan:
+			m.horizon = e.at
+			return false
+		default:
+			skipped++
+		}
+		return true
+	})
+}
+
+type spaceHead struct {
+	latest int64
+	index  int // in the scope
+}
+
+// spaceHeap is a max-heap. Pop returns nothing: the caller reads the top before.
+type spaceHeap []spaceHead
+
+func (h spaceHeap) Len() int           { return len(h) }
+func (h spaceHeap) Less(i, j int) bool { return h[i].latest > h[j].latest }
+func (h spaceHeap) Swap(i, j int)      { h[i], h[j] = h[j], h[i] }
+func (h *spaceHeap) Push(x any)        { *h = append(*h, x.(spaceHead)) }
+func (h *spaceHeap) Pop() any          { *h = (*h)[:len(*h)-1]; return nil }
+
+func (p *Projection) readTopics(user domain.ID, places []place,
+	viewers map[domain.ID]domain.Viewer) (topics []domain.Topic, err error) {
+	unread, err := p.newUnreadCounter(user)
+	if err != nil {
+		return nil, err
+	}
+	defer func() { err = errors.Join(err, unread.close()) }()
+	topics = make([]domain.Topic, 0, len(places))
+	for _, at := range places {
+		post, ok, err := p.feedPost(viewers[at.id], at.id)
+		if err != nil {
+			return nil, err
+		}
+		if !ok { // it was hidden just now
+			continue
+		}
+		topic := domain.Topic{FeedPost: post, Unread: unread.stateOf(&post).UnreadState}
+		if topic.Participants, err = p.participantsOf(&post); err != nil {
+			return nil, err
+		}
+		topics = append(topics, topic)
+	}
+	return topics, nil
+}
+
+// recentAuthors caches the authors of a thread's latest published comments. A new comment invalidates it by changing
+// the count, at no cost to the writer. When a comment is hidden, the writer replaces it with the zero value.
+type recentAuthors struct {
+	comments uint32
+	authors  []domain.Author
+}
+
+func (p *Projection) participantsOf(post *domain.FeedPost) (participants []domain.Author, err error) {
+	recent, _, since := p.participants.get(post.Post.ID)
+	if recent.comments != post.Comments {
+		recent = recentAuthors{comments: post.Comments}
+		if recent.authors, err = p.readRecentAuthors(&post.Post); err != nil {
+			return nil, err
+		}
+		p.participants.fill(post.Post.ID, recent, 1, since)
+	}
+	participants = slices.Concat([]domain.Author{post.Post.Author}, recent.authors)
+	for i := 1; i < len(participants) && err == nil; i++ {
+		err = p.byline(&participants[i], post.Post.Space)
+	}
+	return participants, err
+}
+
+func (p *Projection) readRecentAuthors(post *domain.Post) (authors []domain.Author, err error) {
+	it, err := p.iterate(idKey(kindAnswered, post.ID))
+	if err != nil {
+		return nil, err
+	}
+	defer func() { err = errors.Join(err, it.Close()) }()
+	for n, ok := 0, it.Last(); ok && n < participantScan; n, ok = n+1, it.Prev() {
+		author := domain.Author{ID: readID(it.Value())} // zero in a database of an older format
+		if author.ID.IsZero() || author.ID == post.Author.ID ||
+			slices.ContainsFunc(authors, func(a domain.Author) bool { return a.ID == author.ID }) {
+			continue
+		}
+		if err := p.nameFromComment(&author, post.ID, lastPlace(it.Key()).id); err != nil {
+			return nil, err
+		}
+		if authors = append(authors, author); len(authors) == domain.MaxParticipants-1 {
+			break
+		}
+	}
+	return authors, nil
+}
+
+// nameFromComment sets an author's name. It reads their comment only if the read model has no account for them.
+func (p *Projection) nameFromComment(a *domain.Author, post, comment domain.ID) error {
+	if err := p.name(a); err != nil || a.Name != "" {
+		return err
+	}
+	c, _, err := p.comment(post, comment)
+	a.Name = c.Author.Name
+	return err
+}

@@ -1,0 +1,178 @@
+package query
+
+import (
+	"context"
+	"errors"
+	"math"
+	"slices"
+	"time"
+
+	"github.com/cockroachdb/pebble/v2"
+
+	"ticketing/domain"
+)
+
+var _ domain.ForumQuery = (*Projection)(nil)
+
+// Tree implements domain.ForumQuery.
+func (p *Projection) Tree(_ context.Context, v domain.Viewer, post domain.ID,
+	r domain.TreeRequest) (domain.TreePage, error) {
+	page, err := p.tree(v, post, r)
+	return page, domain.Wrap("query.Tree", err)
+}
+
+func (p *Projection) tree(v domain.Viewer, post domain.ID, r domain.TreeRequest) (page domain.TreePage, err error) {
+	var found bool
+	if page.Post, found, err = p.feedPost(v, post); err != nil || !found {
+		return page, orNotFound(err, "Post not found.")
+	}
+	read, err := p.readStateOf(v.ID, &page.Post)
+	if err != nil {
+		return page, err
+	}
+	t := treeLayout{limit: p.pager(domain.Page{Limit: r.Limit}).limit}
+	if t.cursor, err = treeCursor(r, read); err != nil {
+		return page, err
+	}
+	err = p.readOutline(post, func(o *outline) {
+		t.outlineView = o.viewAs(v)
+		page.Focused = r.After == "" && t.focus(r.Focus)
+		found = page.Focused || t.page()
+		if upTo := read.nextMarker(&page.Post, o, p.limits.now()); upTo > read.upTo {
+			page.ReadUpTo = time.UnixMilli(upTo).UTC()
+		}
+	})
+	if err != nil || !found {
+		return page, orNotFound(err, "Comment not found.")
+	}
+	page.Order, page.Branch, page.Unread = t.cursor.order, t.cursor.branch, read.UnreadState
+	page.Previous, page.Next = t.previous, t.next
+	page.Rows, err = p.readRows(v, post, t.rows)
+	return page, err
+}
+
+func orNotFound(err error, message string) error {
+	if err != nil {
+		return err
+	}
+	return domain.Errorf(domain.NotFound, "%s", message)
+}
+
+func treeCursor(r domain.TreeRequest, read readState) (commentCursor, error) {
+	if r.After != "" {
+		return parseCommentCursor(listTree, r.After)
+	}
+	c := commentCursor{order: r.Order, branch: r.Branch, readUpTo: read.upTo}
+	if read.New { // highlighting every comment would not help
+		c.readUpTo = math.MaxInt64
+	}
+	return c, nil
+}
+
+// readRows reads the comments of a layout, in key order. A comment that was hidden after the layout was made becomes a
+// placeholder.
+func (p *Projection) readRows(v domain.Viewer, post domain.ID, layout []layoutRow) (rows []domain.TreeRow, err error) {
+	rows = make([]domain.TreeRow, len(layout))
+	wanted := make([]int, 0, len(layout))
+	for i := range layout {
+		l, row := &layout[i], &rows[i]
+		row.Comment.ID, row.Comment.Post, row.Comment.Parent = l.at.id, post, l.parent
+		row.Depth, row.Replies, row.More, row.Cursor, row.Placeholder = l.depth, l.replies, l.more, l.cursor, l.more == 0
+		if !l.placeholder && l.more == 0 {
+			wanted = append(wanted, i)
+		}
+	}
+	slices.SortFunc(wanted, func(a, b int) int { return layout[a].at.compare(layout[b].at) })
+	comments, err := p.newCommentReader(v, post)
+	if err != nil {
+		return nil, err
+	}
+	for _, i := range wanted {
+		if comments.read(layout[i].at, &rows[i].Comment) {
+			rows[i].Placeholder, rows[i].Unread = false, layout[i].unread
+		}
+	}
+	return rows, comments.close()
+}
+
+// A commentReader reads comments of one thread as a viewer sees them. It is fastest in key order.
+type commentReader struct {
+	p      *Projection
+	viewer domain.Viewer
+	post   domain.ID
+	it     *pebble.Iterator
+	key    []byte
+	err    error
+}
+
+func (p *Projection) newCommentReader(v domain.Viewer, post domain.ID) (*commentReader, error) {
+	it, err := p.iterate(idKey(kindComment, post))
+	return &commentReader{p: p, viewer: v, post: post, it: it}, err
+}
+
+// read reports whether the viewer can see the comment, and leaves out unchanged if not.
+func (r *commentReader) read(at place, out *domain.Comment) bool {
+	isAt := func(valid bool) bool { return valid && lastPlace(r.it.Key()) == at }
+	r.key = appendCommentKey(r.key[:0], r.post, at)
+	if r.err != nil || !isAt(r.it.Valid() && r.it.Next()) && !isAt(r.it.SeekGE(r.key)) {
+		return false
+	}
+	c, err := decodeComment(r.post, at.id, r.it.Value())
+	seen := err == nil && !c.Deleted
+	if seen && !r.viewer.Sees(c.Author.ID) {
+		c, seen = c.Public()
+	}
+	if seen {
+		*out = c
+		err = r.p.byline(&out.Author, out.Space)
+	}
+	r.err = err
+	return seen
+}
+
+func (r *commentReader) close() error { return errors.Join(r.err, r.it.Close()) }
+
+// topComments returns a page of all comments of a thread, replies included, in top order.
+func (p *Projection) topComments(v domain.Viewer, post domain.ID, pg domain.Page) (list []domain.Comment, next string,
+	err error) {
+	cursor := commentCursor{order: domain.TopFirst}
+	if pg.After != "" {
+		if cursor, err = parseCommentCursor(listTop, pg.After); err != nil {
+			return nil, "", err
+		}
+	}
+	limit := p.pager(pg).limit
+	places := make([]place, 0, limit)
+	err = p.readOutline(post, func(o *outline) {
+		view, ranked := outlineView{outline: o, viewer: v}, o.ranked(o.allByLikes.of(o.all), &cursor)
+		for _, n := range ranked.nodes[ranked.after(&cursor):] {
+			if !view.sees(n) || !pg.Author.IsZero() && n.author != pg.Author {
+				continue
+			}
+			if len(places) == limit {
+				next = cursor.encode(listTop)
+				return
+			}
+			places, cursor.after = append(places, n.at), ranked.key(n)
+		}
+	})
+	if err != nil {
+		return nil, "", err
+	}
+	list, err = p.readComments(v, post, places)
+	return list, next, err
+}
+
+func (p *Projection) readComments(v domain.Viewer, post domain.ID, places []place) ([]domain.Comment, error) {
+	comments, err := p.newCommentReader(v, post)
+	if err != nil {
+		return nil, err
+	}
+	list, n := make([]domain.Comment, len(places)), 0
+	for _, at := range places {
+		if comments.read(at, &list[n]) {
+			n++
+		}
+	}
+	return list[:n], comments.close()
+}
