@@ -454,6 +454,7 @@ func (n *Node) Services() gateway.Services {
 		Comments: backpressure.Comments{CommentService: comments.NewClient(n.sys), Throttle: n.throttle,
 			SpaceOf: n.lists.SpaceOf},
 		Users: n.users, Moderation: n.moderation, Profiles: n.lists, ProfileEdits: n.users,
+		Forum: n.lists, ReadMarkers: n.users,
 		Tickets: tickets.NewClient(n.sys), Plugins: n.rules, Query: n.lists,
 		Mail: n.mail, Setup: n.setup, Cluster: n, Backups: n.backups, Backtests: n.backtests, Scorer: n.scorer,
 		Suggestions: n.control, Spaces: n.spaces, Programs: n.apiKeys, Apps: n.control, Previews: n.previews,

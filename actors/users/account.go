@@ -187,6 +187,7 @@ func (s *service) removeUser(tx *shard.Tx, c *removeCommand) (domain.User, error
 			"An operator's account cannot be deleted. Another operator must remove the operator role first.")
 	}
 	tx.Delete(emailKey(c.User.Slot(), a.User.Email))
+	deleteReadMarkers(tx, c.User)
 	tx.Delete(triedKey(c.User))
 	eraseMutes(tx, c.User)
 	tx.Delete(foreignKey(c.User, a.Foreign))

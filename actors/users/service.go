@@ -92,6 +92,7 @@ func New() shard.Spec {
 			shard.Query(opFormers, s.formers),
 			shard.Query(opProven, s.proven),
 			shard.Command(opReadNotices, s.readNotices),
+			shard.Command(opMarkRead, s.markRead),
 			shard.Command(opKeepMail, s.keepMail),
 			shard.Query(opMails, s.mails),
 			shard.Query(opAppUser, s.appUser),
@@ -145,6 +146,10 @@ func sessionKey(user, session domain.ID) shard.Key {
 // export emits every account and what its user has read, for projections that begin from nothing.
 func export(v *shard.View, emit func(domain.EventData) error) (err error) {
 	v.Scan(nil, func(k shard.Key, decode func(any)) bool {
+		if k.Table() == tableReadMarkers {
+			err = exportReadMarker(k, decode, emit)
+			return err == nil
+		}
 		if k.Table() == tableNotices {
 			err = exportNotices(k, decode, emit)
 			return err == nil
