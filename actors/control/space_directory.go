@@ -2,7 +2,9 @@ package control
 
 import (
 	"context"
+	"slices"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"ticketing/domain"
@@ -17,11 +19,18 @@ const directoryAge = 4 * time.Second
 type Directory struct {
 	sys   *system.System
 	cache roleCache
+	list  atomic.Pointer[spaceList]
 
 	mu    sync.Mutex
 	mark  uint64    // held: mu; how far the leader was,
 	asked time.Time // held: mu; at this time or later
 	wrote time.Time // held: mu; when this node last changed something
+}
+
+// spaceList caches all spaces, which every view of the topic list needs.
+type spaceList struct {
+	version uint64 // spaceMarks.Any
+	spaces  []domain.Space
 }
 
 // NewDirectory makes the directory of a node.
@@ -119,7 +128,21 @@ func (d *Directory) Space(ctx context.Context, slug string) (domain.Space, error
 
 // Spaces implements domain.SpaceService.
 func (d *Directory) Spaces(ctx context.Context) ([]domain.Space, error) {
-	return lookUp[[]domain.Space](ctx, d, opSpaces, &nothing{})
+	mark, err := d.needed(ctx)
+	if err != nil {
+		return nil, err
+	}
+	// The marks are read before the list, so a cached list is at least as new as its version.
+	have, current := nearby[spaceMarks](d, opSpaceMarks, &nothing{})
+	current = current && have.Any >= mark
+	if cached := d.list.Load(); current && cached != nil && cached.version == have.Any {
+		return slices.Clone(cached.spaces), nil
+	}
+	spaces, err := lookUp[[]domain.Space](ctx, d, opSpaces, &nothing{})
+	if current && err == nil {
+		d.list.Store(&spaceList{have.Any, slices.Clone(spaces)})
+	}
+	return spaces, err
 }
 
 // Any reports whether this node knows of a space beside the first.
