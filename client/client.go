@@ -310,6 +310,7 @@ type Page struct {
 
 	// What follows is for lists of posts and of comments; servers of before it do not heed it.
 	Newest bool        // comments, newest first
+	Top    bool        // comments, most liked first
 	Active bool        // posts of the feed, by their latest activity
 	Author domain.ID   // only what they wrote; zero: everybody
 	IDs    []domain.ID // only these, at most 100
@@ -325,6 +326,9 @@ func (p Page) query() url.Values {
 	}
 	if p.Newest {
 		q.Set("sort", "newest")
+	}
+	if p.Top {
+		q.Set("sort", "top")
 	}
 	if p.Active {
 		q.Set("sort", "active")

@@ -21,6 +21,9 @@ var describedTypes = map[string]any{
 	"Author": domain.Author{}, "FieldError": domain.FieldError{}, "Stats": domain.Totals{},
 
 	"Post": api.Post{}, "PostList": api.List[api.Post]{}, "Comment": api.Comment{}, "CommentList": api.CommentList{},
+	"Topic": api.Topic{}, "TopicList": api.List[api.Topic]{}, "UnreadState": domain.UnreadState{},
+	"CommentTree": api.CommentTree{}, "TreeRow": api.TreeRow{}, "MoreReplies": api.MoreReplies{},
+	"ReadMarker": api.ReadMarker{}, "ThreadRead": domain.ThreadRead{},
 	"GoneComment": domain.GoneComment{},
 	"Thread":      api.Thread{}, "Hit": api.Hit{}, "HitList": api.List[api.Hit]{},
 	"Notice": api.Notice{}, "Words": api.Words{}, "NoticeList": api.Notices{}, "Event": api.Event{}, "ImportRow": api.Row{}, "ImportResult": api.RowResult{},
@@ -51,7 +54,7 @@ var describedTypes = map[string]any{
 
 	"RulePreset": api.RulePreset{}, "PresetStep": api.PresetStep{}, "SettingChange": api.SettingChange{},
 	"PresetChoice": api.PresetChoice{},
-	"NewTraining": api.NewTraining{}, "Training": api.Training{}, "TrainingResult": domain.Confusion{},
+	"NewTraining":  api.NewTraining{}, "Training": api.Training{}, "TrainingResult": domain.Confusion{},
 	"TrainingChanges": api.TrainingChanges{}, "TrainingSample": api.TrainingSample{},
 
 	"Backtest": api.Backtest{}, "NewBacktest": api.NewBacktest{}, "Label": api.Label{}, "BacktestReport": api.BacktestReport{},

@@ -36,6 +36,7 @@ type memory struct {
 	decisions []domain.Decision
 	seen      map[domain.ID]domain.Item // posts, by the decision about them
 	spaces    memorySpaces
+	forum     memoryForum
 	plugins   []domain.PluginVersion
 	steps     []domain.VersionChange // oldest first
 	signers   []domain.SignerKey
@@ -90,7 +91,9 @@ func newMemory() *memory {
 }
 
 func (m *memory) services() edge.Services {
+	m.forum.m = m
 	return edge.Services{Users: m, Posts: m, Comments: m, Moderation: m, Tickets: m, Plugins: m, Query: m, Mail: m.mailer,
+		Forum: &m.forum, ReadMarkers: &m.forum,
 		Previews: m, SpamTrainer: memoryTrainer{}, Models: &m.models,
 		Cluster: m, Backtests: &m.backtests, Scorer: m.scorer, Suggestions: &m.suggested, Spaces: &m.spaces,
 		Programs: &m.programs, Apps: &m.programs, RuleEditor: &memoryEditor{m: m}, Site: &m.site, Webhooks: &m.webhooks}

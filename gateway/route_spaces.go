@@ -11,7 +11,7 @@ import (
 // with * for what begins so.
 var places = map[edge.Where][]string{
 	edge.InQuery: {
-		"GET /api/posts", "/api/feed", "/api/search", "/api/stats", "/api/statistics", "/api/decisions",
+		"GET /api/posts", "/api/feed", "/api/topics", "/api/search", "/api/stats", "/api/statistics", "/api/decisions",
 		"/api/recalls*", "/moderation/recall*",
 		"/api/lockdown", "/moderation/lockdown",
 		"/search", "/new", "/ask", "/statistics",

@@ -79,6 +79,12 @@ func (g *Gateway) routes(moduleSize int) []edge.Route {
 
 		{Method: "GET", Pattern: "/api/feed", Access: edge.Anyone, Copy: true, Handler: g.content.ListFeed},
 		{Method: "GET", Pattern: "/api/feed/{post}", Access: edge.Anyone, Copy: true, Handler: g.content.GetThread},
+		{Method: "GET", Pattern: "/api/feed/{post}/tree", Access: edge.Anyone, Copy: true, Handler: g.content.GetTree},
+		{Method: "POST", Pattern: "/api/feed/{post}/read", Access: edge.User, Limit: edge.TextLimit,
+			Handler: g.content.ReadThread},
+		{Method: "GET", Pattern: "/api/topics", Access: edge.Anyone, Copy: true, Handler: g.content.ListTopics},
+		{Method: "POST", Pattern: "/api/topics/read", Access: edge.User, Limit: edge.TextLimit,
+			Handler: g.content.ReadAllThreads},
 		{Method: "GET", Pattern: "/api/search", Access: edge.Anyone, Copy: true, Handler: g.content.Search},
 		{Method: "GET", Pattern: "/api/stats", Access: edge.Moderator, Copy: true, Handler: g.content.Stats},
 		{Method: "GET", Pattern: "/api/statistics", Access: edge.Moderator, Copy: true, Handler: g.stats.Get},
@@ -255,11 +261,13 @@ var scopes = map[domain.Scopes][]string{
 		"GET /api/users/me", "GET /api/users/names", "GET /api/users/me/posts", "GET /api/users/me/comments",
 		"GET /api/users/me/notices", "GET /api/posts", "GET /api/posts/{post}", "GET /api/posts/{post}/comments",
 		"GET /api/posts/{post}/comments/{comment}", "GET /api/feed", "GET /api/feed/{post}", "GET /api/search",
+		"GET /api/topics", "GET /api/feed/{post}/tree",
 		"GET /api/spaces/{space}",
 	},
 	domain.ScopeWrite: {
 		"POST /api/posts", "PATCH /api/posts/{post}", "DELETE /api/posts/{post}", "POST /api/posts/{post}/comments",
 		"PATCH /api/posts/{post}/comments/{comment}", "DELETE /api/posts/{post}/comments/{comment}",
+		"POST /api/topics/read", "POST /api/feed/{post}/read",
 		"POST /api/users/me/notices/read", "POST /api/users/{id}/report", "POST /api/tickets",
 	},
 	domain.ScopeModerate: {

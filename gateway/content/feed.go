@@ -153,8 +153,7 @@ func (g *Handlers) renderFeed(c *edge.Call, choice domain.Page, scope string) ([
 	return append(edge.AppendFeed(make([]byte, 0, size), f.Posts, c.Next(scope, f.Next)), '\n'), nil
 }
 
-// thread reads a post with a page of its comments. When query has not heard of the post yet, or not of what the caller wrote last, its
-// owner has. An owner that cannot be reached takes nothing away from what query knows.
+// thread reads a post with a page of its comments.
 func (g *Handlers) thread(c *edge.Call, id domain.ID) (t domain.ThreadPage, next string, err error) {
 	if err := c.AwaitPosition(); err != nil {
 		return t, "", err
@@ -170,21 +169,28 @@ func (g *Handlers) thread(c *edge.Call, id domain.ID) (t domain.ThreadPage, next
 	if err != nil {
 		return t, "", err
 	}
-	page.Newest, page.Author, page.IDs = choice.Newest, choice.Author, choice.IDs
+	page.Newest, page.Top, page.Author, page.IDs = choice.Newest, choice.Top, choice.Author, choice.IDs
 	t, err = g.Services.Query.Thread(c.Context(), c.Viewer(), id, page)
-	switch kind := domain.KindOf(err); {
+	err = g.refreshPost(c, id, &t.Post.Post, err)
+	return t, c.Next(scope, t.Next), err
+}
+
+// refreshPost takes the result of reading a post from the read model. If that lacks the post or the caller's last
+// write, it asks the posts service instead. A post from the read model is kept if the service is unavailable.
+func (g *Handlers) refreshPost(c *edge.Call, id domain.ID, post *domain.Post, readErr error) (err error) {
+	switch kind := domain.KindOf(readErr); {
 	case kind == domain.NotFound:
-		t.Post.Post, err = g.Post(c, id)
+		*post, err = g.Post(c, id)
 	case kind != domain.OK:
-		err = domain.Wrap("gateway.thread", err)
+		err = domain.Wrap("gateway.thread", readErr)
 	case c.Late && !g.Behind():
 		p, failed := g.Post(c, id)
 		if domain.KindOf(failed) != domain.Unavailable {
-			p.Author = t.Post.Post.Author // as the rest of the thread has it
-			t.Post.Post, err = p, failed
+			p.Author = post.Author // as the rest of the thread has it
+			*post, err = p, failed
 		}
 	}
-	return t, c.Next(scope, t.Next), err
+	return err
 }
 
 func threadSize(t *domain.ThreadPage) int {

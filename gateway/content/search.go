@@ -79,6 +79,20 @@ func (s *search) times(c *edge.Call) error {
 	return nil
 }
 
+// searchScope reads ?spaces=all. It returns nil for a search of the request's space.
+func (g *Handlers) searchScope(c *edge.Call, s *search) (*domain.Scope, error) {
+	spaces, err := c.Query("spaces")
+	switch {
+	case err != nil || spaces == "":
+		return nil, err
+	case spaces != "all" || len(c.QueryArgs().Peek("space")) > 0:
+		return nil, domain.InvalidField("spaces", "Use either spaces=all, or space with the slug of one space.")
+	}
+	s.Set("spaces", spaces)
+	scope, _, err := g.forumScope(c)
+	return &scope, err
+}
+
 // Search answers items: each is {"post": …} or {"comment": …}.
 func (g *Handlers) Search(c *edge.Call) error {
 	if err := c.AwaitPosition(); err != nil {
@@ -94,12 +108,21 @@ func (g *Handlers) Search(c *edge.Call) error {
 	if strings.TrimSpace(s.Text) == "" || len(s.Text) > domain.MaxSearch {
 		return domain.InvalidField("q", "The search query must be 1 to %d bytes.", domain.MaxSearch)
 	}
+	spaces, err := g.searchScope(c, &s)
+	if err != nil {
+		return err
+	}
 	scope := "search/" + s.Encode()
 	page, err := c.Page(scope)
 	if err != nil {
 		return err
 	}
-	found, err := g.Services.Query.Find(c.Context(), c.Viewer(), s.SearchFilter, page)
+	var found domain.SearchPage
+	if spaces != nil {
+		found, err = g.Services.Forum.FindAcross(c.Context(), *spaces, s.SearchFilter, page)
+	} else {
+		found, err = g.Services.Query.Find(c.Context(), c.Viewer(), s.SearchFilter, page)
+	}
 	if err != nil {
 		return domain.Wrap("gateway.search", err)
 	}

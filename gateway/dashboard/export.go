@@ -18,6 +18,8 @@ type exported struct {
 	Sessions   []api.Session     `json:"sessions"`
 	Tickets    []api.Ticket      `json:"tickets"`
 	Messages   []exportedMessage `json:"messages,omitempty"`
+
+	ReadMarkers []domain.ThreadRead `json:"readMarkers,omitempty"`
 	// Spaces has their role in each that they are a member of, by its slug.
 	Spaces map[string]string `json:"spaces,omitempty"`
 	// Posts and Comments are in every status, newest first; what was deleted is not kept.
@@ -54,6 +56,9 @@ func (g *Handlers) export(c *edge.Call) (*exported, error) {
 	out := &exported{ExportedAt: c.At, Account: account.UserOf(u, c.At), Spaces: map[string]string{}}
 	if out.Sessions, err = g.account.SessionsOf(c); err != nil {
 		return nil, err
+	}
+	if out.ReadMarkers, err = g.Services.Forum.ReadMarkers(c.Context(), u.ID); err != nil {
+		return nil, domain.Wrap(op, err)
 	}
 	memberships, err := c.Memberships()
 	if err != nil {

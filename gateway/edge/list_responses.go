@@ -43,11 +43,12 @@ func (c *Call) SortedChoice() (p domain.Page, scope string, err error) {
 	if err != nil {
 		return p, "", err
 	}
-	if sort != "" && sort != "newest" && sort != "oldest" {
-		return p, "", domain.InvalidField("sort", "Sort by newest or oldest.")
+	order, err := domain.ParseCommentOrder(sort)
+	if err != nil {
+		return p, "", err
 	}
 	p, scope, err = c.Choice()
-	p.Newest = sort == "newest"
+	p.Newest, p.Top = order == domain.NewestFirst, order == domain.TopFirst
 	return p, "/" + sort + scope, err
 }
 

@@ -363,6 +363,9 @@ components:
               ticket: {$ref: '#/components/schemas/Id'}
               at: {$ref: '#/components/schemas/Time'}
               text: {type: string}
+        readMarkers:
+          type: array
+          items: {$ref: '#/components/schemas/ThreadRead'}
         spaces:
           type: object
           additionalProperties: {type: string}

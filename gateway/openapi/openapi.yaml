@@ -163,8 +163,8 @@ components:
     Sort:
       name: sort
       in: query
-      description: The sort order of comments.
-      schema: {type: string, enum: [oldest, newest], default: oldest}
+      description: The sort order of comments. `top` lists the most liked first, and the oldest first among equals.
+      schema: {type: string, enum: [oldest, newest, top], default: oldest}
     AuthorOf:
       name: author
       in: query

@@ -112,6 +112,10 @@ paths:
           schema: {type: string, minLength: 1, maxLength: 200}
           example: wide tyres
         - {$ref: '#/components/parameters/AuthorOf'}
+        - name: spaces
+          in: query
+          description: Set to `all` to search all spaces that you can read. Cannot be combined with `space`.
+          schema: {type: string, enum: [all]}
         - name: kind
           in: query
           description: Only return posts, or only return comments.

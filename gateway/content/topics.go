@@ -1,0 +1,95 @@
+package content
+
+import (
+	"slices"
+
+	"ticketing/api"
+	"ticketing/domain"
+	"ticketing/gateway/edge"
+)
+
+// spaceScope covers only the request's space.
+func spaceScope(c *edge.Call) domain.Scope {
+	v := c.Viewer()
+	return domain.Scope{Viewer: v.ID, Spaces: []domain.SpaceAccess{{Slug: c.Slug(), Moderates: v.Moderates}}}
+}
+
+// forumScope covers the default space and every other space that the caller can read and that has topics. It also
+// returns those other spaces, sorted by slug.
+func (g *Handlers) forumScope(c *edge.Call) (scope domain.Scope, spaces []domain.Space, err error) {
+	if err := awaitUnlessLate(c); err != nil { // the caller's last write may be a space's first topic
+		return scope, nil, err
+	}
+	self := c.Self().Viewer()
+	var roles map[string]domain.Roles
+	if g.AnySpace() {
+		if spaces, err = c.Spaces(); err != nil {
+			return scope, nil, err
+		}
+		if roles, err = c.Memberships(); err != nil {
+			return scope, nil, err
+		}
+	}
+	spaces = slices.DeleteFunc(spaces, func(s domain.Space) bool { return !g.Services.Forum.HasTopics(s.Slug) })
+	scope = domain.Scope{Viewer: self.ID, Spaces: make([]domain.SpaceAccess, 0, len(spaces)+1)}
+	if _, err := c.In(domain.FirstSpace); err == nil { // it is closed only to another space's API key
+		scope.Spaces = append(scope.Spaces, domain.SpaceAccess{Moderates: self.Moderates})
+	}
+	for i := range spaces {
+		slug := spaces[i].Slug
+		scope.Spaces = append(scope.Spaces,
+			domain.SpaceAccess{Slug: slug, Moderates: self.Moderates || roles[slug].Moderates()})
+	}
+	return scope, spaces, nil
+}
+
+// awaitUnlessLate waits for the caller's last write, unless an earlier wait of this request has timed out.
+func awaitUnlessLate(c *edge.Call) error {
+	if c.Late {
+		return nil
+	}
+	return c.AwaitPosition()
+}
+
+// topics reads the page of a topic list that ?cursor= and ?limit= select, and seals its cursor.
+func (g *Handlers) topics(c *edge.Call, scope domain.Scope, active bool) (domain.TopicPage, error) {
+	if err := awaitUnlessLate(c); err != nil {
+		return domain.TopicPage{}, err
+	}
+	list := "topics/" + c.Slug() + "/" + feedScope(active)
+	page, err := c.Page(list)
+	if err != nil {
+		return domain.TopicPage{}, err
+	}
+	page.Active = active
+	found, err := g.Services.Forum.Topics(c.Context(), scope, page)
+	found.Next = c.Next(list, found.Next)
+	return found, domain.Wrap("gateway.topics", err)
+}
+
+// ListTopics responds with the topics of the space that ?space= names, or else of all that the caller can read.
+func (g *Handlers) ListTopics(c *edge.Call) error {
+	sort, err := c.Query("sort")
+	if err != nil {
+		return err
+	}
+	if sort != "" && sort != "newest" && sort != "active" {
+		return domain.InvalidField("sort", "Sort by newest or active.")
+	}
+	scope := spaceScope(c)
+	if len(c.QueryArgs().Peek("space")) == 0 {
+		if scope, _, err = g.forumScope(c); err != nil {
+			return err
+		}
+	}
+	found, err := g.topics(c, scope, sort == "active")
+	if err != nil {
+		return err
+	}
+	out := api.List[api.Topic]{Items: make([]api.Topic, len(found.Topics)), Next: found.Next}
+	for i := range found.Topics {
+		t := &found.Topics[i]
+		out.Items[i] = api.Topic{Post: edge.FeedPostOf(&t.FeedPost), Participants: t.Participants, Unread: t.Unread}
+	}
+	return c.Reply(200, &out)
+}
