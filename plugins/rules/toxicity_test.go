@@ -21,7 +21,8 @@ func TestToxicityPassesHonestTexts(t *testing.T) {
 	j, texts, held := open(t, "toxicity", ""), honest(t), 0
 	for _, text := range texts {
 		o := j.Judge(newItem(text), nil).Outcomes[0]
-		if o.Failure != "" || !slices.Equal(o.Labels, toxicityLabels) || len(o.LabelScores) != len(o.Labels) {
+		scored := slices.DeleteFunc(slices.Clone(o.Labels), func(l string) bool { return l == domain.LabelUnsupportedLanguage })
+		if o.Failure != "" || !slices.Equal(scored, toxicityLabels) || len(o.LabelScores) != len(o.Labels) {
 			t.Fatalf("%q: %+v", text, o)
 		}
 		if o.Action != domain.ActionNone {
@@ -71,7 +72,7 @@ func TestToxicityReadsToTheEnd(t *testing.T) {
 
 func TestToxicityOfAShortTextIsCheap(t *testing.T) {
 	item := newItem(repeated("The weather was fine. ", 200))
-	if o := open(t, "toxicity", "").Judge(item, nil).Outcomes[0]; o.Fuel > 50_000 {
+	if o := open(t, "toxicity", "").Judge(item, nil).Outcomes[0]; o.Fuel > 55_000 {
 		t.Errorf("200 characters take %d units", o.Fuel)
 	}
 }
@@ -110,7 +111,7 @@ func TestToxicitySaysWhy(t *testing.T) {
 		"Thanks for the photo. What an id1ot you are!": "id1ot",
 		"I know where you live and I will kill you.":   "kill",
 		"I will kill you":        `threatening: "kill".`,
-		"I am going to hurt you": "threatening.",
+		"I am going to hurt you": `threatening: "hurt".`,
 	} {
 		if o := j.Judge(newItem(text), nil).Outcomes[0]; o.Action != domain.ActionHold ||
 			!strings.Contains(o.Detail, words) {

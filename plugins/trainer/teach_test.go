@@ -53,6 +53,28 @@ func TestTeach(t *testing.T) {
 	}
 }
 
+// A site that still runs the released module trains the embedded one with its own configuration.
+func TestTeachWithReleasedConfig(t *testing.T) {
+	var lessons []trainer.Lesson
+	for i := range 100 {
+		suffix := fmt.Sprintf(" %c%c.", 'a'+i%26, 'a'+i/26)
+		lessons = append(lessons, trainer.Lesson{Text: "Geh zurück auf den Ponyhof, du Möhre" + suffix, Bad: true},
+			trainer.Lesson{Text: "Das war eine gute Runde für uns" + suffix})
+	}
+	config := []byte(`{"hold": {"toxicity": 80, "threat": 80}, "languages": ["en", "de"], "judge_staff": true}`)
+	taught, err := trainer.Teach(t.Context(), shipped(t).Module, config, lessons)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if taught.After.FalseNegative != 0 || taught.After.FalsePositive != 0 {
+		t.Errorf("before %+v, after %+v", taught.Before, taught.After)
+	}
+	outcomes, err := trainer.Judge(t.Context(), taught.Module, config, []string{"Le train est encore en retard."})
+	if err != nil || !slices.Contains(outcomes[0].Labels, domain.LabelUnsupportedLanguage) {
+		t.Errorf("fine-tuning lost the language detection: %+v, %v", outcomes, err)
+	}
+}
+
 // TestTeachNeedsBoth: there must be enough texts of both kinds; copies count once.
 func TestTeachNeedsBoth(t *testing.T) {
 	rule := shipped(t)

@@ -71,7 +71,7 @@ func (t *Trainer) Close() error { return t.runtime.Close(context.Background()) }
 
 // call calls a function of the module that has at most one result.
 func (t *Trainer) call(ctx context.Context, name string, arguments ...uint64) (uint64, error) {
-	var stack [2]uint64
+	var stack [4]uint64
 	copy(stack[:], arguments)
 	if err := t.functions[name].CallWithStack(ctx, stack[:]); err != nil {
 		return 0, fmt.Errorf("the trainer failed to %s: %w", name, err)
@@ -97,13 +97,19 @@ func (t *Trainer) Add(ctx context.Context, text string, labels Labels) (int, err
 	return int(id), nil
 }
 
-// Name tells words for groups of people: a text is not bad for naming them.
+// Name declares the plural names of groups of people. Training swaps them for each other and inserts them into harmless
+// texts, so that the model does not react to the name of a group.
 func (t *Trainer) Name(ctx context.Context, groups ...string) error {
-	id, err := t.Add(ctx, strings.Join(groups, ", "), Labels{Unknown, Unknown, Unknown, Unknown, Unknown, Unknown})
-	if err == nil {
-		_, err = t.call(ctx, "name", uint64(id))
+	for _, group := range groups {
+		id, err := t.Add(ctx, group, Labels{Unknown, Unknown, Unknown, Unknown, Unknown, Unknown})
+		if err == nil {
+			_, err = t.call(ctx, "name", uint64(id))
+		}
+		if err != nil {
+			return err
+		}
 	}
-	return err
+	return nil
 }
 
 // Learn goes through texts again and again, each time in another order. It tells after each round.
@@ -141,7 +147,7 @@ func (t *Trainer) Distil(ctx context.Context, ids []int, teachers, rounds int, t
 		if err := t.Learn(ctx, ids, rounds, told); err != nil {
 			return err
 		}
-		for _, id := range ids {
+		for _, id := range slices.Compact(slices.Sorted(slices.Values(ids))) {
 			if _, err := t.call(ctx, "consult", uint64(id), uint64(teachers)); err != nil {
 				return err
 			}

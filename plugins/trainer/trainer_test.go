@@ -44,7 +44,7 @@ func start(t *testing.T) *trainer.Trainer {
 
 // TestSameTextsSameModel: the bytes are the same each time, and on every processor.
 func TestSameTextsSameModel(t *testing.T) {
-	const want = "70db00093905a5efe618cfccb0729fedbd54495e9d6b8a8458fad6891f000489"
+	const want = "03cdf80c7bcc18ea1cf0ff0314db6095c5156cda2a8cd977b16655c33ee7e69e"
 	tr := start(t)
 	ids, rounds := lesson(t, tr), 0
 	told := func(int) { rounds++ }

@@ -1,69 +1,52 @@
-/* reasons.h: finds the words of a text that decided a score. */
+/* reasons.h: finds the words that decided a verdict, by scoring each word of the worst passage on its own. */
 #ifndef REASONS_H
 #define REASONS_H
 
 #include "score.h"
 
-enum { REASONS = 3 }; /* words that are named, at most */
+enum { REASONS = 8 };      /* the most words that are quoted */
+enum { OFFENSIVE = 7000 }; /* a word with this score always counts */
 
-/* A word that spoke for a label, and how much. */
-typedef struct { uint32_t number; int64_t weight; } reason;
+/* English function words. They explain nothing to a reader, whatever they score. */
+static const char small_words[] = " again all and are can for from get going have her him his just not off our out she "
+	"that the their them they this was who will with you your youre ";
 
-typedef struct { reason words[FILTERS]; uint32_t n; } reasons;
+static uint32_t small_hashes[32], small_count;
 
-/* weigh_words adds up what the filters did for a label, by the word to which each gave its strongest answer. */
-static void weigh_words(const reading *r, int label, reasons *all) {
-	all->n = 0;
-	for (int f = 0; f < FILTERS; f++) {
-		int64_t weight = 0;
-		uint32_t i = 0, number = (uint32_t)r->where[f];
-		for (int h = 0; h < HIDDEN; h++) if (r->hidden[h]) weight += learnt.hidden_weights[h][f] * learnt.label_weights[label][h];
-		if (r->answer[f] <= 0 || weight <= 0) continue;
-		while (i < all->n && all->words[i].number != number) i++;
-		if (i == all->n) all->words[all->n++] = (reason){number, 0};
-		all->words[i].weight += weight * r->answer[f];
+/* list_small_words hashes them, before any text is read. */
+static void list_small_words(void) {
+	runs r = no_runs();
+	for (const char *c = small_words + 1; *c; c++) {
+		add_letter(&r, *c == ' ' ? MARK : (uint32_t)*c | LETTER);
+		if (*c == ' ') small_hashes[small_count++] = r.all, r = no_runs();
 	}
 }
 
-/* Words that explain nothing to a reader, whatever they weigh beside others. */
-static const char *const small_words[] = {
-	"a", "again", "all", "am", "an", "and", "are", "as", "at", "be", "by", "can", "do", "for", "from", "get", "go", "going", "have",
-	"he", "her", "him", "his", "i", "if", "im", "in", "is", "it", "just", "me", "my", "no", "not", "of", "off", "on", "or", "our",
-	"out", "she", "so", "that", "the", "their", "them", "they", "this", "to", "up", "us", "was", "we", "who", "will", "with", "you",
-	"your", "youre",
-};
-
-/* is_small reports whether the word of a number is one of them. */
-static int is_small(uint32_t number) {
+/* score_word returns the higher of a word's scores for a label and for toxicity, or 0 for a function word. */
+static uint32_t score_word(uint32_t begin, int label, uint32_t language) {
 	word w;
-	read_word(&(letters){characters, character_count}, word_begins[number], &w);
-	for (uint32_t i = 0; i < sizeof small_words / sizeof *small_words; i++) {
-		const char *c = small_words[i];
-		uint32_t n = 0;
-		while (n < w.n && c[n] && (w.c[n] & ~(uint32_t)LETTER) == (uint8_t)c[n]) n++;
-		if (n == w.n && !c[n]) return 1;
-	}
-	return 0;
+	token t;
+	int32_t logits[LABELS];
+	read_word(&(letters){characters, character_count}, begin, &w);
+	if (w.n < 3 && w.c[0] <= (LETTER | 'z')) return 0;
+	uint32_t hash = embed(&w, 0, t.embedding);
+	for (uint32_t i = 0; i < small_count; i++) if (hash == small_hashes[i]) return 0;
+	classify(&t, 1, language, logits);
+	uint32_t own = score_of(label, logits[label]), general = score_of(TOXICITY, logits[TOXICITY]);
+	return own > general ? own : general;
 }
 
-/* find_reasons lists the words that decided, in the order of the text: the weightiest, and others that weigh half as much. */
-static uint32_t find_reasons(const reading *r, int label, uint32_t out[REASONS]) {
-	static reasons all;
-	uint32_t n = 0;
-	int64_t most = 0;
-	weigh_words(r, label, &all);
-	for (uint32_t i = 0; i < all.n; i++) if (is_small(all.words[i].number)) all.words[i].weight = 0;
-	while (n < REASONS) {
-		reason *best = &all.words[0];
-		for (uint32_t i = 1; i < all.n; i++) if (all.words[i].weight > best->weight) best = &all.words[i];
-		if (all.n == 0 || best->weight == 0 || best->weight < most / 2) break;
-		uint32_t at = n++;
-		for (; at > 0 && out[at - 1] > best->number; at--) out[at] = out[at - 1];
-		out[at] = best->number;
-		if (!most) most = best->weight;
-		best->weight = 0;
-	}
-	return n;
+/* find_reasons writes where the deciding words begin, in the order of the text, and returns their number. These are the
+ * offensive words or, if there are none, the words that come close to the highest score. */
+static uint32_t find_reasons(const finding *f, int label, uint32_t out[REASONS]) {
+	static uint32_t scores[WHOLE + 1];
+	cursor c = f->start;
+	uint32_t n = read_passage(&c), best = 1, count = 0;
+	for (uint32_t i = 0; i < n; i++)
+		if ((scores[i] = score_word(tokens[i].begin, label, f->language)) > best) best = scores[i];
+	uint32_t least = best >= OFFENSIVE ? OFFENSIVE : best - best / 5;
+	for (uint32_t i = 0; i < n && count < REASONS; i++) if (scores[i] >= least) out[count++] = tokens[i].begin;
+	return count;
 }
 
 #endif

@@ -1,137 +1,207 @@
-/* score.h: scores a text with the model. */
+/* score.h: scores a text with the model, passage by passage. */
 #ifndef SCORE_H
 #define SCORE_H
 
-#include "model.h"
+#include "language.h"
 
-extern const model learnt;
+enum { LETTERS = 24000 };       /* characters of the title and the text that are read */
+enum { VECTORS = FILTERS / 8 }; /* that hold one value for each filter */
 
-enum { LETTERS = 24000 };       /* of a title and a text; what follows does not count */
-enum { ANSWERS = FILTERS / 8 }; /* vectors of the answers of all filters */
-enum { MANY = 4500 };           /* words; no honest text has more, and of those that follow the shortest do not count */
+/* To bound the fuel, short words are skipped after a number of words. Legitimate text in a supported language does not
+ * get that far. Text with many multibyte characters costs more to read, and so has a smaller budget. */
+typedef struct { uint32_t words, shortest; } budget;
+static const budget usual_budget = {4500, 3}, multibyte_budget = {3300, 5};
 
-/* A text of so many characters is scored as a whole, as those that the model learnt from; a longer one in stretches of so many. */
-enum { WHOLE = 1500, STRETCH = 180 };
+/* A text of up to WHOLE characters is one passage, like the training examples. A longer one is cut every PASSAGE. */
+enum { WHOLE = 1500, PASSAGE = 180 };
 
-/* Much that is read looks bad by chance: with each doubling of a long text, the logit of its worst stretch counts so much less. */
-enum { DOUBT = HIDDEN_ONE * WEIGHT_ONE * 7 / 32 };
+/* Long text has a bad-looking passage by chance. Each doubling of its length lowers the worst logit by this much. */
+enum { LENGTH_PENALTY = LOGIT_ONE * 9 / 32 };
 
-/* What the filters answered to a stretch of a text, and what follows from it. */
 typedef struct {
-	int16_t answer[2 * FILTERS]; /* the strongest, above 0, and the means; in ANSWER_ONE / 8 */
-	int16_t where[FILTERS];      /* the number of the word with the strongest */
-	int32_t hidden[HIDDEN];      /* in HIDDEN_ONE */
-	int64_t logit[LABELS];       /* in HIDDEN_ONE * WEIGHT_ONE */
-	uint32_t score[LABELS];      /* 0 to 10000 */
-} reading;
+	v128_t embedding[VECTORS]; /* in EMBEDDING_ONE */
+	uint64_t levels;           /* see language.h */
+	uint32_t begin;            /* index of its first character */
+} token;
 
-/* How far a text was read. */
-typedef struct { uint32_t at, words, before, stretch; } place; /* stretch: characters that are scored together */
+/* A position in the text. */
+typedef struct {
+	uint32_t at, words;       /* characters and words before it */
+	uint32_t before;          /* hash of the previous word */
+	uint32_t expected, prior; /* the language that is expected next, and how strongly */
+} cursor;
 
-static uint32_t characters[LETTERS + 1], character_count;
-static uint16_t word_begins[LETTERS]; /* by the word's number, among the characters */
+/* The worst passage for a label. */
+typedef struct {
+	cursor start;
+	int32_t logit;     /* in LOGIT_ONE */
+	uint32_t language; /* a supported one */
+	uint32_t score;    /* 0 to 10000 */
+} finding;
 
-/* Vectors stay in registers only where loops over them are written out. */
+static uint32_t characters[LETTERS + 1], character_count, byte_count;
+static token tokens[WHOLE + 1]; /* of the current passage */
+
+/* Vectors stay in registers only if the loops over them are unrolled. */
 #define EACH(i, n) _Pragma("clang loop unroll(full)") for (int i = 0; i < n; i++)
 
-/* add_rows adds three rows, whose numbers are behind the first, to what a word says to each filter. */
-static inline v128_t add_rows(v128_t said, v128_t rows) {
-	_Static_assert(sizeof *learnt.rows == 1 << 4, "bytes of a row");
-	v128_t at = wasm_i32x4_add(wasm_i32x4_shl(rows, 4), wasm_i32x4_splat((int32_t)(uintptr_t)learnt.rows));
-	said = wasm_i8x16_add_sat(said, wasm_v128_load((const void *)(uintptr_t)wasm_i32x4_extract_lane(at, 1)));
-	said = wasm_i8x16_add_sat(said, wasm_v128_load((const void *)(uintptr_t)wasm_i32x4_extract_lane(at, 2)));
-	return wasm_i8x16_add_sat(said, wasm_v128_load((const void *)(uintptr_t)wasm_i32x4_extract_lane(at, 3)));
-}
+/* ADD_ROW adds the row whose number is in a lane to a sum. */
+#define ADD_ROW(sum, rows, lane) \
+	EACH(i, 2) sum[i] = wasm_i8x16_add_sat(sum[i], ((const v128_t *)learnt.rows[wasm_i32x4_extract_lane(rows, lane)])[i])
 
-/* answer_word lets the filters answer to a word, and returns its hash. */
-static inline uint32_t answer_word(word *w, uint32_t before, v128_t answer[ANSWERS]) {
+/* embed computes the embedding of a word, and returns the word's hash. */
+__attribute__((always_inline)) static inline uint32_t embed(word *w, uint32_t before, v128_t out[VECTORS]) {
 	runs r = no_runs();
-	v128_t said = wasm_i8x16_const_splat(0), share = wasm_i16x8_splat(share_of[3 * w->n + 3]);
+	v128_t sum[2] = {0}, share = wasm_i16x8_splat(share_of[2 * w->n + 3]);
 	w->c[w->n] = MARK;
 	add_letter(&r, w->c[0]);
-	for (const uint32_t *c = w->c; *c != MARK;) said = add_rows(said, rows_of_runs(add_letter(&r, *++c)));
-	said = add_rows(said, rows_of_word(before, r.all));
-	answer[0] = wasm_i16x8_mul(wasm_i16x8_extend_low_i8x16(said), share);
-	answer[1] = wasm_i16x8_mul(wasm_i16x8_extend_high_i8x16(said), share);
+	for (const uint32_t *c = w->c; *c != MARK;) {
+		v128_t rows = rows_of_runs(add_letter(&r, *++c));
+		ADD_ROW(sum, rows, 1);
+		ADD_ROW(sum, rows, 3);
+	}
+	v128_t rows = rows_of_word(before, r.all);
+	ADD_ROW(sum, rows, 1);
+	ADD_ROW(sum, rows, 2);
+	ADD_ROW(sum, rows, 3);
+	EACH(i, 2) {
+		out[2 * i] = wasm_i16x8_mul(wasm_i16x8_extend_low_i8x16(sum[i]), share);
+		out[2 * i + 1] = wasm_i16x8_mul(wasm_i16x8_extend_high_i8x16(sum[i]), share);
+	}
 	return r.all;
 }
 
-/* read_answers lets every filter answer to every word of the next stretch. Returns 0 at the end of the text. */
-static int read_answers(reading *r, place *p) {
-	const letters l = {characters, character_count};
-	v128_t most[ANSWERS], where[ANSWERS], sum[2 * ANSWERS], now[ANSWERS];
-	uint32_t first = p->words, until = p->at + p->stretch;
-	word w;
-	EACH(a, ANSWERS) most[a] = where[a] = sum[2 * a] = sum[2 * a + 1] = wasm_i16x8_const_splat(0);
-	while (p->at < until && (p->at = read_word(&l, p->at, &w), w.n)) {
-		if (p->words >= MANY && w.n < 3) continue;
-		v128_t number = wasm_i16x8_splat((int16_t)p->words);
-		word_begins[p->words++] = (uint16_t)w.begin;
-		p->before = answer_word(&w, p->before, now);
-		EACH(a, ANSWERS) {
-			v128_t answer = wasm_i16x8_add_sat(now[a], wasm_v128_load(learnt.filter_bias + 8 * a));
-			where[a] = wasm_v128_bitselect(number, where[a], wasm_i16x8_gt(answer, most[a]));
-			most[a] = wasm_i16x8_max(answer, most[a]);
-			sum[2 * a] = wasm_i32x4_add(sum[2 * a], wasm_i32x4_extend_low_i16x8(now[a]));
-			sum[2 * a + 1] = wasm_i32x4_add(sum[2 * a + 1], wasm_i32x4_extend_high_i16x8(now[a]));
+/* keep_english reduces n tokens of a foreign passage to its runs of English words, and returns how many are left. */
+static uint32_t keep_english(uint32_t n, uint32_t language) {
+	uint32_t kept = 0;
+	for (uint32_t first = 0, end; first < n; first = end + 1) {
+		int32_t total = 0;
+		for (end = first; end < n; end++) {
+			int32_t lead = level(tokens[end].levels, ENGLISH) - level(tokens[end].levels, language);
+			if (lead <= -FOREIGN_WORD) break;
+			total += lead;
 		}
+		if (total >= ENGLISH_RUN && end - first > 1) while (first < end) tokens[kept++] = tokens[first++];
 	}
-	int32_t sums[FILTERS], by = 8 * (int32_t)(p->words - first + FEW);
-	EACH(a, ANSWERS) {
-		wasm_v128_store(r->answer + 8 * a, wasm_i16x8_shr(most[a], 3));
-		wasm_v128_store(r->where + 8 * a, where[a]);
-		wasm_v128_store(sums + 8 * a, sum[2 * a]);
-		wasm_v128_store(sums + 8 * a + 4, sum[2 * a + 1]);
-	}
-	for (int f = 0; f < FILTERS; f++) r->answer[FILTERS + f] = (int16_t)(sums[f] / by);
-	return w.n > 0 || p->words > first;
+	return kept;
 }
 
-/* score_of looks a logit up. */
-static uint32_t score_of(const uint16_t scores[STEPS], int64_t logit) {
-	enum { ONE = HIDDEN_ONE * WEIGHT_ONE, STEP = ONE / 4 };
-	if (logit <= LOWEST * ONE) return scores[0];
-	if (logit >= HIGHEST * ONE) return scores[STEPS - 1];
-	int32_t at = (int32_t)logit - LOWEST * ONE, low = scores[at / STEP], high = scores[at / STEP + 1];
+static inline uint32_t passage_length(void) { return character_count > WHOLE ? PASSAGE : WHOLE + 1; }
+
+/* read_passage fills tokens with the next passage, and returns how many of them can be scored. It sets c->expected to
+ * the passage's language. */
+static uint32_t read_passage(cursor *c) {
+	const letters l = {characters, character_count};
+	uint32_t at = c->at, words = c->words, before = c->before, until = at + passage_length();
+	const budget b = 2 * byte_count > 3 * character_count ? multibyte_budget : usual_budget;
+	evidence e = {0};
+	token *t = tokens;
+	word w;
+	while (at < until && (at = read_word(&l, at, &w), w.n)) {
+		if (words >= b.words && w.n < b.shortest) continue;
+		before = embed(&w, before, t->embedding);
+		add_evidence(&e, t->levels = levels_of(&w, before));
+		t++->begin = w.begin;
+		words++;
+	}
+	*c = (cursor){at, words, before, likeliest(&e, c->expected, c->prior), PREVIOUS_PASSAGE_PRIOR};
+	return c->expected < SUPPORTED ? (uint32_t)(t - tokens) : keep_english((uint32_t)(t - tokens), c->expected);
+}
+
+/* carry returns what the filters of a vector keep of their previous value: nothing, half or three quarters. */
+static inline v128_t carry(v128_t state, int vector) {
+	if (vector < 2) return wasm_i16x8_const_splat(0);
+	return vector == 2 ? wasm_i16x8_shr(state, 1) : wasm_i16x8_sub(state, wasm_i16x8_shr(state, 2));
+}
+
+/* pool runs the filters over n tokens. The features are their maxima and their means, in EMBEDDING_ONE / 8. */
+static void pool(const token *t, uint32_t n, v128_t features[2 * VECTORS]) {
+	v128_t state[VECTORS] = {0}, most[VECTORS] = {0}, sum[2 * VECTORS] = {0};
+	for (const token *end = t + n; t < end; t++) EACH(v, VECTORS) {
+		state[v] = wasm_i16x8_add(t->embedding[v], carry(state[v], v));
+		v128_t now = wasm_i16x8_add_sat(state[v], wasm_v128_load(learnt.filter_bias + 8 * v));
+		most[v] = wasm_i16x8_max(most[v], now);
+		sum[2 * v] = wasm_i32x4_add(sum[2 * v], wasm_i32x4_extend_low_i16x8(t->embedding[v]));
+		sum[2 * v + 1] = wasm_i32x4_add(sum[2 * v + 1], wasm_i32x4_extend_high_i16x8(t->embedding[v]));
+	}
+	v128_t reciprocal = wasm_i32x4_splat((int32_t)(65536 / (n + SMOOTHING)));
+	EACH(v, VECTORS) {
+		features[v] = wasm_i16x8_shr(most[v], 3);
+		features[VECTORS + v] = wasm_i16x8_narrow_i32x4(wasm_i32x4_shr(wasm_i32x4_mul(sum[2 * v], reciprocal), 19),
+			wasm_i32x4_shr(wasm_i32x4_mul(sum[2 * v + 1], reciprocal), 19));
+	}
+}
+
+/* The hidden weights by pair of features, so that one dot product instruction serves four units. */
+static union { int16_t values[HIDDEN][2]; v128_t vectors[HIDDEN / 4]; } pair_weights[FEATURES / 2];
+
+/* transpose_weights fills pair_weights, before any text is scored. */
+static void transpose_weights(void) {
+	for (int h = 0; h < HIDDEN; h++)
+		for (int f = 0; f < FEATURES; f++) pair_weights[f / 2].values[h][f % 2] = learnt.hidden_weights[h][f];
+}
+
+/* activate computes the hidden units, in HIDDEN_ONE. */
+static inline void activate(const v128_t features[2 * VECTORS], v128_t hidden[HIDDEN / 8]) {
+	v128_t sum[HIDDEN / 4] = {0};
+	_Pragma("clang loop unroll(disable)") for (int v = 0; v < 2 * VECTORS; v++) EACH(k, 4) {
+		v128_t pair = wasm_v128_load32_splat((const int32_t *)(features + v) + k);
+		EACH(h, HIDDEN / 4) sum[h] = wasm_i32x4_add(sum[h], wasm_i32x4_dot_i16x8(pair, pair_weights[4 * v + k].vectors[h]));
+	}
+	EACH(h, HIDDEN / 4) sum[h] = wasm_i32x4_add(wasm_i32x4_shr(sum[h], 10), wasm_v128_load(learnt.hidden_bias + 4 * h));
+	EACH(h, HIDDEN / 8)
+		hidden[h] = wasm_i16x8_max(wasm_i16x8_narrow_i32x4(sum[2 * h], sum[2 * h + 1]), wasm_i16x8_const_splat(0));
+}
+
+/* classify computes the logits of n tokens in a supported language. */
+static void classify(const token *t, uint32_t n, uint32_t language, int32_t logits[LABELS]) {
+	v128_t features[2 * VECTORS], hidden[HIDDEN / 8];
+	pool(t, n, features);
+	activate(features, hidden);
+	for (int o = 0; o < LABELS; o++) {
+		v128_t sum = wasm_i32x4_make(learnt.label_bias[o], learnt.shift[language][o], 0, 0);
+		EACH(h, HIDDEN / 8)
+			sum = wasm_i32x4_add(sum, wasm_i32x4_dot_i16x8(hidden[h], wasm_v128_load(learnt.label_weights[o] + 8 * h)));
+		logits[o] = wasm_i32x4_extract_lane(sum, 0) + wasm_i32x4_extract_lane(sum, 1) + wasm_i32x4_extract_lane(sum, 2) +
+			wasm_i32x4_extract_lane(sum, 3);
+	}
+}
+
+/* score_of interpolates a logit's score in the calibration table. */
+static uint32_t score_of(int label, int32_t logit) {
+	enum { STEP = LOGIT_ONE / 4 };
+	const uint16_t *scores = learnt.scores[label];
+	if (logit <= LOWEST * LOGIT_ONE) return scores[0];
+	if (logit >= HIGHEST * LOGIT_ONE) return scores[STEPS - 1];
+	int32_t at = logit - LOWEST * LOGIT_ONE, low = scores[at / STEP], high = scores[at / STEP + 1];
 	return (uint32_t)(low + (high - low) * (at % STEP) / STEP);
 }
 
-/* weigh adds up the answers, each times its weight. */
-static inline int32_t weigh(const int16_t *answer, const int16_t *weights) {
-	v128_t sum = wasm_i32x4_const_splat(0);
-	EACH(a, 2 * ANSWERS) sum = wasm_i32x4_add(sum, wasm_i32x4_dot_i16x8(wasm_v128_load(answer + 8 * a), wasm_v128_load(weights + 8 * a)));
-	return wasm_i32x4_extract_lane(sum, 0) + wasm_i32x4_extract_lane(sum, 1) + wasm_i32x4_extract_lane(sum, 2) + wasm_i32x4_extract_lane(sum, 3);
+static int32_t length_penalty(void) {
+	uint32_t sum = 0, left = character_count, passage = passage_length();
+	for (; left > 2 * passage; left /= 2) sum += LENGTH_PENALTY;
+	return (int32_t)(left > passage ? sum + LENGTH_PENALTY * (left - passage) / passage : sum);
 }
 
-/* conclude says by the answers how much speaks for each label. */
-static void conclude(reading *r) {
-	for (int h = 0; h < HIDDEN; h++) {
-		int32_t sum = (weigh(r->answer, learnt.hidden_weights[h]) >> 10) + learnt.hidden_bias[h];
-		r->hidden[h] = sum > 0 ? sum : 0;
-	}
-	for (int o = 0; o < LABELS; o++) {
-		r->logit[o] = learnt.label_bias[o];
-		EACH(h, HIDDEN) r->logit[o] += (int64_t)r->hidden[h] * learnt.label_weights[o][h];
-	}
-}
-
-/* doubt is how much less the worst stretch counts, by how much was read. */
-static int64_t doubt(const place *p) {
-	int64_t sum = 0;
-	uint32_t left = p->at;
-	for (; left > 2 * p->stretch; left /= 2) sum += DOUBT;
-	return left > p->stretch ? sum + DOUBT * (left - p->stretch) / p->stretch : sum;
-}
-
-/* read_scores scores the characters that were read. For each label the stretch counts that says most for it. */
-static void read_scores(reading worst[LABELS]) {
-	static reading now;
-	place p = {0, 0, 0, character_count > WHOLE ? STRETCH : LETTERS};
-	for (int first = 1; read_answers(&now, &p) || first; first = 0) {
-		conclude(&now);
-		for (int o = 0; o < LABELS; o++) if (first || now.logit[o] > worst[o].logit[o]) worst[o] = now;
-	}
-	for (int o = 0; o < LABELS; o++) worst[o].score[o] = score_of(learnt.scores[o], worst[o].logit[o] - doubt(&p));
+/* score_text finds the worst passage for each label. The scores are 0 if no passage can be scored. It returns whether
+ * most of the text is in a supported language. */
+static int score_text(uint32_t locale, finding worst[LABELS]) {
+	cursor c = {.expected = locale, .prior = LOCALE_PRIOR};
+	uint32_t scored = 0, foreign = 0;
+	do {
+		cursor start = c;
+		uint32_t n = read_passage(&c), language = c.expected < SUPPORTED ? c.expected : ENGLISH;
+		int32_t logits[LABELS];
+		if (c.expected >= SUPPORTED) foreign += c.at - start.at;
+		if (n == 0 && (start.at > 0 || c.words > 0)) continue; /* a text without any words is scored */
+		classify(tokens, n, language, logits);
+		for (int o = 0; o < LABELS; o++)
+			if (!scored || logits[o] > worst[o].logit) worst[o] = (finding){start, logits[o], language, 0};
+		scored++;
+	} while (c.at < character_count);
+	int32_t penalty = length_penalty();
+	for (int o = 0; o < LABELS; o++) worst[o].score = scored ? score_of(o, worst[o].logit - penalty) : 0;
+	return 2 * foreign <= character_count;
 }
 
 #endif

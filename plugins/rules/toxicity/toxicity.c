@@ -1,19 +1,19 @@
-/* toxicity: says how likely people are to find a text rude, hateful, obscene or threatening, and stops it from a likelihood on.
+/* toxicity: scores how likely people find a text rude, hateful, obscene or threatening, and acts above thresholds.
  *
- * Signals: what a model learnt from labelled comments (model.bin; see model.h and plugins/trainer). It scores words and pairs of
- * words however their letters are disguised, and does not understand a text. See README.md.
+ * The scores come from model.bin, a small neural network that plugins/trainer trains. See model.h and README.md.
  */
 #pragma clang attribute push(__attribute__((target("simd128"))), apply_to = function)
 
 #include "reasons.h"
+#include "source.h"
 #include "../staff.h"
 #include "ticketing.h"
 
 /* The model, as the file has it. */
-__asm__(".section .rodata.learnt,\"\",@\n.p2align 4\n.globl learnt\n.type learnt,@object\nlearnt:\n"
+__asm__(".section .rodata.learnt,\"\",@\n.p2align 6\n.globl learnt\n.type learnt,@object\nlearnt:\n"
 	".incbin \"toxicity/model.bin\"\n.size learnt, . - learnt\n");
 
-enum { REFUSED_THRESHOLD = 1, REFUSED_LANGUAGE, REFUSED_STAFF };
+enum { REFUSED_THRESHOLD = 1, REFUSED_LANGUAGE, REFUSED_STAFF, REFUSED_OFFSET };
 enum { LANGUAGES = 32, LANGUAGE = 16 };
 
 /* How the labels are called, and what a text is that has them; the later ones say more. */
@@ -36,8 +36,15 @@ enum { LIMITS = sizeof limits / sizeof *limits };
 static char languages[LANGUAGES][LANGUAGE];
 static uint32_t language_count;
 
+/* Points that are added to every threshold, by the language of the text. */
+static int32_t offsets[SUPPORTED];
+
 static int32_t tk_init_rule(tk_bytes config) {
 	list_characters();
+	list_small_words();
+	transpose_weights();
+	for (int l = 0; l < SUPPORTED; l++)
+		if (!tk_json_int(tk_json_get(config, "offsets"), language_groups[l], -50, 50, &offsets[l])) return REFUSED_OFFSET;
 	for (uint32_t i = 0; i < LIMITS; i++) {
 		tk_bytes given = tk_json_get(config, limits[i].name);
 		for (int o = 0; given.n && o < LABELS; o++) {
@@ -51,58 +58,54 @@ static int32_t tk_init_rule(tk_bytes config) {
 	return read_staff(config) ? 0 : REFUSED_STAFF;
 }
 
-/* speaks reports whether an author's locale, such as en-GB, is of one of the languages. Who has none may speak any. */
-static int speaks(tk_bytes locale) {
+/* author_language returns "en" for the locale en-GB, and nothing if the author has no locale. */
+static tk_bytes author_language(tk_bytes frame) {
+	tk_bytes locale = tk_value(frame, TK_LOCALE);
 	uint32_t n = 0;
 	while (n < locale.n && locale.p[n] != '-') n++;
-	for (uint32_t i = 0; i < language_count; i++) if (tk_is((tk_bytes){locale.p, n}, languages[i])) return 1;
-	return language_count == 0 || n == 0;
+	return (tk_bytes){locale.p, n};
 }
 
-/* read_field reads the characters of a text behind those of others. The frame holds only the beginning of a very long one. */
-static void read_field(tk_bytes frame, uint32_t field) {
-	static uint8_t whole[4 * LETTERS];
-	tk_bytes text = tk_value(frame, field);
-	int32_t n = text.n > sizeof tk_input / 2 ? tk_field((int32_t)field, whole, sizeof whole) : 0;
-	if (n > 0 && n <= (int32_t)sizeof whole) text = (tk_bytes){whole, (uint32_t)n};
-	if (character_count && character_count < LETTERS) characters[character_count++] = '\n';
-	character_count += read_text(text.p, text.n, characters + character_count, LETTERS - character_count);
-	characters[character_count] = 0;
+/* applies_to reports whether the rule acts on authors with a language. */
+static int applies_to(tk_bytes language) {
+	for (uint32_t i = 0; i < language_count; i++) if (tk_is(language, languages[i])) return 1;
+	return language_count == 0 || language.n == 0;
 }
 
-/* quote appends the words that decided, as they were read. */
-static void quote(tk_text *to, const reading *r, int label) {
-	uint32_t numbers[REASONS], n = find_reasons(r, label, numbers);
+/* reaches reports whether a finding reaches a threshold in percent, where 0 means never. */
+static int reaches(const finding *f, int32_t threshold) {
+	return threshold && f->score && (int32_t)f->score >= 100 * (threshold + offsets[f->language]);
+}
+
+/* explain sends the reason for a verdict. The server finds the quoted words in the text, and returns their places. */
+static void explain(const finding *f, int label) {
+	_Static_assert(REASONS * (LONGEST_QUOTE + 8) + 100 <= sizeof((tk_text *)0)->b, "the reason fits");
+	uint32_t begins[REASONS], n = find_reasons(f, label, begins);
+	tk_text detail = {.n = 0};
+	tk_add(&detail, "It reads as ");
+	tk_add(&detail, labels[label].reads);
 	for (uint32_t i = 0; i < n; i++) {
-		word w;
-		read_word(&(letters){characters, character_count}, word_begins[numbers[i]], &w);
-		tk_add(to, i == 0 ? ": \"" : i > 0 && numbers[i - 1] + 1 == numbers[i] ? " " : "\", \"");
-		for (uint32_t k = w.begin; k < w.end && to->n + 8 < sizeof to->b; k++) to->n += tk_utf8((uint8_t *)to->b + to->n, characters[k] & ~LETTER);
+		tk_add(&detail, i == 0 ? ": \"" : "\", \"");
+		quote_word(&detail, begins[i]);
 	}
-	tk_add(to, n ? "\"." : ".");
+	tk_add(&detail, n ? "\"." : ".");
+	tk_send_detail(&detail);
 }
 
 static uint64_t tk_eval_rule(tk_bytes frame) {
-	static reading worst[LABELS];
-	character_count = 0;
-	read_field(frame, TK_TITLE);
-	read_field(frame, TK_TEXT);
-	read_scores(worst);
-	for (int o = 0; o < LABELS; o++) tk_add_label(labels[o].name, (int32_t)worst[o].score[o]);
+	finding worst[LABELS];
+	tk_bytes language = author_language(frame);
+	read_item(frame);
+	int supported = score_text(group_of(language.p, language.n), worst);
+	for (int o = 0; o < LABELS; o++) tk_add_label(labels[o].name, (int32_t)worst[o].score);
+	if (!supported) tk_add_label("unsupported_language", 10000);
 	uint32_t action = TK_NONE;
-	int why = TOXICITY, judged = speaks(tk_value(frame, TK_LOCALE)) && !passes(frame);
+	int why = TOXICITY, judged = applies_to(language) && !passes(frame);
 	for (uint32_t i = 0; judged && i < LIMITS; i++)
-		for (int o = 0; o < LABELS; o++) if (limits[i].from[o] && worst[o].score[o] >= 100 * (uint32_t)limits[i].from[o]) {
-			action = limits[i].action;
-			why = o;
-		}
-	if (action == TK_NONE) return tk_verdict(TK_NONE, worst[TOXICITY].score[TOXICITY], 0, 0);
-	tk_text detail = {.n = 0};
-	tk_add(&detail, "It reads as ");
-	tk_add(&detail, labels[why].reads);
-	quote(&detail, &worst[why], why);
-	tk_send_detail(&detail);
-	return tk_verdict(action, worst[why].score[why], 200, (uint32_t)why + 1);
+		for (int o = 0; o < LABELS; o++) if (reaches(&worst[o], limits[i].from[o])) action = limits[i].action, why = o;
+	if (action == TK_NONE) return tk_verdict(TK_NONE, worst[TOXICITY].score, 0, 0);
+	explain(&worst[why], why);
+	return tk_verdict(action, worst[why].score, 200, (uint32_t)why + 1);
 }
 
 #pragma clang attribute pop

@@ -119,7 +119,8 @@ static uint32_t read_text(const uint8_t *at, uint32_t size, uint32_t *out, uint3
 		uint32_t *to = out + n, bytes = plain ? 32 : 128; /* where others are, more will follow */
 		if (bytes > room - n) bytes = room - n;
 		for (const uint8_t *stop = (uint32_t)(end - at) < bytes ? end : at + bytes; at < stop;) {
-			if ((*to = next_char(&at))) to++;
+			if (*at - 1u < 0x7f) *to++ = *at ^ ((const uint32_t *)changes)[PAGE + *at], at++; /* pages 1 and 2 are ASCII */
+			else if ((*to = next_char(&at))) to++;
 		}
 		n = (uint32_t)(to - out);
 	}

@@ -18,6 +18,7 @@ typedef struct {
 	word w;
 	uint32_t hash, start, n; /* its rows are among those of all entries */
 	uint32_t slip;     /* the entry of the word with a typing error, 0 if there is none yet */
+	uint32_t group;    /* 1 if the word is a plural noun for a group of people */
 } entry;
 
 static text texts[TEXTS];
@@ -37,13 +38,13 @@ static uint32_t entry_of(word *w) {
 	if (slots[at].key) return slots[at].id;
 	if (entry_count == ENTRIES || row_count + MOST_ROWS > sizeof rows_of / sizeof *rows_of) return 0;
 	runs r = no_runs();
-	entries[entry_count] = (entry){.w = *w, .start = row_count, .n = 3 * w->n};
+	entries[entry_count] = (entry){.w = *w, .start = row_count, .n = 2 * w->n};
 	w->c[w->n] = MARK;
 	add_letter(&r, w->c[0]);
 	for (uint32_t i = 1; i <= w->n; i++) {
 		uint32_t rows[4];
 		wasm_v128_store(rows, rows_of_runs(add_letter(&r, w->c[i])));
-		for (int k = 1; k < 4; k++) rows_of[row_count++] = (uint16_t)rows[k];
+		for (int k = 1; k < 4; k += 2) rows_of[row_count++] = (uint16_t)rows[k]; /* three and five letters */
 	}
 	entries[entry_count].hash = r.all;
 	slots[at].key = key;

@@ -1,104 +1,104 @@
-/* network.h: the model while it learns, in floating point, and its answers to a text. */
+/* network.h: the model in floating point, and its forward pass. model.h describes the architecture. */
 #ifndef NETWORK_H
 #define NETWORK_H
 
 #include "corpus.h"
 
-enum { ANSWERS = 2 * FILTERS };
+/* A vector has one value for each filter. Explicit vectors fix the order of all additions, which keeps training both
+ * fast and reproducible. */
+typedef float vector __attribute__((vector_size(4 * FILTERS), aligned(16)));
+typedef int32_t mask __attribute__((vector_size(4 * FILTERS), aligned(16)));
+typedef float quad __attribute__((vector_size(16)));
 
-/* The weights. Beside each lies how much it has moved: the sum of its squared slopes, by which it moves the less (Adagrad). The
- * numbers of a row share one. */
-static float rows[ROWS][FILTERS], rows_moved[ROWS];
-static float filter_bias[FILTERS], filter_bias_moved[FILTERS];
-static float hidden_weights[HIDDEN][ANSWERS], hidden_weights_moved[HIDDEN][ANSWERS], hidden_bias[HIDDEN], hidden_bias_moved[HIDDEN];
-static float label_weights[LABELS][HIDDEN], label_weights_moved[LABELS][HIDDEN], label_bias[LABELS], label_bias_moved[LABELS];
+#define INLINE __attribute__((always_inline)) static inline
 
-/* What became of the last text: the rows of each word, what the filters answered to it, and what follows from that. */
-static struct { uint32_t rows[MOST_ROWS], n; float share, answer[FILTERS]; } heard[LONGEST];
-static float answers[ANSWERS], hidden[HIDDEN], logits[LABELS];
-static int32_t where[FILTERS]; /* the word of each filter's strongest answer; -1 if none is above 0 */
+/* How much of its previous value each filter keeps. It must match carry in score.h. */
+#define EIGHT(x) x, x, x, x, x, x, x, x
+static const vector decay = {EIGHT(0), EIGHT(0), EIGHT(0.5f), EIGHT(0.75f)};
 
-#define FORGET(weights) __builtin_memset(weights, 0, sizeof weights)
+/* The weights. */
+static _Alignas(64) vector rows[ROWS];
+static vector filter_bias, hidden_weights[HIDDEN][2];
+static float hidden_bias[HIDDEN], label_weights[LABELS][HIDDEN], label_bias[LABELS];
 
-/* forget makes a model that knows nothing. */
-static void forget(void) {
-	FORGET(rows_moved);
-	FORGET(filter_bias);
-	FORGET(filter_bias_moved);
-	FORGET(hidden_weights_moved);
-	FORGET(hidden_bias);
-	FORGET(hidden_bias_moved);
-	FORGET(label_weights_moved);
-	FORGET(label_bias);
-	FORGET(label_bias_moved);
+/* Adagrad's sums of squared gradients. The values of a row share one sum, as do the inputs of a hidden unit. */
+static struct {
+	float rows[ROWS], filter_bias[FILTERS], hidden_weights[HIDDEN][2], hidden_bias[HIDDEN];
+	float label_weights[LABELS][HIDDEN], label_bias[LABELS];
+} squares;
+
+/* The activations of the last text. */
+static struct { const entry *word; uint32_t context[4]; } tokens[LONGEST];
+static vector pooled[2]; /* maxima and means */
+static mask argmax;      /* the word of each filter's maximum, or -1 if no activation is positive */
+static float hidden[HIDDEN], logits[LABELS];
+
+INLINE float root(float x) { return __builtin_sqrtf(x); }
+
+INLINE vector only(mask m, vector v) { return (vector)(m & (mask)v); }
+
+INLINE vector choose(mask m, vector yes, vector no) { return (vector)((m & (mask)yes) | (~m & (mask)no)); }
+
+INLINE float total(vector v) {
+	union { vector v; quad q[FILTERS / 4]; } u = {v};
+	quad sum = ((u.q[0] + u.q[1]) + (u.q[2] + u.q[3])) + ((u.q[4] + u.q[5]) + (u.q[6] + u.q[7]));
+	return (sum[0] + sum[1]) + (sum[2] + sum[3]);
 }
-
-static inline float root(float x) { return __builtin_sqrtf(x); }
 
 /* e_to is the exponential function. */
 static double e_to(double x) {
 	if (x < -700) return 0;
 	double turns = __builtin_floor(x * 1.4426950408889634 + 0.5), r = x - turns * 0.6931471805599453, sum = 1;
-	for (int i = 13; i > 0; i--) sum = 1 + sum * r / i;
+	for (int i = 8; i > 0; i--) sum = 1 + sum * (r / i);
 	union { uint64_t bits; double d; } two = {(uint64_t)(1023 + (int64_t)turns) << 52};
 	return sum * two.d;
 }
 
-static inline double chance_of(double logit) { return 1 / (1 + e_to(-logit)); }
+INLINE double sigmoid(double logit) { return 1 / (1 + e_to(-logit)); }
 
-/* bounded is what the rule makes of a sum of rows, for which it has eight bits. */
-static inline float bounded(float sum) {
-	const float most = 127.0f / ROW_ONE;
-	return sum > most ? most : sum < -most ? -most : sum;
+INLINE float share(const entry *e) { return (float)share_of[e->n + 3] / SHARE_ONE; }
+
+/* embed sums the rows of a token, and clips the sum to the eight bits that the rule has for it. */
+INLINE vector embed(const entry *e, const uint32_t context[4]) {
+	const vector limit = (vector){0} + 127.0f / ROW_ONE;
+	vector sum = rows[context[1]] + rows[context[2]] + rows[context[3]];
+	for (const uint16_t *r = rows_of + e->start, *end = r + e->n; r < end; r++) sum += rows[*r];
+	return choose(sum > limit, limit, choose(sum < -limit, -limit, sum)) * share(e);
 }
 
-/* hear adds up the rows of each of n words. */
-static void hear(const uint32_t *ids, uint32_t n) {
+/* pool runs the filters over n words. */
+static void pool(const uint32_t *ids, uint32_t n) {
+	vector state = {0};
+	pooled[0] = pooled[1] = state;
+	argmax = (mask){0} - 1;
 	for (uint32_t i = 0; i < n; i++) {
-		const entry *e = &entries[ids[i]];
-		float sum[FILTERS] = {0};
-		uint32_t rows_of_it[4];
-		for (uint32_t k = 0; k < e->n; k++) heard[i].rows[k] = rows_of[e->start + k];
-		wasm_v128_store(rows_of_it, rows_of_word(i ? entries[ids[i - 1]].hash : 0, e->hash));
-		for (int k = 1; k < 4; k++) heard[i].rows[e->n + k - 1] = rows_of_it[k];
-		heard[i].n = e->n + 3;
-		heard[i].share = (float)share_of[heard[i].n] / SHARE_ONE;
-		for (uint32_t k = 0; k < heard[i].n; k++) {
-			const float *row = rows[heard[i].rows[k]];
-			for (int f = 0; f < FILTERS; f++) sum[f] += row[f];
-		}
-		for (int f = 0; f < FILTERS; f++) heard[i].answer[f] = bounded(sum[f]) * heard[i].share;
+		const entry *e = tokens[i].word = &entries[ids[i]];
+		wasm_v128_store(tokens[i].context, rows_of_word(i ? tokens[i - 1].word->hash : 0, e->hash));
+		vector x = embed(e, tokens[i].context);
+		state = x + decay * state;
+		vector now = state + filter_bias;
+		mask higher = now > pooled[0];
+		argmax = (higher & (int32_t)i) | (~higher & argmax);
+		pooled[0] = choose(higher, now, pooled[0]);
+		pooled[1] += x;
 	}
+	pooled[1] *= 1 / (float)(n + SMOOTHING);
 }
 
-/* answer lets the filters answer to a text of n words. */
-static void answer(const uint32_t *ids, uint32_t n) {
-	hear(ids, n);
-	for (int f = 0; f < FILTERS; f++) {
-		answers[f] = answers[FILTERS + f] = 0;
-		where[f] = -1;
-	}
-	for (uint32_t i = 0; i < n; i++)
-		for (int f = 0; f < FILTERS; f++) {
-			float now = heard[i].answer[f] + filter_bias[f];
-			where[f] = now > answers[f] ? (int32_t)i : where[f];
-			answers[f] = now > answers[f] ? now : answers[f];
-			answers[FILTERS + f] += heard[i].answer[f];
-		}
-	for (int f = 0; f < FILTERS; f++) answers[FILTERS + f] /= (float)(n + FEW);
-}
-
-/* conclude weighs the answers. */
-static void conclude(void) {
+/* classify computes the logits from the pooled features. */
+static void classify(void) {
+	for (int o = 0; o < LABELS; o++) logits[o] = label_bias[o];
 	for (int h = 0; h < HIDDEN; h++) {
-		float sum = hidden_bias[h];
-		for (int a = 0; a < ANSWERS; a++) sum += answers[a] * hidden_weights[h][a];
+		float sum = hidden_bias[h] + total(pooled[0] * hidden_weights[h][0] + pooled[1] * hidden_weights[h][1]);
 		hidden[h] = sum > 0 ? sum : 0;
+		for (int o = 0; o < LABELS; o++) logits[o] += hidden[h] * label_weights[o][h];
 	}
-	for (int o = 0; o < LABELS; o++) {
-		logits[o] = label_bias[o];
-		for (int h = 0; h < HIDDEN; h++) logits[o] += hidden[h] * label_weights[o][h];
-	}
+}
+
+/* predict computes the logits of a whole text. */
+static void predict(uint32_t id) {
+	pool(words + texts[id].start, texts[id].n);
+	classify();
 }
 
 #endif

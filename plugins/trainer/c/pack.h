@@ -13,47 +13,40 @@ static int32_t whole(double v, double limit) {
 }
 
 static void pack(void) {
-	__builtin_memcpy(packed.form, FORM, sizeof packed.form);
+	__builtin_memcpy(packed.form, FORM, sizeof FORM);
 	for (int r = 0; r < ROWS; r++)
-		for (int f = 0; f < FILTERS; f++) packed.rows[r][f] = rows_moved[r] == 0 ? 0 : (int8_t)whole(rows[r][f] * ROW_ONE, 127);
-	for (int f = 0; f < FILTERS; f++) packed.filter_bias[f] = (int16_t)whole(filter_bias[f] * ANSWER_ONE, 32767);
+		for (int f = 0; f < FILTERS; f++)
+			packed.rows[r][f] = squares.rows[r] == 0 ? 0 : (int8_t)whole(((float *)&rows[r])[f] * ROW_ONE, 127);
+	for (int f = 0; f < FILTERS; f++) packed.filter_bias[f] = (int16_t)whole(filter_bias[f] * EMBEDDING_ONE, 32767);
 	for (int h = 0; h < HIDDEN; h++) {
-		for (int a = 0; a < ANSWERS; a++) packed.hidden_weights[h][a] = (int16_t)whole(hidden_weights[h][a] * WEIGHT_ONE, 32767);
+		const float *weights = (float *)hidden_weights[h];
+		for (int a = 0; a < FEATURES; a++) packed.hidden_weights[h][a] = (int16_t)whole(weights[a] * WEIGHT_ONE, 32767);
 		packed.hidden_bias[h] = whole(hidden_bias[h] * HIDDEN_ONE, 1 << 30);
 	}
 	for (int o = 0; o < LABELS; o++) {
-		for (int h = 0; h < HIDDEN; h++) packed.label_weights[o][h] = (int16_t)whole(label_weights[o][h] * WEIGHT_ONE, 32767);
-		packed.label_bias[o] = whole(label_bias[o] * HIDDEN_ONE * WEIGHT_ONE, 1 << 30);
+		for (int h = 0; h < HIDDEN; h++)
+			packed.label_weights[o][h] = (int16_t)whole(label_weights[o][h] * WEIGHT_ONE, 32767);
+		packed.label_bias[o] = whole(label_bias[o] * LOGIT_ONE, 1 << 30);
 	}
 }
 
-/* unpack begins with the weights of a model that has learnt before. What words say to the filters moves on, as if it had moved that much
- * before; what is made of it stays. */
-static void unpack(float moved) {
-	enum { STAYS = 1 << 30 };
+/* unpack loads the packed model for fine-tuning. Rows start with the given sum of squared gradients, and all other
+ * weights with a sum so large that they stay as they are. */
+static void unpack(float row_squares) {
+	for (uint32_t i = 0; i < sizeof squares / sizeof(float); i++) ((float *)&squares)[i] = 1 << 30;
 	for (int r = 0; r < ROWS; r++) {
-		rows_moved[r] = moved;
-		for (int f = 0; f < FILTERS; f++) rows[r][f] = (float)packed.rows[r][f] / ROW_ONE;
+		squares.rows[r] = row_squares;
+		for (int f = 0; f < FILTERS; f++) ((float *)&rows[r])[f] = (float)packed.rows[r][f] / ROW_ONE;
 	}
-	for (int f = 0; f < FILTERS; f++) {
-		filter_bias[f] = (float)packed.filter_bias[f] / ANSWER_ONE;
-		filter_bias_moved[f] = STAYS;
-	}
+	for (int f = 0; f < FILTERS; f++) filter_bias[f] = (float)packed.filter_bias[f] / EMBEDDING_ONE;
 	for (int h = 0; h < HIDDEN; h++) {
-		for (int a = 0; a < ANSWERS; a++) {
-			hidden_weights[h][a] = (float)packed.hidden_weights[h][a] / WEIGHT_ONE;
-			hidden_weights_moved[h][a] = STAYS;
-		}
+		float *weights = (float *)hidden_weights[h];
+		for (int a = 0; a < FEATURES; a++) weights[a] = (float)packed.hidden_weights[h][a] / WEIGHT_ONE;
 		hidden_bias[h] = (float)packed.hidden_bias[h] / HIDDEN_ONE;
-		hidden_bias_moved[h] = STAYS;
 	}
 	for (int o = 0; o < LABELS; o++) {
-		for (int h = 0; h < HIDDEN; h++) {
-			label_weights[o][h] = (float)packed.label_weights[o][h] / WEIGHT_ONE;
-			label_weights_moved[o][h] = STAYS;
-		}
-		label_bias[o] = (float)packed.label_bias[o] / (HIDDEN_ONE * WEIGHT_ONE);
-		label_bias_moved[o] = STAYS;
+		for (int h = 0; h < HIDDEN; h++) label_weights[o][h] = (float)packed.label_weights[o][h] / WEIGHT_ONE;
+		label_bias[o] = (float)packed.label_bias[o] / LOGIT_ONE;
 	}
 }
 
@@ -66,7 +59,7 @@ static double logit_of(double p) {
 	double z = 0;
 	p = p < 0.001 ? 0.001 : p > 0.999 ? 0.999 : p;
 	for (int i = 0; i < 60; i++) {
-		double q = chance_of(z), step = (p - q) / (q * (1 - q));
+		double q = sigmoid(z), step = (p - q) / (q * (1 - q));
 		z += step > 1 ? 1 : step < -1 ? -1 : step;
 	}
 	return z;
@@ -108,7 +101,7 @@ static void align(int label, double *ours, double *theirs, uint32_t n) {
 		int j = 1;
 		while (j < k - 1 && z > from[j]) j++;
 		double slope = k > 1 ? (to[j] - to[j - 1]) / (from[j] - from[j - 1]) : 1;
-		packed.scores[label][i] = (uint16_t)whole(10000 * chance_of(to[j - 1] + slope * (z - from[j - 1])), 10000);
+		packed.scores[label][i] = (uint16_t)whole(10000 * sigmoid(to[j - 1] + slope * (z - from[j - 1])), 10000);
 	}
 }
 

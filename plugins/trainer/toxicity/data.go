@@ -1,7 +1,10 @@
 package main
 
 import (
+	"cmp"
 	"compress/gzip"
+	"crypto/sha256"
+	"encoding/binary"
 	"encoding/csv"
 	"errors"
 	"fmt"
@@ -14,26 +17,67 @@ import (
 	"ticketing/plugins/trainer"
 )
 
-// An example is a text with its labels, and where it is from.
+// Positions in [trainer.Labels].
+const (
+	toxicity = iota
+	severeToxicity
+	insult
+	profanity
+	threat
+	identityAttack
+)
+
+// An example is a labeled text.
 type example struct {
 	fold         int // 0 to 9
 	source, text string
 	labels       trainer.Labels
 }
 
-// tried tells the tenth of the examples that is not learnt from, and says how good the model is.
-func (e example) tried() bool { return e.fold == 9 }
+const validationFold, testFold = 8, 9
 
-// split returns the examples to learn from, and those to try.
-func split(all []example, tried func(example) bool) (learn, try []example) {
-	for _, e := range all {
-		if tried(e) {
-			try = append(try, e)
-		} else {
-			learn = append(learn, e)
+// foreignSources maps the sources that are not in English to their language.
+var foreignSources = map[string]string{"germeval": "de", "told-br": "pt", "mlma-fr": "fr"}
+
+// language returns the language of the example's source.
+func (e example) language() string { return cmp.Or(foreignSources[e.source], "en") }
+
+// A dataset is the examples, split by purpose.
+type dataset struct {
+	train       []example
+	validation  []example // for choosing thresholds and hyperparameters
+	test        []example // only for the model card
+	perspective []example // labeled with the Perspective API's scores
+}
+
+// load reads and splits the files in a directory.
+func load(dir string) (d dataset, err error) {
+	base, err1 := read(filepath.Join(dir, "train.csv.gz"))
+	extra, err2 := read(filepath.Join(dir, "extra-train.csv.gz"))
+	d.perspective, err = read(filepath.Join(dir, "perspective-scores.csv"))
+	if err := errors.Join(err, err1, err2); err != nil {
+		return d, err
+	}
+	for i := range extra {
+		e := &extra[i]
+		sum := sha256.Sum256([]byte(e.text))
+		e.fold = int(binary.BigEndian.Uint32(sum[:]) % 10)
+		if e.labels[toxicity] == 0 { // a text that is not toxic may still swear
+			e.labels = trainer.Labels{profanity: unknown}
 		}
 	}
-	return learn, try
+	for _, e := range append(base, extra...) {
+		switch {
+		case e.source == "foreign": // overlaps the German, Portuguese and French sources, including their test folds
+		case e.fold == testFold:
+			d.test = append(d.test, e)
+		case e.fold == validationFold && (e.language() != "en" || len(e.text)%2 == 0):
+			d.validation = append(d.validation, e)
+		case e.language() != "fr": // the rule does not score French
+			d.train = append(d.train, e)
+		}
+	}
+	return d, nil
 }
 
 // read reads a CSV file with a header, packed if its name says so. An empty label is unknown.

@@ -3,70 +3,119 @@ package main
 import (
 	"cmp"
 	"context"
+	"fmt"
 	"slices"
 
+	"ticketing/domain"
 	"ticketing/plugins/trainer"
 )
 
-// scored is an example with what the rule says to it, 0 to 10000 for each label.
-type scored struct {
+// holdScore is the score from which the rule holds by default.
+const holdScore = 8_000
+
+// A rule is a module with a configuration.
+type rule struct{ module, config []byte }
+
+// A result is an example with the rule's outcome for it.
+type result struct {
 	example
-	scores []uint16
+	outcome domain.RuleOutcome
 }
 
-// judge lets the rule score examples.
-func judge(ctx context.Context, module []byte, examples []example) ([]scored, error) {
+type results []result
+
+// evaluate runs the rule on examples, without telling it their language.
+func (r rule) evaluate(ctx context.Context, examples []example) (results, error) {
 	texts := make([]string, len(examples))
 	for i, e := range examples {
 		texts[i] = e.text
 	}
-	outcomes, err := trainer.Judge(ctx, module, nil, texts)
-	all := make([]scored, len(outcomes))
+	outcomes, err := trainer.Judge(ctx, r.module, r.config, texts)
+	all := make(results, len(outcomes))
 	for i, o := range outcomes {
-		all[i] = scored{examples[i], o.LabelScores}
+		all[i] = result{examples[i], o}
 	}
 	return all, err
 }
 
-// auc is how often a text with a label scores higher than one without; ties count half. Who was not asked does not count.
-func auc(all []scored, label int) float64 {
-	known := slices.DeleteFunc(slices.Clone(all), func(s scored) bool { return s.labels[label] == trainer.Unknown })
-	slices.SortStableFunc(known, func(a, b scored) int { return cmp.Compare(a.scores[label], b.scores[label]) })
-	var ranks, yes float64
-	for from := 0; from < len(known); {
-		to := from
-		for to < len(known) && known[to].scores[label] == known[from].scores[label] {
-			to++
+func (all results) where(keep func(*result) bool) (kept results) {
+	for i := range all {
+		if keep(&all[i]) {
+			kept = append(kept, all[i])
 		}
-		for _, s := range known[from:to] {
-			if s.labels[label] >= 0.5 {
-				ranks += float64(from+to+1) / 2
-				yes++
-			}
-		}
-		from = to
 	}
-	no := float64(len(known)) - yes
-	if yes == 0 || no == 0 {
-		return 0
-	}
-	return (ranks - yes*(yes+1)/2) / (yes * no)
+	return kept
 }
 
-// reach is the share of examples that reach a score.
-func reach(all []scored, label int, score uint16) float64 {
-	n := 0
-	for _, s := range all {
-		if s.scores[label] >= score {
-			n++
-		}
-	}
-	return float64(n) / float64(max(len(all), 1))
+// From selects the results of some sources.
+func (all results) From(sources ...string) results {
+	return all.where(func(r *result) bool { return slices.Contains(sources, r.source) })
 }
 
-// with selects the examples for which people said yes or no to a label.
-func with(all []scored, label int, yes bool) []scored {
-	return slices.DeleteFunc(slices.Clone(all), func(s scored) bool {
-		return s.labels[label] == trainer.Unknown || (s.labels[label] >= 0.5) != yes
-	})
+// In selects the results of a language.
+func (all results) In(language string) results {
+	return all.where(func(r *result) bool { return r.language() == language })
+}
+
+// With selects the examples that have a label.
+func (all results) With(label int) results {
+	return all.where(func(r *result) bool { return r.labels[label] >= 0.5 })
+}
+
+// Without selects the examples that are known not to have a label.
+func (all results) Without(label int) results {
+	return all.where(func(r *result) bool { return r.labels[label] >= 0 && r.labels[label] < 0.5 })
+}
+
+func (all results) percent(of func(*result) bool) string {
+	if len(all) == 0 {
+		return "–"
+	}
+	return fmt.Sprintf("%.1f %%", 100*float64(len(all.where(of)))/float64(len(all)))
+}
+
+// Stopped is the share that the rule holds or rejects.
+func (all results) Stopped() string {
+	return all.percent(func(r *result) bool { return r.outcome.Action >= domain.ActionHold })
+}
+
+// Rejected is the share that the rule rejects.
+func (all results) Rejected() string {
+	return all.percent(func(r *result) bool { return r.outcome.Action == domain.ActionReject })
+}
+
+// Unsupported is the share that has the label unsupported_language.
+func (all results) Unsupported() string {
+	return all.percent(func(r *result) bool { return slices.Contains(r.outcome.Labels, domain.LabelUnsupportedLanguage) })
+}
+
+// Reach is the share whose score for a label is at least a percentage.
+func (all results) Reach(label, percent int) string {
+	return all.percent(func(r *result) bool { return int(r.outcome.LabelScores[label]) >= 100*percent })
+}
+
+// LabelsReach is the share whose label is at least a percentage.
+func (all results) LabelsReach(label, percent int) string {
+	return all.percent(func(r *result) bool { return r.labels[label] >= float32(percent)/100 })
+}
+
+// AUC is the probability that an example with a label scores higher than one without it. Ties count half.
+func (all results) AUC(label int) string {
+	scores := func(of results) (sorted []int) {
+		for i := range of {
+			sorted = append(sorted, int(of[i].outcome.LabelScores[label]))
+		}
+		slices.SortFunc(sorted, cmp.Compare)
+		return sorted
+	}
+	yes, no, wins := scores(all.With(label)), scores(all.Without(label)), 0
+	if len(yes) == 0 || len(no) == 0 {
+		return "–"
+	}
+	for _, score := range yes {
+		below, _ := slices.BinarySearch(no, score)
+		notAbove, _ := slices.BinarySearch(no, score+1)
+		wins += below + notAbove
+	}
+	return fmt.Sprintf("%.3f", float64(wins)/float64(2*len(yes)*len(no)))
 }

@@ -1,0 +1,62 @@
+/* backward.h: backpropagation with Adagrad, for the text of the last forward pass. */
+#ifndef BACKWARD_H
+#define BACKWARD_H
+
+#include "network.h"
+
+/* The weight of each label in the loss. */
+static const float importance[LABELS] = {1, 0.5f, 0.5f, 0.5f, 0.5f, 1};
+
+/* rate_for adds a squared gradient to a sum, and returns the learning rate that follows from it. */
+INLINE float rate_for(float *sum, float square, float rate) { return rate / (root(*sum += square) + 1e-6f); }
+
+INLINE void update(float *weight, float *sum, float gradient, float rate) {
+	*weight -= gradient * rate_for(sum, gradient * gradient, rate);
+}
+
+/* update_layers updates the two dense layers, and writes the gradient of the pooled features to out. */
+static void update_layers(const float error[LABELS], vector out[2], float rate) {
+	float mean_square[2] = {total(pooled[0] * pooled[0]) / FILTERS, total(pooled[1] * pooled[1]) / FILTERS};
+	out[0] = out[1] = (vector){0};
+	for (int h = 0; h < HIDDEN; h++) {
+		if (hidden[h] == 0) continue;
+		float gradient = 0;
+		for (int o = 0; o < LABELS; o++) {
+			gradient += error[o] * label_weights[o][h];
+			update(&label_weights[o][h], &squares.label_weights[o][h], error[o] * hidden[h], rate);
+		}
+		for (int k = 0; k < 2; k++) {
+			float step = rate_for(&squares.hidden_weights[h][k], gradient * gradient * mean_square[k], rate);
+			out[k] += gradient * hidden_weights[h][k];
+			hidden_weights[h][k] -= step * gradient * pooled[k];
+		}
+		update(&hidden_bias[h], &squares.hidden_bias[h], gradient, rate);
+	}
+	for (int o = 0; o < LABELS; o++) update(&label_bias[o], &squares.label_bias[o], error[o], rate);
+}
+
+/* update_rows updates the rows of a token by the gradient of its embedding. */
+INLINE void update_rows(uint32_t i, vector gradient, float rate) {
+	const entry *e = tokens[i].word;
+	gradient *= share(e);
+	float square = total(gradient * gradient) / 8;
+	if (square == 0) return;
+	for (uint32_t k = 0; k < e->n + 3; k++) {
+		uint32_t r = k < e->n ? rows_of[e->start + k] : tokens[i].context[k - e->n + 1];
+		rows[r] -= rate_for(&squares.rows[r], square, rate) * gradient;
+	}
+}
+
+/* update_filters updates the rows of n tokens and the filters' biases, by the gradient of the pooled features. */
+static void update_filters(uint32_t n, const vector gradient[2], float rate) {
+	vector mean = gradient[1] * (1 / (float)(n + SMOOTHING)), state = {0}, bias = {0};
+	for (uint32_t i = n; i-- > 0;) {
+		vector own = only(argmax == (int32_t)i, gradient[0]);
+		bias += own;
+		state = own + decay * state;
+		update_rows(i, state + mean, rate);
+	}
+	for (int f = 0; f < FILTERS; f++) update((float *)&filter_bias + f, &squares.filter_bias[f], bias[f], rate);
+}
+
+#endif
