@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"ticketing/domain"
 	"ticketing/gateway/edge"
 	"ticketing/internal/text/langdetect"
 )
@@ -35,6 +36,19 @@ func checkLanguages(attribute string, languages, supported []string) error {
 		}
 	}
 	return nil
+}
+
+// refuseLanguage returns the error for an unsupported language, or the answer without scores if the client prefers that.
+func (r *request) refuseLanguage(a *answer, err error) (any, error) {
+	if r.Drop {
+		return a, nil
+	}
+	return nil, err
+}
+
+// unscored reports whether the rule took the text for an unsupported language and scored no part of it.
+func unscored(o *domain.RuleOutcome) bool {
+	return o.Score == 0 && slices.Contains(o.Labels, domain.LabelUnsupportedLanguage)
 }
 
 // baseLanguage returns "en" for "en-GB".

@@ -12,6 +12,7 @@ import (
 
 	"ticketing/domain"
 	"ticketing/gateway/edge"
+	"ticketing/internal/text/langdetect"
 )
 
 // Handlers answer the subject's requests.
@@ -87,10 +88,7 @@ func (g *Handlers) analyze(c *edge.Call, r *request) (any, error) {
 	languages, detected := r.languages(known)
 	a := &answer{Languages: languages, Detected: []string{detected}, Token: r.Token}
 	if err := checkLanguages(names[0], languages, known); err != nil {
-		if r.Drop {
-			return a, nil
-		}
-		return nil, err
+		return r.refuseLanguage(a, err)
 	}
 	spans := whole(r.Comment.Text)
 	if r.Spans {
@@ -105,6 +103,10 @@ func (g *Handlers) analyze(c *edge.Call, r *request) (any, error) {
 	outcomes, err := g.Services.Scorer.Score(c.Context(), baseLanguage(languages[0]), texts)
 	if err != nil {
 		return nil, domain.Wrap(op, err)
+	}
+	if len(r.Languages) == 0 && unscored(&outcomes[0]) {
+		a.Languages, a.Detected = []string{langdetect.Undetermined}, []string{langdetect.Undetermined}
+		return r.refuseLanguage(a, checkLanguages(names[0], a.Languages, nil))
 	}
 	a.Scores, err = r.scores(names, outcomes, spans)
 	return a, err

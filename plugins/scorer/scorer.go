@@ -27,13 +27,15 @@ const (
 	rulesEvery = 100 * time.Millisecond // how old the rule may be that texts are judged by
 )
 
-// English is the language of a rule whose configuration names none.
+// English is the language of a rule whose configuration and manifest name none.
 const English = "en"
 
 // Source is where the rule comes from.
 type Source struct {
 	// Rule returns the rule as this node knows it at the moment.
 	Rule func() (domain.Rule, error)
+	// Manifest returns the manifest of a version. It may be nil.
+	Manifest func(domain.Digest) (domain.Manifest, error)
 	// Consult opens it, see [domain.RuleConsole].
 	Consult func(ctx context.Context, rule domain.Rule) (domain.Judge, error)
 	Log     *slog.Logger
@@ -86,21 +88,31 @@ func (s *Scorer) present() (domain.Rule, []string, error) {
 		changed := s.rule.Changed
 		s.looked = now
 		if s.rule, s.err = s.source.Rule(); s.err == nil && (s.languages == nil || s.rule.Changed != changed) {
-			s.languages = languagesOf(s.rule.Config)
+			s.languages, s.err = s.languagesOf(&s.rule)
 		}
 	}
 	return s.rule, s.languages, s.err
 }
 
-// languagesOf returns what a rule's configuration lists as "languages".
-func languagesOf(config []byte) []string {
-	var c struct {
-		Languages []string `json:"languages"`
+// languagesOf returns the "languages" of a rule's configuration, or else the "x-languages" of its config schema.
+func (s *Scorer) languagesOf(rule *domain.Rule) ([]string, error) {
+	var listed struct {
+		Config []string `json:"languages"`
+		Schema []string `json:"x-languages"`
 	}
-	if json.Unmarshal(config, &c) != nil || len(c.Languages) == 0 {
-		return []string{English}
+	if json.Unmarshal(rule.Config, &listed) == nil && len(listed.Config) > 0 {
+		return listed.Config, nil
 	}
-	return c.Languages
+	if s.source.Manifest != nil {
+		m, err := s.source.Manifest(rule.Active)
+		if err != nil {
+			return nil, err
+		}
+		if json.Unmarshal(m.Config, &listed) == nil && len(listed.Schema) > 0 {
+			return listed.Schema, nil
+		}
+	}
+	return []string{English}, nil
 }
 
 // Languages returns the languages that the rule reads, such as "en".

@@ -1,0 +1,61 @@
+package spaces_test
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+
+	"ticketing/api"
+	"ticketing/domain"
+)
+
+// A game can mask the words that the toxicity rule reacted to. The texts were written for this test.
+func TestToxicityPlaces(t *testing.T) {
+	s := moderatedSite(t)
+	for i, tc := range []struct{ text, action, masked string }{
+		{"😀 Nice try, you stupid Id1ot. IDIOT!", "hold", "😀 Nice try, you ****** *****. *****!"},
+		{"Grüß dich, du Arschloch.", "hold", "Grüß dich, du *********."},
+		{"Você é um otário.", "hold", "Você é um ******."},
+		{"You moron, what a patzer.", "reject", "You *****, what a ******."}, // blocklist gives the reason
+		{"Good game, well played.", "allow", "Good game, well played."},
+	} {
+		r := s.judge("judge", stored(fmt.Sprint(i), `"text":"`+tc.text+`"`))
+		masked := []rune(tc.text)
+		for _, p := range r.Places {
+			copy(masked[p.Start:p.End], []rune(strings.Repeat("*", p.End-p.Start)))
+		}
+		s.equal(tc.text, r.Action+" "+string(masked), tc.action+" "+tc.masked)
+	}
+}
+
+func TestVerdictLabelsAnUnsupportedLanguage(t *testing.T) {
+	s := newSite(t)
+	for text, want := range map[string]bool{"Le train est encore en retard.": true, "The train is late again.": false} {
+		v := must(s.Operator.Judge(s.ctx, "chess", line(text, text)))
+		labeled := slices.ContainsFunc(v.Labels, func(l api.VerdictLabel) bool {
+			return l.Name == domain.LabelUnsupportedLanguage
+		})
+		s.equal(text, fmt.Sprint(v.Action, " ", labeled), fmt.Sprint("allow ", want))
+	}
+}
+
+func TestPerspectiveLanguagesOfTheBuiltinRule(t *testing.T) {
+	s := newSite(t)
+	const refused = "LANGUAGE_NOT_SUPPORTED_BY_ATTRIBUTE"
+	for _, tc := range []struct{ text, languages, want string }{
+		{"Du bist ein dummes Arschloch.", ``, `"detectedLanguages":["de"]`},
+		{"Du bist ein dummes Arschloch.", `"de"`, `"value":0.9`},
+		{"Você é um idiota, cala a boca.", ``, `"detectedLanguages":["pt"]`},
+		{"Você é um idiota, cala a boca.", `"pt-BR"`, `"value":0.9`},
+		{"Eres un idiota.", `"es"`, refused},
+		{"Eres un hijo de puta.", ``, refused},
+		{"Merci beaucoup", ``, refused}, // only the rule recognizes it
+	} {
+		_, body := s.request("", "POST", "/v1alpha1/comments:analyze", `{"comment":{"text":"`+tc.text+
+			`"},"languages":[`+tc.languages+`],"requestedAttributes":{"TOXICITY":{}}}`)
+		if !strings.Contains(body, tc.want) {
+			t.Errorf("%q in [%s]: %s", tc.text, tc.languages, body)
+		}
+	}
+}
