@@ -88,10 +88,12 @@ spam:
 engine: deps
 	$(GO) run ./plugins/buildwasm engine
 
-## toxicity: retrain the toxicity model (3 min); DATA=… is the folder with train.csv.gz and perspective-scores.csv.
-## CROSS=1 first measures the false positives for identity groups again (8 min more)
+## toxicity: retrain the toxicity model and write its card; DATA=… is the folder with the labeled data. Needs pip
 toxicity:
-	$(GO) run ./plugins/trainer/toxicity $(if $(CROSS),-cross) $(DATA) plugins/rules/toxicity
+	pip download --quiet --no-deps --dest bin wordfreq==3.1.1
+	git show 916abab:plugins/rules/toxicity/toxicity.wasm > bin/toxicity-released.wasm
+	$(GO) run ./plugins/trainer/toxicity $(DATA) bin/wordfreq-3.1.1-py3-none-any.whl bin/toxicity-released.wasm \
+		plugins/rules/toxicity
 
 # These packages drive real processes, browsers and proxies. The race detector does not see into those.
 PROCESSES := ticketing/test/cluster ticketing/test/contract

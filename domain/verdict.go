@@ -1,6 +1,9 @@
 package domain
 
-import "slices"
+import (
+	"slices"
+	"strings"
+)
 
 // A Verdict is what another system learns of a decision about its text.
 type Verdict struct {
@@ -20,6 +23,8 @@ type Verdict struct {
 type Objector struct {
 	Rule   string `cbor:"1,keyasint"`
 	Config Digest `cbor:"2,keyasint"` // by which it did
+	// Quote is the rule's reason if that has quotation marks, which may enclose words of the text.
+	Quote string `cbor:"19,keyasint,omitempty"`
 }
 
 // Verdict sums a decision up.
@@ -27,7 +32,11 @@ func (d *Decision) Verdict() Verdict {
 	v := Verdict{Decision: d.ID, Action: d.action(), Reason: d.Reason, Labels: d.labels(), Human: !d.By.IsZero()}
 	for i := range d.Rules {
 		if o := &d.Rules[i]; !o.Exempt && o.Action >= ActionFlag {
-			v.Objectors = append(v.Objectors, Objector{o.Rule, o.Config})
+			objector := Objector{Rule: o.Rule, Config: o.Config}
+			if strings.Contains(o.Detail, `"`) {
+				objector.Quote = o.Detail
+			}
+			v.Objectors = append(v.Objectors, objector)
 		}
 	}
 	return v

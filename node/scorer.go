@@ -1,7 +1,9 @@
 package node
 
 import (
+	"context"
 	"slices"
+	"time"
 
 	"ticketing/domain"
 	"ticketing/node/rollout"
@@ -11,7 +13,24 @@ import (
 
 // newScorer returns what scores texts by the rule set that this node knows.
 func newScorer(n *Node) *scorer.Scorer {
-	return scorer.New(scorer.Source{Rule: n.scoring, Consult: n.host.Consult, Log: n.log, Now: n.opts.Now})
+	return scorer.New(scorer.Source{Rule: n.scoring, Manifest: n.manifest, Consult: n.host.Consult, Log: n.log,
+		Now: n.opts.Now})
+}
+
+// manifest returns the manifest of an uploaded version. It works without a quorum, because a manifest never changes.
+func (n *Node) manifest(d domain.Digest) (domain.Manifest, error) {
+	ctx, cancel := context.WithTimeout(context.Background(), 5*time.Second)
+	defer cancel()
+	ctx, _ = domain.AllowStale(ctx)
+	versions, err := n.control.Versions(ctx)
+	if err != nil {
+		return domain.Manifest{}, err
+	}
+	i := slices.IndexFunc(versions, func(v domain.PluginVersion) bool { return v.Digest == d })
+	if i < 0 {
+		return domain.Manifest{}, domain.Errorf(domain.Unavailable, "The scoring rule is not installed yet.")
+	}
+	return versions[i].Manifest, nil
 }
 
 // scoring returns the rule that scores, as this node knows it. As long as no version of it judges what people post here, it is the one that

@@ -300,7 +300,6 @@ func (g *Handlers) review(c *edge.Call) (*reviewView, error) {
 	if err != nil {
 		return nil, domain.Wrap(op, err)
 	}
-	listed = append(listed, web.QuotedWords(out.Decisions))
 	out.ItemTitle, out.ItemText = web.Marked(out.Item.Title, listed...), web.Marked(out.Item.Text, listed...)
 	return out, nil
 }

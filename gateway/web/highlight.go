@@ -46,7 +46,7 @@ const (
 // NewMarks returns marks for configs whose long lists can be read there.
 func NewMarks(l longLists) *Marks { return &Marks{lists: l} }
 
-// Looked returns what the configs of rules look for.
+// Looked returns what the configs of rules look for, and the words that the rules quote.
 func (g *Web) Looked(ctx context.Context, rules []domain.Objector) (all []*words.Marker, err error) {
 	for _, o := range rules {
 		one := g.Marks.known(o.Config)
@@ -57,6 +57,9 @@ func (g *Web) Looked(ctx context.Context, rules []domain.Objector) (all []*words
 		}
 		if one != nil && !slices.Contains(all, one) {
 			all = append(all, one)
+		}
+		if o.Quote != "" {
+			all = append(all, quotedWords(o.Quote))
 		}
 	}
 	return all, nil
