@@ -168,6 +168,10 @@ func sameVerdict(a, b *domain.RuleOutcome) bool {
 		slices.EqualFunc(a.Matches, b.Matches, func(a, b domain.RuleMatch) bool { return a.Name == b.Name })
 }
 
+// maxReleaseScore is the highest score of an answer that releases content. A model that stays just below its own
+// threshold is as unsure as the rule was, so a moderator decides.
+const maxReleaseScore = domain.FullScore / 5
+
 // modelOutcome is everything that an answer does by itself. It never rejects.
 func modelOutcome(r *ModelRequest, a *domain.ModelAnswer) domain.RuleOutcome {
 	o := domain.RuleOutcome{Rule: domain.ModelRule, Score: a.Score}
@@ -180,7 +184,9 @@ func modelOutcome(r *ModelRequest, a *domain.ModelAnswer) domain.RuleOutcome {
 			o.Action, o.Detail = domain.ActionHold, modelHoldReason
 		}
 	case domain.ModelClean:
-		o.Exempts = r.Release
+		if a.Score <= maxReleaseScore {
+			o.Exempts = r.Release
+		}
 	default:
 		if o.Failure = cmp.Or(a.Failure, "no usable answer"); r.HoldOnFailure {
 			o.Action = domain.ActionHold

@@ -45,6 +45,8 @@ func TestModelAnswerOutcomes(t *testing.T) {
 	hide := func(s *domain.ModelSettings) { s.HideWhileWaiting = true }
 	failClosed := func(s *domain.ModelSettings) { s.OnFailure = domain.ModelFailureHold }
 	observe := func(s *domain.ModelSettings) { s.Hold, s.Release = false, false }
+	barelyClean := clean
+	barelyClean.Score = maxReleaseScore + 1
 	w := newModelWorld(t, nil)
 	for _, tc := range []struct {
 		name, text   string
@@ -55,6 +57,7 @@ func TestModelAnswerOutcomes(t *testing.T) {
 		{"violation holds", "unsure", nil, violation, domain.Approved, domain.Held},
 		{"clean stays", "unsure", nil, clean, domain.Approved, domain.Approved},
 		{"clean releases", "rude", nil, clean, domain.Pending, domain.Approved},
+		{"barely clean does not release", "rude", nil, barelyClean, domain.Pending, domain.Held},
 		{"violation confirms", "rude", nil, violation, domain.Pending, domain.Held},
 		{"malformed does not release", "rude", nil, malformed, domain.Pending, domain.Held},
 		{"timeout does not release", "rude", nil, timedOut, domain.Pending, domain.Held},
