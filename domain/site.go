@@ -10,11 +10,12 @@ import (
 
 // Bounds of what operators say about their site, in characters.
 const (
-	MaxSiteName     = 60
-	MaxAnnouncement = 500
-	MaxSiteText     = 40_000 // of its rules, and of its words about privacy
-	MaxChoices      = 20     // how many there are to choose from
-	MaxChoice       = 200    // each of them
+	MaxSiteName        = 60
+	MaxSiteDescription = 200
+	MaxAnnouncement    = 500
+	MaxSiteText        = 40_000 // of its rules, and of its words about privacy
+	MaxChoices         = 20     // how many there are to choose from
+	MaxChoice          = 200    // each of them
 )
 
 // MaxRefusedDomains is how many domains a site can refuse addresses of.
@@ -33,6 +34,9 @@ type Site struct {
 
 	// AutoLockDays is the age at which threads lock, unless their space has its own setting. 0 means never.
 	AutoLockDays int `cbor:"27,keyasint,omitempty"`
+
+	Branding    Branding `cbor:"42,keyasint,omitzero"`
+	Description string   `cbor:"43,keyasint,omitempty"` // for search results, link previews and feeds
 
 	RaidDetectionOff bool       `cbor:"19,keyasint,omitempty"`
 	TrustedDomains   []string   `cbor:"20,keyasint,omitempty"` // whose links raid detection ignores, in ASCII
@@ -85,6 +89,7 @@ func (s *Site) Check() error {
 	if strings.ContainsFunc(s.Name, isBidiControl) {
 		f.Add("name", "The name must not contain characters that change the text direction.")
 	}
+	checkWords(&f, "description", s.Description, MaxSiteDescription, false)
 	checkWords(&f, "announcement", s.Announcement.Text, MaxAnnouncement, true)
 	checkWords(&f, "rules", s.Rules, MaxSiteText, true)
 	checkWords(&f, "privacy", s.Privacy, MaxSiteText, true)
@@ -136,6 +141,9 @@ type ChangeSite struct {
 	RefusedDomains *[]string `cbor:"9,keyasint,omitempty"`
 	AutoLockDays   *int      `cbor:"29,keyasint,omitempty"`
 
+	Branding    *BrandingChange `cbor:"44,keyasint,omitempty"`
+	Description *string         `cbor:"45,keyasint,omitempty"`
+
 	RaidDetection  *bool     `cbor:"21,keyasint,omitempty"`
 	TrustedDomains *[]string `cbor:"22,keyasint,omitempty"`
 	// Lockdown replaces its space's lockdown, or ends it if Until is zero. See [ChangeSite.Permitted].
@@ -150,8 +158,10 @@ func (c *ChangeSite) Apply(s Site, at time.Time) (Site, error) {
 		}
 	}
 	set(&s.Name, c.Name)
+	set(&s.Description, c.Description)
 	set(&s.Rules, c.Rules)
 	set(&s.Privacy, c.Privacy)
+	c.Branding.apply(&s.Branding)
 	replace(&s.AutoLockDays, c.AutoLockDays)
 	if c.Reasons != nil {
 		if s.Reasons = slices.Clone(*c.Reasons); slices.Equal(s.Reasons, usualReasons[:]) {

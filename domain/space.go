@@ -45,6 +45,8 @@ type Space struct {
 	FuelPerSecond int64 `cbor:"10,keyasint,omitempty" json:"fuelPerSecond,omitzero"`
 	// Without names the rules of the server that do not judge its texts.
 	Without []string `cbor:"11,keyasint,omitempty" json:"without,omitempty"`
+	// Branding has its own routes in the API.
+	Branding Branding `cbor:"33,keyasint,omitzero" json:"-"`
 	// Changed is when it or its rules last changed, on a scale that all spaces share and that only rises.
 	Changed uint64 `cbor:"12,keyasint,omitempty" json:"-"`
 }
@@ -101,6 +103,8 @@ type ChangeSpace struct {
 	By   Principal   `cbor:"2,keyasint"`
 	Slug string      `cbor:"3,keyasint"`
 	To   SpaceChange `cbor:"4,keyasint"`
+
+	Branding *BrandingChange `cbor:"25,keyasint,omitempty"`
 }
 
 // Apply returns what the space becomes, or why it may not: Forbidden or Invalid.
@@ -114,6 +118,7 @@ func (c *ChangeSpace) Apply(s Space) (Space, error) {
 	}
 	replace(&s.Name, to.Name)
 	replace(&s.Link, to.Link)
+	c.Branding.apply(&s.Branding)
 	replace(&s.Public, to.Public)
 	replace(&s.RetentionDays, to.RetentionDays)
 	replace(&s.AutoLockDays, to.AutoLockDays)

@@ -37,6 +37,9 @@ func (s *service) changeSite(tx *shard.Tx, c *domain.ChangeSite) (domain.Site, e
 	if err != nil {
 		return site, err
 	}
+	if err := storeLogo(tx, domain.FirstSpace, c.Branding); err != nil {
+		return site, err
+	}
 	tx.Put(at(tableSite), &site)
 	tx.Emit(&domain.SiteChanged{Version: site.Moved})
 	return site, nil

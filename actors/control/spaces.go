@@ -40,6 +40,7 @@ func (s *service) spaceHandlers() []shard.Handler {
 		shard.Query(opSpace, s.space),
 		shard.Command(opChangeSpace, s.changeSpace),
 		shard.Query(opSpaceMarks, s.spaceMarks),
+		shard.Query(opLogo, s.logo),
 		shard.Command(opSetMembership, s.setMembership),
 		shard.Query(opMembers, s.spaceMembers),
 		shard.Query(opRolesOf, s.rolesOf),
@@ -115,6 +116,9 @@ func (s *service) changeSpace(tx *shard.Tx, c *domain.ChangeSpace) (domain.Space
 		if find(&set, name) == nil {
 			return space, domain.InvalidField("without", "Server-wide rule %.64q not found.", name)
 		}
+	}
+	if err := storeLogo(tx, space.Slug, c.Branding); err != nil {
+		return space, err
 	}
 	putSpace(tx, &space)
 	return space, nil
