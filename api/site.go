@@ -10,6 +10,8 @@ type Site struct {
 	Privacy      string        `json:"privacy,omitempty"`
 	Reasons      []string      `json:"reasons"` // to choose from when something is reported, rejected or removed
 	Version      uint64        `json:"version"`
+	// Description is shown in search results, link previews and the site's feed.
+	Description string `json:"description,omitempty"`
 	// RefusedDomains are those of addresses that nobody signs up with. Only in the answer to a change.
 	RefusedDomains []string `json:"refusedDomains,omitempty"`
 }

@@ -28,6 +28,7 @@ type SiteChange struct {
 	Privacy      *string       `json:"privacy,omitempty"`
 	Reasons      *[]string     `json:"reasons,omitempty"` // an empty list brings the usual ones back
 
+	Description    *string   `json:"description,omitempty"`
 	RefusedDomains *[]string `json:"refusedDomains,omitempty"`
 }
 

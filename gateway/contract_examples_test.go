@@ -219,6 +219,8 @@ func bodies(t testing.TB, op *openapi.Operation) [][2]string {
 		switch {
 		case m.Key == "application/wasm":
 			all = append(all, [2]string{m.Key, wasm + "another"})
+		case op.ID == "setLogo":
+			all = append(all, [2]string{m.Key, string(exampleLogo(t))})
 		case len(m.Value.Examples) > 0:
 			for _, e := range m.Value.Examples {
 				all = append(all, [2]string{m.Key, text(t, &e.Value.Value)})

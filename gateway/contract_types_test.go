@@ -71,6 +71,8 @@ var describedTypes = map[string]any{
 	"Raid": api.Raid{}, "RaidCopy": api.RaidCopy{}, "Lockdown": api.Lockdown{}, "NewLockdown": api.NewLockdown{},
 	"RaidDetection": api.RaidDetection{}, "RaidDetectionChange": api.RaidDetectionChange{},
 
+	"Branding": api.Branding{}, "BrandingChange": api.BrandingChange{}, "Logo": api.Logo{}, "Palette": api.Palette{},
+
 	"Site": api.Site{}, "Announcement": api.Announcement{}, "Statistics": api.Statistics{}, "Period": api.Period{},
 	"ModeratorFigures": api.Moderator{}, "Waiting": domain.Waiting{},
 

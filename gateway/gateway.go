@@ -18,6 +18,7 @@ import (
 
 	"ticketing/domain"
 	"ticketing/gateway/account"
+	"ticketing/gateway/branding"
 	"ticketing/gateway/builder"
 	"ticketing/gateway/cluster"
 	"ticketing/gateway/content"
@@ -33,6 +34,7 @@ import (
 	"ticketing/gateway/settings"
 	"ticketing/gateway/spaces"
 	"ticketing/gateway/statistics"
+	"ticketing/gateway/syndication"
 	"ticketing/gateway/tickets"
 	"ticketing/gateway/web"
 	"ticketing/gateway/webhooks"
@@ -81,6 +83,8 @@ type Gateway struct {
 	own     *dashboard.Handlers
 	people  *people.Handlers
 	cluster *cluster.Handlers
+	brand   *branding.Handlers
+	feeds   *syndication.Handlers
 	rules   *rules.Handlers
 	editor  *editor.Handlers
 	analyze *perspective.Handlers
@@ -115,6 +119,7 @@ func New(c Config, s Services, k Keys, h Health, log *slog.Logger) (*Gateway, er
 	g.rules = rules.New(w, g.cluster)
 	g.editor = editor.New(w, g.rules)
 	g.analyze = perspective.New(e)
+	g.brand, g.feeds = branding.New(w), syndication.New(w)
 	g.spaces = spaces.New(w)
 	g.recall = recall.New(w)
 	g.models = models.New(w)

@@ -93,6 +93,7 @@ func TestGoClient(t *testing.T) {
 	w.useOperation(w.programOf(t, r, w.op))
 	w.usePeople(w.programOf(t, r, w.op))
 	w.useSite(w.programOf(t, r, w.op))
+	w.programOf(t, r, w.op).useBranding()
 	w.useLockdown(w.programOf(t, r, w.op))
 	w.programOf(t, r, w.mod).usePreview()
 	w.useCluster(w.programOf(t, r, w.op))

@@ -207,6 +207,17 @@ func (g *Gateway) pageRoutes(moduleSize int) []edge.Route {
 		{Method: "POST", Pattern: "/spaces/{space}/rules", Access: edge.Operator, Proven: true, Limit: edge.RuleLimit,
 			Handler: g.rules.SpaceForm, Timeout: edge.ImportExpiry},
 
+		{Method: "GET", Pattern: "/feed.atom", Access: edge.Open, Handler: g.feeds.SiteFeed},
+		{Method: "GET", Pattern: "/spaces/{space}/feed.atom", Access: edge.Open, Handler: g.feeds.SpaceFeed},
+		{Method: "GET", Pattern: "/posts/{post}/feed.atom", Access: edge.Open, Handler: g.feeds.ThreadFeed},
+		{Method: "GET", Pattern: "/robots.txt", Access: edge.Open, Handler: g.feeds.Robots},
+		{Method: "GET", Pattern: "/sitemap.xml", Access: edge.Open, Handler: g.feeds.Sitemap},
+		{Method: "GET", Pattern: "/sitemap-{part}", Access: edge.Open, Handler: g.feeds.SitemapPart},
+
+		{Method: "GET", Pattern: "/logos/{file}", Access: edge.Anyone, Handler: g.brand.Logo},
+		{Method: "GET", Pattern: "/accents/{file}", Access: edge.Open, Handler: g.brand.Stylesheet},
+		{Method: "GET", Pattern: "/appearance", Access: edge.Operator, Handler: g.brand.SettingsPage},
+		{Method: "POST", Pattern: "/appearance", Access: edge.Operator, Limit: edge.RuleLimit, Handler: g.brand.SettingsForm},
 		{Method: "GET", Pattern: "/site", Access: edge.Operator, Handler: g.site.SettingsPage},
 		{Method: "POST", Pattern: "/site", Access: edge.Operator, Limit: edge.RuleLimit, Handler: g.site.SettingsForm},
 		{Method: "GET", Pattern: "/rules", Access: edge.Anyone, Handler: g.site.RulesPage},

@@ -14,6 +14,7 @@ var places = map[edge.Where][]string{
 		"GET /api/posts", "/api/feed", "/api/topics", "/api/search", "/api/stats", "/api/statistics", "/api/decisions",
 		"/api/recalls*", "/moderation/recall*",
 		"/api/lockdown", "/moderation/lockdown",
+		"/api/branding*", "/appearance", "/logos/*",
 		"/search", "/new", "/ask", "/statistics",
 		"/api/conditions", "/api/lists*", "/moderation/lists*", "/api/rules/{name}/revisions", "/api/rules/{name}/restore",
 		"/api/rules/{name}/promote", "/api/plugins/{name}/history", "/api/backtests*", "/plugins/backtests/*",

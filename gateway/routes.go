@@ -205,6 +205,12 @@ func (g *Gateway) routes(moduleSize int) []edge.Route {
 		{Method: "GET", Pattern: "/api/raid-detection", Access: edge.Moderator, Handler: g.site.GetRaidDetection},
 		{Method: "PATCH", Pattern: "/api/raid-detection", Access: edge.Operator, Limit: edge.TextLimit,
 			Handler: g.site.ChangeRaidDetection},
+		{Method: "GET", Pattern: "/api/branding", Access: edge.Anyone, Handler: g.brand.Get},
+		{Method: "PATCH", Pattern: "/api/branding", Access: edge.Operator, Limit: edge.TextLimit, Handler: g.brand.Change},
+		{Method: "PUT", Pattern: "/api/branding/logo", Access: edge.Operator, Limit: edge.RuleLimit,
+			Handler: g.brand.PutLogo},
+		{Method: "DELETE", Pattern: "/api/branding/logo", Access: edge.Operator, Limit: edge.TextLimit,
+			Handler: g.brand.DeleteLogo},
 		{Method: "GET", Pattern: "/api/site", Access: edge.Open, Handler: g.site.Get},
 		{Method: "PATCH", Pattern: "/api/site", Access: edge.Operator, Limit: edge.RuleLimit, Handler: g.site.Change},
 
@@ -263,6 +269,7 @@ var scopes = map[domain.Scopes][]string{
 		"GET /api/posts/{post}/comments/{comment}", "GET /api/feed", "GET /api/feed/{post}", "GET /api/search",
 		"GET /api/topics", "GET /api/feed/{post}/tree",
 		"GET /api/spaces/{space}",
+		"GET /api/spaces/{space}", "GET /api/branding",
 	},
 	domain.ScopeWrite: {
 		"POST /api/posts", "PATCH /api/posts/{post}", "DELETE /api/posts/{post}", "POST /api/posts/{post}/comments",

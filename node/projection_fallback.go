@@ -16,6 +16,7 @@ import (
 // lists is what feeds, threads and searches are read from.
 type lists interface {
 	domain.QueryService
+	domain.SitemapQuery
 	domain.ProfileQuery
 	domain.ForumQuery
 	WaitFor(context.Context, query.Source, query.Cursor) error

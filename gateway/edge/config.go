@@ -63,6 +63,8 @@ type Services struct {
 	Backtests  domain.BacktestService
 	Previews   domain.RulePreviewService
 	Scripts    domain.ScriptService
+	Logos      domain.LogoSource
+	Sitemap    domain.SitemapQuery
 	Scorer     Scorer // nil: texts cannot be scored here
 
 	SpamTrainer SpamTrainer

@@ -78,6 +78,7 @@ components:
       required: [name, reasons, version]
       properties:
         name: {type: string, description: The site name. Empty if no custom name is set.}
+        description: {type: string, description: 'The text for search results, link previews and feeds.'}
         announcement: {$ref: '#/components/schemas/Announcement'}
         rules: {type: string, description: 'The community guidelines, as plain text.'}
         privacy: {type: string, description: 'The privacy policy, as plain text.'}
@@ -103,6 +104,7 @@ components:
       description: The settings to update. Omitted fields are unchanged.
       properties:
         name: {type: string, maxLength: 60}
+        description: {type: string, maxLength: 200, description: Requires cluster format 6.}
         announcement: {$ref: '#/components/schemas/Announcement'}
         rules: {type: string, maxLength: 40000}
         privacy: {type: string, maxLength: 40000}

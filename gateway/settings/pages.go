@@ -15,10 +15,11 @@ import (
 // page is what the form about the site holds.
 type page struct {
 	domain.Site
-	Reasons string   // one a line
-	Domains string   // the same
-	Days    string   // for how long the announcement is to be shown
-	Lengths []length // to choose from
+	Reasons     string   // one a line
+	Domains     string   // the same
+	Days        string   // for how long the announcement is to be shown
+	Lengths     []length // to choose from
+	CanDescribe bool     // the cluster format can store a description
 }
 
 // length is for how long an announcement is shown.
@@ -42,6 +43,7 @@ func (g *Handlers) SettingsPage(c *edge.Call) error {
 
 func (g *Handlers) showSettings(c *edge.Call, status int, form page, f *web.Faults) error {
 	form.Lengths = lengths
+	form.CanDescribe = g.Knows(domain.Format6)
 	if until := g.Site().Announcement.Until; !until.IsZero() {
 		form.Lengths = slices.Insert(slices.Clone(lengths), 0, length{asItIs, "until " + web.WhenText(until)})
 	}
@@ -63,6 +65,9 @@ func (g *Handlers) SettingsForm(c *edge.Call) error {
 	form.Announcement.Text, form.Domains = f.Get("announcement"), f.Get("refusedDomains")
 	cmd := domain.ChangeSite{Name: &form.Name, Rules: &form.Rules, Privacy: &form.Privacy,
 		Announcement: &form.Announcement, IfMatch: version}
+	if f.Values.Has("description") {
+		form.Description, cmd.Description = f.Get("description"), &form.Description
+	}
 	cmd.Reasons = new(edge.OrEmpty(linesOf(form.Reasons))) // another node would read a nil list as no change
 	form.Announcement.Until, err = g.ending(c, form.Days)
 	if err == nil {

@@ -16,6 +16,7 @@ import (
 // siteOf is the site for programs.
 func siteOf(c *edge.Call, s *domain.Site) api.Site {
 	out := api.Site{Name: s.Name, Rules: s.Rules, Privacy: s.Privacy, Reasons: s.Choices(), Version: s.Moved}
+	out.Description = s.Description
 	if a := &s.Announcement; a.Shown(c.At) {
 		out.Announcement = &api.Announcement{Text: a.Text, Until: a.Until, Since: a.Since}
 	}
@@ -56,6 +57,7 @@ func (g *Handlers) answer(c *edge.Call, s *domain.Site) error {
 func (g *Handlers) Change(c *edge.Call) error {
 	var in struct {
 		Name         *string           `json:"name"`
+		Description  *string           `json:"description"`
 		Announcement *api.Announcement `json:"announcement"`
 		Rules        *string           `json:"rules"`
 		Privacy      *string           `json:"privacy"`
@@ -74,7 +76,7 @@ func (g *Handlers) Change(c *edge.Call) error {
 		return err
 	}
 	cmd := domain.ChangeSite{Meta: meta, Name: in.Name, Rules: in.Rules, Privacy: in.Privacy, Reasons: in.Reasons,
-		IfMatch: match}
+		Description: in.Description, IfMatch: match}
 	if a := in.Announcement; a != nil {
 		cmd.Announcement = &domain.Announcement{Text: a.Text, Until: a.Until.UTC()}
 	}

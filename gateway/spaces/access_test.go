@@ -149,7 +149,7 @@ func TestAccess(t *testing.T) {
 		f := strings.Fields(line)
 		method, pattern, access, where, scope := f[1], f[2], f[3], f[6], f[7]
 		staff := access == "moderator" || access == "operator"
-		if access == "open" || where == "server" && !staff && method != http.MethodGet {
+		if access == "open" && where == "server" || where == "server" && !staff && method != http.MethodGet {
 			continue // they are about the caller's own account: package gateway tries them
 		}
 		fmt.Fprint(w, "\n", method, " ", pattern)

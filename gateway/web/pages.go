@@ -78,6 +78,9 @@ type View struct {
 	Others []*edition // the languages to choose from
 	Data   any
 
+	Branding brandingView
+	Metadata *metadata // nil on a page that must not be indexed
+
 	countIn string // the space whose open tickets Tally counts; empty for all that the viewer moderates
 }
 
@@ -181,6 +184,7 @@ func (g *Web) Render(c *edge.Call, status int, name string, v View) error {
 	in := g.speak(c, name, &v)
 	v.Site = g.siteOf(c)
 	g.place(c, &v)
+	v.Branding, v.Metadata = g.brandingView(c), g.metadataOf(c, status, v.Title)
 	v.Action, v.Sent = string(c.RequestURI()), g.TakeSent(c, status)
 	if c.Who != nil {
 		moderated, _ := c.Reach(edge.Moderator) // no page fails because its navigation is incomplete

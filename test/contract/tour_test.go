@@ -41,6 +41,7 @@ func tour(w *world) []visitor {
 			{"review-raid", "/queue/" + w.raid}, {"lockdown", "/moderation/lockdown"},
 			{"people", "/people"}, {"person", "/people/" + w.person}, {"person-comments", "/people/" + w.person + "/comments"},
 			{"statistics", "/statistics"}, {"statistics-by-week", "/statistics?by=week"}, {"site", "/site"},
+			{"appearance", "/appearance"}, {"space-appearance", "/appearance?space=my-game"},
 			{"plugins", "/plugins"}, {"plugin", "/plugins/spam"}, {"agreement", "/plugins/spam/agreement"},
 			{"cost", "/plugins/spam/cost"}, {"history", "/plugins/spam/history"}, {"log", "/plugins/spam/logs"},
 			{"training", "/plugins/spam/train"}, {"presets", "/spaces/my-game/rules/presets"},
@@ -125,6 +126,8 @@ func lacksNoPage(t *testing.T, toured []visitor) {
 	for row := range strings.Lines(string(table)) {
 		// files, a way to a page, and a part of every page
 		parts := []string{"/assets/{file}", "/plugins/{name}/lists/file", "/moderation/lists/{name}/file",
+			"/feed.atom", "/spaces/{space}/feed.atom", "/posts/{post}/feed.atom", "/robots.txt", "/sitemap.xml",
+			"/sitemap-{part}", "/logos/{file}", "/accents/{file}",
 			"/queue/next", "/tally"}
 		if f := strings.Fields(row); f[0] == "page" && f[1] == "GET" && !slices.Contains(parts, f[2]) {
 			missing[f[2]] = true

@@ -1,0 +1,165 @@
+paths:
+  /api/branding:
+    get:
+      operationId: getBranding
+      tags: [Operation]
+      summary: Get the branding
+      description: Returns the logo and the accent color of a space or, without a space, of the site.
+      security: [{}, {bearer: []}, {session: []}]
+      x-key-scope: read
+      parameters: [{$ref: '#/components/parameters/InSpace'}, {$ref: '#/components/parameters/AllowStale'}]
+      responses:
+        '200':
+          description: The branding.
+          headers:
+            X-Request-Id: {$ref: '#/components/headers/RequestId'}
+            Stale: {$ref: '#/components/headers/Stale'}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Branding'}
+              example:
+                accent: '#0f766e'
+                logo: {url: 'https://forum.example.org/logos/5d41402abc4b2a76b9719d91.png', width: 256, height: 256}
+                palette: {fill: '#0f766e', lightText: '#0f756d', darkText: '#67a9a4'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '429': {$ref: '#/components/responses/RateLimited'}
+        '500': {$ref: '#/components/responses/InternalError'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Protocol'}
+    patch:
+      operationId: changeBranding
+      tags: [Operation]
+      summary: Set the accent color
+      description: Sets the accent color of a space or, without a space, of the site. Requires cluster format 6.
+      security: [{bearer: [operator]}, {session: [operator], csrf: []}]
+      x-body-limit: 262144
+      parameters: [{$ref: '#/components/parameters/InSpace'}, {$ref: '#/components/parameters/IdempotencyKey'}]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/BrandingChange'}
+            example: {accent: '#0f766e'}
+      responses:
+        '200':
+          description: The updated branding.
+          headers:
+            X-Request-Id: {$ref: '#/components/headers/RequestId'}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Branding'}
+              example:
+                accent: '#0f766e'
+                logo: {url: 'https://forum.example.org/logos/5d41402abc4b2a76b9719d91.png', width: 256, height: 256}
+                palette: {fill: '#0f766e', lightText: '#0f756d', darkText: '#67a9a4'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/UnsupportedMedia'}
+        '422': {$ref: '#/components/responses/KeyReused'}
+        '429': {$ref: '#/components/responses/RateLimited'}
+        '500': {$ref: '#/components/responses/InternalError'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Protocol'}
+  /api/branding/logo:
+    put:
+      operationId: setLogo
+      tags: [Operation]
+      summary: Upload a logo
+      description: |
+        Replaces the logo of a space or, without a space, of the site. The body is a PNG or JPEG image of at most 1 MB
+        and 4 megapixels. The format is detected from the content, and `image/png` and `image/jpeg` are also accepted as
+        the media type. The server scales the image down and removes its metadata. Requires cluster format 6.
+      security: [{bearer: [operator]}, {session: [operator], csrf: []}]
+      x-body-limit: 1048576
+      parameters: [{$ref: '#/components/parameters/InSpace'}, {$ref: '#/components/parameters/IdempotencyKey'}]
+      requestBody:
+        required: true
+        content:
+          application/octet-stream:
+            schema: {type: string, contentMediaType: application/octet-stream}
+            example: (the bytes of the image)
+      responses:
+        '200':
+          description: The updated branding.
+          headers:
+            X-Request-Id: {$ref: '#/components/headers/RequestId'}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Branding'}
+              example:
+                accent: '#0f766e'
+                logo: {url: 'https://forum.example.org/logos/5d41402abc4b2a76b9719d91.png', width: 256, height: 256}
+                palette: {fill: '#0f766e', lightText: '#0f756d', darkText: '#67a9a4'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/UnsupportedMedia'}
+        '422': {$ref: '#/components/responses/KeyReused'}
+        '429': {$ref: '#/components/responses/RateLimited'}
+        '500': {$ref: '#/components/responses/InternalError'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Protocol'}
+    delete:
+      operationId: deleteLogo
+      tags: [Operation]
+      summary: Remove the logo
+      description: Removes the logo of a space or, without a space, of the site. Requires cluster format 6.
+      security: [{bearer: [operator]}, {session: [operator], csrf: []}]
+      x-body-limit: 262144
+      parameters: [{$ref: '#/components/parameters/InSpace'}, {$ref: '#/components/parameters/IdempotencyKey'}]
+      responses:
+        '204':
+          description: There is no logo.
+          headers: {X-Request-Id: {$ref: '#/components/headers/RequestId'}}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '422': {$ref: '#/components/responses/KeyReused'}
+        '429': {$ref: '#/components/responses/RateLimited'}
+        '500': {$ref: '#/components/responses/InternalError'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Protocol'}
+components:
+  schemas:
+    Branding:
+      type: object
+      description: The logo and the accent color of the site or of a space.
+      properties:
+        accent: {type: string, description: 'The color as `#rrggbb`. Omitted if none is set here.'}
+        logo: {$ref: '#/components/schemas/Logo'}
+        palette: {$ref: '#/components/schemas/Palette'}
+    Logo:
+      type: object
+      description: A logo. Only those who can read a space can fetch its logo.
+      required: [url, width, height]
+      properties:
+        url: {type: string, description: An absolute URL that changes with the image.}
+        width: {type: integer, description: The width in pixels.}
+        height: {type: integer, description: The height in pixels.}
+    Palette:
+      type: object
+      description: |
+        Shades of the accent color with a contrast ratio of at least 4.5:1, each as `#rrggbb`. A space without an accent
+        color has the site's palette. Omitted if neither has an accent color.
+      required: [fill, lightText, darkText]
+      properties:
+        fill: {type: string, description: The background of white text.}
+        lightText: {type: string, description: Text on a light background.}
+        darkText: {type: string, description: Text on a dark background.}
+    BrandingChange:
+      type: object
+      description: The settings to update. Omitted fields are unchanged.
+      properties:
+        accent: {type: string, description: 'A color as `#rrggbb` or `#rgb`. An empty string restores the default.'}

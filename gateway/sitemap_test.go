@@ -1,0 +1,46 @@
+package gateway
+
+import (
+	"context"
+	"strings"
+	"testing"
+
+	"ticketing/domain"
+)
+
+// largeSite has the counts of a site that would take too long to fill. Package query tests the content of the parts.
+type largeSite struct {
+	domain.QueryService
+	posts uint64
+}
+
+func (l largeSite) Totals(context.Context) (domain.Totals, error) {
+	return domain.Totals{Posts: map[string]uint64{"approved": l.posts}}, nil
+}
+
+func (largeSite) Sitemap(context.Context, domain.SitemapRequest) ([]domain.SitemapEntry, error) {
+	return nil, nil
+}
+
+func TestSitemapBecomesAnIndex(t *testing.T) {
+	for posts, parts := range map[uint64]int{49_999: 0, 50_000: 4, 1_000_000: 64, 1 << 40: domain.Slots} {
+		s := newSite(t)
+		large := largeSite{s.g.edge.Services.Query, posts}
+		s.g.edge.Services.Query, s.g.edge.Services.Sitemap = large, large
+		body := string(s.anonymous().do("GET", "/sitemap.xml", "").want(200).Body)
+		if n := strings.Count(body, "<sitemap>"); n != parts || strings.Contains(body, "<sitemapindex") != (parts > 0) {
+			t.Errorf("%d posts: %d parts, want %d: %.300s", posts, n, parts, body)
+		}
+		if parts != 64 {
+			continue
+		}
+		if !strings.Contains(body, "<loc>"+s.g.Home()+"/sitemap-64-of-64.xml</loc>") {
+			t.Errorf("the last part is missing: %s", body)
+		}
+		for name, status := range map[string]int{"64-of-64.xml": 200, "1-of-32.xml": 200, "1-of-128.xml": 200,
+			"1-of-16.xml": 404, "0-of-64.xml": 404, "65-of-64.xml": 404, "1-of-63.xml": 404, "1-of-2048.xml": 404,
+			"01-of-64.xml": 404, "1-of-64.xmlx": 404, "1-of-0.xml": 404} {
+			s.anonymous().do("GET", "/sitemap-"+name, "").want(status)
+		}
+	}
+}

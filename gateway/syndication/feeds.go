@@ -1,0 +1,147 @@
+package syndication
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+	"time"
+
+	"ticketing/domain"
+	"ticketing/gateway/edge"
+	"ticketing/gateway/web"
+)
+
+// The number of entries in a feed.
+const (
+	feedPosts    = 30
+	feedComments = 50
+)
+
+// SiteFeed serves the newest posts of all public spaces.
+func (g *Handlers) SiteFeed(c *edge.Call) error {
+	spaces, err := publicSpaces(c)
+	if err != nil {
+		return err
+	}
+	posts, err := g.newestPosts(c, spaces)
+	if err != nil {
+		return err
+	}
+	f := feed{ID: g.Home() + web.FeedPath("/"), Title: g.SiteName(), Subtitle: g.Site().Description, Entries: posts}
+	return g.sendFeed(c, &f, "/", nil)
+}
+
+// SpaceFeed serves the newest posts of a public space.
+func (g *Handlers) SpaceFeed(c *edge.Call) error {
+	name, _ := c.UserValue("space").(string)
+	space, err := g.publicSpace(c, strings.Clone(name))
+	if err != nil || space == nil {
+		return cmp.Or(err, edge.NotFound())
+	}
+	posts, err := g.newestPosts(c, []string{space.Slug})
+	if err != nil {
+		return err
+	}
+	f := feed{ID: atomID(feedKind, space.ID), Title: space.Name, Entries: posts}
+	return g.sendFeed(c, &f, web.LinkToSpace(space.Slug), space)
+}
+
+// ThreadFeed serves the newest comments on a published post, followed by the post.
+func (g *Handlers) ThreadFeed(c *edge.Call) error {
+	id, err := c.ID("post")
+	if err != nil {
+		return err
+	}
+	thread, err := g.Services.Query.Thread(c.Context(), domain.Viewer{}, id,
+		domain.Page{Limit: feedComments, Newest: true})
+	if err != nil {
+		return lookupError(err)
+	}
+	post := &thread.Post.Post
+	space, err := g.publicSpace(c, post.Space)
+	if err != nil {
+		return err
+	}
+	f := feed{ID: atomID(feedKind, id), Title: post.Title}
+	for i := range thread.Comments {
+		f.Entries = append(f.Entries, g.commentEntry(post, &thread.Comments[i]))
+	}
+	f.Entries = append(f.Entries, g.postEntry(post))
+	return g.sendFeed(c, &f, postPath(id), space)
+}
+
+// publicSpace returns nil for the default space, and NotFound for a private one.
+func (g *Handlers) publicSpace(c *edge.Call, slug string) (*domain.Space, error) {
+	if _, err := c.In(slug); err != nil || slug == domain.FirstSpace {
+		return nil, lookupError(err)
+	}
+	space, err := g.Services.Spaces.Space(c.Context(), slug)
+	return &space, lookupError(err)
+}
+
+// lookupError gives private, unpublished and missing things the same response.
+func lookupError(err error) error {
+	if domain.KindOf(err) == domain.NotFound {
+		return edge.NotFound()
+	}
+	return domain.Wrap("syndication.lookup", err)
+}
+
+// newestPosts returns the entries for the newest posts of some spaces. Pins do not affect the order.
+func (g *Handlers) newestPosts(c *edge.Call, spaces []string) (entries []entry, err error) {
+	var page domain.FeedPage
+	if len(spaces) == 1 {
+		page, err = g.Services.Query.Feed(c.Context(), domain.Viewer{}, domain.Page{Limit: feedPosts, Space: spaces[0]})
+	} else {
+		page.Posts, err = g.newestAcross(c, spaces)
+	}
+	for i := range page.Posts {
+		entries = append(entries, g.postEntry(&page.Posts[i].Post))
+	}
+	return entries, domain.Wrap("syndication.newestPosts", err)
+}
+
+func (g *Handlers) newestAcross(c *edge.Call, spaces []string) (posts []domain.FeedPost, err error) {
+	var scope domain.Scope
+	for _, slug := range spaces {
+		scope.Spaces = append(scope.Spaces, domain.SpaceAccess{Slug: slug})
+	}
+	page, err := g.Services.Forum.Topics(c.Context(), scope, domain.Page{Limit: feedPosts + domain.MaxPinnedAcrossSpaces})
+	for i := range page.Topics {
+		posts = append(posts, page.Topics[i].FeedPost)
+	}
+	slices.SortStableFunc(posts, func(a, b domain.FeedPost) int { return b.Post.CreatedAt.Compare(a.Post.CreatedAt) })
+	return posts[:min(len(posts), feedPosts)], err
+}
+
+func postPath(id domain.ID) string { return "/posts/" + id.String() }
+
+func (g *Handlers) postEntry(p *domain.Post) entry {
+	return entry{ID: atomID(entryKind, p.ID), Title: p.Title, Author: p.Author.Name,
+		Published: p.AppearedAt().UTC(), Updated: p.ModifiedAt().UTC(), Link: pageLink(g.Home() + postPath(p.ID)),
+		Content: content{"html", g.ContentHTML(p.Format, p.Body)}}
+}
+
+func (g *Handlers) commentEntry(p *domain.Post, m *domain.Comment) entry {
+	return entry{ID: atomID(entryKind, m.ID), Title: "Re: " + p.Title, Author: m.Author.Name,
+		Published: m.AppearedAt().UTC(), Updated: m.ModifiedAt().UTC(),
+		Link:      pageLink(g.Home() + postPath(p.ID) + "?comment=" + m.ID.String() + "#c-" + m.ID.String()),
+		InReplyTo: &parent{atomID(entryKind, cmp.Or(m.Parent, p.ID))},
+		Content:   content{"html", g.ContentHTML(m.Format, m.Text)}}
+}
+
+// sendFeed completes and sends the feed of the page at a path.
+func (g *Handlers) sendFeed(c *edge.Call, f *feed, path string, space *domain.Space) error {
+	f.Base = g.Home() + "/"
+	f.Links = []link{pageLink(g.Home() + path), {"self", atomType, g.Home() + web.FeedPath(path)}}
+	if logo := g.PublicLogoOf(space); logo != nil {
+		f.Logo = logo.URL
+	}
+	f.Updated = time.Unix(0, 0).UTC() // a constant for an empty feed, so that its ETag is stable
+	for i := range f.Entries {
+		if updated := f.Entries[i].Updated; updated.After(f.Updated) {
+			f.Updated = updated
+		}
+	}
+	return sendXML(c, atomType, f)
+}

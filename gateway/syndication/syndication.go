@@ -1,0 +1,57 @@
+// Package syndication serves the documents that feed readers and crawlers fetch: Atom feeds, the sitemap and
+// robots.txt. Its routes are open, so credentials are never read and every response is that of an anonymous reader.
+// Absolute URLs begin with the configured public URL, never with the request's Host header.
+package syndication
+
+import (
+	"bytes"
+	"crypto/sha256"
+	"encoding/xml"
+	"fmt"
+	"slices"
+
+	"ticketing/domain"
+	"ticketing/gateway/edge"
+	"ticketing/gateway/web"
+)
+
+// Handlers serves the feeds, the sitemap and robots.txt.
+type Handlers struct {
+	*web.Web
+	sitemapTurn chan struct{} // holds a token while a sitemap is built
+}
+
+// New returns the handlers.
+func New(w *web.Web) *Handlers { return &Handlers{Web: w, sitemapTurn: make(chan struct{}, 1)} }
+
+// publicSpaces returns the slugs of the spaces that an anonymous reader can see, the default space first.
+func publicSpaces(c *edge.Call) ([]string, error) {
+	spaces, err := c.Spaces()
+	slugs := []string{domain.FirstSpace}
+	for _, space := range slices.DeleteFunc(spaces, func(s domain.Space) bool { return !s.Public }) {
+		slugs = append(slugs, space.Slug)
+	}
+	return slugs, err
+}
+
+// sendXML sends a document. The encoder replaces characters that XML does not allow, so any text is safe.
+func sendXML(c *edge.Call, mediaType string, document any) error {
+	body := bytes.NewBufferString(xml.Header)
+	if err := xml.NewEncoder(body).Encode(document); err != nil {
+		return domain.Wrap("syndication.sendXML", err)
+	}
+	body.WriteByte('\n')
+	send(c, mediaType, body.Bytes())
+	return nil
+}
+
+// send answers conditional requests by a hash of the body, which is the same on every node. Caches must revalidate, so
+// that removed content disappears at once. There is no Last-Modified header, because a removal advances no timestamp.
+func send(c *edge.Call, mediaType string, body []byte) {
+	header := &c.Response.Header
+	header.SetCanonical(edge.HdrCache, []byte("public, no-cache"))
+	header.Set("Vary", "Accept-Encoding")
+	if sum := sha256.Sum256(body); !c.Unchanged(fmt.Appendf(nil, `W/"%x"`, sum[:12])) {
+		web.SendCompressed(c, mediaType+"; charset=utf-8", body)
+	}
+}
