@@ -20,12 +20,7 @@ func (s *service) create(tx *shard.Tx, c *domain.CreateComment) (domain.Created,
 	if err := c.Check(); err != nil {
 		return domain.Created{}, domain.Wrap(op, err)
 	}
-	var post domain.PostRef
-	known := s.posts.Get(tx, postKey(c.Post), &post)
-	if c.Known != nil && c.Known.ID == c.Post && (!known || c.Known.Moved > post.Moved) {
-		post, known = *c.Known, true
-		tx.Put(postKey(c.Post), post)
-	}
+	post, known := s.post(tx, c.Post, c.Known)
 	if !known || !c.OpenTo(post) {
 		return domain.Created{}, domain.Errorf(domain.NotFound, "Post not found.")
 	}
@@ -36,6 +31,11 @@ func (s *service) create(tx *shard.Tx, c *domain.CreateComment) (domain.Created,
 			return again(tx, &have, c), nil
 		}
 		return domain.Created{}, domain.Errorf(domain.Conflict, "A comment with this ID already exists.")
+	}
+	if !c.Import && !c.Roles.Moderates() {
+		if err := checkLock(tx, c.Post, c.AutoLockAt); err != nil {
+			return domain.Created{}, err
+		}
 	}
 	answers := post.Author
 	if !c.Parent.IsZero() {
@@ -148,6 +148,9 @@ func (s *service) edit(tx *shard.Tx, cmd *domain.EditComment) (domain.CommentCha
 	}
 	if (err == nil || domain.KindOf(err) == domain.Precondition) && c.Text == cmd.Text {
 		return domain.CommentChange{Comment: c}, nil // saved unchanged, or sent twice
+	}
+	if err == nil && !cmd.By.Moderates(c.Space) {
+		err = checkLock(tx, c.Post, cmd.AutoLockAt)
 	}
 	if err != nil {
 		return domain.CommentChange{}, err

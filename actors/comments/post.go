@@ -14,6 +14,16 @@ func learn(tx *shard.Tx, r domain.PostRef) error {
 	return nil
 }
 
+// post returns what the shard knows about a post. If a command brings something newer, it stores that first.
+func (s *service) post(tx *shard.Tx, id domain.ID, brought *domain.PostRef) (post domain.PostRef, known bool) {
+	known = s.posts.Get(tx, postKey(id), &post)
+	if brought != nil && brought.ID == id && (!known || brought.Moved > post.Moved) {
+		post, known = *brought, true
+		tx.Put(postKey(id), post)
+	}
+	return post, known
+}
+
 func (s *service) postCreated(tx *shard.Tx, _ *domain.Event, e *domain.PostCreated) error {
 	return learn(tx, e.Post.Ref())
 }
@@ -40,6 +50,9 @@ func (s *service) postDeleted(tx *shard.Tx, _ *domain.Event, e *domain.PostDelet
 		}
 		return left > 0
 	})
+	if tx.Has(threadKey(e.Post.ID)) {
+		tx.Delete(threadKey(e.Post.ID))
+	}
 	return learn(tx, e.Post.Ref())
 }
 

@@ -1,5 +1,5 @@
 // Package comments is the service that owns comments and their status. A comment is stored in its post's slot. The
-// service learns about posts from their events.
+// service learns about posts from their events. It also owns each thread's likes, pin and lock.
 package comments
 
 import (
@@ -16,6 +16,10 @@ const (
 	opEdit
 	opDelete
 	opComment
+
+	opSetLike      = 26
+	opChangeThread = 27
+	opItemState    = 28
 )
 
 // New returns what the service answers and listens to.
@@ -28,6 +32,9 @@ func New() shard.Spec {
 			shard.Command(opEdit, s.edit),
 			shard.Command(opDelete, s.delete),
 			shard.Query(opComment, s.comment),
+			shard.Command(opSetLike, s.setLike),
+			shard.Command(opChangeThread, s.changeThread),
+			shard.Query(opItemState, s.itemState),
 			shard.Listing(opListHiddenText, tableComment, mayHaveHiddenText),
 		},
 		Subscriptions: []shard.Subscription{{
@@ -49,7 +56,9 @@ func New() shard.Spec {
 // Tables of the state.
 const (
 	tableComment = 'c' // comment id → Comment
+	tableLike    = 'l' // post id, item id → like count; post id, item id, user id → time of the like
 	tablePost    = 'p' // post id → PostRef
+	tableThread  = 's' // post id → ThreadState
 	tableTaken   = 't' // comment id → taken
 )
 
@@ -57,15 +66,20 @@ func key(id domain.ID) shard.Key { return shard.KeyOf(tableComment, id) }
 
 func postKey(id domain.ID) shard.Key { return shard.KeyOf(tablePost, id) }
 
-// export emits every comment as it is, for projections that begin from nothing.
+// export emits every comment, like, pin and lock as it is, for projections that begin from nothing.
 func export(v *shard.View, emit func(domain.EventData) error) (err error) {
+	var likes likeExporter
 	v.Scan(nil, func(k shard.Key, decode func(any)) bool {
-		if k.Table() != tableComment {
-			return true
+		switch k.Table() {
+		case tableComment:
+			var c domain.Comment
+			decode(&c)
+			err = emit(&domain.CommentCreated{Comment: c})
+		case tableLike: // sorts after tableComment, so a comment precedes its likes
+			err = emit(likes.event(k, decode))
+		case tableThread:
+			err = emit(exportThread(k, decode))
 		}
-		var c domain.Comment
-		decode(&c)
-		err = emit(&domain.CommentCreated{Comment: c})
 		return err == nil
 	})
 	return err
