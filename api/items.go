@@ -24,7 +24,12 @@ type Post struct {
 	Version   uint64            `json:"version,omitzero"` // the number in the ETag
 	// EditedByModerator says that the text is not the author's own any more.
 	EditedByModerator bool `json:"editedByModerator,omitzero"`
-	CommentCount      int  `json:"commentCount"`
+	Likes             int  `json:"likes"`
+	// Liked reports whether the caller likes the post. It is set in threads and for a single post.
+	Liked        bool `json:"liked,omitzero"`
+	Pinned       bool `json:"pinned,omitzero"`
+	Locked       bool `json:"locked,omitzero"` // by a moderator or by age
+	CommentCount int  `json:"commentCount"`
 	// ActiveAt is when the post or its last visible comment appeared; in lists and threads.
 	ActiveAt time.Time `json:"activeAt,omitzero"`
 }
@@ -47,6 +52,8 @@ type Comment struct {
 	Version   uint64            `json:"version,omitzero"`
 	// EditedByModerator is as in [Post].
 	EditedByModerator bool `json:"editedByModerator,omitzero"`
+	Likes             int  `json:"likes"`
+	Liked             bool `json:"liked,omitzero"` // as in [Post]
 }
 
 // Thread is a post with a page of its comments, oldest first.
@@ -99,13 +106,14 @@ type Notices struct {
 
 // Event says that something changed; read it again.
 type Event struct {
-	Type   string    `json:"type"`           // feed, comment, item, ticket, notice, reset, ready, end
+	Type   string    `json:"type"`           // feed, comment, like, item, ticket, notice, reset, ready, end
 	ID     domain.ID `json:"id,omitzero"`    // zero when several of the type changed
 	Kind   string    `json:"kind,omitempty"` // post or comment, of an item
 	PostID domain.ID `json:"postId,omitzero"`
 	Status string    `json:"status,omitempty"`
 	State  string    `json:"state,omitempty"`
 	Reason string    `json:"reason,omitempty"` // why a stream ends
+	Likes  int       `json:"likes,omitzero"`   // the new count, in a like event
 }
 
 // Row is a line of an import. References are keys of rows in the same request, or ids.

@@ -12,6 +12,8 @@ type Site struct {
 	Version      uint64        `json:"version"`
 	// Description is shown in search results, link previews and the site's feed.
 	Description string `json:"description,omitempty"`
+	// AutoLockDays is the age at which threads lock, unless their space has its own setting. 0 means never.
+	AutoLockDays int `json:"autoLockDays,omitzero"`
 	// RefusedDomains are those of addresses that nobody signs up with. Only in the answer to a change.
 	RefusedDomains []string `json:"refusedDomains,omitempty"`
 }

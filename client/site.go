@@ -30,6 +30,7 @@ type SiteChange struct {
 
 	Description    *string   `json:"description,omitempty"`
 	RefusedDomains *[]string `json:"refusedDomains,omitempty"`
+	AutoLockDays   *int      `json:"autoLockDays,omitempty"` // 0 turns locking by age off
 }
 
 // Site reads what operators say about the site.

@@ -114,11 +114,12 @@ type ThreadChanged struct {
 	Action ThreadAction `cbor:"3,keyasint,omitempty"`
 	Author ID           `cbor:"4,keyasint,omitzero"` // of the post
 	Space  string       `cbor:"5,keyasint,omitempty"`
+	Rev    uint32       `cbor:"6,keyasint,omitempty"`
 }
 
 // Header implements [EventData].
 func (e ThreadChanged) Header() (EventType, ID, ID, uint32) {
-	return EvThreadChanged, e.Post, e.Author, 0
+	return EvThreadChanged, e.Post, e.Author, e.Rev
 }
 
 // ItemState is the likes of a post or comment, and the state of its thread.

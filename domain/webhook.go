@@ -48,7 +48,7 @@ type Webhook struct {
 	OlderUntil []time.Time `cbor:"13,keyasint,omitempty" json:"-"`
 	// NeedsSecret means that the secret was lost in a restore. Nothing is sent until it is rotated.
 	NeedsSecret bool `cbor:"14,keyasint,omitempty" json:"needsSecret,omitzero"`
-	// Deletions means that an empty Events includes [HookItemDeleted]. It is set for webhooks created from Format6 on,
+	// Deletions means that an empty Events includes the types of Format6. It is set for webhooks created from then on,
 	// so that an upgrade sends no new type of event to an existing receiver.
 	Deletions bool `cbor:"15,keyasint,omitempty" json:"-"`
 }
@@ -232,9 +232,9 @@ func CheckWebhookEvents(events []string, space string) error {
 			return InvalidField("events", "Unknown event %q. Valid events are %s.", e, strings.Join(types, ", "))
 		case slices.Contains(events[:i], e):
 			return InvalidField("events", "Event %s is listed more than once.", e)
-		case space != "" && !strings.HasPrefix(e, "item."):
+		case space != "" && !IsSpaceEvent(e):
 			return InvalidField("events",
-				"A webhook for a space can subscribe only to item events, and %s is not an item event.", e)
+				"A webhook for a space can subscribe only to item and thread events, and %s is neither.", e)
 		}
 	}
 	return nil

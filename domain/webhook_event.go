@@ -1,6 +1,9 @@
 package domain
 
-import "time"
+import (
+	"strings"
+	"time"
+)
 
 // Types of events that webhooks carry. They are part of the API: never change one.
 const (
@@ -17,7 +20,7 @@ const (
 	HookTest             = "webhook.test"      // an operator tries the webhook
 )
 
-// Types of events about threads, from Format6 on. A webhook receives them only if it names them.
+// Types of events about what moderators do with threads, from Format6 on.
 const (
 	HookThreadLocked   = "thread.locked"
 	HookThreadUnlocked = "thread.unlocked"
@@ -30,7 +33,23 @@ var WebhookEvents = [...]string{HookItemDecided, HookItemHeld, HookItemAppealed,
 	HookAccountSuspended, HookAccountRestored, HookRuleChanged, HookRuleQuarantined}
 
 // WebhookEventTypes returns the types that a webhook can subscribe to. Test events need no subscription.
-func WebhookEventTypes() []string { return append(WebhookEvents[:], HookItemDeleted) }
+func WebhookEventTypes() []string {
+	return append(WebhookEvents[:], HookItemDeleted, HookThreadLocked, HookThreadUnlocked, HookThreadPinned,
+		HookThreadUnpinned)
+}
+
+// WebhookEventFormat returns the cluster format that introduced an event type.
+func WebhookEventFormat(event string) int {
+	if event == HookItemDeleted || strings.HasPrefix(event, "thread.") {
+		return Format6
+	}
+	return WebhookFormat
+}
+
+// IsSpaceEvent reports whether a space's webhook can subscribe to an event type.
+func IsSpaceEvent(event string) bool {
+	return strings.HasPrefix(event, "item.") || strings.HasPrefix(event, "thread.")
+}
 
 // WebhookEvent is something that receivers are told. It has no texts of users, and nobody's address.
 type WebhookEvent struct {

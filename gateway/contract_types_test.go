@@ -25,6 +25,7 @@ var describedTypes = map[string]any{
 	"CommentTree": api.CommentTree{}, "TreeRow": api.TreeRow{}, "MoreReplies": api.MoreReplies{},
 	"ReadMarker": api.ReadMarker{}, "ThreadRead": domain.ThreadRead{},
 	"GoneComment": domain.GoneComment{},
+	"Likes":       api.Likes{},
 	"Thread":      api.Thread{}, "Hit": api.Hit{}, "HitList": api.List[api.Hit]{},
 	"Notice": api.Notice{}, "Words": api.Words{}, "NoticeList": api.Notices{}, "Event": api.Event{}, "ImportRow": api.Row{}, "ImportResult": api.RowResult{},
 	"DisabledUser": api.User{}, "Session": api.Session{}, "Person": api.Person{}, "PersonList": api.List[api.Person]{}, "Suspension": api.Suspension{},

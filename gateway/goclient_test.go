@@ -88,6 +88,7 @@ func TestGoClient(t *testing.T) {
 	ann := w.programOf(t, r, nil)
 	w.useAccount(ann)
 	ann.useItems()
+	w.useLikesAndLocks(w.programOf(t, r, w.mod))
 	ann.useRemoval(w.programOf(t, r, w.mod))
 	w.useTickets(w.programOf(t, r, w.author), w.programOf(t, r, w.mod))
 	w.useOperation(w.programOf(t, r, w.op))

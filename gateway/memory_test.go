@@ -94,7 +94,7 @@ func (m *memory) services() edge.Services {
 	m.forum.m = m
 	return edge.Services{Users: m, Posts: m, Comments: m, Moderation: m, Tickets: m, Plugins: m, Query: m, Mail: m.mailer,
 		Forum: &m.forum, ReadMarkers: &m.forum,
-		Previews: m, SpamTrainer: memoryTrainer{}, Models: &m.models,
+		Previews: m, ThreadState: memoryThreadState{}, SpamTrainer: memoryTrainer{}, Models: &m.models,
 		Cluster: m, Backtests: &m.backtests, Scorer: m.scorer, Suggestions: &m.suggested, Spaces: &m.spaces,
 		Programs: &m.programs, Apps: &m.programs, RuleEditor: &memoryEditor{m: m}, Site: &m.site, Webhooks: &m.webhooks}
 }

@@ -461,6 +461,6 @@ func (n *Node) Services() gateway.Services {
 		Suggestions: n.control, Spaces: n.spaces, Programs: n.apiKeys, Apps: n.control, Previews: n.previews,
 		Site: n.site, Webhooks: hooks.NewClient(n.sys), RuleEditor: rollout.NewEditor(n.spaces),
 		Raids: tickets.NewClient(n.sys), Models: n.models.Service, Scripts: n.scripts,
-		SpamTrainer: n.spamTraining,
+		SpamTrainer: n.spamTraining, ThreadState: comments.NewClient(n.sys), Likes: n.lists,
 	}
 }

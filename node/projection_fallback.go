@@ -20,6 +20,7 @@ type lists interface {
 	domain.ProfileQuery
 	domain.ForumQuery
 	WaitFor(context.Context, query.Source, query.Cursor) error
+	domain.LikeQuery
 }
 
 // fallbackProjection is the read model that an older release has left. It serves reads while the new one is built.

@@ -54,6 +54,8 @@ func New(producers int, news func()) shard.Spec {
 				domain.EvPostDecided: shard.On(s.moderated),
 				domain.EvDisputed:    shard.On(s.disputed),
 				domain.EvWithdrawn:   shard.On(s.withdrawn),
+
+				domain.EvThreadChanged: shard.On(s.threadChanged),
 			},
 		}, {
 			Producer: "users", Shards: producers, Route: here,

@@ -1,6 +1,7 @@
 package hooks
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
@@ -20,7 +21,7 @@ type interest struct {
 
 func (i *interest) in(event string) bool {
 	if len(i.Events) == 0 {
-		return i.Deletions || event != domain.HookItemDeleted
+		return i.Deletions || domain.WebhookEventFormat(event) < domain.Format6
 	}
 	return slices.Contains(i.Events, event)
 }
@@ -119,8 +120,8 @@ var errNeedsSecret = domain.Errorf(domain.Conflict,
 // checkEvents refuses event types that are unknown, or that the cluster's format does not have yet.
 func checkEvents(tx *shard.Tx, events []string, space string) error {
 	err := domain.CheckWebhookEvents(events, space)
-	if err == nil && slices.Contains(events, domain.HookItemDeleted) {
-		return domain.NeedsFormat(tx.Format(), domain.Format6)
+	for _, event := range events {
+		err = cmp.Or(err, domain.NeedsFormat(tx.Format(), domain.WebhookEventFormat(event)))
 	}
 	return err
 }

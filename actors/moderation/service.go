@@ -88,6 +88,7 @@ func New(engine domain.RuleEngine, raids *raid.Detector, shards int, log *slog.L
 				domain.EvCommentCreated: shard.On(s.commentCreated),
 				domain.EvCommentEdited:  shard.On(s.commentEdited),
 				domain.EvCommentDeleted: shard.On(s.commentDeleted),
+				domain.EvThreadChanged:  shard.On(forwardThreadChange),
 			},
 		}, {
 			Producer: "users", Route: shard.ByAuthor,

@@ -18,6 +18,7 @@ type change struct {
 	users    map[domain.ID]*userState
 	tickets  map[domain.ID]*ticketState
 	counts   map[domain.ID]*countsState
+	likes    likeChanges
 	marks    map[domain.ID]int64 // up to when users have read their notices, in ms
 	trimmed  map[domain.ID]bool  // users whose notices this change has trimmed
 	days     map[ledgerDay]*domain.Figures
@@ -81,6 +82,7 @@ func (c *change) reset() {
 	clear(c.tickets)
 	clear(c.counts)
 	clear(c.markers)
+	c.likes.reset()
 	clear(c.days)
 	clear(c.spaces)
 	clear(c.marks)
@@ -180,6 +182,12 @@ func (c *change) event(ev *domain.Event) error {
 		return c.putComment(&d.Comment)
 	case *domain.CommentDeleted:
 		return c.putComment(&d.Comment)
+	case *domain.LikeChanged:
+		return c.putLike(d)
+	case *domain.LikesReset:
+		return c.resetLikes(d)
+	case *domain.ThreadChanged:
+		return c.putThreadState(d)
 	case *domain.PostCreated:
 		return c.putPost(&d.Post)
 	case *domain.PostModerated:

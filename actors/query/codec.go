@@ -14,7 +14,7 @@ import (
 //	version 1 | flags(1) | status(1) | author(16) | rev uvarint | shown rev uvarint | moved uvarint | created time |
 //	edited time, parent(16), reviewed time, answers(16), each if flagged | author's name | reason | text | shown text |
 //	locale if flagged | if flagged, what few comments have: flags(1), and of an amendment by(16), name, reason, title,
-//	text, time of its publication, space
+//	text, time of its publication, space, like count
 //
 // with times as seconds varint, nanoseconds uvarint, and texts as length uvarint, bytes. ID and post are in the key.
 // Told, ShownTold, Written and Roles are left out: only the comment's owner asks which decision came first and which
@@ -41,6 +41,7 @@ const (
 	rarePublished
 	rareMarkdown
 	rareSpace
+	rareLikes
 )
 
 // commentAuthor is where a comment's author is, so that scans need not decode what they skip.
@@ -113,6 +114,9 @@ func appendComment(b []byte, c *domain.Comment) []byte {
 	if rare&rareSpace != 0 {
 		b = appendText(b, c.Space)
 	}
+	if rare&rareLikes != 0 {
+		b = binary.AppendUvarint(b, uint64(c.Likes))
+	}
 	return b
 }
 
@@ -134,6 +138,9 @@ func rareFlags(c *domain.Comment) (flags byte) {
 	}
 	if c.Space != domain.FirstSpace {
 		flags |= rareSpace
+	}
+	if c.Likes != 0 {
+		flags |= rareLikes
 	}
 	return flags
 }
@@ -251,6 +258,9 @@ func (r *reader) rare(c *domain.Comment) {
 	}
 	if flags&rareSpace != 0 {
 		c.Space = r.string()
+	}
+	if flags&rareLikes != 0 {
+		c.Likes = uint32(r.uvarint())
 	}
 }
 

@@ -53,6 +53,7 @@ func TestEveryFieldIsKept(t *testing.T) {
 	comment := fields.Filled[domain.Comment]()
 	// the codec says why it leaves them out
 	comment.Told, comment.ShownTold, comment.Roles, comment.Written = time.Time{}, time.Time{}, 0, 0
+	comment.Liked = false // depends on the viewer
 	got, err := decodeComment(comment.Post, comment.ID, appendComment(nil, &comment))
 	if err != nil {
 		t.Fatal(err)
@@ -60,6 +61,7 @@ func TestEveryFieldIsKept(t *testing.T) {
 	compareFields(t, reflect.ValueOf(got), reflect.ValueOf(comment))
 
 	post := fields.Filled[domain.Post]()
+	post.Liked = false
 	var again domain.Post
 	if err := wire.Unmarshal(wire.Marshal(&post), &again); err != nil {
 		t.Fatal(err)

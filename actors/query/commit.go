@@ -32,6 +32,9 @@ func setCursor(b *pebble.Batch, s Source, to Cursor) error {
 func (c *change) commit(cursor func(*pebble.Batch) error, published func()) error {
 	b := c.p.db.NewBatch()
 	defer b.Close()
+	if err := c.writeLikes(b); err != nil {
+		return err
+	}
 	for _, write := range []func(*pebble.Batch) error{c.writeUsers, c.writePosts, c.writeComments, c.writeActive,
 		c.writeCounts, c.writeTickets, c.writeDays, c.writeSpaces, c.writeMarks, c.writePins, c.writeReadMarkers,
 		c.writeLog} {

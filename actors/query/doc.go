@@ -22,6 +22,10 @@
 // sort key time(8) id(16), where time is in Unix milliseconds with the sign bit flipped. Every list is therefore
 // ordered by time and then by ID.
 //
+//	% 0 post(16)               a post's like count, pin and lock (CBOR)
+//	% 1 post item user         like, with 16 bytes for each ID: time(8)
+//	% 2 user post item         like, by user: time(8)
+//	% 3 post item user         like whose user, comment or post was deleted (see likes_orphaned.go): time(8)
 //	a post(16)                 comment summary: visible count, latest place, when the latest visible comment appeared
 //	                           (uvarint, place, time)
 //	b post(16) place           publicly visible comment, by publication time: author(16)

@@ -148,15 +148,16 @@ func (h *hub) publish(s Source, to Cursor, c *change) {
 // hints calls add with what the change did.
 func (c *change) hints(add func(hint)) {
 	for id, s := range c.posts {
-		if s.dirty {
+		if s.dirty && !c.likes.onlyCounted(id, s.now.Moved) {
 			c.postHints(id, s, add)
 		}
 	}
 	for id, s := range c.comments {
-		if s.dirty {
+		if s.dirty && !c.likes.onlyCounted(id, s.now.Moved) {
 			c.commentHints(id, s, add)
 		}
 	}
+	c.likeHints(add)
 	for id, s := range c.counts {
 		if s.shown {
 			add(hint{Hint: domain.Hint{Kind: domain.HintFeed, ID: id, Space: s.space}})

@@ -21,7 +21,9 @@ func (c *change) putComment(in *domain.Comment) error {
 	if err != nil || s.known && in.Moved <= s.now.Moved {
 		return err
 	}
+	likes := s.now.Likes
 	s.now, s.known, s.dirty = *in, true, true
+	s.now.Likes = likes
 	if s.now.Deleted {
 		withdrawComment(&s.now)
 	}

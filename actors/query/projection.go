@@ -85,6 +85,8 @@ type Projection struct {
 	version atomic.Uint64
 	done    chan struct{} // closed by Close
 
+	orphaned chan struct{} // see LikesOrphaned
+
 	mu       sync.RWMutex // what follows is changed only by a committed change
 	closed   bool
 	feeds    map[Source]*feed
@@ -135,6 +137,7 @@ func Open(db *pebble.DB, options ...Option) (*Projection, error) {
 		o(&p.limits)
 	}
 	p.change, p.index = newChange(p), newMemIndex(p.limits.words)
+	p.orphaned = make(chan struct{}, 1)
 	close(p.cut)
 	for _, load := range []func() error{p.openFormat, p.openCursors, p.openTotals, p.openSpaces, p.openStatistics,
 		p.openWindows, p.openTopics, p.openSearch} {

@@ -126,7 +126,7 @@ func (w *watch) wants(n *hint) bool {
 	switch n.Kind {
 	case domain.HintFeed:
 		return true
-	case domain.HintComment:
+	case domain.HintComment, domain.HintLike:
 		return n.Post == w.in.Post
 	case domain.HintTicket:
 		return (n.user == v.ID || n.Staff) && !v.ID.IsZero() || n.user.IsZero() && v.Moderates
@@ -170,7 +170,7 @@ func (l *collector) add(h domain.Hint) {
 // general is the hint that stands for all of its kind.
 func general(h domain.Hint) domain.Hint {
 	g := domain.Hint{Kind: h.Kind, Space: h.Space, Staff: h.Staff}
-	if h.Kind == domain.HintComment {
+	if h.Kind == domain.HintComment || h.Kind == domain.HintLike {
 		g.Post = h.Post // a watcher watches one post
 	}
 	return g

@@ -84,6 +84,7 @@ func (a *app) spaceSet() (c *cobra.Command) {
 		func(ctx context.Context, api *client.Client, args []string, asJSON bool) error {
 			to := domain.SpaceChange{Name: ifGiven(c, "name", &s.Name), Link: ifGiven(c, "link", &s.Link),
 				Public: ifGiven(c, "public", &s.Public), RetentionDays: ifGiven(c, "retention-days", &s.RetentionDays),
+				AutoLockDays:   ifGiven(c, "auto-lock-days", &s.AutoLockDays),
 				TextsPerMinute: ifGiven(c, "texts-per-minute", &s.TextsPerMinute),
 				FuelPerSecond:  ifGiven(c, "fuel-per-second", &s.FuelPerSecond), Without: ifGiven(c, "without", &s.Without)}
 			if to == (domain.SpaceChange{}) {
@@ -98,6 +99,8 @@ func (a *app) spaceSet() (c *cobra.Command) {
 	f.BoolVar(&s.Public, "public", false,
 		"allow everyone to read and post; --public=false restricts the space to its members")
 	f.IntVar(&s.RetentionDays, "retention-days", 0, "number of days to retain external content; 0 retains it forever")
+	f.IntVar(&s.AutoLockDays, "auto-lock-days", 0,
+		"age in days at which threads lock; 0 uses the site's setting, -1 keeps them open")
 	f.IntVar(&s.TextsPerMinute, "texts-per-minute", 0,
 		"maximum number of new items per minute on each node; 0 means unlimited")
 	f.Int64Var(&s.FuelPerSecond, "fuel-per-second", 0,

@@ -57,10 +57,13 @@ func (g *Handlers) Tree(c *edge.Call, post domain.ID, r domain.TreeRequest) (dom
 		return t, err
 	}
 	t.Previous, t.Next = c.Next(scope, t.Previous), c.Next(scope, t.Next)
+	liked, err := g.likedItems(c, post)
+	t.Post.Post.Liked = liked[post]
 	for i := range t.Rows {
 		t.Rows[i].Cursor = c.Next(scope, t.Rows[i].Cursor)
+		t.Rows[i].Comment.Liked = liked[t.Rows[i].Comment.ID]
 	}
-	return t, nil
+	return t, err
 }
 
 // GetTree responds with a page of a post's comment tree.

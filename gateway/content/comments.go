@@ -66,6 +66,9 @@ func (g *Handlers) reply(c *edge.Call, post domain.ID, in *commentInput) (domain
 		Meta: meta, ID: c.NewID(post.Slot(), meta), Post: post, Parent: in.Parent, Author: c.Author(), Text: in.Text, Locale: in.Locale,
 		Roles: c.Who.Principal().Roles, Format: in.Format, Email: authorEmail(c),
 	}
+	if cmd.AutoLockAt, err = g.autoLockAt(c, post); err != nil {
+		return domain.Created{}, err
+	}
 	made, err := g.sendComment(c.Context(), cmd)
 	return made, domain.Wrap("gateway.reply", err)
 }
@@ -162,6 +165,9 @@ func (g *Handlers) GetComment(c *edge.Call) error {
 	if c.Item(m.Moved) {
 		return nil
 	}
+	if err := g.addLikes(c, &m); err != nil {
+		return err
+	}
 	c.SendLine(200, edge.AppendComment(make([]byte, 0, 512+len(m.Text)), &m))
 	return nil
 }
@@ -186,10 +192,13 @@ func (g *Handlers) EditComment(c *edge.Call) error {
 		return err
 	}
 	m, err := g.comment(c)
+	if err == nil {
+		err = g.addLikes(c, &m)
+	}
 	if err != nil {
 		return err
 	}
-	changed, err := g.Services.Comments.EditComment(c.Context(), domain.EditComment{
+	changed, err := g.editComment(c, domain.EditComment{
 		Meta: meta, By: c.Who.Principal(), ID: m.ID, Text: in.Text, IfMatch: match, Reason: in.Reason,
 		Email: authorEmail(c),
 	})
@@ -198,7 +207,7 @@ func (g *Handlers) EditComment(c *edge.Call) error {
 	}
 	c.SetPosition(changed.Position)
 	c.SetETag(changed.Comment.Moved)
-	changed.Comment.Author = m.Author
+	changed.Comment.Author, changed.Comment.Likes, changed.Comment.Liked = m.Author, m.Likes, m.Liked
 	c.SendLine(200, edge.AppendComment(make([]byte, 0, 512+len(in.Text)), &changed.Comment))
 	return nil
 }

@@ -38,6 +38,7 @@ type feedKey struct {
 	active bool
 	cursor string
 	limit  int
+	locks  autoLockEpoch
 }
 
 func newFeedCache() *feedCache { return &feedCache{pages: make(map[feedKey]*feedPage)} }
@@ -90,7 +91,8 @@ func (g *Handlers) ListFeed(c *edge.Call) error {
 		return err
 	}
 	// The version is read before the page is made: at worst a page is made once more.
-	version, key := g.Services.Query.FeedVersion(), feedKey{c.Viewer(), c.Slug(), choice.Active, cursor, limit}
+	version, key := g.Services.Query.FeedVersion(), feedKey{c.Viewer(), c.Slug(), choice.Active, cursor, limit,
+		autoLockEpochOf(c)}
 	cache := g.feed
 	if c.Who != nil { // apart, so that they do not push the public's pages out
 		cache = g.viewersFeed
@@ -104,7 +106,7 @@ func (g *Handlers) ListFeed(c *edge.Call) error {
 		page = &feedPage{plain: b}
 		cache.put(version, key, page)
 	}
-	if c.Unchanged(g.feedTag(version, key.viewer)) {
+	if c.Unchanged(g.feedTag(version, key)) {
 		return nil
 	}
 	if c.TakesGzip() {
@@ -117,11 +119,12 @@ func (g *Handlers) ListFeed(c *edge.Call) error {
 }
 
 // feedTag names the feed as somebody sees it now. The version is good while the process runs, and so is the seed.
-func (g *Handlers) feedTag(version uint64, v domain.Viewer) []byte {
+func (g *Handlers) feedTag(version uint64, k feedKey) []byte {
 	sum := maphash.Comparable(g.seed, struct {
 		version uint64
 		viewer  domain.Viewer
-	}{version, v})
+		locks   autoLockEpoch
+	}{version, k.viewer, k.locks})
 	return append(strconv.AppendUint(append(make([]byte, 0, 24), `W/"`...), sum, 36), '"')
 }
 
@@ -148,6 +151,7 @@ func (g *Handlers) renderFeed(c *edge.Call, choice domain.Page, scope string) ([
 	}
 	size := 128
 	for i := range f.Posts {
+		c.ApplyAutoLock(&f.Posts[i].Post)
 		size += 384 + len(f.Posts[i].Post.Title) + len(f.Posts[i].Post.Body)
 	}
 	return append(edge.AppendFeed(make([]byte, 0, size), f.Posts, c.Next(scope, f.Next)), '\n'), nil
@@ -171,7 +175,9 @@ func (g *Handlers) thread(c *edge.Call, id domain.ID) (t domain.ThreadPage, next
 	}
 	page.Newest, page.Top, page.Author, page.IDs = choice.Newest, choice.Top, choice.Author, choice.IDs
 	t, err = g.Services.Query.Thread(c.Context(), c.Viewer(), id, page)
-	err = g.refreshPost(c, id, &t.Post.Post, err)
+	if err = g.refreshPost(c, id, &t.Post.Post, err); err == nil {
+		err = g.markLiked(c, &t.Post.Post, t.Comments)
+	}
 	return t, c.Next(scope, t.Next), err
 }
 
@@ -187,9 +193,11 @@ func (g *Handlers) refreshPost(c *edge.Call, id domain.ID, post *domain.Post, re
 		p, failed := g.Post(c, id)
 		if domain.KindOf(failed) != domain.Unavailable {
 			p.Author = post.Author // as the rest of the thread has it
+			p.Likes, p.PinnedAt, p.Lock = post.Likes, post.PinnedAt, post.Lock
 			*post, err = p, failed
 		}
 	}
+	c.ApplyAutoLock(post)
 	return err
 }
 

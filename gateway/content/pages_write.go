@@ -178,7 +178,7 @@ func (g *Handlers) ChangePost(c *edge.Call) error {
 	}
 	var changed domain.PostChange
 	if err == nil {
-		changed, err = g.Services.Posts.EditPost(c.Context(), domain.EditPost{
+		changed, err = g.editPost(c, domain.EditPost{
 			Meta: meta, By: c.Who.Principal(), ID: p.ID, Title: w.Title, Body: w.Text, IfMatch: match, Reason: w.Reason,
 			Email: authorEmail(c),
 		})
@@ -249,7 +249,7 @@ func (g *Handlers) ChangeComment(c *edge.Call) error {
 	}
 	var changed domain.CommentChange
 	if err == nil {
-		changed, err = g.Services.Comments.EditComment(c.Context(), domain.EditComment{
+		changed, err = g.editComment(c, domain.EditComment{
 			Meta: meta, By: c.Who.Principal(), ID: m.ID, Text: w.Text, IfMatch: match, Reason: w.Reason,
 			Email: authorEmail(c),
 		})

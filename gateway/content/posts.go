@@ -112,14 +112,15 @@ func (g *Handlers) GetPost(c *edge.Call) error {
 }
 
 func (g *Handlers) sendPost(c *edge.Call, p *domain.Post) error {
-	var comments uint32
+	var listed domain.FeedPost
 	if t, err := g.Services.Query.Thread(c.Context(), c.Viewer(), p.ID, domain.Page{Limit: 1}); err == nil {
-		comments = t.Post.Comments
+		listed = t.Post
 	}
 	if c.Item(p.Moved) && c.IsGet() {
 		return nil
 	}
-	c.SendLine(200, edge.AppendPost(make([]byte, 0, 512+len(p.Title)+len(p.Body)), p, comments))
+	g.addThreadState(c, p, &listed.Post)
+	c.SendLine(200, edge.AppendPost(make([]byte, 0, 512+len(p.Title)+len(p.Body)), p, listed.Comments))
 	return nil
 }
 
@@ -152,7 +153,7 @@ func (g *Handlers) EditPost(c *edge.Call) error {
 	if cmd.Title, cmd.Body, err = g.merge(c, id, in.Title, in.Body); err != nil {
 		return err
 	}
-	changed, err := g.Services.Posts.EditPost(c.Context(), cmd)
+	changed, err := g.editPost(c, cmd)
 	if err != nil {
 		return domain.Wrap("gateway.editPost", err)
 	}

@@ -64,6 +64,9 @@ func (g *Handlers) topics(c *edge.Call, scope domain.Scope, active bool) (domain
 	page.Active = active
 	found, err := g.Services.Forum.Topics(c.Context(), scope, page)
 	found.Next = c.Next(list, found.Next)
+	for i := range found.Topics {
+		c.ApplyAutoLock(&found.Topics[i].Post)
+	}
 	return found, domain.Wrap("gateway.topics", err)
 }
 

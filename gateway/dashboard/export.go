@@ -25,6 +25,8 @@ type exported struct {
 	// Posts and Comments are in every status, newest first; what was deleted is not kept.
 	Posts    []api.Post    `json:"posts"`
 	Comments []api.Comment `json:"comments"`
+
+	Likes []exportedLike `json:"likes,omitempty"`
 }
 
 // exportedMessage is a message that the user wrote in a ticket.
@@ -78,6 +80,9 @@ func (g *Handlers) export(c *edge.Call) (*exported, error) {
 	})
 	if err == nil {
 		err = g.exportItems(c, out)
+	}
+	if err == nil {
+		err = g.exportLikes(c, out)
 	}
 	return out, domain.Wrap(op, err)
 }

@@ -72,6 +72,8 @@ type Services struct {
 	ReadMarkers domain.ReadMarkerService
 	Suggestions Suggestions
 	Spaces      domain.SpaceService
+	ThreadState domain.ThreadStateService
+	Likes       domain.LikeQuery
 	Site        domain.SiteService // nil: nobody says anything about the site
 	Programs    Programs
 	Apps        Apps

@@ -15,7 +15,7 @@ func PostOf(p *domain.Post, comments uint32) api.Post {
 	return api.Post{
 		ID: p.ID, Author: p.Author, Title: p.Title, Body: p.Body, Status: p.Status, Reason: p.Reason, Locale: p.Locale,
 		CreatedAt: p.CreatedAt.UTC(), EditedAt: p.EditedAt.UTC(), Version: p.Moved, EditedByModerator: p.Amendment != nil, CommentCount: int(comments),
-		Format: p.Format, Space: p.Space,
+		Format: p.Format, Space: p.Space, Likes: int(p.Likes), Liked: p.Liked, Pinned: p.Pinned(), Locked: p.Locked(),
 	}
 }
 
@@ -31,7 +31,7 @@ func CommentOf(c *domain.Comment) api.Comment {
 	return api.Comment{
 		ID: c.ID, PostID: c.Post, ParentID: c.Parent, Author: c.Author, Text: c.Text, Status: c.Status, Reason: c.Reason, Locale: c.Locale,
 		CreatedAt: c.CreatedAt.UTC(), EditedAt: c.EditedAt.UTC(), Version: c.Moved, EditedByModerator: c.Amendment != nil,
-		Format: c.Format, Space: c.Space,
+		Format: c.Format, Space: c.Space, Likes: int(c.Likes), Liked: c.Liked,
 	}
 }
 
@@ -160,7 +160,23 @@ func appendPostFields(b []byte, p *api.Post) []byte {
 	b = append(b, `,"body":`...)
 	b = appendFormat(appendString(b, p.Body), p.Format)
 	b = appendState(b, p.Status, p.Reason, p.Locale)
-	return appendAmended(appendVersion(appendTimes(b, p.CreatedAt, p.EditedAt), p.Version), p.EditedByModerator)
+	b = appendAmended(appendVersion(appendTimes(b, p.CreatedAt, p.EditedAt), p.Version), p.EditedByModerator)
+	b = appendLikes(b, p.Likes, p.Liked)
+	if p.Pinned {
+		b = append(b, `,"pinned":true`...)
+	}
+	if p.Locked {
+		b = append(b, `,"locked":true`...)
+	}
+	return b
+}
+
+func appendLikes(b []byte, likes int, liked bool) []byte {
+	b = strconv.AppendInt(append(b, `,"likes":`...), int64(likes), 10)
+	if liked {
+		b = append(b, `,"liked":true`...)
+	}
+	return b
 }
 
 func appendComment(b []byte, c *api.Comment) []byte {
@@ -177,7 +193,8 @@ func appendComment(b []byte, c *api.Comment) []byte {
 	b = append(b, `,"text":`...)
 	b = appendFormat(appendString(b, c.Text), c.Format)
 	b = appendState(b, c.Status, c.Reason, c.Locale)
-	return append(appendAmended(appendVersion(appendTimes(b, c.CreatedAt, c.EditedAt), c.Version), c.EditedByModerator), '}')
+	b = appendAmended(appendVersion(appendTimes(b, c.CreatedAt, c.EditedAt), c.Version), c.EditedByModerator)
+	return append(appendLikes(b, c.Likes, c.Liked), '}')
 }
 
 // appendHit leaves out the number of a post's comments, which nobody has counted.

@@ -298,7 +298,8 @@ func (s *Stream) Deadline(d time.Duration) error { return s.conn.SetWriteDeadlin
 
 // eventOf is a change as the data of an event.
 func eventOf(h *domain.Hint) api.Event {
-	return api.Event{Type: h.Kind.String(), ID: h.ID, Kind: h.Item.String(), PostID: h.Post, Status: h.Status.String(), State: h.State.String()}
+	return api.Event{Type: h.Kind.String(), ID: h.ID, Kind: h.Item.String(), PostID: h.Post, Status: h.Status.String(), State: h.State.String(),
+		Likes: int(h.Likes)}
 }
 
 // WriteEvent writes an event with what is not empty; without a name it is a comment, which clients ignore but for the id. Failures are

@@ -353,6 +353,16 @@ components:
         tickets:
           type: array
           items: {$ref: '#/components/schemas/Ticket'}
+        likes:
+          type: array
+          description: Your likes. A like without `commentId` is of the post.
+          items:
+            type: object
+            required: [postId, createdAt]
+            properties:
+              postId: {$ref: '#/components/schemas/Id'}
+              commentId: {$ref: '#/components/schemas/Id'}
+              createdAt: {$ref: '#/components/schemas/Time'}
         messages:
           type: array
           description: Your messages in the exported tickets, excluding each ticket's opening message.

@@ -7,7 +7,7 @@ paths:
       summary: Create a comment
       description: |
         Creates a comment with the status `pending`. To reply to a comment on the same post, set `parentId` to that
-        comment's ID.
+        comment's ID. In a locked thread, only moderators can comment, and other users get the code `thread_locked`.
       security: [{bearer: []}, {session: [], csrf: []}]
       x-key-scope: write
       x-body-limit: 262144
@@ -239,6 +239,8 @@ components:
         editedAt: {$ref: '#/components/schemas/Time'}
         version: {$ref: '#/components/schemas/Version'}
         editedByModerator: {type: boolean, description: Whether the current text was edited by a moderator rather than the author.}
+        likes: {type: integer, minimum: 0, description: The number of likes. It is not part of the comment's version.}
+        liked: {type: boolean, description: 'Whether you like the comment. Included, if true, in threads and for a single comment.'}
         space: {type: string, description: The slug of the comment's space. Omitted for the default space.}
     CommentList:
       type: object

@@ -244,7 +244,7 @@ components:
       properties:
         type:
           type: string
-          enum: [ready, reset, end, feed, comment, item, ticket, notice]
+          enum: [ready, reset, end, feed, comment, item, ticket, notice, like]
           description: |
             The type of event.
             * `ready`: the stream has started.
@@ -252,6 +252,7 @@ components:
             * `end`: the stream is closing; see `reason`.
             * `feed`: a public post changed.
             * `comment`: a public comment changed.
+            * `like`: the like count of the watched post or of one of its comments changed.
             * `item`: one of your posts or comments changed.
             * `ticket`: a ticket that you can view changed.
             * `notice`: your notifications changed.
@@ -260,4 +261,5 @@ components:
         postId: {$ref: '#/components/schemas/Id', description: 'The ID of the post, if the event is about a comment.'}
         status: {$ref: '#/components/schemas/Status', description: The moderation status of the item.}
         state: {$ref: '#/components/schemas/TicketState', description: The state of the ticket.}
+        likes: {type: integer, minimum: 0, description: The new count in a `like` event. Omitted if it is 0.}
         reason: {type: string, enum: [session, roles, stopping], description: The reason that the stream is closing.}

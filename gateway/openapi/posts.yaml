@@ -285,6 +285,10 @@ components:
         editedAt: {$ref: '#/components/schemas/Time'}
         version: {$ref: '#/components/schemas/Version'}
         editedByModerator: {type: boolean, description: Whether the current text was edited by a moderator rather than the author.}
+        likes: {type: integer, minimum: 0, description: The number of likes. It is not part of the post's version.}
+        liked: {type: boolean, description: 'Whether you like the post. Included, if true, in threads and for a single post.'}
+        pinned: {type: boolean, description: Whether a moderator has pinned the post. Omitted if false.}
+        locked: {type: boolean, description: 'Whether the thread is locked, by a moderator or by age. Omitted if false.'}
         commentCount: {type: integer, minimum: 0, description: The number of approved comments. Omitted in search results.}
         activeAt: {$ref: '#/components/schemas/Time', description: 'When the post or its latest approved comment appeared, whichever is later. Included in lists and threads.'}
         space: {type: string, description: The slug of the post's space. Omitted for the default space.}

@@ -86,6 +86,7 @@ components:
           type: array
           description: The preset reasons for reporting, rejecting or removing content.
           items: {type: string}
+        autoLockDays: {type: integer, minimum: 0, maximum: 3650, description: 'The age in days at which threads lock, unless their space has its own setting. 0 means never.'}
         refusedDomains:
           type: array
           description: Email domains that are blocked for sign-ups and email changes. Returned only in the response to an update.
@@ -112,6 +113,7 @@ components:
           type: array
           maxItems: 20
           items: {type: string, maxLength: 200}
+        autoLockDays: {type: integer, minimum: 0, maximum: 3650, description: 'The age in days at which threads lock, unless their space has its own setting. 0 means never.'}
         refusedDomains:
           type: array
           description: The email domains to block. Each entry includes its subdomains, and `.xyz` matches every domain that ends in `.xyz`.

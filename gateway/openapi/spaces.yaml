@@ -374,6 +374,7 @@ components:
         link: {type: string, maxLength: 2000, description: The URL of the space's website.}
         public: {type: boolean, description: 'Whether everyone can read and take part in the space''s discussions. If `false`, only members can.'}
         retentionDays: {type: integer, minimum: 0, maximum: 3650, description: The number of days to retain external content. 0 means indefinitely.}
+        autoLockDays: {type: integer, minimum: -1, maximum: 3650, description: 'The age in days at which the space''s threads lock. 0 means the site''s setting, and -1 means never.'}
         textsPerMinute: {type: integer, minimum: 0, description: The maximum number of new items that each node accepts per minute. 0 means unlimited.}
         fuelPerSecond: {type: integer, format: int64, minimum: 0, maximum: 10000000000, description: The total fuel per second that the space's own rules can use. 0 means the default budget.}
         without: {type: array, items: {type: string}, description: The server-wide rules that are disabled in this space.}
@@ -505,6 +506,7 @@ components:
         link: {type: string, maxLength: 2000, description: The URL of the space's website.}
         public: {type: boolean, description: 'Whether everyone can read and take part in the space''s discussions. If `false`, only members can.'}
         retentionDays: {type: integer, minimum: 0, maximum: 3650, description: The number of days to retain external content. 0 means indefinitely.}
+        autoLockDays: {type: integer, minimum: -1, maximum: 3650, description: 'The age in days at which the space''s threads lock. 0 means the site''s setting, and -1 means never.'}
         textsPerMinute: {type: integer, minimum: 0, description: The maximum number of new items that each node accepts per minute. 0 means unlimited.}
         fuelPerSecond: {type: integer, format: int64, minimum: 0, maximum: 10000000000, description: The total fuel per second that the space's own rules can use. 0 means the default budget.}
         without: {type: array, items: {type: string}, description: The server-wide rules that are disabled in this space.}

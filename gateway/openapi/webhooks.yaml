@@ -372,11 +372,13 @@ components:
         * `item.edited`: A moderator edited an item.
         * `item.deleted`: An author deleted a post or comment. A webhook created before cluster format 6 receives this
           type only if its `events` list includes it.
+        * `thread.locked`, `thread.unlocked`, `thread.pinned`, `thread.unpinned`: A moderator changed a thread. Older
+          webhooks receive these types under the same condition as `item.deleted`.
         * `account.suspended`: An account was suspended.
         * `account.restored`: A suspension was lifted early.
         * `rule.changed`: A plugin version started or stopped running as a rule.
         * `rule.quarantined`: A plugin version was quarantined.
-      enum: [item.decided, item.held, item.appealed, item.reported, item.edited, account.suspended, account.restored, rule.changed, rule.quarantined, item.deleted]
+      enum: [item.decided, item.held, item.appealed, item.reported, item.edited, account.suspended, account.restored, rule.changed, rule.quarantined, item.deleted, thread.locked, thread.unlocked, thread.pinned, thread.unpinned]
     NewWebhook:
       type: object
       properties:

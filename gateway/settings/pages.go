@@ -1,6 +1,7 @@
 package settings
 
 import (
+	"cmp"
 	"net/http"
 	"slices"
 	"strconv"
@@ -20,6 +21,9 @@ type page struct {
 	Days        string   // for how long the announcement is to be shown
 	Lengths     []length // to choose from
 	CanDescribe bool     // the cluster format can store a description
+
+	AutoLock    string // AutoLockDays as it was typed
+	CanAutoLock bool   // the cluster format has locks
 }
 
 // length is for how long an announcement is shown.
@@ -35,6 +39,9 @@ var lengths = []length{{"", "until you remove it"}, {"1", "for a day"}, {"3", "f
 func (g *Handlers) SettingsPage(c *edge.Call) error {
 	s := *g.Site()
 	form := page{Site: s, Reasons: strings.Join(s.Choices(), "\n"), Domains: strings.Join(s.RefusedDomains, "\n")}
+	if s.AutoLockDays != 0 {
+		form.AutoLock = strconv.Itoa(s.AutoLockDays)
+	}
 	if !s.Announcement.Until.IsZero() {
 		form.Days = asItIs
 	}
@@ -43,6 +50,7 @@ func (g *Handlers) SettingsPage(c *edge.Call) error {
 
 func (g *Handlers) showSettings(c *edge.Call, status int, form page, f *web.Faults) error {
 	form.Lengths = lengths
+	form.CanAutoLock = g.Knows(domain.Format6)
 	form.CanDescribe = g.Knows(domain.Format6)
 	if until := g.Site().Announcement.Until; !until.IsZero() {
 		form.Lengths = slices.Insert(slices.Clone(lengths), 0, length{asItIs, "until " + web.WhenText(until)})
@@ -69,9 +77,13 @@ func (g *Handlers) SettingsForm(c *edge.Call) error {
 		form.Description, cmd.Description = f.Get("description"), &form.Description
 	}
 	cmd.Reasons = new(edge.OrEmpty(linesOf(form.Reasons))) // another node would read a nil list as no change
+	form.AutoLock = f.Get("autoLockDays")
 	form.Announcement.Until, err = g.ending(c, form.Days)
 	if err == nil {
 		cmd.RefusedDomains, err = domainsOf(form.Domains)
+	}
+	if err == nil && f.Values.Has("autoLockDays") {
+		cmd.AutoLockDays, err = autoLockDays(form.AutoLock)
 	}
 	if err == nil {
 		cmd.Meta, err = c.Meta()
@@ -90,6 +102,15 @@ func (g *Handlers) SettingsForm(c *edge.Call) error {
 		})
 	}
 	return web.SeeNotice(c, "/site", "site")
+}
+
+// autoLockDays parses the age at which threads lock. An empty field turns locking off.
+func autoLockDays(text string) (*int, error) {
+	days, err := strconv.Atoi(cmp.Or(strings.TrimSpace(text), "0"))
+	if err != nil {
+		return nil, domain.InvalidField("autoLockDays", "Enter a whole number, or leave this field empty.")
+	}
+	return &days, nil
 }
 
 // ending is when an announcement ends that is to be shown for a number of days.

@@ -17,6 +17,7 @@ import (
 func siteOf(c *edge.Call, s *domain.Site) api.Site {
 	out := api.Site{Name: s.Name, Rules: s.Rules, Privacy: s.Privacy, Reasons: s.Choices(), Version: s.Moved}
 	out.Description = s.Description
+	out.AutoLockDays = s.AutoLockDays
 	if a := &s.Announcement; a.Shown(c.At) {
 		out.Announcement = &api.Announcement{Text: a.Text, Until: a.Until, Since: a.Since}
 	}
@@ -63,6 +64,7 @@ func (g *Handlers) Change(c *edge.Call) error {
 		Privacy      *string           `json:"privacy"`
 		Reasons      *[]string         `json:"reasons"`
 		Domains      *[]string         `json:"refusedDomains"`
+		AutoLockDays *int              `json:"autoLockDays"`
 	}
 	if err := c.JSON(&in); err != nil {
 		return err
@@ -76,7 +78,7 @@ func (g *Handlers) Change(c *edge.Call) error {
 		return err
 	}
 	cmd := domain.ChangeSite{Meta: meta, Name: in.Name, Rules: in.Rules, Privacy: in.Privacy, Reasons: in.Reasons,
-		Description: in.Description, IfMatch: match}
+		Description: in.Description, AutoLockDays: in.AutoLockDays, IfMatch: match}
 	if a := in.Announcement; a != nil {
 		cmd.Announcement = &domain.Announcement{Text: a.Text, Until: a.Until.UTC()}
 	}

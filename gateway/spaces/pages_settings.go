@@ -19,6 +19,8 @@ type settingsView struct {
 	Rules  []string // of the server
 	Proven bool
 	Here   string
+
+	CanAutoLock bool // the cluster format has locks
 }
 
 // Without reports whether a rule of the server is switched off in the form.
@@ -30,6 +32,11 @@ func (g *Handlers) SettingsPage(c *edge.Call) error {
 	form := url.Values{"name": {s.Name}, "link": {s.Link}, "without": s.Without}
 	if s.Public {
 		form.Set("public", "1")
+	}
+	if s.AutoLockDays == domain.NeverAutoLock {
+		form.Set("neverAutoLock", "1")
+	} else if s.AutoLockDays != 0 {
+		form.Set("autoLockDays", strconv.Itoa(s.AutoLockDays))
 	}
 	for name, n := range map[string]int64{"retentionDays": int64(s.RetentionDays),
 		"textsPerMinute": int64(s.TextsPerMinute), "fuelPerSecond": s.FuelPerSecond} {
@@ -46,6 +53,7 @@ func (g *Handlers) showSettings(c *edge.Call, status int, form url.Values, f *we
 		return domain.Wrap("spaces.showSettings", err)
 	}
 	v := settingsView{Form: form, Proven: c.Proven(), Here: web.LinkToSpace(c.Slug()) + "/settings"}
+	v.CanAutoLock = g.Knows(domain.Format6)
 	for _, r := range set.Rules {
 		if !r.Idle() || v.Without(r.Name) {
 			v.Rules = append(v.Rules, r.Name)
@@ -70,6 +78,11 @@ func (g *Handlers) SettingsForm(c *edge.Call) error {
 	}
 	to := domain.SpaceChange{Name: new(f.Get("name")), Link: new(strings.TrimSpace(f.Get("link"))),
 		Public: new(f.Get("public") != ""), RetentionDays: new(number("retentionDays"))}
+	if f.Get("neverAutoLock") != "" {
+		to.AutoLockDays = new(domain.NeverAutoLock)
+	} else if f.Values.Has("autoLockDays") {
+		to.AutoLockDays = new(number("autoLockDays"))
+	}
 	if c.Who.Principal().Operates(domain.FirstSpace) {
 		to.TextsPerMinute, to.FuelPerSecond = new(number("textsPerMinute")), new(int64(number("fuelPerSecond")))
 		to.Without = new(edge.OrEmpty(f.Values["without"]))

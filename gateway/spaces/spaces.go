@@ -109,6 +109,9 @@ func (g *Handlers) change(c *edge.Call, to domain.SpaceChange) (s domain.Space, 
 }
 
 func (g *Handlers) commitChange(c *edge.Call, cmd domain.ChangeSpace) (s domain.Space, err error) {
+	if days := cmd.To.AutoLockDays; days != nil && *days != 0 && !g.Knows(domain.Format6) {
+		return s, c.Needs(domain.Format6)
+	}
 	cmd.By = c.Who.Principal()
 	if s, err = g.Services.Spaces.ChangeSpace(c.Context(), cmd); err != nil {
 		return s, domain.Wrap("spaces.change", err)

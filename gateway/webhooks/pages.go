@@ -36,6 +36,10 @@ var eventWords = [...]string{
 	"Rule changed",
 	"Rule quarantined",
 	"Content deleted by its author",
+	"Thread locked",
+	"Thread unlocked",
+	"Thread pinned",
+	"Thread unpinned",
 }
 
 func formOf(url string, events []string) form {
@@ -48,7 +52,7 @@ func formOf(url string, events []string) form {
 
 // ofSpace leaves the events that a webhook of a space can have: those about its texts.
 func (f *form) ofSpace() {
-	f.Events = slices.DeleteFunc(f.Events, func(e choice) bool { return !strings.HasPrefix(e.Type, "item.") })
+	f.Events = slices.DeleteFunc(f.Events, func(e choice) bool { return !domain.IsSpaceEvent(e.Type) })
 }
 
 // listView is the page with all webhooks.

@@ -43,6 +43,7 @@ func golden() map[string]any {
 		new(domain.Suspend), new(domain.GiveName), new(domain.WishName), new(domain.StartHandover), new(domain.AccountEntry),
 		new(domain.MoveEmail), new(domain.ChangeEmail), new(domain.RestoreEmail), new(domain.EmailChanged),
 		new(domain.KeepMail), new(domain.ChangeSite),
+		new(domain.SetLike), new(domain.LikeResult), new(domain.ChangeThread), new(domain.ItemState),
 		new(domain.CreateKey), new(domain.RotateKey), new(domain.EndKey),
 		new(domain.CreateApp), new(domain.EndApp), new(domain.AppUser), new(domain.EnterByApp),
 		new(domain.SetAppEmail),

@@ -1,0 +1,144 @@
+package content
+
+import (
+	"context"
+	"time"
+
+	"ticketing/domain"
+	"ticketing/gateway/edge"
+)
+
+// threadStateWait bounds how long reading a post waits for the comments shard, which is not the post's owner.
+const threadStateWait = 500 * time.Millisecond
+
+// ThreadAction returns the handler that locks, unlocks, pins or unpins the post in the path.
+func (g *Handlers) ThreadAction(action domain.ThreadAction) func(*edge.Call) error {
+	return func(c *edge.Call) error {
+		id, err := c.ID("post")
+		if err != nil {
+			return err
+		}
+		post, pos, err := g.changeThread(c, id, action)
+		if err != nil {
+			return err
+		}
+		c.Show(pos) // so that this node's lists agree with the response
+		return g.sendPost(c, &post)
+	}
+}
+
+// ChangeThread locks, unlocks, pins or unpins a thread for a moderator.
+func (g *Handlers) ChangeThread(c *edge.Call, post domain.ID, action domain.ThreadAction) error {
+	_, _, err := g.changeThread(c, post, action)
+	return err
+}
+
+func (g *Handlers) changeThread(c *edge.Call, id domain.ID, action domain.ThreadAction) (
+	post domain.Post, pos domain.Position, err error) {
+	if err := c.Needs(domain.Format6); err != nil {
+		return post, pos, err
+	}
+	cmd := domain.ChangeThread{By: c.Who.Principal(), Action: action}
+	if cmd.Meta, err = c.Meta(); err != nil {
+		return post, pos, err
+	}
+	if post, err = g.Post(c, id); err != nil {
+		return post, pos, err
+	}
+	cmd.Post = post.Ref()
+	if pos, err = g.Services.ThreadState.ChangeThread(c.Context(), cmd); err != nil {
+		return post, pos, domain.Wrap("gateway.changeThread", err)
+	}
+	c.SetPosition(pos)
+	return post, pos, nil
+}
+
+// itemState reads an item's likes and its thread's state from their owner. Before format 6 there are none.
+func (g *Handlers) itemState(ctx context.Context, c *edge.Call, post, item domain.ID) (domain.ItemState, error) {
+	if g.Services.ThreadState == nil || !g.Knows(domain.Format6) {
+		return domain.ItemState{}, nil
+	}
+	state, err := g.Services.ThreadState.ItemState(ctx, post, item, c.Viewer().ID)
+	return state, domain.Wrap("gateway.itemState", err)
+}
+
+// addLikes completes a comment that was read from its owner.
+func (g *Handlers) addLikes(c *edge.Call, m *domain.Comment) error {
+	state, err := g.itemState(c.Context(), c, m.Post, m.ID)
+	m.Likes, m.Liked = state.Likes, state.Liked
+	return err
+}
+
+// addThreadState completes a post that was read from its owner. If the comments shard is unavailable, it uses the read
+// model's copy of the post.
+func (g *Handlers) addThreadState(c *edge.Call, p, listed *domain.Post) {
+	ctx, cancel := context.WithTimeout(c.Context(), threadStateWait)
+	defer cancel()
+	if state, err := g.itemState(ctx, c, p.ID, p.ID); err == nil {
+		p.Likes, p.Liked, p.PinnedAt, p.Lock = state.Likes, state.Liked, state.Thread.PinnedAt, state.Thread.Lock
+	} else {
+		liked, _ := g.likedItems(c, p.ID) // the post is still worth returning
+		p.Likes, p.Liked, p.PinnedAt, p.Lock = listed.Likes, liked[p.ID], listed.PinnedAt, listed.Lock
+	}
+	c.ApplyAutoLock(p)
+}
+
+// autoLockAt returns when a thread in the request's space locks by age, or zero if it does not.
+func (g *Handlers) autoLockAt(c *edge.Call, id domain.ID) (time.Time, error) {
+	days := c.AutoLockDays(c.Slug())
+	if days == 0 {
+		return time.Time{}, nil
+	}
+	listed, err := g.Services.Query.Feed(c.Context(), domain.Viewer{Moderates: true},
+		domain.Page{Space: c.Slug(), IDs: []domain.ID{id}})
+	if err == nil && len(listed.Posts) == 1 {
+		return listed.Posts[0].Post.AutoLockAt(days), nil
+	}
+	post, err := g.Services.Posts.Post(c.Context(), id) // an import may be too new for the read model
+	return post.AutoLockAt(days), domain.Wrap("gateway.autoLockAt", err)
+}
+
+// autoLockEpoch is part of the key of cached lists. It changes with the setting, and every minute while that is on.
+type autoLockEpoch struct {
+	days   int
+	minute int64
+}
+
+func autoLockEpochOf(c *edge.Call) (e autoLockEpoch) {
+	if e.days = c.AutoLockDays(c.Slug()); e.days > 0 {
+		e.minute = c.At.Unix() / 60
+	}
+	return e
+}
+
+// editComment edits a comment on the post in the path. The comments shard checks the lock.
+func (g *Handlers) editComment(c *edge.Call, cmd domain.EditComment) (change domain.CommentChange, err error) {
+	post, err := c.ID("post")
+	if err == nil {
+		cmd.AutoLockAt, err = g.autoLockAt(c, post)
+	}
+	if err != nil {
+		return change, err
+	}
+	return g.Services.Comments.EditComment(c.Context(), cmd)
+}
+
+// editPost edits a post, unless a member does so in a locked thread. It reads the lock from the comments shard's
+// leader, so no edit that starts after the lock was acknowledged gets through.
+func (g *Handlers) editPost(c *edge.Call, cmd domain.EditPost) (domain.PostChange, error) {
+	if !cmd.By.Moderates(c.Slug()) {
+		state, err := g.itemState(c.Context(), c, cmd.ID, cmd.ID)
+		if err == nil && (state.Thread.Lock == domain.LockManual || c.AutoLockDays(c.Slug()) > 0) {
+			var post domain.Post
+			if post, err = g.Post(c, cmd.ID); err == nil { // a hidden post must not reveal its lock
+				post.Lock = state.Thread.Lock
+				c.ApplyAutoLock(&post)
+				err = post.Lock.Err()
+			}
+		}
+		if err != nil {
+			return domain.PostChange{}, err
+		}
+	}
+	return g.Services.Posts.EditPost(c.Context(), cmd)
+}
