@@ -110,7 +110,9 @@ func (w *world) as(op *openapi.Operation) *client {
 		w.m.judge(w.comment, domain.Rejected, "No.")
 	case "undoDecision":
 		w.mod.do("POST", w.real.Replace("/api/tickets/"+exampleTicket+"/decide"), `{"outcome":"reject"}`).want(200)
-	case "addNote":
+	case "getProfile":
+		w.author.do("PUT", "/api/users/me/handle", `{"handle":"ann"}`).want(200)
+	case "addNote", "muteUser":
 		return w.mod
 	case "judgeText", "judgeTexts", "getSpace", "changeSpace", "listSpaceMembers", "setSpaceMember", "removeSpaceMember",
 		"leaveSpace", "listPresets", "applyPreset":

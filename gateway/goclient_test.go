@@ -89,6 +89,7 @@ func TestGoClient(t *testing.T) {
 	w.useAccount(ann)
 	ann.useItems()
 	w.useLikesAndLocks(w.programOf(t, r, w.mod))
+	ann.useProfiles(w.mod.user)
 	ann.useRemoval(w.programOf(t, r, w.mod))
 	w.useTickets(w.programOf(t, r, w.author), w.programOf(t, r, w.mod))
 	w.useOperation(w.programOf(t, r, w.op))

@@ -92,9 +92,11 @@ func newMemory() *memory {
 
 func (m *memory) services() edge.Services {
 	m.forum.m = m
+	profiles := memoryProfiles{m, map[domain.ID]domain.Mutes{}}
 	return edge.Services{Users: m, Posts: m, Comments: m, Moderation: m, Tickets: m, Plugins: m, Query: m, Mail: m.mailer,
 		Forum: &m.forum, ReadMarkers: &m.forum,
 		Previews: m, ThreadState: memoryThreadState{}, SpamTrainer: memoryTrainer{}, Models: &m.models,
+		Profiles: profiles, ProfileEdits: profiles,
 		Cluster: m, Backtests: &m.backtests, Scorer: m.scorer, Suggestions: &m.suggested, Spaces: &m.spaces,
 		Programs: &m.programs, Apps: &m.programs, RuleEditor: &memoryEditor{m: m}, Site: &m.site, Webhooks: &m.webhooks}
 }

@@ -48,6 +48,10 @@ func (g *Gateway) pageRoutes(moduleSize int) []edge.Route {
 
 		{Method: "GET", Pattern: "/account", Access: edge.User, Handler: g.account.AccountPage},
 		{Method: "POST", Pattern: "/account/name", Access: edge.User, Speaks: true, Limit: edge.TextLimit, Handler: g.account.NameForm},
+		{Method: "POST", Pattern: "/account/handle", Access: edge.User, Speaks: true, Limit: edge.TextLimit,
+			Handler: g.account.HandleForm},
+		{Method: "POST", Pattern: "/account/mutes", Access: edge.User, Limit: edge.TextLimit, Handler: g.account.MuteForm},
+		{Method: "GET", Pattern: "/u/{handle}", Access: edge.Anyone, Handler: g.people.ProfilePage},
 		{Method: "POST", Pattern: "/account/email", Access: edge.User, Class: edge.Resets, Limit: edge.TextLimit, Handler: g.account.MoveForm},
 		{Method: "GET", Pattern: "/address", Access: edge.Anyone, Pre: true, Handler: g.account.MovePage},
 		{Method: "POST", Pattern: "/address", Access: edge.Anyone, Pre: true, Class: edge.Auth, Limit: edge.TextLimit, Handler: g.account.ConfirmMoveForm},

@@ -29,6 +29,16 @@ func (g *Gateway) routes(moduleSize int) []edge.Route {
 		{Method: "POST", Pattern: "/api/users/email/undo", Access: edge.Open, Class: edge.Auth, Limit: edge.TextLimit, Handler: g.account.RestoreEmail},
 		{Method: "GET", Pattern: "/api/users/names", Access: edge.User, Copy: true, Handler: g.account.Authors},
 		{Method: "GET", Pattern: "/api/users/me/export", Access: edge.User, Handler: g.own.ExportMe, Timeout: edge.ImportExpiry},
+		{Method: "PUT", Pattern: "/api/users/me/handle", Access: edge.User, Speaks: true, Limit: edge.TextLimit,
+			Handler: g.account.SetHandle},
+		{Method: "GET", Pattern: "/api/users/me/mutes", Access: edge.User, Copy: true, Handler: g.account.ListMutes},
+		{Method: "PUT", Pattern: "/api/users/me/mutes/{id}", Access: edge.User, Limit: edge.TextLimit,
+			Handler: g.account.Mute},
+		{Method: "DELETE", Pattern: "/api/users/me/mutes/{id}", Access: edge.User, Limit: edge.TextLimit,
+			Handler: g.account.Unmute},
+		{Method: "GET", Pattern: "/api/profiles/{handle}", Access: edge.Anyone, Copy: true, Handler: g.people.GetProfile},
+		{Method: "GET", Pattern: "/avatars/{file}", Access: edge.Open, Class: edge.Unlimited, Handler: g.web.Avatar,
+			Page: true},
 		{Method: "GET", Pattern: "/api/csrf", Access: edge.User, Handler: g.edge.CSRFToken},
 		{Method: "GET", Pattern: "/api/users/me/sessions", Access: edge.User, Handler: g.account.ListSessions},
 		{Method: "DELETE", Pattern: "/api/users/me/sessions", Access: edge.User, Limit: edge.TextLimit, Handler: g.account.EndSessions},
@@ -281,6 +291,7 @@ func (g *Gateway) routes(moduleSize int) []edge.Route {
 // what, whose signatures count, and the cluster.
 var scopes = map[domain.Scopes][]string{
 	domain.ScopeRead: {
+		"GET /api/profiles/{handle}",
 		"GET /api/users/me", "GET /api/users/names", "GET /api/users/me/posts", "GET /api/users/me/comments",
 		"GET /api/users/me/notices", "GET /api/posts", "GET /api/posts/{post}", "GET /api/posts/{post}/comments",
 		"GET /api/posts/{post}/comments/{comment}", "GET /api/feed", "GET /api/feed/{post}", "GET /api/search",

@@ -14,6 +14,8 @@ import (
 // entrance is what the pages for signing in and up show.
 type entrance struct {
 	Email, Name string
+	Handle      string
+	HasHandles  bool
 	Next        string      // where to go afterwards
 	Token       string      // of a link
 	Again       bool        // somebody who is signed in proves it once more
@@ -88,6 +90,7 @@ func (g *Handlers) SignUpPage(c *edge.Call) error {
 }
 
 func (g *Handlers) showSignUp(c *edge.Call, status int, in entrance, f *web.Faults) error {
+	in.HasHandles = g.HasProfiles()
 	return g.Render(c, status, "signup.html", web.View{Title: "Create an account", Tab: "signup", Here: in.Next,
 		Faults: f, Data: &in})
 }
@@ -99,6 +102,7 @@ func (g *Handlers) SignUpForm(c *edge.Call) error {
 	}
 	in := entrance{Email: f.Get("email"), Name: f.Get("name"), Next: g.SafeNext(f.Get("next"))}
 	account := newAccount{credentials: credentials{Email: in.Email, Password: f.Get("password")}, Name: in.Name}
+	in.Handle, account.Handle = f.Get("handle"), typedHandle(f)
 	u, err := g.register(c, account)
 	if err != nil {
 		return g.ShowAgain(c, err, func(status int, f *web.Faults) error { return g.showSignUp(c, status, in, f) })
@@ -256,18 +260,33 @@ type accountView struct {
 	Renamed    bool // by a moderator
 	// HasPassword is false for an account that signs in only through an app.
 	HasPassword bool
+
+	HasProfiles bool
+	Handle      string
+	TypedHandle string // in a form that was refused
+	Muted       []domain.Author
 }
 
 func (g *Handlers) AccountPage(c *edge.Call) error {
+	if err := c.AwaitPosition(); err != nil {
+		return err
+	}
 	return g.showAccount(c, http.StatusOK, c.Who.Name, nil)
 }
 
 func (g *Handlers) showAccount(c *edge.Call, status int, name string, f *web.Faults) error {
-	sessions, err := g.SessionsOf(c)
-	if err != nil {
+	return g.renderAccount(c, status, accountView{Name: name}, f)
+}
+
+// renderAccount completes a view that has the values of the forms.
+func (g *Handlers) renderAccount(c *edge.Call, status int, out accountView, f *web.Faults) (err error) {
+	if out.Sessions, err = g.SessionsOf(c); err != nil {
 		return err
 	}
-	out := accountView{Email: c.Who.Email, Name: name, Verified: c.Who.Verified, CanMail: g.CanMail(), Since: c.Who.User.Time(), Sessions: sessions}
+	if out.Muted, err = g.MutedAuthors(c); err != nil {
+		return err
+	}
+	out.Email, out.Verified, out.CanMail, out.Since = c.Who.Email, c.Who.Verified, g.CanMail(), c.Who.User.Time()
 	u, err := g.Services.Users.User(c.Context(), c.Who.User)
 	if err != nil {
 		return domain.Wrap("gateway.showAccount", err)
@@ -279,6 +298,7 @@ func (g *Handlers) showAccount(c *edge.Call, status int, name string, f *web.Fau
 	if out.HasPassword = known.PasswordHash != ""; !out.HasPassword && !HasMailbox(out.Email) {
 		out.Email, out.CanMail = "", false
 	}
+	out.HasProfiles, out.Handle = g.HasProfiles(), u.Handle
 	out.WantedName, out.Renamed, out.Suspension = u.Wish.Name, u.Renamed, SuspensionOf(&u, c.At)
 	return g.Render(c, status, "account.html", web.View{Title: "Your account", Tab: "dashboard", Faults: f, Data: &out})
 }

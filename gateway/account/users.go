@@ -42,6 +42,7 @@ type credentials struct {
 type newAccount struct {
 	credentials `json:",inline"`
 	Name        string `json:"name"`
+	Handle      string `json:"handle"`
 	Tokens      bool   `json:"tokens"` // for a program: no cookie is set
 }
 
@@ -105,6 +106,7 @@ func (g *Handlers) register(c *edge.Call, in newAccount) (domain.User, error) {
 	}
 	u, err := g.Services.Users.SignUp(c.Context(), domain.SignUp{
 		Meta: meta, ID: id, Email: email, Name: name, PasswordHash: hash, Roles: domain.RoleUser, Discreet: g.Config.SignUpStrict,
+		Handle: in.Handle,
 	})
 	if domain.KindOf(err) == domain.Conflict {
 		return domain.User{}, domain.CodeTaken.Field("email", "This email address is already in use.")
@@ -162,6 +164,14 @@ func (g *Handlers) checkSignUp(c *edge.Call, in newAccount, roles domain.Roles) 
 	add(g.Passwords.check("password", in.Password, normal, in.Name, g.Site().Name))
 	if in.Name != "" {
 		if err := g.checkName(c.Context(), domain.ID{}, roles, in.Name); domain.KindOf(err) == domain.Invalid {
+			add(err)
+		} else if err != nil {
+			return "", err
+		}
+	}
+	if in.Handle != "" {
+		account := domain.User{ID: domain.NewID(0, c.At, edge.Entropy()), Roles: roles}
+		if err := g.checkHandle(c, account, in.Handle); domain.KindOf(err) == domain.Invalid {
 			add(err)
 		} else if err != nil {
 			return "", err

@@ -20,6 +20,7 @@ type exported struct {
 	Messages   []exportedMessage `json:"messages,omitempty"`
 
 	ReadMarkers []domain.ThreadRead `json:"readMarkers,omitempty"`
+	Muted       []domain.Author     `json:"muted,omitempty"`
 	// Spaces has their role in each that they are a member of, by its slug.
 	Spaces map[string]string `json:"spaces,omitempty"`
 	// Posts and Comments are in every status, newest first; what was deleted is not kept.
@@ -61,6 +62,9 @@ func (g *Handlers) export(c *edge.Call) (*exported, error) {
 	}
 	if out.ReadMarkers, err = g.Services.Forum.ReadMarkers(c.Context(), u.ID); err != nil {
 		return nil, domain.Wrap(op, err)
+	}
+	if out.Muted, err = g.account.MutedAuthors(c); err != nil {
+		return nil, err
 	}
 	memberships, err := c.Memberships()
 	if err != nil {

@@ -1,6 +1,10 @@
 package edge
 
-import "ticketing/domain"
+import (
+	"slices"
+
+	"ticketing/domain"
+)
 
 // Byline returns the caller as the author of new content, for the response. Commands take [Call.Author].
 func (c *Call) Byline() domain.Author {
@@ -63,4 +67,23 @@ func (c *Call) CanSeeProfile(u *domain.User) (bool, error) {
 	// With strict sign-up, the profile of an unverified account would reveal that its email address was free.
 	hidden := activity.Elsewhere || len(memberships) > 0 || g.Config.SignUpStrict && !u.Verified
 	return err == nil && !hidden, err
+}
+
+// RequireProfile returns the error of an unknown account unless the caller may see this one.
+func (c *Call) RequireProfile(u *domain.User) error {
+	visible, err := c.CanSeeProfile(u)
+	if err == nil && !visible {
+		return domain.Errorf(domain.NotFound, "User not found.")
+	}
+	return err
+}
+
+// ModeratedSpaces returns the spaces that a user moderates, among those that the caller may read.
+func (c *Call) ModeratedSpaces(user domain.ID) ([]domain.Space, error) {
+	roles, err := c.Edge.membershipsOf(c.Context(), &Identity{User: user})
+	if err != nil || len(roles) == 0 {
+		return nil, err
+	}
+	spaces, err := c.Spaces()
+	return slices.DeleteFunc(spaces, func(s domain.Space) bool { return !roles[s.Slug].Moderates() }), err
 }

@@ -45,7 +45,7 @@ func (g *Edge) isPage(path string) bool {
 
 // IsTarget reports whether a browser may be sent to a route's page: a page to read, that is no part of signing in.
 func IsTarget(rt *Route) bool {
-	return rt.Page && rt.Method == fasthttp.MethodGet && !rt.Pre && !strings.HasPrefix(rt.Pattern, "/assets/")
+	return rt.Page && rt.Method == fasthttp.MethodGet && !rt.Pre && !strings.HasSuffix(rt.Pattern, "/{file}")
 }
 
 // matches reports whether a path fits a route's pattern, in which a segment in braces stands for any.

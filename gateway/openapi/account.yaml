@@ -363,6 +363,9 @@ components:
               postId: {$ref: '#/components/schemas/Id'}
               commentId: {$ref: '#/components/schemas/Id'}
               createdAt: {$ref: '#/components/schemas/Time'}
+        muted:
+          type: array
+          items: {$ref: '#/components/schemas/Author'}
         messages:
           type: array
           description: Your messages in the exported tickets, excluding each ticket's opening message.

@@ -43,6 +43,7 @@ paths:
               example: {message: Check your email. We sent a link to this address.}
         '400': {$ref: '#/components/responses/BadRequest'}
         '403': {$ref: '#/components/responses/Forbidden'}
+        '409': {$ref: '#/components/responses/Conflict'}
         '413': {$ref: '#/components/responses/TooLarge'}
         '415': {$ref: '#/components/responses/UnsupportedMedia'}
         '422': {$ref: '#/components/responses/KeyReused'}
@@ -548,6 +549,7 @@ components:
           maxLength: 256
           description: Can contain any characters. Commonly used passwords are rejected.
         name: {type: [string, 'null'], maxLength: 60, description: 'The public display name. If omitted, the server generates a name.'}
+        handle: {type: [string, 'null'], maxLength: 30, description: 'The handle. If omitted, the server derives one from the name.'}
         tokens: {type: [boolean, 'null'], description: Set to true to receive tokens in the response instead of a session cookie. Intended for API clients.}
     Credentials:
       type: object

@@ -1,5 +1,5 @@
 // Package people handles user administration for moderators and operators: finding users, reviewing their content and
-// its decisions, suspensions, names, roles and password recovery.
+// its decisions, suspensions, names, roles and password recovery. It also serves public profiles.
 package people
 
 import (

@@ -32,6 +32,9 @@ var notices = map[string]string{
 	"ended-all":  "You are signed out everywhere.",
 	"password":   "Your password was changed. You are signed out everywhere else.",
 	"name":       "Your name was changed.",
+	"handle":     "Your handle was changed.",
+	"muted":      "The user is muted.",
+	"unmuted":    "The user is no longer muted.",
 	"name-waits": "Your new name is held for review. You keep your current name until it is approved.",
 	"moving": "We sent a confirmation link to your new email address. Your current address stays in use " +
 		"until you open the link.",

@@ -32,6 +32,7 @@ func tour(w *world) []visitor {
 			{"delete-comment", "/posts/" + w.post + "/comments/" + w.own + "/delete"},
 			{"dashboard", "/dashboard"}, {"my-posts", "/dashboard/posts"}, {"my-comments", "/dashboard/comments"},
 			{"notices", "/dashboard/notices"}, {"account", "/account"},
+			{"profile", "/u/mira"},
 			{"tickets", "/tickets"}, {"ticket", "/tickets/" + w.help}, {"ask", "/ask"},
 			{"report-person", "/people/" + w.person + "/report"}, {"report", "/report?post=" + w.post},
 			{"appeal", "/appeal?post=" + w.spam}, {"forbidden", "/queue"}}},

@@ -1,0 +1,50 @@
+package client
+
+import (
+	"context"
+	"net/http"
+	"net/url"
+
+	"ticketing/api"
+	"ticketing/domain"
+)
+
+// Profile is a user's public page.
+type Profile = api.Profile
+
+// Profile returns the profile of a handle. It is NotFound if the account is hidden from the caller.
+func (c *Client) Profile(ctx context.Context, handle string) (p Profile, err error) {
+	_, err = c.get(ctx, "/api/profiles/"+url.PathEscape(handle), nil, &p)
+	return p, err
+}
+
+// SignUpWithHandle is [Client.SignUp] with a chosen handle instead of one derived from the name.
+func (c *Client) SignUpWithHandle(ctx context.Context, email, password, name, handle string) (User, error) {
+	in := map[string]string{"email": email, "password": password, "name": name, "handle": handle}
+	return c.user(ctx, request{method: http.MethodPost, path: "/api/users/signup", keyed: true, anonymous: true}, in)
+}
+
+// SetHandle changes the user's handle.
+func (c *Client) SetHandle(ctx context.Context, handle string) (User, error) {
+	r := request{method: http.MethodPut, path: "/api/users/me/handle", keyed: true}
+	return c.user(ctx, r, api.HandleChange{Handle: handle})
+}
+
+// Mutes lists the accounts that the user has muted, oldest first.
+func (c *Client) Mutes(ctx context.Context) ([]domain.Author, error) {
+	l, err := list[domain.Author](ctx, c, "/api/users/me/mutes", nil, Page{})
+	return l.Items, err
+}
+
+// Mute collapses an account's comments for the user, and stops the notifications that they cause.
+func (c *Client) Mute(ctx context.Context, user domain.ID) error {
+	_, err := c.call(ctx, request{method: http.MethodPut, path: "/api/users/me/mutes/" + user.String(), keyed: true}, nil)
+	return err
+}
+
+// Unmute reverses [Client.Mute].
+func (c *Client) Unmute(ctx context.Context, user domain.ID) error {
+	r := request{method: http.MethodDelete, path: "/api/users/me/mutes/" + user.String(), keyed: true}
+	_, err := c.call(ctx, r, nil)
+	return err
+}

@@ -1,0 +1,76 @@
+package gateway
+
+import (
+	"context"
+	"slices"
+	"strings"
+
+	"ticketing/domain"
+	"ticketing/gateway/edge"
+)
+
+// memoryProfiles stores handles and mutes without checking them. The tests in gateway/account use the real services.
+type memoryProfiles struct {
+	m     *memory
+	muted map[domain.ID]domain.Mutes
+}
+
+func (p memoryProfiles) SetHandle(_ context.Context, c domain.SetHandle) (domain.User, domain.Position, error) {
+	u, err := once(p.m, c.Meta, func() (domain.User, error) {
+		u := p.m.users[c.User]
+		u.Handle = c.Handle
+		p.m.users[u.ID] = u
+		return u, nil
+	})
+	return u, domain.Position{Service: "users", Epoch: 1, Seq: 1}, err
+}
+
+func (p memoryProfiles) SetMute(_ context.Context, c domain.SetMute) (domain.Position, error) {
+	return once(p.m, c.Meta, func() (domain.Position, error) {
+		list := slices.DeleteFunc(slices.Clone(p.muted[c.User]), func(id domain.ID) bool { return id == c.Target })
+		if c.Muted {
+			list = append(list, c.Target)
+		}
+		p.muted[c.User] = list
+		return domain.Position{Service: "users", Epoch: 1, Seq: 1}, nil
+	})
+}
+
+func (p memoryProfiles) Mutes(_ context.Context, user domain.ID) (domain.Mutes, error) {
+	p.m.mu.Lock()
+	defer p.m.mu.Unlock()
+	return p.muted[user], nil
+}
+
+func (p memoryProfiles) UsersByHandlePrefix(_ context.Context, prefix string, limit int) (all []domain.User, _ error) {
+	p.m.mu.Lock()
+	defer p.m.mu.Unlock()
+	for _, u := range p.m.users {
+		if u.Handle != "" && strings.HasPrefix(u.Handle, prefix) && len(all) < limit {
+			all = append(all, u)
+		}
+	}
+	return all, nil
+}
+
+func (p memoryProfiles) UserByHandle(ctx context.Context, handle string) (domain.User, error) {
+	if found, _ := p.UsersByHandlePrefix(ctx, handle, 1); len(found) > 0 && found[0].Handle == handle {
+		return found[0], nil
+	}
+	return domain.User{}, edge.NotFound()
+}
+
+func (memoryProfiles) Activity(context.Context, domain.ID, func(string) bool, int) (domain.Activity, error) {
+	return domain.Activity{}, nil
+}
+
+func (p *goProgram) useProfiles(other domain.ID) {
+	_, handleErr := p.SetHandle(p.ctx, "ann_lee")
+	profile, profileErr := p.Profile(p.ctx, "ann_lee")
+	muteErr := p.Mute(p.ctx, other)
+	muted, listErr := p.Mutes(p.ctx)
+	p.ok(handleErr, profileErr, muteErr, listErr, p.Unmute(p.ctx, other))
+	if profile.Handle != "ann_lee" || len(muted) != 1 || muted[0].ID != other {
+		p.t.Errorf("%+v, %+v", profile, muted)
+	}
+}

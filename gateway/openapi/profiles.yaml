@@ -1,0 +1,218 @@
+paths:
+  /api/profiles/{handle}:
+    get:
+      operationId: getProfile
+      tags: [Reading]
+      summary: Get a profile
+      description: |
+        Returns a user's public profile with their newest content. The content and the counts cover only what is
+        published in spaces that you can read. An account that exists only in other spaces is not found.
+      security: [{}, {bearer: []}, {session: []}]
+      x-key-scope: read
+      parameters:
+        - name: handle
+          in: path
+          required: true
+          description: The user's handle, in any case.
+          schema: {$ref: '#/components/schemas/Handle'}
+          example: ann
+        - {$ref: '#/components/parameters/Position'}
+        - {$ref: '#/components/parameters/AllowStale'}
+      responses:
+        '200':
+          description: The profile.
+          headers:
+            X-Request-Id: {$ref: '#/components/headers/RequestId'}
+            Stale: {$ref: '#/components/headers/Stale'}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/UserProfile'}
+              example:
+                id: 0d8g38g88vz00mpm4aw6ne0za4
+                name: Ann
+                handle: ann
+                avatar: /avatars/0d8g38g88vz00mpm4aw6ne0za4.svg?name=A
+                createdAt: '2026-11-23T12:00:00Z'
+                postCount: 0
+                commentCount: 0
+                recent: []
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '429': {$ref: '#/components/responses/RateLimited'}
+        '500': {$ref: '#/components/responses/InternalError'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Protocol'}
+  /api/users/me/handle:
+    put:
+      operationId: setHandle
+      tags: [Account]
+      summary: Change your handle
+      description: |
+        A handle that looks like another user's counts as taken. You can change yours three times in 30 days, and the
+        old one stays reserved for you for 30 days. Requires cluster format 6.
+      security: [{bearer: []}, {session: [], csrf: []}]
+      x-body-limit: 262144
+      parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/HandleChange'}
+            example: {handle: ann_lee}
+      responses:
+        '200':
+          description: The updated account.
+          headers:
+            X-Request-Id: {$ref: '#/components/headers/RequestId'}
+            Position: {$ref: '#/components/headers/Position'}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/User'}
+              example:
+                id: 0d8g38g88vz00mpm4aw6ne0za4
+                email: ann@example.org
+                name: Ann
+                handle: ann_lee
+                roles: [user]
+                createdAt: '2026-11-23T12:00:00Z'
+                verified: true
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/UnsupportedMedia'}
+        '422': {$ref: '#/components/responses/KeyReused'}
+        '429': {$ref: '#/components/responses/RateLimited'}
+        '500': {$ref: '#/components/responses/InternalError'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Protocol'}
+  /api/users/me/mutes:
+    get:
+      operationId: listMutes
+      tags: [Account]
+      summary: List muted users
+      description: Returns all users that you have muted, oldest first. Nobody else can see this list.
+      security: [{bearer: []}, {session: []}]
+      parameters:
+        - {$ref: '#/components/parameters/Position'}
+        - {$ref: '#/components/parameters/AllowStale'}
+      responses:
+        '200':
+          description: The muted users.
+          headers:
+            X-Request-Id: {$ref: '#/components/headers/RequestId'}
+            Stale: {$ref: '#/components/headers/Stale'}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/MuteList'}
+              example: {items: [{id: 0d8g38g88vz00mpm4aw6ne0za4, name: Ann, handle: ann}]}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '429': {$ref: '#/components/responses/RateLimited'}
+        '500': {$ref: '#/components/responses/InternalError'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Protocol'}
+  /api/users/me/mutes/{id}:
+    put:
+      operationId: muteUser
+      tags: [Account]
+      summary: Mute a user
+      description: |
+        Pages collapse the user's comments, and their replies and mentions no longer notify you. Moderation notices are
+        not affected. You can mute up to 200 users. Requires cluster format 6.
+      security: [{bearer: []}, {session: [], csrf: []}]
+      x-body-limit: 262144
+      parameters:
+        - {$ref: '#/components/parameters/MutedUser'}
+        - {$ref: '#/components/parameters/IdempotencyKey'}
+      responses:
+        '204':
+          description: The user is muted.
+          headers:
+            X-Request-Id: {$ref: '#/components/headers/RequestId'}
+            Position: {$ref: '#/components/headers/Position'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '422': {$ref: '#/components/responses/KeyReused'}
+        '429': {$ref: '#/components/responses/RateLimited'}
+        '500': {$ref: '#/components/responses/InternalError'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Protocol'}
+    delete:
+      operationId: unmuteUser
+      tags: [Account]
+      summary: Unmute a user
+      description: Succeeds even if the user was not muted.
+      security: [{bearer: []}, {session: [], csrf: []}]
+      x-body-limit: 262144
+      parameters:
+        - {$ref: '#/components/parameters/MutedUser'}
+        - {$ref: '#/components/parameters/IdempotencyKey'}
+      responses:
+        '204':
+          description: The user is not muted.
+          headers:
+            X-Request-Id: {$ref: '#/components/headers/RequestId'}
+            Position: {$ref: '#/components/headers/Position'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '422': {$ref: '#/components/responses/KeyReused'}
+        '429': {$ref: '#/components/responses/RateLimited'}
+        '500': {$ref: '#/components/responses/InternalError'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Protocol'}
+components:
+  parameters:
+    MutedUser:
+      name: id
+      in: path
+      required: true
+      description: The ID of the user to mute or unmute.
+      schema: {$ref: '#/components/schemas/Id'}
+      example: 0d8g38g88vz00mpm4aw6ne0za4
+  schemas:
+    HandleChange:
+      type: object
+      additionalProperties: false
+      required: [handle]
+      properties:
+        handle: {$ref: '#/components/schemas/Handle'}
+    MuteList:
+      type: object
+      required: [items]
+      properties:
+        items:
+          type: array
+          items: {$ref: '#/components/schemas/Author'}
+    UserProfile:
+      type: object
+      required: [id, name, handle, avatar, createdAt, postCount, commentCount, recent]
+      properties:
+        id: {$ref: '#/components/schemas/Id'}
+        name: {type: string}
+        handle: {$ref: '#/components/schemas/Handle'}
+        avatar: {type: string, description: The path of an SVG image that any origin may load.}
+        createdAt: {$ref: '#/components/schemas/Time'}
+        moderator: {type: boolean, description: Whether the user moderates the whole server.}
+        moderatedSpaces:
+          type: array
+          description: The slugs of the spaces that the user moderates and you can read.
+          items: {type: string}
+        muted: {type: boolean, description: Whether you have muted the user.}
+        postCount: {type: integer}
+        commentCount: {type: integer}
+        truncated: {type: boolean, description: 'Whether a count stopped at its limit of 1,000.'}
+        recent:
+          type: array
+          description: The 20 newest posts and comments.
+          items: {$ref: '#/components/schemas/Hit'}

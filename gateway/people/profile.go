@@ -1,0 +1,86 @@
+package people
+
+import (
+	"net/http"
+
+	"ticketing/api"
+	"ticketing/domain"
+	"ticketing/gateway/edge"
+	"ticketing/gateway/web"
+)
+
+// profile is an account as the caller may see it.
+type profile struct {
+	api.Profile
+	Spaces   []domain.Space // that the user moderates
+	Activity []domain.ActivityItem
+}
+
+// readProfile reads the profile of the handle in the path.
+func (g *Handlers) readProfile(c *edge.Call) (p profile, err error) {
+	if err := c.AwaitPosition(); err != nil {
+		return p, err
+	}
+	u, err := g.visibleUser(c)
+	if err != nil {
+		return p, err
+	}
+	activity, err := g.Services.Profiles.Activity(c.Context(), u.ID, c.SpaceReader(), domain.MaxHistory)
+	if err != nil {
+		return p, err
+	}
+	muted, err := c.Mutes()
+	if err != nil {
+		return p, err
+	}
+	p.Activity = activity.Recent
+	p.Profile = api.Profile{ID: u.ID, Name: u.Name, Handle: u.Handle, Avatar: web.AvatarURL(u.ID, u.Name),
+		CreatedAt: u.CreatedAt.UTC(), Moderator: u.Roles.Moderates(), Muted: muted.Has(u.ID),
+		PostCount: activity.Posts, CommentCount: activity.Comments, Truncated: activity.Truncated}
+	p.Spaces, err = c.ModeratedSpaces(u.ID)
+	return p, err
+}
+
+func (g *Handlers) visibleUser(c *edge.Call) (domain.User, error) {
+	handle, _ := c.UserValue("handle").(string)
+	if !g.HasProfiles() || domain.CheckHandle(handle) != nil {
+		return domain.User{}, edge.NotFound()
+	}
+	u, err := g.Services.Profiles.UserByHandle(c.Context(), handle)
+	if err != nil {
+		return u, err
+	}
+	return u, c.RequireProfile(&u)
+}
+
+// GetProfile returns a user's profile.
+func (g *Handlers) GetProfile(c *edge.Call) error {
+	p, err := g.readProfile(c)
+	if err != nil {
+		return err
+	}
+	for _, s := range p.Spaces {
+		p.ModeratedSpaces = append(p.ModeratedSpaces, s.Slug)
+	}
+	for _, item := range p.Activity {
+		hit := domain.SearchHit{Comment: item.Comment}
+		if item.Comment == nil {
+			hit.Post = item.Post
+		}
+		p.Recent = append(p.Recent, edge.HitOf(hit))
+	}
+	return c.Reply(200, &p.Profile)
+}
+
+// ProfilePage shows a user's profile.
+func (g *Handlers) ProfilePage(c *edge.Call) error {
+	p, err := g.readProfile(c)
+	if err != nil {
+		return err
+	}
+	if len(p.Activity) == 0 { // otherwise signing up would be enough to get a name into search engines
+		c.Response.Header.Set("X-Robots-Tag", "noindex")
+	}
+	return g.Render(c, http.StatusOK, "profile.html", web.View{Title: p.Name, Quoted: true, Data: &p,
+		Assets: []string{"profile.css"}})
+}
