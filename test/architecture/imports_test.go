@@ -77,7 +77,7 @@ var arrows = map[string][]string{
 	"gateway/builder":      handlers("internal/conditions", "internal/text/lists"),
 	"gateway/cluster":      handlers(),
 	"gateway/content":      handlers("internal/text/hypertext", "internal/text/locale", "internal/text/markdown"),
-	"gateway/dashboard":    handlers("gateway/account", "gateway/tickets", "internal/text/markdown"),
+	"gateway/dashboard":    handlers("gateway/account", "gateway/notifications", "gateway/tickets", "internal/text/markdown"),
 	"gateway/editor":       handlers("gateway/rules"),
 	"gateway/integrations": handlers("gateway/account"),
 	"gateway/models":       handlers(),
@@ -90,6 +90,8 @@ var arrows = map[string][]string{
 	"gateway/statistics": handlers("internal/textfile"),
 	"gateway/tickets":    handlers("gateway/content", "internal/conditions", "internal/text/markdown"),
 	"gateway/webhooks":   handlers(),
+
+	"gateway/notifications": handlers("gateway/account", "gateway/translation", "internal/text/markdown"),
 
 	// The composition root, and its jobs, which do not import it.
 	"node": {"domain", "config", "runtime", "actors", "plugins", "gateway", "internal/mail", "internal/pemfile",
