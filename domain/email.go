@@ -18,6 +18,9 @@ type Mail struct {
 	Change int  `cbor:"10,keyasint"` // 1, 2, 3…: how often what is stored of it has changed
 	// Language is that of whoever asked for it, a BCP 47 tag; empty: not known, as when others have acted.
 	Language string `cbor:"11,keyasint,omitempty"`
+	// Notifications are the contents of a [NotificationMail] or a [DigestMail]. Truncated means that more did not fit.
+	Notifications []EmailNotification `cbor:"26,keyasint,omitempty"`
+	Truncated     bool                `cbor:"27,keyasint,omitempty"`
 }
 
 // KeepMail stores how it stands with a mail that waits, or that it is done with. It is Conflict unless Mail.Change

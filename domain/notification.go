@@ -19,15 +19,23 @@ const (
 	NoticeAnswered                       // a moderator answered their ticket
 	NoticeDecided                        // a ticket of theirs was closed
 	NoticeEdited                         // a moderator has changed an item of theirs
+	NoticeMention                        // a post or comment mentions them
+	NoticeThread                         // a thread that they follow has new comments
 )
 
-var noticeKindNames = [...]string{"", "held", "rejected", "approved", "reply", "answered", "decided", "edited"}
+var noticeKindNames = [...]string{"", "held", "rejected", "approved", "reply", "answered", "decided", "edited",
+	"mention", "thread"}
 
 func (k NoticeKind) String() string {
 	if int(k) < len(noticeKindNames) {
 		return noticeKindNames[k]
 	}
 	return ""
+}
+
+// FromOthers reports whether the notification is about another user's post or comment.
+func (k NoticeKind) FromOthers() bool {
+	return k == NoticeReply || k == NoticeMention || k == NoticeThread
 }
 
 // MarshalText returns the kind's name.
@@ -42,6 +50,7 @@ type Notice struct {
 	Comment *Comment  // the comment that it is about; for a reply: the reply, as everybody sees it
 	Ticket  *Ticket
 	Read    bool
+	Title   string // of the thread, for another user's comment; empty unless the post is published
 }
 
 // NoticePage is a page of notices, newest first.
@@ -56,4 +65,43 @@ type ReadNotices struct {
 	Meta `cbor:"1,keyasint"`
 	User ID        `cbor:"2,keyasint"`
 	UpTo time.Time `cbor:"3,keyasint"`
+}
+
+// Outcome returns the notification that the item's author has about it, or 0.
+func (c Content) Outcome() NoticeKind {
+	switch {
+	case c.Deleted || c.ReviewedAt.IsZero():
+	case c.Status == Approved && c.Amendment != nil:
+		return NoticeEdited
+	case c.Status == Approved:
+		return NoticeApproved
+	case c.Status == Rejected:
+		return NoticeRejected
+	case c.Status == Held:
+		return NoticeHeld
+	}
+	return 0
+}
+
+// Notice returns the notification that [Ticket.NoticeRecipients] have about the ticket, and its time, or 0. The outcome
+// of an appeal reaches its author as [Content.Outcome].
+func (t Ticket) Notice() (NoticeKind, time.Time) {
+	switch {
+	case t.State == TicketClosed && (t.Kind == TicketReport || t.Kind == TicketSupport):
+		return NoticeDecided, t.ClosedAt
+	case t.State == TicketOpen && !t.AnsweredAt.IsZero():
+		return NoticeAnswered, t.AnsweredAt
+	}
+	return 0, time.Time{}
+}
+
+// NoticeRecipients returns the users who opened or joined the ticket, except the one who decided it.
+func (t Ticket) NoticeRecipients() map[ID]bool {
+	users := map[ID]bool{t.Opener: true}
+	for _, r := range t.Reporters {
+		users[r] = true
+	}
+	delete(users, ID{})
+	delete(users, t.DecidedBy)
+	return users
 }

@@ -1,10 +1,6 @@
 package query
 
 import (
-	"context"
-	"slices"
-	"time"
-
 	"github.com/cockroachdb/pebble/v2"
 
 	"ticketing/domain"
@@ -16,6 +12,8 @@ const (
 	classComment = 'c' // a comment of the user's
 	classReply   = 'r' // an answer to something of the user's
 	classTicket  = 't' // a ticket of the user's
+	classMention = 'm' // a post or comment that mentions the user
+	classThread  = 'f' // a comment in a followed thread; never stored
 )
 
 // trimEvery is how many notices are written to a user between two looks at how many there are.
@@ -114,32 +112,20 @@ func (c *change) trimNotices(b *pebble.Batch, user, subject domain.ID) error {
 // ticketNotice is when the people of a ticket are told of it, in ms; 0: never. An appeal's outcome reaches
 // its author with the item.
 func ticketNotice(t *domain.Ticket) int64 {
-	switch {
-	case t == nil:
-	case t.State == domain.TicketClosed && (t.Kind == domain.TicketReport || t.Kind == domain.TicketSupport):
-		return t.ClosedAt.UnixMilli()
-	case t.State == domain.TicketOpen && !t.AnsweredAt.IsZero():
-		return t.AnsweredAt.UnixMilli()
+	if t == nil {
+		return 0
+	}
+	if kind, at := t.Notice(); kind != 0 {
+		return at.UnixMilli()
 	}
 	return 0
 }
 
-// people are the users whom a ticket's outcome is news to.
-func people(t *domain.Ticket) map[domain.ID]bool {
-	users := map[domain.ID]bool{t.Opener: true}
-	for _, r := range t.Reporters {
-		users[r] = true
-	}
-	delete(users, domain.ID{})
-	delete(users, t.DecidedBy)
-	return users
-}
-
 // noticeTicket moves the notices of a ticket's people, of whom some may have come or gone.
 func (c *change) noticeTicket(b *pebble.Batch, s *ticketState) error {
-	was, is := map[domain.ID]bool{}, people(s.now)
+	was, is := map[domain.ID]bool{}, s.now.NoticeRecipients()
 	if s.before != nil {
-		was = people(s.before)
+		was = s.before.NoticeRecipients()
 	}
 	before, now := ticketNotice(s.before), ticketNotice(s.now)
 	move := func(user domain.ID) error {
@@ -201,131 +187,4 @@ func (p *Projection) mark(user domain.ID) (int64, error) {
 		return 0, errFormat
 	}
 	return readMS(v), nil
-}
-
-// Notices lists a user's notices since a time, newest first.
-func (p *Projection) Notices(ctx context.Context, user domain.ID, since time.Time,
-	pg domain.Page) (domain.NoticePage, error) {
-	return p.ReadableNotices(ctx, user, since, pg, func(string) bool { return true })
-}
-
-// ReadableNotices implements domain.QueryService.
-func (p *Projection) ReadableNotices(ctx context.Context, user domain.ID, since time.Time, pg domain.Page,
-	canRead func(space string) bool) (domain.NoticePage, error) {
-	const op = "query.Notices"
-	page := domain.NoticePage{Notices: []domain.Notice{}}
-	before, ok, err := parseAfter(listNotices, pg.After)
-	if err != nil {
-		return page, domain.Wrap(op, err)
-	}
-	read, err := p.mark(user)
-	if err != nil {
-		return page, domain.Wrap(op, err)
-	}
-	prefix := appendNoticeKey(nil, user, place{})[:17]
-	it, err := p.db.NewIter(&pebble.IterOptions{LowerBound: place{ms: since.UnixMilli()}.append(prefix),
-		UpperBound: after(prefix)})
-	if err != nil {
-		return page, domain.Wrap(op, err)
-	}
-	defer it.Close()
-	g, full := p.pager(pg), false
-	for n, valid := 0, it.Last(); valid && n < domain.MaxNotices; n, valid = n+1, it.Prev() {
-		at := lastPlace(it.Key())
-		unread, wanted := at.ms > read, !full && (!ok || before.newer(at))
-		if !unread && !wanted {
-			continue
-		}
-		notice, seen, err := p.resolve(at, it.Value())
-		if err != nil {
-			return page, domain.Wrap(op, err)
-		}
-		seen = seen && (notice.Kind != domain.NoticeReply || canRead(notice.Comment.Space))
-		if seen && unread {
-			page.Unread++
-		}
-		if wanted {
-			if wanted, full = g.take(at, seen); wanted {
-				notice.Read = !unread
-				page.Notices = append(page.Notices, notice)
-			}
-		}
-	}
-	page.Next = g.next(listNotices)
-	return page, domain.Wrap(op, it.Error())
-}
-
-// Unread counts the notices since a time that a user has not read: it looks at no others, as every page asks.
-func (p *Projection) Unread(ctx context.Context, user domain.ID, since time.Time) (n int, err error) {
-	const op = "query.Unread"
-	read, err := p.mark(user)
-	if err != nil {
-		return 0, domain.Wrap(op, err)
-	}
-	prefix := appendNoticeKey(nil, user, place{})[:17]
-	first := place{ms: max(read+1, since.UnixMilli())}
-	it, err := p.db.NewIter(&pebble.IterOptions{LowerBound: first.append(slices.Clone(prefix)), UpperBound: after(prefix)})
-	if err != nil {
-		return 0, domain.Wrap(op, err)
-	}
-	defer it.Close()
-	for valid := it.Last(); valid && n < domain.MaxNotices; valid = it.Prev() {
-		n++
-	}
-	return n, domain.Wrap(op, it.Error())
-}
-
-// resolve reads what a notice is about; ok is false if that has changed just now, so that there is nothing to tell.
-func (p *Projection) resolve(at place, v []byte) (n domain.Notice, ok bool, err error) {
-	if len(v) != 17 {
-		return n, false, errFormat
-	}
-	n.At = time.UnixMilli(at.ms).UTC()
-	post := domain.ID(v[1:])
-	switch v[0] {
-	case classPost:
-		have, err := p.post(at.id)
-		if err != nil || have == nil {
-			return n, false, err
-		}
-		item := *have
-		n.Post, n.Kind = &item, outcome(&item.Content)
-		return n, n.Kind != 0, p.byline(&item.Author, item.Space)
-	case classComment, classReply:
-		m, ok, err := p.comment(post, at.id)
-		if err != nil || !ok {
-			return n, false, err
-		}
-		if n.Kind = outcome(&m.Content); v[0] == classReply {
-			n.Kind = domain.NoticeReply
-			m, ok = m.Public()
-		}
-		n.Comment = &m
-		return n, ok && n.Kind != 0, p.byline(&m.Author, m.Space)
-	case classTicket:
-		n.Ticket = new(domain.Ticket)
-		ok, err := p.read(idKey(kindTicket, at.id), n.Ticket)
-		n.Kind = domain.NoticeAnswered
-		if n.Ticket.State == domain.TicketClosed {
-			n.Kind = domain.NoticeDecided
-		}
-		return n, ok, err
-	}
-	return n, false, errFormat
-}
-
-// outcome is what an item's author is told; 0: nothing.
-func outcome(c *domain.Content) domain.NoticeKind {
-	switch {
-	case c.Deleted || c.ReviewedAt.IsZero():
-	case c.Status == domain.Approved && c.Amendment != nil:
-		return domain.NoticeEdited
-	case c.Status == domain.Approved:
-		return domain.NoticeApproved
-	case c.Status == domain.Rejected:
-		return domain.NoticeRejected
-	case c.Status == domain.Held:
-		return domain.NoticeHeld
-	}
-	return 0
 }

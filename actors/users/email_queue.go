@@ -25,8 +25,14 @@ const (
 
 func mailKey(id domain.ID) shard.Key { return shard.KeyAt(tableMail, mailSlot, id[:]) }
 
-// Mailed reports whether a key is that of a mail that waits.
-func Mailed(k shard.Key) bool { return k.Table() == tableMail }
+// Mailed reports whether a key belongs to an email queue. A restore drops these keys.
+func Mailed(k shard.Key) bool {
+	switch k.Table() {
+	case tableMail, tableNotificationMail, tableDue, tableNotifiedUpTo:
+		return true
+	}
+	return false
+}
 
 type byTime struct {
 	At time.Time `cbor:"1,keyasint"`
@@ -38,14 +44,15 @@ func (s *service) keepMail(tx *shard.Tx, c *domain.KeepMail) (struct{}, error) {
 		return struct{}{}, err
 	}
 	var have domain.Mail
-	tx.Get(mailKey(c.Mail.ID), &have)
-	switch {
-	case c.Mail.Change != have.Change+1:
+	stored := tx.Get(queueKey(&c.Mail), &have)
+	if c.Mail.Change != have.Change+1 {
 		return struct{}{}, domain.Errorf(domain.Conflict, "Another node is handling this email.")
-	case c.Done:
-		tx.Delete(mailKey(c.Mail.ID))
-	default:
-		tx.Put(mailKey(c.Mail.ID), c.Mail)
+	}
+	if stored {
+		deleteMail(tx, &have)
+	}
+	if !c.Done {
+		putMail(tx, &c.Mail)
 	}
 	return struct{}{}, nil
 }

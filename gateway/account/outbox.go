@@ -49,6 +49,9 @@ type Outbox struct {
 	cancel context.CancelFunc
 	done   sync.WaitGroup
 
+	capacity int    // emails that this node holds at once, at most maxMails
+	onEmpty  func() // called with mu held when the last one is done; may be nil
+
 	mu       sync.Mutex
 	held     int // mails that are queued, being sent, or waiting here
 	waiting  int // of these: for another try
@@ -58,7 +61,7 @@ type Outbox struct {
 
 func newOutbox(log *slog.Logger, now func() time.Time) *Outbox {
 	return &Outbox{log: log, now: now, Delays: mailDelays, queue: make(chan *domain.Mail, maxMails),
-		look: make(chan struct{}, 1), idle: make(chan struct{})}
+		look: make(chan struct{}, 1), idle: make(chan struct{}), capacity: maxMails}
 }
 
 // start runs the workers until stop.
@@ -92,7 +95,7 @@ func (o *Outbox) add(m domain.Mail) {
 	o.keep(&m)
 	o.mu.Lock()
 	defer o.mu.Unlock()
-	if o.stopping || o.held >= maxMails {
+	if o.stopping || o.held >= o.capacity {
 		if m.Change == 0 {
 			o.lost(&m, "the email queue is full")
 		}
@@ -126,8 +129,16 @@ func (o *Outbox) change(m *domain.Mail, done bool) error {
 
 // lost says that somebody does not get a mail.
 func (o *Outbox) lost(m *domain.Mail, why string) {
-	o.log.Warn("email dropped", "mail", m.Kind, "account", o.name(m.To), "asked", m.ID.Time(), "tries", m.Tries,
+	o.log.Warn("email dropped", "mail", m.Kind, "account", o.recipient(m), "asked", m.ID.Time(), "tries", m.Tries,
 		"error", why)
+}
+
+// recipient identifies an email's recipient in the log. A notification has no address until it is sent.
+func (o *Outbox) recipient(m *domain.Mail) string {
+	if m.To == "" {
+		return m.User.String()
+	}
+	return o.name(m.To)
 }
 
 // errLeft says that another node takes care of a mail, or will.
@@ -147,7 +158,9 @@ func (o *Outbox) run(ctx context.Context, m *domain.Mail) {
 		time.AfterFunc(wait, func() { o.again(m) })
 		return
 	}
-	o.held--
+	if o.held--; o.held == 0 && o.onEmpty != nil {
+		o.onEmpty()
+	}
 	o.rest()
 }
 
@@ -187,7 +200,7 @@ func (o *Outbox) settle(m *domain.Mail, err error) (wait time.Duration) {
 	m.Tries++
 	switch {
 	case passing && m.Next.Before(m.Until):
-		o.log.Info("email delivery failed; will retry", "mail", m.Kind, "account", o.name(m.To), "in", wait.String(),
+		o.log.Info("email delivery failed; will retry", "mail", m.Kind, "account", o.recipient(m), "in", wait.String(),
 			"error", err.Error())
 		if m.Change == 0 {
 			return max(wait, 1)

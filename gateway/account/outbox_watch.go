@@ -70,7 +70,7 @@ func (o *Outbox) giveUp(m *domain.Mail) {
 func (o *Outbox) room() bool {
 	o.mu.Lock()
 	defer o.mu.Unlock()
-	if o.stopping || o.held >= maxMails {
+	if o.stopping || o.held >= o.capacity {
 		return false
 	}
 	o.held++

@@ -192,12 +192,14 @@ components:
       properties:
         kind:
           type: string
-          enum: [held, rejected, approved, edited, reply, answered, decided]
+          enum: [held, rejected, approved, edited, reply, mention, thread, answered, decided]
           description: |
-            The type of notification.
+            The type of notification. Clients should tolerate types that they do not know.
             * `held`, `rejected`, `approved`: the moderation outcome for your post or comment.
             * `edited`: a moderator edited your post or comment.
             * `reply`: someone replied to you.
+            * `mention`: a post or comment mentions you.
+            * `thread`: a thread that you follow has new comments. The subject is the newest one.
             * `answered`: a moderator replied to your ticket.
             * `decided`: your ticket was closed.
         at: {$ref: '#/components/schemas/Time'}
@@ -207,7 +209,8 @@ components:
         postId: {$ref: '#/components/schemas/Id', description: 'The ID of the post, if the subject is a comment.'}
         excerpt: {type: string}
         reason: {type: string}
-        by: {allOf: [{$ref: '#/components/schemas/Author'}], description: The author of the reply.}
+        by: {allOf: [{$ref: '#/components/schemas/Author'}], description: 'The author of the subject, for `reply`, `mention` and `thread`.'}
+        title: {type: string, description: 'The title of the thread, if the subject is a comment by another user.'}
         outcome: {$ref: '#/components/schemas/Outcome', description: 'The outcome, if the subject is a ticket.'}
         before: {$ref: '#/components/schemas/Words'}
     Words:

@@ -42,7 +42,7 @@ func (g *Web) unread(c *edge.Call) int {
 	return found.Unread
 }
 
-// NoticesOf lists the caller's notifications, without replies in spaces that the caller can no longer read.
+// NoticesOf lists the caller's notifications, without content in spaces that the caller cannot read.
 func (g *Web) NoticesOf(c *edge.Call, p domain.Page) (domain.NoticePage, error) {
 	readable := map[string]bool{}
 	found, err := g.Services.Query.ReadableNotices(c.Context(), c.Who.User, c.At.Add(-domain.NoticeAge), p,
@@ -54,6 +54,19 @@ func (g *Web) NoticesOf(c *edge.Call, p domain.Page) (domain.NoticePage, error) 
 			return readable[space]
 		})
 	return found, domain.Wrap("gateway.NoticesOf", err)
+}
+
+// NoticeText returns the headline of a notification, in English.
+func NoticeText(n domain.Notice) string { return noticeWord(n) }
+
+// noticeAuthor returns who wrote the post or comment that a notification is about.
+func noticeAuthor(n domain.Notice) (a domain.Author) {
+	if n.Comment != nil {
+		return n.Comment.Author
+	} else if n.Post != nil {
+		return n.Post.Author
+	}
+	return a
 }
 
 // QueueTotals returns the totals of some spaces without the open tickets that the caller cannot see. Of the tickets

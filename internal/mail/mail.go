@@ -115,8 +115,13 @@ func (m *Mailer) Send(ctx context.Context, to, subject, text string) error {
 // If the server has the whole text and does not say whether it takes it, the error is not Unavailable: the text may
 // arrive.
 func (m *Mailer) SendOnce(ctx context.Context, to, subject, text string, begin func() error) error {
+	return m.SendMessage(ctx, domain.EmailMessage{To: to, Subject: subject, Text: text}, begin)
+}
+
+// SendMessage is SendOnce with optional headers for threading and unsubscribing.
+func (m *Mailer) SendMessage(ctx context.Context, email domain.EmailMessage, begin func() error) error {
 	const op = "mail.Send"
-	msg, err := m.message(to, subject, text)
+	msg, err := m.message(email)
 	if err != nil {
 		return domain.Wrap(op, err)
 	}
@@ -142,7 +147,7 @@ func (m *Mailer) SendOnce(ctx context.Context, to, subject, text string, begin f
 	m.failed.Add(1)
 	fault := &domain.Error{Kind: domain.Unavailable, Op: op, Msg: "The email could not be delivered to the SMTP " +
 		"server.",
-		Err: cause(err, to)}
+		Err: cause(err, email.To)}
 	switch {
 	case refused(err):
 		fault.Kind, fault.Msg = domain.BadRequest, "The SMTP server rejected the email."
@@ -153,19 +158,29 @@ func (m *Mailer) SendOnce(ctx context.Context, to, subject, text string, begin f
 	return fault
 }
 
-func (m *Mailer) message(to, subject, text string) (*smtp.Msg, error) {
+func (m *Mailer) message(email domain.EmailMessage) (*smtp.Msg, error) {
 	msg := smtp.NewMsg(smtp.WithNoDefaultUserAgent())
 	if err := msg.FromFormat(m.from.Name, m.from.Address); err != nil {
 		return nil, err
 	}
-	if err := msg.To(to); err != nil {
+	if err := msg.To(email.To); err != nil {
 		return nil, err
 	}
-	msg.Subject(subject)
+	// A mail client would decode what looks like an encoded word (RFC 2047) into text that no moderator has seen.
+	msg.Subject(strings.ReplaceAll(email.Subject, "=?", "= ?"))
 	msg.SetDate()
 	msg.SetMessageIDWithValue(rand.Text() + "@" + m.domain) // not this machine's name
 	msg.SetGenHeader("Auto-Submitted", "auto-generated")    // no out-of-office answers
-	msg.SetBodyString(smtp.TypeTextPlain, text)
+	if !email.Thread.IsZero() {
+		root := "<thread-" + email.Thread.String() + "@" + m.domain + ">"
+		msg.SetGenHeaderPreformatted(smtp.HeaderInReplyTo, root)
+		msg.SetGenHeaderPreformatted(smtp.HeaderReferences, root)
+	}
+	if email.Unsubscribe != "" { // on one line, because some receivers cannot read a folded URL
+		msg.SetGenHeaderPreformatted(smtp.HeaderListUnsubscribe, "<"+email.Unsubscribe+">")
+		msg.SetGenHeaderPreformatted(smtp.HeaderListUnsubscribePost, "List-Unsubscribe=One-Click")
+	}
+	msg.SetBodyString(smtp.TypeTextPlain, email.Text)
 	return msg, nil
 }
 

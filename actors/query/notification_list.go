@@ -1,0 +1,269 @@
+package query
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"time"
+
+	"github.com/cockroachdb/pebble/v2"
+
+	"ticketing/domain"
+)
+
+// A followed thread has one notification, about its newest comment that is news to the user. These are computed when
+// they are read, so publishing a comment costs the same however many followers its thread has.
+const (
+	maxThreadNotices = 100 // the most recently active threads
+	maxThreadScan    = 20  // comments looked at in each
+)
+
+// noticeRef is a notification whose subject has not been loaded.
+type noticeRef struct {
+	at    place
+	class byte
+	post  domain.ID
+}
+
+// inbox reads one user's notifications.
+type inbox struct {
+	p       *Projection
+	user    domain.ID
+	read    int64 // the read marker, in ms
+	mutes   domain.Mutes
+	canRead func(space string) bool
+}
+
+func (p *Projection) inbox(user domain.ID, canRead func(space string) bool) (in inbox, err error) {
+	in = inbox{p: p, user: user, canRead: canRead}
+	if in.read, err = p.mark(user); err == nil {
+		in.mutes, err = p.mutes(user)
+	}
+	return in, err
+}
+
+func anySpace(string) bool { return true }
+
+// Notices lists a user's notices since a time, newest first.
+func (p *Projection) Notices(ctx context.Context, user domain.ID, since time.Time,
+	pg domain.Page) (domain.NoticePage, error) {
+	return p.ReadableNotices(ctx, user, since, pg, anySpace)
+}
+
+// ReadableNotices implements domain.QueryService.
+func (p *Projection) ReadableNotices(_ context.Context, user domain.ID, since time.Time, pg domain.Page,
+	canRead func(space string) bool) (domain.NoticePage, error) {
+	in, err := p.inbox(user, canRead)
+	if err != nil {
+		return domain.NoticePage{}, domain.Wrap("query.Notices", err)
+	}
+	page, err := in.page(since.UnixMilli(), pg)
+	return page, domain.Wrap("query.Notices", err)
+}
+
+func (in *inbox) page(since int64, pg domain.Page) (domain.NoticePage, error) {
+	page := domain.NoticePage{Notices: []domain.Notice{}}
+	before, continued, err := parseAfter(listNotices, pg.After)
+	if err != nil {
+		return page, err
+	}
+	refs, err := in.refs(since)
+	if err != nil {
+		return page, err
+	}
+	g, full := in.p.pager(pg), false
+	for _, ref := range refs {
+		unread, wanted := ref.at.ms > in.read, !full && (!continued || before.newer(ref.at))
+		if !unread && !wanted {
+			continue
+		}
+		notice, seen, err := in.resolve(ref)
+		if err != nil {
+			return page, err
+		}
+		if seen && unread {
+			page.Unread++
+		}
+		if wanted {
+			if wanted, full = g.take(ref.at, seen); wanted {
+				notice.Read = !unread
+				page.Notices = append(page.Notices, notice)
+			}
+		}
+	}
+	page.Next = g.next(listNotices)
+	return page, nil
+}
+
+// Unread counts a user's unread notifications since a time. Every page calls it, so it loads only the unread
+// notifications that may turn out to be hidden.
+func (p *Projection) Unread(_ context.Context, user domain.ID, since time.Time) (n int, err error) {
+	const op = "query.Unread"
+	in, err := p.inbox(user, anySpace)
+	if err != nil {
+		return 0, domain.Wrap(op, err)
+	}
+	refs, err := in.refs(max(in.read+1, since.UnixMilli()))
+	for _, ref := range refs {
+		seen := true
+		if ref.class == classMention || ref.class == classThread || ref.class == classReply && len(in.mutes) > 0 {
+			if _, seen, err = in.resolve(ref); err != nil {
+				break
+			}
+		}
+		if seen {
+			n++
+		}
+	}
+	return n, domain.Wrap(op, err)
+}
+
+// refs lists the newest notifications since a time in ms, newest first.
+func (in *inbox) refs(since int64) ([]noticeRef, error) {
+	refs, err := in.threadRefs(since)
+	if err != nil {
+		return nil, err
+	}
+	prefix := idKey(kindNotice, in.user)
+	it, err := in.p.db.NewIter(&pebble.IterOptions{LowerBound: appendNoticeKey(nil, in.user, place{ms: since}),
+		UpperBound: after(prefix)})
+	if err != nil {
+		return nil, err
+	}
+	defer it.Close()
+	for n, ok := 0, it.Last(); ok && n < domain.MaxNotices; n, ok = n+1, it.Prev() {
+		v := it.Value()
+		if len(v) != 17 {
+			return nil, errFormat
+		}
+		refs = append(refs, noticeRef{lastPlace(it.Key()), v[0], domain.ID(v[1:])})
+	}
+	slices.SortFunc(refs, func(a, b noticeRef) int { return b.at.compare(a.at) })
+	return refs[:min(len(refs), domain.MaxNotices)], it.Error()
+}
+
+func (in *inbox) threadRefs(since int64) (refs []noticeRef, err error) {
+	follows, err := in.p.follows(in.user)
+	if err != nil {
+		return nil, err
+	}
+	type activeThread struct {
+		post         domain.ID
+		from, latest int64
+	}
+	var active []activeThread
+	for _, f := range follows {
+		n, err := in.p.countsOf(f.id)
+		if err != nil {
+			return nil, err
+		}
+		if from := max(since, f.ms); n.visible > 0 && n.answered >= from {
+			active = append(active, activeThread{f.id, from, n.answered})
+		}
+	}
+	slices.SortStableFunc(active, func(a, b activeThread) int { return cmp.Compare(b.latest, a.latest) })
+	for _, t := range active[:min(len(active), maxThreadNotices)] {
+		at, found, err := in.newestComment(t.post, t.from)
+		if err != nil {
+			return nil, err
+		}
+		if found {
+			refs = append(refs, noticeRef{at, classThread, t.post})
+		}
+	}
+	return refs, nil
+}
+
+// newestComment finds the last comment published since a time that the user neither wrote, nor muted, nor was notified
+// of in another way.
+func (in *inbox) newestComment(post domain.ID, since int64) (at place, found bool, err error) {
+	it, err := in.p.db.NewIter(&pebble.IterOptions{LowerBound: answeredKey(post, place{ms: since}),
+		UpperBound: after(idKey(kindAnswered, post))})
+	if err != nil {
+		return at, false, err
+	}
+	defer it.Close()
+	for n, ok := 0, it.Last(); ok && n < maxThreadScan; n, ok = n+1, it.Prev() {
+		at = lastPlace(it.Key())
+		m, exists, err := in.p.comment(post, at.id)
+		if err != nil {
+			return at, false, err
+		}
+		if exists && m.Author.ID != in.user && !in.mutes.Has(m.Author.ID) && m.Answers != in.user &&
+			standingOf(&m.Content).mentioned(in.user) == 0 {
+			return at, true, nil
+		}
+	}
+	return at, false, it.Error()
+}
+
+// resolve loads the subject of a notification; ok is false if there is nothing to show to the user.
+func (in *inbox) resolve(ref noticeRef) (n domain.Notice, ok bool, err error) {
+	switch ref.class {
+	case classPost, classComment:
+		n, err = in.decision(ref)
+	case classReply:
+		n, err = in.published(ref, domain.NoticeReply)
+	case classMention:
+		n, err = in.published(ref, domain.NoticeMention)
+	case classThread:
+		n, err = in.published(ref, domain.NoticeThread)
+	case classTicket:
+		n.Ticket = new(domain.Ticket)
+		if ok, err = in.p.read(idKey(kindTicket, ref.at.id), n.Ticket); ok {
+			n.Kind, _ = n.Ticket.Notice()
+		}
+	default:
+		err = errFormat
+	}
+	n.At = time.UnixMilli(ref.at.ms).UTC()
+	return n, n.Kind != 0, err
+}
+
+// decision loads the user's own post or comment.
+func (in *inbox) decision(ref noticeRef) (n domain.Notice, err error) {
+	if ref.class == classPost {
+		have, err := in.p.post(ref.at.id)
+		if err != nil || have == nil {
+			return n, err
+		}
+		n.Post, n.Kind = new(*have), have.Outcome()
+		return n, in.p.byline(&n.Post.Author, have.Space)
+	}
+	m, ok, err := in.p.comment(ref.post, ref.at.id)
+	if err != nil || !ok {
+		return n, err
+	}
+	n.Comment, n.Kind = &m, m.Outcome()
+	return n, in.p.byline(&m.Author, m.Space)
+}
+
+// published loads another user's post or comment as the public sees it.
+func (in *inbox) published(ref noticeRef, kind domain.NoticeKind) (n domain.Notice, err error) {
+	stored, err := in.p.post(cmp.Or(ref.post, ref.at.id))
+	if err != nil {
+		return n, err
+	}
+	var post domain.Post
+	var visible bool
+	if stored != nil {
+		post, visible = stored.Public()
+	}
+	author, space := &post.Author, post.Space
+	if ref.post.IsZero() {
+		n.Post = &post
+	} else {
+		m, exists, err := in.p.comment(ref.post, ref.at.id)
+		if err != nil || !exists || !m.Visible() {
+			return n, err
+		}
+		m, _ = m.Public()
+		n.Comment, n.Title, author, space = &m, post.Title, &m.Author, m.Space
+	}
+	// The recipient of a reply already takes part in the thread, which may be their own unpublished post.
+	if !visible && kind != domain.NoticeReply || in.mutes.Has(author.ID) || !in.canRead(space) {
+		return n, nil
+	}
+	n.Kind = kind
+	return n, in.p.byline(author, space)
+}

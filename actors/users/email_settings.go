@@ -1,0 +1,47 @@
+package users
+
+import (
+	"cmp"
+	"context"
+
+	"ticketing/domain"
+	"ticketing/runtime/shard"
+	"ticketing/runtime/system"
+)
+
+const opChangeEmailSettings = 78
+
+// initialEmailSettings returns the settings of an account that its owner is creating.
+func initialEmailSettings(tx *shard.Tx, language string) domain.EmailSettings {
+	if tx.Format() < domain.Format6 {
+		return domain.EmailSettings{}
+	}
+	return domain.DefaultEmailSettings(language)
+}
+
+// changeEmailSettings also serves disabled accounts, whose unsubscribe links must keep working.
+func (s *service) changeEmailSettings(tx *shard.Tx, c *domain.ChangeEmailSettings) (domain.EmailSettings, error) {
+	if err := domain.NeedsFormat(tx.Format(), domain.Format6); err != nil {
+		return domain.EmailSettings{}, err
+	}
+	a, err := find(&tx.View, c.User)
+	if err != nil || a.User.Removed {
+		return domain.EmailSettings{}, domain.Errorf(domain.NotFound, "User not found.")
+	}
+	before, moved := a.User.Emails, c.To.Enabled()|c.Off
+	a.User.Emails = domain.EmailSettings{
+		Immediate: before.Immediate&^moved | c.To.Immediate,
+		Daily:     before.Daily&^moved | c.To.Daily,
+		Language:  cmp.Or(c.To.Language, before.Language),
+	}
+	if a.User.Emails != before {
+		save(tx, &a)
+	}
+	return a.User.Emails, nil
+}
+
+// ChangeEmailSettings implements domain.NotificationService.
+func (c Client) ChangeEmailSettings(ctx context.Context, cmd domain.ChangeEmailSettings) (domain.EmailSettings, error) {
+	r, _, err := system.Command[domain.EmailSettings](ctx, c.sys, Name, cmd.User.Slot(), opChangeEmailSettings, &cmd)
+	return r, err
+}

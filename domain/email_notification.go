@@ -1,0 +1,62 @@
+package domain
+
+import (
+	"context"
+	"time"
+)
+
+// Kinds of [Mail] that carry notifications. They wait in a queue of their own, and never delay account emails.
+const (
+	NotificationMail = "notification"
+	DigestMail       = "digest"
+)
+
+// NotificationWindow is how long the queue remembers a notification, in order to ignore repetitions of it.
+const NotificationWindow = 7 * 24 * time.Hour
+
+// EmailNotification is one thing to tell a user by email. It has no text: the sender reads the subject again, and
+// checks that the recipient may still see it.
+type EmailNotification struct {
+	Categories EmailCategories `cbor:"1,keyasint"` // every reason for the notification
+	Kind       ItemKind        `cbor:"2,keyasint"`
+	Subject    ID              `cbor:"3,keyasint"`          // a post, comment or ticket
+	Post       ID              `cbor:"4,keyasint,omitzero"` // the thread of a post or comment
+	Author     ID              `cbor:"5,keyasint,omitzero"` // who caused it, for flood limits; zero: moderation
+	// Version tells apart several notifications about one subject: the time of a decision, in Unix milliseconds.
+	Version int64 `cbor:"6,keyasint,omitempty"`
+}
+
+// AddressedNotification is a notification with its recipient.
+type AddressedNotification struct {
+	EmailNotification `cbor:"1,keyasint"`
+	User              ID   `cbor:"2,keyasint"`
+	Daily             bool `cbor:"3,keyasint,omitempty"` // the user wants it in the digest
+}
+
+// QueueNotifications adds notifications to the email queue, or to their recipients' digests. Repeating a notification
+// within [NotificationWindow] has no effect.
+type QueueNotifications struct {
+	Meta          `cbor:"1,keyasint"`
+	Notifications []AddressedNotification `cbor:"2,keyasint,omitempty"`
+	// Done, if set, records that all notifications for an event log up to this position are queued.
+	Done Position `cbor:"3,keyasint,omitzero"`
+}
+
+// NotificationQueue is the durable queue of notification emails. [UserService.KeepMail] records the progress of each
+// email. It needs Format6.
+type NotificationQueue interface {
+	QueueNotifications(ctx context.Context, c QueueNotifications) error
+	// NotifiedUpTo returns the last [QueueNotifications].Done of an event log, or the zero Position.
+	NotifiedUpTo(ctx context.Context, service string, shard int) (Position, error)
+	// DueNotifications returns some of the emails that are due at a time, the longest due first.
+	DueNotifications(ctx context.Context, by time.Time) ([]Mail, error)
+}
+
+// EmailMessage is a plain-text email that is ready to send.
+type EmailMessage struct {
+	To, Subject, Text string
+	// Thread, if not zero, is what mail clients group the email by.
+	Thread ID
+	// Unsubscribe, if not empty, is the URL for one-click unsubscribe (RFC 8058).
+	Unsubscribe string
+}

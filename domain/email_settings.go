@@ -1,0 +1,50 @@
+package domain
+
+import "context"
+
+// EmailCategories is a set of the kinds of notifications that users can get by email. The values are stored, and are
+// part of unsubscribe links.
+type EmailCategories uint8
+
+const (
+	EmailReplies   EmailCategories = 1 << iota // replies to the user's posts and comments
+	EmailMentions                              // posts and comments that mention the user
+	EmailThreads                               // comments in threads that the user follows
+	EmailDecisions                             // moderation decisions about the user's content, and answers to tickets
+	EmailTickets                               // urgent tickets, for moderators
+
+	EmailAll = EmailReplies | EmailMentions | EmailThreads | EmailDecisions | EmailTickets
+)
+
+// EmailSettings says which notifications a user gets by email. A category that is in neither set is off, so the zero
+// value sends nothing.
+type EmailSettings struct {
+	Immediate EmailCategories `cbor:"1,keyasint,omitempty"`
+	Daily     EmailCategories `cbor:"2,keyasint,omitempty"`
+	Language  string          `cbor:"3,keyasint,omitempty"` // a BCP 47 tag; empty: the site's language
+}
+
+// DefaultEmailSettings returns the settings of an account that its owner creates. Imported accounts, and those created
+// before Format6, have the zero value.
+func DefaultEmailSettings(language string) EmailSettings {
+	return EmailSettings{Immediate: EmailAll &^ EmailThreads, Daily: EmailThreads, Language: language}
+}
+
+// Enabled returns the categories that are not off.
+func (s EmailSettings) Enabled() EmailCategories { return s.Immediate | s.Daily }
+
+// ChangeEmailSettings moves categories to a delivery mode. Other categories stay, and so does an empty Language.
+type ChangeEmailSettings struct {
+	Meta `cbor:"1,keyasint"`
+	User ID              `cbor:"2,keyasint"`
+	To   EmailSettings   `cbor:"3,keyasint"`
+	Off  EmailCategories `cbor:"4,keyasint,omitempty"`
+}
+
+// NotificationService stores what users want to be notified of. Both commands are Conflict before Format6.
+type NotificationService interface {
+	// ChangeFollows is Conflict if the user would follow more than [MaxFollows] threads.
+	ChangeFollows(ctx context.Context, c ChangeFollows) (Position, error)
+	// ChangeEmailSettings returns the new settings. A deleted account is NotFound.
+	ChangeEmailSettings(ctx context.Context, c ChangeEmailSettings) (EmailSettings, error)
+}

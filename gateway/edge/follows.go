@@ -1,0 +1,74 @@
+package edge
+
+import (
+	"slices"
+
+	"ticketing/domain"
+)
+
+// CanFollow reports whether the cluster can store follows. Pages hide their controls otherwise.
+func (g *Edge) CanFollow() bool { return g.Services.Follows != nil && g.Knows(domain.Format6) }
+
+// Follows lists the threads that the caller follows, oldest follow first. It includes threads that the caller can no
+// longer read, and is empty for visitors.
+func (c *Call) Follows() ([]domain.Follow, error) {
+	if c.Who == nil || !c.Edge.CanFollow() {
+		return nil, nil
+	}
+	follows, err := c.Edge.Services.Follows.Follows(c.Context(), c.Who.User)
+	return follows, domain.Wrap("gateway.Follows", err)
+}
+
+// Following reports whether the caller follows a thread.
+func (c *Call) Following(post domain.ID) (bool, error) {
+	follows, err := c.Follows()
+	return slices.ContainsFunc(follows, func(f domain.Follow) bool { return f.Post == post }), err
+}
+
+// Follow makes the caller follow a thread in the request's space, and sets the response's position. A post that the
+// caller cannot see is NotFound.
+func (c *Call) Follow(post domain.ID) error {
+	p, err := c.Edge.Services.Posts.Post(c.Context(), post)
+	if err != nil {
+		return domain.Wrap("gateway.Follow", err)
+	}
+	if p.Deleted || p.Space != c.Slug() || !p.Visible() && !c.Viewer().Sees(p.Author.ID) {
+		return NotFound()
+	}
+	return c.changeFollows(domain.ChangeFollows{Follow: post, Unfollow: c.deletedFollows()})
+}
+
+// Unfollow reverses [Call.Follow]. It succeeds whether or not the caller follows the thread.
+func (c *Call) Unfollow(post domain.ID) error {
+	return c.changeFollows(domain.ChangeFollows{Unfollow: []domain.ID{post}})
+}
+
+func (c *Call) changeFollows(cmd domain.ChangeFollows) (err error) {
+	if err := c.Needs(domain.Format6); err != nil {
+		return err
+	}
+	if cmd.Meta, err = c.Meta(); err != nil {
+		return err
+	}
+	cmd.User = c.Who.User
+	position, err := c.Edge.Services.Notifications.ChangeFollows(c.Context(), cmd)
+	if err == nil {
+		c.SetPosition(position)
+	}
+	return domain.Wrap("gateway.changeFollows", err)
+}
+
+// deletedFollows finds the caller's follows of deleted threads, so that they do not count toward the limit. It is best
+// effort: the next follow finds what an error hid.
+func (c *Call) deletedFollows() (deleted []domain.ID) {
+	follows, _ := c.Follows()
+	query := c.Edge.Services.Query
+	for _, f := range follows {
+		_, known, _ := query.SpaceOf(f.Post)
+		_, err := query.Thread(c.Context(), domain.Viewer{Moderates: true}, f.Post, domain.Page{Limit: 1})
+		if known && domain.KindOf(err) == domain.NotFound {
+			deleted = append(deleted, f.Post)
+		}
+	}
+	return deleted
+}

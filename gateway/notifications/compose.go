@@ -1,0 +1,99 @@
+package notifications
+
+import (
+	"strings"
+	"unicode"
+
+	"ticketing/domain"
+	"ticketing/gateway/translation"
+)
+
+// Characters of a post or comment that an email quotes.
+const (
+	maxQuote       = 1500
+	maxDigestQuote = 300
+)
+
+// composer writes the plain text of one email.
+type composer struct {
+	language                *translation.Language
+	home, site, unsubscribe string
+	body                    strings.Builder
+}
+
+func (c *composer) compose(m *domain.Mail, entries []*entry) domain.EmailMessage {
+	out := domain.EmailMessage{Unsubscribe: c.unsubscribe}
+	switch first := entries[0]; {
+	case m.Kind == domain.DigestMail:
+		out.Subject = c.language.Say("Your daily digest")
+		c.digest(entries, m.Truncated)
+	case first.thread.IsZero():
+		out.Subject = c.language.Say(first.headline)
+		c.entry(first, maxQuote)
+	default: // some mail clients group only emails that have the same subject
+		out.Subject, out.Thread = "Re: "+plain(first.title), first.thread
+		c.entry(first, maxQuote)
+	}
+	c.body.WriteString("-- \n")
+	if c.site != "" {
+		out.Subject = "[" + c.site + "] " + out.Subject
+		c.body.WriteString(c.site + "\n")
+	}
+	c.body.WriteString(c.language.Say("Unsubscribe") + ": " + c.unsubscribe + "\n")
+	c.body.WriteString(c.language.Say("Notification settings") + ": " + c.home + settingsPath + "\n")
+	out.Text = c.body.String()
+	return out
+}
+
+func (c *composer) digest(entries []*entry, truncated bool) {
+	for _, e := range entries {
+		c.entry(e, maxDigestQuote)
+		c.body.WriteString("\n")
+	}
+	if truncated {
+		c.paragraph(c.language.Say("There is more than fits in this email:") + " " + c.home + "/dashboard/notices")
+	}
+}
+
+func (c *composer) entry(e *entry, limit int) {
+	headline := plain(c.language.Say(e.headline))
+	if e.title != "" {
+		headline += " · " + plain(e.title)
+	}
+	c.paragraph(headline)
+	if e.text != "" {
+		c.paragraph(quote(e.text, limit))
+	}
+	if e.reason != "" {
+		c.paragraph(quote(c.language.Reason(e.reason), limit))
+	}
+	c.paragraph(c.home + e.path)
+}
+
+func (c *composer) paragraph(text string) { c.body.WriteString(text + "\n\n") }
+
+// quote prefixes every line of a user's text, so that no part of it can pass for the site's own words.
+func quote(text string, limit int) string {
+	text = strings.TrimSpace(text)
+	if runes := []rune(text); len(runes) > limit {
+		text = string(runes[:limit]) + "…"
+	}
+	lines := strings.Split(strings.ReplaceAll(text, "\r\n", "\n"), "\n")
+	for i, line := range lines {
+		lines[i] = strings.TrimRight("> "+plain(line), " ")
+	}
+	return strings.Join(lines, "\n")
+}
+
+// plain removes the characters that could start a new line or reverse the text that follows.
+func plain(line string) string {
+	return strings.Map(func(r rune) rune {
+		switch {
+		case unicode.Is(unicode.Bidi_Control, r):
+			return -1
+		case unicode.In(r, unicode.Cc, unicode.Zl, unicode.Zp):
+			return ' '
+		}
+		return r
+	}, line)
+}

@@ -1,0 +1,93 @@
+package notifications
+
+import "ticketing/domain"
+
+// urgency returns why a ticket should not wait until a moderator next opens the queue, or "".
+func urgency(t *domain.Ticket) string {
+	switch {
+	case t.State != domain.TicketOpen:
+	case !t.EscalatedAt.IsZero():
+		return "A moderator escalated a ticket"
+	case t.Raid != nil:
+		return "A raid was detected"
+	case t.Kind == domain.TicketRule:
+		return "A rule needs attention"
+	case t.Kind == domain.TicketReport && (!t.Opener.IsZero() || len(t.Reporters) > 0):
+		return "A member reported published content"
+	}
+	return ""
+}
+
+// handles reports whether an urgent ticket is for someone. Escalated tickets are for operators.
+func handles(who domain.Principal, t *domain.Ticket) bool {
+	if !t.EscalatedAt.IsZero() {
+		return who.Operates(t.Space)
+	}
+	return who.Moderates(t.Space) && t.VisibleTo(who) && who.ID != t.Author
+}
+
+// urgentVersion lets a ticket notify once more when it is escalated. It is negative, to differ from every decision.
+func urgentVersion(t *domain.Ticket) int64 {
+	if t.EscalatedAt.IsZero() {
+		return 0
+	}
+	return -t.EscalatedAt.UnixMilli()
+}
+
+// ticket notifies the people who wait for a ticket of its outcome, and the staff of an urgent ticket.
+func (d *dispatcher) ticket(ev *domain.Event, t *domain.Ticket) error {
+	n := domain.EmailNotification{Kind: domain.KindTicket, Subject: t.ID}
+	if kind, at := t.Notice(); kind != 0 && fresh(at, ev) {
+		n.Categories, n.Version = domain.EmailDecisions, at.UnixMilli()
+		for user := range t.NoticeRecipients() {
+			if err := d.notify(user, n, t.Space); err != nil {
+				return err
+			}
+		}
+	}
+	changed, _ := ev.Data.(*domain.TicketChanged)
+	news := ev.Type == domain.EvTicketOpened || changed != nil && changed.Reported
+	n.Categories, n.Version, n.Author = domain.EmailTickets, urgentVersion(t), t.Opener
+	if !t.EscalatedAt.IsZero() {
+		news, n.Author = fresh(t.EscalatedAt, ev), domain.ID{}
+	}
+	if !news || urgency(t) == "" {
+		return nil
+	}
+	staff, err := d.staff(t.Space)
+	for user, roles := range staff {
+		if err == nil && handles(domain.Principal{ID: user, Roles: roles}, t) {
+			err = d.notify(user, n, t.Space)
+		}
+	}
+	return err
+}
+
+// staff returns the roles of the moderators and operators of the server and of a space.
+func (d *dispatcher) staff(space string) (map[domain.ID]domain.Roles, error) {
+	staff := map[domain.ID]domain.Roles{}
+	filter := domain.PeopleFilter{Role: domain.RoleModerator | domain.RoleOperator}
+	for page, more := (domain.Page{Limit: domain.MaxLimit}), true; more; more = page.After != "" {
+		found, err := d.Services.Query.People(d.ctx, filter, page)
+		if err != nil {
+			return nil, err
+		}
+		for _, u := range found.People {
+			staff[u.ID] = u.Roles
+		}
+		page.After = found.Next
+	}
+	for after, more := (domain.ID{}), space != domain.FirstSpace; more; {
+		members, err := d.Services.Spaces.Members(d.ctx, space, after, domain.MaxLimit)
+		if err != nil {
+			return staff, ignoreNotFound(err)
+		}
+		for _, m := range members {
+			if after = m.User; m.Roles.Moderates() {
+				staff[m.User] |= m.Roles
+			}
+		}
+		more = len(members) == domain.MaxLimit
+	}
+	return staff, nil
+}

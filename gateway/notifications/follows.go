@@ -1,0 +1,91 @@
+package notifications
+
+import (
+	"context"
+	"slices"
+
+	"ticketing/api"
+	"ticketing/domain"
+	"ticketing/gateway/edge"
+)
+
+// GetFollow reports whether the caller follows a thread.
+func (g *Handlers) GetFollow(c *edge.Call) error {
+	post, err := c.ID("post")
+	if err == nil {
+		err = c.AwaitPosition()
+	}
+	if err != nil {
+		return err
+	}
+	following, err := c.Following(post)
+	if err != nil {
+		return err
+	}
+	return c.Reply(200, &api.FollowState{Following: following})
+}
+
+// Follow makes the caller follow a thread.
+func (g *Handlers) Follow(c *edge.Call) error { return changeFollow(c, c.Follow) }
+
+// Unfollow makes the caller stop following a thread.
+func (g *Handlers) Unfollow(c *edge.Call) error { return changeFollow(c, c.Unfollow) }
+
+func changeFollow(c *edge.Call, change func(post domain.ID) error) error {
+	post, err := c.ID("post")
+	if err == nil {
+		err = change(post)
+	}
+	if err == nil {
+		c.SetStatusCode(204)
+	}
+	return err
+}
+
+// ListFollows lists the threads that the caller follows.
+func (g *Handlers) ListFollows(c *edge.Call) error {
+	if err := c.AwaitPosition(); err != nil {
+		return err
+	}
+	follows, err := FollowedThreads(c)
+	if err != nil {
+		return err
+	}
+	return c.Reply(200, &api.Follows{Items: follows})
+}
+
+// FollowedThreads lists the threads that the caller follows and can still read, newest follow first.
+func FollowedThreads(c *edge.Call) ([]api.Follow, error) {
+	follows, err := c.Follows()
+	if err != nil {
+		return nil, err
+	}
+	threads := []api.Follow{}
+	for _, f := range slices.Backward(follows) {
+		switch title, err := threadTitle(c, f.Post); {
+		case err == nil:
+			threads = append(threads, api.Follow{PostID: f.Post, Title: title, Since: f.Since})
+		case domain.KindOf(err) != domain.NotFound:
+			return nil, domain.Wrap("gateway.FollowedThreads", err)
+		}
+	}
+	return threads, nil
+}
+
+func threadTitle(c *edge.Call, post domain.ID) (string, error) {
+	space, _, err := c.Edge.Services.Query.SpaceOf(post)
+	if err != nil {
+		return "", err
+	}
+	who, err := c.In(space)
+	if err != nil {
+		return "", err
+	}
+	thread, err := c.Edge.Services.Query.Thread(c.Context(), who.Viewer(), post, domain.Page{Limit: 1})
+	return thread.Post.Post.Title, err
+}
+
+func (g *Handlers) following(ctx context.Context, user, post domain.ID) (bool, error) {
+	follows, err := g.Services.Follows.Follows(ctx, user)
+	return slices.ContainsFunc(follows, func(f domain.Follow) bool { return f.Post == post }), err
+}

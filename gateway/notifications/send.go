@@ -1,0 +1,155 @@
+package notifications
+
+import (
+	"context"
+
+	"ticketing/domain"
+	"ticketing/gateway/web"
+	"ticketing/internal/text/markdown"
+)
+
+// entry is a notification as an email shows it.
+type entry struct {
+	headline string // in English, until it is translated
+	title    string // of the thread, if the recipient may read it
+	text     string // of another user's post or comment
+	reason   string // of a moderation decision
+	path     string
+	thread   domain.ID // zero unless the entry is part of a conversation
+}
+
+// send composes a queued email from the current state, and sends it unless nothing is left to say. It reads accounts and
+// content from their owners, because the read model may not have heard of a removal or an unsubscription yet.
+func (g *Handlers) send(ctx context.Context, m *domain.Mail, begin func() error) error {
+	u, err := g.Services.Users.User(ctx, m.User)
+	if err != nil {
+		return ignoreNotFound(err)
+	}
+	var entries []*entry
+	var categories domain.EmailCategories
+	for _, n := range m.Notifications {
+		if n.Categories &= wanted(&u); n.Categories == 0 {
+			continue
+		}
+		e, err := g.entry(ctx, &u, &n)
+		if err := ignoreNotFound(err); err != nil {
+			return err
+		}
+		if e != nil {
+			entries, categories = append(entries, e), categories|n.Categories
+		}
+	}
+	if len(entries) == 0 {
+		return nil
+	}
+	if m.Kind == domain.DigestMail { // unsubscribing must also stop the next digest
+		categories |= u.Emails.Daily
+	}
+	c := composer{language: g.Speech(u.Emails.Language), home: g.Home(), site: g.Site().Name,
+		unsubscribe: g.Home() + g.unsubscribePath(subscription{u.ID, categories})}
+	message := c.compose(m, entries)
+	message.To = u.Email
+	return g.mailer.SendMessage(ctx, message, begin)
+}
+
+// entry returns nil if the notification no longer applies, or the user may no longer see its subject.
+func (g *Handlers) entry(ctx context.Context, u *domain.User, n *domain.EmailNotification) (*entry, error) {
+	if n.Kind == domain.KindTicket {
+		return g.ticketEntry(ctx, u, n)
+	}
+	post, err := g.Services.Posts.Post(ctx, n.Post)
+	if err != nil || post.Deleted {
+		return nil, err
+	}
+	notice, path := domain.Notice{Post: &post}, "/posts/"+n.Post.String()
+	if n.Kind == domain.KindComment {
+		comment, err := g.Services.Comments.Comment(ctx, n.Subject)
+		if err != nil {
+			return nil, err
+		}
+		notice = domain.Notice{Comment: &comment}
+		path += "?comment=" + n.Subject.String() + "#c-" + n.Subject.String()
+	}
+	if n.Categories == domain.EmailDecisions {
+		return decisionEntry(notice, n.Version, path), nil
+	}
+	if ok, err := g.admits(ctx, u, n, post.Space); !ok {
+		return nil, err
+	}
+	if n.Categories == domain.EmailThreads {
+		if following, err := g.following(ctx, u.ID, n.Post); !following {
+			return nil, err
+		}
+	}
+	return g.conversationEntry(ctx, n, notice, &post, path)
+}
+
+// decisionEntry quotes nothing, because the content may be one that must not be published.
+func decisionEntry(notice domain.Notice, version int64, path string) *entry {
+	var c *domain.Content
+	if notice.Comment != nil {
+		c = &notice.Comment.Content
+	} else {
+		c = &notice.Post.Content
+	}
+	notice.Kind = c.Outcome()
+	routineEdit := notice.Kind == domain.NoticeApproved && c.Told.IsZero() && !c.PublishedAt.Equal(c.ReviewedAt)
+	if notice.Kind == 0 || c.ReviewedAt.UnixMilli() != version || routineEdit {
+		return nil
+	}
+	e := &entry{headline: web.NoticeText(notice), reason: c.Reason, path: path}
+	if notice.Kind == domain.NoticeEdited {
+		e.reason = c.Amendment.Reason
+	}
+	return e
+}
+
+// conversationEntry quotes the published revision of another user's post or comment.
+func (g *Handlers) conversationEntry(ctx context.Context, n *domain.EmailNotification, notice domain.Notice,
+	post *domain.Post, path string) (*entry, error) {
+	public, visible := post.Public()
+	author, text := &post.Author, markdown.Plain(public.Format, public.Body)
+	if notice.Comment != nil {
+		m, published := notice.Comment.Public()
+		author, text, visible = &notice.Comment.Author, markdown.Plain(m.Format, m.Text), visible && published
+	}
+	if !visible {
+		return nil, nil
+	}
+	current, err := g.Services.Query.User(ctx, n.Author)
+	if err == nil {
+		author.Name = current.Name
+	} else if domain.KindOf(err) != domain.NotFound {
+		return nil, err
+	}
+	switch {
+	case n.Categories&domain.EmailReplies != 0:
+		notice.Kind = domain.NoticeReply
+	case n.Categories&domain.EmailMentions != 0:
+		notice.Kind = domain.NoticeMention
+	default:
+		notice.Kind = domain.NoticeThread
+	}
+	return &entry{headline: web.NoticeText(notice), title: public.Title, text: text, path: path, thread: n.Post}, nil
+}
+
+// ticketEntry links to a ticket, without the content that the ticket is about.
+func (g *Handlers) ticketEntry(ctx context.Context, u *domain.User, n *domain.EmailNotification) (*entry, error) {
+	t, err := g.Services.Tickets.Ticket(ctx, n.Subject)
+	if err != nil {
+		return nil, err
+	}
+	if n.Categories == domain.EmailDecisions {
+		kind, at := t.Notice()
+		if kind == 0 || at.UnixMilli() != n.Version {
+			return nil, nil
+		}
+		return &entry{headline: web.NoticeText(domain.Notice{Kind: kind, Ticket: &t}),
+			path: "/tickets/" + t.ID.String()}, nil
+	}
+	who, reads, err := g.PrincipalIn(ctx, u, t.Space)
+	if !reads || !handles(who, &t) || urgency(&t) == "" || urgentVersion(&t) != n.Version {
+		return nil, err
+	}
+	return &entry{headline: urgency(&t), path: "/queue/" + t.ID.String()}, nil
+}

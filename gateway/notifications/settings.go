@@ -1,0 +1,171 @@
+package notifications
+
+import (
+	"net/http"
+
+	"ticketing/api"
+	"ticketing/domain"
+	"ticketing/gateway/account"
+	"ticketing/gateway/edge"
+	"ticketing/gateway/web"
+)
+
+const settingsPath = "/account/notifications"
+
+// setting is one category of an [api.EmailSettings].
+type setting struct {
+	Name     string // of the JSON and form field
+	Label    string
+	Mode     *string
+	category domain.EmailCategories
+}
+
+func settingsIn(s *api.EmailSettings) []setting {
+	return []setting{
+		{"replies", "Replies to your posts and comments", &s.Replies, domain.EmailReplies},
+		{"mentions", "Mentions of your handle", &s.Mentions, domain.EmailMentions},
+		{"threads", "New comments in threads you follow", &s.Threads, domain.EmailThreads},
+		{"decisions", "Moderation decisions and replies from moderators", &s.Decisions, domain.EmailDecisions},
+		{"tickets", "Urgent tickets in the review queue", &s.Tickets, domain.EmailTickets},
+	}
+}
+
+// SettingsOf converts email settings to their JSON form.
+func SettingsOf(s domain.EmailSettings) *api.EmailSettings {
+	out := &api.EmailSettings{Language: s.Language}
+	for _, f := range settingsIn(out) {
+		switch {
+		case s.Immediate&f.category != 0:
+			*f.Mode = api.EmailImmediate
+		case s.Daily&f.category != 0:
+			*f.Mode = api.EmailDaily
+		default:
+			*f.Mode = api.EmailOff
+		}
+	}
+	return out
+}
+
+// GetSettings returns the caller's email settings.
+func (g *Handlers) GetSettings(c *edge.Call) error {
+	u, err := g.Services.Users.User(c.Context(), c.Who.User)
+	if err != nil {
+		return domain.Wrap("gateway.GetSettings", err)
+	}
+	return c.Reply(200, SettingsOf(u.Emails))
+}
+
+// PatchSettings changes the email settings that the request names.
+func (g *Handlers) PatchSettings(c *edge.Call) error {
+	var in api.EmailSettings
+	if err := c.JSON(&in); err != nil {
+		return err
+	}
+	now, err := g.changeSettings(c, &in)
+	if err != nil {
+		return err
+	}
+	return c.Reply(200, SettingsOf(now))
+}
+
+func (g *Handlers) changeSettings(c *edge.Call, in *api.EmailSettings) (now domain.EmailSettings, err error) {
+	cmd := domain.ChangeEmailSettings{User: c.Who.User, To: domain.EmailSettings{Language: in.Language}}
+	var faults domain.Fields
+	for _, f := range settingsIn(in) {
+		switch *f.Mode {
+		case "":
+		case api.EmailImmediate:
+			cmd.To.Immediate |= f.category
+		case api.EmailDaily:
+			cmd.To.Daily |= f.category
+		case api.EmailOff:
+			cmd.Off |= f.category
+		default:
+			faults.Add(f.Name, "The value must be immediate, daily or off.")
+		}
+	}
+	if in.Language != "" && g.Speech(in.Language).Code() != in.Language {
+		faults.Add("language", "This site is not available in this language.")
+	}
+	if err := faults.Err(); err != nil {
+		return now, err
+	}
+	if err := c.Needs(domain.Format6); err != nil {
+		return now, err
+	}
+	if cmd.Meta, err = c.Meta(); err != nil {
+		return now, err
+	}
+	now, err = g.Services.Notifications.ChangeEmailSettings(c.Context(), cmd)
+	return now, domain.Wrap("gateway.changeSettings", err)
+}
+
+type settingsView struct {
+	Settings  []settingView
+	Follows   []api.Follow
+	Address   string // empty: the account has none
+	Verified  bool
+	Available bool // the site sends notification emails
+}
+
+type settingView struct{ Name, Label, Mode string }
+
+// SettingsPage shows the caller's email settings and followed threads.
+func (g *Handlers) SettingsPage(c *edge.Call) error {
+	if err := c.AwaitPosition(); err != nil {
+		return err
+	}
+	u, err := g.Services.Users.User(c.Context(), c.Who.User)
+	if err != nil {
+		return domain.Wrap("gateway.SettingsPage", err)
+	}
+	moderated, err := c.Reach(edge.Moderator)
+	if err != nil {
+		return err
+	}
+	v := settingsView{Verified: u.Verified, Available: g.mailer != nil && g.Knows(domain.Format6)}
+	if account.HasMailbox(u.Email) {
+		v.Address = u.Email
+	}
+	for _, f := range settingsIn(SettingsOf(u.Emails)) {
+		if f.category != domain.EmailTickets || moderated.Any() {
+			v.Settings = append(v.Settings, settingView{f.Name, f.Label, *f.Mode})
+		}
+	}
+	if v.Follows, err = FollowedThreads(c); err != nil {
+		return err
+	}
+	return g.Render(c, http.StatusOK, "email_settings.html", web.View{Title: "Notification settings", Data: &v})
+}
+
+// SettingsForm saves the email settings. Emails use the language in which the form was shown.
+func (g *Handlers) SettingsForm(c *edge.Call) error {
+	form, err := c.Form()
+	if err != nil {
+		return err
+	}
+	in := api.EmailSettings{Language: g.LanguageOf(c)}
+	for _, f := range settingsIn(&in) {
+		*f.Mode = form.Get(f.Name)
+	}
+	if _, err := g.changeSettings(c, &in); err != nil {
+		return err
+	}
+	return web.SeeNotice(c, settingsPath, "edited")
+}
+
+// UnfollowForm removes a thread from the list on the settings page.
+func (g *Handlers) UnfollowForm(c *edge.Call) error {
+	form, err := c.Form()
+	if err != nil {
+		return err
+	}
+	post, err := domain.ParseID(form.Get("post"))
+	if err == nil {
+		err = c.Unfollow(post)
+	}
+	if err != nil {
+		return err
+	}
+	return web.SeeNotice(c, settingsPath, "edited")
+}
