@@ -79,7 +79,7 @@ type Hit struct {
 
 // Notice says what happened to something of the user's.
 type Notice struct {
-	Kind        string         `json:"kind"` // held, rejected, approved, edited, reply, answered, decided
+	Kind        string         `json:"kind"` // held, rejected, approved, edited, reply, mention, thread, answered, decided
 	At          time.Time      `json:"at"`
 	Read        bool           `json:"read"`
 	SubjectKind string         `json:"subjectKind"`
@@ -87,9 +87,10 @@ type Notice struct {
 	PostID      domain.ID      `json:"postId,omitzero"` // of a comment
 	Excerpt     string         `json:"excerpt,omitempty"`
 	Reason      string         `json:"reason,omitempty"`
-	By          *domain.Author `json:"by,omitzero"`       // who wrote a reply
+	By          *domain.Author `json:"by,omitzero"`       // the author of another user's post or comment
 	Outcome     string         `json:"outcome,omitempty"` // of a ticket
 	Before      *Words         `json:"before,omitzero"`   // what you had written, if a moderator has changed it
+	Title       string         `json:"title,omitempty"`   // of the thread of another user's comment
 }
 
 // Words are the texts of a post or a comment, which has no title.

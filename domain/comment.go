@@ -78,6 +78,8 @@ type CreateComment struct {
 	Email AuthorEmail `cbor:"19,keyasint,omitzero"`
 	// AutoLockAt is when the thread locks by age, or zero if it does not. See [Post.AutoLockAt].
 	AutoLockAt time.Time `cbor:"25,keyasint,omitzero"`
+	// Mentions are the accounts that the text mentions, from Format6 on.
+	Mentions *Mentions `cbor:"34,keyasint,omitempty"`
 }
 
 // Check reports what is wrong with the comment's text, as Invalid. Of a deleted one there is none.
@@ -105,6 +107,8 @@ type EditComment struct {
 	Email AuthorEmail `cbor:"12,keyasint,omitzero"`
 	// AutoLockAt is as in [CreateComment].
 	AutoLockAt time.Time `cbor:"18,keyasint,omitzero"`
+	// Mentions are the accounts that the text mentions, from Format6 on.
+	Mentions *Mentions `cbor:"27,keyasint,omitempty"`
 }
 
 // CommentChange answers an edit or a deletion of a comment.

@@ -36,8 +36,8 @@ type OwnQuery interface {
 	OwnComments(ctx context.Context, author ID, only Status, p Page) (CommentPage, error)
 	// Notices lists a user's notices since a time, newest first.
 	Notices(ctx context.Context, user ID, since time.Time, p Page) (NoticePage, error)
-	// ReadableNotices is Notices without the replies in spaces that the user cannot read: they are neither listed nor
-	// counted as unread.
+	// ReadableNotices is Notices without other users' content in spaces that the user cannot read: it is neither
+	// listed nor counted as unread.
 	ReadableNotices(ctx context.Context, user ID, since time.Time, p Page,
 		canRead func(space string) bool) (NoticePage, error)
 	// Unread counts the notices since a time that the user has not read yet.

@@ -71,6 +71,8 @@ var eventNames = map[EventType]string{
 	EvPluginChanged: "PluginChanged", EvBacktestChanged: "BacktestChanged",
 	EvSiteChanged: "SiteChanged",
 
+	EvFollowsChanged: "FollowsChanged",
+
 	EvMutesChanged: "MutesChanged",
 }
 
@@ -328,6 +330,8 @@ func NewEventData(t EventType) EventData {
 		return new(ThreadRead)
 	case EvNoticesRead:
 		return new(NoticesRead)
+	case EvFollowsChanged:
+		return new(FollowsChanged)
 	case EvPostCreated:
 		return new(PostCreated)
 	case EvPostEdited:

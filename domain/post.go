@@ -96,6 +96,8 @@ type Content struct {
 	Likes uint32 `cbor:"26,keyasint,omitempty"`
 	// Liked reports whether the viewer likes the item. The gateway fills it in for threads and single items.
 	Liked bool `cbor:"-"`
+	// Mentions are the people whom the item notifies, from Format6 on; see [Content.Mention].
+	Mentions *Mentions `cbor:"35,keyasint,omitempty"`
 }
 
 // Publish shows Rev to everybody, by a decision that ReviewedAt knows of already.
@@ -291,6 +293,8 @@ type CreatePost struct {
 	Space    string     `cbor:"12,keyasint,omitempty"` // that it is open to the author is the caller's to check
 	// Email describes the author's address, from Format6 on.
 	Email AuthorEmail `cbor:"18,keyasint,omitzero"`
+	// Mentions are the accounts that the text mentions, from Format6 on.
+	Mentions *Mentions `cbor:"33,keyasint,omitempty"`
 }
 
 // Check reports what is wrong with the post's texts, as Invalid. An imported one may have a title alone.
@@ -335,6 +339,8 @@ type EditPost struct {
 	Reason  string    `cbor:"7,keyasint,omitempty"` // as long as a ticket's text
 	// Email describes the editor's address, from Format6 on.
 	Email AuthorEmail `cbor:"13,keyasint,omitzero"`
+	// Mentions are the accounts that the text mentions, from Format6 on.
+	Mentions *Mentions `cbor:"28,keyasint,omitempty"`
 }
 
 // DeleteItem withdraws a post or a comment of the caller's own. Somebody else's is removed by a moderator: it is rejected, for the Reason if there

@@ -77,6 +77,8 @@ type User struct {
 	Renamed bool `cbor:"11,keyasint,omitempty"`
 	// Handle is unique. It is empty before [Format6], and after the account was deleted.
 	Handle string `cbor:"12,keyasint,omitempty"`
+	// Emails says which notifications are emailed, from [Format6] on.
+	Emails EmailSettings `cbor:"26,keyasint,omitzero"`
 }
 
 // NormalizeEmail lower-cases and trims an address and checks its shape (one @, a dotted domain, printable ASCII without
@@ -207,6 +209,8 @@ type SignUp struct {
 	Discreet bool `cbor:"9,keyasint,omitempty"`
 	// Handle is the handle that the user has chosen, from [Format6] on. If it is empty, one is derived from Name.
 	Handle string `cbor:"10,keyasint,omitempty"`
+	// Language is the language of the account's notification emails, a BCP 47 tag. Empty means the site's.
+	Language string `cbor:"24,keyasint,omitempty"`
 }
 
 // Credentials is what sign-in needs; it never leaves the node that asked.

@@ -51,6 +51,9 @@ var describedTypes = map[string]any{
 	"Signer": api.Signer{}, "VersionChange": api.VersionChange{}, "RuleUsage": domain.RuleUsage{}, "RuleLog": domain.RuleLog{},
 	"Decision": domain.Decision{}, "RuleOutcome": domain.RuleOutcome{}, "Replay": domain.Replay{}, "RuleReplay": domain.RuleReplay{},
 
+	"EmailSettings": api.EmailSettings{}, "Follow": api.Follow{}, "FollowList": api.Follows{},
+	"FollowState": api.FollowState{}, "MentionSuggestions": api.MentionSuggestions{},
+
 	"RuleMatch": domain.RuleMatch{}, "Recall": domain.Recall{}, "RecallFilter": domain.RecallFilter{},
 	"RecallCounts": domain.RecallCounts{}, "RecallPreview": domain.RecallPreview{}, "RecallSample": domain.RecallSample{},
 	"RecallCandidate": domain.RecallCandidate{}, "RecallCandidates": domain.RecallCandidates{},

@@ -27,6 +27,7 @@ import (
 	"ticketing/gateway/editor"
 	"ticketing/gateway/integrations"
 	"ticketing/gateway/models"
+	"ticketing/gateway/notifications"
 	"ticketing/gateway/people"
 	"ticketing/gateway/perspective"
 	"ticketing/gateway/recall"
@@ -82,6 +83,7 @@ type Gateway struct {
 	tickets *tickets.Handlers
 	own     *dashboard.Handlers
 	people  *people.Handlers
+	notify  *notifications.Handlers
 	cluster *cluster.Handlers
 	brand   *branding.Handlers
 	feeds   *syndication.Handlers
@@ -114,6 +116,7 @@ func New(c Config, s Services, k Keys, h Health, log *slog.Logger) (*Gateway, er
 	g := &Gateway{edge: e, web: w, account: account.New(w), content: content.New(w), cluster: cluster.New(w)}
 	g.tickets = tickets.New(w, g.content)
 	g.builder = builder.New(w)
+	g.notify = notifications.New(w)
 	g.own = dashboard.New(w, g.account)
 	g.people = people.New(w, g.account)
 	g.rules = rules.New(w, g.cluster)
@@ -134,6 +137,7 @@ func New(c Config, s Services, k Keys, h Health, log *slog.Logger) (*Gateway, er
 func (g *Gateway) Serve(ln net.Listener) error {
 	g.edge.SetHosts(ln.Addr())
 	g.account.Start()
+	g.notify.Start()
 	if err := g.edge.Serve(ln); err != nil {
 		return domain.Wrap("gateway.Serve", err)
 	}
@@ -144,6 +148,7 @@ func (g *Gateway) Serve(ln net.Listener) error {
 func (g *Gateway) Shutdown(ctx context.Context) error {
 	err := g.edge.Stop(ctx)
 	g.account.Stop(ctx)
+	g.notify.Stop(ctx)
 	return domain.Wrap("gateway.Shutdown", err)
 }
 
@@ -173,6 +178,12 @@ func (g *Gateway) Revoke(user, session domain.ID, at time.Time) { g.edge.Revoke(
 // TellWebhookOff mails its operators that a webhook was switched off, because nothing arrived there.
 func (g *Gateway) TellWebhookOff(ctx context.Context, w *domain.Webhook) {
 	g.account.TellWebhookOff(ctx, w)
+}
+
+// QueueEmails queues the notification emails for events of the posts, comments or tickets service, which the read model
+// must already include. Repeating events has no effect.
+func (g *Gateway) QueueEmails(ctx context.Context, events []domain.Event) error {
+	return g.notify.Dispatch(ctx, events)
 }
 
 // RoleChanged makes the gateway ask users about this user at the next request. The node calls it for every UserChanged event.

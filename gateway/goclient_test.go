@@ -202,6 +202,7 @@ func (p *goProgram) useItems() {
 	_, err7 := p.Notices(p.ctx, goclient.Page{})
 	p.readsForum(post.ID)
 	_, err8 := p.ReadNotices(p.ctx, post.CreatedAt)
+	p.useNotifications(post.ID)
 	_, err9 := p.DeletePost(p.ctx, post.ID, "*")
 	p.ok(err1, err2, err3, err4, err5, err6, err7, err8, err9)
 }

@@ -93,10 +93,11 @@ func newMemory() *memory {
 func (m *memory) services() edge.Services {
 	m.forum.m = m
 	profiles := memoryProfiles{m, map[domain.ID]domain.Mutes{}}
+	notifications := &memoryNotifications{m: m, follows: map[domain.ID][]domain.Follow{}}
 	return edge.Services{Users: m, Posts: m, Comments: m, Moderation: m, Tickets: m, Plugins: m, Query: m, Mail: m.mailer,
 		Forum: &m.forum, ReadMarkers: &m.forum,
 		Previews: m, ThreadState: memoryThreadState{}, SpamTrainer: memoryTrainer{}, Models: &m.models,
-		Profiles: profiles, ProfileEdits: profiles,
+		Profiles: profiles, ProfileEdits: profiles, Follows: notifications, Notifications: notifications,
 		Cluster: m, Backtests: &m.backtests, Scorer: m.scorer, Suggestions: &m.suggested, Spaces: &m.spaces,
 		Programs: &m.programs, Apps: &m.programs, RuleEditor: &memoryEditor{m: m}, Site: &m.site, Webhooks: &m.webhooks}
 }

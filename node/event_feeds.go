@@ -231,6 +231,9 @@ func (n *Node) wants(consumer string, index int, producer string) func(*domain.E
 	if consumer == credentials.RevocationConsumer {
 		return credentials.Revokes
 	}
+	if consumer == emailConsumer {
+		return causesEmail
+	}
 	if consumer == raidConsumer {
 		return raid.Wants
 	}

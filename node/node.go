@@ -456,6 +456,7 @@ func (n *Node) Services() gateway.Services {
 		Users: n.users, Moderation: n.moderation, Profiles: n.lists, ProfileEdits: n.users,
 		Forum: n.lists, ReadMarkers: n.users,
 		Logos: n.spaces, Sitemap: n.lists,
+		Follows: n.lists, Notifications: n.users, NotificationQueue: n.users,
 		Tickets: tickets.NewClient(n.sys), Plugins: n.rules, Query: n.lists,
 		Mail: n.mail, Setup: n.setup, Cluster: n, Backups: n.backups, Backtests: n.backtests, Scorer: n.scorer,
 		Suggestions: n.control, Spaces: n.spaces, Programs: n.apiKeys, Apps: n.control, Previews: n.previews,

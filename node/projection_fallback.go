@@ -17,6 +17,7 @@ import (
 type lists interface {
 	domain.QueryService
 	domain.SitemapQuery
+	domain.FollowQuery
 	domain.ProfileQuery
 	domain.ForumQuery
 	WaitFor(context.Context, query.Source, query.Cursor) error

@@ -59,6 +59,7 @@ func (s *service) create(tx *shard.Tx, c *domain.CreateComment) (domain.Created,
 	n := domain.Comment{ID: c.ID, Post: c.Post, Parent: c.Parent, Author: c.Author, Text: c.Text, Answers: answers,
 		Content: domain.Content{Rev: 1, Status: domain.Pending, CreatedAt: at, Moved: 1, Locale: c.Locale,
 			Roles: c.Roles, Format: c.Format, Space: post.Space}}
+	n.Mention(c.Mentions, at)
 	made := domain.CommentCreated{Email: c.Email}
 	if s := c.Standing; s != nil {
 		if err := domain.NeedsFormat(tx.Format(), domain.StandingFormat); err != nil {
@@ -165,6 +166,7 @@ func (s *service) edit(tx *shard.Tx, cmd *domain.EditComment) (domain.CommentCha
 	}
 	c.Text = cmd.Text
 	c.Roles = cmd.By.Roles
+	c.Mention(cmd.Mentions, tx.At())
 	tx.Put(key(c.ID), &c)
 	edited := &domain.CommentEdited{Comment: c}
 	if c.Author.ID == cmd.By.ID {
@@ -185,7 +187,7 @@ func (s *service) delete(tx *shard.Tx, cmd *domain.DeleteItem) (domain.CommentCh
 		return remove(tx, &c, cmd)
 	}
 	c.Deleted, c.ShownRev, c.Text, c.ShownText, c.Locale, c.Amendment = true, 0, "", "", "", nil
-	c.Author.Name = ""
+	c.Author.Name, c.Mentions = "", nil
 	c.Moved++
 	tx.Delete(takenKey(c.ID))
 	tx.Put(key(c.ID), &c)

@@ -34,6 +34,7 @@ func (s *service) create(tx *shard.Tx, c *domain.CreatePost) (domain.Created, er
 	p := domain.Post{ID: c.ID, Author: c.Author, Title: c.Title, Body: c.Body,
 		Content: domain.Content{Rev: 1, Status: domain.Pending, CreatedAt: at, Moved: 1, Locale: c.Locale,
 			Roles: c.Roles, Format: c.Format, Space: c.Space}}
+	p.Mention(c.Mentions, at)
 	made := domain.PostCreated{Email: c.Email}
 	if s := c.Standing; s != nil {
 		if err := domain.NeedsFormat(tx.Format(), domain.StandingFormat); err != nil {
@@ -106,6 +107,7 @@ func (s *service) edit(tx *shard.Tx, c *domain.EditPost) (domain.PostChange, err
 	}
 	p.Title, p.Body = c.Title, c.Body
 	p.Roles = c.By.Roles
+	p.Mention(c.Mentions, tx.At())
 	tx.Put(key(p.ID), p)
 	edited := &domain.PostEdited{Post: p}
 	if p.Author.ID == c.By.ID {
@@ -125,6 +127,7 @@ func (s *service) delete(tx *shard.Tx, c *domain.DeleteItem) (domain.PostChange,
 		return remove(tx, &p, c)
 	}
 	p.Deleted, p.ShownRev, p.Amendment, p.Author.Name = true, 0, nil, ""
+	p.Mentions = nil
 	p.Title, p.Body, p.ShownTitle, p.ShownBody, p.Locale = "", "", "", "", ""
 	p.Moved++
 	tx.Delete(takenKey(p.ID))

@@ -21,6 +21,7 @@ type change struct {
 	likes    likeChanges
 	marks    map[domain.ID]int64 // up to when users have read their notices, in ms
 	trimmed  map[domain.ID]bool  // users whose notices this change has trimmed
+	follows  map[domain.ID]*followState
 	days     map[ledgerDay]*domain.Figures
 	totals   totals
 	spaces   map[string]*totals
@@ -87,6 +88,7 @@ func (c *change) reset() {
 	clear(c.spaces)
 	clear(c.marks)
 	clear(c.trimmed)
+	clear(c.follows)
 	if len(c.p.threads) > frontierPosts {
 		clear(c.p.threads)
 	}
@@ -203,6 +205,8 @@ func (c *change) event(ev *domain.Event) error {
 		return nil
 	case *domain.UserChanged:
 		return c.putUser(&d.User)
+	case *domain.FollowsChanged:
+		return c.putFollows(d)
 	case *domain.TicketOpened:
 		return c.putTicket(&d.Ticket)
 	case *domain.TicketChanged:

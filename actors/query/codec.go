@@ -14,7 +14,7 @@ import (
 //	version 1 | flags(1) | status(1) | author(16) | rev uvarint | shown rev uvarint | moved uvarint | created time |
 //	edited time, parent(16), reviewed time, answers(16), each if flagged | author's name | reason | text | shown text |
 //	locale if flagged | if flagged, what few comments have: flags(1), and of an amendment by(16), name, reason, title,
-//	text, time of its publication, space, like count
+//	text, time of its publication, space, like count, mentions
 //
 // with times as seconds varint, nanoseconds uvarint, and texts as length uvarint, bytes. ID and post are in the key.
 // Told, ShownTold, Written and Roles are left out: only the comment's owner asks which decision came first and which
@@ -117,6 +117,9 @@ func appendComment(b []byte, c *domain.Comment) []byte {
 	if rare&rareLikes != 0 {
 		b = binary.AppendUvarint(b, uint64(c.Likes))
 	}
+	if rare&rareMentions != 0 {
+		b = appendMentions(b, c.Mentions)
+	}
 	return b
 }
 
@@ -138,6 +141,9 @@ func rareFlags(c *domain.Comment) (flags byte) {
 	}
 	if c.Space != domain.FirstSpace {
 		flags |= rareSpace
+	}
+	if c.Mentions != nil {
+		flags |= rareMentions
 	}
 	if c.Likes != 0 {
 		flags |= rareLikes
@@ -261,6 +267,9 @@ func (r *reader) rare(c *domain.Comment) {
 	}
 	if flags&rareLikes != 0 {
 		c.Likes = uint32(r.uvarint())
+	}
+	if flags&rareMentions != 0 {
+		c.Mentions = r.mentions()
 	}
 }
 

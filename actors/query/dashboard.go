@@ -72,6 +72,10 @@ func (c *change) listPost(b *pebble.Batch, s *postState, now standing) error {
 	if err := c.list(b, owned{s.now.Author.ID, domain.KindPost, at, nil, s.before, now}); err != nil {
 		return err
 	}
+	mention := note{class: classMention, subject: s.now.ID}
+	if err := c.noticeMentions(b, mention, s.before, now, s.now.Author.ID); err != nil {
+		return err
+	}
 	return c.noticeItem(b, note{s.now.Author.ID, classPost, s.now.ID, domain.ID{}}, s.before, now)
 }
 
@@ -81,6 +85,10 @@ func (c *change) listComment(b *pebble.Batch, s *commentState, now standing) err
 		return err
 	}
 	if err := c.noticeItem(b, note{m.Author.ID, classComment, m.ID, m.Post}, s.before, now); err != nil {
+		return err
+	}
+	mention := note{class: classMention, subject: m.ID, post: m.Post}
+	if err := c.noticeMentions(b, mention, s.before, now, m.Author.ID, m.Answers); err != nil {
 		return err
 	}
 	if m.Answers.IsZero() {

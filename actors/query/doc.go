@@ -26,6 +26,8 @@
 //	% 1 post item user         like, with 16 bytes for each ID: time(8)
 //	% 2 user post item         like, by user: time(8)
 //	% 3 post item user         like whose user, comment or post was deleted (see likes_orphaned.go): time(8)
+//	+ p post(16) user(16)      follower of a thread: time(8) of the follow
+//	+ u user(16)               the threads that a user follows: time(8) post(16)…
 //	a post(16)                 comment summary: visible count, latest place, when the latest visible comment appeared
 //	                           (uvarint, place, time)
 //	b post(16) place           publicly visible comment, by publication time: author(16)
@@ -74,7 +76,7 @@
 // A notification is a function of the current state of an item or ticket. Its key is derived from that state, and its
 // text is read when it is displayed. Notifications are therefore the same whether they were built from events or from
 // the producers' state. A user sees the newest [domain.MaxNotices] notifications, and older ones are deleted
-// periodically.
+// periodically. Notifications about followed threads are not stored, but computed from the keys of kind b when read.
 //
 // # Change hints
 //

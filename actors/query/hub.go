@@ -179,6 +179,7 @@ func noticeHint(user domain.ID) hint {
 
 func (c *change) postHints(id domain.ID, s *postState, add func(hint)) {
 	now, author := standingOf(&s.now.Content), s.now.Author.ID
+	mentionHints(s.now.Space, s.before, now, add)
 	if now.visible || s.before.visible {
 		add(hint{Hint: domain.Hint{Kind: domain.HintFeed, ID: id, Space: s.now.Space}})
 	}
@@ -192,6 +193,7 @@ func (c *change) postHints(id domain.ID, s *postState, add func(hint)) {
 func (c *change) commentHints(id domain.ID, s *commentState, add func(hint)) {
 	m := &s.now
 	now := standingOf(&m.Content)
+	mentionHints(m.Space, s.before, now, add)
 	if now.visible || s.before.visible {
 		add(hint{Hint: domain.Hint{Kind: domain.HintComment, ID: id, Post: m.Post, Space: m.Space}})
 	}
@@ -214,7 +216,7 @@ func ticketHints(id domain.ID, s *ticketState, add func(hint)) {
 		add(hint{Hint: h, user: user})
 	}
 	if ticketNotice(s.before) != ticketNotice(s.now) {
-		for user := range people(s.now) {
+		for user := range s.now.NoticeRecipients() {
 			add(noticeHint(user))
 		}
 	}

@@ -18,11 +18,12 @@ type standing struct {
 	// when it was held or rejected, or decided after that, in ms; 0: never
 	reviewed int64
 	appeared int64 // in ms
+	mentions *domain.Mentions
 }
 
 func standingOf(c *domain.Content) standing {
 	s := standing{present: !c.Deleted, visible: c.Visible(), status: c.Status, rev: c.Rev, shown: c.ShownRev,
-		appeared: c.AppearedAt().UnixMilli()}
+		appeared: c.AppearedAt().UnixMilli(), mentions: c.Mentions}
 	if !c.ReviewedAt.IsZero() {
 		s.reviewed = c.ReviewedAt.UnixMilli()
 	}

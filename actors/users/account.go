@@ -59,6 +59,9 @@ func createAccount(tx *shard.Tx, c *signUpCommand) (domain.User, error) {
 	u := domain.User{ID: c.ID, Email: c.Email, Name: c.Name, Roles: c.Roles | domain.RoleUser, CreatedAt: tx.At(), Verified: c.Verified}
 	u.Handle = c.Claimed
 	tx.Put(emailKey(c.ID.Slot(), c.Email), c.ID)
+	if c.PasswordHash != "" { // not an imported author or an API key
+		u.Emails = initialEmailSettings(tx, c.Language)
+	}
 	a := account{User: u, Hash: c.PasswordHash}
 	tx.Put(accountKey(u.ID), a)
 	tx.Emit(&domain.UserSignedUp{User: u})
@@ -192,6 +195,7 @@ func (s *service) removeUser(tx *shard.Tx, c *removeCommand) (domain.User, error
 	eraseMutes(tx, c.User)
 	tx.Delete(foreignKey(c.User, a.Foreign))
 	tx.Delete(logKey(c.User))
+	eraseFollows(tx, c.User)
 	recordOwner(tx, c.User.Slot(), c.Address, c.User)
 	a = account{User: domain.User{ID: c.User, Name: domain.RemovedName, Roles: domain.RoleUser,
 		CreatedAt: a.User.CreatedAt, Removed: true, Suspension: retainSuspension(tx, &a)}}

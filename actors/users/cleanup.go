@@ -40,7 +40,11 @@ func tidyRow(tx *shard.Tx, k shard.Key, decode func(any)) {
 		over = !tx.At().Before(p.Expires)
 	case tableDeletedSSO:
 		over = !deletedSSOSuspension(tx, k).Active(tx.At())
-	case tableSpent, tableInherited:
+	case tableNotificationMail:
+		expireMail(tx, decode)
+	case tableEmailHistory:
+		over = emailHistoryExpired(tx, k)
+	case tableSpent, tableInherited, tableNotified:
 		var until time.Time
 		decode(&until)
 		over = !tx.At().Before(until)

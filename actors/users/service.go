@@ -95,6 +95,11 @@ func New() shard.Spec {
 			shard.Command(opMarkRead, s.markRead),
 			shard.Command(opKeepMail, s.keepMail),
 			shard.Query(opMails, s.mails),
+			shard.Command(opChangeFollows, s.changeFollows),
+			shard.Command(opChangeEmailSettings, s.changeEmailSettings),
+			shard.Command(opQueueNotifications, s.queueNotifications),
+			shard.Query(opNotifiedUpTo, s.notifiedUpTo),
+			shard.Query(opDueNotifications, s.dueNotifications),
 			shard.Query(opAppUser, s.appUser),
 			shard.Command(opEnterByApp, s.enter),
 			shard.Command(opSetAppEmail, s.setAppEmail),
@@ -148,6 +153,10 @@ func export(v *shard.View, emit func(domain.EventData) error) (err error) {
 	v.Scan(nil, func(k shard.Key, decode func(any)) bool {
 		if k.Table() == tableReadMarkers {
 			err = exportReadMarker(k, decode, emit)
+			return err == nil
+		}
+		if k.Table() == tableFollows {
+			err = exportFollows(k, decode, emit)
 			return err == nil
 		}
 		if k.Table() == tableNotices {

@@ -106,7 +106,7 @@ func (g *Handlers) register(c *edge.Call, in newAccount) (domain.User, error) {
 	}
 	u, err := g.Services.Users.SignUp(c.Context(), domain.SignUp{
 		Meta: meta, ID: id, Email: email, Name: name, PasswordHash: hash, Roles: domain.RoleUser, Discreet: g.Config.SignUpStrict,
-		Handle: in.Handle,
+		Handle: in.Handle, Language: g.LanguageOf(c),
 	})
 	if domain.KindOf(err) == domain.Conflict {
 		return domain.User{}, domain.CodeTaken.Field("email", "This email address is already in use.")

@@ -56,17 +56,20 @@ func (g *Handlers) OwnComments(c *edge.Call) error {
 
 // noticeOf is a notice as the API shows it.
 func noticeOf(n *domain.Notice) api.Notice {
-	v := api.Notice{Kind: n.Kind.String(), At: n.At.UTC(), Read: n.Read}
+	v := api.Notice{Kind: n.Kind.String(), At: n.At.UTC(), Read: n.Read, Title: n.Title}
 	switch {
 	case n.Post != nil:
 		v.SubjectKind, v.Subject, v.Excerpt, v.Reason = domain.KindPost.String(), n.Post.ID, web.Excerpt(n.Post.Title), n.Post.Reason
+		if n.Kind == domain.NoticeMention {
+			v.By = &n.Post.Author
+		}
 		if a := n.Post.Amendment; a != nil && n.Kind == domain.NoticeEdited {
 			v.Reason, v.Before = a.Reason, &api.Words{Title: a.Title, Text: markdown.Plain(n.Post.Format, a.Text)}
 		}
 	case n.Comment != nil:
 		v.SubjectKind, v.Subject, v.PostID = domain.KindComment.String(), n.Comment.ID, n.Comment.Post
 		v.Excerpt, v.Reason = web.Excerpt(markdown.Plain(n.Comment.Format, n.Comment.Text)), n.Comment.Reason
-		if n.Kind == domain.NoticeReply {
+		if n.Kind.FromOthers() {
 			v.By = &n.Comment.Author
 		}
 		if a := n.Comment.Amendment; a != nil && n.Kind == domain.NoticeEdited {

@@ -7,6 +7,7 @@ import (
 	"ticketing/domain"
 	"ticketing/gateway/account"
 	"ticketing/gateway/edge"
+	"ticketing/gateway/notifications"
 	"ticketing/gateway/tickets"
 	"ticketing/internal/text/markdown"
 )
@@ -21,6 +22,8 @@ type exported struct {
 
 	ReadMarkers []domain.ThreadRead `json:"readMarkers,omitempty"`
 	Muted       []domain.Author     `json:"muted,omitempty"`
+	Follows     []api.Follow        `json:"follows,omitempty"`
+	Emails      *api.EmailSettings  `json:"emailSettings"`
 	// Spaces has their role in each that they are a member of, by its slug.
 	Spaces map[string]string `json:"spaces,omitempty"`
 	// Posts and Comments are in every status, newest first; what was deleted is not kept.
@@ -64,6 +67,10 @@ func (g *Handlers) export(c *edge.Call) (*exported, error) {
 		return nil, domain.Wrap(op, err)
 	}
 	if out.Muted, err = g.account.MutedAuthors(c); err != nil {
+		return nil, err
+	}
+	out.Emails = notifications.SettingsOf(u.Emails)
+	if out.Follows, err = notifications.FollowedThreads(c); err != nil {
 		return nil, err
 	}
 	memberships, err := c.Memberships()

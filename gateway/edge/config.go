@@ -82,6 +82,10 @@ type Services struct {
 	Raids       Raids
 	Models      domain.ModelService
 
+	Follows           domain.FollowQuery // nil: there are no follows and no email settings
+	Notifications     domain.NotificationService
+	NotificationQueue domain.NotificationQueue // nil: notifications are not emailed
+
 	Profiles     domain.ProfileQuery // nil: there are no profiles, and ProfileEdits is nil too
 	ProfileEdits domain.ProfileService
 }

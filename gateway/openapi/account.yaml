@@ -346,6 +346,10 @@ components:
       required: [exportedAt, account, sessions, tickets, posts, comments]
       properties:
         exportedAt: {$ref: '#/components/schemas/Time'}
+        emailSettings: {$ref: '#/components/schemas/EmailSettings'}
+        follows:
+          type: array
+          items: {$ref: '#/components/schemas/Follow'}
         account: {$ref: '#/components/schemas/User'}
         sessions:
           type: array

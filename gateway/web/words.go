@@ -166,6 +166,10 @@ func noticeWord(n domain.Notice) string {
 			return domain.Isolated(n.Comment.Author.Name) + " replied to you"
 		}
 		return "Someone replied to you"
+	case domain.NoticeMention:
+		return domain.Isolated(noticeAuthor(n).Name) + " mentioned you"
+	case domain.NoticeThread:
+		return domain.Isolated(noticeAuthor(n).Name) + " commented in a thread you follow"
 	case domain.NoticeAnswered:
 		return "A moderator replied to you"
 	case domain.NoticeDecided:

@@ -42,6 +42,7 @@ func golden() map[string]any {
 		new(domain.ExtendCluster),
 		new(domain.Suspend), new(domain.GiveName), new(domain.WishName), new(domain.StartHandover), new(domain.AccountEntry),
 		new(domain.MoveEmail), new(domain.ChangeEmail), new(domain.RestoreEmail), new(domain.EmailChanged),
+		new(domain.ChangeFollows), new(domain.ChangeEmailSettings), new(domain.QueueNotifications),
 		new(domain.KeepMail), new(domain.ChangeSite),
 		new(domain.SetLike), new(domain.LikeResult), new(domain.ChangeThread), new(domain.ItemState),
 		new(domain.CreateKey), new(domain.RotateKey), new(domain.EndKey),
