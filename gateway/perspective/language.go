@@ -38,7 +38,7 @@ func checkLanguages(attribute string, languages, supported []string) error {
 	return nil
 }
 
-// refuseLanguage returns the error for an unsupported language, or the answer without scores if the client prefers that.
+// refuseLanguage returns the error for an unsupported language, or an answer without scores if the client asked.
 func (r *request) refuseLanguage(a *answer, err error) (any, error) {
 	if r.Drop {
 		return a, nil

@@ -21,7 +21,10 @@ func TestToxicityPassesHonestTexts(t *testing.T) {
 	j, texts, held := open(t, "toxicity", ""), honest(t), 0
 	for _, text := range texts {
 		o := j.Judge(newItem(text), nil).Outcomes[0]
-		scored := slices.DeleteFunc(slices.Clone(o.Labels), func(l string) bool { return l == domain.LabelUnsupportedLanguage })
+		scored := o.Labels
+		if unsupported(o) {
+			scored = scored[:len(scored)-1]
+		}
 		if o.Failure != "" || !slices.Equal(scored, toxicityLabels) || len(o.LabelScores) != len(o.Labels) {
 			t.Fatalf("%q: %+v", text, o)
 		}

@@ -10,14 +10,14 @@ import (
 // Languages are the languages that the rule scores, in its order.
 var Languages = [...]string{"en", "de", "pt"}
 
-// A Threshold calibrates one label for one language.
+// A Threshold calibrates a language by one label.
 type Threshold struct {
 	Language, Label int     // positions in [Languages] and [Names]
 	Score           uint16  // 0 to 10000
 	Share           float64 // of the texts that reach Score, between 0 and 1
 }
 
-// Calibrate shifts the scores of a label in a language, so that a share of the given texts reaches a score. Call
+// Calibrate shifts all scores in a language, so that a share of the given texts reaches a score for one label. Call
 // [Trainer.Compare] first. ids must not be empty.
 func (t *Trainer) Calibrate(ctx context.Context, ids []int, to Threshold) error {
 	logits := make([]float32, len(ids))

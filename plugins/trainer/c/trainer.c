@@ -120,13 +120,14 @@ EXPORT(logit) float logit(uint32_t id, uint32_t label) {
 	return logits[label];
 }
 
-/* shift calibrates a label for a language, so that the given logit gets the given score. Call compare first. */
+/* shift moves all labels of a language, so that the given logit of one label gets the given score. Call compare
+ * first. */
 EXPORT(shift) void shift(uint32_t language, uint32_t label, float logit, uint32_t score) {
 	const uint16_t *scores = packed.scores[label];
 	int i = 1;
 	while (i < STEPS - 1 && scores[i] < score) i++;
 	double step = i - (scores[i] > scores[i - 1] ? ((double)scores[i] - score) / (scores[i] - scores[i - 1]) : 0);
-	packed.shift[language][label] = whole((LOWEST + step / 4 - logit) * LOGIT_ONE, 1 << 30);
+	for (int o = 0; o < LABELS; o++) packed.shift[language][o] = whole((LOWEST + step / 4 - logit) * LOGIT_ONE, 1 << 30);
 }
 
 /* hash returns the hash of the word in the buffer, or 0 unless the buffer has exactly one word. */

@@ -74,8 +74,8 @@ func fit(ctx context.Context, t *trainer.Trainer, examples []example) error {
 	return t.Learn(ctx, ids, epochs, report)
 }
 
-// calibrate aligns the scores with the Perspective API's, and then sets the thresholds of the other languages on their
-// validation data.
+// calibrate aligns the scores with the Perspective API's, and then sets the toxicity threshold of each other language
+// on its validation data.
 func calibrate(ctx context.Context, t *trainer.Trainer, d dataset) error {
 	ids, err := add(ctx, t, d.perspective)
 	if err != nil {
@@ -91,11 +91,9 @@ func calibrate(ctx context.Context, t *trainer.Trainer, d dataset) error {
 		if err != nil {
 			return err
 		}
-		for _, label := range []int{toxicity, insult} {
-			to := trainer.Threshold{Language: i, Label: label, Score: holdScore, Share: foreignFalsePositives}
-			if err := t.Calibrate(ctx, ids, to); err != nil {
-				return err
-			}
+		to := trainer.Threshold{Language: i, Label: toxicity, Score: holdScore, Share: foreignFalsePositives}
+		if err := t.Calibrate(ctx, ids, to); err != nil {
+			return err
 		}
 	}
 	return nil
