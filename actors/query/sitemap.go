@@ -1,6 +1,7 @@
 package query
 
 import (
+	"bytes"
 	"context"
 	"encoding/binary"
 	"time"
@@ -24,46 +25,63 @@ func (p *Projection) Sitemap(ctx context.Context, q domain.SitemapRequest) ([]do
 	return entries, domain.Wrap("query.Sitemap", err)
 }
 
+// postStatus decodes a stored post without its text.
+type postStatus struct {
+	domain.Content `cbor:"5,keyasint"`
+}
+
 func (p *Projection) sitemap(ctx context.Context, q domain.SitemapRequest) ([]domain.SitemapEntry, error) {
 	public := make(map[string]bool, len(q.Spaces))
 	for _, space := range q.Spaces {
 		public[space] = true
 	}
-	bound := func(part int) []byte {
-		return binary.BigEndian.AppendUint16([]byte{kindPost}, uint16(part*domain.Slots/q.Parts))
-	}
-	it, err := p.db.NewIter(&pebble.IterOptions{LowerBound: bound(q.Part), UpperBound: bound(q.Part + 1)})
+	posts, err := p.db.NewIter(slotRange(kindPost, q))
 	if err != nil {
 		return nil, err
 	}
-	defer it.Close()
+	defer posts.Close()
+	counts, err := p.db.NewIter(slotRange(kindCounts, q))
+	if err != nil {
+		return nil, err
+	}
+	defer counts.Close()
 	var entries []domain.SitemapEntry
-	for ok := it.First(); ok && len(entries) < q.Limit; ok = it.Next() {
+	for ok := posts.First(); ok && len(entries) < q.Limit; ok = posts.Next() {
 		if err := ctx.Err(); err != nil {
 			return nil, &domain.Error{Kind: domain.Unavailable, Err: err}
 		}
-		var post domain.Post
-		if err := wire.Unmarshal(it.Value(), &post); err != nil {
+		var post postStatus
+		if err := wire.Unmarshal(posts.Value(), &post); err != nil {
 			return nil, err
 		}
 		if !post.Visible() || !public[post.Space] {
 			continue
 		}
-		modified, err := p.lastModified(&post)
+		id := domain.ID(posts.Key()[1:])
+		commented, err := lastCommentTime(counts, id)
 		if err != nil {
 			return nil, err
 		}
-		entries = append(entries, domain.SitemapEntry{Post: post.ID, Modified: modified})
+		modified := time.UnixMilli(max(post.ModifiedAt().UnixMilli(), commented)).UTC()
+		entries = append(entries, domain.SitemapEntry{Post: id, Modified: modified})
 	}
-	return entries, it.Error()
+	return entries, posts.Error()
 }
 
-// lastModified returns when a post or its published comments last changed.
-func (p *Projection) lastModified(post *domain.Post) (time.Time, error) {
-	stored, ok, err := p.get(idKey(kindCounts, post.ID))
-	if err != nil || !ok {
-		return post.ModifiedAt(), err
+// slotRange selects a part's keys of a kind that is keyed by post ID.
+func slotRange(kind byte, q domain.SitemapRequest) *pebble.IterOptions {
+	bound := func(part int) []byte {
+		return binary.BigEndian.AppendUint16([]byte{kind}, uint16(part*domain.Slots/q.Parts))
 	}
-	n, err := decodeCounts(stored)
-	return time.UnixMilli(max(post.ModifiedAt().UnixMilli(), n.answered)).UTC(), err
+	return &pebble.IterOptions{LowerBound: bound(q.Part), UpperBound: bound(q.Part + 1)}
+}
+
+// lastCommentTime returns when a post's latest published comment appeared, in ms, or never. Seeking one iterator
+// forward reads each block once, which a Get for each post does not.
+func lastCommentTime(counts *pebble.Iterator, post domain.ID) (int64, error) {
+	if key := idKey(kindCounts, post); !counts.SeekGE(key) || !bytes.Equal(counts.Key(), key) {
+		return never, counts.Error()
+	}
+	n, err := decodeCounts(counts.Value())
+	return n.answered, err
 }

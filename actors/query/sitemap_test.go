@@ -66,6 +66,27 @@ func TestSitemapPartsListEachPublicPostOnce(t *testing.T) {
 	}
 }
 
+func TestSitemapDatesIgnoreUnpublishedChanges(t *testing.T) {
+	p := withPost(t)
+	expect := func(when string, want time.Time) {
+		t.Helper()
+		entries, err := p.Sitemap(t.Context(), domain.SitemapRequest{Spaces: []string{""}, Parts: 1, Limit: 1})
+		if err != nil || len(entries) != 1 || !entries[0].Modified.Equal(want) {
+			t.Errorf("%s: %v, %v, want %v", when, entries, err, want)
+		}
+	}
+	comment, edit := created("text", 1), thePost("edited", content(2, 3, domain.Pending, 1))
+	comment.Comment.CreatedAt, edit.EditedAt = began.Add(time.Hour), began.Add(2*time.Hour)
+	push(t, p, fromComments, comment)
+	push(t, p, fromPosts, &domain.PostEdited{Post: edit})
+	expect("with a pending comment and edit", began)
+	push(t, p, fromComments, judged(1, 2, domain.Approved))
+	expect("with a published comment", comment.Comment.CreatedAt)
+	edit.Status, edit.ShownRev, edit.Moved = domain.Approved, 2, 4
+	push(t, p, fromPosts, &domain.PostModerated{Ref: edit.Ref()})
+	expect("with a published edit", edit.EditedAt)
+}
+
 // BenchmarkSitemap reads the most posts that one request is planned to read.
 func BenchmarkSitemap(b *testing.B) {
 	p := openEmpty(b)
