@@ -21,7 +21,8 @@ func pngOfWidth(width int) []byte {
 
 func TestLogoAccessAndCaching(t *testing.T) {
 	s := newPublicSite(t)
-	ola, member, stranger := s.person("ola", "operator", "chess"), s.person("mel", "member", "chess"), s.person("sam", "")
+	ola, member := s.person("ola", "operator", "chess"), s.person("mel", "member", "chess")
+	stranger := s.person("sam", "")
 	site := must(s.Operator.SetLogo(s.ctx, pngOfWidth(30))).Logo.URL
 	private := must(s.as(ola.Token(), "chess").SetLogo(s.ctx, pngOfWidth(40))).Logo.URL
 	s.equal("a space operator sets the site's logo", statusOf(ola.SetLogo(s.ctx, pngOfWidth(50))), 403)
@@ -37,7 +38,8 @@ func TestLogoAccessAndCaching(t *testing.T) {
 	s.equal("the private logo for a member",
 		[]any{d.StatusCode, d.Header.Get("Cache-Control"), d.Header.Get("Cross-Origin-Resource-Policy")},
 		[]any{200, "private, max-age=86400", "same-origin"})
-	s.contains("the private space", s.download(member.Token(), "/spaces/chess").text, strings.TrimPrefix(private, publicURL))
+	s.contains("the private space", s.download(member.Token(), "/spaces/chess").text,
+		strings.TrimPrefix(private, publicURL))
 	s.equal("for a visitor", s.download("", private).StatusCode, 401)
 	s.equal("for a stranger", s.download(stranger.Token(), private).StatusCode, 404)
 	s.equal("through another space", s.download("", strings.Replace(private, "chess", "golf", 1)).StatusCode, 404)

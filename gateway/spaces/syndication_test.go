@@ -205,7 +205,8 @@ func TestOpenWebShowsOnlyPublicContent(t *testing.T) {
 			}
 		}
 	}
-	s.contains("the thread's feed", s.download("", thread+"/feed.atom").text, "Bring an umbrella", "Putting in the rain")
+	s.contains("the thread's feed", s.download("", thread+"/feed.atom").text,
+		"Bring an umbrella", "Putting in the rain")
 	must(s.Operator.ChangeSpace(s.ctx, "golf", domain.SpaceChange{Public: new(false)}))
 	forbidden = append(forbidden, "golf", public.String())
 	clean("the feed after the space became private", s.download("", "/feed.atom").text)

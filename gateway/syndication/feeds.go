@@ -106,7 +106,8 @@ func (g *Handlers) newestAcross(c *edge.Call, spaces []string) (posts []domain.F
 	for _, slug := range spaces {
 		scope.Spaces = append(scope.Spaces, domain.SpaceAccess{Slug: slug})
 	}
-	page, err := g.Services.Forum.Topics(c.Context(), scope, domain.Page{Limit: feedPosts + domain.MaxPinnedAcrossSpaces})
+	page, err := g.Services.Forum.Topics(c.Context(), scope,
+		domain.Page{Limit: feedPosts + domain.MaxPinnedAcrossSpaces})
 	for i := range page.Topics {
 		posts = append(posts, page.Topics[i].FeedPost)
 	}

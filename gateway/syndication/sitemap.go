@@ -89,7 +89,8 @@ func (g *Handlers) Sitemap(c *edge.Call) error {
 	}
 	var index sitemapIndex
 	for part := range s.parts {
-		index.Parts = append(index.Parts, location{URL: g.Home() + "/sitemap-" + fmt.Sprintf(partName, part+1, s.parts)})
+		name := fmt.Sprintf(partName, part+1, s.parts)
+		index.Parts = append(index.Parts, location{URL: g.Home() + "/sitemap-" + name})
 	}
 	return sendXML(c, "application/xml", &index)
 }

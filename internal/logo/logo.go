@@ -47,7 +47,8 @@ func Prepare(upload []byte) (domain.Logo, []byte, error) {
 		}
 		if len(encoded) <= domain.MaxLogoBytes {
 			sum := sha256.Sum256(encoded)
-			return domain.Logo{File: hex.EncodeToString(sum[:12]) + extension, Width: width, Height: height}, encoded, nil
+			file := hex.EncodeToString(sum[:12]) + extension
+			return domain.Logo{File: file, Width: width, Height: height}, encoded, nil
 		}
 	}
 }
