@@ -72,6 +72,7 @@ var eventNames = map[EventType]string{
 	EvSiteChanged: "SiteChanged",
 
 	EvFollowsChanged: "FollowsChanged",
+	EvPageLinked:     "PageLinked", EvThreadMerged: "ThreadMerged",
 
 	EvMutesChanged: "MutesChanged",
 }
@@ -326,6 +327,10 @@ func NewEventData(t EventType) EventData {
 		return new(UserChanged)
 	case EvSessionEnded:
 		return new(SessionEnded)
+	case EvPageLinked:
+		return new(PageLinked)
+	case EvThreadMerged:
+		return new(ThreadMerged)
 	case EvThreadRead:
 		return new(ThreadRead)
 	case EvNoticesRead:

@@ -235,6 +235,8 @@ type Post struct {
 	// The read model fills in PinnedAt and Lock from the post's [ThreadState].
 	PinnedAt time.Time  `cbor:"13,keyasint,omitzero"`
 	Lock     ThreadLock `cbor:"14,keyasint,omitempty"`
+	// Embedded marks a thread that the first comment on another site's page created. See [PageLink].
+	Embedded bool `cbor:"31,keyasint,omitempty"`
 }
 
 // Public returns the post as everybody sees it, and whether they do.
@@ -295,6 +297,8 @@ type CreatePost struct {
 	Email AuthorEmail `cbor:"18,keyasint,omitzero"`
 	// Mentions are the accounts that the text mentions, from Format6 on.
 	Mentions *Mentions `cbor:"33,keyasint,omitempty"`
+	// Embedded needs Format6. See [Post].
+	Embedded bool `cbor:"36,keyasint,omitempty"`
 }
 
 // Check reports what is wrong with the post's texts, as Invalid. An imported one may have a title alone.

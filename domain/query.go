@@ -42,6 +42,8 @@ type FeedPost struct {
 	// ActiveAt is when the post appeared or, if that was later, when the last comment that everybody sees did. Zero
 	// where nobody has looked.
 	ActiveAt time.Time
+	// MergedInto is the thread that shows this one's comments, if a moderator has merged them.
+	MergedInto ID
 }
 
 // FeedPage is a page of posts, newest or latest active first. Next is empty on the last page.

@@ -38,6 +38,8 @@ type Site struct {
 	Branding    Branding `cbor:"42,keyasint,omitzero"`
 	Description string   `cbor:"43,keyasint,omitempty"` // for search results, link previews and feeds
 
+	Embed EmbedSettings `cbor:"45,keyasint,omitzero"` // of the default space
+
 	RaidDetectionOff bool       `cbor:"19,keyasint,omitempty"`
 	TrustedDomains   []string   `cbor:"20,keyasint,omitempty"` // whose links raid detection ignores, in ASCII
 	Lockdowns        []Lockdown `cbor:"21,keyasint,omitempty"` // some may have ended
@@ -93,6 +95,7 @@ func (s *Site) Check() error {
 	checkWords(&f, "announcement", s.Announcement.Text, MaxAnnouncement, true)
 	checkWords(&f, "rules", s.Rules, MaxSiteText, true)
 	checkWords(&f, "privacy", s.Privacy, MaxSiteText, true)
+	s.Embed.check(&f)
 	if len(s.RefusedDomains) > MaxRefusedDomains {
 		f.Say(CodeTooLong, "refusedDomains", "Enter at most %d domains.", MaxRefusedDomains)
 	}
@@ -144,6 +147,8 @@ type ChangeSite struct {
 	Branding    *BrandingChange `cbor:"44,keyasint,omitempty"`
 	Description *string         `cbor:"45,keyasint,omitempty"`
 
+	Embed *EmbedSettings `cbor:"47,keyasint,omitempty"`
+
 	RaidDetection  *bool     `cbor:"21,keyasint,omitempty"`
 	TrustedDomains *[]string `cbor:"22,keyasint,omitempty"`
 	// Lockdown replaces its space's lockdown, or ends it if Until is zero. See [ChangeSite.Permitted].
@@ -162,6 +167,7 @@ func (c *ChangeSite) Apply(s Site, at time.Time) (Site, error) {
 	set(&s.Rules, c.Rules)
 	set(&s.Privacy, c.Privacy)
 	c.Branding.apply(&s.Branding)
+	replace(&s.Embed, c.Embed)
 	replace(&s.AutoLockDays, c.AutoLockDays)
 	if c.Reasons != nil {
 		if s.Reasons = slices.Clone(*c.Reasons); slices.Equal(s.Reasons, usualReasons[:]) {

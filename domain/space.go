@@ -47,6 +47,8 @@ type Space struct {
 	Without []string `cbor:"11,keyasint,omitempty" json:"without,omitempty"`
 	// Branding has its own routes in the API.
 	Branding Branding `cbor:"33,keyasint,omitzero" json:"-"`
+	// Embed has its own routes, too.
+	Embed EmbedSettings `cbor:"36,keyasint,omitzero" json:"-"`
 	// Changed is when it or its rules last changed, on a scale that all spaces share and that only rises.
 	Changed uint64 `cbor:"12,keyasint,omitempty" json:"-"`
 }
@@ -60,6 +62,7 @@ func (s *Space) Validate() error {
 	}
 	checkText(&f, "name", s.Name, MaxSpaceName, false)
 	checkLink(&f, s.Link)
+	s.Embed.check(&f)
 	if s.RetentionDays < 0 || s.RetentionDays > MaxRetentionDays {
 		f.Add("retentionDays", "The retention period must be 1 to %d days, or 0 to keep content indefinitely.",
 			MaxRetentionDays)
@@ -105,6 +108,7 @@ type ChangeSpace struct {
 	To   SpaceChange `cbor:"4,keyasint"`
 
 	Branding *BrandingChange `cbor:"25,keyasint,omitempty"`
+	Embed    *EmbedSettings  `cbor:"28,keyasint,omitempty"`
 }
 
 // Apply returns what the space becomes, or why it may not: Forbidden or Invalid.
@@ -119,6 +123,7 @@ func (c *ChangeSpace) Apply(s Space) (Space, error) {
 	replace(&s.Name, to.Name)
 	replace(&s.Link, to.Link)
 	c.Branding.apply(&s.Branding)
+	replace(&s.Embed, c.Embed)
 	replace(&s.Public, to.Public)
 	replace(&s.RetentionDays, to.RetentionDays)
 	replace(&s.AutoLockDays, to.AutoLockDays)

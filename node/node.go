@@ -455,6 +455,7 @@ func (n *Node) Services() gateway.Services {
 			SpaceOf: n.lists.SpaceOf},
 		Users: n.users, Moderation: n.moderation, Profiles: n.lists, ProfileEdits: n.users,
 		Forum: n.lists, ReadMarkers: n.users,
+		Pages: n.lists, PageLinks: posts.NewClient(n.sys),
 		Logos: n.spaces, Sitemap: n.lists,
 		Follows: n.lists, Notifications: n.users, NotificationQueue: n.users,
 		Tickets: tickets.NewClient(n.sys), Plugins: n.rules, Query: n.lists,

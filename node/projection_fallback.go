@@ -18,6 +18,7 @@ type lists interface {
 	domain.QueryService
 	domain.SitemapQuery
 	domain.FollowQuery
+	domain.PageLinkQuery
 	domain.ProfileQuery
 	domain.ForumQuery
 	WaitFor(context.Context, query.Source, query.Cursor) error

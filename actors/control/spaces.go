@@ -117,6 +117,9 @@ func (s *service) changeSpace(tx *shard.Tx, c *domain.ChangeSpace) (domain.Space
 			return space, domain.InvalidField("without", "Server-wide rule %.64q not found.", name)
 		}
 	}
+	if err := domain.NeedsFormat(tx.Format(), domain.Format6); err != nil && c.Embed != nil {
+		return space, err
+	}
 	if err := storeLogo(tx, space.Slug, c.Branding); err != nil {
 		return space, err
 	}

@@ -35,6 +35,7 @@ func (s *service) create(tx *shard.Tx, c *domain.CreatePost) (domain.Created, er
 		Content: domain.Content{Rev: 1, Status: domain.Pending, CreatedAt: at, Moved: 1, Locale: c.Locale,
 			Roles: c.Roles, Format: c.Format, Space: c.Space}}
 	p.Mention(c.Mentions, at)
+	p.Embedded = c.Embedded
 	made := domain.PostCreated{Email: c.Email}
 	if s := c.Standing; s != nil {
 		if err := domain.NeedsFormat(tx.Format(), domain.StandingFormat); err != nil {

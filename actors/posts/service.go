@@ -28,6 +28,9 @@ func New() shard.Spec {
 			shard.Command(opEdit, s.edit),
 			shard.Command(opDelete, s.delete),
 			shard.Query(opPost, s.post),
+			shard.Command(opLinkPage, s.linkPage),
+			shard.Command(opMergeThread, s.mergeThread),
+			shard.Query(opPageLink, s.pageLink),
 			shard.Listing(opListHiddenText, tablePost, mayHaveHiddenText),
 		},
 		Subscriptions: []shard.Subscription{{
@@ -46,15 +49,23 @@ const (
 
 func key(id domain.ID) shard.Key { return shard.KeyOf(tablePost, id) }
 
-// export emits every post as it is, for projections that begin from nothing.
+// export emits every post, page link and merge as it is, for projections that begin from nothing.
 func export(v *shard.View, emit func(domain.EventData) error) (err error) {
 	v.Scan(nil, func(k shard.Key, decode func(any)) bool {
-		if k.Table() != tablePost {
-			return true
+		switch k.Table() {
+		case tablePost:
+			var p domain.Post
+			decode(&p)
+			err = emit(&domain.PostCreated{Post: p})
+		case tablePageLink:
+			e := domain.PageLinked{Page: domain.ID(k[len(k)-len(domain.ID{}):])}
+			decode(&e.Link)
+			err = emit(&e)
+		case tableMerge:
+			var e domain.ThreadMerged
+			decode(&e)
+			err = emit(&e)
 		}
-		var p domain.Post
-		decode(&p)
-		err = emit(&domain.PostCreated{Post: p})
 		return err == nil
 	})
 	return err

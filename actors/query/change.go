@@ -33,6 +33,10 @@ type change struct {
 	writes   []batchWrite
 
 	markers map[domain.ID]map[domain.ID]int64 // read markers by user and post, in ms
+
+	links  map[domain.ID]*domain.PageLink // by page
+	merged []*domain.ThreadMerged
+	merges *threadMerges // nil: unchanged
 }
 
 type commentState struct {
@@ -80,6 +84,7 @@ func (c *change) reset() {
 	clear(c.posts)
 	clear(c.users)
 	c.mutes = nil
+	c.links, c.merged, c.merges = nil, nil, nil
 	clear(c.tickets)
 	clear(c.counts)
 	clear(c.markers)
@@ -198,6 +203,11 @@ func (c *change) event(ev *domain.Event) error {
 		return c.putPost(&d.Post)
 	case *domain.PostDeleted:
 		return c.putPost(&d.Post)
+	case *domain.PageLinked:
+		return c.putPageLink(d)
+	case *domain.ThreadMerged:
+		c.merged = append(c.merged, d)
+		return nil
 	case *domain.UserSignedUp:
 		return c.putUser(&d.User)
 	case *domain.MutesChanged:

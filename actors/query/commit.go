@@ -37,7 +37,7 @@ func (c *change) commit(cursor func(*pebble.Batch) error, published func()) erro
 	}
 	for _, write := range []func(*pebble.Batch) error{c.writeUsers, c.writePosts, c.writeComments, c.writeActive,
 		c.writeCounts, c.writeTickets, c.writeDays, c.writeSpaces, c.writeMarks, c.writePins, c.writeReadMarkers,
-		c.writeFollows, c.writeLog} {
+		c.writeFollows, c.writePageLinks, c.writeMerges, c.writeLog} {
 		if err := write(b); err != nil {
 			return err
 		}
@@ -203,6 +203,7 @@ func (c *change) writeLog(b *pebble.Batch) error {
 // publish shows a committed change to readers.
 func (c *change) publish(published func()) {
 	p := c.p
+	c.publishMerges()
 	c.publishThreads() // before the counts, so that no read marker passes a comment that its page could not show
 	for id, s := range c.users {
 		p.names.put(id, s.now.Author(), 1)

@@ -28,6 +28,9 @@
 //	% 3 post item user         like whose user, comment or post was deleted (see likes_orphaned.go): time(8)
 //	+ p post(16) user(16)      follower of a thread: time(8) of the follow
 //	+ u user(16)               the threads that a user follows: time(8) post(16)…
+//	# thread(16) page(16)      a page that is linked to the thread
+//	= thread(16)               the thread that it was merged into (16)
+//	@ page(16)                 page link (CBOR)
 //	a post(16)                 comment summary: visible count, latest place, when the latest visible comment appeared
 //	                           (uvarint, place, time)
 //	b post(16) place           publicly visible comment, by publication time: author(16)

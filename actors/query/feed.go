@@ -2,6 +2,7 @@ package query
 
 import (
 	"context"
+	"errors"
 	"slices"
 	"sort"
 	"time"
@@ -185,7 +186,7 @@ func (p *Projection) Feed(ctx context.Context, v domain.Viewer, pg domain.Page) 
 		if err != nil {
 			return domain.FeedPage{}, domain.Wrap(op, err)
 		}
-		if ok { // else it was withdrawn just now
+		if ok && (v.Moderates || !post.Unlisted()) { // not ok: it was withdrawn just now
 			page.Posts = append(page.Posts, post)
 		}
 	}
@@ -286,7 +287,9 @@ func (p *Projection) feedPost(v domain.Viewer, id domain.ID) (domain.FeedPost, b
 		return domain.FeedPost{}, false, err
 	}
 	active := time.UnixMilli(activity(standingOf(&have.Content), n.answered)).UTC()
-	return domain.FeedPost{Post: post, Comments: n.visible, ActiveAt: active}, true, p.byline(&post.Author, post.Space)
+	out := domain.FeedPost{Post: post, Comments: n.visible, ActiveAt: active}
+	err = errors.Join(p.byline(&out.Post.Author, post.Space), p.addMerged(&out))
+	return out, true, err
 }
 
 // post finds a post, deleted ones included; nil if it is unknown. It must not be modified.

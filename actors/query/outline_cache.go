@@ -92,13 +92,15 @@ func (c *outlineCache) removeLocked(e *outlineEntry) {
 
 // publishThreads applies the committed comments to the cached outlines and participants. held: write
 func (c *change) publishThreads() {
-	var cached map[domain.ID]*outlineEntry
+	var cached map[domain.ID][]*outlineEntry
 	for post := range c.counts { // which has every thread with a changed comment
-		if e := c.p.outlines.find(post); e != nil {
-			if cached == nil {
-				cached = map[domain.ID]*outlineEntry{}
+		for _, thread := range [...]domain.ID{post, c.p.merges.Load().into[post]} {
+			if e := c.p.outlines.find(thread); e != nil {
+				if cached == nil {
+					cached = map[domain.ID][]*outlineEntry{}
+				}
+				cached[post] = append(cached[post], e)
 			}
-			cached[post] = e
 		}
 	}
 	var changed []*domain.Comment
@@ -112,7 +114,9 @@ func (c *change) publishThreads() {
 	}
 	slices.SortFunc(changed, func(a, b *domain.Comment) int { return a.CreatedAt.Compare(b.CreatedAt) }) // parents first
 	for _, comment := range changed {
-		c.p.updateOutline(cached[comment.Post], comment)
+		for _, e := range cached[comment.Post] {
+			c.p.updateOutline(e, comment)
+		}
 	}
 }
 
@@ -155,12 +159,7 @@ func (p *Projection) readOutline(post domain.ID, read func(*outline)) error {
 // loadOutline builds an outline without blocking the writer. The entry is in the cache before the scan begins, so every
 // commit is in the scan, in the backlog, or in both.
 func (p *Projection) loadOutline(e *outlineEntry) error {
-	var comments []commentSummary
-	err := p.scan(idKey(kindComment, e.post), func(k, v []byte) error {
-		c, err := decodeComment(e.post, lastPlace(k).id, v)
-		comments = append(comments, summarize(&c))
-		return err
-	})
+	comments, err := p.summarizeThread(e.post)
 	if err != nil {
 		p.outlines.remove(e)
 		return err

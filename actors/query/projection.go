@@ -80,6 +80,7 @@ type Projection struct {
 	hub    hub
 
 	outlines     outlineCache
+	merges       atomic.Pointer[threadMerges]
 	participants *cache[recentAuthors]
 
 	version atomic.Uint64
@@ -140,7 +141,7 @@ func Open(db *pebble.DB, options ...Option) (*Projection, error) {
 	p.orphaned = make(chan struct{}, 1)
 	close(p.cut)
 	for _, load := range []func() error{p.openFormat, p.openCursors, p.openTotals, p.openSpaces, p.openStatistics,
-		p.openWindows, p.openTopics, p.openSearch} {
+		p.openWindows, p.openTopics, p.openMerges, p.openSearch} {
 		if err := load(); err != nil {
 			return nil, fmt.Errorf("query: opening: %w", err)
 		}

@@ -54,7 +54,8 @@ func (p *Projection) sitemap(ctx context.Context, q domain.SitemapRequest) ([]do
 		if err := wire.Unmarshal(posts.Value(), &post); err != nil {
 			return nil, err
 		}
-		if !post.Visible() || !public[post.Space] {
+		// Search engines find an embedded thread on its page, and a merged one in its target.
+		if !post.Visible() || !public[post.Space] || post.Embedded || p.MergedInto(post.ID) != post.ID {
 			continue
 		}
 		id := domain.ID(posts.Key()[1:])

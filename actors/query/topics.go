@@ -168,7 +168,7 @@ func (p *Projection) readTopics(user domain.ID, places []place,
 		if err != nil {
 			return nil, err
 		}
-		if !ok { // it was hidden just now
+		if !ok || post.Unlisted() && !viewers[at.id].Moderates { // not ok: it was hidden just now
 			continue
 		}
 		topic := domain.Topic{FeedPost: post, Unread: unread.stateOf(&post).UnreadState}

@@ -114,10 +114,13 @@ func (p *Projection) newCommentReader(v domain.Viewer, post domain.ID) (*comment
 func (r *commentReader) read(at place, out *domain.Comment) bool {
 	isAt := func(valid bool) bool { return valid && lastPlace(r.it.Key()) == at }
 	r.key = appendCommentKey(r.key[:0], r.post, at)
-	if r.err != nil || !isAt(r.it.Valid() && r.it.Next()) && !isAt(r.it.SeekGE(r.key)) {
+	post, value := r.post, []byte(nil)
+	if r.err == nil && (isAt(r.it.Valid() && r.it.Next()) || isAt(r.it.SeekGE(r.key))) {
+		value = r.it.Value()
+	} else if post, value = r.findMerged(at); value == nil {
 		return false
 	}
-	c, err := decodeComment(r.post, at.id, r.it.Value())
+	c, err := decodeComment(post, at.id, value)
 	seen := err == nil && !c.Deleted
 	if seen && !r.viewer.Sees(c.Author.ID) {
 		c, seen = c.Public()

@@ -127,7 +127,7 @@ func (w *watch) wants(n *hint) bool {
 	case domain.HintFeed:
 		return true
 	case domain.HintComment, domain.HintLike:
-		return n.Post == w.in.Post
+		return n.Post == w.in.Post || w.p.MergedInto(n.Post) == w.in.Post
 	case domain.HintTicket:
 		return (n.user == v.ID || n.Staff) && !v.ID.IsZero() || n.user.IsZero() && v.Moderates
 	}

@@ -85,6 +85,8 @@ type Services struct {
 	Follows           domain.FollowQuery // nil: there are no follows and no email settings
 	Notifications     domain.NotificationService
 	NotificationQueue domain.NotificationQueue // nil: notifications are not emailed
+	Pages             domain.PageLinkQuery     // nil: threads cannot be embedded, and PageLinks is nil too
+	PageLinks         domain.PageLinkService
 
 	Profiles     domain.ProfileQuery // nil: there are no profiles, and ProfileEdits is nil too
 	ProfileEdits domain.ProfileService

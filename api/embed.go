@@ -1,0 +1,98 @@
+package api
+
+import "ticketing/domain"
+
+// EmbedPage identifies a page of a site that embeds comments. A key takes precedence over the URLs, and the canonical
+// URL over the page's own, provided that it is on one of the space's sites.
+type EmbedPage struct {
+	URL       string `json:"url,omitempty"`
+	Canonical string `json:"canonical,omitempty"`
+	Key       string `json:"key,omitempty"`
+}
+
+// EmbedThread is everything that the widget needs to show a page of comments.
+type EmbedThread struct {
+	// Thread is nil until the page has its first comment.
+	Thread *EmbedThreadInfo `json:"thread,omitzero"`
+	Rows   []EmbedRow       `json:"rows"`
+	Sort   string           `json:"sort"`
+	// BranchID, Previous and Next are as in [CommentTree].
+	BranchID domain.ID `json:"branchId,omitzero"`
+	Previous string    `json:"previous,omitempty"`
+	Next     string    `json:"next,omitempty"`
+	// Closed explains why members cannot comment. It is empty if they can.
+	Closed string `json:"closed,omitempty"`
+
+	Viewer   *EmbedViewer       `json:"viewer,omitzero"` // nil for a visitor who is not signed in
+	SiteName string             `json:"siteName"`
+	Guests   domain.GuestPolicy `json:"guests,omitempty"`
+	Palette  *Palette           `json:"palette,omitzero"` // nil: the default colors
+	Language string             `json:"language"`
+	// Strings are the widget's texts by name, and ReportReasons the site's suggestions for a report.
+	Strings       map[string]string `json:"strings,omitempty"`
+	ReportReasons []string          `json:"reportReasons,omitempty"`
+}
+
+// EmbedThreadInfo describes a page's thread.
+type EmbedThreadInfo struct {
+	ID           domain.ID `json:"id"`
+	URL          string    `json:"url"` // of the thread on this server
+	CommentCount int       `json:"commentCount"`
+	Locked       bool      `json:"locked,omitzero"`
+}
+
+// EmbedViewer is the user for whom an [EmbedThread] was made.
+type EmbedViewer struct {
+	Author    domain.Author `json:"author"`
+	Avatar    string        `json:"avatar"`
+	Suspended bool          `json:"suspended,omitzero"`
+}
+
+// EmbedRow is a row of a comment tree. The additional fields are set only in rows with a comment.
+type EmbedRow struct {
+	TreeRow
+	HTML   string `json:"html,omitempty"`   // the sanitized text, with absolute links
+	Avatar string `json:"avatar,omitempty"` // an absolute URL
+	Muted  bool   `json:"muted,omitzero"`   // the viewer has muted the author
+	// Appeal is set on the viewer's own rejected comments: available, open or closed.
+	Appeal string `json:"appeal,omitempty"`
+}
+
+// NewEmbedComment is a comment on a page. The first one creates the page's thread.
+type NewEmbedComment struct {
+	EmbedPage
+	Title    string            `json:"title,omitempty"` // of the page, for a new thread
+	Text     string            `json:"text"`
+	ParentID domain.ID         `json:"parentId,omitzero"`
+	Locale   string            `json:"locale,omitempty"`
+	Format   domain.TextFormat `json:"format,omitzero"`
+}
+
+// EmbedCounts has the number of published comments for each requested page, in the order of the request.
+type EmbedCounts struct {
+	Counts []int `json:"counts"`
+}
+
+// PageLink is a page that shows a thread. It is identified by its key or, without one, by its URL.
+type PageLink struct {
+	ID  domain.ID `json:"id"`
+	Key string    `json:"key,omitempty"`
+	URL string    `json:"url,omitempty"`
+}
+
+// ThreadPages lists the pages that show a thread, and the threads that were merged into it.
+type ThreadPages struct {
+	Pages      []PageLink  `json:"pages"`
+	Merged     []domain.ID `json:"merged"`
+	MergedInto domain.ID   `json:"mergedInto,omitzero"`
+}
+
+// ThreadMerge names the thread into which another is merged.
+type ThreadMerge struct {
+	Into domain.ID `json:"into"`
+}
+
+// AttachedThreads is the number of imported threads that have a page.
+type AttachedThreads struct {
+	Attached int `json:"attached"`
+}

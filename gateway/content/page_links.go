@@ -1,0 +1,59 @@
+package content
+
+import (
+	"context"
+	"strings"
+	"time"
+
+	"ticketing/domain"
+	"ticketing/internal/pageurl"
+)
+
+// AttachPage makes an imported thread the one that its page shows: by the page's URL, and by any keys that the site may
+// use, such as a Disqus identifier. Unusable values are ignored. If visitors have already started a thread on the page,
+// that one is merged into the import. A page that another import or a moderator has linked stays as it is.
+func (g *Handlers) AttachPage(ctx context.Context, space string, thread domain.ID, url string, keys ...string) error {
+	if g.Services.PageLinks == nil {
+		return nil
+	}
+	var names []domain.PageName
+	page, err := pageurl.Parse(url)
+	if err == nil {
+		names = append(names, domain.PageName{Space: space, Address: page.Address})
+	}
+	for _, key := range keys {
+		if key = strings.TrimSpace(key); key != "" && domain.CheckPageKey(key) == nil {
+			names = append(names, domain.PageName{Space: space, Key: key})
+		}
+	}
+	for _, name := range names {
+		link, _, err := g.LinkPage(ctx, domain.LinkPage{
+			Link: domain.PageLink{Name: name, Thread: thread, URL: page.URL(), Trusted: true}})
+		if err == nil && link.Thread != thread && !link.Trusted {
+			_, err = g.Services.PageLinks.MergeThread(ctx,
+				domain.MergeThread{Meta: g.newMeta(), Thread: link.Thread, Into: thread})
+		}
+		if err != nil {
+			return domain.Wrap("gateway.AttachPage", err)
+		}
+	}
+	return nil
+}
+
+func (g *Handlers) newMeta() domain.Meta { return freshMeta(g.Now().UTC().Truncate(time.Millisecond)) }
+
+// LinkPage links a page to a thread, unless the page has a thread that is not deleted. It returns the page's link.
+func (g *Handlers) LinkPage(ctx context.Context, cmd domain.LinkPage) (domain.PageLink, domain.Position, error) {
+	for {
+		cmd.Meta = g.newMeta()
+		link, pos, err := g.Services.PageLinks.LinkPage(ctx, cmd)
+		if err != nil || link.Thread == cmd.Link.Thread {
+			return link, pos, err
+		}
+		post, err := g.Services.Posts.Post(ctx, link.Thread)
+		if domain.KindOf(err) != domain.NotFound && !post.Deleted {
+			return link, pos, err
+		}
+		cmd.Replaces = link.Thread
+	}
+}
