@@ -80,6 +80,29 @@ func TestLikes(t *testing.T) {
 	s.until("a deleted post's likes are gone", func() bool { return len(s.exportedLikes(ada)) == 0 })
 }
 
+func TestLikesAndPinsChangeTheOrder(t *testing.T) {
+	t.Parallel()
+	s := newSite(t)
+	ada := s.person("ada", "member", "chess")
+	post, newer := s.post(ada, "chess", "A quiet opening"), s.post(ada, "chess", "A newer opening")
+	first, second := s.comment(ada, post.ID, "A quiet reply"), s.comment(ada, post.ID, "A better reply")
+	expectTop := func(position string, want domain.ID, liked bool) {
+		t.Helper()
+		top := client.Page{Top: true, Position: position}
+		flat, row := must(ada.Thread(s.ctx, post.ID, top)).Comments[0], must(ada.CommentTree(s.ctx, post.ID, top)).Rows[0]
+		s.equal("the top comment", []any{flat.ID, row.Comment.ID, row.Comment.Liked}, []any{want, want, liked})
+	}
+	expectTop("", first.ID, false)
+	expectTop(must(ada.LikeComment(s.ctx, post.ID, second.ID)).Position, second.ID, true)
+	expectTop(must(ada.UnlikeComment(s.ctx, post.ID, second.ID)).Position, first.ID, false)
+
+	firstTopic := func(after client.Post) domain.ID {
+		return must(ada.Topics(s.ctx, client.Page{Position: after.Position})).Items[0].ID
+	}
+	s.equal("pinned", firstTopic(must(s.Operator.PinPost(s.ctx, post.ID))), post.ID)
+	s.equal("unpinned", firstTopic(must(s.Operator.UnpinPost(s.ctx, post.ID))), newer.ID)
+}
+
 func TestOnlyPublishedContentCanBeLiked(t *testing.T) {
 	t.Parallel()
 	s := newSite(t)
