@@ -28,6 +28,7 @@ func (p *Projection) Sitemap(ctx context.Context, q domain.SitemapRequest) ([]do
 // postStatus decodes a stored post without its text.
 type postStatus struct {
 	domain.Content `cbor:"5,keyasint"`
+	Embedded       bool `cbor:"31,keyasint,omitempty"`
 }
 
 func (p *Projection) sitemap(ctx context.Context, q domain.SitemapRequest) ([]domain.SitemapEntry, error) {
@@ -54,11 +55,11 @@ func (p *Projection) sitemap(ctx context.Context, q domain.SitemapRequest) ([]do
 		if err := wire.Unmarshal(posts.Value(), &post); err != nil {
 			return nil, err
 		}
+		id := domain.ID(posts.Key()[1:])
 		// Search engines find an embedded thread on its page, and a merged one in its target.
-		if !post.Visible() || !public[post.Space] || post.Embedded || p.MergedInto(post.ID) != post.ID {
+		if !post.Visible() || !public[post.Space] || post.Embedded || p.MergedInto(id) != id {
 			continue
 		}
-		id := domain.ID(posts.Key()[1:])
 		commented, err := lastCommentTime(counts, id)
 		if err != nil {
 			return nil, err

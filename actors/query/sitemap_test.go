@@ -11,7 +11,7 @@ import (
 	"ticketing/domain"
 )
 
-// fillForSitemap adds posts of which a third are held and a third are in the space "private". It returns the others.
+// fillForSitemap adds posts of which a quarter each are held, private and embedded. It returns the others.
 func fillForSitemap(t testing.TB, p *Projection, posts int) map[domain.ID]time.Time {
 	rng, public := rand.New(rand.NewPCG(45, 5)), map[domain.ID]time.Time{}
 	var batch []domain.EventData
@@ -19,13 +19,15 @@ func fillForSitemap(t testing.TB, p *Projection, posts int) map[domain.ID]time.T
 		post := thePost("title", content(1, 1, domain.Approved, 1))
 		post.ID = domain.NewID(domain.Slot(i), began, rng.Uint64())
 		post.Body = strings.Repeat("text ", 200)
-		switch i % 3 {
+		switch i % 4 {
 		case 0:
 			public[post.ID] = began
 		case 1:
 			post.Status, post.ShownRev = domain.Held, 0
 		case 2:
 			post.Space = "private"
+		case 3:
+			post.Embedded = true
 		}
 		if batch = append(batch, &domain.PostCreated{Post: post}); len(batch) == 500 || i == posts-1 {
 			push(t, p, fromPosts, batch...)

@@ -54,8 +54,8 @@ func (g *Handlers) ThreadFeed(c *edge.Call) error {
 	}
 	thread, err := g.Services.Query.Thread(c.Context(), domain.Viewer{}, id,
 		domain.Page{Limit: feedComments, Newest: true})
-	if err != nil {
-		return lookupError(err)
+	if err != nil || thread.Post.Unlisted() {
+		return cmp.Or(lookupError(err), edge.NotFound())
 	}
 	post := &thread.Post.Post
 	space, err := g.publicSpace(c, post.Space)

@@ -81,7 +81,8 @@ func (g *Web) publishedPost(c *edge.Call) (*domain.Post, bool) {
 	if err != nil || len(page.Posts) == 0 {
 		return nil, false
 	}
-	return &page.Posts[0].Post, true
+	found := &page.Posts[0] // an embedded thread is indexed on its own page
+	return &found.Post, !found.Post.Embedded && !found.Unlisted()
 }
 
 // pagingQuery keeps the parameters that select a later page of a list. Such a page is not a duplicate of the first.
