@@ -126,6 +126,7 @@
 //	comments awaiting a decision     4 MB
 //	comment counts                   4 MB
 //	thread outlines                  12 MB; each of up to four larger threads adds 200 bytes per comment
+//	start of each space's lists      3 kB per space
 //	participants                     1 MB
 //	names                            2 MB
 //	open search segment              16,384 documents, 400,000 postings: about 6 MB, up to 3 times that during a write

@@ -226,7 +226,7 @@ func (p *Projection) feedIDs(v domain.Viewer, space string, w *window, before *p
 // mu held for reading, then those of the database. It begins after before, unless that is nil.
 func (p *Projection) eachPost(space string, w *window, before *place, visit func(*feedEntry) bool) error {
 	if space != domain.FirstSpace {
-		return p.eachStoredPost(within(space, []byte{w.list}), before, visit)
+		return p.eachSpacePost(space, w.list, before, visit)
 	}
 	p.mu.RLock()
 	i := len(w.entries)

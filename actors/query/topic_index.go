@@ -3,6 +3,7 @@ package query
 import (
 	"errors"
 	"slices"
+	"sync/atomic"
 
 	"github.com/cockroachdb/pebble/v2"
 
@@ -18,6 +19,63 @@ type spaceTopics struct {
 	// newest and active are upper bounds of the times in the space's two lists of posts, in ms.
 	newest, active int64
 	pins           []feedEntry
+
+	version                  uint64 // counts changes to the two lists
+	newestStart, activeStart atomic.Pointer[listStart]
+}
+
+// listStartPosts is the length of a listStart: enough for a first page of the usual size.
+const listStartPosts = 32
+
+// A listStart caches the newest entries of a space's list, until the list changes. It is never modified.
+type listStart struct {
+	version uint64
+	entries []feedEntry
+}
+
+// eachSpacePost is eachPost for the spaces that have no windows.
+func (p *Projection) eachSpacePost(space string, list byte, before *place, visit func(*feedEntry) bool) error {
+	start, err := p.listStartOf(space, list)
+	if err != nil {
+		return err
+	}
+	for i := range start {
+		if e := &start[i]; before == nil || before.newer(e.at) {
+			if before = &e.at; !visit(e) {
+				return nil
+			}
+		}
+	}
+	if len(start) < listStartPosts {
+		return nil
+	}
+	return p.eachStoredPost(within(space, []byte{list}), before, visit)
+}
+
+func (p *Projection) listStartOf(space string, list byte) ([]feedEntry, error) {
+	p.mu.RLock()
+	t := p.topics[space]
+	if t == nil {
+		p.mu.RUnlock()
+		return nil, nil
+	}
+	version, cached := t.version, &t.newestStart
+	p.mu.RUnlock()
+	if list == kindActive {
+		cached = &t.activeStart
+	}
+	if start := cached.Load(); start != nil && start.version == version {
+		return start.entries, nil
+	}
+	var entries []feedEntry
+	err := p.eachStoredPost(within(space, []byte{list}), nil, func(e *feedEntry) bool {
+		entries = append(entries, *e)
+		return len(entries) < listStartPosts
+	})
+	if err == nil {
+		cached.Store(&listStart{version, entries})
+	}
+	return entries, err
 }
 
 // topicsOf finds or adds the entry of a space. held: mu
@@ -34,6 +92,7 @@ func isPinned(post *domain.Post) bool { return !post.Deleted && !post.PinnedAt.I
 
 // update takes in a committed post.
 func (t *spaceTopics) update(post *domain.Post) {
+	t.version++
 	t.newest = max(t.newest, post.CreatedAt.UnixMilli())
 	t.pins = slices.DeleteFunc(t.pins, func(e feedEntry) bool { return e.at.id == post.ID })
 	if !isPinned(post) {
@@ -57,8 +116,8 @@ func (c *change) publishTopics() {
 		if m.space == domain.FirstSpace { // no other space has a window
 			c.p.active.move(m)
 		}
-		if m.to != nil {
-			t := c.p.topicsOf(m.space)
+		t := c.p.topicsOf(m.space)
+		if t.version++; m.to != nil {
 			t.active = max(t.active, m.to.at.ms)
 		}
 	}
