@@ -45,7 +45,8 @@ func (s *fallbackProjection) Loaded(producer string, index int, _ shard.Cursor) 
 
 // openQuery opens the node's copy of query, and a stand-in if that is not complete and there is one.
 func (n *Node) openQuery(running context.Context) (err error) {
-	if n.query, err = query.Open(n.store.State(queryFolder()), query.WithSpaceRoles(n.spaces)); err != nil {
+	n.query, err = query.Open(n.store.State(queryFolder()), query.WithSpaceRoles(n.spaces), query.WithClock(n.opts.Now))
+	if err != nil {
 		return err
 	}
 	n.lists = n.query

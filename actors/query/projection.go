@@ -122,6 +122,9 @@ func WithWindow(n int) Option { return func(l *limits) { l.window = max(n, 1) } 
 // WithSegment makes a search segment of every n documents; 16,384 if not given.
 func WithSegment(n int) Option { return func(l *limits) { l.segmentDocs = min(max(n, 1), 1<<22) } }
 
+// WithClock replaces time.Now, which decides what is recent enough to count as unread.
+func WithClock(now func() time.Time) Option { return func(l *limits) { l.now = now } }
+
 // Open makes a projection of what the DB holds, and writes the format into an empty one. A DB of an older version is
 // emptied, one of a newer version is refused. The DB stays the caller's, who closes it after the projection.
 func Open(db *pebble.DB, options ...Option) (*Projection, error) {

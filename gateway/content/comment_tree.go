@@ -1,6 +1,8 @@
 package content
 
 import (
+	"time"
+
 	"ticketing/api"
 	"ticketing/domain"
 	"ticketing/gateway/edge"
@@ -57,11 +59,16 @@ func (g *Handlers) Tree(c *edge.Call, post domain.ID, r domain.TreeRequest) (dom
 		return t, err
 	}
 	t.Previous, t.Next = c.Next(scope, t.Previous), c.Next(scope, t.Next)
+	hasMarkers := g.Knows(domain.Format6)
+	if !hasMarkers {
+		t.Unread, t.ReadUpTo = domain.UnreadState{}, time.Time{}
+	}
 	liked, err := g.likedItems(c, post)
 	t.Post.Post.Liked = liked[post]
 	for i := range t.Rows {
-		t.Rows[i].Cursor = c.Next(scope, t.Rows[i].Cursor)
-		t.Rows[i].Comment.Liked = liked[t.Rows[i].Comment.ID]
+		row := &t.Rows[i]
+		row.Cursor, row.Unread = c.Next(scope, row.Cursor), row.Unread && hasMarkers
+		row.Comment.Liked = liked[row.Comment.ID]
 	}
 	return t, err
 }

@@ -14,7 +14,7 @@ const markReadTimeout = 250 * time.Millisecond
 
 // MarkRead moves the caller's read marker after a page has shown a thread, if the thread had anything new.
 func (g *Handlers) MarkRead(c *edge.Call, t *domain.TreePage) {
-	if t.ReadUpTo.IsZero() || !g.Knows(domain.Format6) {
+	if t.ReadUpTo.IsZero() {
 		return
 	}
 	ctx, cancel := context.WithTimeout(c.Context(), markReadTimeout)
