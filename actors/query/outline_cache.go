@@ -112,7 +112,8 @@ func (c *change) publishThreads() {
 			c.p.participants.put(s.now.Post, recentAuthors{}, 1)
 		}
 	}
-	slices.SortFunc(changed, func(a, b *domain.Comment) int { return a.CreatedAt.Compare(b.CreatedAt) }) // parents first
+	// Oldest first, so that parents are inserted before their replies.
+	slices.SortFunc(changed, func(a, b *domain.Comment) int { return a.CreatedAt.Compare(b.CreatedAt) })
 	for _, comment := range changed {
 		for _, e := range cached[comment.Post] {
 			c.p.updateOutline(e, comment)

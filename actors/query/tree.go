@@ -77,7 +77,8 @@ func (p *Projection) readRows(v domain.Viewer, post domain.ID, layout []layoutRo
 	for i := range layout {
 		l, row := &layout[i], &rows[i]
 		row.Comment.ID, row.Comment.Post, row.Comment.Parent = l.at.id, post, l.parent
-		row.Depth, row.Replies, row.More, row.Cursor, row.Placeholder = l.depth, l.replies, l.more, l.cursor, l.more == 0
+		row.Depth, row.Replies, row.More, row.Cursor = l.depth, l.replies, l.more, l.cursor
+		row.Placeholder = l.more == 0 // until its comment is read
 		if !l.placeholder && l.more == 0 {
 			wanted = append(wanted, i)
 		}
