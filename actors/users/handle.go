@@ -149,5 +149,6 @@ func nextStep(first domain.Meta, step string) domain.Meta {
 	if first.ID.Derived() {
 		return followUp(first, domain.ID{}, step)
 	}
-	return domain.Meta{ID: domain.NewCommandID(first.ID.Time(), domain.Hash64(first.ID[:], []byte(step))), At: first.At}
+	first.ID = domain.NewCommandID(first.ID.Time(), domain.Hash64(first.ID[:], []byte(step)))
+	return first
 }
