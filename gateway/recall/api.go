@@ -94,6 +94,9 @@ func (g *Handlers) preview(c *edge.Call, f *domain.RecallFilter) (domain.RecallP
 		return domain.RecallPreview{}, err
 	}
 	p, err := g.Services.Moderation.PreviewRecall(c.Context(), *f)
+	for i := range p.Samples {
+		g.Byline(c, &p.Samples[i].Author, c.Slug())
+	}
 	return p, domain.Wrap("recall.preview", err)
 }
 
