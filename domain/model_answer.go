@@ -1,8 +1,8 @@
 package domain
 
 // ModelRule is the name of the outcome that an external model's answer adds to a decision, and the name under which
-// plugins read that answer. No plugin can have it.
-const ModelRule = "external_model"
+// plugins read that answer. A plugin cannot be uploaded under it.
+const ModelRule = "external-model"
 
 // LabelUnsupportedLanguage is the label of a rule that could not score a text because of its language.
 const LabelUnsupportedLanguage = "unsupported_language"

@@ -30,7 +30,7 @@ func TestModelSettingsValidate(t *testing.T) {
 		{"spaces", func(s *ModelSettings) { s.DefaultSpace = false }},
 		{"spaces", func(s *ModelSettings) { s.Spaces = []string{""} }},
 		{"scoreBands", func(s *ModelSettings) { s.ScoreBands[0].Min = 96 }},
-		{"scoreBands", func(s *ModelSettings) { s.ScoreBands[0].Plugin = ModelRule }},
+		{"scoreBands", func(s *ModelSettings) { s.ScoreBands[0].Plugin = "Not a name" }},
 		{"scoreBands", func(s *ModelSettings) { s.ScoreBands, s.UnsupportedLanguage, s.MinReports = nil, false, 0 }},
 		{"onFailure", func(s *ModelSettings) { s.OnFailure = "reject" }},
 		{"samplePercent", func(s *ModelSettings) { s.SamplePercent = 101 }},

@@ -188,8 +188,8 @@ components:
         conditions: {type: array, items: {type: string}, description: 'The conditions that were true, each as a sentence.'}
     OutcomeName:
       type: string
-      description: The name of a plugin, or `external_model` for the outcome of an external model.
-      pattern: '^([a-z][a-z0-9-]{0,39}|external_model)$'
+      description: The name of a plugin, or `external-model` for the outcome of an external model.
+      pattern: '^[a-z][a-z0-9-]{0,39}$'
     RuleOutcome:
       type: object
       description: The result of one rule, or its failure.

@@ -169,7 +169,7 @@
 //	    Returns the score that another rule gave to a label, or to the item if label is empty. An empty rule means
 //	    the highest score of all rules. Returns -1 if there is none, or if the rule failed or abstained. Plugins that
 //	    read outcomes run after all others, in their own order. A space's rules also see the server's rules.
-//	    The rule "external_model" is the answer of an external model, and is read only by that name. An empty label
+//	    The rule "external-model" is the answer of an external model, and is read only by that name. An empty label
 //	    returns the model's score, "violation" returns 10000 or 0, and a label that the model did not give returns 0.
 //	    The result is -1 without a usable answer. An item is evaluated again, with empty state, when its answer
 //	    arrives, and a verdict that changes because of the answer replaces the first one.
