@@ -63,13 +63,11 @@ func (g *Handlers) Tree(c *edge.Call, post domain.ID, r domain.TreeRequest) (dom
 	if !hasMarkers {
 		t.Unread, t.ReadUpTo = domain.UnreadState{}, time.Time{}
 	}
-	liked, err := g.likedItems(c, post)
-	t.Post.Post.Liked = liked[post]
 	for i := range t.Rows {
 		row := &t.Rows[i]
 		row.Cursor, row.Unread = c.Next(scope, row.Cursor), row.Unread && hasMarkers
-		row.Comment.Liked = liked[row.Comment.ID]
 	}
+	err = g.markLikedRows(c, &t)
 	return t, err
 }
 

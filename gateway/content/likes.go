@@ -87,3 +87,24 @@ func (g *Handlers) markLiked(c *edge.Call, post *domain.Post, comments []domain.
 	}
 	return err
 }
+
+// markLikedRows is markLiked for a comment tree, whose rows may come from threads that were merged into it.
+func (g *Handlers) markLikedRows(c *edge.Call, t *domain.TreePage) error {
+	post := &t.Post.Post
+	liked, err := g.likedItems(c, post.ID)
+	if liked == nil || err != nil {
+		return err
+	}
+	post.Liked = liked[post.ID]
+	byPost := map[domain.ID]map[domain.ID]bool{post.ID: liked}
+	for i := range t.Rows {
+		m := &t.Rows[i].Comment
+		if byPost[m.Post] == nil {
+			if byPost[m.Post], err = g.likedItems(c, m.Post); err != nil {
+				return err
+			}
+		}
+		m.Liked = byPost[m.Post][m.ID]
+	}
+	return nil
+}

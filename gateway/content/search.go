@@ -126,6 +126,11 @@ func (g *Handlers) Search(c *edge.Call) error {
 	if err != nil {
 		return domain.Wrap("gateway.search", err)
 	}
+	for _, hit := range found.Hits {
+		if hit.Post != nil {
+			c.ApplyAutoLock(hit.Post)
+		}
+	}
 	c.SendLine(200, edge.AppendHits(make([]byte, 0, 1024), found.Hits, c.Next(scope, found.Next)))
 	return nil
 }

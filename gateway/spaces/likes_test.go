@@ -97,7 +97,7 @@ func TestLikesAndPinsChangeTheOrder(t *testing.T) {
 	expectTop(must(ada.UnlikeComment(s.ctx, post.ID, second.ID)).Position, first.ID, false)
 
 	firstTopic := func(after client.Post) domain.ID {
-		return must(ada.Topics(s.ctx, client.Page{Position: after.Position})).Items[0].ID
+		return must(ada.Topics(s.ctx, client.Page{Position: after.Position})).Items[0].Post.ID
 	}
 	s.equal("pinned", firstTopic(must(s.Operator.PinPost(s.ctx, post.ID))), post.ID)
 	s.equal("unpinned", firstTopic(must(s.Operator.UnpinPost(s.ctx, post.ID))), newer.ID)
