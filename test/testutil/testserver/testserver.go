@@ -6,6 +6,7 @@ import (
 	"log/slog"
 	"net"
 	"testing"
+	"time"
 
 	"ticketing/client"
 	"ticketing/config"
@@ -28,6 +29,12 @@ type Site struct {
 // Start starts a server that ends with the test.
 func Start(tb testing.TB, changes ...func(*config.Config)) *Site {
 	tb.Helper()
+	return StartWithClock(tb, time.Now, changes...)
+}
+
+// StartWithClock is [Start] for a server that reads the time from now.
+func StartWithClock(tb testing.TB, now func() time.Time, changes ...func(*config.Config)) *Site {
+	tb.Helper()
 	cfg := config.Default()
 	cfg.Dev, cfg.Data, cfg.Shards, cfg.Cache, cfg.MemTable = true, tb.TempDir(), 1, 4, 1
 	cfg.Limits = 0 // as with serve --dev; a test that polls would use up its rate limit on a slow machine
@@ -36,7 +43,7 @@ func Start(tb testing.TB, changes ...func(*config.Config)) *Site {
 		change(&cfg)
 	}
 	n, err := node.Open(tb.Context(), cfg, node.Options{Log: slog.New(slog.DiscardHandler), Examples: plugins.FS,
-		Fatal: func(err error) { tb.Error(err) }})
+		Fatal: func(err error) { tb.Error(err) }, Now: now})
 	if err != nil {
 		tb.Fatal(err)
 	}
