@@ -31,6 +31,7 @@ func tour(w *world) []visitor {
 			{"edit-comment", "/posts/" + w.post + "/comments/" + w.own + "/edit"},
 			{"delete-comment", "/posts/" + w.post + "/comments/" + w.own + "/delete"},
 			{"dashboard", "/dashboard"}, {"my-posts", "/dashboard/posts"}, {"my-comments", "/dashboard/comments"},
+			{"notification-settings", "/account/notifications"}, {"bad-unsubscribe", "/unsubscribe?token=x"},
 			{"notices", "/dashboard/notices"}, {"account", "/account"},
 			{"profile", "/u/mira"},
 			{"tickets", "/tickets"}, {"ticket", "/tickets/" + w.help}, {"ask", "/ask"},
@@ -66,7 +67,7 @@ func tour(w *world) []visitor {
 }
 
 // statuses of pages that are there to be refused.
-var refusals = map[string]int64{"not-found": 404, "forbidden": 403}
+var refusals = map[string]int64{"not-found": 404, "forbidden": 403, "bad-unsubscribe": 400}
 
 // Every page, once light and wide and once dark and narrow: axe finds nothing, and nothing sticks out of the window.
 // With -images it looks at the other two combinations as well, and leaves pictures.
