@@ -69,7 +69,8 @@ func timeComment(b *testing.B, s *testserver.Site, post domain.ID, n int) (c cli
 	}
 	defer watch.Close()
 	start := time.Now()
-	if c, err = s.Operator.CreateComment(b.Context(), "", post, domain.ID{}, fmt.Sprint("Ferns, in bed ", n)); err != nil {
+	c, err = s.Operator.CreateComment(b.Context(), "", post, domain.ID{}, fmt.Sprint("Ferns, in bed ", n))
+	if err != nil {
 		b.Fatal(err)
 	}
 	accepted = time.Since(start)

@@ -27,7 +27,8 @@ func TestLikesAndLocksSurviveResharding(t *testing.T) {
 			domain.ChangeThread{By: f.moderator, Post: post.Ref(), Action: action})))
 	}
 	for i, shards := range []int{2, 8} {
-		f.check(second(f.Services().Users.RemoveUser(t.Context(), domain.RemoveUser{User: f.users[i].ID, PasswordHash: townHash()})))
+		f.check(second(f.Services().Users.RemoveUser(t.Context(),
+			domain.RemoveUser{User: f.users[i].ID, PasswordHash: townHash()})))
 		f.reshard(shards) // the erasure may or may not be in the backup
 		want := len(f.users) - i - 1
 		eventually(t, "the remaining likes, the pin and the lock are back", func() bool {

@@ -73,7 +73,8 @@ func TestLikesInAnyOrder(t *testing.T) {
 				&domain.PostEdited{Post: thePost("edited", content(2, 2, domain.Approved, 2))}},
 			fromUsers: {&domain.UserChanged{User: domain.User{ID: bob.ID, Removed: true}}},
 			fromComments: {created("text", 1), liked(comID, ann.ID, 1), liked(postID, ann.ID, 1),
-				&domain.ThreadChanged{Post: postID, State: state}, liked(postID, bob.ID, 2), edited("new", "", 2, 2, 0)},
+				&domain.ThreadChanged{Post: postID, State: state}, liked(postID, bob.ID, 2),
+				edited("new", "", 2, 2, 0)},
 		}
 		p, r := openEmpty(t), rand.New(rand.NewPCG(seed, 0))
 		for left := []Source{fromPosts, fromUsers, fromComments}; len(left) > 0; {
@@ -84,7 +85,9 @@ func TestLikesInAnyOrder(t *testing.T) {
 			left = slices.DeleteFunc(left, func(s Source) bool { return len(logs[s]) == 0 })
 		}
 		orphans := func() []domain.Like {
-			return allLikes(t, func(at domain.Page) (domain.LikePage, error) { return p.OrphanedLikes(t.Context(), at) })
+			return allLikes(t, func(at domain.Page) (domain.LikePage, error) {
+				return p.OrphanedLikes(t.Context(), at)
+			})
 		}
 		thread := likedThread(t, p)
 		if post := thread.Post.Post; post.Likes != 2 || !post.Pinned() || !post.Locked() ||
@@ -105,7 +108,9 @@ func TestSnapshotDropsRemovedLikes(t *testing.T) {
 	push(t, p, fromComments, created("text", 1), liked(comID, ann.ID, 1), liked(comID, bob.ID, 2),
 		liked(comID, third, 3), liked(postID, bob.ID, 1))
 	likes := func() []domain.Like {
-		return allLikes(t, func(at domain.Page) (domain.LikePage, error) { return p.ThreadLikes(t.Context(), postID, at) })
+		return allLikes(t, func(at domain.Page) (domain.LikePage, error) {
+			return p.ThreadLikes(t.Context(), postID, at)
+		})
 	}
 	if len(likes()) != 4 {
 		t.Fatalf("likes %+v", likes())
@@ -118,7 +123,8 @@ func TestSnapshotDropsRemovedLikes(t *testing.T) {
 	}
 	thread := likedThread(t, p)
 	bobs, err := p.LikedItems(t.Context(), bob.ID, postID)
-	if thread.Post.Post.Likes != 0 || thread.Comments[0].Likes != 1 || len(likes()) != 1 || len(bobs) != 0 || err != nil {
+	if thread.Post.Post.Likes != 0 || thread.Comments[0].Likes != 1 || len(likes()) != 1 ||
+		len(bobs) != 0 || err != nil {
 		t.Errorf("%+v has likes %+v; Bob likes %v, %v", thread, likes(), bobs, err)
 	}
 }

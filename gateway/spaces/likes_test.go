@@ -89,7 +89,8 @@ func TestLikesAndPinsChangeTheOrder(t *testing.T) {
 	expectTop := func(position string, want domain.ID, liked bool) {
 		t.Helper()
 		top := client.Page{Top: true, Position: position}
-		flat, row := must(ada.Thread(s.ctx, post.ID, top)).Comments[0], must(ada.CommentTree(s.ctx, post.ID, top)).Rows[0]
+		flat := must(ada.Thread(s.ctx, post.ID, top)).Comments[0]
+		row := must(ada.CommentTree(s.ctx, post.ID, top)).Rows[0]
 		s.equal("the top comment", []any{flat.ID, row.Comment.ID, row.Comment.Liked}, []any{want, want, liked})
 	}
 	expectTop("", first.ID, false)
