@@ -18,7 +18,8 @@ func TestMentionsAreCappedOverAllRevisions(t *testing.T) {
 	c.Publish()
 	c.Edit(time.Time{})
 	c.Mention(users(4, 30), time.Time{})
-	if all := c.Mentions.All(); len(all) != MaxMentions || all[5].Rev != 1 || all[6] != (Mention{User: ID{0, 6}, Rev: 2}) {
+	all := c.Mentions.All()
+	if len(all) != MaxMentions || all[5].Rev != 1 || all[6] != (Mention{User: ID{0, 6}, Rev: 2}) {
 		t.Errorf("after an edit: %v", all)
 	}
 	c.Edit(time.Time{})

@@ -32,8 +32,8 @@ func causesEmail(ev *domain.Event) bool {
 	return false
 }
 
-// dispatchEmails turns events into notification emails while this node leads the shard that holds the email queue. A node
-// without SMTP does nothing.
+// dispatchEmails turns events into notification emails while this node leads the shard that holds the email queue.
+// A node without SMTP does nothing.
 func (n *Node) dispatchEmails(running context.Context) {
 	if n.mail == nil {
 		return
@@ -66,7 +66,8 @@ func (f *emailFeed) run(ctx context.Context) {
 			err := f.follow(ctx)
 			passing := errors.Is(err, shard.ErrNoLog) || domain.KindOf(err) == domain.Unavailable || ctx.Err() != nil
 			if err != nil && !passing {
-				f.n.log.Error("failed to queue notification emails", "producer", f.service, "shard", f.index, "error", err)
+				f.n.log.Error("failed to queue notification emails", "producer", f.service, "shard", f.index,
+					"error", err)
 			}
 		}
 		f.n.pause(ctx, emailRetry)

@@ -80,7 +80,9 @@ func addToDigest(tx *shard.Tx, n *domain.AddressedNotification) bool {
 	h := emailHistoryOf(tx, n.User)
 	var digest domain.Mail
 	// Next differs once a node has claimed the digest for sending.
-	if !tx.At().Before(h.DigestDue) || !tx.Get(notificationMailKey(h.Digest), &digest) || !digest.Next.Equal(h.DigestDue) {
+	open := tx.At().Before(h.DigestDue) && tx.Get(notificationMailKey(h.Digest), &digest) &&
+		digest.Next.Equal(h.DigestDue)
+	if !open {
 		first := newMail(tx, domain.DigestMail, n, tx.At().Add(digestDelay))
 		putMail(tx, first)
 		h.Digest, h.DigestDue = first.ID, first.Next

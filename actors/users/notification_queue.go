@@ -42,7 +42,8 @@ func dueKey(m *domain.Mail) shard.Key {
 func int64Bytes(n int64) []byte { return binary.BigEndian.AppendUint64(nil, uint64(n)) }
 
 func notifiedUpToKey(log *domain.Position) shard.Key {
-	return binary.BigEndian.AppendUint16(shard.KeyAt(tableNotifiedUpTo, mailSlot, []byte(log.Service)), uint16(log.Shard))
+	key := shard.KeyAt(tableNotifiedUpTo, mailSlot, []byte(log.Service))
+	return binary.BigEndian.AppendUint16(key, uint16(log.Shard))
 }
 
 // queueKey returns where an email waits, in the queue for its kind.

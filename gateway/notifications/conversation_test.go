@@ -29,7 +29,8 @@ func TestOneEmailForEachCommentAndRecipient(t *testing.T) {
 		"dee: Bob commented in a thread you follow · Bicycles")
 	f.contains(mails[0].Text, "> Wide tires, @ann.", fmt.Sprintf("%s/posts/%s?comment=%s#c-%[3]s", f.URL, f.post, id))
 	for name, want := range map[string]string{"Subject": "Re: Bicycles", "Auto-Submitted": "auto-generated",
-		"References": "<thread-" + f.post.String() + "@example.org>", "List-Unsubscribe-Post": "List-Unsubscribe=One-Click"} {
+		"References":            "<thread-" + f.post.String() + "@example.org>",
+		"List-Unsubscribe-Post": "List-Unsubscribe=One-Click"} {
 		if got := mails[0].Header.Get(name); got != want {
 			t.Errorf("%s: %q, want %q", name, got, want)
 		}

@@ -93,7 +93,8 @@ func wanted(u *domain.User) domain.EmailCategories {
 
 // admits reports whether the recipient can read the space and has not muted the author. Decisions about a user's own
 // content or tickets always reach the user, and mutes do not apply to tickets.
-func (g *Handlers) admits(ctx context.Context, u *domain.User, n *domain.EmailNotification, space string) (bool, error) {
+func (g *Handlers) admits(ctx context.Context, u *domain.User, n *domain.EmailNotification,
+	space string) (bool, error) {
 	if n.Categories == domain.EmailDecisions {
 		return true, nil
 	}

@@ -33,7 +33,8 @@ func TestFollowsCountOnceAndAreErased(t *testing.T) {
 	if n := f.notices(f.bob, "thread")[0]; n.Subject != newest {
 		t.Errorf("%+v", n)
 	}
-	f.contains(string(must(f.bob.Export(f.ctx))), `"postId":"`+f.post.String()+`","title":"Bicycles"`, `"threads":"daily"`)
+	f.contains(string(must(f.bob.Export(f.ctx))), `"postId":"`+f.post.String()+`","title":"Bicycles"`,
+		`"threads":"daily"`)
 
 	if left := must(f.bob.Follows(f.ctx, must(f.bob.Unfollow(f.ctx, f.post)).Position)); len(left) != 0 {
 		t.Errorf("after unfollowing: %+v", left)
@@ -53,7 +54,8 @@ func (f *forum) addFollowers(n int, emails domain.EmailSettings) {
 		all.Go(func() error {
 			name := fmt.Sprintf("reader%05d", i)
 			id := must(services.Users.UserID(f.ctx, name+"@example.org", f.now()))
-			must(services.Users.SignUp(f.ctx, domain.SignUp{ID: id, Email: name + "@example.org", Name: name, Verified: true}))
+			must(services.Users.SignUp(f.ctx, domain.SignUp{ID: id, Email: name + "@example.org", Name: name,
+				Verified: true}))
 			must(services.Notifications.ChangeEmailSettings(f.ctx, domain.ChangeEmailSettings{User: id, To: emails}))
 			return services.Query.Wait(f.ctx,
 				must(services.Notifications.ChangeFollows(f.ctx, domain.ChangeFollows{User: id, Follow: f.post})))

@@ -2,7 +2,8 @@
 //
 // An email takes three steps. [Handlers.Dispatch] runs on one node and turns committed events into notifications for
 // their recipients. The users service drops repetitions, applies the flood limits and queues an email or extends a
-// digest. An outbox on any node then claims the email, checks each notification against the current state, and sends it.
+// digest. An outbox on any node then claims the email, checks each notification against the current state, and sends
+// it.
 package notifications
 
 import (

@@ -170,8 +170,8 @@ func (f *forum) decide(subject domain.ID, outcome, note string) {
 }
 
 // expect checks the notification emails since the last call, each given as "recipient: first line", and returns them in
-// that order. It first causes an email to the marker, and waits for it and for an empty queue, so that an email which an
-// earlier comment has caused cannot arrive later. The flood limit allows five calls in an hour.
+// that order. It first causes an email to the marker, and waits for it and for an empty queue, so that an email which
+// an earlier comment has caused cannot arrive later. The flood limit allows five calls in an hour.
 func (f *forum) expect(want ...string) []mailtest.Mail {
 	f.t.Helper()
 	f.texts++

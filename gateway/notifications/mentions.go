@@ -57,7 +57,8 @@ type mentioningComments struct {
 	g *Handlers
 }
 
-func (s mentioningComments) CreateComment(ctx context.Context, c domain.CreateComment) (made domain.Created, err error) {
+func (s mentioningComments) CreateComment(ctx context.Context,
+	c domain.CreateComment) (made domain.Created, err error) {
 	if !c.Import {
 		if c.Mentions, err = s.g.resolveMentions(ctx, c.Author.ID, c.Text); err != nil {
 			return made, err

@@ -18,8 +18,8 @@ type entry struct {
 	thread   domain.ID // zero unless the entry is part of a conversation
 }
 
-// send composes a queued email from the current state, and sends it unless nothing is left to say. It reads accounts and
-// content from their owners, because the read model may not have heard of a removal or an unsubscription yet.
+// send composes a queued email from the current state, and sends it unless nothing is left to say. It reads accounts
+// and content from their owners, because the read model may not have heard of a removal or an unsubscription yet.
 func (g *Handlers) send(ctx context.Context, m *domain.Mail, begin func() error) error {
 	u, err := g.Services.Users.User(ctx, m.User)
 	if err != nil {

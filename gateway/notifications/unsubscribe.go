@@ -18,8 +18,8 @@ type subscription struct {
 	categories domain.EmailCategories
 }
 
-// token returns user(16) categories(1) MAC(16) in base64url. The MAC is keyed with the cluster's secret, which unlike the
-// signing keys is never rotated, so a token does not expire. All it can do is turn emails off.
+// token returns user(16) categories(1) MAC(16) in base64url. The MAC is keyed with the cluster's secret, which unlike
+// the signing keys is never rotated, so a token does not expire. All it can do is turn emails off.
 func (s subscription) token(secret []byte) string {
 	signed := append(s.user[:], byte(s.categories))
 	mac := hmac.New(sha256.New, secret)
@@ -79,8 +79,8 @@ func (g *Handlers) UnsubscribePage(c *edge.Call) error {
 	return g.showUnsubscribe(c, s, unsubscribeView{})
 }
 
-// Unsubscribe serves both the page's form and the one-click POST of RFC 8058, which has no cookie and no CSRF token, and
-// must not be redirected.
+// Unsubscribe serves both the page's form and the one-click POST of RFC 8058, which has no cookie and no CSRF token,
+// and must not be redirected.
 func (g *Handlers) Unsubscribe(c *edge.Call) error {
 	s, err := g.subscriptionOf(c)
 	if err != nil {

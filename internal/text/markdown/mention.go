@@ -62,7 +62,7 @@ func markMentions(parent ast.Node, source []byte) (all []*mention) {
 	return all
 }
 
-// joinText absorbs the text nodes that directly follow t. The parser splits text at underscores, which handles may have.
+// joinText absorbs the text nodes that directly follow t. The parser splits text at underscores, even in handles.
 func joinText(t *ast.Text) *ast.Text {
 	for !t.SoftLineBreak() && !t.HardLineBreak() {
 		next, ok := t.NextSibling().(*ast.Text)
