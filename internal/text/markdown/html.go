@@ -22,6 +22,10 @@ func HTML(source string) string { return renderHTML(theParser(), source) }
 
 func renderHTML(p parser.Parser, source string) string {
 	doc, in := parse(p, source)
+	return renderTree(doc, in, source)
+}
+
+func renderTree(doc ast.Node, in []byte, source string) string {
 	if hasRightToLeft(source) { // otherwise everything inherits left to right
 		setDirections(doc, in)
 	}
@@ -50,7 +54,7 @@ var attrHref = []byte("href")
 var policy = sync.OnceValue(func() *bluemonday.Policy {
 	p := bluemonday.NewPolicy()
 	p.AllowElements("p", "br", "em", "strong", "code", "pre", "blockquote", "ul", "ol", "li", "h3", "h4", "h5", "h6",
-		"small")
+		"small", "var")
 	p.AllowAttrs("dir").Globally()
 	p.AllowAttrs("start").Matching(bluemonday.Integer).OnElements("ol")
 	p.AllowAttrs("href", "title").OnElements("a")
@@ -75,6 +79,7 @@ func (ours) RegisterFuncs(r renderer.NodeRendererFuncRegisterer) {
 	r.Register(ast.KindAutoLink, autoLink)
 	r.Register(ast.KindFencedCodeBlock, code)
 	r.Register(ast.KindCodeBlock, code)
+	r.Register(kindMention, renderMention)
 	r.Register(kindRefusedLink, childrenOnly)
 }
 
