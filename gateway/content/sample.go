@@ -2,6 +2,7 @@ package content
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"time"
 
@@ -75,7 +76,8 @@ func (g *Handlers) LoadSample(c *edge.Call) error {
 
 func (g *Handlers) loadSample(c *edge.Call, s sampleSet) error {
 	at := c.At.Add(-24 * sampleInterval)
-	for i, t := range sampleThreads() {
+	for i := range sampleThreads {
+		t := &sampleThreads[i]
 		author, err := g.sampleAuthor(c, t.author)
 		if err != nil {
 			return err
@@ -84,24 +86,70 @@ func (g *Handlers) loadSample(c *edge.Call, s sampleSet) error {
 		made, err := g.Services.Posts.CreatePost(c.Context(), domain.CreatePost{Meta: freshMeta(c.At), ID: s.post(i),
 			Author: author, Title: t.title, Body: t.body, Format: c.Writes(), Dated: at, Import: true,
 			Standing: &domain.Standing{By: c.Who.User, Status: domain.Approved}})
+		for n := 0; n < len(t.comments) && err == nil; n++ {
+			at = at.Add(sampleInterval)
+			err = g.loadSampleComment(c, s, i, n, at)
+		}
+		if err == nil && g.Knows(domain.Format6) {
+			err = g.decorateSample(c, s, i)
+		}
 		if err != nil {
 			return err
 		}
-		for n, m := range t.comments {
-			at = at.Add(sampleInterval)
-			cmd := domain.CreateComment{Meta: freshMeta(c.At), ID: s.comment(i, n), Post: s.post(i), Text: m.text,
-				Format: c.Writes(), Dated: at, Import: true}
-			if m.reply {
-				cmd.Parent = s.comment(i, n-1)
-			}
-			if cmd.Author, err = g.sampleAuthor(c, m.author); err == nil {
-				_, err = g.sendComment(c.Context(), cmd)
-			}
-			if err != nil {
-				return err
-			}
-		}
 		c.Show(made.Position)
+	}
+	return nil
+}
+
+func (g *Handlers) loadSampleComment(c *edge.Call, s sampleSet, thread, n int, at time.Time) (err error) {
+	m := &sampleThreads[thread].comments[n]
+	cmd := domain.CreateComment{Meta: freshMeta(c.At), ID: s.comment(thread, n), Post: s.post(thread), Text: m.text,
+		Format: c.Writes(), Dated: at, Import: true}
+	if m.parent > 0 {
+		cmd.Parent = s.comment(thread, m.parent-1)
+	}
+	if slices.Contains(sampleMembers, m.author) {
+		cmd.Standing = &domain.Standing{By: c.Who.User, Status: domain.Approved}
+	}
+	if cmd.Author, err = g.sampleAuthor(c, m.author); err == nil {
+		_, err = g.sendComment(c.Context(), cmd)
+	}
+	return err
+}
+
+// decorateSample adds the likes, the pin and the lock of a sample thread.
+func (g *Handlers) decorateSample(c *edge.Call, s sampleSet, thread int) error {
+	t, post := &sampleThreads[thread], s.post(thread)
+	err := g.likeSample(c, domain.Like{Post: post, Item: post}, t.likes)
+	for n := 0; n < len(t.comments) && err == nil; n++ {
+		err = g.likeSample(c, domain.Like{Post: post, Item: s.comment(thread, n)}, t.comments[n].likes)
+	}
+	if err != nil || !t.pinned && !t.locked {
+		return err
+	}
+	stored, err := g.Services.Posts.Post(c.Context(), post)
+	if err != nil {
+		return err
+	}
+	cmd := domain.ChangeThread{Meta: freshMeta(c.At), By: c.Who.Principal(), Post: stored.Ref(), Action: domain.PinThread}
+	if t.locked {
+		cmd.Action = domain.LockThread
+	}
+	_, err = g.Services.ThreadState.ChangeThread(c.Context(), cmd)
+	return err
+}
+
+// likeSample lets n sample members like an item.
+func (g *Handlers) likeSample(c *edge.Call, like domain.Like, n int) error {
+	for _, name := range sampleMembers[:n] {
+		member, err := g.sampleAuthor(c, name)
+		if err != nil {
+			return err
+		}
+		like.User = member.ID
+		if _, err := g.sendLike(c, domain.SetLike{Meta: freshMeta(c.At), Like: like, Liked: true, Import: true}); err != nil {
+			return err
+		}
 	}
 	return nil
 }
@@ -124,7 +172,7 @@ func (g *Handlers) sampleAuthor(c *edge.Call, name string) (domain.Author, error
 // RemoveSample deletes the sample content and its accounts. Deleting a comment also closes its ticket.
 func (g *Handlers) RemoveSample(c *edge.Call) error {
 	s, loaded, err := g.currentSample(c)
-	threads := sampleThreads()
+	threads := sampleThreads
 	for i := len(threads) - 1; i >= 0 && loaded && err == nil; i-- {
 		for n := 0; n < len(threads[i].comments) && err == nil; n++ {
 			err = unlessMissing(g.removeSampleComment(c, s.comment(i, n)))

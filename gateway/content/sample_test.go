@@ -70,7 +70,7 @@ func TestSampleContentIsLoadedAndRemoved(t *testing.T) {
 		expect(operator, "GET", "/", "Load sample content")
 		expect(operator, "POST", "/sample", "Which tires for commuting in winter?")
 		expect(operator, "POST", "/sample", "Remove sample content") // a second click adds nothing
-		awaitTotals(t, s.Operator, [3]int{3, 4, 6})
+		awaitTotals(t, s.Operator, [3]int{5, 4, 9})
 		if _, body := page(t, "", "GET", s.URL); strings.Contains(body, `id="sample"`) {
 			t.Error("visitors are offered sample content although there are posts")
 		}
