@@ -62,7 +62,7 @@ var loadAssets = sync.OnceValues(func() (*assets, error) {
 		if err != nil {
 			return nil, domain.Wrap("gateway.loadAssets", err)
 		}
-		if f == "components.css" {
+		if body = minify(f, body); f == "components.css" {
 			body = appendAvatarStyles(appendIconStyles(body))
 		}
 		a.links[path.Base(f)] = a.add(path.Base(f), body)

@@ -1,0 +1,22 @@
+package web
+
+import (
+	"regexp"
+	"slices"
+)
+
+// minified lists the files of a first page load. They have no string that spans lines, which minify would change.
+var minified = []string{"app.css", "components.css", "forum.css", "app.js", "composer.js", "confirm.js", "drafts.js",
+	"forum.js", "menu.js", "times.js"}
+
+// commentLines matches indentation, and comments that have their lines to themselves.
+var commentLines = regexp.MustCompile(`(?m)^ *(?://.*\n|/\*(?:[^*]|\*+[^*/])*\*+/\n)?`)
+
+// minify removes comments and indentation from the files that every reader loads, so that the sources can be documented
+// without a build step and without slowing down the first page. Other files are returned unchanged.
+func minify(name string, source []byte) []byte {
+	if !slices.Contains(minified, name) {
+		return source
+	}
+	return commentLines.ReplaceAll(source, nil)
+}
