@@ -77,13 +77,13 @@ func TestFeedPageKeepsTheOrder(t *testing.T) {
 			t.Errorf("%s does not begin with the %s", path, top)
 		}
 	}
-	see("/", "second")
-	see("/?sort=active", "first")
-	see("/", "first")
-	see("/?sort=newest", "second", "HX-Request", "true")
 	see("/", "first")
 	see("/?sort=newest", "second")
 	see("/", "second")
+	see("/?sort=active", "first", "HX-Request", "true")
+	see("/", "second")
+	see("/?sort=active", "first")
+	see("/", "first")
 	if len(b.cookies) != 0 {
 		t.Errorf("the browser keeps %v", b.cookies)
 	}

@@ -74,8 +74,10 @@ func TestExcerptsHaveNoMarks(t *testing.T) {
 	s := newSite(t)
 	ann, mod := s.signedIn("ann", 0), s.signedIn("mod", domain.RoleModerator)
 	said := `{"title":"one","body":` + quote(marked) + `,"format":"markdown"}`
-	post := ann.do("POST", "/api/posts", said).want(201).id("id").String()
-	for _, path := range []string{"/", "/dashboard/posts", "/api/users/me/export"} {
+	id := ann.do("POST", "/api/posts", said).want(201).id("id")
+	s.m.judge(id, domain.Approved, "")
+	post := id.String()
+	for _, path := range []string{"/search?q=bold", "/dashboard/posts", "/api/users/me/export"} {
 		page := string(ann.do("GET", path, "").want(200).Body)
 		if strings.Contains(page, "**") || !strings.Contains(page, "A bold word") || !strings.Contains(page, "https://bad.example") {
 			t.Errorf("%s: %s", path, page)

@@ -30,7 +30,7 @@ func TestPages(t *testing.T) {
 		}
 	}
 	mine := ann.do("GET", "/posts/"+post.String(), "")
-	if !strings.Contains(string(mine.Body), `class="level1"`) || !strings.Contains(string(mine.Body), "badge pending") {
+	if !strings.Contains(string(mine.Body), `class="branch"`) || !strings.Contains(string(mine.Body), "badge pending") {
 		t.Errorf("%s", mine.Body)
 	}
 	if public := s.anonymous().do("GET", "/posts/"+post.String(), ""); strings.Contains(string(public.Body), "A reply") {

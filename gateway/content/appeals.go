@@ -53,8 +53,5 @@ func (g *Handlers) appealed(c *edge.Call, t *threadView) error {
 			return err
 		}
 	}
-	if m := t.Linked; m != nil {
-		m.Appeal, err = find(m.Mine, m.ID, &m.Content)
-	}
-	return err
+	return nil
 }

@@ -64,11 +64,6 @@ func (g *Handlers) whys(c *edge.Call, t *threadView) (err error) {
 		m.Why, err = g.whyNot(c, m.Author.ID, m.ID, &m.Content)
 		return err
 	}
-	if t.Linked != nil {
-		if err := explain(t.Linked); err != nil {
-			return err
-		}
-	}
 	for i := range t.Thread {
 		if err := explain(&t.Thread[i]); err != nil {
 			return err

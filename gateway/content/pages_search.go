@@ -17,7 +17,37 @@ type searchView struct {
 	Asked bool
 	Whole bool   // the reader may see what is not published
 	By    string // the author's name, if the search is for theirs
-	Hits  []domain.SearchHit
+
+	Results []searchResult
+}
+
+// searchResult is a post or a comment on the search page.
+type searchResult struct {
+	*domain.Content
+	Author           domain.Author
+	URL, Title, Text string // a comment has the title of its post
+	In               spaceLabel
+	IsComment        bool
+}
+
+// searchResults describes hits for the page.
+func (g *Handlers) searchResults(c *edge.Call, hits []domain.SearchHit, spaces []spaceLabel) []searchResult {
+	results, titles := make([]searchResult, len(hits)), map[domain.ID]string{}
+	for i, hit := range hits {
+		if p, m := hit.Post, hit.Comment; p != nil {
+			results[i] = searchResult{Content: &p.Content, Author: p.Author, URL: "/posts/" + p.ID.String(), Title: p.Title,
+				Text: p.Body}
+		} else {
+			if _, known := titles[m.Post]; !known { // after an error, the result has no title
+				thread, _ := g.Services.Query.Thread(c.Context(), c.Viewer(), m.Post, domain.Page{Limit: 1})
+				titles[m.Post] = thread.Post.Post.Title
+			}
+			results[i] = searchResult{Content: &m.Content, Author: m.Author, URL: web.LinkToComment(m.Post, m.ID),
+				Title: titles[m.Post], Text: m.Text, IsComment: true}
+		}
+		results[i].In = labelOf(spaces, hit.Space())
+	}
+	return results
 }
 
 // A choice is a row of links that narrow a search.
@@ -92,7 +122,7 @@ func (g *Handlers) SearchPage(c *edge.Call) error {
 		out.Since = c.At.Add(-time.Duration(n) * 24 * time.Hour)
 		out.Set("within", within)
 	}
-	v := web.View{Title: "Search", Tab: "search", Data: &out}
+	v := web.View{Title: "Search", Tab: "search", Assets: []string{"forum.css"}, Data: &out}
 	if len(s.Text) > domain.MaxSearch {
 		v.Faults = &web.Faults{Fields: []domain.FieldError{{Field: "q", Message: "Enter at most 200 characters."}}}
 		return g.Render(c, http.StatusBadRequest, "search.html", v)
@@ -103,17 +133,29 @@ func (g *Handlers) SearchPage(c *edge.Call) error {
 		}
 	}
 	if out.Asked {
-		scope := "search/" + out.Encode()
-		page, err := c.Page(scope)
-		if err != nil {
+		if err := g.findResults(c, &out, &v); err != nil {
 			return err
 		}
-		found, err := g.Services.Query.Find(c.Context(), c.Viewer(), out.SearchFilter, page)
-		if err != nil {
-			return domain.Wrap("gateway.searchPage", err)
-		}
-		out.Hits = found.Hits
-		web.Links(c, &v, "/search?"+out.Encode(), page, c.Next(scope, found.Next))
 	}
 	return g.Render(c, http.StatusOK, "search.html", v)
+}
+
+// findResults searches the same spaces that the topic list covers, and sets the results and the links to other pages.
+func (g *Handlers) findResults(c *edge.Call, out *searchView, v *web.View) error {
+	scope, spaces, err := g.pageScope(c)
+	if err != nil {
+		return err
+	}
+	list := "search/" + out.Encode()
+	page, err := c.Page(list)
+	if err != nil {
+		return err
+	}
+	found, err := g.Services.Forum.FindAcross(c.Context(), scope, out.SearchFilter, page)
+	if err != nil {
+		return domain.Wrap("gateway.searchPage", err)
+	}
+	out.Results = g.searchResults(c, found.Hits, spaces)
+	web.Links(c, v, "/search?"+out.Encode(), page, c.Next(list, found.Next))
+	return nil
 }

@@ -1,6 +1,7 @@
 package content
 
 import (
+	"cmp"
 	"net/http"
 
 	"ticketing/domain"
@@ -21,6 +22,15 @@ type writing struct {
 	Reason  string // for that
 	Format  domain.TextFormat
 	Preview *web.Written // of the text; nil: nobody has asked for it
+
+	Mentions string // see mentionsURL
+}
+
+// showWriting shows the form for a new post, or for an edit.
+func (g *Handlers) showWriting(c *edge.Call, status int, title string, w *writing, f *web.Faults) error {
+	w.Mentions = g.mentionsURL(c)
+	return g.Render(c, status, "write.html",
+		web.View{Title: title, Tab: "feed", Faults: f, Assets: []string{"forum.css", "composer.js"}, Data: w})
 }
 
 // preview returns how a text will look if its form asks for that instead of sending it. What the browser keeps of the
@@ -58,7 +68,7 @@ func (g *Handlers) showNewPost(c *edge.Call, status int, in postInput, f *web.Fa
 	w := writing{Action: "/new" + web.InSpace(c.Slug()), Back: web.LinkToSpace(c.Slug()), New: true, Title: in.Title,
 		Text: in.Body, Format: c.Writes(),
 		Preview: seen}
-	return g.Render(c, status, "write.html", web.View{Title: "Start a discussion", Tab: "feed", Faults: f, Data: &w})
+	return g.showWriting(c, status, "Start a discussion", &w, f)
 }
 
 func (g *Handlers) NewPost(c *edge.Call) error {
@@ -141,8 +151,7 @@ func (g *Handlers) showEditPost(c *edge.Call, status int, w *writing, f *web.Fau
 	}
 	w.Back = "/posts/" + id.String()
 	w.Action = w.Back + "/edit"
-	return g.Render(c, status, "write.html", web.View{Title: w.title("Edit your post", "Edit this post"), Tab: "feed",
-		Faults: f, Data: w})
+	return g.showWriting(c, status, w.title("Edit your post", "Edit this post"), w, f)
 }
 
 // title is one of two, for authors and for moderators.
@@ -221,8 +230,7 @@ func (g *Handlers) showEditComment(c *edge.Call, status int, w *writing, f *web.
 	}
 	w.Comment, w.Back = true, web.LinkToComment(post, id)
 	w.Action = "/posts/" + post.String() + "/comments/" + id.String() + "/edit"
-	return g.Render(c, status, "write.html", web.View{Title: w.title("Edit your comment", "Edit this comment"),
-		Tab: "feed", Faults: f, Data: w})
+	return g.showWriting(c, status, w.title("Edit your comment", "Edit this comment"), w, f)
 }
 
 func (g *Handlers) ChangeComment(c *edge.Call) error {
@@ -260,4 +268,16 @@ func (g *Handlers) ChangeComment(c *edge.Call) error {
 	}
 	c.SetPosition(changed.Position)
 	return web.SeeNotice(c, web.LinkToComment(m.Post, m.ID), "edited")
+}
+
+// mentionsURL returns the URL that suggests members to mention, to which a composer appends the typed prefix. It is
+// empty while the cluster has no handles.
+func (g *Handlers) mentionsURL(c *edge.Call) string {
+	if !g.Knows(domain.Format6) {
+		return ""
+	}
+	if post, err := c.ID("post"); err == nil {
+		return "/api/posts/" + post.String() + "/mentions?q="
+	}
+	return "/api/mentions?space=" + cmp.Or(c.Slug(), edge.FirstSpaceName) + "&q="
 }

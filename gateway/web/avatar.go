@@ -11,7 +11,7 @@ import (
 )
 
 // AvatarPalette lists the background colors of avatars. White text has a contrast of at least 4.5:1 on each.
-var AvatarPalette = [...]string{"#c2413b", "#b9531a", "#946a0c", "#5a7d1e", "#22803f", "#0f7f6e", "#0e7895", "#2f6bc6",
+var AvatarPalette = [...]string{"#c2413b", "#b9531a", "#a86200", "#5a7d1e", "#22803f", "#0f7f6e", "#0e7895", "#2f6bc6",
 	"#5a5bd0", "#8450c4", "#ad3fa0", "#c23a6e"}
 
 // AvatarColor returns an account's index in [AvatarPalette].

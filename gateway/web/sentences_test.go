@@ -99,11 +99,12 @@ func (all *heard) addTemplates(t *testing.T) {
 var readable = regexp.MustCompile(`^([A-Z][a-z]+|(\{\d\}|\w+:?) \w.* .*|\w+ \w+)$`)
 
 // unspoken are others, or texts that only pages in English have.
-var unspoken = []string{"use strict", "notice bad", "Approved", "Rule failed", "The upload failed."}
+var unspoken = []string{"use strict", "notice bad", "Approved", "Rule failed", "The upload failed.",
+	"Enter", "Escape", "Tab"}
 
 func (all *heard) addScripts(t *testing.T) {
 	t.Helper()
-	for _, f := range []string{"app.js", "confirm.js", "drafts.js", "times.js"} {
+	for _, f := range []string{"app.js", "composer.js", "confirm.js", "drafts.js", "forum.js", "times.js"} {
 		translation.Script(source(t, "gateway/web/static/"+f), func(s string) string {
 			if readable.MatchString(s) && !slices.Contains(unspoken, s) {
 				all.add(f, s)

@@ -13,10 +13,13 @@ type Written struct {
 	Text string // plain, with addresses that become links
 }
 
+// profilesPath is where a mention leads, without the handle.
+const profilesPath = "/u/"
+
 // NewWritten reads a text in its format.
 func NewWritten(f domain.TextFormat, text string) Written {
 	if f == domain.Markdown {
-		return Written{HTML: template.HTML(markdown.HTML(text))}
+		return Written{HTML: template.HTML(markdown.HTMLWithMentions(text, profilesPath))}
 	}
 	return Written{Text: text}
 }

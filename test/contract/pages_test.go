@@ -48,7 +48,8 @@ func TestSignInStoryInBrowser(t *testing.T) {
 	if !b.is(changing + `.length > 0 && ` + changing + `.every(f => f.csrf_token.value.length === 64)`) {
 		t.Error("a form of the dashboard has no token")
 	}
-	b.goes(`nav a[href="/tickets"]`, "/tickets")
+	b.click(".who .menu summary")
+	b.goes(`.who a[href="/tickets"]`, "/tickets")
 
 	// Meanwhile the session ends elsewhere.
 	ada := s.signIn("ada@example.org", password)
@@ -63,6 +64,7 @@ func TestSignInStoryInBrowser(t *testing.T) {
 	if b.cookie("session").Value == old {
 		t.Error("the session was not issued again")
 	}
+	b.click(".who .menu summary")
 	b.goes(`a[href="/dashboard"]`, "/dashboard")
 
 	// A sign-in leads nowhere else.
@@ -71,6 +73,7 @@ func TestSignInStoryInBrowser(t *testing.T) {
 			t.Errorf("next=%q leads to %s", next, at)
 		}
 	}
+	b.click(".who .menu summary")
 	b.goes(".who form button", "/")
 	b.shows("#notice", "You are signed out.")
 	if at, _ := b.visit("/dashboard"); at != "/login?next=%2Fdashboard" {
@@ -192,15 +195,17 @@ func TestPagesWithoutScripts(t *testing.T) {
 	b.shows("#reply-title", "Reply to Eve")
 	b.fill("text", "A reply.")
 	b.goes("#reply form button", post+"?comment=*")
-	b.shows(".thread .level1", "A reply.")
-	b.goes(`.thread .level1 a[href$="/edit"]`, "/posts/*")
+	b.shows(".thread .branch", "A reply.")
+	b.click(".thread .branch .menu summary")
+	b.goes(`.thread .branch a[href$="/edit"]`, "/posts/*")
 	b.fill("text", " ")
 	b.goes("main form button", "/posts/*")
 	b.shows("#faults", "Enter a text.")
 	b.fill("text", "A better reply.")
 	b.goes("main form button", post+"?comment=*")
-	b.shows(".thread .level1", "A better reply.")
-	b.goes(`.thread .level1 a[href$="/delete"]`, "/posts/*")
+	b.shows(".thread .branch", "A better reply.")
+	b.click(".thread .branch .menu summary")
+	b.goes(`.thread .branch a[href$="/delete"]`, "/posts/*")
 	b.goes("main form button", post)
 	b.shows("#notice", "Deleted.")
 
@@ -381,6 +386,7 @@ func TestTextsAreTexts(t *testing.T) {
 		"/report?post=" + post + "&comment=" + comment, "/login?again=1&next=" + escaped(nasty[:40]), "/nothing/" + escaped("<script>")}
 	b.texts(paths)
 	b.visit("/tickets")
+	b.click(".who .menu summary")
 	b.goes(".who form button", "/")
 	b.signIn(operatorEmail, operatorPassword)
 	b.texts([]string{"/queue", "/queue/" + report, "/queue/" + help, "/plugins"})

@@ -100,4 +100,8 @@
     if (!draft || draft.at < oldest || sent && draft.sent === sent) store.removeItem(name);
   }
   for (const form of document.forms) restore(form);
+  document.addEventListener("form:added", (e) => {
+    flush();
+    restore(e.target);
+  });
 })();

@@ -1,0 +1,177 @@
+package content
+
+import (
+	"cmp"
+	"net/http"
+	"net/url"
+	"slices"
+	"time"
+
+	"ticketing/domain"
+	"ticketing/gateway/edge"
+	"ticketing/gateway/web"
+)
+
+// threadLength is the number of top-level comments on a page of a thread.
+const threadLength = 50
+
+// threadView is the data of a thread's page.
+type threadView struct {
+	openingPost
+	Comments     uint32
+	ActiveAt     time.Time
+	Thread       []threadComment
+	OpenBranches int // after the last row
+	Order        domain.CommentOrder
+	Branch       string // on the page of one branch, the link to its context
+	Previous     string // the link to the previous page
+	LiveURL      string // reloads the same comments
+
+	CanFollow, Following bool
+
+	Parent   *domain.Comment // the comment that the composer replies to
+	Text     string          // in the composer
+	Format   domain.TextFormat
+	Preview  *web.Written
+	Mentions string // see mentionsURL
+	split    int    // the number of rows above the composer, if it is under a comment
+}
+
+// Opening is for the template.
+func (t *threadView) Opening() []web.Fragment { return []web.Fragment{t.fragment()} }
+
+// InPlace reports whether the composer is under the comment that it replies to, and not at the end of the page.
+func (t *threadView) InPlace() bool { return t.split > 0 }
+
+// BeforeComposer returns the rows above the composer.
+func (t *threadView) BeforeComposer() []web.Fragment {
+	return commentFragments(t.Thread[:cmp.Or(t.split, len(t.Thread))])
+}
+
+// AfterComposer returns the remaining rows, if the composer is in place.
+func (t *threadView) AfterComposer() []web.Fragment { return commentFragments(t.Thread[t.split:]) }
+
+// sortLink is a link to a thread in one of its orders.
+type sortLink struct {
+	Label, URL string
+	Current    bool
+}
+
+// Orders is for the template.
+func (t *threadView) Orders() (links []sortLink) {
+	for i, label := range [...]string{domain.OldestFirst: "Oldest", domain.NewestFirst: "Newest", domain.TopFirst: "Top"} {
+		if order := domain.CommentOrder(i); order != domain.TopFirst || t.Interactive {
+			links = append(links,
+				sortLink{label, "/posts/" + t.Post.ID.String() + "?sort=" + order.String() + "#comments", order == t.Order})
+		}
+	}
+	return links
+}
+
+// PostPage shows a post with a page of its comments.
+func (g *Handlers) PostPage(c *edge.Call) error {
+	return g.showPost(c, http.StatusOK, nil, nil)
+}
+
+// showPost shows a thread. sent is a comment that was previewed or refused, and f has the reasons for a refusal.
+func (g *Handlers) showPost(c *edge.Call, status int, sent *commentInput, f *web.Faults) error {
+	id, err := c.ID("post")
+	if err != nil {
+		return err
+	}
+	c.Many = threadLength
+	request, err := treeRequest(c)
+	if err != nil {
+		return err
+	}
+	parent, err := replyTarget(c, sent)
+	if err != nil {
+		return err
+	}
+	linked := request.Focus
+	request.Focus = cmp.Or(parent, linked)
+	page, err := g.Tree(c, id, request)
+	if err != nil {
+		return err
+	}
+	out, err := g.newThreadView(c, &page, linked)
+	if err != nil {
+		return err
+	}
+	out.setComposer(parent, sent)
+	out.setLinks(c, &page)
+	if !c.QueryArgs().Has("background") { // a live update in a hidden tab
+		g.MarkRead(c, &page)
+	}
+	v := web.View{Title: out.Post.Title, Quoted: true, Tab: "feed", Faults: f, Assets: forumAssets(c, "composer.js"),
+		Next: commentsURL(id, page.Next), Data: out}
+	return g.Render(c, status, "post.html", v)
+}
+
+// replyTarget returns the comment that a request replies to, or the zero ID.
+func replyTarget(c *edge.Call, sent *commentInput) (domain.ID, error) {
+	if sent != nil {
+		return sent.Parent, nil
+	}
+	s, err := c.Query("reply")
+	if err != nil {
+		return domain.ID{}, err
+	}
+	return edge.OptionalID(s)
+}
+
+func (g *Handlers) newThreadView(c *edge.Call, page *domain.TreePage, linked domain.ID) (*threadView, error) {
+	post, viewer := &page.Post.Post, c.Viewer()
+	shared := controls{SignedIn: c.Who != nil, Suspended: c.Suspended(), Interactive: g.Knows(domain.Format6),
+		CanReply: !c.Suspended() && (viewer.Moderates || !post.Locked())}
+	t := &threadView{openingPost: openingPost{*post, shared.over(viewer, post.Author.ID), viewer.Moderates},
+		Comments: page.Post.Comments, ActiveAt: page.Post.ActiveAt, Order: page.Order, Format: c.Writes(),
+		CanFollow: c.Who != nil && g.CanFollow(), Mentions: g.mentionsURL(c)}
+	t.Thread, t.OpenBranches = nest(page.Rows)
+	t.Following, _ = c.Following(post.ID) // the thread is readable without it, and following twice does no harm
+	if err := t.personalize(c, shared, linked); err != nil {
+		return nil, err
+	}
+	if err := g.whys(c, t); err != nil {
+		return nil, err
+	}
+	return t, g.appealed(c, t)
+}
+
+// setComposer fills the composer, and places it under its parent. If the parent is gone, the text stays in the composer
+// at the end of the page.
+func (t *threadView) setComposer(parent domain.ID, sent *commentInput) {
+	if sent != nil {
+		t.Text, t.Preview = sent.Text, sent.Preview
+	}
+	i := slices.IndexFunc(t.Thread, func(row threadComment) bool { return row.ID == parent && !row.Placeholder })
+	if !parent.IsZero() && i >= 0 && t.CanReply {
+		t.Parent, t.split = &t.Thread[i].Comment, i+1
+	}
+}
+
+func (t *threadView) setLinks(c *edge.Call, page *domain.TreePage) {
+	t.Previous = commentsURL(t.Post.ID, page.Previous)
+	if !page.Branch.IsZero() {
+		root := &page.Rows[0].Comment
+		t.Branch = web.LinkToComment(t.Post.ID, cmp.Or(root.Parent, root.ID))
+	}
+	query := url.Values{}
+	for _, name := range []string{"sort", "limit", "cursor", "branch", "comment"} {
+		if value := c.QueryArgs().Peek(name); len(value) > 0 {
+			query.Set(name, string(value))
+		}
+	}
+	if t.Parent != nil {
+		query.Set("reply", t.Parent.ID.String())
+	}
+	t.LiveURL = (&url.URL{Path: "/posts/" + t.Post.ID.String(), RawQuery: query.Encode()}).String()
+}
+
+// commentsURL returns the link to a page of comments, or "" without a cursor.
+func commentsURL(post domain.ID, cursor string) string {
+	if cursor == "" {
+		return ""
+	}
+	return "/posts/" + post.String() + "?cursor=" + url.QueryEscape(cursor) + "#comments"
+}

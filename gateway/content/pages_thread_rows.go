@@ -1,0 +1,187 @@
+package content
+
+import (
+	"slices"
+	"time"
+
+	"ticketing/domain"
+	"ticketing/gateway/edge"
+	"ticketing/gateway/web"
+	"ticketing/internal/text/markdown"
+)
+
+// The types in this file are the inputs of cached fragments. They are also the cache keys, so they must stay comparable.
+// They contain the viewer's controls, so a fragment is shared only among viewers who get the same ones.
+
+// controls describes what the viewer can do with a post or comment.
+type controls struct {
+	SignedIn, Suspended bool
+	Interactive         bool      // the cluster stores likes, pins and locks
+	CanReply            bool      // and edit: the viewer is not suspended, and no lock applies
+	Mine                bool      // the viewer is the author
+	Ours                bool      // the viewer is the author or a moderator
+	Why                 *judgedBy // who held or rejected it; only for the author
+	Appeal              domain.ID // the viewer's appeal, if there is one
+}
+
+// over returns the viewer's controls for an author's item.
+func (k controls) over(v domain.Viewer, author domain.ID) controls {
+	k.Mine, k.Ours = isMine(v, author), v.Sees(author)
+	return k
+}
+
+func isMine(v domain.Viewer, author domain.ID) bool { return !v.ID.IsZero() && v.ID == author }
+
+// itemActions is the data of the like button and the menu of a post or comment.
+type itemActions struct {
+	controls
+	*domain.Content
+	Path       string // of the item's forms
+	Permalink  string
+	ReturnPath string // the permalink without its fragment
+	PostID     domain.ID
+	CommentID  domain.ID    // zero for a post
+	Moderated  *domain.Post // set if the viewer can pin and lock this post
+}
+
+// amended describes a moderator's edit to the item's author and to moderators.
+type amended struct {
+	domain.Amendment
+	Editor string // for moderators
+}
+
+func amendedOf(c *domain.Content, k controls) *amended {
+	if !k.Ours || c.Amendment == nil {
+		return nil
+	}
+	a := &amended{Amendment: *c.Amendment}
+	a.Text = markdown.Plain(c.Format, a.Text)
+	if !k.Mine {
+		a.Editor = a.By.Name
+	}
+	return a
+}
+
+// openingPost is the post at the top of a thread.
+type openingPost struct {
+	Post domain.Post
+	controls
+	Moderates bool
+}
+
+// Amended is for the template.
+func (p *openingPost) Amended() *amended { return amendedOf(&p.Post.Content, p.controls) }
+
+// Actions is for the template.
+func (p *openingPost) Actions() *itemActions {
+	path := "/posts/" + p.Post.ID.String()
+	a := &itemActions{controls: p.controls, Content: &p.Post.Content, Path: path, Permalink: path, ReturnPath: path,
+		PostID: p.Post.ID}
+	if p.Moderates && p.Interactive && p.Post.Visible() {
+		a.Moderated = &p.Post
+	}
+	return a
+}
+
+func (p *openingPost) fragment() web.Fragment {
+	f := web.Fragment{Template: "opening", Data: p, Time: p.Post.CreatedAt,
+		Bytes: len(p.Post.Body) + len(p.Post.ShownBody) + len(p.Post.Reason)}
+	if p.Why == nil && p.Post.EditedAt.IsZero() { // the cache tracks only one relative time
+		f.Key = *p
+	}
+	return f
+}
+
+// threadComment is a row of a thread. The rows are flat, so that each can be cached, but their HTML nests: a row first
+// closes the lists of replies that end before it, or opens the one that it begins.
+type threadComment struct {
+	domain.Comment
+	controls
+	ClosedBranches int
+	OpensBranch    int // the number of replies in the branch; 0 if the row opens none
+	More           int // see domain.TreeRow
+	Cursor         string
+	Placeholder    bool
+	ByPostAuthor   bool
+	Muted          bool
+	Unread         bool
+	FirstUnread    bool // the unread divider precedes it
+	Focused        bool // the address is its permalink
+}
+
+// Amended is for the template.
+func (t *threadComment) Amended() *amended { return amendedOf(&t.Content, t.controls) }
+
+// Permalink is for the template.
+func (t *threadComment) Permalink() string { return web.LinkToComment(t.Post, t.ID) }
+
+// Actions is for the template.
+func (t *threadComment) Actions() *itemActions {
+	post := "/posts/" + t.Post.String()
+	return &itemActions{controls: t.controls, Content: &t.Content, Path: post + "/comments/" + t.ID.String(),
+		Permalink: t.Permalink(), ReturnPath: post + "?comment=" + t.ID.String(), PostID: t.Post, CommentID: t.ID}
+}
+
+func commentFragments(rows []threadComment) []web.Fragment {
+	all := make([]web.Fragment, len(rows))
+	for i := range rows {
+		c := &rows[i]
+		all[i] = web.Fragment{Template: "comment", Data: c, Time: c.CreatedAt,
+			Bytes: len(c.Text) + len(c.ShownText) + len(c.Reason) + len(c.Cursor)}
+		if c.Why == nil && c.Amendment == nil { // these pointers differ in every request, so the key would never match
+			all[i].Key = *c
+		}
+	}
+	return all
+}
+
+// nest converts the rows of a tree page. It also returns the number of branches that are open after the last row.
+func nest(rows []domain.TreeRow) (out []threadComment, open int) {
+	out = make([]threadComment, len(rows))
+	for i := range rows {
+		r := &rows[i]
+		out[i] = threadComment{Comment: r.Comment, More: r.More, Cursor: r.Cursor, Placeholder: r.Placeholder,
+			Unread: r.Unread, ClosedBranches: max(0, open-r.Depth)}
+		if r.Depth > open {
+			out[i].OpensBranch = max(1, rows[i-1].Replies)
+		}
+		open = r.Depth
+	}
+	return out, open
+}
+
+// personalize sets what depends on the viewer in the rows of a thread.
+func (t *threadView) personalize(c *edge.Call, shared controls, focus domain.ID) error {
+	mutes, err := c.Mutes()
+	viewer, needsDivider := c.Viewer(), !fromScript(c) // a live update keeps the page's divider
+	for i := range t.Thread {
+		row := &t.Thread[i]
+		row.controls = shared.over(viewer, row.Author.ID)
+		row.ByPostAuthor = row.Author.ID == t.Post.Author.ID && row.Author.Name != domain.RemovedName
+		row.Focused = row.ID == focus && !focus.IsZero()
+		row.Muted = mutes.Has(row.Author.ID)
+		if row.Unread && needsDivider {
+			row.FirstUnread, needsDivider = true, false
+		}
+	}
+	return err
+}
+
+// threadSummary is the data of the facts beside a thread.
+type threadSummary struct {
+	Comments     uint32
+	ActiveAt     time.Time
+	Participants [domain.MaxParticipants]domain.Author // the first ones on the page; unused entries are zero
+}
+
+// Summary is for the template.
+func (t *threadView) Summary() []web.Fragment {
+	s := threadSummary{Comments: t.Comments, ActiveAt: t.ActiveAt}
+	seen := append(s.Participants[:0], t.Post.Author)
+	for i := 0; i < len(t.Thread) && len(seen) < len(s.Participants); i++ {
+		if row := &t.Thread[i]; row.Visible() && !row.Muted && !slices.Contains(seen, row.Author) {
+			seen = append(seen, row.Author)
+		}
+	}
+	return []web.Fragment{{Template: "threadsummary", Data: s, Key: s, Time: s.ActiveAt}}
+}

@@ -1,0 +1,153 @@
+package content
+
+import (
+	"cmp"
+	"net/http"
+
+	"ticketing/domain"
+	"ticketing/gateway/edge"
+	"ticketing/gateway/web"
+)
+
+// topicsView is the data of the topic list.
+type topicsView struct {
+	Rows   []web.Fragment
+	Spaces []spaceLabel // the spaces that the home page covers
+	Active bool         // sorted by latest activity; otherwise newest first
+	Unread bool         // the home page has an unread topic
+	Sample string       // see sampleOffer
+}
+
+// spaceLabel names a space in a list that covers several. It is zero for the first space, which has no name.
+type spaceLabel struct {
+	Slug, Name string
+	Color      int // an index in web.AvatarPalette
+}
+
+func spaceLabels(spaces []domain.Space) []spaceLabel {
+	labels := make([]spaceLabel, len(spaces))
+	for i, s := range spaces {
+		labels[i] = spaceLabel{s.Slug, s.Name, web.AvatarColor(s.ID)}
+	}
+	return labels
+}
+
+func labelOf(labels []spaceLabel, slug string) spaceLabel {
+	for _, l := range labels {
+		if l.Slug == slug {
+			return l
+		}
+	}
+	return spaceLabel{}
+}
+
+// topicRow is a row of the topic list. It is a cache key, so it must stay comparable.
+type topicRow struct {
+	domain.FeedPost
+	In           spaceLabel
+	Participants [domain.MaxParticipants]domain.Author // unused entries are zero
+	Unread       domain.UnreadState
+}
+
+// URL leads to the first unread comment, or else to the post.
+func (t *topicRow) URL() string {
+	if t.Unread.First.IsZero() || t.Unread.New {
+		return "/posts/" + t.Post.ID.String()
+	}
+	return web.LinkToComment(t.Post.ID, t.Unread.First)
+}
+
+func topicFragment(t *domain.Topic, in spaceLabel) web.Fragment {
+	row := &topicRow{FeedPost: t.FeedPost, In: in, Unread: t.Unread}
+	copy(row.Participants[:], t.Participants)
+	row.ActiveAt = cmp.Or(row.ActiveAt, row.Post.CreatedAt)
+	if row.Post.ShownBody = ""; !row.Post.Pinned() { // only pinned topics have an excerpt
+		row.Post.Body = ""
+	}
+	f := web.Fragment{Template: "topic", Data: row, Time: row.ActiveAt, Bytes: len(t.Post.Title) + len(row.Post.Body)}
+	if row.Post.Amendment == nil {
+		f.Key = *row
+	}
+	return f
+}
+
+// pageScope returns the spaces that a list covers: the request's space if it names one, and otherwise all that the
+// caller can read.
+func (g *Handlers) pageScope(c *edge.Call) (domain.Scope, []spaceLabel, error) {
+	if c.Space != nil {
+		return spaceScope(c), nil, nil
+	}
+	scope, spaces, err := g.forumScope(c)
+	return scope, spaceLabels(spaces), err
+}
+
+// FeedPage shows the topic list of the home page or of one space.
+func (g *Handlers) FeedPage(c *edge.Call) error {
+	if err := c.AwaitPosition(); err != nil {
+		return err
+	}
+	active, err := g.orderOf(c)
+	if err != nil {
+		return err
+	}
+	scope, spaces, err := g.pageScope(c)
+	if err != nil {
+		return err
+	}
+	page, err := g.topics(c, scope, active)
+	if err != nil {
+		return err
+	}
+	cursor, _ := c.Query("cursor")
+	out := topicsView{Rows: make([]web.Fragment, len(page.Topics)), Spaces: spaces, Active: active,
+		Sample: g.sampleOffer(c, len(page.Topics) == 0 && cursor == "")}
+	for i := range page.Topics {
+		t := &page.Topics[i]
+		out.Rows[i] = topicFragment(t, labelOf(spaces, t.Post.Space))
+		out.Unread = out.Unread || c.Space == nil && t.Unread != domain.UnreadState{}
+	}
+	path := web.LinkToSpace(c.Slug())
+	if !active {
+		path += "?sort=newest"
+	}
+	v := web.View{Title: "Discussions", Tab: "feed", Assets: forumAssets(c), Data: &out}
+	web.Links(c, &v, path, domain.Page{After: cursor}, page.Next)
+	return g.Render(c, http.StatusOK, "feed.html", v)
+}
+
+// forumAssets lists the files of the forum's pages. Visitors get no live updates and cannot like, so they need no script.
+func forumAssets(c *edge.Call, more ...string) []string {
+	if c.Who == nil {
+		return []string{"forum.css"}
+	}
+	return append([]string{"forum.css", "forum.js"}, more...)
+}
+
+// orderCookie remembers that a reader prefers the newest topics first.
+const (
+	orderCookie = "order"
+	orderAge    = 365 * 24 * 3600 // seconds
+)
+
+// orderOf reports whether to sort topics by activity. A sort parameter decides and is remembered, unless it comes from
+// a live update, which may be that of another tab.
+func (g *Handlers) orderOf(c *edge.Call) (active bool, err error) {
+	kept := g.Keeps(c, orderCookie) != "newest"
+	args := c.QueryArgs()
+	if !args.Has("sort") {
+		return kept || args.Has("cursor"), nil
+	}
+	active, err = c.ByActivity()
+	if err != nil || active == kept || fromScript(c) {
+		return active, err
+	}
+	if active {
+		g.Keep(c, orderCookie, "", -1)
+	} else {
+		g.Keep(c, orderCookie, "newest", orderAge)
+	}
+	return active, nil
+}
+
+// fromScript reports whether a page's script sent the request, as opposed to a link or a form.
+func fromScript(c *edge.Call) bool { return c.Request.Header.Peek("HX-Request") != nil }
