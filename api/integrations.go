@@ -41,6 +41,7 @@ type App struct {
 	CreatedBy domain.ID `json:"createdBy"`
 	// Secret is what an app without a public key signs with, by HS256: only in the answer that makes it.
 	Secret string `json:"secret,omitempty"`
+	Space  string `json:"space,omitempty"`
 }
 
 // NewApp is what an app is made from.
@@ -48,4 +49,6 @@ type NewApp struct {
 	Name      string   `json:"name"`
 	PublicKey string   `json:"publicKey,omitempty"` // PEM; left out: the answer has a secret
 	Claims    []string `json:"claims,omitempty"`    // left out: name and email
+	// Space is the slug of the space that the app belongs to. Such an app can claim only names.
+	Space string `json:"space,omitempty"`
 }

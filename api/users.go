@@ -60,6 +60,9 @@ type Session struct {
 	Current   bool      `json:"current"`           // the one that asks
 	Agent     string    `json:"agent,omitempty"`   // what the program called itself when the session began
 	Address   string    `json:"address,omitempty"` // where it was then
+	// Origin is the site whose comment widget holds the session. Space is the space to which it is restricted.
+	Origin string `json:"origin,omitempty"`
+	Space  string `json:"space,omitempty"`
 }
 
 // Token is what a program proves with who asks.

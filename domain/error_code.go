@@ -107,7 +107,7 @@ var codes = [...]CodeMeaning{
 	{CodeThreadLocked, Forbidden, "The thread is locked. Only moderators can comment or edit in it."},
 	{CodeOwnCase, Forbidden, "Moderators cannot review their own content or appeals against their own decisions."},
 	{CodePersonNeeded, Forbidden, "This operation requires a signed-in user and cannot be called with an API key."},
-	{CodeOtherSpace, Forbidden, "The API key is restricted to a different space."},
+	{CodeOtherSpace, Forbidden, "The API key or access token is restricted to a different space."},
 	{ScopeJudge.Lacking(), Forbidden, "The API key does not have the judge scope."},
 	{ScopeRead.Lacking(), Forbidden, "The API key does not have the read scope."},
 	{ScopeWrite.Lacking(), Forbidden, "The API key does not have the write scope."},

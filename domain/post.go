@@ -56,6 +56,7 @@ type Author struct {
 	// author moderates the server or the item's space.
 	Handle    string `cbor:"-" json:"handle,omitempty"`
 	Moderator bool   `cbor:"-" json:"moderator,omitzero"`
+	Guest     bool   `cbor:"-" json:"guest,omitzero"` // filled in likewise, from [User.Guest]
 }
 
 // Content is what posts and comments share: the revision, its standing, and the last approved revision, which stays

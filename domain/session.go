@@ -37,6 +37,26 @@ type Session struct {
 	// Idle is how long the session lives without use, and the only limit then; 0: SessionIdle, and SessionAbsolute in all.
 	Idle time.Duration `cbor:"9,keyasint,omitempty"`
 	App  ID            `cbor:"10,keyasint,omitzero"` // that has signed its user in
+
+	Scope SessionScope `cbor:"40,keyasint,omitzero"`
+}
+
+// A SessionScope restricts a session to one space and to a member's rights, from [Format6] on. The zero value is an
+// unrestricted session.
+type SessionScope struct {
+	Space string `cbor:"1,keyasint,omitempty"`
+	// Origin is the site whose comment widget holds the session. If it is set, an empty Space is the default space.
+	Origin string `cbor:"2,keyasint,omitempty"`
+}
+
+// IsZero reports whether the session is unrestricted.
+func (s SessionScope) IsZero() bool { return s == SessionScope{} }
+
+// A SignInCode is a one-time code with which a signed-in user starts a session for a comment widget.
+type SignInCode struct {
+	Hash    []byte    `cbor:"1,keyasint"`
+	Session ID        `cbor:"2,keyasint"` // that confirmed the sign-in; the code is void once it has ended
+	Until   time.Time `cbor:"3,keyasint"` // how long the use of the code is remembered
 }
 
 // Alive reports whether the session may still be used at the given time.
@@ -75,6 +95,12 @@ type StartSession struct {
 
 	Idle time.Duration `cbor:"8,keyasint,omitempty"` // becomes the session's
 	App  ID            `cbor:"9,keyasint,omitzero"`  // that signs its user in
+
+	Scope SessionScope `cbor:"39,keyasint,omitzero"`
+	// Code is used up. A used or void code is Unauthorized.
+	Code *SignInCode `cbor:"40,keyasint,omitempty"`
+	// IssuedAt is when App signed its JWT. A time before [EndSession.IssuedAt] is Unauthorized; zero is not checked.
+	IssuedAt time.Time `cbor:"41,keyasint,omitzero"`
 }
 
 // RenewSession moves SeenAt, and returns the session and its user; a session that is over is Unauthorized.
@@ -111,6 +137,10 @@ type EndSession struct {
 	Except  ID `cbor:"4,keyasint,omitzero"`
 	// By is the operator who ends another user's sessions; zero: the user.
 	By Principal `cbor:"5,keyasint,omitzero"`
+	// App, from [Format6] on, selects the widget sessions that this app has started. IssuedAt is the time of the
+	// sign-out by the app's clock.
+	App      ID        `cbor:"35,keyasint,omitzero"`
+	IssuedAt time.Time `cbor:"36,keyasint,omitzero"`
 }
 
 // CleanAgent makes a User-Agent fit to be kept and shown: printable characters, at most [MaxAgent] bytes.

@@ -19,6 +19,8 @@ type Signals struct {
 	DomainAuthors uint32 `cbor:"6,keyasint,omitempty"`
 	// Model is the answer of an external model. Only decisions that follow the answer have it.
 	Model *ModelAnswer `cbor:"7,keyasint,omitempty"`
+	// HoldGuest says that the author is a guest, and that the space held guest comments when this one was written.
+	HoldGuest bool `cbor:"30,keyasint,omitempty"`
 }
 
 // EnsureSignals returns the item's signals, and creates them if there are none.
@@ -40,6 +42,8 @@ const (
 type AuthorEmail struct {
 	Domain   string `cbor:"1,keyasint,omitempty"`
 	Verified bool   `cbor:"2,keyasint,omitempty"`
+	// HoldGuest is set in place of an address. See [Signals.HoldGuest].
+	HoldGuest bool `cbor:"30,keyasint,omitempty"`
 }
 
 // AuthorEmailOf describes a normalized address. Placeholder addresses under .invalid count as unknown.
@@ -48,11 +52,14 @@ func AuthorEmailOf(address string, verified bool) AuthorEmail {
 	if host == "" || strings.HasSuffix(host, ".invalid") {
 		return AuthorEmail{}
 	}
-	return AuthorEmail{host, verified}
+	return AuthorEmail{Domain: host, Verified: verified}
 }
 
 // AddTo sets the email signals of an item, if the address is known.
 func (e AuthorEmail) AddTo(it *Item) {
+	if e.HoldGuest {
+		it.EnsureSignals().HoldGuest = true
+	}
 	if e.Domain != "" {
 		s, verified := it.EnsureSignals(), e.Verified
 		s.EmailDomain, s.EmailVerified = e.Domain, &verified

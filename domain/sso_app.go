@@ -9,6 +9,9 @@ import (
 // MaxApps bounds how many apps sign their users in.
 const MaxApps = 100
 
+// MaxSpaceApps limits the apps of one space. They do not count toward [MaxApps].
+const MaxSpaceApps = 10
+
 // AssertionLife is how long an assertion may be good at most, and how far two clocks may differ.
 const (
 	AssertionLife  = 10 * time.Minute
@@ -29,6 +32,8 @@ type App struct {
 	Claims    []string  `cbor:"4,keyasint,omitempty"`
 	CreatedAt time.Time `cbor:"5,keyasint"`
 	CreatedBy ID        `cbor:"6,keyasint"`
+	// Space, from [Format6] on, is the only space that the app's users can access. Empty means the whole server.
+	Space string `cbor:"36,keyasint,omitempty"`
 }
 
 // Check reports what is wrong with a new app, as Invalid. Its key is the gateway's to check.
@@ -39,6 +44,10 @@ func (a *App) Check() error {
 	for _, c := range a.Claims {
 		if c != ClaimName && c != ClaimEmail {
 			return InvalidField("claims", "Unknown claim %q. Valid claims are name and email.", c)
+		}
+		// A verified address leads to a password by email, and so to an unrestricted session.
+		if c == ClaimEmail && a.Space != "" {
+			return InvalidField("claims", "An app that belongs to a space cannot claim email addresses.")
 		}
 	}
 	return nil

@@ -79,6 +79,8 @@ type User struct {
 	Handle string `cbor:"12,keyasint,omitempty"`
 	// Emails says which notifications are emailed, from [Format6] on.
 	Emails EmailSettings `cbor:"26,keyasint,omitzero"`
+	// Guest marks the account behind a guest's comments. It has no handle, mailbox or password.
+	Guest bool `cbor:"41,keyasint,omitempty"`
 }
 
 // NormalizeEmail lower-cases and trims an address and checks its shape (one @, a dotted domain, printable ASCII without
@@ -211,6 +213,8 @@ type SignUp struct {
 	Handle string `cbor:"10,keyasint,omitempty"`
 	// Language is the language of the account's notification emails, a BCP 47 tag. Empty means the site's.
 	Language string `cbor:"24,keyasint,omitempty"`
+	// Guest creates a guest's account, from [Format6] on.
+	Guest bool `cbor:"39,keyasint,omitempty"`
 }
 
 // Credentials is what sign-in needs; it never leaves the node that asked.

@@ -25,6 +25,7 @@ var describedTypes = map[string]any{
 	"CommentTree": api.CommentTree{}, "TreeRow": api.TreeRow{}, "MoreReplies": api.MoreReplies{},
 	"ReadMarker": api.ReadMarker{}, "ThreadRead": domain.ThreadRead{},
 	"GoneComment": domain.GoneComment{},
+	"WidgetGrant": api.WidgetGrant{}, "WidgetSignOut": api.WidgetSignOut{},
 	"Likes":       api.Likes{},
 	"Thread":      api.Thread{}, "Hit": api.Hit{}, "HitList": api.List[api.Hit]{},
 	"Notice": api.Notice{}, "Words": api.Words{}, "NoticeList": api.Notices{}, "Event": api.Event{}, "ImportRow": api.Row{}, "ImportResult": api.RowResult{},

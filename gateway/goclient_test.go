@@ -17,7 +17,7 @@ import (
 )
 
 // browsersOnly are the operations that the Go client has no use for.
-var browsersOnly = map[string]bool{"signIn": true, "listPosts": true}
+var browsersOnly = map[string]bool{"signIn": true, "listPosts": true, "createWidgetToken": true}
 
 // recorder stands between a client and a site and notes which operations are asked for.
 type recorder struct {

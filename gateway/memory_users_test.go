@@ -117,7 +117,7 @@ func (m *memory) StartSession(_ context.Context, c domain.StartSession) (domain.
 
 func (m *memory) open(c domain.StartSession, u domain.User, at time.Time) domain.UserSession {
 	s := domain.Session{ID: c.ID, User: u.ID, StartedAt: at, SeenAt: at, ProvenAt: at, Agent: c.Agent,
-		Address: c.Address, App: c.App}
+		Address: c.Address, App: c.App, Scope: c.Scope}
 	if len(c.Refresh) > 0 {
 		m.refresh[s.ID], s.Refreshes, s.Idle = c.Refresh, 1, c.Idle
 	}

@@ -57,6 +57,10 @@ func (g *Gateway) pageRoutes(moduleSize int) []edge.Route {
 		{Method: "GET", Pattern: "/appeals/{signed}", Access: edge.Anyone, Pre: true, Handler: g.spaces.AppealPage},
 		{Method: "POST", Pattern: "/appeals/{signed}", Access: edge.Anyone, Pre: true, Limit: edge.TextLimit,
 			Handler: g.spaces.AppealForm},
+		{Method: "GET", Pattern: "/embed/signin", Access: edge.Anyone, Handler: g.account.WidgetSignIn},
+		{Method: "GET", Pattern: "/embed/authorize", Access: edge.User, Handler: g.account.AuthorizePage},
+		{Method: "POST", Pattern: "/embed/authorize", Access: edge.User, Limit: edge.TextLimit,
+			Handler: g.account.AuthorizeForm},
 		{Method: "POST", Pattern: "/logout", Access: edge.User, Limit: edge.TextLimit, Handler: g.account.SignOutForm},
 
 		{Method: "GET", Pattern: "/account", Access: edge.User, Handler: g.account.AccountPage},

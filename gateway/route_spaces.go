@@ -25,13 +25,13 @@ var places = map[edge.Where][]string{
 		"/api/rules/{name}/try", "/plugins/{name}/lists*",
 		"/plugins/{name}", "/plugins/{name}/switch", "/plugins/{name}/settings", "/plugins/{name}/rule",
 		"/api/rules/conditions/preview", "/moderation/rules*",
-		"/programs", "/programs/keys*", "/webhooks",
+		"/programs", "/programs/keys*", "/programs/apps*", "/webhooks",
 	},
 	edge.OfTicket:  {"/api/tickets/{id}*", "/tickets/{id}*", "/queue/{id}*"},
 	edge.OfKey:     {"/api/keys/{id}*"},
 	edge.OfWebhook: {"/api/webhooks/{id}*", "/webhooks/{id}*"},
 	edge.Anywhere: {
-		"GET /api/spaces", "POST /api/posts", "/api/events", "/api/keys", "/api/webhooks",
+		"GET /api/spaces", "POST /api/posts", "/api/events", "/api/keys", "/api/webhooks", "/api/apps*",
 		"/api/tickets", "/api/tickets/counts", "/api/tickets/decide", "/queue", "/queue/next", "/queue/bulk", "/queue/undo",
 		"/admin", "/admin/spaces",
 		"GET /api/users/me", "/api/users/me/posts", "/api/users/me/comments", "/api/users/me/notices*",
@@ -42,6 +42,7 @@ var places = map[edge.Where][]string{
 func placed(all []edge.Route) []edge.Route {
 	for i := range all {
 		all[i].Where = placeOf(&all[i])
+		all[i].Widget = widgetRoutes[all[i].Method+" "+all[i].Pattern]
 	}
 	return all
 }

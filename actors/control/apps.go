@@ -2,6 +2,7 @@ package control
 
 import (
 	"context"
+	"slices"
 
 	"ticketing/domain"
 	"ticketing/runtime/shard"
@@ -40,9 +41,23 @@ func (s *service) createApp(tx *shard.Tx, c *domain.CreateApp) (domain.App, erro
 	if err := a.Check(); err != nil {
 		return a, err
 	}
-	if have, _ := s.apps(&tx.View, nil); len(have) >= domain.MaxApps {
+	if !c.By.Operates(a.Space) {
+		return a, domain.Errorf(domain.Forbidden, "Only an operator can manage API keys and SSO apps.")
+	}
+	limit := domain.MaxApps
+	if a.Space != "" {
+		if err := domain.NeedsFormat(tx.Format(), domain.Format6); err != nil {
+			return a, err
+		}
+		if _, err := s.space(&tx.View, &bySlug{a.Space}); err != nil {
+			return a, err
+		}
+		limit = domain.MaxSpaceApps
+	}
+	have, _ := s.apps(&tx.View, nil)
+	if len(slices.DeleteFunc(have, func(other domain.App) bool { return other.Space != a.Space })) >= limit {
 		return a, domain.Errorf(domain.Conflict, "The limit of %d apps has been reached. Revoke unused apps first.",
-			domain.MaxApps)
+			limit)
 	}
 	a.CreatedAt, a.CreatedBy = tx.At(), c.By.ID
 	tx.Put(appKey(a.ID), &a)
@@ -71,7 +86,7 @@ func (s *service) endApp(tx *shard.Tx, c *domain.EndApp) (struct{}, error) {
 	if err := letsIn(tx, c.By); err != nil {
 		return struct{}{}, err
 	}
-	if !tx.Has(appKey(c.ID)) {
+	if a := new(domain.App); !tx.Get(appKey(c.ID), a) || !c.By.Operates(a.Space) {
 		return struct{}{}, errNoApp
 	}
 	tx.Delete(appKey(c.ID))

@@ -10,6 +10,7 @@ import (
 // Reasons that authors read.
 const (
 	lockdownReason     = "For a limited time, a moderator reviews all content from new accounts before it is published."
+	guestReason        = "A moderator reviews comments from guests before they are published."
 	raidReason         = "Several new accounts posted similar content within a short time, so it needs a review first."
 	raidRejectedReason = "It was part of a raid: several new accounts posted similar content within a short time."
 )
@@ -71,11 +72,14 @@ func holdForRaid(d *domain.Decision, c *domain.RaidCopy) {
 	}
 }
 
-// applyLockdown holds a newcomer's revision that would otherwise be published, now or after a quarantine.
+// applyLockdown holds a newcomer's or a guest's revision that would otherwise be published, now or after a quarantine.
 func (s *service) applyLockdown(tx *shard.Tx, d *domain.Decision, item *domain.Item) {
 	publishable := d.Status == domain.Approved || d.Status == domain.Held && onlyUnasked(d) != nil
 	if publishable && d.Editor == nil && s.mayBeNewcomer(tx, item, d.Kind) && s.raids.Site().LockdownHolds(item) {
 		d.Status, d.Reason, d.Post, d.Review = domain.Held, lockdownReason, item.Post, false
+	}
+	if publishable && d.Editor == nil && item.Signals != nil && item.Signals.HoldGuest {
+		d.Status, d.Reason, d.Post, d.Review = domain.Held, guestReason, item.Post, false
 	}
 }
 

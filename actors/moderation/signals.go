@@ -55,6 +55,8 @@ func readSignals(w *wire.Reader) *domain.Signals {
 			s.DomainAuthors = uint32(w.Uint())
 		case 7:
 			s.Model = readModelAnswer(w)
+		case 30:
+			s.HoldGuest = w.Bool()
 		default:
 			w.Skip()
 		}

@@ -21,9 +21,14 @@ type byID struct {
 }
 
 func (s *service) signUp(tx *shard.Tx, c *signUpCommand) (r signUpReply, err error) {
+	if c.Guest {
+		if err := domain.NeedsFormat(tx.Format(), domain.Format6); err != nil {
+			return r, err
+		}
+	}
 	r.Previous = previousOwners(tx, c.Address)
 	// A discreet sign-up claims a handle even if the address is taken, so that both cases take the same time.
-	if needsHandle(tx, c.Claimed) && (c.Discreet || !tx.Has(emailKey(c.ID.Slot(), c.Email))) {
+	if !c.Guest && needsHandle(tx, c.Claimed) && (c.Discreet || !tx.Has(emailKey(c.ID.Slot(), c.Email))) {
 		r.NeedsHandle = c.ID
 	}
 	if len(r.Previous) == 0 && r.NeedsHandle.IsZero() {
@@ -57,7 +62,7 @@ func createAccount(tx *shard.Tx, c *signUpCommand) (domain.User, error) {
 		return domain.User{}, errTaken
 	}
 	u := domain.User{ID: c.ID, Email: c.Email, Name: c.Name, Roles: c.Roles | domain.RoleUser, CreatedAt: tx.At(), Verified: c.Verified}
-	u.Handle = c.Claimed
+	u.Handle, u.Guest = c.Claimed, c.Guest
 	tx.Put(emailKey(c.ID.Slot(), c.Email), c.ID)
 	if c.PasswordHash != "" { // not an imported author or an API key
 		u.Emails = initialEmailSettings(tx, c.Language)

@@ -56,7 +56,7 @@ func (s *service) listAccounts(v *shard.View, q *shard.ListingQuery) (page shard
 			page.Next = k
 		} else if k.Table() == tableAccount {
 			var a account
-			if decode(&a); !a.User.Removed {
+			if decode(&a); !a.User.Removed && !a.User.Guest {
 				page.Items = append(page.Items, a.User)
 			}
 		}

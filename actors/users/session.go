@@ -31,6 +31,9 @@ func (s *service) startSession(tx *shard.Tx, c *domain.StartSession) (domain.Use
 	if c.PasswordHash != "" && c.PasswordHash != a.Hash {
 		return domain.UserSession{}, errChanged
 	}
+	if err := authorizeScoped(tx, c, &a); err != nil {
+		return domain.UserSession{}, err
+	}
 	program := len(c.Refresh) > 0
 	same := slices.DeleteFunc(s.sessions(tx, c.User), func(o session) bool { return (o.Refreshes > 0) != program })
 	if len(same) >= domain.MaxSessions {
@@ -47,7 +50,7 @@ func (s *service) startSession(tx *shard.Tx, c *domain.StartSession) (domain.Use
 // open writes a new session.
 func (s *service) open(tx *shard.Tx, c *domain.StartSession, user domain.ID) domain.Session {
 	n := session{Session: domain.Session{ID: c.ID, User: user, StartedAt: tx.At(), SeenAt: tx.At(), ProvenAt: tx.At(),
-		Agent: c.Agent, Address: c.Address, App: c.App}}
+		Agent: c.Agent, Address: c.Address, App: c.App, Scope: c.Scope}}
 	if len(c.Refresh) == sha256.Size {
 		n.Refresh, n.Refreshes, n.Idle = c.Refresh, 1, c.Idle
 	}
@@ -136,7 +139,7 @@ func (s *service) refreshSession(tx *shard.Tx, c *domain.RefreshSession) (domain
 	}
 	o.Refresh = c.New
 	o.Refreshes++
-	if c.Idle > 0 {
+	if c.Idle > 0 && o.Scope.Origin == "" { // a widget's session keeps its own limit
 		o.Idle = c.Idle
 	}
 	o.seen(tx)
@@ -146,6 +149,9 @@ func (s *service) refreshSession(tx *shard.Tx, c *domain.RefreshSession) (domain
 
 // endSession ends one session or all of a user.
 func (s *service) endSession(tx *shard.Tx, c *domain.EndSession) (struct{}, error) {
+	if !c.App.IsZero() {
+		return struct{}{}, s.signOutOfApp(tx, c)
+	}
 	if c.Session.IsZero() {
 		s.endAll(tx, c.User, c.Except)
 		tx.Delete(proofKey(c.User, domain.ProveAddress)) // one of the ended sessions may have requested the change

@@ -29,6 +29,8 @@ type foreign struct {
 	User  domain.ID `cbor:"1,keyasint"`
 	Said  string    `cbor:"2,keyasint,omitempty"` // the name that the app said last
 	Email string    `cbor:"3,keyasint,omitempty"` // the address that the app gave the account
+	// SignedOut is the time of the last sign-out, by the app's clock. Widgets cannot use older JWTs.
+	SignedOut time.Time `cbor:"33,keyasint,omitzero"`
 }
 
 func foreignKey(user domain.ID, address string) shard.Key {
@@ -133,9 +135,9 @@ func (s *service) setAppEmail(tx *shard.Tx, c *domain.SetAppEmail) (domain.Email
 }
 
 // joined is a session with its user. Whoever comes by an app is an ordinary member there, whatever they are by a
-// password.
+// password. The same goes for a restricted session.
 func joined(o domain.Session, u domain.User) domain.UserSession {
-	if !o.App.IsZero() {
+	if !o.App.IsZero() || !o.Scope.IsZero() {
 		u.Roles = domain.RoleUser
 	}
 	return domain.UserSession{Session: o, User: u}

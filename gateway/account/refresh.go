@@ -112,13 +112,13 @@ func (g *Handlers) admitProgram(c *edge.Call, in credentials) (api.Token, error)
 	if err != nil {
 		return api.Token{}, err
 	}
-	return g.enterProgram(c, known, domain.ID{})
+	return g.enterProgram(c, known, nil)
 }
 
 // welcomeProgram answers a sign-up that asked for tokens. If there are none to be had, the account is there all the same.
 func (g *Handlers) welcomeProgram(c *edge.Call, u domain.User) error {
 	out := UserOf(u, c.At)
-	if t, err := g.enterProgram(c, domain.Credentials{User: u}, domain.ID{}); err == nil {
+	if t, err := g.enterProgram(c, domain.Credentials{User: u}, nil); err == nil {
 		out.Tokens = &t
 	} else {
 		g.Log.Warn("failed to issue tokens after sign-up",
@@ -127,10 +127,13 @@ func (g *Handlers) welcomeProgram(c *edge.Call, u domain.User) error {
 	return c.Reply(201, &out)
 }
 
-// enterProgram opens a session for a program. app has signed the user in, if it is not zero.
-func (g *Handlers) enterProgram(c *edge.Call, known domain.Credentials, app domain.ID) (api.Token, error) {
+// enterProgram opens a session for a program. adjust, if not nil, completes the command.
+func (g *Handlers) enterProgram(c *edge.Call, known domain.Credentials,
+	adjust func(*domain.StartSession)) (api.Token, error) {
 	start, first := g.startingProgram(c, known)
-	start.App = app
+	if adjust != nil {
+		adjust(&start)
+	}
 	us, err := g.Services.Users.StartSession(c.Context(), start)
 	if err != nil {
 		return api.Token{}, domain.Wrap("gateway.enterProgram", err)

@@ -1,6 +1,7 @@
 package account
 
 import (
+	"cmp"
 	"crypto/ecdsa"
 	"crypto/ed25519"
 	"crypto/rsa"
@@ -74,7 +75,13 @@ func badAssertion(format string, args ...any) error {
 }
 
 // openAssertion verifies an assertion, and returns the app that made it.
-func (g *Handlers) openAssertion(c *edge.Call, text string) (app domain.App, said asserted, err error) {
+func (g *Handlers) openAssertion(c *edge.Call, text string) (domain.App, asserted, error) {
+	return g.verifyAssertion(c, text, g.checkAsserted)
+}
+
+// verifyAssertion verifies a JWT's signature and times, and lets check examine its claims.
+func (g *Handlers) verifyAssertion(c *edge.Call, text string,
+	check func(*edge.Call, *asserted) error) (app domain.App, said asserted, err error) {
 	parser := jwt.NewParser(jwt.WithExpirationRequired(), jwt.WithIssuedAt(), jwt.WithLeeway(domain.AssertionDrift),
 		jwt.WithStrictDecoding(), jwt.WithPaddingAllowed(), jwt.WithTimeFunc(g.Now))
 	token, err := parser.ParseWithClaims(strings.TrimSpace(text), &said, func(t *jwt.Token) (any, error) {
@@ -96,7 +103,7 @@ func (g *Handlers) openAssertion(c *edge.Call, text string) (app domain.App, sai
 	})
 	switch {
 	case err == nil:
-		err = g.checkAsserted(c, &said)
+		err = cmp.Or(checkSubjectAndExpiry(c, &said), check(c, &said))
 	case errors.Is(err, jwt.ErrTokenUnverifiable) && token != nil && token.Method == nil:
 		alg, _ := token.Header["alg"].(string)
 		err = badAssertion("The algorithm %.20q in the alg header is not supported.", alg)
@@ -127,16 +134,22 @@ func assertionFault(err error) error {
 	return badAssertion("The assertion is not a signed JWT.")
 }
 
-// checkAsserted looks at what every assertion must say.
-func (g *Handlers) checkAsserted(c *edge.Call, said *asserted) error {
+func checkSubjectAndExpiry(c *edge.Call, said *asserted) error {
 	switch {
 	case said.Subject == "" || len(said.Subject) > 255:
 		return badAssertion("The sub claim must be the user's ID in your system (1 to 255 bytes).")
-	case said.ID == "" || len(said.ID) > 255:
-		return badAssertion("The jti claim must be a unique string of 1 to 255 bytes.")
 	case said.ExpiresAt.Sub(c.At) > domain.AssertionLife+domain.AssertionDrift:
 		return badAssertion("The exp claim must be at most %d minutes in the future.",
 			int(domain.AssertionLife.Minutes()))
+	}
+	return nil
+}
+
+// checkAsserted checks the claims of a JWT that can be used once.
+func (g *Handlers) checkAsserted(c *edge.Call, said *asserted) error {
+	switch {
+	case said.ID == "" || len(said.ID) > 255:
+		return badAssertion("The jti claim must be a unique string of 1 to 255 bytes.")
 	case !slices.ContainsFunc(said.Audience, func(aud string) bool { return g.isHere(c, aud) }):
 		return badAssertion("The aud claim must be this server's URL, such as %s.", g.Origin(c))
 	}
@@ -159,7 +172,9 @@ func (g *Handlers) admitByApp(c *edge.Call, text string) (api.Token, error) {
 	if err != nil {
 		return api.Token{}, err
 	}
-	return g.enterProgram(c, domain.Credentials{User: u}, app.ID)
+	return g.enterProgram(c, domain.Credentials{User: u}, func(s *domain.StartSession) {
+		s.App, s.Scope.Space = app.ID, app.Space
+	})
 }
 
 // redemption returns the command that uses an assertion up. id is the user's, or that of a new account.
@@ -219,7 +234,25 @@ func (g *Handlers) userOfApp(c *edge.Call, app *domain.App, said *asserted) (dom
 	if isNew {
 		g.Audit(c, slog.LevelInfo, "signed up", u.ID, slog.String("app", app.ID.String()))
 	}
+	if err := g.joinAppSpace(c, app, u.ID); err != nil {
+		return u, domain.Wrap(op, err)
+	}
 	return g.completeByApp(c, app, said, u, why), nil
+}
+
+// joinAppSpace makes a user a member of the app's space, on behalf of the operator who created the app.
+func (g *Handlers) joinAppSpace(c *edge.Call, app *domain.App, user domain.ID) error {
+	if app.Space == "" {
+		return nil
+	}
+	roles, err := g.Services.Spaces.RolesOf(c.Context(), user)
+	if err != nil || roles[app.Space] != 0 {
+		return err
+	}
+	by := domain.Principal{ID: app.CreatedBy, Roles: domain.RoleOperator, Space: app.Space}
+	_, err = g.Services.Spaces.SetMembership(c.Context(),
+		domain.SetMembership{Meta: c.FreshMeta(), By: by, Space: app.Space, User: user, Roles: domain.RoleUser})
+	return err
 }
 
 // nameByApp returns what an app's user is called here: as the app says, if the rules for names let that pass. Nobody is

@@ -10,5 +10,8 @@ func authorEmail(c *edge.Call) domain.AuthorEmail {
 	if !c.Edge.Knows(domain.Format6) {
 		return domain.AuthorEmail{}
 	}
+	if c.Who.Guest {
+		return domain.AuthorEmail{HoldGuest: c.Edge.EmbedSettings(c.Space).Guests != domain.GuestsAllowed}
+	}
 	return domain.AuthorEmailOf(c.Who.Email, c.Who.Verified)
 }

@@ -77,7 +77,8 @@ func (g *Edge) guest(ctx *fasthttp.RequestCtx) bool {
 func (g *Edge) allowOrigin(ctx *fasthttp.RequestCtx) {
 	h := &ctx.Request.Header
 	origin := h.PeekBytes(hdrOrigin)
-	if len(h.PeekAll("Origin")) != 1 || !allowedOrigins(g.Config.Origins).allow(origin) || !isAPI(ctx.Path()) {
+	if len(h.PeekAll("Origin")) != 1 || !isAPI(ctx.Path()) ||
+		!allowedOrigins(g.Config.Origins).allow(origin) && !g.isWidgetRequest(ctx, string(origin)) {
 		return
 	}
 	out := &ctx.Response.Header

@@ -39,6 +39,7 @@ type Edge struct {
 	bounds    []bodyBound
 	targets   []string          // patterns of the pages that a sign-in may lead to
 	pages     map[string]*Route // the same pages, by pattern
+	widget    []*Route          // the routes that the comment widget can use
 	hsts      []byte            // value of Strict-Transport-Security; nil: none
 	hosts     atomic.Pointer[map[string]bool]
 	address   atomic.Pointer[string] // of the listener

@@ -236,6 +236,9 @@ func appendAuthor(b []byte, a domain.Author) []byte {
 	if a.Moderator {
 		b = append(b, `,"moderator":true`...)
 	}
+	if a.Guest {
+		b = append(b, `,"guest":true`...)
+	}
 	return append(b, '}')
 }
 

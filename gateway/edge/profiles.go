@@ -8,7 +8,8 @@ import (
 
 // Byline returns the caller as the author of new content, for the response. Commands take [Call.Author].
 func (c *Call) Byline() domain.Author {
-	return domain.Author{ID: c.Who.User, Name: c.Who.Name, Handle: c.Who.Handle, Moderator: c.Who.Roles.Moderates()}
+	return domain.Author{ID: c.Who.User, Name: c.Who.Name, Handle: c.Who.Handle, Moderator: c.Who.Roles.Moderates(),
+		Guest: c.Who.Guest}
 }
 
 // Byline sets the current name, handle and Moderator badge of the author of content in a space.

@@ -45,6 +45,8 @@ type Route struct {
 
 	Scope domain.Scopes // what a program's key must be good for; 0: none will do
 
+	Widget WidgetAccess // whether the comment widget and restricted tokens can use it
+
 	// Around, if set, gets the request before authentication. It calls serve, which authenticates and runs Handler.
 	Around func(c *Call, serve func(*Call) error) error
 }
@@ -123,10 +125,16 @@ func (g *Edge) dispatch(c *Call) error {
 	if err == nil {
 		err = g.authenticate(c)
 	}
+	if err == nil {
+		err = g.checkEmbedding(c)
+	}
 	if over := g.charge(c); over != nil {
 		return over
 	}
 	if err != nil {
+		return err
+	}
+	if err := g.chargeGuestComment(c); err != nil {
 		return err
 	}
 	if suspect && !c.Route.Bare {

@@ -31,6 +31,9 @@ func (g *Edge) Mount(all []Route) {
 			g.targets = append(g.targets, rt.Pattern)
 			g.pages[rt.Pattern] = &rt
 		}
+		if rt.Widget != WidgetClosed {
+			g.widget = append(g.widget, &rt)
+		}
 		rt.series = g.Metrics.series(rt.Method, rt.Pattern)
 		h := g.wrap(&rt)
 		r.Handle(rt.Method, rt.Pattern, h)

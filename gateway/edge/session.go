@@ -97,6 +97,9 @@ func (g *Edge) authenticate(c *Call) error {
 		id, err := g.identify(c, u, token)
 		if err == nil {
 			c.Who, c.Use = id, u
+			if err := id.checkRoute(c.Route); err != nil {
+				return err
+			}
 		} else if a > Anyone || u != ForBrowser || c.Route.Certain && domain.KindOf(err) != domain.Unauthorized {
 			return err
 		}
@@ -165,12 +168,14 @@ func (g *Edge) renew(c *Call, id *Identity) (*Identity, error) {
 }
 
 func identityOf(us domain.UserSession, now time.Time) *Identity {
-	return &Identity{
+	id := &Identity{
 		Handle: us.User.Handle,
 		User:   us.User.ID, Session: us.Session.ID, Email: us.User.Email, Name: us.User.Name, Roles: us.User.Roles,
 		Verified: us.User.Verified, Suspended: us.User.Suspension.Until, proven: us.Session.Proven(), known: now, Expires: now.Add(TokenLife),
 		byApp: !us.Session.App.IsZero(),
 	}
+	id.restrict(us.Session.Scope, us.User.Guest)
+	return id
 }
 
 // presentsOperator reports whether the header alone shows an operator: an early hint for limits, not a permission.

@@ -3,6 +3,7 @@ package edge
 import (
 	"cmp"
 	"context"
+	"maps"
 	"slices"
 	"time"
 
@@ -60,11 +61,14 @@ func (g *Edge) membershipsOf(ctx context.Context, who *Identity) (map[string]dom
 	switch {
 	case who == nil || !g.hasSpaces():
 		return nil, nil
-	case who.home != "":
+	case who.home != "" && who.scope.IsZero():
 		return map[string]domain.Roles{who.home: who.atHome}, nil
 	}
 	roles, err := g.Services.Spaces.RolesOf(ctx, who.User)
-	if who.byApp || !who.key.IsZero() {
+	if !who.scope.IsZero() {
+		maps.DeleteFunc(roles, func(space string, _ domain.Roles) bool { return space != who.home })
+	}
+	if who.byApp || !who.key.IsZero() || !who.scope.IsZero() {
 		for space := range roles {
 			roles[space] = domain.RoleUser
 		}
@@ -90,6 +94,9 @@ func (c *Call) Spaces() ([]domain.Space, error) {
 
 // admitted reports whether a space is there for somebody, or for nobody (nil), who has these roles in it.
 func (id *Identity) admitted(s *domain.Space, roles domain.Roles) bool {
+	if id != nil && !id.scope.IsZero() {
+		return s.Slug == id.home && (s.Public || roles != 0)
+	}
 	return roles != 0 || id == nil && s.Public || id != nil && id.home == "" && (s.Public || id.Roles.Moderates())
 }
 
@@ -97,7 +104,7 @@ func (id *Identity) admitted(s *domain.Space, roles domain.Roles) bool {
 // that there is not.
 func (g *Edge) visit(ctx context.Context, who *Identity, slug string) (*domain.Space, *Identity, error) {
 	switch {
-	case who != nil && who.home != "" && who.home != slug:
+	case who != nil && who.inOneSpace() && who.home != slug:
 		return nil, nil, who.errOtherSpace()
 	case slug == domain.FirstSpace:
 		return nil, who, nil
@@ -125,6 +132,9 @@ func (g *Edge) visit(ctx context.Context, who *Identity, slug string) (*domain.S
 func errNoSpace() error { return domain.Errorf(domain.NotFound, "Space not found.") }
 
 func (id *Identity) errOtherSpace() error {
+	if !id.scope.IsZero() {
+		return domain.CodeOtherSpace.Errorf("This access token is restricted to a different space.")
+	}
 	return domain.CodeOtherSpace.Errorf("API key %s is restricted to the space %s.", id.Name, id.home)
 }
 
@@ -210,7 +220,7 @@ func (r Reach) Any() bool { return r.All || len(r.Spaces) > 0 }
 
 // Reach returns where the caller has an Access.
 func (c *Call) Reach(a Access) (Reach, error) {
-	if self := c.Self(); self.home == "" && a.grants(self.Roles) {
+	if self := c.Self(); !self.inOneSpace() && a.grants(self.Roles) {
 		return Reach{All: true}, nil
 	}
 	r := Reach{Spaces: []string{}}

@@ -44,6 +44,9 @@ type claims struct {
 	ByApp    bool             `json:"by_app,omitempty"`
 	Proven   *jwt.NumericDate `json:"auth_time,omitempty"` // when the password was last given
 	Silent   *jwt.NumericDate `json:"suspended,omitempty"` // until when the user may not write
+	Space    string           `json:"space,omitempty"`     // with Origin, the session's scope
+	Origin   string           `json:"origin,omitempty"`
+	Guest    bool             `json:"guest,omitempty"`
 }
 
 // Identity is who asks, by a verified token. It is shared between requests: nobody changes one.
@@ -63,6 +66,9 @@ type Identity struct {
 	home   string        // the space that the key is for; empty: all
 	atHome domain.Roles  // what its scopes make it there; elsewhere it is nobody
 	byApp  bool          // an app has signed them in
+
+	Guest bool
+	scope domain.SessionScope // if not zero, home is its space, even if that is the default space
 }
 
 // Viewer is who asks, as what they may see goes by; nobody (nil) is the zero Viewer.
@@ -101,11 +107,15 @@ func newTokens(k Keys, now func() time.Time) *Tokens {
 // newParser sets every option that golang-jwt leaves off: without them it takes tokens without exp, for others, and
 // with malleable last characters.
 func newParser(u Use, now func() time.Time) *jwt.Parser {
+	audiences := []string{string(u)}
+	if u == ForAPI {
+		audiences = append(audiences, scopedAudience)
+	}
 	return jwt.NewParser(
 		jwt.WithValidMethods([]string{"EdDSA"}),
 		jwt.WithExpirationRequired(),
 		jwt.WithIssuer(issuer),
-		jwt.WithAudience(string(u)),
+		jwt.WithAudience(audiences...),
 		jwt.WithIssuedAt(),
 		jwt.WithLeeway(tokenLeeway),
 		jwt.WithStrictDecoding(),
@@ -131,6 +141,7 @@ func (t *Tokens) Issue(u Use, us domain.UserSession) (string, error) {
 	if us.User.Suspension.Active(now) {
 		said.Silent = jwt.NewNumericDate(us.User.Suspension.Until)
 	}
+	said.restrict(&us)
 	tok := jwt.NewWithClaims(jwt.SigningMethodEdDSA, said)
 	tok.Header["kid"], tok.Header["typ"] = kid, tokenType
 	s, err := tok.SignedString(key)
@@ -216,6 +227,7 @@ func (c *claims) identity() (*Identity, error) {
 		Expires: c.ExpiresAt.Time,
 	}
 	id.Handle = c.Handle
+	id.restrict(domain.SessionScope{Space: c.Space, Origin: c.Origin}, c.Guest)
 	if c.Proven != nil {
 		id.proven = c.Proven.Time
 	}

@@ -1,8 +1,10 @@
 package integrations
 
 import (
+	"cmp"
 	"encoding/pem"
 	"log/slog"
+	"slices"
 
 	"ticketing/api"
 	"ticketing/domain"
@@ -12,19 +14,35 @@ import (
 
 func appOf(a *domain.App) *api.App {
 	out := &api.App{ID: a.ID, Name: a.Name, Claims: edge.OrEmpty(a.Claims), CreatedAt: a.CreatedAt.UTC(),
-		CreatedBy: a.CreatedBy}
+		CreatedBy: a.CreatedBy, Space: a.Space}
 	if len(a.PublicKey) > 0 {
 		out.PublicKey = string(pem.EncodeToMemory(&pem.Block{Type: "PUBLIC KEY", Bytes: a.PublicKey}))
 	}
 	return out
 }
 
-// apps lists them. While older programs run there are none, and these cannot be asked.
+// apps lists the apps of the spaces that the caller operates. While older programs run there are none, and these cannot be asked.
 func (g *Handlers) apps(c *edge.Call) ([]domain.App, error) {
-	if !g.Knows(domain.ProgramsFormat) {
-		return nil, nil
+	operated, err := c.Reach(edge.Operator)
+	if err != nil || !g.Knows(domain.ProgramsFormat) {
+		return nil, err
 	}
-	return g.Services.Apps.Apps(c.Context())
+	all, err := g.Services.Apps.Apps(c.Context())
+	return slices.DeleteFunc(all, func(a domain.App) bool { return !operated.Has(a.Space) }), err
+}
+
+// appOperator returns the caller as the operator of a space. The empty slug stands for the whole server.
+func appOperator(c *edge.Call, space string) (domain.Principal, error) {
+	who, err := c.In(space)
+	switch {
+	case domain.KindOf(err) == domain.NotFound:
+		return domain.Principal{}, domain.InvalidField("space", "Space not found.")
+	case err != nil:
+		return domain.Principal{}, err
+	case !who.Principal().Operates(space):
+		return domain.Principal{}, domain.Errorf(domain.Forbidden, "")
+	}
+	return who.Principal(), nil
 }
 
 // ListApps answers with all apps, the oldest first.
@@ -61,10 +79,18 @@ func (g *Handlers) createApp(c *edge.Call, meta domain.Meta, in api.NewApp) (*ap
 	if err := c.Needs(domain.ProgramsFormat); err != nil {
 		return nil, err
 	}
-	a := domain.App{ID: c.NewID(0, meta), Name: in.Name, Claims: in.Claims}
-	if in.Claims == nil {
-		a.Claims = []string{domain.ClaimName, domain.ClaimEmail}
+	by, err := appOperator(c, in.Space)
+	claims := []string{domain.ClaimName, domain.ClaimEmail}
+	if err == nil && in.Space != "" {
+		claims, err = []string{domain.ClaimName}, c.Needs(domain.Format6)
 	}
+	if err != nil {
+		return nil, err
+	}
+	if in.Claims != nil {
+		claims = in.Claims
+	}
+	a := domain.App{ID: c.NewID(0, meta), Name: in.Name, Claims: claims, Space: in.Space}
 	if in.PublicKey != "" {
 		if b, _ := pem.Decode([]byte(in.PublicKey)); b != nil {
 			a.PublicKey = b.Bytes
@@ -73,7 +99,7 @@ func (g *Handlers) createApp(c *edge.Call, meta domain.Meta, in api.NewApp) (*ap
 			return nil, err
 		}
 	}
-	a, err := g.Services.Apps.CreateApp(c.Context(), domain.CreateApp{Meta: meta, By: c.Who.Principal(), App: a})
+	a, err = g.Services.Apps.CreateApp(c.Context(), domain.CreateApp{Meta: meta, By: by, App: a})
 	if err != nil {
 		return nil, domain.Wrap("gateway.createApp", err)
 	}
@@ -99,8 +125,18 @@ func (g *Handlers) EndApp(c *edge.Call) error {
 }
 
 func (g *Handlers) endApp(c *edge.Call, meta domain.Meta, id domain.ID) error {
-	err := g.Services.Apps.EndApp(c.Context(), domain.EndApp{Meta: meta, By: c.Who.Principal(), ID: id})
-	if err != nil {
+	by := c.Who.Principal()
+	if !c.Self().Roles.Has(domain.RoleOperator) {
+		apps, err := g.apps(c)
+		i := slices.IndexFunc(apps, func(a domain.App) bool { return a.ID == id })
+		if i < 0 {
+			return cmp.Or(err, domain.Errorf(domain.NotFound, "App not found."))
+		}
+		if by, err = appOperator(c, apps[i].Space); err != nil {
+			return err
+		}
+	}
+	if err := g.Services.Apps.EndApp(c.Context(), domain.EndApp{Meta: meta, By: by, ID: id}); err != nil {
 		return domain.Wrap("gateway.endApp", err)
 	}
 	g.Audit(c, slog.LevelWarn, "app ended", c.Who.User, slog.String("app", id.String()))

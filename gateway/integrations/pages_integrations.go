@@ -25,6 +25,8 @@ type programsView struct {
 	Now    time.Time
 	Proven bool
 	Here   string
+
+	HasApps bool // a space can have apps only from format 6 on
 }
 
 // made is a secret with what it is.
@@ -54,15 +56,17 @@ func (g *Handlers) showPrograms(c *edge.Call, status int, v programsView, f *web
 	if v.Keys, err = g.keys(c); err != nil {
 		return domain.Wrap("gateway.showPrograms", err)
 	}
-	if c.Space != nil {
+	if v.Apps, err = g.apps(c); err == nil && c.Space != nil {
+		v.Apps = slices.DeleteFunc(v.Apps, func(a domain.App) bool { return a.Space != c.Slug() })
 		v.Keys = slices.DeleteFunc(v.Keys, func(k domain.APIKey) bool { return k.Space != c.Slug() })
-	} else if v.Apps, err = g.apps(c); err == nil {
+	} else if err == nil {
 		v.Spaces, err = c.Spaces()
 	}
 	if err != nil {
 		return domain.Wrap("gateway.showPrograms", err)
 	}
 	v.Now, v.Proven, v.Here = c.At, c.Proven(), "/programs"+web.InSpace(c.Slug())
+	v.HasApps = c.Space == nil || g.Knows(domain.Format6)
 	if v.Scopes == nil {
 		v.Scopes = scopeWords
 	}
@@ -134,7 +138,7 @@ func (g *Handlers) AppForm(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	in := api.NewApp{Name: f.Get("app"), PublicKey: f.Get("publicKey")}
+	in := api.NewApp{Name: f.Get("app"), PublicKey: f.Get("publicKey"), Space: c.Slug()}
 	a, err := g.createApp(c, meta, in)
 	if domain.CheckName(in.Name) != nil { // the page has another field of that name
 		err = domain.InvalidField("app", "The name must be 1 to %d visible characters long.", domain.MaxUserName)
@@ -157,7 +161,7 @@ func (g *Handlers) EndAppForm(c *edge.Call) error {
 		if err := g.endApp(c, meta, id); err != nil {
 			return err
 		}
-		return web.SeeNotice(c, "/programs", "app-ended")
+		return web.SeeNotice(c, "/programs"+web.InSpace(c.Slug()), "app-ended")
 	})
 }
 

@@ -4,7 +4,7 @@ paths:
       operationId: listApps
       tags: [Programs]
       summary: List single sign-on apps
-      description: Returns the apps, oldest first. The list is not paginated.
+      description: Returns the apps of the spaces that you operate, oldest first. The list is not paginated.
       security: [{bearer: [operator]}, {session: [operator]}]
       parameters: [{$ref: '#/components/parameters/AllowStale'}]
       responses:
@@ -157,6 +157,7 @@ components:
         claims: {type: array, items: {$ref: '#/components/schemas/AppClaim'}}
         createdAt: {$ref: '#/components/schemas/Time'}
         createdBy: {$ref: '#/components/schemas/Id'}
+        space: {type: string, description: The slug of the space that the app belongs to. Omitted for a server-wide app.}
         secret: {type: string, description: The shared secret for signing JWTs with HS256. Returned only when the app is created.}
     AppClaim:
       type: string
@@ -175,3 +176,8 @@ components:
         name: {type: string, minLength: 1, maxLength: 60}
         publicKey: {type: string, description: 'An Ed25519, RSA or ECDSA public key in PEM format. If omitted, the response includes a shared secret.'}
         claims: {type: array, items: {$ref: '#/components/schemas/AppClaim'}, description: The claims that the app can make. Defaults to both `name` and `email`.}
+        space:
+          type: string
+          description: |
+            The slug of a space that you operate. The app's users become members of it, and get the restricted tokens of
+            `POST /api/embed/token`. Such an app can claim only `name`.

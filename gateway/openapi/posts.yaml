@@ -269,6 +269,7 @@ components:
         name: {type: string}
         handle: {$ref: '#/components/schemas/Handle'}
         moderator: {type: boolean, description: Whether the author moderates the server or the content's space.}
+        guest: {type: boolean, description: 'Whether the author is a guest, who has chosen a name without signing in.'}
     Post:
       type: object
       required: [id, author, title, body, status, createdAt]

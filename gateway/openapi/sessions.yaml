@@ -96,6 +96,8 @@ components:
         current: {type: boolean, description: Whether this session made the current request.}
         agent: {type: string, description: 'The client''s user agent when the session started, truncated to 200 bytes.'}
         address: {type: string, description: The client's IP address when the session started.}
+        origin: {type: string, description: The site whose comment widget holds the session.}
+        space: {type: string, description: The slug of the space to which the session is restricted.}
     SessionList:
       type: object
       required: [items]

@@ -75,6 +75,9 @@ func (g *Handlers) OpenTicket(c *edge.Call) error {
 		return err
 	}
 	in.settle()
+	if err := c.Who.CheckTicketKind(in.Kind); err != nil {
+		return err
+	}
 	if err := domain.CheckTicketText("text", in.Text); err != nil {
 		return err
 	}

@@ -1,0 +1,97 @@
+package account
+
+import (
+	"crypto/rand"
+	"errors"
+	"log/slog"
+	"strings"
+
+	"ticketing/api"
+	"ticketing/domain"
+	"ticketing/gateway/edge"
+)
+
+// namesakePages bounds the search for a member with a guest's name. Only very short names match more accounts.
+const namesakePages = 10
+
+// admitGuest creates an account that has only a name, and its one session. The account lets the guest see, edit and
+// appeal their comments, and lets moderators suspend the guest.
+func (g *Handlers) admitGuest(c *edge.Call, scope domain.SessionScope, space *domain.Space,
+	name string) (api.Token, error) {
+	const op = "gateway.admitGuest"
+	if err := g.CheckGuests(space); err != nil {
+		return api.Token{}, err
+	}
+	name, email := strings.TrimSpace(name), strings.ToLower(rand.Text())+"@guest.invalid"
+	id, err := g.Services.Users.UserID(c.Context(), email, c.At)
+	if err != nil {
+		return api.Token{}, domain.Wrap(op, err)
+	}
+	if err := g.checkGuestName(c, id, name); err != nil {
+		if e, ok := errors.AsType[*domain.Error](err); ok && len(e.Fields) > 0 {
+			err = domain.InvalidField("guestName", "%s", e.Fields[0].Message)
+		}
+		return api.Token{}, domain.Wrap(op, err)
+	}
+	if err := g.ChargeGuestSignIn(c, scope.Space); err != nil {
+		return api.Token{}, err
+	}
+	u, err := g.Services.Users.SignUp(c.Context(),
+		domain.SignUp{Meta: c.FreshMeta(), ID: id, Email: email, Name: name, Roles: domain.RoleUser, Guest: true})
+	if err != nil {
+		return api.Token{}, domain.Wrap(op, err)
+	}
+	g.Audit(c, slog.LevelInfo, "signed up", u.ID, slog.Bool("guest", true))
+	return g.enterProgram(c, domain.Credentials{User: u}, func(s *domain.StartSession) { s.Scope = scope })
+}
+
+// checkGuestName applies the checks for members' names, and refuses a name that a member has.
+func (g *Handlers) checkGuestName(c *edge.Call, id domain.ID, name string) error {
+	if err := g.checkName(c.Context(), id, domain.RoleUser, name); err != nil {
+		return err
+	}
+	taken, err := g.isMembersName(c, name)
+	if err != nil {
+		return err
+	}
+	if taken || strings.HasPrefix(name, "@") {
+		return domain.InvalidField("name", "This name could be mistaken for a member's. Choose another, or sign in.")
+	}
+	review, err := g.judgeName(c, domain.User{ID: id, Roles: domain.RoleUser}, name)
+	if err == nil && review != "" {
+		return domain.InvalidField("name", "This name cannot be used here. %s", review)
+	}
+	return err
+}
+
+// isMembersName reports whether a name is a handle, or looks like a member's display name. Guests and imported authors
+// do not count, so that they can return under the same name.
+func (g *Handlers) isMembersName(c *edge.Call, name string) (bool, error) {
+	var names []string
+	if g.HasProfiles() && domain.CheckHandle(name) == nil {
+		u, err := g.Services.Profiles.UserByHandle(c.Context(), name)
+		if err == nil && isMember(&u) {
+			return true, nil
+		} else if err != nil && domain.KindOf(err) != domain.NotFound {
+			return false, err
+		}
+	}
+	page := domain.Page{Limit: domain.MaxLimit}
+	for range namesakePages {
+		found, err := g.Services.Query.People(c.Context(), domain.PeopleFilter{Text: name}, page)
+		if err != nil {
+			return false, err
+		}
+		for i := range found.People {
+			if u := &found.People[i]; isMember(u) {
+				names = append(names, u.Name)
+			}
+		}
+		if page.After = found.Next; page.After == "" {
+			break
+		}
+	}
+	return isOne(name, names), nil
+}
+
+func isMember(u *domain.User) bool { return !u.Guest && !strings.HasSuffix(u.Email, "@import.invalid") }

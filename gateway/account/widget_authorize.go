@@ -1,0 +1,152 @@
+package account
+
+import (
+	"bytes"
+	"encoding/base64"
+	"log/slog"
+	"net/http"
+	"net/url"
+	"strings"
+	"time"
+
+	"ticketing/domain"
+	"ticketing/gateway/edge"
+	"ticketing/gateway/web"
+)
+
+// The sign-in pop-up delivers its code only by redirecting to a page of the embedding site, where the widget passes
+// the result to its other windows. The server must never offer the result for polling: the author of a sign-in link
+// knows the PKCE verifier, and could collect the session of anyone who follows the link.
+const (
+	authorizePath   = "/embed/authorize"
+	authorizeCookie = "embed" // keeps the request during sign-in or sign-up; it is too long for ?next=
+	authorizeAge    = time.Hour
+	maxReturnURL    = 2000 // bytes
+)
+
+var errAuthorizeLink = domain.Errorf(domain.BadRequest,
+	"This sign-in link is incomplete or has expired. Go back to the comments and sign in again.")
+
+// An authorization is a widget's validated request to sign the user in.
+type authorization struct {
+	Request   string // its encoded form, for the cookie and the confirmation form
+	Host      string
+	SpaceName string
+	Closed    bool // the user is not a member of the private space
+
+	scope           domain.SessionScope
+	challenge, page string
+}
+
+// WidgetSignIn is the address of the sign-in pop-up. It refuses a site that is not allowed before the user signs in.
+func (g *Handlers) WidgetSignIn(c *edge.Call) error {
+	var fields [3]string
+	for i, name := range []string{"space", "challenge", "return"} {
+		var err error
+		if fields[i], err = c.Query(name); err != nil {
+			return err
+		}
+	}
+	a, err := readAuthorization(c, base64.RawURLEncoding.EncodeToString([]byte(strings.Join(fields[:], "\n"))))
+	if err != nil {
+		return err
+	}
+	g.Keep(c, authorizeCookie, a.Request, int(authorizeAge/time.Second))
+	return c.SeeOther(authorizePath)
+}
+
+func readAuthorization(c *edge.Call, request string) (*authorization, error) {
+	text, err := base64.RawURLEncoding.DecodeString(request)
+	fields := strings.Split(string(text), "\n")
+	if err != nil || len(fields) != 3 || len(fields[2]) > maxReturnURL {
+		return nil, errAuthorizeLink
+	}
+	a := &authorization{Request: request, challenge: fields[1]}
+	a.page, _, _ = strings.Cut(fields[2], "#")
+	if sum, err := base64.RawURLEncoding.Strict().DecodeString(a.challenge); err != nil || len(sum) != 32 ||
+		len(a.challenge) != 43 {
+		return nil, errAuthorizeLink
+	}
+	if a.scope = (domain.SessionScope{Space: spaceSlug(fields[0]), Origin: originOf(a.page)}); a.scope.Origin == "" {
+		return nil, errAuthorizeLink
+	}
+	space, err := c.EmbeddedSpace(a.scope.Space, a.scope.Origin)
+	if space != nil {
+		a.SpaceName = space.Name
+	}
+	_, a.Host, _ = strings.Cut(a.scope.Origin, "://")
+	return a, err
+}
+
+// originOf returns the origin of a URL as browsers serialize it, or "". It takes everything before the path, without
+// parsing: the result must then equal an allowed origin, which leaves no room for a browser to see a different host.
+func originOf(page string) string {
+	scheme, rest, _ := strings.Cut(page, "://")
+	host, _, hasPath := strings.Cut(rest, "/")
+	if !hasPath || strings.ContainsFunc(page, func(r rune) bool { return r <= ' ' || r >= 0x7f }) {
+		return ""
+	}
+	return scheme + "://" + host
+}
+
+func spaceSlug(name string) string {
+	if name == edge.FirstSpaceName {
+		return domain.FirstSpace
+	}
+	return name
+}
+
+// authorizationOf reads a request on behalf of the signed-in user.
+func authorizationOf(c *edge.Call, request string) (*authorization, error) {
+	a, err := readAuthorization(c, request)
+	if err != nil {
+		return nil, err
+	}
+	if c.Use != edge.ForBrowser { // an access token must not outlive its own session this way
+		return nil, errAuthorizeLink
+	}
+	if err = c.CheckScope(c.Who.User, a.scope); domain.KindOf(err) == domain.NotFound {
+		a.Closed, a.SpaceName, err = true, "", nil
+	}
+	return a, err
+}
+
+// AuthorizePage asks the user to confirm a sign-in on the site that it names.
+func (g *Handlers) AuthorizePage(c *edge.Call) error {
+	a, err := authorizationOf(c, g.Keeps(c, authorizeCookie))
+	if err != nil {
+		return err
+	}
+	if err := g.Render(c, http.StatusOK, "authorize.html", web.View{Title: "Sign in to comment", Data: a}); err != nil {
+		return err
+	}
+	// Browsers apply form-action to the redirect that follows the form.
+	target, h := a.scope.Origin, &c.Response.Header
+	if strings.ContainsAny(target, "[_") { // a policy cannot name such a host
+		target = strings.TrimSuffix(target, "//"+a.Host)
+	}
+	const directive = "form-action 'self'"
+	h.SetCanonical(edge.HdrCSP, bytes.Replace(h.PeekBytes(edge.HdrCSP), []byte(directive), []byte(directive+" "+target), 1))
+	return nil
+}
+
+// AuthorizeForm returns to the embedding page, with a code if the user has confirmed. The code is in the fragment,
+// which appears in neither the site's logs nor Referer headers.
+func (g *Handlers) AuthorizeForm(c *edge.Call) error {
+	f, err := c.Form()
+	if err != nil {
+		return err
+	}
+	a, err := authorizationOf(c, f.Get("request"))
+	if err != nil {
+		return err
+	}
+	result := url.Values{"ticketing-state": {a.challenge}}
+	if f.Get("allow") != "" && !a.Closed {
+		code := signInCode{c.Who.User, c.Who.Session, c.At.Add(codeLife)}
+		result.Set("ticketing-code", code.seal(g.Keys.Secret(), a.scope, a.challenge))
+		g.Audit(c, slog.LevelInfo, "widget authorized", c.Who.User, slog.String("origin", a.scope.Origin))
+	}
+	g.Keep(c, authorizeCookie, "", -1)
+	return c.SeeOther(a.page + "#" + result.Encode())
+}

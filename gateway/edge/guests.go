@@ -1,0 +1,48 @@
+package edge
+
+import (
+	"time"
+
+	"ticketing/domain"
+)
+
+// Rate limits for guests, at scale 1. A new guest costs nothing, so limits per account would not restrain anyone.
+var (
+	guestSignIns       = quota{"guest-sign-ins", 5, time.Hour}  // per address and space
+	guestComments      = quota{"guest-comments", 10, time.Hour} // per address and space; edits count
+	guestSpaceComments = quota{"guest-space", 300, time.Hour}   // per space, which protects its review queue
+)
+
+// CheckGuests refuses guests unless the space is public and allows them. A nil space is the default space.
+func (g *Edge) CheckGuests(space *domain.Space) error {
+	if g.EmbedSettings(space).Guests == domain.GuestsOff || space != nil && !space.Public {
+		return domain.Errorf(domain.Forbidden, "Guests cannot comment here. Sign in to continue.")
+	}
+	return nil
+}
+
+// ChargeGuestSignIn counts a new guest against the limit of the caller's address in a space.
+func (g *Edge) ChargeGuestSignIn(c *Call, space string) error {
+	return g.chargeGuest(c, guestSignIns, space, g.networkOf(c))
+}
+
+func (g *Edge) chargeGuestComment(c *Call) error {
+	if c.Who == nil || !c.Who.Guest || !c.Route.Speaks {
+		return nil
+	}
+	if err := g.chargeGuest(c, guestComments, c.Who.home, g.networkOf(c)); err != nil {
+		return err
+	}
+	return g.chargeGuest(c, guestSpaceComments, c.Who.home, "")
+}
+
+// networkOf identifies the caller's IPv4 address or IPv6 network.
+func (g *Edge) networkOf(c *Call) string {
+	k := addressKey(keyed, g.clientAddr(c.RequestCtx))
+	return string(k.who[:])
+}
+
+func (g *Edge) chargeGuest(c *Call, q quota, space, network string) error {
+	q.burst *= g.limits.scale
+	return c.limited(q, g.limits.take(g.limits.accountKey(keyed, q.name+"\x00"+space+"\x00"+network), q))
+}
