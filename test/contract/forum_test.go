@@ -48,11 +48,13 @@ func TestComposerInBrowser(t *testing.T) {
 	b.run(chromedp.KeyEvent("Thanks, @bo"))
 	b.shows(comment+" [role=option][aria-selected=true]", "@bob")
 	b.inspect("the composer with suggestions")
-	b.run(chromedp.KeyEvent(kb.Enter))
+	b.run(chromedp.KeyEvent(kb.Tab))
 	b.click(comment + " [data-icon=bold]")
 	b.run(chromedp.KeyEvent("good"))
 	const draft = `document.querySelector(".thread textarea")?.value === "Thanks, @bob **good**"`
-	b.waitFor("the draft has the mention and the marks", draft)
+	if !b.is(draft) {
+		t.Fatalf("the draft is %q", ask[string](b, `document.querySelector(".thread textarea").value`))
+	}
 
 	// A reply above the viewport arrives while a menu is open.
 	b.click(comment + " .menu summary")

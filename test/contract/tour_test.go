@@ -27,6 +27,7 @@ func tour(w *world) []visitor {
 			{"docs-posts", "/docs/posts"}, {"rules", "/rules"}, {"privacy", "/privacy"}}},
 		{"mira@example.org", password, [][2]string{{"my-feed", "/"}, {"new", "/new"}, {"thread", "/posts/" + w.post},
 			{"reply", "/posts/" + w.post + "?reply=" + w.comment}, {"rejected", "/posts/" + w.spam},
+			{"branch", "/posts/" + w.post + "?branch=" + w.own}, {"permalink", "/posts/" + w.post + "?comment=" + w.own},
 			{"edit", "/posts/" + w.spam + "/edit"}, {"delete", "/posts/" + w.spam + "/delete"},
 			{"edit-comment", "/posts/" + w.post + "/comments/" + w.own + "/edit"},
 			{"delete-comment", "/posts/" + w.post + "/comments/" + w.own + "/delete"},

@@ -172,6 +172,7 @@
       if (!list.children.length) return close();
       list.hidden = false;
       placeAtCaret(field, list);
+      list.scrollIntoView({block: "nearest"});
       select(0);
     };
     field.addEventListener("input", () => {
