@@ -1,0 +1,186 @@
+import {appealForm, deleteForm, editForm, replyForm, reportForm} from "./comment_forms.js";
+import {avatar, button, fill, h, icon, render} from "./dom.js";
+import {Draft} from "./form.js";
+import {explain} from "./http.js";
+import {parseMarkup} from "./markup.js";
+import {menu} from "./menu.js";
+import {permalink} from "./page.js";
+
+/** One comment with its replies. An update touches only the parts that changed, and never an open form. */
+export class CommentView {
+  replies = h("ol");
+  /** @type {import("./form.js").Form | undefined} */
+  form;
+  #byline = h("p", {class: "byline"});
+  #body = h("div", {class: "text", dir: "auto"});
+  #status = h("div", {class: "status"});
+  #actions = h("div", {class: "actions"});
+  #message = h("p", {class: "message", role: "status"});
+  #like = button("ghost like", () => this.#toggleLike());
+  #fold = button("ghost fold", () => this.setFolded(!this.replies.hidden));
+  /** @type {Promise<unknown>} */
+  #liking = Promise.resolve();
+  #unmuted = false;
+
+  /**
+   * @param {import("./thread.js").Thread} thread
+   * @param {string} id
+   * @param {Row} row
+   */
+  constructor(thread, id, row) {
+    this.thread = thread;
+    this.id = id;
+    this.row = row;
+    this.article = h("article", {tabindex: -1}, this.#byline, this.#body, this.#status,
+      h("div", {class: "bar"}, this.#actions, this.#fold), this.#message);
+    this.element = h("li", {"data-id": id}, this.article, this.replies);
+    this.setFolded(false);
+    this.update(row);
+    if (Draft.exists(thread, `edit ${id}`) && this.isOwn) this.#setForm(editForm);
+    else if (Draft.exists(thread, `reply ${id}`)) this.#setForm(replyForm);
+  }
+
+  /** The comment, or undefined for a placeholder. */
+  get comment() {
+    return this.row.comment;
+  }
+
+  get isOwn() {
+    return !!this.comment && this.comment.author.id === this.thread.data?.viewer?.author.id;
+  }
+
+  /** @param {Row} row */
+  update(row) {
+    this.row = row;
+    const {comment} = row, {text, canWrite, data} = this.thread;
+    const muted = row.muted && !this.#unmuted, shown = muted ? undefined : comment;
+    this.article.classList.toggle("quiet", !shown);
+    render(this.#byline, [comment?.author, comment?.editedAt, comment?.editedByModerator, muted], () =>
+      shown ? this.#bylineOf(shown) : [avatar(undefined),
+        muted ? button("link", () => this.#unmute(), text.get("muted")) : text.get("unavailableComment")]);
+    render(this.#body, [row.html, muted], () => [shown && parseMarkup(row.html ?? "")]);
+    render(this.#status, [shown?.status, shown?.reason, row.appeal], () => shown ? this.#statusOf(shown) : []);
+    render(this.#actions, [shown?.status, canWrite, data?.viewer], () => shown ? this.#actionsOf(shown) : []);
+    this.setLikes({});
+    this.form?.update();
+  }
+
+  /** @param {{likes?: number, liked?: boolean}} change */
+  setLikes(change) {
+    if (!this.comment) return;
+    const {likes, liked} = Object.assign(this.comment, change), {text} = this.thread;
+    this.#like.setAttribute("aria-pressed", String(!!liked));
+    render(this.#like, [likes], () =>
+      [icon("heart"), h("span", {class: "sr"}, text.get("like")), likes > 0 && likes.toLocaleString(text.language)]);
+  }
+
+  /** @param {boolean} folded whether to hide the replies */
+  setFolded(folded) {
+    this.replies.hidden = folded;
+    this.#fold.setAttribute("aria-expanded", String(!folded));
+    fill(this.#fold, icon("up"), h("span", {}, this.thread.text.get(folded ? "showReplies" : "hideReplies")));
+  }
+
+  /** @param {string} message */
+  say(message) {
+    fill(this.#message, message);
+  }
+
+  closeForm() {
+    const hadFocus = this.form?.element.matches(":focus-within");
+    this.form?.element.remove();
+    this.form = undefined;
+    if (hadFocus) this.article.focus({preventScroll: true});
+  }
+
+  /** @param {import("./comment_forms.js").FormBuilder} build */
+  #setForm(build) {
+    if (!this.comment) return;
+    this.closeForm();
+    this.form = build(this, this.comment);
+    this.article.append(this.form.element);
+  }
+
+  /** @param {import("./comment_forms.js").FormBuilder} build */
+  #open(build) {
+    this.say("");
+    this.#setForm(build);
+    /** @type {HTMLElement | null | undefined} */
+    const first = this.form?.element.querySelector("select, textarea, button");
+    first?.focus();
+  }
+
+  /** @param {CommentData} comment */
+  #bylineOf({author, createdAt, editedAt, editedByModerator}) {
+    const {text} = this.thread, time = new Date(createdAt);
+    const title = time.toLocaleString(text.language, {dateStyle: "long", timeStyle: "short"});
+    return [
+      avatar(this.row.avatar),
+      h("bdi", {class: "name"}, author.name),
+      author.handle && h("span", {class: "handle"}, `@${author.handle}`),
+      author.moderator && h("span", {class: "badge role"}, text.get("moderator")),
+      author.guest && h("span", {class: "badge"}, text.get("guest")),
+      h("a", {href: permalink(this.thread.api.page, this.id)}, h("time", {datetime: createdAt, title}, text.ago(time))),
+      editedAt && h("span", {}, text.get(editedByModerator ? "editedByModerator" : "edited")),
+    ];
+  }
+
+  /** @param {CommentData} comment */
+  #statusOf({status, reason}) {
+    if (status === "approved") return [];
+    const {text} = this.thread, {appeal} = this.row;
+    const sentence = {pending: text.get("pending"), held: text.get("held"), rejected: text.get("rejected")}[status];
+    return [h("p", {class: status}, sentence, reason && ` ${text.get("reason", reason)}`,
+      appeal === "open" && ` ${text.get("appealed")}`, " ",
+      appeal === "available" && button("link", () => this.#open(appealForm), text.get("appeal")))];
+  }
+
+  /** @param {CommentData} comment */
+  #actionsOf(comment) {
+    const {thread, isOwn} = this, {text, canWrite} = thread, published = comment.status === "approved";
+    const report = () => thread.isMember ? this.#open(reportForm) : thread.signIn();
+    return [
+      published && this.#like,
+      published && canWrite && button("ghost", () => this.#open(replyForm), icon("reply"), text.get("reply")),
+      menu(text.get("moreActions"), [
+        button("", () => this.#copyLink(), icon("link"), text.get("copyLink")),
+        isOwn && canWrite && button("", () => this.#open(editForm), icon("edit"), text.get("edit")),
+        isOwn && button("delete", () => this.#open(deleteForm), icon("trash"), text.get("delete")),
+        !isOwn && published && button("", report, icon("flag"), text.get("report")),
+      ]),
+    ];
+  }
+
+  #unmute() {
+    this.#unmuted = true;
+    this.update(this.row);
+    this.article.focus({preventScroll: true});
+  }
+
+  async #copyLink() {
+    const link = permalink(this.thread.api.page, this.id);
+    try {
+      await navigator.clipboard.writeText(link);
+      this.say(this.thread.text.get("linkCopied"));
+    } catch {
+      this.say(link);
+    }
+  }
+
+  /** Shows the change at once, and sends quick clicks in order. */
+  #toggleLike() {
+    const {thread, comment} = this;
+    if (!comment) return;
+    if (!thread.isMember) return thread.signIn();
+    const before = {likes: comment.likes, liked: !!comment.liked}, liked = !before.liked;
+    this.say("");
+    this.setLikes({likes: before.likes + (liked ? 1 : -1), liked});
+    /** @type {Promise<unknown>} */
+    const request = this.#liking = this.#liking.then(() => thread.api.like(comment, liked)).then(
+      ({likes}) => request === this.#liking && this.setLikes({likes, liked}),
+      (error) => {
+        this.setLikes(before);
+        this.say(explain(error, thread.text));
+      });
+  }
+}

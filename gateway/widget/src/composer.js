@@ -1,0 +1,51 @@
+import {button, h, render} from "./dom.js";
+import {Draft, Form} from "./form.js";
+
+/** The form for a new comment or a reply. Visitors can write first and sign in afterward. */
+export class Composer extends Form {
+  #guestName;
+
+  /**
+   * @param {import("./thread.js").Thread} thread
+   * @param {{comment: CommentData, close: () => void}} [parent]
+   */
+  constructor(thread, parent) {
+    const {text} = thread;
+    const label = parent ? text.get("replyTo", parent.comment.author.name) : text.get("write");
+    const draft = new Draft(thread, parent ? `reply ${parent.comment.id}` : "comment", {label});
+    super(thread, [draft.field], () => this.#send());
+    this.draft = draft;
+    this.parent = parent;
+    const name = text.get("guestName");
+    this.#guestName = h("input", {"aria-label": name, placeholder: name, autocomplete: "nickname", required: true});
+    this.update();
+  }
+
+  update() {
+    const {text, access} = this.thread;
+    const submit = text.get(this.parent ? "reply" : "comment");
+    render(this.buttons, [access], () => [
+      access === "open" ? this.#guestName : h("small", {}, text.get("markdown")),
+      this.parent && button("ghost", () => this.#close(), text.get("cancel")),
+      access === "open" && h("button", {class: "secondary"}, text.get("commentAsGuest")),
+      access === "open" && button("primary", () => this.thread.signIn(), text.get("signIn")),
+      access === "anonymous" && h("button", {class: "primary", formnovalidate: true}, text.get("signInToComment")),
+      access === "signedIn" && h("button", {class: "primary"}, submit),
+    ]);
+  }
+
+  async #send() {
+    const {thread, draft} = this;
+    if (thread.access === "anonymous") return thread.signIn();
+    if (thread.access === "open") await thread.session.signIn({guestName: this.#guestName.value.trim()});
+    const title = thread.host.getAttribute("page-title") ?? document.title;
+    const {id} = await thread.api.create({text: draft.field.value, parentId: this.parent?.comment.id, title}, draft.key);
+    this.#close();
+    await thread.showOwn(id);
+  }
+
+  #close() {
+    this.draft.discard();
+    this.parent?.close();
+  }
+}

@@ -1,0 +1,71 @@
+// Live updates. An event only names what changed, and the thread then reads that comment again.
+
+/** With more changed comments than this, reading the loaded pages again is cheaper. */
+const maxSingleReads = 5;
+
+/** @param {number} milliseconds up to twice as long, so that readers do not all call at once */
+const pause = (milliseconds) => new Promise((resolve) => setTimeout(resolve, milliseconds * (1 + Math.random())));
+
+/**
+ * Applies a thread's events until `signal` aborts, and reconnects with exponential backoff.
+ * @param {import("./thread.js").Thread} thread
+ * @param {string} post
+ * @param {AbortSignal} signal
+ */
+export async function followEvents(thread, post, signal) {
+  for (let delay = 1000; !signal.aborted; delay = Math.min(delay * 2, 30_000)) {
+    try {
+      // EventSource cannot send a token, and authors need one to hear about their unpublished comments.
+      for await (const {events, position} of batches(await thread.api.events(post, signal))) {
+        await apply(thread, events, position);
+        delay = 1000;
+        await pause(200);
+      }
+    } catch {
+      // The "ready" event of the next connection makes up for everything that was missed.
+    }
+    await pause(delay);
+  }
+}
+
+/**
+ * Parses server-sent events, and yields those that have arrived together, with the last event ID.
+ * @param {Response} response
+ */
+async function* batches(response) {
+  const body = /** @type {ReadableStream<BufferSource>} */ (response.body);
+  const reader = body.pipeThrough(new TextDecoderStream()).getReader();
+  let rest = "", position = "";
+  try {
+    for (let chunk; !(chunk = await reader.read()).done;) {
+      const lines = (rest + chunk.value).split("\n");
+      rest = lines.pop() ?? "";
+      position = lines.findLast((line) => line.startsWith("id: "))?.slice(4) ?? position;
+      /** @type {ServerEvent[]} */
+      const events = lines.filter((line) => line.startsWith("data: ")).map((line) => JSON.parse(line.slice(6)));
+      if (events.length) yield {events, position};
+    }
+  } finally {
+    await reader.cancel();
+  }
+}
+
+/**
+ * @param {import("./thread.js").Thread} thread
+ * @param {ServerEvent[]} events
+ * @param {string} position
+ */
+async function apply(thread, events, position) {
+  /** @type {Set<string>} */
+  const changed = new Set();
+  let everything = false;
+  for (const {type, id, likes = 0} of events) {
+    const view = id ? thread.tree.views.get(id) : undefined;
+    if (type === "like" && id) view?.setLikes({likes});
+    else if (id && (type === "comment" || (type === "item" && view))) changed.add(id);
+    else if (type === "feed") everything ||= id === thread.data?.thread?.id && events.length === 1; // a lock
+    else everything ||= !id && ["ready", "reset", "comment", "like", "item"].includes(type);
+  }
+  if (everything || changed.size > maxSingleReads) await thread.refresh(position);
+  else for (const id of changed) await thread.sync(id, position);
+}

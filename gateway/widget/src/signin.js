@@ -1,0 +1,64 @@
+// Sign-in on the server's own pages, with an authorization code and PKCE (RFC 7636).
+//
+// The sign-in window returns to the host page with the code in the URL fragment. This script, running in that window,
+// exchanges the code and stores the tokens, and the first window sees them in localStorage. Neither cookies nor
+// window.opener are involved, so blocked third-party cookies and Cross-Origin-Opener-Policy make no difference.
+import {urlOf} from "./http.js";
+import {sessionOf} from "./session.js";
+import {base64url, load, randomKey, save} from "./storage.js";
+
+/** @typedef {{verifier: string, space: string, popup: boolean, hash: string, expires: number}} Attempt */
+
+const attemptLifetime = 3_600_000;
+
+/** @returns {Record<string, Attempt>} the attempts that have not expired, by PKCE challenge */
+const attempts = () =>
+  Object.fromEntries(Object.entries(load("sign-in") ?? {}).filter(([, attempt]) => attempt.expires > Date.now()));
+
+/**
+ * Opens the sign-in pop-up, or navigates to the sign-in page if pop-ups are blocked.
+ * @param {import("./session.js").Session} session
+ * @returns {Promise<boolean>} false if the page is not secure or cannot store data
+ */
+export async function startSignIn(session) {
+  if (!crypto.subtle) return false;
+  const verifier = randomKey(), {space} = session;
+  const challenge = base64url(await crypto.subtle.digest("SHA-256", new TextEncoder().encode(verifier)));
+  const attempt = {verifier, space, hash: location.hash, expires: Date.now() + attemptLifetime};
+  /** @param {boolean} popup */
+  const remember = (popup) => save("sign-in", {...attempts(), [challenge]: {...attempt, popup}});
+  if (!remember(true)) return false;
+
+  const url = urlOf("/embed/signin", {space, challenge, return: location.href.split("#")[0]});
+  const position = `left=${screenX + (outerWidth - 480) / 2},top=${screenY + 80}`;
+  if (!open(url, "_blank", `popup,width=480,height=680,${position}`)) {
+    remember(false);
+    location.assign(url);
+  }
+  // Some browsers do not deliver storage events to a window in the background.
+  const poll = setInterval(() => {
+    session.check();
+    if (!attempts()[challenge]) clearInterval(poll);
+  }, 500);
+  return true;
+}
+
+/**
+ * Completes a sign-in if this page was loaded with its result.
+ * @returns {{space: string, done: Promise<void>} | undefined} the sign-in, unless this browser did not start one
+ */
+export function finishSignIn() {
+  const result = new URLSearchParams(location.hash.slice(1));
+  const state = result.get("ticketing-state"), code = result.get("ticketing-code");
+  if (!state) return undefined;
+  const all = attempts(), attempt = Object.hasOwn(all, state) ? all[state] : undefined;
+  history.replaceState(history.state, "", location.href.split("#")[0] + (attempt?.hash ?? ""));
+  if (!attempt) return undefined;
+
+  const {space, verifier, popup} = attempt;
+  const exchange = code ? sessionOf(space).signIn({code, verifier}) : Promise.resolve();
+  const done = exchange.then(() => {
+    if (popup) close();
+  }).finally(() => save("sign-in", {...attempts(), [state]: undefined}));
+  return {space, done};
+}

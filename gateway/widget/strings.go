@@ -1,0 +1,101 @@
+package widget
+
+import (
+	"maps"
+	"strings"
+
+	"ticketing/gateway/translation"
+)
+
+// catalogGroup is the group that holds the widget's texts in each language's catalog.
+const catalogGroup = "embed.js"
+
+// Strings returns the widget's texts by name. A text with a number has an additional entry for each plural form other
+// than "other", such as "comments.one". A nil language is English. Texts that a language lacks are left out, and the
+// script then uses the English ones.
+func Strings(language *translation.Language) map[string]string {
+	if language == nil {
+		return maps.Clone(english)
+	}
+	texts := make(map[string]string, len(english))
+	for name, text := range english {
+		for form, translated := range language.Catalogue()[catalogGroup][text] {
+			texts[strings.TrimSuffix(name+"."+form, ".other")] = translated
+		}
+	}
+	return texts
+}
+
+var english = map[string]string{
+	"comments":        "{1} comments",
+	"comments.one":    "{1} comment",
+	"noComments":      "No comments yet",
+	"newComments":     "Show {1} new comments",
+	"newComments.one": "Show {1} new comment",
+	"moreReplies":     "{1} more replies",
+	"moreReplies.one": "{1} more reply",
+	"sortOrder":       "Sort order",
+	"oldest":          "Oldest",
+	"newest":          "Newest",
+	"top":             "Top",
+	"showAll":         "Show all comments",
+	"showParent":      "Show parent comment",
+	"showPrevious":    "Show previous comments",
+	"showMore":        "Show more comments",
+	"showMoreReplies": "Show more replies",
+	"showReplies":     "Show replies",
+	"hideReplies":     "Hide replies",
+
+	"justNow":            "just now",
+	"edited":             "edited",
+	"editedByModerator":  "edited by a moderator",
+	"moderator":          "Moderator",
+	"guest":              "Guest",
+	"muted":              "Comment by a member you muted. Show it",
+	"unavailableComment": "This comment is not available.",
+	"pending":            "This is being checked. Others cannot see it yet.",
+	"held":               "Held for review. Others will see this once a moderator approves it.",
+	"rejected":           "This was rejected or removed. Others cannot see it.",
+	"reason":             "Reason: {1}",
+
+	"like":           "Like",
+	"reply":          "Reply",
+	"moreActions":    "More actions",
+	"copyLink":       "Copy link",
+	"linkCopied":     "Link copied.",
+	"edit":           "Edit",
+	"save":           "Save",
+	"cancel":         "Cancel",
+	"delete":         "Delete",
+	"deleteQuestion": "Delete this comment? This cannot be undone.",
+	"deleted":        "The comment was deleted.",
+	"report":         "Report",
+	"reportHint":     "Moderators can see that you reported it. The author cannot.",
+	"selectReason":   "Select a reason…",
+	"details":        "Additional details",
+	"reported":       "Thank you. A moderator will review your report.",
+	"appeal":         "Appeal",
+	"appealQuestion": "Why should this be published?",
+	"sendAppeal":     "Send appeal",
+	"appealed":       "Your appeal is waiting for a moderator.",
+
+	"write":           "Write a comment",
+	"replyTo":         "Reply to {1}",
+	"markdown":        "Markdown is supported",
+	"comment":         "Comment",
+	"sent":            "Your comment was sent.",
+	"guestName":       "Your name",
+	"commentAsGuest":  "Comment as guest",
+	"signIn":          "Sign in",
+	"signInToComment": "Sign in to comment",
+	"signOut":         "Sign out",
+
+	"unavailable":  "Comments are unavailable right now. Your drafts are saved.",
+	"retry":        "Try again",
+	"private":      "These comments are private or do not exist.",
+	"suspended":    "Your account is suspended, so you cannot comment.",
+	"signedOut":    "You are signed out. Sign in and try again.",
+	"cannotSignIn": "Signing in needs HTTPS, and permission for this site to store data.",
+	"conflict":     "This comment has changed. Save again to replace it with your text.",
+	"rateLimited":  "Too many requests. Wait a moment and try again.",
+}
