@@ -53,7 +53,9 @@ check: deps
 	shellcheck $$(git grep -lE '^#!.*[/ ](ba)?sh$$')
 	.ci/eslint/node_modules/.bin/eslint --config .ci/eslint/eslint.config.js .
 	node gateway/editor/codemirror/build.mjs --check
+	node gateway/widget/build.mjs --check
 	.ci/eslint/node_modules/.bin/tsc -p .ci/eslint
+	.ci/eslint/node_modules/.bin/tsc -p gateway/widget
 	.ci/lint-sdks
 	.ci/eslint/node_modules/.bin/tsc -p plugins/javascript
 

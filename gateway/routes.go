@@ -8,6 +8,7 @@ import (
 	"ticketing/gateway/cluster"
 	"ticketing/gateway/edge"
 	"ticketing/gateway/models"
+	"ticketing/gateway/widget"
 )
 
 // routes is everything that there is to ask for, where a module may have so many bytes. GET stands for HEAD, too.
@@ -300,6 +301,7 @@ func (g *Gateway) routes(moduleSize int) []edge.Route {
 		{Method: "GET", Pattern: "/docs", Access: edge.Anyone, Handler: g.web.DocsHome, Page: true},
 		{Method: "GET", Pattern: "/docs/{subject}", Access: edge.Anyone, Handler: g.web.DocsSubject, Page: true},
 
+		{Method: "GET", Pattern: "/embed.js", Access: edge.Open, Class: edge.Unlimited, Handler: widget.Script, Page: true},
 		{Method: "GET", Pattern: "/assets/{file}", Access: edge.Open, Handler: g.web.Asset, Page: true},
 	}))
 }

@@ -10,5 +10,10 @@ export default [
 	{ files: ["**/*.js"], languageOptions: { sourceType: "script", globals: { ...globals.browser, uPlot: "readonly" } } },
 	// Plugin scripts and their runtime are modules. tsc checks their globals.
 	{ files: ["**/rule.js", "plugins/javascript/*.js"], languageOptions: { sourceType: "module" } },
+	// The comment widget is bundled from modules. gateway/widget/src/types.d.ts describes its two globals.
+	{
+		files: ["gateway/widget/src/*.js"],
+		languageOptions: { sourceType: "module", globals: { STYLES: "readonly", BUILTIN_STRINGS: "readonly" } },
+	},
 	{ files: ["**/*.mjs"], languageOptions: { globals: globals.node } },
 ]

@@ -93,6 +93,7 @@ var arrows = map[string][]string{
 	"gateway/statistics": handlers("internal/textfile"),
 	"gateway/tickets":    handlers("gateway/content", "internal/conditions", "internal/text/markdown"),
 	"gateway/webhooks":   handlers(),
+	"gateway/widget":     {"domain", "gateway/edge", "gateway/translation"},
 
 	"gateway/notifications": handlers("gateway/account", "gateway/translation", "internal/text/markdown"),
 
