@@ -57,12 +57,26 @@ type sortLink struct {
 	Current    bool
 }
 
+// commentsHeading is the data of the heading above the comments. It is a cache key.
+type commentsHeading struct {
+	Post                   domain.ID
+	Comments               uint32
+	Order                  domain.CommentOrder
+	Interactive, OneBranch bool
+}
+
+// Heading is for the template.
+func (t *threadView) Heading() []web.Fragment {
+	h := commentsHeading{t.Post.ID, t.Comments, t.Order, t.Interactive, t.Branch != ""}
+	return []web.Fragment{{Template: "commentshead", Data: h, Key: h}}
+}
+
 // Orders is for the template.
-func (t *threadView) Orders() (links []sortLink) {
+func (t commentsHeading) Orders() (links []sortLink) {
 	for i, label := range [...]string{domain.OldestFirst: "Oldest", domain.NewestFirst: "Newest", domain.TopFirst: "Top"} {
 		if order := domain.CommentOrder(i); order != domain.TopFirst || t.Interactive {
 			links = append(links,
-				sortLink{label, "/posts/" + t.Post.ID.String() + "?sort=" + order.String() + "#comments", order == t.Order})
+				sortLink{label, "/posts/" + t.Post.String() + "?sort=" + order.String() + "#comments", order == t.Order})
 		}
 	}
 	return links
@@ -104,7 +118,7 @@ func (g *Handlers) showPost(c *edge.Call, status int, sent *commentInput, f *web
 		g.MarkRead(c, &page)
 	}
 	v := web.View{Title: out.Post.Title, Quoted: true, Tab: "feed", Faults: f, Assets: forumAssets(c, "composer.js"),
-		Next: commentsURL(id, page.Next), Data: out}
+		Next: commentsURL(id, page.Next), Post: &page.Post, Data: out}
 	return g.Render(c, status, "post.html", v)
 }
 

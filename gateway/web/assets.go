@@ -114,6 +114,21 @@ func withoutContent(served string) string {
 	return strings.TrimSuffix(name, path.Ext(name)) + ext
 }
 
+// pageAssets selects the style sheets and scripts of a page. It is a cache key.
+type pageAssets struct {
+	Admin, Charts, SignedIn bool
+	extra                   string // View.Assets, separated by spaces
+}
+
+// Extra is for the template.
+func (p pageAssets) Extra() []string { return strings.Fields(p.extra) }
+
+// AssetTags returns the tags that load a page's style sheets and scripts.
+func (v *View) AssetTags() []Fragment {
+	p := pageAssets{v.Admin != nil, v.Charts, v.Who != nil, strings.Join(v.Assets, " ")}
+	return []Fragment{{Template: "assets", Data: p, Key: p}}
+}
+
 // Asset serves an embedded file.
 func (g *Web) Asset(c *edge.Call) error {
 	name, _ := c.UserValue("file").(string)

@@ -44,7 +44,10 @@ type fragmentCache struct {
 
 // render returns the output of a fragment's template, which html/template has escaped.
 func (c *fragmentCache) render(pages *template.Template, l *translation.Language, f Fragment) (template.HTML, error) {
-	key := fragmentKey{pages, f.Template, f.Key, agoText(l, f.Time, time.Now())}
+	key := fragmentKey{pages: pages, template: f.Template, data: f.Key}
+	if !f.Time.IsZero() {
+		key.ago = agoText(l, f.Time, time.Now())
+	}
 	if html, ok := c.get(key, f.Bytes); ok {
 		return html, nil
 	}

@@ -17,6 +17,7 @@ import (
 // metadata describes a page to search engines, link previews and feed readers. It is the same for every viewer, and
 // holds only what an anonymous reader can see.
 type metadata struct {
+	SiteName           string
 	Canonical          string
 	Title, Description string
 	Published          time.Time // zero unless the page is a thread
@@ -26,6 +27,20 @@ type metadata struct {
 
 type feedLink struct{ Title, URL string }
 
+// Tags returns the metadata's part of the page's head.
+func (m *metadata) Tags() []Fragment {
+	key := struct {
+		texts     [4]string
+		published time.Time
+		image     api.Logo
+		feeds     [3]feedLink // of the thread, the space and the site
+	}{texts: [...]string{m.SiteName, m.Canonical, m.Title, m.Description}, published: m.Published}
+	if copy(key.feeds[:], m.Feeds); m.Image != nil {
+		key.image = *m.Image
+	}
+	return []Fragment{{Template: "metadata", Data: m, Key: key, Bytes: len(m.Canonical) + len(m.Description)}}
+}
+
 // FeedPath returns the path of the Atom feed of a page: the home page, a space or a thread.
 func FeedPath(page string) string { return strings.TrimSuffix(page, "/") + "/feed.atom" }
 
@@ -33,11 +48,12 @@ func FeedPath(page string) string { return strings.TrimSuffix(page, "/") + "/fee
 func (g *Web) SiteName() string { return cmp.Or(g.Site().Name, Product) }
 
 // metadataOf returns nil for a page that must not be indexed, which is every page that is not listed here.
-func (g *Web) metadataOf(c *edge.Call, status int, title string) *metadata {
+func (g *Web) metadataOf(c *edge.Call, status int, v *View) *metadata {
 	if status != http.StatusOK || c.IsPost() || c.Space != nil && !c.Space.Public {
 		return nil
 	}
-	m := &metadata{Title: title, Feeds: []feedLink{{g.SiteName(), g.Home() + FeedPath("/")}}}
+	m := &metadata{SiteName: g.SiteName(), Title: v.Title}
+	m.addFeed(m.SiteName, g.Home()+FeedPath("/"))
 	path := c.Route.Pattern
 	if c.Space != nil {
 		m.addFeed(c.Space.Name, g.Home()+FeedPath(LinkToSpace(c.Space.Slug)))
@@ -53,10 +69,11 @@ func (g *Web) metadataOf(c *edge.Call, status int, title string) *metadata {
 	case "/privacy":
 		m.Description = g.Summary(domain.PlainText, g.Site().Privacy)
 	case "/posts/{post}":
-		post, ok := g.publishedPost(c)
-		if !ok {
+		found := g.publishedPost(c, v.Post)
+		if found == nil || found.Post.Embedded || found.Unlisted() { // an embedded thread is indexed on its own page
 			return nil
 		}
+		post := &found.Post
 		path = "/posts/" + post.ID.String()
 		m.Title, m.Description, m.Published = post.Title, g.Summary(post.Format, post.Body), post.AppearedAt()
 		m.addFeed(post.Title, g.Home()+FeedPath(path))
@@ -71,18 +88,18 @@ func (g *Web) metadataOf(c *edge.Call, status int, title string) *metadata {
 // addFeed puts a feed first, because feed readers subscribe to the first one by default.
 func (m *metadata) addFeed(title, url string) { m.Feeds = append([]feedLink{{title, url}}, m.Feeds...) }
 
-// publishedPost reads the request's post as an anonymous reader, because the viewer may see an unpublished revision.
-func (g *Web) publishedPost(c *edge.Call) (*domain.Post, bool) {
-	id, err := c.ID("post")
-	if err != nil {
-		return nil, false
+// publishedPost returns the page's post as an anonymous reader sees it, or nil. A signed-in viewer may have been shown
+// an unpublished revision, so then it reads the post again.
+func (g *Web) publishedPost(c *edge.Call, shown *domain.FeedPost) *domain.FeedPost {
+	if c.Who == nil || shown == nil {
+		return shown
 	}
-	page, err := g.Services.Query.Feed(c.Context(), domain.Viewer{}, domain.Page{IDs: []domain.ID{id}, Space: c.Slug()})
+	page, err := g.Services.Query.Feed(c.Context(), domain.Viewer{},
+		domain.Page{IDs: []domain.ID{shown.Post.ID}, Space: c.Slug()})
 	if err != nil || len(page.Posts) == 0 {
-		return nil, false
+		return nil
 	}
-	found := &page.Posts[0] // an embedded thread is indexed on its own page
-	return &found.Post, !found.Post.Embedded && !found.Unlisted()
+	return &page.Posts[0]
 }
 
 // pagingQuery keeps the parameters that select a later page of a list. Such a page is not a duplicate of the first.

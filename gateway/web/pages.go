@@ -8,6 +8,7 @@ import (
 	"net/http"
 	"net/url"
 	"strings"
+	"sync"
 	"time"
 	"unicode/utf8"
 
@@ -80,6 +81,8 @@ type View struct {
 
 	Branding brandingView
 	Metadata *metadata // nil on a page that must not be indexed
+
+	Post *domain.FeedPost // on the page of a thread; for link previews
 
 	countIn string // the space whose open tickets Tally counts; empty for all that the viewer moderates
 }
@@ -184,7 +187,7 @@ func (g *Web) Render(c *edge.Call, status int, name string, v View) error {
 	in := g.speak(c, name, &v)
 	v.Site = g.siteOf(c)
 	g.place(c, &v)
-	v.Branding, v.Metadata = g.brandingView(c), g.metadataOf(c, status, v.Title)
+	v.Branding, v.Metadata = g.brandingView(c), g.metadataOf(c, status, &v)
 	v.Action, v.Sent = string(c.RequestURI()), g.TakeSent(c, status)
 	if c.Who != nil {
 		moderated, _ := c.Reach(edge.Moderator) // no page fails because its navigation is incomplete
@@ -194,7 +197,9 @@ func (g *Web) Render(c *edge.Call, status int, name string, v View) error {
 		}
 		v.Tally = g.tallyOf(c, moderated, v.countIn)
 	}
-	b := bytes.NewBuffer(make([]byte, 0, 16<<10))
+	b := pageBuffers.Get().(*bytes.Buffer)
+	defer pageBuffers.Put(b)
+	b.Reset()
 	if err := g.execute(b, in, name, &v); err != nil {
 		return domain.Wrap("gateway.render", err)
 	}
@@ -206,14 +211,17 @@ func (g *Web) Render(c *edge.Call, status int, name string, v View) error {
 	return nil
 }
 
-// sendPage compresses a page if the client takes it. The tokens in a page differ at every rendering, so that its length
-// says nothing about them.
+// pageBuffers holds the buffers that pages are rendered into, which would otherwise be most of a page's garbage.
+var pageBuffers = sync.Pool{New: func() any { return new(bytes.Buffer) }}
+
+// sendPage sends a copy of a page, compressed if the client takes it. The tokens in a page differ at every rendering, so
+// that its length says nothing about them.
 func sendPage(c *edge.Call, page []byte) {
-	var small []byte
 	if takesGzip(c) {
-		small = fasthttp.AppendGzipBytesLevel(make([]byte, 0, len(page)/3), page, fasthttp.CompressBestSpeed)
+		compressed(c, nil, fasthttp.AppendGzipBytesLevel(make([]byte, 0, len(page)/6), page, fasthttp.CompressBestSpeed))
+	} else {
+		compressed(c, bytes.Clone(page), nil)
 	}
-	compressed(c, page, small)
 }
 
 // titles are the errors' names in words.
