@@ -159,6 +159,12 @@ func (c *Content) Amend(a Amendment, at time.Time) {
 func (c *Content) publish() {
 	if c.ShownRev == c.Rev {
 		c.ShownAmended = c.Amendment != nil
+	} else if c.ShownRev == 1 {
+		c.EditedAt = time.Time{}
+	} else if !c.EditedAt.IsZero() {
+		// EditedAt belongs to the unpublished revision. The time of the published edit is not stored, so the item keeps
+		// its "edited" mark with the earliest time that the edit can have.
+		c.EditedAt = c.AppearedAt()
 	}
 	c.Rev, c.Status, c.Reason, c.Locale, c.Amendment = c.ShownRev, Approved, "", "", nil
 	if c.ShownAmended {
