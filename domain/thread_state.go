@@ -127,6 +127,8 @@ type ItemState struct {
 	Likes  uint32      `cbor:"1,keyasint,omitempty"`
 	Liked  bool        `cbor:"2,keyasint,omitempty"` // by the user in question
 	Thread ThreadState `cbor:"3,keyasint"`
+	// Touched reports whether the item was ever liked, pinned or locked. Its version then no longer identifies its state.
+	Touched bool `cbor:"4,keyasint,omitempty"`
 }
 
 // ThreadStateService owns likes, pins and locks. They are stored in the shard of the thread's comments, so a lock is

@@ -43,8 +43,8 @@ func (s *service) changeThread(tx *shard.Tx, c *domain.ChangeThread) (struct{}, 
 }
 
 func (s *service) itemState(v *shard.View, q *domain.Like) (state domain.ItemState, err error) {
-	v.Get(threadKey(q.Post), &state.Thread)
-	v.Get(likeCountKey(q.Post, q.Item), &state.Likes)
+	moderated := v.Get(threadKey(q.Post), &state.Thread)
+	state.Touched = v.Get(likeCountKey(q.Post, q.Item), &state.Likes) || moderated && q.OfPost()
 	state.Liked = state.Likes > 0 && v.Has(likeKey(*q))
 	return state, nil
 }

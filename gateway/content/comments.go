@@ -162,10 +162,8 @@ func (g *Handlers) GetComment(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	if c.Item(m.Moved) {
-		return nil
-	}
-	if err := g.addLikes(c, &m); err != nil {
+	touched, err := g.addLikes(c, &m)
+	if err != nil || c.Item(m.Moved) && !touched {
 		return err
 	}
 	c.SendLine(200, edge.AppendComment(make([]byte, 0, 512+len(m.Text)), &m))
@@ -193,7 +191,7 @@ func (g *Handlers) EditComment(c *edge.Call) error {
 	}
 	m, err := g.comment(c)
 	if err == nil {
-		err = g.addLikes(c, &m)
+		_, err = g.addLikes(c, &m)
 	}
 	if err != nil {
 		return err

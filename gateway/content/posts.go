@@ -116,10 +116,10 @@ func (g *Handlers) sendPost(c *edge.Call, p *domain.Post) error {
 	if t, err := g.Services.Query.Thread(c.Context(), c.Viewer(), p.ID, domain.Page{Limit: 1}); err == nil {
 		listed = t.Post
 	}
-	if c.Item(p.Moved) && c.IsGet() {
+	touched := g.addThreadState(c, p, &listed.Post)
+	if c.Item(p.Moved) && c.IsGet() && !touched {
 		return nil
 	}
-	g.addThreadState(c, p, &listed.Post)
 	c.SendLine(200, edge.AppendPost(make([]byte, 0, 512+len(p.Title)+len(p.Body)), p, listed.Comments))
 	return nil
 }

@@ -62,25 +62,27 @@ func (g *Handlers) itemState(ctx context.Context, c *edge.Call, post, item domai
 	return state, domain.Wrap("gateway.itemState", err)
 }
 
-// addLikes completes a comment that was read from its owner.
-func (g *Handlers) addLikes(c *edge.Call, m *domain.Comment) error {
+// addLikes completes a comment that was read from its owner. For touched, see [domain.ItemState].
+func (g *Handlers) addLikes(c *edge.Call, m *domain.Comment) (touched bool, err error) {
 	state, err := g.itemState(c.Context(), c, m.Post, m.ID)
 	m.Likes, m.Liked = state.Likes, state.Liked
-	return err
+	return state.Touched, err
 }
 
 // addThreadState completes a post that was read from its owner. If the comments shard is unavailable, it uses the read
-// model's copy of the post.
-func (g *Handlers) addThreadState(c *edge.Call, p, listed *domain.Post) {
+// model's copy of the post. It reports whether the post may have changed in a way that its version does not show.
+func (g *Handlers) addThreadState(c *edge.Call, p, listed *domain.Post) (touched bool) {
 	ctx, cancel := context.WithTimeout(c.Context(), threadStateWait)
 	defer cancel()
-	if state, err := g.itemState(ctx, c, p.ID, p.ID); err == nil {
+	state, err := g.itemState(ctx, c, p.ID, p.ID)
+	if err == nil {
 		p.Likes, p.Liked, p.PinnedAt, p.Lock = state.Likes, state.Liked, state.Thread.PinnedAt, state.Thread.Lock
 	} else {
 		liked, _ := g.likedItems(c, p.ID) // the post is still worth returning
 		p.Likes, p.Liked, p.PinnedAt, p.Lock = listed.Likes, liked[p.ID], listed.PinnedAt, listed.Lock
 	}
 	c.ApplyAutoLock(p)
+	return err != nil || state.Touched || p.Locked()
 }
 
 // autoLockAt returns when a thread in the request's space locks by age, or zero if it does not.

@@ -28,6 +28,9 @@ func (g *Handlers) OwnPosts(c *edge.Call) error {
 	if err != nil {
 		return domain.Wrap("gateway.ownPosts", err)
 	}
+	for i := range f.Posts {
+		c.ApplyAutoLock(&f.Posts[i].Post)
+	}
 	c.SendLine(200, edge.AppendFeed(make([]byte, 0, 1024), f.Posts, c.Next(scope, f.Next)))
 	return nil
 }

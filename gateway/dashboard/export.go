@@ -124,6 +124,7 @@ func (g *Handlers) exportItems(c *edge.Call, out *exported) error {
 	err := eachPage(func(p domain.Page) (string, error) {
 		found, err := g.Services.Query.OwnPosts(c.Context(), c.Who.User, 0, p)
 		for i := range found.Posts {
+			c.ApplyAutoLock(&found.Posts[i].Post)
 			p := edge.FeedPostOf(&found.Posts[i])
 			p.Body, p.Format = markdown.Plain(p.Format, p.Body), domain.PlainText
 			out.Posts = append(out.Posts, p)

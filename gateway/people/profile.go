@@ -66,6 +66,7 @@ func (g *Handlers) GetProfile(c *edge.Call) error {
 		hit := domain.SearchHit{Comment: item.Comment}
 		if item.Comment == nil {
 			hit.Post = item.Post
+			c.ApplyAutoLock(hit.Post)
 		}
 		p.Recent = append(p.Recent, edge.HitOf(hit))
 	}
