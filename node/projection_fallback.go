@@ -43,10 +43,14 @@ func (s *fallbackProjection) Loaded(producer string, index int, _ shard.Cursor) 
 	return s.Load(producer, index, nil)
 }
 
+// queryOptions returns the options of the read model, and of the old one that serves during a rebuild.
+func (n *Node) queryOptions() []query.Option {
+	return []query.Option{query.WithSpaceRoles(n.spaces), query.WithClock(n.opts.Now)}
+}
+
 // openQuery opens the node's copy of query, and a stand-in if that is not complete and there is one.
 func (n *Node) openQuery(running context.Context) (err error) {
-	n.query, err = query.Open(n.store.State(queryFolder()), query.WithSpaceRoles(n.spaces), query.WithClock(n.opts.Now))
-	if err != nil {
+	if n.query, err = query.Open(n.store.State(queryFolder()), n.queryOptions()...); err != nil {
 		return err
 	}
 	n.lists = n.query
@@ -85,7 +89,7 @@ func (n *Node) openStandIn() (*fallbackProjection, error) {
 	if err != nil {
 		return nil, err
 	}
-	p, err := query.OpenOlder(scratch.DB)
+	p, err := query.OpenOlder(scratch.DB, n.queryOptions()...)
 	if err != nil {
 		return nil, errors.Join(err, scratch.Close())
 	}

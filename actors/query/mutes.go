@@ -12,7 +12,13 @@ import (
 // kindMutes maps user(16) → the accounts that the user has muted (CBOR).
 const kindMutes = 'k'
 
+// writeMutes stores the changed lists, and deletes those of deleted accounts: a snapshot has no event for such a list.
 func (c *change) writeMutes(b *pebble.Batch) error {
+	for id, s := range c.users {
+		if s.now.Removed {
+			c.mutes = append(c.mutes, &domain.MutesChanged{User: id})
+		}
+	}
 	for _, list := range c.mutes {
 		if err := setOrDelete(b, idKey(kindMutes, list.User), wire.Marshal(list.Mutes), len(list.Mutes) > 0); err != nil {
 			return err

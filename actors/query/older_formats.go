@@ -23,7 +23,7 @@ const (
 // OpenOlder makes a projection of a DB that an older program wrote, to answer until a new one is built: see [Relay].
 // Items are stored as they always were, so it follows events like any other; what its lists and its index lack stays
 // lacking. The DB is of no format afterwards, and has to be thrown away.
-func OpenOlder(db *pebble.DB) (*Projection, error) {
+func OpenOlder(db *pebble.DB, options ...Option) (*Projection, error) {
 	raw := &Projection{db: db}
 	v, _, err := raw.get(metaKey("format"))
 	if err != nil {
@@ -41,11 +41,10 @@ func OpenOlder(db *pebble.DB) (*Projection, error) {
 	if err := db.Delete(metaKey("format"), pebble.NoSync); err != nil {
 		return nil, err
 	}
-	p, err := Open(db, func(l *limits) {
-		if was < variantsFormat { // queries and new documents must have the same terms as the stored segments
-			l.words = words.V2
-		}
-	})
+	if was < variantsFormat { // queries and new documents must have the same terms as the stored segments
+		options = append(options, func(l *limits) { l.words = words.V2 })
+	}
+	p, err := Open(db, options...)
 	if err != nil || was != wholeWordsFormat {
 		return p, err
 	}
