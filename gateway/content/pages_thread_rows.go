@@ -142,6 +142,7 @@ func nest(rows []domain.TreeRow) (out []threadComment, open int) {
 		r := &rows[i]
 		out[i] = threadComment{Comment: r.Comment, More: r.More, Cursor: r.Cursor, Placeholder: r.Placeholder,
 			Unread: r.Unread, ClosedBranches: max(0, open-r.Depth)}
+		out[i].Mentions = nil // the pointer differs in every request, so the cache key would never match
 		if r.Depth > open {
 			out[i].OpensBranch = max(1, rows[i-1].Replies)
 		}

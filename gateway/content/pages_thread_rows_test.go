@@ -26,3 +26,16 @@ func TestNestBalancesBranches(t *testing.T) {
 		}
 	}
 }
+
+// The read model decodes a comment's mentions anew for every request.
+func TestCommentsWithMentionsAreCacheable(t *testing.T) {
+	key := func() any {
+		var row domain.TreeRow
+		row.Comment.Mentions = &domain.Mentions{List: []domain.Mention{{Rev: 1}}}
+		rows, _ := nest([]domain.TreeRow{row})
+		return commentFragments(rows)[0].Key
+	}
+	if first, second := key(), key(); first == nil || first != second {
+		t.Errorf("the keys differ: %+v, %+v", first, second)
+	}
+}
