@@ -44,15 +44,8 @@ func (g *Web) unread(c *edge.Call) int {
 
 // NoticesOf lists the caller's notifications, without content in spaces that the caller cannot read.
 func (g *Web) NoticesOf(c *edge.Call, p domain.Page) (domain.NoticePage, error) {
-	readable := map[string]bool{}
 	found, err := g.Services.Query.ReadableNotices(c.Context(), c.Who.User, c.At.Add(-domain.NoticeAge), p,
-		func(space string) bool {
-			if _, known := readable[space]; !known {
-				_, closed := c.In(space)
-				readable[space] = closed == nil
-			}
-			return readable[space]
-		})
+		c.SpaceReader())
 	return found, domain.Wrap("gateway.NoticesOf", err)
 }
 
