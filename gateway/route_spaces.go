@@ -15,7 +15,7 @@ var places = map[edge.Where][]string{
 		"/api/recalls*", "/moderation/recall*",
 		"/api/lockdown", "/moderation/lockdown",
 		"/api/branding*", "/appearance", "/logos/*",
-		"/api/lockdown", "/moderation/lockdown", "/api/mentions",
+		"/api/mentions",
 		"/search", "/new", "/ask", "/statistics",
 		"/api/conditions", "/api/lists*", "/moderation/lists*", "/api/rules/{name}/revisions", "/api/rules/{name}/restore",
 		"/api/rules/{name}/promote", "/api/plugins/{name}/history", "/api/backtests*", "/plugins/backtests/*",
