@@ -214,6 +214,10 @@ func (c *Client) once(ctx context.Context, r request, token string, out any) (re
 	if resp.StatusCode < 200 || resp.StatusCode > 299 {
 		return rep, refusal(resp, body)
 	}
+	if raw, ok := out.(*[]byte); ok {
+		*raw = body
+		return rep, nil
+	}
 	if out == nil {
 		return rep, nil
 	}

@@ -98,6 +98,9 @@ func (w *world) as(op *openapi.Operation) *client {
 			return w.anonymous()
 		}
 		return c
+	case "getEmbedThread", "getEmbedThreadWithToken", "getEmbedFragment", "createEmbedComment", "linkPage", "mergeThread":
+		first, second := w.embedOnBlog()
+		w.real = strings.NewReplacer(examplePost, first.String(), exampleMergeTarget, second.String())
 	case "confirmReset":
 		w.prove(domain.ProveReset)
 	case "confirmVerification":

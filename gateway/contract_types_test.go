@@ -26,8 +26,14 @@ var describedTypes = map[string]any{
 	"ReadMarker": api.ReadMarker{}, "ThreadRead": domain.ThreadRead{},
 	"GoneComment": domain.GoneComment{},
 	"WidgetGrant": api.WidgetGrant{}, "WidgetSignOut": api.WidgetSignOut{},
-	"Likes":       api.Likes{},
-	"Thread":      api.Thread{}, "Hit": api.Hit{}, "HitList": api.List[api.Hit]{},
+
+	"EmbedSettings": domain.EmbedSettings{}, "EmbedPage": api.EmbedPage{}, "NewEmbedComment": api.NewEmbedComment{},
+	"EmbedThread": api.EmbedThread{}, "EmbedThreadInfo": api.EmbedThreadInfo{}, "EmbedViewer": api.EmbedViewer{},
+	"EmbedRow": api.EmbedRow{}, "EmbedCounts": api.EmbedCounts{}, "PageLink": api.PageLink{},
+	"ThreadPages": api.ThreadPages{}, "ThreadMerge": api.ThreadMerge{}, "AttachedThreads": api.AttachedThreads{},
+
+	"Likes":  api.Likes{},
+	"Thread": api.Thread{}, "Hit": api.Hit{}, "HitList": api.List[api.Hit]{},
 	"Notice": api.Notice{}, "Words": api.Words{}, "NoticeList": api.Notices{}, "Event": api.Event{}, "ImportRow": api.Row{}, "ImportResult": api.RowResult{},
 	"DisabledUser": api.User{}, "Session": api.Session{}, "Person": api.Person{}, "PersonList": api.List[api.Person]{}, "Suspension": api.Suspension{},
 	"AccountEntry": domain.AccountEntry{}, "PasswordLink": api.PasswordLink{}, "Token": api.Token{},

@@ -25,6 +25,7 @@ import (
 	"ticketing/gateway/dashboard"
 	"ticketing/gateway/edge"
 	"ticketing/gateway/editor"
+	"ticketing/gateway/embed"
 	"ticketing/gateway/integrations"
 	"ticketing/gateway/models"
 	"ticketing/gateway/notifications"
@@ -87,6 +88,7 @@ type Gateway struct {
 	cluster *cluster.Handlers
 	brand   *branding.Handlers
 	feeds   *syndication.Handlers
+	embed   *embed.Handlers
 	rules   *rules.Handlers
 	editor  *editor.Handlers
 	analyze *perspective.Handlers
@@ -115,6 +117,7 @@ func New(c Config, s Services, k Keys, h Health, log *slog.Logger) (*Gateway, er
 	}
 	g := &Gateway{edge: e, web: w, account: account.New(w), content: content.New(w), cluster: cluster.New(w)}
 	g.tickets = tickets.New(w, g.content)
+	g.embed = embed.New(w, g.content)
 	g.builder = builder.New(w)
 	g.notify = notifications.New(w)
 	g.own = dashboard.New(w, g.account)

@@ -17,7 +17,8 @@ import (
 )
 
 // browsersOnly are the operations that the Go client has no use for.
-var browsersOnly = map[string]bool{"signIn": true, "listPosts": true, "createWidgetToken": true}
+var browsersOnly = map[string]bool{"getEmbedThreadWithToken": true,
+	"signIn": true, "listPosts": true, "createWidgetToken": true}
 
 // recorder stands between a client and a site and notes which operations are asked for.
 type recorder struct {
@@ -96,6 +97,7 @@ func TestGoClient(t *testing.T) {
 	w.usePeople(w.programOf(t, r, w.op))
 	w.useSite(w.programOf(t, r, w.op))
 	w.programOf(t, r, w.op).useBranding()
+	w.useEmbedding(w.programOf(t, r, w.op))
 	w.useLockdown(w.programOf(t, r, w.op))
 	w.programOf(t, r, w.mod).usePreview()
 	w.useCluster(w.programOf(t, r, w.op))

@@ -93,8 +93,10 @@ func newMemory() *memory {
 func (m *memory) services() edge.Services {
 	m.forum.m = m
 	profiles := memoryProfiles{m, map[domain.ID]domain.Mutes{}}
+	pages := &memoryPages{m: m}
 	notifications := &memoryNotifications{m: m, follows: map[domain.ID][]domain.Follow{}}
 	return edge.Services{Users: m, Posts: m, Comments: m, Moderation: m, Tickets: m, Plugins: m, Query: m, Mail: m.mailer,
+		Pages: pages, PageLinks: pages,
 		Forum: &m.forum, ReadMarkers: &m.forum,
 		Previews: m, ThreadState: memoryThreadState{}, SpamTrainer: memoryTrainer{}, Models: &m.models,
 		Profiles: profiles, ProfileEdits: profiles, Follows: notifications, Notifications: notifications,

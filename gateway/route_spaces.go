@@ -14,6 +14,7 @@ var places = map[edge.Where][]string{
 		"GET /api/posts", "/api/feed", "/api/topics", "/api/search", "/api/stats", "/api/statistics", "/api/decisions",
 		"/api/recalls*", "/moderation/recall*",
 		"/api/lockdown", "/moderation/lockdown",
+		"/api/embed/*", "/embed/thread", "/admin/embed",
 		"/api/branding*", "/appearance", "/logos/*",
 		"/api/mentions",
 		"/search", "/new", "/ask", "/statistics",

@@ -2,6 +2,7 @@ package posts
 
 import (
 	"context"
+	"errors"
 
 	"ticketing/domain"
 	"ticketing/runtime/shard"
@@ -36,7 +37,7 @@ func (s *service) linkPage(tx *shard.Tx, c *domain.LinkPage) (have domain.PageLi
 	}
 	if c.Create != nil {
 		if c.Create.ID != link.Thread || link.Thread.Slot() != page.Slot() {
-			return have, domain.Errorf(domain.Invalid, "A page's new thread must be in the slot of the page.")
+			return have, errors.New("posts: a page's new thread is not in the slot of the page")
 		}
 		if _, err := s.create(tx, c.Create); err != nil {
 			return have, err

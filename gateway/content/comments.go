@@ -16,6 +16,8 @@ type commentInput struct {
 	Format domain.TextFormat `json:"format"`
 	// Preview is how the page shows the text before it is sent, nil if nobody has asked for that.
 	Preview *web.Written `json:"-"`
+
+	post domain.ID // that stores the comment; set by reply
 }
 
 func (g *Handlers) CreateComment(c *edge.Call) error {
@@ -27,10 +29,15 @@ func (g *Handlers) CreateComment(c *edge.Call) error {
 	if err := c.JSON(&in); err != nil {
 		return err
 	}
-	made, err := g.reply(c, post, &in)
+	return g.createComment(c, post, &in)
+}
+
+func (g *Handlers) createComment(c *edge.Call, post domain.ID, in *commentInput) error {
+	made, err := g.reply(c, post, in)
 	if err != nil {
 		return err
 	}
+	post = in.post
 	out := domain.Comment{
 		ID: made.ID, Post: post, Parent: in.Parent, Author: c.Byline(), Text: in.Text,
 		Content: domain.Content{Rev: 1, Moved: 1, Status: made.Status, CreatedAt: made.CreatedAt, Locale: in.Locale,
@@ -62,6 +69,10 @@ func (g *Handlers) reply(c *edge.Call, post domain.ID, in *commentInput) (domain
 	if err := c.ChargeSpace(1); err != nil {
 		return domain.Created{}, err
 	}
+	if post, err = g.postForReply(c, post, in.Parent); err != nil {
+		return domain.Created{}, err
+	}
+	in.post = post
 	cmd := domain.CreateComment{
 		Meta: meta, ID: c.NewID(post.Slot(), meta), Post: post, Parent: in.Parent, Author: c.Author(), Text: in.Text, Locale: in.Locale,
 		Roles: c.Who.Principal().Roles, Format: in.Format, Email: authorEmail(c),

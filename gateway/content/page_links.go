@@ -5,7 +5,9 @@ import (
 	"strings"
 	"time"
 
+	"ticketing/api"
 	"ticketing/domain"
+	"ticketing/gateway/edge"
 	"ticketing/internal/pageurl"
 )
 
@@ -57,3 +59,20 @@ func (g *Handlers) LinkPage(ctx context.Context, cmd domain.LinkPage) (domain.Pa
 		cmd.Replaces = link.Thread
 	}
 }
+
+func commentInputOf(in *api.NewEmbedComment) *commentInput {
+	return &commentInput{Text: in.Text, Parent: in.ParentID, Locale: in.Locale, Format: in.Format}
+}
+
+// Reply creates a comment in a page's thread.
+func (g *Handlers) Reply(c *edge.Call, thread domain.ID, in *api.NewEmbedComment) (domain.Created, error) {
+	return g.reply(c, thread, commentInputOf(in))
+}
+
+// CreateCommentIn creates a comment in a page's thread, and responds like [Handlers.CreateComment].
+func (g *Handlers) CreateCommentIn(c *edge.Call, thread domain.ID, in *api.NewEmbedComment) error {
+	return g.createComment(c, thread, commentInputOf(in))
+}
+
+// TreeRequest reads the query parameters that select a page of a comment tree.
+func TreeRequest(c *edge.Call) (domain.TreeRequest, error) { return treeRequest(c) }

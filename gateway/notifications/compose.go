@@ -67,7 +67,11 @@ func (c *composer) entry(e *entry, limit int) {
 	if e.reason != "" {
 		c.paragraph(quote(c.language.Reason(e.reason), limit))
 	}
-	c.paragraph(c.home + e.path)
+	if strings.HasPrefix(e.path, "/") {
+		c.paragraph(c.home + e.path)
+	} else {
+		c.paragraph(e.path)
+	}
 }
 
 func (c *composer) paragraph(text string) { c.body.WriteString(text + "\n\n") }

@@ -1,6 +1,7 @@
 package notifications
 
 import (
+	"cmp"
 	"context"
 
 	"ticketing/domain"
@@ -14,7 +15,7 @@ type entry struct {
 	title    string // of the thread, if the recipient may read it
 	text     string // of another user's post or comment
 	reason   string // of a moderation decision
-	path     string
+	path     string // or the absolute URL of a comment on the page that embeds it
 	thread   domain.ID // zero unless the entry is part of a conversation
 }
 
@@ -69,6 +70,7 @@ func (g *Handlers) entry(ctx context.Context, u *domain.User, n *domain.EmailNot
 		}
 		notice = domain.Notice{Comment: &comment}
 		path += "?comment=" + n.Subject.String() + "#c-" + n.Subject.String()
+		path = cmp.Or(g.HostPageURL(ctx, &comment), path)
 	}
 	if n.Categories == domain.EmailDecisions {
 		return decisionEntry(notice, n.Version, path), nil

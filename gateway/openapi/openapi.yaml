@@ -100,6 +100,8 @@ tags:
     description: Create and manage comments. A comment replies to a post or to another comment.
   - name: Reading
     description: Read posts together with their comments. Responses can lag a few milliseconds behind a write; see Position in the overview.
+  - name: Embedding
+    description: Show threads on the pages of other sites, and link and merge those threads.
   - name: Spaces
     description: Manage spaces and moderate their external content. A space is a tenant (one site, game or community) with its own members, rules and API keys. For operations on a resource in a space, the caller's role in that space counts as the equivalent server-wide role.
   - name: Tickets

@@ -47,6 +47,7 @@ var adminSections = []navEntry{
 	{label: "Integrations", icon: "M6 1.5v3m4-3v3M3.5 4.5h9V7a4.5 4.5 0 0 1-9 0zM8 11.5v3",
 		tabs: []navEntry{
 			{label: "API keys and SSO", pages: []string{"/programs"}},
+			{label: "Embed comments", pages: []string{"/admin/embed"}},
 			{label: "Webhooks", pages: []string{"/webhooks"}},
 		}},
 	{label: "Spaces", pages: []string{spacesPage, "/spaces"}, serverWide: true,

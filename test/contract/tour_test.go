@@ -45,6 +45,7 @@ func tour(w *world) []visitor {
 			{"people", "/people"}, {"person", "/people/" + w.person}, {"person-comments", "/people/" + w.person + "/comments"},
 			{"statistics", "/statistics"}, {"statistics-by-week", "/statistics?by=week"}, {"site", "/site"},
 			{"appearance", "/appearance"}, {"space-appearance", "/appearance?space=my-game"},
+			{"embed", "/admin/embed"}, {"space-embed", "/admin/embed?space=my-game"},
 			{"plugins", "/plugins"}, {"plugin", "/plugins/spam"}, {"agreement", "/plugins/spam/agreement"},
 			{"cost", "/plugins/spam/cost"}, {"history", "/plugins/spam/history"}, {"log", "/plugins/spam/logs"},
 			{"training", "/plugins/spam/train"}, {"presets", "/spaces/my-game/rules/presets"},

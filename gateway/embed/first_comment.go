@@ -1,0 +1,107 @@
+package embed
+
+import (
+	"cmp"
+	"strings"
+
+	"github.com/valyala/fasthttp"
+
+	"ticketing/api"
+	"ticketing/domain"
+	"ticketing/gateway/edge"
+)
+
+// CreateComment adds a comment to a page's thread, which it creates if necessary.
+func (g *Handlers) CreateComment(c *edge.Call) error {
+	var in api.NewEmbedComment
+	if err := c.JSON(&in); err != nil {
+		return err
+	}
+	thread, err := g.threadFor(c, &in)
+	if err != nil {
+		return err
+	}
+	return g.content.CreateCommentIn(c, thread, &in)
+}
+
+// threadFor returns the thread for a new comment. It creates one only for a valid comment.
+func (g *Handlers) threadFor(c *edge.Call, in *api.NewEmbedComment) (thread domain.ID, err error) {
+	p, err := g.identify(c, in.EmbedPage)
+	if err != nil {
+		return thread, err
+	}
+	_, localeErr := c.Locale(in.Locale)
+	_, keyErr := c.Meta()
+	if err := cmp.Or(domain.CheckComment(in.Text), c.Takes(in.Format), localeErr, keyErr); err != nil {
+		return thread, err
+	}
+	switch post, err := g.threadOf(c, p); {
+	case err != nil:
+		return thread, err
+	case post != nil && !post.Post.Visible():
+		return thread, errClosed()
+	case post != nil:
+		return post.Post.ID, nil
+	case p.Address == "":
+		return thread, domain.InvalidField("url", "The first comment on a page needs the page’s URL.")
+	case !in.ParentID.IsZero():
+		return thread, domain.InvalidField("parentId", "The comment you are replying to no longer exists.")
+	}
+	return g.startThread(c, p, in.Title)
+}
+
+func errClosed() error { return domain.CodeThreadLocked.Errorf("Comments are closed.") }
+
+// startThread creates a page's thread, unless another request was faster. The thread belongs to an account that stands
+// for the site, so that the first commenter can neither edit nor delete it.
+func (g *Handlers) startThread(c *edge.Call, p page, title string) (domain.ID, error) {
+	author, err := g.siteAccount(c, p)
+	if err != nil {
+		return domain.ID{}, domain.Wrap("embed.startThread", err)
+	}
+	post := domain.CreatePost{ID: domain.NewID(p.name().ID().Slot(), c.At, edge.Entropy()), Author: author,
+		Title: cmp.Or(domain.ImportedTitle(title), domain.ImportedTitle(p.Site+readable(p.Target))), Body: p.URL(),
+		Standing: &domain.Standing{By: author.ID, Status: domain.Approved}, Space: p.space, Embedded: true}
+	if post.Check() != nil || !g.mayPublish(c, p, post.Title) {
+		post.Title, post.Body = domain.ImportedTitle(p.Site), p.Origin
+	}
+	link, pos, err := g.content.LinkPage(c.Context(), domain.LinkPage{
+		Link: domain.PageLink{Name: p.name(), Thread: post.ID, URL: p.URL()}, Create: &post})
+	if err != nil {
+		return domain.ID{}, domain.Wrap("embed.startThread", err)
+	}
+	c.Show(pos)
+	return link.Thread, nil
+}
+
+// mayPublish reports whether the space's rules allow a title and a URL that the visitor's browser has reported. The
+// rules see them as the first post of an account as old as the visitor's. A guest's are never published.
+func (g *Handlers) mayPublish(c *edge.Call, p page, title string) bool {
+	if c.Viewer().Moderates || c.Who.Guest {
+		return !c.Who.Guest
+	}
+	id := p.name().ID().String()
+	verdicts, err := g.Services.Moderation.Judge(c.Context(), c.FreshMeta(), []domain.JudgeText{{
+		Text:  domain.OutsideText{Space: p.space, Key: id, Writer: id, Title: title, Text: readable(p.Target)},
+		Since: c.Who.User.Time(), Rev: 1, Kind: domain.KindPost,
+	}})
+	return err == nil && verdicts[0].Action == domain.ActionAllow
+}
+
+// readable undoes the percent-encoding of a path and query, so that it cannot hide words from the rules.
+func readable(target string) string {
+	decoded := fasthttp.AppendUnquotedArg(nil, []byte(target)) // unlike net/url, it tolerates malformed escapes
+	return domain.ImportedText(strings.ToValidUTF8(string(decoded), " "))
+}
+
+// siteAccount returns the account that owns a site's threads, and creates it if necessary. Nobody can sign in to it.
+func (g *Handlers) siteAccount(c *edge.Call, p page) (domain.Author, error) {
+	email := domain.PageName{Space: p.space, Address: p.Site}.ID().String() + "@import.invalid"
+	id, err := g.Services.Users.UserID(c.Context(), email, c.At)
+	if err != nil {
+		return domain.Author{}, err
+	}
+	u, err := g.Services.Users.SignUp(c.Context(), domain.SignUp{Meta: c.FreshMeta(), ID: id, Email: email,
+		Name: domain.ImportedName(p.Site), Roles: domain.RoleUser, Existing: true})
+	return domain.Author{ID: u.ID, Name: u.Name}, err
+}

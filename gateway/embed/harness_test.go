@@ -1,0 +1,145 @@
+package embed_test
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"net/http"
+	"strings"
+	"testing"
+
+	"ticketing/client"
+	"ticketing/domain"
+	"ticketing/test/testutil/poll"
+	"ticketing/test/testutil/testserver"
+)
+
+const (
+	blog = "https://blog.example"
+	// heldText has a link shortener, which the built-in rules hold.
+	heldText = "There is more about it at bit.ly/abc"
+)
+
+// site is a server with the public space "blog", which allows the origin [blog].
+type site struct {
+	*testserver.Site
+	t                 *testing.T
+	ctx               context.Context
+	operator, visitor *client.Client
+}
+
+func newSite(t *testing.T) *site {
+	s := &site{Site: testserver.Start(t), t: t, ctx: t.Context()}
+	s.operator, s.visitor = s.client(s.Operator.Token(), "blog"), s.client("", "blog")
+	must(s.Operator.CreateSpace(s.ctx, "blog", "Blog"))
+	must(s.Operator.ChangeSpace(s.ctx, "blog", domain.SpaceChange{Public: new(true)}))
+	must(s.operator.SetEmbedSettings(s.ctx, domain.EmbedSettings{Origins: []string{"Blog.example/any/page"}}))
+	return s
+}
+
+func must[T any](v T, err error) T {
+	if err != nil {
+		panic(err)
+	}
+	return v
+}
+
+func statusOf(_ any, err error) int {
+	if e, ok := errors.AsType[*client.Error](err); ok {
+		return e.Status
+	}
+	return must(0, err)
+}
+
+func at(path string) client.EmbedPage { return client.EmbedPage{URL: blog + path} }
+
+func (s *site) client(token, space string) *client.Client {
+	return must(client.New(s.URL, client.Options{Token: token, Space: space}))
+}
+
+func (s *site) member(name string) *client.Client {
+	c, email := s.client("", "blog"), name+"@example.org"
+	must(c.SignUp(s.ctx, email, "a long passphrase", name))
+	must(0, c.SignIn(s.ctx, email, "a long passphrase"))
+	return c
+}
+
+func (s *site) comment(by *client.Client, page client.EmbedPage, text string) client.Comment {
+	s.t.Helper()
+	return s.send(by, client.NewEmbedComment{EmbedPage: page, Text: text})
+}
+
+// send returns a comment when it is decided, and its page shows that to its author.
+func (s *site) send(by *client.Client, in client.NewEmbedComment) (m client.Comment) {
+	s.t.Helper()
+	id := must(by.CommentOnPage(s.ctx, in)).ID
+	poll.Until(s.t, "the comment is decided", func() bool {
+		thread, published := s.thread(by, in.EmbedPage), 0
+		for _, row := range thread.Rows {
+			if row.Comment.ID == id {
+				m = *row.Comment
+			}
+			if row.Comment.Status == domain.Approved {
+				published++
+			}
+		}
+		return m.Status > domain.Pending && thread.Thread.CommentCount == published
+	})
+	return m
+}
+
+func (s *site) thread(by *client.Client, page client.EmbedPage) client.EmbedThread {
+	return must(by.EmbedThread(s.ctx, page, client.Page{}))
+}
+
+// texts returns the comments that a visitor sees on a page, with a ">" for each level of nesting.
+func (s *site) texts(page client.EmbedPage) (texts []string) {
+	for _, row := range s.thread(s.visitor, page).Rows {
+		texts = append(texts, strings.Repeat(">", row.Depth)+row.Comment.Text)
+	}
+	return texts
+}
+
+func (s *site) shows(page client.EmbedPage, want ...string) {
+	s.t.Helper()
+	poll.Until(s.t, fmt.Sprintf("%+v shows %q", page, want), func() bool {
+		return fmt.Sprint(s.texts(page)) == fmt.Sprint(want)
+	})
+}
+
+type response struct {
+	*http.Response
+	text string
+}
+
+// request sends a form, and follows no redirect. headers are pairs of names and values.
+func (s *site) request(by *client.Client, method, path, form string, headers ...string) response {
+	r := must(http.NewRequestWithContext(s.ctx, method, s.URL+path, strings.NewReader(form)))
+	r.Header.Set("Content-Type", "application/x-www-form-urlencoded")
+	if by.Token() != "" {
+		r.Header.Set("Authorization", "Bearer "+by.Token())
+	}
+	for i := 0; i < len(headers); i += 2 {
+		r.Header.Set(headers[i], headers[i+1])
+	}
+	resp := must(http.DefaultTransport.RoundTrip(r))
+	defer resp.Body.Close()
+	return response{resp, string(must(io.ReadAll(resp.Body)))}
+}
+
+func (s *site) equal(what string, got, want any) {
+	s.t.Helper()
+	if fmt.Sprint(got) != fmt.Sprint(want) {
+		s.t.Errorf("%s: %v, want %v", what, got, want)
+	}
+}
+
+func (s *site) contains(text string, parts ...string) {
+	s.t.Helper()
+	for _, part := range parts {
+		if !strings.Contains(text, part) {
+			s.t.Errorf("%q is missing from %s", part, text)
+		}
+	}
+}

@@ -1,0 +1,70 @@
+package embed
+
+import (
+	"net/http"
+
+	"ticketing/api"
+	"ticketing/domain"
+	"ticketing/gateway/edge"
+	"ticketing/gateway/web"
+)
+
+// plainLinkPath leads from a page's URL or key to its thread on this server.
+const plainLinkPath = "/embed/thread"
+
+// firstCommentView is the data of the form for the first comment on a page.
+type firstCommentView struct {
+	Site, URL, Action, Text string
+	Format                  domain.TextFormat
+}
+
+// ThreadPage redirects to a page's thread. If there is none yet, it shows a form for the first comment.
+func (g *Handlers) ThreadPage(c *edge.Call) error {
+	p, err := g.requestedPage(c)
+	if err != nil {
+		return err
+	}
+	switch post, err := g.threadOf(c, p); {
+	case err != nil:
+		return err
+	case post != nil && !post.Post.Visible():
+		return errClosed()
+	case post != nil:
+		return c.SeeOther(threadPath(post.Post.ID))
+	case p.Address == "":
+		return domain.InvalidField("url", "The first comment on a page needs the page’s URL.")
+	}
+	return g.showFirstComment(c, http.StatusOK, p, nil)
+}
+
+// showFirstComment shows the site's name, but not the page's path: anyone can make a link with any path.
+func (g *Handlers) showFirstComment(c *edge.Call, status int, p page, f *web.Faults) error {
+	v := firstCommentView{Site: p.Site, URL: p.URL(), Action: plainLinkPath + "?" + p.query(), Format: c.Writes()}
+	if c.Sent != nil {
+		v.Text = c.Sent.Get("text")
+	}
+	return g.Render(c, status, "first_comment.html", web.View{Title: "Comments", Faults: f, Data: &v})
+}
+
+// FirstCommentForm creates a page's thread with its first comment.
+func (g *Handlers) FirstCommentForm(c *edge.Call) error {
+	f, err := c.Form()
+	if err != nil {
+		return err
+	}
+	p, err := g.requestedPage(c)
+	if err != nil {
+		return err
+	}
+	in := api.NewEmbedComment{EmbedPage: api.EmbedPage{URL: p.URL(), Key: p.key}, Text: f.Get("text"), Format: c.Writes()}
+	var made domain.Created
+	thread, err := g.threadFor(c, &in)
+	if err == nil {
+		made, err = g.content.Reply(c, thread, &in)
+	}
+	if err != nil {
+		return g.ShowAgain(c, err, func(status int, f *web.Faults) error { return g.showFirstComment(c, status, p, f) })
+	}
+	c.SetPosition(made.Position)
+	return web.SeeNotice(c, web.LinkToComment(thread, made.ID), "commented")
+}

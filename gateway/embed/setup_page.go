@@ -1,0 +1,163 @@
+package embed
+
+import (
+	"cmp"
+	"fmt"
+	"net/http"
+	"slices"
+	"strings"
+	"time"
+
+	"ticketing/domain"
+	"ticketing/gateway/edge"
+	"ticketing/gateway/web"
+	"ticketing/internal/pageurl"
+)
+
+const setupPath = "/admin/embed"
+
+// setupView is the data of the setup page. Without a selected space, the page lists the sites of all spaces.
+type setupView struct {
+	Available, Proven bool
+	Here, Typed       string
+	Spaces            []domain.Space // with sites; the default space has the slug "-"
+
+	Selected bool
+	Private  bool
+	Guests   domain.GuestPolicy
+	Snippet  string
+	Sites    []siteStatus
+	Refused  []visit
+}
+
+type siteStatus struct {
+	Origin string
+	SeenAt time.Time
+	// Insecure says that browsers block the widget, because the site uses HTTPS and this server does not.
+	Insecure bool
+}
+
+func setupURL(space string) string { return setupPath + "?space=" + cmp.Or(space, edge.FirstSpaceName) }
+
+func spaceSelected(c *edge.Call) bool { return len(c.QueryArgs().Peek("space")) > 0 }
+
+// SetupPage shows a space's sites, its snippet, and whether the widget's requests arrive.
+func (g *Handlers) SetupPage(c *edge.Call) error { return g.showSetup(c, http.StatusOK, nil) }
+
+func (g *Handlers) showSetup(c *edge.Call, status int, f *web.Faults) (err error) {
+	v := setupView{Available: g.available(c) == nil, Proven: c.Proven(), Here: setupPath, Selected: spaceSelected(c)}
+	if c.Sent != nil {
+		v.Typed = c.Sent.Get("site")
+	}
+	if v.Selected {
+		g.describeSpace(c, &v)
+	} else if v.Spaces, err = g.embeddedSpaces(c); err != nil {
+		return err
+	}
+	return g.Render(c, status, "embed_setup.html",
+		web.View{Title: "Embed comments", Assets: []string{"embed_admin.css"}, Faults: f, Data: &v})
+}
+
+func (g *Handlers) describeSpace(c *edge.Call, v *setupView) {
+	settings, attribute := g.EmbedSettings(c.Space), ""
+	if c.Space != nil {
+		attribute, v.Private = ` space="`+c.Slug()+`"`, !c.Space.Public
+	}
+	v.Here, v.Guests, v.Refused = setupURL(c.Slug()), settings.Guests, g.visits.refusals(c.Slug(), settings)
+	v.Snippet = fmt.Sprintf("<script src=\"%s/embed.js\" async></script>\n<ticketing-comments%s></ticketing-comments>",
+		g.Home(), attribute)
+	for _, origin := range settings.Origins {
+		v.Sites = append(v.Sites, siteStatus{Origin: origin, SeenAt: g.visits.lastAccepted(c.Slug(), origin),
+			Insecure: strings.HasPrefix(origin, "https:") && strings.HasPrefix(g.Home(), "http:")})
+	}
+}
+
+// embeddedSpaces returns the spaces that have sites.
+func (g *Handlers) embeddedSpaces(c *edge.Call) ([]domain.Space, error) {
+	spaces, err := c.Spaces()
+	spaces = slices.Insert(spaces, 0,
+		domain.Space{Slug: edge.FirstSpaceName, Name: "Default space", Embed: g.EmbedSettings(nil)})
+	return slices.DeleteFunc(spaces, func(s domain.Space) bool { return len(s.Embed.Origins) == 0 }), err
+}
+
+// SetupForm handles all forms of the setup page.
+func (g *Handlers) SetupForm(c *edge.Call) error {
+	f, err := c.Form()
+	if err == nil {
+		err = g.available(c)
+	}
+	if err != nil {
+		return err
+	}
+	space, settings := c.Slug(), g.EmbedSettings(c.Space)
+	switch {
+	case f.Values.Has("remove"):
+		settings.Origins = slices.DeleteFunc(slices.Clone(settings.Origins), func(o string) bool { return o == f.Get("remove") })
+		err = g.save(c, space, settings)
+	case f.Values.Has("guests"):
+		settings.Guests = domain.GuestPolicy(f.Get("guests"))
+		err = g.save(c, space, settings)
+	default:
+		space, err = g.addSite(c, f.Get("site"))
+	}
+	if err != nil {
+		return g.ShowAgain(c, err, func(status int, f *web.Faults) error { return g.showSetup(c, status, f) })
+	}
+	return web.SeeNotice(c, setupURL(space), "noted")
+}
+
+// addSite allows a site's origin, and attaches its imported threads. It returns the slug of the site's space.
+func (g *Handlers) addSite(c *edge.Call, text string) (string, error) {
+	site, err := parseSite("site", text)
+	if err != nil {
+		return "", err
+	}
+	space := domain.Space{Slug: c.Slug(), Embed: g.EmbedSettings(c.Space)}
+	if !spaceSelected(c) {
+		if space, err = g.spaceFor(c, site); err != nil {
+			return "", err
+		}
+	}
+	if err := g.save(c, space.Slug, withOrigin(space.Embed, site.Origin)); err != nil {
+		return "", err
+	}
+	imported, err := g.importedThreads(c, space.Slug, []string{site.Origin})
+	if err != nil {
+		return "", err
+	}
+	return space.Slug, g.attach(c, space.Slug, imported)
+}
+
+// spaceFor returns the space that has a site already, the default space if that has imported threads of the site, or
+// else a new public space.
+func (g *Handlers) spaceFor(c *edge.Call, site pageurl.Page) (domain.Space, error) {
+	spaces, err := c.Spaces()
+	if err != nil {
+		return domain.Space{}, err
+	}
+	spaces = slices.Insert(spaces, 0, domain.Space{Embed: g.EmbedSettings(nil)})
+	for _, space := range spaces {
+		if _, has := site.On(append(slices.Clone(space.Embed.Origins), space.Link)); has {
+			return space, nil
+		}
+	}
+	if imported, err := g.importedThreads(c, domain.FirstSpace, []string{site.Origin}); err != nil || len(imported) > 0 {
+		return spaces[0], err
+	}
+	space := domain.Space{Slug: freeSlug(site.Site, spaces), Name: domain.ImportedName(site.Site), Link: site.Origin,
+		Public: true}
+	space, err = g.Services.Spaces.CreateSpace(c.Context(),
+		domain.CreateSpace{Meta: c.FreshMeta(), By: c.Who.Principal(), Space: space})
+	return space, domain.Wrap("embed.spaceFor", err)
+}
+
+// freeSlug derives an unused slug from a host name.
+func freeSlug(host string, taken []domain.Space) string {
+	words := strings.FieldsFunc(host[:min(len(host), 50)], func(r rune) bool { return strings.ContainsRune("._-:[]", r) })
+	base := cmp.Or(strings.Join(words, "-"), "site")
+	slug := base
+	for n := 2; slices.ContainsFunc(taken, func(s domain.Space) bool { return s.Slug == slug }); n++ {
+		slug = fmt.Sprintf("%s-%d", base, n)
+	}
+	return slug
+}

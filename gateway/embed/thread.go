@@ -1,0 +1,150 @@
+package embed
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"ticketing/api"
+	"ticketing/domain"
+	"ticketing/gateway/content"
+	"ticketing/gateway/edge"
+	"ticketing/gateway/translation"
+	"ticketing/gateway/web"
+	"ticketing/gateway/widget"
+)
+
+// GetThread responds with everything that the widget needs to show a page of comments. It never writes.
+func (g *Handlers) GetThread(c *edge.Call) error {
+	p, err := g.requestedPage(c)
+	if err != nil {
+		return err
+	}
+	language, err := g.language(c)
+	if err != nil {
+		return err
+	}
+	tree, post, err := g.tree(c, p)
+	if err != nil {
+		return err
+	}
+	out := api.EmbedThread{Sort: tree.Order.String(), BranchID: tree.Branch, Previous: tree.Previous, Next: tree.Next,
+		SiteName: cmp.Or(g.Site().Name, web.Product), Guests: g.EmbedSettings(c.Space).Guests,
+		Palette: g.PaletteOf(c.Space), Language: language.Code()}
+	if post != nil {
+		out.Thread, out.Closed = g.describe(post, language)
+	}
+	if c.Who != nil {
+		out.Viewer = &api.EmbedViewer{Author: c.Byline(), Avatar: g.avatar(c.Author()), Suspended: c.Suspended()}
+	}
+	if out.Rows, err = g.rows(c, tree.Rows, language); err != nil {
+		return err
+	}
+	if err := g.addStrings(c, &out, language); err != nil {
+		return err
+	}
+	return c.Reply(200, &out)
+}
+
+// language returns the language that ?lang= names, or else the browser's. nil is English.
+func (g *Handlers) language(c *edge.Call) (*translation.Language, error) {
+	tag, err := c.Query("lang")
+	base, _, _ := strings.Cut(strings.ToLower(tag), "-")
+	if language := g.Speech(base); language.Code() == base {
+		return language, err
+	}
+	return g.Speech(g.LanguageOf(c)), err
+}
+
+// tree reads the requested page of comments. The post is nil if the page has no thread. A thread that is not published
+// has no rows.
+func (g *Handlers) tree(c *edge.Call, p page) (tree domain.TreePage, post *domain.FeedPost, err error) {
+	request, err := content.TreeRequest(c)
+	if err == nil {
+		err = c.AwaitPosition()
+	}
+	if err == nil {
+		post, err = g.threadOf(c, p)
+	}
+	if err != nil || post == nil || !post.Post.Visible() {
+		return domain.TreePage{Order: request.Order}, post, err
+	}
+	tree, err = g.content.Tree(c, post.Post.ID, request)
+	return tree, &tree.Post, err
+}
+
+// describe returns a thread's summary, and the reason why members cannot comment.
+func (g *Handlers) describe(post *domain.FeedPost, language *translation.Language) (*api.EmbedThreadInfo, string) {
+	if !post.Post.Visible() {
+		return nil, language.Say(edge.Sentence(errClosed()))
+	}
+	info := &api.EmbedThreadInfo{ID: post.Post.ID, URL: g.Home() + threadPath(post.Post.ID),
+		CommentCount: int(post.Comments), Locked: post.Post.Locked()}
+	if err := post.Post.Lock.Err(); err != nil {
+		return info, language.Say(edge.Sentence(err))
+	}
+	return info, ""
+}
+
+func threadPath(thread domain.ID) string { return "/posts/" + thread.String() }
+
+func (g *Handlers) avatar(a domain.Author) string { return g.Home() + web.AvatarURL(a.ID, a.Name) }
+
+func (g *Handlers) rows(c *edge.Call, rows []domain.TreeRow, language *translation.Language) ([]api.EmbedRow, error) {
+	muted, err := c.Mutes()
+	if err != nil {
+		return nil, err
+	}
+	out := make([]api.EmbedRow, len(rows))
+	for i := range rows {
+		out[i].TreeRow = content.TreeRowOf(&rows[i])
+		if m, shown := &rows[i].Comment, out[i].Comment; shown != nil {
+			out[i].HTML, out[i].Avatar, out[i].Muted = g.render(m), g.avatar(m.Author), muted.Has(m.Author.ID)
+			shown.Reason = language.Reason(shown.Reason)
+			if m.Author.Name == domain.RemovedName {
+				shown.Author.Name = language.Say(m.Author.Name)
+			}
+		}
+	}
+	return out, g.addAppeals(c, out, rows)
+}
+
+// addAppeals sets the appeal state of the viewer's own rejected comments.
+func (g *Handlers) addAppeals(c *edge.Call, out []api.EmbedRow, rows []domain.TreeRow) error {
+	var appeals *domain.TicketPage
+	for i := range rows {
+		m := &rows[i].Comment
+		if m.Status != domain.Rejected || m.Author.ID != c.Viewer().ID {
+			continue
+		}
+		if appeals == nil {
+			found, err := g.Services.Query.Tickets(c.Context(),
+				domain.TicketFilter{Opener: c.Who.User, Kind: domain.TicketAppeal}, domain.Page{Limit: domain.MaxLimit})
+			if appeals = &found; err != nil {
+				return domain.Wrap("embed.addAppeals", err)
+			}
+		}
+		n := slices.IndexFunc(appeals.Tickets, func(t domain.Ticket) bool { return t.Subject == m.ID && t.Rev == m.Rev })
+		switch {
+		case m.AppealDenied() || n >= 0 && appeals.Tickets[n].State == domain.TicketClosed:
+			out[i].Appeal = "closed"
+		case n >= 0:
+			out[i].Appeal = "open"
+		default:
+			out[i].Appeal = "available"
+		}
+	}
+	return nil
+}
+
+// addStrings adds the translated texts, unless the request has ?strings=0.
+func (g *Handlers) addStrings(c *edge.Call, out *api.EmbedThread, language *translation.Language) error {
+	if wanted, err := c.Query("strings"); err != nil || wanted == "0" {
+		return err
+	}
+	out.Strings = widget.Strings(language)
+	for _, reason := range g.Site().Choices() {
+		out.ReportReasons = append(out.ReportReasons, language.Say(reason))
+	}
+	return nil
+}

@@ -1,0 +1,575 @@
+paths:
+  /api/embed/thread:
+    get:
+      operationId: getEmbedThread
+      tags: [Embedding]
+      summary: Get a page's comments
+      description: |
+        Returns everything that a widget needs to show the comments on a page of another site. Rows and cursors work as
+        in `GET /api/feed/{post}/tree`. A page without comments has no `thread`, and this request never creates one.
+
+        Requests from a browser are refused with the code `other_origin` unless the space allows their origin.
+      security: [{}, {bearer: []}, {session: []}]
+      x-key-scope: read
+      parameters: &threadParameters
+        - {$ref: '#/components/parameters/InSpace'}
+        - {$ref: '#/components/parameters/PageUrl'}
+        - {$ref: '#/components/parameters/CanonicalUrl'}
+        - {$ref: '#/components/parameters/PageKey'}
+        - {$ref: '#/components/parameters/EmbedLanguage'}
+        - {$ref: '#/components/parameters/Limit'}
+        - {$ref: '#/components/parameters/Cursor'}
+        - {$ref: '#/components/parameters/Sort'}
+        - name: comment
+          in: query
+          description: Return the page or branch that shows this comment.
+          schema: {$ref: '#/components/schemas/Id'}
+        - name: branch
+          in: query
+          description: Return only this comment and its replies.
+          schema: {$ref: '#/components/schemas/Id'}
+        - name: strings
+          in: query
+          description: With `0`, the response omits `strings` and `reportReasons`.
+          schema: {type: string, enum: ['0', '1']}
+        - {$ref: '#/components/parameters/IfNoneMatch'}
+        - {$ref: '#/components/parameters/Position'}
+        - {$ref: '#/components/parameters/AllowStale'}
+      responses:
+        '200': &threadResponse
+          description: The comments.
+          headers:
+            X-Request-Id: {$ref: '#/components/headers/RequestId'}
+            Stale: {$ref: '#/components/headers/Stale'}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/EmbedThread'}
+              example:
+                thread: {id: 0dgg38g8939c1s1xcqn6f6bfc4, commentCount: 1,
+                  url: 'https://forum.example.org/posts/0dgg38g8939c1s1xcqn6f6bfc4'}
+                rows:
+                  - depth: 0
+                    html: <p>Nice post!</p>
+                    comment: {id: 03a038g896yj1jkb91b97w84tg, postId: 0dgg38g8939c1s1xcqn6f6bfc4, text: Nice post!, status: approved,
+                      author: {id: 06p038g88zm60p8em2bqvgmsng, name: Bob}, createdAt: '2026-01-05T10:00:00Z', version: 2}
+                sort: oldest
+                siteName: Example
+                language: en
+        '304': {$ref: '#/components/responses/NotModified'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '429': {$ref: '#/components/responses/RateLimited'}
+        '500': {$ref: '#/components/responses/InternalError'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Protocol'}
+    post:
+      operationId: getEmbedThreadWithToken
+      tags: [Embedding]
+      summary: Get a page's comments without a preflight
+      description: |
+        The same as `GET`, with the access token in a form body. Browsers send this request without a CORS preflight.
+      security: [{}, {bearer: []}, {session: [], csrf: []}]
+      x-key-scope: read
+      x-body-limit: 262144
+      parameters: *threadParameters
+      requestBody:
+        content:
+          application/x-www-form-urlencoded:
+            schema:
+              type: object
+              properties:
+                access_token: {type: string, description: The access token.}
+            example: access_token=
+      responses:
+        '200': *threadResponse
+        '304': {$ref: '#/components/responses/NotModified'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/UnsupportedMedia'}
+        '429': {$ref: '#/components/responses/RateLimited'}
+        '500': {$ref: '#/components/responses/InternalError'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Protocol'}
+  /api/embed/comments:
+    post:
+      operationId: createEmbedComment
+      tags: [Embedding]
+      summary: Comment on a page
+      description: |
+        Creates a comment like `POST /api/posts/{post}/comments`. The first comment on a page also creates its thread,
+        and needs a URL on one of the space's sites. The thread gets the `title` only if the space's rules allow it.
+      security: [{bearer: []}, {session: [], csrf: []}]
+      x-key-scope: write
+      x-body-limit: 262144
+      parameters:
+        - {$ref: '#/components/parameters/InSpace'}
+        - {$ref: '#/components/parameters/IdempotencyKey'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/NewEmbedComment'}
+            example: {url: 'https://blog.example/hello', title: Hello, text: Nice post!}
+      responses:
+        '201':
+          description: The created comment.
+          headers:
+            X-Request-Id: {$ref: '#/components/headers/RequestId'}
+            Position: {$ref: '#/components/headers/Position'}
+            Location: {$ref: '#/components/headers/Location'}
+            ETag: {$ref: '#/components/headers/ETag'}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Comment'}
+              example: {id: 03a038g896yj1jkb91b97w84tg, postId: 0dgg38g8939c1s1xcqn6f6bfc4, text: Nice post!, status: pending,
+                author: {id: 06p038g88zm60p8em2bqvgmsng, name: Bob}, createdAt: '2026-01-05T10:00:00Z', version: 1}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/UnsupportedMedia'}
+        '422': {$ref: '#/components/responses/KeyReused'}
+        '429': {$ref: '#/components/responses/RateLimited'}
+        '500': {$ref: '#/components/responses/InternalError'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Protocol'}
+  /api/embed/counts:
+    get:
+      operationId: getEmbedCounts
+      tags: [Embedding]
+      summary: Count the comments on pages
+      description: |
+        Returns the number of published comments on up to 100 pages, and 0 for a page without a thread. The response
+        can be cached for one minute.
+      security: [{}, {bearer: []}, {session: []}]
+      x-key-scope: read
+      parameters:
+        - {$ref: '#/components/parameters/InSpace'}
+        - name: url
+          in: query
+          description: The URL of a page. Repeat it for each page.
+          schema: {type: array, maxItems: 100, items: {type: string}}
+          example: 'https://blog.example/hello'
+        - name: key
+          in: query
+          description: The key of a page. With `url`, give one for each URL. It may be empty.
+          schema: {type: array, maxItems: 100, items: {type: string}}
+        - {$ref: '#/components/parameters/IfNoneMatch'}
+        - {$ref: '#/components/parameters/AllowStale'}
+      responses:
+        '200':
+          description: The counts.
+          headers:
+            X-Request-Id: {$ref: '#/components/headers/RequestId'}
+            Stale: {$ref: '#/components/headers/Stale'}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/EmbedCounts'}
+              example: {counts: [3, 0]}
+        '304': {$ref: '#/components/responses/NotModified'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '429': {$ref: '#/components/responses/RateLimited'}
+        '500': {$ref: '#/components/responses/InternalError'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Protocol'}
+  /api/embed/fragment:
+    get:
+      operationId: getEmbedFragment
+      tags: [Embedding]
+      summary: Get a page's comments as HTML
+      description: |
+        Returns the first 100 top-level comments and their replies as an HTML fragment without scripts, styles or IDs,
+        followed by a link to the thread. It contains only published comments, whoever requests it.
+      security: [{}, {bearer: []}, {session: []}]
+      x-key-scope: read
+      parameters:
+        - {$ref: '#/components/parameters/InSpace'}
+        - {$ref: '#/components/parameters/PageUrl'}
+        - {$ref: '#/components/parameters/CanonicalUrl'}
+        - {$ref: '#/components/parameters/PageKey'}
+        - {$ref: '#/components/parameters/EmbedLanguage'}
+        - {$ref: '#/components/parameters/IfNoneMatch'}
+        - {$ref: '#/components/parameters/AllowStale'}
+      responses:
+        '200':
+          description: The fragment.
+          headers:
+            Stale: {$ref: '#/components/headers/Stale'}
+            X-Robots-Tag: {description: Always `noindex`., schema: {type: string}}
+            X-Request-Id: {$ref: '#/components/headers/RequestId'}
+          content:
+            text/html:
+              schema: {type: string}
+              example: <section class="ticketing-fragment">…</section>
+        '304': {$ref: '#/components/responses/NotModified'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '429': {$ref: '#/components/responses/RateLimited'}
+        '500': {$ref: '#/components/responses/InternalError'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Protocol'}
+  /api/embed/settings:
+    get:
+      operationId: getEmbedSettings
+      tags: [Embedding]
+      summary: Get the embed settings
+      description: |
+        Returns the sites that may embed a space's threads, and whether guests may comment.
+      security: [{bearer: [operator]}, {session: [operator]}]
+      parameters:
+        - {$ref: '#/components/parameters/InSpace'}
+        - {$ref: '#/components/parameters/AllowStale'}
+      responses:
+        '200':
+          description: The settings.
+          headers:
+            X-Request-Id: {$ref: '#/components/headers/RequestId'}
+            Stale: {$ref: '#/components/headers/Stale'}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/EmbedSettings'}
+              example: {origins: ['https://blog.example'], guests: held}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '429': {$ref: '#/components/responses/RateLimited'}
+        '500': {$ref: '#/components/responses/InternalError'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Protocol'}
+    put:
+      operationId: setEmbedSettings
+      tags: [Embedding]
+      summary: Replace the embed settings
+      description: |
+        Replaces the settings. Each origin may be any URL on the site. Requires cluster format 6.
+      security: [{bearer: [operator]}, {session: [operator], csrf: []}]
+      x-body-limit: 262144
+      x-recent-password: true
+      parameters:
+        - {$ref: '#/components/parameters/InSpace'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/EmbedSettings'}
+            example: {origins: ['https://blog.example'], guests: held}
+      responses:
+        '200':
+          description: The settings, with normalized origins.
+          headers:
+            X-Request-Id: {$ref: '#/components/headers/RequestId'}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/EmbedSettings'}
+              example: {origins: ['https://blog.example'], guests: held}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/UnsupportedMedia'}
+        '429': {$ref: '#/components/responses/RateLimited'}
+        '500': {$ref: '#/components/responses/InternalError'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Protocol'}
+  /api/embed/attach:
+    post:
+      operationId: attachImportedThreads
+      tags: [Embedding]
+      summary: Attach imported threads to their pages
+      description: |
+        Links each imported thread that has no page to the URL in the last line of its body, if that is on one of the
+        space's sites. Only imports made before cluster format 6 need this.
+      security: [{bearer: [operator]}, {session: [operator], csrf: []}]
+      x-body-limit: 262144
+      parameters:
+        - {$ref: '#/components/parameters/InSpace'}
+      responses:
+        '200':
+          description: The result.
+          headers:
+            X-Request-Id: {$ref: '#/components/headers/RequestId'}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/AttachedThreads'}
+              example: {attached: 42}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '429': {$ref: '#/components/responses/RateLimited'}
+        '500': {$ref: '#/components/responses/InternalError'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Protocol'}
+  /api/posts/{post}/pages:
+    parameters: [{$ref: '#/components/parameters/PostId'}]
+    get:
+      operationId: listThreadPages
+      tags: [Embedding]
+      summary: List the pages of a thread
+      description: |
+        Returns the pages that show the thread, and its merges.
+      security: [{bearer: [moderator]}, {session: [moderator]}]
+      x-key-scope: moderate
+      parameters:
+        - {$ref: '#/components/parameters/Position'}
+        - {$ref: '#/components/parameters/AllowStale'}
+      responses:
+        '200':
+          description: The pages and merges of the thread.
+          headers:
+            X-Request-Id: {$ref: '#/components/headers/RequestId'}
+            Stale: {$ref: '#/components/headers/Stale'}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/ThreadPages'}
+              example: {pages: [], merged: []}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '429': {$ref: '#/components/responses/RateLimited'}
+        '500': {$ref: '#/components/responses/InternalError'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Protocol'}
+    post:
+      operationId: linkPage
+      tags: [Embedding]
+      summary: Link a page to a thread
+      description: |
+        Makes a page show the thread, by its key, its URL or both. If the page has another thread, that thread is merged
+        into this one.
+      security: [{bearer: [moderator]}, {session: [moderator], csrf: []}]
+      x-key-scope: moderate
+      x-body-limit: 262144
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/EmbedPage'}
+            example: {url: 'https://blog.example/moved'}
+      responses: &withBody
+        '200': {$ref: '#/components/responses/ThreadPages'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/UnsupportedMedia'}
+        '429': {$ref: '#/components/responses/RateLimited'}
+        '500': {$ref: '#/components/responses/InternalError'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Protocol'}
+  /api/posts/{post}/pages/{id}:
+    parameters:
+      - {$ref: '#/components/parameters/PostId'}
+      - name: id
+        in: path
+        required: true
+        description: The ID of the page.
+        schema: {$ref: '#/components/schemas/Id'}
+        example: 01pg38g89akr0bxrqy8xe8qwdm
+    delete:
+      operationId: unlinkPage
+      tags: [Embedding]
+      summary: Unlink a page from a thread
+      description: |
+        Makes a page stop showing the thread. The page's next comment starts a new thread.
+      security: [{bearer: [moderator]}, {session: [moderator], csrf: []}]
+      x-key-scope: moderate
+      x-body-limit: 262144
+      responses: &withoutBody
+        '200': {$ref: '#/components/responses/ThreadPages'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '429': {$ref: '#/components/responses/RateLimited'}
+        '500': {$ref: '#/components/responses/InternalError'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Protocol'}
+  /api/posts/{post}/merge:
+    parameters: [{$ref: '#/components/parameters/PostId'}]
+    put:
+      operationId: mergeThread
+      tags: [Embedding]
+      summary: Merge a thread into another
+      description: |
+        Shows this thread's comments in the comment tree of another published thread of the same space. The comments
+        keep their `id` and `postId`. This thread leaves the lists, and its page redirects to the other thread.
+      security: [{bearer: [moderator]}, {session: [moderator], csrf: []}]
+      x-key-scope: moderate
+      x-body-limit: 262144
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/ThreadMerge'}
+            example: {into: 02b038g896yj1jkb91b97w84tg}
+      responses: *withBody
+    delete:
+      operationId: unmergeThread
+      tags: [Embedding]
+      summary: Undo a merge
+      description: |
+        Makes the thread separate again. Replies stay with the comments that they reply to.
+      security: [{bearer: [moderator]}, {session: [moderator], csrf: []}]
+      x-key-scope: moderate
+      x-body-limit: 262144
+      responses: *withoutBody
+components:
+  parameters:
+    PageUrl:
+      name: url
+      in: query
+      description: The URL of the page. Required without `key` and `canonical`.
+      schema: {type: string}
+      example: 'https://blog.example/hello'
+    CanonicalUrl:
+      name: canonical
+      in: query
+      description: The page's canonical URL. It replaces `url` if it is on one of the space's sites.
+      schema: {type: string}
+    PageKey:
+      name: key
+      in: query
+      description: The site's own identifier for the page. It takes precedence over the URLs.
+      schema: {type: string, maxLength: 500}
+    EmbedLanguage:
+      name: lang
+      in: query
+      description: A language tag. Without it, or if the language is not available, `Accept-Language` decides.
+      schema: {type: string}
+  responses:
+    ThreadPages:
+      description: The pages and merges of the thread.
+      headers:
+        Position: {$ref: '#/components/headers/Position'}
+        X-Request-Id: {$ref: '#/components/headers/RequestId'}
+      content:
+        application/json:
+          schema: {$ref: '#/components/schemas/ThreadPages'}
+          example: {pages: [{id: 01pg38g89akr0bxrqy8xe8qwdm, url: 'https://blog.example/hello'}], merged: []}
+  schemas:
+    GuestPolicy:
+      type: string
+      enum: [held, allowed]
+      description: Whether guests' comments are held for review or left to the rules. Omitted if guests cannot comment.
+    EmbedSettings:
+      type: object
+      properties:
+        origins: {type: [array, 'null'], maxItems: 20, items: {type: string}, description: The allowed origins.}
+        guests: {$ref: '#/components/schemas/GuestPolicy'}
+    EmbedPage:
+      type: object
+      properties:
+        url: {type: string, description: 'The URL of the page.'}
+        canonical: {type: string, description: 'The page''s canonical URL.'}
+        key: {type: string, description: 'The site''s own identifier for the page.'}
+    NewEmbedComment:
+      type: object
+      required: [text]
+      properties:
+        url: {type: string, description: 'The URL of the page.'}
+        canonical: {type: string, description: 'The page''s canonical URL.'}
+        key: {type: string, description: 'The site''s own identifier for the page.'}
+        title: {type: string, description: 'The title of the page, for a new thread.'}
+        text: {type: string, description: 'The comment.'}
+        parentId: {$ref: '#/components/schemas/OptionalId'}
+        locale: {type: string, description: 'The author''s language tag.'}
+        format: {$ref: '#/components/schemas/TextFormat'}
+    EmbedThread:
+      type: object
+      required: [rows, sort, siteName, language]
+      properties:
+        thread: {$ref: '#/components/schemas/EmbedThreadInfo'}
+        rows: {type: array, items: {$ref: '#/components/schemas/EmbedRow'}}
+        sort: {type: string, enum: [oldest, newest, top]}
+        branchId: {$ref: '#/components/schemas/Id'}
+        previous: {$ref: '#/components/schemas/Cursor'}
+        next: {$ref: '#/components/schemas/Cursor'}
+        closed: {type: string, description: 'Why members cannot comment. Omitted if they can.'}
+        viewer: {$ref: '#/components/schemas/EmbedViewer'}
+        siteName: {type: string, description: 'The name of this server.'}
+        guests: {$ref: '#/components/schemas/GuestPolicy'}
+        palette: {$ref: '#/components/schemas/Palette'}
+        language: {type: string, description: 'The language of the texts.'}
+        strings: {type: object, additionalProperties: {type: string}, description: The widget's texts by name.}
+        reportReasons: {type: array, items: {type: string}, description: Suggested reasons for a report.}
+    EmbedThreadInfo:
+      type: object
+      required: [id, url, commentCount]
+      properties:
+        id: {$ref: '#/components/schemas/Id'}
+        url: {type: string, description: 'The thread on this server.'}
+        commentCount: {type: integer, description: 'The number of published comments.'}
+        locked: {type: boolean, description: 'Only moderators can comment.'}
+    EmbedViewer:
+      type: object
+      required: [author, avatar]
+      properties:
+        author: {$ref: '#/components/schemas/Author'}
+        avatar: {type: string, description: 'The URL of the user''s avatar.'}
+        suspended: {type: boolean, description: 'The user cannot comment.'}
+    EmbedRow:
+      type: object
+      description: A row has exactly one of `comment`, `placeholder` and `more`.
+      required: [depth]
+      properties:
+        depth: {type: integer, description: 'The nesting level on this page.'}
+        comment: {$ref: '#/components/schemas/Comment'}
+        placeholder: {$ref: '#/components/schemas/GoneComment'}
+        more: {$ref: '#/components/schemas/MoreReplies'}
+        replyCount: {type: integer, description: 'The number of direct and indirect replies.'}
+        unread: {type: boolean, description: 'The comment is new to you.'}
+        html: {type: string, description: 'The sanitized text, with absolute links.'}
+        avatar: {type: string, description: 'The URL of the author''s avatar.'}
+        muted: {type: boolean, description: 'You have muted the author.'}
+        appeal: {type: string, enum: [available, open, closed], description: Set on your own rejected comments.}
+    EmbedCounts:
+      type: object
+      required: [counts]
+      properties:
+        counts: {type: array, items: {type: integer}, description: In the order of the request.}
+    PageLink:
+      type: object
+      required: [id]
+      properties:
+        id: {$ref: '#/components/schemas/Id'}
+        key: {type: string, description: 'The page''s key. Without it, the URL identifies the page.'}
+        url: {type: string, description: 'Where readers find the page.'}
+    ThreadPages:
+      type: object
+      required: [pages, merged]
+      properties:
+        pages: {type: array, items: {$ref: '#/components/schemas/PageLink'}}
+        merged: {type: array, items: {$ref: '#/components/schemas/Id'}}
+        mergedInto: {$ref: '#/components/schemas/Id'}
+    ThreadMerge:
+      type: object
+      required: [into]
+      properties:
+        into: {$ref: '#/components/schemas/Id'}
+    AttachedThreads:
+      type: object
+      required: [attached]
+      properties:
+        attached: {type: integer, description: 'The number of pages that got a thread.'}

@@ -1,0 +1,45 @@
+package web
+
+import (
+	"cmp"
+	"context"
+	"io"
+	"strings"
+
+	"ticketing/domain"
+	"ticketing/internal/pageurl"
+)
+
+// ExecuteIn renders a template that is not a whole page, in the language with the given tag.
+func (g *Web) ExecuteIn(w io.Writer, tag, name string, data any) error {
+	return g.execute(w, cmp.Or(g.editions.tagged(tag), g.usual), name, data)
+}
+
+// HostPageURL returns the link to a comment on the page that embeds its thread. It returns "" if there is no such page
+// on one of the space's sites, or if the page's fragment is the route of a single-page app.
+func (g *Web) HostPageURL(ctx context.Context, m *domain.Comment) string {
+	if g.Services.Pages == nil {
+		return ""
+	}
+	for _, thread := range []domain.ID{g.Services.Pages.MergedInto(m.Post), m.Post} {
+		links, _ := g.Services.Pages.PageLinksTo(ctx, thread) // the link to this server is a good fallback
+		for _, link := range links {
+			page, err := pageurl.Parse(link.URL)
+			if err != nil || strings.Contains(page.Target, "#") {
+				continue
+			}
+			if page, allowed := page.On(g.embedOrigins(ctx, m.Space)); allowed {
+				return page.URL() + "#ticketing-comment-" + m.ID.String()
+			}
+		}
+	}
+	return ""
+}
+
+func (g *Web) embedOrigins(ctx context.Context, slug string) []string {
+	if slug == domain.FirstSpace {
+		return g.EmbedSettings(nil).Origins
+	}
+	space, _ := g.Services.Spaces.Space(ctx, slug)
+	return space.Embed.Origins
+}
