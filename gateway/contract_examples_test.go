@@ -134,6 +134,13 @@ func (w *world) as(op *openapi.Operation) *client {
 		}
 		w.enter(sign()).want(200)
 		w.real = strings.NewReplacer(exampleAssertion, sign())
+	case "createWidgetToken":
+		_, err := w.g.edge.Services.Site.ChangeSite(w.t.Context(), domain.ChangeSite{Meta: testMeta(w.clock.now()),
+			By: domain.Principal{Roles: domain.RoleOperator}, IfMatch: domain.AnyMatch,
+			Embed: &domain.EmbedSettings{Origins: []string{"https://blog.example"}, Guests: domain.GuestsHeld}})
+		if err != nil {
+			w.t.Fatal(err)
+		}
 	case "endApp":
 		id, _ := domain.ParseID(exampleTested)
 		w.m.programs.apps = append(w.m.programs.apps, domain.App{ID: id})
@@ -201,6 +208,8 @@ func (w *world) target(op *openapi.Operation) (string, []string) {
 			path = strings.Replace(path, "{"+p.Name+"}", p.Example.Value, 1)
 		case p.In == "query" && p.Example.Value != "":
 			query.Set(p.Name, p.Example.Value)
+		case p.Name == "Origin":
+			headers = append(headers, p.Name, p.Example.Value)
 		case p.Name == "If-Match":
 			headers = append(headers, p.Name, "*")
 		case p.Name == "Idempotency-Key":

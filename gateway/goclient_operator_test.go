@@ -322,7 +322,7 @@ func (w *world) usePrograms(p *goProgram) {
 	if apps, err := p.Apps(p.ctx); err != nil || len(apps) != 1 || apps[0].Secret != "" {
 		p.t.Errorf("%+v, %v", apps, err)
 	}
-	p.ok(visitor.SignOutOfWidgets(p.ctx, w.assert(jwt.SigningMethodHS256, []byte(app.Secret),
+	p.ok(p.SignOutOfWidgets(p.ctx, w.assert(jwt.SigningMethodHS256, []byte(app.Secret),
 		jwt.MapClaims{"iss": app.ID, "aud": "http://" + w.addr + "/embed", "iat": w.clock.now().Unix()})))
 	p.ok(p.RemoveAppUser(p.ctx, w.assert(jwt.SigningMethodHS256, []byte(app.Secret), said)))
 	p.ok(p.EndApp(p.ctx, app.ID))

@@ -35,7 +35,10 @@ func (s *service) startSession(tx *shard.Tx, c *domain.StartSession) (domain.Use
 		return domain.UserSession{}, err
 	}
 	program := len(c.Refresh) > 0
-	same := slices.DeleteFunc(s.sessions(tx, c.User), func(o session) bool { return (o.Refreshes > 0) != program })
+	// Restricted sessions are a kind of their own, so that an embedding site cannot push out the user's others.
+	same := slices.DeleteFunc(s.sessions(tx, c.User), func(o session) bool {
+		return (o.Refreshes > 0) != program || o.Scope.IsZero() != c.Scope.IsZero()
+	})
 	if len(same) >= domain.MaxSessions {
 		s.end(tx, slices.MinFunc(same, func(a, b session) int {
 			if mine := a.Agent == c.Agent; mine != (b.Agent == c.Agent) {

@@ -4,15 +4,16 @@ import (
 	"crypto/rand"
 	"errors"
 	"log/slog"
+	"slices"
 	"strings"
+	"unicode"
+	"unicode/utf8"
 
 	"ticketing/api"
 	"ticketing/domain"
 	"ticketing/gateway/edge"
+	"ticketing/internal/text/words"
 )
-
-// namesakePages bounds the search for a member with a guest's name. Only very short names match more accounts.
-const namesakePages = 10
 
 // admitGuest creates an account that has only a name, and its one session. The account lets the guest see, edit and
 // appeal their comments, and lets moderators suspend the guest.
@@ -67,7 +68,6 @@ func (g *Handlers) checkGuestName(c *edge.Call, id domain.ID, name string) error
 // isMembersName reports whether a name is a handle, or looks like a member's display name. Guests and imported authors
 // do not count, so that they can return under the same name.
 func (g *Handlers) isMembersName(c *edge.Call, name string) (bool, error) {
-	var names []string
 	if g.HasProfiles() && domain.CheckHandle(name) == nil {
 		u, err := g.Services.Profiles.UserByHandle(c.Context(), name)
 		if err == nil && isMember(&u) {
@@ -76,9 +76,10 @@ func (g *Handlers) isMembersName(c *edge.Call, name string) (bool, error) {
 			return false, err
 		}
 	}
-	page := domain.Page{Limit: domain.MaxLimit}
-	for range namesakePages {
-		found, err := g.Services.Query.People(c.Context(), domain.PeopleFilter{Text: name}, page)
+	var names []string
+	for _, term := range searchTerms(name) {
+		found, err := g.Services.Query.People(c.Context(), domain.PeopleFilter{Text: term},
+			domain.Page{Limit: domain.MaxLimit})
 		if err != nil {
 			return false, err
 		}
@@ -87,11 +88,23 @@ func (g *Handlers) isMembersName(c *edge.Call, name string) (bool, error) {
 				names = append(names, u.Name)
 			}
 		}
-		if page.After = found.Next; page.After == "" {
-			break
-		}
 	}
 	return isOne(name, names), nil
+}
+
+// searchTerms finds candidates for a look-alike comparison, which the index of names does not offer: the name itself,
+// its spelling in Latin look-alikes, and the first words of that spelling.
+func searchTerms(name string) []string {
+	var latin strings.Builder
+	for _, r := range name {
+		if r < utf8.RuneSelf {
+			latin.WriteRune(r)
+		} else {
+			latin.WriteString(words.Skeleton(string(r)))
+		}
+	}
+	parts := strings.FieldsFunc(latin.String(), func(r rune) bool { return !unicode.IsLetter(r) })
+	return slices.Compact(append([]string{name, latin.String()}, parts[:min(len(parts), 3)]...))
 }
 
 func isMember(u *domain.User) bool { return !u.Guest && !strings.HasSuffix(u.Email, "@import.invalid") }

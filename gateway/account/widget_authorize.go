@@ -117,7 +117,7 @@ func (g *Handlers) AuthorizePage(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	if err := g.Render(c, http.StatusOK, "authorize.html", web.View{Title: "Sign in to comment", Data: a}); err != nil {
+	if err := g.Render(c, http.StatusOK, "authorize.html", web.View{Title: "Confirm sign-in", Data: a}); err != nil {
 		return err
 	}
 	// Browsers apply form-action to the redirect that follows the form.

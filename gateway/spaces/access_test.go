@@ -66,6 +66,10 @@ func newStage(t *testing.T) *stage {
 		{name: "key", keys: with},
 		{name: "server-op", person: person{Client: s.Operator}},
 	}
+	s.person("wim", "operator", "chess", "golf")
+	s.callers = append(s.callers,
+		caller{name: "golf-widget", outside: true, person: person{Client: s.as(s.widgetToken("wim", "golf"), "")}},
+		caller{name: "op-widget", person: person{Client: s.as(s.widgetToken("wim", "chess"), "")}})
 	must(s.Operator.ChangeSpace(s.ctx, "chess", domain.SpaceChange{Name: new(secret)}))
 	s.ownRule("chess", "blocklist", `{"match":[{"words":["`+secret+`ed"]}]}`)
 	post := s.post(s.author, "chess", "About "+secret)
@@ -101,6 +105,7 @@ var variables = regexp.MustCompile(`\{[a-z]+\}`)
 
 // bodies are for requests whose handlers look at the space only when they have one.
 var bodies = map[string]string{"POST /api/tickets": `{"kind":"support","text":"Help?"}`,
+	"PUT /api/embed/settings":      `{"origins":["https://chess.example"]}`, // so that op-widget's token stays valid
 	"POST /api/tickets/{id}/notes": `{"text":"So?"}`, "POST /api/tickets/{id}/appeal": `{"text":"So?"}`}
 
 // try returns how a caller is refused, or "in".

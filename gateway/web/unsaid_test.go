@@ -11,6 +11,8 @@ var forPrograms = []string{
 	"actors/moderation/revisions.go", "actors/moderation/model_endpoints.go", "actors/moderation/model_queue.go",
 	"actors/moderation/replay.go", "actors/query/watch.go", "actors/tickets/rule.go",
 	"gateway/account/sso_assertion.go", "gateway/account/authors.go", "gateway/account/jwks.go",
+	"gateway/account/widget_token.go", "gateway/edge/embed_origins.go", "gateway/edge/scoped_tokens.go",
+	"actors/users/scoped_session.go",
 	"gateway/account/claims.go", "gateway/account/oauth.go",
 	"gateway/account/outbox.go", "gateway/account/refresh.go", "gateway/account/sessions.go",
 	"gateway/content/import.go", "gateway/content/import_row.go", "gateway/content/import_stored.go", "gateway/content/sample_data.go",
@@ -24,6 +26,7 @@ var forPrograms = []string{
 // unsaid are sentences for programs in files that have others for people.
 var unsaid = []string{
 	"A support ticket must not have a subject.",
+	"This access token is restricted to a different space.",
 	"The ticket kind must be report, appeal or support.",
 	"A ticket of kind %s cannot be closed with the outcome %q.",
 	"A text is not remembered: the rule's memory in this slot is full.",

@@ -35,6 +35,8 @@ func tour(w *world) []visitor {
 			{"notification-settings", "/account/notifications"}, {"bad-unsubscribe", "/unsubscribe?token=x"},
 			{"notices", "/dashboard/notices"}, {"account", "/account"},
 			{"profile", "/u/mira"},
+			{"widget-sign-in", "/embed/signin?return=https://blog.example/&challenge=" + strings.Repeat("A", 43)},
+			{"widget-confirmation", "/embed/authorize"},
 			{"tickets", "/tickets"}, {"ticket", "/tickets/" + w.help}, {"ask", "/ask"},
 			{"report-person", "/people/" + w.person + "/report"}, {"report", "/report?post=" + w.post},
 			{"appeal", "/appeal?post=" + w.spam}, {"forbidden", "/queue"}}},
@@ -243,6 +245,7 @@ func furnishSite(t *testing.T, s *server, w *world) {
 		"author": map[string]string{"id": "kim"}, "text": "Subscribe to my channel, earn money: videos.example/1"})
 	w.appeal = strings.TrimPrefix(rejected.str("appeal"), s.url)
 	w.raid = stageRaid(t, op, "my-game")
+	op.must(t, 200, "PUT", "/api/embed/settings", map[string]any{"origins": []string{"https://blog.example"}})
 }
 
 // signUpAs makes an account with a name as people write it.
