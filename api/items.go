@@ -138,6 +138,8 @@ type Row struct {
 	Locale    string    `json:"locale,omitempty"`
 	CreatedAt time.Time `json:"createdAt,omitzero"`
 
+	// PageKey is the key by which a post's page asks for its thread, such as a Disqus identifier.
+	PageKey string `json:"pageKey,omitempty"`
 	// Guest marks a user whose name and email were never verified. A guest does not get an account with another name.
 	Guest bool `json:"guest,omitzero"`
 	// OffsetMs is added to a comment's time, or to its post's if it has none, to order comments with equal times.

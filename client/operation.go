@@ -1,7 +1,6 @@
 package client
 
 import (
-	"bytes"
 	"context"
 	"encoding/json"
 	"fmt"
@@ -57,27 +56,4 @@ func (c *Client) Description(ctx context.Context) (json.RawMessage, error) {
 	var out json.RawMessage
 	_, err := c.get(ctx, "/openapi.json", nil, &out)
 	return out, err
-}
-
-// Import sends rows and returns an answer for each, in their order. The same rows again change nothing.
-func (c *Client) Import(ctx context.Context, rows []Row) ([]RowResult, error) {
-	var body bytes.Buffer
-	e := json.NewEncoder(&body)
-	e.SetEscapeHTML(false)
-	for i := range rows {
-		if err := e.Encode(&rows[i]); err != nil {
-			return nil, err
-		}
-	}
-	var out struct {
-		Items []RowResult `json:"items"`
-	}
-	r := request{method: http.MethodPost, path: "/api/import", media: "application/x-ndjson", body: body.Bytes(), repeatable: true}
-	if _, err := c.call(ctx, r, &out); err != nil {
-		return nil, err
-	}
-	if len(out.Items) != len(rows) {
-		return nil, fmt.Errorf("the server returned results for %d of %d rows", len(out.Items), len(rows))
-	}
-	return out.Items, nil
 }

@@ -76,6 +76,8 @@ type CreateComment struct {
 	Format   TextFormat `cbor:"13,keyasint,omitempty"`
 	// Email describes the author's address, from Format6 on.
 	Email AuthorEmail `cbor:"19,keyasint,omitzero"`
+	// ImportID is the [Import] that creates the comment, from Format6 on. It may be zero.
+	ImportID ID `cbor:"54,keyasint,omitzero"`
 	// AutoLockAt is when the thread locks by age, or zero if it does not. See [Post.AutoLockAt].
 	AutoLockAt time.Time `cbor:"25,keyasint,omitzero"`
 	// Mentions are the accounts that the text mentions, from Format6 on.

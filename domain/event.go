@@ -217,6 +217,8 @@ type (
 		Rev   uint32 `cbor:"4,keyasint,omitempty"`
 		Post  ID     `cbor:"9,keyasint,omitzero"`
 		Space string `cbor:"10,keyasint,omitempty"`
+		// ImportUndone says that the item was deleted by undoing its import.
+		ImportUndone bool `cbor:"45,keyasint,omitempty"`
 	}
 	// TicketOpened says that a case waits for a human.
 	TicketOpened struct {

@@ -93,6 +93,8 @@ type Content struct {
 	Format TextFormat `cbor:"19,keyasint,omitempty"`
 	// Space is the slug of the one that the item stands in, for good. A comment's is its post's.
 	Space string `cbor:"20,keyasint,omitempty"`
+	// ImportUndone marks an item that was deleted by undoing its import, so that a later import may create it again.
+	ImportUndone bool `cbor:"55,keyasint,omitempty"`
 	// Likes is the number of likes. The read model fills it in; it is zero in the posts and comments services' replies.
 	Likes uint32 `cbor:"26,keyasint,omitempty"`
 	// Liked reports whether the viewer likes the item. The gateway fills it in for threads and single items.
@@ -304,6 +306,8 @@ type CreatePost struct {
 	Email AuthorEmail `cbor:"18,keyasint,omitzero"`
 	// Mentions are the accounts that the text mentions, from Format6 on.
 	Mentions *Mentions `cbor:"33,keyasint,omitempty"`
+	// ImportID is the [Import] that creates the post, from Format6 on. It may be zero.
+	ImportID ID `cbor:"53,keyasint,omitzero"`
 	// Embedded needs Format6. See [Post].
 	Embedded bool `cbor:"36,keyasint,omitempty"`
 }

@@ -209,6 +209,8 @@ type SignUp struct {
 	// Discreet makes a taken e-mail cost what a free one costs, a committed write, and answers it with the zero User instead of Conflict:
 	// not even the time tells them apart.
 	Discreet bool `cbor:"9,keyasint,omitempty"`
+	// ImportID is the [Import] that creates the account, from Format6 on. It may be zero.
+	ImportID ID `cbor:"44,keyasint,omitzero"`
 	// Handle is the handle that the user has chosen, from [Format6] on. If it is empty, one is derived from Name.
 	Handle string `cbor:"10,keyasint,omitempty"`
 	// Language is the language of the account's notification emails, a BCP 47 tag. Empty means the site's.

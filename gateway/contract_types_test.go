@@ -62,6 +62,8 @@ var describedTypes = map[string]any{
 	"FollowState": api.FollowState{}, "MentionSuggestions": api.MentionSuggestions{},
 
 	"RuleMatch": domain.RuleMatch{}, "Recall": domain.Recall{}, "RecallFilter": domain.RecallFilter{},
+	"Import": domain.Import{}, "ImportCounts": domain.ImportCounts{}, "ImportUndoPlan": domain.ImportUndoPlan{},
+	"NewImport":    api.NewImport{},
 	"RecallCounts": domain.RecallCounts{}, "RecallPreview": domain.RecallPreview{}, "RecallSample": domain.RecallSample{},
 	"RecallCandidate": domain.RecallCandidate{}, "RecallCandidates": domain.RecallCandidates{},
 

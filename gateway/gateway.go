@@ -26,6 +26,7 @@ import (
 	"ticketing/gateway/edge"
 	"ticketing/gateway/editor"
 	"ticketing/gateway/embed"
+	"ticketing/gateway/imports"
 	"ticketing/gateway/integrations"
 	"ticketing/gateway/models"
 	"ticketing/gateway/notifications"
@@ -97,6 +98,7 @@ type Gateway struct {
 	site    *settings.Handlers
 	stats   *statistics.Handlers
 	recall  *recall.Handlers
+	imports *imports.Handlers
 
 	programs *integrations.Handlers
 	hooks    *webhooks.Handlers
@@ -128,6 +130,7 @@ func New(c Config, s Services, k Keys, h Health, log *slog.Logger) (*Gateway, er
 	g.brand, g.feeds = branding.New(w), syndication.New(w)
 	g.spaces = spaces.New(w)
 	g.recall = recall.New(w)
+	g.imports = imports.New(w, g.content)
 	g.models = models.New(w)
 	g.programs = integrations.New(w, g.account)
 	g.site, g.stats = settings.New(w), statistics.New(w)
@@ -187,6 +190,12 @@ func (g *Gateway) TellWebhookOff(ctx context.Context, w *domain.Webhook) {
 // must already include. Repeating events has no effect.
 func (g *Gateway) QueueEmails(ctx context.Context, events []domain.Event) error {
 	return g.notify.Dispatch(ctx, events)
+}
+
+// RunImportJob runs one pending preview, import or undo to its end, and reports whether there was one. It keeps
+// temporary files in tempDir. One node at a time should call it.
+func (g *Gateway) RunImportJob(ctx context.Context, tempDir string) (bool, error) {
+	return g.imports.RunJob(ctx, tempDir)
 }
 
 // RoleChanged makes the gateway ask users about this user at the next request. The node calls it for every UserChanged event.

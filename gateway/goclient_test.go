@@ -102,6 +102,7 @@ func TestGoClient(t *testing.T) {
 	w.programOf(t, r, w.mod).usePreview()
 	w.useCluster(w.programOf(t, r, w.op))
 	w.useBacktests(w.programOf(t, r, w.op))
+	w.programOf(t, r, w.op).useImports()
 	w.useRecalls(w.programOf(t, r, w.op))
 	w.programOf(t, r, w.op).useModels()
 	w.useRules(w.programOf(t, r, w.op))

@@ -11,7 +11,7 @@ func (c *client) importRows(query, rows string) answer {
 	return c.do("POST", "/api/import"+query, rows, "Content-Type", "application/x-ndjson")
 }
 
-func TestImportRefusesSpace(t *testing.T) {
+func TestImportRefusesUnknownSpace(t *testing.T) {
 	s := newSite(t)
 	op := s.signedIn("op", domain.RoleOperator)
 	const row = `{"type":"post","key":"p","title":"Private","status":"approved"}`

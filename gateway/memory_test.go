@@ -97,6 +97,7 @@ func (m *memory) services() edge.Services {
 	notifications := &memoryNotifications{m: m, follows: map[domain.ID][]domain.Follow{}}
 	return edge.Services{Users: m, Posts: m, Comments: m, Moderation: m, Tickets: m, Plugins: m, Query: m, Mail: m.mailer,
 		Pages: pages, PageLinks: pages,
+		Imports: &memoryImports{}, ImportUndoer: &memoryImports{},
 		Forum: &m.forum, ReadMarkers: &m.forum,
 		Previews: m, ThreadState: memoryThreadState{}, SpamTrainer: memoryTrainer{}, Models: &m.models,
 		Profiles: profiles, ProfileEdits: profiles, Follows: notifications, Notifications: notifications,

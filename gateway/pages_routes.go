@@ -1,6 +1,7 @@
 package gateway
 
 import (
+	"ticketing/domain"
 	"ticketing/gateway/edge"
 	"ticketing/gateway/models"
 	"ticketing/gateway/rules"
@@ -195,6 +196,16 @@ func (g *Gateway) pageRoutes(moduleSize int) []edge.Route {
 		{Method: "POST", Pattern: "/plugins/{name}/backtest", Access: edge.Operator, Limit: 2 * rules.MaxLabelsFile, Handler: g.rules.BacktestForm, Timeout: edge.ImportExpiry},
 		{Method: "GET", Pattern: "/plugins/backtests/{id}", Access: edge.Operator, Handler: g.rules.BacktestPage},
 		{Method: "POST", Pattern: "/plugins/backtests/{id}/cancel", Access: edge.Operator, Limit: edge.TextLimit, Handler: g.rules.CancelBacktestForm},
+		{Method: "GET", Pattern: "/admin/imports", Access: edge.Operator, Handler: g.imports.ListPage},
+		{Method: "POST", Pattern: "/admin/imports", Access: edge.Operator, Limit: domain.MaxImportUpload + formOverhead,
+			Handler: g.imports.UploadForm, Timeout: edge.ImportExpiry},
+		{Method: "GET", Pattern: "/admin/imports/{id}", Access: edge.Operator, Handler: g.imports.ImportPage},
+		{Method: "POST", Pattern: "/admin/imports/{id}", Access: edge.Operator, Limit: edge.TextLimit,
+			Handler: g.imports.DraftForm},
+		{Method: "GET", Pattern: "/admin/imports/{id}/undo", Access: edge.Operator, Handler: g.imports.UndoPage,
+			Timeout: edge.ImportExpiry},
+		{Method: "POST", Pattern: "/admin/imports/{id}/undo", Access: edge.Operator, Limit: edge.TextLimit,
+			Handler: g.imports.UndoForm},
 		{Method: "GET", Pattern: "/moderation/recall", Access: edge.Moderator, Handler: g.recall.Page},
 		{Method: "POST", Pattern: "/moderation/recall", Access: edge.Moderator, Limit: edge.TextLimit,
 			Handler: g.recall.StartForm},

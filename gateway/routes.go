@@ -293,6 +293,17 @@ func (g *Gateway) routes(moduleSize int) []edge.Route {
 		{Method: "DELETE", Pattern: "/api/cluster/nodes/{node}", Access: edge.Operator, Proven: true, Limit: edge.TextLimit, Handler: g.cluster.RemoveNode},
 
 		{Method: "GET", Pattern: "/api/backup", Access: edge.Operator, Proven: true, Handler: g.cluster.Backup, Timeout: cluster.BackupBegins},
+		{Method: "GET", Pattern: "/api/imports", Access: edge.Operator, Handler: g.imports.List},
+		{Method: "POST", Pattern: "/api/imports", Access: edge.Operator, Limit: edge.TextLimit, Handler: g.imports.Start},
+		{Method: "GET", Pattern: "/api/imports/{id}", Access: edge.Operator, Handler: g.imports.Get},
+		{Method: "POST", Pattern: "/api/imports/{id}/finish", Access: edge.Operator, Limit: edge.TextLimit,
+			Handler: g.imports.Finish},
+		{Method: "GET", Pattern: "/api/imports/{id}/undo", Access: edge.Operator, Handler: g.imports.PlanUndo,
+			Timeout: edge.ImportExpiry},
+		{Method: "POST", Pattern: "/api/imports/{id}/undo", Access: edge.Operator, Limit: edge.TextLimit,
+			Handler: g.imports.Undo},
+		{Method: "POST", Pattern: "/api/import/preview", Access: edge.Operator, Limit: edge.ImportLimit,
+			Class: edge.Unlimited, Handler: g.content.PreviewRows, Timeout: edge.ImportExpiry},
 		{Method: "POST", Pattern: "/api/import", Access: edge.Operator, Limit: edge.ImportLimit, Class: edge.Unlimited, Handler: g.content.ImportRows, Timeout: edge.ImportExpiry},
 
 		{Method: "GET", Pattern: "/api/spaces", Access: edge.Anyone, Handler: g.spaces.List},

@@ -173,6 +173,7 @@ func (n *Node) startServices(ctx, running context.Context) error {
 	n.running.Go(func() { n.models.Run(running) })
 	n.follow(running)
 	n.dispatchEmails(running)
+	n.running.Go(func() { n.runImports(running) })
 	n.running.Go(func() { n.apiKeys.Run(running) })
 	if n.cfg.Clustered() {
 		n.running.Go(func() { n.dismissListeners(running) })

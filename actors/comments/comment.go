@@ -1,6 +1,7 @@
 package comments
 
 import (
+	"ticketing/actors/importlog"
 	"ticketing/domain"
 	"ticketing/runtime/shard"
 )
@@ -72,6 +73,7 @@ func (s *service) create(tx *shard.Tx, c *domain.CreateComment) (domain.Created,
 		made.Epoch = tx.Epoch()
 	}
 	s.comments.Put(tx, key(n.ID), &made.Comment)
+	importlog.Add(tx, c.ImportID, n.ID)
 	tx.Emit(&made)
 	return domain.Created{ID: n.ID, CreatedAt: at, Status: n.Status}, nil
 }
@@ -186,13 +188,18 @@ func (s *service) delete(tx *shard.Tx, cmd *domain.DeleteItem) (domain.CommentCh
 	if c.Author.ID != cmd.By.ID && tx.Format() >= domain.RemovalFormat {
 		return remove(tx, &c, cmd)
 	}
+	erase(tx, &c)
+	return domain.CommentChange{Comment: c}, nil
+}
+
+// erase turns a comment into a tombstone.
+func erase(tx *shard.Tx, c *domain.Comment) {
 	c.Deleted, c.ShownRev, c.Text, c.ShownText, c.Locale, c.Amendment = true, 0, "", "", "", nil
 	c.Author.Name, c.Mentions = "", nil
 	c.Moved++
 	tx.Delete(takenKey(c.ID))
-	tx.Put(key(c.ID), &c)
-	tx.Emit(&domain.CommentDeleted{Comment: c})
-	return domain.CommentChange{Comment: c}, nil
+	tx.Put(key(c.ID), c)
+	tx.Emit(&domain.CommentDeleted{Comment: *c})
 }
 
 // remove takes down what somebody else has written. Moderation hears of it, and records it as the moderator's decision.

@@ -32,6 +32,8 @@ func New() shard.Spec {
 			shard.Command(opEdit, s.edit),
 			shard.Command(opDelete, s.delete),
 			shard.Query(opComment, s.comment),
+			shard.Query(opSurveyImport, surveyImport),
+			shard.Command(opUndoImport, undoImport),
 			shard.Command(opSetLike, s.setLike),
 			shard.Command(opChangeThread, s.changeThread),
 			shard.Query(opItemState, s.itemState),

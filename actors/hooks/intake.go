@@ -61,7 +61,7 @@ func (s *service) disputed(tx *shard.Tx, ev *domain.Event, d *domain.Disputed) e
 // withdrawn reports that an author deleted a post or comment. The end of external content's retention is no deletion,
 // and events from before Format6 lack the revision and the space.
 func (s *service) withdrawn(tx *shard.Tx, ev *domain.Event, w *domain.Withdrawn) error {
-	if w.Kind != domain.KindText && w.Rev > 0 {
+	if w.Kind != domain.KindText && w.Rev > 0 && !w.ImportUndone {
 		s.tell(tx, &domain.WebhookEvent{ID: eventID(ev, domain.HookItemDeleted), Type: domain.HookItemDeleted,
 			At: ev.At, Kind: w.Kind, Subject: w.Subject, Rev: w.Rev, Post: w.Post, Author: w.Author, Space: w.Space})
 	}

@@ -90,12 +90,13 @@ func writtenAt(c *domain.Content) time.Time {
 }
 
 func (s *service) postDeleted(tx *shard.Tx, _ *domain.Event, e *domain.PostDeleted) error {
-	return s.withdraw(tx, &domain.Withdrawn{Kind: domain.KindPost, Subject: e.Post.ID, Author: e.Post.Author.ID})
+	return s.withdraw(tx, &domain.Withdrawn{Kind: domain.KindPost, Subject: e.Post.ID, Author: e.Post.Author.ID,
+		ImportUndone: e.Post.ImportUndone})
 }
 
 func (s *service) commentDeleted(tx *shard.Tx, _ *domain.Event, e *domain.CommentDeleted) error {
 	return s.withdraw(tx, &domain.Withdrawn{Kind: domain.KindComment, Subject: e.Comment.ID,
-		Author: e.Comment.Author.ID})
+		Author: e.Comment.Author.ID, ImportUndone: e.Comment.ImportUndone})
 }
 
 // judge asks the rules about a revision, and records what follows from their answers. A revision that was

@@ -1,6 +1,7 @@
 package posts
 
 import (
+	"ticketing/actors/importlog"
 	"ticketing/domain"
 	"ticketing/runtime/shard"
 )
@@ -46,6 +47,7 @@ func (s *service) create(tx *shard.Tx, c *domain.CreatePost) (domain.Created, er
 	}
 	made.Post = p
 	tx.Put(key(p.ID), p)
+	importlog.Add(tx, c.ImportID, p.ID)
 	tx.Emit(&made)
 	return domain.Created{ID: p.ID, CreatedAt: at, Status: p.Status}, nil
 }
@@ -127,14 +129,19 @@ func (s *service) delete(tx *shard.Tx, c *domain.DeleteItem) (domain.PostChange,
 	if p.Author.ID != c.By.ID && tx.Format() >= domain.RemovalFormat {
 		return remove(tx, &p, c)
 	}
+	erase(tx, &p)
+	return domain.PostChange{Post: p}, nil
+}
+
+// erase turns a post into a tombstone.
+func erase(tx *shard.Tx, p *domain.Post) {
 	p.Deleted, p.ShownRev, p.Amendment, p.Author.Name = true, 0, nil, ""
 	p.Mentions = nil
 	p.Title, p.Body, p.ShownTitle, p.ShownBody, p.Locale = "", "", "", "", ""
 	p.Moved++
 	tx.Delete(takenKey(p.ID))
 	tx.Put(key(p.ID), p)
-	tx.Emit(&domain.PostDeleted{Post: p})
-	return domain.PostChange{Post: p}, nil
+	tx.Emit(&domain.PostDeleted{Post: *p})
 }
 
 // remove takes down what somebody else has written. Moderation hears of it, and records it as the moderator's decision.

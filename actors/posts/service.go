@@ -3,6 +3,7 @@
 package posts
 
 import (
+	"ticketing/actors/importlog"
 	"ticketing/domain"
 	"ticketing/runtime/shard"
 )
@@ -28,6 +29,8 @@ func New() shard.Spec {
 			shard.Command(opEdit, s.edit),
 			shard.Command(opDelete, s.delete),
 			shard.Query(opPost, s.post),
+			shard.Query(opListImported, importlog.List),
+			shard.Command(opUndoImport, undoImport),
 			shard.Command(opLinkPage, s.linkPage),
 			shard.Command(opMergeThread, s.mergeThread),
 			shard.Query(opPageLink, s.pageLink),

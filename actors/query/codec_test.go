@@ -53,7 +53,8 @@ func TestEveryFieldIsKept(t *testing.T) {
 	comment := fields.Filled[domain.Comment]()
 	// the codec says why it leaves them out
 	comment.Told, comment.ShownTold, comment.Roles, comment.Written = time.Time{}, time.Time{}, 0, 0
-	comment.Liked = false // depends on the viewer
+	comment.Liked = false        // depends on the viewer
+	comment.ImportUndone = false // only imports need it, and they ask the comments service
 	got, err := decodeComment(comment.Post, comment.ID, appendComment(nil, &comment))
 	if err != nil {
 		t.Fatal(err)

@@ -3,6 +3,7 @@ package users
 import (
 	"strings"
 
+	"ticketing/actors/importlog"
 	"ticketing/domain"
 	"ticketing/runtime/shard"
 )
@@ -69,6 +70,7 @@ func createAccount(tx *shard.Tx, c *signUpCommand) (domain.User, error) {
 	}
 	a := account{User: u, Hash: c.PasswordHash}
 	tx.Put(accountKey(u.ID), a)
+	importlog.Add(tx, c.ImportID, u.ID)
 	tx.Emit(&domain.UserSignedUp{User: u})
 	inherit(tx, &a, c.Inherited)
 	return a.User, nil
@@ -194,19 +196,25 @@ func (s *service) removeUser(tx *shard.Tx, c *removeCommand) (domain.User, error
 		return domain.User{}, domain.Errorf(domain.Conflict,
 			"An operator's account cannot be deleted. Another operator must remove the operator role first.")
 	}
-	tx.Delete(emailKey(c.User.Slot(), a.User.Email))
-	deleteReadMarkers(tx, c.User)
-	tx.Delete(triedKey(c.User))
-	eraseMutes(tx, c.User)
-	tx.Delete(foreignKey(c.User, a.Foreign))
-	tx.Delete(logKey(c.User))
-	eraseFollows(tx, c.User)
 	recordOwner(tx, c.User.Slot(), c.Address, c.User)
-	a = account{User: domain.User{ID: c.User, Name: domain.RemovedName, Roles: domain.RoleUser,
-		CreatedAt: a.User.CreatedAt, Removed: true, Suspension: retainSuspension(tx, &a)}}
-	tx.Put(accountKey(c.User), a)
-	tx.Emit(&domain.UserChanged{User: a.User})
-	s.endAll(tx, c.User, domain.ID{})
-	forgetProofs(tx, c.User)
+	s.erase(tx, &a)
 	return a.User, nil
+}
+
+// erase deletes all personal data of an account, and ends its sessions.
+func (s *service) erase(tx *shard.Tx, a *account) {
+	id := a.User.ID
+	tx.Delete(emailKey(id.Slot(), a.User.Email))
+	deleteReadMarkers(tx, id)
+	tx.Delete(triedKey(id))
+	eraseMutes(tx, id)
+	tx.Delete(foreignKey(id, a.Foreign))
+	tx.Delete(logKey(id))
+	eraseFollows(tx, id)
+	*a = account{User: domain.User{ID: id, Name: domain.RemovedName, Roles: domain.RoleUser,
+		CreatedAt: a.User.CreatedAt, Removed: true, Suspension: retainSuspension(tx, a)}}
+	tx.Put(accountKey(id), a)
+	tx.Emit(&domain.UserChanged{User: a.User})
+	s.endAll(tx, id, domain.ID{})
+	forgetProofs(tx, id)
 }

@@ -7,6 +7,8 @@ import (
 	"io"
 	"os"
 	"os/signal"
+	"path/filepath"
+	"strings"
 
 	"github.com/spf13/cobra"
 
@@ -18,30 +20,38 @@ import (
 
 func (a *app) imports() *cobra.Command {
 	return group("import", "Import users, posts and comments from files", a.importYouTube(), a.importJSONL(),
+		a.importList(), a.importUndo(),
+		a.importExport("remark42", "Import a remark42 backup",
+			`Import a remark42 backup, compressed or not. Each page becomes a post that links to it. Votes,
+pinned comments and blocked users are not imported.`),
 		a.importExport("disqus", "Import a Disqus export",
 			`Import a Disqus export. Each thread becomes a post that links to its page. Threads without comments
-are skipped.`, importer.Disqus),
+are skipped.`),
 		a.importExport("wordpress", "Import comments from a WordPress export (WXR)",
 			`Import comments from a WordPress export (WXR). Each public page with comments becomes a post with
 the page's title and link. Editorial notes, order notes and other internal records are skipped and
-counted in the summary.`, importer.WordPress),
+counted in the summary.`),
 		a.importExport("csv", "Import comments from a CSV file with a header row",
 			`Import comments from a CSV file with a header row. Each row is one comment. Columns can be in any
 order.
 
   Required: text or comment; and link, thread or title to identify the thread
   Optional: id, parent, author, email, date, status (approved, rejected, deleted, pending),
-            format (text, html, markdown), and flags such as spam, deleted and private`, importer.CSV))
+            format (text, html, markdown), and flags such as spam, deleted and private
+
+The command prints which column it uses for which field. Check that with --dry-run, and correct it
+with --column.`))
 }
 
 // importCommand is a command that reads files and sends their rows, as an operator.
 func (a *app) importCommand(use, short, long string,
-	read func(context.Context, *client.Client, []string) (upload.Summary, error)) *cobra.Command {
+	read func(context.Context, upload.Server, []string) (upload.Summary, error)) *cobra.Command {
 	var r remote
 	var asJSON bool
 	c := &cobra.Command{Use: use, Short: short, Long: long, Args: between(1, -1)}
 	r.flags(c)
 	c.Flags().BoolVar(&asJSON, "json", false, "print JSON")
+	c.Flags().StringVar(&r.space, "space", "", "import into this space instead of the default one")
 	c.RunE = func(c *cobra.Command, args []string) error {
 		ctx, stop := signal.NotifyContext(c.Context(), os.Interrupt)
 		defer stop()
@@ -50,20 +60,44 @@ func (a *app) importCommand(use, short, long string,
 		if err != nil {
 			return err
 		}
-		s, err := read(ctx, api, args)
+		s, err := a.sendFiles(c, api, args, func(to upload.Server) (upload.Summary, error) { return read(ctx, to, args) })
 		if err == nil {
 			return a.report(s, asJSON)
 		}
-		if s.Done()+s.Bad > 0 { // what went in before it ended is worth knowing
+		if s.Done()+s.Bad > 0 && !s.DryRun { // what went in before it ended is worth knowing
 			_ = a.report(s, asJSON)
 		}
-		if ctx.Err() != nil {
+		if ctx.Err() != nil && !s.DryRun {
 			return errInterrupted(fmt.Sprintf("interrupted after %s; run the same command again to resume",
 				plural(s.Done(), "row")))
 		}
 		return err
 	}
 	return c
+}
+
+// sendFiles runs a dry run or a recorded import, as the command's flags say.
+func (a *app) sendFiles(c *cobra.Command, api *client.Client, files []string,
+	send func(upload.Server) (upload.Summary, error)) (upload.Summary, error) {
+	if dryRun, _ := c.Flags().GetBool("dry-run"); dryRun {
+		return send(previewedImport{api})
+	}
+	names := make([]string, len(files))
+	for i, name := range files {
+		if names[i] = filepath.Base(name); name == "-" {
+			names[i] = "standard input"
+		}
+	}
+	space, _ := c.Flags().GetString("space")
+	source, _ := c.Flags().GetString("source")
+	to := &recordedImport{api: api, required: space != "" && space != "-",
+		about: client.NewImport{Name: strings.Join(names, ", "), Format: c.Name(), Source: source},
+		warn:  func(err error) { fmt.Fprintln(a.err, "warning:", err) }}
+	s, err := send(to)
+	if s.Import = to.id; err == nil {
+		s.Import, err = to.finish(c.Context())
+	}
+	return s, err
 }
 
 // kept is what all imports promise whose rows have keys.
@@ -79,15 +113,22 @@ You can import a later export of the same site. It adds new content and applies 
 except to content that has been edited or moderated on this server.`
 
 // importExport is an import of files of another platform.
-func (a *app) importExport(name, short, long string, read func(io.Reader, importer.Target) error) *cobra.Command {
+func (a *app) importExport(name, short, long string) *cobra.Command {
 	var o exportOptions
-	c := a.importCommand(name+" FILE…", short, long+kept, func(ctx context.Context, api *client.Client, files []string) (
+	c := a.importCommand(name+" FILE…", short, long+kept, func(ctx context.Context, api upload.Server, files []string) (
 		upload.Summary, error) {
-		o.Read, o.Pages = read, true
+		format, _ := importer.FormatNamed(name)
+		o.Read, o.Pages = format.Read, format.Pages
 		return a.importFiles(ctx, api, files, &o)
 	})
 	o.flags(c)
-	if name != "disqus" {
+	if name == "csv" {
+		c.Flags().StringArrayVar(&o.columns, "column", nil, "read a field from a column, as `FIELD=COLUMN`, or ignore "+
+			"it with FIELD=; may be repeated; the fields are "+strings.Join(importer.CSVFields(), ", "))
+		c.Flags().StringVar(&o.DateOrder, "date-order", "",
+			"how to read dates like 04/05/2021: dmy or mdy (default: inferred from the other dates)")
+	}
+	if name == "csv" || name == "wordpress" {
 		c.Flags().StringSliceVar(&o.PostTypes, "post-type", nil, "also import this custom post type; may be repeated")
 	}
 	return c
@@ -111,7 +152,7 @@ markdown for formatted text.
 You choose the keys. The same key always identifies the same item, so it is safe to repeat an
 import. Rows can be in any order. Use authorId, postId and parentId to refer to users and content
 that already exist on the server.`,
-		func(ctx context.Context, api *client.Client, files []string) (upload.Summary, error) {
+		func(ctx context.Context, api upload.Server, files []string) (upload.Summary, error) {
 			o.Read = importer.JSONLines
 			return a.importFiles(ctx, api, files, &o)
 		})
@@ -123,9 +164,24 @@ that already exist on the server.`,
 type exportOptions struct {
 	upload.Options
 	encoding string
+	columns  []string
+}
+
+func (o *exportOptions) parseColumns() error {
+	o.Columns = map[string]string{}
+	for _, pair := range o.columns {
+		field, column, ok := strings.Cut(pair, "=")
+		if !ok {
+			return fmt.Errorf("--column %.80q must have the form FIELD=COLUMN, such as text=body", pair)
+		}
+		o.Columns[strings.ToLower(strings.TrimSpace(field))] = column
+	}
+	return nil
 }
 
 func (o *exportOptions) flags(c *cobra.Command) {
+	c.Flags().BoolVar(&o.DryRun, "dry-run", false,
+		"change nothing; print the mapping, counts by status and sample comments")
 	c.Flags().StringVar(&o.encoding, "encoding", "",
 		"character encoding of files that are not UTF-8, such as windows-1252")
 	c.Flags().BoolVar(&o.Judge, "judge", false,
@@ -135,17 +191,21 @@ func (o *exportOptions) flags(c *cobra.Command) {
 }
 
 // importFiles reads all files, and then sends their rows.
-func (a *app) importFiles(ctx context.Context, api *client.Client, files []string, o *exportOptions) (upload.Summary, error) {
+func (a *app) importFiles(ctx context.Context, api upload.Server, files []string,
+	o *exportOptions) (upload.Summary, error) {
+	if err := o.parseColumns(); err != nil {
+		return upload.Summary{}, err
+	}
 	o.Open = func(name string, read func(io.Reader) error) error {
 		return a.eachText(name, o.encoding, func(r io.Reader) error {
 			if err := read(r); err != nil {
-				return fmt.Errorf("%s: %w", name, encodingHint(cause(err)))
+				return fmt.Errorf("%s: %w", name, flagHint(cause(err)))
 			}
 			return nil
 		})
 	}
 	o.Empty = func(name string) { fmt.Fprintf(a.err, "%s: nothing to import\n", name) }
-	o.Explain, o.Progress = encodingHint, a.importProgress
+	o.Explain, o.Progress = flagHint, a.importProgress
 	return upload.Files(ctx, api, files, &o.Options)
 }
 
@@ -154,10 +214,13 @@ func (a *app) importProgress(total int) (advance func(int), done func()) {
 	return bar.add, bar.done
 }
 
-// encodingHint names the flag that reads a file in another encoding.
-func encodingHint(err error) error {
-	if errors.Is(err, textfile.ErrEncoding) {
+// flagHint names the flag that resolves an error.
+func flagHint(err error) error {
+	switch {
+	case errors.Is(err, textfile.ErrEncoding):
 		return fmt.Errorf("%w, or pass --encoding", err)
+	case errors.Is(err, importer.ErrMissingColumn):
+		return fmt.Errorf("%w; choose one with --column FIELD=COLUMN", err)
 	}
 	return err
 }

@@ -1,9 +1,12 @@
 package main
 
 import (
+	"cmp"
 	"fmt"
+	"io"
 	"maps"
 	"slices"
+	"strings"
 
 	"ticketing/internal/importer/upload"
 )
@@ -18,6 +21,8 @@ func (a *app) report(s upload.Summary, asJSON bool) error {
 		a.printImport(&s)
 	}
 	switch {
+	case s.DryRun && s.Bad+s.Partial > 0:
+		return errPartly(fmt.Sprintf("%s would be missing or incomplete", plural(s.Bad+s.Partial, "row")))
 	case s.Bad == 0 && s.Partial > 0:
 		return errPartly(fmt.Sprintf("%s only partially imported", plural(s.Partial, "row")))
 	case s.Bad == 0:
@@ -29,6 +34,13 @@ func (a *app) report(s upload.Summary, asJSON bool) error {
 }
 
 func (a *app) printImport(s *upload.Summary) {
+	for _, m := range s.Mappings {
+		if s.DryRun {
+			printMapping(a.out, &m)
+		} else if m.Columns != nil {
+			printMapping(a.err, &m)
+		}
+	}
 	for _, f := range s.Faults {
 		more := ""
 		if f.Lost > 0 {
@@ -46,9 +58,55 @@ func (a *app) printImport(s *upload.Summary) {
 	if n := s.Posts.Changed + s.Comments.Changed; n > 0 {
 		fmt.Fprintf(a.err, "%s updated to match the file\n", plural(n, "existing item"))
 	}
+	if s.DryRun {
+		a.printDryRun(s)
+		return
+	}
 	rate := float64(s.Done()) / max(s.Seconds, 0.001)
 	fmt.Fprintf(a.out,
 		"%d new: %s, %s, %s; %d already imported; %s; %.1f s, %.0f rows/s\n", s.Fresh(),
 		plural(s.Users.New, "user"), plural(s.Posts.New, "post"), plural(s.Comments.New, "comment"),
 		s.Done()-s.Fresh(), plural(s.Bad, "invalid row"), s.Seconds, rate)
+	if !s.Import.IsZero() {
+		fmt.Fprintf(a.out, "To undo: ticketing import undo %s\n", s.Import)
+	}
+}
+
+func printMapping(w io.Writer, m *upload.FileMapping) {
+	fmt.Fprintf(w, "Column mapping of %s:\n", printable(m.File))
+	for _, f := range m.Fields {
+		fmt.Fprintf(w, "  %-8s  %s\n", f.Field, printable(cmp.Or(f.Column, "(none)")))
+	}
+	if len(m.Ignored) > 0 {
+		fmt.Fprintf(w, "Ignored columns: %s\n", printable(strings.Join(m.Ignored, ", ")))
+	}
+	if m.DateOrder != "" {
+		fmt.Fprintf(w, "Date order: %s\n", m.DateOrder)
+	}
+}
+
+func (a *app) printDryRun(s *upload.Summary) {
+	fmt.Fprintln(a.out, "\nComments by status:")
+	for _, status := range []string{"approved", "held", "rejected", "deleted", "unmoderated"} {
+		if n := s.Statuses[status]; n > 0 || status != "unmoderated" {
+			fmt.Fprintf(a.out, "  %-11s  %d\n", status, n)
+		}
+	}
+	if len(s.Samples) > 0 {
+		fmt.Fprintln(a.out, "\nSample comments:")
+	}
+	for _, c := range s.Samples {
+		date, place := "no date", "in"
+		if !c.Date.IsZero() {
+			date = c.Date.UTC().Format("2006-01-02 15:04")
+		}
+		if c.Reply {
+			place = "reply in"
+		}
+		fmt.Fprintf(a.out, "  line %d: %s, %s, %s, %s “%s”\n    %s\n", c.Line, c.Status, date,
+			printable(cmp.Or(c.Author, "no author")), place, printable(c.Thread), printable(cmp.Or(c.Text, "(no text)")))
+	}
+	fmt.Fprintf(a.out, "\nDry run: nothing was changed. %d new: %s, %s, %s; %d already imported; %s\n", s.Fresh(),
+		plural(s.Users.New, "user"), plural(s.Posts.New, "post"), plural(s.Comments.New, "comment"),
+		s.Done()-s.Fresh(), plural(s.Bad, "invalid row"))
 }

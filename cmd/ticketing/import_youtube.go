@@ -7,7 +7,6 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"ticketing/client"
 	"ticketing/internal/importer/upload"
 )
 
@@ -18,7 +17,7 @@ the account "YouTube import". Authors become accounts without a password.
 
 Dates are preserved. A comment without a date gets the date of the previous dated comment in the
 file. Comments from all files are imported oldest first. Importing a file again changes nothing.`,
-		func(ctx context.Context, api *client.Client, files []string) (upload.Summary, error) {
+		func(ctx context.Context, api upload.Server, files []string) (upload.Summary, error) {
 			videos, err := readVideos(commentFiles{files, a.eachFile})
 			if err != nil {
 				return upload.Summary{}, err

@@ -2,13 +2,11 @@ package content
 
 import (
 	"bytes"
-	"cmp"
 	"context"
-	"errors"
 	"fmt"
-	"log/slog"
 	"slices"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"ticketing/api"
@@ -27,14 +25,16 @@ type importer struct {
 	g        *Handlers
 	ctx      context.Context
 	at       time.Time
-	by       domain.ID
+	target   ImportTarget
 	rows     []api.Row
 	results  []api.RowResult
 	ids      sync.Map // string → domain.ID: by type, a NUL, and key
 	accounts sync.Map // domain.ID → importAccount
 	times    sync.Map // domain.ID → time.Time: of posts
 	changed  sync.Map // domain.ID → true: what was there, and is newer now
-	busy     bool     // a row was refused because the server is overloaded
+	free     sync.Map // *api.Row → int: the generation of a new item; see importedPostID
+	signedUp atomic.Int32
+	busy     bool // a row failed for a temporary reason
 
 	// These are filled before the first write, and only read afterwards.
 	fromHTML  []bool                   // by row
@@ -48,51 +48,8 @@ type importer struct {
 	}
 }
 
-// ImportRows takes NDJSON and makes what is not there yet. IDs follow from keys, so that the same rows again change
-// nothing. Faults of a row are in its result; the others go ahead.
-func (g *Handlers) ImportRows(c *edge.Call) error {
-	body, err := c.Body("application/x-ndjson", "application/ndjson")
-	if err != nil {
-		return err
-	}
-	if len(body) == 0 {
-		return domain.Errorf(domain.BadRequest, "The request body is empty. Send one JSON object per line.")
-	}
-	if space, err := c.Query("space"); err != nil || space != "" && space != edge.FirstSpaceName {
-		return cmp.Or[error](err, domain.InvalidField("space", "Content can only be imported into the default space."))
-	}
-	im := &importer{g: g, ctx: c.Context(), at: c.At, by: c.Who.User, stored: map[*api.Row]*storedItem{}}
-	if err := im.parse(body, c.Needs(domain.Format6)); err != nil {
-		return err
-	}
-	im.index()
-	im.orderTies()
-	im.findStored()
-	im.step("user", im.user)
-	im.step("post", im.post)
-	im.step("comment", im.comment)
-	out := struct {
-		Items   []api.RowResult `json:"items"`
-		Created int             `json:"created"`
-		Failed  int             `json:"failed"`
-	}{Items: edge.OrEmpty(im.results)}
-	for _, r := range im.results {
-		if r.Error != "" {
-			out.Failed++
-		} else if r.Created {
-			out.Created++
-		}
-	}
-	g.Audit(c, slog.LevelInfo, "rows imported", c.Who.User, slog.Int("created", out.Created), slog.Int("failed", out.Failed))
-	if im.busy {
-		return &domain.Error{Kind: domain.Unavailable, RetryAfter: 10 * time.Second,
-			Msg: "The server is too busy to import all rows. Send the same request again."}
-	}
-	return c.Reply(200, &out)
-}
-
-// parse decodes the lines; empty ones are skipped, but counted. cannotHold, if not nil, refuses held rows.
-func (im *importer) parse(body []byte, cannotHold error) error {
+// parse decodes the lines; empty ones are skipped, but counted.
+func (im *importer) parse(body []byte) error {
 	line := 0
 	for l := range bytes.Lines(body) {
 		line++
@@ -105,21 +62,26 @@ func (im *importer) parse(body []byte, cannotHold error) error {
 				"rows in another request.", maxImportRows)
 		}
 		var r api.Row
-		res := api.RowResult{Line: line}
 		err := edge.DecodeJSON(l, &r)
-		im.fromHTML = append(im.fromHTML, r.Format == "html")
-		if err == nil {
-			res.Truncated, err = checkRow(&r, im.at)
-		}
-		if err == nil && r.Status == domain.Held.String() {
-			err = cannotHold
-		}
-		if err != nil {
-			res.Error = edge.Sentence(err)
-		}
-		im.rows, im.results = append(im.rows, r), append(im.results, res)
+		im.add(line, r, err)
 	}
 	return nil
+}
+
+// add checks a row, unless err says that it could not be decoded.
+func (im *importer) add(line int, r api.Row, err error) {
+	res := api.RowResult{Line: line}
+	im.fromHTML = append(im.fromHTML, r.Format == "html")
+	if err == nil {
+		res.Truncated, err = checkRow(&r, im.at)
+	}
+	if err == nil && r.Status == domain.Held.String() && !im.g.Knows(domain.Format6) {
+		err = domain.NeedsFormat(im.g.Format(), domain.Format6)
+	}
+	if err != nil {
+		res.Error = edge.Sentence(err)
+	}
+	im.rows, im.results = append(im.rows, r), append(im.results, res)
 }
 
 // index records which rows refer to which, and refuses a row that has the key of a different row before it.
@@ -210,9 +172,7 @@ func (im *importer) step(typ string, do func(r *api.Row) (domain.ID, bool, error
 	})
 	for n, t := range turns {
 		if errs[n] != nil {
-			im.results[t.row].Error = edge.Sentence(errs[n])
-			e, ok := errors.AsType[*domain.Error](errs[n])
-			im.busy = im.busy || ok && e.Code == domain.CodeBusy
+			im.fail(t.row, errs[n])
 		}
 	}
 }
@@ -284,7 +244,7 @@ func (im *importer) ref(typ, field, key string, id domain.ID) (domain.ID, error)
 }
 
 func (im *importer) post(r *api.Row) (domain.ID, bool, error) {
-	id, s := importedPostID(r.Key), im.stored[r]
+	id, s := importedPostID(im.target.scoped(r.Key), im.generation(r)), im.stored[r]
 	if s != nil {
 		id = s.id
 	} else if !im.postNeeded(r) {
@@ -297,22 +257,40 @@ func (im *importer) post(r *api.Row) (domain.ID, bool, error) {
 	if err != nil {
 		return domain.ID{}, false, err
 	}
-	if s == nil && !r.CreatedAt.IsZero() { // earlier programs made the id of author and time, too
+	if s == nil && im.target.Space == nil && !r.CreatedAt.IsZero() { // earlier programs made the id of author and time, too
 		slot := domain.PostSlot(author.ID, r.Key, nil)
 		before := domain.NewID(slot, r.CreatedAt, domain.ImportEntropy(r.Key))
 		if _, err := im.g.Services.Posts.Post(im.ctx, before); domain.KindOf(err) != domain.NotFound {
+			if err == nil {
+				err = im.attach(r, before)
+			}
 			return before, false, err
 		}
 	}
+	if im.target.DryRun {
+		return id, s == nil, nil
+	}
 	made, err := im.g.Services.Posts.CreatePost(im.ctx, domain.CreatePost{
 		Meta: im.meta(), ID: id, Author: author, Title: r.Title, Body: r.Body, Dated: r.CreatedAt, Import: true,
-		Locale: r.Locale, Standing: im.standing(r), Format: formatOf(r),
+		Locale: r.Locale, Standing: im.standing(r), Format: formatOf(r), Space: im.target.slug(),
+		ImportID: im.target.Import,
 	})
 	im.times.Store(made.ID, made.CreatedAt)
 	if made.Changed {
 		im.changed.Store(made.ID, true)
 	}
+	if err == nil && (s == nil || !s.Deleted) {
+		err = im.attach(r, made.ID)
+	}
 	return made.ID, !made.Existed, err
+}
+
+// attach makes a post the thread of the page that its row names.
+func (im *importer) attach(r *api.Row, post domain.ID) error {
+	if im.target.DryRun || !im.g.Knows(domain.Format6) {
+		return nil
+	}
+	return im.g.AttachPage(im.ctx, im.target.slug(), post, r.Link, r.PageKey)
 }
 
 func (im *importer) comment(r *api.Row) (_ domain.ID, created bool, err error) {
@@ -321,7 +299,7 @@ func (im *importer) comment(r *api.Row) (_ domain.ID, created bool, err error) {
 		return s.id, false, err
 	}
 	cmd := domain.CreateComment{Meta: im.meta(), Text: r.Text, Import: true, Locale: r.Locale,
-		Standing: im.standing(r), Format: formatOf(r)}
+		Standing: im.standing(r), Format: formatOf(r), ImportID: im.target.Import}
 	if cmd.Author, err = im.author(r); err != nil {
 		return domain.ID{}, false, err
 	}
@@ -334,6 +312,9 @@ func (im *importer) comment(r *api.Row) (_ domain.ID, created bool, err error) {
 		cmd.ID, cmd.Post = s.id, s.post
 	} else if existing, err := im.place(r, &cmd); !existing.IsZero() || err != nil {
 		return existing, false, err
+	}
+	if im.target.DryRun {
+		return cmd.ID, s == nil, nil
 	}
 	made, err := im.g.sendComment(im.ctx, cmd)
 	if made.Changed {
@@ -348,7 +329,7 @@ func (im *importer) place(r *api.Row, cmd *domain.CreateComment) (existing domai
 		return existing, err
 	}
 	at := r.CreatedAt
-	if at.IsZero() {
+	if at.IsZero() && !im.target.DryRun {
 		if at, err = im.timeOf(cmd.Post); err != nil {
 			return existing, err
 		}
@@ -360,7 +341,7 @@ func (im *importer) place(r *api.Row, cmd *domain.CreateComment) (existing domai
 		}
 	}
 	offset := min(r.OffsetMs, (im.at.Sub(at) + maxFutureOffset).Milliseconds())
-	cmd.ID = domain.ImportedID(domain.KindComment, cmd.Post.Slot(), r.Key)
+	cmd.ID = im.importedCommentID(cmd.Post, r.Key, im.generation(r))
 	cmd.Dated = at.Add(time.Duration(offset) * time.Millisecond)
 	return existing, nil
 }
@@ -386,9 +367,9 @@ func (im *importer) standing(r *api.Row) *domain.Standing {
 	case "":
 		return nil
 	case domain.Rejected.String():
-		return &domain.Standing{By: im.by, Status: domain.Rejected}
+		return &domain.Standing{By: im.target.By, Status: domain.Rejected}
 	case domain.Held.String():
-		return &domain.Standing{By: im.by, Status: domain.Held}
+		return &domain.Standing{By: im.target.By, Status: domain.Held}
 	}
-	return &domain.Standing{By: im.by, Status: domain.Approved, Deleted: r.Status == deleted}
+	return &domain.Standing{By: im.target.By, Status: domain.Approved, Deleted: r.Status == deleted}
 }

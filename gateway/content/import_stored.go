@@ -2,12 +2,12 @@ package content
 
 import (
 	"net/url"
+	"strconv"
 	"strings"
 	"time"
 
 	"ticketing/api"
 	"ticketing/domain"
-	"ticketing/gateway/edge"
 )
 
 // storedItem is a post or comment that an earlier import created.
@@ -21,8 +21,35 @@ type storedItem struct {
 const keyInUse = "key: The key belongs to a different item from an earlier import. If this file is from another " +
 	"site, give it distinct keys, for example with --source NAME."
 
-func importedPostID(key string) domain.ID {
-	return domain.ImportedID(domain.KindPost, domain.PostSlot(domain.ID{}, key, nil), key)
+// importedPostID derives the ID of a post. Undoing an import leaves tombstones, so the next import of the same key uses
+// the next generation. That changes only the slot, because backtest labels find items by the rest of the ID.
+func importedPostID(key string, generation int) domain.ID {
+	return domain.ImportedID(domain.KindPost, domain.PostSlot(domain.ID{}, key, nil)+domain.Slot(generation), key)
+}
+
+// importedCommentID is importedPostID for a comment, whose slot is its post's.
+func (im *importer) importedCommentID(post domain.ID, key string, generation int) domain.ID {
+	if key = im.target.scoped(key); generation > 0 {
+		key += "\x00" + strconv.Itoa(generation)
+	}
+	return domain.ImportedID(domain.KindComment, post.Slot(), key)
+}
+
+// generation returns the first generation of a row's key that no undone item has.
+func (im *importer) generation(r *api.Row) int {
+	n, _ := im.free.Load(r)
+	generation, _ := n.(int)
+	return generation
+}
+
+// current reads the generations of a key until it finds an item that was not undone, or none.
+func current(read func(generation int) (*storedItem, error)) (s *storedItem, generation int, err error) {
+	for ; generation < domain.Slots; generation++ {
+		if s, err = read(generation); s == nil || !s.ImportUndone {
+			return s, generation, err
+		}
+	}
+	return nil, 0, domain.InvalidField("key", "The key has been imported and undone too many times.")
 }
 
 // findStored looks up the items that the rows already have, and refuses rows whose key belongs to another item. It runs
@@ -56,7 +83,7 @@ func (im *importer) lookUp(typ string, find func(row int) (*storedItem, error)) 
 	})
 	for n, i := range rows {
 		if errs[n] != nil {
-			im.results[i].Error = edge.Sentence(errs[n])
+			im.fail(i, errs[n])
 		} else if found[n] != nil {
 			im.stored[&im.rows[i]] = found[n]
 		}
@@ -65,12 +92,13 @@ func (im *importer) lookUp(typ string, find func(row int) (*storedItem, error)) 
 
 func (im *importer) findPost(row int) (*storedItem, error) {
 	r := &im.rows[row]
-	s, err := im.readPost(r.Key)
+	s, generation, err := im.readPost(r.Key)
+	im.free.Store(r, generation)
 	if s != nil || err != nil || r.FormerKey == "" {
 		return s, err
 	}
 	// Several pages may have shared the former key.
-	if s, err = im.readPost(r.FormerKey); s != nil && !s.Deleted && s.title != r.Title && s.text != r.Body {
+	if s, _, err = im.readPost(r.FormerKey); s != nil && !s.Deleted && s.title != r.Title && s.text != r.Body {
 		return nil, nil
 	}
 	return s, err
@@ -78,12 +106,11 @@ func (im *importer) findPost(row int) (*storedItem, error) {
 
 func (im *importer) findComment(row int) (s *storedItem, err error) {
 	r := &im.rows[row]
-	post := r.PostID
-	if p := im.stored[im.byKey["post\x00"+r.Post]]; post.IsZero() && p != nil {
-		post = p.id
-	}
-	if !post.IsZero() {
-		s, err = im.readComment(post, r.Key)
+	post, err := im.postOf(r)
+	if err == nil && !post.IsZero() {
+		var generation int
+		s, generation, err = im.readComment(post, r.Key)
+		im.free.Store(r, generation)
 	}
 	if s != nil && s.post != post { // two posts in one slot
 		return nil, domain.InvalidField("key", "The key belongs to a comment on another post.")
@@ -91,21 +118,43 @@ func (im *importer) findComment(row int) (s *storedItem, err error) {
 	if s != nil || err != nil || r.FormerKey == "" || r.FormerPost == "" {
 		return s, err
 	}
-	post = importedPostID(r.FormerPost)
-	if s, err = im.readComment(post, r.FormerKey); s != nil && (s.post != post || im.isOtherComment(row, s)) {
+	post = importedPostID(im.target.scoped(r.FormerPost), 0)
+	if s, _, err = im.readComment(post, r.FormerKey); s != nil && (s.post != post || im.isOtherComment(row, s)) {
 		return nil, nil
 	}
 	return s, err
 }
 
-func (im *importer) readPost(key string) (*storedItem, error) {
-	p, err := im.g.Services.Posts.Post(im.ctx, importedPostID(key))
-	return storedOrNil(&storedItem{Content: p.Content, id: p.ID, author: p.Author, title: p.Title, text: p.Body}, err)
+func (im *importer) readPost(key string) (*storedItem, int, error) {
+	return current(func(generation int) (*storedItem, error) {
+		p, err := im.g.Services.Posts.Post(im.ctx, importedPostID(im.target.scoped(key), generation))
+		return storedOrNil(&storedItem{Content: p.Content, id: p.ID, author: p.Author, title: p.Title, text: p.Body}, err)
+	})
 }
 
-func (im *importer) readComment(post domain.ID, key string) (*storedItem, error) {
-	c, err := im.g.Services.Comments.Comment(im.ctx, domain.ImportedID(domain.KindComment, post.Slot(), key))
-	return storedOrNil(&storedItem{Content: c.Content, id: c.ID, post: c.Post, author: c.Author, text: c.Text}, err)
+func (im *importer) readComment(post domain.ID, key string) (*storedItem, int, error) {
+	return current(func(generation int) (*storedItem, error) {
+		c, err := im.g.Services.Comments.Comment(im.ctx, im.importedCommentID(post, key, generation))
+		return storedOrNil(&storedItem{Content: c.Content, id: c.ID, post: c.Post, author: c.Author, text: c.Text}, err)
+	})
+}
+
+// postOf returns the ID that a comment's post has or will get, or zero if the request does not have the post.
+func (im *importer) postOf(r *api.Row) (domain.ID, error) {
+	switch row := im.byKey["post\x00"+r.Post]; {
+	case !r.PostID.IsZero() && im.target.Space != nil:
+		space, known, err := im.g.Services.Query.SpaceOf(r.PostID)
+		if known && space != im.target.slug() {
+			err = domain.InvalidField("postId", "The post is in a different space.")
+		}
+		return r.PostID, err
+	case !r.PostID.IsZero() || row == nil:
+		return r.PostID, nil
+	case im.stored[row] != nil:
+		return im.stored[row].id, nil
+	default:
+		return importedPostID(im.target.scoped(row.Key), im.generation(row)), nil
+	}
 }
 
 func storedOrNil(s *storedItem, err error) (*storedItem, error) {

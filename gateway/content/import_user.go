@@ -25,6 +25,9 @@ func (im *importer) account(id domain.ID) (importAccount, error) {
 		return a.(importAccount), nil
 	}
 	u, err := im.g.Services.Users.User(im.ctx, id)
+	if im.target.DryRun && domain.KindOf(err) == domain.NotFound { // an earlier request would have created it
+		return importAccount{}, nil
+	}
 	if err != nil {
 		return importAccount{}, err
 	}
@@ -116,7 +119,7 @@ func (im *importer) user(r *api.Row) (domain.ID, bool, error) {
 			return u.ID, created, nil
 		}
 	}
-	sum := sha256.Sum256([]byte("import\x00" + r.Key))
+	sum := sha256.Sum256([]byte("import\x00" + im.target.scoped(r.Key)))
 	u, created, err := im.signUp(hex.EncodeToString(sum[:16])+"@import.invalid", r.Name)
 	if err == nil {
 		im.remember(u)
@@ -130,8 +133,19 @@ func (im *importer) signUp(email, name string) (u domain.User, created bool, err
 	if err != nil {
 		return u, false, err
 	}
+	if im.target.DryRun {
+		found, err := im.g.Services.Users.Credentials(im.ctx, email)
+		if domain.KindOf(err) == domain.NotFound {
+			return domain.User{ID: id, Name: name}, true, nil
+		}
+		return found.User, false, err
+	}
 	u, err = im.g.Services.Users.SignUp(im.ctx, domain.SignUp{
 		Meta: im.meta(), ID: id, Email: email, Name: name, Roles: domain.RoleUser, Existing: true,
+		ImportID: im.target.Import,
 	})
-	return u, u.ID == id && !u.Removed, err
+	if created = u.ID == id && !u.Removed; created {
+		im.signedUp.Add(1)
+	}
+	return u, created, err
 }

@@ -22,7 +22,7 @@ const sampleInterval = 17 * time.Minute
 type sampleSet int
 
 func (s sampleSet) post(thread int) domain.ID {
-	return importedPostID(fmt.Sprintf("sample/%d/%d", s, thread))
+	return importedPostID(fmt.Sprintf("sample/%d/%d", s, thread), 0)
 }
 
 func (s sampleSet) comment(thread, n int) domain.ID {

@@ -65,7 +65,10 @@ type Services struct {
 	Scripts    domain.ScriptService
 	Logos      domain.LogoSource
 	Sitemap    domain.SitemapQuery
+	Imports    domain.ImportService
 	Scorer     Scorer // nil: texts cannot be scored here
+
+	ImportUndoer domain.ImportUndoer
 
 	SpamTrainer SpamTrainer
 	Forum       domain.ForumQuery

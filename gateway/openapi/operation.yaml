@@ -55,9 +55,17 @@ paths:
         line has the same key with different content, or if its key belongs to a stored item that differs in at least
         two of text, author and time.
 
-        Content is imported into the default space. A `space` parameter that names any other space returns 400.
+        Content goes into the default space unless `space` names another one. Each space has its own keys. To be able
+        to undo the rows, record an import with `POST /api/imports` and pass its ID as `import`. Both parameters require
+        cluster format 6.
       security: [{bearer: [operator]}, {session: [operator], csrf: []}]
       x-body-limit: 8388608
+      parameters:
+        - {$ref: '#/components/parameters/ImportSpace'}
+        - name: import
+          in: query
+          description: The ID of the running import that the rows belong to.
+          schema: {$ref: '#/components/schemas/Id'}
       requestBody:
         required: true
         content:
@@ -87,6 +95,7 @@ paths:
         '400': {$ref: '#/components/responses/BadRequest'}
         '401': {$ref: '#/components/responses/Unauthorized'}
         '403': {$ref: '#/components/responses/Forbidden'}
+        '409': {$ref: '#/components/responses/Conflict'}
         '413': {$ref: '#/components/responses/TooLarge'}
         '415': {$ref: '#/components/responses/UnsupportedMedia'}
         '429': {$ref: '#/components/responses/RateLimited'}
@@ -265,7 +274,8 @@ components:
         authorId: {$ref: '#/components/schemas/OptionalId'}
         title: {type: string, description: The post's title. A title that is too long is truncated.}
         body: {type: string, description: The post's body. Optional.}
-        link: {type: string, description: The URL of the page that the post is about. It is added below the body.}
+        link: {type: string, description: 'The URL of the page that the post is about. It is added below the body, and the post becomes the embedded thread of that page.'}
+        pageKey: {type: string, description: 'The key by which the post''s page asks for its embedded thread, such as a Disqus identifier.'}
         post: {type: string, description: 'For a comment, the key of its post in this request.'}
         postId: {$ref: '#/components/schemas/OptionalId'}
         parent: {type: string, description: 'For a reply, the key of its parent comment in this request.'}

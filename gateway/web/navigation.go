@@ -58,6 +58,7 @@ var adminSections = []navEntry{
 		tabs: []navEntry{
 			{label: "General", pages: []string{"/site", "/spaces/{space}/settings"}},
 			{label: "Appearance", pages: []string{"/appearance"}},
+			{label: "Imports", pages: []string{"/admin/imports"}},
 		}},
 }
 

@@ -5,27 +5,11 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"net/url"
 	"regexp"
-	"slices"
 	"strings"
 
 	"ticketing/api"
 	"ticketing/internal/textfile"
-)
-
-// Names of the columns of a CSV file, the likeliest first. Case, spaces and underscores do not matter.
-var (
-	textColumns   = []string{"text", "comment", "content", "message", "body", "comment_content"}
-	linkColumns   = []string{"link", "url", "page", "page_url", "permalink"}
-	threadColumns = []string{"thread", "post", "thread_id", "post_id", "topic"}
-	titleColumns  = []string{"title", "page_title", "thread_title", "subject"}
-	keyColumns    = []string{"id", "key", "comment_id"}
-	parentColumns = []string{"parent", "parent_id", "reply_to", "comment_parent"}
-	nameColumns   = []string{"author", "name", "user", "username", "author_name", "comment_author"}
-	emailColumns  = []string{"email", "author_email", "e_mail", "comment_author_email"}
-	timeColumns   = []string{"created_at", "date", "time", "created", "timestamp", "comment_date_gmt", "comment_date"}
-	formatColumns = []string{"format"}
 )
 
 // sampleRows is how many rows are read ahead to choose the text column, the date order and the default status.
@@ -37,9 +21,7 @@ type table struct {
 	pages    map[string]tablePage // by key
 	statuses []statusColumn
 	dates    textfile.DateOrder
-
-	text, link, thread, title, key, parent, name, email, time, format int
-	commentType, postType, postStatus                                 int
+	columns
 }
 
 // tablePage is a page as the first row about it describes it.
@@ -54,20 +36,20 @@ func CSV(r io.Reader, to Target) error {
 	if err != nil {
 		return err
 	}
-	x := &table{to: to, people: newPeople(to, "csv"), pages: map[string]tablePage{},
-		text: t.Column(textColumns...), link: t.Column(linkColumns...), thread: t.Column(threadColumns...),
-		title: t.Column(titleColumns...), key: t.Column(keyColumns...), parent: t.Column(parentColumns...),
-		name: t.Column(nameColumns...), email: t.Column(emailColumns...), time: t.Column(timeColumns...),
-		format: t.Column(formatColumns...), commentType: t.Column("comment_type", "type"),
-		postType: t.Column("post_type"), postStatus: t.Column("post_status", "page_status", "thread_status")}
-	if x.text < 0 {
-		return fmt.Errorf("missing column text or comment; the columns are %v", &t.Header)
+	x := &table{to: to, people: newPeople(to, "csv"), pages: map[string]tablePage{}}
+	if x.dates, err = textfile.ParseDateOrder(to.DateOrder); err != nil {
+		return err
 	}
-	if x.link < 0 && x.thread < 0 && x.title < 0 {
-		return fmt.Errorf("missing column link, thread or title to identify the thread; the columns are %v", &t.Header)
-	}
+	defer func() { to.mapping(x.mapping(&t.Header)) }()    // also after an error, so that the user can correct it
+	x.columns, _ = findColumns(&t.Header, to.Columns, nil) // a first guess, to classify unreadable rows
 	rows, err := x.readRows(t)
-	x.chooseColumns(&t.Header, rows)
+	if err != nil {
+		return err
+	}
+	if x.columns, err = findColumns(&t.Header, to.Columns, rows); err != nil {
+		return err
+	}
+	x.statuses = x.statusColumns(&t.Header, rows)
 	for ; err == nil && len(rows) > 0; rows, err = x.readRows(t) {
 		for _, row := range rows {
 			x.dates.Observe(row.Value(x.time))
@@ -102,15 +84,16 @@ func (x *table) readRows(t *textfile.Table) (rows []textfile.Row, _ error) {
 	return rows, nil
 }
 
-// chooseColumns finds the status columns, and prefers a text column that has values to an empty one.
-func (x *table) chooseColumns(h *textfile.Header, sample []textfile.Row) {
-	x.statuses = findStatusColumns(h, sample)
-	for _, name := range textColumns {
-		i := h.Column(name)
-		if slices.ContainsFunc(sample, func(r textfile.Row) bool { return strings.TrimSpace(r.Value(i)) != "" }) {
-			x.text = i
-			return
-		}
+// statusColumns returns the columns that affect the status. A chosen column replaces the guesses with a status word,
+// but not flags such as is_spam; choosing none ignores them all.
+func (x *table) statusColumns(h *textfile.Header, sample []textfile.Row) []statusColumn {
+	switch chosen, ok := x.to.Columns["status"]; {
+	case !ok:
+		return findStatusColumns(h, sample, statusColumns)
+	case chosen == "":
+		return nil
+	default:
+		return findStatusColumns(h, sample, []string{chosen})
 	}
 }
 
@@ -185,11 +168,14 @@ func (x *table) comment(r textfile.Row) (row api.Row, err error) {
 	parent, parentErr := name(v(x.parent))
 	row.CreatedAt, err = x.dates.Time(v(x.time))
 	if id == "" {
-		id = contentID(v(x.name), v(x.email), v(x.time), row.Text)
+		id = contentID(v(x.name), v(x.email), v(x.keyTime), row.Text)
 	}
 	row.Key = key("csv", page, id)
-	if page != spelled {
-		row.FormerKey, row.FormerPost = key("csv", spelled, id), key("csv", spelled)
+	if former := strings.TrimSpace(cmp.Or(v(x.thread), v(x.formerLink), spelled)); former != page {
+		row.FormerKey, row.FormerPost = key("csv", former, id), key("csv", former)
+	}
+	if x.html {
+		row.Format = cmp.Or(row.Format, "html")
 	}
 	if parent != "" && parent != "0" {
 		row.Parent = key("csv", page, parent)
@@ -220,11 +206,7 @@ func (x *table) page(r textfile.Row, comment *api.Row) (err error) {
 	x.pages[comment.Post] = tablePage{r.Line(), strings.Clone(r.Value(x.title)), strings.Clone(CanonicalLink(link))}
 	post := api.Row{Type: "post", Key: comment.Post, FormerKey: comment.FormerPost, Link: link, Status: approved,
 		Title: cmp.Or(r.Value(x.title), r.Value(x.thread))}
-	site := "Import"
-	if u, err := url.Parse(link); err == nil && u.Host != "" {
-		site = u.Host
-	}
-	if post.Author, err = x.people.key(r.Line(), person{name: site}); err != nil {
+	if post.Author, err = x.people.site(r.Line(), link); err != nil {
 		return err
 	}
 	return x.to.Row(r.Line(), post)

@@ -45,14 +45,18 @@ type statusColumn struct {
 	read  func(value string) (status string, err error)
 }
 
-// findStatusColumns returns all columns that affect the status. sample is the start of the file.
-func findStatusColumns(h *textfile.Header, sample []textfile.Row) (columns []statusColumn) {
+// findStatusColumns returns all columns that affect the status: flags, and the columns with the given names. sample is
+// the start of the file.
+func findStatusColumns(h *textfile.Header, sample []textfile.Row, names []string) (columns []statusColumn) {
 	add := func(name string, read func(string) (string, error)) {
 		if i := h.Column(name); i >= 0 {
 			columns = append(columns, statusColumn{i, read})
 		}
 	}
-	for _, name := range statusColumns {
+	for _, name := range names {
+		if len(names) == 1 && isFlagColumn(h, h.Column(name)) { // the user chose it, and it is added below
+			continue
+		}
 		// A column that only marks exceptions, such as spam, is empty for approved comments.
 		empty, i := approved, h.Column(name)
 		if slices.ContainsFunc(sample, func(r textfile.Row) bool { return statusOf(r.Value(i)) == approved }) {
@@ -75,6 +79,11 @@ func findStatusColumns(h *textfile.Header, sample []textfile.Row) (columns []sta
 		}
 	}
 	return columns
+}
+
+// isFlagColumn reports whether a column is read as true or false because of its name.
+func isFlagColumn(h *textfile.Header, column int) bool {
+	return slices.ContainsFunc(findStatusColumns(h, nil, nil), func(c statusColumn) bool { return c.index == column })
 }
 
 // statusOf returns the status that a word stands for, or "".

@@ -23,6 +23,9 @@ type disqus struct {
 func Disqus(r io.Reader, to Target) error {
 	x := &disqus{to: to, people: newPeople(to, "disqus"), deleted: map[string]bool{}, pages: map[string]string{},
 		threads: map[string]string{}}
+	to.fixedMapping("text", "message", "link", "thread/link", "page key", "thread/id", "title", "thread/title",
+		"id", "dsq:id", "parent", "parent", "author", "author/name", "email", "author/email", "date", "createdAt",
+		"status", "isSpam, isDeleted, isApproved")
 	return readRecords(r, "disqus", handlers{"thread": x.thread, "post": x.comment})
 }
 
@@ -32,7 +35,7 @@ func (x *disqus) thread(e *element) error {
 		return nil
 	}
 	row := api.Row{Type: "post", Key: key("disqus", "thread", e.id), Title: x.to.pageTitle(e), Link: e.field("link"),
-		Format: "html", Status: approved}
+		PageKey: e.field("id"), Format: "html", Status: approved}
 	if e.id == "" {
 		e.err = cmp.Or(e.err, errors.New("the thread has no dsq:id"))
 	}

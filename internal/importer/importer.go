@@ -1,5 +1,5 @@
-// Package importer converts exports from other comment platforms into import rows. It reads Disqus XML, WordPress WXR
-// and CSV with named columns. Files are streamed, so they can be of any size.
+// Package importer converts exports from other comment platforms into import rows. It reads Disqus XML, WordPress WXR,
+// remark42 backups and CSV with named columns. Files are streamed, so they can be of any size.
 //
 // Every comment gets an explicit status, and only content that is known to have been public is approved: types and
 // statuses are checked against allowlists. Import keys are derived from the platform's own IDs, so the rows of a later
@@ -10,6 +10,7 @@ import (
 	"crypto/sha256"
 	"encoding/hex"
 	"fmt"
+	"net/url"
 	"slices"
 	"strings"
 
@@ -29,6 +30,12 @@ type Target struct {
 	Skip func(what string)
 	// PostTypes are the site's own public WordPress post types, in addition to the standard ones.
 	PostTypes []string
+	// Columns maps fields to CSV columns, and overrides the guesses. An empty column name means none.
+	Columns map[string]string
+	// DateOrder says how to read CSV dates like 04/05/2021: dmy or mdy. If it is empty, the other dates decide.
+	DateOrder string
+	// Mapped, if set, takes the mapping that the reader uses.
+	Mapped func(Mapping)
 }
 
 // Statuses of rows.
@@ -148,6 +155,15 @@ func (p *people) key(line int, who person) (string, error) {
 	}
 	user := api.Row{Type: "user", Key: k, Name: name, Email: who.email, Format: "html", Guest: !who.registered}
 	return k, p.to.Row(line, user)
+}
+
+// site returns the key of the account that stands for a page's site, for formats that do not name a page's author.
+func (p *people) site(line int, link string) (string, error) {
+	site := "Import"
+	if u, err := url.Parse(link); err == nil && u.Host != "" {
+		site = u.Host
+	}
+	return p.key(line, person{name: site})
 }
 
 // placeholderMailboxes are what people and migration tools enter when a form requires an address.

@@ -19,31 +19,46 @@ const maxLine = 16 << 20
 
 // JSONLines reads a row from each line.
 func JSONLines(r io.Reader, to Target) error {
+	first := true
+	return eachLine(r, func(line int, b []byte, err error) error {
+		if first && len(b) > 0 && otherKind(b) != nil {
+			return otherKind(b)
+		}
+		first = false
+		var row api.Row
+		if err == nil {
+			row, err = parseRow(b)
+		}
+		if err != nil {
+			to.Fault(line, err)
+			return nil
+		}
+		return to.Row(line, row)
+	})
+}
+
+// eachLine calls do for each line that is not blank, with an error if the line is too long or not UTF-8.
+func eachLine(r io.Reader, do func(line int, b []byte, err error) error) error {
 	in := bufio.NewReaderSize(r, maxLine)
-	for line, first := 1, true; ; line++ {
+	for line := 1; ; line++ {
 		b, err := in.ReadSlice('\n')
-		long := false
+		var invalid error
 		for errors.Is(err, bufio.ErrBufferFull) {
-			long = true
+			invalid = fmt.Errorf("the line is longer than %d bytes", maxLine)
 			_, err = in.ReadSlice('\n')
 		}
 		if err != nil && !errors.Is(err, io.EOF) {
 			return err
 		}
-		end := err != nil
 		if b = bytes.TrimSpace(b); len(b) > 0 {
-			if err := otherKind(b); first && err != nil {
-				return err
+			if invalid == nil {
+				invalid = textfile.NotUTF8(b)
 			}
-			first = false
-			row, err := parseRow(b, long)
-			if err != nil {
-				to.Fault(line, err)
-			} else if err := to.Row(line, row); err != nil {
+			if err := do(line, b, invalid); err != nil {
 				return err
 			}
 		}
-		if end {
+		if err != nil {
 			return nil
 		}
 	}
@@ -102,13 +117,7 @@ func (t *looseTime) UnmarshalJSON(b []byte) (err error) {
 
 // parseRow reads a line strictly, as the server would; a line that the server refuses as a whole must
 // not take its batch along.
-func parseRow(b []byte, long bool) (api.Row, error) {
-	if long {
-		return api.Row{}, fmt.Errorf("the line is longer than %d bytes", maxLine)
-	}
-	if err := textfile.NotUTF8(b); err != nil {
-		return api.Row{}, err
-	}
+func parseRow(b []byte) (api.Row, error) {
 	var in looseRow
 	err := json.Unmarshal(b, &in)
 	var kind *json.UnmarshalTypeError

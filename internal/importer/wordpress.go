@@ -31,6 +31,9 @@ type wordPress struct {
 // WordPress reads an export of WordPress. Pages without comments and what is not public are left out.
 func WordPress(r io.Reader, to Target) error {
 	x := &wordPress{to: to, people: newPeople(to, "wordpress"), authors: map[string]person{}, public: map[string]bool{}}
+	to.fixedMapping("text", "comment_content", "link", "item/link", "page key", "item/thread_identifier",
+		"title", "item/title", "id", "comment_id", "parent", "comment_parent", "author", "comment_author",
+		"email", "comment_author_email", "date", "comment_date_gmt", "status", "comment_approved")
 	err := readRecords(r, "rss", handlers{"base_blog_url": x.siteURL, "author": x.author, "item": x.item})
 	if err != nil {
 		return err
@@ -86,7 +89,7 @@ func (x *wordPress) page(e *element, public bool) error {
 	}
 	id, creator := e.field("post_id"), e.field("creator")
 	post := api.Row{Type: "post", Key: key("wordpress", x.site, "page", id), Title: x.to.pageTitle(e),
-		Link: e.field("link"), Format: "html", Status: approved}
+		Link: e.field("link"), PageKey: e.field("thread_identifier"), Format: "html", Status: approved}
 	if id == "" {
 		id = cmp.Or(CanonicalLink(post.Link), e.field("thread_identifier"), post.Title)
 		post.FormerKey, post.Key = post.Key, key("wordpress", x.site, "page", id)

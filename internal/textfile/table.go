@@ -48,6 +48,9 @@ func (h *Header) Column(names ...string) int {
 	return -1
 }
 
+// Names returns the names of the columns, as the file spells them.
+func (h *Header) Names() []string { return slices.Clone(h.names) }
+
 // Width is how many columns there are.
 func (h *Header) Width() int { return len(h.names) }
 

@@ -24,11 +24,38 @@ var layouts = []string{
 var slashed = regexp.MustCompile(`^(\d{1,2})/(\d{1,2})/(\d{4})\b`)
 
 // DateOrder infers from the values of one column whether dates like 04/05/2021 start with the day or the month.
-type DateOrder struct{ dayFirst, monthFirst bool }
+type DateOrder struct {
+	dayFirst, monthFirst bool
+	fixed                bool // the order was given, and values are no evidence
+}
+
+// ParseDateOrder reads dmy or mdy, or day-first or month-first. With an empty name, the order is inferred.
+func ParseDateOrder(name string) (DateOrder, error) {
+	switch strings.ToLower(name) {
+	case "":
+		return DateOrder{}, nil
+	case "dmy", "day-first":
+		return DateOrder{dayFirst: true, fixed: true}, nil
+	case "mdy", "month-first":
+		return DateOrder{monthFirst: true, fixed: true}, nil
+	}
+	return DateOrder{}, fmt.Errorf("the date order must be dmy or mdy, not %.20q", name)
+}
+
+// String returns dmy or mdy, or "" if the order is not known.
+func (o DateOrder) String() string {
+	switch {
+	case o.dayFirst == o.monthFirst:
+		return ""
+	case o.dayFirst:
+		return "dmy"
+	}
+	return "mdy"
+}
 
 // Observe takes a value of the column as evidence.
 func (o *DateOrder) Observe(text string) {
-	if m := slashed.FindStringSubmatch(strings.TrimSpace(text)); m != nil {
+	if m := slashed.FindStringSubmatch(strings.TrimSpace(text)); m != nil && !o.fixed {
 		first, _ := strconv.Atoi(m[1])
 		second, _ := strconv.Atoi(m[2])
 		o.dayFirst = o.dayFirst || first > 12 && second <= 12
@@ -60,6 +87,9 @@ func (o DateOrder) Time(text string) (time.Time, error) {
 			return time.Time{}, fmt.Errorf(
 				"%q is ambiguous; write it as %[2]s-%02[3]d-%02[4]d or %[2]s-%02[4]d-%02[3]d",
 				s, m[3], first, second)
+		}
+		if o.fixed && (o.dayFirst && second > 12 || o.monthFirst && first > 12) {
+			return time.Time{}, fmt.Errorf("%q does not match the date order %v", s, o)
 		}
 		if first > 12 || second <= 12 && o.dayFirst {
 			first, second = second, first

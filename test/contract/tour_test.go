@@ -46,6 +46,7 @@ func tour(w *world) []visitor {
 			{"review-raid", "/queue/" + w.raid}, {"lockdown", "/moderation/lockdown"},
 			{"people", "/people"}, {"person", "/people/" + w.person}, {"person-comments", "/people/" + w.person + "/comments"},
 			{"statistics", "/statistics"}, {"statistics-by-week", "/statistics?by=week"}, {"site", "/site"},
+			{"imports", "/admin/imports"},
 			{"appearance", "/appearance"}, {"space-appearance", "/appearance?space=my-game"},
 			{"embed", "/admin/embed"}, {"space-embed", "/admin/embed?space=my-game"},
 			{"plugins", "/plugins"}, {"plugin", "/plugins/spam"}, {"agreement", "/plugins/spam/agreement"},

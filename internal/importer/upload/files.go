@@ -1,9 +1,9 @@
 package upload
 
 import (
-	"cmp"
 	"context"
 	"errors"
+	"fmt"
 	"io"
 
 	"ticketing/api"
@@ -18,16 +18,23 @@ type Options struct {
 	Judge     bool                                   // the rules evaluate new content, whatever its status in the file
 	Pages     bool                                   // posts stand for pages of a site: only those with comments are imported, without evaluation
 
+	Columns   map[string]string // see [importer.Target]
+	DateOrder string
+	DryRun    bool   // the summary gets samples; it is the [Server] that must not write
+	TempDir   string // for the spool; empty: the system's
+	MaxRows   int    // 0: no limit
+
 	Open     func(name string, read func(io.Reader) error) error // opens a file as UTF-8
-	Explain  func(error) error                                   // adds advice to the error of a row
-	Empty    func(name string)                                   // is called for a file without rows, as a failed export leaves it
+	Explain  func(error) error                                   // adds advice to the error of a row; may be nil
+	Empty    func(name string)                                   // is called for a file without rows; may be nil
 	Progress Progress
 }
 
 // Files reads all files, and then sends their rows. The summary is valid also if there is an error.
 func Files(ctx context.Context, to Server, names []string, o *Options) (Summary, error) {
 	im := newUploader(to)
-	p, err := newSpool()
+	im.summary.DryRun = o.DryRun
+	p, err := newSpool(o.TempDir)
 	if err != nil {
 		return im.summary, err
 	}
@@ -38,6 +45,7 @@ func Files(ctx context.Context, to Server, names []string, o *Options) (Summary,
 			return im.summary, err
 		}
 	}
+	im.accepted = st.describe
 	im.advance, im.done = o.Progress(p.rows())
 	err = st.send(ctx)
 	s, ferr := im.finish(ctx)
@@ -49,19 +57,44 @@ func (st *staging) readFile(ctx context.Context, name string) error {
 	im, o, empty := st.im, st.options, true
 	bad := im.summary.Bad
 	st.startFile(name)
+	explain := func(err error) string {
+		if o.Explain != nil {
+			err = o.Explain(err)
+		}
+		return err.Error()
+	}
 	to := importer.Target{
 		Row: func(line int, r api.Row) error {
 			empty = false
-			return cmp.Or(ctx.Err(), st.add(sourced{importer.InSource(o.Source, r), name, line}))
+			return st.add(sourced{importer.InSource(o.Source, r), name, line})
 		},
-		Fault:     func(line int, err error) { im.fault(name, line, o.Explain(err).Error()) },
-		Partial:   func(line int, err error) { im.partial(name, line, o.Explain(err).Error()) },
+		Fault:     func(line int, err error) { im.fault(name, line, explain(err)) },
+		Partial:   func(line int, err error) { im.partial(name, line, explain(err)) },
 		Skip:      im.skip,
-		PostTypes: o.PostTypes,
+		PostTypes: o.PostTypes, Columns: o.Columns, DateOrder: o.DateOrder,
+		Mapped: func(m importer.Mapping) { im.summary.Mappings = append(im.summary.Mappings, FileMapping{name, m}) },
 	}
-	err := o.Open(name, func(r io.Reader) error { return o.Read(r, to) })
-	if im.summary.Files++; err == nil && empty && im.summary.Bad == bad {
+	err := o.Open(name, func(r io.Reader) error { return o.Read(&checkedReader{ctx, st, r}, to) })
+	if im.summary.Files++; err == nil && empty && im.summary.Bad == bad && o.Empty != nil {
 		o.Empty(name)
 	}
 	return err
+}
+
+// checkedReader stops a format's reader when the import is canceled, or has more rows than [Options.MaxRows].
+type checkedReader struct {
+	ctx  context.Context
+	st   *staging
+	from io.Reader
+}
+
+func (r *checkedReader) Read(p []byte) (int, error) {
+	s, limit := &r.st.im.summary, r.st.options.MaxRows
+	if limit > 0 && r.st.spool.rows()+len(s.Faults)+len(s.Skipped) > limit {
+		return 0, fmt.Errorf("the file has more than %d rows; import it with the command line", limit)
+	}
+	if err := r.ctx.Err(); err != nil {
+		return 0, err
+	}
+	return r.from.Read(p[:min(len(p), 64<<10)])
 }

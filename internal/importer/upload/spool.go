@@ -53,8 +53,8 @@ type thread struct {
 }
 
 // newSpool makes an empty spool. Nobody else can open its file, which is gone when the process ends.
-func newSpool() (*spool, error) {
-	f, err := os.CreateTemp("", "ticketing-import")
+func newSpool(dir string) (*spool, error) {
+	f, err := os.CreateTemp(dir, "ticketing-import")
 	if err != nil {
 		return nil, err
 	}

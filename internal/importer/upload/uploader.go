@@ -10,6 +10,7 @@ import (
 
 	"ticketing/api"
 	"ticketing/domain"
+	"ticketing/internal/importer"
 )
 
 // A request carries at most this many rows, and about this many bytes of text.
@@ -63,6 +64,20 @@ type Summary struct {
 	// Alone are the answers whose comment is missing. They stand below the post.
 	Alone   int     `json:"alone,omitempty"`
 	Seconds float64 `json:"seconds"`
+
+	// Import is the ID by which the import can be undone. The caller sets it.
+	Import domain.ID `json:"import,omitzero"`
+	DryRun bool      `json:"dryRun,omitempty"`
+	// Statuses counts the valid comments by status. Those that the rules decide about are unmoderated.
+	Statuses map[string]int `json:"statuses,omitempty"`
+	Mappings []FileMapping  `json:"mappings,omitempty"`
+	Samples  []Sample       `json:"samples,omitempty"`
+}
+
+// FileMapping is the mapping that one file was read with.
+type FileMapping struct {
+	File string `json:"file"`
+	importer.Mapping
 }
 
 // Done counts the rows that are on the server now.
@@ -85,6 +100,8 @@ type Uploader struct {
 	bad     map[string]int // by type, a NUL and key: the number of the fault with a row, from 1
 	summary Summary
 	started time.Time
+
+	accepted func(comment sourced) // may be nil
 
 	// withheld returns a user or post that is only sent together with the rows that refer to it. It may be nil.
 	withheld func(typ, key string) (r sourced, ok bool, err error)
@@ -250,6 +267,10 @@ func (im *Uploader) note(r sourced, res api.RowResult) {
 		t = &im.summary.Users
 	case "post":
 		t = &im.summary.Posts
+	case "comment":
+		if im.accepted != nil {
+			im.accepted(r)
+		}
 	}
 	name := r.Type + "\x00" + r.Key
 	if im.unneeded[name] { // counted before

@@ -1,0 +1,188 @@
+package main
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"ticketing/client"
+	"ticketing/domain"
+)
+
+// recordedImport sends rows as one import that can be undone. It records the import before the first batch, so that a
+// file that cannot be read leaves no record.
+type recordedImport struct {
+	api      *client.Client
+	about    client.NewImport
+	required bool // an older server would ignore the space, so the import must not go ahead without a record
+	warn     func(error)
+
+	started bool
+	id      domain.ID
+}
+
+// Import implements upload.Server.
+func (r *recordedImport) Import(ctx context.Context, rows []client.Row) ([]client.RowResult, error) {
+	if !r.started {
+		if err := r.start(ctx); err != nil {
+			return nil, err
+		}
+	}
+	if r.id.IsZero() {
+		return r.api.Import(ctx, rows)
+	}
+	return r.api.ImportInto(ctx, r.id, rows)
+}
+
+func (r *recordedImport) start(ctx context.Context) error {
+	im, err := r.api.StartImport(ctx, r.about)
+	if err != nil && !r.required && r.unsupported(ctx, err) {
+		r.warn(errors.New("this import cannot be undone until the server is upgraded to cluster format 6"))
+		err = nil
+	}
+	r.started, r.id = err == nil, im.ID
+	return err
+}
+
+// unsupported reports whether an error comes from an older release or cluster format. The only other conflict is an
+// undo in progress, which the list of imports shows; before the upgrade that list is empty.
+func (r *recordedImport) unsupported(ctx context.Context, err error) bool {
+	if domain.KindOf(err) != domain.Conflict {
+		return domain.KindOf(err) == domain.NotFound
+	}
+	all, err := r.api.Imports(ctx)
+	return len(all) == 0 && (err == nil || domain.KindOf(err) == domain.NotFound)
+}
+
+// finish returns the ID for an undo, which is zero if the import created nothing.
+func (r *recordedImport) finish(ctx context.Context) (domain.ID, error) {
+	if r.id.IsZero() {
+		return r.id, nil
+	}
+	im, err := r.api.FinishImport(ctx, r.id)
+	if im.Created == (domain.ImportCounts{}) {
+		im.ID = domain.ID{}
+	}
+	return im.ID, err
+}
+
+// previewedImport sends rows for a dry run.
+type previewedImport struct{ api *client.Client }
+
+// Import implements upload.Server.
+func (p previewedImport) Import(ctx context.Context, rows []client.Row) ([]client.RowResult, error) {
+	results, err := p.api.PreviewImport(ctx, rows)
+	if domain.KindOf(err) == domain.NotFound {
+		err = errors.New("this server does not support --dry-run; upgrade it first")
+	}
+	return results, err
+}
+
+func importCounts(c domain.ImportCounts) string {
+	return fmt.Sprintf("%s, %s, %s", plural(c.Comments, "comment"), plural(c.Posts, "post"), plural(c.Users, "user"))
+}
+
+func (a *app) importList() *cobra.Command {
+	var r remote
+	var asJSON bool
+	c := &cobra.Command{Use: "list", Short: "List imports, newest first", Args: between(0, 0)}
+	r.flags(c)
+	c.Flags().BoolVar(&asJSON, "json", false, "print JSON")
+	c.RunE = func(c *cobra.Command, _ []string) error {
+		api, err := r.connect(c.Context())
+		if err != nil {
+			return err
+		}
+		all, err := api.Imports(c.Context())
+		if err != nil {
+			return err
+		}
+		if asJSON {
+			return a.json(all)
+		}
+		var rows [][]string
+		for _, im := range all {
+			rows = append(rows, []string{im.ID.String(), im.CreatedAt.UTC().Format("2006-01-02 15:04"),
+				string(im.State), cmp.Or(im.Space, "-"), printable(im.Name), importCounts(im.Created)})
+		}
+		return a.table([]string{"ID", "STARTED (UTC)", "STATE", "SPACE", "NAME", "CREATED"}, rows)
+	}
+	return c
+}
+
+type undoCommand struct {
+	*app
+	yes, dryRun bool
+}
+
+func (a *app) importUndo() *cobra.Command {
+	var r remote
+	u := undoCommand{app: a}
+	c := &cobra.Command{Use: "undo ID", Short: "Delete everything that an import created", Args: between(1, 1),
+		Long: `Delete the comments, posts and unclaimed accounts that an import created. Comments that were added
+since are kept, and so are the posts that they are on. Nobody is notified, and the same file can be
+imported again afterward. The undo runs on the server, and continues if you interrupt the command.`}
+	r.flags(c)
+	c.Flags().BoolVarP(&u.yes, "yes", "y", false, "do not ask for confirmation; required without a terminal")
+	c.Flags().BoolVar(&u.dryRun, "dry-run", false, "only print what would be deleted and kept")
+	c.RunE = func(c *cobra.Command, args []string) error {
+		id, err := domain.ParseID(args[0])
+		if err != nil {
+			return fmt.Errorf("%.40q is not the ID of an import; see ticketing import list", args[0])
+		}
+		api, err := r.connect(c.Context())
+		if err != nil {
+			return err
+		}
+		return u.run(c.Context(), api, id)
+	}
+	return c
+}
+
+func (u *undoCommand) run(ctx context.Context, api *client.Client, id domain.ID) error {
+	im, err := api.ImportByID(ctx, id)
+	if err != nil {
+		return err
+	}
+	plan, err := api.PlanImportUndo(ctx, id)
+	if err != nil {
+		return err
+	}
+	if u.printPlan(&im, &plan); u.dryRun {
+		return nil
+	}
+	if !u.yes && !confirm(u.in, u.err, "Undo this import?") {
+		return errors.New("nothing was deleted; pass --yes to undo without a question")
+	}
+	bar, shown := u.progress(100, "undoing", "%"), 0
+	im, err = api.UndoImport(ctx, id)
+	for tick := time.Tick(200 * time.Millisecond); err == nil && im.State == domain.ImportUndoing; {
+		<-tick
+		im, err = api.ImportByID(ctx, id)
+		bar.add(max(0, im.Progress-shown))
+		shown = max(shown, im.Progress)
+	}
+	if bar.done(); err != nil {
+		return err
+	}
+	_, err = fmt.Fprintf(u.out, "Undone. Deleted %s.\n", importCounts(im.Removed))
+	return err
+}
+
+func (u *undoCommand) printPlan(im *domain.Import, plan *domain.ImportUndoPlan) {
+	fmt.Fprintf(u.out, "Undoing %s deletes %s, %s and up to %s, including later edits, likes and moderation.\n",
+		printable(im.Name), plural(plan.Remove.Comments, "comment"), plural(plan.Remove.Posts, "post"),
+		plural(plan.Remove.Users, "unclaimed account"))
+	if plan.KeptComments > 0 {
+		fmt.Fprintf(u.out, "It keeps %s from members or other imports, and %s with such comments. "+
+			"A deleted comment with replies becomes a placeholder.\n",
+			plural(plan.KeptComments, "comment"), plural(plan.KeptPosts, "imported post"))
+	}
+	if im.Updated > 0 {
+		fmt.Fprintf(u.out, "Changes to %s from earlier imports are not reverted.\n", plural(im.Updated, "item"))
+	}
+}

@@ -1,0 +1,171 @@
+package importer
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"maps"
+	"net/url"
+	"slices"
+	"strings"
+
+	"ticketing/internal/textfile"
+)
+
+// ErrMissingColumn says that a CSV file has no column for a required field.
+var ErrMissingColumn = errors.New("missing column")
+
+// columns has the position of each field's column, or -1.
+type columns struct {
+	text, link, thread, title, key, parent, name, email, time, format, status int
+	commentType, postType, postStatus                                         int
+
+	// keyTime is the time column that goes into the key of a row without an ID, and formerLink a link column that is
+	// ignored now. Both keep the keys that earlier releases derived.
+	keyTime, formerLink int
+	html                bool // the default format
+}
+
+// field is a value of a comment, with the usual names of its column, the likeliest first.
+type field struct {
+	name    string
+	column  *int
+	aliases []string
+}
+
+var (
+	textColumns    = []string{"text", "comment", "content", "message", "body", "comment_content"}
+	keyTimeColumns = []string{"created_at", "date", "time", "created", "timestamp", "comment_date_gmt", "comment_date"}
+)
+
+func (c *columns) fields() []field {
+	return []field{
+		{"text", &c.text, textColumns},
+		{"link", &c.link, []string{"link", "url", "page", "page_url", "permalink"}},
+		{"thread", &c.thread, []string{"thread", "post", "thread_id", "post_id", "topic"}},
+		{"title", &c.title, []string{"title", "page_title", "thread_title", "subject"}},
+		{"id", &c.key, []string{"id", "key", "comment_id"}},
+		{"parent", &c.parent, []string{"parent", "parent_id", "reply_to", "comment_parent", "in_reply_to",
+			"in_reply_to_id", "reply_to_id", "parent_comment_id"}},
+		{"author", &c.name, []string{"author", "name", "user", "username", "author_name", "comment_author"}},
+		{"email", &c.email, []string{"email", "author_email", "e_mail", "comment_author_email"}},
+		{"date", &c.time, slices.Concat(keyTimeColumns, []string{"posted_at", "posted", "date_created", "datetime"})},
+		{"format", &c.format, []string{"format"}},
+		{"status", &c.status, nil}, // see findStatusColumns
+	}
+}
+
+// CSVFields lists the fields that [Target.Columns] can map.
+func CSVFields() (names []string) {
+	for _, f := range new(columns).fields() {
+		names = append(names, f.name)
+	}
+	return names
+}
+
+// findColumns maps a header to fields. chosen overrides the guesses, and sample is the start of the file.
+func findColumns(h *textfile.Header, chosen map[string]string, sample []textfile.Row) (c columns, _ error) {
+	c = columns{commentType: h.Column("comment_type", "type"), postType: h.Column("post_type"), formerLink: -1,
+		postStatus: h.Column("post_status", "page_status", "thread_status"), keyTime: h.Column(keyTimeColumns...)}
+	for _, f := range c.fields() {
+		*f.column = h.Column(f.aliases...)
+	}
+	c.refine(h, sample)
+	if err := c.choose(h, chosen); err != nil {
+		return c, err
+	}
+	if c.text < 0 {
+		return c, fmt.Errorf("%w text or comment; the columns are %v", ErrMissingColumn, h)
+	}
+	if c.link < 0 && c.thread < 0 && c.title < 0 {
+		return c, fmt.Errorf("%w link, thread or title to identify the thread; the columns are %v", ErrMissingColumn, h)
+	}
+	return c, nil
+}
+
+// refine corrects the guesses that the names alone get wrong.
+func (c *columns) refine(h *textfile.Header, sample []textfile.Row) {
+	for _, name := range textColumns { // a column with values beats an empty one
+		i := h.Column(name)
+		if slices.ContainsFunc(sample, func(r textfile.Row) bool { return strings.TrimSpace(r.Value(i)) != "" }) {
+			c.text = i
+			break
+		}
+	}
+	if c.link >= 0 && c.link == h.Column("url") && c.linksToAuthors(sample) {
+		c.formerLink, c.link = c.link, h.Column("page", "page_url", "permalink")
+	}
+	if wp := h.Column("comment_post_id"); wp >= 0 && c.link < 0 && c.thread < 0 && c.title < 0 {
+		c.thread, c.html = wp, true // a dump of WordPress's own table
+	}
+}
+
+// linksToAuthors reports whether the link column has the commenters' home pages: its host varies within a thread, and
+// it has more hosts than a site that moved would explain.
+func (c *columns) linksToAuthors(sample []textfile.Row) bool {
+	hosts, hostOf, varies := map[string]bool{}, map[string]string{}, false
+	for _, r := range sample {
+		page := cmp.Or(r.Value(c.thread), r.Value(c.title))
+		if u, err := url.Parse(CanonicalLink(strings.TrimSpace(r.Value(c.link)))); err == nil && u.Host != "" &&
+			page != "" {
+			hosts[u.Host], hostOf[page] = true, cmp.Or(hostOf[page], u.Host)
+			varies = varies || hostOf[page] != u.Host
+		}
+	}
+	return varies && len(hosts) > min(len(hostOf), 5)
+}
+
+// choose applies the user's choices. A chosen column no longer serves a field that only guessed it.
+func (c *columns) choose(h *textfile.Header, chosen map[string]string) error {
+	fields := c.fields()
+	for _, name := range slices.Sorted(maps.Keys(chosen)) {
+		n, column := slices.IndexFunc(fields, func(f field) bool { return f.name == name }), -1
+		if n < 0 {
+			return fmt.Errorf("unknown field %.40q; the fields are %s", name, strings.Join(CSVFields(), ", "))
+		}
+		if chosen[name] != "" {
+			if column = h.Column(chosen[name]); column < 0 {
+				return fmt.Errorf("there is no column %.80q for the field %s; the columns are %v", chosen[name], name, h)
+			}
+		}
+		for _, other := range fields {
+			if _, set := chosen[other.name]; !set && *other.column == column {
+				*other.column = -1
+			}
+		}
+		*fields[n].column = column
+	}
+	return nil
+}
+
+// mapping describes the columns, including those that decide the status.
+func (x *table) mapping(h *textfile.Header) Mapping {
+	m := Mapping{Columns: h.Names(), DateOrder: x.dates.String()}
+	used := map[int]bool{}
+	add := func(field string, column int) {
+		used[column], m.Fields = true, append(m.Fields, MappedField{field, m.Columns[column]})
+	}
+	for _, f := range x.fields() {
+		switch {
+		case f.name == "status" && len(x.statuses) > 0:
+			for _, s := range x.statuses {
+				add(f.name, s.index)
+			}
+		case *f.column < 0:
+			m.Fields = append(m.Fields, MappedField{Field: f.name})
+		default:
+			add(f.name, *f.column)
+		}
+	}
+	for _, filter := range []int{x.commentType, x.postType, x.postStatus} {
+		if filter >= 0 {
+			add("filter", filter)
+		}
+	}
+	for i, name := range m.Columns {
+		if !used[i] {
+			m.Ignored = append(m.Ignored, name)
+		}
+	}
+	return m
+}
