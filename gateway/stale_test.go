@@ -138,7 +138,8 @@ func TestBehind(t *testing.T) {
 	mod := s.signedIn("mod", domain.RoleModerator)
 	post := mod.post("One")
 	own := mod.do("GET", "/api/posts/"+post.String(), "").want(200)
-	fill := strings.NewReplacer("{post}", post.String(), "{id}", mod.user.String())
+	mod.do("PUT", "/api/users/me/handle", `{"handle":"marta"}`).want(200)
+	fill := strings.NewReplacer("{post}", post.String(), "{id}", mod.user.String(), "{handle}", "marta")
 	for _, behind := range []bool{false, true} {
 		s.state.behind.Store(behind)
 		n := 0
