@@ -99,6 +99,8 @@ type Judgement struct {
 	// Reads holds, for each outcome, what the rule got from its state and from lists outside its configuration, in the
 	// order of its calls, so that the outcome can be recomputed; nil where it asked for nothing, and nil as a whole if none did.
 	Reads [][]byte
+	// RestartFuel is the fuel used to replace instances that were lost to failures. It is not part of any outcome.
+	RestartFuel uint64
 }
 
 // A ShadowOutcome is what a shadow answered beside the rule's own outcome. It has no effect but to be counted.

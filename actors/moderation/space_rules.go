@@ -56,6 +56,7 @@ func (s *service) hearPanel(v *shard.View, space *storedSpace, item *domain.Item
 		judge = p.shadowed
 	}
 	judged := judge.Judge(item, state)
+	p.spent += float64(judged.RestartFuel)
 	for i := range judged.Outcomes {
 		p.charge(&judged.Outcomes[i])
 	}

@@ -149,6 +149,7 @@ func (c *contender) attempt(j *judge, state domain.RuleState, prepaid int) (verd
 			return verdict, failedStart
 		}
 		c.tally.started(c.call.used())
+		j.restartFuel += c.call.used()
 		j.now = c.host.clock()
 	}
 	c.call.begin(&j.view, state)

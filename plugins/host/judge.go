@@ -22,6 +22,8 @@ type judge struct {
 	searches uint64
 	// reordered is set if rules is not in the order of the rule set; see runReadersLast.
 	reordered bool
+	// restartFuel becomes the RestartFuel of the current item's judgement.
+	restartFuel uint64
 }
 
 // A judgeRule is one rule of a judge. What it does not have is nil.
@@ -129,6 +131,7 @@ func (j *judge) judge(item *domain.Item, state domain.RuleState, out *domain.Jud
 		j.restoreOrder(out)
 	}
 	j.ledger.show()
+	out.RestartFuel, j.restartFuel = j.restartFuel, 0
 	for i := range out.Shadows {
 		if s := &out.Shadows[i]; s.Alone {
 			s.Actual = strictest(out.Outcomes)
