@@ -17,6 +17,7 @@ const (
 	failedFuel   = "fuel"
 	failedDeep   = "call depth"
 	failedMemory = "memory"
+	failedCalls  = "too many host calls"
 	failedReads  = "reads too much from its memory"
 	failedStart  = "cannot start"
 	failedHost   = "host error" // of ours: no fault of the rule
@@ -100,7 +101,7 @@ func (c *call) stop(reason string) {
 // enter is the beginning of every import, and leave the end. In between it may charge for its work.
 func (c *call) enter() {
 	if c.imports++; c.imports > c.limits.HostCalls {
-		c.stop("too many host calls")
+		c.stop(failedCalls)
 	}
 	if c.imports%clockEvery == 0 {
 		c.onTime()

@@ -95,6 +95,7 @@ func (c *contender) judge(j *judge, state domain.RuleState, o *domain.RuleOutcom
 	reads = c.call.evidence()
 	o.Fuel = min(c.call.used(), c.call.limits.Fuel)
 	if failure != "" {
+		c.in.logScriptStop(c.call, failure)
 		c.close()
 		o.Failure, o.Action = failure, c.policy.Action()
 		c.host.opts.Log.Debug("rule failed", "rule", o.Rule, "version", o.Version, "item", j.view.item.ID, "failure", failure)

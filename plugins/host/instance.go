@@ -53,7 +53,7 @@ func (l *loadedRule) start(c *call) (*instance, error) {
 		return nil, &domain.Error{Kind: domain.Invalid, Msg: r.text + ".", Err: r}
 	}
 	failure := c.reason(err, in.full(l))
-	if err := scriptError(c, failure); err != nil {
+	if err := in.scriptError(c, failure); err != nil {
 		return nil, err
 	}
 	return nil, invalid("its module failed to start (%s).%s", failure, l.version.command())

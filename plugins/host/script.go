@@ -2,6 +2,7 @@ package host
 
 import (
 	"context"
+	"fmt"
 	"strings"
 	"sync"
 
@@ -114,11 +115,49 @@ func (h *Host) buildScript(ctx context.Context, key versionKey, wasm []byte) (*v
 	return v, nil
 }
 
+const (
+	locateFuel = 2_000_000 // ample for the engine to read its stack
+	levelError = 3         // in levelNames
+)
+
+// stopCauses describes the failures of a script that the engine cannot report, because the host ends the call.
+var stopCauses = map[string]string{
+	failedFuel:  "the script ran out of fuel",
+	failedLate:  "the script ran out of time",
+	failedDeep:  "the call depth limit was exceeded",
+	failedCalls: "the script made too many host calls",
+}
+
+// logScriptStop logs where a script was when the host ended its call, and reports whether it found the line. The
+// instance is unusable afterward.
+func (in *instance) logScriptStop(c *call, failure string) bool {
+	cause := stopCauses[failure]
+	if cause == "" || in == nil || in.module == nil || c.loaded.version.payload == nil {
+		return false
+	}
+	defer c.gauge.Set(c.gauge.Get()) // the search for the line is not part of the call's fuel
+	// A script can replace functions that the engine calls. With zero limits, they cannot use any import.
+	probe := newCall(c.host, c.rule, c.version, c.loaded, domain.RuleLimits{})
+	probe.open(in.module, usual().CallDepth)
+	probe.start(locateFuel, 0, probe.clock(), wall(&c.host.opts.Most))
+	result, err := in.module.ExportedFunction(javascript.ExportLocate).Call(&callContext{context.Background(), probe})
+	if err != nil {
+		return false
+	}
+	place, _ := in.memory.Read(uint32(result[0]>>32), min(uint32(result[0]), keepText))
+	if len(place) == 0 {
+		return false
+	}
+	c.logged = 0 // a loop may have used up the limit for logs
+	c.say(levelError, fmt.Appendf(nil, "%s: %s near this line", place, cause))
+	return true
+}
+
 // scriptError returns the error of a script that did not start, or nil if the engine has not reported one. The engine
 // logs the error, with its line, just before it traps.
-func scriptError(c *call, failure string) error {
-	trapped := failure == "trap: unreachable" || failure == failedMemory
-	if !trapped || c.told == "" || !javascript.IsScript(c.loaded.version.manifest) {
+func (in *instance) scriptError(c *call, failure string) error {
+	logged := failure == "trap: unreachable" || failure == failedMemory || in.logScriptStop(c, failure)
+	if !logged || c.told == "" || !javascript.IsScript(c.loaded.version.manifest) {
 		return nil
 	}
 	return invalid("%s", c.told)

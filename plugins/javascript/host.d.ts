@@ -35,11 +35,12 @@ interface Host {
 	compiled(): void
 	ruleOf(exports: { default?: unknown }): Function
 	evaluate(rule: Function, flags: number): bigint
-	describe(error: unknown): string
+	describe(error: unknown, stack?: string): string
+	locate(): string | undefined
 }
 
 interface ErrorConstructor {
-	prepareStackTrace?: (error: unknown, calls: { getLineNumber(): number }[]) => void
+	prepareStackTrace?: (error: unknown, calls: { getFileName(): string | null, getLineNumber(): number }[]) => void
 }
 
 interface ImportMeta {

@@ -15,6 +15,10 @@ var engine []byte
 // PayloadAddress is where the engine expects the payload in its memory.
 const PayloadAddress = 512 << 10
 
+// ExportLocate is the engine's function that finds where the host stopped a script. It returns the address and length
+// of a text such as "rule.js:12", packed like the result of tk_buf.
+const ExportLocate = "tk_locate"
+
 // maxPayload is the rest of the engine's initial memory.
 const maxPayload = 512 << 10
 

@@ -323,7 +323,8 @@ host.evaluate = (rule, itemFlags) => {
 	try {
 		return verdict ? pack(verdict) : 0n
 	} catch (error) {
-		host.log(3, `${place(error)}: invalid verdict: ${error instanceof Error ? error.message : show(error)}`)
+		const { stack, message } = error instanceof Error ? error : { stack: "", message: show(error) }
+		host.log(3, `${place(stack)}: invalid verdict: ${message}`)
 		return 15n << 60n // not a status, so the host records "bad output"
 	}
 }
@@ -339,11 +340,25 @@ host.ruleOf = exports => {
 	throw new SyntaxError("the script must export a function: export default function (item) { ... }")
 }
 
-/** Returns the file and line of the innermost call in the script. @param {any} error */
-function place(error) {
-	const line = syntaxErrorLine || Number(/[( ]rule\.js:(\d+)/.exec(error?.stack)?.[1])
-	return line > 0 ? lines?.[line - 1] || `rule.js:${line}` : "rule.js"
+/** Returns the source file and line from which a line of the script was built. @param {number} line */
+const origin = line => lines?.[line - 1] || `rule.js:${line}`
+
+/** Returns the file and line of the innermost call in the script. @param {any} stack */
+function place(stack) {
+	const line = syntaxErrorLine || Number(/[( ]rule\.js:(\d+)/.exec(stack)?.[1])
+	return line > 0 ? origin(line) : "rule.js"
 }
 
 /** @type {Host["describe"]} */
-host.describe = error => `${place(error)}: ${error instanceof Error ? "" : "uncaught "}${show(error)}`
+host.describe = (error, stack) =>
+	error instanceof Error ? `${place(error.stack)}: ${error}` : `${place(stack)}: uncaught ${show(error)}`
+
+/** @type {Host["locate"]} */
+host.locate = () => {
+	// Unlike the text of a stack, these calls have a line for a function that has not called another one yet.
+	Error.prepareStackTrace = (_, calls) => {
+		const call = calls.find(call => call.getFileName() === "rule.js")
+		return call && origin(call.getLineNumber())
+	}
+	return new Error().stack
+}

@@ -22,26 +22,47 @@ func TestLimitsEndOnlyTheItem(t *testing.T) {
 		objects() { for (const all = [];;) all.push(new Uint8Array(4000)) },
 		huge: () => new ArrayBuffer(2 ** 30 + 1),
 		regex: () => /^(a+)+$/.test("a".repeat(60) + "!"),
+		chatter() { for (;;) Math.random() },
 		harmless: () => ({ action: "flag", code: "x".repeat(200000).length }),
 	}
 	export default item => commands[item.text]()`})
 	want := r.run("harmless")
 	for _, c := range []struct{ command, failure, log string }{
-		{"loop", "fuel", ""},
+		{"loop", "fuel", "rule.js:2: the script ran out of fuel near this line"},
 		{"recursion", "trap", "rule.js:3: RangeError: Maximum call stack size exceeded"},
-		{"callbacks", "call depth", ""},
-		{"nesting", "call depth", ""},
+		{"callbacks", "call depth", "rule.js:4: the call depth limit was exceeded near this line"},
+		{"nesting", "call depth", "rule.js:5: the call depth limit was exceeded near this line"},
 		{"buffers", "memory", "rule.js:6: InternalError: out of memory"},
 		{"objects", "memory", "rule.js:7: InternalError: out of memory"},
 		{"huge", "trap", "rule.js:8: InternalError: out of memory"},
-		{"regex", "fuel", ""},
+		{"regex", "fuel", "rule.js:9: the script ran out of fuel near this line"},
+		{"chatter", "too many host calls", "rule.js:10: the script made too many host calls near this line"},
 	} {
 		o := r.run(c.command)
-		if !strings.HasPrefix(o.Failure, c.failure) || o.Action != domain.ActionHold || c.log != "" && r.log() != c.log {
+		if !strings.HasPrefix(o.Failure, c.failure) || o.Action != domain.ActionHold || r.log() != c.log {
 			t.Errorf("%s: failure %q, action %v, log %q", c.command, o.Failure, o.Action, r.log())
 		}
 		if o := r.run("harmless"); o.Action != domain.ActionFlag || o.Fuel != want.Fuel {
 			t.Errorf("after %s: %+v, want %+v", c.command, o, want)
+		}
+	}
+}
+
+// The search for the line runs code that the script can replace. That code must not affect the outcome or the state.
+func TestFindingTheLineHasNoEffects(t *testing.T) {
+	const manifest = `{"name": "test", "abi": "ticketing/1", "limits": {"fuel": 1000000}}`
+	for _, find := range []string{`kv.set("k", 1)`, `for (;;);`, `throw 1`} {
+		r := start(t, domain.ScriptProject{Manifest: manifest, Script: `import { kv } from "ticketing"
+		export default item => {
+			if (item.text === "read") return { code: kv.get("k") ?? 7 }
+			Array.prototype.find = () => { ` + find + ` }
+			for (;;);
+		}`})
+		if o := r.run("loop"); o.Failure != "fuel" || o.Fuel != 1_000_000 || r.log() != "" {
+			t.Errorf("%s: %+v, log %q", find, o, r.log())
+		}
+		if o := r.run("read"); o.Code != 7 {
+			t.Errorf("after %s: %+v", find, o)
 		}
 	}
 }
@@ -125,7 +146,8 @@ func TestErrorsNameTheLineAndTheCause(t *testing.T) {
 		{`t.findWord(0, "title")`, "trap", `rule.js:3: Error: add "title" to "fields" in plugin.json`},
 		{`t.kv.get("k")`, "trap", `rule.js:3: Error: add "kv" to "capabilities" in plugin.json`},
 		{`t.findWord("pets")`, "trap", `rule.js:3: Error: "match" in the configuration has no set "pets"`},
-		{`throw "text"`, "trap", `rule.js: uncaught text`},
+		{`throw "text"`, "trap", `rule.js:3: uncaught text`},
+		{"try { null.x } catch {}\nthrow { code: 1 }", "trap", `rule.js:4: uncaught {"code":1}`},
 		{`return { action: "block" }`, "bad output", "action must be one of none, allow, flag, hold, reject, not block"},
 		{`return { label: "x" }`, "bad output", "a property must be one of action, labels,"},
 		{`return { score: 0.5 }`, "bad output", "score must be an integer from 0 to 10000, not 0.5"},
@@ -144,6 +166,7 @@ func TestInvalidScriptsAreRefused(t *testing.T) {
 	for script, want := range map[string]string{
 		"export default () => {\n\n\tlet = = 1\n}":                "rule.js:3: SyntaxError",
 		"\nexport default () => /(/":                              "rule.js:2: SyntaxError",
+		"\nwhile (Date.now() === 0);\nexport default () => {}":    "rule.js:2: the script ran out of fuel",
 		"export const rule = () => {}":                            "the script must export a function",
 		"import { typo } from 'ticketing'; export default typo":   "Could not find export 'typo'",
 		"import fs from 'node:fs'; export default () => fs.there": "node:fs",

@@ -48,7 +48,7 @@ static uint8_t buffer[64 << 10] __attribute__((aligned(8)));
 
 /* tk_init sets these. All state that a script can change is in the heap. */
 static JSContext *ctx;
-static JSValue rule, evaluate, describe;
+static JSValue rule, evaluate, describe, locate;
 
 static i64 event_time; /* in milliseconds; 0 during tk_init */
 
@@ -207,9 +207,19 @@ static JSValue new_host(const char *metadata, size_t config_size) {
 
 static void log_error(const char *text) { tk_log(LOG_ERROR, (i32)text, strlen(text)); }
 
+/* take_backtrace returns and clears the stack of the first error or exception since the last catch. A thrown value that
+ * is not an Error has no other record of its stack. */
+static JSValue take_backtrace(void) {
+	enum { ERROR_BACK_TRACE = 2 };
+	JSValue stack;
+	js_std_cmd(ERROR_BACK_TRACE, ctx, &stack);
+	return stack;
+}
+
 /* report logs an exception. Its values are not freed, because the instance is discarded afterward. */
 static void report(JSValue error) {
-	JSValue text = JS_IsFunction(ctx, describe) ? JS_Call(ctx, describe, JS_UNDEFINED, 1, &error) : error;
+	JSValue args[] = {error, take_backtrace()};
+	JSValue text = JS_IsFunction(ctx, describe) ? JS_Call(ctx, describe, JS_UNDEFINED, 2, args) : error;
 	const char *line = JS_IsException(text) ? NULL : JS_ToCString(ctx, text);
 	log_error(line ? line : "rule.js: the script failed, and its error could not be printed");
 }
@@ -265,6 +275,7 @@ i32 EXPORT(tk_init)(const uint8_t *config, size_t config_size) {
 	if (!run(module)) __builtin_trap();
 	evaluate = JS_GetPropertyStr(ctx, host, "evaluate");
 	describe = JS_GetPropertyStr(ctx, host, "describe");
+	locate = JS_GetPropertyStr(ctx, host, "locate");
 
 	module = compile("rule.js", script, script_size);
 	must(JS_Call(ctx, JS_GetPropertyStr(ctx, host, "compiled"), JS_UNDEFINED, 0, NULL));
@@ -272,6 +283,7 @@ i32 EXPORT(tk_init)(const uint8_t *config, size_t config_size) {
 	JSValue exports = must(JS_GetModuleNamespace(ctx, JS_VALUE_GET_PTR(module)));
 	rule = must(JS_Call(ctx, JS_GetPropertyStr(ctx, host, "ruleOf"), JS_UNDEFINED, 1, &exports));
 
+	JS_FreeValue(ctx, take_backtrace());
 	JSRuntime *rt = JS_GetRuntime(ctx);
 	JS_SetGCThreshold(rt, JS_GetGCThreshold(rt) + GC_HEADROOM);
 	if (heap_snapshot()) return 0;
@@ -290,4 +302,17 @@ i64 EXPORT(tk_eval)(const uint8_t *frame, size_t size) {
 	i64 verdict;
 	if (JS_ToBigInt64(ctx, &verdict, must(JS_Call(ctx, evaluate, JS_UNDEFINED, 2, args)))) __builtin_trap();
 	return verdict;
+}
+
+/* tk_locate returns the address and length of a text such as "rule.js:12", or 0. The host calls it after it has stopped
+ * tk_init or tk_eval, whose frames are then still on the stack, and discards the instance afterward. */
+uint64_t EXPORT(tk_locate)(void) {
+	if (!JS_IsObject(locate)) return 0;
+	JSRuntime *rt = JS_GetRuntime(ctx);
+	JS_SetMaxStackSize(rt, 0);
+	JS_SetGCThreshold(rt, SIZE_MAX); /* the stopped call may have left an object incomplete */
+	JSValue place = JS_Call(ctx, locate, JS_UNDEFINED, 0, NULL);
+	size_t length;
+	const char *text = JS_IsString(place) ? JS_ToCStringLen(ctx, &length, place) : NULL;
+	return text ? (uint64_t)(uintptr_t)text << 32 | length : 0;
 }
