@@ -47,6 +47,7 @@ func (h *Host) Replay(ctx context.Context, item *domain.Item, stored domain.Rule
 	}
 	defer j.Close()
 	j.rules[0].active.call.limits.WallMicros = h.opts.Most.WallMicros
+	restoreScriptFuel(j.rules[0].active.call, &stored)
 	j.rules[0].active.call.log = func(domain.RuleLog) {} // it has been logged
 	state := &recorded{rest: reads}
 	r.Now = j.Judge(item, state).Outcomes[0]

@@ -28,6 +28,14 @@ func withScriptFuel(allowed, operator domain.RuleLimits) domain.RuleLimits {
 	return allowed
 }
 
+// restoreScriptFuel gives the replay of a script that ran out of fuel the limit that it had, which is its recorded fuel.
+// Releases without script support run scripts with the default limit of other plugins.
+func restoreScriptFuel(c *call, stored *domain.RuleOutcome) {
+	if stored.Failure == failedFuel && stored.Meter == meter.Version && javascript.IsScript(c.loaded.version.manifest) {
+		c.limits.Fuel = min(c.limits.Fuel, stored.Fuel)
+	}
+}
+
 // scriptEngines is shared by all hosts of the process, because the editor and the plugin commands create a host for
 // each trial. Sharing is safe: compiled code is immutable, and imports find their host through the call's context.
 var scriptEngines = engineCache{byPages: map[uint32]*version{}}

@@ -67,6 +67,19 @@ func TestFindingTheLineHasNoEffects(t *testing.T) {
 	}
 }
 
+// Release 916abab runs a script with 10 million units of fuel, and does not record that as a limit.
+func TestReplayOfAScriptThatHadLessFuel(t *testing.T) {
+	r := start(t, domain.ScriptProject{Script: `export default () => { for (let i = 0; i < 50000; i++) Math.abs(i) }`})
+	stored := r.run("x")
+	if stored.Failure != "" || stored.Fuel <= 10_000_000 {
+		t.Fatalf("the script must need more than the older limit: %+v", stored)
+	}
+	stored.Failure, stored.Action, stored.Fuel = "fuel", domain.ActionHold, 10_000_000
+	if got, err := r.host.Replay(t.Context(), comment("x"), stored, nil, nil); err != nil || !got.SameFuel {
+		t.Errorf("got %+v, %v", got, err)
+	}
+}
+
 func TestNoStateSurvivesAnItem(t *testing.T) {
 	p := domain.ScriptProject{Config: `{"n": 0}`, Script: `import { config } from "ticketing"
 	let calls = 0
