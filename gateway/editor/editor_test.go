@@ -135,6 +135,16 @@ func testCommandLine(t *testing.T, p *page) {
 		t.Errorf("the pushed version has %+v", opened.project())
 	}
 	opened.press("save").shows(200, "Not enabled yet").hasVersions("travels", 1)
+
+	const warning = "its code may differ from these files"
+	if strings.Contains(opened.text, warning) {
+		t.Error("the editor warns about a module that it can rebuild")
+	}
+	altered := bytes.Replace(module, []byte("MAX_SCORE = 10000"), []byte("MAX_SCORE = 20000"), 1) // not in the script
+	if _, _, err := p.site.Operator.Upload(t.Context(), "travels", altered); err != nil {
+		t.Fatal(err)
+	}
+	p.open(draftPath+"?plugin=travels").shows(200, "Based on v2.", warning)
 }
 
 // A server that requires signatures runs no script from the editor, and limits saving like uploading.

@@ -97,6 +97,11 @@ func (g *Handlers) openPlugin(c *edge.Call, p *page, name string) error {
 	if newest := stored.newest(); newest != v {
 		p.Origin += " The newest version is " + newest.Version + "."
 	}
+	// Any module can carry a project, so only a rebuild shows that these files are what the version runs.
+	if module, err := g.Services.Scripts.Build(p.project); err != nil || domain.DigestOf(module) != v.Digest {
+		p.Origin += " " + v.Version + " was bundled, or built by another release or tool, " +
+			"so its code may differ from these files."
+	}
 	if config := stored.configInUse(v.Digest); config != "" && !sameJSON(config, p.project.Config) {
 		p.project.Config = config
 		p.Origin += " The config is the one that the rule uses now."

@@ -40,8 +40,7 @@ type Source struct {
 	Lines []string
 }
 
-// projectFiles is the contents of the project section. The script is only in the payload, so that it cannot differ
-// from what runs.
+// projectFiles is the contents of the project section. The script is only in the payload.
 type projectFiles struct {
 	Manifest string `json:"manifest"`
 	Tests    string `json:"tests"`
@@ -76,7 +75,7 @@ func Build(s Source) ([]byte, error) {
 }
 
 // Project returns the files from which a module was built, also if that was done by another release. It returns false
-// if the module is not a script.
+// if the module is not a script. It does not check that the module's code runs those files.
 func Project(module []byte) (domain.ScriptProject, bool) {
 	var files *projectFiles
 	var parts [][]byte
