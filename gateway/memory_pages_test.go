@@ -44,8 +44,9 @@ const exampleMergeTarget = "02b038g896yj1jkb91b97w84tg"
 
 // embedOnBlog allows the site of the examples, and returns two published threads.
 func (w *world) embedOnBlog() (first, second domain.ID) {
-	w.signedIn("embedder", domain.RoleOperator).do("PUT", "/api/embed/settings", `{"origins":["https://blog.example"]}`).want(200)
-	first, second = w.author.post("First"), w.author.post("Second")
+	operator := w.signedIn("embedder", domain.RoleOperator)
+	operator.do("PUT", "/api/embed/settings", `{"origins":["https://blog.example"]}`).want(200)
+	first, second = operator.post("First"), operator.post("Second")
 	w.m.judge(first, domain.Approved, "")
 	w.m.judge(second, domain.Approved, "")
 	return first, second

@@ -36,7 +36,11 @@ func TestFirstCommentCreatesOneThread(t *testing.T) {
 	for _, m := range made {
 		s.equal("the thread of a concurrent comment", m.PostID, made[0].PostID)
 	}
-	posts := must(s.operator.Feed(s.ctx, client.Page{})).Items
+	var posts []client.Post
+	poll.Until(t, "the thread is listed", func() bool {
+		posts = must(s.operator.Feed(s.ctx, client.Page{})).Items
+		return len(posts) > 0
+	})
 	s.equal("threads", []any{len(posts), posts[0].Title, posts[0].Author.Name}, []any{1, "Hello", "blog.example"})
 	s.equal("the commenter deleting it", statusOf(ada.DeletePost(s.ctx, posts[0].ID, "*")), 403)
 
