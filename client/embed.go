@@ -103,6 +103,7 @@ func (c *Client) UnmergeThread(ctx context.Context, thread domain.ID) (ThreadPag
 
 func (c *Client) threadPages(ctx context.Context, method string, thread domain.ID, suffix string,
 	in any) (out ThreadPages, err error) {
-	_, err = c.send(ctx, request{method: method, path: "/api/posts/" + thread.String() + suffix, repeatable: true}, in, &out)
+	_, err = c.send(ctx, request{method: method, path: "/api/posts/" + thread.String() + suffix, repeatable: true}, in,
+		&out)
 	return out, err
 }

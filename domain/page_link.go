@@ -27,7 +27,8 @@ func (n PageName) ID() ID {
 // CheckPageKey reports what is wrong with an explicit page key, as Invalid.
 func CheckPageKey(key string) error {
 	if len(key) > MaxPageKey || !printable(key, false) {
-		return InvalidField("key", "A page key must be at most %d bytes of text without control characters.", MaxPageKey)
+		return InvalidField("key", "A page key must be at most %d bytes of text without control characters.",
+			MaxPageKey)
 	}
 	return nil
 }

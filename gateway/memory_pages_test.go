@@ -14,7 +14,8 @@ type memoryPages struct {
 	links sync.Map // domain.PageName → domain.PageLink
 }
 
-func (p *memoryPages) LinkPage(ctx context.Context, c domain.LinkPage) (_ domain.PageLink, _ domain.Position, err error) {
+func (p *memoryPages) LinkPage(ctx context.Context, c domain.LinkPage) (_ domain.PageLink, _ domain.Position,
+	err error) {
 	if c.Create != nil {
 		c.Create.Meta = c.Meta
 		_, err = p.m.CreatePost(ctx, *c.Create)

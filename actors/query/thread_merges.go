@@ -23,7 +23,8 @@ type threadMerges struct {
 }
 
 // resolveMerges works out which merges are in effect: those between published threads of one space.
-func resolveMerges(requested map[domain.ID]domain.ID, post func(domain.ID) (*domain.Post, error)) (*threadMerges, error) {
+func resolveMerges(requested map[domain.ID]domain.ID, post func(domain.ID) (*domain.Post, error)) (*threadMerges,
+	error) {
 	m := &threadMerges{requested: requested, involved: map[domain.ID]bool{}, into: map[domain.ID]domain.ID{},
 		from: map[domain.ID][]domain.ID{}}
 	next := map[domain.ID]domain.ID{}

@@ -21,7 +21,8 @@ func TestGuestStartsAThreadFromTheSite(t *testing.T) {
 	var tokens struct{ AccessToken string }
 	must(0, json.Unmarshal([]byte(post(s.visitor, blog, "token", `{"guestName":"Gwen"}`).text), &tokens))
 	guest, comment := s.client(tokens.AccessToken, "blog"), `{"url":"`+blog+`/a","title":"My title","text":"Hello"}`
-	s.equal("a comment from another origin", post(guest, "https://other.example", "comments", comment).StatusCode >= 400, true)
+	s.equal("a comment from another origin",
+		post(guest, "https://other.example", "comments", comment).StatusCode >= 400, true)
 	s.equal("a comment from the site", post(guest, blog, "comments", comment).StatusCode, 201)
 
 	var thread client.EmbedThread

@@ -55,7 +55,8 @@ func (g *Handlers) importedThreads(c *edge.Call, space string, origins []string)
 			if links, err := g.Services.Pages.PageLinksTo(c.Context(), post.ID); err != nil {
 				return nil, domain.Wrap("embed.importedThreads", err)
 			} else if len(links) == 0 {
-				pages[p.Address] = append(pages[p.Address], importedThread{post.ID, post.Title, p.URL(), feed.Posts[i].Comments})
+				pages[p.Address] = append(pages[p.Address],
+					importedThread{post.ID, post.Title, p.URL(), feed.Posts[i].Comments})
 			}
 		}
 		if request.After = feed.Next; feed.Next == "" {
@@ -69,7 +70,8 @@ func (g *Handlers) importedThreads(c *edge.Call, space string, origins []string)
 func (g *Handlers) attach(c *edge.Call, space string, byAddress map[string][]importedThread) error {
 	ctx, pages := c.Context(), slices.Collect(maps.Values(byAddress))
 	errs := g.SideBySide(len(pages), func(i int) error {
-		largest := slices.MaxFunc(pages[i], func(a, b importedThread) int { return cmp.Compare(a.comments, b.comments) })
+		largest := slices.MaxFunc(pages[i],
+			func(a, b importedThread) int { return cmp.Compare(a.comments, b.comments) })
 		for _, other := range pages[i] {
 			if other.id == largest.id || other.title != largest.title {
 				continue

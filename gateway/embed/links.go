@@ -119,7 +119,8 @@ func (g *Handlers) addPage(c *edge.Call, post *domain.Post, in api.EmbedPage) er
 		if name.Key == "" && name.Address == "" {
 			continue
 		}
-		if err := g.link(c, post.ID, domain.PageLink{Name: name, Thread: post.ID, URL: p.URL(), Trusted: true}); err != nil {
+		link := domain.PageLink{Name: name, Thread: post.ID, URL: p.URL(), Trusted: true}
+		if err := g.link(c, post.ID, link); err != nil {
 			return err
 		}
 	}

@@ -56,7 +56,8 @@ func TestModeratorsLinkPages(t *testing.T) {
 	}
 	s.shows(at("/moved"), "On the first page", "Under another URL")
 	s.contains(s.request(s.operator, "GET", form, "").text, blog+"/moved", "Undo merge")
-	s.contains(s.request(s.operator, "POST", form, "url=https://other.example/x").text, "is not on a site", "other.example/x")
+	s.contains(s.request(s.operator, "POST", form, "url=https://other.example/x").text, "is not on a site",
+		"other.example/x")
 
 	pages := must(s.operator.ThreadPages(s.ctx, thread))
 	s.equal("merged threads", pages.Merged, []domain.ID{other})

@@ -51,7 +51,8 @@ func (g *Handlers) requestedPage(c *edge.Call) (p page, err error) {
 	return g.identify(c, in)
 }
 
-// identify finds the page that a request means. It ignores a canonical URL on another site, as syndicated articles have.
+// identify finds the page that a request means. It ignores a canonical URL on another site, which syndicated
+// articles have.
 func (g *Handlers) identify(c *edge.Call, in api.EmbedPage) (p page, err error) {
 	if err := g.checkOrigin(c); err != nil {
 		return p, err

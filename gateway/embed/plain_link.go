@@ -56,7 +56,8 @@ func (g *Handlers) FirstCommentForm(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	in := api.NewEmbedComment{EmbedPage: api.EmbedPage{URL: p.URL(), Key: p.key}, Text: f.Get("text"), Format: c.Writes()}
+	in := api.NewEmbedComment{EmbedPage: api.EmbedPage{URL: p.URL(), Key: p.key}, Text: f.Get("text"),
+		Format: c.Writes()}
 	var made domain.Created
 	thread, err := g.threadFor(c, &in)
 	if err == nil {

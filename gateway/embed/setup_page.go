@@ -92,7 +92,8 @@ func (g *Handlers) SetupForm(c *edge.Call) error {
 	space, settings := c.Slug(), g.EmbedSettings(c.Space)
 	switch {
 	case f.Values.Has("remove"):
-		settings.Origins = slices.DeleteFunc(slices.Clone(settings.Origins), func(o string) bool { return o == f.Get("remove") })
+		settings.Origins = slices.DeleteFunc(slices.Clone(settings.Origins),
+			func(o string) bool { return o == f.Get("remove") })
 		err = g.save(c, space, settings)
 	case f.Values.Has("guests"):
 		settings.Guests = domain.GuestPolicy(f.Get("guests"))
@@ -141,7 +142,8 @@ func (g *Handlers) spaceFor(c *edge.Call, site pageurl.Page) (domain.Space, erro
 			return space, nil
 		}
 	}
-	if imported, err := g.importedThreads(c, domain.FirstSpace, []string{site.Origin}); err != nil || len(imported) > 0 {
+	imported, err := g.importedThreads(c, domain.FirstSpace, []string{site.Origin})
+	if err != nil || len(imported) > 0 {
 		return spaces[0], err
 	}
 	space := domain.Space{Slug: freeSlug(site.Site, spaces), Name: domain.ImportedName(site.Site), Link: site.Origin,
@@ -153,7 +155,8 @@ func (g *Handlers) spaceFor(c *edge.Call, site pageurl.Page) (domain.Space, erro
 
 // freeSlug derives an unused slug from a host name.
 func freeSlug(host string, taken []domain.Space) string {
-	words := strings.FieldsFunc(host[:min(len(host), 50)], func(r rune) bool { return strings.ContainsRune("._-:[]", r) })
+	words := strings.FieldsFunc(host[:min(len(host), 50)],
+		func(r rune) bool { return strings.ContainsRune("._-:[]", r) })
 	base := cmp.Or(strings.Join(words, "-"), "site")
 	slug := base
 	for n := 2; slices.ContainsFunc(taken, func(s domain.Space) bool { return s.Slug == slug }); n++ {

@@ -18,15 +18,18 @@ func TestSetupPageReportsRequests(t *testing.T) {
 	s.contains(s.request(s.operator, "POST", "/admin/embed", "site=ftp://x").text, "Enter a site’s URL", "ftp://x")
 	setup := s.request(s.operator, "POST", "/admin/embed", "site=shop.example/blog/").Header.Get("Location")
 	s.equal("the new space", setup, "/admin/embed?space=shop-example")
-	s.equal("adding it again", s.request(s.operator, "POST", "/admin/embed", "site="+shop).Header.Get("Location"), setup)
-	s.contains(s.request(s.operator, "GET", setup, "").text, s.URL+"/embed.js", "space=&#34;shop-example&#34;", "Waiting")
+	s.equal("adding it again", s.request(s.operator, "POST", "/admin/embed", "site="+shop).Header.Get("Location"),
+		setup)
+	s.contains(s.request(s.operator, "GET", setup, "").text, s.URL+"/embed.js", "space=&#34;shop-example&#34;",
+		"Waiting")
 
 	from := func(origin, route, space string) response {
 		return s.request(s.visitor, "GET", "/api/embed/"+route+"?space="+space+"&url="+url.QueryEscape(shop+"/a"), "",
 			"Origin", origin)
 	}
 	allowed := from(shop, "thread", "shop-example")
-	s.equal("an allowed site", []any{allowed.StatusCode, allowed.Header.Get("Access-Control-Allow-Origin")}, []any{200, shop})
+	s.equal("an allowed site", []any{allowed.StatusCode, allowed.Header.Get("Access-Control-Allow-Origin")},
+		[]any{200, shop})
 	for _, route := range []string{"thread", "counts", "fragment"} {
 		s.equal(route+" from another space's site", from(blog, route, "shop-example").StatusCode, 403)
 	}
@@ -45,18 +48,21 @@ func TestSetupAttachesEarlierImports(t *testing.T) {
 	s := newSite(t)
 	services, me := s.Node.Services(), must(s.Operator.Me(s.ctx))
 	author, approved := domain.Author{ID: me.ID, Name: me.Name}, &domain.Standing{By: me.ID, Status: domain.Approved}
-	for i, link := range []string{"http://old.example/a/", "https://www.old.example/a?utm_source=x", "http://old.example/?p=7"} {
+	for i, link := range []string{"http://old.example/a/", "https://www.old.example/a?utm_source=x",
+		"http://old.example/?p=7"} {
 		id := domain.ImportedID(domain.KindPost, 1, link)
 		must(services.Posts.CreatePost(s.ctx, domain.CreatePost{ID: id, Author: author, Title: "Title",
 			Body: "Intro\n\n" + link, Import: true, Standing: approved}))
 		must(s.Operator.CreateComment(s.ctx, "", id, domain.ID{}, fmt.Sprint("Old comment ", i)))
 	}
 	must(s.Operator.CreatePost(s.ctx, "", "Not imported", "https://old.example/b"))
-	poll.Until(t, "the threads are listed", func() bool { return len(must(s.Operator.Feed(s.ctx, client.Page{})).Items) == 4 })
+	poll.Until(t, "the threads are listed",
+		func() bool { return len(must(s.Operator.Feed(s.ctx, client.Page{})).Items) == 4 })
 
 	setup := s.request(s.operator, "POST", "/admin/embed", "site=https://old.example").Header.Get("Location")
 	s.equal("the space", setup, "/admin/embed?space=-")
-	s.equal("a space in the snippet", strings.Contains(s.request(s.operator, "GET", setup, "").text, "space=&#34;"), false)
+	s.equal("a space in the snippet", strings.Contains(s.request(s.operator, "GET", setup, "").text, "space=&#34;"),
+		false)
 	s.visitor = s.client("", "")
 	poll.Until(t, "the pages have their comments", func() bool {
 		return fmt.Sprint(must(s.visitor.EmbedCounts(s.ctx, client.EmbedPage{URL: "https://old.example/a"},

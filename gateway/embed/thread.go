@@ -124,7 +124,8 @@ func (g *Handlers) addAppeals(c *edge.Call, out []api.EmbedRow, rows []domain.Tr
 				return domain.Wrap("embed.addAppeals", err)
 			}
 		}
-		n := slices.IndexFunc(appeals.Tickets, func(t domain.Ticket) bool { return t.Subject == m.ID && t.Rev == m.Rev })
+		n := slices.IndexFunc(appeals.Tickets,
+			func(t domain.Ticket) bool { return t.Subject == m.ID && t.Rev == m.Rev })
 		switch {
 		case m.AppealDenied() || n >= 0 && appeals.Tickets[n].State == domain.TicketClosed:
 			out[i].Appeal = "closed"

@@ -28,8 +28,9 @@ func TestFirstCommentCreatesOneThread(t *testing.T) {
 	var wg sync.WaitGroup
 	for i := range made {
 		wg.Go(func() {
-			made[i] = must(ada.CommentOnPage(s.ctx, client.NewEmbedComment{Title: "Hello", Text: fmt.Sprint("Reply ", i),
-				EmbedPage: client.EmbedPage{URL: fmt.Sprint("http://www.blog.example//hello/index.html?fbclid=", i)}}))
+			made[i] = must(ada.CommentOnPage(s.ctx,
+				client.NewEmbedComment{Title: "Hello", Text: fmt.Sprint("Reply ", i),
+					EmbedPage: client.EmbedPage{URL: fmt.Sprint("http://www.blog.example//hello/?fbclid=", i)}}))
 		})
 	}
 	wg.Wait()
@@ -45,7 +46,8 @@ func TestFirstCommentCreatesOneThread(t *testing.T) {
 	s.equal("the commenter deleting it", statusOf(ada.DeletePost(s.ctx, posts[0].ID, "*")), 403)
 
 	for want, page := range map[bool][]client.EmbedPage{
-		true:  {{URL: blog + "/amp/1", Canonical: blog + "/hello"}, {URL: blog + "/hello", Canonical: "https://x.example/"}},
+		true: {{URL: blog + "/amp/1", Canonical: blog + "/hello"},
+			{URL: blog + "/hello", Canonical: "https://x.example/"}},
 		false: {at("/hello?p=2"), at("/Hello"), {URL: blog + "/hello", Key: "second-widget"}},
 	} {
 		for _, p := range page {
@@ -54,7 +56,8 @@ func TestFirstCommentCreatesOneThread(t *testing.T) {
 	}
 	must(s.operator.RemovePost(s.ctx, posts[0].ID, "*", "Off topic."))
 	poll.Until(t, "the removed thread is closed", func() bool { return s.thread(ada, page).Closed != "" })
-	s.equal("a comment there", statusOf(ada.CommentOnPage(s.ctx, client.NewEmbedComment{EmbedPage: page, Text: "Hi"})), 403)
+	s.equal("a comment there", statusOf(ada.CommentOnPage(s.ctx, client.NewEmbedComment{EmbedPage: page, Text: "Hi"})),
+		403)
 }
 
 func TestVisitorsCannotPublishTitlesOrTakeOverPages(t *testing.T) {
@@ -104,7 +107,8 @@ func TestThreadShowsEachViewerTheirOwn(t *testing.T) {
 	for _, unsafe := range []string{"bit.ly", "<script", "{{", "[gallery]", " id="} {
 		s.equal("the fragment has "+unsafe, strings.Contains(fragment, unsafe), false)
 	}
-	s.equal("counts", must(ada.EmbedCounts(s.ctx, at("/none"), page, client.EmbedPage{URL: "mailto:a"})), []int{0, 2, 0})
+	s.equal("counts", must(ada.EmbedCounts(s.ctx, at("/none"), page, client.EmbedPage{URL: "mailto:a"})),
+		[]int{0, 2, 0})
 	s.equal("caching", s.request(s.visitor, "GET", "/api/embed/counts"+query, "").Header.Get("Cache-Control"),
 		"public, max-age=60")
 

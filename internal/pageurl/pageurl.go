@@ -28,10 +28,10 @@ var (
 
 var (
 	// ignoredParameter matches the names of query parameters that track a visit or select a comment.
-	ignoredParameter = regexp.MustCompile(`(?i)^((utm|mtm|pk|hsa|gad|vero|oly)_.*|(fb|g|d|ms|tw|tt|y|ys)cli?d|msclkid|` +
-		`[gw]braid|srsltid|igshid|igsh|mibextid|li_fat_id|mc_[ce]id|mkt_tok|_ga|_gl|_hs(enc|mi)|__hs(tc|sc|fp)|_openstat|` +
-		`ck_subscriber_id|ref|ref_src|ref_url|amp|replytocom|cpage|ticketing[_-].*)$`)
-	// ignoredSegment matches a last path segment that names a directory's default file, or a page of WordPress comments.
+	ignoredParameter = regexp.MustCompile(`(?i)^((utm|mtm|pk|hsa|gad|vero|oly)_.*|(fb|g|d|tw|tt|y|ys)clid|msclkid|` +
+		`[gw]braid|srsltid|igshid|igsh|mibextid|li_fat_id|mc_[ce]id|mkt_tok|_ga|_gl|_hs(enc|mi)|__hs(tc|sc|fp)|` +
+		`_openstat|ck_subscriber_id|ref|ref_src|ref_url|amp|replytocom|cpage|ticketing[_-].*)$`)
+	// ignoredSegment matches a directory's default file, and a page of WordPress comments.
 	ignoredSegment = regexp.MustCompile(`^(index\.(html?|php)|comment-page-\d+)$`)
 	hostName       = regexp.MustCompile(`^[a-z0-9_-]+(\.[a-z0-9_-]+)*$`)
 	// hostProfile maps host names as browsers do, which accept underscores.

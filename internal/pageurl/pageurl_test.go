@@ -12,7 +12,8 @@ import (
 // pages has the spellings of one page in each entry. Addresses are stored, so they must never change.
 var pages = map[string][]string{
 	"blog.example": {"https://blog.example", "http://blog.example/", "HTTPS://WWW.Blog.Example.:443//index.html",
-		"https://ann:secret@blog.example/?utm_source=feed#comments", "https://blog.example/#/", "https://blog.example/a/.."},
+		"https://ann:secret@blog.example/?utm_source=feed#comments", "https://blog.example/#/",
+		"https://blog.example/a/.."},
 	"blog.example:8080": {"http://blog.example:8080/", "https://www.blog.example:08080"},
 	"blog.example/a/b": {"https://blog.example/a/b", "https://blog.example//a///b/", "https://blog.example/a/./c/../b",
 		"https://blog.example/%61/b/index.php", `https://blog.example\a\b`, "https://blog.example/a/b/comment-page-2/",
@@ -120,7 +121,8 @@ func FuzzParse(f *testing.F) {
 		if err != nil {
 			return
 		}
-		if strings.ContainsFunc(p.URL(), func(r rune) bool { return r <= ' ' || r > '~' || strings.ContainsRune(`"<>\`, r) }) {
+		if strings.ContainsFunc(p.URL(),
+			func(r rune) bool { return r <= ' ' || r > '~' || strings.ContainsRune(`"<>\`, r) }) {
 			t.Fatalf("%q has the link %q", raw, p.URL())
 		}
 		if u, err := url.Parse(p.Origin); err != nil || u.Scheme+"://"+u.Host != p.Origin || p.Target[0] != '/' {
