@@ -216,8 +216,8 @@ func (s session) run(t *testing.T, h *host.Host, module []byte) (tr trace) {
 	for _, item := range s.items {
 		said := j.Judge(item, tr.state)
 		tr.state.Settle()
-		tr.fuel = append(tr.fuel, said.Outcomes[0].Fuel)
-		said.Outcomes[0].Fuel, said.Outcomes[0].Micros = 0, 0
+		tr.fuel = append(tr.fuel, said.Outcomes[0].Fuel, said.RestartFuel)
+		said.Outcomes[0].Fuel, said.Outcomes[0].Micros, said.RestartFuel = 0, 0, 0
 		tr.said = append(tr.said, said)
 	}
 	tr.logged = h.Logs("r", 200)

@@ -11,7 +11,7 @@ import (
 	"ticketing/plugins/meter"
 )
 
-// The default fuel limits of a script: enough to search the longest post several times, and to parse the largest script.
+// The default fuel limits of a script: enough to search the longest post several times and to parse the largest script.
 const (
 	scriptFuel     = 100_000_000
 	scriptInitFuel = 400_000_000
@@ -28,7 +28,7 @@ func withScriptFuel(allowed, operator domain.RuleLimits) domain.RuleLimits {
 	return allowed
 }
 
-// restoreScriptFuel gives the replay of a script that ran out of fuel the limit that it had, which is its recorded fuel.
+// restoreScriptFuel limits the replay of a script that ran out of fuel to the recorded fuel, which was its limit.
 // Releases without script support run scripts with the default limit of other plugins.
 func restoreScriptFuel(c *call, stored *domain.RuleOutcome) {
 	if stored.Failure == failedFuel && stored.Meter == meter.Version && javascript.IsScript(c.loaded.version.manifest) {
