@@ -39,7 +39,8 @@ export class Composer extends Form {
     if (thread.access === "anonymous") return thread.signIn();
     if (thread.access === "open") await thread.session.signIn({guestName: this.#guestName.value.trim()});
     const title = thread.host.getAttribute("page-title") ?? document.title;
-    const {id} = await thread.api.create({text: draft.field.value, parentId: this.parent?.comment.id, title}, draft.key);
+    const comment = {text: draft.field.value, parentId: this.parent?.comment.id, title};
+    const {id} = await thread.api.create(comment, draft.key);
     this.#close();
     await thread.showOwn(id);
   }

@@ -72,12 +72,17 @@ export class CommentsElement extends HTMLElement {
     this.#schedule();
   }
 
+  /** @param {Thread} thread */
+  shows(thread) {
+    return thread === this.#thread;
+  }
+
   /**
    * Reports whether a thread needs live updates. Readers who never scroll to the comments cost no connection.
    * @param {Thread} thread
    */
   isWatching(thread) {
-    return thread === this.#thread && this.#wasSeen && !document.hidden;
+    return this.shows(thread) && this.#wasSeen && !document.hidden;
   }
 
   /** Starts the host site's own sign-in if it has one, and otherwise the server's. */

@@ -63,9 +63,11 @@ async function apply(thread, events, position) {
     const view = id ? thread.tree.views.get(id) : undefined;
     if (type === "like" && id) view?.setLikes({likes});
     else if (id && (type === "comment" || (type === "item" && view))) changed.add(id);
-    else if (type === "feed") everything ||= id === thread.data?.thread?.id && events.length === 1; // a lock
     else everything ||= !id && ["ready", "reset", "comment", "like", "item"].includes(type);
   }
+  // Every read also returns the state of the thread, which may have been locked.
+  const post = thread.data?.thread?.id;
+  if (post && !changed.size && events.some(({type, id}) => type === "feed" && id === post)) changed.add(post);
   if (everything || changed.size > maxSingleReads) await thread.refresh(position);
   else for (const id of changed) await thread.sync(id, position);
 }

@@ -53,7 +53,8 @@ export const linkedComment = () => location.hash.match(`^${anchor}([0-9a-z]{26})
  */
 export function onNavigation(listener, signal) {
   addEventListener("popstate", listener, {signal});
-  /** @type {{navigation?: EventTarget}} */ (window).navigation?.addEventListener("currententrychange", listener, {signal});
+  const {navigation} = /** @type {{navigation?: EventTarget}} */ (window);
+  navigation?.addEventListener("currententrychange", listener, {signal});
   // Routers also change the title or the canonical link. Without the Navigation API, that is the only sign.
   const observer = new MutationObserver(listener);
   observer.observe(document.head, {subtree: true, childList: true, characterData: true, attributeFilter: ["href"]});

@@ -11,13 +11,14 @@ let sheet;
 export function applyTheme(shadow) {
   if (!sheet) (sheet = new CSSStyleSheet()).replaceSync(STYLES); // unlike <style>, allowed by every style-src
   shadow.adoptedStyleSheets = [sheet];
-  const root = h("div", {class: "root"}), sample = h("i");
+  const root = h("div", {class: "root"});
   const update = () => {
-    // The style sheet converts the sample's color to color(srgb r g b).
-    const [r, g, b] = getComputedStyle(sample).color.match(/-?[\d.]+(e-\d+)?/g)?.map(Number) ?? [];
+    // The style sheet repeats the text color as the probe's background, in the form color(srgb r g b).
+    const [r, g, b] = getComputedStyle(probe).backgroundColor.match(/-?[\d.]+(e-\d+)?/g)?.map(Number) ?? [];
     root.classList.toggle("dark", 0.3 * r + 0.59 * g + 0.11 * b > 0.5);
   };
   // A transition on the inherited color reports every change, whatever its cause.
-  shadow.append(h("i", {class: "probe", transitionend: update}, sample), root);
+  const probe = h("i", {class: "probe", transitionend: update});
+  shadow.append(probe, root);
   return {root, update};
 }

@@ -296,7 +296,7 @@ export class Thread {
       return await this.api.read({...common, ...params}, options);
     } catch (error) {
       // A private space is no longer readable after signing out.
-      if (data && statusOf(error) === 404 && !params.cursor) host.restart();
+      if (data && statusOf(error) === 404 && !params.cursor && host.shows(this)) host.restart();
       throw error;
     }
   }

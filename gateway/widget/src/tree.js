@@ -133,7 +133,7 @@ export class Tree {
    */
   #endOf(list) {
     let end = null;
-    for (let item = list.lastElementChild; item && this.#early.has(item); item = item.previousElementSibling) end = item;
+    for (let li = list.lastElementChild; li && this.#early.has(li); li = li.previousElementSibling) end = li;
     return end;
   }
 
