@@ -183,8 +183,8 @@ func (c *change) postHints(id domain.ID, s *postState, add func(hint)) {
 	if now.visible || s.before.visible {
 		add(hint{Hint: domain.Hint{Kind: domain.HintFeed, ID: id, Space: s.now.Space}})
 	}
-	add(hint{Hint: domain.Hint{Kind: domain.HintItem, Item: domain.KindPost, ID: id, Status: now.status},
-		user: author})
+	add(hint{Hint: domain.Hint{Kind: domain.HintItem, Item: domain.KindPost, ID: id, Status: now.status,
+		Space: s.now.Space}, user: author})
 	if s.before.told() != now.told() {
 		add(noticeHint(author))
 	}
@@ -198,7 +198,7 @@ func (c *change) commentHints(id domain.ID, s *commentState, add func(hint)) {
 		add(hint{Hint: domain.Hint{Kind: domain.HintComment, ID: id, Post: m.Post, Space: m.Space}})
 	}
 	add(hint{Hint: domain.Hint{Kind: domain.HintItem, Item: domain.KindComment, ID: id, Post: m.Post,
-		Status: now.status}, user: m.Author.ID})
+		Status: now.status, Space: m.Space}, user: m.Author.ID})
 	if s.before.told() != now.told() {
 		add(noticeHint(m.Author.ID))
 	}
