@@ -1,7 +1,6 @@
 package account
 
 import (
-	"bytes"
 	"encoding/base64"
 	"log/slog"
 	"net/http"
@@ -126,7 +125,8 @@ func (g *Handlers) AuthorizePage(c *edge.Call) error {
 		target = strings.TrimSuffix(target, "//"+a.Host)
 	}
 	const directive = "form-action 'self'"
-	h.SetCanonical(edge.HdrCSP, bytes.Replace(h.PeekBytes(edge.HdrCSP), []byte(directive), []byte(directive+" "+target), 1))
+	policy := strings.Replace(string(h.PeekBytes(edge.HdrCSP)), directive, directive+" "+target, 1)
+	h.SetCanonical(edge.HdrCSP, []byte(policy))
 	return nil
 }
 

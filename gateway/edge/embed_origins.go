@@ -23,7 +23,8 @@ func (g *Edge) isWidgetRequest(ctx *fasthttp.RequestCtx, origin string) bool {
 	if ctx.IsOptions() {
 		method = string(ctx.Request.Header.Peek("Access-Control-Request-Method"))
 	}
-	if !slices.ContainsFunc(g.widget, func(rt *Route) bool { return rt.Method == method && matches(rt.Pattern, path) }) {
+	requested := func(rt *Route) bool { return rt.Method == method && matches(rt.Pattern, path) }
+	if !slices.ContainsFunc(g.widget, requested) {
 		return false
 	}
 	if g.EmbedSettings(nil).Allows(origin) {

@@ -81,7 +81,8 @@ func TestGuestRateLimits(t *testing.T) {
 	for i := range 5 {
 		guest, _ = b.Tokens("guestName", "Gil")
 		for j := range 2 {
-			s.responds("comment", b.Fetch(guest, "POST", commentsOf(post), fmt.Sprintf(`{"text":"No. %d%d"}`, i, j)), 201)
+			body := fmt.Sprintf(`{"text":"No. %d%d"}`, i, j)
+			s.responds("comment", b.Fetch(guest, "POST", commentsOf(post), body), 201)
 		}
 	}
 	s.responds("eleventh comment", b.Fetch(guest, "POST", commentsOf(post), `{"text":"One more."}`), 429)

@@ -151,7 +151,8 @@ func TestWidgetTokenIsRestricted(t *testing.T) {
 			Field("accessToken")
 		var claims jwt.MapClaims
 		must(0, func() error { _, _, err := jwt.NewParser().ParseUnverified(access, &claims); return err }())
-		s.equal("claims", []any{claims["aud"], claims["roles"], claims["email"]}, "[[ticketing/space] [user] @example.org]")
+		s.equal("claims", []any{claims["aud"], claims["roles"], claims["email"]},
+			"[[ticketing/space] [user] @example.org]")
 		s.refusesUnlistedRoutes(access)
 		s.responds("as a cookie", widgetauth.New(t, s.URL, "", "").
 			Do("GET", "/api/users/me", "", "Cookie", "session="+access), 401)

@@ -94,7 +94,8 @@ func (b *Browser) Open(page string) Response {
 	b.tb.Helper()
 	b.Verifier = rand.Text() + rand.Text()
 	sum := sha256.Sum256([]byte(b.Verifier))
-	query := url.Values{"space": {b.Space}, "return": {page}, "challenge": {base64.RawURLEncoding.EncodeToString(sum[:])}}
+	challenge := base64.RawURLEncoding.EncodeToString(sum[:])
+	query := url.Values{"space": {b.Space}, "return": {page}, "challenge": {challenge}}
 	return b.Do("GET", "/embed/signin?"+query.Encode(), "")
 }
 
