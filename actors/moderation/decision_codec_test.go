@@ -65,6 +65,7 @@ func TestCompactDecisionKeepsEveryField(t *testing.T) {
 	const opStore = 99
 	want := fields.Filled[domain.Decision]()
 	want.Versions, want.AuthorName, want.ByName = [16]byte{}, "", ""
+	want.Editor = &domain.Author{ID: want.Editor.ID, Name: want.Editor.Name} // the other fields are never stored
 	want.Rules = append(want.Rules, domain.RuleOutcome{Rule: "silent", Digest: domain.Digest{1}, Fuel: 5})
 	var stored domain.Decision
 	var event *domain.Moderated

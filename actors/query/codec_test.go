@@ -55,6 +55,7 @@ func TestEveryFieldIsKept(t *testing.T) {
 	comment.Told, comment.ShownTold, comment.Roles, comment.Written = time.Time{}, time.Time{}, 0, 0
 	comment.Liked = false        // depends on the viewer
 	comment.ImportUndone = false // only imports need it, and they ask the comments service
+	keepStored(&comment.Author, &comment.Amendment.By)
 	got, err := decodeComment(comment.Post, comment.ID, appendComment(nil, &comment))
 	if err != nil {
 		t.Fatal(err)
@@ -63,11 +64,19 @@ func TestEveryFieldIsKept(t *testing.T) {
 
 	post := fields.Filled[domain.Post]()
 	post.Liked = false
+	keepStored(&post.Author, &post.Amendment.By)
 	var again domain.Post
 	if err := wire.Unmarshal(wire.Marshal(&post), &again); err != nil {
 		t.Fatal(err)
 	}
 	compareFields(t, reflect.ValueOf(again), reflect.ValueOf(post))
+}
+
+// keepStored clears the fields that are looked up when an author is read.
+func keepStored(authors ...*domain.Author) {
+	for _, a := range authors {
+		*a = domain.Author{ID: a.ID, Name: a.Name}
+	}
 }
 
 // compareFields names the fields in which two structs differ.

@@ -181,7 +181,7 @@ func TestFeedVersion(t *testing.T) {
 		{"a stranger signs up", fromUsers, &domain.UserSignedUp{User: domain.User{ID: bob.ID, Name: "Bob"}}, false},
 		{"an author gets a name", fromUsers, &domain.UserChanged{User: domain.User{ID: ann.ID, Name: "Anna"}}, true},
 		{"an author gets roles", fromUsers, &domain.UserChanged{User: domain.User{ID: ann.ID, Name: "Anna", Roles: 3}},
-			false},
+			true}, // bylines show the Moderator badge
 		{"a ticket", fromTickets, &domain.TicketOpened{Ticket: domain.Ticket{ID: comID, State: domain.TicketOpen}},
 			false},
 		{"a post changes", fromPosts, &domain.PostEdited{Post: thePost("new", content(2, 9, domain.Pending, 0))}, true},
