@@ -11,11 +11,11 @@ import (
 
 // entry is a notification as an email shows it.
 type entry struct {
-	headline string // in English, until it is translated
-	title    string // of the thread, if the recipient may read it
-	text     string // of another user's post or comment
-	reason   string // of a moderation decision
-	path     string // or the absolute URL of a comment on the page that embeds it
+	headline string    // in English, until it is translated
+	title    string    // of the thread, if the recipient may read it
+	text     string    // of another user's post or comment
+	reason   string    // of a moderation decision
+	path     string    // or the absolute URL of a comment on the page that embeds it
 	thread   domain.ID // zero unless the entry is part of a conversation
 }
 
