@@ -90,18 +90,19 @@ export const avatar = (src) => src
  * @param {() => void} change
  */
 export function keepPlace(root, change) {
-  const anchors = [...root.querySelectorAll("textarea:focus"), ...root.querySelectorAll("header, article, footer")]
+  const {host, activeElement} = /** @type {ShadowRoot} */ (root.getRootNode());
+  const typing = activeElement?.closest("form") ? [activeElement] : [];
+  const anchors = [...typing, ...root.querySelectorAll("header, article, footer")]
     .map((element) => ({element, box: element.getBoundingClientRect()}))
     .filter(({box}) => box.bottom > 0 && box.top < innerHeight);
   change();
   const anchor = anchors.find(({element}) => element.isConnected);
   const moved = anchor ? anchor.element.getBoundingClientRect().top - anchor.box.top : 0;
-  if (Math.abs(moved) >= 1) scrollParent(root).scrollBy({top: moved, behavior: "instant"});
+  if (Math.abs(moved) >= 1) scrollParent(host).scrollBy({top: moved, behavior: "instant"});
 }
 
-/** @param {HTMLElement} root */
-function scrollParent(root) {
-  const {host} = /** @type {ShadowRoot} */ (root.getRootNode());
+/** @param {Element} host */
+function scrollParent(host) {
   for (let e = host.parentElement; e && e !== document.body; e = e.parentElement) {
     if (e.scrollHeight > e.clientHeight && /auto|scroll/.test(getComputedStyle(e).overflowY)) return e;
   }

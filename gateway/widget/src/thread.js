@@ -227,7 +227,10 @@ export class Thread {
     const missing = new Set([...this.tree.views.values()].filter((view) => view.comment));
     const isComplete = !this.cursors.next && !this.cursors.previous && !this.tree.list.querySelector(".more");
     for (const params of this.#loaded) {
-      const data = await this.#read(params, {position});
+      const data = await this.#read(params, {position}).catch((error) => {
+        if (!params.cursor || statusOf(error) !== 404) throw error;
+      });
+      if (!data) continue; // a branch that has been deleted
       if (params === this.#lastPage) this.cursors.next = data.next;
       this.#apply(data, () => {
         for (const row of commentRows(data)) {
