@@ -134,7 +134,7 @@ func lacksNoPage(t *testing.T, toured []visitor) {
 		// files, a way to a page, and a part of every page
 		parts := []string{"/assets/{file}", "/plugins/{name}/lists/file", "/moderation/lists/{name}/file",
 			"/feed.atom", "/spaces/{space}/feed.atom", "/posts/{post}/feed.atom", "/robots.txt", "/sitemap.xml",
-			"/sitemap-{part}", "/logos/{file}", "/accents/{file}",
+			"/sitemap-{part}", "/logos/{file}", "/accents/{file}", "/embed.js", "/avatars/{file}",
 			"/queue/next", "/tally"}
 		if f := strings.Fields(row); f[0] == "page" && f[1] == "GET" && !slices.Contains(parts, f[2]) {
 			missing[f[2]] = true
