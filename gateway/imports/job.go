@@ -22,7 +22,13 @@ import (
 const (
 	maxUnpacked = 128 << 20
 	maxRows     = 300_000
-	maxListed   = 50 // entries in each list of a stored report
+)
+
+// Limits of a stored report.
+const (
+	maxListed     = 50 // invalid rows, and kinds of skipped rows
+	maxColumns    = 200
+	maxColumnName = 200 // bytes
 )
 
 // options are the choices of the upload form that the record has no field for.
@@ -173,6 +179,10 @@ func shortened(s upload.Summary) upload.Summary {
 	for i := range s.Faults {
 		s.Faults[i].File, s.Faults[i].Error = "", fmt.Sprintf("%.500s", s.Faults[i].Error)
 	}
+	for i := range s.Mappings {
+		m := &s.Mappings[i]
+		m.Columns, m.Ignored = shortNames(m.Columns), shortNames(m.Ignored)
+	}
 	for what, n := range s.Skipped {
 		if len(s.Skipped) > maxListed {
 			delete(s.Skipped, what)
@@ -180,6 +190,12 @@ func shortened(s upload.Summary) upload.Summary {
 		}
 	}
 	return s
+}
+
+// shortNames drops the column names that a menu has no room for.
+func shortNames(names []string) []string {
+	names = slices.DeleteFunc(names, func(name string) bool { return len(name) > maxColumnName })
+	return names[:min(len(names), maxColumns)]
 }
 
 // boundedReader fails, instead of ending, when its limit is exceeded.

@@ -166,7 +166,9 @@ func (x *table) comment(r textfile.Row) (row api.Row, err error) {
 	}
 	id, idErr := name(v(x.key))
 	parent, parentErr := name(v(x.parent))
-	row.CreatedAt, err = x.dates.Time(v(x.time))
+	if row.CreatedAt, err = x.dates.Time(v(x.time)); errors.Is(err, textfile.ErrAmbiguous) {
+		err = fmt.Errorf("%w, or set the date order (--date-order dmy or mdy)", err)
+	}
 	if id == "" {
 		id = contentID(v(x.name), v(x.email), v(x.keyTime), row.Text)
 	}

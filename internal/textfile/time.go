@@ -1,6 +1,7 @@
 package textfile
 
 import (
+	"errors"
 	"fmt"
 	"regexp"
 	"strconv"
@@ -22,6 +23,9 @@ var layouts = []string{
 
 // slashed are dates that Americans and others read in two ways.
 var slashed = regexp.MustCompile(`^(\d{1,2})/(\d{1,2})/(\d{4})\b`)
+
+// ErrAmbiguous is in the error for a date that can start with the day or the month.
+var ErrAmbiguous = errors.New("ambiguous")
 
 // DateOrder infers from the values of one column whether dates like 04/05/2021 start with the day or the month.
 type DateOrder struct {
@@ -85,8 +89,8 @@ func (o DateOrder) Time(text string) (time.Time, error) {
 		second, _ := strconv.Atoi(m[2])
 		if first <= 12 && second <= 12 && first != second && o.dayFirst == o.monthFirst {
 			return time.Time{}, fmt.Errorf(
-				"%q is ambiguous; write it as %[2]s-%02[3]d-%02[4]d or %[2]s-%02[4]d-%02[3]d",
-				s, m[3], first, second)
+				"%q is %[5]w; write it as %[2]s-%02[3]d-%02[4]d or %[2]s-%02[4]d-%02[3]d",
+				s, m[3], first, second, ErrAmbiguous)
 		}
 		if o.fixed && (o.dayFirst && second > 12 || o.monthFirst && first > 12) {
 			return time.Time{}, fmt.Errorf("%q does not match the date order %v", s, o)
