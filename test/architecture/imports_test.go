@@ -85,6 +85,7 @@ var arrows = map[string][]string{
 	"gateway/editor":       handlers("gateway/rules"),
 	"gateway/imports":      handlers("gateway/content", "internal/importer", "internal/textfile"),
 	"gateway/integrations": handlers("gateway/account"),
+	"gateway/export":       handlers("gateway/content", "internal/pageurl", "internal/text/locale"),
 	"gateway/models":       handlers(),
 	"gateway/people":       handlers("gateway/account"),
 	"gateway/recall":       handlers(),
@@ -96,6 +97,8 @@ var arrows = map[string][]string{
 	"gateway/tickets":    handlers("gateway/content", "internal/conditions", "internal/text/markdown"),
 	"gateway/webhooks":   handlers(),
 	"gateway/widget":     {"domain", "gateway/edge", "gateway/translation"},
+
+	"internal/importer/restore": {"domain", "api"},
 
 	"gateway/notifications": handlers("gateway/account", "gateway/translation", "internal/text/markdown"),
 
@@ -117,7 +120,7 @@ var arrows = map[string][]string{
 	"bench": {"domain", "config", "client", "node/clusterconfig", "internal/freeport", "internal/importer/youtube",
 		"plugins"},
 	"examples": {"domain", "client"},
-	"cmd": {"domain", "config", "client", "internal", "gateway", "plugins", "node", "bench", "examples/data",
+	"cmd": {"api", "domain", "config", "client", "internal", "gateway", "plugins", "node", "bench", "examples/data",
 		"examples/plugins"},
 	"deploy": {},
 	"test": {"domain", "config", "runtime", "actors", "plugins", "gateway", "client", "internal", "node",
