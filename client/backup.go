@@ -19,6 +19,11 @@ func (c *Client) Backup(ctx context.Context, recipient string) (io.ReadCloser, e
 	if recipient != "" {
 		r.query.Set("keys", recipient)
 	}
+	return c.downloadRenewing(ctx, r)
+}
+
+// downloadRenewing is download, repeated once with a new token if the old one has expired.
+func (c *Client) downloadRenewing(ctx context.Context, r request) (io.ReadCloser, error) {
 	renewed := false
 	for {
 		used := c.access()

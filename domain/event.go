@@ -136,6 +136,8 @@ type (
 		By   ID   `cbor:"2,keyasint,omitzero"` // of the standing
 		// Email describes the author's address, from Format6 on.
 		Email AuthorEmail `cbor:"8,keyasint,omitzero"`
+		// Restored is the history of content from an export.
+		Restored *Restored `cbor:"43,keyasint,omitempty"`
 	}
 	// PostEdited says that a new revision waits for a decision, or that the older one beside it is no longer shown. With a Removal it says
 	// instead that a moderator has taken the post down.
@@ -164,6 +166,8 @@ type (
 		Email AuthorEmail `cbor:"8,keyasint,omitzero"`
 		// Epoch is the epoch of the event log when the comment was created. It is zero before Format6.
 		Epoch uint64 `cbor:"3,keyasint,omitempty"`
+		// Restored is the history of content from an export.
+		Restored *Restored `cbor:"43,keyasint,omitempty"`
 	}
 	// CommentEdited says of a comment what PostEdited says of a post.
 	CommentEdited struct {

@@ -373,6 +373,8 @@ type Standing struct {
 	By      ID     `cbor:"1,keyasint"`           // who imports the item, and answers for it
 	Status  Status `cbor:"2,keyasint"`           // Approved, Rejected or, from Format6, Held
 	Deleted bool   `cbor:"3,keyasint,omitempty"` // of a comment only its place is left, for the answers below it
+	// Restored is set for content from an export. Importing it again never changes the item.
+	Restored *Restored `cbor:"42,keyasint,omitempty"`
 }
 
 // broughtReason is what authors read about texts that were rejected before they were imported.
@@ -390,6 +392,7 @@ func (c *Content) Keep(s *Standing) {
 	default:
 		c.Reason = broughtReason
 	}
+	s.Restored.apply(c)
 }
 
 // Corrects reports whether an import brings an item anew as its file has it by now: nobody has edited it or decided
@@ -397,7 +400,7 @@ func (c *Content) Keep(s *Standing) {
 func (c *Content) Corrects(id ID, same bool, s *Standing) bool {
 	ours := id.Timeless() && !c.Deleted && c.Roles == 0 && c.Amendment == nil && c.ReviewedAt.IsZero() &&
 		c.Told.IsZero()
-	return ours && (!same || s != nil && (s.Deleted || s.Status != c.Status))
+	return ours && (s == nil || s.Restored == nil) && (!same || s != nil && (s.Deleted || s.Status != c.Status))
 }
 
 // Correct begins the revision that an import brings, and returns who answers for it. Readers do not hear that it was

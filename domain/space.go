@@ -51,6 +51,10 @@ type Space struct {
 	Embed EmbedSettings `cbor:"36,keyasint,omitzero" json:"-"`
 	// Changed is when it or its rules last changed, on a scale that all spaces share and that only rises.
 	Changed uint64 `cbor:"12,keyasint,omitempty" json:"-"`
+	// ExportedAt is when the last complete export began, from [Format6] on.
+	ExportedAt time.Time `cbor:"51,keyasint,omitzero" json:"-"`
+	// Recreated is set if a deleted space had the same slug.
+	Recreated bool `cbor:"52,keyasint,omitempty" json:"-"`
 }
 
 // Validate reports every fault of what people say about a space.

@@ -130,6 +130,8 @@ type Ticket struct {
 	Raid *Raid `cbor:"39,keyasint,omitempty"`
 	// OriginBy is the moderator who decided Origin, if that is a raid ticket and may be stored in another shard.
 	OriginBy ID `cbor:"40,keyasint,omitzero"`
+	// Erased marks the tombstone of a ticket whose space was deleted. Nobody can read it.
+	Erased bool `cbor:"79,keyasint,omitempty"`
 }
 
 // Place returns where the ticket stands in lists.
@@ -151,6 +153,9 @@ func (t Ticket) Undoable(by Principal, at time.Time) bool {
 // VisibleTo reports whether a user may read the ticket: moderators, the opener, those who reported the same, and the author of a
 // held item. A ticket about a quarantine is for operators alone.
 func (t Ticket) VisibleTo(p Principal) bool {
+	if t.Erased {
+		return false
+	}
 	if t.Kind == TicketRule && !t.Automatic {
 		return p.Operates(FirstSpace)
 	}

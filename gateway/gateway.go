@@ -26,6 +26,7 @@ import (
 	"ticketing/gateway/edge"
 	"ticketing/gateway/editor"
 	"ticketing/gateway/embed"
+	"ticketing/gateway/export"
 	"ticketing/gateway/imports"
 	"ticketing/gateway/integrations"
 	"ticketing/gateway/models"
@@ -95,6 +96,7 @@ type Gateway struct {
 	analyze *perspective.Handlers
 	models  *models.Handlers
 	spaces  *spaces.Handlers
+	export  *export.Handlers
 	site    *settings.Handlers
 	stats   *statistics.Handlers
 	recall  *recall.Handlers
@@ -128,7 +130,7 @@ func New(c Config, s Services, k Keys, h Health, log *slog.Logger) (*Gateway, er
 	g.editor = editor.New(w, g.rules)
 	g.analyze = perspective.New(e)
 	g.brand, g.feeds = branding.New(w), syndication.New(w)
-	g.spaces = spaces.New(w)
+	g.spaces, g.export = spaces.New(w), export.New(w, g.content)
 	g.recall = recall.New(w)
 	g.imports = imports.New(w, g.content)
 	g.models = models.New(w)

@@ -12,7 +12,7 @@ import (
 var places = map[edge.Where][]string{
 	edge.InQuery: {
 		"GET /api/posts", "/api/feed", "/api/topics", "/api/search", "/api/stats", "/api/statistics", "/api/decisions",
-		"/api/recalls*", "/moderation/recall*",
+		"/api/export", "/api/recalls*", "/moderation/recall*",
 		"/api/lockdown", "/moderation/lockdown",
 		"/api/embed/*", "/embed/thread", "/admin/embed",
 		"/api/branding*", "/appearance", "/logos/*",

@@ -458,6 +458,7 @@ func (n *Node) Services() gateway.Services {
 		Pages: n.lists, PageLinks: posts.NewClient(n.sys),
 		Logos: n.spaces, Sitemap: n.lists,
 		Imports: n.control, ImportUndoer: importUndoer{n},
+		Exports: exportSource{n.lists, n}, SpaceDeletion: n.spaces,
 		Follows: n.lists, Notifications: n.users, NotificationQueue: n.users,
 		Tickets: tickets.NewClient(n.sys), Plugins: n.rules, Query: n.lists,
 		Mail: n.mail, Setup: n.setup, Cluster: n, Backups: n.backups, Backtests: n.backtests, Scorer: n.scorer,

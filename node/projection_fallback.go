@@ -21,6 +21,7 @@ type lists interface {
 	domain.PageLinkQuery
 	domain.ProfileQuery
 	domain.ForumQuery
+	domain.ExportQuery
 	WaitFor(context.Context, query.Source, query.Cursor) error
 	domain.LikeQuery
 }

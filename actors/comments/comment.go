@@ -67,7 +67,8 @@ func (s *service) create(tx *shard.Tx, c *domain.CreateComment) (domain.Created,
 			return domain.Created{}, err
 		}
 		n.Keep(s)
-		made.By = s.By
+		_, n.ShownText = s.Restored.Shown()
+		made.By, made.Restored = s.By, s.Restored
 	}
 	if made.Comment = n; tx.Format() >= domain.Format6 {
 		made.Epoch = tx.Epoch()

@@ -54,5 +54,6 @@ type byUser struct {
 
 func (s *service) rolesOf(v *shard.View, q *byUser) (roles map[string]domain.Roles, err error) {
 	v.Get(at(tableRolesOf, q.User[:]), &roles)
+	dropDeletedSpaces(v, roles)
 	return roles, nil
 }

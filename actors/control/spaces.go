@@ -34,7 +34,7 @@ const (
 )
 
 func (s *service) spaceHandlers() []shard.Handler {
-	return []shard.Handler{
+	return append(s.deletionHandlers(),
 		shard.Command(opCreateSpace, s.createSpace),
 		shard.Query(opSpaces, s.spaces),
 		shard.Query(opSpace, s.space),
@@ -47,7 +47,7 @@ func (s *service) spaceHandlers() []shard.Handler {
 		shard.Command(opSetSpaceRule, s.setSpaceRule),
 		shard.Query(opSpaceRules, s.spaceRules),
 		shard.Query(opSpacesSince, s.spacesSince),
-	}
+	)
 }
 
 // spaceMarks say how far a copy of the spaces is. They are times in ms, made to rise with every change, so that they
@@ -88,6 +88,9 @@ func (s *service) createSpace(tx *shard.Tx, c *domain.CreateSpace) (domain.Space
 	}
 	if err := space.Validate(); err != nil {
 		return space, domain.Wrap(op, err)
+	}
+	if err := checkSlugErased(&tx.View, &space); err != nil {
+		return space, err
 	}
 	all := 0
 	tx.Scan(at(tableSpace), func(shard.Key, func(any)) bool { all++; return true })

@@ -40,7 +40,7 @@ func (s *service) postCreated(tx *shard.Tx, _ *domain.Event, e *domain.PostCreat
 		e.Email.AddTo(item)
 		return s.judge(tx, item, nil)
 	}
-	bring(tx, item, &e.Post.Content, e.By)
+	restoreDecisions(tx, item, &e.Post.Content, e.By, e.Restored)
 	return nil
 }
 
@@ -65,7 +65,7 @@ func (s *service) commentCreated(tx *shard.Tx, _ *domain.Event, e *domain.Commen
 		}
 		return s.judge(tx, item, nil)
 	}
-	bring(tx, item, &e.Comment.Content, e.By)
+	restoreDecisions(tx, item, &e.Comment.Content, e.By, e.Restored)
 	return nil
 }
 

@@ -43,7 +43,8 @@ func (s *service) create(tx *shard.Tx, c *domain.CreatePost) (domain.Created, er
 			return domain.Created{}, err
 		}
 		p.Keep(s)
-		made.By = s.By
+		p.ShownTitle, p.ShownBody = s.Restored.Shown()
+		made.By, made.Restored = s.By, s.Restored
 	}
 	made.Post = p
 	tx.Put(key(p.ID), p)

@@ -203,6 +203,9 @@ func step(n *uint64, before, now bool) {
 
 // countTicket counts a ticket, or with -1 no longer.
 func (c *change) countTicket(t *domain.Ticket, by uint64) error {
+	if t.Erased {
+		return nil
+	}
 	for _, ledger := range ledgers(t.Space) {
 		c.totalsOf(ledger).ticket(t, by)
 		if err := c.countTicketIn(ledger, t, by); err != nil {

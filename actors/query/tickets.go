@@ -56,7 +56,7 @@ func ticketLists(f *domain.TicketFilter) (lists [][]byte) {
 
 // selects reports whether a ticket passes a filter.
 func selects(f *domain.TicketFilter, t *domain.Ticket) bool {
-	return (f.State == 0 || t.State == f.State) && (f.Kind == 0 || t.Kind == f.Kind) &&
+	return !t.Erased && (f.State == 0 || t.State == f.State) && (f.Kind == 0 || t.Kind == f.Kind) &&
 		(f.Opener.IsZero() || belongs(t, f.Opener)) && (f.Author.IsZero() || t.Author == f.Author) &&
 		(f.Claimant.IsZero() || t.ClaimedBy.ID == f.Claimant && t.Claimed(f.At)) &&
 		(!f.Escalated || !t.EscalatedAt.IsZero()) && (!f.NoRules || t.Kind != domain.TicketRule || t.Automatic) &&
@@ -79,6 +79,9 @@ func owners(t *domain.Ticket) []domain.ID {
 
 // ticketKeys returns the keys of the lists that a ticket is in.
 func ticketKeys(t *domain.Ticket) map[string]bool {
+	if t.Erased {
+		return nil
+	}
 	at := placeOf(t.CreatedAt, t.ID)
 	keys := map[string]bool{}
 	add := func(prefix []byte) { keys[string(at.append(prefix))] = true }

@@ -78,7 +78,8 @@ func findRaid(tx *shard.Tx, space string, m *raid.Match, n int) (t domain.Ticket
 			return false
 		}
 		t, tried[id] = domain.Ticket{}, true
-		if !tx.Get(key(id), &t) || t.Outcome == domain.OutcomeWithdrawn || int(t.Raid.Copies)+n > domain.MaxRaidCopies {
+		if !tx.Get(key(id), &t) || t.Erased || t.Outcome == domain.OutcomeWithdrawn ||
+			int(t.Raid.Copies)+n > domain.MaxRaidCopies {
 			return false
 		}
 		// Rejecting a text does not condemn every other text that links to the same domain.

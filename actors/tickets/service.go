@@ -43,6 +43,8 @@ func New(raids *raid.Detector) shard.Spec {
 			shard.Query(opCase, s.timeline),
 			shard.Command(opUndo, s.undo),
 			shard.Command(opSeparateCopy, s.separateCopy),
+			shard.Query(opSpaceTickets, s.spaceTickets),
+			shard.Command(opEraseTickets, s.eraseTickets),
 		},
 		Subscriptions: []shard.Subscription{{
 			Producer: "moderation", Route: shard.ByAuthor,

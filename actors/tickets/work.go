@@ -123,7 +123,7 @@ func recordLease(tx *shard.Tx, t *domain.Ticket, kind domain.EntryKind, by domai
 // timeline returns a ticket with its timeline.
 func (s *service) timeline(v *shard.View, q *byID) (domain.TicketCase, error) {
 	var c domain.TicketCase
-	if !v.Get(key(q.ID), &c.Ticket) {
+	if !v.Get(key(q.ID), &c.Ticket) || c.Ticket.Erased {
 		return c, domain.Errorf(domain.NotFound, "Ticket not found.")
 	}
 	v.Scan(shard.KeyOf(tableEntry, q.ID), func(_ shard.Key, decode func(any)) bool {
@@ -141,7 +141,7 @@ func (s *service) timeline(v *shard.View, q *byID) (domain.TicketCase, error) {
 
 func (s *service) ticket(v *shard.View, q *byID) (domain.Ticket, error) {
 	var t domain.Ticket
-	if !v.Get(key(q.ID), &t) {
+	if !v.Get(key(q.ID), &t) || t.Erased {
 		return t, domain.Errorf(domain.NotFound, "Ticket not found.")
 	}
 	return t, nil

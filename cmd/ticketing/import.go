@@ -60,6 +60,9 @@ func (a *app) importCommand(use, short, long string,
 		if err != nil {
 			return err
 		}
+		if a.isExport(c, args) {
+			return a.importOwnExport(ctx, c, api, args[0])
+		}
 		s, err := a.sendFiles(c, api, args, func(to upload.Server) (upload.Summary, error) { return read(ctx, to, args) })
 		if err == nil {
 			return a.report(s, asJSON)
@@ -151,7 +154,9 @@ markdown for formatted text.
 
 You choose the keys. The same key always identifies the same item, so it is safe to repeat an
 import. Rows can be in any order. Use authorId, postId and parentId to refer to users and content
-that already exist on the server.`,
+that already exist on the server.
+
+The command also reads the output of ticketing export, one file at a time.`,
 		func(ctx context.Context, api upload.Server, files []string) (upload.Summary, error) {
 			o.Read = importer.JSONLines
 			return a.importFiles(ctx, api, files, &o)

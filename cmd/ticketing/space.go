@@ -16,7 +16,7 @@ import (
 
 func (a *app) space() *cobra.Command {
 	return group("space", "Manage spaces (tenants) and their members", a.spaceCreate(), a.spaceList(), a.spaceSet(),
-		a.spacePreset(), a.spaceMembers(), a.spaceAdd(), a.spaceRemove())
+		a.spacePreset(), a.spaceMembers(), a.spaceAdd(), a.spaceRemove(), a.spaceDelete())
 }
 
 // inSpace lets commands be about a space's rules or keys in the place of the server's.

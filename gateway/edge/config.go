@@ -85,6 +85,9 @@ type Services struct {
 	Raids       Raids
 	Models      domain.ModelService
 
+	Exports       domain.ExportSource // nil: this node makes no exports
+	SpaceDeletion domain.SpaceDeletionService
+
 	Follows           domain.FollowQuery // nil: there are no follows and no email settings
 	Notifications     domain.NotificationService
 	NotificationQueue domain.NotificationQueue // nil: notifications are not emailed

@@ -90,6 +90,41 @@ paths:
         '500': {$ref: '#/components/responses/InternalError'}
         '503': {$ref: '#/components/responses/Unavailable'}
         default: {$ref: '#/components/responses/Protocol'}
+    delete:
+      operationId: deleteSpace
+      tags: [Spaces]
+      summary: Delete a space
+      description: |
+        Permanently deletes a space. Only server-wide operators can do this, and only after the space has been exported
+        with `GET /api/export`. Access ends immediately, and the data is erased in the background. The slug cannot be
+        reused until then. Requires cluster format 6.
+      security: [{bearer: [operator]}, {session: [operator], csrf: []}]
+      x-recent-password: true
+      x-body-limit: 262144
+      parameters:
+        - {$ref: '#/components/parameters/SpaceSlug'}
+        - {$ref: '#/components/parameters/IdempotencyKey'}
+        - name: confirm
+          in: query
+          required: true
+          description: The slug again, as a confirmation.
+          schema: {type: string}
+          example: my-game
+      responses:
+        '204':
+          description: The space is closed, and its data is being erased.
+          headers:
+            X-Request-Id: {$ref: '#/components/headers/RequestId'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '422': {$ref: '#/components/responses/KeyReused'}
+        '429': {$ref: '#/components/responses/RateLimited'}
+        '500': {$ref: '#/components/responses/InternalError'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Protocol'}
     patch:
       operationId: changeSpace
       tags: [Spaces]

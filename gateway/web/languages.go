@@ -104,7 +104,7 @@ var onlyEnglish = map[string]bool{
 	"rule_cards.html": true, "rule_settings.html": true, "script_editor.html": true, "script_new.html": true,
 	"plugin_history.html": true, "plugin_lists.html": true, "plugin_logs.html": true, "plugin_resume.html": true,
 	"plugin_try.html": true, "plugins.html": true, "programs.html": true, "replay.html": true, "webhook.html": true,
-	"webhooks.html": true, "space_rules.html": true, "space_settings.html": true,
+	"webhooks.html": true, "space_rules.html": true, "space_settings.html": true, "space_export.html": true,
 }
 
 // tagged returns the edition of a language, nil if there is none.

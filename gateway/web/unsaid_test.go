@@ -13,6 +13,8 @@ var forPrograms = []string{
 	"gateway/account/sso_assertion.go", "gateway/account/authors.go", "gateway/account/jwks.go",
 	"gateway/account/widget_token.go", "gateway/edge/embed_origins.go", "gateway/edge/scoped_tokens.go",
 	"actors/users/scoped_session.go",
+	"gateway/export/export.go", "gateway/export/records.go", "gateway/export/restore.go",
+	"gateway/export/restore_threads.go", "gateway/export/restore_users.go", "gateway/spaces/deletion.go",
 	"gateway/account/claims.go", "gateway/account/oauth.go",
 	"gateway/account/outbox.go", "gateway/account/refresh.go", "gateway/account/sessions.go",
 	"gateway/content/import.go", "gateway/content/import_row.go", "gateway/content/import_stored.go", "gateway/content/sample_data.go",

@@ -70,6 +70,8 @@ var tableHeader = regexp.MustCompile(`^[\pL\d_" .-]*([,;\t][\pL\d_" .-]*)+$`)
 // otherKind tells by its first line that a file has no JSON lines.
 func otherKind(first []byte) error {
 	switch {
+	case isExportHeader(first):
+		return errors.New("this file is from ticketing export; import it by itself, with ticketing import jsonl FILE")
 	case first[0] == '<':
 		return errors.New("this is an XML file; use import disqus or import wordpress")
 	case tableHeader.Match(first):

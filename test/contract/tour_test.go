@@ -66,6 +66,7 @@ func tour(w *world) []visitor {
 			{"spaces", "/spaces"}, {"space", "/spaces/my-game"}, {"space-members", "/spaces/my-game/members"},
 			{"named-lists", "/moderation/lists"}, {"named-list", "/moderation/lists/casino-words"},
 			{"space-rules", "/spaces/my-game/rules?text=gold"}, {"space-settings", "/spaces/my-game/settings"},
+			{"space-export", "/spaces/my-game/settings/export"},
 			{"programs", "/programs"}, {"cluster", "/cluster"}, {"drain", "/cluster/n1/drain"},
 			{"webhooks", "/webhooks"}, {"webhook", "/webhooks/" + w.hook}}},
 	}

@@ -1,0 +1,93 @@
+package moderation
+
+import (
+	"bytes"
+	"context"
+	"slices"
+
+	"ticketing/domain"
+	"ticketing/runtime/shard"
+	"ticketing/runtime/system"
+)
+
+// Codes on the wire: never reuse one.
+const (
+	opSpaceKeys = iota + 250
+	opEraseKeys
+)
+
+// spaceKeys finds the next keys that belong to a deleted space.
+func (s *service) spaceKeys(v *shard.View, q *shard.SpaceScan) (shard.FoundKeys, error) {
+	return v.FindKeys(q.From, func(k shard.Key, decode func(any)) bool { return inSpace(q.Space, k, decode) }), nil
+}
+
+// inSpace reports whether a row belongs to a space. Rows that hang on a decision or a recall are erased with it.
+func inSpace(slug string, k shard.Key, decode func(any)) bool {
+	rest := k[3:]
+	switch k.Table() {
+	case tableDecision:
+		var d domain.Decision
+		decode(&d)
+		return d.Space == slug
+	case tableCounts:
+		return string(rest[len(domain.ID{}):]) == slug
+	case tableCounter, tableValue, tableUsed, tableStats:
+		return bytes.HasPrefix(rest, []byte(domain.SpaceRuleName(slug, "")))
+	case tableKept:
+		return bytes.HasPrefix(rest, []byte(slug+"\x00"))
+	case tableSpace, tableSpaceRules:
+		return string(rest) == slug
+	case tableSurge:
+		return rest[0] == rowBaseline && string(rest[1:]) == slug
+	case tableRecall:
+		return rest[0] == rowSpace && bytes.HasPrefix(rest[1:], []byte(slug+"\x00"))
+	}
+	return false
+}
+
+// eraseKeys deletes what spaceKeys has found.
+func (s *service) eraseKeys(tx *shard.Tx, c *shard.EraseKeys) (struct{}, error) {
+	if err := domain.NeedsFormat(tx.Format(), domain.Format6); err != nil {
+		return struct{}{}, err
+	}
+	s.stats.turn(&tx.View) // must precede the first write
+	for _, k := range c.Keys {
+		switch k.Table() {
+		case tableDecision:
+			eraseDecision(tx, k)
+		case tableStats:
+			rule, rest, _ := bytes.Cut(k[3:], []byte{0})
+			id := statsID{rule: string(rule)}
+			id.role = string(rest[copy(id.digest[:], rest):])
+			s.stats.forget(tx, c.Shard, id)
+		case tableRecall:
+			id := slices.Clone(k[len(k)-len(domain.ID{}):])
+			tx.Delete(recallKey(0, rowRecall, id))
+			tx.Delete(recallKey(0, rowActive, id))
+		case tableSpaceRules:
+			s.dismiss(func(*spaceRuleSet) bool { return true })
+		}
+		tx.Delete(k)
+	}
+	return struct{}{}, nil
+}
+
+// eraseDecision deletes the rows that refer to the decision under a key.
+func eraseDecision(tx *shard.Tx, k shard.Key) {
+	var d domain.Decision
+	if !tx.Get(k, &d) {
+		return
+	}
+	forgetRemoved(tx, d.Author, d.Subject)
+	for _, row := range []shard.Key{evidenceKey(d.ID), personKey(d.ID), modelRequestKey(d.ID),
+		reportsKey(d.Author, d.Subject), unaskedKey(d.Author, d.Subject), reevaluatedKey(d.Author, d.Subject, d.Rev)} {
+		if tx.Has(row) {
+			tx.Delete(row)
+		}
+	}
+}
+
+// EraseSpace deletes a deleted space's decisions, evidence, rules and rule state. It returns the number of rows found.
+func (c Client) EraseSpace(ctx context.Context, slug string) (int, error) {
+	return system.EraseSpace(ctx, c.sys, Name, slug, system.EraseOps{Find: opSpaceKeys, Erase: opEraseKeys})
+}

@@ -1,0 +1,70 @@
+package tickets
+
+import (
+	"context"
+
+	"ticketing/domain"
+	"ticketing/runtime/shard"
+	"ticketing/runtime/system"
+)
+
+// Codes on the wire: never reuse one.
+const (
+	opSpaceTickets = iota + 250
+	opEraseTickets
+)
+
+// spaceTickets finds the next tickets of a deleted space.
+func (s *service) spaceTickets(v *shard.View, q *shard.SpaceScan) (shard.FoundKeys, error) {
+	return v.FindKeys(q.From, func(k shard.Key, decode func(any)) bool {
+		if k.Table() != tableTicket {
+			return false
+		}
+		var t domain.Ticket
+		decode(&t)
+		return t.Space == q.Space
+	}), nil
+}
+
+// eraseTickets replaces tickets with tombstones, which tell a read model to drop them even if it has missed the event.
+func (s *service) eraseTickets(tx *shard.Tx, c *shard.EraseKeys) (struct{}, error) {
+	if err := domain.NeedsFormat(tx.Format(), domain.Format6); err != nil {
+		return struct{}{}, err
+	}
+	for _, k := range c.Keys {
+		var t domain.Ticket
+		if !tx.Get(k, &t) || t.Erased {
+			continue
+		}
+		eraseRows(tx, &t)
+		t = domain.Ticket{ID: t.ID, Kind: domain.TicketSupport, State: domain.TicketClosed, CreatedAt: t.CreatedAt,
+			Moved: t.Moved, Erased: true}
+		put(tx, &t)
+		tx.Emit(&domain.TicketChanged{Ticket: t})
+	}
+	return struct{}{}, nil
+}
+
+// eraseRows deletes a ticket's timeline and the rows that lead to the ticket.
+func eraseRows(tx *shard.Tx, t *domain.Ticket) {
+	prefixes := []shard.Key{shard.KeyOf(tableEntry, t.ID), shard.KeyOf(tableRaidCopy, t.ID)}
+	if !t.Subject.IsZero() {
+		for _, table := range []byte{tableAppeal, tableOutside, tableRecalled} {
+			prefixes = append(prefixes, shard.KeyOf(table, t.Author, t.Subject[:]))
+		}
+	}
+	for _, prefix := range prefixes {
+		tx.Scan(prefix, func(k shard.Key, _ func(any)) bool {
+			tx.Delete(k)
+			return true
+		})
+	}
+	if about := aboutKey(t); about != nil && t.State == domain.TicketOpen {
+		tx.Delete(about)
+	}
+}
+
+// EraseSpace erases the tickets of a deleted space, and returns their number.
+func (c Client) EraseSpace(ctx context.Context, slug string) (int, error) {
+	return system.EraseSpace(ctx, c.sys, Name, slug, system.EraseOps{Find: opSpaceTickets, Erase: opEraseTickets})
+}

@@ -1,0 +1,121 @@
+package api
+
+import (
+	"time"
+
+	"ticketing/domain"
+)
+
+// ExportVersion is the version of the export format. It increases only with changes that older readers would misread.
+const ExportVersion = 1
+
+// MaxRecords limits the records of one import request.
+const MaxRecords = 1_000
+
+// Types of the records of an export.
+const (
+	RecordExport  = "export" // the first line
+	RecordSpace   = "space"
+	RecordUser    = "user"
+	RecordMember  = "member"
+	RecordPost    = "post"
+	RecordComment = "comment"
+	RecordLike    = "like"
+	RecordPage    = "page"
+	RecordMerge   = "merge"
+	RecordEnd     = "end" // the last line; a file without it is truncated
+)
+
+// A Record is one line of an export. Type determines which fields are set; docs/guides/exporting.md lists them. A
+// record comes after all records that it refers to.
+type Record struct {
+	Type string    `json:"type"`
+	ID   domain.ID `json:"id,omitzero"`
+	// Space is a slug. It is empty for the default space.
+	Space string `json:"space,omitempty"`
+
+	Version int `json:"version,omitzero"`
+	Items   int `json:"items,omitzero"`   // the approximate number of posts and comments, for progress displays
+	Records int `json:"records,omitzero"` // the number of records between the first line and the last
+
+	Name         string                `json:"name,omitempty"`
+	Public       bool                  `json:"public,omitzero"`
+	AutoLockDays int                   `json:"autoLockDays,omitzero"`
+	Embed        *domain.EmbedSettings `json:"embed,omitempty"`
+
+	Handle   string `json:"handle,omitempty"`
+	Email    string `json:"email,omitempty"`
+	Verified bool   `json:"verified,omitzero"`
+	Guest    bool   `json:"guest,omitzero"`
+	Role     string `json:"role,omitempty"`
+
+	Post    domain.ID `json:"post,omitzero"`
+	Parent  domain.ID `json:"parent,omitzero"`
+	Comment domain.ID `json:"comment,omitzero"` // that is liked; zero for a like of the post
+	Into    domain.ID `json:"into,omitzero"`
+	Author  domain.ID `json:"author,omitzero"`
+	User    domain.ID `json:"user,omitzero"`
+
+	Title    string `json:"title,omitempty"`
+	Text     string `json:"text,omitempty"`
+	Format   string `json:"format,omitempty"` // markdown; empty for plain text
+	Locale   string `json:"locale,omitempty"`
+	Status   string `json:"status,omitempty"` // approved, held, rejected, pending or deleted
+	Reason   string `json:"reason,omitempty"`
+	Removed  bool   `json:"removed,omitzero"`
+	Revision uint32 `json:"revision,omitzero"`
+	Lock     string `json:"lock,omitempty"` // locked, or unlocked if a moderator has exempted it from locking by age
+	Embedded bool   `json:"embedded,omitzero"`
+
+	Key     string `json:"key,omitempty"`
+	Address string `json:"address,omitempty"`
+	URL     string `json:"url,omitempty"`
+	Trusted bool   `json:"trusted,omitzero"`
+
+	CreatedAt   time.Time `json:"createdAt,omitzero"`
+	EditedAt    time.Time `json:"editedAt,omitzero"`
+	PublishedAt time.Time `json:"publishedAt,omitzero"`
+	PinnedAt    time.Time `json:"pinnedAt,omitzero"`
+
+	Published *PublishedRevision `json:"published,omitempty"`
+	Decisions []RecordDecision   `json:"decisions,omitempty"`
+}
+
+// PublishedRevision is the earlier revision that readers see while an edit is not approved.
+type PublishedRevision struct {
+	Revision uint32 `json:"revision"`
+	Title    string `json:"title,omitempty"`
+	Text     string `json:"text,omitempty"`
+}
+
+// RecordDecision is a moderation decision in an export.
+type RecordDecision struct {
+	Revision uint32          `json:"revision"`
+	Status   domain.Status   `json:"status"`
+	Reason   string          `json:"reason,omitempty"`
+	By       domain.ID       `json:"by,omitzero"` // zero if the rules decided
+	At       time.Time       `json:"at"`
+	Rules    []RecordOutcome `json:"rules,omitempty"`
+}
+
+// RecordOutcome is the verdict of a rule that flagged, held or rejected content.
+type RecordOutcome struct {
+	Rule   string        `json:"rule"`
+	Action domain.Action `json:"action"`
+	Score  uint16        `json:"score,omitzero"`
+	Labels []string      `json:"labels,omitempty"`
+}
+
+// RecordBatch is a request to import records.
+type RecordBatch struct {
+	Import  domain.ID `json:"import,omitzero"` // the recorded import that they count toward, and that can undo them
+	Records []Record  `json:"records"`
+}
+
+// RecordResult is the outcome of importing a [Record].
+type RecordResult struct {
+	// ID is the ID that a user or post has on this server. Later records must refer to it by this ID.
+	ID      domain.ID `json:"id,omitzero"`
+	Created bool      `json:"created"`
+	Error   string    `json:"error,omitempty"`
+}

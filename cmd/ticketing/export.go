@@ -1,0 +1,106 @@
+package main
+
+import (
+	"bufio"
+	"context"
+	"fmt"
+	"io"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"ticketing/api"
+	"ticketing/client"
+	"ticketing/internal/importer/restore"
+)
+
+func (a *app) export() *cobra.Command {
+	var r remote
+	var o client.ExportOptions
+	c := &cobra.Command{Use: "export", Short: "Write a space or the whole server to standard output as JSON Lines",
+		Args: between(0, 0),
+		Long: `Write users, threads, comments, likes and moderation decisions to standard output as JSON Lines.
+Read the file back with ticketing import jsonl, on this or another server.
+
+The export contains unpublished content and, for server operators, email addresses. It never
+contains passwords or other secrets. If the export is incomplete, the command fails.`,
+		Example: "  ticketing export --space blog > blog.jsonl"}
+	r.flags(c)
+	c.Flags().StringVar(&o.Space, "space", "", "slug of the space to export, or - for the default space (default: all)")
+	c.Flags().BoolVar(&o.OmitEmails, "no-emails", false, "leave out email addresses")
+	c.RunE = func(c *cobra.Command, _ []string) error {
+		server, err := r.connect(c.Context())
+		if err != nil {
+			return err
+		}
+		body, err := server.ExportContent(c.Context(), o)
+		if err != nil {
+			return err
+		}
+		defer body.Close()
+		return a.copyExport(body)
+	}
+	return c
+}
+
+func (a *app) copyExport(body io.Reader) error {
+	bar, left := a.progress(-1, "exporting", "items"), 0
+	contents, err := restore.Copy(a.out, body, func(r *api.Record) {
+		switch {
+		case r.Type == api.RecordExport && r.Items > 0:
+			bar, left = a.progress(int64(r.Items), "exporting", "items"), r.Items
+		case left > 0 && r.Revision > 0: // a post or comment, but not a placeholder
+			left--
+			bar.add(1)
+		}
+	})
+	if bar.done(); err != nil {
+		return err
+	}
+	_, err = fmt.Fprintf(a.err, "exported %s\n", describeRecords(contents.ByType))
+	return err
+}
+
+// describeRecords lists numbers of records by type.
+func describeRecords(byType map[string]int) string {
+	var parts []string
+	for _, typ := range []string{api.RecordUser, api.RecordPost, api.RecordComment, api.RecordLike, api.RecordPage} {
+		parts = append(parts, plural(byType[typ], typ))
+	}
+	return strings.Join(parts, ", ")
+}
+
+func (a *app) spaceDelete() *cobra.Command {
+	var confirm string
+	c := a.pluginCommand("delete SLUG", "Permanently delete a space that has been exported", between(1, 1),
+		func(ctx context.Context, server *client.Client, args []string, asJSON bool) error {
+			slug := args[0]
+			if err := a.confirmDeletion(slug, confirm); err != nil {
+				return err
+			}
+			if err := server.DeleteSpace(ctx, slug); err != nil {
+				return err
+			}
+			if asJSON {
+				return a.json(map[string]any{"deleted": slug})
+			}
+			_, err := fmt.Fprintf(a.out, "deleted %s; its data is being erased in the background\n", slug)
+			return err
+		})
+	c.Long = `Permanently delete a space with its content, tickets, decisions, rules, API keys and webhooks. Its
+members keep their accounts. Export it first, with ticketing export --space SLUG.`
+	c.Flags().StringVar(&confirm, "confirm", "", "the slug again, to delete without a prompt")
+	return c
+}
+
+// confirmDeletion requires the slug a second time, from --confirm or from the terminal.
+func (a *app) confirmDeletion(slug, given string) error {
+	if _, interactive := terminal(a.in); given == "" && interactive {
+		fmt.Fprintf(a.err, "This permanently deletes %s and all its content. Type the slug to confirm: ", slug)
+		given, _ = bufio.NewReader(a.in).ReadString('\n') // a read error leaves it unconfirmed
+	}
+	if strings.TrimSpace(given) != slug {
+		return fmt.Errorf("nothing was deleted; to confirm, pass --confirm %s", slug)
+	}
+	return nil
+}

@@ -1,0 +1,51 @@
+package main
+
+import (
+	"bytes"
+	"io"
+	"strings"
+	"testing"
+)
+
+func TestExportImportAndDelete(t *testing.T) {
+	server(t)
+	succeed(t, "", "space", "create", "blog")
+	runImport(t, 0, "csv", "id,link,author,status,text\n1,https://blog.example/a,Ann,approved,one\n"+
+		"2,https://blog.example/a,Bob,rejected,two\n", "--space", "blog")
+	if errs := fail(t, "", "space", "delete", "blog", "--confirm", "blog"); !strings.Contains(errs, "Export the space") {
+		t.Error(errs)
+	}
+	code, export, errs := command(t, "", "export", "--space", "blog")
+	if code != 0 || !strings.Contains(errs, "1 post, 2 comments") || !strings.Contains(export, `"type":"page"`) {
+		t.Fatalf("exit code %d: %s%s", code, export, errs)
+	}
+
+	truncated := export[:strings.LastIndex(export, `{"type":"end"`)]
+	if errs := fail(t, truncated, "import", "jsonl", "-", "--space", "copy"); !strings.Contains(errs, "incomplete") {
+		t.Error(errs)
+	}
+	if err := (&app{out: io.Discard, err: new(bytes.Buffer)}).copyExport(strings.NewReader(truncated)); err == nil {
+		t.Error("export succeeds with a truncated response")
+	}
+	file := write(t, "blog.jsonl", "\ufeff"+strings.ReplaceAll(export, "\n", "\r\n"))
+	if _, out, _ := command(t, "", "import", "jsonl", file, "--space", "copy", "--dry-run"); !strings.Contains(out, "rejected") {
+		t.Error(out)
+	}
+	if out := succeed(t, "", "space", "list"); strings.Contains(out, "copy") {
+		t.Errorf("a refused import or a dry run created the space: %s", out)
+	}
+	if s := runImport(t, 0, "jsonl", export, "--space", "copy"); s.Posts.New != 1 || s.Comments.New != 2 || s.Import.IsZero() {
+		t.Errorf("%+v", s)
+	}
+	wantNoChange(t, runImport(t, 0, "jsonl", export, "--space", "copy"))
+
+	succeed(t, "", "space", "set", "blog", "--public")
+	if errs := fail(t, export, "import", "jsonl", "-"); !strings.Contains(errs, "private in the export") {
+		t.Error(errs)
+	}
+	if errs := fail(t, "", "space", "delete", "blog"); !strings.Contains(errs, "--confirm blog") {
+		t.Error(errs)
+	}
+	succeed(t, "", "space", "delete", "blog", "--confirm", "blog")
+	fail(t, "", "export", "--space", "blog")
+}

@@ -1,0 +1,155 @@
+package main
+
+import (
+	"bufio"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"maps"
+	"os"
+	"path/filepath"
+	"slices"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"ticketing/api"
+	"ticketing/client"
+	"ticketing/domain"
+	"ticketing/internal/importer"
+	"ticketing/internal/importer/restore"
+	"ticketing/internal/importer/upload"
+)
+
+// isExport reports whether import jsonl was given a file that ticketing export wrote. It consumes no standard input.
+func (a *app) isExport(c *cobra.Command, files []string) (found bool) {
+	if c.Name() != "jsonl" || len(files) != 1 {
+		return false
+	}
+	if files[0] == "-" {
+		in := bufio.NewReader(a.in)
+		a.in = in
+		return importer.IsExport(in)
+	}
+	if info, err := os.Stat(files[0]); err == nil && info.Mode().IsRegular() { // a pipe can be read only once
+		_ = a.eachFile(files[0], func(r io.Reader) error { // the import reports an unreadable file
+			found = importer.IsExport(bufio.NewReader(r))
+			return nil
+		})
+	}
+	return found
+}
+
+// importOwnExport imports the output of ticketing export. It checks the whole file before it writes anything.
+func (a *app) importOwnExport(ctx context.Context, c *cobra.Command, server *client.Client, file string) error {
+	for _, flag := range []string{"source", "judge", "encoding"} {
+		if c.Flags().Changed(flag) {
+			return fmt.Errorf("--%s does not apply to the output of ticketing export", flag)
+		}
+	}
+	spool, contents, err := a.spoolExport(file)
+	if err != nil {
+		return fmt.Errorf("%s: %w; nothing was imported", file, cause(err))
+	}
+	defer spool.Close()
+	target, err := targetSpace(ctx, c, server, contents)
+	if err != nil {
+		return err
+	}
+	asJSON, _ := c.Flags().GetBool("json")
+	if dryRun, _ := c.Flags().GetBool("dry-run"); dryRun {
+		return a.previewExport(contents, asJSON)
+	}
+	to := &recordedImport{api: server, required: true, about: client.NewImport{Name: filepath.Base(file), Format: c.Name()}}
+	began, bar := time.Now(), a.progress(int64(max(contents.Records, 1)), "importing", "records")
+	result, err := restore.Send(ctx, to.importRecords, spool, restore.Options{Space: target, Progress: bar.add})
+	if bar.done(); ctx.Err() != nil {
+		return errInterrupted("interrupted; run the same command again to resume")
+	}
+	summary := exportSummary(file, &result, time.Since(began))
+	if err == nil {
+		summary.Import, err = to.finish(ctx)
+	}
+	if err != nil {
+		return err
+	}
+	return a.report(summary, asJSON)
+}
+
+// importRecords implements restore.Server. The import is recorded after the first request, which creates its space.
+func (r *recordedImport) importRecords(ctx context.Context, records []api.Record) ([]api.RecordResult, error) {
+	if !r.started && records[0].Type != api.RecordSpace {
+		if err := r.start(ctx); err != nil {
+			return nil, err
+		}
+	}
+	return r.api.ImportRecords(ctx, r.id, records)
+}
+
+// spoolExport checks an export, and copies it to a temporary file that no other process can open.
+func (a *app) spoolExport(file string) (spool *os.File, contents *restore.Contents, err error) {
+	if spool, err = os.CreateTemp("", "ticketing-import"); err != nil {
+		return nil, nil, err
+	}
+	if err = os.Remove(spool.Name()); err == nil {
+		err = a.eachFile(file, func(r io.Reader) (err error) {
+			contents, err = restore.Copy(spool, r, nil)
+			return err
+		})
+	}
+	if err == nil {
+		_, err = spool.Seek(0, io.SeekStart)
+	}
+	if err != nil {
+		_ = spool.Close() // the first error says more
+		return nil, nil, err
+	}
+	return spool, contents, nil
+}
+
+// targetSpace returns the slug that --space names, or nil if every space keeps its own. Private content goes into a
+// public space only on request.
+func targetSpace(ctx context.Context, c *cobra.Command, server *client.Client, in *restore.Contents) (*string, error) {
+	switch slug, _ := c.Flags().GetString("space"); {
+	case slug != "" && len(in.Spaces) > 1:
+		return nil, errors.New("--space needs the export of a single space, but this file has several")
+	case slug == "-":
+		return new(domain.FirstSpace), nil
+	case slug != "":
+		return &slug, nil
+	}
+	existing, err := server.Spaces(ctx)
+	for _, s := range existing {
+		if s.Public && slices.ContainsFunc(in.Spaces, func(r api.Record) bool { return r.Space == s.Slug && !r.Public }) {
+			return nil, fmt.Errorf("the space %s is private in the export but public on this server; make it private "+
+				"first, or choose a space with --space", s.Slug)
+		}
+	}
+	return nil, err
+}
+
+func (a *app) previewExport(in *restore.Contents, asJSON bool) error {
+	if asJSON {
+		return a.json(map[string]any{"dryRun": true, "records": in.ByType, "statuses": in.ByStatus})
+	}
+	fmt.Fprintf(a.out, "dry run: nothing was imported\nthe export is complete: %s, %s\n", plural(len(in.Spaces), "space"),
+		describeRecords(in.ByType))
+	var rows [][]string
+	for _, status := range slices.Sorted(maps.Keys(in.ByStatus)) {
+		rows = append(rows, []string{printable(status), fmt.Sprint(in.ByStatus[status])})
+	}
+	return a.table([]string{"STATUS", "COMMENTS"}, rows)
+}
+
+func exportSummary(file string, r *restore.Result, took time.Duration) upload.Summary {
+	counts := func(typ string) upload.Counts {
+		return upload.Counts{New: r.ByType[typ].New, Existing: r.ByType[typ].Existing}
+	}
+	s := upload.Summary{Files: 1, Users: counts(api.RecordUser), Posts: counts(api.RecordPost),
+		Comments: counts(api.RecordComment), Bad: r.Failed, Faults: []upload.Fault{}, Seconds: took.Seconds()}
+	for _, f := range r.Faults {
+		s.Faults = append(s.Faults, upload.Fault{File: file, Line: f.Line, Error: f.Error})
+	}
+	return s
+}

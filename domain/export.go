@@ -1,0 +1,83 @@
+package domain
+
+import (
+	"context"
+	"encoding/binary"
+	"time"
+)
+
+// Restored is the history of a post or comment that comes from an export. It needs [Format6].
+type Restored struct {
+	Rev         uint32    `cbor:"1,keyasint"`
+	Reason      string    `cbor:"2,keyasint,omitempty"`
+	EditedAt    time.Time `cbor:"3,keyasint,omitzero"`
+	PublishedAt time.Time `cbor:"4,keyasint,omitzero"`
+	Removed     bool      `cbor:"5,keyasint,omitempty"`
+	// ShownRev is an earlier revision that stays published while Rev is held or rejected, or 0.
+	ShownRev   uint32 `cbor:"6,keyasint,omitempty"`
+	ShownTitle string `cbor:"7,keyasint,omitempty"`
+	ShownText  string `cbor:"8,keyasint,omitempty"`
+	// Decisions are ordered by revision. Only Rev, Status, Reason, Rules, By and At are set.
+	Decisions []Decision `cbor:"9,keyasint,omitempty"`
+}
+
+// apply completes [Content.Keep]. It does nothing if r is nil.
+func (r *Restored) apply(c *Content) {
+	if r == nil {
+		return
+	}
+	c.Rev, c.ShownRev, c.Reason, c.Removed = r.Rev, r.ShownRev, r.Reason, r.Removed
+	c.EditedAt, c.PublishedAt = r.EditedAt, r.PublishedAt
+	if c.Status == Approved {
+		c.ShownRev = c.Rev
+	}
+}
+
+// Shown returns the title and text of ShownRev. They are empty if r is nil.
+func (r *Restored) Shown() (title, text string) {
+	if r == nil {
+		return "", ""
+	}
+	return r.ShownTitle, r.ShownText
+}
+
+// RelocatedID returns the ID that exported content gets where its own is taken. The result has the same slot and time,
+// and differs for each scope. The mapping makes repeated imports idempotent, so it must never change.
+func RelocatedID(id, scope ID) ID {
+	binary.BigEndian.PutUint64(id[8:], binary.BigEndian.Uint64(id[8:])+Hash64([]byte("relocated"), scope[:]))
+	return id
+}
+
+// ExportQuery reads what an export needs beyond [QueryService], from this node's read model. It does not check access.
+type ExportQuery interface {
+	// AllComments returns the next comments of a post, oldest first, including deleted ones. after is nil for the first
+	// page, and then the last comment of the page before. The list ends with an empty page.
+	AllComments(ctx context.Context, post ID, after *Comment) ([]Comment, error)
+	// AnyComment returns a comment of a post, even a deleted one.
+	AnyComment(ctx context.Context, post, id ID) (Comment, error)
+	// AllUsers returns the next accounts by ID. The list ends with an empty page.
+	AllUsers(ctx context.Context, after ID) ([]User, error)
+}
+
+// ExportSource is a read model that an export can bring up to date.
+type ExportSource interface {
+	ExportQuery
+	// AwaitCurrent returns when the read model has every write that was acknowledged before the call.
+	AwaitCurrent(ctx context.Context) error
+}
+
+// DeleteSpace closes a space at once, and starts erasing its data. It needs [Format6] and a server operator. A space
+// that was never exported is Conflict.
+type DeleteSpace struct {
+	Meta `cbor:"1,keyasint"`
+	By   Principal `cbor:"2,keyasint"`
+	Slug string    `cbor:"3,keyasint"`
+}
+
+// SpaceDeletionService deletes spaces.
+type SpaceDeletionService interface {
+	// MarkExported sets a space's ExportedAt. It needs [Format6].
+	MarkExported(ctx context.Context, slug string, at time.Time) error
+	// DeleteSpace returns when the space is closed. Its slug is refused until its data is erased.
+	DeleteSpace(ctx context.Context, c DeleteSpace) error
+}

@@ -1,0 +1,179 @@
+paths:
+  /api/export:
+    get:
+      operationId: exportContent
+      tags: [Operation]
+      summary: Export content
+      description: |
+        Streams users, threads, comments, likes and decisions as JSON Lines, one `Record` per line. The export includes
+        every write that was acknowledged before the request. It is complete only if its last record has the type `end`.
+
+        A space's operators can export that space. Only server-wide operators can export the whole server or the default
+        space, and only they get email addresses. An export never contains passwords or other secrets.
+      security: [{bearer: [operator]}, {session: [operator]}]
+      x-recent-password: true
+      parameters:
+        - name: space
+          in: query
+          description: The slug of a space, or `-` for the default space. Without it, the whole server is exported.
+          schema: {type: string}
+        - name: emails
+          in: query
+          description: Set this to `false` to leave out email addresses.
+          schema: {type: string, enum: ['true', 'false']}
+      responses:
+        '200':
+          description: The export.
+          headers:
+            X-Request-Id: {$ref: '#/components/headers/RequestId'}
+            Content-Disposition:
+              description: The suggested file name.
+              schema: {type: string}
+          content:
+            application/x-ndjson:
+              schema: {$ref: '#/components/schemas/RecordLines'}
+              example: |
+                {"type":"export","version":1,"createdAt":"2026-11-23T12:00:00Z"}
+                {"type":"space","space":"blog","name":"Blog","public":true}
+                {"type":"end","records":1}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '429': {$ref: '#/components/responses/RateLimited'}
+        '500': {$ref: '#/components/responses/InternalError'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Protocol'}
+  /api/import/records:
+    post:
+      operationId: importRecords
+      tags: [Operation]
+      summary: Import records of an export
+      description: |
+        Stores records of an export. `ticketing import jsonl` uses this endpoint. Existing content is never changed, so
+        you can repeat a request. Requires cluster format 6.
+
+        Send spaces, users, posts and comments in separate requests, in that order, followed by the other records. Refer
+        to users and posts by the `id` in their results. A reply can follow its parent in the same request.
+      security: [{bearer: [operator]}, {session: [operator], csrf: []}]
+      x-recent-password: true
+      x-body-limit: 8388608
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/RecordBatch'}
+            example: {records: [{type: user, id: 0d8g38g88vz00mpm4aw6ne0za4, name: Ann}]}
+      responses:
+        '200':
+          description: A result for each record, in order.
+          headers:
+            X-Request-Id: {$ref: '#/components/headers/RequestId'}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/RecordResults'}
+              example: {items: [{id: 0dgg38g8939c1s1xcqn6f6bfc4, created: true}]}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/UnsupportedMedia'}
+        '429': {$ref: '#/components/responses/RateLimited'}
+        '500': {$ref: '#/components/responses/InternalError'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Protocol'}
+components:
+  schemas:
+    RecordLines:
+      type: string
+      format: binary
+      description: JSON Lines with one `Record` on each line.
+    RecordBatch:
+      type: object
+      properties:
+        import: {$ref: '#/components/schemas/OptionalId'}
+        records: {type: [array, 'null'], maxItems: 1000, items: {$ref: '#/components/schemas/Record'}, description: The records.}
+    Record:
+      type: object
+      description: One line of an export. The guide Exporting lists the fields of each type.
+      properties:
+        type: {type: string, description: '`export`, `space`, `user`, `member`, `post`, `comment`, `like`, `page`, `merge` or `end`.'}
+        id: {$ref: '#/components/schemas/OptionalId'}
+        space: {type: string, description: The slug of the space. Omitted for the default space.}
+        version: {type: integer, description: The version of the format.}
+        items: {type: integer, description: The approximate number of posts and comments in the export.}
+        records: {type: integer, description: The number of records between the first line and the last.}
+        name: {type: string, description: The name of a space or user.}
+        public: {type: boolean, description: Whether everyone can read the space.}
+        autoLockDays: {type: integer, description: The age at which the space's threads lock.}
+        embed: {$ref: '#/components/schemas/EmbedSettings'}
+        handle: {type: string, description: The user's handle.}
+        email: {type: string, description: The user's email address.}
+        verified: {type: boolean, description: Whether the email address is verified.}
+        guest: {type: boolean, description: Whether the user is a guest.}
+        role: {type: string, description: '`member`, `moderator` or `operator`.'}
+        post: {$ref: '#/components/schemas/OptionalId'}
+        parent: {$ref: '#/components/schemas/OptionalId'}
+        comment: {$ref: '#/components/schemas/OptionalId'}
+        into: {$ref: '#/components/schemas/OptionalId'}
+        author: {$ref: '#/components/schemas/OptionalId'}
+        user: {$ref: '#/components/schemas/OptionalId'}
+        title: {type: string, description: The title of a post.}
+        text: {type: string, description: The text of a post or comment.}
+        format: {type: string, description: '`markdown`. Omitted for plain text.'}
+        locale: {type: string, description: The author's language tag.}
+        status: {type: string, description: '`approved`, `held`, `rejected`, `pending` or `deleted`.'}
+        reason: {type: string, description: Why the content was held or rejected.}
+        removed: {type: boolean, description: Whether the content was rejected after publication.}
+        revision: {type: integer, description: The current revision.}
+        lock: {type: string, description: '`locked` or `unlocked`.'}
+        embedded: {type: boolean, description: Whether a comment on another site's page created the thread.}
+        key: {type: string, description: The explicit key of a page.}
+        address: {type: string, description: The normalized URL of a page.}
+        url: {type: string, description: The URL of a page or of a space's website.}
+        trusted: {type: boolean, description: Whether a moderator or an import linked the page.}
+        createdAt: {$ref: '#/components/schemas/Time'}
+        editedAt: {$ref: '#/components/schemas/Time'}
+        publishedAt: {$ref: '#/components/schemas/Time'}
+        pinnedAt: {$ref: '#/components/schemas/Time'}
+        published:
+          type: object
+          description: The earlier revision that readers see while an edit is not approved.
+          properties:
+            revision: {type: integer, description: Its number.}
+            title: {type: string, description: Its title.}
+            text: {type: string, description: Its text.}
+        decisions: {type: array, items: {$ref: '#/components/schemas/RecordDecision'}, description: The moderation history.}
+    RecordDecision:
+      type: object
+      properties:
+        revision: {type: integer, description: The revision that the decision is about.}
+        status: {$ref: '#/components/schemas/Status'}
+        reason: {type: string, description: The reason given to the author.}
+        by: {$ref: '#/components/schemas/OptionalId'}
+        at: {$ref: '#/components/schemas/Time'}
+        rules:
+          type: array
+          description: The rules that flagged, held or rejected the content.
+          items:
+            type: object
+            properties:
+              rule: {type: string, description: The name of the rule.}
+              action: {type: string, enum: [none, allow, flag, hold, reject], description: Its verdict.}
+              score: {type: integer, description: Its score from 0 to 10000.}
+              labels: {type: array, items: {type: string}, description: Its labels.}
+    RecordResults:
+      type: object
+      required: [items]
+      properties:
+        items:
+          type: array
+          description: The results.
+          items:
+            type: object
+            required: [created]
+            properties:
+              id: {$ref: '#/components/schemas/Id'}
+              created: {type: boolean, description: Whether the record was new.}
+              error: {type: string, description: Why the record was not imported.}

@@ -1,0 +1,75 @@
+package spaces
+
+import (
+	"cmp"
+	"log/slog"
+	"net/http"
+	"strings"
+
+	"ticketing/domain"
+	"ticketing/gateway/edge"
+	"ticketing/gateway/web"
+)
+
+// Delete closes a space and starts erasing its data. ?confirm= must repeat the slug.
+func (g *Handlers) Delete(c *edge.Call) error {
+	confirm, err := c.Query("confirm")
+	if err == nil {
+		err = g.delete(c, confirm)
+	}
+	if err != nil {
+		return err
+	}
+	c.SetStatusCode(http.StatusNoContent)
+	return nil
+}
+
+func (g *Handlers) delete(c *edge.Call, confirm string) error {
+	meta, err := c.Meta()
+	if err = cmp.Or(c.Needs(domain.Format6), err); err != nil {
+		return err
+	}
+	switch {
+	case !c.Who.Principal().Operates(domain.FirstSpace):
+		return domain.Errorf(domain.Forbidden, "Only a server operator can delete a space.")
+	case confirm != c.Slug():
+		return domain.InvalidField("confirm", "Enter the slug of the space to confirm.")
+	}
+	cmd := domain.DeleteSpace{Meta: meta, By: c.Who.Principal(), Slug: c.Slug()}
+	if err := g.Services.SpaceDeletion.DeleteSpace(c.Context(), cmd); err != nil {
+		return domain.Wrap("spaces.delete", err)
+	}
+	g.Audit(c, slog.LevelWarn, "space deleted", c.Who.User, slog.String("space", cmd.Slug))
+	return nil
+}
+
+// exportView is the page on which a space is exported and deleted.
+type exportView struct {
+	Space     *domain.Space
+	Confirm   string
+	CanDelete bool
+	Proven    bool
+	Here      string
+}
+
+// ExportPage offers a space's export, and its deletion after that.
+func (g *Handlers) ExportPage(c *edge.Call) error { return g.showExport(c, http.StatusOK, "", nil) }
+
+func (g *Handlers) showExport(c *edge.Call, status int, confirm string, f *web.Faults) error {
+	v := exportView{Space: c.Space, Confirm: confirm, Proven: c.Proven(), Here: web.LinkToSpace(c.Slug()) + "/settings/export",
+		CanDelete: g.Knows(domain.Format6) && c.Who.Principal().Operates(domain.FirstSpace)}
+	return g.Render(c, status, "space_export.html", web.View{Title: "Export or delete", Tab: "settings", Faults: f, Data: &v})
+}
+
+// DeleteForm deletes a space.
+func (g *Handlers) DeleteForm(c *edge.Call) error {
+	f, err := c.Form()
+	if err != nil {
+		return err
+	}
+	confirm := strings.TrimSpace(f.Get("confirm"))
+	if err := g.delete(c, confirm); err != nil {
+		return g.ShowAgain(c, err, func(status int, fs *web.Faults) error { return g.showExport(c, status, confirm, fs) })
+	}
+	return web.SeeNotice(c, "/admin/spaces", "space-deleted")
+}

@@ -1,0 +1,189 @@
+package node
+
+import (
+	"context"
+	"errors"
+	"slices"
+	"sync/atomic"
+	"time"
+
+	"golang.org/x/sync/errgroup"
+
+	"ticketing/actors/comments"
+	"ticketing/actors/control"
+	"ticketing/actors/hooks"
+	"ticketing/actors/posts"
+	"ticketing/actors/tickets"
+	"ticketing/domain"
+)
+
+const (
+	// deletionPoll is how often the control leader looks for deleted spaces.
+	deletionPoll = 500 * time.Millisecond
+	// deletionGrace is how long writes can still arrive in a deleted space: other nodes learn of the deletion within
+	// four seconds, and a request takes up to ten.
+	deletionGrace = 15 * time.Second
+	// eraseTimeout limits each call to a service.
+	eraseTimeout = 10 * time.Second
+	// eraseThreads and eraseComments limit concurrency. Concurrent commands share Raft entries.
+	eraseThreads, eraseComments = 8, 64
+)
+
+// eraseSpaces erases deleted spaces while this node leads the control service, until ctx ends. It keeps no state: each
+// pass erases whatever is left, so the next leader continues after a crash or a failover.
+func (n *Node) eraseSpaces(ctx context.Context) {
+	next := map[string]time.Time{} // by slug: no pass is needed before this time
+	for ; ctx.Err() == nil; n.pause(ctx, deletionPoll) {
+		for _, d := range n.control.PendingDeletions() {
+			if n.opts.Now().Before(next[d.Slug]) {
+				continue
+			}
+			if err := n.eraseSpace(ctx, d); err == nil {
+				next[d.Slug] = d.At.Add(deletionGrace)
+			} else if ctx.Err() == nil {
+				n.log.Warn("failed to erase a deleted space; retrying", "space", d.Slug, "error", err)
+				n.pause(ctx, eraseRetry)
+			}
+		}
+	}
+}
+
+// eraseSpace makes one pass. A pass that begins after the grace period and finds nothing releases the slug.
+func (n *Node) eraseSpace(ctx context.Context, d control.SpaceDeletion) error {
+	settled, found := !n.opts.Now().Before(d.At.Add(deletionGrace)), 0
+	// Webhooks go first, so that their receivers are not sent an event for every deleted comment.
+	for _, erase := range []func(context.Context, string) (int, error){n.eraseWebhooks, n.dropFromModels,
+		n.control.EraseSpace, n.eraseThreads, n.erasePageLinks, n.moderation.EraseSpace,
+		tickets.NewClient(n.sys).EraseSpace} {
+		// A node that has lost the leadership stops, because the next leader may release the slug.
+		if !slices.ContainsFunc(n.control.PendingDeletions(), func(p control.SpaceDeletion) bool { return p.Slug == d.Slug }) {
+			return errors.New("this node no longer leads the control service")
+		}
+		count, err := erase(ctx, d.Slug)
+		if err != nil {
+			return err
+		}
+		found += count
+	}
+	if !settled || found > 0 {
+		return nil
+	}
+	n.log.Info("deleted space erased", "space", d.Slug)
+	return eraseCall(ctx, func(ctx context.Context) error { return n.control.FinishDeletion(ctx, d.Slug) })
+}
+
+// eraseCall calls a service with a timeout. NotFound means that an earlier attempt has succeeded.
+func eraseCall(ctx context.Context, call func(context.Context) error) error {
+	ctx, cancel := context.WithTimeout(ctx, eraseTimeout)
+	defer cancel()
+	if err := call(ctx); domain.KindOf(err) != domain.NotFound {
+		return err
+	}
+	return nil
+}
+
+var serverOperator = domain.Principal{Roles: domain.RoleUser | domain.RoleOperator}
+
+func (n *Node) eraseWebhooks(ctx context.Context, slug string) (found int, err error) {
+	ctx, cancel := context.WithTimeout(ctx, eraseTimeout)
+	defer cancel()
+	service := hooks.NewClient(n.sys)
+	all, err := service.Webhooks(ctx)
+	for _, w := range all {
+		if err == nil && w.Space == slug {
+			found, err = found+1, service.DeleteWebhook(ctx, domain.WebhookCommand{By: serverOperator, ID: w.ID})
+		}
+	}
+	return found, err
+}
+
+// dropFromModels removes the slug from external models, so that a later space's content is not sent to them unasked.
+func (n *Node) dropFromModels(ctx context.Context, slug string) (found int, err error) {
+	ctx, cancel := context.WithTimeout(ctx, eraseTimeout)
+	defer cancel()
+	all, err := n.models.Service.ModelEndpoints(ctx)
+	for _, e := range all {
+		i := slices.Index(e.Spaces, slug)
+		if err != nil || i < 0 {
+			continue
+		}
+		e.Spaces = slices.Delete(slices.Clone(e.Spaces), i, i+1)
+		e.Enabled = e.Enabled && (e.AllSpaces || e.DefaultSpace || len(e.Spaces) > 0)
+		_, err = n.models.Service.SaveModelEndpoint(ctx, domain.SaveModelEndpoint{By: serverOperator, IfMatch: e.Version,
+			ModelDraft: domain.ModelDraft{Name: e.Name, Settings: e.ModelSettings}})
+		found++
+	}
+	return found, err
+}
+
+// eraseThreads deletes all posts and comments of a space as their authors would, which also erases their likes, search
+// entries and notifications. It includes the comments under posts that were deleted earlier.
+func (n *Node) eraseThreads(ctx context.Context, slug string) (int, error) {
+	if err := eraseCall(ctx, func(ctx context.Context) error { return n.awaitCurrent(ctx, n.query.WaitFor) }); err != nil {
+		return 0, err
+	}
+	var found atomic.Int64
+	threads, ctx := errgroup.WithContext(ctx)
+	threads.SetLimit(eraseThreads)
+	for after := (domain.ID{}); ; {
+		page, err := n.query.AllPosts(after)
+		if err != nil || len(page) == 0 || ctx.Err() != nil {
+			err = errors.Join(err, ctx.Err(), threads.Wait())
+			return int(found.Load()), err
+		}
+		for _, post := range page {
+			if after = post.ID; post.Space == slug {
+				threads.Go(func() error { return n.eraseThread(ctx, &post, &found) })
+			}
+		}
+	}
+}
+
+func (n *Node) eraseThread(ctx context.Context, post *domain.Post, found *atomic.Int64) error {
+	var commands errgroup.Group
+	commands.SetLimit(eraseComments)
+	erase := func(id, author domain.ID) {
+		found.Add(1)
+		cmd := domain.DeleteItem{By: domain.Principal{ID: author}, ID: id, IfMatch: domain.AnyMatch}
+		commands.Go(func() error {
+			return eraseCall(ctx, func(ctx context.Context) (err error) {
+				if id == post.ID {
+					_, err = posts.NewClient(n.sys).DeletePost(ctx, cmd)
+				} else {
+					_, err = comments.NewClient(n.sys).DeleteComment(ctx, cmd)
+				}
+				return err
+			})
+		})
+	}
+	if !post.Deleted {
+		erase(post.ID, post.Author.ID)
+	}
+	for after := (*domain.Comment)(nil); ; {
+		page, err := n.query.AllComments(ctx, post.ID, after)
+		for i := range page {
+			if after = &page[i]; !after.Deleted {
+				erase(after.ID, after.Author.ID)
+			}
+		}
+		if err = errors.Join(err, commands.Wait()); err != nil || len(page) == 0 {
+			return err
+		}
+	}
+}
+
+func (n *Node) erasePageLinks(ctx context.Context, slug string) (int, error) {
+	links, err := n.query.PageLinksIn(ctx, slug)
+	commands, ctx := errgroup.WithContext(ctx)
+	commands.SetLimit(eraseComments)
+	for _, link := range links {
+		commands.Go(func() error {
+			return eraseCall(ctx, func(ctx context.Context) error {
+				cmd := domain.LinkPage{Link: domain.PageLink{Name: link.Name}, Replaces: link.Thread}
+				_, _, err := posts.NewClient(n.sys).LinkPage(ctx, cmd)
+				return err
+			})
+		})
+	}
+	return len(links), errors.Join(err, commands.Wait())
+}

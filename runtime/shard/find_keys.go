@@ -1,0 +1,49 @@
+package shard
+
+import (
+	"slices"
+
+	"ticketing/domain"
+)
+
+// One step of [View.FindKeys] reads at most findRead rows and returns at most findMost keys, so that it does not hold
+// up the shard.
+const (
+	findRead = 4_096
+	findMost = 256
+)
+
+// SpaceScan asks a shard for the next keys that belong to a space.
+type SpaceScan struct {
+	Space string `cbor:"1,keyasint"`
+	From  Key    `cbor:"2,keyasint,omitempty"` // the Next of the step before
+}
+
+// FoundKeys is the result of one step of a scan. Next is empty after the last step.
+type FoundKeys struct {
+	Keys []Key `cbor:"1,keyasint,omitempty"`
+	Next Key   `cbor:"2,keyasint,omitempty"`
+}
+
+// EraseKeys is the command that erases the rows that a [SpaceScan] has found.
+type EraseKeys struct {
+	domain.Meta `cbor:"1,keyasint"`
+	Keys        []Key `cbor:"2,keyasint"`
+	Shard       int   `cbor:"3,keyasint,omitempty"`
+}
+
+// FindKeys is one step of a scan of the shard's whole state, which begins at the key from.
+func (v *View) FindKeys(from Key, match func(k Key, decode func(value any)) bool) (found FoundKeys) {
+	read := 0
+	v.ScanFrom(nil, from, func(k Key, decode func(any)) bool {
+		if read++; read > findRead || len(found.Keys) == findMost {
+			found.Next = slices.Clone(k)
+			return false
+		}
+		if match(k, decode) {
+			found.Keys = append(found.Keys, slices.Clone(k))
+		}
+		return true
+	})
+	return found
+}
