@@ -32,14 +32,14 @@ func TestImportUndoSurvivesTheControlLeader(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	await := func(state domain.ImportState, users, posts, comments int) {
+	await := func(state domain.ImportState, users int, posts, comments uint64) {
 		eventually(t, "the import is "+string(state), func() bool {
 			if now, err := n.control.Import(t.Context(), im.ID); err == nil {
 				im = now
 			}
 			totals, err := n.lists.Totals(t.Context())
-			return err == nil && im.State == state && int(totals.Posts) == posts && int(totals.Comments) == comments &&
-				im.Created.Users == users
+			return err == nil && im.State == state && im.Created.Users == users &&
+				totals.Posts["approved"] == posts && totals.Comments["approved"] == comments
 		})
 	}
 	change(domain.ChangeImport{Action: domain.ImportConfigure, Format: "csv", Options: []byte("{}")})

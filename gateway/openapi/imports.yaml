@@ -101,11 +101,14 @@ paths:
       description: |
         Lists the imports of all spaces, newest first, in one response.
       security: [{bearer: [operator]}, {session: [operator]}]
+      parameters:
+        - {$ref: '#/components/parameters/AllowStale'}
       responses:
         '200':
           description: The imports.
           headers:
             X-Request-Id: {$ref: '#/components/headers/RequestId'}
+            Stale: {$ref: '#/components/headers/Stale'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Imports'}
@@ -127,11 +130,14 @@ paths:
       description: |
         Returns an import with its counts, and the progress of an undo.
       security: [{bearer: [operator]}, {session: [operator]}]
+      parameters:
+        - {$ref: '#/components/parameters/AllowStale'}
       responses:
         '200':
           description: The import.
           headers:
             X-Request-Id: {$ref: '#/components/headers/RequestId'}
+            Stale: {$ref: '#/components/headers/Stale'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Import'}
@@ -181,11 +187,14 @@ paths:
       description: |
         Says what an undo would delete and keep, and changes nothing.
       security: [{bearer: [operator]}, {session: [operator]}]
+      parameters:
+        - {$ref: '#/components/parameters/AllowStale'}
       responses:
         '200':
           description: The counts.
           headers:
             X-Request-Id: {$ref: '#/components/headers/RequestId'}
+            Stale: {$ref: '#/components/headers/Stale'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/ImportUndoPlan'}

@@ -5,6 +5,7 @@ import (
 	"strings"
 	"time"
 
+	"ticketing/domain"
 	"ticketing/internal/text/hypertext"
 )
 
@@ -61,7 +62,7 @@ func excerpt(text, format string) string {
 	if format == "html" {
 		text = hypertext.Text(text)
 	}
-	runes := []rune(strings.Join(strings.Fields(text), " "))
+	runes := []rune(strings.Join(strings.Fields(domain.ImportedText(text)), " "))
 	if len(runes) > maxSampleRunes {
 		runes = append(runes[:maxSampleRunes], '…')
 	}
