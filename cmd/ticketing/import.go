@@ -63,7 +63,9 @@ func (a *app) importCommand(use, short, long string,
 		if a.isExport(c, args) {
 			return a.importOwnExport(ctx, c, api, args[0])
 		}
-		s, err := a.sendFiles(c, api, args, func(to upload.Server) (upload.Summary, error) { return read(ctx, to, args) })
+		s, err := a.sendFiles(c, api, args, func(to upload.Server) (upload.Summary, error) {
+			return read(ctx, to, args)
+		})
 		if err == nil {
 			return a.report(s, asJSON)
 		}
@@ -118,8 +120,8 @@ except to content that has been edited or moderated on this server.`
 // importExport is an import of files of another platform.
 func (a *app) importExport(name, short, long string) *cobra.Command {
 	var o exportOptions
-	c := a.importCommand(name+" FILE…", short, long+kept, func(ctx context.Context, api upload.Server, files []string) (
-		upload.Summary, error) {
+	c := a.importCommand(name+" FILE…", short, long+kept, func(ctx context.Context, api upload.Server,
+		files []string) (upload.Summary, error) {
 		format, _ := importer.FormatNamed(name)
 		o.Read, o.Pages = format.Read, format.Pages
 		return a.importFiles(ctx, api, files, &o)

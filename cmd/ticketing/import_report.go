@@ -104,7 +104,8 @@ func (a *app) printDryRun(s *upload.Summary) {
 			place = "reply in"
 		}
 		fmt.Fprintf(a.out, "  line %d: %s, %s, %s, %s “%s”\n    %s\n", c.Line, c.Status, date,
-			printable(cmp.Or(c.Author, "no author")), place, printable(c.Thread), printable(cmp.Or(c.Text, "(no text)")))
+			printable(cmp.Or(c.Author, "no author")), place, printable(c.Thread),
+			printable(cmp.Or(c.Text, "(no text)")))
 	}
 	fmt.Fprintf(a.out, "\nDry run: nothing was changed. %d new: %s, %s, %s; %d already imported; %s\n", s.Fresh(),
 		plural(s.Users.New, "user"), plural(s.Posts.New, "post"), plural(s.Comments.New, "comment"),

@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"net/http"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -51,11 +52,16 @@ func (r *recordedImport) start(ctx context.Context) error {
 // unsupported reports whether an error comes from an older release or cluster format. The only other conflict is an
 // undo in progress, which the list of imports shows; before the upgrade that list is empty.
 func (r *recordedImport) unsupported(ctx context.Context, err error) bool {
-	if domain.KindOf(err) != domain.Conflict {
-		return domain.KindOf(err) == domain.NotFound
+	if !hasStatus(err, http.StatusConflict) {
+		return hasStatus(err, http.StatusNotFound)
 	}
 	all, err := r.api.Imports(ctx)
-	return len(all) == 0 && (err == nil || domain.KindOf(err) == domain.NotFound)
+	return len(all) == 0 && (err == nil || hasStatus(err, http.StatusNotFound))
+}
+
+func hasStatus(err error, status int) bool {
+	e, ok := errors.AsType[*client.Error](err)
+	return ok && e.Status == status
 }
 
 // finish returns the ID for an undo, which is zero if the import created nothing.
@@ -76,7 +82,7 @@ type previewedImport struct{ api *client.Client }
 // Import implements upload.Server.
 func (p previewedImport) Import(ctx context.Context, rows []client.Row) ([]client.RowResult, error) {
 	results, err := p.api.PreviewImport(ctx, rows)
-	if domain.KindOf(err) == domain.NotFound {
+	if hasStatus(err, http.StatusNotFound) {
 		err = errors.New("this server does not support --dry-run; upgrade it first")
 	}
 	return results, err

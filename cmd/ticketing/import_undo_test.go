@@ -1,6 +1,9 @@
 package main
 
 import (
+	"io"
+	"net/http"
+	"net/http/httptest"
 	"slices"
 	"strings"
 	"testing"
@@ -16,6 +19,35 @@ func TestImportUndo(t *testing.T) {
 	t.Run("corrected file", func(t *testing.T) { testUndoAndCorrect(t, l) })
 	t.Run("replies", func(t *testing.T) { testUndoKeepsOthers(t, l) })
 	t.Run("spaces", func(t *testing.T) { testImportIntoSpaces(t, l) })
+}
+
+// A server that cannot record imports still takes rows, but only for the default space.
+func TestImportWithoutRecord(t *testing.T) {
+	for _, tc := range []struct {
+		name, list, space string
+		status, exit      int
+	}{
+		{"older release", "", "", http.StatusNotFound, 0},
+		{"older release, which would ignore the space", "", "blog", http.StatusNotFound, 1},
+		{"older cluster format", "", "", http.StatusConflict, 0},
+		{"undo in progress", `{"state":"undoing"}`, "", http.StatusConflict, 1},
+	} {
+		routes := http.NewServeMux()
+		routes.HandleFunc("POST /api/imports", func(w http.ResponseWriter, _ *http.Request) { w.WriteHeader(tc.status) })
+		for pattern, items := range map[string]string{"/": tc.list, "POST /api/import": `{"created":true}`} {
+			routes.HandleFunc(pattern, func(w http.ResponseWriter, _ *http.Request) {
+				_, _ = io.WriteString(w, `{"items":[`+items+`]}`)
+			})
+		}
+		s := httptest.NewServer(routes)
+		code, out, errs := command(t, `{"type":"user","key":"a","name":"Ann"}`, "import", "jsonl", "-",
+			"--url", s.URL, "--token", "x", "--space", tc.space)
+		s.Close()
+		if imported := tc.exit == 0; code != tc.exit || strings.HasPrefix(out, "1 new") != imported ||
+			strings.Contains(errs, "cannot be undone") != imported {
+			t.Errorf("%s: exit code %d: %s %s", tc.name, code, out, errs)
+		}
+	}
 }
 
 func undo(t *testing.T, id domain.ID) string {

@@ -128,7 +128,8 @@ func (im *importer) findComment(row int) (s *storedItem, err error) {
 func (im *importer) readPost(key string) (*storedItem, int, error) {
 	return current(func(generation int) (*storedItem, error) {
 		p, err := im.g.Services.Posts.Post(im.ctx, importedPostID(im.target.scoped(key), generation))
-		return storedOrNil(&storedItem{Content: p.Content, id: p.ID, author: p.Author, title: p.Title, text: p.Body}, err)
+		s := &storedItem{Content: p.Content, id: p.ID, author: p.Author, title: p.Title, text: p.Body}
+		return storedOrNil(s, err)
 	})
 }
 

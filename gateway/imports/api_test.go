@@ -1,6 +1,8 @@
 package imports_test
 
 import (
+	"errors"
+	"net/http"
 	"testing"
 	"time"
 
@@ -14,6 +16,11 @@ func must[T any](v T, err error) T {
 		panic(err)
 	}
 	return v
+}
+
+func conflict(err error) bool {
+	e, ok := errors.AsType[*client.Error](err)
+	return ok && e.Status == http.StatusConflict
 }
 
 func TestOverlappingImportsAndUndo(t *testing.T) {
@@ -38,12 +45,12 @@ func TestOverlappingImportsAndUndo(t *testing.T) {
 	second := must(op.StartImport(ctx, client.NewImport{Name: "second"}))
 	rows[1].Key = "second"
 	must(op.ImportInto(ctx, second.ID, rows))
-	if _, err := op.UndoImport(ctx, first.ID); domain.KindOf(err) != domain.Conflict {
+	if _, err := op.UndoImport(ctx, first.ID); !conflict(err) {
 		t.Errorf("undo during another import: %v", err)
 	}
 	must(op.FinishImport(ctx, second.ID))
 	must(op.UndoImport(ctx, first.ID))
-	if _, err := op.ImportInto(ctx, first.ID, rows); domain.KindOf(err) != domain.Conflict {
+	if _, err := op.ImportInto(ctx, first.ID, rows); !conflict(err) {
 		t.Errorf("rows after the undo has started: %v", err)
 	}
 	if im := awaitUndo(first.ID); im.Removed != (domain.ImportCounts{Posts: 1}) {

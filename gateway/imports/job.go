@@ -207,7 +207,8 @@ type boundedReader struct {
 func (r *boundedReader) Read(p []byte) (int, error) {
 	n, err := r.from.Read(p)
 	if r.left -= n; r.left < 0 {
-		return 0, fmt.Errorf("the unpacked file is larger than %d MiB; import it with the command line", maxUnpacked>>20)
+		return 0, fmt.Errorf("the unpacked file is larger than %d MiB; import it with the command line",
+			maxUnpacked>>20)
 	}
 	return n, err
 }

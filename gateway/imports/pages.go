@@ -109,7 +109,8 @@ func (g *Handlers) ListPage(c *edge.Call) error { return g.showList(c, http.Stat
 func (g *Handlers) showList(c *edge.Call, status int, faults *web.Faults) (err error) {
 	page := listPage{Available: g.Knows(domain.Format6), MaxMiB: domain.MaxImportUpload >> 20,
 		UnpackedMiB: maxUnpacked >> 20, MaxRows: maxRows}
-	if page.optionsForm, err = newOptionsForm(c, url.Values{"space": {string(c.QueryArgs().Peek("space"))}}); err != nil {
+	preset := url.Values{"space": {string(c.QueryArgs().Peek("space"))}}
+	if page.optionsForm, err = newOptionsForm(c, preset); err != nil {
 		return err
 	}
 	if page.Imports, err = g.list(c); err != nil {
@@ -218,7 +219,7 @@ func (g *Handlers) DraftForm(c *edge.Call) error {
 		_, err = g.change(c, cmd)
 	}
 	if err != nil {
-		return g.ShowAgain(c, err, func(status int, faults *web.Faults) error { return g.showImport(c, status, faults) })
+		return g.ShowAgain(c, err, func(status int, fs *web.Faults) error { return g.showImport(c, status, fs) })
 	}
 	return c.SeeOther(next)
 }

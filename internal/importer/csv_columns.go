@@ -126,7 +126,8 @@ func (c *columns) choose(h *textfile.Header, chosen map[string]string) error {
 		}
 		if chosen[name] != "" {
 			if column = h.Column(chosen[name]); column < 0 {
-				return fmt.Errorf("there is no column %.80q for the field %s; the columns are %v", chosen[name], name, h)
+				return fmt.Errorf("there is no column %.80q for the field %s; the columns are %v",
+					chosen[name], name, h)
 			}
 		}
 		for _, other := range fields {

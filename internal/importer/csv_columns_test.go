@@ -9,7 +9,8 @@ import (
 )
 
 // readCSV returns the comments of a file, its mapping as one line, and its errors.
-func readCSV(t *testing.T, file, dateOrder string, columns map[string]string) (comments []api.Row, mapping, errs string) {
+func readCSV(t *testing.T, file, dateOrder string,
+	columns map[string]string) (comments []api.Row, mapping, errs string) {
 	t.Helper()
 	rows, rest := read(t, file, func(r io.Reader, to Target) error {
 		to.Columns, to.DateOrder = columns, dateOrder
@@ -43,7 +44,8 @@ func TestCSVMapping(t *testing.T) {
 		{"more names", "link,posted_at,in_reply_to,text,ip\n", nil,
 			"text=text link=link parent=in_reply_to date=posted_at ignored=ip"},
 		{"home pages", homePages, nil, "text=comment title=page_title ignored=url"},
-		{"few home pages", homePages + "Beans,https://one.example/,C\n", nil, "text=comment title=page_title ignored=url"},
+		{"few home pages", homePages + "Beans,https://one.example/,C\n", nil,
+			"text=comment title=page_title ignored=url"},
 		{"home pages, chosen", homePages, chosen{"link": "URL"}, "text=comment link=url title=page_title ignored="},
 		{"a site that moved", "title,url,text\nA,https://old.example/a,x\nA,https://new.example/a,y\n" +
 			"B,https://new.example/b,z\n", nil, "text=text link=url title=title ignored="},

@@ -15,7 +15,8 @@ func TestRemark42(t *testing.T) {
 	}
 	want := []string{
 		"user account/github_a1 by : Ann ann@people.example in to",
-		"comment tomatoes/c1 03-04T10 by account/github_a1: <p>Mine need <em>more</em> sun.</p> in tomatoes to approved",
+		"comment tomatoes/c1 03-04T10 by account/github_a1: <p>Mine need <em>more</em> sun.</p> " +
+			"in tomatoes to approved",
 		"comment tomatoes/c2 03-04T11 by : in tomatoes to tomatoes/c1 deleted",
 		"user name/garden.example by : garden.example in to",
 		"post tomatoes by name/garden.example: Tomatoes & basil in to approved",
@@ -51,7 +52,8 @@ func TestRemark42Errors(t *testing.T) {
 
 // Whatever the file, every comment's page is handed over exactly once.
 func FuzzRemark42(f *testing.F) {
-	f.Add(`{"version":1}` + "\n" + `{"id":"a","title":"T","locator":{"url":"u"}}` + "\n" + `{"id":"b","locator":{"url":"v"}}`)
+	f.Add(`{"version":1}` + "\n" + `{"id":"a","title":"T","locator":{"url":"u"}}` + "\n" +
+		`{"id":"b","locator":{"url":"v"}}`)
 	f.Fuzz(func(t *testing.T, file string) {
 		rows, rest := read(t, file, Remark42)
 		pages := map[string]int{}
