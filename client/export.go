@@ -19,8 +19,8 @@ type ExportOptions struct {
 	OmitEmails bool
 }
 
-// ExportContent streams content as JSON Lines, one [api.Record] per line. An export is complete only if its last record has
-// the type [api.RecordEnd]. The caller closes the stream.
+// ExportContent streams content as JSON Lines, one [api.Record] per line. An export is complete only if its last record
+// has the type [api.RecordEnd]. The caller closes the stream.
 func (c *Client) ExportContent(ctx context.Context, o ExportOptions) (io.ReadCloser, error) {
 	r := request{method: http.MethodGet, path: "/api/export", query: url.Values{}}
 	if o.Space != "" {

@@ -118,10 +118,12 @@ func (w *world) as(op *openapi.Operation) *client {
 	case "addNote", "muteUser":
 		return w.mod
 	case "judgeText", "judgeTexts", "getSpace", "changeSpace", "listSpaceMembers", "setSpaceMember", "removeSpaceMember",
-		"leaveSpace", "listPresets", "applyPreset":
+		"leaveSpace", "listPresets", "applyPreset", "deleteSpace":
 		w.op.do("POST", "/api/spaces", `{"slug":"my-game","name":"My game","public":true}`).want(201)
 	case "getImport", "finishImport", "planImportUndo", "undoImport":
 		w.real = strings.NewReplacer(exampleImport, w.op.do("POST", "/api/imports", `{"name":"a.csv"}`).want(201).str("id"))
+	case "exportContent":
+		w.g.edge.Services.Exports, w.g.edge.Services.Likes = emptyExports{}, emptyExports{}
 	case "getRecall", "undoRecall":
 		started := w.mod.do("POST", "/api/recalls", `{"rule":"conditions"}`).want(201)
 		w.real = strings.NewReplacer(exampleRecall, started.str("id"))

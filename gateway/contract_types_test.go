@@ -101,6 +101,9 @@ var describedTypes = map[string]any{
 	"WebhookEntry.delivery": domain.Delivery{}, "CloudEvent": api.CloudEvent{}, "WebhookEventData": api.EventData{},
 	"WebhookEventData.item": api.EventItem{}, "WebhookEventData.account": api.EventAccount{},
 	"WebhookEventData.rule": api.EventRule{},
+
+	"Record": api.Record{}, "Record.published": api.PublishedRevision{}, "RecordDecision": api.RecordDecision{},
+	"RecordDecision.rules": api.RecordOutcome{}, "RecordBatch": api.RecordBatch{}, "RecordResults.items": api.RecordResult{},
 }
 
 // What the description says of an answer, and what the server's and the client's type have, are the same members.

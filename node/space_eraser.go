@@ -56,7 +56,8 @@ func (n *Node) eraseSpace(ctx context.Context, d control.SpaceDeletion) error {
 		n.control.EraseSpace, n.eraseThreads, n.erasePageLinks, n.moderation.EraseSpace,
 		tickets.NewClient(n.sys).EraseSpace} {
 		// A node that has lost the leadership stops, because the next leader may release the slug.
-		if !slices.ContainsFunc(n.control.PendingDeletions(), func(p control.SpaceDeletion) bool { return p.Slug == d.Slug }) {
+		if !slices.ContainsFunc(n.control.PendingDeletions(),
+			func(p control.SpaceDeletion) bool { return p.Slug == d.Slug }) {
 			return errors.New("this node no longer leads the control service")
 		}
 		count, err := erase(ctx, d.Slug)
@@ -109,8 +110,9 @@ func (n *Node) dropFromModels(ctx context.Context, slug string) (found int, err 
 		}
 		e.Spaces = slices.Delete(slices.Clone(e.Spaces), i, i+1)
 		e.Enabled = e.Enabled && (e.AllSpaces || e.DefaultSpace || len(e.Spaces) > 0)
-		_, err = n.models.Service.SaveModelEndpoint(ctx, domain.SaveModelEndpoint{By: serverOperator, IfMatch: e.Version,
-			ModelDraft: domain.ModelDraft{Name: e.Name, Settings: e.ModelSettings}})
+		_, err = n.models.Service.SaveModelEndpoint(ctx,
+			domain.SaveModelEndpoint{By: serverOperator, IfMatch: e.Version,
+				ModelDraft: domain.ModelDraft{Name: e.Name, Settings: e.ModelSettings}})
 		found++
 	}
 	return found, err
@@ -119,7 +121,8 @@ func (n *Node) dropFromModels(ctx context.Context, slug string) (found int, err 
 // eraseThreads deletes all posts and comments of a space as their authors would, which also erases their likes, search
 // entries and notifications. It includes the comments under posts that were deleted earlier.
 func (n *Node) eraseThreads(ctx context.Context, slug string) (int, error) {
-	if err := eraseCall(ctx, func(ctx context.Context) error { return n.awaitCurrent(ctx, n.query.WaitFor) }); err != nil {
+	await := func(ctx context.Context) error { return n.awaitCurrent(ctx, n.query.WaitFor) }
+	if err := eraseCall(ctx, await); err != nil {
 		return 0, err
 	}
 	var found atomic.Int64

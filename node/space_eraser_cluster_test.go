@@ -25,9 +25,14 @@ func TestSpaceIsErasedAfterFailover(t *testing.T) {
 	}
 	services, now := nodes[0].Services(), time.Now().UTC().Truncate(time.Millisecond)
 	meta := func(step string) domain.Meta { return domain.Meta{ID: domain.DerivedCommandID(step), At: now} }
-	create := domain.CreateSpace{Meta: meta("create"), By: serverOperator, Space: domain.Space{Slug: "blog", Name: "Blog"}}
-	retry("the space", func(ctx context.Context) error { _, err := services.Spaces.CreateSpace(ctx, create); return err })
-	author, held := domain.Author{ID: domain.NewID(3, now, 1)}, &domain.Standing{By: domain.NewID(3, now, 2), Status: domain.Held}
+	create := domain.CreateSpace{Meta: meta("create"), By: serverOperator,
+		Space: domain.Space{Slug: "blog", Name: "Blog"}}
+	retry("the space", func(ctx context.Context) error {
+		_, err := services.Spaces.CreateSpace(ctx, create)
+		return err
+	})
+	author := domain.Author{ID: domain.NewID(3, now, 1)}
+	held := &domain.Standing{By: domain.NewID(3, now, 2), Status: domain.Held}
 	var threads []domain.ID
 	for i := range domain.Slot(8) {
 		post := domain.CreatePost{ID: domain.NewID(i*128, now, 1), Author: author, Title: "Hello", Space: "blog",
@@ -36,7 +41,9 @@ func TestSpaceIsErasedAfterFailover(t *testing.T) {
 		retry("a post", func(ctx context.Context) error { _, err := services.Posts.CreatePost(ctx, post); return err })
 	}
 	eventually(t, "the tickets", func() bool { return ticketsIn(nodes[0], "blog") == len(threads) })
-	retry("the export", func(ctx context.Context) error { return services.SpaceDeletion.MarkExported(ctx, "blog", now) })
+	retry("the export", func(ctx context.Context) error {
+		return services.SpaceDeletion.MarkExported(ctx, "blog", now)
+	})
 	var leader int
 	eventually(t, "control has a leader", func() bool {
 		leader = slices.IndexFunc(nodes, func(n *Node) bool { return n.sys.Shard(control.Name, 0).Local().Leading() })

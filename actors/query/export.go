@@ -15,7 +15,8 @@ const exportPage = 256
 
 // scanPage visits the next page of keys that have a prefix and sort after last.
 func (p *Projection) scanPage(prefix, last []byte, visit func(k, v []byte) error) error {
-	it, err := p.db.NewIter(&pebble.IterOptions{LowerBound: append(last[:len(last):len(last)], 0), UpperBound: after(prefix)})
+	it, err := p.db.NewIter(&pebble.IterOptions{LowerBound: append(last[:len(last):len(last)], 0),
+		UpperBound: after(prefix)})
 	if err != nil {
 		return err
 	}

@@ -12,8 +12,9 @@ func TestExportImportAndDelete(t *testing.T) {
 	succeed(t, "", "space", "create", "blog")
 	runImport(t, 0, "csv", "id,link,author,status,text\n1,https://blog.example/a,Ann,approved,one\n"+
 		"2,https://blog.example/a,Bob,rejected,two\n", "--space", "blog")
-	if errs := fail(t, "", "space", "delete", "blog", "--confirm", "blog"); !strings.Contains(errs, "Export the space") {
-		t.Error(errs)
+	refusal := fail(t, "", "space", "delete", "blog", "--confirm", "blog")
+	if !strings.Contains(refusal, "Export the space") {
+		t.Error(refusal)
 	}
 	code, export, errs := command(t, "", "export", "--space", "blog")
 	if code != 0 || !strings.Contains(errs, "1 post, 2 comments") || !strings.Contains(export, `"type":"page"`) {
@@ -28,13 +29,15 @@ func TestExportImportAndDelete(t *testing.T) {
 		t.Error("export succeeds with a truncated response")
 	}
 	file := write(t, "blog.jsonl", "\ufeff"+strings.ReplaceAll(export, "\n", "\r\n"))
-	if _, out, _ := command(t, "", "import", "jsonl", file, "--space", "copy", "--dry-run"); !strings.Contains(out, "rejected") {
-		t.Error(out)
+	_, preview, _ := command(t, "", "import", "jsonl", file, "--space", "copy", "--dry-run")
+	if !strings.Contains(preview, "rejected") {
+		t.Error(preview)
 	}
 	if out := succeed(t, "", "space", "list"); strings.Contains(out, "copy") {
 		t.Errorf("a refused import or a dry run created the space: %s", out)
 	}
-	if s := runImport(t, 0, "jsonl", export, "--space", "copy"); s.Posts.New != 1 || s.Comments.New != 2 || s.Import.IsZero() {
+	if s := runImport(t, 0, "jsonl", export, "--space", "copy"); s.Posts.New != 1 || s.Comments.New != 2 ||
+		s.Import.IsZero() {
 		t.Errorf("%+v", s)
 	}
 	wantNoChange(t, runImport(t, 0, "jsonl", export, "--space", "copy"))

@@ -61,7 +61,8 @@ func (a *app) importOwnExport(ctx context.Context, c *cobra.Command, server *cli
 	if dryRun, _ := c.Flags().GetBool("dry-run"); dryRun {
 		return a.previewExport(contents, asJSON)
 	}
-	to := &recordedImport{api: server, required: true, about: client.NewImport{Name: filepath.Base(file), Format: c.Name()}}
+	to := &recordedImport{api: server, required: true,
+		about: client.NewImport{Name: filepath.Base(file), Format: c.Name()}}
 	began, bar := time.Now(), a.progress(int64(max(contents.Records, 1)), "importing", "records")
 	result, err := restore.Send(ctx, to.importRecords, spool, restore.Options{Space: target, Progress: bar.add})
 	if bar.done(); ctx.Err() != nil {
@@ -121,7 +122,8 @@ func targetSpace(ctx context.Context, c *cobra.Command, server *client.Client, i
 	}
 	existing, err := server.Spaces(ctx)
 	for _, s := range existing {
-		if s.Public && slices.ContainsFunc(in.Spaces, func(r api.Record) bool { return r.Space == s.Slug && !r.Public }) {
+		if s.Public && slices.ContainsFunc(in.Spaces,
+			func(r api.Record) bool { return r.Space == s.Slug && !r.Public }) {
 			return nil, fmt.Errorf("the space %s is private in the export but public on this server; make it private "+
 				"first, or choose a space with --space", s.Slug)
 		}
@@ -133,8 +135,8 @@ func (a *app) previewExport(in *restore.Contents, asJSON bool) error {
 	if asJSON {
 		return a.json(map[string]any{"dryRun": true, "records": in.ByType, "statuses": in.ByStatus})
 	}
-	fmt.Fprintf(a.out, "dry run: nothing was imported\nthe export is complete: %s, %s\n", plural(len(in.Spaces), "space"),
-		describeRecords(in.ByType))
+	fmt.Fprintf(a.out, "dry run: nothing was imported\nthe export is complete: %s, %s\n",
+		plural(len(in.Spaces), "space"), describeRecords(in.ByType))
 	var rows [][]string
 	for _, status := range slices.Sorted(maps.Keys(in.ByStatus)) {
 		rows = append(rows, []string{printable(status), fmt.Sprint(in.ByStatus[status])})

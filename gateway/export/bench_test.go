@@ -37,7 +37,8 @@ func BenchmarkRoundTrip(b *testing.B) {
 		})
 		must(file.Seek(0, io.SeekStart))
 		measure(b, "import", func(advance func(int)) int {
-			return must(restore.Send(to.ctx, to.store, file, restore.Options{Progress: advance})).ByType[api.RecordComment].New
+			return must(restore.Send(to.ctx, to.store, file,
+				restore.Options{Progress: advance})).ByType[api.RecordComment].New
 		})
 	}
 }

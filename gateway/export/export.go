@@ -149,7 +149,8 @@ func (e *exporter) run() error {
 	return cmp.Or(e.write(&api.Record{Type: api.RecordEnd, Records: e.written - 1}), e.out.Flush())
 }
 
-// markExported allows deleting the spaces. It precedes the last line, so a client that has that line can delete at once.
+// markExported allows deleting the spaces. It precedes the last line, so a client that has that line can delete at
+// once.
 func (e *exporter) markExported() error {
 	for _, space := range e.spaces {
 		if space == nil || !e.g.Knows(domain.Format6) {

@@ -121,11 +121,13 @@ func TestImportedRecords(t *testing.T) {
 
 	// Somebody has signed up with Ann's address, and has not verified it.
 	squatter := must(s.signUp("Ann").Me(s.ctx))
-	ann := store(api.Record{Type: "user", ID: id(1), Name: "Ann", Handle: "the-ann", Email: "ann@example.org", Verified: true})[0]
+	ann := store(api.Record{Type: "user", ID: id(1), Name: "Ann", Handle: "the-ann", Email: "ann@example.org",
+		Verified: true})[0]
 	if !ann.Created || ann.ID == squatter.ID {
 		t.Fatalf("%+v", ann)
 	}
-	post := store(api.Record{Type: "post", ID: id(2), Author: ann.ID, Title: "Old", Status: "approved", CreatedAt: at})[0]
+	post := store(api.Record{Type: "post", ID: id(2), Author: ann.ID, Title: "Old", Status: "approved",
+		CreatedAt: at})[0]
 	comment := func(n, parent uint64, change func(*api.Record)) api.Record {
 		r := api.Record{Type: "comment", ID: id(n), Post: post.ID, Author: ann.ID, Text: fmt.Sprint("Text ", n),
 			Status: "approved", CreatedAt: at.Add(-time.Duration(n) * time.Hour)}
@@ -135,7 +137,8 @@ func TestImportedRecords(t *testing.T) {
 		return r
 	}
 	same := func(*api.Record) {}
-	results := store(comment(3, 0, same), comment(4, 3, same), comment(5, 4, func(r *api.Record) { r.Status = "pending" }),
+	results := store(comment(3, 0, same), comment(4, 3, same),
+		comment(5, 4, func(r *api.Record) { r.Status = "pending" }),
 		comment(6, 99, same),
 		comment(7, 0, func(r *api.Record) { r.Status = "" }),
 		comment(8, 0, func(r *api.Record) { r.ID = domain.NewID(8, at, 8) }),
@@ -151,7 +154,8 @@ func TestImportedRecords(t *testing.T) {
 	}
 	// Each reply is older than its parent, but must follow it.
 	export := s.export(s.Operator, "-")
-	a, b, c := strings.Index(export, "Text 3"), strings.Index(export, "Text 4"), strings.Index(export, `Text 5","status":"held"`)
+	a, b := strings.Index(export, "Text 3"), strings.Index(export, "Text 4")
+	c := strings.Index(export, `Text 5","status":"held"`)
 	if a < 0 || a > b || b > c || strings.Count(export, "Text ") != 3 {
 		t.Error(export)
 	}

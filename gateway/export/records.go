@@ -22,7 +22,8 @@ var lockNames = map[domain.ThreadLock]string{domain.LockManual: "locked", domain
 func spaceRecord(space *domain.Space, embed domain.EmbedSettings) *api.Record {
 	r := &api.Record{Type: api.RecordSpace, Public: true}
 	if space != nil {
-		r.Space, r.Name, r.URL, r.Public, r.AutoLockDays = space.Slug, space.Name, space.Link, space.Public, space.AutoLockDays
+		r.Space, r.Name, r.URL = space.Slug, space.Name, space.Link
+		r.Public, r.AutoLockDays = space.Public, space.AutoLockDays
 	}
 	if len(embed.Origins) > 0 {
 		r.Embed = &embed
@@ -128,7 +129,8 @@ func parseHistory(r *api.Record, status domain.Status) (*domain.Restored, error)
 	if p := r.Published; p != nil {
 		h.ShownRev, h.ShownTitle, h.ShownText = p.Revision, p.Title, p.Text
 		if p.Revision == 0 || p.Revision >= h.Rev || status == domain.Approved {
-			return nil, domain.InvalidField("published", "The published revision must precede one that is not approved.")
+			return nil, domain.InvalidField("published",
+				"The published revision must precede one that is not approved.")
 		}
 		if r.Type == api.RecordPost {
 			err = cmp.Or(err, (&domain.CreatePost{Title: p.Title, Body: p.Text, Import: true}).Check())

@@ -37,7 +37,8 @@ func (l *lookup[T]) get(ctx context.Context, id domain.ID) (T, error) {
 }
 
 // ImportRecords stores records of an export. It never changes existing content, so a request can be repeated. Records
-// refer to users and posts of earlier requests, by the IDs in their results. A reply may share a request with its parent.
+// refer to users and posts of earlier requests, by the IDs in their results. A reply may share a request with its
+// parent.
 func (g *Handlers) ImportRecords(c *edge.Call) error {
 	var in api.RecordBatch
 	if err := cmp.Or(c.JSON(&in), c.Needs(domain.Format6)); err != nil {
@@ -76,7 +77,8 @@ func (r *restorer) checkImport() error {
 		return nil
 	}
 	record, err := r.g.Services.Imports.Import(r.ctx, r.importID)
-	if domain.KindOf(err) == domain.NotFound || err == nil && (record.State != domain.ImportRunning || record.Size > 0) {
+	closed := err == nil && (record.State != domain.ImportRunning || record.Size > 0)
+	if closed || domain.KindOf(err) == domain.NotFound {
 		return domain.InvalidField("import", "The import does not exist, or no longer accepts records.")
 	}
 	return err

@@ -111,7 +111,8 @@ func (r *restorer) comment(rec *api.Record, post domain.PostRef) (created bool, 
 	}
 	have, err := r.g.Services.Comments.Comment(r.ctx, rec.ID)
 	if have.ImportUndone && !standing.Deleted {
-		err = domain.Errorf(domain.Conflict, "An undo removed this comment but kept its thread. Import into a new space.")
+		err = domain.Errorf(domain.Conflict,
+			"An undo removed this comment but kept its thread. Import into a new space.")
 	}
 	return false, err
 }
@@ -129,7 +130,8 @@ func (r *restorer) like(rec *api.Record, post domain.PostRef) (created bool, err
 	return result.Changed, err
 }
 
-// page attaches a thread to a page. If visitors have already started a thread there, it is merged into the imported one.
+// page attaches a thread to a page. If visitors have already started a thread there, it is merged into the imported
+// one.
 func (r *restorer) page(rec *api.Record, post domain.PostRef) (created bool, err error) {
 	if err := checkPage(rec); err != nil {
 		return false, err
@@ -140,7 +142,8 @@ func (r *restorer) page(rec *api.Record, post domain.PostRef) (created bool, err
 		return false, err
 	}
 	link, _, err := r.g.content.LinkPage(r.ctx, domain.LinkPage{
-		Link: domain.PageLink{Name: name, Thread: post.ID, URL: rec.URL, Trusted: rec.Trusted, CreatedAt: rec.CreatedAt}})
+		Link: domain.PageLink{Name: name, Thread: post.ID, URL: rec.URL, Trusted: rec.Trusted,
+			CreatedAt: rec.CreatedAt}})
 	switch {
 	case err != nil || link.Thread == post.ID:
 		return err == nil, err
@@ -172,6 +175,7 @@ func (r *restorer) merge(rec *api.Record, post domain.PostRef) (created bool, er
 	if into.Space != post.Space {
 		return false, domain.InvalidField("into", "Both threads must be in the same space.")
 	}
-	_, err = r.g.Services.PageLinks.MergeThread(r.ctx, domain.MergeThread{Meta: r.meta(r.at), Thread: post.ID, Into: into.ID})
+	_, err = r.g.Services.PageLinks.MergeThread(r.ctx,
+		domain.MergeThread{Meta: r.meta(r.at), Thread: post.ID, Into: into.ID})
 	return false, err
 }

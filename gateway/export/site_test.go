@@ -3,7 +3,6 @@ package export_test
 import (
 	"bytes"
 	"context"
-	"encoding/json"
 	"errors"
 	"io"
 	"regexp"
@@ -123,7 +122,8 @@ func (s *site) fillBlog() (ann *client.Client, thread domain.ID) {
 	gone := say(bob, "/first", first.ID, "Words that I take back")
 	reply := say(ann, "/first", gone.ID, "An answer to those words")
 	say(bob, "/first", domain.ID{}, heldText)
-	edited, removed := say(bob, "/first", domain.ID{}, "Harmless at first"), say(bob, "/first", domain.ID{}, "Off topic")
+	edited := say(bob, "/first", domain.ID{}, "Harmless at first")
+	removed := say(bob, "/first", domain.ID{}, "Off topic")
 	other := say(bob, "/second", domain.ID{}, "On the page's other address")
 	thread = first.PostID
 	must(bob.DeleteComment(s.ctx, thread, gone.ID, gone.ETag))
@@ -134,7 +134,9 @@ func (s *site) fillBlog() (ann *client.Client, thread domain.ID) {
 	must(ann.MergeThread(s.ctx, other.PostID, thread))
 	must(ann.PinPost(s.ctx, thread))
 	must(ann.LockPost(s.ctx, thread))
-	s.until("the removal's decision", func() bool { return len(must(op.Decisions(s.ctx, removed.ID))) == 2 })
+	for id, want := range map[domain.ID]int{removed.ID: 2, thread: 1, other.PostID: 1} {
+		s.until("all decisions", func() bool { return len(must(op.Decisions(s.ctx, id))) == want })
+	}
 	return ann, thread
 }
 
@@ -146,10 +148,11 @@ func canonical(text string) string {
 	var lines []string
 	must(0, restore.Read(strings.NewReader(text), func(l *restore.Line) error {
 		if !l.ID.IsZero() {
-			names[`"`+l.ID.String()+`"`] = string(must(json.Marshal(l.Type + " " + l.CreatedAt.Format(time.RFC3339Nano))))
+			names[`"`+l.ID.String()+`"`] = l.Type + " " + l.CreatedAt.Format(time.RFC3339Nano)
 		}
 		if l.Type != api.RecordExport {
-			lines = append(lines, anyID.ReplaceAllStringFunc(string(l.Raw), func(id string) string { return names[id] }))
+			lines = append(lines, anyID.ReplaceAllStringFunc(string(l.Raw),
+				func(id string) string { return names[id] }))
 		}
 		return nil
 	}))

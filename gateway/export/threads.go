@@ -37,7 +37,7 @@ func (e *exporter) writeMembers(slug string) error {
 					CreatedAt: m.Since})
 			}
 		}
-		if err != nil || len(page) == 0 {
+		if err != nil || len(page) < domain.MaxLimit {
 			return err
 		}
 	}

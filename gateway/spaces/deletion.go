@@ -56,9 +56,11 @@ type exportView struct {
 func (g *Handlers) ExportPage(c *edge.Call) error { return g.showExport(c, http.StatusOK, "", nil) }
 
 func (g *Handlers) showExport(c *edge.Call, status int, confirm string, f *web.Faults) error {
-	v := exportView{Space: c.Space, Confirm: confirm, Proven: c.Proven(), Here: web.LinkToSpace(c.Slug()) + "/settings/export",
+	v := exportView{Space: c.Space, Confirm: confirm, Proven: c.Proven(),
+		Here:      web.LinkToSpace(c.Slug()) + "/settings/export",
 		CanDelete: g.Knows(domain.Format6) && c.Who.Principal().Operates(domain.FirstSpace)}
-	return g.Render(c, status, "space_export.html", web.View{Title: "Export or delete", Tab: "settings", Faults: f, Data: &v})
+	return g.Render(c, status, "space_export.html",
+		web.View{Title: "Export or delete", Tab: "settings", Faults: f, Data: &v})
 }
 
 // DeleteForm deletes a space.
@@ -69,7 +71,9 @@ func (g *Handlers) DeleteForm(c *edge.Call) error {
 	}
 	confirm := strings.TrimSpace(f.Get("confirm"))
 	if err := g.delete(c, confirm); err != nil {
-		return g.ShowAgain(c, err, func(status int, fs *web.Faults) error { return g.showExport(c, status, confirm, fs) })
+		return g.ShowAgain(c, err, func(status int, fs *web.Faults) error {
+			return g.showExport(c, status, confirm, fs)
+		})
 	}
 	return web.SeeNotice(c, "/admin/spaces", "space-deleted")
 }

@@ -9,17 +9,14 @@ import (
 
 // notices are what a page says about the step before. Only their names travel, and behind a point the ticket that was decided.
 var notices = map[string]string{
-	"posted":    "Your post was saved.",
-	"commented": "Your comment was saved.",
-	"edited":    "Your changes were saved.",
-	"deleted":   "Deleted.",
-	"reported":  "Thank you. A moderator will review your report.",
-	"asked":     "Your request was sent. A moderator will reply here.",
-	"appealed":  "Your appeal was sent. A different moderator will review the decision.",
-	"noted":     "Saved.",
-
-	"space-deleted": "The space was deleted. Its data is being erased in the background.",
-
+	"posted":     "Your post was saved.",
+	"commented":  "Your comment was saved.",
+	"edited":     "Your changes were saved.",
+	"deleted":    "Deleted.",
+	"reported":   "Thank you. A moderator will review your report.",
+	"asked":      "Your request was sent. A moderator will reply here.",
+	"appealed":   "Your appeal was sent. A different moderator will review the decision.",
+	"noted":      "Saved.",
 	"escalated":  "The ticket was escalated to the operators.",
 	"reset":      "Your password was reset. You can now sign in.",
 	"sent":       "Check your email for the link.",
@@ -83,6 +80,7 @@ var notices = map[string]string{
 	"roles":           "The roles were changed.",
 	"app-ended":       "The app was revoked and can no longer sign users in.",
 	"space-made":      "The space was created.",
+	"space-deleted":   "The space was deleted. Its data is being erased in the background.",
 	"space-left":      "You have left the space.",
 	"member-removed":  "The member was removed.",
 	"key-ended":       "The API key was revoked.",

@@ -71,7 +71,7 @@ var tableHeader = regexp.MustCompile(`^[\pL\d_" .-]*([,;\t][\pL\d_" .-]*)+$`)
 func otherKind(first []byte) error {
 	switch {
 	case isExportHeader(first):
-		return errors.New("this file is from ticketing export; import it by itself, with ticketing import jsonl FILE")
+		return errors.New("this file is from ticketing export; use ticketing import jsonl with only this file, or with - for a pipe")
 	case first[0] == '<':
 		return errors.New("this is an XML file; use import disqus or import wordpress")
 	case tableHeader.Match(first):

@@ -25,7 +25,8 @@ func EraseSpace(ctx context.Context, s *System, service, slug string, ops EraseO
 			found, err = Query[shard.FoundKeys](step, s, service, slot, ops.Find,
 				&shard.SpaceScan{Space: slug, From: found.Next})
 			if err == nil && len(found.Keys) > 0 {
-				_, _, err = Command[struct{}](step, s, service, slot, ops.Erase, &shard.EraseKeys{Keys: found.Keys, Shard: i})
+				_, _, err = Command[struct{}](step, s, service, slot, ops.Erase,
+					&shard.EraseKeys{Keys: found.Keys, Shard: i})
 			}
 			if cancel(); err != nil {
 				return erased, domain.Wrap(service+".EraseSpace", err)

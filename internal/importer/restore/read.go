@@ -81,7 +81,8 @@ func (f *framing) next(r *api.Record) error {
 	case !f.begun && r.Type != api.RecordExport:
 		return errors.New("this is not the first line of an export")
 	case !f.begun && r.Version != api.ExportVersion:
-		return fmt.Errorf("the export has format version %d, but this release reads version %d", r.Version, api.ExportVersion)
+		return fmt.Errorf("the export has format version %d, but this release reads version %d", r.Version,
+			api.ExportVersion)
 	case !f.begun:
 		f.begun = true
 	case r.Type == api.RecordEnd && r.Records != f.records:

@@ -33,7 +33,8 @@ func TestDamagedExportsNameTheCause(t *testing.T) {
 		header + `{"type":"user","id":"x"}`:          "line 2: ",
 		header + strings.Repeat("x", maxLine) + "\n": "line 2 is longer",
 	} {
-		if _, err := Copy(io.Discard, strings.NewReader(text), nil); err == nil || !strings.Contains(err.Error(), want) {
+		if _, err := Copy(io.Discard, strings.NewReader(text), nil); err == nil ||
+			!strings.Contains(err.Error(), want) {
 			t.Errorf("%.80q: got %v, want %q", text, err, want)
 		}
 	}
@@ -48,7 +49,8 @@ func FuzzCopy(f *testing.F) {
 		if _, err := Copy(&first, strings.NewReader(text), nil); err != nil {
 			return
 		}
-		if _, err := Copy(&second, bytes.NewReader(first.Bytes()), nil); err != nil || second.String() != first.String() {
+		if _, err := Copy(&second, bytes.NewReader(first.Bytes()), nil); err != nil ||
+			second.String() != first.String() {
 			t.Errorf("%q became %q: %v", &first, &second, err)
 		}
 	})

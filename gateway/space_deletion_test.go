@@ -1,0 +1,53 @@
+package gateway
+
+import (
+	"context"
+	"net/url"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"ticketing/domain"
+)
+
+func (m *memorySpaces) MarkExported(context.Context, string, time.Time) error { return nil }
+
+func (m *memorySpaces) DeleteSpace(_ context.Context, c domain.DeleteSpace) error {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	m.all = slices.DeleteFunc(m.all, func(s domain.Space) bool { return s.Slug == c.Slug })
+	return nil
+}
+
+// emptyExports has no comments, likes or further users. Package export tests with real nodes.
+type emptyExports struct {
+	domain.ExportQuery
+	domain.LikeQuery
+}
+
+func (emptyExports) AwaitCurrent(context.Context) error                         { return nil }
+func (emptyExports) AllUsers(context.Context, domain.ID) ([]domain.User, error) { return nil, nil }
+
+func (emptyExports) AllComments(context.Context, domain.ID, *domain.Comment) ([]domain.Comment, error) {
+	return nil, nil
+}
+
+func (emptyExports) ThreadLikes(context.Context, domain.ID, domain.Page) (domain.LikePage, error) {
+	return domain.LikePage{}, nil
+}
+
+func TestDeletingASpaceNeedsItsSlug(t *testing.T) {
+	const page, form = "/spaces/blog/settings/export", "application/x-www-form-urlencoded"
+	op := newSite(t).signedIn("op", domain.RoleOperator)
+	op.do("POST", "/api/spaces", `{"slug":"blog","name":"Blog"}`).want(201)
+	op.do("DELETE", "/api/spaces/blog?confirm=other", "").want(400)
+	op.do("GET", page, "").want(200)
+	refused := op.do("POST", page, url.Values{"confirm": {"blgo"}}.Encode(), "Content-Type", form)
+	if refused.Status < 400 || !strings.Contains(string(refused.Body), `value="blgo"`) {
+		t.Errorf("%d %s", refused.Status, refused.Body)
+	}
+	op.do("GET", "/api/spaces/blog", "").want(200)
+	op.do("POST", page, "confirm=blog", "Content-Type", form).want(200) // after the redirect
+	op.do("GET", "/api/spaces/blog", "").want(404)
+}
