@@ -122,8 +122,6 @@ func (w *world) as(op *openapi.Operation) *client {
 		w.op.do("POST", "/api/spaces", `{"slug":"my-game","name":"My game","public":true}`).want(201)
 	case "getImport", "finishImport", "planImportUndo", "undoImport":
 		w.real = strings.NewReplacer(exampleImport, w.op.do("POST", "/api/imports", `{"name":"a.csv"}`).want(201).str("id"))
-	case "exportContent":
-		w.g.edge.Services.Exports, w.g.edge.Services.Likes = emptyExports{}, emptyExports{}
 	case "getRecall", "undoRecall":
 		started := w.mod.do("POST", "/api/recalls", `{"rule":"conditions"}`).want(201)
 		w.real = strings.NewReplacer(exampleRecall, started.str("id"))
@@ -212,6 +210,8 @@ func (w *world) target(op *openapi.Operation) (string, []string) {
 			path = strings.Replace(path, "{"+p.Name+"}", p.Example.Value, 1)
 		case p.In == "query" && p.Example.Value != "":
 			query.Set(p.Name, p.Example.Value)
+		case p.In == "query" && len(p.Example.Content) > 0: // a list
+			query.Set(p.Name, p.Example.Content[0].Value)
 		case p.Name == "Origin":
 			headers = append(headers, p.Name, p.Example.Value)
 		case p.Name == "If-Match":
@@ -239,6 +239,9 @@ func bodies(t testing.TB, op *openapi.Operation) [][2]string {
 			all = append(all, [2]string{m.Key, wasm + "another"})
 		case op.ID == "setLogo":
 			all = append(all, [2]string{m.Key, string(exampleLogo(t))})
+		case m.Key == "application/x-www-form-urlencoded" && len(m.Value.Example.Content) == 2: // one field
+			field := m.Value.Example.Content
+			all = append(all, [2]string{m.Key, url.Values{field[0].Value: {field[1].Value}}.Encode()})
 		case len(m.Value.Examples) > 0:
 			for _, e := range m.Value.Examples {
 				all = append(all, [2]string{m.Key, text(t, &e.Value.Value)})

@@ -109,6 +109,7 @@ func TestGoClient(t *testing.T) {
 	w.programOf(t, r, w.op).useRuleEditor()
 	w.useSpaces(w.programOf(t, r, w.op))
 	w.programOf(t, r, w.op).usePresetsAndTraining()
+	w.programOf(t, r, w.op).useExport()
 	w.usePrograms(w.programOf(t, r, w.op))
 	w.useEnd(ann)
 	for _, op := range k.model.Operations {

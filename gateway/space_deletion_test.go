@@ -2,12 +2,15 @@ package gateway
 
 import (
 	"context"
+	"io"
 	"net/url"
 	"slices"
 	"strings"
 	"testing"
 	"time"
 
+	"ticketing/api"
+	goclient "ticketing/client"
 	"ticketing/domain"
 )
 
@@ -23,7 +26,6 @@ func (m *memorySpaces) DeleteSpace(_ context.Context, c domain.DeleteSpace) erro
 // emptyExports has no comments, likes or further users. Package export tests with real nodes.
 type emptyExports struct {
 	domain.ExportQuery
-	domain.LikeQuery
 }
 
 func (emptyExports) AwaitCurrent(context.Context) error                         { return nil }
@@ -35,6 +37,32 @@ func (emptyExports) AllComments(context.Context, domain.ID, *domain.Comment) ([]
 
 func (emptyExports) ThreadLikes(context.Context, domain.ID, domain.Page) (domain.LikePage, error) {
 	return domain.LikePage{}, nil
+}
+
+func (emptyExports) UserLikes(context.Context, domain.ID, domain.Page) (domain.LikePage, error) {
+	return domain.LikePage{}, nil
+}
+
+func (emptyExports) LikedItems(context.Context, domain.ID, domain.ID) (map[domain.ID]bool, error) {
+	return nil, nil
+}
+
+// useExport exports a space, imports a record and deletes the space.
+func (p *goProgram) useExport() {
+	p.t.Helper()
+	_, err := p.CreateSpace(p.ctx, "archive", "Archive")
+	p.ok(err)
+	stream, err := p.ExportContent(p.ctx, goclient.ExportOptions{Space: "archive"})
+	p.ok(err)
+	defer stream.Close()
+	if lines, err := io.ReadAll(stream); err != nil || !strings.Contains(string(lines), `"type":"end"`) {
+		p.t.Errorf("the export is incomplete: %s, %v", lines, err)
+	}
+	results, err := p.ImportRecords(p.ctx, domain.ID{}, []api.Record{{Type: api.RecordComment}})
+	if p.ok(err); results[0].Error == "" {
+		p.t.Error("a comment without a post was imported")
+	}
+	p.ok(p.DeleteSpace(p.ctx, "archive"))
 }
 
 func TestDeletingASpaceNeedsItsSlug(t *testing.T) {

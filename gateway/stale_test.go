@@ -139,17 +139,20 @@ func TestBehind(t *testing.T) {
 	post := mod.post("One")
 	own := mod.do("GET", "/api/posts/"+post.String(), "").want(200)
 	mod.do("PUT", "/api/users/me/handle", `{"handle":"marta"}`).want(200)
+	s.signedIn("op", domain.RoleOperator).do("PUT", "/api/embed/settings", `{"origins":["https://blog.example"]}`).want(200)
 	fill := strings.NewReplacer("{post}", post.String(), "{id}", mod.user.String(), "{handle}", "marta")
 	for _, behind := range []bool{false, true} {
 		s.state.behind.Store(behind)
 		n := 0
 		for _, r := range (&Gateway{}).routes(domain.UsualModule) {
-			if r.Copy {
+			if r.Copy && r.Method == "GET" {
 				n++
 				path := fill.Replace(r.Pattern)
 				switch r.Pattern {
 				case "/api/search":
 					path += "?q=one"
+				case "/api/embed/thread", "/api/embed/counts", "/api/embed/fragment":
+					path += "?url=https://blog.example/hello"
 				case "/api/users/names":
 					path += "?ids=" + mod.user.String()
 				}

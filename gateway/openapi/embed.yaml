@@ -81,7 +81,7 @@ paths:
               type: object
               properties:
                 access_token: {type: string, description: The access token.}
-            example: access_token=
+            example: {access_token: ''}
       responses:
         '200': *threadResponse
         '304': {$ref: '#/components/responses/NotModified'}
@@ -156,7 +156,7 @@ paths:
           in: query
           description: The URL of a page. Repeat it for each page.
           schema: {type: array, maxItems: 100, items: {type: string}}
-          example: 'https://blog.example/hello'
+          example: ['https://blog.example/hello']
         - name: key
           in: query
           description: The key of a page. With `url`, give one for each URL. It may be empty.
@@ -209,7 +209,7 @@ paths:
             X-Request-Id: {$ref: '#/components/headers/RequestId'}
           content:
             text/html:
-              schema: {type: string}
+              schema: {$ref: '#/components/schemas/EmbedFragment'}
               example: <section class="ticketing-fragment">…</section>
         '304': {$ref: '#/components/responses/NotModified'}
         '400': {$ref: '#/components/responses/BadRequest'}
@@ -469,6 +469,9 @@ components:
           schema: {$ref: '#/components/schemas/ThreadPages'}
           example: {pages: [{id: 01pg38g89akr0bxrqy8xe8qwdm, url: 'https://blog.example/hello'}], merged: []}
   schemas:
+    EmbedFragment:
+      type: string
+      description: HTML that another page can include.
     GuestPolicy:
       type: string
       enum: [held, allowed]

@@ -4,8 +4,10 @@ import (
 	"bytes"
 	"compress/gzip"
 	"fmt"
+	"maps"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 	"testing/fstest"
@@ -74,7 +76,8 @@ func TestReadWordList(t *testing.T) {
 		if n < len(wordList) && err == nil {
 			t.Errorf("the first %d bytes are accepted", n)
 		}
-		if got := fmt.Sprintf("%.3f", list); n == len(wordList) && (err != nil || !strings.Contains(got, ":0.977]")) {
+		got := fmt.Sprintf("%.3f", slices.Collect(maps.Values(list)))
+		if n == len(wordList) && (err != nil || !strings.Contains(got, "0.977")) {
 			t.Errorf("%v: %v", list, err)
 		}
 	}
