@@ -36,8 +36,8 @@ func TestLikesAndLocksSurviveResharding(t *testing.T) {
 			likes, err := f.query.ThreadLikes(t.Context(), f.thread, domain.Page{})
 			f.check(err)
 			p := thread.Post.Post
-			return p.Pinned() && p.Locked() && int(p.Likes) == want && int(thread.Comments[0].Likes) == want &&
-				len(likes.Likes) == 2*want
+			return p.Pinned() && p.Locked() && int(p.Likes) == want && len(likes.Likes) == 2*want &&
+				len(thread.Comments) == 1 && int(thread.Comments[0].Likes) == want
 		})
 		_, err := f.Services().Comments.CreateComment(t.Context(), f.draft("Too late"))
 		if domain.KindOf(err) != domain.Forbidden {

@@ -28,9 +28,18 @@ func TestModelRequestsSurviveTheDispatcher(t *testing.T) {
 	closeNode(t, nodes[leader])
 	f.Node = nodes[(leader+1)%len(nodes)]
 	resume()
+	for _, id := range slices.Concat(harmless, taunts) { // the checks below fail on any error
+		eventually(t, "the shards have new leaders", func() bool {
+			c, err := f.Services().Comments.Comment(t.Context(), id)
+			return err == nil && second(f.Services().Moderation.Decisions(t.Context(), c.Author.ID, id)) == nil
+		})
+	}
 	if results := f.finished(harmless, domain.Approved); results[domain.ModelClean] != len(harmless) {
 		t.Errorf("the results are %v", results)
 	}
 	f.finished(taunts, domain.Held)
-	eventually(t, "the queue is empty", func() bool { return f.endpoint().Status.Queued == 0 })
+	eventually(t, "the queue is empty", func() bool {
+		all, err := f.Services().Models.ModelEndpoints(t.Context())
+		return err == nil && all[0].Status.Queued == 0
+	})
 }

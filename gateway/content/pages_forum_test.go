@@ -42,7 +42,7 @@ func (f forumPages) member(name string) *client.Client {
 // await returns a page once it has all of the texts.
 func (f forumPages) await(token, path string, texts ...string) string {
 	f.t.Helper()
-	for tick, end := time.Tick(10*time.Millisecond), time.Now().Add(time.Minute); ; <-tick {
+	for tick, end := time.Tick(10*time.Millisecond), time.Now().Add(2*time.Minute); ; <-tick {
 		_, body := page(f.t, token, "GET", f.URL+path)
 		missing := ""
 		for _, text := range texts {

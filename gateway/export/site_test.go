@@ -137,6 +137,12 @@ func (s *site) fillBlog() (ann *client.Client, thread domain.ID) {
 	for id, want := range map[domain.ID]int{removed.ID: 2, thread: 1, other.PostID: 1} {
 		s.until("all decisions", func() bool { return len(must(op.Decisions(s.ctx, id))) == want })
 	}
+	// A decision reaches its post or comment asynchronously.
+	s.until("the decisions are applied", func() bool {
+		return must(op.Comment(s.ctx, thread, removed.ID)).Status == domain.Rejected &&
+			must(op.Post(s.ctx, thread)).Status == domain.Approved &&
+			must(op.Post(s.ctx, other.PostID)).Status == domain.Approved
+	})
 	return ann, thread
 }
 

@@ -3,6 +3,7 @@ package spaces_test
 import (
 	"strings"
 	"testing"
+	"time"
 
 	"ticketing/client"
 	"ticketing/domain"
@@ -67,6 +68,8 @@ func TestCommentTreeAndReadMarkers(t *testing.T) {
 	ada, bob := s.person("ada", "member", "chess"), s.person("bob", "member", "chess")
 	post := s.post(ada, "chess", "Opening moves").ID
 	first := must(ada.CreateComment(s.ctx, "", post, domain.ID{}, "Try the Sicilian."))
+	// Comments of the same millisecond are in random order.
+	s.until("the clock has advanced", func() bool { return time.Since(first.CreatedAt) > 2*time.Millisecond })
 	second := must(ada.CreateComment(s.ctx, "", post, domain.ID{}, "Or the French."))
 	reply := must(ada.CreateComment(s.ctx, "", post, first.ID, "The Najdorf, to be precise."))
 	s.until("all are published", func() bool {

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"net/http"
 	"testing"
+	"time"
 )
 
 // Users like a comment while its shard's leader is killed, and repeat every request that failed. Each counts once on
@@ -17,10 +18,10 @@ func TestLikesCountOnceAcrossFailover(t *testing.T) {
 		users[i] = c.SignUp(c.anyLive(), fmt.Sprint("fan", i))
 	}
 	post := users[0].must(t, c.anyLive(), http.StatusCreated, "POST", "/api/posts",
-		map[string]string{"title": "A thread", "body": "What do you think?"}).Str("id")
+		map[string]string{"title": "A thread", "body": "What do you think?"}, "Idempotency-Key", "the-post").Str("id")
 	comments := "/api/posts/" + post + "/comments"
 	comment := comments + "/" + users[0].must(t, c.anyLive(), http.StatusCreated, "POST", comments,
-		map[string]string{"text": "I like it."}).Str("id")
+		map[string]string{"text": "I like it."}, "Idempotency-Key", "the-comment").Str("id")
 	c.stands(users[0], "/api/posts/"+post, "approved")
 	c.stands(users[0], comment, "approved")
 	users[0].must(t, c.anyLive(), http.StatusOK, "PUT", comment+"/like", nil)
@@ -58,13 +59,13 @@ func TestLikesCountOnceAcrossFailover(t *testing.T) {
 // toggleLike likes and unlikes an item several times, and ends with a like. It repeats requests that get a 503.
 func (c *Client) toggleLike(ctx context.Context, n *Node, item string) error {
 	methods := []string{"PUT", "PUT", "DELETE", "PUT", "DELETE", "DELETE", "PUT", "PUT"}
-	for failed := 0; len(methods) > 0; {
+	for end := time.Now().Add(2 * time.Minute); len(methods) > 0; {
 		r, err := c.Do(ctx, n, methods[0], item+"/like", nil)
 		if err == nil && r.Status == http.StatusOK {
 			methods = methods[1:]
 			continue
 		}
-		if failed++; failed > 100 || err == nil && r.Status != http.StatusServiceUnavailable {
+		if time.Now().After(end) || err == nil && r.Status != http.StatusServiceUnavailable {
 			return fmt.Errorf("%s: %s, %v", methods[0], r.Raw, err)
 		}
 		pause()

@@ -23,14 +23,16 @@ func TestFollowerGetsEachEmailOnceAcrossFailover(t *testing.T) {
 	ann.must(t, other, 200, "POST", "/api/users/verify/confirm", map[string]string{"token": token})
 	ann.must(t, other, 200, "PATCH", "/api/users/me/email-settings", map[string]string{"threads": "immediate"})
 	post := "/api/posts/" + author.must(t, other, 201, "POST", "/api/posts",
-		map[string]string{"title": "Bicycles", "body": "Which one?"}).Str("id")
+		map[string]string{"title": "Bicycles", "body": "Which one?"}, "Idempotency-Key", "the-post").Str("id")
 	c.stands(author, post, "approved")
 	followed := ann.must(t, other, 204, "PUT", post+"/follow", nil)
 	for _, n := range c.Nodes() { // every read model has the follow
 		ann.must(t, n, 200, "GET", post+"/follow", nil, "Position", followed.Header.Get("Position"))
 	}
 	comment := func(text string) {
-		author.must(t, other, 201, "POST", post+"/comments", map[string]string{"text": text})
+		// must repeats a request after a 503. Without a key, that could create a second comment and a second email.
+		author.must(t, other, 201, "POST", post+"/comments", map[string]string{"text": text},
+			"Idempotency-Key", strings.ReplaceAll(text, " ", "-"))
 		if m := mails.Next(); m.To != "ann@example.org" || !strings.Contains(m.Text, "> "+text) {
 			t.Fatalf("the email for %q: %+v", text, m)
 		}

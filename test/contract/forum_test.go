@@ -2,6 +2,7 @@ package contract
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 
@@ -15,12 +16,15 @@ func (b *tab) waitFor(what, script string) {
 	wait(b.t, what, func() bool { return b.is(script) })
 }
 
-// publish writes a comment, and returns its ID once it is published.
+// publish writes a comment, and returns its ID once the read model has it as published.
 func publish(t *testing.T, c *client, post, parent, text string) string {
 	t.Helper()
 	path := "/api/posts/" + post + "/comments"
 	id := c.must(t, 201, "POST", path, map[string]string{"text": text, "parentId": parent}).str("id")
-	until(t, c, path+"/"+id, "approved")
+	wait(t, "the comment is listed as approved", func() bool {
+		return slices.ContainsFunc(c.must(t, 200, "GET", path, nil).items(),
+			func(m map[string]any) bool { return m["id"] == id && m["status"] == "approved" })
+	})
 	return id
 }
 

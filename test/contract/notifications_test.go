@@ -53,7 +53,7 @@ func TestReplyEmailInBrowser(t *testing.T) {
 	ann.visit(link(email, "/posts/"))
 	ann.shows(":target", "One with wide tires.")
 	ann.run(chromedp.Click(chromedp.CSS(`:target [formaction$="/like"]`), chromedp.NodeVisible))
-	ann.shows(`[id^="c-"] [formaction$="/like"][aria-pressed="true"]`, "1")
+	ann.shows(`[id^="c-"] [formaction$="/like"][aria-pressed="true"]:not([data-sending])`, "1")
 
 	unsubscribe := link(email, "/unsubscribe")
 	ann.visit(unsubscribe)
@@ -62,7 +62,7 @@ func TestReplyEmailInBrowser(t *testing.T) {
 	ann.shows("h1", "You are unsubscribed")
 	ann.visit(thread)
 	ann.run(chromedp.Click(chromedp.CSS(`[formaction$="/follow"]`), chromedp.NodeVisible))
-	ann.shows(`[formaction$="/follow"][aria-pressed="true"]`, "Follow")
+	ann.shows(`[formaction$="/follow"][aria-pressed="true"]:not([data-sending])`, "Follow")
 	ann.visit("/account/notifications")
 	ann.shows(`[name="replies"] :checked`, "Never")
 	ann.shows(".rows a", "Which bicycle?")
