@@ -23,11 +23,21 @@ func NormalizeEmail(address string) (string, error) {
 // newAddress normalizes one that somebody wants for their account, unless the site refuses it.
 func (g *Handlers) newAddress(address string) (string, error) {
 	email, err := NormalizeEmail(address)
-	if err == nil && g.Site().Refuses(email) {
+	if err == nil && (isPlaceholder(email) || g.Site().Refuses(email)) {
 		err = domain.InvalidField("email",
 			"This site does not accept email addresses from this provider. Use a different address.")
 	}
 	return email, err
+}
+
+// isPlaceholder reports whether an address is in a domain that the server uses for its own accounts. Many of those
+// addresses are predictable, and a user who took one first would own the content that is later stored under it.
+func isPlaceholder(email string) bool {
+	switch _, host, _ := strings.Cut(email, "@"); host {
+	case "import.invalid", "app.invalid", "guest.invalid", "key.invalid", "sample.invalid":
+		return true
+	}
+	return false
 }
 
 // HasMailbox reports whether an address is a real one. Imported authors, API keys and SSO users may have a placeholder

@@ -285,7 +285,8 @@ func (g *Handlers) completeByApp(c *edge.Call, app *domain.App, said *asserted, 
 		}
 	}
 	email, err := NormalizeEmail(said.Email)
-	if err != nil || !said.Verified || email == u.Email || !slices.Contains(app.Claims, domain.ClaimEmail) {
+	if err != nil || !said.Verified || email == u.Email || isPlaceholder(email) ||
+		!slices.Contains(app.Claims, domain.ClaimEmail) {
 		return u
 	}
 	changed, err := g.Services.Users.SetAppEmail(c.Context(),

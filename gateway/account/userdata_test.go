@@ -17,7 +17,7 @@ func TestImportDoesNotUndoErasure(t *testing.T) {
 		return must(users.SignUp(t.Context(), domain.SignUp{ID: must(users.UserID(t.Context(), email, time.Now())),
 			Email: email, Name: "Ann", Existing: true}))
 	}
-	for _, addresses := range [][]string{{"ann@example.org"}, {"0123@import.invalid", "b@example.org",
+	for _, addresses := range [][]string{{"ann@example.org"}, {"0123@example.invalid", "b@example.org",
 		"c@example.org"}} {
 		first := imported(addresses[0])
 		link := s.operatorLink(user{id: first.ID.String()})
@@ -33,7 +33,7 @@ func TestImportDoesNotUndoErasure(t *testing.T) {
 				t.Fatalf("%s is imported as %+v", email, again)
 			}
 			// A later owner of the address does not erase the record.
-			s.changeEmail(s.signUp(email), "new."+strings.ReplaceAll(email, "import.invalid", "example.org"))
+			s.changeEmail(s.signUp(email), "new."+strings.ReplaceAll(email, "example.invalid", "example.org"))
 			if again := imported(email); again.ID != first.ID {
 				t.Errorf("after another owner, %s is imported as %+v", email, again)
 			}
