@@ -181,7 +181,7 @@ func (g *Handlers) continueProgram(c *edge.Call, text string) (api.Token, error)
 		return api.Token{}, errRefresh
 	case err != nil:
 		return api.Token{}, domain.Wrap(op, err)
-	case !us.Session.App.IsZero() && g.appEnded(c, us.Session.App):
+	case !us.Session.App.IsZero() && g.appEnded(c, us.Session.App), c.PredatesSpace(t.session, us.Session.Scope):
 		return api.Token{}, cmp.Or(g.End(c, &edge.Identity{User: t.user, Session: t.session}), errRefresh)
 	case !r.Reused && us.Session.Refreshes == t.number+1:
 		return g.programView(us, t.next())

@@ -2,6 +2,7 @@ package edge
 
 import (
 	"strings"
+	"time"
 
 	"github.com/golang-jwt/jwt/v5"
 
@@ -68,6 +69,16 @@ func (id *Identity) CheckTicketKind(kind string) error {
 		return errGuest
 	}
 	return domain.Errorf(domain.Forbidden, "This access token can only be used to read and write comments.")
+}
+
+// PredatesSpace reports whether a restricted session was started for a deleted space whose slug is in use again. Such a
+// session has ended: the user's consent, or the app that signed them in, applied to the old space.
+func (c *Call) PredatesSpace(session domain.ID, scope domain.SessionScope) bool {
+	if scope.Space == domain.FirstSpace || !c.Edge.hasSpaces() {
+		return false
+	}
+	space, err := c.Edge.Services.Spaces.Space(c.Context(), scope.Space)
+	return err == nil && space.Recreated && session.Time().Before(space.CreatedAt.Truncate(time.Millisecond))
 }
 
 // CheckScope returns NotFound if a user would not be able to read the scope's space in a restricted session.

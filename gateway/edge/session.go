@@ -138,7 +138,7 @@ func (g *Edge) identify(c *Call, u Use, token []byte) (*Identity, error) {
 	}
 	ended, changed := g.marks.standing(id)
 	switch {
-	case ended:
+	case ended, c.PredatesSpace(id.Session, id.scope):
 		return nil, domain.CodeSessionEnded.Errorf("")
 	case expired:
 		return g.outlived(c, u, id)
