@@ -76,9 +76,17 @@ func (a *app) importCommand(use, short, long string,
 			return errInterrupted(fmt.Sprintf("interrupted after %s; run the same command again to resume",
 				plural(s.Done(), "row")))
 		}
-		return err
+		return spaceHint(err, r.space)
 	}
 	return c
+}
+
+// spaceHint explains the server's refusal of an unknown space.
+func spaceHint(err error, space string) error {
+	if e, ok := errors.AsType[*client.Error](err); ok && len(e.Fields) == 1 && e.Fields[0].Field == "space" {
+		return fmt.Errorf("there is no space %.80q; see ticketing space list, or add your site at /admin/embed", space)
+	}
+	return err
 }
 
 // sendFiles runs a dry run or a recorded import, as the command's flags say.

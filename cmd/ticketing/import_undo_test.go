@@ -169,7 +169,8 @@ func testUndoKeepsOthers(t *testing.T, l *local) {
 func testImportIntoSpaces(t *testing.T, l *local) {
 	const file = `<disqus xmlns:dsq="x"><thread dsq:id="1"><id>post-7</id><link>http://blog.example/7/</link>
 <title>Seven</title></thread><post dsq:id="2"><message>Hello</message><thread dsq:id="1"/></post></disqus>`
-	if code, _, errs := command(t, file, "import", "disqus", "-", "--space", "blog", "--dry-run"); code != 1 {
+	if code, _, errs := command(t, file, "import", "disqus", "-", "--space", "blog", "--dry-run"); code != 1 ||
+		!strings.Contains(errs, `no space "blog"`) {
 		t.Errorf("an unknown space: exit code %d, %s", code, errs)
 	}
 	for _, slug := range []string{"blog", "shop"} {
