@@ -160,4 +160,6 @@ type RowResult struct {
 	Error   string    `json:"error,omitempty"`
 	// Truncated reports that only the beginning of the text was imported.
 	Truncated bool `json:"truncated,omitzero"`
+	// PageTaken reports that the post's link shows another thread, which an import or a moderator has linked to it.
+	PageTaken bool `json:"pageTaken,omitzero"`
 }

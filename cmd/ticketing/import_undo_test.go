@@ -19,6 +19,7 @@ func TestImportUndo(t *testing.T) {
 	t.Run("corrected file", func(t *testing.T) { testUndoAndCorrect(t, l) })
 	t.Run("replies", func(t *testing.T) { testUndoKeepsOthers(t, l) })
 	t.Run("spaces", func(t *testing.T) { testImportIntoSpaces(t, l) })
+	t.Run("taken page", func(t *testing.T) { testImportTakenPage(t, l) })
 }
 
 // A server that cannot record imports still takes rows, but only for the default space.
@@ -204,4 +205,29 @@ func testImportIntoSpaces(t *testing.T, l *local) {
 	if err != nil || slices.ContainsFunc(feed.Items, func(p client.Post) bool { return p.Title == "Seven" }) {
 		t.Errorf("the default space has the post: %v", err)
 	}
+}
+
+// A page keeps the thread of the first import, and a later import of another thread for that page says so.
+func testImportTakenPage(t *testing.T, l *local) {
+	const file = "id,link,author,text\n1,https://taken.example/a,Hal,hello\n"
+	if _, err := l.api.CreateSpace(t.Context(), "taken", "Taken"); err != nil {
+		t.Fatal(err)
+	}
+	want := func(taken int, source string, flags ...string) domain.ID {
+		t.Helper()
+		s := runImport(t, 0, "csv", file, append(flags, "--space", "taken", "--source", source)...)
+		if s.PageTaken != taken {
+			t.Errorf("%s %v: %d pages are taken, want %d", source, flags, s.PageTaken, taken)
+		}
+		return s.Import
+	}
+	first := want(0, "first")
+	want(0, "first", "--dry-run")
+	want(1, "second", "--dry-run")
+	want(1, "second")
+	_, _, errs := command(t, file, "import", "csv", "-", "--space", "taken", "--source", "second")
+	wantText(t, errs, "1 post cannot be embedded by URL")
+	undo(t, first)
+	want(0, "second", "--dry-run")
+	want(0, "second")
 }

@@ -32,6 +32,7 @@ type importer struct {
 	accounts sync.Map // domain.ID → importAccount
 	times    sync.Map // domain.ID → time.Time: of posts
 	changed  sync.Map // domain.ID → true: what was there, and is newer now
+	taken    sync.Map // domain.ID → true: posts whose page shows another thread
 	free     sync.Map // *api.Row → int: the generation of a new item; see importedPostID
 	signedUp atomic.Int32
 	busy     bool // a row failed for a temporary reason
@@ -166,6 +167,7 @@ func (im *importer) step(typ string, do func(r *api.Row) (domain.ID, bool, error
 		if err == nil {
 			res.ID, res.Created = id, created
 			_, res.Changed = im.changed.Load(id)
+			_, res.PageTaken = im.taken.Load(id)
 			im.ids.Store(typ+"\x00"+r.Key, id)
 		}
 		return err
@@ -268,7 +270,7 @@ func (im *importer) post(r *api.Row) (domain.ID, bool, error) {
 		}
 	}
 	if im.target.DryRun {
-		return id, s == nil, nil
+		return id, s == nil, im.attach(r, id)
 	}
 	made, err := im.g.Services.Posts.CreatePost(im.ctx, domain.CreatePost{
 		Meta: im.meta(), ID: id, Author: author, Title: r.Title, Body: r.Body, Dated: r.CreatedAt, Import: true,
@@ -285,12 +287,21 @@ func (im *importer) post(r *api.Row) (domain.ID, bool, error) {
 	return made.ID, !made.Existed, err
 }
 
-// attach makes a post the thread of the page that its row names.
+// attach makes a post the thread of the page that its row names, or records that the page keeps another thread.
 func (im *importer) attach(r *api.Row, post domain.ID) error {
-	if im.target.DryRun || !im.g.Knows(domain.Format6) {
+	if !im.g.Knows(domain.Format6) {
 		return nil
 	}
-	return im.g.AttachPage(im.ctx, im.target.slug(), post, r.Link, r.PageKey)
+	if !im.target.DryRun {
+		if err := im.g.AttachPage(im.ctx, im.target.slug(), post, r.Link, r.PageKey); err != nil {
+			return err
+		}
+	}
+	taken, err := im.g.pageTaken(im.ctx, im.target.slug(), post, r.Link)
+	if taken {
+		im.taken.Store(post, true)
+	}
+	return err
 }
 
 func (im *importer) comment(r *api.Row) (_ domain.ID, created bool, err error) {

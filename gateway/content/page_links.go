@@ -42,6 +42,24 @@ func (g *Handlers) AttachPage(ctx context.Context, space string, thread domain.I
 	return nil
 }
 
+// pageTaken reports whether an import or a moderator has linked a URL to another thread, so that the page does not show
+// this thread's comments.
+func (g *Handlers) pageTaken(ctx context.Context, space string, thread domain.ID, url string) (bool, error) {
+	page, err := pageurl.Parse(url)
+	if err != nil || g.Services.PageLinks == nil {
+		return false, nil
+	}
+	link, err := g.Services.PageLinks.PageLink(ctx, domain.PageName{Space: space, Address: page.Address})
+	if root := g.Services.Pages.MergedInto; err != nil || !link.Trusted || root(link.Thread) == root(thread) {
+		return false, domain.Wrap("gateway.pageTaken", err)
+	}
+	other, err := g.Services.Posts.Post(ctx, link.Thread)
+	if domain.KindOf(err) == domain.NotFound {
+		return false, nil
+	}
+	return err == nil && !other.Deleted, domain.Wrap("gateway.pageTaken", err)
+}
+
 func (g *Handlers) newMeta() domain.Meta { return freshMeta(g.Now().UTC().Truncate(time.Millisecond)) }
 
 // LinkPage links a page to a thread, unless the page has a thread that is not deleted. It returns the page's link.

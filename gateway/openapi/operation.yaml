@@ -298,6 +298,7 @@ components:
         id: {$ref: '#/components/schemas/Id', description: 'Omitted for a row that failed, for a guest who has no new item in the request, and for a post whose comments all exist under former keys.'}
         created: {type: boolean, description: Whether the record was created. False if it already existed.}
         truncated: {type: boolean, description: Whether only the beginning of the text was imported.}
+        pageTaken: {type: boolean, description: 'Whether the post''s link shows another thread, which an import or a moderator has linked to it.'}
         changed: {type: boolean, description: Whether the item already existed and was updated with the row's text or status.}
         error: {type: string, description: A human-readable description of the row's error.}
     ImportResults:

@@ -64,6 +64,8 @@ type Summary struct {
 	// Alone are the answers whose comment is missing. They stand below the post.
 	Alone   int     `json:"alone,omitempty"`
 	Seconds float64 `json:"seconds"`
+	// PageTaken counts the posts whose link shows another thread.
+	PageTaken int `json:"pageTaken,omitempty"`
 
 	// Import is the ID by which the import can be undone. The caller sets it.
 	Import domain.ID `json:"import,omitzero"`
@@ -260,6 +262,9 @@ func (im *Uploader) note(r sourced, res api.RowResult) {
 	}
 	if res.Truncated {
 		im.partial(r.file, r.line, truncatedText)
+	}
+	if res.PageTaken {
+		im.summary.PageTaken++
 	}
 	t := &im.summary.Comments
 	switch r.Type {
