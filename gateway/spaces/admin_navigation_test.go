@@ -87,7 +87,7 @@ func TestAdminNavigation(t *testing.T) {
 	} {
 		s.equal(tc.who, s.crawlNavigation(tc.token, tc.start), tc.want)
 	}
-	s.equal("tabs", s.navigation(operator, "/webhooks?space=chess").tabs, "[API keys and SSO Webhooks*]")
+	s.equal("tabs", s.navigation(operator, "/webhooks?space=chess").tabs, "[API keys and SSO Embed comments Webhooks*]")
 	tabs := strings.Join(s.navigation(mia, "/moderation/rules?space=chess").tabs, " ")
 	s.contains("a space moderator's tabs", tabs, "Rule builder*", "Recall", "Lockdown")
 	s.equal("tabs below a page", s.navigation(operator, "/plugins/spam/history").tabs[0], "Plugins*")
