@@ -46,7 +46,8 @@ func tour(w *world) []visitor {
 			{"review-raid", "/queue/" + w.raid}, {"lockdown", "/moderation/lockdown"},
 			{"people", "/people"}, {"person", "/people/" + w.person}, {"person-comments", "/people/" + w.person + "/comments"},
 			{"statistics", "/statistics"}, {"statistics-by-week", "/statistics?by=week"}, {"site", "/site"},
-			{"imports", "/admin/imports"},
+			{"imports", "/admin/imports"}, {"import", "/admin/imports/" + w.imported},
+			{"import-undo", "/admin/imports/" + w.imported + "/undo"},
 			{"appearance", "/appearance"}, {"space-appearance", "/appearance?space=my-game"},
 			{"embed", "/admin/embed"}, {"space-embed", "/admin/embed?space=my-game"},
 			{"thread-pages", "/posts/" + w.post + "/pages"},
@@ -168,7 +169,7 @@ func patternOf(patterns []string, path string) (best string) {
 
 // world is what there is to look at.
 type world struct {
-	post, comment, own, spam, held, help, backtest, decision, person, hook, appeal, raid, recall string
+	post, comment, own, spam, held, help, backtest, decision, person, hook, appeal, raid, recall, imported string
 }
 
 // furnish fills a server with what pages show, by routes that the released program has, too.
@@ -249,6 +250,8 @@ func furnishSite(t *testing.T, s *server, w *world) {
 	w.appeal = strings.TrimPrefix(rejected.str("appeal"), s.url)
 	w.raid = stageRaid(t, op, "my-game")
 	op.must(t, 200, "PUT", "/api/embed/settings", map[string]any{"origins": []string{"https://blog.example"}})
+	w.imported = op.must(t, 201, "POST", "/api/imports", map[string]string{"name": "comments.csv"}).str("id")
+	op.must(t, 200, "POST", "/api/imports/"+w.imported+"/finish", nil)
 }
 
 // signUpAs makes an account with a name as people write it.
