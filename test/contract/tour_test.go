@@ -251,6 +251,8 @@ func furnishSite(t *testing.T, s *server, w *world) {
 	w.raid = stageRaid(t, op, "my-game")
 	op.must(t, 200, "PUT", "/api/embed/settings", map[string]any{"origins": []string{"https://blog.example"}})
 	w.imported = op.must(t, 201, "POST", "/api/imports", map[string]string{"name": "comments.csv"}).str("id")
+	op.must(t, 200, "POST", "/api/import/records", map[string]any{"import": w.imported,
+		"records": []map[string]string{{"type": "user", "id": "0d8g38g88vz00mpm4aw6ne0za4", "name": "Ann"}}})
 	op.must(t, 200, "POST", "/api/imports/"+w.imported+"/finish", nil)
 }
 
