@@ -27,7 +27,7 @@ func TestNestBalancesBranches(t *testing.T) {
 	}
 }
 
-// The read model decodes a comment's mentions anew for every request.
+// The read model decodes a comment's mentions again for every request.
 func TestCommentsWithMentionsAreCacheable(t *testing.T) {
 	key := func() any {
 		var row domain.TreeRow
