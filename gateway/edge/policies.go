@@ -1,0 +1,25 @@
+package edge
+
+import "ticketing/domain"
+
+// Policies returns the policies that are in force in a space. The caller must not modify them.
+func (g *Edge) Policies(space string) *domain.PolicySet {
+	if g.Services.Site == nil {
+		return new(domain.Site).Policies(space)
+	}
+	return g.Services.Site.Site().Policies(space)
+}
+
+// Cite resolves the policy of a report, a decision or a sanction in a space, as [domain.PolicySet.Cite] describes, and
+// prefixes the text with the policy's reason if id names one. Before [domain.Format6] it returns no policy, and refuses
+// an id.
+func (c *Call) Cite(space, id string, text *string) (policy domain.PolicyRef, err error) {
+	if !c.Edge.Knows(domain.Format6) {
+		if id != "" {
+			err = c.Needs(domain.Format6)
+		}
+		return policy, err
+	}
+	policy, *text, err = c.Edge.Policies(space).Cite(id, *text)
+	return policy, err
+}
