@@ -230,6 +230,9 @@ type Decision struct {
 	// Model is the external model's answer that led to this decision. Its rationale is stored only with the evidence;
 	// [ModerationService.Decisions] and [ModerationService.Replay] fill it in until the content is deleted.
 	Model *ModelAnswer `cbor:"31,keyasint,omitempty" json:"model,omitzero"`
+	// Policy is the policy that a hold, a rejection or a removal cites.
+	Policy PolicyRef     `cbor:"160,keyasint,omitzero" json:"policy,omitzero"`
+	Basis  DecisionBasis `cbor:"161,keyasint,omitzero" json:"-"`
 	// What Author and By are called, in answers of the API. Nothing stores it.
 	AuthorName string `cbor:"-" json:"authorName,omitempty"`
 	ByName     string `cbor:"-" json:"byName,omitempty"`

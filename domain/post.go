@@ -352,6 +352,8 @@ type EditPost struct {
 	Body    string    `cbor:"5,keyasint"`
 	IfMatch uint64    `cbor:"6,keyasint"`
 	Reason  string    `cbor:"7,keyasint,omitempty"` // as long as a ticket's text
+
+	Policy PolicyRef `cbor:"160,keyasint,omitzero"` // that a removal cites
 	// Email describes the editor's address, from Format6 on.
 	Email AuthorEmail `cbor:"13,keyasint,omitzero"`
 	// Mentions are the accounts that the text mentions, from Format6 on.
@@ -420,12 +422,15 @@ type Removal struct {
 	By     Author `cbor:"1,keyasint"`
 	Reason string `cbor:"2,keyasint,omitempty"`
 	Ticket ID     `cbor:"3,keyasint"` // that records it, closed from the beginning
+
+	Policy PolicyRef `cbor:"160,keyasint,omitzero"`
 }
 
 // NewRemoval makes the removal of an author's item, by a command of the given time.
 func NewRemoval(c *DeleteItem, author ID, rev uint32, at time.Time) *Removal {
 	ticket := NewID(author.Slot(), at, Hash64([]byte("removal"), c.ID[:], binary.BigEndian.AppendUint32(nil, rev)))
-	return &Removal{By: Author{ID: c.By.ID, Name: c.By.Name}, Reason: c.Reason, Ticket: ticket}
+	return &Removal{By: Author{ID: c.By.ID, Name: c.By.Name}, Reason: c.Reason, Ticket: ticket,
+		Policy: c.Policy}
 }
 
 // PostChange answers an edit or a deletion of a post.

@@ -71,6 +71,8 @@ type (
 		Note    string     `cbor:"6,keyasint,omitempty"`
 		// By is the moderator who decided. It is zero for copies that arrive after an approval: the rules decide those.
 		By ID `cbor:"7,keyasint,omitzero"`
+		// Policy is the policy that a rejection cites.
+		Policy PolicyRef `cbor:"160,keyasint,omitzero"`
 	}
 )
 

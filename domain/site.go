@@ -43,6 +43,11 @@ type Site struct {
 	RaidDetectionOff bool       `cbor:"19,keyasint,omitempty"`
 	TrustedDomains   []string   `cbor:"20,keyasint,omitempty"` // whose links raid detection ignores, in ASCII
 	Lockdowns        []Lockdown `cbor:"21,keyasint,omitempty"` // some may have ended
+
+	// PolicySet is nil until the server's policies are edited; see [Site.Policies]. Reasons then follows it.
+	PolicySet *PolicySet `cbor:"160,keyasint,omitempty"`
+	// SpacePolicies has the sets of the spaces that have their own, by slug. They are stored separately.
+	SpacePolicies map[string]*PolicySet `cbor:"-"`
 }
 
 // An Announcement is what all pages show for a while.

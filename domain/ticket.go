@@ -123,6 +123,9 @@ type Ticket struct {
 	// Outside is the text of another system that the ticket is about.
 	Outside *OutsideText `cbor:"26,keyasint,omitempty"`
 	Space   string       `cbor:"27,keyasint,omitempty"` // whose moderators it is for
+	// Policy is the policy that the reporters or the rule cited, and DecidedPolicy the one that the rejection cites.
+	Policy        PolicyRef `cbor:"160,keyasint,omitzero"`
+	DecidedPolicy PolicyRef `cbor:"161,keyasint,omitzero"`
 	// Automatic marks a report or rule ticket that moderation opened: for content that a rule published and queued for
 	// review, or for a surge in a rule's rejections.
 	Automatic bool `cbor:"33,keyasint,omitempty"`
@@ -201,6 +204,8 @@ type OpenTicket struct {
 	// Outside is the item, if it is another system's: its author has no account here.
 	Outside *OutsideText `cbor:"12,keyasint,omitempty"`
 	Space   string       `cbor:"13,keyasint,omitempty"` // of the item, or whose moderators are asked
+	// Policy is the policy that a report cites; see [PolicySet.Cite].
+	Policy PolicyRef `cbor:"160,keyasint,omitzero"`
 	// OriginBy is the moderator who decided Origin.
 	OriginBy ID `cbor:"25,keyasint,omitzero"`
 }
@@ -213,6 +218,8 @@ type DecideTicket struct {
 	Outcome string    `cbor:"4,keyasint"` // approve, reject, answered
 	Note    string    `cbor:"5,keyasint,omitempty"`
 	IfMatch uint64    `cbor:"6,keyasint"` // AnyMatch: no check
+
+	Policy PolicyRef `cbor:"160,keyasint,omitzero"` // that a rejection cites
 }
 
 // UndoTicket takes the caller's own decision back, for [TicketUndo] after it: the ticket is open again and claimed by them, and moderation

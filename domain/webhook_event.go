@@ -72,6 +72,8 @@ type WebhookEvent struct {
 	Version  string    `cbor:"17,keyasint,omitempty"`
 	State    string    `cbor:"18,keyasint,omitempty"` // of the version
 	Spooled  time.Time `cbor:"19,keyasint,omitzero"`  // when it was put behind the others; it never goes back
+	// Statement is the statement of reasons for a restriction, from Format6 on.
+	Statement *Statement `cbor:"160,keyasint,omitempty"`
 	// Outside says what another system calls the item and its author. Its texts are empty.
 	Outside *OutsideText `cbor:"20,keyasint,omitempty"`
 	Space   string       `cbor:"21,keyasint,omitempty"` // of the item

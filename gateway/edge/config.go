@@ -85,6 +85,9 @@ type Services struct {
 	Raids       Raids
 	Models      domain.ModelService
 
+	Policies domain.PolicyService // nil: policies cannot be edited
+	Strikes  domain.StrikeService // nil: there are no strikes and no statements of reasons
+
 	Exports       domain.ExportSource // nil: this node makes no exports
 	SpaceDeletion domain.SpaceDeletionService
 
