@@ -352,8 +352,6 @@ type EditPost struct {
 	Body    string    `cbor:"5,keyasint"`
 	IfMatch uint64    `cbor:"6,keyasint"`
 	Reason  string    `cbor:"7,keyasint,omitempty"` // as long as a ticket's text
-
-	Policy PolicyRef `cbor:"160,keyasint,omitzero"` // that a removal cites
 	// Email describes the editor's address, from Format6 on.
 	Email AuthorEmail `cbor:"13,keyasint,omitzero"`
 	// Mentions are the accounts that the text mentions, from Format6 on.
@@ -368,6 +366,8 @@ type DeleteItem struct {
 	ID      ID        `cbor:"3,keyasint"`
 	IfMatch uint64    `cbor:"4,keyasint"`
 	Reason  string    `cbor:"5,keyasint,omitempty"` // as long as a ticket's text
+
+	Policy PolicyRef `cbor:"160,keyasint,omitzero"` // that a removal cites
 }
 
 // Standing is what was decided about an imported item where it comes from. Rules are not asked about it.
