@@ -72,6 +72,8 @@ type Meta struct {
 	// Fresh says that the id was made for this very call: before it is sent a second time nobody can have committed it, which spares the
 	// shard a look. It never leaves the process.
 	Fresh bool `cbor:"-"`
+	// Audit, if set, is committed as an [AuditRecorded] event together with the command's effects. It needs Format6.
+	Audit *AuditRecord `cbor:"180,keyasint,omitempty"`
 }
 
 // A Principal is who asks: the user, and what the user may do.

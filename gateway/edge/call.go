@@ -3,6 +3,7 @@ package edge
 import (
 	"bytes"
 	"context"
+	"crypto/sha256"
 	"encoding/binary"
 	"math/rand/v2"
 	"slices"
@@ -46,6 +47,8 @@ type Call struct {
 	tagged    bool      // the reply has a tag that says whether it changed
 	read      []string  // the query parameters that somebody has looked at
 	few       [3]string // where read begins
+
+	audit *auditDraft // nil: the request is not recorded in the audit log
 }
 
 // Context returns the context for calls to services. It is not the request's own: that one is reused afterwards, and
@@ -100,6 +103,7 @@ func (c *Call) Meta() (domain.Meta, error) {
 	if c.Who != nil {
 		user = c.Who.User
 	}
+	c.audit.edit(func() { c.audit.body = sha256.Sum256(c.Asked()) })
 	return domain.Meta{
 		ID:   domain.KeyCommandID(user, c.Route.Method+" "+string(c.URI().PathOriginal()), key),
 		Body: domain.Hash64(c.Asked()), At: c.At,

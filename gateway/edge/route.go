@@ -47,6 +47,10 @@ type Route struct {
 
 	Widget WidgetAccess // whether the comment widget and restricted tokens can use it
 
+	// Audit is the action, as noun.verb, under which the audit log records the route's commands. Every staff route
+	// whose method is not GET needs an action or [NotAudited].
+	Audit string
+
 	// Around, if set, gets the request before authentication. It calls serve, which authenticates and runs Handler.
 	Around func(c *Call, serve func(*Call) error) error
 }
@@ -142,6 +146,7 @@ func (g *Edge) dispatch(c *Call) error {
 			return err
 		}
 	}
+	c.beginAudit()
 	if err := c.Route.Handler(c); err != nil {
 		return err
 	}

@@ -39,6 +39,7 @@ type Reply struct {
 	Retry    bool
 	Leader   string          // with Retry: the node that leads as far as this one knows, empty if it knows none
 	Position domain.Position // of the log when the command had committed
+	Audited  bool            // the command committed its audit record
 }
 
 // Engine is what the actor needs of a replica.

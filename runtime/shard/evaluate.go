@@ -111,8 +111,10 @@ func (a *Actor) one(b *batch, r *Request) (more bool) {
 		b.answer(r, Reply{Err: domain.Errorf(domain.Unavailable, "This node does not support operation %d of %s.", r.Code, a.spec.Service)})
 		return false
 	}
+	before := len(b.events)
 	value, err := a.command(b, h, r)
-	b.answer(r, Reply{Value: value, Err: err, Position: domain.Position{
+	audited := len(b.events) > before && b.events[len(b.events)-1].Type == domain.EvAuditRecorded
+	b.answer(r, Reply{Value: value, Err: err, Audited: audited, Position: domain.Position{
 		Service: a.spec.Service, Shard: a.cfg.Index, Epoch: b.base.Epoch, Seq: b.head()}})
 	return false
 }
@@ -133,7 +135,7 @@ func (a *Actor) command(b *batch, h *Handler, r *Request) (any, error) {
 				return reply, err
 			}
 		}
-		if a.cfg.Full != nil && a.cfg.Full() {
+		if a.cfg.Full != nil && a.cfg.Full() && !h.essential {
 			return nil, errFull
 		}
 		reply, err := h.eval(tx, r.Cmd)
@@ -144,10 +146,21 @@ func (a *Actor) command(b *batch, h *Handler, r *Request) (any, error) {
 			if tx.Format() < evidentFormat || !h.evident(m, r.Cmd) {
 				remember(tx, m, reply)
 			}
+			emitAudit(tx, m, r.Cmd, reply)
 			b.join(tx)
 		}
 		return reply, nil
 	})
+}
+
+// emitAudit adds the audit record that a command carries as the command's last event.
+func emitAudit(tx *Tx, m *domain.Meta, cmd, reply any) {
+	if m.Audit == nil {
+		return
+	}
+	if event := domain.AuditEvent(m.Audit, cmd, reply); event != nil {
+		tx.Emit(event)
+	}
 }
 
 // begin returns an empty Tx, which takes the place of the one before.

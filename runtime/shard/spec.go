@@ -44,6 +44,7 @@ type Handler struct {
 	newCommand  func() any
 	decodeReply func([]byte) (any, error)
 	write       bool
+	essential   bool
 	unique      func(c any) bool // of a Creation
 	made        func(v *View, c any) (any, bool)
 }
@@ -72,6 +73,12 @@ func Creation[C, R any, P commander[C]](code uint16, fn func(tx *Tx, c P) (R, er
 	h := Command(code, fn)
 	h.unique = func(c any) bool { return unique(c.(P)) }
 	h.made = func(v *View, c any) (any, bool) { return made(v, c.(P)) }
+	return h
+}
+
+// Essential marks a small command that is accepted even when the disk is too full for other commands.
+func Essential(h Handler) Handler {
+	h.essential = true
 	return h
 }
 

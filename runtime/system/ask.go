@@ -203,7 +203,7 @@ func (s *System) attemptAt(ctx context.Context, sh *Shard, node string,
 
 // heardFrom makes a reply of another node's answer.
 func (s *System) heardFrom(sh *Shard, node string, q *question, a answer) shard.Reply {
-	reply := shard.Reply{Err: a.err, Retry: a.retry, Leader: a.leader, Value: encoded(a.value),
+	reply := shard.Reply{Err: a.err, Retry: a.retry, Leader: a.leader, Value: encoded(a.value), Audited: a.audited,
 		Position: domain.Position{Service: sh.Service, Shard: sh.Index, Epoch: a.epoch, Seq: a.seq}}
 	if !a.retry {
 		sh.SetLeader(node)
@@ -226,7 +226,8 @@ func remaining(ctx context.Context) time.Duration {
 }
 
 // Command asks a command of a service. It completes the command's meta data: a fresh id and the present time, where
-// there are none. Position is where the effects are in the shard's event log.
+// there are none. Position is where the effects are in the shard's event log. A command that already has an id also
+// carries the audit record of the context, if there is one.
 func Command[R any](ctx context.Context, s *System, service string, slot domain.Slot, code uint16,
 	c interface{ CommandMeta() *domain.Meta }) (R, domain.Position, error) {
 	m := c.CommandMeta()
@@ -235,6 +236,8 @@ func Command[R any](ctx context.Context, s *System, service string, slot domain.
 	}
 	if m.ID.IsZero() {
 		m.ID, m.Fresh = domain.NewCommandID(time.Now(), rand.Uint64()), true
+	} else if auditor := domain.AuditorFrom(ctx); auditor != nil {
+		m.Audit = auditor.Record(m.ID)
 	}
 	return ask[R](ctx, s, service, slot, code, c)
 }
@@ -252,6 +255,11 @@ func ask[R any](ctx context.Context, s *System, service string, slot domain.Slot
 	reply, err := s.Ask(ctx, service, slot, code, c)
 	if err != nil {
 		return r, domain.Position{}, domain.Wrap(service, err)
+	}
+	if reply.Audited {
+		if auditor := domain.AuditorFrom(ctx); auditor != nil {
+			auditor.Committed()
+		}
 	}
 	if b, ok := reply.Value.(encoded); ok {
 		err := wire.Unmarshal(b, &r)

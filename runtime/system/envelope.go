@@ -32,8 +32,9 @@ const flagAgain = 1
 
 // Flags of an answer.
 const (
-	flagRetry  = 1
-	flagFailed = 2
+	flagRetry   = 1
+	flagFailed  = 2
+	flagAudited = 4
 )
 
 var errEnvelope = errors.New("system: unknown message format")
@@ -66,6 +67,7 @@ func appendRequest(b []byte, code uint16, again bool, payload []byte) []byte {
 // answer is what comes back from another node. Its value is still encoded.
 type answer struct {
 	retry      bool
+	audited    bool
 	leader     string
 	epoch, seq uint64
 	value      []byte
@@ -77,6 +79,9 @@ func appendAnswer(b []byte, r shard.Reply, value []byte) []byte {
 	flags := byte(0)
 	if r.Retry {
 		flags |= flagRetry
+	}
+	if r.Audited {
+		flags |= flagAudited
 	}
 	if r.Err != nil {
 		flags |= flagFailed
@@ -99,7 +104,7 @@ func readAnswer(b []byte) (a answer, err error) {
 		return a, errEnvelope
 	}
 	flags, leader, rest := b[0], string(b[2:2+int(b[1])]), b[2+int(b[1]):]
-	a.retry, a.leader = flags&flagRetry != 0, leader
+	a.retry, a.audited, a.leader = flags&flagRetry != 0, flags&flagAudited != 0, leader
 	for _, n := range []*uint64{&a.epoch, &a.seq} {
 		v, size := binary.Uvarint(rest)
 		if size <= 0 {

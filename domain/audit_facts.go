@@ -1,0 +1,219 @@
+package domain
+
+import (
+	"fmt"
+	"net/url"
+	"strconv"
+	"strings"
+	"time"
+)
+
+// This file lists what the audit log keeps of each command and reply. Secrets, content, notes and free-text reasons
+// must never be added.
+
+func auditChoice(condition bool, yes, no string) string {
+	if condition {
+		return yes
+	}
+	return no
+}
+
+// auditValue formats a value, and returns "" for the zero value.
+func auditValue[T comparable](v T) string {
+	var zero T
+	return auditChoice(v == zero, "", fmt.Sprint(v))
+}
+
+// auditChange formats the new value of an optional field, and returns "" if the field is not changed.
+func auditChange[T any](v *T) string {
+	if v == nil {
+		return ""
+	}
+	if list, ok := any(*v).([]string); ok {
+		return auditChoice(len(list) == 0, "none", strings.Join(list, ", "))
+	}
+	return auditChoice(fmt.Sprint(*v) == "", "none", fmt.Sprint(*v))
+}
+
+// auditChanged notes the change of a field whose value is too long to keep.
+func auditChanged[T any](v *T) string { return auditChoice(v == nil, "", "changed") }
+
+func auditTime(t time.Time) string { return auditChoice(t.IsZero(), "", t.UTC().Format(time.RFC3339)) }
+
+// auditHost returns only the host of a URL, because the path and the query may hold a secret.
+func auditHost(address string) string {
+	u, err := url.Parse(address)
+	if err != nil {
+		return ""
+	}
+	return u.Host
+}
+
+func (c *SetRoles) auditFacts(ID) auditFacts {
+	return auditFacts{noun: "user", details: []string{"roles", strings.Join(c.Roles.Names(), ", ")}}
+}
+
+func (c *SetDisabled) auditFacts(ID) auditFacts {
+	return auditFacts{noun: "user", verb: auditChoice(c.Disabled, "disable", "enable")}
+}
+
+func (c *Suspend) auditFacts(ID) auditFacts {
+	return auditFacts{noun: "user", verb: auditChoice(c.Until.IsZero(), "unsuspend", "suspend"),
+		details: []string{"until", auditTime(c.Until)}}
+}
+
+func (c *SetMembership) auditFacts(ID) auditFacts {
+	return auditFacts{noun: "member", verb: auditChoice(c.Roles == 0, "remove", "set"), target: c.User.String(),
+		person: c.User, details: []string{"roles", strings.Join(c.Roles.Names(), ", ")}}
+}
+
+func (c *DecideTicket) auditFacts(ID) auditFacts {
+	return auditFacts{noun: "ticket", details: []string{"outcome", c.Outcome}}
+}
+
+func (c *NoteTicket) auditFacts(ID) auditFacts {
+	return auditFacts{noun: "ticket", own: !c.By.Roles.Moderates(),
+		details: []string{"visible", strconv.FormatBool(c.Visible)}}
+}
+
+func (r TicketChange) auditFacts(ID) auditFacts {
+	t := &r.Ticket
+	return auditFacts{noun: "ticket", space: t.Space, person: t.Author,
+		details: []string{"item", auditValue(t.Subject)}}
+}
+
+func (r PostChange) auditFacts(actor ID) auditFacts {
+	return auditFacts{noun: "post", person: r.Post.Author.ID, own: r.Post.Author.ID == actor}
+}
+
+func (r CommentChange) auditFacts(actor ID) auditFacts {
+	return auditFacts{noun: "comment", person: r.Comment.Author.ID, own: r.Comment.Author.ID == actor,
+		details: []string{"post", auditValue(r.Comment.Post)}}
+}
+
+func (c *ChangeThread) auditFacts(ID) auditFacts {
+	verbs := map[ThreadAction]string{LockThread: "lock", UnlockThread: "unlock", PinThread: "pin", UnpinThread: "unpin"}
+	return auditFacts{noun: "thread", verb: verbs[c.Action]}
+}
+
+func (c *LinkPage) auditFacts(ID) auditFacts {
+	return auditFacts{noun: "thread", verb: auditChoice(c.Link.Thread.IsZero(), "unlink", "link"),
+		details: []string{"page", c.Link.Name.ID().String(), "host", auditHost(c.Link.URL)}}
+}
+
+func (c *MergeThread) auditFacts(ID) auditFacts {
+	return auditFacts{noun: "thread", verb: auditChoice(c.Into.IsZero(), "unmerge", "merge"),
+		target: c.Thread.String(), details: []string{"into", auditValue(c.Into)}}
+}
+
+func (c *SetRule) auditFacts(ID) auditFacts {
+	f := auditFacts{noun: "rule", target: c.Name}
+	if c.Rollback {
+		f.verb = "rollback"
+		return f
+	}
+	f.details = []string{"active", auditChoice(c.Active.IsZero(), "none", c.Active.String()),
+		"config", auditChoice(len(c.Config) == 0, "", DigestOf(c.Config).String())}
+	if c.Shadow != nil {
+		f.details = append(f.details, "shadow", auditValue(c.Shadow.Digest))
+	}
+	if c.Canary != nil {
+		f.details = append(f.details, "canary", auditValue(c.Canary.Digest))
+	}
+	return f
+}
+
+func (c *SaveConditions) auditFacts(ID) auditFacts {
+	return auditFacts{noun: "rule", target: "conditions",
+		details: []string{"config", DigestOf(c.Config).String(), "shadow", auditValue(c.Shadow)}}
+}
+
+func (r RuleSet) auditFacts(ID) auditFacts {
+	return auditFacts{noun: "rule", details: []string{"generation", auditValue(r.Generation)}}
+}
+
+func (c *SaveNamedList) auditFacts(ID) auditFacts {
+	return auditFacts{noun: "list", verb: "save", target: c.Name, details: []string{"kind", c.Kind}}
+}
+
+func (c *DeleteNamedList) auditFacts(ID) auditFacts {
+	return auditFacts{noun: "list", verb: "delete", target: c.Name}
+}
+
+func (c *SignVersion) auditFacts(ID) auditFacts {
+	return auditFacts{noun: "plugin", target: c.Name, details: []string{"digest", auditValue(c.Digest)}}
+}
+
+func (c *ResumeVersion) auditFacts(ID) auditFacts {
+	return auditFacts{noun: "plugin", target: c.Name, details: []string{"digest", auditValue(c.Digest)}}
+}
+
+func (c *SetSigner) auditFacts(ID) auditFacts {
+	return auditFacts{noun: "signer", target: c.Key.ID(), details: []string{"name", c.Key.Name}}
+}
+
+func (r Backtest) auditFacts(ID) auditFacts {
+	return auditFacts{noun: "backtest", target: r.ID.String(), details: []string{"rule", r.Rule}}
+}
+
+func (r Recall) auditFacts(ID) auditFacts {
+	return auditFacts{noun: "recall", target: r.ID.String(), details: []string{"rule", r.Filter.Rule}}
+}
+
+func (r ModelEndpoint) auditFacts(ID) auditFacts {
+	return auditFacts{noun: "model", target: r.Name,
+		details: []string{"host", auditHost(r.URL), "enabled", strconv.FormatBool(r.Enabled)}}
+}
+
+func (r APIKey) auditFacts(ID) auditFacts {
+	return auditFacts{noun: "key", target: r.ID.String(), space: r.Space,
+		details: []string{"name", r.Name, "scopes", strings.Join(r.Scopes.Names(), ", "), "expires", auditTime(r.ExpiresAt)}}
+}
+
+func (r App) auditFacts(ID) auditFacts {
+	return auditFacts{noun: "app", target: r.ID.String(), space: r.Space, details: []string{"name", r.Name}}
+}
+
+func (r Webhook) auditFacts(ID) auditFacts {
+	return auditFacts{noun: "webhook", target: r.ID.String(), space: r.Space, details: []string{
+		"host", auditHost(r.URL), "events", strings.Join(r.Events, ", "),
+		"enabled", strconv.FormatBool(r.OffSince.IsZero())}}
+}
+
+func (c *CreateSpace) auditFacts(ID) auditFacts {
+	return auditFacts{noun: "space", verb: "create", target: c.Space.Slug, space: c.Space.Slug,
+		details: []string{"name", c.Space.Name, "public", strconv.FormatBool(c.Space.Public)}}
+}
+
+func (c *ChangeSpace) auditFacts(ID) auditFacts {
+	return auditFacts{noun: "space", details: []string{"name", auditChange(c.To.Name), "link", auditChanged(c.To.Link),
+		"public", auditChange(c.To.Public), "retentionDays", auditChange(c.To.RetentionDays),
+		"autoLockDays", auditChange(c.To.AutoLockDays), "textsPerMinute", auditChange(c.To.TextsPerMinute),
+		"fuelPerSecond", auditChange(c.To.FuelPerSecond), "without", auditChange(c.To.Without)}}
+}
+
+func (c *ChangeSite) auditFacts(ID) auditFacts {
+	if l := c.Lockdown; l != nil {
+		return auditFacts{noun: "lockdown", verb: auditChoice(l.Until.IsZero(), "end", "start"),
+			details: []string{"until", auditTime(l.Until)}}
+	}
+	return auditFacts{noun: "settings", details: []string{"name", auditChange(c.Name),
+		"description", auditChanged(c.Description), "announcement", auditChanged(c.Announcement),
+		"rules", auditChanged(c.Rules), "privacy", auditChanged(c.Privacy), "reasons", auditChanged(c.Reasons),
+		"refusedDomains", auditChanged(c.RefusedDomains), "trustedDomains", auditChange(c.TrustedDomains),
+		"autoLockDays", auditChange(c.AutoLockDays), "raidDetection", auditChange(c.RaidDetection)}}
+}
+
+func (c *ChangeImport) auditFacts(ID) auditFacts {
+	verbs := map[ImportAction]string{ImportConfigure: "configure", ImportConfirm: "confirm", ImportDiscard: "discard"}
+	return auditFacts{noun: "import", verb: verbs[c.Action]}
+}
+
+func (r Import) auditFacts(ID) auditFacts {
+	return auditFacts{noun: "import", target: auditValue(r.ID), space: r.Space, details: []string{"format", r.Format}}
+}
+
+func (c *SetMember) auditFacts(ID) auditFacts {
+	verbs := map[MemberState]string{MemberUp: "undrain", MemberDraining: "drain"}
+	return auditFacts{noun: "node", verb: verbs[c.State], details: []string{"state", c.State.String()}}
+}
