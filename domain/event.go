@@ -58,6 +58,8 @@ const (
 )
 
 var eventNames = map[EventType]string{
+	EvAuditRecorded: "AuditRecorded", EvAuditErasing: "AuditErasing",
+
 	EvUserSignedUp: "UserSignedUp", EvUserChanged: "UserChanged", EvSessionEnded: "SessionEnded", EvNoticesRead: "NoticesRead",
 	EvPostCreated: "PostCreated", EvPostEdited: "PostEdited", EvPostDeleted: "PostDeleted", EvPostModerated: "PostModerated",
 	EvCommentCreated: "CommentCreated", EvCommentEdited: "CommentEdited", EvCommentDeleted: "CommentDeleted", EvCommentModerated: "CommentModerated",
@@ -361,6 +363,10 @@ func NewEventData(t EventType) EventData {
 		return new(CommentModerated)
 	case EvLikeChanged:
 		return new(LikeChanged)
+	case EvAuditRecorded:
+		return new(AuditRecorded)
+	case EvAuditErasing:
+		return new(AuditErasing)
 	case EvLikesReset:
 		return new(LikesReset)
 	case EvThreadChanged:

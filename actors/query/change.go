@@ -223,6 +223,8 @@ func (c *change) event(ev *domain.Event) error {
 		return c.putTicket(&d.Ticket)
 	case *domain.TicketDecided:
 		return c.putTicket(&d.Ticket)
+	case *domain.AuditRecorded:
+		return nil
 	case *domain.ThreadRead:
 		return c.putReadMarker(d)
 	case *domain.NoticesRead:

@@ -70,6 +70,8 @@ type Services struct {
 
 	ImportUndoer domain.ImportUndoer
 
+	Audit domain.AuditService // nil: staff actions are not recorded
+
 	SpamTrainer SpamTrainer
 	Forum       domain.ForumQuery
 	ReadMarkers domain.ReadMarkerService
