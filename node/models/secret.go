@@ -1,14 +1,11 @@
 package models
 
 import (
-	"crypto/aes"
-	"crypto/cipher"
-	"crypto/hmac"
-	"crypto/sha256"
 	"net/url"
 	"strings"
 
 	"ticketing/domain"
+	"ticketing/internal/secretbox"
 )
 
 // An API key is encrypted before it reaches a Raft log, under a key that is derived from the cluster's secret, as
@@ -27,34 +24,22 @@ func checkSecret(secret string) error {
 	return nil
 }
 
-func secretCipher(clusterSecret []byte) cipher.AEAD {
-	mac := hmac.New(sha256.New, clusterSecret)
-	mac.Write([]byte("model endpoint\x00"))
-	block, err := aes.NewCipher(mac.Sum(nil))
-	if err != nil {
-		panic(err) // the key has 32 bytes
-	}
-	aead, err := cipher.NewGCMWithRandomNonce(block)
-	if err != nil {
-		panic(err) // the cipher is AES
-	}
-	return aead
-}
+const secretPurpose = "model endpoint\x00"
 
 // sealSecret encrypts an endpoint's API key. It returns nil for an empty key.
 func sealSecret(clusterSecret []byte, endpoint, secret string) []byte {
 	if secret == "" {
 		return nil
 	}
-	return secretCipher(clusterSecret).Seal(nil, nil, []byte(secret), []byte(endpoint))
+	return secretbox.New(clusterSecret, secretPurpose).Seal([]byte(secret), []byte(endpoint))
 }
 
 func openSecret(clusterSecret []byte, endpoint string, sealed []byte) (string, error) {
 	if len(sealed) == 0 {
 		return "", nil
 	}
-	secret, err := secretCipher(clusterSecret).Open(nil, nil, sealed, []byte(endpoint))
-	if err != nil {
+	secret, ok := secretbox.New(clusterSecret, secretPurpose).Open(sealed, []byte(endpoint))
+	if !ok {
 		return "", domain.InvalidField("secret", "The stored API key cannot be decrypted. Enter the key again.")
 	}
 	return string(secret), nil
