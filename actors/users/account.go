@@ -211,6 +211,7 @@ func (s *service) erase(tx *shard.Tx, a *account) {
 	tx.Delete(foreignKey(id, a.Foreign))
 	tx.Delete(logKey(id))
 	eraseFollows(tx, id)
+	eraseSecondFactors(tx, a)
 	*a = account{User: domain.User{ID: id, Name: domain.RemovedName, Roles: domain.RoleUser,
 		CreatedAt: a.User.CreatedAt, Removed: true, Suspension: retainSuspension(tx, a)}}
 	tx.Put(accountKey(id), a)

@@ -31,10 +31,15 @@ func (s *service) setPassword(tx *shard.Tx, c *domain.SetPassword) (domain.UserS
 	if a.Hash == "" || a.Hash != c.Old || c.New == "" {
 		return domain.UserSession{}, errChanged
 	}
+	methods, err := authenticate(tx, &domain.StartSession{User: c.User, PasswordHash: c.New, Parent: c.Session.Parent}, &a)
+	if err != nil {
+		return domain.UserSession{}, err
+	}
+	resetThrottles(tx, c.User)
 	a.Hash = c.New
 	tx.Put(accountKey(c.User), a)
 	s.revokeAccess(tx, c.User)
-	n := s.open(tx, &c.Session, c.User)
+	n := s.open(tx, &c.Session, c.User, methods)
 	return domain.UserSession{Session: n, User: a.User}, nil
 }
 

@@ -31,6 +31,10 @@ func (s *service) startSession(tx *shard.Tx, c *domain.StartSession) (domain.Use
 	if c.PasswordHash != "" && c.PasswordHash != a.Hash {
 		return domain.UserSession{}, errChanged
 	}
+	methods, err := authenticate(tx, c, &a)
+	if err != nil {
+		return domain.UserSession{}, err
+	}
 	if err := authorizeScoped(tx, c, &a); err != nil {
 		return domain.UserSession{}, err
 	}
@@ -47,13 +51,16 @@ func (s *service) startSession(tx *shard.Tx, c *domain.StartSession) (domain.Use
 			return a.SeenAt.Compare(b.SeenAt)
 		}).Session)
 	}
-	return joined(s.open(tx, c, c.User), a.User), nil
+	return joined(s.open(tx, c, c.User, methods), a.User), nil
 }
 
 // open writes a new session.
-func (s *service) open(tx *shard.Tx, c *domain.StartSession, user domain.ID) domain.Session {
+func (s *service) open(tx *shard.Tx, c *domain.StartSession, user domain.ID, m domain.AuthMethods) domain.Session {
 	n := session{Session: domain.Session{ID: c.ID, User: user, StartedAt: tx.At(), SeenAt: tx.At(), ProvenAt: tx.At(),
 		Agent: c.Agent, Address: c.Address, App: c.App, Scope: c.Scope}}
+	if tx.Format() >= domain.Format6 {
+		n.Methods = m
+	}
 	if len(c.Refresh) == sha256.Size {
 		n.Refresh, n.Refreshes, n.Idle = c.Refresh, 1, c.Idle
 	}

@@ -79,9 +79,9 @@ func (g *Handlers) Token(c *edge.Call) error {
 		return g.oauthToken(c)
 	}
 	var in struct {
-		credentials  `json:",inline"`
-		RefreshToken string `json:"refreshToken"`
-		Assertion    string `json:"assertion"`
+		signInRequest `json:",inline"`
+		RefreshToken  string `json:"refreshToken"`
+		Assertion     string `json:"assertion"`
 	}
 	if err := c.JSON(&in); err != nil {
 		return err
@@ -94,7 +94,7 @@ func (g *Handlers) Token(c *edge.Call) error {
 	case in.Assertion != "":
 		view, err = g.admitByApp(c, in.Assertion)
 	case in.RefreshToken == "":
-		view, err = g.admitProgram(c, in.credentials)
+		view, err = g.admitProgram(c, in.signInRequest)
 	case in.Email != "" || in.Password != "":
 		err = domain.InvalidField("refreshToken", "Provide either a refresh token, or an email address and password.")
 	default:
@@ -107,12 +107,18 @@ func (g *Handlers) Token(c *edge.Call) error {
 }
 
 // admitProgram opens a session for a program whose user proves who they are.
-func (g *Handlers) admitProgram(c *edge.Call, in credentials) (api.Token, error) {
-	known, err := g.prove(c, in)
+func (g *Handlers) admitProgram(c *edge.Call, in signInRequest) (api.Token, error) {
+	known, err := g.prove(c, in.credentials)
 	if err != nil {
 		return api.Token{}, err
 	}
-	return g.enterProgram(c, known, nil)
+	code, err := g.signInCode(c, known.User, in.Code)
+	if err != nil {
+		return api.Token{}, err
+	}
+	t, err := g.enterProgram(c, known, func(s *domain.StartSession) { s.SecondFactor = code })
+	g.reportCode(c, known.User, code, err)
+	return t, err
 }
 
 // welcomeProgram answers a sign-up that asked for tokens. If there are none to be had, the account is there all the same.

@@ -24,6 +24,26 @@ func (g *Handlers) tell(u domain.User, kind string, words ...string) {
 	}
 }
 
+// TellSignInChanged emails the owner about a change to the account's sign-in methods. change is a whole sentence, such
+// as "A passkey was added to your account."
+func (g *Handlers) TellSignInChanged(c *edge.Call, u domain.User, change string) {
+	m := domain.Mail{Kind: methodsMail, Language: u.Emails.Language}
+	if c.Who == nil || c.Who.User == u.ID {
+		m.Language = g.LanguageOf(c)
+	}
+	m.Words = []string{"CHANGE", g.Speech(m.Language).Say(change)}
+	g.tellOwner(u, m)
+}
+
+// tellOwner sends a security alert. Unlike tell, it also writes to an unconfirmed address, because that mailbox can
+// reset the password and its owner has to know about a second factor that they did not add.
+func (g *Handlers) tellOwner(u domain.User, m domain.Mail) {
+	if u.Email != "" && HasMailbox(u.Email) && g.CanMail() {
+		m.To, m.User, m.Until = u.Email, u.ID, g.Now().Add(noticeLife)
+		g.Outbox.add(m)
+	}
+}
+
 // TellSuspended mails somebody that they cannot write for a while.
 func (g *Handlers) TellSuspended(u domain.User) {
 	g.tell(u, suspendedMail, "UNTIL", web.WhenText(u.Suspension.Until), "REASON", u.Suspension.Reason)

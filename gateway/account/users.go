@@ -234,33 +234,26 @@ func (g *Handlers) prove(c *edge.Call, in credentials) (domain.Credentials, erro
 	return known, nil
 }
 
+// signInRequest is the body of the API routes that sign in with a password.
+type signInRequest struct {
+	credentials `json:",inline"`
+	Code        string `json:"code"` // TOTP or recovery code
+}
+
 func (g *Handlers) SignIn(c *edge.Call) error {
-	var in credentials
+	var in signInRequest
 	if err := c.JSON(&in); err != nil {
 		return err
 	}
-	us, err := g.admit(c, in)
+	known, err := g.prove(c, in.credentials)
+	if err != nil {
+		return err
+	}
+	us, err := g.OpenSession(c, SignInAttempt{Known: known, Code: in.Code})
 	if err != nil {
 		return err
 	}
 	return c.Reply(200, UserOf(us.User, c.At))
-}
-
-// admit opens a session in the browser of somebody who proves who they are.
-func (g *Handlers) admit(c *edge.Call, in credentials) (domain.UserSession, error) {
-	known, err := g.prove(c, in)
-	if err != nil {
-		return domain.UserSession{}, err
-	}
-	fresh := !g.KnowsBrowser(c, known.User.Email)
-	us, err := g.Enter(c, known)
-	if err == nil {
-		if fresh {
-			g.tellSignIn(c, us.User)
-		}
-		g.Audit(c, slog.LevelInfo, "signed in", us.User.ID, edge.SessionAttr(us.Session.ID))
-	}
-	return us, err
 }
 
 func (g *Handlers) SignOut(c *edge.Call) error {

@@ -1,0 +1,207 @@
+package account
+
+import (
+	"crypto/sha256"
+	"encoding/base64"
+	"encoding/json"
+	"log/slog"
+	"net/http"
+	"net/url"
+	"time"
+
+	"ticketing/domain"
+	"ticketing/gateway/edge"
+	"ticketing/gateway/web"
+	"ticketing/internal/secretbox"
+)
+
+// Between the two steps of a browser's sign-in, the result of the first step is kept in an encrypted cookie, so that
+// any node can serve the second.
+const (
+	secondStepPath = "/login/verify"
+	pendingCookie  = "signin"
+	pendingLife    = 10 * time.Minute
+)
+
+var errSignInExpired = domain.Errorf(domain.Unauthorized, "Your sign-in has expired. Sign in again.")
+
+// A SignInAttempt is a sign-in whose first factor has been verified.
+type SignInAttempt struct {
+	// Known.PasswordHash is set only if the password was checked.
+	Known domain.Credentials
+	// Methods are those that the caller has verified besides the password, such as [domain.AuthOIDC].
+	Methods domain.AuthMethods
+	// Code is the TOTP or recovery code that the user has entered, if any.
+	Code string
+	// Next is the local address to continue at. Form, if not nil, may carry a preserved form, which is resumed instead.
+	Next string
+	Form *edge.Form
+}
+
+// CompleteSignIn responds to every page request that has passed a first factor. It starts the session and redirects to
+// in.Next, or asks for the second factor. The caller shows any error.
+func (g *Handlers) CompleteSignIn(c *edge.Call, in SignInAttempt) error {
+	page := secondStep{Next: g.SafeNext(in.Next)}
+	if in.Form != nil {
+		page.Kept = in.Form.Kept()
+	}
+	us, err := g.OpenSession(c, in)
+	if hasCode(err, domain.CodeSecondFactorRequired) {
+		g.keepPending(c, in)
+		if len(page.Kept) > 0 { // a redirect would lose the form
+			return g.showSecondStep(c, http.StatusOK, in.Known.User.ID, page, nil)
+		}
+		return c.SeeOther(secondStepPath + "?next=" + url.QueryEscape(page.Next))
+	} else if err != nil {
+		return err
+	}
+	g.WriteCookie(c, g.PreName(), "", -1)
+	if g.Keeps(c, pendingCookie) != "" {
+		g.Keep(c, pendingCookie, "", -1)
+	}
+	if len(page.Kept) > 0 {
+		return g.Resume(c, us, in.Form, c.Who != nil && c.Who.User == us.User.ID)
+	}
+	if isRecoveryCode(in.Code) {
+		return web.SeeNotice(c, page.Next, "recovery-used")
+	}
+	return c.SeeOther(page.Next)
+}
+
+// OpenSession starts a browser's session and sets its cookie, without writing a response. It fails with
+// [domain.CodeSecondFactorRequired] if the account has a second factor that the attempt lacks.
+func (g *Handlers) OpenSession(c *edge.Call, in SignInAttempt) (us domain.UserSession, err error) {
+	start := g.Starting(c, in.Known)
+	start.Methods = in.Methods
+	if start.SecondFactor, err = g.signInCode(c, in.Known.User, in.Code); err != nil {
+		return us, err
+	}
+	fresh := !g.KnowsBrowser(c, in.Known.User.Email)
+	us, err = g.EnterWith(c, start)
+	if g.reportCode(c, in.Known.User, start.SecondFactor, err); err != nil {
+		return us, err
+	}
+	if fresh {
+		g.tellSignIn(c, us.User)
+	}
+	g.Audit(c, slog.LevelInfo, "signed in", us.User.ID, edge.SessionAttr(us.Session.ID))
+	return us, nil
+}
+
+func hasCode(err error, code domain.Code) bool {
+	e, ok := web.AsError(err)
+	return ok && e.Code == code
+}
+
+// pendingSignIn is the content of pendingCookie.
+type pendingSignIn struct {
+	User    domain.ID
+	Methods domain.AuthMethods
+	// Password is the SHA-256 of the password hash that was checked, so that a password change voids the cookie.
+	Password []byte
+	Until    time.Time
+}
+
+func (g *Handlers) pendingBox() secretbox.Box {
+	return secretbox.New(g.Keys.Secret(), "ticketing pending sign-in 1")
+}
+
+func (g *Handlers) keepPending(c *edge.Call, in SignInAttempt) {
+	p := pendingSignIn{User: in.Known.User.ID, Methods: in.Methods, Until: c.At.Add(pendingLife)}
+	if in.Known.PasswordHash != "" {
+		sum := sha256.Sum256([]byte(in.Known.PasswordHash))
+		p.Password = sum[:]
+	}
+	plain, _ := json.Marshal(&p) // cannot fail for this type
+	g.Keep(c, pendingCookie, base64.RawURLEncoding.EncodeToString(g.pendingBox().Seal(plain, nil)),
+		int(pendingLife/time.Second))
+}
+
+// PendingSignIn returns the browser's sign-in that is waiting for its second factor, without Next and Form. It is
+// Unauthorized if there is none.
+func (g *Handlers) PendingSignIn(c *edge.Call) (in SignInAttempt, err error) {
+	var p pendingSignIn
+	sealed, _ := base64.RawURLEncoding.DecodeString(g.Keeps(c, pendingCookie))
+	plain, ok := g.pendingBox().Open(sealed, nil)
+	if !ok || json.Unmarshal(plain, &p) != nil || !c.At.Before(p.Until) {
+		return in, errSignInExpired
+	}
+	in.Methods = p.Methods
+	if in.Known.User, err = g.Services.Users.User(c.Context(), p.User); err != nil || p.Password == nil {
+		return in, domain.Wrap("gateway.PendingSignIn", err)
+	}
+	in.Known, err = g.Services.Users.Credentials(c.Context(), in.Known.User.Email)
+	if err != nil && domain.KindOf(err) != domain.NotFound {
+		return in, domain.Wrap("gateway.PendingSignIn", err)
+	}
+	if sum := sha256.Sum256([]byte(in.Known.PasswordHash)); string(sum[:]) != string(p.Password) {
+		return SignInAttempt{}, errSignInExpired
+	}
+	return in, nil
+}
+
+// secondStep is the data of second_step.html.
+type secondStep struct {
+	Next string
+	Kept []edge.Kept
+
+	TOTP, TOTPLost, Passkey bool
+}
+
+// SecondStepPage asks for the second factor.
+func (g *Handlers) SecondStepPage(c *edge.Call) error {
+	next, err := c.Query("next")
+	if err != nil {
+		return err
+	}
+	page := secondStep{Next: g.SafeNext(next)}
+	in, err := g.PendingSignIn(c)
+	if domain.KindOf(err) == domain.Unauthorized {
+		return c.SeeOther("/login?next=" + url.QueryEscape(page.Next))
+	} else if err != nil {
+		return err
+	}
+	return g.showSecondStep(c, http.StatusOK, in.Known.User.ID, page, nil)
+}
+
+// SecondStepForm completes a sign-in with a TOTP or recovery code.
+func (g *Handlers) SecondStepForm(c *edge.Call) error {
+	return g.finishSecondStep(c, func(in *SignInAttempt) error {
+		if in.Code = in.Form.Get("code"); in.Code == "" {
+			return errCodeMissing
+		}
+		return nil
+	})
+}
+
+// finishSecondStep serves a form of the second-step page. prove adds the second factor to the pending sign-in.
+func (g *Handlers) finishSecondStep(c *edge.Call, prove func(*SignInAttempt) error) error {
+	f, err := c.Form()
+	if err != nil {
+		return err
+	}
+	page := secondStep{Next: g.SafeNext(f.Get("next")), Kept: f.Kept()}
+	in, err := g.PendingSignIn(c)
+	if err != nil {
+		return g.ShowAgain(c, err, func(status int, faults *web.Faults) error {
+			return g.showSignIn(c, status, entrance{Next: page.Next, Kept: page.Kept}, faults)
+		})
+	}
+	in.Next, in.Form = page.Next, f
+	if err = prove(&in); err == nil {
+		err = g.CompleteSignIn(c, in)
+	}
+	return g.ShowAgain(c, asFieldError(err), func(status int, faults *web.Faults) error {
+		return g.showSecondStep(c, status, in.Known.User.ID, page, faults)
+	})
+}
+
+func (g *Handlers) showSecondStep(c *edge.Call, status int, user domain.ID, page secondStep, faults *web.Faults) error {
+	f, err := g.FactorsOf(c, user)
+	if err != nil {
+		return err
+	}
+	page.TOTP, page.TOTPLost, page.Passkey = len(f.TOTP) > 0, f.TOTPLost(), f.User.Methods.Has(domain.AuthPasskey)
+	return g.Render(c, status, "second_step.html",
+		web.View{Title: "Two-factor authentication", Tab: "login", Here: page.Next, Faults: faults, Data: &page})
+}
