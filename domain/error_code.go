@@ -41,6 +41,9 @@ const (
 	CodeKeyUnknown       Code = "key_unknown"
 	CodeKeyExpired       Code = "key_expired"
 
+	CodeSecondFactorRequired Code = "second_factor_required"
+	CodeSecondFactorInvalid  Code = "second_factor_invalid"
+
 	CodeForbidden       Code = "forbidden"
 	CodeOtherOrigin     Code = "origin_not_allowed"
 	CodeCSRFNeeded      Code = "csrf_token_required"
@@ -96,6 +99,9 @@ var codes = [...]CodeMeaning{
 	{CodeRefreshInvalid, Unauthorized, "The refresh token is no longer valid. Sign in again."},
 	{CodeWrongPassword, Unauthorized, "Incorrect email address or password."},
 	{CodeProofNeeded, Unauthorized, "This action requires a recent sign-in with a password. Sign in again."},
+	{CodeSecondFactorRequired, Unauthorized,
+		"The account uses two-factor authentication. Repeat the request with a TOTP or recovery code in `code`."},
+	{CodeSecondFactorInvalid, Unauthorized, "The TOTP or recovery code is incorrect or has already been used."},
 	{CodeAssertionInvalid, Unauthorized, "The single sign-on JWT is not valid. The message gives the reason."},
 	{CodeAssertionUsed, Unauthorized, "The single sign-on JWT has already been used. Each JWT can be used only once."},
 	{CodeKeyMistyped, Unauthorized, "The API key is malformed: a character is wrong or missing."},

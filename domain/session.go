@@ -39,6 +39,8 @@ type Session struct {
 	App  ID            `cbor:"10,keyasint,omitzero"` // that has signed its user in
 
 	Scope SessionScope `cbor:"40,keyasint,omitzero"`
+	// Methods are those with which the user authenticated, from [Format6] on. They are empty after a sign-up.
+	Methods AuthMethods `cbor:"100,keyasint,omitempty"`
 }
 
 // A SessionScope restricts a session to one space and to a member's rights, from [Format6] on. The zero value is an
@@ -101,6 +103,16 @@ type StartSession struct {
 	Code *SignInCode `cbor:"40,keyasint,omitempty"`
 	// IssuedAt is when App signed its JWT. A time before [EndSession.IssuedAt] is Unauthorized; zero is not checked.
 	IssuedAt time.Time `cbor:"41,keyasint,omitzero"`
+
+	// An account with a second factor needs one from Methods, Parent or SecondFactor. Otherwise the command fails with
+	// [CodeSecondFactorRequired].
+
+	// Methods are those that the gateway has verified. PasswordHash implies AuthPassword. Codes are ignored here.
+	Methods AuthMethods `cbor:"100,keyasint,omitempty"`
+	// Parent is a live session of the user that this one replaces or was approved by. Its methods are inherited.
+	Parent ID `cbor:"101,keyasint,omitzero"`
+	// SecondFactor is checked and used up, as [FactorService] describes.
+	SecondFactor *FactorCode `cbor:"102,keyasint,omitempty"`
 }
 
 // RenewSession moves SeenAt, and returns the session and its user; a session that is over is Unauthorized.

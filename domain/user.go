@@ -81,6 +81,9 @@ type User struct {
 	Emails EmailSettings `cbor:"26,keyasint,omitzero"`
 	// Guest marks the account behind a guest's comments. It has no handle, mailbox or password.
 	Guest bool `cbor:"41,keyasint,omitempty"`
+	// Methods are those of AuthTOTP, AuthPasskey and AuthOIDC that the account has enrolled, from [Format6] on. If one is
+	// a second factor, every sign-in must be multi-factor.
+	Methods AuthMethods `cbor:"100,keyasint,omitempty"`
 }
 
 // NormalizeEmail lower-cases and trims an address and checks its shape (one @, a dotted domain, printable ASCII without

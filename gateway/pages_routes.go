@@ -47,6 +47,9 @@ func (g *Gateway) pageRoutes(moduleSize int) []edge.Route {
 
 		{Method: "GET", Pattern: "/login", Access: edge.Anyone, Pre: true, Handler: g.account.SignInPage},
 		{Method: "POST", Pattern: "/login", Access: edge.Anyone, Pre: true, Class: edge.Auth, Limit: edge.RuleLimit, Handler: g.account.SignInForm},
+		{Method: "GET", Pattern: "/login/verify", Access: edge.Anyone, Pre: true, Handler: g.account.SecondStepPage},
+		{Method: "POST", Pattern: "/login/verify", Access: edge.Anyone, Pre: true, Class: edge.Auth, Limit: edge.RuleLimit,
+			Handler: g.account.SecondStepForm},
 		{Method: "GET", Pattern: "/signup", Access: edge.Anyone, Pre: true, Handler: g.account.SignUpPage},
 		{Method: "POST", Pattern: "/signup", Access: edge.Anyone, Pre: true, Class: edge.SignUps, Limit: edge.TextLimit, Handler: g.account.SignUpForm},
 		{Method: "GET", Pattern: "/reset", Access: edge.Anyone, Pre: true, Handler: g.account.ResetPage},

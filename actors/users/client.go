@@ -59,8 +59,7 @@ func (c Client) SetRoles(ctx context.Context, cmd domain.SetRoles) (domain.User,
 
 // StartSession implements domain.UserService.
 func (c Client) StartSession(ctx context.Context, cmd domain.StartSession) (domain.UserSession, error) {
-	s, _, err := system.Command[domain.UserSession](ctx, c.sys, Name, cmd.User.Slot(), opStartSession, &cmd)
-	return s, err
+	return unpack(system.Command[sessionReply](ctx, c.sys, Name, cmd.User.Slot(), opStartSession, &cmd))
 }
 
 // RenewSession implements domain.UserService.

@@ -92,6 +92,7 @@ func (g *Handlers) changePassword(c *edge.Call, current, password string) (us do
 	if c.Use == edge.ForAPI {
 		start, refresh = g.startingProgram(c, known)
 	}
+	start.Parent = c.Who.Session
 	us, err = g.Services.Users.SetPassword(c.Context(), domain.SetPassword{
 		Meta: c.FreshMeta(), User: c.Who.User, Old: known.PasswordHash, New: hash, Session: start,
 	})

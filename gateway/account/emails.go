@@ -20,6 +20,8 @@ const (
 	movedMail     = "changed address"
 	passwordMail  = "password notice"
 	signInMail    = "sign-in notice"
+	methodsMail   = "sign-in methods notice"
+	guessingMail  = "incorrect codes notice"
 	rolesMail     = "roles notice"
 	suspendedMail = "suspension notice"
 	webhookMail   = "webhook notice"
@@ -64,6 +66,13 @@ var mailTexts = map[string]mailText{
 	signInMail: {"New sign-in to your account", resetPath,
 		"Someone signed in to your account from a new browser: AGENT.\n\n" +
 			"If this was not you, reset your password here to sign out all sessions:\n\n",
+		"\n\nIf this was you, you can ignore this email.\n", false, 0},
+	methodsMail: {"Your sign-in methods have changed", accountPath,
+		"CHANGE\n\nIf you did not expect this, change your password and review your sign-in methods here:\n\n",
+		"\n\nIf you cannot sign in, contact the site operator.\n", false, 0},
+	guessingMail: {"Incorrect two-factor codes for your account", accountPath,
+		"Someone entered several incorrect two-factor codes for your account. They had already passed the first " +
+			"step of signing in, so they may know your password.\n\nIf this was not you, change your password here:\n\n",
 		"\n\nIf this was you, you can ignore this email.\n", false, 0},
 	rolesMail: {"Your roles have changed", accountPath,
 		"An operator changed your roles on this site. Your roles are now: ROLES.\n\n" +

@@ -67,15 +67,11 @@ func (g *Handlers) SignInForm(c *edge.Call) error {
 		return err
 	}
 	in := entrance{Email: f.Get("email"), Next: g.SafeNext(f.Get("next")), Kept: f.Kept()}
-	us, err := g.admit(c, credentials{Email: in.Email, Password: f.Get("password")})
-	if err != nil {
-		return g.ShowAgain(c, err, func(status int, f *web.Faults) error { return g.showSignIn(c, status, in, f) })
+	known, err := g.prove(c, credentials{Email: in.Email, Password: f.Get("password")})
+	if err == nil {
+		err = g.CompleteSignIn(c, SignInAttempt{Known: known, Next: in.Next, Form: f})
 	}
-	g.WriteCookie(c, g.PreName(), "", -1)
-	if len(in.Kept) > 0 {
-		return g.Resume(c, us, f, c.Who != nil && c.Who.User == us.User.ID)
-	}
-	return c.SeeOther(in.Next)
+	return g.ShowAgain(c, err, func(status int, f *web.Faults) error { return g.showSignIn(c, status, in, f) })
 }
 
 func (g *Handlers) SignUpPage(c *edge.Call) error {

@@ -73,6 +73,7 @@ type Services struct {
 	Audit domain.AuditService // nil: staff actions are not recorded
 
 	SpamTrainer SpamTrainer
+	Factors     domain.FactorService // nil: there are no second factors
 	Forum       domain.ForumQuery
 	ReadMarkers domain.ReadMarkerService
 	Suggestions Suggestions

@@ -172,7 +172,7 @@ func identityOf(us domain.UserSession, now time.Time) *Identity {
 		Handle: us.User.Handle,
 		User:   us.User.ID, Session: us.Session.ID, Email: us.User.Email, Name: us.User.Name, Roles: us.User.Roles,
 		Verified: us.User.Verified, Suspended: us.User.Suspension.Until, proven: us.Session.Proven(), known: now, Expires: now.Add(TokenLife),
-		byApp: !us.Session.App.IsZero(),
+		byApp: !us.Session.App.IsZero(), Methods: us.Session.Methods,
 	}
 	id.restrict(us.Session.Scope, us.User.Guest)
 	return id
@@ -211,7 +211,12 @@ func (g *Edge) addressOf(c *Call) string { return g.clientAddr(c.RequestCtx).Str
 
 // Enter opens a session in the browser, and ends the one that the browser came with.
 func (g *Edge) Enter(c *Call, known domain.Credentials) (domain.UserSession, error) {
-	us, err := g.Services.Users.StartSession(c.Context(), g.Starting(c, known))
+	return g.EnterWith(c, g.Starting(c, known))
+}
+
+// EnterWith is Enter for a command from [Edge.Starting] that the caller has completed.
+func (g *Edge) EnterWith(c *Call, start domain.StartSession) (domain.UserSession, error) {
+	us, err := g.Services.Users.StartSession(c.Context(), start)
 	if err != nil {
 		return us, domain.Wrap("gateway.enter", err)
 	}

@@ -47,6 +47,7 @@ type claims struct {
 	Space    string           `json:"space,omitempty"`     // with Origin, the session's scope
 	Origin   string           `json:"origin,omitempty"`
 	Guest    bool             `json:"guest,omitempty"`
+	Methods  []string         `json:"amr,omitempty"` // the session's authentication methods
 }
 
 // Identity is who asks, by a verified token. It is shared between requests: nobody changes one.
@@ -66,6 +67,8 @@ type Identity struct {
 	home   string        // the space that the key is for; empty: all
 	atHome domain.Roles  // what its scopes make it there; elsewhere it is nobody
 	byApp  bool          // an app has signed them in
+
+	Methods domain.AuthMethods // with which the session authenticated
 
 	Guest bool
 	scope domain.SessionScope // if not zero, home is its space, even if that is the default space
@@ -136,7 +139,7 @@ func (t *Tokens) Issue(u Use, us domain.UserSession) (string, error) {
 		Handle: us.User.Handle,
 		Client: issuer, ID: us.User.ID.String(), Email: us.User.Email, Name: us.User.Name, Roles: us.User.Roles.Names(),
 		Session: us.Session.ID.String(), Verified: us.User.Verified, Proven: jwt.NewNumericDate(us.Session.Proven()),
-		ByApp: !us.Session.App.IsZero(),
+		ByApp: !us.Session.App.IsZero(), Methods: us.Session.Methods.Names(),
 	}
 	if us.User.Suspension.Active(now) {
 		said.Silent = jwt.NewNumericDate(us.User.Suspension.Until)
@@ -226,7 +229,7 @@ func (c *claims) identity() (*Identity, error) {
 		known:   c.IssuedAt.Time.Add(-tokenLeeway), // another gateway's clock may be ahead of ours
 		Expires: c.ExpiresAt.Time,
 	}
-	id.Handle = c.Handle
+	id.Handle, id.Methods = c.Handle, domain.ParseAuthMethods(c.Methods)
 	id.restrict(domain.SessionScope{Space: c.Space, Origin: c.Origin}, c.Guest)
 	if c.Proven != nil {
 		id.proven = c.Proven.Time
@@ -257,7 +260,7 @@ func (t *Tokens) remember(sum [sha256.Size]byte, id *Identity) {
 // refresh replaces what is remembered about a token after its user changed.
 func (t *Tokens) refresh(u Use, token []byte, old *Identity, us domain.UserSession) *Identity {
 	id := *old
-	id.Handle = us.User.Handle
+	id.Handle, id.Methods = us.User.Handle, us.Session.Methods
 	id.Email, id.Name, id.Roles, id.known = us.User.Email, us.User.Name, us.User.Roles, t.now()
 	id.Verified, id.proven, id.Suspended = us.User.Verified, us.Session.Proven(), us.User.Suspension.Until
 	t.remember(t.sum(u, token), &id)

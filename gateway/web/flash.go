@@ -38,6 +38,9 @@ var notices = map[string]string{
 	"name-waits": "Your new name is held for review. You keep your current name until it is approved.",
 	"moving": "We sent a confirmation link to your new email address. Your current address stays in use " +
 		"until you open the link.",
+	"recovery-used":   "You signed in with a recovery code. You can create new codes on your account page.",
+	"totp-removed":    "The authenticator app was removed.",
+	"factors-reset":   "Two-factor authentication was reset, and the user was signed out everywhere.",
 	"moved":           "Your email address was changed.",
 	"verified":        "Your email address is confirmed.",
 	"uploaded":        "The version was uploaded. It has no effect until you activate it.",
