@@ -52,6 +52,7 @@ type CloudEvent struct {
 type EventData struct {
 	Item     *EventItem     `json:"item,omitempty"`
 	Account  *EventAccount  `json:"account,omitempty"`
+	Author   *EventAuthor   `json:"author,omitempty"`
 	Rule     *EventRule     `json:"rule,omitempty"`
 	Link     string         `json:"link,omitempty"`   // a page about it
 	Action   string         `json:"action,omitempty"` // allow, flag, hold or reject
@@ -79,6 +80,12 @@ type EventAccount struct {
 	ID domain.ID `json:"id"`
 }
 
+// EventAuthor is the external author that an event is about.
+type EventAuthor struct {
+	ID    string `json:"id"` // the caller's own
+	Space string `json:"space"`
+}
+
 // EventRule is the version of a rule that an event is about.
 type EventRule struct {
 	Name    string `json:"name"`
@@ -96,6 +103,8 @@ func NewCloudEvent(e *domain.WebhookEvent, site string, cluster []byte) CloudEve
 		d.Labels = append(d.Labels, VerdictLabel{l.Name, float64(l.Score) / domain.FullScore})
 	}
 	switch o := e.Outside; {
+	case e.Type == domain.HookAuthorErased:
+		d.Author, out.Subject = &EventAuthor{o.Writer, o.Space}, o.Writer
 	case o != nil:
 		d.Item = &EventItem{ID: o.Key, Space: o.Space, Kind: e.Kind, Revision: e.Rev, Author: o.Writer}
 		out.Subject, d.Link = o.Key, o.Link

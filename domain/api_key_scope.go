@@ -12,9 +12,10 @@ const (
 	ScopeModerate                    // see and do what moderators do
 	ScopeRules                       // upload plugins, and change the rules
 	ScopeEvents                      // hear of changes
+	ScopeSpaces                      // create and change spaces, and manage their members; from Format6 on
 )
 
-var scopeNames = [...]string{"judge", "read", "write", "moderate", "rules", "events"}
+var scopeNames = [...]string{"judge", "read", "write", "moderate", "rules", "events", "spaces"}
 
 // Has reports whether the set holds every scope of s, and s is not empty.
 func (ss Scopes) Has(s Scopes) bool { return s != 0 && ss&s == s }

@@ -73,8 +73,7 @@ func (c *JudgeText) Item(at time.Time) *Item {
 		age = max(at.Sub(c.Since), 0)
 	}
 	it := &Item{Kind: KindComment, Rev: c.Rev, Title: t.Title, Text: t.Text, Author: by, AuthorAge: age.Milliseconds(),
-		At: at, Locale: c.Locale, ID: NewID(by.ID.Slot(), time.Time{}, Hash64([]byte(t.Space), []byte(t.Key))),
-		Roles: c.Roles, Space: t.Space}
+		At: at, Locale: c.Locale, ID: externalItemID(t.Space, t.Key, by.ID), Roles: c.Roles, Space: t.Space}
 	if c.Kind == KindPost || c.Kind == 0 && t.Title != "" {
 		it.Kind = KindPost
 	}

@@ -17,6 +17,9 @@ type Verdict struct {
 	// Conflict means that there is no decision, because the revision is stored with other content. Reason explains
 	// that, and Action is ActionHold, so that a reader which ignores this field does not publish the text.
 	Conflict bool `cbor:"8,keyasint,omitempty"`
+	// Author and Subject are set if the verdict may quote the content, so that an erasure finds stored replies.
+	Author  ID `cbor:"170,keyasint,omitzero"`
+	Subject ID `cbor:"171,keyasint,omitzero"`
 }
 
 // An Objector is a rule that flagged, held or rejected a text.
@@ -38,6 +41,9 @@ func (d *Decision) Verdict() Verdict {
 			}
 			v.Objectors = append(v.Objectors, objector)
 		}
+	}
+	if v.Reason != "" || len(v.Objectors) > 0 {
+		v.Author, v.Subject = d.Author, d.Subject
 	}
 	return v
 }

@@ -12,7 +12,7 @@ const (
 	HookItemAppealed     = "item.appealed"     // its author asks to look again
 	HookItemReported     = "item.reported"     // somebody reported it
 	HookItemEdited       = "item.edited"       // a moderator changed the text
-	HookItemDeleted      = "item.deleted"      // an author deleted a post or comment; from Format6 on
+	HookItemDeleted      = "item.deleted"      // a post, comment or external item was deleted; from Format6 on
 	HookAccountSuspended = "account.suspended" // a moderator keeps somebody from writing
 	HookAccountRestored  = "account.restored"  // and lets them write again, before that ended by itself
 	HookRuleChanged      = "rule.changed"      // a version of a rule began or ceased to judge, or is configured anew
@@ -28,6 +28,9 @@ const (
 	HookThreadUnpinned = "thread.unpinned"
 )
 
+// HookAuthorErased says that an external author was erased, from Format6 on.
+const HookAuthorErased = "author.erased"
+
 // WebhookEvents are the types of the first release with webhooks. [WebhookEventTypes] returns all types.
 var WebhookEvents = [...]string{HookItemDecided, HookItemHeld, HookItemAppealed, HookItemReported, HookItemEdited,
 	HookAccountSuspended, HookAccountRestored, HookRuleChanged, HookRuleQuarantined}
@@ -35,12 +38,12 @@ var WebhookEvents = [...]string{HookItemDecided, HookItemHeld, HookItemAppealed,
 // WebhookEventTypes returns the types that a webhook can subscribe to. Test events need no subscription.
 func WebhookEventTypes() []string {
 	return append(WebhookEvents[:], HookItemDeleted, HookThreadLocked, HookThreadUnlocked, HookThreadPinned,
-		HookThreadUnpinned)
+		HookThreadUnpinned, HookAuthorErased)
 }
 
 // WebhookEventFormat returns the cluster format that introduced an event type.
 func WebhookEventFormat(event string) int {
-	if event == HookItemDeleted || strings.HasPrefix(event, "thread.") {
+	if event == HookItemDeleted || event == HookAuthorErased || strings.HasPrefix(event, "thread.") {
 		return Format6
 	}
 	return WebhookFormat
@@ -48,7 +51,7 @@ func WebhookEventFormat(event string) int {
 
 // IsSpaceEvent reports whether a space's webhook can subscribe to an event type.
 func IsSpaceEvent(event string) bool {
-	return strings.HasPrefix(event, "item.") || strings.HasPrefix(event, "thread.")
+	return event == HookAuthorErased || strings.HasPrefix(event, "item.") || strings.HasPrefix(event, "thread.")
 }
 
 // WebhookEvent is something that receivers are told. It has no texts of users, and nobody's address.

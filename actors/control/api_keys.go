@@ -50,6 +50,9 @@ func (s *service) createKey(tx *shard.Tx, c *domain.CreateKey) (domain.APIKey, e
 	if err := letsIn(tx, c.By); err != nil {
 		return k, err
 	}
+	if err := domain.NeedsFormat(tx.Format(), domain.Format6); err != nil && k.Scopes.Has(domain.ScopeSpaces) {
+		return k, err
+	}
 	if k.Over(tx.At()) {
 		return k, domain.InvalidField("expiresAt",
 			"The expiration time must be in the future. Omit it for an API key that never expires.")

@@ -54,6 +54,8 @@ const (
 type storedBacktest struct {
 	Backtest domain.Backtest `cbor:"1,keyasint"`
 	Runner   string          `cbor:"2,keyasint,omitempty"` // who may save its progress: the last that claimed it
+	// Erased lists the external content that was erased during the run, and that the runner may still have samples of.
+	Erased domain.Erasures `cbor:"170,keyasint,omitempty"`
 }
 
 // storedProgress is what a backtest has found so far, and where it goes on.
@@ -102,7 +104,7 @@ func labelsKey(id domain.ID) shard.Key   { return at(tableLabels, id[:]) }
 
 // backtestHandlers are what the service answers about backtests.
 func (s *service) backtestHandlers() []shard.Handler {
-	return []shard.Handler{
+	return append(backtestEraser().Handlers(),
 		shard.Command(opStartBacktest, s.startBacktest),
 		shard.Query(opBacktests, s.backtests),
 		shard.Query(opBacktest, s.backtest),
@@ -110,7 +112,7 @@ func (s *service) backtestHandlers() []shard.Handler {
 		shard.Command(opClaimBacktest, s.claimBacktest),
 		shard.Command(opSaveBacktest, s.saveBacktest),
 		shard.Query(opLabels, s.labels),
-	}
+	)
 }
 
 // whole completes a backtest with what is stored beside it.
@@ -273,7 +275,7 @@ func (s *service) cancelBacktest(tx *shard.Tx, c *cancelBacktest) (domain.Backte
 
 // end stores a backtest that is over.
 func end(tx *shard.Tx, b *storedBacktest, state domain.BacktestState) {
-	b.Backtest.State, b.Backtest.EndedAt, b.Runner = state, tx.At(), ""
+	b.Backtest.State, b.Backtest.EndedAt, b.Runner, b.Erased = state, tx.At(), "", nil
 	tx.Put(backtestKey(b.Backtest.ID), b)
 	tx.Emit(&domain.BacktestChanged{Backtest: b.Backtest})
 }
@@ -328,7 +330,7 @@ func (s *service) saveBacktest(tx *shard.Tx, c *BacktestSave) (domain.BacktestSt
 	}
 	b.Backtest.Done, b.Backtest.Total, b.Backtest.Why = c.Done, c.Total, c.Why
 	if c.Report != nil {
-		tx.Put(progressKey(c.Backtest), &storedProgress{c.Report, c.Progress})
+		tx.Put(progressKey(c.Backtest), &storedProgress{withoutErased(b.Erased, c.Report), c.Progress})
 	}
 	if c.State.Ended() {
 		end(tx, &b, c.State)

@@ -37,7 +37,7 @@ func New(producers int, news func()) shard.Spec {
 	s := &service{news}
 	return shard.Spec{
 		Service: Name,
-		Handlers: []shard.Handler{
+		Handlers: append(eraser().Handlers(),
 			shard.Command(opSet, s.set),
 			shard.Command(opRotate, s.rotate),
 			shard.Command(opDelete, s.delete),
@@ -46,7 +46,7 @@ func New(producers int, news func()) shard.Spec {
 			shard.Query(opList, s.list),
 			shard.Query(opEvents, s.events),
 			shard.Command(opReport, s.report),
-		},
+		),
 		Subscriptions: []shard.Subscription{{
 			Producer: "moderation", Shards: producers, Route: here,
 			On: map[domain.EventType]shard.EventHandler{
@@ -56,6 +56,9 @@ func New(producers int, news func()) shard.Spec {
 				domain.EvWithdrawn:   shard.On(s.withdrawn),
 
 				domain.EvThreadChanged: shard.On(s.threadChanged),
+
+				domain.EvExternalErased: shard.On(s.externalErased),
+				domain.EvErasureBarrier: shard.PassBarrier,
 			},
 		}, {
 			Producer: "users", Shards: producers, Route: here,

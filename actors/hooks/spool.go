@@ -67,6 +67,7 @@ func forget(tx *shard.Tx, id domain.ID, n uint64) {
 func delivery(v *shard.View, id domain.ID, n uint64, spool *domain.WebhookSpool) (d domain.Delivery) {
 	known := v.Get(deliveryKey(id, n), &d)
 	switch {
+	case d.State == deliveryErased:
 	case n > spool.Done && d.Round != spool.Round, n > spool.Done && !known:
 		d = domain.Delivery{State: domain.DeliveryWaiting, Attempts: d.Attempts, Round: spool.Round}
 	case n <= spool.Done && !settled(&d):
@@ -77,6 +78,15 @@ func delivery(v *shard.View, id domain.ID, n uint64, spool *domain.WebhookSpool)
 
 func settled(d *domain.Delivery) bool {
 	return d.State != "" && d.State != domain.DeliveryWaiting
+}
+
+// advance moves Done past the events that need not be sent any more.
+func advance(v *shard.View, id domain.ID, spool *domain.WebhookSpool) {
+	for ; spool.Done < spool.Last; spool.Done++ {
+		if d := delivery(v, id, spool.Done+1, spool); !settled(&d) {
+			return
+		}
+	}
 }
 
 // report takes down what became of tries.
@@ -90,12 +100,7 @@ func (s *service) report(tx *shard.Tx, c *domain.DeliveryReport) (taken domain.R
 			taken.Refused = append(taken.Refused, c.Results[i].Number)
 		}
 	}
-	for w.Done < w.Last {
-		if d := delivery(&tx.View, w.ID, w.Done+1, &w.WebhookSpool); !settled(&d) {
-			break
-		}
-		w.Done++
-	}
+	advance(&tx.View, w.ID, &w.WebhookSpool)
 	if reason := disableReason(tx, &w, c.Results); reason != "" && w.OffSince.IsZero() {
 		w.OffSince, w.OffReason = tx.At(), reason
 		put(tx, &w)
@@ -188,6 +193,7 @@ func (s *service) replay(tx *shard.Tx, c *domain.ReplayWebhook) (domain.Webhook,
 		}
 	}
 	w.Done, w.Round = min(w.Done, from-1), w.Round+1
+	advance(&tx.View, w.ID, &w.WebhookSpool) // past erased events
 	s.changed(tx, &w)
 	return w, nil
 }
@@ -232,7 +238,7 @@ func (s *service) events(v *shard.View, q *domain.ListWebhookEvents) ([]domain.W
 	all := []domain.WebhookEntry{}
 	for ; n >= w.First && n <= w.Last && len(all) < q.Limit; n += step {
 		e := domain.WebhookEntry{Number: n, Delivery: delivery(v, w.ID, n, &w.WebhookSpool)}
-		if v.Get(eventKey(w.ID, n), &e.Event) {
+		if e.Delivery.State != deliveryErased && v.Get(eventKey(w.ID, n), &e.Event) {
 			all = append(all, e)
 		}
 	}

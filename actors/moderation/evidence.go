@@ -23,6 +23,8 @@ type storedEvidence struct {
 	Outside *domain.OutsideText `cbor:"5,keyasint,omitempty"`
 	// Content is the contentDigest of external content. It outlasts the text. Release 916abab did not store it.
 	Content domain.Digest `cbor:"10,keyasint,omitzero"`
+	// Deleted means that the caller deleted this external content, as opposed to its retention period ending.
+	Deleted bool `cbor:"170,keyasint,omitempty"`
 }
 
 // evidenceKey sorts by slot, and within it by the time of the decision, as ids do.

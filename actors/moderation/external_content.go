@@ -48,6 +48,10 @@ func (s *service) judgeText(tx *shard.Tx, judge domain.Judge, generation uint64,
 	item := c.Item(tx.At())
 	key := countsKey(item.Space, item.Author.ID)
 	var stored revisions
+	if c.Keep && beingErased(&tx.View, item.Author.ID, item.ID) { // as if it were stored first, and then erased
+		c = new(*c)
+		c.Keep = false
+	}
 	if c.Keep {
 		scopeToAuthor(tx, item)
 		key, stored = decisionKey(item.Author.ID, item.ID, item.Rev, 0), storedRevisions(tx, item)

@@ -4,7 +4,6 @@ import (
 	"crypto/sha256"
 	"encoding/binary"
 	"slices"
-	"time"
 
 	"ticketing/domain"
 	"ticketing/runtime/shard"
@@ -20,17 +19,19 @@ const (
 // scopeToAuthor gives external content an ID of its own for each author. Several authors may use the same key, and
 // decision IDs, tickets and raids tell items apart by ID alone. Content stored before [domain.Format6] keeps its ID.
 func scopeToAuthor(tx *shard.Tx, item *domain.Item) {
-	if tx.Format() < domain.Format6 {
-		return
+	if tx.Format() >= domain.Format6 {
+		item.ID = storedSubject(&tx.View, item.Author.ID, item.ID)
 	}
-	stored := false
-	tx.Scan(shard.KeyOf(tableDecision, item.Author.ID, item.ID[:]), func(shard.Key, func(any)) bool {
-		stored = true
+}
+
+// storedSubject returns the ID under which an author's external item is stored, or would be.
+func storedSubject(v *shard.View, author, item domain.ID) domain.ID {
+	subject := domain.ScopedItemID(item, author)
+	v.Scan(shard.KeyOf(tableDecision, author, item[:]), func(shard.Key, func(any)) bool {
+		subject = item
 		return false
 	})
-	if !stored {
-		item.ID = domain.NewID(item.ID.Slot(), time.Time{}, domain.Hash64(item.ID[:], item.Author.ID[:]))
-	}
+	return subject
 }
 
 // revisions summarizes the stored revisions of an external item.

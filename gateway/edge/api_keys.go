@@ -52,6 +52,15 @@ func (g *Edge) program(c *Call, text []byte) (*Identity, error) {
 	return &who, nil
 }
 
+// KeyScopes returns the scopes of the caller's API key, or 0 if the caller is a person.
+func (c *Call) KeyScopes() (domain.Scopes, error) {
+	if c.Who == nil || c.Who.key.IsZero() {
+		return 0, nil
+	}
+	k, err := c.Edge.livingKey(c.Context(), c.Who.key)
+	return k.Scopes, err
+}
+
 // keyOf finds the key of a text.
 func (g *Edge) keyOf(ctx context.Context, text []byte) (domain.APIKey, error) {
 	hash, whole := domain.HashKey(string(text))

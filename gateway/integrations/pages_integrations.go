@@ -45,6 +45,7 @@ var scopeWords = []scopeBox{
 	{Name: "rules", Words: "Rules: upload plugins and change rules"},
 	{Name: "events", Words: "Events: receive events in real time"},
 	{Name: "judge", Words: "Judge: moderate external content"},
+	{Name: "spaces", Words: "Spaces: manage spaces and their members"},
 }
 
 // ProgramsPage lists the programs that are let in.

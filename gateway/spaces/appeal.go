@@ -13,6 +13,7 @@ import (
 // appealView is the page on which the author of a text of another system asks to look again at a decision.
 type appealView struct {
 	domain.KeptText
+	Space    domain.Space // only its name and link are shown, because it may be private
 	Rejected bool
 	Words    string // the author's, as they were entered
 	Sent     bool
@@ -27,6 +28,9 @@ func (g *Handlers) appealed(c *edge.Call) (v appealView, err error) {
 		return v, edge.NotFound()
 	}
 	v.KeptText, err = g.Services.Moderation.Kept(c.Context(), decision)
+	if err == nil {
+		v.Space, err = g.Services.Spaces.Space(c.Context(), v.Text.Space)
+	}
 	v.Rejected = v.Decision.Status == domain.Rejected
 	return v, domain.Wrap("spaces.appealed", err)
 }
@@ -78,28 +82,29 @@ func (g *Handlers) AppealForm(c *edge.Call) error {
 		return err
 	}
 	v.Words = f.Get("text")
-	if err := g.appeal(c, &v); err != nil {
+	if _, err := g.appeal(c, &v.KeptText, "text", v.Words); err != nil {
 		return g.ShowAgain(c, err, func(status int, fs *web.Faults) error { return g.showAppeal(c, status, &v, fs) })
 	}
 	v.Sent = true
 	return g.showAppeal(c, http.StatusOK, &v, nil)
 }
 
-func (g *Handlers) appeal(c *edge.Call, v *appealView) error {
-	if !v.Rejected {
-		return domain.Errorf(domain.Conflict, "This content is no longer rejected.")
+// appeal opens a ticket for an author's appeal. field names the input that has their words.
+func (g *Handlers) appeal(c *edge.Call, k *domain.KeptText, field, words string) (t domain.TicketChange, err error) {
+	d, by := &k.Decision, k.Text.Author()
+	if d.Status != domain.Rejected {
+		return t, domain.Errorf(domain.Conflict, "This content is no longer rejected.")
 	}
-	if err := domain.CheckTicketText("text", v.Words); err != nil {
-		return err
+	if err := domain.CheckTicketText(field, words); err != nil {
+		return t, err
 	}
 	meta, err := c.Meta()
 	if err != nil {
-		return err
+		return t, err
 	}
-	d, by := &v.Decision, v.Text.Author()
-	_, err = g.Services.Tickets.OpenTicket(c.Context(), domain.OpenTicket{
+	t, err = g.Services.Tickets.OpenTicket(c.Context(), domain.OpenTicket{
 		Meta: meta, ID: c.NewID(by.ID.Slot(), meta), By: domain.Principal{ID: by.ID, Name: by.Name},
 		Kind: domain.TicketAppeal, Item: domain.KindText, Subject: d.Subject, Rev: d.Rev, Author: d.Author,
-		Text: v.Words, Origin: d.Ticket, OriginBy: d.By, Outside: v.Text.Brief(), Space: v.Text.Space})
-	return domain.Wrap("spaces.appeal", err)
+		Text: words, Origin: d.Ticket, OriginBy: d.By, Outside: k.Text.Brief(), Space: k.Text.Space})
+	return t, domain.Wrap("spaces.appeal", err)
 }

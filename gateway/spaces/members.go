@@ -100,6 +100,9 @@ func (g *Handlers) setRoles(c *edge.Call, user domain.ID,
 	if cmd.Meta, err = c.Meta(); err != nil {
 		return m, err
 	}
+	if err := g.checkKeyMembership(c, user, roles); err != nil {
+		return m, err
+	}
 	if m, err = g.Services.Spaces.SetMembership(c.Context(), cmd); err != nil {
 		return m, domain.Wrap("spaces.setRoles", err)
 	}

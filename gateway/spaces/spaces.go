@@ -93,6 +93,9 @@ func (g *Handlers) Change(c *edge.Call) error {
 	if err := c.JSON(&in); err != nil {
 		return err
 	}
+	if err := checkKeyChange(c, &in); err != nil {
+		return err
+	}
 	s, err := g.change(c, in)
 	if err != nil {
 		return err

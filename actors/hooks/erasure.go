@@ -1,0 +1,47 @@
+package hooks
+
+import (
+	"ticketing/domain"
+	"ticketing/runtime/shard"
+)
+
+// deliveryErased is the state of an event about erased content. The event keeps its place in the spool, but has no
+// type, and is neither sent nor listed.
+const deliveryErased = "erased"
+
+func eraser() shard.Eraser {
+	return shard.Eraser{Tables: string([]byte{tableEvent}), Match: concernsEvent, Erase: eraseEvent}
+}
+
+// externalErased reports that an external item was deleted, or an external author erased.
+func (s *service) externalErased(tx *shard.Tx, ev *domain.Event, x *domain.ExternalErased) error {
+	e := domain.WebhookEvent{Type: domain.HookAuthorErased, At: ev.At, Author: x.Author, Outside: named(&x.Text),
+		Space: x.Text.Space}
+	if !x.Subject.IsZero() {
+		e.Type, e.Kind, e.Subject, e.Rev = domain.HookItemDeleted, domain.KindText, x.Subject, x.Rev
+	}
+	e.ID = eventID(ev, e.Type)
+	s.tell(tx, &e)
+	return nil
+}
+
+// concernsEvent implements shard.Eraser. Receivers still need the events about the deletions themselves.
+func concernsEvent(es domain.Erasures, _ shard.Key, decode func(any)) bool {
+	var e domain.WebhookEvent
+	decode(&e)
+	return es.Covers(e.Author, e.Subject) && e.Type != domain.HookItemDeleted && e.Type != domain.HookAuthorErased
+}
+
+// eraseEvent implements shard.Eraser.
+func eraseEvent(tx *shard.Tx, _ domain.Erasures, k shard.Key) {
+	var e domain.WebhookEvent
+	var spool domain.WebhookSpool
+	webhook := domain.ID(k[len(at(tableEvent)):])
+	if !tx.Get(k, &e) || !tx.Get(spoolKey(webhook), &spool) {
+		return
+	}
+	tx.Put(k, &domain.WebhookEvent{Spooled: e.Spooled})
+	tx.Put(deliveryKey(webhook, numberIn(k)), &domain.Delivery{State: deliveryErased})
+	advance(&tx.View, webhook, &spool)
+	tx.Put(spoolKey(webhook), &spool)
+}

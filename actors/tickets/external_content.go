@@ -1,0 +1,96 @@
+package tickets
+
+import (
+	"context"
+	"slices"
+
+	"ticketing/domain"
+	"ticketing/runtime/shard"
+	"ticketing/runtime/system"
+	"ticketing/runtime/wire"
+)
+
+const opExternalTickets = 440
+
+// maxExternalTickets is how many tickets about one item are returned.
+const maxExternalTickets = 20
+
+func (s *service) externalHandlers() []shard.Handler {
+	eraser := shard.Eraser{Tables: string([]byte{tableTicket}), Match: concernsTicket, Erase: redactTicket,
+		Reply: redactChange}
+	return append(eraser.Handlers(), shard.Query(opExternalTickets, s.externalTickets))
+}
+
+type externalSubject struct {
+	Author  domain.ID `cbor:"1,keyasint"`
+	Subject domain.ID `cbor:"2,keyasint"`
+}
+
+func (s *service) externalTickets(v *shard.View, q *externalSubject) (cases []domain.TicketCase, err error) {
+	var ids []domain.ID
+	v.Scan(shard.KeyOf(tableOutside, q.Author, q.Subject[:]), func(_ shard.Key, decode func(any)) bool {
+		ids = append(ids, domain.ID{})
+		decode(&ids[len(ids)-1])
+		return true
+	})
+	slices.SortStableFunc(ids, func(a, b domain.ID) int { return a.Time().Compare(b.Time()) })
+	for _, id := range ids[max(0, len(ids)-maxExternalTickets):] {
+		if c, err := s.timeline(v, &byID{id}); err == nil {
+			cases = append(cases, c)
+		}
+	}
+	return cases, nil
+}
+
+// ExternalTickets implements the method of domain.ExternalContentService.
+func (c Client) ExternalTickets(ctx context.Context, author, subject domain.ID) ([]domain.TicketCase, error) {
+	q := &externalSubject{author, subject}
+	return system.Query[[]domain.TicketCase](ctx, c.sys, Name, author.Slot(), opExternalTickets, q)
+}
+
+// concernsTicket implements shard.Eraser.
+func concernsTicket(es domain.Erasures, _ shard.Key, decode func(any)) bool {
+	var t domain.Ticket
+	decode(&t)
+	return t.Redact(es)
+}
+
+// redactTicket implements shard.Eraser. It erases the ticket of an erased author, closes that of a deleted item, and
+// removes erased reports and quotes from the tickets of others.
+func redactTicket(tx *shard.Tx, es domain.Erasures, k shard.Key) {
+	var t domain.Ticket
+	if !tx.Get(k, &t) {
+		return
+	}
+	if es.CoversAuthor(t.Author) {
+		eraseRows(tx, &t)
+	}
+	deleted := es.Covers(t.Author, t.Subject)
+	if !t.Redact(es) {
+		return
+	}
+	tx.Scan(shard.KeyOf(tableEntry, t.ID), func(k shard.Key, decode func(any)) bool {
+		var e domain.TicketEntry
+		if decode(&e); deleted || es.CoversAuthor(e.By.ID) {
+			if e.Text = ""; e.By.ID == t.Author || es.CoversAuthor(e.By.ID) {
+				e.By.Name = ""
+			}
+			tx.Put(k, &e)
+		}
+		return true
+	})
+	if deleted && t.State == domain.TicketOpen {
+		closeOpen(tx, &t, domain.OutcomeWithdrawn, "It was deleted.")
+	} else {
+		changed(tx, &t)
+	}
+}
+
+// redactChange implements shard.Eraser.
+func redactChange(es domain.Erasures, encoded []byte) any {
+	var c domain.TicketChange
+	if wire.Unmarshal(encoded, &c) != nil || es.CoversAuthor(c.Ticket.Author) || !c.Ticket.Redact(es) {
+		return nil
+	}
+	return c
+}

@@ -1,0 +1,94 @@
+package api
+
+import (
+	"time"
+
+	"ticketing/domain"
+)
+
+// ExternalPerson is an author or a reporter, by the caller's own ID.
+type ExternalPerson struct {
+	ID   string `json:"id"`
+	Name string `json:"name,omitempty"` // for moderators
+}
+
+// ExternalItem is a stored revision of external content, with the decision that currently counts.
+type ExternalItem struct {
+	ID       string   `json:"id"`
+	Revision uint32   `json:"revision"`
+	Author   Writer   `json:"author"`
+	Title    string   `json:"title,omitempty"`
+	Text     string   `json:"text"` // empty after the space's retention period
+	Language string   `json:"language,omitempty"`
+	Link     string   `json:"link,omitempty"`
+	Parent   Answered `json:"parent,omitzero"`
+
+	Action     string         `json:"action"` // allow, flag, hold or reject
+	Labels     []VerdictLabel `json:"labels"`
+	Reason     string         `json:"reason,omitempty"`
+	Decision   domain.ID      `json:"decision"`
+	By         string         `json:"by,omitempty"`     // "moderator" after human review
+	Appeal     string         `json:"appeal,omitempty"` // the URL of the appeal page, if the item is rejected
+	Superseded bool           `json:"superseded,omitzero"`
+	CreatedAt  time.Time      `json:"createdAt"`
+	DecidedAt  time.Time      `json:"decidedAt"`
+	// Tickets are the newest 20 about all revisions, oldest first. An author's history omits them.
+	Tickets []ExternalTicket `json:"tickets,omitempty"`
+}
+
+// ExternalTicket is a ticket about external content. It names no reporter and no moderator.
+type ExternalTicket struct {
+	ID        domain.ID          `json:"id"`
+	Kind      domain.TicketKind  `json:"kind"`
+	State     domain.TicketState `json:"state"`
+	Outcome   string             `json:"outcome,omitempty"`
+	Item      string             `json:"item"` // the caller's ID
+	Revision  uint32             `json:"revision"`
+	Reports   int                `json:"reports,omitzero"` // the number of distinct reporters
+	CreatedAt time.Time          `json:"createdAt"`
+	// Reason is what the author wrote in an appeal. In an author's export, it is also what they wrote in a report.
+	Reason string `json:"reason,omitempty"`
+	// Messages are the moderators' replies to an appeal.
+	Messages []ExternalMessage `json:"messages,omitempty"`
+}
+
+// ExternalMessage is a moderator's message to an external author.
+type ExternalMessage struct {
+	Text string    `json:"text"`
+	At   time.Time `json:"at"`
+}
+
+// ExternalAuthor is a page of everything that is stored about an external author, newest first.
+type ExternalAuthor struct {
+	ID     string        `json:"id"`
+	Counts domain.Counts `json:"counts"` // includes stateless checks
+
+	Items []ExternalItem `json:"items"`
+	// Tickets are the author's own reports and appeals, and the tickets of their held items.
+	Tickets []ExternalTicket `json:"tickets"`
+	Next    string           `json:"next,omitempty"`
+}
+
+// ExternalReport reports external content.
+type ExternalReport struct {
+	ID       string         `json:"id"`
+	Author   ExternalPerson `json:"author"`
+	Revision *uint32        `json:"revision,omitzero"` // nil: the newest stored one, or else 1
+	Reporter ExternalPerson `json:"reporter"`
+	Reason   string         `json:"reason"`
+	Policy   string         `json:"policy,omitempty"` // the ID of the policy that the reporter chose
+
+	// The remaining fields are used only if the revision is not stored.
+	Text     string   `json:"text,omitempty"`
+	Title    string   `json:"title,omitempty"`
+	Language string   `json:"language,omitempty"`
+	Link     string   `json:"link,omitempty"`
+	Parent   Answered `json:"parent,omitzero"`
+}
+
+// ExternalAppeal is an author's appeal against the rejection of an item's newest revision.
+type ExternalAppeal struct {
+	ID     string         `json:"id"`
+	Author ExternalPerson `json:"author"`
+	Reason string         `json:"reason"`
+}

@@ -1,0 +1,334 @@
+paths:
+  /api/spaces/{space}/items:
+    get:
+      operationId: getExternalItem
+      tags: [Spaces]
+      summary: Get a stored item
+      description: |
+        Returns the newest revision of stored external content, with the decision that currently counts and its tickets.
+      security: [{bearer: [moderator]}, {session: [moderator]}]
+      x-key-scope: moderate
+      parameters:
+        - {$ref: '#/components/parameters/SpaceSlug'}
+        - {$ref: '#/components/parameters/ExternalItemAuthor'}
+        - {$ref: '#/components/parameters/ExternalItemId'}
+        - {$ref: '#/components/parameters/ExternalRevision'}
+        - {$ref: '#/components/parameters/AllowStale'}
+      responses:
+        '200':
+          description: The item.
+          headers: {X-Request-Id: {$ref: '#/components/headers/RequestId'}, Stale: {$ref: '#/components/headers/Stale'}}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/ExternalItem'}
+              example: {id: line-17, revision: 1, author: {id: player-4, name: Kim}, text: Buy gold!, action: reject, labels: [], reason: No advertising., decision: 04t038g89hy40b75xy2asam56g, by: moderator, createdAt: '2026-12-26T13:00:00Z', decidedAt: '2026-12-26T13:00:00Z'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '429': {$ref: '#/components/responses/RateLimited'}
+        '500': {$ref: '#/components/responses/InternalError'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Protocol'}
+    delete:
+      operationId: deleteExternalItem
+      tags: [Spaces]
+      summary: Delete a stored item
+      description: |
+        Erases the text of all revisions, also where other items quote it, and closes the item's tickets. The decisions
+        stay, without their reasons, so strikes still count. Webhooks receive `item.deleted` if the item was stored.
+        Deleting an unknown item succeeds.
+      security: [{bearer: [moderator]}, {session: [moderator], csrf: []}]
+      x-key-scope: moderate
+      x-body-limit: 262144
+      parameters:
+        - {$ref: '#/components/parameters/SpaceSlug'}
+        - {$ref: '#/components/parameters/ExternalItemAuthor'}
+        - {$ref: '#/components/parameters/ExternalItemId'}
+      responses:
+        '202':
+          description: The erasure has begun, and finishes in the background.
+          headers: {X-Request-Id: {$ref: '#/components/headers/RequestId'}}
+        '204':
+          description: The erasure is complete.
+          headers: {X-Request-Id: {$ref: '#/components/headers/RequestId'}}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '429': {$ref: '#/components/responses/RateLimited'}
+        '500': {$ref: '#/components/responses/InternalError'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Protocol'}
+  /api/spaces/{space}/authors:
+    get:
+      operationId: getExternalAuthor
+      tags: [Spaces]
+      summary: Get or export an author
+      description: |
+        Returns an external author's counts, stored items, reports and appeals, newest first. Follow `next` to export all of
+        them. The default `limit` is 100. The response is 404 if nothing is stored about the author.
+      security: [{bearer: [moderator]}, {session: [moderator]}]
+      x-key-scope: moderate
+      parameters:
+        - {$ref: '#/components/parameters/SpaceSlug'}
+        - {$ref: '#/components/parameters/ExternalAuthorId'}
+        - {$ref: '#/components/parameters/Limit'}
+        - {$ref: '#/components/parameters/Cursor'}
+        - {$ref: '#/components/parameters/Position'}
+        - {$ref: '#/components/parameters/AllowStale'}
+      responses:
+        '200':
+          description: A page of the author's history.
+          headers: {X-Request-Id: {$ref: '#/components/headers/RequestId'}, Stale: {$ref: '#/components/headers/Stale'}}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/ExternalAuthor'}
+              example: {id: player-4, counts: {approved: 3, rejected: 1, held: 0, reports: 1}, items: [{id: line-17, revision: 1, author: {id: player-4, name: Kim}, text: Buy gold!, action: reject, labels: [], reason: No advertising., decision: 04t038g89hy40b75xy2asam56g, by: moderator, createdAt: '2026-12-26T13:00:00Z', decidedAt: '2026-12-26T13:00:00Z'}], tickets: []}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '429': {$ref: '#/components/responses/RateLimited'}
+        '500': {$ref: '#/components/responses/InternalError'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Protocol'}
+    delete:
+      operationId: eraseExternalAuthor
+      tags: [Spaces]
+      summary: Erase an author
+      description: |
+        Erases an external author's items, decisions, strikes and tickets, the reasons of their reports, and the quotes of
+        their items. An active sanction stays in force, under a hash of the ID. Webhooks receive `author.erased`. Erasing an
+        unknown author succeeds.
+      security: [{bearer: [moderator]}, {session: [moderator], csrf: []}]
+      x-key-scope: moderate
+      x-body-limit: 262144
+      parameters:
+        - {$ref: '#/components/parameters/SpaceSlug'}
+        - {$ref: '#/components/parameters/ExternalAuthorId'}
+      responses:
+        '202':
+          description: The erasure has begun, and finishes in the background.
+          headers: {X-Request-Id: {$ref: '#/components/headers/RequestId'}}
+        '204':
+          description: The erasure is complete.
+          headers: {X-Request-Id: {$ref: '#/components/headers/RequestId'}}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '429': {$ref: '#/components/responses/RateLimited'}
+        '500': {$ref: '#/components/responses/InternalError'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Protocol'}
+  /api/spaces/{space}/reports:
+    post:
+      operationId: reportExternalItem
+      tags: [Spaces]
+      summary: Report external content
+      description: |
+        Opens a report ticket, or adds the report to the item's open one. Each reporter counts once. If the item is not
+        stored, send its `text`: it is then stored as published.
+      security: [{bearer: [moderator]}, {session: [moderator], csrf: []}]
+      x-key-scope: judge
+      x-body-limit: 262144
+      parameters:
+        - {$ref: '#/components/parameters/SpaceSlug'}
+        - {$ref: '#/components/parameters/IdempotencyKey'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/ExternalReport'}
+            example: {id: line-17, author: {id: player-4}, reporter: {id: player-9}, reason: This is a scam., text: Buy gold!}
+      responses:
+        '201':
+          description: The ticket that has the report.
+          headers:
+            X-Request-Id: {$ref: '#/components/headers/RequestId'}
+            Position: {$ref: '#/components/headers/Position'}
+            Location: {$ref: '#/components/headers/Location'}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/ExternalTicket'}
+              example: {id: 04t038g89hy40b75xy2asam56g, kind: report, state: open, item: line-17, revision: 1, reports: 1, createdAt: '2026-12-26T13:00:00Z'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/UnsupportedMedia'}
+        '422': {$ref: '#/components/responses/KeyReused'}
+        '429': {$ref: '#/components/responses/RateLimited'}
+        '500': {$ref: '#/components/responses/InternalError'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Protocol'}
+  /api/spaces/{space}/appeals:
+    post:
+      operationId: appealExternalItem
+      tags: [Spaces]
+      summary: Appeal for an external author
+      description: |
+        Appeals against the rejection of an item's newest revision. A revision can be appealed once. The outcome follows as
+        an `item.decided` event.
+      security: [{bearer: [moderator]}, {session: [moderator], csrf: []}]
+      x-key-scope: judge
+      x-body-limit: 262144
+      parameters:
+        - {$ref: '#/components/parameters/SpaceSlug'}
+        - {$ref: '#/components/parameters/IdempotencyKey'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/ExternalAppeal'}
+            example: {id: line-17, author: {id: player-4}, reason: It was a joke between friends.}
+      responses:
+        '201':
+          description: The ticket of the appeal.
+          headers:
+            X-Request-Id: {$ref: '#/components/headers/RequestId'}
+            Position: {$ref: '#/components/headers/Position'}
+            Location: {$ref: '#/components/headers/Location'}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/ExternalTicket'}
+              example: {id: 04t038g89hy40b75xy2asam56g, kind: appeal, state: open, item: line-17, revision: 1, reason: It was a joke between friends., createdAt: '2026-12-26T13:00:00Z'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/UnsupportedMedia'}
+        '422': {$ref: '#/components/responses/KeyReused'}
+        '429': {$ref: '#/components/responses/RateLimited'}
+        '500': {$ref: '#/components/responses/InternalError'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Protocol'}
+components:
+  parameters:
+    ExternalItemAuthor:
+      name: author
+      in: query
+      required: true
+      description: Your ID for the item's author.
+      schema: {type: string, minLength: 1, maxLength: 200}
+      example: player-4
+    ExternalItemId:
+      name: id
+      in: query
+      required: true
+      description: Your ID for the item.
+      schema: {type: string, minLength: 1, maxLength: 200}
+      example: line-17
+    ExternalAuthorId:
+      name: id
+      in: query
+      required: true
+      description: Your ID for the author.
+      schema: {type: string, minLength: 1, maxLength: 200}
+      example: player-4
+    ExternalRevision:
+      name: revision
+      in: query
+      description: The revision to return. Defaults to the newest one.
+      schema: {type: integer, minimum: 0}
+  schemas:
+    ExternalPerson:
+      type: object
+      required: [id]
+      properties:
+        id: {type: string, minLength: 1, maxLength: 200, description: Your ID for the person.}
+        name: {type: string, maxLength: 100, description: The name that moderators see.}
+      additionalProperties: false
+    ExternalItem:
+      type: object
+      required: [id, revision, author, text, action, labels, decision, createdAt, decidedAt]
+      properties:
+        id: {type: string, minLength: 1, maxLength: 200, description: Your ID for the item.}
+        revision: {type: integer, minimum: 0}
+        author: {$ref: '#/components/schemas/Writer'}
+        title: {type: string}
+        text: {type: string, description: Empty after the space's retention period.}
+        language: {type: string}
+        link: {type: string}
+        parent: {$ref: '#/components/schemas/AnsweredText'}
+        action: {type: string, enum: [allow, flag, hold, reject], description: The action that currently counts.}
+        labels: {type: array, items: {$ref: '#/components/schemas/VerdictLabel'}}
+        reason: {type: string, description: An explanation that you can show to the author.}
+        decision: {$ref: '#/components/schemas/Id'}
+        by: {type: string, enum: [moderator], description: Present after human review.}
+        appeal: {type: string, description: 'The URL of the appeal page, if the item is rejected.'}
+        superseded: {type: boolean, description: Whether a newer revision is stored.}
+        createdAt: {$ref: '#/components/schemas/Time'}
+        decidedAt: {$ref: '#/components/schemas/Time'}
+        tickets:
+          type: array
+          description: The newest 20 tickets about all revisions, oldest first. An author's history omits them.
+          items: {$ref: '#/components/schemas/ExternalTicket'}
+    ExternalTicket:
+      type: object
+      description: A ticket about external content. It names no reporter and no moderator.
+      required: [id, kind, state, item, revision, createdAt]
+      properties:
+        id: {$ref: '#/components/schemas/Id'}
+        kind: {type: string, enum: [held, report, appeal]}
+        state: {type: string, enum: [open, closed]}
+        outcome: {type: string, enum: [approve, reject, answered, superseded, withdrawn]}
+        item: {type: string, minLength: 1, maxLength: 200, description: Your ID for the item.}
+        revision: {type: integer, minimum: 0}
+        reports: {type: integer, minimum: 1, description: 'The number of distinct reporters, up to 100.'}
+        createdAt: {$ref: '#/components/schemas/Time'}
+        reason: {type: string, description: 'What the author wrote in an appeal. In an author''s history, also what they wrote in a report.'}
+        messages:
+          type: array
+          description: The moderators' replies to an appeal.
+          items:
+            type: object
+            required: [text, at]
+            properties:
+              text: {type: string}
+              at: {$ref: '#/components/schemas/Time'}
+    ExternalAuthor:
+      type: object
+      required: [id, counts, items, tickets]
+      properties:
+        id: {type: string, description: Your ID for the author.}
+        counts: {$ref: '#/components/schemas/TrialCounts'}
+        items: {type: array, description: The stored revisions., items: {$ref: '#/components/schemas/ExternalItem'}}
+        tickets:
+          type: array
+          description: The author's own reports and appeals, and the tickets of their held items.
+          items: {$ref: '#/components/schemas/ExternalTicket'}
+        next: {$ref: '#/components/schemas/Cursor'}
+    ExternalReport:
+      type: object
+      required: [id, author, reporter]
+      properties:
+        id: {type: string, minLength: 1, maxLength: 200, description: Your ID for the item.}
+        author: {$ref: '#/components/schemas/ExternalPerson'}
+        revision: {type: integer, minimum: 0, description: 'Defaults to the newest stored revision, or to 1.'}
+        reporter: {$ref: '#/components/schemas/ExternalPerson'}
+        reason: {type: string, maxLength: 4000, description: What the reporter says. Required without `policy`.}
+        policy: {type: string, description: The ID of the policy that the reporter chose.}
+        text: {type: string, maxLength: 20000, description: 'The content. This field and the following ones are used only if the revision is not stored.'}
+        title: {type: string}
+        language: {type: string}
+        link: {type: string}
+        parent: {$ref: '#/components/schemas/AnsweredText'}
+      additionalProperties: false
+    ExternalAppeal:
+      type: object
+      required: [id, author, reason]
+      properties:
+        id: {type: string, minLength: 1, maxLength: 200, description: Your ID for the item.}
+        author: {$ref: '#/components/schemas/ExternalPerson'}
+        reason: {type: string, minLength: 1, maxLength: 4000, description: Why the item should be published.}
+      additionalProperties: false

@@ -1,0 +1,53 @@
+package spaces
+
+import (
+	"slices"
+
+	"ticketing/domain"
+	"ticketing/gateway/edge"
+)
+
+// An API key with the spaces scope passes as an operator on its routes. These checks keep it from giving itself, or an
+// account that its holder controls, a right that the key does not have.
+
+// checkKeyMembership refuses a key that grants or revokes a staff role beyond its own scopes.
+func (g *Handlers) checkKeyMembership(c *edge.Call, user domain.ID, roles domain.Roles) error {
+	const op = "spaces.checkKeyMembership"
+	scopes, err := c.KeyScopes()
+	if scopes == 0 || err != nil {
+		return err
+	}
+	current, err := g.Services.Spaces.RolesOf(c.Context(), user)
+	if err != nil {
+		return domain.Wrap(op, err)
+	}
+	switch affected := roles | current[c.Slug()]; {
+	case affected.Has(domain.RoleOperator): // an operator can create keys with any scope
+		return domain.CodePersonNeeded.Errorf("An API key cannot add, change or remove an operator.")
+	case affected.Has(domain.RoleModerator) && !scopes.Has(domain.ScopeModerate):
+		return lacks(domain.ScopeModerate, "add, change or remove a moderator")
+	}
+	keys, err := g.Services.Programs.APIKeys(c.Context())
+	if roles != 0 && slices.ContainsFunc(keys, func(k domain.APIKey) bool { return k.ID == user }) {
+		return domain.CodePersonNeeded.Errorf("An API key cannot add the account of an API key to a space.")
+	}
+	return domain.Wrap(op, err)
+}
+
+// checkKeyChange refuses a key that changes a setting which belongs to another scope.
+func checkKeyChange(c *edge.Call, to *domain.SpaceChange) error {
+	scopes, err := c.KeyScopes()
+	switch {
+	case scopes == 0 || err != nil:
+		return err
+	case (to.Public != nil || to.RetentionDays != nil) && !scopes.Has(domain.ScopeModerate):
+		return lacks(domain.ScopeModerate, "change who can read a space, or how long it keeps content")
+	case (to.Without != nil || to.FuelPerSecond != nil) && !scopes.Has(domain.ScopeRules):
+		return lacks(domain.ScopeRules, "disable rules or change their fuel")
+	}
+	return nil
+}
+
+func lacks(scope domain.Scopes, action string) error {
+	return scope.Lacking().Errorf("An API key also needs the %s scope to %s.", scope.Names()[0], action)
+}

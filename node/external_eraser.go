@@ -1,0 +1,99 @@
+package node
+
+import (
+	"context"
+	"errors"
+	"slices"
+	"time"
+
+	"ticketing/actors/control"
+	"ticketing/actors/hooks"
+	"ticketing/actors/moderation"
+	"ticketing/actors/tickets"
+	"ticketing/domain"
+	"ticketing/runtime/shard"
+	"ticketing/runtime/system"
+)
+
+// erasureWait is how long a request waits for its erasure, and erasurePoll how often it checks.
+const erasureWait, erasurePoll = 8 * time.Second, 20 * time.Millisecond
+
+// externalContent implements domain.ExternalContentService.
+type externalContent struct {
+	moderation.Client
+	n *Node
+}
+
+func (x externalContent) ExternalTickets(ctx context.Context, author, subject domain.ID) ([]domain.TicketCase, error) {
+	return tickets.NewClient(x.n.sys).ExternalTickets(ctx, author, subject)
+}
+
+func (x externalContent) EraseExternal(ctx context.Context, m domain.Meta, ids domain.OutsideText) (bool, error) {
+	if err := x.BeginErasure(ctx, m, ids); err != nil {
+		return false, err
+	}
+	select {
+	case x.n.erasureBegun <- struct{}{}:
+	default:
+	}
+	ctx, cancel := context.WithTimeout(ctx, erasureWait)
+	defer cancel()
+	for ; ctx.Err() == nil; x.n.pause(ctx, erasurePoll) {
+		if pending, err := x.ErasurePending(ctx, ids.Erasure()); err == nil && !pending {
+			return x.n.awaitCurrent(ctx, x.n.lists.WaitFor) == nil, nil
+		}
+	}
+	return false, nil
+}
+
+// runErasures runs the erasures of the moderation shards that this node leads, until ctx ends. The jobs are stored in
+// those shards, so the next leader starts over after a crash or a failover.
+func (n *Node) runErasures(ctx context.Context) {
+	for ctx.Err() == nil {
+		es := n.moderation.PendingErasures()
+		if len(es) == 0 {
+			select {
+			case <-ctx.Done():
+			case <-n.erasureBegun:
+			case <-time.After(shard.UntilMultiple(deletionPoll)):
+			}
+		} else if err := n.erase(ctx, es); err != nil && ctx.Err() == nil {
+			n.log.Warn("failed to erase external content; retrying", "error", err)
+			n.pause(ctx, deletionPoll)
+		}
+	}
+}
+
+// erase runs erasures to their end. Content travels from moderation to tickets and webhooks, and from tickets back to
+// moderation, so the steps follow it, and barriers wait for the events that are still under way.
+func (n *Node) erase(ctx context.Context, es domain.Erasures) error {
+	each := func(fn func(context.Context, *domain.Erasure) error) (err error) {
+		for i := 0; i < len(es) && err == nil; i++ {
+			err = fn(ctx, &es[i])
+		}
+		return err
+	}
+	sweep := func(scan func(domain.Erasures) shard.ErasureScan, service string) func() error {
+		return func() error { return system.Erase(ctx, n.sys, service, scan(es)) }
+	}
+	for _, step := range []func() error{
+		func() error { return each(n.moderation.EraseDecisions) },
+		sweep(shard.StateScan, moderation.Name),
+		func() error { return system.Barrier(ctx, n.sys, moderation.Name, tickets.Name, hooks.Name) },
+		sweep(shard.StateScan, tickets.Name), sweep(shard.LogScan, tickets.Name),
+		func() error { return system.Barrier(ctx, n.sys, tickets.Name, moderation.Name) },
+		sweep(shard.LogScan, moderation.Name),
+		sweep(shard.StateScan, hooks.Name), sweep(shard.LogScan, hooks.Name),
+		sweep(shard.StateScan, control.Name), sweep(shard.LogScan, control.Name),
+		func() error { return each(n.moderation.FinishErasure) },
+	} {
+		// The next leader may finish a job, and this node must not erase what its author stores after that.
+		if slices.ContainsFunc(es, func(e domain.Erasure) bool { return !n.moderation.Leads(e.Author) }) {
+			return errors.New("this node no longer leads the moderation shard")
+		}
+		if err := step(); err != nil {
+			return err
+		}
+	}
+	return nil
+}
