@@ -120,6 +120,7 @@ var codes = [...]CodeMeaning{
 	{ScopeModerate.Lacking(), Forbidden, "The API key does not have the moderate scope."},
 	{ScopeRules.Lacking(), Forbidden, "The API key does not have the rules scope."},
 	{ScopeEvents.Lacking(), Forbidden, "The API key does not have the events scope."},
+	{ScopeSpaces.Lacking(), Forbidden, "The API key does not have the spaces scope."},
 	{CodeAccountDisabled, Forbidden, "An operator has disabled the account."},
 	{CodeSuspended, Forbidden, "A moderator has suspended the user, who cannot post until the suspension ends."},
 	{CodeOtherOrigin, Forbidden, "The request comes from an origin that is not listed in the cors.origins setting."},

@@ -77,6 +77,8 @@ var eventNames = map[EventType]string{
 	EvPageLinked:     "PageLinked", EvThreadMerged: "ThreadMerged",
 
 	EvMutesChanged: "MutesChanged",
+
+	EvExternalErased: "ExternalErased", EvErasureBarrier: "ErasureBarrier",
 }
 
 func (t EventType) String() string {
@@ -377,6 +379,10 @@ func NewEventData(t EventType) EventData {
 		return new(Withdrawn)
 	case EvRuleSurge:
 		return new(RuleSurge)
+	case EvExternalErased:
+		return new(ExternalErased)
+	case EvErasureBarrier:
+		return new(ErasureBarrier)
 	case EvDisputed:
 		return new(Disputed)
 	case EvTicketOpened:

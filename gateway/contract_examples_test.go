@@ -120,6 +120,9 @@ func (w *world) as(op *openapi.Operation) *client {
 	case "judgeText", "judgeTexts", "getSpace", "changeSpace", "listSpaceMembers", "setSpaceMember", "removeSpaceMember",
 		"leaveSpace", "listPresets", "applyPreset", "deleteSpace":
 		w.op.do("POST", "/api/spaces", `{"slug":"my-game","name":"My game","public":true}`).want(201)
+	case "getExternalItem", "deleteExternalItem", "getExternalAuthor", "eraseExternalAuthor", "reportExternalItem",
+		"appealExternalItem":
+		w.op.do("POST", "/api/spaces", `{"slug":"my-game","name":"My game"}`).want(201)
 	case "getImport", "finishImport", "planImportUndo", "undoImport":
 		w.real = strings.NewReplacer(exampleImport, w.op.do("POST", "/api/imports", `{"name":"a.csv"}`).want(201).str("id"))
 	case "getRecall", "undoRecall":

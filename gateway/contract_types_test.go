@@ -86,6 +86,11 @@ var describedTypes = map[string]any{
 	"Raid": api.Raid{}, "RaidCopy": api.RaidCopy{}, "Lockdown": api.Lockdown{}, "NewLockdown": api.NewLockdown{},
 	"RaidDetection": api.RaidDetection{}, "RaidDetectionChange": api.RaidDetectionChange{},
 
+	"ExternalPerson": api.ExternalPerson{}, "ExternalItem": api.ExternalItem{}, "ExternalTicket": api.ExternalTicket{},
+	"ExternalTicket.messages": api.ExternalMessage{}, "ExternalAuthor": api.ExternalAuthor{},
+	"ExternalReport": api.ExternalReport{}, "ExternalAppeal": api.ExternalAppeal{},
+	"WebhookEventData.author": api.EventAuthor{},
+
 	"Branding": api.Branding{}, "BrandingChange": api.BrandingChange{}, "Logo": api.Logo{}, "Palette": api.Palette{},
 
 	"Site": api.Site{}, "Announcement": api.Announcement{}, "Statistics": api.Statistics{}, "Period": api.Period{},

@@ -287,6 +287,7 @@ func (w *world) useSpaces(p *goProgram) {
 	p.ok(err)
 	many, err := p.JudgeMany(p.ctx, s.Slug, []goclient.JudgedText{text, {ID: "2", Text: "Hi.", Author: text.Author}})
 	p.ok(err)
+	p.useExternalContent(s.Slug)
 	if len(all) != 1 || one.Action != "hold" || len(many) != 2 || many[1].ID != "2" || many[1].Action != "allow" {
 		p.t.Errorf("%+v, %+v, %+v", all, one, many)
 	}

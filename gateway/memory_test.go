@@ -98,6 +98,7 @@ func (m *memory) services() edge.Services {
 	return edge.Services{Users: m, Posts: m, Comments: m, Moderation: m, Tickets: m, Plugins: m, Query: m, Mail: m.mailer,
 		Pages: pages, PageLinks: pages,
 		Imports: &memoryImports{}, ImportUndoer: &memoryImports{},
+		External:      rejectedItems{},
 		SpaceDeletion: &m.spaces, Exports: emptyExports{}, Likes: emptyExports{},
 		Forum: &m.forum, ReadMarkers: &m.forum,
 		Previews: m, ThreadState: memoryThreadState{}, SpamTrainer: memoryTrainer{}, Models: &m.models,

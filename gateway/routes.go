@@ -332,6 +332,17 @@ func (g *Gateway) routes(moduleSize int) []edge.Route {
 			Class: edge.Unlimited, Handler: g.spaces.Judge},
 		{Method: "POST", Pattern: "/api/spaces/{space}/judge/batch", Access: edge.Moderator, Limit: edge.ImportLimit,
 			Class: edge.Unlimited, Handler: g.spaces.JudgeMany},
+		{Method: "GET", Pattern: "/api/spaces/{space}/items", Access: edge.Moderator, Handler: g.spaces.GetItem},
+		{Method: "DELETE", Pattern: "/api/spaces/{space}/items", Access: edge.Moderator, Limit: edge.TextLimit,
+			Audit: "item.delete", Handler: g.spaces.DeleteItem},
+		{Method: "GET", Pattern: "/api/spaces/{space}/authors", Access: edge.Moderator, Audit: "author.export",
+			Handler: g.spaces.GetAuthor},
+		{Method: "DELETE", Pattern: "/api/spaces/{space}/authors", Access: edge.Moderator, Limit: edge.TextLimit,
+			Audit: domain.AuditEraseAuthor, Handler: g.spaces.EraseAuthor},
+		{Method: "POST", Pattern: "/api/spaces/{space}/reports", Access: edge.Moderator, Limit: edge.TextLimit,
+			Class: edge.Unlimited, Audit: edge.NotAudited, Handler: g.spaces.ReportItem},
+		{Method: "POST", Pattern: "/api/spaces/{space}/appeals", Access: edge.Moderator, Limit: edge.TextLimit,
+			Class: edge.Unlimited, Audit: edge.NotAudited, Handler: g.spaces.AppealItem},
 		{Method: "POST", Pattern: "/v1alpha1/comments:analyze", Access: edge.Open, Limit: edge.AnalyzeLimit, Class: edge.Unlimited, Foreign: true, Handler: g.analyze.Analyze},
 		{Method: "POST", Pattern: "/v1alpha1/comments:suggestscore", Access: edge.Open, Limit: edge.AnalyzeLimit, Foreign: true, Handler: g.analyze.Suggest},
 		{Method: "POST", Pattern: "/v1alpha1/batch", Access: edge.Open, Limit: edge.AnalyzeLimit, Class: edge.Unlimited, Foreign: true, Handler: g.analyze.Batch},
@@ -380,6 +391,8 @@ var scopes = map[domain.Scopes][]string{
 		"POST /api/tickets/{id}/undo", "POST /api/tickets/{id}/claim", "POST /api/tickets/{id}/release",
 		"POST /api/tickets/{id}/notes", "POST /api/tickets/{id}/escalate", "GET /api/decisions",
 		"PUT /api/posts/{post}/lock", "DELETE /api/posts/{post}/lock",
+		"GET /api/spaces/{space}/items", "DELETE /api/spaces/{space}/items",
+		"GET /api/spaces/{space}/authors", "DELETE /api/spaces/{space}/authors",
 		"PUT /api/posts/{post}/pin", "DELETE /api/posts/{post}/pin",
 		"GET /api/spaces/{space}/members", "GET /api/lockdown", "PUT /api/lockdown", "DELETE /api/lockdown",
 	},
@@ -403,7 +416,14 @@ var scopes = map[domain.Scopes][]string{
 		"POST /api/webhooks/{id}/test", "POST /api/webhooks/{id}/replay", "GET /api/webhooks/{id}/events",
 		"GET /api/webhooks/{id}/stream",
 	},
-	domain.ScopeJudge: {"GET /api/spaces", "POST /api/spaces/{space}/judge", "POST /api/spaces/{space}/judge/batch"},
+	domain.ScopeJudge: {
+		"GET /api/spaces", "POST /api/spaces/{space}/judge", "POST /api/spaces/{space}/judge/batch",
+		"POST /api/spaces/{space}/reports", "POST /api/spaces/{space}/appeals",
+	},
+	domain.ScopeSpaces: {
+		"POST /api/spaces", "PATCH /api/spaces/{space}", "POST /api/spaces/{space}/members",
+		"DELETE /api/spaces/{space}/members/{id}",
+	},
 }
 
 // scoped gives each route its scope.

@@ -152,6 +152,7 @@ type Node struct {
 	control      control.Client
 	site         *site
 	raids        *raid.Detector
+	erasureBegun chan struct{}   // wakes runErasures
 	life         context.Context // ends when the node stops
 	stop         context.CancelFunc
 	running      sync.WaitGroup
@@ -233,6 +234,7 @@ func Open(ctx context.Context, cfg config.Config, opts Options) (n *Node, err er
 	n.control = control.NewClient(n.sys)
 	n.site = &site{control: n.control}
 	n.raids = n.newRaidDetector()
+	n.erasureBegun = make(chan struct{}, 1)
 	if err := n.openRules(); err != nil {
 		return n, err
 	}
@@ -459,7 +461,8 @@ func (n *Node) Services() gateway.Services {
 		Logos: n.spaces, Sitemap: n.lists,
 		Imports: n.control, ImportUndoer: importUndoer{n},
 		Exports: exportSource{n.lists, n}, SpaceDeletion: n.spaces,
-		Follows: n.lists, Notifications: n.users, NotificationQueue: n.users,
+		External: externalContent{n.moderation, n},
+		Follows:  n.lists, Notifications: n.users, NotificationQueue: n.users,
 		Tickets: tickets.NewClient(n.sys), Plugins: n.rules, Query: n.lists,
 		Mail: n.mail, Setup: n.setup, Cluster: n, Backups: n.backups, Backtests: n.backtests, Scorer: n.scorer,
 		Suggestions: n.control, Spaces: n.spaces, Programs: n.apiKeys, Apps: n.control, Previews: n.previews,

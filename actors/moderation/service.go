@@ -76,7 +76,7 @@ func New(engine domain.RuleEngine, raids *raid.Detector, shards int, log *slog.L
 			shard.Command(opReevaluate, s.reevaluate),
 			shard.Query(opReevaluationCursor, reevaluationCursor),
 			shard.Command(opAdvanceReevaluation, advanceReevaluationCursor),
-		}),
+		}, s.erasureHandlers()),
 		Subscriptions: []shard.Subscription{{
 			Producer: "posts", Route: shard.ByAuthor,
 			On: map[domain.EventType]shard.EventHandler{
@@ -100,10 +100,12 @@ func New(engine domain.RuleEngine, raids *raid.Detector, shards int, log *slog.L
 		}, {
 			Producer: "tickets", Route: shard.ByAuthor,
 			On: map[domain.EventType]shard.EventHandler{
-				domain.EvTicketOpened:  shard.On(s.ticketOpened),
-				domain.EvTicketChanged: shard.On(s.ticketChanged),
-				domain.EvTicketDecided: shard.On(s.ticketDecided),
+				domain.EvTicketOpened:  unlessErased(shard.On(s.ticketOpened)),
+				domain.EvTicketChanged: unlessErased(shard.On(s.ticketChanged)),
+				domain.EvTicketDecided: unlessErased(shard.On(s.ticketDecided)),
 				domain.EvRaidChanged:   shard.On(s.raidChanged),
+
+				domain.EvErasureBarrier: shard.PassBarrier,
 			},
 		}},
 		Gain: s.gain,

@@ -232,7 +232,7 @@ func (c *change) event(ev *domain.Event) error {
 	}
 	switch ev.Type {
 	case domain.EvSessionEnded, domain.EvModerated, domain.EvWithdrawn, domain.EvPostDecided,
-		domain.EvPluginUploaded, domain.EvRuleSetChanged, domain.EvRaidChanged:
+		domain.EvPluginUploaded, domain.EvRuleSetChanged, domain.EvRaidChanged, domain.EvErasureBarrier:
 		return nil // not ours
 	}
 	return errData

@@ -32,7 +32,7 @@ func New(raids *raid.Detector) shard.Spec {
 	s := &service{raids}
 	return shard.Spec{
 		Service: Name,
-		Handlers: []shard.Handler{
+		Handlers: append([]shard.Handler{
 			shard.Command(opOpen, s.open),
 			shard.Command(opDecide, s.decide),
 			shard.Query(opTicket, s.ticket),
@@ -45,7 +45,7 @@ func New(raids *raid.Detector) shard.Spec {
 			shard.Command(opSeparateCopy, s.separateCopy),
 			shard.Query(opSpaceTickets, s.spaceTickets),
 			shard.Command(opEraseTickets, s.eraseTickets),
-		},
+		}, s.externalHandlers()...),
 		Subscriptions: []shard.Subscription{{
 			Producer: "moderation", Route: shard.ByAuthor,
 			On: map[domain.EventType]shard.EventHandler{
@@ -56,6 +56,8 @@ func New(raids *raid.Detector) shard.Spec {
 
 				domain.EvRaidCandidate: shard.On(s.raidCandidate),
 				domain.EvRaidCopyLeft:  shard.On(s.raidCopyLeft),
+
+				domain.EvErasureBarrier: shard.PassBarrier,
 			},
 		}, {
 			Producer: domain.ServiceControl, Shards: 1, Route: shard.ByAuthor, // nobody's: the first slot

@@ -37,8 +37,7 @@ func (s *service) eraseTickets(tx *shard.Tx, c *shard.EraseKeys) (struct{}, erro
 			continue
 		}
 		eraseRows(tx, &t)
-		t = domain.Ticket{ID: t.ID, Kind: domain.TicketSupport, State: domain.TicketClosed, CreatedAt: t.CreatedAt,
-			Moved: t.Moved, Erased: true}
+		t = t.Tombstone()
 		put(tx, &t)
 		tx.Emit(&domain.TicketChanged{Ticket: t})
 	}

@@ -93,6 +93,7 @@ type Services struct {
 
 	Exports       domain.ExportSource // nil: this node makes no exports
 	SpaceDeletion domain.SpaceDeletionService
+	External      domain.ExternalContentService
 
 	Follows           domain.FollowQuery // nil: there are no follows and no email settings
 	Notifications     domain.NotificationService

@@ -161,13 +161,14 @@ components:
   schemas:
     Scope:
       type: string
-      enum: [judge, read, write, moderate, rules, events]
+      enum: [judge, read, write, moderate, rules, events, spaces]
       description: |
         A permission granted to an API key.
         * `read`, `write`: read and write with the permissions of a regular member.
         * `moderate`: act with moderator permissions.
         * `rules`: upload plugins and change rules.
         * `events`: receive change events.
+        * `spaces`: create and change spaces, and manage their members other than operators.
         * `judge`: moderate external content with the Moderation API.
     Key:
       type: object

@@ -33,6 +33,7 @@ paths:
       summary: Create a space
       description: Creates a space. The space is visible only to its members unless you set `public` to `true`.
       security: [{bearer: [operator]}, {session: [operator], csrf: []}]
+      x-key-scope: spaces
       x-body-limit: 262144
       parameters:
         - {$ref: '#/components/parameters/IdempotencyKey'}
@@ -133,6 +134,7 @@ paths:
         Requires the operator role in the space. Only server-wide operators can change `textsPerMinute`, `fuelPerSecond`
         and `without`.
       security: [{bearer: [operator]}, {session: [operator], csrf: []}]
+      x-key-scope: spaces
       x-recent-password: true
       x-body-limit: 262144
       parameters:
@@ -203,6 +205,7 @@ paths:
         Adds a user to the space, or changes an existing member's role. The change takes effect on every node within 5
         seconds.
       security: [{bearer: [operator]}, {session: [operator], csrf: []}]
+      x-key-scope: spaces
       x-recent-password: true
       x-body-limit: 262144
       parameters:
@@ -241,6 +244,7 @@ paths:
       summary: Remove a space member
       description: Removes a user from the space. The user's posts and comments are not deleted.
       security: [{bearer: [operator]}, {session: [operator], csrf: []}]
+      x-key-scope: spaces
       x-recent-password: true
       x-body-limit: 262144
       parameters:

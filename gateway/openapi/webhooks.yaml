@@ -370,15 +370,16 @@ components:
         * `item.appealed`: An author appealed a rejection.
         * `item.reported`: A user reported an item.
         * `item.edited`: A moderator edited an item.
-        * `item.deleted`: An author deleted a post or comment. A webhook created before cluster format 6 receives this
-          type only if its `events` list includes it.
+        * `item.deleted`: A post, a comment or an external item was deleted. A webhook created before cluster format 6
+          receives this type only if its `events` list includes it.
         * `thread.locked`, `thread.unlocked`, `thread.pinned`, `thread.unpinned`: A moderator changed a thread. Older
           webhooks receive these types under the same condition as `item.deleted`.
+        * `author.erased`: An external author was erased. Older webhooks receive this type under the same condition.
         * `account.suspended`: An account was suspended.
         * `account.restored`: A suspension was lifted early.
         * `rule.changed`: A plugin version started or stopped running as a rule.
         * `rule.quarantined`: A plugin version was quarantined.
-      enum: [item.decided, item.held, item.appealed, item.reported, item.edited, account.suspended, account.restored, rule.changed, rule.quarantined, item.deleted, thread.locked, thread.unlocked, thread.pinned, thread.unpinned]
+      enum: [item.decided, item.held, item.appealed, item.reported, item.edited, account.suspended, account.restored, rule.changed, rule.quarantined, item.deleted, thread.locked, thread.unlocked, thread.pinned, thread.unpinned, author.erased]
     NewWebhook:
       type: object
       properties:
@@ -457,6 +458,13 @@ components:
             revision: {type: integer, minimum: 0}
             postId: {$ref: '#/components/schemas/Id'}
             author: {type: string, description: 'The ID of the author. For external content, this is the ID in the external system.'}
+        author:
+          type: object
+          description: The external author that the event is about.
+          required: [id, space]
+          properties:
+            id: {type: string, description: The ID in the external system.}
+            space: {type: string}
         account:
           type: object
           required: [id]

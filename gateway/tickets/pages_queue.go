@@ -253,7 +253,7 @@ func (g *Handlers) review(c *edge.Call) (*reviewView, error) {
 	t := &tc.Ticket
 	out := &reviewView{queueTicket: g.inQueue(c, t), Timeline: tc.Timeline}
 	out.Undo = t.Undoable(c.Who.Principal(), c.At)
-	out.Talks = t.Kind == domain.TicketSupport || t.Kind == domain.TicketAppeal && t.Outside == nil
+	out.Talks = t.Kind == domain.TicketSupport || t.Kind == domain.TicketAppeal
 	for _, e := range tc.Timeline {
 		if (e.Kind == domain.EntryOpened || e.Kind == domain.EntryJoined) && e.Text != "" {
 			out.Reasons = append(out.Reasons, e)

@@ -166,6 +166,12 @@ func (m *Machine) execute(r *wire.EntryReader, b *pebble.Batch, next *Meta, type
 			return err
 		}
 		kind := store.Kind(op.Kind)
+		if kind == kindRedactedEvent {
+			if err := m.replaceEvent(op, b, next); err != nil {
+				return err
+			}
+			continue
+		}
 		m.key = store.AppendStateKey(m.key[:0], m.shard, kind, op.Key)
 		if kind == store.KindMeta {
 			if next.Freeze, err = freezeOf(op); err != nil {
