@@ -54,6 +54,7 @@ type EventData struct {
 	Account  *EventAccount  `json:"account,omitempty"`
 	Author   *EventAuthor   `json:"author,omitempty"`
 	Rule     *EventRule     `json:"rule,omitempty"`
+	Sanction *EventSanction `json:"sanction,omitempty"`
 	Link     string         `json:"link,omitempty"`   // a page about it
 	Action   string         `json:"action,omitempty"` // allow, flag, hold or reject
 	Reason   string         `json:"reason,omitempty"`
@@ -105,6 +106,8 @@ func NewCloudEvent(e *domain.WebhookEvent, site string, cluster []byte) CloudEve
 	switch o := e.Outside; {
 	case e.Type == domain.HookAuthorErased:
 		d.Author, out.Subject = &EventAuthor{o.Writer, o.Space}, o.Writer
+	case !e.Sanction.IsZero():
+		out.Subject = d.setSanction(e, site)
 	case o != nil:
 		d.Item = &EventItem{ID: o.Key, Space: o.Space, Kind: e.Kind, Revision: e.Rev, Author: o.Writer}
 		out.Subject, d.Link = o.Key, o.Link

@@ -50,6 +50,7 @@ const (
 	CodeCSRFInvalid     Code = "csrf_token_invalid"
 	CodeAccountDisabled Code = "account_disabled"
 	CodeSuspended       Code = "account_suspended"
+	CodeSanctioned      Code = "sanctioned"
 	CodeNotAuthor       Code = "not_the_author"
 	CodeThreadLocked    Code = "thread_locked"
 	CodeOwnCase         Code = "own_case"
@@ -123,6 +124,7 @@ var codes = [...]CodeMeaning{
 	{ScopeSpaces.Lacking(), Forbidden, "The API key does not have the spaces scope."},
 	{CodeAccountDisabled, Forbidden, "An operator has disabled the account."},
 	{CodeSuspended, Forbidden, "A moderator has suspended the user, who cannot post until the suspension ends."},
+	{CodeSanctioned, Forbidden, "The user is muted, or is banned from this space."},
 	{CodeOtherOrigin, Forbidden, "The request comes from an origin that is not listed in the cors.origins setting."},
 	{CodeCSRFNeeded, Forbidden, "A request that uses the session cookie requires the X-CSRF-Token header."},
 	{CodeCSRFInvalid, Forbidden, "The X-CSRF-Token header does not match this session. Request a new token."},

@@ -65,6 +65,9 @@ var eventNames = map[EventType]string{
 	EvCommentCreated: "CommentCreated", EvCommentEdited: "CommentEdited", EvCommentDeleted: "CommentDeleted", EvCommentModerated: "CommentModerated",
 	EvLikeChanged: "LikeChanged", EvLikesReset: "LikesReset", EvThreadChanged: "ThreadChanged",
 	EvModerated: "Moderated", EvWithdrawn: "Withdrawn", EvPostDecided: "PostDecided", EvDisputed: "Disputed",
+
+	EvSanctionChanged: "SanctionChanged",
+
 	EvThreadRead:   "ThreadRead",
 	EvRuleSurge:    "RuleSurge",
 	EvTicketOpened: "TicketOpened", EvTicketChanged: "TicketChanged", EvTicketDecided: "TicketDecided",
@@ -377,6 +380,8 @@ func NewEventData(t EventType) EventData {
 		return new(Moderated)
 	case EvWithdrawn:
 		return new(Withdrawn)
+	case EvSanctionChanged:
+		return new(SanctionChanged)
 	case EvRuleSurge:
 		return new(RuleSurge)
 	case EvExternalErased:

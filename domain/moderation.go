@@ -219,6 +219,9 @@ type Decision struct {
 	Space  string  `cbor:"16,keyasint,omitempty" json:"space,omitempty"` // of the item
 	// Recall is the recall that made this decision.
 	Recall ID `cbor:"22,keyasint,omitzero" json:"recall,omitzero"`
+	// Sanction is the mute or ban that rejected the revision in place of the rules or, if By is set, the ban that
+	// removed it. Such a decision says nothing about the text: it earns no strike and is no label for any rule.
+	Sanction ID `cbor:"150,keyasint,omitzero" json:"sanction,omitzero"`
 	// Reports is the number of reporters, if a report triggered this decision.
 	Reports uint32 `cbor:"23,keyasint,omitempty" json:"reports,omitzero"`
 	// Review reports that the content was published and also queued for review.

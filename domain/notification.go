@@ -21,10 +21,11 @@ const (
 	NoticeEdited                         // a moderator has changed an item of theirs
 	NoticeMention                        // a post or comment mentions them
 	NoticeThread                         // a thread that they follow has new comments
+	NoticeSanction                       // they were sanctioned, or the sanction was lifted
 )
 
 var noticeKindNames = [...]string{"", "held", "rejected", "approved", "reply", "answered", "decided", "edited",
-	"mention", "thread"}
+	"mention", "thread", "sanction"}
 
 func (k NoticeKind) String() string {
 	if int(k) < len(noticeKindNames) {
@@ -51,6 +52,8 @@ type Notice struct {
 	Ticket  *Ticket
 	Read    bool
 	Title   string // of the thread, for another user's comment; empty unless the post is published
+
+	Sanction *Sanction
 }
 
 // NoticePage is a page of notices, newest first.
@@ -87,7 +90,7 @@ func (c Content) Outcome() NoticeKind {
 // of an appeal reaches its author as [Content.Outcome].
 func (t Ticket) Notice() (NoticeKind, time.Time) {
 	switch {
-	case t.State == TicketClosed && (t.Kind == TicketReport || t.Kind == TicketSupport):
+	case t.State == TicketClosed && (t.Kind == TicketReport || t.Kind == TicketSupport || !t.Sanction.IsZero()):
 		return NoticeDecided, t.ClosedAt
 	case t.State == TicketOpen && !t.AnsweredAt.IsZero():
 		return NoticeAnswered, t.AnsweredAt

@@ -131,6 +131,8 @@ type Ticket struct {
 	Automatic bool `cbor:"33,keyasint,omitempty"`
 	// Raid is set on a held ticket that decides about all copies of a raid. Such a ticket has no Subject or Author.
 	Raid *Raid `cbor:"39,keyasint,omitempty"`
+	// Sanction is set on an appeal against a sanction, which has no Subject. Approving it lifts the sanction.
+	Sanction ID `cbor:"150,keyasint,omitzero"`
 	// OriginBy is the moderator who decided Origin, if that is a raid ticket and may be stored in another shard.
 	OriginBy ID `cbor:"40,keyasint,omitzero"`
 	// Erased marks the tombstone of a ticket whose space was deleted. Nobody can read it.
@@ -206,6 +208,8 @@ type OpenTicket struct {
 	Space   string       `cbor:"13,keyasint,omitempty"` // of the item, or whose moderators are asked
 	// Policy is the policy that a report cites; see [PolicySet.Cite].
 	Policy PolicyRef `cbor:"160,keyasint,omitzero"`
+	// Sanction is what an appeal is against, in place of an item. From Format6 on.
+	Sanction ID `cbor:"150,keyasint,omitzero"`
 	// OriginBy is the moderator who decided Origin.
 	OriginBy ID `cbor:"25,keyasint,omitzero"`
 }

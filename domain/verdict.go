@@ -14,6 +14,8 @@ type Verdict struct {
 	Objectors  []Objector `cbor:"5,keyasint,omitempty"`
 	Human      bool       `cbor:"6,keyasint,omitempty"` // a moderator decided, not the rules
 	Superseded bool       `cbor:"7,keyasint,omitempty"` // a newer revision of the item is stored
+	// Sanction is the mute or ban that caused the rejection.
+	Sanction ID `cbor:"150,keyasint,omitzero"`
 	// Conflict means that there is no decision, because the revision is stored with other content. Reason explains
 	// that, and Action is ActionHold, so that a reader which ignores this field does not publish the text.
 	Conflict bool `cbor:"8,keyasint,omitempty"`
@@ -32,7 +34,8 @@ type Objector struct {
 
 // Verdict sums a decision up.
 func (d *Decision) Verdict() Verdict {
-	v := Verdict{Decision: d.ID, Action: d.action(), Reason: d.Reason, Labels: d.labels(), Human: !d.By.IsZero()}
+	v := Verdict{Decision: d.ID, Action: d.action(), Reason: d.Reason, Labels: d.labels(), Human: !d.By.IsZero(),
+		Sanction: d.Sanction}
 	for i := range d.Rules {
 		if o := &d.Rules[i]; !o.Exempt && o.Action >= ActionFlag {
 			objector := Objector{Rule: o.Rule, Config: o.Config}

@@ -38,12 +38,13 @@ var WebhookEvents = [...]string{HookItemDecided, HookItemHeld, HookItemAppealed,
 // WebhookEventTypes returns the types that a webhook can subscribe to. Test events need no subscription.
 func WebhookEventTypes() []string {
 	return append(WebhookEvents[:], HookItemDeleted, HookThreadLocked, HookThreadUnlocked, HookThreadPinned,
-		HookThreadUnpinned, HookAuthorErased)
+		HookThreadUnpinned, HookAuthorErased, HookSanctionCreated, HookSanctionLifted)
 }
 
 // WebhookEventFormat returns the cluster format that introduced an event type.
 func WebhookEventFormat(event string) int {
-	if event == HookItemDeleted || event == HookAuthorErased || strings.HasPrefix(event, "thread.") {
+	if event == HookItemDeleted || event == HookAuthorErased || strings.HasPrefix(event, "thread.") ||
+		strings.HasPrefix(event, "sanction.") {
 		return Format6
 	}
 	return WebhookFormat
@@ -51,7 +52,8 @@ func WebhookEventFormat(event string) int {
 
 // IsSpaceEvent reports whether a space's webhook can subscribe to an event type.
 func IsSpaceEvent(event string) bool {
-	return event == HookAuthorErased || strings.HasPrefix(event, "item.") || strings.HasPrefix(event, "thread.")
+	return event == HookAuthorErased || strings.HasPrefix(event, "item.") || strings.HasPrefix(event, "thread.") ||
+		strings.HasPrefix(event, "sanction.")
 }
 
 // WebhookEvent is something that receivers are told. It has no texts of users, and nobody's address.
@@ -77,6 +79,10 @@ type WebhookEvent struct {
 	Spooled  time.Time `cbor:"19,keyasint,omitzero"`  // when it was put behind the others; it never goes back
 	// Statement is the statement of reasons for a restriction, from Format6 on.
 	Statement *Statement `cbor:"160,keyasint,omitempty"`
+	// Sanction is the one that the event is about.
+	Sanction     ID           `cbor:"150,keyasint,omitzero"`
+	SanctionKind SanctionKind `cbor:"151,keyasint,omitempty"`
+	ServerWide   bool         `cbor:"152,keyasint,omitempty"`
 	// Outside says what another system calls the item and its author. Its texts are empty.
 	Outside *OutsideText `cbor:"20,keyasint,omitempty"`
 	Space   string       `cbor:"21,keyasint,omitempty"` // of the item

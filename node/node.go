@@ -461,6 +461,7 @@ func (n *Node) Services() gateway.Services {
 		Logos: n.spaces, Sitemap: n.lists,
 		Imports: n.control, ImportUndoer: importUndoer{n},
 		Exports: exportSource{n.lists, n}, SpaceDeletion: n.spaces,
+		Sanctions: moderation.NewSanctions(n.sys, n.users), SanctionLists: n.lists,
 		External: externalContent{n.moderation, n},
 		Follows:  n.lists, Notifications: n.users, NotificationQueue: n.users,
 		Tickets: tickets.NewClient(n.sys), Plugins: n.rules, Query: n.lists,

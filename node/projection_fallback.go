@@ -22,6 +22,7 @@ type lists interface {
 	domain.ProfileQuery
 	domain.ForumQuery
 	domain.ExportQuery
+	sanctionLists
 	WaitFor(context.Context, query.Source, query.Cursor) error
 	domain.LikeQuery
 }

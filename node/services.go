@@ -87,6 +87,7 @@ func (n *Node) follow(running context.Context) {
 		}
 	}
 	n.followRaids(running)
+	n.running.Go(func() { n.syncSuspensions(running) })
 	n.running.Go(func() { n.eraseLikes(running) })
 	n.running.Go(func() { n.eraseSpaces(running) })
 	n.running.Go(func() { n.runErasures(running) })

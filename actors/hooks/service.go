@@ -57,8 +57,9 @@ func New(producers int, news func()) shard.Spec {
 
 				domain.EvThreadChanged: shard.On(s.threadChanged),
 
-				domain.EvExternalErased: shard.On(s.externalErased),
-				domain.EvErasureBarrier: shard.PassBarrier,
+				domain.EvExternalErased:  shard.On(s.externalErased),
+				domain.EvErasureBarrier:  shard.PassBarrier,
+				domain.EvSanctionChanged: shard.On(s.sanctionChanged),
 			},
 		}, {
 			Producer: "users", Shards: producers, Route: here,

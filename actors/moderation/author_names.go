@@ -76,6 +76,9 @@ func (n *storedNames) name(e *storedEvidence) bool {
 // userChanged takes an author's names away when the account was removed. What was written stays, under the
 // name of all removed accounts.
 func (s *service) userChanged(tx *shard.Tx, _ *domain.Event, e *domain.UserChanged) error {
+	if mirrorSuspension(tx, e.User.ID, e.User.Suspension); e.User.Removed {
+		scrubSanctions(tx, e.User.ID, (*domain.Sanction).Suspends)
+	}
 	if e.User.Removed && tx.Format() >= domain.PlatformFormat {
 		tx.Put(namesKey(e.User.ID), &storedNames{Removed: true})
 		tx.Delete(removedKey(e.User.ID))

@@ -113,6 +113,9 @@ func (s *service) judge(tx *shard.Tx, item *domain.Item, by *domain.Amendment) e
 // decision at all.
 func (s *service) judgeNew(tx *shard.Tx, item *domain.Item, by *domain.Amendment, first bool) error {
 	s.stats.turn(&tx.View) // before anything is written, by which it looks
+	if by == nil && rejectSanctionedItem(tx, item) {
+		return nil
+	}
 	key := decisionKey(item.Author.ID, item.ID, item.Rev, 0)
 	judge, generation, err := s.current(&tx.View)
 	if err != nil {

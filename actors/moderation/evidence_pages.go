@@ -143,7 +143,7 @@ func (r *pageReader) one(k shard.Key, val []byte) {
 	names.addReports(r.view, &e.Item)
 	r.page.Cases = append(r.page.Cases, Case{Evidence: domain.Evidence{Item: e.Item}})
 	c := &r.page.Cases[len(r.page.Cases)-1]
-	if repeat := r.decided(c, domain.ID(k[3:])); repeat && !r.Repeats {
+	if repeat := r.decided(c, domain.ID(k[3:])); repeat && !r.Repeats || !c.Was.Sanction.IsZero() {
 		r.page.Cases = r.page.Cases[:len(r.page.Cases)-1]
 		return
 	}
@@ -183,7 +183,9 @@ func (r *pageReader) decided(c *Case, id domain.ID) (repeat bool) {
 				r.view.Get(k, &c.Was)
 			}
 		}
-		c.Status, c.Human = d.Status, !d.By.IsZero()
+		if d.Sanction.IsZero() { // a ban removes content that nobody has reviewed
+			c.Status, c.Human = d.Status, !d.By.IsZero()
+		}
 		repeat = repeat || d.ID == id && (!d.Recall.IsZero() || d.Reports > 0 || d.Model != nil && !automatic(k))
 		return true
 	})
@@ -265,6 +267,8 @@ func (r *pageReader) read(d *domain.Decision, val []byte) error {
 			w.Fill(d.By[:])
 		case 22:
 			w.Fill(d.Recall[:])
+		case 150:
+			w.Fill(d.Sanction[:])
 		case 23:
 			d.Reports = uint32(w.Uint())
 		case 31:

@@ -61,6 +61,9 @@ func (s *service) judgeText(tx *shard.Tx, judge domain.Judge, generation uint64,
 	}
 	item.FromZero = (item.Rev == 0 || stored.hasZero) && tx.Format() >= domain.Format6
 	superseded, check := stored.next > item.Rev, raidCheck{}
+	if v, ok := rejectSanctionedText(tx, item, c, superseded); ok {
+		return v, 0
+	}
 	if c.Keep && !superseded {
 		check = s.checkRaid(tx, item, domain.KindText)
 	}

@@ -11,6 +11,9 @@ import (
 
 // ticketOpened handles an appeal, or the first report of an item.
 func (s *service) ticketOpened(tx *shard.Tx, _ *domain.Event, e *domain.TicketOpened) error {
+	if !e.Ticket.Sanction.IsZero() {
+		sanctionAppealed(tx, &e.Ticket)
+	}
 	if e.Ticket.Automatic {
 		return nil
 	}
@@ -46,6 +49,9 @@ func dispute(tx *shard.Tx, t *domain.Ticket) {
 // a person.
 func (s *service) ticketDecided(tx *shard.Tx, _ *domain.Event, e *domain.TicketDecided) error {
 	t := &e.Ticket
+	if !t.Sanction.IsZero() {
+		sanctionAppealed(tx, t)
+	}
 	if snoozeFallbacks(tx, t); t.Subject.IsZero() || !news(tx, t) {
 		return nil
 	}

@@ -81,6 +81,9 @@ func (s *service) applyLockdown(tx *shard.Tx, d *domain.Decision, item *domain.I
 	if publishable && d.Editor == nil && item.Signals != nil && item.Signals.HoldGuest {
 		d.Status, d.Reason, d.Post, d.Review = domain.Held, guestReason, item.Post, false
 	}
+	if publishable && d.Editor == nil {
+		applyPremoderation(tx, d, item)
+	}
 }
 
 // leaveRaids takes the revisions before rev out of their raid tickets.

@@ -64,6 +64,8 @@ func why(r *Record) string {
 	switch {
 	case !r.Decision.By.IsZero():
 		return "This decision was made in human review, so there is nothing to replay."
+	case !r.Decision.Sanction.IsZero():
+		return "The author was muted or banned, so the rules did not run."
 	case r.Gone:
 		return "The item was deleted, including the input to the rules."
 	case r.Evidence == nil:

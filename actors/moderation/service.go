@@ -49,7 +49,7 @@ func New(engine domain.RuleEngine, raids *raid.Detector, shards int, log *slog.L
 		stats: newRuleStats(shards), panels: map[string]*spaceRuleSet{}}
 	return shard.Spec{
 		Service: Name,
-		Handlers: slices.Concat(s.recallHandlers(), s.surgeHandlers(), s.modelHandlers(), []shard.Handler{
+		Handlers: slices.Concat(s.recallHandlers(), s.surgeHandlers(), s.modelHandlers(), s.sanctionHandlers(), []shard.Handler{
 			shard.Command(opTakeGeneration, s.takeGeneration),
 			shard.Query(opGeneration, s.generation),
 			shard.Query(opDecisions, s.explainedDecisions),
@@ -105,7 +105,8 @@ func New(engine domain.RuleEngine, raids *raid.Detector, shards int, log *slog.L
 				domain.EvTicketDecided: unlessErased(shard.On(s.ticketDecided)),
 				domain.EvRaidChanged:   shard.On(s.raidChanged),
 
-				domain.EvErasureBarrier: shard.PassBarrier,
+				domain.EvErasureBarrier:  shard.PassBarrier,
+				domain.EvSanctionChanged: shard.On(sanctionRelayed),
 			},
 		}},
 		Gain: s.gain,

@@ -37,6 +37,8 @@ func inSpace(slug string, k shard.Key, decode func(any)) bool {
 		return bytes.HasPrefix(rest, []byte(slug+"\x00"))
 	case tableSpace, tableSpaceRules:
 		return string(rest) == slug
+	case tableSanction:
+		return sanctionInSpace(slug, k, decode)
 	case tableSurge:
 		return rest[0] == rowBaseline && string(rest[1:]) == slug
 	case tableRecall:
@@ -55,6 +57,8 @@ func (s *service) eraseKeys(tx *shard.Tx, c *shard.EraseKeys) (struct{}, error) 
 		switch k.Table() {
 		case tableDecision:
 			eraseDecision(tx, k)
+		case tableSanction:
+			eraseSanction(tx, k)
 		case tableStats:
 			rule, rest, _ := bytes.Cut(k[3:], []byte{0})
 			id := statsID{rule: string(rule)}

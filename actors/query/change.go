@@ -34,6 +34,8 @@ type change struct {
 
 	markers map[domain.ID]map[domain.ID]int64 // read markers by user and post, in ms
 
+	sanctions map[domain.ID]*sanctionState
+
 	links  map[domain.ID]*domain.PageLink // by page
 	merged []*domain.ThreadMerged
 	merges *threadMerges // nil: unchanged
@@ -84,6 +86,7 @@ func (c *change) reset() {
 	clear(c.posts)
 	clear(c.users)
 	c.mutes = nil
+	clear(c.sanctions)
 	c.links, c.merged, c.merges = nil, nil, nil
 	clear(c.tickets)
 	clear(c.counts)
@@ -210,6 +213,8 @@ func (c *change) event(ev *domain.Event) error {
 		return nil
 	case *domain.UserSignedUp:
 		return c.putUser(&d.User)
+	case *domain.SanctionChanged:
+		return c.putSanction(&d.Sanction)
 	case *domain.MutesChanged:
 		c.mutes = append(c.mutes, d)
 		return nil

@@ -22,6 +22,12 @@
 // sort key time(8) id(16), where time is in Unix milliseconds with the sign bit flipped. Every list is therefore
 // ordered by time and then by ID.
 //
+//	! 0 sanction(16)           sanction (CBOR), which the tickets service relays from moderation
+//	! 1 user(16) place         an account's sanctions that were not lifted, by end time
+//	! 2 slug 0 place           the same for a space, and with external authors
+//	! 3 place                  the same for the whole server
+//	! 4 place                  server-wide ban that the account's suspension does not reflect yet
+//	! 5 user(16)               end time(8) of the account's suspension
 //	% 0 post(16)               a post's like count, pin and lock (CBOR)
 //	% 1 post item user         like, with 16 bytes for each ID: time(8)
 //	% 2 user post item         like, by user: time(8)

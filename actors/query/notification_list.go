@@ -208,6 +208,10 @@ func (in *inbox) resolve(ref noticeRef) (n domain.Notice, ok bool, err error) {
 		n, err = in.published(ref, domain.NoticeMention)
 	case classThread:
 		n, err = in.published(ref, domain.NoticeThread)
+	case classSanction:
+		if n.Sanction, err = in.p.sanction(ref.at.id); n.Sanction != nil {
+			n.Kind = domain.NoticeSanction
+		}
 	case classTicket:
 		n.Ticket = new(domain.Ticket)
 		if ok, err = in.p.read(idKey(kindTicket, ref.at.id), n.Ticket); ok {

@@ -83,6 +83,8 @@ type Projection struct {
 	merges       atomic.Pointer[threadMerges]
 	participants *cache[recentAuthors]
 
+	sanctioned sanctionedAccounts
+
 	version atomic.Uint64
 	done    chan struct{} // closed by Close
 
@@ -144,7 +146,7 @@ func Open(db *pebble.DB, options ...Option) (*Projection, error) {
 	p.orphaned = make(chan struct{}, 1)
 	close(p.cut)
 	for _, load := range []func() error{p.openFormat, p.openCursors, p.openTotals, p.openSpaces, p.openStatistics,
-		p.openWindows, p.openTopics, p.openMerges, p.openSearch} {
+		p.openWindows, p.openTopics, p.openMerges, p.openSanctions, p.openSearch} {
 		if err := load(); err != nil {
 			return nil, fmt.Errorf("query: opening: %w", err)
 		}

@@ -52,11 +52,17 @@ func undoRecall(tx *shard.Tx, e *domain.Moderated) (done bool) {
 // reopenRecalled reopens the ticket that a recall closed, if there is one and no other has taken its place.
 func reopenRecalled(tx *shard.Tx, k shard.Key, why string) bool {
 	var id domain.ID
-	var t domain.Ticket
 	if !tx.Get(k, &id) {
 		return false
 	}
-	if tx.Delete(k); !tx.Get(key(id), &t) || tx.Has(aboutKey(&t)) {
+	tx.Delete(k)
+	return reopen(tx, id, why)
+}
+
+// reopen reopens a ticket that the server closed, unless another has taken its place.
+func reopen(tx *shard.Tx, id domain.ID, why string) bool {
+	var t domain.Ticket
+	if !tx.Get(key(id), &t) || t.Erased || tx.Has(aboutKey(&t)) {
 		return false
 	}
 	t.State, t.Outcome, t.ClosedAt = domain.TicketOpen, "", time.Time{}

@@ -54,6 +54,8 @@ func New(raids *raid.Detector) shard.Spec {
 				domain.EvRuleSurge:   shard.On(s.ruleSurged),
 				domain.EvWithdrawn:   shard.On(s.withdrawn),
 
+				domain.EvSanctionChanged: shard.On(s.sanctionChanged),
+
 				domain.EvRaidCandidate: shard.On(s.raidCandidate),
 				domain.EvRaidCopyLeft:  shard.On(s.raidCopyLeft),
 
@@ -87,7 +89,7 @@ func openKey(author domain.ID, kind domain.TicketKind, subject domain.ID) shard.
 // aboutKey is where an open ticket is found by what it is about; nil for a request for help or a raid.
 func aboutKey(t *domain.Ticket) shard.Key {
 	switch {
-	case t.Kind == domain.TicketSupport, t.Raid != nil:
+	case t.Kind == domain.TicketSupport, t.Raid != nil, !t.Sanction.IsZero():
 		return nil
 	case t.Kind == domain.TicketRule:
 		return openKey(domain.ID{}, t.Kind, aboutRule(t.Rule))
@@ -106,6 +108,10 @@ func appealKey(author, subject domain.ID, rev uint32) shard.Key {
 // export emits every ticket as it is, for projections that begin from nothing.
 func export(v *shard.View, emit func(domain.EventData) error) (err error) {
 	v.Scan(nil, func(k shard.Key, decode func(any)) bool {
+		if k.Table() == tableSanction {
+			err = exportSanction(decode, emit)
+			return err == nil
+		}
 		if k.Table() != tableTicket {
 			return true
 		}

@@ -48,9 +48,12 @@ func (s *service) eraseTickets(tx *shard.Tx, c *shard.EraseKeys) (struct{}, erro
 func eraseRows(tx *shard.Tx, t *domain.Ticket) {
 	prefixes := []shard.Key{shard.KeyOf(tableEntry, t.ID), shard.KeyOf(tableRaidCopy, t.ID)}
 	if !t.Subject.IsZero() {
-		for _, table := range []byte{tableAppeal, tableOutside, tableRecalled} {
+		for _, table := range []byte{tableAppeal, tableOutside, tableRecalled, tableBanned} {
 			prefixes = append(prefixes, shard.KeyOf(table, t.Author, t.Subject[:]))
 		}
+	}
+	if !t.Sanction.IsZero() {
+		tx.Delete(appealKey(t.Author, t.Sanction, 0))
 	}
 	for _, prefix := range prefixes {
 		tx.Scan(prefix, func(k shard.Key, _ func(any)) bool {

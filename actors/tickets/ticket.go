@@ -58,6 +58,9 @@ func appeal(tx *shard.Tx, t *domain.Ticket, c *domain.OpenTicket) error {
 	if c.By.ID != c.Author {
 		return domain.CodeNotAuthor.Errorf("Only the author can appeal.")
 	}
+	if !c.Sanction.IsZero() {
+		return appealSanction(tx, t, c)
+	}
 	var origin domain.Ticket
 	if !c.Origin.IsZero() && tx.Get(key(c.Origin), &origin) && origin.State == domain.TicketOpen {
 		return domain.Errorf(domain.Conflict, "This decision was just undone. A moderator will review it again.")
@@ -148,7 +151,8 @@ func (s *service) decide(tx *shard.Tx, c *domain.DecideTicket) (domain.TicketCha
 	}
 	switch {
 	case c.Outcome == domain.OutcomeAnswered && (t.Kind == domain.TicketReport || t.Kind == domain.TicketSupport || t.Kind == domain.TicketRule):
-	case (c.Outcome == domain.OutcomeApprove || c.Outcome == domain.OutcomeReject) && (t.Item != 0 || t.Raid != nil):
+	case (c.Outcome == domain.OutcomeApprove || c.Outcome == domain.OutcomeReject) &&
+		(t.Item != 0 || t.Raid != nil || !t.Sanction.IsZero()):
 	default:
 		return domain.TicketChange{}, domain.InvalidField("outcome",
 			"A ticket of kind %s cannot be closed with the outcome %q.", t.Kind, c.Outcome)
@@ -189,8 +193,8 @@ func put(tx *shard.Tx, t *domain.Ticket) {
 // moderated opens a ticket for what is held, and closes those about what a decision has overtaken. Only then is
 // anything read: nearly all decisions are about a first revision, which no ticket can be about yet.
 func (s *service) moderated(tx *shard.Tx, _ *domain.Event, e *domain.Moderated) error {
-	d := &e.Decision
-	if queueForReview(tx, e); recalled(tx, e) || joinsReport(tx, d) {
+	d, done := byBan(tx, e)
+	if queueForReview(tx, e); done || recalled(tx, e) || joinsReport(tx, d) {
 		return nil
 	}
 	mergeIntoRaid(tx, d)
@@ -247,7 +251,7 @@ func overtaken(tx *shard.Tx, d *domain.Decision, human bool) (stays bool) {
 
 // withdrawn closes the tickets about an item that is gone.
 func (s *service) withdrawn(tx *shard.Tx, _ *domain.Event, e *domain.Withdrawn) error {
-	if e.Kind == domain.KindText {
+	if forgetBanned(tx, e.Author, e.Subject); e.Kind == domain.KindText {
 		expire(tx, e)
 		return nil
 	}

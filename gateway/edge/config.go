@@ -95,6 +95,9 @@ type Services struct {
 	SpaceDeletion domain.SpaceDeletionService
 	External      domain.ExternalContentService
 
+	Sanctions     domain.SanctionService // nil: there are no sanctions, and SanctionLists is nil too
+	SanctionLists domain.SanctionQuery
+
 	Follows           domain.FollowQuery // nil: there are no follows and no email settings
 	Notifications     domain.NotificationService
 	NotificationQueue domain.NotificationQueue // nil: notifications are not emailed

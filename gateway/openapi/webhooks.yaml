@@ -375,11 +375,13 @@ components:
         * `thread.locked`, `thread.unlocked`, `thread.pinned`, `thread.unpinned`: A moderator changed a thread. Older
           webhooks receive these types under the same condition as `item.deleted`.
         * `author.erased`: An external author was erased. Older webhooks receive this type under the same condition.
+        * `sanction.created`: An author was sanctioned. No event is sent when the sanction expires at `until`.
+        * `sanction.lifted`: A sanction was lifted before its end.
         * `account.suspended`: An account was suspended.
         * `account.restored`: A suspension was lifted early.
         * `rule.changed`: A plugin version started or stopped running as a rule.
         * `rule.quarantined`: A plugin version was quarantined.
-      enum: [item.decided, item.held, item.appealed, item.reported, item.edited, account.suspended, account.restored, rule.changed, rule.quarantined, item.deleted, thread.locked, thread.unlocked, thread.pinned, thread.unpinned, author.erased]
+      enum: [item.decided, item.held, item.appealed, item.reported, item.edited, account.suspended, account.restored, rule.changed, rule.quarantined, item.deleted, thread.locked, thread.unlocked, thread.pinned, thread.unpinned, author.erased, sanction.created, sanction.lifted]
     NewWebhook:
       type: object
       properties:
@@ -470,6 +472,20 @@ components:
           required: [id]
           properties:
             id: {$ref: '#/components/schemas/Id'}
+        sanction:
+          type: object
+          required: [id, kind]
+          properties:
+            id: {$ref: '#/components/schemas/Id'}
+            kind: {type: string, enum: [warn, premoderate, mute, ban]}
+            author:
+              type: object
+              description: The external author. For an account, the event has `account` instead.
+              required: [id]
+              properties:
+                id: {type: string, description: The ID of the author in the external system.}
+            space: {type: string}
+            serverWide: {type: boolean}
         rule:
           type: object
           required: [name, version, state]

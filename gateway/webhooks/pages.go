@@ -40,6 +40,8 @@ var eventWords = [...]string{
 	"Thread unlocked",
 	"Thread pinned",
 	"Thread unpinned",
+	"Sanction applied",
+	"Sanction lifted",
 }
 
 func formOf(url string, events []string) form {

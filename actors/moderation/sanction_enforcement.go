@@ -1,0 +1,72 @@
+package moderation
+
+import (
+	"ticketing/domain"
+	"ticketing/runtime/shard"
+)
+
+// premoderationReason is what a pre-moderated author reads.
+const premoderationReason = "A moderator reviews your content before it is published."
+
+// sanctionOn returns the summary of the strictest sanction that applies to an item now, or nil.
+func sanctionOn(tx *shard.Tx, item *domain.Item) *domain.Sanction {
+	return domain.StrictestSanction(activeSanctions(&tx.View, item.Author.ID), item.Space, tx.At())
+}
+
+// rejectBySanction returns the first decision about a revision whose author is muted or banned, and otherwise nil. The
+// rules do not run, so the revision changes neither their state and statistics nor the author's counts.
+func rejectBySanction(tx *shard.Tx, item *domain.Item, kind domain.ItemKind) *domain.Decision {
+	active := sanctionOn(tx, item)
+	if active == nil || active.Kind < domain.SanctionMute {
+		return nil
+	}
+	s, _ := findSanction(&tx.View, active.ID)
+	return &domain.Decision{ID: decisionID(item.Author.ID.Slot(), item.ID, item.Rev, 0, tx.At()), Kind: kind,
+		Subject: item.ID, Rev: item.Rev, Author: item.Author.ID, Status: domain.Rejected, Reason: s.Explanation(),
+		At: tx.At(), Post: item.Post, Space: item.Space, Sanction: s.ID}
+}
+
+// rejectSanctionedItem rejects a post or comment that was accepted before the gateway knew of its author's sanction. It
+// reports whether it did.
+func rejectSanctionedItem(tx *shard.Tx, item *domain.Item) bool {
+	d := rejectBySanction(tx, item, item.Kind)
+	if d == nil {
+		return false
+	}
+	if item.Rev > 1 {
+		leaveRaids(tx, standing(tx, d.Author, d.Subject), d.Rev)
+	}
+	tx.Put(decisionKey(d.Author, d.Subject, d.Rev, 0), d)
+	keep(tx, d.ID, item, nil, nil)
+	tx.Emit(&domain.Moderated{Decision: *d})
+	return true
+}
+
+// rejectSanctionedText returns the verdict about external content of a muted or banned author. ok is false for other
+// authors. superseded says that a newer revision is stored.
+func rejectSanctionedText(tx *shard.Tx, item *domain.Item, c *domain.JudgeText,
+	superseded bool) (v domain.Verdict, ok bool) {
+	d := rejectBySanction(tx, item, domain.KindText)
+	if d == nil {
+		return v, false
+	}
+	if c.Keep {
+		tx.Put(decisionKey(d.Author, d.Subject, d.Rev, 0), d)
+		keepText(tx, d, item, nil, &c.Text)
+	}
+	if c.Keep && !superseded {
+		leaveRaids(tx, standing(tx, d.Author, d.Subject), d.Rev)
+		tx.Emit(textEvent(tx, d, &c.Text))
+	}
+	v = d.Verdict()
+	v.Superseded = superseded
+	return v, true
+}
+
+// applyPremoderation holds a revision that would otherwise be published, if its author is pre-moderated. A mute or ban
+// has the same effect on older content that is evaluated again.
+func applyPremoderation(tx *shard.Tx, d *domain.Decision, item *domain.Item) {
+	if s := sanctionOn(tx, item); s != nil && s.Kind >= domain.SanctionPremoderate {
+		d.Status, d.Reason, d.Post, d.Review = domain.Held, premoderationReason, item.Post, false
+	}
+}
