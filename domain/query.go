@@ -123,6 +123,19 @@ type TicketFilter struct {
 	// beside them.
 	Spaces []string
 	Own    ID
+	// Priority selects one band.
+	Priority TicketPriority
+	// Due, unless it is zero, selects the open tickets and orders them by their due times under these settings, in
+	// place of their creation times. Oldest then means the earliest due time first, and From.At is a due time.
+	Due QueueSettings
+}
+
+// PlaceOf returns a ticket's position in the filter's order.
+func (f TicketFilter) PlaceOf(t *Ticket) TicketPlace {
+	if f.Due == (QueueSettings{}) {
+		return t.Place()
+	}
+	return TicketPlace{f.Due.Due(t.Rank()), t.ID}
 }
 
 // TicketPlace is where a ticket stands in every list, whether it is in it or not.

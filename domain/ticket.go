@@ -126,6 +126,10 @@ type Ticket struct {
 	// Policy is the policy that the reporters or the rule cited, and DecidedPolicy the one that the rejection cites.
 	Policy        PolicyRef `cbor:"160,keyasint,omitzero"`
 	DecidedPolicy PolicyRef `cbor:"161,keyasint,omitzero"`
+	// Ranked is the stored rank, from [Format6] on. Read it with [Ticket.Rank].
+	Ranked TicketRank `cbor:"140,keyasint,omitzero"`
+	// Tally counts the credible ones among Reporters.
+	Tally ReportTally `cbor:"141,keyasint,omitzero"`
 	// Automatic marks a report or rule ticket that moderation opened: for content that a rule published and queued for
 	// review, or for a surge in a rule's rejections.
 	Automatic bool `cbor:"33,keyasint,omitempty"`
@@ -203,6 +207,8 @@ type OpenTicket struct {
 	Text    string     `cbor:"9,keyasint"`
 	Origin  ID         `cbor:"10,keyasint,omitzero"` // of an appeal
 	Post    ID         `cbor:"11,keyasint,omitzero"` // of a comment
+	// Report is what a report's priority depends on.
+	Report ReportFacts `cbor:"140,keyasint,omitzero"`
 	// Outside is the item, if it is another system's: its author has no account here.
 	Outside *OutsideText `cbor:"12,keyasint,omitempty"`
 	Space   string       `cbor:"13,keyasint,omitempty"` // of the item, or whose moderators are asked

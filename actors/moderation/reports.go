@@ -37,16 +37,30 @@ func (s *service) reported(tx *shard.Tx, t *domain.Ticket) error {
 		return nil
 	}
 	last := &all[len(all)-1]
+	unreviewed := last.Status == domain.Approved && last.By.IsZero() && last.Editor == nil
 	e, ok := storedInput(&tx.View, last.ID)
-	if !ok { // a moderator decided, or the item was deleted
+	if ok { // else a moderator decided, the item was deleted, or it is older than evidence
+		storeReports(tx, t)
+	}
+	if unreviewed && t.Tally.Hide && !e.Gone {
+		hideReported(tx, t, last, &e)
 		return nil
 	}
-	storeReports(tx, t)
-	if last.Status != domain.Approved || !last.By.IsZero() || last.Editor != nil {
+	if !ok || !unreviewed {
 		return nil
 	}
 	s.routeReport(tx, last, &e.Item, len(t.Reporters)) // a hold because of the reports cancels it again
-	return domain.Wrap("moderation.reported", s.evaluateReports(tx, &e, uint32(len(t.Reporters))))
+	return domain.Wrap("moderation.reported", s.evaluateReports(tx, &e, last.Kind, uint32(len(t.Reporters))))
+}
+
+// hideReported holds a published revision that enough trusted members have reported. It overwrites the automatic
+// decision, whose rule outcomes stay, so the decision still replays.
+func hideReported(tx *shard.Tx, t *domain.Ticket, published *domain.Decision, e *storedEvidence) {
+	dropModelRequest(tx, published.ID) // the answer must not publish it again
+	d := *published
+	d.Status, d.Reason, d.Post, d.Review = domain.Held, domain.HiddenByReportsReason, t.Post, false
+	d.Reports, d.Policy, d.Basis.Locale = uint32(len(t.Reporters)), t.Policy, e.Item.Locale
+	(&copyHistory{automatic: *published, key: keyOf(published)}).replace(tx, d, e.brief())
 }
 
 func storeReports(tx *shard.Tx, t *domain.Ticket) {
@@ -77,7 +91,7 @@ func (n *storedNames) addReports(v *shard.View, item *domain.Item) {
 
 // evaluateReports holds or rejects a published revision if a rule does so because of the reports. The rules run with
 // and without the count, so that a single report cannot expose old content to rules that were added after it.
-func (s *service) evaluateReports(tx *shard.Tx, e *storedEvidence, reports uint32) error {
+func (s *service) evaluateReports(tx *shard.Tx, e *storedEvidence, kind domain.ItemKind, reports uint32) error {
 	signals := e.Item.EnsureSignals()
 	signals.Reports = 0
 	without, _, err := s.evaluateAgain(tx, &e.Item)
@@ -92,13 +106,13 @@ func (s *service) evaluateReports(tx *shard.Tx, e *storedEvidence, reports uint3
 	}
 	s.applyFallbacks(tx, &e.Item, caused.Outcomes)
 	d := conclude(&e.Item, caused.Outcomes)
-	d.Generation, d.Reports = generation, reports
+	d.Kind, d.Generation, d.Reports = kind, generation, reports
 	if !stricter {
 		d.Status, d.Reason = domain.Held, reportedReason
 	}
 	appendDecision(tx, d, e, caused.Reads)
 	recount(tx, d, domain.Approved)
-	tx.Emit(&domain.Moderated{Decision: *d})
+	tx.Emit(&domain.Moderated{Decision: *d, Text: e.brief()})
 	return nil
 }
 

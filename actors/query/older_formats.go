@@ -44,6 +44,9 @@ func OpenOlder(db *pebble.DB, options ...Option) (*Projection, error) {
 	if was < variantsFormat { // queries and new documents must have the same terms as the stored segments
 		options = append(options, func(l *limits) { l.words = words.V2 })
 	}
+	if err := raw.indexQueue(); err != nil {
+		return nil, err
+	}
 	p, err := Open(db, options...)
 	if err != nil || was != wholeWordsFormat {
 		return p, err

@@ -21,6 +21,7 @@ const (
 	ticketsByAuthor    = 4
 	ticketsByStateKind = 5
 	escalatedTickets   = 6
+	queuedTickets      = 7 // see queue.go
 )
 
 func ticketList(list byte, of ...byte) []byte { return append([]byte{kindTickets, list}, of...) }
@@ -59,6 +60,7 @@ func selects(f *domain.TicketFilter, t *domain.Ticket) bool {
 	return !t.Erased && (f.State == 0 || t.State == f.State) && (f.Kind == 0 || t.Kind == f.Kind) &&
 		(f.Opener.IsZero() || belongs(t, f.Opener)) && (f.Author.IsZero() || t.Author == f.Author) &&
 		(f.Claimant.IsZero() || t.ClaimedBy.ID == f.Claimant && t.Claimed(f.At)) &&
+		(f.Priority == 0 || t.Rank().Priority == f.Priority) &&
 		(!f.Escalated || !t.EscalatedAt.IsZero()) && (!f.NoRules || t.Kind != domain.TicketRule || t.Automatic) &&
 		(f.Spaces == nil || slices.Contains(f.Spaces, t.Space) || !f.Own.IsZero() && belongs(t, f.Own))
 }
@@ -92,6 +94,9 @@ func ticketKeys(t *domain.Ticket) map[string]bool {
 		if escalated(t) {
 			add(within(ledger, ticketList(escalatedTickets)))
 		}
+	}
+	for _, key := range queueKeys(t) {
+		keys[string(key)] = true
 	}
 	for _, user := range owners(t) {
 		add(ticketList(ticketsByUser, user[:]...))
@@ -184,10 +189,14 @@ func (c *change) writeTickets(b *pebble.Batch) error {
 	return nil
 }
 
-// Tickets lists tickets, newest or oldest first.
+// Tickets lists tickets by creation time or by due time.
 func (p *Projection) Tickets(ctx context.Context, f domain.TicketFilter,
 	pg domain.Page) (domain.TicketPage, error) {
 	const op = "query.Tickets"
+	if f.Due != (domain.QueueSettings{}) {
+		page, err := p.ticketsByDue(f, pg)
+		return page, domain.Wrap(op, err)
+	}
 	list := byte(listTickets)
 	if f.Oldest {
 		list = listOldest

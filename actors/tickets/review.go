@@ -26,6 +26,7 @@ func queueForReview(tx *shard.Tx, e *domain.Moderated) {
 	t := domain.Ticket{ID: domain.NewID(d.Author.Slot(), tx.At(), domain.Hash64([]byte("review"), d.ID[:])),
 		Kind: domain.TicketReport, Automatic: true, Item: d.Kind, Subject: d.Subject, Rev: d.Rev, Author: d.Author,
 		Text: queuedText, Post: d.Post, Outside: e.Text, Space: d.Space}
+	rankDecision(tx, &t, d)
 	openAutomatically(tx, &t)
 }
 
@@ -39,7 +40,11 @@ func joinsReport(tx *shard.Tx, d *domain.Decision) bool {
 	if !ok || t.Rev != d.Rev {
 		return false
 	}
-	addNote(tx, &t, "A rule is holding this because of the reports.")
+	note := "A rule is holding this because of the reports."
+	if d.Reason == domain.HiddenByReportsReason {
+		note = "This is hidden because trusted members reported it. Keeping it publishes it again."
+	}
+	addNote(tx, &t, note)
 	return true
 }
 

@@ -29,11 +29,12 @@ func (s *service) open(tx *shard.Tx, c *domain.OpenTicket) (domain.TicketChange,
 	switch c.Kind {
 	case domain.TicketSupport:
 	case domain.TicketReport:
-		if joined, ok := join(tx, c); ok {
+		if joined, ok := s.join(tx, c); ok {
 			return domain.TicketChange{Ticket: joined}, nil
 		}
 		about(tx, &t, c)
 		t.Reporters = []domain.ID{c.By.ID}
+		s.rankFirstReport(tx, &t, c)
 	case domain.TicketAppeal:
 		if err := appeal(tx, &t, c); err != nil {
 			return domain.TicketChange{}, domain.Wrap(op, err)
@@ -81,12 +82,13 @@ func appeal(tx *shard.Tx, t *domain.Ticket, c *domain.OpenTicket) error {
 }
 
 // join adds a report to the open ticket about the same item, if there is one.
-func join(tx *shard.Tx, c *domain.OpenTicket) (domain.Ticket, bool) {
+func (s *service) join(tx *shard.Tx, c *domain.OpenTicket) (domain.Ticket, bool) {
 	t, ok := openAbout(tx, c.Author, c.Kind, c.Subject)
 	if !ok || slices.Contains(t.Reporters, c.By.ID) {
 		return t, ok
 	}
-	if len(t.Reporters) < maxReporters {
+	if s.rankReport(tx, &t, c); hasRoomFor(tx, &t, c) {
+		s.countReporter(tx, &t, c)
 		t.Reporters = append(t.Reporters, c.By.ID)
 		record(tx, &t, domain.TicketEntry{Kind: domain.EntryJoined, By: author(c.By), Text: c.Text})
 	}
@@ -194,6 +196,7 @@ func put(tx *shard.Tx, t *domain.Ticket) {
 // anything read: nearly all decisions are about a first revision, which no ticket can be about yet.
 func (s *service) moderated(tx *shard.Tx, _ *domain.Event, e *domain.Moderated) error {
 	d, done := byBan(tx, e)
+	s.rankByRules(tx, d)
 	if queueForReview(tx, e); done || recalled(tx, e) || joinsReport(tx, d) {
 		return nil
 	}
@@ -221,6 +224,7 @@ func (s *service) moderated(tx *shard.Tx, _ *domain.Event, e *domain.Moderated) 
 	t := domain.Ticket{ID: domain.NewID(d.Author.Slot(), tx.At(), domain.Hash64([]byte("held"), d.Subject[:], rev)),
 		Kind: domain.TicketHeld, State: domain.TicketOpen, Item: d.Kind, Subject: d.Subject, Rev: d.Rev, Author: d.Author,
 		Text: d.Reason, CreatedAt: tx.At(), Post: d.Post, Outside: e.Text, Space: d.Space}
+	rankDecision(tx, &t, d)
 	tx.Put(openKey(d.Author, t.Kind, t.Subject), t.ID)
 	record(tx, &t, domain.TicketEntry{Kind: domain.EntryOpened, Text: d.Reason})
 	put(tx, &t)

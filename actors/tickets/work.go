@@ -58,6 +58,7 @@ func (s *service) escalate(tx *shard.Tx, c *domain.EscalateTicket) (domain.Ticke
 	if !t.EscalatedAt.IsZero() {
 		return domain.TicketChange{}, domain.Errorf(domain.Conflict, "This ticket has already been escalated.")
 	}
+	s.raise(tx, &t, domain.TicketRank{Priority: domain.PriorityUrgent, Cause: domain.CauseEscalated})
 	t.EscalatedAt = tx.At()
 	unclaim(&t)
 	record(tx, &t, domain.TicketEntry{Kind: domain.EntryEscalated, By: author(c.By), Staff: true, Text: c.Text})
@@ -92,6 +93,7 @@ func (s *service) note(tx *shard.Tx, c *domain.NoteTicket) (domain.TicketChange,
 	if t.State != domain.TicketOpen { // whoever asked was not helped
 		t.State, t.Outcome, t.Note, t.ClosedAt, t.DecidedBy = domain.TicketOpen, "", "", time.Time{}, domain.ID{}
 		record(tx, &t, domain.TicketEntry{Kind: domain.EntryReopened, By: author(c.By)})
+		setRank(tx, &t, t.Rank())
 	}
 	e := domain.TicketEntry{Kind: domain.EntryNote, By: author(c.By), Staff: !opener, Text: c.Text}
 	if opener || c.Visible {

@@ -2,7 +2,8 @@ package notifications
 
 import "ticketing/domain"
 
-// urgency returns why a ticket should not wait until a moderator next opens the queue, or "".
+// urgency returns the headline of the email about a ticket in the urgent band, or "" for other tickets. The exception
+// is a raid: its copies are hidden and can wait, but moderators may want to start a lockdown.
 func urgency(t *domain.Ticket) string {
 	switch {
 	case t.State != domain.TicketOpen:
@@ -10,10 +11,13 @@ func urgency(t *domain.Ticket) string {
 		return "A moderator escalated a ticket"
 	case t.Raid != nil:
 		return "A raid was detected"
+	case t.Rank().Priority != domain.PriorityUrgent:
 	case t.Kind == domain.TicketRule:
 		return "A rule needs attention"
-	case t.Kind == domain.TicketReport && (!t.Opener.IsZero() || len(t.Reporters) > 0):
-		return "A member reported published content"
+	case t.Rank().Cause == domain.CauseRule:
+		return "A rule marked content as urgent"
+	default:
+		return "A report is urgent"
 	}
 	return ""
 }
@@ -46,7 +50,8 @@ func (d *dispatcher) ticket(ev *domain.Event, t *domain.Ticket) error {
 		}
 	}
 	changed, _ := ev.Data.(*domain.TicketChanged)
-	news := ev.Type == domain.EvTicketOpened || changed != nil && changed.Reported
+	news := ev.Type == domain.EvTicketOpened || changed != nil && changed.Reported ||
+		t.Ranked.Cause == domain.CauseRule && fresh(t.Ranked.Since, ev)
 	n.Categories, n.Version, n.Author = domain.EmailTickets, urgentVersion(t), t.Opener
 	if !t.EscalatedAt.IsZero() {
 		news, n.Author = fresh(t.EscalatedAt, ev), domain.ID{}

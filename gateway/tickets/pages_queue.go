@@ -20,6 +20,7 @@ const (
 // queueTicket is a ticket in the list.
 type queueTicket struct {
 	domain.Ticket
+	Due    dueView
 	Title  string
 	Here   bool   // the one that is shown beside the list
 	Busy   bool   // somebody has claimed it
@@ -33,6 +34,8 @@ type queueView struct {
 	Filter  web.QueueFilter
 	Tickets []queueTicket
 	Totals  domain.Totals
+	Urgent  int
+	Overdue int
 	Spaces  []queueSpace      // to switch between; nil if there is only one
 	Locked  []domain.Lockdown // the active lockdowns of the listed spaces
 	One     *reviewView
@@ -82,7 +85,7 @@ func (g *Handlers) queue(c *edge.Call, open *reviewView) (out queueView, err err
 		return out, err
 	}
 	if open != nil {
-		if filter.From, err = g.above(c, filter, open.Place()); err != nil {
+		if filter.From, err = g.above(c, filter, filter.PlaceOf(&open.Ticket)); err != nil {
 			return out, err
 		}
 	}
@@ -112,6 +115,9 @@ func (g *Handlers) queue(c *edge.Call, open *reviewView) (out queueView, err err
 	if out.Spaces, err = g.queueSpaces(c, out.Filter.Space); err != nil {
 		return out, err
 	}
+	if out.Urgent, out.Overdue, err = g.pressing(c, filter.Spaces); err != nil {
+		return out, err
+	}
 	out.Totals, err = g.QueueTotals(c, edge.Reach{All: filter.Spaces == nil, Spaces: filter.Spaces})
 	return out, domain.Wrap(op, err)
 }
@@ -139,10 +145,10 @@ func (g *Handlers) queueFilter(c *edge.Call) (web.QueueFilter, domain.TicketFilt
 func (g *Handlers) above(c *edge.Call, f domain.TicketFilter, at domain.TicketPlace) (domain.TicketPlace, error) {
 	f.From, f.Oldest = at, false
 	before, err := g.Services.Query.Tickets(c.Context(), f, domain.Page{Limit: queueBefore + 1})
-	if err != nil || before.Next == "" {
+	if err != nil || before.Next == "" || len(before.Tickets) == 0 {
 		return domain.TicketPlace{}, domain.Wrap("gateway.above", err)
 	}
-	return before.Tickets[len(before.Tickets)-1].Place(), nil
+	return f.PlaceOf(&before.Tickets[len(before.Tickets)-1]), nil
 }
 
 // nameOf returns the name of an account as this node knows it, "" for nobody's.
@@ -159,7 +165,8 @@ func (g *Handlers) nameOf(c *edge.Call, id domain.ID) string {
 
 func (g *Handlers) inQueue(c *edge.Call, t *domain.Ticket) queueTicket {
 	busy := t.Claimed(c.At)
-	return queueTicket{Ticket: *t, Title: web.TicketTitle(t), Busy: busy, Mine: busy && t.ClaimedBy.ID == c.Who.User}
+	return queueTicket{Ticket: *t, Title: web.TicketTitle(t), Busy: busy, Mine: busy && t.ClaimedBy.ID == c.Who.User,
+		Due: g.dueViewOf(c, t)}
 }
 
 func (g *Handlers) QueuePage(c *edge.Call) error {
@@ -170,43 +177,6 @@ func (g *Handlers) QueuePage(c *edge.Call) error {
 	v := web.View{Title: "Queue", Tab: "queue", Wide: true, Data: &q}
 	q.links(&v)
 	return g.Render(c, http.StatusOK, "queue.html", v)
-}
-
-// NextTicket leads to the first ticket of the filter behind the one that after names which nobody else works on; behind the last one, the list
-// begins again.
-func (g *Handlers) NextTicket(c *edge.Call) error {
-	text, err := c.Query("after")
-	if err != nil {
-		return err
-	}
-	after, err := edge.OptionalID(text)
-	if err != nil {
-		return err
-	}
-	f, filter, err := g.queueFilter(c)
-	if err != nil {
-		return err
-	}
-	var behind domain.TicketPlace
-	if !after.IsZero() {
-		t, err := g.Services.Tickets.Ticket(c.Context(), after)
-		if err != nil && domain.KindOf(err) != domain.NotFound {
-			return domain.Wrap("gateway.nextTicket", err)
-		}
-		behind = t.Place()
-	}
-	for _, filter.From = range []domain.TicketPlace{behind, {}} {
-		found, err := g.Services.Query.Tickets(c.Context(), filter, domain.Page{Limit: queueLength})
-		if err != nil {
-			return domain.Wrap("gateway.nextTicket", err)
-		}
-		for i := range found.Tickets {
-			if t := g.inQueue(c, &found.Tickets[i]); t.ID != after && (t.Mine || !t.Busy) {
-				return c.SeeOther("/queue/" + t.ID.String() + f.Query())
-			}
-		}
-	}
-	return c.SeeOther("/queue" + f.Query())
 }
 
 func (g *Handlers) ReviewPage(c *edge.Call) error {

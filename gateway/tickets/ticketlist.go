@@ -21,11 +21,12 @@ func (g *Handlers) ListTickets(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	f, err := ticketFilter(c, moderated)
+	f, err := g.ticketFilter(c, moderated)
 	if err != nil {
 		return err
 	}
 	scope := fmt.Sprintf("tickets/%d/%d/%v/%v/%v/%v/%v", f.State, f.Kind, f.Opener, f.Author, f.Claimant, f.Escalated, f.Oldest)
+	scope += f.Priority.String()
 	page, err := c.Page(scope)
 	if err != nil {
 		return err
@@ -39,6 +40,7 @@ func (g *Handlers) ListTickets(c *edge.Call) error {
 		t := &found.Tickets[i]
 		v := domain.Viewer{ID: c.Who.User, Moderates: moderated.Has(t.Space)}
 		items[i] = TicketOf(t, v, c.At)
+		items[i].TicketDue = g.dueFor(c, t, v)
 		nameTicket(&items[i], called)
 		if i < len(found.Items) && !t.Author.IsZero() && v.Sees(t.Author) {
 			items[i].Excerpt, _ = beginning(found.Items[i])
@@ -50,8 +52,8 @@ func (g *Handlers) ListTickets(c *edge.Call) error {
 	return c.Reply(200, api.List[api.Ticket]{Items: items, Next: c.Next(scope, found.Next)})
 }
 
-// ticketFilter reads ?state=, kind, author, sort, and the switches mine (claimed by the caller) and escalated.
-func ticketFilter(c *edge.Call, moderated edge.Reach) (domain.TicketFilter, error) {
+// ticketFilter reads ?state=, kind, author, priority, sort, and the switches mine (claimed by the caller) and escalated.
+func (g *Handlers) ticketFilter(c *edge.Call, moderated edge.Reach) (domain.TicketFilter, error) {
 	f := domain.TicketFilter{At: c.At, NoRules: !c.Operates()}
 	v := c.Viewer()
 	switch named := string(c.QueryArgs().Peek("space")); {
@@ -63,14 +65,15 @@ func ticketFilter(c *edge.Call, moderated edge.Reach) (domain.TicketFilter, erro
 	if !moderated.Any() {
 		f.Opener = v.ID
 	}
-	mine := false
+	mine, order := false, ""
 	for name, take := range map[string]func(string) error{
 		"state":     func(s string) error { return f.State.UnmarshalText([]byte(s)) },
 		"kind":      func(s string) error { return f.Kind.UnmarshalText([]byte(s)) },
 		"author":    func(s string) error { return f.Author.UnmarshalText([]byte(s)) },
 		"mine":      func(s string) error { return parseSwitch(s, &mine) },
 		"escalated": func(s string) error { return parseSwitch(s, &f.Escalated) },
-		"sort":      func(s string) error { return parseSort(s, &f.Oldest) },
+		"priority":  func(s string) error { return f.Priority.UnmarshalText([]byte(s)) },
+		"sort":      func(s string) error { return parseSort(s, &order) },
 	} {
 		s, err := c.Query(name)
 		if err != nil {
@@ -85,6 +88,9 @@ func ticketFilter(c *edge.Call, moderated edge.Reach) (domain.TicketFilter, erro
 	}
 	if mine {
 		f.Claimant = v.ID
+	}
+	if f.Oldest = order == "oldest"; order == "priority" && f.State != domain.TicketClosed {
+		f.Oldest, f.Due = true, g.Site().QueueSettings()
 	}
 	return f, nil
 }
@@ -108,13 +114,9 @@ func parseSwitch(s string, on *bool) error {
 	return nil
 }
 
-func parseSort(s string, oldest *bool) error {
-	switch s {
-	case "oldest":
-		*oldest = true
-	case "newest":
-	default:
-		return domain.Errorf(domain.Invalid, "Sort by oldest or newest.")
+func parseSort(s string, order *string) error {
+	if *order = s; s != "oldest" && s != "newest" && s != "priority" {
+		return domain.Errorf(domain.Invalid, "Sort by oldest, newest or priority.")
 	}
 	return nil
 }
@@ -144,6 +146,9 @@ func (g *Handlers) CountTickets(c *edge.Call) error {
 		return domain.Wrap("gateway.countTickets", err)
 	}
 	out := api.Queue{Open: map[string]int{}, Escalated: int(t.Escalated)}
+	if out.Urgent, out.Overdue, err = g.pressing(c, moderated.Spaces); err != nil {
+		return err
+	}
 	for kind, n := range t.Open {
 		out.Open[kind] = int(n)
 	}

@@ -13,6 +13,7 @@ type QueueFilter struct {
 	Space     string // as ?space= has it; "" for all that whoever looks moderates
 	Mine      bool   // claimed by whoever looks
 	Escalated bool
+	Urgent    bool
 	Kinds     []string
 }
 
@@ -30,6 +31,9 @@ func (f QueueFilter) Query() string {
 	}
 	if f.Escalated {
 		q.Set("escalated", "1")
+	}
+	if f.Urgent {
+		q.Set("urgent", "1")
 	}
 	if len(q) == 0 {
 		return ""
@@ -49,7 +53,7 @@ func (g *Web) FilterOf(c *edge.Call) (f QueueFilter, t domain.TicketFilter, err 
 		}
 		f.Kinds = append(f.Kinds, k.String())
 	}
-	var mine, escalated string
+	var mine, escalated, urgent string
 	if f.Kind, err = c.Query("kind"); err != nil {
 		return f, t, err
 	}
@@ -59,8 +63,15 @@ func (g *Web) FilterOf(c *edge.Call) (f QueueFilter, t domain.TicketFilter, err 
 	if escalated, err = c.Query("escalated"); err != nil {
 		return f, t, err
 	}
-	f.Mine, f.Escalated = mine != "", escalated != ""
-	t = domain.TicketFilter{State: domain.TicketOpen, Escalated: f.Escalated, NoRules: !operator, Oldest: true}
+	if urgent, err = c.Query("urgent"); err != nil {
+		return f, t, err
+	}
+	f.Mine, f.Escalated, f.Urgent = mine != "", escalated != "", urgent != ""
+	t = domain.TicketFilter{State: domain.TicketOpen, Escalated: f.Escalated, NoRules: !operator, Oldest: true,
+		Due: g.Site().QueueSettings()}
+	if f.Urgent {
+		t.Priority = domain.PriorityUrgent
+	}
 	if f.Kind != "" && t.Kind.UnmarshalText([]byte(f.Kind)) != nil {
 		return f, t, edge.NotFound()
 	}

@@ -1,0 +1,116 @@
+package tickets
+
+import (
+	"ticketing/domain"
+	"ticketing/runtime/shard"
+)
+
+// An open ticket's rank only rises, so that no later report, from whomever, can delay a review. Before
+// [domain.Format6] nothing is stored, and [domain.Ticket.Rank] derives the rank.
+
+const (
+	// urgentWeight is the weight of reporters that makes a ticket urgent: established ones weigh 1, trusted ones 2.
+	urgentWeight = 3
+	// reservedReporters are places beyond maxReporters that new accounts cannot fill.
+	reservedReporters = domain.MaxHideAfterReports
+)
+
+func (s *service) settings() domain.QueueSettings {
+	var site *domain.Site
+	if s.raids != nil {
+		site = s.raids.Site()
+	}
+	return site.QueueSettings()
+}
+
+// setRank gives a ticket a rank whose due time counts from now.
+func setRank(tx *shard.Tx, t *domain.Ticket, r domain.TicketRank) {
+	if tx.Format() >= domain.Format6 {
+		r.Since = tx.At()
+		t.Ranked = r
+	}
+}
+
+// raise gives a ticket a higher rank, and reports whether it did. The due time counts from now, unless the ticket was
+// already due earlier than that.
+func (s *service) raise(tx *shard.Tx, t *domain.Ticket, r domain.TicketRank) bool {
+	old := t.Rank()
+	if tx.Format() < domain.Format6 || !r.Outranks(old) {
+		return false
+	}
+	setRank(tx, t, r)
+	settings := s.settings()
+	if latest := settings.Due(old).Add(-settings.Allowed(r)); latest.Before(tx.At()) {
+		t.Ranked.Since = latest
+	}
+	return true
+}
+
+// reportRank ranks one report. Content with an open held ticket is unpublished, whatever the caller knows.
+func reportRank(tx *shard.Tx, c *domain.OpenTicket) domain.TicketRank {
+	facts := c.Report
+	if held, ok := openAbout(tx, c.Author, domain.TicketHeld, c.Subject); ok && held.Rev <= c.Rev {
+		facts.Unpublished = true
+	}
+	return facts.Rank(c.Policy.Severity, c.Text, tx.At())
+}
+
+func (s *service) rankFirstReport(tx *shard.Tx, t *domain.Ticket, c *domain.OpenTicket) {
+	t.Policy = c.Policy
+	setRank(tx, t, reportRank(tx, c))
+	s.countReporter(tx, t, c)
+}
+
+func (s *service) rankReport(tx *shard.Tx, t *domain.Ticket, c *domain.OpenTicket) {
+	if c.Policy.Severity > t.Policy.Severity {
+		t.Policy = c.Policy
+	}
+	s.raise(tx, t, reportRank(tx, c))
+}
+
+// hasRoomFor reports whether a ticket can list another reporter.
+func hasRoomFor(tx *shard.Tx, t *domain.Ticket, c *domain.OpenTicket) bool {
+	trusted := c.Report.Standing == domain.ReporterTrusted && tx.Format() >= domain.Format6
+	return len(t.Reporters) < maxReporters || trusted && len(t.Reporters) < maxReporters+reservedReporters
+}
+
+// countReporter counts a further reporter. New and unreliable ones do not count, however many there are.
+func (s *service) countReporter(tx *shard.Tx, t *domain.Ticket, c *domain.OpenTicket) {
+	if tx.Format() < domain.Format6 || c.Report.Standing < domain.ReporterEstablished {
+		return
+	}
+	if t.Tally.Established++; c.Report.Standing == domain.ReporterTrusted {
+		t.Tally.Trusted++
+	}
+	if limit := s.settings().HideAfterReports; !t.Subject.IsZero() {
+		t.Tally.Hide = limit > 0 && int(t.Tally.Trusted) >= limit
+	}
+	minor := c.Policy.Severity == domain.PolicyLow || c.Report.Unpublished
+	if t.Tally.Hide || !minor && t.Tally.Established+t.Tally.Trusted >= urgentWeight {
+		s.raise(tx, t, domain.TicketRank{Priority: domain.PriorityUrgent, Cause: domain.CauseReporters})
+	}
+}
+
+// rankDecision gives a new ticket the policy and the rank that follow from a decision of the rules.
+func rankDecision(tx *shard.Tx, t *domain.Ticket, d *domain.Decision) {
+	t.Policy = d.Policy
+	if p := d.RulePriority(); p != 0 {
+		setRank(tx, t, domain.TicketRank{Priority: p, Cause: domain.CauseRule})
+	} else if d.Reports > 0 || d.Reason == domain.HiddenByReportsReason { // published until it was reported
+		setRank(tx, t, domain.TicketRank{Priority: domain.PriorityNormal, Cause: domain.CauseReporters})
+	}
+}
+
+// rankByRules raises the open tickets about an item to the band that a rule has set.
+func (s *service) rankByRules(tx *shard.Tx, d *domain.Decision) {
+	r := domain.TicketRank{Priority: d.RulePriority(), Cause: domain.CauseRule}
+	if r.Priority == 0 {
+		return
+	}
+	for _, kind := range []domain.TicketKind{domain.TicketHeld, domain.TicketReport} {
+		t, ok := openAbout(tx, d.Author, kind, d.Subject)
+		if ok && (kind == domain.TicketReport || t.Rev == d.Rev) && s.raise(tx, &t, r) {
+			changed(tx, &t)
+		}
+	}
+}

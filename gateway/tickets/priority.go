@@ -1,0 +1,70 @@
+package tickets
+
+import (
+	"time"
+
+	"ticketing/api"
+	"ticketing/domain"
+	"ticketing/gateway/edge"
+)
+
+// dueFor returns an open ticket's priority and due time if the viewer moderates it.
+func (g *Handlers) dueFor(c *edge.Call, t *domain.Ticket, v domain.Viewer) api.TicketDue {
+	if !v.Moderates || t.State != domain.TicketOpen {
+		return api.TicketDue{}
+	}
+	r := t.Rank()
+	due := g.Site().QueueSettings().Due(r)
+	return api.TicketDue{Priority: r.Priority, PriorityCause: r.Cause, Unverified: r.Unverified, DueAt: due.UTC(),
+		Overdue: due.Before(c.At)}
+}
+
+// A dueView is a ticket's priority and due time on a page.
+type dueView struct {
+	api.TicketDue
+	Band, Class string // the text and the style of the badge
+	// The time until or since the due time, rounded. Only one of the three is set.
+	Days, Hours, Minutes int
+	// The reason for a row: Concern if the text of a report set the priority, or else the name of the reported Policy.
+	Concern, Policy string
+}
+
+func (g *Handlers) dueViewOf(c *edge.Call, t *domain.Ticket) dueView {
+	const day = 24 * time.Hour
+	v := dueView{TicketDue: g.dueFor(c, t, domain.Viewer{Moderates: true}), Band: "Low", Class: "plain"}
+	switch v.Priority {
+	case domain.PriorityUrgent:
+		v.Band, v.Class = "Urgent", "bad"
+	case domain.PriorityNormal:
+		v.Band, v.Class = "Normal", "role"
+	}
+	switch span := v.DueAt.Sub(c.At).Abs().Round(time.Minute); {
+	case span >= 2*day:
+		v.Days = int(span.Round(day) / day)
+	case span >= 2*time.Hour:
+		v.Hours = int(span.Round(time.Hour) / time.Hour)
+	default:
+		v.Minutes = max(int(span/time.Minute), 1)
+	}
+	switch {
+	case v.PriorityCause == domain.CausePrivateInformation:
+		v.Concern = "Private information"
+	case v.PriorityCause == domain.CauseDanger:
+		v.Concern = "Threats or dangerous content"
+	case len(t.Reporters) > 0:
+		v.Policy = t.Policy.Name
+	}
+	return v
+}
+
+// pressing counts the urgent and the overdue tickets of some spaces, or of all if spaces is nil.
+func (g *Handlers) pressing(c *edge.Call, spaces []string) (urgent, overdue int, err error) {
+	if g.Services.Queue == nil {
+		return 0, 0, nil
+	}
+	f := domain.TicketFilter{At: c.At, Due: g.Site().QueueSettings(), Spaces: spaces,
+		NoRules: !c.Self().Roles.Has(domain.RoleOperator)}
+	n, err := g.Services.Queue.CountQueue(c.Context(), f, api.MaxQueueCount)
+	return min(n.Open[domain.PriorityUrgent], api.MaxQueueCount), min(n.Overdue[0], api.MaxQueueCount),
+		domain.Wrap("gateway.pressing", err)
+}
