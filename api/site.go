@@ -1,6 +1,10 @@
 package api
 
-import "time"
+import (
+	"time"
+
+	"ticketing/domain"
+)
 
 // Site is what operators say about their own site.
 type Site struct {
@@ -12,6 +16,8 @@ type Site struct {
 	Version      uint64        `json:"version"`
 	// Description is shown in search results, link previews and the site's feed.
 	Description string `json:"description,omitempty"`
+	// Queue has the review queue's settings. Only moderators get them.
+	Queue domain.QueueSettings `json:"queue,omitzero"`
 	// AutoLockDays is the age at which threads lock, unless their space has its own setting. 0 means never.
 	AutoLockDays int `json:"autoLockDays,omitzero"`
 	// RefusedDomains are those of addresses that nobody signs up with. Only in the answer to a change.

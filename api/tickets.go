@@ -43,8 +43,9 @@ type Ticket struct {
 	EscalatedAt  time.Time      `json:"escalatedAt,omitzero"`
 	Origin       domain.ID      `json:"origin,omitzero"` // the ticket whose outcome an appeal is against
 	Notes        int            `json:"notes,omitzero"`
-	Outside      *Outside       `json:"outside,omitzero"` // the text of another system that it is about
-	Raid         *Raid          `json:"raid,omitzero"`    // set instead of a subject
+	TicketDue
+	Outside *Outside `json:"outside,omitzero"` // the text of another system that it is about
+	Raid    *Raid    `json:"raid,omitzero"`    // set instead of a subject
 }
 
 // Case is a ticket with all that belongs to it, as far as the user may see it.
@@ -95,4 +96,20 @@ type Decided struct {
 type Queue struct {
 	Open      map[string]int `json:"open"` // by kind
 	Escalated int            `json:"escalated"`
+	// Urgent and Overdue are exact up to MaxQueueCount, and stop there.
+	Urgent  int `json:"urgent"`
+	Overdue int `json:"overdue"`
+}
+
+// MaxQueueCount is where the counts of urgent and overdue tickets stop.
+const MaxQueueCount = 1_000
+
+// TicketDue is an open ticket's priority and due time, for moderators.
+type TicketDue struct {
+	Priority      domain.TicketPriority `json:"priority,omitzero"`
+	PriorityCause domain.PriorityCause  `json:"priorityCause,omitzero"`
+	// Unverified marks an urgent ticket that only new accounts have reported.
+	Unverified bool      `json:"unverified,omitzero"`
+	DueAt      time.Time `json:"dueAt,omitzero"`
+	Overdue    bool      `json:"overdue,omitzero"`
 }

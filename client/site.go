@@ -28,6 +28,8 @@ type SiteChange struct {
 	Privacy      *string       `json:"privacy,omitempty"`
 	Reasons      *[]string     `json:"reasons,omitempty"` // an empty list brings the usual ones back
 
+	Queue *domain.QueueSettingsChange `json:"queue,omitempty"`
+
 	Description    *string   `json:"description,omitempty"`
 	RefusedDomains *[]string `json:"refusedDomains,omitempty"`
 	AutoLockDays   *int      `json:"autoLockDays,omitempty"` // 0 turns locking by age off

@@ -16,6 +16,9 @@ type TicketFilter struct {
 	Mine      bool      // claimed by the user
 	Escalated bool
 	Oldest    bool // oldest first; else newest first
+
+	Priority   domain.TicketPriority // selects one band
+	ByPriority bool                  // selects the open tickets, the earliest due time first
 }
 
 func (f TicketFilter) query() url.Values {
@@ -28,7 +31,12 @@ func (f TicketFilter) query() url.Values {
 			q.Set(name, "true")
 		}
 	}
-	if f.Oldest {
+	if f.Priority != 0 {
+		q.Set("priority", f.Priority.String())
+	}
+	if f.ByPriority {
+		q.Set("sort", "priority")
+	} else if f.Oldest {
 		q.Set("sort", "oldest")
 	}
 	return q

@@ -55,7 +55,7 @@ func (c *ChangeSite) Format() int {
 	if c.Branding != nil || c.Description != nil || c.Embed != nil {
 		return Format6
 	}
-	if c.Lockdown != nil || c.RaidDetection != nil || c.TrustedDomains != nil {
+	if c.Lockdown != nil || c.RaidDetection != nil || c.TrustedDomains != nil || c.Queue != nil {
 		return Format6
 	}
 	if c.AutoLockDays != nil && *c.AutoLockDays != 0 {

@@ -40,6 +40,8 @@ type Site struct {
 
 	Embed EmbedSettings `cbor:"45,keyasint,omitzero"` // of the default space
 
+	Queue QueueSettings `cbor:"140,keyasint,omitzero"` // read it with [Site.QueueSettings]
+
 	RaidDetectionOff bool       `cbor:"19,keyasint,omitempty"`
 	TrustedDomains   []string   `cbor:"20,keyasint,omitempty"` // whose links raid detection ignores, in ASCII
 	Lockdowns        []Lockdown `cbor:"21,keyasint,omitempty"` // some may have ended
@@ -154,6 +156,8 @@ type ChangeSite struct {
 
 	Embed *EmbedSettings `cbor:"47,keyasint,omitempty"`
 
+	Queue *QueueSettingsChange `cbor:"140,keyasint,omitempty"`
+
 	RaidDetection  *bool     `cbor:"21,keyasint,omitempty"`
 	TrustedDomains *[]string `cbor:"22,keyasint,omitempty"`
 	// Lockdown replaces its space's lockdown, or ends it if Until is zero. See [ChangeSite.Permitted].
@@ -181,6 +185,9 @@ func (c *ChangeSite) Apply(s Site, at time.Time) (Site, error) {
 	}
 	if c.RefusedDomains != nil {
 		s.RefusedDomains = slices.Clone(*c.RefusedDomains)
+	}
+	if err := c.Queue.apply(&s); err != nil {
+		return s, err
 	}
 	if c.Announcement != nil {
 		if err := s.Announcement.replace(*c.Announcement, at); err != nil {

@@ -17,6 +17,7 @@ import (
 type lists interface {
 	domain.QueryService
 	domain.SitemapQuery
+	domain.QueueQuery
 	domain.FollowQuery
 	domain.PageLinkQuery
 	domain.ProfileQuery

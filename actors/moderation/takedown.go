@@ -32,6 +32,8 @@ func waits(tx *shard.Tx, d *domain.Decision) (reason string) {
 	switch {
 	case last.Status == domain.Held && last.Reason == takenDownReason: // also if that was undone since
 		return takenDownReason
+	case last.Status == domain.Held && last.Reason == domain.HiddenByReportsReason: // an edit must not undo the hiding
+		return last.Reason
 	case taken == nil:
 		return ""
 	case taken.Editor == nil && (d.Editor == nil || taken == last):

@@ -77,6 +77,16 @@ groups:
         for: 5m
         labels: {severity: page}
         annotations: {summary: "{{ $labels.instance }} is refusing new content because moderation cannot keep up"}
+      - alert: TicketingUrgentTicketsOverdue
+        expr: max(ticketing_tickets_overdue{priority="urgent"}) > 0
+        for: 5m
+        labels: {severity: page}
+        annotations: {summary: "Urgent tickets are overdue ({{ $value }}): open /queue?urgent=1"}
+      - alert: TicketingTicketsOverdue
+        expr: sum(max by (priority) (ticketing_tickets_overdue{priority!="urgent"})) > 0
+        for: 1h
+        labels: {severity: ticket}
+        annotations: {summary: "Tickets of normal or low priority are overdue ({{ $value }}): open /queue"}
       - alert: TicketingWebhookFails
         expr: max by (webhook) (ticketing_webhook_failing_seconds) > 1800
         labels: {severity: ticket}

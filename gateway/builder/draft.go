@@ -27,6 +27,7 @@ type draft struct {
 	Name, Label, Note, Message string
 	Action                     conditions.Action
 	Priority, Expires          string
+	QueuePriority              string
 	Exempt                     []string
 	When                       *condition
 
@@ -40,6 +41,7 @@ type draft struct {
 func draftOf(r *conditions.Rule) *draft {
 	d := &draft{Name: r.Name, Label: r.Label, Note: r.Note, Message: r.Message, Action: cmp.Or(r.Action, conditions.Hold),
 		Priority: strconv.Itoa(r.Priority), Exempt: r.Exempt, When: conditionOf(&r.When), Marks: map[string]bool{}}
+	d.QueuePriority = r.QueuePriority
 	if !r.Expires.IsZero() {
 		d.Expires = r.Expires.UTC().Format(web.FormTime)
 	}
@@ -51,7 +53,7 @@ func parseDraft(form url.Values) (*draft, error) {
 	d := &draft{Original: form.Get("original"), Base: get("base"), Name: get("name"), Label: get("label"),
 		Note: get("note"), Message: get("message"), Action: conditions.Action(get("then")), Priority: get("priority"),
 		Expires: get("expires"), Exempt: form["exempt"], Marks: map[string]bool{}, Removed: form["removed"],
-		Warned: get("warned") != ""}
+		Warned: get("warned") != "", QueuePriority: get("queuePriority")}
 	for name := range form {
 		if id, ok := strings.CutPrefix(name, markPrefix); ok {
 			if _, err := domain.ParseID(id); err != nil {
@@ -115,6 +117,9 @@ func (d *draft) rule(stored *conditions.Rule) (r conditions.Rule, err error) {
 		When: d.When.node("", nil), Tests: d.tests(stored)}
 	if d.Action == conditions.Allow {
 		r.Exempt, r.Message = d.Exempt, ""
+	}
+	if d.Action.OpensTicket() {
+		r.QueuePriority = d.QueuePriority
 	}
 	if d.Name == "" {
 		faults.Add("name", "Enter a name for the rule.")

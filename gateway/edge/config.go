@@ -54,6 +54,7 @@ type Services struct {
 	Comments   domain.CommentService
 	Moderation domain.ModerationService
 	Tickets    domain.TicketService
+	Queue      domain.QueueQuery // nil: urgent and overdue tickets are not counted
 	Plugins    domain.PluginService
 	Query      domain.QueryService
 	Mail       Mailer  // nil: there is no mail system

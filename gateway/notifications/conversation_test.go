@@ -182,9 +182,9 @@ func TestUrgentTicketsReachTheirStaff(t *testing.T) {
 	must(f.Operator.SetSpaceMember(f.ctx, "club", client.NewSpaceMember{Email: other.email, Role: "moderator"}))
 
 	must(f.bob.Ask(f.ctx, "This can wait."))
-	ticket := must(f.bob.Report(f.ctx, domain.KindPost, f.post, "Off topic."))
-	mails := f.expect("mia: A member reported published content", "operator: A member reported published content",
-		"otto: A member reported published content")
+	must(f.bob.ReportUser(f.ctx, other.id, "This name is silly."))
+	ticket := must(f.bob.Report(f.ctx, domain.KindPost, f.post, "This shows my home address."))
+	mails := f.expect("mia: A report is urgent", "operator: A report is urgent", "otto: A report is urgent")
 	f.contains(mails[0].Text, f.URL+"/queue/"+ticket.ID.String())
 	must(f.in("", mod).Escalate(f.ctx, ticket.ID, "Not sure."))
 	f.expect("operator: A moderator escalated a ticket", "otto: A moderator escalated a ticket")

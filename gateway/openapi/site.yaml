@@ -80,6 +80,7 @@ components:
         name: {type: string, description: The site name. Empty if no custom name is set.}
         description: {type: string, description: 'The text for search results, link previews and feeds.'}
         announcement: {$ref: '#/components/schemas/Announcement'}
+        queue: {$ref: '#/components/schemas/QueueSettings'}
         rules: {type: string, description: 'The community guidelines, as plain text.'}
         privacy: {type: string, description: 'The privacy policy, as plain text.'}
         reasons:
@@ -92,6 +93,16 @@ components:
           description: Email domains that are blocked for sign-ups and email changes. Returned only in the response to an update.
           items: {type: string}
         version: {type: integer, minimum: 0, description: The version number in the `ETag`.}
+    QueueSettings:
+      type: object
+      description: |
+        The settings of the review queue, which only moderators can read. An update keeps the omitted ones, applies to
+        open tickets too, and requires cluster format 6.
+      properties:
+        urgentMinutes: {type: integer, minimum: 1, maximum: 43200, description: The time in which urgent tickets are due. Defaults to 60.}
+        normalMinutes: {type: integer, minimum: 1, maximum: 43200, description: The time in which normal tickets are due. Defaults to 1440.}
+        lowMinutes: {type: integer, minimum: 1, maximum: 43200, description: The time in which low-priority tickets are due. Defaults to 4320.}
+        hideAfterReports: {type: integer, minimum: 0, maximum: 50, description: 'The number of trusted reporters that hides content until it is reviewed, or 0 for never. Defaults to 3.'}
     Announcement:
       type: object
       description: A temporary message shown on every page.
@@ -107,6 +118,7 @@ components:
         name: {type: string, maxLength: 60}
         description: {type: string, maxLength: 200, description: Requires cluster format 6.}
         announcement: {$ref: '#/components/schemas/Announcement'}
+        queue: {$ref: '#/components/schemas/QueueSettings'}
         rules: {type: string, maxLength: 40000}
         privacy: {type: string, maxLength: 40000}
         reasons:

@@ -82,6 +82,10 @@ paths:
           in: query
           description: Only return tickets of this kind.
           schema: {$ref: '#/components/schemas/TicketKind'}
+        - name: priority
+          in: query
+          description: Only return tickets in this priority band.
+          schema: {$ref: '#/components/schemas/TicketPriority'}
         - name: author
           in: query
           description: Only return tickets about this user's content.
@@ -96,8 +100,10 @@ paths:
           schema: {type: string, enum: ['true', 'false']}
         - name: sort
           in: query
-          schema: {type: string, enum: [newest, oldest], default: newest}
-          description: The sort order.
+          schema: {type: string, enum: [newest, oldest, priority], default: newest}
+          description: |
+            The sort order. `priority` lists only open tickets, the earliest due time first. Closed tickets have no due
+            time, so with `state=closed` it is the same as `newest`.
         - {$ref: '#/components/parameters/Limit'}
         - {$ref: '#/components/parameters/Cursor'}
         - {$ref: '#/components/parameters/Position'}
@@ -321,7 +327,7 @@ paths:
           content:
             application/json:
               schema: {$ref: '#/components/schemas/TicketQueue'}
-              example: {open: {held: 3, report: 1, support: 0, appeal: 2}, escalated: 1}
+              example: {open: {held: 3, report: 1, support: 0, appeal: 2}, escalated: 1, urgent: 2, overdue: 0}
         '304': {$ref: '#/components/responses/NotModified'}
         '400': {$ref: '#/components/responses/BadRequest'}
         '401': {$ref: '#/components/responses/Unauthorized'}
@@ -632,6 +638,14 @@ components:
         claimedBy: {allOf: [{$ref: '#/components/schemas/Author'}], description: The moderator who has claimed the ticket. Visible only to moderators.}
         claimedUntil: {$ref: '#/components/schemas/Time', description: When the claim expires. Visible only to moderators.}
         escalatedAt: {$ref: '#/components/schemas/Time', description: When a moderator escalated the ticket to an operator. Visible only to moderators.}
+        priority: {$ref: '#/components/schemas/TicketPriority', description: The priority band of an open ticket. Visible only to moderators.}
+        priorityCause:
+          type: string
+          enum: [policy, private_information, danger, reporters, rule, escalated]
+          description: What set the priority, unless it follows from the ticket's kind. Visible only to moderators.
+        unverified: {type: boolean, description: 'Only new accounts have reported this urgent ticket, so it is due later than other urgent tickets.'}
+        dueAt: {$ref: '#/components/schemas/Time', description: When an open ticket is due. Visible only to moderators.}
+        overdue: {type: boolean, description: The ticket is open and past its due time. Visible only to moderators.}
         origin: {$ref: '#/components/schemas/Id', description: 'For an appeal, the ID of the ticket whose outcome is being appealed. Visible only to moderators.'}
         notes: {type: integer, minimum: 1, description: The number of notes and messages on the ticket. Visible only to moderators.}
         space: {type: string, description: The slug of the ticket's space. Omitted for the default space.}
@@ -688,10 +702,16 @@ components:
       additionalProperties: false
       properties:
         text: {type: string, minLength: 1, maxLength: 4000}
+    TicketPriority:
+      type: string
+      description: A priority band. Each band has its own due time.
+      enum: [urgent, normal, low]
     TicketQueue:
       type: object
-      required: [open, escalated]
+      required: [open, escalated, urgent, overdue]
       properties:
+        urgent: {type: integer, minimum: 0, maximum: 1000, description: 'The number of open urgent tickets, counted up to 1,000.'}
+        overdue: {type: integer, minimum: 0, maximum: 1000, description: 'The number of overdue tickets, counted up to 1,000.'}
         open:
           type: object
           description: The number of open tickets of each kind.

@@ -22,6 +22,8 @@ type page struct {
 	Lengths     []length // to choose from
 	CanDescribe bool     // the cluster format can store a description
 
+	QueueFields []queueField // nil if the cluster format cannot store them
+
 	AutoLock    string // AutoLockDays as it was typed
 	CanAutoLock bool   // the cluster format has locks
 }
@@ -49,7 +51,7 @@ func (g *Handlers) SettingsPage(c *edge.Call) error {
 }
 
 func (g *Handlers) showSettings(c *edge.Call, status int, form page, f *web.Faults) error {
-	form.Lengths = lengths
+	form.Lengths, form.QueueFields = lengths, g.queueFields(c)
 	form.CanAutoLock = g.Knows(domain.Format6)
 	form.CanDescribe = g.Knows(domain.Format6)
 	if until := g.Site().Announcement.Until; !until.IsZero() {
@@ -84,6 +86,9 @@ func (g *Handlers) SettingsForm(c *edge.Call) error {
 	}
 	if err == nil && f.Values.Has("autoLockDays") {
 		cmd.AutoLockDays, err = autoLockDays(form.AutoLock)
+	}
+	if err == nil {
+		cmd.Queue, err = queueChange(f)
 	}
 	if err == nil {
 		cmd.Meta, err = c.Meta()

@@ -24,6 +24,9 @@ func siteOf(c *edge.Call, s *domain.Site) api.Site {
 	if c.Who != nil && c.Who.Roles.Has(domain.RoleOperator) {
 		out.RefusedDomains = s.RefusedDomains
 	}
+	if c.Who != nil && c.Who.Roles.Moderates() {
+		out.Queue = s.QueueSettings()
+	}
 	return out
 }
 
@@ -65,6 +68,8 @@ func (g *Handlers) Change(c *edge.Call) error {
 		Reasons      *[]string         `json:"reasons"`
 		Domains      *[]string         `json:"refusedDomains"`
 		AutoLockDays *int              `json:"autoLockDays"`
+
+		Queue *domain.QueueSettingsChange `json:"queue"`
 	}
 	if err := c.JSON(&in); err != nil {
 		return err
@@ -78,7 +83,7 @@ func (g *Handlers) Change(c *edge.Call) error {
 		return err
 	}
 	cmd := domain.ChangeSite{Meta: meta, Name: in.Name, Rules: in.Rules, Privacy: in.Privacy, Reasons: in.Reasons,
-		Description: in.Description, AutoLockDays: in.AutoLockDays, IfMatch: match}
+		Description: in.Description, AutoLockDays: in.AutoLockDays, Queue: in.Queue, IfMatch: match}
 	if a := in.Announcement; a != nil {
 		cmd.Announcement = &domain.Announcement{Text: a.Text, Until: a.Until.UTC()}
 	}

@@ -103,7 +103,7 @@ func TestOnlyTrustedReportsHideContent(t *testing.T) {
 		t.Errorf("the comment is %+v", hidden.Content)
 	}
 	notices := succeed(author.Notices(s.ctx, client.Page{})).Items
-	if len(notices) != 1 || notices[0].Comment == nil || notices[0].Comment.Reason != domain.HiddenByReportsReason {
+	if len(notices) != 1 || notices[0].Kind != "held" || notices[0].Reason != domain.HiddenByReportsReason {
 		t.Errorf("the author's notifications are %+v", notices)
 	}
 	decision := succeed(s.Operator.Ticket(s.ctx, ticket.ID)).Decisions[0]

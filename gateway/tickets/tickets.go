@@ -139,6 +139,7 @@ func (g *Handlers) sendTicket(c *edge.Call, status int, t domain.TicketChange) e
 	c.SetPosition(t.Position)
 	c.SetETag(t.Ticket.Moved)
 	out := TicketOf(&t.Ticket, c.Viewer(), c.At)
+	out.TicketDue = g.dueFor(c, &t.Ticket, c.Viewer())
 	nameTicket(&out, g.Called(c))
 	return c.Reply(status, &out)
 }

@@ -50,6 +50,7 @@ func (g *Handlers) GetTicket(c *edge.Call) error {
 		return edge.NotFound()
 	}
 	out := api.Case{Ticket: TicketOf(t, v, c.At), Timeline: timelineOf(found.Timeline, c.Who.Principal())}
+	out.TicketDue = g.dueFor(c, t, v)
 	if !t.Subject.IsZero() && v.Sees(t.Author) {
 		if err := g.addItem(c, &out, t); err != nil {
 			return domain.Wrap("gateway.getTicket", err)

@@ -72,6 +72,9 @@ const (
 // Actions returns all actions.
 func Actions() []Action { return []Action{Flag, Review, Hold, Reject, Allow} }
 
+// OpensTicket reports whether the action sends content to the review queue.
+func (a Action) OpensTicket() bool { return a == "" || a == Hold || a == Review }
+
 // A Rule takes an action when its condition is true.
 type Rule struct {
 	Name     string    `json:"name"`
@@ -82,6 +85,8 @@ type Rule struct {
 	Note     string    `json:"note,omitzero"`    // for moderators
 	Message  string    `json:"message,omitzero"` // for the author; see [Placeholders]
 	Label    string    `json:"label,omitzero"`
+	// QueuePriority is the priority band of the ticket that [Hold] or [Review] opens: urgent, normal or low.
+	QueuePriority string `json:"queuePriority,omitzero"`
 	// Exempt names the rules of this configuration, or else the plugins, from which [Allow] exempts. Without names it
 	// exempts from all rules of this configuration that do not have a higher priority.
 	Exempt []string `json:"exempt,omitempty"`

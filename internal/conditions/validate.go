@@ -79,7 +79,8 @@ func (v *validator) rule(path string, r *Rule) error {
 		return errorAt(path+".note", "has more than %d characters", MaxNote)
 	}
 	if err := cmp.Or(checkLine(path+".name", r.Name, MaxName), checkLine(path+".label", r.Label, MaxLabel),
-		v.exempt(path+".exempt", r), v.node(path+".when", &r.When, 1)); err != nil {
+		checkQueuePriority(path+".queuePriority", r), v.exempt(path+".exempt", r),
+		v.node(path+".when", &r.When, 1)); err != nil {
 		return err
 	}
 	if err := checkMessage(path+".message", r); err != nil {
@@ -93,6 +94,17 @@ func (v *validator) rule(path string, r *Rule) error {
 		if err := r.Tests[i].Item.validate(at + ".item"); err != nil {
 			return err
 		}
+	}
+	return nil
+}
+
+func checkQueuePriority(path string, r *Rule) error {
+	switch {
+	case r.QueuePriority == "":
+	case new(domain.TicketPriority).UnmarshalText([]byte(r.QueuePriority)) != nil:
+		return unknown(path, "priority", r.QueuePriority, []string{"urgent", "normal", "low"})
+	case !r.Action.OpensTicket():
+		return errorAt(path, `only a rule with the action "hold" or "review" opens a ticket`)
 	}
 	return nil
 }

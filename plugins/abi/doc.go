@@ -306,7 +306,7 @@
 //
 //	"rules": [{
 //	    "number": 1, "name": 0, "action": "hold", "priority": 0, "expires": 1798761600000,
-//	    "note": 1, "message": 2, "label": 3, "exempt": [2], "exemptPlugins": [4],
+//	    "note": 1, "message": 2, "label": 3, "priorityLabel": 7, "exempt": [2], "exemptPlugins": [4],
 //	    "when": {"all": [
 //	        {"search": 0, "several": true, "text": 5},
 //	        {"not": {"field": "author.ageHours", "op": "lt", "value": 86400000, "text": 6}}
@@ -314,6 +314,7 @@
 //	}]
 //
 // number counts from 1, and exempt refers to it. exempt is absent if the rule names nothing. name, note, message, label,
+// priorityLabel (the label for queuePriority),
 // exemptPlugins and text (a leaf's sentence) are arguments for rule_text; equal texts have the same number. Times and
 // ages are in milliseconds. A leaf about strings, links, attributes or other rules becomes a search, which is an
 // argument for condition; several means that it has more than one entry. For the operator is, value has one bit for each

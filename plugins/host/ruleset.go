@@ -45,6 +45,7 @@ type guestRule struct {
 	Note          *int              `json:"note,omitzero"`
 	Message       *int              `json:"message,omitzero"`
 	Label         *int              `json:"label,omitzero"`
+	PriorityLabel *int              `json:"priorityLabel,omitzero"`
 	Exempt        []int             `json:"exempt,omitzero"`
 	ExemptPlugins []*int            `json:"exemptPlugins,omitzero"`
 	When          guestNode         `json:"when"`
@@ -207,6 +208,9 @@ func (c *ruleCompiler) rule(i int) (_ guestRule, err error) {
 		Message: c.text(r.Message), Label: c.text(r.Label)}
 	if g.Action == "" {
 		g.Action = conditions.Hold
+	}
+	if r.QueuePriority != "" {
+		g.PriorityLabel = c.text(domain.PriorityLabelPrefix + r.QueuePriority)
 	}
 	if !r.Expires.IsZero() {
 		g.Expires = r.Expires.UnixMilli()

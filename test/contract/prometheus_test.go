@@ -128,7 +128,7 @@ func (p prometheus) knows(dashboard string) {
 func TestAlarms(t *testing.T) {
 	t.Parallel()
 	promtool := exec.Command("promtool", "test", "rules", "testdata/alarms.yaml", "testdata/alerts_disk.yaml",
-		"testdata/alerts_certificates.yaml")
+		"testdata/alerts_certificates.yaml", "testdata/alerts_queue.yaml")
 	if out, err := promtool.CombinedOutput(); err != nil {
 		t.Errorf("%v: %s", err, out)
 	}

@@ -16,7 +16,7 @@ typedef struct { int32_t at[MAX_EXEMPT]; uint32_t n; } list;
 
 typedef struct {
 	int64_t expires; /* 0: never */
-	int32_t number, priority, name, note, message, label;
+	int32_t number, priority, name, note, message, label, priority_label;
 	uint8_t action, names_exemptions;
 	list exempt, exempt_plugins;
 	const node *when;
@@ -34,7 +34,7 @@ static void read_list(tk_bytes json, list *l) {
 }
 
 static int read_rule(tk_bytes json, rule *r) {
-	r->note = r->message = r->label = NO_TEXT;
+	r->note = r->message = r->label = r->priority_label = NO_TEXT;
 	r->when = nodes + node_count;
 	tk_bytes key, value;
 	for (uint32_t at = 0; tk_json_next(json, &at, &key, &value);) {
@@ -46,6 +46,7 @@ static int read_rule(tk_bytes json, rule *r) {
 		else if (tk_is(key, "note")) r->note = (int32_t)read_number(value);
 		else if (tk_is(key, "message")) r->message = (int32_t)read_number(value);
 		else if (tk_is(key, "label")) r->label = (int32_t)read_number(value);
+		else if (tk_is(key, "priorityLabel")) r->priority_label = (int32_t)read_number(value);
 		else if (tk_is(key, "exempt")) r->names_exemptions = 1, read_list(value, &r->exempt);
 		else if (tk_is(key, "exemptPlugins")) read_list(value, &r->exempt_plugins);
 		else if (tk_is(key, "when") && !read_node(value)) return 0;
@@ -133,6 +134,8 @@ static void send_effects(const result *found, uint32_t labels_sent, uint32_t ver
 		const rule *r = found->matched[i];
 		const buffer *text;
 		review |= r->action == REVIEW;
+		int32_t band = r->priority_label;
+		if (insert(&labels, band)) text = text_of(band), tk_label(text->b, (int32_t)text->n, 10000);
 		if (insert(&labels, r->label)) text = text_of(r->label), tk_label(text->b, (int32_t)text->n, 10000);
 		for (uint32_t k = 0; k < r->exempt_plugins.n; k++) {
 			int32_t plugin = r->exempt_plugins.at[k];
