@@ -1,14 +1,16 @@
 package domain
 
-import "time"
+import (
+	"cmp"
+	"time"
+)
 
 // Values of [Statement.Restriction] for content. A sanction's restriction is its kind.
 const (
-	RestrictionRejected  = "rejected"  // never published
-	RestrictionRemoved   = "removed"   // taken down after publication
-	RestrictionHeld      = "held"      // not published until a moderator has reviewed it
-	RestrictionHidden    = "hidden"    // taken down until a moderator has reviewed it
-	RestrictionSuspended = "suspended" // the account cannot post
+	RestrictionRejected = "rejected" // never published
+	RestrictionRemoved  = "removed"  // taken down after publication
+	RestrictionHeld     = "held"     // not published until a moderator has reviewed it
+	RestrictionHidden   = "hidden"   // taken down until a moderator has reviewed it
 )
 
 // Values of [Statement.Source]. It is empty for decisions from before [Format6], which did not record it.
@@ -16,9 +18,10 @@ const (
 	SourceReport        = "report"         // somebody reported the content
 	SourceOwnInitiative = "own_initiative" // a rule or a moderator found it
 	SourceStrikes       = "strikes"        // the author's strikes reached a threshold
+	SourceSanction      = "sanction"       // the author is muted or banned
 )
 
-// DecisionBasis records how a hold, a rejection or a removal came about, from [Format6] on.
+// DecisionBasis records how a hold, a rejection, a removal or a sanction came about, from [Format6] on.
 type DecisionBasis struct {
 	Source string `cbor:"1,keyasint,omitempty"`
 	// Published reports that readers could see the revision before the decision.
@@ -33,7 +36,7 @@ type DecisionBasis struct {
 // A Statement is the statement of reasons for one restriction, with the facts that Article 17 of the EU Digital Services
 // Act lists. It is for the author, so it names no reporter, no moderator and no rule configuration.
 type Statement struct {
-	ID          ID        `cbor:"1,keyasint,omitzero"` // of the decision or the sanction; zero for a suspension
+	ID          ID        `cbor:"1,keyasint,omitzero"` // of the decision or the sanction
 	Restriction string    `cbor:"2,keyasint"`
 	Author      ID        `cbor:"3,keyasint"`
 	Space       string    `cbor:"4,keyasint,omitempty"`
@@ -53,6 +56,7 @@ type Statement struct {
 	AutomatedDetection bool `cbor:"17,keyasint,omitempty"`
 	AutomatedDecision  bool `cbor:"18,keyasint,omitempty"`
 	AppealDenied       bool `cbor:"19,keyasint,omitempty"`
+	External           bool `cbor:"21,keyasint,omitempty"` // the author has no account here
 	// Reversed reports that the restriction no longer applies, because of a later decision or because it was lifted.
 	Reversed bool `cbor:"20,keyasint,omitempty"`
 }
@@ -66,10 +70,13 @@ func (d *Decision) Statement() *Statement {
 	s := &Statement{ID: d.ID, Restriction: d.restriction(), Author: d.Author, Space: d.Space, Kind: d.Kind,
 		Subject: d.Subject, Post: d.Post, Rev: d.Rev, At: d.At, Source: d.Basis.Source, Reason: d.Reason,
 		Policy: d.Policy, Locale: d.Basis.Locale, AutomatedDecision: automatic, AppealDenied: d.AppealDenied(),
-		AutomatedDetection: d.Basis.Detected || automatic && d.Reports == 0}
-	if d.Reports > 0 {
+		AutomatedDetection: d.Basis.Detected || automatic && d.Reports == 0, External: d.Kind == KindText}
+	switch {
+	case !d.Sanction.IsZero():
+		s.Source, s.AutomatedDetection = SourceSanction, false
+	case d.Reports > 0:
 		s.Source = SourceReport
-	} else if automatic && s.Source == "" {
+	case automatic && s.Source == "":
 		s.Source = SourceOwnInitiative
 	}
 	if d.Basis.Strike {
@@ -92,3 +99,11 @@ func (d *Decision) restriction() string {
 
 // StatementPath is the page on which a member reads the statement for a decision or a sanction.
 func StatementPath(id ID) string { return "/statements/" + id.String() }
+
+// Statement returns the statement of reasons for a sanction.
+func (s *Sanction) Statement() *Statement {
+	return &Statement{ID: s.ID, Restriction: s.Kind.String(), Author: s.Author, External: s.External, Space: s.Space,
+		ServerWide: s.ServerWide, At: s.CreatedAt, Until: s.Until, Source: cmp.Or(s.Basis.Source, SourceOwnInitiative),
+		Reason: s.Reason, Policy: s.Policy, Locale: s.Basis.Locale, AutomatedDetection: s.Basis.Detected,
+		AutomatedDecision: s.Automatic, Reversed: !s.LiftedAt.IsZero()}
+}

@@ -15,6 +15,9 @@ const (
 	MaxStrikes          = 200 // only an author's newest strikes in a space count
 )
 
+// StrikeSanctionReason is the reason of a sanction that a threshold applies or suggests.
+const StrikeSanctionReason = "You have repeatedly violated our policies."
+
 // A Strike is a rejection or removal that counts against its author. It is derived from the decisions that stand, so
 // an undo, a successful appeal or a recall takes it away. An item has at most one.
 type Strike struct {

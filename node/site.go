@@ -1,7 +1,9 @@
 package node
 
 import (
+	"cmp"
 	"context"
+	"maps"
 	"sync/atomic"
 
 	"ticketing/actors/control"
@@ -29,16 +31,48 @@ func (s *site) Site() *domain.Site {
 func (s *site) ChangeSite(ctx context.Context, c domain.ChangeSite) (domain.Site, error) {
 	changed, err := s.control.ChangeSite(ctx, c)
 	if err == nil {
-		s.take(&changed)
+		s.take(changed, nil)
 	}
 	return changed, err
 }
 
-// take makes it what this node knows, unless that is newer.
-func (s *site) take(next *domain.Site) {
+// ChangePolicies implements domain.PolicyService. The change is visible on this node at once.
+func (s *site) ChangePolicies(ctx context.Context, c domain.ChangePolicies) (*domain.PolicySet, error) {
+	changed, err := s.control.ChangePolicies(ctx, c)
+	if err != nil {
+		return nil, err
+	}
+	s.take(changed.Site, map[string]*domain.PolicySet{c.Space: changed.Own})
+	return cmp.Or(changed.Own, changed.Site.Policies(domain.FirstSpace)), nil
+}
+
+// PolicyVersions implements domain.PolicyService.
+func (s *site) PolicyVersions(ctx context.Context, space, id string) ([]domain.Policy, error) {
+	return s.control.PolicyVersions(ctx, space, id)
+}
+
+// take caches the result of a command, unless this node has that version already. A result lacks the spaces' policies,
+// so those that are cached stay, except for the changed ones.
+func (s *site) take(next domain.Site, changed map[string]*domain.PolicySet) {
 	for {
 		known := s.known.Load()
-		if known != nil && known.Moved >= next.Moved || s.known.CompareAndSwap(known, next) {
+		next.SpacePolicies = map[string]*domain.PolicySet{}
+		if known != nil {
+			maps.Copy(next.SpacePolicies, known.SpacePolicies)
+		}
+		maps.Copy(next.SpacePolicies, changed)
+		if known != nil && known.Moved >= next.Moved || s.known.CompareAndSwap(known, &next) {
+			return
+		}
+	}
+}
+
+// load caches what the local replica has. It replaces a command's result of the same version, which may lack a change
+// to another space's policies.
+func (s *site) load(next *domain.Site) {
+	for {
+		known := s.known.Load()
+		if known != nil && known.Moved > next.Moved || s.known.CompareAndSwap(known, next) {
 			return
 		}
 	}
@@ -53,11 +87,12 @@ func (n *Node) readSite() {
 	var next domain.Site
 	err := a.Read(func(v *shard.View) error {
 		next = control.ReadSite(v)
+		next.SpacePolicies = control.ReadSpacePolicies(v)
 		return nil
 	})
 	if err != nil {
 		n.log.Error("failed to read site settings", "error", err)
 		return
 	}
-	n.site.take(&next)
+	n.site.load(&next)
 }

@@ -33,7 +33,11 @@ func (s *service) changeSite(tx *shard.Tx, c *domain.ChangeSite) (domain.Site, e
 		return site, domain.Errorf(domain.Precondition,
 			"Someone else has changed the site settings since you opened this page.")
 	}
+	policies := site.Policies(domain.FirstSpace)
 	site, err := c.Apply(site, tx.At())
+	if err == nil {
+		err = applyReasons(tx, policies, &site)
+	}
 	if err != nil {
 		return site, err
 	}

@@ -57,6 +57,7 @@ func (s *service) ticketDecided(tx *shard.Tx, _ *domain.Event, e *domain.TicketD
 	}
 	takeBack(tx, t)
 	record(tx, t)
+	s.reviewStrikes(tx, t)
 	settle(tx, t.Author, t.Subject)
 	trackReports(tx, t)
 	requeueUndecided(tx, t)
@@ -72,6 +73,7 @@ func record(tx *shard.Tx, t *domain.Ticket) {
 		d.Status = domain.Approved
 	case domain.OutcomeReject:
 		d.Status, d.Reason = domain.Rejected, rejectionReason(tx, &d, t)
+		citeRejection(tx, &d, t)
 	default:
 		return
 	}
@@ -101,13 +103,15 @@ func news(tx *shard.Tx, t *domain.Ticket) bool {
 
 // removed records that a moderator has taken an item down without a ticket. One is made of it, so that they can take
 // that back and somebody else looks at an appeal.
-func removed(tx *shard.Tx, d *domain.Decision, r *domain.Removal) error {
+func (s *service) removed(tx *shard.Tx, d *domain.Decision, r *domain.Removal) error {
 	d.Status, d.Reason, d.By, d.Ticket = domain.Rejected, cmp.Or(r.Reason, standingReason(tx, d)), r.By.ID, r.Ticket
+	citeRejection(tx, d, &domain.Ticket{DecidedPolicy: r.Policy})
 	before := standing(tx, d.Author, d.Subject)
 	if enter(tx, d) {
 		rememberPublished(tx, d, before)
 		d.Told = tx.Now()
 		tx.Emit(&domain.Moderated{Decision: *d, Removal: r})
+		s.strikeAdded(tx, d)
 	}
 	settle(tx, d.Author, d.Subject)
 	return nil
@@ -130,6 +134,7 @@ func enter(tx *shard.Tx, d *domain.Decision) bool {
 		decode(&one)
 		dropModelRequest(tx, one.ID)
 		number, late = numberOf(k)+1, !one.By.IsZero() && one.At.After(d.At)
+		notePublished(tx, d, &one)
 		return true
 	})
 	if late {
@@ -142,6 +147,7 @@ func enter(tx *shard.Tx, d *domain.Decision) bool {
 	markEarly(tx, d)
 	if d.Status == domain.Rejected {
 		rememberRemoved(tx, d, d.Rev)
+		indexStrike(tx, d)
 	}
 	return true
 }

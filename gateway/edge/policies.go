@@ -23,3 +23,9 @@ func (c *Call) Cite(space, id string, text *string) (policy domain.PolicyRef, er
 	policy, *text, err = c.Edge.Policies(space).Cite(id, *text)
 	return policy, err
 }
+
+// CitedBy is Cite for a request that has only a text, such as a form.
+func (c *Call) CitedBy(space, text string) domain.PolicyRef {
+	policy, _ := c.Cite(space, "", &text) // only an ID can be wrong
+	return policy
+}

@@ -1,27 +1,29 @@
 package web
 
 import (
-	"cmp"
 	"strings"
 
+	"ticketing/domain"
 	"ticketing/gateway/edge"
 )
-
-// reasonLabels are the menu labels of the default reasons. Forms submit the sentence, which is stored with the ticket
-// or decision and shown to the author.
-var reasonLabels = map[string]string{
-	"This is hurtful to somebody.":                    "Harassment or abuse",
-	"This is advertising.":                            "Spam or advertising",
-	"This gives away somebody's private information.": "Private information",
-	"This could put somebody in danger.":              "Threats or dangerous content",
-	"This is off topic here.":                         "Off topic",
-	"This has been posted several times.":             "Duplicate content",
-}
-
-// reasonLabel returns the menu label of a reason. A site's own reasons are shown as written.
-func reasonLabel(reason string) string { return cmp.Or(reasonLabels[reason], reason) }
 
 // Reason is what a form says in its own words, behind the usual reason that was chosen if there is one.
 func Reason(f *edge.Form, field string) string {
 	return strings.TrimSpace(f.Get("usual") + " " + f.Get(field))
+}
+
+// TranslatedPolicy returns the policy whose reason a text starts with in one of the site's languages, or none. The
+// comment widget sends a report's reason as its reader saw it.
+func (g *Web) TranslatedPolicy(space, text string) domain.PolicyRef {
+	if !g.Knows(domain.Format6) {
+		return domain.PolicyRef{}
+	}
+	for _, p := range g.Policies(space).Policies {
+		for _, e := range g.editions.all {
+			if said := e.Say(p.Reason); said != p.Reason && strings.HasPrefix(text, said) {
+				return p.PolicyRef
+			}
+		}
+	}
+	return domain.PolicyRef{}
 }

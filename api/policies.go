@@ -1,0 +1,69 @@
+package api
+
+import (
+	"time"
+
+	"ticketing/domain"
+)
+
+// PolicySet is the policies that are in force on the server or in a space.
+type PolicySet struct {
+	Meta
+	// Inherited reports that a space has no policies of its own, and uses the server's.
+	Inherited bool                  `json:"inherited"`
+	Policies  []domain.Policy       `json:"policies"`
+	Strikes   domain.StrikeSettings `json:"strikes"`
+}
+
+// NewPolicy is the content of a policy's next version. Only Name is required.
+type NewPolicy struct {
+	Name        string                `json:"name"`
+	Reason      string                `json:"reason,omitempty"` // default: the name
+	Description string                `json:"description,omitempty"`
+	Weight      *int                  `json:"weight,omitempty"`   // default: 1
+	Severity    domain.PolicySeverity `json:"severity,omitempty"` // default: medium
+	Category    string                `json:"category,omitempty"` // default: other_violation_tc
+	Law         string                `json:"law,omitempty"`
+	Rules       []string              `json:"rules,omitempty"`
+}
+
+// Statement is the statement of reasons for one restriction. See [domain.Statement] for its fields.
+type Statement struct {
+	ID          domain.ID         `json:"id,omitzero"`
+	Restriction string            `json:"restriction"`
+	Space       string            `json:"space,omitempty"`
+	ServerWide  bool              `json:"serverWide,omitzero"`
+	Kind        domain.ItemKind   `json:"kind,omitzero"`
+	Subject     domain.ID         `json:"subject,omitzero"`
+	Revision    uint32            `json:"revision,omitzero"`
+	At          time.Time         `json:"at,omitzero"`
+	Until       time.Time         `json:"until,omitzero"`
+	Source      string            `json:"source,omitempty"`
+	Policy      *domain.PolicyRef `json:"policy,omitzero"`
+	Points      int               `json:"points,omitzero"`
+
+	AutomatedDetection bool `json:"automatedDetection"`
+	AutomatedDecision  bool `json:"automatedDecision"`
+	Reversed           bool `json:"reversed,omitzero"`
+
+	URL      string        `json:"url,omitempty"` // where the author reads the statement and can appeal
+	Language string        `json:"language"`      // of Text
+	Text     StatementText `json:"text"`
+}
+
+// StatementText is a statement of reasons in words, as plain text that can be shown to the author.
+type StatementText struct {
+	Restriction string `json:"restriction"` // what was restricted, where and for how long
+	Facts       string `json:"facts"`
+	Reason      string `json:"reason,omitempty"` // the words of the rule or the moderator
+	Ground      string `json:"ground"`           // the policy or the law
+	Automation  string `json:"automation"`
+	Redress     string `json:"redress"`
+}
+
+// StrikeSettingsChange has new values for [domain.StrikeSettings]. Nil fields stay as they are.
+type StrikeSettingsChange struct {
+	Days       *int                      `json:"days,omitempty"`
+	CountRules *bool                     `json:"countRules,omitempty"`
+	Thresholds *[]domain.StrikeThreshold `json:"thresholds,omitempty"`
+}

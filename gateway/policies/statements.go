@@ -1,0 +1,136 @@
+package policies
+
+import (
+	"net/http"
+	"slices"
+
+	"ticketing/api"
+	"ticketing/domain"
+	"ticketing/gateway/edge"
+	"ticketing/gateway/web"
+)
+
+// statement returns the statement of reasons that the path names, if the caller is its author or moderates its space.
+func (g *Handlers) statement(c *edge.Call) (*domain.Statement, error) {
+	id, err := c.ID("id")
+	if err != nil {
+		return nil, err
+	}
+	s, err := g.findStatement(c, id)
+	if domain.KindOf(err) == domain.NotFound {
+		return nil, edge.NotFound()
+	}
+	if err != nil || s.Author == c.Who.User {
+		return s, domain.Wrap("policies.statement", err)
+	}
+	moderated, err := c.Reach(edge.Moderator)
+	if err == nil && !moderated.Has(s.Space) {
+		err = edge.NotFound()
+	}
+	return s, err
+}
+
+// findStatement takes the ID of one of the caller's own posts or comments, of a sanction or of a decision.
+func (g *Handlers) findStatement(c *edge.Call, id domain.ID) (*domain.Statement, error) {
+	if g.Services.Strikes == nil {
+		return nil, edge.NotFound()
+	}
+	own, err := g.Services.Moderation.Decisions(c.Context(), c.Who.User, id)
+	if err != nil {
+		return nil, err
+	}
+	for _, d := range slices.Backward(own) {
+		if d.Statement() != nil {
+			id = d.ID
+			break
+		}
+	}
+	if g.hasSanctions() {
+		if s, err := g.Services.Sanctions.Sanction(c.Context(), id); domain.KindOf(err) != domain.NotFound {
+			return s.Statement(), err
+		}
+	}
+	s, err := g.Services.Strikes.Statement(c.Context(), id)
+	return &s, err
+}
+
+func (g *Handlers) hasSanctions() bool { return g.Services.Sanctions != nil && g.Knows(domain.Format6) }
+
+type statementPage struct {
+	*web.StatementView
+	SpaceName string
+	Content   string // the URL of the post or comment
+	Appeal    string // the URL of the form, if the viewer can appeal
+}
+
+// StatementPage shows a statement of reasons.
+func (g *Handlers) StatementPage(c *edge.Call) error {
+	s, err := g.statement(c)
+	if err != nil {
+		return err
+	}
+	page := statementPage{SpaceName: g.spaceName(c, s.Space)}
+	if page.StatementView, err = g.StatementView(c, s); err != nil {
+		return err
+	}
+	if s.Kind.Judged() {
+		page.Content = domain.ItemPath(s.Kind, s.Subject, s.Post)
+	}
+	if s.Author == c.Who.User && !s.Reversed && !s.AppealDenied {
+		page.Appeal = appealURL(s)
+	}
+	return g.Render(c, http.StatusOK, "statement.html", web.View{Title: "Statement of reasons", Data: &page})
+}
+
+func appealURL(s *domain.Statement) string {
+	switch {
+	case s.Restriction == domain.RestrictionHeld, s.Restriction == domain.RestrictionHidden:
+		return ""
+	case s.Kind == 0:
+		return domain.SanctionPath(s.ID)
+	case s.Kind == domain.KindComment:
+		return "/appeal?post=" + s.Post.String() + "&comment=" + s.Subject.String()
+	}
+	return "/appeal?post=" + s.Subject.String()
+}
+
+// spaceName returns the name of a space, its slug if that cannot be read, and "" for the default space.
+func (g *Handlers) spaceName(c *edge.Call, slug string) string {
+	if slug == domain.FirstSpace {
+		return ""
+	}
+	if space, err := g.Services.Spaces.Space(c.Context(), slug); err == nil {
+		return space.Name
+	}
+	return slug
+}
+
+type standingPage struct {
+	Records   []domain.StrikeRecord // with the names of the spaces in place of their slugs
+	Sanctions []*api.Statement      // that are in force; the same goes for their spaces
+}
+
+// StandingPage shows members their own strikes and restrictions.
+func (g *Handlers) StandingPage(c *edge.Call) error {
+	const op = "policies.StandingPage"
+	records, err := g.StrikeRecords(c, c.Who.User, edge.Reach{All: true})
+	var sanctions []domain.Sanction
+	if err == nil && g.hasSanctions() {
+		sanctions, err = g.Services.Sanctions.SanctionsOf(c.Context(), c.Who.User)
+	}
+	if err != nil {
+		return domain.Wrap(op, err)
+	}
+	page := standingPage{Records: records}
+	for i := range sanctions {
+		if sanctions[i].Active(c.At) {
+			s := g.StatementIn(sanctions[i].Statement(), g.LanguageOf(c))
+			s.Space = g.spaceName(c, s.Space)
+			page.Sanctions = append(page.Sanctions, s)
+		}
+	}
+	for i := range page.Records {
+		page.Records[i].Space = g.spaceName(c, page.Records[i].Space)
+	}
+	return g.Render(c, http.StatusOK, "standing.html", web.View{Title: "Account standing", Data: &page})
+}

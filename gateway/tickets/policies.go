@@ -1,0 +1,34 @@
+package tickets
+
+import (
+	"ticketing/domain"
+	"ticketing/gateway/edge"
+)
+
+// bulkDecision is one decision about many tickets.
+type bulkDecision struct {
+	Outcome, Note string
+	Policy        string // an ID, which is resolved in the space of each ticket
+}
+
+// citeDecision adds the policy with an ID to a rejection, or the one that its note starts with.
+func citeDecision(c *edge.Call, space, id string, cmd *domain.DecideTicket) (err error) {
+	if cmd.Outcome == domain.OutcomeReject {
+		cmd.Policy, err = c.Cite(space, id, &cmd.Note)
+	} else if id != "" {
+		err = domain.InvalidField("policy", "Only a rejection can cite a policy.")
+	}
+	return err
+}
+
+// sharedPolicies returns the policies of the tickets' space, or the server's if the tickets are in several spaces.
+func (g *Handlers) sharedPolicies(tickets []chosenTicket) *domain.PolicySet {
+	space := domain.FirstSpace
+	for i := range tickets {
+		if i > 0 && tickets[i].Space != space {
+			return g.Policies(domain.FirstSpace)
+		}
+		space = tickets[i].Space
+	}
+	return g.Policies(space)
+}

@@ -1,0 +1,190 @@
+package web
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"ticketing/api"
+	"ticketing/domain"
+	"ticketing/gateway/edge"
+	"ticketing/gateway/translation"
+)
+
+// StatementJSON returns a statement of reasons in its author's language, or in the site's if that has no catalog. It
+// returns nil for nil.
+func (g *Web) StatementJSON(s *domain.Statement) *api.Statement {
+	if s == nil {
+		return nil
+	}
+	base, _, _ := strings.Cut(s.Locale, "-")
+	return g.StatementIn(s, base)
+}
+
+// StatementIn returns a statement of reasons in the language with a tag, or nil for nil.
+func (g *Web) StatementIn(s *domain.Statement, tag string) *api.Statement {
+	if s == nil {
+		return nil
+	}
+	l := g.Speech(tag)
+	out := &api.Statement{ID: s.ID, Restriction: s.Restriction, Space: s.Space, ServerWide: s.ServerWide, Kind: s.Kind,
+		Subject: s.Subject, Revision: s.Rev, At: s.At.UTC(), Until: s.Until.UTC(), Source: s.Source, Points: s.Points,
+		AutomatedDetection: s.AutomatedDetection, AutomatedDecision: s.AutomatedDecision, Reversed: s.Reversed,
+		Language: l.Code(), Text: statementText(l, s)}
+	if !s.Policy.IsZero() {
+		out.Policy = &s.Policy
+	}
+	switch {
+	case s.Kind == domain.KindText:
+		out.URL = g.Home() + domain.AppealPath(g.Keys.Secret(), s.ID)
+	case !s.External:
+		out.URL = g.Home() + domain.StatementPath(s.ID)
+	}
+	return out
+}
+
+// StatementView is a statement of reasons on a page, in the page's language.
+type StatementView struct {
+	domain.Statement
+	Text api.StatementText
+	// Description is that of the cited version of the policy.
+	Description string
+}
+
+// StatementView prepares a statement for a page. It returns nil for nil.
+func (g *Web) StatementView(c *edge.Call, s *domain.Statement) (*StatementView, error) {
+	if s == nil {
+		return nil, nil
+	}
+	v := &StatementView{Statement: *s, Text: statementText(g.editionOf(c).Language, s)}
+	if s.Policy.IsZero() || g.Services.Policies == nil {
+		return v, nil
+	}
+	versions, err := g.Services.Policies.PolicyVersions(c.Context(), s.Policy.Space, s.Policy.ID)
+	for _, p := range versions {
+		if p.Version == s.Policy.Version {
+			v.Description = p.Description
+		}
+	}
+	return v, domain.Wrap("web.StatementView", err)
+}
+
+func statementText(l *translation.Language, s *domain.Statement) api.StatementText {
+	say := func(sentences ...string) string {
+		for i := range sentences {
+			sentences[i] = l.Say(sentences[i])
+		}
+		return strings.Join(slices.DeleteFunc(sentences, func(s string) bool { return s == "" }), " ")
+	}
+	return api.StatementText{
+		Restriction: say(restrictionSentences[s.Restriction], scopeSentence(s), durationSentence(s)),
+		Facts:       say(sourceSentences[s.Source], strikeSentence(s)),
+		Reason:      l.Reason(s.Reason),
+		Ground:      say(groundSentences(l, s)...),
+		Automation:  say(automationSentence(s)),
+		Redress:     say(appealSentence(s), otherRedress),
+	}
+}
+
+var restrictionSentences = map[string]string{
+	domain.RestrictionRejected: "Your content was rejected, and was not published.",
+	domain.RestrictionRemoved:  "Your content was removed after publication.",
+	domain.RestrictionHeld:     "Your content is held for review, and is not published yet.",
+	domain.RestrictionHidden:   "Your content was hidden for review.",
+	"warn":                     "You have received a warning. It does not limit what you can do.",
+	"premoderate":              "A moderator reviews everything that you post before it is published.",
+	"mute":                     "You are muted, so you cannot post or edit.",
+	"ban":                      "You are banned, so you cannot post, edit or like.",
+}
+
+func scopeSentence(s *domain.Statement) string {
+	switch {
+	case s.Kind != 0:
+		return "This applies to all readers, in all countries."
+	case s.ServerWide:
+		return "This applies on the whole site, in all countries."
+	}
+	return "This applies only in this community, in all countries."
+}
+
+func awaitsReview(s *domain.Statement) bool {
+	return s.Restriction == domain.RestrictionHeld || s.Restriction == domain.RestrictionHidden
+}
+
+func durationSentence(s *domain.Statement) string {
+	switch {
+	case s.Reversed:
+		return "The restriction has since been reversed."
+	case awaitsReview(s):
+		return "The restriction lasts until a moderator decides."
+	case s.Until.IsZero():
+		return "The restriction has no end date."
+	}
+	return fmt.Sprintf("The restriction lasts until %s.", WhenText(s.Until))
+}
+
+var sourceSentences = map[string]string{
+	domain.SourceReport:        "The decision followed a report.",
+	domain.SourceOwnInitiative: "The decision followed our own checks, not a report.",
+	domain.SourceStrikes:       "The decision followed repeated violations: your strikes reached a threshold.",
+	domain.SourceSanction:      "The decision followed from a mute or ban of your account.",
+	"":                         "No record was kept of whether a report led to the decision.",
+}
+
+func strikeSentence(s *domain.Statement) string {
+	if s.Points == 0 || s.Reversed {
+		return ""
+	}
+	return fmt.Sprintf("Strike points for this decision: %d.", s.Points)
+}
+
+func groundSentences(l *translation.Language, s *domain.Statement) []string {
+	p := &s.Policy
+	name := l.Say(p.Name)
+	switch {
+	case p.IsZero() && awaitsReview(s):
+		return []string{"No violation has been established yet."}
+	case s.Source == domain.SourceSanction:
+		return []string{"The statement of reasons for that sanction names its grounds."}
+	case p.IsZero():
+		return []string{"The decision is based on our rules in general, and cites no specific policy."}
+	case awaitsReview(s):
+		return []string{fmt.Sprintf("The content may violate the policy “%s” (version %d).", name, p.Version)}
+	}
+	sentences := []string{fmt.Sprintf("The decision is based on the policy “%s” (version %d).", name, p.Version)}
+	if p.Law != "" {
+		sentences = append(sentences, fmt.Sprintf("We consider this illegal under the following provision: %s.", p.Law))
+	}
+	return sentences
+}
+
+func automationSentence(s *domain.Statement) string {
+	switch {
+	case s.AutomatedDecision && s.AutomatedDetection:
+		return "An automated system detected this and made the decision, without human review."
+	case s.AutomatedDecision:
+		return "An automated system made this decision, without human review."
+	case s.AutomatedDetection:
+		return "An automated system detected this, and a moderator made the decision."
+	case s.Source == "":
+		return "A moderator made the decision."
+	}
+	return "A moderator made the decision. No automated system was used to detect this or to decide."
+}
+
+func appealSentence(s *domain.Statement) string {
+	switch {
+	case s.Reversed:
+		return ""
+	case s.AppealDenied:
+		return "A moderator has reviewed your appeal and upheld the decision."
+	case awaitsReview(s):
+		return "A moderator will review the content. If it is rejected, you can appeal free of charge."
+	case s.External && s.Kind == 0:
+		return "To contest the decision, contact the moderators. This is free of charge."
+	}
+	return "You can appeal free of charge. A moderator will then review the decision."
+}
+
+const otherRedress = "Where the law provides for it, as in the EU, you can also turn to a certified out-of-court " +
+	"dispute settlement body, or go to court."
