@@ -32,6 +32,8 @@ type ExternalItem struct {
 	Superseded bool           `json:"superseded,omitzero"`
 	CreatedAt  time.Time      `json:"createdAt"`
 	DecidedAt  time.Time      `json:"decidedAt"`
+	// Statement is the statement of reasons, if the item is held or rejected.
+	Statement *Statement `json:"statement,omitzero"`
 	// Tickets are the newest 20 about all revisions, oldest first. An author's history omits them.
 	Tickets []ExternalTicket `json:"tickets,omitempty"`
 }

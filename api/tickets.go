@@ -28,6 +28,10 @@ type Ticket struct {
 	PostID      domain.ID          `json:"postId,omitzero"` // of a comment
 	Rule        string             `json:"rule,omitempty"`  // that failed, for operators
 
+	// Policy is the policy that the reporters or the rule cited, and DecidedPolicy the one that the rejection cites.
+	Policy        domain.PolicyRef `json:"policy,omitzero"`
+	DecidedPolicy domain.PolicyRef `json:"decidedPolicy,omitzero"`
+
 	// Excerpt is the beginning of the item as it is now; in lists, for moderators and the item's author.
 	Excerpt string `json:"excerpt,omitempty"`
 

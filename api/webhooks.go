@@ -64,6 +64,8 @@ type EventData struct {
 	By       string         `json:"by,omitempty"`     // who decided: rules or moderator
 	Undone   bool           `json:"undone,omitzero"`  // a moderator took their decision back; this is what counts again
 	Until    time.Time      `json:"until,omitzero"`   // when a suspension or a quarantine ends
+
+	Statement *Statement `json:"statement,omitzero"` // of reasons, for a restriction
 }
 
 // EventItem is the text that an event is about.

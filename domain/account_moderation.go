@@ -20,6 +20,8 @@ type Suspension struct {
 	Until  time.Time `cbor:"1,keyasint"`
 	Reason string    `cbor:"2,keyasint,omitempty"` // the user reads it
 	By     Author    `cbor:"3,keyasint,omitzero"`
+
+	Policy PolicyRef `cbor:"160,keyasint,omitzero"`
 }
 
 // Active reports whether the suspension keeps its user from writing at the given time.
@@ -39,6 +41,8 @@ type Suspend struct {
 	User   ID        `cbor:"3,keyasint"`
 	Until  time.Time `cbor:"4,keyasint,omitzero"`
 	Reason string    `cbor:"5,keyasint,omitempty"`
+
+	Policy PolicyRef `cbor:"160,keyasint,omitzero"`
 }
 
 // GiveName gives a user a name on a moderator's behalf: the one that they wish, their own if that is refused, or a

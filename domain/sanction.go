@@ -72,6 +72,8 @@ type Sanction struct {
 	Automatic bool      `cbor:"12,keyasint,omitempty"`
 	Ticket    ID        `cbor:"13,keyasint,omitzero"` // from which it was applied
 
+	Basis DecisionBasis `cbor:"160,keyasint,omitzero"` // for the statement of reasons
+
 	LiftedAt time.Time `cbor:"14,keyasint,omitzero"`
 	LiftedBy ID        `cbor:"15,keyasint,omitzero"`
 	// Appeal is the ticket of the author's appeal. LiftedOnAppeal says that approving it lifted the sanction.

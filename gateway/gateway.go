@@ -16,6 +16,7 @@ import (
 
 	"github.com/prometheus/client_golang/prometheus"
 
+	"ticketing/api"
 	"ticketing/domain"
 	"ticketing/gateway/account"
 	"ticketing/gateway/branding"
@@ -33,6 +34,7 @@ import (
 	"ticketing/gateway/notifications"
 	"ticketing/gateway/people"
 	"ticketing/gateway/perspective"
+	"ticketing/gateway/policies"
 	"ticketing/gateway/recall"
 	"ticketing/gateway/rules"
 	"ticketing/gateway/settings"
@@ -100,6 +102,7 @@ type Gateway struct {
 	site    *settings.Handlers
 	stats   *statistics.Handlers
 	recall  *recall.Handlers
+	policy  *policies.Handlers
 	imports *imports.Handlers
 
 	programs *integrations.Handlers
@@ -132,6 +135,7 @@ func New(c Config, s Services, k Keys, h Health, log *slog.Logger) (*Gateway, er
 	g.brand, g.feeds = branding.New(w), syndication.New(w)
 	g.spaces, g.export = spaces.New(w), export.New(w, g.content)
 	g.recall = recall.New(w)
+	g.policy = policies.New(w)
 	g.imports = imports.New(w, g.content)
 	g.models = models.New(w)
 	g.programs = integrations.New(w, g.account)
@@ -187,6 +191,9 @@ func (g *Gateway) Revoke(user, session domain.ID, at time.Time) { g.edge.Revoke(
 func (g *Gateway) TellWebhookOff(ctx context.Context, w *domain.Webhook) {
 	g.account.TellWebhookOff(ctx, w)
 }
+
+// Statement returns a statement of reasons in its author's language, as webhook events carry it. It returns nil for nil.
+func (g *Gateway) Statement(s *domain.Statement) *api.Statement { return g.web.StatementJSON(s) }
 
 // QueueEmails queues the notification emails for events of the posts, comments or tickets service, which the read model
 // must already include. Repeating events has no effect.

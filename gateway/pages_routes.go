@@ -127,6 +127,17 @@ func (g *Gateway) pageRoutes(moduleSize int) []edge.Route {
 		{Method: "POST", Pattern: "/queue/{id}/escalate", Access: edge.Moderator, Limit: edge.TextLimit, Handler: g.tickets.EscalateForm},
 		{Method: "POST", Pattern: "/queue/{id}/notes", Access: edge.Moderator, Limit: edge.TextLimit, Handler: g.tickets.NoteForm},
 
+		{Method: "GET", Pattern: "/policies", Access: edge.Anyone, Handler: g.policy.PublicPage},
+		{Method: "GET", Pattern: "/policies/{policy}", Access: edge.Anyone, Handler: g.policy.VersionsPage},
+		{Method: "GET", Pattern: "/statements/{id}", Access: edge.User, Handler: g.policy.StatementPage},
+		{Method: "GET", Pattern: "/account/standing", Access: edge.User, Handler: g.policy.StandingPage},
+		{Method: "GET", Pattern: "/admin/policies", Access: edge.Operator, Handler: g.policy.AdminPage},
+		{Method: "POST", Pattern: "/admin/policies", Access: edge.Operator, Proven: true, Limit: edge.TextLimit,
+			Audit: "strikes.configure", Handler: g.policy.AdminForm},
+		{Method: "GET", Pattern: "/admin/policies/edit", Access: edge.Operator, Handler: g.policy.EditPage},
+		{Method: "POST", Pattern: "/admin/policies/edit", Access: edge.Operator, Proven: true, Limit: edge.TextLimit,
+			Audit: "policy.save", Handler: g.policy.EditForm},
+
 		{Method: "GET", Pattern: "/moderation/lockdown", Access: edge.Moderator, Handler: g.site.LockdownPage},
 		{Method: "POST", Pattern: "/moderation/lockdown", Access: edge.Moderator, Limit: edge.TextLimit,
 			Handler: g.site.LockdownForm},

@@ -17,6 +17,7 @@ var places = map[edge.Where][]string{
 		"/api/embed/*", "/embed/thread", "/admin/embed",
 		"/api/branding*", "/appearance", "/logos/*",
 		"/api/mentions",
+		"/api/policies*", "/api/strike-settings", "/policies*", "/admin/policies*",
 		"/search", "/new", "/ask", "/statistics",
 		"/api/conditions", "/api/lists*", "/moderation/lists*", "/api/rules/{name}/revisions", "/api/rules/{name}/restore",
 		"/api/rules/{name}/promote", "/api/plugins/{name}/history", "/api/backtests*", "/plugins/backtests/*",
@@ -35,6 +36,7 @@ var places = map[edge.Where][]string{
 		"GET /api/spaces", "POST /api/posts", "/api/events", "/api/keys", "/api/webhooks", "/api/apps*",
 		"/api/tickets", "/api/tickets/counts", "/api/tickets/decide", "/queue", "/queue/next", "/queue/bulk", "/queue/undo",
 		"/admin", "/admin/spaces",
+		"/api/strikes", "/api/statements/{id}", "/statements/{id}",
 		"GET /api/users/me", "/api/users/me/posts", "/api/users/me/comments", "/api/users/me/notices*",
 	},
 }

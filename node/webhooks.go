@@ -4,6 +4,7 @@ import (
 	"context"
 
 	"ticketing/actors/hooks"
+	"ticketing/api"
 	"ticketing/domain"
 	"ticketing/internal/webhook"
 )
@@ -23,6 +24,7 @@ func newWebhooks(n *Node) (*webhook.Sender, error) {
 		Secret: func() []byte { return n.keys.Secret() },
 		Site:   func() string { return n.gateway.Home() },
 		Allow:  allow, Now: n.opts.Now, Log: n.log,
-		Off: func(ctx context.Context, w *domain.Webhook) { n.gateway.TellWebhookOff(ctx, w) },
+		Statement: func(s *domain.Statement) *api.Statement { return n.gateway.Statement(s) },
+		Off:       func(ctx context.Context, w *domain.Webhook) { n.gateway.TellWebhookOff(ctx, w) },
 	}), nil
 }

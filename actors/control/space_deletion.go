@@ -77,6 +77,7 @@ func (s *service) deleteSpace(tx *shard.Tx, c *domain.DeleteSpace) (struct{}, er
 	tx.Delete(logoKey(c.Slug))
 	s.revokeCredentials(tx, c.Slug)
 	endLockdown(tx, c.Slug)
+	dropPolicies(tx, c.Slug)
 	tx.Put(at(tableSpaceDeletion, []byte(c.Slug)), &SpaceDeletion{Slug: c.Slug, At: tx.At()})
 	tx.Put(at(tableSpaceMarks), nextMarks(tx))
 	return struct{}{}, nil
@@ -139,7 +140,7 @@ func (s *service) spaceDeletions(v *shard.View, _ *nothing) (pending []SpaceDele
 func (s *service) spaceKeys(v *shard.View, q *shard.SpaceScan) (shard.FoundKeys, error) {
 	return v.FindKeys(q.From, func(k shard.Key, decode func(any)) bool {
 		switch k.Table() {
-		case tableMembership, tableNamedList, tableRevision, tableRevisionIndex:
+		case tableMembership, tableNamedList, tableRevision, tableRevisionIndex, tablePolicyVersion:
 			return bytes.HasPrefix(k[3:], []byte(q.Space+"\x00"))
 		case tableBacktest:
 			var b storedBacktest

@@ -35,6 +35,9 @@ func (s *service) moderated(tx *shard.Tx, ev *domain.Event, m *domain.Moderated)
 		e.Type = domain.HookItemHeld
 	}
 	e.ID, e.Decision, e.Human, e.Undone = eventID(ev, e.Type), d.ID, !d.By.IsZero(), m.Undone
+	if tx.Format() >= domain.Format6 {
+		e.Statement = d.Statement()
+	}
 	s.tell(tx, &e)
 	return nil
 }

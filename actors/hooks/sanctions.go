@@ -13,7 +13,7 @@ func (s *service) sanctionChanged(tx *shard.Tx, ev *domain.Event, c *domain.Sanc
 		ServerWide: sanction.ServerWide}
 	switch c.Change {
 	case domain.SanctionCreated:
-		e.Type = domain.HookSanctionCreated
+		e.Type, e.Statement = domain.HookSanctionCreated, sanction.Statement()
 	case domain.SanctionLifted:
 		e.Type = domain.HookSanctionLifted
 	default:

@@ -82,6 +82,7 @@ func (s *service) userChanged(tx *shard.Tx, _ *domain.Event, e *domain.UserChang
 	if e.User.Removed && tx.Format() >= domain.PlatformFormat {
 		tx.Put(namesKey(e.User.ID), &storedNames{Removed: true})
 		tx.Delete(removedKey(e.User.ID))
+		eraseStrikes(tx, e.User.ID)
 	}
 	return nil
 }

@@ -170,6 +170,7 @@ func eraseAuthor(tx *shard.Tx, e *domain.Erasure) {
 	tx.Delete(countsKey(e.Space, e.Author))
 	tx.Delete(namesKey(e.Author))
 	tx.Delete(removedKey(e.Author))
+	eraseStrikes(tx, e.Author)
 }
 
 // finishErasure deletes a job in chunks, and reports whether there are more.

@@ -46,7 +46,7 @@ func (s *service) postCreated(tx *shard.Tx, _ *domain.Event, e *domain.PostCreat
 
 func (s *service) postEdited(tx *shard.Tx, _ *domain.Event, e *domain.PostEdited) error {
 	if e.Removal != nil {
-		return removed(tx, &domain.Decision{Kind: domain.KindPost, Subject: e.Post.ID, Rev: e.Post.Rev,
+		return s.removed(tx, &domain.Decision{Kind: domain.KindPost, Subject: e.Post.ID, Rev: e.Post.Rev,
 			Author: e.Post.Author.ID, At: e.Post.ReviewedAt, Space: e.Post.Space}, e.Removal)
 	}
 	if !e.By.IsZero() {
@@ -71,7 +71,7 @@ func (s *service) commentCreated(tx *shard.Tx, _ *domain.Event, e *domain.Commen
 
 func (s *service) commentEdited(tx *shard.Tx, _ *domain.Event, e *domain.CommentEdited) error {
 	if m := &e.Comment; e.Removal != nil {
-		return removed(tx, &domain.Decision{Kind: domain.KindComment, Subject: m.ID, Rev: m.Rev, Author: m.Author.ID,
+		return s.removed(tx, &domain.Decision{Kind: domain.KindComment, Subject: m.ID, Rev: m.Rev, Author: m.Author.ID,
 			At: m.ReviewedAt, Post: m.Post, Space: m.Space}, e.Removal)
 	}
 	if !e.By.IsZero() {
@@ -131,6 +131,7 @@ func (s *service) judgeNew(tx *shard.Tx, item *domain.Item, by *domain.Amendment
 	s.applyLockdown(tx, d, item)
 	check.apply(tx, d)
 	waiting := s.routeToModel(tx, d, item)
+	s.citeFirst(tx, d, item)
 	if by == nil {
 		countItem(tx, item, d.Status)
 	}
@@ -153,6 +154,7 @@ func (s *service) judgeNew(tx *shard.Tx, item *domain.Item, by *domain.Amendment
 		}
 		tx.Emit(told)
 	}
+	s.strikeAdded(tx, d)
 	return nil
 }
 

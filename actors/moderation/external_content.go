@@ -73,6 +73,7 @@ func (s *service) judgeText(tx *shard.Tx, judge domain.Judge, generation uint64,
 		await(tx, d, item)
 		check.apply(tx, d)
 		waiting := !superseded && s.routeToModel(tx, d, item)
+		s.citeFirst(tx, d, item)
 		tx.Put(key, d)
 		keepText(tx, d, item, judged.Reads, &c.Text)
 		if !superseded { // an outdated revision needs no ticket, and its event would follow that of the current one
@@ -82,6 +83,7 @@ func (s *service) judgeText(tx *shard.Tx, judge domain.Judge, generation uint64,
 			}
 			tx.Emit(e)
 		}
+		s.strikeAdded(tx, d)
 	}
 	countItem(tx, item, d.Status)
 	item.Title, item.Text = "", "" // a shadow's samples would outlast the text

@@ -72,6 +72,7 @@ func (s *service) applyAnswer(tx *shard.Tx, p *pendingRequest, answer domain.Mod
 	case d.Status == domain.Held:
 		d.Reports = p.reports // so that the hold joins the ticket of the reports
 	}
+	s.cite(tx, d, item)
 	appendDecision(tx, d, &p.evidence, j.Reads)
 	recount(tx, d, old.Status)
 	if len(j.Shadows) > 0 {

@@ -105,6 +105,7 @@ func (s *service) raidChanged(tx *shard.Tx, _ *domain.Event, e *domain.RaidChang
 		if news(tx, &version) && !applyRaid(tx, e, c) {
 			tx.Emit(&domain.RaidCopyLeft{Copy: *c, Space: e.Space})
 		}
+		s.reviewStrikes(tx, &domain.Ticket{ID: e.Ticket, Author: c.Author, Subject: c.Subject, Rev: c.Rev, Space: e.Space})
 	}
 	return nil
 }
@@ -138,7 +139,7 @@ func applyRaid(tx *shard.Tx, e *domain.RaidChanged, c *domain.RaidCopy) bool {
 	}
 	t := domain.Ticket{ID: e.Ticket, Kind: domain.TicketHeld, Item: c.Kind, Subject: c.Subject, Rev: c.Rev,
 		Author: c.Author, Post: c.Post, Space: e.Space, Outside: evidence.brief(), Outcome: e.Outcome,
-		Note: cmp.Or(e.Note, raidRejectedReason), DecidedBy: e.By, ClosedAt: tx.At()}
+		Note: cmp.Or(e.Note, raidRejectedReason), DecidedBy: e.By, ClosedAt: tx.At(), DecidedPolicy: e.Policy}
 	takeBack(tx, &t)
 	h.hold(tx, c, t.Outside) // also if it is superseded: readers see it while the edit waits
 	if h.superseded {
@@ -175,6 +176,7 @@ func historyOf(tx *shard.Tx, c *domain.RaidCopy, ticket domain.ID) (h copyHistor
 // hold pulls a published copy back, or moves a held copy from its own ticket to the raid's.
 func (h *copyHistory) hold(tx *shard.Tx, c *domain.RaidCopy, text *domain.OutsideText) {
 	if d := h.automatic; !d.Raid {
+		d.Basis.Published = wasPublished(&d)
 		holdForRaid(&d, c)
 		if !h.superseded {
 			tx.Delete(unaskedKey(c.Author, c.Subject))

@@ -54,8 +54,10 @@ func (s *service) recallItems(tx *shard.Tx, c *recallItems) (out recalledItems, 
 				Was: old.Status, Now: d.Status, Reason: d.Reason})
 		} else if d.Status != old.Status {
 			d.Recall = c.Recall
+			s.cite(tx, d, &e.Item)
 			appendDecision(tx, d, &e, reads)
 			release(tx, d, old.Status, &e)
+			liftUnfoundedSanctions(tx, d.Author, d.Space)
 		}
 	}
 	return out, nil

@@ -68,6 +68,7 @@ func appendDecision(tx *shard.Tx, d *domain.Decision, e *storedEvidence, reads [
 		decode(&earlier)
 		dropModelRequest(tx, earlier.ID)
 		number = numberOf(k) + 1
+		notePublished(tx, d, &earlier)
 		return true
 	})
 	d.ID = decisionID(d.Author.Slot(), d.Subject, d.Rev, number, tx.Now())

@@ -108,6 +108,7 @@ func (s *service) evaluateInFull(tx *shard.Tx, item *domain.Item, approval *doma
 	case !approval.By.IsZero(): // rules do not overrule a moderator, but this one has not seen everything
 		d.Status, d.Reason = domain.Held, hiddenTextReason
 	}
+	s.cite(tx, d, item)
 	appendDecision(tx, d, &storedEvidence{Item: *item}, judged.Reads)
 	if approval.By.IsZero() && approval.Editor == nil {
 		recount(tx, d, domain.Approved)

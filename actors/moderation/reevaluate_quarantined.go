@@ -114,6 +114,7 @@ func (s *service) again(tx *shard.Tx, judge domain.Judge, generation uint64, key
 	next.ID, next.Kind, next.Generation, next.At, next.Editor = d.ID, d.Kind, generation, tx.Now(), d.Editor
 	s.holdUnlessSafe(tx, next, &e.Item)
 	next.Ticket, next.Told = d.ID, tx.Now() // an item that was decided listens only to what names a ticket
+	s.cite(tx, next, &e.Item)
 	tx.Put(key, next)
 	keep(tx, next.ID, &e.Item, reads, e.Outside)
 	recount(tx, next, d.Status)

@@ -110,6 +110,7 @@ func (s *service) evaluateReports(tx *shard.Tx, e *storedEvidence, kind domain.I
 	if !stricter {
 		d.Status, d.Reason = domain.Held, reportedReason
 	}
+	s.cite(tx, d, &e.Item)
 	appendDecision(tx, d, e, caused.Reads)
 	recount(tx, d, domain.Approved)
 	tx.Emit(&domain.Moderated{Decision: *d, Text: e.brief()})

@@ -23,7 +23,8 @@ func rejectBySanction(tx *shard.Tx, item *domain.Item, kind domain.ItemKind) *do
 	s, _ := findSanction(&tx.View, active.ID)
 	return &domain.Decision{ID: decisionID(item.Author.ID.Slot(), item.ID, item.Rev, 0, tx.At()), Kind: kind,
 		Subject: item.ID, Rev: item.Rev, Author: item.Author.ID, Status: domain.Rejected, Reason: s.Explanation(),
-		At: tx.At(), Post: item.Post, Space: item.Space, Sanction: s.ID}
+		At: tx.At(), Post: item.Post, Space: item.Space, Sanction: s.ID,
+		Basis: domain.DecisionBasis{Locale: item.Locale}}
 }
 
 // rejectSanctionedItem rejects a post or comment that was accepted before the gateway knew of its author's sanction. It

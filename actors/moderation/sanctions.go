@@ -101,6 +101,9 @@ func checkRoom(tx *shard.Tx, s *domain.Sanction) error {
 }
 
 func createSanction(tx *shard.Tx, s *domain.Sanction) {
+	if s.Basis.Locale == "" {
+		s.Basis.Locale = authorLocale(&tx.View, s.Author)
+	}
 	tx.Put(slotInUseKey(s.Author), true)
 	tx.Put(sanctionKey(rowHistory, s.Author, s.ID[:]), true)
 	s.SuspensionStale = s.Suspends() && !s.FromSuspension

@@ -71,6 +71,7 @@ func New(engine domain.RuleEngine, raids *raid.Detector, shards int, log *slog.L
 			shard.Query(opExpired, s.expired),
 			shard.Command(opExpire, s.expire),
 			shard.Query(opKept, s.kept),
+			shard.Query(opStrikes, s.strikes),
 			shard.Query(opSpaceKeys, s.spaceKeys),
 			shard.Command(opEraseKeys, s.eraseKeys),
 			shard.Command(opReevaluate, s.reevaluate),

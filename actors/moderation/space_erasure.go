@@ -33,6 +33,8 @@ func inSpace(slug string, k shard.Key, decode func(any)) bool {
 		return string(rest[len(domain.ID{}):]) == slug
 	case tableCounter, tableValue, tableUsed, tableStats:
 		return bytes.HasPrefix(rest, []byte(domain.SpaceRuleName(slug, "")))
+	case tableStrikeIndex, tableStrikeSanctions:
+		return strikeSpace(k) == slug
 	case tableKept:
 		return bytes.HasPrefix(rest, []byte(slug+"\x00"))
 	case tableSpace, tableSpaceRules:

@@ -147,7 +147,7 @@ func (s *service) applyRaid(tx *shard.Tx, t *domain.Ticket, copies []domain.Raid
 			n++
 		}
 		e := &domain.RaidChanged{Ticket: t.ID, Moved: t.Moved, Space: t.Space, Copies: copies[:n], Outcome: t.Outcome,
-			Note: t.Note, By: t.DecidedBy}
+			Note: t.Note, By: t.DecidedBy, Policy: t.DecidedPolicy}
 		s.raids.Review(e)
 		tx.Emit(e)
 		copies = copies[n:]

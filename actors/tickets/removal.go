@@ -12,7 +12,7 @@ func removed(tx *shard.Tx, d *domain.Decision, r *domain.Removal) {
 	}
 	t := domain.Ticket{ID: r.Ticket, Kind: domain.TicketReport, State: domain.TicketClosed, Outcome: domain.OutcomeReject,
 		Item: d.Kind, Subject: d.Subject, Rev: d.Rev, Author: d.Author, Post: d.Post, Note: r.Reason,
-		DecidedBy: r.By.ID, CreatedAt: d.At, ClosedAt: d.At, Space: d.Space}
+		DecidedBy: r.By.ID, CreatedAt: d.At, ClosedAt: d.At, Space: d.Space, DecidedPolicy: r.Policy}
 	record(tx, &t, domain.TicketEntry{Kind: domain.EntryDecided, By: r.By, Staff: true, Text: r.Reason, Outcome: t.Outcome})
 	put(tx, &t)
 	tx.Emit(&domain.TicketChanged{Ticket: t})
@@ -21,6 +21,7 @@ func removed(tx *shard.Tx, d *domain.Decision, r *domain.Removal) {
 // restore takes a removal back. Nobody had asked for it, so nothing is left to decide.
 func restore(tx *shard.Tx, t *domain.Ticket, by domain.Principal) domain.TicketChange {
 	t.Outcome, t.Note, t.ClosedAt, t.DecidedBy = domain.OutcomeWithdrawn, "", tx.At(), domain.ID{}
+	t.DecidedPolicy = domain.PolicyRef{}
 	record(tx, t, domain.TicketEntry{Kind: domain.EntryReopened, By: author(by), Staff: true})
 	put(tx, t)
 	tx.Emit(&domain.TicketDecided{Ticket: *t})

@@ -160,6 +160,9 @@ func (s *service) decide(tx *shard.Tx, c *domain.DecideTicket) (domain.TicketCha
 			"A ticket of kind %s cannot be closed with the outcome %q.", t.Kind, c.Outcome)
 	}
 	t.Note, t.DecidedBy = c.Note, c.By.ID
+	if c.Outcome == domain.OutcomeReject {
+		t.DecidedPolicy = c.Policy
+	}
 	record(tx, &t, domain.TicketEntry{Kind: domain.EntryDecided, By: author(c.By), Staff: true, Text: c.Note, Outcome: c.Outcome})
 	end(tx, &t, c.Outcome)
 	tx.Emit(&domain.TicketDecided{Ticket: t})

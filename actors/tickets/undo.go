@@ -24,7 +24,7 @@ func (s *service) undo(tx *shard.Tx, c *domain.UndoTicket) (domain.TicketChange,
 		return restore(tx, &t, c.By), nil
 	}
 	t.State, t.Outcome, t.Note = domain.TicketOpen, "", ""
-	t.ClosedAt, t.DecidedBy = time.Time{}, domain.ID{}
+	t.ClosedAt, t.DecidedBy, t.DecidedPolicy = time.Time{}, domain.ID{}, domain.PolicyRef{}
 	t.ClaimedBy, t.ClaimedUntil = author(c.By), tx.At().Add(domain.TicketLease)
 	if about := aboutKey(&t); about != nil {
 		tx.Put(about, t.ID)

@@ -9,6 +9,9 @@ import (
 
 // deletePost deletes a post, or removes somebody else's.
 func (g *Handlers) deletePost(c *edge.Call, cmd domain.DeleteItem) (domain.PostChange, error) {
+	if err := citeRemoval(c, &cmd); err != nil {
+		return domain.PostChange{}, err
+	}
 	if !c.Who.Roles.Moderates() || g.Knows(domain.RemovalFormat) {
 		return g.Services.Posts.DeletePost(c.Context(), cmd)
 	}
@@ -22,6 +25,9 @@ func (g *Handlers) deletePost(c *edge.Call, cmd domain.DeleteItem) (domain.PostC
 
 // deleteComment does the same with a comment.
 func (g *Handlers) deleteComment(c *edge.Call, cmd domain.DeleteItem) (domain.CommentChange, error) {
+	if err := citeRemoval(c, &cmd); err != nil {
+		return domain.CommentChange{}, err
+	}
 	if !c.Who.Roles.Moderates() || g.Knows(domain.RemovalFormat) {
 		return g.Services.Comments.DeleteComment(c.Context(), cmd)
 	}
@@ -32,6 +38,15 @@ func (g *Handlers) deleteComment(c *edge.Call, cmd domain.DeleteItem) (domain.Co
 	pos, err := g.takeDown(c, &cmd, &m.Content,
 		domain.OpenTicket{Item: domain.KindComment, Author: m.Author.ID, Post: m.Post})
 	return domain.CommentChange{Comment: m, Position: pos}, err
+}
+
+// citeRemoval adds the policy that ?policy= names, or that the reason starts with.
+func citeRemoval(c *edge.Call, cmd *domain.DeleteItem) error {
+	id, err := c.Query("policy")
+	if err == nil {
+		cmd.Policy, err = c.Cite(c.Slug(), id, &cmd.Reason)
+	}
+	return err
 }
 
 // takeDown removes somebody else's item as long as programs may run that would delete it without a word: by reports,

@@ -144,7 +144,7 @@ func (g *Handlers) addStrings(c *edge.Call, out *api.EmbedThread, language *tran
 		return err
 	}
 	out.Strings = widget.Strings(language)
-	for _, reason := range g.Site().Choices() {
+	for _, reason := range g.Policies(c.Slug()).Reasons() {
 		out.ReportReasons = append(out.ReportReasons, language.Say(reason))
 	}
 	return nil

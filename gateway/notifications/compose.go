@@ -72,6 +72,15 @@ func (c *composer) entry(e *entry, limit int) {
 	} else {
 		c.paragraph(e.path)
 	}
+	if e.statement == nil {
+		return
+	}
+	if t := &e.statement.Text; limit == maxQuote { // a digest only links to it
+		for _, text := range []string{t.Restriction, t.Facts + " " + t.Ground, t.Automation, t.Redress} {
+			c.paragraph(plain(text))
+		}
+	}
+	c.paragraph(c.language.Say("Statement of reasons") + ": " + e.statement.URL)
 }
 
 func (c *composer) paragraph(text string) { c.body.WriteString(text + "\n\n") }

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 
+	"ticketing/api"
 	"ticketing/domain"
 	"ticketing/gateway/web"
 	"ticketing/internal/text/markdown"
@@ -17,6 +18,8 @@ type entry struct {
 	reason   string    // of a moderation decision
 	path     string    // or the absolute URL of a comment on the page that embeds it
 	thread   domain.ID // zero unless the entry is part of a conversation
+
+	statement *api.Statement // of reasons, for a rejection or a removal
 }
 
 // send composes a queued email from the current state, and sends it unless nothing is left to say. It reads accounts
@@ -73,7 +76,8 @@ func (g *Handlers) entry(ctx context.Context, u *domain.User, n *domain.EmailNot
 		path = cmp.Or(g.HostPageURL(ctx, &comment), path)
 	}
 	if n.Categories == domain.EmailDecisions {
-		return decisionEntry(notice, n.Version, path), nil
+		e := decisionEntry(notice, n.Version, path)
+		return e, g.addStatement(ctx, u, n.Subject, e)
 	}
 	if ok, err := g.admits(ctx, u, n, post.Space); !ok {
 		return nil, err
@@ -104,6 +108,18 @@ func decisionEntry(notice domain.Notice, version int64, path string) *entry {
 		e.reason = c.Amendment.Reason
 	}
 	return e
+}
+
+// addStatement adds the statement of reasons to an entry, if the item's last decision is a rejection. e may be nil.
+func (g *Handlers) addStatement(ctx context.Context, u *domain.User, item domain.ID, e *entry) error {
+	if e == nil || g.Services.Strikes == nil {
+		return nil
+	}
+	all, err := g.Services.Moderation.Decisions(ctx, u.ID, item)
+	if n := len(all); n > 0 && all[n-1].Status == domain.Rejected {
+		e.statement = g.StatementIn(all[n-1].Statement(), u.Emails.Language)
+	}
+	return err
 }
 
 // conversationEntry quotes the published revision of another user's post or comment.

@@ -60,6 +60,7 @@ type personView struct {
 	api.Person
 	Items     domain.AuthorItems
 	Record    domain.AuthorRecord
+	Strikes   []domain.StrikeRecord
 	Tickets   []domain.Ticket
 	MoreAbout bool // there are more of them
 	Sessions  int
@@ -155,6 +156,10 @@ func (g *Handlers) addWork(c *edge.Call, out *personView) (err error) {
 		subjects = append(subjects, subjectOf(h))
 	}
 	out.Record, err = g.Services.Moderation.Record(c.Context(), out.ID, subjects)
+	if err = out.read(err); err != nil {
+		return err
+	}
+	out.Strikes, err = g.StrikeRecords(c, out.ID, edge.Reach{All: true})
 	if err = out.read(err); err != nil {
 		return err
 	}

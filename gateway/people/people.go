@@ -109,7 +109,7 @@ func known(err error) (bool, error) {
 
 // suspend keeps somebody from writing, or with a zero time lets them write again.
 func (g *Handlers) suspend(c *edge.Call, cmd domain.Suspend) (domain.User, error) {
-	cmd.By = c.Who.Principal()
+	cmd.By, cmd.Policy = c.Who.Principal(), c.CitedBy(domain.FirstSpace, cmd.Reason)
 	if err := c.Needs(domain.PeopleFormat); err != nil {
 		return domain.User{}, err
 	}

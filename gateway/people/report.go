@@ -24,7 +24,7 @@ func (g *Handlers) report(c *edge.Call, m domain.Meta, id domain.ID, text string
 	}
 	t, err := g.Services.Tickets.OpenTicket(c.Context(), domain.OpenTicket{Meta: m, By: c.Who.Principal(),
 		ID:   c.NewID(id.Slot(), m),
-		Kind: domain.TicketReport, Author: id, Text: text})
+		Kind: domain.TicketReport, Author: id, Text: text, Policy: c.CitedBy(domain.FirstSpace, text)})
 	if err == nil {
 		c.SetPosition(t.Position)
 	}

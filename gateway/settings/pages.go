@@ -21,6 +21,7 @@ type page struct {
 	Days        string   // for how long the announcement is to be shown
 	Lengths     []length // to choose from
 	CanDescribe bool     // the cluster format can store a description
+	HasPolicies bool     // the reasons are edited as policies
 
 	QueueFields []queueField // nil if the cluster format cannot store them
 
@@ -54,6 +55,7 @@ func (g *Handlers) showSettings(c *edge.Call, status int, form page, f *web.Faul
 	form.Lengths, form.QueueFields = lengths, g.queueFields(c)
 	form.CanAutoLock = g.Knows(domain.Format6)
 	form.CanDescribe = g.Knows(domain.Format6)
+	form.HasPolicies = g.Knows(domain.Format6) && g.Services.Policies != nil
 	if until := g.Site().Announcement.Until; !until.IsZero() {
 		form.Lengths = slices.Insert(slices.Clone(lengths), 0, length{asItIs, "until " + web.WhenText(until)})
 	}
@@ -78,7 +80,9 @@ func (g *Handlers) SettingsForm(c *edge.Call) error {
 	if f.Values.Has("description") {
 		form.Description, cmd.Description = f.Get("description"), &form.Description
 	}
-	cmd.Reasons = new(edge.OrEmpty(linesOf(form.Reasons))) // another node would read a nil list as no change
+	if f.Values.Has("reasons") {
+		cmd.Reasons = new(edge.OrEmpty(linesOf(form.Reasons))) // another node would read a nil list as no change
+	}
 	form.AutoLock = f.Get("autoLockDays")
 	form.Announcement.Until, err = g.ending(c, form.Days)
 	if err == nil {

@@ -18,6 +18,8 @@ type appealView struct {
 	Words    string // the author's, as they were entered
 	Sent     bool
 	Messages []domain.TicketEntry // from the moderators, about the appeal
+
+	Statement *web.StatementView
 }
 
 // appealed reads what the signed address of the page is about.
@@ -67,7 +69,10 @@ func (g *Handlers) appealMessages(c *edge.Call, d *domain.Decision) ([]domain.Ti
 	}
 }
 
-func (g *Handlers) showAppeal(c *edge.Call, status int, v *appealView, f *web.Faults) error {
+func (g *Handlers) showAppeal(c *edge.Call, status int, v *appealView, f *web.Faults) (err error) {
+	if v.Statement, err = g.StatementView(c, v.Decision.Statement()); err != nil {
+		return err
+	}
 	return g.Render(c, status, "appeal.html", web.View{Title: "Appeal", Faults: f, Data: v})
 }
 

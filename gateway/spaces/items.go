@@ -68,6 +68,7 @@ func (g *Handlers) externalItem(it *domain.ExternalItem) api.ExternalItem {
 	out := api.ExternalItem{ID: t.Key, Revision: d.Rev, Author: api.Writer{ID: t.Writer, Name: t.Name}, Title: t.Title,
 		Text: t.Text, Language: it.Locale, Link: t.Link, Parent: api.Answered{ID: t.ParentKey, Text: t.ParentText},
 		Action: v.Action, Labels: v.Labels, Reason: v.Reason, Decision: d.ID, By: v.By, Appeal: v.Appeal,
+		Statement:  g.StatementJSON(d.Statement()),
 		Superseded: it.Superseded, CreatedAt: it.CreatedAt().UTC(), DecidedAt: d.At.UTC()}
 	if len(it.Attributes) > 0 {
 		out.Author.Attributes = map[string]any{}

@@ -56,21 +56,23 @@ func (g *Handlers) moderated(c *edge.Call, id domain.ID) (t domain.Ticket, by do
 }
 
 // decideEach decides many tickets alike. shown is the form under what was decided about, if it was a page that showed it.
-func (g *Handlers) decideEach(c *edge.Call, shown *edge.Form, ids []domain.ID, outcome, note string) ([]error, error) {
-	if err := checkDecision(outcome, note); err != nil {
+func (g *Handlers) decideEach(c *edge.Call, shown *edge.Form, ids []domain.ID, d bulkDecision) ([]error, error) {
+	if err := checkDecision(d.Outcome, d.Note); err != nil {
 		return nil, err
 	}
 	return g.each(c, ids, func(m domain.Meta, id domain.ID) (domain.TicketChange, error) {
-		_, by, err := g.moderated(c, id)
+		t, by, err := g.moderated(c, id)
 		if err != nil {
 			return domain.TicketChange{}, err
 		}
 		if err := g.unread(c, shown.Get("revision."+id.String()), id); err != nil {
 			return domain.TicketChange{}, err
 		}
-		return g.Services.Tickets.DecideTicket(c.Context(), domain.DecideTicket{
-			Meta: m, By: by, ID: id, Outcome: outcome, Note: note, IfMatch: domain.AnyMatch,
-		})
+		cmd := domain.DecideTicket{Meta: m, By: by, ID: id, Outcome: d.Outcome, Note: d.Note, IfMatch: domain.AnyMatch}
+		if err := citeDecision(c, t.Space, d.Policy, &cmd); err != nil {
+			return domain.TicketChange{}, err
+		}
+		return g.Services.Tickets.DecideTicket(c.Context(), cmd)
 	})
 }
 
@@ -79,11 +81,12 @@ func (g *Handlers) DecideTickets(c *edge.Call) error {
 		IDs     []domain.ID `json:"ids"`
 		Outcome string      `json:"outcome"`
 		Note    string      `json:"note"`
+		Policy  string      `json:"policy"`
 	}
 	if err := c.JSON(&in); err != nil {
 		return err
 	}
-	errs, err := g.decideEach(c, &edge.Form{}, in.IDs, in.Outcome, in.Note)
+	errs, err := g.decideEach(c, &edge.Form{}, in.IDs, bulkDecision{in.Outcome, in.Note, in.Policy})
 	if err != nil {
 		return domain.Wrap("gateway.decideTickets", err)
 	}
@@ -204,7 +207,8 @@ func (g *Handlers) renderBulk(c *edge.Call, status int, out *bulkView, f *web.Fa
 	if out.Filter, _, err = g.FilterOf(c); err != nil {
 		return err
 	}
-	return g.Render(c, status, "bulk.html", web.View{Title: "Several tickets", Tab: "queue", Faults: f, Data: out})
+	return g.Render(c, status, "bulk.html", web.View{Title: "Several tickets", Tab: "queue", Faults: f, Data: out,
+		Policies: g.sharedPolicies(out.Tickets)})
 }
 
 // ticked reads a form with the ids of tickets.
@@ -222,7 +226,7 @@ func (g *Handlers) BulkForm(c *edge.Call) error {
 		return err
 	}
 	out := &bulkView{Outcome: f.Get("outcome"), Note: web.Reason(f, "note")}
-	errs, err := g.decideEach(c, f, ids, out.Outcome, out.Note)
+	errs, err := g.decideEach(c, f, ids, bulkDecision{Outcome: out.Outcome, Note: out.Note})
 	if err != nil {
 		return g.ShowAgain(c, err, func(status int, fs *web.Faults) error { return g.showBulk(c, status, out, ids, fs) })
 	}

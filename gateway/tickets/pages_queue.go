@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"net/http"
 	"net/url"
+	"strings"
 	"time"
 
 	"ticketing/api"
@@ -61,6 +62,8 @@ type reviewView struct {
 	History   *domain.AuthorItems
 	Earlier   []domain.Ticket // about other texts of an author who has no account here
 	Record    domain.AuthorRecord
+	Strikes   []domain.StrikeRecord
+	Suggested *suggestedSanction
 	Next      string // where a decision leads
 	Note      string // what the form of the decision holds
 	Said      string // and that of a note or an answer
@@ -197,6 +200,9 @@ func (g *Handlers) showReview(c *edge.Call, status int, sent *edge.Form, f *web.
 	one.Note, one.Said = web.Reason(sent, "note"), sent.Get("text")
 	one.Next = withAfter("/queue/next"+q.Filter.Query(), one.ID)
 	v := web.View{Title: one.Title, Tab: "queue", Wide: true, Faults: f, Data: &q}
+	if one.Kind == domain.TicketReport && f == nil {
+		v.Policy = one.Policy.ID
+	}
 	q.links(&v)
 	return g.Render(c, status, "queue.html", v)
 }
@@ -279,6 +285,9 @@ func (g *Handlers) aboutAuthor(c *edge.Call, t *domain.Ticket, out *reviewView) 
 	if out.Record, err = g.Services.Moderation.RecordIn(c.Context(), t.Space, t.Author, nil); err != nil {
 		return err
 	}
+	if err := g.addStrikes(c, t, out); err != nil {
+		return err
+	}
 	if t.Outside != nil {
 		out.Earlier, err = g.earlier(c, t)
 		return err
@@ -353,7 +362,7 @@ func (g *Handlers) act(c *edge.Call, do func(domain.Meta, *edge.Form, domain.ID)
 	if changed.Ticket.Removal() { // taken back in the thread, where it was made
 		return web.SeeNotice(c, itemLink(&changed.Ticket), "restored")
 	}
-	if onward && !g.offersTest(c, &changed.Ticket) {
+	if onward && !g.offersTest(c, &changed.Ticket) && !g.offersSanction(c, &changed.Ticket) {
 		return web.SeeNotice(c, withAfter("/queue/next"+filter.Query(), id), done)
 	}
 	return web.SeeNotice(c, "/queue/"+id.String()+filter.Query(), done)
@@ -385,6 +394,9 @@ func (g *Handlers) ReleaseForm(c *edge.Call) error {
 func (g *Handlers) DecideForm(c *edge.Call) error {
 	return g.act(c, func(m domain.Meta, f *edge.Form, id domain.ID) (domain.TicketChange, error) {
 		note := cmp.Or(web.Reason(f, "note"), f.Get("text")) // the last word of a conversation
+		if f.Get("outcome") == domain.OutcomeApprove {       // the reported policy is preselected
+			note = cmp.Or(strings.TrimSpace(f.Get("note")), f.Get("text"))
+		}
 		if err := checkDecision(f.Get("outcome"), note); err != nil {
 			return domain.TicketChange{}, err
 		}
@@ -393,6 +405,7 @@ func (g *Handlers) DecideForm(c *edge.Call) error {
 		}
 		return g.Services.Tickets.DecideTicket(c.Context(), domain.DecideTicket{
 			Meta: m, By: c.Who.Principal(), ID: id, Outcome: f.Get("outcome"), Note: note, IfMatch: domain.AnyMatch,
+			Policy: c.CitedBy(c.Slug(), note),
 		})
 	}, "decided", true)
 }

@@ -289,7 +289,11 @@ var raiseTitles = map[domain.TicketKind]string{
 }
 
 func (g *Handlers) showRaise(c *edge.Call, status int, r *raising, f *web.Faults) error {
-	return g.Render(c, status, "raise.html", web.View{Title: raiseTitles[r.Kind], Tab: "tickets", Faults: f, Data: r})
+	v := web.View{Title: raiseTitles[r.Kind], Tab: "tickets", Faults: f, Data: r}
+	if r.Item != nil {
+		v.Policies = g.Policies(r.Item.Content.Space)
+	}
+	return g.Render(c, status, "raise.html", v)
 }
 
 func (g *Handlers) raiseForm(c *edge.Call, kind domain.TicketKind, done string) error {
@@ -330,6 +334,9 @@ func (g *Handlers) raise(c *edge.Call, r *raising) (domain.TicketChange, error) 
 	}
 	if r.Kind == domain.TicketAppeal {
 		return g.lodge(c, cmd)
+	}
+	if r.Kind == domain.TicketReport {
+		cmd.Policy = c.CitedBy(cmd.Space, cmd.Text)
 	}
 	cmd.ID = c.NewID(slot, meta)
 	made, err := g.Services.Tickets.OpenTicket(c.Context(), cmd)

@@ -1,6 +1,7 @@
 package tickets
 
 import (
+	"cmp"
 	"time"
 
 	"ticketing/api"
@@ -27,8 +28,9 @@ func TicketOf(t *domain.Ticket, v domain.Viewer, at time.Time) api.Ticket {
 	}
 	// A held item's text is the rule's reason, which its author may know.
 	if v.Moderates || t.Opener == v.ID || t.Kind == domain.TicketHeld {
-		out.Text = t.Text
+		out.Text, out.Policy = t.Text, t.Policy
 	}
+	out.DecidedPolicy = t.DecidedPolicy
 	if v.Moderates || t.Opener == v.ID {
 		out.Opener = t.Opener
 	}
@@ -51,7 +53,8 @@ type ticketInput struct {
 	PostID      domain.ID       `json:"postId"`    // the item, or the post of a comment, which may be left out
 	CommentID   domain.ID       `json:"commentId"` // the item
 	Text        string          `json:"text"`
-	Space       string          `json:"space"` // whose moderators are asked for help
+	Space       string          `json:"space"`  // whose moderators are asked for help
+	Policy      string          `json:"policy"` // that a report cites
 }
 
 // settle lets reports and appeals name their item in the same ways: by subjectKind and subject, by commentId, or by
@@ -78,7 +81,10 @@ func (g *Handlers) OpenTicket(c *edge.Call) error {
 	if err := c.Who.CheckTicketKind(in.Kind); err != nil {
 		return err
 	}
-	if err := domain.CheckTicketText("text", in.Text); err != nil {
+	if in.Policy != "" && in.Kind != "report" {
+		return domain.InvalidField("policy", "Only a report can cite a policy.")
+	}
+	if err := domain.CheckTicketText("text", cmp.Or(in.Text, in.Policy)); err != nil {
 		return err
 	}
 	meta, err := c.Meta()
@@ -102,6 +108,12 @@ func (g *Handlers) OpenTicket(c *edge.Call) error {
 		cmd.Kind, cmd.Item, cmd.Subject = domain.TicketReport, in.SubjectKind, in.Subject
 		if err = g.reported(c, &cmd, in.PostID); err != nil {
 			return err
+		}
+		if cmd.Policy, err = c.Cite(cmd.Space, in.Policy, &cmd.Text); err != nil {
+			return err
+		}
+		if cmd.Policy.IsZero() {
+			cmd.Policy = g.TranslatedPolicy(cmd.Space, cmd.Text)
 		}
 		slot = cmd.Author.Slot()
 	default:
@@ -166,6 +178,7 @@ func (g *Handlers) DecideTicket(c *edge.Call) error {
 	var in struct {
 		Outcome string `json:"outcome"`
 		Note    string `json:"note"`
+		Policy  string `json:"policy"`
 	}
 	if err := c.JSON(&in); err != nil {
 		return err
@@ -181,9 +194,12 @@ func (g *Handlers) DecideTicket(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	changed, err := g.Services.Tickets.DecideTicket(c.Context(), domain.DecideTicket{
-		Meta: meta, By: c.Who.Principal(), ID: id, Outcome: in.Outcome, Note: in.Note, IfMatch: match,
-	})
+	cmd := domain.DecideTicket{Meta: meta, By: c.Who.Principal(), ID: id, Outcome: in.Outcome, Note: in.Note,
+		IfMatch: match}
+	if err := citeDecision(c, c.Slug(), in.Policy, &cmd); err != nil {
+		return err
+	}
+	changed, err := g.Services.Tickets.DecideTicket(c.Context(), cmd)
 	if err != nil {
 		return domain.Wrap("gateway.decideTicket", err)
 	}

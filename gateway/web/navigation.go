@@ -38,6 +38,7 @@ var adminSections = []navEntry{
 		tabs: []navEntry{
 			{label: "Plugins", pages: []string{pluginsPage, "/spaces/{space}/rules"}},
 			{label: "Rule builder", pages: []string{builderPage}},
+			{label: "Policies", pages: []string{"/admin/policies"}},
 			{label: "Lists", pages: []string{"/moderation/lists"}},
 			{label: "External models", pages: []string{"/moderation/models"}},
 			{label: "Recall", pages: []string{"/moderation/recall"}},

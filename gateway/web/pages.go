@@ -79,6 +79,11 @@ type View struct {
 	Others []*edition // the languages to choose from
 	Data   any
 
+	// Policies are those that the page's forms offer, by default the ones of the request's space. A form submits the
+	// policy's sentence. Policy is the ID of the one that is selected.
+	Policies *domain.PolicySet
+	Policy   string
+
 	Branding brandingView
 	Metadata *metadata // nil on a page that must not be indexed
 
@@ -187,6 +192,9 @@ func (g *Web) Render(c *edge.Call, status int, name string, v View) error {
 	in := g.speak(c, name, &v)
 	v.Site = g.siteOf(c)
 	g.place(c, &v)
+	if v.Policies == nil {
+		v.Policies = v.Site.Policies(c.Slug())
+	}
 	v.Branding, v.Metadata = g.brandingView(c), g.metadataOf(c, status, &v)
 	v.Action, v.Sent = string(c.RequestURI()), g.TakeSent(c, status)
 	if c.Who != nil {

@@ -71,7 +71,6 @@ func spoken(l *translation.Language) template.FuncMap {
 		"gone":     func(t domain.Ticket) string { return l.Say(goneText(t)) },
 		"result":   func(t domain.Ticket) string { return l.Say(TicketResult(t)) },
 		"kind":     func(kind string) string { return l.Say(kindWord(kind)) },
-		"choice":   func(reason string) string { return l.Say(reasonLabel(reason)) },
 		"entry":    func(e domain.TicketEntry) string { return sayAbout(l, entryWord(e)) },
 		"did":      func(e domain.AccountEntry) string { return l.Say(actWord(e)) },
 		"notice":   func(n domain.Notice) string { return sayAbout(l, noticeWord(n)) },

@@ -6,6 +6,7 @@ var forPrograms = []string{
 	"domain/event.go", "domain/text_format.go", "domain/id.go", "domain/backtest_label.go",
 	"domain/plugin_manifest.go", "domain/moderation.go", "domain/plugin.go", "domain/rule.go",
 	"domain/api_key_scope.go", "domain/space.go", "domain/external_content.go", "domain/ticket.go",
+	"domain/policy.go", "domain/policy_set.go", "domain/strike.go", "gateway/tickets/policies.go",
 	"domain/webhook.go", "domain/model_endpoint.go",
 	"actors/moderation/reevaluate_quarantined.go", "actors/moderation/configs.go", "actors/moderation/evidence.go",
 	"actors/moderation/revisions.go", "actors/moderation/model_endpoints.go", "actors/moderation/model_queue.go",
@@ -29,6 +30,7 @@ var forPrograms = []string{
 // unsaid are sentences for programs in files that have others for people.
 var unsaid = []string{
 	"A support ticket must not have a subject.",
+	"Only a report can cite a policy.",
 	"This access token is restricted to a different space.",
 	"The ticket kind must be report, appeal or support.",
 	"A ticket of kind %s cannot be closed with the outcome %q.",

@@ -15,8 +15,9 @@ func wordsOf() (all []string) {
 		all = append(all, statusWord(s))
 	}
 	all = append(all, domain.Approved.String(), domain.Held.String(), domain.Rejected.String()) // decisions
-	for _, reason := range new(domain.Site).Choices() {
-		all = append(all, reasonLabel(reason))
+	all = append(all, domain.StrikeSanctionReason, "Account standing", "Moderation policies", "Policy history")
+	for _, policy := range new(domain.Site).Policies(domain.FirstSpace).Policies {
+		all = append(all, policy.Name, policy.Description)
 	}
 	for i := range 12 { // all months, and all days of the week
 		all = append(all, time.Date(2026, time.Month(i+1), i+1, 0, 0, 0, 0, time.UTC).Format("Jan"),

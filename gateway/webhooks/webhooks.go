@@ -267,8 +267,9 @@ func (g *Handlers) replay(
 }
 
 func (g *Handlers) entry(e *domain.WebhookEntry) api.WebhookEntry {
-	return api.WebhookEntry{Number: e.Number, Event: api.NewCloudEvent(&e.Event, g.Home(), g.Keys.Secret()),
-		Delivery: e.Delivery}
+	event := api.NewCloudEvent(&e.Event, g.Home(), g.Keys.Secret())
+	event.Data.Statement = g.StatementJSON(e.Event.Statement)
+	return api.WebhookEntry{Number: e.Number, Event: event, Delivery: e.Delivery}
 }
 
 // Events lists the events of a webhook. Whoever remembers the number of the last one that they have seen goes on from

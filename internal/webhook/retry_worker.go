@@ -163,6 +163,9 @@ func (w *worker) fly(ctx context.Context, j *job) {
 	w.flying++
 	cluster := w.Secret()
 	e, to, keys := api.NewCloudEvent(&j.Event, w.Site(), cluster), w.hook.URL, w.hook.Secrets(cluster, now)
+	if w.Statement != nil {
+		e.Data.Statement = w.Statement(j.Event.Statement)
+	}
 	go func() {
 		l := landing{job: j, attempt: domain.Attempt{At: now.UTC().Truncate(time.Millisecond)}}
 		began := time.Now()

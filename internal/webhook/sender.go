@@ -12,6 +12,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"ticketing/api"
 	"ticketing/domain"
 )
 
@@ -39,6 +40,8 @@ type Options struct {
 	Allow  []netip.Prefix // networks that may be called though they are not public
 	Now    func() time.Time
 	Log    *slog.Logger
+	// Statement puts a statement of reasons into words. If it is nil, events have none.
+	Statement func(*domain.Statement) *api.Statement
 	// Off tells operators that nothing arrived for so long that a webhook is off.
 	Off func(ctx context.Context, w *domain.Webhook)
 }

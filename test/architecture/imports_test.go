@@ -64,13 +64,13 @@ var arrows = map[string][]string{
 	"plugins/authoring": {"domain", "plugins", "internal/importer/labels", "internal/ruleconfig", "internal/textfile"},
 
 	// The routes, and below them a package for each subject.
-	"gateway":             {"domain"},
+	"gateway":             {"domain", "api"},
 	"gateway/openapi":     {},
 	"gateway/certificate": {"internal/pemfile"},
 	"gateway/translation": {"domain"},
 	"gateway/edge":        {"domain", "api", "internal/text/locale"},
 	"gateway/perspective": {"domain", "api", "gateway/edge", "internal/text/langdetect"},
-	"gateway/web": {"domain", "gateway/edge", "gateway/openapi", "gateway/translation", "internal/text/lists",
+	"gateway/web": {"domain", "api", "gateway/edge", "gateway/openapi", "gateway/translation", "internal/text/lists",
 		"api", "internal/accent", "internal/pageurl",
 		"internal/text/words", "internal/text/markdown"},
 	"gateway/account":     handlers("internal/secretbox", "internal/text/words"),
@@ -89,6 +89,7 @@ var arrows = map[string][]string{
 	"gateway/export":       handlers("gateway/content", "internal/pageurl", "internal/text/locale"),
 	"gateway/models":       handlers(),
 	"gateway/people":       handlers("gateway/account"),
+	"gateway/policies":     handlers(),
 	"gateway/recall":       handlers(),
 	"gateway/rules": handlers("gateway/cluster", "internal/importer/labels", "internal/text/lists",
 		"internal/text/locale", "internal/ruleconfig", "internal/schemaform", "internal/textfile"),
