@@ -40,7 +40,8 @@ type Session struct {
 
 	Scope SessionScope `cbor:"40,keyasint,omitzero"`
 	// Methods are those with which the user authenticated, from [Format6] on. They are empty after a sign-up.
-	Methods AuthMethods `cbor:"100,keyasint,omitempty"`
+	// The users service stores the refresh token's hash under key 100.
+	Methods AuthMethods `cbor:"101,keyasint,omitempty"`
 }
 
 // A SessionScope restricts a session to one space and to a member's rights, from [Format6] on. The zero value is an

@@ -83,7 +83,7 @@ type User struct {
 	Guest bool `cbor:"41,keyasint,omitempty"`
 	// Methods are those of AuthTOTP, AuthPasskey and AuthOIDC that the account has enrolled, from [Format6] on. If one is
 	// a second factor, every sign-in must be multi-factor.
-	Methods AuthMethods `cbor:"100,keyasint,omitempty"`
+	Methods AuthMethods `cbor:"105,keyasint,omitempty"`
 }
 
 // NormalizeEmail lower-cases and trims an address and checks its shape (one @, a dotted domain, printable ASCII without
