@@ -34,6 +34,10 @@ func (s *service) signUp(tx *shard.Tx, c *signUpCommand) (r signUpReply, err err
 	}
 	if len(r.Previous) == 0 && r.NeedsHandle.IsZero() {
 		r.User, err = createAccount(tx, c)
+	} else if c.Meta.ID.Derived() && c.PasswordHash != "" {
+		// A shard remembers only commands that write. Without this no-op write, a retry with the same idempotency key
+		// would find its own address taken, instead of going on to the step that created the account.
+		tx.Delete(triedKey(c.ID))
 	}
 	return r, err
 }
