@@ -1,11 +1,13 @@
 package account
 
 import (
+	"bytes"
 	"crypto/rand"
 	"crypto/sha256"
 	"crypto/subtle"
 	"encoding/base32"
 	"log/slog"
+	"slices"
 	"strings"
 	"time"
 	"unicode"
@@ -71,14 +73,15 @@ func newRecoveryCodes(user domain.ID) (codes []string, hashes [][]byte) {
 	for range domain.RecoveryCodeCount {
 		var raw [recoveryLength * 5 / 8]byte
 		rand.Read(raw[:]) // never fails
-		var groups []string
-		for rest := encoding.EncodeToString(raw[:]); rest != ""; rest = rest[recoveryGroup:] {
-			groups = append(groups, rest[:recoveryGroup])
-		}
-		code := strings.Join(groups, "-")
+		code := inGroups(encoding.EncodeToString(raw[:]), recoveryGroup, "-")
 		codes, hashes = append(codes, code), append(hashes, hashRecoveryCode(user, code))
 	}
 	return codes, hashes
+}
+
+// inGroups makes ASCII text easier to copy by hand.
+func inGroups(text string, size int, separator string) string {
+	return string(bytes.Join(slices.Collect(slices.Chunk([]byte(text), size)), []byte(separator)))
 }
 
 // matchTOTP returns the latest time step near now for which the secret gives the code, or 0.
@@ -177,7 +180,7 @@ func (g *Handlers) verifyCode(c *edge.Call, text string) error {
 	cmd := ownChange(c)
 	cmd.Code = *code
 	_, err = g.Services.Factors.VerifyFactor(c.Context(), cmd)
-	g.reportCode(c, domain.User{ID: c.Who.User, Email: c.Who.Email}, code, err)
+	g.reportCode(c, domain.User{ID: c.Who.User, Email: c.Who.Email, Verified: c.Who.Verified}, code, err)
 	if err == nil {
 		g.RoleChanged(c.Who.User)
 	}
