@@ -214,7 +214,8 @@ func (a *app) runRestore(ctx context.Context, cfg config.Config, path string, o 
 			Epoch   uint64 `json:"epoch"`
 			Bytes   int64  `json:"bytes"`
 			Keys    bool   `json:"keys"`
-		}{cfg.Data, out.Cluster, out.Node, out.Shards, out.Epoch, out.Backup.Bytes(), out.Keys})
+			Lost    int    `json:"lostAuthenticators,omitzero"`
+		}{cfg.Data, out.Cluster, out.Node, out.Shards, out.Epoch, out.Backup.Bytes(), out.Keys, out.LostTOTP})
 	}
 	ended := "all users must sign in again, and existing appeal links no longer work"
 	if out.Keys {
@@ -223,6 +224,11 @@ func (a *app) runRestore(ctx context.Context, cfg config.Config, path string, o 
 	_, err = fmt.Fprintf(a.out, "restored %s into %s in %.1f s: cluster %s, node %s, %s; %s\n",
 		size(out.Backup.Bytes()), cfg.Data, time.Since(began).Seconds(), out.Cluster, out.Node,
 		plural(out.Shards, "shard"), ended)
+	if err == nil && out.LostTOTP > 0 {
+		_, err = fmt.Fprintf(a.out, "warning: without the keys, authenticator apps no longer work for %s; the owners "+
+			"must sign in with a recovery code or passkey, or have an operator reset their two-factor authentication\n",
+			plural(out.LostTOTP, "account"))
+	}
 	return err
 }
 

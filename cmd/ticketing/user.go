@@ -16,7 +16,8 @@ import (
 )
 
 func (a *app) user() *cobra.Command {
-	return group("user", "Manage accounts in a data directory", a.userCreate())
+	return group("user", "Create accounts and restore access to them", a.userCreate(), a.userResetFactors(),
+		a.userRescue())
 }
 
 // userOptions are the flags of user create.
@@ -60,14 +61,9 @@ func (a *app) createUser(ctx context.Context, cfg config.Config, o userOptions) 
 	if err != nil {
 		return err
 	}
-	cfg.OperatorEmail, cfg.OperatorPassword = "", "" // this command makes the account that it was asked for, and no other
-	cfg.Log = "error"
-	if len(cfg.Hosts) == 0 {
-		cfg.Hosts = []string{"localhost"} // nothing is served here, but a node insists
-	}
-	n, err := node.Open(ctx, cfg, a.nodeOptions(cfg))
+	n, err := a.openOffline(ctx, cfg)
 	if err != nil {
-		return fmt.Errorf("%w (if a server is using this data directory, stop it first or use its API)", err)
+		return err
 	}
 	u, err := n.CreateUser(ctx, o.email, o.name, password, roles)
 	if err == nil && roles.Has(domain.RoleOperator) {
@@ -82,6 +78,20 @@ func (a *app) createUser(ctx context.Context, cfg config.Config, o userOptions) 
 	}
 	_, err = fmt.Fprintf(a.out, "created %s (%s), %s\n", u.Email, strings.Join(u.Roles.Names(), ", "), u.ID)
 	return err
+}
+
+// openOffline opens a stopped node's data directory without serving requests.
+func (a *app) openOffline(ctx context.Context, cfg config.Config) (*node.Node, error) {
+	cfg.OperatorEmail, cfg.OperatorPassword = "", "" // do not create the configured operator as a side effect
+	cfg.Log = "error"
+	if len(cfg.Hosts) == 0 {
+		cfg.Hosts = []string{"localhost"} // nothing is served here, but a node insists
+	}
+	n, err := node.Open(ctx, cfg, a.nodeOptions(cfg))
+	if err != nil {
+		return nil, fmt.Errorf("%w (if a server is using this data directory, stop it first or use its API)", err)
+	}
+	return n, nil
 }
 
 // check reports what is wrong with the flags, and returns the roles.

@@ -28,6 +28,8 @@ type Place struct {
 	Node    string         // name of the node; its replicas are called the same
 	Epoch   uint64         // of all event logs; above that of every log before
 	Secrets []byte         // the keys from [Backup.Keys]; nil: new ones are made
+	// LostTOTP, if not nil, counts the accounts whose authenticator app stops working because Secrets is nil.
+	LostTOTP *int
 }
 
 // MaxEpoch is the highest epoch of the backup's event logs.
@@ -126,6 +128,9 @@ func (w *writer) pair(id store.ShardID, kind store.Kind, key, value []byte) erro
 		if service == users.Name && users.Mailed(key) { // what waited then was sent since
 			keep = false
 		}
+		if service == users.Name && w.place.Secrets == nil {
+			value, err = w.loseTOTP(key, value)
+		}
 		if service == moderation.Name {
 			value, keep, err = moderation.RestoreValue(key, value, w.place.Secrets)
 		}
@@ -140,6 +145,14 @@ func (w *writer) pair(id store.ShardID, kind store.Kind, key, value []byte) erro
 		return err
 	}
 	return w.put(service, id, kind, key, value)
+}
+
+func (w *writer) loseTOTP(key shard.Key, value []byte) ([]byte, error) {
+	value, lost, err := users.LoseTOTP(key, value)
+	if lost && w.place.LostTOTP != nil {
+		*w.place.LostTOTP++
+	}
+	return value, err
 }
 
 func (w *writer) put(service string, id store.ShardID, kind store.Kind, key, value []byte) error {
