@@ -39,7 +39,8 @@ type Person struct {
 	CreatedAt  time.Time   `json:"createdAt"`
 	Verified   bool        `json:"verified"`
 	Disabled   bool        `json:"disabled,omitzero"`
-	Removed    bool        `json:"removed,omitzero"` // by its owner
+	TwoFactor  bool        `json:"twoFactor,omitzero"` // for operators only
+	Removed    bool        `json:"removed,omitzero"`   // by its owner
 	Suspension *Suspension `json:"suspension,omitempty"`
 	WantedName string      `json:"wantedName,omitempty"`
 	// Log is what moderators and operators did to the account, newest first; only where one person is asked for.

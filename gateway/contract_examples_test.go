@@ -92,7 +92,8 @@ func (l oneTimeLink) Claim(ctx context.Context, _ string, c domain.SignUp) (doma
 func (w *world) as(op *openapi.Operation) *client {
 	c := w.anonymous()
 	switch op.ID {
-	case "signIn", "createToken", "setPassword", "changeEmail", "removeMe":
+	case "signIn", "createToken", "setPassword", "changeEmail", "removeMe",
+		"beginTOTP", "removeTOTP", "replaceRecoveryCodes":
 		c.do("POST", "/api/users/signup", signUpAnn).want(201)
 		if op.ID == "signIn" || op.ID == "createToken" {
 			return w.anonymous()

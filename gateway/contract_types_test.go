@@ -25,6 +25,7 @@ var describedTypes = map[string]any{
 	"CommentTree": api.CommentTree{}, "TreeRow": api.TreeRow{}, "MoreReplies": api.MoreReplies{},
 	"ReadMarker": api.ReadMarker{}, "ThreadRead": domain.ThreadRead{},
 	"GoneComment": domain.GoneComment{},
+	"FactorProof": api.FactorProof{}, "TOTPSetup": api.TOTPSetup{}, "RecoveryCodes": api.RecoveryCodes{},
 	"WidgetGrant": api.WidgetGrant{}, "WidgetSignOut": api.WidgetSignOut{},
 
 	"EmbedSettings": domain.EmbedSettings{}, "EmbedPage": api.EmbedPage{}, "NewEmbedComment": api.NewEmbedComment{},

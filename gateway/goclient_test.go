@@ -95,6 +95,7 @@ func TestGoClient(t *testing.T) {
 	w.useTickets(w.programOf(t, r, w.author), w.programOf(t, r, w.mod))
 	w.useOperation(w.programOf(t, r, w.op))
 	w.usePeople(w.programOf(t, r, w.op))
+	w.useFactors(w.programOf(t, r, nil), w.programOf(t, r, w.op))
 	w.useSite(w.programOf(t, r, w.op))
 	w.programOf(t, r, w.op).useBranding()
 	w.useEmbedding(w.programOf(t, r, w.op))

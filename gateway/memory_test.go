@@ -100,7 +100,7 @@ func (m *memory) services() edge.Services {
 		Imports: &memoryImports{}, ImportUndoer: &memoryImports{},
 		External:      rejectedItems{},
 		SpaceDeletion: &m.spaces, Exports: emptyExports{}, Likes: emptyExports{},
-		Forum: &m.forum, ReadMarkers: &m.forum,
+		Forum: &m.forum, ReadMarkers: &m.forum, Factors: memoryFactors{m},
 		Previews: m, ThreadState: memoryThreadState{}, SpamTrainer: memoryTrainer{}, Models: &m.models,
 		Profiles: profiles, ProfileEdits: profiles, Follows: notifications, Notifications: notifications,
 		Cluster: m, Backtests: &m.backtests, Scorer: m.scorer, Suggestions: &m.suggested, Spaces: &m.spaces,

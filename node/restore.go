@@ -41,6 +41,8 @@ type Restored struct {
 	Epoch   uint64 // of all event logs
 	Events  uint64 // that the backup's logs hold
 	Keys    bool   // the backup's keys were restored
+	// LostTOTP is the number of accounts whose authenticator app no longer works, because the keys were not restored.
+	LostTOTP int
 }
 
 // oldShards is where a backup is restored to first whose shards are distributed anew, below the data directory.
@@ -209,7 +211,8 @@ func (n *Node) removeOld() error {
 
 // place is where the backup goes.
 func (t *restore) place(s *store.Node, epoch uint64) backup.Place {
-	p := backup.Place{Store: s, Numbers: map[string]int{}, Node: t.record.Node, Epoch: epoch, Secrets: t.secrets}
+	p := backup.Place{Store: s, Numbers: map[string]int{}, Node: t.record.Node, Epoch: epoch, Secrets: t.secrets,
+		LostTOTP: &t.out.LostTOTP}
 	for _, svc := range t.n.services() {
 		p.Numbers[svc.name] = svc.number
 		if svc.since > domain.FirstFormat {

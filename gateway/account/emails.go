@@ -21,6 +21,7 @@ const (
 	passwordMail  = "password notice"
 	signInMail    = "sign-in notice"
 	methodsMail   = "sign-in methods notice"
+	rescuedMail   = "rescue notice"
 	guessingMail  = "incorrect codes notice"
 	rolesMail     = "roles notice"
 	suspendedMail = "suspension notice"
@@ -70,6 +71,9 @@ var mailTexts = map[string]mailText{
 	methodsMail: {"Your sign-in methods have changed", accountPath,
 		"CHANGE\n\nIf you did not expect this, change your password and review your sign-in methods here:\n\n",
 		"\n\nIf you cannot sign in, contact the site operator.\n", false, 0},
+	rescuedMail: {"Your sign-in methods have changed", accountPath,
+		"The server's administrator has reset your two-factor authentication or your password.\n\n" +
+			"Review your sign-in methods here:\n\n", "\n", false, 0},
 	guessingMail: {"Incorrect two-factor codes for your account", accountPath,
 		"Someone entered several incorrect two-factor codes for your account. They had already passed the first " +
 			"step of signing in, so they may know your password.\n\nIf this was not you, change your password here:\n\n",

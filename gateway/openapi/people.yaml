@@ -285,6 +285,7 @@ components:
         createdAt: {$ref: '#/components/schemas/Time'}
         verified: {type: boolean, description: Whether the user has verified the email address.}
         disabled: {type: boolean, description: Whether the account is disabled. Disabled users cannot sign in.}
+        twoFactor: {type: boolean, description: Whether the account has a second factor. Visible only to operators.}
         removed: {type: boolean, description: Whether the user has deleted the account.}
         suspension: {$ref: '#/components/schemas/Suspension'}
         wantedName: {type: string, description: A requested display name that is waiting for moderator review.}
@@ -320,7 +321,7 @@ components:
       properties:
         at: {$ref: '#/components/schemas/Time'}
         by: {$ref: '#/components/schemas/Author'}
-        act: {type: string, enum: [suspended, restored, disabled, enabled, roles, named, password-link, signed-out]}
+        act: {type: string, enum: [suspended, restored, disabled, enabled, roles, named, password-link, factors-reset, signed-out]}
         text: {type: string, description: 'The suspension reason, the roles or the previous name, depending on `act`.'}
         until: {$ref: '#/components/schemas/Time'}
     PersonReport:

@@ -402,6 +402,9 @@ paths:
         refresh token. Send the access token as `Authorization: Bearer …`. This operation ignores cookies. A client stays signed
         in as long as it refreshes its token at least every 30 days; the operator can change this period.
 
+        If the account uses two-factor authentication, a password without a `code` fails with `second_factor_required`, and a
+        wrong or used code with `second_factor_invalid`. Refreshing needs no code.
+
         Refresh tokens rotate: each can be used once and is replaced by the refresh token in the response. Reusing a refresh token
         within 30 seconds returns the same response, so two browser tabs can refresh at the same time. With an `Idempotency-Key`,
         a retry returns the same response until the new tokens have been used. Any later reuse is treated as token theft and
@@ -558,6 +561,7 @@ components:
       properties:
         email: {type: string}
         password: {type: string}
+        code: {type: [string, 'null'], description: 'A TOTP or recovery code, if the account uses two-factor authentication.'}
     User:
       type: object
       required: [id, email, name, roles, createdAt, verified]
@@ -616,6 +620,7 @@ components:
       properties:
         email: {type: [string, 'null']}
         password: {type: [string, 'null']}
+        code: {type: [string, 'null'], description: 'A TOTP or recovery code, if the account uses two-factor authentication.'}
         refreshToken: {type: [string, 'null']}
         assertion: {type: [string, 'null'], description: A JWT that a single sign-on app has signed for the user.}
     Token:

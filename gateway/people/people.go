@@ -17,7 +17,7 @@ func personOf(c *edge.Call, u *domain.User) api.Person {
 		Handle:   u.Handle,
 		Disabled: u.Disabled, Removed: u.Removed, WantedName: u.Wish.Name, Suspension: account.SuspensionOf(u, c.At)}
 	if c.Operates() {
-		p.Email = u.Email
+		p.Email, p.TwoFactor = u.Email, u.Methods.MultiFactor()
 	}
 	return p
 }

@@ -132,6 +132,8 @@ func actWord(e domain.AccountEntry) string {
 		return "changed the name from “" + e.Text + "”"
 	case domain.ActHandover:
 		return "created a password reset link"
+	case domain.ActFactorsReset:
+		return "reset two-factor authentication"
 	case domain.ActSignedOut:
 		return "signed the user out everywhere"
 	}

@@ -145,7 +145,6 @@ var foreign = map[string][]string{
 	"github.com/valyala/fasthttp":           {"gateway", "bench"},
 	"github.com/mholt/acmez":                {"gateway/certificate"},
 	"github.com/golang-jwt/jwt":             {"gateway"},
-	"github.com/pquerna/otp":                {"gateway/account"},
 	"github.com/wneessen/go-mail":           {"internal/mail"},
 	"github.com/emersion/go-smtp":           {"test/testutil/mailtest"},
 	"oras.land/oras-go":                     {"plugins/oci"},

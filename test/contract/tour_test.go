@@ -34,7 +34,7 @@ func tour(w *world) []visitor {
 			{"dashboard", "/dashboard"}, {"my-posts", "/dashboard/posts"}, {"my-comments", "/dashboard/comments"},
 			{"notification-settings", "/account/notifications"}, {"bad-unsubscribe", "/unsubscribe?token=x"},
 			{"notices", "/dashboard/notices"}, {"account", "/account"},
-			{"profile", "/u/mira"},
+			{"profile", "/u/mira"}, {"totp", "/account/totp"},
 			{"widget-sign-in", "/embed/signin?return=https://blog.example/&challenge=" + strings.Repeat("A", 43)},
 			{"widget-confirmation", "/embed/authorize"}, {"page-thread", "/embed/thread?url=https://blog.example/hello"},
 			{"tickets", "/tickets"}, {"ticket", "/tickets/" + w.help}, {"ask", "/ask"},
@@ -138,6 +138,7 @@ func lacksNoPage(t *testing.T, toured []visitor) {
 		parts := []string{"/assets/{file}", "/plugins/{name}/lists/file", "/moderation/lists/{name}/file",
 			"/feed.atom", "/spaces/{space}/feed.atom", "/posts/{post}/feed.atom", "/robots.txt", "/sitemap.xml",
 			"/sitemap-{part}", "/logos/{file}", "/accents/{file}", "/embed.js", "/avatars/{file}",
+			"/login/verify", // TestTwoFactorInBrowser inspects it in the middle of a sign-in
 			"/queue/next", "/tally"}
 		if f := strings.Fields(row); f[0] == "page" && f[1] == "GET" && !slices.Contains(parts, f[2]) {
 			missing[f[2]] = true
