@@ -10,6 +10,7 @@ import (
 
 	"ticketing/client"
 	"ticketing/domain"
+	"ticketing/test/testutil/poll"
 )
 
 func expectDue(t *testing.T, got client.Ticket, priority domain.TicketPriority, cause domain.PriorityCause) {
@@ -147,6 +148,39 @@ func TestTrackRecordAndEscalation(t *testing.T) {
 	if expectDue(t, escalated, domain.PriorityUrgent, domain.CauseEscalated); !escalated.DueAt.Equal(doubted.DueAt) {
 		t.Errorf("a higher priority moved the due time from %v to %v", doubted.DueAt, escalated.DueAt)
 	}
+}
+
+func TestExternalReportersEarnTrustPerSpace(t *testing.T) {
+	t.Parallel()
+	s := newQueueSite(t)
+	report := func(space, item, reason string, reporters ...string) (ticket client.Ticket) {
+		for _, id := range reporters {
+			r := client.ExternalReport{ID: item, Text: "Chat line " + item, Reason: reason}
+			r.Author.ID, r.Reporter.ID = "kim", id
+			opened := succeed(s.Operator.ReportExternal(s.ctx, space, r))
+			ticket = succeed(s.Operator.Ticket(s.ctx, opened.ID)).Ticket
+		}
+		return ticket
+	}
+	succeed(s.Operator.CreateSpace(s.ctx, "game", "Game"))
+	succeed(s.Operator.CreateSpace(s.ctx, "other", "Other"))
+	for _, item := range []string{"1", "2", "3"} {
+		s.decide(report("game", item, "Rude.", "a", "b", "c").ID, domain.OutcomeReject)
+	}
+	expectDue(t, report("game", "4", "Rude.", "a", "b", "c"), domain.PriorityNormal, "")
+	s.advance(domain.NewcomerAge + time.Hour)
+	expectDue(t, report("other", "5", "Rude.", "a", "b", "c"), domain.PriorityNormal, "")
+	expectDue(t, report("game", "1", "privacy", "a"), domain.PriorityNormal, domain.CausePolicy) // already removed
+
+	hidden := report("game", "6", "Rude.", "a", "b", "c")
+	await := func(action string) {
+		poll.Until(t, "the item's action is "+action, func() bool {
+			return succeed(s.Operator.ExternalItem(s.ctx, "game", "kim", "6")).Action == action
+		})
+	}
+	await("hold")
+	s.decide(hidden.ID, domain.OutcomeApprove)
+	await("allow")
 }
 
 func TestRulesSetThePriority(t *testing.T) {
