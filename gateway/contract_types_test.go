@@ -166,6 +166,7 @@ func propertiesOf(m *openapi.Model, s *openapi.Schema) (names []string) {
 func TestTypesAreDescribed(t *testing.T) {
 	undescribed := map[string]string{
 		"Meta": "is in the header", "List": "is described with its items", "BacktestProgress": "is in a stream of events, which has no schema",
+		"TicketDue": "is embedded in Ticket",
 	}
 	for _, v := range describedTypes {
 		name, _, _ := strings.Cut(reflect.TypeOf(v).Name(), "[")

@@ -298,7 +298,8 @@ func (m *memory) Tickets(_ context.Context, f domain.TicketFilter, p domain.Page
 	var all []domain.Ticket
 	for _, t := range slices.Backward(m.tickets) {
 		if (f.State == 0 || f.State == t.State) && (f.Kind == 0 || f.Kind == t.Kind) && (f.Opener.IsZero() || f.Opener == t.Opener) &&
-			(!f.NoRules || t.Kind != domain.TicketRule || t.Automatic) {
+			(!f.NoRules || t.Kind != domain.TicketRule || t.Automatic) &&
+			(f.Priority == 0 || f.Priority == t.Rank().Priority) {
 			all = append(all, *t)
 		}
 	}

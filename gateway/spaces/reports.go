@@ -26,6 +26,7 @@ func (g *Handlers) ReportItem(c *edge.Call) error {
 	d := item.Current()
 	cmd.ID, cmd.Outside = c.NewID(d.Author.Slot(), cmd.Meta), item.Text.Brief()
 	cmd.Subject, cmd.Rev, cmd.Author = d.Subject, d.Rev, d.Author
+	cmd.Report.Unpublished = d.Status != domain.Approved
 	opened, err := g.Services.Tickets.OpenTicket(c.Context(), cmd)
 	if err != nil {
 		return domain.Wrap("spaces.ReportItem", err)
