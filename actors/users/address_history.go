@@ -88,7 +88,9 @@ type claimReply struct {
 func (c Client) SignUp(ctx context.Context, cmd domain.SignUp) (domain.User, error) {
 	first := signUpCommand{SignUp: cmd, Address: c.hash(cmd.Email)}
 	r, _, err := system.Command[signUpReply](ctx, c.sys, Name, cmd.ID.Slot(), opSignUp, &first)
-	if err != nil || len(r.Previous) == 0 && r.NeedsHandle.IsZero() {
+	// The first step stores nothing, so only the second can recognize a retry of the request that took the address.
+	maybeRetry := domain.KindOf(err) == domain.Conflict && cmd.Meta.ID.Derived()
+	if !maybeRetry && (err != nil || len(r.Previous) == 0 && r.NeedsHandle.IsZero()) {
 		return r.User, err
 	}
 	if cmd.Existing && cmd.PasswordHash == "" {
