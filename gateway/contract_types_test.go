@@ -59,6 +59,9 @@ var describedTypes = map[string]any{
 	"Signer": api.Signer{}, "VersionChange": api.VersionChange{}, "RuleUsage": domain.RuleUsage{}, "RuleLog": domain.RuleLog{},
 	"Decision": domain.Decision{}, "RuleOutcome": domain.RuleOutcome{}, "Replay": domain.Replay{}, "RuleReplay": domain.RuleReplay{},
 
+	"AuditEntry": api.AuditEntry{}, "AuditActor": api.AuditActor{}, "AuditTarget": api.AuditTarget{},
+	"AuditCheckpoint": api.AuditCheckpoint{}, "AuditEntryList": api.List[api.AuditEntry]{},
+
 	"EmailSettings": api.EmailSettings{}, "Follow": api.Follow{}, "FollowList": api.Follows{},
 	"FollowState": api.FollowState{}, "MentionSuggestions": api.MentionSuggestions{},
 

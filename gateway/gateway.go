@@ -19,6 +19,7 @@ import (
 	"ticketing/api"
 	"ticketing/domain"
 	"ticketing/gateway/account"
+	"ticketing/gateway/audit"
 	"ticketing/gateway/branding"
 	"ticketing/gateway/builder"
 	"ticketing/gateway/cluster"
@@ -83,6 +84,7 @@ type Gateway struct {
 	edge    *edge.Edge
 	web     *web.Web
 	account *account.Handlers
+	audit   *audit.Handlers
 	builder *builder.Handlers
 	content *content.Handlers
 	tickets *tickets.Handlers
@@ -125,6 +127,7 @@ func New(c Config, s Services, k Keys, h Health, log *slog.Logger) (*Gateway, er
 	g := &Gateway{edge: e, web: w, account: account.New(w), content: content.New(w), cluster: cluster.New(w)}
 	g.tickets = tickets.New(w, g.content)
 	g.embed = embed.New(w, g.content)
+	g.audit = audit.New(w)
 	g.builder = builder.New(w)
 	g.notify = notifications.New(w)
 	g.own = dashboard.New(w, g.account)

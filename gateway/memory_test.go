@@ -100,6 +100,7 @@ func (m *memory) services() edge.Services {
 		Imports: &memoryImports{}, ImportUndoer: &memoryImports{},
 		External:      rejectedItems{},
 		SpaceDeletion: &m.spaces, Exports: emptyExports{}, Likes: emptyExports{},
+		Audit: fixedAudit{},
 		Forum: &m.forum, ReadMarkers: &m.forum, Factors: memoryFactors{m},
 		Previews: m, ThreadState: memoryThreadState{}, SpamTrainer: memoryTrainer{}, Models: &m.models,
 		Profiles: profiles, ProfileEdits: profiles, Follows: notifications, Notifications: notifications,

@@ -331,6 +331,10 @@ func (g *Gateway) pageRoutes(moduleSize int) []edge.Route {
 		{Method: "POST", Pattern: "/webhooks/{id}/delete", Access: edge.Operator, Proven: true,
 			Limit: edge.TextLimit, Handler: g.hooks.DeleteForm},
 
+		{Method: "GET", Pattern: "/admin/audit", Access: edge.Operator, Handler: g.audit.Page},
+		{Method: "GET", Pattern: "/admin/audit/export", Access: edge.Operator, Audit: "audit.export",
+			Handler: g.audit.Export},
+
 		{Method: "GET", Pattern: "/cluster", Access: edge.Operator, Handler: g.cluster.ClusterPage},
 		{Method: "GET", Pattern: "/cluster/{node}/{change}", Access: edge.Operator, Handler: g.cluster.MemberPage},
 		{Method: "POST", Pattern: "/cluster/{node}/{change}", Access: edge.Operator, Proven: true, Limit: edge.TextLimit, Handler: g.cluster.MemberForm},

@@ -37,6 +37,7 @@ var places = map[edge.Where][]string{
 		"/api/tickets", "/api/tickets/counts", "/api/tickets/decide", "/queue", "/queue/next", "/queue/bulk", "/queue/undo",
 		"/admin", "/admin/spaces",
 		"/api/strikes", "/api/statements/{id}", "/statements/{id}",
+		"/admin", "/admin/spaces", "/admin/audit", "/api/audit",
 		"GET /api/users/me", "/api/users/me/posts", "/api/users/me/comments", "/api/users/me/notices*",
 	},
 }
@@ -46,6 +47,7 @@ func placed(all []edge.Route) []edge.Route {
 	for i := range all {
 		all[i].Where = placeOf(&all[i])
 		all[i].Widget = widgetRoutes[all[i].Method+" "+all[i].Pattern]
+		all[i].Audit = auditActionOf(&all[i])
 	}
 	return all
 }

@@ -307,6 +307,11 @@ func (g *Gateway) routes(moduleSize int) []edge.Route {
 		{Method: "GET", Pattern: "/api/site", Access: edge.Open, Handler: g.site.Get},
 		{Method: "PATCH", Pattern: "/api/site", Access: edge.Operator, Limit: edge.RuleLimit, Handler: g.site.Change},
 
+		{Method: "GET", Pattern: "/api/audit", Access: edge.Operator, Handler: g.audit.List},
+		{Method: "GET", Pattern: "/api/audit/checkpoint", Access: edge.Operator, Handler: g.audit.Checkpoint},
+		{Method: "GET", Pattern: "/api/audit/export", Access: edge.Operator, Audit: "audit.export",
+			Handler: g.audit.Export},
+
 		{Method: "GET", Pattern: "/api/cluster", Access: edge.Operator, Handler: g.cluster.GetCluster},
 		{Method: "POST", Pattern: "/api/cluster/format", Access: edge.Operator, Proven: true, Limit: edge.TextLimit, Handler: g.cluster.RaiseFormat},
 		{Method: "GET", Pattern: "/api/cluster/letters", Access: edge.Operator, Handler: g.cluster.DeadLetters},

@@ -456,6 +456,7 @@ func (n *Node) Services() gateway.Services {
 		Comments: backpressure.Comments{CommentService: comments.NewClient(n.sys), Throttle: n.throttle,
 			SpaceOf: n.lists.SpaceOf},
 		Users: n.users, Moderation: n.moderation, Profiles: n.lists, ProfileEdits: n.users,
+		Audit: n.auditLog(),
 		Forum: n.lists, ReadMarkers: n.users, Factors: n.users,
 		Pages: n.lists, PageLinks: posts.NewClient(n.sys),
 		Logos: n.spaces, Sitemap: n.lists,

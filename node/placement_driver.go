@@ -273,6 +273,7 @@ func (n *Node) answerCluster() {
 	answer(n, callPrepare, n.prepare)
 	answer(n, callUsage, n.ruleUsage)
 	answer(n, callLogs, n.ruleLogs)
+	answer(n, callAwaitAudit, n.awaitAudit)
 	answer(n, callStatus, n.status)
 	answer(n, callSetMember, n.setMember)
 	answer(n, callReachOut, n.reachOut)

@@ -283,10 +283,8 @@ func (t *restore) distribute(dir string) error {
 	for _, s := range t.n.services() {
 		one := backup.Service{Name: s.name, Number: s.number, From: t.out.Backup.Shards, To: t.out.Shards, Spec: s.spec()}
 		switch s.name {
-		case control.Name:
-			one.From, one.To = control.Shards, control.Shards
-		case hooks.Name:
-			one.From, one.To = hooks.Shards, hooks.Shards
+		case control.Name, hooks.Name, domain.ServiceAudit:
+			one.From, one.To = s.shards, s.shards
 		case moderation.Name:
 			one.PerShard = moderation.PerShard
 		}

@@ -25,6 +25,7 @@ const (
 	callUsage
 	callLogs
 	callReachOut
+	callAwaitAudit
 )
 
 type nothing struct{}

@@ -53,6 +53,7 @@ func (n *Node) services() []serviceSpec {
 		{tickets.Name, 5, domain.FirstFormat, n.cfg.Shards, func() shard.Spec { return tickets.New(n.raids) }},
 		{hooks.Name, 6, domain.WebhookFormat, hooks.Shards, told},
 	}
+	all = append(all, auditSpec(all))
 	if n.opts.further != nil {
 		all = append(all, n.opts.further(n.cfg.Shards)...)
 	}

@@ -54,6 +54,9 @@ func (n *Node) SetMember(ctx context.Context, c domain.SetMember) error {
 	if leader == "" {
 		return domain.Errorf(domain.Unavailable, "The cluster currently has no leader.")
 	}
+	if auditor := domain.AuditorFrom(ctx); auditor != nil { // the context does not travel to the leader
+		c.Audit = auditor.Record(c.ID)
+	}
 	_, err := call[nothing](ctx, n, leader, callSetMember, c)
 	return err
 }

@@ -21,6 +21,9 @@ func (s *service) raise(tx *shard.Tx, c *domain.RaiseFormat) (int, error) {
 	}
 	m, _ := ReadMap(&tx.View)
 	if common := m.Common(); common > h.Format {
+		if h.Format < domain.Format6 && common >= domain.Format6 {
+			recordFirstUpgrade(tx, c)
+		}
 		h.Format = common
 		h.changed(tx)
 		return common, nil
@@ -32,6 +35,13 @@ func (s *service) raise(tx *shard.Tx, c *domain.RaiseFormat) (int, error) {
 			strings.Join(behind, ", "))
 	}
 	return h.Format, nil
+}
+
+// recordFirstUpgrade records the upgrade that introduces the audit log. The gateway cannot, because it attaches audit
+// records only once the cluster has the format.
+func recordFirstUpgrade(tx *shard.Tx, c *domain.RaiseFormat) {
+	tx.Emit(&domain.AuditRecorded{Record: domain.AuditRecord{ID: c.ID, At: tx.At(), Action: "cluster.upgrade",
+		Via: domain.AuditViaAPI, Actor: c.By.ID, ActorName: domain.AuditText(c.By.Name)}})
 }
 
 // platform refuses what programs of the first format do not know.

@@ -126,6 +126,6 @@ func (c Client) KeepList(ctx context.Context, l domain.KeepList) (domain.Digest,
 		return d, err
 	}
 	cmd := &putList{Meta: l.Meta, By: l.By, Digest: d, Size: len(l.Text)}
-	_, _, err = system.Command[struct{}](ctx, c.sys, Name, 0, opPutList, cmd)
+	_, _, err = system.Command[struct{}](domain.WithoutAudit(ctx), c.sys, Name, 0, opPutList, cmd)
 	return d, err
 }

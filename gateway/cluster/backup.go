@@ -2,11 +2,13 @@ package cluster
 
 import (
 	"bufio"
+	"cmp"
 	"context"
 	"fmt"
 	"log/slog"
 	"net"
 	"runtime/debug"
+	"strconv"
 	"time"
 
 	"ticketing/domain"
@@ -44,7 +46,8 @@ func (g *Handlers) Backup(c *edge.Call) error {
 		return domain.Wrap(op, err)
 	}
 	// The server's one deadline per reply would cut the backup: there is one per write instead.
-	if err := c.SetWriteDeadline(time.Time{}); err != nil {
+	c.AuditDetail("keys", strconv.FormatBool(recipient != ""))
+	if err := cmp.Or(c.SetWriteDeadline(time.Time{}), c.AuditNow()); err != nil {
 		done()
 		b.Close()
 		return domain.Wrap(op, err)

@@ -84,6 +84,11 @@ func (g *Edge) spaceOfThing(c *Call) (string, error) {
 	if roles, err := c.Memberships(); err != nil || len(roles) == 0 {
 		return domain.FirstSpace, err
 	}
+	return g.lookUpSpace(c)
+}
+
+// lookUpSpace returns the space of the ticket, key or webhook in the path.
+func (g *Edge) lookUpSpace(c *Call) (string, error) {
 	id, err := c.ID("id")
 	if err != nil {
 		return "", err

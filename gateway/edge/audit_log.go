@@ -26,10 +26,13 @@ type auditDraft struct {
 }
 
 // beginAudit makes the commands of an authenticated request carry its route's audit record.
-func (c *Call) beginAudit() {
+func (c *Call) beginAudit() error {
 	action := c.Route.Audit
 	if action == "" || action == NotAudited || c.Edge.Services.Audit == nil || !c.Edge.Knows(domain.Format6) {
-		return
+		return nil
+	}
+	if c.Route.Access == User && c.Route.Where != Anywhere && !c.Who.Roles.Moderates() {
+		return nil // members share the route with staff
 	}
 	r := domain.AuditRecord{At: c.At, Action: action, Via: domain.AuditViaAPI}
 	if c.Use == ForKey {
@@ -41,8 +44,16 @@ func (c *Call) beginAudit() {
 		r.Actor, r.ActorName = c.Who.User, domain.AuditText(c.Who.Name)
 	}
 	r.TargetType, r.Target = c.pathTarget()
+	// Server-wide staff are admitted without finding the space.
+	if w := c.Route.Where; c.Space == nil && (w == OfTicket || w == OfKey || w == OfWebhook) && c.Edge.AnySpace() {
+		var err error
+		if r.Space, err = c.Edge.lookUpSpace(c); domain.KindOf(err) == domain.Unavailable {
+			return err
+		}
+	}
 	c.audit = &auditDraft{call: c, record: r}
 	c.ctx = domain.WithAuditor(c.Context(), c.audit)
+	return nil
 }
 
 // targetTypes are the path segments whose singular is not the type of what follows them.

@@ -146,7 +146,9 @@ func (g *Edge) dispatch(c *Call) error {
 			return err
 		}
 	}
-	c.beginAudit()
+	if err := c.beginAudit(); err != nil {
+		return err
+	}
 	if err := c.Route.Handler(c); err != nil {
 		return err
 	}

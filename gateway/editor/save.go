@@ -46,8 +46,10 @@ func (g *Handlers) save(c *edge.Call, p *page, f *edge.Form) error {
 	case !v.State.Runnable():
 		return domain.Errorf(domain.Conflict, "The script was saved as %s, but cannot run. %s", v.Version, v.Reason)
 	case do == "backtest":
+		c.AuditAction("backtest.start")
 		return g.rules.Backtest(c, &v, config)
 	case do == "shadow":
+		c.AuditAction("rule.change")
 		return g.startShadow(c, p, stored, &domain.Candidate{Digest: v.Digest, Config: config})
 	}
 	return web.SeeNotice(c, "/plugins/"+p.Name, "uploaded-as")

@@ -1,6 +1,7 @@
 package embed
 
 import (
+	"cmp"
 	"log/slog"
 	"slices"
 	"strings"
@@ -60,6 +61,10 @@ func (g *Handlers) save(c *edge.Call, space string, settings domain.EmbedSetting
 		return err
 	}
 	var err error
+	c.AuditAction("embed.change")
+	c.AuditSpace(space)
+	c.AuditDetail("origins", cmp.Or(strings.Join(settings.Origins, ", "), "none"))
+	c.AuditDetail("guests", string(settings.Guests))
 	if meta, by := c.FreshMeta(), c.Who.Principal(); space == domain.FirstSpace {
 		_, err = g.Services.Site.ChangeSite(c.Context(),
 			domain.ChangeSite{Meta: meta, By: by, Embed: &settings, IfMatch: domain.AnyMatch})

@@ -148,6 +148,7 @@ func (g *Handlers) spaceFor(c *edge.Call, site pageurl.Page) (domain.Space, erro
 	}
 	space := domain.Space{Slug: freeSlug(site.Site, spaces), Name: domain.ImportedName(site.Site), Link: site.Origin,
 		Public: true}
+	c.AuditAction("space.create")
 	space, err = g.Services.Spaces.CreateSpace(c.Context(),
 		domain.CreateSpace{Meta: c.FreshMeta(), By: c.Who.Principal(), Space: space})
 	return space, domain.Wrap("embed.spaceFor", err)

@@ -9,6 +9,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"log/slog"
+	"strconv"
 	"time"
 
 	"ticketing/api"
@@ -44,7 +45,9 @@ func (g *Handlers) Export(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	if err := c.SetWriteDeadline(time.Time{}); err != nil {
+	c.AuditDetail("wholeServer", strconv.FormatBool(e.wholeServer))
+	c.AuditDetail("emails", strconv.FormatBool(e.emails))
+	if err := cmp.Or(c.SetWriteDeadline(time.Time{}), c.AuditNow()); err != nil {
 		done()
 		return domain.Wrap("export.Export", err)
 	}

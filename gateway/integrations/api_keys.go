@@ -79,8 +79,8 @@ func (g *Handlers) createKey(c *edge.Call, meta domain.Meta, in api.NewKey) (k d
 	if err != nil {
 		return k, "", domain.Wrap(op, err)
 	}
-	u, err := g.Services.Users.SignUp(c.Context(), domain.SignUp{Meta: meta, ID: id, Email: email, Name: in.Name,
-		Roles: domain.RoleUser})
+	u, err := g.Services.Users.SignUp(domain.WithoutAudit(c.Context()),
+		domain.SignUp{Meta: meta, ID: id, Email: email, Name: in.Name, Roles: domain.RoleUser})
 	if err != nil {
 		return k, "", domain.Wrap(op, err)
 	}

@@ -126,9 +126,12 @@ func (g *Handlers) EndApp(c *edge.Call) error {
 
 func (g *Handlers) endApp(c *edge.Call, meta domain.Meta, id domain.ID) error {
 	by := c.Who.Principal()
+	apps, err := g.apps(c)
+	i := slices.IndexFunc(apps, func(a domain.App) bool { return a.ID == id })
+	if i >= 0 {
+		c.AuditSpace(apps[i].Space)
+	}
 	if !c.Self().Roles.Has(domain.RoleOperator) {
-		apps, err := g.apps(c)
-		i := slices.IndexFunc(apps, func(a domain.App) bool { return a.ID == id })
 		if i < 0 {
 			return cmp.Or(err, domain.Errorf(domain.NotFound, "App not found."))
 		}

@@ -85,6 +85,7 @@ func (g *Handlers) delete(c *edge.Call, name string) error {
 	if err != nil {
 		return err
 	}
+	c.AuditTarget("model", name)
 	if err := g.Services.Models.DeleteModelEndpoint(c.Context(), meta, c.Who.Principal(), name); err != nil {
 		return domain.Wrap("gateway.deleteModelEndpoint", err)
 	}

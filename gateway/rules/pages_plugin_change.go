@@ -355,6 +355,7 @@ func orNothing(n uint32) string {
 
 func (g *Handlers) ChangeForm(c *edge.Call) error {
 	if name, _ := c.UserValue("change").(string); name == "resume" && c.Space == nil {
+		c.AuditAction("plugin.resume")
 		return g.resumeForm(c)
 	}
 	change, err := ruleChangeOf(c)
@@ -365,6 +366,8 @@ func (g *Handlers) ChangeForm(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
+	step, _ := c.UserValue("change").(string)
+	c.AuditDetail("change", step)
 	notice, err := g.makeChange(c, &change, name, f)
 	if err != nil {
 		return g.ShowAgain(c, err, func(status int, fs *web.Faults) error { return g.askChange(c, status, change, f, fs) })

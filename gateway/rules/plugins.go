@@ -73,6 +73,8 @@ func (g *Handlers) upload(c *edge.Call, name string, module []byte) (v domain.Pl
 
 func (g *Handlers) register(c *edge.Call, meta domain.Meta, name string, module []byte) (
 	domain.PluginVersion, bool, error) {
+	c.AuditTarget("plugin", name)
+	c.AuditDetail("digest", domain.DigestOf(module).String())
 	v, existed, err := g.Services.Plugins.Upload(c.Context(), domain.UploadPlugin{Meta: meta, By: c.Who.Principal(),
 		Name: name, Module: module})
 	if kind := domain.KindOf(err); kind == domain.Invalid || kind == domain.TooLarge {

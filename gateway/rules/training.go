@@ -34,6 +34,7 @@ func (g *Handlers) train(c *edge.Call, in api.NewTraining) (*api.Training, error
 	if err != nil || !in.Shadow || !trained.Report.Better {
 		return &trained.Report, domain.Wrap(op, err)
 	}
+	c.AuditTarget("plugin", trainableRule)
 	v, _, err := g.Services.Plugins.Upload(c.Context(), domain.UploadPlugin{Meta: c.FreshMeta(), By: c.Who.Principal(),
 		Name: trainableRule, Module: trained.Module})
 	if err != nil {
@@ -47,6 +48,7 @@ func (g *Handlers) train(c *edge.Call, in api.NewTraining) (*api.Training, error
 	cmd.Shadow = &domain.Candidate{Digest: v.Digest, Config: trained.Config}
 	cmd.IfMatch, cmd.Why = trained.RuleChanged, "retrained on moderator decisions"
 	trained.Report.Shadow = v.Version
+	c.AuditAction("rule.change")
 	return &trained.Report, g.sendChange(c, cmd)
 }
 

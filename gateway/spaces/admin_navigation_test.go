@@ -77,10 +77,12 @@ func TestAdminNavigation(t *testing.T) {
 	ola, mia := s.person("ola", "operator", "chess").Token(), s.person("mia", "moderator", "chess").Token()
 	tom := s.person("max", "moderator", "chess", "golf").Token()
 	for _, tc := range []struct{ who, token, start, want string }{
-		{"operator", operator, "/admin", "Overview Queue People Rules Integrations Spaces Statistics Cluster Settings"},
-		{"operator in a space", operator, "/queue?space=golf", "Queue Members Rules Integrations Statistics Settings"},
+		{"operator", operator, "/admin",
+			"Overview Queue People Rules Integrations Spaces Statistics Audit log Cluster Settings"},
+		{"operator in a space", operator, "/queue?space=golf",
+			"Queue Members Rules Integrations Statistics Audit log Settings"},
 		{"moderator", sam.Token(), "/queue", "Queue People Rules Spaces Statistics"},
-		{"space operator", ola, "/queue", "Queue Members Rules Integrations Statistics Settings"},
+		{"space operator", ola, "/queue", "Queue Members Rules Integrations Statistics Audit log Settings"},
 		{"space moderator", mia, "/queue", "Queue Members Rules Statistics"},
 		{"moderator of two spaces", tom, "/queue", "Queue Spaces"},
 		{"the same in one of them", tom, "/queue?space=golf", "Queue Members Rules Statistics"},

@@ -87,6 +87,7 @@ func (g *Handlers) applyPreset(c *edge.Call, space *domain.Space, name string, m
 		err = domain.Errorf(domain.Forbidden,
 			"Only a server operator can apply this preset, because it replaces server-wide rules.")
 	}
+	c.AuditDetail("preset", p.Name)
 	for i := 0; err == nil && i < len(steps); i++ {
 		if err = g.takeStep(c, space.Slug, &steps[i]); steps[i].Action == presets.Replace {
 			without = append(without, steps[i].Rule)

@@ -72,7 +72,7 @@ func (g *Handlers) decideEach(c *edge.Call, shown *edge.Form, ids []domain.ID, d
 		if err := citeDecision(c, t.Space, d.Policy, &cmd); err != nil {
 			return domain.TicketChange{}, err
 		}
-		return g.Services.Tickets.DecideTicket(c.Context(), cmd)
+		return g.Services.Tickets.DecideTicket(c.AuditItem("ticket", id.String()), cmd)
 	})
 }
 

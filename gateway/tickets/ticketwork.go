@@ -62,7 +62,7 @@ func (g *Handlers) undo(c *edge.Call, meta domain.Meta, id domain.ID) (none doma
 				"The %s has since been edited or deleted, so this decision cannot be undone.", t.Item)
 		}
 	}
-	return g.Services.Tickets.UndoTicket(c.Context(), domain.UndoTicket{Meta: meta, By: who.Principal(), ID: id})
+	return g.Services.Tickets.UndoTicket(c.AuditItem("ticket", id.String()), domain.UndoTicket{Meta: meta, By: who.Principal(), ID: id})
 }
 
 // stands reports whether what a closed ticket decided is about the text that its item has now. A report that was not rejected left the item as it was.

@@ -97,7 +97,7 @@ func (g *Web) execute(w io.Writer, in *edition, name string, data any) (err erro
 var onlyEnglish = map[string]bool{
 	"embed_setup.html": true,
 	"backtest.html":    true, "cluster.html": true, "decisions.html": true, "docs.html": true, "member.html": true,
-	"appearance.html": true, "plugin_training.html": true, "space_presets.html": true,
+	"appearance.html": true, "audit.html": true, "plugin_training.html": true, "space_presets.html": true,
 	"plugin.html": true, "plugin_agreement.html": true, "plugin_change.html": true, "plugin_cost.html": true,
 	"import.html": true, "import_undo.html": true, "imports.html": true,
 	"admin_policies.html": true, "policy_edit.html": true,

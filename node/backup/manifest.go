@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"ticketing/actors/hooks"
+	"ticketing/domain"
 	"ticketing/runtime/shard"
 	"ticketing/runtime/store"
 )
@@ -177,7 +178,7 @@ func (m *Manifest) check() error {
 	for service, shards := range have {
 		slices.Sort(shards)
 		want := m.Shards
-		if service == controlName || service == hooks.Name {
+		if service == controlName || service == hooks.Name || service == domain.ServiceAudit {
 			want = 1
 		}
 		if len(shards) != want || shards[0] != 0 || shards[len(shards)-1] != want-1 || len(slices.Compact(shards)) != want {

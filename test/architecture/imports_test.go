@@ -28,6 +28,7 @@ var arrows = map[string][]string{
 	"config": {"internal/text/lists", "internal/text/nearest", "internal/textfile"},
 
 	"internal/accent":          {},
+	"internal/auditlog":        {"domain", "api"},
 	"internal/conditions":      {"domain", "internal/text/lists", "internal/text/nearest", "internal/text/words"},
 	"internal/freeport":        {},
 	"internal/importer":        {"domain", "api", "internal/textfile"},
@@ -57,6 +58,7 @@ var arrows = map[string][]string{
 	"runtime/shard":   {"domain", "config", "runtime/store", "runtime/replica", "runtime/wire"},
 	"runtime/system":  {"domain", "config", "runtime/shard", "runtime/wire"},
 	"actors":          {"domain", "config", "runtime", "internal/raid", "internal/text/words", "internal/text/markdown"},
+	"actors/audit":    {"domain", "runtime", "internal/auditlog"},
 	"actors/control":  {"domain", "config", "runtime", "internal/ruleconfig"},
 
 	"plugins": {"domain", "config", "internal/text/lists", "internal/text/locale", "internal/text/nearest",
@@ -74,6 +76,7 @@ var arrows = map[string][]string{
 		"api", "internal/accent", "internal/pageurl",
 		"internal/text/words", "internal/text/markdown"},
 	"gateway/account":     handlers("internal/secretbox", "internal/text/words"),
+	"gateway/audit":       handlers("internal/auditlog"),
 	"gateway/branding":    handlers("internal/accent", "internal/logo"),
 	"gateway/syndication": handlers(),
 	"gateway/builder":     handlers("internal/conditions", "internal/text/lists"),
@@ -157,6 +160,7 @@ var foreign = map[string][]string{
 	"github.com/cockroachdb/pebble": {"runtime", "actors/query", "node",
 		"test/contract", "test/cluster", "test/testutil/storetest"},
 	"github.com/anishathalye/porcupine":   {"test/cluster"},
+	"golang.org/x/mod":                    {"internal/auditlog"},
 	"filippo.io/age":                      {"node/backup"},
 	"github.com/klauspost/compress":       {"node/backup", "test/compat/fixtures"},
 	"github.com/golang/snappy":            {"runtime/wire"},

@@ -49,6 +49,7 @@ func tour(w *world) []visitor {
 			{"imports", "/admin/imports"}, {"import", "/admin/imports/" + w.imported},
 			{"import-undo", "/admin/imports/" + w.imported + "/undo"},
 			{"appearance", "/appearance"}, {"space-appearance", "/appearance?space=my-game"},
+			{"audit", "/admin/audit"}, {"audit-filtered", "/admin/audit?action=space&q=game"},
 			{"embed", "/admin/embed"}, {"space-embed", "/admin/embed?space=my-game"},
 			{"thread-pages", "/posts/" + w.post + "/pages"},
 			{"plugins", "/plugins"}, {"plugin", "/plugins/spam"}, {"agreement", "/plugins/spam/agreement"},

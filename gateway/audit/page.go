@@ -1,0 +1,89 @@
+package audit
+
+import (
+	"maps"
+	"net/http"
+	"net/url"
+	"strings"
+
+	"ticketing/api"
+	"ticketing/domain"
+	"ticketing/gateway/edge"
+	"ticketing/gateway/web"
+)
+
+const pagePath = "/admin/audit"
+
+type pageView struct {
+	Available bool
+	Values    url.Values // the filters
+	Entries   []entryView
+	Server    bool // the viewer operates the server
+	Signed    api.AuditCheckpoint
+}
+
+type entryView struct {
+	api.AuditEntry
+	Link string // to the target's page, if it has one
+}
+
+// Filtered reports whether a filter other than the space is set.
+func (v *pageView) Filtered() bool {
+	return len(v.Values) > 1 || len(v.Values) == 1 && !v.Values.Has("space")
+}
+
+// With returns the page's address with one filter changed, or removed if the value is empty.
+func (v *pageView) With(name, value string) string {
+	values := maps.Clone(v.Values)
+	if values.Set(name, value); value == "" {
+		values.Del(name)
+	}
+	return strings.TrimSuffix(pagePath+"?"+values.Encode(), "?")
+}
+
+// Unfiltered returns the page's address with only the space kept.
+func (v *pageView) Unfiltered() string { return pagePath + web.InSpace(v.Values.Get("space")) }
+
+// link returns the page of an entry's target, if it has one that the viewer may open and that outlasts the target.
+func (v *pageView) link(target api.AuditTarget) string {
+	if _, err := domain.ParseID(target.ID); err != nil {
+		return ""
+	}
+	switch {
+	case target.Type == "ticket":
+		return "/queue/" + target.ID
+	case target.Type == "post" || target.Type == "thread":
+		return "/posts/" + target.ID
+	case v.Server && (target.Type == "user" || target.Type == "member"):
+		return "/people/" + target.ID
+	}
+	return ""
+}
+
+// Page shows the log with its filters.
+func (g *Handlers) Page(c *edge.Call) error {
+	values, err := filterValues(c)
+	if err != nil {
+		return err
+	}
+	out := &pageView{Values: values, Available: g.available(c) == nil, Server: c.Operates()}
+	view := web.View{Title: "Audit log", Data: out, Assets: []string{"audit.css"}}
+	if !out.Available {
+		return g.Render(c, http.StatusOK, "audit.html", view)
+	}
+	r, err := g.search(c, values)
+	if err != nil {
+		return g.ShowAgain(c, err, func(status int, f *web.Faults) error {
+			view.Faults = f
+			return g.Render(c, status, "audit.html", view)
+		})
+	}
+	for _, e := range r.entries {
+		out.Entries = append(out.Entries, entryView{e, out.link(e.Target)})
+	}
+	if out.Server && !values.Has("space") {
+		out.Signed, _ = g.checkpoint(c) // without a leader, the page shows the entries but no checkpoint
+	}
+	web.Links(c, &view, out.With("cursor", ""), r.page, r.next)
+	return g.Render(c, http.StatusOK, "audit.html", view)
+}

@@ -1,0 +1,312 @@
+package spaces_test
+
+import (
+	"bytes"
+	"fmt"
+	"io"
+	"net/http"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"ticketing/api"
+	"ticketing/client"
+	"ticketing/domain"
+	"ticketing/internal/auditlog"
+)
+
+// auditEntries returns all entries that a client finds, oldest first.
+func (s *site) auditEntries(c *client.Client, f client.AuditFilter) (all []api.AuditEntry) {
+	for page := (client.Page{Limit: 50}); ; {
+		found := must(c.AuditLog(s.ctx, f, page))
+		if all, page.Cursor = append(all, found.Items...), found.Next; page.Cursor == "" {
+			slices.Reverse(all)
+			return all
+		}
+	}
+}
+
+// auditWatch checks what each step of a test adds to the log.
+type auditWatch struct {
+	*site
+	seen int
+}
+
+func (s *site) watchAudit() *auditWatch {
+	return &auditWatch{s, len(s.auditEntries(s.Operator, client.AuditFilter{}))}
+}
+
+// adds checks that exactly the wanted entries are new. Each is given as its action, followed by words that its summary
+// must contain.
+func (w *auditWatch) adds(want ...string) {
+	w.t.Helper()
+	var got []string
+	for range 60 { // each read waits a while for records that are on their way
+		got = nil
+		for _, e := range w.auditEntries(w.Operator, client.AuditFilter{})[w.seen:] {
+			got = append(got, fmt.Sprintf("%s via:%s by:%s in:%s; %s:%s person:%s %v", e.Action, e.Via, e.Actor.Name,
+				e.Space, e.Target.Type, e.Target.ID, e.Person, e.Details))
+		}
+		if len(got) >= len(want) {
+			break
+		}
+	}
+	w.seen += len(got)
+	left := slices.Clone(got)
+	for _, entry := range want {
+		words := strings.Fields(entry)
+		i := slices.IndexFunc(left, func(summary string) bool {
+			return strings.HasPrefix(summary, words[0]+" ") &&
+				!slices.ContainsFunc(words, func(word string) bool { return !strings.Contains(summary, word) })
+		})
+		if i < 0 {
+			break
+		}
+		left = slices.Delete(left, i, i+1)
+	}
+	if len(left) > 0 || len(got) < len(want) {
+		w.t.Errorf("the log got\n%s\nwant\n%s", strings.Join(got, "\n"), strings.Join(want, "\n"))
+	}
+}
+
+// send makes a request as the operator with an idempotency key, and checks the entries that it adds.
+func (w *auditWatch) send(key, method, path, body string, want ...string) {
+	w.t.Helper()
+	r := must(http.NewRequestWithContext(w.ctx, method, w.URL+path, strings.NewReader(body)))
+	r.Header = http.Header{"Authorization": {"Bearer " + w.Operator.Token()}, "If-Match": {"*"},
+		"Content-Type": {"application/x-www-form-urlencoded"}}
+	if strings.HasPrefix(path, "/api/") {
+		r.Header.Set("Content-Type", "application/json")
+	}
+	if key != "" {
+		r.Header.Set("Idempotency-Key", key)
+	}
+	response := must(http.DefaultTransport.RoundTrip(r))
+	defer response.Body.Close()
+	if text := must(io.ReadAll(response.Body)); response.StatusCode >= 400 {
+		w.t.Fatalf("%s %s: %d %s", method, path, response.StatusCode, text)
+	}
+	w.adds(want...)
+}
+
+func (w *auditWatch) do(method, path, body string, want ...string) {
+	w.t.Helper()
+	w.send("", method, path, body, want...)
+}
+
+// auditExport returns an export that it has verified.
+func (s *site) auditExport(trust auditlog.Trust) (string, auditlog.Report) {
+	body := must(s.Operator.ExportAudit(s.ctx))
+	defer body.Close()
+	text := must(io.ReadAll(body))
+	return string(text), must(auditlog.Verify(bytes.NewReader(text), trust))
+}
+
+func TestAuditRecordsStaffActions(t *testing.T) {
+	s := newSite(t)
+	ada := s.person("ada", "member", "chess")
+	w := s.watchAudit()
+	for _, area := range []func(*auditWatch, person){auditPeople, auditTickets, auditContent, auditRules,
+		auditIntegrations, auditSettings, auditData} {
+		area(w, ada)
+	}
+	export, _ := s.auditExport(auditlog.Trust{})
+	w.adds("audit.export")
+	for _, text := range []string{secret, "example.org", "bit.ly", domain.KeyPrefix, "whsec_"} {
+		s.equal("the log contains "+text, strings.Contains(export, text), false)
+	}
+}
+
+func auditPeople(w *auditWatch, _ person) {
+	bob := w.person("bob", "")
+	id, until := bob.id.String(), time.Now().Add(time.Hour).UTC().Format(time.RFC3339)
+	user := "/api/users/" + id
+	w.do("POST", user+"/suspend", `{"until":"`+until+`","reason":"`+secret+`"}`,
+		"user.suspend via:api by:Operator in:; user:"+id+" until:"+until)
+	w.do("POST", user+"/unsuspend", "{}", "user.unsuspend user:"+id)
+	w.do("POST", user+"/name", `{"name":"Robert"}`, "user.rename user:"+id)
+	w.do("POST", user+"/password-link", "{}", "user.password_link user:"+id)
+	w.do("DELETE", user+"/sessions", "", "user.sign_out user:"+id)
+	w.do("POST", user+"/roles", `{"roles":["moderator"]}`, "user.roles moderator user:"+id)
+	w.do("POST", "/api/spaces/golf/members", `{"id":"`+id+`","role":"operator"}`, "member.set in:golf operator "+id)
+	w.do("DELETE", "/api/spaces/golf/members/"+id, "", "member.remove in:golf "+id)
+	w.do("POST", user+"/disable", "{}", "user.disable user:"+id)
+	w.do("POST", "/people/"+id+"/disable", "", "user.enable via:page user:"+id)
+}
+
+func auditTickets(w *auditWatch, ada person) {
+	a, b := w.held(ada, "chess").ID.String(), w.held(ada, "").ID.String()
+	ticket := "/api/tickets/" + a
+	w.do("POST", ticket+"/claim", "{}", "ticket.claim in:chess ticket:"+a+" person:"+ada.id.String())
+	w.do("POST", ticket+"/release", "{}", "ticket.release ticket:"+a)
+	w.do("POST", ticket+"/notes", `{"text":"`+secret+`"}`, "ticket.note visible:false")
+	w.do("POST", ticket+"/escalate", `{"text":"`+secret+`"}`, "ticket.escalate")
+	bulk := `{"ids":["` + a + `","` + b + `","` + domain.ID{0, 1}.String() + `"],"outcome":"reject","note":"` + secret + `"}`
+	w.send("bulk-decision", "POST", "/api/tickets/decide", bulk,
+		"ticket.decide in:chess outcome:reject ticket:"+a, "ticket.decide in:; ticket:"+b)
+	w.send("bulk-decision", "POST", "/api/tickets/decide", bulk)
+	for _, id := range []string{a, b} {
+		w.until("the decision can be undone", func() bool {
+			status, _ := w.request(w.Operator.Token(), "POST", "/api/tickets/"+id+"/undo", "{}")
+			return status == http.StatusOK
+		})
+		w.adds("ticket.undo ticket:" + id)
+	}
+	must(ada.Message(w.ctx, must(ada.Ask(w.ctx, "Help?")).ID, "Anyone?"))
+	w.adds()
+}
+
+func auditContent(w *auditWatch, ada person) {
+	p, own := w.post(ada, "chess", "About "+secret), w.post(person{Client: w.Operator}, "chess", "My own thread")
+	post, comment := "/api/posts/"+p.ID.String(), w.comment(ada, p.ID, "More on "+secret).ID.String()
+	w.do("PUT", post+"/pin", "", "thread.pin in:chess post:"+p.ID.String())
+	w.do("DELETE", post+"/pin", "", "thread.unpin")
+	w.do("PATCH", post+"/comments/"+comment, `{"text":"Less","reason":"`+secret+`"}`, "comment.edit comment:"+comment)
+	w.do("PUT", post+"/lock", "", "thread.lock")
+	w.do("DELETE", post+"/lock", "", "thread.unlock")
+	w.do("DELETE", post+"/comments/"+comment+"?reason="+secret, "", "comment.remove person:"+ada.id.String())
+	w.do("DELETE", post+"?reason="+secret, "", "post.remove in:chess person:"+ada.id.String())
+	w.do("PATCH", "/api/posts/"+own.ID.String(), `{"body":"Edited by its author"}`)
+	w.do("DELETE", "/api/posts/"+own.ID.String(), "")
+}
+
+func auditRules(w *auditWatch, _ person) {
+	w.ownRule("chess", "blocklist", `{"match":[{"words":["`+secret+`"]}]}`)
+	w.adds("rule.change in:chess rule:blocklist active:sha256: config:sha256:")
+	w.do("DELETE", "/api/rules/blocklist?space=chess", "", "rule.retire in:chess active:none")
+	must(w.Operator.SaveNamedList(w.ctx, "words", "", wordList(secret)))
+	w.adds("list.save list:words")
+	w.do("DELETE", "/api/lists/words", "", "list.delete list:words")
+	w.do("POST", "/api/spaces/golf/presets", `{"preset":"chat"}`, "preset.apply in:golf preset:chat")
+	w.do("POST", "/api/recalls", `{"rule":"spam"}`, "recall.start rule:spam")
+	w.do("POST", "/api/rules/spam/try", `{"text":"Hello"}`)
+}
+
+func auditIntegrations(w *auditWatch, _ person) {
+	const newKey = `{"name":"Bot","space":"golf","scopes":["moderate"]}`
+	w.send("the-first-key", "POST", "/api/keys", newKey, "key.create in:golf name:Bot scopes:moderate")
+	w.send("the-first-key", "POST", "/api/keys", newKey)
+	key := w.key("chess", "moderate")
+	w.adds("key.create key:" + key.ID.String())
+	must(w.as(key.Key, "chess").StartLockdown(w.ctx, time.Hour))
+	w.adds("lockdown.start via:key by:Robot in:chess until:")
+	w.do("DELETE", "/api/lockdown?space=chess", "", "lockdown.end in:chess")
+	w.do("POST", "/api/keys/"+key.ID.String()+"/rotate", "{}", "key.rotate in:chess")
+	w.do("DELETE", "/api/keys/"+key.ID.String(), "", "key.revoke in:chess key:"+key.ID.String())
+	w.do("POST", "/api/keys/rotate", "{}", "signing_key.rotate")
+	hook := "/api/webhooks/" + must(w.as(w.Operator.Token(), "golf").CreateWebhook(w.ctx, client.NewWebhook{})).ID.String()
+	w.adds("webhook.create in:golf")
+	w.do("POST", hook+"/secret", "{}", "webhook.rotate_secret in:golf")
+	w.do("POST", hook+"/test", "{}", "webhook.test in:golf")
+	w.do("DELETE", hook, "", "webhook.delete in:golf")
+}
+
+func auditSettings(w *auditWatch, ada person) {
+	w.do("PATCH", "/api/site", `{"name":"Club","rules":"`+secret+`"}`, "settings.change name:Club rules:changed")
+	w.do("PATCH", "/api/branding?space=golf", `{"accent":"#336699"}`, "branding.change in:golf")
+	w.do("PUT", "/api/embed/settings?space=golf", `{"origins":["https://golf.example"]}`, "embed.change golf.example")
+	w.do("POST", "/api/spaces", `{"slug":"go","name":"Go","preset":"chat"}`, "space.create in:go")
+	w.do("PATCH", "/api/spaces/go", `{"retentionDays":7}`, "space.change space:go retentionDays:7")
+
+	w.equal("a taken slug", statusOf(w.Operator.CreateSpace(w.ctx, "go", "Again")), http.StatusConflict)
+	w.equal("a member's attempt", statusOf(ada.SetRoles(w.ctx, ada.id, "operator")), http.StatusForbidden)
+	w.adds()
+}
+
+func auditData(w *auditWatch, _ person) {
+	w.do("GET", "/api/backup", "", "backup.create keys:false")
+	w.do("HEAD", "/api/backup", "")
+	w.do("GET", "/api/export?space=go", "", "content.export in:go emails:true")
+	w.do("POST", "/sample", "", "sample.load via:page")
+	id := must(w.Operator.StartImport(w.ctx, client.NewImport{Name: "old.csv"})).ID
+	w.adds("import.start import:" + id.String())
+	rows := []client.Row{{Type: "user", Key: "ann", Name: "Ann"},
+		{Type: "post", Key: "a", Author: "ann", Title: secret, Body: secret},
+		{Type: "post", Key: "b", Author: "ann", Title: secret, Body: secret}}
+	for _, want := range [][]string{{"import.rows"}, nil} {
+		must(w.Operator.ImportInto(w.ctx, id, rows))
+		w.adds(want...)
+	}
+	w.do("POST", "/api/imports/"+id.String()+"/finish", "{}", "import.finish")
+	w.do("POST", "/api/imports/"+id.String()+"/undo", "{}", "import.undo")
+}
+
+func TestAuditSearch(t *testing.T) {
+	s := newSite(t)
+	ola, gus := s.person("ola", "operator", "chess"), s.person("gus", "operator", "chess", "golf")
+	mia := s.person("mia", "moderator", "chess")
+	must(ola.ChangeSpace(s.ctx, "chess", domain.SpaceChange{Name: new("<b>Knights</b>")}))
+	must(s.Operator.SetRoles(s.ctx, mia.id, "moderator"))
+	s.until("all actions are recorded", func() bool { return len(s.auditEntries(s.Operator, client.AuditFilter{})) == 8 })
+	now := time.Now()
+	for _, tc := range []struct {
+		who    *client.Client
+		filter client.AuditFilter
+		want   int
+	}{
+		{s.Operator, client.AuditFilter{Space: "golf"}, 2}, {s.Operator, client.AuditFilter{Space: "-"}, 1},
+		{s.Operator, client.AuditFilter{Actor: ola.id}, 1}, {s.Operator, client.AuditFilter{Action: "space"}, 3},
+		{s.Operator, client.AuditFilter{Action: "space.create"}, 2}, {s.Operator, client.AuditFilter{Action: "spa"}, 0},
+		{s.Operator, client.AuditFilter{Target: mia.id.String()}, 2}, {s.Operator, client.AuditFilter{Text: "KNIGHT ola"}, 1},
+		{s.Operator, client.AuditFilter{Since: now.Add(-time.Hour), Until: now.Add(time.Hour)}, 8},
+		{s.Operator, client.AuditFilter{Since: now.Add(time.Hour)}, 0},
+		{s.Operator, client.AuditFilter{Until: now.Add(-time.Hour)}, 0},
+		{ola.Client, client.AuditFilter{}, 5}, {ola.Client, client.AuditFilter{Target: mia.id.String()}, 1},
+		{gus.Client, client.AuditFilter{}, 7},
+	} {
+		s.equal(fmt.Sprintf("entries for %+v", tc.filter), len(s.auditEntries(tc.who, tc.filter)), tc.want)
+	}
+	first := must(s.Operator.AuditLog(s.ctx, client.AuditFilter{}, client.Page{Limit: 4}))
+	second := must(s.Operator.AuditLog(s.ctx, client.AuditFilter{}, client.Page{Limit: 4, Cursor: first.Next}))
+	s.equal("two pages", []any{first.Items[3].Index, second.Items[0].Index, len(second.Items), second.Next}, "[4 3 4 ]")
+
+	s.expect(ola.Token(), "GET", "/api/audit?space=golf", "", http.StatusNotFound)
+	s.expect(ola.Token(), "GET", "/api/audit/export", "", http.StatusForbidden)
+	s.expect(mia.Token(), "GET", "/api/audit", "", http.StatusForbidden)
+	s.expect(ola.Token(), "GET", "/api/audit?since=yesterday", "", http.StatusBadRequest, "RFC 3339")
+	s.expect(ola.Token(), "GET", "/admin/audit?since=yesterday&q=kept", "", http.StatusBadRequest, "RFC 3339", "kept")
+	page := s.page(ola.Token(), "/admin/audit?until="+now.UTC().Format(time.DateOnly))
+	s.contains("the page", page, "space.change", "&lt;b&gt;Knights")
+	s.equal("the page shows more than chess", strings.Contains(page, "golf") || strings.Contains(page, "Verify"), false)
+}
+
+func TestAuditErasure(t *testing.T) {
+	s := newSite(t)
+	mia, g := s.person("Miabelle", "operator", "chess"), s.game("golf")
+	const actions = 150 // more than the service erases in one step
+	for days := range actions {
+		must(mia.ChangeSpace(s.ctx, "chess", domain.SpaceChange{RetentionDays: new(days + 1)}))
+	}
+	g.say("player-1", "m1", shortened)
+	ticket := s.ticket(func(t client.Ticket) bool { return t.Space == "golf" })
+	must(s.Operator.Claim(s.ctx, ticket.ID))
+	s.until("all actions are recorded", func() bool {
+		return len(s.auditEntries(s.Operator, client.AuditFilter{})) == actions+5
+	})
+	_, before := s.auditExport(auditlog.Trust{})
+	trust := auditlog.Trust{Key: before.Signed.Key, Earlier: &before.Checkpoint}
+	erases := func(texts ...string) {
+		t.Helper()
+		s.until(fmt.Sprint("the log no longer has ", texts), func() bool {
+			export, _ := s.auditExport(trust)
+			return !slices.ContainsFunc(texts, func(text string) bool { return strings.Contains(export, text) })
+		})
+	}
+
+	must(0, mia.RemoveMe(s.ctx, password))
+	erases("Miabelle", `"target":"`+mia.id.String())
+	s.equal("actions of the deleted account", len(s.auditEntries(s.Operator, client.AuditFilter{Actor: mia.id,
+		Action: "space.change"})), actions)
+
+	must(0, g.api.EraseExternalAuthor(s.ctx, "golf", "player-1"))
+	erases(ticket.ID.String(), `"person"`, "player-1")
+
+	s.expect(s.Operator.Token(), "GET", "/api/export?space=chess", "", http.StatusOK)
+	must(0, s.Operator.DeleteSpace(s.ctx, "chess"))
+	erases("retentionDays", "The chess club")
+	deletion := s.auditEntries(s.Operator, client.AuditFilter{Action: domain.AuditDeleteSpace})
+	s.equal("the deletion", []any{len(deletion), deletion[0].Space, deletion[0].Actor.Name}, "[1 chess Operator]")
+	s.equal("entries that a new space chess would see", must(s.Node.Services().Audit.SearchAudit(s.ctx,
+		domain.AuditFilter{Spaces: []string{"chess", "go"}}, 0, 10)).Entries, "[]")
+}
