@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"ticketing/client"
+	goclient "ticketing/client"
 	"ticketing/domain"
 	"ticketing/gateway/edge"
 )
@@ -55,7 +55,7 @@ func (fixedAudit) ReadAudit(context.Context, int64, int) (domain.AuditRange, err
 }
 
 func (p *goProgram) useAudit() {
-	found, err := p.AuditLog(p.ctx, client.AuditFilter{Action: "rule"}, client.Page{})
+	found, err := p.AuditLog(p.ctx, goclient.AuditFilter{Action: "rule"}, goclient.Page{})
 	p.ok(err)
 	signed, err := p.AuditCheckpoint(p.ctx)
 	p.ok(err)
