@@ -7,6 +7,7 @@ package client
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"crypto/rand"
 	"encoding/json"
@@ -290,16 +291,20 @@ func (e *Error) Field(name string) string {
 	return ""
 }
 
-// refusal reads problem+json; anything else still says the status.
+// refusal reads problem+json or an OAuth error; anything else still says the status.
 func refusal(resp *http.Response, body []byte) error {
 	var p struct {
 		Code      domain.Code         `json:"code"`
 		Detail    string              `json:"detail"`
 		RequestID string              `json:"requestId"`
 		Errors    []domain.FieldError `json:"errors"`
+
+		OAuthCode   domain.Code `json:"error"`
+		OAuthDetail string      `json:"error_description"`
 	}
 	_ = json.Unmarshal(body, &p)
-	e := &Error{Status: resp.StatusCode, Code: p.Code, Detail: p.Detail, Fields: p.Errors, RequestID: p.RequestID}
+	e := &Error{Status: resp.StatusCode, Code: cmp.Or(p.Code, p.OAuthCode), Detail: cmp.Or(p.Detail, p.OAuthDetail),
+		Fields: p.Errors, RequestID: p.RequestID}
 	if n, err := strconv.Atoi(resp.Header.Get("Retry-After")); err == nil && n >= 0 {
 		e.RetryAfter = time.Duration(min(n, 1<<20)) * time.Second
 	}

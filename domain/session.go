@@ -55,7 +55,7 @@ type SessionScope struct {
 // IsZero reports whether the session is unrestricted.
 func (s SessionScope) IsZero() bool { return s == SessionScope{} }
 
-// A SignInCode is a one-time code with which a signed-in user starts a session for a comment widget.
+// A SignInCode is a one-time code with which a signed-in user starts a session for a comment widget or a device.
 type SignInCode struct {
 	Hash    []byte    `cbor:"1,keyasint"`
 	Session ID        `cbor:"2,keyasint"` // that confirmed the sign-in; the code is void once it has ended

@@ -61,6 +61,7 @@ var describedTypes = map[string]any{
 
 	"AuditEntry": api.AuditEntry{}, "AuditActor": api.AuditActor{}, "AuditTarget": api.AuditTarget{},
 	"AuditCheckpoint": api.AuditCheckpoint{}, "AuditEntryList": api.List[api.AuditEntry]{},
+	"DeviceAuthorization": api.DeviceAuthorization{},
 
 	"EmailSettings": api.EmailSettings{}, "Follow": api.Follow{}, "FollowList": api.Follows{},
 	"FollowState": api.FollowState{}, "MentionSuggestions": api.MentionSuggestions{},

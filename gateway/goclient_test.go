@@ -88,6 +88,7 @@ func TestGoClient(t *testing.T) {
 	r := w.record(k)
 	ann := w.programOf(t, r, nil)
 	w.useAccount(ann)
+	ann.useDeviceGrant()
 	ann.useItems()
 	w.useLikesAndLocks(w.programOf(t, r, w.mod))
 	ann.useProfiles(w.mod.user)

@@ -71,6 +71,8 @@ func (g *Gateway) routes(moduleSize int) []edge.Route {
 		{Method: "POST", Pattern: "/api/users/verify/confirm", Access: edge.Open, Class: edge.Auth, Limit: edge.TextLimit, Handler: g.account.ConfirmVerify},
 		{Method: "POST", Pattern: "/api/setup", Access: edge.Open, Class: edge.Auth, Limit: edge.TextLimit, Handler: g.account.Setup},
 		{Method: "POST", Pattern: "/api/token", Access: edge.Open, Bare: true, Class: edge.Auth, Limit: edge.TextLimit, Handler: g.account.Token},
+		{Method: "POST", Pattern: "/api/device/code", Access: edge.Open, Bare: true, Class: edge.Auth,
+			Limit: edge.TextLimit, Handler: g.account.AuthorizeDevice},
 		{Method: "POST", Pattern: "/api/embed/token", Access: edge.Open, Bare: true, Class: edge.Auth,
 			Limit: edge.TextLimit, Handler: g.account.WidgetToken},
 		{Method: "POST", Pattern: "/api/embed/signout", Access: edge.Open, Bare: true, Limit: edge.TextLimit,

@@ -457,7 +457,7 @@ func (n *Node) Services() gateway.Services {
 			SpaceOf: n.lists.SpaceOf},
 		Users: n.users, Moderation: n.moderation, Profiles: n.lists, ProfileEdits: n.users,
 		Audit: n.auditLog(),
-		Forum: n.lists, ReadMarkers: n.users, Factors: n.users,
+		Forum: n.lists, ReadMarkers: n.users, Factors: n.users, DeviceGrants: n.users,
 		Pages: n.lists, PageLinks: posts.NewClient(n.sys),
 		Logos: n.spaces, Sitemap: n.lists,
 		Imports: n.control, ImportUndoer: importUndoer{n},

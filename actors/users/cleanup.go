@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"time"
 
+	"ticketing/domain"
 	"ticketing/runtime/shard"
 )
 
@@ -42,6 +43,10 @@ func tidyRow(tx *shard.Tx, k shard.Key, decode func(any)) {
 		over = !deletedSSOSuspension(tx, k).Active(tx.At())
 	case tableNotificationMail:
 		expireMail(tx, decode)
+	case tableDeviceGrant:
+		var g domain.DeviceGrant
+		decode(&g)
+		over = tx.At().Sub(g.Expires) > time.Minute // long enough for the program to learn that its code has expired
 	case tableEmailHistory:
 		over = emailHistoryExpired(tx, k)
 	case tableSpent, tableInherited, tableNotified:

@@ -10,9 +10,9 @@ var (
 	errSignedOut = domain.CodeAssertionInvalid.Errorf("This JWT was issued before the user signed out.")
 )
 
-// authorizeScoped checks that a restricted session may start, and uses up its one-time code.
+// authorizeScoped checks that a widget's or a device's session may start, and uses up its one-time code.
 func authorizeScoped(tx *shard.Tx, c *domain.StartSession, a *account) error {
-	if c.Scope.IsZero() {
+	if c.Scope.IsZero() && c.Code == nil {
 		return nil
 	}
 	if err := domain.NeedsFormat(tx.Format(), domain.Format6); err != nil {

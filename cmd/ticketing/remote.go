@@ -77,7 +77,12 @@ func (r *remote) connectToRead(ctx context.Context) (*client.Client, error) {
 	if password == "" {
 		return nil, errors.New("TICKETING_PASSWORD is not set; set it to the password of " + email)
 	}
-	return c, r.withMajority(ctx, c, func(ctx context.Context) error { return c.SignIn(ctx, email, password) })
+	err = r.withMajority(ctx, c, func(ctx context.Context) error { return c.SignIn(ctx, email, password) })
+	if needsSecondFactor(err) {
+		err = errors.New("this account uses two-factor authentication: unset TICKETING_PASSWORD and run " +
+			"ticketing login, or use an API key in TICKETING_TOKEN")
+	}
+	return c, err
 }
 
 // account is the e-mail address that was given, if any.

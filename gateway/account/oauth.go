@@ -22,14 +22,19 @@ func (g *Handlers) oauthToken(c *edge.Call) error {
 		exchange, parameter = g.admitByApp, "assertion"
 	case "refresh_token":
 		exchange, parameter = g.continueProgram, "refresh_token"
+	case api.DeviceCodeGrant:
+		exchange, parameter = g.redeemDeviceCode, "device_code"
 	default:
 		return oauthError(c, "unsupported_grant_type",
-			"Supported grant types are "+jwtBearerGrant+" and refresh_token.")
+			"Supported grant types are "+jwtBearerGrant+", "+api.DeviceCodeGrant+" and refresh_token.")
 	}
 	if f.Get(parameter) == "" {
 		return oauthError(c, "invalid_request", "The parameter "+parameter+" is missing.")
 	}
 	t, err := exchange(c, f.Get(parameter))
+	if r, ok := err.(oauthRefusal); ok {
+		return oauthError(c, r.code, r.description)
+	}
 	switch domain.KindOf(err) {
 	case domain.OK:
 		return c.Reply(200, struct {
@@ -43,6 +48,11 @@ func (g *Handlers) oauthToken(c *edge.Call) error {
 	}
 	return err
 }
+
+// An oauthRefusal is an error that has an OAuth error code of its own.
+type oauthRefusal struct{ code, description string }
+
+func (r oauthRefusal) Error() string { return r.description }
 
 func oauthError(c *edge.Call, code, description string) error {
 	return c.Reply(400, struct {

@@ -70,6 +70,7 @@ type Services struct {
 	Scorer     Scorer // nil: texts cannot be scored here
 
 	ImportUndoer domain.ImportUndoer
+	DeviceGrants domain.DeviceGrantService
 
 	Audit domain.AuditService // nil: staff actions are not recorded
 

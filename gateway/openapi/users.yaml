@@ -411,8 +411,8 @@ paths:
         revokes the session.
 
         OAuth 2.0 libraries can send a form-encoded body instead, with `grant_type` set to
-        `urn:ietf:params:oauth:grant-type:jwt-bearer` (RFC 7523) or `refresh_token`. Tokens and errors are then returned in the
-        format of RFC 6749, section 5.
+        `urn:ietf:params:oauth:grant-type:jwt-bearer` (RFC 7523), `urn:ietf:params:oauth:grant-type:device_code`
+        (RFC 8628) or `refresh_token`. Tokens and errors are then returned in the format of RFC 6749, section 5.
       security: []
       x-body-limit: 262144
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]

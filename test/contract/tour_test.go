@@ -34,7 +34,7 @@ func tour(w *world) []visitor {
 			{"dashboard", "/dashboard"}, {"my-posts", "/dashboard/posts"}, {"my-comments", "/dashboard/comments"},
 			{"notification-settings", "/account/notifications"}, {"bad-unsubscribe", "/unsubscribe?token=x"},
 			{"notices", "/dashboard/notices"}, {"account", "/account"},
-			{"profile", "/u/mira"}, {"totp", "/account/totp"},
+			{"profile", "/u/mira"}, {"totp", "/account/totp"}, {"device", "/device"},
 			{"widget-sign-in", "/embed/signin?return=https://blog.example/&challenge=" + strings.Repeat("A", 43)},
 			{"widget-confirmation", "/embed/authorize"}, {"page-thread", "/embed/thread?url=https://blog.example/hello"},
 			{"tickets", "/tickets"}, {"ticket", "/tickets/" + w.help}, {"ask", "/ask"},
