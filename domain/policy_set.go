@@ -66,11 +66,11 @@ func (s *PolicySet) Reasons() []string {
 // With an ID, the text is prefixed with the policy's reason unless it starts with it, and an unknown ID is Invalid.
 // Without one, the policy is the one whose reason the text starts with, or whose ID is the whole text, or none.
 func (s *PolicySet) Cite(id, text string) (PolicyRef, string, error) {
-	if p := s.Find(text); id == "" && p != nil {
-		return p.PolicyRef, text, nil
-	}
 	if id == "" {
 		var longest Policy
+		if p := s.Find(text); p != nil {
+			longest.PolicyRef = p.PolicyRef
+		}
 		for _, p := range s.Policies {
 			if startsWithSentence(text, p.Reason) && len(p.Reason) > len(longest.Reason) {
 				longest = p

@@ -56,7 +56,9 @@ func citeRejection(tx *shard.Tx, d *domain.Decision, t *domain.Ticket) {
 		}
 		d.Basis.Strike = d.Policy.Weight > 0
 	}
-	if t.Kind == domain.TicketReport && len(t.Reporters) > 0 {
+	var reports storedReports // a removal or a held ticket may settle a report as well
+	tx.Get(reportsKey(d.Author, d.Subject), &reports)
+	if t.Kind == domain.TicketReport && len(t.Reporters) > 0 || reports.Open && t.Kind != domain.TicketAppeal {
 		d.Basis.Source = domain.SourceReport
 	}
 	e, _ := firstEvidence(&tx.View, d)

@@ -2,9 +2,11 @@ package spaces_test
 
 import (
 	"fmt"
+	"net/http"
 	"net/url"
 	"strings"
 	"testing"
+	"time"
 
 	"ticketing/client"
 	"ticketing/domain"
@@ -210,4 +212,55 @@ func TestRuleRejectionsAreNoStrikesByDefault(t *testing.T) {
 	status, _ := s.request(key, "DELETE", "/api/spaces/chess/authors?id=kim", "")
 	s.equal("erasure", status/100, 2)
 	s.pointsBecome(kim, "")
+}
+
+func TestRecallAndExpiryEndStrikes(t *testing.T) {
+	t.Parallel()
+	s := newSite(t)
+	ann, chess := s.person("Ann", "member", "chess"), s.as(s.Operator.Token(), "chess")
+	s.conditions("chess", onWord("apples", "reject"))
+	must(chess.PutPolicy(s.ctx, "fruit", client.NewPolicy{Name: "Fruit", Rules: []string{"conditions"}}))
+	must(chess.ChangeStrikeSettings(s.ctx, client.StrikeSettingsChange{CountRules: new(true), Days: new(10),
+		Thresholds: &[]domain.StrikeThreshold{{Points: 1, Kind: "ban", Hours: 1, Automatic: true}}}))
+	s.post(ann, "chess", "On apples")
+	services := s.Node.Services()
+	for days, want := range map[int]int{9: 1, 11: 0} {
+		r := must(services.Strikes.Strikes(s.ctx, "chess", ann.id, time.Now().AddDate(0, 0, days)))
+		s.equal(fmt.Sprint("points after ", days, " days"), r.Points, want)
+	}
+
+	s.conditions("chess", onWord("cherries", "reject"))
+	found := must(chess.RecallCandidates(s.ctx, time.Time{}, time.Time{})).Items[0]
+	s.awaitRecall(chess, must(chess.StartRecall(s.ctx,
+		domain.RecallFilter{Rule: "conditions", Digest: found.Digest, Config: found.Config})))
+	s.pointsBecome(ann.id, "")
+	ban := must(services.Sanctions.SanctionsOf(s.ctx, ann.id))
+	s.equal("the ban is lifted", len(ban) == 1 && !ban[0].LiftedAt.IsZero(), true)
+}
+
+func TestRemovalsAndTranslatedReportsCitePolicies(t *testing.T) {
+	t.Parallel()
+	s := newSite(t)
+	ann, bob := s.person("Ann", "member", "chess"), s.person("Bob", "member", "chess")
+	p := s.post(ann, "chess", "A remark about the opening")
+	s.equal("a report from the German widget",
+		must(bob.Report(s.ctx, domain.KindPost, p.ID, "Das ist Werbung.\n\nSchon wieder.")).Policy.ID, "spam")
+	s.equal("an unknown policy", statusOf(bob.ReportViolation(s.ctx, domain.KindPost, p.ID, "nothing", "")), 400)
+
+	s.until("moderation knows of the report", func() bool {
+		return must(s.Node.Services().Moderation.RecordIn(s.ctx, "chess", ann.id, nil)).Counts.Reports == 1
+	})
+	req := must(http.NewRequestWithContext(s.ctx, "DELETE", s.URL+"/api/posts/"+p.ID.String()+"?policy=harassment", nil))
+	req.Header = http.Header{"Authorization": {"Bearer " + s.Operator.Token()}, "If-Match": {"*"}}
+	resp := must(http.DefaultClient.Do(req))
+	resp.Body.Close()
+	s.equal("the removal", resp.StatusCode, 204)
+	s.pointsBecome(ann.id, "chess:2")
+	st := must(ann.Statement(s.ctx, p.ID))
+	s.equal("its statement", []any{st.Restriction, st.Text.Reason}, "[removed This is hurtful to somebody.]")
+	s.equal("its source, with a report open", st.Source, domain.SourceReport)
+
+	removal := must(s.Node.Services().Moderation.Decisions(s.ctx, ann.id, p.ID))[1].Ticket
+	s.until("the removal is undone", func() bool { return statusOf(s.Operator.Undo(s.ctx, removal)) == 0 })
+	s.pointsBecome(ann.id, "")
 }
