@@ -71,6 +71,7 @@ func newWorld(t testing.TB) *world {
 	hook := w.op.do("POST", "/api/webhooks", `{"url":"https://example.org/"}`).want(201)
 	w.op.do("POST", "/api/webhooks/"+hook.str("id")+"/test", "").want(200)
 	w.g.edge.Services.Setup = oneTimeLink{s.m}
+	w.addPolicies()
 	w.g.edge.Services.Backups = &memoryBackups{closed: make(chan struct{}, 1<<20)}
 	w.real = strings.NewReplacer(exampleRefused, refused.String(), exampleUser, w.author.user.String(), examplePost, post.String(), exampleComment, w.comment.String(),
 		exampleParent, parent.String(), exampleTicket, ticket.str("id"), exampleSession, s.m.sessionOf(w.author.user).String(),

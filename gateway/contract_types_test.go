@@ -88,6 +88,11 @@ var describedTypes = map[string]any{
 	"Cluster": domain.ClusterStatus{}, "ClusterNode": domain.NodeStatus{}, "ShardGroup": domain.ShardStatus{}, "Replica": domain.ReplicaStatus{},
 	"Letter": domain.DeadLetter{},
 
+	"PolicyRef": domain.PolicyRef{}, "Policy": domain.Policy{}, "NewPolicy": api.NewPolicy{}, "PolicySet": api.PolicySet{},
+	"StrikeSettings": domain.StrikeSettings{}, "StrikeSettingsChange": api.StrikeSettingsChange{},
+	"StrikeThreshold": domain.StrikeThreshold{}, "Strike": domain.Strike{}, "StrikeRecord": domain.StrikeRecord{},
+	"Statement": api.Statement{}, "StatementText": api.StatementText{},
+
 	"Raid": api.Raid{}, "RaidCopy": api.RaidCopy{}, "Lockdown": api.Lockdown{}, "NewLockdown": api.NewLockdown{},
 	"RaidDetection": api.RaidDetection{}, "RaidDetectionChange": api.RaidDetectionChange{},
 

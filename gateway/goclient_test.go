@@ -101,6 +101,7 @@ func TestGoClient(t *testing.T) {
 	w.programOf(t, r, w.op).useBranding()
 	w.useEmbedding(w.programOf(t, r, w.op))
 	w.useLockdown(w.programOf(t, r, w.op))
+	w.usePolicies(w.programOf(t, r, w.op))
 	w.programOf(t, r, w.mod).usePreview()
 	w.programOf(t, r, w.op).useAudit()
 	w.useCluster(w.programOf(t, r, w.op))

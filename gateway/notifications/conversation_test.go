@@ -87,6 +87,7 @@ func TestUnpublishedContentNotifiesNobody(t *testing.T) {
 	if f.contains(mails[2].Text, "No short links."); strings.Contains(mails[2].Text, "secret") {
 		t.Errorf("the email quotes rejected content:\n%s", mails[2].Text)
 	}
+	f.contains(mails[2].Text, "An automated system detected this, and a moderator made the decision.", "/statements/")
 	f.notices(cy, "mention")
 }
 

@@ -159,6 +159,7 @@ components:
         author: {$ref: '#/components/schemas/Id', description: The author of the subject.}
         status: {$ref: '#/components/schemas/Status'}
         reason: {type: string, description: The reason shown to the author.}
+        policy: {$ref: '#/components/schemas/PolicyRef'}
         generation: {type: integer, minimum: 0, description: The generation of the rule set that evaluated the item.}
         rules:
           type: array

@@ -266,6 +266,7 @@ components:
         decision: {$ref: '#/components/schemas/Id'}
         by: {type: string, enum: [moderator], description: Present after human review.}
         appeal: {type: string, description: 'The URL of the appeal page, if the item is rejected.'}
+        statement: {$ref: '#/components/schemas/Statement'}
         superseded: {type: boolean, description: Whether a newer revision is stored.}
         createdAt: {$ref: '#/components/schemas/Time'}
         decidedAt: {$ref: '#/components/schemas/Time'}

@@ -106,6 +106,8 @@ tags:
     description: Manage spaces and moderate their external content. A space is a tenant (one site, game or community) with its own members, rules and API keys. For operations on a resource in a space, the caller's role in that space counts as the equivalent server-wide role.
   - name: Tickets
     description: Manage cases that need human review. A ticket is opened when a rule holds content, or when a user reports content or asks for help. Moderators decide tickets.
+  - name: Policies
+    description: Moderation policies, the strikes that violations add up to, and statements of reasons.
   - name: People
     description: View and manage user accounts as a moderator or operator.
   - name: Plugins

@@ -165,6 +165,7 @@ paths:
       x-body-limit: 262144
       parameters:
         - {$ref: '#/components/parameters/RemovalReason'}
+        - {$ref: '#/components/parameters/RemovalPolicy'}
         - {$ref: '#/components/parameters/IfMatch'}
         - {$ref: '#/components/parameters/IdempotencyKey'}
       responses:

@@ -578,11 +578,12 @@ components:
       additionalProperties: false
       properties:
         kind: {type: string, enum: [report, appeal, support]}
+        policy: {type: string, description: 'The ID of the policy that a report cites. Defaults to the policy whose sentence starts `text`.'}
         subjectKind: {type: [string, 'null'], enum: [post, comment, null], description: The type of item that `subject` identifies.}
         subject: {$ref: '#/components/schemas/OptionalId', description: The ID of the item to report or appeal.}
         postId: {$ref: '#/components/schemas/OptionalId', description: 'The ID of a post, as an alternative to `subject`. When sent with `subject`, the ID of the post that the comment belongs to.'}
         commentId: {$ref: '#/components/schemas/OptionalId', description: 'The ID of a comment, as an alternative to `subject`.'}
-        text: {type: string, minLength: 1, maxLength: 4000, description: A description of the problem or request.}
+        text: {type: string, maxLength: 4000, description: A description of the problem or request. It can be empty only with `policy`.}
         space: {type: string, description: The slug of the space whose moderators receive the support request. Omit to use the default space.}
     TicketState:
       type: string
@@ -630,6 +631,8 @@ components:
         rule: {type: string, description: 'The rule that the ticket is about, if `kind` is `rule`.'}
         outside: {$ref: '#/components/schemas/OutsideText'}
         raid: {$ref: '#/components/schemas/Raid'}
+        policy: {$ref: '#/components/schemas/PolicyRef', description: The policy that the reporters or the rule cited.}
+        decidedPolicy: {$ref: '#/components/schemas/PolicyRef', description: The policy that the rejection cites.}
         excerpt: {type: string, description: 'The beginning of the subject''s text. Included in lists, and visible only to moderators and the author.'}
         authorName: {type: string, description: 'The current name of `author`. This field, `openerName` and `decidedByName` are omitted for deleted accounts.'}
         openerName: {type: string, description: The name of `opener`.}
@@ -665,6 +668,7 @@ components:
       properties:
         outcome: {type: string, enum: [approve, reject, answered]}
         note: {type: [string, 'null'], maxLength: 4000, description: A note shown to the author and to the user who opened the ticket.}
+        policy: {type: string, description: 'The ID of the policy that a rejection cites. Defaults to the policy whose sentence starts `note`.'}
     TicketDecisions:
       type: object
       required: [ids, outcome]
@@ -673,6 +677,7 @@ components:
         ids: {type: array, minItems: 1, maxItems: 100, items: {$ref: '#/components/schemas/Id'}}
         outcome: {type: string, enum: [approve, reject, answered]}
         note: {type: [string, 'null'], maxLength: 4000, description: A note shown to the authors and to the users who opened the tickets.}
+        policy: {type: string, description: 'The ID of the policy that a rejection cites. Defaults to the policy whose sentence starts `note`.'}
     TicketsDecided:
       type: object
       required: [items, decided, failed]

@@ -507,6 +507,7 @@ components:
         decision: {$ref: '#/components/schemas/Id'}
         appeal: {type: string, description: The URL of a page where the author of rejected external content can appeal. Share it only with the author.}
         by: {type: string, enum: [rules, moderator]}
+        statement: {$ref: '#/components/schemas/Statement'}
         undone: {type: boolean, description: 'Whether a moderator undid their decision. If `true`, the event describes the restored state.'}
         until: {$ref: '#/components/schemas/Time'}
     WebhookEntry:

@@ -80,6 +80,7 @@ func newStage(t *testing.T) *stage {
 	ticket := must(s.author.Report(s.ctx, domain.KindPost, post.ID, secret))
 	s.ticket(func(t client.Ticket) bool { return t.ID == ticket.ID })
 	s.things = map[string]string{"{space}": "chess", "{post}": post.ID.String(), "{comment}": comment.ID.String(),
+		"{policy}": "spam",
 		"{name}": "blocklist", "tickets/{id}": "tickets/" + ticket.ID.String(), "queue/{id}": "queue/" + ticket.ID.String()}
 	return s
 }
@@ -93,6 +94,8 @@ func (s *stage) furnish(pattern string) {
 			k := must(op.CreateKey(s.ctx, client.NewKey{Name: secret, Scopes: []string{"read"}}))
 			s.things["keys/{id}"] = "keys/" + k.ID.String()
 		}
+	case strings.Contains(pattern, "policies"):
+		must(op.PutPolicy(s.ctx, "spam", client.NewPolicy{Name: secret}))
 	case strings.Contains(pattern, "webhooks"):
 		for _, w := range must(op.Webhooks(s.ctx)) {
 			must(0, op.DeleteWebhook(s.ctx, w.ID))
