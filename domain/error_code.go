@@ -57,6 +57,8 @@ const (
 	CodePersonNeeded    Code = "person_required"
 	CodeOtherSpace      Code = "other_space"
 
+	CodeStaffSecondFactor Code = "staff_second_factor_required"
+
 	CodeTicketClosed    Code = "ticket_closed"
 	CodeTicketOpen      Code = "ticket_open"
 	CodeTicketClaimed   Code = "ticket_claimed"
@@ -99,7 +101,7 @@ var codes = [...]CodeMeaning{
 		"The session has ended because the user signed out, changed their password or was disabled. Sign in again."},
 	{CodeRefreshInvalid, Unauthorized, "The refresh token is no longer valid. Sign in again."},
 	{CodeWrongPassword, Unauthorized, "Incorrect email address or password."},
-	{CodeProofNeeded, Unauthorized, "This action requires a recent sign-in with a password. Sign in again."},
+	{CodeProofNeeded, Unauthorized, "This action requires a recent proof of identity. Reauthenticate or sign in again."},
 	{CodeSecondFactorRequired, Unauthorized,
 		"The account uses two-factor authentication. Repeat the request with a TOTP or recovery code in `code`."},
 	{CodeSecondFactorInvalid, Unauthorized, "The TOTP or recovery code is incorrect or has already been used."},
@@ -110,6 +112,8 @@ var codes = [...]CodeMeaning{
 		"The API key is well formed, but this server does not recognize it. An operator may have revoked it."},
 	{CodeKeyExpired, Unauthorized, "The API key has expired."},
 	{CodeForbidden, Forbidden, "The user does not have permission to do this."},
+	{CodeStaffSecondFactor, Forbidden,
+		"The site requires two-factor authentication for staff, and this session has not passed a second factor."},
 	{CodeNotAuthor, Forbidden, "Only the author or a moderator can do this."},
 	{CodeThreadLocked, Forbidden, "The thread is locked. Only moderators can comment or edit in it."},
 	{CodeOwnCase, Forbidden, "Moderators cannot review their own content or appeals against their own decisions."},

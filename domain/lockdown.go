@@ -52,7 +52,7 @@ func (c *ChangeSite) Permitted() bool {
 
 // Format returns the cluster format that the change needs.
 func (c *ChangeSite) Format() int {
-	if c.Branding != nil || c.Description != nil || c.Embed != nil {
+	if c.Branding != nil || c.Description != nil || c.Embed != nil || c.StaffSecondFactor != nil {
 		return Format6
 	}
 	if c.Lockdown != nil || c.RaidDetection != nil || c.TrustedDomains != nil || c.Queue != nil {

@@ -42,6 +42,9 @@ type Session struct {
 	// Methods are those with which the user authenticated, from [Format6] on. They are empty after a sign-up.
 	// The users service stores the refresh token's hash under key 100.
 	Methods AuthMethods `cbor:"101,keyasint,omitempty"`
+	// Reauthenticated means that the session replaced another when the user confirmed their identity for a sensitive
+	// action, from [Format6] on.
+	Reauthenticated bool `cbor:"110,keyasint,omitempty"`
 }
 
 // A SessionScope restricts a session to one space and to a member's rights, from [Format6] on. The zero value is an
@@ -102,6 +105,8 @@ type StartSession struct {
 	Scope SessionScope `cbor:"39,keyasint,omitzero"`
 	// Code is used up. A used or void code is Unauthorized.
 	Code *SignInCode `cbor:"40,keyasint,omitempty"`
+	// Reauthenticated becomes the session's.
+	Reauthenticated bool `cbor:"110,keyasint,omitempty"`
 	// IssuedAt is when App signed its JWT. A time before [EndSession.IssuedAt] is Unauthorized; zero is not checked.
 	IssuedAt time.Time `cbor:"41,keyasint,omitzero"`
 

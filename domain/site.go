@@ -50,6 +50,9 @@ type Site struct {
 	PolicySet *PolicySet `cbor:"160,keyasint,omitempty"`
 	// SpacePolicies has the sets of the spaces that have their own, by slug. They are stored separately.
 	SpacePolicies map[string]*PolicySet `cbor:"-"`
+
+	// StaffSecondFactor makes staff roles count only in multi-factor sessions, from [Format6] on.
+	StaffSecondFactor bool `cbor:"110,keyasint,omitempty"`
 }
 
 // An Announcement is what all pages show for a while.
@@ -162,6 +165,8 @@ type ChangeSite struct {
 	TrustedDomains *[]string `cbor:"22,keyasint,omitempty"`
 	// Lockdown replaces its space's lockdown, or ends it if Until is zero. See [ChangeSite.Permitted].
 	Lockdown *Lockdown `cbor:"23,keyasint,omitempty"`
+
+	StaffSecondFactor *bool `cbor:"110,keyasint,omitempty"`
 }
 
 // Apply returns the site as it is after the change, made at the given time; what is wrong with it is Invalid.
@@ -178,6 +183,7 @@ func (c *ChangeSite) Apply(s Site, at time.Time) (Site, error) {
 	c.Branding.apply(&s.Branding)
 	replace(&s.Embed, c.Embed)
 	replace(&s.AutoLockDays, c.AutoLockDays)
+	replace(&s.StaffSecondFactor, c.StaffSecondFactor)
 	if c.Reasons != nil {
 		if s.Reasons = slices.Clone(*c.Reasons); slices.Equal(s.Reasons, usualReasons[:]) {
 			s.Reasons = nil // so that the site gets those of later programs

@@ -459,7 +459,7 @@ func (n *Node) Services() gateway.Services {
 		Audit: n.auditLog(),
 		Forum: n.lists, ReadMarkers: n.users, Factors: n.users, DeviceGrants: n.users,
 		Pages: n.lists, PageLinks: posts.NewClient(n.sys),
-		Logos: n.spaces, Sitemap: n.lists,
+		Passkeys: n.users, Logos: n.spaces, Sitemap: n.lists,
 		Imports: n.control, ImportUndoer: importUndoer{n},
 		Exports: exportSource{n.lists, n}, SpaceDeletion: n.spaces,
 		Sanctions: moderation.NewSanctions(n.sys, n.users), SanctionLists: n.lists,

@@ -193,7 +193,7 @@ func (s *service) removeUser(tx *shard.Tx, c *removeCommand) (domain.User, error
 	if err != nil {
 		return domain.User{}, err
 	}
-	if proven := c.SSO && a.Foreign != "" || a.Hash != "" && a.Hash == c.PasswordHash; !proven {
+	if proven := c.SSO && a.Foreign != "" || a.unchanged(c.PasswordHash); !proven {
 		return domain.User{}, errChanged
 	}
 	if a.User.Roles.Has(domain.RoleOperator) {

@@ -121,5 +121,6 @@ func (s *service) removeMethod(tx *shard.Tx, a *account, method domain.AuthMetho
 // eraseSecondFactors deletes the secrets and credentials of all second factors.
 func eraseSecondFactors(tx *shard.Tx, a *account) {
 	tx.Delete(factorsKey(a.User.ID))
+	tx.Delete(passkeysKey(a.User.ID))
 	a.User.Methods &^= domain.AuthSecondFactors
 }

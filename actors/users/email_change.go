@@ -93,7 +93,7 @@ func (s *service) moveEmail(tx *shard.Tx, c *domain.MoveEmail) (domain.User, err
 	if err != nil {
 		return domain.User{}, err
 	}
-	if a.Hash == "" || a.Hash != c.PasswordHash {
+	if !a.unchanged(c.PasswordHash) {
 		return domain.User{}, errChanged
 	}
 	if len(a.fresh(tx.At())) >= domain.MaxFormers {
@@ -165,6 +165,7 @@ func (s *service) restoreEmail(tx *shard.Tx, c *domain.RestoreEmail) (domain.Ema
 	out := domain.EmailChanged{Before: a.User.Email, Proved: a.User.Verified}
 	a.User.Email, a.User.Verified, a.Hash, a.Formers = a.Formers[i].Email, true, c.PasswordHash, a.Formers[:i]
 	forgetProofs(tx, c.User)
+	distrustPasskeys(tx, c.User)
 	save(tx, &a)
 	s.endAll(tx, c.User, domain.ID{})
 	out.User = a.User

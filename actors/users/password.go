@@ -28,7 +28,7 @@ func (s *service) setPassword(tx *shard.Tx, c *domain.SetPassword) (domain.UserS
 	if err != nil {
 		return domain.UserSession{}, err
 	}
-	if a.Hash == "" || a.Hash != c.Old || c.New == "" {
+	if !a.unchanged(c.Old) || c.New == "" {
 		return domain.UserSession{}, errChanged
 	}
 	methods, err := authenticate(tx, &domain.StartSession{User: c.User, PasswordHash: c.New, Parent: c.Session.Parent}, &a)
@@ -118,6 +118,7 @@ func (s *service) resetPassword(tx *shard.Tx, c *domain.ResetPassword) (domain.U
 	}
 	tx.Put(accountKey(c.User), a)
 	s.revokeAccess(tx, c.User)
+	distrustPasskeys(tx, c.User)
 	return a.User, nil
 }
 

@@ -59,7 +59,7 @@ func (s *service) open(tx *shard.Tx, c *domain.StartSession, user domain.ID, m d
 	n := session{Session: domain.Session{ID: c.ID, User: user, StartedAt: tx.At(), SeenAt: tx.At(), ProvenAt: tx.At(),
 		Agent: c.Agent, Address: c.Address, App: c.App, Scope: c.Scope}}
 	if tx.Format() >= domain.Format6 {
-		n.Methods = m
+		n.Methods, n.Reauthenticated = m, c.Reauthenticated
 	}
 	if len(c.Refresh) == sha256.Size {
 		n.Refresh, n.Refreshes, n.Idle = c.Refresh, 1, c.Idle
