@@ -124,6 +124,8 @@ type Config struct {
 	// SignUpStrict makes a sign-up answer the same whether the e-mail has an account or not; the owner gets a mail. An account is signed in
 	// to only after its e-mail is confirmed.
 	SignUpStrict bool `koanf:"signup.strict"`
+	// StaffMFA requires a second factor for moderators and operators, whatever the admin area says.
+	StaffMFA bool `koanf:"staff.mfa"`
 	// PasswordMin is how many characters a new password has at least, 8…15.
 	PasswordMin int `koanf:"password.min"`
 	// ProgramsIdle is how long programs that sign in with POST /api/token stay signed in without asking for anything, 15m…8760h.

@@ -24,7 +24,7 @@ func (n *Node) gatewayConfig() (gateway.Config, error) {
 		Access: n.cfg.Access, Limits: n.cfg.Limits, Tracer: n.opts.Trace.Tracer(),
 		PublicURL: strings.TrimRight(n.cfg.PublicURL, "/"), PasswordMin: n.cfg.PasswordMin, SignUpStrict: n.cfg.SignUpStrict, ModuleSize: n.cfg.RulesModuleSize << 10,
 		AnalyzeKeep: n.cfg.AnalyzeKeep, Origins: n.cfg.CORSOrigins, ProgramIdle: n.cfg.ProgramsIdle,
-		Language: n.cfg.Language}
+		Language: n.cfg.Language, StaffSecondFactor: n.cfg.StaffMFA}
 	if c.IdleTimeout, c.HSTSAge = n.cfg.Idle, n.cfg.HSTS; c.HSTSAge == 0 {
 		c.HSTSAge = -1
 	}

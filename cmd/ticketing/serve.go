@@ -107,6 +107,7 @@ func configFlags(f *pflag.FlagSet) {
 	f.String("public.url", d.PublicURL,
 		"base URL for absolute links, such as https://example.org (default: derived from hosts)")
 	f.String("language", d.Language, "page language for visitors whose preferred languages are unavailable, such as de")
+	f.Bool("staff.mfa", d.StaffMFA, "require two-factor authentication for moderators and operators")
 	f.Bool("signup.strict", d.SignUpStrict, "do not reveal at sign-up whether an email address already has an account")
 	f.Int("password.min", d.PasswordMin, "minimum length of new passwords, 8 to 15 characters")
 	f.Duration("programs.idle", d.ProgramsIdle, "idle timeout for API sessions created with POST /api/token")

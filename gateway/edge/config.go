@@ -93,6 +93,8 @@ type Services struct {
 	Policies domain.PolicyService // nil: policies cannot be edited
 	Strikes  domain.StrikeService // nil: there are no strikes and no statements of reasons
 
+	Passkeys domain.PasskeyService // nil: there are no passkeys
+
 	Exports       domain.ExportSource // nil: this node makes no exports
 	SpaceDeletion domain.SpaceDeletionService
 	External      domain.ExternalContentService
@@ -191,6 +193,9 @@ type Config struct {
 	AnalyzeKeep    bool             // keep what these programs suggest
 	ProgramIdle    time.Duration    // how long a program's session lives without use, 30 days
 	Now            func() time.Time // the clock, time.Now
+
+	// StaffSecondFactor requires a second factor for staff, whatever the site's settings say.
+	StaffSecondFactor bool
 }
 
 // AnalyzeKey is a key of a program that has texts scored.

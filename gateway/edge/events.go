@@ -158,6 +158,7 @@ func (g *Edge) stream(s *Stream, w *bufio.Writer) {
 	checked := time.Now()
 	for {
 		c, err := s.next()
+		g.checkStaffPolicy(s)
 		if s.Ctx.Err() != nil || err != nil && !errors.Is(err, context.DeadlineExceeded) {
 			s.Goodbye(w)
 			return
@@ -195,7 +196,7 @@ func (g *Edge) StillIn(s *Stream) error {
 		return errStopping // nobody knows: the client comes back and is asked again
 	case err != nil || !us.Session.Alive(g.Now()):
 		return errSessionOver
-	case us.User.Roles != s.Who.Roles:
+	case g.applyStaffPolicy(identityOf(us, g.Now())).Roles != s.Who.Roles:
 		return errRolesChanged
 	}
 	return nil
@@ -210,6 +211,7 @@ func (g *Edge) GoesOn(s *Stream, w *bufio.Writer) bool {
 			s.Cancel(err)
 		}
 	}
+	g.checkStaffPolicy(s)
 	if err := g.stillThere(s); err != nil {
 		s.Cancel(err)
 	}

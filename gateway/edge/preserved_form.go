@@ -2,7 +2,6 @@ package edge
 
 import (
 	"net/url"
-	"slices"
 	"strings"
 
 	"github.com/valyala/fasthttp"
@@ -95,7 +94,7 @@ func (g *Edge) Resume(c *Call, us domain.UserSession, signIn *Form, act bool) er
 		}
 	}
 	to := signIn.Get(keptField)
-	if path, _, _ := strings.Cut(to, "?"); !originForm([]byte(to)) || !canonicalPath([]byte(path), []byte(path)) || slices.Contains([]string{"/login", "/signup"}, path) {
+	if path, _, _ := strings.Cut(to, "?"); !originForm([]byte(to)) || !canonicalPath([]byte(path), []byte(path)) || strings.HasPrefix(path, "/login") || path == "/signup" {
 		return NotFound()
 	}
 	c.Request.SetRequestURI(to)

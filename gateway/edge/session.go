@@ -33,9 +33,12 @@ func (a Access) grants(r domain.Roles) bool {
 	return true
 }
 
-// provenLife is how long after the password was given a browser's session may do what routes with Proven do. Whoever finds
-// an unlocked screen must not be able to change the rules.
-const provenLife = 15 * time.Minute
+// ProofLife is how long after a sign-in or reauthentication a session may take sensitive actions. It limits what someone
+// can do at an unlocked screen.
+const ProofLife = 15 * time.Minute
+
+// ErrProofNeeded asks the user to reauthenticate. A browser is sent to the page for that, and back.
+var ErrProofNeeded = domain.CodeProofNeeded.Errorf("Confirm your identity to continue.")
 
 // cookieName has the prefix that makes browsers insist on Secure, this host and the whole path.
 func (g *Edge) cookieName() string {
@@ -96,7 +99,7 @@ func (g *Edge) authenticate(c *Call) error {
 	if len(token) > 0 {
 		id, err := g.identify(c, u, token)
 		if err == nil {
-			c.Who, c.Use = id, u
+			c.Who, c.Use = g.applyStaffPolicy(id), u
 			if err := id.checkRoute(c.Route); err != nil {
 				return err
 			}
@@ -109,12 +112,11 @@ func (g *Edge) authenticate(c *Call) error {
 	}
 	switch err := g.admit(c); {
 	case err != nil || a == Anyone:
-		return err
+		return c.explainRefusal(err)
 	case c.Route.Speaks && c.Suspended():
 		return g.suspended(c)
-	case c.Route.Proven && c.Use == ForBrowser && c.At.Sub(c.Who.proven) > provenLife:
-		return domain.CodeProofNeeded.Errorf("Sign in again to continue. You last entered your password more than %d "+
-			"minutes ago.", provenLife/time.Minute)
+	case c.Route.Proven && !c.Proven():
+		return ErrProofNeeded
 	}
 	return nil
 }
@@ -232,6 +234,22 @@ func (g *Edge) EnterWith(c *Call, start domain.StartSession) (domain.UserSession
 	return us, nil
 }
 
+// RotateSession replaces the browser's session after it has gained rights, so that a stolen copy of its cookie does not
+// gain them too. The rest of the request runs in the new session. On failure the old session continues.
+func (g *Edge) RotateSession(c *Call) {
+	if c.Use != ForBrowser {
+		return
+	}
+	start := g.Starting(c, domain.Credentials{User: domain.User{ID: c.Who.User}})
+	start.Parent = c.Who.Session
+	us, err := g.EnterWith(c, start)
+	if err != nil {
+		g.Log.Warn("failed to rotate a session", "request", RequestID(c.RequestCtx), "error", err.Error())
+		return
+	}
+	c.Who, c.self = g.applyStaffPolicy(identityOf(us, g.Now())), nil
+}
+
 // End ends a session everywhere, and here at once.
 func (g *Edge) End(c *Call, id *Identity) error {
 	err := g.Services.Users.EndSession(c.Context(), domain.EndSession{Meta: c.FreshMeta(), User: id.User, Session: id.Session})
@@ -312,5 +330,5 @@ func (g *Edge) suspended(c *Call) error {
 		c.Who.Suspended.UTC().Format("2 January 2006, 15:04 UTC"), why)
 }
 
-// Proven reports whether who asks may change the rules without giving the password again.
-func (c *Call) Proven() bool { return c.Use != ForBrowser || c.At.Sub(c.Who.proven) <= provenLife }
+// Proven reports whether who asks may change the rules without reauthenticating.
+func (c *Call) Proven() bool { return c.Use != ForBrowser || c.At.Sub(c.Who.proven) <= ProofLife }

@@ -68,7 +68,7 @@ func (g *Edge) membershipsOf(ctx context.Context, who *Identity) (map[string]dom
 	if !who.scope.IsZero() {
 		maps.DeleteFunc(roles, func(space string, _ domain.Roles) bool { return space != who.home })
 	}
-	if who.byApp || !who.key.IsZero() || !who.scope.IsZero() {
+	if who.byApp || !who.key.IsZero() || !who.scope.IsZero() || len(roles) > 0 && g.failsStaffPolicy(who) {
 		for space := range roles {
 			roles[space] = domain.RoleUser
 		}

@@ -71,7 +71,9 @@ type Identity struct {
 	Methods domain.AuthMethods // with which the session authenticated
 
 	Guest bool
-	scope domain.SessionScope // if not zero, home is its space, even if that is the default space
+	// withheld means that the staff policy has removed server roles from Roles.
+	withheld bool
+	scope    domain.SessionScope // if not zero, home is its space, even if that is the default space
 }
 
 // Viewer is who asks, as what they may see goes by; nobody (nil) is the zero Viewer.
@@ -81,6 +83,9 @@ func (id *Identity) Viewer() domain.Viewer {
 	}
 	return domain.Viewer{ID: id.User, Moderates: id.Roles.Moderates()}
 }
+
+// ByApp reports whether an SSO app has signed the user in.
+func (id *Identity) ByApp() bool { return id.byApp }
 
 // Principal is who asks, as services judge them.
 func (id *Identity) Principal() domain.Principal {

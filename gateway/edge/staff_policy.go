@@ -1,0 +1,67 @@
+package edge
+
+import (
+	"maps"
+	"slices"
+
+	"ticketing/domain"
+)
+
+// The staff policy is enforced in the two places that roles come from: authenticate for server roles, and
+// membershipsOf for space roles. Handlers therefore see an ordinary member, and need no checks of their own.
+
+var errStaffSecondFactor = domain.CodeStaffSecondFactor.Errorf(
+	"Staff must use two-factor authentication. Set up a second factor on your account page, or sign in with it.")
+
+// RequiresStaffSecondFactor reports whether staff roles count only in multi-factor sessions. The setting staff.mfa has
+// no effect before Format6, because nobody could enroll.
+func (g *Edge) RequiresStaffSecondFactor() bool {
+	return g.Services.Site != nil && g.Services.Site.Site().StaffSecondFactor ||
+		g.Config.StaffSecondFactor && g.Knows(domain.Format6)
+}
+
+// failsStaffPolicy reports whether a session may not use its user's staff roles. API keys are exempt.
+func (g *Edge) failsStaffPolicy(id *Identity) bool {
+	return !id.Methods.MultiFactor() && id.key.IsZero() && g.RequiresStaffSecondFactor()
+}
+
+// applyStaffPolicy returns the identity without the server roles that its session may not use.
+func (g *Edge) applyStaffPolicy(id *Identity) *Identity {
+	if !id.Roles.Moderates() || !g.failsStaffPolicy(id) {
+		return id
+	}
+	member := *id
+	member.Roles, member.withheld = domain.RoleUser, true
+	return &member
+}
+
+// StaffRightsWithheld reports whether the caller has a staff role, on the server or in a space, that the session may
+// not use until it has passed a second factor.
+func (c *Call) StaffRightsWithheld() bool {
+	g, id := c.Edge, c.Self()
+	switch {
+	case id == nil || id.byApp || !id.scope.IsZero():
+		return false
+	case id.withheld:
+		return true
+	case !g.failsStaffPolicy(id) || !g.AnySpace():
+		return false
+	}
+	roles, _ := g.Services.Spaces.RolesOf(c.Context(), id.User) // a failed lookup only loses the explanation
+	return slices.ContainsFunc(slices.Collect(maps.Values(roles)), domain.Roles.Moderates)
+}
+
+// explainRefusal replaces a generic Forbidden with the reason, if that is the staff policy.
+func (c *Call) explainRefusal(err error) error {
+	if c.Route.Access > User && domain.KindOf(err) == domain.Forbidden && c.StaffRightsWithheld() {
+		return errStaffSecondFactor
+	}
+	return err
+}
+
+// checkStaffPolicy ends a stream that uses server roles which the policy has withdrawn since it was opened.
+func (g *Edge) checkStaffPolicy(s *Stream) {
+	if g.applyStaffPolicy(s.Who) != s.Who {
+		s.Cancel(errRolesChanged)
+	}
+}
