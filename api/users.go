@@ -21,6 +21,9 @@ type User struct {
 	Suspension *Suspension `json:"suspension,omitempty"`
 	// WantedName waits for a moderator; until then the user has the name before.
 	WantedName string `json:"wantedName,omitempty"`
+	// StaffRightsWithheld means that the user has staff roles that this session cannot use without a second factor.
+	// Only GET /api/users/me sets it.
+	StaffRightsWithheld bool `json:"staffRightsWithheld,omitzero"`
 }
 
 // Suspension keeps a user from writing for a while.
@@ -64,6 +67,8 @@ type Session struct {
 	// Origin is the site whose comment widget holds the session. Space is the space to which it is restricted.
 	Origin string `json:"origin,omitempty"`
 	Space  string `json:"space,omitempty"`
+	// Methods are those with which the session authenticated, separated by spaces, as in a token's amr claim.
+	Methods string `json:"methods,omitempty"`
 }
 
 // Token is what a program proves with who asks.

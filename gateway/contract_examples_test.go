@@ -94,7 +94,7 @@ func (w *world) as(op *openapi.Operation) *client {
 	c := w.anonymous()
 	switch op.ID {
 	case "signIn", "createToken", "setPassword", "changeEmail", "removeMe",
-		"beginTOTP", "removeTOTP", "replaceRecoveryCodes":
+		"reauthenticate", "beginTOTP", "removeTOTP", "replaceRecoveryCodes":
 		c.do("POST", "/api/users/signup", signUpAnn).want(201)
 		if op.ID == "signIn" || op.ID == "createToken" {
 			return w.anonymous()

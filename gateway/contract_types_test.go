@@ -26,6 +26,7 @@ var describedTypes = map[string]any{
 	"ReadMarker": api.ReadMarker{}, "ThreadRead": domain.ThreadRead{},
 	"GoneComment": domain.GoneComment{},
 	"FactorProof": api.FactorProof{}, "TOTPSetup": api.TOTPSetup{}, "RecoveryCodes": api.RecoveryCodes{},
+	"Passkey": api.Passkey{}, "SecurityPolicy": api.SecurityPolicy{},
 	"WidgetGrant": api.WidgetGrant{}, "WidgetSignOut": api.WidgetSignOut{},
 
 	"EmbedSettings": domain.EmbedSettings{}, "EmbedPage": api.EmbedPage{}, "NewEmbedComment": api.NewEmbedComment{},

@@ -97,6 +97,7 @@ func TestGoClient(t *testing.T) {
 	w.useOperation(w.programOf(t, r, w.op))
 	w.usePeople(w.programOf(t, r, w.op))
 	w.useFactors(w.programOf(t, r, nil), w.programOf(t, r, w.op))
+	w.usePasskeys(w.programOf(t, r, nil), w.programOf(t, r, w.op))
 	w.useSite(w.programOf(t, r, w.op))
 	w.programOf(t, r, w.op).useBranding()
 	w.useEmbedding(w.programOf(t, r, w.op))

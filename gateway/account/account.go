@@ -21,29 +21,33 @@ func (g *Handlers) ownCredentials(c *edge.Call) (domain.Credentials, error) {
 	return known, domain.Wrap("gateway.ownCredentials", err)
 }
 
-// confirm checks the password of whoever is signed in, and returns what it was checked against.
+// confirm is confirmOwner for a request that can carry only a password.
 func (g *Handlers) confirm(c *edge.Call, field, password string) (domain.Credentials, error) {
-	known, err := g.ownCredentials(c)
-	if err != nil {
-		return known, err
-	}
-	if known.PasswordHash == "" {
-		return known, domain.CodeNotYours.Field(field, "This account has no password because it uses single sign-on.")
+	return g.confirmOwner(c, field, ownerProof{Password: password})
+}
+
+// verifyPassword checks the caller's password against the account's hash. A wrong one is an error in the given field.
+func (g *Handlers) verifyPassword(c *edge.Call, field, hash, password string) error {
+	switch {
+	case hash == "" && c.Who.ByApp():
+		return domain.CodeNotYours.Field(field, "This account has no password because it uses single sign-on.")
+	case hash == "":
+		return domain.CodeNotYours.Field(field, "This account has no password.")
 	}
 	try, err := g.AttemptInSession(c)
 	if err != nil {
-		return known, err
+		return err
 	}
-	ok, err := g.Passwords.verify(c.Context(), known.PasswordHash, bounded(password))
+	ok, err := g.Passwords.verify(c.Context(), hash, bounded(password))
 	if err != nil {
-		return known, err
+		return err
 	}
 	try.Ended(ok)
 	if !ok {
 		g.Audit(c, slog.LevelWarn, "password not confirmed", c.Who.User, edge.SessionAttr(c.Who.Session))
-		return known, domain.CodeNotYours.Field(field, "Incorrect password.")
+		return domain.CodeNotYours.Field(field, "Incorrect password.")
 	}
-	return known, nil
+	return nil
 }
 
 // bounded cuts a password that is too long for anybody's, so that hashing it costs no more than another.
@@ -63,6 +67,12 @@ func (g *Handlers) SetPassword(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
+	return g.replyNewSession(c, us, refresh)
+}
+
+// replyNewSession responds to a request that has replaced its session: with the user if a cookie was set, and otherwise
+// with the new tokens.
+func (g *Handlers) replyNewSession(c *edge.Call, us domain.UserSession, refresh refreshToken) error {
 	if c.Use != edge.ForAPI {
 		return c.Reply(200, UserOf(us.User, c.At))
 	}

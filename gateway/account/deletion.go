@@ -2,25 +2,22 @@ package account
 
 import (
 	"log/slog"
-	"time"
 
 	"ticketing/domain"
 	"ticketing/gateway/edge"
 	"ticketing/gateway/web"
 )
 
-// recentSignIn is how long after a single sign-on its session may delete the account without further proof.
-const recentSignIn = 15 * time.Minute
-
-// ownerProof shows that the caller owns the account. Both fields are empty if a recent single sign-on is the proof.
-type ownerProof struct {
-	Password  string `json:"password"`
-	Assertion string `json:"assertion"`
+// deletionProof shows that the caller owns the account. An SSO app's user sends an assertion, or nothing after a recent
+// sign-in.
+type deletionProof struct {
+	ownerProof `json:",inline"`
+	Assertion  string `json:"assertion"`
 }
 
 // DeleteMe deletes the caller's account.
 func (g *Handlers) DeleteMe(c *edge.Call) error {
-	var in ownerProof
+	var in deletionProof
 	if err := c.OptionalJSON(&in); err != nil {
 		return err
 	}
@@ -58,7 +55,7 @@ func replyRemoved(c *edge.Call) error {
 }
 
 // removeOwnAccount deletes the caller's account. A wrong password is an error in the field password.
-func (g *Handlers) removeOwnAccount(c *edge.Call, proof ownerProof) error {
+func (g *Handlers) removeOwnAccount(c *edge.Call, proof deletionProof) error {
 	cmd, err := g.proveOwner(c, proof)
 	if err == nil {
 		err = g.removeAccount(c, cmd)
@@ -70,10 +67,10 @@ func (g *Handlers) removeOwnAccount(c *edge.Call, proof ownerProof) error {
 }
 
 // proveOwner checks the proof, and returns the command that deletes the caller's account.
-func (g *Handlers) proveOwner(c *edge.Call, proof ownerProof) (domain.RemoveUser, error) {
+func (g *Handlers) proveOwner(c *edge.Call, proof deletionProof) (domain.RemoveUser, error) {
 	bySSO := domain.RemoveUser{User: c.Who.User, SSO: true}
 	switch {
-	case proof.Assertion != "" && proof.Password != "":
+	case proof.Assertion != "" && proof.ownerProof != ownerProof{}:
 		return bySSO, errAssertionAlone
 	case proof.Assertion != "":
 		u, err := g.assertedUser(c, proof.Assertion)
@@ -81,20 +78,19 @@ func (g *Handlers) proveOwner(c *edge.Call, proof ownerProof) (domain.RemoveUser
 			err = errOtherSubject
 		}
 		return bySSO, err
-	case proof.Password == "":
+	case proof.Password == "" && c.Who.ByApp():
 		us, err := g.Services.Users.Session(c.Context(), c.Who.User, c.Who.Session)
 		switch {
 		case err != nil:
 			return bySSO, domain.Wrap("gateway.proveOwner", err)
-		case us.Session.App.IsZero(): // signed in with a password, which is now missing
-		case c.At.Sub(us.Session.Proven()) <= recentSignIn:
+		case c.At.Sub(us.Session.Proven()) <= edge.ProofLife:
 			return bySSO, nil
 		default:
 			return bySSO, domain.CodeNotYours.Field("password",
 				"Sign in through your app again, then delete the account within 15 minutes.")
 		}
 	}
-	known, err := g.confirm(c, "password", proof.Password)
+	known, err := g.confirmOwner(c, "password", proof.ownerProof)
 	return domain.RemoveUser{User: c.Who.User, PasswordHash: known.PasswordHash}, err
 }
 

@@ -20,6 +20,7 @@ type entrance struct {
 	Token       string      // of a link
 	Again       bool        // somebody who is signed in proves it once more
 	Kept        []edge.Kept // the form that they sent before
+	PasskeyForm *passkeyForm
 }
 
 // entering reads what both pages share. Who is signed in already goes on at once, unless the password is wanted again.
@@ -42,23 +43,23 @@ func (g *Handlers) SignInPage(c *edge.Call) error {
 		return c.SeeOther(in.Next)
 	}
 	if in.Again {
-		in.Email = c.Who.Email
+		return g.showStepUp(c, http.StatusOK, stepUpView{Next: in.Next}, nil)
 	}
 	return g.showSignIn(c, http.StatusOK, in, nil)
 }
 
 // keepForm asks somebody to sign in who has just sent a form, and keeps it.
 func (g *Handlers) keepForm(c *edge.Call, next string, kept []edge.Kept) error {
-	in := entrance{Next: next, Again: c.Who != nil, Kept: kept}
-	if in.Again {
-		in.Email = c.Who.Email
+	if c.Who != nil {
+		return g.showStepUp(c, http.StatusUnauthorized, stepUpView{Next: next, Kept: kept}, nil)
 	}
-	return g.showSignIn(c, http.StatusUnauthorized, in, nil)
+	return g.showSignIn(c, http.StatusUnauthorized, entrance{Next: next, Kept: kept}, nil)
 }
 
 func (g *Handlers) showSignIn(c *edge.Call, status int, in entrance, f *web.Faults) error {
-	return g.Render(c, status, "login.html", web.View{Title: "Sign in", Tab: "login", Here: in.Next, Faults: f,
-		Data: &in})
+	v := web.View{Title: "Sign in", Tab: "login", Here: in.Next, Faults: f, Data: &in}
+	in.PasskeyForm = g.offerPasskeySignIn(c, &v)
+	return g.Render(c, status, "login.html", v)
 }
 
 func (g *Handlers) SignInForm(c *edge.Call) error {
@@ -254,8 +255,11 @@ type accountView struct {
 	// WantedName waits for a moderator.
 	WantedName string
 	Renamed    bool // by a moderator
-	// HasPassword is false for an account that signs in only through an app.
-	HasPassword bool
+	// AskPassword means that sensitive forms have a password field. Without one, they lead to the step-up page if needed.
+	HasPassword, AskPassword bool
+	// Managed means that the account signs in only through an SSO app.
+	Managed bool
+	Methods *methodsView
 
 	HasProfiles bool
 	Handle      string
@@ -283,20 +287,27 @@ func (g *Handlers) renderAccount(c *edge.Call, status int, out accountView, f *w
 		return err
 	}
 	out.Email, out.Verified, out.CanMail, out.Since = c.Who.Email, c.Who.Verified, g.CanMail(), c.Who.User.Time()
-	u, err := g.Services.Users.User(c.Context(), c.Who.User)
+	us, err := g.Services.Users.Session(c.Context(), c.Who.User, c.Who.Session)
 	if err != nil {
 		return domain.Wrap("gateway.showAccount", err)
 	}
+	if out.Methods, err = g.signInMethods(c); err != nil {
+		return err
+	}
+	u := us.User
 	known, err := g.ownCredentials(c)
 	if err != nil {
 		return err
 	}
 	if out.HasPassword = known.PasswordHash != ""; !out.HasPassword && !HasMailbox(out.Email) {
-		out.Email, out.CanMail = "", false
+		out.Email = ""
 	}
+	out.AskPassword = out.HasPassword && !isConfirmed(c, &us, &known)
+	out.Managed = !out.HasPassword && u.Methods == 0
 	out.HasProfiles, out.Handle = g.HasProfiles(), u.Handle
 	out.WantedName, out.Renamed, out.Suspension = u.Wish.Name, u.Renamed, SuspensionOf(&u, c.At)
-	return g.Render(c, status, "account.html", web.View{Title: "Your account", Tab: "dashboard", Faults: f, Data: &out})
+	return g.Render(c, status, "account.html", web.View{Title: "Your account", Tab: "dashboard", Faults: f, Data: &out,
+		Assets: []string{"account.css"}})
 }
 
 // accountForm shows the page of the account again if an act fails on what was entered.
@@ -364,7 +375,7 @@ func (g *Handlers) RemoveAccountForm(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	if err := g.removeOwnAccount(c, ownerProof{Password: f.Get("password")}); err != nil {
+	if err := g.removeOwnAccount(c, deletionProof{ownerProof: ownerProof{Password: f.Get("password")}}); err != nil {
 		return g.accountForm(c, c.Who.Name, err, "")
 	}
 	return web.SeeNotice(c, "/", "removed")

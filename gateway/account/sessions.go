@@ -3,6 +3,7 @@ package account
 import (
 	"log/slog"
 	"slices"
+	"strings"
 
 	"ticketing/api"
 	"ticketing/domain"
@@ -19,6 +20,7 @@ func (g *Handlers) SessionsOf(c *edge.Call) ([]api.Session, error) {
 	for i, s := range all {
 		views[i] = api.Session{ID: s.ID, StartedAt: s.StartedAt.UTC(), SeenAt: s.SeenAt.UTC(), Current: s.ID == c.Who.Session, Agent: s.Agent, Address: s.Address}
 		views[i].Origin, views[i].Space = s.Scope.Origin, s.Scope.Space
+		views[i].Methods = strings.Join(s.Methods.Names(), " ")
 	}
 	slices.SortStableFunc(views, func(a, b api.Session) int { return b.SeenAt.Compare(a.SeenAt) })
 	return views, nil

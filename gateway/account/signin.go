@@ -145,7 +145,8 @@ type secondStep struct {
 	Next string
 	Kept []edge.Kept
 
-	TOTP, TOTPLost, Passkey bool
+	TOTP, TOTPLost bool
+	PasskeyForm    *passkeyForm
 }
 
 // SecondStepPage asks for the second factor.
@@ -201,7 +202,10 @@ func (g *Handlers) showSecondStep(c *edge.Call, status int, user domain.ID, page
 	if err != nil {
 		return err
 	}
-	page.TOTP, page.TOTPLost, page.Passkey = len(f.TOTP) > 0, f.TOTPLost(), f.User.Methods.Has(domain.AuthPasskey)
-	return g.Render(c, status, "second_step.html",
-		web.View{Title: "Two-factor authentication", Tab: "login", Here: page.Next, Faults: faults, Data: &page})
+	page.TOTP, page.TOTPLost = len(f.TOTP) > 0, f.TOTPLost()
+	v := web.View{Title: "Two-factor authentication", Tab: "login", Here: page.Next, Faults: faults, Data: &page}
+	if page.PasskeyForm, err = g.offerOwnPasskeys(c, &v, &f.User, secondStepPath+"/passkey"); err != nil {
+		return err
+	}
+	return g.Render(c, status, "second_step.html", v)
 }

@@ -56,12 +56,8 @@ func (g *Handlers) checkFactorProof(c *edge.Call) error {
 	if err := g.needFactors(c); err != nil {
 		return err
 	}
-	if in.Password != "" || in.Code == "" { // first, so that a wrong password does not use up the code
-		if _, err := g.confirm(c, "password", in.Password); err != nil || in.Code == "" {
-			return err
-		}
-	}
-	return g.verifyCode(c, in.Code)
+	_, err := g.confirmOwner(c, "password", in)
+	return err
 }
 
 // BeginTOTP creates a secret for the caller's authenticator app.

@@ -92,6 +92,7 @@ func (g *Handlers) TOTPForm(c *edge.Call) error {
 		return g.ShowAgain(c, err, func(status int, f *web.Faults) error { return g.showTOTP(c, status, f) })
 	}
 	g.Keep(c, totpCookie, "", -1)
+	g.RotateSession(c)
 	return g.showRecoveryCodes(c, codes)
 }
 

@@ -286,7 +286,11 @@ func (g *Handlers) CurrentUser(c *edge.Call) error {
 	return c.Reply(200, &out)
 }
 
-func (g *Handlers) Me(c *edge.Call) error { return c.Reply(200, userOf(c.Who)) }
+func (g *Handlers) Me(c *edge.Call) error {
+	u := userOf(c.Who)
+	u.StaffRightsWithheld = c.StaffRightsWithheld()
+	return c.Reply(200, u)
+}
 
 func (g *Handlers) SetRoles(c *edge.Call) error {
 	id, err := c.ID("id")

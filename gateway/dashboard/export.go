@@ -22,6 +22,7 @@ type exported struct {
 
 	ReadMarkers []domain.ThreadRead `json:"readMarkers,omitempty"`
 	Muted       []domain.Author     `json:"muted,omitempty"`
+	Passkeys    []api.Passkey       `json:"passkeys,omitempty"`
 	Follows     []api.Follow        `json:"follows,omitempty"`
 	Emails      *api.EmailSettings  `json:"emailSettings"`
 	// Spaces has their role in each that they are a member of, by its slug.
@@ -65,6 +66,9 @@ func (g *Handlers) export(c *edge.Call) (*exported, error) {
 	}
 	if out.ReadMarkers, err = g.Services.Forum.ReadMarkers(c.Context(), u.ID); err != nil {
 		return nil, domain.Wrap(op, err)
+	}
+	if out.Passkeys, err = g.account.PasskeysOf(c); err != nil {
+		return nil, err
 	}
 	if out.Muted, err = g.account.MutedAuthors(c); err != nil {
 		return nil, err

@@ -34,6 +34,26 @@ paths:
         '500': {$ref: '#/components/responses/InternalError'}
         '503': {$ref: '#/components/responses/Unavailable'}
         default: {$ref: '#/components/responses/Protocol'}
+    delete:
+      operationId: removePassword
+      tags: [Account]
+      summary: Remove your password
+      description: |
+        Needs a sign-in or reauthentication in the last 15 minutes. Returns 409 unless you have a passkey or a linked identity.
+      security: [{bearer: []}, {session: [], csrf: []}]
+      x-body-limit: 262144
+      responses:
+        '204':
+          description: The password was removed.
+          headers: {X-Request-Id: {$ref: '#/components/headers/RequestId'}}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '429': {$ref: '#/components/responses/RateLimited'}
+        '500': {$ref: '#/components/responses/InternalError'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Protocol'}
   /api/users/me/export:
     get:
       operationId: exportMe
@@ -298,20 +318,21 @@ components:
       additionalProperties: false
       properties:
         password: {type: [string, 'null'], description: 'Your current password, to confirm your identity.'}
+        code: {type: [string, 'null'], description: 'A TOTP or recovery code, instead of a password.'}
         assertion: {type: [string, 'null'], description: 'An unused JWT from your single sign-on app, instead of a password.'}
     NewEmail:
       type: object
-      required: [email, password]
+      required: [email]
       additionalProperties: false
       properties:
         email: {type: string}
-        password: {type: string, description: Your current password.}
+        password: {type: [string, 'null'], description: Your current password. Optional for 15 minutes after you reauthenticate.}
     NewPassword:
       type: object
-      required: [current, new]
+      required: [new]
       additionalProperties: false
       properties:
-        current: {type: string, description: Your current password.}
+        current: {type: [string, 'null'], description: Your current password. Optional for 15 minutes after you reauthenticate.}
         new: {type: string, minLength: 8, maxLength: 256}
     PasswordChanged:
       oneOf:
@@ -367,6 +388,9 @@ components:
               postId: {$ref: '#/components/schemas/Id'}
               commentId: {$ref: '#/components/schemas/Id'}
               createdAt: {$ref: '#/components/schemas/Time'}
+        passkeys:
+          type: array
+          items: {$ref: '#/components/schemas/Passkey'}
         muted:
           type: array
           items: {$ref: '#/components/schemas/Author'}

@@ -23,7 +23,7 @@ info:
     preserve the `Host` header and start the server with that host, for example `--hosts localhost:5173`.
 
     **Reauthentication.** Operations that change rules or roles are marked `x-recent-password`. With a session cookie, they return 401
-    if the password was last entered more than 15 minutes ago. Sign in again to continue.
+    if the user last signed in or reauthenticated more than 15 minutes ago. Call `POST /api/users/me/reauthenticate` to continue.
 
     ## Requests
     * Request bodies are UTF-8 JSON, nested at most 32 levels deep. Unknown and duplicate fields are rejected, and `null` is the same as

@@ -137,7 +137,7 @@ func (m *Model) operationDoc(op *Operation) OperationDoc {
 		d.Key = "API keys require the " + op.KeyScope + " scope."
 	}
 	if op.Recent {
-		d.Recent = "With a session cookie, the password must have been entered in the last 15 minutes."
+		d.Recent = "With a session cookie, the user must have signed in or reauthenticated in the last 15 minutes."
 	}
 	for _, p := range op.Parameters {
 		d.Parameters = append(d.Parameters, Row{p.Name, p.In, p.Required, typeOf(p.Schema), prose(p.Description)})

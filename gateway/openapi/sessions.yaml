@@ -96,6 +96,7 @@ components:
         current: {type: boolean, description: Whether this session made the current request.}
         agent: {type: string, description: 'The client''s user agent when the session started, truncated to 200 bytes.'}
         address: {type: string, description: The client's IP address when the session started.}
+        methods: {type: string, description: 'How the session authenticated, separated by spaces: `pwd`, `otp`, `recovery`, `passkey`, `oidc`, `mfa` (at the provider) or `app`.'}
         origin: {type: string, description: The site whose comment widget holds the session.}
         space: {type: string, description: The slug of the space to which the session is restricted.}
     SessionList:

@@ -576,6 +576,9 @@ components:
           items: {$ref: '#/components/schemas/Role'}
         createdAt: {$ref: '#/components/schemas/Time'}
         verified: {type: boolean, description: Whether the user has verified the email address.}
+        staffRightsWithheld:
+          type: boolean
+          description: Whether the user has staff roles that this session cannot use without a second factor. Returned only by `GET /api/users/me`.
         tokens: {$ref: '#/components/schemas/Token', description: Returned only by a sign-up request that sets `tokens` to true.}
         suspension: {$ref: '#/components/schemas/Suspension'}
         wantedName: {type: string, description: A requested display name that is waiting for moderator review.}

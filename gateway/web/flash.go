@@ -97,6 +97,10 @@ var notices = map[string]string{
 	"post-removed":    "The post was removed. The author will see your reason and can appeal.",
 	"comment-removed": "The comment was removed. The author will see your reason and can appeal.",
 
+	"passkey-added":    "The passkey was added.",
+	"passkey-removed":  "The passkey was removed. You can also delete it from your device or password manager.",
+	"password-removed": "Your password was removed.",
+
 	"sample-loaded":  "Sample content loaded.",
 	"sample-removed": "Sample content removed.",
 }

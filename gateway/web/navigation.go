@@ -60,6 +60,7 @@ var adminSections = []navEntry{
 		tabs: []navEntry{
 			{label: "General", pages: []string{"/site", "/spaces/{space}/settings"}},
 			{label: "Appearance", pages: []string{"/appearance"}},
+			{label: "Security", pages: []string{"/admin/security"}},
 			{label: "Imports", pages: []string{"/admin/imports"}},
 		}},
 }

@@ -48,6 +48,7 @@ type visitor struct {
 	Name, Handle        string
 	Moderates, Operates bool
 	Suspended           time.Time // until when they may not write; zero: they may
+	RightsWithheld      bool      // a staff role does not count until the session has passed a second factor
 }
 
 // View is what every page knows.
@@ -169,7 +170,7 @@ func (g *Web) Render(c *edge.Call, status int, name string, v View) error {
 	if c.Who != nil {
 		roles := c.Self().Roles
 		v.Who = &visitor{ID: c.Who.User, Name: c.Who.Name, Handle: c.Who.Handle, Moderates: roles.Moderates(),
-			Operates: roles.Has(domain.RoleOperator)}
+			Operates: roles.Has(domain.RoleOperator), RightsWithheld: c.StaffRightsWithheld()}
 		if c.Suspended() {
 			v.Who.Suspended = c.Who.Suspended
 		}

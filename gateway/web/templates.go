@@ -28,6 +28,7 @@ func loadPages(l *translation.Language) (*template.Template, error) {
 		"rfc3339":   func(t time.Time) string { return t.UTC().Format(time.RFC3339) },
 		"formtime":  func(t time.Time) string { return t.UTC().Format(FormTime) },
 		"exact":     func(t time.Time) string { return t.UTC().Format(time.RFC3339Nano) },
+		"fields":    strings.Fields,
 		"excerpt":   Excerpt,
 		"brief":     brief,
 		"field":     newField,

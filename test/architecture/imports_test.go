@@ -148,6 +148,7 @@ var foreign = map[string][]string{
 	"github.com/valyala/fasthttp":           {"gateway", "bench"},
 	"github.com/mholt/acmez":                {"gateway/certificate"},
 	"github.com/golang-jwt/jwt":             {"gateway"},
+	"github.com/go-webauthn/webauthn":       {"gateway/account"},
 	"github.com/wneessen/go-mail":           {"internal/mail"},
 	"github.com/emersion/go-smtp":           {"test/testutil/mailtest"},
 	"oras.land/oras-go":                     {"plugins/oci"},

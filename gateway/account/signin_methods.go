@@ -1,0 +1,42 @@
+package account
+
+import (
+	"ticketing/api"
+	"ticketing/domain"
+	"ticketing/gateway/edge"
+)
+
+// fewRecoveryCodes is the number of unused codes at which the account page suggests new ones.
+const fewRecoveryCodes = 3
+
+// methodsView is the data of the template signin-methods.
+type methodsView struct {
+	Passkeys []api.Passkey
+	Host     string // the relying party ID of this page; empty at an IP address
+
+	TwoFactor, TOTP, TOTPLost bool
+	RecoveryCodes             int
+	FewCodes                  bool
+	// Unconfirmed means that the account has a second factor which this session has not passed.
+	Unconfirmed bool
+	// HasOtherWay means that the account can sign in without its password.
+	HasOtherWay bool
+}
+
+// signInMethods returns nil while the cluster has no second factors.
+func (g *Handlers) signInMethods(c *edge.Call) (*methodsView, error) {
+	if !g.hasPasskeys() {
+		return nil, nil
+	}
+	f, err := g.FactorsOf(c, c.Who.User)
+	if err != nil {
+		return nil, err
+	}
+	enrolled := f.User.Methods
+	v := &methodsView{Host: relyingPartyID(g.Origin(c)), TwoFactor: enrolled.MultiFactor(),
+		TOTP: enrolled.Has(domain.AuthTOTP), TOTPLost: f.TOTPLost(), RecoveryCodes: f.RecoveryCodes,
+		FewCodes: f.RecoveryCodes <= fewRecoveryCodes, Unconfirmed: lacksSecondFactor(c, &f.User),
+		HasOtherWay: enrolled.Has(domain.AuthPasskey | domain.AuthOIDC)}
+	v.Passkeys, err = g.PasskeysOf(c)
+	return v, err
+}

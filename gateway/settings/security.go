@@ -1,0 +1,92 @@
+package settings
+
+import (
+	"log/slog"
+	"net/http"
+	"strconv"
+
+	"ticketing/api"
+	"ticketing/domain"
+	"ticketing/gateway/edge"
+	"ticketing/gateway/web"
+)
+
+func (g *Handlers) securityPolicy() api.SecurityPolicy {
+	return api.SecurityPolicy{StaffMFA: g.RequiresStaffSecondFactor(), Configured: g.Config.StaffSecondFactor}
+}
+
+// GetSecurity returns the security policy.
+func (g *Handlers) GetSecurity(c *edge.Call) error { return c.Reply(http.StatusOK, g.securityPolicy()) }
+
+// ChangeSecurity changes the security policy.
+func (g *Handlers) ChangeSecurity(c *edge.Call) error {
+	var in struct {
+		StaffMFA *bool `json:"staffMfa"`
+	}
+	if err := c.JSON(&in); err != nil {
+		return err
+	}
+	if in.StaffMFA == nil {
+		return domain.CodeRequired.Field("staffMfa", "Set staffMfa to true or false.")
+	}
+	if err := g.changeSecurity(c, domain.ChangeSite{StaffSecondFactor: in.StaffMFA}); err != nil {
+		return err
+	}
+	return g.GetSecurity(c)
+}
+
+func (g *Handlers) changeSecurity(c *edge.Call, cmd domain.ChangeSite) error {
+	if err := c.Needs(domain.Format6); err != nil {
+		return err
+	}
+	required := *cmd.StaffSecondFactor
+	switch {
+	case !required && g.Config.StaffSecondFactor:
+		return domain.Errorf(domain.Conflict, "The setting staff.mfa requires a second factor. Change it on every node.")
+	case required && !c.Who.Methods.MultiFactor():
+		return domain.Errorf(domain.Conflict,
+			"You would lose your own staff rights. Set up a second factor on your account page first.")
+	}
+	c.AuditDetail("staffMfa", strconv.FormatBool(required))
+	if _, err := g.overwrite(c, cmd); err != nil {
+		return err
+	}
+	g.Audit(c, slog.LevelWarn, "staff policy changed", c.Who.User, slog.Bool("required", required))
+	return nil
+}
+
+type securityView struct {
+	api.SecurityPolicy
+	Available   bool // the cluster's format has the feature
+	MultiFactor bool // the viewer's session
+	Proven      bool
+	Here        string
+	Staff       []domain.User // of the server
+}
+
+// SecurityPage shows the security policy, and which staff members have a second factor.
+func (g *Handlers) SecurityPage(c *edge.Call) error { return g.showSecurity(c, http.StatusOK, nil) }
+
+func (g *Handlers) showSecurity(c *edge.Call, status int, f *web.Faults) error {
+	v := securityView{SecurityPolicy: g.securityPolicy(), Available: g.Knows(domain.Format6), Proven: c.Proven(),
+		MultiFactor: c.Who.Methods.MultiFactor(), Here: "/admin/security"}
+	staff, err := g.Services.Query.People(c.Context(), domain.PeopleFilter{Role: domain.RoleModerator | domain.RoleOperator},
+		domain.Page{Limit: domain.MaxLimit})
+	if err != nil {
+		return domain.Wrap("gateway.showSecurity", err)
+	}
+	v.Staff = staff.People
+	return g.Render(c, status, "security.html", web.View{Title: "Security", Faults: f, Data: &v})
+}
+
+// SecurityForm turns the staff policy on or off.
+func (g *Handlers) SecurityForm(c *edge.Call) error {
+	f, err := c.Form()
+	if err != nil {
+		return err
+	}
+	if err := g.changeSecurity(c, domain.ChangeSite{StaffSecondFactor: new(f.Get("staffMfa") != "")}); err != nil {
+		return g.ShowAgain(c, err, func(status int, f *web.Faults) error { return g.showSecurity(c, status, f) })
+	}
+	return web.SeeNotice(c, "/admin/security", "noted")
+}
