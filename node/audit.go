@@ -32,6 +32,18 @@ type auditLog struct {
 
 func (n *Node) auditLog() auditLog { return auditLog{audit.NewClient(n.sys), n} }
 
+// ReadAudit implements domain.AuditService. After the restore of a backup that predates the audit log, the log's shard
+// is new and starts at the first epoch, so the control service's epoch is what distinguishes the restored cluster.
+func (l auditLog) ReadAudit(ctx context.Context, from int64, limit int) (domain.AuditRange, error) {
+	control := l.n.sys.Shard(domain.ServiceControl, 0).Local()
+	if control == nil || control.Empty() {
+		return domain.AuditRange{}, domain.Errorf(domain.Unavailable, "This node has not received the cluster's data yet.")
+	}
+	r, err := l.Client.ReadAudit(ctx, from, limit)
+	r.Epoch = max(r.Epoch, control.Feed().Head().Epoch)
+	return r, err
+}
+
 // AwaitAudit implements domain.AuditService. If it fails, the reader sees a log that lacks the latest actions.
 func (l auditLog) AwaitAudit(ctx context.Context) {
 	ctx, cancel := context.WithTimeout(ctx, auditWait)

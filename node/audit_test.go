@@ -91,6 +91,18 @@ func TestAuditLogStartsWithTheUpgrade(t *testing.T) {
 	closeNode(t, program{newest: domain.Format6 - 1}.open(t, fs))
 	n := program{newest: domain.Format6}.open(t, fs)
 	defer closeNode(t, n)
+	path := filepath.Join(t.TempDir(), "backup")
+	newVisitor(t, n, nil).backup(path, "passphrase")
 	raised(t, n, domain.Format6)
 	eventually(t, "the upgrade is recorded", func() bool { return fmt.Sprint(auditActions(t, n)) == "[cluster.upgrade:]" })
+
+	fs = vfs.NewMem()
+	_, err := Restore(t.Context(), smallConfig(0), path, Restoration{Passphrase: "passphrase"}, quietOptions(t, fs))
+	if err != nil {
+		t.Fatal(err)
+	}
+	origin := verifiedAudit(t, openShards(t, fs, 0), auditlog.Trust{}).Origin
+	if origin == verifiedAudit(t, n, auditlog.Trust{}).Origin {
+		t.Errorf("a cluster that was restored from before the upgrade also signs as %s", origin)
+	}
 }

@@ -37,7 +37,7 @@ func TestNewCommentsDoNotReadTheDatabase(t *testing.T) {
 			t.Fatal(err)
 		}
 		all := map[string]reads{}
-		for _, service := range []string{comments.Name, moderation.Name, tickets.Name, hooks.Name} {
+		for _, service := range []string{comments.Name, moderation.Name, tickets.Name, hooks.Name, domain.ServiceAudit} {
 			for _, sh := range w.sys.Shards(service) {
 				s, sum := &sh.Local().Stats, all[service]
 				all[service] = reads{sum.lookups + s.Lookups.Load(), sum.scans + s.Scans.Load(),

@@ -86,7 +86,7 @@ func TestRecover(t *testing.T) {
 		t.Fatal("a node without a majority has started")
 	}
 	seen, err := Survey(smallConfig(0), quietOptions(t, fs))
-	if err != nil || len(seen.Shards) != 12 || seen.Number != 0 {
+	if err != nil || len(seen.Shards) != 13 || seen.Number != 0 {
 		t.Fatalf("%+v, %v", seen, err)
 	}
 	for i := range seen.Shards {

@@ -78,17 +78,20 @@ paths:
         Returns the log's current size and root hash, signed by the server. Keep checkpoints outside the server:
         `ticketing audit verify --checkpoint` then detects any later change to the entries that a checkpoint covers.
       security: [{bearer: [operator]}, {session: [operator]}]
+      parameters: [{$ref: '#/components/parameters/AllowStale'}]
       responses:
         '200':
           description: The checkpoint.
           headers:
             X-Request-Id: {$ref: '#/components/headers/RequestId'}
+            Stale: {$ref: '#/components/headers/Stale'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/AuditCheckpoint'}
               example:
                 checkpoint: "ticketing/audit/5f1c9e0a7b3d4c62/1\n42\n47DEQpj8HBSa+/TImW+5JCeuQeRkm5NMpJWZG3hSuFU=\n\n— ticketing/audit/5f1c9e0a7b3d4c62/1 x08go/ZJkuBS9UG/…\n"
                 key: ticketing/audit/5f1c9e0a7b3d4c62/1+c74f20a3+ARpc2QcUPDhMQegwxbzhKqiB…
+        '400': {$ref: '#/components/responses/BadRequest'}
         '401': {$ref: '#/components/responses/Unauthorized'}
         '403': {$ref: '#/components/responses/Forbidden'}
         '409': {$ref: '#/components/responses/Conflict'}
@@ -106,11 +109,13 @@ paths:
         is incomplete. Check the file offline with `ticketing audit verify`. Only server-wide operators can export the
         log, and the export is itself recorded.
       security: [{bearer: [operator]}, {session: [operator]}]
+      parameters: [{$ref: '#/components/parameters/AllowStale'}]
       responses:
         '200':
           description: The export.
           headers:
             X-Request-Id: {$ref: '#/components/headers/RequestId'}
+            Stale: {$ref: '#/components/headers/Stale'}
             Content-Disposition:
               description: The suggested file name.
               schema: {type: string}
@@ -120,6 +125,7 @@ paths:
               example: |
                 {"index":0,"at":"2026-11-23T12:00:00Z","action":"audit.export","via":"api","actor":"000g38g89hy40b75xy2asam57g","actorName":"Grace","nameSalt":"…","subjectSalt":"…"}
                 {"checkpoint":"ticketing/audit/5f1c9e0a7b3d4c62/1\n1\n…","key":"ticketing/audit/5f1c9e0a7b3d4c62/1+c74f20a3+…"}
+        '400': {$ref: '#/components/responses/BadRequest'}
         '401': {$ref: '#/components/responses/Unauthorized'}
         '403': {$ref: '#/components/responses/Forbidden'}
         '409': {$ref: '#/components/responses/Conflict'}

@@ -43,6 +43,7 @@ func golden() map[string]any {
 		new(domain.Suspend), new(domain.GiveName), new(domain.WishName), new(domain.StartHandover), new(domain.AccountEntry),
 		new(domain.MoveEmail), new(domain.ChangeEmail), new(domain.RestoreEmail), new(domain.EmailChanged),
 		new(domain.ChangeFollows), new(domain.ChangeEmailSettings), new(domain.QueueNotifications),
+		new(domain.AuditEntry), new(domain.AuditRecorded), new(domain.AuditErasing),
 		new(domain.KeepMail), new(domain.ChangeSite),
 		new(domain.SetLike), new(domain.LikeResult), new(domain.ChangeThread), new(domain.ItemState),
 		new(domain.CreateKey), new(domain.RotateKey), new(domain.EndKey),
@@ -54,6 +55,7 @@ func golden() map[string]any {
 		fill(reflect.ValueOf(c).Elem(), id)
 		values[strings.ToLower(reflect.TypeOf(c).Elem().Name())] = c
 	}
+	values["meta-audit"] = &domain.Meta{Audit: &domain.AuditRecord{Details: map[string]string{"name": "value"}}}
 	return values
 }
 
@@ -70,7 +72,9 @@ func fill(v reflect.Value, id func(byte) domain.ID) {
 	switch v.Kind() {
 	case reflect.Struct:
 		for i := range v.NumField() {
-			if v.Type().Field(i).IsExported() && v.Type().Field(i).Tag.Get("cbor") != "-" {
+			f := v.Type().Field(i)
+			// Meta.Audit has a golden file of its own, instead of being part of every command's.
+			if f.IsExported() && f.Tag.Get("cbor") != "-" && f.Type != reflect.TypeFor[*domain.AuditRecord]() {
 				fill(v.Field(i), id)
 			}
 		}
