@@ -8,7 +8,13 @@ import (
 
 // SanctionedAuthor names an external author by the caller's own ID.
 type SanctionedAuthor struct {
-	ID string `json:"id"`
+	ID   string `json:"id"`
+	Name string `json:"name,omitempty"` // accepted and ignored, so that the author of a verdict request fits
+}
+
+// SanctionAppeal is an author's appeal against a sanction.
+type SanctionAppeal struct {
+	Text string `json:"text"`
 }
 
 // NewSanction is the request to sanction an external author (Author) or an account (User).
@@ -34,7 +40,7 @@ type Sanction struct {
 	Space      string              `json:"space,omitempty"`
 	ServerWide bool                `json:"serverWide,omitzero"`
 	Reason     string              `json:"reason,omitempty"`
-	Policy     domain.PolicyRef    `json:"policy,omitzero"`
+	Policy     string              `json:"policy,omitempty"` // its ID
 	CreatedAt  time.Time           `json:"createdAt"`
 	Until      time.Time           `json:"until,omitzero"` // zero: until it is lifted
 	Automatic  bool                `json:"automatic,omitzero"`
@@ -58,7 +64,7 @@ type SanctionContent struct {
 // SanctionOf returns a sanction as moderators see it at a time.
 func SanctionOf(s *domain.Sanction, at time.Time) Sanction {
 	out := Sanction{ID: s.ID, Kind: s.Kind, State: "active", Space: s.Space, ServerWide: s.ServerWide, Reason: s.Reason,
-		Policy: s.Policy, CreatedAt: s.CreatedAt.UTC(), Until: s.Until.UTC(), Automatic: s.Automatic,
+		Policy: s.Policy.ID, CreatedAt: s.CreatedAt.UTC(), Until: s.Until.UTC(), Automatic: s.Automatic,
 		LiftedAt: s.LiftedAt.UTC(), Appeal: s.Appeal, By: s.By, LiftedBy: s.LiftedBy, Ticket: s.Ticket}
 	if !s.LiftedAt.IsZero() {
 		out.State = "lifted"
@@ -66,7 +72,7 @@ func SanctionOf(s *domain.Sanction, at time.Time) Sanction {
 		out.State = "expired"
 	}
 	if s.External {
-		out.Author = &SanctionedAuthor{s.ExternalID}
+		out.Author = &SanctionedAuthor{ID: s.ExternalID}
 	} else {
 		out.User = s.Author
 	}
@@ -99,6 +105,6 @@ func (d *EventData) setSanction(e *domain.WebhookEvent, site string) (subject st
 		d.Account = &EventAccount{e.Author}
 		return e.Author.String()
 	}
-	d.Sanction.Author = &SanctionedAuthor{e.Outside.Writer}
+	d.Sanction.Author = &SanctionedAuthor{ID: e.Outside.Writer}
 	return e.Outside.Writer
 }

@@ -94,6 +94,8 @@ type Verdict struct {
 	Appeal   string         `json:"appeal,omitempty"`  // a page for the author, if the text is kept and rejected
 	TimedOut bool           `json:"timedOut,omitzero"` // the action is the caller's own onTimeout
 	By       string         `json:"by,omitempty"`      // "moderator" after human review
+	// Sanction is the mute or ban that caused the rejection.
+	Sanction domain.ID `json:"sanction,omitzero"`
 	// Superseded means that a newer revision of the item is stored, so this verdict should not change the item.
 	Superseded bool `json:"superseded,omitzero"`
 	// Error is set for an item of a batch that has no verdict. Action is then "hold", and no event follows.

@@ -2,6 +2,7 @@ package domain
 
 import (
 	"context"
+	"fmt"
 	"slices"
 	"strings"
 	"time"
@@ -139,17 +140,19 @@ func (s *Sanction) Validate() error {
 
 // Explanation tells a muted or banned author why they cannot post.
 func (s *Sanction) Explanation() string {
-	text := "You are muted"
-	if s.Kind == SanctionBan {
-		text = "You are banned"
-	}
-	if !s.Until.IsZero() {
-		text += " until " + s.Until.UTC().Format("2006-01-02 15:04 UTC")
-	}
+	reason, until := "", s.Until.UTC().Format("2 Jan 2006, 15:04 UTC")
 	if s.Reason != "" {
-		return text + ". Reason: " + s.Reason
+		reason = " Reason: " + s.Reason
 	}
-	return text + "."
+	switch banned := s.Kind == SanctionBan; {
+	case banned && s.Until.IsZero():
+		return fmt.Sprintf("You are banned.%s", reason)
+	case banned:
+		return fmt.Sprintf("You are banned until %s.%s", until, reason)
+	case s.Until.IsZero():
+		return fmt.Sprintf("You are muted.%s", reason)
+	}
+	return fmt.Sprintf("You are muted until %s.%s", until, reason)
 }
 
 // StrictestSanction returns the strictest sanction that is active in a space, and of several such the one that lasts
@@ -217,6 +220,9 @@ type SanctionService interface {
 	Sanction(ctx context.Context, id ID) (Sanction, error)
 	// SanctionsOf returns an author's active and recent sanctions in all spaces, newest first.
 	SanctionsOf(ctx context.Context, author ID) ([]Sanction, error)
+	// FollowSuspension updates an account's server-wide bans after its suspension was changed at a time. That also
+	// happens without the call, a moment later.
+	FollowSuspension(ctx context.Context, u User, at time.Time) error
 }
 
 // SanctionFilter selects the sanctions that are active at a time.

@@ -127,6 +127,10 @@ func (w *world) as(op *openapi.Operation) *client {
 		w.op.do("POST", "/api/spaces", `{"slug":"my-game","name":"My game"}`).want(201)
 	case "getImport", "finishImport", "planImportUndo", "undoImport":
 		w.real = strings.NewReplacer(exampleImport, w.op.do("POST", "/api/imports", `{"name":"a.csv"}`).want(201).str("id"))
+	case "createSpaceSanction", "listSpaceSanctions":
+		w.op.do("POST", "/api/spaces", `{"slug":"my-game","name":"My game"}`).want(201)
+	case "getSanction", "liftSanction", "undoSanction", "appealSanction":
+		w.real = strings.NewReplacer(exampleSanction, w.warnAuthor())
 	case "getRecall", "undoRecall":
 		started := w.mod.do("POST", "/api/recalls", `{"rule":"conditions"}`).want(201)
 		w.real = strings.NewReplacer(exampleRecall, started.str("id"))

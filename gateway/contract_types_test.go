@@ -102,6 +102,10 @@ var describedTypes = map[string]any{
 	"ExternalReport": api.ExternalReport{}, "ExternalAppeal": api.ExternalAppeal{},
 	"WebhookEventData.author": api.EventAuthor{},
 
+	"Sanction": api.Sanction{}, "Sanction.content": api.SanctionContent{}, "NewSanction": api.NewSanction{},
+	"SanctionedAuthor": api.SanctionedAuthor{}, "SanctionAppeal": api.SanctionAppeal{},
+	"WebhookEventData.sanction": api.EventSanction{},
+
 	"Branding": api.Branding{}, "BrandingChange": api.BrandingChange{}, "Logo": api.Logo{}, "Palette": api.Palette{},
 
 	"Site": api.Site{}, "Announcement": api.Announcement{}, "Statistics": api.Statistics{}, "Period": api.Period{},

@@ -65,6 +65,7 @@ type memory struct {
 	webhooks  memoryWebhooks
 	models    memoryModels
 	recalls   []domain.Recall
+	sanctions memorySanctions
 	scorer    edge.Scorer
 	suggested kept
 	programs  memoryPrograms
@@ -98,7 +99,8 @@ func (m *memory) services() edge.Services {
 	return edge.Services{Users: m, Posts: m, Comments: m, Moderation: m, Tickets: m, Plugins: m, Query: m, Mail: m.mailer,
 		Pages: pages, PageLinks: pages,
 		Imports: &memoryImports{}, ImportUndoer: &memoryImports{},
-		External:      rejectedItems{},
+		External:  rejectedItems{},
+		Sanctions: &m.sanctions, SanctionLists: &m.sanctions,
 		SpaceDeletion: &m.spaces, Exports: emptyExports{}, Likes: emptyExports{},
 		Audit: fixedAudit{},
 		Forum: &m.forum, ReadMarkers: &m.forum, Factors: memoryFactors{m}, DeviceGrants: memoryDeviceGrants{},

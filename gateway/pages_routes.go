@@ -361,6 +361,7 @@ func (g *Gateway) pageRoutes(moduleSize int) []edge.Route {
 		{Method: "GET", Pattern: "/cluster/{node}/{change}", Access: edge.Operator, Handler: g.cluster.MemberPage},
 		{Method: "POST", Pattern: "/cluster/{node}/{change}", Access: edge.Operator, Proven: true, Limit: edge.TextLimit, Handler: g.cluster.MemberForm},
 	}
+	all = append(all, g.sanctionPages()...)
 	for i := range all {
 		all[i].Page = true
 	}

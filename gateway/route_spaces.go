@@ -18,6 +18,7 @@ var places = map[edge.Where][]string{
 		"/api/branding*", "/appearance", "/logos/*",
 		"/api/mentions",
 		"/api/policies*", "/api/strike-settings", "/policies*", "/admin/policies*",
+		"/api/mentions", "/moderation/sanctions",
 		"/search", "/new", "/ask", "/statistics",
 		"/api/conditions", "/api/lists*", "/moderation/lists*", "/api/rules/{name}/revisions", "/api/rules/{name}/restore",
 		"/api/rules/{name}/promote", "/api/plugins/{name}/history", "/api/backtests*", "/plugins/backtests/*",
@@ -35,6 +36,7 @@ var places = map[edge.Where][]string{
 	edge.Anywhere: {
 		"GET /api/spaces", "POST /api/posts", "/api/events", "/api/keys", "/api/webhooks", "/api/apps*",
 		"/api/tickets", "/api/tickets/counts", "/api/tickets/decide", "/queue", "/queue/next", "/queue/bulk", "/queue/undo",
+		"/api/sanctions/*", "/moderation/sanctions/*", "/sanctions/*",
 		"/admin", "/admin/spaces",
 		"/api/strikes", "/api/statements/{id}", "/statements/{id}",
 		"/admin", "/admin/spaces", "/admin/audit", "/api/audit",

@@ -14,7 +14,7 @@ import (
 // routes is everything that there is to ask for, where a module may have so many bytes. GET stands for HEAD, too.
 func (g *Gateway) routes(moduleSize int) []edge.Route {
 	twins := time.Date(2026, time.December, 22, 0, 0, 0, 0, time.UTC) // when one of two routes to the same became deprecated
-	return placed(scoped([]edge.Route{
+	return placed(scoped(append(g.sanctionRoutes(), []edge.Route{
 		{Method: "POST", Pattern: "/api/users/signup", Access: edge.Open, Bare: true, Class: edge.SignUps, Limit: edge.TextLimit, Handler: g.account.SignUp},
 		{Method: "POST", Pattern: "/api/users/signin", Access: edge.Open, Class: edge.Auth, Limit: edge.TextLimit, Handler: g.account.SignIn},
 		{Method: "POST", Pattern: "/api/users/signout", Access: edge.Anyone, Certain: true, Limit: edge.TextLimit, Handler: g.account.SignOut},
@@ -398,7 +398,7 @@ func (g *Gateway) routes(moduleSize int) []edge.Route {
 
 		{Method: "GET", Pattern: "/embed.js", Access: edge.Open, Class: edge.Unlimited, Handler: widget.Script, Page: true},
 		{Method: "GET", Pattern: "/assets/{file}", Access: edge.Open, Handler: g.web.Asset, Page: true},
-	}))
+	}...)))
 }
 
 // scopes say which scope of a program's key opens a route. What is not here needs a person: who somebody is, who may do

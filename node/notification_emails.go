@@ -26,7 +26,7 @@ const (
 func causesEmail(ev *domain.Event) bool {
 	switch ev.Type {
 	case domain.EvPostModerated, domain.EvPostEdited, domain.EvCommentModerated, domain.EvCommentEdited,
-		domain.EvTicketOpened, domain.EvTicketChanged, domain.EvTicketDecided:
+		domain.EvTicketOpened, domain.EvTicketChanged, domain.EvTicketDecided, domain.EvSanctionChanged:
 		return true
 	}
 	return false

@@ -33,7 +33,7 @@ func (n *Node) syncSuspensions(running context.Context) {
 		}
 		suspended, err := n.lists.SuspendedAccounts(n.opts.Now())
 		for _, user := range suspended {
-			err = errors.Join(err, sanctions.AdoptSuspension(ctx, user))
+			err = errors.Join(err, sanctions.AdoptSuspension(ctx, user, n.opts.Now()))
 		}
 		adopted = err == nil
 		return false, err

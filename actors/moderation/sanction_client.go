@@ -104,22 +104,26 @@ func (c Sanctions) suspend(ctx context.Context, changed *domain.Sanction, now ti
 	return err
 }
 
+// FollowSuspension implements domain.SanctionService.
+func (c Sanctions) FollowSuspension(ctx context.Context, u domain.User, at time.Time) error {
+	cmd := &followCommand{Meta: domain.Meta{At: at}, User: u.ID, Suspension: u.Suspension}
+	_, _, err := system.Command[struct{}](ctx, c.sys, Name, u.ID.Slot(), opFollowSuspension, cmd)
+	return domain.Wrap("moderation.FollowSuspension", err)
+}
+
 // AdoptSuspension creates the ban for a suspension from before [domain.Format6], unless the account has had one.
-func (c Sanctions) AdoptSuspension(ctx context.Context, user domain.ID) error {
+func (c Sanctions) AdoptSuspension(ctx context.Context, user domain.ID, now time.Time) error {
 	all, err := c.SanctionsOf(ctx, user)
 	if err != nil || len(serverBans(all)) > 0 {
-		return domain.Wrap("moderation.AdoptSuspension", err)
+		return err
 	}
 	// The suspension is read again after each command, in case a moderator has changed it in between.
-	for sent := (time.Time{}); ; {
-		u, err := c.accounts.User(ctx, user)
-		if err == nil && !u.Suspension.Until.Equal(sent) {
-			cmd := &adoptCommand{User: user, Suspension: u.Suspension}
-			if _, _, err = system.Command[struct{}](ctx, c.sys, Name, user.Slot(), opAdoptSuspension, cmd); err == nil {
-				sent = u.Suspension.Until
-				continue
-			}
+	for sent := (time.Time{}); err == nil; {
+		var u domain.User
+		if u, err = c.accounts.User(ctx, user); err != nil || u.Suspension.Until.Equal(sent) {
+			break
 		}
-		return domain.Wrap("moderation.AdoptSuspension", err)
+		sent, err = u.Suspension.Until, c.FollowSuspension(ctx, u, now)
 	}
+	return err
 }

@@ -76,13 +76,13 @@ func markStale(tx *shard.Tx, bans []domain.Sanction, suspended time.Time) {
 	}
 }
 
-type adoptCommand struct {
+type followCommand struct {
 	domain.Meta `cbor:"1,keyasint"`
 	User        domain.ID         `cbor:"2,keyasint"`
 	Suspension  domain.Suspension `cbor:"3,keyasint"`
 }
 
-func adoptSuspension(tx *shard.Tx, c *adoptCommand) (struct{}, error) {
+func followSuspension(tx *shard.Tx, c *followCommand) (struct{}, error) {
 	mirrorSuspension(tx, c.User, c.Suspension)
 	return struct{}{}, domain.NeedsFormat(tx.Format(), domain.Format6)
 }

@@ -19,7 +19,7 @@ const (
 	opLiftSanction
 	opSanction
 	opSanctionsOf
-	opAdoptSuspension
+	opFollowSuspension
 	opSuspensionSynced
 )
 
@@ -62,7 +62,7 @@ func (s *service) sanctionHandlers() []shard.Handler {
 		shard.Query(opSanctionsOf, func(v *shard.View, q *byID) ([]domain.Sanction, error) {
 			return sanctionsOf(v, q.ID), nil
 		}),
-		shard.Command(opAdoptSuspension, adoptSuspension),
+		shard.Command(opFollowSuspension, followSuspension),
 		shard.Command(opSuspensionSynced, suspensionSynced),
 	}
 }

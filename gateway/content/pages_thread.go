@@ -136,8 +136,9 @@ func replyTarget(c *edge.Call, sent *commentInput) (domain.ID, error) {
 
 func (g *Handlers) newThreadView(c *edge.Call, page *domain.TreePage, linked domain.ID) (*threadView, error) {
 	post, viewer := &page.Post.Post, c.Viewer()
-	shared := controls{SignedIn: c.Who != nil, Suspended: c.Suspended(), Interactive: g.Knows(domain.Format6),
-		CanReply: !c.Suspended() && (viewer.Moderates || !post.Locked())}
+	shared := controls{SignedIn: c.Who != nil, Suspended: c.Restricted(domain.SanctionBan),
+		Interactive: g.Knows(domain.Format6),
+		CanReply:    !c.Restricted(domain.SanctionMute) && (viewer.Moderates || !post.Locked())}
 	t := &threadView{openingPost: openingPost{*post, shared.over(viewer, post.Author.ID), viewer.Moderates},
 		Comments: page.Post.Comments, ActiveAt: page.Post.ActiveAt, Order: page.Order, Format: c.Writes(),
 		CanFollow: c.Who != nil && g.CanFollow(), Mentions: g.mentionsURL(c)}

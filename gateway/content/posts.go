@@ -25,6 +25,9 @@ func (g *Handlers) CreatePost(c *edge.Call) error {
 	if err := c.Choose(in.Space); err != nil {
 		return err
 	}
+	if err := c.CheckSanction(); err != nil {
+		return err
+	}
 	made, err := g.publish(c, &in)
 	if err != nil {
 		return err

@@ -78,6 +78,8 @@ func noticeOf(n *domain.Notice) api.Notice {
 		if a := n.Comment.Amendment; a != nil && n.Kind == domain.NoticeEdited {
 			v.Reason, v.Before = a.Reason, &api.Words{Text: markdown.Plain(n.Comment.Format, a.Text)}
 		}
+	case n.Sanction != nil:
+		v.SubjectKind, v.Subject, v.Reason = "sanction", n.Sanction.ID, n.Sanction.Reason
 	case n.Ticket != nil:
 		v.SubjectKind, v.Subject, v.Outcome, v.Reason = domain.KindTicket.String(), n.Ticket.ID, n.Ticket.Outcome, n.Ticket.Note
 	}

@@ -32,6 +32,8 @@ type exported struct {
 	Comments []api.Comment `json:"comments"`
 
 	Likes []exportedLike `json:"likes,omitempty"`
+
+	Sanctions []api.Sanction `json:"sanctions,omitempty"`
 }
 
 // exportedMessage is a message that the user wrote in a ticket.
@@ -98,6 +100,9 @@ func (g *Handlers) export(c *edge.Call) (*exported, error) {
 	}
 	if err == nil {
 		err = g.exportLikes(c, out)
+	}
+	if err == nil {
+		out.Sanctions, err = c.OwnSanctions()
 	}
 	return out, domain.Wrap(op, err)
 }

@@ -39,6 +39,9 @@ func AppendVerdict(b []byte, v *api.Verdict) []byte {
 	if v.By != "" {
 		b = appendString(append(b, `,"by":`...), v.By)
 	}
+	if !v.Sanction.IsZero() {
+		b = appendID(append(b, `,"sanction":`...), v.Sanction)
+	}
 	if v.Superseded {
 		b = append(b, `,"superseded":true`...)
 	}

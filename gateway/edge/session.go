@@ -113,8 +113,8 @@ func (g *Edge) authenticate(c *Call) error {
 	switch err := g.admit(c); {
 	case err != nil || a == Anyone:
 		return c.explainRefusal(err)
-	case c.Route.Speaks && c.Suspended():
-		return g.suspended(c)
+	case c.Route.Speaks && c.sanctioned():
+		return c.refuseSanctioned()
 	case c.Route.Proven && !c.Proven():
 		return ErrProofNeeded
 	}

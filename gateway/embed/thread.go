@@ -37,6 +37,9 @@ func (g *Handlers) GetThread(c *edge.Call) error {
 	if c.Who != nil {
 		out.Viewer = &api.EmbedViewer{Author: c.Byline(), Avatar: g.avatar(c.Author()), Suspended: c.Suspended()}
 	}
+	if s := c.Sanction(); s != nil && s.Kind >= domain.SanctionMute {
+		out.Closed, out.Viewer.Suspended = language.Reason(s.Explanation()), false // the widget shows Closed instead
+	}
 	if out.Rows, err = g.rows(c, tree.Rows, language); err != nil {
 		return err
 	}

@@ -45,6 +45,8 @@ func (d *dispatcher) event(ev *domain.Event) error {
 		return d.item(ev, e.Post)
 	case *domain.CommentEdited:
 		return d.item(ev, e.Comment.Post)
+	case *domain.SanctionChanged:
+		return d.sanction(e)
 	case *domain.TicketOpened:
 		return d.ticket(ev, &e.Ticket)
 	case *domain.TicketChanged:

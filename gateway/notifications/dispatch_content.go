@@ -20,7 +20,11 @@ func (d *dispatcher) item(ev *domain.Event, post domain.ID) error {
 	if kind := content.Outcome(); kind != 0 && kind != domain.NoticeHeld && fresh(content.ReviewedAt, ev) {
 		decision := n
 		decision.Categories, decision.Version = domain.EmailDecisions, content.ReviewedAt.UnixMilli()
-		if err := d.notify(ev.Author, decision, content.Space); err != nil {
+		byBan, err := d.byBan(ev, content.Space)
+		if err == nil && !byBan {
+			err = d.notify(ev.Author, decision, content.Space)
+		}
+		if err != nil {
 			return err
 		}
 	}

@@ -58,6 +58,9 @@ func (g *Handlers) send(ctx context.Context, m *domain.Mail, begin func() error)
 
 // entry returns nil if the notification no longer applies, or the user may no longer see its subject.
 func (g *Handlers) entry(ctx context.Context, u *domain.User, n *domain.EmailNotification) (*entry, error) {
+	if n.Kind == 0 {
+		return g.sanctionEntry(ctx, n)
+	}
 	if n.Kind == domain.KindTicket {
 		return g.ticketEntry(ctx, u, n)
 	}

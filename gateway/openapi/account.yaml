@@ -391,6 +391,9 @@ components:
         passkeys:
           type: array
           items: {$ref: '#/components/schemas/Passkey'}
+        sanctions:
+          type: array
+          items: {$ref: '#/components/schemas/Sanction'}
         muted:
           type: array
           items: {$ref: '#/components/schemas/Author'}

@@ -175,6 +175,7 @@ components:
         postId: {$ref: '#/components/schemas/Id', description: 'For a held or rejected comment, the ID of its post.'}
         at: {$ref: '#/components/schemas/Time'}
         space: {type: string, description: The slug of the item's space. Omitted for the default space.}
+        sanction: {$ref: '#/components/schemas/Id', description: 'The mute or ban that rejected or removed the item.'}
         recall: {$ref: '#/components/schemas/Id', description: 'The recall that made this decision.'}
         model: {$ref: '#/components/schemas/ModelAnswer', description: The external model's answer that led to this decision. Visible to moderators only.}
         reports: {type: integer, minimum: 0, description: 'The number of reporters, if a report triggered this decision.'}

@@ -110,6 +110,8 @@ tags:
     description: Moderation policies, the strikes that violations add up to, and statements of reasons.
   - name: People
     description: View and manage user accounts as a moderator or operator.
+  - name: Sanctions
+    description: Warn, pre-moderate, mute and ban accounts and external authors, in one space or server-wide.
   - name: Plugins
     description: Upload and manage plugins, the WebAssembly modules that implement moderation rules.
   - name: Rules

@@ -192,7 +192,7 @@ components:
       properties:
         kind:
           type: string
-          enum: [held, rejected, approved, edited, reply, mention, thread, answered, decided]
+          enum: [held, rejected, approved, edited, reply, mention, thread, answered, decided, sanction]
           description: |
             The type of notification. Clients should tolerate types that they do not know.
             * `held`, `rejected`, `approved`: the moderation outcome for your post or comment.
@@ -202,9 +202,10 @@ components:
             * `thread`: a thread that you follow has new comments. The subject is the newest one.
             * `answered`: a moderator replied to your ticket.
             * `decided`: your ticket was closed.
+            * `sanction`: you were sanctioned, or the sanction was lifted. The subject is the sanction.
         at: {$ref: '#/components/schemas/Time'}
         read: {type: boolean}
-        subjectKind: {$ref: '#/components/schemas/ItemKind'}
+        subjectKind: {type: string, enum: [post, comment, ticket, text, sanction]}
         subject: {$ref: '#/components/schemas/Id', description: 'The ID of the post, comment or ticket. For `reply`, the ID of the reply.'}
         postId: {$ref: '#/components/schemas/Id', description: 'The ID of the post, if the subject is a comment.'}
         excerpt: {type: string}

@@ -511,6 +511,7 @@ components:
         timedOut: {type: boolean, description: 'Whether the request timed out, in which case `action` is the request''s `onTimeout` value. An item with `keep` is still evaluated, and the decision is sent as an event.'}
         places: {type: array, items: {$ref: '#/components/schemas/HitPlace'}, description: The positions of the `hits` in the content.}
         by: {type: string, enum: [moderator], description: Present after human review.}
+        sanction: {$ref: '#/components/schemas/Id', description: 'The mute or ban that caused the rejection.'}
         superseded: {type: boolean, description: 'Whether a newer revision of the item is stored. If `true`, do not apply this verdict to the item.'}
         error: {$ref: '#/components/schemas/ItemError'}
     ItemError:

@@ -73,7 +73,8 @@ type personView struct {
 	Link      *api.PasswordLink // that was just made
 	Reason    string            // what a form holds
 	Lengths   []length
-	Partial   bool // something of it cannot be read at the moment
+	Sanctions *web.SanctionPanel // nil: the cluster has only suspensions
+	Partial   bool               // something of it cannot be read at the moment
 }
 
 // length is for how long somebody is suspended.
@@ -128,6 +129,9 @@ func (g *Handlers) showPerson(c *edge.Call, status int, out personView, f *web.F
 	out.Person, out.Lengths, out.Here = personOf(c, &u), lengths, "/people/"+id.String()
 	out.Operates, out.Self, out.Proven, out.CanMail = c.Operates(), id == c.Who.User, c.Proven(), g.account.CanMail()
 	out.Manages = !u.Removed && (out.Operates || !u.Roles.Moderates())
+	if !u.Removed {
+		out.Sanctions = g.SanctionPanelOf(c, id, nil)
+	}
 	if err := g.addWork(c, &out); err != nil {
 		return domain.Wrap(op, err)
 	}

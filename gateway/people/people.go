@@ -117,7 +117,9 @@ func (g *Handlers) suspend(c *edge.Call, cmd domain.Suspend) (domain.User, error
 	if err != nil {
 		return u, domain.Wrap("gateway.suspend", err)
 	}
-	g.RoleChanged(u.ID)
+	if g.RoleChanged(u.ID); g.HasSanctions() {
+		_ = g.Services.Sanctions.FollowSuspension(c.Context(), u, c.At) // after a failure, the event does the same
+	}
 	event, until := "suspension ended", ""
 	if !cmd.Until.IsZero() {
 		event, until = "suspended", cmd.Until.UTC().Format(time.RFC3339)

@@ -14,6 +14,8 @@ type profile struct {
 	api.Profile
 	Spaces   []domain.Space // that the user moderates
 	Activity []domain.ActivityItem
+
+	CanSanction bool // the viewer moderates a space
 }
 
 // readProfile reads the profile of the handle in the path.
@@ -78,6 +80,9 @@ func (g *Handlers) ProfilePage(c *edge.Call) error {
 	p, err := g.readProfile(c)
 	if err != nil {
 		return err
+	}
+	if c.Who != nil && g.HasSanctions() {
+		p.CanSanction = c.MayOpen("/moderation/sanctions/new", "")
 	}
 	if len(p.Activity) == 0 { // otherwise signing up would be enough to get a name into search engines
 		c.Response.Header.Set("X-Robots-Tag", "noindex")

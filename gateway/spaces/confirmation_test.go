@@ -24,7 +24,7 @@ func TestDestructiveActionsAskFirst(t *testing.T) {
 		"/webhooks/" + regexp.MustCompile(`"id":"(\w+)"`).FindStringSubmatch(hook)[1]: {
 			"Disable webhook", "Rotate the secret", "Delete webhook"},
 		"/people/" + ada.id.String(): {
-			"Suspend", "Remove name", "Save roles", "Sign out everywhere", "Disable account"},
+			"Remove name", "Save roles", "Sign out everywhere", "Disable account"},
 		"/spaces/chess/members":  {"Remove from this space"},
 		"/spaces/chess/settings": {"Save settings"},
 		"/plugins":               {"Turn off"},

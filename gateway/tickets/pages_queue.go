@@ -32,6 +32,8 @@ type queueTicket struct {
 
 // queueView is what the queue shows: the list, and one ticket beside it.
 type queueView struct {
+	Sanctions *web.SanctionPanel // about the open ticket's author
+
 	Filter  web.QueueFilter
 	Tickets []queueTicket
 	Totals  domain.Totals
@@ -197,6 +199,7 @@ func (g *Handlers) showReview(c *edge.Call, status int, sent *edge.Form, f *web.
 	}
 	one.sayOnce()
 	q.Wisher = g.wisher(c, &one.Ticket)
+	q.Sanctions = g.SanctionPanelOf(c, one.Author, &one.Ticket)
 	one.Note, one.Said = web.Reason(sent, "note"), sent.Get("text")
 	one.Next = withAfter("/queue/next"+q.Filter.Query(), one.ID)
 	v := web.View{Title: one.Title, Tab: "queue", Wide: true, Faults: f, Data: &q}

@@ -100,6 +100,9 @@ var notices = map[string]string{
 	"passkey-added":    "The passkey was added.",
 	"passkey-removed":  "The passkey was removed. You can also delete it from your device or password manager.",
 	"password-removed": "Your password was removed.",
+	"sanction-applied": "The sanction is in force.",
+	"sanction-lifted":  "The sanction was lifted.",
+	"sanction-undone":  "The ban was undone.",
 
 	"sample-loaded":  "Sample content loaded.",
 	"sample-removed": "Sample content removed.",

@@ -34,6 +34,7 @@ var adminSections = []navEntry{
 	{label: "Queue", pages: []string{queuePage}, icon: "M2 9l2-6h8l2 6v4H2zM2 9h3.5l1 1.5h3l1-1.5H14"},
 	{label: "People", pages: []string{"/people"}, icon: personIcon},
 	{label: "Members", pages: []string{"/spaces/{space}/members"}, icon: personIcon},
+	{label: "Sanctions", pages: []string{sanctionsPage}, icon: "M8 2a6 6 0 1 0 0 12A6 6 0 0 0 8 2zM3.8 3.8l8.4 8.4"},
 	{label: "Rules", icon: "M8 1.5l5.5 2V8c0 3-2.3 5.3-5.5 6.5C4.8 13.3 2.5 11 2.5 8V3.5z",
 		tabs: []navEntry{
 			{label: "Plugins", pages: []string{pluginsPage, "/spaces/{space}/rules"}},
@@ -122,6 +123,9 @@ func (g *Web) adminNavOf(c *edge.Call, moderated edge.Reach) *adminNav {
 	for _, section := range adminSections {
 		link := nav.link(&section, current)
 		if link.URL == "" || !operator && (link.URL == overviewPage || link.URL == spacesPage && !g.AnySpace()) {
+			continue
+		}
+		if slices.Contains(section.pages, sanctionsPage) && !g.HasSanctions() {
 			continue
 		}
 		nav.Sections = append(nav.Sections, link)

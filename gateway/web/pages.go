@@ -49,6 +49,9 @@ type visitor struct {
 	Moderates, Operates bool
 	Suspended           time.Time // until when they may not write; zero: they may
 	RightsWithheld      bool      // a staff role does not count until the session has passed a second factor
+
+	Sanction *domain.Sanction // that restricts them in the page's space
+	muted    bool
 }
 
 // View is what every page knows.
@@ -93,9 +96,9 @@ type View struct {
 	countIn string // the space whose open tickets Tally counts; empty for all that the viewer moderates
 }
 
-// CanPost is false for a suspended visitor, who gets no controls for writing. Anonymous visitors get them, because they
-// lead to the sign-in page.
-func (v *View) CanPost() bool { return v.Who == nil || v.Who.Suspended.IsZero() }
+// CanPost is false for a muted or banned visitor, who gets no controls for writing. Anonymous visitors get them,
+// because they lead to the sign-in page.
+func (v *View) CanPost() bool { return v.Who == nil || !v.Who.muted }
 
 // Faults are what was wrong with a form.
 type Faults struct {
@@ -174,6 +177,10 @@ func (g *Web) Render(c *edge.Call, status int, name string, v View) error {
 		if c.Suspended() {
 			v.Who.Suspended = c.Who.Suspended
 		}
+		if s := c.Sanction(); s != nil && s.Kind >= domain.SanctionPremoderate {
+			v.Who.Sanction = s
+		}
+		v.Who.muted = c.Restricted(domain.SanctionMute)
 	} else if edge.IsTarget(c.Route) {
 		v.Here = string(c.RequestURI())
 	}

@@ -43,6 +43,8 @@ var verdicts = map[verdictKey]verdict{
 func verdictOf(kind domain.TicketKind, item domain.ItemKind, outcome string) verdict {
 	v, ok := verdicts[verdictKey{kind, outcome}]
 	switch {
+	case kind == domain.TicketAppeal && item == 0 && outcome == domain.OutcomeApprove: // against a sanction
+		return verdict{"Lift sanction", "lifted the sanction", "The sanction was lifted.", "approved"}
 	case ok:
 	case outcome == domain.OutcomeSuperseded:
 		v.badge = "resolved"
@@ -105,6 +107,10 @@ func TicketResult(t domain.Ticket) string {
 	switch {
 	case t.State != domain.TicketClosed:
 		return ""
+	case !t.Sanction.IsZero() && t.Outcome == domain.OutcomeApprove:
+		return "The sanction was lifted."
+	case !t.Sanction.IsZero() && t.Outcome == domain.OutcomeReject:
+		return "The appeal was denied."
 	case t.Kind == domain.TicketReport && t.Outcome == domain.OutcomeReject:
 		return "The " + what + " was removed. Thank you for your report."
 	case t.Kind == domain.TicketReport && t.Outcome == domain.OutcomeApprove:

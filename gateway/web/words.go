@@ -172,6 +172,8 @@ func noticeWord(n domain.Notice) string {
 		return domain.Isolated(noticeAuthor(n).Name) + " mentioned you"
 	case domain.NoticeThread:
 		return domain.Isolated(noticeAuthor(n).Name) + " commented in a thread you follow"
+	case domain.NoticeSanction:
+		return sanctionNotice(n.Sanction)
 	case domain.NoticeAnswered:
 		return "A moderator replied to you"
 	case domain.NoticeDecided:
@@ -274,6 +276,9 @@ func TicketTitle(t *domain.Ticket) string {
 		}
 		return "Reported " + itemWord(t.Item)
 	case domain.TicketAppeal:
+		if !t.Sanction.IsZero() {
+			return "Appealed sanction"
+		}
 		return "Appealed " + itemWord(t.Item)
 	case domain.TicketRule:
 		if t.Automatic {

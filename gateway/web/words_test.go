@@ -19,6 +19,9 @@ func wordsOf() (all []string) {
 	for _, policy := range new(domain.Site).Policies(domain.FirstSpace).Policies {
 		all = append(all, policy.Name, policy.Description)
 	}
+	for kind := domain.SanctionWarn; kind <= domain.SanctionBan; kind++ {
+		all = append(all, SanctionLabel(kind), sanctionNotice(&domain.Sanction{Kind: kind}))
+	}
 	for i := range 12 { // all months, and all days of the week
 		all = append(all, time.Date(2026, time.Month(i+1), i+1, 0, 0, 0, 0, time.UTC).Format("Jan"),
 			time.Date(2026, 1, i+1, 0, 0, 0, 0, time.UTC).Format("Mon"))

@@ -93,6 +93,7 @@ var arrows = map[string][]string{
 	"gateway/models":       handlers(),
 	"gateway/people":       handlers("gateway/account"),
 	"gateway/policies":     handlers(),
+	"gateway/sanctions":    handlers(),
 	"gateway/recall":       handlers(),
 	"gateway/rules": handlers("gateway/cluster", "internal/importer/labels", "internal/text/lists",
 		"internal/text/locale", "internal/ruleconfig", "internal/schemaform", "internal/textfile"),

@@ -42,6 +42,7 @@ func tour(w *world) []visitor {
 			{"widget-confirmation", "/embed/authorize"}, {"page-thread", "/embed/thread?url=https://blog.example/hello"},
 			{"tickets", "/tickets"}, {"ticket", "/tickets/" + w.help}, {"ask", "/ask"},
 			{"report-person", "/people/" + w.person + "/report"}, {"report", "/report?post=" + w.post},
+			{"own-sanction", "/sanctions/" + w.sanction},
 			{"appeal", "/appeal?post=" + w.spam}, {"forbidden", "/queue"}}},
 		{operatorEmail, operatorPassword, [][2]string{{"queue", "/queue"}, {"review", "/queue/" + w.held},
 			{"reject-some", "/queue/bulk?outcome=reject&id=" + w.held + "&id=" + w.help}, {"review-help", "/queue/" + w.help},
@@ -68,6 +69,8 @@ func tour(w *world) []visitor {
 			{"backtest", "/plugins/backtests/" + w.backtest}, {"decisions", "/decisions"},
 			{"models", "/moderation/models"}, {"model-editor", "/moderation/models/edit"},
 			{"recall", "/moderation/recall"}, {"recall-preview", "/moderation/recall?rule=holder"},
+			{"sanctions", "/moderation/sanctions"}, {"sanction", "/moderation/sanctions/" + w.sanction},
+			{"new-sanction", "/moderation/sanctions/new?ticket=" + w.held},
 			{"recall-progress", "/moderation/recall/" + w.recall},
 			{"replay", "/decisions/" + w.decision + "/replay"},
 			{"spaces", "/spaces"}, {"space", "/spaces/my-game"}, {"space-members", "/spaces/my-game/members"},
@@ -177,6 +180,8 @@ func patternOf(patterns []string, path string) (best string) {
 // world is what there is to look at.
 type world struct {
 	post, comment, own, spam, held, help, backtest, decision, person, hook, appeal, raid, recall, imported string
+
+	sanction string
 }
 
 // furnish fills a server with what pages show, by routes that the released program has, too.
@@ -243,6 +248,9 @@ func furnishSite(t *testing.T, s *server, w *world) {
 	op := s.operator()
 	op.must(t, 200, "PATCH", "/api/site", map[string]string{"privacy": "We store what you write, until you delete it.",
 		"rules": "Be kind to each other.\n\nWhat we remove, and why, is at https://example.org/moderation."})
+	mira, _ := op.must(t, 200, "GET", "/api/users?q=mira", nil).body["items"].([]any)
+	w.sanction = op.must(t, 201, "POST", "/api/sanctions", map[string]any{"user": mira[0].(map[string]any)["id"],
+		"kind": "warn", "reason": "Please do not advertise your channel here."}).str("id")
 	w.recall = op.must(t, 201, "POST", "/api/recalls", map[string]string{"rule": "conditions"}).str("id")
 	w.hook = op.must(t, 201, "POST", "/api/webhooks", // off, so that nobody is called
 		map[string]any{"url": "https://example.org/hooks", "enabled": false}).str("id")

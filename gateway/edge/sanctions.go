@@ -1,0 +1,80 @@
+package edge
+
+import (
+	"slices"
+	"strings"
+
+	"ticketing/api"
+	"ticketing/domain"
+)
+
+// HasSanctions reports whether sanctions are available.
+func (g *Edge) HasSanctions() bool { return g.Services.Sanctions != nil && g.Knows(domain.Format6) }
+
+// Sanction returns the strictest sanction of the caller in the request's space, or nil. It comes from the read model.
+// If that is behind or fails, the moderation service still rejects what a muted or banned user posts.
+func (c *Call) Sanction() *domain.Sanction {
+	if c.Who == nil || c.Edge.Services.SanctionLists == nil {
+		return nil
+	}
+	active, _ := c.Edge.Services.SanctionLists.AccountSanctions(c.RequestCtx, c.Who.User, c.At)
+	// Once a server-wide ban is also the account's suspension, the session knows sooner that it was lifted.
+	active = slices.DeleteFunc(active, func(s domain.Sanction) bool {
+		return s.Suspends() && !s.SuspensionStale && !c.Suspended()
+	})
+	return domain.StrictestSanction(active, c.Slug(), c.At)
+}
+
+// OwnSanctions returns the caller's active and recent sanctions, as they may see them.
+func (c *Call) OwnSanctions() ([]api.Sanction, error) {
+	if !c.Edge.HasSanctions() {
+		return nil, nil
+	}
+	all, err := c.Edge.Services.Sanctions.SanctionsOf(c.Context(), c.Who.User)
+	own := make([]api.Sanction, len(all))
+	for i := range all {
+		own[i] = api.SanctionOf(&all[i], c.At).ForAuthor()
+	}
+	return own, domain.Wrap("gateway.OwnSanctions", err)
+}
+
+// Restricted reports whether the caller is suspended, or has a sanction of at least a kind in the request's space.
+func (c *Call) Restricted(least domain.SanctionKind) bool {
+	s := c.Sanction()
+	return c.Suspended() || s != nil && s.Kind >= least
+}
+
+// CheckSanction refuses a request to a [Route.Speaks] route from a caller who is muted or banned in its space. Muted
+// users can still like content. A handler that chooses the space itself calls it again afterwards.
+func (c *Call) CheckSanction() error {
+	s := c.Sanction()
+	switch {
+	case s != nil && s.Suspends():
+		return domain.CodeSuspended.Errorf("%s", s.Explanation())
+	case c.Suspended():
+		return c.Edge.suspended(c)
+	case s == nil || s.Kind < domain.SanctionMute:
+		return nil
+	case s.Kind == domain.SanctionMute && strings.HasSuffix(c.Route.Pattern, "/like"):
+		return nil
+	}
+	return domain.CodeSanctioned.Errorf("%s", s.Explanation())
+}
+
+// sanctioned reports whether CheckSanction refuses a request before its handler runs. If the handler chooses the space,
+// only a server-wide sanction is known to apply.
+func (c *Call) sanctioned() bool {
+	if c.CheckSanction() == nil {
+		return false
+	}
+	s := c.Sanction()
+	return c.Route.Where != Anywhere || c.Suspended() || s != nil && s.ServerWide
+}
+
+// refuseSanctioned reads a page's form first, so that the error page shows what the user has typed.
+func (c *Call) refuseSanctioned() error {
+	if c.Route.Page && c.IsPost() {
+		_, _ = c.Form() // a form that cannot be read has nothing to show
+	}
+	return c.CheckSanction()
+}

@@ -1,0 +1,165 @@
+package sanctions
+
+import (
+	"cmp"
+	"net/http"
+	"net/url"
+	"slices"
+	"strconv"
+
+	"ticketing/domain"
+	"ticketing/gateway/edge"
+	"ticketing/gateway/web"
+)
+
+// The values of the form's scope field. Any other is spacePrefix and a slug, which may itself be "server".
+const (
+	serverScope = "server"
+	spacePrefix = "space:"
+)
+
+type option struct{ Value, Text string }
+
+var durations = []option{{"1", "1 hour"}, {"24", "1 day"}, {"72", "3 days"}, {"168", "1 week"}, {"720", "30 days"},
+	{"2160", "90 days"}, {"8760", "1 year"}, {"", "Until it is lifted"}}
+
+// formView is the form for a new sanction.
+type formView struct {
+	draft     domain.Sanction // the author, and the ticket or space that the form was opened from
+	Name      string
+	Action    string
+	Scopes    []option // the text of serverScope is empty
+	Durations []option
+
+	// What the form holds.
+	Kind, Hours, Scope, Reason string
+	Remove                     bool
+}
+
+// newForm returns the form for the author that the request names: by a ticket in its path or query, by ?user=, or by
+// ?space= and ?author=.
+func (g *Handlers) newForm(c *edge.Call) (v *formView, err error) {
+	if err := g.available(c); err != nil {
+		return nil, err
+	}
+	args := c.QueryArgs()
+	ticket, _ := c.UserValue("id").(string)
+	query := url.Values{}
+	v = &formView{Durations: durations, Kind: "mute", Hours: "24"}
+	switch ticket = cmp.Or(ticket, string(args.Peek("ticket"))); {
+	case ticket != "":
+		query.Set("ticket", ticket)
+		err = g.authorOfTicket(c, ticket, &v.draft)
+	case args.Has("user"):
+		query.Set("user", string(args.Peek("user")))
+		v.draft.Author, err = edge.OptionalID(query.Get("user"))
+	default:
+		query.Set("space", string(args.Peek("space")))
+		query.Set("author", string(args.Peek("author")))
+		v.draft = domain.Sanction{External: true, ExternalID: query.Get("author"), Space: query.Get("space")}
+	}
+	if v.Action, v.Name = listPath+"/new?"+query.Encode(), v.draft.ExternalID; err == nil && !v.draft.External {
+		v.Name = g.Called(c)(v.draft.Author)
+	}
+	if err == nil {
+		v.Scopes, err = scopes(c, &v.draft)
+	}
+	if err == nil && (v.Name == "" || len(v.Scopes) == 0) {
+		err = edge.NotFound()
+	}
+	return v, domain.Wrap("sanctions.newForm", err)
+}
+
+func (g *Handlers) authorOfTicket(c *edge.Call, text string, s *domain.Sanction) error {
+	id, err := edge.OptionalID(text)
+	if err != nil {
+		return err
+	}
+	t, err := g.Services.Tickets.Ticket(c.Context(), id)
+	if err != nil {
+		return err
+	}
+	if moderated, err := c.Reach(edge.Moderator); err != nil || !moderated.Has(t.Space) {
+		return cmp.Or(err, domain.Errorf(domain.NotFound, "Ticket not found."))
+	}
+	if s.Author, s.Space, s.Ticket = t.Author, t.Space, t.ID; t.Outside != nil {
+		s.External, s.ExternalID = true, t.Outside.Writer
+	}
+	return nil
+}
+
+// scopes returns where the caller can sanction an author, the default first. A ticket or an external author allows only
+// one space.
+func scopes(c *edge.Call, s *domain.Sanction) (all []option, err error) {
+	moderated, err := c.Reach(edge.Moderator)
+	spaces, spacesErr := c.Spaces()
+	anySpace := !s.External && s.Ticket.IsZero()
+	for _, space := range spaces {
+		if moderated.Has(space.Slug) && (anySpace || space.Slug == s.Space) {
+			all = append(all, option{spacePrefix + space.Slug, space.Name})
+		}
+	}
+	switch {
+	case !moderated.All || s.External:
+	case anySpace:
+		all = slices.Insert(all, 0, option{Value: serverScope})
+	default:
+		all = append(all, option{Value: serverScope})
+	}
+	return all, cmp.Or(err, spacesErr)
+}
+
+// NewPage shows the form for a new sanction.
+func (g *Handlers) NewPage(c *edge.Call) error {
+	v, err := g.newForm(c)
+	if err != nil {
+		return err
+	}
+	return g.showForm(c, http.StatusOK, v, nil)
+}
+
+func (g *Handlers) showForm(c *edge.Call, status int, v *formView, f *web.Faults) error {
+	return g.Render(c, status, "sanction_new.html", web.View{Title: "New sanction", Faults: f, Data: v})
+}
+
+// CreateForm applies a sanction, from the form's own page or from a ticket.
+func (g *Handlers) CreateForm(c *edge.Call) error {
+	v, err := g.newForm(c)
+	if err != nil {
+		return err
+	}
+	f, err := c.Form()
+	if err != nil {
+		return err
+	}
+	v.Kind, v.Hours, v.Scope = f.Get("kind"), f.Get("hours"), cmp.Or(f.Get("scope"), v.Scopes[0].Value)
+	v.Reason, v.Remove = web.Reason(f, "reason"), f.Get("removeContent") != ""
+	s, err := v.sanction(c)
+	if err == nil {
+		s, err = g.apply(c, s, f.Get("policy"))
+	}
+	if err != nil {
+		return g.ShowAgain(c, err, func(status int, faults *web.Faults) error { return g.showForm(c, status, v, faults) })
+	}
+	return web.SeeNotice(c, staffPath(s.ID), "sanction-applied")
+}
+
+// sanction returns what the form asks for.
+func (v *formView) sanction(c *edge.Call) (s domain.Sanction, err error) {
+	if !slices.ContainsFunc(v.Scopes, func(o option) bool { return o.Value == v.Scope }) {
+		return s, domain.InvalidField("scope", "Choose where the sanction applies.")
+	}
+	s = v.draft
+	if s.Reason, s.ServerWide, s.Space = v.Reason, v.Scope == serverScope, ""; !s.ServerWide {
+		s.Space = v.Scope[len(spacePrefix):]
+	}
+	if v.Remove {
+		s.Removal.State = domain.ContentRemoving
+	}
+	if v.Hours != "" {
+		hours, _ := strconv.ParseFloat(v.Hours, 64) // 0 is refused too
+		s.Until, err = endAfter(c.At, hours)
+	}
+	kindErr := s.Kind.UnmarshalText([]byte(v.Kind))
+	return s, cmp.Or(kindErr, err)
+}

@@ -1,0 +1,103 @@
+package sanctions
+
+import (
+	"net/http"
+
+	"ticketing/domain"
+	"ticketing/gateway/edge"
+	"ticketing/gateway/web"
+)
+
+const listPath = "/moderation/sanctions"
+
+func staffPath(id domain.ID) string { return listPath + "/" + id.String() }
+
+// ListPage shows the active sanctions of a space or of the server.
+func (g *Handlers) ListPage(c *edge.Call) error {
+	if err := g.available(c); err != nil {
+		return err
+	}
+	found, page, err := g.active(c)
+	if err != nil {
+		return err
+	}
+	v := web.View{Title: "Sanctions", Data: g.SanctionViews(c, found.Sanctions...)}
+	web.Links(c, &v, listPath+web.InSpace(c.Slug()), page, found.Next)
+	return g.Render(c, http.StatusOK, "sanctions.html", v)
+}
+
+// StaffPage shows a sanction to a moderator.
+func (g *Handlers) StaffPage(c *edge.Call) error {
+	s, err := g.findAsStaff(c)
+	if err != nil {
+		return err
+	}
+	v := g.SanctionViews(c, s)[0]
+	return g.Render(c, http.StatusOK, "sanction.html", web.View{Title: v.Label(), Data: v})
+}
+
+// LiftForm ends a sanction.
+func (g *Handlers) LiftForm(c *edge.Call) error {
+	return g.endForm(c, domain.LiftSanction{}, "sanction-lifted")
+}
+
+// UndoForm ends a ban and restores the content that it removed.
+func (g *Handlers) UndoForm(c *edge.Call) error {
+	return g.endForm(c, domain.LiftSanction{Restore: true}, "sanction-undone")
+}
+
+func (g *Handlers) endForm(c *edge.Call, cmd domain.LiftSanction, notice string) error {
+	s, err := g.findAsStaff(c)
+	if err == nil {
+		_, err = g.lift(c, s, cmd)
+	}
+	if err != nil {
+		return err
+	}
+	return web.SeeNotice(c, staffPath(s.ID), notice)
+}
+
+// ownView is a sanction as its account sees it.
+type ownView struct {
+	web.SanctionView
+	Text string // of the appeal form
+}
+
+// OwnPage shows a sanction to its account, with the form for an appeal. Moderators are sent to their own page.
+func (g *Handlers) OwnPage(c *edge.Call) error {
+	s, _, err := g.find(c)
+	if err != nil {
+		return err
+	}
+	if s.Author != c.Who.User {
+		return c.SeeOther(staffPath(s.ID))
+	}
+	return g.showOwn(c, http.StatusOK, &s, "", nil)
+}
+
+func (g *Handlers) showOwn(c *edge.Call, status int, s *domain.Sanction, text string, f *web.Faults) error {
+	v := ownView{g.SanctionViews(c, *s)[0], text}
+	return g.Render(c, status, "own_sanction.html", web.View{Title: v.Label(), Faults: f, Data: v})
+}
+
+// AppealForm opens the account's appeal against a sanction.
+func (g *Handlers) AppealForm(c *edge.Call) error {
+	s, _, err := g.find(c)
+	if err != nil {
+		return err
+	}
+	f, err := c.Form()
+	if err != nil {
+		return err
+	}
+	if s.Author != c.Who.User {
+		return errNotFound()
+	}
+	made, err := g.appeal(c, &s, f.Get("text"))
+	if err != nil {
+		return g.ShowAgain(c, err, func(status int, faults *web.Faults) error {
+			return g.showOwn(c, status, &s, f.Get("text"), faults)
+		})
+	}
+	return web.SeeNotice(c, "/tickets/"+made.Ticket.ID.String(), "appealed")
+}

@@ -1,0 +1,50 @@
+//go:build !race
+
+// For the reason that backup_cluster_test.go gives.
+
+package node
+
+import (
+	"slices"
+	"testing"
+	"time"
+
+	"ticketing/actors/moderation"
+	"ticketing/domain"
+)
+
+func TestSanctionsSurviveTheirShardsLeader(t *testing.T) {
+	t.Parallel()
+	const items = 600
+	nodes := three(t)
+	f := newForum(t, nodes[0])
+	eventually(t, "every shard has three voters", func() bool { return allVote(f.Node) })
+	texts := spammerTexts(0, items)
+	before := f.actions(texts)
+	account := domain.NewID(7, time.Now(), 1)
+	f.impose(domain.Sanction{Kind: domain.SanctionMute, Author: account, ServerWide: true})
+	enforced := func(n *Node) bool {
+		active, err := n.lists.AccountSanctions(t.Context(), account, time.Now())
+		return err == nil && len(active) == 1
+	}
+	for _, n := range nodes {
+		eventually(t, "the node knows the mute", func() bool { return enforced(n) })
+	}
+
+	ban := f.banSpammer()
+	leader := max(0, slices.IndexFunc(nodes, func(n *Node) bool {
+		return n.sys.Shard(moderation.Name, ban.ID.Slot().Shard(n.cfg.Shards)).Local().Leading()
+	}))
+	closeNode(t, nodes[leader])
+	f.Node = nodes[(leader+1)%len(nodes)]
+	if r := f.awaitRemoval(ban.ID, domain.ContentRemoved); r.Removed != items {
+		t.Errorf("removed %d items, want %d", r.Removed, items)
+	}
+	if now := f.actions(spammerTexts(0, items+1)); now != "map[reject:601]" || !enforced(f.Node) {
+		t.Errorf("verdicts %s; the mute is enforced: %v", now, enforced(f.Node))
+	}
+	f.undoBan(ban.ID)
+	if r := f.awaitRemoval(ban.ID, domain.ContentRestored); r.Restored != items || f.actions(texts) != before {
+		t.Errorf("restored %d items, verdicts %s, want %s", r.Restored, f.actions(texts), before)
+	}
+}
