@@ -4,10 +4,12 @@ package node
 
 import (
 	"bytes"
+	"crypto/tls"
 	"encoding/base32"
 	"errors"
 	"fmt"
 	"net"
+	"net/http"
 	"net/url"
 	"path/filepath"
 	"strings"
@@ -38,7 +40,17 @@ func listenOn(t *testing.T, n *Node) string {
 		t.Fatal(err)
 	}
 	go n.Serve(ln) // until the node is closed
-	return "http://" + ln.Addr().String()
+	if n.cfg.Dev {
+		return "http://" + ln.Addr().String()
+	}
+	return fmt.Sprintf("https://localhost:%d", ln.Addr().(*net.TCPAddr).Port)
+}
+
+// browserFor accepts the self-signed certificates of the nodes that have joined a cluster.
+func browserFor(t *testing.T, server string) *widgetauth.Browser {
+	b := widgetauth.New(t, server, "", "")
+	b.Client.Transport = &http.Transport{TLSClientConfig: &tls.Config{InsecureSkipVerify: true}}
+	return b
 }
 
 func enrollTOTP(t *testing.T, n *Node, server string) *totpAccount {
@@ -71,7 +83,7 @@ func (a *totpAccount) nextCode() string { return a.code(time.Now().Add(30 * time
 func (a *totpAccount) token(server, code string) (r widgetauth.Response) {
 	body := fmt.Sprintf(`{"email":%q,"password":%q,"code":%q}`, totpEmail, totpPassword, code)
 	eventually(a.t, "the users service responds", func() bool {
-		r = widgetauth.New(a.t, server, "", "").Do("POST", "/api/token", body, "Content-Type", "application/json")
+		r = browserFor(a.t, server).Do("POST", "/api/token", body, "Content-Type", "application/json")
 		return r.Status != 503
 	})
 	return r
@@ -93,13 +105,13 @@ func TestSecondFactorAcrossNodes(t *testing.T) {
 	}
 	a := enrollTOTP(t, nodes[0], servers[0])
 
-	// Cookies ignore the port, so the nodes share them as they do behind a load balancer.
-	b := widgetauth.New(t, servers[0], "", "")
+	// Cookies ignore the port, so the two nodes with TLS share them as they do behind a load balancer.
+	b := browserFor(t, servers[1])
 	page := b.Submit(b.Do("GET", "/login", ""), "/login", url.Values{"email": {totpEmail}, "password": {totpPassword}})
 	code := a.nextCode()
-	b.Server = servers[1]
-	b.Submit(page, "/login/verify", url.Values{"code": {code}})
 	b.Server = servers[2]
+	b.Submit(page, "/login/verify", url.Values{"code": {code}})
+	b.Server = servers[1]
 	if r := b.Do("GET", "/api/users/me", ""); r.Field("email") != totpEmail {
 		t.Fatalf("not signed in: %d %s", r.Status, r.Body)
 	}
