@@ -103,7 +103,9 @@ var (
 func useCode(tx *shard.Tx, user domain.ID, code *domain.FactorCode, kind throttleKind) (domain.AuthMethods, error) {
 	f := factorsOf(&tx.View, user)
 	if len(code.Recovery) > 0 {
-		i := slices.IndexFunc(f.Recovery, func(h []byte) bool { return subtle.ConstantTimeCompare(h, code.Recovery) == 1 })
+		i := slices.IndexFunc(f.Recovery, func(h []byte) bool {
+			return subtle.ConstantTimeCompare(h, code.Recovery) == 1
+		})
 		if i < 0 {
 			return 0, errRecoveryCode
 		}

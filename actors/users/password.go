@@ -31,7 +31,8 @@ func (s *service) setPassword(tx *shard.Tx, c *domain.SetPassword) (domain.UserS
 	if !a.unchanged(c.Old) || c.New == "" {
 		return domain.UserSession{}, errChanged
 	}
-	methods, err := authenticate(tx, &domain.StartSession{User: c.User, PasswordHash: c.New, Parent: c.Session.Parent}, &a)
+	start := domain.StartSession{User: c.User, PasswordHash: c.New, Parent: c.Session.Parent}
+	methods, err := authenticate(tx, &start, &a)
 	if err != nil {
 		return domain.UserSession{}, err
 	}

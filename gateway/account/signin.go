@@ -23,7 +23,7 @@ const (
 	pendingLife    = 10 * time.Minute
 )
 
-var errSignInExpired = domain.Errorf(domain.Unauthorized, "Your sign-in has expired. Sign in again.")
+var errSignInExpired = domain.Errorf(domain.Conflict, "Your sign-in has expired. Sign in again.")
 
 // A SignInAttempt is a sign-in whose first factor has been verified.
 type SignInAttempt struct {
@@ -118,7 +118,7 @@ func (g *Handlers) keepPending(c *edge.Call, in SignInAttempt) {
 }
 
 // PendingSignIn returns the browser's sign-in that is waiting for its second factor, without Next and Form. It is
-// Unauthorized if there is none.
+// Conflict if there is none.
 func (g *Handlers) PendingSignIn(c *edge.Call) (in SignInAttempt, err error) {
 	var p pendingSignIn
 	sealed, _ := base64.RawURLEncoding.DecodeString(g.Keeps(c, pendingCookie))
@@ -157,12 +157,20 @@ func (g *Handlers) SecondStepPage(c *edge.Call) error {
 	}
 	page := secondStep{Next: g.SafeNext(next)}
 	in, err := g.PendingSignIn(c)
-	if domain.KindOf(err) == domain.Unauthorized {
-		return c.SeeOther("/login?next=" + url.QueryEscape(page.Next))
-	} else if err != nil {
-		return err
+	switch {
+	case err == nil:
+		return g.showSecondStep(c, http.StatusOK, in.Known.User.ID, page, nil)
+	case c.Who != nil: // went back after signing in
+		return c.SeeOther(page.Next)
 	}
-	return g.showSecondStep(c, http.StatusOK, in.Known.User.ID, page, nil)
+	return g.restartSignIn(c, page, err)
+}
+
+// restartSignIn shows the first step again, with the reason.
+func (g *Handlers) restartSignIn(c *edge.Call, page secondStep, err error) error {
+	return g.ShowAgain(c, err, func(status int, faults *web.Faults) error {
+		return g.showSignIn(c, status, entrance{Next: page.Next, Kept: page.Kept}, faults)
+	})
 }
 
 // SecondStepForm completes a sign-in with a TOTP or recovery code.
@@ -184,9 +192,7 @@ func (g *Handlers) finishSecondStep(c *edge.Call, prove func(*SignInAttempt) err
 	page := secondStep{Next: g.SafeNext(f.Get("next")), Kept: f.Kept()}
 	in, err := g.PendingSignIn(c)
 	if err != nil {
-		return g.ShowAgain(c, err, func(status int, faults *web.Faults) error {
-			return g.showSignIn(c, status, entrance{Next: page.Next, Kept: page.Kept}, faults)
-		})
+		return g.restartSignIn(c, page, err)
 	}
 	in.Next, in.Form = page.Next, f
 	if err = prove(&in); err == nil {

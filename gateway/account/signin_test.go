@@ -123,7 +123,8 @@ func TestAppSessionIsExemptButLimited(t *testing.T) {
 	}
 	email := byApp().email
 	s.do("", "POST", "/api/users/reset", object{"email": email}).want(202)
-	s.do("", "POST", "/api/users/reset/confirm", object{"token": s.link(email, "/reset"), "password": password}).want(200)
+	reset := object{"token": s.link(email, "/reset"), "password": password}
+	s.do("", "POST", "/api/users/reset/confirm", reset).want(200)
 	s.do(byApp().token, "POST", "/api/users/me/totp", object{"password": password}).want(403)
 	s.enroll(s.signIn(object{"email": email, "password": password}))
 	if r := s.do(byApp().token, "DELETE", "/api/users/me/totp", object{"password": password}); r.status < 400 {

@@ -176,7 +176,8 @@ func (g *Handlers) replaceRecoveryCodes(c *edge.Call, meta domain.Meta) (codes [
 		return nil, domain.Wrap("gateway.replaceRecoveryCodes", err)
 	}
 	g.Audit(c, slog.LevelWarn, "recovery codes replaced", c.Who.User)
-	return codes, g.factorsChanged(c, us, "New recovery codes were created for your account. The old ones no longer work.")
+	return codes, g.factorsChanged(c, us,
+		"New recovery codes were created for your account. The old ones no longer work.")
 }
 
 // ResetFactors removes another user's second factors.

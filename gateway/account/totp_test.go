@@ -145,7 +145,8 @@ func TestTOTPEnrollment(t *testing.T) {
 
 	code = s.nextCode(e)
 	claims := jwt.MapClaims{}
-	_, _, err := jwt.NewParser().ParseUnverified(s.token(e, code[:3]+" "+code[3:]).want(200).field("accessToken"), claims)
+	access := s.token(e, code[:3]+" "+code[3:]).want(200).field("accessToken")
+	_, _, err := jwt.NewParser().ParseUnverified(access, claims)
 	if amr, _ := claims["amr"].([]any); err != nil || !slices.Equal(amr, []any{"pwd", "otp"}) {
 		t.Errorf("the claims are %v: %v", claims, err)
 	}
