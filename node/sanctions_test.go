@@ -132,20 +132,3 @@ func TestModerationRejectsWhatAGatewayLetThrough(t *testing.T) {
 		t.Errorf("the reason is %q", f.stored(c.ID).Reason)
 	}
 }
-
-// BenchmarkBanRemoval reports how long it takes to remove, and to restore, 5,000 items of one author.
-func BenchmarkBanRemoval(b *testing.B) {
-	f := newForum(b, openShards(b, vfs.NewMem(), 4))
-	f.actions(spammerTexts(0, 5_000))
-	var removing, restoring time.Duration
-	for b.Loop() {
-		began, ban := time.Now(), f.banSpammer()
-		f.awaitRemoval(ban.ID, domain.ContentRemoved)
-		removing, began = removing+time.Since(began), time.Now()
-		f.undoBan(ban.ID)
-		f.awaitRemoval(ban.ID, domain.ContentRestored)
-		restoring += time.Since(began)
-	}
-	b.ReportMetric(removing.Seconds()/float64(b.N), "s/removal")
-	b.ReportMetric(restoring.Seconds()/float64(b.N), "s/undo")
-}

@@ -4,8 +4,10 @@ import (
 	"net/http"
 	"net/url"
 	"slices"
+	"strconv"
 	"strings"
 	"testing"
+	"time"
 
 	"ticketing/client"
 	"ticketing/domain"
@@ -153,4 +155,31 @@ func TestSanctionForm(t *testing.T) {
 	s.until("the space's sanctions are erased", func() bool {
 		return s.sanctionsIn(s.Operator, "", client.SanctionFilter{}) == nil && len(must(ada.OwnSanctions(s.ctx))) == 0
 	})
+}
+
+// BenchmarkBanRemoval reports how long it takes to remove, and to restore, 5,000 items of one author. Nearly all of them
+// are held, so as many tickets are closed and reopened.
+func BenchmarkBanRemoval(b *testing.B) {
+	s, texts := newLoad(b), make([]client.JudgedText, 5_000)
+	for i := range texts {
+		texts[i] = kimsLine(strconv.Itoa(i), "Offer number "+strconv.Itoa(i), true)
+	}
+	for batch := range slices.Chunk(texts, 500) {
+		must(s.Operator.JudgeMany(s.ctx, "chess", batch))
+	}
+	var removing, restoring time.Duration
+	for b.Loop() {
+		began := time.Now()
+		ban := must(s.Operator.CreateSanction(s.ctx, "chess", client.NewSanction{Kind: "ban", Reason: "Spam.",
+			Author: client.SanctionedAuthor{ID: "kim"}, RemoveContent: true}))
+		s.awaitContent(ban.ID, "removed")
+		removing, began = removing+time.Since(began), time.Now()
+		must(s.Operator.UndoSanction(s.ctx, ban.ID))
+		_, restored := s.awaitContent(ban.ID, "restored")
+		restoring += time.Since(began)
+		s.equal("restored", restored, len(texts))
+	}
+	b.ReportMetric(removing.Seconds()/float64(b.N), "s/removal")
+	b.ReportMetric(restoring.Seconds()/float64(b.N), "s/undo")
+	b.ReportMetric(0, "ns/op")
 }
