@@ -60,8 +60,8 @@ func PolicyCategories() []string {
 		"unsafe_and_prohibited_products", "violence"}
 }
 
-// A PolicyRef names one version of a [Policy]. It repeats what the review queue, strikes and statements of reasons need,
-// so they look nothing up, and later edits of the policy change no decision. The zero value names no policy.
+// A PolicyRef names one version of a [Policy]. It repeats what the review queue, strikes and statements of reasons
+// need, so they look nothing up, and later edits of the policy change no decision. The zero value names no policy.
 type PolicyRef struct {
 	ID      string `cbor:"1,keyasint,omitempty" json:"id"`
 	Version uint32 `cbor:"2,keyasint,omitempty" json:"version"`

@@ -47,7 +47,8 @@ func TestForOutcome(t *testing.T) {
 func FuzzPoliciesFromReasons(f *testing.F) {
 	f.Add("This is advertising.\nNo ads.\nNo")
 	f.Add("spam\nThis is advertising.")
-	edited, err := (&ChangePolicies{Put: &Policy{PolicyRef: PolicyRef{ID: "spam", Name: "No ads."}}}).Apply(defaultPolicies)
+	edit := ChangePolicies{Put: &Policy{PolicyRef: PolicyRef{ID: "spam", Name: "No ads."}}}
+	edited, err := edit.Apply(defaultPolicies)
 	if err != nil {
 		f.Fatal(err)
 	}

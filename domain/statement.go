@@ -33,8 +33,8 @@ type DecisionBasis struct {
 	Locale string `cbor:"5,keyasint,omitempty"` // of the author
 }
 
-// A Statement is the statement of reasons for one restriction, with the facts that Article 17 of the EU Digital Services
-// Act lists. It is for the author, so it names no reporter, no moderator and no rule configuration.
+// A Statement is the statement of reasons for one restriction, with the facts that Article 17 of the EU Digital
+// Services Act lists. It is for the author, so it names no reporter, no moderator and no rule configuration.
 type Statement struct {
 	ID          ID        `cbor:"1,keyasint,omitzero"` // of the decision or the sanction
 	Restriction string    `cbor:"2,keyasint"`

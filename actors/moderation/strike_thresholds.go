@@ -28,7 +28,8 @@ func (s *service) strikeAdded(tx *shard.Tx, d *domain.Decision) {
 		return
 	}
 	r := standingStrikes(&tx.View, d.Author, d.Space, settings.Days, d.At)
-	isNew := slices.ContainsFunc(r.Strikes, func(s domain.Strike) bool { return s.Subject == d.Subject && s.At.Equal(d.At) })
+	isNew := slices.ContainsFunc(r.Strikes,
+		func(s domain.Strike) bool { return s.Subject == d.Subject && s.At.Equal(d.At) })
 	if t := settings.Reached(r.Points); isNew && t != nil && r.Points-d.Policy.Weight < t.Points {
 		applyThreshold(tx, d, t, settings.Days)
 	}

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"net/http"
 	"net/url"
+	"regexp"
 	"strings"
 	"testing"
 	"time"
@@ -145,6 +146,32 @@ func TestStrikesAndStatements(t *testing.T) {
 	must(s.Operator.Decide(s.ctx, appeal.ID, "", domain.OutcomeApprove, ""))
 	s.pointsBecome(ann.id, "golf:1")
 	s.equal("reversed", must(ann.Statement(s.ctx, st.ID)).Reversed, true)
+}
+
+var hiddenInput = regexp.MustCompile(`type="hidden" name="(\w+)" value="([^"]*)"`)
+
+func TestSuggestedSanctionTakesOneClick(t *testing.T) {
+	t.Parallel()
+	s := newSite(t)
+	ann, mod := s.person("Ann", "member", "chess"), s.person("Max", "moderator", "chess")
+	ticket := s.held(ann, "chess")
+	path := "/queue/" + ticket.ID.String()
+	must(mod.RejectViolation(s.ctx, ticket.ID, "", "privacy", ""))
+	_, page, _ := strings.Cut(s.pageShows(mod.Token(), "en", path, "Mute for 24 hours"), `id="suggested-sanction"`)
+	page, _, _ = strings.Cut(page, "</form>")
+	form := url.Values{}
+	for _, input := range hiddenInput.FindAllStringSubmatch(page, -1) {
+		form.Set(input[1], input[2])
+	}
+	status, _ := s.request(mod.Token(), "POST", path+"/sanctions", form.Encode())
+	s.equal("the click", status, 303)
+	mute := must(s.Node.Services().Sanctions.SanctionsOf(s.ctx, ann.id))[0]
+	st := must(ann.Statement(s.ctx, mute.ID))
+	s.equal("its statement", []any{st.Restriction, st.Space, st.Source, st.Policy.ID, st.AutomatedDecision},
+		"[mute chess strikes privacy false]")
+	if strings.Contains(s.pageShows(mod.Token(), "en", path, "3 points"), "suggested-sanction") {
+		t.Error("the ticket still suggests the sanction")
+	}
 }
 
 func TestAutomaticSanctionFollowsItsStrikes(t *testing.T) {

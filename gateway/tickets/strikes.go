@@ -11,7 +11,8 @@ import (
 type suggestedSanction struct {
 	domain.StrikeThreshold
 	Reached int // the author's points
-	Reason  string
+	// The sanction cites the policy of the newest strike. If that was retired, it has only a Reason.
+	Policy, Reason string
 }
 
 // Days is the sanction's length if that is several whole days, and else 0.
@@ -42,7 +43,7 @@ func (g *Handlers) suggestSanction(c *edge.Call, t *domain.Ticket,
 	counted := slices.ContainsFunc(r.Strikes, func(s domain.Strike) bool { return s.Subject == t.Subject })
 	if !counted && addsStrike(t) && t.Undoable(c.Who.Principal(), c.At) { // the decision may still be on its way
 		r.Points += t.DecidedPolicy.Weight
-		r.Strikes = append([]domain.Strike{{At: t.ClosedAt}}, r.Strikes...)
+		r.Strikes = append([]domain.Strike{{Policy: t.DecidedPolicy, At: t.ClosedAt}}, r.Strikes...)
 	}
 	threshold := g.Policies(t.Space).Strikes.Reached(r.Points)
 	if threshold == nil || threshold.Automatic || g.Services.Sanctions == nil {
@@ -58,7 +59,11 @@ func (g *Handlers) suggestSanction(c *edge.Call, t *domain.Ticket,
 	}) {
 		return nil, err
 	}
-	return &suggestedSanction{*threshold, r.Points, domain.StrikeSanctionReason}, nil
+	s := &suggestedSanction{StrikeThreshold: *threshold, Reached: r.Points, Policy: r.Strikes[0].Policy.ID}
+	if g.Policies(t.Space).Find(s.Policy) == nil {
+		s.Policy, s.Reason = "", domain.StrikeSanctionReason
+	}
+	return s, nil
 }
 
 func addsStrike(t *domain.Ticket) bool {
