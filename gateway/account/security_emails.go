@@ -10,10 +10,10 @@ import (
 	"ticketing/gateway/web"
 )
 
-// Pages where people see their sessions, and write to the moderators.
+// Pages where people see their sessions, and their restrictions.
 const (
-	accountPath = "/account"
-	askPath     = "/ask"
+	accountPath  = "/account"
+	standingPath = "/account/standing"
 )
 
 // tell mails somebody what happened to their account. words are those of the text that stand for something, each with

@@ -36,7 +36,7 @@ func (d *dispatcher) byBan(ev *domain.Event, space string) (bool, error) {
 	}), err
 }
 
-func (g *Handlers) sanctionEntry(ctx context.Context, n *domain.EmailNotification) (*entry, error) {
+func (g *Handlers) sanctionEntry(ctx context.Context, u *domain.User, n *domain.EmailNotification) (*entry, error) {
 	s, err := g.Services.Sanctions.Sanction(ctx, n.Subject)
 	if err != nil || sanctionVersion(&s) != n.Version {
 		return nil, err
@@ -44,7 +44,7 @@ func (g *Handlers) sanctionEntry(ctx context.Context, n *domain.EmailNotificatio
 	e := &entry{headline: web.NoticeText(domain.Notice{Kind: domain.NoticeSanction, Sanction: &s}),
 		path: domain.SanctionPath(s.ID)}
 	if s.LiftedAt.IsZero() {
-		e.reason = s.Reason
+		e.reason, e.statement = s.Reason, g.StatementIn(s.Statement(), u.Emails.Language)
 	}
 	return e, nil
 }

@@ -18,7 +18,8 @@ func TestABanSendsOneEmail(t *testing.T) {
 	ban := must(f.Operator.CreateSanction(f.ctx, "", client.NewSanction{User: f.bob.id, Kind: "ban",
 		Reason: "Too many offers.", RemoveContent: true}))
 	await(domain.Rejected)
-	f.contains(f.expect("bob: You were banned")[0].Text, "> Too many offers.", f.URL+domain.SanctionPath(ban.ID))
+	f.contains(f.expect("bob: You were banned")[0].Text, "> Too many offers.", f.URL+domain.SanctionPath(ban.ID),
+		"The restriction has no end date.", f.URL+domain.StatementPath(ban.ID))
 	must(f.Operator.UndoSanction(f.ctx, ban.ID))
 	await(domain.Approved)
 	f.expect("bob: Your sanction was lifted")

@@ -19,7 +19,7 @@ type entry struct {
 	path     string    // or the absolute URL of a comment on the page that embeds it
 	thread   domain.ID // zero unless the entry is part of a conversation
 
-	statement *api.Statement // of reasons, for a rejection or a removal
+	statement *api.Statement // of reasons, for a rejection, a removal or a sanction
 }
 
 // send composes a queued email from the current state, and sends it unless nothing is left to say. It reads accounts
@@ -59,7 +59,7 @@ func (g *Handlers) send(ctx context.Context, m *domain.Mail, begin func() error)
 // entry returns nil if the notification no longer applies, or the user may no longer see its subject.
 func (g *Handlers) entry(ctx context.Context, u *domain.User, n *domain.EmailNotification) (*entry, error) {
 	if n.Kind == 0 {
-		return g.sanctionEntry(ctx, n)
+		return g.sanctionEntry(ctx, u, n)
 	}
 	if n.Kind == domain.KindTicket {
 		return g.ticketEntry(ctx, u, n)

@@ -85,6 +85,9 @@ func (g *Handlers) authorOfTicket(c *edge.Call, text string, s *domain.Sanction)
 	if s.Author, s.Space, s.Ticket = t.Author, t.Space, t.ID; t.Outside != nil {
 		s.External, s.ExternalID = true, t.Outside.Writer
 	}
+	if s.Basis.Detected = t.Kind == domain.TicketHeld || t.Automatic; len(t.Reporters) > 0 {
+		s.Basis.Source = domain.SourceReport
+	}
 	return nil
 }
 
@@ -134,6 +137,9 @@ func (g *Handlers) CreateForm(c *edge.Call) error {
 	}
 	v.Kind, v.Hours, v.Scope = f.Get("kind"), f.Get("hours"), cmp.Or(f.Get("scope"), v.Scopes[0].Value)
 	v.Reason, v.Remove = web.Reason(f, "reason"), f.Get("removeContent") != ""
+	if f.Get("suggested") != "" {
+		v.draft.Basis.Source = domain.SourceStrikes
+	}
 	s, err := v.sanction(c)
 	if err == nil {
 		s, err = g.apply(c, s, f.Get("policy"))
