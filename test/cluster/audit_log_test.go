@@ -46,17 +46,17 @@ func TestAuditLogSurvivesAKill(t *testing.T) {
 	user := ada.must(t, c.anyLive(), http.StatusOK, "GET", "/api/users/me", nil).Str("id")
 	const rounds = 16
 	actions := []func(i int) staffRequest{
-		func(i int) staffRequest {
+		func(int) staffRequest {
 			return staffRequest{"key.create", "POST", "/api/keys", api.NewKey{Name: "Bot", Scopes: []string{"read"}}}
 		},
-		func(i int) staffRequest {
+		func(int) staffRequest {
 			return staffRequest{"ticket.note", "POST", "/api/tickets/" + ticket + "/notes", map[string]string{"text": "Noted."}}
 		},
 		func(i int) staffRequest {
-			until := map[string]time.Time{"until": time.Now().Add(time.Duration(i+1) * time.Hour)}
+			until := map[string]any{"until": time.Now().Add(time.Duration(i+1) * time.Hour), "reason": "Spam"}
 			return staffRequest{"user.suspend", "POST", "/api/users/" + user + "/suspend", until}
 		},
-		func(i int) staffRequest {
+		func(int) staffRequest {
 			return staffRequest{"webhook.create", "POST", "/api/webhooks", struct{}{}}
 		},
 	}
@@ -97,15 +97,12 @@ func (c *Cluster) wantAudit(t *testing.T, op *Client, earlier auditlog.Checkpoin
 	for _, n := range c.Live() {
 		var export []byte
 		got := map[string]int{}
-		c.until("the log has every action", func() bool {
+		for try := 0; try < 60 && !maps.Equal(got, want); try++ { // each export waits a while for late records
 			export = []byte(op.must(t, n, http.StatusOK, "GET", "/api/audit/export", nil).Raw)
-			for action, count := range want {
-				if got[action] = bytes.Count(export, []byte(`"action":"`+action+`"`)); got[action] < count {
-					return false
-				}
+			for action := range want {
+				got[action] = bytes.Count(export, []byte(`"action":"`+action+`"`))
 			}
-			return true
-		})
+		}
 		report, err := auditlog.Verify(bytes.NewReader(export), auditlog.Trust{Earlier: &earlier})
 		if err != nil || report.Origin != earlier.Origin || !maps.Equal(got, want) {
 			t.Errorf("%s: actions %v, want %v; origin %s, was %s; %v", n.Name, got, want, report.Origin, earlier.Origin, err)
