@@ -64,6 +64,9 @@ type ExternalMessage struct {
 type ExternalAuthor struct {
 	ID     string        `json:"id"`
 	Counts domain.Counts `json:"counts"` // includes stateless checks
+	// Strikes and Sanctions are the same on every page. Sanctions has the active and the recent ones.
+	Strikes   domain.StrikeRecord `json:"strikes"`
+	Sanctions []Sanction          `json:"sanctions"`
 
 	Items []ExternalItem `json:"items"`
 	// Tickets are the author's own reports and appeals, and the tickets of their held items.

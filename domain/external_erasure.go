@@ -172,6 +172,15 @@ func (e *RaidCandidate) Redact(es Erasures) bool {
 }
 
 // Redact implements [Redactable].
+func (e *SanctionChanged) Redact(es Erasures) bool {
+	if !es.CoversAuthor(e.Sanction.Author) {
+		return false
+	}
+	e.Sanction.ExternalID, e.Sanction.Reason = "", ""
+	return true
+}
+
+// Redact implements [Redactable].
 func (e *ExternalErased) Redact(es Erasures) bool {
 	if !es.CoversAuthor(e.Author) {
 		return false

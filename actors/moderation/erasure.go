@@ -171,6 +171,7 @@ func eraseAuthor(tx *shard.Tx, e *domain.Erasure) {
 	tx.Delete(namesKey(e.Author))
 	tx.Delete(removedKey(e.Author))
 	eraseStrikes(tx, e.Author)
+	scrubSanctions(tx, e.Author, func(*domain.Sanction) bool { return true })
 }
 
 // finishErasure deletes a job in chunks, and reports whether there are more.

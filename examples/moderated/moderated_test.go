@@ -1,12 +1,11 @@
 package main
 
 import (
-	"bufio"
 	"crypto/hmac"
 	"crypto/sha256"
 	"encoding/hex"
+	"errors"
 	"fmt"
-	"net"
 	"net/http"
 	"net/http/httptest"
 	"strings"
@@ -54,58 +53,15 @@ func decide(t *testing.T, s *testserver.Site, space, outcome string) {
 		}
 		for _, k := range open.Items {
 			if k.Outside != nil && k.Outside.Space == space {
-				if _, err := s.Operator.Decide(t.Context(), k.ID, "", outcome, "No advertising."); err != nil {
+				_, err := s.Operator.Decide(t.Context(), k.ID, "", outcome, "No advertising.")
+				if e, ok := errors.AsType[*client.Error](err); err != nil && !(ok && e.Code == domain.CodeTicketClosed) {
 					t.Fatal(err)
 				}
-				return true
+				return err == nil // the list may still have a ticket that was just closed
 			}
 		}
 		return false
 	})
-}
-
-func tryChat(t *testing.T, s *testserver.Site) {
-	ln, err := net.Listen("tcp", "127.0.0.1:0")
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer ln.Close()
-	program := s.Program(t, "chat")
-	_, err = program.CreateWebhook(t.Context(), client.NewWebhook{}) // one that hears of held lines, too
-	if err != nil {
-		t.Fatal(err)
-	}
-	go newChat(program, "chat").serve(t.Context(), ln)
-	join := func(name string) (net.Conn, func(want string)) {
-		conn, err := net.Dial("tcp", ln.Addr().String())
-		if err != nil {
-			t.Fatal(err)
-		}
-		t.Cleanup(func() { conn.Close() })
-		_ = conn.SetDeadline(time.Now().Add(time.Minute))
-		lines := bufio.NewReader(conn)
-		reads := func(want string) {
-			t.Helper()
-			if got, err := lines.ReadString('\n'); strings.TrimSpace(got) != want {
-				t.Fatalf("%s reads %q, want %q; %v", name, got, want, err)
-			}
-		}
-		reads("What is your name?")
-		fmt.Fprintln(conn, name)
-		reads("Welcome!")
-		return conn, reads
-	}
-	ann, annReads := join("Ann")
-	_, benReads := join("Ben")
-	fmt.Fprintln(ann, "What a lovely place.")
-	benReads("Ann: What a lovely place.")
-	annReads("Ann: What a lovely place.")
-	fmt.Fprintln(ann, advertising)
-	annReads("Your line waits for a moderator.")
-	fmt.Fprintln(ann, "Is anybody there?")
-	benReads("Ann: Is anybody there?") // and not the line before
-	decide(t, s, "chat", "approve")
-	benReads("Ann: " + advertising)
 }
 
 func sign(secret, body string) string {

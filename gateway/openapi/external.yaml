@@ -68,8 +68,9 @@ paths:
       tags: [Spaces]
       summary: Get or export an author
       description: |
-        Returns an external author's counts, stored items, reports and appeals, newest first. Follow `next` to export all of
-        them. The default `limit` is 100. The response is 404 if nothing is stored about the author.
+        Returns an external author's counts, strikes, sanctions, stored items, reports and appeals, newest first. Follow
+        `next` to export all of them. The default `limit` is 100. The response is 404 if nothing is stored about the
+        author.
       security: [{bearer: [moderator]}, {session: [moderator]}]
       x-key-scope: moderate
       parameters:
@@ -86,7 +87,7 @@ paths:
           content:
             application/json:
               schema: {$ref: '#/components/schemas/ExternalAuthor'}
-              example: {id: player-4, counts: {approved: 3, rejected: 1, held: 0, reports: 1}, items: [{id: line-17, revision: 1, author: {id: player-4, name: Kim}, text: Buy gold!, action: reject, labels: [], reason: No advertising., decision: 04t038g89hy40b75xy2asam56g, by: moderator, createdAt: '2026-12-26T13:00:00Z', decidedAt: '2026-12-26T13:00:00Z'}], tickets: []}
+              example: {id: player-4, counts: {approved: 3, rejected: 1, held: 0, reports: 1}, strikes: {points: 0, strikes: []}, sanctions: [], items: [{id: line-17, revision: 1, author: {id: player-4, name: Kim}, text: Buy gold!, action: reject, labels: [], reason: No advertising., decision: 04t038g89hy40b75xy2asam56g, by: moderator, createdAt: '2026-12-26T13:00:00Z', decidedAt: '2026-12-26T13:00:00Z'}], tickets: []}
         '400': {$ref: '#/components/responses/BadRequest'}
         '401': {$ref: '#/components/responses/Unauthorized'}
         '403': {$ref: '#/components/responses/Forbidden'}
@@ -299,10 +300,12 @@ components:
               at: {$ref: '#/components/schemas/Time'}
     ExternalAuthor:
       type: object
-      required: [id, counts, items, tickets]
+      required: [id, counts, strikes, sanctions, items, tickets]
       properties:
         id: {type: string, description: Your ID for the author.}
         counts: {$ref: '#/components/schemas/TrialCounts'}
+        strikes: {$ref: '#/components/schemas/StrikeRecord'}
+        sanctions: {type: array, description: The active and the recent sanctions., items: {$ref: '#/components/schemas/Sanction'}}
         items: {type: array, description: The stored revisions., items: {$ref: '#/components/schemas/ExternalItem'}}
         tickets:
           type: array

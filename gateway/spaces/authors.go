@@ -33,27 +33,50 @@ func (g *Handlers) GetAuthor(c *edge.Call) error {
 	if err = cmp.Or(err, c.AwaitPosition()); err != nil {
 		return err
 	}
-	out := api.ExternalAuthor{ID: ids.Writer, Items: []api.ExternalItem{}, Tickets: []api.ExternalTicket{}}
+	out := api.ExternalAuthor{ID: ids.Writer, Sanctions: []api.Sanction{}, Items: []api.ExternalItem{},
+		Tickets: []api.ExternalTicket{}}
 	items, tickets := page, page
 	items.After, tickets.After, _ = strings.Cut(page.After, "/")
 	nextItems, itemsErr := g.addItems(c, &out, ids, items)
 	nextTickets, ticketsErr := g.addTickets(c, &out, ids, tickets)
-	if err := cmp.Or(itemsErr, ticketsErr); err != nil {
+	if err := cmp.Or(itemsErr, ticketsErr, g.addStanding(c, &out, ids)); err != nil {
 		return domain.Wrap("spaces.GetAuthor", err)
 	}
 	if nextItems != endOfList || nextTickets != endOfList {
 		out.Next = c.Next(scope, nextItems+"/"+nextTickets)
 	}
-	if page.After == "" && out.Next == "" && out.Counts == (domain.Counts{}) && len(out.Items)+len(out.Tickets) == 0 {
-		return domain.Errorf(domain.NotFound, "Nothing is stored about this author.")
-	}
-	if c.AuditPerson(ids.Author().ID); page.After == "" {
-		err = c.AuditNow()
-	}
-	if err != nil {
-		return err
+	if page.After == "" {
+		if isUnknown(&out) {
+			return domain.Errorf(domain.NotFound, "Nothing is stored about this author.")
+		}
+		c.AuditPerson(ids.Author().ID)
+		if err := c.AuditNow(); err != nil {
+			return err
+		}
 	}
 	return c.Reply(http.StatusOK, &out)
+}
+
+func isUnknown(a *api.ExternalAuthor) bool {
+	return a.Counts == (domain.Counts{}) && a.Next == "" &&
+		len(a.Strikes.Strikes)+len(a.Sanctions)+len(a.Items)+len(a.Tickets) == 0
+}
+
+// addStanding adds the author's strikes and sanctions.
+func (g *Handlers) addStanding(c *edge.Call, out *api.ExternalAuthor, ids domain.OutsideText) (err error) {
+	author := ids.Author().ID
+	if g.Services.Strikes == nil || g.Services.Sanctions == nil {
+		return nil
+	}
+	if out.Strikes, err = g.Services.Strikes.Strikes(c.Context(), ids.Space, author, c.At); err != nil {
+		return err
+	}
+	sanctions, err := g.Services.Sanctions.SanctionsOf(c.Context(), author) // the ID is specific to the space
+	for _, s := range sanctions {
+		s.ExternalID = ids.Writer // an erasure removes it
+		out.Sanctions = append(out.Sanctions, api.SanctionOf(&s, c.At))
+	}
+	return err
 }
 
 // addItems adds the author's counts and a page of their items, and returns where the next page starts.

@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"ticketing/client"
+	"ticketing/config"
 	"ticketing/domain"
 )
 
@@ -48,8 +49,26 @@ func (g game) decide(ticket domain.ID, author, id, outcome, action string) (item
 	return item
 }
 
-func TestExternalReportAndAppeal(t *testing.T) {
-	g := newSite(t).game("chess")
+// The cases share one server, and each has a space of its own.
+func TestExternalContent(t *testing.T) {
+	s := newSite(t, func(c *config.Config) { c.Shards = 2 })
+	for _, tc := range []struct {
+		space string
+		run   func(*testing.T, game)
+	}{
+		{"report-and-appeal", testReportAndAppeal}, {"supplied-text", testReportSuppliesText},
+		{"history", testHistoryPages}, {"isolation", testIsolation},
+		{"erased-author", testErasedAuthorIsNotInBackup}, {"deleted-item", testDeletedItemIsNotInBackup},
+		{"strikes-and-sanctions", testErasureOfStrikesAndSanctions},
+	} {
+		t.Run(tc.space, func(t *testing.T) {
+			must(s.Operator.CreateSpace(s.ctx, tc.space, "The "+tc.space+" game"))
+			tc.run(t, (&site{s.Site, t, t.Context()}).game(tc.space))
+		})
+	}
+}
+
+func testReportAndAppeal(t *testing.T, g game) {
 	const author, id = "kim/4 ?&#ü", "../line 1%"
 	g.say(author, id, "That was a weak opening.")
 	first := must(g.report(author, id, "ada", "This is rude.", ""))
@@ -60,15 +79,19 @@ func TestExternalReportAndAppeal(t *testing.T) {
 	g.equal("appeal of a published item", statusOf(g.appeal(author, id, "Why?")), http.StatusConflict)
 
 	item := g.decide(first.ID, author, id, "reject", "reject")
-	g.equal("item", []any{item.ID, item.Author.ID, item.Text, item.Reason, item.Tickets[0].Outcome, item.Tickets[0].Reason},
+	g.equal("item",
+		[]any{item.ID, item.Author.ID, item.Text, item.Reason, item.Tickets[0].Outcome, item.Tickets[0].Reason},
 		[]any{id, author, "That was a weak opening.", "Be kind.", "reject", ""})
 	appeal := must(g.appeal(author, id, "It was about chess."))
 	g.equal("second appeal", statusOf(g.appeal(author, id, "Please!")), http.StatusConflict)
 	must(g.Operator.Note(g.ctx, appeal.ID, "An internal remark."))
 	must(g.Operator.Message(g.ctx, appeal.ID, "Which game was it?"))
-	_, page := g.request("", "GET", strings.TrimPrefix(item.Appeal, g.URL), "")
-	if !strings.Contains(page, "The chess club") || !strings.Contains(page, "Which game was it?") ||
-		strings.Contains(page, "internal remark") {
+	var page string
+	g.until("the appeal page has the message", func() bool {
+		_, page = g.request("", "GET", strings.TrimPrefix(item.Appeal, g.URL), "")
+		return strings.Contains(page, "Which game was it?")
+	})
+	if !strings.Contains(page, "The "+g.space+" game") || strings.Contains(page, "internal remark") {
 		t.Errorf("the appeal page: %s", page)
 	}
 	item = g.decide(appeal.ID, author, id, "approve", "allow")
@@ -83,12 +106,11 @@ func TestExternalReportAndAppeal(t *testing.T) {
 	}
 }
 
-func TestExternalReportSuppliesText(t *testing.T) {
-	g := newSite(t).game("chess")
+func testReportSuppliesText(t *testing.T, g game) {
 	g.equal("without a text", statusOf(g.report("kim", "1", "ada", "A scam.", "")), http.StatusNotFound)
 	g.equal("without a reporter", statusOf(g.report("kim", "1", "", "A scam.", "Hi")), http.StatusBadRequest)
 	g.equal("without a reason", statusOf(g.report("kim", "1", "ada", "", "Hi")), http.StatusBadRequest)
-	g.equal("after refusals", statusOf(g.api.ExternalItem(g.ctx, "chess", "kim", "1")), http.StatusNotFound)
+	g.equal("after refusals", statusOf(g.api.ExternalItem(g.ctx, g.space, "kim", "1")), http.StatusNotFound)
 	ticket := must(g.report("kim", "1", "ada", "A scam.", shortened))
 	g.equal("second report", must(g.report("kim", "1", "bo", "A scam.", "")).ID, ticket.ID)
 	g.equal("text in the queue", must(g.Operator.Ticket(g.ctx, ticket.ID)).Outside.Text, shortened)
@@ -99,16 +121,15 @@ func TestExternalReportSuppliesText(t *testing.T) {
 	g.equal("tickets", len(g.decide(ticket.ID, "kim", "1", "reject", "reject").Tickets), 1)
 }
 
-func TestExternalHistoryPages(t *testing.T) {
-	g := newSite(t).game("chess")
+func testHistoryPages(t *testing.T, g game) {
 	for i := range 5 {
 		g.say("kim", fmt.Sprint(i), fmt.Sprint("Move number ", i))
 	}
-	must(g.api.Judge(g.ctx, "chess",
+	must(g.api.Judge(g.ctx, g.space,
 		client.JudgedText{ID: "0", Revision: 2, Text: "An edit", Keep: true, Author: client.Writer{ID: "kim"}}))
 	seen := map[string]bool{}
 	for page := (client.Page{Limit: 2}); ; {
-		history := must(g.api.ExternalAuthor(g.ctx, "chess", "kim", page))
+		history := must(g.api.ExternalAuthor(g.ctx, g.space, "kim", page))
 		g.equal("counts", history.Counts.Approved+history.Counts.Held, 6)
 		for _, item := range history.Items {
 			seen[fmt.Sprint(item.ID, "/", item.Revision)] = item.Superseded
@@ -118,24 +139,23 @@ func TestExternalHistoryPages(t *testing.T) {
 		}
 	}
 	g.equal("revisions", seen, "map[0/1:true 0/2:false 1/1:false 2/1:false 3/1:false 4/1:false]")
-	g.equal("newest revision", must(g.api.ExternalItem(g.ctx, "chess", "kim", "0")).Text, "An edit")
+	g.equal("newest revision", must(g.api.ExternalItem(g.ctx, g.space, "kim", "0")).Text, "An edit")
 }
 
-func TestExternalContentIsIsolated(t *testing.T) {
-	s := newSite(t)
-	chess, golf := s.game("chess"), s.game("golf")
-	chess.say("kim", "1", "Well played.")
-	s.equal("item", statusOf(golf.api.ExternalItem(s.ctx, "golf", "kim", "1")), http.StatusNotFound)
-	s.equal("author", statusOf(golf.api.ExternalAuthor(s.ctx, "golf", "kim", client.Page{})), http.StatusNotFound)
-	s.equal("other key", statusOf(0, golf.api.EraseExternalAuthor(s.ctx, "chess", "kim")), http.StatusForbidden)
-	must(0, golf.api.EraseExternalAuthor(s.ctx, "golf", "kim"))
-	must(0, golf.api.DeleteExternalItem(s.ctx, "golf", "kim", "1"))
+func testIsolation(t *testing.T, g game) {
+	golf := g.game("golf")
+	g.say("kim", "1", "Well played.")
+	g.equal("item", statusOf(golf.api.ExternalItem(g.ctx, "golf", "kim", "1")), http.StatusNotFound)
+	g.equal("author", statusOf(golf.api.ExternalAuthor(g.ctx, "golf", "kim", client.Page{})), http.StatusNotFound)
+	g.equal("other key", statusOf(0, golf.api.EraseExternalAuthor(g.ctx, g.space, "kim")), http.StatusForbidden)
+	must(0, golf.api.EraseExternalAuthor(g.ctx, "golf", "kim"))
+	must(0, golf.api.DeleteExternalItem(g.ctx, "golf", "kim", "1"))
 	for _, path := range []string{"items", "items?author=kim", "items?id=1", "items?author=kim&id=", "authors",
 		"items?author=&id=1", "authors?id=", "authors?author=kim", "authors?id=ada&id=kim"} {
-		status, _ := s.request(chess.api.Token(), "DELETE", "/api/spaces/chess/"+path, "")
-		s.equal("DELETE "+path, status, http.StatusBadRequest)
+		status, _ := g.request(g.api.Token(), "DELETE", "/api/spaces/"+g.space+"/"+path, "")
+		g.equal("DELETE "+path, status, http.StatusBadRequest)
 	}
-	s.equal("text", must(chess.api.ExternalItem(s.ctx, "chess", "kim", "1")).Text, "Well played.")
+	g.equal("text", must(g.api.ExternalItem(g.ctx, g.space, "kim", "1")).Text, "Well played.")
 }
 
 func TestSpacesScopeCannotEscalate(t *testing.T) {
