@@ -45,6 +45,9 @@ func Older() shard.Spec {
 	return spec
 }
 
+// System returns the system that the client sends to.
+func (c Client) System() *system.System { return c.sys }
+
 // Forget takes the record of parts away.
 func (c Client) Forget(ctx context.Context, d domain.Digest) error {
 	_, _, err := system.Command[struct{}](ctx, c.sys, Name, 0, opForget, &forget{Digest: d})
