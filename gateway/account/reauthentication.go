@@ -72,12 +72,12 @@ func (g *Handlers) confirmOwner(c *edge.Call, field string, proof ownerProof) (d
 		return known, domain.Wrap("gateway.confirmOwner", err)
 	}
 	known.User = us.User
-	if proof == (ownerProof{}) {
+	if proof == (ownerProof{}) && !c.Who.ByApp() && (known.PasswordHash != "" || us.User.Methods != 0) {
 		if isConfirmed(c, &us, &known) {
 			return known, nil
 		}
 		hasNoField := c.Route.Page && c.Sent != nil && !c.Sent.Values.Has(field)
-		if !c.Who.ByApp() && (known.PasswordHash == "" || hasNoField) {
+		if known.PasswordHash == "" || hasNoField {
 			return known, edge.ErrProofNeeded
 		}
 	}
