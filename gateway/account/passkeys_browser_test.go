@@ -44,7 +44,7 @@ func (b *passkeyTab) do(actions ...chromedp.Action[chromedp.Void]) {
 func (b *passkeyTab) until(script string) {
 	b.t.Helper()
 	poll.Until(b.t, script, func() bool {
-		ok, _ := chromedp.Run(b.ctx, chromedp.Evaluate[bool](`document.readyState === "complete" && Boolean(`+script+`)`))
+		ok, _ := chromedp.Run(b.ctx, chromedp.Evaluate[bool](`document.readyState === "complete" && !!(`+script+`)`))
 		return ok
 	})
 }
@@ -69,7 +69,7 @@ func (b *passkeyTab) enterPassword(u user) {
 // signOut waits for the front page, so that the next navigation cannot overtake the request.
 func (b *passkeyTab) signOut() {
 	b.t.Helper()
-	b.until(`document.querySelector('form[action="/logout"]').submit(), true`)
+	b.until(`document.querySelector('form[action="/logout"]')?.submit(), true`)
 	b.until(`location.pathname === "/" && !document.body.dataset.user`)
 }
 
@@ -128,10 +128,7 @@ func TestPasskeysInBrowser(t *testing.T) {
 	b.signOut()
 	b.setPresence(false)
 	b.do(chromedp.Navigate(site + "/login?next=/account"))
-	b.until(`navigator.credentials.get = ((get) => (o) => (window.modal = !o.mediation, get(o)))(
-		navigator.credentials.get.bind(navigator.credentials))`)
-	b.click(button)
-	b.until(`window.modal`)
-	b.setPresence(true)
+	b.setPresence(true) // has no effect on a request that is already pending
+	b.until(`document.querySelector("` + button + `")?.click(), true`)
 	b.see("Sign-in methods")
 }

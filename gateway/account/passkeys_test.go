@@ -4,28 +4,14 @@ import (
 	"encoding/json"
 	"regexp"
 	"strings"
-	"sync/atomic"
 	"testing"
 	"time"
 
 	"ticketing/client"
-	"ticketing/config"
-	"ticketing/test/testutil/mailtest"
 	"ticketing/test/testutil/passkeytest"
-	"ticketing/test/testutil/testserver"
 )
 
 const signedInText = "Sign out"
-
-// serverWithSkip is newServer with a function that moves the server's clock forward.
-func serverWithSkip(t *testing.T) (s *server, skip func(time.Duration)) {
-	t.Parallel()
-	var ahead atomic.Int64
-	s = &server{t: t, smtp: mailtest.New(t, mailtest.Plain)}
-	s.Site = testserver.StartWithClock(t, func() time.Time { return time.Now().Add(time.Duration(ahead.Load())) },
-		func(c *config.Config) { c.SMTPURL, c.SMTPFrom = "smtp://"+s.smtp.Addr, "noreply@example.org" })
-	return s, func(d time.Duration) { ahead.Add(int64(d)) }
-}
 
 func (s *server) loginPage() *passkeytest.Browser {
 	return passkeytest.NewBrowser(s.t, s.URL).Open("/login")
@@ -88,7 +74,7 @@ func TestPasskeySignIn(t *testing.T) {
 }
 
 func TestPasskeyResponsesAreChecked(t *testing.T) {
-	s, skip := serverWithSkip(t)
+	s := newTOTPServer(t)
 	home := s.withPassword(s.signUp("ann@example.org"))
 	unverified := passkeytest.New()
 	unverified.Flags = passkeytest.UserPresent
@@ -123,7 +109,7 @@ func TestPasskeyResponsesAreChecked(t *testing.T) {
 	s.loginPage().Present(&clone).Want(409, "may have been copied")
 
 	late := s.loginPage()
-	skip(16 * time.Minute)
+	s.advance(16 * time.Minute)
 	late.Present(key).Want(400, "has expired").Present(key).Want(200, signedInText)
 }
 
@@ -141,7 +127,7 @@ func TestPasskeysExplainAnIPAddress(t *testing.T) {
 }
 
 func TestPasskeyOnlyAccount(t *testing.T) {
-	s, skip := serverWithSkip(t)
+	s := newTOTPServer(t)
 	ann := s.signUp("ann@example.org")
 	s.do(ann.token, "DELETE", "/api/users/me/password", nil).want(409)
 	b := s.withPassword(ann)
@@ -152,12 +138,12 @@ func TestPasskeyOnlyAccount(t *testing.T) {
 	s.withPassword(ann).Want(401, "Incorrect email address or password")
 
 	// A form that needs a fresh proof is kept, and submitted afterwards.
-	skip(16 * time.Minute)
+	s.advance(16 * time.Minute)
 	b.Open("/account").Submit("/account/email", "email", "ann@example.net").Want(401, "Confirm your identity").
 		Present(key).Want(200, "We sent a confirmation link")
 	s.do("", "POST", "/api/users/email/confirm", object{"token": s.link("ann@example.net", "/address")}).want(200)
 
-	skip(16 * time.Minute)
+	s.advance(16 * time.Minute)
 	b.Open("/account").Submit("/account/remove").Want(200, "Confirm your identity").
 		Submit("/login/confirm", "code", codes[0]).Submit("/account/remove").Want(200, "Your account was deleted")
 	s.loginPage().Present(key).Want(400, "not registered here")

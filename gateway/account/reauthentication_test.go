@@ -8,7 +8,7 @@ import (
 const reauthenticate = "/api/users/me/reauthenticate"
 
 func TestReauthenticationByAPI(t *testing.T) {
-	s, skip := serverWithSkip(t)
+	s := newTOTPServer(t)
 	ann := s.signUp("ann@example.org")
 	move := object{"email": "ann@example.net"}
 	s.do(ann.token, "POST", "/api/users/me/email", move).want(400) // a recent sign-in does not replace the password
@@ -20,7 +20,7 @@ func TestReauthenticationByAPI(t *testing.T) {
 	s.do(ann.token, "GET", "/api/users/me", nil).wantCode(401, "session_ended")
 	s.do(fresh.field("accessToken"), "POST", "/api/users/me/email", move).want(202)
 
-	skip(16 * time.Minute)
+	s.advance(16 * time.Minute)
 	token := s.do("", "POST", "/api/token", object{"refreshToken": fresh.field("refreshToken")}).field("accessToken")
 	s.do(token, "POST", "/api/users/me/email", move).want(400)
 	s.do(token, "DELETE", "/api/users/me/password", nil).wantCode(401, "recent_password_required")

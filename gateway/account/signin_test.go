@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"ticketing/domain"
+	"ticketing/test/testutil/passkeytest"
 	"ticketing/test/testutil/widgetauth"
 )
 
@@ -30,6 +31,17 @@ var waysIn = map[string]func(*totpServer, *enrolled) bool{
 		b := s.browser()
 		secondStep(b, firstStep(b, e.email), "")
 		return isSignedIn(b)
+	},
+	"unregistered passkey": func(s *totpServer, e *enrolled) bool {
+		b := s.withPassword(e.user).Open("/login")
+		_, form := b.Ceremony(passkeytest.New())
+		return strings.Contains(b.Post("/login/verify/passkey", form).Body, signedInText)
+	},
+	"reauthentication without a session": func(s *totpServer, e *enrolled) bool {
+		b := s.withPassword(e.user).Open("/login")
+		_, form := b.Ceremony(passkeytest.New(), "password", password)
+		form.Del("passkey")
+		return strings.Contains(b.Post("/login/confirm", form).Body, signedInText)
 	},
 	"widget pop-up": func(s *totpServer, e *enrolled) bool {
 		b := s.browser()

@@ -5,6 +5,7 @@ import (
 	"net/http"
 	"strings"
 	"testing"
+	"time"
 
 	"ticketing/client"
 	"ticketing/config"
@@ -84,6 +85,25 @@ func TestStaffPolicy(t *testing.T) {
 	other.Open("/queue").Want(403, withheldBanner)
 	operator.Submit("/admin/security").Want(200, ">optional<")
 	s.do(mod.token, "GET", "/api/users", nil).want(200)
+}
+
+func TestStaffPolicyWithAuthenticatorApp(t *testing.T) {
+	s := newTOTPServer(t)
+	mod := s.moderator("mod@example.org")
+	other := s.signIn(object{"email": mod.email, "password": password})
+	s.requireStaffMFA()
+	e := s.enroll(mod)
+	s.do(mod.token, "GET", "/api/users", nil).want(200)
+	s.do(other.token, "GET", "/api/users", nil).wantCode(403, withheld)
+	confirmed := s.do(other.token, "POST", reauthenticate, object{"code": s.nextCode(e)}).want(200)
+	refreshed := s.do("", "POST", "/api/token", object{"refreshToken": confirmed.field("refreshToken")}).want(200)
+	s.do(refreshed.field("accessToken"), "GET", "/api/users", nil).want(200)
+
+	// A password is a fresh proof in a session that has passed the second factor, and keeps its rights.
+	b := s.withPassword(mod).Submit("/login/verify", "code", s.nextCode(e))
+	s.advance(16 * time.Minute)
+	b.Open("/account/totp").Want(200, "Confirm your identity").Submit("/login/confirm", "password", password).
+		Want(200, "QR code").Open("/queue").Want(200, "")
 }
 
 func TestStaffPolicyEndsEventStreams(t *testing.T) {
