@@ -103,6 +103,8 @@ type StartSession struct {
 	App  ID            `cbor:"9,keyasint,omitzero"`  // that signs its user in
 
 	Scope SessionScope `cbor:"39,keyasint,omitzero"`
+	// AuthTime is when an identity provider last saw the user's credentials, if that was before this sign-in.
+	AuthTime time.Time `cbor:"120,keyasint,omitzero"`
 	// Code is used up. A used or void code is Unauthorized.
 	Code *SignInCode `cbor:"40,keyasint,omitempty"`
 	// Reauthenticated becomes the session's.

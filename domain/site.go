@@ -35,6 +35,8 @@ type Site struct {
 	// AutoLockDays is the age at which threads lock, unless their space has its own setting. 0 means never.
 	AutoLockDays int `cbor:"27,keyasint,omitempty"`
 
+	OIDC OIDCSettings `cbor:"120,keyasint,omitzero"`
+
 	Branding    Branding `cbor:"42,keyasint,omitzero"`
 	Description string   `cbor:"43,keyasint,omitempty"` // for search results, link previews and feeds
 
@@ -154,6 +156,8 @@ type ChangeSite struct {
 	RefusedDomains *[]string `cbor:"9,keyasint,omitempty"`
 	AutoLockDays   *int      `cbor:"29,keyasint,omitempty"`
 
+	OIDC *OIDCChange `cbor:"120,keyasint,omitempty"`
+
 	Branding    *BrandingChange `cbor:"44,keyasint,omitempty"`
 	Description *string         `cbor:"45,keyasint,omitempty"`
 
@@ -201,6 +205,9 @@ func (c *ChangeSite) Apply(s Site, at time.Time) (Site, error) {
 		}
 	}
 	if err := c.applyRaidSettings(&s, at); err != nil {
+		return s, err
+	}
+	if err := c.OIDC.apply(&s.OIDC); err != nil {
 		return s, err
 	}
 	s.Moved++

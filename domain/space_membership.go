@@ -10,6 +10,30 @@ type Membership struct {
 	User  ID        `cbor:"1,keyasint"`
 	Roles Roles     `cbor:"2,keyasint"`
 	Since time.Time `cbor:"3,keyasint"`
+
+	// Provider names the identity provider whose groups grant more than ByHand, from [Format6] on. If it is empty, all
+	// of Roles were granted by hand.
+	Provider string `cbor:"120,keyasint,omitempty"`
+	ByHand   Roles  `cbor:"121,keyasint,omitempty"`
+	// MappedUntil is when the provider's grant expires, unless the provider confirms it again.
+	MappedUntil time.Time `cbor:"122,keyasint,omitzero"`
+}
+
+// Mapped returns the membership after a provider has said which roles it grants. A grant of another provider is
+// replaced only by a higher one.
+func (m Membership) Mapped(provider string, granted Roles) Membership {
+	// The roles of a space are ordered like their numbers.
+	if m.Provider != provider && granted <= m.Roles {
+		return m
+	}
+	if m.Provider == "" {
+		m.ByHand = m.Roles
+	}
+	if granted <= m.ByHand {
+		return Membership{User: m.User, Since: m.Since, Roles: m.ByHand}
+	}
+	m.Provider, m.Roles = provider, granted
+	return m
 }
 
 // SetMembership lets somebody into a space, or gives them another role there. Without Roles it takes them out. It is

@@ -91,10 +91,12 @@ func New(p Policy) shard.Spec {
 			shard.Command(opSweepUploads, s.sweepUploads),
 			shard.Command(opResume, s.resume),
 			shard.Command(opExtend, s.extend),
+			shard.Command(opMapMemberships, s.mapMemberships),
 			shard.Command(opPutList, s.putList),
 			shard.Command(opChangeSite, s.changeSite),
 		}...),
 		Redact: redact,
+		Tidy:   membershipSweep(),
 	}
 }
 

@@ -14,21 +14,33 @@ func (s *service) setMembership(tx *shard.Tx, c *domain.SetMembership) (m domain
 	if _, err := s.space(&tx.View, &bySlug{c.Space}); err != nil {
 		return m, err
 	}
-	key, roles := append(membersKey(c.Space), c.User[:]...), map[string]domain.Roles{}
-	tx.Get(at(tableRolesOf, c.User[:]), &roles)
-	if !tx.Get(key, &m) {
-		m = domain.Membership{User: c.User, Since: tx.At()}
+	m = membership(tx, c.Space, c.User)
+	m = domain.Membership{User: m.User, Since: m.Since, Roles: c.Roles}
+	putMembership(tx, c.Space, m)
+	return m, nil
+}
+
+// membership returns a user's membership, which has no roles if it is new.
+func membership(tx *shard.Tx, space string, user domain.ID) (m domain.Membership) {
+	if !tx.Get(append(membersKey(space), user[:]...), &m) {
+		m = domain.Membership{User: user, Since: tx.At()}
 	}
-	if m.Roles = c.Roles; m.Roles == 0 {
-		delete(roles, c.Space)
+	return m
+}
+
+// putMembership stores a membership, or deletes it if it has no roles.
+func putMembership(tx *shard.Tx, space string, m domain.Membership) {
+	key, roles := append(membersKey(space), m.User[:]...), map[string]domain.Roles{}
+	tx.Get(at(tableRolesOf, m.User[:]), &roles)
+	if m.Roles == 0 {
+		delete(roles, space)
 		tx.Delete(key)
 	} else {
-		roles[c.Space] = m.Roles
+		roles[space] = m.Roles
 		tx.Put(key, &m)
 	}
-	tx.Put(at(tableRolesOf, c.User[:]), roles)
+	tx.Put(at(tableRolesOf, m.User[:]), roles)
 	tx.Put(at(tableSpaceMarks), nextMarks(tx))
-	return m, nil
 }
 
 type whichMembers struct {

@@ -69,13 +69,16 @@ func createAccount(tx *shard.Tx, c *signUpCommand) (domain.User, error) {
 	u := domain.User{ID: c.ID, Email: c.Email, Name: c.Name, Roles: c.Roles | domain.RoleUser, CreatedAt: tx.At(), Verified: c.Verified}
 	u.Handle, u.Guest = c.Claimed, c.Guest
 	tx.Put(emailKey(c.ID.Slot(), c.Email), c.ID)
-	if c.PasswordHash != "" { // not an imported author or an API key
+	if c.PasswordHash != "" || c.Identity != nil { // not an imported author or an API key
 		u.Emails = initialEmailSettings(tx, c.Language)
 	}
 	a := account{User: u, Hash: c.PasswordHash}
+	if c.Identity != nil {
+		a.addIdentity(tx, *c.Identity)
+	}
 	tx.Put(accountKey(u.ID), a)
 	importlog.Add(tx, c.ImportID, u.ID)
-	tx.Emit(&domain.UserSignedUp{User: u})
+	tx.Emit(&domain.UserSignedUp{User: a.User})
 	inherit(tx, &a, c.Inherited)
 	return a.User, nil
 }
@@ -121,10 +124,10 @@ func (s *service) setRoles(tx *shard.Tx, c *domain.SetRoles) (domain.User, error
 	if err != nil {
 		return domain.User{}, err
 	}
-	if a.User.Roles == c.Roles|domain.RoleUser {
+	if a.User.Roles == c.Roles|domain.RoleUser && a.MappedRoles == 0 {
 		return a.User, nil
 	}
-	a.User.Roles = c.Roles | domain.RoleUser
+	a.User.Roles, a.MappedRoles = c.Roles|domain.RoleUser, 0 // all of them now count as granted by hand
 	save(tx, &a)
 	note(tx, c.User, c.By, domain.AccountEntry{Act: domain.ActRoles, Text: strings.Join(a.User.Roles.Names(), ", ")})
 	return a.User, nil

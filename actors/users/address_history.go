@@ -64,6 +64,8 @@ type signUpCommand struct {
 	Address   addressHash       `cbor:"100,keyasint,omitempty"`
 	Inherited domain.Suspension `cbor:"101,keyasint,omitzero"`
 	Claimed   string            `cbor:"102,keyasint,omitempty"` // the handle, once it is claimed
+
+	Identity *domain.LinkedIdentity `cbor:"120,keyasint,omitempty"` // to link; it is already claimed
 }
 
 type signUpReply struct {
@@ -86,7 +88,11 @@ type claimReply struct {
 // SignUp implements domain.UserService. The first command creates the account only if it needs nothing from other
 // shards: a claim on its handle, or the suspensions of the address's previous owners.
 func (c Client) SignUp(ctx context.Context, cmd domain.SignUp) (domain.User, error) {
-	first := signUpCommand{SignUp: cmd, Address: c.hash(cmd.Email)}
+	return c.signUp(ctx, cmd, nil)
+}
+
+func (c Client) signUp(ctx context.Context, cmd domain.SignUp, identity *domain.LinkedIdentity) (domain.User, error) {
+	first := signUpCommand{SignUp: cmd, Address: c.hash(cmd.Email), Identity: identity}
 	r, _, err := system.Command[signUpReply](ctx, c.sys, Name, cmd.ID.Slot(), opSignUp, &first)
 	// The first step stores nothing, so only the second can recognize a retry of the request that took the address.
 	maybeRetry := domain.KindOf(err) == domain.Conflict && cmd.Meta.ID.Derived()
@@ -100,7 +106,7 @@ func (c Client) SignUp(ctx context.Context, cmd domain.SignUp) (domain.User, err
 			}
 		}
 	}
-	second := signUpCommand{SignUp: first.SignUp}
+	second := signUpCommand{SignUp: first.SignUp, Identity: identity}
 	if second.Inherited, err = c.lastSuspension(ctx, r.Previous); err != nil {
 		return domain.User{}, err
 	}

@@ -15,7 +15,7 @@ func TestExtendedMessagesAreCompatible(t *testing.T) {
 	signUp := domain.SignUp{Meta: meta, ID: id, Email: "e", Name: "n", Existing: true}
 	remove, user := domain.RemoveUser{Meta: meta, User: id, PasswordHash: "h"}, domain.User{ID: id, Name: "n"}
 	hash, owners := addressHash{3}, []domain.ID{id}
-	full := signUpCommand{signUp, hash, domain.Suspension{Until: meta.At}, "ann"}
+	full := signUpCommand{signUp, hash, domain.Suspension{Until: meta.At}, "ann", &domain.LinkedIdentity{Subject: "7"}}
 	for _, tc := range []struct{ sent, want any }{
 		{full, full},
 		{full, signUp},

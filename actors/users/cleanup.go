@@ -57,6 +57,10 @@ func tidyRow(tx *shard.Tx, k shard.Key, decode func(any)) {
 		var c handleClaim
 		decode(&c)
 		over = c.expired(tx.At())
+	case tableIdentity:
+		var c identityClaim
+		decode(&c)
+		over = !c.Suspended.IsZero() && !tx.At().Before(c.Suspended)
 	case tableHeld:
 		var c claim
 		decode(&c)
@@ -64,6 +68,7 @@ func tidyRow(tx *shard.Tx, k shard.Key, decode func(any)) {
 	case tableAccount:
 		var a account
 		decode(&a)
+		a.expireMappedRoles(tx)
 		if fresh := a.fresh(tx.At()); len(fresh) < len(a.Formers) {
 			a.Formers = fresh
 			tx.Put(k, a)

@@ -126,10 +126,21 @@ func (c Client) RemoveUser(ctx context.Context, cmd domain.RemoveUser) (domain.U
 			return before, err
 		}
 	}
+	var linked domain.LinkedIdentities
+	if before.Methods.Has(domain.AuthOIDC) {
+		if linked, err = c.Identities(ctx, cmd.User); err != nil {
+			return before, err
+		}
+	}
 	// A leader of an older program does not know of them; they go by themselves when they cannot be taken back to.
 	gone, _ := system.Query[[]string](ctx, c.sys, Name, cmd.User.Slot(), opFormers, &byID{cmd.User})
 	r, _, err := system.Command[domain.User](ctx, c.sys, Name, cmd.User.Slot(), opRemoveUser,
 		&removeCommand{cmd, c.hash(before.Email)})
+	for _, identity := range linked.Identities {
+		if err == nil {
+			c.giveUpIdentity(ctx, r, identity.ID())
+		}
+	}
 	if c.slot(before.Email) != cmd.User.Slot() {
 		gone = append(gone, before.Email)
 	}

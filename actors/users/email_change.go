@@ -164,6 +164,7 @@ func (s *service) restoreEmail(tx *shard.Tx, c *domain.RestoreEmail) (domain.Ema
 	}
 	out := domain.EmailChanged{Before: a.User.Email, Proved: a.User.Verified}
 	a.User.Email, a.User.Verified, a.Hash, a.Formers = a.Formers[i].Email, true, c.PasswordHash, a.Formers[:i]
+	a.dropIdentities(tx)
 	forgetProofs(tx, c.User)
 	distrustPasskeys(tx, c.User)
 	save(tx, &a)

@@ -114,6 +114,7 @@ func (s *service) resetPassword(tx *shard.Tx, c *domain.ResetPassword) (domain.U
 	a.Hash = c.PasswordHash
 	if mailed && !a.User.Verified {
 		a.User.Verified = true
+		a.dropIdentities(tx)
 		tx.Delete(proofKey(c.User, domain.ProveVerify))
 		tx.Emit(&domain.UserChanged{User: a.User})
 	}

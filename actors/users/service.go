@@ -119,6 +119,13 @@ func New() shard.Spec {
 			shard.Command(opQueueNotifications, s.queueNotifications),
 			shard.Query(opNotifiedUpTo, s.notifiedUpTo),
 			shard.Query(opDueNotifications, s.dueNotifications),
+			shard.Query(opIdentities, listIdentities),
+			shard.Command(opLinkIdentity, linkIdentity),
+			shard.Command(opUpdateIdentity, updateIdentity),
+			shard.Command(opUnlinkIdentity, unlinkIdentity),
+			shard.Query(opIdentityClaim, readIdentityClaim),
+			shard.Command(opClaimIdentity, claimIdentity),
+			shard.Command(opReleaseIdentity, releaseIdentity),
 			shard.Query(opAppUser, s.appUser),
 			shard.Command(opEnterByApp, s.enter),
 			shard.Command(opSetAppEmail, s.setAppEmail),
@@ -145,6 +152,9 @@ type account struct {
 	Hash string      `cbor:"2,keyasint,omitempty"`
 	// Formers are the addresses that can be taken back to, oldest first.
 	Formers []former `cbor:"3,keyasint,omitempty"`
+	// Identities are oldest first. MappedRoles are those of User.Roles that only they grant.
+	Identities  []domain.LinkedIdentity `cbor:"120,keyasint,omitempty"`
+	MappedRoles domain.Roles            `cbor:"121,keyasint,omitempty"`
 	// Foreign is the address that stands for an app's user.
 	Foreign string `cbor:"4,keyasint,omitempty"`
 	// FormerHandles are oldest first.

@@ -61,6 +61,9 @@ func (s *service) open(tx *shard.Tx, c *domain.StartSession, user domain.ID, m d
 	if tx.Format() >= domain.Format6 {
 		n.Methods, n.Reauthenticated = m, c.Reauthenticated
 	}
+	if !c.AuthTime.IsZero() && c.AuthTime.Before(n.ProvenAt) {
+		n.ProvenAt = c.AuthTime
+	}
 	if len(c.Refresh) == sha256.Size {
 		n.Refresh, n.Refreshes, n.Idle = c.Refresh, 1, c.Idle
 	}

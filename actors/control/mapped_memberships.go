@@ -1,0 +1,76 @@
+package control
+
+import (
+	"bytes"
+	"context"
+	"maps"
+	"slices"
+
+	"ticketing/domain"
+	"ticketing/runtime/shard"
+	"ticketing/runtime/system"
+)
+
+// opMapMemberships is a code on the wire: never reuse it.
+const opMapMemberships = 340
+
+func (s *service) mapMemberships(tx *shard.Tx, c *domain.MapMemberships) (struct{}, error) {
+	if err := domain.NeedsFormat(tx.Format(), domain.Format6); err != nil {
+		return struct{}{}, err
+	}
+	have, _ := s.rolesOf(&tx.View, &byUser{c.User})
+	spaces := slices.AppendSeq(slices.Collect(maps.Keys(have)), maps.Keys(c.Roles))
+	slices.Sort(spaces)
+	for _, space := range slices.Compact(spaces) {
+		if _, err := s.space(&tx.View, &bySlug{space}); err != nil {
+			continue
+		}
+		m := membership(tx, space, c.User)
+		next := m.Mapped(c.Provider, c.Roles[space])
+		if next.Provider == c.Provider {
+			next.MappedUntil = tx.At().Add(domain.MappedRoleLife)
+		}
+		if next.Roles != m.Roles {
+			putMembership(tx, space, next)
+		} else if next != m { // the nodes' caches of roles stay valid
+			tx.Put(append(membersKey(space), c.User[:]...), &next)
+		}
+	}
+	return struct{}{}, nil
+}
+
+// sweepRows is how many memberships one call of the sweep reads.
+const sweepRows = 2000
+
+// membershipSweep returns a cleanup function that ends expired grants of identity providers. Each call continues
+// where the last one stopped.
+func membershipSweep() func(*shard.Tx) (more bool) {
+	var next shard.Key
+	return func(tx *shard.Tx) bool {
+		table := at(tableMembership)
+		from, left := table, sweepRows
+		if next != nil {
+			from, next = next, nil
+		}
+		tx.ScanFrom(table, from, func(k shard.Key, decode func(any)) bool {
+			if left--; left < 0 {
+				next = k
+				return false
+			}
+			var m domain.Membership
+			if decode(&m); m.Provider != "" && !tx.At().Before(m.MappedUntil) {
+				space, _, _ := bytes.Cut(k[len(table):], []byte{0})
+				putMembership(tx, string(space), m.Mapped(m.Provider, 0))
+			}
+			return true
+		})
+		return next != nil
+	}
+}
+
+// MapMemberships implements domain.MembershipMapper.
+func (d *Directory) MapMemberships(ctx context.Context, c domain.MapMemberships) error {
+	defer d.changed()
+	_, _, err := system.Command[struct{}](ctx, d.sys, Name, 0, opMapMemberships, &c)
+	return err
+}
