@@ -128,6 +128,18 @@ type Config struct {
 	StaffMFA bool `koanf:"staff.mfa"`
 	// PasswordMin is how many characters a new password has at least, 8…15.
 	PasswordMin int `koanf:"password.min"`
+	// OIDCIssuer, OIDCClientID, OIDCClientSecret and OIDCLabel are a shorthand for one OpenID Connect provider with
+	// default settings, which is named oidc. The secret comes only from the environment or a file.
+	OIDCIssuer       string `koanf:"oidc.issuer"`
+	OIDCClientID     string `koanf:"oidc.client_id"`
+	OIDCClientSecret string `koanf:"oidc.client_secret"`
+	OIDCLabel        string `koanf:"oidc.label"`
+	// OIDCProviders are identity providers for single sign-on. Only from the environment or a file.
+	OIDCProviders []OIDCProvider `koanf:"oidc.providers"`
+	// OIDCDisablePasswords turns password sign-in and sign-up off, except for the sign-in of operators.
+	OIDCDisablePasswords bool `koanf:"oidc.disable_passwords"`
+	// OIDCAllow are the non-public networks (CIDR) in which providers from the admin area may be called.
+	OIDCAllow []string `koanf:"oidc.allow"`
 	// ProgramsIdle is how long programs that sign in with POST /api/token stay signed in without asking for anything, 15m…8760h.
 	ProgramsIdle time.Duration `koanf:"programs.idle"`
 	// RulesSigned makes every rule take only versions with a signature of a known key: others are not even compiled, and what judges without
@@ -187,6 +199,7 @@ func (c Config) Validate() error {
 	c.validateAdmin(fault)
 	c.validateEdge(fault)
 	c.validateCluster(fault)
+	c.validateOIDC(fault)
 	if c.Shards < 0 || c.Shards > 64 || c.Shards&(c.Shards-1) != 0 {
 		fault("shards: %d is not a power of two from 1 to 64, or 0 for the default", c.Shards)
 	}
@@ -238,6 +251,7 @@ func (c Config) Redacted() Config {
 			*secret = "(hidden)"
 		}
 	}
+	c.redactOIDC()
 	if len(c.AnalyzeKeys) > 0 {
 		c.AnalyzeKeys = []string{"(hidden)"}
 	}

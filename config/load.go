@@ -113,6 +113,8 @@ func checkKeys(keys []string, known map[string]bool) error {
 		}
 		if below := settingsBelow(key, names); below != "" {
 			errs = append(errs, fmt.Errorf("%s is a section; indent its settings below it: %s", key, below))
+		} else if strings.HasPrefix(key, "oidc.providers.") {
+			return errors.New("oidc.providers is a list; start each provider with \"- name:\"")
 		} else if near := nearest.Name(key, names); near != "" {
 			errs = append(errs, fmt.Errorf("unknown setting %s; did you mean %s?", key, near))
 		} else {

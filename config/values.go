@@ -91,6 +91,9 @@ func valueOf(_, to reflect.Type, data any) (any, error) {
 		}
 		return d, nil
 	}
+	if isProviderList(to) {
+		return parseProviderList(text)
+	}
 	switch to.Kind() {
 	case reflect.Int:
 		return whole(strings.TrimSpace(text))

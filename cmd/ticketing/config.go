@@ -1,6 +1,7 @@
 package main
 
 import (
+	"encoding/json"
 	"fmt"
 	"os"
 	"reflect"
@@ -61,6 +62,10 @@ func (a *app) configPrint() *cobra.Command {
 		rows := make([][]string, len(keys))
 		for i, k := range keys {
 			rows[i] = []string{k + ":", fmt.Sprint(values[k])}
+			if providers, ok := values[k].([]config.OIDCProvider); ok && len(providers) > 0 {
+				text, _ := json.Marshal(providers) // only strings and booleans
+				rows[i][1] = string(text)
+			}
 		}
 		return a.table(nil, rows)
 	}

@@ -110,6 +110,14 @@ func configFlags(f *pflag.FlagSet) {
 	f.Bool("staff.mfa", d.StaffMFA, "require two-factor authentication for moderators and operators")
 	f.Bool("signup.strict", d.SignUpStrict, "do not reveal at sign-up whether an email address already has an account")
 	f.Int("password.min", d.PasswordMin, "minimum length of new passwords, 8 to 15 characters")
+	f.String("oidc.issuer", d.OIDCIssuer, "issuer URL of an OpenID Connect provider; for several, use oidc.providers")
+	f.String("oidc.client_id", d.OIDCClientID,
+		"client ID at oidc.issuer; set oidc.client_secret in the config file or TICKETING_OIDC_CLIENT_SECRET")
+	f.String("oidc.label", d.OIDCLabel, "name of oidc.issuer on the sign-in button (default: SSO)")
+	f.Bool("oidc.disable_passwords", d.OIDCDisablePasswords,
+		"turn off password sign-in and sign-up; operators can still sign in with a password")
+	f.StringSlice("oidc.allow", d.OIDCAllow,
+		"non-public networks (CIDR) in which identity providers from the admin area may be called")
 	f.Duration("programs.idle", d.ProgramsIdle, "idle timeout for API sessions created with POST /api/token")
 	f.Bool("rules.signed", d.RulesSigned,
 		"require a signature from a trusted key for every plugin version; use the same value on all nodes")

@@ -13,7 +13,8 @@ import (
 )
 
 // secrets are the settings that belong to a machine or a person, and not into a file that was made elsewhere.
-var secrets = map[string]bool{"operator.email": true, "operator.password": true, "smtp.url": true}
+var secrets = map[string]bool{"operator.email": true, "operator.password": true, "smtp.url": true,
+	"oidc.client_secret": true, "oidc.providers": true}
 
 // Render returns a config as a YAML file: data and everything that is not the default, in the order of the struct, but
 // no password. The comment goes to the top.

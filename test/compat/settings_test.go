@@ -42,6 +42,8 @@ func another(v reflect.Value) string {
 		return fmt.Sprint(!v.Bool())
 	case string, []string:
 		return "another"
+	case []config.OIDCProvider:
+		return "[{name: another}]"
 	}
 	if v.Type().String() == "time.Duration" {
 		return "77h"
