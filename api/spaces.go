@@ -34,6 +34,8 @@ type SpaceMember struct {
 	Name  string    `json:"name"`
 	Role  string    `json:"role"`
 	Since time.Time `json:"since"`
+	// Provider names the identity provider whose groups grant the role. It is empty if the role was granted by hand.
+	Provider string `json:"provider,omitempty"`
 }
 
 // Judged is a text of another system that somebody wants judged.

@@ -136,6 +136,10 @@ func (w *world) as(op *openapi.Operation) *client {
 		w.real = strings.NewReplacer(exampleRecall, started.str("id"))
 	case "getModel", "changeModel", "deleteModel", "runModelTrial":
 		w.op.do("POST", "/api/models", `{"name":"guard","url":"https://models.example"}`).want(201)
+	case "deleteOIDCProvider":
+		w.op.do("PUT", "/api/oidc/providers/company", `{"type":"google","clientId":"forum"}`).want(200)
+	case "listIdentities", "unlinkIdentity":
+		w.real = strings.NewReplacer(exampleIdentity, w.linkIdentity())
 	case "redeliver":
 		w.m.seedLetters(w.clock.now())
 	case "removeAppUser":

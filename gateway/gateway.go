@@ -40,6 +40,7 @@ import (
 	"ticketing/gateway/rules"
 	"ticketing/gateway/settings"
 	"ticketing/gateway/spaces"
+	"ticketing/gateway/sso"
 	"ticketing/gateway/statistics"
 	"ticketing/gateway/syndication"
 	"ticketing/gateway/tickets"
@@ -92,6 +93,7 @@ type Gateway struct {
 	people  *people.Handlers
 	notify  *notifications.Handlers
 	cluster *cluster.Handlers
+	sso     *sso.Handlers
 	brand   *branding.Handlers
 	feeds   *syndication.Handlers
 	embed   *embed.Handlers
@@ -130,6 +132,7 @@ func New(c Config, s Services, k Keys, h Health, log *slog.Logger) (*Gateway, er
 	g.audit = audit.New(w)
 	g.builder = builder.New(w)
 	g.notify = notifications.New(w)
+	g.sso = sso.New(w, g.account)
 	g.own = dashboard.New(w, g.account)
 	g.people = people.New(w, g.account)
 	g.rules = rules.New(w, g.cluster)

@@ -5,6 +5,7 @@ import (
 	"ticketing/gateway/edge"
 	"ticketing/gateway/models"
 	"ticketing/gateway/rules"
+	"ticketing/gateway/sso"
 )
 
 // formOverhead is what a form adds to the file that it uploads.
@@ -67,6 +68,30 @@ func (g *Gateway) pageRoutes(moduleSize int) []edge.Route {
 		{Method: "GET", Pattern: "/appeals/{signed}", Access: edge.Anyone, Pre: true, Handler: g.spaces.AppealPage},
 		{Method: "POST", Pattern: "/appeals/{signed}", Access: edge.Anyone, Pre: true, Limit: edge.TextLimit,
 			Handler: g.spaces.AppealForm},
+		{Method: "GET", Pattern: "/oidc/{provider}/login", Access: edge.Anyone, Pre: true, Handler: g.sso.SignIn,
+			Timeout: sso.RequestTimeout},
+		{Method: "GET", Pattern: "/oidc/{provider}/callback", Access: edge.Anyone, Pre: true, Class: edge.Auth,
+			Handler: g.sso.Callback, Timeout: sso.RequestTimeout},
+		{Method: "GET", Pattern: "/oidc/{provider}/reauthenticate", Access: edge.User, Pre: true,
+			Handler: g.sso.Reauthenticate, Timeout: sso.RequestTimeout},
+		{Method: "GET", Pattern: "/oidc/{provider}/link", Access: edge.User, Proven: true,
+			Handler: g.sso.LinkPage},
+		{Method: "POST", Pattern: "/oidc/{provider}/link", Access: edge.User, Proven: true, Limit: edge.TextLimit,
+			Handler: g.sso.LinkForm, Timeout: sso.RequestTimeout},
+		{Method: "POST", Pattern: "/account/identities/unlink", Access: edge.User, Limit: edge.TextLimit,
+			Handler: g.account.UnlinkForm},
+		{Method: "POST", Pattern: "/login/resume", Access: edge.Anyone, Pre: true, Class: edge.Auth,
+			Limit: edge.RuleLimit, Handler: g.account.ResumeForm},
+		{Method: "GET", Pattern: "/admin/sso", Access: edge.Operator, Handler: g.sso.ListPage},
+		{Method: "POST", Pattern: "/admin/sso", Access: edge.Operator, Proven: true, Limit: edge.TextLimit,
+			Audit: "sso.configure", Handler: g.sso.PasswordsForm},
+		{Method: "GET", Pattern: "/admin/sso/edit", Access: edge.Operator, Handler: g.sso.EditorPage},
+		{Method: "POST", Pattern: "/admin/sso/edit", Access: edge.Operator, Proven: true, Limit: edge.TextLimit,
+			Audit: "sso_provider.save", Handler: g.sso.SaveForm},
+		{Method: "POST", Pattern: "/admin/sso/{provider}/test", Access: edge.Operator, Limit: edge.TextLimit,
+			Audit: edge.NotAudited, Handler: g.sso.TestForm, Timeout: sso.RequestTimeout},
+		{Method: "POST", Pattern: "/admin/sso/{provider}/delete", Access: edge.Operator, Proven: true,
+			Limit: edge.TextLimit, Audit: "sso_provider.delete", Handler: g.sso.DeleteForm},
 		{Method: "GET", Pattern: "/embed/signin", Access: edge.Anyone, Handler: g.account.WidgetSignIn},
 		{Method: "GET", Pattern: "/device", Access: edge.User, Proven: true, Class: edge.Auth,
 			Handler: g.account.DevicePage},

@@ -42,7 +42,7 @@ func memberOf(t *testing.T, ca *peer.Authority, name string, first *Node, opts O
 	if first != nil {
 		cfg.Dev, cfg.ClusterJoin = false, []string{first.cfg.ClusterListen}
 		cfg.Hosts, cfg.WebhooksAllow = []string{"localhost"}, []string{"127.0.0.1/32"}
-		cfg.ModelsAllow = cfg.WebhooksAllow
+		cfg.ModelsAllow, cfg.OIDCAllow = cfg.WebhooksAllow, cfg.WebhooksAllow
 		if cfg.ClusterToken, err = ca.Token(name, time.Hour, time.Now()); err != nil {
 			t.Fatal(err)
 		}

@@ -36,6 +36,9 @@ func Check(cfg config.Config) error {
 			return err
 		}
 	}
+	if _, err := oidcConfig(cfg); err != nil {
+		return err
+	}
 	if _, err := newMailer(cfg); err != nil {
 		return err
 	}

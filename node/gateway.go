@@ -38,6 +38,9 @@ func (n *Node) gatewayConfig() (gateway.Config, error) {
 	for key, rate := range rates {
 		c.AnalyzeKeys = append(c.AnalyzeKeys, gateway.AnalyzeKey{Key: key, Rate: rate})
 	}
+	if c.OIDC, err = oidcConfig(n.cfg); err != nil {
+		return c, err
+	}
 	if c.Proxies, err = n.cfg.ProxyNetworks(); err != nil {
 		return c, err
 	}

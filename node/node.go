@@ -460,6 +460,7 @@ func (n *Node) Services() gateway.Services {
 		Forum: n.lists, ReadMarkers: n.users, Factors: n.users, DeviceGrants: n.users,
 		Pages: n.lists, PageLinks: posts.NewClient(n.sys),
 		Passkeys: n.users, Logos: n.spaces, Sitemap: n.lists,
+		Identities: n.users, MembershipMapper: n.spaces,
 		Imports: n.control, ImportUndoer: importUndoer{n},
 		Exports: exportSource{n.lists, n}, SpaceDeletion: n.spaces,
 		Sanctions: moderation.NewSanctions(n.sys, n.users), SanctionLists: n.lists,

@@ -21,6 +21,10 @@ type entrance struct {
 	Again       bool        // somebody who is signed in proves it once more
 	Kept        []edge.Kept // the form that they sent before
 	PasskeyForm *passkeyForm
+
+	Providers    []providerLink
+	PasswordsOff bool
+	Local        bool // show the password form even so
 }
 
 // entering reads what both pages share. Who is signed in already goes on at once, unless the password is wanted again.
@@ -59,6 +63,7 @@ func (g *Handlers) keepForm(c *edge.Call, next string, kept []edge.Kept) error {
 func (g *Handlers) showSignIn(c *edge.Call, status int, in entrance, f *web.Faults) error {
 	v := web.View{Title: "Sign in", Tab: "login", Here: in.Next, Faults: f, Data: &in}
 	in.PasskeyForm = g.offerPasskeySignIn(c, &v)
+	g.offerProviders(c, &v, &in)
 	return g.Render(c, status, "login.html", v)
 }
 
@@ -88,8 +93,9 @@ func (g *Handlers) SignUpPage(c *edge.Call) error {
 
 func (g *Handlers) showSignUp(c *edge.Call, status int, in entrance, f *web.Faults) error {
 	in.HasHandles = g.HasProfiles()
-	return g.Render(c, status, "signup.html", web.View{Title: "Create an account", Tab: "signup", Here: in.Next,
-		Faults: f, Data: &in})
+	v := web.View{Title: "Create an account", Tab: "signup", Here: in.Next, Faults: f, Data: &in}
+	g.offerProviders(c, &v, &in)
+	return g.Render(c, status, "signup.html", v)
 }
 
 func (g *Handlers) SignUpForm(c *edge.Call) error {

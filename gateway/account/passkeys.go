@@ -183,6 +183,10 @@ func (g *Handlers) removePasskey(c *edge.Call) error {
 	if err = cmp.Or(err, g.RequireRecentProof(c)); err != nil {
 		return err
 	}
+	if err := g.checkDisabledProviders(c, domain.AuthPasskey); err != nil {
+		return err
+	}
+	cmd.PasswordOff = !g.passwordWorks(&domain.User{Roles: c.Self().Roles})
 	removed, err := g.Services.Passkeys.RemovePasskey(c.Context(), cmd)
 	if err != nil {
 		return domain.Wrap("gateway.removePasskey", err)
@@ -203,6 +207,9 @@ func (g *Handlers) RemovePasskeyForm(c *edge.Call) error {
 
 func (g *Handlers) removePassword(c *edge.Call) error {
 	if err := cmp.Or(g.needPasskeys(c), g.RequireRecentProof(c)); err != nil {
+		return err
+	}
+	if err := g.checkDisabledProviders(c, domain.AuthPassword); err != nil {
 		return err
 	}
 	us, err := g.Services.Passkeys.RemovePassword(c.Context(), ownChange(c))

@@ -167,6 +167,7 @@ type stepUpView struct {
 	SecondFactor         bool
 	Password, TOTP, Code bool // which forms to show
 	PasskeyForm          *passkeyForm
+	Providers            []providerLink
 }
 
 func (g *Handlers) showStepUp(c *edge.Call, status int, page stepUpView, faults *web.Faults) error {
@@ -181,6 +182,11 @@ func (g *Handlers) showStepUp(c *edge.Call, status int, page stepUpView, faults 
 	v := web.View{Title: "Confirm your identity", Here: page.Next, Faults: faults, Data: &page}
 	if page.PasskeyForm, err = g.offerOwnPasskeys(c, &v, &f.User, "/login/confirm"); err != nil {
 		return err
+	}
+	if page.Providers, err = g.stepUpProviders(c, &f.User, page.Next); err != nil {
+		return err
+	} else if len(page.Providers) > 0 {
+		v.Assets = append(v.Assets, "sso.css")
 	}
 	return g.Render(c, status, "reauthenticate.html", v)
 }

@@ -31,6 +31,8 @@ type SignInAttempt struct {
 	Known domain.Credentials
 	// Methods are those that the caller has verified besides the password, such as [domain.AuthOIDC].
 	Methods domain.AuthMethods
+	// AuthTime is set if an identity provider has vouched for an earlier sign-in, which is then no recent proof.
+	AuthTime time.Time
 	// Code is the TOTP or recovery code that the user has entered, if any.
 	Code string
 	// Next is the local address to continue at. Form, if not nil, may carry a preserved form, which is resumed instead.
@@ -72,7 +74,7 @@ func (g *Handlers) CompleteSignIn(c *edge.Call, in SignInAttempt) error {
 // [domain.CodeSecondFactorRequired] if the account has a second factor that the attempt lacks.
 func (g *Handlers) OpenSession(c *edge.Call, in SignInAttempt) (us domain.UserSession, err error) {
 	start := g.Starting(c, in.Known)
-	start.Methods = in.Methods
+	start.Methods, start.AuthTime = in.Methods, in.AuthTime
 	if start.SecondFactor, err = g.signInCode(c, in.Known.User, in.Code); err != nil {
 		return us, err
 	}

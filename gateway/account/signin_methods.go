@@ -14,6 +14,9 @@ type methodsView struct {
 	Passkeys []api.Passkey
 	Host     string // the relying party ID of this page; empty at an IP address
 
+	Identities []api.LinkedIdentity
+	Linkable   []providerLink
+
 	TwoFactor, TOTP, TOTPLost bool
 	RecoveryCodes             int
 	FewCodes                  bool
@@ -37,6 +40,10 @@ func (g *Handlers) signInMethods(c *edge.Call) (*methodsView, error) {
 		TOTP: enrolled.Has(domain.AuthTOTP), TOTPLost: f.TOTPLost(), RecoveryCodes: f.RecoveryCodes,
 		FewCodes: f.RecoveryCodes <= fewRecoveryCodes, Unconfirmed: lacksSecondFactor(c, &f.User),
 		HasOtherWay: enrolled.Has(domain.AuthPasskey | domain.AuthOIDC)}
+	if v.Identities, err = g.IdentitiesOf(c, c.Who.User); err != nil {
+		return nil, err
+	}
+	v.Linkable = g.unlinkedProviders(v.Identities)
 	v.Passkeys, err = g.PasskeysOf(c)
 	return v, err
 }

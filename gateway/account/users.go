@@ -78,6 +78,9 @@ const checkMailText = "Check your email. We sent a link to this address."
 // address was free: the user is zero, and the mailbox's owner gets a mail in both cases.
 func (g *Handlers) register(c *edge.Call, in newAccount) (domain.User, error) {
 	const op = "gateway.register"
+	if !g.PasswordSignIn() {
+		return domain.User{}, errPasswordSignUp
+	}
 	email, err := g.checkSignUp(c, in, domain.RoleUser)
 	if err != nil {
 		return domain.User{}, err
@@ -220,10 +223,13 @@ func (g *Handlers) prove(c *edge.Call, in credentials) (domain.Credentials, erro
 	}
 	// In strict mode an account that nobody has confirmed must not be told from one that is not there: anybody may have
 	// made it, to find out whether the address was free.
-	ok = ok && (!g.Config.SignUpStrict || known.User.Verified)
+	ok = ok && (!g.Config.SignUpStrict || known.User.Verified) && g.mayUsePassword(c, &known.User)
 	try.Ended(ok)
 	if !ok {
 		g.Audit(c, slog.LevelWarn, "sign-in failed", known.User.ID, slog.String("account", g.Names.Of(email)))
+		if !g.PasswordSignIn() {
+			return domain.Credentials{}, errPasswordsOff
+		}
 		return domain.Credentials{}, errWrong
 	}
 	if known.User.Disabled {

@@ -20,6 +20,8 @@ type exported struct {
 	Tickets    []api.Ticket      `json:"tickets"`
 	Messages   []exportedMessage `json:"messages,omitempty"`
 
+	Identities []api.LinkedIdentity `json:"identities,omitempty"`
+
 	ReadMarkers []domain.ThreadRead `json:"readMarkers,omitempty"`
 	Muted       []domain.Author     `json:"muted,omitempty"`
 	Passkeys    []api.Passkey       `json:"passkeys,omitempty"`
@@ -70,6 +72,9 @@ func (g *Handlers) export(c *edge.Call) (*exported, error) {
 		return nil, domain.Wrap(op, err)
 	}
 	if out.Passkeys, err = g.account.PasskeysOf(c); err != nil {
+		return nil, err
+	}
+	if out.Identities, err = g.account.IdentitiesOf(c, u.ID); err != nil {
 		return nil, err
 	}
 	if out.Muted, err = g.account.MutedAuthors(c); err != nil {

@@ -93,7 +93,9 @@ type Services struct {
 	Policies domain.PolicyService // nil: policies cannot be edited
 	Strikes  domain.StrikeService // nil: there are no strikes and no statements of reasons
 
-	Passkeys domain.PasskeyService // nil: there are no passkeys
+	Passkeys         domain.PasskeyService  // nil: there are no passkeys
+	Identities       domain.IdentityService // nil: there is no OpenID Connect
+	MembershipMapper domain.MembershipMapper
 
 	Exports       domain.ExportSource // nil: this node makes no exports
 	SpaceDeletion domain.SpaceDeletionService
@@ -190,6 +192,7 @@ type Config struct {
 	SignUpStrict   bool             // a sign-up does not tell whether the address is taken
 	ModuleSize     int              // bytes of an uploaded module, 4 MiB
 	AnalyzeKeys    []AnalyzeKey     // of programs that have texts scored; none: with Dev, programs of this machine need no key
+	OIDC           OIDCConfig       // single sign-on
 	AnalyzeKeep    bool             // keep what these programs suggest
 	ProgramIdle    time.Duration    // how long a program's session lives without use, 30 days
 	Now            func() time.Time // the clock, time.Now

@@ -558,6 +558,7 @@ components:
         name: {type: string}
         role: {type: string, enum: [member, moderator, operator]}
         since: {type: string, format: date-time}
+        provider: {type: string, description: The identity provider whose groups grant the role. Omitted if it was granted by hand.}
     SpaceMemberList:
       type: object
       required: [items]

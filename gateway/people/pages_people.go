@@ -73,8 +73,9 @@ type personView struct {
 	Link      *api.PasswordLink // that was just made
 	Reason    string            // what a form holds
 	Lengths   []length
-	Sanctions *web.SanctionPanel // nil: the cluster has only suspensions
-	Partial   bool               // something of it cannot be read at the moment
+	Sanctions *web.SanctionPanel   // nil: the cluster has only suspensions
+	Linked    []api.LinkedIdentity // shown to operators
+	Partial   bool                 // something of it cannot be read at the moment
 }
 
 // length is for how long somebody is suspended.
@@ -131,6 +132,11 @@ func (g *Handlers) showPerson(c *edge.Call, status int, out personView, f *web.F
 	out.Manages = !u.Removed && (out.Operates || !u.Roles.Moderates())
 	if !u.Removed {
 		out.Sanctions = g.SanctionPanelOf(c, id, nil)
+	}
+	if out.Operates {
+		if out.Linked, err = g.account.IdentitiesOf(c, id); err != nil {
+			return err
+		}
 	}
 	if err := g.addWork(c, &out); err != nil {
 		return domain.Wrap(op, err)

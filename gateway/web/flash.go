@@ -104,6 +104,9 @@ var notices = map[string]string{
 	"sanction-lifted":  "The sanction was lifted.",
 	"sanction-undone":  "The ban was undone.",
 
+	"identity-linked":   "The account was linked.",
+	"identity-unlinked": "The account was unlinked.",
+
 	"sample-loaded":  "Sample content loaded.",
 	"sample-removed": "Sample content removed.",
 }

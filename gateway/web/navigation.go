@@ -62,6 +62,7 @@ var adminSections = []navEntry{
 			{label: "General", pages: []string{"/site", "/spaces/{space}/settings"}},
 			{label: "Appearance", pages: []string{"/appearance"}},
 			{label: "Security", pages: []string{"/admin/security"}},
+			{label: "Single sign-on", pages: []string{"/admin/sso"}},
 			{label: "Imports", pages: []string{"/admin/imports"}},
 		}},
 }

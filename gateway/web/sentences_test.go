@@ -54,6 +54,7 @@ func sentences(t *testing.T) (all heard) {
 	all.addConditions()
 	all.add("gateway/web/words.go", wordsOf()...)
 	for _, dir := range []string{"domain", "gateway/account", "gateway/content", "gateway/edge", "gateway/dashboard",
+		"gateway/sso",
 		"gateway/people", "gateway/recall", "gateway/settings", "gateway/statistics", "gateway/tickets", "gateway/web",
 		"actors/comments", "actors/moderation", "actors/posts", "actors/query", "actors/tickets", "actors/users"} {
 		all.addSources(t, dir)

@@ -67,6 +67,7 @@ func tour(w *world) []visitor {
 			{"shadow", "/plugins/spam/change/shadow"}, {"canary", "/plugins/spam/change/canary"},
 			{"promote", "/plugins/spam/change/promote"}, {"retire", "/plugins/spam/change/retire"},
 			{"backtest", "/plugins/backtests/" + w.backtest}, {"decisions", "/decisions"},
+			{"sso", "/admin/sso"}, {"sso-editor", "/admin/sso/edit?type=entra"},
 			{"models", "/moderation/models"}, {"model-editor", "/moderation/models/edit"},
 			{"recall", "/moderation/recall"}, {"recall-preview", "/moderation/recall?rule=holder"},
 			{"sanctions", "/moderation/sanctions"}, {"sanction", "/moderation/sanctions/" + w.sanction},
@@ -145,6 +146,8 @@ func lacksNoPage(t *testing.T, toured []visitor) {
 	for row := range strings.Lines(string(table)) {
 		// files, a way to a page, and a part of every page
 		parts := []string{"/assets/{file}", "/plugins/{name}/lists/file", "/moderation/lists/{name}/file",
+			"/oidc/{provider}/login", "/oidc/{provider}/callback", "/oidc/{provider}/reauthenticate",
+			"/oidc/{provider}/link", // TestOIDCInChromium inspects these with a provider
 			"/feed.atom", "/spaces/{space}/feed.atom", "/posts/{post}/feed.atom", "/robots.txt", "/sitemap.xml",
 			"/sitemap-{part}", "/logos/{file}", "/accents/{file}", "/embed.js", "/avatars/{file}",
 			"/login/verify", // TestTwoFactorInBrowser inspects it in the middle of a sign-in

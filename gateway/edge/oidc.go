@@ -1,0 +1,66 @@
+package edge
+
+import (
+	"net/netip"
+	"slices"
+
+	"ticketing/domain"
+)
+
+// OIDCConfig holds the single sign-on settings from the config file. They take precedence over the stored ones.
+type OIDCConfig struct {
+	Providers    []OIDCProvider
+	PasswordsOff bool
+	Allow        []netip.Prefix // non-public networks in which stored providers may be called
+}
+
+// OIDCProvider is an identity provider from the config file or from the site's settings.
+type OIDCProvider struct {
+	domain.OIDCProvider
+	Secret string // of a provider from the config file
+	Stored bool   // in the site's settings
+	Sealed []byte // the encrypted secret of a stored provider
+}
+
+// HasIdentities reports whether the cluster can store linked identities.
+func (g *Edge) HasIdentities() bool { return g.Services.Identities != nil && g.Knows(domain.Format6) }
+
+func (g *Edge) storedOIDC() domain.OIDCSettings {
+	if g.Services.Site == nil {
+		return domain.OIDCSettings{}
+	}
+	return g.Services.Site.Site().OIDC
+}
+
+// OIDCProviders returns all identity providers, including disabled ones.
+func (g *Edge) OIDCProviders() []OIDCProvider {
+	all := slices.Clone(g.Config.OIDC.Providers)
+	for _, p := range g.storedOIDC().Providers {
+		if !slices.ContainsFunc(all, func(other OIDCProvider) bool { return other.Name == p.Name }) {
+			all = append(all, OIDCProvider{OIDCProvider: p.OIDCProvider, Stored: true, Sealed: p.Secret})
+		}
+	}
+	return all
+}
+
+// OIDCProvider finds an identity provider by name. It returns nil if there is none.
+func (g *Edge) OIDCProvider(name string) *OIDCProvider {
+	all := g.OIDCProviders()
+	if i := slices.IndexFunc(all, func(p OIDCProvider) bool { return p.Name == name }); i >= 0 {
+		return &all[i]
+	}
+	return nil
+}
+
+// EnabledOIDCProviders returns the identity providers that users can sign in with.
+func (g *Edge) EnabledOIDCProviders() []OIDCProvider {
+	if !g.HasIdentities() {
+		return nil
+	}
+	return slices.DeleteFunc(g.OIDCProviders(), func(p OIDCProvider) bool { return p.Disabled })
+}
+
+// PasswordSignIn reports whether everyone may sign in and sign up with a password. Operators can always sign in.
+func (g *Edge) PasswordSignIn() bool {
+	return !g.HasIdentities() || !g.Config.OIDC.PasswordsOff && !g.storedOIDC().PasswordsOff
+}

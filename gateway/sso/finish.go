@@ -1,0 +1,171 @@
+package sso
+
+import (
+	"cmp"
+	"log/slog"
+	"net/url"
+	"strings"
+
+	"ticketing/domain"
+	"ticketing/gateway/account"
+	"ticketing/gateway/edge"
+	"ticketing/gateway/web"
+	"ticketing/internal/oidcclient"
+)
+
+var (
+	errSignUpClosed = domain.Errorf(domain.Forbidden, "No account on this site is linked to the one that you used. "+
+		"Sign in another way, and link it on your account page.")
+	errOtherIdentity = domain.Errorf(domain.Forbidden,
+		"The account that you used at the provider is not linked to your account here.")
+	errNoStepUp = domain.Errorf(domain.Forbidden, "Use your second factor to continue.")
+	errDisabled = domain.CodeAccountDisabled.Errorf("This account has been disabled. Contact the site operator.")
+)
+
+// verified is a user whom a provider has just authenticated.
+type verified struct {
+	*oidcclient.User
+	provider *edge.OIDCProvider
+}
+
+func (v verified) identity() domain.LinkedIdentity {
+	return domain.LinkedIdentity{Issuer: v.Issuer, Subject: v.Subject, Provider: v.provider.Name,
+		Account: domain.ImportedTitle(cmp.Or(v.Email, v.Username, v.Name))}
+}
+
+// granted returns the roles by space, or nil if the groups are unknown.
+func (v verified) granted() map[string]domain.Roles {
+	if v.GroupsUnknown {
+		return nil
+	}
+	return v.provider.RolesFor(v.Groups)
+}
+
+func (v verified) methods() domain.AuthMethods {
+	if v.MultiFactor {
+		return domain.AuthOIDC | domain.AuthProviderMFA
+	}
+	return domain.AuthOIDC
+}
+
+// email returns the address for a new account. An unverified one is not used: its real owner could reset the password,
+// and would then share the account with whoever had claimed the address.
+func (v verified) email() string {
+	if email, err := account.NormalizeEmail(v.Email); err == nil && v.EmailVerified {
+		return email
+	}
+	return ""
+}
+
+// displayName never returns an email address, which some providers send as the name.
+func (v verified) displayName() string {
+	for _, name := range []string{v.Name, v.Username} {
+		if domain.Shows(name) && !strings.Contains(name, "@") {
+			return domain.ImportedName(name)
+		}
+	}
+	return ""
+}
+
+// refuseSignUp returns why the user cannot get a new account, or nil.
+func (v verified) refuseSignUp() error {
+	switch {
+	case v.provider.DisableSignUp:
+		return errSignUpClosed
+	case !v.MaySignUp(&v.provider.OIDCProvider):
+		return domain.Errorf(domain.Forbidden, "To create an account, you need a verified email address at %s.",
+			strings.Join(v.provider.EmailDomains, ", "))
+	}
+	return nil
+}
+
+// finish does what the flow was started for, and responds unless it returns an error.
+func (g *Handlers) finish(c *edge.Call, p *edge.OIDCProvider, f *flow, u *oidcclient.User) error {
+	for _, warning := range u.Warnings {
+		g.Log.Warn("an identity provider returned incomplete claims", slog.String("provider", p.Name),
+			slog.String("problem", warning), slog.String("request", edge.RequestID(c.RequestCtx)))
+	}
+	v, next := verified{u, p}, g.SafeNext(string(f.Next))
+	switch f.Purpose {
+	case toLink:
+		return g.link(c, v, next)
+	case toStepUp:
+		return g.stepUp(c, v, next)
+	case toTest:
+		return g.showClaims(c, v)
+	}
+	return g.signIn(c, v, next)
+}
+
+func (g *Handlers) signIn(c *edge.Call, v verified, next string) error {
+	u, err := g.Services.Identities.IdentityOwner(c.Context(), v.identity())
+	if domain.KindOf(err) == domain.NotFound {
+		switch exists, err := g.hasAccount(c, v.email()); {
+		case err != nil:
+			return err
+		case exists:
+			return g.askToLink(c, v, next)
+		}
+		if err = v.refuseSignUp(); err == nil {
+			u, err = g.account.SignUpWithIdentity(c, v.identity(), v.email(), v.displayName())
+		}
+	}
+	if err != nil {
+		return domain.Wrap("gateway.oidcSignIn", err)
+	}
+	if u.Disabled {
+		g.Audit(c, slog.LevelWarn, "sign-in to a disabled account", u.ID)
+		return errDisabled
+	}
+	if u, err = g.account.UpdateIdentity(c, u, v.identity(), v.granted()); err != nil {
+		return err
+	}
+	return g.account.CompleteSignIn(c, account.SignInAttempt{Known: domain.Credentials{User: u}, Methods: v.methods(),
+		AuthTime: v.AuthTime, Next: next})
+}
+
+func (g *Handlers) hasAccount(c *edge.Call, email string) (bool, error) {
+	if email == "" {
+		return false, nil
+	}
+	_, err := g.Services.Users.Credentials(c.Context(), email)
+	if domain.KindOf(err) == domain.NotFound {
+		return false, nil
+	}
+	return err == nil, domain.Wrap("gateway.hasAccount", err)
+}
+
+// askToLink never links by itself: either account may belong to someone else than the owner of the address.
+func (g *Handlers) askToLink(c *edge.Call, v verified, next string) error {
+	return g.account.AskToSignInAndLink(c, v.email(), "/oidc/"+v.provider.Name+"/link?next="+url.QueryEscape(next))
+}
+
+func (g *Handlers) link(c *edge.Call, v verified, next string) error {
+	u, err := g.account.LinkIdentity(c, v.identity())
+	if err == nil {
+		_, err = g.account.UpdateIdentity(c, u, v.identity(), v.granted())
+	}
+	if err != nil {
+		return err
+	}
+	return web.SeeNotice(c, next, "identity-linked")
+}
+
+func (g *Handlers) stepUp(c *edge.Call, v verified, next string) error {
+	u, err := g.Services.Identities.IdentityOwner(c.Context(), v.identity())
+	switch {
+	case domain.KindOf(err) == domain.NotFound || err == nil && u.ID != c.Who.User:
+		return errOtherIdentity
+	case err != nil:
+		return domain.Wrap("gateway.oidcStepUp", err)
+	case !account.CanStepUpAt(v.provider, &u):
+		return errNoStepUp
+	}
+	if _, err := g.account.UpdateIdentity(c, u, v.identity(), v.granted()); err != nil {
+		return err
+	}
+	if err := g.account.StepUp(c, v.methods()); err != nil {
+		return err
+	}
+	return c.SeeOther(next)
+}
