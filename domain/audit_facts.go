@@ -68,7 +68,28 @@ func (c *SetMembership) auditFacts(ID) auditFacts {
 }
 
 func (c *DecideTicket) auditFacts(ID) auditFacts {
-	return auditFacts{noun: "ticket", details: []string{"outcome", c.Outcome}}
+	return auditFacts{noun: "ticket", details: []string{"outcome", c.Outcome, "policy", c.Policy.ID}}
+}
+
+func (c *ApplySanction) auditFacts(ID) auditFacts {
+	return auditFacts{noun: "sanction", details: []string{"policy", c.Sanction.Policy.ID,
+		"ticket", auditValue(c.Sanction.Ticket), "serverWide", auditValue(c.Sanction.ServerWide)}}
+}
+
+func (c *ChangePolicies) auditFacts(ID) auditFacts {
+	if s := c.Strikes; s != nil {
+		var thresholds []string
+		for _, t := range s.Thresholds {
+			thresholds = append(thresholds, fmt.Sprintf("%s at %d points", t.Kind, t.Points))
+		}
+		return auditFacts{noun: "strikes", details: []string{"days", strconv.Itoa(s.Days),
+			"countRules", strconv.FormatBool(s.CountRules), "thresholds", auditChange(&thresholds)}}
+	}
+	if p := c.Put; p != nil {
+		return auditFacts{noun: "policy", target: p.ID,
+			details: []string{"name", p.Name, "weight", strconv.Itoa(p.Weight)}}
+	}
+	return auditFacts{}
 }
 
 func (c *NoteTicket) auditFacts(ID) auditFacts {
@@ -113,7 +134,8 @@ func (c *SetRule) auditFacts(ID) auditFacts {
 		return f
 	}
 	f.details = []string{"active", auditChoice(c.Active.IsZero(), "none", c.Active.String()),
-		"config", auditChoice(len(c.Config) == 0, "", DigestOf(c.Config).String())}
+		"config", auditChoice(len(c.Config) == 0, "", DigestOf(c.Config).String()),
+		"onFailure", auditValue(c.OnFailure)}
 	if c.Shadow != nil {
 		f.details = append(f.details, "shadow", auditValue(c.Shadow.Digest))
 	}
@@ -167,7 +189,8 @@ func (r ModelEndpoint) auditFacts(ID) auditFacts {
 
 func (r APIKey) auditFacts(ID) auditFacts {
 	return auditFacts{noun: "key", target: r.ID.String(), space: r.Space,
-		details: []string{"name", r.Name, "scopes", strings.Join(r.Scopes.Names(), ", "), "expires", auditTime(r.ExpiresAt)}}
+		details: []string{"name", r.Name, "scopes", strings.Join(r.Scopes.Names(), ", "),
+			"expires", auditTime(r.ExpiresAt)}}
 }
 
 func (r App) auditFacts(ID) auditFacts {

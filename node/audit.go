@@ -37,7 +37,7 @@ func (n *Node) auditLog() auditLog { return auditLog{audit.NewClient(n.sys), n} 
 func (l auditLog) ReadAudit(ctx context.Context, from int64, limit int) (domain.AuditRange, error) {
 	control := l.n.sys.Shard(domain.ServiceControl, 0).Local()
 	if control == nil || control.Empty() {
-		return domain.AuditRange{}, domain.Errorf(domain.Unavailable, "This node has not received the cluster's data yet.")
+		return domain.AuditRange{}, domain.Errorf(domain.Unavailable, "This node is still receiving data.")
 	}
 	r, err := l.Client.ReadAudit(ctx, from, limit)
 	r.Epoch = max(r.Epoch, control.Feed().Head().Epoch)

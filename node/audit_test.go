@@ -58,7 +58,8 @@ func TestAuditDuplicatesAndLateRecords(t *testing.T) {
 	record(3, now.Add(time.Second), "ticket.decide", "later")
 	record(3, now.Add(time.Hour), "ticket.decide", "retry")
 	record(3, now.Add(domain.KeyTTL+time.Hour), "ticket.decide", "expired-key")
-	const want = "[author.erase: audit.erase: ticket.decide: audit.erase: ticket.decide:later ticket.decide:expired-key]"
+	const want = "[author.erase: audit.erase: ticket.decide: audit.erase: " +
+		"ticket.decide:later ticket.decide:expired-key]"
 	if got := fmt.Sprint(auditActions(t, n)); got != want {
 		t.Errorf("got %s, want %s", got, want)
 	}
@@ -94,7 +95,9 @@ func TestAuditLogStartsWithTheUpgrade(t *testing.T) {
 	path := filepath.Join(t.TempDir(), "backup")
 	newVisitor(t, n, nil).backup(path, "passphrase")
 	raised(t, n, domain.Format6)
-	eventually(t, "the upgrade is recorded", func() bool { return fmt.Sprint(auditActions(t, n)) == "[cluster.upgrade:]" })
+	eventually(t, "the upgrade is recorded", func() bool {
+		return fmt.Sprint(auditActions(t, n)) == "[cluster.upgrade:]"
+	})
 
 	fs = vfs.NewMem()
 	_, err := Restore(t.Context(), smallConfig(0), path, Restoration{Passphrase: "passphrase"}, quietOptions(t, fs))

@@ -54,7 +54,8 @@ func (a *app) auditList() *cobra.Command {
 	c.Flags().StringVar(&actor, "actor", "", "only actions by the account or API key with this ID")
 	c.Flags().StringVar(&f.Action, "action", "", "only this action (ticket.decide), or the actions of a noun (ticket)")
 	c.Flags().StringVar(&f.Target, "target", "", "only actions on the target or person with this ID or name")
-	c.Flags().IntVar(&page.Limit, "limit", domain.DefaultLimit, fmt.Sprintf("entries to list, at most %d", domain.MaxLimit))
+	c.Flags().IntVar(&page.Limit, "limit", domain.DefaultLimit,
+		fmt.Sprintf("entries to list, at most %d", domain.MaxLimit))
 	return c
 }
 
@@ -194,7 +195,8 @@ func (a *app) printAuditReport(r *auditlog.Report, trust auditlog.Trust) error {
 	if earlier := trust.Earlier; earlier != nil {
 		lines = append(lines, "the log extends the earlier checkpoint of "+auditEntries(earlier.Size))
 		if earlier.Origin != r.Origin {
-			lines = append(lines, "the origin has changed from "+earlier.Origin+", as it does after a restore or a recovery")
+			lines = append(lines,
+				"the origin has changed from "+earlier.Origin+", as it does after a restore or a recovery")
 		}
 	}
 	_, err := fmt.Fprintln(a.out, strings.Join(lines, "\n"))

@@ -114,8 +114,8 @@ func (g *Handlers) search(c *edge.Call, values url.Values) (r results, err error
 
 func entryOf(e *domain.AuditEntry) api.AuditEntry {
 	out := api.AuditEntry{Index: e.Index, At: e.At, Action: e.Action, Via: e.Via, Space: e.Space,
-		Actor: api.AuditActor{ID: e.Actor, Name: e.ActorName}, Target: api.AuditTarget{Type: e.TargetType, ID: e.Target},
-		Person: e.Person, Details: e.Details, Erased: e.SubjectSeal.Erased()}
+		Actor: api.AuditActor{ID: e.Actor, Name: e.ActorName}, Person: e.Person, Details: e.Details,
+		Target: api.AuditTarget{Type: e.TargetType, ID: e.Target}, Erased: e.SubjectSeal.Erased()}
 	if erased := len(e.ErasedNames) + len(e.ErasedSubjects); erased > 0 {
 		out.Details = map[string]string{"entries": strconv.Itoa(erased)}
 	}

@@ -1,6 +1,7 @@
 package audit
 
 import (
+	"cmp"
 	"maps"
 	"net/http"
 	"net/url"
@@ -25,6 +26,17 @@ type pageView struct {
 type entryView struct {
 	api.AuditEntry
 	Link string // to the target's page, if it has one
+	// Name is the current name of the account or API key that the action affected, if there is one.
+	Name string
+}
+
+// Shorten abbreviates a detail that is a digest.
+func (entryView) Shorten(value string) string {
+	const kept = len("sha256:") + 12
+	if strings.HasPrefix(value, "sha256:") && new(domain.Digest).UnmarshalText([]byte(value)) == nil {
+		return value[:kept] + "…"
+	}
+	return value
 }
 
 // Filtered reports whether a filter other than the space is set.
@@ -78,8 +90,10 @@ func (g *Handlers) Page(c *edge.Call) error {
 			return g.Render(c, status, "audit.html", view)
 		})
 	}
+	nameOf := g.Called(c)
 	for _, e := range r.entries {
-		out.Entries = append(out.Entries, entryView{e, out.link(e.Target)})
+		target, _ := domain.ParseID(e.Target.ID) // zero for a name
+		out.Entries = append(out.Entries, entryView{e, out.link(e.Target), nameOf(cmp.Or(e.Person, target))})
 	}
 	if out.Server && !values.Has("space") {
 		out.Signed, _ = g.checkpoint(c) // without a leader, the page shows the entries but no checkpoint

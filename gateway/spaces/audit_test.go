@@ -107,8 +107,8 @@ func TestAuditRecordsStaffActions(t *testing.T) {
 	s := newSite(t)
 	ada := s.person("ada", "member", "chess")
 	w := s.watchAudit()
-	for _, area := range []func(*auditWatch, person){auditPeople, auditTickets, auditContent, auditRules,
-		auditIntegrations, auditSettings, auditData} {
+	for _, area := range []func(*auditWatch, person){auditPeople, auditSanctions, auditTickets, auditContent,
+		auditRules, auditIntegrations, auditSettings, auditData} {
 		area(w, ada)
 	}
 	export, _ := s.auditExport(auditlog.Trust{})
@@ -135,6 +135,18 @@ func auditPeople(w *auditWatch, _ person) {
 	w.do("POST", "/people/"+id+"/disable", "", "user.enable via:page user:"+id)
 }
 
+func auditSanctions(w *auditWatch, _ person) {
+	w.do("PUT", "/api/policies/cheating?space=golf", `{"name":"Cheating","weight":3}`,
+		"policy.save in:golf policy:cheating weight:3")
+	mute := `{"author":{"id":"` + secret + `"},"kind":"mute","hours":1,"reason":"` + secret + `","policy":"cheating"}`
+	w.send("the-first-mute", "POST", "/api/spaces/golf/sanctions", mute,
+		"sanction.create in:golf kind:mute policy:cheating")
+	w.send("the-first-mute", "POST", "/api/spaces/golf/sanctions", mute)
+	id := w.auditEntries(w.Operator, client.AuditFilter{Action: "sanction"})[0].Target.ID
+	w.do("DELETE", "/api/sanctions/"+id, "", "sanction.lift in:golf sanction:"+id)
+	w.do("DELETE", "/api/spaces/golf/authors?id="+secret, "", "author.erase in:golf", "audit.erase via:server")
+}
+
 func auditTickets(w *auditWatch, ada person) {
 	a, b := w.held(ada, "chess").ID.String(), w.held(ada, "").ID.String()
 	ticket := "/api/tickets/" + a
@@ -142,7 +154,8 @@ func auditTickets(w *auditWatch, ada person) {
 	w.do("POST", ticket+"/release", "{}", "ticket.release ticket:"+a)
 	w.do("POST", ticket+"/notes", `{"text":"`+secret+`"}`, "ticket.note visible:false")
 	w.do("POST", ticket+"/escalate", `{"text":"`+secret+`"}`, "ticket.escalate")
-	bulk := `{"ids":["` + a + `","` + b + `","` + domain.ID{0, 1}.String() + `"],"outcome":"reject","note":"` + secret + `"}`
+	bulk := `{"ids":["` + a + `","` + b + `","` + domain.ID{0, 1}.String() +
+		`"],"outcome":"reject","note":"` + secret + `"}`
 	w.send("bulk-decision", "POST", "/api/tickets/decide", bulk,
 		"ticket.decide in:chess outcome:reject ticket:"+a, "ticket.decide in:; ticket:"+b)
 	w.send("bulk-decision", "POST", "/api/tickets/decide", bulk)
@@ -195,7 +208,8 @@ func auditIntegrations(w *auditWatch, _ person) {
 	w.do("POST", "/api/keys/"+key.ID.String()+"/rotate", "{}", "key.rotate in:chess")
 	w.do("DELETE", "/api/keys/"+key.ID.String(), "", "key.revoke in:chess key:"+key.ID.String())
 	w.do("POST", "/api/keys/rotate", "{}", "signing_key.rotate")
-	hook := "/api/webhooks/" + must(w.as(w.Operator.Token(), "golf").CreateWebhook(w.ctx, client.NewWebhook{})).ID.String()
+	inGolf := w.as(w.Operator.Token(), "golf")
+	hook := "/api/webhooks/" + must(inGolf.CreateWebhook(w.ctx, client.NewWebhook{})).ID.String()
 	w.adds("webhook.create in:golf")
 	w.do("POST", hook+"/secret", "{}", "webhook.rotate_secret in:golf")
 	w.do("POST", hook+"/test", "{}", "webhook.test in:golf")
@@ -238,7 +252,9 @@ func TestAuditSearch(t *testing.T) {
 	mia := s.person("mia", "moderator", "chess")
 	must(ola.ChangeSpace(s.ctx, "chess", domain.SpaceChange{Name: new("<b>Knights</b>")}))
 	must(s.Operator.SetRoles(s.ctx, mia.id, "moderator"))
-	s.until("all actions are recorded", func() bool { return len(s.auditEntries(s.Operator, client.AuditFilter{})) == 8 })
+	s.until("all actions are recorded", func() bool {
+		return len(s.auditEntries(s.Operator, client.AuditFilter{})) == 8
+	})
 	now := time.Now()
 	for _, tc := range []struct {
 		who    *client.Client
@@ -248,7 +264,8 @@ func TestAuditSearch(t *testing.T) {
 		{s.Operator, client.AuditFilter{Space: "golf"}, 2}, {s.Operator, client.AuditFilter{Space: "-"}, 1},
 		{s.Operator, client.AuditFilter{Actor: ola.id}, 1}, {s.Operator, client.AuditFilter{Action: "space"}, 3},
 		{s.Operator, client.AuditFilter{Action: "space.create"}, 2}, {s.Operator, client.AuditFilter{Action: "spa"}, 0},
-		{s.Operator, client.AuditFilter{Target: mia.id.String()}, 2}, {s.Operator, client.AuditFilter{Text: "KNIGHT ola"}, 1},
+		{s.Operator, client.AuditFilter{Target: mia.id.String()}, 2},
+		{s.Operator, client.AuditFilter{Text: "KNIGHT ola"}, 1},
 		{s.Operator, client.AuditFilter{Since: now.Add(-time.Hour), Until: now.Add(time.Hour)}, 8},
 		{s.Operator, client.AuditFilter{Since: now.Add(time.Hour)}, 0},
 		{s.Operator, client.AuditFilter{Until: now.Add(-time.Hour)}, 0},
@@ -267,7 +284,7 @@ func TestAuditSearch(t *testing.T) {
 	s.expect(ola.Token(), "GET", "/api/audit?since=yesterday", "", http.StatusBadRequest, "RFC 3339")
 	s.expect(ola.Token(), "GET", "/admin/audit?since=yesterday&q=kept", "", http.StatusBadRequest, "RFC 3339", "kept")
 	page := s.page(ola.Token(), "/admin/audit?until="+now.UTC().Format(time.DateOnly))
-	s.contains("the page", page, "space.change", "&lt;b&gt;Knights")
+	s.contains("the page", page, "space.change", "&lt;b&gt;Knights", "member.set")
 	s.equal("the page shows more than chess", strings.Contains(page, "golf") || strings.Contains(page, "Verify"), false)
 }
 

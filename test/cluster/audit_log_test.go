@@ -50,7 +50,8 @@ func TestAuditLogSurvivesAKill(t *testing.T) {
 			return staffRequest{"key.create", "POST", "/api/keys", api.NewKey{Name: "Bot", Scopes: []string{"read"}}}
 		},
 		func(int) staffRequest {
-			return staffRequest{"ticket.note", "POST", "/api/tickets/" + ticket + "/notes", map[string]string{"text": "Noted."}}
+			return staffRequest{"ticket.note", "POST", "/api/tickets/" + ticket + "/notes",
+				map[string]string{"text": "Noted."}}
 		},
 		func(i int) staffRequest {
 			until := map[string]any{"until": time.Now().Add(time.Duration(i+1) * time.Hour), "reason": "Spam"}
@@ -87,7 +88,8 @@ func TestAuditLogSurvivesAKill(t *testing.T) {
 	victim.Start()
 	c.WaitSettled()
 	for _, verb := range []string{"drain", "undrain"} {
-		c.retry(t, op, "maintenance", staffRequest{method: "POST", path: "/api/cluster/nodes/" + victim.Name + "/" + verb})
+		c.retry(t, op, "maintenance",
+			staffRequest{method: "POST", path: "/api/cluster/nodes/" + victim.Name + "/" + verb})
 	}
 	c.wantAudit(t, op, earlier, want)
 }
@@ -105,7 +107,8 @@ func (c *Cluster) wantAudit(t *testing.T, op *Client, earlier auditlog.Checkpoin
 		}
 		report, err := auditlog.Verify(bytes.NewReader(export), auditlog.Trust{Earlier: &earlier})
 		if err != nil || report.Origin != earlier.Origin || !maps.Equal(got, want) {
-			t.Errorf("%s: actions %v, want %v; origin %s, was %s; %v", n.Name, got, want, report.Origin, earlier.Origin, err)
+			t.Errorf("%s: actions %v, want %v; origin %s, was %s; %v",
+				n.Name, got, want, report.Origin, earlier.Origin, err)
 		}
 	}
 }
