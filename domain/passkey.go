@@ -28,8 +28,8 @@ type Passkey struct {
 	SignCount    uint32    `cbor:"8,keyasint,omitempty"`
 	CreatedAt    time.Time `cbor:"9,keyasint"`
 	UsedAt       time.Time `cbor:"10,keyasint,omitzero"`
-	// NeedsFirstFactor is set when the account is recovered by email, because an intruder may have added the passkey. It
-	// cannot sign in alone until it has been used after another method.
+	// NeedsFirstFactor is set when the account is recovered by email, because an intruder may have added the passkey.
+	// It cannot sign in alone until it has been used after another method.
 	NeedsFirstFactor bool `cbor:"11,keyasint,omitempty"`
 }
 

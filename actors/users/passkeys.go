@@ -61,7 +61,8 @@ func addPasskey(tx *shard.Tx, c *domain.ChangePasskey) (r domain.PasskeyChanged,
 		return r, err
 	}
 	all := passkeysOf(&tx.View, c.User)
-	if slices.ContainsFunc(all, func(p domain.Passkey) bool { return bytes.Equal(p.CredentialID, c.Passkey.CredentialID) }) {
+	same := func(p domain.Passkey) bool { return bytes.Equal(p.CredentialID, c.Passkey.CredentialID) }
+	if slices.ContainsFunc(all, same) {
 		return r, domain.Errorf(domain.Conflict, "This passkey is already registered.")
 	}
 	if len(all) >= domain.MaxPasskeys {

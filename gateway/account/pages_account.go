@@ -261,7 +261,7 @@ type accountView struct {
 	// WantedName waits for a moderator.
 	WantedName string
 	Renamed    bool // by a moderator
-	// AskPassword means that sensitive forms have a password field. Without one, they lead to the step-up page if needed.
+	// AskPassword means that sensitive forms have a password field. Otherwise they use the step-up page.
 	HasPassword, AskPassword bool
 	// Managed means that the account signs in only through an SSO app.
 	Managed bool

@@ -34,7 +34,8 @@ func (g *Handlers) ceremonyOf(c *edge.Call, token string) ceremony {
 }
 
 // newPasskeyForm prepares a page for a ceremony. It fixes the page's CSRF token, to which the challenge is bound.
-func (g *Handlers) newPasskeyForm(c *edge.Call, v *web.View, action string, options func(ceremony) string) *passkeyForm {
+func (g *Handlers) newPasskeyForm(c *edge.Call, v *web.View, action string,
+	options func(ceremony) string) *passkeyForm {
 	v.Token = g.FormToken(c)
 	y := g.ceremonyOf(c, v.Token)
 	if y.host == "" {

@@ -61,8 +61,8 @@ func (b *passkeyTab) click(selector string) {
 
 func (b *passkeyTab) enterPassword(u user) {
 	b.t.Helper()
-	b.until(fmt.Sprintf(`document.getElementById("f-email").value = %q, document.getElementById("f-password").value = %q`,
-		u.email, password))
+	b.until(fmt.Sprintf(`document.getElementById("f-email").value = %q`, u.email))
+	b.until(fmt.Sprintf(`document.getElementById("f-password").value = %q`, password))
 	b.click(`form[action="/login"] button`)
 }
 

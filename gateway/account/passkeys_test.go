@@ -159,7 +159,8 @@ func TestPasskeyNeedsThePasswordAfterAReset(t *testing.T) {
 		Want(200, "Change password")
 
 	s.do("", "POST", "/api/users/reset", object{"email": ann.email}).want(202)
-	s.do("", "POST", "/api/users/reset/confirm", object{"token": s.link(ann.email, "/reset"), "password": password}).want(200)
+	s.do("", "POST", "/api/users/reset/confirm", object{"token": s.link(ann.email, "/reset"), "password": password}).
+		want(200)
 	s.loginPage().Present(key).Want(409, "Your password was reset")
 	s.withPassword(ann).Submit("/login/verify", "code", codes[0]).Want(200, signedInText)
 	s.withPassword(ann).Present(key).Want(200, signedInText)

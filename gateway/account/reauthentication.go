@@ -10,8 +10,8 @@ import (
 	"ticketing/gateway/web"
 )
 
-// Sensitive actions need a fresh proof of identity, by any of the account's methods. If the account has a second factor,
-// the session must also have passed one, so that a session from before the enrollment cannot undo it.
+// Sensitive actions need a fresh proof of identity, by any of the account's methods. If the account has a second
+// factor, the session must also have passed one, so that a session from before the enrollment cannot undo it.
 
 // ownerProof is the proof that a request carries in its body. All fields are optional.
 type ownerProof = api.FactorProof

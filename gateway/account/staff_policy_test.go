@@ -79,7 +79,8 @@ func TestStaffPolicy(t *testing.T) {
 	b.Open("/queue").Want(200, "")
 	copied.Open("/api/users").Want(401, "")
 	s.do(mod.token, "GET", "/api/users", nil).wantCode(403, withheld)
-	other.Open("/queue").Want(403, withheldBanner).Open("/login?again=1&next=/queue").Present(passkey).Want(200, "Queue")
+	other.Open("/queue").Want(403, withheldBanner).Open("/login?again=1&next=/queue").
+		Present(passkey).Want(200, "Queue")
 
 	b.Open("/account").Submit("/passkeys/"+passkeysIn(b)[0].ID.String()+"/remove").Want(200, withheldBanner)
 	other.Open("/queue").Want(403, withheldBanner)

@@ -20,8 +20,8 @@ import (
 )
 
 // A WebAuthn challenge is 16 random bytes, its expiry in Unix seconds (8 bytes), and an HMAC-SHA-256 of these and of
-// the CSRF token of the form that carries it. Showing a page therefore stores nothing, any node can verify the response,
-// and only the browser that got the page can send it. The account's shard records a challenge when it is used.
+// the CSRF token of the form that carries it. Showing a page therefore stores nothing, any node can verify the
+// response, and only the browser that got the page can send it. The account's shard records a challenge once used.
 const (
 	challengeBody = 16 + 8
 	challengeLife = 15 * time.Minute
@@ -153,8 +153,9 @@ func (y ceremony) verifyRegistration(user domain.ID, response string) (
 	if challenge, err = y.openChallenge(text); err != nil {
 		return p, challenge, err
 	}
-	c, err := y.library().CreateCredential(webauthnUser{id: user}, webauthn.SessionData{Challenge: text, UserID: user[:],
-		UserVerification: protocol.VerificationRequired, CredParams: webauthn.CredentialParametersDefault()}, parsed)
+	session := webauthn.SessionData{Challenge: text, UserID: user[:], UserVerification: protocol.VerificationRequired,
+		CredParams: webauthn.CredentialParametersDefault()}
+	c, err := y.library().CreateCredential(webauthnUser{id: user}, session, parsed)
 	if err != nil || len(c.PublicKey) > maxPublicKey {
 		return p, challenge, errPasskeyInvalid
 	}

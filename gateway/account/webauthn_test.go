@@ -44,7 +44,8 @@ func FuzzPasskeyResponses(f *testing.F) {
 		if err == nil {
 			_, err = y.verifyAssertion(a, u.ID, []domain.Passkey{p})
 		}
-		if err == nil && string(a.challenge.Hash) != string(signed.challenge.Hash) || err != nil && response == genuine {
+		forged := err == nil && string(a.challenge.Hash) != string(signed.challenge.Hash)
+		if forged || err != nil && response == genuine {
 			t.Errorf("%q: %v", response, err)
 		}
 	})

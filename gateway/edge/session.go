@@ -33,8 +33,8 @@ func (a Access) grants(r domain.Roles) bool {
 	return true
 }
 
-// ProofLife is how long after a sign-in or reauthentication a session may take sensitive actions. It limits what someone
-// can do at an unlocked screen.
+// ProofLife is how long after a sign-in or reauthentication a session may take sensitive actions. It limits what
+// someone can do at an unlocked screen.
 const ProofLife = 15 * time.Minute
 
 // ErrProofNeeded asks the user to reauthenticate. A browser is sent to the page for that, and back.

@@ -42,7 +42,8 @@ func (g *Handlers) changeSecurity(c *edge.Call, cmd domain.ChangeSite) error {
 	required := *cmd.StaffSecondFactor
 	switch {
 	case !required && g.Config.StaffSecondFactor:
-		return domain.Errorf(domain.Conflict, "The setting staff.mfa requires a second factor. Change it on every node.")
+		return domain.Errorf(domain.Conflict,
+			"The setting staff.mfa requires a second factor. Change it on every node.")
 	case required && !c.Who.Methods.MultiFactor():
 		return domain.Errorf(domain.Conflict,
 			"You would lose your own staff rights. Set up a second factor on your account page first.")
@@ -70,8 +71,8 @@ func (g *Handlers) SecurityPage(c *edge.Call) error { return g.showSecurity(c, h
 func (g *Handlers) showSecurity(c *edge.Call, status int, f *web.Faults) error {
 	v := securityView{SecurityPolicy: g.securityPolicy(), Available: g.Knows(domain.Format6), Proven: c.Proven(),
 		MultiFactor: c.Who.Methods.MultiFactor(), Here: "/admin/security"}
-	staff, err := g.Services.Query.People(c.Context(), domain.PeopleFilter{Role: domain.RoleModerator | domain.RoleOperator},
-		domain.Page{Limit: domain.MaxLimit})
+	filter := domain.PeopleFilter{Role: domain.RoleModerator | domain.RoleOperator}
+	staff, err := g.Services.Query.People(c.Context(), filter, domain.Page{Limit: domain.MaxLimit})
 	if err != nil {
 		return domain.Wrap("gateway.showSecurity", err)
 	}
