@@ -117,7 +117,7 @@ func TestGoClient(t *testing.T) {
 	w.programOf(t, r, w.op).usePresetsAndTraining()
 	w.programOf(t, r, w.op).useExport()
 	w.usePrograms(w.programOf(t, r, w.op))
-	w.useSanctions(w.programOf(t, r, w.op), w.programOf(t, r, w.author))
+	w.programOf(t, r, w.op).useSanctions(ann)
 	w.useEnd(ann)
 	for _, op := range k.model.Operations {
 		if !r.asked[op.ID] && !browsersOnly[op.ID] {

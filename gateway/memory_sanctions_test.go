@@ -70,12 +70,14 @@ func (w *world) warnAuthor() string {
 	return w.mod.do("POST", "/api/sanctions", body).want(201).str("id")
 }
 
-func (w *world) useSanctions(op, author *goProgram) {
+func (op *goProgram) useSanctions(author *goProgram) {
 	op.t.Helper()
+	me, err := author.Me(op.ctx)
+	op.ok(err)
 	_, err1 := op.CreateSpace(op.ctx, "arena", "Arena")
 	_, err2 := op.CreateSanction(op.ctx, "arena", api.NewSanction{Author: api.SanctionedAuthor{ID: "kim"}, Kind: "mute",
 		Hours: new(1.5), Reason: "Insults."})
-	made, err3 := op.CreateSanction(op.ctx, "", api.NewSanction{User: w.author.user, Kind: "warn", Reason: "Be polite."})
+	made, err3 := op.CreateSanction(op.ctx, "", api.NewSanction{User: me.ID, Kind: "warn", Reason: "Be polite."})
 	op.ok(cmp.Or(err1, err2, err3))
 	inSpace, err1 := op.Sanctions(op.ctx, "arena", goclient.SanctionFilter{Author: "kim"}, goclient.Page{})
 	all, err2 := op.Sanctions(op.ctx, "", goclient.SanctionFilter{}, goclient.Page{})

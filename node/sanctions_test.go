@@ -9,6 +9,7 @@ import (
 
 	"ticketing/actors/moderation"
 	"ticketing/domain"
+	"ticketing/node/backup"
 )
 
 // spammerTexts returns n stored items of one external author. Most are held, because they exceed the rate limit.
@@ -131,4 +132,26 @@ func TestModerationRejectsWhatAGatewayLetThrough(t *testing.T) {
 	if f.expect(domain.Rejected, f.send(c)); f.stored(c.ID).Reason != "You are muted. Reason: Spam." {
 		t.Errorf("the reason is %q", f.stored(c.ID).Reason)
 	}
+}
+
+func TestSuspensionBecomesABanAfterTheUpgrade(t *testing.T) {
+	t.Parallel()
+	b, fs := &bench{T: t}, vfs.NewMem()
+	n := program{newest: domain.PeopleFormat}.open(t, fs)
+	user, until := signUpJohns(t, []*Node{n}, 1)[0].ID, time.Now().Add(time.Hour).Truncate(time.Millisecond)
+	b.must(second(n.users.Suspend(t.Context(), domain.Suspend{By: ruleOperator, User: user, Until: until,
+		Reason: "Spam."})))
+	b.must(n.deliverAll(t.Context(), func(backup.Progress) {}))
+	closeNode(t, n)
+	n = program{newest: domain.Format6}.open(t, fs)
+	_, err := n.Services().Sanctions.ApplySanction(t.Context(), domain.ApplySanction{Sanction: domain.Sanction{
+		ID: user, Author: user, Kind: domain.SanctionWarn, Reason: "Spam."}})
+	if domain.KindOf(err) != domain.Conflict {
+		t.Errorf("a sanction before format 6: %v", err)
+	}
+	raised(t, n, domain.Format6)
+	eventually(t, "the suspension is a ban", func() bool {
+		all, _ := n.lists.AccountSanctions(t.Context(), user, time.Now())
+		return len(all) == 1 && all[0].Suspends() && all[0].Until.Equal(until) && all[0].Reason == "Spam."
+	})
 }

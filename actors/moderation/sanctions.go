@@ -30,7 +30,7 @@ const (
 	rowSanction   = 's' // slot, sanction id → Sanction
 	rowSanctioned = 'a' // slot, author id → sanctionedAuthor
 	rowHistory    = 'h' // slot, author id, sanction id → true
-	rowInUse      = 'u' // slot → true: some author in this slot was sanctioned
+	rowRestricted = 'f' // slot → restrictedFilter
 )
 
 // maxSanctionsListed is how many of an author's sanctions are listed, in addition to older active ones.
@@ -38,10 +38,6 @@ const maxSanctionsListed = 100
 
 func sanctionKey(row byte, id domain.ID, rest ...[]byte) shard.Key {
 	return append(shard.KeyAt(tableSanction, id.Slot(), []byte{row}, id[:]), slices.Concat(rest...)...)
-}
-
-func slotInUseKey(author domain.ID) shard.Key {
-	return shard.KeyAt(tableSanction, author.Slot(), []byte{rowInUse})
 }
 
 // sanctionedAuthor is what an evaluation needs to know about an author's sanctions.
@@ -104,7 +100,9 @@ func createSanction(tx *shard.Tx, s *domain.Sanction) {
 	if s.Basis.Locale == "" {
 		s.Basis.Locale = authorLocale(&tx.View, s.Author)
 	}
-	tx.Put(slotInUseKey(s.Author), true)
+	if s.Kind >= domain.SanctionPremoderate {
+		markRestricted(tx, s.Author)
+	}
 	tx.Put(sanctionKey(rowHistory, s.Author, s.ID[:]), true)
 	s.SuspensionStale = s.Suspends() && !s.FromSuspension
 	saveSanction(tx, s, domain.SanctionCreated)
@@ -169,12 +167,8 @@ func findSanction(v *shard.View, id domain.ID) (s domain.Sanction, err error) {
 	return s, err
 }
 
-// activeSanctions returns [sanctionedAuthor.Active]. The slot's marker is always cached, so that a server with few
-// sanctions needs no database read for a new author.
+// activeSanctions returns [sanctionedAuthor.Active].
 func activeSanctions(v *shard.View, author domain.ID) []domain.Sanction {
-	if !v.Has(slotInUseKey(author)) {
-		return nil
-	}
 	var a sanctionedAuthor
 	v.Get(sanctionKey(rowSanctioned, author), &a)
 	return a.Active
@@ -208,9 +202,6 @@ func sanctionsOf(v *shard.View, author domain.ID) []domain.Sanction {
 // scrubSanctions erases an author's sanctions. Those that keep reports as needed stay in force, without the reason and
 // the external ID, so that an erasure does not end a ban.
 func scrubSanctions(tx *shard.Tx, author domain.ID, keep func(*domain.Sanction) bool) {
-	if !tx.Has(slotInUseKey(author)) {
-		return
-	}
 	for _, id := range sanctionHistory(&tx.View, author) {
 		s, err := findSanction(&tx.View, id)
 		s.Erased = !(s.Active(tx.At()) && keep(&s)) && !s.Removal.State.InProgress() && !s.SuspensionStale

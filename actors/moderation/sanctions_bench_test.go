@@ -18,7 +18,8 @@ type checkSanctions struct {
 }
 
 // BenchmarkSanctionCheck reports the CPU time of the sanction checks in a verdict, as a share of the cheapest verdict:
-// a stateless check of a short line by the built-in rules, in a batch and without HTTP. Every slot has sanctions.
+// a stateless check of a short line by the built-in rules, in a batch and without HTTP. 4,096 authors are
+// pre-moderated.
 func BenchmarkSanctionCheck(b *testing.B) {
 	const opCheck, authors = 999, 4_096
 	w := newWorldWith(b, shard.Command(opCheck, func(tx *shard.Tx, c *checkSanctions) (bool, error) {
@@ -41,7 +42,7 @@ func BenchmarkSanctionCheck(b *testing.B) {
 		}
 		return all
 	}
-	warn(b, w, texts("warned"))
+	premoderate(b, w, texts("premoderated"))
 	check := func(texts []domain.JudgeText) time.Duration {
 		var items [worldShards][]*domain.Item
 		for i := range texts {
@@ -57,7 +58,7 @@ func BenchmarkSanctionCheck(b *testing.B) {
 			return err
 		})
 	}
-	for _, name := range []string{"known", "new", "warned"} {
+	for _, name := range []string{"known", "new", "premoderated"} {
 		b.Run(name, func(b *testing.B) {
 			var checks, verdicts time.Duration
 			for round := 0; b.Loop(); round++ {
@@ -79,12 +80,12 @@ func BenchmarkSanctionCheck(b *testing.B) {
 	}
 }
 
-func warn(b *testing.B, w *world, texts []domain.JudgeText) {
+func premoderate(b *testing.B, w *world, texts []domain.JudgeText) {
 	for i := range texts {
 		author := texts[i].Text.Author().ID
 		_, err := NewSanctions(w.sys, nil).ApplySanction(b.Context(), domain.ApplySanction{Meta: domain.Meta{At: noon},
-			Sanction: domain.Sanction{ID: domain.NewID(author.Slot(), noon, uint64(i)), Kind: domain.SanctionWarn,
-				Author: author, External: true, ExternalID: texts[i].Text.Writer, Reason: "Be polite."}})
+			Sanction: domain.Sanction{ID: domain.NewID(author.Slot(), noon, uint64(i)), Author: author,
+				Kind: domain.SanctionPremoderate, External: true, ExternalID: texts[i].Text.Writer, Reason: "Spam."}})
 		if err != nil {
 			b.Fatal(err)
 		}

@@ -21,18 +21,21 @@ func TestBanAndUndoTakeTwoClicksEachInBrowser(t *testing.T) {
 	tab, _ := chromium.Start(t)
 	ctx, cancel := context.WithTimeout(tab, 3*time.Minute)
 	defer cancel()
-	const confirm = "dialog.confirm button:not(.plain)"
+	// twoClicks waits for the page's scripts, opens a confirmation, confirms, and waits for the result.
+	twoClicks := func(control, state string) {
+		must(0, chromedp.Do(ctx, chromedp.WaitVisible(control)))
+		must(chromedp.Run(ctx, chromedp.Poll[bool](`document.readyState == "complete"`)))
+		must(0, chromedp.Do(ctx, chromedp.Click(control+" summary"), chromedp.Click("dialog.confirm button:not(.plain)"),
+			chromedp.WaitVisible(`#progress[data-state="`+state+`"]`)))
+	}
 	must(0, chromedp.Do(ctx, chromedp.Navigate(s.URL+"/login?next=/queue/"+ticket.ID.String()),
-		chromedp.SendKeys("#f-email", "moe@example.org"), chromedp.SendKeys("#f-password", password+"\r"),
-		chromedp.WaitVisible("#ban-spammer"), chromedp.Poll[bool](`document.readyState == "complete"`)))
+		chromedp.SendKeys("#f-email", "moe@example.org"), chromedp.SendKeys("#f-password", password+"\r")))
 
-	must(0, chromedp.Do(ctx, chromedp.Click("#ban-spammer summary"), chromedp.Click(confirm),
-		chromedp.WaitVisible(`#progress[data-state="removed"]`), chromedp.Poll[bool](`document.readyState == "complete"`)))
+	twoClicks("#ban-spammer", "removed")
 	s.becomes(post, domain.Rejected)
 	s.ticketsAre(domain.TicketClosed, ticket)
 
-	must(0, chromedp.Do(ctx, chromedp.Click("#undo summary"), chromedp.Click(confirm),
-		chromedp.WaitVisible(`#progress[data-state="restored"]`)))
+	twoClicks("#undo", "restored")
 	s.becomes(post, domain.Approved)
 	s.ticketsAre(domain.TicketOpen, ticket)
 }
