@@ -81,7 +81,7 @@ func newStage(t *testing.T) *stage {
 	s.ticket(func(t client.Ticket) bool { return t.ID == ticket.ID })
 	s.things = map[string]string{"{space}": "chess", "{post}": post.ID.String(), "{comment}": comment.ID.String(),
 		"{policy}": "spam",
-		"{name}": "blocklist", "tickets/{id}": "tickets/" + ticket.ID.String(), "queue/{id}": "queue/" + ticket.ID.String()}
+		"{name}":   "blocklist", "tickets/{id}": "tickets/" + ticket.ID.String(), "queue/{id}": "queue/" + ticket.ID.String()}
 	warning := must(s.Operator.CreateSanction(s.ctx, "chess", client.NewSanction{User: s.author.id, Kind: "warn",
 		Reason: secret}))
 	s.things["sanctions/{id}"] = "sanctions/" + warning.ID.String()

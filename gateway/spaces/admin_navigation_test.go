@@ -78,14 +78,15 @@ func TestAdminNavigation(t *testing.T) {
 	tom := s.person("max", "moderator", "chess", "golf").Token()
 	for _, tc := range []struct{ who, token, start, want string }{
 		{"operator", operator, "/admin",
-			"Overview Queue People Rules Integrations Spaces Statistics Audit log Cluster Settings"},
+			"Overview Queue People Sanctions Rules Integrations Spaces Statistics Audit log Cluster Settings"},
 		{"operator in a space", operator, "/queue?space=golf",
-			"Queue Members Rules Integrations Statistics Audit log Settings"},
-		{"moderator", sam.Token(), "/queue", "Queue People Rules Spaces Statistics"},
-		{"space operator", ola, "/queue", "Queue Members Rules Integrations Statistics Audit log Settings"},
-		{"space moderator", mia, "/queue", "Queue Members Rules Statistics"},
+			"Queue Members Sanctions Rules Integrations Statistics Audit log Settings"},
+		{"moderator", sam.Token(), "/queue", "Queue People Sanctions Rules Spaces Statistics"},
+		{"space operator", ola, "/queue",
+			"Queue Members Sanctions Rules Integrations Statistics Audit log Settings"},
+		{"space moderator", mia, "/queue", "Queue Members Sanctions Rules Statistics"},
 		{"moderator of two spaces", tom, "/queue", "Queue Spaces"},
-		{"the same in one of them", tom, "/queue?space=golf", "Queue Members Rules Statistics"},
+		{"the same in one of them", tom, "/queue?space=golf", "Queue Members Sanctions Rules Statistics"},
 	} {
 		s.equal(tc.who, s.crawlNavigation(tc.token, tc.start), tc.want)
 	}

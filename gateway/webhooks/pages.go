@@ -40,6 +40,7 @@ var eventWords = [...]string{
 	"Thread unlocked",
 	"Thread pinned",
 	"Thread unpinned",
+	"External author erased",
 	"Sanction applied",
 	"Sanction lifted",
 }
