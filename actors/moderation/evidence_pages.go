@@ -341,6 +341,8 @@ func (e *storedEvidence) read(val []byte) error {
 			e.Gone = w.Bool()
 		case 4:
 			e.Name = uint32(w.Uint())
+		case 170:
+			e.Deleted = w.Bool()
 		default:
 			w.Skip()
 		}

@@ -10,6 +10,7 @@ var forPrograms = []string{
 	"gateway/sanctions/api.go", "domain/webhook.go", "domain/model_endpoint.go",
 	"actors/moderation/reevaluate_quarantined.go", "actors/moderation/configs.go", "actors/moderation/evidence.go",
 	"actors/moderation/revisions.go", "actors/moderation/model_endpoints.go", "actors/moderation/model_queue.go",
+	"actors/moderation/external_history.go",
 	"actors/moderation/replay.go", "actors/query/watch.go", "actors/tickets/rule.go",
 	"gateway/account/sso_assertion.go", "gateway/account/authors.go", "gateway/account/jwks.go",
 	"gateway/account/widget_token.go", "gateway/edge/embed_origins.go", "gateway/edge/scoped_tokens.go",
