@@ -17,6 +17,7 @@ type view struct {
 	Charts     []chart
 	Rows       []row           // the latest first
 	Moderators []api.Moderator // over all periods
+	Quality    *qualityView
 }
 
 // row is a period for people.
@@ -67,6 +68,9 @@ func (g *Handlers) Page(c *edge.Call) error {
 		return err
 	}
 	v := view{Statistics: s, Charts: charts(&s)}
+	if v.Quality, err = g.qualitySection(c); err != nil {
+		return err
+	}
 	sums := map[domain.ID]api.Moderator{}
 	for i := len(s.Periods) - 1; i >= 0; i-- {
 		p := &s.Periods[i]

@@ -1,0 +1,210 @@
+package moderation
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"slices"
+	"time"
+
+	"ticketing/domain"
+	"ticketing/runtime/shard"
+	"ticketing/runtime/system"
+)
+
+// Codes on the wire: never reuse one.
+const (
+	opQualitySamples = iota + 480
+	opQualitySample
+	opReviewSample
+	opDiscardSample
+	opCountQuality
+)
+
+func (s *service) qualityHandlers() []shard.Handler {
+	return []shard.Handler{shard.Query(opQualitySamples, s.openSamples), shard.Query(opQualitySample, oneSample),
+		shard.Command(opReviewSample, reviewSample), shard.Command(opDiscardSample, discardSample),
+		shard.Query(opCountQuality, s.countQuality)}
+}
+
+type qualityQuery struct {
+	Query domain.QualityQuery `cbor:"1,keyasint"`
+	Slot  domain.Slot         `cbor:"2,keyasint,omitempty"` // any slot of the shard
+	ID    domain.ID           `cbor:"3,keyasint,omitzero"`  // the sample, or the one after which a page starts
+	Limit int                 `cbor:"4,keyasint,omitempty"`
+	Since time.Time           `cbor:"5,keyasint,omitzero"`
+}
+
+func errNoSample() error {
+	return domain.Errorf(domain.NotFound, "This sample is not available. Someone else may have reviewed it.")
+}
+
+// sampleFor returns a sample that a reviewer may review, or has reviewed.
+func sampleFor(v *shard.View, q *domain.QualityQuery, id domain.ID) (x storedSample, ok bool) {
+	if !v.Get(sampleKey(q.Space, id), &x) || q.Reviewer.IsZero() {
+		return x, false
+	}
+	impartial := q.Reviewer != x.Author && !slices.Contains(x.Involved, q.Reviewer)
+	return x, x.Reviewer == q.Reviewer || x.open(q.At) && impartial
+}
+
+// load adds the content to a sample, and the judgments only if it is reviewed.
+func (x *storedSample) load(v *shard.View) domain.QualitySample {
+	e, _ := firstEvidence(v, &domain.Decision{Author: x.Author, Subject: x.Subject, Rev: x.Rev})
+	out := domain.QualitySample{ID: x.id(), Kind: e.Item.Kind, Item: e.Item, Outside: e.brief()}
+	if out.Outside != nil {
+		out.Kind = domain.KindText
+	}
+	if x.Reviewer.IsZero() {
+		return out
+	}
+	var last domain.Decision
+	v.Scan(shard.KeyOf(tableDecision, x.Author, x.Subject[:]), func(_ shard.Key, decode func(any)) bool {
+		last = domain.Decision{}
+		decode(&last)
+		return true
+	})
+	if out.Result = (&domain.QualityResult{Judgments: x.Judgments}); last.Rev == x.Rev {
+		out.Result.Current = last.Status
+	}
+	return out
+}
+
+// reviewOrder shuffles samples for one reviewer. The order thus says nothing about the decisions, and two reviewers
+// rarely work on the same sample.
+func reviewOrder(reviewer, a, b domain.ID) int {
+	return cmp.Or(cmp.Compare(domain.Hash64(reviewer[:], a[:]), domain.Hash64(reviewer[:], b[:])),
+		slices.Compare(a[:], b[:]))
+}
+
+func (s *service) openSamples(v *shard.View, q *qualityQuery) (p domain.QualityPage, err error) {
+	ids, reviewer := s.backlog(v, q.Query.Space, q.Slot), q.Query.Reviewer
+	slices.SortFunc(ids, func(a, b domain.ID) int { return reviewOrder(reviewer, a, b) })
+	for _, id := range ids {
+		x, ok := sampleFor(v, &q.Query, id)
+		if !ok {
+			continue
+		}
+		if p.Open++; len(p.Samples) < q.Limit && (q.ID.IsZero() || reviewOrder(reviewer, id, q.ID) > 0) {
+			p.Samples = append(p.Samples, x.load(v))
+		}
+	}
+	return p, nil
+}
+
+func oneSample(v *shard.View, q *qualityQuery) (domain.QualitySample, error) {
+	x, ok := sampleFor(v, &q.Query, q.ID)
+	if !ok {
+		return domain.QualitySample{}, errNoSample()
+	}
+	return x.load(v), nil
+}
+
+func reviewSample(tx *shard.Tx, c *domain.ReviewQualitySample) (none struct{}, err error) {
+	x, ok := sampleFor(&tx.View, &domain.QualityQuery{Space: c.Space, Reviewer: c.By.ID, At: tx.At()}, c.ID)
+	switch {
+	case !ok || !c.By.Moderates(c.Space):
+		return none, errNoSample()
+	case x.Reviewer.IsZero():
+		x.Reviewer, x.Judgments.Review = c.By.ID, c.Review
+		tx.Put(sampleKey(c.Space, c.ID), &x)
+		leaveBacklog(tx, c.Space, c.ID)
+	case x.Judgments.Review != c.Review:
+		return none, domain.Errorf(domain.Conflict, "You have already reviewed this sample. Your answer is final.")
+	}
+	return none, nil
+}
+
+type discardCommand struct {
+	domain.Meta `cbor:"1,keyasint"`
+	Space       string    `cbor:"2,keyasint,omitempty"`
+	ID          domain.ID `cbor:"3,keyasint"`
+}
+
+func discardSample(tx *shard.Tx, c *discardCommand) (struct{}, error) {
+	deleteSample(tx, c.Space, c.ID)
+	return struct{}{}, nil
+}
+
+func (s *service) countQuality(v *shard.View, q *qualityQuery) (c domain.QualityCounts, err error) {
+	groups := map[string]int{} // index in c.Groups
+	for _, bucket := range s.buckets(q.Slot) {
+		v.Scan(qualityKey(rowQualitySample, bucket, q.Query.Space), func(_ shard.Key, decode func(any)) bool {
+			var x storedSample
+			if decode(&x); x.open(q.Query.At) {
+				c.Open++
+			}
+			if x.At.Before(q.Since) {
+				return true
+			}
+			key := fmt.Sprint(x.Judgments)
+			i, ok := groups[key]
+			if !ok {
+				i, groups[key] = len(c.Groups), len(c.Groups)
+				c.Groups = append(c.Groups, domain.QualityGroup{Judgments: x.Judgments})
+			}
+			c.Groups[i].Count++
+			return true
+		})
+	}
+	c.Full = s.backlogFull(s.backlog(v, q.Query.Space, q.Slot))
+	return c, nil
+}
+
+var _ domain.QualityService = Client{}
+
+// QualitySamples implements domain.QualityService.
+func (c Client) QualitySamples(ctx context.Context, q domain.QualityQuery,
+	p domain.Page) (out domain.QualityPage, err error) {
+	const op = "moderation.QualitySamples"
+	var after domain.ID
+	if err := after.UnmarshalText([]byte(p.After)); err != nil {
+		return out, domain.Wrap(op, err)
+	}
+	for i := range c.sys.Shards(Name) {
+		query := &qualityQuery{Query: q, Slot: c.first(i), ID: after, Limit: p.Limit + 1}
+		part, err := aside[domain.QualityPage](ctx, c, query.Slot, opQualitySamples, query)
+		if err != nil {
+			return out, domain.Wrap(op, err)
+		}
+		out.Samples, out.Open = append(out.Samples, part.Samples...), out.Open+part.Open
+	}
+	slices.SortFunc(out.Samples, func(a, b domain.QualitySample) int { return reviewOrder(q.Reviewer, a.ID, b.ID) })
+	if len(out.Samples) > p.Limit {
+		out.Samples, out.Next = out.Samples[:p.Limit], out.Samples[p.Limit-1].ID.String()
+	}
+	return out, nil
+}
+
+// QualitySample implements domain.QualityService.
+func (c Client) QualitySample(ctx context.Context, q domain.QualityQuery, id domain.ID) (domain.QualitySample, error) {
+	query := &qualityQuery{Query: q, ID: id}
+	return system.Query[domain.QualitySample](ctx, c.sys, Name, id.Slot(), opQualitySample, query)
+}
+
+// ReviewQualitySample implements domain.QualityService.
+func (c Client) ReviewQualitySample(ctx context.Context, cmd domain.ReviewQualitySample) error {
+	_, _, err := system.Command[struct{}](ctx, c.sys, Name, cmd.ID.Slot(), opReviewSample, &cmd)
+	return err
+}
+
+// DiscardQualitySample implements domain.QualityService.
+func (c Client) DiscardQualitySample(ctx context.Context, space string, id domain.ID) error {
+	cmd := &discardCommand{Space: space, ID: id}
+	_, _, err := system.Command[struct{}](ctx, c.sys, Name, id.Slot(), opDiscardSample, cmd)
+	return err
+}
+
+// CountQuality implements domain.QualityService.
+func (c Client) CountQuality(ctx context.Context, space string,
+	since, now time.Time) (out domain.QualityCounts, err error) {
+	for i := range c.sys.Shards(Name) {
+		query := &qualityQuery{Query: domain.QualityQuery{Space: space, At: now}, Slot: c.first(i), Since: since}
+		part, err := aside[domain.QualityCounts](ctx, c, query.Slot, opCountQuality, query)
+		if err != nil {
+			return out, domain.Wrap("moderation.CountQuality", err)
+		}
+		out.Groups, out.Open, out.Full = append(out.Groups, part.Groups...), out.Open+part.Open, out.Full || part.Full
+	}
+	return out, nil
+}

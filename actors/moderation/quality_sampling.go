@@ -1,0 +1,248 @@
+package moderation
+
+import (
+	"crypto/sha256"
+	"encoding/binary"
+	"slices"
+	"time"
+
+	"ticketing/domain"
+	"ticketing/runtime/shard"
+)
+
+// A quality sample refers to one revision, and is drawn in the transaction that stores a decision about it. If the
+// rules' decision and a moderator's are both selected, they share the sample: a second one would give the first away.
+//
+// Rows are in every jobSlots-th slot, the sample's bucket. A bucket is in the author's shard for any number of shards,
+// and a space's samples can be listed with few seeks.
+const (
+	tableQuality = 'Z'
+
+	rowQualitySample  = 's' // bucket, slug, 0, sample id → storedSample
+	rowQualityBacklog = 'b' // bucket, slug, 0 → the IDs of the open samples
+)
+
+type storedSample struct {
+	Space     string                  `cbor:"1,keyasint,omitempty"`
+	Author    domain.ID               `cbor:"2,keyasint"`
+	Subject   domain.ID               `cbor:"3,keyasint"`
+	Rev       uint32                  `cbor:"4,keyasint"`
+	At        time.Time               `cbor:"5,keyasint"` // when it was drawn
+	Judgments domain.QualityJudgments `cbor:"6,keyasint"`
+	Decision  domain.ID               `cbor:"7,keyasint,omitzero"`  // the moderator's, in Judgments
+	Involved  []domain.ID             `cbor:"8,keyasint,omitempty"` // moderators who decided or edited the content
+	Reviewer  domain.ID               `cbor:"9,keyasint,omitzero"`
+}
+
+func qualityKey(row byte, bucket domain.Slot, space string) shard.Key {
+	return shard.KeyAt(tableQuality, bucket, []byte{row}, []byte(space), []byte{0})
+}
+
+func sampleKey(space string, id domain.ID) shard.Key {
+	return append(qualityKey(rowQualitySample, id.Slot(), space), id[:]...)
+}
+
+// sampleID has a hash where other IDs have a time, because the time would tell a moderator's decision from a rule's.
+func sampleID(author, subject domain.ID, rev uint32) (id domain.ID) {
+	sum := sha256.Sum256(binary.BigEndian.AppendUint32(slices.Concat(author[:], subject[:]), rev))
+	binary.BigEndian.PutUint16(id[:], uint16(author.Slot()/jobSlots*jobSlots))
+	copy(id[2:], sum[:])
+	return id
+}
+
+func (x *storedSample) id() domain.ID { return sampleID(x.Author, x.Subject, x.Rev) }
+
+// open reports whether the sample still waits for a review.
+func (x *storedSample) open(now time.Time) bool {
+	return x.Reviewer.IsZero() && now.Before(x.At.AddDate(0, 0, domain.QualityOpenDays))
+}
+
+func (x *storedSample) involve(moderator domain.ID) {
+	if !moderator.IsZero() && !slices.Contains(x.Involved, moderator) {
+		x.Involved = append(x.Involved, moderator)
+	}
+}
+
+// sampling returns the configuration as this node knows it. It is nil until an operator has set a rate.
+func (s *service) sampling() *domain.QualitySampling {
+	if s.raids == nil {
+		return nil
+	}
+	return s.raids.Site().Quality
+}
+
+// sampleAutomatic draws the first decision about a revision. It reads nothing unless the decision is selected.
+func (s *service) sampleAutomatic(tx *shard.Tx, d *domain.Decision) {
+	q := s.sampling()
+	rates, _ := q.Rates(d.Space)
+	rate := rates.Stopped
+	if d.Status == domain.Approved {
+		rate = rates.Allowed
+	}
+	if d.Editor != nil || !q.Selects(d.ID, rate) {
+		return
+	}
+	j := domain.QualityJudgments{Automatic: d.Status, Rate: rate, Named: map[string]string{}}
+	for i := range d.Rules {
+		switch o := &d.Rules[i]; {
+		case o.Failure != "":
+		case o.Catches():
+			if j.StoppedBy = append(j.StoppedBy, o.Rule); len(o.Matches) > 0 {
+				j.Named[o.Rule] = o.Matches[0].Name
+			}
+		default:
+			j.PassedBy = append(j.PassedBy, o.Rule)
+		}
+	}
+	s.addSample(tx, d, &storedSample{Judgments: j})
+}
+
+// sampleTicket draws the decision that a ticket has just caused, if it caused one.
+func (s *service) sampleTicket(tx *shard.Tx, t *domain.Ticket) {
+	if s.sampling() == nil {
+		return
+	}
+	if d := lastDecision(&tx.View, t.Author, t.Subject, t.Rev); d.Ticket == t.ID {
+		s.sampleHuman(tx, &d)
+	}
+}
+
+// excludeReviewer keeps a moderator from reviewing a revision that they have just decided about.
+func excludeReviewer(tx *shard.Tx, d *domain.Decision) {
+	var x storedSample
+	if key := sampleKey(d.Space, sampleID(d.Author, d.Subject, d.Rev)); tx.Get(key, &x) {
+		x.involve(d.By)
+		tx.Put(key, &x)
+	}
+}
+
+// sampleHuman draws a moderator's decision, after excludeReviewer. A sample has at most one such decision.
+func (s *service) sampleHuman(tx *shard.Tx, d *domain.Decision) {
+	q := s.sampling()
+	if rates, _ := q.Rates(d.Space); d.By.IsZero() || !q.Selects(d.ID, rates.Moderator) {
+		return
+	}
+	var x storedSample
+	key := sampleKey(d.Space, sampleID(d.Author, d.Subject, d.Rev))
+	exists := tx.Get(key, &x)
+	// A decision after the review may be a correction that the reviewer asked for, and then it is not independent of the
+	// review. The first decision about held content was due in any case.
+	independent := x.Reviewer.IsZero() ||
+		x.Reviewer != d.By && x.Judgments.Automatic == domain.Held && len(x.Involved) == 1
+	if !independent || !x.Decision.IsZero() {
+		return
+	}
+	x.Decision, x.Judgments.Human, x.Judgments.Moderator = d.ID, d.Status, d.By
+	if exists {
+		tx.Put(key, &x)
+	} else if e, ok := firstEvidence(&tx.View, d); ok && !e.Gone {
+		s.addSample(tx, d, &x)
+	}
+}
+
+// addSample stores a new sample for a decision's revision, unless the backlog is full.
+func (s *service) addSample(tx *shard.Tx, d *domain.Decision, x *storedSample) {
+	x.Space, x.Author, x.Subject, x.Rev, x.At = d.Space, d.Author, d.Subject, d.Rev, tx.Now()
+	id := x.id()
+	key := sampleKey(x.Space, id)
+	if tx.Format() < domain.Format6 || s.backlogFull(s.backlog(&tx.View, x.Space, id.Slot())) || tx.Has(key) {
+		return
+	}
+	if !d.By.IsZero() || d.Rev != 1 {
+		scanDecisions(tx, d.Author, d.Subject, func(_ shard.Key, one *domain.Decision) {
+			if x.involve(one.By); one.Editor != nil {
+				x.involve(one.Editor.ID)
+			}
+		})
+	}
+	var open []domain.ID
+	backlogKey := qualityKey(rowQualityBacklog, id.Slot(), x.Space)
+	tx.Get(backlogKey, &open)
+	tx.Put(backlogKey, append(open, id))
+	tx.Put(key, x)
+}
+
+// buckets returns the buckets of the shard that has a slot.
+func (s *service) buckets(slot domain.Slot) (all []domain.Slot) {
+	index := slot.Shard(s.shards)
+	for b := slotOf(index, s.shards); b < slotOf(index+1, s.shards); b += jobSlots {
+		all = append(all, b)
+	}
+	return all
+}
+
+// backlog returns a space's open samples in the shard that has a slot. Some may have expired since the last cleanup.
+func (s *service) backlog(v *shard.View, space string, slot domain.Slot) (all []domain.ID) {
+	for _, bucket := range s.buckets(slot) {
+		var open []domain.ID
+		v.Get(qualityKey(rowQualityBacklog, bucket, space), &open)
+		all = append(all, open...)
+	}
+	return all
+}
+
+func (s *service) backlogFull(open []domain.ID) bool {
+	return len(open) >= domain.MaxQualityBacklog/s.shards
+}
+
+func leaveBacklog(tx *shard.Tx, space string, id domain.ID) {
+	var open []domain.ID
+	key := qualityKey(rowQualityBacklog, id.Slot(), space)
+	tx.Get(key, &open)
+	switch i := slices.Index(open, id); {
+	case i < 0:
+	case len(open) == 1:
+		tx.Delete(key)
+	default:
+		tx.Put(key, slices.Delete(open, i, i+1))
+	}
+}
+
+// deleteSample deletes a sample and its review, if it exists.
+func deleteSample(tx *shard.Tx, space string, id domain.ID) {
+	if key := sampleKey(space, id); tx.Has(key) {
+		tx.Delete(key)
+		leaveBacklog(tx, space, id)
+	}
+}
+
+// unsampleHuman takes a decision that a moderator has undone out of its sample.
+func unsampleHuman(tx *shard.Tx, d *domain.Decision) {
+	var x storedSample
+	id := sampleID(d.Author, d.Subject, d.Rev)
+	switch key := sampleKey(d.Space, id); {
+	case !tx.Get(key, &x) || x.Decision != d.ID:
+	case x.Judgments.Automatic == 0:
+		deleteSample(tx, d.Space, id)
+	default:
+		x.Decision, x.Judgments.Human, x.Judgments.Moderator = domain.ID{}, 0, domain.ID{}
+		tx.Put(key, &x)
+	}
+}
+
+// expireSamples is the service's periodic cleanup. It does nothing on a server that has never had a rate.
+func (s *service) expireSamples(tx *shard.Tx) (more bool) {
+	return s.sampling() != nil && s.expireBucket(tx)
+}
+
+// expireBucket handles the next bucket that has samples in this shard. It takes those that have waited too long out of
+// the backlog, and deletes old ones.
+func (s *service) expireBucket(tx *shard.Tx) (more bool) {
+	for found := false; !found; {
+		prefix := shard.KeyAt(tableQuality, s.nextBucket, []byte{rowQualitySample})
+		tx.Scan(prefix, func(_ shard.Key, decode func(any)) bool {
+			var x storedSample
+			decode(&x)
+			if found = true; tx.Now().After(x.At.AddDate(0, 0, domain.QualityKeptDays)) {
+				deleteSample(tx, x.Space, x.id())
+			} else if x.Reviewer.IsZero() && !x.open(tx.Now()) {
+				leaveBacklog(tx, x.Space, x.id())
+			}
+			return true
+		})
+		if s.nextBucket = (s.nextBucket + jobSlots) % domain.Slots; s.nextBucket == 0 {
+			return false
+		}
+	}
+	return true
+}
