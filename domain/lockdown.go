@@ -43,6 +43,10 @@ func (s *Site) LockdownHolds(it *Item) bool {
 
 // Permitted reports whether the caller may make the change. Moderators may only start or end a lockdown.
 func (c *ChangeSite) Permitted() bool {
+	if c.Quality != nil {
+		only := ChangeSite{Meta: c.Meta, By: c.By, IfMatch: c.IfMatch, Quality: c.Quality}
+		return *c == only && c.By.Operates(c.Quality.Space)
+	}
 	if c.Lockdown == nil {
 		return c.By.Roles.Has(RoleOperator)
 	}
@@ -52,7 +56,7 @@ func (c *ChangeSite) Permitted() bool {
 
 // Format returns the cluster format that the change needs.
 func (c *ChangeSite) Format() int {
-	if c.Branding != nil || c.Description != nil || c.Embed != nil || c.StaffSecondFactor != nil {
+	if c.Branding != nil || c.Description != nil || c.Embed != nil || c.Quality != nil || c.StaffSecondFactor != nil {
 		return Format6
 	}
 	if c.Lockdown != nil || c.RaidDetection != nil || c.TrustedDomains != nil || c.Queue != nil {

@@ -44,6 +44,8 @@ type Site struct {
 
 	Queue QueueSettings `cbor:"140,keyasint,omitzero"` // read it with [Site.QueueSettings]
 
+	Quality *QualitySampling `cbor:"190,keyasint,omitempty"` // nil until an operator sets a rate
+
 	RaidDetectionOff bool       `cbor:"19,keyasint,omitempty"`
 	TrustedDomains   []string   `cbor:"20,keyasint,omitempty"` // whose links raid detection ignores, in ASCII
 	Lockdowns        []Lockdown `cbor:"21,keyasint,omitempty"` // some may have ended
@@ -165,6 +167,8 @@ type ChangeSite struct {
 
 	Queue *QueueSettingsChange `cbor:"140,keyasint,omitempty"`
 
+	Quality *QualityChange `cbor:"190,keyasint,omitempty"`
+
 	RaidDetection  *bool     `cbor:"21,keyasint,omitempty"`
 	TrustedDomains *[]string `cbor:"22,keyasint,omitempty"`
 	// Lockdown replaces its space's lockdown, or ends it if Until is zero. See [ChangeSite.Permitted].
@@ -185,6 +189,7 @@ func (c *ChangeSite) Apply(s Site, at time.Time) (Site, error) {
 	set(&s.Rules, c.Rules)
 	set(&s.Privacy, c.Privacy)
 	c.Branding.apply(&s.Branding)
+	s.Quality = c.Quality.Apply(s.Quality)
 	replace(&s.Embed, c.Embed)
 	replace(&s.AutoLockDays, c.AutoLockDays)
 	replace(&s.StaffSecondFactor, c.StaffSecondFactor)

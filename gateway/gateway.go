@@ -36,6 +36,7 @@ import (
 	"ticketing/gateway/people"
 	"ticketing/gateway/perspective"
 	"ticketing/gateway/policies"
+	"ticketing/gateway/quality"
 	"ticketing/gateway/recall"
 	"ticketing/gateway/rules"
 	"ticketing/gateway/settings"
@@ -105,6 +106,7 @@ type Gateway struct {
 	export  *export.Handlers
 	site    *settings.Handlers
 	stats   *statistics.Handlers
+	quality *quality.Handlers
 	recall  *recall.Handlers
 	policy  *policies.Handlers
 	imports *imports.Handlers
@@ -142,6 +144,7 @@ func New(c Config, s Services, k Keys, h Health, log *slog.Logger) (*Gateway, er
 	g.spaces, g.export = spaces.New(w), export.New(w, g.content)
 	g.recall = recall.New(w)
 	g.policy = policies.New(w)
+	g.quality = quality.New(w)
 	g.imports = imports.New(w, g.content)
 	g.models = models.New(w)
 	g.programs = integrations.New(w, g.account)

@@ -20,6 +20,7 @@ var places = map[edge.Where][]string{
 		"/api/policies*", "/api/strike-settings", "/policies*", "/admin/policies*",
 		"/api/mentions", "/moderation/sanctions",
 		"/search", "/new", "/ask", "/statistics",
+		"/api/quality/*", "/quality*", "/admin/quality",
 		"/api/conditions", "/api/lists*", "/moderation/lists*", "/api/rules/{name}/revisions", "/api/rules/{name}/restore",
 		"/api/rules/{name}/promote", "/api/plugins/{name}/history", "/api/backtests*", "/plugins/backtests/*",
 		"/plugins/{name}/history", "/plugins/{name}/agreement", "/plugins/{name}/change/*", "/plugins/{name}/backtest",

@@ -471,7 +471,7 @@ func (n *Node) Services() gateway.Services {
 		Mail: n.mail, Setup: n.setup, Cluster: n, Backups: n.backups, Backtests: n.backtests, Scorer: n.scorer,
 		Suggestions: n.control, Spaces: n.spaces, Programs: n.apiKeys, Apps: n.control, Previews: n.previews,
 		Site: n.site, Webhooks: hooks.NewClient(n.sys), RuleEditor: rollout.NewEditor(n.spaces),
-		Policies: n.site, Strikes: n.moderation,
+		Policies: n.site, Strikes: n.moderation, Quality: n.moderation,
 		Raids: tickets.NewClient(n.sys), Models: n.models.Service, Scripts: n.scripts,
 		SpamTrainer: n.spamTraining, ThreadState: comments.NewClient(n.sys), Likes: n.lists,
 	}

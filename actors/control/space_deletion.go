@@ -78,6 +78,7 @@ func (s *service) deleteSpace(tx *shard.Tx, c *domain.DeleteSpace) (struct{}, er
 	s.revokeCredentials(tx, c.Slug)
 	endLockdown(tx, c.Slug)
 	dropPolicies(tx, c.Slug)
+	dropQualityRates(tx, c.Slug)
 	tx.Put(at(tableSpaceDeletion, []byte(c.Slug)), &SpaceDeletion{Slug: c.Slug, At: tx.At()})
 	tx.Put(at(tableSpaceMarks), nextMarks(tx))
 	return struct{}{}, nil
@@ -103,6 +104,16 @@ func endLockdown(tx *shard.Tx, slug string) {
 	site := ReadSite(&tx.View)
 	if i := slices.IndexFunc(site.Lockdowns, func(l domain.Lockdown) bool { return l.Space == slug }); i >= 0 {
 		site.Lockdowns = slices.Delete(site.Lockdowns, i, i+1)
+		site.Moved++
+		tx.Put(at(tableSite), &site)
+		tx.Emit(&domain.SiteChanged{Version: site.Moved})
+	}
+}
+
+func dropQualityRates(tx *shard.Tx, slug string) {
+	site := ReadSite(&tx.View)
+	if _, own := site.Quality.Rates(slug); own {
+		delete(site.Quality.Spaces, slug)
 		site.Moved++
 		tx.Put(at(tableSite), &site)
 		tx.Emit(&domain.SiteChanged{Version: site.Moved})

@@ -24,6 +24,8 @@ type service struct {
 	panels  map[string]*spaceRuleSet // by space: its own rules, while it has texts
 	routes  cachedRoutes
 	index   modelIndex
+
+	nextBucket domain.Slot // of expireSamples
 }
 
 // known is the generation as one batch has read it: a batch may be discarded, so the next one reads again.
@@ -155,6 +157,7 @@ func (s *service) judgeNew(tx *shard.Tx, item *domain.Item, by *domain.Amendment
 		tx.Emit(told)
 	}
 	s.strikeAdded(tx, d)
+	s.sampleAutomatic(tx, d)
 	return nil
 }
 

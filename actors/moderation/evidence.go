@@ -69,6 +69,7 @@ func forget(tx *shard.Tx, decision domain.ID) *domain.Item {
 		return nil
 	}
 	it := &e.Item
+	deleteSample(tx, it.Space, sampleID(it.Author.ID, it.ID, it.Rev))
 	left := domain.Item{Kind: it.Kind, ID: it.ID, Rev: it.Rev, Author: domain.Author{ID: it.Author.ID}, At: it.At,
 		Post: it.Post}
 	tx.Put(evidenceKey(decision), &storedEvidence{Item: left, Gone: true, Content: e.digest()})

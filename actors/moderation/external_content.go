@@ -82,6 +82,7 @@ func (s *service) judgeText(tx *shard.Tx, judge domain.Judge, generation uint64,
 				leavePending(e)
 			}
 			tx.Emit(e)
+			s.sampleAutomatic(tx, d)
 		}
 		s.strikeAdded(tx, d)
 	}

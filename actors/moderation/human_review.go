@@ -57,6 +57,7 @@ func (s *service) ticketDecided(tx *shard.Tx, _ *domain.Event, e *domain.TicketD
 	}
 	takeBack(tx, t)
 	record(tx, t)
+	s.sampleTicket(tx, t)
 	s.reviewStrikes(tx, t)
 	settle(tx, t.Author, t.Subject)
 	trackReports(tx, t)
@@ -112,6 +113,7 @@ func (s *service) removed(tx *shard.Tx, d *domain.Decision, r *domain.Removal) e
 		d.Told = tx.Now()
 		tx.Emit(&domain.Moderated{Decision: *d, Removal: r})
 		s.strikeAdded(tx, d)
+		s.sampleHuman(tx, d)
 	}
 	settle(tx, d.Author, d.Subject)
 	return nil
@@ -145,6 +147,7 @@ func enter(tx *shard.Tx, d *domain.Decision) bool {
 	tx.Put(key, d)
 	tx.Put(personKey(d.ID), key)
 	markEarly(tx, d)
+	excludeReviewer(tx, d)
 	if d.Status == domain.Rejected {
 		rememberRemoved(tx, d, d.Rev)
 		indexStrike(tx, d)
@@ -160,6 +163,7 @@ func takeBack(tx *shard.Tx, t *domain.Ticket) {
 		if one.Ticket == t.ID {
 			tx.Delete(k)
 			tx.Delete(personKey(one.ID))
+			unsampleHuman(tx, one)
 			taken = append(taken, one.Rev)
 		}
 	})

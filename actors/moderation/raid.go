@@ -105,7 +105,9 @@ func (s *service) raidChanged(tx *shard.Tx, _ *domain.Event, e *domain.RaidChang
 		if news(tx, &version) && !applyRaid(tx, e, c) {
 			tx.Emit(&domain.RaidCopyLeft{Copy: *c, Space: e.Space})
 		}
-		s.reviewStrikes(tx, &domain.Ticket{ID: e.Ticket, Author: c.Author, Subject: c.Subject, Rev: c.Rev, Space: e.Space})
+		t := &domain.Ticket{ID: e.Ticket, Author: c.Author, Subject: c.Subject, Rev: c.Rev, Space: e.Space}
+		s.reviewStrikes(tx, t)
+		s.sampleTicket(tx, t)
 	}
 	return nil
 }

@@ -77,7 +77,7 @@ func New(engine domain.RuleEngine, raids *raid.Detector, shards int, log *slog.L
 			shard.Command(opReevaluate, s.reevaluate),
 			shard.Query(opReevaluationCursor, reevaluationCursor),
 			shard.Command(opAdvanceReevaluation, advanceReevaluationCursor),
-		}, s.erasureHandlers()),
+		}, s.qualityHandlers(), s.erasureHandlers()),
 		Subscriptions: []shard.Subscription{{
 			Producer: "posts", Route: shard.ByAuthor,
 			On: map[domain.EventType]shard.EventHandler{
@@ -112,6 +112,7 @@ func New(engine domain.RuleEngine, raids *raid.Detector, shards int, log *slog.L
 		}},
 		Gain: s.gain,
 		Lose: s.lose,
+		Tidy: s.expireSamples,
 
 		Codec: &decisionCodec{},
 	}

@@ -85,6 +85,7 @@ func eraseDecision(tx *shard.Tx, k shard.Key) {
 		return
 	}
 	forgetRemoved(tx, d.Author, d.Subject)
+	deleteSample(tx, d.Space, sampleID(d.Author, d.Subject, d.Rev))
 	for _, row := range []shard.Key{evidenceKey(d.ID), personKey(d.ID), modelRequestKey(d.ID),
 		reportsKey(d.Author, d.Subject), unaskedKey(d.Author, d.Subject), reevaluatedKey(d.Author, d.Subject, d.Rev)} {
 		if tx.Has(row) {

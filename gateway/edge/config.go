@@ -72,6 +72,8 @@ type Services struct {
 	ImportUndoer domain.ImportUndoer
 	DeviceGrants domain.DeviceGrantService
 
+	Quality domain.QualityService // nil: there is no quality sampling
+
 	Audit domain.AuditService // nil: staff actions are not recorded
 
 	SpamTrainer SpamTrainer

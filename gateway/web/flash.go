@@ -107,6 +107,9 @@ var notices = map[string]string{
 	"identity-linked":   "The account was linked.",
 	"identity-unlinked": "The account was unlinked.",
 
+	"quality-agreed": "Saved. You agree with the first decision.",
+	"quality-gone":   "This sample is not available. Someone else may have reviewed it.",
+
 	"sample-loaded":  "Sample content loaded.",
 	"sample-removed": "Sample content removed.",
 }

@@ -54,7 +54,12 @@ var adminSections = []navEntry{
 		}},
 	{label: "Spaces", pages: []string{spacesPage, "/spaces"}, serverWide: true,
 		icon: "M2 2h4.5v4.5H2zM9.5 2H14v4.5H9.5zM2 9.5h4.5V14H2zM9.5 9.5H14V14H9.5z"},
-	{label: "Statistics", pages: []string{"/statistics"}, icon: "M2 14h12M4 11V8m4 3V2.5M12 11V5.5"},
+	{label: "Statistics", icon: "M2 14h12M4 11V8m4 3V2.5M12 11V5.5",
+		tabs: []navEntry{
+			{label: "Statistics", pages: []string{"/statistics"}},
+			{label: "Second review", pages: []string{"/quality"}},
+			{label: "Quality sampling", pages: []string{"/admin/quality"}},
+		}},
 	{label: "Audit log", pages: []string{"/admin/audit"}, icon: "M3.5 1.5h9v13h-9zM6 5h4M6 8h4M6 11h2"},
 	{label: "Cluster", pages: []string{"/cluster"}, icon: "M2 2.5h12v4H2zM2 9.5h12v4H2zM4.5 4.5H5m-.5 7H5"},
 	{label: "Settings", icon: "M2 4.5h12M2 11.5h12M10.5 2.5v4m-5 3v4",

@@ -44,6 +44,7 @@ var unsaid = []string{
 	"The Allow-Stale header must be 1 or omitted.",
 	"Specify %s only once.",
 	"The by parameter must be day or week.",
+	"The days parameter must be from 1 to %d.",
 	"Provide the timestamp of the newest notification that was read.",
 	"The who parameter must be staff or suspended, or be omitted.",
 	"Provide 1 to %d ticket IDs.",

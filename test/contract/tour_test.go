@@ -51,6 +51,9 @@ func tour(w *world) []visitor {
 			{"people", "/people"}, {"person", "/people/" + w.person}, {"person-comments", "/people/" + w.person + "/comments"},
 			{"statistics", "/statistics"}, {"statistics-by-week", "/statistics?by=week"}, {"site", "/site"},
 			{"security", "/admin/security"},
+			{"second-review", "/quality"}, {"quality-sampling", "/admin/quality"},
+			{"review-result", "/quality/" + w.sample + "?space=my-game"}, {"review-sample", "/quality?space=my-game"},
+			{"quality-statistics", "/statistics?space=my-game"},
 			{"imports", "/admin/imports"}, {"import", "/admin/imports/" + w.imported},
 			{"import-undo", "/admin/imports/" + w.imported + "/undo"},
 			{"appearance", "/appearance"}, {"space-appearance", "/appearance?space=my-game"},
@@ -182,6 +185,8 @@ func patternOf(patterns []string, path string) (best string) {
 
 // world is what there is to look at.
 type world struct {
+	sample string // a reviewed quality sample
+
 	post, comment, own, spam, held, help, backtest, decision, person, hook, appeal, raid, recall, imported string
 
 	sanction string
@@ -266,7 +271,13 @@ func furnishSite(t *testing.T, s *server, w *world) {
 	rejected := op.must(t, 200, "POST", "/api/spaces/my-game/judge", map[string]any{"id": "1", "keep": true,
 		"author": map[string]string{"id": "kim"}, "text": "Subscribe to my channel, earn money: videos.example/1"})
 	w.appeal = strings.TrimPrefix(rejected.str("appeal"), s.url)
+	op.must(t, 200, "PUT", "/api/quality/settings?space=my-game",
+		map[string]int{"allowedPercent": 100, "stoppedPercent": 100})
 	w.raid = stageRaid(t, op, "my-game")
+	samples, _ := op.must(t, 200, "GET", "/api/quality/samples?space=my-game", nil).body["items"].([]any)
+	w.sample, _ = samples[0].(map[string]any)["id"].(string)
+	op.must(t, 200, "POST", "/api/quality/samples/"+w.sample+"/review?space=my-game",
+		map[string]string{"outcome": "approve"})
 	op.must(t, 200, "PUT", "/api/embed/settings", map[string]any{"origins": []string{"https://blog.example"}})
 	w.imported = op.must(t, 201, "POST", "/api/imports", map[string]string{"name": "comments.csv"}).str("id")
 	op.must(t, 200, "POST", "/api/import/records", map[string]any{"import": w.imported,
