@@ -28,7 +28,8 @@ func (m *memoryIdentities) UnlinkIdentity(_ context.Context, c domain.UnlinkIden
 
 // linkIdentity gives every user an identity, and returns its ID.
 func (w *world) linkIdentity() string {
-	i := domain.LinkedIdentity{Issuer: "https://id.example.org", Subject: "7", Provider: "company", LinkedAt: w.clock.now()}
+	i := domain.LinkedIdentity{Issuer: "https://id.example.org", Subject: "7", Provider: "company",
+		LinkedAt: w.clock.now()}
 	w.g.edge.Services.Identities = &memoryIdentities{linked: []domain.LinkedIdentity{i}}
 	return i.ID()
 }
@@ -41,7 +42,8 @@ func (w *world) useOIDC(p *goProgram) {
 	settings, getErr := p.OIDCSettings(p.ctx)
 	linked, listErr := p.LinkedIdentities(p.ctx)
 	p.ok(putErr, changeErr, getErr, listErr, p.UnlinkIdentity(p.ctx, id), p.DeleteOIDCProvider(p.ctx, "google"))
-	if len(settings.Providers) != 1 || settings.Providers[0].Label != "Google" || len(linked) != 1 || linked[0].ID != id {
+	if len(settings.Providers) != 1 || settings.Providers[0].Label != "Google" || len(linked) != 1 ||
+		linked[0].ID != id {
 		p.t.Errorf("%+v, %+v", settings, linked)
 	}
 }

@@ -20,16 +20,19 @@ func TestMappedRolesExpire(t *testing.T) {
 	const moderator = domain.RoleUser | domain.RoleModerator
 	// signIn does what a sign-in through the provider does.
 	signIn := func(name string) domain.ID {
-		identity := domain.LinkedIdentity{Issuer: "https://id.example", Subject: name, Provider: "acme", Roles: moderator}
+		identity := domain.LinkedIdentity{Issuer: "https://id.example", Subject: name, Provider: "acme",
+			Roles: moderator}
 		b.at = clock.now().UTC().Truncate(time.Millisecond)
 		u, err := n.users.IdentityOwner(ctx, identity)
 		if err != nil {
 			email := name + "@example.org"
 			id, _ := n.users.UserID(ctx, email, b.at)
-			u, err = n.users.SignUpWithIdentity(ctx, domain.SignUp{Meta: b.meta(), ID: id, Email: email, Name: name}, identity)
+			u, err = n.users.SignUpWithIdentity(ctx, domain.SignUp{Meta: b.meta(), ID: id, Email: email,
+				Name: name}, identity)
 			b.must(err)
 		}
-		b.must(second(n.users.UpdateIdentity(ctx, domain.UpdateIdentity{Meta: b.meta(), User: u.ID, Identity: identity})))
+		b.must(second(n.users.UpdateIdentity(ctx, domain.UpdateIdentity{Meta: b.meta(), User: u.ID,
+			Identity: identity})))
 		b.must(n.spaces.MapMemberships(ctx, domain.MapMemberships{Meta: b.meta(), User: u.ID, Provider: "acme",
 			Roles: map[string]domain.Roles{"game": moderator}}))
 		return u.ID

@@ -76,7 +76,7 @@ func TestOIDCAcrossNodesAndRestore(t *testing.T) {
 
 	path, fs := filepath.Join(t.TempDir(), "b.tar.zst"), vfs.NewMem()
 	newVisitor(t, nodes[0], nil).backup(path, "")
-	must(Restore(ctx, smallConfig(4), path, Restoration{}, quietOptions(t, fs)))
+	must(Restore(ctx, smallConfig(0), path, Restoration{Shards: 4}, quietOptions(t, fs)))
 	restored := serveForOIDC(t, openShards(t, fs, 4))
 	operator := operatorAt(restored)
 	if s, err := operator.OIDCSettings(ctx); err != nil || !s.Providers[0].NeedsSecret {

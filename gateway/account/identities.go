@@ -20,7 +20,8 @@ type providerLink struct{ Label, URL string }
 func (g *Handlers) providerLinks(action, next string, include func(*edge.OIDCProvider) bool) (links []providerLink) {
 	for _, p := range g.EnabledOIDCProviders() {
 		if include == nil || include(&p) {
-			links = append(links, providerLink{p.Label, "/oidc/" + p.Name + "/" + action + "?next=" + url.QueryEscape(next)})
+			links = append(links, providerLink{p.Label,
+				"/oidc/" + p.Name + "/" + action + "?next=" + url.QueryEscape(next)})
 		}
 	}
 	return links
@@ -53,7 +54,8 @@ func (g *Handlers) checkDisabledProviders(c *edge.Call, removing domain.AuthMeth
 	if err := cmp.Or(factorsErr, passkeysErr); err != nil || left > 0 {
 		return err
 	}
-	return domain.Errorf(domain.Conflict, "You cannot remove your only way to sign in. Add another sign-in method first.")
+	return domain.Errorf(domain.Conflict,
+		"You cannot remove your only way to sign in. Add another sign-in method first.")
 }
 
 // stepUpProviders offers the providers at which the caller can reauthenticate.
@@ -100,7 +102,8 @@ func (g *Handlers) IdentitiesOf(c *edge.Call, user domain.ID) ([]api.LinkedIdent
 	var out []api.LinkedIdentity
 	for _, i := range linked.Identities {
 		view := api.LinkedIdentity{ID: i.ID(), Provider: i.Provider, Label: i.Provider, Issuer: i.Issuer,
-			Subject: i.Subject, Account: i.Account, Roles: (i.Roles &^ domain.RoleUser).Names(), LinkedAt: i.LinkedAt.UTC()}
+			Subject: i.Subject, Account: i.Account, Roles: (i.Roles &^ domain.RoleUser).Names(),
+			LinkedAt: i.LinkedAt.UTC()}
 		if p := g.OIDCProvider(i.Provider); p != nil {
 			view.Label = p.Label
 		}

@@ -74,8 +74,10 @@ func managesByForm(w *world) {
 		}
 		return b.Do("POST", path, form.Encode(), "Content-Type", "application/x-www-form-urlencoded")
 	}
-	page := submit(b.get(path), url.Values{"issuer": {"id.example.org"}, "clientId": {"<forum>"}, "secret": {"hush-hush"},
-		"group": {"/mods", ""}, "groupRole": {"moderator", "member"}, "groupSpace": {"", ""}, "emailDomains": {"a.org, b.org"}})
+	page := submit(b.get(path), url.Values{"issuer": {"id.example.org"}, "clientId": {"<forum>"},
+		"secret": {"hush-hush"},
+		"group":  {"/mods", ""}, "groupRole": {"moderator", "member"}, "groupSpace": {"", ""},
+		"emailDomains": {"a.org, b.org"}})
 	w.want(page, 400, "Enter the issuer's https URL")
 	if strings.Contains(page.Body, "hush-hush") || strings.Contains(page.Body, "<forum>") {
 		w.t.Error("the page repeats the secret, or does not escape a value")
@@ -85,7 +87,8 @@ func managesByForm(w *world) {
 	s, err := w.Operator.OIDCSettings(w.t.Context())
 	w.ok(err)
 	if p := s.Providers[2]; p.Name != "keycloak" || p.ClientID != "<forum>" || len(p.EmailDomains) != 2 || p.Disabled ||
-		p.DisableSignUp || len(p.Roles) != 1 || p.Roles[0] != (domain.OIDCRoleMapping{Group: "/mods", Role: "moderator"}) {
+		p.DisableSignUp || len(p.Roles) != 1 || p.Roles[0] != (domain.OIDCRoleMapping{Group: "/mods",
+		Role: "moderator"}) {
 		w.t.Errorf("%+v", p)
 	}
 }
@@ -101,7 +104,8 @@ func showsClaims(w *world) {
 		w.want(page, 200, text)
 	}
 	_, err := w.Node.Services().Users.Credentials(w.t.Context(), "tess@example.org")
-	if strings.Contains(page.Body, "<b>bold") || domain.KindOf(err) != domain.NotFound || b.me().Email != operatorEmail {
+	if strings.Contains(page.Body, "<b>bold") || domain.KindOf(err) != domain.NotFound ||
+		b.me().Email != operatorEmail {
 		w.t.Error("a claim is not escaped, or the test has signed somebody in")
 	}
 	w.want(b.visitProvider(test("acme"), person("tess", "aud", "other")), 424, "expected audience")

@@ -183,7 +183,8 @@ func stepsUpAtProvider(w *world) {
 func asksForSecondFactor(w *world) {
 	b := w.signedIn(person("kim"))
 	post := func(path, body string) string {
-		r := b.Do("POST", path, body, "Content-Type", "application/json", "X-CSRF-Token", b.get("/api/csrf").Field("csrfToken"))
+		r := b.Do("POST", path, body, "Content-Type", "application/json", "X-CSRF-Token",
+			b.get("/api/csrf").Field("csrfToken"))
 		w.want(r, 200, "")
 		return r.Field("secret")
 	}

@@ -82,7 +82,8 @@ func TestSignInSurvivesKeyRotation(t *testing.T) {
 	r := newRig(t, domain.OIDCProvider{Scopes: []string{"groups", "email"}}, "")
 	for range 2 {
 		u := r.user(claims{"sub": "7", "name": "Ada"}, claims{"email": "ada@example.org", "email_verified": "true"})
-		if u.Issuer != r.URL || u.Subject != "7" || u.Name != "Ada" || u.Email != "ada@example.org" || !u.EmailVerified {
+		if u.Issuer != r.URL || u.Subject != "7" || u.Name != "Ada" || u.Email != "ada@example.org" ||
+			!u.EmailVerified {
 			t.Errorf("%+v", u)
 		}
 		r.RotateKey()
@@ -139,7 +140,8 @@ func TestProviderFailures(t *testing.T) {
 		wantFailure(t, err, tc.failure, tc.detail)
 		r.Handle(tc.path, nil)
 	}
-	_, err := r.client.Finish(t.Context(), r.provider, Attempt{}, Response{Error: "access_denied", ErrorDescription: "a\nb"})
+	_, err := r.client.Finish(t.Context(), r.provider, Attempt{}, Response{Error: "access_denied",
+		ErrorDescription: "a\nb"})
 	wantFailure(t, err, Denied, "a b")
 	_, err = r.client.Finish(t.Context(), r.provider, Attempt{}, Response{Code: "c", Issuer: "https://other.example"})
 	wantFailure(t, err, Invalid, "other.example")
@@ -196,7 +198,8 @@ func TestEmailVerificationAndDomains(t *testing.T) {
 			nil, false},
 		"Google Workspace": {domain.OIDCProvider{Type: "google"},
 			claims{"email": ada, "email_verified": true, "hd": "example.org"}, nil, true},
-		"personal Google": {domain.OIDCProvider{Type: "google"}, claims{"email": ada, "email_verified": true}, nil, false},
+		"personal Google": {domain.OIDCProvider{Type: "google"}, claims{"email": ada, "email_verified": true},
+			nil, false},
 		"Entra, verified": {domain.OIDCProvider{Type: "entra"}, claims{"email": ada, "xms_edov": true}, nil, true},
 		"Entra, unsaid":   {domain.OIDCProvider{Type: "entra"}, claims{"email": ada}, nil, false},
 	} {
@@ -266,14 +269,17 @@ func TestEntraGroupOverage(t *testing.T) {
 func TestGitHub(t *testing.T) {
 	r := newRig(t, domain.OIDCProvider{Type: "github", Roles: staffMapping}, "")
 	r.Handle("/api/v3/user/emails", fakeidp.JSON(200, []claims{{"email": "ada@unverified.example"},
-		{"email": "ada@work.example", "verified": true}, {"email": "ada@home.example", "verified": true, "primary": true}}))
+		{"email": "ada@work.example", "verified": true}, {"email": "ada@home.example", "verified": true,
+			"primary": true}}))
 	r.Handle("/api/v3/user/orgs", fakeidp.JSON(200, []claims{{"login": "Acme"}}))
-	r.Handle("/api/v3/user/teams", fakeidp.JSON(200, []claims{{"slug": "mods", "organization": claims{"login": "Acme"}}}))
+	r.Handle("/api/v3/user/teams", fakeidp.JSON(200, []claims{{"slug": "mods",
+		"organization": claims{"login": "Acme"}}}))
 	profile := claims{"id": 123456789012, "login": "ada", "email": "public@unverified.example"}
 	u := r.user(nil, profile)
 	u.UserInfo = nil
-	want := &User{Issuer: r.URL, Subject: "123456789012", Username: "ada", Email: "ada@home.example", EmailVerified: true,
-		Groups: []string{"Acme", "Acme/mods"}}
+	want := &User{Issuer: r.URL, Subject: "123456789012", Username: "ada", Email: "ada@home.example",
+		EmailVerified: true,
+		Groups:        []string{"Acme", "Acme/mods"}}
 	if !reflect.DeepEqual(u, want) || r.request.Get("scope") != "user:email read:org" {
 		t.Errorf("got %+v for the scope %q", u, r.request.Get("scope"))
 	}

@@ -53,7 +53,8 @@ func (s *server) check(p Provider) error {
 		want = p.TenantIssuer("{tenantid}")
 	}
 	if strings.TrimSuffix(s.Issuer, "/") != strings.TrimSuffix(want, "/") {
-		return failf(Invalid, "discovery: the provider's issuer is %q, not %q; correct the issuer setting", s.Issuer, want)
+		return failf(Invalid, "discovery: the provider's issuer is %q, not %q; correct the issuer setting",
+			s.Issuer, want)
 	}
 	endpoints := []string{s.AuthURL, s.TokenURL, s.KeysURL}
 	if s.UserInfoURL != "" {
@@ -61,7 +62,8 @@ func (s *server) check(p Provider) error {
 	}
 	for _, endpoint := range endpoints {
 		u, err := url.Parse(endpoint)
-		if err != nil || u.Host == "" || u.Scheme != "https" && (u.Scheme != "http" || !strings.HasPrefix(want, "http:")) {
+		if err != nil || u.Host == "" || u.Scheme != "https" && (u.Scheme != "http" || !strings.HasPrefix(want,
+			"http:")) {
 			return failf(Invalid, "discovery: the endpoint %q is not an https URL", endpoint)
 		}
 	}

@@ -11,7 +11,8 @@ const server = createServer().listen(0, "127.0.0.1", () => {
 		pkce: { required: () => true },
 		findAccount: (_, sub) => ({
 			accountId: sub,
-			claims: () => ({ sub, name: sub, email: `${sub}@example.org`, email_verified: true, groups: [`team-${sub}`] }),
+			claims: () => ({ sub, name: sub, email: `${sub}@example.org`, email_verified: true,
+				groups: [`team-${sub}`] }),
 		}),
 	})
 	const handle = provider.callback()
