@@ -56,14 +56,14 @@ func (s *server) check(p Provider) error {
 		return failf(Invalid, "discovery: the provider's issuer is %q, not %q; correct the issuer setting",
 			s.Issuer, want)
 	}
+	plain := strings.HasPrefix(p.Issuer, "http:")
 	endpoints := []string{s.AuthURL, s.TokenURL, s.KeysURL}
 	if s.UserInfoURL != "" {
 		endpoints = append(endpoints, s.UserInfoURL)
 	}
 	for _, endpoint := range endpoints {
 		u, err := url.Parse(endpoint)
-		if err != nil || u.Host == "" || u.Scheme != "https" && (u.Scheme != "http" || !strings.HasPrefix(want,
-			"http:")) {
+		if err != nil || u.Host == "" || u.Scheme != "https" && (u.Scheme != "http" || !plain) {
 			return failf(Invalid, "discovery: the endpoint %q is not an https URL", endpoint)
 		}
 	}
