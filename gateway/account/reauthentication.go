@@ -176,7 +176,8 @@ func (g *Handlers) showStepUp(c *edge.Call, status int, page stepUpView, faults 
 		return err
 	}
 	page.Email, page.SecondFactor = c.Who.Email, lacksSecondFactor(c, &f.User)
-	page.Password = f.HasPassword && !page.SecondFactor
+	// An account without any method gets the password form too, which links to the password reset.
+	page.Password = (f.HasPassword || f.User.Methods == 0) && !page.SecondFactor
 	page.TOTP = len(f.TOTP) > 0
 	page.Code = page.TOTP || f.RecoveryCodes > 0
 	v := web.View{Title: "Confirm your identity", Here: page.Next, Faults: faults, Data: &page}

@@ -38,7 +38,7 @@ func (a Access) grants(r domain.Roles) bool {
 const ProofLife = 15 * time.Minute
 
 // ErrProofNeeded asks the user to reauthenticate. A browser is sent to the page for that, and back.
-var ErrProofNeeded = domain.CodeProofNeeded.Errorf("Confirm your identity to continue.")
+var ErrProofNeeded = domain.CodeProofNeeded.Errorf("Sign in again or confirm your identity to continue.")
 
 // cookieName has the prefix that makes browsers insist on Secure, this host and the whole path.
 func (g *Edge) cookieName() string {
