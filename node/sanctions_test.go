@@ -17,7 +17,8 @@ func spammerTexts(from, n int) []domain.JudgeText {
 	texts := make([]domain.JudgeText, n)
 	for i := range texts {
 		texts[i] = domain.JudgeText{Keep: true, Rev: 1,
-			Text: domain.OutsideText{Key: fmt.Sprint(from + i), Text: fmt.Sprint("Offer number ", from+i), Writer: "sid"}}
+			Text: domain.OutsideText{Key: fmt.Sprint(from + i), Text: fmt.Sprint("Offer number ", from+i),
+				Writer: "sid"}}
 	}
 	return texts
 }
@@ -40,7 +41,8 @@ func (f *forum) actions(texts []domain.JudgeText) string {
 func (f *forum) impose(s domain.Sanction) domain.Sanction {
 	f.t.Helper()
 	s.ID, s.By, s.Reason = domain.NewID(s.Author.Slot(), time.Now(), f.random.Uint64()), f.posts[1], "Spam."
-	s, err := f.Services().Sanctions.ApplySanction(f.t.Context(), domain.ApplySanction{Meta: meta(f.random), Sanction: s})
+	s, err := f.Services().Sanctions.ApplySanction(f.t.Context(), domain.ApplySanction{Meta: meta(f.random),
+		Sanction: s})
 	f.check(err)
 	return s
 }

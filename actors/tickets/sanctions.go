@@ -57,7 +57,8 @@ func closeForBan(tx *shard.Tx, ban *domain.Sanction) (more bool) {
 	return len(found) == banBatch
 }
 
-// reopenAfterBan reopens tickets under a prefix of tableBanned that a ban closed, and reports whether there may be more.
+// reopenAfterBan reopens tickets under a prefix of tableBanned that a ban closed, and reports whether there
+// may be more.
 func reopenAfterBan(tx *shard.Tx, prefix shard.Key, ban domain.ID) (more bool) {
 	var keys []shard.Key
 	tx.Scan(prefix, func(k shard.Key, decode func(any)) bool {

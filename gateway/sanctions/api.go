@@ -36,7 +36,8 @@ func newSanction(c *edge.Call, in *api.NewSanction) (s domain.Sanction, err erro
 	}
 	switch {
 	case in.User.IsZero() == (in.Author.ID == ""):
-		return s, domain.InvalidField("author", "Provide either author.id for an external author, or user for an account.")
+		return s, domain.InvalidField("author",
+			"Provide either author.id for an external author, or user for an account.")
 	case in.Hours != nil && !in.Until.IsZero():
 		return s, domain.InvalidField("until", "Provide either hours or until.")
 	case in.Hours != nil:

@@ -145,7 +145,9 @@ func (g *Handlers) CreateForm(c *edge.Call) error {
 		s, err = g.apply(c, s, f.Get("policy"))
 	}
 	if err != nil {
-		return g.ShowAgain(c, err, func(status int, faults *web.Faults) error { return g.showForm(c, status, v, faults) })
+		return g.ShowAgain(c, err, func(status int, faults *web.Faults) error {
+			return g.showForm(c, status, v, faults)
+		})
 	}
 	return web.SeeNotice(c, staffPath(s.ID), "sanction-applied")
 }

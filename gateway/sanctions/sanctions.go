@@ -86,8 +86,10 @@ func (g *Handlers) checkRank(c *edge.Call, u *domain.User, space string) (member
 			"You cannot do this to your own account. Ask another moderator or operator.")
 	}
 	there, member, err := g.PrincipalIn(c.Context(), u, space)
-	if own := rank(c.Self().Roles, c.Who.Roles); err == nil && own < serverOperator && own <= rank(u.Roles, there.Roles) {
-		err = domain.Errorf(domain.Forbidden, "You cannot change the sanctions of someone whose role is not below yours.")
+	own := rank(c.Self().Roles, c.Who.Roles)
+	if err == nil && own < serverOperator && own <= rank(u.Roles, there.Roles) {
+		err = domain.Errorf(domain.Forbidden,
+			"You cannot change the sanctions of someone whose role is not below yours.")
 	}
 	return member, err
 }

@@ -25,7 +25,8 @@ func TestBanAndUndoTakeTwoClicksEachInBrowser(t *testing.T) {
 	twoClicks := func(control, state string) {
 		must(0, chromedp.Do(ctx, chromedp.WaitVisible(control)))
 		must(chromedp.Run(ctx, chromedp.Poll[bool](`document.readyState == "complete"`)))
-		must(0, chromedp.Do(ctx, chromedp.Click(control+" summary"), chromedp.Click("dialog.confirm button:not(.plain)"),
+		must(0, chromedp.Do(ctx, chromedp.Click(control+" summary"),
+			chromedp.Click("dialog.confirm button:not(.plain)"),
 			chromedp.WaitVisible(`#progress[data-state="`+state+`"]`)))
 	}
 	must(0, chromedp.Do(ctx, chromedp.Navigate(s.URL+"/login?next=/queue/"+ticket.ID.String()),

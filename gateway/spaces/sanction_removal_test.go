@@ -106,7 +106,8 @@ func TestAppealAgainstASanction(t *testing.T) {
 	s.submitSanctionForm(ada, own+"/appeal", url.Values{"text": {"It was no spam."}})
 	s.equal("a second appeal", statusOf(ada.AppealSanction(s.ctx, ban.ID, "Please.")), 409)
 	appeal := s.ticket(func(t client.Ticket) bool { return t.Kind == domain.TicketAppeal })
-	s.equal("the review", strings.Contains(s.page(s.Operator.Token(), "/queue/"+appeal.ID.String()), "Lift sanction"), true)
+	s.equal("the review", strings.Contains(s.page(s.Operator.Token(), "/queue/"+appeal.ID.String()),
+		"Lift sanction"), true)
 	s.equal("a space's moderator", statusOf(moe.Decide(s.ctx, appeal.ID, "*", "approve", "")), 403)
 
 	suspended := func() bool { return must(s.Operator.Person(s.ctx, ada.id)).Suspension != nil }
@@ -115,7 +116,8 @@ func TestAppealAgainstASanction(t *testing.T) {
 	s.awaitContent(ban.ID, "restored")
 	s.becomes(post, domain.Approved)
 	s.until("the suspension ends", func() bool { return !suspended() })
-	s.equal("the result", strings.Contains(s.page(ada.Token(), "/tickets/"+appeal.ID.String()), "sanction was lifted"), true)
+	s.equal("the result", strings.Contains(s.page(ada.Token(), "/tickets/"+appeal.ID.String()),
+		"sanction was lifted"), true)
 	must(s.Operator.Undo(s.ctx, appeal.ID))
 	s.becomes(post, domain.Rejected)
 	s.until("the suspension is back", suspended)
@@ -148,7 +150,8 @@ func TestSanctionForm(t *testing.T) {
 	page = s.page(moe.Token(), "/moderation/sanctions?space=chess")
 	s.equal("the list", strings.Count(page, "A long &lt;explanation&gt;"), 2)
 	s.equal("the person", strings.Contains(s.page(s.Operator.Token(), "/people/"+ada.id.String()), "A long"), true)
-	s.equal("another space", strings.Contains(s.page(s.Operator.Token(), "/moderation/sanctions?space=golf"), "A long"), false)
+	s.equal("another space", strings.Contains(s.page(s.Operator.Token(), "/moderation/sanctions?space=golf"),
+		"A long"), false)
 
 	s.page(s.Operator.Token(), "/api/export?space=chess")
 	must(0, s.Operator.DeleteSpace(s.ctx, "chess"))
@@ -157,8 +160,8 @@ func TestSanctionForm(t *testing.T) {
 	})
 }
 
-// BenchmarkBanRemoval reports how long it takes to remove, and to restore, 5,000 items of one author. Nearly all of them
-// are held, so as many tickets are closed and reopened.
+// BenchmarkBanRemoval reports how long it takes to remove, and to restore, 5,000 items of one author. Nearly
+// all of them are held, so as many tickets are closed and reopened.
 func BenchmarkBanRemoval(b *testing.B) {
 	s, texts := newLoad(b), make([]client.JudgedText, 5_000)
 	for i := range texts {

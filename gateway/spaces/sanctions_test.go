@@ -81,7 +81,8 @@ func TestMutedExternalAuthor(t *testing.T) {
 	s.equal("the history", s.sanctionsIn(game, "chess", client.SanctionFilter{Author: "kim"}), "[mute lifted]")
 	s.until("the list is empty", func() bool { return s.sanctionsIn(game, "chess", client.SanctionFilter{}) == nil })
 
-	must(game.CreateSanction(s.ctx, "chess", client.NewSanction{Author: *mute.Author, Kind: "premoderate", Reason: "Hm."}))
+	must(game.CreateSanction(s.ctx, "chess", client.NewSanction{Author: *mute.Author, Kind: "premoderate",
+		Reason: "Hm."}))
 	s.equal("pre-moderated", must(game.Judge(s.ctx, "chess", kimsLine("7", "Nice move", true))).Action, "hold")
 	s.ticket(func(t client.Ticket) bool { return t.Kind == domain.TicketHeld })
 	s.equal("tickets", len(must(game.Tickets(s.ctx, client.TicketFilter{}, client.Page{})).Items), 1)
