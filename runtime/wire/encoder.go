@@ -213,6 +213,8 @@ func newStructEncoder(t reflect.Type) encoder {
 	}
 }
 
+type zeroer interface{ IsZero() bool }
+
 // whenAbsent returns when a field with such options is left out; not known: ask the library.
 func whenAbsent(t reflect.Type, options string) (absent func(unsafe.Pointer) bool, known bool) {
 	switch {
@@ -225,6 +227,8 @@ func whenAbsent(t reflect.Type, options string) (absent func(unsafe.Pointer) boo
 		return func(p unsafe.Pointer) bool {
 			return !slices.ContainsFunc(unsafe.Slice((*byte)(p), n), func(c byte) bool { return c != 0 })
 		}, true
+	case options == ",omitzero" && t.Kind() == reflect.Struct && t.Implements(reflect.TypeFor[zeroer]()):
+		return func(p unsafe.Pointer) bool { return reflect.NewAt(t, p).Interface().(zeroer).IsZero() }, true
 	case options == ",omitzero":
 		_, says := t.MethodByName("IsZero")
 		return func(p unsafe.Pointer) bool { return reflect.NewAt(t, p).Elem().IsZero() }, !says
