@@ -159,8 +159,8 @@ type QualityCounts struct {
 	Full   bool           `cbor:"3,keyasint,omitempty"` // a shard has reached its part of MaxQualityBacklog
 }
 
-// QualityService stores samples and their reviews. It requires [Format6]. A sample is NotFound for the content's author,
-// for the moderators who decided or edited it, and once someone else has reviewed it.
+// QualityService stores samples and their reviews. It requires [Format6]. A sample is NotFound for the content's
+// author, for the moderators who decided or edited it, and once someone else has reviewed it.
 type QualityService interface {
 	// QualitySamples lists open samples in a pseudorandom order that differs between reviewers.
 	QualitySamples(ctx context.Context, q QualityQuery, p Page) (QualityPage, error)

@@ -14,6 +14,12 @@ import (
 // sampleComments samples everything from now on, and writes n comments.
 func (f *raidedForum) sampleComments(n int) {
 	f.t.Helper()
+	for _, id := range f.posts {
+		eventually(f.t, "the earlier posts are decided", func() bool {
+			p, err := f.Services().Posts.Post(f.t.Context(), id)
+			return err == nil && p.Status != domain.Pending
+		})
+	}
 	all := domain.QualityRates{Allowed: domain.QualityFullRate, Stopped: domain.QualityFullRate}
 	f.check(f.changeSite(domain.ChangeSite{Quality: &domain.QualityChange{Rates: all}}))
 	for i := range n {

@@ -33,8 +33,8 @@ func queryOf(c *edge.Call) domain.QualityQuery {
 	return domain.QualityQuery{Space: c.Slug(), Reviewer: c.Who.User, At: c.At}
 }
 
-// present returns what a reviewer sees of a sample. It leaves out the author, times and IDs, by which the reviewer could
-// recognize or look up the decision. A comment in a deleted thread is NotFound, and its sample is discarded.
+// present returns what a reviewer sees of a sample. It leaves out the author, times and IDs, by which the reviewer
+// could recognize or look up the decision. A comment in a deleted thread is NotFound, and its sample is discarded.
 func (g *Handlers) present(c *edge.Call, s *domain.QualitySample) (api.QualitySample, error) {
 	out := api.QualitySample{ID: s.ID, Kind: s.Kind, Title: s.Item.Title, Text: s.Item.Text}
 	if r := s.Result; r != nil {

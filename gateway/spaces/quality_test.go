@@ -109,8 +109,9 @@ func TestSecondReviewIsBlind(t *testing.T) {
 	must(second.ReviewQualitySample(s.ctx, ids[0], "reject"))
 	must(second.ReviewQualitySample(s.ctx, ids[2], "reject"))
 	s.equal("a second reviewer", statusOf(first.ReviewQualitySample(s.ctx, ids[2], "reject")), 404)
-	s.equal("open tickets", len(must(moe.Tickets(s.ctx, client.TicketFilter{State: domain.TicketOpen},
-		client.Page{})).Items), 0)
+	s.until("the queue is empty", func() bool {
+		return len(must(moe.Tickets(s.ctx, client.TicketFilter{State: domain.TicketOpen}, client.Page{})).Items) == 0
+	})
 
 	stats := must(first.QualityStatistics(s.ctx, 0))
 	s.equal("counts", []int{stats.Sampled, stats.Reviewed, stats.Open}, "[4 3 1]")
@@ -147,7 +148,9 @@ func TestDisagreementLeadsToATicket(t *testing.T) {
 	}
 	stats := must(reviewer.QualityStatistics(s.ctx, 0))
 	s.equal("corrections count as agreement", stats.Agreement.Share != nil || stats.Open > 0, false)
-	s.equal("audit entries", len(s.auditEntries(s.Operator, client.AuditFilter{Action: "quality"})), 5)
+	s.until("the audit log has the rates, two reviews and two corrections", func() bool {
+		return len(s.auditEntries(s.Operator, client.AuditFilter{Action: "quality"})) == 5
+	})
 }
 
 func TestDeletedContentLeavesTheSamples(t *testing.T) {

@@ -86,7 +86,7 @@ func (g *Handlers) Page(c *edge.Call) error {
 	}
 	sortModerators(v.Moderators)
 	return g.Render(c, http.StatusOK, "statistics.html", web.View{Title: "Statistics", Tab: "statistics", Wide: true,
-		Data: &v})
+		Assets: []string{"quality.css"}, Data: &v})
 }
 
 // lengthText is one of the steps in words.

@@ -144,7 +144,8 @@ func agreements(groups []domain.QualityGroup) (all []api.QualityAgreement) {
 			}
 		}
 	}
-	for _, id := range slices.SortedFunc(maps.Keys(tables), func(a, b domain.ID) int { return slices.Compare(a[:], b[:]) }) {
+	byID := func(a, b domain.ID) int { return slices.Compare(a[:], b[:]) }
+	for _, id := range slices.SortedFunc(maps.Keys(tables), byID) {
 		var a api.QualityAgreement
 		t := tables[id]
 		if !id.IsZero() {

@@ -38,8 +38,8 @@ func (e *Events) scale(added float64) float64 {
 //
 // With equal weights, the interval is Wilson's. Otherwise, each side's sum is converted to an effective count, and the
 // Wilson bound of those counts is converted back. The side that a bound assumes to be underrepresented is scaled toward
-// its heaviest possible weight. Without that step, a sample that happens to contain none of the rare, heavy misses would
-// give a narrow interval around a value that is far too high.
+// its heaviest possible weight. Without that step, a sample that happens to contain none of the rare, heavy misses
+// would give a narrow interval around a value that is far too high.
 func Proportion(hits, misses Events) (Interval, bool) {
 	if hits.Count+misses.Count == 0 {
 		return Interval{}, false
@@ -76,8 +76,8 @@ func (t Table) Agreement() (Interval, bool) {
 }
 
 // Kappa estimates Cohen's kappa. It reports false if a rater always gave the same judgment, because kappa is then 0 or
-// undefined however well the raters agree. The bounds are those of [Table.Agreement], with the agreement that is expected
-// by chance taken as known.
+// undefined however well the raters agree. The bounds are those of [Table.Agreement], with the agreement that is
+// expected by chance taken as known.
 func (t Table) Kappa() (Interval, bool) {
 	n, first, second := t.Pairs(), t[1][0]+t[1][1], t[0][1]+t[1][1]
 	if first == 0 || first == n || second == 0 || second == n {
