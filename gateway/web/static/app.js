@@ -195,7 +195,7 @@
     else if (/^[1-9]$/.test(e.key) && $("#f-usual")?.options[e.key]) $("#f-usual").selectedIndex = e.key;
     else if (actions.test(e.key)) {
       const target = pressed(e.key);
-      if (!target) return;
+      if (!target || e.repeat) return;
       target.click();
       if (e.key === "e") setTimeout(() => $("#f-why")?.focus());
     } else return;
