@@ -20,9 +20,10 @@ func (g *Edge) RequiresStaffSecondFactor() bool {
 		g.Config.StaffSecondFactor && g.Knows(domain.Format6)
 }
 
-// failsStaffPolicy reports whether a session may not use its user's staff roles. API keys are exempt.
+// failsStaffPolicy reports whether a session may not use its user's staff roles. API keys are exempt. So is an
+// identity without a session, which only serves to look up which roles an account has.
 func (g *Edge) failsStaffPolicy(id *Identity) bool {
-	return !id.Methods.MultiFactor() && id.key.IsZero() && g.RequiresStaffSecondFactor()
+	return !id.Methods.MultiFactor() && id.key.IsZero() && !id.Session.IsZero() && g.RequiresStaffSecondFactor()
 }
 
 // applyStaffPolicy returns the identity without the server roles that its session may not use.
