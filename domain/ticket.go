@@ -137,7 +137,8 @@ type Ticket struct {
 	Raid *Raid `cbor:"39,keyasint,omitempty"`
 	// Sanction is set on an appeal against a sanction, which has no Subject. Approving it lifts the sanction.
 	Sanction ID `cbor:"150,keyasint,omitzero"`
-	// OriginBy is the moderator who decided Origin, if that is a raid ticket and may be stored in another shard.
+	// OriginBy is the moderator whose decision is appealed, if it was a sanction, or a raid ticket that may be stored
+	// in another shard.
 	OriginBy ID `cbor:"40,keyasint,omitzero"`
 	// Erased marks the tombstone of a ticket whose space was deleted. Nobody can read it.
 	Erased bool `cbor:"79,keyasint,omitempty"`
@@ -183,6 +184,8 @@ func (t Ticket) VisibleTo(p Principal) bool {
 // which origin was closed. Operators may: on a small site there is nobody else.
 func (t Ticket) Impartial(by Principal, origin Ticket) error {
 	switch {
+	case !t.Sanction.IsZero() && t.Author == by.ID: // not even an operator may lift their own sanction
+		return CodeOwnCase.Errorf("You cannot decide your own appeal. Someone else must review it.")
 	case by.Roles.Has(RoleOperator):
 	case t.Author == by.ID:
 		return CodeOwnCase.Errorf("You cannot review your own content. Another moderator must review it.")

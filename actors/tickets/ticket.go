@@ -73,7 +73,8 @@ func appeal(tx *shard.Tx, t *domain.Ticket, c *domain.OpenTicket) error {
 	if older, ok := openAbout(tx, c.Author, domain.TicketAppeal, c.Subject); ok {
 		closeOpen(tx, &older, domain.OutcomeSuperseded, "The author has appealed about a newer version.")
 	}
-	if t.Origin = c.Origin; !c.Origin.IsZero() && c.Origin.Slot() != c.Author.Slot() { // a raid ticket
+	byRaid := !c.Origin.IsZero() && c.Origin.Slot() != c.Author.Slot()
+	if t.Origin = c.Origin; byRaid || tx.Has(sanctionKey(c.Origin)) {
 		t.OriginBy = c.OriginBy
 	}
 	tx.Put(once, t.ID)

@@ -213,17 +213,35 @@ func (g *Handlers) appeal(c *edge.Call, s *domain.Sanction, text string) (none d
 	if !s.Active(c.At) && s.Removal.State != domain.ContentRemoved {
 		return none, domain.CodeNothingToAppeal.Errorf("This sanction has already ended.")
 	}
+	space, spaceErr := g.appealQueue(c, s)
 	meta, err := c.Meta()
-	if err = cmp.Or(domain.CheckTicketText("text", text), err); err != nil {
+	if err = cmp.Or(domain.CheckTicketText("text", text), spaceErr, err); err != nil {
 		return none, err
 	}
 	made, err := g.Services.Tickets.OpenTicket(c.Context(), domain.OpenTicket{Meta: meta, By: by,
-		ID: c.NewID(s.Author.Slot(), meta), Kind: domain.TicketAppeal, Author: s.Author, Text: text, Space: s.Space,
+		ID: c.NewID(s.Author.Slot(), meta), Kind: domain.TicketAppeal, Author: s.Author, Text: text, Space: space,
 		Sanction: s.ID, OriginBy: s.By})
 	if err == nil {
 		c.SetPosition(made.Position)
 	}
 	return made, domain.Wrap("sanctions.appeal", err)
+}
+
+// appealQueue returns the space whose moderators decide an appeal. That of a space's operator or of server staff goes
+// to the server's queue, because the space's moderators rank below them, and may have been appointed by them.
+func (g *Handlers) appealQueue(c *edge.Call, s *domain.Sanction) (string, error) {
+	if s.External {
+		return s.Space, nil
+	}
+	u, err := g.Services.Users.User(c.Context(), s.Author)
+	if err != nil {
+		return "", err
+	}
+	there, _, err := g.PrincipalIn(c.Context(), &u, s.Space)
+	if u.Roles.Moderates() || there.Roles.Has(domain.RoleOperator) {
+		return domain.FirstSpace, err
+	}
+	return s.Space, err
 }
 
 // active returns a page of the active sanctions in the request's space, or on the whole server.
