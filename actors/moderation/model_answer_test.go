@@ -242,6 +242,12 @@ func TestReviewedSamples(t *testing.T) {
 	w.review(w.comment(w.author(0), "banned apple"), domain.TicketHeld, domain.OutcomeApprove, "")
 	w.remove(w.comment(w.author(1), "hello"), "No.")
 	w.review(ok(w.judgeOne(outsideText("1", true))), domain.TicketHeld, domain.OutcomeReject, "")
+	spam := w.comment(w.author(1), "removed by a ban, but not reviewed")
+	ban := ok(NewSanctions(w.sys, nil).ApplySanction(t.Context(), domain.ApplySanction{Meta: domain.Meta{At: w.at},
+		Sanction: domain.Sanction{ID: domain.NewID(spam.Author.Slot(), w.at, 1), Kind: domain.SanctionBan,
+			Author: spam.Author, Reason: "Spam.", By: domain.NewID(3, noon, 3),
+			Removal: domain.ContentRemoval{State: domain.ContentRemoving}}}))
+	w.after(spam, 1, "tickets", &domain.SanctionChanged{Sanction: ban})
 	w.comment(w.author(1), "not reviewed")
 	settings := domain.DefaultModelSettings()
 	all := ok(w.ReviewedSamples(t.Context(), &settings, 10))

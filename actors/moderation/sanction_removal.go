@@ -57,9 +57,27 @@ func removalRound(tx *shard.Tx, s *domain.Sanction) {
 			r.Removed, changed = r.Removed+1, changed+1
 		case r.State == domain.ContentRestoring && restoreItem(tx, s, item):
 			r.Restored, changed = r.Restored+1, changed+1
+			removeUnderOtherBan(tx, &item[0])
 		}
 	}
 	r.Scanned = len(items) < removalScan
+}
+
+// removeUnderOtherBan removes the restored item of a decision again if another active ban removes the author's content
+// in its space. That ban has skipped the item, because it was already removed.
+func removeUnderOtherBan(tx *shard.Tx, of *domain.Decision) {
+	for _, other := range activeSanctions(&tx.View, of.Author) {
+		if !other.Active(tx.At()) || !other.Covers(of.Space) || other.Removal.State == 0 {
+			continue
+		}
+		var item []domain.Decision
+		scanDecisions(tx, of.Author, of.Subject, func(_ shard.Key, d *domain.Decision) { item = append(item, *d) })
+		if ban, err := findSanction(&tx.View, other.ID); err == nil && len(item) > 0 && removeItem(tx, &ban, item) {
+			ban.Removal.Removed++
+			saveSanction(tx, &ban, 0)
+		}
+		return
+	}
 }
 
 // nextItems returns the decisions about an author's next items, by item and then oldest first.
@@ -111,8 +129,9 @@ func removeItem(tx *shard.Tx, s *domain.Sanction, item []domain.Decision) bool {
 	}
 	for _, rev := range revs {
 		decide(tx, domain.Decision{Kind: last.Kind, Subject: last.Subject, Rev: rev, Author: s.Author,
-			Status: domain.Rejected, Reason: s.Reason, By: s.By, Ticket: s.ID, Sanction: s.ID, At: tx.Now(),
-			Post: e.Item.Post, Space: last.Space}, e.brief())
+			Status: domain.Rejected, Reason: s.Reason, Policy: s.Policy, By: s.By, Ticket: s.ID, Sanction: s.ID,
+			At: tx.Now(), Post: e.Item.Post, Space: last.Space,
+			Basis: domain.DecisionBasis{Locale: e.Item.Locale}}, e.brief())
 	}
 	return len(revs) > 0
 }
