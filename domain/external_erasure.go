@@ -129,14 +129,25 @@ func (t *Ticket) Redact(es Erasures) bool {
 		*t = t.Tombstone()
 		return true
 	}
-	concerned := es.redactText(t.Outside, t.Author, t.Subject) || slices.ContainsFunc(t.Reporters, es.CoversAuthor)
+	concerned := es.redactText(t.Outside, t.Author, t.Subject)
 	if es.Covers(t.Author, t.Subject) {
 		t.Text, t.Note = "", ""
-	} else if es.CoversAuthor(t.Opener) {
-		t.Text = ""
+	}
+	if es.CoversAuthor(t.Opener) {
+		t.Opener, t.Text = ErasedReporter(), ""
+	}
+	for i, reporter := range t.Reporters {
+		if es.CoversAuthor(reporter) {
+			t.Reporters = slices.Clone(t.Reporters) // the slice may be shared with other copies of the ticket
+			t.Reporters[i], concerned = ErasedReporter(), true
+		}
 	}
 	return concerned
 }
+
+// ErasedReporter returns the ID that replaces an erased author's in the tickets that they reported. The report still
+// counts, but is no longer part of anyone's track record.
+func ErasedReporter() ID { return ID{15: 1} }
 
 // Tombstone returns what remains of an erased ticket. It tells a read model to drop the ticket.
 func (t *Ticket) Tombstone() Ticket {

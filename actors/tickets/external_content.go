@@ -66,13 +66,18 @@ func redactTicket(tx *shard.Tx, es domain.Erasures, k shard.Key) {
 		eraseRows(tx, &t)
 	}
 	deleted := es.Covers(t.Author, t.Subject)
+	if deleted {
+		forgetBanned(tx, t.Author, t.Subject)
+	}
 	if !t.Redact(es) {
 		return
 	}
 	tx.Scan(shard.KeyOf(tableEntry, t.ID), func(k shard.Key, decode func(any)) bool {
 		var e domain.TicketEntry
 		if decode(&e); deleted || es.CoversAuthor(e.By.ID) {
-			if e.Text = ""; e.By.ID == t.Author || es.CoversAuthor(e.By.ID) {
+			if e.Text = ""; es.CoversAuthor(e.By.ID) {
+				e.By = domain.Author{ID: domain.ErasedReporter()}
+			} else if e.By.ID == t.Author {
 				e.By.Name = ""
 			}
 			tx.Put(k, &e)
