@@ -44,7 +44,8 @@ type ExternalTicket struct {
 	Kind      domain.TicketKind  `json:"kind"`
 	State     domain.TicketState `json:"state"`
 	Outcome   string             `json:"outcome,omitempty"`
-	Item      string             `json:"item"` // the caller's ID
+	Item      string             `json:"item,omitempty"`    // the caller's ID
+	Sanction  domain.ID          `json:"sanction,omitzero"` // in place of Item, for an appeal against a sanction
 	Revision  uint32             `json:"revision"`
 	Reports   int                `json:"reports,omitzero"` // the number of distinct reporters
 	CreatedAt time.Time          `json:"createdAt"`

@@ -278,13 +278,14 @@ components:
     ExternalTicket:
       type: object
       description: A ticket about external content. It names no reporter and no moderator.
-      required: [id, kind, state, item, revision, createdAt]
+      required: [id, kind, state, revision, createdAt]
       properties:
         id: {$ref: '#/components/schemas/Id'}
         kind: {type: string, enum: [held, report, appeal]}
         state: {type: string, enum: [open, closed]}
         outcome: {type: string, enum: [approve, reject, answered, superseded, withdrawn]}
         item: {type: string, minLength: 1, maxLength: 200, description: Your ID for the item.}
+        sanction: {$ref: '#/components/schemas/Id', description: 'In place of `item`, the sanction that an appeal is against.'}
         revision: {type: integer, minimum: 0}
         reports: {type: integer, minimum: 1, description: 'The number of distinct reporters, up to 100.'}
         createdAt: {$ref: '#/components/schemas/Time'}

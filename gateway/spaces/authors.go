@@ -111,7 +111,7 @@ func (g *Handlers) addTickets(c *edge.Call, out *api.ExternalAuthor, ids domain.
 		case domain.KindOf(err) == domain.NotFound: // erased just now
 		case err != nil:
 			return "", err
-		case whole.Ticket.Outside != nil:
+		case whole.Ticket.Outside != nil || !t.Sanction.IsZero():
 			if one := externalTicket(&whole, author); t.Author == author || one.Reason != "" {
 				out.Tickets = append(out.Tickets, one)
 			}

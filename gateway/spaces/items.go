@@ -82,8 +82,11 @@ func (g *Handlers) externalItem(it *domain.ExternalItem) api.ExternalItem {
 // externalTicket describes a ticket. Of the reports' reasons, it includes only that of reporter.
 func externalTicket(c *domain.TicketCase, reporter domain.ID) api.ExternalTicket {
 	t := &c.Ticket
-	out := api.ExternalTicket{ID: t.ID, Kind: t.Kind, State: t.State, Outcome: t.Outcome, Item: t.Outside.Key,
+	out := api.ExternalTicket{ID: t.ID, Kind: t.Kind, State: t.State, Outcome: t.Outcome, Sanction: t.Sanction,
 		Revision: t.Rev, Reports: len(t.Reporters), CreatedAt: t.CreatedAt.UTC()}
+	if t.Outside != nil {
+		out.Item = t.Outside.Key
+	}
 	if t.Kind == domain.TicketAppeal {
 		out.Reason = t.Text
 	}
