@@ -39,7 +39,7 @@ type Session struct {
 	App  ID            `cbor:"10,keyasint,omitzero"` // that has signed its user in
 
 	Scope SessionScope `cbor:"40,keyasint,omitzero"`
-	// Methods are those with which the user authenticated, from [Format6] on. They are empty after a sign-up.
+	// Methods are those with which the user authenticated, from [Format6] on.
 	// The users service stores the refresh token's hash under key 100.
 	Methods AuthMethods `cbor:"101,keyasint,omitempty"`
 	// Reauthenticated means that the session replaced another when the user confirmed their identity for a sensitive

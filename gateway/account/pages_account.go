@@ -106,11 +106,11 @@ func (g *Handlers) SignUpForm(c *edge.Call) error {
 	in := entrance{Email: f.Get("email"), Name: f.Get("name"), Next: g.SafeNext(f.Get("next"))}
 	account := newAccount{credentials: credentials{Email: in.Email, Password: f.Get("password")}, Name: in.Name}
 	in.Handle, account.Handle = f.Get("handle"), typedHandle(f)
-	u, err := g.register(c, account)
+	known, err := g.register(c, account)
 	if err != nil {
 		return g.ShowAgain(c, err, func(status int, f *web.Faults) error { return g.showSignUp(c, status, in, f) })
 	}
-	if u.ID.IsZero() {
+	if known.User.ID.IsZero() {
 		g.keepNext(c, in.Next)
 		return g.say(c, "Check your email", checkMailText)
 	}

@@ -122,9 +122,9 @@ func (g *Handlers) admitProgram(c *edge.Call, in signInRequest) (api.Token, erro
 }
 
 // welcomeProgram answers a sign-up that asked for tokens. If there are none to be had, the account is there all the same.
-func (g *Handlers) welcomeProgram(c *edge.Call, u domain.User) error {
-	out := UserOf(u, c.At)
-	if t, err := g.enterProgram(c, domain.Credentials{User: u}, nil); err == nil {
+func (g *Handlers) welcomeProgram(c *edge.Call, known domain.Credentials) error {
+	out := UserOf(known.User, c.At)
+	if t, err := g.enterProgram(c, known, nil); err == nil {
 		out.Tokens = &t
 	} else {
 		g.Log.Warn("failed to issue tokens after sign-up",

@@ -56,19 +56,19 @@ func (g *Handlers) SignUp(c *edge.Call) error {
 			return err
 		}
 	}
-	u, err := g.register(c, in)
+	known, err := g.register(c, in)
 	if err != nil {
 		return err
 	}
-	if u.ID.IsZero() {
+	if known.User.ID.IsZero() {
 		return c.Reply(202, struct {
 			Message string `json:"message"`
 		}{checkMailText})
 	}
 	if in.Tokens {
-		return g.welcomeProgram(c, u)
+		return g.welcomeProgram(c, known)
 	}
-	return c.Reply(201, UserOf(u, c.At))
+	return c.Reply(201, UserOf(known.User, c.At))
 }
 
 // checkMailText is the whole answer to a sign-up in strict mode.
@@ -76,23 +76,23 @@ const checkMailText = "Check your email. We sent a link to this address."
 
 // register makes an account and opens a session for it in the browser, if there is one. In strict mode nobody learns here whether the
 // address was free: the user is zero, and the mailbox's owner gets a mail in both cases.
-func (g *Handlers) register(c *edge.Call, in newAccount) (domain.User, error) {
+func (g *Handlers) register(c *edge.Call, in newAccount) (domain.Credentials, error) {
 	const op = "gateway.register"
 	if !g.PasswordSignIn() {
-		return domain.User{}, errPasswordSignUp
+		return domain.Credentials{}, errPasswordSignUp
 	}
 	email, err := g.checkSignUp(c, in, domain.RoleUser)
 	if err != nil {
-		return domain.User{}, err
+		return domain.Credentials{}, err
 	}
 	id, err := g.Services.Users.UserID(c.Context(), email, c.At)
 	if err != nil {
-		return domain.User{}, domain.Wrap(op, err)
+		return domain.Credentials{}, domain.Wrap(op, err)
 	}
 	name, why := in.Name, ""
 	if name != "" {
 		if why, err = g.judgeName(c, domain.User{ID: id, Roles: domain.RoleUser}, name); err != nil {
-			return domain.User{}, err
+			return domain.Credentials{}, err
 		}
 	}
 	if name == "" || why != "" {
@@ -100,21 +100,21 @@ func (g *Handlers) register(c *edge.Call, in newAccount) (domain.User, error) {
 	}
 	meta, err := g.secretMeta(c, email)
 	if err != nil {
-		return domain.User{}, err
+		return domain.Credentials{}, err
 	}
 	// Hashed before anybody looks whether the address is taken, so that the answer takes the same time.
 	hash, err := g.Passwords.hash(c.Context(), in.Password)
 	if err != nil {
-		return domain.User{}, err
+		return domain.Credentials{}, err
 	}
 	u, err := g.Services.Users.SignUp(c.Context(), domain.SignUp{
 		Meta: meta, ID: id, Email: email, Name: name, PasswordHash: hash, Roles: domain.RoleUser, Discreet: g.Config.SignUpStrict,
 		Handle: in.Handle, Language: g.LanguageOf(c),
 	})
 	if domain.KindOf(err) == domain.Conflict {
-		return domain.User{}, domain.CodeTaken.Field("email", "This email address is already in use.")
+		return domain.Credentials{}, domain.CodeTaken.Field("email", "This email address is already in use.")
 	} else if err != nil {
-		return domain.User{}, domain.Wrap(op, err)
+		return domain.Credentials{}, domain.Wrap(op, err)
 	}
 	g.greet(c, email, u)
 	if why != "" && !u.ID.IsZero() {
@@ -126,16 +126,33 @@ func (g *Handlers) register(c *edge.Call, in newAccount) (domain.User, error) {
 		}
 	}
 	if g.Config.SignUpStrict {
-		return domain.User{}, nil
+		return domain.Credentials{}, nil
+	}
+	known := domain.Credentials{User: u, PasswordHash: hash}
+	if !meta.Fresh {
+		known.PasswordHash = g.repeatedSignUpHash(c, known, in.Password)
 	}
 	if in.Tokens {
-		return u, nil
+		return known, nil
 	}
-	if _, err := g.Enter(c, domain.Credentials{User: u}); err != nil { // the account is there: the user signs in instead
+	if _, err := g.Enter(c, known); err != nil { // the account is there: the user signs in instead
 		g.Log.Warn("failed to create a session after sign-up",
 			"request", edge.RequestID(c.RequestCtx), "error", err.Error())
 	}
-	return u, nil
+	return known, nil
+}
+
+// repeatedSignUpHash returns the hash with which a sign-up that has an idempotency key starts its session. The request
+// may be a retry, whose own hash has another salt. That hash starts no session, so it is returned unless the password
+// is still the account's.
+func (g *Handlers) repeatedSignUpHash(c *edge.Call, sent domain.Credentials, password string) string {
+	stored, err := g.Services.Users.Credentials(c.Context(), sent.User.Email)
+	if err == nil && stored.PasswordHash != sent.PasswordHash {
+		if ok, _ := g.Passwords.verify(c.Context(), stored.PasswordHash, password); ok {
+			return stored.PasswordHash
+		}
+	}
+	return sent.PasswordHash
 }
 
 // greet mails a new user the link that confirms the address, and the owner of a taken address that somebody tried.
