@@ -14,6 +14,7 @@ import (
 	"ticketing/domain"
 	"ticketing/gateway/edge"
 	"ticketing/gateway/web"
+	"ticketing/internal/secretbox"
 )
 
 // totpCookie holds the encrypted secret while the setup page is open. The page therefore changes nothing on the server,
@@ -29,12 +30,17 @@ type totpPage struct {
 	Replaces bool
 }
 
+// setupBox encrypts the cookie once more, so that the page cannot be made to decrypt a secret from a backup.
+func (g *Handlers) setupBox() secretbox.Box {
+	return secretbox.New(g.Keys.Secret(), "ticketing totp setup 1")
+}
+
 func (g *Handlers) keptTOTP(c *edge.Call) []byte {
-	sealed, _ := base64.RawURLEncoding.DecodeString(g.Keeps(c, totpCookie))
-	if _, ok := g.totpBox().Open(sealed, c.Who.User[:]); !ok {
-		return nil
+	kept, _ := base64.RawURLEncoding.DecodeString(g.Keeps(c, totpCookie))
+	if sealed, ok := g.setupBox().Open(kept, c.Who.User[:]); ok {
+		return sealed
 	}
-	return sealed
+	return nil
 }
 
 // TOTPPage shows the QR code with which to set up an authenticator app.
@@ -48,7 +54,8 @@ func (g *Handlers) showTOTP(c *edge.Call, status int, faults *web.Faults) error 
 	sealed := g.keptTOTP(c)
 	if sealed == nil {
 		sealed = g.newTOTPSecret(c)
-		g.Keep(c, totpCookie, base64.RawURLEncoding.EncodeToString(sealed), int(domain.TOTPSetupLife/time.Second))
+		kept := g.setupBox().Seal(sealed, c.Who.User[:])
+		g.Keep(c, totpCookie, base64.RawURLEncoding.EncodeToString(kept), int(domain.TOTPSetupLife/time.Second))
 	}
 	key, err := g.totpKey(c, sealed)
 	if err != nil {
