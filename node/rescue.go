@@ -18,7 +18,7 @@ type Rescued struct {
 
 // Rescue gives an account back to its owner on the authority of whoever can open the data directory. It removes the
 // second factors and, unless password is empty, sets a new password. All sessions end, and the owner is emailed. It is
-// Conflict if there is nothing to change.
+// Conflict if there is nothing to change, or if the account would be left without a way to sign in.
 func (n *Node) Rescue(ctx context.Context, email, password string) (r Rescued, err error) {
 	if email, err = gateway.NormalizeEmail(email); err != nil {
 		return r, err
@@ -28,6 +28,11 @@ func (n *Node) Rescue(ctx context.Context, email, password string) (r Rescued, e
 		return r, err
 	}
 	r.User = known.User
+	if password == "" && known.PasswordHash == "" && known.User.Methods.MultiFactor() &&
+		!known.User.Methods.Has(domain.AuthOIDC) {
+		return r, domain.Errorf(domain.Conflict,
+			"This account has no password, so it could not sign in without its passkeys. Add --new-password.")
+	}
 	by := domain.Principal{Name: "Server administrator", Roles: domain.RoleOperator}
 	if password != "" { // first, so that a weak password changes nothing
 		if err := n.replacePassword(ctx, by, known.User, password); err != nil {
