@@ -147,6 +147,9 @@ func (g *Handlers) pendingGrant(c *edge.Call, code string) (domain.DeviceGrant, 
 	if c.Use != edge.ForBrowser { // an access token must not outlive its own session this way
 		return domain.DeviceGrant{}, domain.Errorf(domain.Forbidden, "Open this page in a browser.")
 	}
+	if err := g.RequireRecentProof(c); err != nil { // unlike the route, it also asks for a missing second factor
+		return domain.DeviceGrant{}, err
+	}
 	grant, err := g.deviceGrant(c, code)
 	if err == nil && !grant.Pending(c.At) {
 		err = errUserCode
@@ -175,6 +178,8 @@ func (g *Handlers) DeviceForm(c *edge.Call) error {
 		return g.say(c, "Sign-in denied", "The program has no access to your account.")
 	}
 	g.Audit(c, slog.LevelWarn, "device approved", c.Who.User, slog.String("device_address", grant.Address))
+	g.tell(domain.User{ID: c.Who.User, Email: c.Who.Email, Verified: c.Who.Verified}, deviceMail,
+		"ADDRESS", grant.Address)
 	return g.say(c, "Sign-in approved", "You can close this page and return to your terminal.")
 }
 

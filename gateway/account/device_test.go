@@ -150,3 +150,18 @@ func TestDeviceGrantInheritsTheSecondFactor(t *testing.T) {
 		t.Errorf("signed in as %s", me.Email)
 	}
 }
+
+// A session from before the enrollment is asked for the second factor, instead of approving a grant that cannot work.
+func TestDeviceGrantAsksAnOlderSessionForTheSecondFactor(t *testing.T) {
+	s := newTOTPServer(t)
+	ann := s.signUp("ann@example.org")
+	s.verify(ann)
+	b := s.withPassword(ann)
+	e := s.enroll(ann)
+	cli := must(client.New(s.URL, client.Options{}))
+	must(0, cli.SignInWithBrowser(t.Context(), func(d client.DeviceAuthorization) {
+		b.Open("/device?code="+d.UserCode).Want(200, "Confirm your identity").
+			Submit("/login/confirm", "code", s.nextCode(e)).Submit("/device", "allow", "1").Want(200, "Sign-in approved")
+	}))
+	s.emailed(ann.email, "approved a sign-in from a terminal")
+}

@@ -20,6 +20,7 @@ const (
 	movedMail     = "changed address"
 	passwordMail  = "password notice"
 	signInMail    = "sign-in notice"
+	deviceMail    = "device notice"
 	methodsMail   = "sign-in methods notice"
 	rescuedMail   = "rescue notice"
 	guessingMail  = "incorrect codes notice"
@@ -68,6 +69,9 @@ var mailTexts = map[string]mailText{
 		"Someone signed in to your account from a new browser: AGENT.\n\n" +
 			"If this was not you, reset your password here to sign out all sessions:\n\n",
 		"\n\nIf this was you, you can ignore this email.\n", false, 0},
+	deviceMail: {"New sign-in to your account", accountPath,
+		"You approved a sign-in from a terminal at the IP address ADDRESS.\n\n" +
+			"If you did not start it yourself, end its session here:\n\n", "\n", false, 0},
 	methodsMail: {"Your sign-in methods have changed", accountPath,
 		"CHANGE\n\nIf you did not expect this, change your password and review your sign-in methods here:\n\n",
 		"\n\nIf you cannot sign in, contact the site operator.\n", false, 0},
