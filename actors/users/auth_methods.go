@@ -41,6 +41,10 @@ func authenticate(tx *shard.Tx, c *domain.StartSession, a *account) (domain.Auth
 	if err != nil {
 		return 0, err
 	}
+	// The account may have lost the method while the sign-in was waiting for its second step.
+	if (c.Methods &^ a.User.Methods).Has(domain.AuthOIDC | domain.AuthPasskey) {
+		return 0, errNoUser
+	}
 	if c.SecondFactor != nil {
 		method, err := useCode(tx, c.User, c.SecondFactor, signInThrottle(c))
 		return methods | method, err

@@ -20,6 +20,8 @@ var (
 	errChanged = domain.CodeSessionEnded.Errorf("Your password has changed. Sign in again.")
 	errProof   = domain.CodeLinkOver.Field("token",
 		"This link has expired or has already been used. Request a new one.")
+	errProviderOnly = domain.Errorf(domain.Conflict,
+		"This staff account uses single sign-on. To set a password, ask an operator for a password reset link.")
 )
 
 // setPassword replaces a password, and with it every session.
@@ -111,6 +113,9 @@ func (s *service) resetPassword(tx *shard.Tx, c *domain.ResetPassword) (domain.U
 	if err != nil {
 		return domain.User{}, err
 	}
+	if mailed && a.User.Roles.Moderates() && a.reliesOnProvider() {
+		return domain.User{}, errProviderOnly
+	}
 	a.Hash = c.PasswordHash
 	if mailed && !a.User.Verified {
 		a.User.Verified = true
@@ -122,6 +127,12 @@ func (s *service) resetPassword(tx *shard.Tx, c *domain.ResetPassword) (domain.U
 	s.revokeAccess(tx, c.User)
 	distrustPasskeys(tx, c.User)
 	return a.User, nil
+}
+
+// reliesOnProvider reports whether only an identity provider protects the account. A password that is set by email
+// would then bypass the provider's second factor.
+func (a *account) reliesOnProvider() bool {
+	return a.Hash == "" && a.User.Methods == domain.AuthOIDC
 }
 
 func (s *service) verifyEmail(tx *shard.Tx, c *domain.VerifyEmail) (domain.User, error) {

@@ -275,7 +275,7 @@ components:
       type: object
       required: [group, role]
       properties:
-        group: {type: string, description: 'A value of the groups claim, or `*` for everyone.'}
+        group: {type: string, description: 'A value of the groups claim, or `*` for everyone whom `emailDomains` admits.'}
         space: {type: string, description: The slug of a space. Omitted for a role on the server.}
         role: {type: string, description: '`moderator`, `operator`, or in a space also `member`.'}
     LinkedIdentity:

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"log/slog"
 	"net/url"
+	"slices"
 	"strings"
 
 	"ticketing/domain"
@@ -33,12 +34,18 @@ func (v verified) identity() domain.LinkedIdentity {
 		Account: domain.ImportedTitle(cmp.Or(v.Email, v.Username, v.Name))}
 }
 
-// granted returns the roles by space, or nil if the groups are unknown.
+// granted returns the roles by space, or nil if the groups are unknown. The wildcard group is limited to the provider's
+// email domains.
 func (v verified) granted() map[string]domain.Roles {
 	if v.GroupsUnknown {
 		return nil
 	}
-	return v.provider.RolesFor(v.Groups)
+	p := v.provider.OIDCProvider
+	if !v.MaySignUp(&p) { // an identity from any domain can be linked to an account that has a password
+		p.Roles = slices.DeleteFunc(slices.Clone(p.Roles),
+			func(m domain.OIDCRoleMapping) bool { return m.Group == domain.OIDCAny })
+	}
+	return p.RolesFor(v.Groups)
 }
 
 func (v verified) methods() domain.AuthMethods {
