@@ -124,7 +124,7 @@ func TestSecurityMails(t *testing.T) {
 	op.do("POST", "/api/users/"+u.String()+"/roles", `{"roles":["moderator"]}`).want(200)
 	expect("Your roles have changed")
 	op.do("POST", "/api/users/"+u.String()+"/suspend", `{"until":"2026-12-24T12:00:00Z","reason":"Insults."}`).want(200)
-	expect("Your account is suspended")
+	expect("You were banned")
 	ann.send("POST", "/account/password", encoded(csrfField, ann.token("/account"), "current",
 		"correct horse battery", "new", "staple horse correct")).want(303)
 	expect("Your password was changed")

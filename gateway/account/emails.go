@@ -85,8 +85,8 @@ var mailTexts = map[string]mailText{
 	rolesMail: {"Your roles have changed", accountPath,
 		"An operator changed your roles on this site. Your roles are now: ROLES.\n\n" +
 			"View your account:\n\n", "\n", false, 0},
-	suspendedMail: {"Your account is suspended", standingPath,
-		"A moderator suspended your account until UNTIL. You can still sign in and read, but you cannot post.\n\n" +
+	suspendedMail: {"You were banned", standingPath,
+		"A moderator banned you until UNTIL. You can still sign in and read, but you cannot post.\n\n" +
 			"Reason: REASON\n\nRead the statement of reasons, and how to appeal:\n\n", "\n", false, 0},
 	webhookMail: {"A webhook was disabled", "/webhooks/WEBHOOK",
 		"The webhook for ADDRESS was disabled. REASON\n\n" +

@@ -50,7 +50,7 @@ func TestSuspensionSurvivesDeletion(t *testing.T) {
 		return strings.Contains(s.do(s.Operator.Token(), "GET", "/api/users?who=suspended", nil).body, di.id)
 	})
 	if page := s.do(s.Operator.Token(), "GET", "/people/"+di.id, nil).want(200).body; !strings.Contains(page,
-		"Lift suspension") || strings.Contains(page, "Private detail") {
+		"Lift ban") || strings.Contains(page, "Private detail") {
 		t.Errorf("the page of a deleted, suspended account: %s", page)
 	}
 	lift(di)

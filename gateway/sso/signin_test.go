@@ -221,7 +221,7 @@ func erasesIdentity(w *world) {
 		User: second.ID, Until: time.Now().Add(time.Hour), Reason: "Spam."})
 	w.ok(err)
 	remove(b)
-	w.want(w.browser().signIn(person("lee", "email", "fresh@example.org")), 200, "Your account is suspended")
+	w.want(w.browser().signIn(person("lee", "email", "fresh@example.org")), 200, "You are banned")
 }
 
 func mapsGroups(w *world) {

@@ -119,9 +119,9 @@ func entryWord(e domain.TicketEntry) string {
 func actWord(e domain.AccountEntry) string {
 	switch e.Act {
 	case domain.ActSuspended:
-		return "suspended the account until " + WhenText(e.Until)
+		return "banned the account until " + WhenText(e.Until)
 	case domain.ActRestored:
-		return "lifted the suspension"
+		return "lifted the ban"
 	case domain.ActDisabled:
 		return "disabled the account"
 	case domain.ActEnabled:

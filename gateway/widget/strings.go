@@ -93,7 +93,7 @@ var english = map[string]string{
 	"unavailable":  "Comments are unavailable right now. Your drafts are saved.",
 	"retry":        "Try again",
 	"private":      "These comments are private or do not exist.",
-	"suspended":    "Your account is suspended, so you cannot comment.",
+	"suspended":    "You are banned, so you cannot comment.",
 	"signedOut":    "You are signed out. Sign in and try again.",
 	"cannotSignIn": "Signing in needs HTTPS, and permission for this site to store data.",
 	"conflict":     "This comment has changed. Save again to replace it with your text.",
