@@ -32,6 +32,7 @@ type inbox struct {
 	read    int64 // the read marker, in ms
 	mutes   domain.Mutes
 	canRead func(space string) bool
+	bans    []*domain.Sanction // that removed or restored content; set by refs
 }
 
 func (p *Projection) inbox(user domain.ID, canRead func(space string) bool) (in inbox, err error) {
@@ -106,7 +107,8 @@ func (p *Projection) Unread(_ context.Context, user domain.ID, since time.Time) 
 	refs, err := in.refs(max(in.read+1, since.UnixMilli()))
 	for _, ref := range refs {
 		seen := true
-		if ref.class == classMention || ref.class == classThread || ref.class == classReply && len(in.mutes) > 0 {
+		if ref.class == classMention || ref.class == classThread || ref.class == classReply && len(in.mutes) > 0 ||
+			ref.ownItem() && len(in.bans) > 0 {
 			if _, seen, err = in.resolve(ref); err != nil {
 				break
 			}
@@ -139,7 +141,8 @@ func (in *inbox) refs(since int64) ([]noticeRef, error) {
 		refs = append(refs, noticeRef{lastPlace(it.Key()), v[0], domain.ID(v[1:])})
 	}
 	slices.SortFunc(refs, func(a, b noticeRef) int { return b.at.compare(a.at) })
-	return refs[:min(len(refs), domain.MaxNotices)], it.Error()
+	refs = refs[:min(len(refs), domain.MaxNotices)]
+	return refs, cmp.Or(it.Error(), in.loadBans(refs))
 }
 
 func (in *inbox) threadRefs(since int64) (refs []noticeRef, err error) {
@@ -201,7 +204,9 @@ func (in *inbox) newestComment(post domain.ID, since int64) (at place, found boo
 func (in *inbox) resolve(ref noticeRef) (n domain.Notice, ok bool, err error) {
 	switch ref.class {
 	case classPost, classComment:
-		n, err = in.decision(ref)
+		if n, err = in.decision(ref); in.followsFromBan(&n) {
+			n.Kind = 0
+		}
 	case classReply:
 		n, err = in.published(ref, domain.NoticeReply)
 	case classMention:
