@@ -64,6 +64,8 @@ func (v *pageView) link(target api.AuditTarget) string {
 	switch {
 	case target.Type == "ticket":
 		return "/queue/" + target.ID
+	case target.Type == "sanction":
+		return "/moderation/sanctions/" + target.ID
 	case target.Type == "post" || target.Type == "thread":
 		return "/posts/" + target.ID
 	case v.Server && (target.Type == "user" || target.Type == "member"):

@@ -6,6 +6,7 @@ import (
 	"net/url"
 	"slices"
 	"strconv"
+	"strings"
 
 	"ticketing/domain"
 	"ticketing/gateway/edge"
@@ -28,7 +29,7 @@ type formView struct {
 	draft     domain.Sanction // the author, and the ticket or space that the form was opened from
 	Name      string
 	Action    string
-	Scopes    []option // the text of serverScope is empty
+	Scopes    []option // serverScope and the main forum have no text
 	Durations []option
 
 	// What the form holds.
@@ -97,6 +98,9 @@ func scopes(c *edge.Call, s *domain.Sanction) (all []option, err error) {
 	moderated, err := c.Reach(edge.Moderator)
 	spaces, spacesErr := c.Spaces()
 	anySpace := !s.External && s.Ticket.IsZero()
+	if moderated.All && len(spaces) > 0 { // without other spaces, the main forum is the entire site
+		spaces = slices.Insert(spaces, 0, domain.Space{Slug: domain.FirstSpace})
+	}
 	for _, space := range spaces {
 		if moderated.Has(space.Slug) && (anySpace || space.Slug == s.Space) {
 			all = append(all, option{spacePrefix + space.Slug, space.Name})
@@ -137,7 +141,8 @@ func (g *Handlers) CreateForm(c *edge.Call) error {
 	}
 	v.Kind, v.Hours, v.Scope = f.Get("kind"), f.Get("hours"), cmp.Or(f.Get("scope"), v.Scopes[0].Value)
 	v.Reason, v.Remove = web.Reason(f, "reason"), f.Get("removeContent") != ""
-	if f.Get("suggested") != "" {
+	suggested := f.Get("suggested") != "" && !v.draft.Ticket.IsZero()
+	if suggested {
 		v.draft.Basis.Source = domain.SourceStrikes
 	}
 	s, err := v.sanction(c)
@@ -149,7 +154,11 @@ func (g *Handlers) CreateForm(c *edge.Call) error {
 			return g.showForm(c, status, v, faults)
 		})
 	}
-	return web.SeeNotice(c, staffPath(s.ID), "sanction-applied")
+	next := staffPath(s.ID)
+	if suggested { // back to the ticket, which may not be decided yet, with the queue's filter
+		next = strings.TrimSuffix("/queue/"+s.Ticket.String()+"?"+string(c.QueryArgs().QueryString()), "?")
+	}
+	return web.SeeNotice(c, next, "sanction-applied")
 }
 
 // sanction returns what the form asks for.

@@ -157,12 +157,7 @@ func TestSuggestedSanctionTakesOneClick(t *testing.T) {
 	ticket := s.held(ann, "chess")
 	path := "/queue/" + ticket.ID.String()
 	must(mod.RejectViolation(s.ctx, ticket.ID, "", "privacy", ""))
-	_, page, _ := strings.Cut(s.pageShows(mod.Token(), "en", path, "Mute for 24 hours"), `id="suggested-sanction"`)
-	page, _, _ = strings.Cut(page, "</form>")
-	form := url.Values{}
-	for _, input := range hiddenInput.FindAllStringSubmatch(page, -1) {
-		form.Set(input[1], input[2])
-	}
+	form := hiddenFields(s.pageShows(mod.Token(), "en", path, "Mute for 24 hours"), `id="suggested-sanction"`)
 	status, _ := s.request(mod.Token(), "POST", path+"/sanctions", form.Encode())
 	s.equal("the click", status, 303)
 	mute := must(s.Node.Services().Sanctions.SanctionsOf(s.ctx, ann.id))[0]

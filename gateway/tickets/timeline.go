@@ -32,6 +32,9 @@ func (g *Handlers) readCase(c *edge.Call, id domain.ID) (domain.TicketCase, erro
 	for i := range found.Timeline {
 		by := &found.Timeline[i].By
 		by.Name = cmp.Or(called(by.ID), by.Name)
+		if t := &found.Ticket; t.Outside != nil && by.ID == t.Author { // an external author's name is optional
+			by.Name = cmp.Or(by.Name, t.Outside.Writer)
+		}
 	}
 	return found, err
 }

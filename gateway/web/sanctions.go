@@ -62,6 +62,7 @@ type SanctionPanel struct {
 	CanApply   bool           // as far as is known before the form is sent
 	CanBan     bool           // no active ban has removed the author's content
 	ServerWide bool           // a ban from here would be
+	SpamPolicy string         // the ID of the policy that such a ban cites; empty if it was retired
 }
 
 const sanctionsInPanel = 5
@@ -79,6 +80,7 @@ func (g *Web) SanctionPanelOf(c *edge.Call, author domain.ID, t *domain.Ticket) 
 	moderated, _ := c.Reach(edge.Moderator)
 	p := &SanctionPanel{CanApply: author != c.Who.User, CanBan: true,
 		ServerWide: moderated.All && (t == nil || t.Outside == nil)}
+	p.SpamPolicy = g.spamPolicy(t, p.ServerWide)
 	all = slices.DeleteFunc(all, func(s domain.Sanction) bool {
 		return !moderated.All && (s.ServerWide || t == nil || s.Space != t.Space)
 	})
@@ -97,6 +99,19 @@ func (g *Web) SanctionPanelOf(c *edge.Call, author domain.ID, t *domain.Ticket) 
 		}
 	}
 	return p
+}
+
+// spamPolicy returns the ID of the spam policy where a ban from a ticket applies, or "" if it is not in force there.
+func (g *Web) spamPolicy(t *domain.Ticket, serverWide bool) string {
+	const id = "spam"
+	space := domain.FirstSpace
+	if t != nil && !serverWide {
+		space = t.Space
+	}
+	if g.Policies(space).Find(id) == nil {
+		return ""
+	}
+	return id
 }
 
 // sanctionNotice says what a notification about a sanction tells.
