@@ -94,7 +94,7 @@ func TestAppealOfAnAuthorWithoutANameShowsTheirID(t *testing.T) {
 	t.Parallel()
 	s := newSite(t)
 	must(s.Operator.Judge(s.ctx, "chess", kimsLine("1", "Subscribe to my channel, earn money: videos.example/1", true)))
-	appeal := client.ExternalAppeal{ID: "1", Text: "It is my own stream."}
+	appeal := client.ExternalAppeal{ID: "1", Reason: "It is my own stream."}
 	appeal.Author.ID = "kim"
 	ticket := must(s.Operator.AppealExternal(s.ctx, "chess", appeal))
 	s.pageShows(s.Operator.Token(), "en", "/queue/"+ticket.ID.String(), "<strong>kim:</strong> It is my own stream.")
