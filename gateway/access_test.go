@@ -169,7 +169,8 @@ func TestScopesAreKept(t *testing.T) {
 }
 
 // askForMore are the routes whose handlers refuse whom the route lets in: without a password, a one-time link, or an item of one's own.
-var askForMore = []string{"/api/decisions", "/api/setup", "/api/token", "/api/users/signin", "/login", "/setup"}
+var askForMore = []string{"/api/decisions", "/api/setup", "/api/token", "/api/users/signin", "/login", "/setup",
+	"/login/confirm"}
 
 // What becomes of somebody who tries a route.
 const (
