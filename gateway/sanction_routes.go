@@ -18,7 +18,7 @@ func (g *Gateway) sanctionRoutes() []edge.Route {
 			Audit: "sanction.create"},
 		{Method: "GET", Pattern: "/api/sanctions", Access: staff, Scope: scope, Handler: h.List},
 		{Method: "GET", Pattern: "/api/sanctions/{id}", Access: edge.User, Scope: scope, Handler: h.Get},
-		{Method: "DELETE", Pattern: "/api/sanctions/{id}", Access: staff, Scope: scope, Handler: h.Lift,
+		{Method: "DELETE", Pattern: "/api/sanctions/{id}", Access: staff, Limit: limit, Scope: scope, Handler: h.Lift,
 			Audit: "sanction.lift"},
 		{Method: "POST", Pattern: "/api/sanctions/{id}/undo", Access: staff, Limit: limit, Scope: scope,
 			Handler: h.Undo, Audit: "sanction.undo"},

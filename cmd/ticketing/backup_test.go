@@ -95,7 +95,7 @@ func TestRecoverCommand(t *testing.T) {
 	}
 	before := decode[recovered](t, succeed(t, "", "cluster", "recover", "--data", data, "--json"))
 	after := decode[recovered](t, succeed(t, "", "cluster", "recover", "--data", data, "--json", "--unsafe"))
-	if before.Done || before.Number != 0 || !after.Done || after.Number == 0 || len(after.Loss) != 7 {
+	if before.Done || before.Number != 0 || !after.Done || after.Number == 0 || len(after.Loss) != 8 {
 		t.Errorf("%+v, %+v", before, after)
 	}
 	succeed(t, "correct horse battery\n", append(create, "--email", "op2@example.org")...)

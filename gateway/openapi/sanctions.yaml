@@ -201,6 +201,7 @@ paths:
         Ends a sanction now. Content that a ban removed stays removed. Repeating the request has no effect.
       security: [{bearer: [moderator]}, {session: [moderator], csrf: []}]
       x-key-scope: moderate
+      x-body-limit: 262144
       parameters:
         - {$ref: '#/components/parameters/SanctionId'}
         - {$ref: '#/components/parameters/IdempotencyKey'}
@@ -218,6 +219,7 @@ paths:
         '403': {$ref: '#/components/responses/Forbidden'}
         '404': {$ref: '#/components/responses/NotFound'}
         '409': {$ref: '#/components/responses/Conflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
         '422': {$ref: '#/components/responses/KeyReused'}
         '429': {$ref: '#/components/responses/RateLimited'}
         '500': {$ref: '#/components/responses/InternalError'}
