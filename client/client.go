@@ -49,6 +49,8 @@ type Options struct {
 	// Space is the slug of the one that the client is in: whose feed, search, queue, statistics, rules, keys and webhooks
 	// it reads and adds to. Empty: the key's, or the first.
 	Space string
+	// UserAgent names the program in the user's list of sessions. The default is that of net/http.
+	UserAgent string
 }
 
 // Client is a signed-in or anonymous user of one server. It is safe for use by several goroutines.
@@ -60,6 +62,7 @@ type Client struct {
 	kept    func() Tokens
 	format  domain.TextFormat
 	space   string
+	agent   string
 
 	renewing sync.Mutex // one renewal at a time: a refresh token works once
 	mu       sync.Mutex
@@ -86,6 +89,7 @@ func New(base string, o Options) (*Client, error) {
 	stay := func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse }
 	return &Client{
 		base: u.Scheme + "://" + u.Host, renewed: o.Renewed, kept: o.Kept, format: o.Format, space: o.Space,
+		agent:  o.UserAgent,
 		tokens: Tokens{Access: o.Token, Refresh: o.Refresh},
 		http:   &http.Client{Timeout: callTimeout, CheckRedirect: stay, Transport: transport},
 		stream: &http.Client{CheckRedirect: stay, Transport: transport},
@@ -180,6 +184,7 @@ func (c *Client) prepare(ctx context.Context, r request, token string) (*http.Re
 			req.Header.Set(name, value)
 		}
 	}
+	set("User-Agent", c.agent)
 	set("Content-Type", r.media)
 	set("Idempotency-Key", r.key)
 	set("If-Match", r.match)

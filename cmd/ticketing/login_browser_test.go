@@ -7,6 +7,7 @@ import (
 	"net/http/cookiejar"
 	"net/url"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -76,6 +77,10 @@ func TestLoginWithBrowserAndCode(t *testing.T) {
 	}
 
 	check(ann.SignIn(t.Context(), email, password))
+	sessions, err := ann.Sessions(t.Context())
+	if !slices.ContainsFunc(sessions, func(s client.Session) bool { return s.Agent == "ticketing CLI" }) {
+		t.Errorf("no session names the CLI: %+v, %v", sessions, err)
+	}
 	setup, err := ann.BeginTOTP(t.Context(), client.FactorProof{Password: password})
 	check(err)
 	code, err := totp.GenerateCode(setup.Secret, time.Now())

@@ -102,6 +102,7 @@ func (r *remote) resumable() *session {
 
 // open returns a client that trusts the server's certificate.
 func (r *remote) open(o client.Options) (c *client.Client, err error) {
+	o.UserAgent = "ticketing CLI"
 	if o.Fingerprint, o.Space = r.fingerprint, r.space; r.ca != "" {
 		if o.CA, err = pemfile.Read(r.ca); err != nil {
 			return nil, err
