@@ -105,7 +105,7 @@ var describedTypes = map[string]any{
 	"Sanction": api.Sanction{}, "Sanction.content": api.SanctionContent{}, "NewSanction": api.NewSanction{},
 	"SanctionedAuthor": api.SanctionedAuthor{}, "SanctionAppeal": api.SanctionAppeal{},
 	"WebhookEventData.sanction": api.EventSanction{},
-	"QualityRates": api.QualityRates{}, "QualitySettings": api.QualitySettings{}, "QualitySample": api.QualitySample{},
+	"QualityRates":              api.QualityRates{}, "QualitySettings": api.QualitySettings{}, "QualitySample": api.QualitySample{},
 	"QualitySamples": api.QualitySamples{}, "QualityReview": api.QualityReview{}, "QualityResult": api.QualityResult{},
 	"QualityCorrection": api.QualityCorrection{}, "QualityStatistics": api.QualityStatistics{},
 	"QualityAccuracy": api.QualityAccuracy{}, "QualityAgreement": api.QualityAgreement{},

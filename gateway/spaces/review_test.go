@@ -139,7 +139,9 @@ func holdsRemovedCopy(s *site, ada person, m client.Comment) {
 func explainsTicket(s *site, m client.Comment) {
 	ticket := s.ticket(func(t client.Ticket) bool { return t.Subject == m.ID })
 	page := s.pageShows(s.Operator.Token(), "en", "/queue/"+ticket.ID.String(), "It reads as", "<mark>Id1ot</mark>")
-	s.equal("how often the reason appears", strings.Count(page, "It reads as"), 1)
+	inRow := strings.Count(page, `<span class="grounds" dir="auto">It reads as`)
+	s.equal("how often the reason appears in the queue", inRow, 1)
+	s.equal("how often the reason appears in the ticket", strings.Count(page, "It reads as")-inRow, 1)
 	s.equal("a label with its score", regexp.MustCompile(`Insult \d+%`).MatchString(page), true)
 	s.equal("a raw label", strings.Contains(page, "severe_toxicity"), false)
 }
