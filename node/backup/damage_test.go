@@ -108,7 +108,7 @@ func TestDamage(t *testing.T) {
 		}
 		return err
 	})
-	if err != nil || len(names) != 1+5*2+1+3 {
+	if err != nil || len(names) != 1+5*2+2+3 {
 		t.Fatalf("%v, %v", names, err)
 	}
 	for _, name := range names {
