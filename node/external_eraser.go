@@ -1,9 +1,11 @@
 package node
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"slices"
+	"sync"
 	"time"
 
 	"ticketing/actors/control"
@@ -17,6 +19,9 @@ import (
 
 // erasureWait is how long a request waits for its erasure, and erasurePoll how often it checks.
 const erasureWait, erasurePoll = 8 * time.Second, 20 * time.Millisecond
+
+// erasureConcurrency is how many jobs send their commands at once, so that they share log entries.
+const erasureConcurrency = 16
 
 // externalContent implements domain.ExternalContentService.
 type externalContent struct {
@@ -67,17 +72,11 @@ func (n *Node) runErasures(ctx context.Context) {
 // erase runs erasures to their end. Content travels from moderation to tickets and webhooks, and from tickets back to
 // moderation, so the steps follow it, and barriers wait for the events that are still under way.
 func (n *Node) erase(ctx context.Context, es domain.Erasures) error {
-	each := func(fn func(context.Context, *domain.Erasure) error) (err error) {
-		for i := 0; i < len(es) && err == nil; i++ {
-			err = fn(ctx, &es[i])
-		}
-		return err
-	}
 	sweep := func(scan func(domain.Erasures) shard.ErasureScan, service string) func() error {
 		return func() error { return system.Erase(ctx, n.sys, service, scan(es)) }
 	}
 	for _, step := range []func() error{
-		func() error { return each(n.moderation.EraseDecisions) },
+		func() error { return eachErasure(ctx, es, n.moderation.EraseDecisions) },
 		sweep(shard.StateScan, moderation.Name),
 		func() error { return system.Barrier(ctx, n.sys, moderation.Name, tickets.Name, hooks.Name) },
 		sweep(shard.StateScan, tickets.Name), sweep(shard.LogScan, tickets.Name),
@@ -85,13 +84,29 @@ func (n *Node) erase(ctx context.Context, es domain.Erasures) error {
 		sweep(shard.LogScan, moderation.Name),
 		sweep(shard.StateScan, hooks.Name), sweep(shard.LogScan, hooks.Name),
 		sweep(shard.StateScan, control.Name), sweep(shard.LogScan, control.Name),
-		func() error { return each(n.moderation.FinishErasure) },
+		func() error { return eachErasure(ctx, es, n.moderation.FinishErasure) },
 	} {
 		// The next leader may finish a job, and this node must not erase what its author stores after that.
 		if slices.ContainsFunc(es, func(e domain.Erasure) bool { return !n.moderation.Leads(e.Author) }) {
 			return errors.New("this node no longer leads the moderation shard")
 		}
 		if err := step(); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// eachErasure calls fn for every erasure, some at a time, until one call fails.
+func eachErasure(ctx context.Context, es domain.Erasures, fn func(context.Context, *domain.Erasure) error) error {
+	for some := range slices.Chunk(es, erasureConcurrency) {
+		errs := make([]error, len(some))
+		var wg sync.WaitGroup
+		for i := range some {
+			wg.Go(func() { errs[i] = fn(ctx, &some[i]) })
+		}
+		wg.Wait()
+		if err := cmp.Or(errs...); err != nil {
 			return err
 		}
 	}

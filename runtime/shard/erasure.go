@@ -5,6 +5,7 @@ import (
 	"encoding/binary"
 	"errors"
 	"slices"
+	"time"
 
 	"github.com/cockroachdb/pebble/v2"
 
@@ -27,11 +28,18 @@ const kindRedactedEvent = store.KindEvent | 0x80
 // maxErased limits the records that one command erases.
 const maxErased = 64
 
+// A step of a scan runs on the shard's actor, so commands wait for it. It ends after about scanStepTime, which it
+// checks every scanCheckRows rows.
+const scanStepTime, scanCheckRows = 2 * time.Millisecond, 16
+
 // An Eraser removes external content from everything that a shard stores. The service handles its own state. Events
 // and dead letters are redacted in place if they are [domain.Redactable], so that event logs stay gapless.
 type Eraser struct {
 	// Tables are the state tables to scan, in ascending order.
 	Tables string
+	// Unfiltered passes every row of those tables to Match. Otherwise Match sees only the rows whose value contains the
+	// ID of an erased author or quotes an erased item.
+	Unfiltered bool
 	// Match reports whether the erasures concern a row, and Erase erases the row if they still do.
 	Match func(es domain.Erasures, k Key, decode func(any)) bool
 	Erase func(tx *Tx, es domain.Erasures, k Key)
@@ -98,21 +106,22 @@ func (e Eraser) find(v *View, q *ErasureScan) (found FoundKeys, err error) {
 		return found, err
 	}
 	defer it.Close()
-	for ok, read := it.First(), 0; ok; read++ {
+	filter, began := newErasureFilter(q.Erasures), time.Now()
+	for ok, read := it.First(), 1; ok; read++ {
 		full := it.Key()[len(prefix):]
 		kind, k := store.Kind(full[0]), Key(full[1:])
-		if read == findRead || len(found.Keys) == maxErased {
+		if read%scanCheckRows == 0 && time.Since(began) > scanStepTime || len(found.Keys) == maxErased {
 			found.Next = slices.Clone(full)
 			break
 		}
 		var match bool
 		switch {
 		case kind != store.KindState:
-			match = e.redact(q.Erasures, kind, it.Value()) != nil
+			match = filter.passes(it.Value()) && e.redact(q.Erasures, kind, it.Value()) != nil
 		case bytes.IndexByte([]byte(e.Tables), k.Table()) < 0:
 			ok = it.SeekGE(store.StateKey(v.shard, kind, e.nextTable(k)))
 			continue
-		default:
+		case e.Unfiltered || filter.passes(it.Value()):
 			match = e.Match(q.Erasures, k, func(value any) { v.decode(k, it.Value(), value) })
 		}
 		if match {
