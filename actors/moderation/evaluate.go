@@ -115,7 +115,8 @@ func (s *service) judge(tx *shard.Tx, item *domain.Item, by *domain.Amendment) e
 // decision at all.
 func (s *service) judgeNew(tx *shard.Tx, item *domain.Item, by *domain.Amendment, first bool) error {
 	s.stats.turn(&tx.View) // before anything is written, by which it looks
-	if by == nil && rejectSanctionedItem(tx, item) {
+	sanction := sanctionOn(tx, item)
+	if by == nil && rejectSanctionedItem(tx, item, sanction) {
 		return nil
 	}
 	key := decisionKey(item.Author.ID, item.ID, item.Rev, 0)
@@ -130,7 +131,7 @@ func (s *service) judgeNew(tx *shard.Tx, item *domain.Item, by *domain.Amendment
 		d.Editor = &by.By
 	}
 	await(tx, d, item)
-	s.applyLockdown(tx, d, item)
+	s.applyLockdown(tx, d, item, sanction)
 	check.apply(tx, d)
 	waiting := s.routeToModel(tx, d, item)
 	s.citeFirst(tx, d, item)

@@ -60,8 +60,8 @@ func (s *service) judgeText(tx *shard.Tx, judge domain.Judge, generation uint64,
 		}
 	}
 	item.FromZero = (item.Rev == 0 || stored.hasZero) && tx.Format() >= domain.Format6
-	superseded, check := stored.next > item.Rev, raidCheck{}
-	if v, ok := rejectSanctionedText(tx, item, c, superseded); ok {
+	superseded, check, sanction := stored.next > item.Rev, raidCheck{}, sanctionOn(tx, item)
+	if v, ok := rejectSanctionedText(tx, item, c, sanction, superseded); ok {
 		return v, 0
 	}
 	if c.Keep && !superseded {
@@ -69,7 +69,7 @@ func (s *service) judgeText(tx *shard.Tx, judge domain.Judge, generation uint64,
 	}
 	judged, d := s.ask(tx, judge, item)
 	d.Kind, d.Generation = domain.KindText, generation
-	if s.applyLockdown(tx, d, item); c.Keep {
+	if s.applyLockdown(tx, d, item, sanction); c.Keep {
 		await(tx, d, item)
 		check.apply(tx, d)
 		waiting := !superseded && s.routeToModel(tx, d, item)

@@ -66,7 +66,7 @@ func (s *service) applyAnswer(tx *shard.Tx, p *pendingRequest, answer domain.Mod
 	switch {
 	case old.Reason == modelWaitReason: // raid detection has passed it, but a removal or a lockdown may be new
 		await(tx, d, item)
-		s.applyLockdown(tx, d, item)
+		s.applyLockdown(tx, d, item, sanctionOn(tx, item))
 	case old.Status == domain.Held:
 		s.holdUnlessSafe(tx, d, item)
 	case d.Status == domain.Held:

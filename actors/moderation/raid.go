@@ -73,7 +73,8 @@ func holdForRaid(d *domain.Decision, c *domain.RaidCopy) {
 }
 
 // applyLockdown holds a newcomer's or a guest's revision that would otherwise be published, now or after a quarantine.
-func (s *service) applyLockdown(tx *shard.Tx, d *domain.Decision, item *domain.Item) {
+// sanction is the result of sanctionOn.
+func (s *service) applyLockdown(tx *shard.Tx, d *domain.Decision, item *domain.Item, sanction *domain.Sanction) {
 	publishable := d.Status == domain.Approved || d.Status == domain.Held && onlyUnasked(d) != nil
 	if publishable && d.Editor == nil && s.mayBeNewcomer(tx, item, d.Kind) && s.raids.Site().LockdownHolds(item) {
 		d.Status, d.Reason, d.Post, d.Review = domain.Held, lockdownReason, item.Post, false
@@ -82,7 +83,7 @@ func (s *service) applyLockdown(tx *shard.Tx, d *domain.Decision, item *domain.I
 		d.Status, d.Reason, d.Post, d.Review = domain.Held, guestReason, item.Post, false
 	}
 	if publishable && d.Editor == nil {
-		applyPremoderation(tx, d, item)
+		applyPremoderation(d, item, sanction)
 	}
 }
 

@@ -36,7 +36,7 @@ func (s *service) evaluateAgain(tx *shard.Tx, item *domain.Item) (j domain.Judge
 // removal, content under a lockdown, a copy of a raid, or a text of which the evidence has only a part.
 func (s *service) holdUnlessSafe(tx *shard.Tx, d *domain.Decision, item *domain.Item) {
 	await(tx, d, item)
-	s.applyLockdown(tx, d, item)
+	s.applyLockdown(tx, d, item, sanctionOn(tx, item))
 	var r reevaluation
 	switch {
 	case d.Status != domain.Approved:

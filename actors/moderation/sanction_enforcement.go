@@ -52,8 +52,8 @@ func sanctionOn(tx *shard.Tx, item *domain.Item) *domain.Sanction {
 
 // rejectBySanction returns the first decision about a revision whose author is muted or banned, and otherwise nil. The
 // rules do not run, so the revision changes neither their state and statistics nor the author's counts.
-func rejectBySanction(tx *shard.Tx, item *domain.Item, kind domain.ItemKind) *domain.Decision {
-	active := sanctionOn(tx, item)
+// active is the result of sanctionOn, here and below.
+func rejectBySanction(tx *shard.Tx, item *domain.Item, kind domain.ItemKind, active *domain.Sanction) *domain.Decision {
 	if active == nil || active.Kind < domain.SanctionMute {
 		return nil
 	}
@@ -66,8 +66,8 @@ func rejectBySanction(tx *shard.Tx, item *domain.Item, kind domain.ItemKind) *do
 
 // rejectSanctionedItem rejects a post or comment that was accepted before the gateway knew of its author's sanction. It
 // reports whether it did.
-func rejectSanctionedItem(tx *shard.Tx, item *domain.Item) bool {
-	d := rejectBySanction(tx, item, item.Kind)
+func rejectSanctionedItem(tx *shard.Tx, item *domain.Item, active *domain.Sanction) bool {
+	d := rejectBySanction(tx, item, item.Kind, active)
 	if d == nil {
 		return false
 	}
@@ -82,9 +82,9 @@ func rejectSanctionedItem(tx *shard.Tx, item *domain.Item) bool {
 
 // rejectSanctionedText returns the verdict about external content of a muted or banned author. ok is false for other
 // authors. superseded says that a newer revision is stored.
-func rejectSanctionedText(tx *shard.Tx, item *domain.Item, c *domain.JudgeText,
+func rejectSanctionedText(tx *shard.Tx, item *domain.Item, c *domain.JudgeText, active *domain.Sanction,
 	superseded bool) (v domain.Verdict, ok bool) {
-	d := rejectBySanction(tx, item, domain.KindText)
+	d := rejectBySanction(tx, item, domain.KindText, active)
 	if d == nil {
 		return v, false
 	}
@@ -103,8 +103,8 @@ func rejectSanctionedText(tx *shard.Tx, item *domain.Item, c *domain.JudgeText,
 
 // applyPremoderation holds a revision that would otherwise be published, if its author is pre-moderated. A mute or ban
 // has the same effect on older content that is evaluated again.
-func applyPremoderation(tx *shard.Tx, d *domain.Decision, item *domain.Item) {
-	if s := sanctionOn(tx, item); s != nil && s.Kind >= domain.SanctionPremoderate {
+func applyPremoderation(d *domain.Decision, item *domain.Item, active *domain.Sanction) {
+	if active != nil && active.Kind >= domain.SanctionPremoderate {
 		d.Status, d.Reason, d.Post, d.Review = domain.Held, premoderationReason, item.Post, false
 	}
 }

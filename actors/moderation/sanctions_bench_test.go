@@ -24,8 +24,8 @@ func BenchmarkSanctionCheck(b *testing.B) {
 	const opCheck, authors = 999, 4_096
 	w := newWorldWith(b, shard.Command(opCheck, func(tx *shard.Tx, c *checkSanctions) (bool, error) {
 		for _, item := range c.items {
-			if rejectBySanction(tx, item, domain.KindText) == nil {
-				applyPremoderation(tx, new(domain.Decision), item)
+			if active := sanctionOn(tx, item); rejectBySanction(tx, item, domain.KindText, active) == nil {
+				applyPremoderation(new(domain.Decision), item, active)
 			}
 		}
 		return true, nil
