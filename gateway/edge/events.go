@@ -79,12 +79,19 @@ func (g *Edge) OpenStream(c *Call) (*Stream, error) {
 // WhileIn closes the caller's connection when their session ends or their roles change, until done is called: what is sent for minutes has to end
 // with the right to have it.
 func (g *Edge) WhileIn(c *Call) (done func(), err error) {
+	_, done, err = g.WhileInSpace(c)
+	return done, err
+}
+
+// WhileInSpace is [Edge.WhileIn] for a response that depends on the caller's role in the request's space. A change of
+// that role closes no connection, so the handler must call check regularly, and stop if it fails.
+func (g *Edge) WhileInSpace(c *Call) (check func() error, done func(), err error) {
 	s, err := g.OpenStream(c)
 	if err != nil {
-		return nil, err
+		return nil, nil, err
 	}
 	stop := context.AfterFunc(s.Ctx, func() { _ = s.conn.Close() })
-	return func() {
+	return func() error { return g.stillThere(s) }, func() {
 		stop()
 		g.endStream(s)
 	}, nil

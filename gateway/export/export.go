@@ -41,7 +41,7 @@ func (g *Handlers) Export(c *edge.Call) error {
 		c.SetContentType("application/x-ndjson")
 		return nil
 	}
-	done, err := g.WhileIn(c)
+	checkRole, done, err := g.WhileInSpace(c)
 	if err != nil {
 		return err
 	}
@@ -60,7 +60,7 @@ func (g *Handlers) Export(c *edge.Call) error {
 	request, conn := edge.RequestID(c.RequestCtx), c.Conn()
 	c.SetBodyStreamWriter(func(w *bufio.Writer) {
 		defer done()
-		e.out, e.encoder = w, json.NewEncoder(w)
+		e.out, e.encoder, e.checkRole = w, json.NewEncoder(w), checkRole
 		e.extendDeadline = func() error { return conn.SetWriteDeadline(time.Now().Add(stepTimeout)) }
 		// SideBySide recovers from a panic. The status is already sent, so the client notices a failure by the missing
 		// last line.
@@ -121,6 +121,8 @@ type exporter struct {
 	out            *bufio.Writer
 	encoder        *json.Encoder
 	extendDeadline func() error
+	checkRole      func() error
+	checked        time.Time // when checkAccess last began
 	written        int
 	users          map[domain.ID]bool // already written
 }
@@ -144,6 +146,9 @@ func (e *exporter) run() error {
 		err = e.writeOtherUsers()
 	}
 	if err = cmp.Or(err, e.out.Flush()); err == nil {
+		err = e.checkAccess()
+	}
+	if err == nil {
 		err = e.markExported()
 	}
 	if err != nil {
@@ -174,6 +179,9 @@ func (e *exporter) write(r *api.Record) error {
 	err := cmp.Or(e.writeUserOnce(r.Author), e.writeUserOnce(r.User))
 	for i := range r.Decisions {
 		err = cmp.Or(err, e.writeUserOnce(r.Decisions[i].By))
+	}
+	if err == nil {
+		err = e.checkAccess()
 	}
 	if err == nil && e.written%100 == 0 {
 		err = e.extendDeadline()

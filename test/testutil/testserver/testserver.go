@@ -35,6 +35,16 @@ func Start(tb testing.TB, changes ...func(*config.Config)) *Site {
 // StartWithClock is [Start] for a server that reads the time from now.
 func StartWithClock(tb testing.TB, now func() time.Time, changes ...func(*config.Config)) *Site {
 	tb.Helper()
+	ln, err := net.Listen("tcp", "127.0.0.1:0")
+	if err != nil {
+		tb.Fatal(err)
+	}
+	return StartOn(tb, ln, now, changes...)
+}
+
+// StartOn is [StartWithClock] for a server that accepts connections from ln.
+func StartOn(tb testing.TB, ln net.Listener, now func() time.Time, changes ...func(*config.Config)) *Site {
+	tb.Helper()
 	cfg := config.Default()
 	cfg.Dev, cfg.Data, cfg.Shards, cfg.Cache, cfg.MemTable = true, tb.TempDir(), 1, 4, 1
 	cfg.Limits = 0 // as with serve --dev; a test that polls would use up its rate limit on a slow machine
@@ -44,10 +54,6 @@ func StartWithClock(tb testing.TB, now func() time.Time, changes ...func(*config
 	}
 	n, err := node.Open(tb.Context(), cfg, node.Options{Log: slog.New(slog.DiscardHandler), Examples: plugins.FS,
 		Fatal: func(err error) { tb.Error(err) }, Now: now})
-	if err != nil {
-		tb.Fatal(err)
-	}
-	ln, err := net.Listen("tcp", "127.0.0.1:0")
 	if err != nil {
 		tb.Fatal(err)
 	}
