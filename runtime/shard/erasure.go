@@ -81,6 +81,8 @@ type EmitBarrier struct {
 // PassBarrier is the event handler for a [domain.ErasureBarrier].
 func PassBarrier(*Tx, *domain.Event) error { return nil }
 
+func isBarrier(ev domain.Event) bool { return ev.Type == domain.EvErasureBarrier }
+
 // Handlers returns the operations that the service must register.
 func (e Eraser) Handlers() []Handler {
 	return []Handler{Query(OpFindErasable, e.find), Command(OpErase, e.erase), Command(OpBarrier, emitBarrier),

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"log/slog"
+	"slices"
 	"time"
 
 	"ticketing/domain"
@@ -134,7 +135,8 @@ func (p *puller) idle(upto Cursor) bool {
 // is known to be committed.
 func (p *puller) deliver(ctx context.Context, evs []domain.Event, upto Cursor) error {
 	d := &delivery{sub: p.sub, shard: p.shard, from: p.durable, upto: upto, events: evs}
-	d.lazy = len(evs) > 0 && p.a.cfg.Now().Sub(p.flushed).Abs() < lazyTime
+	d.lazy = len(evs) > 0 && p.a.cfg.Now().Sub(p.flushed).Abs() < lazyTime &&
+		!slices.ContainsFunc(evs, isBarrier) // an erasure waits for the cursor to pass it
 	if p.failures >= parkAfter {
 		d.park = p.failed
 	}
