@@ -99,6 +99,8 @@ func sanctionNotice(s *domain.Sanction) int64 {
 		return 0
 	case !s.LiftedAt.IsZero():
 		return s.LiftedAt.UnixMilli()
+	case s.FromSuspension: // it has its own email and banner, and may date from before an upgrade
+		return 0
 	}
 	return s.CreatedAt.UnixMilli()
 }
