@@ -14,8 +14,10 @@ func TestRepeatedSignUpNeedsTheCurrentPassword(t *testing.T) {
 	const email = "ann@example.org"
 	s := newTOTPServer(t)
 	signsIn := func() bool { return strings.Contains(s.keyedSignUp(email).body, "accessToken") }
-	if !signsIn() || !signsIn() {
-		t.Fatal("a sign-up or its retry returned no tokens")
+	for _, attempt := range []string{"the sign-up", "its retry"} {
+		if !signsIn() {
+			t.Fatalf("%s returned no tokens", attempt)
+		}
 	}
 	s.do("", "POST", "/api/users/reset", object{"email": email}).want(202)
 	s.do("", "POST", "/api/users/reset/confirm", object{"token": s.link(email, "/reset"), "password": newPassword}).
