@@ -61,46 +61,13 @@ func (g *Handlers) findAsStaff(c *edge.Call) (domain.Sanction, error) {
 	return s, err
 }
 
-// rank orders staff: the server's operators, its moderators, a space's operators, its moderators, and all others.
-func rank(server, space domain.Roles) int {
-	switch {
-	case server.Has(domain.RoleOperator):
-		return serverOperator
-	case server.Moderates():
-		return 3
-	case space.Has(domain.RoleOperator):
-		return 2
-	case space.Moderates():
-		return 1
-	}
-	return 0
-}
-
-const serverOperator = 4
-
-// checkRank refuses to sanction the caller, their peers or their superiors, or to lift such a sanction. The server's
-// operators can sanction each other, because nobody is above them. member tells whether the account can read the space.
-func (g *Handlers) checkRank(c *edge.Call, u *domain.User, space string) (member bool, err error) {
-	if u.ID == c.Who.User {
-		return false, domain.Errorf(domain.Forbidden,
-			"You cannot do this to your own account. Ask another moderator or operator.")
-	}
-	there, member, err := g.PrincipalIn(c.Context(), u, space)
-	own := rank(c.Self().Roles, c.Who.Roles)
-	if err == nil && own < serverOperator && own <= rank(u.Roles, there.Roles) {
-		err = domain.Errorf(domain.Forbidden,
-			"You cannot change the sanctions of someone whose role is not below yours.")
-	}
-	return member, err
-}
-
 // checkAccount checks that the caller may apply a sanction to its account.
 func (g *Handlers) checkAccount(c *edge.Call, s *domain.Sanction) error {
 	u, err := g.Services.Users.User(c.Context(), s.Author)
 	if err != nil {
 		return err
 	}
-	member, err := g.checkRank(c, &u, s.Space)
+	member, err := c.CheckSanctionRank(&u, s.Space)
 	switch {
 	case err != nil:
 		return err
@@ -155,7 +122,7 @@ func (g *Handlers) lift(c *edge.Call, s domain.Sanction, cmd domain.LiftSanction
 	if !s.External && !(s.Automatic && c.Self().Roles.Has(domain.RoleOperator)) {
 		u, err := g.Services.Users.User(c.Context(), s.Author)
 		if err == nil {
-			_, err = g.checkRank(c, &u, s.Space)
+			_, err = c.CheckSanctionRank(&u, s.Space)
 		}
 		if err != nil && domain.KindOf(err) != domain.NotFound {
 			return none, domain.Wrap(op, err)

@@ -24,6 +24,7 @@ func TestSanctionsWithOtherFeatures(t *testing.T) {
 		{"two-bans", testUndoLeavesWhatAnotherBanRemoves}, {"own-appeal", testOperatorCannotLiftOwnSanctionByAppeal},
 		{"removed-item", testItemRemovedByABan}, {"deleted-item", testUndoReopensNoTicketOfADeletedItem},
 		{"reporter", testErasureEndsATrackRecord}, {"export", testExportHasAppealsAgainstSanctions},
+		{"peer-appeal", testPeerCannotDecideAnAppeal},
 	} {
 		t.Run(tc.space, func(t *testing.T) {
 			must(s.Operator.CreateSpace(s.ctx, tc.space, "The "+tc.space+" game"))
@@ -66,6 +67,22 @@ func testOperatorCannotLiftOwnSanctionByAppeal(_ *testing.T, g game) {
 		g.equal("another operator", statusOf(g.Operator.Decide(g.ctx, appeal, "*", "approve", "")), 0)
 		g.until("the mute is lifted", func() bool { return must(g.api.Sanction(g.ctx, mute.ID)).State == "lifted" })
 	}
+}
+
+func testPeerCannotDecideAnAppeal(_ *testing.T, g game) {
+	mia, moe := g.person("mia", "moderator", g.space), g.person("moe", "moderator", g.space)
+	otto := g.person("otto", "operator", g.space)
+	mute := must(g.Operator.CreateSanction(g.ctx, g.space, sanctionOf(mia, "mute")))
+	appeal := must(mia.AppealSanction(g.ctx, mute.ID, "I was polite.")).Appeal
+	const refusal = "whose role is not below yours"
+	id := appeal.String()
+	g.expect(moe.Token(), "POST", "/api/tickets/"+id+"/decide", `{"outcome":"approve"}`, http.StatusForbidden, refusal)
+	g.expect(moe.Token(), "POST", "/api/tickets/decide", `{"ids":["`+id+`"],"outcome":"approve"}`, http.StatusOK,
+		refusal)
+	g.pageSays(moe, "POST", "/queue/"+id+"/decide", "outcome=approve", http.StatusForbidden, refusal)
+	g.pageSays(moe, "GET", "/queue/"+id, "", http.StatusOK, refusal)
+	must(otto.Decide(g.ctx, appeal, "*", "approve", ""))
+	g.until("the mute is lifted", func() bool { return must(g.api.Sanction(g.ctx, mute.ID)).State == "lifted" })
 }
 
 // The statement names the ban's policy in the author's language, and someone else decides the appeal.

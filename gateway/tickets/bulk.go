@@ -65,6 +65,9 @@ func (g *Handlers) decideEach(c *edge.Call, shown *edge.Form, ids []domain.ID, d
 		if err != nil {
 			return domain.TicketChange{}, err
 		}
+		if err := c.CheckAppealRank(by.Roles, &t); err != nil {
+			return domain.TicketChange{}, err
+		}
 		if err := g.unread(c, shown.Get("revision."+id.String()), id); err != nil {
 			return domain.TicketChange{}, err
 		}

@@ -312,7 +312,10 @@ func (g *Handlers) barred(c *edge.Call, t *domain.Ticket) (why string, err error
 	if err := t.Impartial(c.Who.Principal(), origin); err != nil {
 		return edge.Sentence(err), nil
 	}
-	return "", nil
+	if err = c.CheckAppealRank(c.Who.Roles, t); domain.KindOf(err) == domain.Forbidden {
+		return edge.Sentence(err), nil
+	}
+	return "", domain.Wrap("gateway.barred", err)
 }
 
 // surroundings reads the thread of a comment and what it answers: many a sentence can only be judged beside them. What is gone is left out.
@@ -406,7 +409,7 @@ func (g *Handlers) DecideForm(c *edge.Call) error {
 		if err := g.unread(c, f.Get("revision"), id); err != nil {
 			return domain.TicketChange{}, err
 		}
-		return g.Services.Tickets.DecideTicket(c.Context(), domain.DecideTicket{
+		return g.decide(c, domain.DecideTicket{
 			Meta: m, By: c.Who.Principal(), ID: id, Outcome: f.Get("outcome"), Note: note, IfMatch: domain.AnyMatch,
 			Policy: c.CitedBy(c.Slug(), note),
 		})

@@ -169,6 +169,20 @@ func checkDecision(outcome, note string) error {
 	return domain.CheckTicketText("note", note)
 }
 
+// decide decides a ticket in the request's space.
+func (g *Handlers) decide(c *edge.Call, cmd domain.DecideTicket) (domain.TicketChange, error) {
+	if g.HasSanctions() {
+		t, err := g.Services.Tickets.Ticket(c.Context(), cmd.ID)
+		if err == nil {
+			err = c.CheckAppealRank(cmd.By.Roles, &t)
+		}
+		if err != nil {
+			return domain.TicketChange{}, err
+		}
+	}
+	return g.Services.Tickets.DecideTicket(c.Context(), cmd)
+}
+
 // DecideTicket needs no If-Match: deciding a ticket twice is a conflict anyway.
 func (g *Handlers) DecideTicket(c *edge.Call) error {
 	id, err := c.ID("id")
@@ -199,7 +213,7 @@ func (g *Handlers) DecideTicket(c *edge.Call) error {
 	if err := citeDecision(c, c.Slug(), in.Policy, &cmd); err != nil {
 		return err
 	}
-	changed, err := g.Services.Tickets.DecideTicket(c.Context(), cmd)
+	changed, err := g.decide(c, cmd)
 	if err != nil {
 		return domain.Wrap("gateway.decideTicket", err)
 	}
