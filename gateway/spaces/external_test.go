@@ -168,6 +168,9 @@ func TestSpacesScopeCannotEscalate(t *testing.T) {
 	}
 	change := func(to domain.SpaceChange) int { return statusOf(host.ChangeSpace(s.ctx, "chess", to)) }
 	must(host.CreateSpace(s.ctx, "go", "The go club"))
+	const lobby = `{"slug":"lobby","name":"Lobby","preset":"chat"}`
+	s.expect(key.Key, "POST", "/api/spaces", lobby, http.StatusForbidden, "rules scope")
+	s.expect(strong.Token(), "POST", "/api/spaces", lobby, http.StatusCreated)
 	own := s.as(s.key("golf", "spaces").Key, "")
 	for _, step := range []struct {
 		name      string

@@ -48,6 +48,15 @@ func checkKeyChange(c *edge.Call, to *domain.SpaceChange) error {
 	return nil
 }
 
+// checkKeyPreset refuses a key that chooses a space's rules without the rules scope.
+func checkKeyPreset(c *edge.Call) error {
+	scopes, err := c.KeyScopes()
+	if scopes == 0 || err != nil || scopes.Has(domain.ScopeRules) {
+		return err
+	}
+	return lacks(domain.ScopeRules, "choose a preset")
+}
+
 func lacks(scope domain.Scopes, action string) error {
 	return scope.Lacking().Errorf("An API key also needs the %s scope to %s.", scope.Names()[0], action)
 }

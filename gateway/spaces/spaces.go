@@ -70,7 +70,9 @@ func (g *Handlers) create(c *edge.Call, in *api.NewSpace) (domain.Space, error) 
 	format, hasPreset := domain.SpaceFormat, in.Preset != "" && in.Preset != presets.Default
 	if hasPreset && err == nil {
 		format = domain.Format6
-		_, err = presets.Find(in.Preset)
+		if _, err = presets.Find(in.Preset); err == nil {
+			err = checkKeyPreset(c)
+		}
 	}
 	if err := cmp.Or(c.Needs(format), err); err != nil {
 		return s, err
