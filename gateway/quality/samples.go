@@ -151,6 +151,7 @@ func (g *Handlers) correct(c *edge.Call) (ticket domain.ID, err error) {
 	}
 	cmd.ID = c.NewID(cmd.Author.Slot(), cmd.Meta)
 	c.AuditTarget("sample", s.ID.String())
+	c.AuditPerson(cmd.Author)
 	opened, err := g.Services.Tickets.OpenTicket(c.Context(), cmd)
 	if err != nil {
 		return ticket, domain.Wrap("quality.correct", err)

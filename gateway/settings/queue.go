@@ -57,3 +57,16 @@ func queueChange(f *edge.Form) (*domain.QueueSettingsChange, error) {
 	}
 	return &change, faults.Err()
 }
+
+// auditQueueChange records the new values of the queue's settings. The change may be nil.
+func auditQueueChange(c *edge.Call, q *domain.QueueSettingsChange) {
+	if q == nil {
+		return
+	}
+	for name, value := range map[string]*int{"urgentMinutes": q.UrgentMinutes, "normalMinutes": q.NormalMinutes,
+		"lowMinutes": q.LowMinutes, "hideAfterReports": q.HideAfterReports} {
+		if value != nil {
+			c.AuditDetail(name, strconv.Itoa(*value))
+		}
+	}
+}

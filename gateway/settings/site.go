@@ -109,6 +109,7 @@ func (g *Handlers) change(c *edge.Call, cmd domain.ChangeSite) (s domain.Site, e
 		return s, err
 	}
 	cmd.By = c.Who.Principal()
+	auditQueueChange(c, cmd.Queue)
 	if s, err = g.Services.Site.ChangeSite(c.Context(), cmd); err != nil {
 		return s, domain.Wrap(op, err)
 	}

@@ -218,6 +218,13 @@ func auditIntegrations(w *auditWatch, _ person) {
 
 func auditSettings(w *auditWatch, ada person) {
 	w.do("PATCH", "/api/site", `{"name":"Club","rules":"`+secret+`"}`, "settings.change name:Club rules:changed")
+	w.do("PATCH", "/api/site", `{"queue":{"hideAfterReports":0}}`, "settings.change hideAfterReports:0")
+	w.do("PUT", "/api/oidc/providers/corp", `{"type":"oidc","label":"Corp","issuer":"`+w.URL+`","clientId":"forum",
+		"clientSecret":"`+secret+`","roles":[{"group":"pros","space":"golf","role":"operator"}]}`,
+		"sso_provider.save provider:corp roles:pros: operator golf enabled:true")
+	w.do("DELETE", "/api/oidc/providers/corp", "", "sso_provider.delete provider:corp")
+	w.do("PATCH", "/api/security", `{"staffMfa":false}`, "security.update staffMfa:false")
+	w.do("PATCH", "/api/strike-settings?space=golf", `{"days":30}`, "strikes.configure in:golf days:30")
 	w.do("PATCH", "/api/branding?space=golf", `{"accent":"#336699"}`, "branding.change in:golf")
 	w.do("PUT", "/api/embed/settings?space=golf", `{"origins":["https://golf.example"]}`, "embed.change golf.example")
 	w.do("POST", "/api/spaces", `{"slug":"go","name":"Go","preset":"chat"}`, "space.create in:go")

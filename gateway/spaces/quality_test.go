@@ -151,6 +151,8 @@ func TestDisagreementLeadsToATicket(t *testing.T) {
 	s.until("the audit log has the rates, two reviews and two corrections", func() bool {
 		return len(s.auditEntries(s.Operator, client.AuditFilter{Action: "quality"})) == 5
 	})
+	correction := s.auditEntries(s.Operator, client.AuditFilter{Action: "quality.correct"})[0]
+	s.equal("the affected person", correction.Person, posts[0].Author.ID)
 }
 
 func TestDeletedContentLeavesTheSamples(t *testing.T) {

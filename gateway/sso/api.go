@@ -64,10 +64,26 @@ func (g *Handlers) save(c *edge.Call, in api.NewOIDCProvider) (*edge.OIDCProvide
 	case old != nil:
 		p.Sealed = old.Sealed
 	}
-	c.AuditTarget("provider", p.Name)
-	c.AuditDetail("issuer", p.Issuer)
+	auditProvider(c, &p.OIDCProvider)
 	put := &domain.StoredOIDCProvider{OIDCProvider: p.OIDCProvider, Secret: p.Sealed}
 	return p, g.change(c, domain.OIDCChange{Put: put}, slog.String("saved", p.Name))
+}
+
+// auditProvider records the settings that decide who can sign in, and with which roles.
+func auditProvider(c *edge.Call, p *domain.OIDCProvider) {
+	var mappings []string
+	for _, m := range p.Roles {
+		mapping := m.Group + ": " + m.Role
+		if m.Space != domain.FirstSpace {
+			mapping += " in " + m.Space
+		}
+		mappings = append(mappings, mapping)
+	}
+	c.AuditTarget("provider", p.Name)
+	c.AuditDetail("issuer", p.Issuer)
+	c.AuditDetail("roles", strings.Join(mappings, ", "))
+	c.AuditDetail("enabled", strconv.FormatBool(!p.Disabled))
+	c.AuditDetail("trustEmail", strconv.FormatBool(p.TrustEmail))
 }
 
 // remove deletes the provider that the path names.
