@@ -46,6 +46,8 @@ type EmbedViewer struct {
 	Author    domain.Author `json:"author"`
 	Avatar    string        `json:"avatar"`
 	Suspended bool          `json:"suspended,omitzero"`
+	// SanctionURL is the page on which the user can appeal the mute or ban that stops them from commenting.
+	SanctionURL string `json:"sanctionUrl,omitempty"`
 }
 
 // EmbedRow is a row of a comment tree. The additional fields are set only in rows with a comment.

@@ -39,6 +39,7 @@ func (g *Handlers) GetThread(c *edge.Call) error {
 	}
 	if s := c.Sanction(); s != nil && s.Kind >= domain.SanctionMute {
 		out.Closed, out.Viewer.Suspended = language.Reason(s.Explanation()), false // the widget shows Closed instead
+		out.Viewer.SanctionURL = g.Home() + "/sanctions/" + s.ID.String()
 	}
 	if out.Rows, err = g.rows(c, tree.Rows, language); err != nil {
 		return err

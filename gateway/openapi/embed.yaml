@@ -532,6 +532,9 @@ components:
         author: {$ref: '#/components/schemas/Author'}
         avatar: {type: string, description: 'The URL of the user''s avatar.'}
         suspended: {type: boolean, description: 'The user cannot comment.'}
+        sanctionUrl:
+          type: string
+          description: The page on which the user can appeal the mute or ban that stops them from commenting.
     EmbedRow:
       type: object
       description: A row has exactly one of `comment`, `placeholder` and `more`.

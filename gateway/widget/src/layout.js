@@ -30,7 +30,10 @@ export class Layout {
     render(this.#heading, [count], () => [count ? text.count("comments", count) : text.get("noComments")]);
     render(this.#account, [data.viewer, thread.access], () => this.#accountOf(data));
     const closed = data.viewer?.suspended ? text.get("suspended") : data.closed;
-    render(this.#closed, [closed], () => [closed && h("p", {class: "note"}, icon("lock"), closed)]);
+    // Guests and the site's own accounts cannot sign in to the server's pages.
+    const appeal = !data.viewer?.author.guest && !thread.session.tokens?.subject && data.viewer?.sanctionUrl;
+    render(this.#closed, [closed, appeal], () => [closed && h("p", {class: "note"}, icon("lock"), closed,
+      appeal && h("a", {href: appeal, target: "_blank", rel: "noopener"}, text.get("appeal")))]);
     composer.element.hidden = !!closed && !composer.draft.field.value;
     composer.update();
     this.#sort.hidden = count < 2 || !!thread.branch;

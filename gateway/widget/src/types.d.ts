@@ -50,7 +50,7 @@ interface ThreadData {
   previous?: string;
   next?: string;
   closed?: string;
-  viewer?: {author: Author; avatar: string; suspended?: boolean};
+  viewer?: {author: Author; avatar: string; suspended?: boolean; sanctionUrl?: string};
   siteName: string;
   guests?: string;
   palette?: {fill: string; lightText: string; darkText: string};
