@@ -20,7 +20,7 @@ const (
 )
 
 // inheritedReason replaces the moderator's reason, which anybody could otherwise read by signing up with the address.
-const inheritedReason = "This suspension was carried over from an earlier account."
+const inheritedReason = "This ban was carried over from an earlier account."
 
 type inheritCommand struct {
 	domain.Meta `cbor:"1,keyasint"`

@@ -326,7 +326,7 @@ func (g *Edge) suspended(c *Call) error {
 		why = " Reason: " + u.Suspension.Reason
 	}
 	return domain.CodeSuspended.Errorf(
-		"Your account is suspended until %s. You can still read and contact the moderators, but you cannot post.%s",
+		"You are banned until %s. You can still read and contact the moderators, but you cannot post.%s",
 		c.Who.Suspended.UTC().Format("2 January 2006, 15:04 UTC"), why)
 }
 
