@@ -42,6 +42,7 @@ func TestSpacePoliciesAreTheSameEverywhere(t *testing.T) {
 	for _, n := range nodes {
 		eventually(t, n.name+" has both changes", func() bool { return n.site.Site().Name == "Clubs" && has(n, 4) })
 	}
+	eventually(t, "every shard has three voters", func() bool { return allVote(nodes[0]) })
 	closeNode(t, nodes[0])
 	save(nodes[1], 5)
 	eventually(t, "the other node has the next version", func() bool { return has(nodes[2], 5) })
