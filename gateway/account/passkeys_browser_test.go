@@ -129,6 +129,7 @@ func TestPasskeysInBrowser(t *testing.T) {
 	b.setPresence(false)
 	b.do(chromedp.Navigate(site + "/login?next=/account"))
 	b.setPresence(true) // has no effect on a request that is already pending
-	b.until(`document.querySelector("` + button + `")?.click(), true`)
+	// On a slow machine the autofill request starts later and succeeds. A click would then use its challenge again.
+	b.until(`document.querySelector("form[data-passkey]:has([name=passkey]:not([value])) button")?.click(), true`)
 	b.see("Sign-in methods")
 }
