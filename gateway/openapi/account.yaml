@@ -41,6 +41,7 @@ paths:
       description: |
         Needs a sign-in or reauthentication in the last 15 minutes. Returns 409 unless you have a passkey or a linked identity.
       security: [{bearer: []}, {session: [], csrf: []}]
+      x-recent-password: true
       x-body-limit: 262144
       responses:
         '204':

@@ -110,6 +110,7 @@ paths:
       description: |
         Needs a sign-in or reauthentication in the last 15 minutes. Returns 409 if the passkey is your only way to sign in.
       security: [{bearer: []}, {session: [], csrf: []}]
+      x-recent-password: true
       x-body-limit: 262144
       responses:
         '204':
