@@ -166,7 +166,7 @@ var mutants = []mutant{
 	{"23", "A model can release what a word list held", "actors/moderation/model_routes.go",
 		" || !r.inBand(o) {", " {", "./actors/moderation", "TestModelRouting"},
 	{"24", "The moderation service trusts the gateway to refuse muted users", "actors/moderation/evaluate.go",
-		"by == nil && rejectSanctionedItem(tx, item)", "false",
+		"by == nil && rejectSanctionedItem(tx, item, sanction)", "false",
 		"./node", "TestModerationRejectsWhatAGatewayLetThrough"},
 	{"24", "Undoing a ban restores what another ban removes", "actors/moderation/sanction_removal.go",
 		"removeUnderOtherBan(tx, &item[0])", "",
