@@ -16,7 +16,7 @@ type Rescued struct {
 	PasswordSet  bool
 }
 
-// Rescue gives an account back to its owner on the authority of whoever can open the data directory. It removes the
+// Rescue gives an account back to its owner. It needs no session, only access to the data directory. It removes the
 // second factors and, unless password is empty, sets a new password. All sessions end, and the owner is emailed. It is
 // Conflict if there is nothing to change, or if the account would be left without a way to sign in.
 func (n *Node) Rescue(ctx context.Context, email, password string) (r Rescued, err error) {

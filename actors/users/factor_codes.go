@@ -153,7 +153,7 @@ func throttled(wait time.Duration) error {
 	return &domain.Error{Kind: domain.Limited, Msg: msg, RetryAfter: wait}
 }
 
-// resetThrottles lifts the delays after the owner has changed the password, which shuts out whoever was guessing. A
+// resetThrottles lifts the delays after the owner has changed the password, which shuts out the guesser. A
 // password reset must not do so: an attacker who reads the mailbox could repeat it for more guesses.
 func resetThrottles(tx *shard.Tx, user domain.ID) {
 	var f factors

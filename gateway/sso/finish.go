@@ -56,7 +56,7 @@ func (v verified) methods() domain.AuthMethods {
 }
 
 // email returns the address for a new account. An unverified one is not used: its real owner could reset the password,
-// and would then share the account with whoever had claimed the address.
+// and would then share the account with the person who had claimed the address.
 func (v verified) email() string {
 	if email, err := account.NormalizeEmail(v.Email); err == nil && v.EmailVerified {
 		return email
