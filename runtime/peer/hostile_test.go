@@ -130,7 +130,10 @@ func TestRefusedStreams(t *testing.T) {
 		}
 	}
 	check(t, friend.Peers, "n1")
-	eventually(t, "the headers are reported", func() bool { return n.log.having("the peer sent a header") == 1 })
+	// The three refusals are of one kind, so only the first to finish is reported, and that can be any of them.
+	eventually(t, "the headers are reported", func() bool {
+		return n.log.having("the peer sent a header")+n.log.having("the peer sent a malformed header") == 1
+	})
 	if got := len(n.log.lines()); got != 3 { // an unknown purpose is none: a node that starts knows it soon
 		t.Errorf("%d lines are reported:\n%s", got, strings.Join(n.log.lines(), "\n"))
 	}
