@@ -48,7 +48,7 @@ func accessRow(r *edge.Route) string {
 	if r.Page {
 		row[colKind] = "page"
 	}
-	if r.Proven {
+	if r.RecentAuth {
 		row[colPassword] = "password"
 	}
 	if names := r.Scope.Names(); len(names) > 0 {
@@ -198,7 +198,7 @@ func (c *client) tries(login form, method, pattern string) string {
 	}
 	pattern = strings.ReplaceAll(pattern, "{space}", "open")
 	req := c.request(method, variables.ReplaceAllString(pattern, domain.NewID(1, c.clock.now(), 1).String()), body, "Content-Type", kind)
-	if slices.ContainsFunc(c.g.pageRoutes(0), func(r edge.Route) bool { return r.Pre && r.Pattern == pattern }) {
+	if slices.ContainsFunc(c.g.pageRoutes(0), func(r edge.Route) bool { return r.PreSession && r.Pattern == pattern }) {
 		req.Header.Add("Cookie", "pre="+login.browser.cookies["pre"])
 		req.Header.Set(csrfHeader, login.token)
 	}

@@ -63,7 +63,7 @@ func TestDescriptionMatchesRoutes(t *testing.T) {
 		described[op.Method+" "+op.Path] = op
 	}
 	for _, r := range (&Gateway{}).routes(domain.UsualModule) {
-		if r.Page || r.Foreign {
+		if r.Page || r.ExternalAPI {
 			continue
 		}
 		name := r.Method + " " + r.Pattern
@@ -92,16 +92,16 @@ func matchRoute(t *testing.T, name string, r *edge.Route, op *openapi.Operation)
 	if op.BodyLimit != r.Limit {
 		t.Errorf("%s takes %d bytes, but is described with %d", name, r.Limit, op.BodyLimit)
 	}
-	if op.Recent != r.Proven {
+	if op.Recent != r.RecentAuth {
 		t.Errorf("%s: x-recent-password is %v", name, op.Recent)
 	}
 	if op.KeyScope != strings.Join(r.Scope.Names(), "") {
 		t.Errorf("%s: x-key-scope is %q", name, op.KeyScope)
 	}
-	if op.Deprecated == r.Weaker.IsZero() {
+	if op.Deprecated == r.DeprecatedSince.IsZero() {
 		t.Errorf("%s: deprecated is %v", name, op.Deprecated)
 	}
-	if stale := describesStale(op); stale != (r.Method == "GET" && r.Access != edge.Open && !r.Proven) {
+	if stale := describesStale(op); stale != (r.Method == "GET" && r.Access != edge.Open && !r.RecentAuth) {
 		t.Errorf("%s: that answers may be old is described: %v", name, stale)
 	}
 	for part := range strings.SplitSeq(r.Pattern, "/") {

@@ -222,8 +222,8 @@ func TestModuleSizeBoundsNoOtherForm(t *testing.T) {
 		length int
 		want   int
 	}{
-		{"/plugins", 64<<10 + edge.ModuleExcess + formOverhead, 100},
-		{"/plugins", 64<<10 + edge.ModuleExcess + formOverhead + 1, 413},
+		{"/plugins", 64<<10 + edge.ModuleExcess + edge.FormOverhead, 100},
+		{"/plugins", 64<<10 + edge.ModuleExcess + edge.FormOverhead + 1, 413},
 		{"/plugins/links/rule", edge.RuleLimit, 100},
 		{"/plugins/links/backtest", 2 * rules.MaxLabelsFile, 100},
 		{"/plugins/links/backtest", 2*rules.MaxLabelsFile + 1, 413},

@@ -145,7 +145,7 @@ func TestBehind(t *testing.T) {
 		s.state.behind.Store(behind)
 		n := 0
 		for _, r := range (&Gateway{}).routes(domain.UsualModule) {
-			if r.Copy && r.Method == "GET" {
+			if r.ReadModel && r.Method == "GET" {
 				n++
 				path := fill.Replace(r.Pattern)
 				switch r.Pattern {

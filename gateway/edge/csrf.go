@@ -129,7 +129,7 @@ func (g *Edge) CheckToken(c *Call) error {
 // bindingOf returns what the token of a request must be bound to, nil for nothing. Pages for signing in and up go by
 // the pre-session, whoever is signed in beside them.
 func (g *Edge) bindingOf(c *Call) Binding {
-	if c.Route.Pre {
+	if c.Route.PreSession {
 		if pre := g.preSession(&c.Request.Header); pre != nil {
 			return preBinding(pre)
 		}
@@ -186,7 +186,7 @@ func OneCookie(h *fasthttp.RequestHeader, name string) (value []byte, count int)
 // FormToken returns the token for the forms of the page that answers a request, "" if it needs none. A page for signing
 // in or up starts a pre-session, and prolongs the one there is.
 func (g *Edge) FormToken(c *Call) string {
-	if c.Route.Pre {
+	if c.Route.PreSession {
 		pre := g.preSession(&c.Request.Header)
 		if pre == nil {
 			pre = make([]byte, preBytes)

@@ -87,7 +87,7 @@ func (g *Edge) checkWidgetToken(c *Call, origin string) error {
 		return errNotEmbedded
 	}
 	space, err := c.EmbeddedSpace(scope.Space, scope.Origin)
-	if err == nil && c.Who.Guest && c.Route.Speaks {
+	if err == nil && c.Who.Guest && c.Route.Publishes {
 		return g.CheckGuests(space)
 	}
 	return err

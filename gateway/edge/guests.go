@@ -27,7 +27,7 @@ func (g *Edge) ChargeGuestSignIn(c *Call, space string) error {
 }
 
 func (g *Edge) chargeGuestComment(c *Call) error {
-	if c.Who == nil || !c.Who.Guest || !c.Route.Speaks {
+	if c.Who == nil || !c.Who.Guest || !c.Route.Publishes {
 		return nil
 	}
 	if err := g.chargeGuest(c, guestComments, c.Who.home, g.networkOf(c)); err != nil {

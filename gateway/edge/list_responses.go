@@ -117,11 +117,11 @@ func (c *Call) Item(version uint64) bool {
 // finish ends a reply that was made from this node's own copy: it gets a tag, unless it has one, and is compressed if that is worth it. And it names
 // the parameters that nobody has read, which would otherwise pass for heeded ones.
 func (c *Call) finish() {
-	if c.Route.Page || c.Route.Foreign {
+	if c.Route.Page || c.Route.ExternalAPI {
 		return
 	}
 	c.nameIgnored()
-	if !c.Route.Copy || c.Response.StatusCode() != fasthttp.StatusOK || c.Response.IsBodyStream() {
+	if !c.Route.ReadModel || c.Response.StatusCode() != fasthttp.StatusOK || c.Response.IsBodyStream() {
 		return
 	}
 	h := &c.Response.Header

@@ -124,7 +124,7 @@ const (
 
 // markSent remembers which form has done its work, for the page that follows: what the browser keeps of it is then of no use any more.
 func (g *Edge) markSent(c *Call) {
-	if c.Sent == nil || c.Route.Pre || c.Response.StatusCode() != fasthttp.StatusSeeOther {
+	if c.Sent == nil || c.Route.PreSession || c.Response.StatusCode() != fasthttp.StatusSeeOther {
 		return
 	}
 	if key, err := c.IdempotencyKey(); err == nil && key != "" {
@@ -134,7 +134,7 @@ func (g *Edge) markSent(c *Call) {
 
 // TakeSent returns the key of the form that led to a page, once; "" for none.
 func (g *Edge) TakeSent(c *Call, status int) string {
-	if c.Sent != nil && status == fasthttp.StatusOK && !c.Route.Pre {
+	if c.Sent != nil && status == fasthttp.StatusOK && !c.Route.PreSession {
 		key, _ := c.IdempotencyKey()
 		return key
 	}

@@ -45,7 +45,7 @@ func (g *Edge) isPage(path string) bool {
 
 // IsTarget reports whether a browser may be sent to a route's page: a page to read, that is no part of signing in.
 func IsTarget(rt *Route) bool {
-	return rt.Page && rt.Method == fasthttp.MethodGet && !rt.Pre && !strings.HasSuffix(rt.Pattern, "/{file}")
+	return rt.Page && rt.Method == fasthttp.MethodGet && !rt.PreSession && !strings.HasSuffix(rt.Pattern, "/{file}")
 }
 
 // matches reports whether a path fits a route's pattern, in which a segment in braces stands for any.
@@ -87,7 +87,7 @@ func (g *Edge) askSignIn(c *Call) {
 		}
 	}
 	rt := *c.Route
-	rt.Pre = true // the page's own form is the one for signing in
+	rt.PreSession = true // the page's own form is the one for signing in
 	c.Route, c.Sent = &rt, nil
 	if err := g.SignInPage(c, g.SafeNext(localPart(string(c.Request.Header.Referer()))), kept); err != nil {
 		g.fail(c, err)

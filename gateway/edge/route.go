@@ -11,53 +11,62 @@ import (
 	"ticketing/domain"
 )
 
+// Limits of request bodies, in bytes.
 const (
-	TextLimit    = 256 << 10 // JSON of a post: 20,000 characters of which each may be an escape
-	RuleLimit    = 1 << 20   // JSON of a rule: a config of 256 KiB, however it is escaped
-	ListLimit    = 4 << 20   // a list of words or domains, with 100,000 and more
-	LabelsLimit  = 4 << 20   // JSON of a backtest: a config and 50,000 labels by id
-	AnalyzeLimit = 1 << 20   // JSON of a text to be scored, with a context that nobody reads
-	ModuleExcess = 64        // of a module that is a little too large: the service says what is wrong with it
+	TextLimit    = 256 << 10 // a post as JSON: 20,000 characters, each of which may be an escape sequence
+	RuleLimit    = 1 << 20   // a rule as JSON: a config of 256 KiB, however it is escaped
+	ListLimit    = 4 << 20   // a list of more than 100,000 words or domains
+	LabelsLimit  = 4 << 20   // a backtest as JSON: a config and 50,000 labels
+	AnalyzeLimit = 1 << 20   // a text to score, with context that is ignored
 	ImportLimit  = 8 << 20
-	ImportExpiry = 60 * time.Second
+	ModuleExcess = 64      // lets a slightly oversized module reach the service, which explains the limit
+	FormOverhead = 8 << 10 // what a multipart form adds to the file that it uploads
 )
 
-// Route is a line of the table.
+// ImportExpiry is the timeout of slow requests, such as imports and rule changes.
+const ImportExpiry = 60 * time.Second
+
+// Route declares an endpoint: its handler, who may call it, and its limits. Each handler package lists its routes in
+// routes.go. A GET route also serves HEAD.
 type Route struct {
 	Method  string
 	Pattern string
-	Access  Access
-	Limit   int // bytes of the body
 	Handler func(*Call) error
-	Timeout time.Duration // for all calls to services together; 0: Config.RequestTimeout
-	Page    bool          // errors are pages, not problem+json; bodies are forms
-	Copy    bool          // answers from this node's own copy, which may be behind
-	Pre     bool          // a page for those who are not signed in yet: its forms' tokens are bound to the pre-session
-	Proven  bool          // a browser's session must have given the password lately
-	Speaks  bool          // writes what others read: not for those who are suspended
-	Certain bool          // for anyone, but a cookie that cannot be checked is an error
-	Bare    bool          // a cookie does not speak for its requests: their handler says where one would matter
-	Foreign bool          // another product's API, which a document of its own describes
-	Where   Where         // in which space its requests are
-	Class   Class         // what its requests count as
-	Weaker  time.Time     // since when another route takes its place, if one does: the answers say that it is deprecated
-	series  *series       // of the metrics
+	Page    bool // for browsers: request bodies are forms, and errors are HTML instead of problem+json
 
-	Scope domain.Scopes // what a program's key must be good for; 0: none will do
+	Access Access        // who may call it
+	Where  Where         // the space in which the caller's roles count; {space} or {post} in Pattern sets it
+	Scope  domain.Scopes // the scope that an API key needs; zero refuses all keys
+	Widget WidgetAccess  // whether the comment widget and restricted tokens can use it
 
-	TooLarge string // tells the user of a form that exceeds Limit what to do; empty: the limit is stated
-
-	Widget WidgetAccess // whether the comment widget and restricted tokens can use it
+	RecentAuth   bool // a browser session must have authenticated within ProofLife
+	Publishes    bool // writes content that others read, so suspended, banned and muted users are refused
+	AllowMuted   bool // exempts muted users from Publishes
+	PreSession   bool // a page for signed-out visitors, whose CSRF tokens are bound to the pre-session cookie
+	StrictCookie bool // with Access Anyone, a session cookie that cannot be verified is an error instead of anonymous
+	IgnoreCookie bool // the session cookie does not authenticate the request, so no CSRF token is needed
 
 	// Audit is the action, as noun.verb, under which the audit log records the route's commands. Every staff route
-	// whose method is not GET needs an action or [NotAudited].
+	// whose method is not GET needs an action or [NotAudited]. Where a form has several uses, its command determines the
+	// verb (see domain/audit_facts.go). Authors' edits and deletions of their own content are not recorded.
 	Audit string
+
+	Class    Class         // the rate limit class; zero selects it by Method
+	Limit    int           // maximum body size in bytes; zero means TextLimit, or no body for GET
+	TooLarge string        // tells the user of a form that exceeds Limit what to do; empty states the limit
+	Timeout  time.Duration // for all service calls together; zero means Config.RequestTimeout
+
+	ReadModel       bool      // served from this node's read model, which may lag behind
+	ExternalAPI     bool      // implements another product's API, so the OpenAPI document omits it
+	DeprecatedSince time.Time // if set, responses have a Deprecation header
 
 	// OwnLimit, if set, selects the requests that Handler limits itself. They do not count toward Class.
 	OwnLimit func(*Call) bool
 
 	// Around, if set, gets the request before authentication. It calls serve, which authenticates and runs Handler.
 	Around func(c *Call, serve func(*Call) error) error
+
+	series *series // metrics
 }
 
 // noRoute answers what the table does not have.
@@ -94,8 +103,8 @@ func (g *Edge) wrap(rt *Route) fasthttp.RequestHandler {
 		if err := g.run(c); err != nil {
 			g.fail(c, err)
 		}
-		if !rt.Weaker.IsZero() {
-			deprecate(ctx, rt.Weaker)
+		if !rt.DeprecatedSince.IsZero() {
+			deprecate(ctx, rt.DeprecatedSince)
 		}
 		status := ctx.Response.StatusCode()
 		took := g.Now().Sub(now)
@@ -149,7 +158,7 @@ func (g *Edge) dispatch(c *Call) error {
 	if err := g.chargeGuestComment(c); err != nil {
 		return err
 	}
-	if suspect && !c.Route.Bare {
+	if suspect && !c.Route.IgnoreCookie {
 		if err := g.CheckToken(c); err != nil {
 			return err
 		}

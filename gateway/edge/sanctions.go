@@ -2,7 +2,6 @@ package edge
 
 import (
 	"slices"
-	"strings"
 
 	"ticketing/api"
 	"ticketing/domain"
@@ -44,8 +43,8 @@ func (c *Call) Restricted(least domain.SanctionKind) bool {
 	return c.Suspended() || s != nil && s.Kind >= least
 }
 
-// CheckSanction refuses a request to a [Route.Speaks] route from a caller who is muted or banned in its space. Muted
-// users can still like content. A handler that chooses the space itself calls it again afterwards.
+// CheckSanction refuses a request to a [Route.Publishes] route from a caller who is muted or banned in its space.
+// A handler that chooses the space itself calls it again afterwards.
 func (c *Call) CheckSanction() error {
 	s := c.Sanction()
 	switch {
@@ -55,7 +54,7 @@ func (c *Call) CheckSanction() error {
 		return c.Edge.suspended(c)
 	case s == nil || s.Kind < domain.SanctionMute:
 		return nil
-	case s.Kind == domain.SanctionMute && strings.HasSuffix(c.Route.Pattern, "/like"):
+	case s.Kind == domain.SanctionMute && c.Route.AllowMuted:
 		return nil
 	}
 	return domain.CodeSanctioned.Errorf("%s", s.Explanation())

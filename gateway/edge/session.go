@@ -103,7 +103,7 @@ func (g *Edge) authenticate(c *Call) error {
 			if err := id.checkRoute(c.Route); err != nil {
 				return err
 			}
-		} else if a > Anyone || u != ForBrowser || c.Route.Certain && domain.KindOf(err) != domain.Unauthorized {
+		} else if a > Anyone || u != ForBrowser || c.Route.StrictCookie && domain.KindOf(err) != domain.Unauthorized {
 			return err
 		}
 	}
@@ -113,9 +113,9 @@ func (g *Edge) authenticate(c *Call) error {
 	switch err := g.admit(c); {
 	case err != nil || a == Anyone:
 		return c.explainRefusal(err)
-	case c.Route.Speaks && c.sanctioned():
+	case c.Route.Publishes && c.sanctioned():
 		return c.refuseSanctioned()
-	case c.Route.Proven && !c.Proven():
+	case c.Route.RecentAuth && !c.Proven():
 		return ErrProofNeeded
 	}
 	return nil

@@ -21,7 +21,7 @@ var (
 )
 
 // readable reports whether old answers may be asked for: where something is read that needs somebody's word, and is not too precious for it.
-func (r *Route) readable() bool { return r.Method == "GET" && r.Access != Open && !r.Proven }
+func (r *Route) readable() bool { return r.Method == "GET" && r.Access != Open && !r.RecentAuth }
 
 // askStale finds out whether the caller takes old answers. Programs say so; pages always do, because they tell it to the reader.
 func (c *Call) askStale() error {
@@ -54,7 +54,7 @@ func (c *Call) allowStale(ctx context.Context) context.Context {
 // IsStale reports whether what was read so far may be old: because nobody who certainly has the newest state could be reached, or because it
 // is from this node's own copy, which is behind, or lacks what the caller wants to see.
 func (c *Call) IsStale() bool {
-	return c.Late || c.staleUsed != nil && c.staleUsed() || (c.Route.Copy || c.Route.Page) && c.Edge.Behind()
+	return c.Late || c.staleUsed != nil && c.staleUsed() || (c.Route.ReadModel || c.Route.Page) && c.Edge.Behind()
 }
 
 // markStale says in the reply that it may be old.
@@ -111,7 +111,7 @@ func (c *Call) Writes() domain.TextFormat {
 // as the answer may be.
 func (c *Call) hears(user domain.ID) bool {
 	h := c.Edge.health
-	return h == nil || h.HearsOf(user) || (c.stale || c.Route.Copy) && h.Behind()
+	return h == nil || h.HearsOf(user) || (c.stale || c.Route.ReadModel) && h.Behind()
 }
 
 // standIn identifies who asks by the record of the session, when its token is too old and cannot be renewed at the moment. It is for reading

@@ -95,7 +95,7 @@ func (v *View) CanOpen(pattern string) bool {
 
 // inAdminArea reports whether a request is for a staff page, and comes from someone who moderates somewhere.
 func inAdminArea(c *edge.Call, moderated edge.Reach) bool {
-	return moderated.Any() && c.Route.Access >= edge.Moderator && !c.Route.Pre
+	return moderated.Any() && c.Route.Access >= edge.Moderator && !c.Route.PreSession
 }
 
 // selectedSpace returns the slug of the space that the admin navigation stays in, or "" for the whole server. Someone

@@ -189,7 +189,7 @@ func (g *Web) Render(c *edge.Call, status int, name string, v View) error {
 		v.Token = g.FormToken(c)
 	}
 	v.Leave, v.Stale = v.Token, c.IsStale()
-	if c.Route.Pre && c.Who != nil {
+	if c.Route.PreSession && c.Who != nil {
 		v.Leave = g.CSRF.Token(edge.SessionBinding(c.Who))
 	}
 	if v.Token != "" {
@@ -305,7 +305,7 @@ func (g *Web) again(c *edge.Call, err error) (status int, f *Faults, ok bool) {
 	case domain.Reused:
 		f = &Faults{General: "You already submitted this form with different content. Submit it again to send both."}
 	case domain.Unauthorized:
-		if !c.Route.Pre {
+		if !c.Route.PreSession {
 			return 0, nil, false
 		}
 		f = &Faults{General: e.Msg}
