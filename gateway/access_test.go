@@ -4,7 +4,6 @@ import (
 	"flag"
 	"fmt"
 	"net/http"
-	"os"
 	"regexp"
 	"slices"
 	"strings"
@@ -67,39 +66,13 @@ func accessRow(r *edge.Route) string {
 		row[0], row[1], row[2], row[3], row[4], row[5], row[6], row[7]) + widget
 }
 
-// Who may see what is in one file, which a change of a route must change, too.
+// A change of a route's authorization must also change the golden file, where a reviewer sees it.
 func TestAccessIsWritten(t *testing.T) {
-	g := &Gateway{}
 	var rows []string
-	for _, r := range append(g.routes(domain.UsualModule), g.pageRoutes(domain.UsualModule)...) {
+	for _, r := range allRoutes(t) {
 		rows = append(rows, accessRow(&r))
 	}
-	slices.Sort(rows)
-	if *update {
-		if err := os.WriteFile(accessFile, []byte(strings.Join(rows, "\n")+"\n"), 0o644); err != nil {
-			t.Fatal(err)
-		}
-	}
-	written := accessRows(t)
-	for _, row := range rows {
-		if !slices.Contains(written, row) {
-			t.Errorf("%s does not say: %s", accessFile, row)
-		}
-	}
-	for _, row := range written {
-		if !slices.Contains(rows, row) {
-			t.Errorf("%s says, but the routes do not: %s", accessFile, row)
-		}
-	}
-}
-
-func accessRows(t *testing.T) []string {
-	t.Helper()
-	text, err := os.ReadFile(accessFile)
-	if err != nil {
-		t.Fatal(err)
-	}
-	return strings.Split(strings.TrimSpace(string(text)), "\n")
+	compareRows(t, accessFile, rows)
 }
 
 // Every route lets in whom the file names, and nobody else.
@@ -113,7 +86,7 @@ func TestAccessIsKept(t *testing.T) {
 		people++
 		return s.signedIn(fmt.Sprintf("u%d", people), r)
 	}
-	for _, row := range accessRows(t) {
+	for _, row := range readRows(t, accessFile) {
 		f := strings.Fields(row)
 		level := slices.Index(accessNames[:], f[colAccess])
 		for who, c := range map[edge.Access]*client{
@@ -151,7 +124,7 @@ func TestScopesAreKept(t *testing.T) {
 	for i, name := range domain.AllScopes() {
 		keys[name], others[name] = s.program(name, 1<<i), s.program("not-"+name, all&^(1<<i))
 	}
-	for _, row := range accessRows(t) {
+	for _, row := range readRows(t, accessFile) {
 		f := strings.Fields(row)
 		need, method, pattern := f[colScope], f[colMethod], f[colPattern]
 		if need == "-" {
