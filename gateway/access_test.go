@@ -171,7 +171,7 @@ func (c *client) tries(login form, method, pattern string) string {
 	}
 	pattern = strings.ReplaceAll(pattern, "{space}", "open")
 	req := c.request(method, variables.ReplaceAllString(pattern, domain.NewID(1, c.clock.now(), 1).String()), body, "Content-Type", kind)
-	if slices.ContainsFunc(c.g.pageRoutes(0), func(r edge.Route) bool { return r.PreSession && r.Pattern == pattern }) {
+	if slices.ContainsFunc(c.g.edge.Mounted, func(r edge.Route) bool { return r.PreSession && r.Pattern == pattern }) {
 		req.Header.Add("Cookie", "pre="+login.browser.cookies["pre"])
 		req.Header.Set(csrfHeader, login.token)
 	}

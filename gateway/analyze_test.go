@@ -358,7 +358,7 @@ func TestAnalyzeIsDiscovered(t *testing.T) {
 	if root := doc.str("rootUrl"); root != "http://"+site.addr+"/" {
 		t.Error(root)
 	}
-	for _, r := range (&Gateway{}).routes(domain.UsualModule) {
+	for _, r := range apiRoutes(t) {
 		if r.ExternalAPI && r.Method == "POST" && !bytes.Contains(doc.Body, []byte(`:"`+r.Pattern[1:]+`"`)) {
 			t.Errorf("%s is not in the document: %s", r.Pattern, doc.Body)
 		}

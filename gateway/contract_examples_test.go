@@ -9,6 +9,7 @@ import (
 	"encoding/json"
 	"net/http"
 	"net/url"
+	"slices"
 	"strconv"
 	"strings"
 	"testing"
@@ -178,7 +179,9 @@ func (w *world) as(op *openapi.Operation) *client {
 		web.FindRule(&w.m.set, "links").Config = []byte(`{"match":[{"label":"abuse","words":["kys"]},` +
 			`{"label":"link-shortener","domains":["bit.ly"]}]}`)
 	}
-	switch a, _, _ := accessOf(op); a {
+	routes := w.g.edge.Mounted
+	i := slices.IndexFunc(routes, func(r edge.Route) bool { return r.Method == op.Method && r.Pattern == op.Path })
+	switch routes[i].Access {
 	case edge.User:
 		return w.author
 	case edge.Moderator:

@@ -22,7 +22,11 @@ type contract struct {
 
 // theContract is built once for all tests of the package.
 var theContract = sync.OnceValues(func() (*contract, error) {
-	d, err := openapi.Load()
+	g, err := newOffline()
+	if err != nil {
+		return nil, err
+	}
+	d, err := g.web.Document()
 	if err != nil {
 		return nil, err
 	}

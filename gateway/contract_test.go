@@ -2,7 +2,6 @@ package gateway
 
 import (
 	"slices"
-	"strconv"
 	"strings"
 	"testing"
 
@@ -13,7 +12,7 @@ import (
 
 func loadModel(t testing.TB) *openapi.Model {
 	t.Helper()
-	d, err := openapi.Load()
+	d, err := offline(t).web.Document()
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -24,37 +23,7 @@ func loadModel(t testing.TB) *openapi.Model {
 	return m
 }
 
-// accessOf reads from an operation's security who may call it.
-func accessOf(op *openapi.Operation) (a edge.Access, anonymous, csrf bool) {
-	if len(op.Security) == 0 {
-		return edge.Open, true, false
-	}
-	a = edge.User
-	for _, requirement := range op.Security {
-		if len(requirement) == 0 {
-			anonymous = true
-		}
-		if _, ok := requirement["csrf"]; ok {
-			csrf = true
-		}
-		for scheme, roles := range requirement {
-			switch {
-			case scheme == "csrf" && len(roles) == 0, len(roles) == 0:
-			case slices.Equal(roles, []string{"moderator"}):
-				a = edge.Moderator
-			case slices.Equal(roles, []string{"operator"}):
-				a = edge.Operator
-			}
-		}
-	}
-	if anonymous {
-		a = edge.Anyone
-	}
-	return a, anonymous, csrf
-}
-
-// What the table has is described, and what is described is in the table. The API of another product has a document of its own, which
-// TestAnalyzeIsDiscovered compares.
+// Every API route has an operation, and every operation has a route. TestAnalyzeIsDiscovered checks Perspective's API.
 func TestDescriptionMatchesRoutes(t *testing.T) {
 	described := make(map[string]*openapi.Operation)
 	m := loadModel(t)
@@ -62,8 +31,8 @@ func TestDescriptionMatchesRoutes(t *testing.T) {
 		op := &m.Operations[i]
 		described[op.Method+" "+op.Path] = op
 	}
-	for _, r := range (&Gateway{}).routes(domain.UsualModule) {
-		if r.Page || r.ExternalAPI {
+	for _, r := range apiRoutes(t) {
+		if r.ExternalAPI {
 			continue
 		}
 		name := r.Method + " " + r.Pattern
@@ -82,22 +51,6 @@ func TestDescriptionMatchesRoutes(t *testing.T) {
 
 func matchRoute(t *testing.T, name string, r *edge.Route, op *openapi.Operation) {
 	t.Helper()
-	a, _, csrf := accessOf(op)
-	if a != r.Access {
-		t.Errorf("%s is for %d, but described as for %d", name, r.Access, a)
-	}
-	if csrf != (changes(r.Method) && r.Access != edge.Open) {
-		t.Errorf("%s: the need for a CSRF token is not described", name)
-	}
-	if op.BodyLimit != r.Limit {
-		t.Errorf("%s takes %d bytes, but is described with %d", name, r.Limit, op.BodyLimit)
-	}
-	if op.Recent != r.RecentAuth {
-		t.Errorf("%s: x-recent-password is %v", name, op.Recent)
-	}
-	if op.KeyScope != strings.Join(r.Scope.Names(), "") {
-		t.Errorf("%s: x-key-scope is %q", name, op.KeyScope)
-	}
 	if op.Deprecated == r.DeprecatedSince.IsZero() {
 		t.Errorf("%s: deprecated is %v", name, op.Deprecated)
 	}
@@ -114,11 +67,6 @@ func matchRoute(t *testing.T, name string, r *edge.Route, op *openapi.Operation)
 			t.Errorf("%s: %s is not described", name, part)
 		}
 	}
-	for _, status := range statusesOf(r, op) {
-		if _, ok := op.Responses.Get(strconv.Itoa(status)); !ok {
-			t.Errorf("%s: the status %d is not described", name, status)
-		}
-	}
 }
 
 // describesStale reports whether an operation has the header that asks for old answers, and the one that marks them.
@@ -130,39 +78,6 @@ func describesStale(op *openapi.Operation) bool {
 		_, marked = good.Headers.Get("Stale")
 	}
 	return asked && marked
-}
-
-// statusesOf are the errors that follow from what a route is and takes. What else a handler answers, the contract test
-// finds.
-func statusesOf(r *edge.Route, op *openapi.Operation) []int {
-	statuses := []int{400, 500}
-	health := r.Access == edge.Open && r.Method == "GET"
-	if !health {
-		statuses = append(statuses, 429, 503)
-	}
-	if r.Access != edge.Open {
-		statuses = append(statuses, 401)
-	}
-	if changes(r.Method) || r.Access != edge.Open { // a program's key may lack the scope
-		statuses = append(statuses, 403)
-	}
-	if strings.Contains(r.Pattern, "{") {
-		statuses = append(statuses, 404)
-	}
-	if op.Body != nil {
-		statuses = append(statuses, 413, 415)
-	}
-	for _, p := range op.Parameters {
-		switch {
-		case p.Name == "Idempotency-Key":
-			statuses = append(statuses, 422)
-		case p.Name == "If-Match" && p.Required:
-			statuses = append(statuses, 412, 428)
-		case p.Name == "If-Match":
-			statuses = append(statuses, 412)
-		}
-	}
-	return statuses
 }
 
 // The limits in the description are the domain's.

@@ -1,8 +1,8 @@
 // Package gateway is the HTTP server. It translates requests into commands and queries on the services defined in
 // package domain, and renders the results as JSON or HTML. It keeps no state other than caches.
 //
-// A request passes through the pipeline in package edge, the route table (routes.go, pages_routes.go), authentication
-// (edge/session.go) and its handler, which is in the subpackage for its topic. edge/errors.go maps errors to responses.
+// A request passes through the pipeline in package edge, authentication (edge/session.go) and its handler. Each topic
+// has a subpackage, whose routes.go declares its routes. edge/errors.go maps errors to responses.
 // fasthttp reuses its buffers after each request, so a handler must copy any bytes that it retains.
 package gateway
 
@@ -19,34 +19,10 @@ import (
 	"ticketing/api"
 	"ticketing/domain"
 	"ticketing/gateway/account"
-	"ticketing/gateway/audit"
-	"ticketing/gateway/branding"
-	"ticketing/gateway/builder"
-	"ticketing/gateway/cluster"
-	"ticketing/gateway/content"
-	"ticketing/gateway/dashboard"
 	"ticketing/gateway/edge"
-	"ticketing/gateway/editor"
-	"ticketing/gateway/embed"
-	"ticketing/gateway/export"
 	"ticketing/gateway/imports"
-	"ticketing/gateway/integrations"
-	"ticketing/gateway/models"
 	"ticketing/gateway/notifications"
-	"ticketing/gateway/people"
-	"ticketing/gateway/perspective"
-	"ticketing/gateway/policies"
-	"ticketing/gateway/quality"
-	"ticketing/gateway/recall"
-	"ticketing/gateway/rules"
-	"ticketing/gateway/settings"
-	"ticketing/gateway/spaces"
-	"ticketing/gateway/sso"
-	"ticketing/gateway/statistics"
-	"ticketing/gateway/syndication"
-	"ticketing/gateway/tickets"
 	"ticketing/gateway/web"
-	"ticketing/gateway/webhooks"
 )
 
 // What the gateway is made of and needs; see package edge.
@@ -81,38 +57,13 @@ func CheckPassword(password, email string, least int) error {
 	return account.CheckPassword(password, email, least)
 }
 
-// Gateway serves HTTP. Make it with [New].
+// Gateway serves HTTP. Create it with [New].
 type Gateway struct {
 	edge    *edge.Edge
 	web     *web.Web
 	account *account.Handlers
-	audit   *audit.Handlers
-	builder *builder.Handlers
-	content *content.Handlers
-	tickets *tickets.Handlers
-	own     *dashboard.Handlers
-	people  *people.Handlers
 	notify  *notifications.Handlers
-	cluster *cluster.Handlers
-	sso     *sso.Handlers
-	brand   *branding.Handlers
-	feeds   *syndication.Handlers
-	embed   *embed.Handlers
-	rules   *rules.Handlers
-	editor  *editor.Handlers
-	analyze *perspective.Handlers
-	models  *models.Handlers
-	spaces  *spaces.Handlers
-	export  *export.Handlers
-	site    *settings.Handlers
-	stats   *statistics.Handlers
-	quality *quality.Handlers
-	recall  *recall.Handlers
-	policy  *policies.Handlers
 	imports *imports.Handlers
-
-	programs *integrations.Handlers
-	hooks    *webhooks.Handlers
 }
 
 // New builds a gateway. It starts nothing: [Gateway.Serve] does.
@@ -128,29 +79,8 @@ func New(c Config, s Services, k Keys, h Health, log *slog.Logger) (*Gateway, er
 	if err != nil {
 		return nil, err
 	}
-	g := &Gateway{edge: e, web: w, account: account.New(w), content: content.New(w), cluster: cluster.New(w)}
-	g.tickets = tickets.New(w, g.content)
-	g.embed = embed.New(w, g.content)
-	g.audit = audit.New(w)
-	g.builder = builder.New(w)
-	g.notify = notifications.New(w)
-	g.sso = sso.New(w, g.account)
-	g.own = dashboard.New(w, g.account)
-	g.people = people.New(w, g.account)
-	g.rules = rules.New(w, g.cluster)
-	g.editor = editor.New(w, g.rules)
-	g.analyze = perspective.New(e)
-	g.brand, g.feeds = branding.New(w), syndication.New(w)
-	g.spaces, g.export = spaces.New(w), export.New(w, g.content)
-	g.recall = recall.New(w)
-	g.policy = policies.New(w)
-	g.quality = quality.New(w)
-	g.imports = imports.New(w, g.content)
-	g.models = models.New(w)
-	g.programs = integrations.New(w, g.account)
-	g.site, g.stats = settings.New(w), statistics.New(w)
-	g.hooks = webhooks.New(w)
-	e.Mount(append(g.withDeadlines(g.routes(c.ModuleSize)), g.pageRoutes(c.ModuleSize)...))
+	g := &Gateway{edge: e, web: w}
+	e.Mount(g.newHandlers())
 	return g, nil
 }
 

@@ -22,7 +22,7 @@ func TestRoutesAreGuarded(t *testing.T) {
 	id := domain.NewID(1, s.clock.now(), 1).String()
 	fill := strings.NewReplacer("{post}", id, "{comment}", id, "{id}", id, "{name}", "rule", "{file}", "x", "{node}", "n1")
 	nobody, ann, mod := s.anonymous(), s.signedIn("ann", 0), s.signedIn("mod", domain.RoleModerator)
-	for _, r := range (&Gateway{}).routes(domain.UsualModule) {
+	for _, r := range apiRoutes(t) {
 		path := fill.Replace(r.Pattern)
 		if r.Access >= edge.User {
 			if a := nobody.do(r.Method, path, ""); a.Status != 401 {

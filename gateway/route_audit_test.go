@@ -4,7 +4,6 @@ import (
 	"context"
 	"io"
 	"regexp"
-	"slices"
 	"strings"
 	"testing"
 
@@ -14,25 +13,14 @@ import (
 )
 
 func TestEveryStaffRouteIsAudited(t *testing.T) {
-	g, action := &Gateway{}, regexp.MustCompile(`^[a-z_]+\.[a-z_]+$`)
-	var names []string
-	for _, r := range append(g.routes(domain.UsualModule), g.pageRoutes(domain.UsualModule)...) {
+	action := regexp.MustCompile(`^[a-z_]+\.[a-z_]+$`)
+	for _, r := range allRoutes(t) {
 		name := r.Method + " " + r.Pattern
-		names = append(names, strings.TrimPrefix(name, "POST "))
 		switch {
 		case r.Audit == "" && r.Access >= edge.Moderator && r.Method != "GET":
 			t.Errorf("%s is not recorded in the audit log: set Audit to an action, or to edge.NotAudited", name)
 		case r.Audit != "" && r.Audit != edge.NotAudited && !action.MatchString(r.Audit):
 			t.Errorf("%s: the action %q is not of the form noun.verb", name, r.Audit)
-		}
-	}
-	listed := map[string]bool{}
-	for action, routes := range auditActions {
-		for _, route := range routes {
-			if !slices.Contains(names, route) || listed[route] {
-				t.Errorf("%s: the route %s does not exist, or is listed twice", action, route)
-			}
-			listed[route] = true
 		}
 	}
 }

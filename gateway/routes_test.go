@@ -19,9 +19,19 @@ import (
 // routesFile records every field of every route. The model-based test in test/model crawls the routes that it lists.
 const routesFile = "testdata/routes.txt"
 
-func allRoutes(testing.TB) []edge.Route {
-	g := &Gateway{}
-	return append(g.withDeadlines(g.routes(domain.UsualModule)), g.pageRoutes(domain.UsualModule)...)
+func offline(t testing.TB) *Gateway {
+	t.Helper()
+	g, err := newOffline()
+	if err != nil {
+		t.Fatal(err)
+	}
+	return g
+}
+
+func allRoutes(t testing.TB) []edge.Route { return offline(t).edge.Mounted }
+
+func apiRoutes(t testing.TB) []edge.Route {
+	return slices.DeleteFunc(allRoutes(t), func(r edge.Route) bool { return r.Page })
 }
 
 // funcNoise matches the parts of a function's name that depend on the compiler.
@@ -64,8 +74,12 @@ func routeRow(r edge.Route) string {
 }
 
 func TestRoutesAreWritten(t *testing.T) {
+	usual := offline(t).edge.Config.RequestTimeout
 	var rows []string
 	for _, r := range allRoutes(t) {
+		if r.Timeout == usual {
+			r.Timeout = 0
+		}
 		rows = append(rows, routeRow(r))
 	}
 	compareRows(t, routesFile, rows)

@@ -144,7 +144,7 @@ func TestBehind(t *testing.T) {
 	for _, behind := range []bool{false, true} {
 		s.state.behind.Store(behind)
 		n := 0
-		for _, r := range (&Gateway{}).routes(domain.UsualModule) {
+		for _, r := range apiRoutes(t) {
 			if r.ReadModel && r.Method == "GET" {
 				n++
 				path := fill.Replace(r.Pattern)

@@ -37,6 +37,7 @@ type Edge struct {
 	server    *fasthttp.Server
 	router    fasthttp.RequestHandler
 	bounds    []bodyBound
+	Mounted   []Route           // the route table; read-only after Mount
 	targets   []string          // patterns of the pages that a sign-in may lead to
 	pages     map[string]*Route // the same pages, by pattern
 	widget    []*Route          // the routes that the comment widget can use

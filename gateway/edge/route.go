@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"context"
 	"strconv"
+	"strings"
 	"time"
 
 	"github.com/valyala/fasthttp"
@@ -67,6 +68,25 @@ type Route struct {
 	Around func(c *Call, serve func(*Call) error) error
 
 	series *series // metrics
+}
+
+// DuplicatesDeprecated returns the date on which routes that duplicate another route were deprecated.
+func DuplicatesDeprecated() time.Time {
+	return time.Date(2026, time.December, 22, 0, 0, 0, 0, time.UTC)
+}
+
+// withDefaults fills in the fields that follow from the method and the pattern.
+func (r Route) withDefaults() Route {
+	if r.Limit == 0 && r.Method != fasthttp.MethodGet {
+		r.Limit = TextLimit
+	}
+	switch {
+	case strings.Contains(r.Pattern, "{space}"):
+		r.Where = InPath
+	case strings.Contains(r.Pattern, "{post}"):
+		r.Where = OfPost
+	}
+	return r
 }
 
 // noRoute answers what the table does not have.

@@ -9,7 +9,7 @@ import (
 	"github.com/valyala/fasthttp"
 )
 
-// Mount builds the router from the table, and the server around it. The library behind it is known to this function only.
+// Mount builds the router and the server from the route table. No other function depends on the router library.
 func (g *Edge) Mount(all []Route) {
 	r := router.New()
 	r.RedirectTrailingSlash, r.RedirectFixedPath = false, false
@@ -19,6 +19,8 @@ func (g *Edge) Mount(all []Route) {
 	r.MethodNotAllowed = g.noRoute(fasthttp.StatusMethodNotAllowed)
 	g.pages = make(map[string]*Route)
 	for _, rt := range all {
+		rt = rt.withDefaults()
+		g.Mounted = append(g.Mounted, rt)
 		if rt.Timeout == 0 {
 			rt.Timeout = g.Config.RequestTimeout
 		}

@@ -7,8 +7,6 @@ paths:
       description: |
         Changes your password and revokes all your sessions. The caller stays signed in with a new cookie or new tokens.
         Validation errors are reported on the `current` and `new` fields.
-      security: [{bearer: []}, {session: [], csrf: []}]
-      x-body-limit: 262144
       requestBody:
         required: true
         content:
@@ -19,56 +17,33 @@ paths:
         '200':
           description: The user and a new cookie if the request used a session cookie, or new tokens if it used a bearer token.
           headers:
-            X-Request-Id: {$ref: '#/components/headers/RequestId'}
             Set-Cookie: {$ref: '#/components/headers/SetCookie'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/PasswordChanged'}
               example: {id: 0d8g38g88vz00mpm4aw6ne0za4, email: ann@example.org, name: Ann, roles: [user], createdAt: '2026-11-23T12:00:00Z', verified: true}
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
-        '413': {$ref: '#/components/responses/TooLarge'}
-        '415': {$ref: '#/components/responses/UnsupportedMedia'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
     delete:
       operationId: removePassword
       tags: [Account]
       summary: Remove your password
       description: |
         Needs a sign-in or reauthentication in the last 15 minutes. Returns 409 unless you have a passkey or a linked identity.
-      security: [{bearer: []}, {session: [], csrf: []}]
-      x-recent-password: true
-      x-body-limit: 262144
       responses:
         '204':
           description: The password was removed.
-          headers: {X-Request-Id: {$ref: '#/components/headers/RequestId'}}
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
         '409': {$ref: '#/components/responses/Conflict'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
   /api/users/me/export:
     get:
       operationId: exportMe
       tags: [Account]
       summary: Export your data
       description: Returns a file with your account, sessions, tickets, and all your posts and comments in any status, newest first. Deleted content is not retained.
-      security: [{bearer: []}, {session: []}]
       parameters: [{$ref: '#/components/parameters/AllowStale'}]
       responses:
         '200':
           description: All data stored about the user.
           headers:
             Stale: {$ref: '#/components/headers/Stale'}
-            X-Request-Id: {$ref: '#/components/headers/RequestId'}
             Content-Disposition: {$ref: '#/components/headers/ContentDisposition'}
           content:
             application/json:
@@ -80,21 +55,12 @@ paths:
                   tickets: [{id: 026g38g89e8y0wf10f22s1pghm, kind: support, state: open, text: I cannot change my name., createdAt: '2026-11-23T12:05:00Z', opener: 0d8g38g88vz00mpm4aw6ne0za4}]
                   posts: []
                   comments: []
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
   /api/users/reset:
     post:
       operationId: askReset
       tags: [Account]
       summary: Request a password reset
       description: Emails a password reset link that is valid for 30 minutes.
-      security: []
-      x-body-limit: 262144
       requestBody:
         required: true
         content:
@@ -104,27 +70,16 @@ paths:
       responses:
         '202':
           description: The request was accepted. The response is the same whether or not the account exists.
-          headers: {X-Request-Id: {$ref: '#/components/headers/RequestId'}}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Message'}
               example: {message: "If an account exists for this email address, we have sent it a password reset link."}
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '403': {$ref: '#/components/responses/Forbidden'}
-        '413': {$ref: '#/components/responses/TooLarge'}
-        '415': {$ref: '#/components/responses/UnsupportedMedia'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
   /api/users/reset/confirm:
     post:
       operationId: confirmReset
       tags: [Account]
       summary: Reset a password
       description: Sets a new password using the token from a password reset link. Revokes all the user's sessions and marks the email address as verified. Each token can be used once.
-      security: []
-      x-body-limit: 262144
       requestBody:
         required: true
         content:
@@ -134,20 +89,11 @@ paths:
       responses:
         '200':
           description: The user. This operation does not sign the user in.
-          headers: {X-Request-Id: {$ref: '#/components/headers/RequestId'}}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/User'}
               example: {id: 0d8g38g88vz00mpm4aw6ne0za4, email: ann@example.org, name: Ann, roles: [user], createdAt: '2026-11-23T12:00:00Z', verified: true}
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '403': {$ref: '#/components/responses/Forbidden'}
         '404': {$ref: '#/components/responses/NotFound'}
-        '413': {$ref: '#/components/responses/TooLarge'}
-        '415': {$ref: '#/components/responses/UnsupportedMedia'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
   /api/users/me/email:
     post:
       operationId: changeEmail
@@ -156,8 +102,6 @@ paths:
       description: |
         Sends a confirmation link to the new address. The link is valid for one day. The account keeps its current address until
         the change is confirmed.
-      security: [{bearer: []}, {session: [], csrf: []}]
-      x-body-limit: 262144
       requestBody:
         required: true
         content:
@@ -167,21 +111,11 @@ paths:
       responses:
         '202':
           description: The confirmation email is being sent.
-          headers: {X-Request-Id: {$ref: '#/components/headers/RequestId'}}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Message'}
               example: {message: We sent a confirmation link to your new email address.}
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
         '409': {$ref: '#/components/responses/Conflict'}
-        '413': {$ref: '#/components/responses/TooLarge'}
-        '415': {$ref: '#/components/responses/UnsupportedMedia'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
   /api/users/email/confirm:
     post:
       operationId: confirmEmail
@@ -190,8 +124,6 @@ paths:
       description: |
         Confirms the new address using the token from the confirmation link. The server notifies the previous address, whose owner
         can undo the change for one week.
-      security: []
-      x-body-limit: 262144
       requestBody:
         required: true
         content:
@@ -201,20 +133,11 @@ paths:
       responses:
         '200':
           description: The user, with the new email address.
-          headers: {X-Request-Id: {$ref: '#/components/headers/RequestId'}}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/User'}
               example: {id: 0d8g38g88vz00mpm4aw6ne0za4, email: ann@example.net, name: Ann, roles: [user], createdAt: '2026-11-23T12:00:00Z', verified: true}
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '403': {$ref: '#/components/responses/Forbidden'}
         '409': {$ref: '#/components/responses/Conflict'}
-        '413': {$ref: '#/components/responses/TooLarge'}
-        '415': {$ref: '#/components/responses/UnsupportedMedia'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
   /api/users/email/undo:
     post:
       operationId: undoEmail
@@ -223,8 +146,6 @@ paths:
       description: |
         Recovers an account using the token from the link sent to its previous address. Restores that address, sets a new password
         and revokes all sessions.
-      security: []
-      x-body-limit: 262144
       requestBody:
         required: true
         content:
@@ -234,50 +155,29 @@ paths:
       responses:
         '200':
           description: The user, with the previous email address. This operation does not sign the user in.
-          headers: {X-Request-Id: {$ref: '#/components/headers/RequestId'}}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/User'}
               example: {id: 0d8g38g88vz00mpm4aw6ne0za4, email: ann@example.net, name: Ann, roles: [user], createdAt: '2026-11-23T12:00:00Z', verified: true}
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '403': {$ref: '#/components/responses/Forbidden'}
         '409': {$ref: '#/components/responses/Conflict'}
-        '413': {$ref: '#/components/responses/TooLarge'}
-        '415': {$ref: '#/components/responses/UnsupportedMedia'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
   /api/users/verify:
     post:
       operationId: askVerification
       tags: [Account]
       summary: Request a verification email
       description: Emails a verification link that is valid for one day. Returns 503 if the server is not configured to send email.
-      security: [{bearer: []}, {session: [], csrf: []}]
-      x-body-limit: 262144
       responses:
         '202':
           description: The verification email is being sent, unless the address is already verified.
-          headers: {X-Request-Id: {$ref: '#/components/headers/RequestId'}}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Message'}
               example: {message: "If your email address is not verified yet, we have sent you a verification link."}
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
   /api/users/verify/confirm:
     post:
       operationId: confirmVerification
       tags: [Account]
       summary: Verify an email address
-      security: []
-      x-body-limit: 262144
       requestBody:
         required: true
         content:
@@ -287,20 +187,11 @@ paths:
       responses:
         '200':
           description: The user.
-          headers: {X-Request-Id: {$ref: '#/components/headers/RequestId'}}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/User'}
               example: {id: 0d8g38g88vz00mpm4aw6ne0za4, email: ann@example.org, name: Ann, roles: [user], createdAt: '2026-11-23T12:00:00Z', verified: true}
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '403': {$ref: '#/components/responses/Forbidden'}
         '404': {$ref: '#/components/responses/NotFound'}
-        '413': {$ref: '#/components/responses/TooLarge'}
-        '415': {$ref: '#/components/responses/UnsupportedMedia'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
 components:
   headers:
     ContentDisposition:

@@ -5,13 +5,11 @@ paths:
       tags: [Programs]
       summary: List single sign-on apps
       description: Returns the apps of the spaces that you operate, oldest first. The list is not paginated.
-      security: [{bearer: [operator]}, {session: [operator]}]
       parameters: [{$ref: '#/components/parameters/AllowStale'}]
       responses:
         '200':
           description: The apps.
           headers:
-            X-Request-Id: {$ref: '#/components/headers/RequestId'}
             Stale: {$ref: '#/components/headers/Stale'}
           content:
             application/json:
@@ -23,13 +21,6 @@ paths:
                     claims: [name, email]
                     createdAt: '2026-11-23T12:05:00Z'
                     createdBy: 0d8g38g88vz00mpm4aw6ne0za4
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
     post:
       operationId: createApp
       tags: [Programs]
@@ -37,9 +28,6 @@ paths:
       description: |
         Registers an app for single sign-on (SSO). For each sign-in, the app's server signs a JWT with its own private key or with
         the secret in this response. Send the JWT to `POST /api/token` as `assertion`.
-      security: [{bearer: [operator]}, {session: [operator], csrf: []}]
-      x-recent-password: true
-      x-body-limit: 262144
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
       requestBody:
         required: true
@@ -50,7 +38,6 @@ paths:
       responses:
         '201':
           description: The new app.
-          headers: {X-Request-Id: {$ref: '#/components/headers/RequestId'}}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/App'}
@@ -61,17 +48,7 @@ paths:
                 createdAt: '2026-11-23T12:05:00Z'
                 createdBy: 0d8g38g88vz00mpm4aw6ne0za4
                 secret: FVsYyXq0aYkZ3n0Cw1dYt7uJmE5hXo2rPq8sLk4vB9g
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
         '409': {$ref: '#/components/responses/Conflict'}
-        '413': {$ref: '#/components/responses/TooLarge'}
-        '415': {$ref: '#/components/responses/UnsupportedMedia'}
-        '422': {$ref: '#/components/responses/KeyReused'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
   /api/apps/{id}:
     parameters:
       - name: id
@@ -85,24 +62,11 @@ paths:
       tags: [Programs]
       summary: Revoke a single sign-on app
       description: The app can no longer sign users in. Its users' sessions end within 15 minutes, but their accounts are kept.
-      security: [{bearer: [operator]}, {session: [operator], csrf: []}]
-      x-recent-password: true
-      x-body-limit: 262144
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
       responses:
         '204':
           description: The app was revoked.
-          headers: {X-Request-Id: {$ref: '#/components/headers/RequestId'}}
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
-        '404': {$ref: '#/components/responses/NotFound'}
         '409': {$ref: '#/components/responses/Conflict'}
-        '422': {$ref: '#/components/responses/KeyReused'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
   /api/users/remove:
     post:
       operationId: removeAppUser
@@ -112,8 +76,6 @@ paths:
         Lets a single sign-on app delete one of its users, with the same kind of JWT that it uses for sign-in. The effect is the
         same as `DELETE /api/users/me`. Returns 404 if the user has no account, 403 if the account is disabled, and 409 if the
         user is an operator.
-      security: []
-      x-body-limit: 262144
       requestBody:
         required: true
         content:
@@ -123,22 +85,13 @@ paths:
       responses:
         '200':
           description: The account was deleted.
-          headers: {X-Request-Id: {$ref: '#/components/headers/RequestId'}}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Message'}
               example: {message: "Your account was deleted. Your posts and comments stay, under the name “deleted user”."}
-        '400': {$ref: '#/components/responses/BadRequest'}
         '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
         '404': {$ref: '#/components/responses/NotFound'}
         '409': {$ref: '#/components/responses/Conflict'}
-        '413': {$ref: '#/components/responses/TooLarge'}
-        '415': {$ref: '#/components/responses/UnsupportedMedia'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
 components:
   schemas:
     AppAssertion:

@@ -9,7 +9,6 @@ paths:
         entries of their spaces. All given filters must match.
 
         One request examines at most 100,000 entries, so a page can be short or empty and still have `next`.
-      security: [{bearer: [operator]}, {session: [operator]}]
       parameters:
         - name: space
           in: query
@@ -46,7 +45,6 @@ paths:
         '200':
           description: A page of entries.
           headers:
-            X-Request-Id: {$ref: '#/components/headers/RequestId'}
             Stale: {$ref: '#/components/headers/Stale'}
           content:
             application/json:
@@ -60,15 +58,8 @@ paths:
                     actor: {id: 000g38g89hy40b75xy2asam57g, name: Grace}
                     target: {type: user, id: 01eg38g89hy40b75xy2asam57g}
                     details: {roles: 'user, moderator'}
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
         '404': {$ref: '#/components/responses/NotFound'}
         '409': {$ref: '#/components/responses/Conflict'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
   /api/audit/checkpoint:
     get:
       operationId: getAuditCheckpoint
@@ -77,13 +68,11 @@ paths:
       description: |
         Returns the log's current size and root hash, signed by the server. Keep checkpoints outside the server:
         `ticketing audit verify --checkpoint` then detects any later change to the entries that a checkpoint covers.
-      security: [{bearer: [operator]}, {session: [operator]}]
       parameters: [{$ref: '#/components/parameters/AllowStale'}]
       responses:
         '200':
           description: The checkpoint.
           headers:
-            X-Request-Id: {$ref: '#/components/headers/RequestId'}
             Stale: {$ref: '#/components/headers/Stale'}
           content:
             application/json:
@@ -91,14 +80,7 @@ paths:
               example:
                 checkpoint: "ticketing/audit/5f1c9e0a7b3d4c62/1\n42\n47DEQpj8HBSa+/TImW+5JCeuQeRkm5NMpJWZG3hSuFU=\n\n— ticketing/audit/5f1c9e0a7b3d4c62/1 x08go/ZJkuBS9UG/…\n"
                 key: ticketing/audit/5f1c9e0a7b3d4c62/1+c74f20a3+ARpc2QcUPDhMQegwxbzhKqiB…
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
         '409': {$ref: '#/components/responses/Conflict'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
   /api/audit/export:
     get:
       operationId: exportAuditLog
@@ -108,13 +90,11 @@ paths:
         Streams every entry as JSON Lines, oldest first. The last line is an `AuditCheckpoint`; without it, the export
         is incomplete. Check the file offline with `ticketing audit verify`. Only server-wide operators can export the
         log, and the export is itself recorded.
-      security: [{bearer: [operator]}, {session: [operator]}]
       parameters: [{$ref: '#/components/parameters/AllowStale'}]
       responses:
         '200':
           description: The export.
           headers:
-            X-Request-Id: {$ref: '#/components/headers/RequestId'}
             Stale: {$ref: '#/components/headers/Stale'}
             Content-Disposition:
               description: The suggested file name.
@@ -125,14 +105,7 @@ paths:
               example: |
                 {"index":0,"at":"2026-11-23T12:00:00Z","action":"audit.export","via":"api","actor":"000g38g89hy40b75xy2asam57g","actorName":"Grace","nameSalt":"…","subjectSalt":"…"}
                 {"checkpoint":"ticketing/audit/5f1c9e0a7b3d4c62/1\n1\n…","key":"ticketing/audit/5f1c9e0a7b3d4c62/1+c74f20a3+…"}
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
         '409': {$ref: '#/components/responses/Conflict'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
 components:
   schemas:
     AuditLines:

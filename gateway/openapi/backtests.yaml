@@ -16,9 +16,6 @@ paths:
 
         With `space`, the backtest is of the space's own rule and covers only that space's content. A space can have two
         backtests queued, and keeps its latest ten. Requires cluster format 6.
-      security: [{bearer: [operator]}, {session: [operator], csrf: []}]
-      x-key-scope: rules
-      x-body-limit: 4194304
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}, {$ref: '#/components/parameters/InSpace'}]
       requestBody:
         required: true
@@ -30,7 +27,6 @@ paths:
         '201':
           description: The queued backtest.
           headers:
-            X-Request-Id: {$ref: '#/components/headers/RequestId'}
             Location: {$ref: '#/components/headers/Location'}
           content:
             application/json:
@@ -51,18 +47,8 @@ paths:
                 byName: Opal
                 at: '2026-11-23T12:03:00Z'
                 configFrom: given
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
         '404': {$ref: '#/components/responses/NotFound'}
         '409': {$ref: '#/components/responses/Conflict'}
-        '413': {$ref: '#/components/responses/TooLarge'}
-        '415': {$ref: '#/components/responses/UnsupportedMedia'}
-        '422': {$ref: '#/components/responses/KeyReused'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
     get:
       operationId: listBacktests
       tags: [Backtests]
@@ -70,8 +56,6 @@ paths:
       description: |
         Returns backtests without their reports, newest first. The server keeps the latest 100. The list is not
         paginated.
-      security: [{bearer: [operator]}, {session: [operator]}]
-      x-key-scope: rules
       parameters:
         - {$ref: '#/components/parameters/Limit'}
         - {$ref: '#/components/parameters/AllowStale'}
@@ -80,21 +64,13 @@ paths:
         '200':
           description: The backtests.
           headers:
-            X-Request-Id: {$ref: '#/components/headers/RequestId'}
             Stale: {$ref: '#/components/headers/Stale'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/BacktestList'}
               example:
                 items: []
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
         '404': {$ref: '#/components/responses/NotFound'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
   /api/backtests/{id}:
     parameters: [{$ref: '#/components/parameters/BacktestId'}, {$ref: '#/components/parameters/InSpace'}]
     get:
@@ -104,14 +80,11 @@ paths:
       description: |
         A backtest processes content in 1,024 partitions. While it is running, the report covers only the completed
         partitions, so `done` is ahead of the report.
-      security: [{bearer: [operator]}, {session: [operator]}]
-      x-key-scope: rules
       parameters: [{$ref: '#/components/parameters/AllowStale'}]
       responses:
         '200':
           description: The backtest.
           headers:
-            X-Request-Id: {$ref: '#/components/headers/RequestId'}
             Stale: {$ref: '#/components/headers/Stale'}
           content:
             application/json:
@@ -132,27 +105,14 @@ paths:
                 byName: Opal
                 at: '2026-11-23T12:03:00Z'
                 configFrom: given
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
-        '404': {$ref: '#/components/responses/NotFound'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
     delete:
       operationId: cancelBacktest
       tags: [Backtests]
       summary: Cancel a backtest
       description: Stops the backtest and keeps its partial results. Has no effect on a backtest that has already ended.
-      security: [{bearer: [operator]}, {session: [operator], csrf: []}]
-      x-key-scope: rules
-      x-body-limit: 262144
       responses:
         '200':
           description: The backtest in its final state.
-          headers:
-            X-Request-Id: {$ref: '#/components/headers/RequestId'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Backtest'}
@@ -172,14 +132,6 @@ paths:
                 byName: Opal
                 at: '2026-11-23T12:03:00Z'
                 configFrom: given
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
-        '404': {$ref: '#/components/responses/NotFound'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
   /api/backtests/{id}/events:
     parameters: [{$ref: '#/components/parameters/BacktestId'}, {$ref: '#/components/parameters/InSpace'}]
     get:
@@ -192,27 +144,16 @@ paths:
 
         If the session ends or the server stops first, the stream may close with an `end` event that has no state.
         Reconnect in that case.
-      security: [{bearer: [operator]}, {session: [operator]}]
-      x-key-scope: rules
       parameters: [{$ref: '#/components/parameters/AllowStale'}]
       responses:
         '200':
           description: The event stream.
           headers:
-            X-Request-Id: {$ref: '#/components/headers/RequestId'}
             Stale: {$ref: '#/components/headers/Stale'}
           content:
             text/event-stream:
               schema: {$ref: '#/components/schemas/EventStream'}
               example: "event: progress\ndata: {\"type\":\"progress\",\"state\":\"running\",\"done\":512,\"total\":2048}\n\n"
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
-        '404': {$ref: '#/components/responses/NotFound'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
 components:
   parameters:
     BacktestId:

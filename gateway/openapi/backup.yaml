@@ -12,8 +12,6 @@ paths:
         last file in the archive is `manifest.sha256`. An archive without that file is incomplete.
 
         The session signing keys are omitted unless you provide a public key to encrypt them with.
-      security: [{bearer: [operator]}, {session: [operator]}]
-      x-recent-password: true
       parameters:
         - name: keys
           in: query
@@ -24,7 +22,6 @@ paths:
         '200':
           description: The backup archive.
           headers:
-            X-Request-Id: {$ref: '#/components/headers/RequestId'}
             Content-Disposition:
               description: The suggested file name.
               schema: {type: string}
@@ -32,13 +29,6 @@ paths:
             application/x-tar:
               schema: {$ref: '#/components/schemas/BackupTar'}
               example: shards/posts-00.000000.cut …
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
 components:
   schemas:
     BackupTar:

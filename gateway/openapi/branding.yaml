@@ -5,14 +5,11 @@ paths:
       tags: [Operation]
       summary: Get the branding
       description: Returns the logo and the accent color of a space or, without a space, of the site.
-      security: [{}, {bearer: []}, {session: []}]
-      x-key-scope: read
       parameters: [{$ref: '#/components/parameters/InSpace'}, {$ref: '#/components/parameters/AllowStale'}]
       responses:
         '200':
           description: The branding.
           headers:
-            X-Request-Id: {$ref: '#/components/headers/RequestId'}
             Stale: {$ref: '#/components/headers/Stale'}
           content:
             application/json:
@@ -21,21 +18,12 @@ paths:
                 accent: '#0f766e'
                 logo: {url: 'https://forum.example.org/logos/5d41402abc4b2a76b9719d91.png', width: 256, height: 256}
                 palette: {fill: '#0f766e', lightText: '#0f756d', darkText: '#67a9a4'}
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
         '404': {$ref: '#/components/responses/NotFound'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
     patch:
       operationId: changeBranding
       tags: [Operation]
       summary: Set the accent color
       description: Sets the accent color of a space or, without a space, of the site. Requires cluster format 6.
-      security: [{bearer: [operator]}, {session: [operator], csrf: []}]
-      x-body-limit: 262144
       parameters: [{$ref: '#/components/parameters/InSpace'}, {$ref: '#/components/parameters/IdempotencyKey'}]
       requestBody:
         required: true
@@ -46,8 +34,6 @@ paths:
       responses:
         '200':
           description: The updated branding.
-          headers:
-            X-Request-Id: {$ref: '#/components/headers/RequestId'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Branding'}
@@ -55,18 +41,8 @@ paths:
                 accent: '#0f766e'
                 logo: {url: 'https://forum.example.org/logos/5d41402abc4b2a76b9719d91.png', width: 256, height: 256}
                 palette: {fill: '#0f766e', lightText: '#0f756d', darkText: '#67a9a4'}
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
         '404': {$ref: '#/components/responses/NotFound'}
         '409': {$ref: '#/components/responses/Conflict'}
-        '413': {$ref: '#/components/responses/TooLarge'}
-        '415': {$ref: '#/components/responses/UnsupportedMedia'}
-        '422': {$ref: '#/components/responses/KeyReused'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
   /api/branding/logo:
     put:
       operationId: setLogo
@@ -76,8 +52,6 @@ paths:
         Replaces the logo of a space or, without a space, of the site. The body is a PNG or JPEG image of at most 1 MB
         and 4 megapixels. The format is detected from the content, and `image/png` and `image/jpeg` are also accepted as
         the media type. The server scales the image down and removes its metadata. Requires cluster format 6.
-      security: [{bearer: [operator]}, {session: [operator], csrf: []}]
-      x-body-limit: 1048576
       parameters: [{$ref: '#/components/parameters/InSpace'}, {$ref: '#/components/parameters/IdempotencyKey'}]
       requestBody:
         required: true
@@ -88,8 +62,6 @@ paths:
       responses:
         '200':
           description: The updated branding.
-          headers:
-            X-Request-Id: {$ref: '#/components/headers/RequestId'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Branding'}
@@ -97,40 +69,19 @@ paths:
                 accent: '#0f766e'
                 logo: {url: 'https://forum.example.org/logos/5d41402abc4b2a76b9719d91.png', width: 256, height: 256}
                 palette: {fill: '#0f766e', lightText: '#0f756d', darkText: '#67a9a4'}
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
         '404': {$ref: '#/components/responses/NotFound'}
         '409': {$ref: '#/components/responses/Conflict'}
-        '413': {$ref: '#/components/responses/TooLarge'}
-        '415': {$ref: '#/components/responses/UnsupportedMedia'}
-        '422': {$ref: '#/components/responses/KeyReused'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
     delete:
       operationId: deleteLogo
       tags: [Operation]
       summary: Remove the logo
       description: Removes the logo of a space or, without a space, of the site. Requires cluster format 6.
-      security: [{bearer: [operator]}, {session: [operator], csrf: []}]
-      x-body-limit: 262144
       parameters: [{$ref: '#/components/parameters/InSpace'}, {$ref: '#/components/parameters/IdempotencyKey'}]
       responses:
         '204':
           description: There is no logo.
-          headers: {X-Request-Id: {$ref: '#/components/headers/RequestId'}}
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
         '404': {$ref: '#/components/responses/NotFound'}
         '409': {$ref: '#/components/responses/Conflict'}
-        '422': {$ref: '#/components/responses/KeyReused'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
 components:
   schemas:
     Branding:

@@ -8,13 +8,11 @@ paths:
         Returns the status of all nodes and shards. Any node can serve this request with data from the cluster leader,
         which is at most one second old. If the leader is unreachable, the node returns its local view and reports this
         in `faults`.
-      security: [{bearer: [operator]}, {session: [operator]}]
       parameters: [{$ref: '#/components/parameters/AllowStale'}]
       responses:
         '200':
           description: The cluster status.
           headers:
-            X-Request-Id: {$ref: '#/components/headers/RequestId'}
             Stale: {$ref: '#/components/headers/Stale'}
           content:
             application/json:
@@ -43,14 +41,7 @@ paths:
                 faults: ['posts/3 has 1 of 2 replicas.']
                 format: 1
                 commonFormat: 2
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
         '404': {$ref: '#/components/responses/NotFound'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
   /api/cluster/format:
     post:
       operationId: raiseFormat
@@ -63,29 +54,17 @@ paths:
 
         The request fails if only some of the nodes support a newer format. If no newer format is available, nothing
         changes.
-      security: [{bearer: [operator]}, {session: [operator], csrf: []}]
-      x-recent-password: true
-      x-body-limit: 262144
       parameters:
         - {$ref: '#/components/parameters/IdempotencyKey'}
       responses:
         '200':
           description: The cluster format.
-          headers: {X-Request-Id: {$ref: '#/components/headers/RequestId'}}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/ClusterFormat'}
               example: {format: 2}
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
         '404': {$ref: '#/components/responses/NotFound'}
         '409': {$ref: '#/components/responses/Conflict'}
-        '422': {$ref: '#/components/responses/KeyReused'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
   /api/cluster/letters:
     get:
       operationId: listLetters
@@ -98,13 +77,11 @@ paths:
 
         `error` gives the cause, and `redeliver` retries the event. `/readyz` reports the number of dead letters as
         `parkedEvents`.
-      security: [{bearer: [operator]}, {session: [operator]}]
       parameters: [{$ref: '#/components/parameters/Limit'}, {$ref: '#/components/parameters/AllowStale'}]
       responses:
         '200':
           description: The dead letters.
           headers:
-            X-Request-Id: {$ref: '#/components/headers/RequestId'}
             Stale: {$ref: '#/components/headers/Stale'}
           content:
             application/json:
@@ -113,14 +90,7 @@ paths:
                 items:
                   - {id: comments.3.moderation.1.512, event: Moderated, subject: 03a038g896yj1jkb91b97w84tg, parkedAt: '2026-11-23T12:00:00Z',
                      error: 'event 512 of moderation is of type 63, which this version does not know'}
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
         '404': {$ref: '#/components/responses/NotFound'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
   /api/cluster/letters/{letter}/redeliver:
     parameters: [{$ref: '#/components/parameters/Letter'}]
     post:
@@ -131,25 +101,12 @@ paths:
         Retries the event. Call this after you fix the cause of the failure. The event takes effect only once, even if
         you repeat the request. If the service still cannot process the event, the response is 409 with the reason, and
         the dead letter is kept.
-      security: [{bearer: [operator]}, {session: [operator], csrf: []}]
-      x-recent-password: true
-      x-body-limit: 262144
       parameters:
         - {$ref: '#/components/parameters/IdempotencyKey'}
       responses:
         '204':
           description: The service processed the event.
-          headers: {X-Request-Id: {$ref: '#/components/headers/RequestId'}}
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
-        '404': {$ref: '#/components/responses/NotFound'}
         '409': {$ref: '#/components/responses/Conflict'}
-        '422': {$ref: '#/components/responses/KeyReused'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
   /api/cluster/jobs/{job}/retry:
     parameters:
       - name: job
@@ -165,20 +122,9 @@ paths:
       description: |
         Continues a job that was stopped because it was interrupted three times without progress. Call this after you
         fix the cause. The job gets three new attempts.
-      security: [{bearer: [operator]}, {session: [operator], csrf: []}]
-      x-body-limit: 262144
       responses:
         '204':
           description: The job will continue.
-          headers: {X-Request-Id: {$ref: '#/components/headers/RequestId'}}
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
-        '404': {$ref: '#/components/responses/NotFound'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
   /api/cluster/nodes/{node}:
     parameters: [{$ref: '#/components/parameters/NodeName'}]
     delete:
@@ -193,9 +139,6 @@ paths:
         The request fails if the node is still reachable or holds the only copy of any data.
 
         The cluster never removes a node just because it is unreachable.
-      security: [{bearer: [operator]}, {session: [operator], csrf: []}]
-      x-recent-password: true
-      x-body-limit: 262144
       parameters:
         - {$ref: '#/components/parameters/IdempotencyKey'}
         - name: dead
@@ -206,21 +149,11 @@ paths:
       responses:
         '200':
           description: The node's new target state.
-          headers: {X-Request-Id: {$ref: '#/components/headers/RequestId'}}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/MemberChange'}
               example: {node: n2, state: leaving}
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
-        '404': {$ref: '#/components/responses/NotFound'}
         '409': {$ref: '#/components/responses/Conflict'}
-        '422': {$ref: '#/components/responses/KeyReused'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
   /api/cluster/nodes/{node}/drain:
     parameters: [{$ref: '#/components/parameters/NodeName'}]
     post:
@@ -230,29 +163,16 @@ paths:
       description: |
         Prepares a node for planned maintenance. The node transfers leadership of its shards to other nodes. It keeps
         its replicas but receives no new ones. The drain ends when the node restarts or you call `undrain`.
-      security: [{bearer: [operator]}, {session: [operator], csrf: []}]
-      x-recent-password: true
-      x-body-limit: 262144
       parameters:
         - {$ref: '#/components/parameters/IdempotencyKey'}
       responses:
         '200':
           description: The node's new target state.
-          headers: {X-Request-Id: {$ref: '#/components/headers/RequestId'}}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/MemberChange'}
               example: {node: n2, state: draining}
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
-        '404': {$ref: '#/components/responses/NotFound'}
         '409': {$ref: '#/components/responses/Conflict'}
-        '422': {$ref: '#/components/responses/KeyReused'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
   /api/cluster/nodes/{node}/undrain:
     parameters: [{$ref: '#/components/parameters/NodeName'}]
     post:
@@ -260,29 +180,16 @@ paths:
       tags: [Cluster]
       summary: Undrain a node
       description: Ends a drain, or cancels a removal that is still in progress.
-      security: [{bearer: [operator]}, {session: [operator], csrf: []}]
-      x-recent-password: true
-      x-body-limit: 262144
       parameters:
         - {$ref: '#/components/parameters/IdempotencyKey'}
       responses:
         '200':
           description: The node's new target state.
-          headers: {X-Request-Id: {$ref: '#/components/headers/RequestId'}}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/MemberChange'}
               example: {node: n2, state: up}
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
-        '404': {$ref: '#/components/responses/NotFound'}
         '409': {$ref: '#/components/responses/Conflict'}
-        '422': {$ref: '#/components/responses/KeyReused'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
 components:
   parameters:
     NodeName:

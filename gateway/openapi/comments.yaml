@@ -8,9 +8,6 @@ paths:
       description: |
         Creates a comment with the status `pending`. To reply to a comment on the same post, set `parentId` to that
         comment's ID. In a locked thread, only moderators can comment, and other users get the code `thread_locked`.
-      security: [{bearer: []}, {session: [], csrf: []}]
-      x-key-scope: write
-      x-body-limit: 262144
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
       requestBody:
         required: true
@@ -22,7 +19,6 @@ paths:
         '201':
           description: The created comment.
           headers:
-            X-Request-Id: {$ref: '#/components/headers/RequestId'}
             Position: {$ref: '#/components/headers/Position'}
             Location: {$ref: '#/components/headers/Location'}
             ETag: {$ref: '#/components/headers/ETag'}
@@ -37,18 +33,7 @@ paths:
                 text: Wide tyres, and nothing that you could not carry.
                 status: pending
                 createdAt: '2026-11-23T12:03:00Z'
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
-        '404': {$ref: '#/components/responses/NotFound'}
         '409': {$ref: '#/components/responses/Conflict'}
-        '413': {$ref: '#/components/responses/TooLarge'}
-        '415': {$ref: '#/components/responses/UnsupportedMedia'}
-        '422': {$ref: '#/components/responses/KeyReused'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
     get:
       operationId: listComments
       tags: [Comments]
@@ -56,8 +41,6 @@ paths:
       description: |
         Returns the comments on a post as a flat list, oldest first by default. Replies identify their parent comment in
         `parentId`. Parent comments that you cannot see are listed in `gone`.
-      security: [{}, {bearer: []}, {session: []}]
-      x-key-scope: read
       parameters:
         - {$ref: '#/components/parameters/Limit'}
         - {$ref: '#/components/parameters/Cursor'}
@@ -71,21 +54,12 @@ paths:
         '200':
           description: A page of comments.
           headers:
-            X-Request-Id: {$ref: '#/components/headers/RequestId'}
             Stale: {$ref: '#/components/headers/Stale'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/CommentList'}
               example: {items: [&comment {id: 03a038g896yj1jkb91b97w84tg, postId: 0dgg38g8939c1s1xcqn6f6bfc4, author: {id: 06p038g88zm60p8em2bqvgmsng, name: Bob}, text: 'Wide tyres, and nothing that you could not carry.', status: approved, createdAt: '2026-11-23T12:03:00Z'}]}
         '304': {$ref: '#/components/responses/NotModified'}
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
-        '404': {$ref: '#/components/responses/NotFound'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
   /api/posts/{post}/comments/{comment}:
     parameters:
       - {$ref: '#/components/parameters/PostId'}
@@ -94,8 +68,6 @@ paths:
       operationId: getComment
       tags: [Comments]
       summary: Get a comment
-      security: [{}, {bearer: []}, {session: []}]
-      x-key-scope: read
       parameters:
         - {$ref: '#/components/parameters/AllowStale'}
         - {$ref: '#/components/parameters/IfNoneMatch'}
@@ -104,21 +76,12 @@ paths:
           description: The comment.
           headers:
             Stale: {$ref: '#/components/headers/Stale'}
-            X-Request-Id: {$ref: '#/components/headers/RequestId'}
             ETag: {$ref: '#/components/headers/ETag'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Comment'}
               example: *comment
         '304': {$ref: '#/components/responses/NotModified'}
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
-        '404': {$ref: '#/components/responses/NotFound'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
     patch:
       operationId: editComment
       tags: [Comments]
@@ -126,9 +89,6 @@ paths:
       description: |
         Updates the text of a comment. Only the author and moderators can edit a comment. Each edit creates a revision
         that the rules evaluate again. Until the new revision is approved, other users see the last approved one.
-      security: [{bearer: []}, {session: [], csrf: []}]
-      x-key-scope: write
-      x-body-limit: 262144
       parameters:
         - {$ref: '#/components/parameters/IfMatch'}
         - {$ref: '#/components/parameters/IdempotencyKey'}
@@ -142,7 +102,6 @@ paths:
         '200':
           description: The updated comment.
           headers:
-            X-Request-Id: {$ref: '#/components/headers/RequestId'}
             Position: {$ref: '#/components/headers/Position'}
             ETag: {$ref: '#/components/headers/ETag'}
           content:
@@ -156,19 +115,6 @@ paths:
                 status: pending
                 createdAt: '2026-11-23T12:03:00Z'
                 editedAt: '2026-11-23T12:08:00Z'
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
-        '404': {$ref: '#/components/responses/NotFound'}
-        '412': {$ref: '#/components/responses/PreconditionFailed'}
-        '413': {$ref: '#/components/responses/TooLarge'}
-        '415': {$ref: '#/components/responses/UnsupportedMedia'}
-        '422': {$ref: '#/components/responses/KeyReused'}
-        '428': {$ref: '#/components/responses/PreconditionRequired'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
     delete:
       operationId: deleteComment
       tags: [Comments]
@@ -176,9 +122,6 @@ paths:
       description: |
         If you are the author, deletes the comment permanently. If you are a moderator, removes the comment: its status
         becomes `rejected`, and the author can see the reason and appeal. Replies to the comment are not deleted.
-      security: [{bearer: []}, {session: [], csrf: []}]
-      x-key-scope: write
-      x-body-limit: 262144
       parameters:
         - {$ref: '#/components/parameters/RemovalReason'}
         - {$ref: '#/components/parameters/RemovalPolicy'}
@@ -186,17 +129,6 @@ paths:
         - {$ref: '#/components/parameters/IdempotencyKey'}
       responses:
         '204': {$ref: '#/components/responses/Deleted'}
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
-        '404': {$ref: '#/components/responses/NotFound'}
-        '412': {$ref: '#/components/responses/PreconditionFailed'}
-        '422': {$ref: '#/components/responses/KeyReused'}
-        '428': {$ref: '#/components/responses/PreconditionRequired'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
 components:
   parameters:
     CommentId:

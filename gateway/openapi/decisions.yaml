@@ -14,8 +14,6 @@ paths:
 
         Some older decisions are returned only with `subject`: automatic decisions made before the server stored
         evidence, and human decisions made before it indexed them by time.
-      security: [{bearer: []}, {session: []}]
-      x-key-scope: moderate
       parameters:
         - name: subject
           in: query
@@ -46,7 +44,6 @@ paths:
         '200':
           description: The decisions.
           headers:
-            X-Request-Id: {$ref: '#/components/headers/RequestId'}
             Stale: {$ref: '#/components/headers/Stale'}
           content:
             application/json:
@@ -70,14 +67,7 @@ paths:
                         severity: 2
                         detail: The text has too many links.
                     at: '2026-11-23T12:03:00.012Z'
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
         '404': {$ref: '#/components/responses/NotFound'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
   /api/decisions/{id}/replay:
     parameters:
       - name: id
@@ -97,14 +87,11 @@ paths:
 
         If a rule originally failed for a reason unrelated to the item (a timeout, a quarantine or a server error), the
         response explains the failure and includes the rule's current result.
-      security: [{bearer: [operator]}, {session: [operator]}]
-      x-key-scope: rules
       parameters: [{$ref: '#/components/parameters/AllowStale'}]
       responses:
         '200':
           description: The decision, with its stored and replayed outcomes.
           headers:
-            X-Request-Id: {$ref: '#/components/headers/RequestId'}
             Stale: {$ref: '#/components/headers/Stale'}
           content:
             application/json:
@@ -135,14 +122,6 @@ paths:
                       config: sha256:44136fa355b3678a1146ad16f7e8649e94fb4fc21fe77e8310c060f61caaff8a
                       fuel: 4120
                     now: *outcome
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
-        '404': {$ref: '#/components/responses/NotFound'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
 components:
   schemas:
     Decision:

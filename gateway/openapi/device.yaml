@@ -13,12 +13,9 @@ paths:
         `authorization_pending` until the user decides, and then there are tokens or `access_denied`. A device code is valid
         for ten minutes and can be used once. After `slow_down`, add five seconds to the interval. Polls do not
         count toward the rate limit for sign-ins.
-      security: []
-      x-body-limit: 262144
       responses:
         '200':
           description: The codes and the address of the approval page.
-          headers: {X-Request-Id: {$ref: '#/components/headers/RequestId'}}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/DeviceAuthorization'}
@@ -29,14 +26,8 @@ paths:
                 verification_uri_complete: https://forum.example.org/device?code=WDJB-MJHT
                 expires_in: 600
                 interval: 5
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '403': {$ref: '#/components/responses/Forbidden'}
         '409': {$ref: '#/components/responses/Conflict'}
         '413': {$ref: '#/components/responses/TooLarge'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
 components:
   schemas:
     DeviceAuthorization:

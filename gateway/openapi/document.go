@@ -19,10 +19,11 @@ type Document struct {
 	json []byte
 }
 
-// Load merges the parts. It takes some milliseconds; its errors are faults of the embedded files.
-func Load() (*Document, error) { return load(parts) }
+// Load merges the parts and completes the operations of the routes. It fails if an embedded file is invalid or a route
+// has no operation.
+func Load(routes []Route) (*Document, error) { return load(parts, routes) }
 
-func load(files fs.FS) (*Document, error) {
+func load(files fs.FS, routes []Route) (*Document, error) {
 	names, err := fs.Glob(files, "*.yaml")
 	if err != nil {
 		return nil, err
@@ -43,8 +44,11 @@ func load(files fs.FS) (*Document, error) {
 			return nil, fmt.Errorf("%s: %w", name, err)
 		}
 	}
-	separate(root)
 	d := &Document{root: root}
+	if err := d.derive(routes); err != nil {
+		return nil, err
+	}
+	separate(root)
 	var b bytes.Buffer
 	if err := writeJSON(&b, root); err != nil {
 		return nil, err
@@ -125,16 +129,6 @@ func refer(n *yaml.Node, renamed map[string]string) {
 	for _, c := range n.Content {
 		refer(c, renamed)
 	}
-}
-
-// member returns a mapping's value, nil if there is none.
-func member(n *yaml.Node, key string) *yaml.Node {
-	for i := 0; i+1 < len(n.Content); i += 2 {
-		if n.Content[i].Value == key {
-			return n.Content[i+1]
-		}
-	}
-	return nil
 }
 
 // writeJSON writes a node with its members in their order.

@@ -9,8 +9,6 @@ paths:
         in `GET /api/feed/{post}/tree`. A page without comments has no `thread`, and this request never creates one.
 
         Requests from a browser are refused with the code `other_origin` unless the space allows their origin.
-      security: [{}, {bearer: []}, {session: []}]
-      x-key-scope: read
       parameters: &threadParameters
         - {$ref: '#/components/parameters/InSpace'}
         - {$ref: '#/components/parameters/PageUrl'}
@@ -39,7 +37,6 @@ paths:
         '200': &threadResponse
           description: The comments.
           headers:
-            X-Request-Id: {$ref: '#/components/headers/RequestId'}
             Stale: {$ref: '#/components/headers/Stale'}
           content:
             application/json:
@@ -56,23 +53,13 @@ paths:
                 siteName: Example
                 language: en
         '304': {$ref: '#/components/responses/NotModified'}
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
         '404': {$ref: '#/components/responses/NotFound'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
     post:
       operationId: getEmbedThreadWithToken
       tags: [Embedding]
       summary: Get a page's comments without a preflight
       description: |
         The same as `GET`, with the access token in a form body. Browsers send this request without a CORS preflight.
-      security: [{}, {bearer: []}, {session: [], csrf: []}]
-      x-key-scope: read
-      x-body-limit: 262144
       parameters: *threadParameters
       requestBody:
         content:
@@ -85,16 +72,7 @@ paths:
       responses:
         '200': *threadResponse
         '304': {$ref: '#/components/responses/NotModified'}
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
         '404': {$ref: '#/components/responses/NotFound'}
-        '413': {$ref: '#/components/responses/TooLarge'}
-        '415': {$ref: '#/components/responses/UnsupportedMedia'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
   /api/embed/comments:
     post:
       operationId: createEmbedComment
@@ -103,9 +81,6 @@ paths:
       description: |
         Creates a comment like `POST /api/posts/{post}/comments`. The first comment on a page also creates its thread,
         and needs a URL on one of the space's sites. The thread gets the `title` only if the space's rules allow it.
-      security: [{bearer: []}, {session: [], csrf: []}]
-      x-key-scope: write
-      x-body-limit: 262144
       parameters:
         - {$ref: '#/components/parameters/InSpace'}
         - {$ref: '#/components/parameters/IdempotencyKey'}
@@ -119,7 +94,6 @@ paths:
         '201':
           description: The created comment.
           headers:
-            X-Request-Id: {$ref: '#/components/headers/RequestId'}
             Position: {$ref: '#/components/headers/Position'}
             Location: {$ref: '#/components/headers/Location'}
             ETag: {$ref: '#/components/headers/ETag'}
@@ -128,18 +102,8 @@ paths:
               schema: {$ref: '#/components/schemas/Comment'}
               example: {id: 03a038g896yj1jkb91b97w84tg, postId: 0dgg38g8939c1s1xcqn6f6bfc4, text: Nice post!, status: pending,
                 author: {id: 06p038g88zm60p8em2bqvgmsng, name: Bob}, createdAt: '2026-01-05T10:00:00Z', version: 1}
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
         '404': {$ref: '#/components/responses/NotFound'}
         '409': {$ref: '#/components/responses/Conflict'}
-        '413': {$ref: '#/components/responses/TooLarge'}
-        '415': {$ref: '#/components/responses/UnsupportedMedia'}
-        '422': {$ref: '#/components/responses/KeyReused'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
   /api/embed/counts:
     get:
       operationId: getEmbedCounts
@@ -148,8 +112,6 @@ paths:
       description: |
         Returns the number of published comments on up to 100 pages, and 0 for a page without a thread. The response
         can be cached for one minute.
-      security: [{}, {bearer: []}, {session: []}]
-      x-key-scope: read
       parameters:
         - {$ref: '#/components/parameters/InSpace'}
         - name: url
@@ -167,21 +129,13 @@ paths:
         '200':
           description: The counts.
           headers:
-            X-Request-Id: {$ref: '#/components/headers/RequestId'}
             Stale: {$ref: '#/components/headers/Stale'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/EmbedCounts'}
               example: {counts: [3, 0]}
         '304': {$ref: '#/components/responses/NotModified'}
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
         '404': {$ref: '#/components/responses/NotFound'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
   /api/embed/fragment:
     get:
       operationId: getEmbedFragment
@@ -190,8 +144,6 @@ paths:
       description: |
         Returns the first 100 top-level comments and their replies as an HTML fragment without scripts, styles or IDs,
         followed by a link to the thread. It contains only published comments, whoever requests it.
-      security: [{}, {bearer: []}, {session: []}]
-      x-key-scope: read
       parameters:
         - {$ref: '#/components/parameters/InSpace'}
         - {$ref: '#/components/parameters/PageUrl'}
@@ -206,20 +158,12 @@ paths:
           headers:
             Stale: {$ref: '#/components/headers/Stale'}
             X-Robots-Tag: {description: Always `noindex`., schema: {type: string}}
-            X-Request-Id: {$ref: '#/components/headers/RequestId'}
           content:
             text/html:
               schema: {$ref: '#/components/schemas/EmbedFragment'}
               example: <section class="ticketing-fragment">…</section>
         '304': {$ref: '#/components/responses/NotModified'}
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
         '404': {$ref: '#/components/responses/NotFound'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
   /api/embed/settings:
     get:
       operationId: getEmbedSettings
@@ -227,7 +171,6 @@ paths:
       summary: Get the embed settings
       description: |
         Returns the sites that may embed a space's threads, and whether guests may comment.
-      security: [{bearer: [operator]}, {session: [operator]}]
       parameters:
         - {$ref: '#/components/parameters/InSpace'}
         - {$ref: '#/components/parameters/AllowStale'}
@@ -235,29 +178,18 @@ paths:
         '200':
           description: The settings.
           headers:
-            X-Request-Id: {$ref: '#/components/headers/RequestId'}
             Stale: {$ref: '#/components/headers/Stale'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/EmbedSettings'}
               example: {origins: ['https://blog.example'], guests: held}
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
         '404': {$ref: '#/components/responses/NotFound'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
     put:
       operationId: setEmbedSettings
       tags: [Embedding]
       summary: Replace the embed settings
       description: |
         Replaces the settings. Each origin may be any URL on the site. Requires cluster format 6.
-      security: [{bearer: [operator]}, {session: [operator], csrf: []}]
-      x-body-limit: 262144
-      x-recent-password: true
       parameters:
         - {$ref: '#/components/parameters/InSpace'}
       requestBody:
@@ -269,23 +201,12 @@ paths:
       responses:
         '200':
           description: The settings, with normalized origins.
-          headers:
-            X-Request-Id: {$ref: '#/components/headers/RequestId'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/EmbedSettings'}
               example: {origins: ['https://blog.example'], guests: held}
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
         '404': {$ref: '#/components/responses/NotFound'}
         '409': {$ref: '#/components/responses/Conflict'}
-        '413': {$ref: '#/components/responses/TooLarge'}
-        '415': {$ref: '#/components/responses/UnsupportedMedia'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
   /api/embed/attach:
     post:
       operationId: attachImportedThreads
@@ -294,28 +215,17 @@ paths:
       description: |
         Links each imported thread that has no page to the URL in the last line of its body, if that is on one of the
         space's sites, and merges the threads of one page. Only imports made by earlier releases need this.
-      security: [{bearer: [operator]}, {session: [operator], csrf: []}]
-      x-body-limit: 262144
       parameters:
         - {$ref: '#/components/parameters/InSpace'}
       responses:
         '200':
           description: The result.
-          headers:
-            X-Request-Id: {$ref: '#/components/headers/RequestId'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/AttachedThreads'}
               example: {attached: 42}
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
         '404': {$ref: '#/components/responses/NotFound'}
         '409': {$ref: '#/components/responses/Conflict'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
   /api/posts/{post}/pages:
     parameters: [{$ref: '#/components/parameters/PostId'}]
     get:
@@ -324,8 +234,6 @@ paths:
       summary: List the pages of a thread
       description: |
         Returns the pages that show the thread, and its merges.
-      security: [{bearer: [moderator]}, {session: [moderator]}]
-      x-key-scope: moderate
       parameters:
         - {$ref: '#/components/parameters/Position'}
         - {$ref: '#/components/parameters/AllowStale'}
@@ -333,21 +241,12 @@ paths:
         '200':
           description: The pages and merges of the thread.
           headers:
-            X-Request-Id: {$ref: '#/components/headers/RequestId'}
             Stale: {$ref: '#/components/headers/Stale'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/ThreadPages'}
               example: {pages: [], merged: []}
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
-        '404': {$ref: '#/components/responses/NotFound'}
         '409': {$ref: '#/components/responses/Conflict'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
     post:
       operationId: linkPage
       tags: [Embedding]
@@ -355,9 +254,6 @@ paths:
       description: |
         Makes a page show the thread, by its key, its URL or both. If the page has another thread, that thread is merged
         into this one.
-      security: [{bearer: [moderator]}, {session: [moderator], csrf: []}]
-      x-key-scope: moderate
-      x-body-limit: 262144
       requestBody:
         required: true
         content:
@@ -366,17 +262,7 @@ paths:
             example: {url: 'https://blog.example/moved'}
       responses: &withBody
         '200': {$ref: '#/components/responses/ThreadPages'}
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
-        '404': {$ref: '#/components/responses/NotFound'}
         '409': {$ref: '#/components/responses/Conflict'}
-        '413': {$ref: '#/components/responses/TooLarge'}
-        '415': {$ref: '#/components/responses/UnsupportedMedia'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
   /api/posts/{post}/pages/{id}:
     parameters:
       - {$ref: '#/components/parameters/PostId'}
@@ -392,20 +278,9 @@ paths:
       summary: Unlink a page from a thread
       description: |
         Makes a page stop showing the thread. The page's next comment starts a new thread.
-      security: [{bearer: [moderator]}, {session: [moderator], csrf: []}]
-      x-key-scope: moderate
-      x-body-limit: 262144
       responses: &withoutBody
         '200': {$ref: '#/components/responses/ThreadPages'}
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
-        '404': {$ref: '#/components/responses/NotFound'}
         '409': {$ref: '#/components/responses/Conflict'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
   /api/posts/{post}/merge:
     parameters: [{$ref: '#/components/parameters/PostId'}]
     put:
@@ -415,9 +290,6 @@ paths:
       description: |
         Shows this thread's comments in the comment tree of another published thread of the same space. The comments
         keep their `id` and `postId`. This thread leaves the lists, and its page redirects to the other thread.
-      security: [{bearer: [moderator]}, {session: [moderator], csrf: []}]
-      x-key-scope: moderate
-      x-body-limit: 262144
       requestBody:
         required: true
         content:
@@ -431,9 +303,6 @@ paths:
       summary: Undo a merge
       description: |
         Makes the thread separate again. Replies stay with the comments that they reply to.
-      security: [{bearer: [moderator]}, {session: [moderator], csrf: []}]
-      x-key-scope: moderate
-      x-body-limit: 262144
       responses: *withoutBody
 components:
   parameters:
@@ -463,7 +332,6 @@ components:
       description: The pages and merges of the thread.
       headers:
         Position: {$ref: '#/components/headers/Position'}
-        X-Request-Id: {$ref: '#/components/headers/RequestId'}
       content:
         application/json:
           schema: {$ref: '#/components/schemas/ThreadPages'}

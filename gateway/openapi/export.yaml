@@ -12,8 +12,6 @@ paths:
         A space's operators can export that space. Only server-wide operators can export the whole server or the default
         space, and only they get email addresses, preferences, account restrictions and server-wide sanctions. An export
         never contains passwords or other secrets.
-      security: [{bearer: [operator]}, {session: [operator]}]
-      x-recent-password: true
       parameters:
         - name: space
           in: query
@@ -33,7 +31,6 @@ paths:
         '200':
           description: The export.
           headers:
-            X-Request-Id: {$ref: '#/components/headers/RequestId'}
             Content-Disposition:
               description: The suggested file name.
               schema: {type: string}
@@ -44,14 +41,7 @@ paths:
                 {"type":"export","version":2,"createdAt":"2026-11-23T12:00:00Z"}
                 {"type":"space","space":"blog","name":"Blog","public":true}
                 {"type":"end","records":1}
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
         '404': {$ref: '#/components/responses/NotFound'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
   /api/import/records:
     post:
       operationId: importRecords
@@ -67,9 +57,6 @@ paths:
         Send spaces, users, sanctions, posts and comments in separate requests, in that order, followed by the other
         records. Refer to users and posts by the `id` in their results. A reply can follow its parent in the same
         request. Finally, an `end` record with a `space` removes the members that only an earlier export had.
-      security: [{bearer: [operator]}, {session: [operator], csrf: []}]
-      x-recent-password: true
-      x-body-limit: 8388608
       requestBody:
         required: true
         content:
@@ -79,22 +66,11 @@ paths:
       responses:
         '200':
           description: A result for each record, in order.
-          headers:
-            X-Request-Id: {$ref: '#/components/headers/RequestId'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/RecordResults'}
               example: {items: [{id: 0dgg38g8939c1s1xcqn6f6bfc4, created: true}]}
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
         '409': {$ref: '#/components/responses/Conflict'}
-        '413': {$ref: '#/components/responses/TooLarge'}
-        '415': {$ref: '#/components/responses/UnsupportedMedia'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
 components:
   schemas:
     RecordLines:

@@ -6,8 +6,6 @@ paths:
       summary: Get a stored item
       description: |
         Returns the newest revision of stored external content, with the decision that currently counts and its tickets.
-      security: [{bearer: [moderator]}, {session: [moderator]}]
-      x-key-scope: moderate
       parameters:
         - {$ref: '#/components/parameters/SpaceSlug'}
         - {$ref: '#/components/parameters/ExternalItemAuthor'}
@@ -17,20 +15,12 @@ paths:
       responses:
         '200':
           description: The item.
-          headers: {X-Request-Id: {$ref: '#/components/headers/RequestId'}, Stale: {$ref: '#/components/headers/Stale'}}
+          headers: {Stale: {$ref: '#/components/headers/Stale'}}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/ExternalItem'}
               example: {id: line-17, revision: 1, author: {id: player-4, name: Kim}, text: Buy gold!, action: reject, labels: [], reason: No advertising., decision: 04t038g89hy40b75xy2asam56g, by: moderator, createdAt: '2026-12-26T13:00:00Z', decidedAt: '2026-12-26T13:00:00Z'}
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
-        '404': {$ref: '#/components/responses/NotFound'}
         '409': {$ref: '#/components/responses/Conflict'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
     delete:
       operationId: deleteExternalItem
       tags: [Spaces]
@@ -39,9 +29,6 @@ paths:
         Erases the text of all revisions, also where other items quote it, and closes the item's tickets. The decisions
         stay, without their reasons, so strikes still count. Webhooks receive `item.deleted` if the item was stored.
         Deleting an unknown item succeeds. A retry with the same `Idempotency-Key` only waits for the first request.
-      security: [{bearer: [moderator]}, {session: [moderator], csrf: []}]
-      x-key-scope: moderate
-      x-body-limit: 262144
       parameters:
         - {$ref: '#/components/parameters/SpaceSlug'}
         - {$ref: '#/components/parameters/ExternalItemAuthor'}
@@ -49,19 +36,9 @@ paths:
       responses:
         '202':
           description: The erasure has begun, and finishes in the background.
-          headers: {X-Request-Id: {$ref: '#/components/headers/RequestId'}}
         '204':
           description: The erasure is complete.
-          headers: {X-Request-Id: {$ref: '#/components/headers/RequestId'}}
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
-        '404': {$ref: '#/components/responses/NotFound'}
         '409': {$ref: '#/components/responses/Conflict'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
   /api/spaces/{space}/authors:
     get:
       operationId: getExternalAuthor
@@ -71,8 +48,6 @@ paths:
         Returns an external author's counts, strikes, sanctions, stored items, reports and appeals, newest first. Follow
         `next` to export all of them. The default `limit` is 100. The response is 404 if nothing is stored about the
         author.
-      security: [{bearer: [moderator]}, {session: [moderator]}]
-      x-key-scope: moderate
       parameters:
         - {$ref: '#/components/parameters/SpaceSlug'}
         - {$ref: '#/components/parameters/ExternalAuthorId'}
@@ -83,20 +58,12 @@ paths:
       responses:
         '200':
           description: A page of the author's history.
-          headers: {X-Request-Id: {$ref: '#/components/headers/RequestId'}, Stale: {$ref: '#/components/headers/Stale'}}
+          headers: {Stale: {$ref: '#/components/headers/Stale'}}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/ExternalAuthor'}
               example: {id: player-4, counts: {approved: 3, rejected: 1, held: 0, reports: 1}, strikes: {points: 0, strikes: []}, sanctions: [], items: [{id: line-17, revision: 1, author: {id: player-4, name: Kim}, text: Buy gold!, action: reject, labels: [], reason: No advertising., decision: 04t038g89hy40b75xy2asam56g, by: moderator, createdAt: '2026-12-26T13:00:00Z', decidedAt: '2026-12-26T13:00:00Z'}], tickets: []}
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
-        '404': {$ref: '#/components/responses/NotFound'}
         '409': {$ref: '#/components/responses/Conflict'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
     delete:
       operationId: eraseExternalAuthor
       tags: [Spaces]
@@ -105,28 +72,15 @@ paths:
         Erases an external author's items, decisions, strikes and tickets, the reasons of their reports, and the quotes of
         their items. An active sanction stays in force, under a hash of the ID. Webhooks receive `author.erased`. Erasing an
         unknown author succeeds. A retry with the same `Idempotency-Key` only waits for the first request.
-      security: [{bearer: [moderator]}, {session: [moderator], csrf: []}]
-      x-key-scope: moderate
-      x-body-limit: 262144
       parameters:
         - {$ref: '#/components/parameters/SpaceSlug'}
         - {$ref: '#/components/parameters/ExternalAuthorId'}
       responses:
         '202':
           description: The erasure has begun, and finishes in the background.
-          headers: {X-Request-Id: {$ref: '#/components/headers/RequestId'}}
         '204':
           description: The erasure is complete.
-          headers: {X-Request-Id: {$ref: '#/components/headers/RequestId'}}
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
-        '404': {$ref: '#/components/responses/NotFound'}
         '409': {$ref: '#/components/responses/Conflict'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
   /api/spaces/{space}/reports:
     post:
       operationId: reportExternalItem
@@ -135,9 +89,6 @@ paths:
       description: |
         Opens a report ticket, or adds the report to the item's open one. Each reporter counts once. If the item is not
         stored, send its `text`: it is then stored as published.
-      security: [{bearer: [moderator]}, {session: [moderator], csrf: []}]
-      x-key-scope: judge
-      x-body-limit: 262144
       parameters:
         - {$ref: '#/components/parameters/SpaceSlug'}
         - {$ref: '#/components/parameters/IdempotencyKey'}
@@ -151,25 +102,13 @@ paths:
         '201':
           description: The ticket that has the report.
           headers:
-            X-Request-Id: {$ref: '#/components/headers/RequestId'}
             Position: {$ref: '#/components/headers/Position'}
             Location: {$ref: '#/components/headers/Location'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/ExternalTicket'}
               example: {id: 04t038g89hy40b75xy2asam56g, kind: report, state: open, item: line-17, revision: 1, reports: 1, createdAt: '2026-12-26T13:00:00Z'}
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
-        '404': {$ref: '#/components/responses/NotFound'}
         '409': {$ref: '#/components/responses/Conflict'}
-        '413': {$ref: '#/components/responses/TooLarge'}
-        '415': {$ref: '#/components/responses/UnsupportedMedia'}
-        '422': {$ref: '#/components/responses/KeyReused'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
   /api/spaces/{space}/appeals:
     post:
       operationId: appealExternalItem
@@ -178,9 +117,6 @@ paths:
       description: |
         Appeals against the rejection of an item's newest revision. A decision can be appealed once. The outcome follows as
         an `item.decided` event.
-      security: [{bearer: [moderator]}, {session: [moderator], csrf: []}]
-      x-key-scope: judge
-      x-body-limit: 262144
       parameters:
         - {$ref: '#/components/parameters/SpaceSlug'}
         - {$ref: '#/components/parameters/IdempotencyKey'}
@@ -194,25 +130,13 @@ paths:
         '201':
           description: The ticket of the appeal.
           headers:
-            X-Request-Id: {$ref: '#/components/headers/RequestId'}
             Position: {$ref: '#/components/headers/Position'}
             Location: {$ref: '#/components/headers/Location'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/ExternalTicket'}
               example: {id: 04t038g89hy40b75xy2asam56g, kind: appeal, state: open, item: line-17, revision: 1, reason: It was a joke between friends., createdAt: '2026-12-26T13:00:00Z'}
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
-        '404': {$ref: '#/components/responses/NotFound'}
         '409': {$ref: '#/components/responses/Conflict'}
-        '413': {$ref: '#/components/responses/TooLarge'}
-        '415': {$ref: '#/components/responses/UnsupportedMedia'}
-        '422': {$ref: '#/components/responses/KeyReused'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
 components:
   parameters:
     ExternalItemAuthor:

@@ -7,8 +7,6 @@ paths:
       description: |
         Checks rows as `POST /api/import` does and says which ones are new, but changes nothing. The IDs of new rows
         are only valid in later preview requests. The results do not say whether an existing item would be updated.
-      security: [{bearer: [operator]}, {session: [operator], csrf: []}]
-      x-body-limit: 8388608
       parameters:
         - {$ref: '#/components/parameters/ImportSpace'}
         - {$ref: '#/components/parameters/ImportMapUrl'}
@@ -26,8 +24,6 @@ paths:
       responses:
         '200':
           description: One result per row, in request order.
-          headers:
-            X-Request-Id: {$ref: '#/components/headers/RequestId'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/ImportResults'}
@@ -35,16 +31,7 @@ paths:
                 items: [{line: 1, id: 0d8g38g88vz00mpm4aw6ne0za4, created: true}]
                 created: 1
                 failed: 0
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
         '409': {$ref: '#/components/responses/Conflict'}
-        '413': {$ref: '#/components/responses/TooLarge'}
-        '415': {$ref: '#/components/responses/UnsupportedMedia'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
   /api/imports:
     post:
       operationId: startImport
@@ -54,8 +41,6 @@ paths:
         Records an import so that it can be undone. Send its rows to `POST /api/import?import=ID`, and then finish it.
         If you have an unfinished import with the same name, format, source and space, that one is returned instead.
         Returns 409 before cluster format 6, and while another import is being undone.
-      security: [{bearer: [operator]}, {session: [operator], csrf: []}]
-      x-body-limit: 262144
       parameters:
         - {$ref: '#/components/parameters/ImportSpace'}
       requestBody:
@@ -69,7 +54,6 @@ paths:
           description: The import.
           headers:
             Location: {$ref: '#/components/headers/Location'}
-            X-Request-Id: {$ref: '#/components/headers/RequestId'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Import'}
@@ -85,43 +69,25 @@ paths:
                 updated: 0
                 removed: {users: 0, posts: 0, comments: 0}
                 progress: 0
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
         '409': {$ref: '#/components/responses/Conflict'}
-        '413': {$ref: '#/components/responses/TooLarge'}
-        '415': {$ref: '#/components/responses/UnsupportedMedia'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
     get:
       operationId: listImports
       tags: [Operation]
       summary: List imports
       description: |
         Lists the imports of all spaces, newest first, in one response.
-      security: [{bearer: [operator]}, {session: [operator]}]
       parameters:
         - {$ref: '#/components/parameters/AllowStale'}
       responses:
         '200':
           description: The imports.
           headers:
-            X-Request-Id: {$ref: '#/components/headers/RequestId'}
             Stale: {$ref: '#/components/headers/Stale'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Imports'}
               example:
                 items: [*import]
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
   /api/imports/{id}:
     parameters: [{$ref: '#/components/parameters/ImportId'}]
     get:
@@ -130,27 +96,17 @@ paths:
       summary: Get an import
       description: |
         Returns an import with its counts, and the progress of an undo.
-      security: [{bearer: [operator]}, {session: [operator]}]
       parameters:
         - {$ref: '#/components/parameters/AllowStale'}
       responses:
         '200':
           description: The import.
           headers:
-            X-Request-Id: {$ref: '#/components/headers/RequestId'}
             Stale: {$ref: '#/components/headers/Stale'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Import'}
               example: *import
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
-        '404': {$ref: '#/components/responses/NotFound'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
   /api/imports/{id}/finish:
     parameters: [{$ref: '#/components/parameters/ImportId'}]
     post:
@@ -159,26 +115,14 @@ paths:
       summary: Finish an import
       description: |
         Marks an import as complete. If it created and updated nothing, its record is deleted.
-      security: [{bearer: [operator]}, {session: [operator], csrf: []}]
-      x-body-limit: 262144
       responses:
         '200':
           description: The import.
-          headers:
-            X-Request-Id: {$ref: '#/components/headers/RequestId'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Import'}
               example: *import
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
-        '404': {$ref: '#/components/responses/NotFound'}
         '413': {$ref: '#/components/responses/TooLarge'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
   /api/imports/{id}/undo:
     parameters: [{$ref: '#/components/parameters/ImportId'}]
     get:
@@ -187,14 +131,12 @@ paths:
       summary: Preview the undo of an import
       description: |
         Says what an undo would delete and keep, and changes nothing.
-      security: [{bearer: [operator]}, {session: [operator]}]
       parameters:
         - {$ref: '#/components/parameters/AllowStale'}
       responses:
         '200':
           description: The counts.
           headers:
-            X-Request-Id: {$ref: '#/components/headers/RequestId'}
             Stale: {$ref: '#/components/headers/Stale'}
           content:
             application/json:
@@ -203,14 +145,6 @@ paths:
                 remove: {users: 12, posts: 2, comments: 40}
                 keptPosts: 1
                 keptComments: 2
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
-        '404': {$ref: '#/components/responses/NotFound'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
     post:
       operationId: undoImport
       tags: [Operation]
@@ -219,27 +153,15 @@ paths:
         Stops the import, and deletes its comments, posts and unclaimed accounts in the background. Comments from
         members and other imports are kept, and so are the posts that they are on. No notifications or webhooks are
         sent. Returns 409 while another import is running.
-      security: [{bearer: [operator]}, {session: [operator], csrf: []}]
-      x-body-limit: 262144
       responses:
         '200':
           description: The import.
-          headers:
-            X-Request-Id: {$ref: '#/components/headers/RequestId'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Import'}
               example: *import
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
-        '404': {$ref: '#/components/responses/NotFound'}
         '409': {$ref: '#/components/responses/Conflict'}
         '413': {$ref: '#/components/responses/TooLarge'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
 components:
   parameters:
     ImportId:

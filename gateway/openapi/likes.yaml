@@ -8,31 +8,16 @@ paths:
       description: |
         Adds your like to a published post. Each user counts once, so you can repeat the request. A like does not
         change the post's `ETag` or its position in lists. Suspended users cannot add likes.
-      security: [{bearer: []}, {session: [], csrf: []}]
-      x-key-scope: write
-      x-body-limit: 262144
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
       responses: &likes
         '200': {$ref: '#/components/responses/Likes'}
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
-        '404': {$ref: '#/components/responses/NotFound'}
         '409': {$ref: '#/components/responses/Conflict'}
-        '422': {$ref: '#/components/responses/KeyReused'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
     delete:
       operationId: unlikePost
       tags: [Posts]
       summary: Unlike a post
       description: |
         Removes your like from a post. If you have none, nothing changes.
-      security: [{bearer: []}, {session: [], csrf: []}]
-      x-key-scope: write
-      x-body-limit: 262144
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
       responses: *likes
   /api/posts/{post}/comments/{comment}/like:
@@ -46,9 +31,6 @@ paths:
       description: |
         Adds your like to a published comment. Each user counts once, so you can repeat the request. A like does not
         change the comment's `ETag`. Suspended users cannot add likes.
-      security: [{bearer: []}, {session: [], csrf: []}]
-      x-key-scope: write
-      x-body-limit: 262144
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
       responses: *likes
     delete:
@@ -57,9 +39,6 @@ paths:
       summary: Unlike a comment
       description: |
         Removes your like from a comment. If you have none, nothing changes.
-      security: [{bearer: []}, {session: [], csrf: []}]
-      x-key-scope: write
-      x-body-limit: 262144
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
       responses: *likes
 components:
@@ -67,7 +46,6 @@ components:
     Likes:
       description: The like count after the change.
       headers:
-        X-Request-Id: {$ref: '#/components/headers/RequestId'}
         Position: {$ref: '#/components/headers/Position'}
       content:
         application/json:

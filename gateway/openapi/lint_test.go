@@ -1,6 +1,7 @@
 package openapi
 
 import (
+	"os"
 	"regexp"
 	"slices"
 	"strings"
@@ -10,9 +11,24 @@ import (
 	"go.yaml.in/yaml/v3"
 )
 
+// recordedRoutes reads the API routes from the gateway's access table.
+func recordedRoutes(t *testing.T) (routes []Route) {
+	t.Helper()
+	table, err := os.ReadFile("../testdata/access.txt")
+	if err != nil {
+		t.Fatal(err)
+	}
+	for row := range strings.Lines(string(table)) {
+		if f := strings.Fields(row); f[0] == "api" && !strings.HasPrefix(f[2], "/v1") && f[2] != "/$discovery/rest" {
+			routes = append(routes, Route{Method: f[1], Path: f[2], Open: f[3] == "open", Anonymous: f[3] == "anyone"})
+		}
+	}
+	return routes
+}
+
 func loaded(t *testing.T) (*Document, *Model) {
 	t.Helper()
-	d, err := Load()
+	d, err := Load(recordedRoutes(t))
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -7,13 +7,11 @@ paths:
       description: |
         Returns all endpoints by name, with their status. Content goes to the first enabled endpoint whose conditions
         match. The list is not paginated. Requires cluster format 6.
-      security: [{bearer: [operator]}, {session: [operator]}]
       parameters: [{$ref: '#/components/parameters/AllowStale'}]
       responses:
         '200':
           description: The endpoints.
           headers:
-            X-Request-Id: {$ref: '#/components/headers/RequestId'}
             Stale: {$ref: '#/components/headers/Stale'}
           content:
             application/json:
@@ -28,14 +26,7 @@ paths:
                      timeoutSeconds: 10, maxWaitSeconds: 30, concurrency: 4, queueLimit: 1000, dailyBudget: 10000,
                      hasSecret: true, version: 2, changedAt: '2026-12-26T12:00:00Z',
                      status: {queued: 1, callsToday: 42, results: {clean: 38, violation: 3}, circuitOpen: false}}
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
         '409': {$ref: '#/components/responses/Conflict'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
     post:
       operationId: createModel
       tags: [Models]
@@ -43,9 +34,6 @@ paths:
       description: |
         `name` and `url` are required. The endpoint receives no content until `enabled` is true. A server can have 10
         endpoints. A loopback or private address must be listed in the `models.allow` setting.
-      security: [{bearer: [operator]}, {session: [operator], csrf: []}]
-      x-recent-password: true
-      x-body-limit: 262144
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
       requestBody:
         required: true
@@ -57,24 +45,13 @@ paths:
         '201':
           description: The endpoint.
           headers:
-            X-Request-Id: {$ref: '#/components/headers/RequestId'}
             ETag: {$ref: '#/components/headers/ETag'}
             Location: {$ref: '#/components/headers/Location'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/ModelEndpoint'}
               example: *endpoint
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
         '409': {$ref: '#/components/responses/Conflict'}
-        '413': {$ref: '#/components/responses/TooLarge'}
-        '415': {$ref: '#/components/responses/UnsupportedMedia'}
-        '422': {$ref: '#/components/responses/KeyReused'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
   /api/models/{name}:
     parameters:
       - name: name
@@ -89,28 +66,18 @@ paths:
       summary: Get an external model
       description: |
         Returns the endpoint's settings and status. Its API key is never returned.
-      security: [{bearer: [operator]}, {session: [operator]}]
       parameters: [{$ref: '#/components/parameters/AllowStale'}]
       responses:
         '200':
           description: The endpoint.
           headers:
-            X-Request-Id: {$ref: '#/components/headers/RequestId'}
             ETag: {$ref: '#/components/headers/ETag'}
             Stale: {$ref: '#/components/headers/Stale'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/ModelEndpoint'}
               example: *endpoint
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
-        '404': {$ref: '#/components/responses/NotFound'}
         '409': {$ref: '#/components/responses/Conflict'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
     patch:
       operationId: changeModel
       tags: [Models]
@@ -118,9 +85,6 @@ paths:
       description: |
         Omitted fields are unchanged. If the URL's scheme, host or port changes, send `secret` again. Saving also closes
         the circuit breaker.
-      security: [{bearer: [operator]}, {session: [operator], csrf: []}]
-      x-recent-password: true
-      x-body-limit: 262144
       parameters: [{$ref: '#/components/parameters/IfMatchOptional'}, {$ref: '#/components/parameters/IdempotencyKey'}]
       requestBody:
         required: true
@@ -132,49 +96,23 @@ paths:
         '200':
           description: The updated endpoint.
           headers:
-            X-Request-Id: {$ref: '#/components/headers/RequestId'}
             ETag: {$ref: '#/components/headers/ETag'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/ModelEndpoint'}
               example: *endpoint
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
-        '404': {$ref: '#/components/responses/NotFound'}
         '409': {$ref: '#/components/responses/Conflict'}
-        '412': {$ref: '#/components/responses/PreconditionFailed'}
-        '413': {$ref: '#/components/responses/TooLarge'}
-        '415': {$ref: '#/components/responses/UnsupportedMedia'}
-        '422': {$ref: '#/components/responses/KeyReused'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
     delete:
       operationId: deleteModel
       tags: [Models]
       summary: Delete an external model
       description: |
         Removes the endpoint and its API key. Past decisions keep its answers.
-      security: [{bearer: [operator]}, {session: [operator], csrf: []}]
-      x-recent-password: true
-      x-body-limit: 262144
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
       responses:
         '204':
           description: The endpoint was deleted.
-          headers: {X-Request-Id: {$ref: '#/components/headers/RequestId'}}
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
-        '404': {$ref: '#/components/responses/NotFound'}
         '409': {$ref: '#/components/responses/Conflict'}
-        '422': {$ref: '#/components/responses/KeyReused'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
   /api/model-tests:
     post:
       operationId: testModel
@@ -183,9 +121,6 @@ paths:
       description: |
         Sends a text to a saved or unsaved endpoint, and stores nothing. If the call fails, the response is still 200:
         it has a `failure`, which `rationale` explains. The call's timeout is at most 45 seconds.
-      security: [{bearer: [operator]}, {session: [operator], csrf: []}]
-      x-recent-password: true
-      x-body-limit: 1048576
       requestBody:
         required: true
         content:
@@ -195,24 +130,13 @@ paths:
       responses:
         '200':
           description: The model's answer.
-          headers:
-            X-Request-Id: {$ref: '#/components/headers/RequestId'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/ModelAnswer'}
               example: {endpoint: '', model: small, verdict: violation, score: 10000, millis: 412,
                         labels: [{name: insult, score: 10000}], rationale: The text insults a person.}
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
         '404': {$ref: '#/components/responses/NotFound'}
         '409': {$ref: '#/components/responses/Conflict'}
-        '413': {$ref: '#/components/responses/TooLarge'}
-        '415': {$ref: '#/components/responses/UnsupportedMedia'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
   /api/model-trials:
     post:
       operationId: runModelTrial
@@ -225,9 +149,6 @@ paths:
         Each request works for about two seconds, or for one call if that takes longer, and returns the result so far.
         While the response has `next`, repeat the request with it as `cursor`. Any node can continue a trial. The trial
         stops early, with `done` below `total`, after four failed calls in a row.
-      security: [{bearer: [operator]}, {session: [operator], csrf: []}]
-      x-recent-password: true
-      x-body-limit: 1048576
       requestBody:
         required: true
         content:
@@ -237,8 +158,6 @@ paths:
       responses:
         '200':
           description: The result so far.
-          headers:
-            X-Request-Id: {$ref: '#/components/headers/RequestId'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/ModelTrial'}
@@ -252,17 +171,8 @@ paths:
                 disagreements:
                   - {decision: 04t038g89hy40b75xy2asam56g, excerpt: You clown., human: approved,
                      labels: [{name: insult, score: 10000}], rationale: The text insults a person.}
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
         '404': {$ref: '#/components/responses/NotFound'}
         '409': {$ref: '#/components/responses/Conflict'}
-        '413': {$ref: '#/components/responses/TooLarge'}
-        '415': {$ref: '#/components/responses/UnsupportedMedia'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
 components:
   schemas:
     ScoreBand:

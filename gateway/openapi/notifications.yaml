@@ -6,35 +6,24 @@ paths:
       summary: Get your email settings
       description: |
         Returns how each kind of notification is emailed to you. Emails are sent only to a verified address.
-      security: [{bearer: []}, {session: []}]
       parameters:
         - {$ref: '#/components/parameters/AllowStale'}
       responses:
         '200':
           description: Your email settings.
           headers:
-            X-Request-Id: {$ref: '#/components/headers/RequestId'}
             Stale: {$ref: '#/components/headers/Stale'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/EmailSettings'}
               example: {replies: immediate, mentions: immediate, threads: daily, decisions: immediate, tickets: 'off', language: en}
         '304': {$ref: '#/components/responses/NotModified'}
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
     patch:
       operationId: changeEmailSettings
       tags: [Account]
       summary: Change your email settings
       description: |
         Changes the settings in the request. Omitted settings stay as they are.
-      security: [{bearer: []}, {session: [], csrf: []}]
-      x-body-limit: 262144
       parameters:
         - {$ref: '#/components/parameters/IdempotencyKey'}
       requestBody:
@@ -46,23 +35,11 @@ paths:
       responses:
         '200':
           description: All your email settings.
-          headers:
-            X-Request-Id: {$ref: '#/components/headers/RequestId'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/EmailSettings'}
               example: {replies: immediate, mentions: immediate, threads: daily, decisions: immediate, tickets: 'off', language: en}
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
         '409': {$ref: '#/components/responses/Conflict'}
-        '413': {$ref: '#/components/responses/TooLarge'}
-        '415': {$ref: '#/components/responses/UnsupportedMedia'}
-        '422': {$ref: '#/components/responses/KeyReused'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
   /api/users/me/follows:
     get:
       operationId: listFollows
@@ -70,7 +47,6 @@ paths:
       summary: List followed threads
       description: |
         Returns the threads that you follow and can still read, newest follow first.
-      security: [{bearer: []}, {session: []}]
       parameters:
         - {$ref: '#/components/parameters/Position'}
         - {$ref: '#/components/parameters/AllowStale'}
@@ -78,20 +54,12 @@ paths:
         '200':
           description: The followed threads.
           headers:
-            X-Request-Id: {$ref: '#/components/headers/RequestId'}
             Stale: {$ref: '#/components/headers/Stale'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/FollowList'}
               example: {items: [{postId: 0dgg38g8939c1s1xcqn6f6bfc4, title: 'Which bicycle for a long tour?', since: '2026-11-23T12:03:00Z'}]}
         '304': {$ref: '#/components/responses/NotModified'}
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
   /api/posts/{post}/follow:
     get:
       operationId: getFollow
@@ -99,7 +67,6 @@ paths:
       summary: Check whether you follow a thread
       description: |
         Returns whether you follow the thread.
-      security: [{bearer: []}, {session: []}]
       parameters:
         - {$ref: '#/components/parameters/PostId'}
         - {$ref: '#/components/parameters/Position'}
@@ -108,21 +75,12 @@ paths:
         '200':
           description: The follow state.
           headers:
-            X-Request-Id: {$ref: '#/components/headers/RequestId'}
             Stale: {$ref: '#/components/headers/Stale'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/FollowState'}
               example: {following: true}
         '304': {$ref: '#/components/responses/NotModified'}
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
-        '404': {$ref: '#/components/responses/NotFound'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
     put:
       operationId: followThread
       tags: [Posts]
@@ -130,8 +88,6 @@ paths:
       description: |
         Notifies you of new comments in the thread. Following a thread again has no effect. You can follow up to
         1,000 threads.
-      security: [{bearer: []}, {session: [], csrf: []}]
-      x-body-limit: 262144
       parameters:
         - {$ref: '#/components/parameters/PostId'}
         - {$ref: '#/components/parameters/IdempotencyKey'}
@@ -139,27 +95,15 @@ paths:
         '204':
           description: You follow the thread.
           headers:
-            X-Request-Id: {$ref: '#/components/headers/RequestId'}
             Position: {$ref: '#/components/headers/Position'}
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
-        '404': {$ref: '#/components/responses/NotFound'}
         '409': {$ref: '#/components/responses/Conflict'}
         '413': {$ref: '#/components/responses/TooLarge'}
-        '422': {$ref: '#/components/responses/KeyReused'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
     delete:
       operationId: unfollowThread
       tags: [Posts]
       summary: Unfollow a thread
       description: |
         Stops the notifications about the thread. You are still notified of replies and mentions.
-      security: [{bearer: []}, {session: [], csrf: []}]
-      x-body-limit: 262144
       parameters:
         - {$ref: '#/components/parameters/PostId'}
         - {$ref: '#/components/parameters/IdempotencyKey'}
@@ -167,19 +111,9 @@ paths:
         '204':
           description: You do not follow the thread.
           headers:
-            X-Request-Id: {$ref: '#/components/headers/RequestId'}
             Position: {$ref: '#/components/headers/Position'}
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
-        '404': {$ref: '#/components/responses/NotFound'}
         '409': {$ref: '#/components/responses/Conflict'}
         '413': {$ref: '#/components/responses/TooLarge'}
-        '422': {$ref: '#/components/responses/KeyReused'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
   /api/posts/{post}/mentions:
     get:
       operationId: suggestThreadMentions
@@ -188,7 +122,6 @@ paths:
       description: |
         Returns the thread's participants whose handle or name begins with `q`, the most recent first, followed by
         others who have published in the same space. Without `q`, it returns only participants.
-      security: [{bearer: []}, {session: []}]
       parameters:
         - {$ref: '#/components/parameters/PostId'}
         - name: q
@@ -201,21 +134,12 @@ paths:
         '200':
           description: The suggestions.
           headers:
-            X-Request-Id: {$ref: '#/components/headers/RequestId'}
             Stale: {$ref: '#/components/headers/Stale'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/MentionSuggestions'}
               example: {items: [{id: 0d8g38g88vz00mpm4aw6ne0za4, name: Ann, handle: ann, moderator: false}]}
         '304': {$ref: '#/components/responses/NotModified'}
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
-        '404': {$ref: '#/components/responses/NotFound'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
   /api/mentions:
     get:
       operationId: suggestMentions
@@ -223,7 +147,6 @@ paths:
       summary: Suggest people to mention in a post
       description: |
         Returns people who have published in the space and whose handle begins with `q`.
-      security: [{bearer: []}, {session: []}]
       parameters:
         - name: q
           in: query
@@ -236,21 +159,13 @@ paths:
         '200':
           description: The suggestions.
           headers:
-            X-Request-Id: {$ref: '#/components/headers/RequestId'}
             Stale: {$ref: '#/components/headers/Stale'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/MentionSuggestions'}
               example: {items: [{id: 0d8g38g88vz00mpm4aw6ne0za4, name: Ann, handle: ann, moderator: false}]}
         '304': {$ref: '#/components/responses/NotModified'}
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
         '404': {$ref: '#/components/responses/NotFound'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
 components:
   schemas:
     EmailDelivery:

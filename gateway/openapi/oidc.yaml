@@ -5,25 +5,16 @@ paths:
       tags: [Account]
       summary: Get the single sign-on settings
       description: Returns the OpenID Connect providers, including those from the config file. Client secrets are never returned.
-      security: [{bearer: [operator]}, {session: [operator]}]
       parameters: [{$ref: '#/components/parameters/AllowStale'}]
       responses:
         '200':
           description: The settings.
           headers:
-            X-Request-Id: {$ref: '#/components/headers/RequestId'}
             Stale: {$ref: '#/components/headers/Stale'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/OIDCSettings'}
               example: {passwordSignIn: true, providers: []}
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
     patch:
       operationId: changeOIDCSettings
       tags: [Account]
@@ -31,9 +22,6 @@ paths:
       description: |
         While password sign-in is off, nobody can sign up with a password, and only operators can sign in with one. Returns 409 if
         no provider is enabled, or if the `oidc.disable_passwords` setting overrides the change.
-      security: [{bearer: [operator]}, {session: [operator], csrf: []}]
-      x-recent-password: true
-      x-body-limit: 262144
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
       requestBody:
         required: true
@@ -44,22 +32,11 @@ paths:
       responses:
         '200':
           description: The settings.
-          headers: {X-Request-Id: {$ref: '#/components/headers/RequestId'}}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/OIDCSettings'}
               example: {passwordSignIn: true, providers: []}
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
         '409': {$ref: '#/components/responses/Conflict'}
-        '413': {$ref: '#/components/responses/TooLarge'}
-        '415': {$ref: '#/components/responses/UnsupportedMedia'}
-        '422': {$ref: '#/components/responses/KeyReused'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
   /api/oidc/providers/{provider}:
     parameters:
       - name: provider
@@ -73,9 +50,6 @@ paths:
       tags: [Account]
       summary: Create or replace an identity provider
       description: Omitted fields get their defaults, except for the client secret. Returns 409 for a provider from the config file.
-      security: [{bearer: [operator]}, {session: [operator], csrf: []}]
-      x-recent-password: true
-      x-body-limit: 262144
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
       requestBody:
         required: true
@@ -91,7 +65,6 @@ paths:
       responses:
         '200':
           description: The provider.
-          headers: {X-Request-Id: {$ref: '#/components/headers/RequestId'}}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/OIDCProvider'}
@@ -115,54 +88,28 @@ paths:
                 fromConfig: false
                 hasSecret: true
                 needsSecret: false
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
-        '404': {$ref: '#/components/responses/NotFound'}
         '409': {$ref: '#/components/responses/Conflict'}
-        '413': {$ref: '#/components/responses/TooLarge'}
-        '415': {$ref: '#/components/responses/UnsupportedMedia'}
-        '422': {$ref: '#/components/responses/KeyReused'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
     delete:
       operationId: deleteOIDCProvider
       tags: [Account]
       summary: Delete an identity provider
       description: Its users keep their accounts and sessions, and its roles expire within 30 days. Returns 409 for a provider from the config file.
-      security: [{bearer: [operator]}, {session: [operator], csrf: []}]
-      x-recent-password: true
-      x-body-limit: 262144
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
       responses:
         '204':
           description: The provider was deleted.
-          headers: {X-Request-Id: {$ref: '#/components/headers/RequestId'}}
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
-        '404': {$ref: '#/components/responses/NotFound'}
         '409': {$ref: '#/components/responses/Conflict'}
-        '422': {$ref: '#/components/responses/KeyReused'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
   /api/users/me/identities:
     get:
       operationId: listIdentities
       tags: [Account]
       summary: List your linked identities
       description: Returns your accounts at identity providers, oldest first. To link one, use the account page in a browser.
-      security: [{bearer: []}, {session: []}]
       parameters: [{$ref: '#/components/parameters/AllowStale'}]
       responses:
         '200':
           description: The identities.
           headers:
-            X-Request-Id: {$ref: '#/components/headers/RequestId'}
             Stale: {$ref: '#/components/headers/Stale'}
           content:
             application/json:
@@ -177,13 +124,6 @@ paths:
                     account: ann@example.org
                     roles: [moderator]
                     linkedAt: '2026-11-23T12:05:00Z'
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
   /api/users/me/identities/{identity}:
     parameters:
       - name: identity
@@ -199,21 +139,10 @@ paths:
       description: |
         Also removes the roles that only this identity has granted. You must have signed in or reauthenticated in the last 15
         minutes. Returns 409 if the identity is your only way to sign in.
-      security: [{bearer: []}, {session: [], csrf: []}]
-      x-body-limit: 262144
       responses:
         '204':
           description: The identity was unlinked.
-          headers: {X-Request-Id: {$ref: '#/components/headers/RequestId'}}
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
-        '404': {$ref: '#/components/responses/NotFound'}
         '409': {$ref: '#/components/responses/Conflict'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
 components:
   schemas:
     OIDCSettings:

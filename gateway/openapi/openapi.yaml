@@ -256,12 +256,10 @@ components:
     NotModified:
       description: The cached response is still current.
       headers:
-        X-Request-Id: {$ref: '#/components/headers/RequestId'}
         Position: {$ref: '#/components/headers/Position'}
         Stale: {$ref: '#/components/headers/Stale'}
     BadRequest:
       description: The request is malformed or has invalid fields. See `errors` for details.
-      headers: {X-Request-Id: {$ref: '#/components/headers/RequestId'}}
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
@@ -277,7 +275,6 @@ components:
     Unauthorized:
       description: The request is not authenticated, or the token or session is no longer valid.
       headers:
-        X-Request-Id: {$ref: '#/components/headers/RequestId'}
         WWW-Authenticate: {$ref: '#/components/headers/WWWAuthenticate'}
       content:
         application/problem+json:
@@ -293,7 +290,6 @@ components:
             errors: [{message: Sign in to continue., code: authentication_required}]
     Forbidden:
       description: The caller does not have permission, or the request failed the cross-site request check.
-      headers: {X-Request-Id: {$ref: '#/components/headers/RequestId'}}
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
@@ -308,7 +304,6 @@ components:
             errors: [{message: You don't have permission to do this., code: forbidden}]
     NotFound:
       description: The resource does not exist, or the caller cannot view it.
-      headers: {X-Request-Id: {$ref: '#/components/headers/RequestId'}}
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
@@ -323,7 +318,6 @@ components:
             errors: [{message: The requested page or resource was not found., code: not_found}]
     Conflict:
       description: The request conflicts with the current state of the resource.
-      headers: {X-Request-Id: {$ref: '#/components/headers/RequestId'}}
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
@@ -338,7 +332,6 @@ components:
             errors: [{message: The ticket is closed., code: ticket_closed}]
     PreconditionFailed:
       description: The resource has changed since you read it. Fetch it again.
-      headers: {X-Request-Id: {$ref: '#/components/headers/RequestId'}}
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
@@ -353,7 +346,6 @@ components:
             errors: [{message: The resource has changed since you fetched it., code: version_conflict}]
     TooLarge:
       description: The request body exceeds the size limit for this operation.
-      headers: {X-Request-Id: {$ref: '#/components/headers/RequestId'}}
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
@@ -368,7 +360,6 @@ components:
             errors: [{message: The request body must be at most 262144 bytes., code: too_large}]
     UnsupportedMedia:
       description: The request body has an unsupported media type or is compressed.
-      headers: {X-Request-Id: {$ref: '#/components/headers/RequestId'}}
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
@@ -383,7 +374,6 @@ components:
             errors: [{message: Send the request body as application/json., code: unsupported_media_type}]
     KeyReused:
       description: The `Idempotency-Key` was already used with a different request body.
-      headers: {X-Request-Id: {$ref: '#/components/headers/RequestId'}}
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
@@ -398,7 +388,6 @@ components:
             errors: [{message: This Idempotency-Key was used with another request., code: idempotency_key_reused}]
     PreconditionRequired:
       description: This operation requires an `If-Match` header.
-      headers: {X-Request-Id: {$ref: '#/components/headers/RequestId'}}
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
@@ -414,7 +403,6 @@ components:
     RateLimited:
       description: Too many requests.
       headers:
-        X-Request-Id: {$ref: '#/components/headers/RequestId'}
         Retry-After: {$ref: '#/components/headers/RetryAfter'}
         RateLimit-Policy: {$ref: '#/components/headers/RateLimitPolicy'}
         RateLimit: {$ref: '#/components/headers/RateLimit'}
@@ -432,7 +420,6 @@ components:
             errors: [{message: Too many requests. Try again later., code: rate_limited}]
     InternalError:
       description: An internal server error occurred. Include the request ID when you report it.
-      headers: {X-Request-Id: {$ref: '#/components/headers/RequestId'}}
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
@@ -448,7 +435,6 @@ components:
     Unavailable:
       description: The server is busy, or the outcome of the request is unknown. Retry with the same `Idempotency-Key`.
       headers:
-        X-Request-Id: {$ref: '#/components/headers/RequestId'}
         Retry-After: {$ref: '#/components/headers/RetryAfter'}
       content:
         application/problem+json:
@@ -464,7 +450,6 @@ components:
             errors: [{message: The service is temporarily unavailable. Try again., code: unavailable}]
     Protocol:
       description: An HTTP protocol error, such as 405, 408, 421 or 431.
-      headers: {X-Request-Id: {$ref: '#/components/headers/RequestId'}}
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}

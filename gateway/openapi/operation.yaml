@@ -4,14 +4,11 @@ paths:
       operationId: getStats
       tags: [Operation]
       summary: Get user, content and ticket counts
-      security: [{bearer: [moderator]}, {session: [moderator]}]
-      x-key-scope: moderate
       parameters: [{$ref: '#/components/parameters/AllowStale'}, {$ref: '#/components/parameters/InSpace'}]
       responses:
         '200':
           description: The counts.
           headers:
-            X-Request-Id: {$ref: '#/components/headers/RequestId'}
             Stale: {$ref: '#/components/headers/Stale'}
           content:
             application/json:
@@ -24,14 +21,7 @@ paths:
                 openTickets: {held: 2, report: 1, support: 0, appeal: 0}
                 escalatedTickets: 0
         '304': {$ref: '#/components/responses/NotModified'}
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
         '404': {$ref: '#/components/responses/NotFound'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
   /api/import:
     post:
       operationId: importRows
@@ -58,8 +48,6 @@ paths:
         Content goes into the default space unless `space` names another one. Each space has its own keys. To be able
         to undo the rows, record an import with `POST /api/imports` and pass its ID as `import`. Both parameters require
         cluster format 6.
-      security: [{bearer: [operator]}, {session: [operator], csrf: []}]
-      x-body-limit: 8388608
       parameters:
         - {$ref: '#/components/parameters/ImportSpace'}
         - {$ref: '#/components/parameters/ImportMapUrl'}
@@ -83,7 +71,6 @@ paths:
       responses:
         '200':
           description: One result per row, in request order.
-          headers: {X-Request-Id: {$ref: '#/components/headers/RequestId'}}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/ImportResults'}
@@ -93,33 +80,19 @@ paths:
                   - {line: 2, created: false, error: 'title: Enter a title.'}
                 created: 1
                 failed: 1
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
         '409': {$ref: '#/components/responses/Conflict'}
-        '413': {$ref: '#/components/responses/TooLarge'}
-        '415': {$ref: '#/components/responses/UnsupportedMedia'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
   /healthz:
     get:
       operationId: getHealth
       tags: [Operation]
       summary: Check liveness
-      security: []
       responses:
         '200':
           description: The process is responding.
-          headers: {X-Request-Id: {$ref: '#/components/headers/RequestId'}}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Health'}
               example: {ok: true}
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        default: {$ref: '#/components/responses/Protocol'}
   /readyz:
     get:
       operationId: getReadiness
@@ -136,21 +109,16 @@ paths:
 
         `leaderless` lists the shards for which this node knows no leader. Leaderless shards alone do not make the node
         unready, because no other node could serve them better and reads continue. See **Stale reads**.
-      security: []
       responses:
         '200':
           description: The node is ready.
-          headers: {X-Request-Id: {$ref: '#/components/headers/RequestId'}}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Readiness'}
               example: {ready: true, detail: {leaderless: [], catchingUp: false, parkedEvents: 0}}
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '500': {$ref: '#/components/responses/InternalError'}
         '503':
           description: The node is not ready.
           headers:
-            X-Request-Id: {$ref: '#/components/headers/RequestId'}
             Retry-After: {$ref: '#/components/headers/RetryAfter'}
           content:
             application/json:
@@ -167,7 +135,6 @@ paths:
                 instance: /readyz
                 requestId: 0000000000s8c7v3fm2x4k9t1w
                 errors: [{message: The service is temporarily unavailable. Try again., code: unavailable}]
-        default: {$ref: '#/components/responses/Protocol'}
   /openapi.json:
     get:
       operationId: getDescription
@@ -176,7 +143,6 @@ paths:
       description: |
         Returns this API description as OpenAPI 3.1 JSON. The response can be cached; its `ETag` changes with every
         version. A human-readable reference is at `/docs`.
-      security: []
       parameters:
         - name: If-None-Match
           in: header
@@ -186,7 +152,6 @@ paths:
         '200':
           description: The OpenAPI description.
           headers:
-            X-Request-Id: {$ref: '#/components/headers/RequestId'}
             ETag:
               description: The version of the description.
               schema: {type: string}
@@ -196,10 +161,6 @@ paths:
               example: {openapi: 3.1.1, info: {title: ticketing, version: 1.0.0}, paths: {}}
         '304':
           description: Your cached copy is up to date.
-          headers: {X-Request-Id: {$ref: '#/components/headers/RequestId'}}
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        default: {$ref: '#/components/responses/Protocol'}
 components:
   schemas:
     Description:

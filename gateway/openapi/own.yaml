@@ -5,8 +5,6 @@ paths:
       tags: [Account]
       summary: List your posts
       description: Returns your posts, newest first.
-      security: [{bearer: []}, {session: []}]
-      x-key-scope: read
       parameters:
         - name: status
           in: query
@@ -20,28 +18,18 @@ paths:
         '200':
           description: A page of posts in any status, including the moderation reason.
           headers:
-            X-Request-Id: {$ref: '#/components/headers/RequestId'}
             Stale: {$ref: '#/components/headers/Stale'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/PostList'}
               example: {items: [{id: 0dgg38g8939c1s1xcqn6f6bfc4, author: {id: 0d8g38g88vz00mpm4aw6ne0za4, name: Ann}, title: 'Which bicycle for a long tour?', body: 'Two weeks, mostly on gravel. What would you take?', status: rejected, reason: The text has too many links., createdAt: '2026-11-23T12:02:00Z', commentCount: 3}]}
         '304': {$ref: '#/components/responses/NotModified'}
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
   /api/users/me/comments:
     get:
       operationId: listMyComments
       tags: [Account]
       summary: List your comments
       description: Returns your comments, newest first.
-      security: [{bearer: []}, {session: []}]
-      x-key-scope: read
       parameters:
         - name: status
           in: query
@@ -55,28 +43,18 @@ paths:
         '200':
           description: A page of comments in any status, including the moderation reason.
           headers:
-            X-Request-Id: {$ref: '#/components/headers/RequestId'}
             Stale: {$ref: '#/components/headers/Stale'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/CommentList'}
               example: {items: [{id: 03a038g896yj1jkb91b97w84tg, postId: 0dgg38g8939c1s1xcqn6f6bfc4, author: {id: 0d8g38g88vz00mpm4aw6ne0za4, name: Ann}, text: 'Wide tyres, and nothing that you could not carry.', status: held, reason: A person will look at this., createdAt: '2026-11-23T12:03:00Z'}]}
         '304': {$ref: '#/components/responses/NotModified'}
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
   /api/users/me/notices:
     get:
       operationId: listNotices
       tags: [Account]
       summary: List notifications
       description: Returns notifications about your content and tickets, newest first. The server keeps the latest 500 for 90 days.
-      security: [{bearer: []}, {session: []}]
-      x-key-scope: read
       parameters:
         - {$ref: '#/components/parameters/Limit'}
         - {$ref: '#/components/parameters/Cursor'}
@@ -86,7 +64,6 @@ paths:
         '200':
           description: A page of notifications.
           headers:
-            X-Request-Id: {$ref: '#/components/headers/RequestId'}
             Stale: {$ref: '#/components/headers/Stale'}
           content:
             application/json:
@@ -103,22 +80,12 @@ paths:
                       by: {id: 06p038g88zm60p8em2bqvgmsng, name: Bob}
                   unread: 1
         '304': {$ref: '#/components/responses/NotModified'}
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
   /api/users/me/notices/read:
     post:
       operationId: readNotices
       tags: [Account]
       summary: Mark notifications as read
       description: Marks all notifications up to the given time as read. Set `upTo` to the time of the newest notification that you have read. The read marker never moves backward.
-      security: [{bearer: []}, {session: [], csrf: []}]
-      x-key-scope: write
-      x-body-limit: 262144
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
       requestBody:
         required: true
@@ -130,18 +97,7 @@ paths:
         '204':
           description: The notifications were marked as read.
           headers:
-            X-Request-Id: {$ref: '#/components/headers/RequestId'}
             Position: {$ref: '#/components/headers/Position'}
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
-        '413': {$ref: '#/components/responses/TooLarge'}
-        '415': {$ref: '#/components/responses/UnsupportedMedia'}
-        '422': {$ref: '#/components/responses/KeyReused'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
   /api/events:
     get:
       operationId: streamEvents
@@ -158,8 +114,6 @@ paths:
 
         The browser `EventSource` API cannot send a bearer token. Read the response body of a `fetch` call instead, as
         `examples/app` does.
-      security: [{}, {bearer: []}, {session: []}]
-      x-key-scope: events
       parameters:
         - name: post
           in: query
@@ -171,19 +125,11 @@ paths:
         '200':
           description: The event stream.
           headers:
-            X-Request-Id: {$ref: '#/components/headers/RequestId'}
             Stale: {$ref: '#/components/headers/Stale'}
           content:
             text/event-stream:
               schema: {$ref: '#/components/schemas/EventStream'}
               example: "retry: 3000\nevent: ready\ndata: {\"type\":\"ready\"}\n\nid: 1.AQ\nevent: notice\ndata: {\"type\":\"notice\"}\n\n"
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
 components:
   schemas:
     Notice:

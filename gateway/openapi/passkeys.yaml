@@ -9,8 +9,6 @@ paths:
         can take sensitive actions without a password in the request.
 
         If your account has a second factor that this session has not passed, `code` is required.
-      security: [{bearer: []}, {session: [], csrf: []}]
-      x-body-limit: 262144
       requestBody:
         required: true
         content:
@@ -21,22 +19,12 @@ paths:
         '200':
           description: The user and a new cookie if the request used a session cookie, or new tokens if it used a bearer token.
           headers:
-            X-Request-Id: {$ref: '#/components/headers/RequestId'}
             Set-Cookie: {$ref: '#/components/headers/SetCookie'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/PasswordChanged'}
               example: {id: 0d8g38g88vz00mpm4aw6ne0za4, email: ann@example.org, name: Ann, roles: [user], createdAt: '2026-11-23T12:00:00Z', verified: true}
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
         '409': {$ref: '#/components/responses/Conflict'}
-        '413': {$ref: '#/components/responses/TooLarge'}
-        '415': {$ref: '#/components/responses/UnsupportedMedia'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
   /api/users/me/passkeys:
     get:
       operationId: listPasskeys
@@ -44,26 +32,17 @@ paths:
       summary: List your passkeys
       description: |
         Returns your passkeys, oldest first. Passkeys are added on the account page, because WebAuthn binds them to this site's origin.
-      security: [{bearer: []}, {session: []}]
       parameters: [{$ref: '#/components/parameters/AllowStale'}]
       responses:
         '200':
           description: The passkeys.
           headers:
-            X-Request-Id: {$ref: '#/components/headers/RequestId'}
             Stale: {$ref: '#/components/headers/Stale'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/PasskeyList'}
               example:
                 items: [{id: 08rg38g89nka0ywx6m5a1qa664, name: Laptop, host: example.org, synced: true, createdAt: '2026-11-23T12:07:00Z'}]
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
   /api/users/me/passkeys/{id}:
     parameters:
       - name: id
@@ -76,8 +55,6 @@ paths:
       operationId: renamePasskey
       tags: [Account]
       summary: Rename a passkey
-      security: [{bearer: []}, {session: [], csrf: []}]
-      x-body-limit: 262144
       requestBody:
         required: true
         content:
@@ -87,68 +64,36 @@ paths:
       responses:
         '200':
           description: The renamed passkey.
-          headers: {X-Request-Id: {$ref: '#/components/headers/RequestId'}}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Passkey'}
               example: {id: 08rg38g89nka0ywx6m5a1qa664, name: Laptop, host: example.org, synced: true, createdAt: '2026-11-23T12:07:00Z'}
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
-        '404': {$ref: '#/components/responses/NotFound'}
         '409': {$ref: '#/components/responses/Conflict'}
-        '413': {$ref: '#/components/responses/TooLarge'}
-        '415': {$ref: '#/components/responses/UnsupportedMedia'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
     delete:
       operationId: removePasskey
       tags: [Account]
       summary: Remove a passkey
       description: |
         Needs a sign-in or reauthentication in the last 15 minutes. Returns 409 if the passkey is your only way to sign in.
-      security: [{bearer: []}, {session: [], csrf: []}]
-      x-recent-password: true
-      x-body-limit: 262144
       responses:
         '204':
           description: The passkey was removed.
-          headers: {X-Request-Id: {$ref: '#/components/headers/RequestId'}}
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
-        '404': {$ref: '#/components/responses/NotFound'}
         '409': {$ref: '#/components/responses/Conflict'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
   /api/security:
     get:
       operationId: getSecurityPolicy
       tags: [Operation]
       summary: Get the security policy
-      security: [{bearer: [operator]}, {session: [operator]}]
       parameters: [{$ref: '#/components/parameters/AllowStale'}]
       responses:
         '200':
           description: The policy.
           headers:
-            X-Request-Id: {$ref: '#/components/headers/RequestId'}
             Stale: {$ref: '#/components/headers/Stale'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/SecurityPolicy'}
               example: {staffMfa: true, configured: false}
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
     patch:
       operationId: changeSecurityPolicy
       tags: [Operation]
@@ -156,9 +101,6 @@ paths:
       description: |
         Sets whether moderators and operators, of the server and of every space, need a second factor to use their roles.
         Returns 409 if you require it from a session that has not passed a second factor, or lift it while `staff.mfa` is set.
-      security: [{bearer: [operator]}, {session: [operator], csrf: []}]
-      x-body-limit: 262144
-      x-recent-password: true
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
       requestBody:
         required: true
@@ -169,22 +111,11 @@ paths:
       responses:
         '200':
           description: The new policy.
-          headers: {X-Request-Id: {$ref: '#/components/headers/RequestId'}}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/SecurityPolicy'}
               example: {staffMfa: false, configured: false}
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
         '409': {$ref: '#/components/responses/Conflict'}
-        '413': {$ref: '#/components/responses/TooLarge'}
-        '415': {$ref: '#/components/responses/UnsupportedMedia'}
-        '422': {$ref: '#/components/responses/KeyReused'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
 components:
   schemas:
     Passkey:

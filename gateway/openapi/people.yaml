@@ -6,27 +6,17 @@ paths:
       summary: List users
       description: |
         Returns accounts, newest first. Only operators can view and search email addresses.
-      security: [{bearer: [moderator]}, {session: [moderator]}]
-      x-key-scope: moderate
       parameters: [{$ref: '#/components/parameters/PeopleText'}, {$ref: '#/components/parameters/PeopleWho'}, {$ref: '#/components/parameters/Limit'}, {$ref: '#/components/parameters/Cursor'}, {$ref: '#/components/parameters/Position'}, {$ref: '#/components/parameters/AllowStale'}]
       responses:
         '200':
           description: A page of accounts.
           headers: 
-            X-Request-Id: {$ref: '#/components/headers/RequestId'}
             Stale: {$ref: '#/components/headers/Stale'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/PersonList'}
               example: {items: [{id: 0d8g38g88vz00mpm4aw6ne0za4, name: Ann, roles: [user], createdAt: '2026-11-23T12:00:00Z', verified: true}]}
         '304': {$ref: '#/components/responses/NotModified'}
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
   /api/users/{id}:
     parameters: [{$ref: '#/components/parameters/UserId'}]
     get:
@@ -36,27 +26,16 @@ paths:
       description: |
         Returns an account and the log of moderator and operator actions on it. For the user's content, use
         `GET /api/users/{id}/history`.
-      security: [{bearer: [moderator]}, {session: [moderator]}]
-      x-key-scope: moderate
       parameters: [{$ref: '#/components/parameters/AllowStale'}]
       responses:
         '200':
           description: The account.
           headers: 
-            X-Request-Id: {$ref: '#/components/headers/RequestId'}
             Stale: {$ref: '#/components/headers/Stale'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Person'}
               example: {id: 0d8g38g88vz00mpm4aw6ne0za4, name: Ann, roles: [user], createdAt: '2026-11-23T12:00:00Z', verified: true, log: [{at: '2026-12-23T12:00:00Z', by: {id: 0d8g38g88vz00mpm4aw6ne0za8, name: Olga}, act: restored}]}
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
-        '404': {$ref: '#/components/responses/NotFound'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
   /api/users/{id}/suspend:
     parameters: [{$ref: '#/components/parameters/UserId'}]
     post:
@@ -66,9 +45,6 @@ paths:
       description: |
         Suspends the user until the given time, when the suspension ends automatically. Suspended users can sign in, read, appeal
         and ask for help, but cannot post. Moderators can suspend regular users. Operators can also suspend moderators.
-      security: [{bearer: [moderator]}, {session: [moderator], csrf: []}]
-      x-key-scope: moderate
-      x-body-limit: 262144
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
       requestBody:
         required: true
@@ -79,23 +55,11 @@ paths:
       responses:
         '200':
           description: The updated user.
-          headers: {X-Request-Id: {$ref: '#/components/headers/RequestId'}}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Person'}
               example: {id: 0d8g38g88vz00mpm4aw6ne0za4, name: Ann, roles: [user], createdAt: '2026-11-23T12:00:00Z', verified: true, suspension: {until: '2026-12-30T12:00:00Z', reason: Insults in three threads.}}
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
-        '404': {$ref: '#/components/responses/NotFound'}
         '409': {$ref: '#/components/responses/Conflict'}
-        '413': {$ref: '#/components/responses/TooLarge'}
-        '415': {$ref: '#/components/responses/UnsupportedMedia'}
-        '422': {$ref: '#/components/responses/KeyReused'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
   /api/users/{id}/unsuspend:
     parameters: [{$ref: '#/components/parameters/UserId'}]
     post:
@@ -104,28 +68,15 @@ paths:
       summary: Lift a suspension
       description: |
         Allows the user to post again.
-      security: [{bearer: [moderator]}, {session: [moderator], csrf: []}]
-      x-key-scope: moderate
-      x-body-limit: 262144
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
       responses:
         '200':
           description: The updated user.
-          headers: {X-Request-Id: {$ref: '#/components/headers/RequestId'}}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Person'}
               example: {id: 0d8g38g88vz00mpm4aw6ne0za4, name: Ann, roles: [user], createdAt: '2026-11-23T12:00:00Z', verified: true}
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
-        '404': {$ref: '#/components/responses/NotFound'}
         '409': {$ref: '#/components/responses/Conflict'}
-        '422': {$ref: '#/components/responses/KeyReused'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
   /api/users/{id}/name:
     parameters: [{$ref: '#/components/parameters/UserId'}]
     post:
@@ -135,9 +86,6 @@ paths:
       description: |
         Sets the user's display name. Send the requested name to approve it, or the current name to reject the request. If `name`
         is omitted, the user gets a generic name and can choose a new one.
-      security: [{bearer: [moderator]}, {session: [moderator], csrf: []}]
-      x-key-scope: moderate
-      x-body-limit: 262144
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
       requestBody:
         required: true
@@ -148,23 +96,11 @@ paths:
       responses:
         '200':
           description: The updated user.
-          headers: {X-Request-Id: {$ref: '#/components/headers/RequestId'}}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Person'}
               example: {id: 0d8g38g88vz00mpm4aw6ne0za4, name: user-6ne0za, roles: [user], createdAt: '2026-11-23T12:00:00Z', verified: true}
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
-        '404': {$ref: '#/components/responses/NotFound'}
         '409': {$ref: '#/components/responses/Conflict'}
-        '413': {$ref: '#/components/responses/TooLarge'}
-        '415': {$ref: '#/components/responses/UnsupportedMedia'}
-        '422': {$ref: '#/components/responses/KeyReused'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
   /api/users/{id}/password-link:
     parameters: [{$ref: '#/components/parameters/UserId'}]
     post:
@@ -173,26 +109,14 @@ paths:
       summary: Create a password reset link
       description: |
         Creates a single-use link that an operator can give to a user who cannot receive email.
-      security: [{bearer: [operator]}, {session: [operator], csrf: []}]
-      x-recent-password: true
-      x-body-limit: 262144
       responses:
         '200':
           description: The link. It cannot be retrieved again.
-          headers: {X-Request-Id: {$ref: '#/components/headers/RequestId'}}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/PasswordLink'}
               example: {link: 'https://example.org/reset?token=GQzT', expiresAt: '2026-12-24T12:00:00Z'}
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
-        '404': {$ref: '#/components/responses/NotFound'}
         '409': {$ref: '#/components/responses/Conflict'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
   /api/users/{id}/sessions:
     parameters: [{$ref: '#/components/parameters/UserId'}]
     delete:
@@ -201,20 +125,9 @@ paths:
       summary: Revoke a user's sessions
       description: |
         Signs the user out of all sessions.
-      security: [{bearer: [operator]}, {session: [operator], csrf: []}]
-      x-body-limit: 262144
       responses:
         '204':
           description: The sessions were revoked.
-          headers: {X-Request-Id: {$ref: '#/components/headers/RequestId'}}
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
-        '404': {$ref: '#/components/responses/NotFound'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
   /api/users/{id}/report:
     parameters: [{$ref: '#/components/parameters/UserId'}]
     post:
@@ -224,9 +137,6 @@ paths:
       description: |
         Reports a user to the moderators, for example for an offensive name. Further reports about the same user are added to the
         open ticket.
-      security: [{bearer: []}, {session: [], csrf: []}]
-      x-key-scope: write
-      x-body-limit: 262144
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
       requestBody:
         required: true
@@ -238,24 +148,12 @@ paths:
         '201':
           description: The ticket for the report.
           headers:
-            X-Request-Id: {$ref: '#/components/headers/RequestId'}
             Location: {$ref: '#/components/headers/Location'}
             Position: {$ref: '#/components/headers/Position'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/PersonReported'}
               example: {ticket: 0d8g38g88vz00mpm4aw6ne0za8}
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
-        '404': {$ref: '#/components/responses/NotFound'}
-        '413': {$ref: '#/components/responses/TooLarge'}
-        '415': {$ref: '#/components/responses/UnsupportedMedia'}
-        '422': {$ref: '#/components/responses/KeyReused'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
 components:
   parameters:
     PeopleText:

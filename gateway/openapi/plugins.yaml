@@ -6,14 +6,11 @@ paths:
       summary: List all plugin versions
       description: |
         Returns every uploaded version, sorted by plugin name and then by upload order. The list is not paginated.
-      security: [{bearer: [operator]}, {session: [operator]}]
-      x-key-scope: rules
       parameters: [{$ref: '#/components/parameters/AllowStale'}, {$ref: '#/components/parameters/InSpace'}]
       responses:
         '200':
           description: All plugin versions.
           headers:
-            X-Request-Id: {$ref: '#/components/headers/RequestId'}
             Stale: {$ref: '#/components/headers/Stale'}
           content:
             application/json:
@@ -30,14 +27,7 @@ paths:
                     manifest: {name: links, version: 1.0.0, abi: ticketing/1, description: Holds texts with many links., fields: [text], capabilities: [match], limits: {fuel: 100000}, golden: 3}
                     uploadedBy: 06p038g88zm60p8em2bqvgmsng
                     uploadedAt: '2026-11-23T12:06:00Z'
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
         '404': {$ref: '#/components/responses/NotFound'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
   /api/plugins/{name}/versions:
     parameters: [{$ref: '#/components/parameters/PluginName'}]
     post:
@@ -57,10 +47,6 @@ paths:
 
         The request times out after 60 seconds. The maximum module size is 4 MiB by default; the `rules.module_size`
         setting can change it, up to 16 MiB.
-      security: [{bearer: [operator]}, {session: [operator], csrf: []}]
-      x-key-scope: rules
-      x-recent-password: true
-      x-body-limit: 4194368
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
       requestBody:
         required: true
@@ -70,7 +56,6 @@ paths:
       responses:
         '200':
           description: The existing version. The same module was uploaded before.
-          headers: {X-Request-Id: {$ref: '#/components/headers/RequestId'}}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/PluginVersion'}
@@ -78,50 +63,27 @@ paths:
         '201':
           description: The new version.
           headers:
-            X-Request-Id: {$ref: '#/components/headers/RequestId'}
             Location: {$ref: '#/components/headers/Location'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/PluginVersion'}
               example: *version
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
-        '404': {$ref: '#/components/responses/NotFound'}
         '409': {$ref: '#/components/responses/Conflict'}
-        '413': {$ref: '#/components/responses/TooLarge'}
-        '415': {$ref: '#/components/responses/UnsupportedMedia'}
-        '422': {$ref: '#/components/responses/KeyReused'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
     get:
       operationId: listVersions
       tags: [Plugins]
       summary: List a plugin's versions
       description: Returns the plugin's versions in upload order. The list is not paginated.
-      security: [{bearer: [operator]}, {session: [operator]}]
-      x-key-scope: rules
       parameters: [{$ref: '#/components/parameters/AllowStale'}, {$ref: '#/components/parameters/InSpace'}]
       responses:
         '200':
           description: The plugin's versions.
           headers:
-            X-Request-Id: {$ref: '#/components/headers/RequestId'}
             Stale: {$ref: '#/components/headers/Stale'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/PluginVersionList'}
               example: {items: [*version]}
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
-        '404': {$ref: '#/components/responses/NotFound'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
   /api/plugins/{name}/history:
     parameters: [{$ref: '#/components/parameters/PluginName'}]
     get:
@@ -131,27 +93,16 @@ paths:
       description: |
         Returns the state changes of the plugin's versions, newest first. The server keeps the latest 1,000 changes per
         plugin. With `space`, it returns the changes of the space's own rule.
-      security: [{bearer: [operator]}, {session: [operator]}]
-      x-key-scope: rules
       parameters: [{$ref: '#/components/parameters/Limit'}, {$ref: '#/components/parameters/AllowStale'}, {$ref: '#/components/parameters/InSpace'}]
       responses:
         '200':
           description: The history entries.
           headers:
-            X-Request-Id: {$ref: '#/components/headers/RequestId'}
             Stale: {$ref: '#/components/headers/Stale'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/VersionChangeList'}
               example: {items: [{name: links, version: v1, digest: 'sha256:e9526e247f3d9cc11ea0e04661c75d50c7f35e2a36e45a057c56d75befe2a77a', from: probed, to: active, by: 06p038g88zm60p8em2bqvgmsng, byName: Opal, generation: 3, at: '2026-11-23T12:06:01Z'}]}
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
-        '404': {$ref: '#/components/responses/NotFound'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
   /api/plugins/{name}/signatures:
     parameters: [{$ref: '#/components/parameters/PluginName'}]
     post:
@@ -161,10 +112,6 @@ paths:
       description: |
         Adds an Ed25519 signature that covers the version's digest, the plugin name and the version string in the
         manifest. The request fails if no trusted signing key verifies the signature.
-      security: [{bearer: [operator]}, {session: [operator], csrf: []}]
-      x-key-scope: rules
-      x-recent-password: true
-      x-body-limit: 262144
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
       requestBody:
         required: true
@@ -175,23 +122,11 @@ paths:
       responses:
         '200':
           description: The updated version.
-          headers: {X-Request-Id: {$ref: '#/components/headers/RequestId'}}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/PluginVersion'}
               example: *version
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
-        '404': {$ref: '#/components/responses/NotFound'}
         '409': {$ref: '#/components/responses/Conflict'}
-        '413': {$ref: '#/components/responses/TooLarge'}
-        '415': {$ref: '#/components/responses/UnsupportedMedia'}
-        '422': {$ref: '#/components/responses/KeyReused'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
   /api/plugins/{name}/resume:
     parameters: [{$ref: '#/components/parameters/PluginName'}]
     post:
@@ -202,10 +137,6 @@ paths:
         Ends a quarantine early. If a rule is suspended because of the quarantine, the rule runs this version again.
         Otherwise the version goes on standby. If the version fails again, its next quarantine lasts twice as long.
         Returns 409 if the version is not quarantined.
-      security: [{bearer: [operator]}, {session: [operator], csrf: []}]
-      x-key-scope: rules
-      x-recent-password: true
-      x-body-limit: 262144
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
       requestBody:
         required: true
@@ -216,23 +147,11 @@ paths:
       responses:
         '200':
           description: The updated version.
-          headers: {X-Request-Id: {$ref: '#/components/headers/RequestId'}}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/PluginVersion'}
               example: *version
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
-        '404': {$ref: '#/components/responses/NotFound'}
         '409': {$ref: '#/components/responses/Conflict'}
-        '413': {$ref: '#/components/responses/TooLarge'}
-        '415': {$ref: '#/components/responses/UnsupportedMedia'}
-        '422': {$ref: '#/components/responses/KeyReused'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
   /api/plugins/usage:
     get:
       operationId: ruleUsage
@@ -241,61 +160,38 @@ paths:
       description: |
         Returns the resources that each version has used on each node since that node started. Nodes that do not respond
         are omitted.
-      security: [{bearer: [operator]}, {session: [operator]}]
-      x-key-scope: rules
       parameters: [{$ref: '#/components/parameters/AllowStale'}]
       responses:
         '200':
           description: Resource usage by version and node.
           headers:
-            X-Request-Id: {$ref: '#/components/headers/RequestId'}
             Stale: {$ref: '#/components/headers/Stale'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/RuleUsageList'}
               example: {items: [{node: n1, rule: links, version: v1, digest: 'sha256:e9526e247f3d9cc11ea0e04661c75d50c7f35e2a36e45a057c56d75befe2a77a', role: active, calls: 1000, failed: 0, fuel: 52000, micros: 900, share: 0.001, since: '2026-11-23T12:00:00Z'}]}
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
   /api/signers:
     get:
       operationId: listSigners
       tags: [Plugins]
       summary: List trusted signing keys
       description: Returns the keys that are trusted to sign plugin versions. The list is not paginated.
-      security: [{bearer: [operator]}, {session: [operator]}]
-      x-key-scope: rules
       parameters: [{$ref: '#/components/parameters/AllowStale'}]
       responses:
         '200':
           description: The trusted signing keys.
           headers:
-            X-Request-Id: {$ref: '#/components/headers/RequestId'}
             Stale: {$ref: '#/components/headers/Stale'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/SignerList'}
               example: {items: [{id: 21fe31dfa154a261, name: release, publicKey: 11qYAYKxCrfVS/7TyWQHOg7hcvPapiMlrwIaaPcHURo=, addedBy: 0d8g38g88vz00mpm4aw6ne0za4, addedAt: '2026-11-23T12:05:00Z'}]}
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
     post:
       operationId: addSigner
       tags: [Plugins]
       summary: Add a trusted signing key
       description: |
         Adds an Ed25519 public key whose signatures the server accepts. Adding an existing key again renames it.
-      security: [{bearer: [operator]}, {session: [operator], csrf: []}]
-      x-recent-password: true
-      x-body-limit: 262144
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
       requestBody:
         required: true
@@ -306,22 +202,11 @@ paths:
       responses:
         '200':
           description: All trusted signing keys.
-          headers: {X-Request-Id: {$ref: '#/components/headers/RequestId'}}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/SignerList'}
               example: {items: [{id: 21fe31dfa154a261, name: release, publicKey: 11qYAYKxCrfVS/7TyWQHOg7hcvPapiMlrwIaaPcHURo=, addedBy: 0d8g38g88vz00mpm4aw6ne0za4, addedAt: '2026-11-23T12:05:00Z'}]}
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
         '409': {$ref: '#/components/responses/Conflict'}
-        '413': {$ref: '#/components/responses/TooLarge'}
-        '415': {$ref: '#/components/responses/UnsupportedMedia'}
-        '422': {$ref: '#/components/responses/KeyReused'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
   /api/signers/{key}:
     parameters:
       - name: key
@@ -338,27 +223,14 @@ paths:
         Removes the key, and removes its signatures from all versions. If a rule or the server requires signatures, a
         version that has no other signature is quarantined until it is signed again. In the meantime the rule runs the
         previous version if that version is signed. Otherwise the rule's failure policy applies to all content.
-      security: [{bearer: [operator]}, {session: [operator], csrf: []}]
-      x-recent-password: true
-      x-body-limit: 262144
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
       responses:
         '200':
           description: The remaining signing keys.
-          headers: {X-Request-Id: {$ref: '#/components/headers/RequestId'}}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/SignerList'}
               example: {items: []}
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
-        '404': {$ref: '#/components/responses/NotFound'}
-        '422': {$ref: '#/components/responses/KeyReused'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
 components:
   parameters:
     PluginName:

@@ -7,8 +7,6 @@ paths:
       description: |
         Returns the policies and strike settings that are in force on the server, or in a space. A space uses the
         server's until its operators change something. Only moderators see `rules`.
-      security: [{}, {bearer: []}, {session: []}]
-      x-key-scope: read
       parameters:
         - {$ref: '#/components/parameters/InSpace'}
         - {$ref: '#/components/parameters/AllowStale'}
@@ -16,7 +14,6 @@ paths:
         '200':
           description: The policies.
           headers:
-            X-Request-Id: {$ref: '#/components/headers/RequestId'}
             Stale: {$ref: '#/components/headers/Stale'}
           content:
             application/json:
@@ -27,14 +24,7 @@ paths:
                   - {id: spam, version: 1, name: Spam or advertising, weight: 1, severity: low,
                      category: other_violation_tc, reason: This is advertising.}
                 strikes: {days: 90, countRules: false, thresholds: [{points: 3, kind: mute, hours: 24, automatic: false}]}
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
         '404': {$ref: '#/components/responses/NotFound'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
     delete:
       operationId: inheritPolicies
       tags: [Policies]
@@ -42,28 +32,14 @@ paths:
       description: |
         Returns a space to the server's policies and strike settings. The space's earlier versions stay readable.
         Requires `space`, and cluster format 6.
-      security: [{bearer: [operator]}, {session: [operator], csrf: []}]
-      x-key-scope: rules
-      x-recent-password: true
-      x-body-limit: 262144
       parameters:
         - {$ref: '#/components/parameters/InSpace'}
         - {$ref: '#/components/parameters/IdempotencyKey'}
       responses:
         '204':
           description: The space uses the server's policies.
-          headers:
-            X-Request-Id: {$ref: '#/components/headers/RequestId'}
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
         '404': {$ref: '#/components/responses/NotFound'}
         '409': {$ref: '#/components/responses/Conflict'}
-        '422': {$ref: '#/components/responses/KeyReused'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
   /api/policies/{policy}:
     parameters: [{$ref: '#/components/parameters/PolicyId'}]
     put:
@@ -76,10 +52,6 @@ paths:
 
         The server and each space can have 20 policies, and save 2,000 versions. The site's `reasons` follow the
         server's policies. Requires cluster format 6.
-      security: [{bearer: [operator]}, {session: [operator], csrf: []}]
-      x-key-scope: rules
-      x-recent-password: true
-      x-body-limit: 262144
       parameters:
         - {$ref: '#/components/parameters/IfMatchOptional'}
         - {$ref: '#/components/parameters/InSpace'}
@@ -94,7 +66,6 @@ paths:
         '200':
           description: The policy as it is in force.
           headers:
-            X-Request-Id: {$ref: '#/components/headers/RequestId'}
             ETag: {$ref: '#/components/headers/ETag'}
           content:
             application/json:
@@ -102,19 +73,7 @@ paths:
               example:
                 {id: spam, version: 2, name: Spam or advertising, weight: 2, severity: low,
                  category: other_violation_tc, reason: This is advertising.}
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
-        '404': {$ref: '#/components/responses/NotFound'}
         '409': {$ref: '#/components/responses/Conflict'}
-        '412': {$ref: '#/components/responses/PreconditionFailed'}
-        '413': {$ref: '#/components/responses/TooLarge'}
-        '415': {$ref: '#/components/responses/UnsupportedMedia'}
-        '422': {$ref: '#/components/responses/KeyReused'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
     delete:
       operationId: retirePolicy
       tags: [Policies]
@@ -122,28 +81,13 @@ paths:
       description: |
         Takes a policy out of force. Its versions stay readable, and existing strikes keep their points. The last policy
         cannot be retired. Requires cluster format 6.
-      security: [{bearer: [operator]}, {session: [operator], csrf: []}]
-      x-key-scope: rules
-      x-recent-password: true
-      x-body-limit: 262144
       parameters:
         - {$ref: '#/components/parameters/InSpace'}
         - {$ref: '#/components/parameters/IdempotencyKey'}
       responses:
         '204':
           description: The policy is retired.
-          headers:
-            X-Request-Id: {$ref: '#/components/headers/RequestId'}
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
-        '404': {$ref: '#/components/responses/NotFound'}
         '409': {$ref: '#/components/responses/Conflict'}
-        '422': {$ref: '#/components/responses/KeyReused'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
   /api/policies/{policy}/versions:
     parameters: [{$ref: '#/components/parameters/PolicyId'}]
     get:
@@ -153,8 +97,6 @@ paths:
       description: |
         Returns every version of a policy, including a retired one, newest first. With `space`, the space's own versions
         come before the server's.
-      security: [{}, {bearer: []}, {session: []}]
-      x-key-scope: read
       parameters:
         - {$ref: '#/components/parameters/InSpace'}
         - {$ref: '#/components/parameters/AllowStale'}
@@ -162,7 +104,6 @@ paths:
         '200':
           description: The versions.
           headers:
-            X-Request-Id: {$ref: '#/components/headers/RequestId'}
             Stale: {$ref: '#/components/headers/Stale'}
           content:
             application/json:
@@ -171,14 +112,6 @@ paths:
                 items:
                   - {id: spam, version: 1, name: Spam or advertising, weight: 1, severity: low,
                      category: other_violation_tc, reason: This is advertising.}
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
-        '404': {$ref: '#/components/responses/NotFound'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
   /api/strike-settings:
     patch:
       operationId: changeStrikeSettings
@@ -187,10 +120,6 @@ paths:
       description: |
         Changes when strikes expire, whether rules' rejections count, and the thresholds. Fields that you leave out stay
         as they are. A new threshold applies from an author's next strike. Requires cluster format 6.
-      security: [{bearer: [operator]}, {session: [operator], csrf: []}]
-      x-key-scope: rules
-      x-recent-password: true
-      x-body-limit: 262144
       parameters:
         - {$ref: '#/components/parameters/InSpace'}
         - {$ref: '#/components/parameters/IdempotencyKey'}
@@ -203,8 +132,6 @@ paths:
       responses:
         '200':
           description: The policies and the new settings.
-          headers:
-            X-Request-Id: {$ref: '#/components/headers/RequestId'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/PolicySet'}
@@ -214,18 +141,8 @@ paths:
                   - {id: spam, version: 1, name: Spam or advertising, weight: 1, severity: low,
                      category: other_violation_tc, reason: This is advertising.}
                 strikes: {days: 90, countRules: false, thresholds: [{points: 3, kind: mute, hours: 24, automatic: false}]}
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
         '404': {$ref: '#/components/responses/NotFound'}
         '409': {$ref: '#/components/responses/Conflict'}
-        '413': {$ref: '#/components/responses/TooLarge'}
-        '415': {$ref: '#/components/responses/UnsupportedMedia'}
-        '422': {$ref: '#/components/responses/KeyReused'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
   /api/strikes:
     get:
       operationId: listStrikes
@@ -234,8 +151,6 @@ paths:
       description: |
         Returns your own unexpired strikes, with one record for each space. With `author`, it returns that author's
         strikes in the spaces that you moderate. Requires cluster format 6.
-      security: [{bearer: []}, {session: []}]
-      x-key-scope: moderate
       parameters:
         - name: author
           in: query
@@ -247,7 +162,6 @@ paths:
         '200':
           description: The strikes.
           headers:
-            X-Request-Id: {$ref: '#/components/headers/RequestId'}
             Stale: {$ref: '#/components/headers/Stale'}
           content:
             application/json:
@@ -262,15 +176,8 @@ paths:
                         policy: {id: spam, version: 1, name: Spam, weight: 1, severity: low, category: other_violation_tc}
                         at: '2026-11-23T12:03:00Z'
                         expiresAt: '2027-02-21T12:03:00Z'
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
         '404': {$ref: '#/components/responses/NotFound'}
         '409': {$ref: '#/components/responses/Conflict'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
   /api/statements/{id}:
     parameters:
       - name: id
@@ -286,8 +193,6 @@ paths:
       description: |
         Returns the statement of reasons for a hold, a rejection, a removal or a sanction. Its author and the moderators
         of its space can read it. It names no reporter and no moderator. A decision that was undone has none.
-      security: [{bearer: []}, {session: []}]
-      x-key-scope: moderate
       parameters:
         - name: language
           in: query
@@ -299,7 +204,6 @@ paths:
         '200':
           description: The statement.
           headers:
-            X-Request-Id: {$ref: '#/components/headers/RequestId'}
             Stale: {$ref: '#/components/headers/Stale'}
           content:
             application/json:
@@ -324,14 +228,6 @@ paths:
                   ground: The decision is based on the policy “Spam” (version 1).
                   automation: A moderator made the decision.
                   redress: You can appeal free of charge.
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
-        '404': {$ref: '#/components/responses/NotFound'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
 components:
   parameters:
     PolicyId:

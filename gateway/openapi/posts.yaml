@@ -7,9 +7,6 @@ paths:
       description: |
         Creates a post with the status `pending`. The author can see the post immediately. Other users can see it after
         the rules approve it.
-      security: [{bearer: []}, {session: [], csrf: []}]
-      x-key-scope: write
-      x-body-limit: 262144
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
       requestBody:
         required: true
@@ -21,7 +18,6 @@ paths:
         '201':
           description: The created post.
           headers:
-            X-Request-Id: {$ref: '#/components/headers/RequestId'}
             Position: {$ref: '#/components/headers/Position'}
             Location: {$ref: '#/components/headers/Location'}
             ETag: {$ref: '#/components/headers/ETag'}
@@ -36,25 +32,13 @@ paths:
                 status: pending
                 createdAt: '2026-11-23T12:02:00Z'
                 commentCount: 0
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
         '409': {$ref: '#/components/responses/Conflict'}
-        '413': {$ref: '#/components/responses/TooLarge'}
-        '415': {$ref: '#/components/responses/UnsupportedMedia'}
-        '422': {$ref: '#/components/responses/KeyReused'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
     get:
       operationId: listPosts
       deprecated: true
       tags: [Posts]
       summary: List posts (deprecated)
       description: Returns posts, newest first. Use `GET /api/feed` instead, which behaves the same way.
-      security: [{}, {bearer: []}, {session: []}]
-      x-key-scope: read
       parameters:
         - {$ref: '#/components/parameters/Limit'}
         - {$ref: '#/components/parameters/Cursor'}
@@ -67,14 +51,7 @@ paths:
       responses:
         '200': {$ref: '#/components/responses/PostList'}
         '304': {$ref: '#/components/responses/NotModified'}
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
         '404': {$ref: '#/components/responses/NotFound'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
   /api/posts/{post}:
     parameters: [{$ref: '#/components/parameters/PostId'}]
     get:
@@ -84,22 +61,12 @@ paths:
       description: |
         Reads the post from the shard that owns it, so the response always reflects your own writes. The author and
         moderators see the latest revision with its status and reason. Other users see the last approved revision.
-      security: [{}, {bearer: []}, {session: []}]
-      x-key-scope: read
       parameters:
         - {$ref: '#/components/parameters/AllowStale'}
         - {$ref: '#/components/parameters/IfNoneMatch'}
       responses:
         '200': {$ref: '#/components/responses/Post'}
         '304': {$ref: '#/components/responses/NotModified'}
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
-        '404': {$ref: '#/components/responses/NotFound'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
     patch:
       operationId: editPost
       tags: [Posts]
@@ -108,9 +75,6 @@ paths:
         Updates the title, the body, or both. Only the author and moderators can edit a post. Each edit creates a
         revision that the rules evaluate again. Until the new revision is approved, other users see the last approved
         one. If a moderator edits another user's post, everyone can see that the post was edited by a moderator.
-      security: [{bearer: []}, {session: [], csrf: []}]
-      x-key-scope: write
-      x-body-limit: 262144
       parameters:
         - {$ref: '#/components/parameters/IfMatch'}
         - {$ref: '#/components/parameters/IdempotencyKey'}
@@ -124,7 +88,6 @@ paths:
         '200':
           description: The updated post.
           headers:
-            X-Request-Id: {$ref: '#/components/headers/RequestId'}
             Position: {$ref: '#/components/headers/Position'}
             ETag: {$ref: '#/components/headers/ETag'}
           content:
@@ -139,19 +102,6 @@ paths:
                 createdAt: '2026-11-23T12:02:00Z'
                 editedAt: '2026-11-23T12:09:00Z'
                 commentCount: 3
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
-        '404': {$ref: '#/components/responses/NotFound'}
-        '412': {$ref: '#/components/responses/PreconditionFailed'}
-        '413': {$ref: '#/components/responses/TooLarge'}
-        '415': {$ref: '#/components/responses/UnsupportedMedia'}
-        '422': {$ref: '#/components/responses/KeyReused'}
-        '428': {$ref: '#/components/responses/PreconditionRequired'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
     delete:
       operationId: deletePost
       tags: [Posts]
@@ -160,9 +110,6 @@ paths:
         If you are the author, deletes the post permanently. If you are a moderator, removes the post: its status
         becomes `rejected`, and the author can see the reason and appeal. In both cases, other users can no longer see
         the post, and it accepts no new comments.
-      security: [{bearer: []}, {session: [], csrf: []}]
-      x-key-scope: write
-      x-body-limit: 262144
       parameters:
         - {$ref: '#/components/parameters/RemovalReason'}
         - {$ref: '#/components/parameters/RemovalPolicy'}
@@ -170,17 +117,6 @@ paths:
         - {$ref: '#/components/parameters/IdempotencyKey'}
       responses:
         '204': {$ref: '#/components/responses/Deleted'}
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
-        '404': {$ref: '#/components/responses/NotFound'}
-        '412': {$ref: '#/components/responses/PreconditionFailed'}
-        '422': {$ref: '#/components/responses/KeyReused'}
-        '428': {$ref: '#/components/responses/PreconditionRequired'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
 components:
   parameters:
     RemovalReason:
@@ -199,7 +135,6 @@ components:
     Post:
       description: The post.
       headers:
-        X-Request-Id: {$ref: '#/components/headers/RequestId'}
         ETag: {$ref: '#/components/headers/ETag'}
         Stale: {$ref: '#/components/headers/Stale'}
       content:
@@ -216,7 +151,6 @@ components:
     PostList:
       description: A page of posts.
       headers:
-        X-Request-Id: {$ref: '#/components/headers/RequestId'}
         Stale: {$ref: '#/components/headers/Stale'}
       content:
         application/json:
@@ -225,7 +159,6 @@ components:
     Deleted:
       description: The resource was deleted.
       headers:
-        X-Request-Id: {$ref: '#/components/headers/RequestId'}
         Position: {$ref: '#/components/headers/Position'}
   schemas:
     NewPost:

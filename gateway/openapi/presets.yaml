@@ -5,7 +5,6 @@ paths:
       tags: [Spaces]
       summary: List presets
       description: Returns each preset with the changes that applying it would make to the space's rules.
-      security: [{bearer: [operator]}, {session: [operator]}]
       parameters:
         - {$ref: '#/components/parameters/SpaceSlug'}
         - {$ref: '#/components/parameters/AllowStale'}
@@ -13,20 +12,11 @@ paths:
         '200':
           description: The presets.
           headers:
-            X-Request-Id: {$ref: '#/components/headers/RequestId'}
             Stale: {$ref: '#/components/headers/Stale'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/RulePresetList'}
               example: {items: [{name: forum, title: Forum, description: For discussions., inEffect: true, steps: []}]}
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
-        '404': {$ref: '#/components/responses/NotFound'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
     post:
       operationId: applyPreset
       tags: [Spaces]
@@ -35,9 +25,6 @@ paths:
         Changes the thresholds and rate limits of the space's own rules, and keeps their word lists. Each change is
         recorded in the rule's history. A step with the action `replace` requires a server-wide operator. If the request
         fails partway, send it again.
-      security: [{bearer: [operator]}, {session: [operator], csrf: []}]
-      x-recent-password: true
-      x-body-limit: 262144
       parameters:
         - {$ref: '#/components/parameters/SpaceSlug'}
         - {$ref: '#/components/parameters/IdempotencyKey'}
@@ -50,7 +37,6 @@ paths:
       responses:
         '200':
           description: The preset, with the steps that were taken.
-          headers: {X-Request-Id: {$ref: '#/components/headers/RequestId'}}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/RulePreset'}
@@ -60,19 +46,8 @@ paths:
                 description: For discussions.
                 inEffect: true
                 steps: [{rule: spam, action: configure, changes: [{path: [rate, items], removed: ['60'], added: ['20']}]}]
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
-        '404': {$ref: '#/components/responses/NotFound'}
         '409': {$ref: '#/components/responses/Conflict'}
         '412': {$ref: '#/components/responses/PreconditionFailed'}
-        '413': {$ref: '#/components/responses/TooLarge'}
-        '415': {$ref: '#/components/responses/UnsupportedMedia'}
-        '422': {$ref: '#/components/responses/KeyReused'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
 components:
   schemas:
     PresetChoice:

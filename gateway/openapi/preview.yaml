@@ -13,9 +13,6 @@ paths:
         rules run. In both cases it examines at most the server's 200,000 most recent decisions.
 
         Previews use a limited share of the CPU. When too many are waiting, the response is 429.
-      security: [{bearer: [moderator]}, {session: [moderator], csrf: []}]
-      x-key-scope: rules
-      x-body-limit: 1048576
       parameters: [{$ref: '#/components/parameters/InSpace'}]
       requestBody:
         required: true
@@ -29,7 +26,6 @@ paths:
       responses:
         '200':
           description: The matches.
-          headers: {X-Request-Id: {$ref: '#/components/headers/RequestId'}}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/RulePreview'}
@@ -43,16 +39,7 @@ paths:
                 truncated: false
                 rules: [{name: Casino spam, matched: 143, approved: 9, rejected: 101, published: 30}]
                 samples: []
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
         '404': {$ref: '#/components/responses/NotFound'}
-        '413': {$ref: '#/components/responses/TooLarge'}
-        '415': {$ref: '#/components/responses/UnsupportedMedia'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
 components:
   schemas:
     PreviewInput:

@@ -7,8 +7,6 @@ paths:
       description: |
         Returns a user's public profile with their newest content. The content and the counts cover only what is
         published in spaces that you can read. An account that exists only in other spaces is not found.
-      security: [{}, {bearer: []}, {session: []}]
-      x-key-scope: read
       parameters:
         - name: handle
           in: path
@@ -22,7 +20,6 @@ paths:
         '200':
           description: The profile.
           headers:
-            X-Request-Id: {$ref: '#/components/headers/RequestId'}
             Stale: {$ref: '#/components/headers/Stale'}
           content:
             application/json:
@@ -36,14 +33,6 @@ paths:
                 postCount: 0
                 commentCount: 0
                 recent: []
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
-        '404': {$ref: '#/components/responses/NotFound'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
   /api/users/me/handle:
     put:
       operationId: setHandle
@@ -52,8 +41,6 @@ paths:
       description: |
         A handle that looks like another user's counts as taken. You can change yours three times in 30 days, and the
         old one stays reserved for you for 30 days. Requires cluster format 6.
-      security: [{bearer: []}, {session: [], csrf: []}]
-      x-body-limit: 262144
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
       requestBody:
         required: true
@@ -65,7 +52,6 @@ paths:
         '200':
           description: The updated account.
           headers:
-            X-Request-Id: {$ref: '#/components/headers/RequestId'}
             Position: {$ref: '#/components/headers/Position'}
           content:
             application/json:
@@ -78,24 +64,13 @@ paths:
                 roles: [user]
                 createdAt: '2026-11-23T12:00:00Z'
                 verified: true
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
         '409': {$ref: '#/components/responses/Conflict'}
-        '413': {$ref: '#/components/responses/TooLarge'}
-        '415': {$ref: '#/components/responses/UnsupportedMedia'}
-        '422': {$ref: '#/components/responses/KeyReused'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
   /api/users/me/mutes:
     get:
       operationId: listMutes
       tags: [Account]
       summary: List muted users
       description: Returns all users that you have muted, oldest first. Nobody else can see this list.
-      security: [{bearer: []}, {session: []}]
       parameters:
         - {$ref: '#/components/parameters/Position'}
         - {$ref: '#/components/parameters/AllowStale'}
@@ -103,19 +78,11 @@ paths:
         '200':
           description: The muted users.
           headers:
-            X-Request-Id: {$ref: '#/components/headers/RequestId'}
             Stale: {$ref: '#/components/headers/Stale'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/MuteList'}
               example: {items: [{id: 0d8g38g88vz00mpm4aw6ne0za4, name: Ann, handle: ann}]}
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
   /api/users/me/mutes/{id}:
     put:
       operationId: muteUser
@@ -124,8 +91,6 @@ paths:
       description: |
         Pages collapse the user's comments, and their replies and mentions no longer notify you. Moderation notices are
         not affected. You can mute up to 200 users. Requires cluster format 6.
-      security: [{bearer: []}, {session: [], csrf: []}]
-      x-body-limit: 262144
       parameters:
         - {$ref: '#/components/parameters/MutedUser'}
         - {$ref: '#/components/parameters/IdempotencyKey'}
@@ -133,25 +98,13 @@ paths:
         '204':
           description: The user is muted.
           headers:
-            X-Request-Id: {$ref: '#/components/headers/RequestId'}
             Position: {$ref: '#/components/headers/Position'}
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
-        '404': {$ref: '#/components/responses/NotFound'}
         '409': {$ref: '#/components/responses/Conflict'}
-        '422': {$ref: '#/components/responses/KeyReused'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
     delete:
       operationId: unmuteUser
       tags: [Account]
       summary: Unmute a user
       description: Succeeds even if the user was not muted.
-      security: [{bearer: []}, {session: [], csrf: []}]
-      x-body-limit: 262144
       parameters:
         - {$ref: '#/components/parameters/MutedUser'}
         - {$ref: '#/components/parameters/IdempotencyKey'}
@@ -159,18 +112,8 @@ paths:
         '204':
           description: The user is not muted.
           headers:
-            X-Request-Id: {$ref: '#/components/headers/RequestId'}
             Position: {$ref: '#/components/headers/Position'}
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
-        '404': {$ref: '#/components/responses/NotFound'}
         '409': {$ref: '#/components/responses/Conflict'}
-        '422': {$ref: '#/components/responses/KeyReused'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
 components:
   parameters:
     MutedUser:

@@ -5,13 +5,11 @@ paths:
       tags: [Programs]
       summary: List API keys
       description: Returns API keys, oldest first, without their secrets. The list is not paginated.
-      security: [{bearer: [operator]}, {session: [operator]}]
       parameters: [{$ref: '#/components/parameters/AllowStale'}, {$ref: '#/components/parameters/InSpace'}]
       responses:
         '200':
           description: The API keys.
           headers:
-            X-Request-Id: {$ref: '#/components/headers/RequestId'}
             Stale: {$ref: '#/components/headers/Stale'}
           content:
             application/json:
@@ -25,14 +23,7 @@ paths:
                     createdAt: '2026-11-23T12:05:00Z'
                     createdBy: 0d8g38g88vz00mpm4aw6ne0za4
                     usedAt: '2026-11-23T14:30:00Z'
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
         '404': {$ref: '#/components/responses/NotFound'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
     post:
       operationId: createKey
       tags: [Programs]
@@ -41,9 +32,6 @@ paths:
         The secret is returned only in this response, so store it as securely as a password. Send it like an access token, as
         `Authorization: Bearer tkt_…`. The key's scopes determine which operations it can call; each operation lists the scope
         that it requires. Content created with the key belongs to a dedicated account with the same name as the key.
-      security: [{bearer: [operator]}, {session: [operator], csrf: []}]
-      x-recent-password: true
-      x-body-limit: 262144
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
       requestBody:
         required: true
@@ -54,7 +42,6 @@ paths:
       responses:
         '201':
           description: The new API key, including its secret.
-          headers: {X-Request-Id: {$ref: '#/components/headers/RequestId'}}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Key'}
@@ -66,17 +53,7 @@ paths:
                 createdAt: '2026-11-23T12:05:00Z'
                 createdBy: 0d8g38g88vz00mpm4aw6ne0za4
                 key: tkt_BMYFK6U7YTUQ4M2YPWRMP3ARGZNYBJOK55OUOLJY
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
         '409': {$ref: '#/components/responses/Conflict'}
-        '413': {$ref: '#/components/responses/TooLarge'}
-        '415': {$ref: '#/components/responses/UnsupportedMedia'}
-        '422': {$ref: '#/components/responses/KeyReused'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
   /api/keys/{id}:
     parameters: [{$ref: '#/components/parameters/KeyId'}]
     delete:
@@ -84,24 +61,11 @@ paths:
       tags: [Programs]
       summary: Revoke an API key
       description: The key stops working on all nodes within five seconds. Content created with the key is kept.
-      security: [{bearer: [operator]}, {session: [operator], csrf: []}]
-      x-recent-password: true
-      x-body-limit: 262144
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
       responses:
         '204':
           description: The API key was revoked.
-          headers: {X-Request-Id: {$ref: '#/components/headers/RequestId'}}
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
-        '404': {$ref: '#/components/responses/NotFound'}
         '409': {$ref: '#/components/responses/Conflict'}
-        '422': {$ref: '#/components/responses/KeyReused'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
   /api/keys/{id}/rotate:
     parameters: [{$ref: '#/components/parameters/KeyId'}]
     post:
@@ -112,9 +76,6 @@ paths:
         Generates a new secret for the key. The previous secret remains valid for `overlapSeconds` (one day by default), which
         gives you time to update the integration. Set `overlapSeconds` to 0 to revoke the previous secret immediately, for example
         after a leak.
-      security: [{bearer: [operator]}, {session: [operator], csrf: []}]
-      x-recent-password: true
-      x-body-limit: 262144
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
       requestBody:
         required: true
@@ -125,7 +86,6 @@ paths:
       responses:
         '200':
           description: The API key, including its new secret.
-          headers: {X-Request-Id: {$ref: '#/components/headers/RequestId'}}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Key'}
@@ -137,18 +97,7 @@ paths:
                 createdAt: '2026-11-23T12:05:00Z'
                 createdBy: 0d8g38g88vz00mpm4aw6ne0za4
                 key: tkt_BMYFK6U7YTUQ4M2YPWRMP3ARGZNYBJOK55OUOLJY
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
-        '404': {$ref: '#/components/responses/NotFound'}
         '409': {$ref: '#/components/responses/Conflict'}
-        '413': {$ref: '#/components/responses/TooLarge'}
-        '415': {$ref: '#/components/responses/UnsupportedMedia'}
-        '422': {$ref: '#/components/responses/KeyReused'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
 components:
   parameters:
     KeyId:

@@ -6,8 +6,6 @@ paths:
       summary: Get the sampling rates
       description: |
         Returns the shares of decisions that get a blind second review. All rates are 0 by default.
-      security: [{bearer: [moderator]}, {session: [moderator]}]
-      x-key-scope: moderate
       parameters:
         - {$ref: '#/components/parameters/InSpace'}
         - {$ref: '#/components/parameters/AllowStale'}
@@ -15,7 +13,6 @@ paths:
         '200':
           description: The rates that apply in the space.
           headers:
-            X-Request-Id: {$ref: '#/components/headers/RequestId'}
             Stale: {$ref: '#/components/headers/Stale'}
           content:
             application/json:
@@ -25,14 +22,7 @@ paths:
                 stoppedPercent: 10
                 moderatorPercent: 10
                 inherited: false
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
         '404': {$ref: '#/components/responses/NotFound'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
     put:
       operationId: setQualityRates
       tags: [Tickets]
@@ -40,9 +30,6 @@ paths:
       description: |
         Replaces the rates of a space. Without a space, it sets the server's rates, which also apply in every space that
         has none of its own. The rates apply to new decisions.
-      security: [{bearer: [operator]}, {session: [operator], csrf: []}]
-      x-key-scope: rules
-      x-body-limit: 262144
       parameters:
         - {$ref: '#/components/parameters/InSpace'}
         - {$ref: '#/components/parameters/IdempotencyKey'}
@@ -55,8 +42,6 @@ paths:
       responses:
         '200':
           description: The new rates.
-          headers:
-            X-Request-Id: {$ref: '#/components/headers/RequestId'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/QualitySettings'}
@@ -65,46 +50,23 @@ paths:
                 stoppedPercent: 10
                 moderatorPercent: 10
                 inherited: false
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
         '404': {$ref: '#/components/responses/NotFound'}
         '409': {$ref: '#/components/responses/Conflict'}
-        '413': {$ref: '#/components/responses/TooLarge'}
-        '415': {$ref: '#/components/responses/UnsupportedMedia'}
-        '422': {$ref: '#/components/responses/KeyReused'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
     delete:
       operationId: inheritQualityRates
       tags: [Tickets]
       summary: Reset the sampling rates
       description: |
         Returns a space to the server's rates. Without a space, it sets the server's rates to 0.
-      security: [{bearer: [operator]}, {session: [operator], csrf: []}]
-      x-key-scope: rules
-      x-body-limit: 262144
       parameters:
         - {$ref: '#/components/parameters/InSpace'}
         - {$ref: '#/components/parameters/IdempotencyKey'}
       responses:
         '204':
           description: The rates were reset.
-          headers:
-            X-Request-Id: {$ref: '#/components/headers/RequestId'}
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
         '404': {$ref: '#/components/responses/NotFound'}
         '409': {$ref: '#/components/responses/Conflict'}
         '413': {$ref: '#/components/responses/TooLarge'}
-        '422': {$ref: '#/components/responses/KeyReused'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
   /api/quality/samples:
     get:
       operationId: listQualitySamples
@@ -113,7 +75,6 @@ paths:
       description: |
         Returns the open samples that you may review, in a pseudorandom order. Your own content and your own decisions
         are left out. A page can be short or empty and still have `next`.
-      security: [{bearer: [moderator]}, {session: [moderator]}]
       parameters:
         - {$ref: '#/components/parameters/InSpace'}
         - {$ref: '#/components/parameters/Limit'}
@@ -123,7 +84,6 @@ paths:
         '200':
           description: A page of samples.
           headers:
-            X-Request-Id: {$ref: '#/components/headers/RequestId'}
             Stale: {$ref: '#/components/headers/Stale'}
           content:
             application/json:
@@ -131,15 +91,8 @@ paths:
               example:
                 items: [{id: 0201wq7k3m9x5d2e8r4t6y0b1c, kind: comment, text: Only a fool would play that.}]
                 open: 1
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
         '404': {$ref: '#/components/responses/NotFound'}
         '409': {$ref: '#/components/responses/Conflict'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
   /api/quality/samples/{id}:
     parameters: [{$ref: '#/components/parameters/QualitySampleId'}]
     get:
@@ -148,7 +101,6 @@ paths:
       summary: Get a sample
       description: |
         Returns an open sample, or one that you have reviewed. Only the latter has a `result`.
-      security: [{bearer: [moderator]}, {session: [moderator]}]
       parameters:
         - {$ref: '#/components/parameters/InSpace'}
         - {$ref: '#/components/parameters/AllowStale'}
@@ -156,7 +108,6 @@ paths:
         '200':
           description: The sample.
           headers:
-            X-Request-Id: {$ref: '#/components/headers/RequestId'}
             Stale: {$ref: '#/components/headers/Stale'}
           content:
             application/json:
@@ -166,15 +117,7 @@ paths:
                 kind: comment
                 text: Only a fool would play that.
                 threadTitle: Best reply to 1. e4?
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
-        '404': {$ref: '#/components/responses/NotFound'}
         '409': {$ref: '#/components/responses/Conflict'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
   /api/quality/samples/{id}/review:
     parameters: [{$ref: '#/components/parameters/QualitySampleId'}]
     post:
@@ -184,8 +127,6 @@ paths:
       description: |
         Records your answer, and reveals the first decision. The answer does not change the content. Repeating it has no
         effect, and changing it returns 409. Returns 404 if someone else has reviewed the sample.
-      security: [{bearer: [moderator]}, {session: [moderator], csrf: []}]
-      x-body-limit: 262144
       parameters:
         - {$ref: '#/components/parameters/InSpace'}
         - {$ref: '#/components/parameters/IdempotencyKey'}
@@ -198,8 +139,6 @@ paths:
       responses:
         '200':
           description: The sample with its result.
-          headers:
-            X-Request-Id: {$ref: '#/components/headers/RequestId'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/QualitySample'}
@@ -209,18 +148,7 @@ paths:
                 text: Only a fool would play that.
                 threadTitle: Best reply to 1. e4?
                 result: {review: rejected, agrees: false, automatic: approved, current: approved, correctable: true}
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
-        '404': {$ref: '#/components/responses/NotFound'}
         '409': {$ref: '#/components/responses/Conflict'}
-        '413': {$ref: '#/components/responses/TooLarge'}
-        '415': {$ref: '#/components/responses/UnsupportedMedia'}
-        '422': {$ref: '#/components/responses/KeyReused'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
   /api/quality/samples/{id}/ticket:
     parameters: [{$ref: '#/components/parameters/QualitySampleId'}]
     post:
@@ -230,8 +158,6 @@ paths:
       description: |
         Reports the content of a sample whose result is `correctable`, and returns 409 for any other sample. Decide the
         ticket with `POST /api/tickets/{id}/decide`: `approve` publishes the content, and `reject` removes it.
-      security: [{bearer: [moderator]}, {session: [moderator], csrf: []}]
-      x-body-limit: 262144
       parameters:
         - {$ref: '#/components/parameters/InSpace'}
         - {$ref: '#/components/parameters/IdempotencyKey'}
@@ -239,24 +165,14 @@ paths:
         '201':
           description: The new ticket, or the open report that this one joined.
           headers:
-            X-Request-Id: {$ref: '#/components/headers/RequestId'}
             Location: {$ref: '#/components/headers/Location'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/QualityCorrection'}
               example:
                 ticket: 026g38g89e8y0wf10f22s1pghm
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
-        '404': {$ref: '#/components/responses/NotFound'}
         '409': {$ref: '#/components/responses/Conflict'}
         '413': {$ref: '#/components/responses/TooLarge'}
-        '422': {$ref: '#/components/responses/KeyReused'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
   /api/quality/statistics:
     get:
       operationId: getQualityStatistics
@@ -265,8 +181,6 @@ paths:
       description: |
         Returns the results of a space's second reviews, with 95% confidence intervals. Precision and recall are weighted
         by the rate at which each sample was drawn. Samples of deleted content are not counted.
-      security: [{bearer: [moderator]}, {session: [moderator]}]
-      x-key-scope: moderate
       parameters:
         - name: days
           in: query
@@ -278,7 +192,6 @@ paths:
         '200':
           description: The statistics.
           headers:
-            X-Request-Id: {$ref: '#/components/headers/RequestId'}
             Stale: {$ref: '#/components/headers/Stale'}
           content:
             application/json:
@@ -293,14 +206,7 @@ paths:
                 rules: [{rule: spam, precision: {value: 1, low: 0.4385, high: 1, reviews: 3, sufficient: false}}]
                 agreement: {}
                 moderators: []
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
         '404': {$ref: '#/components/responses/NotFound'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
 components:
   parameters:
     QualitySampleId:

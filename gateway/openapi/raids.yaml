@@ -5,27 +5,17 @@ paths:
       tags: [Tickets]
       summary: Get the lockdown
       description: Returns the state of a space's lockdown. Without a space, it returns the server-wide lockdown.
-      security: [{bearer: [moderator]}, {session: [moderator]}]
-      x-key-scope: moderate
       parameters: [{$ref: '#/components/parameters/InSpace'}, {$ref: '#/components/parameters/AllowStale'}]
       responses:
         '200':
           description: The state of the lockdown.
           headers:
-            X-Request-Id: {$ref: '#/components/headers/RequestId'}
             Stale: {$ref: '#/components/headers/Stale'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Lockdown'}
               example: {active: true, until: '2026-12-26T13:00:00Z'}
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
         '404': {$ref: '#/components/responses/NotFound'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
     put:
       operationId: startLockdown
       tags: [Tickets]
@@ -33,9 +23,6 @@ paths:
       description: |
         Holds all content from newcomers for review, in one space or, without a space, on the whole server. The lockdown
         ends by itself. If one is already active, this sets its new end.
-      security: [{bearer: [moderator]}, {session: [moderator], csrf: []}]
-      x-key-scope: moderate
-      x-body-limit: 262144
       parameters: [{$ref: '#/components/parameters/InSpace'}, {$ref: '#/components/parameters/IdempotencyKey'}]
       requestBody:
         required: true
@@ -46,79 +33,45 @@ paths:
       responses:
         '200':
           description: The lockdown is active.
-          headers: {X-Request-Id: {$ref: '#/components/headers/RequestId'}}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Lockdown'}
               example: {active: true, until: '2026-12-26T13:00:00Z'}
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
         '404': {$ref: '#/components/responses/NotFound'}
         '409': {$ref: '#/components/responses/Conflict'}
-        '413': {$ref: '#/components/responses/TooLarge'}
-        '415': {$ref: '#/components/responses/UnsupportedMedia'}
-        '422': {$ref: '#/components/responses/KeyReused'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
     delete:
       operationId: endLockdown
       tags: [Tickets]
       summary: End a lockdown
       description: Ends the lockdown early, if one is active. Content that it held stays in the review queue.
-      security: [{bearer: [moderator]}, {session: [moderator], csrf: []}]
-      x-key-scope: moderate
-      x-body-limit: 262144
       parameters: [{$ref: '#/components/parameters/InSpace'}, {$ref: '#/components/parameters/IdempotencyKey'}]
       responses:
         '204':
           description: The lockdown has ended.
-          headers: {X-Request-Id: {$ref: '#/components/headers/RequestId'}}
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
         '404': {$ref: '#/components/responses/NotFound'}
         '409': {$ref: '#/components/responses/Conflict'}
-        '422': {$ref: '#/components/responses/KeyReused'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
   /api/raid-detection:
     get:
       operationId: getRaidDetection
       tags: [Tickets]
       summary: Get raid detection settings
       description: Returns whether raid detection is on, its trusted domains and its fixed thresholds.
-      security: [{bearer: [moderator]}, {session: [moderator]}]
       parameters: [{$ref: '#/components/parameters/AllowStale'}]
       responses:
         '200':
           description: The settings and thresholds.
           headers:
-            X-Request-Id: {$ref: '#/components/headers/RequestId'}
             Stale: {$ref: '#/components/headers/Stale'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/RaidDetection'}
               example: {enabled: true, trustedDomains: [docs.rs], textAuthors: 4, domainAuthors: 5, windowMinutes: 30,
                         minLength: 40, newcomerDays: 7, establishedAfter: 10}
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
     patch:
       operationId: changeRaidDetection
       tags: [Tickets]
       summary: Update raid detection settings
       description: The settings apply to every space. Omitted fields are unchanged. Open raid tickets stay open.
-      security: [{bearer: [operator]}, {session: [operator], csrf: []}]
-      x-body-limit: 262144
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
       requestBody:
         required: true
@@ -129,23 +82,12 @@ paths:
       responses:
         '200':
           description: The updated settings.
-          headers: {X-Request-Id: {$ref: '#/components/headers/RequestId'}}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/RaidDetection'}
               example: {enabled: true, trustedDomains: [docs.rs], textAuthors: 4, domainAuthors: 5, windowMinutes: 30,
                         minLength: 40, newcomerDays: 7, establishedAfter: 10}
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
         '409': {$ref: '#/components/responses/Conflict'}
-        '413': {$ref: '#/components/responses/TooLarge'}
-        '415': {$ref: '#/components/responses/UnsupportedMedia'}
-        '422': {$ref: '#/components/responses/KeyReused'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
 components:
   schemas:
     Raid:

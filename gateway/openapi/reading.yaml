@@ -7,8 +7,6 @@ paths:
       description: |
         Returns approved posts. Authors also see their own posts in any status, and moderators see all posts. With
         `sort=active`, a newly published comment moves its post to the top of the list.
-      security: [{}, {bearer: []}, {session: []}]
-      x-key-scope: read
       parameters:
         - {$ref: '#/components/parameters/Limit'}
         - {$ref: '#/components/parameters/Cursor'}
@@ -28,22 +26,13 @@ paths:
       responses:
         '200': {$ref: '#/components/responses/PostList'}
         '304': {$ref: '#/components/responses/NotModified'}
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
         '404': {$ref: '#/components/responses/NotFound'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
   /api/feed/{post}:
     parameters: [{$ref: '#/components/parameters/PostId'}]
     get:
       operationId: getThread
       tags: [Reading]
       summary: Get a post with its comments
-      security: [{}, {bearer: []}, {session: []}]
-      x-key-scope: read
       parameters:
         - {$ref: '#/components/parameters/Limit'}
         - {$ref: '#/components/parameters/Cursor'}
@@ -57,7 +46,6 @@ paths:
         '200':
           description: The post and a page of its comments, oldest first by default.
           headers:
-            X-Request-Id: {$ref: '#/components/headers/RequestId'}
             Stale: {$ref: '#/components/headers/Stale'}
           content:
             application/json:
@@ -80,14 +68,6 @@ paths:
                     status: approved
                     createdAt: '2026-11-23T12:03:00Z'
         '304': {$ref: '#/components/responses/NotModified'}
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
-        '404': {$ref: '#/components/responses/NotFound'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
   /api/search:
     get:
       operationId: search
@@ -102,8 +82,6 @@ paths:
         * Matching ignores case and accents. Keyboard variants of a letter or digit match each other.
         * `"words in quotes"` match as a phrase.
         * Emoji, flags and names such as `C++` are searchable.
-      security: [{}, {bearer: []}, {session: []}]
-      x-key-scope: read
       parameters:
         - name: q
           in: query
@@ -143,21 +121,13 @@ paths:
         '200':
           description: A page of search results.
           headers:
-            X-Request-Id: {$ref: '#/components/headers/RequestId'}
             Stale: {$ref: '#/components/headers/Stale'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/HitList'}
               example: {items: [{comment: *comment}]}
         '304': {$ref: '#/components/responses/NotModified'}
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
         '404': {$ref: '#/components/responses/NotFound'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
 components:
   schemas:
     Thread:

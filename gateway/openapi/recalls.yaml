@@ -7,8 +7,6 @@ paths:
       description: |
         Returns each version and configuration of a rule that held or rejected content that is still stopped, the most
         recently used first. Without `space`, these are the server-wide rules. With it, they are the space's own rules.
-      security: [{bearer: [moderator]}, {session: [moderator]}]
-      x-key-scope: rules
       parameters:
         - {name: from, in: query, description: 'Only decisions made at or after this time.', schema: {type: string, format: date-time}}
         - {name: to, in: query, description: 'Only decisions made before this time.', schema: {type: string, format: date-time}}
@@ -18,7 +16,6 @@ paths:
         '200':
           description: The candidates.
           headers:
-            X-Request-Id: {$ref: '#/components/headers/RequestId'}
             Stale: {$ref: '#/components/headers/Stale'}
           content:
             application/json:
@@ -35,15 +32,8 @@ paths:
                     first: '2026-11-23T09:00:00Z'
                     last: '2026-11-23T11:40:00Z'
                     names: {Casino links: 143}
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
         '404': {$ref: '#/components/responses/NotFound'}
         '409': {$ref: '#/components/responses/Conflict'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
   /api/recalls/preview:
     post:
       operationId: previewRecall
@@ -52,9 +42,6 @@ paths:
       description: |
         Evaluates the content that a rule held or rejected under the current rules, and changes nothing. The preview stops
         after about four seconds; `coverage` says how far it got.
-      security: [{bearer: [moderator]}, {session: [moderator], csrf: []}]
-      x-key-scope: rules
-      x-body-limit: 262144
       parameters:
         - {$ref: '#/components/parameters/InSpace'}
       requestBody:
@@ -66,8 +53,6 @@ paths:
       responses:
         '200':
           description: The counts, and up to ten samples of each result.
-          headers:
-            X-Request-Id: {$ref: '#/components/headers/RequestId'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/RecallPreview'}
@@ -80,17 +65,8 @@ paths:
                 edited: 1
                 coverage: 100
                 samples: []
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
         '404': {$ref: '#/components/responses/NotFound'}
         '409': {$ref: '#/components/responses/Conflict'}
-        '413': {$ref: '#/components/responses/TooLarge'}
-        '415': {$ref: '#/components/responses/UnsupportedMedia'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
   /api/recalls:
     post:
       operationId: startRecall
@@ -102,9 +78,6 @@ paths:
         review queue. Content that was edited, deleted or decided by a moderator stays as it is.
 
         Operators can recall any rule, and moderators the `conditions` rule. Each space runs one recall at a time.
-      security: [{bearer: [moderator]}, {session: [moderator], csrf: []}]
-      x-key-scope: rules
-      x-body-limit: 262144
       parameters:
         - {$ref: '#/components/parameters/IdempotencyKey'}
         - {$ref: '#/components/parameters/InSpace'}
@@ -118,7 +91,6 @@ paths:
         '201':
           description: The recall, which has just started.
           headers:
-            X-Request-Id: {$ref: '#/components/headers/RequestId'}
             Location: {$ref: '#/components/headers/Location'}
           content:
             application/json:
@@ -131,26 +103,14 @@ paths:
                 counts: {published: 0, queued: 0, reverted: 0}
                 by: 06p038g88zm60p8em2bqvgmsng
                 at: '2026-11-23T12:03:00Z'
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
         '404': {$ref: '#/components/responses/NotFound'}
         '409': {$ref: '#/components/responses/Conflict'}
-        '413': {$ref: '#/components/responses/TooLarge'}
-        '415': {$ref: '#/components/responses/UnsupportedMedia'}
-        '422': {$ref: '#/components/responses/KeyReused'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
     get:
       operationId: listRecalls
       tags: [Decisions]
       summary: List recent recalls
       description: |
         Returns the latest 100 recalls of the server-wide rules, or of a space's own rules, newest first.
-      security: [{bearer: [moderator]}, {session: [moderator]}]
-      x-key-scope: rules
       parameters:
         - {$ref: '#/components/parameters/InSpace'}
         - {$ref: '#/components/parameters/AllowStale'}
@@ -158,21 +118,13 @@ paths:
         '200':
           description: The recalls.
           headers:
-            X-Request-Id: {$ref: '#/components/headers/RequestId'}
             Stale: {$ref: '#/components/headers/Stale'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/RecallList'}
               example:
                 items: []
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
         '404': {$ref: '#/components/responses/NotFound'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
   /api/recalls/{id}:
     parameters: [{$ref: '#/components/parameters/RecallId'}]
     get:
@@ -181,8 +133,6 @@ paths:
       summary: Get a recall and its progress
       description: |
         Poll this until `state` is `done` or `undone`.
-      security: [{bearer: [moderator]}, {session: [moderator]}]
-      x-key-scope: rules
       parameters:
         - {$ref: '#/components/parameters/InSpace'}
         - {$ref: '#/components/parameters/AllowStale'}
@@ -190,20 +140,11 @@ paths:
         '200':
           description: The recall.
           headers:
-            X-Request-Id: {$ref: '#/components/headers/RequestId'}
             Stale: {$ref: '#/components/headers/Stale'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Recall'}
               example: *recall
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
-        '404': {$ref: '#/components/responses/NotFound'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
   /api/recalls/{id}/undo:
     parameters: [{$ref: '#/components/parameters/RecallId'}]
     post:
@@ -213,31 +154,17 @@ paths:
       description: |
         Stops the recall if it is still running, restores the earlier decisions and reopens their tickets, in the
         background. Content that has changed since the recall stays as it is. Repeating the request has no effect.
-      security: [{bearer: [moderator]}, {session: [moderator], csrf: []}]
-      x-key-scope: rules
-      x-body-limit: 262144
       parameters:
         - {$ref: '#/components/parameters/IdempotencyKey'}
         - {$ref: '#/components/parameters/InSpace'}
       responses:
         '200':
           description: The recall.
-          headers:
-            X-Request-Id: {$ref: '#/components/headers/RequestId'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Recall'}
               example: *recall
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
-        '404': {$ref: '#/components/responses/NotFound'}
         '413': {$ref: '#/components/responses/TooLarge'}
-        '422': {$ref: '#/components/responses/KeyReused'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
 components:
   parameters:
     RecallId:

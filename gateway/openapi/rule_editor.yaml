@@ -7,8 +7,6 @@ paths:
       description: |
         Returns the configuration of the built-in `conditions` rule, which moderators edit in the rule builder. With
         `space`, it is the space's own rule.
-      security: [{bearer: [moderator]}, {session: [moderator]}]
-      x-key-scope: rules
       parameters:
         - {$ref: '#/components/parameters/AllowStale'}
         - {$ref: '#/components/parameters/InSpace'}
@@ -16,21 +14,13 @@ paths:
         '200':
           description: The rule. Its ETag is `"0"` if it was never saved.
           headers:
-            X-Request-Id: {$ref: '#/components/headers/RequestId'}
             ETag: {$ref: '#/components/headers/ETag'}
             Stale: {$ref: '#/components/headers/Stale'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Conditions'}
               example: {enabled: true, config: {rules: [{name: Casino links, action: hold, when: {field: links.domain, op: contains, value: [casino]}}]}, etag: '"8"'}
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
         '404': {$ref: '#/components/responses/NotFound'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
     put:
       operationId: saveConditions
       tags: [Rules]
@@ -42,10 +32,6 @@ paths:
 
         `If-Match` is required once the rule has been saved. To promote a shadow, save its configuration without
         `shadow`. The request fails with 409 while an operator runs a canary of this rule. Requires cluster format 6.
-      security: [{bearer: [moderator]}, {session: [moderator], csrf: []}]
-      x-key-scope: rules
-      x-recent-password: true
-      x-body-limit: 1048576
       parameters:
         - {$ref: '#/components/parameters/IfMatchOptional'}
         - {$ref: '#/components/parameters/IdempotencyKey'}
@@ -60,26 +46,14 @@ paths:
         '200':
           description: The saved rule.
           headers:
-            X-Request-Id: {$ref: '#/components/headers/RequestId'}
             ETag: {$ref: '#/components/headers/ETag'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Conditions'}
               example: {enabled: true, config: {rules: [{name: Casino links, action: hold, when: {field: links.domain, op: contains, value: [casino]}}]}, etag: '"8"'}
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
         '404': {$ref: '#/components/responses/NotFound'}
         '409': {$ref: '#/components/responses/Conflict'}
-        '412': {$ref: '#/components/responses/PreconditionFailed'}
-        '413': {$ref: '#/components/responses/TooLarge'}
-        '415': {$ref: '#/components/responses/UnsupportedMedia'}
-        '422': {$ref: '#/components/responses/KeyReused'}
         '428': {$ref: '#/components/responses/PreconditionRequired'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
   /api/rules/{name}/revisions:
     parameters: [{$ref: '#/components/parameters/RevisedRule'}]
     get:
@@ -89,8 +63,6 @@ paths:
       description: |
         Returns the state of the rule after each change, newest first. The server keeps the latest 100 revisions of each
         rule, up to 2 MiB of configuration. The list is not paginated.
-      security: [{bearer: [moderator]}, {session: [moderator]}]
-      x-key-scope: rules
       parameters:
         - {$ref: '#/components/parameters/AllowStale'}
         - {$ref: '#/components/parameters/InSpace'}
@@ -98,20 +70,11 @@ paths:
         '200':
           description: The revisions.
           headers:
-            X-Request-Id: {$ref: '#/components/headers/RequestId'}
             Stale: {$ref: '#/components/headers/Stale'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/RuleRevisionList'}
               example: {items: [{generation: 8, at: '2026-11-23T12:03:00Z', why: Casino spam., version: v2, config: {}, onFailure: hold, scope: []}]}
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
-        '404': {$ref: '#/components/responses/NotFound'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
   /api/rules/{name}/restore:
     parameters: [{$ref: '#/components/parameters/RevisedRule'}]
     post:
@@ -122,10 +85,6 @@ paths:
         Saves an earlier revision as a new generation. For an operator, this restores the version, configuration, scope
         and failure policy, and stops a canary. For a moderator, it restores only the configuration. Named lists keep
         their current entries.
-      security: [{bearer: [moderator]}, {session: [moderator], csrf: []}]
-      x-key-scope: rules
-      x-recent-password: true
-      x-body-limit: 262144
       parameters:
         - {$ref: '#/components/parameters/IfMatchOptional'}
         - {$ref: '#/components/parameters/IdempotencyKey'}
@@ -138,19 +97,7 @@ paths:
             example: {generation: 2, why: Too many false positives.}
       responses:
         '200': {$ref: '#/components/responses/Rule'}
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
-        '404': {$ref: '#/components/responses/NotFound'}
         '409': {$ref: '#/components/responses/Conflict'}
-        '412': {$ref: '#/components/responses/PreconditionFailed'}
-        '413': {$ref: '#/components/responses/TooLarge'}
-        '415': {$ref: '#/components/responses/UnsupportedMedia'}
-        '422': {$ref: '#/components/responses/KeyReused'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
   /api/lists:
     get:
       operationId: listNamedLists
@@ -159,8 +106,6 @@ paths:
       description: |
         Returns the server-wide lists, sorted by name and without their entries. With `space`, the space's own lists are
         included. The list is not paginated.
-      security: [{bearer: [moderator]}, {session: [moderator]}]
-      x-key-scope: rules
       parameters:
         - {$ref: '#/components/parameters/AllowStale'}
         - {$ref: '#/components/parameters/InSpace'}
@@ -168,20 +113,12 @@ paths:
         '200':
           description: The lists.
           headers:
-            X-Request-Id: {$ref: '#/components/headers/RequestId'}
             Stale: {$ref: '#/components/headers/Stale'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/NamedLists'}
               example: {items: [{name: casino-words, kind: words, etag: '"1"', version: 1, count: 2, at: '2026-11-23T12:03:00Z'}]}
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
         '404': {$ref: '#/components/responses/NotFound'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
   /api/lists/{name}:
     parameters: [{$ref: '#/components/parameters/ListName'}]
     get:
@@ -191,8 +128,6 @@ paths:
       description: |
         Returns a list with its entries, its latest 50 versions and the rules that use it. With `space`, `usedBy` contains
         only that space's rules.
-      security: [{bearer: [moderator]}, {session: [moderator]}]
-      x-key-scope: rules
       parameters:
         - name: version
           in: query
@@ -205,21 +140,12 @@ paths:
         '200':
           description: The list.
           headers:
-            X-Request-Id: {$ref: '#/components/headers/RequestId'}
             ETag: {$ref: '#/components/headers/ETag'}
             Stale: {$ref: '#/components/headers/Stale'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/NamedList'}
               example: {name: casino-words, kind: words, etag: '"1"', version: 1, count: 2, at: '2026-11-23T12:03:00Z', entries: [casino, 'free spins'], usedBy: [{rule: Casino spam}]}
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
-        '404': {$ref: '#/components/responses/NotFound'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
     put:
       operationId: saveNamedList
       tags: [Rules]
@@ -230,10 +156,6 @@ paths:
 
         `If-Match` is required if the list exists. A server-wide list can have 4 MiB, or 1 MiB while a space uses it. A
         space's list can have 1 MiB. The server and each space can have 100 lists. Requires cluster format 6.
-      security: [{bearer: [moderator]}, {session: [moderator], csrf: []}]
-      x-key-scope: rules
-      x-recent-password: true
-      x-body-limit: 4194304
       parameters:
         - {$ref: '#/components/parameters/IfMatchOptional'}
         - {$ref: '#/components/parameters/IdempotencyKey'}
@@ -248,7 +170,6 @@ paths:
         '200':
           description: The list was replaced.
           headers:
-            X-Request-Id: {$ref: '#/components/headers/RequestId'}
             ETag: {$ref: '#/components/headers/ETag'}
           content:
             application/json:
@@ -257,36 +178,19 @@ paths:
         '201':
           description: The list was created.
           headers:
-            X-Request-Id: {$ref: '#/components/headers/RequestId'}
             ETag: {$ref: '#/components/headers/ETag'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/NamedList'}
               example: {name: casino-words, kind: words, etag: '"1"', version: 1, count: 2, at: '2026-11-23T12:03:00Z'}
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
-        '404': {$ref: '#/components/responses/NotFound'}
         '409': {$ref: '#/components/responses/Conflict'}
-        '412': {$ref: '#/components/responses/PreconditionFailed'}
-        '413': {$ref: '#/components/responses/TooLarge'}
-        '415': {$ref: '#/components/responses/UnsupportedMedia'}
-        '422': {$ref: '#/components/responses/KeyReused'}
         '428': {$ref: '#/components/responses/PreconditionRequired'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
     delete:
       operationId: deleteNamedList
       tags: [Rules]
       summary: Delete a named list
       description: |
         Deletes a list. The request fails with 409 while a rule uses the list, even a disabled rule or a shadow.
-      security: [{bearer: [moderator]}, {session: [moderator], csrf: []}]
-      x-key-scope: rules
-      x-recent-password: true
-      x-body-limit: 262144
       parameters:
         - {$ref: '#/components/parameters/IfMatchOptional'}
         - {$ref: '#/components/parameters/IdempotencyKey'}
@@ -294,20 +198,8 @@ paths:
       responses:
         '204':
           description: The list was deleted.
-          headers:
-            X-Request-Id: {$ref: '#/components/headers/RequestId'}
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
-        '404': {$ref: '#/components/responses/NotFound'}
         '409': {$ref: '#/components/responses/Conflict'}
-        '412': {$ref: '#/components/responses/PreconditionFailed'}
         '413': {$ref: '#/components/responses/TooLarge'}
-        '422': {$ref: '#/components/responses/KeyReused'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
 components:
   parameters:
     RevisedRule:

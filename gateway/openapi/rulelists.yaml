@@ -8,8 +8,6 @@ paths:
       description: |
         Returns the lists of words and domains that the rule matches. Specify `list` or `kind` to get a single list with
         its entries.
-      security: [{bearer: [operator]}, {session: [operator]}]
-      x-key-scope: rules
       parameters:
         - name: list
           in: query
@@ -27,21 +25,12 @@ paths:
         '200':
           description: The lists, in the order in which they appear in the configuration.
           headers:
-            X-Request-Id: {$ref: '#/components/headers/RequestId'}
             ETag: {$ref: '#/components/headers/ETag'}
             Stale: {$ref: '#/components/headers/Stale'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/RuleLists'}
               example: {items: [{list: abuse, kind: words, action: reject, count: 2, entries: [kys, 'kill yourself']}]}
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
-        '404': {$ref: '#/components/responses/NotFound'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
     post:
       operationId: changeRuleList
       tags: [Rules]
@@ -52,10 +41,6 @@ paths:
 
         If an entry is invalid, the error gives its line number and nothing is saved, unless `skip` is set. A long list
         is stored separately from the configuration, which refers to it by digest.
-      security: [{bearer: [operator]}, {session: [operator], csrf: []}]
-      x-key-scope: rules
-      x-recent-password: true
-      x-body-limit: 4194304
       parameters: [{$ref: '#/components/parameters/IfMatchOptional'}, {$ref: '#/components/parameters/IdempotencyKey'}, {$ref: '#/components/parameters/InSpace'}]
       requestBody:
         required: true
@@ -66,24 +51,11 @@ paths:
       responses:
         '200':
           description: The result of the update.
-          headers: {X-Request-Id: {$ref: '#/components/headers/RequestId'}}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/RuleListChanged'}
               example: {list: link-shortener, kind: domains, action: hold, count: 9, added: 1, removed: 0, etag: '"8"'}
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
-        '404': {$ref: '#/components/responses/NotFound'}
         '409': {$ref: '#/components/responses/Conflict'}
-        '412': {$ref: '#/components/responses/PreconditionFailed'}
-        '413': {$ref: '#/components/responses/TooLarge'}
-        '415': {$ref: '#/components/responses/UnsupportedMedia'}
-        '422': {$ref: '#/components/responses/KeyReused'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
 components:
   schemas:
     RuleList:

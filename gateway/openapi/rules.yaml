@@ -5,14 +5,11 @@ paths:
       tags: [Rules]
       summary: List rules
       description: Returns the rule set in evaluation order. The list is not paginated.
-      security: [{bearer: [operator]}, {session: [operator]}]
-      x-key-scope: rules
       parameters: [{$ref: '#/components/parameters/AllowStale'}, {$ref: '#/components/parameters/InSpace'}]
       responses:
         '200':
           description: The rules in the current generation.
           headers:
-            X-Request-Id: {$ref: '#/components/headers/RequestId'}
             Stale: {$ref: '#/components/headers/Stale'}
           content:
             application/json:
@@ -28,33 +25,16 @@ paths:
                     onFailure: hold
                     scope: [comment]
                     etag: '"7"'
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
         '404': {$ref: '#/components/responses/NotFound'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
   /api/rules/{name}:
     parameters: [{$ref: '#/components/parameters/RuleName'}]
     get:
       operationId: getRule
       tags: [Rules]
       summary: Get a rule
-      security: [{bearer: [operator]}, {session: [operator]}]
-      x-key-scope: rules
       parameters: [{$ref: '#/components/parameters/AllowStale'}, {$ref: '#/components/parameters/InSpace'}]
       responses:
         '200': {$ref: '#/components/responses/Rule'}
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
-        '404': {$ref: '#/components/responses/NotFound'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
     put:
       operationId: putRule
       tags: [Rules]
@@ -65,10 +45,6 @@ paths:
         The server first loads the module with the configuration. If the module rejects the configuration, nothing
         changes. The response is sent once every part of the server is running the new rule. The request times out after
         60 seconds.
-      security: [{bearer: [operator]}, {session: [operator], csrf: []}]
-      x-key-scope: rules
-      x-recent-password: true
-      x-body-limit: 1048576
       parameters:
         - {$ref: '#/components/parameters/IfMatchOptional'}
         - {$ref: '#/components/parameters/IdempotencyKey'}
@@ -86,29 +62,13 @@ paths:
       responses:
         '200': {$ref: '#/components/responses/Rule'}
         '201': {$ref: '#/components/responses/Rule'}
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
-        '404': {$ref: '#/components/responses/NotFound'}
         '409': {$ref: '#/components/responses/Conflict'}
-        '412': {$ref: '#/components/responses/PreconditionFailed'}
-        '413': {$ref: '#/components/responses/TooLarge'}
-        '415': {$ref: '#/components/responses/UnsupportedMedia'}
-        '422': {$ref: '#/components/responses/KeyReused'}
         '428': {$ref: '#/components/responses/PreconditionRequired'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
     delete:
       operationId: retireRule
       tags: [Rules]
       summary: Disable a rule
       description: Stops the rule from evaluating content. The rule stays in the rule set, so a rollback can restore it.
-      security: [{bearer: [operator]}, {session: [operator], csrf: []}]
-      x-key-scope: rules
-      x-recent-password: true
-      x-body-limit: 262144
       parameters:
         - {$ref: '#/components/parameters/IfMatch'}
         - {$ref: '#/components/parameters/IdempotencyKey'}
@@ -121,20 +81,7 @@ paths:
             example: {why: It catches nothing any more.}
       responses:
         '200': {$ref: '#/components/responses/Rule'}
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
-        '404': {$ref: '#/components/responses/NotFound'}
         '409': {$ref: '#/components/responses/Conflict'}
-        '412': {$ref: '#/components/responses/PreconditionFailed'}
-        '413': {$ref: '#/components/responses/TooLarge'}
-        '415': {$ref: '#/components/responses/UnsupportedMedia'}
-        '422': {$ref: '#/components/responses/KeyReused'}
-        '428': {$ref: '#/components/responses/PreconditionRequired'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
   /api/rules/{name}/rollback:
     parameters: [{$ref: '#/components/parameters/RuleName'}]
     post:
@@ -147,10 +94,6 @@ paths:
 
         A shadow does not affect decisions. It stays in place unless it is identical to the version that is active after
         the rollback.
-      security: [{bearer: [operator]}, {session: [operator], csrf: []}]
-      x-key-scope: rules
-      x-recent-password: true
-      x-body-limit: 262144
       parameters:
         - {$ref: '#/components/parameters/IfMatchOptional'}
         - {$ref: '#/components/parameters/IdempotencyKey'}
@@ -163,19 +106,7 @@ paths:
             example: {why: It holds too much.}
       responses:
         '200': {$ref: '#/components/responses/Rule'}
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
-        '404': {$ref: '#/components/responses/NotFound'}
         '409': {$ref: '#/components/responses/Conflict'}
-        '412': {$ref: '#/components/responses/PreconditionFailed'}
-        '413': {$ref: '#/components/responses/TooLarge'}
-        '415': {$ref: '#/components/responses/UnsupportedMedia'}
-        '422': {$ref: '#/components/responses/KeyReused'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
   /api/rules/{name}/promote:
     parameters: [{$ref: '#/components/parameters/RuleName'}]
     post:
@@ -185,10 +116,6 @@ paths:
       description: |
         Promotes the shadow to canary, or the canary to the active version, and returns the updated rule. The request
         times out after 60 seconds. A space has no canaries, so its shadow becomes the active version.
-      security: [{bearer: [operator]}, {session: [operator], csrf: []}]
-      x-key-scope: rules
-      x-recent-password: true
-      x-body-limit: 262144
       parameters: [{$ref: '#/components/parameters/IfMatchOptional'}, {$ref: '#/components/parameters/IdempotencyKey'}, {$ref: '#/components/parameters/InSpace'}]
       requestBody:
         required: true
@@ -198,19 +125,7 @@ paths:
             example: {share: 1000, auto: true, why: It agrees.}
       responses:
         '200': {$ref: '#/components/responses/Rule'}
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
-        '404': {$ref: '#/components/responses/NotFound'}
         '409': {$ref: '#/components/responses/Conflict'}
-        '412': {$ref: '#/components/responses/PreconditionFailed'}
-        '413': {$ref: '#/components/responses/TooLarge'}
-        '415': {$ref: '#/components/responses/UnsupportedMedia'}
-        '422': {$ref: '#/components/responses/KeyReused'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
   /api/rules/{name}/stats:
     parameters: [{$ref: '#/components/parameters/RuleName'}]
     get:
@@ -218,27 +133,16 @@ paths:
       tags: [Rules]
       summary: Get a rule's statistics
       description: Returns evaluation results by version and role, aggregated over all parts of the server.
-      security: [{bearer: [operator]}, {session: [operator]}]
-      x-key-scope: rules
       parameters: [{$ref: '#/components/parameters/AllowStale'}, {$ref: '#/components/parameters/InSpace'}]
       responses:
         '200':
           description: The statistics.
           headers:
-            X-Request-Id: {$ref: '#/components/headers/RequestId'}
             Stale: {$ref: '#/components/headers/Stale'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/VersionStatsList'}
               example: {items: [{rule: links, version: v1, digest: 'sha256:e9526e247f3d9cc11ea0e04661c75d50c7f35e2a36e45a057c56d75befe2a77a', role: active, judged: 1000, abstained: 0, failed: 0, fuel: 52000, micros: 900, maxFuel: 90, since: '2026-11-23T12:00:00Z', actions: {none: 990, allow: 0, flag: 0, hold: 10, reject: 0}}]}
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
-        '404': {$ref: '#/components/responses/NotFound'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
   /api/rules/{name}/logs:
     parameters: [{$ref: '#/components/parameters/RuleName'}]
     get:
@@ -248,27 +152,16 @@ paths:
       description: |
         Returns the most recent log lines from all nodes that respond, oldest first. Each node keeps a limited number of
         lines in memory.
-      security: [{bearer: [operator]}, {session: [operator]}]
-      x-key-scope: rules
       parameters: [{$ref: '#/components/parameters/Limit'}, {$ref: '#/components/parameters/AllowStale'}, {$ref: '#/components/parameters/InSpace'}]
       responses:
         '200':
           description: The log lines.
           headers:
-            X-Request-Id: {$ref: '#/components/headers/RequestId'}
             Stale: {$ref: '#/components/headers/Stale'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/RuleLogList'}
               example: {items: [{at: '2026-11-23T12:06:01Z', node: n1, rule: links, version: v1, level: info, text: Seen.}]}
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
-        '404': {$ref: '#/components/responses/NotFound'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
   /api/rules/{name}/try:
     parameters: [{$ref: '#/components/parameters/RuleName'}]
     post:
@@ -278,9 +171,6 @@ paths:
       description: |
         Evaluates the content as a dry run, with no side effects. You can specify a version and a configuration to use
         instead of the current ones.
-      security: [{bearer: [operator]}, {session: [operator], csrf: []}]
-      x-key-scope: rules
-      x-body-limit: 1048576
       parameters: [{$ref: '#/components/parameters/InSpace'}]
       requestBody:
         required: true
@@ -291,22 +181,11 @@ paths:
       responses:
         '200':
           description: The rule's result.
-          headers: {X-Request-Id: {$ref: '#/components/headers/RequestId'}}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/RuleTried'}
               example: {outcome: {rule: links, version: v1, digest: 'sha256:e9526e247f3d9cc11ea0e04661c75d50c7f35e2a36e45a057c56d75befe2a77a', action: none, score: 0, severity: 0, fuel: 52}, logs: []}
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
-        '404': {$ref: '#/components/responses/NotFound'}
         '409': {$ref: '#/components/responses/Conflict'}
-        '413': {$ref: '#/components/responses/TooLarge'}
-        '415': {$ref: '#/components/responses/UnsupportedMedia'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
 components:
   parameters:
     RuleName:
@@ -320,7 +199,6 @@ components:
     Rule:
       description: The current state of the rule.
       headers:
-        X-Request-Id: {$ref: '#/components/headers/RequestId'}
         ETag: {$ref: '#/components/headers/ETag'}
         Stale: {$ref: '#/components/headers/Stale'}
       content:

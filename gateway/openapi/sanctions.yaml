@@ -10,9 +10,6 @@ paths:
         Sanctions do not replace each other: the strictest active one applies.
 
         You cannot sanction yourself, or anyone whose role is not below yours.
-      security: [{bearer: [moderator]}, {session: [moderator], csrf: []}]
-      x-key-scope: moderate
-      x-body-limit: 262144
       parameters:
         - {$ref: '#/components/parameters/SpaceSlug'}
         - {$ref: '#/components/parameters/IdempotencyKey'}
@@ -26,7 +23,6 @@ paths:
         '201':
           description: The sanction.
           headers:
-            X-Request-Id: {$ref: '#/components/headers/RequestId'}
             Location: {$ref: '#/components/headers/Location'}
           content:
             application/json:
@@ -41,18 +37,7 @@ paths:
                 createdAt: '2026-11-23T12:00:00Z'
                 until: '2026-11-24T12:00:00Z'
                 by: 06p038g88zm60p8em2bqvgmsng
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
-        '404': {$ref: '#/components/responses/NotFound'}
         '409': {$ref: '#/components/responses/Conflict'}
-        '413': {$ref: '#/components/responses/TooLarge'}
-        '415': {$ref: '#/components/responses/UnsupportedMedia'}
-        '422': {$ref: '#/components/responses/KeyReused'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
     get:
       operationId: listSpaceSanctions
       tags: [Sanctions]
@@ -60,8 +45,6 @@ paths:
       description: |
         Returns the active sanctions, those that end first at the top. With `author` or `user`, it returns that
         author's active and latest 100 sanctions in the space instead, newest first.
-      security: [{bearer: [moderator]}, {session: [moderator]}]
-      x-key-scope: moderate
       parameters:
         - {$ref: '#/components/parameters/SpaceSlug'}
         - {name: author, in: query, description: The ID of an external author in your system., schema: {type: string}}
@@ -73,21 +56,12 @@ paths:
         '200':
           description: A page of sanctions.
           headers:
-            X-Request-Id: {$ref: '#/components/headers/RequestId'}
             Stale: {$ref: '#/components/headers/Stale'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/SanctionList'}
               example: {items: [*sanction]}
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
-        '404': {$ref: '#/components/responses/NotFound'}
         '409': {$ref: '#/components/responses/Conflict'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
   /api/sanctions:
     post:
       operationId: createSanction
@@ -96,9 +70,6 @@ paths:
       description: |
         Warns, pre-moderates, mutes or bans an account in all spaces. A server-wide ban is also the account's
         `suspension`. Requires the moderator or operator role on the server.
-      security: [{bearer: [moderator]}, {session: [moderator], csrf: []}]
-      x-key-scope: moderate
-      x-body-limit: 262144
       parameters:
         - {$ref: '#/components/parameters/IdempotencyKey'}
       requestBody:
@@ -111,24 +82,13 @@ paths:
         '201':
           description: The sanction.
           headers:
-            X-Request-Id: {$ref: '#/components/headers/RequestId'}
             Location: {$ref: '#/components/headers/Location'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Sanction'}
               example: *sanction
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
         '404': {$ref: '#/components/responses/NotFound'}
         '409': {$ref: '#/components/responses/Conflict'}
-        '413': {$ref: '#/components/responses/TooLarge'}
-        '415': {$ref: '#/components/responses/UnsupportedMedia'}
-        '422': {$ref: '#/components/responses/KeyReused'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
     get:
       operationId: listSanctions
       tags: [Sanctions]
@@ -136,8 +96,6 @@ paths:
       description: |
         Returns the active sanctions of all spaces and the server-wide ones, those that end first at the top. With
         `user`, it returns that account's active and latest 100 sanctions instead, newest first.
-      security: [{bearer: [moderator]}, {session: [moderator]}]
-      x-key-scope: moderate
       parameters:
         - {$ref: '#/components/parameters/SanctionedUser'}
         - {$ref: '#/components/parameters/Limit'}
@@ -147,21 +105,13 @@ paths:
         '200':
           description: A page of sanctions.
           headers:
-            X-Request-Id: {$ref: '#/components/headers/RequestId'}
             Stale: {$ref: '#/components/headers/Stale'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/SanctionList'}
               example: {items: [*sanction]}
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
         '404': {$ref: '#/components/responses/NotFound'}
         '409': {$ref: '#/components/responses/Conflict'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
   /api/sanctions/{id}:
     get:
       operationId: getSanction
@@ -169,8 +119,6 @@ paths:
       summary: Get a sanction
       description: |
         Available to the moderators of the space in which it applies, and to the sanctioned account.
-      security: [{bearer: []}, {session: []}]
-      x-key-scope: moderate
       parameters:
         - {$ref: '#/components/parameters/SanctionId'}
         - {$ref: '#/components/parameters/AllowStale'}
@@ -178,53 +126,30 @@ paths:
         '200':
           description: The sanction.
           headers:
-            X-Request-Id: {$ref: '#/components/headers/RequestId'}
             Stale: {$ref: '#/components/headers/Stale'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Sanction'}
               example: *sanction
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
-        '404': {$ref: '#/components/responses/NotFound'}
         '409': {$ref: '#/components/responses/Conflict'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
     delete:
       operationId: liftSanction
       tags: [Sanctions]
       summary: Lift a sanction
       description: |
         Ends a sanction now. Content that a ban removed stays removed. Repeating the request has no effect.
-      security: [{bearer: [moderator]}, {session: [moderator], csrf: []}]
-      x-key-scope: moderate
-      x-body-limit: 262144
       parameters:
         - {$ref: '#/components/parameters/SanctionId'}
         - {$ref: '#/components/parameters/IdempotencyKey'}
       responses:
         '200':
           description: The sanction.
-          headers:
-            X-Request-Id: {$ref: '#/components/headers/RequestId'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Sanction'}
               example: *sanction
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
-        '404': {$ref: '#/components/responses/NotFound'}
         '409': {$ref: '#/components/responses/Conflict'}
         '413': {$ref: '#/components/responses/TooLarge'}
-        '422': {$ref: '#/components/responses/KeyReused'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
   /api/sanctions/{id}/undo:
     post:
       operationId: undoSanction
@@ -233,32 +158,18 @@ paths:
       description: |
         Ends a sanction, restores the content that it removed, and reopens the tickets that it closed. `content`
         shows the progress. Repeating the request has no effect.
-      security: [{bearer: [moderator]}, {session: [moderator], csrf: []}]
-      x-key-scope: moderate
-      x-body-limit: 262144
       parameters:
         - {$ref: '#/components/parameters/SanctionId'}
         - {$ref: '#/components/parameters/IdempotencyKey'}
       responses:
         '200':
           description: The sanction.
-          headers:
-            X-Request-Id: {$ref: '#/components/headers/RequestId'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Sanction'}
               example: *sanction
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
-        '404': {$ref: '#/components/responses/NotFound'}
         '409': {$ref: '#/components/responses/Conflict'}
         '413': {$ref: '#/components/responses/TooLarge'}
-        '422': {$ref: '#/components/responses/KeyReused'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
   /api/sanctions/{id}/appeal:
     post:
       operationId: appealSanction
@@ -267,9 +178,6 @@ paths:
       description: |
         Opens a ticket, once for each sanction. An account appeals its own sanction. For an external author, a
         moderator or an API key appeals on their behalf. Approving the ticket undoes the sanction.
-      security: [{bearer: []}, {session: [], csrf: []}]
-      x-key-scope: moderate
-      x-body-limit: 262144
       parameters:
         - {$ref: '#/components/parameters/SanctionId'}
         - {$ref: '#/components/parameters/IdempotencyKey'}
@@ -283,25 +191,13 @@ paths:
         '201':
           description: The sanction, with the ID of the new ticket in `appeal`.
           headers:
-            X-Request-Id: {$ref: '#/components/headers/RequestId'}
             Location: {$ref: '#/components/headers/Location'}
             Position: {$ref: '#/components/headers/Position'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Sanction'}
               example: *sanction
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
-        '404': {$ref: '#/components/responses/NotFound'}
         '409': {$ref: '#/components/responses/Conflict'}
-        '413': {$ref: '#/components/responses/TooLarge'}
-        '415': {$ref: '#/components/responses/UnsupportedMedia'}
-        '422': {$ref: '#/components/responses/KeyReused'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
   /api/users/me/sanctions:
     get:
       operationId: listOwnSanctions
@@ -309,28 +205,19 @@ paths:
       summary: List your sanctions
       description: |
         Returns your active and latest 100 sanctions, newest first.
-      security: [{bearer: []}, {session: []}]
       parameters:
         - {$ref: '#/components/parameters/AllowStale'}
       responses:
         '200':
           description: Your sanctions.
           headers:
-            X-Request-Id: {$ref: '#/components/headers/RequestId'}
             Stale: {$ref: '#/components/headers/Stale'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/SanctionList'}
               example: {items: [*sanction]}
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
         '404': {$ref: '#/components/responses/NotFound'}
         '409': {$ref: '#/components/responses/Conflict'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
 components:
   parameters:
     SanctionId:

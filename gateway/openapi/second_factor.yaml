@@ -7,8 +7,6 @@ paths:
       description: |
         Creates a TOTP secret (RFC 6238: SHA-1, six digits, 30 seconds). It has no effect until you confirm it, which you
         must do within 30 minutes. An authenticator app that is already set up keeps working until then.
-      security: [{bearer: []}, {session: [], csrf: []}]
-      x-body-limit: 262144
       requestBody:
         required: false
         content:
@@ -18,30 +16,18 @@ paths:
       responses:
         '200':
           description: The secret. It cannot be retrieved again.
-          headers: {X-Request-Id: {$ref: '#/components/headers/RequestId'}}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/TOTPSetup'}
               example:
                 secret: MFXCAZLYMFWXA3DFEBZWKY3SMV2CCIJB
                 uri: otpauth://totp/Example:ann@example.org?issuer=Example&secret=MFXCAZLYMFWXA3DFEBZWKY3SMV2CCIJB
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
         '409': {$ref: '#/components/responses/Conflict'}
-        '413': {$ref: '#/components/responses/TooLarge'}
-        '415': {$ref: '#/components/responses/UnsupportedMedia'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
     delete:
       operationId: removeTOTP
       tags: [Account]
       summary: Remove your authenticator app
       description: If you have no other second factor, this also deletes your recovery codes.
-      security: [{bearer: []}, {session: [], csrf: []}]
-      x-body-limit: 262144
       requestBody:
         required: false
         content:
@@ -52,18 +38,8 @@ paths:
         '204':
           description: The authenticator app was removed.
           headers:
-            X-Request-Id: {$ref: '#/components/headers/RequestId'}
             Set-Cookie: {$ref: '#/components/headers/SetCookie'}
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
         '409': {$ref: '#/components/responses/Conflict'}
-        '413': {$ref: '#/components/responses/TooLarge'}
-        '415': {$ref: '#/components/responses/UnsupportedMedia'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
   /api/users/me/totp/confirm:
     post:
       operationId: confirmTOTP
@@ -72,8 +48,6 @@ paths:
       description: |
         Turns on two-factor authentication and replaces your recovery codes. From now on, signing in with your password
         also requires a `code`. The code that you send here is used up. Your sessions continue.
-      security: [{bearer: []}, {session: [], csrf: []}]
-      x-body-limit: 262144
       requestBody:
         required: true
         content:
@@ -84,30 +58,18 @@ paths:
         '200':
           description: The new recovery codes. They cannot be retrieved again.
           headers:
-            X-Request-Id: {$ref: '#/components/headers/RequestId'}
             Set-Cookie: {$ref: '#/components/headers/SetCookie'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/RecoveryCodes'}
               example: {recoveryCodes: [7k2m9q-x4tb0e-hn5w3r-c8dz1v, p6fj0a-2yg7sk-m3e9xt-b5qh4n]}
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
         '409': {$ref: '#/components/responses/Conflict'}
-        '413': {$ref: '#/components/responses/TooLarge'}
-        '415': {$ref: '#/components/responses/UnsupportedMedia'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
   /api/users/me/recovery-codes:
     post:
       operationId: replaceRecoveryCodes
       tags: [Account]
       summary: Replace your recovery codes
       description: Creates ten single-use recovery codes. The previous ones stop working.
-      security: [{bearer: []}, {session: [], csrf: []}]
-      x-body-limit: 262144
       requestBody:
         required: false
         content:
@@ -118,22 +80,12 @@ paths:
         '200':
           description: The new recovery codes. They cannot be retrieved again.
           headers:
-            X-Request-Id: {$ref: '#/components/headers/RequestId'}
             Set-Cookie: {$ref: '#/components/headers/SetCookie'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/RecoveryCodes'}
               example: {recoveryCodes: [7k2m9q-x4tb0e-hn5w3r-c8dz1v, p6fj0a-2yg7sk-m3e9xt-b5qh4n]}
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
         '409': {$ref: '#/components/responses/Conflict'}
-        '413': {$ref: '#/components/responses/TooLarge'}
-        '415': {$ref: '#/components/responses/UnsupportedMedia'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
   /api/users/{id}/factors:
     parameters: [{$ref: '#/components/parameters/UserId'}]
     delete:
@@ -143,22 +95,10 @@ paths:
       description: |
         Removes the user's authenticator app, passkeys and recovery codes, revokes their sessions and emails them. You
         cannot reset your own account.
-      security: [{bearer: [operator]}, {session: [operator], csrf: []}]
-      x-recent-password: true
-      x-body-limit: 262144
       responses:
         '204':
           description: The second factors were removed.
-          headers: {X-Request-Id: {$ref: '#/components/headers/RequestId'}}
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
-        '404': {$ref: '#/components/responses/NotFound'}
         '409': {$ref: '#/components/responses/Conflict'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
 components:
   schemas:
     FactorProof:

@@ -7,13 +7,11 @@ paths:
       description: |
         Returns your active browser and API client sessions, most recently used first. A user can have at most 50 sessions; at the
         limit, a new sign-in revokes the least recently used session. The list is not paginated.
-      security: [{bearer: []}, {session: []}]
       parameters: [{$ref: '#/components/parameters/AllowStale'}]
       responses:
         '200':
           description: The sessions.
           headers:
-            X-Request-Id: {$ref: '#/components/headers/RequestId'}
             Stale: {$ref: '#/components/headers/Stale'}
           content:
             application/json:
@@ -26,20 +24,11 @@ paths:
                     current: true
                     agent: Mozilla/5.0 (X11; Linux x86_64; rv:144.0) Gecko/20100101 Firefox/144.0
                     address: 192.0.2.17
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
     delete:
       operationId: endSessions
       tags: [Account]
       summary: Revoke your sessions
       description: Revokes all your sessions, including the current one unless `others` is `true`. Takes effect on all nodes within one second.
-      security: [{bearer: []}, {session: [], csrf: []}]
-      x-body-limit: 262144
       parameters:
         - name: others
           in: query
@@ -47,31 +36,14 @@ paths:
           schema: {type: string, enum: ['true', 'false'], default: 'false'}
       responses:
         '204': {$ref: '#/components/responses/SessionEnded'}
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
   /api/users/me/sessions/{id}:
     parameters: [{$ref: '#/components/parameters/SessionId'}]
     delete:
       operationId: endSession
       tags: [Account]
       summary: Revoke a session
-      security: [{bearer: []}, {session: [], csrf: []}]
-      x-body-limit: 262144
       responses:
         '204': {$ref: '#/components/responses/SessionEnded'}
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
-        '404': {$ref: '#/components/responses/NotFound'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
 components:
   parameters:
     SessionId:
@@ -84,7 +56,6 @@ components:
   responses:
     SessionEnded:
       description: The revocation succeeded. If it included the session in the request's cookie, the cookie is cleared.
-      headers: {X-Request-Id: {$ref: '#/components/headers/RequestId'}}
   schemas:
     Session:
       type: object

@@ -7,12 +7,10 @@ paths:
       description: |
         Returns the site name, the site-wide announcement, the community guidelines, the privacy policy and the preset reasons
         offered in forms. An expired announcement is omitted.
-      security: []
       responses:
         '200':
           description: The site settings.
           headers:
-            X-Request-Id: {$ref: '#/components/headers/RequestId'}
             ETag: {$ref: '#/components/headers/ETag'}
           content:
             application/json:
@@ -23,10 +21,7 @@ paths:
                 rules: Be kind to each other.
                 reasons: [This is hurtful to somebody., This is advertising.]
                 version: 4
-        '400': {$ref: '#/components/responses/BadRequest'}
         '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        default: {$ref: '#/components/responses/Protocol'}
     patch:
       operationId: changeSite
       tags: [Operation]
@@ -34,8 +29,6 @@ paths:
       description: |
         Omitted fields are unchanged. An empty string removes the name, the announcement or a page. An empty `reasons` list
         restores the default reasons. The change reaches all nodes almost immediately.
-      security: [{bearer: [operator]}, {session: [operator], csrf: []}]
-      x-body-limit: 1048576
       parameters: [{$ref: '#/components/parameters/IfMatchOptional'}, {$ref: '#/components/parameters/IdempotencyKey'}]
       requestBody:
         required: true
@@ -47,7 +40,6 @@ paths:
         '200':
           description: The updated site settings.
           headers:
-            X-Request-Id: {$ref: '#/components/headers/RequestId'}
             ETag: {$ref: '#/components/headers/ETag'}
           content:
             application/json:
@@ -58,18 +50,7 @@ paths:
                 rules: Be kind to each other.
                 reasons: [This is hurtful to somebody., This is advertising.]
                 version: 4
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
         '409': {$ref: '#/components/responses/Conflict'}
-        '412': {$ref: '#/components/responses/PreconditionFailed'}
-        '413': {$ref: '#/components/responses/TooLarge'}
-        '415': {$ref: '#/components/responses/UnsupportedMedia'}
-        '422': {$ref: '#/components/responses/KeyReused'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
 components:
   schemas:
     Site:

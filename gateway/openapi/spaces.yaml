@@ -4,8 +4,6 @@ paths:
       operationId: listSpaces
       tags: [Spaces]
       summary: List spaces
-      security: [{}, {bearer: []}, {session: []}]
-      x-key-scope: judge
       parameters:
         - {$ref: '#/components/parameters/AllowStale'}
       responses:
@@ -13,28 +11,17 @@ paths:
           description: |
             Public spaces and the spaces that you belong to, sorted by slug. Server-wide moderators see all spaces.
           headers:
-            X-Request-Id: {$ref: '#/components/headers/RequestId'}
             Stale: {$ref: '#/components/headers/Stale'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/SpaceList'}
               example:
                 items: [{id: 000038g89hy40b75xy2asam56g, slug: my-game, name: My game, public: false, createdAt: '2026-11-23T12:00:00Z'}]
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
     post:
       operationId: createSpace
       tags: [Spaces]
       summary: Create a space
       description: Creates a space. The space is visible only to its members unless you set `public` to `true`.
-      security: [{bearer: [operator]}, {session: [operator], csrf: []}]
-      x-key-scope: spaces
-      x-body-limit: 262144
       parameters:
         - {$ref: '#/components/parameters/IdempotencyKey'}
       requestBody:
@@ -46,30 +33,17 @@ paths:
       responses:
         '201':
           description: The created space.
-          headers: {X-Request-Id: {$ref: '#/components/headers/RequestId'}}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Space'}
               example: {id: 000038g89hy40b75xy2asam56g, slug: my-game, name: My game, public: false, createdAt: '2026-11-23T12:00:00Z'}
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
         '409': {$ref: '#/components/responses/Conflict'}
-        '413': {$ref: '#/components/responses/TooLarge'}
-        '415': {$ref: '#/components/responses/UnsupportedMedia'}
-        '422': {$ref: '#/components/responses/KeyReused'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
   /api/spaces/{space}:
     get:
       operationId: getSpace
       tags: [Spaces]
       summary: Get a space
       description: Returns 404 if the space is private and you are not a member.
-      security: [{}, {bearer: []}, {session: []}]
-      x-key-scope: read
       parameters:
         - {$ref: '#/components/parameters/SpaceSlug'}
         - {$ref: '#/components/parameters/AllowStale'}
@@ -77,20 +51,11 @@ paths:
         '200':
           description: The space.
           headers:
-            X-Request-Id: {$ref: '#/components/headers/RequestId'}
             Stale: {$ref: '#/components/headers/Stale'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Space'}
               example: {id: 000038g89hy40b75xy2asam56g, slug: my-game, name: My game, public: false, createdAt: '2026-11-23T12:00:00Z'}
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
-        '404': {$ref: '#/components/responses/NotFound'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
     delete:
       operationId: deleteSpace
       tags: [Spaces]
@@ -99,9 +64,6 @@ paths:
         Permanently deletes a space. Only server-wide operators can do this, and only after the space has been exported
         with `GET /api/export`. Access ends immediately, and the data is erased in the background. The slug cannot be
         reused until then. Requires cluster format 6.
-      security: [{bearer: [operator]}, {session: [operator], csrf: []}]
-      x-recent-password: true
-      x-body-limit: 262144
       parameters:
         - {$ref: '#/components/parameters/SpaceSlug'}
         - {$ref: '#/components/parameters/IdempotencyKey'}
@@ -114,18 +76,7 @@ paths:
       responses:
         '204':
           description: The space is closed, and its data is being erased.
-          headers:
-            X-Request-Id: {$ref: '#/components/headers/RequestId'}
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
-        '404': {$ref: '#/components/responses/NotFound'}
         '409': {$ref: '#/components/responses/Conflict'}
-        '422': {$ref: '#/components/responses/KeyReused'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
     patch:
       operationId: changeSpace
       tags: [Spaces]
@@ -133,10 +84,6 @@ paths:
       description: |
         Requires the operator role in the space. Only server-wide operators can change `textsPerMinute`, `fuelPerSecond`
         and `without`.
-      security: [{bearer: [operator]}, {session: [operator], csrf: []}]
-      x-key-scope: spaces
-      x-recent-password: true
-      x-body-limit: 262144
       parameters:
         - {$ref: '#/components/parameters/SpaceSlug'}
         - {$ref: '#/components/parameters/IdempotencyKey'}
@@ -149,31 +96,16 @@ paths:
       responses:
         '200':
           description: The updated space.
-          headers:
-            X-Request-Id: {$ref: '#/components/headers/RequestId'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Space'}
               example: {id: 000038g89hy40b75xy2asam56g, slug: my-game, name: My game, public: false, createdAt: '2026-11-23T12:00:00Z'}
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
-        '404': {$ref: '#/components/responses/NotFound'}
-        '413': {$ref: '#/components/responses/TooLarge'}
-        '415': {$ref: '#/components/responses/UnsupportedMedia'}
-        '422': {$ref: '#/components/responses/KeyReused'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
   /api/spaces/{space}/members:
     get:
       operationId: listSpaceMembers
       tags: [Spaces]
       summary: List space members
       description: Requires the moderator or operator role in the space.
-      security: [{bearer: [moderator]}, {session: [moderator]}]
-      x-key-scope: moderate
       parameters:
         - {$ref: '#/components/parameters/SpaceSlug'}
         - {$ref: '#/components/parameters/Limit'}
@@ -183,20 +115,11 @@ paths:
         '200':
           description: A page of members.
           headers:
-            X-Request-Id: {$ref: '#/components/headers/RequestId'}
             Stale: {$ref: '#/components/headers/Stale'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/SpaceMemberList'}
               example: {items: [{id: 0d8g38g88vz00mpm4aw6ne0za4, name: Ann, role: moderator, since: '2026-11-23T12:00:00Z'}]}
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
-        '404': {$ref: '#/components/responses/NotFound'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
     post:
       operationId: setSpaceMember
       tags: [Spaces]
@@ -204,10 +127,6 @@ paths:
       description: |
         Adds a user to the space, or changes an existing member's role. The change takes effect on every node within 5
         seconds.
-      security: [{bearer: [operator]}, {session: [operator], csrf: []}]
-      x-key-scope: spaces
-      x-recent-password: true
-      x-body-limit: 262144
       parameters:
         - {$ref: '#/components/parameters/SpaceSlug'}
         - {$ref: '#/components/parameters/IdempotencyKey'}
@@ -220,33 +139,16 @@ paths:
       responses:
         '200':
           description: The member.
-          headers:
-            X-Request-Id: {$ref: '#/components/headers/RequestId'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/SpaceMember'}
               example: {id: 0d8g38g88vz00mpm4aw6ne0za4, name: Ann, role: moderator, since: '2026-11-23T12:00:00Z'}
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
-        '404': {$ref: '#/components/responses/NotFound'}
-        '413': {$ref: '#/components/responses/TooLarge'}
-        '415': {$ref: '#/components/responses/UnsupportedMedia'}
-        '422': {$ref: '#/components/responses/KeyReused'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
   /api/spaces/{space}/members/{id}:
     delete:
       operationId: removeSpaceMember
       tags: [Spaces]
       summary: Remove a space member
       description: Removes a user from the space. The user's posts and comments are not deleted.
-      security: [{bearer: [operator]}, {session: [operator], csrf: []}]
-      x-key-scope: spaces
-      x-recent-password: true
-      x-body-limit: 262144
       parameters:
         - {$ref: '#/components/parameters/SpaceSlug'}
         - {$ref: '#/components/parameters/UserId'}
@@ -254,42 +156,18 @@ paths:
       responses:
         '204':
           description: The user is no longer a member of the space.
-          headers:
-            X-Request-Id: {$ref: '#/components/headers/RequestId'}
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
-        '404': {$ref: '#/components/responses/NotFound'}
-        '422': {$ref: '#/components/responses/KeyReused'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
   /api/spaces/{space}/leave:
     post:
       operationId: leaveSpace
       tags: [Spaces]
       summary: Leave a space
       description: Removes you from the space. Your posts and comments remain, and you can still delete them.
-      security: [{bearer: []}, {session: [], csrf: []}]
-      x-body-limit: 262144
       parameters:
         - {$ref: '#/components/parameters/SpaceSlug'}
         - {$ref: '#/components/parameters/IdempotencyKey'}
       responses:
         '204':
           description: You are no longer a member of the space.
-          headers:
-            X-Request-Id: {$ref: '#/components/headers/RequestId'}
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
-        '404': {$ref: '#/components/responses/NotFound'}
-        '422': {$ref: '#/components/responses/KeyReused'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
   /api/spaces/{space}/judge:
     post:
       operationId: judgeText
@@ -306,9 +184,6 @@ paths:
         With `keep`, the decision is stored, each ID and revision is evaluated only once, and held content opens a
         ticket in the review queue. Sending a stored revision again returns its current verdict, including a moderator's
         decision. Sending different content with the same ID and revision returns 422 with the code `revision_reused`.
-      security: [{bearer: [moderator]}, {session: [moderator], csrf: []}]
-      x-key-scope: judge
-      x-body-limit: 262144
       parameters:
         - {$ref: '#/components/parameters/SpaceSlug'}
         - {$ref: '#/components/parameters/IdempotencyKey'}
@@ -321,22 +196,10 @@ paths:
       responses:
         '200':
           description: The verdict.
-          headers: {X-Request-Id: {$ref: '#/components/headers/RequestId'}}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Verdict'}
               example: {action: hold, labels: [{name: advertising, score: 0.95}], reason: It looks like advertising., decision: 04t038g89hy40b75xy2asam56g}
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
-        '404': {$ref: '#/components/responses/NotFound'}
-        '413': {$ref: '#/components/responses/TooLarge'}
-        '415': {$ref: '#/components/responses/UnsupportedMedia'}
-        '422': {$ref: '#/components/responses/KeyReused'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
   /api/spaces/{space}/judge/batch:
     post:
       operationId: judgeTexts
@@ -351,9 +214,6 @@ paths:
         before any item is evaluated. If you set `partial`, the invalid item gets an `error` instead.
 
         If the server fails partway through a batch, send the batch again. Items with `keep` are evaluated only once.
-      security: [{bearer: [moderator]}, {session: [moderator], csrf: []}]
-      x-key-scope: judge
-      x-body-limit: 8388608
       parameters:
         - {$ref: '#/components/parameters/SpaceSlug'}
       requestBody:
@@ -365,21 +225,10 @@ paths:
       responses:
         '200':
           description: The verdicts.
-          headers: {X-Request-Id: {$ref: '#/components/headers/RequestId'}}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/VerdictList'}
               example: {items: [{id: line-17, action: allow, labels: [], decision: 04t038g89hy40b75xy2asam56g}]}
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
-        '404': {$ref: '#/components/responses/NotFound'}
-        '413': {$ref: '#/components/responses/TooLarge'}
-        '415': {$ref: '#/components/responses/UnsupportedMedia'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
 components:
   parameters:
     InSpace:

@@ -8,8 +8,6 @@ paths:
         Returns daily statistics for the last six weeks, or weekly statistics for the last year. Dates are in UTC, and
         weeks start on Monday. Posts and comments are counted in the period in which they were created. Deleted content
         is not counted.
-      security: [{bearer: [moderator]}, {session: [moderator]}]
-      x-key-scope: moderate
       parameters:
         - name: by
           in: query
@@ -27,7 +25,6 @@ paths:
         '200':
           description: The statistics.
           headers:
-            X-Request-Id: {$ref: '#/components/headers/RequestId'}
             Stale: {$ref: '#/components/headers/Stale'}
             Content-Disposition:
               description: The suggested file name. Sent only for CSV responses.
@@ -48,14 +45,7 @@ paths:
                 day,posts,comments,rejected,held,reports,appeals,appeals decided,appeals won,decided,half within seconds,waiting
                 2026-11-23,12,180,9,7,2,1,1,0,10,3600,3
         '304': {$ref: '#/components/responses/NotModified'}
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
         '404': {$ref: '#/components/responses/NotFound'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
 components:
   schemas:
     StatisticsTable: {type: string, description: 'The statistics for each period, in CSV format.'}

@@ -7,8 +7,6 @@ paths:
       description: |
         Returns the score suggestions that clients sent to `/v1alpha1/comments:suggestscore`, oldest first. Suggestions
         are stored only if `analyze.keep` is set.
-      security: [{bearer: [operator]}, {session: [operator]}]
-      x-key-scope: rules
       parameters:
         - {$ref: '#/components/parameters/Limit'}
         - {$ref: '#/components/parameters/Cursor'}
@@ -17,7 +15,6 @@ paths:
         '200':
           description: The suggestions.
           headers:
-            X-Request-Id: {$ref: '#/components/headers/RequestId'}
             Stale: {$ref: '#/components/headers/Stale'}
           content:
             application/json:
@@ -26,13 +23,6 @@ paths:
                 items:
                   - {id: 04t038g89hy40b75xy2asam56g, text: Go away., scores: {TOXICITY: 1}, language: en, community: 'Coral:https://news.example.org',
                      at: '2026-11-23T12:00:00Z'}
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
     delete:
       operationId: forgetSuggestions
       tags: [Operation]
@@ -40,20 +30,9 @@ paths:
       description: |
         Deletes all stored suggestions. Existing backups still contain their text. The server continues to store new
         suggestions.
-      security: [{bearer: [operator]}, {session: [operator], csrf: []}]
-      x-recent-password: true
-      x-body-limit: 262144
       responses:
         '204':
           description: All suggestions were deleted.
-          headers: {X-Request-Id: {$ref: '#/components/headers/RequestId'}}
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
 components:
   schemas:
     Suggestion:

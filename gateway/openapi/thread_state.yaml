@@ -8,31 +8,16 @@ paths:
       description: |
         Stops members from commenting and editing in the thread. From the moment of the response, they get 403 with the
         code `thread_locked`. Moderators can still comment and edit, and everyone can still like and delete.
-      security: [{bearer: [moderator]}, {session: [moderator], csrf: []}]
-      x-key-scope: moderate
-      x-body-limit: 262144
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
       responses: &changedThread
         '200': {$ref: '#/components/responses/ChangedThread'}
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
-        '404': {$ref: '#/components/responses/NotFound'}
         '409': {$ref: '#/components/responses/Conflict'}
-        '422': {$ref: '#/components/responses/KeyReused'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
     delete:
       operationId: unlockPost
       tags: [Posts]
       summary: Unlock a thread
       description: |
         Reopens the thread. A thread that was unlocked no longer locks by age (see `autoLockDays`).
-      security: [{bearer: [moderator]}, {session: [moderator], csrf: []}]
-      x-key-scope: moderate
-      x-body-limit: 262144
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
       responses: *changedThread
   /api/posts/{post}/pin:
@@ -43,9 +28,6 @@ paths:
       summary: Pin a post
       description: |
         Moves the post to the top of the topic list. `GET /api/feed` keeps its order.
-      security: [{bearer: [moderator]}, {session: [moderator], csrf: []}]
-      x-key-scope: moderate
-      x-body-limit: 262144
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
       responses: *changedThread
     delete:
@@ -54,9 +36,6 @@ paths:
       summary: Unpin a post
       description: |
         Returns the post to its usual position in the topic list.
-      security: [{bearer: [moderator]}, {session: [moderator], csrf: []}]
-      x-key-scope: moderate
-      x-body-limit: 262144
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
       responses: *changedThread
 components:
@@ -64,7 +43,6 @@ components:
     ChangedThread:
       description: The post after the change.
       headers:
-        X-Request-Id: {$ref: '#/components/headers/RequestId'}
         Position: {$ref: '#/components/headers/Position'}
         ETag: {$ref: '#/components/headers/ETag'}
       content:

@@ -11,9 +11,6 @@ paths:
           report is added to that ticket.
         * `appeal`: Use the same fields to identify one of your own rejected posts or comments.
         * `support`: A support request has no subject.
-      security: [{bearer: []}, {session: [], csrf: []}]
-      x-key-scope: write
-      x-body-limit: 262144
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
       requestBody:
         required: true
@@ -34,7 +31,6 @@ paths:
         '201':
           description: The ticket.
           headers:
-            X-Request-Id: {$ref: '#/components/headers/RequestId'}
             Position: {$ref: '#/components/headers/Position'}
             ETag: {$ref: '#/components/headers/ETag'}
             Location: {$ref: '#/components/headers/Location'}
@@ -52,18 +48,8 @@ paths:
                 text: This is advertising.
                 createdAt: '2026-11-23T12:05:00Z'
                 opener: 0d8g38g88vz00mpm4aw6ne0za4
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
         '404': {$ref: '#/components/responses/NotFound'}
         '409': {$ref: '#/components/responses/Conflict'}
-        '413': {$ref: '#/components/responses/TooLarge'}
-        '415': {$ref: '#/components/responses/UnsupportedMedia'}
-        '422': {$ref: '#/components/responses/KeyReused'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
     get:
       operationId: listTickets
       tags: [Tickets]
@@ -71,8 +57,6 @@ paths:
       description: |
         Moderators see all tickets. Other users see the tickets that they opened or joined, and tickets about their own
         content that was held for review.
-      security: [{bearer: []}, {session: []}]
-      x-key-scope: moderate
       parameters:
         - name: state
           in: query
@@ -113,21 +97,13 @@ paths:
         '200':
           description: A page of tickets.
           headers:
-            X-Request-Id: {$ref: '#/components/headers/RequestId'}
             Stale: {$ref: '#/components/headers/Stale'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/TicketList'}
               example: {items: [*ticket]}
         '304': {$ref: '#/components/responses/NotModified'}
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
         '404': {$ref: '#/components/responses/NotFound'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
   /api/tickets/{id}:
     parameters: [{$ref: '#/components/parameters/TicketId'}]
     get:
@@ -138,15 +114,12 @@ paths:
         Returns a ticket with its timeline. Available to moderators, to users who opened or joined the ticket, and to
         the author of a held item. For moderators and the item's author, the response also includes the item and the
         decisions about it. For moderators, it also includes the author's history.
-      security: [{bearer: []}, {session: []}]
-      x-key-scope: moderate
       parameters: [{$ref: '#/components/parameters/AllowStale'}]
       responses:
         '200':
           description: The ticket.
           headers:
             Stale: {$ref: '#/components/headers/Stale'}
-            X-Request-Id: {$ref: '#/components/headers/RequestId'}
             ETag: {$ref: '#/components/headers/ETag'}
           content:
             application/json:
@@ -165,14 +138,6 @@ paths:
                 opener: 0d8g38g88vz00mpm4aw6ne0za4
                 timeline:
                   - {kind: opened, at: '2026-11-23T12:05:00Z', by: {id: 0d8g38g88vz00mpm4aw6ne0za4, name: Ann}, text: This is advertising.}
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
-        '404': {$ref: '#/components/responses/NotFound'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
   /api/tickets/{id}/decide:
     parameters: [{$ref: '#/components/parameters/TicketId'}]
     post:
@@ -186,9 +151,6 @@ paths:
 
         Returns 409 if the ticket is already closed. You can undo your decision within 10 minutes with
         `POST /api/tickets/{id}/undo`.
-      security: [{bearer: [moderator]}, {session: [moderator], csrf: []}]
-      x-key-scope: moderate
-      x-body-limit: 262144
       parameters:
         - {$ref: '#/components/parameters/IfMatchOptional'}
         - {$ref: '#/components/parameters/IdempotencyKey'}
@@ -202,7 +164,6 @@ paths:
         '200':
           description: The closed ticket.
           headers:
-            X-Request-Id: {$ref: '#/components/headers/RequestId'}
             Position: {$ref: '#/components/headers/Position'}
             ETag: {$ref: '#/components/headers/ETag'}
           content:
@@ -223,19 +184,7 @@ paths:
                 note: No advertising here.
                 opener: 0d8g38g88vz00mpm4aw6ne0za4
                 decidedBy: 06p038g88zm60p8em2bqvgmsng
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
-        '404': {$ref: '#/components/responses/NotFound'}
         '409': {$ref: '#/components/responses/Conflict'}
-        '412': {$ref: '#/components/responses/PreconditionFailed'}
-        '413': {$ref: '#/components/responses/TooLarge'}
-        '415': {$ref: '#/components/responses/UnsupportedMedia'}
-        '422': {$ref: '#/components/responses/KeyReused'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
   /api/tickets/decide:
     post:
       operationId: decideTickets
@@ -246,9 +195,6 @@ paths:
         result. If a ticket cannot be decided, its result contains an error and the other tickets are still decided.
         Retrying the request with the same `Idempotency-Key` decides only the remaining tickets, so no ticket is decided
         twice.
-      security: [{bearer: [moderator]}, {session: [moderator], csrf: []}]
-      x-key-scope: moderate
-      x-body-limit: 262144
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
       requestBody:
         required: true
@@ -259,22 +205,10 @@ paths:
       responses:
         '200':
           description: The result for each ticket, in request order.
-          headers:
-            X-Request-Id: {$ref: '#/components/headers/RequestId'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/TicketsDecided'}
               example: {items: [{id: 026g38g89e8y0wf10f22s1pghm, decided: true}], decided: 1, failed: 0}
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
-        '413': {$ref: '#/components/responses/TooLarge'}
-        '415': {$ref: '#/components/responses/UnsupportedMedia'}
-        '422': {$ref: '#/components/responses/KeyReused'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
   /api/tickets/{id}/undo:
     parameters: [{$ref: '#/components/parameters/TicketId'}]
     post:
@@ -285,58 +219,35 @@ paths:
         Reopens the ticket, claims it for you, and restores the item to its previous state. Only the moderator who made
         the decision can undo it, and only within 10 minutes. Returns 409 if the author has since appealed the decision,
         if the author has edited or deleted the item, or if there is a newer ticket about the item.
-      security: [{bearer: [moderator]}, {session: [moderator], csrf: []}]
-      x-key-scope: moderate
-      x-body-limit: 262144
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
       responses:
         '200':
           description: The reopened ticket, claimed by you for 15 minutes.
           headers:
-            X-Request-Id: {$ref: '#/components/headers/RequestId'}
             Position: {$ref: '#/components/headers/Position'}
             ETag: {$ref: '#/components/headers/ETag'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Ticket'}
               example: {id: 026g38g89e8y0wf10f22s1pghm, kind: report, state: open, subjectKind: comment, subject: 03a038g896yj1jkb91b97w84tg, revision: 1, author: 06p038g88zm60p8em2bqvgmsng, text: This is advertising., createdAt: '2026-11-23T12:05:00Z', opener: 0d8g38g88vz00mpm4aw6ne0za4, claimedBy: {id: 06p038g88zm60p8em2bqvgmsng, name: Bob}, claimedUntil: '2026-11-23T12:28:00Z'}
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
-        '404': {$ref: '#/components/responses/NotFound'}
         '409': {$ref: '#/components/responses/Conflict'}
-        '422': {$ref: '#/components/responses/KeyReused'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
   /api/tickets/counts:
     get:
       operationId: countTickets
       tags: [Tickets]
       summary: Count open tickets
-      security: [{bearer: [moderator]}, {session: [moderator]}]
-      x-key-scope: moderate
       parameters: [{$ref: '#/components/parameters/Position'}, {$ref: '#/components/parameters/AllowStale'}, {$ref: '#/components/parameters/InSpace'}]
       responses:
         '200':
           description: The number of open tickets.
           headers:
-            X-Request-Id: {$ref: '#/components/headers/RequestId'}
             Stale: {$ref: '#/components/headers/Stale'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/TicketQueue'}
               example: {open: {held: 3, report: 1, support: 0, appeal: 2}, escalated: 1, urgent: 2, overdue: 0}
         '304': {$ref: '#/components/responses/NotModified'}
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
         '404': {$ref: '#/components/responses/NotFound'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
   /api/tickets/{id}/claim:
     parameters: [{$ref: '#/components/parameters/TicketId'}]
     post:
@@ -346,31 +257,18 @@ paths:
       description: |
         Claims a ticket so that no other moderator can decide it until the claim ends. Claiming the ticket again extends
         your claim. Returns 409 if another moderator has claimed the ticket.
-      security: [{bearer: [moderator]}, {session: [moderator], csrf: []}]
-      x-key-scope: moderate
-      x-body-limit: 262144
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
       responses:
         '200':
           description: The ticket, claimed by you for 15 minutes.
           headers:
-            X-Request-Id: {$ref: '#/components/headers/RequestId'}
             Position: {$ref: '#/components/headers/Position'}
             ETag: {$ref: '#/components/headers/ETag'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Ticket'}
               example: {id: 026g38g89e8y0wf10f22s1pghm, kind: report, state: open, subjectKind: comment, subject: 03a038g896yj1jkb91b97w84tg, revision: 1, author: 06p038g88zm60p8em2bqvgmsng, text: This is advertising., createdAt: '2026-11-23T12:05:00Z', opener: 0d8g38g88vz00mpm4aw6ne0za4, claimedBy: {id: 06p038g88zm60p8em2bqvgmsng, name: Bob}, claimedUntil: '2026-11-23T12:25:00Z'}
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
-        '404': {$ref: '#/components/responses/NotFound'}
         '409': {$ref: '#/components/responses/Conflict'}
-        '422': {$ref: '#/components/responses/KeyReused'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
   /api/tickets/{id}/release:
     parameters: [{$ref: '#/components/parameters/TicketId'}]
     post:
@@ -378,31 +276,18 @@ paths:
       tags: [Tickets]
       summary: Release a ticket
       description: Releases the claim on a ticket. Has no effect if the ticket is not claimed.
-      security: [{bearer: [moderator]}, {session: [moderator], csrf: []}]
-      x-key-scope: moderate
-      x-body-limit: 262144
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
       responses:
         '200':
           description: The ticket.
           headers:
-            X-Request-Id: {$ref: '#/components/headers/RequestId'}
             Position: {$ref: '#/components/headers/Position'}
             ETag: {$ref: '#/components/headers/ETag'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Ticket'}
               example: {id: 026g38g89e8y0wf10f22s1pghm, kind: report, state: open, subjectKind: comment, subject: 03a038g896yj1jkb91b97w84tg, revision: 1, author: 06p038g88zm60p8em2bqvgmsng, text: This is advertising., createdAt: '2026-11-23T12:05:00Z', opener: 0d8g38g88vz00mpm4aw6ne0za4}
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
-        '404': {$ref: '#/components/responses/NotFound'}
         '409': {$ref: '#/components/responses/Conflict'}
-        '422': {$ref: '#/components/responses/KeyReused'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
   /api/tickets/{id}/notes:
     parameters: [{$ref: '#/components/parameters/TicketId'}]
     post:
@@ -413,9 +298,6 @@ paths:
         Moderators can add an internal note, which only moderators can see, or set `visible` to send a message to the
         user who opened the ticket. The user who opened a support ticket or an appeal can add messages. A message from
         that user reopens a closed support ticket.
-      security: [{bearer: []}, {session: [], csrf: []}]
-      x-key-scope: moderate
-      x-body-limit: 262144
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
       requestBody:
         required: true
@@ -427,25 +309,13 @@ paths:
         '200':
           description: The ticket.
           headers:
-            X-Request-Id: {$ref: '#/components/headers/RequestId'}
             Position: {$ref: '#/components/headers/Position'}
             ETag: {$ref: '#/components/headers/ETag'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Ticket'}
               example: {id: 026g38g89e8y0wf10f22s1pghm, kind: report, state: open, subjectKind: comment, subject: 03a038g896yj1jkb91b97w84tg, revision: 1, author: 06p038g88zm60p8em2bqvgmsng, text: This is advertising., createdAt: '2026-11-23T12:05:00Z', opener: 0d8g38g88vz00mpm4aw6ne0za4, notes: 1}
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
-        '404': {$ref: '#/components/responses/NotFound'}
         '409': {$ref: '#/components/responses/Conflict'}
-        '413': {$ref: '#/components/responses/TooLarge'}
-        '415': {$ref: '#/components/responses/UnsupportedMedia'}
-        '422': {$ref: '#/components/responses/KeyReused'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
   /api/tickets/{id}/escalate:
     parameters: [{$ref: '#/components/parameters/TicketId'}]
     post:
@@ -453,9 +323,6 @@ paths:
       tags: [Tickets]
       summary: Escalate a ticket
       description: Marks an open ticket for review by an operator and releases your claim.
-      security: [{bearer: [moderator]}, {session: [moderator], csrf: []}]
-      x-key-scope: moderate
-      x-body-limit: 262144
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
       requestBody:
         required: true
@@ -467,25 +334,13 @@ paths:
         '200':
           description: The ticket.
           headers:
-            X-Request-Id: {$ref: '#/components/headers/RequestId'}
             Position: {$ref: '#/components/headers/Position'}
             ETag: {$ref: '#/components/headers/ETag'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Ticket'}
               example: {id: 026g38g89e8y0wf10f22s1pghm, kind: report, state: open, subjectKind: comment, subject: 03a038g896yj1jkb91b97w84tg, revision: 1, author: 06p038g88zm60p8em2bqvgmsng, text: This is advertising., createdAt: '2026-11-23T12:05:00Z', opener: 0d8g38g88vz00mpm4aw6ne0za4, escalatedAt: '2026-11-23T12:12:00Z'}
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
-        '404': {$ref: '#/components/responses/NotFound'}
         '409': {$ref: '#/components/responses/Conflict'}
-        '413': {$ref: '#/components/responses/TooLarge'}
-        '415': {$ref: '#/components/responses/UnsupportedMedia'}
-        '422': {$ref: '#/components/responses/KeyReused'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
   /api/tickets/{id}/appeal:
     parameters: [{$ref: '#/components/parameters/TicketId'}]
     post:
@@ -496,8 +351,6 @@ paths:
       description: |
         Appeals the rejection of the item that the ticket is about. Only the item's author can appeal, and only once per
         decision. Use `POST /api/tickets` instead, which takes the item and does not require an existing ticket.
-      security: [{bearer: []}, {session: [], csrf: []}]
-      x-body-limit: 262144
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
       requestBody:
         required: true
@@ -509,7 +362,6 @@ paths:
         '201':
           description: The new ticket for the appeal.
           headers:
-            X-Request-Id: {$ref: '#/components/headers/RequestId'}
             Position: {$ref: '#/components/headers/Position'}
             ETag: {$ref: '#/components/headers/ETag'}
             Location: {$ref: '#/components/headers/Location'}
@@ -517,32 +369,18 @@ paths:
             application/json:
               schema: {$ref: '#/components/schemas/Ticket'}
               example: {id: 08w038g89s8g1hbfgedt6qna70, kind: appeal, state: open, subjectKind: comment, subject: 03a038g896yj1jkb91b97w84tg, revision: 1, author: 0d8g38g88vz00mpm4aw6ne0za4, text: It has one link only., createdAt: '2026-11-23T12:20:00Z', opener: 0d8g38g88vz00mpm4aw6ne0za4}
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
-        '404': {$ref: '#/components/responses/NotFound'}
         '409': {$ref: '#/components/responses/Conflict'}
-        '413': {$ref: '#/components/responses/TooLarge'}
-        '415': {$ref: '#/components/responses/UnsupportedMedia'}
-        '422': {$ref: '#/components/responses/KeyReused'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
   /api/users/{id}/history:
     parameters: [{$ref: '#/components/parameters/UserId'}]
     get:
       operationId: getHistory
       tags: [Tickets]
       summary: Get an author's history
-      security: [{bearer: [moderator]}, {session: [moderator]}]
-      x-key-scope: moderate
       parameters: [{$ref: '#/components/parameters/Position'}, {$ref: '#/components/parameters/AllowStale'}]
       responses:
         '200':
           description: The author's moderation history.
           headers:
-            X-Request-Id: {$ref: '#/components/headers/RequestId'}
             Stale: {$ref: '#/components/headers/Stale'}
           content:
             application/json:
@@ -554,14 +392,6 @@ paths:
                   comments: {approved: 36, rejected: 2, held: 1}
                   recent: []
         '304': {$ref: '#/components/responses/NotModified'}
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
-        '404': {$ref: '#/components/responses/NotFound'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
 components:
   parameters:
     TicketId:

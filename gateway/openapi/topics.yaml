@@ -9,8 +9,6 @@ paths:
         and your unread state. Pinned posts come first. A list of several spaces begins with at most 10 pinned posts:
         those of the default space, then the most recently pinned. Comment counts, activity times and participants
         reflect only published comments.
-      security: [{}, {bearer: []}, {session: []}]
-      x-key-scope: read
       parameters:
         - {$ref: '#/components/parameters/Limit'}
         - {$ref: '#/components/parameters/Cursor'}
@@ -27,7 +25,6 @@ paths:
         '200':
           description: A page of topics.
           headers:
-            X-Request-Id: {$ref: '#/components/headers/RequestId'}
             Stale: {$ref: '#/components/headers/Stale'}
           content:
             application/json:
@@ -46,23 +43,13 @@ paths:
                     participants: [*ann, &bob {id: 06p038g88zm60p8em2bqvgmsng, name: Bob}]
                     unread: {comments: 1, firstCommentId: 03a038g896yj1jkb91b97w84tg}
         '304': {$ref: '#/components/responses/NotModified'}
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
         '404': {$ref: '#/components/responses/NotFound'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
   /api/topics/read:
     post:
       operationId: markAllThreadsRead
       tags: [Reading]
       summary: Mark all threads as read
       description: Marks everything that was published up to `upTo` as read, in all spaces. Requires cluster format 6.
-      security: [{bearer: []}, {session: [], csrf: []}]
-      x-key-scope: write
-      x-body-limit: 262144
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
       requestBody:
         required: true
@@ -74,18 +61,7 @@ paths:
         '204':
           description: The threads were marked as read.
           headers:
-            X-Request-Id: {$ref: '#/components/headers/RequestId'}
             Position: {$ref: '#/components/headers/Position'}
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
-        '413': {$ref: '#/components/responses/TooLarge'}
-        '415': {$ref: '#/components/responses/UnsupportedMedia'}
-        '422': {$ref: '#/components/responses/KeyReused'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
   /api/feed/{post}/tree:
     parameters: [{$ref: '#/components/parameters/PostId'}]
     get:
@@ -99,8 +75,6 @@ paths:
         `limit` direct replies. A deleted or unpublished comment that has replies appears as a `placeholder`.
 
         This request does not mark the thread as read.
-      security: [{}, {bearer: []}, {session: []}]
-      x-key-scope: read
       parameters:
         - {$ref: '#/components/parameters/Limit'}
         - {$ref: '#/components/parameters/Cursor'}
@@ -121,7 +95,6 @@ paths:
         '200':
           description: The post and a page of its comment tree.
           headers:
-            X-Request-Id: {$ref: '#/components/headers/RequestId'}
             Stale: {$ref: '#/components/headers/Stale'}
           content:
             application/json:
@@ -138,14 +111,6 @@ paths:
                       status: approved
                       createdAt: '2026-11-23T12:03:00Z'
         '304': {$ref: '#/components/responses/NotModified'}
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
-        '404': {$ref: '#/components/responses/NotFound'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
   /api/feed/{post}/read:
     parameters: [{$ref: '#/components/parameters/PostId'}]
     post:
@@ -157,9 +122,6 @@ paths:
         that you have shown. To mark only its page, use its `pageReadUpTo`, which stops before the first unread comment
         on another page, and list the page's comments in `commentIds`. A read marker never moves backward. Requires
         cluster format 6, and ignores `commentIds` before format 7.
-      security: [{bearer: []}, {session: [], csrf: []}]
-      x-key-scope: write
-      x-body-limit: 262144
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
       requestBody:
         required: true
@@ -171,19 +133,7 @@ paths:
         '204':
           description: The thread was marked as read.
           headers:
-            X-Request-Id: {$ref: '#/components/headers/RequestId'}
             Position: {$ref: '#/components/headers/Position'}
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
-        '404': {$ref: '#/components/responses/NotFound'}
-        '413': {$ref: '#/components/responses/TooLarge'}
-        '415': {$ref: '#/components/responses/UnsupportedMedia'}
-        '422': {$ref: '#/components/responses/KeyReused'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
 components:
   schemas:
     Topic:

@@ -8,9 +8,6 @@ paths:
         Trains the model of the `spam` rule on the latest 2,000 moderator decisions, and compares it with the active
         version by cross-validation. Nothing changes unless you set `shadow`. Returns 409 if there are fewer than 10
         spam or 10 legitimate examples. The request times out after 60 seconds.
-      security: [{bearer: [operator]}, {session: [operator], csrf: []}]
-      x-recent-password: true
-      x-body-limit: 262144
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
       requestBody:
         required: false
@@ -21,7 +18,6 @@ paths:
       responses:
         '200':
           description: The comparison.
-          headers: {X-Request-Id: {$ref: '#/components/headers/RequestId'}}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Training'}
@@ -35,18 +31,8 @@ paths:
                 gains: {count: 1, samples: [{text: Runes in stock, spam: true}]}
                 losses: {count: 0, samples: []}
                 shadow: v2
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
         '409': {$ref: '#/components/responses/Conflict'}
         '412': {$ref: '#/components/responses/PreconditionFailed'}
-        '413': {$ref: '#/components/responses/TooLarge'}
-        '415': {$ref: '#/components/responses/UnsupportedMedia'}
-        '422': {$ref: '#/components/responses/KeyReused'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
 components:
   schemas:
     NewTraining:

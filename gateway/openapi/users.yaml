@@ -7,8 +7,6 @@ paths:
       description: |
         Creates an account, signs the user in and sets the session cookie. API clients can send `"tokens": true` to receive tokens
         instead. All validation errors are reported together. A retry with the same `Idempotency-Key` returns the same account.
-      security: []
-      x-body-limit: 262144
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
       requestBody:
         required: true
@@ -20,7 +18,6 @@ paths:
         '201':
           description: The new account.
           headers:
-            X-Request-Id: {$ref: '#/components/headers/RequestId'}
             Set-Cookie: {$ref: '#/components/headers/SetCookie'}
           content:
             application/json:
@@ -36,29 +33,17 @@ paths:
           description: |
             Returned if the server is configured not to reveal whether an email address is registered. The user receives an email
             with the next steps and is not signed in.
-          headers: {X-Request-Id: {$ref: '#/components/headers/RequestId'}}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Message'}
               example: {message: Check your email. We sent a link to this address.}
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '403': {$ref: '#/components/responses/Forbidden'}
         '409': {$ref: '#/components/responses/Conflict'}
-        '413': {$ref: '#/components/responses/TooLarge'}
-        '415': {$ref: '#/components/responses/UnsupportedMedia'}
-        '422': {$ref: '#/components/responses/KeyReused'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
   /api/users/names:
     get:
       operationId: listNames
       tags: [Account]
       summary: Look up display names
       description: Returns the display names for a list of user IDs, for example to show who performed an action. Unknown IDs are omitted, as are accounts that exist only in private spaces that you cannot read.
-      security: [{bearer: []}, {session: []}]
-      x-key-scope: read
       parameters:
         - name: ids
           in: query
@@ -72,20 +57,12 @@ paths:
         '200':
           description: The display names, in the order of the requested IDs.
           headers:
-            X-Request-Id: {$ref: '#/components/headers/RequestId'}
             Stale: {$ref: '#/components/headers/Stale'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/AuthorList'}
               example: {items: [{id: 0d8g38g88vz00mpm4aw6ne0za4, name: Ann}, {id: 06p038g88zm60p8em2bqvgmsng, name: Bob}]}
         '304': {$ref: '#/components/responses/NotModified'}
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
   /api/users/signin:
     post:
       operationId: signIn
@@ -94,8 +71,6 @@ paths:
       description: |
         Starts a session and sets the session cookie, revoking any session that the browser already has. A session expires after
         12 hours of inactivity, or after 30 days at most. A wrong password and an unknown email address return the same response.
-      security: []
-      x-body-limit: 262144
       requestBody:
         required: true
         content:
@@ -106,103 +81,63 @@ paths:
         '200':
           description: The signed-in user.
           headers:
-            X-Request-Id: {$ref: '#/components/headers/RequestId'}
             Set-Cookie: {$ref: '#/components/headers/SetCookie'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/User'}
               example: *ann
-        '400': {$ref: '#/components/responses/BadRequest'}
         '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
-        '413': {$ref: '#/components/responses/TooLarge'}
-        '415': {$ref: '#/components/responses/UnsupportedMedia'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
   /api/users/signout:
     post:
       operationId: signOut
       tags: [Account]
       summary: Sign out
       description: Revokes the session of the cookie or bearer token. Takes effect on all nodes within one second. Signing out twice is not an error.
-      security: [{}, {bearer: []}, {session: [], csrf: []}]
-      x-body-limit: 262144
       responses:
         '200':
           description: The user is signed out.
           headers:
-            X-Request-Id: {$ref: '#/components/headers/RequestId'}
             Set-Cookie: {$ref: '#/components/headers/SetCookie'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Empty'}
               example: {}
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
   /api/users/currentuser:
     get:
       operationId: currentUser
       deprecated: true
       tags: [Account]
       summary: Get the current user
-      security: [{}, {bearer: []}, {session: []}]
       parameters: [{$ref: '#/components/parameters/AllowStale'}]
       responses:
         '200':
           description: The authenticated user, or null if the request is not authenticated.
           headers:
-            X-Request-Id: {$ref: '#/components/headers/RequestId'}
             Stale: {$ref: '#/components/headers/Stale'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/CurrentUser'}
               example: {currentUser: *ann}
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
   /api/users/me:
     get:
       operationId: getMe
       tags: [Account]
       summary: Get your account
-      security: [{bearer: []}, {session: []}]
-      x-key-scope: read
       parameters: [{$ref: '#/components/parameters/AllowStale'}]
       responses:
         '200':
           description: The authenticated user.
           headers:
-            X-Request-Id: {$ref: '#/components/headers/RequestId'}
             Stale: {$ref: '#/components/headers/Stale'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/User'}
               example: *ann
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
     patch:
       operationId: editMe
       tags: [Account]
       summary: Change your display name
       description: The new name also appears on content that you have already written.
-      security: [{bearer: []}, {session: [], csrf: []}]
-      x-body-limit: 262144
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
       requestBody:
         required: true
@@ -213,21 +148,10 @@ paths:
       responses:
         '200':
           description: The updated user.
-          headers: {X-Request-Id: {$ref: '#/components/headers/RequestId'}}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/User'}
               example: *ann
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
-        '413': {$ref: '#/components/responses/TooLarge'}
-        '415': {$ref: '#/components/responses/UnsupportedMedia'}
-        '422': {$ref: '#/components/responses/KeyReused'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
     delete:
       operationId: removeMe
       tags: [Account]
@@ -238,8 +162,6 @@ paths:
 
         Confirm with your `password`; a wrong password returns an error on that field. Single sign-on users send a new `assertion`
         instead, or omit the body within 15 minutes of signing in.
-      security: [{bearer: []}, {session: [], csrf: []}]
-      x-body-limit: 262144
       requestBody:
         required: false
         content:
@@ -250,56 +172,34 @@ paths:
         '200':
           description: The account was deleted.
           headers:
-            X-Request-Id: {$ref: '#/components/headers/RequestId'}
             Set-Cookie: {$ref: '#/components/headers/SetCookie'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Message'}
               example: {message: "Your account was deleted. Your posts and comments stay, under the name “deleted user”."}
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
         '409': {$ref: '#/components/responses/Conflict'}
-        '413': {$ref: '#/components/responses/TooLarge'}
-        '415': {$ref: '#/components/responses/UnsupportedMedia'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
   /api/csrf:
     get:
       operationId: getCSRFToken
       tags: [Account]
       summary: Get a CSRF token
       description: Returns the token that browser scripts must send with state-changing requests that use the session cookie. The token is bound to the session and is valid until the session ends.
-      security: [{bearer: []}, {session: []}]
       parameters: [{$ref: '#/components/parameters/AllowStale'}]
       responses:
         '200':
           description: The CSRF token.
           headers:
-            X-Request-Id: {$ref: '#/components/headers/RequestId'}
             Stale: {$ref: '#/components/headers/Stale'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/CSRFToken'}
               example: {csrfToken: aGVsbG8td29ybGQtMTIzNHNIdJ6kdHcMj3vYzv0cMMdAnJ2oKz1a9hDPQsUPRzaY}
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
   /api/users/{id}/roles:
     post:
       operationId: setRoles
       tags: [Operation]
       summary: Set a user's roles
       description: Replaces the user's roles. The change takes effect immediately, including in active sessions.
-      security: [{bearer: [operator]}, {session: [operator], csrf: []}]
-      x-recent-password: true
-      x-body-limit: 262144
       parameters:
         - {$ref: '#/components/parameters/UserId'}
         - {$ref: '#/components/parameters/IdempotencyKey'}
@@ -312,7 +212,6 @@ paths:
       responses:
         '200':
           description: The updated user.
-          headers: {X-Request-Id: {$ref: '#/components/headers/RequestId'}}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/User'}
@@ -323,17 +222,6 @@ paths:
                 roles: [user, moderator]
                 createdAt: '2026-11-23T12:00:00Z'
                 verified: true
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
-        '404': {$ref: '#/components/responses/NotFound'}
-        '413': {$ref: '#/components/responses/TooLarge'}
-        '415': {$ref: '#/components/responses/UnsupportedMedia'}
-        '422': {$ref: '#/components/responses/KeyReused'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
   /api/users/{id}/disable:
     parameters: [{$ref: '#/components/parameters/UserId'}]
     post:
@@ -341,28 +229,15 @@ paths:
       tags: [Operation]
       summary: Disable an account
       description: Revokes all the user's sessions and prevents the user from signing in. The user's content is kept.
-      security: [{bearer: [operator]}, {session: [operator], csrf: []}]
-      x-recent-password: true
-      x-body-limit: 262144
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
       responses:
         '200':
           description: The user.
-          headers: {X-Request-Id: {$ref: '#/components/headers/RequestId'}}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/DisabledUser'}
               example: {id: 0d8g38g88vz00mpm4aw6ne0za4, email: ann@example.org, name: Ann, roles: [user], createdAt: '2026-11-23T12:00:00Z', verified: true, disabled: true}
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
-        '404': {$ref: '#/components/responses/NotFound'}
         '409': {$ref: '#/components/responses/Conflict'}
-        '422': {$ref: '#/components/responses/KeyReused'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
   /api/users/{id}/enable:
     parameters: [{$ref: '#/components/parameters/UserId'}]
     post:
@@ -370,28 +245,15 @@ paths:
       tags: [Operation]
       summary: Enable an account
       description: Allows a disabled user to sign in again.
-      security: [{bearer: [operator]}, {session: [operator], csrf: []}]
-      x-recent-password: true
-      x-body-limit: 262144
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
       responses:
         '200':
           description: The user.
-          headers: {X-Request-Id: {$ref: '#/components/headers/RequestId'}}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/DisabledUser'}
               example: {id: 0d8g38g88vz00mpm4aw6ne0za4, email: ann@example.org, name: Ann, roles: [user], createdAt: '2026-11-23T12:00:00Z', verified: true, disabled: false}
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
-        '404': {$ref: '#/components/responses/NotFound'}
         '409': {$ref: '#/components/responses/Conflict'}
-        '422': {$ref: '#/components/responses/KeyReused'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
   /api/token:
     post:
       operationId: createToken
@@ -413,8 +275,6 @@ paths:
         OAuth 2.0 libraries can send a form-encoded body instead, with `grant_type` set to
         `urn:ietf:params:oauth:grant-type:jwt-bearer` (RFC 7523), `urn:ietf:params:oauth:grant-type:device_code`
         (RFC 8628) or `refresh_token`. Tokens and errors are then returned in the format of RFC 6749, section 5.
-      security: []
-      x-body-limit: 262144
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
       requestBody:
         required: true
@@ -425,7 +285,6 @@ paths:
       responses:
         '200':
           description: The access token and the refresh token.
-          headers: {X-Request-Id: {$ref: '#/components/headers/RequestId'}}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Token'}
@@ -433,24 +292,13 @@ paths:
                   accessToken: eyJhbGciOiJFZERTQSIsImtpZCI6ImsxIiwidHlwIjoiYXQrand0In0.eyJpc3MiOiJ0aWNrZXRpbmcifQ.c2lnbmF0dXJl
                   refreshToken: DWgZQiHvwACloiV1t9HfQgi4QZAik7QgAAAAAAAAAAFhbiBleGFtcGxlIG9mIGEgdG9rZW4
                   expiresIn: 900
-        '400': {$ref: '#/components/responses/BadRequest'}
         '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
-        '413': {$ref: '#/components/responses/TooLarge'}
-        '415': {$ref: '#/components/responses/UnsupportedMedia'}
-        '422': {$ref: '#/components/responses/KeyReused'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
   /api/setup:
     post:
       operationId: setUp
       tags: [Operation]
       summary: Create the first operator
       description: Requires the token from the setup link, which the server prints at startup if it has no operator. Setup can be completed only once per server.
-      security: []
-      x-body-limit: 262144
       requestBody:
         required: true
         content:
@@ -461,67 +309,41 @@ paths:
         '201':
           description: The new operator, now signed in.
           headers:
-            X-Request-Id: {$ref: '#/components/headers/RequestId'}
             Set-Cookie: {$ref: '#/components/headers/SetCookie'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/User'}
               example: {id: 0d8g38g88vz00mpm4aw6ne0za4, email: ann@example.org, name: Ann, roles: [user, operator], createdAt: '2026-11-23T12:00:00Z', verified: true}
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '403': {$ref: '#/components/responses/Forbidden'}
-        '413': {$ref: '#/components/responses/TooLarge'}
-        '415': {$ref: '#/components/responses/UnsupportedMedia'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
   /api/keys/rotate:
     post:
       operationId: rotateKeys
       tags: [Operation]
       summary: Rotate the signing key
       description: Creates a new signing key. Existing sessions continue, because tokens signed with previous keys are accepted until they expire.
-      security: [{bearer: [operator]}, {session: [operator], csrf: []}]
-      x-recent-password: true
-      x-body-limit: 262144
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
       responses:
         '200':
           description: The ID of the new signing key.
-          headers: {X-Request-Id: {$ref: '#/components/headers/RequestId'}}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/KeyName'}
               example: {kid: k-20261123}
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
         '409': {$ref: '#/components/responses/Conflict'}
-        '422': {$ref: '#/components/responses/KeyReused'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
   /.well-known/jwks.json:
     get:
       operationId: getKeys
       tags: [Tokens]
       summary: List public signing keys
       description: Returns the public keys for verifying access tokens. You can cache the response for five minutes. Fetch it again if a token has an unknown key ID.
-      security: []
       responses:
         '200':
           description: A JSON Web Key Set (RFC 7517).
-          headers: {X-Request-Id: {$ref: '#/components/headers/RequestId'}}
           content:
             application/jwk-set+json:
               schema: {$ref: '#/components/schemas/KeySet'}
               example: {keys: [{kty: OKP, crv: Ed25519, alg: EdDSA, use: sig, kid: k-20261123, x: 11qYAYKxCrfVS_7TyWQHOg7hcvPapiMlrwIaaPcHURo}]}
-        '400': {$ref: '#/components/responses/BadRequest'}
         '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
         '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
 components:
   parameters:
     UserId:

@@ -7,28 +7,18 @@ paths:
       description: |
         Returns webhooks, oldest first. An API key that is restricted to one space can view and change only the webhooks
         of that space.
-      security: [{bearer: [operator]}, {session: [operator]}]
-      x-key-scope: events
       parameters: [{$ref: '#/components/parameters/AllowStale'}, {$ref: '#/components/parameters/InSpace'}]
       responses:
         '200':
           description: The list of webhooks.
           headers:
-            X-Request-Id: {$ref: '#/components/headers/RequestId'}
             Stale: {$ref: '#/components/headers/Stale'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/WebhookList'}
               example: {items: [{id: 0000g38g88vz00mpm4aw6ne0z8, url: 'https://game.example.org/moderation', events: [item.decided, item.held], createdAt: '2026-11-23T12:00:00Z', delivered: 0, refused: 0, dropped: 0, enabled: true, waiting: 0}]}
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
         '409': {$ref: '#/components/responses/Conflict'}
         '404': {$ref: '#/components/responses/NotFound'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
     post:
       operationId: createWebhook
       tags: [Webhooks]
@@ -39,10 +29,6 @@ paths:
 
         If you omit `url`, events are stored but not sent. You can [poll for them](/docs/webhooks#listWebhookEvents) or
         [stream them](/docs/webhooks#streamWebhookEvents).
-      security: [{bearer: [operator]}, {session: [operator], csrf: []}]
-      x-key-scope: events
-      x-recent-password: true
-      x-body-limit: 262144
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
       requestBody:
         required: true
@@ -54,51 +40,29 @@ paths:
         '201':
           description: The created webhook, including its signing secret.
           headers:
-            X-Request-Id: {$ref: '#/components/headers/RequestId'}
             Location: {$ref: '#/components/headers/Location'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Webhook'}
               example: {id: 0000g38g88vz00mpm4aw6ne0z8, url: 'https://game.example.org/moderation', events: [item.decided, item.held], createdAt: '2026-11-23T12:00:00Z', delivered: 0, refused: 0, dropped: 0, enabled: true, waiting: 0, secret: whsec_dHdvIG1vb25zIGFuZCBhIHNtYWxsIHJlZCBib2F0Lg==}
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
         '409': {$ref: '#/components/responses/Conflict'}
-        '413': {$ref: '#/components/responses/TooLarge'}
-        '415': {$ref: '#/components/responses/UnsupportedMedia'}
-        '422': {$ref: '#/components/responses/KeyReused'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
   /api/webhooks/{id}:
     parameters: [{$ref: '#/components/parameters/WebhookId'}]
     get:
       operationId: getWebhook
       tags: [Webhooks]
       summary: Get a webhook
-      security: [{bearer: [operator]}, {session: [operator]}]
-      x-key-scope: events
       parameters: [{$ref: '#/components/parameters/AllowStale'}]
       responses:
         '200':
           description: The webhook.
           headers:
-            X-Request-Id: {$ref: '#/components/headers/RequestId'}
             Stale: {$ref: '#/components/headers/Stale'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Webhook'}
               example: {id: 0000g38g88vz00mpm4aw6ne0z8, url: 'https://game.example.org/moderation', events: [item.decided, item.held], createdAt: '2026-11-23T12:00:00Z', delivered: 0, refused: 0, dropped: 0, enabled: true, waiting: 0}
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
-        '404': {$ref: '#/components/responses/NotFound'}
         '409': {$ref: '#/components/responses/Conflict'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
     patch:
       operationId: changeWebhook
       tags: [Webhooks]
@@ -106,10 +70,6 @@ paths:
       description: |
         Updates, enables or disables a webhook. Omitted fields are unchanged. While a webhook is disabled, its events
         are stored. They are sent when you enable the webhook again.
-      security: [{bearer: [operator]}, {session: [operator], csrf: []}]
-      x-key-scope: events
-      x-recent-password: true
-      x-body-limit: 262144
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
       requestBody:
         required: true
@@ -120,47 +80,21 @@ paths:
       responses:
         '200':
           description: The updated webhook.
-          headers: {X-Request-Id: {$ref: '#/components/headers/RequestId'}}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Webhook'}
               example: {id: 0000g38g88vz00mpm4aw6ne0z8, url: 'https://game.example.org/moderation', events: [item.decided, item.held], createdAt: '2026-11-23T12:00:00Z', delivered: 0, refused: 0, dropped: 0, enabled: true, waiting: 0}
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
-        '404': {$ref: '#/components/responses/NotFound'}
         '409': {$ref: '#/components/responses/Conflict'}
-        '413': {$ref: '#/components/responses/TooLarge'}
-        '415': {$ref: '#/components/responses/UnsupportedMedia'}
-        '422': {$ref: '#/components/responses/KeyReused'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
     delete:
       operationId: deleteWebhook
       tags: [Webhooks]
       summary: Delete a webhook
       description: Deletes a webhook. Undelivered events are not sent.
-      security: [{bearer: [operator]}, {session: [operator], csrf: []}]
-      x-key-scope: events
-      x-recent-password: true
-      x-body-limit: 262144
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
       responses:
         '204':
           description: The webhook was deleted.
-          headers: {X-Request-Id: {$ref: '#/components/headers/RequestId'}}
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
-        '404': {$ref: '#/components/responses/NotFound'}
         '409': {$ref: '#/components/responses/Conflict'}
-        '422': {$ref: '#/components/responses/KeyReused'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
   /api/webhooks/{id}/secret:
     parameters: [{$ref: '#/components/parameters/WebhookId'}]
     post:
@@ -171,29 +105,15 @@ paths:
         Generates a new signing secret. For 24 hours, deliveries are also signed with the old secret, which gives you
         time to update the receiver. Rotating again does not shorten that period. Returns 409 if the rotation would make
         more than 10 secrets valid at once.
-      security: [{bearer: [operator]}, {session: [operator], csrf: []}]
-      x-key-scope: events
-      x-recent-password: true
-      x-body-limit: 262144
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
       responses:
         '200':
           description: The webhook, including its new signing secret.
-          headers: {X-Request-Id: {$ref: '#/components/headers/RequestId'}}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Webhook'}
               example: {id: 0000g38g88vz00mpm4aw6ne0z8, url: 'https://game.example.org/moderation', events: [item.decided, item.held], createdAt: '2026-11-23T12:00:00Z', delivered: 0, refused: 0, dropped: 0, enabled: true, waiting: 0, secret: whsec_dHdvIG1vb25zIGFuZCBhIHNtYWxsIHJlZCBib2F0Lg==, oldSecretUntil: '2026-11-24T12:00:00Z'}
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
-        '404': {$ref: '#/components/responses/NotFound'}
         '409': {$ref: '#/components/responses/Conflict'}
-        '422': {$ref: '#/components/responses/KeyReused'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
   /api/webhooks/{id}/test:
     parameters: [{$ref: '#/components/parameters/WebhookId'}]
     post:
@@ -203,28 +123,15 @@ paths:
       description: |
         Queues a `webhook.test` event behind any pending events. The test event is delivered like any other event. To
         check the delivery result, list the webhook's events.
-      security: [{bearer: [operator]}, {session: [operator], csrf: []}]
-      x-key-scope: events
-      x-body-limit: 262144
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
       responses:
         '200':
           description: The queued event, which has not been sent yet.
-          headers: {X-Request-Id: {$ref: '#/components/headers/RequestId'}}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/WebhookEntry'}
               example: {number: 2, event: {specversion: '1.0', id: 0000g38g89hy40b75xy2asam5c, source: 'https://example.org', type: webhook.test, time: '2026-11-23T12:00:00Z', datacontenttype: application/json, data: {}}, delivery: {state: waiting, tries: 0}}
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
-        '404': {$ref: '#/components/responses/NotFound'}
         '409': {$ref: '#/components/responses/Conflict'}
-        '422': {$ref: '#/components/responses/KeyReused'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
   /api/webhooks/{id}/replay:
     parameters: [{$ref: '#/components/parameters/WebhookId'}]
     post:
@@ -234,9 +141,6 @@ paths:
       description: |
         Resends all events since a given time (`since`) or a given event (`event`). Specify one of the two. Replayed
         events keep their original IDs.
-      security: [{bearer: [operator]}, {session: [operator], csrf: []}]
-      x-key-scope: events
-      x-body-limit: 262144
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
       requestBody:
         required: true
@@ -247,23 +151,11 @@ paths:
       responses:
         '200':
           description: The webhook, with the updated number of pending events.
-          headers: {X-Request-Id: {$ref: '#/components/headers/RequestId'}}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Webhook'}
               example: {id: 0000g38g88vz00mpm4aw6ne0z8, url: 'https://game.example.org/moderation', events: [item.decided, item.held], createdAt: '2026-11-23T12:00:00Z', delivered: 0, refused: 0, dropped: 0, enabled: true, waiting: 0}
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
-        '404': {$ref: '#/components/responses/NotFound'}
         '409': {$ref: '#/components/responses/Conflict'}
-        '413': {$ref: '#/components/responses/TooLarge'}
-        '415': {$ref: '#/components/responses/UnsupportedMedia'}
-        '422': {$ref: '#/components/responses/KeyReused'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
   /api/webhooks/{id}/events:
     parameters: [{$ref: '#/components/parameters/WebhookId'}]
     get:
@@ -274,8 +166,6 @@ paths:
         Returns the webhook's events with their delivery status, including undelivered events. Up to 100,000 events are
         retained for 30 days. To poll instead of receiving deliveries, save the `number` of the last event and pass it
         as `after` in the next request.
-      security: [{bearer: [operator]}, {session: [operator]}]
-      x-key-scope: events
       parameters:
         - {$ref: '#/components/parameters/EventsAfter'}
         - {$ref: '#/components/parameters/EventsOrder'}
@@ -286,21 +176,12 @@ paths:
         '200':
           description: A page of events.
           headers:
-            X-Request-Id: {$ref: '#/components/headers/RequestId'}
             Stale: {$ref: '#/components/headers/Stale'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/WebhookEntryList'}
               example: {items: [{number: 1, event: {specversion: '1.0', id: 0000g38g89hy40b75xy2asam58, source: 'https://example.org', type: item.decided, subject: 0dgg38g8939c1s1xcqn6f6bfc4, time: '2026-11-23T12:00:00Z', datacontenttype: application/json, data: {item: {id: 0dgg38g8939c1s1xcqn6f6bfc4, kind: post, revision: 1, author: 0d8g38g88vz00mpm4aw6ne0za4}, link: 'https://example.org/posts/0dgg38g8939c1s1xcqn6f6bfc4', action: allow, by: moderator}}, delivery: {state: delivered, tries: 1, firstAttemptAt: '2026-11-23T12:00:01Z', attempts: [{at: '2026-11-23T12:00:01Z', status: 204, millis: 12}]}}]}
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
-        '404': {$ref: '#/components/responses/NotFound'}
         '409': {$ref: '#/components/responses/Conflict'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
   /api/webhooks/{id}/stream:
     parameters: [{$ref: '#/components/parameters/WebhookId'}]
     get:
@@ -314,8 +195,6 @@ paths:
 
         To resume without missing events, pass the last ID as `Last-Event-ID` or `after`. If you pass neither, the
         stream contains only new events.
-      security: [{bearer: [operator]}, {session: [operator]}]
-      x-key-scope: events
       parameters:
         - {$ref: '#/components/parameters/EventsAfter'}
         - {$ref: '#/components/parameters/LastEventId'}
@@ -324,21 +203,12 @@ paths:
         '200':
           description: The event stream.
           headers:
-            X-Request-Id: {$ref: '#/components/headers/RequestId'}
             Stale: {$ref: '#/components/headers/Stale'}
           content:
             text/event-stream:
               schema: {$ref: '#/components/schemas/EventStream'}
               example: "id: 12\nevent: ready\ndata: {\"type\":\"ready\"}\n\n"
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
-        '404': {$ref: '#/components/responses/NotFound'}
         '409': {$ref: '#/components/responses/Conflict'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
 components:
   parameters:
     WebhookId:

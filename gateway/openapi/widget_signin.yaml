@@ -11,8 +11,6 @@ paths:
 
         The access token can read, write, edit, delete and like comments, follow threads, report and appeal. Guests cannot
         like, follow or report. All other operations return 403.
-      security: []
-      x-body-limit: 262144
       parameters:
         - name: space
           in: query
@@ -33,7 +31,6 @@ paths:
       responses:
         '200':
           description: The access token and the refresh token.
-          headers: {X-Request-Id: {$ref: '#/components/headers/RequestId'}}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Token'}
@@ -41,16 +38,8 @@ paths:
                 accessToken: eyJhbGciOiJFZERTQSIsImtpZCI6ImsxIiwidHlwIjoiYXQrand0In0.eyJpc3MiOiJ0aWNrZXRpbmcifQ.c2lnbmF0dXJl
                 refreshToken: DWgZQiHvwACloiV1t9HfQgi4QZAik7QgAAAAAAAAAAFhbiBleGFtcGxlIG9mIGEgdG9rZW4
                 expiresIn: 900
-        '400': {$ref: '#/components/responses/BadRequest'}
         '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
         '409': {$ref: '#/components/responses/Conflict'}
-        '413': {$ref: '#/components/responses/TooLarge'}
-        '415': {$ref: '#/components/responses/UnsupportedMedia'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
   /api/embed/signout:
     post:
       operationId: signOutWidget
@@ -59,8 +48,6 @@ paths:
       description: |
         With a `refreshToken`, ends that session. With an `assertion`, ends all widget sessions of that single sign-on user,
         and refuses JWTs with an earlier `iat` from then on. An unknown session or user is not an error.
-      security: []
-      x-body-limit: 262144
       requestBody:
         required: true
         content:
@@ -70,17 +57,8 @@ paths:
       responses:
         '204':
           description: The sessions have ended.
-          headers: {X-Request-Id: {$ref: '#/components/headers/RequestId'}}
-        '400': {$ref: '#/components/responses/BadRequest'}
         '401': {$ref: '#/components/responses/Unauthorized'}
-        '403': {$ref: '#/components/responses/Forbidden'}
         '409': {$ref: '#/components/responses/Conflict'}
-        '413': {$ref: '#/components/responses/TooLarge'}
-        '415': {$ref: '#/components/responses/UnsupportedMedia'}
-        '429': {$ref: '#/components/responses/RateLimited'}
-        '500': {$ref: '#/components/responses/InternalError'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-        default: {$ref: '#/components/responses/Protocol'}
 components:
   schemas:
     WidgetGrant:

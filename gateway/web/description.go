@@ -6,7 +6,7 @@ import (
 	"hash/fnv"
 	"slices"
 	"strconv"
-	"sync"
+	"strings"
 
 	"github.com/valyala/fasthttp"
 
@@ -15,16 +15,29 @@ import (
 	"ticketing/gateway/openapi"
 )
 
-// description is what the API says about itself.
+// description is the OpenAPI document, prepared for serving.
 type description struct {
 	json, gzip []byte
 	etag       []byte
 	reference  *openapi.Reference
 }
 
-// loadDescription makes it when somebody first asks.
-var loadDescription = sync.OnceValues(func() (*description, error) {
-	doc, err := openapi.Load()
+// Document builds the OpenAPI document of the mounted routes.
+func (g *Web) Document() (*openapi.Document, error) {
+	roles := map[edge.Access]string{edge.Moderator: "moderator", edge.Operator: "operator"}
+	var routes []openapi.Route
+	for _, r := range g.Mounted {
+		if !r.Page && !r.ExternalAPI {
+			routes = append(routes, openapi.Route{Method: r.Method, Path: r.Pattern, Open: r.Access == edge.Open,
+				Anonymous: r.Access == edge.Anyone, Role: roles[r.Access], KeyScope: strings.Join(r.Scope.Names(), ""),
+				BodyLimit: r.Limit, RecentAuth: r.RecentAuth})
+		}
+	}
+	return openapi.Load(routes)
+}
+
+func (g *Web) newDescription() (*description, error) {
+	doc, err := g.Document()
 	if err != nil {
 		return nil, domain.Wrap("gateway.description", err)
 	}
@@ -41,14 +54,14 @@ var loadDescription = sync.OnceValues(func() (*description, error) {
 		etag:      strconv.AppendQuote(nil, hex.EncodeToString(h.Sum(nil))),
 		reference: model.Reference(),
 	}, nil
-})
+}
 
-// valShort lets the description be kept for a while: it changes with the server's version only.
+// valShort lets clients cache the description, which changes only when the server restarts.
 var valShort = []byte("public, max-age=300")
 
-// OpenAPI answers the description as JSON.
+// OpenAPI serves the description as JSON.
 func (g *Web) OpenAPI(c *edge.Call) error {
-	d, err := loadDescription()
+	d, err := g.description()
 	if err != nil {
 		return err
 	}

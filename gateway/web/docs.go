@@ -89,7 +89,7 @@ func (g *Web) DocsSubject(c *edge.Call) error {
 }
 
 func (g *Web) docs(c *edge.Call, slug string) error {
-	d, err := loadDescription()
+	d, err := g.description()
 	if err != nil {
 		return err
 	}

@@ -5,6 +5,7 @@ import (
 	"cmp"
 	"fmt"
 	"strings"
+	"sync"
 
 	"ticketing/gateway/edge"
 )
@@ -16,6 +17,8 @@ type Web struct {
 	assets   *assets
 	editions *editions
 	usual    *edition // for those who ask for no language that there is
+
+	description func() (*description, error) // built on first use
 }
 
 // New gives an edge its pages, that of errors among them.
@@ -33,6 +36,7 @@ func New(e *edge.Edge) (*Web, error) {
 		return nil, err
 	}
 	e.ErrorPage = w.failPage
+	w.description = sync.OnceValues(w.newDescription)
 	return w, nil
 }
 

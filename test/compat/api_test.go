@@ -15,21 +15,21 @@ import (
 	"github.com/oasdiff/oasdiff/diff"
 	"github.com/oasdiff/oasdiff/load"
 
-	"ticketing/gateway/openapi"
+	"ticketing/gateway"
 	"ticketing/test/compat"
 )
 
 // The API's description takes nothing back: no operation, parameter or field is gone, and none is narrower.
 func TestAPIStays(t *testing.T) {
-	d, err := openapi.Load()
+	d, err := gateway.OpenAPI()
 	if err != nil {
 		t.Fatal(err)
 	}
 	for _, r := range compat.Releases(t) {
 		if compat.Recording() {
-			r.Write(t, "openapi.json", withoutProse(t, d.JSON()))
+			r.Write(t, "openapi.json", withoutProse(t, d))
 		}
-		for _, broken := range breaks(t, r.Read(t, "openapi.json"), d.JSON()) {
+		for _, broken := range breaks(t, r.Read(t, "openapi.json"), d) {
 			t.Errorf("against %s: %s", r, broken)
 		}
 	}

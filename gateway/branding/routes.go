@@ -1,0 +1,29 @@
+package branding
+
+import (
+	"ticketing/domain"
+	"ticketing/gateway/edge"
+)
+
+// Routes returns the routes that this package serves.
+func (g *Handlers) Routes() []edge.Route {
+	return []edge.Route{
+		{Method: "GET", Pattern: "/api/branding", Handler: g.Get, Access: edge.Anyone, Where: edge.InQuery,
+			Scope: domain.ScopeRead},
+		{Method: "PATCH", Pattern: "/api/branding", Handler: g.Change, Access: edge.Operator, Where: edge.InQuery,
+			Audit: "branding.change"},
+		{Method: "PUT", Pattern: "/api/branding/logo", Handler: g.PutLogo, Access: edge.Operator, Where: edge.InQuery,
+			Audit: "branding.change", Limit: edge.RuleLimit},
+		{Method: "DELETE", Pattern: "/api/branding/logo", Handler: g.DeleteLogo, Access: edge.Operator,
+			Where: edge.InQuery, Audit: "branding.change"},
+
+		{Method: "GET", Pattern: "/logos/{file}", Handler: g.Logo, Page: true, Access: edge.Anyone,
+			Where: edge.InQuery},
+		{Method: "GET", Pattern: "/accents/{file}", Handler: g.Stylesheet, Page: true, Access: edge.Open},
+		{Method: "GET", Pattern: "/appearance", Handler: g.SettingsPage, Page: true, Access: edge.Operator,
+			Where: edge.InQuery},
+		{Method: "POST", Pattern: "/appearance", Handler: g.SettingsForm, Page: true, Access: edge.Operator,
+			Where: edge.InQuery, Audit: "branding.change", Limit: edge.RuleLimit,
+			TooLarge: "The logo must be at most 1 MB."},
+	}
+}

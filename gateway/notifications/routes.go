@@ -1,0 +1,30 @@
+package notifications
+
+import "ticketing/gateway/edge"
+
+// Routes returns the routes that this package serves.
+func (g *Handlers) Routes() []edge.Route {
+	return []edge.Route{
+		{Method: "GET", Pattern: "/api/users/me/email-settings", Handler: g.GetSettings, Access: edge.User},
+		{Method: "PATCH", Pattern: "/api/users/me/email-settings", Handler: g.PatchSettings, Access: edge.User},
+		{Method: "GET", Pattern: "/api/users/me/follows", Handler: g.ListFollows, Access: edge.User, ReadModel: true},
+		{Method: "GET", Pattern: "/api/posts/{post}/follow", Handler: g.GetFollow, Access: edge.User,
+			Widget: edge.WidgetMembers, ReadModel: true},
+		{Method: "PUT", Pattern: "/api/posts/{post}/follow", Handler: g.Follow, Access: edge.User,
+			Widget: edge.WidgetMembers},
+		{Method: "DELETE", Pattern: "/api/posts/{post}/follow", Handler: g.Unfollow, Access: edge.User,
+			Widget: edge.WidgetMembers},
+		{Method: "GET", Pattern: "/api/posts/{post}/mentions", Handler: g.SuggestThreadMentions, Access: edge.User,
+			Widget: edge.WidgetMembers, ReadModel: true},
+		{Method: "GET", Pattern: "/api/mentions", Handler: g.SuggestMentions, Access: edge.User, Where: edge.InQuery,
+			Widget: edge.WidgetMembers, ReadModel: true},
+
+		{Method: "GET", Pattern: "/account/notifications", Handler: g.SettingsPage, Page: true, Access: edge.User},
+		{Method: "POST", Pattern: "/account/notifications", Handler: g.SettingsForm, Page: true, Access: edge.User},
+		{Method: "POST", Pattern: "/account/notifications/unfollow", Handler: g.UnfollowForm, Page: true,
+			Access: edge.User},
+		{Method: "GET", Pattern: "/unsubscribe", Handler: g.UnsubscribePage, Page: true, Access: edge.Anyone},
+		{Method: "POST", Pattern: "/unsubscribe", Handler: g.Unsubscribe, Page: true, Access: edge.Open,
+			IgnoreCookie: true},
+	}
+}

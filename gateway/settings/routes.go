@@ -1,0 +1,50 @@
+package settings
+
+import (
+	"ticketing/domain"
+	"ticketing/gateway/edge"
+)
+
+// Routes returns the routes that this package serves.
+func (g *Handlers) Routes() []edge.Route {
+	return []edge.Route{
+		{Method: "GET", Pattern: "/api/lockdown", Handler: g.GetLockdown, Access: edge.Moderator, Where: edge.InQuery,
+			Scope: domain.ScopeModerate},
+		{Method: "PUT", Pattern: "/api/lockdown", Handler: g.StartLockdown, Access: edge.Moderator, Where: edge.InQuery,
+			Scope: domain.ScopeModerate, Audit: "lockdown.start"},
+		{Method: "DELETE", Pattern: "/api/lockdown", Handler: g.EndLockdown, Access: edge.Moderator,
+			Where: edge.InQuery, Scope: domain.ScopeModerate, Audit: "lockdown.end"},
+		{Method: "GET", Pattern: "/api/raid-detection", Handler: g.GetRaidDetection, Access: edge.Moderator},
+		{Method: "PATCH", Pattern: "/api/raid-detection", Handler: g.ChangeRaidDetection, Access: edge.Operator,
+			Audit: "settings.change"},
+		{Method: "GET", Pattern: "/api/security", Handler: g.GetSecurity, Access: edge.Operator},
+		{Method: "PATCH", Pattern: "/api/security", Handler: g.ChangeSecurity, Access: edge.Operator, RecentAuth: true,
+			Audit: "security.update"},
+		{Method: "GET", Pattern: "/api/site", Handler: g.Get, Access: edge.Open},
+		{Method: "PATCH", Pattern: "/api/site", Handler: g.Change, Access: edge.Operator, Audit: "settings.change",
+			Limit: edge.RuleLimit},
+
+		{Method: "GET", Pattern: "/admin", Handler: g.OverviewPage, Page: true, Access: edge.Moderator,
+			Where: edge.Anywhere},
+		{Method: "POST", Pattern: "/admin/checklist", Handler: g.ChecklistForm, Page: true, Access: edge.Operator,
+			Audit: edge.NotAudited},
+		{Method: "GET", Pattern: "/admin/security", Handler: g.SecurityPage, Page: true, Access: edge.Operator},
+		{Method: "POST", Pattern: "/admin/security", Handler: g.SecurityForm, Page: true, Access: edge.Operator,
+			RecentAuth: true, Audit: "security.update"},
+		{Method: "GET", Pattern: "/moderation/lockdown", Handler: g.LockdownPage, Page: true, Access: edge.Moderator,
+			Where: edge.InQuery},
+		{Method: "POST", Pattern: "/moderation/lockdown", Handler: g.LockdownForm, Page: true, Access: edge.Moderator,
+			Where: edge.InQuery, Audit: "lockdown.start"},
+		{Method: "POST", Pattern: "/moderation/lockdown/detection", Handler: g.RaidDetectionForm, Page: true,
+			Access: edge.Operator, Audit: "settings.change"},
+		{Method: "GET", Pattern: "/site", Handler: g.SettingsPage, Page: true, Access: edge.Operator},
+		{Method: "POST", Pattern: "/site", Handler: g.SettingsForm, Page: true, Access: edge.Operator,
+			Audit: "settings.change", Limit: edge.RuleLimit},
+		{Method: "GET", Pattern: "/rules", Handler: g.RulesPage, Page: true, Access: edge.Anyone},
+		{Method: "GET", Pattern: "/privacy", Handler: g.PrivacyPage, Page: true, Access: edge.Anyone},
+		{Method: "POST", Pattern: "/announcement", Handler: g.PutAwayForm, Page: true, Access: edge.Open,
+			IgnoreCookie: true},
+		{Method: "POST", Pattern: "/language", Handler: g.LanguageForm, Page: true, Access: edge.Open,
+			IgnoreCookie: true},
+	}
+}

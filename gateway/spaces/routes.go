@@ -1,0 +1,80 @@
+package spaces
+
+import (
+	"ticketing/domain"
+	"ticketing/gateway/edge"
+)
+
+// Routes returns the routes that this package serves.
+func (g *Handlers) Routes() []edge.Route { return append(g.apiRoutes(), g.pageRoutes()...) }
+
+func (g *Handlers) apiRoutes() []edge.Route {
+	return []edge.Route{
+		{Method: "GET", Pattern: "/api/spaces", Handler: g.List, Access: edge.Anyone, Where: edge.Anywhere,
+			Scope: domain.ScopeJudge},
+		{Method: "POST", Pattern: "/api/spaces", Handler: g.Create, Access: edge.Operator, Scope: domain.ScopeSpaces,
+			Audit: "space.create", Timeout: edge.ImportExpiry},
+		{Method: "GET", Pattern: "/api/spaces/{space}", Handler: g.Get, Access: edge.Anyone, Scope: domain.ScopeRead},
+		{Method: "PATCH", Pattern: "/api/spaces/{space}", Handler: g.Change, Access: edge.Operator,
+			Scope: domain.ScopeSpaces, RecentAuth: true, Audit: "space.change"},
+		{Method: "DELETE", Pattern: "/api/spaces/{space}", Handler: g.Delete, Access: edge.Operator, RecentAuth: true,
+			Audit: domain.AuditDeleteSpace},
+		{Method: "GET", Pattern: "/api/spaces/{space}/presets", Handler: g.ListPresets, Access: edge.Operator},
+		{Method: "POST", Pattern: "/api/spaces/{space}/presets", Handler: g.ApplyPreset, Access: edge.Operator,
+			RecentAuth: true, Audit: "preset.apply", Timeout: edge.ImportExpiry},
+		{Method: "GET", Pattern: "/api/spaces/{space}/members", Handler: g.ListMembers, Access: edge.Moderator,
+			Scope: domain.ScopeModerate},
+		{Method: "POST", Pattern: "/api/spaces/{space}/members", Handler: g.SetMember, Access: edge.Operator,
+			Scope: domain.ScopeSpaces, RecentAuth: true, Audit: "member.set"},
+		{Method: "DELETE", Pattern: "/api/spaces/{space}/members/{id}", Handler: g.RemoveMember, Access: edge.Operator,
+			Scope: domain.ScopeSpaces, RecentAuth: true, Audit: "member.remove"},
+		{Method: "POST", Pattern: "/api/spaces/{space}/leave", Handler: g.Leave, Access: edge.User},
+		{Method: "POST", Pattern: "/api/spaces/{space}/judge", Handler: g.Judge, Access: edge.Moderator,
+			Scope: domain.ScopeJudge, Audit: edge.NotAudited, Class: edge.Unlimited, Around: g.AroundJudge},
+		{Method: "POST", Pattern: "/api/spaces/{space}/judge/batch", Handler: g.JudgeMany, Access: edge.Moderator,
+			Scope: domain.ScopeJudge, Audit: edge.NotAudited, Class: edge.Unlimited, Limit: edge.ImportLimit,
+			Around: g.AroundJudgeMany},
+		{Method: "GET", Pattern: "/api/spaces/{space}/items", Handler: g.GetItem, Access: edge.Moderator,
+			Scope: domain.ScopeModerate},
+		{Method: "DELETE", Pattern: "/api/spaces/{space}/items", Handler: g.DeleteItem, Access: edge.Moderator,
+			Scope: domain.ScopeModerate, Audit: "item.delete"},
+		{Method: "GET", Pattern: "/api/spaces/{space}/authors", Handler: g.GetAuthor, Access: edge.Moderator,
+			Scope: domain.ScopeModerate, Audit: "author.export"},
+		{Method: "DELETE", Pattern: "/api/spaces/{space}/authors", Handler: g.EraseAuthor, Access: edge.Moderator,
+			Scope: domain.ScopeModerate, Audit: domain.AuditEraseAuthor},
+		{Method: "POST", Pattern: "/api/spaces/{space}/reports", Handler: g.ReportItem, Access: edge.Moderator,
+			Scope: domain.ScopeJudge, Audit: edge.NotAudited, Class: edge.Unlimited},
+		{Method: "POST", Pattern: "/api/spaces/{space}/appeals", Handler: g.AppealItem, Access: edge.Moderator,
+			Scope: domain.ScopeJudge, Audit: edge.NotAudited, Class: edge.Unlimited},
+	}
+}
+
+func (g *Handlers) pageRoutes() []edge.Route {
+	return []edge.Route{
+		{Method: "GET", Pattern: "/appeals/{signed}", Handler: g.AppealPage, Page: true, Access: edge.Anyone,
+			PreSession: true},
+		{Method: "POST", Pattern: "/appeals/{signed}", Handler: g.AppealForm, Page: true, Access: edge.Anyone,
+			PreSession: true},
+		{Method: "GET", Pattern: "/admin/spaces", Handler: g.AdminListPage, Page: true, Access: edge.Moderator,
+			Where: edge.Anywhere},
+		{Method: "GET", Pattern: "/spaces", Handler: g.ListPage, Page: true, Access: edge.Anyone},
+		{Method: "POST", Pattern: "/spaces", Handler: g.CreateForm, Page: true, Access: edge.Operator,
+			Audit: "space.create", Timeout: edge.ImportExpiry},
+		{Method: "POST", Pattern: "/spaces/{space}/leave", Handler: g.LeaveForm, Page: true, Access: edge.User},
+		{Method: "GET", Pattern: "/spaces/{space}/members", Handler: g.MembersPage, Page: true, Access: edge.Moderator},
+		{Method: "POST", Pattern: "/spaces/{space}/members", Handler: g.MemberForm, Page: true, Access: edge.Operator,
+			RecentAuth: true, Audit: "member.set"},
+		{Method: "GET", Pattern: "/spaces/{space}/settings", Handler: g.SettingsPage, Page: true,
+			Access: edge.Operator},
+		{Method: "POST", Pattern: "/spaces/{space}/settings", Handler: g.SettingsForm, Page: true,
+			Access: edge.Operator, RecentAuth: true, Audit: "space.change"},
+		{Method: "GET", Pattern: "/spaces/{space}/settings/export", Handler: g.ExportPage, Page: true,
+			Access: edge.Operator},
+		{Method: "POST", Pattern: "/spaces/{space}/settings/export", Handler: g.DeleteForm, Page: true,
+			Access: edge.Operator, RecentAuth: true, Audit: domain.AuditDeleteSpace},
+		{Method: "GET", Pattern: "/spaces/{space}/rules/presets", Handler: g.PresetsPage, Page: true,
+			Access: edge.Operator},
+		{Method: "POST", Pattern: "/spaces/{space}/rules/presets", Handler: g.PresetForm, Page: true,
+			Access: edge.Operator, RecentAuth: true, Audit: "preset.apply", Timeout: edge.ImportExpiry},
+	}
+}

@@ -1,0 +1,17 @@
+package web
+
+import "ticketing/gateway/edge"
+
+// Routes returns the routes that this package serves.
+func (g *Web) Routes() []edge.Route {
+	return []edge.Route{
+		{Method: "GET", Pattern: "/openapi.json", Handler: g.OpenAPI, Access: edge.Open},
+
+		{Method: "GET", Pattern: "/avatars/{file}", Handler: g.Avatar, Page: true, Access: edge.Open,
+			Class: edge.Unlimited},
+		{Method: "GET", Pattern: "/docs", Handler: g.DocsHome, Page: true, Access: edge.Anyone},
+		{Method: "GET", Pattern: "/docs/{subject}", Handler: g.DocsSubject, Page: true, Access: edge.Anyone},
+		{Method: "GET", Pattern: "/assets/{file}", Handler: g.Asset, Page: true, Access: edge.Open},
+		{Method: "GET", Pattern: "/tally", Handler: g.TallyPage, Page: true, Access: edge.User},
+	}
+}
