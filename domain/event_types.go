@@ -1,0 +1,132 @@
+package domain
+
+// EventType names a kind of event. The numbers are on disk: never renumber them, only add.
+type EventType uint16
+
+const (
+	EvUserSignedUp EventType = iota + 1
+	EvUserChanged
+	EvSessionEnded
+)
+
+// EvNoticesRead is also an event of the users service.
+const EvNoticesRead EventType = 15
+
+const (
+	EvPostCreated EventType = iota + 20
+	EvPostEdited
+	EvPostDeleted
+	EvPostModerated
+)
+
+const (
+	EvCommentCreated EventType = iota + 40
+	EvCommentEdited
+	EvCommentDeleted
+	EvCommentModerated
+)
+
+const (
+	EvModerated   EventType = iota + 60 // moderation decided about a comment's revision
+	EvWithdrawn                         // an item was deleted: nothing is left to decide
+	EvPostDecided                       // moderation decided about a post's revision; a type of its own, so that it is routed by header
+	EvDisputed                          // somebody reported an item, or its author appealed
+)
+
+const (
+	EvTicketOpened EventType = iota + 80
+	EvTicketChanged
+	EvTicketDecided
+)
+
+// The events of raid detection. Tickets emits EvRaidChanged, and moderation the others.
+const (
+	EvRaidCandidate EventType = 75
+	EvRaidCopyLeft  EventType = 76
+	EvRaidChanged   EventType = 94
+)
+
+const (
+	EvPluginUploaded EventType = iota + 100
+	EvRuleSetChanged
+	EvClusterChanged
+	EvPluginChanged
+	EvBacktestChanged
+	EvSiteChanged
+)
+
+type eventInfo struct {
+	name    string
+	newData func() EventData
+}
+
+func event[T any, P interface {
+	*T
+	EventData
+}](name string) eventInfo {
+	return eventInfo{name, func() EventData { return P(new(T)) }}
+}
+
+// events registers every event type with its name and the type of its data.
+var events = [...]eventInfo{
+	EvAuditErasing:     event[AuditErasing]("AuditErasing"),
+	EvAuditRecorded:    event[AuditRecorded]("AuditRecorded"),
+	EvBacktestChanged:  event[BacktestChanged]("BacktestChanged"),
+	EvClusterChanged:   event[ClusterChanged]("ClusterChanged"),
+	EvCommentCreated:   event[CommentCreated]("CommentCreated"),
+	EvCommentDeleted:   event[CommentDeleted]("CommentDeleted"),
+	EvCommentEdited:    event[CommentEdited]("CommentEdited"),
+	EvCommentModerated: event[CommentModerated]("CommentModerated"),
+	EvDisputed:         event[Disputed]("Disputed"),
+	EvErasureBarrier:   event[ErasureBarrier]("ErasureBarrier"),
+	EvExternalErased:   event[ExternalErased]("ExternalErased"),
+	EvFollowsChanged:   event[FollowsChanged]("FollowsChanged"),
+	EvLikeChanged:      event[LikeChanged]("LikeChanged"),
+	EvLikesReset:       event[LikesReset]("LikesReset"),
+	EvModerated:        event[Moderated]("Moderated"),
+	EvMutesChanged:     event[MutesChanged]("MutesChanged"),
+	EvNoticesRead:      event[NoticesRead]("NoticesRead"),
+	EvPageLinked:       event[PageLinked]("PageLinked"),
+	EvPluginChanged:    event[PluginChanged]("PluginChanged"),
+	EvPluginUploaded:   event[PluginUploaded]("PluginUploaded"),
+	EvPostCreated:      event[PostCreated]("PostCreated"),
+	EvPostDecided:      event[Moderated]("PostDecided"),
+	EvPostDeleted:      event[PostDeleted]("PostDeleted"),
+	EvPostEdited:       event[PostEdited]("PostEdited"),
+	EvPostModerated:    event[PostModerated]("PostModerated"),
+	EvRaidCandidate:    event[RaidCandidate]("RaidCandidate"),
+	EvRaidChanged:      event[RaidChanged]("RaidChanged"),
+	EvRaidCopyLeft:     event[RaidCopyLeft]("RaidCopyLeft"),
+	EvRuleSetChanged:   event[RuleSetChanged]("RuleSetChanged"),
+	EvRuleSurge:        event[RuleSurge]("RuleSurge"),
+	EvSanctionChanged:  event[SanctionChanged]("SanctionChanged"),
+	EvSessionEnded:     event[SessionEnded]("SessionEnded"),
+	EvSiteChanged:      event[SiteChanged]("SiteChanged"),
+	EvThreadChanged:    event[ThreadChanged]("ThreadChanged"),
+	EvThreadMerged:     event[ThreadMerged]("ThreadMerged"),
+	EvThreadRead:       event[ThreadRead]("ThreadRead"),
+	EvTicketChanged:    event[TicketChanged]("TicketChanged"),
+	EvTicketDecided:    event[TicketDecided]("TicketDecided"),
+	EvTicketOpened:     event[TicketOpened]("TicketOpened"),
+	EvUserChanged:      event[UserChanged]("UserChanged"),
+	EvUserSignedUp:     event[UserSignedUp]("UserSignedUp"),
+	EvWithdrawn:        event[Withdrawn]("Withdrawn"),
+}
+
+// Known reports whether this version knows the type.
+func (t EventType) Known() bool { return int(t) < len(events) && events[t].newData != nil }
+
+func (t EventType) String() string {
+	if !t.Known() {
+		return "unknown"
+	}
+	return events[t].name
+}
+
+// NewEventData returns a pointer to the zero data of an event type, or nil if this version does not know the type.
+func NewEventData(t EventType) EventData {
+	if !t.Known() {
+		return nil
+	}
+	return events[t].newData()
+}
