@@ -31,3 +31,11 @@ func ticketsIn(n *Node, space string) int {
 	}
 	return len(page.Tickets)
 }
+
+// succeeds calls a service with a timeout. NotFound means that an earlier attempt has succeeded.
+func succeeds(ctx context.Context, call func(context.Context) error) bool {
+	ctx, cancel := context.WithTimeout(ctx, 10*time.Second)
+	defer cancel()
+	err := call(ctx)
+	return err == nil || domain.KindOf(err) == domain.NotFound
+}

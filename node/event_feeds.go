@@ -10,6 +10,7 @@ import (
 	"ticketing/domain"
 	"ticketing/internal/raid"
 	"ticketing/node/credentials"
+	"ticketing/node/jobs"
 	"ticketing/runtime/shard"
 	"ticketing/runtime/system"
 	"ticketing/runtime/wire"
@@ -231,8 +232,8 @@ func (n *Node) wants(consumer string, index int, producer string) func(*domain.E
 	if consumer == credentials.RevocationConsumer {
 		return credentials.Revokes
 	}
-	if consumer == emailConsumer {
-		return causesEmail
+	if consumer == jobs.EmailConsumer {
+		return jobs.CausesEmail
 	}
 	if consumer == raidConsumer {
 		return raid.Wants

@@ -29,7 +29,7 @@ func TestErasureSurvivesFailover(t *testing.T) {
 	eventually(t, "every shard has three voters", func() bool { return allVote(nodes[0]) })
 	retry := func(what string, call func(context.Context) error) {
 		t.Helper()
-		eventually(t, what, func() bool { return eraseCall(ctx, call) == nil })
+		eventually(t, what, func() bool { return succeeds(ctx, call) })
 	}
 	text := domain.OutsideText{Space: "game", Key: "1", Writer: "kim", Name: "Kim Quince", Text: "I breed llamas."}
 	ids := domain.OutsideText{Space: text.Space, Writer: text.Writer}

@@ -56,7 +56,7 @@ func TestImportUndoSurvivesTheControlLeader(t *testing.T) {
 	closeNode(t, nodes[leader])
 	n = nodes[(leader+1)%len(nodes)]
 	await(domain.ImportUndone, 10, 0, 0)
-	if plan, err := (importUndoer{n}).PlanUndo(t.Context(), im.ID); err != nil || plan != (domain.ImportUndoPlan{}) {
+	if plan, err := n.background.ImportUndoer().PlanUndo(t.Context(), im.ID); err != nil || plan != (domain.ImportUndoPlan{}) {
 		t.Errorf("left after the undo: %+v, %v", plan, err)
 	}
 }

@@ -12,6 +12,7 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs"
 
 	"ticketing/domain"
+	"ticketing/node/jobs"
 )
 
 // openOnDisk opens a node with a real data directory, which imports need for their spool.
@@ -86,13 +87,13 @@ func TestInterruptedJobsAreStopped(t *testing.T) {
 	defer closeNode(t, n)
 	retry := func(what string, call func(context.Context) error) {
 		t.Helper()
-		eventually(t, what, func() bool { return eraseCall(ctx, call) == nil })
+		eventually(t, what, func() bool { return succeeds(ctx, call) })
 	}
 	t.Run("erasure", func(t *testing.T) {
 		text := domain.OutsideText{Space: "game", Key: "1", Writer: "kim", Text: "I breed llamas."}
 		reportExternal(n, text, retry)
 		ids := domain.OutsideText{Space: text.Space, Writer: text.Writer}
-		job := erasureJob(ids.Erasure())
+		job := jobs.ErasureJob(ids.Erasure())
 		crashJob(t, n, job)
 		retry("the erasure",
 			func(ctx context.Context) error { return n.moderation.BeginErasure(ctx, domain.Meta{}, ids) })
@@ -112,13 +113,13 @@ func TestInterruptedJobsAreStopped(t *testing.T) {
 		crashJob(t, n, domain.Job{ID: "space-blog"})
 		services := n.Services()
 		retry("the space", func(ctx context.Context) error {
-			return second(services.Spaces.CreateSpace(ctx, domain.CreateSpace{By: serverOperator,
+			return second(services.Spaces.CreateSpace(ctx, domain.CreateSpace{By: jobs.Operator,
 				Space: domain.Space{Slug: "blog", Name: "Blog"}}))
 		})
 		retry("the export", func(ctx context.Context) error {
 			return services.SpaceDeletion.MarkExported(ctx, "blog", time.Now())
 		})
-		deletion := domain.DeleteSpace{By: serverOperator, Slug: "blog"}
+		deletion := domain.DeleteSpace{By: jobs.Operator, Slug: "blog"}
 		retry("the deletion",
 			func(ctx context.Context) error { return services.SpaceDeletion.DeleteSpace(ctx, deletion) })
 		retryStopped(t, n, "space-blog", func() {
@@ -191,7 +192,7 @@ func TestImportCountsAreCorrected(t *testing.T) {
 		t.Errorf("created %+v, want %+v", im.Created, want)
 	}
 	uncounted := func(int, domain.ImportCounts) error { return errors.New("the node dies") }
-	if err := (importUndoer{n}).Undo(t.Context(), id, uncounted); err == nil {
+	if err := n.background.ImportUndoer().Undo(t.Context(), id, uncounted); err == nil {
 		t.Fatal("the undo was not interrupted")
 	}
 	change(domain.ChangeImport{Action: domain.ImportUndo})

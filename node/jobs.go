@@ -22,6 +22,27 @@ func (n *Node) newJobGuard() *jobs.Guard {
 	}, n.log)
 }
 
+// newJobRunner returns a runner without the read model and the gateway, which do not exist yet.
+func (n *Node) newJobRunner() *jobs.Runner {
+	return &jobs.Runner{Log: n.log, Now: n.opts.Now, Go: n.running.Go, Guard: n.jobs, DataDir: n.cfg.Data,
+		Shards: n.cfg.Shards, Format: n.Format, LeadsControl: n.leadsControl, AllUpgraded: n.allUpgraded,
+		CatchingUp: n.catchingUp, CaughtUp: n.caughtUp, AwaitCurrent: n.awaitCurrent, Patience: n.opts.patience,
+		System: n.sys, Control: n.control, Moderation: n.moderation, Users: n.users, Models: n.models.Service,
+		Feeds: feeds{n}}
+}
+
+// Reevaluating reports whether pages must still leave out the text that an earlier release did not evaluate.
+func (n *Node) Reevaluating() bool { return n.background.Reevaluating() }
+
+// allUpgraded reports whether every member evaluates Markdown in full.
+func (n *Node) allUpgraded() bool {
+	m, ok := n.members.Current()
+	if ok && len(m.Members) == 1 { // a single node does not announce its release
+		return n.formats().Newest >= domain.Format6
+	}
+	return ok && m.Common() >= domain.Format6
+}
+
 // withStoppedJobs adds the stopped jobs to a status, and a fault for each.
 func (n *Node) withStoppedJobs(s domain.ClusterStatus) domain.ClusterStatus {
 	s.StoppedJobs = n.jobs.StoppedJobs()

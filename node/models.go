@@ -12,6 +12,7 @@ import (
 	"ticketing/internal/localmodel"
 	"ticketing/internal/modelclient"
 	"ticketing/internal/outbound"
+	"ticketing/node/jobs"
 	"ticketing/node/models"
 )
 
@@ -37,7 +38,7 @@ func (n *Node) newModelDispatcher() (*models.Dispatcher, error) {
 			a := n.sys.Shard(moderation.Name, 0).Local()
 			return a != nil && a.Leading() && n.Format() >= domain.Format6
 		},
-		Format: n.Format, Operator: serverOperator, Now: n.opts.Now, Log: n.log, Called: n.modelLatency.observe,
+		Format: n.Format, Operator: jobs.Operator, Now: n.opts.Now, Log: n.log, Called: n.modelLatency.observe,
 	}, nil
 }
 

@@ -148,6 +148,7 @@ type Node struct {
 	setup        *setup
 	backups      *backups
 	jobs         *jobs.Guard
+	background   *jobs.Runner
 	backtests    *rollout.Backtests
 	spamTraining *spamTraining
 	previews     *rollout.Previews
@@ -160,13 +161,11 @@ type Node struct {
 	control      control.Client
 	site         *site
 	raids        *raid.Detector
-	erasureBegun chan struct{}   // wakes runErasures
 	life         context.Context // ends when the node stops
 	stop         context.CancelFunc
 	running      sync.WaitGroup
 	revoked      *credentials.Revocations
 	caught       chan struct{} // closed when the node has caught up for the first time, see caughtUp
-	reevaluation reevaluation
 	closing      sync.Once
 	closeErr     error
 }
@@ -243,7 +242,6 @@ func Open(ctx context.Context, cfg config.Config, opts Options) (n *Node, err er
 	n.jobs = n.newJobGuard()
 	n.site = &site{control: n.control}
 	n.raids = n.newRaidDetector()
-	n.erasureBegun = make(chan struct{}, 1)
 	if err := n.openRules(); err != nil {
 		return n, err
 	}
@@ -476,11 +474,11 @@ func (n *Node) Services() gateway.Services {
 		Pages: n.lists, PageLinks: posts.NewClient(n.sys),
 		Passkeys: n.users, Logos: n.spaces, Sitemap: n.lists,
 		Identities: n.users, MembershipMapper: n.spaces,
-		Imports: n.control, ImportUndoer: importUndoer{n}, Jobs: n.jobs,
+		Imports: n.control, ImportUndoer: n.background.ImportUndoer(), Jobs: n.jobs,
 		Exports: exportSource{n.lists, n}, SpaceDeletion: n.spaces,
 		AccountRestorer: n.users, SanctionRestorer: moderation.NewSanctions(n.sys, n.users),
 		Sanctions: moderation.NewSanctions(n.sys, n.users), SanctionLists: n.lists,
-		External: externalContent{n.moderation, n},
+		External: n.background.ExternalContent(),
 		Follows:  n.lists, Notifications: n.users, NotificationQueue: n.users,
 		Tickets: tickets.Triage{TicketService: tickets.NewClient(n.sys), History: n.lists}, Queue: n.lists,
 		Plugins: n.rules, Query: n.lists,

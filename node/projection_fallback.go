@@ -9,6 +9,7 @@ import (
 
 	"ticketing/actors/query"
 	"ticketing/domain"
+	"ticketing/node/jobs"
 	"ticketing/runtime/shard"
 	"ticketing/runtime/store"
 )
@@ -23,8 +24,8 @@ type lists interface {
 	domain.ProfileQuery
 	domain.ForumQuery
 	domain.ExportQuery
-	sanctionLists
-	WaitFor(context.Context, query.Source, query.Cursor) error
+	domain.SanctionQuery
+	jobs.Lists
 	domain.LikeQuery
 }
 

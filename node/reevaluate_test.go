@@ -245,10 +245,11 @@ func TestReevaluationResumes(t *testing.T) {
 	}
 	page := f.restart(stalled)
 	raised(t, f.Node, domain.Format7)
+	const scanComments, scanDone = 1, 2 // the first byte of the stored cursor
 	storedPhase := func(phase byte) func() bool {
 		return func() bool {
 			cursor, _ := f.moderation.ReevaluationCursor(t.Context())
-			return len(cursor) > 0 && scanCursor(cursor).phase() == phase
+			return len(cursor) > 0 && cursor[0] == phase
 		}
 	}
 	eventually(t, "the posts are scanned", storedPhase(scanComments))

@@ -88,11 +88,7 @@ func (n *Node) follow(running context.Context) {
 		}
 	}
 	n.followRaids(running)
-	n.running.Go(func() { n.syncSuspensions(running) })
-	n.running.Go(func() { n.eraseLikes(running) })
-	n.running.Go(func() { n.eraseTickets(running) })
-	n.running.Go(func() { n.eraseSpaces(running) })
-	n.running.Go(func() { n.runErasures(running) })
+	n.background.StartCleanup(running)
 	feed := credentials.Feed{Logs: feeds{n}, Gateway: n.gateway, Now: n.opts.Now, Log: n.log}
 	for i := range n.sys.Shards(users.Name) {
 		n.running.Go(func() { n.revoked.Follow(running, feed, i) })

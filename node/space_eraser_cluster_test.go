@@ -12,6 +12,7 @@ import (
 
 	"ticketing/actors/control"
 	"ticketing/domain"
+	"ticketing/node/jobs"
 )
 
 // The control leader stops right after a deletion. The next leader must erase the space and release its slug.
@@ -21,11 +22,11 @@ func TestSpaceIsErasedAfterFailover(t *testing.T) {
 	eventually(t, "every shard has three voters", func() bool { return allVote(nodes[0]) })
 	retry := func(what string, call func(context.Context) error) {
 		t.Helper()
-		eventually(t, what, func() bool { return eraseCall(ctx, call) == nil })
+		eventually(t, what, func() bool { return succeeds(ctx, call) })
 	}
 	services, now := nodes[0].Services(), time.Now().UTC().Truncate(time.Millisecond)
 	meta := func(step string) domain.Meta { return domain.Meta{ID: domain.DerivedCommandID(step), At: now} }
-	create := domain.CreateSpace{Meta: meta("create"), By: serverOperator,
+	create := domain.CreateSpace{Meta: meta("create"), By: jobs.Operator,
 		Space: domain.Space{Slug: "blog", Name: "Blog"}}
 	retry("the space", func(ctx context.Context) error {
 		_, err := services.Spaces.CreateSpace(ctx, create)
@@ -49,8 +50,8 @@ func TestSpaceIsErasedAfterFailover(t *testing.T) {
 		leader = slices.IndexFunc(nodes, func(n *Node) bool { return n.sys.Shard(control.Name, 0).Local().Leading() })
 		return leader >= 0
 	})
-	deletion := domain.DeleteSpace{Meta: meta("delete"), By: serverOperator, Slug: "blog"}
-	deletion.At = now.Add(-deletionGrace)
+	deletion := domain.DeleteSpace{Meta: meta("delete"), By: jobs.Operator, Slug: "blog"}
+	deletion.At = now.Add(-jobs.DeletionGrace)
 	retry("the deletion", func(ctx context.Context) error { return services.SpaceDeletion.DeleteSpace(ctx, deletion) })
 	closeNode(t, nodes[leader])
 

@@ -147,7 +147,8 @@ func (n *Node) startServices(ctx, running context.Context) error {
 	n.running.Go(func() { n.rules.RunQuarantine(running) })
 	n.running.Go(func() { n.spaces.Run(running) })
 	n.running.Go(func() { n.backtests.Run(running) })
-	n.running.Go(func() { n.runRuleSafeguards(running) })
+	n.background = n.newJobRunner()
+	n.background.StartRuleSafeguards(running)
 	if err := <-copied; err != nil {
 		return err
 	}
@@ -169,11 +170,14 @@ func (n *Node) startServices(ctx, running context.Context) error {
 	if n.gateway, err = gateway.New(front, n.Services(), n.keys, n, n.log); err != nil {
 		return err
 	}
+	n.background.Query, n.background.Lists, n.background.Gateway = n.query, n.lists, n.gateway
 	n.running.Go(func() { n.webhooks.Run(running) })
 	n.running.Go(func() { n.models.Run(running) })
 	n.follow(running)
-	n.dispatchEmails(running)
-	n.running.Go(func() { n.runImports(running) })
+	if n.mail != nil {
+		n.background.StartEmails(running)
+	}
+	n.background.StartImports(running)
 	n.running.Go(func() { n.apiKeys.Run(running) })
 	if n.cfg.Clustered() {
 		n.running.Go(func() { n.dismissListeners(running) })
@@ -181,6 +185,9 @@ func (n *Node) startServices(ctx, running context.Context) error {
 	n.running.Go(func() { n.awaitQuery(running) })
 	return nil
 }
+
+// migrationPatience is how long a starting node waits for each data migration before it serves.
+const migrationPatience = 2 * time.Second
 
 // serveable waits until the node has what people ask for first.
 func (n *Node) serveable(ctx, running context.Context) error {
@@ -196,12 +203,12 @@ func (n *Node) serveable(ctx, running context.Context) error {
 		return fmt.Errorf("the read model has not caught up: %w", ctx.Err())
 	}
 	select {
-	case <-n.startHandleSweep(running):
-	case <-time.After(handleSweepPatience):
+	case <-n.background.StartHandleSweep(running):
+	case <-time.After(migrationPatience):
 	}
 	select { // so that pages are complete from the first request if nothing is left to re-evaluate
-	case <-n.startReevaluation(running):
-	case <-time.After(reevaluationPatience):
+	case <-n.background.StartReevaluation(running):
+	case <-time.After(migrationPatience):
 	}
 	return n.whenAlone(ctx, running, "first operator", func(ctx context.Context) error {
 		if err := n.firstOperator(ctx); err != nil {

@@ -8,7 +8,7 @@ import (
 )
 
 // An erasure of external content is a job in the author's shard, which the node that leads the shard runs (see
-// node/external_eraser.go). While the job exists, its content cannot be read or stored, so every step can be repeated.
+// node/jobs/external_eraser.go). While the job exists, its content cannot be read or stored, so every step can be repeated.
 
 // Codes on the wire: never reuse one.
 const (

@@ -1,9 +1,8 @@
-package node
+package jobs
 
 import (
 	"cmp"
 	"context"
-	"errors"
 	"fmt"
 	"slices"
 	"sync"
@@ -24,14 +23,18 @@ const erasureWait, erasurePoll = 8 * time.Second, 20 * time.Millisecond
 // erasureConcurrency is how many jobs send their commands at once, so that they share log entries.
 const erasureConcurrency = 16
 
-// externalContent implements domain.ExternalContentService.
+// ExternalContent returns the service that reads and erases the Moderation API's stored content.
+func (r *Runner) ExternalContent() domain.ExternalContentService {
+	return externalContent{r.Moderation, r}
+}
+
 type externalContent struct {
 	moderation.Client
-	n *Node
+	r *Runner
 }
 
 func (x externalContent) ExternalTickets(ctx context.Context, author, subject domain.ID) ([]domain.TicketCase, error) {
-	return tickets.NewClient(x.n.sys).ExternalTickets(ctx, author, subject)
+	return tickets.NewClient(x.r.System).ExternalTickets(ctx, author, subject)
 }
 
 func (x externalContent) EraseExternal(ctx context.Context, m domain.Meta, ids domain.OutsideText) (bool, error) {
@@ -39,79 +42,70 @@ func (x externalContent) EraseExternal(ctx context.Context, m domain.Meta, ids d
 		return false, err
 	}
 	select {
-	case x.n.erasureBegun <- struct{}{}:
+	case x.r.erasureBegun <- struct{}{}:
 	default:
 	}
 	ctx, cancel := context.WithTimeout(ctx, erasureWait)
 	defer cancel()
-	for ; ctx.Err() == nil; x.n.pause(ctx, erasurePoll) {
+	for ; ctx.Err() == nil; pause(ctx, erasurePoll) {
 		if pending, err := x.ErasurePending(ctx, ids.Erasure()); err == nil && !pending {
-			return x.n.awaitCurrent(ctx, x.n.lists.WaitFor) == nil, nil
+			return x.r.AwaitCurrent(ctx, x.r.Lists.WaitFor) == nil, nil
 		}
 	}
 	return false, nil
 }
 
-// runErasures runs the erasures of the moderation shards that this node leads, until ctx ends. The jobs are stored in
-// those shards, so the next leader starts over after a crash or a failover.
-func (n *Node) runErasures(ctx context.Context) {
-	for ctx.Err() == nil {
-		es := n.moderation.PendingErasures()
-		if len(es) == 0 {
-			select {
-			case <-ctx.Done():
-			case <-n.erasureBegun:
-			case <-time.After(shard.UntilMultiple(deletionPoll)):
-			}
-		} else if err := n.eraseGuarded(ctx, es); err != nil && ctx.Err() == nil {
-			if !errors.Is(err, domain.ErrJobStopped) {
-				n.log.Warn("failed to erase external content; retrying", "error", err)
-			}
-			n.pause(ctx, deletionPoll)
-		}
+// eraseExternal runs the erasures of the moderation shards that this node leads. The erasures are stored in those
+// shards, so the next leader starts over after a crash or a failover.
+func (r *Runner) eraseExternal(ctx context.Context) (more bool, err error) {
+	es := r.Moderation.PendingErasures()
+	if len(es) == 0 {
+		return false, nil
 	}
+	return true, r.eraseGuarded(ctx, es)
 }
 
-func erasureJob(e domain.Erasure) domain.Job {
+// ErasureJob identifies an erasure to the [Guard].
+func ErasureJob(e domain.Erasure) domain.Job {
 	return domain.Job{ID: fmt.Sprintf("erasure-%016x", domain.Hash64(slices.Concat(e.Author[:], e.Item[:]))),
 		Name: "An erasure of external content in " + cmp.Or(e.Space, "the default space")}
 }
 
 // eraseGuarded runs the erasures that are not stopped. A stopped one stays stored, so its content stays unreadable.
-func (n *Node) eraseGuarded(ctx context.Context, es domain.Erasures) error {
+func (r *Runner) eraseGuarded(ctx context.Context, es domain.Erasures) error {
 	all, byID := make([]domain.Job, len(es)), map[string]domain.Erasure{}
 	for i, e := range es {
-		all[i] = erasureJob(e)
+		all[i] = ErasureJob(e)
 		byID[all[i].ID] = e
 	}
-	return n.jobs.RunBatch(ctx, all, func(ids []string, progress func(uint64)) error {
+	return r.Guard.RunBatch(ctx, all, func(ids []string, progress func(uint64)) error {
 		es = nil
 		for _, id := range ids {
 			es = append(es, byID[id])
 		}
-		return n.erase(ctx, es, progress)
+		return r.erase(ctx, es, progress)
 	})
 }
 
 // erase runs erasures to their end. Content travels from moderation to tickets and webhooks, and from tickets back to
 // moderation, so the steps follow it, and barriers wait for the events that are still under way.
-func (n *Node) erase(ctx context.Context, es domain.Erasures, progress func(uint64)) error {
+func (r *Runner) erase(ctx context.Context, es domain.Erasures, progress func(uint64)) error {
 	sweep := func(scan func(domain.Erasures) shard.ErasureScan, service string) func() error {
-		return func() error { return system.Erase(ctx, n.sys, service, scan(es)) }
+		return func() error { return system.Erase(ctx, r.System, service, scan(es)) }
 	}
 	for i, step := range []func() error{
-		func() error { return eachErasure(ctx, es, n.moderation.EraseDecisions) },
+		func() error { return eachErasure(ctx, es, r.Moderation.EraseDecisions) },
 		sweep(shard.StateScan, moderation.Name),
-		func() error { return system.Barrier(ctx, n.sys, moderation.Name, tickets.Name, hooks.Name) },
+		func() error { return system.Barrier(ctx, r.System, moderation.Name, tickets.Name, hooks.Name) },
 		sweep(shard.StateScan, tickets.Name), sweep(shard.LogScan, tickets.Name),
-		func() error { return system.Barrier(ctx, n.sys, tickets.Name, moderation.Name) },
+		func() error { return system.Barrier(ctx, r.System, tickets.Name, moderation.Name) },
 		sweep(shard.LogScan, moderation.Name),
 		sweep(shard.StateScan, hooks.Name), sweep(shard.LogScan, hooks.Name),
 		sweep(shard.StateScan, control.Name), sweep(shard.LogScan, control.Name),
-		func() error { return eachErasure(ctx, es, n.moderation.FinishErasure) },
+		func() error { return eachErasure(ctx, es, r.Moderation.FinishErasure) },
 	} {
 		// The next leader may finish a job, and this node must not erase what its author stores after that.
-		if slices.ContainsFunc(es, func(e domain.Erasure) bool { return !n.moderation.Leads(e.Author) }) {
+		if slices.ContainsFunc(es, func(e domain.Erasure) bool { return !r.Moderation.Leads(e.Author) }) {
 			return domain.Errorf(domain.Unavailable, "This node no longer leads the moderation shard.")
 		}
 		progress(uint64(i))

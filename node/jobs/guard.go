@@ -1,11 +1,3 @@
-// Package jobs keeps a stored background job from crashing nodes again and again.
-//
-// A node records an attempt before it works on a job, and removes it when the work returns or the node shuts down. An
-// attempt that stays was therefore interrupted by a crash. Progress clears the earlier attempts, and a job that has
-// collected [domain.MaxJobAttempts] is stopped.
-//
-// From cluster format 7, the attempts are in the control service, so they add up across nodes. In earlier formats each
-// node counts its own in a file.
 package jobs
 
 import (
@@ -39,7 +31,14 @@ type Store interface {
 	Jobs() control.JobTable
 }
 
-// Guard implements [domain.JobGuard] for one process.
+// Guard keeps a stored background job from crashing nodes again and again.
+//
+// A node records an attempt before it works on a job, and removes it when the work returns or the node shuts down. An
+// attempt that stays was therefore interrupted by a crash. Progress clears the earlier attempts, and a job that has
+// collected [domain.MaxJobAttempts] is stopped.
+//
+// From cluster format 7, the attempts are in the control service, so they add up across nodes. In earlier formats each
+// node counts its own in a file.
 type Guard struct {
 	store   func() Store
 	self    control.JobAttempt

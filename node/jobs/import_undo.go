@@ -1,4 +1,4 @@
-package node
+package jobs
 
 import (
 	"cmp"
@@ -21,16 +21,19 @@ const (
 	undoBatch  = 100 // records in one command
 )
 
-// runImports previews, runs and undoes imports while this node leads the control service.
-func (n *Node) runImports(running context.Context) {
-	n.repeatOnLeader(running, importPoll, "imports", func(ctx context.Context) (bool, error) {
-		return n.gateway.RunImportJob(ctx, n.cfg.Data)
-	})
+// StartImports previews, runs and undoes imports while this node leads the control service.
+func (r *Runner) StartImports(ctx context.Context) {
+	r.startOnLeader(ctx, Job{Name: "imports", Every: importPoll, Step: func(ctx context.Context) (bool, error) {
+		return r.Gateway.RunImportJob(ctx, r.DataDir)
+	}})
 }
+
+// ImportUndoer returns the service that undoes imports.
+func (r *Runner) ImportUndoer() domain.ImportUndoer { return importUndoer{r} }
 
 // importUndoer implements domain.ImportUndoer. It works slot by slot, because a post and its comments share a slot. It
 // keeps no state: deleting a record also deletes its entry in the import log, so a new run finds only what is left.
-type importUndoer struct{ *Node }
+type importUndoer struct{ *Runner }
 
 // importedContent is what an import has in one slot.
 type importedContent struct {
@@ -59,11 +62,11 @@ func (u importUndoer) content(ctx context.Context, q importlog.Query) (c importe
 
 // survey is content without regard to merges.
 func (u importUndoer) survey(ctx context.Context, q importlog.Query) (c importedContent, err error) {
-	imported, err := posts.NewClient(u.sys).Imported(ctx, q)
+	imported, err := posts.NewClient(u.System).Imported(ctx, q)
 	if err != nil {
 		return c, err
 	}
-	survey, err := comments.NewClient(u.sys).SurveyImport(ctx, q, imported)
+	survey, err := comments.NewClient(u.System).SurveyImport(ctx, q, imported)
 	for _, n := range survey.Others {
 		c.keptComments += n
 	}
@@ -104,7 +107,7 @@ func (u importUndoer) PlanUndo(ctx context.Context, id domain.ID) (plan domain.I
 		part, err = inSlots(ctx, id, first, u.planSlot)
 		addPlan(&plan, part)
 	}
-	return plan, domain.Wrap("node.PlanUndo", err)
+	return plan, domain.Wrap("jobs.PlanUndo", err)
 }
 
 func (u importUndoer) planSlot(ctx context.Context, q importlog.Query) (plan domain.ImportUndoPlan, err error) {
@@ -112,7 +115,7 @@ func (u importUndoer) planSlot(ctx context.Context, q importlog.Query) (plan dom
 	if err != nil {
 		return plan, err
 	}
-	accounts, err := u.users.Imported(ctx, q)
+	accounts, err := u.Users.Imported(ctx, q)
 	return domain.ImportUndoPlan{KeptPosts: c.keptPosts, KeptComments: c.keptComments,
 		Remove: domain.ImportCounts{Users: len(accounts), Posts: len(c.posts), Comments: len(c.comments)}}, err
 }
@@ -124,22 +127,22 @@ func (u importUndoer) Remaining(ctx context.Context, id domain.ID) (sum domain.I
 		part, err = inSlots(ctx, id, first, u.countSlot)
 		sum.Add(part.Remove)
 	}
-	return sum, domain.Wrap("node.RemainingImport", err)
+	return sum, domain.Wrap("jobs.RemainingImport", err)
 }
 
 func (u importUndoer) countSlot(ctx context.Context, q importlog.Query) (domain.ImportUndoPlan, error) {
 	q.All = u.Format() >= domain.Format7
-	accounts, usersErr := u.users.Imported(ctx, q)
-	threads, postsErr := posts.NewClient(u.sys).Imported(ctx, q)
-	survey, commentsErr := comments.NewClient(u.sys).SurveyImport(ctx, q, nil)
+	accounts, usersErr := u.Users.Imported(ctx, q)
+	threads, postsErr := posts.NewClient(u.System).Imported(ctx, q)
+	survey, commentsErr := comments.NewClient(u.System).SurveyImport(ctx, q, nil)
 	counts := domain.ImportCounts{Users: len(accounts), Posts: len(threads), Comments: len(survey.Imported)}
 	return domain.ImportUndoPlan{Remove: counts}, cmp.Or(usersErr, postsErr, commentsErr)
 }
 
 // Undo implements domain.ImportUndoer. Accounts come last, because only then is it known which ones have other content.
 func (u importUndoer) Undo(ctx context.Context, id domain.ID, progress func(int, domain.ImportCounts) error) error {
-	if err := u.caughtUp(ctx); err != nil { // the read model must have the import's merges
-		return domain.Wrap("node.UndoImport", err)
+	if err := u.CaughtUp(ctx); err != nil { // the read model must have the import's merges
+		return domain.Wrap("jobs.UndoImport", err)
 	}
 	for step := 0; step < 2*domain.Slots; step += undoSlots {
 		remove := u.removeContent
@@ -155,10 +158,10 @@ func (u importUndoer) Undo(ctx context.Context, id domain.ID, progress func(int,
 		}
 		// Waiting for the read model paces the undo, and removeAccounts needs it to be current.
 		if err == nil && (removed || step+undoSlots == domain.Slots) {
-			err = u.caughtUp(ctx)
+			err = u.CaughtUp(ctx)
 		}
 		if err != nil {
-			return domain.Wrap("node.UndoImport", err)
+			return domain.Wrap("jobs.UndoImport", err)
 		}
 	}
 	return nil
@@ -167,25 +170,25 @@ func (u importUndoer) Undo(ctx context.Context, id domain.ID, progress func(int,
 func (u importUndoer) removeContent(ctx context.Context, q importlog.Query) (done domain.ImportUndoPlan, err error) {
 	c, err := u.content(ctx, q)
 	if err == nil && len(c.comments) > 0 {
-		done.Remove.Comments, err = undoRecords(ctx, q.Import, c.comments, comments.NewClient(u.sys).UndoImport)
+		done.Remove.Comments, err = undoRecords(ctx, q.Import, c.comments, comments.NewClient(u.System).UndoImport)
 		if err == nil { // somebody may have replied in the meantime
 			c, err = u.content(ctx, q)
 		}
 	}
 	if err == nil {
-		done.Remove.Posts, err = undoRecords(ctx, q.Import, c.posts, posts.NewClient(u.sys).UndoImport)
+		done.Remove.Posts, err = undoRecords(ctx, q.Import, c.posts, posts.NewClient(u.System).UndoImport)
 	}
 	return done, err
 }
 
 func (u importUndoer) removeAccounts(ctx context.Context, q importlog.Query) (done domain.ImportUndoPlan, err error) {
-	accounts, err := u.users.Imported(ctx, q)
+	accounts, err := u.Users.Imported(ctx, q)
 	if err != nil {
 		return done, err
 	}
 	var unused []domain.ID
 	for _, id := range accounts {
-		items, err := u.lists.AuthorItemsIn(ctx, "", id)
+		items, err := u.Lists.AuthorItemsIn(ctx, "", id)
 		if err != nil {
 			return done, err
 		}
@@ -193,7 +196,7 @@ func (u importUndoer) removeAccounts(ctx context.Context, q importlog.Query) (do
 			unused = append(unused, id)
 		}
 	}
-	done.Remove.Users, err = undoRecords(ctx, q.Import, unused, u.users.UndoImport)
+	done.Remove.Users, err = undoRecords(ctx, q.Import, unused, u.Users.UndoImport)
 	return done, err
 }
 

@@ -1,4 +1,4 @@
-package node
+package jobs
 
 import (
 	"context"
@@ -15,12 +15,12 @@ type undoSurveys map[domain.Slot][]domain.ID
 // holdsMergedThread reports whether a post must outlive an undo, because a page would otherwise lose a thread that was
 // merged into it. A merged thread with a page of its own returns to that page instead.
 func (u importUndoer) holdsMergedThread(ctx context.Context, id, post domain.ID, known undoSurveys) (bool, error) {
-	thread := u.lists.ThreadOf(post)
+	thread := u.Lists.ThreadOf(post)
 	if thread.Root != post {
 		return false, nil
 	}
 	for _, merged := range thread.Merged {
-		links, err := u.lists.PageLinksTo(ctx, merged)
+		links, err := u.Lists.PageLinksTo(ctx, merged)
 		if err != nil {
 			return false, err
 		}
@@ -48,6 +48,6 @@ func (u importUndoer) outlivesUndo(ctx context.Context, id, post domain.ID, know
 		return false, nil
 	}
 	// The survey also omits a post that this undo has just deleted, so the post is read after it.
-	p, err := posts.NewClient(u.sys).Post(ctx, post)
+	p, err := posts.NewClient(u.System).Post(ctx, post)
 	return err == nil && !p.Deleted && p.StandsForPage(), err
 }

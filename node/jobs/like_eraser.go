@@ -1,4 +1,4 @@
-package node
+package jobs
 
 import (
 	"context"
@@ -13,30 +13,14 @@ import (
 // eraseRetry is how long the eraser waits after an error, such as a shard without a leader.
 const eraseRetry = 2 * time.Second
 
-// eraseLikes removes the likes of deleted accounts, posts and comments until ctx ends. It runs on every node, because
-// removing a like twice has no effect.
-func (n *Node) eraseLikes(ctx context.Context) {
-	for ctx.Err() == nil {
-		if err := n.eraseOrphanedLikes(ctx); err != nil && ctx.Err() == nil {
-			n.log.Warn("failed to erase the likes of deleted accounts or content; retrying", "error", err)
-			n.pause(ctx, eraseRetry)
-			continue
-		}
-		select {
-		case <-n.query.LikesOrphaned():
-		case <-ctx.Done():
-		}
-	}
-}
-
-// eraseOrphanedLikes makes one pass over the read model's list. The commands of one page run concurrently, so that
-// they share Raft entries.
-func (n *Node) eraseOrphanedLikes(ctx context.Context) error {
-	service := comments.NewClient(n.sys)
+// eraseLikes removes the likes of deleted accounts, posts and comments in one pass over the read model's list. The
+// commands of one page run concurrently, so that they share Raft entries.
+func (r *Runner) eraseLikes(ctx context.Context) (more bool, err error) {
+	service := comments.NewClient(r.System)
 	for at := (domain.Page{Limit: domain.MaxLimit}); ; {
-		page, err := n.query.OrphanedLikes(ctx, at)
+		page, err := r.Query.OrphanedLikes(ctx, at)
 		if err != nil {
-			return err
+			return false, err
 		}
 		var commands errgroup.Group
 		for _, like := range page.Likes {
@@ -50,7 +34,7 @@ func (n *Node) eraseOrphanedLikes(ctx context.Context) error {
 			})
 		}
 		if err := commands.Wait(); err != nil || page.Next == "" {
-			return err
+			return false, err
 		}
 		at.After = page.Next
 	}

@@ -1,4 +1,4 @@
-package node
+package jobs
 
 import (
 	"bytes"
@@ -25,10 +25,7 @@ import (
 // survives the loss of a node. Before format 6, a node can go back to the earlier release and approve more hidden text,
 // so each node scans after each start. Moderation re-evaluates a revision only once either way.
 
-const (
-	reevaluationRetry    = 250 * time.Millisecond
-	reevaluationPatience = 2 * time.Second // how long a starting node waits for the scan before it serves
-)
+const reevaluationRetry = 250 * time.Millisecond
 
 // The phases of the scan.
 const (
@@ -61,9 +58,6 @@ func (c scanCursor) advance(next shard.Key, shards int) scanCursor {
 	return startOf(c.phase()+1, 0)
 }
 
-// errNotYet says that the scan waits for another node or service.
-var errNotYet = domain.Errorf(domain.Unavailable, "the re-evaluation is waiting")
-
 // reevaluation is a node's part in the scan.
 type reevaluation struct {
 	done   atomic.Bool // the read model has the results
@@ -71,103 +65,92 @@ type reevaluation struct {
 }
 
 // Reevaluating reports whether pages must still leave out the text that an earlier release did not evaluate.
-func (n *Node) Reevaluating() bool { return !n.reevaluation.done.Load() || !n.allUpgraded() }
+func (r *Runner) Reevaluating() bool { return !r.reevaluation.done.Load() || !r.AllUpgraded() }
 
-// allUpgraded reports whether every member evaluates Markdown in full.
-func (n *Node) allUpgraded() bool {
-	m, ok := n.members.Current()
-	if ok && len(m.Members) == 1 { // a single node does not announce its release
-		return n.formats().Newest >= domain.Format6
-	}
-	return ok && m.Common() >= domain.Format6
-}
-
-// startReevaluation starts the scan. The returned channel is closed when the scan is done or has to wait.
-func (n *Node) startReevaluation(running context.Context) <-chan struct{} {
+// StartReevaluation starts the scan. The returned channel is closed when the scan is done or has to wait.
+func (r *Runner) StartReevaluation(running context.Context) <-chan struct{} {
 	settled, settle := context.WithCancel(running)
-	n.running.Go(func() { n.runReevaluation(running, settle) })
+	r.Go(func() { r.runReevaluation(running, settle) })
 	return settled.Done()
 }
 
-func (n *Node) runReevaluation(running context.Context, settle func()) {
+func (r *Runner) runReevaluation(running context.Context, settle func()) {
 	defer settle()
-	n.reevaluation.cursor = startOf(scanPosts, 0)
-	var logged string
+	r.reevaluation.cursor = startOf(scanPosts, 0)
+	failures := failureLog{log: r.Log, job: "Markdown re-evaluation"}
 	for running.Err() == nil {
-		durable := n.Format() >= domain.Format6
-		err := n.reevaluationStep(running, durable)
-		done := err == nil && n.reevaluation.done.Load()
+		durable := r.Format() >= domain.Format6
+		err := r.reevaluationStep(running, durable)
+		done := err == nil && r.reevaluation.done.Load()
 		switch {
 		case done && durable:
 			return
 		case err == nil && !done:
 			continue
-		case err != nil && domain.KindOf(err) != domain.Unavailable && running.Err() == nil && err.Error() != logged:
-			logged = err.Error()
-			n.log.Warn("failed to re-evaluate stored Markdown; retrying", "error", err)
 		}
+		failures.record(running, err)
 		settle()
-		n.pause(running, reevaluationRetry)
+		pause(running, reevaluationRetry)
 	}
 }
 
 // reevaluationStep scans one page, or finishes the scan. durable says that the cursor is stored in the cluster.
-func (n *Node) reevaluationStep(ctx context.Context, durable bool) (err error) {
-	r := &n.reevaluation
-	if !n.allUpgraded() {
-		r.cursor = startOf(scanPosts, 0)
-		r.done.Store(false)
+func (r *Runner) reevaluationStep(ctx context.Context, durable bool) (err error) {
+	scan := &r.reevaluation
+	if !r.AllUpgraded() {
+		scan.cursor = startOf(scanPosts, 0)
+		scan.done.Store(false)
 		return errNotYet
 	}
 	if durable {
-		if err := n.syncCursor(ctx); err != nil {
+		if err := r.syncCursor(ctx); err != nil {
 			return err
 		}
 	}
 	switch {
-	case r.cursor.phase() == scanDone:
-		return n.finishReevaluation(ctx)
-	case durable && !n.leadsControl():
+	case scan.cursor.phase() == scanDone:
+		return r.finishReevaluation(ctx)
+	case durable && !r.LeadsControl():
 		return errNotYet
 	}
-	revisions, next, err := n.listHiddenText(ctx, r.cursor)
+	revisions, next, err := r.listHiddenText(ctx, scan.cursor)
 	if err == nil && len(revisions) > 0 {
 		job := domain.Job{ID: "reevaluation-markdown", Name: "The re-evaluation of stored Markdown",
-			Stage: fmt.Sprintf("%x", r.cursor)}
-		err = n.jobs.RunJob(ctx, job, func(func(uint64)) error { return n.reevaluateAll(ctx, revisions) }, nil)
+			Stage: fmt.Sprintf("%x", scan.cursor)}
+		err = r.Guard.RunJob(ctx, job, func(func(uint64)) error { return r.reevaluateAll(ctx, revisions) }, nil)
 	}
 	if err == nil {
-		r.cursor = r.cursor.advance(next, n.cfg.Shards)
+		scan.cursor = scan.cursor.advance(next, r.Shards)
 	}
 	return err
 }
 
 // syncCursor moves the node's cursor and the stored one to whichever is further.
-func (n *Node) syncCursor(ctx context.Context) error {
+func (r *Runner) syncCursor(ctx context.Context) error {
 	mayBeStale, _ := domain.AllowStale(ctx) // the stored cursor only moves forward
-	stored, err := n.moderation.ReevaluationCursor(mayBeStale)
-	switch r := &n.reevaluation; {
+	stored, err := r.Moderation.ReevaluationCursor(mayBeStale)
+	switch scan := &r.reevaluation; {
 	case err != nil:
 		return err
-	case bytes.Compare(stored, r.cursor) >= 0:
-		r.cursor = stored
-	case !bytes.Equal(r.cursor, startOf(scanPosts, 0)):
-		return n.moderation.AdvanceReevaluation(ctx, r.cursor)
+	case bytes.Compare(stored, scan.cursor) >= 0:
+		scan.cursor = stored
+	case !bytes.Equal(scan.cursor, startOf(scanPosts, 0)):
+		return r.Moderation.AdvanceReevaluation(ctx, scan.cursor)
 	}
 	return nil
 }
 
 // finishReevaluation waits until the read model has what the scan has caused.
-func (n *Node) finishReevaluation(ctx context.Context) error {
-	if n.reevaluation.done.Load() {
+func (r *Runner) finishReevaluation(ctx context.Context) error {
+	if r.reevaluation.done.Load() {
 		return nil
 	}
-	ctx, cancel := context.WithTimeout(ctx, n.opts.patience)
+	ctx, cancel := context.WithTimeout(ctx, r.Patience)
 	defer cancel()
-	if err := n.caughtUp(ctx); err != nil {
+	if err := r.CaughtUp(ctx); err != nil {
 		return errors.Join(errNotYet, err)
 	}
-	n.reevaluation.done.Store(true)
+	r.reevaluation.done.Store(true)
 	return nil
 }
 
@@ -189,15 +172,15 @@ func revisionsOf(author, id domain.ID, c *domain.Content, text, shown string) []
 }
 
 // listHiddenText reads the page at the cursor.
-func (n *Node) listHiddenText(ctx context.Context, at scanCursor) (found []storedRevision, next shard.Key, err error) {
+func (r *Runner) listHiddenText(ctx context.Context, at scanCursor) (found []storedRevision, next shard.Key, err error) {
 	if at.phase() == scanPosts {
-		page, err := posts.NewClient(n.sys).ListHiddenText(ctx, at.slot(), at.key())
+		page, err := posts.NewClient(r.System).ListHiddenText(ctx, at.slot(), at.key())
 		for _, p := range page.Items {
 			found = append(found, revisionsOf(p.Author.ID, p.ID, &p.Content, p.Body, p.ShownBody)...)
 		}
 		return found, page.Next, err
 	}
-	page, err := comments.NewClient(n.sys).ListHiddenText(ctx, at.slot(), at.key())
+	page, err := comments.NewClient(r.System).ListHiddenText(ctx, at.slot(), at.key())
 	for _, c := range page.Items {
 		found = append(found, revisionsOf(c.Author.ID, c.ID, &c.Content, c.Text, c.ShownText)...)
 	}
@@ -206,17 +189,17 @@ func (n *Node) listHiddenText(ctx context.Context, at scanCursor) (found []store
 
 // reevaluateAll re-evaluates the revisions that have hidden text. It returns errNotYet while a stopped revision is
 // still live, so the cursor passes a page only after the owner has taken down everything on it that must go.
-func (n *Node) reevaluateAll(ctx context.Context, revisions []storedRevision) (waiting error) {
-	for _, r := range revisions {
-		if !markdown.HasHiddenText(r.Source) {
+func (r *Runner) reevaluateAll(ctx context.Context, revisions []storedRevision) (waiting error) {
+	for _, rev := range revisions {
+		if !markdown.HasHiddenText(rev.Source) {
 			continue
 		}
-		stopped, err := n.moderation.Reevaluate(ctx, r.MarkdownRevision)
+		stopped, err := r.Moderation.Reevaluate(ctx, rev.MarkdownRevision)
 		if err != nil {
 			return err
 		}
-		if stopped && r.live {
-			n.log.Info("removing content after re-evaluating its hidden text", "id", r.Subject, "revision", r.Rev)
+		if stopped && rev.live {
+			r.Log.Info("removing content after re-evaluating its hidden text", "id", rev.Subject, "revision", rev.Rev)
 			waiting = errNotYet
 		}
 	}

@@ -1,4 +1,4 @@
-package node
+package jobs
 
 import (
 	"context"
@@ -6,36 +6,28 @@ import (
 	"time"
 
 	"ticketing/actors/moderation"
-	"ticketing/domain"
 )
-
-// sanctionLists is what the read model knows about sanctions.
-type sanctionLists interface {
-	domain.SanctionQuery
-	StaleBans() ([]domain.Sanction, error)
-	SuspendedAccounts(at time.Time) ([]domain.ID, error)
-}
 
 const suspensionPoll = time.Second
 
-// syncSuspensions keeps server-wide bans and accounts' suspensions in step, while this node leads the control service.
+// suspensionSync keeps server-wide bans and accounts' suspensions in step, while this node leads the control service.
 // It completes what a request could not, and covers the bans that thresholds and appeals apply or lift. Once per start
 // it also creates the bans for suspensions from before format 6.
-func (n *Node) syncSuspensions(running context.Context) {
-	sanctions, adopted := moderation.NewSanctions(n.sys, n.users), false
-	n.repeatOnLeader(running, suspensionPoll, "suspension sync", func(ctx context.Context) (bool, error) {
-		stale, err := n.lists.StaleBans()
+func (r *Runner) suspensionSync() Job {
+	sanctions, adopted := moderation.NewSanctions(r.System, r.Users), false
+	return Job{Name: "suspension sync", Every: suspensionPoll, Step: func(ctx context.Context) (bool, error) {
+		stale, err := r.Lists.StaleBans()
 		for i := range stale {
-			err = errors.Join(err, sanctions.SyncSuspension(ctx, stale[i].ID, n.opts.Now()))
+			err = errors.Join(err, sanctions.SyncSuspension(ctx, stale[i].ID, r.Now()))
 		}
-		if adopted || err != nil || n.catchingUp() {
+		if adopted || err != nil || r.CatchingUp() {
 			return false, err
 		}
-		suspended, err := n.lists.SuspendedAccounts(n.opts.Now())
+		suspended, err := r.Lists.SuspendedAccounts(r.Now())
 		for _, user := range suspended {
-			err = errors.Join(err, sanctions.AdoptSuspension(ctx, user, n.opts.Now()))
+			err = errors.Join(err, sanctions.AdoptSuspension(ctx, user, r.Now()))
 		}
 		adopted = err == nil
 		return false, err
-	})
+	}}
 }

@@ -1,8 +1,9 @@
-package node
+package jobs
 
 import (
 	"context"
 	"errors"
+	"fmt"
 	"slices"
 	"sync/atomic"
 	"time"
@@ -20,49 +21,50 @@ import (
 const (
 	// deletionPoll is how often the control leader looks for deleted spaces.
 	deletionPoll = 500 * time.Millisecond
-	// deletionGrace is how long writes can still arrive in a deleted space: other nodes learn of the deletion within
+	// DeletionGrace is how long writes can still arrive in a deleted space: other nodes learn of the deletion within
 	// four seconds, and a request takes up to ten.
-	deletionGrace = 15 * time.Second
+	DeletionGrace = 15 * time.Second
 	// eraseTimeout limits each call to a service.
 	eraseTimeout = 10 * time.Second
 	// eraseThreads and eraseComments limit concurrency. Concurrent commands share Raft entries.
 	eraseThreads, eraseComments = 8, 64
 )
 
-// eraseSpaces erases deleted spaces while this node leads the control service, until ctx ends. It keeps no state: each
-// pass erases whatever is left, so the next leader continues after a crash or a failover.
-func (n *Node) eraseSpaces(ctx context.Context) {
+// spaceErasure erases deleted spaces while this node leads the control service. It stores no state: each pass erases
+// whatever is left, so the next leader continues after a crash or a failover.
+func (r *Runner) spaceErasure() Job {
 	next := map[string]time.Time{} // by slug: no pass is needed before this time
-	for ; ctx.Err() == nil; n.pause(ctx, deletionPoll) {
-		for _, d := range n.control.PendingDeletions() {
-			if n.opts.Now().Before(next[d.Slug]) {
+	step := func(ctx context.Context) (more bool, failures error) {
+		for _, d := range r.Control.PendingDeletions() {
+			if r.Now().Before(next[d.Slug]) {
 				continue
 			}
 			job := domain.Job{ID: "space-" + d.Slug, Name: "The deletion of space " + d.Slug}
-			err := n.jobs.RunJob(ctx, job, func(progress func(uint64)) error {
+			err := r.Guard.RunJob(ctx, job, func(progress func(uint64)) error {
 				// Deleted content stays deleted, so every deletion is progress. The position is its time.
-				return n.eraseSpace(ctx, d, func() { progress(uint64(n.opts.Now().Unix())) })
+				return r.eraseSpace(ctx, d, func() { progress(uint64(r.Now().Unix())) })
 			}, nil)
 			if err == nil {
-				next[d.Slug] = d.At.Add(deletionGrace)
-			} else if ctx.Err() == nil && !errors.Is(err, domain.ErrJobStopped) {
-				n.log.Warn("failed to erase a deleted space; retrying", "space", d.Slug, "error", err)
-				n.pause(ctx, eraseRetry)
+				next[d.Slug] = d.At.Add(DeletionGrace)
+			} else if !errors.Is(err, domain.ErrJobStopped) {
+				failures = errors.Join(failures, fmt.Errorf("space %s: %w", d.Slug, err))
 			}
 		}
+		return false, failures
 	}
+	return Job{Name: "space erasure", Every: deletionPoll, Retry: eraseRetry, Step: step}
 }
 
 // eraseSpace makes one pass. A pass that begins after the grace period and finds nothing releases the slug.
-func (n *Node) eraseSpace(ctx context.Context, d control.SpaceDeletion, erased func()) error {
-	threads := func(ctx context.Context, slug string) (int, error) { return n.eraseThreads(ctx, slug, erased) }
-	settled, found := !n.opts.Now().Before(d.At.Add(deletionGrace)), 0
+func (r *Runner) eraseSpace(ctx context.Context, d control.SpaceDeletion, erased func()) error {
+	threads := func(ctx context.Context, slug string) (int, error) { return r.eraseThreads(ctx, slug, erased) }
+	settled, found := !r.Now().Before(d.At.Add(DeletionGrace)), 0
 	// Webhooks go first, so that their receivers are not sent an event for every deleted comment.
-	for _, erase := range []func(context.Context, string) (int, error){n.eraseWebhooks, n.dropFromModels,
-		n.control.EraseSpace, threads, n.erasePageLinks, n.moderation.EraseSpace,
-		tickets.NewClient(n.sys).EraseSpace} {
+	for _, erase := range []func(context.Context, string) (int, error){r.eraseWebhooks, r.dropFromModels,
+		r.Control.EraseSpace, threads, r.erasePageLinks, r.Moderation.EraseSpace,
+		tickets.NewClient(r.System).EraseSpace} {
 		// A node that has lost the leadership stops, because the next leader may release the slug.
-		if !slices.ContainsFunc(n.control.PendingDeletions(),
+		if !slices.ContainsFunc(r.Control.PendingDeletions(),
 			func(p control.SpaceDeletion) bool { return p.Slug == d.Slug }) {
 			return domain.Errorf(domain.Unavailable, "This node no longer leads the control service.")
 		}
@@ -77,8 +79,8 @@ func (n *Node) eraseSpace(ctx context.Context, d control.SpaceDeletion, erased f
 	if !settled || found > 0 {
 		return nil
 	}
-	n.log.Info("deleted space erased", "space", d.Slug)
-	return eraseCall(ctx, func(ctx context.Context) error { return n.control.FinishDeletion(ctx, d.Slug) })
+	r.Log.Info("deleted space erased", "space", d.Slug)
+	return eraseCall(ctx, func(ctx context.Context) error { return r.Control.FinishDeletion(ctx, d.Slug) })
 }
 
 // eraseCall calls a service with a timeout. NotFound means that an earlier attempt has succeeded.
@@ -91,26 +93,27 @@ func eraseCall(ctx context.Context, call func(context.Context) error) error {
 	return nil
 }
 
-var serverOperator = domain.Principal{Roles: domain.RoleUser | domain.RoleOperator}
+// Operator is the principal of commands that the server issues itself.
+var Operator = domain.Principal{Roles: domain.RoleUser | domain.RoleOperator}
 
-func (n *Node) eraseWebhooks(ctx context.Context, slug string) (found int, err error) {
+func (r *Runner) eraseWebhooks(ctx context.Context, slug string) (found int, err error) {
 	ctx, cancel := context.WithTimeout(ctx, eraseTimeout)
 	defer cancel()
-	service := hooks.NewClient(n.sys)
+	service := hooks.NewClient(r.System)
 	all, err := service.Webhooks(ctx)
 	for _, w := range all {
 		if err == nil && w.Space == slug {
-			found, err = found+1, service.DeleteWebhook(ctx, domain.WebhookCommand{By: serverOperator, ID: w.ID})
+			found, err = found+1, service.DeleteWebhook(ctx, domain.WebhookCommand{By: Operator, ID: w.ID})
 		}
 	}
 	return found, err
 }
 
 // dropFromModels removes the slug from external models, so that a later space's content is not sent to them unasked.
-func (n *Node) dropFromModels(ctx context.Context, slug string) (found int, err error) {
+func (r *Runner) dropFromModels(ctx context.Context, slug string) (found int, err error) {
 	ctx, cancel := context.WithTimeout(ctx, eraseTimeout)
 	defer cancel()
-	all, err := n.models.Service.ModelEndpoints(ctx)
+	all, err := r.Models.ModelEndpoints(ctx)
 	for _, e := range all {
 		i := slices.Index(e.Spaces, slug)
 		if err != nil || i < 0 {
@@ -118,8 +121,8 @@ func (n *Node) dropFromModels(ctx context.Context, slug string) (found int, err 
 		}
 		e.Spaces = slices.Delete(slices.Clone(e.Spaces), i, i+1)
 		e.Enabled = e.Enabled && (e.AllSpaces || e.DefaultSpace || len(e.Spaces) > 0)
-		_, err = n.models.Service.SaveModelEndpoint(ctx,
-			domain.SaveModelEndpoint{By: serverOperator, IfMatch: e.Version,
+		_, err = r.Models.SaveModelEndpoint(ctx,
+			domain.SaveModelEndpoint{By: Operator, IfMatch: e.Version,
 				ModelDraft: domain.ModelDraft{Name: e.Name, Settings: e.ModelSettings}})
 		found++
 	}
@@ -128,8 +131,8 @@ func (n *Node) dropFromModels(ctx context.Context, slug string) (found int, err 
 
 // eraseThreads deletes all posts and comments of a space as their authors would, which also erases their likes, search
 // entries and notifications. It includes the comments under posts that were deleted earlier.
-func (n *Node) eraseThreads(ctx context.Context, slug string, erased func()) (int, error) {
-	await := func(ctx context.Context) error { return n.awaitCurrent(ctx, n.query.WaitFor) }
+func (r *Runner) eraseThreads(ctx context.Context, slug string, erased func()) (int, error) {
+	await := func(ctx context.Context) error { return r.AwaitCurrent(ctx, r.Query.WaitFor) }
 	if err := eraseCall(ctx, await); err != nil {
 		return 0, err
 	}
@@ -137,20 +140,20 @@ func (n *Node) eraseThreads(ctx context.Context, slug string, erased func()) (in
 	threads, ctx := errgroup.WithContext(ctx)
 	threads.SetLimit(eraseThreads)
 	for after := (domain.ID{}); ; {
-		page, err := n.query.AllPosts(after)
+		page, err := r.Query.AllPosts(after)
 		if err != nil || len(page) == 0 || ctx.Err() != nil {
 			err = errors.Join(err, ctx.Err(), threads.Wait())
 			return int(found.Load()), err
 		}
 		for _, post := range page {
 			if after = post.ID; post.Space == slug {
-				threads.Go(func() error { return n.eraseThread(ctx, &post, &found, erased) })
+				threads.Go(func() error { return r.eraseThread(ctx, &post, &found, erased) })
 			}
 		}
 	}
 }
 
-func (n *Node) eraseThread(ctx context.Context, post *domain.Post, found *atomic.Int64, erased func()) error {
+func (r *Runner) eraseThread(ctx context.Context, post *domain.Post, found *atomic.Int64, erased func()) error {
 	var commands errgroup.Group
 	commands.SetLimit(eraseComments)
 	erase := func(id, author domain.ID) {
@@ -159,9 +162,9 @@ func (n *Node) eraseThread(ctx context.Context, post *domain.Post, found *atomic
 		commands.Go(func() error {
 			return eraseCall(ctx, func(ctx context.Context) (err error) {
 				if id == post.ID {
-					_, err = posts.NewClient(n.sys).DeletePost(ctx, cmd)
+					_, err = posts.NewClient(r.System).DeletePost(ctx, cmd)
 				} else {
-					_, err = comments.NewClient(n.sys).DeleteComment(ctx, cmd)
+					_, err = comments.NewClient(r.System).DeleteComment(ctx, cmd)
 				}
 				if err == nil {
 					erased()
@@ -174,7 +177,7 @@ func (n *Node) eraseThread(ctx context.Context, post *domain.Post, found *atomic
 		erase(post.ID, post.Author.ID)
 	}
 	for after := (*domain.Comment)(nil); ; {
-		page, err := n.query.AllComments(ctx, post.ID, after)
+		page, err := r.Query.AllComments(ctx, post.ID, after)
 		for i := range page {
 			if after = &page[i]; !after.Deleted {
 				erase(after.ID, after.Author.ID)
@@ -186,15 +189,15 @@ func (n *Node) eraseThread(ctx context.Context, post *domain.Post, found *atomic
 	}
 }
 
-func (n *Node) erasePageLinks(ctx context.Context, slug string) (int, error) {
-	links, err := n.query.PageLinksIn(ctx, slug)
+func (r *Runner) erasePageLinks(ctx context.Context, slug string) (int, error) {
+	links, err := r.Query.PageLinksIn(ctx, slug)
 	commands, ctx := errgroup.WithContext(ctx)
 	commands.SetLimit(eraseComments)
 	for _, link := range links {
 		commands.Go(func() error {
 			return eraseCall(ctx, func(ctx context.Context) error {
 				cmd := domain.LinkPage{Link: domain.PageLink{Name: link.Name}, Replaces: link.Thread}
-				_, _, err := posts.NewClient(n.sys).LinkPage(ctx, cmd)
+				_, _, err := posts.NewClient(r.System).LinkPage(ctx, cmd)
 				return err
 			})
 		})

@@ -129,6 +129,7 @@ var arrows = map[string][]string{
 	"node/backup":        {"domain", "config", "runtime", "actors"},
 	"node/clusterconfig": {"domain", "config", "runtime/peer"},
 	"node/credentials":   {"domain", "runtime/shard", "actors/control", "actors/users", "gateway"},
+	"node/jobs":          {"domain", "runtime/shard", "runtime/system", "actors", "internal/text/markdown"},
 	"node/membership":    {"domain", "actors/control/placement"},
 	"node/models": {"domain", "runtime/shard", "actors/moderation", "internal/modelclient", "internal/localmodel",
 		"internal/secretbox"},

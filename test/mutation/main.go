@@ -189,7 +189,7 @@ var mutants = []mutant{
 	{"25", "An automatic sanction outlasts its strikes", "actors/moderation/strike_thresholds.go",
 		"if unfounded {", "if false {",
 		"./gateway/spaces", "TestAutomaticSanctionFollowsItsStrikes"},
-	{"26", "An erasure leaves the content in the event log of tickets", "node/external_eraser.go",
+	{"26", "An erasure leaves the content in the event log of tickets", "node/jobs/external_eraser.go",
 		" sweep(shard.LogScan, tickets.Name),", "",
 		"./gateway/spaces", "TestExternalContent"},
 	{"12", "Conditions that an earlier release cannot load are saved before the upgrade",

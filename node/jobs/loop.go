@@ -1,0 +1,76 @@
+package jobs
+
+import (
+	"context"
+	"errors"
+	"log/slog"
+	"time"
+
+	"ticketing/domain"
+	"ticketing/runtime/shard"
+)
+
+// Job is work that a node repeats in the background.
+type Job struct {
+	Name  string
+	Every time.Duration   // between runs; zero runs the job only at the start and on Wake
+	Retry time.Duration   // optional: how long to wait after an error, instead of for Every or Wake
+	Wake  <-chan struct{} // optional: runs the job before Every has passed
+	Ready func() bool     // optional: for example, this node leads the control service
+
+	// Step is called again at once while it reports more work.
+	Step func(context.Context) (more bool, err error)
+}
+
+// errNotYet says that a job waits for another node, a service or the cluster format. It is not logged.
+var errNotYet = domain.Errorf(domain.Unavailable, "The job is waiting.")
+
+// Run repeats a job until ctx ends.
+func Run(ctx context.Context, log *slog.Logger, j Job) {
+	failures := failureLog{log: log, job: j.Name}
+	for ctx.Err() == nil {
+		var err error
+		for more := true; more && err == nil && ctx.Err() == nil && (j.Ready == nil || j.Ready()); {
+			more, err = j.Step(ctx)
+		}
+		failures.record(ctx, err)
+		if err != nil && j.Retry > 0 {
+			pause(ctx, j.Retry)
+			continue
+		}
+		var due <-chan time.Time
+		if j.Every > 0 {
+			due = time.After(shard.UntilMultiple(j.Every)) // aligned timers wake an idle node less often
+		}
+		select {
+		case <-due:
+		case <-j.Wake:
+		case <-ctx.Done():
+		}
+	}
+}
+
+// failureLog logs a job's errors, and a repeated error only once.
+type failureLog struct {
+	log       *slog.Logger
+	job, last string
+}
+
+// record skips the errors of a shutdown or failover, and of a stopped job, which the [Guard] has logged.
+func (f *failureLog) record(ctx context.Context, err error) {
+	switch {
+	case err == nil:
+		f.last = ""
+	case ctx.Err() != nil, domain.KindOf(err) == domain.Unavailable, errors.Is(err, domain.ErrJobStopped):
+	case err.Error() != f.last:
+		f.last = err.Error()
+		f.log.Warn("background job failed; retrying", "job", f.job, "error", err)
+	}
+}
+
+func pause(ctx context.Context, d time.Duration) {
+	select {
+	case <-ctx.Done():
+	case <-time.After(d):
+	}
+}

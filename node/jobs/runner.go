@@ -1,0 +1,97 @@
+// Package jobs has a node's background jobs: erasures, imports, recalls, notification emails and data migrations.
+// [Run] is their common loop, and [Guard] stops a stored job that keeps crashing nodes.
+package jobs
+
+import (
+	"context"
+	"log/slog"
+	"time"
+
+	"ticketing/actors/control"
+	"ticketing/actors/moderation"
+	"ticketing/actors/query"
+	"ticketing/actors/users"
+	"ticketing/domain"
+	"ticketing/runtime/shard"
+	"ticketing/runtime/system"
+)
+
+// Runner has what the jobs need from their node. Do not change a field after starting a job that uses it.
+type Runner struct {
+	Log     *slog.Logger
+	Now     func() time.Time
+	Go      func(func()) // starts a goroutine that the node waits for when it stops
+	Guard   *Guard
+	DataDir string
+	Shards  int
+
+	Format       func() int  // the cluster format
+	LeadsControl func() bool // this node leads the control service
+	AllUpgraded  func() bool // every member supports format 6
+	CatchingUp   func() bool // the read model has not caught up since the start
+	// CaughtUp waits until the read model has the events of all reachable logs, and AwaitCurrent until a read model has
+	// those of all logs. Patience limits CaughtUp where a job can try again.
+	CaughtUp     func(context.Context) error
+	AwaitCurrent func(context.Context, func(context.Context, query.Source, query.Cursor) error) error
+	Patience     time.Duration
+
+	System     *system.System
+	Control    control.Client
+	Moderation moderation.Client
+	Users      users.Client
+	Models     domain.ModelService
+	Feeds      Feeds
+
+	Query   *query.Projection
+	Lists   Lists // Query, or an older read model while Query is rebuilt
+	Gateway Gateway
+
+	erasureBegun chan struct{} // wakes the erasure job
+	reevaluation reevaluation
+}
+
+// Lists is the read model that serves requests.
+type Lists interface {
+	domain.QueryService
+	domain.QueueQuery
+	domain.PageLinkQuery
+	StaleBans() ([]domain.Sanction, error)
+	SuspendedAccounts(at time.Time) ([]domain.ID, error)
+	WaitFor(context.Context, query.Source, query.Cursor) error
+}
+
+// Feeds reads the event logs of shards on any node.
+type Feeds interface {
+	Poll(ctx context.Context, producer string, index int, c shard.Consumer, after shard.Cursor, durable uint64,
+		wait time.Duration) ([]domain.Event, shard.Cursor, error)
+	Window(ctx context.Context, producer string, index int, since time.Time) (from, head shard.Cursor, err error)
+}
+
+// Gateway has the work that needs the gateway's renderers and importers.
+type Gateway interface {
+	RunImportJob(ctx context.Context, tempDir string) (bool, error)
+	QueueEmails(ctx context.Context, events []domain.Event) error
+}
+
+func (r *Runner) start(ctx context.Context, j Job) { r.Go(func() { Run(ctx, r.Log, j) }) }
+
+// startOnLeader runs a job, after one interval, whenever this node leads the control service.
+func (r *Runner) startOnLeader(ctx context.Context, j Job) {
+	j.Ready = func() bool { return r.LeadsControl() && r.Format() >= domain.Format6 }
+	r.Go(func() {
+		pause(ctx, j.Every)
+		Run(ctx, r.Log, j)
+	})
+}
+
+// StartCleanup starts the jobs that complete sanctions and deletions.
+func (r *Runner) StartCleanup(ctx context.Context) {
+	r.erasureBegun = make(chan struct{}, 1)
+	r.startOnLeader(ctx, r.suspensionSync())
+	// The next two run on every node, because erasing twice has no effect.
+	r.start(ctx, Job{Name: "like erasure", Wake: r.Query.LikesOrphaned(), Retry: eraseRetry, Step: r.eraseLikes})
+	r.start(ctx, Job{Name: "ticket erasure", Wake: r.Query.AccountDeleted(), Retry: eraseRetry, Step: r.eraseTickets})
+	r.start(ctx, r.spaceErasure())
+	r.start(ctx, Job{Name: "external content erasure", Every: deletionPoll, Wake: r.erasureBegun, Retry: deletionPoll,
+		Step: r.eraseExternal})
+}
