@@ -17,6 +17,7 @@ import (
 
 	"ticketing/domain"
 	"ticketing/gateway/edge"
+	"ticketing/test/testutil/poll"
 )
 
 // clock is a clock that stands still until it is moved.
@@ -316,11 +317,5 @@ func sessionOf(cookie string) domain.ID {
 // eventually waits for what another goroutine brings about.
 func (s *site) eventually(what string, cond func() bool) {
 	s.t.Helper()
-	tick := time.NewTicker(5 * time.Millisecond)
-	defer tick.Stop()
-	for end := time.Now().Add(30 * time.Second); !cond(); <-tick.C {
-		if time.Now().After(end) {
-			s.t.Fatalf("never: %s\n%s", what, s.logs)
-		}
-	}
+	poll.Until(s.t, what, cond)
 }

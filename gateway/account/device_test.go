@@ -30,7 +30,7 @@ type approver struct {
 
 func (b approver) send(method, path string, body any) response {
 	r := b.do("", method, path, body, "Cookie", strings.Join(slices.Collect(maps.Values(b.cookies)), "; "))
-	for _, c := range (&http.Response{Header: r.header}).Cookies() {
+	for _, c := range (&http.Response{Header: r.Header}).Cookies() {
 		b.cookies[c.Name] = c.Name + "=" + c.Value
 	}
 	return r
@@ -39,7 +39,7 @@ func (b approver) send(method, path string, body any) response {
 // submit opens a page, and posts its hidden fields together with more.
 func (b approver) submit(page string, more url.Values) response {
 	b.t.Helper()
-	body := b.send("GET", page, nil).want(200).body
+	body := b.send("GET", page, nil).want(200).Body
 	for _, m := range regexp.MustCompile(`type="hidden" name="(\w+)" value="([^"]*)"`).FindAllStringSubmatch(body, -1) {
 		more.Set(m[1], html.UnescapeString(m[2]))
 	}
@@ -60,13 +60,13 @@ func (b approver) approve(userCode string) {
 
 func (s *server) startDeviceGrant() (deviceCode, userCode string) {
 	r := s.do("", "POST", "/api/device/code", "client_id=any").want(200)
-	return r.field("device_code"), r.field("user_code")
+	return r.Field("device_code"), r.Field("user_code")
 }
 
 func (s *server) wantPollError(deviceCode, want string) {
 	s.t.Helper()
 	form := url.Values{"grant_type": {api.DeviceCodeGrant}, "device_code": {deviceCode}}
-	if got := s.do("", "POST", "/api/token", form.Encode()).want(400).field("error"); got != want {
+	if got := s.do("", "POST", "/api/token", form.Encode()).want(400).Field("error"); got != want {
 		s.t.Errorf("error %q, want %q", got, want)
 	}
 }
@@ -91,7 +91,7 @@ func TestDeviceGrantWithAnOAuthLibrary(t *testing.T) {
 
 	grant.Interval = 1
 	token := must(conf.DeviceAccessToken(t.Context(), grant))
-	if got := s.do(token.AccessToken, "GET", "/api/users/me", nil).want(200).field("id"); got != ann.id {
+	if got := s.do(token.AccessToken, "GET", "/api/users/me", nil).want(200).Field("id"); got != ann.id {
 		t.Errorf("signed in as %s, want %s", got, ann.id)
 	}
 	s.wantPollError(grant.DeviceCode, "invalid_grant")
@@ -103,11 +103,11 @@ func TestDeviceGrantRefusals(t *testing.T) {
 	b := s.approver(ann.email)
 
 	device, code := s.startDeviceGrant()
-	if to := s.do("", "GET", "/device?code="+code, nil).want(303).header.Get("Location"); !strings.Contains(to, code) {
+	if to := s.do("", "GET", "/device?code="+code, nil).want(303).Header.Get("Location"); !strings.Contains(to, code) {
 		t.Errorf("signing in loses the code: %s", to)
 	}
 	s.do(ann.token, "POST", "/device", "allow=1&code="+code).want(403)
-	if page := b.send("GET", "/device?code=%3Cb%3E", nil).want(400).body; !strings.Contains(page, `value="&lt;b&gt;"`) {
+	if page := b.send("GET", "/device?code=%3Cb%3E", nil).want(400).Body; !strings.Contains(page, `value="&lt;b&gt;"`) {
 		t.Error("the form does not keep a mistyped code")
 	}
 	b.submit("/device?code="+code, url.Values{}).want(200)
@@ -167,7 +167,7 @@ func TestDeviceGrantInheritsTheSecondFactor(t *testing.T) {
 	device, code := s.startDeviceGrant()
 	b.approve(code)
 
-	secret := s.do(ann.token, "POST", "/api/users/me/totp", object{"password": password}).want(200).field("secret")
+	secret := s.do(ann.token, "POST", "/api/users/me/totp", object{"password": password}).want(200).Field("secret")
 	owner := must(client.New(s.URL, client.Options{Token: ann.token}))
 	recovery := must(owner.ConfirmTOTP(t.Context(), must(totp.GenerateCode(secret, time.Now()))))
 	s.wantPollError(device, "invalid_grant") // it was approved with the password alone

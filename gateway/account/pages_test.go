@@ -16,7 +16,7 @@ import (
 var hrefs = regexp.MustCompile(`href="(/[^"#]*)`)
 
 func (r response) links() (all []*url.URL) {
-	for _, m := range hrefs.FindAllStringSubmatch(r.body, -1) {
+	for _, m := range hrefs.FindAllStringSubmatch(r.Body, -1) {
 		all = append(all, must(url.Parse(html.UnescapeString(m[1]))))
 	}
 	return all
@@ -39,20 +39,20 @@ func TestSignInLinksKeepNext(t *testing.T) {
 	cookies := map[string]string{}
 	send := func(method, path string, body any) response {
 		r := s.do("", method, path, body, "Cookie", strings.Join(slices.Collect(maps.Values(cookies)), "; "))
-		for _, c := range (&http.Response{Header: r.header}).Cookies() {
+		for _, c := range (&http.Response{Header: r.Header}).Cookies() {
 			cookies[c.Name] = c.Name + "=" + c.Value
 		}
 		return r
 	}
 	form := url.Values{"email": {"ann@example.org"}}
-	page := send("GET", "/reset"+next, nil).body
+	page := send("GET", "/reset"+next, nil).Body
 	for _, m := range regexp.MustCompile(`type="hidden" name="(\w+)" value="([^"]*)"`).FindAllStringSubmatch(page, -1) {
 		form.Add(m[1], m[2])
 	}
 	send("POST", "/reset", form.Encode()).want(200)
 	form = url.Values{"csrf_token": form["csrf_token"], "token": {s.link("ann@example.org", "/reset")},
 		"password": {newPassword}}
-	if to := send("POST", "/reset", form.Encode()).want(303).header.Get("Location"); to != "/login"+next {
+	if to := send("POST", "/reset", form.Encode()).want(303).Header.Get("Location"); to != "/login"+next {
 		t.Errorf("a reset leads to %s", to)
 	}
 }
@@ -63,7 +63,7 @@ func TestSuspendedUsersSeeNoDeadControls(t *testing.T) {
 	post, quiet := s.publish(ann, "Gardens"), s.publish(ann, "Trains")
 	s.do(ann.token, "POST", "/api/posts/"+post+"/comments", object{"text": "Wide tires."}).want(201)
 	s.until("the comment is shown", func() bool {
-		return strings.Contains(s.do("", "GET", "/posts/"+post, nil).body, "Wide tires.")
+		return strings.Contains(s.do("", "GET", "/posts/"+post, nil).Body, "Wide tires.")
 	})
 	s.join("empty", ann)
 	dead := regexp.MustCompile(`href="[^"]*(/new|/edit|\?reply=)|action="/account/name"|Write the first|Be the first`)
@@ -73,7 +73,7 @@ func TestSuspendedUsersSeeNoDeadControls(t *testing.T) {
 	} {
 		s.suspend(u)
 		for _, path := range paths {
-			if found := dead.FindAllString(s.do(u.token, "GET", path, nil).want(200).body, -1); found != nil {
+			if found := dead.FindAllString(s.do(u.token, "GET", path, nil).want(200).Body, -1); found != nil {
 				t.Errorf("%s offers %q", path, found)
 			}
 		}
@@ -91,12 +91,12 @@ func TestDeletedUserIsTranslated(t *testing.T) {
 		return must(s.Operator.Notices(t.Context(), client.Page{})).Unread == 1
 	})
 	s.remove(ann)
-	s.until("the name is gone", func() bool { return strings.Contains(s.do("", "GET", "/", nil).body, "deleted user") })
+	s.until("the name is gone", func() bool { return strings.Contains(s.do("", "GET", "/", nil).Body, "deleted user") })
 	for _, path := range []string{"/", "/posts/" + post, "/search?q=gardens", "/account", "/dashboard",
 		"/posts/" + own, "/people/" + ann.id,
 		"/people/" + ann.id + "/posts",
 		"/posts/" + post + "/delete", "/posts/" + post + "/edit"} {
-		page := s.do(s.Operator.Token(), "GET", path, nil, "Accept-Language", "de").want(200).body
+		page := s.do(s.Operator.Token(), "GET", path, nil, "Accept-Language", "de").want(200).Body
 		if strings.Contains(page, "deleted user") {
 			t.Errorf("%s says \"deleted user\" in German", path)
 		}
@@ -112,8 +112,8 @@ func TestStaffTitlesInOtherLanguages(t *testing.T) {
 		200: {"Moderat", "Treiber", "Everything in moderation", "Modesta"},
 	} {
 		for _, name := range names {
-			if r := s.do(ann.token, "PATCH", "/api/users/me", object{"name": name}); r.status != status {
-				t.Errorf("%s: status %d, want %d", name, r.status, status)
+			if r := s.do(ann.token, "PATCH", "/api/users/me", object{"name": name}); r.Status != status {
+				t.Errorf("%s: status %d, want %d", name, r.Status, status)
 			}
 		}
 	}

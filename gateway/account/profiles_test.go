@@ -14,8 +14,8 @@ import (
 func (r response) has(texts ...string) response {
 	r.t.Helper()
 	for _, text := range texts {
-		if absent, ok := strings.CutPrefix(text, "!"); strings.Contains(r.body, absent) == ok {
-			r.t.Errorf("want %q in: %.2000s", text, r.body)
+		if absent, ok := strings.CutPrefix(text, "!"); strings.Contains(r.Body, absent) == ok {
+			r.t.Errorf("want %q in: %.2000s", text, r.Body)
 		}
 	}
 	return r
@@ -28,7 +28,7 @@ func (s *server) named(name string) user {
 	s.do("", "POST", "/api/users/signup", object{"email": email, "password": password, "name": name,
 		"tokens": true}).want(201).has(`"handle":"` + name + `"`)
 	u := s.signIn(object{"email": email, "password": password})
-	s.until("the profile exists", func() bool { return s.do(u.token, "GET", "/api/profiles/"+name, nil).status == 200 })
+	s.until("the profile exists", func() bool { return s.do(u.token, "GET", "/api/profiles/"+name, nil).Status == 200 })
 	return u
 }
 
@@ -38,7 +38,7 @@ func (s *server) setHandle(u user, handle string) response {
 
 func (s *server) profile(reader user, handle string) (p api.Profile) {
 	s.t.Helper()
-	must(0, json.Unmarshal([]byte(s.do(reader.token, "GET", "/api/profiles/"+handle, nil).want(200).body), &p))
+	must(0, json.Unmarshal([]byte(s.do(reader.token, "GET", "/api/profiles/"+handle, nil).want(200).Body), &p))
 	return p
 }
 
@@ -83,7 +83,7 @@ func TestSSOAccountGetsAHandle(t *testing.T) {
 	handles := map[string]bool{}
 	for _, subject := range []string{"1", "2", "1"} {
 		u := s.signIn(s.assertion(subject, object{"name": "Иван"}))
-		handles[s.do(u.token, "GET", "/api/users/me", nil).has(`"handle":"ivan`).field("handle")] = true
+		handles[s.do(u.token, "GET", "/api/users/me", nil).has(`"handle":"ivan`).Field("handle")] = true
 	}
 	if len(handles) != 2 {
 		t.Errorf("two accounts have the handles %v", handles)
@@ -104,7 +104,7 @@ func TestProfileShowsOnlyReadableContent(t *testing.T) {
 	s.until("the content is decided", func() bool {
 		p := s.profile(lurker, "ann")
 		return p.PostCount == 2 && p.CommentCount == 1 && s.profile(lurker, "spy").PostCount == 1 &&
-			strings.Contains(s.do(ann.token, "GET", "/api/users/me/comments", nil).body, `"held"`)
+			strings.Contains(s.do(ann.token, "GET", "/api/users/me/comments", nil).Body, `"held"`)
 	})
 	s.do(lurker.token, "GET", "/u/ann", nil).want(200).has("Zugzwang", "Moderator of", "!bit.ly")
 	s.do(spy.token, "POST", "/api/spaces/chess/leave", nil)
@@ -113,7 +113,7 @@ func TestProfileShowsOnlyReadableContent(t *testing.T) {
 		s.do(reader.token, "GET", "/u/ANN", nil).want(200).has("Gardens", "Roses", "!Zugzwang", "!chess", "!bit.ly")
 		s.do(reader.token, "GET", "/api/profiles/ann", nil).has(`"postCount":1,"commentCount":1`, "!chess", "!moderat",
 			"!example.org")
-		unknown := s.do(reader.token, "GET", "/api/profiles/nobody", nil).want(404).field("detail")
+		unknown := s.do(reader.token, "GET", "/api/profiles/nobody", nil).want(404).Field("detail")
 		for _, hidden := range []string{"spy", "lurker"} {
 			s.do(reader.token, "GET", "/api/profiles/"+hidden, nil).want(404).has(unknown)
 			s.do(reader.token, "GET", "/u/"+hidden, nil).want(404)
@@ -136,7 +136,7 @@ func TestModeratorBadgeIsCurrent(t *testing.T) {
 		t.Helper()
 		s.until(fmt.Sprint("the badges are ", inDefault, inChess), func() bool {
 			shows := func(path string, badge bool) bool {
-				body := s.do(ann.token, "GET", path, nil).body
+				body := s.do(ann.token, "GET", path, nil).Body
 				return strings.Contains(body, `"approved"`) && strings.Contains(body, `"moderator":true`) == badge
 			}
 			return shows("/api/feed", inDefault) && shows("/api/feed?space=chess", inChess)
@@ -188,9 +188,9 @@ func TestAvatarImage(t *testing.T) {
 	s := newServer(t)
 	path := "/avatars/" + domain.ID{0, 1}.String() + ".svg?name="
 	r := s.do("", "GET", path+"%3C%C3%A9", nil).want(200).has(">É</text>")
-	if r.header.Get("Content-Type") != "image/svg+xml" || !strings.Contains(r.header.Get("Cache-Control"), "immutable") ||
-		r.header.Get("Cross-Origin-Resource-Policy") != "cross-origin" {
-		t.Errorf("the headers are %v", r.header)
+	if r.Header.Get("Content-Type") != "image/svg+xml" || !strings.Contains(r.Header.Get("Cache-Control"), "immutable") ||
+		r.Header.Get("Cross-Origin-Resource-Policy") != "cross-origin" {
+		t.Errorf("the headers are %v", r.Header)
 	}
 	s.do("", "GET", "/avatars/ann.svg", nil).want(404)
 }

@@ -18,10 +18,10 @@ func TestReauthenticationByAPI(t *testing.T) {
 
 	fresh := s.do(ann.token, "POST", reauthenticate, object{"password": password}).want(200)
 	s.do(ann.token, "GET", "/api/users/me", nil).wantCode(401, "session_ended")
-	s.do(fresh.field("accessToken"), "POST", "/api/users/me/email", move).want(202)
+	s.do(fresh.Field("accessToken"), "POST", "/api/users/me/email", move).want(202)
 
 	s.advance(16 * time.Minute)
-	token := s.do("", "POST", "/api/token", object{"refreshToken": fresh.field("refreshToken")}).field("accessToken")
+	token := s.do("", "POST", "/api/token", object{"refreshToken": fresh.Field("refreshToken")}).Field("accessToken")
 	s.do(token, "POST", "/api/users/me/email", move).want(400)
 	s.do(token, "DELETE", "/api/users/me/password", nil).wantCode(401, "recent_password_required")
 }
@@ -37,7 +37,7 @@ func TestSessionFromBeforeEnrollmentNeedsTheSecondFactor(t *testing.T) {
 	s.do(ann.token, "POST", reauthenticate, proof).wantCode(401, "second_factor_required")
 	s.do(ann.token, "POST", "/api/users/me/password", object{"current": password, "new": newPassword}).
 		wantCode(401, "second_factor_required")
-	token := s.do(ann.token, "POST", reauthenticate, object{"code": codes[0]}).want(200).field("accessToken")
+	token := s.do(ann.token, "POST", reauthenticate, object{"code": codes[0]}).want(200).Field("accessToken")
 	s.do(token, "POST", reauthenticate, object{"code": codes[0]}).want(400)
 	s.do(token, "POST", reauthenticate, proof).want(200)
 

@@ -13,7 +13,7 @@ import (
 func TestRepeatedSignUpNeedsTheCurrentPassword(t *testing.T) {
 	const email = "ann@example.org"
 	s := newTOTPServer(t)
-	signsIn := func() bool { return strings.Contains(s.keyedSignUp(email).body, "accessToken") }
+	signsIn := func() bool { return strings.Contains(s.keyedSignUp(email).Body, "accessToken") }
 	for _, attempt := range []string{"the sign-up", "its retry"} {
 		if !signsIn() {
 			t.Fatalf("%s returned no tokens", attempt)

@@ -6,7 +6,7 @@ import (
 )
 
 func (s *server) operatorLink(u user) object {
-	link := s.do(s.Operator.Token(), "POST", "/api/users/"+u.id+"/password-link", nil).want(200).field("link")
+	link := s.do(s.Operator.Token(), "POST", "/api/users/"+u.id+"/password-link", nil).want(200).Field("link")
 	_, token, _ := strings.Cut(link, "token=")
 	return object{"token": token, "password": newPassword}
 }
@@ -29,11 +29,11 @@ func TestNewPasswordRevokesPendingLinks(t *testing.T) {
 			s.do("", "POST", confirm, links[way]).want(200)
 		}
 		s.do(u.token, "GET", "/api/users/me", nil).want(401)
-		if s.do("", "POST", "/api/users/email/confirm", move).status != 400 {
+		if s.do("", "POST", "/api/users/email/confirm", move).Status != 400 {
 			t.Errorf("%s: the pending email change still works", way)
 		}
 		for name, link := range links {
-			if s.do("", "POST", confirm, link).status != 400 {
+			if s.do("", "POST", confirm, link).Status != 400 {
 				t.Errorf("%s: the %s link still works", way, name)
 			}
 		}
@@ -50,7 +50,7 @@ func TestNewPasswordRevokesPendingLinks(t *testing.T) {
 		u := s.signUp(name + "@example.org")
 		move := s.requestEmailChange(u, name+"@example.net")
 		signOut(u).want(204)
-		if s.do("", "POST", "/api/users/email/confirm", move).status != 400 {
+		if s.do("", "POST", "/api/users/email/confirm", move).Status != 400 {
 			t.Errorf("sign out %s: the pending email change still works", name)
 		}
 	}

@@ -3,11 +3,8 @@ package account_test
 import (
 	"crypto/rand"
 	"encoding/json"
-	"io"
 	"maps"
-	"net/http"
 	"regexp"
-	"strings"
 	"testing"
 	"time"
 
@@ -19,6 +16,7 @@ import (
 	"ticketing/test/testutil/mailtest"
 	"ticketing/test/testutil/poll"
 	"ticketing/test/testutil/testserver"
+	"ticketing/test/testutil/widgetauth"
 )
 
 const password, newPassword = "a long passphrase", "another long passphrase"
@@ -42,56 +40,33 @@ func newServer(t *testing.T) *server {
 	return s
 }
 
-func must[T any](v T, err error) T {
-	if err != nil {
-		panic(err)
-	}
-	return v
-}
+func must[T any](v T, err error) T { return testserver.Must(v, err) }
 
 type object = map[string]any
 
 type response struct {
-	t      *testing.T
-	status int
-	header http.Header
-	body   string
-}
-
-// do sends a request with a bearer token, if there is one. A string body is a form, and anything else is JSON.
-func (s *server) do(token, method, path string, body any, headers ...string) response {
-	text, isForm := body.(string)
-	if !isForm && body != nil {
-		text = string(must(json.Marshal(body)))
-	}
-	req := must(http.NewRequestWithContext(s.t.Context(), method, s.URL+path, strings.NewReader(text)))
-	if req.Header.Set("Content-Type", "application/json"); isForm {
-		req.Header.Set("Content-Type", "application/x-www-form-urlencoded")
-	}
-	if token != "" {
-		req.Header.Set("Authorization", "Bearer "+token)
-	}
-	for i := 0; i < len(headers); i += 2 {
-		req.Header.Set(headers[i], headers[i+1])
-	}
-	resp := must(http.DefaultTransport.RoundTrip(req))
-	defer resp.Body.Close()
-	return response{s.t, resp.StatusCode, resp.Header, string(must(io.ReadAll(resp.Body)))}
+	widgetauth.Response
+	t *testing.T
 }
 
 func (r response) want(status int) response {
 	r.t.Helper()
-	if r.status != status {
-		r.t.Fatalf("status %d, want %d: %.400s", r.status, status, r.body)
-	}
+	r.Want(status)
 	return r
 }
 
-func (r response) field(name string) string {
-	var all object
-	must(0, json.Unmarshal([]byte(r.body), &all))
-	text, _ := all[name].(string)
-	return text
+// do sends a request with a bearer token, if there is one. A string body is a form, and anything else is JSON.
+func (s *server) do(token, method, path string, body any, headers ...string) response {
+	s.t.Helper()
+	text, isForm := body.(string)
+	contentType := "application/json"
+	if isForm {
+		contentType = "application/x-www-form-urlencoded"
+	} else if body != nil {
+		text = string(must(json.Marshal(body)))
+	}
+	headers = append([]string{"Content-Type", contentType}, headers...)
+	return response{s.Do(s.t, token, method, path, text, headers...), s.t}
 }
 
 type user struct{ id, email, token string }
@@ -104,9 +79,9 @@ func (s *server) signUp(email string) user {
 
 func (s *server) signIn(credentials object) user {
 	s.t.Helper()
-	token := s.do("", "POST", "/api/token", credentials).want(200).field("accessToken")
+	token := s.do("", "POST", "/api/token", credentials).want(200).Field("accessToken")
 	me := s.do(token, "GET", "/api/users/me", nil).want(200)
-	return user{me.field("id"), me.field("email"), token}
+	return user{me.Field("id"), me.Field("email"), token}
 }
 
 // assertion returns a request body with a JWT that the app has signed for one of its users.
@@ -177,7 +152,7 @@ func (s *server) until(what string, holds func() bool) {
 // publish creates a post, waits until everybody sees it, and returns its ID.
 func (s *server) publish(u user, title string) string {
 	s.t.Helper()
-	id := s.do(u.token, "POST", "/api/posts", object{"title": title, "body": title}).want(201).field("id")
-	s.until("the post is published", func() bool { return s.do("", "GET", "/api/feed/"+id, nil).status == 200 })
+	id := s.do(u.token, "POST", "/api/posts", object{"title": title, "body": title}).want(201).Field("id")
+	s.until("the post is published", func() bool { return s.do("", "GET", "/api/feed/"+id, nil).Status == 200 })
 	return id
 }

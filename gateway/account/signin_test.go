@@ -21,11 +21,11 @@ var waysIn = map[string]func(*totpServer, *enrolled) bool{
 	"API sign-in": func(s *totpServer, e *enrolled) bool {
 		r := s.do("", "POST", "/api/users/signin", object{"email": e.email, "password": password})
 		r.wantCode(401, domain.CodeSecondFactorRequired)
-		return r.header.Get("Set-Cookie") != ""
+		return r.Header.Get("Set-Cookie") != ""
 	},
 	"OAuth password grant": func(s *totpServer, e *enrolled) bool {
 		form := url.Values{"grant_type": {"password"}, "username": {e.email}, "password": {password}}
-		return s.do("", "POST", "/api/token", form.Encode()).field("access_token") != ""
+		return s.do("", "POST", "/api/token", form.Encode()).Field("access_token") != ""
 	},
 	"sign-in page": func(s *totpServer, e *enrolled) bool {
 		b := s.browser()
@@ -49,7 +49,7 @@ var waysIn = map[string]func(*totpServer, *enrolled) bool{
 		return !strings.Contains(b.Do("GET", "/embed/authorize", "").Body, `action="/login"`)
 	},
 	"repeated sign-up": func(s *totpServer, e *enrolled) bool {
-		return strings.Contains(s.keyedSignUp(e.email).body, "accessToken")
+		return strings.Contains(s.keyedSignUp(e.email).Body, "accessToken")
 	},
 	"password reset": func(s *totpServer, e *enrolled) bool {
 		s.do("", "POST", "/api/users/reset", object{"email": e.email}).want(202)
@@ -84,15 +84,15 @@ func (s *totpServer) keyedSignUp(email string) response {
 // passwordWorks requires the password to be correct, and reports whether it is enough.
 func (s *totpServer) passwordWorks(email, password string) bool {
 	r := s.do("", "POST", "/api/token", object{"email": email, "password": password})
-	if r.status != 200 {
+	if r.Status != 200 {
 		r.wantCode(401, domain.CodeSecondFactorRequired)
 	}
-	return r.status == 200
+	return r.Status == 200
 }
 
 func (s *totpServer) setsPassword(email, path, token string) bool {
 	r := s.do("", "POST", path, object{"token": token, "password": newPassword}).want(200)
-	return r.header.Get("Set-Cookie") != "" || s.passwordWorks(email, newPassword)
+	return r.Header.Get("Set-Cookie") != "" || s.passwordWorks(email, newPassword)
 }
 
 func (s *totpServer) allowWidget() {
@@ -109,7 +109,7 @@ func TestEveryWayInNeedsSecondFactor(t *testing.T) {
 			ID     string
 			Tokens struct{ AccessToken string }
 		}
-		must(0, json.Unmarshal([]byte(s.keyedSignUp(email).body), &created))
+		must(0, json.Unmarshal([]byte(s.keyedSignUp(email).Body), &created))
 		if try(s, s.enroll(user{created.ID, email, created.Tokens.AccessToken})) {
 			t.Errorf("%s: got a session without the second factor", name)
 		}
@@ -139,8 +139,8 @@ func TestAppSessionIsExemptButLimited(t *testing.T) {
 	s.do("", "POST", "/api/users/reset/confirm", reset).want(200)
 	s.do(byApp().token, "POST", "/api/users/me/totp", object{"password": password}).want(403)
 	s.enroll(s.signIn(object{"email": email, "password": password}))
-	if r := s.do(byApp().token, "DELETE", "/api/users/me/totp", object{"password": password}); r.status < 400 {
-		t.Errorf("an app's session removed the authenticator app: %d", r.status)
+	if r := s.do(byApp().token, "DELETE", "/api/users/me/totp", object{"password": password}); r.Status < 400 {
+		t.Errorf("an app's session removed the authenticator app: %d", r.Status)
 	}
 }
 
@@ -156,7 +156,7 @@ func TestPendingSignInEnds(t *testing.T) {
 		}},
 		{"timeout", func(*widgetauth.Browser) { s.advance(10 * time.Minute) }},
 		{"password change", func(*widgetauth.Browser) {
-			token := s.token(e, e.recovery[0]).field("accessToken")
+			token := s.token(e, e.recovery[0]).Field("accessToken")
 			s.do(token, "POST", "/api/users/me/password", object{"current": password, "new": newPassword}).want(200)
 		}},
 	} {

@@ -35,13 +35,13 @@ func TestDeleteAccountWithoutPassword(t *testing.T) {
 	gone("bob", bob)
 
 	cy := s.signIn(s.assertion("cy", nil))
-	if page := s.do(cy.token, "GET", "/account", nil).want(200).body; strings.Contains(page, `type="password"`) ||
+	if page := s.do(cy.token, "GET", "/account", nil).want(200).Body; strings.Contains(page, `type="password"`) ||
 		strings.Contains(page, "app.invalid") || strings.Contains(page, "/account/verify") {
 		t.Errorf("the account page assumes a password or an address: %s", page)
 	}
 	r := s.do(cy.token, "POST", "/api/users/me/password", object{"current": "", "new": newPassword}).want(400)
-	if !strings.Contains(r.body, "has no password") {
-		t.Errorf("changing a password that does not exist: %s", r.body)
+	if !strings.Contains(r.Body, "has no password") {
+		t.Errorf("changing a password that does not exist: %s", r.Body)
 	}
 	s.do(cy.token, "POST", "/account/remove", "").want(303)
 	gone("cy", cy)
@@ -72,8 +72,8 @@ func TestAssertionClaims(t *testing.T) {
 	for claim, value := range (object{"sub": 1.5, "jti": true, "iss": 7, "aud": 7, "exp": "soon", "iat": []int{},
 		"nbf": object{}, "name": 7, "email": []string{}, "email_verified": "yes"}) {
 		r := s.do("", "POST", "/api/token", s.assertion("9", object{claim: value})).want(401)
-		if !strings.Contains(r.body, "The "+claim+" claim ") {
-			t.Errorf("%s: %s", claim, r.body)
+		if !strings.Contains(r.Body, "The "+claim+" claim ") {
+			t.Errorf("%s: %s", claim, r.Body)
 		}
 	}
 
@@ -89,8 +89,8 @@ func TestAssertionClaims(t *testing.T) {
 	s.signIn(signed("EdDSA", base64.URLEncoding))
 	for _, alg := range []string{"Ed448", "none"} {
 		if r := s.do("", "POST", "/api/token", signed(alg,
-			base64.RawURLEncoding)).want(401); !strings.Contains(r.body, alg) {
-			t.Errorf("%s: %s", alg, r.body)
+			base64.RawURLEncoding)).want(401); !strings.Contains(r.Body, alg) {
+			t.Errorf("%s: %s", alg, r.Body)
 		}
 	}
 }
@@ -101,15 +101,15 @@ func TestOAuthGrants(t *testing.T) {
 		s.assertion("7", nil)["assertion"].(string)
 	first := s.do("", "POST", "/api/token", grant).want(200)
 	next := s.do("", "POST", "/api/token",
-		"grant_type=refresh_token&refresh_token="+first.field("refresh_token")).want(200)
-	s.do(next.field("access_token"), "GET", "/api/users/me", nil).want(200)
-	if next.field("token_type") != "Bearer" || next.header.Get("Cache-Control") != "no-store" {
-		t.Errorf("%v %s", next.header, next.body)
+		"grant_type=refresh_token&refresh_token="+first.Field("refresh_token")).want(200)
+	s.do(next.Field("access_token"), "GET", "/api/users/me", nil).want(200)
+	if next.Field("token_type") != "Bearer" || next.Header.Get("Cache-Control") != "no-store" {
+		t.Errorf("%v %s", next.Header, next.Body)
 	}
 	for body, want := range map[string]string{grant: "invalid_grant", "grant_type=password": "unsupported_grant_type",
 		"grant_type=refresh_token": "invalid_request"} {
-		if r := s.do("", "POST", "/api/token", body).want(400); r.field("error") != want {
-			t.Errorf("%.40s: %s, want %s", body, r.body, want)
+		if r := s.do("", "POST", "/api/token", body).want(400); r.Field("error") != want {
+			t.Errorf("%.40s: %s, want %s", body, r.Body, want)
 		}
 	}
 }

@@ -60,7 +60,7 @@ func TestStaffPolicy(t *testing.T) {
 	s.do(host.token, "GET", "/api/spaces/club", nil).want(200)
 	s.do(key, "GET", "/api/users", nil).want(200)
 	s.do(spaceKey, "GET", "/api/spaces/club/members", nil).want(200)
-	if me := s.do(mod.token, "GET", "/api/users/me", nil).body; !strings.Contains(me, `"roles":["user"]`) ||
+	if me := s.do(mod.token, "GET", "/api/users/me", nil).Body; !strings.Contains(me, `"roles":["user"]`) ||
 		!strings.Contains(me, `"staffRightsWithheld":true`) {
 		t.Errorf("a moderator without a second factor is %s", me)
 	}
@@ -97,8 +97,8 @@ func TestStaffPolicyWithAuthenticatorApp(t *testing.T) {
 	s.do(mod.token, "GET", "/api/users", nil).want(200)
 	s.do(other.token, "GET", "/api/users", nil).wantCode(403, withheld)
 	confirmed := s.do(other.token, "POST", reauthenticate, object{"code": s.nextCode(e)}).want(200)
-	refreshed := s.do("", "POST", "/api/token", object{"refreshToken": confirmed.field("refreshToken")}).want(200)
-	s.do(refreshed.field("accessToken"), "GET", "/api/users", nil).want(200)
+	refreshed := s.do("", "POST", "/api/token", object{"refreshToken": confirmed.Field("refreshToken")}).want(200)
+	s.do(refreshed.Field("accessToken"), "GET", "/api/users", nil).want(200)
 
 	// A password is a fresh proof in a session that has passed the second factor, and keeps its rights.
 	b := s.withPassword(mod).Submit("/login/verify", "code", s.nextCode(e))
@@ -133,6 +133,6 @@ func TestStaffPolicyFromConfiguration(t *testing.T) {
 	b := s.operatorsBrowser().Open("/admin").Want(403, withheldBanner)
 	_, codes := enrollPasskey(b)
 	b.Open("/admin/security").Want(200, "staff.mfa")
-	token := s.do(op, "POST", reauthenticate, object{"code": codes[0]}).field("accessToken")
+	token := s.do(op, "POST", reauthenticate, object{"code": codes[0]}).Field("accessToken")
 	s.do(token, "PATCH", "/api/security", object{"staffMfa": false}).want(409)
 }

@@ -8,11 +8,11 @@ import (
 func (s *server) wantSuspended(what string, u user, want bool) {
 	s.t.Helper()
 	r := s.do(u.token, "POST", "/api/posts", object{"title": what, "body": what})
-	if got := r.field("code") == "account_suspended"; got != want {
-		s.t.Errorf("%s: suspended is %v, want %v: %s", what, got, want, r.body)
+	if got := r.Field("code") == "account_suspended"; got != want {
+		s.t.Errorf("%s: suspended is %v, want %v: %s", what, got, want, r.Body)
 	}
-	if strings.Contains(r.body, "Private detail") {
-		s.t.Errorf("%s: the reason given to another account is disclosed: %s", what, r.body)
+	if strings.Contains(r.Body, "Private detail") {
+		s.t.Errorf("%s: the reason given to another account is disclosed: %s", what, r.Body)
 	}
 }
 
@@ -47,9 +47,9 @@ func TestSuspensionSurvivesDeletion(t *testing.T) {
 
 	di := deleted("di@example.org")
 	s.until("moderators find the deleted account", func() bool {
-		return strings.Contains(s.do(s.Operator.Token(), "GET", "/api/users?who=suspended", nil).body, di.id)
+		return strings.Contains(s.do(s.Operator.Token(), "GET", "/api/users?who=suspended", nil).Body, di.id)
 	})
-	if page := s.do(s.Operator.Token(), "GET", "/people/"+di.id, nil).want(200).body; !strings.Contains(page,
+	if page := s.do(s.Operator.Token(), "GET", "/people/"+di.id, nil).want(200).Body; !strings.Contains(page,
 		"Lift ban") || strings.Contains(page, "Private detail") {
 		t.Errorf("the page of a deleted, suspended account: %s", page)
 	}

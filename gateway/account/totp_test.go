@@ -50,7 +50,7 @@ type enrolled struct {
 func (s *totpServer) enroll(u user) *enrolled {
 	s.t.Helper()
 	e := &enrolled{user: u}
-	e.secret = s.do(u.token, "POST", "/api/users/me/totp", object{"password": password}).want(200).field("secret")
+	e.secret = s.do(u.token, "POST", "/api/users/me/totp", object{"password": password}).want(200).Field("secret")
 	e.recovery = s.do(u.token, "POST", "/api/users/me/totp/confirm", object{"code": s.nextCode(e)}).recoveryCodes()
 	return e
 }
@@ -58,14 +58,14 @@ func (s *totpServer) enroll(u user) *enrolled {
 func (r response) recoveryCodes() []string {
 	r.t.Helper()
 	var out struct{ RecoveryCodes []string }
-	must(0, json.Unmarshal([]byte(r.want(200).body), &out))
+	must(0, json.Unmarshal([]byte(r.want(200).Body), &out))
 	return out.RecoveryCodes
 }
 
 func (r response) wantCode(status int, code domain.Code) {
 	r.t.Helper()
-	if r.want(status).field("code") != string(code) {
-		r.t.Fatalf("want %s: %s", code, r.body)
+	if r.want(status).Field("code") != string(code) {
+		r.t.Fatalf("want %s: %s", code, r.Body)
 	}
 }
 
@@ -126,8 +126,8 @@ func TestTOTPEnrollment(t *testing.T) {
 	confirm("123456").want(409)
 	s.do(e.token, "POST", "/api/users/me/totp", object{"password": "not the password"}).want(400)
 	setup := s.do(e.token, "POST", "/api/users/me/totp", object{"password": password}).want(200)
-	e.secret = setup.field("secret")
-	if uri := must(url.Parse(setup.field("uri"))); uri.Scheme != "otpauth" || uri.Query().Get("secret") != e.secret ||
+	e.secret = setup.Field("secret")
+	if uri := must(url.Parse(setup.Field("uri"))); uri.Scheme != "otpauth" || uri.Query().Get("secret") != e.secret ||
 		strings.Count(uri.Path, ":") != 1 || !strings.HasSuffix(uri.Path, ":"+e.email) {
 		t.Errorf("the URI is %s", uri)
 	}
@@ -145,7 +145,7 @@ func TestTOTPEnrollment(t *testing.T) {
 
 	code = s.nextCode(e)
 	claims := jwt.MapClaims{}
-	access := s.token(e, code[:3]+" "+code[3:]).want(200).field("accessToken")
+	access := s.token(e, code[:3]+" "+code[3:]).want(200).Field("accessToken")
 	_, _, err := jwt.NewParser().ParseUnverified(access, claims)
 	if amr, _ := claims["amr"].([]any); err != nil || !slices.Equal(amr, []any{"pwd", "otp"}) {
 		t.Errorf("the claims are %v: %v", claims, err)
@@ -169,7 +169,7 @@ func TestCodesWorkOnce(t *testing.T) {
 		var all sync.WaitGroup
 		for range 3 {
 			all.Go(func() {
-				if s.token(e, code).status == 200 {
+				if s.token(e, code).Status == 200 {
 					accepted.Add(1)
 				}
 			})
@@ -209,8 +209,8 @@ func TestGuessingDoesNotLockOwnerOut(t *testing.T) {
 	}
 	s.emailed(e.email, "several incorrect two-factor codes")
 	for _, code := range []string{s.wrongCode(e), s.nextCode(e)} {
-		if r := s.token(e, code).want(429); r.header.Get("Retry-After") == "" {
-			t.Errorf("no Retry-After: %v", r.header)
+		if r := s.token(e, code).want(429); r.Header.Get("Retry-After") == "" {
+			t.Errorf("no Retry-After: %v", r.Header)
 		}
 	}
 
@@ -245,7 +245,7 @@ func TestOperatorResetsFactors(t *testing.T) {
 	id := must(domain.ParseID(e.id))
 	s.do(s.signUp("bob@example.org").token, "DELETE", "/api/users/"+e.id+"/factors", nil).want(403)
 	must(s.Operator.SetRoles(t.Context(), id, "operator"))
-	s.do(s.token(e, s.nextCode(e)).field("accessToken"), "DELETE", "/api/users/"+e.id+"/factors", nil).want(403)
+	s.do(s.token(e, s.nextCode(e)).Field("accessToken"), "DELETE", "/api/users/"+e.id+"/factors", nil).want(403)
 
 	must(0, s.Operator.ResetFactors(t.Context(), id))
 	s.emailed(e.email, "An operator has reset two-factor authentication")

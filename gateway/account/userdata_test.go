@@ -51,13 +51,13 @@ func TestExportHasOwnTicketTexts(t *testing.T) {
 			"text": by + " on the post"}).want(201)
 		s.do(u.token, "POST", "/api/users/"+ann.id+"/report", object{"text": by + " on the person"}).want(201)
 	}
-	help := s.do(cy.token, "POST", "/api/tickets", object{"kind": "support", "text": "Cy asks"}).want(201).field("id")
+	help := s.do(cy.token, "POST", "/api/tickets", object{"kind": "support", "text": "Cy asks"}).want(201).Field("id")
 	notes := "/api/tickets/" + help + "/notes"
 	s.do(s.Operator.Token(), "POST", notes, object{"text": "Internal note"})
 	s.do(cy.token, "POST", notes, object{"text": "Cy adds", "visible": true})
 	var export string
 	s.until("the tickets are listed", func() bool {
-		export = s.do(cy.token, "GET", "/api/users/me/export", nil).want(200).body
+		export = s.do(cy.token, "GET", "/api/users/me/export", nil).want(200).Body
 		return strings.Count(export, `"state":"open"`) == 3
 	})
 	for text, want := range map[string]bool{"Cy on the post": true, "Cy on the person": true, "Cy asks": true,
@@ -73,10 +73,10 @@ func TestUnreadCountMatchesList(t *testing.T) {
 	ann, bob := s.signUp("ann@example.org"), s.signUp("bob@example.org")
 	s.join("chess", ann, bob)
 	private := s.do(ann.token, "POST", "/api/posts", object{"title": "Openings", "body": "Which?", "space": "chess"})
-	post := private.want(201).field("id")
+	post := private.want(201).Field("id")
 	s.until("the post is published", func() bool {
 		return s.do(bob.token, "GET", "/api/feed/"+post,
-			nil).status == 200
+			nil).Status == 200
 	})
 	c := must(client.New(s.URL, client.Options{Token: ann.token}))
 	for i, post := range []string{s.publish(ann, "Gardens"), post} {
@@ -90,7 +90,7 @@ func TestUnreadCountMatchesList(t *testing.T) {
 	if got := must(c.Notices(t.Context(), client.Page{Limit: 1})); got.Unread != 1 || len(got.Items) != 1 {
 		t.Errorf("%d unread, %d listed, want 1 each", got.Unread, len(got.Items))
 	}
-	if menu := s.do(ann.token, "GET", "/tally", nil).want(200).body; strings.Contains(menu, ">2<") ||
+	if menu := s.do(ann.token, "GET", "/tally", nil).want(200).Body; strings.Contains(menu, ">2<") ||
 		!strings.Contains(menu, ">1<") {
 		t.Errorf("the menu: %s", menu)
 	}

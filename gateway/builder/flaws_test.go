@@ -14,7 +14,7 @@ func ruleWhen(when string) string { return `{"rules":[{"name":"r","when":` + whe
 func TestFlawedConditionsAreRefused(t *testing.T) {
 	t.Parallel()
 	s := newSite(t, 1)
-	chess := s.client(s.Operator.Token(), "chess")
+	chess := s.Client(s.Operator.Token(), "chess")
 	must(s.Operator.SaveNamedList(s.ctx, "empty", "", client.NamedListChange{Kind: "domains", Entries: []string{}}))
 	versions := must(s.Operator.Versions(s.ctx, "conditions"))
 	digest := versions[len(versions)-1].Digest.String()

@@ -15,7 +15,6 @@ import (
 	"ticketing/config"
 	"ticketing/domain"
 	"ticketing/internal/conditions"
-	"ticketing/test/testutil/htmlform"
 	"ticketing/test/testutil/poll"
 	"ticketing/test/testutil/testserver"
 )
@@ -35,27 +34,15 @@ func newSite(t testing.TB, shards int) *site {
 	return s
 }
 
-func must[T any](v T, err error) T {
-	if err != nil {
-		panic(err)
-	}
-	return v
-}
+func must[T any](v T, err error) T { return testserver.Must(v, err) }
 
 // user signs up, joins a space with a role if there is one, and returns a client in that space.
 func (s *site) user(name, space, role string) *client.Client {
-	const password = "a long passphrase"
-	c, email := s.client("", space), name+"@example.org"
-	must(c.SignUp(s.ctx, email, password, name))
-	must(0, c.SignIn(s.ctx, email, password))
+	m := s.Member(s.t, name, space)
 	if space != "" {
-		must(s.Operator.SetSpaceMember(s.ctx, space, client.NewSpaceMember{Email: email, Role: role}))
+		must(s.Operator.SetSpaceMember(s.ctx, space, client.NewSpaceMember{Email: m.Email, Role: role}))
 	}
-	return c
-}
-
-func (s *site) client(token, space string) *client.Client {
-	return must(client.New(s.URL, client.Options{Token: token, Space: space}))
+	return m.Client
 }
 
 func (s *site) eventually(what string, holds func() bool) {
@@ -82,7 +69,7 @@ func (s *site) ticket(space string) client.Ticket {
 	var open []client.Ticket
 	s.eventually("there is a ticket", func() bool {
 		filter := client.TicketFilter{State: domain.TicketOpen}
-		open = must(s.client(s.Operator.Token(), space).Tickets(s.ctx, filter, client.Page{})).Items
+		open = must(s.Client(s.Operator.Token(), space).Tickets(s.ctx, filter, client.Page{})).Items
 		return len(open) == 1
 	})
 	return open[0]
@@ -122,13 +109,9 @@ func (p *page) submit(path string, changes ...string) *page {
 }
 
 func (p *page) load(method, path string, form url.Values) *page {
-	req := must(http.NewRequestWithContext(p.site.ctx, method, p.site.URL+path, strings.NewReader(form.Encode())))
-	req.Header.Set("Content-Type", "application/x-www-form-urlencoded")
-	req.Header.Set("Authorization", "Bearer "+p.user.Token())
-	resp := must(http.DefaultClient.Do(req))
-	defer resp.Body.Close()
-	next := &page{site: p.site, user: p.user, status: resp.StatusCode}
-	next.text, next.form = htmlform.Parse(p.site.t, resp.Body, "rule-form")
+	r := p.site.Follow(p.site.t, p.user.Token(), method, path, form.Encode())
+	next := &page{site: p.site, user: p.user, status: r.Status}
+	next.text, next.form = r.Form("rule-form")
 	return next
 }
 

@@ -43,8 +43,8 @@ func TestRulesForOneKindLeaveNamesAlone(t *testing.T) {
 
 	ann := s.user("Ann", "", "")
 	for name, refused := range map[string]bool{"Okapi": false, "scoped": false, "Zebra": true, "unscoped": true} {
-		_, handle := s.client("", "").SignUpWithHandle(s.ctx, name+"@example.com", "a long passphrase", "Bo Li", name)
-		_, signUp := s.client("", "").SignUp(s.ctx, name+"@example.org", "a long passphrase", name)
+		_, handle := s.Client("", "").SignUpWithHandle(s.ctx, name+"@example.com", "a long passphrase", "Bo Li", name)
+		_, signUp := s.Client("", "").SignUp(s.ctx, name+"@example.org", "a long passphrase", name)
 		_, rename := ann.SetName(s.ctx, name)
 		for _, err := range []error{signUp, rename, handle} {
 			if (err != nil) != refused {

@@ -74,8 +74,8 @@ func TestPreviewShowsOnlyVisibleContent(t *testing.T) {
 		status int
 	}{
 		"member":        {member, http.StatusForbidden},
-		"another space": {s.client(moderator.Token(), "golf"), http.StatusForbidden},
-		"the server":    {s.client(moderator.Token(), ""), http.StatusForbidden},
+		"another space": {s.Client(moderator.Token(), "golf"), http.StatusForbidden},
+		"the server":    {s.Client(moderator.Token(), ""), http.StatusForbidden},
 	} {
 		if got := statusOf(c.client.PreviewConditions(s.ctx, wordRule("zebra"))); got != c.status {
 			t.Errorf("%s: status %d, want %d", name, got, c.status)
@@ -98,12 +98,12 @@ func TestPreviewSkipsOtherSpaces(t *testing.T) {
 		if i%19 == 0 {
 			space = "chess"
 		}
-		must(s.client(member.Token(), space).CreatePost(s.ctx, "", "Stripes", fmt.Sprint("Zebra number ", i)))
+		must(s.Client(member.Token(), space).CreatePost(s.ctx, "", "Stripes", fmt.Sprint("Zebra number ", i)))
 	}
 	s.eventually("all posts are evaluated", func() bool {
 		return must(s.Operator.PreviewConditions(s.ctx, wordRule("zebra"))).Matched == 40
 	})
-	if got := must(s.client(s.Operator.Token(), "chess").PreviewConditions(s.ctx, wordRule("zebra"))); got.Evaluated != 3 {
+	if got := must(s.Client(s.Operator.Token(), "chess").PreviewConditions(s.ctx, wordRule("zebra"))); got.Evaluated != 3 {
 		t.Errorf("evaluated %d decisions, want 3", got.Evaluated)
 	}
 }
@@ -147,7 +147,7 @@ func BenchmarkPreview(b *testing.B) {
 	}
 	b.Run("otherSpace", func(b *testing.B) { // examines all decisions, and evaluates none
 		for b.Loop() {
-			must(s.client(s.Operator.Token(), "golf").PreviewConditions(s.ctx, wordRule("animal7")))
+			must(s.Client(s.Operator.Token(), "golf").PreviewConditions(s.ctx, wordRule("animal7")))
 		}
 	})
 }

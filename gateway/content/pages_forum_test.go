@@ -30,13 +30,7 @@ func (f forumPages) check(_ any, err error) {
 }
 
 func (f forumPages) member(name string) *client.Client {
-	f.t.Helper()
-	const password = "a long enough password"
-	c, err := client.New(f.URL, client.Options{})
-	f.check(nil, err)
-	f.check(c.SignUp(f.t.Context(), name+"@example.org", password, name))
-	f.check(nil, c.SignIn(f.t.Context(), name+"@example.org", password))
-	return c
+	return f.Member(f.t, name, "").Client
 }
 
 // await returns a page once it has all of the texts.
@@ -61,15 +55,7 @@ func (f forumPages) await(token, path string, texts ...string) string {
 
 // submit sends a form, and returns the status of the final response.
 func (f forumPages) submit(token, path, form string) int {
-	f.t.Helper()
-	req, err := http.NewRequestWithContext(f.t.Context(), "POST", f.URL+path, strings.NewReader(form))
-	f.check(nil, err)
-	req.Header.Set("Content-Type", "application/x-www-form-urlencoded")
-	req.Header.Set("Authorization", "Bearer "+token)
-	res, err := http.DefaultClient.Do(req)
-	f.check(nil, err)
-	f.check(nil, res.Body.Close())
-	return res.StatusCode
+	return f.Follow(f.t, token, "POST", path, form).Status
 }
 
 func TestThreadPage(t *testing.T) {

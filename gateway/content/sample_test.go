@@ -1,7 +1,6 @@
 package content_test
 
 import (
-	"io"
 	"net/http"
 	"strings"
 	"testing"
@@ -10,29 +9,18 @@ import (
 	"ticketing/client"
 	"ticketing/domain"
 	"ticketing/test/testutil/testserver"
+	"ticketing/test/testutil/widgetauth"
 )
 
 // page requests a page, follows redirects, and returns the final status and body.
 func page(t *testing.T, token, method, url string) (int, string) {
 	t.Helper()
-	req, err := http.NewRequestWithContext(t.Context(), method, url, http.NoBody)
-	if err != nil {
-		t.Fatal(err)
-	}
-	req.Header.Set("Content-Type", "application/x-www-form-urlencoded")
 	if token != "" {
-		req.Header.Set("Authorization", "Bearer "+token)
+		token = "Bearer " + token
 	}
-	res, err := http.DefaultClient.Do(req)
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer res.Body.Close()
-	body, err := io.ReadAll(res.Body)
-	if err != nil {
-		t.Fatal(err)
-	}
-	return res.StatusCode, string(body)
+	r := widgetauth.Send(t, http.DefaultClient, method, url, "", "Authorization", token,
+		"Content-Type", "application/x-www-form-urlencoded")
+	return r.Status, r.Body
 }
 
 // awaitTotals waits until the server has this many public posts, open tickets and accounts.

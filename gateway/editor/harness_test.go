@@ -1,8 +1,6 @@
 package editor_test
 
 import (
-	"bytes"
-	"io"
 	"maps"
 	"net/http"
 	"net/url"
@@ -12,7 +10,6 @@ import (
 
 	"ticketing/config"
 	"ticketing/domain"
-	"ticketing/test/testutil/htmlform"
 	"ticketing/test/testutil/testserver"
 )
 
@@ -53,12 +50,7 @@ func start(t *testing.T, changes ...func(*config.Config)) *page {
 	return (&page{t: t, site: testserver.Start(t, changes...)}).open(draftPath)
 }
 
-func must[T any](v T, err error) T {
-	if err != nil {
-		panic(err)
-	}
-	return v
-}
+func must[T any](v T, err error) T { return testserver.Must(v, err) }
 
 func (p *page) open(path string) *page { return p.request(http.MethodGet, path, "") }
 
@@ -101,14 +93,9 @@ func (p *page) press(button string) *page {
 }
 
 func (p *page) request(method, path, body string) *page {
-	req := must(http.NewRequestWithContext(p.t.Context(), method, p.site.URL+path, strings.NewReader(body)))
-	req.Header = http.Header{"Content-Type": {"application/x-www-form-urlencoded"},
-		"Authorization": {"Bearer " + p.site.Operator.Token()}}
-	resp := must(http.DefaultClient.Do(req))
-	defer resp.Body.Close()
-	next := &page{t: p.t, site: p.site, status: resp.StatusCode, path: resp.Request.URL.Path}
-	next.body = must(io.ReadAll(resp.Body))
-	next.text, next.form = htmlform.Parse(p.t, bytes.NewReader(next.body), "script-form")
+	r := p.site.Follow(p.t, p.site.Operator.Token(), method, path, body)
+	next := &page{t: p.t, site: p.site, status: r.Status, path: r.Path, body: []byte(r.Body)}
+	next.text, next.form = r.Form("script-form")
 	next.text, _, _ = strings.Cut(next.text, "Script API reference")
 	return next
 }

@@ -4,8 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"io"
-	"net/http"
 	"strings"
 	"testing"
 
@@ -13,6 +11,7 @@ import (
 	"ticketing/domain"
 	"ticketing/test/testutil/poll"
 	"ticketing/test/testutil/testserver"
+	"ticketing/test/testutil/widgetauth"
 )
 
 const (
@@ -31,19 +30,14 @@ type site struct {
 
 func newSite(t *testing.T) *site {
 	s := &site{Site: testserver.Start(t), t: t, ctx: t.Context()}
-	s.operator, s.visitor = s.client(s.Operator.Token(), "blog"), s.client("", "blog")
+	s.operator, s.visitor = s.Client(s.Operator.Token(), "blog"), s.Client("", "blog")
 	must(s.Operator.CreateSpace(s.ctx, "blog", "Blog"))
 	must(s.Operator.ChangeSpace(s.ctx, "blog", domain.SpaceChange{Public: new(true)}))
 	must(s.operator.SetEmbedSettings(s.ctx, domain.EmbedSettings{Origins: []string{"Blog.example/any/page"}}))
 	return s
 }
 
-func must[T any](v T, err error) T {
-	if err != nil {
-		panic(err)
-	}
-	return v
-}
+func must[T any](v T, err error) T { return testserver.Must(v, err) }
 
 func statusOf(_ any, err error) int {
 	if e, ok := errors.AsType[*client.Error](err); ok {
@@ -54,15 +48,8 @@ func statusOf(_ any, err error) int {
 
 func at(path string) client.EmbedPage { return client.EmbedPage{URL: blog + path} }
 
-func (s *site) client(token, space string) *client.Client {
-	return must(client.New(s.URL, client.Options{Token: token, Space: space}))
-}
-
 func (s *site) member(name string) *client.Client {
-	c, email := s.client("", "blog"), name+"@example.org"
-	must(c.SignUp(s.ctx, email, "a long passphrase", name))
-	must(0, c.SignIn(s.ctx, email, "a long passphrase"))
-	return c
+	return s.Member(s.t, name, "blog").Client
 }
 
 func (s *site) comment(by *client.Client, page client.EmbedPage, text string) client.Comment {
@@ -108,24 +95,10 @@ func (s *site) shows(page client.EmbedPage, want ...string) {
 	})
 }
 
-type response struct {
-	*http.Response
-	text string
-}
-
 // request sends a form, and follows no redirect. headers are pairs of names and values.
-func (s *site) request(by *client.Client, method, path, form string, headers ...string) response {
-	r := must(http.NewRequestWithContext(s.ctx, method, s.URL+path, strings.NewReader(form)))
-	r.Header.Set("Content-Type", "application/x-www-form-urlencoded")
-	if by.Token() != "" {
-		r.Header.Set("Authorization", "Bearer "+by.Token())
-	}
-	for i := 0; i < len(headers); i += 2 {
-		r.Header.Set(headers[i], headers[i+1])
-	}
-	resp := must(http.DefaultTransport.RoundTrip(r))
-	defer resp.Body.Close()
-	return response{resp, string(must(io.ReadAll(resp.Body)))}
+func (s *site) request(by *client.Client, method, path, form string, headers ...string) widgetauth.Response {
+	headers = append([]string{"Content-Type", "application/x-www-form-urlencoded"}, headers...)
+	return s.Do(s.t, by.Token(), method, path, form, headers...)
 }
 
 func (s *site) equal(what string, got, want any) {

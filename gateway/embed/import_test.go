@@ -11,6 +11,7 @@ import (
 	"ticketing/internal/pageurl"
 	"ticketing/test/testutil/pagevectors"
 	"ticketing/test/testutil/poll"
+	"ticketing/test/testutil/widgetauth"
 )
 
 // The cases share a server, and each has pages of its own.
@@ -200,12 +201,12 @@ func mapsAndLocksThroughAPI(s *site, _ *client.Client) {
 		{"type":"post","key":"2","link":"/api/index.html","status":"approved"}
 		{"type":"post","key":"3","link":"/api","title":"A topic","body":"About that page.","status":"approved"}
 		{"type":"post","key":"4","title":"No link","status":"approved"}`
-	send := func(path string) response {
+	send := func(path string) widgetauth.Response {
 		return s.request(s.operator, "POST", path, rows, "Content-Type", "application/x-ndjson")
 	}
 	for _, path := range []string{"/api/import/preview", "/api/import"} {
-		s.contains(send(path+"?space=blog&mapUrl=old.example").text, `"field":"mapUrl"`)
-		s.contains(send(path+"?space=blog&mapUrl=old.example%3Dhttps://blog.example").text,
+		s.contains(send(path+"?space=blog&mapUrl=old.example").Body, `"field":"mapUrl"`)
+		s.contains(send(path+"?space=blog&mapUrl=old.example%3Dhttps://blog.example").Body,
 			`"page":"https://blog.example/api","locked":true}`, `index.html","merged":true}`,
 			`"unshown":"page_taken"`, `"unshown":"no_link"`)
 	}

@@ -30,7 +30,7 @@ func TestMergedThreadsShowAllComments(t *testing.T) {
 	query := "?comment=" + old.ID.String()
 	permalink := s.request(s.visitor, "GET", "/posts/"+old.PostID.String()+query, "").Header.Get("Location")
 	s.equal("an old permalink", permalink, "/posts/"+current.PostID.String()+query)
-	s.contains(s.request(s.visitor, "GET", permalink, "").text, `id="c-`+old.ID.String())
+	s.contains(s.request(s.visitor, "GET", permalink, "").Body, `id="c-`+old.ID.String())
 
 	must(s.operator.LockPost(s.ctx, current.PostID))
 	s.equal("a reply past the lock", statusOf(ada.CreateComment(s.ctx, "", old.PostID, old.ID, "Still here")), 403)
@@ -52,11 +52,11 @@ func TestModeratorsLinkPages(t *testing.T) {
 	other := s.comment(ada, at("/b"), "Under another URL").PostID
 	form := "/posts/" + thread.String() + "/pages"
 	for _, path := range []string{"/moved", "/b"} {
-		s.equal("linking "+path, s.request(s.operator, "POST", form, "url="+url.QueryEscape(blog+path)).StatusCode, 303)
+		s.equal("linking "+path, s.request(s.operator, "POST", form, "url="+url.QueryEscape(blog+path)).Status, 303)
 	}
 	s.shows(at("/moved"), "On the first page", "Under another URL")
-	s.contains(s.request(s.operator, "GET", form, "").text, blog+"/moved", "Undo merge")
-	s.contains(s.request(s.operator, "POST", form, "url=https://other.example/x").text, "is not on a site",
+	s.contains(s.request(s.operator, "GET", form, "").Body, blog+"/moved", "Undo merge")
+	s.contains(s.request(s.operator, "POST", form, "url=https://other.example/x").Body, "is not on a site",
 		"other.example/x")
 
 	pages := must(s.operator.ThreadPages(s.ctx, thread))

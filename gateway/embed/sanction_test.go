@@ -18,5 +18,5 @@ func TestMutedViewerGetsTheAppealLink(t *testing.T) {
 	poll.Until(t, "the mute shows", func() bool { return s.thread(ada, page).Closed != "" })
 	path := "/sanctions/" + mute.ID.String()
 	s.equal("the link", s.thread(ada, page).Viewer.SanctionURL, s.URL+path)
-	s.contains(s.request(ada, "GET", path, "").text, "Insults.", path+"/appeal")
+	s.contains(s.request(ada, "GET", path, "").Body, "Insults.", path+"/appeal")
 }

@@ -93,7 +93,7 @@ func TestLaterCommentCompletesTheTitle(t *testing.T) {
 	must(s.operator.SetEmbedSettings(s.ctx,
 		domain.EmbedSettings{Origins: []string{blog}, Guests: domain.GuestsAllowed}))
 	token, _ := widgetauth.New(t, s.URL, blog, "blog").Tokens("guestName", "Robin")
-	guest, ada := s.client(token, "blog"), s.member("ada")
+	guest, ada := s.Client(token, "blog"), s.member("ada")
 	for i, step := range []struct {
 		by                *client.Client
 		path, title, want string
@@ -130,7 +130,7 @@ func TestThreadShowsEachViewerTheirOwn(t *testing.T) {
 
 	query := "?space=blog&url=" + url.QueryEscape(page.URL)
 	own := s.request(s.visitor, "POST", "/api/embed/thread"+query+"&lang=de-AT", "access_token="+ada.Token())
-	s.contains(own.text, `"status":"held"`, `"reason":"`, `"language":"de"`, `"viewer":{`)
+	s.contains(own.Body, `"status":"held"`, `"reason":"`, `"language":"de"`, `"viewer":{`)
 	fragment := must(ada.EmbedFragment(s.ctx, page))
 	s.contains(fragment, "2 comments", "<strong>Hi</strong>", s.URL+"/posts/"+shown.PostID.String())
 	for _, unsafe := range []string{"bit.ly", "<script", "{{", "[gallery]", " id="} {
@@ -148,14 +148,14 @@ func TestThreadShowsEachViewerTheirOwn(t *testing.T) {
 	appealIs("available")
 	appeal := s.request(ada, "POST", "/api/tickets", `{"kind":"appeal","subjectKind":"comment","subject":"`+
 		held.ID.String()+`","text":"Please look again."}`, "Content-Type", "application/json")
-	s.equal(appeal.text, appeal.StatusCode, 201)
+	s.equal(appeal.Body, appeal.Status, 201)
 	appealIs("open")
 	must(s.operator.LockPost(s.ctx, shown.PostID))
 	poll.Until(t, "the lock shows", func() bool { return s.thread(ada, page).Closed != "" })
 
 	must(s.Operator.ChangeSpace(s.ctx, "blog", domain.SpaceChange{Public: new(false)}))
 	for _, route := range []string{"thread", "counts", "fragment"} {
-		s.equal(route+" of a private space", s.request(ada, "GET", "/api/embed/"+route+query, "").StatusCode, 404)
+		s.equal(route+" of a private space", s.request(ada, "GET", "/api/embed/"+route+query, "").Status, 404)
 	}
 }
 
@@ -164,8 +164,8 @@ func TestCommentingWithoutScripts(t *testing.T) {
 	s := newSite(t)
 	ada, link := s.member("ada"), "/embed/thread?space=blog&url="+url.QueryEscape(blog+"/hello")
 	s.contains(must(s.visitor.EmbedFragment(s.ctx, at("/hello"))), strings.ReplaceAll(s.URL+link, "&", "&amp;"))
-	s.contains(s.request(s.visitor, "GET", link, "").text, "Sign in to comment")
-	s.contains(s.request(ada, "POST", link, "text=Kept%07").text, "Kept", "control characters")
+	s.contains(s.request(s.visitor, "GET", link, "").Body, "Sign in to comment")
+	s.contains(s.request(ada, "POST", link, "text=Kept%07").Body, "Kept", "control characters")
 	posted := s.request(ada, "POST", link, "text=First!")
 	s.shows(at("/hello"), "First!")
 	thread := "/posts/" + s.thread(ada, at("/hello")).Thread.ID.String()

@@ -2,8 +2,6 @@ package export_test
 
 import (
 	"fmt"
-	"io"
-	"net/http"
 	"os"
 	"slices"
 	"strings"
@@ -124,11 +122,7 @@ func TestMoveKeepsDecisionsAboutPeople(t *testing.T) {
 		moved.want("the automatic mute", "lifted", func() any { return moved.sanctions("Rude")[0].State })
 	})
 	t.Run("version 1", func(t *testing.T) {
-		req := must(http.NewRequestWithContext(old.ctx, "GET", old.URL+"/api/export", nil))
-		req.Header = http.Header{"Authorization": {"Bearer " + old.Operator.Token()}, "User-Agent": {"ticketing CLI"}}
-		resp := must(http.DefaultClient.Do(req))
-		defer resp.Body.Close()
-		text := string(must(io.ReadAll(resp.Body)))
+		text := old.Do(t, old.Operator.Token(), "GET", "/api/export", "", "User-Agent", "ticketing CLI").Body
 		wantText(t, text, true, `"version":1,`, "The moderator's words", `"type":"end"`)
 		wantText(t, text, false, "sanction", "grounds", "restrictions", "moderatorEdit", "preferences", "policies")
 	})

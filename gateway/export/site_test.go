@@ -42,12 +42,7 @@ func newSite(t testing.TB) *site {
 	return s
 }
 
-func must[T any](v T, err error) T {
-	if err != nil {
-		panic(err)
-	}
-	return v
-}
+func must[T any](v T, err error) T { return testserver.Must(v, err) }
 
 func statusOf(_ any, err error) int {
 	if e, ok := errors.AsType[*client.Error](err); ok {

@@ -11,12 +11,7 @@ import (
 	"ticketing/test/testutil/testserver"
 )
 
-func must[T any](v T, err error) T {
-	if err != nil {
-		panic(err)
-	}
-	return v
-}
+func must[T any](v T, err error) T { return testserver.Must(v, err) }
 
 func conflict(err error) bool {
 	e, ok := errors.AsType[*client.Error](err)

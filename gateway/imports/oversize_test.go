@@ -19,8 +19,7 @@ func (h withHeaders) RoundTrip(r *http.Request) (*http.Response, error) {
 }
 
 func TestOversizeFormIsShownAgain(t *testing.T) {
-	site := testserver.Start(t).URL
-	b := signIn(t, site)
+	b := signIn(t, testserver.Start(t))
 	for _, tc := range []struct {
 		page, action string
 		size         int
@@ -34,7 +33,7 @@ func TestOversizeFormIsShownAgain(t *testing.T) {
 		{"/moderation/lists", "/moderation/lists", 5 << 20, "", []string{"at most 4 MB", `type="file"`}},
 		{"/new", "/new", 300 << 10, "", []string{"at most 256 KB", "<textarea"}},
 	} {
-		b.http.Transport = withHeaders{"Accept": "text/html", "Referer": site + tc.page,
+		b.Client.Transport = withHeaders{"Accept": "text/html", "Referer": b.Server + tc.page,
 			"Expect": tc.expect}
 		if b.submit(tc.action, make([]byte, tc.size)); b.status != http.StatusRequestEntityTooLarge {
 			t.Errorf("%s: status %d", tc.action, b.status)

@@ -5,9 +5,7 @@ import (
 	"compress/gzip"
 	"html"
 	"io"
-	"mime/multipart"
 	"net/http"
-	"net/http/cookiejar"
 	"regexp"
 	"strings"
 	"testing"
@@ -15,39 +13,24 @@ import (
 
 	"ticketing/domain"
 	"ticketing/test/testutil/testserver"
+	"ticketing/test/testutil/widgetauth"
 )
 
 // browser submits forms without scripts, with the hidden fields of the page that it is on.
 type browser struct {
+	*widgetauth.Browser
 	t          *testing.T
-	http       *http.Client
-	site       string
 	path, page string
 	status     int
 }
 
-func signIn(t *testing.T, site string) *browser {
-	jar, _ := cookiejar.New(nil)
-	b := &browser{t: t, http: &http.Client{Jar: jar}, site: site}
-	b.open("/login")
-	b.submit("/login", nil, "email", "operator@example.org", "password", "correct-horse-battery")
-	return b
+func signIn(t *testing.T, s *testserver.Site) *browser {
+	return &browser{Browser: s.Browser(t, testserver.OperatorEmail, testserver.OperatorPassword), t: t}
 }
 
-func (b *browser) show(res *http.Response, err error) {
-	b.t.Helper()
-	if err != nil {
-		b.t.Fatal(err)
-	}
-	defer res.Body.Close()
-	page, err := io.ReadAll(res.Body)
-	if err != nil {
-		b.t.Fatal(err)
-	}
-	b.path, b.page, b.status = res.Request.URL.Path, string(page), res.StatusCode
-}
+func (b *browser) show(r widgetauth.Response) { b.path, b.page, b.status = r.Path, r.Body, r.Status }
 
-func (b *browser) open(path string) { b.show(b.http.Get(b.site + path)) }
+func (b *browser) open(path string) { b.show(b.Do("GET", path, "")) }
 
 var hiddenField = regexp.MustCompile(`type="hidden" name="(csrf_token|preview)" value="([^"]*)"`)
 
@@ -60,20 +43,12 @@ func (b *browser) submit(path string, file []byte, fields ...string) {
 	for i := 0; i < len(fields); i += 2 {
 		values[fields[i]] = fields[i+1]
 	}
-	var body bytes.Buffer
-	form := multipart.NewWriter(&body)
+	fields = nil
 	for name, value := range values {
-		_ = form.WriteField(name, value) // a buffer does not fail
+		fields = append(fields, name, value)
 	}
-	if file != nil {
-		w, _ := form.CreateFormFile("file", "<i>garden.csv")
-		_, _ = w.Write(file)
-	}
-	_ = form.Close()
-	r, _ := http.NewRequest(http.MethodPost, b.site+path, &body)
-	r.Header.Set("Content-Type", form.FormDataContentType())
-	r.Header.Set("Origin", b.site)
-	b.show(b.http.Do(r))
+	body, contentType := testserver.Multipart("<i>garden.csv", file, fields...)
+	b.show(b.Do("POST", path, body, "Content-Type", contentType, "Origin", b.Server))
 }
 
 // await reloads the page until no job is running, and checks that it has the texts.
@@ -107,7 +82,7 @@ func TestUploadPreviewImportAndUndo(t *testing.T) {
 	if _, err := s.Operator.CreateSpace(t.Context(), "blog", "Blog"); err != nil {
 		t.Fatal(err)
 	}
-	b := signIn(t, s.URL)
+	b := signIn(t, s)
 	b.open("/admin/imports")
 	b.submit("/admin/imports", nil, "format", "csv", "source", "garden")
 	b.await("Choose a file.", `value="garden"`)
@@ -145,7 +120,7 @@ func TestUploadReportsAndMapsPages(t *testing.T) {
 		t.Fatal(err)
 	}
 	const file = "link,title,closed,text\n/a,,1,one\nhttp://old.example/a,<script>alert,,two\n/b,,,\n"
-	b := signIn(t, s.URL)
+	b := signIn(t, s)
 	b.open("/admin/imports")
 	b.submit("/admin/imports", []byte(file), "format", "csv", "mapUrl", "old.example")
 	b.await("of the form OLD=NEW", ">old.example</textarea>")
@@ -159,7 +134,7 @@ func TestUploadReportsAndMapsPages(t *testing.T) {
 }
 
 func TestUploadLimits(t *testing.T) {
-	b := signIn(t, testserver.Start(t).URL)
+	b := signIn(t, testserver.Start(t))
 	b.open("/admin/imports")
 	b.submit("/admin/imports", make([]byte, domain.MaxImportUpload+1), "format", "csv")
 	b.await("larger than 15 MB")

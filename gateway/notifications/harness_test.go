@@ -46,12 +46,7 @@ type member struct {
 	email string
 }
 
-func must[T any](v T, err error) T {
-	if err != nil {
-		panic(err)
-	}
-	return v
-}
+func must[T any](v T, err error) T { return testserver.Must(v, err) }
 
 func statusCode(err error) int {
 	if e, ok := errors.AsType[*client.Error](err); ok {

@@ -3,8 +3,6 @@ package notifications_test
 import (
 	"encoding/json"
 	"fmt"
-	"io"
-	"net/http"
 	"strings"
 	"testing"
 	"time"
@@ -16,13 +14,11 @@ import (
 
 // get follows redirects, and returns the body.
 func (f *forum) get(by member, path string) string {
-	r := must(http.NewRequestWithContext(f.ctx, "GET", f.URL+path, nil))
+	token := ""
 	if by.Client != nil {
-		r.Header.Set("Authorization", "Bearer "+by.Token())
+		token = by.Token()
 	}
-	resp := must(http.DefaultClient.Do(r))
-	defer resp.Body.Close()
-	return string(must(io.ReadAll(resp.Body)))
+	return f.Follow(f.t, token, "GET", path, "").Body
 }
 
 func (f *forum) equal(what string, got, want any) {

@@ -1,8 +1,6 @@
 package notifications_test
 
 import (
-	"io"
-	"net/http"
 	"strings"
 	"testing"
 	"time"
@@ -11,11 +9,8 @@ import (
 )
 
 func (f *forum) fetch(method, url, contentType, body string) (status int, page string) {
-	req := must(http.NewRequestWithContext(f.ctx, method, url, strings.NewReader(body)))
-	req.Header.Set("Content-Type", contentType)
-	resp := must(http.DefaultTransport.RoundTrip(req)) // follows no redirects and sends no cookies
-	defer resp.Body.Close()
-	return resp.StatusCode, string(must(io.ReadAll(resp.Body)))
+	r := f.Do(f.t, "", method, strings.TrimPrefix(url, f.URL), body, "Content-Type", contentType)
+	return r.Status, r.Body
 }
 
 func TestOneClickUnsubscribe(t *testing.T) {

@@ -73,19 +73,8 @@ func (w *auditWatch) adds(want ...string) {
 // send makes a request as the operator with an idempotency key, and checks the entries that it adds.
 func (w *auditWatch) send(key, method, path, body string, want ...string) {
 	w.t.Helper()
-	r := must(http.NewRequestWithContext(w.ctx, method, w.URL+path, strings.NewReader(body)))
-	r.Header = http.Header{"Authorization": {"Bearer " + w.Operator.Token()}, "If-Match": {"*"},
-		"Content-Type": {"application/x-www-form-urlencoded"}}
-	if strings.HasPrefix(path, "/api/") {
-		r.Header.Set("Content-Type", "application/json")
-	}
-	if key != "" {
-		r.Header.Set("Idempotency-Key", key)
-	}
-	response := must(http.DefaultTransport.RoundTrip(r))
-	defer response.Body.Close()
-	if text := must(io.ReadAll(response.Body)); response.StatusCode >= 400 {
-		w.t.Fatalf("%s %s: %d %s", method, path, response.StatusCode, text)
+	if r := w.Do(w.t, w.Operator.Token(), method, path, body, "If-Match", "*", "Idempotency-Key", key); r.Status >= 400 {
+		w.t.Fatalf("%s %s: %d %s", method, path, r.Status, r.Body)
 	}
 	w.adds(want...)
 }

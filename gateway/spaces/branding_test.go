@@ -30,23 +30,23 @@ func TestLogoAccessAndCaching(t *testing.T) {
 	d := s.download("", site)
 	s.equal("the site's logo", []string{d.Header.Get("Content-Type"), d.Header.Get("Cache-Control")},
 		[]string{"image/png", "public, max-age=31536000, immutable"})
-	s.equal("its width", must(png.DecodeConfig(strings.NewReader(d.text))).Width, 30)
-	s.equal("revalidation", s.download("", site, "If-None-Match", d.Header.Get("ETag")).StatusCode, 304)
-	s.contains("a public space", s.download("", "/spaces/golf").text, `"og:image" content="`+site+`"`)
+	s.equal("its width", must(png.DecodeConfig(strings.NewReader(d.Body))).Width, 30)
+	s.equal("revalidation", s.download("", site, "If-None-Match", d.Header.Get("ETag")).Status, 304)
+	s.contains("a public space", s.download("", "/spaces/golf").Body, `"og:image" content="`+site+`"`)
 
 	d = s.download(member.Token(), private)
 	s.equal("the private logo for a member",
-		[]any{d.StatusCode, d.Header.Get("Cache-Control"), d.Header.Get("Cross-Origin-Resource-Policy")},
+		[]any{d.Status, d.Header.Get("Cache-Control"), d.Header.Get("Cross-Origin-Resource-Policy")},
 		[]any{200, "private, max-age=86400", "same-origin"})
-	s.contains("the private space", s.download(member.Token(), "/spaces/chess").text,
+	s.contains("the private space", s.download(member.Token(), "/spaces/chess").Body,
 		strings.TrimPrefix(private, publicURL))
-	s.equal("for a visitor", s.download("", private).StatusCode, 401)
-	s.equal("for a stranger", s.download(stranger.Token(), private).StatusCode, 404)
-	s.equal("through another space", s.download("", strings.Replace(private, "chess", "golf", 1)).StatusCode, 404)
-	s.equal("through the site", s.download("", strings.TrimSuffix(private, "?space=chess")).StatusCode, 404)
+	s.equal("for a visitor", s.download("", private).Status, 401)
+	s.equal("for a stranger", s.download(stranger.Token(), private).Status, 404)
+	s.equal("through another space", s.download("", strings.Replace(private, "chess", "golf", 1)).Status, 404)
+	s.equal("through the site", s.download("", strings.TrimSuffix(private, "?space=chess")).Status, 404)
 
 	must(0, s.Operator.DeleteLogo(s.ctx))
-	s.equal("a removed logo", s.download("", site).StatusCode, 404)
+	s.equal("a removed logo", s.download("", site).Status, 404)
 }
 
 func TestAccentIsInherited(t *testing.T) {
@@ -55,14 +55,14 @@ func TestAccentIsInherited(t *testing.T) {
 	s.equal("an invalid color", statusOf(golf.SetAccent(s.ctx, "red;}")), 400)
 	site := must(s.Operator.SetAccent(s.ctx, "#FF0"))
 	s.equal("the inherited palette", must(golf.Branding(s.ctx)).Palette, site.Palette)
-	s.contains("the space", s.download("", "/spaces/golf").text, `href="/accents/ffff00.css"`)
-	s.contains("the stylesheet", s.download("", "/accents/ffff00.css").text,
+	s.contains("the space", s.download("", "/spaces/golf").Body, `href="/accents/ffff00.css"`)
+	s.contains("the stylesheet", s.download("", "/accents/ffff00.css").Body,
 		"--accent-fill: "+site.Palette.Fill+"; --accent-ink: "+site.Palette.LightText)
-	s.equal("a stylesheet for no color", s.download("", "/accents/yellow.css").StatusCode, 404)
+	s.equal("a stylesheet for no color", s.download("", "/accents/yellow.css").Status, 404)
 
 	must(golf.SetAccent(s.ctx, "#0f766e"))
 	must(s.Operator.SetAccent(s.ctx, ""))
-	s.contains("the space", s.download("", "/spaces/golf").text, `href="/accents/0f766e.css"`)
+	s.contains("the space", s.download("", "/spaces/golf").Body, `href="/accents/0f766e.css"`)
 	s.equal("the site after a reset", must(s.Operator.Branding(s.ctx)), client.Branding{})
 }
 
@@ -87,7 +87,7 @@ func TestAppearanceForm(t *testing.T) {
 	status, _ = upload(pngOfWidth(30))
 	s.equal("a PNG", status, 303)
 	s.request(s.Operator.Token(), "POST", path, "accent=%230f766e")
-	s.contains("the page", s.download(s.Operator.Token(), path).text, `value="#0f766e"`, `width="30"`)
+	s.contains("the page", s.download(s.Operator.Token(), path).Body, `value="#0f766e"`, `width="30"`)
 
 	s.request(s.Operator.Token(), "POST", path, "remove=logo")
 	s.request(s.Operator.Token(), "POST", path, "accent=%230f766e&remove=accent")

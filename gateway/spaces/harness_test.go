@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"io"
 	"net/http"
 	"slices"
 	"strings"
@@ -12,7 +11,6 @@ import (
 
 	"ticketing/client"
 	"ticketing/config"
-
 	"ticketing/domain"
 	"ticketing/test/testutil/poll"
 	"ticketing/test/testutil/testserver"
@@ -39,30 +37,22 @@ func newSite(t testing.TB, changes ...func(*config.Config)) *site {
 	return s
 }
 
-// must ends the test, with the place, where what it builds on fails.
-func must[T any](v T, err error) T {
-	if err != nil {
-		panic(err)
-	}
-	return v
-}
+func must[T any](v T, err error) T { return testserver.Must(v, err) }
 
-const password = "a long passphrase"
+const password = testserver.Password
 
 // person makes an account with a role in some spaces.
 func (s *site) person(name, role string, spaces ...string) person {
-	c, email := s.as("", ""), name+"@example.org"
-	u := must(c.SignUp(s.ctx, email, password, name))
-	must(0, c.SignIn(s.ctx, email, password))
+	m := s.Member(s.t, name, "")
 	for _, space := range spaces {
-		must(s.Operator.SetSpaceMember(s.ctx, space, client.NewSpaceMember{Email: strings.ToUpper(email), Role: role}))
+		must(s.Operator.SetSpaceMember(s.ctx, space, client.NewSpaceMember{Email: strings.ToUpper(m.Email), Role: role}))
 	}
-	return person{c, u.ID}
+	return person{m.Client, m.ID}
 }
 
 // as returns a client with a token, or nobody's, in a space.
 func (s *site) as(token, space string) *client.Client {
-	return must(client.New(s.URL, client.Options{Token: token, Space: space}))
+	return s.Client(token, space)
 }
 
 func (s *site) key(space string, scopes ...string) client.Key {
@@ -115,27 +105,17 @@ func (s *site) held(by person, space string) client.Ticket {
 	return s.ticket(func(t client.Ticket) bool { return t.Subject == p.ID })
 }
 
-// request sends one as it is. The answer to a stream is its header.
+// request sends a request, and reports a redirect to the sign-in page as 401.
 func (s *site) request(token, method, path, body string) (status int, text string) {
-	req := must(http.NewRequestWithContext(s.ctx, method, s.URL+path, strings.NewReader(body)))
-	if req.Header.Set("Content-Type", "application/json"); !strings.HasPrefix(path, "/api/") {
-		req.Header.Set("Content-Type", "application/x-www-form-urlencoded")
-	}
+	var headers []string
 	if method == http.MethodDelete {
-		req.Header.Set("If-Match", `"999"`) // so that texts and rules stay
+		headers = []string{"If-Match", `"999"`} // so that content and rules stay
 	}
-	if token != "" {
-		req.Header.Set("Authorization", "Bearer "+token)
-	}
-	resp := must(http.DefaultTransport.RoundTrip(req))
-	defer resp.Body.Close()
-	switch {
-	case strings.HasPrefix(resp.Header.Get("Location"), "/login"):
+	r := s.Do(s.t, token, method, path, body, headers...)
+	if strings.HasPrefix(r.Header.Get("Location"), "/login") {
 		return http.StatusUnauthorized, ""
-	case resp.Header.Get("Content-Type") == "text/event-stream":
-		return resp.StatusCode, ""
 	}
-	return resp.StatusCode, string(must(io.ReadAll(resp.Body)))
+	return r.Status, r.Body
 }
 
 // statusOf is that of a refusal, 0 for none.

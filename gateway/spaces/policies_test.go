@@ -2,7 +2,6 @@ package spaces_test
 
 import (
 	"fmt"
-	"net/http"
 	"net/url"
 	"regexp"
 	"strings"
@@ -272,11 +271,7 @@ func TestRemovalsAndTranslatedReportsCitePolicies(t *testing.T) {
 	s.until("moderation knows of the report", func() bool {
 		return must(s.Node.Services().Moderation.RecordIn(s.ctx, "chess", ann.id, nil)).Counts.Reports == 1
 	})
-	req := must(http.NewRequestWithContext(s.ctx, "DELETE", s.URL+"/api/posts/"+p.ID.String()+"?policy=harassment", nil))
-	req.Header = http.Header{"Authorization": {"Bearer " + s.Operator.Token()}, "If-Match": {"*"}}
-	resp := must(http.DefaultClient.Do(req))
-	resp.Body.Close()
-	s.equal("the removal", resp.StatusCode, 204)
+	s.Do(t, s.Operator.Token(), "DELETE", "/api/posts/"+p.ID.String()+"?policy=harassment", "", "If-Match", "*").Want(204)
 	s.pointsBecome(ann.id, "chess:2")
 	st := must(ann.Statement(s.ctx, p.ID))
 	s.equal("its statement", []any{st.Restriction, st.Text.Reason}, "[removed This is hurtful to somebody.]")

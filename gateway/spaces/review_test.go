@@ -2,8 +2,6 @@ package spaces_test
 
 import (
 	"fmt"
-	"io"
-	"net/http"
 	"regexp"
 	"strings"
 	"testing"
@@ -19,13 +17,7 @@ const blatantSpam = "Check out my channel http://spam.example and SUBSCRIBE!!!"
 func (s *site) pageShows(token, language, path string, texts ...string) (page string) {
 	s.t.Helper()
 	s.until(fmt.Sprintf("%s shows %q", path, texts[0]), func() bool {
-		req := must(http.NewRequestWithContext(s.ctx, "GET", s.URL+path, nil))
-		if req.Header.Set("Accept-Language", language); token != "" {
-			req.Header.Set("Authorization", "Bearer "+token)
-		}
-		resp := must(http.DefaultTransport.RoundTrip(req))
-		defer resp.Body.Close()
-		page = string(must(io.ReadAll(resp.Body)))
+		page = s.Do(s.t, token, "GET", path, "", "Accept-Language", language).Body
 		return strings.Contains(page, texts[0])
 	})
 	for _, text := range texts[1:] {

@@ -1,11 +1,7 @@
 package spaces_test
 
 import (
-	"bytes"
 	"fmt"
-	"io"
-	"mime/multipart"
-	"net/http"
 	"slices"
 	"strconv"
 	"strings"
@@ -14,6 +10,7 @@ import (
 
 	"ticketing/client"
 	"ticketing/domain"
+	"ticketing/test/testutil/testserver"
 )
 
 // holding is a conditions configuration that holds content for which one condition on the text is true.
@@ -145,19 +142,9 @@ func TestListChangesMustPassRuleTests(t *testing.T) {
 
 // upload sends a form with a file.
 func (s *site) upload(token, path string, file []byte, fields ...string) (int, string) {
-	var body bytes.Buffer
-	w := multipart.NewWriter(&body)
-	for i := 0; i < len(fields); i += 2 {
-		must(0, w.WriteField(fields[i], fields[i+1]))
-	}
-	must(must(w.CreateFormFile("file", "list.txt")).Write(file))
-	must(0, w.Close())
-	req := must(http.NewRequestWithContext(s.ctx, "POST", s.URL+path, &body))
-	req.Header.Set("Content-Type", w.FormDataContentType())
-	req.Header.Set("Authorization", "Bearer "+token)
-	resp := must(http.DefaultTransport.RoundTrip(req))
-	defer resp.Body.Close()
-	return resp.StatusCode, string(must(io.ReadAll(resp.Body)))
+	body, contentType := testserver.Multipart("list.txt", append([]byte{}, file...), fields...)
+	r := s.Do(s.t, token, "POST", path, body, "Content-Type", contentType)
+	return r.Status, r.Body
 }
 
 func TestListPages(t *testing.T) {

@@ -1,7 +1,6 @@
 package spaces_test
 
 import (
-	"net/http"
 	"net/url"
 	"slices"
 	"strings"
@@ -82,12 +81,7 @@ func TestSuggestedSanctionStaysInTheMainForum(t *testing.T) {
 
 // redirect submits a form, and returns where the response leads.
 func (s *site) redirect(token, path string, form url.Values) string {
-	req := must(http.NewRequestWithContext(s.ctx, "POST", s.URL+path, strings.NewReader(form.Encode())))
-	req.Header.Set("Content-Type", "application/x-www-form-urlencoded")
-	req.Header.Set("Authorization", "Bearer "+token)
-	resp := must(http.DefaultTransport.RoundTrip(req))
-	defer resp.Body.Close()
-	return resp.Header.Get("Location")
+	return s.Do(s.t, token, "POST", path, form.Encode()).Header.Get("Location")
 }
 
 func TestAppealOfAnAuthorWithoutANameShowsTheirID(t *testing.T) {

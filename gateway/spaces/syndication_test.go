@@ -2,8 +2,6 @@ package spaces_test
 
 import (
 	"encoding/xml"
-	"io"
-	"net/http"
 	"slices"
 	"strings"
 	"testing"
@@ -14,6 +12,7 @@ import (
 	"ticketing/client"
 	"ticketing/config"
 	"ticketing/domain"
+	"ticketing/test/testutil/widgetauth"
 )
 
 const publicURL = "https://forum.example.org"
@@ -25,23 +24,9 @@ func newPublicSite(t *testing.T) *site {
 	return s
 }
 
-type download struct {
-	*http.Response
-	text string
-}
-
 // download requests a path or a public URL from this server, and follows no redirect.
-func (s *site) download(token, url string, header ...string) download {
-	req := must(http.NewRequestWithContext(s.ctx, "GET", s.URL+strings.TrimPrefix(url, publicURL), nil))
-	if token != "" {
-		req.Header.Set("Authorization", "Bearer "+token)
-	}
-	for pair := range slices.Chunk(header, 2) {
-		req.Header.Set(pair[0], pair[1])
-	}
-	resp := must(http.DefaultTransport.RoundTrip(req))
-	defer resp.Body.Close()
-	return download{resp, string(must(io.ReadAll(resp.Body)))}
+func (s *site) download(token, url string, header ...string) widgetauth.Response {
+	return s.Do(s.t, token, "GET", strings.TrimPrefix(url, publicURL), "", header...)
 }
 
 // atom parses a feed. gofeed tolerates malformed XML, so the strict decoder reads it first.
@@ -49,8 +34,8 @@ func (s *site) atom(path string) *gofeed.Feed {
 	s.t.Helper()
 	d := s.download("", path)
 	s.equal(path, d.Header.Get("Content-Type"), "application/atom+xml; charset=utf-8")
-	must(0, xml.Unmarshal([]byte(d.text), new(struct{})))
-	f := must(gofeed.NewParser().ParseString(d.text))
+	must(0, xml.Unmarshal([]byte(d.Body), new(struct{})))
+	f := must(gofeed.NewParser().ParseString(d.Body))
 	s.equal("the feed's own link", f.FeedLink, publicURL+path)
 	return f
 }
@@ -109,11 +94,11 @@ func TestFeeds(t *testing.T) {
 	s.contains("the comment's link", replies.Items[0].Link, publicURL+thread+"?comment="+comment.ID.String())
 
 	etag := s.download("", "/feed.atom").Header.Get("ETag")
-	s.equal("an unchanged feed", s.download("", "/feed.atom", "If-None-Match", etag).StatusCode, 304)
+	s.equal("an unchanged feed", s.download("", "/feed.atom", "If-None-Match", etag).Status, 304)
 	must(ada.EditPost(s.ctx, first.ID, "*", "Coffee for two", "Coffee instead"))
 	s.until("the edit is in the feed", func() bool { return s.atom("/feed.atom").Items[1].Title == "Coffee for two" })
 	s.equal("the ID after an edit", s.atom("/feed.atom").Items[1].GUID, post.GUID)
-	s.equal("a changed feed", s.download("", "/feed.atom", "If-None-Match", etag).StatusCode, 200)
+	s.equal("a changed feed", s.download("", "/feed.atom", "If-None-Match", etag).Status, 200)
 }
 
 func TestCrawlerMetadata(t *testing.T) {
@@ -121,24 +106,24 @@ func TestCrawlerMetadata(t *testing.T) {
 	must(s.Operator.ChangeSite(s.ctx, client.AnyVersion,
 		client.SiteChange{Name: new("Clubs"), Description: new("Games & sports"), Rules: new("Be kind.")}))
 	thread := "/posts/" + s.post(s.person("ada", ""), "golf", `A "hole" in <one>`).ID.String()
-	s.contains("robots.txt", s.download("", "/robots.txt").text, "\nSitemap: "+publicURL+"/sitemap.xml\n")
+	s.contains("robots.txt", s.download("", "/robots.txt").Body, "\nSitemap: "+publicURL+"/sitemap.xml\n")
 	var sitemap struct {
 		URLs []string `xml:"url>loc"`
 	}
-	must(0, xml.Unmarshal([]byte(s.download("", "/sitemap.xml").text), &sitemap))
+	must(0, xml.Unmarshal([]byte(s.download("", "/sitemap.xml").Body), &sitemap))
 	s.equal("the sitemap", strings.ReplaceAll(strings.Join(sitemap.URLs, " "), publicURL, "@"),
 		"@/ @/spaces/golf @/rules @"+thread)
 	for _, url := range sitemap.URLs {
-		page := s.download("", url+"?utm_source=mail", "X-Forwarded-Host", "other.example").text
+		page := s.download("", url+"?utm_source=mail", "X-Forwarded-Host", "other.example").Body
 		s.contains(url, page, `<link rel="canonical" href="`+url+`">`, `property="og:url" content="`+url+`"`,
 			`title="Clubs" href="`+publicURL+`/feed.atom"`)
 		s.equal("noindex on "+url, strings.Contains(page, "noindex"), false)
 	}
-	s.contains("the home page", s.download("", "/").text, `name="description" content="Games &amp; sports"`)
-	s.contains("the thread", s.download("", thread).text, `"og:title" content="A &#34;hole&#34; in &lt;one&gt;"`,
+	s.contains("the home page", s.download("", "/").Body, `name="description" content="Games &amp; sports"`)
+	s.contains("the thread", s.download("", thread).Body, `"og:title" content="A &#34;hole&#34; in &lt;one&gt;"`,
 		`"og:type" content="article"`, publicURL+thread+"/feed.atom", publicURL+"/spaces/golf/feed.atom")
 	for _, path := range []string{"/search?q=hole", "/login", "/signup", "/posts/nothing"} {
-		s.contains(path, s.download("", path).text, `<meta name="robots" content="noindex">`)
+		s.contains(path, s.download("", path).Body, `<meta name="robots" content="noindex">`)
 	}
 }
 
@@ -190,7 +175,7 @@ func TestOpenWebShowsOnlyPublicContent(t *testing.T) {
 	for _, token := range []string{"", ada.Token(), s.Operator.Token()} {
 		for _, path := range []string{"/feed.atom", "/spaces/golf/feed.atom", thread + "/feed.atom", "/sitemap.xml",
 			"/sitemap-1-of-1.xml", thread} {
-			text := s.download(token, path).text
+			text := s.download(token, path).Body
 			if path == thread {
 				text = previewOf(text)
 			}
@@ -198,17 +183,17 @@ func TestOpenWebShowsOnlyPublicContent(t *testing.T) {
 			clean(path, text)
 		}
 		for _, path := range closed {
-			s.equal("the feed of "+path, s.download(token, path+"/feed.atom").StatusCode, 404)
+			s.equal("the feed of "+path, s.download(token, path+"/feed.atom").Status, 404)
 			page := s.download(token, path)
-			if clean(path, previewOf(page.text)); page.StatusCode == 200 {
-				s.contains(path, page.text, `content="noindex"`)
+			if clean(path, previewOf(page.Body)); page.Status == 200 {
+				s.contains(path, page.Body, `content="noindex"`)
 			}
 		}
 	}
-	s.contains("the thread's feed", s.download("", thread+"/feed.atom").text,
+	s.contains("the thread's feed", s.download("", thread+"/feed.atom").Body,
 		"Bring an umbrella", "Putting in the rain")
 	must(s.Operator.ChangeSpace(s.ctx, "golf", domain.SpaceChange{Public: new(false)}))
 	forbidden = append(forbidden, "golf", public.String())
-	clean("the feed after the space became private", s.download("", "/feed.atom").text)
-	clean("the sitemap after the space became private", s.download("", "/sitemap.xml").text)
+	clean("the feed after the space became private", s.download("", "/feed.atom").Body)
+	clean("the sitemap after the space became private", s.download("", "/sitemap.xml").Body)
 }

@@ -23,7 +23,7 @@ func TestConditionalRequestsSeeLikesAndLocks(t *testing.T) {
 	expect := func(path string, status int, text string) {
 		t.Helper()
 		got := s.download(ada.Token(), path, "If-None-Match", tags[path])
-		s.equal(path, []any{got.StatusCode, got.Header.Get("ETag"), strings.Contains(got.text, text)},
+		s.equal(path, []any{got.Status, got.Header.Get("ETag"), strings.Contains(got.Body, text)},
 			[]any{status, tags[path], true})
 	}
 	expect(postPath, 304, "")
@@ -43,11 +43,11 @@ func TestEveryListShowsLocksByAge(t *testing.T) {
 	s.oldPost(ada, "chess")
 	must(s.Operator.ChangeSpace(s.ctx, "chess", domain.SpaceChange{AutoLockDays: new(9)}))
 	s.until("the read model has the account", func() bool {
-		return s.download(ada.Token(), "/api/profiles/ada").StatusCode == 200
+		return s.download(ada.Token(), "/api/profiles/ada").Status == 200
 	})
 	for _, path := range []string{"/api/users/me/posts", "/api/profiles/ada", "/api/topics",
 		"/api/search?spaces=all&q=news"} {
-		s.contains(path, s.download(ada.Token(), path).text, `"locked":true`)
+		s.contains(path, s.download(ada.Token(), path).Body, `"locked":true`)
 	}
 	s.contains("the export", strings.ReplaceAll(string(must(ada.Export(s.ctx))), " ", ""), `"locked":true`)
 }
@@ -70,7 +70,7 @@ func TestForumShowsOnlyPublishedContent(t *testing.T) {
 		for _, path := range []string{"/", thread, "/u/ada", "/api/profiles/ada", "/api/topics?sort=active",
 			"/api/feed/" + public.String() + "?sort=top", "/api/feed/" + public.String() + "/tree", "/search?q=ada",
 			"/api/search?spaces=all&q=ada"} {
-			text := s.download(token, path).text
+			text := s.download(token, path).Body
 			s.contains(path, text, public.String())
 			for _, word := range forbidden {
 				s.equal(path+" reveals "+word, strings.Contains(text, word), false)

@@ -33,7 +33,7 @@ func TestEachDecisionCanBeAppealedOnce(t *testing.T) {
 	awaitDecisions := func(n int) (all []domain.Decision) {
 		t.Helper()
 		poll.Until(t, "the decision is applied", func() bool {
-			all = succeed(s.Operator.Decisions(s.ctx, comment))
+			all = must(s.Operator.Decisions(s.ctx, comment))
 			return len(all) == n && s.await(comment, all[n-1].Status).Reason == all[n-1].Reason
 		})
 		return all
@@ -41,9 +41,9 @@ func TestEachDecisionCanBeAppealedOnce(t *testing.T) {
 
 	s.decide(appealOnce("the rule's rejection").ID, domain.OutcomeApprove)
 	awaitDecisions(2)
-	etag := succeed(mod.Comment(s.ctx, s.thread, comment)).ETag
+	etag := must(mod.Comment(s.ctx, s.thread, comment)).ETag
 	report := s.report(bob, comment, "Rude.")
-	succeed(mod.RemoveComment(s.ctx, s.thread, comment, etag, "Off topic."))
+	must(mod.RemoveComment(s.ctx, s.thread, comment, etag, "Off topic."))
 	awaitDecisions(3)
 	s.decide(appealOnce("the removal").ID, domain.OutcomeReject)
 	all := awaitDecisions(4)
@@ -54,11 +54,11 @@ func TestEachDecisionCanBeAppealedOnce(t *testing.T) {
 	if status, page := s.get(ann, form); status != http.StatusOK || !strings.Contains(page, "denied your appeal") {
 		t.Errorf("the form does not lead to the denied appeal: %d", status)
 	}
-	first, second := succeed(ann.Statement(s.ctx, all[0].ID)), succeed(ann.Statement(s.ctx, all[2].ID))
+	first, second := must(ann.Statement(s.ctx, all[0].ID)), must(ann.Statement(s.ctx, all[2].ID))
 	if !first.Reversed || second.Reversed || !strings.Contains(second.Text.Redress, "upheld the decision") {
 		t.Errorf("the statements are\n%+v\n%+v", first, second)
 	}
-	if closed := succeed(s.Operator.Ticket(s.ctx, report.ID)); closed.State != domain.TicketClosed {
+	if closed := must(s.Operator.Ticket(s.ctx, report.ID)); closed.State != domain.TicketClosed {
 		t.Errorf("the report is %v", closed.State)
 	}
 }

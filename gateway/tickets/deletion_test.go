@@ -37,7 +37,7 @@ func (s *queueSite) awaitErased(texts map[string][]string, erase func()) {
 
 func TestDeletionErasesCopies(t *testing.T) {
 	s := newQueueSite(t)
-	events := "/api/webhooks/" + succeed(s.Operator.CreateWebhook(s.ctx, client.NewWebhook{})).ID.String() + "/events"
+	events := "/api/webhooks/" + must(s.Operator.CreateWebhook(s.ctx, client.NewWebhook{})).ID.String() + "/events"
 
 	t.Run("a comment", func(t *testing.T) {
 		s.t = t
@@ -49,9 +49,9 @@ func TestDeletionErasesCopies(t *testing.T) {
 		paths := []string{events, "/api/decisions", "/api/decisions?subject=" + comment.String(), "/api/tickets",
 			"/api/tickets/" + held.ID.String(), "/queue/" + held.ID.String()}
 		s.awaitErased(map[string][]string{"moron": paths}, func() {
-			succeed(ann.DeleteComment(s.ctx, s.thread, comment, "*"))
+			must(ann.DeleteComment(s.ctx, s.thread, comment, "*"))
 		})
-		if n := len(succeed(s.Operator.Decisions(s.ctx, comment))); n != 2 || !s.staffSee("item.held", events) {
+		if n := len(must(s.Operator.Decisions(s.ctx, comment))); n != 2 || !s.staffSee("item.held", events) {
 			t.Errorf("%d decisions are left, or the event is gone", n)
 		}
 	})
@@ -59,10 +59,10 @@ func TestDeletionErasesCopies(t *testing.T) {
 	t.Run("an account", func(t *testing.T) {
 		s.t = t
 		bob, cyd := s.member("Bob"), s.member("Cyd")
-		warning := succeed(s.Operator.CreateSanction(s.ctx, "",
-			client.NewSanction{User: succeed(bob.Me(s.ctx)).ID, Kind: "warn", Reason: "a private reason"}))
-		appeal := succeed(bob.AppealSanction(s.ctx, warning.ID, "my appeal")).Appeal
-		question := succeed(bob.Ask(s.ctx, "my question")).ID
+		warning := must(s.Operator.CreateSanction(s.ctx, "",
+			client.NewSanction{User: must(bob.Me(s.ctx)).ID, Kind: "warn", Reason: "a private reason"}))
+		appeal := must(bob.AppealSanction(s.ctx, warning.ID, "my appeal")).Appeal
+		question := must(bob.Ask(s.ctx, "my question")).ID
 		comment := s.comment(cyd, "The bins are collected on Monday.", domain.Approved)
 		report := s.report(s.member("Dan"), comment, "an earlier report").ID
 		s.report(bob, comment, "my report")
@@ -71,7 +71,7 @@ func TestDeletionErasesCopies(t *testing.T) {
 		}
 		s.awaitErased(map[string][]string{"a private reason": {events}, "my appeal": ticket(appeal),
 			"my question": ticket(question), "my report": ticket(report)}, func() {
-			succeed(0, bob.RemoveMe(s.ctx, queuePassword))
+			must(0, bob.RemoveMe(s.ctx, queuePassword))
 			delete(s.members, "bob@example.org")
 		})
 		if open := s.queue(1)[0]; open.ID != report || open.Text != "an earlier report" {
@@ -84,21 +84,21 @@ func TestDeletionErasesCopies(t *testing.T) {
 		mod := s.moderator("Monalisa")
 		id := s.settled(mod.Claim(s.ctx, s.queue(1)[0].ID)).ID
 		edited := s.comment(s.member("Eve"), "The bins are collected on Friday.", domain.Approved)
-		succeed(mod.EditComment(s.ctx, s.thread, edited, "*", "The bins are collected weekly."))
+		must(mod.EditComment(s.ctx, s.thread, edited, "*", "The bins are collected weekly."))
 		paths := []string{"/api/tickets", "/api/tickets/" + id.String(), "/queue", "/queue/" + id.String(),
 			"/posts/" + s.thread.String()}
-		s.awaitErased(map[string][]string{"Monalisa": paths}, func() { succeed(0, mod.RemoveMe(s.ctx, queuePassword)) })
+		s.awaitErased(map[string][]string{"Monalisa": paths}, func() { must(0, mod.RemoveMe(s.ctx, queuePassword)) })
 		poll.Until(t, "the claim is released", func() bool { return s.queue(1)[0].ClaimedBy == nil })
 	})
 
 	t.Run("a repeated erasure is recorded once", func(t *testing.T) {
 		s.t = t
-		succeed(s.Operator.CreateSpace(s.ctx, "game", "Game"))
+		must(s.Operator.CreateSpace(s.ctx, "game", "Game"))
 		for _, author := range []string{"ada", "ada", "ada", "bea"} {
-			req := succeed(http.NewRequestWithContext(s.ctx, http.MethodDelete,
+			req := must(http.NewRequestWithContext(s.ctx, http.MethodDelete,
 				s.URL+"/api/spaces/game/authors?id="+url.QueryEscape(author), http.NoBody))
 			req.Header = http.Header{"Authorization": {"Bearer " + s.Operator.Token()}, "Idempotency-Key": {"k1"}}
-			resp := succeed(http.DefaultClient.Do(req))
+			resp := must(http.DefaultClient.Do(req))
 			if resp.Body.Close(); resp.StatusCode >= http.StatusMultipleChoices {
 				t.Fatalf("erasing %s: %d", author, resp.StatusCode)
 			}
@@ -107,7 +107,7 @@ func TestDeletionErasesCopies(t *testing.T) {
 		var entries int
 		poll.Until(t, "the erasures are audited", func() bool {
 			filter := client.AuditFilter{Action: "author.erase"}
-			entries = len(succeed(s.Operator.AuditLog(s.ctx, filter, client.Page{})).Items)
+			entries = len(must(s.Operator.AuditLog(s.ctx, filter, client.Page{})).Items)
 			return entries >= 2
 		})
 		if _, body := s.get(s.Operator, events); entries != 2 || strings.Count(body, `author.erased"`) != 2 {
@@ -119,10 +119,10 @@ func TestDeletionErasesCopies(t *testing.T) {
 func TestNamesInPrivateSpacesCannotBeLookedUp(t *testing.T) {
 	s := newQueueSite(t)
 	insider, colleague, outsider := s.member("Ingeborg"), s.member("Cole"), s.member("Otto")
-	id := succeed(insider.Me(s.ctx)).ID
-	succeed(s.Operator.CreateSpace(s.ctx, "staff", "Staff"))
-	for _, member := range []domain.ID{id, succeed(colleague.Me(s.ctx)).ID} {
-		succeed(s.Operator.SetSpaceMember(s.ctx, "staff", client.NewSpaceMember{ID: member}))
+	id := must(insider.Me(s.ctx)).ID
+	must(s.Operator.CreateSpace(s.ctx, "staff", "Staff"))
+	for _, member := range []domain.ID{id, must(colleague.Me(s.ctx)).ID} {
+		must(s.Operator.SetSpaceMember(s.ctx, "staff", client.NewSpaceMember{ID: member}))
 	}
 	for _, path := range []string{"/api/users/names?ids=" + id.String(), "/people/" + id.String() + "/report",
 		"/search?author=" + id.String()} {

@@ -14,7 +14,7 @@ import (
 
 // holdMany opens n held tickets in a new space.
 func (s *queueSite) holdMany(space string, n int) {
-	succeed(s.Operator.CreateSpace(s.ctx, space, space))
+	must(s.Operator.CreateSpace(s.ctx, space, space))
 	for i := 0; i < n; {
 		var batch []client.JudgedText
 		for ; len(batch) < 100; i++ {
@@ -22,7 +22,7 @@ func (s *queueSite) holdMany(space string, n int) {
 			item.Author.ID = item.ID
 			batch = append(batch, item)
 		}
-		succeed(s.Operator.JudgeMany(s.ctx, space, batch))
+		must(s.Operator.JudgeMany(s.ctx, space, batch))
 	}
 }
 
@@ -33,18 +33,18 @@ func BenchmarkQueueFirstPage(b *testing.B) {
 	s.holdMany("small", 1_000)
 	s.holdMany("large", 99_000)
 	poll.Until(b, "all tickets are open", func() bool {
-		return succeed(s.Operator.CountTickets(s.ctx)).Open[domain.TicketHeld.String()] == 100_000
+		return must(s.Operator.CountTickets(s.ctx)).Open[domain.TicketHeld.String()] == 100_000
 	})
 	s.advance(4 * 24 * time.Hour)
 	for _, c := range [][2]string{{"page", "/queue"}, {"page-large-space", "/queue?space=large"},
 		{"page-small-space", "/queue?space=small"}, {"page-empty-space", "/queue?space=-"},
 		{"api", "/api/tickets?sort=priority&limit=50"}, {"counts", "/api/tickets/counts"}} {
 		b.Run(c[0], func(b *testing.B) {
-			req := succeed(http.NewRequestWithContext(s.ctx, http.MethodGet, s.URL+c[1], http.NoBody))
+			req := must(http.NewRequestWithContext(s.ctx, http.MethodGet, s.URL+c[1], http.NoBody))
 			req.Header.Set("Authorization", "Bearer "+s.Operator.Token())
 			for b.Loop() {
-				resp := succeed(http.DefaultClient.Do(req))
-				succeed(io.Copy(io.Discard, resp.Body))
+				resp := must(http.DefaultClient.Do(req))
+				must(io.Copy(io.Discard, resp.Body))
 				if resp.Body.Close(); resp.StatusCode != http.StatusOK {
 					b.Fatal(resp.Status)
 				}

@@ -16,7 +16,7 @@ import (
 func TestUrgentReportIsFirstInBrowser(t *testing.T) {
 	s := newQueueSite(t)
 	s.spamAndDoxxing()
-	succeed(s.Operator.SetRoles(s.ctx, succeed(s.member("Mona").Me(s.ctx)).ID, "moderator"))
+	must(s.Operator.SetRoles(s.ctx, must(s.member("Mona").Me(s.ctx)).ID, "moderator"))
 	tab, _ := chromium.Start(t)
 	ctx, cancel := context.WithTimeout(tab, 3*time.Minute)
 	defer cancel()
@@ -26,7 +26,7 @@ func TestUrgentReportIsFirstInBrowser(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	rows := succeed(chromedp.Run(ctx,
+	rows := must(chromedp.Run(ctx,
 		chromedp.Evaluate[[]string](`[...document.querySelectorAll("#waiting .rows > li")].map(li => li.innerText)`)))
 	if len(rows) != 29 {
 		t.Fatalf("got %d rows, want 29", len(rows))

@@ -12,7 +12,6 @@ import (
 
 	"ticketing/client"
 	"ticketing/domain"
-	"ticketing/test/testutil/htmlform"
 	"ticketing/test/testutil/poll"
 	"ticketing/test/testutil/testserver"
 )
@@ -37,7 +36,7 @@ func newQueueSite(t testing.TB) *queueSite {
 	s := &queueSite{t: t, ctx: t.Context()}
 	s.Site = testserver.StartWithClock(t, func() time.Time { return time.Now().Add(time.Duration(s.ahead.Load())) })
 	s.members = map[string]*client.Client{queueOperator: s.Operator}
-	s.thread = succeed(s.Operator.CreatePost(s.ctx, "", "Neighborhood news", "What is going on?")).ID
+	s.thread = must(s.Operator.CreatePost(s.ctx, "", "Neighborhood news", "What is going on?")).ID
 	poll.Until(t, "the thread is published", func() bool {
 		_, err := s.Node.Services().Query.Thread(s.ctx, domain.Viewer{}, s.thread, domain.Page{})
 		return err == nil
@@ -45,17 +44,12 @@ func newQueueSite(t testing.TB) *queueSite {
 	return s
 }
 
-func succeed[T any](v T, err error) T {
-	if err != nil {
-		panic(err)
-	}
-	return v
-}
+func must[T any](v T, err error) T { return testserver.Must(v, err) }
 
 func (s *queueSite) member(name string) *client.Client {
-	c, email := succeed(client.New(s.URL, client.Options{})), strings.ToLower(name)+"@example.org"
-	succeed(c.SignUp(s.ctx, email, queuePassword, name))
-	succeed(0, c.SignIn(s.ctx, email, queuePassword))
+	c, email := must(client.New(s.URL, client.Options{})), strings.ToLower(name)+"@example.org"
+	must(c.SignUp(s.ctx, email, queuePassword, name))
+	must(0, c.SignIn(s.ctx, email, queuePassword))
 	s.members[email] = c
 	return c
 }
@@ -64,14 +58,14 @@ func (s *queueSite) member(name string) *client.Client {
 func (s *queueSite) advance(d time.Duration) {
 	s.ahead.Add(int64(d))
 	for email, c := range s.members {
-		succeed(0, c.SignIn(s.ctx, email, queuePassword))
+		must(0, c.SignIn(s.ctx, email, queuePassword))
 	}
 }
 
 // comment posts a comment, and waits for its decision.
 func (s *queueSite) comment(by *client.Client, text string, want domain.Status) domain.ID {
 	s.t.Helper()
-	id := succeed(by.CreateComment(s.ctx, "", s.thread, domain.ID{}, text)).ID
+	id := must(by.CreateComment(s.ctx, "", s.thread, domain.ID{}, text)).ID
 	s.await(id, want)
 	return id
 }
@@ -98,8 +92,8 @@ func (s *queueSite) await(id domain.ID, want domain.Status) (found domain.Commen
 // settled waits until the read model has a change, and returns the ticket as moderators see it.
 func (s *queueSite) settled(t client.Ticket, err error) client.Ticket {
 	s.t.Helper()
-	succeed(s.Operator.Tickets(s.ctx, client.TicketFilter{}, client.Page{Position: succeed(t, err).Position}))
-	return succeed(s.Operator.Ticket(s.ctx, t.ID)).Ticket
+	must(s.Operator.Tickets(s.ctx, client.TicketFilter{}, client.Page{Position: must(t, err).Position}))
+	return must(s.Operator.Ticket(s.ctx, t.ID)).Ticket
 }
 
 func (s *queueSite) report(by *client.Client, comment domain.ID, text string) client.Ticket {
@@ -118,7 +112,7 @@ func (s *queueSite) queue(n int) (all []client.Ticket) {
 	poll.Until(s.t, fmt.Sprint(n, " tickets are open"), func() bool {
 		all = nil
 		for page, more := (client.Page{Limit: 10}), true; more; more = page.Cursor != "" {
-			found := succeed(s.Operator.Tickets(s.ctx, client.TicketFilter{ByPriority: true}, page))
+			found := must(s.Operator.Tickets(s.ctx, client.TicketFilter{ByPriority: true}, page))
 			all, page.Cursor = append(all, found.Items...), found.Next
 		}
 		return len(all) == n
@@ -132,13 +126,9 @@ func (s *queueSite) page(path string, form url.Values) (string, int, string) {
 	if form != nil {
 		method = http.MethodPost
 	}
-	req := succeed(http.NewRequestWithContext(s.ctx, method, s.URL+path, strings.NewReader(form.Encode())))
-	req.Header.Set("Content-Type", "application/x-www-form-urlencoded")
-	req.Header.Set("Authorization", "Bearer "+s.Operator.Token())
-	resp := succeed(http.DefaultClient.Do(req))
-	defer resp.Body.Close()
-	text, _ := htmlform.Parse(s.t, resp.Body, "")
-	return resp.Request.URL.Path, resp.StatusCode, text
+	r := s.Follow(s.t, s.Operator.Token(), method, path, form.Encode())
+	text, _ := r.Form("")
+	return r.Path, r.Status, text
 }
 
 // expect checks that a page contains some texts, in this order.
@@ -155,11 +145,7 @@ func (s *queueSite) expect(path string, texts ...string) {
 // addRule saves a rule in the builder that acts on a word.
 func (s *queueSite) addRule(word, action, priority string) {
 	const editor = "/moderation/rules/edit"
-	req := succeed(http.NewRequestWithContext(s.ctx, http.MethodGet, s.URL+editor, http.NoBody))
-	req.Header.Set("Authorization", "Bearer "+s.Operator.Token())
-	resp := succeed(http.DefaultClient.Do(req))
-	defer resp.Body.Close()
-	_, form := htmlform.Parse(s.t, resp.Body, "rule-form")
+	_, form := s.Follow(s.t, s.Operator.Token(), "GET", editor, "").Form("rule-form")
 	for name, value := range map[string]string{"name": word, "c1-text": word, "then": action, "state": "on",
 		"queuePriority": priority, "message": "It looks like " + word + "."} {
 		form.Set(name, value)

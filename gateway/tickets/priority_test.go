@@ -30,7 +30,7 @@ func TestReportedAddressIsAheadOfHeldSpam(t *testing.T) {
 	}
 	s.expect("/queue", "Urgent 1", "Urgent due in 4 h", "12 Elm Street", "Private information", "Low due in 3 d",
 		"offer 0 ", "It looks like advertising.")
-	if own := succeed(s.members["vera@example.org"].Ticket(s.ctx, report.ID)); own.Priority != 0 {
+	if own := must(s.members["vera@example.org"].Ticket(s.ctx, report.ID)); own.Priority != 0 {
 		t.Errorf("the reporter sees %+v", own.TicketDue)
 	}
 	next := func(after string, want domain.ID) {
@@ -48,7 +48,7 @@ func TestReportedAddressIsAheadOfHeldSpam(t *testing.T) {
 
 	s.advance(5 * time.Hour)
 	s.expect("/queue", "1 overdue", "Urgent overdue by", "12 Elm Street")
-	if counts := succeed(s.Operator.CountTickets(s.ctx)); counts.Urgent != 1 || counts.Overdue != 1 {
+	if counts := must(s.Operator.CountTickets(s.ctx)); counts.Urgent != 1 || counts.Overdue != 1 {
 		t.Errorf("got the counts %+v", counts)
 	}
 	metrics := httptest.NewRecorder()
@@ -103,12 +103,12 @@ func TestOnlyTrustedReportsHideContent(t *testing.T) {
 	if hidden := s.await(target, domain.Held); hidden.Reason != domain.HiddenByReportsReason || hidden.ShownRev != 0 {
 		t.Errorf("the comment is %+v", hidden.Content)
 	}
-	notices := succeed(author.Notices(s.ctx, client.Page{})).Items
+	notices := must(author.Notices(s.ctx, client.Page{})).Items
 	if len(notices) != 1 || notices[0].Kind != "held" || notices[0].Reason != domain.HiddenByReportsReason {
 		t.Errorf("the author's notifications are %+v", notices)
 	}
-	decision := succeed(s.Operator.Ticket(s.ctx, ticket.ID)).Decisions[0]
-	if !succeed(s.Node.Services().Moderation.Replay(s.ctx, decision.ID)).Same {
+	decision := must(s.Operator.Ticket(s.ctx, ticket.ID)).Decisions[0]
+	if !must(s.Node.Services().Moderation.Replay(s.ctx, decision.ID)).Same {
 		t.Error("the decision no longer replays")
 	}
 	s.decide(ticket.ID, domain.OutcomeApprove)
@@ -121,7 +121,7 @@ func TestOnlyTrustedReportsHideContent(t *testing.T) {
 	}
 	expectDue(t, ticket, domain.PriorityUrgent, domain.CauseReporters)
 	s.await(edited, domain.Held)
-	succeed(author.EditComment(s.ctx, s.thread, edited, "*", "The old park was fine, really."))
+	must(author.EditComment(s.ctx, s.thread, edited, "*", "The old park was fine, really."))
 	s.queue(2)
 	if m := s.await(edited, domain.Held); m.ShownRev != 0 {
 		t.Errorf("an edit published hidden content: %+v", m.Content)
@@ -157,13 +157,13 @@ func TestExternalReportersEarnTrustPerSpace(t *testing.T) {
 		for _, id := range reporters {
 			r := client.ExternalReport{ID: item, Text: "Chat line " + item, Reason: reason}
 			r.Author.ID, r.Reporter.ID = "kim", id
-			opened := succeed(s.Operator.ReportExternal(s.ctx, space, r))
-			ticket = succeed(s.Operator.Ticket(s.ctx, opened.ID)).Ticket
+			opened := must(s.Operator.ReportExternal(s.ctx, space, r))
+			ticket = must(s.Operator.Ticket(s.ctx, opened.ID)).Ticket
 		}
 		return ticket
 	}
-	succeed(s.Operator.CreateSpace(s.ctx, "game", "Game"))
-	succeed(s.Operator.CreateSpace(s.ctx, "other", "Other"))
+	must(s.Operator.CreateSpace(s.ctx, "game", "Game"))
+	must(s.Operator.CreateSpace(s.ctx, "other", "Other"))
 	for _, item := range []string{"1", "2", "3"} {
 		s.decide(report("game", item, "Rude.", "a", "b", "c").ID, domain.OutcomeReject)
 	}
@@ -175,7 +175,7 @@ func TestExternalReportersEarnTrustPerSpace(t *testing.T) {
 	hidden := report("game", "6", "Rude.", "a", "b", "c")
 	await := func(action string) {
 		poll.Until(t, "the item's action is "+action, func() bool {
-			return succeed(s.Operator.ExternalItem(s.ctx, "game", "kim", "6")).Action == action
+			return must(s.Operator.ExternalItem(s.ctx, "game", "kim", "6")).Action == action
 		})
 	}
 	await("hold")
@@ -203,7 +203,7 @@ func TestQueueSettings(t *testing.T) {
 	s := newQueueSite(t)
 	question := s.settled(s.member("Ada").Ask(s.ctx, "How do I change my name?"))
 	change := client.SiteChange{Queue: &domain.QueueSettingsChange{NormalMinutes: new(90)}}
-	site := succeed(s.Operator.ChangeSite(s.ctx, client.AnyVersion, change))
+	site := must(s.Operator.ChangeSite(s.ctx, client.AnyVersion, change))
 	if want := (domain.QueueSettings{UrgentMinutes: 60, NormalMinutes: 90, LowMinutes: 4320,
 		HideAfterReports: 3}); site.Queue != want {
 		t.Errorf("got %+v, want %+v", site.Queue, want)

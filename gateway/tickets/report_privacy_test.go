@@ -2,7 +2,6 @@ package tickets_test
 
 import (
 	"errors"
-	"io"
 	"net/http"
 	"strings"
 	"testing"
@@ -13,11 +12,8 @@ import (
 
 // get returns the status and the raw body of a page or an API route.
 func (s *queueSite) get(as *client.Client, path string) (int, string) {
-	req := succeed(http.NewRequestWithContext(s.ctx, http.MethodGet, s.URL+path, http.NoBody))
-	req.Header.Set("Authorization", "Bearer "+as.Token())
-	resp := succeed(http.DefaultClient.Do(req))
-	defer resp.Body.Close()
-	return resp.StatusCode, string(succeed(io.ReadAll(resp.Body)))
+	r := s.Follow(s.t, as.Token(), "GET", path, "")
+	return r.Status, r.Body
 }
 
 // statusOf returns the HTTP status of a client's error, or 0.
@@ -30,7 +26,7 @@ func statusOf(err error) int {
 
 func (s *queueSite) moderator(name string) *client.Client {
 	c := s.member(name)
-	succeed(s.Operator.SetRoles(s.ctx, succeed(c.Me(s.ctx)).ID, "user", "moderator"))
+	must(s.Operator.SetRoles(s.ctx, must(c.Me(s.ctx)).ID, "user", "moderator"))
 	s.advance(0)
 	return c
 }
@@ -67,7 +63,7 @@ func TestOnlyOtherModeratorsReadReports(t *testing.T) {
 	ann, cyd, dan := s.member("Annabel"), s.member("Cyd"), s.member("Dan")
 	mod, peer := s.moderator("Mona"), s.moderator("Pete")
 	const words = "he follows me home"
-	secrets := []string{words, "Annabel", succeed(ann.Me(s.ctx)).ID.String()}
+	secrets := []string{words, "Annabel", must(ann.Me(s.ctx)).ID.String()}
 
 	t.Run("members who join a report", func(t *testing.T) {
 		s.t = t
@@ -89,9 +85,9 @@ func TestOnlyOtherModeratorsReadReports(t *testing.T) {
 
 	t.Run("a reported name", func(t *testing.T) {
 		s.t = t
-		author := succeed(cyd.Me(s.ctx)).ID
-		id := succeed(ann.ReportUser(s.ctx, author, words))
-		succeed(cyd.ReportUser(s.ctx, author, "reporting my name"))
+		author := must(cyd.Me(s.ctx)).ID
+		id := must(ann.ReportUser(s.ctx, author, words))
+		must(cyd.ReportUser(s.ctx, author, "reporting my name"))
 		s.expectHidden("the author", cyd, s.settled(s.Operator.Note(s.ctx, id, "Noted.")), secrets...)
 		s.decide(id, domain.OutcomeAnswered)
 	})
@@ -100,7 +96,7 @@ func TestOnlyOtherModeratorsReadReports(t *testing.T) {
 		s.t = t
 		bea := s.member("Beatrix") // the moderator may read the earlier reports
 		words := "she shouts at my children"
-		secrets := []string{words, "Beatrix", succeed(bea.Me(s.ctx)).ID.String()}
+		secrets := []string{words, "Beatrix", must(bea.Me(s.ctx)).ID.String()}
 		comment := s.comment(mod, "Please keep the stairwell clear.", domain.Approved)
 		ticket := s.report(bea, comment, words)
 		s.settled(peer.Note(s.ctx, ticket.ID, "Beatrix seems worried."))
@@ -109,8 +105,8 @@ func TestOnlyOtherModeratorsReadReports(t *testing.T) {
 			t.Errorf("reading the ticket: %v", err)
 		}
 		for reader, want := range map[*client.Client]int{mod: 0, peer: 1} {
-			listed := succeed(reader.Tickets(s.ctx, client.TicketFilter{ByPriority: true}, client.Page{})).Items
-			if counted := succeed(reader.CountTickets(s.ctx)).Open["report"]; counted != want || len(listed) != want {
+			listed := must(reader.Tickets(s.ctx, client.TicketFilter{ByPriority: true}, client.Page{})).Items
+			if counted := must(reader.CountTickets(s.ctx)).Open["report"]; counted != want || len(listed) != want {
 				t.Errorf("%d reports are counted and %d listed, want %d", counted, len(listed), want)
 			}
 		}
@@ -141,7 +137,7 @@ func TestOnlyOtherModeratorsReadReports(t *testing.T) {
 			}
 		}
 		s.expect("/queue/"+ticket.ID.String(), "This report is about you")
-		closed := succeed(s.Operator.Decide(s.ctx, ticket.ID, "", domain.OutcomeApprove, ""))
+		closed := must(s.Operator.Decide(s.ctx, ticket.ID, "", domain.OutcomeApprove, ""))
 		if closed.Text != "" || !closed.Opener.IsZero() || closed.Reporters != nil {
 			t.Errorf("the response to the decision reveals the report: %+v", closed)
 		}

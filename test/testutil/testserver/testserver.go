@@ -1,4 +1,4 @@
-// Package testserver runs an in-process server for tests of API clients.
+// Package testserver runs an in-process server for tests, and sends requests to it.
 package testserver
 
 import (
@@ -16,9 +16,10 @@ import (
 	"ticketing/node"
 )
 
+// The first operator's credentials.
 const (
-	email    = "operator@example.org"
-	password = "correct-horse-battery"
+	OperatorEmail    = "operator@example.org"
+	OperatorPassword = "correct-horse-battery"
 )
 
 // Site is a server in this process, with the built-in rules.
@@ -50,7 +51,7 @@ func StartOn(tb testing.TB, ln net.Listener, now func() time.Time, changes ...fu
 	cfg := config.Default()
 	cfg.Dev, cfg.Data, cfg.Shards, cfg.Cache, cfg.MemTable = true, tb.TempDir(), 1, 4, 1
 	cfg.Limits = 0 // as with serve --dev; a test that polls would use up its rate limit on a slow machine
-	cfg.OperatorEmail, cfg.OperatorPassword = email, password
+	cfg.OperatorEmail, cfg.OperatorPassword = OperatorEmail, OperatorPassword
 	for _, change := range changes {
 		change(&cfg)
 	}
@@ -70,8 +71,8 @@ func StartOn(tb testing.TB, ln net.Listener, now func() time.Time, changes ...fu
 		}
 	})
 	s := &Site{URL: "http://" + ln.Addr().String(), Node: n}
-	s.Operator = s.client(tb, "")
-	if err := s.Operator.SignIn(tb.Context(), email, password); err != nil {
+	s.Operator = s.Client("", "")
+	if err := s.Operator.SignIn(tb.Context(), OperatorEmail, OperatorPassword); err != nil {
 		tb.Fatal(err)
 	}
 	return s
@@ -88,16 +89,7 @@ func codeCache() string {
 	return filepath.Join(dir, "ticketing-tests")
 }
 
-func (s *Site) client(tb testing.TB, key string) *client.Client {
-	tb.Helper()
-	c, err := client.New(s.URL, client.Options{Token: key})
-	if err != nil {
-		tb.Fatal(err)
-	}
-	return c
-}
-
-// Program makes a space, and returns what comes with a key that judges there and hears of it.
+// Program creates a space, and returns a client whose API key has the scopes judge and events there.
 func (s *Site) Program(tb testing.TB, space string) *client.Client {
 	tb.Helper()
 	if _, err := s.Operator.CreateSpace(tb.Context(), space, space); err != nil {
@@ -108,5 +100,5 @@ func (s *Site) Program(tb testing.TB, space string) *client.Client {
 	if err != nil {
 		tb.Fatal(err)
 	}
-	return s.client(tb, k.Key)
+	return s.Client(k.Key, "")
 }

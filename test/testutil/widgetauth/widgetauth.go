@@ -12,15 +12,36 @@ import (
 	"net/http/cookiejar"
 	"net/url"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
+
+	"ticketing/test/testutil/htmlform"
 )
 
 // A Response has been read completely.
 type Response struct {
 	Status int
 	Header http.Header
-	Body   string
+	Body   string // empty for an event stream
+	Path   string // of the last request, after redirects
+
+	tb testing.TB
+}
+
+// Want ends the test unless the response has the status and contains the texts.
+func (r Response) Want(status int, texts ...string) Response {
+	r.tb.Helper()
+	if r.Status != status || slices.ContainsFunc(texts, func(s string) bool { return !strings.Contains(r.Body, s) }) {
+		r.tb.Fatalf("%s: got status %d, want %d with %q:\n%s", r.Path, r.Status, status, texts, r.Body)
+	}
+	return r
+}
+
+// Form returns a page's visible text, and the values that the form with the ID would send.
+func (r Response) Form(id string) (text string, form url.Values) {
+	r.tb.Helper()
+	return htmlform.Parse(r.tb, strings.NewReader(r.Body), id)
 }
 
 // Field returns a string field of a JSON response, or "".
@@ -55,28 +76,36 @@ func New(tb testing.TB, server, origin, space string) *Browser {
 	return b
 }
 
-// Do sends a request. The headers are pairs of names and values; empty values are left out.
+// Do sends a request with the browser's cookies. See [Send].
 func (b *Browser) Do(method, path, body string, headers ...string) Response {
 	b.tb.Helper()
-	req, err := http.NewRequestWithContext(b.tb.Context(), method, b.Server+path, strings.NewReader(body))
+	return Send(b.tb, b.Client, method, b.Server+path, body, headers...)
+}
+
+// Send sends a request. The headers are pairs of names and values; empty values are left out.
+func Send(tb testing.TB, c *http.Client, method, url, body string, headers ...string) Response {
+	tb.Helper()
+	req, err := http.NewRequestWithContext(tb.Context(), method, url, strings.NewReader(body))
 	if err != nil {
-		b.tb.Fatal(err)
+		tb.Fatal(err)
 	}
-	for i := 0; i < len(headers); i += 2 {
-		if headers[i+1] != "" {
-			req.Header.Set(headers[i], headers[i+1])
+	for pair := range slices.Chunk(headers, 2) {
+		if pair[1] != "" {
+			req.Header.Set(pair[0], pair[1])
 		}
 	}
-	resp, err := b.Client.Do(req)
+	resp, err := c.Do(req)
 	if err != nil {
-		b.tb.Fatal(err)
+		tb.Fatal(err)
 	}
 	defer resp.Body.Close()
-	text, err := io.ReadAll(resp.Body)
-	if err != nil {
-		b.tb.Fatal(err)
+	var text []byte
+	if resp.Header.Get("Content-Type") != "text/event-stream" {
+		if text, err = io.ReadAll(resp.Body); err != nil {
+			tb.Fatal(err)
+		}
 	}
-	return Response{resp.StatusCode, resp.Header, string(text)}
+	return Response{resp.StatusCode, resp.Header, string(text), resp.Request.URL.Path, tb}
 }
 
 // Fetch sends a JSON request from the embedding page. The token may be empty.
