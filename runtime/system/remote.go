@@ -90,6 +90,7 @@ func (s *System) Connect(cfg Remote) (err error) {
 	}
 	conf := remote.Configure(host, number, remote.WithAdvertisedHost(cfg.Node),
 		remote.WithEndpointWriterBatchSize(maxBatch),
+		remote.WithEndpointWriterQueueSize(1024), // it grows; the default allocates 15 MiB for each peer
 		remote.WithServerOptions(grpc.Creds(cfg.Credentials), grpc.ConnectionTimeout(5*time.Second),
 			grpc.MaxRecvMsgSize(maxBatchSize), grpc.ChainStreamInterceptor(r.intercept), grpc.ChainUnaryInterceptor(refuseUnary),
 			grpc.KeepaliveEnforcementPolicy(keepalive.EnforcementPolicy{MinTime: time.Second, PermitWithoutStream: true}),
