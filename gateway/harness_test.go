@@ -17,6 +17,7 @@ import (
 
 	"ticketing/domain"
 	"ticketing/gateway/edge"
+	"ticketing/test/testutil/cleanup"
 	"ticketing/test/testutil/poll"
 )
 
@@ -109,7 +110,7 @@ func newSiteOf(t testing.TB, m *memory, change ...func(*edge.Config)) *site {
 	done := make(chan error, 1)
 	go func() { done <- s.g.Serve(ln) }()
 	s.awaitStart()
-	t.Cleanup(func() {
+	cleanup.Add(t, func() {
 		http.DefaultClient.CloseIdleConnections()
 		ctx, cancel := context.WithTimeout(context.Background(), time.Minute)
 		defer cancel()

@@ -18,6 +18,7 @@ import (
 	"ticketing/config"
 	"ticketing/domain"
 	"ticketing/node/credentials"
+	"ticketing/test/testutil/cleanup"
 )
 
 // later is a clock that can be put forward.
@@ -34,7 +35,7 @@ func open(t *testing.T, fs vfs.FS, clock *later) *Node {
 	if err != nil {
 		t.Fatal(err)
 	}
-	t.Cleanup(func() {
+	cleanup.Add(t, func() {
 		if err := n.Close(context.Background()); err != nil {
 			t.Error(err)
 		}

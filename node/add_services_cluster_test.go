@@ -13,6 +13,7 @@ import (
 	"ticketing/domain"
 	"ticketing/node/rollout"
 	"ticketing/runtime/peer"
+	"ticketing/test/testutil/cleanup"
 )
 
 // TestNewServiceJoinsCluster exchanges the program of three nodes, one after another and one of them back again, while people write. The service that the
@@ -44,7 +45,7 @@ func TestNewServiceJoinsCluster(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		t.Cleanup(func() { closeNode(t, again) })
+		cleanup.Add(t, func() { closeNode(t, again) })
 		nodes[i] = again
 		eventually(t, "the node is ready", func() bool { ready, _ := again.Ready(); return ready })
 		stop()
@@ -82,7 +83,7 @@ func TestNewServiceJoinsCluster(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	t.Cleanup(func() { closeNode(t, back) })
+	cleanup.Add(t, func() { closeNode(t, back) })
 	eventually(t, "all nodes have it", func() bool {
 		m, err := w.control.Map(t.Context())
 		votes := 0

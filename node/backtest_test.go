@@ -14,6 +14,7 @@ import (
 
 	"ticketing/domain"
 	"ticketing/plugins/rules"
+	"ticketing/test/testutil/cleanup"
 )
 
 // testator is who asks for backtests.
@@ -173,7 +174,7 @@ func TestBacktestResumes(t *testing.T) {
 	if n, err = Open(t.Context(), smallConfig(2), opts); err != nil {
 		t.Fatal(err)
 	}
-	t.Cleanup(func() { closeNode(t, n) })
+	cleanup.Add(t, func() { closeNode(t, n) })
 	half, err := n.backtests.Backtest(t.Context(), b.ID)
 	if err != nil || len(half.Progress) != 10 || half.Progress[0] == 0 && half.Progress[1] == 0 || half.Progress[0] >= 4 {
 		t.Fatalf("it did not stop midway: %v %v", half.Progress, err)
@@ -231,7 +232,7 @@ func TestBacktestInALongSlot(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	t.Cleanup(func() { closeNode(t, n) })
+	cleanup.Add(t, func() { closeNode(t, n) })
 	w := newTown(t, n)
 	w.users = w.users[:1]
 	all := w.write(60)

@@ -16,6 +16,7 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs"
 
 	"ticketing/runtime/peer"
+	"ticketing/test/testutil/cleanup"
 )
 
 // member opens a node of a cluster on loopback, with files of its own.
@@ -59,7 +60,7 @@ func memberOf(t *testing.T, ca *peer.Authority, name string, first *Node, opts O
 	if err != nil {
 		t.Fatal(err)
 	}
-	t.Cleanup(func() { closeNode(t, n) })
+	cleanup.Add(t, func() { closeNode(t, n) })
 	return n
 }
 

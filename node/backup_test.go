@@ -18,6 +18,7 @@ import (
 	"ticketing/domain"
 	"ticketing/gateway"
 	"ticketing/node/backup"
+	"ticketing/test/testutil/cleanup"
 )
 
 func openShards(t *testing.T, fs vfs.FS, shards int) *Node {
@@ -27,7 +28,7 @@ func openShards(t *testing.T, fs vfs.FS, shards int) *Node {
 	if err != nil {
 		t.Fatal(err)
 	}
-	t.Cleanup(func() { closeNode(t, n) })
+	cleanup.Add(t, func() { closeNode(t, n) })
 	return n
 }
 
@@ -151,7 +152,7 @@ func (w *town) busy(seed uint64) (stop func()) {
 		})
 	}
 	stop = sync.OnceFunc(func() { close(done); people.Wait() })
-	w.t.Cleanup(stop)
+	cleanup.Add(w.t, stop)
 	return stop
 }
 

@@ -17,6 +17,7 @@ import (
 	"ticketing/node/rollout"
 	"ticketing/runtime/peer"
 	"ticketing/runtime/wire"
+	"ticketing/test/testutil/cleanup"
 )
 
 // TestRecord: a data directory is one cluster's and one node's, and a config that says otherwise is refused with the reason.
@@ -209,7 +210,7 @@ func TestMapIsTakenOverAtOnce(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	t.Cleanup(func() { closeNode(t, n) })
+	cleanup.Add(t, func() { closeNode(t, n) })
 	before, changed := n.members.Version(), make(chan struct{})
 	var wg sync.WaitGroup
 	for range 8 {
@@ -309,6 +310,6 @@ func firstNode(t *testing.T) *Node {
 	if err != nil {
 		t.Fatal(err)
 	}
-	t.Cleanup(func() { closeNode(t, n) })
+	cleanup.Add(t, func() { closeNode(t, n) })
 	return n
 }

@@ -11,6 +11,8 @@ import (
 	"time"
 
 	"github.com/cockroachdb/pebble/v2/vfs"
+
+	"ticketing/test/testutil/cleanup"
 )
 
 // sickDisk answers no sync while it is held.
@@ -60,7 +62,7 @@ func TestListenersLeaveAHangingDisk(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	t.Cleanup(func() { closeNode(t, n) })
+	cleanup.Add(t, func() { closeNode(t, n) })
 	ln, err := net.Listen("tcp", "127.0.0.1:0")
 	if err != nil {
 		t.Fatal(err)

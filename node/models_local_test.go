@@ -11,6 +11,7 @@ import (
 
 	"ticketing/domain"
 	"ticketing/internal/localmodel"
+	"ticketing/test/testutil/cleanup"
 	"ticketing/test/testutil/fakemodel"
 )
 
@@ -38,7 +39,7 @@ func openWithModel(t *testing.T, fs vfs.FS) *Node {
 	if err != nil {
 		t.Fatal(err)
 	}
-	t.Cleanup(func() { closeNode(t, n) })
+	cleanup.Add(t, func() { closeNode(t, n) })
 	eventually(t, "the local model is registered", func() bool {
 		queues, err := n.moderation.PollModelQueues(t.Context(), 0)
 		return err == nil && queues.Routes.Version > 0

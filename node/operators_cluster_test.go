@@ -7,6 +7,8 @@ package node
 import (
 	"sync"
 	"testing"
+
+	"ticketing/test/testutil/cleanup"
 )
 
 // TestSetupLinkOfCluster: nodes that start together learn only from a majority that there is no operator. Each has a link then.
@@ -24,7 +26,7 @@ func TestSetupLinkOfCluster(t *testing.T) {
 				t.Error(err)
 				return
 			}
-			t.Cleanup(func() { closeNode(t, again) })
+			cleanup.Add(t, func() { closeNode(t, again) })
 			if again.SetupLink(t.Context(), "http://x") == "" {
 				t.Errorf("%s has no link", n.name)
 			}

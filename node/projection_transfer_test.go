@@ -19,6 +19,7 @@ import (
 	"ticketing/runtime/pairs"
 	"ticketing/runtime/store"
 	"ticketing/runtime/wire"
+	"ticketing/test/testutil/cleanup"
 )
 
 // pair is a pair of a projection.
@@ -70,7 +71,7 @@ func beginnerWith(t testing.TB, like *Node, fatal func(error)) *Node {
 	if err != nil {
 		t.Fatal(err)
 	}
-	t.Cleanup(func() {
+	cleanup.Add(t, func() {
 		if err := st.Close(); err != nil {
 			t.Error(err)
 		}

@@ -15,6 +15,7 @@ import (
 
 	"ticketing/actors/query"
 	"ticketing/runtime/store"
+	"ticketing/test/testutil/cleanup"
 )
 
 // unreadable is a post that keeps query from taking over the state of posts.
@@ -45,7 +46,7 @@ func TestServesBeforeItIsReady(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	t.Cleanup(func() { closeNode(t, n) })
+	cleanup.Add(t, func() { closeNode(t, n) })
 	if ok, why := n.Ready(); ok || why.(map[string]any)["catchingUp"] != true {
 		t.Errorf("%v, %+v", ok, why)
 	}

@@ -6,6 +6,7 @@ import (
 	"net"
 	"net/http"
 	"reflect"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -15,6 +16,7 @@ import (
 	"ticketing/domain"
 	"ticketing/internal/text/markdown"
 	"ticketing/runtime/shard"
+	"ticketing/test/testutil/cleanup"
 )
 
 // format5 returns the options of a release that knows format 5, and evaluates new content without its hidden text.
@@ -136,7 +138,7 @@ func (f *forum) restart(opts Options) (page func(path string) string) {
 	n, err := Open(f.t.Context(), f.cfg, opts)
 	f.check(err)
 	f.Node = n
-	f.t.Cleanup(func() { closeNode(f.t, n) })
+	cleanup.Add(f.t, func() { closeNode(f.t, n) })
 	ln, err := net.Listen("tcp", "127.0.0.1:0")
 	f.check(err)
 	go n.Serve(ln) // closed with the node
@@ -149,6 +151,9 @@ func (f *forum) restart(opts Options) (page func(path string) string) {
 		return string(body)
 	}
 }
+
+// abuse matches the hidden word, but not the same letters within a random ID.
+var abuse = regexp.MustCompile(`\bkys\b`)
 
 func (f *forum) awaitReevaluation() {
 	f.t.Helper()
@@ -179,7 +184,7 @@ func TestHiddenTextIsReevaluatedOnce(t *testing.T) {
 
 	page := f.restart(quietOptions(t, fs)) // the format stays 5
 	f.awaitReevaluation()
-	if html := page("/posts/" + f.thread.String()); strings.Contains(html, "kys") || !strings.Contains(html, "make run") {
+	if html := page("/posts/" + f.thread.String()); abuse.MatchString(html) || !strings.Contains(html, "make run") {
 		t.Errorf("the thread is %s", html)
 	}
 	for _, id := range all {
@@ -254,7 +259,7 @@ func TestReevaluationResumes(t *testing.T) {
 	}
 	eventually(t, "the posts are scanned", storedPhase(scanComments))
 	for _, path := range []string{"/posts/" + f.thread.String(), "/search?q=lovely"} {
-		if html := page(path); strings.Contains(html, "kys") || !strings.Contains(html, "Lovely weather.") {
+		if html := page(path); abuse.MatchString(html) || !strings.Contains(html, "Lovely weather.") {
 			t.Errorf("%s is %s", path, html)
 		}
 	}

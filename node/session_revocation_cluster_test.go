@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"ticketing/actors/query"
+	"ticketing/test/testutil/cleanup"
 )
 
 // TestStartsCaughtUp: a node that was away serves only when it shows what the others have acknowledged meanwhile, and hears of the ends of sessions.
@@ -33,7 +34,7 @@ func TestStartsCaughtUp(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	t.Cleanup(func() { closeNode(t, back) })
+	cleanup.Add(t, func() { closeNode(t, back) })
 	for s, head := range heads {
 		if at, _ := back.query.Cursor(s); at.Seq < head.Seq {
 			t.Errorf("%v: it serves at %d of %d", s, at.Seq, head.Seq)

@@ -10,6 +10,7 @@ import (
 
 	"ticketing/domain"
 	"ticketing/node/rollout"
+	"ticketing/test/testutil/cleanup"
 	"ticketing/test/testutil/hosttest"
 )
 
@@ -31,7 +32,7 @@ func TestNodeTakesSignedVersions(t *testing.T) {
 	if n, err = Open(t.Context(), cfg, quietOptions(t, fs)); err != nil {
 		t.Fatal(err)
 	}
-	t.Cleanup(func() { closeNode(t, n) })
+	cleanup.Add(t, func() { closeNode(t, n) })
 	set, err := n.rules.RuleSet(t.Context())
 	if err != nil {
 		t.Fatal(err)

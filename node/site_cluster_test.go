@@ -9,6 +9,7 @@ import (
 
 	"ticketing/domain"
 	"ticketing/node/rollout"
+	"ticketing/test/testutil/cleanup"
 )
 
 // What an operator says about the site on one node, all others show, also one that was stopped meanwhile.
@@ -34,6 +35,6 @@ func TestSiteIsTheSameEverywhere(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	t.Cleanup(func() { closeNode(t, again) })
+	cleanup.Add(t, func() { closeNode(t, again) })
 	eventually(t, "the node that comes back shows it", func() bool { return again.site.Site().Name == name })
 }

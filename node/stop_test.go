@@ -16,6 +16,7 @@ import (
 	"ticketing/runtime/replica"
 	"ticketing/runtime/store"
 	"ticketing/runtime/wire"
+	"ticketing/test/testutil/cleanup"
 )
 
 // A node that stops does not wait for another one's backup, which may come to this node's shards in an hour.
@@ -63,7 +64,7 @@ func TestStopFlushesStatistics(t *testing.T) {
 	if n, err = Open(t.Context(), smallConfig(2), quietOptions(t, fs)); err != nil {
 		t.Fatal(err)
 	}
-	t.Cleanup(func() { closeNode(t, n) })
+	cleanup.Add(t, func() { closeNode(t, n) })
 	decided += uint64(len(after) - len(before))
 	eventually(t, "everything is decided", func() bool { return evidence(t, n) == decided })
 	if got := counted(t, n); got != decided {
@@ -103,7 +104,7 @@ func TestReplicaThatDoesNotStop(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	t.Cleanup(func() { closeNode(t, n) })
+	cleanup.Add(t, func() { closeNode(t, n) })
 	g := n.replicaOf(shardKey{posts.Name, 0})
 	running := &group{shard: g.shard, actor: g.actor, replica: g.replica, cancel: g.cancel}
 	stuck := errors.New("it goes on")

@@ -18,6 +18,7 @@ import (
 
 	"ticketing/api"
 	"ticketing/domain"
+	"ticketing/test/testutil/cleanup"
 )
 
 // inbox is a receiver of webhooks.
@@ -57,7 +58,7 @@ func newInbox(t *testing.T, secret func() string, refuse func(e *api.CloudEvent,
 		}
 		in.events = append(in.events, e)
 	}))
-	t.Cleanup(in.Close)
+	cleanup.Add(t, in.Close)
 	return in
 }
 
@@ -76,7 +77,7 @@ func serve(t *testing.T, n *Node) string {
 	}
 	done := make(chan error, 1)
 	go func() { done <- n.Serve(ln) }()
-	t.Cleanup(func() {
+	cleanup.Add(t, func() {
 		if err := n.Close(context.Background()); err != nil {
 			t.Error(err)
 		}
@@ -122,8 +123,8 @@ func TestWebhooksArrive(t *testing.T) {
 			_, _ = io.Copy(w, io.LimitReader(strings.NewReader(strings.Repeat("x", 10<<20)), 10<<20))
 		}
 	}))
-	t.Cleanup(bad.Close)
-	t.Cleanup(func() { close(released) })
+	cleanup.Add(t, bad.Close)
+	cleanup.Add(t, func() { close(released) })
 	for _, path := range []string{"/silent", "/elsewhere", "/broken", "/long"} {
 		hook(bad.URL + path)
 	}

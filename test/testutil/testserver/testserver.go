@@ -14,6 +14,7 @@ import (
 	"ticketing/config"
 	"ticketing/examples/plugins"
 	"ticketing/node"
+	"ticketing/test/testutil/cleanup"
 )
 
 // The first operator's credentials.
@@ -62,7 +63,7 @@ func StartOn(tb testing.TB, ln net.Listener, now func() time.Time, changes ...fu
 	}
 	done := make(chan error, 1)
 	go func() { done <- n.Serve(ln) }()
-	tb.Cleanup(func() {
+	cleanup.Add(tb, func() {
 		if err := n.Close(context.Background()); err != nil {
 			tb.Error(err)
 		}
