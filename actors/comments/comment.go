@@ -243,7 +243,7 @@ func (s *service) decided(tx *shard.Tx, _ *domain.Event, e *domain.Moderated) er
 		hide(tx, &c)
 		return nil
 	}
-	back := bringBack(tx, &c, e) || recalled(tx, &c, e)
+	back := replaced(tx, &c, e) || bringBack(tx, &c, e)
 	if c.Awaits(d) {
 		decide(tx, &c, d)
 	} else if !back {
@@ -260,13 +260,8 @@ func (s *service) decided(tx *shard.Tx, _ *domain.Event, e *domain.Moderated) er
 }
 
 func decide(tx *shard.Tx, c *domain.Comment, d *domain.Decision) {
-	switch {
-	case d.Status != domain.Approved:
-		if c.ShownRev == c.Rev {
-			setAside(tx, c, d.Ticket)
-		}
-	case !c.ReviewedAt.IsZero() && d.Recall.IsZero():
-		tx.Delete(takenKey(c.ID))
+	if d.Status != domain.Approved && c.ShownRev == c.Rev {
+		setAside(tx, c, d.Ticket)
 	}
 	c.Decide(d, tx.At())
 	if c.ShownRev == c.Rev {

@@ -1,11 +1,13 @@
 package comments
 
 import (
+	"cmp"
+
 	"ticketing/domain"
 	"ticketing/runtime/shard"
 )
 
-// takedown is the published text that a moderator removed through a ticket. Undoing the decision publishes it again,
+// takedown is the published text that a decision removed or replaced. Undoing the decision publishes it again,
 // even if a newer revision is waiting for review.
 type takedown struct {
 	Ticket  domain.ID `cbor:"1,keyasint"`
@@ -39,15 +41,21 @@ func bringBack(tx *shard.Tx, c *domain.Comment, e *domain.Moderated) bool {
 	return true
 }
 
-// recalled keeps the earlier revision that readers saw until a recall published an edit, and shows it again when the
-// recall is undone. It reports whether it did the latter.
-func recalled(tx *shard.Tx, c *domain.Comment, e *domain.Moderated) bool {
+// replaced keeps the earlier revision that readers saw until a moderator or a recall published an edit, and shows it
+// again when that decision is undone. It reports whether it did the latter.
+func replaced(tx *shard.Tx, c *domain.Comment, e *domain.Moderated) bool {
 	var t takedown
-	switch {
-	case e.Recall.IsZero() || !c.Awaits(&e.Decision):
+	switch cause := cmp.Or(e.Recall, e.Decision.Ticket); {
+	case !c.Awaits(&e.Decision):
+	case e.Undone && (c.ShownRev != c.Rev || e.Decision.Status == domain.Approved): // bringBack applies
 	case !e.Undone && e.Decision.Status == domain.Approved:
-		setAside(tx, c, e.Recall)
-	case e.Undone && tx.Get(takenKey(c.ID), &t) && t.Ticket == e.Recall:
+		if !c.ReviewedAt.IsZero() && e.Recall.IsZero() {
+			tx.Delete(takenKey(c.ID))
+		}
+		if c.ShownRev != c.Rev {
+			setAside(tx, c, cause)
+		}
+	case e.Undone && tx.Get(takenKey(c.ID), &t) && t.Ticket == cause && t.Rev != c.Rev:
 		tx.Delete(takenKey(c.ID))
 		c.ShownText = t.Text
 		c.Restore(t.Rev, t.Amended, e.Decision.Told)

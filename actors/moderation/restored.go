@@ -110,6 +110,9 @@ func putRestored(tx *shard.Tx, d *domain.Decision, number uint16) shard.Key {
 // the item ignores it, and no Policy, which could make the ticket urgent and email all moderators.
 func announceRestored(tx *shard.Tx, item *domain.Item, d domain.Decision, status domain.Status) {
 	d.Status, d.Post, d.By, d.Ticket, d.Policy = status, item.Post, domain.ID{}, domain.ID{}, domain.PolicyRef{}
+	if status == domain.Held && staysUnpublished(&tx.View, &d) {
+		return
+	}
 	tx.Emit(&domain.Moderated{Decision: d, Imported: tx.Format() >= domain.Format7})
 }
 

@@ -186,7 +186,7 @@ func (s *service) decided(tx *shard.Tx, _ *domain.Event, e *domain.Moderated) er
 		hide(tx, &p)
 		return nil
 	}
-	back := bringBack(tx, &p, e) || recalled(tx, &p, e)
+	back := replaced(tx, &p, e) || bringBack(tx, &p, e)
 	if p.Awaits(d) {
 		decide(tx, &p, d)
 	} else if !back {
@@ -202,13 +202,8 @@ func (s *service) decided(tx *shard.Tx, _ *domain.Event, e *domain.Moderated) er
 }
 
 func decide(tx *shard.Tx, p *domain.Post, d *domain.Decision) {
-	switch {
-	case d.Status != domain.Approved:
-		if p.ShownRev == p.Rev {
-			setAside(tx, p, d.Ticket)
-		}
-	case !p.ReviewedAt.IsZero() && d.Recall.IsZero():
-		tx.Delete(takenKey(p.ID))
+	if d.Status != domain.Approved && p.ShownRev == p.Rev {
+		setAside(tx, p, d.Ticket)
 	}
 	p.Decide(d, tx.At())
 	if p.ShownRev == p.Rev {

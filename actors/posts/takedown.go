@@ -1,11 +1,13 @@
 package posts
 
 import (
+	"cmp"
+
 	"ticketing/domain"
 	"ticketing/runtime/shard"
 )
 
-// takedown is the published text that a moderator removed through a ticket. Undoing the decision publishes it again,
+// takedown is the published text that a decision removed or replaced. Undoing the decision publishes it again,
 // even if a newer revision is waiting for review.
 type takedown struct {
 	Ticket  domain.ID `cbor:"1,keyasint"`
@@ -40,15 +42,21 @@ func bringBack(tx *shard.Tx, p *domain.Post, e *domain.Moderated) bool {
 	return true
 }
 
-// recalled keeps the earlier revision that readers saw until a recall published an edit, and shows it again when the
-// recall is undone. It reports whether it did the latter.
-func recalled(tx *shard.Tx, p *domain.Post, e *domain.Moderated) bool {
+// replaced keeps the earlier revision that readers saw until a moderator or a recall published an edit, and shows it
+// again when that decision is undone. It reports whether it did the latter.
+func replaced(tx *shard.Tx, p *domain.Post, e *domain.Moderated) bool {
 	var t takedown
-	switch {
-	case e.Recall.IsZero() || !p.Awaits(&e.Decision):
+	switch cause := cmp.Or(e.Recall, e.Decision.Ticket); {
+	case !p.Awaits(&e.Decision):
+	case e.Undone && (p.ShownRev != p.Rev || e.Decision.Status == domain.Approved): // bringBack applies
 	case !e.Undone && e.Decision.Status == domain.Approved:
-		setAside(tx, p, e.Recall)
-	case e.Undone && tx.Get(takenKey(p.ID), &t) && t.Ticket == e.Recall:
+		if !p.ReviewedAt.IsZero() && e.Recall.IsZero() {
+			tx.Delete(takenKey(p.ID))
+		}
+		if p.ShownRev != p.Rev {
+			setAside(tx, p, cause)
+		}
+	case e.Undone && tx.Get(takenKey(p.ID), &t) && t.Ticket == cause && t.Rev != p.Rev:
 		tx.Delete(takenKey(p.ID))
 		p.ShownTitle, p.ShownBody = t.Title, t.Body
 		p.Restore(t.Rev, t.Amended, e.Decision.Told)
