@@ -3,6 +3,7 @@ SHELL := /bin/bash
 GO    ?= go
 DATA  ?= data
 SEEDS ?= 1000
+SEQUENCES ?= 200
 CHAOS ?= 300
 BENCH ?= --duration 15s
 
@@ -115,7 +116,7 @@ TOOLED    := ticketing/deploy/packaging ticketing/plugins/buildwasm
 TAGGED     = $$(git grep -l '^//go:build.*integration' -- '*_test.go')
 # The slowest packages start first, so that none of them runs alone at the end.
 SLOW      := ticketing/node ticketing/cmd/ticketing ticketing/gateway ticketing/plugins/meter ticketing/runtime/replica \
-             ticketing/plugins/host
+             ticketing/gateway/spaces ticketing/test/model ticketing/plugins/host
 # ./... leaves out this package, which is in a module of its own.
 GOFUN     := github.com/asynkron/gofun/set
 UNIT       = $(SLOW) $(GOFUN) $$($(GO) list ./... | grep -vFx $(PROCESSES:%=-e %) $(TOOLED:%=-e %))
@@ -198,6 +199,7 @@ same:
 ## chaos: run make faults, then randomized kills, power losses and placement plans with SEEDS seeds
 chaos: deps build faults
 	CHAOS_SEEDS=$(SEEDS) CHAOS_SECONDS=$(CHAOS) CHAOS_ROUNDS=20 $(GO) test -tags chaos,netns -timeout 0 -run 'Chaos|Crash|PowerLoss|Kill' -v ./runtime/... ./actors/control/... ./node/... ./test/...
+	$(GO) test -timeout 0 -run TestSequences ./test/model -rapid.seed 0 -rapid.checks $(SEQUENCES) -sample 8
 
 ## faults: run the process tests at full size, including those under heavy load that CI leaves out
 faults: deps

@@ -69,6 +69,8 @@ require (
 	oras.land/oras-go/v2 v2.7.1
 )
 
+require pgregory.net/rapid v1.3.0
+
 require (
 	cloud.google.com/go v0.123.0 // indirect
 	filippo.io/hpke v0.4.0 // indirect

@@ -143,7 +143,7 @@ var arrows = map[string][]string{
 		"examples/plugins"},
 	"deploy": {},
 	"test": {"domain", "config", "runtime", "actors", "plugins", "gateway", "client", "internal", "node",
-		"examples/plugins"},
+		"api", "examples/plugins"},
 }
 
 // handlers returns what every package of HTTP handlers may import, and more.
@@ -176,6 +176,7 @@ var foreign = map[string][]string{
 	"github.com/cockroachdb/pebble": {"runtime", "actors/query", "node",
 		"test/contract", "test/cluster", "test/testutil/storetest"},
 	"github.com/anishathalye/porcupine":   {"test/cluster"},
+	"pgregory.net/rapid":                  {"test/model"},
 	"golang.org/x/mod":                    {"internal/auditlog"},
 	"filippo.io/age":                      {"node/backup"},
 	"github.com/klauspost/compress":       {"node/backup", "test/compat/fixtures"},

@@ -228,6 +228,13 @@ var mutants = []mutant{
 		"merged, found, err := p.feedPost(v, id)",
 		"merged, found, err := p.feedPost(domain.Viewer{Moderates: true}, id)",
 		"./gateway/notifications", "TestMergedTopicIsPartOfItsThread"},
+	{"28", "A member's ticket list shows another reporter's text", "gateway/tickets/pages_tickets.go",
+		"found, err := c.Tickets(filter, page)", "found, err := g.Services.Query.Tickets(c.Context(), filter, page)",
+		"./test/model", "TestSequences"},
+	{"29", "Only the lock of the post that stores a comment counts", "gateway/content/merged_threads.go",
+		"case !c.Viewer().Moderates:", "case false:", "./test/model", "TestSequences"},
+	{"24", "An export leaves out bans", "gateway/export/export.go", "e.writeSpaces, e.writeSanctions,",
+		"e.writeSpaces,", "./test/model", "TestSequences"},
 }
 
 func main() {

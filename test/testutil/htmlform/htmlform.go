@@ -11,7 +11,7 @@ import (
 )
 
 // Parse returns a page's text, with single spaces and without the options of menus, and the values that the form with
-// the given ID would send.
+// the given ID or action would send. Of several such forms, the first counts.
 func Parse(tb testing.TB, page io.Reader, formID string) (text string, form url.Values) {
 	tb.Helper()
 	root, err := html.Parse(page)
@@ -23,7 +23,10 @@ func Parse(tb testing.TB, page io.Reader, formID string) (text string, form url.
 	for n := range root.Descendants() {
 		if n.Type == html.TextNode && n.Parent.Data != "option" {
 			words = append(words, strings.Fields(n.Data)...)
-		} else if id, _ := attribute(n, "id"); id == formID {
+			continue
+		}
+		id, _ := attribute(n, "id")
+		if action, ok := attribute(n, "action"); id == formID || ok && action == formID && len(form) == 0 {
 			read(n, form)
 		}
 	}

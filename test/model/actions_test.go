@@ -1,0 +1,155 @@
+package model
+
+import (
+	"fmt"
+	"slices"
+)
+
+// An action is something that a person does. It sends requests to the server and applies the result to the model.
+type action struct {
+	name   string
+	weight int
+	run    func(*step)
+	routes []string // that it writes to
+}
+
+func onItems(method, prefix, suffix string) []string {
+	return []string{method + " " + prefix + "/posts/{post}" + suffix,
+		method + " " + prefix + "/posts/{post}/comments/{comment}" + suffix}
+}
+
+var actions = []*action{
+	{"post", 10, (*step).post, []string{"POST /api/posts", "POST /new"}},
+	{"comment", 14, (*step).comment, []string{"POST /api/posts/{post}/comments", "POST /posts/{post}/comments"}},
+	{"comment on a page", 5, (*step).commentOnPage, []string{"POST /api/embed/comments"}},
+	{"edit", 8, (*step).edit, slices.Concat(onItems("PATCH", "/api", ""), onItems("POST", "", "/edit"))},
+	{"delete", 4, (*step).delete, slices.Concat(onItems("DELETE", "/api", ""), onItems("POST", "", "/delete"))},
+	{"like", 4, (*step).like, slices.Concat(onItems("PUT", "/api", "/like"), onItems("DELETE", "/api", "/like"),
+		onItems("POST", "", "/like"))},
+	{"follow", 4, (*step).follow, []string{"PUT /api/posts/{post}/follow", "DELETE /api/posts/{post}/follow",
+		"POST /posts/{post}/follow"}},
+	{"ignore", 1, (*step).ignore, []string{"PUT /api/users/me/mutes/{id}", "DELETE /api/users/me/mutes/{id}"}},
+	{"rename", 1, (*step).rename, []string{"PATCH /api/users/me", "POST /account/name"}},
+	{"mark as read", 1, (*step).markRead, []string{"POST /api/topics/read", "POST /api/users/me/notices/read"}},
+
+	{"report", 10, (*step).report, []string{"POST /api/tickets", "POST /report"}},
+	{"appeal", 5, (*step).appeal, []string{"POST /api/tickets", "POST /appeal"}},
+	{"ask for support", 2, (*step).ask, []string{"POST /api/tickets", "POST /ask"}},
+	{"add a note", 4, (*step).note, []string{"POST /api/tickets/{id}/notes",
+		"POST /queue/{id}/notes"}},
+	{"review held content", 6, (*step).review, decisionRoutes},
+	{"decide a ticket", 7, (*step).decide, decisionRoutes},
+	{"undo a decision", 6, (*step).undoDecision, []string{"POST /api/tickets/{id}/undo"}},
+	{"remove", 3, (*step).remove, onItems("DELETE", "/api", "")},
+	{"edit as a moderator", 2, (*step).moderatorEdit, onItems("PATCH", "/api", "")},
+
+	{"lock", 5, (*step).lock, []string{"PUT /api/posts/{post}/lock", "DELETE /api/posts/{post}/lock",
+		"POST /posts/{post}/lock"}},
+	{"pin", 1, (*step).pin, []string{"PUT /api/posts/{post}/pin", "DELETE /api/posts/{post}/pin"}},
+	{"merge", 7, (*step).merge, []string{"PUT /api/posts/{post}/merge"}},
+	{"unmerge", 1, (*step).unmerge, []string{"DELETE /api/posts/{post}/merge"}},
+	{"sanction", 4, (*step).sanction, []string{"POST /api/sanctions", "POST /api/spaces/{space}/sanctions"}},
+	{"end a sanction", 3, (*step).endSanction, []string{"DELETE /api/sanctions/{id}", "POST /api/sanctions/{id}/undo"}},
+	{"appeal a sanction", 2, (*step).appealSanction, []string{"POST /api/sanctions/{id}/appeal"}},
+
+	{"recall", 1, (*step).recall, []string{"PUT /api/conditions", "POST /api/recalls"}},
+	{"undo a recall", 3, (*step).undoRecall, []string{"POST /api/recalls/{id}/undo"}},
+	{"import", 2, (*step).importPage, []string{"POST /api/imports", "POST /api/import", "POST /api/imports/{id}/finish"}},
+	{"undo an import", 1, (*step).undoImport, []string{"POST /api/imports/{id}/undo"}},
+	{"change a membership", 2, (*step).changeMembership, []string{"POST /api/spaces/{space}/members",
+		"DELETE /api/spaces/{space}/members/{id}", "POST /api/spaces/{space}/leave"}},
+	{"delete an account", 1, (*step).deleteAccount, []string{"DELETE /api/users/me"}},
+	{"store external content", 3, (*step).storeExternal, []string{"POST /api/spaces/{space}/judge",
+		"POST /api/spaces/{space}/reports"}},
+	{"erase external content", 2, (*step).eraseExternal, []string{"DELETE /api/spaces/{space}/items",
+		"DELETE /api/spaces/{space}/authors"}},
+}
+
+var decisionRoutes = []string{"POST /api/tickets/{id}/decide", "POST /api/tickets/decide", "POST /queue/{id}/decide"}
+
+// mix is the finalizer of SplitMix64.
+func mix(x uint64) uint64 {
+	x += 0x9e3779b97f4a7c15
+	x = (x ^ x>>30) * 0xbf58476d1ce4e5b9
+	x = (x ^ x>>27) * 0x94d049bb133111eb
+	return x ^ x>>31
+}
+
+// A step makes all of its choices from its seed.
+type step struct {
+	*world
+	seed    uint64
+	draws   uint64
+	touched *item // its pages are crawled after the step
+}
+
+func (s *step) next() uint64 {
+	s.draws++
+	return mix(s.seed<<16 + s.draws)
+}
+
+func (s *step) oneIn(n uint64) bool { return s.next()%n == 0 }
+
+func (s *step) oneOf(options ...string) string { return options[s.next()%uint64(len(options))] }
+
+// byPage reports whether a person uses a page's form instead of the API.
+func (s *step) byPage(p *person) bool { return s.oneIn(2) && p.kind == account }
+
+// notApplicable ends a step that has nothing to act on.
+type notApplicable struct{}
+
+// pick chooses one of the values that match. It uses rendezvous hashing, so that the choice stays the same when other
+// steps are removed from the sequence.
+func pick[T interface{ sortKey() key }](s *step, all []T, match func(T) bool) T {
+	salt, candidates := s.next(), filter(all, match)
+	if len(candidates) == 0 {
+		panic(notApplicable{})
+	}
+	return slices.MinFunc(candidates, func(a, b T) int {
+		return int(mix(salt^uint64(a.sortKey()))>>1) - int(mix(salt^uint64(b.sortKey()))>>1)
+	})
+}
+
+func (s *step) someone(match func(*person) bool) *person { return pick(s, s.people, match) }
+
+func (s *step) something(match func(*item) bool) *item {
+	s.touched = pick(s, s.items, match)
+	return s.touched
+}
+
+// moderatorOf picks a moderator of a space who is none of the others.
+func (s *step) moderatorOf(space string, others ...*person) *person {
+	return s.someone(func(p *person) bool {
+		return p.kind == account && p.moderates(space) && !slices.Contains(others, p)
+	})
+}
+
+func (s *step) marker(what string, may func(*person) bool) *marker {
+	return s.newMarker(s.next(), what, may)
+}
+
+func (s *step) say(p *person, format string, args ...any) {
+	s.log = append(s.log, fmt.Sprintf("%10d  %s %s", s.seed, p.name, fmt.Sprintf(format, args...)))
+}
+
+// run picks and runs an action, and reports whether it had anything to act on.
+func (s *step) run() (applied bool) {
+	defer func() {
+		s.action = nil
+		if r := recover(); r != nil && r != (notApplicable{}) {
+			panic(r)
+		}
+	}()
+	total := 0
+	for _, a := range actions {
+		total += a.weight
+	}
+	n := int(s.next() % uint64(total))
+	for _, s.action = range actions {
+		if n -= s.action.weight; n < 0 {
+			break
+		}
+	}
+	s.action.run(s)
+	return true
+}

@@ -1,0 +1,21 @@
+// Package model tests the product's features against each other.
+//
+// A sequence is a list of seeds. Each seed picks one action, such as a member's edit or a moderator's ban, and sends it
+// through the HTTP API or a page's form. A small model predicts the result. Every free-text field contains a unique
+// marker, and the model knows who may read it. After each step, the test checks:
+//
+//   - State: statuses, locks, open tickets and sanctions are as predicted. An undo restores the model's earlier state.
+//   - Restrictions: every write that the model forbids is refused.
+//   - Privacy and erasure: no response, email or webhook event has a marker that its reader may not see, and readers
+//     find the markers that they should.
+//   - Counts: totals, unread markers and badges agree with their lists.
+//
+// A sequence ends with a crawl of every GET route as every person. It then repeats the checks on new servers, after a
+// backup and restore, and after an export and import. Instead of exporting, some sequences let a day pass and check
+// that backups no longer have deleted content.
+//
+// The server is eventually consistent, so a failed check is repeated until a timeout. A marker that its reader was
+// never allowed to see fails at once.
+//
+// docs/internals/reliability.md has the commands.
+package model

@@ -1,0 +1,334 @@
+package model
+
+import (
+	"cmp"
+	"slices"
+)
+
+// The spaces. The default space and the blog are public, and the club is private.
+const forum, blog, club = "", "blog", "club"
+
+var spaces = []string{forum, blog, club}
+
+// A key identifies something in the model. It is the seed of the step that created it, so it does not change when the
+// sequence is shortened.
+type key uint64
+
+func (k key) sortKey() key { return k }
+
+type personKind int
+
+const (
+	visitor personKind = iota
+	account
+	widgetUser // has a restricted token for the blog
+	apiKey
+)
+
+type person struct {
+	key
+	name, id, email, token string
+	kind                   personKind
+	roles                  map[string]string // by space
+	serverRole             string
+	deleted                bool
+	displayName            *marker
+}
+
+func (p *person) operator() bool { return p.serverRole == "operator" }
+
+func (p *person) moderates(space string) bool {
+	return !p.deleted && (p.serverRole != "" || p.roles[space] == "moderator")
+}
+
+func (p *person) reads(space string) bool {
+	return space != club || p.moderates(space) || !p.deleted && p.roles[space] != ""
+}
+
+func (p *person) is(other *person) bool { return p == other && !p.deleted }
+
+// active reports whether the person can use all of a member's routes.
+func (p *person) active() bool { return p.kind == account && !p.deleted }
+
+// A marker is a unique word in a free-text field.
+type marker struct {
+	word, what string
+	may        func(*person) bool // who may see it now
+	ever       map[*person]bool   // who was allowed to see it after any step
+	erased     func() bool        // optional: no backup may have it, from the time that data-retention.md states
+	immediate  bool               // the erasure reaches backups at once
+}
+
+// A revision is one version of a post's or comment's text.
+type revision struct {
+	markers []*marker
+	verdict string // of the rules
+}
+
+// state is the part of an item that a decision changes and an undo restores.
+type state struct {
+	current, shown *revision // shown is nil if readers see nothing
+	status         string    // of current
+	reviewEdits    bool      // a moderator has rejected or removed the item
+	amended        bool      // a moderator has edited it, and no edit by its author has been approved since
+	stoppedByRule  bool      // a recall would release it
+	appealed       bool
+	decidedBy      *person
+	ban            *sanction // that removed it
+}
+
+// An item is a post or a comment.
+type item struct {
+	key
+	state
+	id, space string
+	author    *person   // nil for a page's post
+	post      *item     // of a comment
+	involved  []*person // the author of the parent, and the reporters
+	page      string    // the URL that a post stands for
+	imported  *batch
+	deleted   bool
+	changes   int // an undo has no effect if this has grown since the decision
+	likes     map[*person]bool
+	locked    bool
+	into      *item // the post that this one was merged into
+}
+
+func (it *item) set(s state) {
+	it.state = s
+	it.changes++
+}
+
+func (it *item) published() bool { return it.shown != nil && !it.deleted }
+
+// root returns the post under which the item appears.
+func (it *item) root() *item {
+	post := cmp.Or(it.post, it)
+	if post.into != nil && post.into.root().published() {
+		return post.into.root()
+	}
+	return post
+}
+
+// public reports whether the readers of its space see the item.
+func (it *item) public() bool { return it.published() && it.root().published() }
+
+// orphaned reports whether a comment's thread was deleted.
+func (it *item) orphaned() bool { return it.root().deleted }
+
+// decidable reports whether a moderator's decision can still publish the item.
+func (it *item) decidable() bool {
+	return it.author != nil && !it.deleted && !it.orphaned() && !it.author.deleted && it.ban == nil
+}
+
+func (it *item) path() string {
+	if it.post == nil {
+		return "/posts/" + it.id
+	}
+	return "/posts/" + it.post.id + "/comments/" + it.id
+}
+
+// query names the item to the pages that report and appeal.
+func (it *item) query() string {
+	if it.post == nil {
+		return "post=" + it.id
+	}
+	return "post=" + it.post.id + "&comment=" + it.id
+}
+
+func (it *item) String() string {
+	switch {
+	case it.page != "":
+		return "the thread of " + it.page
+	case it.post == nil:
+		return "post " + it.current.markers[0].word
+	}
+	return "comment " + it.current.markers[0].word
+}
+
+// maySee reports whether a person may read a revision of the item.
+func (it *item) maySee(p *person, r *revision) bool {
+	switch {
+	case it.deleted:
+		return false
+	case p.is(it.author) || p.moderates(it.space):
+		return true
+	}
+	// A thread that is not published still shows its comments to its author, and a comment to its recipient and reporters.
+	inThread := it.post != nil && (p.is(it.root().author) || slices.ContainsFunc(it.involved, p.is))
+	return r == it.shown && (it.public() || inThread) && p.reads(it.space)
+}
+
+// A ticket is a report, an appeal or a support request. The tickets of held content follow from its status.
+type ticket struct {
+	key
+	id, kind, space string
+	item            *item     // nil for a support request or the appeal of a sanction
+	sanction        *sanction // that is appealed
+	texts           map[*person]*marker
+	open            bool
+}
+
+// handledBy reports whether a person reads the ticket as staff. Nobody reads a report about themselves.
+func (t *ticket) handledBy(p *person) bool {
+	return p.moderates(t.space) && (t.kind != "report" || t.item.author != p)
+}
+
+type sanction struct {
+	key
+	id, kind, space string
+	serverWide      bool
+	target, by      *person
+	active          bool
+	appealed        bool
+	undo            *undoable          // restores the content that a ban removed
+	covers          map[*revision]bool // what its target had written by then
+}
+
+// An undoable is a decision, recall or ban, with the state of the items before it.
+type undoable struct {
+	key
+	id      string
+	by      *person
+	before  map[*item]state
+	after   map[*item]int // item.changes
+	tickets []*ticket     // that it closed
+	done    bool
+}
+
+func newUndoable(k key, id string, by *person) *undoable {
+	return &undoable{key: k, id: id, by: by, before: map[*item]state{}, after: map[*item]int{}}
+}
+
+func (u *undoable) change(it *item, s state) {
+	u.before[it] = it.state
+	it.set(s)
+	u.after[it] = it.changes
+}
+
+// unchanged reports whether an item is as the action left it.
+func (u *undoable) unchanged(it *item) bool {
+	return it.changes == u.after[it] && !it.deleted
+}
+
+func (u *undoable) revert() {
+	u.done = true
+	for it, s := range u.before {
+		if u.unchanged(it) {
+			it.set(s)
+		}
+	}
+	for _, t := range u.tickets {
+		t.open = t.item == nil || !t.item.deleted && !t.item.orphaned()
+	}
+}
+
+// A batch is an import.
+type batch struct {
+	key
+	id     string
+	undone bool
+}
+
+// An externalItem was stored through the club's Moderation API.
+type externalItem struct {
+	key
+	id, author            string
+	deleted, authorErased bool
+}
+
+// model is what the test expects the server to hold.
+type model struct {
+	people    []*person
+	markers   map[string]*marker
+	items     []*item
+	tickets   []*ticket
+	sanctions []*sanction
+	decisions []*undoable
+	recalls   []*undoable
+	imports   []*batch
+	external  []*externalItem
+	claims    map[string]*person // by ticket ID; an undo claims the ticket
+	pages     map[string]*item   // the post that stores a page's new comments
+}
+
+func filter[T any](all []T, keep func(T) bool) []T {
+	return slices.DeleteFunc(slices.Clone(all), func(v T) bool { return !keep(v) })
+}
+
+func (m *model) posts() []*item {
+	return filter(m.items, func(it *item) bool { return it.post == nil })
+}
+
+func (m *model) commentsIn(root *item) []*item {
+	return filter(m.items, func(it *item) bool { return it.post != nil && it.root() == root })
+}
+
+// locked reports whether an item's thread is locked. A merged topic gives up its lock, but a page keeps it.
+func (m *model) locked(it *item) bool {
+	root := it.root()
+	return root.locked || slices.ContainsFunc(m.posts(), func(post *item) bool {
+		return post.locked && post.root() == root && (post.page != "" || root.page != "")
+	})
+}
+
+// sanctioned reports whether a person has an active sanction of one of the kinds in a space.
+func (m *model) sanctioned(p *person, space string, kinds ...string) bool {
+	return slices.ContainsFunc(m.sanctions, func(s *sanction) bool {
+		return s.active && s.target == p && (s.serverWide || s.space == space) && slices.Contains(kinds, s.kind)
+	})
+}
+
+// mayWrite reports whether a person may post in a space.
+func (m *model) mayWrite(p *person, space string) bool {
+	return (p.active() || p.kind == widgetUser && space == blog) && p.reads(space) &&
+		!m.sanctioned(p, space, "mute", "ban")
+}
+
+// mayComment reports whether a person may comment or edit in an item's thread.
+func (m *model) mayComment(p *person, it *item) bool {
+	return m.mayWrite(p, it.space) && (!m.locked(it) || p.moderates(it.space))
+}
+
+// openTicket returns the item's open ticket of a kind, or nil.
+func (m *model) openTicket(it *item, kind string) *ticket {
+	for _, t := range m.tickets {
+		if t.open && t.item == it && t.kind == kind {
+			return t
+		}
+	}
+	return nil
+}
+
+// closeTickets closes the open tickets that match, and returns them.
+func (m *model) closeTickets(match func(*ticket) bool) []*ticket {
+	closed := filter(m.tickets, func(t *ticket) bool { return t.open && match(t) })
+	for _, t := range closed {
+		t.open = false
+	}
+	return closed
+}
+
+// submitted returns an item's state once the rules have evaluated a new revision by its author.
+func (m *model) submitted(it *item, r *revision) state {
+	s := state{current: r, shown: it.shown, status: r.verdict, reviewEdits: it.reviewEdits,
+		amended: it.amended, stoppedByRule: r.verdict != "approved"}
+	switch {
+	case (it.reviewEdits || it.amended) && r.verdict != "rejected":
+		s.status = "held"
+	case r.verdict == "approved" && m.sanctioned(it.author, it.space, "premoderate"):
+		s.status = "held"
+	case r.verdict == "approved":
+		s.shown = r
+	}
+	return s
+}
+
+// noteReaders records who may see each marker now.
+func (m *model) noteReaders() {
+	for _, mark := range m.markers {
+		for _, p := range m.people {
+			mark.ever[p] = mark.ever[p] || mark.may(p)
+		}
+	}
+}
