@@ -77,6 +77,7 @@ func TestAccessIsWritten(t *testing.T) {
 
 // Every route lets in whom the file names, and nobody else.
 func TestAccessIsKept(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	login := form{browser: s.browser()}
 	login.token = login.browser.token("/login")
@@ -116,6 +117,7 @@ func TestAccessIsKept(t *testing.T) {
 
 // Every route lets a key in that has the scope which the file names, and no other key.
 func TestScopesAreKept(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	login := form{browser: s.browser()}
 	login.token = login.browser.token("/login")
@@ -175,7 +177,7 @@ func (c *client) tries(login form, method, pattern string) string {
 		req.Header.Add("Cookie", "pre="+login.browser.cookies["pre"])
 		req.Header.Set(csrfHeader, login.token)
 	}
-	resp, err := http.DefaultTransport.RoundTrip(req) // follows no redirect
+	resp, err := c.http.Transport.RoundTrip(req) // follows no redirect
 	if err != nil {
 		c.t.Fatal(err)
 	}

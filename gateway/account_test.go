@@ -11,6 +11,7 @@ import (
 
 // Sign-in computes one hash whoever asks, or whether there is anybody: neither time nor load tells.
 func TestSignInHashesOnce(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	s.anonymous().do("POST", "/api/users/signup", signUpAnn).want(201)
 	closed := s.anonymous()
@@ -56,6 +57,7 @@ func TestSignInHashesOnce(t *testing.T) {
 }
 
 func TestChangePassword(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	a, b := s.anonymous(), s.anonymous()
 	a.do("POST", "/api/users/signup", signUpAnn).want(201)
@@ -115,6 +117,7 @@ func TestProfile(t *testing.T) {
 }
 
 func TestRemoveAccount(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	c := s.anonymous()
 	c.do("POST", "/api/users/signup", signUpAnn).want(201)
@@ -131,6 +134,7 @@ func TestRemoveAccount(t *testing.T) {
 }
 
 func TestDisable(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	c := s.anonymous()
 	id := c.do("POST", "/api/users/signup", signUpAnn).want(201).str("id")
@@ -149,6 +153,7 @@ func TestDisable(t *testing.T) {
 }
 
 func TestExport(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	c := s.anonymous()
 	c.do("POST", "/api/users/signup", signUpAnn, "User-Agent", "curl/8").want(201)
@@ -173,6 +178,7 @@ func TestExport(t *testing.T) {
 
 // A browser that comes with a cookie of somebody's making leaves with another one, and the planted one stays worthless.
 func TestSessionFixation(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	eve := s.signedIn("eve", 0)
 	ann := &client{site: s, cookie: eve.cookie} // Eve planted her own
@@ -193,6 +199,7 @@ func TestSessionFixation(t *testing.T) {
 }
 
 func TestPasswordMinimum(t *testing.T) {
+	t.Parallel()
 	s := newSite(t, func(c *edge.Config) { c.PasswordMin = 15 })
 	s.anonymous().do("POST", "/api/users/signup", `{"email":"a@example.org","password":"fourteen chars"}`).want(400)
 	s.anonymous().do("POST", "/api/users/signup", `{"email":"a@example.org","password":"fifteen charact"}`).want(201)

@@ -10,6 +10,7 @@ import (
 
 // An address with a domain in another alphabet is the same account however it is typed.
 func TestInternationalAddress(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	const ascii = "anna@xn--mller-kva.example"
 	if a := s.anonymous().do("POST", "/api/users/signup",
@@ -32,6 +33,7 @@ func TestInternationalAddress(t *testing.T) {
 
 // Nobody gets an address of a domain that operators refuse; whoever has one keeps it.
 func TestRefusedDomains(t *testing.T) {
+	t.Parallel()
 	s, _ := newMailSite(t)
 	with := func(email string) string { return `{"email":"` + email + `","password":"correct horse battery"}` }
 	ann := s.anonymous()
@@ -58,6 +60,7 @@ func TestRefusedDomains(t *testing.T) {
 // An address changes when the new one is confirmed. The old one hears of it, and takes the account back with a new
 // password.
 func TestChangeAddress(t *testing.T) {
+	t.Parallel()
 	s, mails := newMailSite(t)
 	ann := s.anonymous()
 	ann.do("POST", "/api/users/signup", signUpAnn).want(201)
@@ -99,6 +102,7 @@ func TestChangeAddress(t *testing.T) {
 
 // People hear of what happens to their accounts: a browser that is new, another password, other roles, a suspension.
 func TestSecurityMails(t *testing.T) {
+	t.Parallel()
 	s, mails := newMailSite(t)
 	ann := s.browser()
 	sign := func(b *browser) { // with a form, as people do

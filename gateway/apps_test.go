@@ -49,6 +49,7 @@ func (a answer) me(s *site) map[string]any {
 
 // The users of an app are the same people each time, whatever the kind of its key.
 func TestAppSignsItsUsersIn(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	op := s.signedIn("op", domain.RoleOperator)
 	_, ed, _ := ed25519.GenerateKey(rand.Reader)
@@ -84,6 +85,7 @@ func TestAppSignsItsUsersIn(t *testing.T) {
 
 // Nobody gets somebody else's account by saying that they have the address, and each fault is named.
 func TestAssertionsAreChecked(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	op := s.signedIn("op", domain.RoleOperator)
 	app := op.do("POST", "/api/apps", `{"name":"Garden Club"}`).want(201)
@@ -124,6 +126,7 @@ func TestAssertionsAreChecked(t *testing.T) {
 
 // When an app ends, so do the sessions that it opened.
 func TestSessionsEndWithTheirApp(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	op := s.signedIn("op", domain.RoleOperator)
 	app := op.do("POST", "/api/apps", `{"name":"Garden Club"}`).want(201)
@@ -139,6 +142,7 @@ func TestSessionsEndWithTheirApp(t *testing.T) {
 
 // Who comes by an app is an ordinary member of a space, whatever their account is there.
 func TestAppsBringNoRolesInSpaces(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	op := s.signedIn("op", domain.RoleOperator)
 	app := op.do("POST", "/api/apps", `{"name":"Garden Club"}`).want(201)
@@ -152,6 +156,7 @@ func TestAppsBringNoRolesInSpaces(t *testing.T) {
 
 // A single sign-on proves who the user is for 15 minutes. Refreshing the tokens does not extend that.
 func TestDeletionNeedsRecentSingleSignOn(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	app := s.signedIn("op", domain.RoleOperator).do("POST", "/api/apps", `{"name":"Garden Club"}`).want(201)
 	sign := func() string {

@@ -11,6 +11,7 @@ import (
 )
 
 func TestAssetsAreCompressed(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	path := regexp.MustCompile(`/assets/pico[^"]*`).FindString(string(s.browser().send("GET", "/", "").want(200).Body))
 	plain := s.anonymous().do("GET", path, "", "Accept-Encoding", "identity, gzip;q=0").want(200)
@@ -29,6 +30,7 @@ func TestAssetsAreCompressed(t *testing.T) {
 
 // While a cluster is upgraded, a page of one version asks a node of another for its files.
 func TestAssetsOfAnotherVersion(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	for _, file := range []string{"app.css", "app.js", "pico.min.css"} {
 		ext := path.Ext(file)

@@ -57,6 +57,7 @@ func (m *memoryBackups) Close() { m.closed <- struct{}{} }
 // A node that stops does not wait for a client that reads nothing of its backup, and an operator whose account is disabled meanwhile does not get
 // the rest.
 func TestBackupIsCutOff(t *testing.T) {
+	t.Parallel()
 	for name, end := range map[string]func(s *site, stop func(), op *client){
 		"the node stops":          func(_ *site, stop func(), _ *client) { stop() },
 		"the account is disabled": func(s *site, _ func(), op *client) { s.g.edge.Revoke(op.user, domain.ID{}, s.clock.now()) },
@@ -90,6 +91,7 @@ func TestBackupIsCutOff(t *testing.T) {
 }
 
 func TestBackup(t *testing.T) {
+	t.Parallel()
 	m := newMemoryBackups(t)
 	s := newSite(t)
 	s.g.edge.Services.Backups = m

@@ -21,6 +21,7 @@ func (s *site) heldTickets(c *client, n int) (ids []string) {
 }
 
 func TestDecideTogether(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	ann := s.signedIn("ann", 0)
 	mia, max := s.signedIn("mia", domain.RoleModerator), s.signedIn("max", domain.RoleModerator)
@@ -51,6 +52,7 @@ func TestDecideTogether(t *testing.T) {
 
 // Several tickets from the queue, without scripts: first what would happen, then what did, and back.
 func TestDecideTogetherOnPages(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	ann, max := s.signedIn("ann", 0), s.signedIn("max", domain.RoleModerator)
 	b := s.browser()

@@ -9,6 +9,7 @@ import (
 )
 
 func TestClusterStatus(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	op := s.signedIn("op", domain.RoleOperator)
 	a := op.do("GET", "/api/cluster", "").want(200)
@@ -32,6 +33,7 @@ func TestClusterStatus(t *testing.T) {
 }
 
 func TestClusterMembers(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	op := s.signedIn("op", domain.RoleOperator)
 	state := func(node string) string {
@@ -73,6 +75,7 @@ func TestClusterMembers(t *testing.T) {
 
 // The format is raised once, and a second time it is refused as long as some node knows no newer one.
 func TestRaiseFormat(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	op := s.signedIn("op", domain.RoleOperator)
 	a := op.do("POST", "/api/cluster/format", "", "Idempotency-Key", "raise-0001").want(200)
@@ -86,6 +89,7 @@ func TestRaiseFormat(t *testing.T) {
 
 // Whoever delivers an event again finds it no more; one that still cannot be taken stays.
 func TestLetters(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	op := s.signedIn("op", domain.RoleOperator)
 	if a := op.do("GET", "/api/cluster/letters", "").want(200); strings.TrimSpace(string(a.Body)) != `{"items":[]}` {
@@ -113,6 +117,7 @@ func TestLetters(t *testing.T) {
 
 // A key names one change of one node: what is asked for again under it is the same, or is refused.
 func TestClusterKeys(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	op := s.signedIn("op", domain.RoleOperator)
 	const key = "Idempotency-Key"
@@ -128,6 +133,7 @@ func TestClusterKeys(t *testing.T) {
 
 // Whoever finds an unlocked screen must not be able to take nodes away.
 func TestClusterNeedsRecentPassword(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	op := s.signedIn("op", domain.RoleOperator)
 	s.clock.advance(provenLife + time.Second)

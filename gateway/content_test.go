@@ -11,6 +11,7 @@ import (
 )
 
 func TestPostsLifecycle(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	ann, bob, mod := s.signedIn("ann", 0), s.signedIn("bob", 0), s.signedIn("mod", domain.RoleModerator)
 	s.anonymous().do("POST", "/api/posts", `{"title":"t","body":"b"}`).want(401)
@@ -60,6 +61,7 @@ func TestPostsLifecycle(t *testing.T) {
 }
 
 func TestCommentsLifecycle(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	ann, bob := s.signedIn("ann", 0), s.signedIn("bob", 0)
 	post, other := ann.post("One"), ann.post("Two")
@@ -97,6 +99,7 @@ func TestCommentsLifecycle(t *testing.T) {
 
 // An item has its author's locale, which rules may look at: the one that was sent with it, or else what their browser prefers. Nobody else sees it.
 func TestLocale(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	ann, bob, mod := s.signedIn("ann", 0), s.signedIn("bob", 0), s.signedIn("mod", domain.RoleModerator)
 	post := ann.post("One")
@@ -131,6 +134,7 @@ func TestLocale(t *testing.T) {
 }
 
 func TestCommentOnAPostThatCommentsDoesNotKnow(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	c := s.signedIn("ann", 0)
 	post := c.post("One")
@@ -145,6 +149,7 @@ func TestCommentOnAPostThatCommentsDoesNotKnow(t *testing.T) {
 }
 
 func TestIdempotencyKey(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	c := s.signedIn("ann", 0)
 	post := c.post("One")
@@ -173,6 +178,7 @@ func TestIdempotencyKey(t *testing.T) {
 }
 
 func TestHostileJSON(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	c := s.signedIn("ann", 0)
 	before := len(s.m.posts)
@@ -213,6 +219,7 @@ func TestHostileJSON(t *testing.T) {
 }
 
 func TestFieldErrors(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	c := s.signedIn("ann", 0)
 	for body, want := range map[string]string{
@@ -228,6 +235,7 @@ func TestFieldErrors(t *testing.T) {
 }
 
 func TestFeedPages(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	ann, mod := s.signedIn("ann", 0), s.signedIn("mod", domain.RoleModerator)
 	for i := range 5 {
@@ -260,6 +268,7 @@ func TestFeedPages(t *testing.T) {
 }
 
 func TestCursorsAndLimits(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	ann := s.signedIn("ann", 0)
 	post := ann.post("One")
@@ -302,6 +311,7 @@ func TestCursorsAndLimits(t *testing.T) {
 }
 
 func TestSearch(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	ann := s.signedIn("ann", 0)
 	post := ann.post("Needle")
@@ -313,6 +323,7 @@ func TestSearch(t *testing.T) {
 }
 
 func TestSearchFilters(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	ann, bob, mod := s.signedIn("ann", 0), s.signedIn("bob", 0), s.signedIn("mod", domain.RoleModerator)
 	post := ann.post("Needle")
@@ -346,6 +357,7 @@ func TestSearchFilters(t *testing.T) {
 }
 
 func TestPositionHeader(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	c := s.signedIn("ann", 0)
 	p := c.do("POST", "/api/posts", `{"title":"t","body":"b"}`).want(201).Header.Get("Position")

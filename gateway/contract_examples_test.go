@@ -288,6 +288,7 @@ func text(t testing.TB, n *yaml.Node) string {
 
 // Every operation works with its examples.
 func TestExamples(t *testing.T) {
+	t.Parallel()
 	m := loadModel(t)
 	for i := range m.Operations {
 		op := &m.Operations[i]
@@ -321,7 +322,7 @@ func (c *client) hear(path string) {
 		c.t.Fatal(err)
 	}
 	req.Header.Set("Cookie", "session="+c.cookie)
-	resp, err := http.DefaultClient.Do(req)
+	resp, err := c.http.Do(req)
 	if err != nil {
 		c.t.Fatal(err)
 	}

@@ -109,6 +109,7 @@ var limitsOfTheDomain = []struct {
 }
 
 func TestDescriptionIsServed(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	c := s.anonymous()
 	a := c.do("GET", "/openapi.json", "", "Accept-Encoding", "identity").want(200)

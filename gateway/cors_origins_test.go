@@ -12,6 +12,7 @@ import (
 )
 
 func TestOriginPatterns(t *testing.T) {
+	t.Parallel()
 	s := newSite(t, func(c *edge.Config) {
 		c.Origins = []string{"https://*.example.org", "http://*.example.net:8080", "capacitor://localhost"}
 	})
@@ -31,6 +32,7 @@ func TestOriginPatterns(t *testing.T) {
 }
 
 func TestCORSHeaders(t *testing.T) {
+	t.Parallel()
 	s := newSite(t, func(c *edge.Config) { c.Origins = []string{appOrigin} })
 	c := s.anonymous()
 	h := c.do("OPTIONS", "/api/posts", "", fromApp("Access-Control-Request-Method", "POST")...).want(204).Header
@@ -52,6 +54,7 @@ func TestCORSHeaders(t *testing.T) {
 
 // A script can read why its request was refused, also when that happens before routing.
 func TestCORSOnEarlyErrors(t *testing.T) {
+	t.Parallel()
 	s := newSite(t, func(c *edge.Config) { c.Origins = []string{appOrigin} })
 	for _, tc := range []struct {
 		origin, path, more string

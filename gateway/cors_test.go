@@ -18,6 +18,7 @@ func fromApp(headers ...string) []string {
 
 // A page whose origin the settings name can do all that a program can, and nothing that a cookie would allow.
 func TestOtherOrigins(t *testing.T) {
+	t.Parallel()
 	s := newSite(t, func(c *edge.Config) { c.Origins = []string{appOrigin} })
 	ann := s.signedIn("ann", 0)
 	post := ann.post("One")
@@ -46,6 +47,7 @@ func TestOtherOrigins(t *testing.T) {
 
 // No cookie speaks for a request from another origin, whether the settings name that or not.
 func TestCookiesStayAtHome(t *testing.T) {
+	t.Parallel()
 	s := newSite(t, func(c *edge.Config) { c.Origins = []string{appOrigin} })
 	ann := s.signedIn("ann", 0)
 	for name, headers := range map[string][]string{
@@ -73,6 +75,7 @@ func TestCookiesStayAtHome(t *testing.T) {
 
 // Both refusals that a proxy for development meets name the setting that helps.
 func TestRefusalsNameTheSetting(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	a := s.anonymous().do("POST", "/api/token", signInAnn, "Origin", "http://localhost:5173", "Sec-Fetch-Site", "same-origin").want(403)
 	if a.str("code") != "origin_not_allowed" || !strings.Contains(a.str("detail"), "http://localhost:5173") || !strings.Contains(a.str("detail"), "cors.origins") {
@@ -86,6 +89,7 @@ func TestRefusalsNameTheSetting(t *testing.T) {
 
 // Who is not signed in hears what everybody may see; who was is told that the session is over.
 func TestPublicEvents(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	l := s.anonymous().listen("")
 	l.want("ready")

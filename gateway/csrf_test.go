@@ -13,6 +13,7 @@ const somePost = `{"title":"t","body":"b"}`
 
 // Row 53 of the hostile inputs.
 func TestOtherSitesAreRefused(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	ann := s.signedIn("ann", 0)
 	ours := "http://" + s.addr
@@ -40,6 +41,7 @@ func TestOtherSitesAreRefused(t *testing.T) {
 
 // Row 54, for scripts.
 func TestScriptsNeedTheSessionsToken(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	ann, bob := s.signedIn("ann", 0), s.signedIn("bob", 0)
 	token := func(c *client) string { return c.do("GET", "/api/csrf", "").want(200).str("csrfToken") }

@@ -29,6 +29,7 @@ func (s *stalledKeys) KeyOf(ctx context.Context, text domain.Digest) (domain.API
 }
 
 func TestTimeoutCoversAuthentication(t *testing.T) {
+	t.Parallel()
 	m := newMemory()
 	s := newSiteOf(t, m)
 	op := s.signedIn("op", domain.RoleOperator)

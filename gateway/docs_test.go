@@ -18,6 +18,7 @@ var (
 // The reference shows every operation and every schema, its links lead somewhere, and it needs nothing that the policy for
 // scripts and styles forbids.
 func TestDocs(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	c := s.anonymous()
 	m := loadModel(t)
@@ -105,6 +106,7 @@ func TestSecurityEventsAreListed(t *testing.T) {
 
 // TestRefusalsAreLogged: who tries what they may not do is seen.
 func TestRefusalsAreLogged(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	ann := s.signedIn("ann", domain.RoleUser)
 	ann.do("GET", "/api/backup", "").want(403)

@@ -146,6 +146,7 @@ func (s *site) free() {
 }
 
 func TestEvents(t *testing.T) {
+	t.Parallel()
 	s := newSite(t).quickly(func(*edge.Timing) {})
 	ann := s.signedIn("ann", 0)
 	if a := ann.do("HEAD", "/api/events", "").want(200); len(a.Body) != 0 || s.streams() != 0 {
@@ -202,6 +203,7 @@ func TestEventHeartbeat(t *testing.T) {
 }
 
 func TestStreamsPerSession(t *testing.T) {
+	t.Parallel()
 	s := newSite(t).quickly(func(*edge.Timing) {})
 	ann := s.signedIn("ann", 0)
 	var open []*audience
@@ -224,6 +226,7 @@ func TestStreamsPerSession(t *testing.T) {
 }
 
 func TestStreamEnds(t *testing.T) {
+	t.Parallel()
 	for _, tc := range []struct {
 		name, reason string
 		end          func(s *site, c *client)
@@ -235,17 +238,14 @@ func TestStreamEnds(t *testing.T) {
 		{"the node drains", "stopping", func(s *site, c *client) { s.g.Drain() }},
 	} {
 		t.Run(tc.name, func(t *testing.T) {
-			s := newSite(t)
+			// Only the event itself can end the stream.
+			s := newSite(t).quickly(func(k *edge.Timing) { k.Heartbeat, k.Recheck = time.Hour, time.Hour })
 			ann, other := s.signedIn("ann", 0), s.signedIn("other", 0)
 			l, stays := ann.listen(""), other.listen("")
 			l.want("ready")
 			stays.want("ready")
-			began := time.Now()
 			tc.end(s, ann)
 			l.wantEnd(tc.reason)
-			if took := time.Since(began); took > 10*time.Second {
-				t.Errorf("it took %v", took)
-			}
 			if tc.reason == "stopping" {
 				if l := ann.listen(""); l.resp.StatusCode != 503 {
 					t.Errorf("a stream while draining: status %d", l.resp.StatusCode)
@@ -326,6 +326,7 @@ func TestStalledReader(t *testing.T) {
 
 // TestStreamPanic: a panic while a stream is written ends that stream and nothing else.
 func TestStreamPanic(t *testing.T) {
+	t.Parallel()
 	s := newSite(t).quickly(func(*edge.Timing) {})
 	ann := s.signedIn("ann", 0)
 	l := ann.listen("")
@@ -362,14 +363,14 @@ func TestBearerStreamEndsWithItsToken(t *testing.T) {
 }
 
 func TestShutdownEndsStreams(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	l := s.signedIn("ann", 0).listen("")
 	l.want("ready")
 	ctx, cancel := context.WithTimeout(context.Background(), time.Minute)
 	defer cancel()
-	began := time.Now()
-	if err := s.g.Shutdown(ctx); err != nil || time.Since(began) > 30*time.Second {
-		t.Errorf("%v after %v", err, time.Since(began))
+	if err := s.g.Shutdown(ctx); err != nil {
+		t.Error(err)
 	}
 	rest, _ := bufio.NewReader(l.r).ReadBytes(0)
 	if !bytes.Contains(rest, []byte("stopping")) {

@@ -8,6 +8,7 @@ import (
 
 // A page that is kept for one viewer is not another's, and goes when something on it changes.
 func TestKeptFeedIsTheViewers(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	ann, bob := s.signedIn("ann", 0), s.signedIn("bob", 0)
 	ann.post("shown")
@@ -32,6 +33,7 @@ func TestKeptFeedIsTheViewers(t *testing.T) {
 
 // An answer lifts its discussion, and what waited for a moderator stands where it was published.
 func TestFeedByActivity(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	ann, nobody := s.signedIn("ann", 0), s.anonymous()
 	first := ann.post("first")
@@ -61,6 +63,7 @@ func TestFeedByActivity(t *testing.T) {
 
 // The page remembers the order that somebody has chosen, but not the one that another tab asks for by itself.
 func TestFeedPageKeepsTheOrder(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	ann := s.signedIn("ann", 0)
 	first := ann.post("first")

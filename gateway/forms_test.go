@@ -35,7 +35,7 @@ func (b *browser) send(method, path, body string, headers ...string) answer {
 	for i := 0; i+1 < len(headers); i += 2 {
 		req.Header.Set(headers[i], headers[i+1])
 	}
-	resp, err := http.DefaultTransport.RoundTrip(req)
+	resp, err := b.http.Transport.RoundTrip(req)
 	if err != nil {
 		b.t.Fatal(err)
 	}
@@ -75,6 +75,7 @@ func encoded(pairs ...string) string {
 
 // Rows 54 to 57 of the hostile inputs, for forms.
 func TestFormsNeedTheirToken(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	s.anonymous().do("POST", "/api/users/signup", signUpAnn).want(201)
 	b, other := s.browser(), s.browser()
@@ -111,6 +112,7 @@ func TestFormsNeedTheirToken(t *testing.T) {
 
 // A form that is sent twice counts once; one with a fault comes back with what was typed.
 func TestFormsCountOnce(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	c := s.signedIn("ann", 0)
 	b := s.browser()
@@ -128,6 +130,7 @@ func TestFormsCountOnce(t *testing.T) {
 
 // A form whose outcome is unknown comes back as it was sent: sent once more it counts once, though its token is another one.
 func TestFormsCountOnceAfterAnUnknownOutcome(t *testing.T) {
+	t.Parallel()
 	b := newSite(t).browser()
 	hidden := regexp.MustCompile(`name="(csrf_token|idempotency_key)" value="([^"]+)"`)
 	send := func(path string, page answer, entered ...string) answer {
@@ -157,6 +160,7 @@ func TestFormsCountOnceAfterAnUnknownOutcome(t *testing.T) {
 
 // Who is not signed in is sent to sign in, and back; scripts are told by header, programs by status.
 func TestWayToSignIn(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	b := s.browser()
 	if a := b.send("GET", "/tickets?state=open", "").want(303); a.Header.Get("Location") != "/login?next=%2Ftickets%3Fstate%3Dopen" {

@@ -80,6 +80,7 @@ func (w *world) programOf(t *testing.T, r *recorder, c *client) *goProgram {
 
 // The Go client has a method for every operation, and the real gateway understands it.
 func TestGoClient(t *testing.T) {
+	// Not parallel: closing an httptest server also closes the default transport's connections.
 	k, err := theContract()
 	if err != nil {
 		t.Fatal(err)

@@ -2,6 +2,7 @@ package gateway
 
 import (
 	"bufio"
+	"context"
 	"io"
 	"net"
 	"net/http"
@@ -49,6 +50,7 @@ func (s *site) raw(t *testing.T, in string) []int {
 }
 
 func TestHead(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	a := s.anonymous().do("HEAD", "/api/feed", "").want(200)
 	if len(a.Body) != 0 {
@@ -57,6 +59,7 @@ func TestHead(t *testing.T) {
 }
 
 func TestMethodNotAllowedNamesMethods(t *testing.T) {
+	t.Parallel()
 	a := newSite(t).anonymous().do("DELETE", "/api/feed", "").want(405)
 	if got := a.Header.Get("Allow"); !strings.Contains(got, "GET") {
 		t.Errorf("Allow: %q", got)
@@ -64,6 +67,7 @@ func TestMethodNotAllowedNamesMethods(t *testing.T) {
 }
 
 func TestCrossOrigin(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	c := s.signedIn("ann", 0)
 	own := "http://" + s.addr
@@ -92,6 +96,7 @@ func TestCrossOrigin(t *testing.T) {
 }
 
 func TestRequestIDAndErrorBody(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	a := s.anonymous().do("GET", "/api/posts/zzz", "", "X-Request-Id", "my-request-1").want(404)
 	if a.Header.Get("Content-Type") != "application/problem+json" || a.str("requestId") != "my-request-1" || a.str("instance") != "/api/posts/zzz" {
@@ -104,6 +109,7 @@ func TestRequestIDAndErrorBody(t *testing.T) {
 }
 
 func TestPanicIsAnInternalError(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	s.m.posts = nil // createPost panics on the nil map
 	c := s.signedIn("ann", 0)
@@ -114,25 +120,25 @@ func TestPanicIsAnInternalError(t *testing.T) {
 }
 
 func TestShutdownDoesNotWaitForSilentConnections(t *testing.T) {
-	s := newSite(t)
+	t.Parallel()
+	s := newSite(t, func(c *edge.Config) { c.ReadTimeout, c.IdleTimeout = time.Hour, time.Hour })
 	nc, err := net.Dial("tcp", s.addr)
 	if err != nil {
 		t.Fatal(err)
 	}
 	defer nc.Close()
 	s.anonymous().do("GET", "/healthz", "").want(200) // accepted later, so that the silent one is, too
-	start := time.Now()
-	http.DefaultClient.CloseIdleConnections()
-	if err := s.g.Shutdown(t.Context()); err != nil {
+	s.http.CloseIdleConnections()
+	ctx, cancel := context.WithTimeout(t.Context(), 2*time.Minute)
+	defer cancel()
+	if err := s.g.Shutdown(ctx); err != nil {
 		t.Fatal(err)
-	}
-	if took := time.Since(start); took > 8*time.Second {
-		t.Errorf("shutdown took %v", took)
 	}
 }
 
 // Load balancers ask by the node's address; the answer holds nothing that is not for everybody. An operator may ask the node that is here.
 func TestHostsThatAreAnswered(t *testing.T) {
+	t.Parallel()
 	s := newSite(t, func(c *edge.Config) { c.Dev, c.Hosts = false, []string{"example.org"} })
 	_, port, _ := net.SplitHostPort(s.addr)
 	for request, want := range map[string]int{

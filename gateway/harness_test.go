@@ -41,6 +41,7 @@ func (c *clock) advance(d time.Duration) {
 
 // site is a running gateway over a memory.
 type site struct {
+	http  *http.Client // of this site alone, because closing idle connections would disturb parallel tests
 	t     testing.TB
 	g     *Gateway
 	m     *memory
@@ -92,6 +93,10 @@ func newSiteOf(t testing.TB, m *memory, change ...func(*edge.Config)) *site {
 	t.Helper()
 	s := &site{t: t, m: m, clock: &clock{t: time.Date(2026, 11, 23, 12, 0, 0, 0, time.UTC)}, logs: &logBuffer{}}
 	c := edge.Config{Dev: true, Now: s.clock.now}
+	if _, isTest := t.(*testing.T); isTest { // benchmarks measure the real cost
+		c.PasswordMemory = 64
+	}
+	s.http = &http.Client{Transport: new(http.Transport)}
 	m.programs.now = s.clock.now
 	m.seedCluster(s.clock.now())
 	for _, f := range change {
@@ -111,7 +116,7 @@ func newSiteOf(t testing.TB, m *memory, change ...func(*edge.Config)) *site {
 	go func() { done <- s.g.Serve(ln) }()
 	s.awaitStart()
 	cleanup.Add(t, func() {
-		http.DefaultClient.CloseIdleConnections()
+		s.http.CloseIdleConnections()
 		ctx, cancel := context.WithTimeout(context.Background(), time.Minute)
 		defer cancel()
 		if err := s.g.Shutdown(ctx); err != nil {
@@ -132,7 +137,7 @@ func (s *site) awaitStart() {
 	if err != nil {
 		s.t.Fatal(err)
 	}
-	resp, err := http.DefaultClient.Do(req)
+	resp, err := s.http.Do(req)
 	if err != nil {
 		s.t.Fatal(err)
 	}
@@ -187,7 +192,7 @@ func (c *client) request(method, path, body string, headers ...string) *http.Req
 func (c *client) do(method, path, body string, headers ...string) answer {
 	c.t.Helper()
 	req := c.request(method, path, body, headers...)
-	resp, err := http.DefaultClient.Do(req)
+	resp, err := c.http.Do(req)
 	if err != nil {
 		c.t.Fatal(method, path, err)
 	}

@@ -172,6 +172,7 @@ func TestNoSecondRequest1(t *testing.T) {
 }
 
 func TestTakenAddress43(t *testing.T) {
+	t.Parallel()
 	// So many hashes keep a busy machine from reading.
 	s := newSite(t, func(c *edge.Config) { c.ReadTimeout = time.Hour })
 	var all sync.WaitGroup
@@ -220,6 +221,7 @@ func TestManyAccounts45(t *testing.T) {
 }
 
 func TestPasswords48(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	for i, tc := range []struct {
 		password string
@@ -242,6 +244,7 @@ func TestPasswords48(t *testing.T) {
 }
 
 func TestHostileSignUp51(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	for _, body := range []string{
 		`{"email":"a@example.org","password":"correct horse battery","role":"admin"}`,
@@ -259,6 +262,7 @@ func TestHostileSignUp51(t *testing.T) {
 }
 
 func TestSessionFixation56(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	s.anonymous().do("POST", "/api/users/signup", signUpAnn).want(201)
 	evil := s.signedIn("evil", 0)
@@ -276,6 +280,7 @@ func TestSessionFixation56(t *testing.T) {
 }
 
 func TestForeignItems63(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	ann, bob := s.signedIn("ann", 0), s.signedIn("bob", 0)
 	ticket := ann.do("POST", "/api/tickets", `{"kind":"support","text":"Help."}`).want(201).str("id")
@@ -292,6 +297,7 @@ func TestForeignItems63(t *testing.T) {
 
 // At the same time, too, a key means one command: both get its reply, and none a 409.
 func TestSameKeyAtOnce67(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	c := s.signedIn("ann", 0)
 	ids := make([]string, 8)
@@ -308,6 +314,7 @@ func TestSameKeyAtOnce67(t *testing.T) {
 }
 
 func TestHostileUploads69(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	op, ann := s.signedIn("op", domain.RoleOperator), s.signedIn("ann", 0)
 	const wasm = "\x00asm\x01\x00\x00\x00"
@@ -322,6 +329,7 @@ func TestHostileUploads69(t *testing.T) {
 }
 
 func TestFraming75(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	for _, path := range []string{"/", "/nothing", "/api/feed", "/api/nothing"} {
 		h := s.anonymous().do("GET", path, "", "Accept", "text/html").Header
@@ -332,6 +340,7 @@ func TestFraming75(t *testing.T) {
 }
 
 func TestLogInjection76(t *testing.T) {
+	t.Parallel()
 	s := newSite(t, func(c *edge.Config) { c.Access = true })
 	const line = `\n{\"level\":\"INFO\",\"msg\":\"forged\"}`
 	s.anonymous().do("POST", "/api/users/signin", `{"email":"`+line+`","password":"x"}`, "User-Agent", `a"}{"msg":"forged"`).want(401)
@@ -385,6 +394,7 @@ func TestServiceDown78(t *testing.T) {
 }
 
 func TestNotForOutside80(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	op := s.signedIn("op", domain.RoleOperator)
 	for _, path := range []string{"/metrics", "/debug/pprof/", "/debug/pprof/heap", "/.git/config", "/.env", "/assets/../gateway.go", "/server-status"} {

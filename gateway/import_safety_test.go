@@ -12,6 +12,7 @@ func (c *client) importRows(query, rows string) answer {
 }
 
 func TestImportRefusesUnknownSpace(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	op := s.signedIn("op", domain.RoleOperator)
 	const row = `{"type":"post","key":"p","title":"Private","status":"approved"}`
@@ -23,6 +24,7 @@ func TestImportRefusesUnknownSpace(t *testing.T) {
 
 // The previous release would store a held item without a ticket, so the row waits for the upgrade.
 func TestImportHoldsOnlyAfterUpgrade(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	op := s.signedIn("op", domain.RoleOperator)
 	const row = `{"type":"post","key":"p","title":"Waiting","status":"pending"}`
@@ -38,6 +40,7 @@ func TestImportHoldsOnlyAfterUpgrade(t *testing.T) {
 }
 
 func TestImportRefusesOneKeyForTwoRows(t *testing.T) {
+	t.Parallel()
 	op := newSite(t).signedIn("op", domain.RoleOperator)
 	a := op.importRows("", `{"type":"post","key":"p","title":"One"}
 {"type":"post","key":"p","title":"One"}
@@ -48,6 +51,7 @@ func TestImportRefusesOneKeyForTwoRows(t *testing.T) {
 }
 
 func TestImportConvertsHTMLToMarkdown(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	a := s.signedIn("op", domain.RoleOperator).importRows("", `{"type":"post","key":"p","title":"Steps"}
 {"type":"comment","key":"c","post":"p","text":"<ol><li>2*3<li><b>Stop</b></ol>","format":"html"}`).want(200)

@@ -25,6 +25,7 @@ func (b *browser) signsIn(page answer, email string) answer {
 
 // What somebody has typed is in the form again when they have signed in, whatever form it was, and nothing is sent in their name before they say so.
 func TestTextOutlivesTheSession(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	s.anonymous().do("POST", "/api/users/signup", signUpAnn).want(201)
 	b := s.browser()
@@ -56,6 +57,7 @@ func TestTextOutlivesTheSession(t *testing.T) {
 
 // Who must only prove once more who they are gets what they asked for.
 func TestPasswordAgainGoesOn(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	s.anonymous().do("POST", "/api/users/signup", signUpAnn).want(201)
 	for id := range s.m.users {
@@ -95,6 +97,7 @@ func TestPasswordAgainGoesOn(t *testing.T) {
 
 // A page that fails shows what was typed, and the one that follows a form that worked tells the browser to forget it.
 func TestPagesAfterForms(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	b := s.browser()
 	b.cookies["session"] = s.signedIn("ann", 0).cookie
@@ -115,6 +118,7 @@ func TestPagesAfterForms(t *testing.T) {
 
 // The navigation says what waits.
 func TestNavigationCounts(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	ann, mia := s.signedIn("ann", 0), s.signedIn("mia", domain.RoleModerator)
 	count := func(c *client, path, id string) string {

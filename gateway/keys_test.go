@@ -29,6 +29,7 @@ func (a answer) refusal(status int) domain.Code {
 
 // A key that an operator made writes under its own name, within its scopes, until it is ended.
 func TestKeyLetsProgramIn(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	op := s.signedIn("op", domain.RoleOperator)
 	const body = `{"name":"Importer","scopes":["read","write"]}`
@@ -62,6 +63,7 @@ func TestKeyLetsProgramIn(t *testing.T) {
 
 // Each reason for which a key opens nothing has a code of its own.
 func TestKeyIsRefused(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	op := s.signedIn("op", domain.RoleOperator)
 	until := s.clock.now().Add(time.Hour).Format(time.RFC3339)
@@ -98,6 +100,7 @@ func TestKeyIsRefused(t *testing.T) {
 
 // Whoever makes a key reads all that is wrong with it.
 func TestNewKeyIsChecked(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	op := s.signedIn("op", domain.RoleOperator)
 	const wrong = `{"name":"","scopes":["all"],"space":"games","expiresAt":"2001-01-01T00:00:00Z"}`
@@ -111,6 +114,7 @@ func TestNewKeyIsChecked(t *testing.T) {
 
 // A key for a space opens that one alone.
 func TestKeyOfSpace(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	op := s.signedIn("op", domain.RoleOperator)
 	for _, slug := range []string{"chat", "game"} {
@@ -130,6 +134,7 @@ func TestKeyOfSpace(t *testing.T) {
 
 // What a key with the scope events, of one space or of all, does with the webhooks of two spaces and of the server.
 func TestKeysAndWebhooks(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	op := s.signedIn("op", domain.RoleOperator)
 	program := func(scope, space string) *client {
@@ -176,6 +181,7 @@ func TestKeysAndWebhooks(t *testing.T) {
 
 // While programs are exchanged an older one may lead control, which does not know the question for keys.
 func TestKeysBeforeTheirFormat(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	s.program("robot", domain.ScopeRead)
 	s.state.old.Store(true)

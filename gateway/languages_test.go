@@ -11,6 +11,7 @@ import (
 
 // Everybody reads pages in the language that they have chosen, or else that their browser asks for, or else the site's.
 func TestLanguageOfPages(t *testing.T) {
+	t.Parallel()
 	const german, english = `<html lang="de">`, `<html lang="en">`
 	s := newSite(t)
 	b := s.browser()
@@ -53,6 +54,7 @@ func TestLanguageOfPages(t *testing.T) {
 
 // What is wrong with a form is said in the language of its page, with the numbers of this case.
 func TestFaultsInGerman(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	b := s.browser()
 	b.send("POST", "/language", encoded("language", "de")).want(303)
@@ -72,6 +74,7 @@ func TestFaultsInGerman(t *testing.T) {
 
 // Mails are in the language of whoever asks for them, and in the site's if that is not known.
 func TestMailsInGerman(t *testing.T) {
+	t.Parallel()
 	s, mails := newMailSite(t)
 	s.anonymous().do("POST", "/api/users/signup", signUpAnn, "Accept-Language", "de").want(201)
 	m := mails.Next()

@@ -21,6 +21,7 @@ func limited(t *testing.T, change ...func(*edge.Config)) *site {
 
 // Rows 45 and 44: failures on one account are slowed down, but its owner gets in.
 func TestWrongPasswords45(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	owner := s.anonymous()
 	a := owner.do("POST", "/api/users/signup", signUpAnn).want(201)
@@ -158,10 +159,12 @@ func TestPipelinedRequestsAreCounted38(t *testing.T) {
 
 // A proxy that we trust and that was asked by plain HTTP gets what the plain listener answers.
 func TestPlainHTTPAtTheProxy(t *testing.T) {
+	t.Parallel()
 	s := newSite(t, func(c *edge.Config) {
 		c.Dev, c.Hosts, c.Proxies = false, []string{"127.0.0.1"}, []netip.Prefix{netip.MustParsePrefix("127.0.0.1/32")}
 	})
-	noRedirects := &http.Client{CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse }}
+	noRedirects := &http.Client{Transport: s.http.Transport,
+		CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse }}
 	for path, want := range map[string]int{"/posts/1?a=b": 308, "/api/feed": 403} {
 		req, _ := http.NewRequest("GET", "http://"+s.addr+path, nil)
 		req.Header.Set("X-Forwarded-Proto", "http")
@@ -179,6 +182,7 @@ func TestPlainHTTPAtTheProxy(t *testing.T) {
 
 // One connection too many is refused like everything else, and costs the others nothing.
 func TestTooManyConnections(t *testing.T) {
+	t.Parallel()
 	s := newSite(t, func(c *edge.Config) { c.MaxConns = 8 })
 	var conns []net.Conn
 	for range 8 {

@@ -38,6 +38,7 @@ func mailedToken(t *testing.T, m mailtest.Mail, path string) string {
 }
 
 func TestVerifyEmail(t *testing.T) {
+	t.Parallel()
 	s, mails := newMailSite(t)
 	c := s.anonymous()
 	if a := c.do("POST", "/api/users/signup", signUpAnn).want(201); a.json()["verified"] != false {
@@ -68,6 +69,7 @@ func TestVerifyEmail(t *testing.T) {
 }
 
 func TestResetPassword(t *testing.T) {
+	t.Parallel()
 	s, mails := newMailSite(t)
 	c := s.anonymous()
 	c.do("POST", "/api/users/signup", signUpAnn).want(201)
@@ -119,6 +121,7 @@ func TestResetPassword(t *testing.T) {
 
 // Without a mail system a reset answers the same; the log says so once, and never shows a link unless Dev is set.
 func TestResetWithoutMail(t *testing.T) {
+	t.Parallel()
 	s := newSite(t, func(c *edge.Config) { c.Dev, c.Hosts = false, []string{"127.0.0.1"} })
 	for range 3 {
 		s.anonymous().do("POST", "/api/users/reset", `{"email":"ann@example.org"}`).want(202)
@@ -135,6 +138,7 @@ func TestResetWithoutMail(t *testing.T) {
 }
 
 func TestStrictSignUp(t *testing.T) {
+	t.Parallel()
 	s, mails := newMailSite(t, func(c *edge.Config) { c.SignUpStrict = true })
 	ask := func() answer {
 		return s.anonymous().do("POST", "/api/users/signup", signUpAnn, "X-Request-Id", "12345678").want(202)
@@ -161,6 +165,7 @@ func TestStrictSignUp(t *testing.T) {
 
 // A mail server that is away for a while loses nothing; one that says no for good is not asked again.
 func TestMailIsTriedAgain(t *testing.T) {
+	t.Parallel()
 	s, mails := newMailSite(t)
 	s.g.account.Outbox.Delays = make([]time.Duration, 3) // the clock stands still
 	mails.Fail(450, 451)

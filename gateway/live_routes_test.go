@@ -21,6 +21,7 @@ func (s *site) heldTicket(kind domain.TicketKind, comment, author domain.ID) dom
 }
 
 func TestTicketWork(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	ann, bob := s.signedIn("ann", 0), s.signedIn("bob", 0)
 	mia, max := s.signedIn("mia", domain.RoleModerator), s.signedIn("max", domain.RoleModerator)
@@ -76,6 +77,7 @@ func TestTicketWork(t *testing.T) {
 }
 
 func TestAppealRoutes(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	ann, bob := s.signedIn("ann", 0), s.signedIn("bob", 0)
 	post := ann.post("A title")
@@ -104,6 +106,7 @@ func TestAppealRoutes(t *testing.T) {
 }
 
 func TestTicketFilters(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	ann, mia := s.signedIn("ann", 0), s.signedIn("mia", domain.RoleModerator)
 	for _, bad := range []string{"state=half", "kind=x", "author=x", "mine=1", "escalated=yes", "sort=random", "state=open&state=closed"} {
@@ -122,6 +125,7 @@ func TestTicketFilters(t *testing.T) {
 }
 
 func TestOwnRoutes(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	ann, bob, mia := s.signedIn("ann", 0), s.signedIn("bob", 0), s.signedIn("mia", domain.RoleModerator)
 	post := ann.post("A title")

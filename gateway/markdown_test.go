@@ -15,6 +15,7 @@ const (
 
 // The pages write Markdown. Programs write plain text, as always, unless they say otherwise; an edit keeps the format.
 func TestTextsHaveAFormat(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	ann := s.signedIn("ann", 0)
 	post := "/api/posts/" + ann.post("one").String()
@@ -55,6 +56,7 @@ func TestTextsHaveAFormat(t *testing.T) {
 
 // While programs are exchanged, some would show the marks: then the pages write plain text, and programs are told.
 func TestNoMarkdownForOldPrograms(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	ann := s.signedIn("ann", 0)
 	s.state.old.Store(true)
@@ -71,6 +73,7 @@ func TestNoMarkdownForOldPrograms(t *testing.T) {
 
 // Lists, notices, tickets and what people take along have the words, and where links lead, but no marks.
 func TestExcerptsHaveNoMarks(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	ann, mod := s.signedIn("ann", 0), s.signedIn("mod", domain.RoleModerator)
 	said := `{"title":"one","body":` + quote(marked) + `,"format":"markdown"}`

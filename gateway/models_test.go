@@ -32,6 +32,7 @@ func decodeAnswer[T any](t *testing.T, a answer) (v T) {
 }
 
 func TestModelChangesKeepOmittedFields(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	op := s.signedIn("op", domain.RoleOperator)
 	created := op.do("POST", "/api/models",
@@ -69,6 +70,7 @@ func stepTrial(t *testing.T, op *client, cursor string) api.ModelTrial {
 
 // With a slow model, each request makes one round of calls. The sample stays the same while moderators keep working.
 func TestPolicyTrialAdvancesInSteps(t *testing.T) {
+	t.Parallel()
 	m := newMemory()
 	s := newSiteOf(t, m)
 	m.models.mu.Lock()
@@ -98,6 +100,7 @@ func TestPolicyTrialAdvancesInSteps(t *testing.T) {
 }
 
 func TestPolicyTrialStopsWhenCallsFail(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	s.m.models.review(domain.Approved, slices.Repeat([]string{"down"}, 20)...)
 	trial := stepTrial(t, s.signedIn("op", domain.RoleOperator), "")

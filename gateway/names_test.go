@@ -9,6 +9,7 @@ import (
 
 // A name that the rules hold waits for a moderator, and the old one stays until then.
 func TestNamesAreModerated(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	s.m.set.Rules = []domain.Rule{{Name: "spam", Active: domain.Digest{1}}}
 	mod, ann := s.signedIn("mia", domain.RoleModerator), s.signedIn("ann", 0)
@@ -55,6 +56,7 @@ func TestNamesAreModerated(t *testing.T) {
 
 // Nobody is called like the site, its staff, or nothing that can be seen.
 func TestReservedNames(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	s.signedIn("Olga", domain.RoleOperator)
 	ann := s.signedIn("ann", 0)
@@ -73,6 +75,7 @@ func TestReservedNames(t *testing.T) {
 
 // A name is the staff's from when one of them has it, and no longer than that.
 func TestNamesOfNewStaff(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	ann := s.signedIn("ann", 0)
 	ann.do("PATCH", "/api/users/me", `{"name":"Anna"}`).want(200)
@@ -86,6 +89,7 @@ func TestNamesOfNewStaff(t *testing.T) {
 // Items and tickets keep the name that they were written under. Nobody reads it once it was changed, taken away, or
 // went with its account.
 func TestFormerNamesAreNotShown(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	mod, eve, bob := s.signedIn("mia", domain.RoleModerator), s.signedIn("Evelyn", 0), s.signedIn("bob", 0)
 	post := eve.post("Hello")
@@ -115,6 +119,7 @@ func TestFormerNamesAreNotShown(t *testing.T) {
 
 // A removed account cannot be reported, so the form about its texts does not offer that.
 func TestRemovedAuthorIsNotOfferedForAReport(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	ann, bob := s.anonymous(), s.signedIn("bob", 0)
 	ann.do("POST", "/api/users/signup", signUpAnn).want(201)

@@ -18,6 +18,7 @@ import (
 const wasm = "\x00asm\x01\x00\x00\x00"
 
 func TestRoutesAreGuarded(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	id := domain.NewID(1, s.clock.now(), 1).String()
 	fill := strings.NewReplacer("{post}", id, "{comment}", id, "{id}", id, "{name}", "rule", "{file}", "x", "{node}", "n1")
@@ -46,6 +47,7 @@ func TestRoutesAreGuarded(t *testing.T) {
 }
 
 func TestTickets(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	ann, bob, mod := s.signedIn("ann", 0), s.signedIn("bob", 0), s.signedIn("mod", domain.RoleModerator)
 	post := ann.post("One")
@@ -96,6 +98,7 @@ func (a answer) names() string {
 }
 
 func TestPluginsAndRules(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	op := s.signedIn("op", domain.RoleOperator)
 	upload := func(name, module string) answer {
@@ -175,6 +178,7 @@ func TestPluginsAndRules(t *testing.T) {
 }
 
 func TestUploadLimitIsForOperators(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	for _, c := range []*client{s.anonymous(), s.signedIn("ann", 0), s.signedIn("mod", domain.RoleModerator)} {
 		for _, path := range []string{"/api/plugins/links/versions", "/api/import"} {
@@ -198,6 +202,7 @@ func TestUploadLimitIsForOperators(t *testing.T) {
 
 // A server takes modules as large as it is set to, and says so of a larger one before it is sent.
 func TestModuleSize(t *testing.T) {
+	t.Parallel()
 	for _, size := range []int{64 << 10, domain.MaxModule} {
 		s := newSite(t, func(c *edge.Config) { c.ModuleSize = size })
 		op := s.signedIn("op", domain.RoleOperator)
@@ -215,6 +220,7 @@ func TestModuleSize(t *testing.T) {
 
 // How large a module may be says nothing about the other forms of plugins.
 func TestModuleSizeBoundsNoOtherForm(t *testing.T) {
+	t.Parallel()
 	s := newSite(t, func(c *edge.Config) { c.ModuleSize = 64 << 10 })
 	op := s.signedIn("op", domain.RoleOperator)
 	for _, tc := range []struct {
@@ -259,6 +265,7 @@ func (s *site) announce(t *testing.T, head string) (status int, text string) {
 }
 
 func TestDecisions(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	ann, bob, mod := s.signedIn("ann", 0), s.signedIn("bob", 0), s.signedIn("mod", domain.RoleModerator)
 	post := ann.post("One")
@@ -282,6 +289,7 @@ func TestDecisions(t *testing.T) {
 }
 
 func TestImport(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	op := s.signedIn("op", domain.RoleOperator)
 	send := func(rows string) answer {
@@ -334,6 +342,7 @@ func mustID(t *testing.T, v any) domain.ID {
 }
 
 func TestHealthAndMetrics(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	c := s.anonymous()
 	c.do("GET", "/healthz", "").want(200)
@@ -347,6 +356,7 @@ func TestHealthAndMetrics(t *testing.T) {
 
 // The log of decisions is read to its end, page after page.
 func TestDecisionLog(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	ann, mod := s.signedIn("ann", 0), s.signedIn("mod", domain.RoleModerator)
 	post := ann.post("One")
@@ -437,6 +447,7 @@ func TestImportFromElsewhere(t *testing.T) {
 
 // Who has opened an account with somebody else's address, and never proved it, does not get that person's texts.
 func TestImportForOthersAddress(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	op := s.signedIn("op", domain.RoleOperator)
 	eve := s.signedIn("eve", 0).user

@@ -17,6 +17,7 @@ import (
 
 // The page of a backtest shows how far it is and what it found, escapes what users wrote, and cancels; a decision's replay is a page, too.
 func TestBacktestPages(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	b := w.op.do("POST", "/api/backtests", `{"rule":"links","digest":"`+w.m.plugins[0].Digest.String()+`","config":{"max":1}}`).want(201)
 	if all := w.op.do("GET", "/api/backtests", "").want(200).items(); b.str("byName") != "op" || all[0].(map[string]any)["byName"] != "op" {
@@ -85,6 +86,7 @@ func TestBacktestPages(t *testing.T) {
 
 // Labels that name nothing, two things, or one thing twice, and labels that are none, are refused, and nothing starts.
 func TestBacktestLabelsAreChecked(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	start := `{"rule":"links","digest":"` + w.m.plugins[0].Digest.String() + `","labels":`
 	id := domain.ID{0, 7}.String()

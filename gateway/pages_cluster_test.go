@@ -9,6 +9,7 @@ import (
 )
 
 func TestClusterPage(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	op := s.signedIn("op", domain.RoleOperator)
 	s.m.cluster.Nodes[2].SeenAt = s.clock.now().Add(-3 * time.Minute)
@@ -41,6 +42,7 @@ func TestClusterPage(t *testing.T) {
 
 // Nodes are changed by forms, after a page that asks.
 func TestClusterForms(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	op := s.signedIn("op", domain.RoleOperator)
 	b := s.browser()

@@ -350,6 +350,7 @@ func TestPlaygroundPage(t *testing.T) {
 
 // An author reads which rule and version held an item, and why; nobody else does.
 func TestWhyItWasHeld(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	post := w.author.post("A thread")
 	path := "/posts/" + post.String()

@@ -11,6 +11,7 @@ import (
 
 // Whoever works through the queue goes on behind the ticket that they decided, and sees where they are.
 func TestQueueKeepsThePlace(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	ann := s.signedIn("ann", 0)
 	b := s.browser()
@@ -56,6 +57,7 @@ func TestQueueKeepsThePlace(t *testing.T) {
 
 // Beside a comment stands what it is about: the thread, what it answers, and who complains of it.
 func TestReviewShowsTheSurroundings(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	ann, mia := s.signedIn("ann", 0), s.signedIn("mia", domain.RoleModerator)
 	post := ann.post("Tomatoes in May")
@@ -72,6 +74,7 @@ func TestReviewShowsTheSurroundings(t *testing.T) {
 
 // Who may not decide about a ticket reads so before they write a message, and has no buttons for it.
 func TestOwnCasesHaveNoButtons(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	ann, mia := s.signedIn("ann", 0), s.signedIn("mia", domain.RoleModerator)
 	op := s.signedIn("olga", domain.RoleOperator)

@@ -12,6 +12,7 @@ import (
 // A moderator reads what everybody sees, and what was reported if that was something else; a text that took the place of the one on the form is
 // not decided about unread.
 func TestReportOfChangedText(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	ann, bob := s.signedIn("ann", 0), s.signedIn("bob", 0)
 	post := ann.post("A rumour")
@@ -53,6 +54,7 @@ func TestReportOfChangedText(t *testing.T) {
 
 // Also a moderator, who sees a newer text that the rules rejected, reports what everybody sees: approving the report must not publish the other.
 func TestReportOfWhatEverybodySees(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	ann, mia := s.signedIn("ann", 0), s.signedIn("mia", domain.RoleModerator)
 	b := s.browser()
@@ -87,6 +89,7 @@ func TestReportOfWhatEverybodySees(t *testing.T) {
 // What a moderator writes when they decide about a report is read by its author and by whoever reported it, so the form
 // says so.
 func TestFormsSayWhoReadsTheMessage(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	ann, bob, mia := s.signedIn("ann", 0), s.signedIn("bob", 0), s.signedIn("mia", domain.RoleModerator)
 	post := ann.post("Hello")

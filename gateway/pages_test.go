@@ -12,6 +12,7 @@ import (
 const nasty = `<script>alert(1)</script>"'><img src=x onerror=alert(1)>`
 
 func TestPages(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	ann := s.signedIn("ann", 0)
 	post := ann.post(nasty)
@@ -44,6 +45,7 @@ func TestPages(t *testing.T) {
 }
 
 func TestPagination(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	ann := s.signedIn("ann", 0)
 	for range 25 {
@@ -61,6 +63,7 @@ func TestPagination(t *testing.T) {
 }
 
 func TestErrorPages(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	id := domain.NewID(1, s.clock.now(), 1).String()
 	for _, path := range []string{"/posts/" + id, "/nothing"} {
@@ -77,6 +80,7 @@ func TestErrorPages(t *testing.T) {
 
 // Every page can be shown, empty and not.
 func TestEveryPage(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	ann, op := s.signedIn("ann", 0), s.signedIn("op", domain.RoleOperator)
 	all := func(c *client, paths ...string) {
@@ -111,6 +115,7 @@ func TestEveryPage(t *testing.T) {
 
 // The page of decisions leads to older ones of the same filter, and back.
 func TestDecisionsPage(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	ann, op := s.signedIn("ann", 0), s.signedIn("op", domain.RoleOperator)
 	post := ann.post("A post")

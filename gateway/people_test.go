@@ -13,6 +13,7 @@ import (
 // A moderator finds somebody and keeps them from writing for a while. They read why, and can ask for help; it ends by
 // itself.
 func TestSuspensionStory(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	mod := s.signedIn("mod", domain.RoleModerator)
 	eve := s.signedIn("eve", 0)
@@ -73,6 +74,7 @@ func (c *client) fill(page, action string, pairs ...string) answer {
 
 // What moderators may not do to each other, and only operators may at all.
 func TestPeopleAreProtected(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	mod, other := s.signedIn("mod", domain.RoleModerator), s.signedIn("other", domain.RoleModerator)
 	until := s.clock.now().Add(time.Hour).Format(time.RFC3339)
@@ -87,6 +89,7 @@ func TestPeopleAreProtected(t *testing.T) {
 
 // An operator makes the first moderator in the browser, and lets somebody back in who has forgotten the password.
 func TestOperatorHelps(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	op, ann := s.signedIn("op", domain.RoleOperator), s.signedIn("ann", 0)
 	page := "/people/" + ann.user.String()
@@ -145,6 +148,7 @@ func (w *world) usePeople(p *goProgram) {
 
 // Moderators read who was reported, and do not take whoever reported them for that person.
 func TestReportedPersonIsNamed(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	mia, eve, bob := s.signedIn("mia", domain.RoleModerator), s.signedIn("eve", 0), s.signedIn("bob", 0)
 	ticket := bob.do("POST", "/api/users/"+eve.user.String()+"/report", `{"text":"A rude name."}`).

@@ -25,6 +25,7 @@ func (a answer) texts() string {
 
 // Lists can be asked for the newest, for somebody's, and for what an event named.
 func TestChoices(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	ann, bob := s.signedIn("ann", 0), s.signedIn("bob", 0)
 	post, other := ann.post("one"), bob.post("two")
@@ -60,6 +61,7 @@ func TestChoices(t *testing.T) {
 
 // What the client has already is not sent again, also when a proxy has marked the tag.
 func TestNotModified(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	ann := s.signedIn("ann", 0)
 	post := ann.post("one")
@@ -81,6 +83,7 @@ func TestNotModified(t *testing.T) {
 
 // Long lists are compressed for who takes that, and a parameter that nobody heeds is named.
 func TestListsAreCompressed(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	ann := s.signedIn("ann", 0)
 	post := ann.post("one")

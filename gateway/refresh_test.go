@@ -25,6 +25,7 @@ func (s *site) trade(refresh string, headers ...string) answer {
 }
 
 func TestRefresh(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	c, first := program(s)
 	for range 50 { // 12 hours and a half: idle time counts from the last use
@@ -50,6 +51,7 @@ func TestRefresh(t *testing.T) {
 
 // Two tabs that refresh at once, and a phone that lost the answer, get the same: whatever else they send.
 func TestRefreshSentTwice(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	_, first := program(s)
 	a, b := s.trade(first, "Idempotency-Key", "the-one-tab"), s.trade(first, "Idempotency-Key", "the-other-tab")
@@ -66,6 +68,7 @@ func TestRefreshSentTwice(t *testing.T) {
 
 // A program that keeps cookies asks for tokens like any other, and may have them with its account.
 func TestCookiesDoNotMatterToTokens(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	c := s.anonymous()
 	c.do("POST", "/api/users/signup", signUpAnn).want(201)
@@ -92,6 +95,7 @@ func TestCookiesDoNotMatterToTokens(t *testing.T) {
 
 // Two who hold the same refresh token lose the session, whoever comes second.
 func TestRefreshReplay(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	c, first := program(s)
 	a := s.trade(first).want(200)
@@ -110,6 +114,7 @@ func TestRefreshReplay(t *testing.T) {
 // A lost reply: the same request under the same key gets the same token, and one effect. Under another key, or after the
 // token that it got was used, it is a replay.
 func TestRefreshAgainWithKey(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	_, first := program(s)
 	key := []string{"Idempotency-Key", "refresh-0001"}
@@ -132,6 +137,7 @@ func TestRefreshAgainWithKey(t *testing.T) {
 }
 
 func TestRefreshRefusals(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	c, first := program(s)
 	forged := func(change func(b []byte)) string {
@@ -164,6 +170,7 @@ func TestRefreshRefusals(t *testing.T) {
 }
 
 func TestJWKS(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	a := s.anonymous().do("GET", "/.well-known/jwks.json", "").want(200)
 	keys := a.json()["keys"].([]any)
@@ -187,6 +194,7 @@ func TestJWKS(t *testing.T) {
 }
 
 func TestKeyRotation(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	c := s.signedIn("ann", 0)
 	c.do("POST", "/api/keys/rotate", "").want(403)
@@ -202,6 +210,7 @@ func TestKeyRotation(t *testing.T) {
 
 // The log tells what happened to whom, without telling an address that nobody proved, or a secret.
 func TestSecurityLog(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	s.anonymous().do("POST", "/api/users/signup", signUpAnn).want(201)
 	c := s.anonymous()

@@ -9,6 +9,7 @@ import (
 )
 
 func TestSampleContentNeedsDevelopmentMode(t *testing.T) {
+	t.Parallel()
 	s := newSite(t, func(c *edge.Config) { c.Dev, c.Hosts = false, []string{"127.0.0.1"} })
 	if page := s.anonymous().do("GET", "/", "").want(200); strings.Contains(string(page.Body), "sample content") {
 		t.Errorf("a production server offers sample content:\n%s", page.Body)

@@ -18,6 +18,7 @@ import (
 const signUpAnn = `{"email":"Ann@Example.org","password":"correct horse battery","name":"Ann"}`
 
 func TestSignUpSignInSignOut(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	c := s.anonymous()
 	a := c.do("POST", "/api/users/signup", signUpAnn).want(201)
@@ -51,6 +52,7 @@ func TestSignUpSignInSignOut(t *testing.T) {
 
 // A session that cannot be checked is not over: nobody is told that they are signed out. What everybody sees is there all the same.
 func TestSessionThatCannotBeChecked(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	c := s.signedIn("ann", 0)
 	post := c.post("One")
@@ -71,6 +73,7 @@ func TestSessionThatCannotBeChecked(t *testing.T) {
 
 // The seed's last diagram, as a program walks it: refused with a generic error, whatever is wrong; signed in; tried again.
 func TestSignInStoryOfAProgram(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	c := s.anonymous()
 	c.do("POST", "/api/users/signup", signUpAnn).want(201)
@@ -102,6 +105,7 @@ func TestSignInStoryOfAProgram(t *testing.T) {
 }
 
 func TestSecureCookie(t *testing.T) {
+	t.Parallel()
 	s := newSite(t, func(c *edge.Config) { c.Dev, c.HSTS, c.Hosts = false, true, []string{"example.org"} })
 	a := s.anonymous().do("GET", "/api/feed", "").want(200)
 	if got := a.Header.Get("Strict-Transport-Security"); got != "max-age=604800" {
@@ -115,6 +119,7 @@ func TestSecureCookie(t *testing.T) {
 }
 
 func TestSignUpFaults(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	c := s.anonymous()
 	c.do("POST", "/api/users/signup", signUpAnn).want(201)
@@ -142,6 +147,7 @@ func TestSignUpFaults(t *testing.T) {
 }
 
 func TestSignInFailuresLookAlike(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	s.anonymous().do("POST", "/api/users/signup", signUpAnn).want(201)
 	wrong := s.anonymous().do("POST", "/api/users/signin", `{"email":"ann@example.org","password":"wrong"}`, "X-Request-Id", "12345678").want(401)
@@ -152,6 +158,7 @@ func TestSignInFailuresLookAlike(t *testing.T) {
 }
 
 func TestSignUpAgainWithKey(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	a := s.anonymous().do("POST", "/api/users/signup", signUpAnn, "Idempotency-Key", "sign-up-0001").want(201)
 	s.clock.advance(time.Second)
@@ -162,6 +169,7 @@ func TestSignUpAgainWithKey(t *testing.T) {
 }
 
 func TestBearerToken(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	s.anonymous().do("POST", "/api/users/signup", signUpAnn).want(201)
 	a := s.anonymous().do("POST", "/api/token", `{"email":"ann@example.org","password":"correct horse battery"}`).want(200)
@@ -177,6 +185,7 @@ func TestBearerToken(t *testing.T) {
 }
 
 func TestExpiredCookieIsRenewed(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	c := s.signedIn("ann", 0)
 	first := c.cookie
@@ -191,6 +200,7 @@ func TestExpiredCookieIsRenewed(t *testing.T) {
 }
 
 func TestRenewalFailsClosed(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	c := s.signedIn("ann", 0)
 	s.clock.advance(edge.TokenLife + time.Second)
@@ -240,6 +250,7 @@ func TestRolesChange(t *testing.T) {
 }
 
 func TestTwoCookies(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	c := s.signedIn("ann", 0)
 	for _, cookie := range []string{"session=" + c.cookie + "; session=x", "session=x; a=b; session=" + c.cookie} {
@@ -266,6 +277,7 @@ func forge(t *testing.T, k *keyring, kid string, change func(jwt.MapClaims, map[
 }
 
 func TestForgedTokens(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	k := newKeyring()
 	none := func(jwt.MapClaims, map[string]any) {}
@@ -346,7 +358,7 @@ func hugeHeader(t *testing.T, s *site, token string) int {
 		t.Fatal(err)
 	}
 	req.Header.Set("Authorization", "Bearer "+token+strings.Repeat("a", 1<<20))
-	resp, err := http.DefaultClient.Do(req)
+	resp, err := s.http.Do(req)
 	if err != nil {
 		return 0
 	}

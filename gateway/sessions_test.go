@@ -12,6 +12,7 @@ import (
 const signInAnn = `{"email":"ann@example.org","password":"correct horse battery"}`
 
 func TestSessionList(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	a := s.anonymous()
 	a.do("POST", "/api/users/signup", signUpAnn, "User-Agent", "Fire\tfox 1").want(201)
@@ -41,6 +42,7 @@ func TestSessionList(t *testing.T) {
 }
 
 func TestEndSessions(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	a := s.anonymous()
 	a.do("POST", "/api/users/signup", signUpAnn).want(201)
@@ -64,6 +66,7 @@ func TestEndSessions(t *testing.T) {
 
 // What an operator does to rules needs a password that was given lately, if a browser asks.
 func TestSensitiveRoutesNeedALatePassword(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	op := s.signedIn("op", domain.RoleOperator)
 	us, err := s.m.Session(t.Context(), op.user, s.m.sessionOf(op.user))

@@ -47,6 +47,7 @@ func (s *memorySite) ChangeSite(_ context.Context, sent domain.ChangeSite) (doma
 // An operator gives the site its name, an announcement and texts, and everybody sees them. With none of them nothing is
 // shown.
 func TestSiteStory(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	read := func(path string) string { return string(s.browser().send("GET", path, "").want(200).Body) }
 	if page := read("/"); !strings.Contains(page, "· ticketing</title>") || strings.Contains(page, "/privacy") ||
@@ -92,6 +93,7 @@ func TestSiteStory(t *testing.T) {
 }
 
 func TestUsualReasonsComeBack(t *testing.T) {
+	t.Parallel()
 	op := newSite(t).signedIn("op", domain.RoleOperator)
 	op.fill("/site", "/site", "version", "0", "reasons", "Too fast.").want(303)
 	op.fill("/site", "/site", "version", "1", "reasons", "").want(303)
@@ -103,6 +105,7 @@ func TestUsualReasonsComeBack(t *testing.T) {
 // Whoever puts an announcement away is not shown it again, without an account and without scripts, until there is
 // another one.
 func TestAnnouncementIsPutAway(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	op := s.signedIn("op", domain.RoleOperator)
 	announce := func(text string) {
@@ -138,6 +141,7 @@ func TestAnnouncementIsPutAway(t *testing.T) {
 
 // Wrong words are refused with their fields, and whoever is no operator changes nothing.
 func TestSiteIsRefused(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	op := s.signedIn("op", domain.RoleOperator)
 	s.signedIn("mod", domain.RoleModerator).do("PATCH", "/api/site", `{"name":"Mine"}`).want(403)
@@ -160,6 +164,7 @@ func TestSiteIsRefused(t *testing.T) {
 
 // Mails name the site, and nobody may be called like it.
 func TestSiteIsNamed(t *testing.T) {
+	t.Parallel()
 	s, mails := newMailSite(t)
 	s.signedIn("op", domain.RoleOperator).do("PATCH", "/api/site", `{"name":"Elbe Cyclists"}`).want(200)
 	s.anonymous().do("POST", "/api/users/signup", strings.Replace(signUpAnn, `"Ann"`, `"Elbe cyclists"`, 1)).want(400)

@@ -23,6 +23,7 @@ func (largeSite) Sitemap(context.Context, domain.SitemapRequest) ([]domain.Sitem
 }
 
 func TestSitemapBecomesAnIndex(t *testing.T) {
+	t.Parallel()
 	for posts, parts := range map[uint64]int{49_999: 0, 50_000: 4, 1_000_000: 64, 1 << 40: domain.Slots} {
 		s := newSite(t)
 		large := largeSite{s.g.edge.Services.Query, posts}

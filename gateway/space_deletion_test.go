@@ -69,6 +69,7 @@ func (p *goProgram) useExport() {
 }
 
 func TestDeletingASpaceNeedsItsSlug(t *testing.T) {
+	t.Parallel()
 	const page, form = "/spaces/blog/settings/export", "application/x-www-form-urlencoded"
 	op := newSite(t).signedIn("op", domain.RoleOperator)
 	op.do("POST", "/api/spaces", `{"slug":"blog","name":"Blog"}`).want(201)

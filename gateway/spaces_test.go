@@ -11,6 +11,7 @@ import (
 
 // TestJudgeOutsideTexts is what another system's program sees.
 func TestJudgeOutsideTexts(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	op, mod := s.signedIn("op", domain.RoleOperator), s.signedIn("mod", domain.RoleModerator)
 	bob := s.signedIn("bob", 0)
@@ -82,6 +83,7 @@ func TestJudgedLater(t *testing.T) {
 
 // An address lets into a space who has confirmed it. The space's operators hear of its webhook that is switched off.
 func TestSpacesAndMail(t *testing.T) {
+	t.Parallel()
 	s, mails := newMailSite(t)
 	s.anonymous().do("POST", "/api/users/signup", signUpAnn).want(201)
 	op := s.signedIn("op", domain.RoleOperator)
@@ -102,6 +104,7 @@ func TestSpacesAndMail(t *testing.T) {
 
 // TestSpacesInTheBrowser: an operator makes a space, and a key that judges there alone.
 func TestSpacesInTheBrowser(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	op := s.signedIn("op", domain.RoleOperator)
 	bad := op.fill("/spaces", "/spaces", "slug", "My Game", "name", "My game").want(400)
@@ -122,6 +125,7 @@ func TestSpacesInTheBrowser(t *testing.T) {
 
 // TestAppealByLink: the author of a kept text that was rejected has no account here, and appeals by the link.
 func TestAppealByLink(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	op := s.signedIn("op", domain.RoleOperator)
 	op.do("POST", "/api/spaces", `{"slug":"game","name":"Game"}`).want(201)

@@ -28,6 +28,7 @@ func (a answer) stale(want bool) answer {
 }
 
 func TestStaleReads(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	ann := s.signedIn("ann", 0)
 	post := ann.post("One")
@@ -56,6 +57,7 @@ func TestStaleReads(t *testing.T) {
 
 // Whoever was signed in goes on reading when nobody can renew the token, for a while.
 func TestStaleSession(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	ann, ben := s.signedIn("ann", 0), s.signedIn("ben", 0)
 	before := ann.cookie
@@ -91,6 +93,7 @@ func TestStaleSession(t *testing.T) {
 
 // A bearer token that is too old is good for reading only while nobody could give a new one.
 func TestStaleBearer(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	ann := s.signedIn("ann", 0)
 	us, err := s.m.Session(t.Context(), ann.user, s.m.sessionOf(ann.user))
@@ -113,6 +116,7 @@ func TestStaleBearer(t *testing.T) {
 
 // Roles that an old record had are not remembered for later.
 func TestStaleRoles(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	mod := s.signedIn("mod", domain.RoleModerator)
 	s.clock.advance(time.Second)
@@ -134,6 +138,7 @@ const staleWords = "This server is catching up"
 
 // What comes from the node's own copy is marked while the node knows that the copy may be behind, and pages say so.
 func TestBehind(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	mod := s.signedIn("mod", domain.RoleModerator)
 	post := mod.post("One")
@@ -173,6 +178,7 @@ func TestBehind(t *testing.T) {
 
 // When query does not see a write in time, a thread has its post from the owner. What no owner can answer is marked.
 func TestPositionInVain(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	ann := s.signedIn("ann", 0)
 	post := ann.post("Before")
@@ -210,6 +216,7 @@ func TestPositionInVain(t *testing.T) {
 
 // What a page reads again because of an event is never older than that, whichever node answers; apps ask for the same.
 func TestReadsBecauseOfAnEvent(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	ann := s.signedIn("ann", 0)
 	post := ann.post("One")
@@ -230,6 +237,7 @@ func TestReadsBecauseOfAnEvent(t *testing.T) {
 
 // A page does not wait for what cannot come, and says how it is.
 func TestStalePages(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	ann := s.signedIn("ann", 0)
 	post := ann.post("One")
@@ -242,6 +250,7 @@ func TestStalePages(t *testing.T) {
 
 // A session that ended elsewhere is over here, too, when the news of it does not come; but for what may be as old as the news.
 func TestNoNewsOfSessions(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	ann, ben := s.signedIn("ann", 0), s.signedIn("ben", 0)
 	s.m.mu.Lock()

@@ -9,6 +9,7 @@ import (
 
 // Moderators see what happened, as a page, as JSON and as a table that no spreadsheet takes for formulas.
 func TestStatisticsStory(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	mod := s.signedIn("=HYPERLINK(1)", domain.RoleModerator)
 	all := mod.do("GET", "/api/statistics?by=day", "").want(200)

@@ -8,6 +8,7 @@ import (
 )
 
 func TestModeratorsSeeTheTicketOfASurge(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	moderator := s.signedIn("mod", domain.RoleModerator)
 	ticket := &domain.Ticket{ID: domain.ID{0, 0, 1}, Kind: domain.TicketRule, State: domain.TicketOpen, Rule: "spam",

@@ -13,6 +13,7 @@ import (
 
 // TestStreamOverHTTP10: there are no chunks; events come as they happen, and a client that leaves frees its stream.
 func TestStreamOverHTTP10(t *testing.T) {
+	t.Parallel()
 	s := newSite(t).quickly(func(*edge.Timing) {})
 	ann := s.signedIn("ann", 0)
 	conn, err := net.Dial("tcp", ann.addr)

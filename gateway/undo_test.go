@@ -9,6 +9,7 @@ import (
 )
 
 func TestUndo(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	ann := s.signedIn("ann", 0)
 	mia, max := s.signedIn("mia", domain.RoleModerator), s.signedIn("max", domain.RoleModerator)
@@ -37,6 +38,7 @@ func TestUndo(t *testing.T) {
 
 // A report is about what everybody sees, also when that is a newer text than the reported one: what was said of it can be taken back.
 func TestUndoReportOfEdited(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	ann, mia := s.signedIn("ann", 0), s.signedIn("mia", domain.RoleModerator)
 	comment := ann.comment(ann.post("A title"), "You are wrong.")
@@ -60,6 +62,7 @@ func TestUndoReportOfEdited(t *testing.T) {
 
 // The page after a decision offers to take it back, without scripts, and stays in the list that was chosen.
 func TestUndoOnPages(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	ann := s.signedIn("ann", 0)
 	b := s.browser()

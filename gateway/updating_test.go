@@ -10,6 +10,7 @@ import (
 // While the programs of a cluster are exchanged, people read in plain words what has to wait, and operators what they
 // can do about it.
 func TestWhileUpdating(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	s.state.old.Store(true)
 	mod, op := s.signedIn("mod", domain.RoleModerator), s.signedIn("op", domain.RoleOperator)
@@ -33,6 +34,7 @@ func TestWhileUpdating(t *testing.T) {
 
 // Meanwhile a moderator takes down what everybody reads, also if its author has written something newer that waits.
 func TestRemovalWhileUpdating(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	s.state.old.Store(true)
 	mod, ann := s.signedIn("mod", domain.RoleModerator), s.signedIn("ann", 0)

@@ -9,6 +9,7 @@ import (
 
 // Whoever has read an item's present text may change it, whatever was decided since: only another text is a conflict.
 func TestEditsConflictWithOtherTextsOnly(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	ann, mod := s.signedIn("ann", 0), s.signedIn("mod", domain.RoleModerator)
 	for _, tc := range []struct{ path, edit string }{
@@ -36,6 +37,7 @@ func TestEditsConflictWithOtherTextsOnly(t *testing.T) {
 
 // A proxy that compresses replies marks their entity tags, and clients send them back as they came.
 func TestMarkedEntityTags(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	ann := s.signedIn("ann", 0)
 	path := "/api/posts/" + ann.post("One").String()
@@ -48,6 +50,7 @@ func TestMarkedEntityTags(t *testing.T) {
 
 // An item of a list says which version it is, so that it can be edited without being read once more.
 func TestListsCarryVersions(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	ann := s.signedIn("ann", 0)
 	post := ann.post("One")

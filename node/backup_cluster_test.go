@@ -64,7 +64,7 @@ func memberOf(t *testing.T, ca *peer.Authority, name string, first *Node, opts O
 	return n
 }
 
-// three opens a cluster of three nodes.
+// three opens a cluster of three nodes. It returns when all of them vote in every shard, so a test may stop any one.
 func three(t *testing.T) []*Node {
 	t.Helper()
 	ca, err := peer.NewAuthority("testcluster", time.Now())
@@ -73,7 +73,9 @@ func three(t *testing.T) []*Node {
 	}
 	quiet := slog.New(slog.DiscardHandler)
 	first := member(t, ca, "n1", nil, quiet)
-	return []*Node{first, member(t, ca, "n2", first, quiet), member(t, ca, "n3", first, quiet)}
+	nodes := []*Node{first, member(t, ca, "n2", first, quiet), member(t, ca, "n3", first, quiet)}
+	eventually(t, "every shard has three voters", func() bool { return allVote(first) })
+	return nodes
 }
 
 // TestBackupOfCluster: a backup by a node that leads only some of the shards, and has replicas of others, while people write on another one.

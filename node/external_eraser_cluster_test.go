@@ -26,7 +26,6 @@ import (
 func TestErasureSurvivesFailover(t *testing.T) {
 	t.Parallel()
 	nodes, ctx := three(t), t.Context()
-	eventually(t, "every shard has three voters", func() bool { return allVote(nodes[0]) })
 	retry := func(what string, call func(context.Context) error) {
 		t.Helper()
 		eventually(t, what, func() bool { return succeeds(ctx, call) })

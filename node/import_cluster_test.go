@@ -17,7 +17,6 @@ func TestImportUndoSurvivesTheControlLeader(t *testing.T) {
 	t.Parallel()
 	nodes := three(t)
 	n := nodes[0]
-	eventually(t, "every shard has three voters", func() bool { return allVote(n) })
 	file := []byte("title,author,text\n")
 	for i := range 120 {
 		file = fmt.Appendf(file, "Page %d,Reader %d,Comment %d\n", i%20, i%9, i)

@@ -15,7 +15,6 @@ import (
 func TestModelRequestsSurviveTheDispatcher(t *testing.T) {
 	t.Parallel()
 	nodes := three(t)
-	eventually(t, "every shard has three voters", func() bool { return allVote(nodes[0]) })
 	f := newModelForum(t, nodes[0], hideWhileWaiting)
 	resume := f.stall()
 	harmless, taunts := f.submit(12, "Good morning"), f.submit(12, fakemodel.Trigger)

@@ -71,6 +71,8 @@ type Options struct {
 	Compile []string
 	// CodeCache is a directory for the machine code of modules that are compiled in this process. It may be empty.
 	CodeCache string
+	// PasswordMemory lets tests make password hashes cheap. See gateway.Config.
+	PasswordMemory uint32
 	// Listener is what Serve will be called with. If it is given, health checks are answered while the node starts.
 	Listener net.Listener
 	Memory   Memory

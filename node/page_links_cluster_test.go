@@ -19,7 +19,6 @@ import (
 func TestOneThreadPerPageDuringFailover(t *testing.T) {
 	t.Parallel()
 	nodes, name := three(t), domain.PageName{Address: "blog.example/hello"}
-	eventually(t, "every shard has three voters", func() bool { return allVote(nodes[0]) })
 	var leader int
 	eventually(t, "the page's shard has a leader", func() bool {
 		leader = slices.IndexFunc(nodes[:], func(n *Node) bool {

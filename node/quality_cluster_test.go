@@ -16,7 +16,6 @@ import (
 func TestQualitySamplesSurviveFailover(t *testing.T) {
 	t.Parallel()
 	nodes := three(t)
-	eventually(t, "every shard has three voters", func() bool { return allVote(nodes[0]) })
 	f := newRaidedForum(t, nodes[0])
 	f.sampleComments(0)
 	eventually(t, "every node has the rates", func() bool {

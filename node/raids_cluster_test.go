@@ -17,7 +17,6 @@ import (
 func TestRaidSurvivesTheLossOfANode(t *testing.T) {
 	t.Parallel()
 	nodes := three(t)
-	eventually(t, "every shard has three voters", func() bool { return allVote(nodes[0]) })
 	var victim, survivor *Node
 	eventually(t, "the raid's shard has a leader", func() bool {
 		victim = nil

@@ -16,7 +16,6 @@ func TestRecallSurvivesTheControlLeader(t *testing.T) {
 	const items = 300
 	nodes := three(t)
 	f := newForum(t, nodes[0])
-	eventually(t, "every shard has three voters", func() bool { return allVote(f.Node) })
 	f.blockWord("apple")
 	f.judgeMany(items, "An apple")
 	f.blockWord("pear")

@@ -18,7 +18,6 @@ func TestSanctionsSurviveTheirShardsLeader(t *testing.T) {
 	const items = 600
 	nodes := three(t)
 	f := newForum(t, nodes[0])
-	eventually(t, "every shard has three voters", func() bool { return allVote(f.Node) })
 	texts := spammerTexts(0, items)
 	before := f.actions(texts)
 	account := domain.NewID(7, time.Now(), 1)

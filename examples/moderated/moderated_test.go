@@ -10,10 +10,10 @@ import (
 	"net/http/httptest"
 	"strings"
 	"testing"
-	"time"
 
 	"ticketing/client"
 	"ticketing/domain"
+	"ticketing/test/testutil/poll"
 	"ticketing/test/testutil/testserver"
 )
 
@@ -36,11 +36,7 @@ func TestExamples(t *testing.T) {
 // wait waits for what happens in the background.
 func wait(t *testing.T, what string, cond func() bool) {
 	t.Helper()
-	for end := time.Now().Add(time.Minute); !cond(); time.Sleep(20 * time.Millisecond) {
-		if time.Now().After(end) {
-			t.Fatal("never: ", what)
-		}
-	}
+	poll.Until(t, what, cond)
 }
 
 // decide waits for a held text of a space, and decides about it.

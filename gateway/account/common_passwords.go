@@ -42,7 +42,7 @@ func isCommon(word string) bool { _, ok := common()[word]; return ok }
 
 // CheckPassword reports what is wrong with a password for a new account, as Invalid. It has least characters or more.
 func CheckPassword(password, email string, least int) error {
-	return newPasswords(least).check("password", password, email)
+	return newPasswords(least, 0).check("password", password, email)
 }
 
 // check reports what is wrong with a new password, as Invalid about the named field. Nothing is trimmed or cut off.

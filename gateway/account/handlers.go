@@ -19,8 +19,8 @@ type Handlers struct {
 
 // New returns the handlers. They send mail from Start on.
 func New(w *web.Web) *Handlers {
-	g := &Handlers{Web: w, Passwords: newPasswords(w.Config.PasswordMin, siteWords(w.Config.Hosts)...),
-		Outbox: newOutbox(w.Log, w.Now), refresh: newRefreshKey(w.Keys.Secret())}
+	g := &Handlers{Web: w, Passwords: newPasswords(w.Config.PasswordMin, w.Config.PasswordMemory,
+		siteWords(w.Config.Hosts)...), Outbox: newOutbox(w.Log, w.Now), refresh: newRefreshKey(w.Keys.Secret())}
 	registerEd25519()
 	w.SignInPage = g.keepForm
 	g.Outbox.send, g.Outbox.name = g.send, w.Names.Of

@@ -1,6 +1,7 @@
 package account
 
 import (
+	"cmp"
 	"context"
 	"crypto/rand"
 	"crypto/subtle"
@@ -37,10 +38,12 @@ type Passwords struct {
 	Hashed  atomic.Int64 // hashes computed so far
 }
 
-func newPasswords(least int, site ...string) *Passwords {
+// newPasswords returns a hasher that uses memory KiB for each new hash, or the default for zero.
+func newPasswords(least int, memory uint32, site ...string) *Passwords {
 	n := runtime.GOMAXPROCS(0)
 	p := &Passwords{slots: make(chan struct{}, n), queue: int32(32 * n), least: least, site: site}
-	p.dummy = phc{memory: argonMemory, time: argonTime, lanes: argonLanes, salt: random(argonSalt), key: random(argonKey)}
+	p.dummy = phc{memory: cmp.Or(memory, argonMemory), time: argonTime, lanes: argonLanes,
+		salt: random(argonSalt), key: random(argonKey)}
 	return p
 }
 
@@ -68,7 +71,7 @@ func (p *Passwords) hash(ctx context.Context, password string) (string, error) {
 	}
 	defer func() { <-p.slots }()
 	p.Hashed.Add(1)
-	return HashPassword(password), nil
+	return hashRaw(normal(password), p.dummy.memory), nil
 }
 
 // normal is a password as it is hashed: systems and browsers send the same letters in different forms.
@@ -76,14 +79,14 @@ func normal(password string) string { return norm.NFKC.String(password) }
 
 // HashPassword returns the PHC string of a password, for accounts that are made without the gateway, such as the first
 // operator's. It takes about 30 ms and 19 MiB.
-func HashPassword(password string) string { return hashRaw(normal(password)) }
+func HashPassword(password string) string { return hashRaw(normal(password), argonMemory) }
 
-// hashRaw hashes a password as it is.
-func hashRaw(password string) string {
+// hashRaw hashes a password without normalizing it, using memory KiB.
+func hashRaw(password string, memory uint32) string {
 	salt := random(argonSalt)
-	key := argon2.IDKey([]byte(password), salt, argonTime, argonMemory, argonLanes, argonKey)
+	key := argon2.IDKey([]byte(password), salt, argonTime, memory, argonLanes, argonKey)
 	b64 := base64.RawStdEncoding
-	return fmt.Sprintf("$argon2id$v=%d$m=%d,t=%d,p=%d$%s$%s", argon2.Version, argonMemory, argonTime, argonLanes,
+	return fmt.Sprintf("$argon2id$v=%d$m=%d,t=%d,p=%d$%s$%s", argon2.Version, memory, argonTime, argonLanes,
 		b64.EncodeToString(salt), b64.EncodeToString(key))
 }
 

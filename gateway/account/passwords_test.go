@@ -17,7 +17,7 @@ func FuzzPHC(f *testing.F) {
 }
 
 func TestPasswordsInParallelAreBounded(t *testing.T) {
-	p := newPasswords(domain.MinPassword)
+	p := newPasswords(domain.MinPassword, 0)
 	p.queue = 0
 	_, err := p.hash(t.Context(), "x")
 	if domain.KindOf(err) != domain.Unavailable {
@@ -26,7 +26,7 @@ func TestPasswordsInParallelAreBounded(t *testing.T) {
 }
 
 func TestPasswordHash(t *testing.T) {
-	p := newPasswords(domain.MinPassword)
+	p := newPasswords(domain.MinPassword, 0)
 	h := HashPassword("a password")
 	for _, tc := range []struct {
 		hash, password string

@@ -59,6 +59,7 @@ func (f forumPages) submit(token, path, form string) int {
 }
 
 func TestThreadPage(t *testing.T) {
+	t.Parallel()
 	f, ctx := forumPages{testserver.Start(t), t}, t.Context()
 	ada, bob, operator := f.member("Ada"), f.member("Bob"), f.Operator.Token()
 	post, err := ada.CreatePost(ctx, "", "Gardens", "What grows in the shade?")
@@ -113,6 +114,7 @@ func TestThreadPage(t *testing.T) {
 }
 
 func TestHomeAndSearchCoverReadableSpaces(t *testing.T) {
+	t.Parallel()
 	f, ctx := forumPages{testserver.Start(t), t}, t.Context()
 	operator := f.Operator.Token()
 	for _, form := range []string{"slug=garden&name=Garden+club&public=1", "slug=board&name=Secret+board"} {
@@ -156,6 +158,7 @@ func (f forumPages) transferred(token, path string) (body string, size int) {
 
 // A moderator's pages are the largest, because they have every script and every control.
 func TestFirstPageLoadIsUnder70KB(t *testing.T) {
+	t.Parallel()
 	f, ctx := forumPages{testserver.Start(t), t}, t.Context()
 	operator := f.Operator.Token()
 	f.submit(operator, "/sample", "")

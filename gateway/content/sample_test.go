@@ -41,6 +41,7 @@ func awaitTotals(t *testing.T, op *client.Client, want [3]int) {
 }
 
 func TestSampleContentIsLoadedAndRemoved(t *testing.T) {
+	t.Parallel()
 	s := testserver.Start(t)
 	operator := s.Operator.Token()
 	visitor, err := client.New(s.URL, client.Options{})

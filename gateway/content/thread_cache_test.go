@@ -12,6 +12,7 @@ import (
 
 // TestCachedCommentsFollowChangesAndViewers reads a thread before every change, so that each version is in the cache.
 func TestCachedCommentsFollowChangesAndViewers(t *testing.T) {
+	t.Parallel()
 	s, ctx := testserver.Start(t), t.Context()
 	check := func(_ any, err error) {
 		t.Helper()

@@ -207,6 +207,7 @@ type Config struct {
 	MaxConns       int              // open connections, 10,000, at most what the limit on open files leaves
 	PublicURL      string           // base of absolute links, such as "https://example.org"; see [PublicURL]
 	PasswordMin    int              // characters of a new password, 8
+	PasswordMemory uint32           // KiB that argon2id uses for a new hash, 19 MiB; only tests should lower it
 	Language       string           // of pages for those who ask for none that there is, "en"
 	SignUpStrict   bool             // a sign-up does not tell whether the address is taken
 	ModuleSize     int              // bytes of an uploaded module, 4 MiB

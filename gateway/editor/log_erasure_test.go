@@ -10,6 +10,7 @@ import (
 )
 
 func TestLogsOmitContentThatIsNotStored(t *testing.T) {
+	t.Parallel()
 	p, ctx := start(t), t.Context()
 	op := p.site.Operator
 	p.write("echo", domain.ScriptProject{Manifest: shouting.Manifest, Tests: "[]", Config: "{}",

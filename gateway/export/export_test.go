@@ -12,6 +12,7 @@ import (
 )
 
 func TestRoundTrip(t *testing.T) {
+	t.Parallel()
 	from, to := newSite(t), newSite(t)
 	ann, thread := from.fillBlog()
 	must(from.signUp("Outsider").CreatePost(from.ctx, "", "Elsewhere", "A post in the default space"))
@@ -113,6 +114,7 @@ func wantThread(t *testing.T, s *site, space string) {
 }
 
 func TestImportedRecords(t *testing.T) {
+	t.Parallel()
 	s, at := newSite(t), time.Date(2020, 1, 2, 3, 4, 5, 0, time.UTC)
 	id := func(n uint64) domain.ID { return domain.NewID(7, at, n) }
 	store := func(records ...api.Record) []api.RecordResult {
@@ -162,6 +164,7 @@ func TestImportedRecords(t *testing.T) {
 }
 
 func TestDeleteSpace(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	ann, thread := s.fillBlog()
 	op := s.in("blog", s.Operator)

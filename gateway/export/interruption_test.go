@@ -48,6 +48,7 @@ func (s *site) stallExport(by *client.Client, query string) (finish func() strin
 }
 
 func TestRunningExportIsInterrupted(t *testing.T) {
+	t.Parallel()
 	s, ln := &site{t: t, ctx: t.Context()}, must(net.ListenTCP("tcp", &net.TCPAddr{IP: net.IPv4(127, 0, 0, 1)}))
 	s.Site = testserver.StartOn(t, smallBufferListener{ln},
 		func() time.Time { return time.Now().Add(time.Duration(s.ahead.Load())) })

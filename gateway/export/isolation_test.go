@@ -20,6 +20,7 @@ func (s *site) openBlog() {
 }
 
 func TestSessionsEndWithTheirSpace(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	s.openBlog()
 	s.signUp("Ann")
@@ -62,6 +63,7 @@ func TestSessionsEndWithTheirSpace(t *testing.T) {
 // The placeholder addresses of a site and of imported authors are predictable. An account with such an address would
 // own their content.
 func TestPlaceholderAddressesAreReserved(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	visitor := must(client.New(s.URL, client.Options{}))
 	siteAccount := domain.PageName{Space: "blog", Address: "blog.example"}.ID().String() + "@import.invalid"

@@ -19,6 +19,7 @@ func conflict(err error) bool {
 }
 
 func TestOverlappingImportsAndUndo(t *testing.T) {
+	t.Parallel()
 	s := testserver.Start(t)
 	ctx, op, services := t.Context(), s.Operator, s.Node.Services()
 	awaitUndo := func(id domain.ID) (im domain.Import) {

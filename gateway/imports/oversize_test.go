@@ -19,6 +19,7 @@ func (h withHeaders) RoundTrip(r *http.Request) (*http.Response, error) {
 }
 
 func TestOversizeFormIsShownAgain(t *testing.T) {
+	t.Parallel()
 	b := signIn(t, testserver.Start(t))
 	for _, tc := range []struct {
 		page, action string

@@ -78,6 +78,7 @@ func gzipped(text string, times int) []byte {
 }
 
 func TestUploadPreviewImportAndUndo(t *testing.T) {
+	t.Parallel()
 	s := testserver.Start(t)
 	if _, err := s.Operator.CreateSpace(t.Context(), "blog", "Blog"); err != nil {
 		t.Fatal(err)
@@ -114,6 +115,7 @@ func TestUploadPreviewImportAndUndo(t *testing.T) {
 }
 
 func TestUploadReportsAndMapsPages(t *testing.T) {
+	t.Parallel()
 	s := testserver.Start(t)
 	settings := domain.EmbedSettings{Origins: []string{"https://blog.example"}}
 	if _, err := s.Operator.SetEmbedSettings(t.Context(), settings); err != nil {
@@ -134,6 +136,7 @@ func TestUploadReportsAndMapsPages(t *testing.T) {
 }
 
 func TestUploadLimits(t *testing.T) {
+	t.Parallel()
 	b := signIn(t, testserver.Start(t))
 	b.open("/admin/imports")
 	b.submit("/admin/imports", make([]byte, domain.MaxImportUpload+1), "format", "csv")

@@ -149,6 +149,7 @@ func (s *stage) try(c *caller, method, pattern, scope string) string {
 // Every route is tried by everybody. No answer tells an outsider a word of the space, and roles in a space open nothing
 // that is the server's.
 func TestAccess(t *testing.T) {
+	t.Parallel()
 	s := newStage(t)
 	var table bytes.Buffer
 	w := tabwriter.NewWriter(&table, 0, 0, 1, ' ', 0)

@@ -67,6 +67,7 @@ func (s *site) crawlNavigation(token, start string) string {
 }
 
 func TestAdminNavigation(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	operator, sam := s.Operator.Token(), s.person("sam", "")
 	must(s.Operator.SetRoles(s.ctx, sam.id, "moderator"))
@@ -122,6 +123,7 @@ func (s *site) digest(name string) string {
 
 // Each step of the checklist follows the server's state.
 func TestSetupChecklist(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	op := s.Operator.Token()
 	send := func(method, path, body string) {

@@ -93,6 +93,7 @@ func (s *site) auditExport(trust auditlog.Trust) (string, auditlog.Report) {
 }
 
 func TestAuditRecordsStaffActions(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	ada := s.person("ada", "member", "chess")
 	w := s.watchAudit()
@@ -243,6 +244,7 @@ func auditData(w *auditWatch, _ person) {
 }
 
 func TestAuditSearch(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	ola, gus := s.person("ola", "operator", "chess"), s.person("gus", "operator", "chess", "golf")
 	mia := s.person("mia", "moderator", "chess")
@@ -285,6 +287,7 @@ func TestAuditSearch(t *testing.T) {
 }
 
 func TestAuditErasure(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	mia, g := s.person("Miabelle", "operator", "chess"), s.game("golf")
 	const actions = 150 // more than the service erases in one step

@@ -20,6 +20,7 @@ func pngOfWidth(width int) []byte {
 }
 
 func TestLogoAccessAndCaching(t *testing.T) {
+	t.Parallel()
 	s := newPublicSite(t)
 	ola, member := s.person("ola", "operator", "chess"), s.person("mel", "member", "chess")
 	stranger := s.person("sam", "")
@@ -50,6 +51,7 @@ func TestLogoAccessAndCaching(t *testing.T) {
 }
 
 func TestAccentIsInherited(t *testing.T) {
+	t.Parallel()
 	s := newPublicSite(t)
 	golf := s.as(s.Operator.Token(), "golf")
 	s.equal("an invalid color", statusOf(golf.SetAccent(s.ctx, "red;}")), 400)
@@ -67,6 +69,7 @@ func TestAccentIsInherited(t *testing.T) {
 }
 
 func TestAppearanceForm(t *testing.T) {
+	t.Parallel()
 	s := newPublicSite(t)
 	const path = "/appearance?space=golf"
 	upload := func(file []byte) (int, string) {

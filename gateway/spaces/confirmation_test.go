@@ -12,6 +12,7 @@ var confirmations = regexp.MustCompile(`(?s)<details data-confirm>.*?</details>`
 
 // The button of each destructive action is only inside a confirmation, which asks a question.
 func TestDestructiveActionsAskFirst(t *testing.T) {
+	// Not parallel: closing an httptest server also closes the default transport's connections.
 	s := newSite(t)
 	op, ada := s.Operator.Token(), s.person("ada", "member", "chess")
 	s.key("", "judge")

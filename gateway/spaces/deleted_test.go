@@ -8,6 +8,7 @@ import (
 )
 
 func TestDeletionEvents(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	ada, deletions := s.person("ada", "member", "chess"), &[]string{domain.HookItemDeleted}
 	hook := must(s.Operator.CreateWebhook(s.ctx, client.NewWebhook{Space: "chess", Events: deletions}))

@@ -21,6 +21,7 @@ func titles(l client.List[client.Post], err error) (all []string) {
 
 // Feeds, search and statistics are each space's own, and a private one is there for its members alone.
 func TestDiscussions(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	ada, bob := s.person("ada", "member", "chess", "golf"), s.person("bob", "member", "chess")
 	first, golf := s.post(ada, "", "Opening hours"), s.post(ada, "golf", "Opening shots")
@@ -70,6 +71,7 @@ func TestDiscussions(t *testing.T) {
 
 // A moderator of two spaces works through both or one, and through nothing else.
 func TestQueue(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	must(s.Operator.CreateSpace(s.ctx, "polo", "Polo"))
 	ada, moe := s.person("ada", "member", "chess", "golf", "polo"), s.person("moe", "moderator", "chess", "golf")
@@ -115,6 +117,7 @@ func TestQueue(t *testing.T) {
 
 // Streams and webhooks tell of a space only those whom it concerns.
 func TestEvents(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	ada, ola := s.person("ada", "member", "chess", "golf"), s.person("ola", "operator", "chess")
 	hook := must(ola.CreateWebhook(s.ctx, client.NewWebhook{Space: must(ola.Space(s.ctx, "chess")).ID.String()}))

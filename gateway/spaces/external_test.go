@@ -51,6 +51,7 @@ func (g game) decide(ticket domain.ID, author, id, outcome, action string) (item
 
 // The cases share one server, and each has a space of its own.
 func TestExternalContent(t *testing.T) {
+	t.Parallel()
 	s := newSite(t, func(c *config.Config) { c.Shards = 2 })
 	for _, tc := range []struct {
 		space string
@@ -159,6 +160,7 @@ func testIsolation(t *testing.T, g game) {
 }
 
 func TestSpacesScopeCannotEscalate(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	ada, ola := s.person("ada", ""), s.person("ola", "operator", "chess")
 	key := s.key("", "spaces")

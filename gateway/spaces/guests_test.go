@@ -21,6 +21,7 @@ func (s *site) decided(b *widgetauth.Browser, token, path string) (r widgetauth.
 }
 
 func TestGuestComments(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	ada := s.person("ada", "")
 	must(ada.SetName(s.ctx, "Ada Lovelace"))
@@ -73,6 +74,7 @@ func TestGuestComments(t *testing.T) {
 
 // The limits follow the address and the space, so a new guest gets no new allowance.
 func TestGuestRateLimits(t *testing.T) {
+	t.Parallel()
 	s := newSite(t, func(c *config.Config) { c.Limits = 1 })
 	must(s.Operator.ChangeSpace(s.ctx, "golf", domain.SpaceChange{Public: new(true)}))
 	post := must(s.Operator.CreatePost(s.ctx, "", "An article", "About gardens."))

@@ -52,6 +52,7 @@ func TestPartialBatch(t *testing.T) {
 }
 
 func TestReasonInTheItemsLanguage(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	reason := func(language string) string {
 		return s.judge("judge", stored("in-"+language, `"text":"`+shortened+`","language":"`+language+`"`)).Reason
@@ -63,6 +64,7 @@ func TestReasonInTheItemsLanguage(t *testing.T) {
 }
 
 func TestLinkSchemes(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	for link, want := range map[string]int{"mygame://match/7?t=3": 200, "com.example.app://x": 200, "mygame:x": 400,
 		"JavaScript://%0aalert(1)": 400, "data://text/html,x": 400, "file:///etc": 400, "//example.org": 400,

@@ -8,6 +8,7 @@ import (
 
 // Who removes their account is in no list of members any more; an attempt that is refused costs them no place.
 func TestRemovedAccountLeaves(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	ada, _ := s.person("ada", "operator", "chess", "golf"), s.person("bob", "member", "chess")
 	count := func(space string) int { return len(must(s.Operator.SpaceMembers(s.ctx, space, client.Page{})).Items) }

@@ -9,6 +9,7 @@ import (
 
 // What the forms of a space send takes effect, and what is wrong with it comes back with the form.
 func TestForms(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	ola, ada := s.person("ola", "operator", "chess"), s.person("ada", "")
 	send := func(page, form string, want int, says string) {

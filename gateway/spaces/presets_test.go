@@ -53,6 +53,7 @@ func (s *site) presetsInEffect(space string) (names []string) {
 
 // Every preset has its effect whichever one came before it, and leaves other spaces alone.
 func TestPresets(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	want := map[string]string{"forum": forumActions, "chat": chatActions, "strict": strictActions}
 	for round, name := range []string{"forum", "strict", "forum", "chat", "strict", "chat", "forum"} {
@@ -66,6 +67,7 @@ func TestPresets(t *testing.T) {
 }
 
 func TestPresetAtCreation(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	in := client.NewSpace{Slug: "lobby", Name: "Lobby", Preset: "lax"}
 	s.equal("an unknown preset", statusOf(s.Operator.CreateSpaceWith(s.ctx, in)), 400)
@@ -84,6 +86,7 @@ func TestPresetAtCreation(t *testing.T) {
 }
 
 func TestPresetIsUndoneThroughHistory(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	for space, preset := range map[string]string{"chess": "chat", "golf": "strict"} {
 		op := s.as(s.Operator.Token(), space)
@@ -98,6 +101,7 @@ func TestPresetIsUndoneThroughHistory(t *testing.T) {
 }
 
 func TestPresetKeepsOwnLists(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	s.ownRule("chess", "blocklist", `{"match":[{"words":["patzer"]}]}`)
 	s.ownRule("chess", "spam", `{"match":[{"signal":"money","points":60,"words":["rating boost"]}]}`)
@@ -109,6 +113,7 @@ func TestPresetKeepsOwnLists(t *testing.T) {
 }
 
 func TestPresetsPage(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	const page = "/spaces/chess/rules/presets"
 	ola := s.person("ola", "operator", "chess").Token()

@@ -29,6 +29,7 @@ func (s *site) pageSays(by person, method, path, form string, status int, parts 
 }
 
 func TestRaidOfExternalContent(t *testing.T) {
+	t.Parallel()
 	const text, copies = "<b>Everyone</b> knows that the old committee closed the voting thread early, friend ", 55
 	s := newSite(t)
 	mo, golfer := s.person("moe", "moderator", "chess"), s.person("gus", "moderator", "golf")
@@ -71,6 +72,7 @@ func TestRaidOfExternalContent(t *testing.T) {
 }
 
 func TestLockdownOfASpace(t *testing.T) {
+	t.Parallel()
 	const page, banner = "/moderation/lockdown?space=chess", "all content from newcomers is held"
 	s := newSite(t)
 	mo, golfer := s.person("moe", "moderator", "chess"), s.person("gus", "moderator", "golf")

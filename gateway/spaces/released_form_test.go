@@ -7,6 +7,7 @@ import (
 )
 
 func TestConditionsFormOfRelease916abab(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	send := func(query, form string, status int, want string) {
 		t.Helper()

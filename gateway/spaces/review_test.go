@@ -47,6 +47,7 @@ func (s *site) removeComment(m client.Comment, reason string) {
 }
 
 func TestHumanReview(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	ada := s.person("ada", "")
 	thread := s.post(ada, "", "Sunday ride")

@@ -50,6 +50,7 @@ func (s *site) expect(token, method, path, form string, want int, parts ...strin
 }
 
 func TestModeratorsEditConditions(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	action, sid, moe := s.verdicts(), s.serverModerator(), s.as(s.person("moe", "moderator", "chess").Token(), "chess")
 	s.equal("nothing to disable",
@@ -80,6 +81,7 @@ func TestModeratorsEditConditions(t *testing.T) {
 }
 
 func TestNamedListsMoveRulesAndReplay(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	action, sid, moe := s.verdicts(), s.serverModerator(), s.as(s.person("moe", "moderator", "chess").Token(), "chess")
 	golf := s.as(sid.Token(), "golf")
@@ -126,6 +128,7 @@ func TestNamedListsMoveRulesAndReplay(t *testing.T) {
 
 // A list cannot change in a way that keeps a rule from loading, in whichever space that rule is.
 func TestListChangesMustPassRuleTests(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	must(s.Operator.SaveNamedList(s.ctx, "bets", "", wordList("roulette")))
 	tested := client.ConditionsChange{Config: []byte(`{"rules":[{"name":"Bets",` +
@@ -148,6 +151,7 @@ func (s *site) upload(token, path string, file []byte, fields ...string) (int, s
 }
 
 func TestListPages(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	moe := s.as(s.person("moe", "moderator", "chess").Token(), "chess")
 	token, index, page := moe.Token(), "/moderation/lists?space=chess", "/moderation/lists/sites?space=chess"
@@ -176,6 +180,7 @@ func TestListPages(t *testing.T) {
 }
 
 func TestShadowAndHistoryInASpace(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	action, ola := s.verdicts(), s.as(s.person("ola", "operator", "chess").Token(), "chess")
 	digest := must(s.Operator.Rule(s.ctx, "blocklist")).Active
@@ -211,6 +216,7 @@ func TestShadowAndHistoryInASpace(t *testing.T) {
 }
 
 func TestBacktestInASpace(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	ola, gus := s.as(s.person("ola", "operator", "chess").Token(), "chess"), s.person("gus", "operator", "golf")
 	for i, space := range []string{"chess", "golf", "golf", "chess"} {

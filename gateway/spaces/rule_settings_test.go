@@ -81,6 +81,7 @@ func (s *site) contains(what, text string, parts ...string) {
 }
 
 func TestRuleSettings(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	op := settingsEditor{s, s.Operator.Token(), ""}
 	untouchedFormChangesNothing(s, op)

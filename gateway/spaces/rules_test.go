@@ -24,6 +24,7 @@ func line(id, text string) client.JudgedText {
 
 // A space's operators give it rules and lists beside the server's, which only the server's operators switch off.
 func TestRulesOfASpace(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	ada, ola := s.person("ada", "member", "chess", "golf"), s.as(s.person("ola", "operator", "chess").Token(), "chess")
 	server := must(s.Operator.Rule(s.ctx, "blocklist"))
@@ -77,6 +78,7 @@ func TestRulesOfASpace(t *testing.T) {
 }
 
 func TestTextsOfOtherSystems(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	game := s.as(s.key("chess", "judge", "moderate").Key, "")
 
@@ -119,6 +121,7 @@ func TestTextsOfOtherSystems(t *testing.T) {
 
 // What is older than its space keeps it leaves tickets, evidence and the page for appeals. Other spaces keep theirs.
 func TestRetention(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	text := line("1", shortened)
 	text.Keep, text.Author.Name, text.Parent = true, "Kim Lee", client.Answered{ID: "0", Text: "Where is it?"}

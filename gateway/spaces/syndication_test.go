@@ -71,6 +71,7 @@ func (s *site) awaitPostStatus(by person, id domain.ID, want domain.Status) {
 }
 
 func TestFeeds(t *testing.T) {
+	t.Parallel()
 	s := newPublicSite(t)
 	s.equal("entries of an empty site", len(s.atom("/feed.atom").Items), 0)
 	ada := s.person("ada", "")
@@ -102,6 +103,7 @@ func TestFeeds(t *testing.T) {
 }
 
 func TestCrawlerMetadata(t *testing.T) {
+	t.Parallel()
 	s := newPublicSite(t)
 	must(s.Operator.ChangeSite(s.ctx, client.AnyVersion,
 		client.SiteChange{Name: new("Clubs"), Description: new("Games & sports"), Rules: new("Be kind.")}))
@@ -158,6 +160,7 @@ func previewOf(page string) string {
 }
 
 func TestOpenWebShowsOnlyPublicContent(t *testing.T) {
+	t.Parallel()
 	s := newPublicSite(t)
 	ada := s.person("ada", "member", "chess")
 	public, hidden := s.hideContent(ada)

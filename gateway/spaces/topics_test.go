@@ -22,6 +22,7 @@ func (s *site) topics(c *client.Client) (all []string) {
 
 // The topic list and search cover exactly the spaces that the caller can read, with the caller's role in each.
 func TestTopicsAndSearchAcrossSpaces(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	must(s.Operator.ChangeSpace(s.ctx, "golf", domain.SpaceChange{Public: new(true)}))
 	ada, moe := s.person("ada", "member", "chess"), s.person("moe", "moderator", "chess")
@@ -64,6 +65,7 @@ func TestTopicsAndSearchAcrossSpaces(t *testing.T) {
 }
 
 func TestCommentTreeAndReadMarkers(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	ada, bob := s.person("ada", "member", "chess"), s.person("bob", "member", "chess")
 	post := s.post(ada, "chess", "Opening moves").ID

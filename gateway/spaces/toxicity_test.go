@@ -30,6 +30,7 @@ func TestToxicityPlaces(t *testing.T) {
 }
 
 func TestVerdictLabelsAnUnsupportedLanguage(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	for text, want := range map[string]bool{"Le train est encore en retard.": true, "The train is late again.": false} {
 		v := must(s.Operator.Judge(s.ctx, "chess", line(text, text)))
@@ -41,6 +42,7 @@ func TestVerdictLabelsAnUnsupportedLanguage(t *testing.T) {
 }
 
 func TestPerspectiveLanguagesOfTheBuiltinRule(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	const refused = "LANGUAGE_NOT_SUPPORTED_BY_ATTRIBUTE"
 	for _, tc := range []struct{ text, languages, want string }{

@@ -24,6 +24,7 @@ func (s *site) decideAbout(n int, format, outcome, note string) {
 }
 
 func TestTrainSpam(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	op, token := s.Operator, s.Operator.Token()
 	s.ownRule("chess", "blocklist", `{"match":[{"action":"hold","words":["gambit"]}]}`)

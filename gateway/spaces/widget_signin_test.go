@@ -45,6 +45,7 @@ func (s *site) responds(what string, r widgetauth.Response, status int) widgetau
 func commentsOf(post client.Post) string { return "/api/posts/" + post.ID.String() + "/comments" }
 
 func TestWidgetSignIn(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	ada, b := s.person("ada", "member", "chess"), s.embedding("chess", domain.GuestsOff)
 	comments := commentsOf(s.post(ada, "chess", "Openings"))
@@ -87,6 +88,7 @@ func TestWidgetSignIn(t *testing.T) {
 }
 
 func TestWidgetSignUp(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	b := s.embedding("", domain.GuestsOff)
 	s.contains("sign-in page", b.Open(b.Origin+"/").Body, "/signup?next=%2fembed%2fauthorize")
@@ -101,6 +103,7 @@ func TestWidgetSignUp(t *testing.T) {
 
 // A code goes only to a page of an allowed origin, and no other origin can use the widget's routes.
 func TestWidgetOrigins(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	ada, b := s.person("ada", "member", "chess", "golf"), s.embedding("chess", domain.GuestsOff)
 	golf, comments := s.embedding("golf", domain.GuestsOff), commentsOf(s.post(ada, "chess", "Openings"))
@@ -136,6 +139,7 @@ func TestWidgetOrigins(t *testing.T) {
 
 // Even an operator's widget token has only a member's rights, in one space, on the listed routes.
 func TestWidgetTokenIsRestricted(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	ada, ola := s.person("ada", "member", "chess", "golf"), s.person("ola", "operator", "chess", "golf")
 	must(s.Operator.SetRoles(s.ctx, ola.id, "operator"))

@@ -20,6 +20,7 @@ func (s *site) widgetJWT(app client.App, changes jwt.MapClaims) string {
 }
 
 func TestWidgetSingleSignOn(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	app, b := must(s.Operator.CreateApp(s.ctx, client.NewApp{Name: "Blog"})), s.embedding("", domain.GuestsOff)
 	comments := commentsOf(s.post(s.person("ada", ""), "", "An article"))
@@ -48,6 +49,7 @@ func TestWidgetSingleSignOn(t *testing.T) {
 }
 
 func TestSpaceApps(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	ola, gus := s.person("ola", "operator", "chess"), s.person("gus", "operator", "golf")
 	global := must(s.Operator.CreateApp(s.ctx, client.NewApp{Name: "Everywhere"}))

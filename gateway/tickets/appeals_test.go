@@ -11,6 +11,7 @@ import (
 )
 
 func TestEachDecisionCanBeAppealedOnce(t *testing.T) {
+	t.Parallel()
 	s := newQueueSite(t)
 	s.addRule("harbour", "reject", "")
 	ann, bob, mod := s.member("Ann"), s.member("Bob"), s.moderator("Mona")

@@ -36,6 +36,7 @@ func (s *queueSite) awaitErased(texts map[string][]string, erase func()) {
 }
 
 func TestDeletionErasesCopies(t *testing.T) {
+	t.Parallel()
 	s := newQueueSite(t)
 	events := "/api/webhooks/" + must(s.Operator.CreateWebhook(s.ctx, client.NewWebhook{})).ID.String() + "/events"
 
@@ -117,6 +118,7 @@ func TestDeletionErasesCopies(t *testing.T) {
 }
 
 func TestNamesInPrivateSpacesCannotBeLookedUp(t *testing.T) {
+	t.Parallel()
 	s := newQueueSite(t)
 	insider, colleague, outsider := s.member("Ingeborg"), s.member("Cole"), s.member("Otto")
 	id := must(insider.Me(s.ctx)).ID

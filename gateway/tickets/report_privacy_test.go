@@ -59,6 +59,7 @@ func (s *queueSite) expectHidden(who string, as *client.Client, t client.Ticket,
 }
 
 func TestOnlyOtherModeratorsReadReports(t *testing.T) {
+	t.Parallel()
 	s := newQueueSite(t)
 	ann, cyd, dan := s.member("Annabel"), s.member("Cyd"), s.member("Dan")
 	mod, peer := s.moderator("Mona"), s.moderator("Pete")

@@ -8,6 +8,7 @@ import (
 )
 
 func TestUrgentTicketsPrecedeOverdueOnes(t *testing.T) {
+	t.Parallel()
 	s := newQueueSite(t)
 	ann, ned := s.member("Ann"), s.member("Ned")
 	for range 12 {

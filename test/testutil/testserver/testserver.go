@@ -23,6 +23,10 @@ const (
 	OperatorPassword = "correct-horse-battery"
 )
 
+// passwordMemory, in KiB, makes hashes cheap. They must still take over a millisecond, because a password change revokes
+// the sessions that begin in the same millisecond.
+const passwordMemory = 2048
+
 // Site is a server in this process, with the built-in rules.
 type Site struct {
 	URL      string
@@ -57,7 +61,7 @@ func StartOn(tb testing.TB, ln net.Listener, now func() time.Time, changes ...fu
 		change(&cfg)
 	}
 	n, err := node.Open(tb.Context(), cfg, node.Options{Log: slog.New(slog.DiscardHandler), Examples: plugins.FS,
-		Fatal: func(err error) { tb.Error(err) }, Now: now, CodeCache: codeCache()})
+		Fatal: func(err error) { tb.Error(err) }, Now: now, CodeCache: codeCache(), PasswordMemory: passwordMemory})
 	if err != nil {
 		tb.Fatal(err)
 	}
