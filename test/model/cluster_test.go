@@ -50,8 +50,8 @@ func TestChaosSequences(t *testing.T) {
 		for i := range uint64(80) {
 			seeds = append(seeds, mix(n<<32+i)>>40)
 		}
-		if f := attempt(t, *patience, map[string]int{}, func(w *world) { w.playOnCluster(seeds) }); f != nil {
-			t.Errorf("The check %q failed in sequence %d (%s).\n\n%s", f.check, n, stepsFlag(seeds), f.detail)
+		if f := attempt(t, func(w *world) { w.playOnCluster(seeds) }); f != nil {
+			t.Errorf("Sequence %d: %v", n, f)
 		}
 	}
 }

@@ -151,6 +151,7 @@ func (r route) admits(p *person) bool {
 // crawl fetches GET routes as the chosen people. People whom a route does not admit fetch only one of its URLs.
 func (w *world) crawl(items []*item, chosen func(route, *person) bool) {
 	for _, r := range filter(w.routes, func(r route) bool { return r.method == "GET" }) {
+		w.progress.route = r.pattern
 		urls := sync.OnceValue(func() []string { return w.urls(r, items) })
 		for _, p := range filter(w.people, func(p *person) bool { return chosen(r, p) }) {
 			for i, url := range urls() {
@@ -161,4 +162,5 @@ func (w *world) crawl(items []*item, chosen func(route, *person) bool) {
 			}
 		}
 	}
+	w.progress.route = ""
 }

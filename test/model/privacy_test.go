@@ -56,7 +56,7 @@ func (w *world) checkMessages() {
 		mail := w.smtp.Next()
 		for _, p := range filter(w.people, func(p *person) bool { return p.email == mail.To }) {
 			w.checkEverAllowed(p, "an email", mail.Header.Get("Subject")+"\n"+mail.Text)
-			w.used["email"]++
+			w.messages["email"]++
 		}
 	}
 	w.mu.Lock()
@@ -65,7 +65,7 @@ func (w *world) checkMessages() {
 	w.mu.Unlock()
 	for _, event := range events {
 		w.checkEverAllowed(w.clubKey, "a webhook event", event)
-		w.used["webhook event"]++
+		w.messages["webhook event"]++
 	}
 }
 

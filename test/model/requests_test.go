@@ -13,10 +13,17 @@ import (
 	"ticketing/test/testutil/widgetauth"
 )
 
-// A failure ends a sequence. Sequences that fail the same check count as the same failure while they are shortened.
-type failure struct{ check, detail string }
+// A failure ends a sequence.
+type failure struct {
+	check, detail string
+	route         string   // the pattern that was being crawled, if any
+	moves         int      // how many times the data had moved to a new server
+	seeds         []uint64 // of the steps that had run
+}
 
-func fail(check, format string, args ...any) { panic(&failure{check, fmt.Sprintf(format, args...)}) }
+func fail(check, format string, args ...any) {
+	panic(&failure{check: check, detail: fmt.Sprintf(format, args...)})
+}
 
 // eventually repeats a check until it returns nil.
 func (w *world) eventually(check string, f func() error) {
@@ -83,7 +90,7 @@ func (w *world) try(p *person, method, path string, body object) response {
 		text = must(json.Marshal(body))
 	}
 	if w.requests++; w.cluster { // so that a repeated request has no further effect
-		headers = append(headers, "Idempotency-Key", fmt.Sprint("model-", w.requests))
+		headers = append(headers, "Idempotency-Key", fmt.Sprint("request-", w.requests))
 	}
 	return w.do(p, method, path, string(text), headers...)
 }

@@ -9,6 +9,10 @@ import (
 
 func (s *step) lock() {
 	it := s.thread()
+	if merged := func(it *item) bool { return it.root() != it && it.post == nil && it.published() }; s.oneIn(2) &&
+		slices.ContainsFunc(s.items, merged) {
+		it = s.something(merged)
+	}
 	p, root, locked := s.moderatorOf(it.space), it.root(), s.locked(it)
 	method, on := toggle(!locked)
 	s.say(p, "sends %s for the lock of %v", method, it)

@@ -38,10 +38,13 @@ type world struct {
 	webhookID         string
 	heldTickets       map[*item]string // IDs, as last seen
 
+	// focus is the failure that a shortened sequence should repeat. Checks that it does not need are left out.
+	focus    *failure
+	progress failure // has where the sequence is
 	action   *action // that is running
 	log      []string
 	requests int
-	used     map[string]int // counts the checked emails and webhook events
+	messages map[string]int // counts the checked emails and webhook events
 
 	mu     sync.Mutex
 	events []string // held: mu; bodies that the club's webhook has received
@@ -51,7 +54,7 @@ func newWorld(t *testing.T, patience time.Duration) *world {
 	return &world{model: model{markers: map[string]*marker{}, pages: map[string]*item{},
 		claims: map[string]*person{}}, t: t, patience: patience,
 		routes: loadRoutes(t), smtp: mailtest.New(t, mailtest.Plain), heldTickets: map[*item]string{},
-		used: map[string]int{}}
+		messages: map[string]int{}}
 }
 
 // start runs a server in this process, and directs requests to it.

@@ -1,0 +1,94 @@
+package model
+
+import "slices"
+
+// related returns an item with the posts that store and show it.
+func (w *world) related(it *item) []*item {
+	return filter(w.items, func(other *item) bool {
+		return it != nil && (other == it || other == it.root() || other == it.post)
+	})
+}
+
+// crawlShare is the share of routes, one in so many, that each person fetches after a step.
+const crawlShare = 25
+
+// step runs one action and the checks. afterWrite may disturb the server before they begin.
+func (w *world) step(seed uint64, afterWrite func(*step)) {
+	s := &step{world: w, seed: seed}
+	before := map[*person]string{}
+	for _, p := range w.people {
+		before[p] = w.standing(p)
+	}
+	if w.progress.seeds = append(w.progress.seeds, seed); !s.run() {
+		w.progress.seeds = w.progress.seeds[:len(w.progress.seeds)-1]
+		return
+	}
+	afterWrite(s)
+	w.noteReaders()
+	w.checkState()
+	for _, p := range filter(w.people, func(p *person) bool { return p.active() && w.standing(p) != before[p] }) {
+		w.checkStanding(p)
+	}
+	if w.focus != nil {
+		return
+	}
+	w.checkRestrictions()
+	items := w.related(s.touched)
+	w.checkVisible(items)
+	if s.touched != nil {
+		w.checkSearch(s.touched)
+	}
+	p := s.someone((*person).active)
+	w.eventually("counts", func() error { return w.checkCounts(p) })
+	w.crawl(items, func(r route, p *person) bool { return s.oneIn(crawlShare) && r.admits(p) })
+	w.checkMessages()
+}
+
+// checkEverything runs every check for every person and item. Each person fetches one route in share.
+func (w *world) checkEverything(share uint64) {
+	w.checkState()
+	for _, p := range filter(w.people, (*person).active) {
+		w.checkStanding(p)
+	}
+	w.checkRestrictions()
+	w.checkVisible(w.items)
+	for _, it := range w.items {
+		w.checkSearch(it)
+	}
+	for _, p := range filter(w.people, (*person).active) {
+		w.eventually("counts", func() error { return w.checkCounts(p) })
+	}
+	s := &step{world: w, seed: uint64(w.requests)}
+	w.crawl(w.items, func(r route, _ *person) bool {
+		if w.focus != nil {
+			return r.pattern == w.focus.route
+		}
+		return s.oneIn(share)
+	})
+	w.checkMessages()
+}
+
+// aDay, among the seeds of a sequence, makes it end with waitADay instead of moveByExport.
+const aDay = 0
+
+// play runs a sequence on a new single node, and then moves its data to new ones.
+func (w *world) play(seeds []uint64) {
+	w.start(w.withEmail)
+	w.populate()
+	for _, seed := range filter(seeds, func(seed uint64) bool { return seed != aDay }) {
+		w.step(seed, func(*step) {})
+	}
+	w.checkEverything(*sample)
+	for _, move := range []func(){w.restoreBackup, w.moveByExport} {
+		if w.focus != nil && w.focus.moves == w.progress.moves {
+			return
+		}
+		if w.progress.moves++; w.progress.moves == 2 && slices.Contains(seeds, aDay) {
+			w.progress.seeds = append(w.progress.seeds, aDay)
+			w.waitADay()
+			return
+		}
+		move()
+		w.checkEverything(8 * *sample)
+	}
+}
