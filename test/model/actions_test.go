@@ -3,6 +3,8 @@ package model
 import (
 	"fmt"
 	"slices"
+
+	"ticketing/domain"
 )
 
 // An action is something that a person does. It sends requests to the server and applies the result to the model.
@@ -58,6 +60,8 @@ var actions = []*action{
 	{"undo an import", 1, (*step).undoImport, []string{"POST /api/imports/{id}/undo"}},
 	{"change a membership", 2, (*step).changeMembership, []string{"POST /api/spaces/{space}/members",
 		"DELETE /api/spaces/{space}/members/{id}", "POST /api/spaces/{space}/leave"}},
+	{"disable or enable an account", 1, (*step).disable, []string{"POST /api/users/{id}/disable",
+		"POST /api/users/{id}/enable"}},
 	{"delete an account", 1, (*step).deleteAccount, []string{"DELETE /api/users/me"}},
 	{"store external content", 3, (*step).storeExternal, []string{"POST /api/spaces/{space}/judge",
 		"POST /api/spaces/{space}/reports"}},
@@ -140,14 +144,13 @@ func (s *step) run() (applied bool) {
 			panic(r)
 		}
 	}()
-	total := 0
+	// An action has one lot for each unit of weight, so adding an action leaves most steps of a fixed seed as they are.
+	salt, best := s.next(), uint64(0)
 	for _, a := range actions {
-		total += a.weight
-	}
-	n := int(s.next() % uint64(total))
-	for _, s.action = range actions {
-		if n -= s.action.weight; n < 0 {
-			break
+		for lot := range uint64(a.weight) {
+			if draw := mix(salt ^ domain.Hash64([]byte(a.name)) + lot); draw >= best {
+				s.action, best = a, draw
+			}
 		}
 	}
 	s.action.run(s)

@@ -129,7 +129,7 @@ func (s *step) edit() {
 
 func (s *step) delete() {
 	it := s.something(func(it *item) bool {
-		return it.author != nil && it.imported == nil && !it.deleted && !it.author.deleted
+		return it.author != nil && it.imported == nil && !it.deleted && !it.author.deleted && !it.author.disabled
 	})
 	s.say(it.author, "deletes %v", it)
 	if form := it.path() + "/delete"; s.byPage(it.author) && it.author.reads(it.space) && it.root().published() {

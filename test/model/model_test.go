@@ -31,7 +31,7 @@ type person struct {
 	kind                   personKind
 	roles                  map[string]string // by space
 	serverRole             string
-	deleted                bool
+	deleted, disabled      bool
 	displayName            *marker
 }
 
@@ -42,13 +42,13 @@ func (p *person) moderates(space string) bool {
 }
 
 func (p *person) reads(space string) bool {
-	return space != club || p.moderates(space) || !p.deleted && p.roles[space] != ""
+	return space != club || p.moderates(space) || p.active() && p.roles[space] != ""
 }
 
 func (p *person) is(other *person) bool { return p == other && !p.deleted }
 
 // active reports whether the person can use all of a member's routes.
-func (p *person) active() bool { return p.kind == account && !p.deleted }
+func (p *person) active() bool { return p.kind == account && !p.deleted && !p.disabled }
 
 // A marker is a unique word in a free-text field.
 type marker struct {

@@ -2,6 +2,7 @@ package model
 
 import (
 	"context"
+	"fmt"
 	"log/slog"
 	"net/url"
 	"os"
@@ -18,9 +19,24 @@ import (
 	"ticketing/test/testutil/testserver"
 )
 
-// keepAccounts drops the people who cannot sign in again with a password.
+// keepAccounts drops widget users, API keys and deleted accounts.
 func (w *world) keepAccounts() {
-	w.people = filter(w.people, func(p *person) bool { return p.kind == visitor || p.active() })
+	w.people = filter(w.people, func(p *person) bool { return p.kind == visitor || p.active() || p.disabled })
+}
+
+// checkDisabled checks that the operator's list has the disabled accounts as such.
+func (w *world) checkDisabled() {
+	for _, p := range filter(w.people, func(p *person) bool { return p.disabled }) {
+		p.token = ""
+		w.eventually("disabled account", func() error {
+			var found list[struct{ Disabled bool }]
+			if err := w.read(w.operator, "/api/users?q="+p.email, &found); err != nil ||
+				len(found.Items) != 1 || !found.Items[0].Disabled {
+				return fmt.Errorf("%s should be disabled: %+v, %v", p.name, found.Items, err)
+			}
+			return nil
+		})
+	}
 }
 
 // restoreBackup continues on a server that was restored from a new backup.

@@ -96,7 +96,7 @@ func (it *item) textFor(p *person) *marker {
 // checkVisible checks that people find what they should: the threads of their spaces, their own content, and the
 // tickets that they wrote or handle.
 func (w *world) checkVisible(items []*item) {
-	for _, p := range filter(w.people, func(p *person) bool { return p.kind != apiKey && !p.deleted }) {
+	for _, p := range filter(w.people, func(p *person) bool { return p.kind != apiKey && !p.deleted && !p.disabled }) {
 		for _, root := range filter(items, func(it *item) bool { return it.root() == it && it.published() }) {
 			var texts []*marker
 			for _, it := range filter(w.items, func(it *item) bool { return it.root() == root && it.page == "" }) {

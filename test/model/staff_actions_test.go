@@ -108,7 +108,7 @@ func (n *sanction) revert() {
 }
 
 func (s *step) activeSanction() *sanction {
-	return pick(s, s.sanctions, func(n *sanction) bool { return n.active && !n.target.deleted && !n.appealed })
+	return pick(s, s.sanctions, func(n *sanction) bool { return n.active && n.target.active() && !n.appealed })
 }
 
 func (s *step) endSanction() {
@@ -131,6 +131,23 @@ func (s *step) appealSanction() {
 		return s.call(n.target, "POST", "/api/sanctions/"+n.id+"/appeal", object{"text": text}).Field("appeal")
 	})
 	n.appealed = true
+}
+
+func (s *step) disable() {
+	p := s.someone(func(p *person) bool { return p.ordinary() || p.disabled })
+	verb := map[bool]string{false: "disable", true: "enable"}[p.disabled]
+	s.say(s.operator, "%ss %s", verb, p.name)
+	s.call(s.operator, "POST", "/api/users/"+p.id+"/"+verb, nil)
+	if p.disabled = !p.disabled; !p.disabled {
+		s.signIn(p)
+		return
+	}
+	s.eventually("revocation", func() error {
+		if status := s.get(p, "/api/users/me").Status; status != 401 {
+			return fmt.Errorf("%s still gets %d", p.name, status)
+		}
+		return nil
+	})
 }
 
 // removedByBan reports whether a ban has removed the content of an item's author, since the item was written.

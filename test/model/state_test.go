@@ -36,6 +36,7 @@ func (w *world) checkState() {
 		return errors.Join(errs...)
 	})
 	w.eventually("open tickets", w.compareTickets)
+	w.eventually("counts", w.compareTotals)
 }
 
 // checkStanding waits until a person has the sanctions and the membership that the model predicts.
@@ -219,6 +220,27 @@ func (w *world) checkCounts(p *person) error {
 		}
 	}
 	return errors.Join(w.compareUnread(p), w.compareProfile(p))
+}
+
+// compareTotals checks the totals of posts and comments by status. Without a space, they are those of the server.
+func (w *world) compareTotals() error {
+	for _, space := range spaces {
+		var got struct{ Posts, Comments map[string]int }
+		if err := w.read(w.operator, inSpace("/api/stats", space), &got); err != nil {
+			return err
+		}
+		for _, it := range filter(w.items, func(it *item) bool {
+			return (space == forum || it.space == space) && !it.deleted
+		}) {
+			map[bool]map[string]int{true: got.Posts, false: got.Comments}[it.post == nil][it.status]--
+		}
+		for status := range got.Posts {
+			if got.Posts[status] != 0 || got.Comments[status] != 0 {
+				return fmt.Errorf("the totals of %q exceed its content by %+v", space, got)
+			}
+		}
+	}
+	return nil
 }
 
 // compareUnread compares the topic list's unread counts with the comments that each thread marks as unread.

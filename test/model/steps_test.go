@@ -89,6 +89,7 @@ func (w *world) play(seeds []uint64) {
 			return
 		}
 		move()
+		w.checkDisabled()
 		w.checkEverything(8 * *sample)
 	}
 }
