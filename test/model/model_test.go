@@ -208,7 +208,7 @@ func (u *undoable) change(it *item, s state) {
 
 // unchanged reports whether an item is as the action left it.
 func (u *undoable) unchanged(it *item) bool {
-	return it.changes == u.after[it] && !it.deleted
+	return it.changes == u.after[it] && !it.deleted && !it.orphaned()
 }
 
 func (u *undoable) revert() {

@@ -22,7 +22,7 @@ var (
 )
 
 func TestMain(m *testing.M) {
-	for name, value := range map[string]string{"seed": "4", "checks": "3", "nofailfile": "true",
+	for name, value := range map[string]string{"seed": "6", "checks": "3", "nofailfile": "true",
 		"shrinktime": "2m"} {
 		must(0, flag.Set("rapid."+name, value)) // the command line overrides these
 	}

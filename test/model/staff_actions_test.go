@@ -84,7 +84,7 @@ func (s *step) removeContent(n *sanction) {
 	n.undo, n.covers = newUndoable(n.key, n.id, n.by), map[*revision]bool{}
 	for _, it := range s.items {
 		n.covers[it.current] = it.author == n.target && (n.serverWide || it.space == n.space) && !it.deleted
-		if n.covers[it.current] && (it.shown != nil || it.status == "held") {
+		if n.covers[it.current] && !it.orphaned() && (it.shown != nil || it.status == "held") {
 			n.undo.change(it, state{current: it.current, status: "rejected", reviewEdits: true, ban: n})
 		}
 	}
@@ -158,7 +158,7 @@ func (m *model) removedByBan(it *item) bool {
 // recall switches the rules off, recalls their decisions, and switches them on again.
 func (s *step) recall() {
 	recalled := func(it *item) bool {
-		return it.stoppedByRule && !it.deleted && !it.author.deleted && !s.removedByBan(it)
+		return it.stoppedByRule && !it.deleted && !it.orphaned() && !it.author.deleted && !s.removedByBan(it)
 	}
 	s.something(recalled)
 	s.say(s.operator, "recalls the rules")

@@ -204,7 +204,7 @@ func (s *step) answer(p *person, t *ticket, outcome string) {
 func (s *step) undoDecision() {
 	u := pick(s, s.decisions, func(u *undoable) bool {
 		for it := range u.before {
-			if s.touched = it; u.done || !u.unchanged(it) || it.orphaned() || it.author.deleted ||
+			if s.touched = it; u.done || !u.unchanged(it) || it.author.deleted ||
 				slices.ContainsFunc(s.tickets, func(t *ticket) bool { return t.open && t.item == it }) {
 				return false
 			}
