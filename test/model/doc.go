@@ -10,9 +10,9 @@
 //     find the markers that they should.
 //   - Counts: totals, unread markers and badges agree with their lists.
 //
-// A sequence ends with a crawl of every GET route as every person. It then repeats the checks on new servers, after a
-// backup and restore, and after an export and import. Instead of exporting, some sequences let a day pass and check
-// that backups no longer have deleted content.
+// A sequence ends with a crawl of every GET route as every person, which later sequences of a run only sample. The
+// test then repeats the checks on new servers, after a backup and restore, and after an export and import. Instead of
+// exporting, some sequences let a day pass and check that backups no longer have deleted content.
 //
 // The server is eventually consistent, so a failed check is repeated until a timeout. A marker that its reader was
 // never allowed to see fails at once.

@@ -122,7 +122,12 @@ func TestSequences(t *testing.T) {
 	rapid.Check(t, func(rt *rapid.T) {
 		seeds := drawSeeds(rt)
 		if s.shortest == nil {
-			s.drawn, s.shortest = seeds, attempt(t, func(w *world) { w.play(seeds) })
+			s.drawn, s.shortest = seeds, attempt(t, func(w *world) {
+				if s.drawn != nil { // one complete crawl is enough for a short run
+					w.sample = max(w.sample, 4)
+				}
+				w.play(seeds)
+			})
 		}
 		if s.shortest != nil && s.fails(seeds) {
 			rt.Fatal(s.shortest.check)

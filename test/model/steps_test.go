@@ -78,7 +78,7 @@ func (w *world) play(seeds []uint64) {
 	for _, seed := range filter(seeds, func(seed uint64) bool { return seed != aDay }) {
 		w.step(seed, func(*step) {})
 	}
-	w.checkEverything(*sample)
+	w.checkEverything(w.sample)
 	for _, move := range []func(){w.restoreBackup, w.moveByExport} {
 		if w.focus != nil && w.focus.moves == w.progress.moves {
 			return

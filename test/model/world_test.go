@@ -30,6 +30,7 @@ type world struct {
 	url      string
 	cluster  bool
 	patience time.Duration // how long a check may keep failing
+	sample   uint64        // in the crawl after the last step, each person fetches one route in so many
 	routes   routeTable
 	ahead    atomic.Int64 // of the server's clock
 
@@ -52,7 +53,7 @@ type world struct {
 
 func newWorld(t *testing.T, patience time.Duration) *world {
 	return &world{model: model{markers: map[string]*marker{}, pages: map[string]*item{},
-		claims: map[string]*person{}}, t: t, patience: patience,
+		claims: map[string]*person{}}, t: t, patience: patience, sample: *sample,
 		routes: loadRoutes(t), smtp: mailtest.New(t, mailtest.Plain), heldTickets: map[*item]string{},
 		messages: map[string]int{}}
 }
