@@ -121,7 +121,7 @@ func pagePath(pattern string) string {
 // described are the operations of the API: with their examples, and with an empty object.
 func described(t *testing.T) (all []question) {
 	t.Helper()
-	d, err := openapi.Load()
+	d, err := openapi.Load(nil) // parameters and examples need no routes
 	if err != nil {
 		t.Fatal(err)
 	}
