@@ -3,6 +3,7 @@ package contract
 import (
 	"encoding/json"
 	"fmt"
+	"math/rand/v2"
 	"strings"
 	"testing"
 	"time"
@@ -203,8 +204,11 @@ func decisionOf(t *testing.T, user *client, kind, id string) map[string]any {
 func grows(t *testing.T, op *client, users *authors, post string) {
 	push(t, op, "grows", hosttest.Grow, map[string]any{"limits": map[string]any{"wallMicroseconds": 500_000}})
 	most, renewed, last, suspended := uint32(0), 0, uint32(0), false
+	// Each shard wears out an instance with every third item. If three authors shared a shard and took turns, that would
+	// always be the same author's item, and a quarantine needs five.
+	random := rand.New(rand.NewPCG(1, 1))
 	wait(t, "the version is given up", func() bool {
-		o, status := outcomeOf(t, users.next(), post, fmt.Sprint("fine ", last), "grows")
+		o, status := outcomeOf(t, users.clients[random.IntN(len(users.clients))], post, fmt.Sprint("fine ", last), "grows")
 		switch {
 		case o.Failure == "quarantined" && status == "held":
 			suspended = true
