@@ -22,7 +22,7 @@ func (s *step) lock() {
 		s.call(p, method, "/api"+it.path()+"/lock", nil)
 	}
 	for _, post := range s.posts() {
-		post.locked = post.locked && post.root() != root
+		post.locked = post.locked && (!locked || post.root() != root) // unlocking applies to the merged posts too
 	}
 	root.locked = !locked
 }
@@ -88,7 +88,10 @@ func (s *step) removeContent(n *sanction) {
 			n.undo.change(it, state{current: it.current, status: "rejected", reviewEdits: true, ban: n})
 		}
 	}
-	n.undo.tickets = s.closeTickets(func(t *ticket) bool { return t.item != nil && t.item.ban == n })
+	n.undo.tickets = s.closeTickets(func(t *ticket) bool {
+		about := t.item != nil && t.item.author == n.target || t.sanction != nil && t.sanction.target == n.target
+		return about && (n.serverWide || t.space == n.space)
+	})
 	s.awaitField(n.by, "/api/sanctions/"+n.id, `"state":"removed"`)
 }
 
