@@ -51,7 +51,7 @@ func (b *passkeyTab) until(script string) {
 
 func (b *passkeyTab) see(text string) {
 	b.t.Helper()
-	b.until(fmt.Sprintf(`document.Body.innerText.includes(%q)`, text))
+	b.until(fmt.Sprintf(`document.body.innerText.includes(%q)`, text))
 }
 
 func (b *passkeyTab) click(selector string) {
@@ -70,7 +70,7 @@ func (b *passkeyTab) enterPassword(u user) {
 func (b *passkeyTab) signOut() {
 	b.t.Helper()
 	b.until(`document.querySelector('form[action="/logout"]')?.submit(), true`)
-	b.until(`location.pathname === "/" && !document.Body.dataset.user`)
+	b.until(`location.pathname === "/" && !document.body.dataset.user`)
 }
 
 // setPresence says whether the user touches the authenticator when a page asks.
