@@ -96,7 +96,7 @@ func newSiteOf(t testing.TB, m *memory, change ...func(*edge.Config)) *site {
 	if _, isTest := t.(*testing.T); isTest { // benchmarks measure the real cost
 		c.PasswordMemory = 64
 	}
-	s.http = &http.Client{Transport: new(http.Transport)}
+	s.http = &http.Client{Transport: &http.Transport{ExpectContinueTimeout: time.Minute}}
 	m.programs.now = s.clock.now
 	m.seedCluster(s.clock.now())
 	for _, f := range change {
