@@ -96,7 +96,7 @@ func TestOpenLoopCountsFromTheIntendedStart(t *testing.T) {
 		return append(b, "GET / HTTP/1.1\r\nHost: x\r\n\r\n"...)
 	})
 	h := l.rec.merged()
-	if n := h.TotalCount(); n < 2 || n > 41 { // a busy machine sends fewer
+	if n := h.TotalCount(); n < 35 || n > 41 {
 		t.Errorf("%d requests at 100/s in 0.4 s", n)
 	}
 	// Arrivals 0…19 waited for the stall; a generator that measures from the sending sees only one.

@@ -259,8 +259,12 @@ func FuzzCheck(f *testing.F) {
 	h := host.New(hosttest.NewSource(), host.Options{})
 	f.Cleanup(h.Close)
 	f.Fuzz(func(t *testing.T, module []byte) {
+		start := time.Now()
 		if _, err := h.Check(module); err != nil && domain.KindOf(err) != domain.Invalid {
 			t.Errorf("%v", err)
+		}
+		if took := time.Since(start); took > 12*time.Second {
+			t.Errorf("took %v", took)
 		}
 	})
 }
