@@ -85,7 +85,7 @@
 //	14  revision     number    1 for a new item, higher for an edit
 //	15  author_name  text
 //
-// The following fields require cluster format 6. A plugin gets them only if its manifest declares them.
+// A plugin gets the following fields only if its manifest declares them.
 //
 //	16  account_age      number  like author_age, but absent for external content that came without it
 //	17  length           number  characters in the text
@@ -100,7 +100,7 @@
 // language and attributes are never in the frame. Read them with the field function. Detecting the language uses
 // 100,000 units of fuel.
 //
-// The following fields require cluster format 7, and a manifest that declares them.
+// The following fields identify the author, and must also be declared in the manifest.
 //
 //	25  author_handle  text  the author's handle at the time of writing, without the @; absent if unknown
 //	26  author_id      text  the account's ID as the HTTP API shows it, or the author.id of a Moderation API call
@@ -168,7 +168,7 @@
 //	now_ms() -> i64                                                                               [time]
 //	    Returns the event time, as in the frame.
 //
-// The following functions require cluster format 6.
+// The following functions deal with other rules' results, explanations and rule sets.
 //
 //	outcome(rule i32, rule_len i32, label i32, label_len i32) -> i32                              [outcomes]
 //	    Returns the score that another rule gave to a label, or to the item if label is empty. An empty rule means
@@ -353,7 +353,7 @@
 // At most 128 entries may be suffixes of the same entry, counting equal entries in different sets. Matching uses two
 // units of fuel per byte of text for each entry in the largest such group.
 //
-// From cluster format 6 on, words and list entries also match across keyboard variants: Arabic and Persian letters,
+// Words and list entries also match across keyboard variants: Arabic and Persian letters,
 // digits of all scripts, Romanian cedilla and comma, and Russian ё. Turkish ı and i are different letters, and only the
 // capital I matches both. In a text, ss matches a listed ß, and a Greek vowel without an accent matches a listed one
 // with it. Symbols such as ™ and ² do not extend a word, and a flag matches only as a whole. The results of hash, and
@@ -368,6 +368,6 @@
 // character, multiplied by any repetition count. Each byte of text uses 16 units of fuel, plus one unit for every two
 // instructions.
 //
-// From cluster format 6 on, \b, \B, \w and \W work in every script, and in scripts without spaces \b matches between
+// The escapes \b, \B, \w and \W work in every script, and in scripts without spaces \b matches between
 // any two letters. \d, \s and classes such as [[:alpha:]] are ASCII only; use \p{Nd}, \pZ and \pL for other scripts.
 package abi
