@@ -41,7 +41,7 @@ func TestQueueKeepsThePlace(t *testing.T) {
 		t.Errorf("the first is %s", to)
 	}
 	rows := regexp.MustCompile(`<li( class="here")?><input`)
-	for id, want := range map[string]int{ids[9]: 4, ids[1]: 1} {
+	for id, want := range map[string]int{ids[9]: 4, ids[1]: 1, ids[6]: 6} {
 		page := string(b.send("GET", "/queue/"+id, "").want(200).Body)
 		at := -1
 		for i, m := range rows.FindAllStringSubmatch(page, -1) {

@@ -167,7 +167,7 @@ func TestMutes(t *testing.T) {
 		s.do(ann.token, "GET", path, nil).want(200).has(bob.id)
 		s.do(bob.token, "GET", path, nil).want(200).has("!" + ann.id)
 	}
-	s.do(ann.token, "GET", "/u/bob", nil).has("Unmute")
+	s.do(ann.token, "GET", "/u/bob", nil).has("Stop ignoring")
 	if !s.profile(ann, "bob").Muted || s.profile(bob, "bob").Muted {
 		t.Error("the profile does not show the mute to ann alone")
 	}

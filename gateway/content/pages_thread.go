@@ -168,6 +168,9 @@ func (g *Handlers) newThreadView(c *edge.Call, page *domain.TreePage, linked dom
 	if err := g.whys(c, t); err != nil {
 		return nil, err
 	}
+	if err := g.addModeration(c, t); err != nil {
+		return nil, err
+	}
 	return t, g.appealed(c, t)
 }
 

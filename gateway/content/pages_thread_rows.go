@@ -22,6 +22,8 @@ type controls struct {
 	Ours                bool      // the viewer is the author or a moderator
 	Why                 *judgedBy // who held or rejected it; only for the author
 	Appeal              domain.ID // the viewer's appeal, if there is one
+	Ticket              domain.ID // the open ticket of a held item; only for moderators
+	CanBan              bool      // the viewer can ban the author
 }
 
 // over returns the viewer's controls for an author's item.
@@ -39,6 +41,7 @@ type itemActions struct {
 	Path       string // of the item's forms
 	Permalink  string
 	ReturnPath string // the permalink without its fragment
+	AuthorID   domain.ID
 	PostID     domain.ID
 	CommentID  domain.ID    // zero for a post
 	Moderated  *domain.Post // set if the viewer can pin and lock this post
@@ -93,7 +96,7 @@ func (p *openingPost) Amended() *amended { return amendedOf(&p.Post.Content, p.c
 func (p *openingPost) Actions() *itemActions {
 	path := "/posts/" + p.Post.ID.String()
 	a := &itemActions{controls: p.controls, Content: &p.Post.Content, Path: path, Permalink: path, ReturnPath: path,
-		PostID: p.Post.ID}
+		AuthorID: p.Post.Author.ID, PostID: p.Post.ID}
 	if p.Merged {
 		a.Permalink += "#p-" + p.Post.ID.String()
 	} else if p.Moderates && p.Interactive && p.Post.Visible() {
@@ -143,7 +146,8 @@ func (t *threadComment) Permalink() string { return web.LinkToComment(t.Post, t.
 func (t *threadComment) Actions() *itemActions {
 	post := "/posts/" + t.Post.String()
 	return &itemActions{controls: t.controls, Content: &t.Content, Path: post + "/comments/" + t.ID.String(),
-		Permalink: t.Permalink(), ReturnPath: post + "?comment=" + t.ID.String(), PostID: t.Post, CommentID: t.ID}
+		Permalink: t.Permalink(), ReturnPath: post + "?comment=" + t.ID.String(), PostID: t.Post, CommentID: t.ID,
+		AuthorID: t.Author.ID}
 }
 
 func commentFragments(rows []threadComment) []web.Fragment {

@@ -15,7 +15,7 @@ type profile struct {
 	Spaces   []domain.Space // that the user moderates
 	Activity []domain.ActivityItem
 
-	CanSanction bool // the viewer moderates a space
+	Sanctions *web.SanctionPanel // only for a viewer who moderates a space
 }
 
 // readProfile reads the profile of the handle in the path.
@@ -81,8 +81,8 @@ func (g *Handlers) ProfilePage(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	if c.Who != nil && g.HasSanctions() {
-		p.CanSanction = c.MayOpen("/moderation/sanctions/new", "")
+	if c.Who != nil && c.Who.User != p.ID && c.MayOpen("/moderation/sanctions/new", "") {
+		p.Sanctions = g.SanctionPanelOf(c, p.ID, nil)
 	}
 	if len(p.Activity) == 0 { // otherwise signing up would be enough to get a name into search engines
 		c.Response.Header.Set("X-Robots-Tag", "noindex")

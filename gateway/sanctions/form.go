@@ -35,6 +35,8 @@ type formView struct {
 	// What the form holds.
 	Kind, Hours, Scope, Reason string
 	Remove                     bool
+
+	Spammer *spammerView // set if the form only confirms "Ban as spammer"
 }
 
 // newForm returns the form for the author that the request names: by a ticket in its path or query, by ?user=, or by
@@ -67,6 +69,9 @@ func (g *Handlers) newForm(c *edge.Call) (v *formView, err error) {
 	}
 	if err == nil && (v.Name == "" || len(v.Scopes) == 0) {
 		err = edge.NotFound()
+	}
+	if err == nil && args.Has("spammer") && !v.draft.External {
+		err = g.confirmSpammer(c, v, query)
 	}
 	return v, domain.Wrap("sanctions.newForm", err)
 }
@@ -126,6 +131,9 @@ func (g *Handlers) NewPage(c *edge.Call) error {
 }
 
 func (g *Handlers) showForm(c *edge.Call, status int, v *formView, f *web.Faults) error {
+	if v.Spammer != nil {
+		return g.Render(c, status, "ban_spammer.html", web.View{Title: "Ban as spammer", Faults: f, Data: v})
+	}
 	return g.Render(c, status, "sanction_new.html", web.View{Title: "New sanction", Faults: f, Data: v})
 }
 
@@ -145,14 +153,21 @@ func (g *Handlers) CreateForm(c *edge.Call) error {
 	if suggested {
 		v.draft.Basis.Source = domain.SourceStrikes
 	}
+	policy := f.Get("policy")
+	if v.Spammer != nil {
+		policy = g.setSpammerBan(v)
+	}
 	s, err := v.sanction(c)
 	if err == nil {
-		s, err = g.apply(c, s, f.Get("policy"))
+		s, err = g.apply(c, s, policy)
 	}
 	if err != nil {
 		return g.ShowAgain(c, err, func(status int, faults *web.Faults) error {
 			return g.showForm(c, status, v, faults)
 		})
+	}
+	if v.Spammer != nil {
+		return web.SeeNotice(c, v.Spammer.Back, web.SpammerBanned+"."+s.ID.String())
 	}
 	next := staffPath(s.ID)
 	if suggested { // back to the ticket, which may not be decided yet, with the queue's filter

@@ -54,7 +54,7 @@ func (g *Handlers) endForm(c *edge.Call, cmd domain.LiftSanction, notice string)
 	if err != nil {
 		return err
 	}
-	return web.SeeNotice(c, staffPath(s.ID), notice)
+	return web.SeeNotice(c, g.Back(c, staffPath(s.ID)), notice)
 }
 
 // ownView is a sanction as its account sees it.

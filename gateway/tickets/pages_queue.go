@@ -14,8 +14,9 @@ import (
 )
 
 const (
-	queueLength = 50 // how many tickets the queue lists
-	queueBefore = 4  // and how many of them before the open one, so that its row is in sight
+	queueLength  = 50 // how many tickets the queue lists
+	queueBefore  = 4  // and how many of them before the open one, so that its row is in sight
+	queueInSight = 8  // rows that fit on a screen without scrolling
 )
 
 // queueTicket is a ticket in the list.
@@ -28,6 +29,9 @@ type queueTicket struct {
 	Mine   bool   // and that is who looks
 	Begins string // how the item or the question begins, in the list
 	Writer string // and who wrote it, or is reported
+
+	RuleName string // of the builder rule that held the item
+	Revision uint32 // that the row shows, if the ticket can be decided from the list
 }
 
 // queueView is what the queue shows: the list, and one ticket beside it.
@@ -63,6 +67,7 @@ type reviewView struct {
 	Decisions []domain.Decision
 	History   *domain.AuthorItems
 	Earlier   []domain.Ticket // about other texts of an author who has no account here
+	Joined    time.Time       // when the author's account was created
 	Record    domain.AuthorRecord
 	Strikes   []domain.StrikeRecord
 	Suggested *suggestedSanction
@@ -103,12 +108,16 @@ func (g *Handlers) queue(c *edge.Call, open *reviewView) (out queueView, err err
 		t.Here = open != nil && t.ID == open.ID
 		if i < len(found.Items) {
 			t.Begins, t.Writer = beginning(found.Items[i])
+			if open == nil {
+				t.setDecidable(found.Items[i])
+			}
 		}
 		if t.Raid != nil {
 			t.Begins = g.raidExcerpt(c, t.Raid)
 		} else if t.Subject.IsZero() {
 			t.Begins, t.Writer = web.Excerpt(t.Text), g.nameOf(c, cmp.Or(t.Author, t.Opener))
 		}
+		t.RuleName = g.holdingRule(c, &t.Ticket)
 		out.Tickets = append(out.Tickets, t)
 	}
 	out.links = func(v *web.View) {
@@ -146,14 +155,15 @@ func (g *Handlers) queueFilter(c *edge.Call) (web.QueueFilter, domain.TicketFilt
 	return f, filter, err
 }
 
-// above returns the place some tickets before another one; the zero place if the list begins there.
+// above returns where the list starts while a ticket is open: at the top if the ticket is near it, so that the list
+// stays in place, and otherwise a few tickets earlier.
 func (g *Handlers) above(c *edge.Call, f domain.TicketFilter, at domain.TicketPlace) (domain.TicketPlace, error) {
 	f.From, f.Oldest = at, false
-	before, err := g.Services.Query.Tickets(c.Context(), f, domain.Page{Limit: queueBefore + 1})
-	if err != nil || before.Next == "" || len(before.Tickets) == 0 {
+	before, err := g.Services.Query.Tickets(c.Context(), f, domain.Page{Limit: queueInSight})
+	if err != nil || before.Next == "" || len(before.Tickets) <= queueBefore {
 		return domain.TicketPlace{}, domain.Wrap("gateway.above", err)
 	}
-	return f.PlaceOf(&before.Tickets[len(before.Tickets)-1]), nil
+	return f.PlaceOf(&before.Tickets[queueBefore]), nil
 }
 
 // nameOf returns the name of an account as this node knows it, "" for nobody's.
@@ -302,6 +312,9 @@ func (g *Handlers) aboutAuthor(c *edge.Call, t *domain.Ticket, out *reviewView) 
 		out.Earlier, err = g.earlier(c, t)
 		return err
 	}
+	if u, err := g.Services.Query.User(c.Context(), t.Author); err == nil { // the account may be deleted
+		out.Joined = u.CreatedAt
+	}
 	items, err := g.Services.Query.AuthorItemsIn(c.Context(), t.Space, t.Author)
 	out.History = &items
 	return err
@@ -375,6 +388,9 @@ func (g *Handlers) act(c *edge.Call, do func(domain.Meta, *edge.Form, domain.ID)
 	if changed.Ticket.Removal() { // taken back in the thread, where it was made
 		return web.SeeNotice(c, itemLink(&changed.Ticket), "restored")
 	}
+	if back := g.Back(c, ""); back != "" {
+		return web.SeeNotice(c, back, done)
+	}
 	if onward && !g.offersTest(c, &changed.Ticket) && !g.offersSanction(c, &changed.Ticket) {
 		return web.SeeNotice(c, withAfter("/queue/next"+filter.Query(), id), done)
 	}
@@ -413,7 +429,8 @@ func (g *Handlers) DecideForm(c *edge.Call) error {
 		if err := checkDecision(f.Get("outcome"), note); err != nil {
 			return domain.TicketChange{}, err
 		}
-		if err := g.unread(c, f.Get("revision"), id); err != nil {
+		revision := cmp.Or(f.Get("revision"), string(c.QueryArgs().Peek("revision"))) // buttons that share a form
+		if err := g.unread(c, revision, id); err != nil {
 			return domain.TicketChange{}, err
 		}
 		return g.decide(c, domain.DecideTicket{

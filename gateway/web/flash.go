@@ -33,8 +33,8 @@ var notices = map[string]string{
 	"password":   "Your password was changed. You are signed out everywhere else.",
 	"name":       "Your name was changed.",
 	"handle":     "Your handle was changed.",
-	"muted":      "The user is muted.",
-	"unmuted":    "The user is no longer muted.",
+	"muted":      "You are ignoring this user. Only you are affected.",
+	"unmuted":    "You are no longer ignoring this user.",
 	"name-waits": "Your new name is held for review. You keep your current name until it is approved.",
 	"moving": "We sent a confirmation link to your new email address. Your current address stays in use " +
 		"until you open the link.",
@@ -102,6 +102,7 @@ var notices = map[string]string{
 	"passkey-removed":  "The passkey was removed. You can also delete it from your device or password manager.",
 	"password-removed": "Your password was removed.",
 	"sanction-applied": "The sanction is in force.",
+	SpammerBanned:      "The author was banned, and their content is being removed.",
 	"sanction-lifted":  "The sanction was lifted.",
 	"sanction-undone":  "The ban was undone.",
 
@@ -114,6 +115,9 @@ var notices = map[string]string{
 	"sample-loaded":  "Sample content loaded.",
 	"sample-removed": "Sample content removed.",
 }
+
+// SpammerBanned names the notice about a ban. The ID that follows it is the sanction's.
+const SpammerBanned = "spammer-banned"
 
 const noticeAge = 30 // seconds
 
@@ -152,6 +156,10 @@ func (g *Web) takeNotice(c *edge.Call, v *View) {
 	}
 	switch {
 	case n == 0 || v.Notice == "" || err != nil:
+	case parts[0] == SpammerBanned:
+		v.Undo = "/moderation/sanctions/" + v.Undone[0].String() + "/undo" + backHere(c)
+	case n == 1 && strings.HasPrefix(string(c.Path()), "/posts/"):
+		v.Undo = "/queue/" + v.Undone[0].String() + "/undo" + backHere(c)
 	case n == 1:
 		v.Undo = "/queue/" + v.Undone[0].String() + "/undo" + f.Query()
 	default:

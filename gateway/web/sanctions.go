@@ -63,6 +63,7 @@ type SanctionPanel struct {
 	CanBan     bool           // no active ban has removed the author's content
 	ServerWide bool           // a ban from here would be
 	SpamPolicy string         // the ID of the policy that such a ban cites; empty if it was retired
+	Content    ContentCount   // that a ban from the ticket would remove
 }
 
 const sanctionsInPanel = 5
@@ -80,9 +81,16 @@ func (g *Web) SanctionPanelOf(c *edge.Call, author domain.ID, t *domain.Ticket) 
 	moderated, _ := c.Reach(edge.Moderator)
 	p := &SanctionPanel{CanApply: author != c.Who.User, CanBan: true,
 		ServerWide: moderated.All && (t == nil || t.Outside == nil)}
-	p.SpamPolicy = g.spamPolicy(t, p.ServerWide)
+	space := domain.FirstSpace
+	if t != nil && !p.ServerWide {
+		space = t.Space
+	}
+	p.SpamPolicy = g.SpamPolicy(space)
+	if t != nil && t.Outside == nil {
+		p.Content, _ = g.CountContent(c, author, space, p.ServerWide) // the confirmation works without the count
+	}
 	all = slices.DeleteFunc(all, func(s domain.Sanction) bool {
-		return !moderated.All && (s.ServerWide || t == nil || s.Space != t.Space)
+		return !moderated.All && (s.ServerWide || !moderated.Has(s.Space) || t != nil && s.Space != t.Space)
 	})
 	for i := range all {
 		s := &all[i]
@@ -101,13 +109,9 @@ func (g *Web) SanctionPanelOf(c *edge.Call, author domain.ID, t *domain.Ticket) 
 	return p
 }
 
-// spamPolicy returns the ID of the spam policy where a ban from a ticket applies, or "" if it is not in force there.
-func (g *Web) spamPolicy(t *domain.Ticket, serverWide bool) string {
+// SpamPolicy returns the ID of a space's spam policy, or "" if it is not in force there.
+func (g *Web) SpamPolicy(space string) string {
 	const id = "spam"
-	space := domain.FirstSpace
-	if t != nil && !serverWide {
-		space = t.Space
-	}
 	if g.Policies(space).Find(id) == nil {
 		return ""
 	}

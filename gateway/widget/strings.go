@@ -51,7 +51,7 @@ var english = map[string]string{
 	"editedByModerator":  "edited by a moderator",
 	"moderator":          "Moderator",
 	"guest":              "Guest",
-	"muted":              "Comment by a member you muted. Show it",
+	"muted":              "Comment by a member you ignore. Show it",
 	"unavailableComment": "This comment is not available.",
 	"pending":            "This is being checked. Others cannot see it yet.",
 	"held":               "Held for review. Others will see this once a moderator approves it.",
