@@ -1,0 +1,146 @@
+package audit
+
+import (
+	"cmp"
+	"strings"
+)
+
+// sentences maps each action to the words that follow the actor's name. The target's name replaces %s, and is left out
+// if the entry has none.
+var sentences = map[string]string{
+	"app.create":            "registered the app %s",
+	"app.delete":            "deleted the app %s",
+	"audit.erase":           "erased personal data from the audit log",
+	"audit.export":          "exported the audit log",
+	"author.erase":          "erased the author %s",
+	"author.export":         "exported the data of the author %s",
+	"backtest.cancel":       "canceled the backtest %s",
+	"backtest.start":        "started the backtest %s",
+	"backup.create":         "created a backup",
+	"branding.change":       "changed the appearance",
+	"cluster.upgrade":       "upgraded the cluster",
+	"comment.edit":          "edited the comment %s",
+	"comment.remove":        "removed the comment %s",
+	"content.export":        "exported content",
+	"dead_letter.redeliver": "redelivered the dead letter %s",
+	"embed.attach":          "attached a thread to an embedding page",
+	"embed.change":          "changed the embed settings",
+	"import.confirm":        "confirmed the import %s",
+	"import.finish":         "finished the import %s",
+	"import.rows":           "imported a batch of content",
+	"import.start":          "started the import %s",
+	"import.undo":           "undid the import %s",
+	"item.delete":           "deleted the item %s",
+	"job.retry":             "retried the job %s",
+	"key.create":            "created the API key %s",
+	"key.revoke":            "revoked the API key %s",
+	"key.rotate":            "rotated the API key %s",
+	"list.delete":           "deleted the list %s",
+	"list.save":             "saved the list %s",
+	"lockdown.end":          "ended a lockdown",
+	"lockdown.start":        "started a lockdown",
+	"member.remove":         "removed the member %s",
+	"member.set":            "set the role of the member %s",
+	"model.delete":          "deleted the model %s",
+	"model.save":            "saved the model %s",
+	"node.drain":            "drained the node %s",
+	"node.remove":           "removed the node %s",
+	"node.undrain":          "stopped draining the node %s",
+	"plugin.resume":         "resumed the plugin %s",
+	"plugin.sign":           "signed the plugin %s",
+	"plugin.train":          "trained the plugin %s",
+	"plugin.upload":         "uploaded the plugin %s",
+	"policy.inherit":        "switched to the server’s policies",
+	"policy.retire":         "retired the policy %s",
+	"policy.save":           "saved the policy %s",
+	"post.edit":             "edited the post %s",
+	"post.remove":           "removed the post %s",
+	"preset.apply":          "applied the preset %s",
+	"quality.configure":     "changed the quality sampling rates",
+	"quality.correct":       "corrected the decision on the sample %s",
+	"quality.inherit":       "switched to the server’s quality sampling rates",
+	"quality.review":        "reviewed the sample %s",
+	"recall.start":          "started the recall %s",
+	"recall.undo":           "undid the recall %s",
+	"rule.change":           "changed the rule %s",
+	"rule.edit_list":        "edited a list of the rule %s",
+	"rule.promote":          "promoted a version of the rule %s",
+	"rule.restore":          "restored an earlier revision of the rule %s",
+	"rule.retire":           "turned off the rule %s",
+	"rule.rollback":         "rolled back the rule %s",
+	"sample.load":           "loaded the sample content",
+	"sample.remove":         "removed the sample content",
+	"sanction.create":       "sanctioned the user %s",
+	"sanction.lift":         "lifted a sanction on the user %s",
+	"sanction.undo":         "undid a sanction on the user %s",
+	"security.update":       "changed the security settings",
+	"settings.change":       "changed the site settings",
+	"signer.add":            "added the plugin signer %s",
+	"signer.remove":         "removed the plugin signer %s",
+	"signing_key.rotate":    "rotated the token signing key",
+	"space.change":          "changed the settings of the space %s",
+	"space.create":          "created the space %s",
+	"space.delete":          "deleted the space %s",
+	"sso.configure":         "changed the single sign-on settings",
+	"sso_provider.delete":   "deleted the identity provider %s",
+	"sso_provider.save":     "saved the identity provider %s",
+	"strikes.configure":     "changed the strike thresholds",
+	"suggestion.delete":     "deleted suggested scores",
+	"thread.link":           "linked the thread %s",
+	"thread.lock":           "locked the thread %s",
+	"thread.merge":          "merged the thread %s",
+	"thread.move":           "moved the thread %s",
+	"thread.pin":            "pinned the thread %s",
+	"thread.unlink":         "unlinked the thread %s",
+	"thread.unlock":         "unlocked the thread %s",
+	"thread.unmerge":        "unmerged the thread %s",
+	"thread.unpin":          "unpinned the thread %s",
+	"ticket.claim":          "claimed the ticket %s",
+	"ticket.decide":         "decided the ticket %s",
+	"ticket.escalate":       "escalated the ticket %s",
+	"ticket.note":           "added a note to the ticket %s",
+	"ticket.release":        "released the ticket %s",
+	"ticket.separate":       "separated the ticket %s from its group",
+	"ticket.undo":           "undid the decision on the ticket %s",
+	"user.disable":          "disabled the account %s",
+	"user.enable":           "enabled the account %s",
+	"user.password_link":    "created a password link for the account %s",
+	"user.rename":           "renamed the account %s",
+	"user.reset_factors":    "reset the second factors of the account %s",
+	"user.roles":            "changed the roles of the account %s",
+	"user.sign_out":         "signed out the account %s",
+	"user.suspend":          "suspended the account %s",
+	"user.unsuspend":        "lifted the suspension of the account %s",
+	"webhook.change":        "changed the webhook %s",
+	"webhook.create":        "created the webhook %s",
+	"webhook.delete":        "deleted the webhook %s",
+	"webhook.replay":        "replayed events to the webhook %s",
+	"webhook.rotate_secret": "rotated the secret of the webhook %s",
+	"webhook.test":          "tested the webhook %s",
+}
+
+// sentence describes an entry. Its parts are separate so that the page can link and isolate the target's name.
+type sentence struct{ Before, Target, After string }
+
+// Sentence returns the words that follow the actor's name.
+func (e entryView) Sentence() sentence {
+	// A newer node can record an action that this one does not know.
+	text := cmp.Or(sentences[e.Action], "performed the action "+e.Action)
+	before, after, named := strings.Cut(text, " %s")
+	if !named {
+		return sentence{Before: text}
+	}
+	target := e.Target.ID
+	if e.Name != "" && (e.Person.IsZero() || namesPerson(e.Action)) {
+		target = e.Name
+	} else if strings.HasPrefix(e.Action, "sanction.") {
+		target = "" // the ID is the sanction's, not the user's
+	}
+	return sentence{before, target, after}
+}
+
+// namesPerson reports whether an action's sentence names the affected person, as opposed to a thing of theirs.
+func namesPerson(action string) bool {
+	noun, _, _ := strings.Cut(action, ".")
+	return noun == "user" || noun == "member" || noun == "sanction" || noun == "author" || noun == "key"
+}
