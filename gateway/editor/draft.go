@@ -7,6 +7,7 @@ import (
 	"maps"
 	"net/http"
 	"slices"
+	"strings"
 
 	"ticketing/domain"
 	"ticketing/gateway/edge"
@@ -55,6 +56,10 @@ func (g *Handlers) DraftForm(c *edge.Call) error {
 		}
 	case do == "add-test":
 		err = g.addTest(c, p, f)
+	case strings.HasPrefix(do, removePrefix):
+		err = g.removeTest(c, p, strings.TrimPrefix(do, removePrefix))
+	case strings.HasPrefix(do, acceptPrefix):
+		err = g.acceptResult(c, p, strings.TrimPrefix(do, acceptPrefix))
 	case do == "test":
 		err = g.test(c, p)
 	default:

@@ -23,6 +23,7 @@ func TestEditorWithoutJavaScript(t *testing.T) {
 	for name, test := range map[string]func(*testing.T, *page){
 		"from sample to shadow": testFlow, "mistakes": testMistakes, "templates": testTemplates,
 		"concurrent changes": testConcurrentChanges, "command line": testCommandLine,
+		"first script": testFirstScript,
 	} {
 		t.Run(name, func(t *testing.T) { test(t, (&page{t: t, site: site}).open(draftPath)) })
 	}
@@ -50,6 +51,19 @@ func testFlow(t *testing.T, p *page) {
 	rule := must(p.site.Operator.Rule(t.Context(), "scripts"))
 	if rule.Shadow == nil || !strings.Contains(string(rule.Shadow.Config), "least") {
 		t.Errorf("the shadow is %+v", rule.Shadow)
+	}
+}
+
+func testFirstScript(t *testing.T, p *page) {
+	p = p.open(draftPath+"?template=blank").set("name", "first", "text", "hello").press("try").shows(200, "no objection")
+	p = p.set("expect", "hold").press("add-test").set("text", "again", "expect", "reject").press("add-test")
+	p.shows(200, "2 of 2 failed", "Accept this result", "Remove")
+	p.press("remove-test:unknown").shows(400, "This test has changed.")
+	p = p.press("accept-test:hello").shows(200, "1 of 2 failed").press("remove-test:again").shows(200, "1 passed")
+	const description = `Objects to "nothing".`
+	p.request(http.MethodPost, savePath, p.set("description", description, "do", "save").form.Encode()).shows(200)
+	if got := p.hasVersions("first", 1)[0].Manifest.Description; got != description {
+		t.Errorf("the description is %q", got)
 	}
 }
 

@@ -69,6 +69,7 @@ func (g *Handlers) openTemplate(p *page, name string) error {
 	if err != nil {
 		return err
 	}
+	templates = append(slices.Clip(templates), blankTemplate)
 	i := slices.IndexFunc(templates, func(t domain.ScriptTemplate) bool { return t.Name == name || name == "" })
 	if i < 0 {
 		return edge.NotFound()

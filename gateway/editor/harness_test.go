@@ -84,7 +84,8 @@ func (p *page) press(button string) *page {
 	}
 	next := p.request(http.MethodPost, path, strings.ReplaceAll(p.set("do", button).form.Encode(), "%0A", "%0D%0A"))
 	for _, field := range []string{"name", "script", "manifest", "config", "tests", "text"} {
-		changes := button == "add-test" && field == "tests" || button == "download" && next.status == http.StatusOK
+		changes := strings.Contains(button, "-test") && field == "tests" ||
+			button == "download" && next.status == http.StatusOK
 		if next.path == path && !changes && next.form.Get(field) != p.form.Get(field) {
 			p.t.Errorf("%s changed %s to %q", button, field, next.form.Get(field))
 		}

@@ -1,7 +1,9 @@
 package editor
 
 import (
+	"encoding/json"
 	"net/url"
+	"strings"
 
 	"ticketing/domain"
 	"ticketing/gateway/edge"
@@ -13,6 +15,7 @@ import (
 type page struct {
 	rules.Sample
 	Name         string
+	Description  string // of a new plugin; if empty, the manifest keeps its own
 	Origin       string // says which version was opened
 	Base         string // digest of the plugin's newest version that the operator knows of; empty for a new plugin
 	RuleVersion  uint64 // likewise, the Changed of its rule
@@ -24,7 +27,7 @@ type page struct {
 	Tried    *tried
 	Tested   bool
 	Results  []domain.ScriptResult // of the tests
-	NewTests string                // the tests file, if the request added a test
+	NewTests string                // the tests file, if the request changed it
 
 	project domain.ScriptProject
 	query   url.Values
@@ -77,17 +80,22 @@ func (g *Handlers) readForm(c *edge.Call) (*page, *edge.Form, error) {
 		return nil, nil, err
 	}
 	p.Name, p.Base, p.Sample = f.Get("name"), f.Get("base"), rules.SampleOf(f)
+	p.Description = strings.TrimSpace(f.Get("description"))
 	p.project = domain.ScriptProject{Script: f.Get("script"), Manifest: f.Get("manifest"), Tests: f.Get("tests"),
 		Config: f.Get("config")}
 	p.RuleVersion, err = edge.FormVersion(f)
 	return p, f, err
 }
 
-// applyName checks the plugin name. A new plugin also gets it in its manifest, in place of the template's name.
+// applyName checks the plugin name. A new plugin also gets its name and description in its manifest.
 func (p *page) applyName() error {
 	err := domain.CheckPluginName(p.Name)
 	if err == nil && p.Base == "" {
 		p.project.Manifest = withName(p.project.Manifest, p.Name)
+		if p.Description != "" {
+			quoted, _ := json.Marshal(p.Description) // a string always encodes
+			p.project.Manifest = withField(p.project.Manifest, "description", string(quoted))
+		}
 	}
 	return err
 }
