@@ -69,7 +69,7 @@ func (c *condition) Operators() (all []conditions.Operator) {
 	return all
 }
 
-// choose sets the leaf's field and operator. It reports false, and chooses the first, if the field lacks the operator.
+// choose sets the leaf's field and operator. It reports false, and chooses a default, if the field lacks the operator.
 func (c *condition) choose(field, op string) bool {
 	var known bool
 	if c.Field, c.Param, known = conditions.FieldOf(field); !known {
@@ -77,8 +77,12 @@ func (c *condition) choose(field, op string) bool {
 	}
 	all := c.Operators()
 	i := slices.IndexFunc(all, func(o conditions.Operator) bool { return o.Name == op })
+	found := i >= 0
+	if !found && c.Field.Name == conditions.FieldLinkDomain { // "is" would miss royal-casino.example for "casino"
+		i = slices.IndexFunc(all, func(o conditions.Operator) bool { return o.Name == conditions.OpContains })
+	}
 	c.Op = all[max(i, 0)]
-	return i >= 0
+	return found
 }
 
 // Input names the kind of form control that the leaf's value needs.
