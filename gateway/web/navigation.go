@@ -31,7 +31,12 @@ const (
 // adminSections is the sidebar. Who sees an entry follows from the route table; see [edge.Call.MayOpen].
 var adminSections = []navEntry{
 	{label: "Overview", pages: []string{overviewPage}, serverWide: true, icon: "M2 7l6-5 6 5v7h-4v-4H6v4H2z"},
-	{label: "Queue", pages: []string{queuePage}, icon: "M2 9l2-6h8l2 6v4H2zM2 9h3.5l1 1.5h3l1-1.5H14"},
+	{label: "Queue", icon: "M2 9l2-6h8l2 6v4H2zM2 9h3.5l1 1.5h3l1-1.5H14",
+		tabs: []navEntry{
+			{label: "Queue", pages: []string{queuePage}},
+			{label: "Second review", pages: []string{"/quality"}},
+			{label: "Lockdown", pages: []string{"/moderation/lockdown"}},
+		}},
 	{label: "People", pages: []string{"/people"}, icon: personIcon},
 	{label: "Members", pages: []string{"/spaces/{space}/members"}, icon: personIcon},
 	{label: "Sanctions", pages: []string{sanctionsPage}, icon: "M8 2a6 6 0 1 0 0 12A6 6 0 0 0 8 2zM3.8 3.8l8.4 8.4"},
@@ -43,8 +48,6 @@ var adminSections = []navEntry{
 			{label: "Lists", pages: []string{"/moderation/lists"}},
 			{label: "External models", pages: []string{"/moderation/models"}},
 			{label: "Recall", pages: []string{"/moderation/recall"}},
-			{label: "Lockdown", pages: []string{"/moderation/lockdown"}},
-			{label: "Decisions", pages: []string{"/decisions"}},
 		}},
 	{label: "Integrations", icon: "M6 1.5v3m4-3v3M3.5 4.5h9V7a4.5 4.5 0 0 1-9 0zM8 11.5v3",
 		tabs: []navEntry{
@@ -57,10 +60,13 @@ var adminSections = []navEntry{
 	{label: "Statistics", icon: "M2 14h12M4 11V8m4 3V2.5M12 11V5.5",
 		tabs: []navEntry{
 			{label: "Statistics", pages: []string{"/statistics"}},
-			{label: "Second review", pages: []string{"/quality"}},
 			{label: "Quality sampling", pages: []string{"/admin/quality"}},
 		}},
-	{label: "Audit log", pages: []string{"/admin/audit"}, icon: "M3.5 1.5h9v13h-9zM6 5h4M6 8h4M6 11h2"},
+	{label: "Audit log", icon: "M3.5 1.5h9v13h-9zM6 5h4M6 8h4M6 11h2",
+		tabs: []navEntry{
+			{label: "Audit log", pages: []string{"/admin/audit"}},
+			{label: "Decisions", pages: []string{"/decisions"}},
+		}},
 	{label: "Cluster", pages: []string{"/cluster"}, icon: "M2 2.5h12v4H2zM2 9.5h12v4H2zM4.5 4.5H5m-.5 7H5"},
 	{label: "Settings", icon: "M2 4.5h12M2 11.5h12M10.5 2.5v4m-5 3v4",
 		tabs: []navEntry{
