@@ -45,7 +45,7 @@ var ruleChanges = []ruleChange{
 		says: promoteSays, fill: fillPromotion},
 	{Path: "rollback", Title: "Roll back", Button: "Roll back", notice: "rolled-back", refuses: noPrevious, says: rollbackSays,
 		fill: func(_ *edge.Form, _ *domain.Rule, cmd *domain.SetRule) error { cmd.Rollback = true; return nil }},
-	{Path: "retire", Title: "Disable the rule", Button: "Disable", Danger: true, notice: "retired", refuses: notJudging,
+	{Path: "retire", Title: "Turn off the rule", Button: "Turn off", Danger: true, notice: "retired", refuses: notJudging,
 		says: retireSays,
 		fill: func(_ *edge.Form, _ *domain.Rule, cmd *domain.SetRule) error {
 			cmd.Active, cmd.Shadow, cmd.Canary = domain.Digest{}, nil, nil
@@ -300,6 +300,9 @@ func (g *Handlers) askChange(c *edge.Call, status int, change ruleChange, sent *
 	top, err := g.pluginTop(c, "change/"+change.Path)
 	if err != nil {
 		return err
+	}
+	if change.Path == "promote" && !top.Judges() { // there is no active version to replace
+		change.Title, change.Button = "Turn on the rule", "Turn on"
 	}
 	q := ruleQuestion{pluginTop: top, ruleChange: change, Refuse: change.refuses(top.Rule), Share: "10", Auto: true,
 		inSpace: c.Space != nil}

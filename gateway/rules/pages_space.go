@@ -10,11 +10,10 @@ import (
 	"ticketing/gateway/web"
 )
 
-// spacePage shows a space's own rules as cards, and names the server-wide rules that apply to it.
+// spacePage shows each rule's effective state in a space.
 type spacePage struct {
 	Cards     []ruleCard
-	Server    []string // titles of the server-wide rules that run in the space
-	Trial     string   // text to test
+	Trial     string // text to test
 	Tried     []triedRule
 	Backtests []domain.Backtest
 	Proven    bool
@@ -43,10 +42,12 @@ func (g *Handlers) SpacePage(c *edge.Call) error {
 	}
 	p := spacePage{Cards: cards, Trial: trial, Backtests: backtests, Proven: c.Proven(),
 		Here: web.LinkToSpace(c.Slug()) + "/rules"}
-	for _, card := range cards {
+	for i, card := range cards {
 		r := web.FindRule(&server, card.Name)
-		if r != nil && !r.Active.IsZero() && !slices.Contains(c.Space.Without, r.Name) {
-			p.Server = append(p.Server, card.Title())
+		if r != nil && !r.Active.IsZero() {
+			off := slices.Contains(c.Space.Without, r.Name)
+			cards[i].Inherited, cards[i].OffHere = !off, off
+			cards[i].MaySwitch = c.Who.Principal().Operates(domain.FirstSpace)
 		}
 		if trial != "" && card.Judges() {
 			result, err := g.try(c, card.Name, &tryInput{Kind: domain.KindComment, Text: trial})

@@ -17,6 +17,11 @@ import (
 type ruleCard struct {
 	pluginCard
 	Figures *ruleFigures // nil if no version is running, or the statistics cannot be read
+
+	// These are set only in a space, for a rule that is active on the server.
+	Inherited bool // the server's rule runs in the space
+	OffHere   bool // the server's rule is turned off for the space
+	MaySwitch bool // the viewer may change that
 }
 
 // ruleFigures are the results of the active version, or else of the shadow.

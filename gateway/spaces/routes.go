@@ -72,6 +72,8 @@ func (g *Handlers) pageRoutes() []edge.Route {
 			Access: edge.Operator},
 		{Method: "POST", Pattern: "/spaces/{space}/settings/export", Handler: g.DeleteForm, Page: true,
 			Access: edge.Operator, RecentAuth: true, Audit: domain.AuditDeleteSpace},
+		{Method: "POST", Pattern: "/spaces/{space}/rules/inherited", Handler: g.InheritedRuleForm, Page: true,
+			Access: edge.Operator, RecentAuth: true, Audit: "space.change"},
 		{Method: "GET", Pattern: "/spaces/{space}/rules/presets", Handler: g.PresetsPage, Page: true,
 			Access: edge.Operator},
 		{Method: "POST", Pattern: "/spaces/{space}/rules/presets", Handler: g.PresetForm, Page: true,

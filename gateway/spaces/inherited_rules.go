@@ -1,0 +1,32 @@
+package spaces
+
+import (
+	"slices"
+
+	"ticketing/domain"
+	"ticketing/gateway/edge"
+	"ticketing/gateway/web"
+)
+
+// InheritedRuleForm turns one server-wide rule on or off in the request's space, and keeps the other settings.
+func (g *Handlers) InheritedRuleForm(c *edge.Call) error {
+	f, err := c.Form()
+	if err != nil {
+		return err
+	}
+	name, state := f.Get("inherited"), f.Get("state")
+	if !c.Who.Principal().Operates(domain.FirstSpace) {
+		return domain.Errorf(domain.Forbidden, "Only the server’s operators can turn a server-wide rule on or off.")
+	}
+	if c.Space == nil || state != "on" && state != "off" {
+		return domain.Errorf(domain.Invalid, "Choose a space, and the state on or off.")
+	}
+	without := slices.DeleteFunc(slices.Clone(c.Space.Without), func(rule string) bool { return rule == name })
+	if state == "off" {
+		without = append(without, name)
+	}
+	if _, err := g.change(c, domain.SpaceChange{Without: new(edge.OrEmpty(without))}); err != nil {
+		return err
+	}
+	return web.SeeNotice(c, web.LinkToSpace(c.Slug())+"/rules", "rule-"+state)
+}
