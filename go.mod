@@ -71,6 +71,8 @@ require (
 
 require pgregory.net/rapid v1.3.0
 
+require github.com/yuin/goldmark-emoji v1.0.6
+
 require (
 	cloud.google.com/go v0.123.0 // indirect
 	filippo.io/hpke v0.4.0 // indirect

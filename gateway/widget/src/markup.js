@@ -1,8 +1,8 @@
 // Builds the nodes for a comment's HTML. The server escapes user text and emits a small, regular subset of HTML.
 // Reading it with an allowlist is a second line of defense for the host page, and avoids every Trusted Types sink.
 
-const tags = /^(a|blockquote|br|code|em|h[3-6]|hr|li|ol|p|pre|small|strong|ul)$/;
-const attributes = /^(class|dir|start|title)$/;
+const tags = /^(a|blockquote|br|code|del|em|h[3-6]|hr|li|ol|p|pre|small|strong|table|tbody|td|th|thead|tr|ul)$/;
+const attributes = /^(align|class|dir|start|title)$/;
 /** @type {Record<string, string>} */
 const entities = {amp: "&", lt: "<", gt: ">", quot: '"'};
 
@@ -40,6 +40,6 @@ function createElement(tag, source) {
     }
   }
   if (tag === "a") element.setAttribute("rel", "nofollow ugc noopener");
-  if (tag === "pre") element.tabIndex = 0; // it can scroll
+  if (tag === "pre" || tag === "table") element.tabIndex = 0; // it can scroll
   return element;
 }

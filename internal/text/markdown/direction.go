@@ -5,6 +5,7 @@ import (
 	"unicode/utf8"
 
 	"github.com/yuin/goldmark/ast"
+	gfm "github.com/yuin/goldmark/extension/ast"
 	"golang.org/x/text/unicode/bidi"
 )
 
@@ -61,7 +62,7 @@ func setDirections(n ast.Node, source []byte) (dir string) {
 			dir = d
 		}
 	}
-	if dir != "" && n.Type() == ast.TypeBlock {
+	if dir != "" && n.Type() == ast.TypeBlock && n.Kind() != gfm.KindTableRow && n.Kind() != gfm.KindTableHeader {
 		n.SetAttribute(attrDir, dir)
 	}
 	return dir

@@ -84,6 +84,9 @@ func endsPhrase(r rune) bool {
 func openEmphasis(pc parser.Context) enclosure {
 	var stars, underscores int
 	for d := pc.FirstDelimiter(); d != nil; d = d.NextDelimiter {
+		if d.Char == '~' {
+			continue
+		}
 		open := &stars
 		if d.Char == '_' {
 			open = &underscores

@@ -8,6 +8,8 @@ import (
 
 	"github.com/microcosm-cc/bluemonday"
 	"github.com/yuin/goldmark/ast"
+	"github.com/yuin/goldmark/extension"
+	gfm "github.com/yuin/goldmark/extension/ast"
 	"github.com/yuin/goldmark/parser"
 	"github.com/yuin/goldmark/renderer"
 	"github.com/yuin/goldmark/renderer/html"
@@ -54,7 +56,9 @@ var attrHref = []byte("href")
 var policy = sync.OnceValue(func() *bluemonday.Policy {
 	p := bluemonday.NewPolicy()
 	p.AllowElements("p", "br", "em", "strong", "code", "pre", "blockquote", "ul", "ol", "li", "h3", "h4", "h5", "h6",
-		"small", "var")
+		"small", "var", "del", "table", "thead", "tbody", "tr", "th", "td")
+	p.AllowAttrs("align").Matching(bluemonday.CellAlign).OnElements("th", "td")
+	p.AllowAttrs("tabindex").Matching(regexp.MustCompile("^0$")).OnElements("table")
 	p.AllowAttrs("dir").Globally()
 	p.AllowAttrs("start").Matching(bluemonday.Integer).OnElements("ol")
 	p.AllowAttrs("href", "title").OnElements("a")
@@ -66,7 +70,12 @@ var policy = sync.OnceValue(func() *bluemonday.Policy {
 
 var theRenderer = sync.OnceValue(func() renderer.Renderer {
 	return renderer.NewRenderer(renderer.WithNodeRenderers(
-		util.Prioritized(html.NewRenderer(html.WithHardWraps()), 1000), util.Prioritized(ours{}, 500)))
+		util.Prioritized(html.NewRenderer(html.WithHardWraps()), 1000),
+		util.Prioritized(extension.NewStrikethroughHTMLRenderer(), 900),
+		// The Content Security Policy forbids style attributes.
+		util.Prioritized(extension.NewTableHTMLRenderer(
+			extension.WithTableCellAlignMethod(extension.TableCellAlignAttribute)), 900),
+		util.Prioritized(ours{}, 500)))
 })
 
 // ours renders what is not as everywhere.
@@ -79,6 +88,7 @@ func (ours) RegisterFuncs(r renderer.NodeRendererFuncRegisterer) {
 	r.Register(ast.KindAutoLink, autoLink)
 	r.Register(ast.KindFencedCodeBlock, code)
 	r.Register(ast.KindCodeBlock, code)
+	r.Register(gfm.KindTable, renderTable)
 	r.Register(kindMention, renderMention)
 	r.Register(kindRefusedLink, childrenOnly)
 }

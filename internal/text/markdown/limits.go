@@ -10,7 +10,7 @@ import (
 // TestDearTexts has the texts that need these bounds.
 const (
 	mostDeep     = 16  // quotes, lists and their items in each other
-	mostEmphasis = 800 // runs of stars or underscores in a text
+	mostEmphasis = 800 // runs of asterisks, underscores or tildes in a text
 	mostBroken   = 40  // what begins like a link and is none
 )
 

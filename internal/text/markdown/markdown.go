@@ -1,6 +1,6 @@
 // Package markdown renders posts and comments: plain text, in which URLs become links, and a subset of Markdown with
-// emphasis, lists, quotes, code, links and small headings. It has neither raw HTML nor images, and a newline is a line
-// break. Unsupported syntax stays as it was typed.
+// emphasis, strikethrough, lists, quotes, code, links, tables, emoji shortcodes and small headings. It has neither raw
+// HTML nor images, and a newline is a line break. Unsupported syntax stays as it was typed.
 //
 // [HTML] and [Text] come from the same syntax tree, and both contain every word of the source, including link targets,
 // link titles and the info strings of code fences. API clients get the source, so no part of it may be hidden from the
@@ -44,12 +44,15 @@ func newParser(l links, blocks ...util.PrioritizedValue) parser.Parser {
 			util.Prioritized(parser.NewParagraphParser(), 1000),
 		})...),
 		parser.WithInlineParsers(
-			util.Prioritized(parser.NewCodeSpanParser(), 100),
+			util.Prioritized(codeSpans{parser.NewCodeSpanParser()}, 100),
 			util.Prioritized(l, 200),
 			util.Prioritized(parser.NewAutoLinkParser(), 300),
 			util.Prioritized(emphasis{}, 500),
+			util.Prioritized(strikethrough{}, 500),
 			util.Prioritized(addresses{}, 600),
+			util.Prioritized(emoji{}, 700),
 		),
+		parser.WithParagraphTransformers(util.Prioritized(tables{}, 200)),
 	)
 }
 

@@ -8,7 +8,10 @@ import (
 	"golang.org/x/net/html"
 )
 
-const attributes = ` rel="nofollow ugc noopener"`
+const (
+	attributes = ` rel="nofollow ugc noopener"`
+	tableStart = "<table tabindex=\"0\">\n<thead>\n<tr>\n"
+)
 
 var texts = []struct{ name, source, html, text string }{
 	{"emphasis", "**bold** and *it*", "<p><strong>bold</strong> and <em>it</em></p>", "bold and it"},
@@ -40,8 +43,8 @@ var texts = []struct{ name, source, html, text string }{
 	{"HTML", "<b onclick=x>a</b> <script>", "<p>&lt;b onclick=x&gt;a&lt;/b&gt; &lt;script&gt;</p>",
 		"<b onclick=x>a</b> <script>"},
 	{"what stands for itself", `\*a\* &#98;ad &amp;lt; C:\dir`, `<p>*a* bad &amp;lt; C:\dir</p>`, `*a* bad &lt; C:\dir`},
-	{"what it does not know", "a\n---\n~~b~~ | c\n[d]: https://x.example", "<p>a<br>\n---<br>\n~~b~~ | c<br>\n[d]: " +
-		`<a href="https://x.example"` + attributes + ">https://x.example</a></p>", "a\n---\n~~b~~ | c\n[d]: https://x.example"},
+	{"what it does not know", "a\n---\n==b== | c\n[d]: https://x.example", "<p>a<br>\n---<br>\n==b== | c<br>\n[d]: " +
+		`<a href="https://x.example"` + attributes + ">https://x.example</a></p>", "a\n---\n==b== | c\n[d]: https://x.example"},
 	{"indented code", "Run this:\n\n    make run\n\nThen open the page.",
 		"<p>Run this:</p>\n<pre><code>make run\n</code></pre>\n<p>Then open the page.</p>",
 		"Run this:\nmake run\nThen open the page."},
@@ -52,6 +55,18 @@ var texts = []struct{ name, source, html, text string }{
 		`<p><a href="https://x.example" title="a &lt;title&gt;"` + attributes + ">ok</a></p>",
 		"ok\nhttps://x.example\na <title>"},
 	{"a list that counts up", "1. a\n2.\n3. c", "<ol>\n<li>a</li>\n<li></li>\n<li>c</li>\n</ol>", "1. a\n2.\n3. c"},
+	{"strikethrough", "ba~~dw~~ord 3~5 7~9 a ~~~b~~~", "<p>ba<del>dw</del>ord 3~5 7~9 a ~~~b~~~</p>",
+		"badword 3~5 7~9 a ~~~b~~~"},
+	{"a table", "Sizes:\n| a | *b* |\n|:-|-:|\n| `c \\| d` | e \\| f |", "<p>Sizes:</p>\n" + tableStart +
+		"<th align=\"left\">a</th>\n<th align=\"right\"><em>b</em></th>\n</tr>\n</thead>\n<tbody>\n<tr>\n" +
+		"<td align=\"left\"><code>c | d</code></td>\n<td align=\"right\">e | f</td>\n</tr>\n</tbody>\n</table>",
+		"Sizes:\na b\nc | d e | f"},
+	{"rows longer and shorter than the header", "a|b\n-|-\nc||extra\nd", tableStart +
+		"<th>a</th>\n<th>b</th>\n</tr>\n</thead>\n<tbody>\n<tr>\n<td>c</td>\n<td></td>\n<td>extra</td>\n</tr>\n" +
+		"<tr>\n<td>d</td>\n</tr>\n</tbody>\n</table>", "a b\nc extra\nd"},
+	{"a header that does not fit", "a|b|c\n-|-", "<p>a|b|c<br>\n-|-</p>", "a|b|c\n-|-"},
+	{"emoji", ":tada::+1: :no_such: `:x:` 10:100:5 std::x::y a[:-1:]",
+		"<p>🎉👍 :no_such: <code>:x:</code> 10:100:5 std::x::y a[:-1:]</p>", "🎉👍 :no_such: :x: 10:100:5 std::x::y a[:-1:]"},
 	{"nothing", "", "", ""},
 }
 

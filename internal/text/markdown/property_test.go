@@ -19,7 +19,8 @@ var (
 		"[@](https://a.example/@)", "[@](https://a.example \"@\")", "[@](https://a.example '@\n@')",
 		"[@](@)", "[@](<@ @> (@))", "[@](javascript:@)", "[](@)", "![@](https://a.example/@ \"@\")", "![@](@ \"@\")",
 		"[![@](@)](https://a.example/@)", "![[@](https://a.example/@)](@)", "[@][@]", "[@]: @ \"@\"", "[^@]", "[@", "](@)",
-		"https://a.example/@", "<https://a.example/@>", "| @ | @ |", "---", "===", "#", "&@;", "א @", "  ", "\\", ""}
+		"https://a.example/@", "<https://a.example/@>", "| @ | @ |", "@|@\n-|-\n@|@|@", "|@|\n|:-:|\n",
+		"|-|-|", "|", "`@\\|@`", "@\\|@", "~~@~~", "~@~", "~~@", ":@:", ":tada:", "---", "===", "#", "&@;", "א @", "  ", "\\", ""}
 )
 
 // generate returns a Markdown document and the words in it.
@@ -73,8 +74,8 @@ func TestEveryWordIsRenderedAndEvaluated(t *testing.T) {
 	}
 }
 
-// characterReference matches syntax that stands for other characters than its own.
-var characterReference = regexp.MustCompile(`&#?\w+;`)
+// characterReference matches syntax that stands for other characters than its own: entities and emoji shortcodes.
+var characterReference = regexp.MustCompile(`&#?\w+;|:[a-z0-9_+-]+:`)
 
 func FuzzEveryWord(f *testing.F) {
 	r := rand.New(rand.NewPCG(2, 0))

@@ -8,13 +8,14 @@ import (
 	"strings"
 
 	"github.com/yuin/goldmark/ast"
+	gfm "github.com/yuin/goldmark/extension/ast"
 	"github.com/yuin/goldmark/parser"
 	"github.com/yuin/goldmark/renderer/html"
 )
 
-// Text returns what people read of a Markdown text: a word that marks divide is whole again. Quotes begin with "> "
-// and items of lists with "- " or their number. Link targets and titles follow at the end, unless the label shows them.
-// The result has at most one character more than the source.
+// Text returns a Markdown text without markup, so a word that markup splits is whole. Quotes start with "> " and list
+// items with "- " or their number. A table has one line per row, with spaces between cells. Link targets and titles
+// follow at the end, unless the label shows them. The result has at most one character more than the source.
 func Text(source string) string { return renderText(theParser(), source) }
 
 // Words returns only the prose of a Markdown text, on one line: no list or quote markers, link targets, link titles or
@@ -48,6 +49,7 @@ type writer struct {
 	source   []byte
 	out      strings.Builder
 	newlines int      // to write before the next text
+	space    bool     // a table cell has started, and has no text yet
 	numbers  string   // markers of the ordered items that have no text yet
 	mark     string   // of a quote or an item that has said nothing yet
 	notes    []string // link targets and titles
@@ -59,12 +61,15 @@ func (w *writer) say(s string) {
 	}
 	if w.out.Len() > 0 {
 		w.out.WriteString("\n\n"[:w.newlines])
+		if w.space && w.newlines == 0 {
+			w.out.WriteByte(' ')
+		}
 	}
 	if !w.bare {
 		w.out.WriteString(cmp.Or(w.numbers, w.mark))
 	}
 	w.out.WriteString(s)
-	w.newlines, w.numbers, w.mark = 0, "", ""
+	w.newlines, w.space, w.numbers, w.mark = 0, false, "", ""
 }
 
 // apart begins a new line, or leaves one empty between two paragraphs.
@@ -89,8 +94,10 @@ func (w *writer) visit(n ast.Node, entering bool) (ast.WalkStatus, error) {
 		if w.mark = "- "; marker(n) != "" {
 			w.numbers += marker(n) + " "
 		}
-	case *ast.Paragraph, *ast.TextBlock, *ast.Heading:
+	case *ast.Paragraph, *ast.TextBlock, *ast.Heading, *gfm.TableHeader, *gfm.TableRow:
 		w.apart(n)
+	case *gfm.TableCell:
+		w.space = true
 	case *ast.FencedCodeBlock, *ast.CodeBlock:
 		w.code(n)
 	case *ast.CodeSpan:
