@@ -259,7 +259,8 @@ func TestReevaluationResumes(t *testing.T) {
 	}
 	eventually(t, "the posts are scanned", storedPhase(scanComments))
 	for _, path := range []string{"/posts/" + f.thread.String(), "/search?q=lovely"} {
-		if html := page(path); abuse.MatchString(html) || !strings.Contains(html, "Lovely weather.") {
+		html := strings.NewReplacer("<mark>", "", "</mark>", "").Replace(page(path))
+		if abuse.MatchString(html) || !strings.Contains(html, "Lovely weather.") {
 			t.Errorf("%s is %s", path, html)
 		}
 	}

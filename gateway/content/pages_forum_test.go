@@ -124,10 +124,10 @@ func TestHomeAndSearchCoverReadableSpaces(t *testing.T) {
 	f.submit(operator, "/new?space=board", "title=Hidden+ferns&body=Ferns+for+us.")
 	f.check(f.Operator.CreatePost(ctx, "", "Default ferns", "Ferns at home."))
 	outsider := f.member("Ada").Token()
-	for _, path := range []string{"/", "/search?q=ferns"} {
-		f.await(operator, path, "Open ferns", "Garden club", "Hidden ferns", "Secret board", "Default ferns")
+	for path, ferns := range map[string]string{"/": "ferns", "/search?q=ferns": "<mark>ferns</mark>"} {
+		f.await(operator, path, "Open "+ferns, "Garden club", "Hidden "+ferns, "Secret board", "Default "+ferns)
 		for _, token := range []string{"", outsider} {
-			body := f.await(token, path, "Open ferns", "Garden club", "Default ferns")
+			body := f.await(token, path, "Open "+ferns, "Garden club", "Default "+ferns)
 			if strings.Contains(body, "Hidden") || strings.Contains(body, "Secret") {
 				t.Errorf("%s shows a private space to an outsider", path)
 			}

@@ -18,7 +18,8 @@ type searchView struct {
 	Whole bool   // the reader may see what is not published
 	By    string // the author's name, if the search is for theirs
 
-	Results []searchResult
+	Results   []searchResult
+	Highlight web.Highlighter
 }
 
 // searchResult is a post or a comment on the search page.
@@ -36,7 +37,7 @@ func (g *Handlers) searchResults(c *edge.Call, hits []domain.SearchHit, spaces [
 	for i, hit := range hits {
 		if p, m := hit.Post, hit.Comment; p != nil {
 			results[i] = searchResult{Content: &p.Content, Author: p.Author, URL: "/posts/" + p.ID.String(), Title: p.Title,
-				Text: p.Body}
+				Text: g.Prose(p.Format, p.Body)}
 		} else {
 			if _, known := titles[m.Post]; !known { // after an error, the result has no title
 				root := g.ThreadOf(m.Post).Root
@@ -44,7 +45,7 @@ func (g *Handlers) searchResults(c *edge.Call, hits []domain.SearchHit, spaces [
 				titles[m.Post] = thread.Post.Post.Title
 			}
 			results[i] = searchResult{Content: &m.Content, Author: m.Author, URL: web.LinkToComment(m.Post, m.ID),
-				Title: titles[m.Post], Text: m.Text, IsComment: true}
+				Title: titles[m.Post], Text: g.Prose(m.Format, m.Text), IsComment: true}
 		}
 		results[i].In = labelOf(spaces, hit.Space())
 	}
@@ -58,8 +59,8 @@ type choice struct {
 }
 
 type option struct {
-	Text, Query string
-	Now         bool
+	Text, URL string
+	Now       bool
 }
 
 // choices are the parameters of the page, and what people call their values.
@@ -89,7 +90,7 @@ func (s *searchView) Choices() (rows []choice) {
 			if query.Set(c.name, o[0]); o[0] == "" {
 				query.Del(c.name)
 			}
-			row.Options = append(row.Options, option{o[1], query.Encode(), s.Get(c.name) == o[0]})
+			row.Options = append(row.Options, option{o[1], "/search?" + query.Encode(), s.Get(c.name) == o[0]})
 		}
 		rows = append(rows, row)
 	}
@@ -156,7 +157,7 @@ func (g *Handlers) findResults(c *edge.Call, out *searchView, v *web.View) error
 	if err != nil {
 		return domain.Wrap("gateway.searchPage", err)
 	}
-	out.Results = g.searchResults(c, found.Hits, spaces)
+	out.Results, out.Highlight = g.searchResults(c, found.Hits, spaces), web.NewHighlighter(out.Text)
 	web.Links(c, v, "/search?"+out.Encode(), page, c.Next(list, found.Next))
 	return nil
 }

@@ -157,10 +157,15 @@ func (m *Marks) texts(ctx context.Context, list any) (all []string, err error) {
 	return all, nil
 }
 
-// Marked cuts a text so that every place where rules find something is a piece of its own.
-func Marked(text string, by ...*words.Marker) (out []Piece) {
+// Marked splits a text so that each match of the rules is a marked piece.
+func Marked(text string, by ...*words.Marker) []Piece {
+	return splitAt(text, words.Places(text, by...))
+}
+
+// splitAt splits a text into the given ranges, which it marks, and the rest.
+func splitAt(text string, places []words.Place) (out []Piece) {
 	done := 0
-	for _, p := range words.Places(text, by...) {
+	for _, p := range places {
 		if p.From > done {
 			out = append(out, Piece{Text: text[done:p.From]})
 		}

@@ -20,6 +20,7 @@ type phrase struct {
 type unit struct {
 	text         string
 	single, next bool
+	place        Place // in the folded text
 }
 
 func (u unit) isPictograph() bool { return isPictograph(firstRune(u.text, 0)) }
@@ -67,7 +68,7 @@ func (q *Query) read(u *Units, text string, quoted bool) {
 func unitsOf(u *Units, text string) (units []unit) {
 	u.Reset(text)
 	for w := u.Unit(); w != nil; w = u.Unit() {
-		units = append(units, unit{string(w), u.Single, u.Next})
+		units = append(units, unit{string(w), u.Single, u.Next, Place{u.start, len(u.folded.Text) - len(u.rest)}})
 	}
 	return units
 }
@@ -112,31 +113,48 @@ func (q *Query) In(texts ...string) bool {
 	})
 }
 
+// Places returns the ranges of a text that match the query's words and phrases, in order and without overlaps.
+func (q *Query) Places(text string) (found []Place) {
+	u := Units{folder: NewFolder(q.version)}
+	units := unitsOf(&u, text)
+	origin := u.folder.Origins(nil, text)
+	for _, p := range q.phrases {
+		for i := range units {
+			if n := p.match(units[i:]); n > 0 {
+				found = append(found, Place{int(origin[units[i].place.From]), int(origin[units[i+n-1].place.To])})
+			}
+		}
+	}
+	return joined(found)
+}
+
 // in reports whether the phrase is somewhere in a text.
 func (p phrase) in(text []unit) bool {
 	for i := range max(len(text)-len(p.units)+1, 0) {
-		if p.at(text[i:]) {
+		if p.match(text[i:]) > 0 {
 			return true
 		}
 	}
 	return false
 }
 
-// at reports whether a text begins with the phrase. Emoji between two words do not interrupt it.
-func (p phrase) at(text []unit) bool {
+// match returns how many units the phrase covers at the start of a text, or 0 if the text does not start with it. Emoji
+// between two words do not interrupt a phrase.
+func (p phrase) match(text []unit) int {
+	total := len(text)
 	for i, u := range p.units {
 		for i > 0 && !u.isPictograph() && len(text) > 0 && text[0].isPictograph() {
 			text = text[1:]
 		}
 		switch {
 		case len(text) == 0:
-			return false
+			return 0
 		case text[0].text == u.text && (i == 0 || !u.next || text[0].next):
 		case i == len(p.units)-1 && p.open && !u.single && Beginning(u.text) != "" && strings.HasPrefix(text[0].text, u.text):
 		default:
-			return false
+			return 0
 		}
 		text = text[1:]
 	}
-	return true
+	return total - len(text)
 }

@@ -18,6 +18,7 @@ type Units struct {
 	folded  Folded
 	rest    []byte
 	unit    []byte
+	start   int  // of the last unit, in the folded text
 	symbols bool // the text has symbols such as ™
 	// Single says that the last unit is one character of such a script, and Next that it follows the one before directly.
 	Single, Next bool
@@ -35,6 +36,7 @@ func (u *Units) Unit() []byte {
 	skipped := 0
 	for len(u.rest) > 0 {
 		c := u.rest[0]
+		u.start = len(u.folded.Text) - len(u.rest)
 		if c < utf8.RuneSelf {
 			if plainLetter[c] {
 				return u.plain(skipped)

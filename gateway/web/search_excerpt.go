@@ -1,0 +1,33 @@
+package web
+
+import (
+	"strings"
+	"unicode/utf8"
+
+	"ticketing/internal/text/words"
+)
+
+// Highlighter marks the matches of a search query in its results.
+type Highlighter struct{ query *words.Query }
+
+// NewHighlighter returns a highlighter for a query as it was typed.
+func NewHighlighter(query string) Highlighter {
+	return Highlighter{words.NewQuery(words.Newest, query)}
+}
+
+// Whole splits a text so that each match is a marked piece.
+func (h Highlighter) Whole(text string) []Piece { return splitAt(text, h.query.Places(text)) }
+
+// Excerpt is a highlighted [Excerpt] that includes the first match.
+func (h Highlighter) Excerpt(text string) []Piece {
+	const context, late = 60, 180 // in characters: what precedes a match, and where a match may be out of view
+	if places := h.query.Places(text); len(places) > 0 && utf8.RuneCountInString(text[:places[0].From]) > late {
+		runes := []rune(text[:places[0].From])
+		before := string(runes[len(runes)-context:])
+		if _, wholeWords, ok := strings.Cut(before, " "); ok {
+			before = wholeWords
+		}
+		text = "…" + before + text[places[0].From:]
+	}
+	return h.Whole(Excerpt(text))
+}
