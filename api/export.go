@@ -50,6 +50,8 @@ type Record struct {
 	Name         string                `json:"name,omitempty"`
 	Public       bool                  `json:"public,omitzero"`
 	AutoLockDays int                   `json:"autoLockDays,omitzero"`
+	Purpose      domain.Purpose        `json:"purpose,omitempty"`
+	StaffThreads bool                  `json:"staffThreads,omitzero"`
 	Embed        *domain.EmbedSettings `json:"embed,omitempty"`
 
 	Handle   string `json:"handle,omitempty"`

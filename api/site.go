@@ -20,6 +20,9 @@ type Site struct {
 	Queue domain.QueueSettings `json:"queue,omitzero"`
 	// AutoLockDays is the age at which threads lock, unless their space has its own setting. 0 means never.
 	AutoLockDays int `json:"autoLockDays,omitzero"`
+	// Purpose and StaffThreads are those of the default space.
+	Purpose      domain.Purpose `json:"purpose,omitempty"`
+	StaffThreads bool           `json:"staffThreads,omitzero"`
 	// RefusedDomains are those of addresses that nobody signs up with. Only in the answer to a change.
 	RefusedDomains []string `json:"refusedDomains,omitempty"`
 }

@@ -13,6 +13,8 @@ type NewSpace struct {
 	Link   string `json:"link,omitempty"`
 	Public bool   `json:"public,omitzero"`
 	Preset string `json:"preset,omitempty"` // forum, chat or strict; empty is forum
+	// Purpose selects the defaults: for comments and moderation, only staff start threads.
+	Purpose domain.Purpose `json:"purpose,omitempty"`
 }
 
 // Space is one with the caller's role in it. Its limits and rules are told to its moderators and operators.

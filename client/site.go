@@ -33,6 +33,9 @@ type SiteChange struct {
 	Description    *string   `json:"description,omitempty"`
 	RefusedDomains *[]string `json:"refusedDomains,omitempty"`
 	AutoLockDays   *int      `json:"autoLockDays,omitempty"` // 0 turns locking by age off
+
+	Purpose      *domain.Purpose `json:"purpose,omitempty"`
+	StaffThreads *bool           `json:"staffThreads,omitempty"` // only staff start threads in the default space
 }
 
 // Site reads what operators say about the site.

@@ -212,7 +212,8 @@ func (c *ChangeSpace) auditFacts(ID) auditFacts {
 	return auditFacts{noun: "space", details: []string{"name", auditChange(c.To.Name), "link", auditChanged(c.To.Link),
 		"public", auditChange(c.To.Public), "retentionDays", auditChange(c.To.RetentionDays),
 		"autoLockDays", auditChange(c.To.AutoLockDays), "textsPerMinute", auditChange(c.To.TextsPerMinute),
-		"fuelPerSecond", auditChange(c.To.FuelPerSecond), "without", auditChange(c.To.Without)}}
+		"fuelPerSecond", auditChange(c.To.FuelPerSecond), "without", auditChange(c.To.Without),
+		"purpose", auditChange(c.To.Purpose), "staffThreads", auditChange(c.To.StaffThreads)}}
 }
 
 func (c *ChangeSite) auditFacts(ID) auditFacts {
@@ -224,7 +225,8 @@ func (c *ChangeSite) auditFacts(ID) auditFacts {
 		"description", auditChanged(c.Description), "announcement", auditChanged(c.Announcement),
 		"rules", auditChanged(c.Rules), "privacy", auditChanged(c.Privacy), "reasons", auditChanged(c.Reasons),
 		"refusedDomains", auditChanged(c.RefusedDomains), "trustedDomains", auditChange(c.TrustedDomains),
-		"autoLockDays", auditChange(c.AutoLockDays), "raidDetection", auditChange(c.RaidDetection)}}
+		"autoLockDays", auditChange(c.AutoLockDays), "raidDetection", auditChange(c.RaidDetection),
+		"purpose", auditChange(c.Purpose), "staffThreads", auditChange(c.StaffThreads)}}
 }
 
 func (c *ChangeImport) auditFacts(ID) auditFacts {

@@ -56,6 +56,9 @@ func (c *ChangeSite) Permitted() bool {
 
 // Format returns the cluster format that the change needs.
 func (c *ChangeSite) Format() int {
+	if c.Purpose != nil || c.StaffThreads != nil {
+		return Format7
+	}
 	if c.Branding != nil || c.Description != nil || c.Embed != nil || c.Quality != nil || c.StaffSecondFactor != nil {
 		return Format6
 	}

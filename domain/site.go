@@ -42,6 +42,10 @@ type Site struct {
 
 	Embed EmbedSettings `cbor:"45,keyasint,omitzero"` // of the default space
 
+	// Purpose and StaffThreads are those of the default space; see [Space].
+	Purpose      Purpose `cbor:"60,keyasint,omitempty"`
+	StaffThreads bool    `cbor:"61,keyasint,omitempty"`
+
 	Queue QueueSettings `cbor:"140,keyasint,omitzero"` // read it with [Site.QueueSettings]
 
 	Quality *QualitySampling `cbor:"190,keyasint,omitempty"` // nil until an operator sets a rate
@@ -110,6 +114,7 @@ func (s *Site) Check() error {
 	checkWords(&f, "rules", s.Rules, MaxSiteText, true)
 	checkWords(&f, "privacy", s.Privacy, MaxSiteText, true)
 	s.Embed.check(&f)
+	s.Purpose.check(&f)
 	if len(s.RefusedDomains) > MaxRefusedDomains {
 		f.Say(CodeTooLong, "refusedDomains", "Enter at most %d domains.", MaxRefusedDomains)
 	}
@@ -165,6 +170,9 @@ type ChangeSite struct {
 
 	Embed *EmbedSettings `cbor:"47,keyasint,omitempty"`
 
+	Purpose      *Purpose `cbor:"60,keyasint,omitempty"`
+	StaffThreads *bool    `cbor:"61,keyasint,omitempty"`
+
 	Queue *QueueSettingsChange `cbor:"140,keyasint,omitempty"`
 
 	Quality *QualityChange `cbor:"190,keyasint,omitempty"`
@@ -191,6 +199,8 @@ func (c *ChangeSite) Apply(s Site, at time.Time) (Site, error) {
 	c.Branding.apply(&s.Branding)
 	s.Quality = c.Quality.Apply(s.Quality)
 	replace(&s.Embed, c.Embed)
+	replace(&s.Purpose, c.Purpose)
+	replace(&s.StaffThreads, c.StaffThreads)
 	replace(&s.AutoLockDays, c.AutoLockDays)
 	replace(&s.StaffSecondFactor, c.StaffSecondFactor)
 	if c.Reasons != nil {

@@ -39,6 +39,9 @@ type Space struct {
 	RetentionDays int `cbor:"8,keyasint,omitempty" json:"retentionDays,omitzero"`
 	// AutoLockDays is the age at which its threads lock. 0 means the site's setting; see also [NeverAutoLock].
 	AutoLockDays int `cbor:"18,keyasint,omitempty" json:"autoLockDays,omitzero"`
+	// Purpose and StaffThreads need [Format7]. StaffThreads lets only moderators and operators start threads.
+	Purpose      Purpose `cbor:"60,keyasint,omitempty" json:"purpose,omitempty"`
+	StaffThreads bool    `cbor:"61,keyasint,omitempty" json:"staffThreads,omitzero"`
 	// TextsPerMinute is how many new texts each node takes for it; 0: any number.
 	TextsPerMinute int `cbor:"9,keyasint,omitempty" json:"textsPerMinute,omitzero"`
 	// FuelPerSecond is what its own rules may use together; 0: UsualSpaceFuel.
@@ -67,6 +70,7 @@ func (s *Space) Validate() error {
 	checkText(&f, "name", s.Name, MaxSpaceName, false)
 	checkLink(&f, s.Link)
 	s.Embed.check(&f)
+	s.Purpose.check(&f)
 	if s.RetentionDays < 0 || s.RetentionDays > MaxRetentionDays {
 		f.Add("retentionDays", "The retention period must be 1 to %d days, or 0 to keep content indefinitely.",
 			MaxRetentionDays)
@@ -93,11 +97,13 @@ type CreateSpace struct {
 
 // SpaceChange has new values for the fields of a [Space]. What is nil stays.
 type SpaceChange struct {
-	Name          *string `cbor:"1,keyasint" json:"name,omitzero"`
-	Link          *string `cbor:"2,keyasint" json:"link,omitzero"`
-	Public        *bool   `cbor:"3,keyasint" json:"public,omitzero"`
-	RetentionDays *int    `cbor:"4,keyasint" json:"retentionDays,omitzero"`
-	AutoLockDays  *int    `cbor:"13,keyasint,omitempty" json:"autoLockDays,omitzero"`
+	Name          *string  `cbor:"1,keyasint" json:"name,omitzero"`
+	Link          *string  `cbor:"2,keyasint" json:"link,omitzero"`
+	Public        *bool    `cbor:"3,keyasint" json:"public,omitzero"`
+	RetentionDays *int     `cbor:"4,keyasint" json:"retentionDays,omitzero"`
+	AutoLockDays  *int     `cbor:"13,keyasint,omitempty" json:"autoLockDays,omitzero"`
+	Purpose       *Purpose `cbor:"60,keyasint,omitempty" json:"purpose,omitzero"`
+	StaffThreads  *bool    `cbor:"61,keyasint,omitempty" json:"staffThreads,omitzero"`
 	// What follows is for the server's operators.
 	TextsPerMinute *int      `cbor:"5,keyasint" json:"textsPerMinute,omitzero"`
 	FuelPerSecond  *int64    `cbor:"6,keyasint" json:"fuelPerSecond,omitzero"`
@@ -129,6 +135,8 @@ func (c *ChangeSpace) Apply(s Space) (Space, error) {
 	c.Branding.apply(&s.Branding)
 	replace(&s.Embed, c.Embed)
 	replace(&s.Public, to.Public)
+	replace(&s.Purpose, to.Purpose)
+	replace(&s.StaffThreads, to.StaffThreads)
 	replace(&s.RetentionDays, to.RetentionDays)
 	replace(&s.AutoLockDays, to.AutoLockDays)
 	replace(&s.TextsPerMinute, to.TextsPerMinute)

@@ -43,6 +43,7 @@ func (g *Gateway) newHandlers() []edge.Route {
 	posts, nodes := content.New(w), cluster.New(w)
 	plugins := rules.New(w, nodes)
 	g.notify, g.imports = notifications.New(w), imports.New(w, posts)
+	embedded := embed.New(w, posts)
 	return slices.Concat(
 		g.edge.Routes(),
 		w.Routes(),
@@ -57,7 +58,7 @@ func (g *Gateway) newHandlers() []edge.Route {
 		builder.New(w).Routes(),
 		dashboard.New(w, g.account).Routes(),
 		editor.New(w, plugins).Routes(),
-		embed.New(w, posts).Routes(),
+		embedded.Routes(),
 		export.New(w, posts).Routes(),
 		integrations.New(w, g.account).Routes(),
 		models.New(w).Routes(),
@@ -67,7 +68,7 @@ func (g *Gateway) newHandlers() []edge.Route {
 		quality.New(w).Routes(),
 		recall.New(w).Routes(),
 		sanctions.New(w).Routes(),
-		settings.New(w).Routes(),
+		settings.New(w, embedded.WidgetSeen).Routes(),
 		spaces.New(w).Routes(),
 		sso.New(w, g.account).Routes(),
 		statistics.New(w).Routes(),

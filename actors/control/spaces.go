@@ -83,7 +83,7 @@ func (s *service) createSpace(tx *shard.Tx, c *domain.CreateSpace) (domain.Space
 	if !c.By.Operates(domain.FirstSpace) {
 		return space, domain.Errorf(domain.Forbidden, "Only an operator can create a space.")
 	}
-	if err := domain.NeedsFormat(tx.Format(), domain.SpaceFormat); err != nil {
+	if err := domain.NeedsFormat(tx.Format(), space.Format()); err != nil {
 		return space, domain.Wrap(op, err)
 	}
 	if err := space.Validate(); err != nil {
@@ -121,6 +121,9 @@ func (s *service) changeSpace(tx *shard.Tx, c *domain.ChangeSpace) (domain.Space
 		}
 	}
 	if err := domain.NeedsFormat(tx.Format(), domain.Format6); err != nil && c.Embed != nil {
+		return space, err
+	}
+	if err := domain.NeedsFormat(tx.Format(), space.Format()); err != nil {
 		return space, err
 	}
 	if err := storeLogo(tx, space.Slug, c.Branding); err != nil {

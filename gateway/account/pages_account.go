@@ -62,6 +62,7 @@ func (g *Handlers) keepForm(c *edge.Call, next string, kept []edge.Kept) error {
 
 func (g *Handlers) showSignIn(c *edge.Call, status int, in entrance, f *web.Faults) error {
 	v := web.View{Title: "Sign in", Tab: "login", Here: in.Next, Faults: f, Data: &in}
+	v.PopUp = g.popUpHost(c, in.Next)
 	in.PasskeyForm = g.offerPasskeySignIn(c, &v)
 	g.offerProviders(c, &v, &in)
 	return g.Render(c, status, "login.html", v)
@@ -92,8 +93,9 @@ func (g *Handlers) SignUpPage(c *edge.Call) error {
 }
 
 func (g *Handlers) showSignUp(c *edge.Call, status int, in entrance, f *web.Faults) error {
-	in.HasHandles = g.HasProfiles()
 	v := web.View{Title: "Create an account", Tab: "signup", Here: in.Next, Faults: f, Data: &in}
+	v.PopUp = g.popUpHost(c, in.Next)
+	in.HasHandles = g.HasProfiles() && v.PopUp == ""
 	g.offerProviders(c, &v, &in)
 	return g.Render(c, status, "signup.html", v)
 }
@@ -172,7 +174,8 @@ func (g *Handlers) ResetPage(c *edge.Call) error {
 }
 
 func (g *Handlers) showReset(c *edge.Call, status int, in entrance, f *web.Faults) error {
-	return g.Render(c, status, "reset.html", web.View{Title: "Reset your password", Here: in.Next, Faults: f, Data: &in})
+	return g.Render(c, status, "reset.html", web.View{Title: "Reset your password", Here: in.Next, Faults: f, Data: &in,
+		PopUp: g.popUpHost(c, in.Next)})
 }
 
 func (g *Handlers) ResetForm(c *edge.Call) error {

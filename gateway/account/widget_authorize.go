@@ -32,10 +32,9 @@ var routePattern = regexp.MustCompile(`^[/!][!"$-~]*$`)
 
 // An authorization is a widget's validated request to sign the user in.
 type authorization struct {
-	Request   string // its encoded form, for the cookie and the confirmation form
-	Host      string
-	SpaceName string
-	Closed    bool // the user is not a member of the private space
+	Request string // its encoded form, for the cookie and the confirmation form
+	Host    string
+	Closed  bool // the user is not a member of the private space
 
 	scope           domain.SessionScope
 	challenge, page string
@@ -81,10 +80,7 @@ func readAuthorization(c *edge.Call, request string) (*authorization, error) {
 	if a.scope = (domain.SessionScope{Space: spaceSlug(fields[0]), Origin: originOf(a.page)}); a.scope.Origin == "" {
 		return nil, errAuthorizeLink
 	}
-	space, err := c.EmbeddedSpace(a.scope.Space, a.scope.Origin)
-	if space != nil {
-		a.SpaceName = space.Name
-	}
+	_, err = c.EmbeddedSpace(a.scope.Space, a.scope.Origin)
 	_, a.Host, _ = strings.Cut(a.scope.Origin, "://")
 	return a, err
 }
@@ -107,6 +103,18 @@ func spaceSlug(name string) string {
 	return name
 }
 
+// popUpHost returns the host of the embedding site if a sign-in that continues at next is in the widget's pop-up.
+func (g *Handlers) popUpHost(c *edge.Call, next string) string {
+	if next != authorizePath {
+		return ""
+	}
+	a, err := readAuthorization(c, g.Keeps(c, authorizeCookie))
+	if err != nil {
+		return ""
+	}
+	return a.Host
+}
+
 // authorizationOf reads a request on behalf of the signed-in user.
 func authorizationOf(c *edge.Call, request string) (*authorization, error) {
 	a, err := readAuthorization(c, request)
@@ -117,7 +125,7 @@ func authorizationOf(c *edge.Call, request string) (*authorization, error) {
 		return nil, errAuthorizeLink
 	}
 	if err = c.CheckScope(c.Who.User, a.scope); domain.KindOf(err) == domain.NotFound {
-		a.Closed, a.SpaceName, err = true, "", nil
+		a.Closed, err = true, nil
 	}
 	return a, err
 }
@@ -128,7 +136,8 @@ func (g *Handlers) AuthorizePage(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	if err := g.Render(c, http.StatusOK, "authorize.html", web.View{Title: "Confirm sign-in", Data: a}); err != nil {
+	v := web.View{Title: "Confirm sign-in", PopUp: a.Host, Data: a}
+	if err := g.Render(c, http.StatusOK, "authorize.html", v); err != nil {
 		return err
 	}
 	// Browsers apply form-action to the redirect that follows the form.

@@ -46,6 +46,9 @@ func (g *Handlers) CreatePost(c *edge.Call) error {
 
 // publish makes a post of who asks, and fills in its locale.
 func (g *Handlers) publish(c *edge.Call, in *postInput) (domain.Created, error) {
+	if err := c.CheckNewThread(); err != nil {
+		return domain.Created{}, err
+	}
 	if err := domain.CheckPost(in.Title, in.Body); err != nil {
 		return domain.Created{}, err
 	}

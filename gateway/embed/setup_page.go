@@ -104,7 +104,35 @@ func (g *Handlers) SetupForm(c *edge.Call) error {
 	if err != nil {
 		return g.ShowAgain(c, err, func(status int, f *web.Faults) error { return g.showSetup(c, status, f) })
 	}
+	if f.Values.Has("import") {
+		return g.returnToImport(c, f, space)
+	}
 	return web.SeeNotice(c, setupURL(space), "noted")
+}
+
+// returnToImport previews an upload again in a space, after its preview has sent the operator here to add a site.
+func (g *Handlers) returnToImport(c *edge.Call, f *edge.Form, space string) error {
+	if !c.Who.Principal().Operates(domain.FirstSpace) {
+		return domain.Errorf(domain.Forbidden, "Only a server operator can import comments.")
+	}
+	id, err := f.ID("import")
+	if err != nil {
+		return err
+	}
+	im, err := g.Services.Imports.Import(c.Context(), id)
+	if err == nil {
+		_, err = g.Services.Imports.ChangeImport(c.Context(), domain.ChangeImport{Meta: c.FreshMeta(), ID: id,
+			Action: domain.ImportConfigure, Format: im.Format, Space: space, Source: im.Source, Options: im.Options})
+	}
+	if err != nil {
+		return domain.Wrap("embed.returnToImport", err)
+	}
+	return c.SeeOther("/admin/imports/" + id.String())
+}
+
+// WidgetSeen reports whether this node has accepted a request from a site's widget since it started.
+func (g *Handlers) WidgetSeen(space, origin string) bool {
+	return !g.visits.lastAccepted(space, origin).IsZero()
 }
 
 // addSite allows a site's origin, and attaches its imported threads. It returns the slug of the site's space.
@@ -149,6 +177,9 @@ func (g *Handlers) spaceFor(c *edge.Call, site pageurl.Page) (domain.Space, erro
 	}
 	space := domain.Space{Slug: freeSlug(site.Site, spaces), Name: domain.ImportedName(site.Site), Link: site.Origin,
 		Public: true}
+	if g.Knows(domain.Format7) {
+		space.Purpose, space.StaffThreads = domain.PurposeComments, true
+	}
 	c.AuditAction("space.create")
 	space, err = g.Services.Spaces.CreateSpace(c.Context(),
 		domain.CreateSpace{Meta: c.FreshMeta(), By: c.Who.Principal(), Space: space})

@@ -28,12 +28,17 @@ func (r *restorer) space(rec *api.Record) (created bool, err error) {
 			_, err = services.Site.ChangeSite(r.ctx,
 				domain.ChangeSite{Meta: r.meta(r.at), By: r.by, Embed: rec.Embed, IfMatch: domain.AnyMatch})
 		}
+		if site := r.g.Site(); err == nil && site.Purpose == "" && !site.StaffThreads &&
+			(rec.Purpose != "" || rec.StaffThreads) {
+			_, err = services.Site.ChangeSite(r.ctx, domain.ChangeSite{Meta: r.meta(r.at), By: r.by,
+				Purpose: &rec.Purpose, StaffThreads: &rec.StaffThreads, IfMatch: domain.AnyMatch})
+		}
 		return false, err
 	}
 	space, err := services.Spaces.Space(r.ctx, rec.Space)
 	if created = domain.KindOf(err) == domain.NotFound; created {
 		space = domain.Space{Slug: rec.Space, Name: cmp.Or(rec.Name, rec.Space), Link: rec.URL, Public: rec.Public,
-			AutoLockDays: rec.AutoLockDays}
+			AutoLockDays: rec.AutoLockDays, Purpose: rec.Purpose, StaffThreads: rec.StaffThreads}
 		space, err = services.Spaces.CreateSpace(r.ctx, domain.CreateSpace{Meta: r.meta(r.at), By: r.by, Space: space})
 	}
 	if err == nil && rec.Embed != nil && space.Embed.IsZero() {

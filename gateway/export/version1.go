@@ -34,7 +34,7 @@ var version1Types = []string{api.RecordExport, api.RecordSpace, api.RecordUser, 
 func toVersion1(r *api.Record) bool {
 	r.AllSpaces, r.Deleted, r.Restrictions, r.ModeratorEdit, r.Mentions = false, false, nil, nil, nil
 	if r.Type == api.RecordSpace {
-		r.ID = domain.ID{}
+		r.ID, r.Purpose, r.StaffThreads = domain.ID{}, "", false
 	}
 	if r.Published != nil {
 		r.Published.EditedByModerator = false

@@ -135,6 +135,9 @@ func (g *Handlers) showList(c *edge.Call, status int, faults *web.Faults) (err e
 	if page.optionsForm, err = newOptionsForm(c, preset); err != nil {
 		return err
 	}
+	if embedded := g.embeddedSpaces(page.Spaces); len(embedded) == 1 && preset.Get("space") == "" {
+		preset.Set("space", embedded[0].Slug)
+	}
 	if page.Imports, err = g.list(c); err != nil {
 		return err
 	}
@@ -178,10 +181,11 @@ func (g *Handlers) upload(c *edge.Call, f *edge.Form) (im domain.Import, err err
 type importPage struct {
 	domain.Import
 	optionsForm
-	ByName  string
-	Summary *upload.Summary
-	Mapping *importer.Mapping
-	Fields  []string
+	ByName       string
+	Summary      *upload.Summary
+	Mapping      *importer.Mapping
+	Fields       []string
+	MissingSites []missingSite
 }
 
 // UndoFailed reports whether the job that failed was an undo.
@@ -218,6 +222,9 @@ func (g *Handlers) showImport(c *edge.Call, status int, faults *web.Faults) (err
 	}
 	if page.Summary != nil && len(page.Summary.Mappings) > 0 {
 		page.Mapping = &page.Summary.Mappings[0].Mapping
+	}
+	if page.Summary != nil && page.State.Draft() {
+		page.MissingSites = missingSites(page.Summary.UnshownThreads, page.Space, g.embeddedSpaces(page.Spaces))
 	}
 	page.ByName = g.Called(c)(page.By)
 	return g.render(c, status, "import.html", faults, &page)

@@ -97,6 +97,8 @@ components:
         name: {type: string, description: The name of a space or user.}
         public: {type: boolean, description: Whether everyone can read the space.}
         autoLockDays: {type: integer, description: The age at which the space's threads lock.}
+        purpose: {type: string, enum: [forum, comments, moderation], description: 'What the space is used for. It selects the setup checklist.'}
+        staffThreads: {type: boolean, description: 'Whether only moderators and operators can start threads in the space.'}
         embed: {$ref: '#/components/schemas/EmbedSettings'}
         handle: {type: string, description: The user's handle.}
         email: {type: string, description: The user's email address.}

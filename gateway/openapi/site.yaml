@@ -69,6 +69,8 @@ components:
           description: The preset reasons for reporting, rejecting or removing content.
           items: {type: string}
         autoLockDays: {type: integer, minimum: 0, maximum: 3650, description: 'The age in days at which threads lock, unless their space has its own setting. 0 means never.'}
+        purpose: {type: string, enum: [forum, comments, moderation], description: 'What the default space is used for. It selects the setup checklist.'}
+        staffThreads: {type: boolean, description: 'Whether only moderators and operators can start threads in the default space.'}
         refusedDomains:
           type: array
           description: Email domains that are blocked for sign-ups and email changes. Returned only in the response to an update.
@@ -107,6 +109,8 @@ components:
           maxItems: 20
           items: {type: string, maxLength: 200}
         autoLockDays: {type: integer, minimum: 0, maximum: 3650, description: 'The age in days at which threads lock, unless their space has its own setting. 0 means never.'}
+        purpose: {type: string, enum: [forum, comments, moderation], description: 'What the default space is used for. It selects the setup checklist.'}
+        staffThreads: {type: boolean, description: 'Whether only moderators and operators can start threads in the default space.'}
         refusedDomains:
           type: array
           description: The email domains to block. Each entry includes its subdomains, and `.xyz` matches every domain that ends in `.xyz`.

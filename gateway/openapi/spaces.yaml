@@ -263,6 +263,8 @@ components:
         public: {type: boolean, description: 'Whether everyone can read and take part in the space''s discussions. If `false`, only members can.'}
         retentionDays: {type: integer, minimum: 0, maximum: 3650, description: The number of days to retain external content. 0 means indefinitely.}
         autoLockDays: {type: integer, minimum: -1, maximum: 3650, description: 'The age in days at which the space''s threads lock. 0 means the site''s setting, and -1 means never.'}
+        purpose: {type: string, enum: [forum, comments, moderation], description: 'What the space is used for. It selects the setup checklist.'}
+        staffThreads: {type: boolean, description: 'Whether only moderators and operators can start threads in the space.'}
         textsPerMinute: {type: integer, minimum: 0, description: The maximum number of new items that each node accepts per minute. 0 means unlimited.}
         fuelPerSecond: {type: integer, format: int64, minimum: 0, maximum: 10000000000, description: The total fuel per second that the space's own rules can use. 0 means the default budget.}
         without: {type: array, items: {type: string}, description: The server-wide rules that are disabled in this space.}
@@ -279,6 +281,7 @@ components:
       additionalProperties: false
       required: [slug, name]
       properties:
+        purpose: {type: string, enum: [forum, comments, moderation], description: 'What the space is used for. For `comments` and `moderation`, `staffThreads` starts as `true`.'}
         slug: {type: string, minLength: 1, maxLength: 63, pattern: '^[a-z0-9]([a-z0-9-]*[a-z0-9])?$'}
         name: {type: string, minLength: 1, maxLength: 100}
         link: {type: string, maxLength: 2000, description: The URL of the space's website.}
@@ -402,6 +405,8 @@ components:
         public: {type: boolean, description: 'Whether everyone can read and take part in the space''s discussions. If `false`, only members can.'}
         retentionDays: {type: integer, minimum: 0, maximum: 3650, description: The number of days to retain external content. 0 means indefinitely.}
         autoLockDays: {type: integer, minimum: -1, maximum: 3650, description: 'The age in days at which the space''s threads lock. 0 means the site''s setting, and -1 means never.'}
+        purpose: {type: string, enum: [forum, comments, moderation], description: 'What the space is used for. It selects the setup checklist.'}
+        staffThreads: {type: boolean, description: 'Whether only moderators and operators can start threads in the space.'}
         textsPerMinute: {type: integer, minimum: 0, description: The maximum number of new items that each node accepts per minute. 0 means unlimited.}
         fuelPerSecond: {type: integer, format: int64, minimum: 0, maximum: 10000000000, description: The total fuel per second that the space's own rules can use. 0 means the default budget.}
         without: {type: array, items: {type: string}, description: The server-wide rules that are disabled in this space.}

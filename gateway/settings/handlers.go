@@ -8,7 +8,12 @@ import "ticketing/gateway/web"
 // gateway.
 type Handlers struct {
 	*web.Web
+
+	// widgetSeen reports whether a site's widget has reached this node.
+	widgetSeen func(space, origin string) bool
 }
 
 // New returns the handlers.
-func New(w *web.Web) *Handlers { return &Handlers{Web: w} }
+func New(w *web.Web, widgetSeen func(space, origin string) bool) *Handlers {
+	return &Handlers{Web: w, widgetSeen: widgetSeen}
+}

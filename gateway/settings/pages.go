@@ -27,6 +27,8 @@ type page struct {
 
 	AutoLock    string // AutoLockDays as it was typed
 	CanAutoLock bool   // the cluster format has locks
+
+	CanRestrictThreads bool
 }
 
 // length is for how long an announcement is shown.
@@ -54,6 +56,7 @@ func (g *Handlers) SettingsPage(c *edge.Call) error {
 func (g *Handlers) showSettings(c *edge.Call, status int, form page, f *web.Faults) error {
 	form.Lengths, form.QueueFields = lengths, g.queueFields(c)
 	form.CanAutoLock = g.Knows(domain.Format6)
+	form.CanRestrictThreads = g.Knows(domain.Format7)
 	form.CanDescribe = g.Knows(domain.Format6)
 	form.HasPolicies = g.Knows(domain.Format6) && g.Services.Policies != nil
 	if until := g.Site().Announcement.Until; !until.IsZero() {
@@ -79,6 +82,9 @@ func (g *Handlers) SettingsForm(c *edge.Call) error {
 		Announcement: &form.Announcement, IfMatch: version}
 	if f.Values.Has("description") {
 		form.Description, cmd.Description = f.Get("description"), &form.Description
+	}
+	if f.Values.Has("threads") {
+		form.StaffThreads, cmd.StaffThreads = f.Get("threads") == "staff", &form.StaffThreads
 	}
 	if f.Values.Has("reasons") {
 		cmd.Reasons = new(edge.OrEmpty(linesOf(form.Reasons))) // another node would read a nil list as no change

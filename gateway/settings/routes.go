@@ -27,7 +27,7 @@ func (g *Handlers) Routes() []edge.Route {
 		{Method: "GET", Pattern: "/admin", Handler: g.OverviewPage, Page: true, Access: edge.Moderator,
 			Where: edge.Anywhere},
 		{Method: "POST", Pattern: "/admin/checklist", Handler: g.ChecklistForm, Page: true, Access: edge.Operator,
-			Audit: edge.NotAudited},
+			Audit: "settings.change"},
 		{Method: "GET", Pattern: "/admin/security", Handler: g.SecurityPage, Page: true, Access: edge.Operator},
 		{Method: "POST", Pattern: "/admin/security", Handler: g.SecurityForm, Page: true, Access: edge.Operator,
 			RecentAuth: true, Audit: "security.update"},

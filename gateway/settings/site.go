@@ -18,6 +18,7 @@ func siteOf(c *edge.Call, s *domain.Site) api.Site {
 	out := api.Site{Name: s.Name, Rules: s.Rules, Privacy: s.Privacy, Reasons: s.Choices(), Version: s.Moved}
 	out.Description = s.Description
 	out.AutoLockDays = s.AutoLockDays
+	out.Purpose, out.StaffThreads = s.Purpose, s.StaffThreads
 	if a := &s.Announcement; a.Shown(c.At) {
 		out.Announcement = &api.Announcement{Text: a.Text, Until: a.Until, Since: a.Since}
 	}
@@ -68,6 +69,8 @@ func (g *Handlers) Change(c *edge.Call) error {
 		Reasons      *[]string         `json:"reasons"`
 		Domains      *[]string         `json:"refusedDomains"`
 		AutoLockDays *int              `json:"autoLockDays"`
+		Purpose      *domain.Purpose   `json:"purpose"`
+		StaffThreads *bool             `json:"staffThreads"`
 
 		Queue *domain.QueueSettingsChange `json:"queue"`
 	}
@@ -83,7 +86,8 @@ func (g *Handlers) Change(c *edge.Call) error {
 		return err
 	}
 	cmd := domain.ChangeSite{Meta: meta, Name: in.Name, Rules: in.Rules, Privacy: in.Privacy, Reasons: in.Reasons,
-		Description: in.Description, AutoLockDays: in.AutoLockDays, Queue: in.Queue, IfMatch: match}
+		Description: in.Description, AutoLockDays: in.AutoLockDays, Queue: in.Queue, IfMatch: match,
+		Purpose: in.Purpose, StaffThreads: in.StaffThreads}
 	if a := in.Announcement; a != nil {
 		cmd.Announcement = &domain.Announcement{Text: a.Text, Until: a.Until.UTC()}
 	}

@@ -16,6 +16,8 @@ import (
 type listView struct {
 	Spaces []api.Space
 	New    api.NewSpace // what the form holds
+
+	CanChoose bool // the cluster format can store a purpose
 }
 
 // ListPage shows the spaces that are there for whoever looks.
@@ -40,7 +42,8 @@ func (g *Handlers) showList(c *edge.Call, status int, in api.NewSpace, f *web.Fa
 		return err
 	}
 	all = slices.DeleteFunc(all, func(s api.Space) bool { return !moderated.Has(s.Slug) })
-	return g.Render(c, status, "admin_spaces.html", web.View{Title: "Spaces", Faults: f, Data: &listView{all, in}})
+	return g.Render(c, status, "admin_spaces.html", web.View{Title: "Spaces", Faults: f,
+		Data: &listView{all, in, g.Knows(domain.Format7)}})
 }
 
 // CreateForm makes a space.
@@ -50,11 +53,23 @@ func (g *Handlers) CreateForm(c *edge.Call) error {
 		return err
 	}
 	in := api.NewSpace{Slug: strings.ToLower(strings.TrimSpace(f.Get("slug"))), Name: f.Get("name"),
-		Public: f.Get("public") != "", Preset: f.Get("preset")}
+		Public: f.Get("public") != "", Preset: f.Get("preset"), Purpose: domain.Purpose(f.Get("purpose"))}
 	if _, err := g.create(c, &in); err != nil {
 		return g.ShowAgain(c, err, func(status int, fs *web.Faults) error { return g.showList(c, status, in, fs) })
 	}
-	return web.SeeNotice(c, web.LinkToSpace(in.Slug)+"/members", "space-made")
+	return web.SeeNotice(c, firstSetupPage(&in), "space-made")
+}
+
+// firstSetupPage is the page on which the setup of a new space continues.
+func firstSetupPage(in *api.NewSpace) string {
+	switch in.Purpose {
+	case domain.PurposeComments:
+		return "/admin/embed" + web.InSpace(in.Slug)
+	case domain.PurposeModeration:
+		return "/programs" + web.InSpace(in.Slug)
+	default:
+		return web.LinkToSpace(in.Slug) + "/members"
+	}
 }
 
 // LeaveForm takes whoever sends it out of a space.

@@ -20,7 +20,8 @@ type settingsView struct {
 	Proven bool
 	Here   string
 
-	CanAutoLock bool // the cluster format has locks
+	CanAutoLock        bool // the cluster format has locks
+	CanRestrictThreads bool
 }
 
 // Without reports whether a rule of the server is switched off in the form.
@@ -32,6 +33,9 @@ func (g *Handlers) SettingsPage(c *edge.Call) error {
 	form := url.Values{"name": {s.Name}, "link": {s.Link}, "without": s.Without}
 	if s.Public {
 		form.Set("public", "1")
+	}
+	if s.StaffThreads {
+		form.Set("threads", "staff")
 	}
 	if s.AutoLockDays == domain.NeverAutoLock {
 		form.Set("neverAutoLock", "1")
@@ -53,7 +57,7 @@ func (g *Handlers) showSettings(c *edge.Call, status int, form url.Values, f *we
 		return domain.Wrap("spaces.showSettings", err)
 	}
 	v := settingsView{Form: form, Proven: c.Proven(), Here: web.LinkToSpace(c.Slug()) + "/settings"}
-	v.CanAutoLock = g.Knows(domain.Format6)
+	v.CanAutoLock, v.CanRestrictThreads = g.Knows(domain.Format6), g.Knows(domain.Format7)
 	for _, r := range set.Rules {
 		if !r.Idle() || v.Without(r.Name) {
 			v.Rules = append(v.Rules, r.Name)
@@ -78,6 +82,9 @@ func (g *Handlers) SettingsForm(c *edge.Call) error {
 	}
 	to := domain.SpaceChange{Name: new(f.Get("name")), Link: new(strings.TrimSpace(f.Get("link"))),
 		Public: new(f.Get("public") != ""), RetentionDays: new(number("retentionDays"))}
+	if f.Values.Has("threads") {
+		to.StaffThreads = new(f.Get("threads") == "staff")
+	}
 	if f.Get("neverAutoLock") != "" {
 		to.AutoLockDays = new(domain.NeverAutoLock)
 	} else if f.Values.Has("autoLockDays") {

@@ -65,7 +65,8 @@ func (g *Handlers) Create(c *edge.Call) error {
 }
 
 func (g *Handlers) create(c *edge.Call, in *api.NewSpace) (domain.Space, error) {
-	s := domain.Space{Slug: in.Slug, Name: in.Name, Link: in.Link, Public: in.Public}
+	s := domain.Space{Slug: in.Slug, Name: in.Name, Link: in.Link, Public: in.Public, Purpose: in.Purpose,
+		StaffThreads: in.Purpose.StaffThreads()}
 	meta, err := c.Meta()
 	format, hasPreset := domain.SpaceFormat, in.Preset != "" && in.Preset != presets.Default
 	if hasPreset && err == nil {
@@ -74,7 +75,7 @@ func (g *Handlers) create(c *edge.Call, in *api.NewSpace) (domain.Space, error) 
 			err = checkKeyPreset(c)
 		}
 	}
-	if err := cmp.Or(c.Needs(format), err); err != nil {
+	if err := cmp.Or(c.Needs(max(format, s.Format())), err); err != nil {
 		return s, err
 	}
 	s, err = g.Services.Spaces.CreateSpace(c.Context(), domain.CreateSpace{Meta: meta, By: c.Who.Principal(), Space: s})
@@ -116,6 +117,9 @@ func (g *Handlers) change(c *edge.Call, to domain.SpaceChange) (s domain.Space, 
 func (g *Handlers) commitChange(c *edge.Call, cmd domain.ChangeSpace) (s domain.Space, err error) {
 	if days := cmd.To.AutoLockDays; days != nil && *days != 0 && !g.Knows(domain.Format6) {
 		return s, c.Needs(domain.Format6)
+	}
+	if (cmd.To.Purpose != nil || cmd.To.StaffThreads != nil) && !g.Knows(domain.Format7) {
+		return s, c.Needs(domain.Format7)
 	}
 	cmd.By = c.Who.Principal()
 	if s, err = g.Services.Spaces.ChangeSpace(c.Context(), cmd); err != nil {

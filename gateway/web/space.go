@@ -12,6 +12,7 @@ type spaceView struct {
 	Moderates, Operates bool   // whoever looks, there
 	Tab                 string // which link of the space's navigation the page belongs to
 	Others              bool   // the navigation leads to the list of spaces
+	CanStartThread      bool
 }
 
 // Home is the page of its discussions.
@@ -43,5 +44,6 @@ func (g *Web) place(c *edge.Call, v *View) {
 			Moderates: c.Viewer().Moderates, Operates: c.Operates(), Tab: v.Tab}
 		v.Tab = "spaces"
 	}
+	v.Space.CanStartThread = c.MayStartThread(c.Space)
 	v.Space.Others = c.Operates() || g.AnySpace()
 }

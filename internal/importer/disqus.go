@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"regexp"
 	"strconv"
 
 	"ticketing/api"
@@ -19,6 +20,10 @@ type disqus struct {
 	threads map[string]string // by page: the first thread that has a comment
 	closed  map[string]bool   // threads
 }
+
+// disqusMention matches a mention such as @tom:disqus. The import keeps only the name, because the same handle on this
+// server may belong to someone else.
+var disqusMention = regexp.MustCompile(`\B@([\w.-]+):disqus\b`)
 
 // Disqus reads an export of Disqus.
 func Disqus(r io.Reader, to Target) error {
@@ -59,6 +64,7 @@ func (x *disqus) comment(e *element) error {
 	row := api.Row{Type: "comment", Post: key("disqus", "thread", thread), Text: e.field("message"), Format: "html",
 		Status: disqusStatus(e)}
 	row.Key = key("disqus", cmp.Or(e.id, contentID(e.field("author", "name"), thread, e.field("createdAt"), row.Text)))
+	row.Text = disqusMention.ReplaceAllString(row.Text, "$1") // after the key, which must stay the same
 	if page, ok := x.pages[thread]; ok {
 		if x.threads[page] = cmp.Or(x.threads[page], thread); x.threads[page] != thread {
 			row.FormerKey, row.FormerPost, row.Post = row.Key, row.Post, key("disqus", "thread", x.threads[page])

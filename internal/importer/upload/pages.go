@@ -91,6 +91,9 @@ func (im *Uploader) notePage(r sourced, res api.RowResult) {
 			*counter++
 		}
 	}
+	if res.Unshown == "" && !r.Empty && !s.DryRun {
+		s.ExamplePage = cmp.Or(s.ExamplePage, res.Page)
+	}
 	if res.Unshown == "" || r.Empty || len(s.UnshownThreads) >= im.maxUnshown {
 		return
 	}

@@ -75,6 +75,8 @@ type Summary struct {
 	// Unshown counts the threads that no page will show. UnshownThreads lists them, up to [Options.MaxUnshown].
 	Unshown        int             `json:"unshown,omitempty"`
 	UnshownThreads []UnshownThread `json:"unshownThreads,omitempty"`
+	// ExamplePage is the URL of a page that shows an imported thread.
+	ExamplePage string `json:"examplePage,omitempty"`
 	// Placeholders counts the comments that have no text, and were therefore imported as deleted.
 	Placeholders int `json:"placeholders,omitempty"`
 

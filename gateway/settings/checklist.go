@@ -1,0 +1,150 @@
+package settings
+
+import (
+	"cmp"
+	"encoding/json"
+	"slices"
+
+	"ticketing/domain"
+	"ticketing/gateway/edge"
+)
+
+// The cookie that hides the setup checklist in one browser.
+const (
+	checklistCookie    = "checklist"
+	checklistCookieAge = 365 * 24 * 60 * 60 // seconds
+)
+
+type checklist struct {
+	Steps []setupStep
+	Done  int
+	Space string // the slug of the first space with a site, for the links of the comments checklist
+}
+
+// setupStep is an item of the checklist. The template has the text and the link for each name.
+type setupStep struct {
+	Name string
+	Done bool
+}
+
+func (l *checklist) add(name string, done bool) {
+	l.Steps = append(l.Steps, setupStep{name, done})
+	if done {
+		l.Done++
+	}
+}
+
+// ChecklistForm sets the server's purpose, or hides or shows the setup checklist in this browser.
+func (g *Handlers) ChecklistForm(c *edge.Call) error {
+	f, err := c.Form()
+	if err != nil {
+		return err
+	}
+	if purpose := domain.Purpose(f.Get("purpose")); purpose != "" {
+		if _, err := g.change(c, domain.ChangeSite{Meta: c.FreshMeta(), Purpose: &purpose,
+			StaffThreads: new(purpose.StaffThreads()), IfMatch: domain.AnyMatch}); err != nil {
+			return err
+		}
+	} else {
+		c.AuditAction(edge.NotAudited)
+	}
+	if f.Get("dismiss") != "" {
+		g.Keep(c, checklistCookie, "dismissed", checklistCookieAge)
+	} else {
+		g.Keep(c, checklistCookie, "", -1)
+	}
+	return c.SeeOther("/admin")
+}
+
+// checklist derives the setup steps for the server's purpose from its state. It leaves out a step whose state cannot be
+// read, so that the page still opens during an outage.
+func (g *Handlers) checklist(c *edge.Call, rules []domain.Rule) *checklist {
+	var list checklist
+	switch g.Site().Purpose {
+	case domain.PurposeComments:
+		g.addCommentsSteps(c, &list)
+	case domain.PurposeModeration:
+		g.addModerationSteps(c, &list, rules)
+	default:
+		g.addForumSteps(c, &list, rules)
+	}
+	return &list
+}
+
+func (g *Handlers) addCommentsSteps(c *edge.Call, list *checklist) {
+	if spaces, err := c.Spaces(); err == nil {
+		seen := false
+		for _, space := range append(spaces, domain.Space{Embed: g.EmbedSettings(nil)}) {
+			for _, origin := range space.Embed.Origins {
+				list.Space = cmp.Or(list.Space, space.Slug, edge.FirstSpaceName)
+				seen = seen || g.widgetSeen(space.Slug, origin)
+			}
+		}
+		list.add("site", list.Space != "")
+		list.add("snippet", seen)
+	}
+	if g.Services.Imports != nil {
+		if imports, err := g.Services.Imports.Imports(c.Context(), false); err == nil {
+			list.add("import", slices.ContainsFunc(imports,
+				func(im domain.Import) bool { return im.State == domain.ImportDone }))
+		}
+	}
+	list.add("notifications", g.Services.Mail != nil)
+}
+
+func (g *Handlers) addModerationSteps(c *edge.Call, list *checklist, rules []domain.Rule) {
+	if spaces, err := c.Spaces(); err == nil {
+		list.add("space", len(spaces) > 0)
+	}
+	if done, err := g.hasIntegration(c); err == nil {
+		list.add("key", done)
+	}
+	g.addReviewSteps(c, list, rules)
+}
+
+func (g *Handlers) addForumSteps(c *edge.Call, list *checklist, rules []domain.Rule) {
+	list.add("name", g.Site().Name != "")
+	list.add("guidelines", g.Site().Rules != "")
+	list.add("email", g.Services.Mail != nil)
+	g.addReviewSteps(c, list, rules)
+	if done, err := g.hasIntegration(c); err == nil {
+		list.add("integration", done)
+	}
+}
+
+func (g *Handlers) addReviewSteps(c *edge.Call, list *checklist, rules []domain.Rule) {
+	staff := domain.PeopleFilter{Role: domain.RoleModerator | domain.RoleOperator}
+	if found, err := g.Services.Query.People(c.Context(), staff, domain.Page{Limit: 2}); err == nil {
+		list.add("moderator", slices.ContainsFunc(found.People, func(u domain.User) bool { return u.ID != c.Who.User }))
+	}
+	if rules != nil {
+		list.add("rule", slices.ContainsFunc(rules, isCustomRule))
+	}
+	if g.Services.LocalModel != nil {
+		if models, err := g.Services.Models.ModelEndpoints(c.Context()); err == nil {
+			list.add("model", slices.ContainsFunc(models, func(e domain.ModelEndpoint) bool {
+				return e.Enabled && e.Format == domain.ModelFormatLocal
+			}))
+		}
+	}
+}
+
+// isCustomRule reports whether a rule was made on this server: an uploaded plugin, or at least one condition.
+func isCustomRule(r domain.Rule) bool {
+	var config struct{ Rules, Any, Match, Regex []json.RawMessage }
+	if r.Name == "conditions" && json.Unmarshal(r.Config, &config) == nil {
+		return !r.Idle() && len(config.Rules)+len(config.Any)+len(config.Match)+len(config.Regex) > 0
+	}
+	return !r.Active.IsZero() && !r.Trusted
+}
+
+func (g *Handlers) hasIntegration(c *edge.Call) (bool, error) {
+	s := &g.Services
+	if s.Programs == nil || s.Apps == nil || s.Webhooks == nil {
+		return false, edge.NotFound()
+	}
+	keys, keysErr := s.Programs.APIKeys(c.Context())
+	apps, appsErr := s.Apps.Apps(c.Context())
+	hooks, hooksErr := s.Webhooks.Webhooks(c.Context())
+	return len(keys)+len(apps)+len(hooks) > 0, cmp.Or(keysErr, appsErr, hooksErr)
+}
