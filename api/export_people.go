@@ -55,8 +55,9 @@ type Preferences struct {
 
 // RecordFollow is a thread that a user follows.
 type RecordFollow struct {
-	Post  domain.ID `json:"post"`
+	Post  domain.ID `json:"post,omitzero"`
 	Since time.Time `json:"since"`
+	Space string    `json:"space,omitempty"` // instead of Post: the slug of a followed space, or "-" for the default space
 }
 
 // RecordPolicySet is the policies that are in force on the server or in a space.

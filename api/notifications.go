@@ -20,6 +20,8 @@ type EmailSettings struct {
 	Threads   string `json:"threads,omitempty"`   // comments in followed threads
 	Decisions string `json:"decisions,omitempty"` // moderation decisions, and answers to the user's tickets
 	Tickets   string `json:"tickets,omitempty"`   // urgent tickets, for moderators
+	Spaces    string `json:"spaces,omitempty"`    // posts and comments in followed spaces
+	Held      string `json:"held,omitempty"`      // content that is held for review, for moderators
 	Language  string `json:"language,omitempty"`  // empty: the site's language
 }
 

@@ -44,6 +44,18 @@ func (c *Client) Unfollow(ctx context.Context, post domain.ID) (Meta, error) {
 	return rep.meta(), err
 }
 
+// FollowSpace notifies the user of new posts and comments in a space. The slug "-" names the default space.
+func (c *Client) FollowSpace(ctx context.Context, slug string) (Meta, error) {
+	rep, err := c.call(ctx, request{method: http.MethodPut, path: spacePath(slug) + "/follow", keyed: true}, nil)
+	return rep.meta(), err
+}
+
+// UnfollowSpace reverses [Client.FollowSpace]. It succeeds whether or not the user follows the space.
+func (c *Client) UnfollowSpace(ctx context.Context, slug string) (Meta, error) {
+	rep, err := c.call(ctx, request{method: http.MethodDelete, path: spacePath(slug) + "/follow", keyed: true}, nil)
+	return rep.meta(), err
+}
+
 // Following reports whether the user follows a thread. To see the effect of a write, pass its Meta.Position.
 func (c *Client) Following(ctx context.Context, post domain.ID, position string) (bool, error) {
 	var state api.FollowState

@@ -12,8 +12,13 @@ const (
 	EmailThreads                               // comments in threads that the user follows
 	EmailDecisions                             // moderation decisions about the user's content, and answers to tickets
 	EmailTickets                               // urgent tickets, for moderators
+	EmailSpaces                                // posts and comments in spaces that the user follows; from Format7 on
+	EmailHeld                                  // content that is held for review, for moderators; from Format7 on
 
+	// EmailAll is the categories of Format6. Its value is part of unsubscribe links that were already sent.
 	EmailAll = EmailReplies | EmailMentions | EmailThreads | EmailDecisions | EmailTickets
+	// EmailEvery is every category.
+	EmailEvery = EmailAll | EmailSpaces | EmailHeld
 )
 
 // EmailSettings says which notifications a user gets by email. A category that is in neither set is off, so the zero

@@ -2,20 +2,35 @@ package domain
 
 import (
 	"context"
+	"crypto/sha256"
 	"time"
 )
 
-// MaxFollows is how many threads one user can follow.
+// MaxFollows is how many threads and spaces one user can follow.
 const MaxFollows = 1_000
 
 // EvFollowsChanged is an event of the users service, from Format6 on.
 const EvFollowsChanged EventType = 120
 
-// Follow is a user's subscription to the comments of a thread.
+// Follow is a user's subscription to the comments of a thread, or to all posts and comments of a space.
 type Follow struct {
 	Post  ID        `cbor:"1,keyasint"`
 	Since time.Time `cbor:"2,keyasint"`
+	Space string    `cbor:"3,keyasint,omitempty"` // the slug, if Post is a [SpaceFollowID]; from Format7 on
 }
+
+// spaceFollowPrefix starts every [SpaceFollowID], and no post's ID.
+const spaceFollowPrefix = "\xff\xff\xff\xff\xff\xff\xff\xff"
+
+// SpaceFollowID returns the ID that stands for a space wherever a follow names a post.
+func SpaceFollowID(slug string) (id ID) {
+	sum := sha256.Sum256([]byte(slug))
+	copy(id[copy(id[:], spaceFollowPrefix):], sum[:])
+	return id
+}
+
+// OfSpace reports whether the follow is of a space, and not of a thread.
+func (f Follow) OfSpace() bool { return string(f.Post[:len(spaceFollowPrefix)]) == spaceFollowPrefix }
 
 // Follower is a user who follows a thread.
 type Follower struct {
@@ -27,9 +42,10 @@ type Follower struct {
 // caller checks that the user may read the thread.
 type ChangeFollows struct {
 	Meta     `cbor:"1,keyasint"`
-	User     ID   `cbor:"2,keyasint"`
-	Follow   ID   `cbor:"3,keyasint,omitzero"`
-	Unfollow []ID `cbor:"4,keyasint,omitempty"`
+	User     ID     `cbor:"2,keyasint"`
+	Follow   ID     `cbor:"3,keyasint,omitzero"`
+	Unfollow []ID   `cbor:"4,keyasint,omitempty"`
+	Space    string `cbor:"5,keyasint,omitempty"` // the slug, if Follow is a [SpaceFollowID]; from Format7 on
 }
 
 // FollowsChanged reports a change to the threads that a user follows.

@@ -23,10 +23,11 @@ const (
 	NoticeThread                         // a thread that they follow has new comments
 	NoticeSanction                       // they were sanctioned, or the sanction was lifted
 	NoticeMerged                         // a moderator has merged a topic of theirs into another
+	NoticeSpace                          // a space that they follow has a new post or comment
 )
 
 var noticeKindNames = [...]string{"", "held", "rejected", "approved", "reply", "answered", "decided", "edited",
-	"mention", "thread", "sanction", "merged"}
+	"mention", "thread", "sanction", "merged", "space"}
 
 func (k NoticeKind) String() string {
 	if int(k) < len(noticeKindNames) {
@@ -37,7 +38,7 @@ func (k NoticeKind) String() string {
 
 // FromOthers reports whether the notification is about another user's post or comment.
 func (k NoticeKind) FromOthers() bool {
-	return k == NoticeReply || k == NoticeMention || k == NoticeThread
+	return k == NoticeReply || k == NoticeMention || k == NoticeThread || k == NoticeSpace
 }
 
 // MarshalText returns the kind's name.

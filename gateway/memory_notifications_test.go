@@ -2,6 +2,7 @@ package gateway
 
 import (
 	"context"
+	"errors"
 	"slices"
 
 	goclient "ticketing/client"
@@ -55,6 +56,9 @@ func (p *goProgram) useNotifications(post domain.ID) {
 	following, err2 := p.Following(p.ctx, post, followed.Position)
 	follows, err3 := p.Follows(p.ctx, followed.Position)
 	_, err4 := p.Unfollow(p.ctx, post)
+	_, followErr := p.FollowSpace(p.ctx, "-")
+	_, unfollowErr := p.UnfollowSpace(p.ctx, "-")
+	err4 = errors.Join(err4, followErr, unfollowErr)
 	_, err5 := p.ChangeEmailSettings(p.ctx, goclient.EmailSettings{Threads: "daily"})
 	settings, err6 := p.EmailSettings(p.ctx)
 	_, err7 := p.SuggestMentions(p.ctx, "", "an")

@@ -33,6 +33,7 @@
 //	% 2 user post item         like, by user: time(8)
 //	% 3 post item user         like whose user, comment or post was deleted (see likes_orphaned.go): time(8)
 //	+ p post(16) user(16)      follower of a thread: time(8) of the follow
+//	+ s id(16)                 the slug of a followed space, whose follows have this ID in place of a post
 //	+ u user(16)               the threads that a user follows: time(8) post(16)…
 //	# thread(16) page(16)      a page that is linked to the thread
 //	= thread(16)               the thread that it was merged into (16), and the time(8) of its author's notification

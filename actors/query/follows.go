@@ -18,10 +18,15 @@ func followsKey(user domain.ID) []byte { return append([]byte{kindFollows, 'u'},
 
 func followersPrefix(post domain.ID) []byte { return append([]byte{kindFollows, 'p'}, post[:]...) }
 
+func followedSlugKey(id domain.ID) []byte { return append([]byte{kindFollows, 's'}, id[:]...) }
+
 func followerKey(post, user domain.ID) []byte { return append(followersPrefix(post), user[:]...) }
 
 // followState is a user's follows before and after a change. Each place is a follow's time and its post.
-type followState struct{ before, now []place }
+type followState struct {
+	before, now []place
+	spaces      []domain.Follow // added follows that have a slug
+}
 
 func (c *change) putFollows(e *domain.FollowsChanged) error {
 	s := c.follows[e.User]
@@ -30,7 +35,7 @@ func (c *change) putFollows(e *domain.FollowsChanged) error {
 		if err != nil {
 			return err
 		}
-		s = &followState{have, slices.Clone(have)}
+		s = &followState{before: have, now: slices.Clone(have)}
 		if c.follows == nil {
 			c.follows = map[domain.ID]*followState{}
 		}
@@ -38,6 +43,9 @@ func (c *change) putFollows(e *domain.FollowsChanged) error {
 	}
 	s.now = slices.DeleteFunc(s.now, func(f place) bool { return e.Reset || slices.Contains(e.Removed, f.id) })
 	for _, f := range e.Added {
+		if f.Space != "" {
+			s.spaces = append(s.spaces, f)
+		}
 		if e.Reset || !slices.ContainsFunc(s.now, func(have place) bool { return have.id == f.Post }) {
 			s.now = append(s.now, placeOf(f.Since, f.Post))
 		}
@@ -50,6 +58,9 @@ func (c *change) writeFollows(b *pebble.Batch) (err error) {
 		ended := make(map[domain.ID]int64, len(s.before))
 		for _, f := range s.before {
 			ended[f.id] = f.ms
+		}
+		for _, f := range s.spaces {
+			err = errors.Join(err, b.Set(followedSlugKey(f.Post), []byte(f.Space), nil))
 		}
 		var list []byte
 		for _, f := range s.now {
@@ -78,12 +89,21 @@ func (p *Projection) follows(user domain.ID) (list []place, err error) {
 	return list, err
 }
 
+// followedSlug returns the slug for a [domain.SpaceFollowID]. The default space has no key, and an empty slug.
+func (p *Projection) followedSlug(id domain.ID) (string, error) {
+	slug, _, err := p.get(followedSlugKey(id))
+	return string(slug), err
+}
+
 // Follows implements domain.FollowQuery.
 func (p *Projection) Follows(_ context.Context, user domain.ID) ([]domain.Follow, error) {
 	places, err := p.follows(user)
 	list := make([]domain.Follow, len(places))
 	for i, f := range places {
 		list[i] = domain.Follow{Post: f.id, Since: time.UnixMilli(f.ms).UTC()}
+		if err == nil && list[i].OfSpace() {
+			list[i].Space, err = p.followedSlug(f.id)
+		}
 	}
 	return list, domain.Wrap("query.Follows", err)
 }

@@ -107,7 +107,7 @@ func (p *Projection) Unread(_ context.Context, user domain.ID, since time.Time) 
 	refs, err := in.refs(max(in.read+1, since.UnixMilli()))
 	for _, ref := range refs {
 		seen := true
-		if ref.class == classMention || ref.class == classThread || ref.class == classMerge ||
+		if ref.class == classMention || ref.class == classThread || ref.class == classSpace || ref.class == classMerge ||
 			ref.class == classReply && len(in.mutes) > 0 || ref.ownItem() && len(in.bans) > 0 {
 			if _, seen, err = in.resolve(ref); err != nil {
 				break
@@ -122,7 +122,14 @@ func (p *Projection) Unread(_ context.Context, user domain.ID, since time.Time) 
 
 // refs lists the newest notifications since a time in ms, newest first.
 func (in *inbox) refs(since int64) ([]noticeRef, error) {
-	refs, err := in.threadRefs(since)
+	follows, err := in.p.follows(in.user)
+	if err != nil {
+		return nil, err
+	}
+	refs, err := in.threadRefs(follows, since)
+	if err == nil {
+		refs, err = in.appendSpaceRefs(refs, follows, since)
+	}
 	if err != nil {
 		return nil, err
 	}
@@ -145,11 +152,7 @@ func (in *inbox) refs(since int64) ([]noticeRef, error) {
 	return refs, cmp.Or(it.Error(), in.loadBans(refs))
 }
 
-func (in *inbox) threadRefs(since int64) (refs []noticeRef, err error) {
-	follows, err := in.p.follows(in.user)
-	if err != nil {
-		return nil, err
-	}
+func (in *inbox) threadRefs(follows []place, since int64) (refs []noticeRef, err error) {
 	type activeThread struct {
 		root         domain.ID
 		from, latest int64
@@ -172,16 +175,16 @@ func (in *inbox) threadRefs(since int64) (refs []noticeRef, err error) {
 	}
 	slices.SortStableFunc(active, func(a, b activeThread) int { return cmp.Compare(b.latest, a.latest) })
 	for _, t := range active[:min(len(active), maxThreadNotices)] {
-		if refs, err = in.appendNewestComment(refs, t.root, t.from); err != nil {
+		if refs, err = in.appendComments(refs, classThread, t.root, t.from); err != nil {
 			return nil, err
 		}
 	}
 	return refs, nil
 }
 
-// appendNewestComment adds a thread's last comment since a time that the user neither wrote, nor muted, nor was
-// notified of in another way.
-func (in *inbox) appendNewestComment(refs []noticeRef, root domain.ID, since int64) ([]noticeRef, error) {
+// appendComments adds a thread's comments since a time that the user neither wrote, nor muted, nor was notified of in
+// another way. For classThread it adds only the newest.
+func (in *inbox) appendComments(refs []noticeRef, class byte, root domain.ID, since int64) ([]noticeRef, error) {
 	published, err := in.p.threadList(kindAnswered, root, domain.NewestFirst, nil)
 	defer published.close()
 	if err != nil {
@@ -189,7 +192,7 @@ func (in *inbox) appendNewestComment(refs []noticeRef, root domain.ID, since int
 	}
 	scanned := 0
 	for key := range published.all {
-		ref := noticeRef{lastPlace(key), classThread, postOfKey(key)}
+		ref := noticeRef{lastPlace(key), class, postOfKey(key)}
 		if scanned++; scanned > maxThreadScan || ref.at.ms < since {
 			break
 		}
@@ -197,12 +200,22 @@ func (in *inbox) appendNewestComment(refs []noticeRef, root domain.ID, since int
 		if err != nil {
 			return nil, err
 		}
-		if exists && m.Author.ID != in.user && !in.mutes.Has(m.Author.ID) && m.Answers != in.user &&
-			standingOf(&m.Content).mentioned(in.user) == 0 {
+		if !exists || m.Answers == in.user || !in.isNews(m.Author.ID, &m.Content) {
+			continue
+		}
+		if class == classThread {
 			return append(refs, ref), nil
+		}
+		if !ref.at.id.Timeless() { // imported
+			refs = append(refs, ref)
 		}
 	}
 	return refs, published.err()
+}
+
+// isNews reports whether content is by another user who is not muted, and does not mention the user.
+func (in *inbox) isNews(author domain.ID, c *domain.Content) bool {
+	return author != in.user && !in.mutes.Has(author) && standingOf(c).mentioned(in.user) == 0
 }
 
 // resolve loads the subject of a notification; ok is false if there is nothing to show to the user.
@@ -218,6 +231,8 @@ func (in *inbox) resolve(ref noticeRef) (n domain.Notice, ok bool, err error) {
 		n, err = in.published(ref, domain.NoticeMention)
 	case classThread:
 		n, err = in.published(ref, domain.NoticeThread)
+	case classSpace:
+		n, err = in.published(ref, domain.NoticeSpace)
 	case classMerge:
 		n, err = in.merged(ref)
 	case classSanction:

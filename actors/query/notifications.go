@@ -15,6 +15,7 @@ const (
 	classMention = 'm' // a post or comment that mentions the user
 	classMerge   = 'g' // a topic of the user's that was merged
 	classThread  = 'f' // a comment in a followed thread; never stored
+	classSpace   = 'a' // a post or comment in a followed space; never stored
 )
 
 // trimEvery is how many notices are written to a user between two looks at how many there are.

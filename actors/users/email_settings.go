@@ -16,7 +16,11 @@ func initialEmailSettings(tx *shard.Tx, language string) domain.EmailSettings {
 	if tx.Format() < domain.Format6 {
 		return domain.EmailSettings{}
 	}
-	return domain.DefaultEmailSettings(language)
+	settings := domain.DefaultEmailSettings(language)
+	if tx.Format() >= domain.Format7 {
+		settings.Daily |= domain.EmailSpaces | domain.EmailHeld
+	}
+	return settings
 }
 
 // changeEmailSettings also serves disabled accounts, whose unsubscribe links must keep working.

@@ -25,6 +25,11 @@ func (s *service) changeFollows(tx *shard.Tx, c *domain.ChangeFollows) (none str
 	if err := domain.NeedsFormat(tx.Format(), domain.Format6); err != nil {
 		return none, err
 	}
+	if (domain.Follow{Post: c.Follow}).OfSpace() {
+		if err := domain.NeedsFormat(tx.Format(), domain.Format7); err != nil {
+			return none, err
+		}
+	}
 	if _, err := member(&tx.View, c.User); err != nil {
 		return none, err
 	}
@@ -41,10 +46,10 @@ func (s *service) changeFollows(tx *shard.Tx, c *domain.ChangeFollows) (none str
 	}
 	if !c.Follow.IsZero() && !slices.ContainsFunc(kept, func(f domain.Follow) bool { return f.Post == c.Follow }) {
 		if len(kept) >= domain.MaxFollows {
-			return none, domain.Errorf(domain.Conflict, "You can follow at most %d threads. Unfollow one first.",
+			return none, domain.Errorf(domain.Conflict, "You can follow at most %d threads and spaces. Unfollow one first.",
 				domain.MaxFollows)
 		}
-		changed.Added = []domain.Follow{{Post: c.Follow, Since: tx.At()}}
+		changed.Added = []domain.Follow{{Post: c.Follow, Since: tx.At(), Space: c.Space}}
 	}
 	if len(changed.Added)+len(changed.Removed) > 0 {
 		tx.Put(followsKey(c.User), followList{append(kept, changed.Added...)})

@@ -62,7 +62,7 @@ func chargeFloodLimits(tx *shard.Tx, n *domain.AddressedNotification) bool {
 	if len(recipient.Received) >= maxPerRecipient || !n.Author.IsZero() && fromAuthor >= maxPerPair {
 		return false
 	}
-	if !n.Author.IsZero() && n.Categories != domain.EmailThreads {
+	if !n.Author.IsZero() && n.Categories&^(domain.EmailThreads|domain.EmailSpaces) != 0 {
 		author := emailHistoryOf(tx, n.Author)
 		if len(author.Caused) >= maxPerAuthor {
 			return false

@@ -16,6 +16,8 @@ type topicsView struct {
 	Active bool         // sorted by latest activity; otherwise newest first
 	Unread bool         // the home page has an unread topic
 	Sample string       // see sampleOffer
+
+	CanFollow, Following bool // the space
 }
 
 // spaceLabel names a space in a list that covers several. It is zero for the first space, which has no name.
@@ -106,6 +108,11 @@ func (g *Handlers) FeedPage(c *edge.Call) error {
 		out.Rows[i] = topicFragment(t, labelOf(spaces, t.Post.Space))
 		out.Unread = out.Unread || c.Space == nil && t.Unread != domain.UnreadState{}
 	}
+	follows, err := c.Follows()
+	if err != nil {
+		return err
+	}
+	out.CanFollow, out.Following = c.Who != nil && g.CanFollowSpaces(), edge.FollowsSpace(follows, c.Slug())
 	path := web.LinkToSpace(c.Slug())
 	if !active {
 		path += "?sort=newest"

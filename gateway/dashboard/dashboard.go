@@ -63,7 +63,7 @@ func noticeOf(n *domain.Notice) api.Notice {
 	switch {
 	case n.Post != nil:
 		v.SubjectKind, v.Subject, v.Excerpt, v.Reason = domain.KindPost.String(), n.Post.ID, web.Excerpt(n.Post.Title), n.Post.Reason
-		if n.Kind == domain.NoticeMention {
+		if n.Kind.FromOthers() {
 			v.By = &n.Post.Author
 		}
 		if a := n.Post.Amendment; a != nil && n.Kind == domain.NoticeEdited {

@@ -81,6 +81,7 @@ func (r Route) withDefaults() Route {
 		r.Limit = TextLimit
 	}
 	switch {
+	case r.Where == Anywhere: // the handler looks the space up
 	case strings.Contains(r.Pattern, "{space}"):
 		r.Where = InPath
 	case strings.Contains(r.Pattern, "{post}"):

@@ -11,6 +11,7 @@ import (
 
 	"ticketing/api"
 	"ticketing/domain"
+	"ticketing/gateway/edge"
 	"ticketing/gateway/notifications"
 )
 
@@ -238,6 +239,12 @@ func (e *exporter) writePreferencesOf(u *domain.User) error {
 	p := &api.Preferences{Emails: *notifications.SettingsOf(u.Emails)}
 	follows, err := e.g.Services.Follows.Follows(context.Background(), u.ID)
 	for _, f := range follows {
+		if f.OfSpace() {
+			if e.exported[f.Space] != nil {
+				p.Follows = append(p.Follows, api.RecordFollow{Space: cmp.Or(f.Space, edge.FirstSpaceName), Since: f.Since.UTC()})
+			}
+			continue
+		}
 		space, known, failed := e.g.Services.Query.SpaceOf(f.Post)
 		if err = cmp.Or(err, failed); known && e.exported[space] != nil {
 			p.Follows = append(p.Follows, api.RecordFollow{Post: f.Post, Since: f.Since.UTC()})

@@ -7,6 +7,7 @@ import (
 
 	"ticketing/api"
 	"ticketing/domain"
+	"ticketing/gateway/edge"
 	"ticketing/gateway/notifications"
 )
 
@@ -249,7 +250,12 @@ func (r *restorer) preferences(rec *api.Record) (result api.RecordResult, err er
 		cmd.Emails.Language = ""
 	}
 	for _, f := range p.Follows {
-		if post, err := r.posts.get(r.ctx, f.Post); ignoreNotFound(err) != nil {
+		if f.Space != "" {
+			if slug := edge.SlugOf(f.Space); r.g.Knows(domain.Format7) {
+				cmd.Follows = append(cmd.Follows,
+					domain.Follow{Post: domain.SpaceFollowID(slug), Space: slug, Since: r.meta(f.Since).At})
+			}
+		} else if post, err := r.posts.get(r.ctx, f.Post); ignoreNotFound(err) != nil {
 			return result, err
 		} else if err == nil && !post.Deleted {
 			cmd.Follows = append(cmd.Follows, domain.Follow{Post: f.Post, Since: r.meta(f.Since).At})

@@ -112,7 +112,7 @@ func (g *Handlers) admits(ctx context.Context, u *domain.User, n *domain.EmailNo
 		return false, err
 	}
 	who, reads, err := g.PrincipalIn(ctx, u, space)
-	if !reads || n.Categories == domain.EmailTickets {
+	if !reads || n.Categories&staffCategories != 0 {
 		return reads && who.Moderates(space), err
 	}
 	mutes, err := g.Services.Profiles.Mutes(ctx, u.ID)

@@ -52,50 +52,43 @@ func addressees(ev *domain.Event, c *domain.Content, repliesTo domain.ID) map[do
 	return users
 }
 
-// published notifies an item's addressees and, if it is a new comment, the followers of its thread. Each user gets one
-// notification with all reasons for it.
+// published notifies an item's addressees and, if it is new, the followers of its thread and of its space. Each user
+// gets one notification with all reasons for it.
 func (d *dispatcher) published(ev *domain.Event, n domain.EmailNotification, c *domain.Content,
 	repliesTo domain.ID) error {
-	users, toFollowers := addressees(ev, c, repliesTo), n.Kind == domain.KindComment && fresh(c.AppearedAt(), ev)
-	for user, categories := range users {
-		following, err := d.following(d.ctx, user, n.Post)
+	users := addressees(ev, c, repliesTo)
+	if fresh(c.AppearedAt(), ev) {
+		err := d.addFollowers(users, domain.SpaceFollowID(c.Space), domain.EmailSpaces, c)
+		for _, post := range d.ThreadOf(n.Post).Posts() {
+			if err == nil && n.Kind == domain.KindComment {
+				err = d.addFollowers(users, post, domain.EmailThreads, c)
+			}
+		}
 		if err != nil {
 			return err
 		}
-		if n.Categories = categories; toFollowers && following {
-			n.Categories |= domain.EmailThreads
-		}
+	}
+	for user, categories := range users {
+		n.Categories = categories
 		if err := d.notify(user, n, c.Space); err != nil {
-			return err
-		}
-	}
-	if !toFollowers {
-		return nil
-	}
-	n.Categories = domain.EmailThreads
-	for _, post := range d.ThreadOf(n.Post).Posts() {
-		if err := d.followers(post, n, c, users); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-// followers notifies the followers of one post, except the addressees. The queue drops the repetition for a user who
-// follows several posts of a thread.
-func (d *dispatcher) followers(post domain.ID, n domain.EmailNotification, c *domain.Content,
-	addressees map[domain.ID]domain.EmailCategories) error {
-	for after, more := (domain.ID{}), true; more; {
-		page, err := d.Services.Follows.Followers(d.ctx, post, after, batchSize)
+// addFollowers adds a category for the users who followed a post or a space when the content appeared.
+func (d *dispatcher) addFollowers(users map[domain.ID]domain.EmailCategories, followed domain.ID,
+	category domain.EmailCategories, c *domain.Content) error {
+	for after := (domain.ID{}); ; {
+		page, err := d.Services.Follows.Followers(d.ctx, followed, after, batchSize)
 		for _, f := range page {
-			if after = f.User; err == nil && addressees[f.User] == 0 && !f.Since.After(c.AppearedAt()) {
-				err = d.notify(f.User, n, c.Space)
+			if after = f.User; !f.Since.After(c.AppearedAt()) {
+				users[f.User] |= category
 			}
 		}
-		if err != nil {
+		if err != nil || len(page) < batchSize {
 			return err
 		}
-		more = len(page) == batchSize
 	}
-	return nil
 }

@@ -22,7 +22,15 @@ func urgency(t *domain.Ticket) string {
 	return ""
 }
 
-// handles reports whether an urgent ticket is for someone. Escalated tickets are for operators.
+// heldVersion differs from every urgentVersion, so that a ticket which becomes urgent later notifies again.
+const heldVersion = 1
+
+// awaitsReview reports whether a ticket is about content that is still held and was not imported.
+func awaitsReview(t *domain.Ticket) bool {
+	return t.Kind == domain.TicketHeld && t.State == domain.TicketOpen && !t.Subject.Timeless()
+}
+
+// handles reports whether a ticket is for someone. Escalated tickets are for operators.
 func handles(who domain.Principal, t *domain.Ticket) bool {
 	if !t.EscalatedAt.IsZero() {
 		return who.Operates(t.Space)
@@ -38,7 +46,7 @@ func urgentVersion(t *domain.Ticket) int64 {
 	return -t.EscalatedAt.UnixMilli()
 }
 
-// ticket notifies the people who wait for a ticket of its outcome, and the staff of an urgent ticket.
+// ticket notifies the people who wait for a ticket of its outcome, and the staff of urgent tickets and held content.
 func (d *dispatcher) ticket(ev *domain.Event, t *domain.Ticket) error {
 	n := domain.EmailNotification{Kind: domain.KindTicket, Subject: t.ID}
 	if kind, at := t.Notice(); kind != 0 && fresh(at, ev) {
@@ -56,7 +64,13 @@ func (d *dispatcher) ticket(ev *domain.Event, t *domain.Ticket) error {
 	if !t.EscalatedAt.IsZero() {
 		news, n.Author = fresh(t.EscalatedAt, ev), domain.ID{}
 	}
-	if !news || urgency(t) == "" {
+	held := ev.Type == domain.EvTicketOpened && awaitsReview(t)
+	switch urgent := news && urgency(t) != ""; {
+	case urgent && held:
+		n.Categories |= domain.EmailHeld
+	case held:
+		n.Categories, n.Version, n.Author = domain.EmailHeld, heldVersion, t.Author
+	case !urgent:
 		return nil
 	}
 	staff, err := d.staff(t.Space)

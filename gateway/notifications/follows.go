@@ -63,7 +63,7 @@ func FollowedThreads(c *edge.Call) ([]api.Follow, error) {
 	threads, listed := []api.Follow{}, map[domain.ID]bool{}
 	for _, f := range follows { // oldest first, so the first follow of a merged thread counts
 		root := c.Edge.ThreadOf(f.Post).Root
-		if listed[root] {
+		if f.OfSpace() || listed[root] {
 			continue
 		}
 		listed[root] = true
@@ -91,7 +91,18 @@ func threadTitle(c *edge.Call, post domain.ID) (string, error) {
 	return thread.Post.Post.Title, err
 }
 
-func (g *Handlers) following(ctx context.Context, user, post domain.ID) (bool, error) {
+// followCategories are the email categories that depend on a follow.
+const followCategories = domain.EmailThreads | domain.EmailSpaces
+
+// followed returns the categories under which a user follows a thread: directly, through its space, or both.
+func (g *Handlers) followed(ctx context.Context, user, post domain.ID,
+	space string) (categories domain.EmailCategories, err error) {
 	follows, err := g.Services.Follows.Follows(ctx, user)
-	return len(g.FollowsOfThread(follows, post)) > 0, err
+	if len(g.FollowsOfThread(follows, post)) > 0 {
+		categories |= domain.EmailThreads
+	}
+	if edge.FollowsSpace(follows, space) {
+		categories |= domain.EmailSpaces
+	}
+	return categories, err
 }

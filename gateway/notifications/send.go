@@ -93,8 +93,9 @@ func (g *Handlers) contentEntry(ctx context.Context, u *domain.User, n *domain.E
 	if ok, err := g.admits(ctx, u, n, post.Space); !ok {
 		return nil, err
 	}
-	if n.Categories == domain.EmailThreads {
-		if following, err := g.following(ctx, u.ID, n.Post); !following {
+	if n.Categories&^followCategories == 0 {
+		followed, err := g.followed(ctx, u.ID, n.Post, post.Space)
+		if n.Categories &= followed; n.Categories == 0 {
 			return nil, err
 		}
 	}
@@ -156,6 +157,8 @@ func (g *Handlers) conversationEntry(ctx context.Context, n *domain.EmailNotific
 		notice.Kind = domain.NoticeReply
 	case n.Categories&domain.EmailMentions != 0:
 		notice.Kind = domain.NoticeMention
+	case n.Categories == domain.EmailSpaces:
+		notice.Kind = domain.NoticeSpace
 	default:
 		notice.Kind = domain.NoticeThread
 	}
@@ -177,8 +180,18 @@ func (g *Handlers) ticketEntry(ctx context.Context, u *domain.User, n *domain.Em
 			path: "/tickets/" + t.ID.String()}, nil
 	}
 	who, reads, err := g.PrincipalIn(ctx, u, t.Space)
-	if !reads || !handles(who, &t) || urgency(&t) == "" || urgentVersion(&t) != n.Version {
+	e := &entry{path: "/queue/" + t.ID.String()}
+	switch {
+	case !reads || !handles(who, &t):
 		return nil, err
+	case n.Categories&domain.EmailTickets != 0 && urgency(&t) != "" && urgentVersion(&t) == n.Version:
+		e.headline = urgency(&t)
+	case n.Categories&domain.EmailHeld == 0 || !awaitsReview(&t):
+		return nil, nil
+	case t.Item == domain.KindComment:
+		e.headline = "A comment is waiting for review"
+	default:
+		e.headline = "A post is waiting for review"
 	}
-	return &entry{headline: urgency(&t), path: "/queue/" + t.ID.String()}, nil
+	return e, nil
 }

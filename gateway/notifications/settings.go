@@ -12,6 +12,9 @@ import (
 
 const settingsPath = "/account/notifications"
 
+// staffCategories are the email categories about tickets, which only moderators get.
+const staffCategories = domain.EmailTickets | domain.EmailHeld
+
 // setting is one category of an [api.EmailSettings].
 type setting struct {
 	Name     string // of the JSON and form field
@@ -25,8 +28,10 @@ func settingsIn(s *api.EmailSettings) []setting {
 		{"replies", "Replies to your posts and comments", &s.Replies, domain.EmailReplies},
 		{"mentions", "Mentions of your handle", &s.Mentions, domain.EmailMentions},
 		{"threads", "New comments in threads you follow", &s.Threads, domain.EmailThreads},
+		{"spaces", "New posts and comments in spaces you follow", &s.Spaces, domain.EmailSpaces},
 		{"decisions", "Moderation decisions and replies from moderators", &s.Decisions, domain.EmailDecisions},
 		{"tickets", "Urgent tickets in the review queue", &s.Tickets, domain.EmailTickets},
+		{"held", "Posts and comments that are held for review", &s.Held, domain.EmailHeld},
 	}
 }
 
@@ -96,6 +101,11 @@ func (g *Handlers) changeSettings(c *edge.Call, in *api.EmailSettings) (now doma
 	if err := faults.Err(); err != nil {
 		return now, err
 	}
+	if to.Enabled()&^domain.EmailAll != 0 {
+		if err := c.Needs(domain.Format7); err != nil {
+			return now, err
+		}
+	}
 	if err := c.Needs(domain.Format6); err != nil {
 		return now, err
 	}
@@ -134,7 +144,7 @@ func (g *Handlers) SettingsPage(c *edge.Call) error {
 		v.Address = u.Email
 	}
 	for _, f := range settingsIn(SettingsOf(u.Emails)) {
-		if f.category != domain.EmailTickets || moderated.Any() {
+		if f.category&staffCategories == 0 || moderated.Any() {
 			v.Settings = append(v.Settings, settingView{f.Name, f.Label, *f.Mode})
 		}
 	}

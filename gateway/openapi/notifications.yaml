@@ -114,6 +114,49 @@ paths:
             Position: {$ref: '#/components/headers/Position'}
         '409': {$ref: '#/components/responses/Conflict'}
         '413': {$ref: '#/components/responses/TooLarge'}
+  /api/spaces/{space}/follow:
+    put:
+      operationId: followSpace
+      tags: [Spaces]
+      summary: Follow a space
+      description: |
+        Notifies you of new posts and comments in the space. Following a space again has no effect.
+      parameters:
+        - name: space
+          in: path
+          required: true
+          description: The slug of the space, or `-` for the default space.
+          schema: {type: string}
+          example: '-'
+        - {$ref: '#/components/parameters/IdempotencyKey'}
+      responses:
+        '204':
+          description: You follow the space.
+          headers:
+            Position: {$ref: '#/components/headers/Position'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+    delete:
+      operationId: unfollowSpace
+      tags: [Spaces]
+      summary: Unfollow a space
+      description: |
+        Stops the notifications about the space. You are still notified of replies, mentions and followed threads.
+      parameters:
+        - name: space
+          in: path
+          required: true
+          description: The slug of the space, or `-` for the default space.
+          schema: {type: string}
+          example: '-'
+        - {$ref: '#/components/parameters/IdempotencyKey'}
+      responses:
+        '204':
+          description: You do not follow the space.
+          headers:
+            Position: {$ref: '#/components/headers/Position'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
   /api/posts/{post}/mentions:
     get:
       operationId: suggestThreadMentions
@@ -181,6 +224,8 @@ components:
         threads: {$ref: '#/components/schemas/EmailDelivery', description: 'Comments in threads that you follow.'}
         decisions: {$ref: '#/components/schemas/EmailDelivery', description: 'Moderation decisions about your content, and answers to your tickets.'}
         tickets: {$ref: '#/components/schemas/EmailDelivery', description: 'Urgent tickets. Applies only to moderators and operators.'}
+        spaces: {$ref: '#/components/schemas/EmailDelivery', description: 'New posts and comments in spaces that you follow.'}
+        held: {$ref: '#/components/schemas/EmailDelivery', description: 'Content that is held for review. Applies only to moderators and operators.'}
         language: {type: string, description: 'The language of the emails, such as `de`. If omitted in a response, the language of the site is used.'}
     Follow:
       type: object

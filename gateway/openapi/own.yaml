@@ -138,7 +138,7 @@ components:
       properties:
         kind:
           type: string
-          enum: [held, rejected, approved, edited, reply, mention, thread, answered, decided, sanction, merged]
+          enum: [held, rejected, approved, edited, reply, mention, thread, answered, decided, sanction, merged, space]
           description: |
             The type of notification. Clients should tolerate types that they do not know.
             * `held`, `rejected`, `approved`: the moderation outcome for your post or comment.

@@ -172,6 +172,11 @@ func noticeWord(n domain.Notice) string {
 		return domain.Isolated(noticeAuthor(n).Name) + " mentioned you"
 	case domain.NoticeThread:
 		return domain.Isolated(noticeAuthor(n).Name) + " commented in a thread you follow"
+	case domain.NoticeSpace:
+		if n.Comment != nil {
+			return domain.Isolated(noticeAuthor(n).Name) + " commented in a space you follow"
+		}
+		return domain.Isolated(noticeAuthor(n).Name) + " posted in a space you follow"
 	case domain.NoticeMerged:
 		return "A moderator merged your topic into another"
 	case domain.NoticeSanction:

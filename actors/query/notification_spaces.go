@@ -1,0 +1,64 @@
+package query
+
+import (
+	"slices"
+
+	"github.com/cockroachdb/pebble/v2"
+
+	"ticketing/domain"
+)
+
+// appendSpaceRefs adds the posts and comments of followed spaces since a time in ms. Like the notifications about
+// followed threads, they are computed when read. refs has those about threads, which are not repeated.
+func (in *inbox) appendSpaceRefs(refs []noticeRef, follows []place, since int64) ([]noticeRef, error) {
+	var found []noticeRef
+	for _, f := range follows {
+		if !(domain.Follow{Post: f.id}).OfSpace() {
+			continue
+		}
+		slug, err := in.p.followedSlug(f.id)
+		if err == nil && in.canRead(slug) {
+			found, err = in.appendSpace(found, slug, max(since, f.ms))
+		}
+		if err != nil {
+			return nil, err
+		}
+	}
+	found = slices.DeleteFunc(found, func(ref noticeRef) bool {
+		return slices.ContainsFunc(refs, func(have noticeRef) bool { return have.at.id == ref.at.id })
+	})
+	return append(refs, found...), nil
+}
+
+// appendSpace adds the news in the most recently active threads of a space.
+func (in *inbox) appendSpace(refs []noticeRef, slug string, since int64) ([]noticeRef, error) {
+	it, err := in.p.db.NewIter(&pebble.IterOptions{LowerBound: within(slug, postsKey(kindActive, place{ms: since})),
+		UpperBound: after(within(slug, []byte{kindActive}))})
+	if err != nil {
+		return nil, err
+	}
+	defer it.Close()
+	visited := map[domain.ID]bool{}
+	for n, ok := 0, it.Last(); ok && n < maxThreadNotices; n, ok = n+1, it.Prev() {
+		root := in.p.ThreadOf(lastPlace(it.Key()).id).Root
+		if visited[root] {
+			continue
+		}
+		visited[root] = true
+		post, err := in.p.post(root)
+		if err != nil {
+			return nil, err
+		}
+		if post == nil || !post.Visible() {
+			continue
+		}
+		if at := placeOf(post.AppearedAt(), root); at.ms >= since && !root.Timeless() &&
+			in.isNews(post.Author.ID, &post.Content) {
+			refs = append(refs, noticeRef{at: at, class: classSpace})
+		}
+		if refs, err = in.appendComments(refs, classSpace, root, since); err != nil {
+			return nil, err
+		}
+	}
+	return refs, it.Error()
+}

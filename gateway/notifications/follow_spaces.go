@@ -1,0 +1,42 @@
+package notifications
+
+import (
+	"strings"
+
+	"ticketing/gateway/edge"
+	"ticketing/gateway/web"
+)
+
+// FollowSpace makes the caller follow a space.
+func (g *Handlers) FollowSpace(c *edge.Call) error { return changeSpaceFollow(c, c.FollowSpace) }
+
+// UnfollowSpace makes the caller stop following a space.
+func (g *Handlers) UnfollowSpace(c *edge.Call) error { return changeSpaceFollow(c, c.UnfollowSpace) }
+
+func changeSpaceFollow(c *edge.Call, change func(slug string) error) error {
+	name, _ := c.UserValue("space").(string)
+	err := change(edge.SlugOf(strings.Clone(name)))
+	if err == nil {
+		c.SetStatusCode(204)
+	}
+	return err
+}
+
+// FollowSpaceForm follows or unfollows a space, and returns to its topic list.
+func (g *Handlers) FollowSpaceForm(c *edge.Call) error {
+	form, err := c.Form()
+	if err != nil {
+		return err
+	}
+	slug, change := form.Get("space"), c.UnfollowSpace
+	if form.Get("on") == "1" {
+		change = c.FollowSpace
+	}
+	if err := change(slug); err != nil {
+		return err
+	}
+	if _, err := c.In(slug); err != nil { // the space is gone, or closed to the caller
+		return web.SeeNotice(c, settingsPath, "edited")
+	}
+	return web.SeeNotice(c, web.LinkToSpace(slug), "edited")
+}
