@@ -1,4 +1,3 @@
-// Package docs checks the documentation for broken links and overlong lines.
 package docs
 
 import (

@@ -51,6 +51,9 @@ func TestDocs(t *testing.T) {
 			if to == "" {
 				to = path
 			}
+			if to == "/docs/manual" { // TestManual follows its links
+				continue
+			}
 			if _, ok := pages[to]; !ok || link[2] != "" && !targets[to+"#"+link[2]] {
 				if link[1] != "" || link[2] != "" {
 					t.Errorf("%s links to %s#%s", path, to, link[2])

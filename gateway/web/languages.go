@@ -95,8 +95,8 @@ func (g *Web) execute(w io.Writer, in *edition, name string, data any) (err erro
 
 // onlyEnglish are the pages for operators that no language has yet. They are wholly English.
 var onlyEnglish = map[string]bool{
-	"embed_setup.html": true,
-	"backtest.html":    true, "cluster.html": true, "decisions.html": true, "docs.html": true, "member.html": true,
+	"embed_setup.html": true, "manual.html": true,
+	"backtest.html": true, "cluster.html": true, "decisions.html": true, "docs.html": true, "member.html": true,
 	"appearance.html": true, "audit.html": true, "plugin_training.html": true, "space_presets.html": true,
 	"plugin.html": true, "plugin_agreement.html": true, "plugin_change.html": true, "plugin_cost.html": true,
 	"import.html": true, "import_undo.html": true, "imports.html": true,

@@ -28,7 +28,7 @@ var forPrograms = []string{
 	"gateway/edge/cors.go", "gateway/edge/decode.go", "gateway/edge/events.go", "gateway/edge/api_keys.go",
 	"gateway/edge/metrics.go", "gateway/edge/position.go", "gateway/edge/list_responses.go", "gateway/edge/redirect.go",
 	"gateway/edge/streams.go", "gateway/tickets/ticketlist.go", "gateway/web/user_agent.go", "gateway/web/assets.go",
-	"gateway/web/docs.go", "gateway/web/flash.go", "gateway/web/verdict.go",
+	"gateway/web/docs.go", "gateway/web/manual.go", "gateway/web/flash.go", "gateway/web/verdict.go",
 }
 
 // unsaid are sentences for programs in files that have others for people.

@@ -15,8 +15,8 @@ import (
 
 // layers are the top-level folders. Code may import only from its own folder and from earlier ones, so there are no
 // cycles between folders. "" is the root package, which holds the released names for other modules.
-var layers = []string{"domain", "api", "internal", "config", "client", "runtime", "actors", "plugins", "gateway", "node",
-	"bench", "examples", "cmd", "deploy", "docs", "test", ""}
+var layers = []string{"docs", "domain", "api", "internal", "config", "client", "runtime", "actors", "plugins", "gateway",
+	"node", "bench", "examples", "cmd", "deploy", "test", ""}
 
 // arrows narrows that down: it lists what a folder may import besides its own subfolders, by path prefix. The row with
 // the longest prefix applies.
@@ -37,6 +37,7 @@ var arrows = map[string][]string{
 	"internal/importer/labels": {"domain", "internal/textfile", "internal/importer/youtube"},
 	"internal/importer/upload": {"domain", "api", "internal/importer", "internal/pageurl", "internal/text/hypertext"},
 	"internal/logo":            {"domain"},
+	"internal/manual":          {},
 	"internal/namecheck":       {"domain"},
 	"internal/mail":            {"domain"},
 	"internal/localmodel":      {"domain", "internal/text/langdetect"},
@@ -80,7 +81,7 @@ var arrows = map[string][]string{
 	"gateway/edge":        {"domain", "api", "internal/text/locale", "internal/textfile"},
 	"gateway/perspective": {"domain", "api", "gateway/edge", "internal/text/langdetect"},
 	"gateway/web": {"domain", "api", "gateway/edge", "gateway/openapi", "gateway/translation", "internal/text/lists",
-		"api", "internal/accent", "internal/pageurl",
+		"api", "internal/accent", "internal/pageurl", "docs", "internal/manual",
 		"internal/text/words", "internal/text/markdown"},
 	"gateway/account":     handlers("internal/namecheck", "internal/secretbox", "internal/text/words"),
 	"gateway/audit":       handlers("internal/auditlog"),
@@ -168,7 +169,7 @@ var foreign = map[string][]string{
 	"github.com/emersion/go-smtp":           {"test/testutil/mailtest"},
 	"oras.land/oras-go":                     {"plugins/oci"},
 	"github.com/spf13/cobra":                {"cmd/ticketing"},
-	"github.com/yuin/goldmark":              {"internal/text/markdown"},
+	"github.com/yuin/goldmark":              {"internal/text/markdown", "internal/manual"},
 	"github.com/microcosm-cc/bluemonday":    {"internal/text/markdown"},
 	"github.com/KimMachineGun/automemlimit": {"cmd/ticketing"},
 	"github.com/RadhiFadlillah/whatlanggo":  {"internal/text/langdetect"},

@@ -24,6 +24,8 @@ func tour(w *world) []visitor {
 			{"verify", "/verify?token=x"}, {"address", "/address?token=x"}, {"address-undo", "/address/undo?token=x"},
 			{"appeal-by-link", w.appeal}, {"search", "/search?q=garden"}, {"nothing-found", "/search?q=zebra"},
 			{"not-found", "/nothing"}, {"docs", "/docs"},
+			{"manual", "/docs/manual"}, {"manual-page", "/docs/manual/guides/moderating"},
+			{"manual-search", "/docs/manual?q=restore+backup"},
 			{"docs-posts", "/docs/posts"}, {"rules", "/rules"}, {"privacy", "/privacy"}}},
 		{"mira@example.org", password, [][2]string{{"my-feed", "/"}, {"new", "/new"}, {"thread", "/posts/" + w.post},
 			{"reply", "/posts/" + w.post + "?reply=" + w.comment}, {"rejected", "/posts/" + w.spam},

@@ -1,0 +1,45 @@
+package web
+
+import "ticketing/internal/manual"
+
+// adminGuides maps each page of the admin navigation to the page of the manual that explains it.
+var adminGuides = map[string]string{
+	"/admin":                   "guides/admin-area",
+	"/admin/audit":             "guides/audit-log",
+	"/admin/embed":             "guides/embed",
+	"/admin/imports":           "guides/importing",
+	"/admin/policies":          "guides/policies",
+	"/admin/quality":           "guides/quality-sampling",
+	"/admin/security":          "guides/passkeys#require-a-second-factor-for-staff",
+	"/admin/spaces":            "guides/spaces",
+	"/admin/sso":               "guides/openid-connect",
+	"/appearance":              "operations/site-settings#logo-and-accent-color",
+	"/cluster":                 "operations/clusters",
+	"/decisions":               "guides/managing-rules",
+	"/moderation/lists":        "guides/word-lists",
+	"/moderation/lockdown":     "guides/raids",
+	"/moderation/models":       "guides/external-models",
+	"/moderation/recall":       "guides/recall",
+	"/moderation/rules":        "guides/building-rules",
+	"/people":                  "guides/users",
+	"/plugins":                 "guides/managing-rules",
+	"/programs":                "guides/api-keys",
+	"/quality":                 "guides/quality-sampling",
+	"/queue":                   "guides/moderating",
+	"/site":                    "operations/site-settings",
+	"/spaces":                  "guides/spaces",
+	"/spaces/{space}/members":  "guides/spaces",
+	"/spaces/{space}/rules":    "guides/spaces",
+	"/spaces/{space}/settings": "guides/spaces",
+	"/statistics":              "operations/site-settings#statistics",
+	"/webhooks":                "guides/webhooks",
+	sanctionsPage:              "guides/sanctions",
+}
+
+// Guide returns the URL of the current page's guide, or of the manual's index for a page outside the navigation.
+func (n *adminNav) Guide() string {
+	if guide, ok := adminGuides[currentPage(n.call.Route.Pattern)]; ok {
+		return manual.Root + "/" + guide
+	}
+	return manual.Root
+}
