@@ -1,6 +1,7 @@
 package gateway
 
 import (
+	"bytes"
 	"log/slog"
 	"mime"
 	"strings"
@@ -26,8 +27,8 @@ func TestLanguageOfPages(t *testing.T) {
 		}
 	}
 	for header, want := range map[string]string{
-		"": english, "en-US,en;q=0.9,de;q=0.8": english, "de": german, "de-AT,en;q=0.5": german, "fr, de;q=0.5": german,
-		"en;q=0.1, de": german, "fr": english, "*": english, "nonsense!": english, strings.Repeat("de,", 1000): english,
+		"": english, "en-US,en;q=0.9,de;q=0.8": english, "de": german, "de-AT,en;q=0.5": german, "it, de;q=0.5": german,
+		"en;q=0.1, de": german, "it": english, "*": english, "nonsense!": english, strings.Repeat("de,", 1000): english,
 	} {
 		speaks(b, want, "Accept-Language", header)
 	}
@@ -44,8 +45,8 @@ func TestLanguageOfPages(t *testing.T) {
 	}
 
 	s = newSite(t, func(c *edge.Config) { c.Language = "de" })
-	speaks(s.browser(), german, "Accept-Language", "fr")
-	speaks(s.browser(), english, "Accept-Language", "fr, en;q=0.5")
+	speaks(s.browser(), german, "Accept-Language", "it")
+	speaks(s.browser(), english, "Accept-Language", "it, en;q=0.5")
 	_, err := New(Config{Dev: true, Language: "xx"}, s.m.services(), newKeyring(), &s.state, slog.Default())
 	if err == nil || !strings.Contains(err.Error(), "en, de") {
 		t.Errorf("an unknown language: %v", err)
@@ -86,5 +87,33 @@ func TestMailsInGerman(t *testing.T) {
 	s.anonymous().do("POST", "/api/users/reset", `{"email":"ann@example.org"}`).want(202)
 	if m := mails.Next(); !strings.Contains(m.Text, "open this link within 30 minutes:\n\nhttps://") {
 		t.Errorf("%s", m.Text)
+	}
+}
+
+// The sign-in page, emails and the widget follow the browser's language, with or without a region.
+func TestMemberLanguages(t *testing.T) {
+	t.Parallel()
+	for _, tc := range []struct{ tag, regional, password, welcome, widget string }{
+		{"es", "es-MX", "Contraseña", "¡Te damos la bienvenida!", "{1} comentarios"},
+		{"fr", "fr-CA", "Mot de passe", "Bienvenue\u00a0!", "{1} commentaires"},
+		{"pt", "pt-BR", "Senha", "Boas-vindas!", "{1} comentários"},
+	} {
+		t.Run(tc.tag, func(t *testing.T) {
+			t.Parallel()
+			s, emails := newMailSite(t)
+			for _, header := range []string{tc.tag, tc.regional, tc.regional + ",en;q=0.5"} {
+				page := string(s.browser().send("GET", "/login", "", "Accept-Language", header).want(200).Body)
+				if !strings.Contains(page, `<html lang="`+tc.tag+`"`) || !strings.Contains(page, tc.password) {
+					t.Errorf("Accept-Language %s: %s", header, page)
+				}
+			}
+			s.anonymous().do("POST", "/api/users/signup", signUpAnn, "Accept-Language", tc.regional).want(201)
+			if m := emails.Next(); !strings.HasPrefix(m.Text, tc.welcome) || strings.Contains(m.Text, "a day") {
+				t.Errorf("the email says %s", m.Text)
+			}
+			if script := s.browser().send("GET", "/embed.js", "").want(200); !bytes.Contains(script.Body, []byte(tc.widget)) {
+				t.Errorf("the widget lacks %q", tc.widget)
+			}
+		})
 	}
 }

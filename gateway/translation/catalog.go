@@ -37,6 +37,7 @@ type Catalogue map[string]map[string]Message
 const (
 	Parts   = "parts"   // what may stand at a place of a sentence and is translated, too; names never are
 	Reasons = "reasons" // what rules and moderators say of a text, beside words of their own
+	Staff   = "staff"   // strings that only moderation and admin pages show
 )
 
 // A Message is a sentence with numbered places, such as "{1} comments", or one for each form of a number at the first,
@@ -102,8 +103,11 @@ func read(name string, text []byte) (*Language, error) {
 // Catalogue returns the language's file. Nobody changes it.
 func (l *Language) Catalogue() Catalogue { return l.file }
 
-// form returns the sentence for a number.
+// form returns the plural form for a number. The form "zero" overrides the language's rule for 0.
 func (l *Language) form(m Message, n uint64) string {
+	if s, ok := m["zero"]; ok && n == 0 {
+		return s
+	}
 	if len(m) > 1 {
 		const most = 10_000_000 // what the rules want to know of a number is in its last digits
 		name := [...]string{plural.Zero: "zero", plural.One: "one", plural.Two: "two", plural.Few: "few",
@@ -142,6 +146,9 @@ func (l *Language) Sayer(file string) Say {
 
 // Speaks reports whether the language has words for a template or a script alone.
 func (l *Language) Speaks(file string) bool { return len(l.file[file]) > 0 }
+
+// CoversStaffPages reports whether the language translates moderation and admin pages as well as member pages.
+func (l *Language) CoversStaffPages() bool { return l == nil || len(l.file[Staff]) > 0 }
 
 // Code is the language's tag, for the page's attribute.
 func (l *Language) Code() string {

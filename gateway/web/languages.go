@@ -109,6 +109,28 @@ var onlyEnglish = map[string]bool{
 	"webhooks.html": true, "space_rules.html": true, "space_settings.html": true, "space_export.html": true,
 }
 
+// isStaffPage reports whether a template file belongs to the moderation or admin pages.
+func isStaffPage(name string) bool { return staffPages()[name] }
+
+var staffPages = sync.OnceValue(func() map[string]bool {
+	names := make(map[string]bool)
+	for _, dir := range []string{"templates/admin", "templates/moderation"} {
+		entries, _ := embedded.ReadDir(dir) // embedded, so it cannot fail
+		for _, e := range entries {
+			names[e.Name()] = true
+		}
+	}
+	return names
+})
+
+// forPage returns the wanted edition if it covers a page, and otherwise the English one.
+func (e *editions) forPage(wanted *edition, name string) *edition {
+	if onlyEnglish[name] || !wanted.CoversStaffPages() && isStaffPage(name) {
+		return e.all[0]
+	}
+	return wanted
+}
+
 // tagged returns the edition of a language, nil if there is none.
 func (e *editions) tagged(tag string) *edition {
 	for _, one := range e.all {
@@ -187,9 +209,8 @@ func (g *Web) Choose(c *edge.Call, tag string) bool {
 // language.
 func (g *Web) speak(c *edge.Call, name string, v *View) *edition {
 	in := g.editionOf(c)
-	if v.Others = in.others; onlyEnglish[name] {
-		in = g.editions.all[0]
-	}
+	v.Others = in.others
+	in = g.editions.forPage(in, name)
 	if in.Language == nil {
 		return in
 	}

@@ -11,13 +11,15 @@ import (
 	"ticketing/gateway/translation"
 )
 
-// What the pages for members and moderators say is in the file of each language, and nothing else is.
+// Every catalog has every member-facing string, and no unused one. A catalog that covers staff pages has theirs too.
 func TestLanguagesAreWhole(t *testing.T) {
 	languages, err := translation.Languages()
 	if err != nil {
 		t.Fatal(err)
 	}
 	needed, sources := sentences(t), allSources(t)
+	german := languages[slices.IndexFunc(languages, func(l *translation.Language) bool { return l.Tag == "de" })]
+	forMembers := needed.forMembers(german.Catalogue())
 	for _, l := range languages {
 		file := "gateway/translation/languages/" + l.Tag + ".json"
 		shared := make(map[string]translation.Message) // for all pages
@@ -33,7 +35,11 @@ func TestLanguagesAreWhole(t *testing.T) {
 				shared[english] = m
 			}
 		}
-		for _, s := range needed.missing(l.Catalogue(), shared) {
+		required := needed
+		if !l.CoversStaffPages() {
+			required = forMembers
+		}
+		for _, s := range required.missing(l.Catalogue(), shared) {
 			t.Errorf("%s says %q, and %s does not have it. Add it there to the group %q, with what it is in that "+
 				"language. If it took the place of another sentence, take that one away.",
 				s.where, s.english, file, s.group())
@@ -43,6 +49,36 @@ func TestLanguagesAreWhole(t *testing.T) {
 				file, s.english, s.where)
 		}
 	}
+}
+
+// staffGroups are the shared groups that a language for member pages leaves out.
+var staffGroups = []string{translation.Staff, "rule builder", "rule history"}
+
+// forMembers returns the strings that members can see. A string in Go code counts unless the full catalog has it in a
+// staff group. The full catalog also supplies the strings that code assembles at run time.
+func (all heard) forMembers(full translation.Catalogue) (out heard) {
+	staff := make(map[string]translation.Message)
+	for group, said := range full {
+		if slices.Contains(staffGroups, group) {
+			maps.Copy(staff, said)
+		} else if !isStaffSource(group) {
+			out.add(group, slices.Collect(maps.Keys(said))...)
+		}
+	}
+	for _, s := range all {
+		_, forStaff := staff[s.english]
+		forStaff = filepath.Ext(s.where) == ".go" && (forStaff || s.shape != nil && hasInstance(s, staff))
+		if !forStaff && !isStaffSource(s.where) {
+			out = append(out, s)
+		}
+	}
+	return out
+}
+
+// isStaffSource reports whether only staff pages use a template. Members see parts of sanctions.html.
+func isStaffSource(where string) bool {
+	name := strings.TrimSuffix(filepath.Base(where), ".html") + ".html"
+	return isStaffPage(name) && name != "sanctions.html" && (strings.Contains(where, "/") || where == name)
 }
 
 var marks = regexp.MustCompile(`\{\d+\}|</?\d+>`)
