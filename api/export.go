@@ -70,16 +70,17 @@ type Record struct {
 	Author  domain.ID `json:"author,omitzero"`
 	User    domain.ID `json:"user,omitzero"`
 
-	Title    string `json:"title,omitempty"`
-	Text     string `json:"text,omitempty"`
-	Format   string `json:"format,omitempty"` // markdown; empty for plain text
-	Locale   string `json:"locale,omitempty"`
-	Status   string `json:"status,omitempty"` // approved, held, rejected, pending or deleted
-	Reason   string `json:"reason,omitempty"`
-	Removed  bool   `json:"removed,omitzero"`
-	Revision uint32 `json:"revision,omitzero"`
-	Lock     string `json:"lock,omitempty"` // locked, or unlocked if a moderator has exempted it from locking by age
-	Embedded bool   `json:"embedded,omitzero"`
+	Title    string      `json:"title,omitempty"`
+	Text     string      `json:"text,omitempty"`
+	Tags     domain.Tags `json:"tags,omitzero"`
+	Format   string      `json:"format,omitempty"` // markdown; empty for plain text
+	Locale   string      `json:"locale,omitempty"`
+	Status   string      `json:"status,omitempty"` // approved, held, rejected, pending or deleted
+	Reason   string      `json:"reason,omitempty"`
+	Removed  bool        `json:"removed,omitzero"`
+	Revision uint32      `json:"revision,omitzero"`
+	Lock     string      `json:"lock,omitempty"` // locked, or unlocked if a moderator has exempted it from locking by age
+	Embedded bool        `json:"embedded,omitzero"`
 
 	Key     string `json:"key,omitempty"`
 	Address string `json:"address,omitempty"`
@@ -105,9 +106,10 @@ type Record struct {
 
 // PublishedRevision is the earlier revision that readers see while an edit is not approved.
 type PublishedRevision struct {
-	Revision uint32 `json:"revision"`
-	Title    string `json:"title,omitempty"`
-	Text     string `json:"text,omitempty"`
+	Revision uint32      `json:"revision"`
+	Title    string      `json:"title,omitempty"`
+	Text     string      `json:"text,omitempty"`
+	Tags     domain.Tags `json:"tags,omitzero"`
 
 	EditedByModerator bool `json:"editedByModerator,omitzero"`
 }

@@ -14,6 +14,7 @@ type Post struct {
 	Author domain.Author `json:"author"`
 	Title  string        `json:"title"`
 	Body   string        `json:"body"`
+	Tags   domain.Tags   `json:"tags,omitzero"`
 	// Format is how the body is to be read; the title is always plain.
 	Format    domain.TextFormat `json:"format,omitzero"`
 	Status    domain.Status     `json:"status"`
@@ -34,6 +35,11 @@ type Post struct {
 	ActiveAt time.Time `json:"activeAt,omitzero"`
 	// MergedInto is the post whose thread shows this post and its comments.
 	MergedInto domain.ID `json:"mergedInto,omitzero"`
+}
+
+// PostMove names the space that a thread moves to: its slug, or "-" for the default space.
+type PostMove struct {
+	Space string `json:"space"`
 }
 
 // Comment is a reply to a post, or to another comment of it.

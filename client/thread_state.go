@@ -1,9 +1,11 @@
 package client
 
 import (
+	"cmp"
 	"context"
 	"net/http"
 
+	"ticketing/api"
 	"ticketing/domain"
 )
 
@@ -25,6 +27,13 @@ func (c *Client) PinPost(ctx context.Context, id domain.ID) (Post, error) {
 // UnpinPost undoes [Client.PinPost].
 func (c *Client) UnpinPost(ctx context.Context, id domain.ID) (Post, error) {
 	return c.changeThread(ctx, http.MethodDelete, id, "/pin")
+}
+
+// MovePost moves a thread to the space with a slug, which is empty or "-" for the default space. It needs a moderator
+// of both spaces.
+func (c *Client) MovePost(ctx context.Context, id domain.ID, space string) (Post, error) {
+	r := request{method: http.MethodPut, path: "/api/posts/" + id.String() + "/space", keyed: true}
+	return c.post(ctx, r, api.PostMove{Space: cmp.Or(space, "-")})
 }
 
 func (c *Client) changeThread(ctx context.Context, method string, id domain.ID, suffix string) (Post, error) {

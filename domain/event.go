@@ -66,6 +66,8 @@ type (
 		Email AuthorEmail `cbor:"9,keyasint,omitzero"`
 		// Restored is the history from a later export of the item, from Format7 on.
 		Restored *Restored `cbor:"43,keyasint,omitempty"`
+		// SpaceChanged says that the post was moved, and that nothing else has changed. See [MovePost].
+		SpaceChanged bool `cbor:"200,keyasint,omitempty"`
 	}
 	// PostDeleted says that the post was withdrawn.
 	PostDeleted struct {
@@ -78,6 +80,8 @@ type (
 		Ref        PostRef   `cbor:"1,keyasint"`
 		Reason     string    `cbor:"2,keyasint,omitempty"`
 		ReviewedAt time.Time `cbor:"3,keyasint,omitzero"`
+		// Tags are those of the revision, including any that the rules have added.
+		Tags Tags `cbor:"200,keyasint,omitempty"`
 	}
 	// CommentCreated says of a comment what PostCreated says of a post.
 	CommentCreated struct {

@@ -81,6 +81,7 @@ var events = [...]eventInfo{
 	EvErasureBarrier:   event[ErasureBarrier]("ErasureBarrier"),
 	EvExternalErased:   event[ExternalErased]("ExternalErased"),
 	EvFollowsChanged:   event[FollowsChanged]("FollowsChanged"),
+	EvItemMoved:        event[ItemMoved]("ItemMoved"),
 	EvLikeChanged:      event[LikeChanged]("LikeChanged"),
 	EvLikesReset:       event[LikesReset]("LikesReset"),
 	EvModerated:        event[Moderated]("Moderated"),

@@ -25,7 +25,8 @@ type Restored struct {
 	// The remaining fields need [Format7].
 	Amendment    *Amendment `cbor:"10,keyasint,omitempty"`
 	ShownAmended bool       `cbor:"11,keyasint,omitempty"`
-	Mentions     *Mentions  `cbor:"14,keyasint,omitempty"` // only its Handles, so nobody is notified
+	Mentions     *Mentions  `cbor:"14,keyasint,omitempty"`  // only its Handles, so nobody is notified
+	ShownTags    Tags       `cbor:"200,keyasint,omitempty"` // of ShownRev
 	// ExportedAt is when the export began. Without it, existing content never changes.
 	ExportedAt time.Time `cbor:"12,keyasint,omitzero"`
 	// Digest is a hash of the decisions. It is 0 if the export's version does not have all their fields.

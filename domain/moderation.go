@@ -109,6 +109,8 @@ type Item struct {
 	Markdown string `cbor:"-"`
 	// ExternalAuthor is the author's ID in the system that sent external content. It is empty for an account.
 	ExternalAuthor string `cbor:"60,keyasint,omitempty"`
+	// Tags are a post's tags. They are also the last line of Text, so that every rule reads them.
+	Tags Tags `cbor:"200,keyasint,omitempty"`
 }
 
 // AuthorID returns the ID by which staff know the author: that of the account, or the one in the external system.

@@ -91,7 +91,7 @@ type Content struct {
 	PublishedAt time.Time `cbor:"18,keyasint,omitzero"`
 	// Format is how all texts of the item are to be read; an edit keeps it.
 	Format TextFormat `cbor:"19,keyasint,omitempty"`
-	// Space is the slug of the one that the item stands in, for good. A comment's is its post's.
+	// Space is the slug of the item's space. A comment's is its post's. See [MovePost].
 	Space string `cbor:"20,keyasint,omitempty"`
 	// ImportUndone marks an item that was deleted by undoing its import, so that a later import may create it again.
 	ImportUndone bool `cbor:"55,keyasint,omitempty"`
@@ -248,6 +248,11 @@ type Post struct {
 	Lock     ThreadLock `cbor:"14,keyasint,omitempty"`
 	// Embedded marks a thread that the first comment on another site's page created. See [PageLink].
 	Embedded bool `cbor:"31,keyasint,omitempty"`
+	// Tags belong to the revision like Title and Body, and ShownTags to the one of ShownTitle.
+	Tags      Tags `cbor:"200,keyasint,omitempty"`
+	ShownTags Tags `cbor:"201,keyasint,omitempty"`
+	// Relocated says that the post has been moved, so its comments may be stored with another space.
+	Relocated bool `cbor:"202,keyasint,omitempty"`
 }
 
 // Public returns the post as everybody sees it, and whether they do.
@@ -256,12 +261,15 @@ func (p Post) Public() (Post, bool) {
 		return Post{}, false
 	}
 	if p.ShownRev != p.Rev {
-		p.Title, p.Body = p.ShownTitle, p.ShownBody
+		p.Title, p.Body, p.Tags = p.ShownTitle, p.ShownBody, p.ShownTags
 	}
-	p.ShownTitle, p.ShownBody = "", ""
+	p.ClearShown()
 	p.publish()
 	return p, true
 }
+
+// ClearShown drops the texts of an earlier published revision.
+func (p *Post) ClearShown() { p.ShownTitle, p.ShownBody, p.ShownTags = "", "", "" }
 
 // CheckPost reports what is wrong with a post's texts, as Invalid.
 func CheckPost(title, body string) error {
@@ -312,6 +320,7 @@ type CreatePost struct {
 	ImportID ID `cbor:"53,keyasint,omitzero"`
 	// Embedded needs Format6. See [Post].
 	Embedded bool `cbor:"36,keyasint,omitempty"`
+	Tags     Tags `cbor:"200,keyasint,omitempty"`
 }
 
 // Check reports what is wrong with the post's texts, as Invalid. An imported one may have a title alone.
@@ -360,6 +369,8 @@ type EditPost struct {
 	Email AuthorEmail `cbor:"13,keyasint,omitzero"`
 	// Mentions are the accounts that the text mentions, from Format6 on.
 	Mentions *Mentions `cbor:"28,keyasint,omitempty"`
+	// Tags replace the post's tags, unless they are nil.
+	Tags *Tags `cbor:"200,keyasint,omitempty"`
 }
 
 // DeleteItem withdraws a post or a comment of the caller's own. Somebody else's is removed by a moderator: it is rejected, for the Reason if there
@@ -450,6 +461,8 @@ type PostService interface {
 	CreatePost(ctx context.Context, c CreatePost) (Created, error)
 	EditPost(ctx context.Context, c EditPost) (PostChange, error)
 	DeletePost(ctx context.Context, c DeleteItem) (PostChange, error)
+	// MovePost returns Conflict for a thread that cannot be moved. Moving a thread to its own space changes nothing.
+	MovePost(ctx context.Context, c MovePost) (PostChange, error)
 	// Post returns the post whole, deleted ones included: the caller decides what to show to whom.
 	Post(ctx context.Context, id ID) (Post, error)
 }

@@ -31,6 +31,7 @@ type Page struct {
 	Top    bool   // comments, most liked first; it overrides Newest
 	Space  string // whose feed it is
 	Active bool   // posts, by their latest activity; else by when they were written. Not with Author or IDs
+	Tag    string // only for topic lists: published posts with this tag, newest first. It overrides Active
 	Author ID     // only what they wrote; zero: everybody
 	IDs    []ID   // only these, in this order, as far as the viewer may see them: they are one page, whatever Limit says
 }

@@ -21,6 +21,12 @@ func (memoryThreadState) ChangeThread(context.Context, domain.ChangeThread) (dom
 	return domain.Position{}, nil
 }
 
+func (m *memory) MovePost(ctx context.Context, c domain.MovePost) (domain.PostChange, error) {
+	post, err := m.Post(ctx, c.ID)
+	post.Space = c.To
+	return domain.PostChange{Post: post}, err
+}
+
 func (memoryThreadState) ItemState(context.Context, domain.ID, domain.ID, domain.ID) (domain.ItemState, error) {
 	return domain.ItemState{}, nil
 }
@@ -30,6 +36,7 @@ func (w *world) useLikesAndLocks(p *goProgram) {
 	comment := w.author.comment(id, "Agreed.")
 	for _, change := range []func(context.Context, domain.ID) (api.Post, error){
 		p.LockPost, p.UnlockPost, p.PinPost, p.UnpinPost,
+		func(ctx context.Context, id domain.ID) (api.Post, error) { return p.MovePost(ctx, id, "") },
 	} {
 		if post, err := change(p.ctx, id); err != nil || post.ID != id {
 			p.t.Errorf("%+v, %v", post, err)

@@ -28,7 +28,7 @@ func (s *service) create(tx *shard.Tx, c *domain.CreateComment) (domain.Created,
 	if (c.Import || !c.Fresh) && tx.Has(key(c.ID)) { // a fresh id meets nobody
 		if c.Import {
 			var have domain.Comment
-			tx.Get(key(c.ID), &have)
+			getComment(&tx.View, c.ID, &have)
 			return again(tx, &have, c), nil
 		}
 		return domain.Created{}, domain.Errorf(domain.Conflict, "A comment with this ID already exists.")
@@ -124,7 +124,7 @@ func answerable(parent *domain.Comment, c *domain.CreateComment) bool {
 // load finds a comment that the principal may change.
 func load(tx *shard.Tx, id domain.ID, by domain.Principal, ifMatch uint64) (domain.Comment, error) {
 	var c domain.Comment
-	if !tx.Get(key(id), &c) || c.Deleted {
+	if !getComment(&tx.View, id, &c) || c.Deleted {
 		return c, domain.Errorf(domain.NotFound, "Comment not found.")
 	}
 	if mine := c.Author.ID == by.ID; !mine && !by.Moderates(c.Space) {
@@ -225,7 +225,7 @@ func remove(tx *shard.Tx, c *domain.Comment, cmd *domain.DeleteItem) (domain.Com
 
 func (s *service) comment(v *shard.View, q *byID) (domain.Comment, error) {
 	var c domain.Comment
-	if !v.Get(key(q.ID), &c) {
+	if !getComment(v, q.ID, &c) {
 		return c, domain.Errorf(domain.NotFound, "Comment not found.")
 	}
 	return c, nil

@@ -29,7 +29,11 @@ func (s *service) postCreated(tx *shard.Tx, _ *domain.Event, e *domain.PostCreat
 }
 
 func (s *service) postEdited(tx *shard.Tx, _ *domain.Event, e *domain.PostEdited) error {
-	return learn(tx, e.Post.Ref())
+	err := learn(tx, e.Post.Ref())
+	if e.SpaceChanged {
+		announceMove(tx, e.Post.ID)
+	}
+	return err
 }
 
 // mostGone bounds of how many comments one event says that they are gone with their post.

@@ -46,7 +46,10 @@ func (s *service) postCreated(tx *shard.Tx, _ *domain.Event, e *domain.PostCreat
 	return nil
 }
 
-func (s *service) postEdited(tx *shard.Tx, _ *domain.Event, e *domain.PostEdited) error {
+func (s *service) postEdited(tx *shard.Tx, ev *domain.Event, e *domain.PostEdited) error {
+	if e.SpaceChanged {
+		return itemMoved(tx, ev, &domain.ItemMoved{Subject: e.Post.ID, Author: e.Post.Author.ID, Space: e.Post.Space})
+	}
 	if e.Removal != nil {
 		return s.removed(tx, &domain.Decision{Kind: domain.KindPost, Subject: e.Post.ID, Rev: e.Post.Rev,
 			Author: e.Post.Author.ID, At: e.Post.ReviewedAt, Space: e.Post.Space}, e.Removal)

@@ -390,6 +390,8 @@ func readItem(w *wire.Reader, it *domain.Item) {
 			it.Signals = readSignals(w)
 		case 60:
 			it.ExternalAuthor = string(w.Text())
+		case 200:
+			it.Tags = domain.Tags(w.Text())
 		default:
 			w.Skip()
 		}

@@ -1,6 +1,7 @@
 package moderation
 
 import (
+	"strings"
 	"time"
 
 	"ticketing/domain"
@@ -10,9 +11,24 @@ import (
 // Rules get texts as people read them, and where links lead: marks neither hide a word nor add one.
 
 func postItem(p *domain.Post, at time.Time) *domain.Item {
-	return &domain.Item{Kind: domain.KindPost, ID: p.ID, Rev: p.Rev, Title: p.Title,
-		Text: markdown.ForRules(p.Format, p.Body), Author: p.Author, AuthorAge: age(p.Author.ID, at), At: at,
+	text := markdown.ForRules(p.Format, p.Body) + tagLine(p.Tags)
+	return &domain.Item{Kind: domain.KindPost, ID: p.ID, Rev: p.Rev, Title: p.Title, Tags: p.Tags,
+		Text: text, Author: p.Author, AuthorAge: age(p.Author.ID, at), At: at,
 		Locale: p.Locale, Roles: p.Roles, Space: p.Space, Markdown: markdownSource(p.Format, p.Body)}
+}
+
+// tagLine returns what a post's tags add to its text. A tag with hyphens is repeated with spaces, to match listed phrases.
+func tagLine(tags domain.Tags) string {
+	if tags == "" {
+		return ""
+	}
+	list := tags.List()
+	for _, tag := range list {
+		if strings.Contains(tag, "-") {
+			list = append(list, strings.ReplaceAll(tag, "-", " "))
+		}
+	}
+	return "\n\n" + strings.Join(list, ", ")
 }
 
 func commentItem(c *domain.Comment, at time.Time) *domain.Item {

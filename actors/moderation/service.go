@@ -91,6 +91,7 @@ func New(engine domain.RuleEngine, raids *raid.Detector, shards int, log *slog.L
 				domain.EvCommentCreated: shard.On(s.commentCreated),
 				domain.EvCommentEdited:  shard.On(s.commentEdited),
 				domain.EvCommentDeleted: shard.On(s.commentDeleted),
+				domain.EvItemMoved:      shard.On(itemMoved),
 				domain.EvThreadChanged:  shard.On(forwardThreadChange),
 			},
 		}, {

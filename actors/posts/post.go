@@ -1,6 +1,8 @@
 package posts
 
 import (
+	"cmp"
+
 	"ticketing/actors/importlog"
 	"ticketing/domain"
 	"ticketing/runtime/shard"
@@ -16,6 +18,9 @@ type byID struct {
 func (s *service) create(tx *shard.Tx, c *domain.CreatePost) (domain.Created, error) {
 	const op = "posts.create"
 	if err := c.Check(); err != nil {
+		return domain.Created{}, domain.Wrap(op, err)
+	}
+	if err := c.Tags.Check(tx.Format()); err != nil {
 		return domain.Created{}, domain.Wrap(op, err)
 	}
 	var have domain.Post
@@ -36,14 +41,14 @@ func (s *service) create(tx *shard.Tx, c *domain.CreatePost) (domain.Created, er
 		Content: domain.Content{Rev: 1, Status: domain.Pending, CreatedAt: at, Moved: 1, Locale: c.Locale,
 			Roles: c.Roles, Format: c.Format, Space: c.Space}}
 	p.Mention(c.Mentions, at)
-	p.Embedded = c.Embedded
+	p.Embedded, p.Tags = c.Embedded, c.Tags
 	made := domain.PostCreated{Email: c.Email}
 	if s := c.Standing; s != nil {
 		if err := domain.NeedsFormat(tx.Format(), domain.StandingFormat); err != nil {
 			return domain.Created{}, err
 		}
 		p.Keep(s)
-		p.ShownTitle, p.ShownBody = s.Restored.Shown()
+		restoreShown(&p, s.Restored)
 		made.By, made.Restored = s.By, s.Restored
 	}
 	made.Post = p
@@ -61,7 +66,8 @@ func again(tx *shard.Tx, p *domain.Post, c *domain.CreatePost) domain.Created {
 	changed := tx.Format() >= domain.StandingFormat &&
 		p.Corrects(p.ID, p.Title == c.Title && p.Body == c.Body && p.Format == c.Format, c.Standing)
 	if changed {
-		p.Title, p.Body, p.Format, p.ShownTitle, p.ShownBody = c.Title, c.Body, c.Format, "", ""
+		p.Title, p.Body, p.Format = c.Title, c.Body, c.Format
+		p.ClearShown()
 		by := p.Correct(c.Standing)
 		tx.Put(key(p.ID), p)
 		tx.Emit(&domain.PostEdited{Post: *p, By: by})
@@ -97,14 +103,16 @@ func (s *service) edit(tx *shard.Tx, c *domain.EditPost) (domain.PostChange, err
 		return domain.PostChange{}, domain.Wrap(op, err)
 	}
 	p, err := load(tx, c.ID, c.By, c.IfMatch)
-	if (err == nil || domain.KindOf(err) == domain.Precondition) && p.Title == c.Title && p.Body == c.Body {
+	tags := *cmp.Or(c.Tags, &p.Tags)
+	same := p.Title == c.Title && p.Body == c.Body && p.Tags == tags
+	if (err == nil || domain.KindOf(err) == domain.Precondition) && same {
 		return domain.PostChange{Post: p}, nil // saved unchanged, or sent twice
 	}
-	if err != nil {
+	if err = cmp.Or(err, tags.Check(tx.Format())); err != nil {
 		return domain.PostChange{}, err
 	}
 	if p.ShownRev == p.Rev {
-		p.ShownTitle, p.ShownBody = p.Title, p.Body
+		p.ShownTitle, p.ShownBody, p.ShownTags = p.Title, p.Body, p.Tags
 	}
 	if p.Author.ID != c.By.ID && tx.Format() >= domain.RemovalFormat {
 		a := domain.Amendment{By: domain.Author{ID: c.By.ID, Name: c.By.Name}, Reason: c.Reason, Title: p.Title, Text: p.Body}
@@ -112,7 +120,7 @@ func (s *service) edit(tx *shard.Tx, c *domain.EditPost) (domain.PostChange, err
 	} else {
 		p.Edit(tx.At())
 	}
-	p.Title, p.Body = c.Title, c.Body
+	p.Title, p.Body, p.Tags = c.Title, c.Body, tags
 	p.Roles = c.By.Roles
 	p.Mention(c.Mentions, tx.At())
 	tx.Put(key(p.ID), p)
@@ -141,7 +149,8 @@ func (s *service) delete(tx *shard.Tx, c *domain.DeleteItem) (domain.PostChange,
 func erase(tx *shard.Tx, p *domain.Post) {
 	p.Deleted, p.ShownRev, p.Amendment, p.Author.Name = true, 0, nil, ""
 	p.Mentions = nil
-	p.Title, p.Body, p.ShownTitle, p.ShownBody, p.Locale = "", "", "", "", ""
+	p.Title, p.Body, p.Tags, p.Locale = "", "", "", ""
+	p.ClearShown()
 	p.Moved++
 	tx.Delete(takenKey(p.ID))
 	tx.Put(key(p.ID), p)
@@ -158,7 +167,7 @@ func remove(tx *shard.Tx, p *domain.Post, c *domain.DeleteItem) (domain.PostChan
 	if !p.Remove(c.Reason, tx.At()) {
 		return domain.PostChange{Post: *p}, nil
 	}
-	p.ShownTitle, p.ShownBody = "", ""
+	p.ClearShown()
 	r := domain.NewRemoval(c, p.Author.ID, p.Rev, tx.At())
 	setAside(tx, &before, r.Ticket)
 	tx.Put(key(p.ID), p)
@@ -197,7 +206,7 @@ func (s *service) decided(tx *shard.Tx, _ *domain.Event, e *domain.Moderated) er
 		tx.Emit(&domain.PostEdited{Post: p})
 		return nil
 	}
-	tx.Emit(&domain.PostModerated{Ref: p.Ref(), Reason: p.Reason, ReviewedAt: p.ReviewedAt})
+	tx.Emit(&domain.PostModerated{Ref: p.Ref(), Reason: p.Reason, ReviewedAt: p.ReviewedAt, Tags: p.Tags})
 	return nil
 }
 
@@ -205,16 +214,20 @@ func decide(tx *shard.Tx, p *domain.Post, d *domain.Decision) {
 	if d.Status != domain.Approved && p.ShownRev == p.Rev {
 		setAside(tx, p, d.Ticket)
 	}
+	if p.Amendment == nil && tx.Format() >= domain.Format7 { // a moderator's choice of tags is final
+		p.Tags = p.Tags.WithLabels(d.Rules)
+	}
 	p.Decide(d, tx.At())
 	if p.ShownRev == p.Rev {
-		p.ShownTitle, p.ShownBody = "", ""
+		p.ClearShown()
 	}
 }
 
 // hide takes back the text that is shown while a newer one waits or was rejected. The newer one keeps its standing,
 // which is all that PostModerated could tell.
 func hide(tx *shard.Tx, p *domain.Post) {
-	p.ShownRev, p.ShownTitle, p.ShownBody = 0, "", ""
+	p.ShownRev = 0
+	p.ClearShown()
 	p.Moved++
 	tx.Put(key(p.ID), p)
 	tx.Emit(&domain.PostEdited{Post: *p})

@@ -16,11 +16,18 @@ func reimport(tx *shard.Tx, have *domain.Post, c *domain.CreatePost) domain.Crea
 		erase(tx, have)
 	default:
 		have.Update(s)
-		have.Title, have.Body = c.Title, c.Body
-		have.ShownTitle, have.ShownBody = s.Restored.Shown()
+		have.Title, have.Body, have.Tags = c.Title, c.Body, c.Tags
+		restoreShown(have, s.Restored)
 		tx.Put(key(have.ID), have)
 		tx.Emit(&domain.PostEdited{Post: *have, By: s.By, Restored: s.Restored})
 	}
 	return domain.Created{ID: have.ID, CreatedAt: have.CreatedAt, Status: have.Status, Existed: true,
 		Changed: outcome == domain.RestoreUpdated, Kept: outcome == domain.RestoreKept}
+}
+
+// restoreShown sets the texts of the earlier published revision from an export. r is nil for other imports.
+func restoreShown(p *domain.Post, r *domain.Restored) {
+	if r != nil {
+		p.ShownTitle, p.ShownBody, p.ShownTags = r.ShownTitle, r.ShownText, r.ShownTags
+	}
 }

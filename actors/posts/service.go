@@ -28,6 +28,7 @@ func New() shard.Spec {
 			shard.Command(opCreate, s.create),
 			shard.Command(opEdit, s.edit),
 			shard.Command(opDelete, s.delete),
+			shard.Command(opMove, move),
 			shard.Query(opPost, s.post),
 			shard.Query(opListImported, importlog.List),
 			shard.Command(opUndoImport, undoImport),

@@ -10,11 +10,12 @@ import (
 // takedown is the published text that a decision removed or replaced. Undoing the decision publishes it again,
 // even if a newer revision is waiting for review.
 type takedown struct {
-	Ticket  domain.ID `cbor:"1,keyasint"`
-	Rev     uint32    `cbor:"2,keyasint"`
-	Title   string    `cbor:"3,keyasint"`
-	Body    string    `cbor:"4,keyasint"`
-	Amended bool      `cbor:"5,keyasint,omitempty"`
+	Ticket  domain.ID   `cbor:"1,keyasint"`
+	Rev     uint32      `cbor:"2,keyasint"`
+	Title   string      `cbor:"3,keyasint"`
+	Body    string      `cbor:"4,keyasint"`
+	Amended bool        `cbor:"5,keyasint,omitempty"`
+	Tags    domain.Tags `cbor:"6,keyasint,omitempty"`
 }
 
 func takenKey(id domain.ID) shard.Key { return shard.KeyOf(tableTaken, id) }
@@ -22,7 +23,7 @@ func takenKey(id domain.ID) shard.Key { return shard.KeyOf(tableTaken, id) }
 // setAside keeps what everybody reads of a post, which a person is about to take away.
 func setAside(tx *shard.Tx, p *domain.Post, ticket domain.ID) {
 	if seen, ok := p.Public(); ok && !ticket.IsZero() && tx.Format() >= domain.RemovalFormat {
-		tx.Put(takenKey(p.ID), &takedown{ticket, seen.Rev, seen.Title, seen.Body, seen.Amendment != nil})
+		tx.Put(takenKey(p.ID), &takedown{ticket, seen.Rev, seen.Title, seen.Body, seen.Amendment != nil, seen.Tags})
 	}
 }
 
@@ -37,7 +38,7 @@ func bringBack(tx *shard.Tx, p *domain.Post, e *domain.Moderated) bool {
 	if p.Deleted || p.ShownRev != 0 || t.Rev == p.Rev {
 		return false
 	}
-	p.ShownTitle, p.ShownBody = t.Title, t.Body
+	p.ShownTitle, p.ShownBody, p.ShownTags = t.Title, t.Body, t.Tags
 	p.Restore(t.Rev, t.Amended, e.Decision.Told)
 	return true
 }
@@ -58,7 +59,7 @@ func replaced(tx *shard.Tx, p *domain.Post, e *domain.Moderated) bool {
 		}
 	case e.Undone && tx.Get(takenKey(p.ID), &t) && t.Ticket == cause && t.Rev != p.Rev:
 		tx.Delete(takenKey(p.ID))
-		p.ShownTitle, p.ShownBody = t.Title, t.Body
+		p.ShownTitle, p.ShownBody, p.ShownTags = t.Title, t.Body, t.Tags
 		p.Restore(t.Rev, t.Amended, e.Decision.Told)
 		return true
 	}

@@ -126,6 +126,16 @@ func (c *change) move(b *pebble.Batch, post domain.ID) error {
 	if now.present {
 		m.to = &feedEntry{place{activity(now, is), post}, author, now.visible}
 	}
+	if s.before.leaves(m.space) {
+		if err := c.writeMove(b, move{from: m.from, space: s.before.space}); err != nil {
+			return err
+		}
+		m.from = nil
+	}
+	return c.writeMove(b, m)
+}
+
+func (c *change) writeMove(b *pebble.Batch, m move) error {
 	if m.from != nil && m.to != nil && *m.from == *m.to {
 		return nil
 	}
@@ -138,7 +148,7 @@ func (c *change) move(b *pebble.Batch, post domain.ID) error {
 	if m.to == nil {
 		return nil
 	}
-	return b.Set(within(m.space, postsKey(kindActive, m.to.at)), feedValue(m.to.visible, author), nil)
+	return b.Set(within(m.space, postsKey(kindActive, m.to.at)), feedValue(m.to.visible, m.to.author), nil)
 }
 
 // remaining finds when the latest comment appeared that was visible before and still is; until is when the latest of

@@ -49,9 +49,10 @@ type commentState struct {
 }
 
 type postState struct {
-	before standing
-	now    *domain.Post // nil: unknown; replaced, not modified
-	dirty  bool
+	before     standing
+	tagsBefore domain.Tags  // the published ones
+	now        *domain.Post // nil: unknown; replaced, not modified
+	dirty      bool
 }
 
 type userState struct {
@@ -226,7 +227,7 @@ func (c *change) event(ev *domain.Event) error {
 		return c.putTicket(&d.Ticket)
 	case *domain.TicketDecided:
 		return c.putTicket(&d.Ticket)
-	case *domain.AuditRecorded:
+	case *domain.AuditRecorded, *domain.ItemMoved:
 		return nil
 	case *domain.ThreadRead:
 		return c.putReadMarker(d)

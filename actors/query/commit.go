@@ -99,14 +99,7 @@ func (c *change) writePosts(b *pebble.Batch) error {
 		if err := c.listPost(b, s, now); err != nil {
 			return err
 		}
-		key := within(s.now.Space, postsKey(kindFeed, placeOf(s.now.CreatedAt, id)))
-		var err error
-		if now.present {
-			err = b.Set(key, feedValue(now.visible, s.now.Author.ID), nil)
-		} else if s.before.present {
-			err = b.Delete(key, nil)
-		}
-		if err != nil {
+		if err := errors.Join(listInFeed(b, s, now), listTagged(b, s)); err != nil {
 			return err
 		}
 		if err := b.Set(idKey(kindPost, id), wire.Marshal(s.now), nil); err != nil {
@@ -116,8 +109,25 @@ func (c *change) writePosts(b *pebble.Batch) error {
 	return nil
 }
 
+// listInFeed updates a post's entry in the feed of its space.
+func listInFeed(b *pebble.Batch, s *postState, now standing) error {
+	key := postsKey(kindFeed, placeOf(s.now.CreatedAt, s.now.ID))
+	if s.before.leaves(now.space) || s.before.present && !now.present {
+		if err := b.Delete(within(s.before.space, key), nil); err != nil {
+			return err
+		}
+	}
+	if !now.present {
+		return nil
+	}
+	return b.Set(within(now.space, key), feedValue(now.visible, s.now.Author.ID), nil)
+}
+
 // document has search index a revision that everybody can see from now on, and one that was held or rejected.
 func (c *change) document(d document, before, now standing) {
+	if before.leaves(now.space) { // each space has its own terms
+		before = standing{}
+	}
 	if now.visible && (!before.visible || before.shown != now.shown) {
 		d.rev = now.shown
 		c.docs = append(c.docs, d)
@@ -234,8 +244,9 @@ func (c *change) publish(published func()) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	for id, s := range c.posts {
-		if s.dirty && s.now.Space == domain.FirstSpace {
-			p.window.put(feedEntry{placeOf(s.now.CreatedAt, id), s.now.Author.ID, s.now.Visible()}, s.now.Deleted)
+		if s.dirty && (s.now.Space == domain.FirstSpace || s.before.present && s.before.space == domain.FirstSpace) {
+			gone := s.now.Deleted || s.now.Space != domain.FirstSpace
+			p.window.put(feedEntry{placeOf(s.now.CreatedAt, id), s.now.Author.ID, s.now.Visible()}, gone)
 		}
 	}
 	c.publishTopics()

@@ -75,6 +75,7 @@
 //	x segment(4) chunk(2)      a segment's documents, newest first: document…
 //	y author(16) kind(1) place an author's post or comment: post(16) for a comment
 //	z author(16) kind(1) status(1) place  an author's rejected and held items: same value as y
+//	~ tag 0 slug 0 place       a space's published posts with a tag: same value as f
 //
 // # Spaces
 //
@@ -126,6 +127,11 @@
 // A merge moves no keys. All merges are kept in memory, and thread_resolver.go decides which are in effect whenever a
 // merge or one of its posts changes. Readers combine the lists of a thread's posts (thread_posts.go). Only the order of
 // activity stores a result: a root's position includes the comments of the merged posts.
+//
+// # Moved threads
+//
+// A post's event moves the post and all its stored comments to the keys of the new space, and indexes them for search
+// again. The search entries of the old space remain, and fail the check against the current item.
 //
 // # Topic lists
 //

@@ -184,6 +184,9 @@ func (c *change) postHints(id domain.ID, s *postState, add func(hint)) {
 	if now.visible || s.before.visible {
 		add(hint{Hint: domain.Hint{Kind: domain.HintFeed, ID: id, Space: s.now.Space}})
 	}
+	if s.before.visible && s.before.leaves(now.space) {
+		add(hint{Hint: domain.Hint{Kind: domain.HintFeed, ID: id, Space: s.before.space}})
+	}
 	add(hint{Hint: domain.Hint{Kind: domain.HintItem, Item: domain.KindPost, ID: id, Status: now.status,
 		Space: s.now.Space}, user: author})
 	if s.before.told() != now.told() {

@@ -21,9 +21,13 @@ func (c *change) putComment(in *domain.Comment) error {
 	if err != nil || s.known && in.Moved <= s.now.Moved {
 		return err
 	}
+	space, err := c.spaceOfComment(in)
+	if err != nil {
+		return err
+	}
 	likes := s.now.Likes
 	s.now, s.known, s.dirty = *in, true, true
-	s.now.Likes = likes
+	s.now.Likes, s.now.Space = likes, space
 	if s.now.Deleted {
 		withdrawComment(&s.now)
 	}
@@ -138,7 +142,7 @@ func (c *change) post(id domain.ID) (*postState, error) {
 		}
 		s = &postState{now: have}
 		if have != nil {
-			s.before = standingOf(&have.Content)
+			s.before, s.tagsBefore = standingOf(&have.Content), publishedTags(have)
 		}
 		c.posts[id] = s
 	}
@@ -158,7 +162,10 @@ func (c *change) putPost(in *domain.Post) error {
 	if now.Deleted {
 		withdrawPost(&now)
 	}
-	s.now, s.dirty = &now, true
+	moved := now.Relocated && (s.now == nil || s.now.Space != now.Space)
+	if s.now, s.dirty = &now, true; moved {
+		return c.moveComments(now.ID, now.Space)
+	}
 	return nil
 }
 
@@ -183,7 +190,10 @@ func (c *change) moderatePost(d *domain.PostModerated) error {
 		return err
 	}
 	if clearShown {
-		now.ShownTitle, now.ShownBody = "", ""
+		now.ClearShown()
+	}
+	if d.Ref.Rev == now.Rev {
+		now.Tags = d.Tags
 	}
 	if now.Deleted = now.Deleted || d.Ref.Deleted; now.Deleted {
 		withdrawPost(&now)

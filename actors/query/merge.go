@@ -19,11 +19,12 @@ type standing struct {
 	reviewed int64
 	appeared int64 // in ms
 	mentions *domain.Mentions
+	space    string
 }
 
 func standingOf(c *domain.Content) standing {
 	s := standing{present: !c.Deleted, visible: c.Visible(), status: c.Status, rev: c.Rev, shown: c.ShownRev,
-		appeared: c.AppearedAt().UnixMilli(), mentions: c.Mentions}
+		appeared: c.AppearedAt().UnixMilli(), mentions: c.Mentions, space: c.Space}
 	if !c.ReviewedAt.IsZero() {
 		s.reviewed = c.ReviewedAt.UnixMilli()
 	}
@@ -62,7 +63,8 @@ func moderated(c *domain.Content, d decided) (clearShown bool, err error) {
 
 // withdraw leaves of a deleted post what keeps late events from reviving it.
 func withdrawPost(p *domain.Post) {
-	p.Title, p.Body, p.ShownTitle, p.ShownBody, p.Reason, p.ShownRev, p.Amendment = "", "", "", "", "", 0, nil
+	p.Title, p.Body, p.Tags, p.Reason, p.ShownRev, p.Amendment = "", "", "", "", 0, nil
+	p.ClearShown()
 }
 
 func withdrawComment(c *domain.Comment) {

@@ -154,6 +154,14 @@ func appendNumbers(b []byte, all ...uint64) []byte {
 
 // countItem counts what has become of a post or a comment.
 func (c *change) countItem(kind domain.ItemKind, item *domain.Content, before standing) error {
+	if before.leaves(item.Space) {
+		for _, ledger := range ledgers(before.space) {
+			if err := c.countItemIn(ledger, kind, item.CreatedAt, before, standing{}); err != nil {
+				return err
+			}
+		}
+		before = standing{}
+	}
 	for _, ledger := range ledgers(item.Space) {
 		if err := c.countItemIn(ledger, kind, item.CreatedAt, before, standingOf(item)); err != nil {
 			return err

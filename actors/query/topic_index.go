@@ -90,11 +90,16 @@ func (p *Projection) topicsOf(space string) *spaceTopics {
 
 func isPinned(post *domain.Post) bool { return !post.Deleted && !post.PinnedAt.IsZero() }
 
+// remove drops a post's pin, and invalidates the cached starts of the lists.
+func (t *spaceTopics) remove(post domain.ID) {
+	t.version++
+	t.pins = slices.DeleteFunc(t.pins, func(e feedEntry) bool { return e.at.id == post })
+}
+
 // update takes in a committed post.
 func (t *spaceTopics) update(post *domain.Post) {
-	t.version++
+	t.remove(post.ID)
 	t.newest = max(t.newest, post.CreatedAt.UnixMilli())
-	t.pins = slices.DeleteFunc(t.pins, func(e feedEntry) bool { return e.at.id == post.ID })
 	if !isPinned(post) {
 		return
 	}
@@ -108,9 +113,13 @@ func (t *spaceTopics) update(post *domain.Post) {
 // publishTopics applies a committed change to the order of activity and to the spaces' entries. held: mu
 func (c *change) publishTopics() {
 	for _, s := range c.posts {
-		if s.dirty {
-			c.p.topicsOf(s.now.Space).update(s.now)
+		if !s.dirty {
+			continue
 		}
+		if s.before.leaves(s.now.Space) {
+			c.p.topicsOf(s.before.space).remove(s.now.ID)
+		}
+		c.p.topicsOf(s.now.Space).update(s.now)
 	}
 	for _, m := range c.moves {
 		if m.space == domain.FirstSpace { // no other space has a window
@@ -129,7 +138,7 @@ func (c *change) writePins(b *pebble.Batch) error {
 		if !s.dirty {
 			continue
 		}
-		t := c.p.topics[s.now.Space]
+		t := c.p.topics[s.before.space]
 		was := t != nil && slices.ContainsFunc(t.pins, func(e feedEntry) bool { return e.at.id == id })
 		if now := isPinned(s.now); now != was {
 			if err := setOrDelete(b, idKey(kindPinned, id), nil, now); err != nil {

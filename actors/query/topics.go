@@ -21,9 +21,9 @@ func (p *Projection) Topics(_ context.Context, s domain.Scope, pg domain.Page) (
 func (p *Projection) listTopics(s domain.Scope, pg domain.Page) (page domain.TopicPage, err error) {
 	limit := p.pager(pg).limit
 	m := topicMerge{p: p, scope: s, window: &p.window, found: newest{most: limit + 1}, horizon: place{ms: never},
-		viewers: map[domain.ID]domain.Viewer{}, pinned: map[domain.ID]bool{}}
+		viewers: map[domain.ID]domain.Viewer{}, pinned: map[domain.ID]bool{}, tag: pg.Tag}
 	list := byte(listTopics)
-	if pg.Active {
+	if pg.Active && pg.Tag == "" {
 		list, m.window = listActiveTopics, &p.active
 	}
 	if before, ok, err := parseAfter(list, pg.After); err != nil {
@@ -52,6 +52,7 @@ type topicMerge struct {
 	scope  domain.Scope
 	window *window // selects the order
 	before *place  // the cursor
+	tag    string  // selects the lists of a tag, which no pins lead
 
 	found   newest
 	viewers map[domain.ID]domain.Viewer // for each post found: who the viewer is in its space
@@ -98,6 +99,9 @@ func (m *topicMerge) candidates() (spaces spaceHeap, pins []visiblePin) {
 			latest = t.active
 		}
 		spaces = append(spaces, spaceHead{latest, i})
+		if m.tag != "" {
+			continue
+		}
 		for _, pin := range t.pins {
 			if thread := m.p.ThreadOf(pin.at.id); thread.Root != pin.at.id { // the pin holds for the whole thread
 				pin.at.id, pin.visible = thread.Root, !thread.Removed
@@ -130,7 +134,7 @@ func (m *topicMerge) add(at place, v domain.Viewer) {
 
 func (m *topicMerge) scan(space domain.SpaceAccess) error {
 	v, skipped := viewerIn(m.scope, space), 0
-	return m.p.eachPost(space.Slug, m.window, m.before, func(e *feedEntry) bool {
+	visit := func(e *feedEntry) bool {
 		switch {
 		case !m.found.takes(e.at) || m.horizon.newer(e.at):
 			return false
@@ -144,7 +148,11 @@ func (m *topicMerge) scan(space domain.SpaceAccess) error {
 			skipped++
 		}
 		return true
-	})
+	}
+	if m.tag != "" {
+		return m.p.eachStoredPost(taggedPrefix(m.tag, space.Slug), m.before, visit)
+	}
+	return m.p.eachPost(space.Slug, m.window, m.before, visit)
 }
 
 type spaceHead struct {

@@ -60,14 +60,11 @@ func eraseAccount(tx *shard.Tx, c *eraseAccountCommand) (done struct{}, err erro
 }
 
 // removeRuleReasons removes the rules' reasons, which can quote the content, from the held tickets about a deleted post
-// or comment. Closed tickets have no index by subject, so it reads the slot's tickets that are younger than the item.
+// or comment.
 func removeRuleReasons(tx *shard.Tx, e *domain.Withdrawn) {
-	slot := e.Author.Slot()
-	from := key(domain.NewID(slot, e.Subject.Time().Add(-maxClockSkew), 0))
-	tx.ScanFrom(shard.KeyAt(tableTicket, slot), from, func(_ shard.Key, decode func(any)) bool {
-		var t domain.Ticket
-		if decode(&t); t.Subject != e.Subject || t.Kind != domain.TicketHeld || t.Text == "" {
-			return true
+	scanAbout(tx, e.Author, e.Subject, func(t *domain.Ticket) {
+		if t.Kind != domain.TicketHeld || t.Text == "" {
+			return
 		}
 		t.Text = ""
 		editEntries(tx, t.ID, func(e *domain.TicketEntry) {
@@ -75,7 +72,19 @@ func removeRuleReasons(tx *shard.Tx, e *domain.Withdrawn) {
 				e.Text = ""
 			}
 		})
-		changed(tx, &t)
+		changed(tx, t)
+	})
+}
+
+// scanAbout visits all tickets about a post or comment. Closed tickets have no index by subject, so it reads the slot's
+// tickets that are younger than the item.
+func scanAbout(tx *shard.Tx, author, subject domain.ID, visit func(*domain.Ticket)) {
+	from := key(domain.NewID(author.Slot(), subject.Time().Add(-maxClockSkew), 0))
+	tx.ScanFrom(shard.KeyAt(tableTicket, author.Slot()), from, func(_ shard.Key, decode func(any)) bool {
+		var t domain.Ticket
+		if decode(&t); t.Subject == subject {
+			visit(&t)
+		}
 		return true
 	})
 }

@@ -52,6 +52,7 @@ func New(raids *raid.Detector) shard.Spec {
 			On: map[domain.EventType]shard.EventHandler{
 				domain.EvModerated:   shard.On(s.moderated),
 				domain.EvPostDecided: shard.On(s.moderated),
+				domain.EvItemMoved:   shard.On(itemMoved),
 				domain.EvRuleSurge:   shard.On(s.ruleSurged),
 				domain.EvWithdrawn:   shard.On(s.contentWithdrawn),
 

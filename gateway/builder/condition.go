@@ -58,7 +58,8 @@ type condition struct {
 // Operators returns the operators that the editor offers for the leaf's field, each followed by its negation.
 func (c *condition) Operators() (all []conditions.Operator) {
 	// "A link's domain is not x" would read as if one other link were enough.
-	ambiguous := c.Field.Name == conditions.FieldLinkDomain || c.Field.Name == conditions.FieldLinkURL
+	ambiguous := slices.Contains([]string{conditions.FieldLinkDomain, conditions.FieldLinkURL, conditions.FieldTags},
+		c.Field.Name)
 	for _, op := range c.Field.Operators {
 		all = append(all, op)
 		if label := negations[op.Label]; label != "" && !ambiguous && op.Value != conditions.Boolean {

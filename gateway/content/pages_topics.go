@@ -3,6 +3,7 @@ package content
 import (
 	"cmp"
 	"net/http"
+	"net/url"
 
 	"ticketing/domain"
 	"ticketing/gateway/edge"
@@ -11,11 +12,13 @@ import (
 
 // topicsView is the data of the topic list.
 type topicsView struct {
-	Rows   []web.Fragment
-	Spaces []spaceLabel // the spaces that the home page covers
-	Active bool         // sorted by latest activity; otherwise newest first
-	Unread bool         // the home page has an unread topic
-	Sample string       // see sampleOffer
+	Rows     []web.Fragment
+	Spaces   []spaceLabel // the spaces that the home page covers
+	Active   bool         // sorted by latest activity; otherwise newest first
+	Unread   bool         // the home page has an unread topic
+	Sample   string       // see sampleOffer
+	Tag      string       // that all topics have; empty for the whole list
+	MayStart bool         // the caller can start a thread
 
 	CanFollow, Following bool // the space
 }
@@ -101,8 +104,12 @@ func (g *Handlers) FeedPage(c *edge.Call) error {
 		return err
 	}
 	cursor, _ := c.Query("cursor")
-	out := topicsView{Rows: make([]web.Fragment, len(page.Topics)), Spaces: spaces, Active: active,
-		Sample: g.sampleOffer(c, len(page.Topics) == 0 && cursor == "")}
+	tag, _ := tagFilter(c) // topics has checked both
+	out := topicsView{Rows: make([]web.Fragment, len(page.Topics)), Spaces: spaces, Active: active, Tag: tag,
+		Sample: g.sampleOffer(c, len(page.Topics) == 0 && cursor == "" && tag == "")}
+	if out.MayStart, err = mayStartThread(c); err != nil {
+		return err
+	}
 	for i := range page.Topics {
 		t := &page.Topics[i]
 		out.Rows[i] = topicFragment(t, labelOf(spaces, t.Post.Space))
@@ -114,7 +121,9 @@ func (g *Handlers) FeedPage(c *edge.Call) error {
 	}
 	out.CanFollow, out.Following = c.Who != nil && g.CanFollowSpaces(), edge.FollowsSpace(follows, c.Slug())
 	path := web.LinkToSpace(c.Slug())
-	if !active {
+	if tag != "" {
+		path += "?tag=" + url.QueryEscape(tag)
+	} else if !active {
 		path += "?sort=newest"
 	}
 	v := web.View{Title: "Discussions", Tab: "feed", Assets: forumAssets(c), Data: &out}

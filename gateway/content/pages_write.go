@@ -3,6 +3,7 @@ package content
 import (
 	"cmp"
 	"net/http"
+	"slices"
 
 	"ticketing/domain"
 	"ticketing/gateway/edge"
@@ -23,12 +24,15 @@ type writing struct {
 	Format  domain.TextFormat
 	Preview *web.Written // of the text; nil: nobody has asked for it
 
-	Mentions string // see mentionsURL
+	Mentions string       // see mentionsURL
+	HasTags  bool         // the form has the field
+	Tags     string       // as typed
+	Spaces   *spacePicker // nil unless the author has a choice
 }
 
 // showWriting shows the form for a new post, or for an edit.
 func (g *Handlers) showWriting(c *edge.Call, status int, title string, w *writing, f *web.Faults) error {
-	w.Mentions = g.mentionsURL(c)
+	w.Mentions, w.HasTags = g.mentionsURL(c), !w.Comment && g.Knows(domain.Format7)
 	return g.Render(c, status, "write.html",
 		web.View{Title: title, Tab: "feed", Faults: f, Assets: []string{"forum.css", "composer.js"}, Data: w})
 }
@@ -66,8 +70,22 @@ func (g *Handlers) NewPostPage(c *edge.Call) error {
 
 func (g *Handlers) showNewPost(c *edge.Call, status int, in postInput, f *web.Faults, seen *web.Written) error {
 	w := writing{Action: "/new" + web.InSpace(c.Slug()), Back: web.LinkToSpace(c.Slug()), New: true, Title: in.Title,
-		Text: in.Body, Format: c.Writes(),
-		Preview: seen}
+		Text: in.Body, Tags: joinTags(in.Tags), Format: c.Writes(), Preview: seen}
+	if len(c.QueryArgs().Peek("space")) == 0 {
+		picker, err := spacesForNewPost(c)
+		if err != nil {
+			return err
+		}
+		if slices.ContainsFunc(picker.Options, func(s spaceLabel) bool { return s.Slug != domain.FirstSpace }) {
+			picker.Chosen = cmp.Or(in.Space, c.Slug())
+			w.Action, w.Back, w.Spaces = "/new", "/", picker
+		}
+	}
+	if w.Spaces == nil && f == nil { // a refused post is shown again, so that its text is not lost
+		if err := c.CheckNewThread(); err != nil {
+			return err
+		}
+	}
 	return g.showWriting(c, status, "Start a discussion", &w, f)
 }
 
@@ -76,7 +94,8 @@ func (g *Handlers) NewPost(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	in := postInput{Title: f.Get("title"), Body: f.Get("body"), Format: c.Writes()}
+	in := postInput{Title: f.Get("title"), Body: f.Get("body"), Format: c.Writes(), Space: f.Get("space"),
+		Tags: splitTags(f.Get("tags"))}
 	if seen := preview(c, f, in.Format, in.Body); seen != nil {
 		return g.showNewPost(c, http.StatusOK, in, nil, seen)
 	}
@@ -141,7 +160,7 @@ func (g *Handlers) EditPostPage(c *edge.Call) error {
 		return err
 	}
 	return g.showEditPost(c, http.StatusOK, &writing{Title: p.Title, Text: p.Body, Version: p.Moved,
-		Author: otherAuthor(c, p.Author), Format: p.Format}, nil)
+		Tags: joinTags(p.Tags.List()), Author: otherAuthor(c, p.Author), Format: p.Format}, nil)
 }
 
 func (g *Handlers) showEditPost(c *edge.Call, status int, w *writing, f *web.Faults) error {
@@ -173,7 +192,7 @@ func (g *Handlers) ChangePost(c *edge.Call) error {
 		return err
 	}
 	w := writing{Title: f.Get("title"), Text: f.Get("body"), Author: otherAuthor(c, p.Author), Reason: f.Get("reason"),
-		Format: p.Format}
+		Format: p.Format, Tags: f.Get("tags")}
 	meta, match, err := change(c, f)
 	w.Version = match
 	if w.Preview = preview(c, f, w.Format, w.Text); err == nil && w.Preview != nil {
@@ -185,11 +204,15 @@ func (g *Handlers) ChangePost(c *edge.Call) error {
 	if err == nil {
 		err = w.checkReason()
 	}
+	var tags domain.Tags
+	if err == nil {
+		tags, err = parseTags(splitTags(w.Tags))
+	}
 	var changed domain.PostChange
 	if err == nil {
 		changed, err = g.editPost(c, domain.EditPost{
 			Meta: meta, By: c.Who.Principal(), ID: p.ID, Title: w.Title, Body: w.Text, IfMatch: match, Reason: w.Reason,
-			Email: authorEmail(c),
+			Email: authorEmail(c), Tags: &tags,
 		})
 		err = domain.Wrap(op, err)
 	}

@@ -3,6 +3,7 @@ package content
 import (
 	"cmp"
 	"encoding/binary"
+	"strings"
 
 	"ticketing/domain"
 	"ticketing/gateway/edge"
@@ -15,6 +16,7 @@ type postInput struct {
 	Locale string            `json:"locale"`
 	Format domain.TextFormat `json:"format"`
 	Space  string            `json:"space"`
+	Tags   []string          `json:"tags"`
 }
 
 func (g *Handlers) CreatePost(c *edge.Call) error {
@@ -22,18 +24,12 @@ func (g *Handlers) CreatePost(c *edge.Call) error {
 	if err := c.JSON(&in); err != nil {
 		return err
 	}
-	if err := c.Choose(in.Space); err != nil {
-		return err
-	}
-	if err := c.CheckSanction(); err != nil {
-		return err
-	}
 	made, err := g.publish(c, &in)
 	if err != nil {
 		return err
 	}
 	p := domain.Post{
-		ID: made.ID, Author: c.Byline(), Title: in.Title, Body: in.Body,
+		ID: made.ID, Author: c.Byline(), Title: in.Title, Body: in.Body, Tags: domain.Tags(strings.Join(in.Tags, " ")),
 		Content: domain.Content{Rev: 1, Moved: 1, Status: made.Status, CreatedAt: made.CreatedAt, Locale: in.Locale,
 			Format: in.Format, Space: c.Slug()},
 	}
@@ -44,18 +40,22 @@ func (g *Handlers) CreatePost(c *edge.Call) error {
 	return nil
 }
 
-// publish makes a post of who asks, and fills in its locale.
+// publish creates the caller's post in the space that the input names. It normalizes the input's locale and tags.
 func (g *Handlers) publish(c *edge.Call, in *postInput) (domain.Created, error) {
-	if err := c.CheckNewThread(); err != nil {
+	if err := c.Choose(in.Space); err != nil {
+		return domain.Created{}, err
+	}
+	if err := cmp.Or(c.CheckSanction(), c.CheckNewThread()); err != nil {
 		return domain.Created{}, err
 	}
 	if err := domain.CheckPost(in.Title, in.Body); err != nil {
 		return domain.Created{}, err
 	}
-	err := c.Takes(in.Format)
-	if err != nil {
+	tags, err := parseTags(in.Tags)
+	if err = cmp.Or(err, c.Takes(in.Format)); err != nil {
 		return domain.Created{}, err
 	}
+	in.Tags = tags.List()
 	if in.Locale, err = c.Locale(in.Locale); err != nil {
 		return domain.Created{}, err
 	}
@@ -71,7 +71,7 @@ func (g *Handlers) publish(c *edge.Call, in *postInput) (domain.Created, error) 
 	slot := domain.PostSlot(author.ID, key, binary.BigEndian.AppendUint64(nil, edge.Entropy()))
 	cmd := domain.CreatePost{Meta: meta, ID: c.NewID(slot, meta), Author: author, Title: in.Title, Body: in.Body,
 		Locale: in.Locale, Roles: c.Who.Principal().Roles, Format: in.Format, Space: c.Slug(),
-		Email: authorEmail(c)}
+		Email: authorEmail(c), Tags: tags}
 	made, err := g.Services.Posts.CreatePost(c.Context(), cmd)
 	return made, domain.Wrap("gateway.publish", err)
 }
@@ -137,15 +137,16 @@ func (g *Handlers) EditPost(c *edge.Call) error {
 		return err
 	}
 	var in struct {
-		Title  *string `json:"title"`
-		Body   *string `json:"body"`
-		Reason string  `json:"reason"`
+		Title  *string   `json:"title"`
+		Body   *string   `json:"body"`
+		Tags   *[]string `json:"tags"`
+		Reason string    `json:"reason"`
 	}
 	if err := c.JSON(&in); err != nil {
 		return err
 	}
-	if in.Title == nil && in.Body == nil {
-		return domain.Errorf(domain.BadRequest, "Provide a title, a body, or both.")
+	if in.Title == nil && in.Body == nil && in.Tags == nil {
+		return domain.Errorf(domain.BadRequest, "Provide a title, a body or tags.")
 	}
 	match, err := c.IfMatch()
 	if err != nil {
@@ -157,6 +158,9 @@ func (g *Handlers) EditPost(c *edge.Call) error {
 	}
 	cmd := domain.EditPost{Meta: meta, By: c.Who.Principal(), ID: id, IfMatch: match, Reason: in.Reason,
 		Email: authorEmail(c)}
+	if cmd.Tags, err = editedTags(in.Tags); err != nil {
+		return err
+	}
 	if cmd.Title, cmd.Body, err = g.merge(c, id, in.Title, in.Body); err != nil {
 		return err
 	}
@@ -176,11 +180,7 @@ func (g *Handlers) merge(c *edge.Call, id domain.ID, title, body *string) (strin
 		if err != nil {
 			return "", "", err
 		}
-		if title == nil {
-			title = &p.Title
-		} else {
-			body = &p.Body
-		}
+		title, body = cmp.Or(title, &p.Title), cmp.Or(body, &p.Body)
 	}
 	return *title, *body, domain.CheckPost(*title, *body)
 }

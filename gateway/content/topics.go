@@ -51,17 +51,24 @@ func awaitUnlessLate(c *edge.Call) error {
 	return c.AwaitPosition()
 }
 
-// topics reads the page of a topic list that ?cursor= and ?limit= select, and seals its cursor.
+// topics reads the page of a topic list that ?tag=, ?cursor= and ?limit= select, and seals its cursor.
 func (g *Handlers) topics(c *edge.Call, scope domain.Scope, active bool) (domain.TopicPage, error) {
 	if err := awaitUnlessLate(c); err != nil {
 		return domain.TopicPage{}, err
 	}
+	tag, err := tagFilter(c)
+	if err != nil {
+		return domain.TopicPage{}, err
+	}
 	list := "topics/" + c.Slug() + "/" + feedScope(active)
+	if tag != "" {
+		list = "tags/" + c.Slug() + "/" + tag
+	}
 	page, err := c.Page(list)
 	if err != nil {
 		return domain.TopicPage{}, err
 	}
-	page.Active = active
+	page.Active, page.Tag = active, tag
 	found, err := g.Services.Forum.Topics(c.Context(), scope, page)
 	found.Next = c.Next(list, found.Next)
 	hasMarkers := g.Knows(domain.Format6)
@@ -82,6 +89,9 @@ func (g *Handlers) ListTopics(c *edge.Call) error {
 	}
 	if sort != "" && sort != "newest" && sort != "active" {
 		return domain.InvalidField("sort", "Sort by newest or active.")
+	}
+	if sort == "active" && len(c.QueryArgs().Peek("tag")) > 0 {
+		return domain.InvalidField("sort", "The topics with a tag can only be sorted by newest.")
 	}
 	scope := spaceScope(c)
 	if len(c.QueryArgs().Peek("space")) == 0 {

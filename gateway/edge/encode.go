@@ -15,6 +15,7 @@ func PostOf(p *domain.Post, comments uint32) api.Post {
 	return api.Post{
 		ID: p.ID, Author: p.Author, Title: p.Title, Body: p.Body, Status: p.Status, Reason: p.Reason, Locale: p.Locale,
 		CreatedAt: p.CreatedAt.UTC(), EditedAt: p.EditedAt.UTC(), Version: p.Moved, EditedByModerator: p.Amendment != nil, CommentCount: int(comments),
+		Tags:   p.Tags,
 		Format: p.Format, Space: p.Space, Likes: int(p.Likes), Liked: p.Liked, Pinned: p.Pinned(), Locked: p.Locked(),
 	}
 }
@@ -168,7 +169,12 @@ func appendPostFields(b []byte, p *api.Post) []byte {
 	b = append(b, `,"title":`...)
 	b = appendString(b, p.Title)
 	b = append(b, `,"body":`...)
-	b = appendFormat(appendString(b, p.Body), p.Format)
+	b = appendString(b, p.Body)
+	if p.Tags != "" {
+		b = appendList(append(b, `,"tags":`...), p.Tags.List(),
+			func(b []byte, tag *string) []byte { return appendString(b, *tag) })
+	}
+	b = appendFormat(b, p.Format)
 	b = appendState(b, p.Status, p.Reason, p.Locale)
 	b = appendAmended(appendVersion(appendTimes(b, p.CreatedAt, p.EditedAt), p.Version), p.EditedByModerator)
 	b = appendLikes(b, p.Likes, p.Liked)

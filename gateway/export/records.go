@@ -40,6 +40,9 @@ func postRecord(p *domain.Post) *api.Record {
 	r := contentRecord(&p.Content, p.ShownTitle, p.ShownBody)
 	r.Type, r.ID, r.Space, r.Author, r.Title, r.Text = api.RecordPost, p.ID, p.Space, p.Author.ID, p.Title, p.Body
 	r.PinnedAt, r.Lock, r.Embedded = p.PinnedAt, lockNames[p.Lock], p.Embedded
+	if r.Tags = p.Tags; r.Published != nil {
+		r.Published.Tags = p.ShownTags
+	}
 	return r
 }
 

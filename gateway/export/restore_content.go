@@ -63,7 +63,10 @@ func (r *restorer) post(rec *api.Record) (result api.RecordResult, err error) {
 	}
 	cmd := domain.CreatePost{Meta: r.meta(r.at), Title: rec.Title, Body: rec.Text, Dated: rec.CreatedAt, Import: true,
 		Locale: rec.Locale, Standing: standing, Format: format, Space: rec.Space, Embedded: rec.Embedded,
-		ImportID: r.importID}
+		ImportID: r.importID, Tags: rec.Tags}
+	if !r.format7 && cmd.Tags+standing.Restored.ShownTags != "" {
+		cmd.Tags, standing.Restored.ShownTags, result.Warning = "", "", needsFormat7
+	}
 	if cmd.Author, err = r.restoreHistory(rec, standing.Restored, rec.Space, &result); err != nil {
 		return result, err
 	}

@@ -33,11 +33,12 @@ var version1Types = []string{api.RecordExport, api.RecordSpace, api.RecordUser, 
 // toVersion1 removes the fields that version 2 has added. It returns false if version 1 has no such record.
 func toVersion1(r *api.Record) bool {
 	r.AllSpaces, r.Deleted, r.Restrictions, r.ModeratorEdit, r.Mentions = false, false, nil, nil, nil
+	r.Tags = ""
 	if r.Type == api.RecordSpace {
 		r.ID, r.Purpose, r.StaffThreads = domain.ID{}, "", false
 	}
 	if r.Published != nil {
-		r.Published.EditedByModerator = false
+		r.Published.EditedByModerator, r.Published.Tags = false, ""
 	}
 	for i := range r.Decisions {
 		d := &r.Decisions[i]

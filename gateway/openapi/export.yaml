@@ -119,6 +119,7 @@ components:
         author: {$ref: '#/components/schemas/OptionalId'}
         user: {$ref: '#/components/schemas/OptionalId'}
         title: {type: string, description: The title of a post.}
+        tags: {$ref: '#/components/schemas/Tags'}
         text: {type: string, description: The text of a post or comment.}
         format: {type: string, description: '`markdown`. Omitted for plain text.'}
         locale: {type: string, description: The author's language tag.}
@@ -142,6 +143,7 @@ components:
           properties:
             revision: {type: integer, description: Its number.}
             title: {type: string, description: Its title.}
+            tags: {$ref: '#/components/schemas/Tags'}
             text: {type: string, description: Its text.}
             editedByModerator: {type: boolean, description: Whether a moderator wrote it.}
         decisions: {type: array, items: {$ref: '#/components/schemas/RecordDecision'}, description: The moderation history.}

@@ -168,6 +168,7 @@ components:
       properties:
         title: {type: string, minLength: 1, maxLength: 200, description: The title of the post. Must be a single line.}
         body: {type: string, minLength: 1, maxLength: 20000, description: The body of the post. Line breaks are preserved.}
+        tags: {$ref: '#/components/schemas/NewTags'}
         format: {$ref: '#/components/schemas/TextFormat'}
         locale: {$ref: '#/components/schemas/OptionalLocale'}
         space: {type: string, description: The slug of the space to post in. Omit to use the default space.}
@@ -178,7 +179,19 @@ components:
       properties:
         title: {type: [string, 'null'], minLength: 1, maxLength: 200}
         body: {type: [string, 'null'], minLength: 1, maxLength: 20000}
+        tags: {$ref: '#/components/schemas/NewTags'}
         reason: {$ref: '#/components/schemas/EditReason'}
+    NewTags:
+      type: [array, 'null']
+      items: {type: string}
+      description: |
+        Up to 8 tags of up to 30 characters, with letters, digits, hyphens, `+` and `#`. The server converts them to
+        lowercase, replaces spaces with hyphens and drops duplicates. In an edit, an empty array removes all tags.
+    Tags:
+      type: array
+      maxItems: 8
+      items: {type: string, maxLength: 30}
+      description: The normalized tags of a post, including those that rules have added. Omitted if there are none.
     TextFormat:
       type: string
       enum: [text, markdown]
@@ -222,6 +235,7 @@ components:
         editedByModerator: {type: boolean, description: Whether the current text was edited by a moderator rather than the author.}
         likes: {type: integer, minimum: 0, description: The number of likes. It is not part of the post's version.}
         liked: {type: boolean, description: 'Whether you like the post. Included, if true, in threads and for a single post.'}
+        tags: {$ref: '#/components/schemas/Tags'}
         pinned: {type: boolean, description: Whether a moderator has pinned the post. Omitted if false.}
         locked: {type: boolean, description: 'Whether the thread is locked, by a moderator or by age. Omitted if false.'}
         commentCount: {type: integer, minimum: 0, description: The number of approved comments. Omitted in search results.}

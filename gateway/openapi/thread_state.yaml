@@ -38,7 +38,32 @@ paths:
         Returns the post to its usual position in the topic list.
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
       responses: *changedThread
+  /api/posts/{post}/space:
+    parameters: [{$ref: '#/components/parameters/PostId'}]
+    put:
+      operationId: movePost
+      tags: [Posts]
+      summary: Move a thread to another space
+      description: |
+        Moves the post with its comments, decisions and tickets. You must moderate both spaces. The rules do not run
+        again; those of the new space apply to later comments and edits. A thread that belongs to a page, is merged, or
+        has more than 10,000 comments cannot be moved (409).
+      parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/PostMove'}
+            example: {space: '-'}
+      responses: *changedThread
 components:
+  schemas:
+    PostMove:
+      type: object
+      required: [space]
+      additionalProperties: false
+      properties:
+        space: {type: string, minLength: 1, description: 'The slug of the new space, or `-` for the default space.'}
   responses:
     ChangedThread:
       description: The post after the change.

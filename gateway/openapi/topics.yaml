@@ -16,7 +16,12 @@ paths:
           in: query
           description: Sort by creation time (`newest`) or by latest activity (`active`).
           schema: {type: string, enum: [newest, active], default: newest}
-          example: active
+          example: newest
+        - name: tag
+          in: query
+          description: Lists only published posts with this tag, newest first. Pins do not change that order.
+          schema: {type: string}
+          example: touring
         - {$ref: '#/components/parameters/IfNoneMatch'}
         - {$ref: '#/components/parameters/Position'}
         - {$ref: '#/components/parameters/AllowStale'}

@@ -31,6 +31,9 @@ func alphabetOf(field string) alphabet {
 			hint: `an address is in lowercase, has no scheme or port, and ends before a space or one of <>"()[]:`}
 	case FieldAuthorID:
 		return alphabet{allows: func(rune) bool { return true }, singleLine: true}
+	case FieldTags:
+		return alphabet{allows: func(r rune) bool { return isTextChar(r) && !unicode.IsSpace(r) }, optional: true,
+			singleLine: true, hint: "a tag has hyphens instead of spaces"}
 	case FieldHandle:
 		return alphabet{allows: isTextChar, optional: true, singleLine: true}
 	case FieldTitle, FieldAttribute:

@@ -79,7 +79,8 @@ func needsLink(n *Node) bool {
 func (l literal) conflicts(o literal) bool {
 	switch {
 	case l.holds && o.holds:
-		hasSeveral := l.field == FieldLinkDomain || l.field == FieldLinkURL || l.field == FieldLabels
+		hasSeveral := l.field == FieldLinkDomain || l.field == FieldLinkURL || l.field == FieldLabels ||
+			l.field == FieldTags
 		return !hasSeveral && (l.excludes(o.atom) || o.excludes(l.atom))
 	case l.holds:
 		return l.implies(o.atom)

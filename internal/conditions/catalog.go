@@ -10,6 +10,7 @@ const (
 	FieldContent    = "content"
 	FieldText       = "text"
 	FieldTitle      = "title"
+	FieldTags       = "tags"
 	FieldLength     = "length"
 	FieldLanguage   = "language"
 	FieldKind       = "kind"
@@ -150,6 +151,8 @@ var catalog = slices.Concat(
 		Field{Name: FieldContent, Label: "Title or text", Operators: textOps},
 		Field{Name: FieldText, Label: "Text", Operators: textOps},
 		Field{Name: FieldTitle, Label: "Title", Operators: textOps},
+		Field{Name: FieldTags, Label: "A tag", Operators: []Operator{{OpEquals, "is exactly", Words, false}, contains,
+			{OpStartsWith, "starts with", Words, false}, matches}},
 		count(FieldLength, "Text length", "characters"),
 		Field{Name: FieldLanguage, Label: "Language", Operators: is(Languages)},
 		Field{Name: FieldKind, Label: "Content type", Operators: is(Choice), Choices: []string{"post", "comment"}},

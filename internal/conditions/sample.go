@@ -27,6 +27,7 @@ type Sample struct {
 	Kind    string       `json:"kind,omitzero"` // post or comment
 	Title   string       `json:"title,omitzero"`
 	Text    string       `json:"text,omitzero"`
+	Tags    domain.Tags  `json:"tags,omitzero"`
 	IsEdit  bool         `json:"isEdit,omitzero"`
 	IsReply bool         `json:"isReply,omitzero"`
 	Author  SampleAuthor `json:"author,omitzero"`
@@ -75,6 +76,9 @@ func SampleOf(r *Rule, item *domain.Item, outcomes []domain.RuleOutcome) Sample 
 	} else if item.Roles.Has(domain.RoleModerator) {
 		s.Author.Role = "moderator"
 	}
+	if r.Uses(FieldTags) {
+		s.Tags = item.Tags
+	}
 	if r.Uses(FieldName) {
 		s.Author.Name = item.Author.Name
 	}
@@ -118,6 +122,7 @@ func (s *Sample) Item() (*domain.Item, []domain.RuleOutcome) {
 	at, a := time.Date(2026, 1, 1, 12, 0, 0, 0, time.UTC), &s.Author
 	item := &domain.Item{
 		Kind: domain.KindComment, ID: domain.NewID(1, at, 1), Rev: 1, Title: s.Title, Text: s.Text, At: at,
+		Tags:   s.Tags,
 		Author: domain.Author{ID: domain.NewID(1, at, 2), Name: a.Name}, ExternalAuthor: a.ID,
 		AuthorAge: int64(math.Round(a.AgeHours * millisPerHour)),
 		Counts:    domain.Counts{Approved: a.Approved, Rejected: a.Rejected},
@@ -170,6 +175,9 @@ func (s *Sample) validate(path string) error {
 		return errorAt(path+".scores", "a score must be from 0 to 100")
 	case slices.ContainsFunc(slices.Collect(maps.Values(s.Labels)), outOfRange):
 		return errorAt(path+".labels", "a score must be from 0 to 100")
+	}
+	if err := s.Tags.Check(domain.Format7); err != nil {
+		return errorAt(path+".tags", "must be up to %d tags as a post has them, such as \"bug-report\"", domain.MaxTags)
 	}
 	return s.Model.validate(path + ".model")
 }

@@ -33,7 +33,7 @@ func (v *validator) leaf(path string, n *Node) error {
 	if err != nil {
 		return err
 	}
-	v.format7 = v.format7 || IsIdentifier(f.Name)
+	v.format7 = v.format7 || IsIdentifier(f.Name) || f.Name == FieldTags
 	op, ok := f.Operator(n.Op)
 	if !ok {
 		var names []string

@@ -234,6 +234,8 @@ func (c *call) stringsOf(s subject, to []string) (_ []string, known bool) {
 		return append(to, item.Text), true
 	case conditions.FieldTitle:
 		return append(to, item.Title), item.Kind == domain.KindPost || item.Title != ""
+	case conditions.FieldTags:
+		return append(to, item.Tags.List()...), item.Kind == domain.KindPost
 	case conditions.FieldName:
 		return append(to, item.Author.Name), item.Author.Name != ""
 	case conditions.FieldHandle:

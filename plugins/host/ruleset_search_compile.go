@@ -19,6 +19,7 @@ var searchedFields = map[string]abi.Fields{
 	conditions.FieldContent:     1<<abi.FieldTitle | 1<<abi.FieldText,
 	conditions.FieldText:        1 << abi.FieldText,
 	conditions.FieldTitle:       1 << abi.FieldTitle,
+	conditions.FieldTags:        1 << abi.FieldText, // which ends with them
 	conditions.FieldLinkDomain:  1<<abi.FieldTitle | 1<<abi.FieldText,
 	conditions.FieldLinkURL:     1<<abi.FieldTitle | 1<<abi.FieldText,
 	conditions.FieldLinkCount:   1<<abi.FieldTitle | 1<<abi.FieldText,

@@ -13,7 +13,7 @@ const commonWord = "garden"
 // write returns a new revision of an item, with its title and text. The verdict is that of the rules.
 func (s *step) write(it *item, verdict string) (r *revision, title, text string) {
 	r = &revision{verdict: verdict}
-	for _, what := range []string{"text", "title"} {
+	for _, what := range []string{"text", "tag", "title"} {
 		if what == "text" || it.post == nil {
 			m := s.marker("the "+what+" of some content", func(p *person) bool { return it.maySee(p, r) })
 			m.erased = func() bool { return it.deleted }
@@ -23,6 +23,14 @@ func (s *step) write(it *item, verdict string) (r *revision, title, text string)
 	text = r.markers[0].word + " " + commonWord + map[string]string{"held": " " + holdWord,
 		"rejected": " " + rejectWord}[verdict]
 	return r, title, text + s.oneOf("", "", " @ann", " @cyd")
+}
+
+// tag returns the tag of a post's revision, or "" if it has none.
+func (r *revision) tag() string {
+	if len(r.markers) < 2 {
+		return ""
+	}
+	return r.markers[1].word
 }
 
 func (s *step) verdict() string {
@@ -45,9 +53,11 @@ func (s *step) post() {
 	title, text := s.create(it, s.verdict())
 	s.say(p, "writes %v (%s) in %q", it, it.status, space)
 	if s.byPage(p) {
-		it.id = createdID(s.submit(p, inSpace("/new", space), "/new", "title", title, "body", text))
+		it.id = createdID(s.submit(p, inSpace("/new", space), "/new", "title", title, "body", text,
+			"tags", it.current.tag()))
 	} else {
-		it.id = createdID(s.call(p, "POST", "/api/posts", object{"title": title, "body": text, "space": space}))
+		it.id = createdID(s.call(p, "POST", "/api/posts", object{"title": title, "body": text, "space": space,
+			"tags": []string{it.current.tag()}}))
 	}
 }
 
@@ -101,9 +111,9 @@ func (s *step) commentOnPage() {
 }
 
 // editBody returns the JSON of an edit.
-func editBody(it *item, title, text string) object {
+func editBody(it *item, r *revision, title, text string) object {
 	if it.post == nil {
-		return object{"title": title, "body": text}
+		return object{"title": title, "body": text, "tags": []string{r.tag()}}
 	}
 	return object{"text": text}
 }
@@ -120,9 +130,9 @@ func (s *step) edit() {
 	next := s.submitted(it, r)
 	s.say(it.author, "edits %v to %s (%s)", it, r.markers[0].word, next.status)
 	if form := it.path() + "/edit"; s.byPage(it.author) {
-		s.submit(it.author, form, form, "title", title, "body", text, "text", text)
+		s.submit(it.author, form, form, "title", title, "body", text, "text", text, "tags", r.tag())
 	} else {
-		s.call(it.author, "PATCH", "/api"+it.path(), editBody(it, title, text))
+		s.call(it.author, "PATCH", "/api"+it.path(), editBody(it, r, title, text))
 	}
 	it.set(next)
 }

@@ -174,7 +174,7 @@ func (w *world) checkRestrictions() {
 			switch {
 			case w.mayComment(p, it):
 			case it.author == p && !it.deleted:
-				refuse(p, it, "PATCH", "/api"+it.path(), editBody(it, "No", "No"))
+				refuse(p, it, "PATCH", "/api"+it.path(), editBody(it, it.current, "No", "No"))
 				fallthrough
 			case it.post == nil:
 				refuse(p, it, "POST", "/api/posts/"+it.root().id+"/comments", object{"text": "No"})

@@ -237,7 +237,7 @@ func (s *step) moderatorEdit() {
 	it, p := s.moderatable()
 	r, title, text := s.write(it, "approved")
 	s.say(p, "edits %v to %s as a moderator", it, r.markers[0].word)
-	body := editBody(it, title, text)
+	body := editBody(it, r, title, text)
 	body["reason"] = s.reason(it).word
 	s.call(p, "PATCH", "/api"+it.path(), body)
 	it.set(state{current: r, shown: r, status: "approved", reviewEdits: it.reviewEdits, amended: true})

@@ -1,0 +1,47 @@
+package posts
+
+import (
+	"context"
+
+	"ticketing/domain"
+	"ticketing/runtime/shard"
+	"ticketing/runtime/system"
+)
+
+const opMove = 240
+
+// move changes a post's space. It makes no revision, so no rule runs and every decision stands.
+func move(tx *shard.Tx, c *domain.MovePost) (domain.PostChange, error) {
+	if err := domain.NeedsFormat(tx.Format(), domain.Format7); err != nil {
+		return domain.PostChange{}, err
+	}
+	var p domain.Post
+	switch {
+	case !tx.Get(key(c.ID), &p) || p.Deleted:
+		return domain.PostChange{}, domain.Errorf(domain.NotFound, "Post not found.")
+	case !c.By.Moderates(c.From):
+		return domain.PostChange{}, domain.Errorf(domain.Forbidden, "Only a moderator can move a thread.")
+	case p.Space == c.To:
+		return domain.PostChange{Post: p}, nil
+	case p.Space != c.From:
+		return domain.PostChange{}, domain.Errorf(domain.Conflict, "This thread has just been moved to another space.")
+	case p.StandsForPage():
+		return domain.PostChange{}, domain.Errorf(domain.Conflict,
+			"This thread holds the comments of a page on another site, so it cannot be moved.")
+	case isMerged(tx, p.ID):
+		return domain.PostChange{}, domain.Errorf(domain.Conflict,
+			"This thread is merged with another one. Undo the merge before you move it.")
+	}
+	p.Space, p.Relocated = c.To, true
+	p.Moved++
+	tx.Put(key(p.ID), p)
+	tx.Emit(&domain.PostEdited{Post: p, SpaceChanged: true})
+	return domain.PostChange{Post: p}, nil
+}
+
+// MovePost implements domain.PostService.
+func (c Client) MovePost(ctx context.Context, cmd domain.MovePost) (domain.PostChange, error) {
+	r, pos, err := system.Command[domain.PostChange](ctx, c.sys, Name, cmd.ID.Slot(), opMove, &cmd)
+	r.Position = pos
+	return r, err
+}

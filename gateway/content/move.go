@@ -1,0 +1,146 @@
+package content
+
+import (
+	"cmp"
+	"net/http"
+
+	"ticketing/api"
+	"ticketing/domain"
+	"ticketing/gateway/edge"
+	"ticketing/gateway/web"
+)
+
+// MovePost moves the thread in the path to another space.
+func (g *Handlers) MovePost(c *edge.Call) error {
+	var in api.PostMove
+	if err := c.JSON(&in); err != nil {
+		return err
+	}
+	if in.Space == "" {
+		return domain.InvalidField("space", "Name a space, or %s for the default space.", edge.FirstSpaceName)
+	}
+	post, err := g.ownPost(c)
+	if err != nil {
+		return err
+	}
+	moved, err := g.move(c, &post, in.Space)
+	if err != nil {
+		return err
+	}
+	g.Byline(c, &moved.Author, moved.Space)
+	return g.sendPost(c, &moved)
+}
+
+// MovePage shows the form that moves a thread.
+func (g *Handlers) MovePage(c *edge.Call) error {
+	post, err := g.ownPost(c)
+	if err != nil {
+		return err
+	}
+	return g.showMove(c, http.StatusOK, &post, "", nil)
+}
+
+// MoveForm moves a thread.
+func (g *Handlers) MoveForm(c *edge.Call) error {
+	post, err := g.ownPost(c)
+	if err != nil {
+		return err
+	}
+	f, err := c.Form()
+	if err != nil {
+		return err
+	}
+	if _, err := g.move(c, &post, f.Get("space")); err != nil {
+		return g.ShowAgain(c, err, func(status int, faults *web.Faults) error {
+			return g.showMove(c, status, &post, f.Get("space"), faults)
+		})
+	}
+	return web.SeeNotice(c, "/posts/"+post.ID.String(), "edited")
+}
+
+// moveView is the data of move.html.
+type moveView struct {
+	Post   *domain.Post
+	Spaces *spacePicker
+}
+
+func (g *Handlers) showMove(c *edge.Call, status int, post *domain.Post, chosen string, f *web.Faults) error {
+	reach, err := c.Reach(edge.Moderator)
+	if err != nil {
+		return err
+	}
+	picker, err := pickSpaces(c, func(s *domain.Space) bool {
+		slug := cmp.Or(s, &domain.Space{}).Slug
+		return slug != post.Space && reach.Has(slug)
+	})
+	if err != nil {
+		return err
+	}
+	picker.Chosen = chosen
+	return g.Render(c, status, "move.html",
+		web.View{Title: "Move this discussion", Tab: "feed", Faults: f, Data: &moveView{post, picker}})
+}
+
+// move returns when this node's read model has the post in its new space.
+func (g *Handlers) move(c *edge.Call, post *domain.Post, to string) (domain.Post, error) {
+	if err := c.Needs(domain.Format7); err != nil {
+		return domain.Post{}, err
+	}
+	if to == edge.FirstSpaceName {
+		to = domain.FirstSpace
+	}
+	if err := cmp.Or(checkDestination(c, to), g.checkMovable(c, post)); err != nil {
+		return domain.Post{}, err
+	}
+	who, err := c.In(post.Space)
+	if err != nil {
+		return domain.Post{}, err
+	}
+	cmd := domain.MovePost{By: who.Principal(), ID: post.ID, From: post.Space, To: to}
+	if cmd.Meta, err = c.Meta(); err != nil {
+		return domain.Post{}, err
+	}
+	c.AuditDetail("from", cmp.Or(cmd.From, edge.FirstSpaceName))
+	c.AuditDetail("to", cmp.Or(cmd.To, edge.FirstSpaceName))
+	changed, err := g.Services.Posts.MovePost(c.Context(), cmd)
+	if err != nil {
+		return domain.Post{}, domain.Wrap("gateway.move", err)
+	}
+	c.SetPosition(changed.Position)
+	c.Show(changed.Position)
+	return changed.Post, nil
+}
+
+func checkDestination(c *edge.Call, slug string) error {
+	who, err := c.In(slug)
+	switch {
+	case domain.KindOf(err) == domain.NotFound:
+		return domain.InvalidField("space", "Space not found.")
+	case err == nil && !who.Viewer().Moderates:
+		return domain.Errorf(domain.Forbidden, "You can only move a thread to a space that you moderate.")
+	}
+	return err
+}
+
+// checkMovable makes the checks that need the read model. The posts service makes the others.
+func (g *Handlers) checkMovable(c *edge.Call, post *domain.Post) error {
+	if len(g.ThreadOf(post.ID).Merged) > 0 {
+		return domain.Errorf(domain.Conflict,
+			"This thread is merged with another one. Undo the merge before you move it.")
+	}
+	links, err := g.Services.Pages.PageLinksTo(c.Context(), post.ID)
+	if err != nil {
+		return domain.Wrap("gateway.checkMovable", err)
+	}
+	if len(links) > 0 {
+		return domain.Errorf(domain.Conflict,
+			"This thread holds the comments of a page on another site, so it cannot be moved.")
+	}
+	listed, err := g.Services.Query.Feed(c.Context(), c.Viewer(),
+		domain.Page{Space: post.Space, IDs: []domain.ID{post.ID}})
+	if err == nil && len(listed.Posts) == 1 && listed.Posts[0].Comments > domain.MaxMovedComments {
+		return domain.Errorf(domain.Conflict, "A thread with more than %d comments cannot be moved.",
+			domain.MaxMovedComments)
+	}
+	return domain.Wrap("gateway.checkMovable", err)
+}

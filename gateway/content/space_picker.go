@@ -1,0 +1,44 @@
+package content
+
+import (
+	"slices"
+	"strings"
+
+	"ticketing/domain"
+	"ticketing/gateway/edge"
+)
+
+// A spacePicker is the data of a form's list of spaces.
+type spacePicker struct {
+	Options []spaceLabel // the zero value is the default space
+	Chosen  string
+}
+
+// pickSpaces lists the spaces that the caller can read and that offer accepts: the default space, which offer gets as
+// nil, and then the others by name.
+func pickSpaces(c *edge.Call, offer func(*domain.Space) bool) (*spacePicker, error) {
+	spaces, err := c.Spaces()
+	if err != nil {
+		return nil, err
+	}
+	p := &spacePicker{Options: spaceLabels(slices.DeleteFunc(spaces, func(s domain.Space) bool { return !offer(&s) }))}
+	slices.SortStableFunc(p.Options, func(a, b spaceLabel) int {
+		return strings.Compare(strings.ToLower(a.Name), strings.ToLower(b.Name))
+	})
+	if _, err := c.In(domain.FirstSpace); err == nil && offer(nil) {
+		p.Options = slices.Insert(p.Options, 0, spaceLabel{})
+	}
+	return p, nil
+}
+
+// spacesForNewPost lists the spaces in which the caller can start a thread.
+func spacesForNewPost(c *edge.Call) (*spacePicker, error) { return pickSpaces(c, c.MayStartThread) }
+
+// mayStartThread reports whether a topic list offers New post. On the home page, any space will do.
+func mayStartThread(c *edge.Call) (bool, error) {
+	if may := c.MayStartThread(c.Space); may || c.Space != nil {
+		return may, nil
+	}
+	picker, err := spacesForNewPost(c)
+	return err == nil && len(picker.Options) > 0, err
+}

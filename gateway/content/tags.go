@@ -1,0 +1,55 @@
+package content
+
+import (
+	"strings"
+
+	"golang.org/x/text/unicode/norm"
+
+	"ticketing/domain"
+	"ticketing/gateway/edge"
+)
+
+// parseTags is [domain.ParseTags] for user input, in which one tag can have several Unicode spellings.
+func parseTags(names []string) (domain.Tags, error) {
+	composed := make([]string, len(names))
+	for i, name := range names {
+		composed[i] = norm.NFKC.String(name)
+	}
+	return domain.ParseTags(composed...)
+}
+
+// splitTags splits a form's field at commas, including the Arabic and the East Asian ones.
+func splitTags(field string) []string {
+	return strings.FieldsFunc(field, func(r rune) bool { return strings.ContainsRune(",،，、", r) })
+}
+
+// joinTags is the inverse of splitTags.
+func joinTags(names []string) string {
+	trimmed := make([]string, len(names))
+	for i, name := range names {
+		trimmed[i] = strings.TrimSpace(name)
+	}
+	return strings.Join(trimmed, ", ")
+}
+
+// editedTags parses the tags of an edit. Nil keeps the post's tags, and an empty list removes them.
+func editedTags(names *[]string) (*domain.Tags, error) {
+	if names == nil {
+		return nil, nil
+	}
+	tags, err := parseTags(*names)
+	return &tags, err
+}
+
+// tagFilter returns the normalized tag that ?tag= names, or "" if there is none.
+func tagFilter(c *edge.Call) (string, error) {
+	name, err := c.Query("tag")
+	if err != nil || name == "" {
+		return "", err
+	}
+	tag, _ := parseTags([]string{name})
+	if tag == "" {
+		return "", domain.InvalidField("tag", "This is not a valid tag.")
+	}
+	return string(tag), nil
+}

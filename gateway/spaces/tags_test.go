@@ -1,0 +1,114 @@
+package spaces_test
+
+import (
+	"strings"
+	"testing"
+
+	"ticketing/client"
+	"ticketing/domain"
+)
+
+// setRules replaces the builder rules of a space.
+func (s *site) setRules(space string, rules ...string) {
+	must(s.as(s.Operator.Token(), space).SaveConditions(s.ctx, "*",
+		client.ConditionsChange{Config: []byte(`{"rules":[` + strings.Join(rules, ",") + `]}`)}))
+}
+
+// decidedPost waits until the read model has the decision about a new revision.
+func (s *site) decidedPost(written client.Post) (p client.Post) {
+	s.t.Helper()
+	s.until("the revision is decided", func() bool {
+		thread, err := s.Operator.CommentTree(s.ctx, written.ID, client.Page{})
+		p = thread.Post
+		return err == nil && p.Version > written.Version
+	})
+	return p
+}
+
+func titlesOf(list client.List[client.Topic], err error) (titles []string) {
+	for _, t := range must(list, err).Items {
+		titles = append(titles, t.Post.Title)
+	}
+	return titles
+}
+
+func TestTaggedTopics(t *testing.T) {
+	t.Parallel()
+	s := newSite(t)
+	ada, moe := s.person("ada", "member", "chess"), s.person("moe", "moderator", "chess")
+	chess, visitor, all := s.as(ada.Token(), "chess"), s.as("", ""), client.Page{}
+	first := s.decidedPost(must(chess.CreateTaggedPost(s.ctx, "", "First", "A text", "End Games", "#help", "HELP")))
+	s.decidedPost(must(ada.CreateTaggedPost(s.ctx, "", "Second", "Another text", "help")))
+	s.equal("normalized", first.Tags, "end-games help")
+	s.equal("a member's list", titlesOf(ada.TaggedTopics(s.ctx, "Help", all)), "[Second First]")
+	s.equal("one space", titlesOf(chess.TaggedTopics(s.ctx, "help", all)), "[First]")
+	s.equal("without the private space", titlesOf(visitor.TaggedTopics(s.ctx, "help", all)), "[Second]")
+	next := must(ada.TaggedTopics(s.ctx, "help", client.Page{Limit: 1})).Next
+	s.equal("the second page", titlesOf(ada.TaggedTopics(s.ctx, "help", client.Page{Cursor: next})), "[First]")
+	s.equal("a bad filter", statusOf(ada.TaggedTopics(s.ctx, "<b>", all)), 400)
+	s.equal("a bad tag", statusOf(ada.SetTags(s.ctx, first.ID, "*", "<b>")), 400)
+
+	path := "/posts/" + first.ID.String()
+	s.expect(ada.Token(), "GET", path, "", 200, `href="/?tag=end-games"`)
+	s.expect(ada.Token(), "GET", "/?tag=end-games", "", 200, ">First<", `href="/?tag=help"`)
+	s.expect(ada.Token(), "GET", path+"/edit", "", 200, `value="end-games, help"`)
+	s.expect(ada.Token(), "POST", "/new", "title=Kept&body=Kept+too&tags=a.b,+ok", 400, "Kept too", `value="a.b, ok"`)
+
+	edited := s.decidedPost(must(ada.EditPost(s.ctx, first.ID, "*", "First", "A longer text")))
+	s.equal("an edit without tags", edited.Tags, "end-games help")
+	s.decidedPost(must(moe.SetTags(s.ctx, first.ID, "*", "solved")))
+	s.equal("the old tag", titlesOf(chess.TaggedTopics(s.ctx, "help", all)), "[]")
+	s.equal("the new tag", titlesOf(chess.TaggedTopics(s.ctx, "solved", all)), "[First]")
+	must(ada.DeletePost(s.ctx, first.ID, "*"))
+	s.until("the deleted post is unlisted", func() bool { return titlesOf(ada.TaggedTopics(s.ctx, "solved", all)) == nil })
+}
+
+func TestRulesReadAndSetTags(t *testing.T) {
+	t.Parallel()
+	s := newSite(t)
+	ada, bob := s.person("ada", "member", "chess"), s.person("bob", "member", "chess")
+	s.setRules("chess",
+		`{"name":"words","when":{"field":"content","op":"containsWord","value":"cheat codes"}}`,
+		`{"name":"sales","action":"reject","when":{"field":"tags","op":"equals","value":"for-sale"}}`,
+		`{"name":"sort","action":"flag","label":"tag:openings",
+			"when":{"field":"title","op":"containsWord","value":"gambit"}}`)
+	write := func(title string, tags ...string) client.Post {
+		return s.decidedPost(must(s.as(ada.Token(), "chess").CreateTaggedPost(s.ctx, "", title, "About "+title, tags...)))
+	}
+	sale := write("A board", "boards", "for sale")
+	s.equal("a condition on tags", []any{sale.Status, write("Not for-sale", "boards").Status}, "[rejected approved]")
+	s.equal("its replay", must(s.Operator.Replay(s.ctx, must(s.Operator.Decisions(s.ctx, sale.ID))[0].ID)).Same, true)
+
+	post := write("A gambit", "help")
+	s.equal("a rule's tag", post.Tags, "help openings")
+	held := s.decidedPost(must(ada.SetTags(s.ctx, post.ID, "*", "cheat codes")))
+	if held.Status != domain.Held || held.Tags != "cheat-codes openings" {
+		t.Fatalf("a listed phrase in a tag: %+v", held)
+	}
+	s.equal("what others see", must(bob.Post(s.ctx, post.ID)).Tags, "help openings")
+	s.equal("the held tag's list", titlesOf(bob.TaggedTopics(s.ctx, "cheat-codes", client.Page{})), "[]")
+	s.equal("the published tag's list", titlesOf(bob.TaggedTopics(s.ctx, "help", client.Page{})), "[A gambit]")
+
+	ticket := s.openTicketAbout(s.Operator, post.ID)
+	must(s.Operator.Decide(s.ctx, ticket.ID, "*", "approve", ""))
+	s.until("the tag is published", func() bool {
+		return titlesOf(bob.TaggedTopics(s.ctx, "cheat-codes", client.Page{})) != nil
+	})
+	must(s.Operator.Undo(s.ctx, ticket.ID))
+	s.until("the undo restores the tags", func() bool { return must(bob.Post(s.ctx, post.ID)).Tags == "help openings" })
+	s.equal("a moderator overrules the rule", s.decidedPost(must(s.Operator.SetTags(s.ctx, post.ID, "*"))).Tags, "")
+}
+
+// openTicketAbout waits until a moderator's queue has a ticket about an item.
+func (s *site) openTicketAbout(by *client.Client, item domain.ID) (found client.Ticket) {
+	s.t.Helper()
+	s.until("the ticket is in the queue", func() bool {
+		for _, found = range must(by.Tickets(s.ctx, client.TicketFilter{State: domain.TicketOpen}, client.Page{})).Items {
+			if found.Subject == item {
+				return true
+			}
+		}
+		return false
+	})
+	return found
+}
