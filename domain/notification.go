@@ -1,6 +1,9 @@
 package domain
 
-import "time"
+import (
+	"context"
+	"time"
+)
 
 // MaxNotices is how many notices of a user are kept, and NoticeAge for how long they are shown.
 const (
@@ -24,10 +27,11 @@ const (
 	NoticeSanction                       // they were sanctioned, or the sanction was lifted
 	NoticeMerged                         // a moderator has merged a topic of theirs into another
 	NoticeSpace                          // a space that they follow has a new post or comment
+	NoticeReview                         // content is held for review in a space that they follow and moderate
 )
 
 var noticeKindNames = [...]string{"", "held", "rejected", "approved", "reply", "answered", "decided", "edited",
-	"mention", "thread", "sanction", "merged", "space"}
+	"mention", "thread", "sanction", "merged", "space", "review"}
 
 func (k NoticeKind) String() string {
 	if int(k) < len(noticeKindNames) {
@@ -63,6 +67,20 @@ type NoticePage struct {
 	Notices []Notice
 	Unread  int // of all that are kept
 	Next    string
+}
+
+type reviewedSpacesKey struct{}
+
+// WithReviewedSpaces returns a context in which [QueryService.ReadableNotices] also lists the held content of some
+// followed spaces. The caller checks that the user moderates them, because the read model does not know space roles.
+func WithReviewedSpaces(ctx context.Context, slugs []string) context.Context {
+	return context.WithValue(ctx, reviewedSpacesKey{}, slugs)
+}
+
+// ReviewedSpaces returns the slugs that [WithReviewedSpaces] has set.
+func ReviewedSpaces(ctx context.Context) []string {
+	slugs, _ := ctx.Value(reviewedSpacesKey{}).([]string)
+	return slugs
 }
 
 // ReadNotices marks a user's notices up to a time as read. The mark never moves back.

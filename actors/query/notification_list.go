@@ -23,6 +23,7 @@ type noticeRef struct {
 	at    place
 	class byte
 	post  domain.ID
+	read  bool // the user has read the subject in its thread
 }
 
 // inbox reads one user's notifications.
@@ -33,6 +34,7 @@ type inbox struct {
 	mutes   domain.Mutes
 	canRead func(space string) bool
 	bans    []*domain.Sanction // that removed or restored content; set by refs
+	heldIn  []string           // see [domain.WithReviewedSpaces]
 }
 
 func (p *Projection) inbox(user domain.ID, canRead func(space string) bool) (in inbox, err error) {
@@ -52,12 +54,13 @@ func (p *Projection) Notices(ctx context.Context, user domain.ID, since time.Tim
 }
 
 // ReadableNotices implements domain.QueryService.
-func (p *Projection) ReadableNotices(_ context.Context, user domain.ID, since time.Time, pg domain.Page,
+func (p *Projection) ReadableNotices(ctx context.Context, user domain.ID, since time.Time, pg domain.Page,
 	canRead func(space string) bool) (domain.NoticePage, error) {
 	in, err := p.inbox(user, canRead)
 	if err != nil {
 		return domain.NoticePage{}, domain.Wrap("query.Notices", err)
 	}
+	in.heldIn = domain.ReviewedSpaces(ctx)
 	page, err := in.page(since.UnixMilli(), pg)
 	return page, domain.Wrap("query.Notices", err)
 }
@@ -74,7 +77,7 @@ func (in *inbox) page(since int64, pg domain.Page) (domain.NoticePage, error) {
 	}
 	g, full := in.p.pager(pg), false
 	for _, ref := range refs {
-		unread, wanted := ref.at.ms > in.read, !full && (!continued || before.newer(ref.at))
+		unread, wanted := ref.at.ms > in.read && !ref.read, !full && (!continued || before.newer(ref.at))
 		if !unread && !wanted {
 			continue
 		}
@@ -106,6 +109,9 @@ func (p *Projection) Unread(_ context.Context, user domain.ID, since time.Time) 
 	}
 	refs, err := in.refs(max(in.read+1, since.UnixMilli()))
 	for _, ref := range refs {
+		if ref.read {
+			continue
+		}
 		seen := true
 		if ref.class == classMention || ref.class == classThread || ref.class == classSpace || ref.class == classMerge ||
 			ref.class == classReply && len(in.mutes) > 0 || ref.ownItem() && len(in.bans) > 0 {
@@ -145,11 +151,30 @@ func (in *inbox) refs(since int64) ([]noticeRef, error) {
 		if len(v) != 17 {
 			return nil, errFormat
 		}
-		refs = append(refs, noticeRef{lastPlace(it.Key()), v[0], domain.ID(v[1:])})
+		refs = append(refs, noticeRef{at: lastPlace(it.Key()), class: v[0], post: domain.ID(v[1:])})
 	}
 	slices.SortFunc(refs, func(a, b noticeRef) int { return b.at.compare(a.at) })
 	refs = refs[:min(len(refs), domain.MaxNotices)]
-	return refs, cmp.Or(it.Error(), in.loadBans(refs))
+	return refs, cmp.Or(it.Error(), in.loadBans(refs), in.applyReadMarkers(refs))
+}
+
+// applyReadMarkers sets read on the notifications about posts and comments that the user has read in their thread.
+func (in *inbox) applyReadMarkers(refs []noticeRef) error {
+	if len(refs) == 0 || refs[0].at.ms <= in.read {
+		return nil
+	}
+	u, err := in.p.newUnreadCounter(in.user)
+	if err != nil {
+		return err
+	}
+	for i, ref := range refs {
+		switch ref.class {
+		case classReply, classMention, classThread, classSpace:
+			m := u.marker(cmp.Or(ref.post, ref.at.id))
+			refs[i].read = ref.at.ms <= u.all || m.stored && m.covers(ref.at)
+		}
+	}
+	return u.close()
 }
 
 func (in *inbox) threadRefs(follows []place, since int64) (refs []noticeRef, err error) {
@@ -192,7 +217,7 @@ func (in *inbox) appendComments(refs []noticeRef, class byte, root domain.ID, si
 	}
 	scanned := 0
 	for key := range published.all {
-		ref := noticeRef{lastPlace(key), class, postOfKey(key)}
+		ref := noticeRef{at: lastPlace(key), class: class, post: postOfKey(key)}
 		if scanned++; scanned > maxThreadScan || ref.at.ms < since {
 			break
 		}
@@ -238,6 +263,11 @@ func (in *inbox) resolve(ref noticeRef) (n domain.Notice, ok bool, err error) {
 	case classSanction:
 		if n.Sanction, err = in.p.sanction(ref.at.id); n.Sanction != nil {
 			n.Kind = domain.NoticeSanction
+		}
+	case classReview:
+		n.Ticket = new(domain.Ticket)
+		if ok, err = in.p.read(idKey(kindTicket, ref.at.id), n.Ticket); ok && n.Ticket.State == domain.TicketOpen {
+			n.Kind = domain.NoticeReview
 		}
 	case classTicket:
 		n.Ticket = new(domain.Ticket)

@@ -1,12 +1,16 @@
 package query
 
 import (
+	"context"
 	"slices"
 
 	"github.com/cockroachdb/pebble/v2"
 
 	"ticketing/domain"
 )
+
+// maxHeldNotices is how many held posts and comments of one space have a notification. The queue lists them all.
+const maxHeldNotices = 30
 
 // appendSpaceRefs adds the posts and comments of followed spaces since a time in ms. Like the notifications about
 // followed threads, they are computed when read. refs has those about threads, which are not repeated.
@@ -19,6 +23,9 @@ func (in *inbox) appendSpaceRefs(refs []noticeRef, follows []place, since int64)
 		slug, err := in.p.followedSlug(f.id)
 		if err == nil && in.canRead(slug) {
 			found, err = in.appendSpace(found, slug, max(since, f.ms))
+		}
+		if err == nil && slices.Contains(in.heldIn, slug) {
+			found, err = in.appendHeld(found, slug, max(since, f.ms))
 		}
 		if err != nil {
 			return nil, err
@@ -61,4 +68,17 @@ func (in *inbox) appendSpace(refs []noticeRef, slug string, since int64) ([]noti
 		}
 	}
 	return refs, it.Error()
+}
+
+// appendHeld adds the newest open tickets for held content, except those for imports and the user's own content.
+func (in *inbox) appendHeld(refs []noticeRef, slug string, since int64) ([]noticeRef, error) {
+	page, err := in.p.Tickets(context.Background(),
+		domain.TicketFilter{State: domain.TicketOpen, Kind: domain.TicketHeld, Spaces: []string{slug}},
+		domain.Page{Limit: maxHeldNotices})
+	for _, t := range page.Tickets {
+		if at := placeOf(t.CreatedAt, t.ID); at.ms >= since && t.Author != in.user && !t.Subject.Timeless() {
+			refs = append(refs, noticeRef{at: at, class: classReview})
+		}
+	}
+	return refs, err
 }

@@ -16,6 +16,7 @@ const (
 	classMerge   = 'g' // a topic of the user's that was merged
 	classThread  = 'f' // a comment in a followed thread; never stored
 	classSpace   = 'a' // a post or comment in a followed space; never stored
+	classReview  = 'h' // a ticket for held content in a followed space; never stored
 )
 
 // trimEvery is how many notices are written to a user between two looks at how many there are.

@@ -30,7 +30,8 @@ func (s *service) changeFollows(tx *shard.Tx, c *domain.ChangeFollows) (none str
 			return none, err
 		}
 	}
-	if _, err := member(&tx.View, c.User); err != nil {
+	// Unfollowing also works for a disabled account, so that deleting a space can remove its follows.
+	if _, err := member(&tx.View, c.User); err != nil && (!c.Follow.IsZero() || tx.Format() < domain.Format7) {
 		return none, err
 	}
 	var list followList

@@ -22,7 +22,9 @@ func (g *Handlers) MarkRead(c *edge.Call, t *domain.TreePage) {
 	ctx, cancel := context.WithTimeout(c.Context(), markReadTimeout)
 	defer cancel()
 	// After a failure the comments stay unread, and the next view tries again.
-	_, _ = g.moveMarkers(ctx, c, t, c.FreshMeta())
+	if position, err := g.moveMarkers(ctx, c, t, c.FreshMeta()); err == nil && position.Service != "" {
+		_ = g.Services.Query.Wait(ctx, position) // so that this page's bell does not count what the page shows
+	}
 }
 
 // moveMarkers moves the marker of a thread's root, and those of its other posts that have unread comments. All of them

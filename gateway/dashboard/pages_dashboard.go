@@ -95,6 +95,10 @@ func (g *Handlers) NoticesPage(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
+	if page.After == "" && found.Unread > 0 && len(found.Notices) > 0 && g.openedByUser(c) &&
+		g.markListRead(c, found.Notices[0].At) == nil {
+		found.Unread = 0 // the entries keep their "new" label on this page
+	}
 	v := web.View{Title: "Notifications", Tab: "dashboard", Data: &found}
 	web.Links(c, &v, "/dashboard/notices", page, c.Next("my-notices", found.Next))
 	return g.Render(c, http.StatusOK, "notices.html", v)
@@ -122,6 +126,9 @@ func (g *Handlers) ReadNoticesForm(c *edge.Call) error {
 		return domain.Wrap("gateway.readNoticesForm", err)
 	}
 	c.SetPosition(pos)
+	if f.Get("from") == "list" {
+		return web.SeeNotice(c, "/dashboard/notices", "read")
+	}
 	return web.SeeNotice(c, "/dashboard", "read")
 }
 

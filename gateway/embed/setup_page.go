@@ -154,8 +154,10 @@ func (g *Handlers) addSite(c *edge.Call, text string) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	_, err = g.attach(c, space.Slug, imported)
-	return space.Slug, err
+	if _, err := g.attach(c, space.Slug, imported); err != nil {
+		return "", err
+	}
+	return space.Slug, c.FollowOwnSite(space.Slug)
 }
 
 // spaceFor returns the space that has a site already, the default space if that has imported threads of the site, or

@@ -47,6 +47,9 @@ func (e *exporter) writeContent() error {
 		if err := e.writeMembers(slugOf(space)); err != nil {
 			return err
 		}
+		if err := e.writeFollowers(domain.SpaceFollowID(slugOf(space))); err != nil {
+			return err
+		}
 		merges, err := e.writeThreads(slugOf(space))
 		for i := range merges {
 			err = cmp.Or(err, e.write(&merges[i]))

@@ -188,10 +188,8 @@ func (g *Handlers) ticketEntry(ctx context.Context, u *domain.User, n *domain.Em
 		e.headline = urgency(&t)
 	case n.Categories&domain.EmailHeld == 0 || !awaitsReview(&t):
 		return nil, nil
-	case t.Item == domain.KindComment:
-		e.headline = "A comment is waiting for review"
 	default:
-		e.headline = "A post is waiting for review"
+		e.headline = web.NoticeText(domain.Notice{Kind: domain.NoticeReview, Ticket: &t})
 	}
 	return e, nil
 }

@@ -138,7 +138,7 @@ components:
       properties:
         kind:
           type: string
-          enum: [held, rejected, approved, edited, reply, mention, thread, answered, decided, sanction, merged, space]
+          enum: [held, rejected, approved, edited, reply, mention, thread, answered, decided, sanction, merged, space, review]
           description: |
             The type of notification. Clients should tolerate types that they do not know.
             * `held`, `rejected`, `approved`: the moderation outcome for your post or comment.

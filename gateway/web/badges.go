@@ -35,7 +35,7 @@ func (g *Web) tallyOf(c *edge.Call, moderated edge.Reach, space string) (t Tally
 // it counts keys first and loads notifications only if a space could hide some of them.
 func (g *Web) unread(c *edge.Call) int {
 	n, _ := g.Services.Query.Unread(c.Context(), c.Who.User, c.At.Add(-domain.NoticeAge))
-	if n == 0 || !g.AnySpace() {
+	if (n == 0 || !g.AnySpace()) && len(heldIn(c)) == 0 {
 		return n
 	}
 	found, _ := g.NoticesOf(c, domain.Page{Limit: 1})
@@ -44,14 +44,30 @@ func (g *Web) unread(c *edge.Call) int {
 
 // NoticesOf lists the caller's notifications, without content in spaces that the caller cannot read.
 func (g *Web) NoticesOf(c *edge.Call, p domain.Page) (domain.NoticePage, error) {
-	found, err := g.Services.Query.ReadableNotices(c.Context(), c.Who.User, c.At.Add(-domain.NoticeAge), p,
+	ctx := domain.WithReviewedSpaces(c.Context(), heldIn(c))
+	found, err := g.Services.Query.ReadableNotices(ctx, c.Who.User, c.At.Add(-domain.NoticeAge), p,
 		c.SpaceReader())
 	for i := range found.Notices {
-		if n := &found.Notices[i]; n.Ticket != nil {
+		if n := &found.Notices[i]; n.Ticket != nil && n.Kind != domain.NoticeReview {
 			n.Ticket = new(domain.TicketCase{Ticket: *n.Ticket}.For(domain.Principal{ID: c.Who.User}).Ticket)
 		}
 	}
 	return found, domain.Wrap("gateway.NoticesOf", err)
+}
+
+// heldIn lists the spaces that the caller both follows and moderates. It omits those that it cannot look up.
+func heldIn(c *edge.Call) (spaces []string) {
+	moderated, _ := c.Reach(edge.Moderator)
+	if !moderated.Any() {
+		return nil
+	}
+	follows, _ := c.Follows()
+	for _, f := range follows {
+		if f.OfSpace() && moderated.Has(f.Space) {
+			spaces = append(spaces, f.Space)
+		}
+	}
+	return spaces
 }
 
 // NoticeText returns the headline of a notification, in English.

@@ -177,6 +177,11 @@ func noticeWord(n domain.Notice) string {
 			return domain.Isolated(noticeAuthor(n).Name) + " commented in a space you follow"
 		}
 		return domain.Isolated(noticeAuthor(n).Name) + " posted in a space you follow"
+	case domain.NoticeReview:
+		if n.Ticket != nil && n.Ticket.Item == domain.KindComment {
+			return "A comment is waiting for review"
+		}
+		return "A post is waiting for review"
 	case domain.NoticeMerged:
 		return "A moderator merged your topic into another"
 	case domain.NoticeSanction:

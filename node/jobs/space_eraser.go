@@ -28,6 +28,8 @@ const (
 	eraseTimeout = 10 * time.Second
 	// eraseThreads and eraseComments limit concurrency. Concurrent commands share Raft entries.
 	eraseThreads, eraseComments = 8, 64
+	// eraseFollowers is how many follows of a space one pass removes.
+	eraseFollowers = 10_000
 )
 
 // spaceErasure erases deleted spaces while this node leads the control service. It stores no state: each pass erases
@@ -61,7 +63,7 @@ func (r *Runner) eraseSpace(ctx context.Context, d control.SpaceDeletion, erased
 	settled, found := !r.Now().Before(d.At.Add(DeletionGrace)), 0
 	// Webhooks go first, so that their receivers are not sent an event for every deleted comment.
 	for _, erase := range []func(context.Context, string) (int, error){r.eraseWebhooks, r.dropFromModels,
-		r.Control.EraseSpace, threads, r.erasePageLinks, r.Moderation.EraseSpace,
+		r.Control.EraseSpace, threads, r.erasePageLinks, r.eraseFollows, r.Moderation.EraseSpace,
 		tickets.NewClient(r.System).EraseSpace} {
 		// A node that has lost the leadership stops, because the next leader may release the slug.
 		if !slices.ContainsFunc(r.Control.PendingDeletions(),
@@ -107,6 +109,23 @@ func (r *Runner) eraseWebhooks(ctx context.Context, slug string) (found int, err
 		}
 	}
 	return found, err
+}
+
+// eraseFollows removes one page of the follows of a space, so that they do not apply to a later space with its slug.
+func (r *Runner) eraseFollows(ctx context.Context, slug string) (int, error) {
+	id := domain.SpaceFollowID(slug)
+	followers, err := r.Query.Followers(ctx, id, domain.ID{}, eraseFollowers)
+	commands, ctx := errgroup.WithContext(ctx)
+	commands.SetLimit(eraseComments)
+	for _, f := range followers {
+		commands.Go(func() error {
+			return eraseCall(ctx, func(ctx context.Context) error {
+				_, err := r.Users.ChangeFollows(ctx, domain.ChangeFollows{User: f.User, Unfollow: []domain.ID{id}})
+				return err
+			})
+		})
+	}
+	return len(followers), errors.Join(err, commands.Wait())
 }
 
 // dropFromModels removes the slug from external models, so that a later space's content is not sent to them unasked.
