@@ -55,6 +55,7 @@ type Record struct {
 	Embed        *domain.EmbedSettings `json:"embed,omitempty"`
 
 	Handle   string `json:"handle,omitempty"`
+	Bio      string `json:"bio,omitempty"`
 	Email    string `json:"email,omitempty"`
 	Verified bool   `json:"verified,omitzero"`
 	Guest    bool   `json:"guest,omitzero"`

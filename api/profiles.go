@@ -12,6 +12,7 @@ type Profile struct {
 	ID        domain.ID `json:"id"`
 	Name      string    `json:"name"`
 	Handle    string    `json:"handle"`
+	Bio       string    `json:"bio,omitempty"`
 	Avatar    string    `json:"avatar"` // the path of an SVG image
 	CreatedAt time.Time `json:"createdAt"`
 	Moderator bool      `json:"moderator,omitzero"` // of the whole server
@@ -28,4 +29,9 @@ type Profile struct {
 // HandleChange is the request that changes the caller's handle.
 type HandleChange struct {
 	Handle string `json:"handle"`
+}
+
+// BioChange is the body of PUT /api/users/me/bio. An empty bio removes it.
+type BioChange struct {
+	Bio string `json:"bio"`
 }

@@ -21,6 +21,8 @@ type User struct {
 	Suspension *Suspension `json:"suspension,omitempty"`
 	// WantedName waits for a moderator; until then the user has the name before.
 	WantedName string `json:"wantedName,omitempty"`
+	// Bio is the text on the user's profile.
+	Bio string `json:"bio,omitempty"`
 	// StaffRightsWithheld means that the user has staff roles that this session cannot use without a second factor.
 	// Only GET /api/users/me sets it.
 	StaffRightsWithheld bool `json:"staffRightsWithheld,omitzero"`

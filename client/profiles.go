@@ -30,6 +30,17 @@ func (c *Client) SetHandle(ctx context.Context, handle string) (User, error) {
 	return c.user(ctx, r, api.HandleChange{Handle: handle})
 }
 
+// SetBio changes the text on the user's profile. An empty bio removes it.
+func (c *Client) SetBio(ctx context.Context, bio string) (User, error) {
+	return c.user(ctx, request{method: http.MethodPut, path: "/api/users/me/bio", keyed: true}, api.BioChange{Bio: bio})
+}
+
+// RemoveBio removes another user's bio. The caller must moderate the whole server.
+func (c *Client) RemoveBio(ctx context.Context, user domain.ID) error {
+	_, err := c.call(ctx, request{method: http.MethodDelete, path: "/api/users/" + user.String() + "/bio", keyed: true}, nil)
+	return err
+}
+
 // Mutes lists the accounts that the user has muted, oldest first.
 func (c *Client) Mutes(ctx context.Context) ([]domain.Author, error) {
 	l, err := list[domain.Author](ctx, c, "/api/users/me/mutes", nil, Page{})

@@ -31,6 +31,7 @@ type RestoreAccount struct {
 	Email        string               `cbor:"6,keyasint,omitempty"`
 	Verified     bool                 `cbor:"7,keyasint,omitempty"`
 	Restrictions *AccountRestrictions `cbor:"8,keyasint,omitempty"` // nil: the export does not say
+	Bio          *string              `cbor:"9,keyasint,omitempty"` // nil: the export does not say
 }
 
 // RestorePreferences merges the choices of an exported user. An account that no import has created keeps its own,

@@ -77,6 +77,8 @@ type User struct {
 	Renamed bool `cbor:"11,keyasint,omitempty"`
 	// Handle is unique. It is empty before [Format6], and after the account was deleted.
 	Handle string `cbor:"12,keyasint,omitempty"`
+	// Bio is the plain text on the profile, from [Format7] on.
+	Bio string `cbor:"13,keyasint,omitempty"`
 	// Emails says which notifications are emailed, from [Format6] on.
 	Emails EmailSettings `cbor:"26,keyasint,omitzero"`
 	// Guest marks the account behind a guest's comments. It has no handle, mailbox or password.

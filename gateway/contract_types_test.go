@@ -43,7 +43,7 @@ var describedTypes = map[string]any{
 	"DisabledUser": api.User{}, "Session": api.Session{}, "Person": api.Person{}, "PersonList": api.List[api.Person]{}, "Suspension": api.Suspension{},
 	"AccountEntry": domain.AccountEntry{}, "PasswordLink": api.PasswordLink{}, "Token": api.Token{},
 
-	"UserProfile": api.Profile{}, "HandleChange": api.HandleChange{},
+	"UserProfile": api.Profile{}, "HandleChange": api.HandleChange{}, "BioChange": api.BioChange{},
 
 	"TicketList.items": api.Ticket{}, "TicketCase": api.Case{}, "TimelineEntry": api.Entry{}, "History": api.History{}, "PastItem": api.Past{},
 	"TicketsDecided.items": api.Decided{}, "TicketQueue": api.Queue{},

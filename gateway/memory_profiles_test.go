@@ -25,6 +25,19 @@ func (p memoryProfiles) SetHandle(_ context.Context, c domain.SetHandle) (domain
 	return u, domain.Position{Service: "users", Epoch: 1, Seq: 1}, err
 }
 
+func (p memoryProfiles) SetBio(_ context.Context, c domain.SetBio) (domain.User, domain.Position, error) {
+	u, err := once(p.m, c.Meta, func() (domain.User, error) {
+		u, ok := p.m.users[c.User]
+		if !ok {
+			return u, edge.NotFound()
+		}
+		u.Bio = c.Bio
+		p.m.users[u.ID] = u
+		return u, nil
+	})
+	return u, domain.Position{Service: "users", Epoch: 1, Seq: 1}, err
+}
+
 func (p memoryProfiles) SetMute(_ context.Context, c domain.SetMute) (domain.Position, error) {
 	return once(p.m, c.Meta, func() (domain.Position, error) {
 		list := slices.DeleteFunc(slices.Clone(p.muted[c.User]), func(id domain.ID) bool { return id == c.Target })
@@ -66,11 +79,12 @@ func (memoryProfiles) Activity(context.Context, domain.ID, func(string) bool, in
 
 func (p *goProgram) useProfiles(other domain.ID) {
 	_, handleErr := p.SetHandle(p.ctx, "ann_lee")
+	_, bioErr := p.SetBio(p.ctx, "I grow ferns.")
 	profile, profileErr := p.Profile(p.ctx, "ann_lee")
 	muteErr := p.Mute(p.ctx, other)
 	muted, listErr := p.Mutes(p.ctx)
-	p.ok(handleErr, profileErr, muteErr, listErr, p.Unmute(p.ctx, other))
-	if profile.Handle != "ann_lee" || len(muted) != 1 || muted[0].ID != other {
+	p.ok(handleErr, bioErr, p.RemoveBio(p.ctx, other), profileErr, muteErr, listErr, p.Unmute(p.ctx, other))
+	if profile.Handle != "ann_lee" || profile.Bio != "I grow ferns." || len(muted) != 1 || muted[0].ID != other {
 		p.t.Errorf("%+v, %+v", profile, muted)
 	}
 }

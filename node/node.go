@@ -470,7 +470,7 @@ func (n *Node) Services() gateway.Services {
 		Posts: backpressure.Posts{PostService: posts.NewClient(n.sys), Throttle: n.throttle},
 		Comments: backpressure.Comments{CommentService: comments.NewClient(n.sys), Throttle: n.throttle,
 			SpaceOf: n.lists.SpaceOf},
-		Users: n.users, Moderation: n.moderation, Profiles: n.lists, ProfileEdits: n.users,
+		Users: n.users, Moderation: n.moderation, Profiles: n.lists, ProfileEdits: n.users, Bios: n.users,
 		Audit: n.auditLog(),
 		Forum: n.lists, ReadMarkers: n.users, Factors: n.users, DeviceGrants: n.users,
 		Pages: n.lists, PageLinks: posts.NewClient(n.sys),

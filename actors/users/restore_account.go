@@ -17,6 +17,7 @@ type accountBaseline struct {
 	Name         string                     `cbor:"3,keyasint,omitempty"`
 	Email        string                     `cbor:"4,keyasint,omitempty"`
 	Restrictions domain.AccountRestrictions `cbor:"5,keyasint,omitzero"`
+	Bio          string                     `cbor:"6,keyasint,omitempty"`
 }
 
 // claimed reports whether somebody can sign in to the account.
@@ -61,7 +62,8 @@ func (s *service) restoreAccount(tx *shard.Tx, c *domain.RestoreAccount) (r rest
 		return r, nil
 	}
 	file := accountBaseline{Source: base.Source, ExportedAt: c.Account.ExportedAt, Name: cmp.Or(c.Name, base.Name),
-		Email: cmp.Or(c.Email, base.Email), Restrictions: *cmp.Or(c.Restrictions, &base.Restrictions)}
+		Email: cmp.Or(c.Email, base.Email), Restrictions: *cmp.Or(c.Restrictions, &base.Restrictions),
+		Bio: *cmp.Or(c.Bio, &base.Bio)}
 	r.Outcome = s.mergeAccount(tx, c.By, &a, &base, &file)
 	tx.Put(baselineKey(a.User.ID, rowAccount), &file)
 	if a.claimed() {
@@ -85,7 +87,7 @@ func mergeValue[T comparable](baseline T, here *T, file T) domain.RestoreOutcome
 func (s *service) mergeAccount(tx *shard.Tx, by domain.Principal, a *account,
 	base, file *accountBaseline) domain.RestoreOutcome {
 	u, before := &a.User, a.User
-	outcome := max(mergeValue(base.Name, &u.Name, file.Name),
+	outcome := max(mergeValue(base.Name, &u.Name, file.Name), mergeValue(base.Bio, &u.Bio, file.Bio),
 		mergeValue(base.Restrictions.Renamed, &u.Renamed, file.Restrictions.Renamed),
 		mergeValue(base.Restrictions.Disabled, &u.Disabled, file.Restrictions.Disabled))
 	if u.Disabled && !before.Disabled && u.Roles.Moderates() { // a file never locks this server's staff out
@@ -93,7 +95,7 @@ func (s *service) mergeAccount(tx *shard.Tx, by domain.Principal, a *account,
 	}
 	if u.Disabled != before.Disabled {
 		s.saveDisabled(tx, by, a)
-	} else if u.Name != before.Name || u.Renamed != before.Renamed {
+	} else if u.Name != before.Name || u.Renamed != before.Renamed || u.Bio != before.Bio {
 		save(tx, a)
 	}
 	return outcome

@@ -85,6 +85,7 @@ func New() shard.Spec {
 			shard.Query(opHandleSweep, s.handleSweep),
 			shard.Command(opSaveHandleSweep, s.saveHandleSweep),
 			shard.Command(opSetMute, s.setMute),
+			shard.Command(opSetBio, setBio),
 			shard.Command(opStartDeviceGrant, startDeviceGrant),
 			shard.Command(opDecideDeviceGrant, decideDeviceGrant),
 			shard.Query(opDeviceGrant, deviceGrant),

@@ -135,13 +135,19 @@ func (g *Handlers) CheckProgramName(c *edge.Call, name string) error {
 // judgeName evaluates a name with the server's rules, except those that are limited to one kind of content. It returns
 // Invalid if a rule rejects the name. why is set if a moderator must approve it, as always after a name was reset.
 func (g *Handlers) judgeName(c *edge.Call, u domain.User, name string) (why string, err error) {
-	const op = "gateway.judgeName"
+	why, err = g.judgeProfileField(c, u, "name", name)
+	if err == nil && u.Renamed && !u.Roles.Moderates() {
+		why = "A moderator removed the previous name, so a person has to check this one first."
+	}
+	return why, err
+}
+
+// judgeProfileField evaluates a name or a bio. It returns Invalid if a rule rejects the text, and why if one holds it.
+func (g *Handlers) judgeProfileField(c *edge.Call, u domain.User, field, text string) (why string, err error) {
+	const op = "gateway.judgeProfileField"
 	set, err := g.Services.Plugins.RuleSet(c.Context())
 	if err != nil {
 		return "", domain.Wrap(op, err)
-	}
-	if u.Renamed && !u.Roles.Moderates() {
-		why = "A moderator removed the previous name, so a person has to check this one first."
 	}
 	for _, r := range set.Rules {
 		if !namecheck.Covers(&r) || !r.SuspendedUntil.IsZero() {
@@ -149,16 +155,22 @@ func (g *Handlers) judgeName(c *edge.Call, u domain.User, name string) (why stri
 		}
 		r.Shadow, r.Canary, r.ForNames = nil, nil, true
 		out, err := namecheck.Evaluate(func(item *domain.Item) (domain.RuleOutcome, error) {
+			if field != "name" { // conditions about the author's name do not apply to a bio
+				item.Author.Name = u.Name
+			}
 			out, _, err := g.Services.Plugins.Try(c.Context(), r, item)
 			return out, err
-		}, &u, name, c.At)
+		}, &u, text, c.At)
 		switch {
 		case err != nil:
 			return "", domain.Wrap(op, err)
 		case !namecheck.Stops(&out):
 		case out.Action == domain.ActionReject:
-			g.Audit(c, slog.LevelInfo, "name refused", u.ID, slog.String("rule", r.Name))
-			return "", domain.InvalidField("name", "This name cannot be used here. %s", out.Detail)
+			g.Audit(c, slog.LevelInfo, field+" refused", u.ID, slog.String("rule", r.Name))
+			if field == "bio" {
+				return "", domain.InvalidField(field, "This bio cannot be used here. %s", out.Detail)
+			}
+			return "", domain.InvalidField(field, "This name cannot be used here. %s", out.Detail)
 		case why == "":
 			if why = out.Detail; why == "" {
 				why = "The rule " + r.Name + " asks for a moderator to check it."

@@ -102,6 +102,7 @@ var sentences = map[string]string{
 	"ticket.release":        "released the ticket %s",
 	"ticket.separate":       "separated the ticket %s from its group",
 	"ticket.undo":           "undid the decision on the ticket %s",
+	"user.remove_bio":       "removed the bio of %s",
 	"user.disable":          "disabled the account %s",
 	"user.enable":           "enabled the account %s",
 	"user.password_link":    "created a password link for the account %s",

@@ -119,6 +119,7 @@ type Services struct {
 
 	Profiles     domain.ProfileQuery // nil: there are no profiles, and ProfileEdits is nil too
 	ProfileEdits domain.ProfileService
+	Bios         domain.BioService // nil: profiles have no bio
 }
 
 // Raids changes raid tickets.

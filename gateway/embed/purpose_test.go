@@ -1,6 +1,7 @@
 package embed_test
 
 import (
+	"strings"
 	"testing"
 
 	"ticketing/client"
@@ -14,6 +15,8 @@ func TestOnlyStaffStartThreadsInANewSitesSpace(t *testing.T) {
 	s.request(s.operator, "POST", "/admin/embed", "site=https://shop.example")
 	member := s.Member(t, "ada", slug).Client
 	s.equal("a member's thread", statusOf(member.CreatePost(s.ctx, "", "Used car", "For sale")), 403)
+	s.equal("New post is offered", strings.Contains(s.request(member, "GET", "/spaces/"+slug, "").Body, "New post"),
+		false)
 	must(s.Client(s.Operator.Token(), slug).CreatePost(s.ctx, "", "Opening hours", "Nine to five"))
 	s.comment(member, client.EmbedPage{URL: "https://shop.example/a"}, "The first comment on this page")
 	must(s.Client(member.Token(), "blog").CreatePost(s.ctx, "", "Another space", "It has no restriction"))

@@ -173,6 +173,13 @@ func (r *restorer) mergeAccount(rec *api.Record, m *match, result *api.RecordRes
 	if !rec.Deleted {
 		cmd.Name = rec.Name
 	}
+	saysBio := rec.Bio != "" || rec.Origin != nil && rec.Origin.Version >= api.ExportVersion
+	if saysBio && !rec.Deleted && r.g.Knows(domain.Format7) {
+		if err := domain.CheckBio(rec.Bio); err != nil {
+			return err
+		}
+		cmd.Bio = &rec.Bio
+	}
 	if m.address == rec.Email {
 		cmd.Email, cmd.Verified = rec.Email, rec.Verified
 	}

@@ -33,7 +33,7 @@ var version1Types = []string{api.RecordExport, api.RecordSpace, api.RecordUser, 
 // toVersion1 removes the fields that version 2 has added. It returns false if version 1 has no such record.
 func toVersion1(r *api.Record) bool {
 	r.AllSpaces, r.Deleted, r.Restrictions, r.ModeratorEdit, r.Mentions = false, false, nil, nil, nil
-	r.Tags = ""
+	r.Tags, r.Bio = "", ""
 	if r.Type == api.RecordSpace {
 		r.ID, r.Purpose, r.StaffThreads = domain.ID{}, "", false
 	}

@@ -103,6 +103,7 @@ components:
         handle: {type: string, description: The user's handle.}
         email: {type: string, description: The user's email address.}
         verified: {type: boolean, description: Whether the email address is verified.}
+        bio: {type: string, description: The text on the user's profile.}
         guest: {type: boolean, description: Whether the user is a guest.}
         deleted: {type: boolean, description: Whether the user has deleted the account.}
         restrictions:
@@ -192,11 +193,12 @@ components:
             emails: {$ref: '#/components/schemas/EmailSettings'}
             follows:
               type: array
-              description: The followed threads.
+              description: The followed threads and spaces.
               items:
                 type: object
                 properties:
                   post: {$ref: '#/components/schemas/Id'}
+                  space: {type: string, description: 'The slug of a followed space, or `-` for the default space.'}
                   since: {$ref: '#/components/schemas/Time'}
             mutes: {type: array, items: {$ref: '#/components/schemas/Id'}, description: The muted users.}
         policySet:

@@ -65,6 +65,52 @@ paths:
                 createdAt: '2026-11-23T12:00:00Z'
                 verified: true
         '409': {$ref: '#/components/responses/Conflict'}
+  /api/users/me/bio:
+    put:
+      operationId: setBio
+      tags: [Account]
+      summary: Change your bio
+      description: |
+        Sets the plain text on your profile. An empty bio removes it. The server's rules evaluate the text first, and a
+        bio that they would hold or reject is refused. Requires cluster format 7.
+      parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/BioChange'}
+            example: {bio: I grow ferns.}
+      responses:
+        '200':
+          description: The updated account.
+          headers:
+            Position: {$ref: '#/components/headers/Position'}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/User'}
+              example:
+                id: 0d8g38g88vz00mpm4aw6ne0za4
+                email: ann@example.org
+                name: Ann
+                bio: I grow ferns.
+                roles: [user]
+                createdAt: '2026-11-23T12:00:00Z'
+                verified: true
+        '409': {$ref: '#/components/responses/Conflict'}
+  /api/users/{id}/bio:
+    parameters: [{$ref: '#/components/parameters/UserId'}]
+    delete:
+      operationId: removeBio
+      tags: [People]
+      summary: Remove a user's bio
+      description: Deletes the text on a user's profile. Only an operator can remove a moderator's bio.
+      parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
+      responses:
+        '204':
+          description: The user has no bio.
+          headers:
+            Position: {$ref: '#/components/headers/Position'}
+        '409': {$ref: '#/components/responses/Conflict'}
   /api/users/me/mutes:
     get:
       operationId: listMutes
@@ -130,6 +176,12 @@ components:
       required: [handle]
       properties:
         handle: {$ref: '#/components/schemas/Handle'}
+    BioChange:
+      type: object
+      additionalProperties: false
+      required: [bio]
+      properties:
+        bio: {type: string, maxLength: 300, description: Plain text.}
     MuteList:
       type: object
       required: [items]
@@ -144,6 +196,7 @@ components:
         id: {$ref: '#/components/schemas/Id'}
         name: {type: string}
         handle: {$ref: '#/components/schemas/Handle'}
+        bio: {type: string, description: Plain text. Only moderators see the bio of a banned or disabled account.}
         avatar: {type: string, description: The path of an SVG image that any origin may load.}
         createdAt: {$ref: '#/components/schemas/Time'}
         moderator: {type: boolean, description: Whether the user moderates the whole server.}

@@ -398,6 +398,7 @@ components:
           items: {$ref: '#/components/schemas/Role'}
         createdAt: {$ref: '#/components/schemas/Time'}
         verified: {type: boolean, description: Whether the user has verified the email address.}
+        bio: {type: string, maxLength: 300, description: The text on the user's profile.}
         staffRightsWithheld:
           type: boolean
           description: Whether the user has staff roles that this session cannot use without a second factor. Returned only by `GET /api/users/me`.

@@ -103,6 +103,8 @@ var notices = map[string]string{
 	"password-removed": "Your password was removed.",
 	"sanction-applied": "The sanction is in force.",
 	SpammerBanned:      "The author was banned, and their content is being removed.",
+	"profile-saved":    "Your profile was saved.",
+	"bio-removed":      "The bio was removed.",
 	"sanction-lifted":  "The sanction was lifted.",
 	"sanction-undone":  "The ban was undone.",
 

@@ -32,6 +32,8 @@ var actions = []*action{
 		"POST /posts/{post}/follow"}},
 	{"ignore", 1, (*step).ignore, []string{"PUT /api/users/me/mutes/{id}", "DELETE /api/users/me/mutes/{id}"}},
 	{"rename", 1, (*step).rename, []string{"PATCH /api/users/me", "POST /account/name"}},
+	{"write a bio", 2, (*step).writeBio, []string{"PUT /api/users/me/bio", "POST /account/profile"}},
+	{"remove a bio", 1, (*step).removeBio, []string{"DELETE /api/users/{id}/bio", "POST /people/{id}/bio"}},
 	{"mark as read", 1, (*step).markRead, []string{"POST /api/topics/read", "POST /api/users/me/notices/read"}},
 
 	{"report", 10, (*step).report, []string{"POST /api/tickets", "POST /report"}},

@@ -32,7 +32,7 @@ type person struct {
 	roles                  map[string]string // by space
 	serverRole             string
 	deleted, disabled      bool
-	displayName            *marker
+	displayName, bio       *marker
 }
 
 func (p *person) operator() bool { return p.serverRole == "operator" }

@@ -1,0 +1,120 @@
+package account
+
+import (
+	"net/http"
+	"strings"
+
+	"ticketing/api"
+	"ticketing/domain"
+	"ticketing/gateway/edge"
+	"ticketing/gateway/web"
+)
+
+// WriteBio stores a bio on the caller's behalf, without running the rules.
+func (g *Handlers) WriteBio(c *edge.Call, meta domain.Meta, user domain.ID, bio string) (domain.User, error) {
+	if g.Services.Bios == nil {
+		return domain.User{}, edge.NotFound()
+	}
+	if err := c.Needs(domain.Format7); err != nil {
+		return domain.User{}, err
+	}
+	u, pos, err := g.Services.Bios.SetBio(c.Context(),
+		domain.SetBio{Meta: meta, By: c.Who.Principal(), User: user, Bio: bio})
+	if err != nil {
+		return u, domain.Wrap("account.WriteBio", err)
+	}
+	c.SetPosition(pos)
+	c.Show(pos)
+	return u, nil
+}
+
+// checkBio runs the rules on a bio. A bio cannot wait for review, so one that a rule would hold is refused.
+func (g *Handlers) checkBio(c *edge.Call, u domain.User, bio string) error {
+	if err := domain.CheckBio(bio); err != nil || bio == "" {
+		return err
+	}
+	if c.Restricted(domain.SanctionPremoderate) {
+		return domain.InvalidField("bio", "You cannot change your bio while your posts need approval.")
+	}
+	held, err := g.judgeProfileField(c, u, "bio", bio)
+	if held != "" {
+		return domain.InvalidField("bio", "This bio cannot be used here. %s", held)
+	}
+	return err
+}
+
+// setBio changes the caller's bio.
+func (g *Handlers) setBio(c *edge.Call, meta domain.Meta, bio string) (domain.User, error) {
+	bio = strings.TrimSpace(strings.ReplaceAll(bio, "\r\n", "\n"))
+	u, err := g.Services.Users.User(c.Context(), c.Who.User)
+	if err != nil || u.Bio == bio {
+		return u, domain.Wrap("account.setBio", err)
+	}
+	if err := g.checkBio(c, u, bio); err != nil {
+		return u, err
+	}
+	return g.WriteBio(c, meta, u.ID, bio)
+}
+
+// SetBio changes the caller's bio.
+func (g *Handlers) SetBio(c *edge.Call) error {
+	var in api.BioChange
+	if err := c.JSON(&in); err != nil {
+		return err
+	}
+	meta, err := c.Meta()
+	if err != nil {
+		return err
+	}
+	u, err := g.setBio(c, meta, in.Bio)
+	if err != nil {
+		return err
+	}
+	return c.Reply(200, UserOf(u, c.At))
+}
+
+// profileForm is the data of the Edit profile page.
+type profileForm struct {
+	Name, Handle, Bio string
+	HasBio            bool
+}
+
+// EditProfilePage shows the form for the caller's display name and bio.
+func (g *Handlers) EditProfilePage(c *edge.Call) error {
+	u, err := g.Services.Users.User(c.Context(), c.Who.User)
+	if err != nil {
+		return domain.Wrap("account.EditProfilePage", err)
+	}
+	return g.showProfileForm(c, http.StatusOK, profileForm{Name: u.Name, Bio: u.Bio}, nil)
+}
+
+func (g *Handlers) showProfileForm(c *edge.Call, status int, form profileForm, f *web.Faults) error {
+	form.Handle, form.HasBio = c.Who.Handle, g.Services.Bios != nil && g.Knows(domain.Format7)
+	return g.Render(c, status, "edit_profile.html",
+		web.View{Title: "Edit profile", Tab: "dashboard", Faults: f, Data: form})
+}
+
+// EditProfileForm saves the caller's display name and bio, and shows their profile.
+func (g *Handlers) EditProfileForm(c *edge.Call) error {
+	f, err := c.Form()
+	if err != nil {
+		return err
+	}
+	form := profileForm{Name: f.Get("name"), Bio: f.Get("bio")}
+	u, err := g.setBio(c, c.FreshMeta(), form.Bio) // both changes are idempotent, so the form's key is not used
+	renames := err == nil && form.Name != u.Name
+	if renames {
+		u, err = g.rename(c, c.FreshMeta(), form.Name)
+	}
+	switch {
+	case err != nil:
+		return g.ShowAgain(c, err, func(status int, faults *web.Faults) error {
+			return g.showProfileForm(c, status, form, faults)
+		})
+	case renames && u.Wish.Name != "":
+		return web.SeeNotice(c, "/account", "name-waits")
+	case u.Handle == "":
+		return web.SeeNotice(c, "/account", "profile-saved")
+	}
+	return web.SeeNotice(c, "/u/"+u.Handle, "profile-saved")
+}

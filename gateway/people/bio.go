@@ -1,0 +1,42 @@
+package people
+
+import (
+	"net/http"
+
+	"ticketing/domain"
+	"ticketing/gateway/edge"
+	"ticketing/gateway/web"
+)
+
+func (g *Handlers) removeBio(c *edge.Call) (domain.User, error) {
+	id, err := c.ID("id")
+	if err != nil {
+		return domain.User{}, err
+	}
+	meta, err := c.Meta()
+	if err != nil {
+		return domain.User{}, err
+	}
+	return g.account.WriteBio(c, meta, id, "")
+}
+
+// RemoveBio deletes the bio of the user in the path.
+func (g *Handlers) RemoveBio(c *edge.Call) error {
+	if _, err := g.removeBio(c); err != nil {
+		return err
+	}
+	c.SetStatusCode(http.StatusNoContent)
+	return nil
+}
+
+// RemoveBioForm is RemoveBio for the profile page.
+func (g *Handlers) RemoveBioForm(c *edge.Call) error {
+	if _, err := c.Form(); err != nil {
+		return err
+	}
+	u, err := g.removeBio(c)
+	if err != nil {
+		return err
+	}
+	return web.SeeNotice(c, "/u/"+u.Handle, "bio-removed")
+}
