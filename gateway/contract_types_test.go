@@ -44,6 +44,7 @@ var describedTypes = map[string]any{
 	"AccountEntry": domain.AccountEntry{}, "PasswordLink": api.PasswordLink{}, "Token": api.Token{},
 
 	"UserProfile": api.Profile{}, "HandleChange": api.HandleChange{}, "BioChange": api.BioChange{},
+	"PostMove": api.PostMove{},
 
 	"TicketList.items": api.Ticket{}, "TicketCase": api.Case{}, "TimelineEntry": api.Entry{}, "History": api.History{}, "PastItem": api.Past{},
 	"TicketsDecided.items": api.Decided{}, "TicketQueue": api.Queue{},

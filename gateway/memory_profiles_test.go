@@ -83,7 +83,7 @@ func (p *goProgram) useProfiles(other domain.ID) {
 	profile, profileErr := p.Profile(p.ctx, "ann_lee")
 	muteErr := p.Mute(p.ctx, other)
 	muted, listErr := p.Mutes(p.ctx)
-	p.ok(handleErr, bioErr, p.RemoveBio(p.ctx, other), profileErr, muteErr, listErr, p.Unmute(p.ctx, other))
+	p.ok(handleErr, bioErr, profileErr, muteErr, listErr, p.Unmute(p.ctx, other))
 	if profile.Handle != "ann_lee" || profile.Bio != "I grow ferns." || len(muted) != 1 || muted[0].ID != other {
 		p.t.Errorf("%+v, %+v", profile, muted)
 	}

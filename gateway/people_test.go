@@ -133,7 +133,7 @@ func (w *world) usePeople(p *goProgram) {
 		p.t.Errorf("%+v", one)
 	}
 	one, err = p.NameUser(p.ctx, ann, "Anna")
-	p.ok(err)
+	p.ok(err, p.RemoveBio(p.ctx, ann))
 	again, err := p.Person(p.ctx, ann)
 	if p.ok(err); one.Name != "Anna" || again.Name != "Anna" {
 		p.t.Errorf("%+v, %+v", one, again)

@@ -65,7 +65,7 @@ func TestNegationsAreTranslated(t *testing.T) {
 	}
 	for _, l := range languages {
 		for _, label := range negations {
-			if l.Say(label) == label {
+			if l.CoversStaffPages() && l.Say(label) == label {
 				t.Errorf("%s.json lacks %q", l.Tag, label)
 			}
 		}

@@ -37,7 +37,7 @@ func (g *Handlers) searchResults(c *edge.Call, hits []domain.SearchHit, spaces [
 	for i, hit := range hits {
 		if p, m := hit.Post, hit.Comment; p != nil {
 			results[i] = searchResult{Content: &p.Content, Author: p.Author, URL: "/posts/" + p.ID.String(), Title: p.Title,
-				Text: g.Prose(p.Format, p.Body)}
+				Text: p.Body}
 		} else {
 			if _, known := titles[m.Post]; !known { // after an error, the result has no title
 				root := g.ThreadOf(m.Post).Root
@@ -45,7 +45,7 @@ func (g *Handlers) searchResults(c *edge.Call, hits []domain.SearchHit, spaces [
 				titles[m.Post] = thread.Post.Post.Title
 			}
 			results[i] = searchResult{Content: &m.Content, Author: m.Author, URL: web.LinkToComment(m.Post, m.ID),
-				Title: titles[m.Post], Text: g.Prose(m.Format, m.Text), IsComment: true}
+				Title: titles[m.Post], Text: m.Text, IsComment: true}
 		}
 		results[i].In = labelOf(spaces, hit.Space())
 	}

@@ -14,13 +14,13 @@ const markReadTimeout = time.Second
 
 // openedByUser reports whether a request is the user's own navigation, and not a prefetch or another site's doing.
 func (g *Handlers) openedByUser(c *edge.Call) bool {
-	header := func(name string) string { return string(c.Request.Header.Peek(name)) }
-	if !c.IsGet() || header("Sec-Purpose")+header("Purpose")+header("X-Moz") != "" {
+	h := &c.Request.Header
+	if !c.IsGet() || len(h.Peek("Sec-Purpose"))+len(h.Peek("Purpose"))+len(h.Peek("X-Moz")) > 0 {
 		return false
 	}
-	site := header("Sec-Fetch-Site")
+	site := string(h.Peek("Sec-Fetch-Site"))
 	if site == "" { // browsers omit it over plain HTTP
-		return strings.HasPrefix(header("Referer"), g.Home()+"/")
+		return strings.HasPrefix(string(h.Referer()), g.Home()+"/")
 	}
 	return site == "same-origin" || site == "none"
 }

@@ -22,10 +22,9 @@ func TestBio(t *testing.T) {
 	s.pageShows(bob.Token(), "en", "/u/ann", "Ann Lee", "I play &lt;b&gt;chess&lt;/b&gt;.")
 
 	for _, bio := range []string{"Visit my casino.", strings.Repeat("a", domain.MaxBio+1), "a\x00b"} {
-		_, err := ann.SetBio(s.ctx, bio)
-		s.equal("refusing "+bio, domain.KindOf(err), domain.Invalid)
+		s.equal("refusing "+bio, statusOf(ann.SetBio(s.ctx, bio)), 400)
 	}
-	s.equal("a space's moderator", domain.KindOf(bob.RemoveBio(s.ctx, ann.id)), domain.Forbidden)
+	s.equal("a space's moderator", statusOf(nil, bob.RemoveBio(s.ctx, ann.id)), 403)
 	s.equal("the bio", must(ann.Profile(s.ctx, "ann")).Bio, "I play <b>chess</b>.")
 
 	s.pageShows(s.Operator.Token(), "en", "/u/ann", "Remove bio")

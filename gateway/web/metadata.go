@@ -119,22 +119,17 @@ func pagingQuery(c *edge.Call) string {
 
 // Summary returns the first visible words of a text, on one line.
 func (g *Web) Summary(format domain.TextFormat, text string) string {
-	const enough = 1200                                      // bytes; more than any excerpt needs
+	const enough = 1200 // bytes; more than any excerpt needs
+	words := func(s string) string { return strings.Join(strings.Fields(s), " ") }
+	if format == domain.Markdown && g.Reevaluating() {
+		words = markdown.LegacyWords
+	} else if format == domain.Markdown {
+		words = markdown.Words
+	}
 	if len(text) > enough && !strings.Contains(text, "](") { // cutting a link would expose its target
 		text = strings.ToValidUTF8(text[:enough], "")
 	}
-	return Excerpt(g.Prose(format, text))
-}
-
-// Prose returns the visible words of a text, on one line and without markup.
-func (g *Web) Prose(format domain.TextFormat, text string) string {
-	switch {
-	case format != domain.Markdown:
-		return strings.Join(strings.Fields(text), " ")
-	case g.Reevaluating():
-		return markdown.LegacyWords(text)
-	}
-	return markdown.Words(text)
+	return Excerpt(words(text))
 }
 
 // ContentHTML renders a post or comment for use outside the pages, which have a stylesheet to keep line breaks.

@@ -18,9 +18,10 @@ func NewHighlighter(query string) Highlighter {
 // Whole splits a text so that each match is a marked piece.
 func (h Highlighter) Whole(text string) []Piece { return splitAt(text, h.query.Places(text)) }
 
-// Excerpt is a highlighted [Excerpt] that includes the first match.
+// Excerpt is a highlighted [Excerpt] that includes the first match, on one line and without quote markers.
 func (h Highlighter) Excerpt(text string) []Piece {
 	const context, late = 60, 180 // in characters: what precedes a match, and where a match may be out of view
+	text = strings.Join(strings.Fields(strings.ReplaceAll("\n"+text, "\n> ", "\n")), " ")
 	if places := h.query.Places(text); len(places) > 0 && utf8.RuneCountInString(text[:places[0].From]) > late {
 		runes := []rune(text[:places[0].From])
 		before := string(runes[len(runes)-context:])

@@ -86,7 +86,7 @@ func (g generator) sample() *conditions.Sample {
 	}
 	s.Author.Handle, s.Author.ID = pick(g, "", "a", "AB", "ba1"), pick(g, "a", "ab", "ba1")
 	if s.Kind == "post" {
-		s.Title = g.phrase()
+		s.Title, s.Tags = g.phrase(), pick[domain.Tags](g, "", "a", "ab", "ba1")
 	}
 	for range g.IntN(3) {
 		s.Text += " http://" + pick(g, hosts...) + pick(g, "", "/1")
@@ -158,6 +158,7 @@ func valuesOf(field string, s *conditions.Sample) (values []string, known bool) 
 		}
 	}
 	add("title", post, s.Title)
+	add("tags", post, s.Tags.List())
 	add("author.ageHours", !a.AgeUnknown, a.AgeHours)
 	add("author.emailVerified", a.EmailVerified != nil, a.EmailVerified != nil && *a.EmailVerified)
 	add("author.emailDomain", a.EmailDomain != "", a.EmailDomain)

@@ -95,7 +95,7 @@ var arrows = map[string][]string{
 		"internal/pageurl", "internal/text/markdown"),
 	"gateway/dashboard":    handlers("gateway/account", "gateway/notifications", "gateway/tickets", "internal/text/markdown"),
 	"gateway/editor":       handlers("gateway/rules"),
-	"gateway/imports":      handlers("gateway/content", "internal/importer", "internal/textfile"),
+	"gateway/imports":      handlers("gateway/content", "internal/importer", "internal/pageurl", "internal/textfile"),
 	"gateway/integrations": handlers("gateway/account"),
 	"gateway/export": handlers("gateway/account", "gateway/content", "gateway/notifications", "internal/pageurl",
 		"internal/text/locale", "internal/text/markdown"),

@@ -35,7 +35,7 @@ func tour(w *world) []visitor {
 			{"delete-comment", "/posts/" + w.post + "/comments/" + w.own + "/delete"},
 			{"dashboard", "/dashboard"}, {"my-posts", "/dashboard/posts"}, {"my-comments", "/dashboard/comments"},
 			{"notification-settings", "/account/notifications"}, {"bad-unsubscribe", "/unsubscribe?token=x"},
-			{"notices", "/dashboard/notices"}, {"account", "/account"},
+			{"notices", "/dashboard/notices"}, {"account", "/account"}, {"edit-profile", "/account/profile"},
 			{"profile", "/u/mira"}, {"totp", "/account/totp"}, {"device", "/device"},
 			{"policies", "/policies"}, {"policy-versions", "/policies/spam"}, {"standing", "/account/standing"},
 			{"statement", "/statements/" + w.spam},

@@ -50,6 +50,7 @@ var actions = []*action{
 	{"lock", 5, (*step).lock, []string{"PUT /api/posts/{post}/lock", "DELETE /api/posts/{post}/lock",
 		"POST /posts/{post}/lock"}},
 	{"pin", 1, (*step).pin, []string{"PUT /api/posts/{post}/pin", "DELETE /api/posts/{post}/pin"}},
+	{"move", 3, (*step).move, []string{"PUT /api/posts/{post}/space", "POST /posts/{post}/move"}},
 	{"merge", 7, (*step).merge, []string{"PUT /api/posts/{post}/merge"}},
 	{"unmerge", 1, (*step).unmerge, []string{"DELETE /api/posts/{post}/merge"}},
 	{"sanction", 4, (*step).sanction, []string{"POST /api/sanctions", "POST /api/spaces/{space}/sanctions"}},
