@@ -15,7 +15,7 @@ const markReadTimeout = time.Second
 // openedByUser reports whether a request is the user's own navigation, and not a prefetch or another site's doing.
 func (g *Handlers) openedByUser(c *edge.Call) bool {
 	h := &c.Request.Header
-	if !c.IsGet() || len(h.Peek("Sec-Purpose"))+len(h.Peek("Purpose"))+len(h.Peek("X-Moz")) > 0 {
+	if !c.IsGet() || len(h.Peek("Sec-Purpose"))+len(h.Peek("purpose"))+len(h.Peek("X-Moz")) > 0 {
 		return false
 	}
 	site := string(h.Peek("Sec-Fetch-Site"))
