@@ -4,10 +4,8 @@ import (
 	"bytes"
 	"cmp"
 	"fmt"
-	"io"
 	"net/http"
 	"net/url"
-	"time"
 
 	"github.com/valyala/fasthttp"
 
@@ -19,9 +17,6 @@ const (
 	unreadLimit = "unreadLimit" // int: the limit that kept the body from being read
 	formRefusal = "formRefusal" // string: see [Call.FormRefusal]
 )
-
-// lingerTimeout is how long a signed-in user's browser may go on sending a body that was refused.
-const lingerTimeout = 30 * time.Second
 
 // routeOversizeForm sends a browser's form that is too large to read through its route, without the body. It reports
 // false for other requests.
@@ -51,9 +46,6 @@ func (c *Call) exceededLimit() int {
 
 // refuseOversizeForm shows the page of a form again, with the limit.
 func (g *Edge) refuseOversizeForm(c *Call, limit int) error {
-	if conn := within(c.Conn()); conn != nil && c.Who != nil && c.UserValue(unreadLimit) != nil {
-		conn.linger.Store(true)
-	}
 	message := c.Route.TooLarge
 	switch {
 	case message != "":
@@ -102,20 +94,4 @@ func (g *Edge) pageOfForm(c *Call) string {
 func (c *Call) FormRefusal() string {
 	message, _ := c.UserValue(formRefusal).(string)
 	return message
-}
-
-// Close implements net.Conn. Closing a socket with unread data resets the connection, and a browser that is still
-// sending would show a network error instead of the response.
-func (c *conn) Close() error {
-	if c.linger.Swap(false) && c.SetReadDeadline(time.Now().Add(lingerTimeout)) == nil {
-		if tcp, ok := c.Conn.(interface{ CloseWrite() error }); ok {
-			_ = tcp.CloseWrite() // tells a client that waits for the end of the response
-		}
-		go func() {
-			_, _ = io.Copy(io.Discard, c.Conn) // until the client closes, or the deadline
-			_ = c.Conn.Close()
-		}()
-		return nil
-	}
-	return c.Conn.Close()
 }

@@ -166,7 +166,7 @@ func RequestID(ctx *fasthttp.RequestCtx) string {
 // refuseUnread answers a request that fasthttp could not read.
 func (g *Edge) refuseUnread(ctx *fasthttp.RequestCtx, err error) {
 	if c := within(ctx.Conn()); c != nil && !c.used.Load() {
-		_ = c.Close() // it was opened in advance, and nobody waits for an answer
+		_ = c.Close() // a browser opened it in advance, and sent no request
 		return
 	}
 	var small *fasthttp.ErrSmallBuffer
@@ -179,6 +179,9 @@ func (g *Edge) refuseUnread(ctx *fasthttp.RequestCtx, err error) {
 		status, detail = fasthttp.StatusRequestEntityTooLarge, g.tooLarge(&ctx.Request.Header)
 	case errors.As(err, &timeout) && timeout.Timeout(), strings.Contains(err.Error(), "i/o timeout"):
 		status = fasthttp.StatusRequestTimeout
+	}
+	if status != fasthttp.StatusRequestTimeout {
+		lingerOnClose(ctx)
 	}
 	ctx.Response.Reset()
 	if status == fasthttp.StatusRequestEntityTooLarge && g.routeOversizeForm(ctx) {
@@ -222,15 +225,17 @@ func (g *Edge) expect(ctx *fasthttp.RequestCtx) int {
 	if st := g.check(ctx); st != 0 {
 		status = st
 	} else if h := &ctx.Request.Header; h.ContentLength() > g.headerReceived(h).MaxRequestBodySize {
-		if g.routeOversizeForm(ctx) {
-			return ctx.Response.StatusCode()
-		}
 		status, detail = fasthttp.StatusRequestEntityTooLarge, g.tooLarge(h)
 	}
-	if status != fasthttp.StatusContinue {
-		g.prepare(ctx)
-		g.refuseUnrouted(ctx, status, detail)
+	if status == fasthttp.StatusContinue {
+		return status
 	}
+	lingerOnClose(ctx) // a client need not wait for 100 Continue
+	if status == fasthttp.StatusRequestEntityTooLarge && g.routeOversizeForm(ctx) {
+		return ctx.Response.StatusCode()
+	}
+	g.prepare(ctx)
+	g.refuseUnrouted(ctx, status, detail)
 	return status
 }
 

@@ -1,0 +1,48 @@
+package edge
+
+import (
+	"io"
+	"time"
+
+	"github.com/valyala/fasthttp"
+)
+
+// Closing a socket with unread data resets the connection, and a client that is still sending gets a network error
+// instead of the response. After a request is refused unread, the server therefore closes in stages, as RFC 9112,
+// section 9.6 describes: it stops writing, and discards input until the client closes.
+const (
+	lingerTimeout = 30 * time.Second
+	maxLingering  = 128 // connections; further ones are closed at once
+)
+
+// lingering has one element for each connection that is being drained.
+var lingering = make(chan struct{}, maxLingering)
+
+// lingerOnClose marks the connection of a request that was refused before all of it was read.
+func lingerOnClose(ctx *fasthttp.RequestCtx) {
+	if c := within(ctx.Conn()); c != nil {
+		c.linger.Store(true)
+	}
+}
+
+// Close implements net.Conn.
+func (c *conn) Close() error {
+	if c.linger.Swap(false) && c.SetReadDeadline(time.Now().Add(lingerTimeout)) == nil {
+		select {
+		case lingering <- struct{}{}:
+			go c.drain()
+			return nil
+		default:
+		}
+	}
+	return c.Conn.Close()
+}
+
+func (c *conn) drain() {
+	if tcp, ok := c.Conn.(interface{ CloseWrite() error }); ok {
+		_ = tcp.CloseWrite() // for a client that waits for the end of the response
+	}
+	_, _ = io.Copy(io.Discard, c.Conn)
+	_ = c.Conn.Close()
+	<-lingering
+}
