@@ -52,10 +52,9 @@ func removalRound(tx *shard.Tx, s *domain.Sanction) {
 		}
 		r.After = item[0].Subject
 		switch {
-		case !s.Covers(item[0].Space):
-		case r.State == domain.ContentRemoving && removeItem(tx, s, item):
+		case r.State == domain.ContentRemoving && s.Covers(item[0].Space) && removeItem(tx, s, item):
 			r.Removed, changed = r.Removed+1, changed+1
-		case r.State == domain.ContentRestoring && restoreItem(tx, s, item):
+		case r.State == domain.ContentRestoring && restoreItem(tx, s, item): // also if it has moved to another space
 			r.Restored, changed = r.Restored+1, changed+1
 			removeUnderOtherBan(tx, &item[0])
 		}

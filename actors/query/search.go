@@ -53,14 +53,15 @@ func (p *Projection) indexAgain(d document) error {
 	return err
 }
 
-// indexPost indexes a document of a post, unless the post has moved on. held: indexing, but while the index is opened
+// indexPost indexes a revision of a post, unless a newer one has replaced it. The caller holds the indexing lock, or is
+// opening the index.
 func (p *Projection) indexPost(d document, post *domain.Post) {
 	switch {
 	case d.rev == post.Rev|stoppedRev && standingOf(&post.Content).stopped():
-		p.index.add(d, post.Space, post.Author.ID, post.Title, markdown.Plain(post.Format, post.Body))
+		p.index.add(d, post.Space, post.Author.ID, post.Title, markdown.Plain(post.Format, post.Body), string(post.Tags))
 	case d.rev == post.ShownRev && post.Visible():
 		title, body := shownPost(post)
-		p.index.add(d, post.Space, post.Author.ID, title, body)
+		p.index.add(d, post.Space, post.Author.ID, title, body, string(publishedTags(post)))
 	}
 }
 

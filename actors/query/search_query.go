@@ -203,7 +203,7 @@ func (p *Projection) hit(h *hunt, d document) (hit domain.SearchHit, ok bool, er
 			ok = have.Status == h.Status
 		}
 		body := markdown.Plain(shown.Format, shown.Body)
-		if !ok || h.Kind == domain.KindComment || !h.wants(shown.Author.ID, shown.Title, body) {
+		if !ok || h.Kind == domain.KindComment || !h.wants(shown.Author.ID, shown.Title, body, string(shown.Tags)) {
 			return hit, false, nil
 		}
 		return domain.SearchHit{Post: &shown}, true, p.byline(&shown.Author, shown.Space)

@@ -2,6 +2,7 @@ package export
 
 import (
 	"cmp"
+	"slices"
 
 	"ticketing/api"
 	"ticketing/domain"
@@ -162,10 +163,28 @@ func (r *restorer) postID(rec *api.Record) (id domain.ID, err error) {
 		case err != nil && !free:
 			return id, err
 		case ambiguous && (free || have.Deleted):
-		case free, have.Space == rec.Space && have.CreatedAt.Equal(rec.CreatedAt) && !have.ImportUndone:
+		case free:
 			return id, nil
+		case !have.CreatedAt.Equal(rec.CreatedAt) || have.ImportUndone:
+		case have.Space == rec.Space:
+			return id, nil
+		case have.Relocated: // a moderator has moved it, perhaps out of this space
+			if copies, err := r.copiesSpace(rec, &space); err != nil || !copies || id != rec.ID {
+				return id, err
+			}
 		}
 	}
+}
+
+// copiesSpace reports whether a record was exported from another space of this server than the one it is imported into.
+func (r *restorer) copiesSpace(rec *api.Record, into *domain.Space) (bool, error) {
+	if rec.Origin == nil {
+		return true, nil // the source is unknown, and a second copy is better than a missing thread
+	}
+	from := rec.Origin.Space
+	spaces, err := r.g.Services.Spaces.Spaces(r.ctx)
+	return from != into.ID && (from.IsZero() ||
+		slices.ContainsFunc(spaces, func(s domain.Space) bool { return s.ID == from })), err
 }
 
 // comment stores a comment, unless its post was deleted after an earlier import.

@@ -105,3 +105,29 @@ func TestNewPostHasASpacePicker(t *testing.T) {
 	s.equal("New post", []bool{offers(ada, "/", `href="/new"`), offers(bob, "/", `href="/new"`)}, "[true false]")
 	s.expect(bob.Token(), "GET", "/new", "", 403)
 }
+
+func TestUndoingABanRestoresMovedContent(t *testing.T) {
+	t.Parallel()
+	s := newSite(t)
+	ada, sid := s.person("ada", "member", "chess", "golf"), s.person("sid", "member", "chess")
+	post := s.post(ada, "chess", "Putting")
+	comment := s.comment(sid, post.ID, "Keep your wrists still")
+	order := sanctionOf(sid, "ban")
+	order.RemoveContent = true
+	ban := must(s.Operator.CreateSanction(s.ctx, "chess", order))
+	s.awaitContent(ban.ID, "removed")
+	must(s.Operator.MovePost(s.ctx, post.ID, "golf"))
+	s.until("the decisions have moved", func() bool { return must(s.Operator.Decisions(s.ctx, comment.ID))[0].Space == "golf" })
+
+	must(s.Operator.UndoSanction(s.ctx, ban.ID))
+	_, restored := s.awaitContent(ban.ID, "restored")
+	s.equal("restored items", restored, 1)
+}
+
+func TestSearchFindsTags(t *testing.T) {
+	t.Parallel()
+	s := newSite(t)
+	ada := s.as(s.person("ada", "member", "chess").Token(), "chess")
+	s.decidedPost(must(ada.CreateTaggedPost(s.ctx, "", "A question", "Which move is best?", "endgame")))
+	s.equal("results", len(must(ada.Search(s.ctx, "endgame", client.Page{})).Items), 1)
+}
