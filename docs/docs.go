@@ -11,5 +11,5 @@ import "embed"
 //go:embed images/agreement-light-1280.png images/builder-editor-light-1280.png images/cost-light-1280.png
 //go:embed images/plugins-light-1280.png images/sample-review-light-1280.png
 //go:embed images/comments-checklist.png images/imported-comments.png images/moderate-in-thread.png
-//go:embed images/notifications.png
+//go:embed images/notifications.png images/sample-loaded-light-1280.png
 var Files embed.FS

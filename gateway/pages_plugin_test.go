@@ -117,9 +117,9 @@ func TestRuleChangePages(t *testing.T) {
 	if !c.rule().Active.IsZero() {
 		t.Fatalf("%+v", c.rule())
 	}
-	c.page("/plugins/links", "The rule was disabled", "This rule is disabled", "change/rollback")
-	c.page("/plugins/links/change/canary", "Activate one first")
-	c.says(c.change("canary", "digest", d, "percent", "10").want(409), "Activate one first")
+	c.page("/plugins/links", "The rule was turned off", "This rule is off", "change/rollback")
+	c.page("/plugins/links/change/canary", "Turn it on first")
+	c.says(c.change("canary", "digest", d, "percent", "10").want(409), "Turn it on first")
 	c.send("GET", "/plugins/links/change/nothing", "").want(404)
 	c.send("GET", "/plugins/nothing/change/shadow", "").want(404)
 	c.w.mod.do("GET", "/plugins/links/change/shadow", "").want(403)
@@ -199,7 +199,7 @@ func TestFormsBeginWithAConfig(t *testing.T) {
 		holds(path, `value="`+second.Digest.String()+`" selected`)
 	}
 	holds("/plugins/links?version="+first.Digest.String(), "v1 has no default config", own)
-	holds("/plugins/links", `#p-rule">Activate<span class="sr"> v2`)
+	holds("/plugins/links", `#p-rule">Use this version<span class="sr"> v2`)
 	token := c.token("/plugins/links")
 	c.says(c.send("POST", "/plugins/links/rule", encoded(csrfField, token, "version", "0", "active", second.Digest.String(), "config", "{mine")).want(400), "{mine</textarea>")
 	c.w.m.set.Rules = rules
@@ -360,7 +360,7 @@ func TestWhyItWasHeld(t *testing.T) {
 	last := &w.m.decisions[len(w.m.decisions)-1]
 	last.Rules = []domain.RuleOutcome{{Rule: "spam", Version: "v9", Abstain: true}, {Rule: "links", Version: "v2", Action: domain.ActionHold}, {Rule: "other", Version: "v3", Action: domain.ActionHold}}
 	for _, part := range []string{"Held for review. Others will see this once a moderator approves it. " +
-		"Reason: <bdi>It has a link.</bdi>", "by the rule <strong>links</strong>."} {
+		"Reason: <bdi>It has a link.</bdi>", "by the rule <strong>Suspicious links</strong>."} {
 		if page := read(w.author); !strings.Contains(page, part) {
 			t.Errorf("no %q in %s", part, page)
 		}

@@ -53,7 +53,7 @@ func TestSavingAConfigKeepsLists(t *testing.T) {
 func TestNewRuleBeginsAsShadow(t *testing.T) {
 	c := newConsole(t)
 	v := c.w.op.do("POST", "/api/plugins/fresh/versions", wasm+"three", "Content-Type", "application/wasm").want(201).str("digest")
-	c.page("/plugins/fresh", "Not enabled yet", `href="/plugins/fresh/change/shadow"`)
+	c.page("/plugins/fresh", "This rule is off", `href="/plugins/fresh/change/shadow"`)
 	token := c.token("/plugins/fresh/change/shadow")
 	c.send("POST", "/plugins/fresh/change/shadow", encoded(csrfField, token, "version", "0", "digest", v, "config", `{"max":1}`)).want(303)
 	for _, r := range c.w.m.set.Rules {

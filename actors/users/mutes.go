@@ -26,9 +26,9 @@ func (s *service) setMute(tx *shard.Tx, c *domain.SetMute) (struct{}, error) {
 	case !c.Muted:
 		list.Mutes = slices.DeleteFunc(list.Mutes, func(id domain.ID) bool { return id == c.Target })
 	case c.Target == c.User:
-		return struct{}{}, domain.Errorf(domain.Conflict, "You cannot mute yourself.")
+		return struct{}{}, domain.Errorf(domain.Conflict, "You cannot ignore yourself.")
 	case len(list.Mutes) >= domain.MaxMutes:
-		return struct{}{}, domain.Errorf(domain.Conflict, "You can mute at most %d users. Unmute one first.",
+		return struct{}{}, domain.Errorf(domain.Conflict, "You can ignore at most %d users. Stop ignoring one first.",
 			domain.MaxMutes)
 	default:
 		list.Mutes = append(list.Mutes, c.Target)

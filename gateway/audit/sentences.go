@@ -3,6 +3,8 @@ package audit
 import (
 	"cmp"
 	"strings"
+
+	"ticketing/gateway/web"
 )
 
 // sentences maps each action to the words that follow the actor's name. The target's name replaces %s, and is left out
@@ -120,11 +122,24 @@ var sentences = map[string]string{
 	"webhook.test":          "tested the webhook %s",
 }
 
+// builderSentences replace the sentence of rule.change for a rule from the rule builder, by the detail "change".
+var builderSentences = map[string]string{
+	"create": "created the rule",
+	"delete": "deleted the rule",
+	"edit":   "edited the rule",
+	"off":    "turned off the rule",
+	"on":     "turned on the rule",
+	"test":   "added a test to the rule",
+}
+
 // sentence describes an entry. Its parts are separate so that the page can link and isolate the target's name.
 type sentence struct{ Before, Target, After string }
 
 // Sentence returns the words that follow the actor's name.
 func (e entryView) Sentence() sentence {
+	if text := builderSentences[e.Details["change"]]; text != "" && e.Action == "rule.change" {
+		return sentence{Before: text, Target: e.Details["name"]}
+	}
 	// A newer node can record an action that this one does not know.
 	text := cmp.Or(sentences[e.Action], "performed the action "+e.Action)
 	before, after, named := strings.Cut(text, " %s")
@@ -134,6 +149,8 @@ func (e entryView) Sentence() sentence {
 	target := e.Target.ID
 	if e.Name != "" && (e.Person.IsZero() || namesPerson(e.Action)) {
 		target = e.Name
+	} else if e.Target.Type == "rule" || e.Target.Type == "plugin" {
+		target = web.RuleTitle(target)
 	} else if strings.HasPrefix(e.Action, "sanction.") {
 		target = "" // the ID is the sanction's, not the user's
 	}

@@ -19,7 +19,7 @@ type editorView struct {
 	Session string // identifies this editor, so that its newer previews cancel its older ones
 	Focus   string // the form field that gets the focus
 	Preview *previewView
-	Theirs  *ruleView // the version that another moderator saved in the meantime
+	Theirs  *RuleView // the version that another moderator saved in the meantime
 	Off     bool      // the stored rule is turned off
 	Staff   bool      // the rules also run on content by staff
 
@@ -244,6 +244,11 @@ func (g *Handlers) SaveForm(c *edge.Call) error {
 		on := state == "on"
 		enabled = &on
 	}
+	if v.Original == "" {
+		auditRule(c, "create", v.Name)
+	} else {
+		auditRule(c, "edit", v.Name)
+	}
 	notice, index := "builder-on", 0
 	if err = g.checkTests(c, v); err == nil {
 		err = g.update(c, func(set *ruleSet) error {
@@ -258,7 +263,7 @@ func (g *Handlers) SaveForm(c *edge.Call) error {
 		return web.SeeNotice(c, Path+v.Query, notice)
 	}
 	if conflict := new(editConflict); errors.As(err, &conflict) {
-		v.Base, v.Theirs = fingerprint(conflict.theirs), newRuleView(c, &conflict.theirs)
+		v.Base, v.Theirs = fingerprint(conflict.theirs), newRuleView(c, c.Slug(), &conflict.theirs)
 	}
 	return g.ShowAgain(c, v.explain(err, index), func(status int, f *web.Faults) error {
 		v.faults = f

@@ -89,3 +89,9 @@ func (g *Handlers) render(c *edge.Call, status int, name string, v web.View) err
 	v.Tab, v.Assets = "plugins", []string{"builder.css", "builder.js"}
 	return g.Render(c, status, name, v)
 }
+
+// auditRule lets the audit log say what was done to which of the plugin's rules.
+func auditRule(c *edge.Call, change, name string) {
+	c.AuditDetail("change", change)
+	c.AuditDetail("name", name)
+}

@@ -15,8 +15,8 @@ import (
 
 var errNoRule = domain.Errorf(domain.NotFound, "This rule does not exist. It may have been renamed or deleted.")
 
-// A ruleView is a stored rule as the pages describe it.
-type ruleView struct {
+// A RuleView is a stored rule as the pages describe it.
+type RuleView struct {
 	*conditions.Rule
 	Then    action
 	If      *condition
@@ -26,24 +26,37 @@ type ruleView struct {
 	Flaw    string // why its condition cannot work, if an earlier release saved it or its list is empty
 }
 
-func newRuleView(c *edge.Call, r *conditions.Rule) *ruleView {
+func newRuleView(c *edge.Call, space string, r *conditions.Rule) *RuleView {
 	then := actions[max(0, slices.IndexFunc(actions, func(a action) bool { return a.Name == r.Action }))]
-	return &ruleView{Rule: r, Then: then, If: conditionOf(&r.When),
-		Expired: !r.Expires.IsZero() && !c.At.Before(r.Expires), Link: editorLink(c, "rule", r.Name),
-		Names: c.Slug() == domain.FirstSpace && r.StopsNames()}
+	return &RuleView{Rule: r, Then: then, If: conditionOf(&r.When),
+		Expired: !r.Expires.IsZero() && !c.At.Before(r.Expires), Link: editorLink(space, "rule", r.Name),
+		Names: space == domain.FirstSpace && r.StopsNames()}
 }
 
-// editorLink returns the path of the editor in the request's space, with one query parameter.
-func editorLink(c *edge.Call, param, value string) string {
+// Views describes the rules in a space's config of the conditions plugin. It returns none if it cannot read the config.
+func Views(c *edge.Call, space string, config []byte) (views []*RuleView) {
+	decoded, err := conditions.Decode(config)
+	if err != nil {
+		return nil
+	}
+	decoded.Upgrade()
+	for i := range decoded.Rules {
+		views = append(views, newRuleView(c, space, &decoded.Rules[i]))
+	}
+	return views
+}
+
+// editorLink returns the path of the editor in a space, with one query parameter.
+func editorLink(space, param, value string) string {
 	query := url.Values{param: {value}}
-	if c.Space != nil {
-		query.Set("space", c.Slug())
+	if space != domain.FirstSpace {
+		query.Set("space", space)
 	}
 	return Path + "/edit?" + query.Encode()
 }
 
 type listView struct {
-	Rules     []*ruleView // in the order of evaluation
+	Rules     []*RuleView // in the order of evaluation
 	Templates []templateView
 	Query     string
 	Staff     bool
@@ -70,14 +83,14 @@ func (g *Handlers) showList(c *edge.Call, status int, f *web.Faults) error {
 	env, valid := conditions.EnvironmentOf(lists), set.Validate() == nil
 	env.Advisory = true
 	for i := range set.Rules {
-		r := newRuleView(c, &set.Rules[i])
+		r := newRuleView(c, c.Slug(), &set.Rules[i])
 		if flaw := new(conditions.Error); valid && errors.As(set.Flaw(env, i), &flaw) {
 			r.Flaw = flaw.Problem
 		}
 		r.Names = r.Names && namecheck.Covers(&set.stored)
 		v.Rules = append(v.Rules, r)
 	}
-	slices.SortStableFunc(v.Rules, func(a, b *ruleView) int { return b.Priority - a.Priority })
+	slices.SortStableFunc(v.Rules, func(a, b *RuleView) int { return b.Priority - a.Priority })
 	return g.render(c, status, "builder.html", web.View{Title: "Rule builder", Faults: f, Data: v})
 }
 
@@ -91,15 +104,18 @@ func (g *Handlers) ListForm(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	do, name, next := f.Get("do"), f.Get("name"), Path+web.InSpace(c.Slug())
+	do, name, next := f.Get("do"), f.Get("name"), g.Back(c, Path+web.InSpace(c.Slug()))
 	notice := "builder-" + do
+	if do != "staff" {
+		auditRule(c, do, name)
+	}
 	switch do {
 	case "on", "off":
 		err = g.updateRule(c, name, func(r *conditions.Rule) { r.Disabled = do == "off" })
 	case "delete":
 		err = g.update(c, func(set *ruleSet) error { return set.remove(name) })
 	case "test":
-		err, next = g.addTest(c, f), editorLink(c, "rule", name)
+		err, next = g.addTest(c, f), editorLink(c.Slug(), "rule", name)
 	case "staff":
 		notice = "noted"
 		err = g.update(c, func(set *ruleSet) error { set.JudgeStaff = f.Get("staff") == "on"; return nil })

@@ -70,7 +70,8 @@ func (v *previewView) Share() string {
 // A sampleView is content in the preview panel.
 type sampleView struct {
 	*domain.PreviewSample
-	Mark string // "match" or "skip" if the content is a test
+	Pieces []web.Piece // of the text
+	Mark   string      // "match" or "skip" if the content is a test
 }
 
 // Age describes the age of the author's account when they wrote the content.
@@ -126,7 +127,7 @@ func (g *Handlers) evaluate(c *edge.Call, d *draft, set *ruleSet, r domain.Previ
 	if d.Action != conditions.Hold && d.Action != conditions.Reject {
 		result.Names = nil
 	}
-	v.show(&result)
+	v.show(&result, newHighlighter(d.When))
 	return v, nil
 }
 
@@ -139,7 +140,7 @@ func previewTest(s *conditions.Sample) (t domain.PreviewTest) {
 	return t
 }
 
-func (v *previewView) show(result *domain.RulePreview) {
+func (v *previewView) show(result *domain.RulePreview, h highlighter) {
 	v.Result = result
 	for i, content := range result.Tests {
 		t := &v.Tests[i]
@@ -150,7 +151,7 @@ func (v *previewView) show(result *domain.RulePreview) {
 		}
 	}
 	for i := range result.Samples {
-		s := sampleView{PreviewSample: &result.Samples[i]}
+		s := sampleView{PreviewSample: &result.Samples[i], Pieces: h.pieces(result.Samples[i].Text)}
 		if at := slices.IndexFunc(v.Tests, func(t testView) bool { return t.Key == s.Decision.String() }); at >= 0 {
 			s.Mark, v.Tests[at].Carry = v.Tests[at].Mark(), false
 		}

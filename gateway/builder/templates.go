@@ -45,7 +45,7 @@ type templateView struct {
 
 func templateViews(c *edge.Call) (all []templateView) {
 	for _, t := range templates {
-		all = append(all, templateView{t, editorLink(c, "template", t.ID)})
+		all = append(all, templateView{t, editorLink(c.Slug(), "template", t.ID)})
 	}
 	return all
 }

@@ -1,8 +1,11 @@
 package content
 
 import (
+	"path"
+
 	"ticketing/domain"
 	"ticketing/gateway/edge"
+	"ticketing/gateway/web"
 )
 
 // judgedBy says who held or rejected an item, for its author.
@@ -12,6 +15,12 @@ type judgedBy struct {
 	Failed        bool   // the rule could not judge it
 	Waits         bool   // no rule is against it: a person has taken an earlier text down, as its reason says
 }
+
+// Title is the rule's name for people.
+func (j *judgedBy) Title() string { return web.RuleTitle(j.Rule) }
+
+// Built reports whether the rule is from the rule builder. Only staff see the names of those rules.
+func (j *judgedBy) Built() bool { return path.Base(j.Rule) == domain.ConditionsRule }
 
 // maxWhys bounds for how many items of a page it is looked up.
 const maxWhys = 20

@@ -111,7 +111,7 @@ func testTemplates(t *testing.T, p *page) {
 }
 
 func testConcurrentChanges(t *testing.T, p *page) {
-	p.write("shared", shouting).press("save").shows(200, "Not enabled yet")
+	p.write("shared", shouting).press("save").shows(200, "This rule is off")
 	opened := p.open(draftPath + "?plugin=shared")
 	opened.set("script", shouting.Script+"// theirs").press("shadow").shows(200, "shadow: v2")
 
@@ -148,7 +148,7 @@ func testCommandLine(t *testing.T, p *page) {
 	if opened.project() != p.project() {
 		t.Errorf("the pushed version has %+v", opened.project())
 	}
-	opened.press("save").shows(200, "Not enabled yet").hasVersions("travels", 1)
+	opened.press("save").shows(200, "This rule is off").hasVersions("travels", 1)
 
 	const warning = "its code may differ from these files"
 	if strings.Contains(opened.text, warning) {

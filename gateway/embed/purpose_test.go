@@ -46,3 +46,13 @@ func TestChecklistFollowsThePurpose(t *testing.T) {
 	s.contains(overview(), "Write community guidelines")
 	must(member.CreatePost(s.ctx, "", "Used car", "For sale"))
 }
+
+func TestSpaceOfALocalPreviewTakesTheRealSitesName(t *testing.T) {
+	t.Parallel()
+	s := newSite(t)
+	s.request(s.operator, "POST", "/admin/embed", "site=http://localhost:1313")
+	s.equal("the name", must(s.Operator.Space(s.ctx, "comments")).Name, "Comments")
+	s.request(s.operator, "POST", "/admin/embed?space=comments", "site=https://shop.example")
+	space := must(s.Operator.Space(s.ctx, "comments"))
+	s.equal("the name and the link", space.Name+" "+space.Link, "shop.example https://shop.example")
+}

@@ -3,7 +3,9 @@ package embed
 import (
 	"cmp"
 	"fmt"
+	"net"
 	"net/http"
+	"net/url"
 	"slices"
 	"strings"
 	"time"
@@ -150,6 +152,9 @@ func (g *Handlers) addSite(c *edge.Call, text string) (string, error) {
 	if err := g.save(c, space.Slug, withOrigin(space.Embed, site.Origin)); err != nil {
 		return "", err
 	}
+	if err := g.nameAfterSite(c, site); err != nil {
+		return "", err
+	}
 	imported, err := g.importedThreads(c, space.Slug, []string{site.Origin})
 	if err != nil {
 		return "", err
@@ -177,8 +182,11 @@ func (g *Handlers) spaceFor(c *edge.Call, site pageurl.Page) (domain.Space, erro
 	if err != nil || len(imported) > 0 {
 		return spaces[0], err
 	}
-	space := domain.Space{Slug: freeSlug(site.Site, spaces), Name: domain.ImportedName(site.Site), Link: site.Origin,
-		Public: true}
+	host, name := site.Site, domain.ImportedName(site.Site)
+	if isPreview(site.Origin) { // the slug outlasts the preview
+		host, name = "comments", previewSpaceName
+	}
+	space := domain.Space{Slug: freeSlug(host, spaces), Name: name, Link: site.Origin, Public: true}
 	if g.Knows(domain.Format7) {
 		space.Purpose, space.StaffThreads = domain.PurposeComments, true
 	}
@@ -186,6 +194,29 @@ func (g *Handlers) spaceFor(c *edge.Call, site pageurl.Page) (domain.Space, erro
 	space, err = g.Services.Spaces.CreateSpace(c.Context(),
 		domain.CreateSpace{Meta: c.FreshMeta(), By: c.Who.Principal(), Space: space})
 	return space, domain.Wrap("embed.spaceFor", err)
+}
+
+// previewSpaceName is the name of a space until it has a site other than a local preview.
+const previewSpaceName = "Comments"
+
+// isPreview reports whether an origin is on the visitor's own machine.
+func isPreview(origin string) bool {
+	u, err := url.Parse(origin)
+	return err == nil && (strings.HasSuffix("."+u.Hostname(), ".localhost") || net.ParseIP(u.Hostname()).IsLoopback())
+}
+
+// nameAfterSite links the selected space to its first real site, if it was created for a local preview.
+func (g *Handlers) nameAfterSite(c *edge.Call, site pageurl.Page) error {
+	if c.Space == nil || !isPreview(c.Space.Link) || isPreview(site.Origin) {
+		return nil
+	}
+	to := domain.SpaceChange{Link: &site.Origin}
+	if c.Space.Name == previewSpaceName {
+		to.Name = new(domain.ImportedName(site.Site))
+	}
+	_, err := g.Services.Spaces.ChangeSpace(c.Context(),
+		domain.ChangeSpace{Meta: c.FreshMeta(), By: c.Who.Principal(), Slug: c.Slug(), To: to})
+	return domain.Wrap("embed.nameAfterSite", err)
 }
 
 // freeSlug derives an unused slug from a host name.

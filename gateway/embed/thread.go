@@ -35,6 +35,7 @@ func (g *Handlers) GetThread(c *edge.Call) error {
 	}
 	if c.Who != nil {
 		out.Viewer = &api.EmbedViewer{Author: c.Byline(), Avatar: g.avatar(c.Author()), Suspended: c.Suspended()}
+		g.Byline(c, &out.Viewer.Author, c.Slug()) // a widget's token does not carry the user's roles
 	}
 	if s := c.Sanction(); s != nil && s.Kind >= domain.SanctionMute {
 		out.Closed, out.Viewer.Suspended = language.Reason(s.Explanation()), false // the widget shows Closed instead

@@ -4,6 +4,7 @@ import (
 	"net/http"
 	"slices"
 	"strconv"
+	"strings"
 	"time"
 
 	"ticketing/api"
@@ -12,7 +13,7 @@ import (
 	"ticketing/gateway/web"
 )
 
-// programsView is what the page of programs shows.
+// programsView is the data of the pages with API keys and with apps.
 type programsView struct {
 	Keys   []domain.APIKey
 	Apps   []domain.App
@@ -48,7 +49,10 @@ var scopeWords = []scopeBox{
 	{Name: "spaces", Words: "Spaces: manage spaces and their members"},
 }
 
-// ProgramsPage lists the programs that are let in.
+// appsPath is the page with the apps that sign their own users in. Its forms post to it or below it.
+const appsPath = "/programs/apps"
+
+// ProgramsPage lists the API keys or, at appsPath, the apps.
 func (g *Handlers) ProgramsPage(c *edge.Call) error {
 	return g.showPrograms(c, http.StatusOK, programsView{}, nil)
 }
@@ -71,8 +75,12 @@ func (g *Handlers) showPrograms(c *edge.Call, status int, v programsView, f *web
 	if v.Scopes == nil {
 		v.Scopes = scopeWords
 	}
-	return g.Render(c, status, "programs.html", web.View{Title: "Integrations", Tab: "programs", Wide: true, Faults: f,
-		Data: &v})
+	view := web.View{Title: "API keys", Tab: "programs", Wide: true, Faults: f, Data: &v}
+	if !strings.HasPrefix(c.Route.Pattern, appsPath) {
+		return g.Render(c, status, "programs.html", view)
+	}
+	view.Title, view.Tab, v.Here = "Single sign-on", "apps", appsPath+web.InSpace(c.Slug())
+	return g.Render(c, status, "sso_apps.html", view)
 }
 
 // chosen are the scopes with what somebody has ticked.
@@ -141,7 +149,7 @@ func (g *Handlers) AppForm(c *edge.Call) error {
 	}
 	in := api.NewApp{Name: f.Get("app"), PublicKey: f.Get("publicKey"), Space: c.Slug()}
 	a, err := g.createApp(c, meta, in)
-	if domain.CheckName(in.Name) != nil { // the page has another field of that name
+	if domain.CheckName(in.Name) != nil { // the form calls the field app, and the API name
 		err = domain.InvalidField("app", "The name must be 1 to %d visible characters long.", domain.MaxUserName)
 	}
 	if err != nil {
@@ -162,7 +170,7 @@ func (g *Handlers) EndAppForm(c *edge.Call) error {
 		if err := g.endApp(c, meta, id); err != nil {
 			return err
 		}
-		return web.SeeNotice(c, "/programs"+web.InSpace(c.Slug()), "app-ended")
+		return web.SeeNotice(c, appsPath+web.InSpace(c.Slug()), "app-ended")
 	})
 }
 

@@ -26,6 +26,8 @@ func (g *Handlers) Routes() []edge.Route {
 			Access: edge.Operator, Where: edge.InQuery, RecentAuth: true, Audit: "key.rotate"},
 		{Method: "POST", Pattern: "/programs/keys/{id}/end", Handler: g.EndKeyForm, Page: true, Access: edge.Operator,
 			Where: edge.InQuery, RecentAuth: true, Audit: "key.revoke"},
+		{Method: "GET", Pattern: "/programs/apps", Handler: g.ProgramsPage, Page: true, Access: edge.Operator,
+			Where: edge.InQuery},
 		{Method: "POST", Pattern: "/programs/apps", Handler: g.AppForm, Page: true, Access: edge.Operator,
 			Where: edge.InQuery, RecentAuth: true, Audit: "app.create"},
 		{Method: "POST", Pattern: "/programs/apps/{id}/end", Handler: g.EndAppForm, Page: true, Access: edge.Operator,

@@ -16,6 +16,28 @@ type profile struct {
 	Activity []domain.ActivityItem
 
 	Sanctions *web.SanctionPanel // only for a viewer who moderates a space
+	Held      []heldItem         // that the viewer may decide
+}
+
+// heldItem is content that waits for a moderator.
+type heldItem struct {
+	Ticket   domain.ID
+	Text     string
+	Revision uint32 // 0 if the item can be decided only on its ticket
+}
+
+// heldOnProfile is how many held items a profile shows.
+const heldOnProfile = 20
+
+func heldItems(c *edge.Call, author domain.ID) (all []heldItem, err error) {
+	found, err := c.HandledTickets(domain.TicketFilter{State: domain.TicketOpen, Kind: domain.TicketHeld, Author: author},
+		domain.Page{Limit: heldOnProfile})
+	for i, item := range found.Items {
+		if text, revision := web.HeldText(item); text != "" && found.Tickets[i].Raid == nil {
+			all = append(all, heldItem{found.Tickets[i].ID, text, revision})
+		}
+	}
+	return all, err
 }
 
 // readProfile reads the profile of the handle in the path.
@@ -86,6 +108,9 @@ func (g *Handlers) ProfilePage(c *edge.Call) error {
 	}
 	if c.Who != nil && c.Who.User != p.ID && c.MayOpen("/moderation/sanctions/new", "") {
 		p.Sanctions = g.SanctionPanelOf(c, p.ID, nil)
+		if p.Held, err = heldItems(c, p.ID); err != nil {
+			return err
+		}
 	}
 	if len(p.Activity) == 0 { // otherwise signing up would be enough to get a name into search engines
 		c.Response.Header.Set("X-Robots-Tag", "noindex")

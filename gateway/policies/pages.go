@@ -4,6 +4,7 @@ import (
 	"net/http"
 	"strconv"
 	"strings"
+	"time"
 
 	"ticketing/domain"
 	"ticketing/gateway/edge"
@@ -47,9 +48,12 @@ type adminPage struct {
 
 // thresholdRow is one threshold as it was typed.
 type thresholdRow struct {
-	Points, Kind, Hours string
-	Automatic           bool
+	Points, Kind string
+	Length       web.Duration
+	Automatic    bool
 }
+
+func lengthField(row int) string { return "hours." + strconv.Itoa(row) }
 
 // AdminPage shows the policies and the strike settings to operators.
 func (g *Handlers) AdminPage(c *edge.Call) error {
@@ -57,7 +61,7 @@ func (g *Handlers) AdminPage(c *edge.Call) error {
 	page := adminPage{Days: strconv.Itoa(s.Days), CountRules: s.CountRules}
 	for _, t := range s.Thresholds {
 		page.Thresholds = append(page.Thresholds,
-			thresholdRow{strconv.Itoa(t.Points), t.Kind, strconv.Itoa(t.Hours), t.Automatic})
+			thresholdRow{strconv.Itoa(t.Points), t.Kind, web.DurationOf("", t.Hours, time.Hour), t.Automatic})
 	}
 	return g.showAdmin(c, http.StatusOK, page, nil)
 }
@@ -66,7 +70,10 @@ func (g *Handlers) showAdmin(c *edge.Call, status int, page adminPage, f *web.Fa
 	set := g.Policies(c.Slug())
 	page.Policies, page.Inherited, page.Kinds = set.Policies, set.Space != c.Slug(), domain.StrikeSanctionKinds()
 	if page.Available = g.Knows(domain.Format6); len(page.Thresholds) < domain.MaxStrikeThresholds {
-		page.Thresholds = append(page.Thresholds, thresholdRow{})
+		page.Thresholds = append(page.Thresholds, thresholdRow{Length: web.DurationOf("", 24, time.Hour)})
+	}
+	for i := range page.Thresholds { // a refused form may have had empty rows
+		page.Thresholds[i].Length.Name = lengthField(i)
 	}
 	return g.Render(c, status, "admin_policies.html",
 		web.View{Title: "Policies", Faults: f, Assets: []string{"policies.css"}, Data: &page})
@@ -90,11 +97,16 @@ func (g *Handlers) AdminForm(c *edge.Call) error {
 	settings := domain.StrikeSettings{Days: number(page.Days), CountRules: page.CountRules}
 	for i := range domain.MaxStrikeThresholds {
 		n := strconv.Itoa(i)
-		row := thresholdRow{f.Get("points." + n), f.Get("kind." + n), f.Get("hours." + n), f.Get("automatic."+n) != ""}
+		row := thresholdRow{f.Get("points." + n), f.Get("kind." + n), web.SentDuration(f, lengthField(i), time.Hour),
+			f.Get("automatic."+n) != ""}
 		if strings.TrimSpace(row.Points) != "" {
+			hours, valid := row.Length.Count()
+			if !valid {
+				hours = -1 // see number
+			}
 			page.Thresholds = append(page.Thresholds, row)
 			settings.Thresholds = append(settings.Thresholds, domain.StrikeThreshold{Points: number(row.Points),
-				Kind: row.Kind, Hours: number(row.Hours), Automatic: row.Automatic})
+				Kind: row.Kind, Hours: hours, Automatic: row.Automatic})
 		}
 	}
 	cmd := domain.ChangePolicies{Strikes: &settings}

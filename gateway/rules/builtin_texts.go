@@ -11,8 +11,8 @@ import (
 // builtinText is the wording of a built-in rule's card and settings form. The manifests have no titles, and are part of
 // modules whose digests are pinned, so the wording lives here and applies to all versions of a rule.
 type builtinText struct {
-	title, description string
-	fields             map[string]fieldText // by path, with * for an array index, or else by property name
+	description string
+	fields      map[string]fieldText // by path, with * for an array index, or else by property name
 }
 
 type fieldText struct{ title, description string }
@@ -27,7 +27,7 @@ func builtinTextOf(v *domain.PluginVersion) builtinText {
 
 // apply replaces the texts of a field.
 func (b builtinText) apply(path []string, f *schemaform.Field) {
-	if b.title == "" || len(path) == 0 {
+	if b.description == "" || len(path) == 0 {
 		return
 	}
 	pattern := make([]string, len(path))
@@ -68,12 +68,12 @@ var commonFields = map[string]fieldText{
 }
 
 var builtinTexts = map[string]builtinText{
-	"blocklist": {"Blocked words and domains",
+	"blocklist": {
 		"Holds or rejects content that contains a word or links to a domain on one of your lists.",
 		map[string]fieldText{"match": {"Lists", "Each list has its own action and message."}}},
-	"conditions": {"Custom rules",
-		"Runs the rules that moderators write in the rule builder, such as holding links from new accounts.", nil},
-	"links": {"Suspicious links",
+	"conditions": {
+		"Runs all rules from the rule builder. Turning it off stops all of them.", nil},
+	"links": {
 		"Catches link shorteners, look-alikes of well-known domains, and content with too many links.",
 		map[string]fieldText{
 			"match":      {"Domain lists", "Each list has its own action and message."},
@@ -83,7 +83,7 @@ var builtinTexts = map[string]builtinText{
 			"many":       {"Too many links", "Content with more links than the maximum."},
 			"max_links":  {"Maximum number of links", "Enter 0 for no limit."},
 		}},
-	"repeat": {"Near-duplicates",
+	"repeat": {
 		"Catches content that the same author has posted before with a few words changed.",
 		map[string]fieldText{
 			"keep":      {"History size", "The number of posts and comments to remember per author."},
@@ -92,7 +92,7 @@ var builtinTexts = map[string]builtinText{
 			"copies":    {"Copies allowed", "Includes the original."},
 			"min_bytes": {"Minimum length (bytes)", "Shorter content is ignored."},
 		}},
-	"spam": {"Spam filter",
+	"spam": {
 		"Scores advertising, begging and flooding by phrases, links, contact details, writing style and a " +
 			"model that can learn from your moderators.",
 		map[string]fieldText{
@@ -118,7 +118,7 @@ var builtinTexts = map[string]builtinText{
 			"match/*/points":    {"Points", "Subtracted for harmless phrases."},
 			"match/*/short":     {"Extra points", "For very short content."},
 		}},
-	"toxicity": {"Toxicity",
+	"toxicity": {
 		"Scores English, German and Portuguese content for abuse and hate, and acts above a threshold.",
 		map[string]fieldText{
 			"flag":            {"Publish with a label", thresholdHelp},
@@ -136,7 +136,7 @@ var builtinTexts = map[string]builtinText{
 			"pt":              {"Portuguese", ""},
 			"languages":       {"Author languages", "Codes such as en. Leave empty to apply the rule to all authors."},
 		}},
-	"velocity": {"Rate limits",
+	"velocity": {
 		"Limits how often an author can post, and how often they can post the same text.",
 		map[string]fieldText{
 			"author":  {"Limits per author", "Posts and comments both count. The strictest exceeded limit applies."},

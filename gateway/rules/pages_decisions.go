@@ -1,6 +1,7 @@
 package rules
 
 import (
+	"cmp"
 	"net/http"
 	"net/url"
 
@@ -16,7 +17,27 @@ const decisionsLength = 50
 type decisionsView struct {
 	Filter    domain.DecisionFilter
 	Statuses  []domain.Status
-	Decisions []domain.Decision
+	Decisions []decisionRow
+}
+
+// decisionRow is a decision with the content that it is about.
+type decisionRow struct {
+	domain.Decision
+	Excerpt string // empty if the content was deleted, or a moderator decided
+	Link    string // empty for external content
+}
+
+func (g *Handlers) decisionRows(c *edge.Call, all []domain.Decision) []decisionRow {
+	g.nameDecisions(c, all)
+	rows := make([]decisionRow, len(all))
+	for i, d := range all {
+		item, _ := g.Services.Moderation.Seen(c.Context(), d.ID) // the row can do without the text
+		rows[i] = decisionRow{Decision: d, Excerpt: cmp.Or(item.Title, item.Text)}
+		if post := cmp.Or(d.Post, item.Post); d.Kind == domain.KindPost || d.Kind == domain.KindComment && !post.IsZero() {
+			rows[i].Link = domain.ItemPath(d.Kind, d.Subject, post)
+		}
+	}
+	return rows
 }
 
 func (g *Handlers) DecisionsPage(c *edge.Call) error {
@@ -29,8 +50,8 @@ func (g *Handlers) DecisionsPage(c *edge.Call) error {
 	if err != nil {
 		return domain.Wrap("gateway.decisionsPage", err)
 	}
-	g.nameDecisions(c, found.Decisions)
-	v := web.View{Title: "Decisions", Tab: "plugins", Wide: true, Data: &decisionsView{log.Filter, []domain.Status{domain.Approved, domain.Held, domain.Rejected}, found.Decisions}}
+	v := web.View{Title: "Decisions", Tab: "plugins", Wide: true, Data: &decisionsView{log.Filter,
+		[]domain.Status{domain.Approved, domain.Held, domain.Rejected}, g.decisionRows(c, found.Decisions)}}
 	web.Links(c, &v, "/decisions"+log.query(), log.page, c.Next(log.scope, found.Next))
 	return g.Render(c, http.StatusOK, "decisions.html", v)
 }

@@ -3,6 +3,7 @@ package rules
 import (
 	"fmt"
 	"net/http"
+	"slices"
 	"strings"
 
 	"ticketing/api"
@@ -36,6 +37,7 @@ func readListForm(f *edge.Form, faults *web.Faults) namedListForm {
 // namedListsPage is the index of lists, or one list.
 type namedListsPage struct {
 	All      []api.NamedList
+	Plugins  []pluginCard // with lists of their own, for an operator
 	List     api.NamedList
 	Form     namedListForm
 	ReadOnly bool // a server-wide list, seen from a space
@@ -53,6 +55,12 @@ func (g *Handlers) showNamedLists(c *edge.Call, status int, sent *edge.Form, f *
 		return err
 	}
 	p := namedListsPage{All: all, Form: readListForm(sent, f)}
+	if c.MayOpen("/plugins/{name}/lists", c.Slug()) {
+		if p.Plugins, _, err = g.pluginCards(c); err != nil {
+			return err
+		}
+		p.Plugins = slices.DeleteFunc(p.Plugins, func(card pluginCard) bool { return !card.HasLists() })
+	}
 	return g.Render(c, status, "named_lists.html", web.View{Title: "Lists", Tab: "plugins", Faults: f, Data: &p})
 }
 

@@ -115,6 +115,11 @@ func (g *Handlers) preset(p *pluginCard, v *domain.PluginVersion) (config, from 
 // Judges reports whether a version judges, so that candidates may stand beside it.
 func (p *pluginCard) Judges() bool { return p.Rule != nil && !p.Rule.Active.IsZero() }
 
+// HasCandidate reports whether the rule has a shadow or a canary.
+func (p *pluginCard) HasCandidate() bool {
+	return p.Rule != nil && (p.Rule.Shadow != nil || p.Rule.Canary != nil)
+}
+
 // SetNumber is the number of the present rule set.
 func (p *pluginTop) SetNumber() uint64 { return p.set.Generation }
 

@@ -55,7 +55,7 @@ var ruleChanges = []ruleChange{
 
 func notJudging(r *domain.Rule) string {
 	if r == nil || r.Active.IsZero() {
-		return "No version of this plugin is active. Activate one first."
+		return "This rule is off. Turn it on first."
 	}
 	return ""
 }
@@ -154,7 +154,7 @@ func rollbackSays(q *ruleQuestion) []string {
 	what := r.PrevVersion + " will become active again, with its previous config."
 	switch {
 	case r.Active.IsZero():
-		what = r.PrevVersion + " will become active again, as it was before the rule was disabled."
+		what = r.PrevVersion + " will become active again, as it was before the rule was turned off."
 	case r.Previous == r.Active:
 		what = r.Version + " will stay active, with its previous config."
 	}
@@ -168,7 +168,7 @@ func retireSays(q *ruleQuestion) []string {
 	if q.Rule.Shadow != nil || q.Rule.Canary != nil {
 		says = append(says, "Any shadow or canary also stops.")
 	}
-	return append(says, "To enable the rule again, roll back.")
+	return append(says, "You can turn the rule on again at any time.")
 }
 
 func fillShadow(f *edge.Form, r *domain.Rule, cmd *domain.SetRule) (err error) {
@@ -317,7 +317,7 @@ func (g *Handlers) askChange(c *edge.Call, status int, change ruleChange, sent *
 		q.Drops = f.Of("drop")
 		q.Share, q.Items, q.Wait, q.Auto = sent.Get("percent"), sent.Get("items"), sent.Get("minutes"), sent.Get("auto") != ""
 	}
-	return g.Render(c, status, "plugin_change.html", web.View{Title: change.Title + ": " + top.Name, Tab: "plugins", Wide: true, Faults: f, Data: &q})
+	return g.Render(c, status, "plugin_change.html", web.View{Title: change.Title + ": " + top.Title(), Tab: "plugins", Wide: true, Faults: f, Data: &q})
 }
 
 // prefill puts into the form what is likely to be meant: the version that the address names, or else the newest one that does not judge;

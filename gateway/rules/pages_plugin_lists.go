@@ -38,6 +38,22 @@ type listsPage struct {
 	Result     *api.Tried
 }
 
+// HasLists reports whether the rule has word or domain lists of its own, or can be given some.
+func (p *pluginCard) HasLists() bool {
+	return p.Rule != nil && !p.HasConditions() && (len(p.OwnLists()) > 0 || p.takes().Lists)
+}
+
+// OwnLists returns the lists in the rule's config.
+func (p *pluginCard) OwnLists() []ruleconfig.List { return ruleconfig.Lists(p.Rule.Config) }
+
+// takes returns what further lists the active version accepts.
+func (p *pluginCard) takes() ruleconfig.Taken {
+	if v := p.Version(p.Rule.Active); v != nil && slices.Contains(v.Manifest.Capabilities, "match") {
+		return ruleconfig.Takes(v.Manifest.Config)
+	}
+	return ruleconfig.Taken{}
+}
+
 // Verdict is what the rule says about the text that was tried.
 func (p *listsPage) Verdict() string { return (&playground{Result: p.Result}).Verdict() }
 
@@ -73,7 +89,7 @@ func (g *Handlers) ListsPage(c *edge.Call) error {
 
 func (g *Handlers) showLists(c *edge.Call, status int, p *listsPage, f *web.Faults) error {
 	return g.Render(c, status, "plugin_lists.html",
-		web.View{Title: "Lists: " + p.Name, Tab: "plugins", Wide: true, Faults: f, Data: p})
+		web.View{Title: "Lists: " + p.Title(), Tab: "plugins", Wide: true, Faults: f, Data: p})
 }
 
 // listsPage reads the list that the address or a form names, or else the first.
@@ -87,9 +103,7 @@ func (g *Handlers) listsPage(c *edge.Call, f *edge.Form) (*listsPage, error) {
 	if p.Rule == nil {
 		return p, nil
 	}
-	if v := p.Version(p.Rule.Active); v != nil && slices.Contains(v.Manifest.Capabilities, "match") {
-		p.Takes = ruleconfig.Takes(v.Manifest.Config)
-	}
+	p.Takes = p.takes()
 	name, kind, err := askedList(c)
 	if err != nil {
 		return nil, err

@@ -27,7 +27,8 @@ type pluginCard struct {
 // pluginsView is what the page of the plugins shows.
 type pluginsView struct {
 	Cards     []ruleCard
-	Recent    []domain.Decision
+	Built     []builderCard
+	Recent    []decisionRow
 	Unread    bool   // the recent decisions could not be read
 	Chart     string // counts of the recent decisions, for the script
 	Name      string // what the form for uploads holds
@@ -44,11 +45,10 @@ func (g *Handlers) showPlugins(c *edge.Call, status int, name string, f *web.Fau
 		return err
 	}
 	recent, err := g.Services.Moderation.DecisionLog(c.Context(), domain.DecisionFilter{}, domain.Page{Limit: recentLength})
-	unread := domain.KindOf(err) == domain.Unavailable // an older program may lead a shard, and it has no log
+	unread := domain.KindOf(err) == domain.Unavailable // a shard's leader may run a release without the log
 	if err != nil && !unread {
 		return domain.Wrap("gateway.showPlugins", err)
 	}
-	g.nameDecisions(c, recent.Decisions)
 	chart, err := chartOf(recent.Decisions)
 	if err != nil {
 		return err
@@ -57,8 +57,10 @@ func (g *Handlers) showPlugins(c *edge.Call, status int, name string, f *web.Fau
 	if err != nil {
 		return domain.Wrap("gateway.showPlugins", err)
 	}
-	out := pluginsView{cards, recent.Decisions, unread, chart, name, c.Proven(), "/plugins", tests}
-	return g.Render(c, status, "plugins.html", web.View{Title: "Plugins", Assets: []string{"rules.css"}, Faults: f,
+	cards, built := splitBuilderCards(c, cards)
+	out := pluginsView{cards, built, g.decisionRows(c, recent.Decisions), unread, chart, name, c.Proven(),
+		"/plugins", tests}
+	return g.Render(c, status, "plugins.html", web.View{Title: "Rules", Assets: []string{"rules.css"}, Faults: f,
 		Charts: chart != "", Data: &out})
 }
 

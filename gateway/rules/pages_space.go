@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"ticketing/domain"
+	"ticketing/gateway/builder"
 	"ticketing/gateway/edge"
 	"ticketing/gateway/web"
 )
@@ -13,6 +14,8 @@ import (
 // spacePage shows each rule's effective state in a space.
 type spacePage struct {
 	Cards     []ruleCard
+	Built     []builderCard
+	AnyOn     bool   // the space has an active rule of its own
 	Trial     string // text to test
 	Tried     []triedRule
 	Backtests []domain.Backtest
@@ -26,12 +29,7 @@ type triedRule struct {
 	Rule string
 }
 
-// AnyOn reports whether the space has an active rule of its own.
-func (p *spacePage) AnyOn() bool {
-	return slices.ContainsFunc(p.Cards, func(card ruleCard) bool { return card.Judges() })
-}
-
-// SpacePage shows the rules of a space; with a text, what its own make of that.
+// SpacePage lists the rules that apply in a space. With ?text=, it also tests the space's own rules.
 func (g *Handlers) SpacePage(c *edge.Call) error {
 	cards, cardsErr := g.ruleCards(c)
 	server, serverErr := g.Services.Plugins.RuleSet(c.Context())
@@ -40,7 +38,7 @@ func (g *Handlers) SpacePage(c *edge.Call) error {
 	if err := cmp.Or(cardsErr, serverErr, backtestsErr, err); err != nil {
 		return domain.Wrap("gateway.SpacePage", err)
 	}
-	p := spacePage{Cards: cards, Trial: trial, Backtests: backtests, Proven: c.Proven(),
+	p := spacePage{Trial: trial, Backtests: backtests, Proven: c.Proven(),
 		Here: web.LinkToSpace(c.Slug()) + "/rules"}
 	for i, card := range cards {
 		r := web.FindRule(&server, card.Name)
@@ -49,12 +47,20 @@ func (g *Handlers) SpacePage(c *edge.Call) error {
 			cards[i].Inherited, cards[i].OffHere = !off, off
 			cards[i].MaySwitch = c.Who.Principal().Operates(domain.FirstSpace)
 		}
+		p.AnyOn = p.AnyOn || card.Judges()
 		if trial != "" && card.Judges() {
 			result, err := g.try(c, card.Name, &tryInput{Kind: domain.KindComment, Text: trial})
 			if err != nil {
 				return err
 			}
 			p.Tried = append(p.Tried, triedRule{playground{Result: result}, card.Title()})
+		}
+	}
+	p.Cards, p.Built = splitBuilderCards(c, cards)
+	if c.MayOpen(builder.Path, "") { // the server's conditions are not for a space's staff
+		for _, card := range builderCards(c, domain.FirstSpace, web.FindRule(&server, domain.ConditionsRule)) {
+			card.Inherited, card.OffHere = true, slices.Contains(c.Space.Without, domain.ConditionsRule)
+			p.Built = append(p.Built, card)
 		}
 	}
 	return g.Render(c, http.StatusOK, "space_rules.html",

@@ -10,7 +10,6 @@ import (
 	"ticketing/domain"
 	"ticketing/gateway/edge"
 	"ticketing/gateway/web"
-	"ticketing/internal/schemaform"
 )
 
 // ruleCard is what the template "rulecards" shows of a plugin.
@@ -69,9 +68,7 @@ func figuresOf(r *domain.Rule, stats []domain.VersionStats) *ruleFigures {
 func (p *pluginCard) described() *domain.PluginVersion { return cmp.Or(p.First(), &p.Versions[0]) }
 
 // Title is the plugin's name for people.
-func (p *pluginCard) Title() string {
-	return cmp.Or(builtinTextOf(p.described()).title, schemaform.Humanize(p.Name))
-}
+func (p *pluginCard) Title() string { return web.RuleTitle(p.Name) }
 
 // Description says what the plugin does. For an uploaded plugin, the text is untrusted.
 func (p *pluginCard) Description() string {

@@ -108,7 +108,9 @@ func (g *Handlers) addForumSteps(c *edge.Call, list *checklist, rules []domain.R
 	list.add("email", g.Services.Mail != nil)
 	g.addReviewSteps(c, list, rules)
 	if done, err := g.hasIntegration(c); err == nil {
-		list.add("integration", done)
+		spaces, _ := c.Spaces() // the other integrations still count
+		list.add("integration", done || len(g.EmbedSettings(nil).Origins) > 0 ||
+			slices.ContainsFunc(spaces, func(s domain.Space) bool { return len(s.Embed.Origins) > 0 }))
 	}
 }
 

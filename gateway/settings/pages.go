@@ -23,7 +23,7 @@ type page struct {
 	CanDescribe bool     // the cluster format can store a description
 	HasPolicies bool     // the reasons are edited as policies
 
-	QueueFields []queueField // nil if the cluster format cannot store them
+	QueueFields *queueFields // nil if the cluster format cannot store them
 
 	AutoLock    string // AutoLockDays as it was typed
 	CanAutoLock bool   // the cluster format has locks

@@ -3,35 +3,48 @@ package settings
 import (
 	"strconv"
 	"strings"
+	"time"
 
 	"ticketing/domain"
 	"ticketing/gateway/edge"
+	"ticketing/gateway/web"
 )
 
-// A queueField is one of the review queue's settings in the form.
-type queueField struct{ Name, Label, Hint, Value string }
+const hideField = "queue.hideAfterReports"
+
+// queueFields are the review queue's settings in the form.
+type queueFields struct {
+	Due  []dueField
+	Hide string
+}
+
+type dueField struct {
+	web.Duration
+	Label, Hint string
+}
 
 // queueFields returns the fields with what was submitted, or else with the current settings.
-func (g *Handlers) queueFields(c *edge.Call) []queueField {
+func (g *Handlers) queueFields(c *edge.Call) *queueFields {
 	if !g.Knows(domain.Format6) {
 		return nil
 	}
 	s := g.Site().QueueSettings()
-	fields := []queueField{
-		{"queue.urgentMinutes", "Urgent tickets are due after (minutes)",
-			"Reports of severe harm in published content, and escalated tickets.", strconv.Itoa(s.UrgentMinutes)},
-		{"queue.normalMinutes", "Normal tickets are due after (minutes)",
-			"Other reports, appeals and questions.", strconv.Itoa(s.NormalMinutes)},
-		{"queue.lowMinutes", "Low-priority tickets are due after (minutes)",
-			"Held content, which the public cannot see.", strconv.Itoa(s.LowMinutes)},
-		{"queue.hideAfterReports", "Trusted reports that hide content",
-			"The content is hidden until a moderator reviews it. Enter 0 to turn this off.",
-			strconv.Itoa(s.HideAfterReports)},
-	}
-	for i := range fields {
-		if c.Sent != nil && c.Sent.Values.Has(fields[i].Name) {
-			fields[i].Value = c.Sent.Get(fields[i].Name)
+	due := func(name string, minutes int) web.Duration {
+		if c.Sent != nil && c.Sent.Values.Has(name) {
+			return web.SentDuration(c.Sent, name, time.Minute)
 		}
+		return web.DurationOf(name, minutes, time.Minute)
+	}
+	fields := &queueFields{Hide: strconv.Itoa(s.HideAfterReports), Due: []dueField{
+		{due("queue.urgentMinutes", s.UrgentMinutes), "Urgent tickets are due after",
+			"Reports of severe harm in published content, and escalated tickets."},
+		{due("queue.normalMinutes", s.NormalMinutes), "Normal tickets are due after",
+			"Other reports, appeals and questions."},
+		{due("queue.lowMinutes", s.LowMinutes), "Low-priority tickets are due after",
+			"Held content, which the public cannot see."},
+	}}
+	if c.Sent != nil && c.Sent.Values.Has(hideField) {
+		fields.Hide = c.Sent.Get(hideField)
 	}
 	return fields
 }
@@ -39,19 +52,23 @@ func (g *Handlers) queueFields(c *edge.Call) []queueField {
 // queueChange parses the submitted fields. It returns nil if the form has none.
 func queueChange(f *edge.Form) (*domain.QueueSettingsChange, error) {
 	var faults domain.Fields
-	number := func(name string) *int {
+	read := func(name string, n int, valid bool) *int {
 		if !f.Values.Has(name) {
 			return nil
 		}
-		n, err := strconv.Atoi(strings.TrimSpace(f.Get(name)))
-		if err != nil {
+		if !valid {
 			faults.Add(name, "Enter a whole number.")
 		}
 		return &n
 	}
-	change := domain.QueueSettingsChange{UrgentMinutes: number("queue.urgentMinutes"),
-		NormalMinutes: number("queue.normalMinutes"), LowMinutes: number("queue.lowMinutes"),
-		HideAfterReports: number("queue.hideAfterReports")}
+	minutes := func(name string) *int {
+		n, valid := web.SentDuration(f, name, time.Minute).Count()
+		return read(name, n, valid)
+	}
+	hide, err := strconv.Atoi(strings.TrimSpace(f.Get(hideField)))
+	change := domain.QueueSettingsChange{UrgentMinutes: minutes("queue.urgentMinutes"),
+		NormalMinutes: minutes("queue.normalMinutes"), LowMinutes: minutes("queue.lowMinutes"),
+		HideAfterReports: read(hideField, hide, err == nil)}
 	if change == (domain.QueueSettingsChange{}) {
 		return nil, nil
 	}

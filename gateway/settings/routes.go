@@ -28,6 +28,8 @@ func (g *Handlers) Routes() []edge.Route {
 			Where: edge.Anywhere},
 		{Method: "POST", Pattern: "/admin/checklist", Handler: g.ChecklistForm, Page: true, Access: edge.Operator,
 			Audit: "settings.change"},
+		{Method: "GET", Pattern: "/spaces/{space}/checklist", Handler: g.SpaceChecklistPage, Page: true,
+			Access: edge.Operator, Where: edge.InPath},
 		{Method: "GET", Pattern: "/admin/security", Handler: g.SecurityPage, Page: true, Access: edge.Operator},
 		{Method: "POST", Pattern: "/admin/security", Handler: g.SecurityForm, Page: true, Access: edge.Operator,
 			RecentAuth: true, Audit: "security.update"},

@@ -91,12 +91,12 @@ func TestAdminNavigation(t *testing.T) {
 	} {
 		s.equal(tc.who, s.crawlNavigation(tc.token, tc.start), tc.want)
 	}
-	s.equal("tabs", s.navigation(operator, "/webhooks?space=chess").tabs, "[API keys and SSO Embed comments Webhooks*]")
+	s.equal("tabs", s.navigation(operator, "/webhooks?space=chess").tabs, "[API keys Single sign-on Embed comments Webhooks*]")
 	tabs := strings.Join(s.navigation(mia, "/moderation/rules?space=chess").tabs, " ")
-	s.contains("a space moderator's tabs", tabs, "Rule builder*", "Recall")
+	s.contains("a space moderator's tabs", tabs, "Rules*", "Recall")
 	s.equal("the queue's tabs", s.navigation(mia, "/queue").tabs, "[Queue* Second review Lockdown]")
 	s.equal("the logs' tabs", s.navigation(operator, "/decisions").tabs, "[Audit log Decisions*]")
-	s.equal("tabs below a page", s.navigation(operator, "/plugins/spam/history").tabs[0], "Plugins*")
+	s.equal("tabs below a page", s.navigation(operator, "/plugins/spam/history").tabs[0], "Rules*")
 
 	member := s.person("ada", "member", "chess")
 	s.held(member, "chess")

@@ -21,7 +21,7 @@ func TestDestructiveActionsAskFirst(t *testing.T) {
 	t.Cleanup(endpoint.Close)
 	_, hook := s.request(op, "POST", "/api/webhooks", `{"url":"`+endpoint.URL+`","events":["item.deleted"]}`)
 	for path, buttons := range map[string][]string{
-		"/programs": {"Rotate this key", "Revoke this key", "Revoke this app"},
+		"/programs": {"Rotate this key", "Revoke this key"}, "/programs/apps": {"Revoke this app"},
 		"/webhooks/" + regexp.MustCompile(`"id":"(\w+)"`).FindStringSubmatch(hook)[1]: {
 			"Disable webhook", "Rotate the secret", "Delete webhook"},
 		"/people/" + ada.id.String(): {

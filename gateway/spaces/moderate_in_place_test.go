@@ -61,3 +61,18 @@ func TestBanSpammerWithoutTicket(t *testing.T) {
 	s.equal("permanent", ban.Until.IsZero(), true)
 	s.pageShows(moe.Token(), "en", profile, "in force")
 }
+
+func TestDecideOnProfile(t *testing.T) {
+	t.Parallel()
+	s := newSite(t)
+	ann, moe := s.person("Ann", "member", "chess", "golf"), s.person("Moe", "moderator", "chess")
+	gus := s.person("Gus", "moderator", "golf")
+	s.post(ann, domain.FirstSpace, "Hello")
+	ticket := s.held(ann, "chess")
+	decide := s.target(s.pageShows(moe.Token(), "en", "/u/ann", "Held for review", "bit.ly"), "/decide")
+	for who, token := range map[string]string{"the author": ann.Token(), "another space's moderator": gus.Token()} {
+		s.equal(who, strings.Contains(s.page(token, "/u/ann"), "bit.ly"), false)
+	}
+	s.equal("after approving", s.redirect(moe.Token(), decide, url.Values{"outcome": {"approve"}}), "/u/ann")
+	s.ticketsAre(domain.TicketClosed, ticket)
+}

@@ -62,14 +62,10 @@ func (g *Handlers) CreateForm(c *edge.Call) error {
 
 // firstSetupPage is the page on which the setup of a new space continues.
 func firstSetupPage(in *api.NewSpace) string {
-	switch in.Purpose {
-	case domain.PurposeComments:
+	if in.Purpose == domain.PurposeComments {
 		return "/admin/embed" + web.InSpace(in.Slug)
-	case domain.PurposeModeration:
-		return "/programs" + web.InSpace(in.Slug)
-	default:
-		return web.LinkToSpace(in.Slug) + "/members"
 	}
+	return web.LinkToSpace(in.Slug) + "/checklist"
 }
 
 // LeaveForm takes whoever sends it out of a space.

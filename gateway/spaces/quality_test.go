@@ -118,7 +118,7 @@ func TestSecondReviewIsBlind(t *testing.T) {
 	s.equal("precision", *stats.Overall.Precision, "{0.5 0.0945 0.9055 2 false}")
 	s.equal("recall, with a miss that stands for two samples", stats.Overall.Recall.Value, 0.3333)
 	s.equal("agreement", []any{stats.Moderators[0].Moderator.Name, stats.Agreement.Share.Value}, "[Moe 1]")
-	s.pageShows(moe.Token(), "en", "/statistics?space=chess", "Samples reviewed: 3 of 4", "chess/blocklist",
+	s.pageShows(moe.Token(), "en", "/statistics?space=chess", "Samples reviewed: 3 of 4", "Blocked words and domains (chess)",
 		"Too few to tell")
 
 	must(moe.Undo(s.ctx, ticket.ID))

@@ -63,7 +63,7 @@ func TestSpaceApps(t *testing.T) {
 	s.equal("revoked by another space", statusOf(nil, gus.EndApp(s.ctx, app.ID)), 404)
 	status, _ := s.request(ola.Token(), "POST", "/programs/apps/"+global.ID.String()+"/end?space=chess", "")
 	s.equal("revoking the server's app on the page", status, 404)
-	s.pageShows(ola.Token(), "en", "/programs?space=chess", app.ID.String())
+	s.pageShows(ola.Token(), "en", "/programs/apps?space=chess", app.ID.String())
 
 	b, comments := s.embedding("chess", domain.GuestsOff), commentsOf(s.post(ola, "chess", "Openings"))
 	access, refresh := b.Tokens("assertion", s.widgetJWT(app, nil))

@@ -52,7 +52,7 @@ var notices = map[string]string{
 	"rule-unchanged":  "There were no changes to save.",
 	"rolled-back":     "The rule was rolled back to its previous version.",
 	"rule-restored":   "The rule was rolled back.",
-	"retired":         "The rule was disabled. Roll back to enable it again.",
+	"retired":         "The rule was turned off. You can turn it on again at any time.",
 	"shadowed":        "The shadow is running alongside the active version. It does not affect decisions.",
 	"list-saved":      "The list was saved and is active on every node.",
 	"watching":        "The rule is running in shadow mode. Its results are counted but do not affect decisions.",

@@ -42,8 +42,7 @@ var adminSections = []navEntry{
 	{label: "Sanctions", pages: []string{sanctionsPage}, icon: "M8 2a6 6 0 1 0 0 12A6 6 0 0 0 8 2zM3.8 3.8l8.4 8.4"},
 	{label: "Rules", icon: "M8 1.5l5.5 2V8c0 3-2.3 5.3-5.5 6.5C4.8 13.3 2.5 11 2.5 8V3.5z",
 		tabs: []navEntry{
-			{label: "Plugins", pages: []string{pluginsPage, "/spaces/{space}/rules"}},
-			{label: "Rule builder", pages: []string{builderPage}},
+			{label: "Rules", pages: []string{pluginsPage, "/spaces/{space}/rules", builderPage}},
 			{label: "Policies", pages: []string{"/admin/policies"}},
 			{label: "Lists", pages: []string{"/moderation/lists"}},
 			{label: "External models", pages: []string{"/moderation/models"}},
@@ -51,7 +50,8 @@ var adminSections = []navEntry{
 		}},
 	{label: "Integrations", icon: "M6 1.5v3m4-3v3M3.5 4.5h9V7a4.5 4.5 0 0 1-9 0zM8 11.5v3",
 		tabs: []navEntry{
-			{label: "API keys and SSO", pages: []string{"/programs"}},
+			{label: "API keys", pages: []string{"/programs"}},
+			{label: "Single sign-on", pages: []string{"/admin/sso", "/programs/apps"}},
 			{label: "Embed comments", pages: []string{"/admin/embed"}},
 			{label: "Webhooks", pages: []string{"/webhooks"}},
 		}},
@@ -71,9 +71,9 @@ var adminSections = []navEntry{
 	{label: "Settings", icon: "M2 4.5h12M2 11.5h12M10.5 2.5v4m-5 3v4",
 		tabs: []navEntry{
 			{label: "General", pages: []string{"/site", "/spaces/{space}/settings"}},
+			{label: "Checklist", pages: []string{"/spaces/{space}/checklist"}},
 			{label: "Appearance", pages: []string{"/appearance"}},
 			{label: "Security", pages: []string{"/admin/security"}},
-			{label: "Single sign-on", pages: []string{"/admin/sso"}},
 			{label: "Imports", pages: []string{"/admin/imports"}},
 		}},
 }
@@ -129,9 +129,6 @@ func (g *Web) adminNavOf(c *edge.Call, moderated edge.Reach) *adminNav {
 		}
 	}
 	operator, current := c.Self().Roles.Has(domain.RoleOperator), currentPage(c.Route.Pattern)
-	if current == pluginsPage && !c.MayOpen(pluginsPage, nav.Space.Slug) { // a moderator sees only the rules' history
-		current = builderPage
-	}
 	for _, section := range adminSections {
 		link := nav.link(&section, current)
 		if link.URL == "" || !operator && (link.URL == overviewPage || link.URL == spacesPage && !g.AnySpace()) {

@@ -75,6 +75,7 @@ func spoken(l *translation.Language) template.FuncMap {
 		"did":      func(e domain.AccountEntry) string { return l.Say(actWord(e)) },
 		"notice":   func(n domain.Notice) string { return sayAbout(l, noticeWord(n)) },
 		"status":   func(status any) string { return l.Say(statusWord(status)) },
+		"rule":     func(rule string) string { return qualifiedRuleTitle(l.Say, rule) },
 		"person":   func(name string) string { return personName(l, name) },
 		"agent":    func(agent string) string { return agentText(l, agent) },
 	}

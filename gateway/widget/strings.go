@@ -49,6 +49,7 @@ var english = map[string]string{
 	"justNow":            "just now",
 	"edited":             "edited",
 	"editedByModerator":  "edited by a moderator",
+	"moderate":           "Moderate",
 	"moderator":          "Moderator",
 	"guest":              "Guest",
 	"muted":              "Comment by a member you ignore. Show it",

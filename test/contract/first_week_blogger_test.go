@@ -72,8 +72,9 @@ func TestBloggersFirstWeek(t *testing.T) {
 
 	const held = "Tomatoes like the sun."
 	site.staff = site.operator()
-	site.staff.must(t, 200, "PUT", "/api/embed/settings?space="+space,
-		map[string]any{"origins": []string{site.origin}, "guests": "held"})
+	b.visit("/admin/embed?space=" + space)
+	b.click(`[name="guests"][value="held"]`)
+	b.goes(`[aria-labelledby="l-guests"] button`, "/admin/embed?space=*")
 	guestTab := site.open(t)
 	guest := site.reader(t, newChromiumDriver(guestTab))
 	guest.visit("/tomatoes/")

@@ -85,7 +85,8 @@ func tour(w *world) []visitor {
 			{"named-lists", "/moderation/lists"}, {"named-list", "/moderation/lists/casino-words"},
 			{"space-rules", "/spaces/my-game/rules?text=gold"}, {"space-settings", "/spaces/my-game/settings"},
 			{"space-export", "/spaces/my-game/settings/export"},
-			{"programs", "/programs"}, {"cluster", "/cluster"}, {"drain", "/cluster/n1/drain"},
+			{"programs", "/programs"}, {"sso-apps", "/programs/apps"}, {"space-checklist", "/spaces/my-game/checklist"},
+			{"cluster", "/cluster"}, {"drain", "/cluster/n1/drain"},
 			{"webhooks", "/webhooks"}, {"webhook", "/webhooks/" + w.hook}}},
 	}
 }

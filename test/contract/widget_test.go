@@ -49,6 +49,7 @@ func TestWidgetInChromium(t *testing.T) {
 	r.step("imported comments", readsImportedComments)
 	r.step("sign in, reply and reload", signsInAndReplies)
 	r.step("like, report, edit and delete", usesCommentActions)
+	r.step("moderator", linksModeratorsToTheThread)
 	r.step("hold and appeal", appealsInPlace)
 	r.step("keyboard, themes and axe", func(r *reader) { isAccessible(r, d.tab) })
 	r.step("user text", showsUserTextAsText)
@@ -134,6 +135,20 @@ func usesCommentActions(r *reader) {
 	r.click("spare seeds", "Delete")
 	r.seesNo("spare seeds")
 	r.sees("6 comments")
+}
+
+func linksModeratorsToTheThread(r *reader) {
+	const link = `article("A white wall")?.querySelector(".menu a")`
+	becomes := func(role string) {
+		r.blog.staff.must(r.t, 200, "POST", "/api/spaces/blog/members", map[string]string{"email": "ann@example.org", "role": role})
+		r.reload()
+	}
+	r.expect(`!` + link)
+	becomes("moderator")
+	r.until(link + `?.textContent === "Moderate"`)
+	r.expect(`/\/posts\/\w+\?comment=(\w+)#c-\1$/.test(` + link + `.href)`)
+	becomes("member")
+	r.until(`article("A white wall") && all(".account .name").length > 0 && !` + link)
 }
 
 func appealsInPlace(r *reader) {

@@ -88,10 +88,10 @@
       delete e.dataset.chart;
       const ink = getComputedStyle(body).color;
       const line = getComputedStyle(document.documentElement).getPropertyValue("--line");
-      const axis = {stroke: ink, grid: {stroke: line, width: 1}, ticks: {stroke: line, width: 1}};
+      const axis = {stroke: ink, font: `12px ${getComputedStyle(body).fontFamily}`, grid: {stroke: line, width: 1}, ticks: {stroke: line, width: 1}};
       const paths = uPlot.paths.stepped({align: 1}), points = {show: false};
       const plot = new uPlot({
-        width: e.clientWidth - 32, height: 220, cursor: {drag: {x: false, y: false}},
+        width: e.clientWidth - 32, height: 220, cursor: {show: false}, legend: {live: false},
         scales: {y: {range: (_, low, high) => [0, Math.max(4, high)]}},
         axes: [{...axis, space: 100}, {...axis, size: 36, incrs: [1, 2, 5, 10, 20, 50]}],
         series: [{label: "Time"}, {label: "Approved", stroke: "#2f8f4e", width: 2, paths, points, fill: "#2f8f4e33"},

@@ -80,7 +80,7 @@
       const draft = read(nameOf(field));
       if (!draft || draft.text === field.value) continue;
       if (draft.was !== field.defaultValue) {
-        offer(field, "You have a different draft saved for this field.", "Restore draft", () => { field.value = draft.text; });
+        offer(field, "You have unsent changes to an earlier version of this text.", "Restore draft", () => { field.value = draft.text; });
         continue;
       }
       back.push([field, field.value]);

@@ -2,11 +2,12 @@
 // said when the page was made, and in full in UTC.
 (() => {
   "use strict";
-  const other = document.documentElement.lang === "en" ? undefined : document.documentElement.lang; // the page's language
-  const short = new Intl.DateTimeFormat(other, {dateStyle: "medium", timeStyle: "short"});
-  const long = new Intl.DateTimeFormat(other, {dateStyle: "full", timeStyle: "long"});
-  const day = new Intl.DateTimeFormat(other || "en-GB", {day: "numeric", month: "short"});
-  const date = new Intl.DateTimeFormat(other || "en-GB", {day: "numeric", month: "short", year: "numeric"});
+  // The server writes English dates with the day first.
+  const locale = document.documentElement.lang === "en" ? "en-GB" : document.documentElement.lang;
+  const short = new Intl.DateTimeFormat(locale, {dateStyle: "medium", timeStyle: "short"});
+  const long = new Intl.DateTimeFormat(locale, {dateStyle: "full", timeStyle: "long"});
+  const day = new Intl.DateTimeFormat(locale, {day: "numeric", month: "short"});
+  const date = new Intl.DateTimeFormat(locale, {day: "numeric", month: "short", year: "numeric"});
 
   const midnight = (at) => new Date(at.getFullYear(), at.getMonth(), at.getDate());
   function ago(at, now) {

@@ -147,6 +147,9 @@ export class CommentView {
         isOwn && canWrite && button("", () => this.#open(editForm), icon("edit"), text.get("edit")),
         isOwn && button("delete", () => this.#open(deleteForm), icon("trash"), text.get("delete")),
         !isOwn && published && button("", report, icon("flag"), text.get("report")),
+        thread.data?.viewer?.author.moderator && thread.data.thread && h("a", {
+          href: `${thread.data.thread.url}?comment=${this.id}#c-${this.id}`, target: "_blank", rel: "noopener",
+        }, icon("shield"), text.get("moderate")),
       ]),
     ];
   }

@@ -1,7 +1,7 @@
 import {h, icon} from "./dom.js";
 
 /**
- * Builds a drop-down of buttons. It closes on a choice, on Escape, and on a click or focus elsewhere.
+ * Builds a drop-down of buttons and links. It closes on a choice, on Escape, and on a click or focus elsewhere.
  * @param {string} label
  * @param {import("./dom.js").Child[]} items
  */

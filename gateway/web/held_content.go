@@ -1,0 +1,25 @@
+package web
+
+import (
+	"strings"
+
+	"ticketing/domain"
+	"ticketing/internal/text/markdown"
+)
+
+// rowTextBytes is the longest text that a row shows in full. Longer content is decided on its ticket.
+const rowTextBytes = 1500
+
+// HeldText returns the text that a row shows of held content, and the revision that Approve and Reject in that row
+// decide. The revision is 0 if the text is shortened, because nobody should approve text that they have not seen.
+func HeldText(item domain.SearchHit) (text string, revision uint32) {
+	if p := item.Post; p != nil {
+		text, revision = strings.TrimSuffix(p.Title+" — "+markdown.Plain(p.Format, p.Body), " — "), p.Rev
+	} else if m := item.Comment; m != nil {
+		text, revision = markdown.Plain(m.Format, m.Text), m.Rev
+	}
+	if len(text) > rowTextBytes {
+		return Excerpt(text), 0
+	}
+	return text, revision
+}

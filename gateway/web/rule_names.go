@@ -1,0 +1,36 @@
+package web
+
+import (
+	"strings"
+
+	"ticketing/domain"
+	"ticketing/internal/schemaform"
+)
+
+var ruleTitles = map[string]string{
+	"blocklist":           "Blocked words and domains",
+	domain.ConditionsRule: "Rule builder",
+	"links":               "Suspicious links",
+	"repeat":              "Near-duplicates",
+	"spam":                "Spam filter",
+	"toxicity":            "Toxicity",
+	"velocity":            "Rate limits",
+}
+
+// RuleTitle returns the name that all pages use for a rule. It also takes the ID of a space's rule, such as chess/spam.
+func RuleTitle(rule string) string {
+	name := rule[strings.IndexByte(rule, '/')+1:]
+	if title, builtin := ruleTitles[name]; builtin {
+		return title
+	}
+	return schemaform.Humanize(name)
+}
+
+// qualifiedRuleTitle tells a space's rule from the server's rule of the same name.
+func qualifiedRuleTitle(say func(string) string, rule string) string {
+	title := say(RuleTitle(rule))
+	if space, _, own := strings.Cut(rule, "/"); own {
+		return title + " (" + space + ")"
+	}
+	return title
+}
