@@ -41,6 +41,12 @@ type JudgeText struct {
 	Roles  Roles       `cbor:"8,keyasint,omitempty"` // of the author there
 	// Signals holds the author's attributes and handle, if the caller passed any.
 	Signals *Signals `cbor:"14,keyasint,omitempty"`
+	// Anonymous marks a stateless check whose author is a placeholder. The server keeps no counts and no rule state for
+	// it, so unrelated texts cannot trip a rate limit together. It needs [Format7].
+	Anonymous bool `cbor:"30,keyasint,omitempty"`
+	// NewUntilEstablished replaces Since where the protocol has no account age: the account counts as just created until
+	// it has [EstablishedAfter] approved items. It needs [Format7].
+	NewUntilEstablished bool `cbor:"31,keyasint,omitempty"`
 }
 
 // KeptText is a text of another system with what counts about it now.

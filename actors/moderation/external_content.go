@@ -47,6 +47,11 @@ func (s *service) judgeText(tx *shard.Tx, judge domain.Judge, generation uint64,
 	c *domain.JudgeText) (v domain.Verdict, micros int) {
 	item := c.Item(tx.At())
 	key := countsKey(item.Space, item.Author.ID)
+	if c.NewUntilEstablished {
+		if tx.Get(key, &item.Counts); item.Counts.Approved < domain.EstablishedAfter {
+			item.AuthorAge = 0
+		}
+	}
 	var stored revisions
 	if c.Keep && beingErased(&tx.View, item.Author.ID, item.ID) { // as if it were stored first, and then erased
 		c = new(*c)
@@ -67,6 +72,7 @@ func (s *service) judgeText(tx *shard.Tx, judge domain.Judge, generation uint64,
 	if c.Keep && !superseded {
 		check = s.checkRaid(tx, item, domain.KindText, c.Text.ParentText)
 	}
+	beforeRules := tx.Mark()
 	judged, d := s.ask(tx, judge, item)
 	d.Kind, d.Generation = domain.KindText, generation
 	if s.applyLockdown(tx, d, item, sanction); c.Keep {
@@ -86,7 +92,12 @@ func (s *service) judgeText(tx *shard.Tx, judge domain.Judge, generation uint64,
 		}
 		s.strikeAdded(tx, d)
 	}
-	countItem(tx, item, d.Status)
+	if c.Anonymous && !c.Keep {
+		tx.Rewind(beforeRules)
+		tx.Put(key, &domain.Counts{}) // the rule statistics look for this row to learn that the entry committed
+	} else {
+		countItem(tx, item, d.Status)
+	}
 	item.Title, item.Text = "", "" // a shadow's samples would outlast the text
 	s.stats.count(tx, key, item, &judged)
 	for i := range d.Rules {

@@ -43,17 +43,29 @@ func (g *Handlers) judge(c *edge.Call, meta domain.Meta) error {
 		r.respond(c, nil)
 		return nil
 	}
+	out, err := g.verdicts(c, meta, r)
+	if errors.Is(err, errTimeUp) {
+		return r.timedOut(c)
+	}
+	if err == nil {
+		r.respond(c, out)
+	}
+	return err
+}
+
+// verdicts evaluates the valid items of a request, of which there is at least one.
+func (g *Handlers) verdicts(c *edge.Call, meta domain.Meta, r *request) ([]api.Verdict, error) {
 	if err := c.ChargeSpace(len(r.texts)); err != nil {
-		return err
+		return nil, err
 	}
 	decided, err := g.decide(c, meta, r)
 	switch {
 	case errors.Is(err, errTimeUp):
-		return r.timedOut(c)
+		return nil, err
 	case err != nil:
-		return domain.Wrap("spaces.judge", err)
+		return nil, domain.Wrap("spaces.judge", err)
 	case !r.batch && decided[0].Conflict:
-		return revisionReused(&decided[0])
+		return nil, revisionReused(&decided[0])
 	}
 	if g.Services.LocalModel != nil {
 		g.Services.LocalModel.CompleteChecks(c.Context(), r.texts, decided)
@@ -62,8 +74,7 @@ func (g *Handlers) judge(c *edge.Call, meta domain.Meta) error {
 	for i := range out {
 		out[i] = g.verdict(&decided[i], &r.texts[i])
 	}
-	r.respond(c, g.withHits(c, r, decided, out))
-	return nil
+	return g.withHits(c, r, decided, out), nil
 }
 
 // respond sends the verdicts of the valid items, and in a batch the errors of the others in their places.

@@ -120,7 +120,7 @@ func (s *Service) CompleteChecks(ctx context.Context, texts []domain.JudgeText, 
 			answer, settings = s.send(limited, e, "", texts[i].Item(time.Time{})).answer, &e.ModelSettings
 		}
 		verdicts[i] = moderation.ApplyModelAnswer(v, settings, &answer)
-		if from, to := statusOf(v.Action), statusOf(verdicts[i].Action); from != to {
+		if from, to := statusOf(v.Action), statusOf(verdicts[i].Action); from != to && !texts[i].Anonymous {
 			_ = s.Moderation.RecountCheck(ctx, &texts[i].Text, from, to) // the verdict matters more than the count
 		}
 	}
