@@ -84,6 +84,7 @@ var arrows = map[string][]string{
 		"api", "internal/accent", "internal/pageurl", "docs", "internal/manual",
 		"internal/text/words", "internal/text/markdown"},
 	"gateway/account":     handlers("internal/namecheck", "internal/secretbox", "internal/text/words"),
+	"gateway/adapters":    handlers("gateway/spaces", "internal/text/hypertext"),
 	"gateway/audit":       handlers("internal/auditlog"),
 	"gateway/branding":    handlers("internal/accent", "internal/logo"),
 	"gateway/syndication": handlers(),
