@@ -2,7 +2,7 @@ package api
 
 // RulePreset is a set of rule settings for a kind of community, and what applying it to a space would change.
 type RulePreset struct {
-	Name        string       `json:"name"` // forum, chat or strict
+	Name        string       `json:"name"` // forum, chat, strict or prompts
 	Title       string       `json:"title"`
 	Description string       `json:"description"`
 	InEffect    bool         `json:"inEffect"` // the space's rules have the preset's settings
@@ -12,7 +12,7 @@ type RulePreset struct {
 // PresetStep is the change of one rule.
 type PresetStep struct {
 	Rule    string          `json:"rule"`
-	Action  string          `json:"action"` // enable, replace, configure, disable or skip
+	Action  string          `json:"action"` // enable, replace, configure, disable, exclude or skip
 	Changes []SettingChange `json:"changes"`
 }
 

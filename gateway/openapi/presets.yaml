@@ -23,8 +23,8 @@ paths:
       summary: Apply a preset
       description: |
         Changes the thresholds and rate limits of the space's own rules, and keeps their word lists. Each change is
-        recorded in the rule's history. A step with the action `replace` requires a server-wide operator. If the request
-        fails partway, send it again.
+        recorded in the rule's history. A step with the action `replace` or `exclude` requires a server-wide operator. If
+        the request fails partway, send it again.
       parameters:
         - {$ref: '#/components/parameters/SpaceSlug'}
         - {$ref: '#/components/parameters/IdempotencyKey'}
@@ -55,7 +55,7 @@ components:
       additionalProperties: false
       required: [preset]
       properties:
-        preset: {type: string, enum: [forum, chat, strict]}
+        preset: {type: string, enum: [forum, chat, strict, prompts]}
     RulePresetList:
       type: object
       required: [items]
@@ -67,7 +67,7 @@ components:
       type: object
       required: [name, title, description, inEffect, steps]
       properties:
-        name: {type: string, description: 'One of `forum`, `chat` and `strict`.'}
+        name: {type: string, description: 'One of `forum`, `chat`, `strict` and `prompts`.'}
         title: {type: string}
         description: {type: string}
         inEffect: {type: boolean, description: Whether the space's rules have the preset's settings.}
@@ -81,11 +81,11 @@ components:
         rule: {type: string}
         action:
           type: string
-          enum: [enable, replace, configure, disable, skip]
+          enum: [enable, replace, configure, disable, skip, exclude]
           description: |
             `enable` turns the space's own rule on, `replace` also disables the server-wide rule in the space,
             `configure` changes its settings, and `disable` turns it off. `skip` means that the plugin is unavailable
-            or does not support the settings.
+            or does not support the settings. `exclude` turns off both the server-wide rule and the space's own.
         changes:
           type: array
           items: {$ref: '#/components/schemas/SettingChange'}

@@ -40,7 +40,7 @@ func hasAction(steps []presets.Step, action string) bool {
 
 // mayApply reports whether the caller may take the steps. Only a server operator may disable a server-wide rule.
 func mayApply(c *edge.Call, steps []presets.Step) bool {
-	return !hasAction(steps, presets.Replace) || c.Who.Principal().Operates(domain.FirstSpace)
+	return !slices.ContainsFunc(steps, presets.Step.StopsServerRule) || c.Who.Principal().Operates(domain.FirstSpace)
 }
 
 // ListPresets returns the presets, each with the changes that it would make to the space.
@@ -89,7 +89,7 @@ func (g *Handlers) applyPreset(c *edge.Call, space *domain.Space, name string, m
 	}
 	c.AuditDetail("preset", p.Name)
 	for i := 0; err == nil && i < len(steps); i++ {
-		if err = g.takeStep(c, space.Slug, &steps[i]); steps[i].Action == presets.Replace {
+		if err = g.takeStep(c, space.Slug, &steps[i]); steps[i].StopsServerRule() {
 			without = append(without, steps[i].Rule)
 		}
 	}

@@ -40,6 +40,8 @@ const (
 		"rapid:allow flood:hold"
 	strictActions = "plain:allow swearing:hold insult:hold spam:hold link:hold copy:hold gg:hold brisk:hold " +
 		"rapid:hold flood:hold"
+	promptsActions = "plain:allow swearing:hold insult:hold spam:allow link:allow copy:allow gg:allow brisk:allow " +
+		"rapid:allow flood:allow"
 )
 
 func (s *site) presetsInEffect(space string) (names []string) {
@@ -55,8 +57,10 @@ func (s *site) presetsInEffect(space string) (names []string) {
 func TestPresets(t *testing.T) {
 	t.Parallel()
 	s := newSite(t)
-	want := map[string]string{"forum": forumActions, "chat": chatActions, "strict": strictActions}
-	for round, name := range []string{"forum", "strict", "forum", "chat", "strict", "chat", "forum"} {
+	want := map[string]string{"forum": forumActions, "chat": chatActions, "strict": strictActions,
+		"prompts": promptsActions}
+	for round, name := range []string{"forum", "strict", "forum", "chat", "strict", "chat", "forum", "prompts", "chat",
+		"prompts", "strict", "prompts", "forum"} {
 		must(s.Operator.ApplyPreset(s.ctx, "chess", name))
 		s.equal(name, s.actionsFor("chess", round), want[name])
 		s.equal("in effect", s.presetsInEffect("chess"), []string{name})
@@ -109,6 +113,28 @@ func TestPresetKeepsOwnLists(t *testing.T) {
 		must(s.Operator.ApplyPreset(s.ctx, "chess", name))
 		s.equal("own word, "+name, must(s.Operator.Judge(s.ctx, "chess", line("a", "patzer"))).Action, "reject")
 		s.equal("own phrase, "+name, must(s.Operator.Judge(s.ctx, "chess", line("b", "a rating boost"))).Action, "hold")
+	}
+}
+
+// The prompts preset takes only the link shorteners off the blocklist, and the next preset puts them back.
+func TestPromptsPreset(t *testing.T) {
+	t.Parallel()
+	s := newSite(t)
+	status, _ := s.request(s.Operator.Token(), "POST", "/plugins/links/switch", "state=on&version=0")
+	s.equal("turning on links", status, 303)
+	s.ownRule("chess", "blocklist", `{"match":[{"words":["patzer"]}]}`)
+	ola := s.person("ola", "operator", "chess")
+	s.equal("a space's operator", statusOf(ola.ApplyPreset(s.ctx, "chess", "prompts")), 403)
+	for _, tc := range []struct{ preset, link string }{{"prompts", "allow"}, {"forum", "hold"}, {"prompts", "allow"}} {
+		for _, space := range []string{"chess", "golf"} {
+			must(s.Operator.ApplyPreset(s.ctx, space, tc.preset))
+			s.equal("in effect in "+space, s.presetsInEffect(space), []string{tc.preset})
+			v := must(s.Operator.Judge(s.ctx, space, line("a", "Summarize https://bit.ly/abc for me")))
+			s.equal("a short link, "+tc.preset, v.Action, tc.link)
+			s.equal("its hits", len(v.Hits) > 0, tc.link == "hold")
+			s.equal("the server's word", must(s.Operator.Judge(s.ctx, space, line("b", "kys"))).Action, "hold")
+		}
+		s.equal("own word", must(s.Operator.Judge(s.ctx, "chess", line("c", "patzer"))).Action, "reject")
 	}
 }
 

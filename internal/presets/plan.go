@@ -26,6 +26,7 @@ const (
 	Replace   = "replace"   // the space's rule runs instead of the server-wide one
 	Configure = "configure" // the space's rule gets other settings
 	Disable   = "disable"   // the space's rule is turned off, and keeps its configuration
+	Exclude   = "exclude"   // the server-wide rule stops running in the space, and so does the space's own
 	Skip      = "skip"      // the plugin is unavailable, or its version does not take the settings
 )
 
@@ -39,15 +40,19 @@ type Step struct {
 }
 
 // Plan returns the steps that give a space the preset.
-func (p Preset) Plan(s *State) (steps []Step) {
+func (p Preset) Plan(s *State) []Step {
+	steps := p.linkSteps(s)
 	for _, m := range managed {
-		r := ruleState{managedRule: m, State: s, server: find(&s.Server, m.name), own: find(&s.Space, m.name)}
-		if step := r.plan(&p); step.Action != "" {
-			step.Rule = m.name
-			steps = append(steps, step)
-		}
+		steps = append(steps, s.rule(m).plan(&p))
 	}
-	return steps
+	return slices.DeleteFunc(steps, func(step Step) bool { return step.Action == "" })
+}
+
+// StopsServerRule reports whether the step disables a server-wide rule in the space.
+func (s Step) StopsServerRule() bool { return s.Action == Replace || s.Action == Exclude }
+
+func (s *State) rule(m managedRule) *ruleState {
+	return &ruleState{managedRule: m, State: s, server: find(&s.Server, m.name), own: find(&s.Space, m.name)}
 }
 
 func find(set *domain.RuleSet, name string) domain.Rule {
@@ -66,9 +71,31 @@ type ruleState struct {
 	server, own domain.Rule
 }
 
-func (r *ruleState) plan(p *Preset) Step {
-	settings, why := p.settings[r.name], "preset "+p.Name
-	inherited := on(&r.server) && !slices.Contains(r.Without, r.name)
+func (r *ruleState) inherited() bool { return on(&r.server) && !slices.Contains(r.Without, r.name) }
+
+// plan returns the rule's step, which has no action if nothing changes.
+func (r *ruleState) plan(p *Preset) (step Step) {
+	if why := "preset " + p.Name; !slices.Contains(p.off, r.name) {
+		step = r.configure(p, why)
+	} else {
+		step = r.turnOff(why)
+	}
+	step.Rule = r.name
+	return step
+}
+
+func (r *ruleState) turnOff(why string) (step Step) {
+	if on(&r.own) {
+		step = r.disable(why)
+	}
+	if r.inherited() {
+		step.Action = Exclude
+	}
+	return step
+}
+
+func (r *ruleState) configure(p *Preset, why string) Step {
+	settings, inherited := p.settings[r.name], r.inherited()
 	needed := on(&r.server) || settings != nil && !slices.Contains(p.onlyIfOn, r.name)
 	switch {
 	case !needed && !on(&r.own):

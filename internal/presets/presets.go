@@ -18,6 +18,8 @@ type Preset struct {
 	lenient bool
 	// onlyIfOn are rules that get their settings only if the server runs them.
 	onlyIfOn []string
+	// off are rules that do not run in the space.
+	off []string
 }
 
 // managedRule is a rule that presets change. They set or reset its paths, and keep the rest of its configuration.
@@ -38,7 +40,7 @@ var managed = []managedRule{
 const Default = "forum"
 
 // All returns the presets in the order in which pages show them.
-func All() []Preset { return []Preset{forum, chat, strict} }
+func All() []Preset { return []Preset{forum, chat, strict, prompts} }
 
 var forum = Preset{Name: Default, Title: "Forum",
 	Description: "For discussions and comment sections. Uses the server-wide settings, which by default hold insults, " +
@@ -71,5 +73,5 @@ func Find(name string) (Preset, error) {
 	if i := slices.IndexFunc(all, func(p Preset) bool { return p.Name == name }); i >= 0 {
 		return all[i], nil
 	}
-	return Preset{}, domain.InvalidField("preset", "The preset must be forum, chat or strict.")
+	return Preset{}, domain.InvalidField("preset", "The preset must be forum, chat, strict or prompts.")
 }
